@@ -21,7 +21,7 @@ uint32_t fc_reasons_unpack(struct fc_unpack *in, struct fc_query_reason reasons[
         reasons[i].typed = fc_unpack_str(in, FC_QUERY_TEXT_BYTES_MAX);
         reasons[i].field = fc_unpack_str(in, FC_QUERY_TEXT_BYTES_MAX);
         reasons[i].word = fc_unpack_str(in, FC_QUERY_TEXT_BYTES_MAX);
-        reasons[i].via = (enum fc_query_via)fc_unpack_uint(in, FC_VIA_PROPERTY);
+        reasons[i].via = (enum fc_query_via)fc_unpack_uint(in, FC_VIA_NARROWER);
         reasons[i].expansion = fc_unpack_str(in, FC_QUERY_TEXT_BYTES_MAX);
     }
     return in->err == FC_OK ? count : 0;

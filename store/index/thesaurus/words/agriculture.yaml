@@ -134,6 +134,7 @@ arable land:
   sl: njiva
   sv: åkermark, åker, åkrar, åkerareal
   see: agricultural land, crop
+  broader: agricultural land
 
 farmland prices:
   bg: цени на земеделската земя
@@ -188,6 +189,7 @@ agricultural parcel:
   sl: GERK
   sv: jordbruksblock
   see: agricultural land, land parcel
+  broader: agricultural land
 
 agricultural subsidies:
   bg: земеделски субсидии, директни плащания, субсидии за земеделие, субсидии за фермери
@@ -215,6 +217,7 @@ agricultural subsidies:
   sl: kmetijske subvencije, neposredna plačila, subvencije za kmete
   sv: jordbruksstöd, lantbrukarstöd, EU-stöd lantbruk, gårdsstöd
   see: agriculture, rural development, common agricultural policy
+  broader: subsidy
 
 common agricultural policy:
   bg: обща селскостопанска политика, ОСП
@@ -269,6 +272,7 @@ organic farming:
   sl: ekološko kmetijstvo, eko kmetija, ekološko kmetovanje
   sv: ekologisk odling, ekologiskt jordbruk, ekologiskt, eko, KRAV-odling
   see: agriculture, food, organic food
+  broader: agriculture
 
 organic food:
   bg: биопродукти, биохрана, биологични продукти
@@ -296,6 +300,7 @@ organic food:
   sl: ekološka živila, biološka hrana, bio hrana
   sv: ekologisk mat
   see: organic farming, food
+  broader: food
 
 crop:
   bg: земеделски култури, растениевъдство, посеви
@@ -323,6 +328,7 @@ crop:
   sl: poljščine, poljedelstvo, kmetijske rastline, pridelava
   sv: gröda, växtodling, odling, odla
   see: agriculture, harvest, cereals, crop rotation, sowing
+  broader: agriculture
 
 cereals:
   bg: зърнени култури, зърно
@@ -350,6 +356,7 @@ cereals:
   sl: žita
   sv: spannmål, korn, säd
   see: crop, wheat, maize, barley, harvest, bread, rye, oats
+  broader: crop
 
 rice:
   bg: ориз, оризище
@@ -377,6 +384,7 @@ rice:
   sl: riž
   sv: ris
   see: cereals, food
+  broader: cereals
 
 potato:
   bg: картофи
@@ -404,6 +412,7 @@ potato:
   sl: krompir, krompirja
   sv: potatis, potatisodling
   see: crop, vegetables
+  broader: crop
 
 sugar:
   bg: захар, захарен, захарни
@@ -431,6 +440,7 @@ sugar:
   sl: sladkor, sladkorja
   sv: socker
   see: food, sugar beet, sugar cane, crop
+  broader: food
 
 oilseeds:
   bg: маслодайни култури
@@ -458,6 +468,7 @@ oilseeds:
   sl: oljnice
   sv: oljeväxter, oljefrön
   see: edible oil, rapeseed, sunflower, soybean, crop
+  broader: crop
 
 rapeseed:
   bg: рапица
@@ -485,6 +496,7 @@ rapeseed:
   sl: oljna ogrščica
   sv: raps
   see: oilseeds, edible oil
+  broader: oilseeds
 
 legumes:
   bg: бобови култури
@@ -512,6 +524,7 @@ legumes:
   sl: stročnice
   sv: baljväxter
   see: crop, beans, peas, lentils, vegetables, chickpeas
+  broader: crop
 
 vegetables:
   bg: зеленчуци, зеленчук
@@ -539,6 +552,7 @@ vegetables:
   sl: zelenjava
   sv: grönsaker, grönsaksodling
   see: fruit, greenhouse, food, tomato, carrot, cucumber, lettuce, onion
+  broader: food
 
 fruit:
   bg: плодове, овощарство
@@ -566,6 +580,7 @@ fruit:
   sl: sadje, sadjarstvo
   sv: frukt, fruktodling
   see: vegetables, food, orchard, apple, pear, fruit tree, cherry, plum
+  broader: food
 
 berries:
   bg: горски плодове
@@ -593,6 +608,7 @@ berries:
   sl: jagodičevje
   sv: bär
   see: fruit, strawberry, raspberry, blueberry, mushrooms, blackberry
+  broader: fruit
 
 citrus fruit:
   bg: цитрусови плодове
@@ -620,6 +636,7 @@ citrus fruit:
   sl: agrumi, citrusi
   sv: citrusfrukter, citrus
   see: fruit, oranges, lemon, mandarin orange
+  broader: fruit
 
 olive:
   bg: маслини
@@ -674,6 +691,7 @@ edible oil:
   sl: jedilno olje, rastlinsko olje, olje za kuhanje
   sv: vegetabilisk olja, matolja, ?olja
   see: oilseeds, olive, food
+  broader: food
 
 wine:
   bg: вино, винопроизводство
@@ -701,6 +719,7 @@ wine:
   sl: vino
   sv: vin
   see: viticulture, vineyard, winery, alcohol, protected designation of origin, beverages, grape, winemaker
+  broader: beverages
 
 winemaker:
   bg: винар
@@ -728,6 +747,7 @@ winemaker:
   sl: vinar
   sv: vinbonde
   see: wine, winery, viticulture
+  broader: farmer
 
 viticulture:
   bg: лозарство
@@ -755,6 +775,7 @@ viticulture:
   sl: vinogradništvo
   sv: vinodling
   see: wine, vineyard, grape, winery
+  broader: agriculture
 
 beer:
   bg: бира, пиво
@@ -782,6 +803,7 @@ beer:
   sl: pivo
   sv: öl
   see: alcohol, beverages, brewery, hops
+  broader: beverages
 
 beverages:
   bg: напитки
@@ -836,6 +858,7 @@ flowers:
   sl: cvetje, rože
   sv: blommor
   see: ornamental plants, florist, horticulture, plant, garden, greenhouse, plant nursery, rose
+  broader: ornamental plants
 
 plant nursery:
   bg: разсадник
@@ -1430,6 +1453,7 @@ precision farming:
   sl: precizno kmetijstvo, pametno kmetovanje
   sv: precisionsjordbruk, precisionsodling, smart lantbruk
   see: farm management software, agricultural machinery
+  broader: agriculture
 
 farm management software:
   bg: софтуер за земеделие, управление на ферма, приложение за фермери
@@ -1457,6 +1481,7 @@ farm management software:
   sl: program za vodenje kmetije, evidenca del na kmetiji, aplikacija za kmete
   sv: växtodlingsprogram, lantbruksprogram
   see: precision farming, farm
+  broader: business software
 
 agricultural machinery:
   bg: земеделска техника, селскостопански машини, земеделски машини
@@ -1538,6 +1563,7 @@ tractor:
   sl: traktor, traktorji
   sv: traktor, traktorer
   see: agricultural machinery
+  broader: agricultural machinery
 
 combine harvester:
   bg: комбайн
@@ -1565,6 +1591,7 @@ combine harvester:
   sl: kombajn
   sv: skördetröska, tröska
   see: agricultural machinery, harvest
+  broader: agricultural machinery
 
 livestock:
   bg: животновъдство, селскостопански животни, добитък, отглеждане на животни, добитъци
@@ -1592,6 +1619,7 @@ livestock:
   sl: živinoreja, rejne živali, živina, reja
   sv: djurhållning, boskap, lantbruksdjur, kreatur, djurbesättning, djuruppfödning
   see: cattle, pigs, poultry, animal feed
+  broader: agriculture
 
 cattle:
   bg: говеда, крави
@@ -1619,6 +1647,7 @@ cattle:
   sl: govedo, krave
   sv: nötkreatur, kor, ko, nöt
   see: livestock, dairy cow, calf, beef, milk, meat, bull
+  broader: livestock
 
 milk:
   bg: мляко, прясно мляко
@@ -1646,6 +1675,7 @@ milk:
   sl: mleko
   sv: mjölk
   see: dairy products, dairy cow, dairy plant, cattle, food, cheese, yoghurt, butter
+  broader: dairy products
 
 dairy products:
   bg: млечни продукти, млечен
@@ -1673,6 +1703,7 @@ dairy products:
   sl: mlečni izdelki
   sv: mejeriprodukter
   see: milk, cheese, butter, dairy plant
+  broader: food
 
 pigs:
   bg: свине, свиневъдство, прасе
@@ -1700,6 +1731,7 @@ pigs:
   sl: prašiči, prašičereja, pujsi, svinja
   sv: grisar, svin, svinuppfödning
   see: livestock, pork, piglet, swine fever, meat, animal disease
+  broader: livestock
 
 poultry:
   bg: птици за угояване, птицевъдство, домашни птици
@@ -1727,6 +1759,7 @@ poultry:
   sl: perutnina
   sv: fjäderfä
   see: livestock, chicken, egg, meat, turkey bird, rabbit
+  broader: livestock
 
 sheep and goats:
   bg: овце и кози
@@ -1754,6 +1787,7 @@ sheep and goats:
   sl: drobnica
   sv: får och getter
   see: livestock, sheep, goat, lamb, pasture, lamb meat
+  broader: livestock
 
 horse:
   bg: кон, коне, конен, конни
@@ -1862,6 +1896,7 @@ pet food:
   sl: hrana za hišne ljubljenčke
   sv: sällskapsdjursfoder
   see: animal feed, pet
+  broader: animal feed
 
 pasture:
   bg: пасища, пасище
@@ -1889,6 +1924,7 @@ pasture:
   sl: pašnik
   sv: betesmark, bete
   see: livestock, grassland, meadow, grazing, agricultural land, hay, alpine pasture
+  broader: agricultural land
 
 grassland:
   bg: тревни площи
@@ -1997,6 +2033,7 @@ ear tag:
   sl: ušesne znamke
   sv: öronmärken
   see: animal identification, livestock
+  broader: animal identification
 
 meat:
   bg: месо, месни продукти
@@ -2024,6 +2061,7 @@ meat:
   sl: meso, mesni izdelki
   sv: kött
   see: food, slaughterhouse, butcher, sausage, livestock, ham, cured meats, pork
+  broader: food
 
 food:
   bg: храна, храни, хранителни продукти, хранителен, ядене, хранителни стоки, хранителни
@@ -2105,6 +2143,7 @@ food recall:
   sl: odpoklic živil
   sv: återkallelse av livsmedel
   see: food safety, product safety
+  broader: product recall
 
 food inspection:
   bg: контрол на храните, проверки на заведения
@@ -2132,6 +2171,7 @@ food inspection:
   sl: nadzor živil, inšpekcija za hrano, živilska inšpekcija
   sv: livsmedelskontroll, restaurangkontroll, livsmedelsinspektör, smiley för restauranger
   see: food safety, restaurant
+  broader: food safety
 
 food labelling:
   bg: етикетиране на храни, етикет на храна
@@ -2186,6 +2226,7 @@ Nutri-Score:
   sl: Nutri-Score
   sv: Nutri-Score
   see: food labelling, nutrition
+  broader: food labelling
 
 food waste:
   bg: хранителни загуби, разхищение на храна, изхвърляне на храна
@@ -2213,6 +2254,7 @@ food waste:
   sl: zavržena hrana, izguba hrane, odpadna hrana, metanje hrane stran
   sv: matsvinn, livsmedelssvinn, matrester, slängd mat
   see: biowaste, food
+  broader: biowaste
 
 food bank:
   bg: хранителна банка
@@ -2321,6 +2363,7 @@ food prices:
   sl: cene živil, cene hrane, podražitve hrane
   sv: matpriser, livsmedelspriser, matkassens pris, dyr mat
   see: food, agricultural prices
+  broader: consumer prices
 
 agricultural prices:
   bg: цени на селскостопански продукти, изкупни цени
@@ -2375,6 +2418,7 @@ grain prices:
   sl: cene žit
   sv: spannmålspris
   see: agricultural prices, cereals
+  broader: agricultural prices
 
 bread:
   bg: хляб
@@ -2402,6 +2446,7 @@ bread:
   sl: kruh
   sv: bröd
   see: food, bakery, flour, cereals, pastry shop, cake, pastry
+  broader: food
 
 recipe:
   bg: рецепти за готвене, кулинарни рецепти, ?рецепта, готварски рецепти, рецепти за ядене
@@ -2510,6 +2555,7 @@ vegan food:
   sl: vegansko, vegan, veganstvo
   sv: vegansk, vegan, veganmat
   see: vegetarian food
+  broader: vegetarian food
 
 protected designation of origin:
   bg: защитено наименование за произход
@@ -2537,6 +2583,7 @@ protected designation of origin:
   sl: zaščitena označba porekla
   sv: skyddad ursprungsbeteckning
   see: geographical indication, local produce, wine, trademark, food
+  broader: geographical indication
 
 geographical indication:
   bg: географски указания
@@ -2753,6 +2800,7 @@ timber harvest:
   sl: sečnja
   sv: avverkning
   see: forestry, wood, tree felling
+  broader: forestry
 
 forest inventory:
   bg: инвентаризация на горите
@@ -2807,6 +2855,7 @@ forest map:
   sl: karta gozdov
   sv: skogskarta
   see: forest inventory, forest cover
+  broader: thematic map
 
 forest damage:
   bg: щети в горите
@@ -2942,6 +2991,7 @@ agricultural census:
   sl: popis kmetijstva
   sv: lantbruksräkning, strukturundersökning jordbruk
   see: agriculture, farm, agricultural statistics
+  broader: agricultural statistics
 
 agricultural statistics:
   bg: аграрна статистика
@@ -2996,6 +3046,7 @@ agricultural cooperative:
   sl: kmetijska zadruga
   sv: lantbrukskooperativ
   see: farm, agriculture, producer organisation, cooperative society
+  broader: cooperative society
 
 producer organisation:
   bg: организация на производители
@@ -3050,6 +3101,7 @@ agricultural research:
   sl: agronomija, kmetijske raziskave
   sv: lantbruksforskning, agronomi
   see: agriculture, research
+  broader: research
 
 agricultural advice:
   bg: земеделски съвети, съвети за фермери
@@ -3077,6 +3129,7 @@ agricultural advice:
   sl: kmetijsko svetovanje, kmetijska svetovalna služba
   sv: lantbruksrådgivning, växtodlingsråd
   see: farm, agriculture, chamber of agriculture
+  broader: consulting
 
 chamber of agriculture:
   bg: аграрна камара
@@ -3185,6 +3238,7 @@ agroforestry:
   sl: kmetijsko-gozdarski sistemi
   sv: agroforestry, skogsjordbruk
   see: agriculture, regenerative agriculture, agroecology, hedge, soil, organic farming, carbon farming, permaculture
+  broader: agriculture
 
 permaculture:
   bg: пермакултура
@@ -3212,6 +3266,7 @@ permaculture:
   sl: permakultura
   sv: permakultur
   see: agroforestry, organic farming
+  broader: agriculture
 
 regenerative agriculture:
   bg: регенеративно земеделие
@@ -3239,6 +3294,7 @@ regenerative agriculture:
   sl: regenerativno kmetijstvo
   sv: regenerativt jordbruk
   see: agroforestry, organic farming, agroecology
+  broader: agriculture
 
 carbon farming:
   bg: въглеродно земеделие
@@ -3266,6 +3322,7 @@ carbon farming:
   sl: ogljično kmetovanje
   sv: kolinlagrande jordbruk
   see: agroforestry, carbon sink, regenerative agriculture
+  broader: agriculture
 
 agroecology:
   bg: агроекология
@@ -3293,6 +3350,7 @@ agroecology:
   sl: agroekologija
   sv: agroekologi
   see: agroforestry, organic farming
+  broader: agriculture
 
 vertical farming:
   bg: вертикално земеделие
@@ -3320,6 +3378,7 @@ vertical farming:
   sl: vertikalno kmetijstvo
   sv: vertikal odling
   see: greenhouse, vegetables, hydroponics, urban farming, aquaponics
+  broader: agriculture
 
 aquaponics:
   bg: аквапоника
@@ -3347,6 +3406,7 @@ aquaponics:
   sl: akvaponika
   sv: akvaponik
   see: vertical farming, hydroponics, aquaculture
+  broader: hydroponics
 
 hydroponics:
   bg: хидропоника
@@ -3401,6 +3461,7 @@ urban farming:
   sl: urbano kmetijstvo
   sv: stadsodling
   see: vertical farming, allotment
+  broader: agriculture
 
 nuts:
   bg: ядки
@@ -3428,6 +3489,7 @@ nuts:
   sl: oreščki
   sv: nötter
   see: fruit, almond, walnut, hazelnut, food, peanut, pistachio, chestnut
+  broader: food
 
 spices:
   bg: подправки
@@ -3455,6 +3517,7 @@ spices:
   sl: začimbe
   sv: kryddor
   see: food, herbs, salt
+  broader: food
 
 herbs:
   bg: ароматни растения
@@ -3509,6 +3572,7 @@ fibre crops:
   sl: predivnice
   sv: spånadsväxter
   see: flax, hemp, cotton, textile, crop, wool
+  broader: crop
 
 biomass:
   bg: биомаса
@@ -3590,6 +3654,7 @@ farm income:
   sl: dohodek v kmetijstvu
   sv: jordbrukets lönsamhet, jordbruksföretagarnas inkomst
   see: farm, agricultural subsidies, farm accountancy data
+  broader: income
 
 farm accountancy data:
   bg: СЗСИ
@@ -3617,6 +3682,7 @@ farm accountancy data:
   sl: FADN
   sv: FADN
   see: farm income
+  broader: agricultural statistics
 
 agricultural insurance:
   bg: застраховане на реколтата
@@ -3644,6 +3710,7 @@ agricultural insurance:
   sl: zavarovanje kmetijske proizvodnje, zavarovanje posevkov
   sv: skördeförsäkring
   see: farm, harvest
+  broader: insurance
 
 farm shop:
   bg: покупка от фермата
@@ -3779,6 +3846,7 @@ yield forecast:
   sl: napoved pridelka
   sv: skördeprognos, skördeuppskattning
   see: crop monitoring, crop yield, harvest
+  broader: prediction
 
 normalised difference vegetation index:
   bg: NDVI
@@ -3806,6 +3874,7 @@ normalised difference vegetation index:
   sl: NDVI
   sv: NDVI
   see: crop monitoring, vegetation index, remote sensing
+  broader: vegetation index
 
 sweets:
   bg: сладкиши, бонбони
@@ -3833,6 +3902,7 @@ sweets:
   sl: slaščice, sladkarije, bonboni
   sv: godis, konfektyr, lösgodis
   see: sugar, chocolate, cake, biscuit, food, ice cream, pastry shop
+  broader: food
 
 animal breeding:
   bg: развъждане
@@ -3968,6 +4038,7 @@ seasonal farm work:
   sl: sezonsko delo v kmetijstvu, sezonski delavci
   sv: säsongsarbete i jordbruket, säsongsarbetare
   see: farm, temporary work
+  broader: seasonal work
 
 agritourism:
   bg: агротуризъм, почивка на село
@@ -3995,6 +4066,7 @@ agritourism:
   sl: turistična kmetija, turizem na kmetiji, počitnice na kmetiji
   sv: bo på lantgård, bondgårdssemester
   see: tourism, farm, rural tourism, educational farm
+  broader: rural tourism
 
 animal transport:
   bg: транспорт на животни
@@ -4103,6 +4175,7 @@ farm building:
   sl: gospodarsko poslopje
   sv: ekonomibyggnad
   see: farm, animal shed, barn, livestock
+  broader: building
 
 animal shed:
   bg: обор
@@ -4130,6 +4203,7 @@ animal shed:
   sl: hlev, štala
   sv: ladugård, stall
   see: farm building, livestock
+  broader: farm building
 
 agricultural trade:
   bg: търговия със селскостопански стоки
@@ -4184,6 +4258,7 @@ food exports:
   sl: izvoz hrane
   sv: livsmedelsexport
   see: agricultural trade, exports
+  broader: exports
 
 baby food:
   bg: бебешка храна
@@ -4211,6 +4286,7 @@ baby food:
   sl: hrana za dojenčke
   sv: barnmat
   see: food, nutrition, infant formula, breastfeeding, paediatrics, breast milk, milk powder
+  broader: food
 
 infant formula:
   bg: адаптирано мляко, мляко за бебета
@@ -4238,3 +4314,4 @@ infant formula:
   sl: mleko za dojenčke
   sv: modersmjölksersättning
   see: baby food, breastfeeding
+  broader: baby food

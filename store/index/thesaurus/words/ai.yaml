@@ -53,6 +53,7 @@ machine learning:
   sl: strojno učenje, machine learning, ML
   sv: maskininlärning, machine learning, ML
   see: artificial intelligence, deep learning, AI model, training data
+  broader: artificial intelligence
 
 deep learning:
   bg: дълбоко обучение, deep learning
@@ -80,6 +81,7 @@ deep learning:
   sl: globoko učenje, deep learning
   sv: djupinlärning, djup inlärning, deep learning
   see: machine learning, neural network
+  broader: machine learning
 
 neural network:
   bg: невронна мрежа
@@ -107,6 +109,7 @@ neural network:
   sl: nevronska mreža
   sv: neuralt nätverk, neuronnät, neurala nätverk
   see: deep learning, machine learning
+  broader: machine learning
 
 language model:
   bg: езиков модел, голям езиков модел, LLM
@@ -134,6 +137,7 @@ language model:
   sl: jezikovni model, velik jezikovni model, LLM
   sv: språkmodell, stor språkmodell, LLM
   see: generative AI, natural language processing, chatbot, AI model, GPT, ChatGPT, Mistral AI
+  broader: generative AI
 
 ChatGPT:
   bg: ChatGPT
@@ -161,6 +165,7 @@ ChatGPT:
   sl: ChatGPT
   sv: ChatGPT
   see: language model, chatbot, generative AI
+  broader: chatbot
 
 GPT:
   bg: GPT
@@ -188,6 +193,7 @@ GPT:
   sl: GPT
   sv: GPT
   see: language model, ChatGPT, generative AI
+  broader: language model
 
 Mistral AI:
   bg: Mistral AI
@@ -215,6 +221,7 @@ Mistral AI:
   sl: Mistral AI
   sv: Mistral AI
   see: language model
+  broader: language model
 
 generative AI:
   bg: генеративен изкуствен интелект, генеративен ИИ, GenAI, генеративен AI
@@ -242,6 +249,7 @@ generative AI:
   sl: generativna umetna inteligenca, generativna UI, GenAI, generativni AI
   sv: generativ AI, generativ artificiell intelligens, genAI, AI-generering
   see: artificial intelligence, language model, image generation, ChatGPT, GPT
+  broader: artificial intelligence
 
 chatbot:
   bg: чатбот, чат бот, ?бот
@@ -269,6 +277,7 @@ chatbot:
   sl: klepetalni robot, pogovorni robot, chatbot, klepetalni boti, ?bot
   sv: chattbot, chattrobot, chatbot
   see: virtual assistant, language model, ChatGPT
+  broader: virtual assistant
 
 virtual assistant:
   bg: виртуален асистент, дигитален асистент, AI асистент
@@ -323,6 +332,7 @@ voice assistant:
   sl: glasovni pomočnik
   sv: röstassistent
   see: virtual assistant, speech recognition, smart speaker
+  broader: virtual assistant
 
 Copilot:
   bg: Copilot
@@ -350,6 +360,7 @@ Copilot:
   sl: Copilot
   sv: Copilot
   see: virtual assistant, coding assistant
+  broader: virtual assistant
 
 AI agent:
   bg: агент с изкуствен интелект, интелигентен агент, AI агент
@@ -377,6 +388,7 @@ AI agent:
   sl: agent umetne inteligence, inteligentni agent, AI agent, agenti UI
   sv: AI-agent, intelligent agent
   see: generative AI, virtual assistant
+  broader: artificial intelligence
 
 AI model:
   bg: модел с изкуствен интелект, модел за машинно обучение, AI модел
@@ -404,6 +416,7 @@ AI model:
   sl: model umetne inteligence, AI model, modeli UI
   sv: AI-modell
   see: machine learning, language model, inference, foundation model
+  broader: artificial intelligence
 
 foundation model:
   bg: базов модел, предварително обучен модел
@@ -431,6 +444,7 @@ foundation model:
   sl: predhodno naučen model
   sv: förtränad modell, grundmodell
   see: AI model, language model
+  broader: AI model
 
 AI service:
   bg: услуга с изкуствен интелект, AI услуга
@@ -458,6 +472,7 @@ AI service:
   sl: storitev umetne inteligence
   sv: AI-tjänst, AI-lösning, AI-tillämpning
   see: artificial intelligence, AI model, AI platform, AI tool
+  broader: artificial intelligence
 
 AI platform:
   bg: платформа за изкуствен интелект
@@ -485,6 +500,7 @@ AI platform:
   sl: platforma umetne inteligence
   sv: AI-plattform
   see: AI service, MLOps
+  broader: artificial intelligence
 
 AI tool:
   bg: AI инструменти
@@ -512,6 +528,7 @@ AI tool:
   sl: AI orodja, orodja UI
   sv: AI-verktyg
   see: AI service, artificial intelligence
+  broader: artificial intelligence
 
 training data:
   bg: данни за обучение, обучаващи данни
@@ -620,6 +637,7 @@ fine-tuning:
   sl: fino uglaševanje, fine-tuning
   sv: finjustering, fine-tuning
   see: model training, language model
+  broader: model training
 
 inference:
   bg: инференция, извод на модел
@@ -674,6 +692,7 @@ natural language processing:
   sl: obdelava naravnega jezika, jezikovne tehnologije, NLP
   sv: naturlig språkbehandling, språkteknologi, NLP, språkbehandling
   see: language model, text mining, machine translation, speech recognition
+  broader: artificial intelligence
 
 machine translation:
   bg: машинен превод, автоматичен превод, преводач онлайн, онлайн преводач
@@ -701,6 +720,7 @@ machine translation:
   sl: strojno prevajanje, strojni prevod, prevajalnik, spletni prevajalnik
   sv: maskinöversättning, automatisk översättning, översättningsmaskin
   see: translation, natural language processing, DeepL, Google Translate
+  broader: translation
 
 DeepL:
   bg: DeepL
@@ -728,6 +748,7 @@ DeepL:
   sl: DeepL
   sv: DeepL
   see: machine translation
+  broader: machine translation
 
 Google Translate:
   bg: Google преводач, Google Translate
@@ -755,6 +776,7 @@ Google Translate:
   sl: Google prevajalnik, Google Translate
   sv: Google Translate
   see: machine translation
+  broader: machine translation
 
 translation:
   bg: превод, преводач, превеждам, превеждане
@@ -809,6 +831,7 @@ speech recognition:
   sl: prepoznavanje govora, razpoznavanje govora, pretvorba govora, narekovanje, speech to text
   sv: taligenkänning, röstigenkänning, tal till text, diktering, speech-to-text
   see: transcription, speech synthesis, natural language processing
+  broader: natural language processing
 
 speech synthesis:
   bg: синтез на реч, текст в реч, TTS, четене на текст
@@ -836,6 +859,7 @@ speech synthesis:
   sl: sinteza govora, text to speech, TTS, bralnik besedila
   sv: talsyntes, text till tal, text-to-speech, uppläsning, läsa upp text
   see: speech recognition, natural language processing
+  broader: natural language processing
 
 text recognition:
   bg: оптично разпознаване на символи, разпознаване на текст, OCR, сканиране на текст
@@ -890,6 +914,7 @@ handwriting recognition:
   sl: prepoznavanje rokopisa
   sv: handskriftsigenkänning
   see: text recognition
+  broader: text recognition
 
 image recognition:
   bg: разпознаване на изображения, класификация на изображения
@@ -917,6 +942,7 @@ image recognition:
   sl: prepoznavanje slik, razvrščanje slik, prepoznava slik
   sv: bildigenkänning, bildklassificering, känna igen bilder
   see: computer vision, object detection, face recognition, image processing
+  broader: computer vision
 
 computer vision:
   bg: компютърно зрение, машинно зрение
@@ -944,6 +970,7 @@ computer vision:
   sl: računalniški vid, strojni vid, computer vision
   sv: datorseende, maskinseende, computer vision
   see: image recognition, image processing, video analysis
+  broader: artificial intelligence
 
 image processing:
   bg: обработка на изображения
@@ -998,6 +1025,7 @@ image analysis:
   sl: analiza slik
   sv: bildanalys
   see: image processing, image recognition
+  broader: image processing
 
 face recognition:
   bg: лицево разпознаване, разпознаване на лица
@@ -1025,6 +1053,7 @@ face recognition:
   sl: prepoznavanje obrazov, prepoznava obraza
   sv: ansiktsigenkänning, känna igen ansikten
   see: biometrics, image recognition
+  broader: image recognition
 
 object detection:
   bg: откриване на обекти, разпознаване на обекти
@@ -1052,6 +1081,7 @@ object detection:
   sl: zaznavanje predmetov, prepoznavanje predmetov
   sv: objektigenkänning, objektdetektering
   see: image recognition, computer vision
+  broader: computer vision
 
 number plate recognition:
   bg: разпознаване на регистрационни номера
@@ -1079,6 +1109,7 @@ number plate recognition:
   sl: prepoznavanje registrskih tablic, prepoznava tablic, ANPR
   sv: registreringsskyltavläsning, nummerplåtsigenkänning, ANPR
   see: text recognition, object detection, video surveillance, number plate camera
+  broader: image recognition
 
 video analysis:
   bg: видеоанализ, анализ на видео
@@ -1106,6 +1137,7 @@ video analysis:
   sl: analiza videoposnetkov, videoanaliza
   sv: videoanalys
   see: computer vision, video surveillance, object detection
+  broader: computer vision
 
 image generation:
   bg: генериране на изображения, AI снимки, генератор на изображения
@@ -1133,6 +1165,7 @@ image generation:
   sl: ustvarjanje slik, generiranje slik, generator slik, AI slike
   sv: bildgenerering, skapa bilder, AI-bilder, bildgenerator
   see: generative AI, deepfake
+  broader: generative AI
 
 deepfake:
   bg: дийпфейк, дълбок фалшификат, deepfake, фалшиво видео
@@ -1187,6 +1220,7 @@ automatic summarisation:
   sl: samodejno povzemanje, povzemanje besedil, povzeti besedilo
   sv: automatisk sammanfattning, textsammanfattning, sammanfatta
   see: natural language processing, text mining, text summary
+  broader: natural language processing
 
 text summary:
   bg: резюме
@@ -1241,6 +1275,7 @@ text mining:
   sl: analiza besedil, besedilno rudarjenje
   sv: textanalys, textutvinning, text mining
   see: natural language processing, data mining, sentiment analysis
+  broader: natural language processing
 
 sentiment analysis:
   bg: анализ на настроенията, анализ на мнения
@@ -1268,6 +1303,7 @@ sentiment analysis:
   sl: analiza sentimenta, analiza razpoloženja, analiza mnenj
   sv: sentimentanalys, attitydanalys
   see: text mining, natural language processing
+  broader: text mining
 
 entity recognition:
   bg: разпознаване на именувани обекти, разпознаване на имена
@@ -1295,6 +1331,7 @@ entity recognition:
   sl: prepoznavanje imenskih entitet
   sv: namnigenkänning, entitetsigenkänning
   see: text mining, natural language processing
+  broader: natural language processing
 
 data classification:
   bg: автоматична класификация
@@ -1349,6 +1386,7 @@ text classification:
   sl: razvrščanje besedil
   sv: textklassificering
   see: data classification, text mining
+  broader: text mining
 
 language detection:
   bg: разпознаване на език, определяне на език
@@ -1376,6 +1414,7 @@ language detection:
   sl: zaznavanje jezika, prepoznavanje jezika
   sv: språkdetektering, språkidentifiering
   see: natural language processing, machine translation
+  broader: natural language processing
 
 search engine:
   bg: търсачка, търсеща машина, търсене в интернет
@@ -1430,6 +1469,7 @@ full-text search:
   sl: iskanje po celotnem besedilu
   sv: fritextsökning, fritextsök
   see: search engine, search index, document search
+  broader: search engine
 
 semantic search:
   bg: семантично търсене, смислово търсене
@@ -1457,6 +1497,7 @@ semantic search:
   sl: semantično iskanje
   sv: semantisk sökning, smart sökning
   see: search engine, retrieval-augmented generation, text embedding, vector database
+  broader: search engine
 
 retrieval-augmented generation:
   bg: генериране с извличане на информация, RAG
@@ -1565,6 +1606,7 @@ knowledge graph:
   sl: graf znanja
   sv: kunskapsgraf
   see: ontology, knowledge base
+  broader: knowledge base
 
 ontology:
   bg: онтология
@@ -1646,6 +1688,7 @@ term base:
   sl: terminološka zbirka
   sv: termbank
   see: terminology, dictionary
+  broader: terminology
 
 dictionary:
   bg: речник, речници, тълковен речник
@@ -1700,6 +1743,7 @@ glossary:
   sl: glosar
   sv: ordlista
   see: dictionary, terminology, controlled vocabulary
+  broader: dictionary
 
 text corpus:
   bg: езиков корпус, текстов корпус
@@ -1970,6 +2014,7 @@ wiki:
   sl: wiki
   sv: wiki
   see: knowledge base, collaboration software
+  broader: knowledge base
 
 expert system:
   bg: експертна система
@@ -1997,6 +2042,7 @@ expert system:
   sl: ekspertni sistem
   sv: expertsystem
   see: decision support, artificial intelligence
+  broader: artificial intelligence
 
 decision support:
   bg: подпомагане вземането на решения
@@ -2159,6 +2205,7 @@ business intelligence:
   sl: poslovna inteligenca, poslovna analitika, poslovno obveščanje
   sv: business intelligence, beslutsanalys, affärsanalys, BI-verktyg, ?BI
   see: data analysis, dashboard, reporting, Power BI
+  broader: data analysis
 
 Power BI:
   bg: Power BI
@@ -2186,6 +2233,7 @@ Power BI:
   sl: Power BI
   sv: Power BI
   see: business intelligence, dashboard
+  broader: business intelligence
 
 big data:
   bg: големи данни, големи масиви от данни, big data
@@ -2240,6 +2288,7 @@ data mining:
   sl: podatkovno rudarjenje, rudarjenje podatkov, data mining
   sv: datautvinning, data mining
   see: data analysis, text mining
+  broader: data analysis
 
 prediction:
   bg: предсказване, прогноза, прогнозиране
@@ -2294,6 +2343,7 @@ predictive analytics:
   sl: napovedna analitika
   sv: prediktiv analys
   see: prediction, data analysis, machine learning
+  broader: data analysis
 
 time series:
   bg: времеви ред, времеви редове, динамичен ред
@@ -2402,6 +2452,7 @@ cluster analysis:
   sl: analiza skupin, gručenje, razvrščanje v skupine
   sv: klusteranalys, klustring
   see: data classification, data mining
+  broader: data analysis
 
 graph analysis:
   bg: анализ на графи, мрежов анализ
@@ -2429,6 +2480,7 @@ graph analysis:
   sl: analiza grafov, analiza omrežij
   sv: grafanalys, nätverksanalys
   see: knowledge graph, data analysis
+  broader: data analysis
 
 algorithm:
   bg: алгоритъм, алгоритми
@@ -2645,6 +2697,7 @@ dashboard:
   sl: nadzorna plošča, kontrolna plošča, dashboard, plošča kazalnikov
   sv: instrumentpanel, dashboard, översiktspanel, cockpit
   see: visualisation, business intelligence, reporting, admin panel
+  broader: visualisation
 
 chart:
   bg: графика, диаграма
@@ -2672,6 +2725,7 @@ chart:
   sl: grafikon, diagram, graf
   sv: diagram, graf
   see: visualisation, infographic
+  broader: visualisation
 
 infographic:
   bg: инфографика
@@ -2699,6 +2753,7 @@ infographic:
   sl: infografika
   sv: infografik
   see: chart, visualisation
+  broader: visualisation
 
 reporting:
   bg: докладване
@@ -2969,6 +3024,7 @@ federated learning:
   sl: federativno učenje, zvezno učenje
   sv: federerad inlärning, federerad maskininlärning
   see: machine learning, privacy-enhancing technology
+  broader: machine learning
 
 reinforcement learning:
   bg: обучение с утвърждение, обучение с подсилване
@@ -2996,6 +3052,7 @@ reinforcement learning:
   sl: spodbujevano učenje, okrepitveno učenje
   sv: förstärkningsinlärning, förstärkt inlärning
   see: machine learning
+  broader: machine learning
 
 explainable AI:
   bg: обясним изкуствен интелект, обяснимост
@@ -3023,6 +3080,7 @@ explainable AI:
   sl: razložljiva umetna inteligenca, razložljivost
   sv: förklarbar AI, förklarbarhet
   see: trustworthy AI, algorithm
+  broader: artificial intelligence
 
 trustworthy AI:
   bg: надежден изкуствен интелект
@@ -3050,6 +3108,7 @@ trustworthy AI:
   sl: zaupanja vredna umetna inteligenca
   sv: tillförlitlig AI, ansvarsfull AI
   see: AI regulation, explainable AI, artificial intelligence, AI ethics
+  broader: artificial intelligence
 
 AI ethics:
   bg: етика на изкуствения интелект
@@ -3104,6 +3163,7 @@ customer analysis:
   sl: analiza strank
   sv: kundanalys
   see: data analysis, recommendation system, consumer behaviour
+  broader: data analysis
 
 consumer behaviour:
   bg: поведение на потребителите
@@ -3158,6 +3218,7 @@ web analytics:
   sl: spletna analitika, statistika obiska
   sv: webbanalys, webbstatistik, besöksstatistik
   see: data analysis, website visits, Google Analytics, Matomo, cookie, page views
+  broader: data analysis
 
 Google Analytics:
   bg: Google Analytics
@@ -3185,6 +3246,7 @@ Google Analytics:
   sl: Google Analytics
   sv: Google Analytics
   see: web analytics
+  broader: web analytics
 
 Matomo:
   bg: Matomo
@@ -3212,6 +3274,7 @@ Matomo:
   sl: Matomo
   sv: Matomo
   see: web analytics
+  broader: web analytics
 
 media monitoring:
   bg: медиен мониторинг
@@ -3266,6 +3329,7 @@ social media monitoring:
   sl: spremljanje družbenih omrežij
   sv: bevakning av sociala medier
   see: media monitoring, social media
+  broader: media monitoring
 
 press review:
   bg: преглед на печата
@@ -3293,6 +3357,7 @@ press review:
   sl: pregled tiska
   sv: pressklipp
   see: media monitoring, news
+  broader: media monitoring
 
 emotion recognition:
   bg: разпознаване на емоции
@@ -3347,6 +3412,7 @@ gesture recognition:
   sl: prepoznavanje kretenj
   sv: gestigenkänning
   see: computer vision, motion capture
+  broader: computer vision
 
 motion capture:
   bg: заснемане на движение
@@ -3428,6 +3494,7 @@ data cleaning:
   sl: čiščenje podatkov
   sv: datatvätt, datarensning, tvätta data, rensa data, data cleaning
   see: data quality, data processing, data preparation
+  broader: data preparation
 
 data preparation:
   bg: подготовка на данни
@@ -3455,6 +3522,7 @@ data preparation:
   sl: priprava podatkov
   sv: dataförberedelse
   see: data cleaning, data processing
+  broader: data processing
 
 data enrichment:
   bg: обогатяване на данни
@@ -3482,6 +3550,7 @@ data enrichment:
   sl: obogatitev podatkov, bogatenje podatkov
   sv: databerikning
   see: data cleaning, data processing, record linkage
+  broader: data preparation
 
 real-time analytics:
   bg: анализ в реално време
@@ -3509,6 +3578,7 @@ real-time analytics:
   sl: analiza v realnem času, sprotna analiza
   sv: realtidsanalys
   see: data analysis, real-time data
+  broader: data analysis
 
 photo:
   bg: снимка, фотография, фото
@@ -3536,6 +3606,7 @@ photo:
   sl: fotografija, foto, posnetek
   sv: foto, fotografi, fotografera
   see: image processing, video, picture, photo archive
+  broader: picture
 
 picture:
   bg: изображение, картинка, изображения
@@ -3644,6 +3715,7 @@ coding assistant:
   sl: pomočnik za programiranje
   sv: kodassistent, AI-kodning
   see: generative AI, AI agent, GitHub Copilot, code generation, Copilot
+  broader: AI tool
 
 GitHub Copilot:
   bg: GitHub Copilot
@@ -3671,6 +3743,7 @@ GitHub Copilot:
   sl: GitHub Copilot
   sv: GitHub Copilot
   see: coding assistant, Copilot
+  broader: coding assistant
 
 code generation:
   bg: генериране на код
@@ -3833,6 +3906,7 @@ AI course:
   sl: usposabljanje za umetno inteligenco, tečaj umetne inteligence, AI delavnica
   sv: AI-utbildning, AI-kurs
   see: AI literacy, course
+  broader: course
 
 AI benchmark:
   bg: оценка на модели
@@ -3860,6 +3934,7 @@ AI benchmark:
   sl: vrednotenje modelov
   sv: modellutvärdering
   see: AI model, performance test, benchmark
+  broader: benchmark
 
 benchmark:
   bg: сравнителен тест
@@ -3941,6 +4016,7 @@ Jupyter:
   sl: Jupyter
   sv: Jupyter
   see: data notebook, data science
+  broader: data notebook
 
 translation memory:
   bg: преводна памет
@@ -4049,6 +4125,7 @@ easy read:
   sl: lahko branje
   sv: lättläst, lätt svenska
   see: plain language, accessibility
+  broader: plain language
 
 keyword extraction:
   bg: извличане на ключови думи
@@ -4076,6 +4153,7 @@ keyword extraction:
   sl: luščenje ključnih besed
   sv: nyckelordsextraktion
   see: text mining, data classification, subject indexing
+  broader: text mining
 
 subject indexing:
   bg: автоматично индексиране
@@ -4238,6 +4316,7 @@ AI research:
   sl: raziskave umetne inteligence
   sv: AI-forskning
   see: artificial intelligence, AI factory
+  broader: research
 
 AI factory:
   bg: фабрика за изкуствен интелект
@@ -4292,6 +4371,7 @@ text generation:
   sl: ustvarjanje besedil, generiranje besedila, generator besedila
   sv: textgenerering, AI-texter
   see: generative AI, language model, writing assistant
+  broader: generative AI
 
 writing assistant:
   bg: асистент за писане
@@ -4373,6 +4453,7 @@ demand forecast:
   sl: napoved povpraševanja
   sv: efterfrågeprognos
   see: prediction, sales, sales forecast
+  broader: prediction
 
 sales forecast:
   bg: прогноза за продажбите
@@ -4400,6 +4481,7 @@ sales forecast:
   sl: napoved prodaje
   sv: försäljningsprognos
   see: demand forecast, sales
+  broader: prediction
 
 interpreting:
   bg: устен превод, симултанен превод, преводач на конференция, симултанен преводач

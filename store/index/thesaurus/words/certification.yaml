@@ -107,6 +107,7 @@ open standard:
   sl: odprti standard, odprti standardi
   sv: öppen standard, öppna standarder
   see: interoperability, standard, vendor lock-in
+  broader: standard
 
 audit:
   bg: одит, проверка от одитор, одитор, одитирам
@@ -161,6 +162,7 @@ audit report:
   sl: revizijsko poročilo
   sv: granskningsrapport
   see: audit, report
+  broader: report
 
 security audit:
   bg: одит на сигурността, одит на информационната сигурност
@@ -188,6 +190,7 @@ security audit:
   sl: varnostni pregled, varnostna revizija
   sv: säkerhetsrevision, säkerhetsgranskning
   see: audit, penetration test, ISO 27001, IT audit
+  broader: audit
 
 IT audit:
   bg: ИТ одит
@@ -215,6 +218,7 @@ IT audit:
   sl: revizija informacijskih sistemov
   sv: it-revision
   see: security audit, audit
+  broader: audit
 
 ISO 27001:
   bg: ISO 27001, 27001, сертификат ISO 27001
@@ -242,6 +246,7 @@ ISO 27001:
   sl: ISO 27001, 27001, certifikat ISO 27001
   sv: ISO 27001, ISO 27001-certifiering, ISO27001
   see: information security management system, security audit, cloud security certification
+  broader: information security management system
 
 information security management system:
   bg: система за управление на сигурността на информацията, СУСИ
@@ -296,6 +301,7 @@ cloud security certification:
   sl: certificiranje storitev v oblaku
   sv: certifiering av molntjänster
   see: ISO 27001, C5, SecNumCloud, EUCS, cloud security, Gaia-X label, CSA STAR, Esquema Nacional de Seguridad
+  broader: certification
 
 EUCS:
   bg: EUCS
@@ -323,6 +329,7 @@ EUCS:
   sl: EUCS
   sv: EUCS
   see: cloud security certification
+  broader: cloud security certification
 
 C5:
   bg: C5
@@ -350,6 +357,7 @@ C5:
   sl: C5
   sv: C5
   see: cloud security certification, BSI
+  broader: cloud security certification
 
 SecNumCloud:
   bg: SecNumCloud
@@ -377,6 +385,7 @@ SecNumCloud:
   sl: SecNumCloud
   sv: SecNumCloud
   see: cloud security certification, ANSSI, sovereign cloud
+  broader: cloud security certification
 
 CSA STAR:
   bg: CSA STAR
@@ -404,6 +413,7 @@ CSA STAR:
   sl: CSA STAR
   sv: CSA STAR
   see: cloud security certification
+  broader: cloud security certification
 
 Esquema Nacional de Seguridad:
   bg: Esquema Nacional de Seguridad
@@ -431,6 +441,7 @@ Esquema Nacional de Seguridad:
   sl: Esquema Nacional de Seguridad
   sv: Esquema Nacional de Seguridad
   see: cloud security certification, IT baseline protection
+  broader: cybersecurity framework
 
 IT baseline protection:
   bg: минимални мерки за сигурност, базова защита
@@ -485,6 +496,7 @@ IT-Grundschutz:
   sl: IT-Grundschutz
   sv: IT-Grundschutz
   see: IT baseline protection, BSI, ISO 27001
+  broader: IT baseline protection
 
 SOC 2 report:
   bg: SOC 2
@@ -512,6 +524,7 @@ SOC 2 report:
   sl: SOC 2
   sv: SOC 2
   see: audit, ISO 27001, ISAE 3402
+  broader: audit report
 
 ISAE 3402:
   bg: ISAE 3402
@@ -539,6 +552,7 @@ ISAE 3402:
   sl: ISAE 3402
   sv: ISAE 3402
   see: SOC 2 report, audit
+  broader: audit report
 
 common criteria:
   bg: общи критерии, Common Criteria
@@ -566,6 +580,7 @@ common criteria:
   sl: Common Criteria, skupna merila
   sv: Common Criteria
   see: certification, hardware security module, EUCC, product certification
+  broader: product certification
 
 EUCC:
   bg: EUCC
@@ -593,6 +608,7 @@ EUCC:
   sl: EUCC
   sv: EUCC
   see: common criteria, EUCS
+  broader: common criteria
 
 product certification:
   bg: сертифициране на продукти
@@ -620,6 +636,7 @@ product certification:
   sl: certificiranje proizvodov
   sv: produktcertifiering
   see: common criteria, certification, conformity assessment, quality label
+  broader: certification
 
 payment card security:
   bg: сигурност на картови плащания
@@ -674,6 +691,7 @@ PCI DSS:
   sl: PCI DSS, PCI
   sv: PCI DSS
   see: payment card security, payment card, security audit
+  broader: payment card security
 
 Gaia-X:
   bg: Gaia-X
@@ -701,6 +719,7 @@ Gaia-X:
   sl: Gaia-X
   sv: Gaia-X
   see: data space, Gaia-X label, self-description, European data infrastructure
+  broader: European data infrastructure
 
 European data infrastructure:
   bg: европейска инфраструктура за данни
@@ -755,6 +774,7 @@ Gaia-X label:
   sl: oznaka Gaia-X, skladnost z Gaia-X
   sv: Gaia-X-märkning, Gaia-X-efterlevnad
   see: Gaia-X, certification, sovereign cloud
+  broader: certification
 
 self-description:
   bg: самоописание
@@ -782,6 +802,7 @@ self-description:
   sl: samoopis
   sv: självbeskrivning
   see: Gaia-X, verifiable credential, metadata, service description
+  broader: service description
 
 service description:
   bg: описание на услугата
@@ -863,6 +884,7 @@ eIDAS:
   sl: eIDAS
   sv: eIDAS
   see: trust service, electronic signature, digital identity
+  broader: EU regulation
 
 trust framework:
   bg: рамка за доверие
@@ -1160,6 +1182,7 @@ corporate governance:
   sl: korporativno upravljanje, upravljanje podjetij
   sv: bolagsstyrning
   see: governance, company
+  broader: governance
 
 data governance:
   bg: управление на данните
@@ -1187,6 +1210,7 @@ data governance:
   sl: upravljanje podatkov, upravljanje s podatki, data governance
   sv: datastyrning, dataförvaltning, data governance
   see: data quality, governance, data management, data strategy, Data Governance Act
+  broader: governance
 
 quality label:
   bg: знак за качество, маркировка за качество
@@ -1268,6 +1292,7 @@ data sovereignty:
   sl: suverenost podatkov, podatkovna suverenost
   sv: datasuveränitet, kontroll över data, rådighet över data
   see: digital sovereignty, data residency, data space, data ownership
+  broader: digital sovereignty
 
 data residency:
   bg: местоположение на данните
@@ -1322,6 +1347,7 @@ data storage in the EU:
   sl: hramba podatkov v EU, strežniki v EU
   sv: datalagring inom EU, data inom EU
   see: data residency, European provider, data sovereignty
+  broader: data residency
 
 European provider:
   bg: европейски доставчик, доставчик от ЕС, европейска компания
@@ -1484,6 +1510,7 @@ ISO 9001:
   sl: ISO 9001
   sv: ISO 9001
   see: quality control, certification, quality certification, quality management
+  broader: quality certification
 
 quality certification:
   bg: сертификат за качество
@@ -1511,6 +1538,7 @@ quality certification:
   sl: certifikat kakovosti
   sv: kvalitetscertifiering
   see: ISO 9001, quality management, quality label
+  broader: certification
 
 environmental management system:
   bg: система за управление на околната среда
@@ -1565,6 +1593,7 @@ ISO 14001:
   sl: ISO 14001, ISO14001
   sv: ISO 14001, ISO14001
   see: environmental management system, EMAS
+  broader: environmental management system
 
 EMAS:
   bg: EMAS
@@ -1592,6 +1621,7 @@ EMAS:
   sl: EMAS
   sv: EMAS
   see: environmental management system, ISO 14001
+  broader: environmental management system
 
 data protection certification:
   bg: сертифициране за защита на данните
@@ -1619,6 +1649,7 @@ data protection certification:
   sl: certifikat za varstvo podatkov
   sv: dataskyddscertifiering, GDPR-certifiering
   see: data protection, GDPR, certification, ISO 27701
+  broader: certification
 
 ISO 27701:
   bg: ISO 27701
@@ -1646,6 +1677,7 @@ ISO 27701:
   sl: ISO 27701
   sv: ISO 27701
   see: data protection certification, ISO 27001
+  broader: data protection certification
 
 health data hosting certification:
   bg: сертифициран хостинг на здравни данни
@@ -1673,6 +1705,7 @@ health data hosting certification:
   sl: certificirano gostovanje zdravstvenih podatkov
   sv: certifierad lagring av hälsodata
   see: health data, cloud security certification
+  broader: certification
 
 automotive information security:
   bg: TISAX, информационна сигурност в автомобилната индустрия
@@ -1754,6 +1787,7 @@ EU Cloud Code of Conduct:
   sl: EU Cloud Code of Conduct
   sv: EU Cloud Code of Conduct
   see: code of conduct, GDPR, data protection certification
+  broader: code of conduct
 
 guideline:
   bg: насоки, ръководство, указания, препоръки
@@ -1835,6 +1869,7 @@ service level agreement:
   sl: sporazum o ravni storitev, pogodba o ravni storitev, SLA, raven storitev
   sv: servicenivåavtal, tjänstenivåavtal, SLA, SLA-avtal
   see: availability, contract
+  broader: contract
 
 testing laboratory:
   bg: изпитвателна лаборатория
@@ -1862,6 +1897,7 @@ testing laboratory:
   sl: preskusni laboratorij
   sv: provningslaboratorium, provlaboratorium, testlabb, provningslaboratorier, provlaboratorier
   see: accreditation, conformity assessment, product testing
+  broader: laboratory
 
 product testing:
   bg: изпитване на продукти
@@ -1997,6 +2033,7 @@ data centre certification:
   sl: certificiranje podatkovnih centrov
   sv: certifiering av datacenter
   see: data centre, certification, EN 50600, Tier III, Tier IV
+  broader: certification
 
 EN 50600:
   bg: EN 50600
@@ -2024,6 +2061,7 @@ EN 50600:
   sl: EN 50600
   sv: EN 50600
   see: data centre certification, data centre
+  broader: data centre certification
 
 Tier III:
   bg: Tier III, Tier 3
@@ -2051,6 +2089,7 @@ Tier III:
   sl: Tier III, Tier 3
   sv: Tier III, Tier 3
   see: data centre certification, data centre, Tier IV
+  broader: data centre certification
 
 Tier IV:
   bg: Tier IV, Tier 4
@@ -2078,6 +2117,7 @@ Tier IV:
   sl: Tier IV, Tier 4
   sv: Tier IV, Tier 4
   see: data centre certification, data centre, Tier III
+  broader: data centre certification
 
 standardisation body:
   bg: организация за стандартизация
@@ -2132,6 +2172,7 @@ ISO:
   sl: ISO
   sv: ISO
   see: standardisation body, standard
+  broader: standardisation body
 
 cloud privacy standard:
   bg: ISO 27018
@@ -2159,6 +2200,7 @@ cloud privacy standard:
   sl: ISO 27018
   sv: ISO 27018
   see: ISO 27001, cloud security certification, data protection certification, ISO 27017
+  broader: cloud security certification
 
 ISO 27017:
   bg: ISO 27017
@@ -2186,6 +2228,7 @@ ISO 27017:
   sl: ISO 27017
   sv: ISO 27017
   see: cloud privacy standard, ISO 27001, cloud security certification
+  broader: cloud security certification
 
 cybersecurity framework:
   bg: рамка за киберсигурност
@@ -2240,6 +2283,7 @@ NIST:
   sl: NIST
   sv: NIST
   see: cybersecurity framework
+  broader: cybersecurity framework
 
 provider switching:
   bg: смяна на доставчик, смяна на доставчика на облачни услуги
@@ -2375,6 +2419,7 @@ satisfaction survey:
   sl: anketa o zadovoljstvu
   sv: nöjdhetsundersökning, brukarundersökning
   see: customer satisfaction, survey
+  broader: survey
 
 ranking:
   bg: класация, ранглиста, класиране
@@ -2591,6 +2636,7 @@ conformance test:
   sl: preskus skladnosti
   sv: konformitetstest
   see: interoperability, conformity assessment, validation
+  broader: conformity assessment
 
 validation:
   bg: валидатор, валидиране
@@ -2645,6 +2691,7 @@ type approval:
   sl: homologacija, odobritev tipa
   sv: typgodkännande
   see: conformity assessment, vehicle registration
+  broader: conformity assessment
 
 green building certification:
   bg: сертифициране на сгради
@@ -2672,6 +2719,7 @@ green building certification:
   sl: certificiranje stavb
   sv: miljöcertifierad byggnad
   see: sustainable building, eco-label, LEED, BREEAM, construction
+  broader: certification
 
 sustainable building:
   bg: зелена сграда
@@ -2726,6 +2774,7 @@ LEED:
   sl: LEED
   sv: LEED
   see: green building certification, BREEAM
+  broader: green building certification
 
 BREEAM:
   bg: BREEAM
@@ -2753,6 +2802,7 @@ BREEAM:
   sl: BREEAM
   sv: BREEAM
   see: green building certification, LEED
+  broader: green building certification
 
 corporate social responsibility:
   bg: корпоративна социална отговорност, КСО, социална отговорност
@@ -2834,6 +2884,7 @@ ITIL:
   sl: ITIL
   sv: ITIL
   see: IT service management, ISO 20000
+  broader: IT service management
 
 ISO 20000:
   bg: ISO 20000
@@ -2861,6 +2912,7 @@ ISO 20000:
   sl: ISO 20000
   sv: ISO 20000
   see: IT service management, ITIL
+  broader: IT service management
 
 supplier assessment:
   bg: оценка на доставчици, квалификация на доставчици
@@ -2915,6 +2967,7 @@ transparency report:
   sl: poročilo o preglednosti
   sv: transparensrapport, insynsrapport
   see: transparency, Digital Services Act
+  broader: report
 
 strategic autonomy:
   bg: стратегическа автономия
@@ -2969,6 +3022,7 @@ technological independence:
   sl: tehnološka neodvisnost
   sv: teknisk suveränitet
   see: strategic autonomy, digital sovereignty
+  broader: digital sovereignty
 
 age rating:
   bg: възрастова категория, възрастово ограничение
@@ -3104,6 +3158,7 @@ compliance software:
   sl: programska oprema za skladnost
   sv: complianceverktyg
   see: compliance, risk management, compliance management, GRC
+  broader: business software
 
 compliance management:
   bg: управление на съответствието
@@ -3131,6 +3186,7 @@ compliance management:
   sl: upravljanje skladnosti
   sv: efterlevnadshantering
   see: compliance software, compliance, risk management, GRC
+  broader: compliance
 
 GRC:
   bg: GRC
@@ -3158,6 +3214,7 @@ GRC:
   sl: GRC
   sv: GRC
   see: compliance management, compliance software, risk management, governance
+  broader: compliance management
 
 fair trade:
   bg: справедлива търговия
@@ -3428,6 +3485,7 @@ repository certification:
   sl: certificiran repozitorij
   sv: certifierat datarepositorium
   see: data repository, FAIR data, CoreTrustSeal
+  broader: certification
 
 CoreTrustSeal:
   bg: CoreTrustSeal
@@ -3455,6 +3513,7 @@ CoreTrustSeal:
   sl: CoreTrustSeal
   sv: CoreTrustSeal
   see: repository certification, data repository
+  broader: repository certification
 
 interoperability framework:
   bg: рамка за оперативна съвместимост
@@ -3509,6 +3568,7 @@ product test:
   sl: test izdelkov, primerjalni test izdelkov
   sv: produkttest, konsumenttest
   see: testing laboratory, consumer protection
+  broader: product testing
 
 occupational safety management:
   bg: система за здраве и безопасност при работа
@@ -3536,6 +3596,7 @@ occupational safety management:
   sl: vodenje varnosti pri delu
   sv: arbetsmiljöledning
   see: occupational health, certification, ISO 45001
+  broader: occupational health
 
 ISO 45001:
   bg: ISO 45001
@@ -3563,6 +3624,7 @@ ISO 45001:
   sl: ISO 45001
   sv: ISO 45001
   see: occupational safety management
+  broader: occupational safety management
 
 business continuity certification:
   bg: ISO 22301
@@ -3590,6 +3652,7 @@ business continuity certification:
   sl: ISO 22301
   sv: ISO 22301
   see: business continuity, certification
+  broader: certification
 
 good manufacturing practice:
   bg: добра производствена практика, GMP
@@ -3644,6 +3707,7 @@ International Data Spaces:
   sl: International Data Spaces, IDSA
   sv: International Data Spaces, IDSA
   see: data space, data space connector, Gaia-X
+  broader: data space
 
 IT security label:
   bg: етикет за киберсигурност
@@ -3671,6 +3735,7 @@ IT security label:
   sl: oznaka kibernetske varnosti
   sv: cybersäkerhetsmärkning
   see: common criteria, quality label, cybersecurity
+  broader: quality label
 
 forest certification:
   bg: сертифициране на гори
@@ -3698,6 +3763,7 @@ forest certification:
   sl: certificiranje gozdov
   sv: skogscertifiering
   see: forestry, eco-label, FSC, PEFC, wood
+  broader: certification
 
 FSC:
   bg: FSC
@@ -3725,6 +3791,7 @@ FSC:
   sl: FSC
   sv: FSC
   see: forest certification, PEFC
+  broader: forest certification
 
 PEFC:
   bg: PEFC
@@ -3752,6 +3819,7 @@ PEFC:
   sl: PEFC
   sv: PEFC
   see: forest certification, FSC
+  broader: forest certification
 
 food safety certification:
   bg: сертификат за безопасност на храните
@@ -3779,6 +3847,7 @@ food safety certification:
   sl: certifikat za živila
   sv: livsmedelscertifiering
   see: food safety, certification, HACCP, ISO 22000
+  broader: certification
 
 HACCP:
   bg: HACCP
@@ -3806,6 +3875,7 @@ HACCP:
   sl: HACCP
   sv: HACCP
   see: food safety certification, food safety
+  broader: food safety certification
 
 ISO 22000:
   bg: ISO 22000
@@ -3833,3 +3903,4 @@ ISO 22000:
   sl: ISO 22000
   sv: ISO 22000
   see: food safety certification, food safety
+  broader: food safety certification

@@ -80,6 +80,7 @@ hyperscaler:
   sl: hyperscaler
   sv: hyperscaler
   see: cloud provider
+  broader: cloud provider
 
 AWS:
   bg: AWS, Amazon Web Services
@@ -107,6 +108,7 @@ AWS:
   sl: AWS, Amazon Web Services
   sv: AWS, Amazon Web Services
   see: cloud provider
+  broader: cloud provider
 
 Microsoft Azure:
   bg: Microsoft Azure, ?Azure
@@ -134,6 +136,7 @@ Microsoft Azure:
   sl: Microsoft Azure, ?Azure
   sv: Microsoft Azure, ?Azure
   see: cloud provider
+  broader: cloud provider
 
 public cloud:
   bg: публичен облак, public cloud
@@ -161,6 +164,7 @@ public cloud:
   sl: javni oblak, public cloud
   sv: publikt moln, publika moln, public cloud
   see: cloud computing, private cloud, hybrid cloud
+  broader: cloud computing
 
 private cloud:
   bg: частен облак, private cloud, собствен облак
@@ -188,6 +192,7 @@ private cloud:
   sl: zasebni oblak, private cloud, lasten oblak
   sv: privat moln, privata moln, private cloud, eget moln
   see: cloud computing, hybrid cloud, on premises
+  broader: cloud computing
 
 hybrid cloud:
   bg: хибриден облак
@@ -215,6 +220,7 @@ hybrid cloud:
   sl: hibridni oblak, hybrid cloud
   sv: hybridmoln, hybrida moln, hybrid cloud
   see: cloud computing, multicloud, private cloud
+  broader: cloud computing
 
 multicloud:
   bg: мултиоблак, мултиклауд
@@ -242,6 +248,7 @@ multicloud:
   sl: večoblačno okolje, multicloud
   sv: multimoln, multicloud
   see: hybrid cloud, cloud computing
+  broader: cloud computing
 
 sovereign cloud:
   bg: суверенен облак, европейски облак
@@ -269,6 +276,7 @@ sovereign cloud:
   sl: suvereni oblak, evropski oblak
   sv: suverän molntjänst, suveränt moln, europeiskt moln, sovereign cloud
   see: cloud computing, digital sovereignty, government cloud
+  broader: cloud computing
 
 government cloud:
   bg: държавен облак
@@ -296,6 +304,7 @@ government cloud:
   sl: državni oblak
   sv: statligt moln
   see: sovereign cloud, e-government
+  broader: cloud computing
 
 digital sovereignty:
   bg: цифров суверенитет, дигитален суверенитет, дигитална независимост
@@ -377,6 +386,7 @@ infrastructure as a service:
   sl: infrastruktura kot storitev, IaaS
   sv: infrastruktur som tjänst, IaaS, molninfrastruktur
   see: cloud computing, virtual machine, server
+  broader: cloud computing
 
 platform as a service:
   bg: платформа като услуга, PaaS
@@ -404,6 +414,7 @@ platform as a service:
   sl: platforma kot storitev, PaaS
   sv: plattform som tjänst, PaaS
   see: cloud computing, serverless computing, container orchestration
+  broader: cloud computing
 
 software as a service:
   bg: софтуер като услуга, SaaS, софтуер в облака, облачен софтуер
@@ -431,6 +442,7 @@ software as a service:
   sl: programska oprema kot storitev, SaaS, program v oblaku, oblačna programska oprema
   sv: programvara som tjänst, SaaS, molnprogram, hyra program, SaaS-tjänst, onlineprogram
   see: software, cloud computing, business software
+  broader: cloud computing
 
 serverless computing:
   bg: безсървърни изчисления, функция като услуга, FaaS, serverless
@@ -458,6 +470,7 @@ serverless computing:
   sl: brezstrežniško računalništvo, serverless, FaaS
   sv: serverlös, serverless, FaaS
   see: platform as a service, cloud computing
+  broader: cloud computing
 
 server:
   bg: сървър, сървъри, сървърен, server, сървърни
@@ -512,6 +525,7 @@ dedicated server:
   sl: namenski strežnik, fizični strežnik, bare metal, fizični server
   sv: dedikerad server, fysisk server, bare metal
   see: server, hosting, colocation
+  broader: server
 
 virtual machine:
   bg: виртуална машина, виртуален сървър, VM, VPS, виртуални сървъри, виртуалка
@@ -539,6 +553,7 @@ virtual machine:
   sl: navidezni stroj, virtualni strežnik, VM, VPS, virtualka, virtualni stroj, navidezni strežnik
   sv: virtuell maskin, virtuell server, VM, VPS, virtuella servrar, VPS-server, molnserver
   see: infrastructure as a service, server, virtualization
+  broader: server
 
 virtualization:
   bg: виртуализация
@@ -593,6 +608,7 @@ hypervisor:
   sl: hipervizor
   sv: hypervisor
   see: virtualization
+  broader: virtualization
 
 VMware:
   bg: VMware
@@ -620,6 +636,7 @@ VMware:
   sl: VMware
   sv: VMware
   see: virtualization, hypervisor, virtual machine
+  broader: virtualization
 
 Proxmox:
   bg: Proxmox
@@ -647,6 +664,7 @@ Proxmox:
   sl: Proxmox
   sv: Proxmox
   see: virtualization, hypervisor, virtual machine
+  broader: virtualization
 
 software container:
   bg: софтуерен контейнер, контейнеризация, ?контейнер
@@ -701,6 +719,7 @@ Docker:
   sl: Docker
   sv: Docker, Docker-container
   see: software container
+  broader: software container
 
 Podman:
   bg: Podman
@@ -728,6 +747,7 @@ Podman:
   sl: Podman
   sv: Podman
   see: software container
+  broader: software container
 
 container orchestration:
   bg: оркестрация на контейнери
@@ -782,6 +802,7 @@ Kubernetes:
   sl: Kubernetes, K8s
   sv: Kubernetes, K8s
   see: container orchestration, software container
+  broader: container orchestration
 
 hosting:
   bg: хостинг, хоствам, hosting
@@ -836,6 +857,7 @@ web hosting:
   sl: spletno gostovanje, gostovanje spletnih strani, gostovanje strani, web hosting
   sv: webbhotell, webbhosting, webbhotellstjänst, webhotell, webbhost
   see: hosting, website, domain name
+  broader: hosting
 
 data centre:
   bg: център за данни, дейта център, data center, дейтацентър, дата център, ЦОД
@@ -890,6 +912,7 @@ colocation:
   sl: kolokacija, gostovanje strežnikov
   sv: samlokalisering, colocation, rackplats, hyra rack, serverplats
   see: data centre, dedicated server, server rack
+  broader: hosting
 
 on premises:
   bg: локална инсталация, на място при клиента, собствен сървър, сървър във фирмата, on-premise
@@ -998,6 +1021,7 @@ processor:
   sl: procesor, CPU, procesorji
   sv: processor, CPU
   see: graphics processor, server, computing power
+  broader: computer hardware
 
 graphics processor:
   bg: графичен процесор, видеокарта, GPU, видеокарти
@@ -1025,6 +1049,7 @@ graphics processor:
   sl: grafični procesor, grafična kartica, GPU
   sv: grafikprocessor, grafikkort, GPU, grafikkortet
   see: GPU server, high-performance computing, processor, artificial intelligence, Nvidia
+  broader: computer hardware
 
 GPU server:
   bg: GPU сървър
@@ -1052,6 +1077,7 @@ GPU server:
   sl: strežnik GPU
   sv: GPU-server
   see: graphics processor, server, high-performance computing
+  broader: server
 
 Nvidia:
   bg: Nvidia
@@ -1079,6 +1105,7 @@ Nvidia:
   sl: Nvidia
   sv: Nvidia
   see: graphics processor, GPU server
+  broader: graphics processor
 
 quantum computing:
   bg: квантови изчисления, квантов компютър
@@ -1133,6 +1160,7 @@ computer:
   sl: računalnik, PC, računalniški
   sv: dator, PC, datorer
   see: computer hardware, operating system, laptop
+  broader: computer hardware
 
 laptop:
   bg: лаптоп
@@ -1160,6 +1188,7 @@ laptop:
   sl: laptop, prenosnik, prenosni računalnik
   sv: laptop, bärbar dator
   see: computer
+  broader: computer
 
 computer hardware:
   bg: хардуер, компютърна техника, ?техника, hardware
@@ -1241,6 +1270,7 @@ Linux:
   sl: Linux
   sv: Linux
   see: operating system, Ubuntu
+  broader: operating system
 
 Microsoft Windows:
   bg: Microsoft Windows, ?Windows
@@ -1268,6 +1298,7 @@ Microsoft Windows:
   sl: Microsoft Windows, ?Windows
   sv: Microsoft Windows, ?Windows
   see: operating system
+  broader: operating system
 
 macOS:
   bg: macOS
@@ -1295,6 +1326,7 @@ macOS:
   sl: macOS
   sv: macOS
   see: operating system
+  broader: operating system
 
 Ubuntu:
   bg: Ubuntu
@@ -1322,6 +1354,7 @@ Ubuntu:
   sl: Ubuntu
   sv: Ubuntu
   see: Linux, operating system
+  broader: Linux
 
 software:
   bg: софтуер, програма за компютър, ?програма, софтуерен, software, програмен продукт, софтуерни
@@ -1457,6 +1490,7 @@ Android:
   sl: Android
   sv: Android
   see: mobile app, smartphone
+  broader: operating system
 
 iOS:
   bg: iOS
@@ -1484,6 +1518,7 @@ iOS:
   sl: iOS
   sv: iOS
   see: mobile app
+  broader: operating system
 
 website:
   bg: уебсайт, интернет страница, сайт, уебстраница, уеб сайт, уеб страница
@@ -1646,6 +1681,7 @@ Git:
   sl: Git
   sv: Git
   see: code repository
+  broader: version control
 
 GitHub:
   bg: GitHub
@@ -1673,6 +1709,7 @@ GitHub:
   sl: GitHub
   sv: GitHub
   see: code repository
+  broader: code repository
 
 GitLab:
   bg: GitLab
@@ -1700,6 +1737,7 @@ GitLab:
   sl: GitLab
   sv: GitLab
   see: code repository
+  broader: code repository
 
 programming:
   bg: програмиране, програмирам, кодиране
@@ -1727,6 +1765,7 @@ programming:
   sl: programiranje, programirati, kodiranje
   sv: programmering, kodning, koda, programmera
   see: software development, source code, programming language, Python, Java
+  broader: software development
 
 programming language:
   bg: език за програмиране
@@ -1781,6 +1820,7 @@ Python:
   sl: ?Python
   sv: ?Python
   see: programming language, programming
+  broader: programming language
 
 Java:
   bg: ?Java
@@ -1808,6 +1848,7 @@ Java:
   sl: ?Java
   sv: ?Java
   see: programming language, programming
+  broader: programming language
 
 software development:
   bg: разработка на софтуер, софтуерна разработка, разработка на приложения
@@ -1862,6 +1903,7 @@ custom software:
   sl: softver po meri
   sv: skräddarsydd programvara
   see: software development
+  broader: software development
 
 software developer:
   bg: програмист, разработчик на софтуер, девелопър, разработчик, разработчици
@@ -1889,6 +1931,7 @@ software developer:
   sl: programer, razvijalec programske opreme, programerka, developer, razvijalec, razvijalci
   sv: programmerare, programvaruutvecklare, systemutvecklare, utvecklare, developer, mjukvaruutvecklare
   see: software development, programming
+  broader: IT specialist
 
 web design:
   bg: уеб дизайн
@@ -1943,6 +1986,7 @@ web development:
   sl: izdelava spletnih strani
   sv: webbutveckling, bygga hemsida, skapa hemsida
   see: web design, website builder
+  broader: software development
 
 application programming interface:
   bg: API, приложен програмен интерфейс, програмен интерфейс, API интерфейс
@@ -1997,6 +2041,7 @@ web service:
   sl: spletna storitev, spletne storitve
   sv: webbtjänst, web service
   see: application programming interface, interoperability, REST API
+  broader: application programming interface
 
 REST API:
   bg: REST API, RESTful, ?REST
@@ -2024,6 +2069,7 @@ REST API:
   sl: REST API, RESTful, ?REST
   sv: REST API, RESTful, ?REST, REST-API
   see: web service, application programming interface
+  broader: application programming interface
 
 API management:
   bg: управление на API
@@ -2078,6 +2124,7 @@ API gateway:
   sl: prehod API
   sv: API-gateway
   see: API management
+  broader: API management
 
 software library:
   bg: софтуерна библиотека, програмна библиотека
@@ -2132,6 +2179,7 @@ SDK:
   sl: SDK
   sv: SDK
   see: software library
+  broader: software library
 
 software framework:
   bg: фреймуърк
@@ -2213,6 +2261,7 @@ container registry:
   sl: container registry
   sv: container registry
   see: software container, package registry, software package
+  broader: package registry
 
 package registry:
   bg: регистър на пакети
@@ -2267,6 +2316,7 @@ microservice:
   sl: mikrostoritev, mikrostoritve
   sv: mikrotjänst, mikrotjänster
   see: software container, IT architecture
+  broader: software architecture
 
 IT architecture:
   bg: ИТ архитектура
@@ -2321,6 +2371,7 @@ software architecture:
   sl: arhitektura programske opreme
   sv: programvaruarkitektur
   see: IT architecture
+  broader: IT architecture
 
 enterprise architecture:
   bg: корпоративна архитектура
@@ -2348,6 +2399,7 @@ enterprise architecture:
   sl: poslovna arhitektura
   sv: verksamhetsarkitektur
   see: IT architecture
+  broader: IT architecture
 
 DevOps:
   bg: DevOps
@@ -2402,6 +2454,7 @@ continuous integration:
   sl: neprekinjena integracija, CI/CD
   sv: kontinuerlig integration, CI/CD
   see: DevOps
+  broader: DevOps
 
 software testing:
   bg: тестване на софтуер, софтуерно тестване, ?тестване, QA
@@ -2537,6 +2590,7 @@ no-code:
   sl: no-code, razvoj brez kode
   sv: no-code
   see: low-code
+  broader: low-code
 
 software deployment:
   bg: внедряване на софтуер, ?внедряване
@@ -2780,6 +2834,7 @@ IT consulting:
   sl: IT svetovanje, informacijsko svetovanje, IT svetovalec
   sv: it-konsult, it-rådgivning, it-konsulttjänster, konsultbolag inom IT
   see: IT service provider, digital transformation
+  broader: consulting
 
 managed service:
   bg: управлявана услуга, управлявани услуги, managed services
@@ -2807,6 +2862,7 @@ managed service:
   sl: upravljana storitev, upravljane storitve, managed services
   sv: hanterade tjänster, managerade tjänster, MSP, managed services
   see: IT service provider, IT operations, IT outsourcing
+  broader: IT service provider
 
 IT outsourcing:
   bg: ИТ аутсорсинг
@@ -2834,6 +2890,7 @@ IT outsourcing:
   sl: zunanje izvajanje IT
   sv: it-outsourcing
   see: managed service, outsourcing
+  broader: outsourcing
 
 IT operations:
   bg: експлоатация на ИТ, системна администрация, ИТ операции
@@ -2969,6 +3026,7 @@ Jira:
   sl: Jira
   sv: Jira
   see: ticket system, project management
+  broader: ticket system
 
 technical documentation:
   bg: техническа документация, документация
@@ -3023,6 +3081,7 @@ user manual:
   sl: uporabniški priročnik, navodila za uporabo, priročnik za uporabo, manual
   sv: användarhandbok, bruksanvisning, handbok, användarmanual, instruktioner, manual
   see: technical documentation
+  broader: technical documentation
 
 IT monitoring:
   bg: мониторинг на системи, наблюдение на сървъри, ?мониторинг
@@ -3077,6 +3136,7 @@ Grafana:
   sl: Grafana
   sv: Grafana
   see: IT monitoring
+  broader: IT monitoring
 
 Zabbix:
   bg: Zabbix
@@ -3104,6 +3164,7 @@ Zabbix:
   sl: Zabbix
   sv: Zabbix
   see: IT monitoring
+  broader: IT monitoring
 
 logging:
   bg: системни дневници, лог файл, логове, журнал на събитията
@@ -3239,6 +3300,7 @@ autoscaling:
   sl: samodejno skaliranje
   sv: automatisk skalning
   see: scalability
+  broader: scalability
 
 IT automation:
   bg: автоматизация на ИТ
@@ -3266,6 +3328,7 @@ IT automation:
   sl: avtomatizacija IT
   sv: it-automatisering
   see: DevOps, workflow, IT operations, infrastructure as code, Terraform, Ansible
+  broader: automation
 
 infrastructure as code:
   bg: инфраструктура като код
@@ -3293,6 +3356,7 @@ infrastructure as code:
   sl: infrastruktura kot koda, IaC
   sv: infrastruktur som kod
   see: IT automation, Terraform, Ansible
+  broader: IT automation
 
 Terraform:
   bg: Terraform
@@ -3320,6 +3384,7 @@ Terraform:
   sl: Terraform
   sv: Terraform
   see: IT automation
+  broader: infrastructure as code
 
 Ansible:
   bg: Ansible
@@ -3347,6 +3412,7 @@ Ansible:
   sl: Ansible
   sv: Ansible
   see: IT automation
+  broader: infrastructure as code
 
 booking system:
   bg: онлайн резервация, система за резервации, ?резервация, ?резервирам, ?букинг
@@ -3509,6 +3575,7 @@ application server:
   sl: aplikacijski strežnik
   sv: applikationsserver
   see: middleware
+  broader: server
 
 message broker:
   bg: опашка за съобщения, брокер на съобщения
@@ -3536,6 +3603,7 @@ message broker:
   sl: sporočilna vrsta, posrednik sporočil
   sv: meddelandekö, meddelandeförmedlare
   see: middleware, data streaming, Apache Kafka
+  broader: middleware
 
 Apache Kafka:
   bg: Apache Kafka, ?Kafka
@@ -3563,6 +3631,7 @@ Apache Kafka:
   sl: Apache Kafka, ?Kafka
   sv: Apache Kafka, ?Kafka
   see: message broker
+  broader: message broker
 
 batch processing:
   bg: пакетна обработка
@@ -3590,6 +3659,7 @@ batch processing:
   sl: paketna obdelava
   sv: batchbearbetning, satsvis bearbetning
   see: data processing, high-performance computing, job scheduling
+  broader: data processing
 
 job scheduling:
   bg: планиране на задачи
@@ -3698,6 +3768,7 @@ cloud federation:
   sl: federacija oblakov, zvezni oblak
   sv: molnfederation, federerat moln
   see: sovereign cloud, edge computing, data space
+  broader: cloud computing
 
 cloud region:
   bg: облачен регион
@@ -3833,6 +3904,7 @@ remote desktop:
   sl: remote desktop, RDP, oddaljeno namizje
   sv: remote desktop, fjärrskrivbord
   see: virtual desktop, remote maintenance
+  broader: remote access
 
 remote maintenance:
   bg: отдалечена поддръжка, дистанционна поддръжка
@@ -3860,6 +3932,7 @@ remote maintenance:
   sl: vzdrževanje na daljavo, podpora na daljavo, oddaljena pomoč
   sv: fjärrsupport, fjärrunderhåll, fjärrhjälp
   see: virtual desktop, technical support, remote access, TeamViewer
+  broader: technical support
 
 remote access:
   bg: отдалечен достъп
@@ -3914,6 +3987,7 @@ TeamViewer:
   sl: TeamViewer
   sv: TeamViewer
   see: remote maintenance
+  broader: remote maintenance
 
 digital workplace:
   bg: дигитално работно място, цифрово работно място
@@ -3995,6 +4069,7 @@ enterprise resource planning:
   sl: ERP, sistem ERP, celovita programska rešitev, ERP sistem, poslovni informacijski sistem
   sv: ERP, ERP-system, resursplaneringssystem, affärssystemet
   see: business software, accounting software, inventory, SAP, Odoo, inventory software
+  broader: business software
 
 SAP:
   bg: ?SAP
@@ -4022,6 +4097,7 @@ SAP:
   sl: ?SAP
   sv: ?SAP
   see: enterprise resource planning
+  broader: enterprise resource planning
 
 Odoo:
   bg: Odoo
@@ -4049,6 +4125,7 @@ Odoo:
   sl: Odoo
   sv: Odoo
   see: enterprise resource planning
+  broader: enterprise resource planning
 
 customer relationship management:
   bg: CRM, управление на клиенти, връзки с клиенти, CRM система
@@ -4076,6 +4153,7 @@ customer relationship management:
   sl: CRM, upravljanje odnosov s strankami, CRM sistem
   sv: CRM, kundhantering, kundrelationshantering, CRM-system, kundsystem
   see: business software, marketing software, call centre, Salesforce
+  broader: business software
 
 Salesforce:
   bg: Salesforce
@@ -4103,6 +4181,7 @@ Salesforce:
   sl: Salesforce
   sv: Salesforce
   see: customer relationship management
+  broader: customer relationship management
 
 accounting software:
   bg: счетоводен софтуер, счетоводна програма, счетоводна програма онлайн, програма за счетоводство
@@ -4130,6 +4209,7 @@ accounting software:
   sl: računovodski program, računovodska programska oprema, računovodstvo online
   sv: bokföringsprogram, ekonomisystem, redovisningsprogram, bokföringssystem
   see: enterprise resource planning, invoicing software, accounting
+  broader: business software
 
 invoicing software:
   bg: софтуер за фактуриране, програма за фактури, онлайн фактуриране, издаване на фактури, фактури онлайн
@@ -4157,6 +4237,7 @@ invoicing software:
   sl: program za izdajo računov, program za fakturiranje, izdaja računov, računi online, izstavljanje računov
   sv: faktureringsprogram, fakturaprogram, fakturera, skapa faktura, faktureringssystem
   see: accounting software, invoice
+  broader: business software
 
 human resources software:
   bg: софтуер за човешки ресурси, HR софтуер
@@ -4184,6 +4265,7 @@ human resources software:
   sl: kadrovski program, kadrovski sistem
   sv: HR-system, personalsystem, HR-program
   see: business software, time tracking, payroll software, human resources, payroll
+  broader: business software
 
 payroll software:
   bg: програма за заплати, софтуер ТРЗ
@@ -4211,6 +4293,7 @@ payroll software:
   sl: program za obračun plač, obračun plač program
   sv: lönesystem, löneprogram
   see: human resources software, payroll
+  broader: human resources software
 
 time tracking:
   bg: отчитане на работното време, присъствена форма, отчет на часове
@@ -4265,6 +4348,7 @@ time clock:
   sl: registrator časa, ura za evidenco
   sv: stämpelklocka
   see: time tracking
+  broader: time tracking
 
 project management:
   bg: управление на проекти
@@ -4373,6 +4457,7 @@ Microsoft Teams:
   sl: Microsoft Teams, ?Teams
   sv: Microsoft Teams, ?Teams
   see: collaboration software, video conferencing
+  broader: collaboration software
 
 Slack:
   bg: ?Slack
@@ -4400,6 +4485,7 @@ Slack:
   sl: ?Slack
   sv: ?Slack
   see: collaboration software
+  broader: collaboration software
 
 office software:
   bg: офис пакет, офис софтуер, ?Office
@@ -4454,6 +4540,7 @@ word processor:
   sl: urejevalnik besedil
   sv: ordbehandling
   see: office software, text document
+  broader: office software
 
 Microsoft 365:
   bg: Microsoft 365, Office 365
@@ -4481,6 +4568,7 @@ Microsoft 365:
   sl: Microsoft 365, Office 365
   sv: Microsoft 365, Office 365
   see: office software, digital workplace, Microsoft Office
+  broader: office software
 
 Microsoft Office:
   bg: Microsoft Office
@@ -4508,6 +4596,7 @@ Microsoft Office:
   sl: Microsoft Office
   sv: Microsoft Office
   see: office software
+  broader: office software
 
 LibreOffice:
   bg: LibreOffice
@@ -4535,6 +4624,7 @@ LibreOffice:
   sl: LibreOffice
   sv: LibreOffice
   see: office software
+  broader: office software
 
 content management system:
   bg: система за управление на съдържание, CMS
@@ -4589,6 +4679,7 @@ WordPress:
   sl: WordPress
   sv: WordPress
   see: content management system, web hosting, website builder
+  broader: content management system
 
 Drupal:
   bg: Drupal
@@ -4616,6 +4707,7 @@ Drupal:
   sl: Drupal
   sv: Drupal
   see: content management system
+  broader: content management system
 
 Joomla:
   bg: Joomla
@@ -4643,6 +4735,7 @@ Joomla:
   sl: Joomla
   sv: Joomla
   see: content management system
+  broader: content management system
 
 TYPO3:
   bg: TYPO3
@@ -4670,6 +4763,7 @@ TYPO3:
   sl: TYPO3
   sv: TYPO3
   see: content management system
+  broader: content management system
 
 online shop:
   bg: онлайн магазин, интернет магазин, е-магазин, магазин онлайн
@@ -4697,6 +4791,7 @@ online shop:
   sl: spletna trgovina, e-trgovina, webshop
   sv: webbutik, nätbutik, webshop, webbshop
   see: e-commerce, digital marketplace, point of sale
+  broader: e-commerce
 
 e-commerce:
   bg: e-commerce, електронна търговия
@@ -4778,6 +4873,7 @@ cash register:
   sl: davčna blagajna
   sv: kassaregister, kassaapparat
   see: point of sale
+  broader: point of sale
 
 inventory software:
   bg: складов софтуер, управление на склад, складова програма
@@ -4805,6 +4901,7 @@ inventory software:
   sl: upravljanje zalog, vodenje skladišča, skladiščno poslovanje, program za skladišče
   sv: lagerstyrning, lagersystem
   see: enterprise resource planning, warehouse, logistics
+  broader: business software
 
 marketing software:
   bg: маркетингов софтуер
@@ -4832,6 +4929,7 @@ marketing software:
   sl: trženjska programska oprema
   sv: marknadsföringsprogram
   see: customer relationship management, newsletter, marketing, search engine optimisation, online marketing, email marketing
+  broader: business software
 
 search engine optimisation:
   bg: SEO, оптимизация за търсачки
@@ -4859,6 +4957,7 @@ search engine optimisation:
   sl: SEO
   sv: SEO, sökmotoroptimering
   see: marketing software, online marketing
+  broader: online marketing
 
 online marketing:
   bg: дигитален маркетинг, онлайн реклама
@@ -4886,6 +4985,7 @@ online marketing:
   sl: digitalno trženje, digitalni marketing, oglaševanje na spletu, spletno oglaševanje
   sv: digital marknadsföring, onlinemarknadsföring
   see: marketing software, marketing, search engine optimisation
+  broader: marketing
 
 workflow:
   bg: работен поток, работен процес, workflow
@@ -4940,6 +5040,7 @@ robotic process automation:
   sl: RPA
   sv: RPA
   see: workflow, process automation
+  broader: process automation
 
 process automation:
   bg: автоматизация на процеси
@@ -4967,6 +5068,7 @@ process automation:
   sl: avtomatizacija procesov
   sv: processautomatisering, automatisera processer
   see: workflow, automation, robotic process automation
+  broader: automation
 
 business process:
   bg: бизнес процес, ?процеси
@@ -5048,6 +5150,7 @@ digital calendar:
   sl: skupni koledar, digitalni koledar
   sv: delad kalender, digital kalender, planeringskalender
   see: booking system, collaboration software
+  broader: calendar
 
 online form:
   bg: онлайн формуляр, електронен формуляр, е-формуляр
@@ -5102,6 +5205,7 @@ online survey:
   sl: spletna anketa, spletni vprašalnik
   sv: webbenkät, enkätverktyg
   see: online form, survey
+  broader: survey
 
 call centre:
   bg: кол център, център за обслужване на клиенти, клиентски център, контактен център
@@ -5237,6 +5341,7 @@ digital marketplace:
   sl: digitalna tržnica, spletna tržnica, marketplace
   sv: digital marknadsplats, marknadsplats online, marknadsplats
   see: online shop, digital platform, app store
+  broader: digital platform
 
 app store:
   bg: магазин за приложения
@@ -5264,6 +5369,7 @@ app store:
   sl: trgovina z aplikacijami
   sv: app store, appbutik
   see: digital marketplace, mobile app
+  broader: digital marketplace
 
 digital platform:
   bg: дигитална платформа, онлайн платформа, ?платформа
@@ -5372,6 +5478,7 @@ software licence:
   sl: licenca za programsko opremo, programska licenca
   sv: programvarulicens, köpa licens, programlicens
   see: software, open source software, licence
+  broader: licence
 
 computer-aided design:
   bg: CAD, автоматизирано проектиране
@@ -5453,6 +5560,7 @@ AutoCAD:
   sl: AutoCAD
   sv: AutoCAD
   see: computer-aided design
+  broader: computer-aided design
 
 graphic design:
   bg: графичен дизайн, графичен дизайнер
@@ -5507,6 +5615,7 @@ photo editing:
   sl: urejanje slik, obdelava fotografij, urejanje fotografije
   sv: bildredigering, fotoredigering, redigera bilder
   see: graphic design, image processing
+  broader: image processing
 
 video editing:
   bg: видеомонтаж, монтаж на видео, видео монтаж, програма за видео
@@ -5588,6 +5697,7 @@ game server:
   sl: igralni strežnik
   sv: spelserver
   see: game, dedicated server
+  broader: server
 
 blockchain:
   bg: блокчейн, блокчейн технология
@@ -5615,6 +5725,7 @@ blockchain:
   sl: veriga podatkovnih blokov, blockchain, veriga blokov
   sv: blockkedja, blockchain
   see: distributed computing, cryptocurrency, smart contract, distributed ledger
+  broader: distributed ledger
 
 distributed ledger:
   bg: разпределен регистър
@@ -5723,6 +5834,7 @@ IT training:
   sl: IT izobraževanje, računalniški tečaj, tečaj računalništva
   sv: it-utbildning, datorkurs, datakurs
   see: digital skills, course
+  broader: course
 
 embedded system:
   bg: вградена система
@@ -5831,6 +5943,7 @@ mainframe:
   sl: mainframe
   sv: mainframe, stordator, stordatorer
   see: legacy system
+  broader: computer
 
 IT asset management:
   bg: управление на ИТ активи, инвентаризация на ИТ
@@ -5939,6 +6052,7 @@ printer:
   sl: tiskalnik, printer
   sv: skrivare
   see: printing service
+  broader: computer hardware
 
 photocopier:
   bg: копирна машина
@@ -6020,6 +6134,7 @@ Firefox:
   sl: Firefox
   sv: Firefox
   see: web browser
+  broader: web browser
 
 Google Chrome:
   bg: Google Chrome, ?Chrome
@@ -6047,6 +6162,7 @@ Google Chrome:
   sl: Google Chrome, ?Chrome
   sv: Google Chrome, ?Chrome
   see: web browser
+  broader: web browser
 
 agile development:
   bg: гъвкава разработка, аджайл
@@ -6074,6 +6190,7 @@ agile development:
   sl: agilni razvoj, agilna metodologija
   sv: agil utveckling, agila metoder
   see: software development, project management, Scrum
+  broader: software development
 
 Scrum:
   bg: Scrum
@@ -6101,6 +6218,7 @@ Scrum:
   sl: Scrum
   sv: Scrum
   see: agile development
+  broader: agile development
 
 software requirement:
   bg: софтуерни изисквания
@@ -6236,6 +6354,7 @@ computer memory:
   sl: delovni pomnilnik, RAM, ?pomnilnik, RAM pomnilnik
   sv: arbetsminne, internminne, RAM
   see: processor, server, cache
+  broader: computer hardware
 
 cache:
   bg: кеш, кеширане, кеш памет
@@ -6290,6 +6409,7 @@ Redis:
   sl: Redis
   sv: Redis
   see: cache, NoSQL database
+  broader: cache
 
 web server:
   bg: уеб сървър
@@ -6317,6 +6437,7 @@ web server:
   sl: spletni strežnik
   sv: webbserver
   see: server, web hosting, Nginx, Apache HTTP Server
+  broader: server
 
 Nginx:
   bg: Nginx
@@ -6344,6 +6465,7 @@ Nginx:
   sl: Nginx
   sv: Nginx
   see: web server
+  broader: web server
 
 Apache HTTP Server:
   bg: Apache HTTP Server, Apache
@@ -6371,6 +6493,7 @@ Apache HTTP Server:
   sl: Apache HTTP Server, Apache
   sv: Apache HTTP Server, Apache
   see: web server
+  broader: web server
 
 software localisation:
   bg: локализация на софтуер
@@ -6398,6 +6521,7 @@ software localisation:
   sl: lokalizacija programske opreme
   sv: programvarulokalisering
   see: machine translation, software development
+  broader: translation
 
 digital accessibility:
   bg: цифрова достъпност, достъпност на уебсайт, сайт за незрящи
@@ -6425,6 +6549,7 @@ digital accessibility:
   sl: digitalna dostopnost, dostopnost spletišč, stran za slepe
   sv: digital tillgänglighet, tillgänglig webbplats, webbtillgänglighet
   see: user interface, website, WCAG, accessibility
+  broader: accessibility
 
 WCAG:
   bg: WCAG
@@ -6452,6 +6577,7 @@ WCAG:
   sl: WCAG
   sv: WCAG
   see: digital accessibility
+  broader: digital accessibility
 
 IT infrastructure:
   bg: ИТ инфраструктура, информационна инфраструктура
@@ -6560,6 +6686,7 @@ OpenStack:
   sl: OpenStack
   sv: OpenStack
   see: cloud management platform
+  broader: cloud management platform
 
 cloud cost management:
   bg: управление на облачните разходи, облачни разходи, FinOps
@@ -6641,6 +6768,7 @@ customer portal:
   sl: samopostrežni portal
   sv: självbetjäningsportal, kundportal
   see: admin panel, self-service
+  broader: web portal
 
 machine image:
   bg: образ на виртуална машина
@@ -6668,6 +6796,7 @@ machine image:
   sl: slika navideznega stroja
   sv: maskinavbildning
   see: virtual machine, operating system, disk image
+  broader: disk image
 
 disk image:
   bg: дисков образ
@@ -6722,6 +6851,7 @@ server cluster:
   sl: gruča strežnikov, računska gruča, ?cluster, ?gruča
   sv: serverkluster, beräkningskluster
   see: high-performance computing, server, availability
+  broader: server
 
 performance test:
   bg: тест за производителност
@@ -6749,6 +6879,7 @@ performance test:
   sl: preizkus zmogljivosti
   sv: prestandatest för programvara
   see: software testing, scalability, load test
+  broader: software testing
 
 load test:
   bg: тест за натоварване
@@ -6776,6 +6907,7 @@ load test:
   sl: obremenitveni test
   sv: belastningstest
   see: performance test
+  broader: performance test
 
 green IT:
   bg: зелени информационни технологии
@@ -6884,6 +7016,7 @@ computer accessories:
   sl: računalniški dodatki, periferne naprave
   sv: datortillbehör
   see: computer hardware, computer monitor, computer keyboard, computer mouse, computer
+  broader: computer hardware
 
 computer keyboard:
   bg: клавиатура
@@ -6911,6 +7044,7 @@ computer keyboard:
   sl: tipkovnica
   sv: tangentbord
   see: computer accessories
+  broader: computer accessories
 
 computer mouse:
   bg: мишка
@@ -6938,6 +7072,7 @@ computer mouse:
   sl: miška
   sv: ?mus
   see: computer accessories
+  broader: computer accessories
 
 computer monitor:
   bg: монитор, екран за компютър
@@ -6965,6 +7100,7 @@ computer monitor:
   sl: monitor, zaslon
   sv: bildskärm, skärm
   see: computer accessories
+  broader: computer accessories
 
 plugin:
   bg: плъгин, добавка за софтуер, ?разширение, приставка, ?разширения
@@ -7019,6 +7155,7 @@ browser extension:
   sl: razširitev brskalnika, dodatek za brskalnik
   sv: webbläsartillägg
   see: plugin, web browser
+  broader: plugin
 
 scripting:
   bg: скрипт
@@ -7073,6 +7210,7 @@ PowerShell:
   sl: PowerShell
   sv: PowerShell
   see: scripting
+  broader: scripting
 
 Bash:
   bg: ?Bash
@@ -7100,6 +7238,7 @@ Bash:
   sl: ?Bash
   sv: ?Bash
   see: scripting
+  broader: scripting
 
 command line:
   bg: команден ред
@@ -7451,6 +7590,7 @@ cloud strategy:
   sl: strategija oblaka
   sv: molnstrategi
   see: IT strategy, cloud computing
+  broader: IT strategy
 
 digital strategy:
   bg: дигитална стратегия
@@ -7505,6 +7645,7 @@ presentation software:
   sl: programska oprema za predstavitve
   sv: presentationsprogram
   see: office software, collaboration software, online whiteboard, PowerPoint, slide presentation
+  broader: office software
 
 online whiteboard:
   bg: онлайн дъска
@@ -7532,6 +7673,7 @@ online whiteboard:
   sl: spletna tabla
   sv: digital whiteboard, whiteboard
   see: presentation software, collaboration software
+  broader: collaboration software
 
 PowerPoint:
   bg: PowerPoint
@@ -7559,6 +7701,7 @@ PowerPoint:
   sl: PowerPoint
   sv: PowerPoint
   see: presentation software
+  broader: presentation software
 
 slide presentation:
   bg: презентация
@@ -7613,6 +7756,7 @@ property management software:
   sl: programska oprema za upravljanje nepremičnin
   sv: fastighetssystem, programvara för fastighetsförvaltning
   see: business software, real estate
+  broader: business software
 
 hotel software:
   bg: хотелски софтуер
@@ -7640,6 +7784,7 @@ hotel software:
   sl: hotelska programska oprema
   sv: hotellsystem, hotellbokningssystem
   see: booking system, hotel, restaurant, restaurant software
+  broader: business software
 
 restaurant software:
   bg: софтуер за ресторанти
@@ -7667,6 +7812,7 @@ restaurant software:
   sl: programska oprema za gostinstvo
   sv: restaurangsystem, kassasystem restaurang
   see: hotel software, restaurant, point of sale
+  broader: business software
 
 school management software:
   bg: училищен софтуер
@@ -7721,6 +7867,7 @@ digital class register:
   sl: e-dnevnik
   sv: digital klassbok
   see: school management software
+  broader: school management software
 
 membership software:
   bg: управление на членове, софтуер за сдружения
@@ -8018,6 +8165,7 @@ system administrator:
   sl: sistemski skrbnik, admin, sysadmin
   sv: systemadministratör
   see: IT specialist, IT operations
+  broader: IT specialist
 
 IT leasing:
   bg: лизинг на техника, наем на компютри
@@ -8045,6 +8193,7 @@ IT leasing:
   sl: najem računalniške opreme, leasing računalnikov
   sv: it-leasing, hyra datorer, hyra dator, leasa datorer, hyra laptop
   see: computer hardware, computer, refurbished computer
+  broader: leasing
 
 refurbished computer:
   bg: втора употреба компютри
@@ -8072,6 +8221,7 @@ refurbished computer:
   sl: obnovljeni računalniki
   sv: begagnade datorer
   see: IT leasing, second-hand goods
+  broader: computer
 
 mobile app development:
   bg: разработка на мобилни приложения, изработка на приложение, създаване на приложение
@@ -8099,6 +8249,7 @@ mobile app development:
   sl: razvoj mobilnih aplikacij, izdelava mobilne aplikacije, izdelava aplikacije
   sv: apputveckling, utveckling av mobilappar, utveckla app, bygga app
   see: mobile app, software development
+  broader: software development
 
 cloud application:
   bg: облачно приложение, облачно базирани приложения
@@ -8153,6 +8304,7 @@ cloud native:
   sl: cloud native
   sv: cloud native
   see: cloud application, microservice, software container
+  broader: cloud application
 
 computer repair:
   bg: ремонт на компютри, компютърен сервиз, ремонт на лаптопи, сервиз за лаптопи, ремонт на компютър
@@ -8180,6 +8332,7 @@ computer repair:
   sl: popravilo računalnikov, servis računalnikov, servis prenosnikov, popravilo prenosnika
   sv: datorreparation, datorservice, laga dator, laga datorn
   see: technical support, computer, repair
+  broader: repair
 
 workforce scheduling:
   bg: график на смените, планиране на персонала, график на работа
@@ -8261,6 +8414,7 @@ field service software:
   sl: upravljanje terenskih storitev
   sv: fältservice, arbetsordersystem
   see: business software, maintenance
+  broader: business software
 
 cloud broker:
   bg: облачен брокер
@@ -8315,6 +8469,7 @@ cloud comparison:
   sl: primerjava oblakov
   sv: jämförelse av molntjänster
   see: cloud broker, price comparison
+  broader: provider comparison
 
 front-end:
   bg: фронтенд
@@ -8396,6 +8551,7 @@ JavaScript:
   sl: JavaScript
   sv: JavaScript
   see: programming language, front-end, web development
+  broader: programming language
 
 PHP:
   bg: PHP
@@ -8423,6 +8579,7 @@ PHP:
   sl: PHP
   sv: PHP
   see: programming language, web development, front-end
+  broader: programming language
 
 instance type:
   bg: тип инстанция, размер на виртуална машина

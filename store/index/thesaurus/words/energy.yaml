@@ -80,6 +80,7 @@ electricity:
   sl: električna energija, elektrika, električni, tok
   sv: el, elektricitet, elkraft, ?ström, elektrisk, kraft och el
   see: energy, electricity grid, power plant, electricity supply
+  broader: energy
 
 electricity supply:
   bg: електроснабдяване
@@ -107,6 +108,7 @@ electricity supply:
   sl: oskrba z elektriko
   sv: elförsörjning
   see: electricity, electricity grid, energy supply, energy
+  broader: energy supply
 
 electricity consumption:
   bg: потребление на електроенергия, разход на ток, консумация на ток, потребление на ток
@@ -134,6 +136,7 @@ electricity consumption:
   sl: poraba električne energije, poraba elektrike, poraba toka
   sv: elförbrukning, elanvändning, strömförbrukning
   see: energy consumption, electricity, load profile, kilowatt-hour, smart meter, energy saving
+  broader: energy consumption
 
 energy consumption:
   bg: потребление на енергия, енергопотребление
@@ -242,6 +245,7 @@ renewable energy:
   sl: obnovljivi viri energije, OVE, zelena energija, obnovljivi viri
   sv: förnybar energi, förnybart, grön energi
   see: energy, solar power, wind power, green electricity
+  broader: energy
 
 green electricity:
   bg: зелен ток
@@ -269,6 +273,7 @@ green electricity:
   sl: zelena elektrika
   sv: grön el, förnybar el
   see: renewable energy, electricity, guarantee of origin
+  broader: renewable energy
 
 solar power:
   bg: слънчева енергия, фотоволтаици, фотоволтаик, фотоволтаична система, соларни системи
@@ -296,6 +301,7 @@ solar power:
   sl: sončna energija, fotovoltaika, sončna elektrarna, solarna energija, fotovoltaični
   sv: solenergi, solceller, solel, solkraft, solcellsanläggning
   see: renewable energy, solar panel, solar park, solar potential, solar radiation
+  broader: renewable energy
 
 solar potential:
   bg: соларен потенциал, соларен кадастър
@@ -350,6 +356,7 @@ solar thermal energy:
   sl: sončni kolektorji, solarno ogrevanje
   sv: solvärme, solfångare
   see: solar power, heating, hot water
+  broader: renewable energy
 
 wind power:
   bg: вятърна енергия
@@ -377,6 +384,7 @@ wind power:
   sl: vetrna energija
   sv: vindkraft, vindenergi
   see: renewable energy, wind turbine, wind farm, offshore wind, wind, windmill
+  broader: renewable energy
 
 hydropower:
   bg: водна енергия, хидроенергия
@@ -404,6 +412,7 @@ hydropower:
   sl: vodna energija
   sv: vattenkraft
   see: renewable energy, hydroelectric plant, pumped storage, reservoir
+  broader: renewable energy
 
 geothermal energy:
   bg: геотермална енергия, геотермален
@@ -431,6 +440,7 @@ geothermal energy:
   sl: geotermalna energija
   sv: geotermisk energi, bergvärme, geotermi
   see: renewable energy, heat pump, ground source heat
+  broader: renewable energy
 
 bioenergy:
   bg: биоенергия
@@ -458,6 +468,7 @@ bioenergy:
   sl: bioenergija
   sv: bioenergi
   see: biomass, biofuel, biogas, wood pellets, renewable energy, biogas plant, upgraded biogas
+  broader: renewable energy
 
 upgraded biogas:
   bg: биометан
@@ -485,6 +496,7 @@ upgraded biogas:
   sl: biometan
   sv: biometan
   see: bioenergy, biogas, natural gas
+  broader: biogas
 
 nuclear energy:
   bg: ядрена енергия, атомна енергия
@@ -512,6 +524,7 @@ nuclear energy:
   sl: jedrska energija, atomska energija
   sv: kärnkraft, kärnenergi, atomkraft, nukleär, atomenergi
   see: nuclear power plant, atomic reactor, radioactive waste, radiation, power plant
+  broader: energy
 
 atomic reactor:
   bg: ядрен реактор
@@ -566,6 +579,7 @@ radioactive waste:
   sl: radioaktivni odpadki
   sv: radioaktivt avfall, kärnavfall, atomsopor
   see: nuclear energy, hazardous waste, final repository
+  broader: waste
 
 final repository:
   bg: хранилище за радиоактивни отпадъци
@@ -620,6 +634,7 @@ natural gas:
   sl: zemeljski plin, plin
   sv: naturgas, gas
   see: gas network, gas consumption, gas supply, liquefied natural gas, energy, gas supplier
+  broader: fossil fuels
 
 gas supply:
   bg: газоснабдяване
@@ -647,6 +662,7 @@ gas supply:
   sl: oskrba s plinom
   sv: gasförsörjning
   see: natural gas, gas network, energy supplier
+  broader: energy supply
 
 gas network:
   bg: газопреносна мрежа
@@ -674,6 +690,7 @@ gas network:
   sl: plinovodno omrežje, plinsko omrežje
   sv: gasnät
   see: natural gas, gas pipeline, gas storage, electricity grid, gas connection
+  broader: energy infrastructure
 
 gas consumption:
   bg: потребление на газ
@@ -701,6 +718,7 @@ gas consumption:
   sl: poraba plina
   sv: gasförbrukning, gasanvändning
   see: natural gas, energy consumption, gas meter
+  broader: energy consumption
 
 oil:
   bg: нефт, петрол, суров петрол
@@ -728,6 +746,7 @@ oil:
   sl: nafta, surova nafta
   sv: råolja, petroleum, ?olja, bergolja
   see: fossil fuels, heating oil, petroleum products, oil price, energy, diesel, fuel oil, oil tank
+  broader: fossil fuels
 
 fossil fuels:
   bg: изкопаеми горива
@@ -809,6 +828,7 @@ green hydrogen:
   sl: zeleni vodik
   sv: grön vätgas
   see: hydrogen, renewable energy, electrolyser
+  broader: hydrogen
 
 electricity grid:
   bg: електрическа мрежа
@@ -836,6 +856,7 @@ electricity grid:
   sl: električno omrežje, elektroenergetsko omrežje, omrežje elektrike
   sv: elnät
   see: transmission grid, distribution grid, power line, grid operator, electricity, smart grid, grid expansion
+  broader: energy infrastructure
 
 grid expansion:
   bg: разширяване на електрическата мрежа
@@ -890,6 +911,7 @@ transmission grid:
   sl: prenosno omrežje
   sv: stamnät, transmissionsnät
   see: electricity grid, grid operator, high voltage
+  broader: electricity grid
 
 distribution grid:
   bg: електроразпределение
@@ -917,6 +939,7 @@ distribution grid:
   sl: distribucijsko omrežje
   sv: eldistributionsnät
   see: electricity grid, grid operator, low voltage
+  broader: electricity grid
 
 grid congestion:
   bg: претоварване на мрежата
@@ -1025,6 +1048,7 @@ smart grid:
   sl: pametno omrežje, pametna omrežja
   sv: smart elnät, smarta elnät
   see: electricity grid, smart meter, demand response, virtual power plant, energy management
+  broader: electricity grid
 
 demand response:
   bg: оптимизация на потреблението
@@ -1106,6 +1130,7 @@ power line:
   sl: daljnovod, električni vod
   sv: kraftledning, högspänningsledning, elledning
   see: electricity grid, substation, pylon, high voltage, transformer station, transformer
+  broader: electricity grid
 
 transformer:
   bg: трансформатор
@@ -1214,6 +1239,7 @@ battery storage:
   sl: baterijski hranilnik
   sv: batterilager, batterilagring, hembatteri
   see: energy storage, battery
+  broader: energy storage
 
 battery:
   bg: батерия, акумулатор
@@ -1268,6 +1294,7 @@ lithium battery:
   sl: litijeva baterija
   sv: litiumbatteri, litiumjonbatteri
   see: battery
+  broader: battery
 
 smart meter:
   bg: интелигентен електромер
@@ -1295,6 +1322,7 @@ smart meter:
   sl: pametni števec
   sv: smart elmätare
   see: electricity meter, meter reading, electricity consumption, energy management
+  broader: electricity meter
 
 energy efficiency:
   bg: енергийна ефективност
@@ -1376,6 +1404,7 @@ ISO 50001:
   sl: ISO 50001
   sv: ISO 50001
   see: energy management, certification
+  broader: energy management
 
 energy monitoring:
   bg: енергиен мониторинг
@@ -1403,6 +1432,7 @@ energy monitoring:
   sl: energetski monitoring
   sv: energiuppföljning
   see: energy management, energy consumption, smart meter
+  broader: energy management
 
 heating:
   bg: отопление, топлоснабдяване, парно, отоплителен, топлене, отоплителни
@@ -1457,6 +1487,7 @@ district heating:
   sl: daljinsko ogrevanje, vročevod, toplovod
   sv: fjärrvärme, fjärrvärmenät
   see: heating, cogeneration, waste heat, heating plant
+  broader: heating
 
 heat pump:
   bg: термопомпа
@@ -1484,6 +1515,7 @@ heat pump:
   sl: toplotna črpalka
   sv: värmepump
   see: heating, geothermal energy
+  broader: heating
 
 boiler:
   bg: котел, котли
@@ -1511,6 +1543,7 @@ boiler:
   sl: kotel, kotli
   sv: värmepanna, panna
   see: heating, gas boiler, oil heating, wood stove, natural gas, fireplace, gas heating, chimney
+  broader: heating
 
 gas boiler:
   bg: газов котел
@@ -1538,6 +1571,7 @@ gas boiler:
   sl: plinski kotel
   sv: gaspanna
   see: boiler, gas heating
+  broader: boiler
 
 fireplace:
   bg: камина
@@ -1646,6 +1680,7 @@ air conditioning:
   sl: klimatizacija, klimatska naprava, klima
   sv: luftkonditionering, AC, luftkonditioneringsanläggning
   see: cooling, ventilation, heating, indoor air, heatwave, heat recovery
+  broader: cooling
 
 cooling:
   bg: охлаждане
@@ -1862,6 +1897,7 @@ building energy:
   sl: raba energije v stavbah
   sv: byggnaders energianvändning
   see: energy consumption, energy performance certificate, passive house, zero-energy building, facility management
+  broader: energy consumption
 
 zero-energy building:
   bg: сграда с почти нулево потребление
@@ -1889,6 +1925,7 @@ zero-energy building:
   sl: skoraj nič-energijska stavba
   sv: nollenergihus
   see: building energy, passive house
+  broader: sustainable building
 
 building automation:
   bg: сградна автоматизация
@@ -1916,6 +1953,7 @@ building automation:
   sl: avtomatizacija stavb
   sv: fastighetsautomation, byggnadsautomation
   see: building energy, smart building, smart home, energy management
+  broader: automation
 
 energy label:
   bg: енергиен етикет
@@ -2024,6 +2062,7 @@ street lighting:
   sl: javna razsvetljava, ulična razsvetljava, ulične svetilke, ulična luč
   sv: gatubelysning, gatlykta, gatlampor, gatljus
   see: lighting, lamp post, light failure, light pollution, road
+  broader: lighting
 
 electricity price:
   bg: цена на електроенергията, цена на тока, цена на киловатчас, цена ток
@@ -2051,6 +2090,7 @@ electricity price:
   sl: cena električne energije, cena elektrike, cena toka, cena kWh
   sv: elpris, elpriser, elkostnad
   see: electricity market, energy price, energy tariff, electricity spot price
+  broader: energy price
 
 electricity spot price:
   bg: борсова цена на тока
@@ -2078,6 +2118,7 @@ electricity spot price:
   sl: borzna cena elektrike
   sv: spotpris, timpris el, kvartspris
   see: electricity price, electricity market
+  broader: electricity price
 
 energy price:
   bg: цени на енергията
@@ -2132,6 +2173,7 @@ energy tariff:
   sl: tarifa za elektriko
   sv: elavtal
   see: electricity price, energy supplier, energy bill, price comparison, energy price, electricity bill, electricity supplier
+  broader: energy price
 
 electricity market:
   bg: пазар на електроенергия, енергийна борса
@@ -2213,6 +2255,7 @@ balancing energy:
   sl: izravnalna energija
   sv: balanskraft, reglerkraft
   see: electricity market, electricity grid, smart grid, ancillary services, grid frequency
+  broader: ancillary services
 
 ancillary services:
   bg: допълнителни услуги в енергетиката
@@ -2294,6 +2337,7 @@ energy forecast:
   sl: energetska napoved
   sv: elprognos
   see: load forecast, generation forecast, weather forecast, electricity consumption, electricity generation
+  broader: prediction
 
 load forecast:
   bg: прогноза за потребление на енергия
@@ -2321,6 +2365,7 @@ load forecast:
   sl: napoved porabe energije
   sv: förbrukningsprognos
   see: energy forecast, electricity consumption, demand forecast
+  broader: energy forecast
 
 generation forecast:
   bg: прогноза за производство
@@ -2348,6 +2393,7 @@ generation forecast:
   sl: napoved proizvodnje
   sv: produktionsprognos
   see: energy forecast, electricity generation, weather forecast
+  broader: energy forecast
 
 guarantee of origin:
   bg: гаранция за произход
@@ -2402,6 +2448,7 @@ power purchase agreement:
   sl: pogodba o nakupu električne energije, PPA
   sv: elköpsavtal, PPA
   see: guarantee of origin, electricity market
+  broader: contract
 
 emissions trading:
   bg: търговия с емисии, въглеродни квоти, ETS
@@ -2483,6 +2530,7 @@ carbon offset:
   sl: ogljični krediti
   sv: klimatkompensation
   see: emissions trading, climate neutrality, carbon capture
+  broader: climate action
 
 carbon intensity:
   bg: емисии от електроенергия
@@ -2780,6 +2828,7 @@ energy poverty:
   sl: energetska revščina
   sv: energifattigdom
   see: poverty, energy price, social tariff, heating allowance
+  broader: poverty
 
 energy balance:
   bg: енергиен баланс
@@ -2807,6 +2856,7 @@ energy balance:
   sl: energetska bilanca
   sv: energibalans
   see: energy, energy statistics, energy consumption, primary energy, statistics
+  broader: energy statistics
 
 energy statistics:
   bg: енергийна статистика
@@ -2834,6 +2884,7 @@ energy statistics:
   sl: energetska statistika
   sv: energistatistik
   see: energy balance, statistics, energy data
+  broader: energy data
 
 energy policy:
   bg: енергийна политика, енергийна стратегия
@@ -2888,6 +2939,7 @@ energy subsidy:
   sl: subvencije za energetsko prenovo
   sv: energibidrag
   see: subsidy, solar subsidy, renovation grant, energy efficiency, solar power, heating grant, heating allowance, white certificates
+  broader: subsidy
 
 heating grant:
   bg: субсидия за смяна на отоплението
@@ -2915,6 +2967,7 @@ heating grant:
   sl: subvencija za ogrevalni sistem
   sv: bidrag värmepump
   see: energy subsidy, heating, boiler replacement
+  broader: energy subsidy
 
 solar subsidy:
   bg: субсидия за фотоволтаик
@@ -2942,6 +2995,7 @@ solar subsidy:
   sl: subvencija za sončno elektrarno
   sv: stöd för solceller, solcellsbidrag
   see: energy subsidy, solar power
+  broader: energy subsidy
 
 energy company:
   bg: енергийна компания
@@ -3023,6 +3077,7 @@ interconnector:
   sl: interkonekcijski vod
   sv: utlandsförbindelse el
   see: cross-border electricity, transmission grid
+  broader: power line
 
 electricity import:
   bg: внос на електроенергия
@@ -3050,6 +3105,7 @@ electricity import:
   sl: uvoz elektrike
   sv: elimport
   see: cross-border electricity, imports
+  broader: cross-border electricity
 
 electricity export:
   bg: износ на електроенергия
@@ -3077,6 +3133,7 @@ electricity export:
   sl: izvoz elektrike
   sv: elexport
   see: cross-border electricity, exports
+  broader: cross-border electricity
 
 energy security:
   bg: енергийна сигурност
@@ -3185,6 +3242,7 @@ energy data space:
   sl: energetski podatkovni prostor
   sv: dataområde för energi
   see: energy data, data space
+  broader: data space
 
 offshore wind:
   bg: офшорна вятърна енергия, вятърен парк в морето
@@ -3212,6 +3270,7 @@ offshore wind:
   sl: vetrne elektrarne na morju
   sv: havsbaserad vindkraft, havsvind
   see: wind power, marine environment
+  broader: wind power
 
 ocean energy:
   bg: морска енергия
@@ -3239,6 +3298,7 @@ ocean energy:
   sl: energija morja
   sv: havsenergi
   see: renewable energy, sea level, tidal energy, wave energy
+  broader: renewable energy
 
 tidal energy:
   bg: приливна енергия
@@ -3266,6 +3326,7 @@ tidal energy:
   sl: energija plimovanja
   sv: tidvattenkraft
   see: ocean energy, tide
+  broader: ocean energy
 
 wave energy:
   bg: енергия от вълни
@@ -3293,6 +3354,7 @@ wave energy:
   sl: energija valov
   sv: vågkraft
   see: ocean energy, sea wave
+  broader: ocean energy
 
 biofuel:
   bg: биогорива
@@ -3320,6 +3382,7 @@ biofuel:
   sl: biogorivo
   sv: biodrivmedel
   see: bioenergy, petrol station, biodiesel, bioethanol, synthetic fuel
+  broader: bioenergy
 
 biodiesel:
   bg: биодизел
@@ -3347,6 +3410,7 @@ biodiesel:
   sl: biodizel
   sv: biodiesel
   see: biofuel, diesel
+  broader: biofuel
 
 bioethanol:
   bg: биоетанол
@@ -3374,6 +3438,7 @@ bioethanol:
   sl: bioetanol
   sv: bioetanol
   see: biofuel
+  broader: biofuel
 
 synthetic fuel:
   bg: синтетични горива
@@ -3401,6 +3466,7 @@ synthetic fuel:
   sl: sintetična goriva
   sv: elektrobränsle
   see: biofuel, alternative fuel
+  broader: alternative fuel
 
 firewood:
   bg: дърва за огрев
@@ -3455,6 +3521,7 @@ wood chips:
   sl: lesni sekanci
   sv: flis
   see: firewood, biomass, wood pellets
+  broader: biomass
 
 degree days:
   bg: денградуси
@@ -3509,6 +3576,7 @@ uninterruptible power supply:
   sl: neprekinjeno napajanje, UPS
   sv: avbrottsfri kraft, UPS
   see: backup power, power outage, battery, data centre, power generator
+  broader: backup power
 
 power generator:
   bg: генератор за ток, генератор, агрегат
@@ -3536,6 +3604,7 @@ power generator:
   sl: agregat, generator, diesel agregat
   sv: reservelverk, elverk för reservkraft, generator, dieselaggregat
   see: uninterruptible power supply, backup power
+  broader: backup power
 
 backup power:
   bg: аварийно захранване
@@ -3590,6 +3659,7 @@ energy research:
   sl: energetske raziskave
   sv: energiforskning
   see: energy, research, nuclear fusion
+  broader: research
 
 nuclear fusion:
   bg: термоядрен синтез
@@ -3698,6 +3768,7 @@ energy advice:
   sl: energetsko svetovanje
   sv: energirådgivning, energi- och klimatrådgivning, energirådgivare, spartips el
   see: energy efficiency, insulation
+  broader: consulting
 
 electrical installation:
   bg: електрическа инсталация, ел инсталация
@@ -3779,6 +3850,7 @@ microgrid:
   sl: mikroomrežje
   sv: mikronät
   see: smart grid, energy storage, off-grid power
+  broader: electricity grid
 
 off-grid power:
   bg: автономно захранване
@@ -3914,6 +3986,7 @@ hydrogen infrastructure:
   sl: vodikova infrastruktura
   sv: vätgasinfrastruktur
   see: hydrogen, gas network, electrolyser
+  broader: energy infrastructure
 
 electrolyser:
   bg: електролизьор
@@ -4022,6 +4095,7 @@ liquefied petroleum gas:
   sl: utekočinjen naftni plin, UNP, avtoplin, LPG, plin v jeklenki
   sv: gasol, propan
   see: natural gas, oil, gas cylinder
+  broader: fossil fuels
 
 gas cylinder:
   bg: газова бутилка
@@ -4238,6 +4312,7 @@ heat storage:
   sl: hranilnik toplote, shranjevanje toplote
   sv: värmelager, värmelagring, ackumulatortank
   see: energy storage, district heating
+  broader: energy storage
 
 solar park:
   bg: фотоволтаичен парк, соларен парк
@@ -4265,6 +4340,7 @@ solar park:
   sl: sončni park, velika sončna elektrarna
   sv: solpark, solcellspark
   see: solar power, land use, agrivoltaics
+  broader: solar power
 
 agrivoltaics:
   bg: агрофотоволтаици
@@ -4292,6 +4368,7 @@ agrivoltaics:
   sl: agrovoltaika
   sv: agrivoltaik
   see: solar park, agriculture
+  broader: solar power
 
 thermostat:
   bg: термостат, интелигентен термостат
@@ -4427,6 +4504,7 @@ electric heating:
   sl: električno ogrevanje, električni radiator
   sv: elvärme, eluppvärmning, direktel
   see: heating, electricity consumption
+  broader: heating
 
 heat consumption:
   bg: потребление на топлинна енергия
@@ -4454,6 +4532,7 @@ heat consumption:
   sl: poraba toplote
   sv: värmeförbrukning, värmeanvändning
   see: energy consumption, heating
+  broader: energy consumption
 
 renewable energy auction:
   bg: търг за ВЕИ
@@ -4508,6 +4587,7 @@ renewable support scheme:
   sl: podporna shema OVE
   sv: stöd till förnybar el
   see: renewable energy auction, energy subsidy, feed-in tariff
+  broader: energy subsidy
 
 municipal energy consumption:
   bg: енергия в обществени сгради
@@ -4535,3 +4615,4 @@ municipal energy consumption:
   sl: raba energije v javnih stavbah
   sv: energianvändning i kommunala fastigheter
   see: building energy, public building, energy management
+  broader: energy consumption

@@ -161,6 +161,7 @@ climate action:
   sl: podnebni ukrepi
   sv: klimatåtgärder
   see: climate change, climate neutrality, climate plan
+  broader: environmental protection
 
 climate adaptation:
   bg: адаптация към изменението на климата
@@ -242,6 +243,7 @@ decarbonisation:
   sl: razogljičenje, dekarbonizacija
   sv: utfasning av fossila bränslen
   see: climate neutrality, energy transition
+  broader: climate action
 
 European Green Deal:
   bg: Зелена сделка
@@ -323,6 +325,7 @@ carbon dioxide:
   sl: ogljikov dioksid, CO2, emisije CO2
   sv: koldioxid, CO2, koldioxidutsläpp
   see: greenhouse gas, climate change
+  broader: greenhouse gas
 
 carbon footprint:
   bg: въглероден отпечатък
@@ -512,6 +515,7 @@ weather forecast:
   sl: vremenska napoved, vreme jutri, napoved vremena, vreme za vikend
   sv: väderprognos, väderleksrapport, väderprognoser, vädret imorgon, väderutsikter
   see: weather, weather warning
+  broader: weather
 
 weather warning:
   bg: предупреждение за опасно време, жълт код, оранжев код, предупреждения за времето
@@ -539,6 +543,7 @@ weather warning:
   sl: vremensko opozorilo, alarm za neurje
   sv: vädervarning, klass 3-varning, stormvarning
   see: weather forecast, storm, civil protection, extreme weather
+  broader: public warning
 
 weather station:
   bg: метеорологична станция, метеостанция
@@ -647,6 +652,7 @@ precipitation:
   sl: padavine, dež, deževje, dežja, deževno
   sv: nederbörd, regn, regnmängd
   see: weather, flood, drought, heavy rain
+  broader: weather
 
 snow:
   bg: сняг, снежна покривка, снеговалеж, снегове
@@ -674,6 +680,7 @@ snow:
   sl: sneg, snežna odeja, sneženje
   sv: snö, snöfall, snöa
   see: weather, avalanche, snow depth
+  broader: precipitation
 
 wind:
   bg: вятър, ветрове
@@ -701,6 +708,7 @@ wind:
   sl: veter, vetra
   sv: vind, blåst, blåsigt
   see: wind speed, wind direction, storm, wind power, weather, wind gust
+  broader: weather
 
 storm:
   bg: буря
@@ -728,6 +736,7 @@ storm:
   sl: neurje, vihar
   sv: storm, oväder
   see: weather warning, thunderstorm, hail, hurricane, wind, disaster, lightning strike, tornado
+  broader: weather
 
 fog:
   bg: мъгла
@@ -755,6 +764,7 @@ fog:
   sl: megla, megel
   sv: dimma
   see: weather, meteorological visibility
+  broader: weather
 
 meteorological visibility:
   bg: видимост
@@ -809,6 +819,7 @@ cloud cover:
   sl: oblačnost, ?oblak
   sv: molnighet, molntäcke, ?moln
   see: weather, solar radiation
+  broader: weather
 
 humidity:
   bg: влажност на въздуха, влажност, влага
@@ -917,6 +928,7 @@ frost:
   sl: pozeba, zmrzal, mraz, slana
   sv: frost, frysa, minusgrader
   see: weather, snow, black ice, frost day, freezing rain
+  broader: weather
 
 heatwave:
   bg: гореща вълна, горещина, жега
@@ -944,6 +956,7 @@ heatwave:
   sl: vročinski val, vročina, vročinski valovi
   sv: värmebölja, hetta
   see: temperature, urban heat island, drought, hot day, heatstroke
+  broader: extreme weather
 
 urban heat island:
   bg: градски топлинен остров
@@ -971,6 +984,7 @@ urban heat island:
   sl: mestni toplotni otok
   sv: urban värmeö, värmeö
   see: heatwave, urban climate, heat stress, cooling spot, climate adaptation
+  broader: urban climate
 
 urban climate:
   bg: градски климат
@@ -998,6 +1012,7 @@ urban climate:
   sl: mestno podnebje
   sv: stadsklimat
   see: urban heat island, climate
+  broader: climate
 
 heat stress:
   bg: топлинен стрес
@@ -1052,6 +1067,7 @@ drought:
   sl: suša
   sv: torka
   see: precipitation, water scarcity, low water, water consumption
+  broader: natural disaster
 
 water scarcity:
   bg: недостиг на вода, безводие
@@ -1106,6 +1122,7 @@ flood:
   sl: poplava
   sv: översvämning, högt vatten
   see: flood risk, floodplain, flood protection, water level, disaster, precipitation, river, flood mapping
+  broader: natural disaster
 
 flood mapping:
   bg: карта на наводненията
@@ -1133,6 +1150,7 @@ flood mapping:
   sl: poplavna karta
   sv: översvämningskarta
   see: flood, flood risk, hazard map
+  broader: hazard map
 
 wildfire:
   bg: горски пожар
@@ -1160,6 +1178,7 @@ wildfire:
   sl: gozdni požar, požar v naravi
   sv: skogsbrand, gräsbrand
   see: disaster, fire brigade, forest, fire danger
+  broader: natural disaster
 
 earthquake:
   bg: земетресение, земетресения, трус
@@ -1187,6 +1206,7 @@ earthquake:
   sl: potres
   sv: jordbävning, jordskalv, skalv
   see: disaster, volcano, seismology, seismic zone
+  broader: natural disaster
 
 seismology:
   bg: сеизмология
@@ -1268,6 +1288,7 @@ landslide:
   sl: zemeljski plaz, usad, plazovi zemlje
   sv: jordskred, ?ras, ?skred, lerskred, ras och skred
   see: disaster, avalanche, rockfall, debris flow
+  broader: natural disaster
 
 avalanche:
   bg: лавина
@@ -1295,6 +1316,7 @@ avalanche:
   sl: snežni plaz, plazovi, lavina, snežni plazovi
   sv: lavin, snölavin
   see: snow, disaster, avalanche warning
+  broader: natural disaster
 
 avalanche warning:
   bg: лавинна опасност
@@ -1322,6 +1344,7 @@ avalanche warning:
   sl: nevarnost snežnih plazov
   sv: lavinprognos, lavinfara
   see: avalanche, weather warning
+  broader: public warning
 
 air quality:
   bg: качество на въздуха, чистота на въздуха, чист въздух
@@ -1376,6 +1399,7 @@ air pollution:
   sl: onesnaženost zraka, onesnaženje zraka, onesnažen zrak
   sv: luftförorening, luftföroreningar, smutsig luft
   see: air quality, nitrogen dioxide, pollution, smog, exhaust gas
+  broader: pollution
 
 smog:
   bg: смог
@@ -1403,6 +1427,7 @@ smog:
   sl: smog
   sv: smog
   see: air pollution, particulate matter
+  broader: air pollution
 
 particulate matter:
   bg: фини прахови частици, ФПЧ, PM10
@@ -1430,6 +1455,7 @@ particulate matter:
   sl: trdni delci, prašni delci, PM10, delci
   sv: partiklar i luft, luftburna partiklar, PM10, partikelhalt
   see: air quality, air pollution, PM2.5, dust
+  broader: air pollution
 
 PM2.5:
   bg: PM2.5
@@ -1457,6 +1483,7 @@ PM2.5:
   sl: PM2.5
   sv: PM2.5
   see: particulate matter, air quality
+  broader: particulate matter
 
 nitrogen dioxide:
   bg: азотен диоксид, NO2
@@ -1484,6 +1511,7 @@ nitrogen dioxide:
   sl: dušikov dioksid, NO2
   sv: kvävedioxid, NO2
   see: air pollution, air quality, nitrogen oxides
+  broader: nitrogen oxides
 
 nitrogen oxides:
   bg: азотни оксиди
@@ -1511,6 +1539,7 @@ nitrogen oxides:
   sl: dušikovi oksidi
   sv: kväveoxider
   see: nitrogen dioxide, air pollution
+  broader: air pollution
 
 ozone:
   bg: озон
@@ -1538,6 +1567,7 @@ ozone:
   sl: ozon
   sv: ozon, marknära ozon
   see: air quality, air pollution, ozone layer
+  broader: air pollution
 
 ozone layer:
   bg: озонов слой
@@ -1646,6 +1676,7 @@ industrial emissions:
   sl: industrijske emisije
   sv: industriutsläpp
   see: pollution, emission, environmental permit, pollutant release register, greenhouse gas
+  broader: emission
 
 pollutant release register:
   bg: регистър на замърсителите, PRTR
@@ -1673,6 +1704,7 @@ pollutant release register:
   sl: PRTR
   sv: utsläppsregister, PRTR
   see: industrial emissions, emission inventory
+  broader: emission inventory
 
 water:
   bg: вода, води, воден, водни
@@ -1781,6 +1813,7 @@ water body:
   sl: vodno telo, površinske vode
   sv: vattenförekomst, ytvatten
   see: water, river, lake, hydrography
+  broader: water resources
 
 water quality:
   bg: качество на водата, чиста вода
@@ -1835,6 +1868,7 @@ drinking water:
   sl: pitna voda, voda iz pipe, kakovost pitne vode
   sv: dricksvatten, kranvatten, kommunalt vatten
   see: water quality, water supply, water hardness, waterworks
+  broader: water
 
 water supply:
   bg: водоснабдяване, водопровод, водоснабдителен
@@ -1889,6 +1923,7 @@ water utility:
   sl: vodovodno podjetje
   sv: vattenbolag
   see: water supply, public utilities
+  broader: public utilities
 
 waterworks:
   bg: пречиствателна станция за питейни води
@@ -2024,6 +2059,7 @@ groundwater:
   sl: podzemna voda, podtalnica
   sv: grundvatten
   see: water, groundwater level, aquifer, water well, water level
+  broader: water
 
 water level:
   bg: ниво на водата, нива на реките
@@ -2240,6 +2276,7 @@ bathing water:
   sl: kopalne vode, kopalna voda
   sv: badvatten, badvattenkvalitet, badvattenprov
   see: water quality, bathing place, blue flag, water
+  broader: water body
 
 reservoir:
   bg: язовир, водохранилище
@@ -2267,6 +2304,7 @@ reservoir:
   sl: zadrževalnik, akumulacijsko jezero, zajezitev, vodni zbiralnik, zajezitve
   sv: vattenmagasin
   see: hydropower, water level, lake, dam
+  broader: water body
 
 dam:
   bg: язовирна стена
@@ -2537,6 +2575,7 @@ waste collection:
   sl: odvoz odpadkov, zbiranje odpadkov, odvoz smeti
   sv: sophämtning, avfallsinsamling, hämtning av sopor
   see: waste, waste container, waste collection calendar, bulky waste, garbage truck, waste sorting
+  broader: waste management
 
 waste container:
   bg: контейнер за отпадъци, кош за боклук, кофа за боклук, контейнер за боклук, кошче
@@ -2591,6 +2630,7 @@ recycling:
   sl: recikliranje, reciklaža, reciklirati
   sv: återvinning, återvinna
   see: waste, circular economy, recycling centre, waste sorting, waste paper
+  broader: waste management
 
 waste sorting:
   bg: сортиране на отпадъци, разделно събиране
@@ -2618,6 +2658,7 @@ waste sorting:
   sl: ločevanje odpadkov, ločeno zbiranje, ločevati smeti, ločevanje
   sv: källsortering, sopsortering, sortera sopor
   see: recycling, waste collection
+  broader: waste management
 
 recycling centre:
   bg: пункт за рециклиране, депо за рециклиране
@@ -2672,6 +2713,7 @@ hazardous waste:
   sl: nevarni odpadki
   sv: farligt avfall, kemikalieavfall
   see: waste, hazardous substances
+  broader: waste
 
 electronic waste:
   bg: електронни отпадъци, ИУЕЕО, стари уреди, стара техника
@@ -2699,6 +2741,7 @@ electronic waste:
   sl: elektronski odpadki, e-odpadki, stari aparati, odpadna elektronika
   sv: elektronikavfall, elavfall, elskrot
   see: waste, recycling, used batteries
+  broader: waste
 
 plastic waste:
   bg: пластмасови отпадъци
@@ -2726,6 +2769,7 @@ plastic waste:
   sl: plastični odpadki
   sv: plastavfall, plastskräp
   see: plastic, packaging waste, microplastics, marine litter, recycling
+  broader: waste
 
 packaging waste:
   bg: отпадъци от опаковки
@@ -2753,6 +2797,7 @@ packaging waste:
   sl: odpadna embalaža, embalaža odpadki
   sv: förpackningsavfall
   see: packaging, plastic waste, recycling, bottle deposit, deposit return
+  broader: waste
 
 deposit return:
   bg: депозитна система
@@ -2807,6 +2852,7 @@ biowaste:
   sl: biološki odpadki, biološke smeti
   sv: matavfall, bioavfall, biologiskt avfall
   see: waste, composting, garden waste, food waste, recycling, compost, compost bin
+  broader: waste
 
 landfill:
   bg: депо за отпадъци, сметище
@@ -2834,6 +2880,7 @@ landfill:
   sl: odlagališče odpadkov, deponija, odlagališče
   sv: deponi, soptipp, deponera
   see: waste, contaminated site
+  broader: waste management
 
 waste incineration:
   bg: изгаряне на отпадъци, инсинератор
@@ -2861,6 +2908,7 @@ waste incineration:
   sl: sežig odpadkov, sežigalnica, sežig smeti
   sv: avfallsförbränning, sopförbränning, kraftvärme från avfall, förbränningsanläggning
   see: waste, district heating
+  broader: waste management
 
 circular economy:
   bg: кръгова икономика
@@ -2915,6 +2963,7 @@ product reuse:
   sl: ponovna uporaba izdelkov, ponovna uporaba
   sv: återbruk av material, återbruk
   see: circular economy, second-hand goods
+  broader: circular economy
 
 illegal dumping:
   bg: незаконно сметище, нерегламентирано сметище, сметища край пътя
@@ -2996,6 +3045,7 @@ REACH regulation:
   sl: uredba REACH
   sv: Reach-förordningen
   see: hazardous substances, chemical industry
+  broader: EU regulation
 
 PFAS:
   bg: ПФАС, вечни химикали
@@ -3023,6 +3073,7 @@ PFAS:
   sl: PFAS, večne kemikalije
   sv: PFAS, evighetskemikalier
   see: chemical industry, drinking water
+  broader: hazardous substances
 
 heavy metals:
   bg: тежки метали
@@ -3050,6 +3101,7 @@ heavy metals:
   sl: težke kovine
   sv: tungmetaller
   see: pollution, lead metal, mercury, cadmium, contaminated site, arsenic
+  broader: hazardous substances
 
 contaminated site:
   bg: замърсени терени, замърсена почва
@@ -3077,6 +3129,7 @@ contaminated site:
   sl: onesnažena tla
   sv: förorenad mark, förorenade områden
   see: pollution, soil, landfill, soil remediation
+  broader: pollution
 
 asbestos:
   bg: азбест, етернит
@@ -3104,6 +3157,7 @@ asbestos:
   sl: azbest, salonitne plošče
   sv: asbest
   see: hazardous substances, renovation, demolition, asbestos removal
+  broader: hazardous substances
 
 asbestos removal:
   bg: премахване на азбест
@@ -3266,6 +3320,7 @@ noise measurement:
   sl: meritve hrupa
   sv: bullermätning
   see: noise, noise sensor
+  broader: environmental monitoring
 
 noise protection:
   bg: защита от шум
@@ -3320,6 +3375,7 @@ noise complaint:
   sl: pritožba zaradi hrupa
   sv: bullerklagomål
   see: noise, complaint
+  broader: complaint
 
 odour:
   bg: миризма, неприятни миризми, мирише, смрад, воня
@@ -3374,6 +3430,7 @@ light pollution:
   sl: svetlobno onesnaževanje
   sv: ljusförorening
   see: pollution, street lighting
+  broader: pollution
 
 nature:
   bg: природа, природен, природни
@@ -3428,6 +3485,7 @@ nature conservation:
   sl: varstvo narave, ohranjanje narave
   sv: naturvård, naturskydd
   see: nature, protected area, biodiversity
+  broader: environmental protection
 
 protected area:
   bg: защитена територия, защитена зона
@@ -3482,6 +3540,7 @@ protected landscape:
   sl: krajinski park
   sv: landskapsskyddsområde
   see: protected area, landscape, nature park, national park
+  broader: protected area
 
 nature reserve:
   bg: резерват
@@ -3509,6 +3568,7 @@ nature reserve:
   sl: naravni rezervat, rezervat
   sv: naturreservat, naturreservaten, reservat
   see: protected area, national park, nature conservation
+  broader: protected area
 
 national park:
   bg: национален парк, национални паркове
@@ -3536,6 +3596,7 @@ national park:
   sl: narodni park
   sv: nationalpark
   see: protected area, nature, nature park, biosphere reserve, protected landscape, nature reserve
+  broader: protected area
 
 biodiversity:
   bg: биологично разнообразие, биоразнообразие
@@ -3617,6 +3678,7 @@ species protection:
   sl: varstvo vrst
   sv: artskydd
   see: species, protected species, nature conservation
+  broader: nature conservation
 
 red list:
   bg: Червена книга
@@ -3779,6 +3841,7 @@ ecology:
   sl: ekologija
   sv: ekologi
   see: ecosystem, nature, environment
+  broader: biology
 
 ecosystem services:
   bg: екосистемни услуги
@@ -3833,6 +3896,7 @@ nature restoration:
   sl: obnova narave, renaturacija
   sv: naturrestaurering, restaurering av natur
   see: nature conservation, biodiversity, afforestation
+  broader: nature conservation
 
 wetland:
   bg: влажна зона
@@ -3860,6 +3924,7 @@ wetland:
   sl: mokrišče
   sv: våtmark
   see: habitat, nature, bog, marsh, peat, salt marsh
+  broader: habitat
 
 wildlife:
   bg: диви животни, фауна
@@ -3914,6 +3979,7 @@ birds:
   sl: ptice, ptiči
   sv: fåglar, fågel, fågelarter
   see: wildlife, ornithology, breeding bird, birdwatching, species, stork, bird migration
+  broader: wildlife
 
 ornithology:
   bg: орнитология
@@ -3995,6 +4061,7 @@ mosquito:
   sl: komar, komarji
   sv: mygga, myggor, stickmyggor
   see: insects, pest control, infectious disease, tiger mosquito, dengue
+  broader: insects
 
 wolf:
   bg: вълк, вълци
@@ -4022,6 +4089,7 @@ wolf:
   sl: volk, volkovi
   sv: varg
   see: wildlife, large carnivores, brown bear, lynx, angling
+  broader: large carnivores
 
 large carnivores:
   bg: едри хищници
@@ -4049,6 +4117,7 @@ large carnivores:
   sl: velike zveri
   sv: stora rovdjur
   see: wolf, brown bear, lynx, predator
+  broader: wildlife
 
 marine mammals:
   bg: морски бозайници
@@ -4076,6 +4145,7 @@ marine mammals:
   sl: morski sesalci
   sv: marina däggdjur
   see: marine environment, whale, dolphin, harbour seal, wildlife, pinniped, porpoise, turtle
+  broader: wildlife
 
 amphibians:
   bg: земноводни
@@ -4103,6 +4173,7 @@ amphibians:
   sl: dvoživke
   sv: groddjur
   see: wildlife, reptiles, frog, toad, snake
+  broader: wildlife
 
 reptiles:
   bg: влечуги
@@ -4130,6 +4201,7 @@ reptiles:
   sl: plazilci
   sv: kräldjur
   see: amphibians, snake, lizard, turtle
+  broader: wildlife
 
 plant:
   bg: растения, флора, растителност, растение, растителен, растителни
@@ -4184,6 +4256,7 @@ botany:
   sl: botanika
   sv: botanik
   see: plant, herbarium
+  broader: biology
 
 tree:
   bg: дърво, дървета
@@ -4400,6 +4473,7 @@ rodent control:
   sl: deratizacija
   sv: råttbekämpning
   see: pest control, rat, rodent
+  broader: pest control
 
 vermin:
   bg: домашни вредители
@@ -4562,6 +4636,7 @@ environmental impact assessment:
   sl: presoja vplivov na okolje, PVO
   sv: miljökonsekvensbeskrivning, MKB
   see: environmental protection, industrial emissions, environmental impact, strategic environmental assessment
+  broader: impact assessment
 
 environmental impact:
   bg: въздействие върху околната среда
@@ -4616,6 +4691,7 @@ strategic environmental assessment:
   sl: celovita presoja vplivov
   sv: strategisk miljöbedömning
   see: environmental impact assessment
+  broader: environmental impact assessment
 
 eco-label:
   bg: екомаркировка, екознак
@@ -4643,6 +4719,7 @@ eco-label:
   sl: znak za okolje, ekološki znak
   sv: miljömärkning
   see: sustainability, carbon footprint, green products
+  broader: quality label
 
 environmental education:
   bg: екологично образование, екологично възпитание
@@ -4670,6 +4747,7 @@ environmental education:
   sl: okoljska vzgoja
   sv: miljöutbildning, naturpedagogik
   see: environment, sustainability
+  broader: education
 
 green roof:
   bg: зелен покрив
@@ -4697,6 +4775,7 @@ green roof:
   sl: zelena streha
   sv: grönt tak, gröna tak
   see: green infrastructure, green wall, climate adaptation, stormwater, green space
+  broader: green infrastructure
 
 green infrastructure:
   bg: зелена инфраструктура
@@ -4751,6 +4830,7 @@ indoor air:
   sl: kakovost notranjega zraka
   sv: inomhusmiljö, inomhusluft, inneklimat
   see: air quality, air conditioning, mould, ventilation, air purifier
+  broader: air quality
 
 air purifier:
   bg: пречиствател на въздух
@@ -4913,6 +4993,7 @@ water protection area:
   sl: vodovarstveno območje
   sv: vattenskyddsområde
   see: groundwater, drinking water, protected area
+  broader: protected area
 
 river basin management:
   bg: управление на речните басейни
@@ -4940,6 +5021,7 @@ river basin management:
   sl: načrt upravljanja voda
   sv: åtgärdsprogram för vatten
   see: water management, catchment, water quality, Water Framework Directive, water, river
+  broader: water management
 
 Water Framework Directive:
   bg: Рамкова директива за водите
@@ -4967,6 +5049,7 @@ Water Framework Directive:
   sl: okvirna direktiva o vodah
   sv: vattendirektivet
   see: river basin management, ecological status
+  broader: EU directive
 
 methane:
   bg: метан
@@ -4994,6 +5077,7 @@ methane:
   sl: metan
   sv: metan
   see: greenhouse gas, natural gas, ammonia, nitrous oxide, livestock
+  broader: greenhouse gas
 
 environmental crime:
   bg: екологични престъпления, екологични нарушения
@@ -5021,6 +5105,7 @@ environmental crime:
   sl: okoljska kriminaliteta
   sv: miljöbrott
   see: environmental protection, crime, environmental accident
+  broader: crime
 
 environmental accident:
   bg: екологична авария

@@ -188,6 +188,7 @@ online payment:
   sl: spletno plačilo, elektronsko plačilo, plačilo prek spleta
   sv: onlinebetalning, e-betalning, betala på nätet
   see: payment, payment card, mobile payment, digital wallet, online shop, PayPal
+  broader: payment
 
 mobile payment:
   bg: мобилно плащане, плащане с телефон
@@ -215,6 +216,7 @@ mobile payment:
   sl: mobilno plačilo, plačilo s telefonom
   sv: mobilbetalning
   see: online payment
+  broader: payment
 
 PayPal:
   bg: PayPal
@@ -242,6 +244,7 @@ PayPal:
   sl: PayPal
   sv: PayPal
   see: online payment
+  broader: online payment
 
 payment card:
   bg: банкова карта, ?карта, банкови карти
@@ -296,6 +299,7 @@ credit card:
   sl: kreditna kartica
   sv: kreditkort
   see: payment card
+  broader: payment card
 
 debit card:
   bg: дебитна карта
@@ -323,6 +327,7 @@ debit card:
   sl: debetna kartica
   sv: debetkort
   see: payment card
+  broader: payment card
 
 bank transfer:
   bg: банков превод, паричен превод, превод на пари, изпращане на пари
@@ -350,6 +355,7 @@ bank transfer:
   sl: bančno nakazilo, nakazilo, nakazati denar
   sv: banköverföring, överföring av pengar, föra över pengar, girering
   see: payment, bank account, direct debit, instant payment, SEPA, standing order
+  broader: payment
 
 standing order:
   bg: периодичен превод
@@ -377,6 +383,7 @@ standing order:
   sl: trajnik
   sv: stående överföring
   see: bank transfer
+  broader: bank transfer
 
 direct debit:
   bg: директен дебит
@@ -404,6 +411,7 @@ direct debit:
   sl: direktna obremenitev
   sv: autogiro
   see: bank transfer
+  broader: payment
 
 instant payment:
   bg: незабавно плащане
@@ -431,6 +439,7 @@ instant payment:
   sl: takojšnje plačilo
   sv: direktbetalning
   see: bank transfer
+  broader: bank transfer
 
 SEPA:
   bg: SEPA
@@ -539,6 +548,7 @@ PSD2:
   sl: PSD2
   sv: PSD2
   see: open banking
+  broader: EU directive
 
 cash machine:
   bg: банкомат, теглене на пари, теглене в брой
@@ -647,6 +657,7 @@ euro currency:
   sl: evro
   sv: ?euro
   see: currency
+  broader: currency
 
 exchange rate:
   bg: обменен курс, валутен курс, курс на еврото, валутни курсове, курс на лева
@@ -728,6 +739,7 @@ digital euro:
   sl: digitalni evro
   sv: digital euro
   see: currency, central bank, payment, central bank digital currency
+  broader: central bank digital currency
 
 central bank digital currency:
   bg: CBDC
@@ -782,6 +794,7 @@ cryptocurrency:
   sl: kriptovaluta, kriptosredstvo, kripto
   sv: kryptovaluta, kryptotillgång, krypto
   see: blockchain, currency, investment, Bitcoin
+  broader: digital assets
 
 Bitcoin:
   bg: биткойн, bitcoin
@@ -809,6 +822,7 @@ Bitcoin:
   sl: bitcoin
   sv: bitcoin
   see: cryptocurrency
+  broader: cryptocurrency
 
 central bank:
   bg: централна банка
@@ -890,6 +904,7 @@ European Central Bank:
   sl: ECB
   sv: ECB
   see: central bank
+  broader: central bank
 
 interest rate:
   bg: лихвен процент, лихва
@@ -944,6 +959,7 @@ key interest rate:
   sl: ključna obrestna mera
   sv: styrränta, reporänta
   see: interest rate
+  broader: interest rate
 
 Euribor:
   bg: юрибор, Euribor
@@ -971,6 +987,7 @@ Euribor:
   sl: euribor
   sv: Euribor
   see: interest rate
+  broader: interest rate
 
 loan:
   bg: кредит, заем, пари назаем, вземане на кредит
@@ -1025,6 +1042,7 @@ mortgage:
   sl: hipoteka, stanovanjski kredit, kredit za stanovanje, kredit za hišo, hipotekarni kredit
   sv: bolån, hypotekslån, huslån, bostadslån
   see: loan, housing
+  broader: loan
 
 credit rating:
   bg: кредитен рейтинг, кредитоспособност, кредитна история
@@ -1322,6 +1340,7 @@ share:
   sl: delnica
   sv: aktie
   see: stock exchange, securities, dividend, shareholder, investment, financial market data
+  broader: securities
 
 securities:
   bg: ценни книжа
@@ -1403,6 +1422,7 @@ bond:
   sl: obveznica
   sv: obligation, ränteobligation
   see: government bond, corporate bond, green bond, securities, share, public debt, investment
+  broader: securities
 
 corporate bond:
   bg: корпоративни облигации
@@ -1430,6 +1450,7 @@ corporate bond:
   sl: podjetniška obveznica
   sv: företagsobligation
   see: bond
+  broader: bond
 
 green bond:
   bg: зелени облигации
@@ -1457,6 +1478,7 @@ green bond:
   sl: zelena obveznica
   sv: grön obligation
   see: bond
+  broader: bond
 
 government bond:
   bg: държавни ценни книжа
@@ -1484,6 +1506,7 @@ government bond:
   sl: državna obveznica
   sv: statsobligation
   see: bond, public debt
+  broader: bond
 
 investment fund:
   bg: инвестиционен фонд, взаимен фонд, взаимни фондове
@@ -1511,6 +1534,7 @@ investment fund:
   sl: investicijski sklad, vzajemni sklad, skladi
   sv: investeringsfond, fond
   see: investment, share, ETF, wealth management
+  broader: investment
 
 ETF:
   bg: ETF
@@ -1538,6 +1562,7 @@ ETF:
   sl: ETF
   sv: ETF
   see: investment fund
+  broader: investment fund
 
 wealth management:
   bg: управление на активи
@@ -1592,6 +1617,7 @@ venture capital:
   sl: tvegani kapital, venture capital
   sv: riskkapital, riskkapitalbolag, VC
   see: startup, investment, private equity, business angel, crowdfunding
+  broader: business financing
 
 private equity:
   bg: дялов капитал
@@ -1619,6 +1645,7 @@ private equity:
   sl: zasebni kapital, private equity
   sv: private equity
   see: venture capital
+  broader: investment
 
 business angel:
   bg: бизнес ангел
@@ -1646,6 +1673,7 @@ business angel:
   sl: poslovni angel
   sv: affärsängel
   see: venture capital
+  broader: investor
 
 crowdfunding:
   bg: групово финансиране, краудфъндинг
@@ -1700,6 +1728,7 @@ microfinance:
   sl: mikrokredit
   sv: mikrolån
   see: crowdfunding, loan
+  broader: loan
 
 sustainable finance:
   bg: устойчиво финансиране, зелено финансиране
@@ -1835,6 +1864,7 @@ CSRD:
   sl: CSRD
   sv: CSRD
   see: sustainability reporting
+  broader: EU directive
 
 financial market data:
   bg: борсови данни, данни от финансовите пазари, борсови цени
@@ -1916,6 +1946,7 @@ gold price:
   sl: cena zlata
   sv: guldpris
   see: commodity price
+  broader: commodity price
 
 commodity exchange:
   bg: стокова борса
@@ -2024,6 +2055,7 @@ car insurance:
   sl: avtomobilsko zavarovanje, avtozavarovanje, zavarovanje avta
   sv: bilförsäkring, försäkra bilen
   see: insurance, car, comprehensive car insurance, motor liability insurance
+  broader: insurance
 
 comprehensive car insurance:
   bg: автокаско, каско
@@ -2051,6 +2083,7 @@ comprehensive car insurance:
   sl: kasko
   sv: helförsäkring
   see: car insurance
+  broader: car insurance
 
 motor liability insurance:
   bg: гражданска отговорност, гражданска
@@ -2078,6 +2111,7 @@ motor liability insurance:
   sl: zavarovanje avtomobilske odgovornosti
   sv: trafikförsäkring
   see: car insurance
+  broader: car insurance
 
 liability insurance:
   bg: застраховка отговорност
@@ -2105,6 +2139,7 @@ liability insurance:
   sl: zavarovanje odgovornosti
   sv: ansvarsförsäkring
   see: insurance, cyber insurance
+  broader: insurance
 
 cyber insurance:
   bg: киберзастраховка
@@ -2132,6 +2167,7 @@ cyber insurance:
   sl: kibernetsko zavarovanje
   sv: cyberförsäkring
   see: liability insurance
+  broader: insurance
 
 home insurance:
   bg: имуществена застраховка, застраховка на дома, застраховка на жилище, застраховка имот
@@ -2159,6 +2195,7 @@ home insurance:
   sl: zavarovanje doma, zavarovanje premoženja, stanovanjsko zavarovanje, zavarovanje hiše, zavarovanje stanovanja
   sv: hemförsäkring, villaförsäkring, villahemförsäkring, bostadsförsäkring
   see: insurance, housing, contents insurance
+  broader: insurance
 
 contents insurance:
   bg: застраховка на домашно имущество
@@ -2186,6 +2223,7 @@ contents insurance:
   sl: zavarovanje stanovanjske opreme
   sv: lösöreförsäkring
   see: home insurance
+  broader: home insurance
 
 life insurance:
   bg: застраховка живот, животозастраховане
@@ -2213,6 +2251,7 @@ life insurance:
   sl: življenjsko zavarovanje
   sv: livförsäkring
   see: insurance, pension
+  broader: insurance
 
 insurance claim:
   bg: застрахователна щета, застрахователно обезщетение, обезщетение от застраховател, заявяване на щета
@@ -2294,6 +2333,7 @@ value added tax:
   sl: DDV, davek na dodano vrednost, stopnja DDV, davek DDV
   sv: moms, mervärdesskatt, momssats
   see: tax, invoice, tax number, VAT number
+  broader: tax
 
 income tax:
   bg: данък върху доходите, подоходен данък, ДОД
@@ -2321,6 +2361,7 @@ income tax:
   sl: dohodnina, davek od dohodkov, dohodninski
   sv: inkomstskatt
   see: tax, tax return, income, corporation tax, wage tax, tax bracket, withholding tax
+  broader: tax
 
 corporation tax:
   bg: корпоративен данък, данък печалба
@@ -2348,6 +2389,7 @@ corporation tax:
   sl: davek od dobička
   sv: bolagsskatt
   see: income tax
+  broader: tax
 
 property tax:
   bg: данък сгради, данък върху недвижимите имоти, данък жилище
@@ -2375,6 +2417,7 @@ property tax:
   sl: davek na nepremičnine, NUSZ
   sv: fastighetsskatt, fastighetsavgift
   see: tax, real estate, property transfer tax, local tax, cadastral value, stamp duty, vehicle tax
+  broader: tax
 
 local tax:
   bg: местни данъци
@@ -2402,6 +2445,7 @@ local tax:
   sl: lokalni davki
   sv: lokala skatter
   see: property tax, tax, local charges
+  broader: tax
 
 excise duty:
   bg: акциз
@@ -2429,6 +2473,7 @@ excise duty:
   sl: trošarina, trošarine
   sv: punktskatt, accis
   see: tax, customs, environmental tax, vehicle tax, fuel tax, energy tax, tobacco tax, alcohol duty
+  broader: tax
 
 vehicle tax:
   bg: данък за кола, данък МПС
@@ -2456,6 +2501,7 @@ vehicle tax:
   sl: davek na motorna vozila
   sv: fordonsskatt, bilskatt
   see: excise duty, tax, property tax
+  broader: tax
 
 tax return:
   bg: данъчна декларация, подаване на декларация, годишна данъчна декларация
@@ -2564,6 +2610,7 @@ tax evasion:
   sl: davčna utaja, davčna goljufija
   sv: skatteflykt, skattefusk, skattebrott, skattesmitning
   see: tax, tax avoidance, tax haven, fraud, money laundering
+  broader: crime
 
 tax avoidance:
   bg: избягване на данъци
@@ -2699,6 +2746,7 @@ e-invoicing:
   sl: e-račun
   sv: e-faktura
   see: invoice, XRechnung, Peppol
+  broader: invoice
 
 XRechnung:
   bg: XRechnung
@@ -2726,6 +2774,7 @@ XRechnung:
   sl: XRechnung
   sv: XRechnung
   see: e-invoicing, invoice
+  broader: e-invoicing
 
 Peppol:
   bg: Peppol
@@ -2753,6 +2802,7 @@ Peppol:
   sl: Peppol
   sv: Peppol
   see: e-invoicing, invoice
+  broader: e-invoicing
 
 receipt:
   bg: касова бележка, разписка, касов бон
@@ -2834,6 +2884,7 @@ annual accounts:
   sl: letni računovodski izkazi
   sv: årsredovisning, bokslut, årsbokslut
   see: accounting, financial audit, annual report, balance sheet, company register, profit and loss account
+  broader: financial reporting
 
 balance sheet:
   bg: счетоводен баланс
@@ -2861,6 +2912,7 @@ balance sheet:
   sl: bilanca stanja
   sv: balansräkning
   see: annual accounts
+  broader: annual accounts
 
 annual report:
   bg: годишен доклад
@@ -2888,6 +2940,7 @@ annual report:
   sl: letno poročilo
   sv: årsberättelse
   see: annual accounts
+  broader: report
 
 financial audit:
   bg: финансов одит
@@ -2915,6 +2968,7 @@ financial audit:
   sl: finančna revizija, revizija letnih izkazov
   sv: ekonomisk revision, räkenskapsrevision
   see: annual accounts, public audit, internal audit
+  broader: audit
 
 internal audit:
   bg: вътрешен одит
@@ -2942,6 +2996,7 @@ internal audit:
   sl: notranja revizija
   sv: internrevision
   see: financial audit, internal control
+  broader: audit
 
 profit:
   bg: печалба
@@ -3131,6 +3186,7 @@ salary:
   sl: plača, zaslužek, izplačilo
   sv: lön
   see: payroll, average wage, income, employment
+  broader: income
 
 fintech:
   bg: финтех, финансови технологии
@@ -3239,6 +3295,7 @@ state budget:
   sl: državni proračun
   sv: statsbudget, budgetproposition
   see: public budget
+  broader: public budget
 
 municipal budget:
   bg: общински бюджет
@@ -3266,6 +3323,7 @@ municipal budget:
   sl: občinski proračun
   sv: kommunal budget, kommunens budget
   see: public budget, municipal finances, public spending
+  broader: public budget
 
 public spending:
   bg: публични разходи, бюджетни разходи, държавни разходи
@@ -3320,6 +3378,7 @@ public debt:
   sl: javni dolg
   sv: statsskuld, offentlig skuld
   see: public budget, bond, debt, budget deficit
+  broader: debt
 
 budget deficit:
   bg: бюджетен дефицит
@@ -3401,6 +3460,7 @@ state aid:
   sl: državna pomoč
   sv: statligt stöd
   see: subsidy, competition law, de minimis aid
+  broader: subsidy
 
 de minimis aid:
   bg: помощ de minimis, де минимис
@@ -3428,6 +3488,7 @@ de minimis aid:
   sl: pomoč de minimis, de minimis
   sv: stöd av mindre betydelse
   see: state aid, subsidy
+  broader: state aid
 
 EU funds:
   bg: европейски фондове, еврофондове, европейски пари, европроекти, европари
@@ -3455,6 +3516,7 @@ EU funds:
   sl: evropska sredstva, evropski skladi, evropski denar, EU sredstva
   sv: EU-fonder, EU-medel, EU-bidrag, EU-stöd
   see: subsidy, structural funds, ERDF, recovery and resilience plan, European Union, European Social Fund, Horizon Europe
+  broader: subsidy
 
 structural funds:
   bg: структурни фондове
@@ -3482,6 +3544,7 @@ structural funds:
   sl: strukturni skladi, kohezijska sredstva
   sv: strukturfonder
   see: EU funds, ERDF, European Social Fund, cohesion policy
+  broader: EU funds
 
 Horizon Europe:
   bg: Хоризонт Европа
@@ -3509,6 +3572,7 @@ Horizon Europe:
   sl: Obzorje Evropa
   sv: Horisont Europa
   see: research funding, research project, EU funds
+  broader: EU funds
 
 donation:
   bg: дарение, дарения, дарявам
@@ -3617,6 +3681,7 @@ money laundering:
   sl: pranje denarja, preprečevanje pranja denarja, AML, umazan denar
   sv: penningtvätt, åtgärder mot penningtvätt
   see: identity verification, sanctions, fraud
+  broader: crime
 
 sanctions:
   bg: санкции, санкционен списък, международни санкции
@@ -3671,6 +3736,7 @@ trade embargo:
   sl: embargo
   sv: embargo
   see: sanctions
+  broader: sanctions
 
 fraud:
   bg: измама, финансова измама, измамник, измамници
@@ -3698,6 +3764,7 @@ fraud:
   sl: goljufija, finančna goljufija, prevara, prevarant, goljuf
   sv: bedrägeri, bedragare, lura, svindel, bluff
   see: fraud detection, money laundering, crime, corruption, embezzlement, economic crime
+  broader: crime
 
 beneficial owner:
   bg: действителен собственик, действителни собственици
@@ -3752,6 +3819,7 @@ legal entity identifier:
   sl: LEI, identifikator pravnega subjekta
   sv: LEI
   see: company register, company, company number, tax number
+  broader: company number
 
 company number:
   bg: ЕИК
@@ -3887,6 +3955,7 @@ cost accounting:
   sl: kontroling
   sv: kostnadsredovisning
   see: cost
+  broader: accounting
 
 financial planning:
   bg: финансово планиране
@@ -4049,6 +4118,7 @@ savings account:
   sl: varčevalni račun, bančni depozit, hranilna vloga, depozit
   sv: sparkonto, insättning
   see: savings
+  broader: bank account
 
 financial advice:
   bg: финансов съветник, финансова консултация
@@ -4211,6 +4281,7 @@ credit risk:
   sl: kreditno tveganje
   sv: kreditrisk
   see: financial risk, credit rating
+  broader: financial risk
 
 market risk:
   bg: пазарен риск
@@ -4238,6 +4309,7 @@ market risk:
   sl: tržno tveganje
   sv: marknadsrisk
   see: financial risk
+  broader: financial risk
 
 bank guarantee:
   bg: банкова гаранция
@@ -4346,6 +4418,7 @@ supplementary pension:
   sl: pokojninsko varčevanje
   sv: pensionssparande, tjänstepension
   see: pension fund
+  broader: pension
 
 consumer credit:
   bg: потребителски кредит
@@ -4373,6 +4446,7 @@ consumer credit:
   sl: potrošniški kredit
   sv: konsumentkredit, privatlån
   see: loan, debt, credit rating, instalment payment, payday loan, instalment
+  broader: loan
 
 instalment payment:
   bg: на изплащане, вноски
@@ -4400,6 +4474,7 @@ instalment payment:
   sl: obročno plačilo, na obroke, obroki
   sv: delbetalning, köpa på avbetalning, avbetalning
   see: consumer credit, leasing
+  broader: payment
 
 payday loan:
   bg: бърз кредит
@@ -4427,6 +4502,7 @@ payday loan:
   sl: hitri kredit
   sv: snabblån, sms-lån
   see: consumer credit, loan
+  broader: consumer credit
 
 bank statement:
   bg: банково извлечение, извлечение, извлечения
@@ -4508,6 +4584,7 @@ inheritance tax:
   sl: davek na dediščine in darila, davek na dediščino
   sv: arvsskatt
   see: tax, property tax, wealth tax, gift tax
+  broader: tax
 
 gift tax:
   bg: данък върху дарения, данък дарение
@@ -4535,6 +4612,7 @@ gift tax:
   sl: davek na darila
   sv: gåvoskatt
   see: inheritance tax
+  broader: tax
 
 tourist tax:
   bg: туристически данък, туристическа такса
@@ -4562,6 +4640,7 @@ tourist tax:
   sl: turistična taksa
   sv: turistskatt
   see: tax, tourism
+  broader: local tax
 
 tax relief:
   bg: данъчно облекчение, данъчна отстъпка, данъчни облекчения
@@ -4643,6 +4722,7 @@ concession contract:
   sl: koncesija
   sv: koncession
   see: public-private partnership, contract
+  broader: contract
 
 late payment:
   bg: просрочено плащане, неплатена фактура, просрочие
@@ -4778,6 +4858,7 @@ recession:
   sl: recesija
   sv: recession, lågkonjunktur
   see: economic crisis
+  broader: economic crisis
 
 travel insurance:
   bg: туристическа застраховка, застраховка пътуване, застраховка за чужбина
@@ -4805,6 +4886,7 @@ travel insurance:
   sl: turistično zavarovanje, potovalno zavarovanje, zavarovanje v tujini, zavarovanje za potovanje
   sv: reseförsäkring
   see: insurance, tourism
+  broader: insurance
 
 natural hazard insurance:
   bg: застраховка срещу природни бедствия
@@ -4832,6 +4914,7 @@ natural hazard insurance:
   sl: zavarovanje pred naravnimi nesrečami
   sv: naturskadeförsäkring
   see: insurance, flood, financial risk, reinsurance
+  broader: insurance
 
 reinsurance:
   bg: презастраховане
@@ -4859,6 +4942,7 @@ reinsurance:
   sl: pozavarovanje
   sv: återförsäkring
   see: natural hazard insurance, insurance
+  broader: insurance
 
 tax number:
   bg: данъчен номер, идентификационен номер на данъкоплатеца
@@ -4913,6 +4997,7 @@ VAT number:
   sl: ID za DDV
   sv: VAT-nummer, momsregistreringsnummer, momsnummer
   see: tax number, value added tax
+  broader: tax number
 
 regulatory reporting:
   bg: надзорна отчетност
@@ -4994,6 +5079,7 @@ XBRL:
   sl: XBRL
   sv: XBRL
   see: regulatory reporting
+  broader: financial reporting
 
 business financing:
   bg: финансиране на бизнеса
@@ -5075,6 +5161,7 @@ business loan:
   sl: poslovno posojilo, kredit za podjetje
   sv: företagslån, företagskredit
   see: business financing
+  broader: loan
 
 digital assets:
   bg: цифрови активи
@@ -5156,6 +5243,7 @@ NFT:
   sl: NFT
   sv: NFT
   see: digital assets
+  broader: digital assets
 
 grant application:
   bg: кандидатстване за финансиране, кандидатстване за субсидия
@@ -5264,3 +5352,4 @@ local government revenue:
   sl: prihodki občin
   sv: kommunala intäkter
   see: municipal finances, revenue
+  broader: municipal finances

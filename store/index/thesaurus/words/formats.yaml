@@ -80,6 +80,7 @@ Excel:
   sl: Excel, XLSX, XLS
   sv: Excel, Excel-fil, XLSX, XLS
   see: spreadsheet, CSV
+  broader: spreadsheet
 
 machine-readable data:
   bg: машинночетими данни, машинночетим формат
@@ -161,6 +162,7 @@ Microsoft Word:
   sl: Word, Wordov dokument, DOCX, Microsoft Word
   sv: Word, Word-dokument, Word-fil, DOC, DOCX, Microsoft Word
   see: text document
+  broader: text document
 
 plain text:
   bg: обикновен текст, текстов файл
@@ -188,6 +190,7 @@ plain text:
   sl: navadno besedilo, besedilna datoteka
   sv: ren text, textfil, TXT
   see: text document, text corpus, full text
+  broader: text document
 
 full text:
   bg: пълен текст
@@ -296,6 +299,7 @@ brochure:
   sl: brošura, zgibanka, letak
   sv: broschyr, folder
   see: publication
+  broader: publication
 
 magazine:
   bg: списание
@@ -323,6 +327,7 @@ magazine:
   sl: revija
   sv: tidskrift
   see: publication
+  broader: publication
 
 press release:
   bg: прессъобщение, съобщение за медиите, прессъобщения
@@ -458,6 +463,7 @@ illustration:
   sl: ilustracija
   sv: illustration
   see: chart, visualisation, poster, drawing, pictogram
+  broader: picture
 
 poster:
   bg: плакат
@@ -620,6 +626,7 @@ image file:
   sl: slikovna datoteka
   sv: bildfil
   see: photo, JPEG, PNG, TIFF, vector graphics, GIF
+  broader: picture
 
 JPEG:
   bg: JPEG, JPG
@@ -647,6 +654,7 @@ JPEG:
   sl: JPEG, JPG
   sv: JPEG, JPG
   see: image file
+  broader: image file
 
 PNG:
   bg: PNG
@@ -674,6 +682,7 @@ PNG:
   sl: PNG
   sv: PNG
   see: image file
+  broader: image file
 
 TIFF:
   bg: TIFF
@@ -701,6 +710,7 @@ TIFF:
   sl: TIFF
   sv: TIFF
   see: image file
+  broader: image file
 
 GIF:
   bg: GIF
@@ -728,6 +738,7 @@ GIF:
   sl: GIF
   sv: GIF
   see: image file, animation
+  broader: image file
 
 vector graphics:
   bg: векторна графика
@@ -755,6 +766,7 @@ vector graphics:
   sl: vektorska grafika
   sv: vektorgrafik
   see: image file, SVG
+  broader: image file
 
 SVG:
   bg: SVG
@@ -782,6 +794,7 @@ SVG:
   sl: SVG
   sv: SVG
   see: vector graphics
+  broader: vector graphics
 
 technical drawing:
   bg: технически чертеж, чертеж
@@ -836,6 +849,7 @@ DWG:
   sl: DWG
   sv: DWG
   see: technical drawing
+  broader: technical drawing
 
 DXF:
   bg: DXF
@@ -863,6 +877,7 @@ DXF:
   sl: DXF
   sv: DXF
   see: technical drawing
+  broader: technical drawing
 
 building plan:
   bg: строителен чертеж, проект на къща
@@ -890,6 +905,7 @@ building plan:
   sl: gradbeni načrt, načrt hiše, projekt hiše
   sv: byggritning, planlösning, bygglovsritning
   see: technical drawing, architect
+  broader: technical drawing
 
 animation:
   bg: анимация, анимационен филм, анимационни филми, рисувани филмчета
@@ -917,6 +933,7 @@ animation:
   sl: animacija, animirani film, risanka, animiran
   sv: animering, animerad film, tecknad film, animationer
   see: video, cinema, GIF
+  broader: video
 
 e-book:
   bg: електронна книга, ebook, е-книга
@@ -944,6 +961,7 @@ e-book:
   sl: e-knjiga, elektronska knjiga, ebook
   sv: e-bok, e-böcker, ebok
   see: book, library, EPUB, audiobook
+  broader: book
 
 EPUB:
   bg: EPUB
@@ -971,6 +989,7 @@ EPUB:
   sl: EPUB
   sv: EPUB
   see: e-book
+  broader: e-book
 
 audiobook:
   bg: аудиокнига, аудио книга
@@ -998,6 +1017,7 @@ audiobook:
   sl: zvočna knjiga
   sv: ljudbok, ljudböcker
   see: e-book, book, audio
+  broader: book
 
 language:
   bg: език, езици, езиков
@@ -1106,6 +1126,7 @@ UTF-8:
   sl: UTF-8
   sv: UTF-8
   see: character encoding
+  broader: character encoding
 
 Unicode:
   bg: Unicode
@@ -1133,6 +1154,7 @@ Unicode:
   sl: Unicode
   sv: Unicode
   see: character encoding
+  broader: character encoding
 
 typeface:
   bg: шрифт
@@ -1376,6 +1398,7 @@ RDF:
   sl: RDF
   sv: RDF
   see: linked data
+  broader: linked data
 
 semantic web:
   bg: семантичен уеб
@@ -1457,6 +1480,7 @@ NetCDF:
   sl: NetCDF
   sv: NetCDF
   see: scientific data format, HDF5, GRIB
+  broader: scientific data format
 
 HDF5:
   bg: HDF5
@@ -1484,6 +1508,7 @@ HDF5:
   sl: HDF5
   sv: HDF5
   see: scientific data format
+  broader: scientific data format
 
 GRIB:
   bg: GRIB
@@ -1511,6 +1536,7 @@ GRIB:
   sl: GRIB
   sv: GRIB
   see: scientific data format, NetCDF
+  broader: scientific data format
 
 CSV:
   bg: CSV, стойности разделени със запетая
@@ -1538,6 +1564,7 @@ CSV:
   sl: CSV, vrednosti ločene z vejico
   sv: CSV, csv-fil, kommaseparerad fil
   see: spreadsheet, file format, TSV
+  broader: spreadsheet
 
 TSV:
   bg: TSV
@@ -1565,6 +1592,7 @@ TSV:
   sl: TSV
   sv: TSV
   see: CSV
+  broader: CSV
 
 JSON:
   bg: JSON
@@ -1646,6 +1674,7 @@ XSD:
   sl: XSD
   sv: XSD
   see: XML
+  broader: XML
 
 PDF:
   bg: PDF, PDF файл
@@ -1727,6 +1756,7 @@ shapefile:
   sl: shapefile, SHP
   sv: shapefile, SHP, shapefil
   see: geodata, GeoPackage
+  broader: vector data
 
 GeoPackage:
   bg: GeoPackage, GPKG
@@ -1754,6 +1784,7 @@ GeoPackage:
   sl: GeoPackage, GPKG
   sv: GeoPackage, GPKG
   see: geodata, shapefile
+  broader: geodata
 
 GeoJSON:
   bg: GeoJSON
@@ -1781,6 +1812,7 @@ GeoJSON:
   sl: GeoJSON
   sv: GeoJSON
   see: geodata, JSON
+  broader: vector data
 
 KML:
   bg: KML, KMZ
@@ -1808,6 +1840,7 @@ KML:
   sl: KML, KMZ
   sv: KML, KMZ
   see: geodata, map
+  broader: vector data
 
 GML:
   bg: GML
@@ -1835,6 +1868,7 @@ GML:
   sl: GML
   sv: GML
   see: geodata, XML
+  broader: vector data
 
 GPX track:
   bg: GPX, GPS следа
@@ -1862,6 +1896,7 @@ GPX track:
   sl: GPX, GPS sled
   sv: GPX, GPS-spår
   see: hiking, satellite navigation
+  broader: geodata
 
 Parquet:
   bg: Parquet
@@ -1943,6 +1978,7 @@ GraphQL:
   sl: GraphQL
   sv: GraphQL
   see: application programming interface
+  broader: application programming interface
 
 SOAP:
   bg: SOAP
@@ -1970,6 +2006,7 @@ SOAP:
   sl: SOAP
   sv: SOAP
   see: web service, XML, WSDL
+  broader: web service
 
 WSDL:
   bg: WSDL
@@ -2024,6 +2061,7 @@ OpenAPI:
   sl: OpenAPI, Swagger
   sv: OpenAPI, Swagger
   see: application programming interface, technical documentation
+  broader: application programming interface
 
 OData:
   bg: OData
@@ -2051,6 +2089,7 @@ OData:
   sl: OData
   sv: OData
   see: application programming interface
+  broader: application programming interface
 
 SDMX:
   bg: SDMX
@@ -2132,6 +2171,7 @@ DCAT-AP:
   sl: DCAT-AP
   sv: DCAT-AP
   see: DCAT, data catalogue, metadata
+  broader: DCAT
 
 MP3:
   bg: MP3
@@ -2159,6 +2199,7 @@ MP3:
   sl: MP3
   sv: MP3
   see: audio file, audio, music, WAV
+  broader: audio file
 
 WAV:
   bg: WAV
@@ -2186,6 +2227,7 @@ WAV:
   sl: WAV
   sv: WAV
   see: audio file, MP3
+  broader: audio file
 
 audio file:
   bg: аудио файл, звуков файл
@@ -2213,6 +2255,7 @@ audio file:
   sl: zvočna datoteka
   sv: audiofil, ljudfil
   see: MP3, audio, WAV
+  broader: audio
 
 MP4:
   bg: MP4
@@ -2240,6 +2283,7 @@ MP4:
   sl: MP4
   sv: MP4
   see: video, MPEG, video file
+  broader: video file
 
 MPEG:
   bg: MPEG
@@ -2267,6 +2311,7 @@ MPEG:
   sl: MPEG
   sv: MPEG
   see: video file, MP4
+  broader: video file
 
 video file:
   bg: видео файл
@@ -2294,6 +2339,7 @@ video file:
   sl: videodatoteka
   sv: videofil
   see: MP4, video
+  broader: video
 
 podcast:
   bg: подкаст, podcast
@@ -2321,6 +2367,7 @@ podcast:
   sl: podkast, podcast
   sv: podd, poddradio, podcast
   see: audio, radio and television
+  broader: audio
 
 German:
   bg: немски език, немски

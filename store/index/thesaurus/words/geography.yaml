@@ -162,6 +162,7 @@ Google Maps:
   sl: Google Maps
   sv: Google Maps
   see: interactive map, map
+  broader: interactive map
 
 topographic map:
   bg: топографска карта
@@ -405,6 +406,7 @@ QGIS:
   sl: QGIS
   sv: QGIS
   see: geographic information system
+  broader: geographic information system
 
 ArcGIS:
   bg: ArcGIS
@@ -432,6 +434,7 @@ ArcGIS:
   sl: ArcGIS
   sv: ArcGIS
   see: geographic information system
+  broader: geographic information system
 
 geoinformatics:
   bg: геоинформатика
@@ -540,6 +543,7 @@ INSPIRE:
   sl: INSPIRE
   sv: INSPIRE
   see: geoportal, spatial data infrastructure, geodata
+  broader: spatial data infrastructure
 
 map service:
   bg: картографска услуга, WMS
@@ -594,6 +598,7 @@ tile service:
   sl: WMTS
   sv: WMTS
   see: map service, base map
+  broader: map service
 
 feature service:
   bg: услуга за изтегляне на пространствени данни, WFS
@@ -648,6 +653,7 @@ vector data:
   sl: vektorski podatki
   sv: vektordata
   see: feature service, geodata, raster data
+  broader: geodata
 
 spatial analysis:
   bg: пространствен анализ, геоанализ
@@ -675,6 +681,7 @@ spatial analysis:
   sl: prostorska analiza, geoprostorska analiza
   sv: rumslig analys, geografisk analys, GIS-analys
   see: geographic information system, data analysis, geomarketing
+  broader: data analysis
 
 geomarketing:
   bg: геомаркетинг
@@ -702,6 +709,7 @@ geomarketing:
   sl: geomarketing
   sv: geomarketing
   see: spatial analysis, marketing
+  broader: marketing
 
 address:
   bg: адрес, адреси, адресен регистър, адресен, адресни
@@ -972,6 +980,7 @@ Universal Transverse Mercator:
   sl: UTM
   sv: UTM
   see: coordinate reference system, map projection
+  broader: coordinate reference system
 
 EPSG:
   bg: EPSG
@@ -999,6 +1008,7 @@ EPSG:
   sl: EPSG
   sv: EPSG
   see: coordinate reference system
+  broader: coordinate reference system
 
 map projection:
   bg: картна проекция
@@ -1053,6 +1063,7 @@ ETRS89:
   sl: ETRS89
   sv: ETRS89
   see: coordinate reference system
+  broader: coordinate reference system
 
 WGS84:
   bg: WGS84
@@ -1080,6 +1091,7 @@ WGS84:
   sl: WGS84
   sv: WGS84
   see: coordinate reference system
+  broader: coordinate reference system
 
 cadastre:
   bg: кадастър, кадастрален, КАИС, кадастри, кадастрални
@@ -1269,6 +1281,7 @@ municipal boundary:
   sl: občinske meje, meje občin
   sv: kommungränser, kommungräns
   see: boundary, administrative boundary, municipality
+  broader: boundary
 
 region:
   bg: регион, област, регионален, областен, регионални, областни
@@ -1323,6 +1336,7 @@ federal state:
   sl: zvezna dežela
   sv: delstat
   see: region, province
+  broader: administrative division
 
 province:
   bg: провинция, област административна
@@ -1350,6 +1364,7 @@ province:
   sl: pokrajina, provinca
   sv: provins, provinser
   see: region, county, district, municipality, boundary, federal state, metropolitan area
+  broader: administrative division
 
 county:
   bg: окръг
@@ -1377,6 +1392,7 @@ county:
   sl: okrožje
   sv: ?län
   see: province, region, county administration
+  broader: administrative division
 
 district:
   bg: район
@@ -1404,6 +1420,7 @@ district:
   sl: okraj
   sv: distrikt
   see: province, city district
+  broader: administrative division
 
 country:
   bg: ?държава, страна, държави
@@ -1567,6 +1584,7 @@ village:
   sl: ?vas, vasi, vaški, vasica
   sv: ?by, byar, småort, samhälle på landet, landsbygdsort
   see: rural area, hamlet, settlement, municipality, rural development, city, small town
+  broader: settlement
 
 settlement:
   bg: населено място
@@ -1892,6 +1910,7 @@ digital terrain model:
   sl: digitalni model višin, digitalni model reliefa, DMV
   sv: höjdmodell, terrängmodell, digital höjdmodell, markhöjdmodell
   see: elevation, laser scanning, digital surface model
+  broader: elevation
 
 digital surface model:
   bg: цифров модел на повърхността
@@ -1919,6 +1938,7 @@ digital surface model:
   sl: digitalni model površja
   sv: ytmodell
   see: digital terrain model
+  broader: elevation
 
 contour lines:
   bg: хоризонтали, изохипси
@@ -1946,6 +1966,7 @@ contour lines:
   sl: plastnice, izohipse
   sv: höjdkurvor, nivåkurvor
   see: elevation, topographic map
+  broader: elevation
 
 laser scanning:
   bg: лазерно сканиране, лидар
@@ -1973,6 +1994,7 @@ laser scanning:
   sl: lasersko skeniranje, lidar
   sv: laserskanning, lidar, laserdata
   see: digital terrain model, remote sensing, 3D city model, point cloud
+  broader: remote sensing
 
 point cloud:
   bg: облак от точки
@@ -2027,6 +2049,7 @@ point cloud:
   sl: 3D model mesta
   sv: 3D-stadsmodell, stadsmodell
   see: building, digital twin, laser scanning, 3D model, CityGML
+  broader: 3D model
 
 CityGML:
   bg: CityGML
@@ -2054,6 +2077,7 @@ CityGML:
   sl: CityGML
   sv: CityGML
   see: 3D city model, GML
+  broader: 3D city model
 
 3D model:
   bg: триизмерен модел, 3D модел
@@ -2162,6 +2186,7 @@ drone image:
   sl: posnetki z dronom
   sv: drönarbild
   see: aerial photo, drone
+  broader: aerial photo
 
 orthophoto:
   bg: ортофото
@@ -2189,6 +2214,7 @@ orthophoto:
   sl: ortofoto
   sv: ortofoto
   see: aerial photo, satellite image
+  broader: aerial photo
 
 street view:
   bg: панорамни снимки на улици, улична панорама
@@ -2270,6 +2296,7 @@ satellite image:
   sl: satelitski posnetek, satelitski posnetki, satelitski podatki
   sv: satellitbild, satellitbilder, satellitdata, satellitfoto
   see: earth observation, satellite, aerial photo, Sentinel
+  broader: remote sensing
 
 satellite:
   bg: сателит, спътник, спътници
@@ -2351,6 +2378,7 @@ Copernicus:
   sl: Copernicus
   sv: Copernicus
   see: earth observation, satellite image, Sentinel
+  broader: earth observation
 
 Sentinel:
   bg: Sentinel
@@ -2378,6 +2406,7 @@ Sentinel:
   sl: Sentinel
   sv: Sentinel
   see: earth observation, satellite image, Copernicus
+  broader: satellite image
 
 remote sensing:
   bg: дистанционни изследвания, дистанционно сондиране
@@ -2405,6 +2434,7 @@ remote sensing:
   sl: daljinsko zaznavanje
   sv: fjärranalys
   see: earth observation, satellite image, laser scanning, photogrammetry
+  broader: earth observation
 
 satellite navigation:
   bg: сателитна навигация, GPS, GNSS
@@ -2432,6 +2462,7 @@ satellite navigation:
   sl: satelitska navigacija, GPS, GNSS, GPS navigacija
   sv: satellitnavigering, satellitpositionering, GPS, GNSS
   see: positioning, Galileo, coordinates, navigation system, satellite
+  broader: positioning
 
 Galileo:
   bg: Галилео, Galileo
@@ -2459,6 +2490,7 @@ Galileo:
   sl: Galileo
   sv: Galileo
   see: satellite navigation
+  broader: satellite navigation
 
 positioning:
   bg: позициониране
@@ -2513,6 +2545,7 @@ indoor positioning:
   sl: notranje pozicioniranje, notranja navigacija
   sv: inomhuspositionering, inomhusnavigering
   see: positioning, building, floor plan, satellite navigation
+  broader: positioning
 
 surveying:
   bg: геодезия, геодезически измервания, геодезически
@@ -2621,6 +2654,7 @@ CORINE:
   sl: CORINE
   sv: CORINE
   see: land cover
+  broader: land cover
 
 land use:
   bg: земеползване, предназначение на земята
@@ -2675,6 +2709,7 @@ urban planning:
   sl: urbanizem, urbanistično načrtovanje, mestno načrtovanje
   sv: stadsplanering, samhällsplanering, stadsbyggnad, stadsplan
   see: zoning plan, spatial planning, building permit, urban development, planning certificate
+  broader: spatial planning
 
 urban development:
   bg: градско развитие
@@ -2729,6 +2764,7 @@ zoning plan:
   sl: podrobni prostorski načrt, zazidalni načrt, prostorski načrt, OPPN
   sv: detaljplan, detaljplaner
   see: urban planning, land-use plan, land use, building permit, building regulations, building land
+  broader: urban planning
 
 land-use plan:
   bg: общ устройствен план, ОУП
@@ -2756,6 +2792,7 @@ land-use plan:
   sl: občinski prostorski načrt, OPN
   sv: översiktsplan
   see: zoning plan, master plan, land use
+  broader: urban planning
 
 spatial planning:
   bg: пространствено планиране, регионално планиране
@@ -2945,6 +2982,7 @@ river:
   sl: reka, reke, rečni
   sv: älv, flod, ?å
   see: watercourse, brook, catchment, water level, lake, flood, Danube, hydrography
+  broader: water body
 
 lake:
   bg: езеро, езера, езерен, езерни
@@ -2972,6 +3010,7 @@ lake:
   sl: jezero, jezera, jezerski
   sv: sjö, sjöar, insjö
   see: river, pond, water body, bathing place, water quality
+  broader: water body
 
 sea:
   bg: море, морета, океан, морски
@@ -3188,6 +3227,7 @@ urban regeneration:
   sl: urbana prenova, prenova mesta
   sv: stadsförnyelse, områdesutveckling
   see: urban planning, renovation, eco-district, densification
+  broader: urban development
 
 border region:
   bg: граничен регион
@@ -3296,6 +3336,7 @@ raster data:
   sl: rastrski podatki
   sv: rasterdata
   see: geodata, aerial photo, satellite image, GeoTIFF
+  broader: geodata
 
 GeoTIFF:
   bg: GeoTIFF
@@ -3323,6 +3364,7 @@ GeoTIFF:
   sl: GeoTIFF
   sv: GeoTIFF
   see: raster data, image file
+  broader: raster data
 
 statistical grid:
   bg: статистическа мрежа, гридова мрежа
@@ -3404,6 +3446,7 @@ InSAR:
   sl: InSAR
   sv: InSAR
   see: ground motion, remote sensing
+  broader: remote sensing
 
 land subsidence:
   bg: слягане на терена
@@ -3431,6 +3474,7 @@ land subsidence:
   sl: pogrezanje tal
   sv: marksättningar
   see: ground motion, sinkhole
+  broader: ground motion
 
 emergency mapping:
   bg: картографиране при бедствия
@@ -3512,6 +3556,7 @@ geolocation:
   sl: geolokacija
   sv: geolokalisering
   see: location-based service, positioning, place
+  broader: positioning
 
 geofencing:
   bg: geofencing
@@ -3539,6 +3584,7 @@ geofencing:
   sl: geofencing
   sv: geofencing
   see: location-based service, geolocation
+  broader: location-based service
 
 OpenStreetMap:
   bg: OpenStreetMap, OSM
@@ -3566,6 +3612,7 @@ OpenStreetMap:
   sl: OpenStreetMap, OSM
   sv: OpenStreetMap, OSM
   see: map, base map
+  broader: base map
 
 time zone:
   bg: часова зона

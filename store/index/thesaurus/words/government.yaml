@@ -406,6 +406,7 @@ general election:
   sl: državnozborske volitve
   sv: riksdagsval
   see: election
+  broader: election
 
 municipal election:
   bg: местни избори
@@ -433,6 +434,7 @@ municipal election:
   sl: lokalne volitve
   sv: kommunalval
   see: election
+  broader: election
 
 vote:
   bg: гласуване, гласувам, ?глас
@@ -622,6 +624,7 @@ referendum:
   sl: referendum
   sv: folkomröstning
   see: vote, election
+  broader: citizen participation
 
 public procurement:
   bg: обществени поръчки, обществена поръчка
@@ -703,6 +706,7 @@ call for tenders:
   sl: javni razpis, razpis, razpisni, tender, natečaj
   sv: anbudsinfordran, anbud, upphandlingsannons, pågående upphandlingar, anbudsgivning
   see: public procurement, tender documents
+  broader: public procurement
 
 contract award:
   bg: възлагане на поръчка, обявление за възложена поръчка
@@ -730,6 +734,7 @@ contract award:
   sl: oddaja naročila
   sv: tilldelning av kontrakt, tilldelningsbeslut
   see: public procurement, call for tenders, contractor, minor contract, direct award
+  broader: public procurement
 
 public service:
   bg: обществена услуга, административна услуга
@@ -838,6 +843,7 @@ town hall:
   sl: mestna hiša, rotovž
   sv: stadshus, rådhus, kommunhus, stadshuset, kommunkontor, kommunhuset
   see: municipality, mayor
+  broader: public building
 
 application form:
   bg: формуляр, ?бланка
@@ -946,6 +952,7 @@ building permit:
   sl: gradbeno dovoljenje
   sv: bygglov, bygglovsansökan, söka bygglov
   see: permit, urban planning, building, minor building works
+  broader: permit
 
 identity card:
   bg: лична карта, документ за самоличност, лични карти, личен документ, нова лична карта
@@ -1216,6 +1223,7 @@ petition:
   sl: peticija
   sv: namninsamling
   see: citizen participation
+  broader: citizen participation
 
 participatory budget:
   bg: граждански бюджет
@@ -1243,6 +1251,7 @@ participatory budget:
   sl: participativni proračun
   sv: medborgarbudget
   see: citizen participation
+  broader: citizen participation
 
 public consultation:
   bg: обществено обсъждане, обществени консултации
@@ -1270,6 +1279,7 @@ public consultation:
   sl: javna razprava, posvet z občani
   sv: samråd
   see: citizen participation
+  broader: citizen participation
 
 defect report:
   bg: сигнал на гражданин, сигнал за нередност, сигнали, сигнал за дупка, оплакване от гражданин
@@ -1378,6 +1388,7 @@ freedom of information:
   sl: dostop do informacij, informacije javnega značaja, IJZ, zakon o dostopu do informacij javnega značaja
   sv: offentlighetsprincipen, begära ut handling
   see: transparency, open data law
+  broader: transparency
 
 open data:
   general: true
@@ -1514,6 +1525,7 @@ fire brigade:
   sl: gasilci, gasilska brigada, gasilec, gasilski
   sv: brandkår, brandman, räddningstjänst
   see: fire station, civil protection, volunteer fire brigade, fire protection, police, fire engine
+  broader: emergency services
 
 fire station:
   bg: пожарна станция
@@ -1730,6 +1742,7 @@ diplomacy:
   sl: diplomacija, diplomatski
   sv: diplomati
   see: embassy, foreign affairs
+  broader: foreign affairs
 
 foreign affairs:
   bg: външна политика, външни работи, международни отношения
@@ -1784,6 +1797,7 @@ foreign ministry:
   sl: MZZ
   sv: utrikesdepartementet
   see: foreign affairs
+  broader: ministry
 
 development aid:
   bg: помощ за развитие
@@ -2324,6 +2338,7 @@ public square:
   sl: ?trg
   sv: torg, torgyta
   see: public space
+  broader: public space
 
 street furniture:
   bg: градско обзавеждане
@@ -2378,6 +2393,7 @@ bench:
   sl: ?klop, klopi v parku, klopca
   sv: parkbänk, sittbänk
   see: street furniture
+  broader: street furniture
 
 public building:
   bg: обществена сграда, публична сграда
@@ -2405,6 +2421,7 @@ public building:
   sl: javna stavba, javna zgradba
   sv: offentlig byggnad, offentliga lokaler
   see: building, municipality, public property, municipal property
+  broader: building
 
 public property:
   bg: държавна собственост
@@ -2675,6 +2692,7 @@ asylum seeker:
   sl: prosilec za azil
   sv: asylsökande
   see: asylum, refugee, migration, asylum application
+  broader: refugee
 
 integration of immigrants:
   bg: интеграция на мигранти, интеграция на чужденци
@@ -2729,6 +2747,7 @@ integration course:
   sl: integracijski tečaj
   sv: samhällsorientering
   see: integration of immigrants
+  broader: course
 
 education:
   bg: образование, обучение, образователен, преподаване, образователни
@@ -2810,6 +2829,7 @@ primary school:
   sl: osnovna šola, osnovnošolski
   sv: grundskola, lågstadium, mellanstadium, lågstadieskola
   see: school, kindergarten, middle school
+  broader: school
 
 secondary school:
   bg: гимназия, средно училище, СУ, средни училища
@@ -2837,6 +2857,7 @@ secondary school:
   sl: srednja šola, srednješolski
   sv: gymnasieskola, gymnasium, högstadium, gymnasiet, gymnasier
   see: school, vocational training, grammar school
+  broader: school
 
 pupil:
   bg: ученик, ученици, ученичка
@@ -2918,6 +2939,7 @@ vocational training:
   sl: poklicno izobraževanje
   sv: yrkesutbildning, yrkesprogram
   see: apprenticeship, vocational school, skills, adult education, education, apprentice, higher vocational education
+  broader: education
 
 apprenticeship:
   bg: чиракуване, чирак
@@ -2945,6 +2967,7 @@ apprenticeship:
   sl: vajeništvo, vajenec, vajenca
   sv: lärlingsutbildning, lärling
   see: vocational training
+  broader: vocational training
 
 vocational school:
   bg: професионална гимназия, техникум
@@ -2972,6 +2995,7 @@ vocational school:
   sl: poklicna šola
   sv: yrkesskola
   see: vocational training
+  broader: school
 
 adult education:
   bg: образование за възрастни, учене през целия живот, курсове за възрастни
@@ -2999,6 +3023,7 @@ adult education:
   sl: izobraževanje odraslih, vseživljenjsko učenje, tečaji za odrasle
   sv: vuxenutbildning, fortbildning, livslångt lärande, komvux, vuxenstudier
   see: education, vocational training, retraining, adult education centre, evening school, university of the third age
+  broader: education
 
 adult education centre:
   bg: център за обучение на възрастни
@@ -3026,6 +3051,7 @@ adult education centre:
   sl: ljudska univerza
   sv: folkhögskola
   see: adult education
+  broader: adult education
 
 university:
   bg: университет, висше училище, висше образование, ВУЗ, висше
@@ -3134,6 +3160,7 @@ bachelor's degree:
   sl: dodiplomski študij
   sv: kandidatprogram, kandidatexamen
   see: degree programme, bachelor's students
+  broader: degree programme
 
 master's degree:
   bg: магистър, магистратура, магистри
@@ -3161,6 +3188,7 @@ master's degree:
   sl: magisterij
   sv: masterprogram
   see: degree programme, master's students
+  broader: degree programme
 
 academic degree:
   bg: образователна степен
@@ -3242,6 +3270,7 @@ school-leaving exam:
   sl: matura, maturitetni
   sv: studentexamen
   see: exam
+  broader: exam
 
 school grades:
   bg: ?оценки
@@ -3296,6 +3325,7 @@ scholarship:
   sl: štipendija
   sv: stipendium, stipendier
   see: student, subsidy, student loan, Erasmus, student financial aid
+  broader: student financial aid
 
 student financial aid:
   bg: финансова помощ за студенти
@@ -3350,6 +3380,7 @@ Erasmus:
   sl: Erasmus
   sv: Erasmus
   see: scholarship, student exchange
+  broader: student exchange
 
 learning materials:
   bg: учебни материали, учебно помагало
@@ -3404,6 +3435,7 @@ worksheet:
   sl: delovni listi
   sv: arbetsblad
   see: learning materials
+  broader: learning materials
 
 schoolbook:
   bg: учебник, учебници
@@ -3431,6 +3463,7 @@ schoolbook:
   sl: učbenik
   sv: lärobok, läroböcker, skolböcker
   see: learning materials
+  broader: learning materials
 
 school curriculum:
   bg: учебна програма
@@ -3512,6 +3545,7 @@ learning platform:
   sl: učna platforma
   sv: lärplattform
   see: e-learning, Moodle
+  broader: e-learning
 
 Moodle:
   bg: Moodle
@@ -3539,6 +3573,7 @@ Moodle:
   sl: Moodle
   sv: Moodle
   see: learning platform, e-learning
+  broader: learning platform
 
 course:
   bg: курс, семинар, квалификационен курс, обучения, уъркшоп
@@ -3620,6 +3655,7 @@ school calendar:
   sl: šolski koledar
   sv: läsårstider
   see: school holidays
+  broader: calendar
 
 school meals:
   bg: училищно хранене, училищен стол, обяд в училище, закуска в училище
@@ -3674,6 +3710,7 @@ special needs education:
   sl: ?posebne potrebe, OPP
   sv: specialpedagogik
   see: school, disability, special school, inclusive education, support teacher
+  broader: education
 
 inclusive education:
   bg: приобщаващо образование
@@ -3701,6 +3738,7 @@ inclusive education:
   sl: inkluzivno izobraževanje
   sv: inkluderande undervisning
   see: special needs education
+  broader: education
 
 literacy:
   bg: грамотност, четивна грамотност, четене и писане
@@ -3836,6 +3874,7 @@ research project:
   sl: raziskovalni projekt
   sv: forskningsprojekt
   see: research, research funding, Horizon Europe
+  broader: research
 
 research funding:
   bg: финансиране на научни изследвания
@@ -3863,6 +3902,7 @@ research funding:
   sl: financiranje raziskav
   sv: forskningsanslag, forskningsfinansiering
   see: research project
+  broader: subsidy
 
 scientist:
   bg: учен, изследовател
@@ -3917,6 +3957,7 @@ scientific publication:
   sl: znanstvena objava, znanstveni članek
   sv: vetenskaplig publikation, vetenskaplig artikel, artikel i tidskrift
   see: research, open science, academic journal, dissertation, thesis, doctoral thesis, doctorate, master's thesis
+  broader: publication
 
 dissertation:
   bg: дисертация
@@ -3944,6 +3985,7 @@ dissertation:
   sl: doktorska disertacija
   sv: avhandling, doktorsavhandling
   see: scientific publication, thesis
+  broader: scientific publication
 
 research data:
   bg: изследователски данни, научни данни
@@ -3998,6 +4040,7 @@ research data management:
   sl: ravnanje z raziskovalnimi podatki
   sv: forskningsdatahantering
   see: research data
+  broader: data management
 
 open science:
   bg: отворена наука
@@ -4052,6 +4095,7 @@ open access:
   sl: odprti dostop
   sv: öppen tillgång, open access
   see: open science
+  broader: open science
 
 laboratory:
   bg: лаборатория, лабораторен, лабораторни
@@ -4160,6 +4204,7 @@ physics:
   sl: fizika, fizikalen
   sv: fysik
   see: science, chemistry, astronomy
+  broader: science
 
 chemistry:
   bg: химия, химичен, химик, химични, химици
@@ -4187,6 +4232,7 @@ chemistry:
   sl: kemija, kemijski, kemik
   sv: kemi, kemisk
   see: science, physics
+  broader: science
 
 mathematics:
   bg: математика, математически
@@ -4241,6 +4287,7 @@ algebra:
   sl: algebra
   sv: algebra
   see: mathematics
+  broader: mathematics
 
 astronomy:
   bg: астрономия
@@ -4268,6 +4315,7 @@ astronomy:
   sl: astronomija
   sv: astronomi
   see: space, star, planet, telescope, science, physics, astronomical observatory, planetarium
+  broader: science
 
 star:
   bg: ?звезда
@@ -4430,6 +4478,7 @@ sociology:
   sl: sociologija, sociolog
   sv: sociologi
   see: social sciences
+  broader: social sciences
 
 humanities:
   bg: хуманитарни науки
@@ -4484,6 +4533,7 @@ philosophy:
   sl: filozofija
   sv: filosofi
   see: humanities
+  broader: humanities
 
 digital humanities:
   bg: дигитална хуманитаристика
@@ -4511,6 +4561,7 @@ digital humanities:
   sl: digitalna humanistika
   sv: digital humaniora
   see: humanities
+  broader: humanities
 
 social services:
   bg: социални услуги, социални грижи, социално подпомагане дирекция
@@ -4592,6 +4643,7 @@ minimum income:
   sl: denarna socialna pomoč
   sv: försörjningsstöd, ekonomiskt bistånd
   see: social benefits
+  broader: social benefits
 
 social security:
   bg: социално осигуряване, социална сигурност
@@ -4835,6 +4887,7 @@ child protection:
   sl: zaščita otrok
   sv: barnskydd
   see: social services, foster care, child adoption, children's home, child, children in care, orphan
+  broader: social services
 
 foster care:
   bg: приемна грижа, приемно семейство
@@ -4862,6 +4915,7 @@ foster care:
   sl: rejništvo, rejnik
   sv: familjehem, fosterhem, fosterbarn
   see: child protection, youth welfare
+  broader: child protection
 
 child adoption:
   bg: осиновяване, осиновявам
@@ -4970,6 +5024,7 @@ NGO:
   sl: nevladna organizacija, NVO
   sv: icke-statlig organisation
   see: association
+  broader: non-profit
 
 foundation:
   bg: фондация
@@ -5132,6 +5187,7 @@ racism:
   sl: rasizem, rasist
   sv: rasism, rasist
   see: discrimination, xenophobia
+  broader: discrimination
 
 minority:
   bg: малцинство
@@ -5213,6 +5269,7 @@ domestic violence:
   sl: nasilje v družini, družinsko nasilje
   sv: våld i nära relationer, partnervåld
   see: crime, social services, women's shelter, violence against women, violence
+  broader: violence
 
 violence against women:
   bg: насилие над жени
@@ -5240,6 +5297,7 @@ violence against women:
   sl: nasilje nad ženskami
   sv: kvinnofrid, våld mot kvinnor
   see: domestic violence
+  broader: violence
 
 prison:
   bg: затвор, затворнически
@@ -5402,6 +5460,7 @@ public audit:
   sl: računsko sodišče
   sv: riksrevisionen, kommunrevision
   see: public administration, transparency
+  broader: audit
 
 smart city:
   bg: умен град, интелигентен град
@@ -5564,6 +5623,7 @@ biology:
   sl: biologija
   sv: biologi
   see: science, chemistry, life sciences
+  broader: science
 
 life sciences:
   bg: бионауки, науки за живота
@@ -5591,6 +5651,7 @@ life sciences:
   sl: vede o življenju
   sv: livsvetenskap
   see: biology, biotechnology
+  broader: science
 
 counselling:
   bg: консултиране, социална консултация, консултативен център
@@ -5645,6 +5706,7 @@ crisis line:
   sl: telefon za pomoč
   sv: stödlinje
   see: counselling
+  broader: counselling
 
 psychological support:
   bg: психологическа помощ
@@ -5672,6 +5734,7 @@ psychological support:
   sl: psihološka svetovalnica
   sv: psykologiskt stöd
   see: counselling
+  broader: counselling
 
 public warning:
   bg: предупреждение за населението
@@ -5726,6 +5789,7 @@ warning siren:
   sl: sirena
   sv: siren
   see: public warning
+  broader: public warning
 
 early warning:
   bg: ранно предупреждение
@@ -5942,6 +6006,7 @@ language course:
   sl: jezikovni tečaj, učenje jezikov, jezikovna šola
   sv: språkkurs, språkundervisning
   see: language, course, foreign language, English course
+  broader: course
 
 English course:
   bg: курс по английски, уроци по английски
@@ -5969,6 +6034,7 @@ English course:
   sl: tečaj angleščine, učenje angleščine
   sv: engelskkurs
   see: language course
+  broader: language course
 
 space:
   bg: космос, космическо пространство, космически
@@ -6050,6 +6116,7 @@ electronic voting:
   sl: elektronsko glasovanje
   sv: elektronisk röstning, e-röstning
   see: vote, election, e-government, postal vote
+  broader: vote
 
 postal vote:
   bg: гласуване по пощата
@@ -6077,6 +6144,7 @@ postal vote:
   sl: glasovanje po pošti
   sv: brevröst
   see: electronic voting, vote
+  broader: vote
 
 trade licence:
   bg: регистрация на търговска дейност, разрешение за търговия
@@ -6104,6 +6172,7 @@ trade licence:
   sl: obrtno dovoljenje, obratovalno dovoljenje, obrt dovoljenje
   sv: näringstillstånd
   see: permit, company, alcohol licence
+  broader: permit
 
 event permit:
   bg: разрешение за събитие
@@ -6131,6 +6200,7 @@ event permit:
   sl: dovoljenje za prireditev
   sv: evenemangstillstånd
   see: permit, event, public space, street occupation permit, occupation of public space
+  broader: permit
 
 street occupation permit:
   bg: ползване на тротоар
@@ -6158,6 +6228,7 @@ street occupation permit:
   sl: uporaba javne površine
   sv: polistillstånd för offentlig plats
   see: event permit, public space
+  broader: permit
 
 school enrolment:
   bg: записване в първи клас, прием на ученици, кандидатстване след седми

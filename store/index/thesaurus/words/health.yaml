@@ -107,6 +107,7 @@ public health:
   sl: javno zdravje
   sv: folkhälsa
   see: health, epidemiology, health authority
+  broader: health
 
 patient:
   bg: пациент, болен, болни
@@ -161,6 +162,7 @@ doctor:
   sl: zdravnik, zdravnica, doktor, zdravniški
   sv: läkare, läkarmottagning, doktor
   see: general practitioner, health professional, medical specialist
+  broader: health professional
 
 medical specialist:
   bg: лекар специалист
@@ -188,6 +190,7 @@ medical specialist:
   sl: zdravnik specialist
   sv: specialistläkare
   see: doctor
+  broader: doctor
 
 general practitioner:
   bg: общопрактикуващ лекар, личен лекар, джипи, джипита, лични лекари
@@ -215,6 +218,7 @@ general practitioner:
   sl: osebni zdravnik, družinski zdravnik, splošni zdravnik, izbrani zdravnik, splošna ambulanta
   sv: allmänläkare, husläkare, distriktsläkare, vårdcentralsläkare
   see: doctor, health care, primary care
+  broader: doctor
 
 health professional:
   bg: здравен работник, медицински персонал, медици
@@ -269,6 +273,7 @@ nurse:
   sl: medicinska sestra, sestra, medicinski tehnik, sester
   sv: sjuksköterska, sköterska
   see: health professional, nursing care, care assistant
+  broader: health professional
 
 pharmacy:
   bg: аптека, фармацевт
@@ -323,6 +328,7 @@ duty pharmacy:
   sl: dežurna lekarna
   sv: nattöppet apotek
   see: pharmacy
+  broader: pharmacy
 
 medicine:
   bg: лекарство, лекарствен продукт, медикамент, хапчета, таблетки, лекарствен
@@ -458,6 +464,7 @@ electronic prescription:
   sl: e-recept
   sv: e-recept, eRecept
   see: prescription
+  broader: prescription
 
 vaccination:
   bg: ваксинация, ваксина, имунизация, ваксинирам
@@ -539,6 +546,7 @@ infectious disease:
   sl: nalezljiva bolezen, okužba, infekcija, nalezljive bolezni
   sv: infektionssjukdom, smittsam sjukdom, smitta, infektion, smittspridning
   see: disease, epidemic, vaccination
+  broader: disease
 
 epidemic:
   bg: епидемия
@@ -593,6 +601,7 @@ pandemic:
   sl: pandemija
   sv: pandemi
   see: epidemic, COVID-19
+  broader: epidemic
 
 COVID-19:
   bg: COVID-19, коронавирус, ковид, корона, COVID
@@ -620,6 +629,7 @@ COVID-19:
   sl: COVID-19, koronavirus, covid, korona
   sv: COVID-19, coronavirus, covid, corona
   see: epidemic, vaccination, infectious disease, rapid test
+  broader: infectious disease
 
 influenza:
   bg: грип, инфлуенца
@@ -647,6 +657,7 @@ influenza:
   sl: gripa, influenca
   sv: influensa, säsongsinfluensa
   see: infectious disease, vaccination, flu vaccination, common cold
+  broader: infectious disease
 
 cancer:
   bg: онкологично заболяване, рак, тумор, онкологичен, раково заболяване
@@ -674,6 +685,7 @@ cancer:
   sl: rak, rakava bolezen, tumor, onkološki
   sv: cancer, tumör, cancersjukdom, tumörer
   see: disease, oncology, breast cancer, leukaemia, screening, cancer registry
+  broader: disease
 
 oncology:
   bg: онкология
@@ -728,6 +740,7 @@ diabetes:
   sl: sladkorna bolezen, diabetes, sladkorna, diabetik, sladkorni bolnik
   sv: diabetes, diabetiker, sockersjuka
   see: disease, obesity, insulin
+  broader: chronic disease
 
 cardiovascular disease:
   bg: сърдечно-съдови заболявания
@@ -755,6 +768,7 @@ cardiovascular disease:
   sl: bolezen srca in ožilja, srčno-žilna bolezen
   sv: hjärt-kärlsjukdom, hjärtsjukdom
   see: disease, cardiology, heart attack, heart, stroke, heart failure
+  broader: disease
 
 cardiology:
   bg: кардиология
@@ -809,6 +823,7 @@ heart attack:
   sl: infarkt, srčni infarkt
   sv: hjärtinfarkt, hjärtattack
   see: cardiovascular disease
+  broader: cardiovascular disease
 
 heart:
   bg: сърце
@@ -863,6 +878,7 @@ stroke:
   sl: možganska kap, kap
   sv: stroke, slaganfall
   see: cardiovascular disease, disease
+  broader: cardiovascular disease
 
 mental health:
   bg: психично здраве, психическо здраве
@@ -890,6 +906,7 @@ mental health:
   sl: duševno zdravje
   sv: psykisk hälsa
   see: health, psychotherapy, psychiatry, mental illness, psychiatrist
+  broader: health
 
 psychiatry:
   bg: психиатрия, психиатър
@@ -917,6 +934,7 @@ psychiatry:
   sl: psihiatrija, psihiater
   sv: psykiatri, psykiater
   see: mental health
+  broader: mental health
 
 mental illness:
   bg: психично заболяване
@@ -944,6 +962,7 @@ mental illness:
   sl: duševna bolezen, duševne motnje
   sv: psykisk ohälsa, psykiska problem
   see: mental health
+  broader: disease
 
 psychotherapy:
   bg: психотерапия, психотерапевт
@@ -971,6 +990,7 @@ psychotherapy:
   sl: psihoterapija, psihoterapevt, terapevt
   sv: psykoterapi, terapeut, samtalsterapi
   see: mental health, therapy, psychology, psychologist
+  broader: therapy
 
 psychology:
   bg: психолог, психолози
@@ -1025,6 +1045,7 @@ dementia:
   sl: demenca, demenca pri starejših
   sv: demens, dement, demenssjukdom
   see: disease, nursing care, Alzheimer's disease
+  broader: disease
 
 Alzheimer's disease:
   bg: алцхаймер
@@ -1052,6 +1073,7 @@ Alzheimer's disease:
   sl: Alzheimerjeva bolezen, Alzheimer
   sv: Alzheimers sjukdom, Alzheimer
   see: dementia
+  broader: dementia
 
 emergency medical service:
   bg: спешна помощ, спешна медицинска помощ, линейка, бърза помощ
@@ -1079,6 +1101,7 @@ emergency medical service:
   sl: nujna medicinska pomoč, reševalno vozilo, reševalna služba, rešilec, urgentni prevoz, rešilca
   sv: ambulans, ambulanssjukvård, ambulanser
   see: emergency services, emergency department, paramedic, emergency number, patient transport
+  broader: emergency services
 
 emergency services:
   bg: служби за спешно реагиране, спасителни служби
@@ -1268,6 +1291,7 @@ dentist:
   sl: zobozdravnik, zobozdravstvo, zobar
   sv: tandläkare, tandvård, folktandvården
   see: doctor, oral health, teeth, orthodontist, health care
+  broader: doctor
 
 teeth:
   bg: зъб
@@ -1349,6 +1373,7 @@ health insurance:
   sl: zdravstveno zavarovanje, zdravstvena zavarovalnica, ZZZS, obvezno zdravstveno
   sv: sjukförsäkring, sjukvårdsförsäkring, försäkring för sjukvård
   see: health care, health card
+  broader: insurance
 
 electronic health record:
   bg: електронно здравно досие, здравно досие, НЗИС, здравно досие онлайн, медицински картон
@@ -1376,6 +1401,7 @@ electronic health record:
   sl: elektronski zdravstveni zapis, zdravstveni karton, karton, zVEM
   sv: patientjournal, elektronisk hälsojournal, journal, 1177 journalen, patientjournaler
   see: health data, patient, telemedicine, eHealth
+  broader: health data
 
 health data:
   bg: здравни данни, медицински данни
@@ -1430,6 +1456,7 @@ telemedicine:
   sl: telemedicina, zdravnik na daljavo, zdravnik online
   sv: telemedicin, digital vård, nätläkare, digital läkare, vårdapp
   see: health care, electronic health record, eHealth
+  broader: eHealth
 
 eHealth:
   bg: дигитално здраве, е-здраве
@@ -1511,6 +1538,7 @@ X-ray:
   sl: rentgen
   sv: röntgen
   see: medical imaging
+  broader: medical imaging
 
 MRI:
   bg: ЯМР
@@ -1538,6 +1566,7 @@ MRI:
   sl: magnetna resonanca, MR
   sv: magnetkamera, MR
   see: medical imaging
+  broader: medical imaging
 
 ultrasound scan:
   bg: ехография
@@ -1565,6 +1594,7 @@ ultrasound scan:
   sl: ultrazvok
   sv: ultraljud
   see: medical imaging
+  broader: medical imaging
 
 diagnosis:
   bg: диагноза, диагностика, диагностичен, диагностични
@@ -1619,6 +1649,7 @@ ICD-10:
   sl: MKB-10
   sv: ICD-10
   see: diagnosis, medical terminology
+  broader: medical terminology
 
 medical laboratory:
   bg: медицинска лаборатория
@@ -1646,6 +1677,7 @@ medical laboratory:
   sl: medicinski laboratorij
   sv: medicinskt laboratorium, laboratoriemedicin, provtagning
   see: diagnosis, hospital, blood test
+  broader: laboratory
 
 blood test:
   bg: кръвен тест, кръвни изследвания, изследване на кръв, кръвна картина
@@ -1673,6 +1705,7 @@ blood test:
   sl: krvna preiskava, odvzem krvi, pregled krvi
   sv: blodprov, ta blodprov
   see: medical laboratory
+  broader: medical laboratory
 
 blood donation:
   bg: кръводаряване, кръводарител, даряване на кръв, дарявам кръв
@@ -1754,6 +1787,7 @@ organ transplant:
   sl: presaditev organov, transplantacija, presaditev, presaditve
   sv: organtransplantation, transplantation
   see: surgery, blood donation, organ donation, organ donor
+  broader: surgery
 
 organ donation:
   bg: донорство на органи, донор
@@ -1808,6 +1842,7 @@ clinical trial:
   sl: klinično preskušanje, klinična študija
   sv: klinisk prövning, klinisk studie
   see: medical research, medicine
+  broader: medical research
 
 medical research:
   bg: медицински изследвания, медицинска наука
@@ -1835,6 +1870,7 @@ medical research:
   sl: medicinske raziskave, biomedicinske raziskave
   sv: medicinsk forskning, hälsoforskning
   see: clinical trial, biobank
+  broader: research
 
 epidemiology:
   bg: епидемиология
@@ -1970,6 +2006,7 @@ long-term care:
   sl: dolgotrajna oskrba
   sv: långtidsvård
   see: nursing care
+  broader: nursing care
 
 elderly care:
   bg: грижи за възрастни хора
@@ -1997,6 +2034,7 @@ elderly care:
   sl: oskrba starejših
   sv: äldreomsorg, äldrevård
   see: nursing care, nursing home
+  broader: nursing care
 
 nursing home:
   bg: старчески дом, дом за стари хора, дом за възрастни, дом за възрастни хора
@@ -2051,6 +2089,7 @@ home care:
   sl: pomoč na domu, oskrba na domu, patronaža, negovalka, pomoč starejšim doma
   sv: hemtjänst, hemsjukvård, hemhjälp, hemvård, hemtjänstpersonal
   see: nursing care, nurse, meals on wheels
+  broader: nursing care
 
 palliative care:
   bg: палиативни грижи, хоспис
@@ -2078,6 +2117,7 @@ palliative care:
   sl: paliativna oskrba, hospic
   sv: palliativ vård, hospice
   see: nursing care, euthanasia
+  broader: nursing care
 
 rehabilitation:
   bg: рехабилитация
@@ -2132,6 +2172,7 @@ physiotherapy:
   sl: fizioterapija, fizioterapevt
   sv: fysioterapi, fysioterapeut, sjukgymnast, sjukgymnastik, fysio
   see: rehabilitation, massage, occupational therapy, osteopath, therapy
+  broader: therapy
 
 massage:
   bg: масаж
@@ -2321,6 +2362,7 @@ midwife:
   sl: babica
   sv: barnmorska, barnmorskemottagning
   see: childbirth, pregnancy
+  broader: health professional
 
 paediatrics:
   bg: педиатрия, педиатър, детски лекар
@@ -2375,6 +2417,7 @@ child health:
   sl: zdravje otrok
   sv: barnhälsa
   see: paediatrics
+  broader: health
 
 gynaecology:
   bg: гинекология, гинеколог, гинеколози
@@ -2429,6 +2472,7 @@ reproductive health:
   sl: reproduktivno zdravje
   sv: reproduktiv hälsa
   see: infertility, contraception, abortion, assisted reproduction, gynaecology, pregnancy, condom, sex education
+  broader: health
 
 contraception:
   bg: контрацепция
@@ -2726,6 +2770,7 @@ alcoholism:
   sl: alkoholizem, alkoholik
   sv: alkoholism, alkoholist, alkoholmissbruk
   see: alcohol, addiction
+  broader: addiction
 
 smoking:
   bg: тютюнопушене, цигари, тютюн, пуша, пушач
@@ -2861,6 +2906,7 @@ allergy:
   sl: alergija, alergičen
   sv: allergi, allergisk, allergiker
   see: pollen, respiratory disease, allergens, hay fever
+  broader: disease
 
 allergens:
   bg: алергени
@@ -2915,6 +2961,7 @@ respiratory disease:
   sl: bolezen dihal, pljučna bolezen
   sv: luftvägssjukdom, lungsjukdom
   see: disease, asthma, COPD, lung, air quality, allergy, pneumonia, cough
+  broader: disease
 
 asthma:
   bg: астма
@@ -2942,6 +2989,7 @@ asthma:
   sl: astma
   sv: astma
   see: respiratory disease
+  broader: respiratory disease
 
 HIV:
   bg: ХИВ, СПИН
@@ -2969,6 +3017,7 @@ HIV:
   sl: HIV, AIDS
   sv: hiv, aids
   see: infectious disease, reproductive health, sexually transmitted infection, chlamydia
+  broader: sexually transmitted infection
 
 sexually transmitted infection:
   bg: полово предавани инфекции, венерически болести
@@ -2996,6 +3045,7 @@ sexually transmitted infection:
   sl: spolno prenosljiva okužba, spolne bolezni
   sv: könssjukdom, sexuellt överförd infektion
   see: HIV
+  broader: infectious disease
 
 tuberculosis:
   bg: туберкулоза
@@ -3023,6 +3073,7 @@ tuberculosis:
   sl: tuberkuloza
   sv: tuberkulos
   see: infectious disease, respiratory disease
+  broader: infectious disease
 
 measles:
   bg: морбили, дребна шарка
@@ -3050,6 +3101,7 @@ measles:
   sl: ošpice
   sv: mässling
   see: infectious disease, vaccination, rubella
+  broader: infectious disease
 
 rubella:
   bg: рубеола
@@ -3077,6 +3129,7 @@ rubella:
   sl: rdečke
   sv: röda hund
   see: measles
+  broader: infectious disease
 
 virus:
   bg: ?вирус
@@ -3131,6 +3184,7 @@ virology:
   sl: virologija
   sv: virologi
   see: virus
+  broader: microbiology
 
 bacteria:
   bg: бактерии
@@ -3185,6 +3239,7 @@ microbiology:
   sl: mikrobiologija
   sv: mikrobiologi
   see: bacteria
+  broader: biology
 
 antibiotics:
   bg: антибиотици, антибиотик
@@ -3212,6 +3267,7 @@ antibiotics:
   sl: antibiotiki
   sv: antibiotika
   see: medicine, bacteria, antibiotic resistance
+  broader: medicine
 
 antibiotic resistance:
   bg: антимикробна резистентност
@@ -3266,6 +3322,7 @@ genetics:
   sl: genetika, genetski, genski
   sv: genetik, gener, ärftlighet
   see: biobank, rare disease, genome, DNA
+  broader: biology
 
 genome:
   bg: геном
@@ -3293,6 +3350,7 @@ genome:
   sl: genom
   sv: genom, arvsmassa
   see: genetics
+  broader: genetics
 
 DNA:
   bg: ДНК
@@ -3374,6 +3432,7 @@ rare disease:
   sl: redka bolezen
   sv: sällsynt sjukdom, sällsynt diagnos
   see: disease, genetics
+  broader: disease
 
 screening:
   bg: скрининг, профилактичен преглед, профилактични прегледи
@@ -3401,6 +3460,7 @@ screening:
   sl: presejalni program, preventivni pregled, presejanje
   sv: hälsokontroll, ?screening, hälsoundersökning
   see: cancer, diagnosis, mammography, colonoscopy
+  broader: prevention
 
 mammography:
   bg: мамография
@@ -3428,6 +3488,7 @@ mammography:
   sl: mamografija
   sv: mammografi
   see: screening, breast cancer screening
+  broader: screening
 
 waiting list:
   bg: листа на чакащи, време за изчакване, чакане за преглед
@@ -3509,6 +3570,7 @@ resuscitation:
   sl: oživljanje
   sv: HLR
   see: first aid, defibrillator
+  broader: first aid
 
 defibrillator:
   bg: дефибрилатор
@@ -3536,6 +3598,7 @@ defibrillator:
   sl: defibrilator, AED
   sv: hjärtstartare, defibrillator
   see: first aid, cardiovascular disease
+  broader: medical device
 
 poisoning:
   bg: отравяне
@@ -3725,6 +3788,7 @@ occupational medicine:
   sl: medicina dela
   sv: företagshälsovård
   see: occupational health
+  broader: occupational health
 
 sick leave:
   bg: болничен лист, болнични, болничен, болнични листове, отпуск по болест
@@ -3833,6 +3897,7 @@ chronic disease:
   sl: kronična bolezen
   sv: kronisk sjukdom
   see: disease, diabetes
+  broader: disease
 
 kidney disease:
   bg: бъбречно заболяване
@@ -3860,6 +3925,7 @@ kidney disease:
   sl: ledvična bolezen
   sv: njursjukdom
   see: disease, organ transplant, dialysis, kidney
+  broader: disease
 
 dialysis:
   bg: диализа
@@ -3914,6 +3980,7 @@ hepatitis:
   sl: hepatitis, zlatenica
   sv: hepatit, gulsot
   see: infectious disease, vaccination, liver
+  broader: infectious disease
 
 tick-borne disease:
   bg: кърлежови инфекции
@@ -3941,6 +4008,7 @@ tick-borne disease:
   sl: klopne bolezni
   sv: fästingburna sjukdomar
   see: infectious disease, Lyme disease, tick-borne encephalitis, ticks, disease
+  broader: infectious disease
 
 Lyme disease:
   bg: лаймска болест
@@ -3968,6 +4036,7 @@ Lyme disease:
   sl: borelioza, lymska borelioza
   sv: borrelia
   see: tick-borne disease
+  broader: tick-borne disease
 
 tick-borne encephalitis:
   bg: кърлежов енцефалит
@@ -3995,6 +4064,7 @@ tick-borne encephalitis:
   sl: klopni meningoencefalitis
   sv: TBE
   see: tick-borne disease
+  broader: tick-borne disease
 
 ticks:
   bg: кърлеж
@@ -4130,6 +4200,7 @@ hearing aid:
   sl: slušni aparat
   sv: hörapparat, hörapparater
   see: hearing, assistive device
+  broader: assistive device
 
 orthopaedics:
   bg: ортопедия
@@ -4211,6 +4282,7 @@ rheumatism:
   sl: revma
   sv: reumatism
   see: rheumatology, arthritis, orthopaedics
+  broader: disease
 
 dermatology:
   bg: дерматология
@@ -4265,6 +4337,7 @@ skin disease:
   sl: kožna bolezen
   sv: hudsjukdom
   see: dermatology
+  broader: disease
 
 neurology:
   bg: неврология
@@ -4346,6 +4419,7 @@ epilepsy:
   sl: epilepsija
   sv: epilepsi
   see: neurology
+  broader: disease
 
 depression:
   bg: депресия
@@ -4373,6 +4447,7 @@ depression:
   sl: depresija
   sv: depression, deprimerad, nedstämd
   see: mental health, anxiety, stress, burnout, psychotherapy
+  broader: mental illness
 
 anxiety:
   bg: тревожност
@@ -4400,6 +4475,7 @@ anxiety:
   sl: tesnoba, anksioznost
   sv: ångest
   see: depression, mental health
+  broader: mental illness
 
 stress:
   bg: стрес, стресов
@@ -4589,6 +4665,7 @@ painkiller:
   sl: protibolečinsko zdravilo
   sv: smärtstillande
   see: pain, medicine
+  broader: medicine
 
 migraine headache:
   bg: мигрена
@@ -4616,6 +4693,7 @@ migraine headache:
   sl: migrena
   sv: migrän
   see: pain, headache, neurology
+  broader: headache
 
 anaesthesia:
   bg: анестезия, анестезиология, упойка
@@ -4697,6 +4775,7 @@ disinfection:
   sl: razkuževanje, razkužilo, razkužiti
   sv: desinfektion, desinficera
   see: hygiene
+  broader: hygiene
 
 protective equipment:
   bg: лични предпазни средства
@@ -4751,6 +4830,7 @@ face mask:
   sl: zaščitna maska, maske
   sv: munskydd, ansiktsmask
   see: protective equipment, mask mandate
+  broader: protective equipment
 
 side effect:
   bg: нежелана лекарствена реакция, странични ефекти, странична реакция, нежелани реакции
@@ -4859,6 +4939,7 @@ vitamins:
   sl: vitamini
   sv: vitaminer
   see: dietary supplement
+  broader: dietary supplement
 
 alternative medicine:
   bg: алтернативна медицина
@@ -4913,6 +4994,7 @@ homeopathy:
   sl: homeopatija
   sv: homeopati
   see: alternative medicine
+  broader: alternative medicine
 
 medical cannabis:
   bg: медицински канабис
@@ -4940,6 +5022,7 @@ medical cannabis:
   sl: medicinska konoplja
   sv: medicinsk cannabis
   see: medicine, addiction, cannabis
+  broader: cannabis
 
 cannabis:
   bg: коноп, марихуана
@@ -5021,6 +5104,7 @@ speech therapy:
   sl: logopedija, logoped, logopedinja
   sv: logoped, logopedi, talterapi
   see: therapy, rehabilitation
+  broader: therapy
 
 informal carer:
   bg: болногледач
@@ -5129,6 +5213,7 @@ cancer registry:
   sl: register raka
   sv: cancerregister
   see: disease registry, cancer
+  broader: disease registry
 
 hospital information system:
   bg: болнична информационна система
@@ -5156,6 +5241,7 @@ hospital information system:
   sl: bolnišnični informacijski sistem
   sv: vårdinformationssystem, vårdsystem
   see: hospital, electronic health record, FHIR, medical practice software
+  broader: eHealth
 
 FHIR:
   bg: FHIR
@@ -5183,6 +5269,7 @@ FHIR:
   sl: FHIR
   sv: FHIR
   see: health data, HL7, DICOM, openEHR, electronic health record, medical terminology
+  broader: HL7
 
 HL7:
   bg: HL7
@@ -5318,6 +5405,7 @@ SNOMED CT:
   sl: SNOMED CT
   sv: SNOMED CT
   see: medical terminology
+  broader: medical terminology
 
 LOINC:
   bg: LOINC
@@ -5345,6 +5433,7 @@ LOINC:
   sl: LOINC
   sv: LOINC
   see: medical terminology
+  broader: medical terminology
 
 wearable:
   bg: носимо устройство
@@ -5399,6 +5488,7 @@ smartwatch:
   sl: pametna ura
   sv: smartklocka, smartwatch
   see: wearable
+  broader: wearable
 
 fitness tracker:
   bg: фитнес гривна
@@ -5426,6 +5516,7 @@ fitness tracker:
   sl: športna zapestnica
   sv: aktivitetsarmband, stegräknare, pulsklocka
   see: wearable
+  broader: wearable
 
 health app:
   bg: здравно приложение
@@ -5453,6 +5544,7 @@ health app:
   sl: zdravstvena aplikacija
   sv: hälsoapp
   see: wearable, eHealth
+  broader: eHealth
 
 search and rescue:
   bg: търсене и спасяване
@@ -5480,6 +5572,7 @@ search and rescue:
   sl: iskanje in reševanje
   sv: räddningsinsats, efterforskning och räddning
   see: emergency services, mountain rescue, water rescue, coastguard, civil protection, sea rescue
+  broader: emergency services
 
 mountain rescue:
   bg: планинско спасяване
@@ -5507,6 +5600,7 @@ mountain rescue:
   sl: gorska reševalna služba
   sv: fjällräddning
   see: search and rescue
+  broader: search and rescue
 
 water rescue:
   bg: водно спасяване
@@ -5534,6 +5628,7 @@ water rescue:
   sl: reševanje iz vode
   sv: sjöräddning
   see: search and rescue, coastguard
+  broader: search and rescue
 
 veterinary medicine:
   bg: ветеринарен лекар, ветеринарна медицина, ветеринар, ветеринарна клиника, ветеринарен, ветеринарни
@@ -5723,6 +5818,7 @@ hypertension:
   sl: hipertenzija, visok tlak
   sv: högt blodtryck
   see: blood pressure
+  broader: cardiovascular disease
 
 cholesterol:
   bg: холестерол
@@ -5804,6 +5900,7 @@ chemotherapy:
   sl: kemoterapija
   sv: cytostatika, cellgifter
   see: cancer, therapy, nuclear medicine, radiotherapy
+  broader: therapy
 
 radiotherapy:
   bg: лъчетерапия, облъчване при рак
@@ -5831,6 +5928,7 @@ radiotherapy:
   sl: radioterapija, obsevanje
   sv: strålbehandling
   see: chemotherapy, cancer
+  broader: therapy
 
 biotechnology:
   bg: биотехнология
@@ -5885,6 +5983,7 @@ pharmaceutical industry:
   sl: farmacevtska industrija, farmacevtski
   sv: läkemedelsindustri, läkemedelsföretag
   see: medicine, biotechnology
+  broader: industry
 
 health data space:
   bg: европейско пространство на здравни данни
@@ -5912,6 +6011,7 @@ health data space:
   sl: zdravstveni podatkovni prostor, EHDS
   sv: hälsodataområde, EHDS
   see: health data, data space, medical research, secondary use of health data
+  broader: data space
 
 secondary use of health data:
   bg: вторично използване на здравни данни
@@ -6074,6 +6174,7 @@ health survey:
   sl: anketa o zdravju
   sv: folkhälsoenkät, hälsoenkät
   see: public health, survey, health status, health behaviour
+  broader: survey
 
 health status:
   bg: здравен статус на населението

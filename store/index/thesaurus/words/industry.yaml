@@ -53,6 +53,7 @@ manufacturing:
   sl: proizvodnja, predelovalna industrija, proizvajati, izdelava, proizvodni
   sv: tillverkning, produktion, tillverkningsindustri, producera, framställning, tillverka
   see: industry, factory, production planning
+  broader: industry
 
 factory:
   bg: завод, фабрика, ?цех
@@ -161,6 +162,7 @@ Catena-X:
   sl: Catena-X
   sv: Catena-X
   see: industrial data, automotive industry, data space
+  broader: data space
 
 Manufacturing-X:
   bg: Manufacturing-X
@@ -188,6 +190,7 @@ Manufacturing-X:
   sl: Manufacturing-X
   sv: Manufacturing-X
   see: industrial data, Catena-X, data space
+  broader: data space
 
 machine:
   bg: машина, машинен, машинни
@@ -242,6 +245,7 @@ mechanical engineering:
   sl: strojništvo, strojegradnja
   sv: maskinteknik, verkstadsindustri, maskinbyggare
   see: machine, engineering
+  broader: engineering
 
 machine data:
   bg: машинни данни, данни от машини
@@ -269,6 +273,7 @@ machine data:
   sl: podatki strojev, strojni podatki
   sv: maskindata
   see: machine, condition monitoring, industrial data
+  broader: industrial data
 
 machine tool:
   bg: металорежеща машина
@@ -296,6 +301,7 @@ machine tool:
   sl: obdelovalni stroj
   sv: verktygsmaskin
   see: machine, metalworking, machining, CNC, tool, milling, lathe
+  broader: machine
 
 machining:
   bg: механична обработка
@@ -323,6 +329,7 @@ machining:
   sl: CNC obdelava
   sv: CNC-bearbetning, skärande bearbetning
   see: machine tool, CNC, metalworking
+  broader: metalworking
 
 CNC:
   bg: CNC
@@ -377,6 +384,7 @@ milling:
   sl: rezkanje, rezkalni stroj
   sv: fräsning, fräsmaskin
   see: machine tool, machining
+  broader: machining
 
 lathe:
   bg: струг
@@ -404,6 +412,7 @@ lathe:
   sl: stružnica
   sv: svarv
   see: machine tool, machining
+  broader: machine tool
 
 tool:
   bg: инструмент
@@ -458,6 +467,7 @@ hand tool:
   sl: ročno orodje
   sv: handverktyg
   see: tool, power tool
+  broader: tool
 
 power tool:
   bg: електроинструмент
@@ -485,6 +495,7 @@ power tool:
   sl: električno orodje
   sv: elverktyg
   see: tool, hand tool
+  broader: tool
 
 industrial control system:
   bg: система за управление на производството
@@ -539,6 +550,7 @@ industrial automation:
   sl: industrijska avtomatizacija
   sv: industriautomation
   see: industrial control system, automation
+  broader: automation
 
 programmable logic controller:
   bg: ПЛК, PLC
@@ -566,6 +578,7 @@ programmable logic controller:
   sl: PLC
   sv: PLC
   see: industrial control system, SCADA
+  broader: industrial control system
 
 SCADA:
   bg: SCADA
@@ -593,6 +606,7 @@ SCADA:
   sl: SCADA
   sv: SCADA
   see: industrial control system, programmable logic controller
+  broader: industrial control system
 
 industrial robot:
   bg: индустриален робот, индустриални роботи
@@ -620,6 +634,7 @@ industrial robot:
   sl: industrijski robot
   sv: industrirobot
   see: robot, automation, machine, robot arm, cobot
+  broader: robot
 
 robot arm:
   bg: роботизирана ръка
@@ -647,6 +662,7 @@ robot arm:
   sl: robotska roka
   sv: robotarm
   see: industrial robot, robot
+  broader: robot
 
 cobot:
   bg: cobot
@@ -674,6 +690,7 @@ cobot:
   sl: cobot
   sv: cobot
   see: industrial robot, robot
+  broader: industrial robot
 
 production planning:
   bg: планиране на производството, управление на производството
@@ -728,6 +745,7 @@ manufacturing execution system:
   sl: manufacturing execution system
   sv: manufacturing execution system
   see: production planning, business software
+  broader: business software
 
 maintenance:
   bg: поддръжка на съоръжения, техническо обслужване, ?поддръжка, ?сервиз, профилактика на машини
@@ -782,6 +800,7 @@ predictive maintenance:
   sl: prediktivno vzdrževanje, napovedno vzdrževanje
   sv: prediktivt underhåll
   see: maintenance, condition monitoring, anomaly detection, preventive maintenance
+  broader: maintenance
 
 preventive maintenance:
   bg: превантивна поддръжка
@@ -809,6 +828,7 @@ preventive maintenance:
   sl: preventivno vzdrževanje
   sv: förebyggande underhåll
   see: predictive maintenance, maintenance
+  broader: maintenance
 
 condition monitoring:
   bg: мониторинг на състоянието
@@ -863,6 +883,7 @@ vibration analysis:
   sl: analiza vibracij
   sv: vibrationsanalys
   see: condition monitoring, vibration sensor
+  broader: condition monitoring
 
 repair:
   bg: ремонт, поправка, ремонтирам, поправям
@@ -998,6 +1019,7 @@ quality control:
   sl: nadzor kakovosti, kontrola kakovosti
   sv: kvalitetskontroll
   see: quality management, quality assurance, manufacturing, product safety, certification
+  broader: quality assurance
 
 quality management:
   bg: управление на качеството
@@ -1052,6 +1074,7 @@ quality assurance:
   sl: zagotavljanje kakovosti
   sv: kvalitetssäkring
   see: quality control, quality management
+  broader: quality management
 
 product:
   bg: продукт, изделие, стока, изделия, артикул
@@ -1187,6 +1210,7 @@ battery passport:
   sl: potni list baterije
   sv: batteripass
   see: digital product passport, battery
+  broader: digital product passport
 
 traceability:
   bg: проследимост
@@ -1376,6 +1400,7 @@ purchase order:
   sl: naročilnica
   sv: inköpsorder
   see: purchasing, order
+  broader: order
 
 inventory:
   bg: складови наличности, стокови запаси
@@ -1565,6 +1590,7 @@ product design:
   sl: industrijsko oblikovanje
   sv: industridesign
   see: product development, computer-aided design
+  broader: product development
 
 prototype:
   bg: прототип
@@ -1646,6 +1672,7 @@ product lifecycle management:
   sl: 3D tisk, aditivna proizvodnja, 3D print
   sv: 3D-utskrift, additiv tillverkning, 3D-printing
   see: manufacturing, computer-aided design, 3D printer
+  broader: manufacturing
 
 3D printer:
   bg: 3D принтер
@@ -1781,6 +1808,7 @@ critical raw materials:
   sl: kritične surovine
   sv: kritiska råvaror
   see: raw material, rare earths, supply shortage
+  broader: raw material
 
 rare earths:
   bg: редкоземни елементи
@@ -1808,6 +1836,7 @@ rare earths:
   sl: redke zemlje
   sv: sällsynta jordartsmetaller
   see: raw material, critical raw materials
+  broader: critical raw materials
 
 lithium:
   bg: литий
@@ -1835,6 +1864,7 @@ lithium:
   sl: litij
   sv: litium
   see: raw material, critical raw materials, battery
+  broader: critical raw materials
 
 metal:
   bg: метал, метален
@@ -1889,6 +1919,7 @@ aluminium:
   sl: aluminij
   sv: aluminium
   see: metal
+  broader: metal
 
 steel:
   bg: стомана, стоманен
@@ -1916,6 +1947,7 @@ steel:
   sl: jeklo, jeklen, jekel
   sv: stål
   see: metal, metalworking, iron, steel industry
+  broader: metal
 
 iron:
   bg: желязо, железен
@@ -1943,6 +1975,7 @@ iron:
   sl: železo
   sv: järn
   see: steel, metal, iron ore
+  broader: metal
 
 steel industry:
   bg: черна металургия
@@ -1970,6 +2003,7 @@ steel industry:
   sl: jeklarna, železarna
   sv: stålverk, stålindustri, järnverk
   see: steel, industry
+  broader: industry
 
 metalworking:
   bg: металообработка
@@ -2051,6 +2085,7 @@ welding:
   sl: varjenje, variti
   sv: svetsning, svetsa
   see: metalworking, welder
+  broader: metalworking
 
 plastic:
   bg: пластмаса, пластмасови изделия
@@ -2132,6 +2167,7 @@ injection moulding:
   sl: brizganje plastike
   sv: formsprutning
   see: plastic, manufacturing
+  broader: manufacturing
 
 wood:
   bg: дървен материал, дървесина, дървен
@@ -2186,6 +2222,7 @@ wood industry:
   sl: lesna industrija
   sv: träindustri
   see: wood, sawmill, carpenter
+  broader: industry
 
 paper:
   bg: хартия, хартиен
@@ -2240,6 +2277,7 @@ paper industry:
   sl: papirna industrija, papirnica
   sv: pappersindustri, pappersbruk
   see: paper, industry
+  broader: industry
 
 cardboard:
   bg: картон, велпапе
@@ -2375,6 +2413,7 @@ textile industry:
   sl: tekstilna industrija
   sv: textilindustri
   see: textile, industry
+  broader: industry
 
 clothing:
   bg: облекло, дрехи
@@ -2429,6 +2468,7 @@ footwear:
   sl: obutev, čevlji
   sv: skor, sko
   see: clothing, shoe shop
+  broader: clothing
 
 fashion:
   bg: мода
@@ -2510,6 +2550,7 @@ chemical industry:
   sl: kemijska industrija
   sv: kemisk industri
   see: chemistry, plastic, industry, chemicals
+  broader: industry
 
 chemicals:
   bg: химикали, химични вещества, химически вещества
@@ -2591,6 +2632,7 @@ electronic components:
   sl: elektronske komponente
   sv: elektronikkomponenter
   see: electronics, semiconductor
+  broader: electronics
 
 circuit board:
   bg: електронна платка
@@ -2618,6 +2660,7 @@ circuit board:
   sl: tiskano vezje
   sv: kretskort
   see: electronics, electronic components
+  broader: electronic components
 
 semiconductor:
   bg: полупроводник, полупроводници
@@ -2645,6 +2688,7 @@ semiconductor:
   sl: polprevodnik
   sv: halvledare
   see: electronics, processor, microchip, microelectronics
+  broader: electronic components
 
 microchip:
   bg: микрочип, чипове
@@ -2672,6 +2716,7 @@ microchip:
   sl: mikročip, čip
   sv: mikrochip, chip, chipp, datorchip
   see: semiconductor, processor
+  broader: semiconductor
 
 microelectronics:
   bg: микроелектроника
@@ -2699,6 +2744,7 @@ microelectronics:
   sl: mikroelektronika
   sv: mikroelektronik
   see: semiconductor, electronics, microchip
+  broader: electronics
 
 mining:
   bg: добив на полезни изкопаеми, мина, рудник, рудници
@@ -2861,6 +2907,7 @@ concrete:
   sl: beton, betonski
   sv: betong
   see: building material, cement
+  broader: building material
 
 cement:
   bg: цимент
@@ -2888,6 +2935,7 @@ cement:
   sl: cement
   sv: cement
   see: building material, concrete
+  broader: building material
 
 building information modelling:
   bg: BIM, строително информационно моделиране
@@ -2942,6 +2990,7 @@ civil engineering:
   sl: gradbeni inženiring, nizke gradnje, inženirski objekti
   sv: anläggningsarbete, väg och vatten, samhällsbyggnadsteknik, väg- och vattenbyggnad
   see: construction, bridge, engineering, public works
+  broader: engineering
 
 architect:
   bg: архитект
@@ -3077,6 +3126,7 @@ construction waste:
   sl: gradbeni odpadki
   sv: byggavfall
   see: demolition, waste
+  broader: waste
 
 construction machinery:
   bg: строителна техника
@@ -3104,6 +3154,7 @@ construction machinery:
   sl: gradbena mehanizacija
   sv: entreprenadmaskin
   see: construction site, machine, excavator, crane, forklift, scaffolding
+  broader: machine
 
 excavator:
   bg: багер
@@ -3131,6 +3182,7 @@ excavator:
   sl: bager, bagri
   sv: grävmaskin
   see: construction machinery
+  broader: construction machinery
 
 crane:
   bg: кран
@@ -3158,6 +3210,7 @@ crane:
   sl: žerjav
   sv: byggkran, lyftkran, kranar
   see: construction machinery, tower crane
+  broader: construction machinery
 
 forklift:
   bg: мотокар
@@ -3482,6 +3535,7 @@ QR code:
   sl: koda QR, QR koda, QR
   sv: QR-kod
   see: barcode
+  broader: barcode
 
 GTIN:
   bg: GTIN, EAN
@@ -3644,6 +3698,7 @@ foreign trade:
   sl: zunanja trgovina
   sv: utrikeshandel, utlandshandel
   see: trade, customs, exports, imports, importer, exporter
+  broader: trade
 
 exports:
   bg: износ, експорт
@@ -3671,6 +3726,7 @@ exports:
   sl: izvoz, izvoziti
   sv: export, exportera
   see: foreign trade, imports, exporter
+  broader: foreign trade
 
 imports:
   bg: внос, импорт
@@ -3698,6 +3754,7 @@ imports:
   sl: uvoz, uvoziti
   sv: import, importera
   see: foreign trade, exports, importer
+  broader: foreign trade
 
 customs:
   bg: митница, митнически
@@ -3806,6 +3863,7 @@ wholesale:
   sl: veleprodaja, trgovina na debelo, grosist, veletrgovina
   sv: partihandel, grossist, grosshandel
   see: trade, retail
+  broader: trade
 
 retail:
   bg: търговия на дребно, дребно
@@ -3833,6 +3891,7 @@ retail:
   sl: maloprodaja, trgovina na drobno, maloprodajni, trgovec, trgovca
   sv: detaljhandel, detaljhandeln
   see: shop, trade, online shop, chain store
+  broader: trade
 
 shop:
   bg: магазин, търговски обект, дюкян
@@ -3887,6 +3946,7 @@ supermarket:
   sl: supermarket
   sv: stormarknad
   see: shop, grocery store, hypermarket, discount store, food, convenience store
+  broader: grocery store
 
 grocery store:
   bg: хранителен магазин
@@ -3914,6 +3974,7 @@ grocery store:
   sl: živilska trgovina, trgovina z živili
   sv: matbutik, livsmedelsbutik, mataffär
   see: supermarket, food, shop
+  broader: shop
 
 shopping centre:
   bg: търговски център, мол, търговски центрове
@@ -4076,6 +4137,7 @@ advertising:
   sl: oglaševanje, reklama, oglas, reklamni
   sv: reklam, annonsering, annons, annonser, annonsera
   see: marketing, outdoor advertising
+  broader: marketing
 
 market research:
   bg: пазарно проучване, пазарен анализ
@@ -4157,6 +4219,7 @@ startup:
   sl: startup, zagonsko podjetje, start-up
   sv: startup, nystartat företag, start-up
   see: business incubator, entrepreneurship, starting a business, venture capital, company, innovation, entrepreneur
+  broader: company
 
 business incubator:
   bg: бизнес инкубатор, инкубатор
@@ -4346,6 +4409,7 @@ automotive industry:
   sl: avtomobilska industrija
   sv: bilindustri, fordonsindustri
   see: industry, car, manufacturing, car manufacturer
+  broader: industry
 
 car manufacturer:
   bg: производител на автомобили
@@ -4373,6 +4437,7 @@ car manufacturer:
   sl: proizvajalec avtomobilov
   sv: biltillverkare
   see: automotive industry, car make
+  broader: automotive industry
 
 shipbuilding:
   bg: корабостроене
@@ -4400,6 +4465,7 @@ shipbuilding:
   sl: ladjedelništvo
   sv: skeppsbyggeri
   see: industry, ship, shipyard
+  broader: industry
 
 shipyard:
   bg: корабостроителница
@@ -4454,6 +4520,7 @@ food industry:
   sl: živilska industrija, živilskopredelovalna industrija
   sv: livsmedelsindustri, livsmedelsproduktion
   see: food, industry
+  broader: industry
 
 defence industry:
   bg: отбранителна промишленост, военна промишленост
@@ -4481,6 +4548,7 @@ defence industry:
   sl: obrambna industrija, orožarska industrija
   sv: försvarsindustri, vapenindustri
   see: armed forces, industry
+  broader: industry
 
 engine:
   bg: двигател
@@ -4535,6 +4603,7 @@ electric motor:
   sl: elektromotor
   sv: elmotor
   see: engine
+  broader: engine
 
 measuring instrument:
   bg: измервателен уред, уред за измерване, измервателни уреди
@@ -4832,6 +4901,7 @@ trademark:
   sl: blagovna znamka, zaščita imena
   sv: registrera varumärke, ?varumärke
   see: patent, product, registered design, brand
+  broader: intellectual property
 
 brand:
   bg: марка
@@ -4886,6 +4956,7 @@ registered design:
   sl: registriran model
   sv: mönsterskydd
   see: trademark, intellectual property, product design
+  broader: intellectual property
 
 nanotechnology:
   bg: нанотехнологии
@@ -5129,6 +5200,7 @@ industrial internet of things:
   sl: industrijski internet stvari, IIoT
   sv: industriellt internet, IIoT
   see: Internet of Things, machine data, industry 4.0
+  broader: Internet of Things
 
 production downtime:
   bg: престой на производството
@@ -5183,6 +5255,7 @@ machine failure:
   sl: okvara stroja
   sv: maskinhaveri
   see: production downtime, maintenance
+  broader: production downtime
 
 overall equipment effectiveness:
   bg: ефективност на оборудването, OEE
@@ -5237,6 +5310,7 @@ supply shortage:
   sl: pomanjkanje materiala, motnje v dobavi
   sv: leveransstörning, materialbrist
   see: supply chain, raw material, supplier, supply chain risk
+  broader: supply chain risk
 
 supply chain risk:
   bg: риск във веригата на доставки
@@ -5345,6 +5419,7 @@ product classification:
   sl: klasifikacija blaga
   sv: produktklassificering
   see: product, customs, statistical classification, commodity code, GTIN
+  broader: statistical classification
 
 commodity code:
   bg: код по комбинираната номенклатура
@@ -5372,6 +5447,7 @@ commodity code:
   sl: tarifna oznaka, kombinirana nomenklatura
   sv: varukod, kombinerade nomenklaturen
   see: product classification, customs duty, customs
+  broader: product classification
 
 safety data sheet:
   bg: информационен лист за безопасност, MSDS
@@ -5480,6 +5556,7 @@ hardware store:
   sl: trgovina z gradbenim materialom, železnina
   sv: byggvaruhus, järnhandel, bygghandel, järnaffär
   see: shop, tool, building material, garden centre
+  broader: shop
 
 kiosk:
   bg: будка, павилион
@@ -5507,6 +5584,7 @@ kiosk:
   sl: kiosk, trafika
   sv: kiosk
   see: shop, vending machine, convenience store, tobacconist, retail, night shop
+  broader: shop
 
 prefabricated building:
   bg: сглобяема къща, модулно строителство
@@ -5534,6 +5612,7 @@ prefabricated building:
   sl: montažna hiša, modularna gradnja
   sv: prefabricerat hus, modulbygge, monteringsfärdigt hus
   see: construction, house, timber building
+  broader: building
 
 roof:
   bg: покрив
@@ -5669,6 +5748,7 @@ electric cable:
   sl: električni kabel, kabel, kabli
   sv: elkabel, kabel, kablar, sladd
   see: electronics, component, electrical equipment
+  broader: electrical equipment
 
 electrical equipment:
   bg: електроматериали

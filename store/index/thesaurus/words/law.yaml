@@ -80,6 +80,7 @@ GDPR:
   sl: GDPR, Splošna uredba o varstvu podatkov, SUVP, skladnost z GDPR
   sv: GDPR, dataskyddsförordningen, allmänna dataskyddsförordningen, GDPR-säker
   see: data protection, personal data, data processing agreement
+  broader: data protection
 
 personal data:
   bg: лични данни
@@ -350,6 +351,7 @@ data processing agreement:
   sl: pogodba o obdelavi podatkov
   sv: personuppgiftsbiträdesavtal, PUB-avtal, biträdesavtal
   see: GDPR, data controller, contract, data processor
+  broader: contract
 
 data processor:
   bg: обработващ лични данни
@@ -485,6 +487,7 @@ data protection impact assessment:
   sl: ocena učinka na varstvo podatkov, DPIA
   sv: konsekvensbedömning avseende dataskydd, DPIA
   see: GDPR, risk management
+  broader: impact assessment
 
 international data transfer:
   bg: предаване на данни на трети държави
@@ -539,6 +542,7 @@ standard contractual clauses:
   sl: standardna pogodbena določila
   sv: standardavtalsklausuler
   see: international data transfer
+  broader: model contract
 
 right to erasure:
   bg: право на изтриване, право да бъдеш забравен
@@ -566,6 +570,7 @@ right to erasure:
   sl: pravica do izbrisa, pravica do pozabe, izbris mojih podatkov
   sv: rätten att bli bortglömd, rätt till radering, radera mina uppgifter
   see: data subject rights, data erasure
+  broader: data subject rights
 
 data subject rights:
   bg: права на субекта на данни
@@ -620,6 +625,7 @@ right of access:
   sl: pravica do seznanitve
   sv: registerutdrag
   see: data subject rights
+  broader: data subject rights
 
 data portability:
   bg: преносимост на данните
@@ -701,6 +707,7 @@ data protection authority:
   sl: Informacijski pooblaščenec, IP RS
   sv: Integritetsskyddsmyndigheten, IMY
   see: supervisory authority
+  broader: supervisory authority
 
 data usage contract:
   bg: договор за използване на данни, условия за ползване на данни
@@ -728,6 +735,7 @@ data usage contract:
   sl: pogodba o uporabi podatkov, pogoji uporabe podatkov
   sv: dataanvändningsavtal, villkor för dataanvändning
   see: data sharing, contract, licence
+  broader: contract
 
 Data Governance Act:
   bg: Акт за управление на данните
@@ -755,6 +763,7 @@ Data Governance Act:
   sl: akt o upravljanju podatkov
   sv: dataförvaltningsakten
   see: Data Act, data intermediary, data altruism, data governance, data sharing
+  broader: EU regulation
 
 Data Act:
   bg: Акт за данните
@@ -782,6 +791,7 @@ Data Act:
   sl: akt o podatkih
   sv: dataförordningen, dataakten
   see: Data Governance Act, provider switching, data portability
+  broader: EU regulation
 
 AI regulation:
   bg: Акт за изкуствения интелект, регулиране на изкуствения интелект
@@ -836,6 +846,7 @@ Digital Services Act:
   sl: akt o digitalnih storitvah
   sv: förordningen om digitala tjänster
   see: content moderation, competition law, Digital Markets Act
+  broader: EU regulation
 
 Digital Markets Act:
   bg: Акт за цифровите пазари
@@ -863,6 +874,7 @@ Digital Markets Act:
   sl: akt o digitalnih trgih
   sv: förordningen om digitala marknader
   see: Digital Services Act
+  broader: EU regulation
 
 NIS2 directive:
   bg: директива NIS2, NIS2
@@ -890,6 +902,7 @@ NIS2 directive:
   sl: direktiva NIS2, NIS2
   sv: NIS2-direktivet, NIS 2, NIS2
   see: critical infrastructure, cybersecurity, Cyber Resilience Act, cybersecurity law
+  broader: cybersecurity law
 
 cybersecurity law:
   bg: закон за киберсигурност
@@ -917,6 +930,7 @@ cybersecurity law:
   sl: zakon o informacijski varnosti
   sv: cybersäkerhetslagen
   see: NIS2 directive
+  broader: IT law
 
 Cyber Resilience Act:
   bg: Акт за киберустойчивост
@@ -944,6 +958,7 @@ Cyber Resilience Act:
   sl: akt o kibernetski odpornosti
   sv: cyberresiliensförordningen, cyberresiliensakten
   see: NIS2 directive, application security
+  broader: EU regulation
 
 DORA:
   bg: DORA, цифрова оперативна устойчивост
@@ -971,6 +986,7 @@ DORA:
   sl: DORA, digitalna operativna odpornost
   sv: DORA, digital operativ motståndskraft
   see: resilience, bank, NIS2 directive
+  broader: EU regulation
 
 liability:
   bg: отговорност за вреди
@@ -1079,6 +1095,7 @@ non-disclosure agreement:
   sl: pogodba o nerazkrivanju, NDA, NDA pogodba
   sv: sekretessavtal, NDA, sekretessförbindelse
   see: confidentiality
+  broader: contract
 
 trade secret:
   bg: търговска тайна
@@ -1106,6 +1123,7 @@ trade secret:
   sl: poslovna skrivnost
   sv: företagshemlighet, affärshemlighet
   see: confidentiality, intellectual property
+  broader: intellectual property
 
 intellectual property:
   bg: интелектуална собственост, права на интелектуална собственост
@@ -1160,6 +1178,7 @@ industrial property:
   sl: industrijska lastnina
   sv: industriell äganderätt
   see: intellectual property
+  broader: intellectual property
 
 copyright:
   bg: авторско право, авторски права, авторски, copyright
@@ -1187,6 +1206,7 @@ copyright:
   sl: avtorska pravica, avtorske pravice, avtorski, copyright
   sv: upphovsrätt, copyright
   see: intellectual property, licence, public domain
+  broader: intellectual property
 
 patent:
   bg: патент, патенти, патентен, патентовам
@@ -1214,6 +1234,7 @@ patent:
   sl: patent, patentirati
   sv: patent, patentansökan
   see: intellectual property, innovation, invention, inventor
+  broader: intellectual property
 
 inventor:
   bg: изобретател
@@ -1322,6 +1343,7 @@ CC0:
   sl: CC0
   sv: CC0
   see: public domain
+  broader: open licence
 
 counterfeit:
   bg: фалшива стока, фалшифициране, менте, ментета, фалшив
@@ -1457,6 +1479,7 @@ draft law:
   sl: predlog zakona
   sv: lagförslag
   see: legislation
+  broader: legislation
 
 regulation:
   bg: наредба, регламент, регулиране, регулация
@@ -1484,6 +1507,7 @@ regulation:
   sl: uredba, pravilnik, odlok, regulacija
   sv: förordning, föreskrift, reglering, regler, regelverk
   see: legislation, law, EU law, decree
+  broader: legislation
 
 decree:
   bg: указ, постановление
@@ -1511,6 +1535,7 @@ decree:
   sl: dekret
   sv: dekret
   see: regulation, government
+  broader: regulation
 
 EU law:
   bg: право на ЕС, европейско законодателство
@@ -1538,6 +1563,7 @@ EU law:
   sl: pravo EU, evropska zakonodaja
   sv: EU-rätt, EU-lagstiftning
   see: legislation, European Union, EU directive, EU regulation
+  broader: law
 
 EU directive:
   bg: директива на ЕС
@@ -1565,6 +1591,7 @@ EU directive:
   sl: direktiva EU
   sv: EU-direktiv
   see: EU law
+  broader: EU law
 
 EU regulation:
   bg: регламент на ЕС
@@ -1592,6 +1619,7 @@ EU regulation:
   sl: uredba EU
   sv: EU-förordning
   see: EU law
+  broader: EU law
 
 constitution:
   bg: конституция, конституционен, конституционни
@@ -1619,6 +1647,7 @@ constitution:
   sl: ustava, ustavni
   sv: grundlag, konstitution, regeringsform
   see: law, fundamental rights
+  broader: law
 
 official gazette:
   bg: държавен вестник, официален вестник
@@ -1889,6 +1918,7 @@ legal aid:
   sl: brezplačna pravna pomoč
   sv: rättshjälp
   see: legal advice
+  broader: legal advice
 
 notary:
   bg: нотариус, нотариален, нотариални
@@ -1970,6 +2000,7 @@ apostille:
   sl: apostille
   sv: apostille
   see: notary, legalisation of documents
+  broader: notarisation
 
 power of attorney:
   bg: пълномощно, упълномощаване, пълномощник, пълномощници
@@ -2051,6 +2082,7 @@ mediation:
   sl: mediacija, mediator
   sv: medling, medlare
   see: legal proceedings, complaint, arbitration, dispute resolution
+  broader: dispute resolution
 
 arbitration:
   bg: арбитраж
@@ -2078,6 +2110,7 @@ arbitration:
   sl: arbitraža
   sv: skiljeförfarande
   see: mediation
+  broader: dispute resolution
 
 dispute resolution:
   bg: алтернативно решаване на спорове
@@ -2240,6 +2273,7 @@ competition law:
   sl: konkurenčno pravo, varstvo konkurence
   sv: konkurrensrätt, konkurrenslagstiftning
   see: cartel, monopoly, Digital Markets Act, state aid, market research, Digital Services Act, unfair competition
+  broader: law
 
 unfair competition:
   bg: нелоялна конкуренция
@@ -2348,6 +2382,7 @@ labour law:
   sl: delovno pravo, ZDR
   sv: arbetsrätt
   see: employment, trade union, employment contract, dismissal, collective agreement, notice period, labour dispute
+  broader: law
 
 employment contract:
   bg: трудов договор
@@ -2375,6 +2410,7 @@ employment contract:
   sl: pogodba o zaposlitvi, pogodba za delo
   sv: anställningsavtal, anställningskontrakt
   see: labour law, new hires
+  broader: contract
 
 dismissal:
   bg: уволнение
@@ -2402,6 +2438,7 @@ dismissal:
   sl: odpoved delovnega razmerja
   sv: uppsägning av anställd, avskedande
   see: labour law, termination of employment, mass redundancy
+  broader: termination of employment
 
 tenancy law:
   bg: наемно право, права на наемателя
@@ -2429,6 +2466,7 @@ tenancy law:
   sl: najemno pravo, pravice najemnika
   sv: hyreslagen
   see: rent, housing, tenancy agreement, eviction, security deposit
+  broader: law
 
 tenancy agreement:
   bg: договор за наем
@@ -2456,6 +2494,7 @@ tenancy agreement:
   sl: najemna pogodba, pogodba o najemu
   sv: hyreskontrakt, hyresavtal
   see: tenancy law, rent
+  broader: contract
 
 eviction:
   bg: принудително извеждане от жилище
@@ -2510,6 +2549,7 @@ family law:
   sl: družinsko pravo
   sv: familjerätt
   see: divorce, alimony, child custody, guardianship, marriage, child protection, child adoption, child maintenance
+  broader: law
 
 alimony:
   bg: издръжка, алименти
@@ -2672,6 +2712,7 @@ criminal law:
   sl: kazensko pravo, kazenski zakonik, kazenski
   sv: straffrätt, brottsbalken
   see: crime, public prosecutor, criminal proceedings, punishment, court
+  broader: law
 
 public prosecutor:
   bg: прокуратура, прокурор
@@ -2726,6 +2767,7 @@ civil law:
   sl: civilno pravo
   sv: civilrätt, privaträtt
   see: law, contract
+  broader: law
 
 administrative law:
   bg: административно право
@@ -2753,6 +2795,7 @@ administrative law:
   sl: upravno pravo
   sv: förvaltningsrätt, förvaltningslagen
   see: public administration, law, administrative act, administrative procedure
+  broader: law
 
 punishment:
   bg: наказание, наказания
@@ -2807,6 +2850,7 @@ monetary fine:
   sl: globa
   sv: böter, bötesbelopp, sanktionsavgift
   see: punishment, traffic fine
+  broader: punishment
 
 criminal record:
   bg: свидетелство за съдимост, съдимост, съдебно минало
@@ -2888,6 +2932,7 @@ freedom of expression:
   sl: svoboda izražanja
   sv: yttrandefrihet
   see: fundamental rights, content moderation, press freedom, censorship, freedom of assembly
+  broader: fundamental rights
 
 press freedom:
   bg: свобода на печата
@@ -2915,6 +2960,7 @@ press freedom:
   sl: svoboda tiska
   sv: pressfrihet
   see: freedom of expression
+  broader: fundamental rights
 
 censorship:
   bg: цензура
@@ -2969,6 +3015,7 @@ children's rights:
   sl: otrokove pravice, pravice otrok
   sv: barns rättigheter, barnkonventionen
   see: child protection, fundamental rights
+  broader: fundamental rights
 
 whistleblowing:
   bg: подаване на сигнали, канал за подаване на сигнали
@@ -3023,6 +3070,7 @@ bribery:
   sl: podkupnina, podkupovanje
   sv: mutor, muta tjänsteman
   see: corruption, conflict of interest, anti-corruption, whistleblowing, fraud, transparency
+  broader: corruption
 
 conflict of interest:
   bg: конфликт на интереси
@@ -3131,6 +3179,7 @@ reporting obligation:
   sl: obveznost poročanja, obveznost obveščanja
   sv: rapporteringsskyldighet, anmälningsplikt
   see: legal obligation, reporting
+  broader: legal obligation
 
 limitation period:
   bg: давност
@@ -3185,6 +3234,7 @@ local bylaw:
   sl: občinski odlok, občinski predpisi
   sv: kommunal författningssamling, lokala ordningsföreskrifter
   see: municipality, city council, regulation, council resolution
+  broader: regulation
 
 ownership:
   bg: право на собственост, собственост, притежавам
@@ -3320,6 +3370,7 @@ company register:
   sl: poslovni register, sodni register, AJPES, AJPES register, izpis iz registra
   sv: företagsregister, bolagsregister, Bolagsverket
   see: company, legal form, beneficial owner, company registration
+  broader: public register
 
 legal form:
   bg: правна форма
@@ -3374,6 +3425,7 @@ company law:
   sl: pravo družb
   sv: bolagsrätt
   see: legal form
+  broader: law
 
 legal entity:
   bg: юридическо лице
@@ -3644,6 +3696,7 @@ criminal investigation:
   sl: kriminalistična preiskava, preiskava
   sv: brottsutredning, förundersökning, utreda brott, spaning
   see: police, law enforcement, criminal police, arrest, crime, criminal law, public prosecutor
+  broader: law enforcement
 
 arrest:
   bg: арест, арестуван
@@ -3725,6 +3778,7 @@ organised crime:
   sl: organizirani kriminal, mafija
   sv: organiserad brottslighet
   see: crime, money laundering, drug trafficking, human trafficking, criminal gang
+  broader: crime
 
 drug trafficking:
   bg: трафик на наркотици
@@ -3752,6 +3806,7 @@ drug trafficking:
   sl: trgovina z drogami
   sv: narkotikahandel, narkotikabrott
   see: organised crime, drug offence
+  broader: drug offence
 
 human trafficking:
   bg: трафик на хора
@@ -3779,6 +3834,7 @@ human trafficking:
   sl: trgovina z ljudmi
   sv: människohandel
   see: organised crime
+  broader: organised crime
 
 violent crime:
   bg: насилствено престъпление
@@ -3806,6 +3862,7 @@ violent crime:
   sl: nasilna kriminaliteta
   sv: våldsbrott, ?våld
   see: crime, homicide, sexual violence, bodily harm, domestic violence, rape, sexual assault, shooting incident
+  broader: crime
 
 homicide:
   bg: убийство
@@ -3833,6 +3890,7 @@ homicide:
   sl: umor, uboj
   sv: mord
   see: violent crime
+  broader: violent crime
 
 sexual violence:
   bg: сексуално насилие, изнасилване
@@ -3860,6 +3918,7 @@ sexual violence:
   sl: spolno nasilje, posilstvo
   sv: sexualbrott
   see: violent crime, sexual assault
+  broader: violent crime
 
 vandalism:
   bg: вандализъм, вандал
@@ -3887,6 +3946,7 @@ vandalism:
   sl: vandalizem, vandali, uničevanje lastnine
   sv: skadegörelse, vandalism
   see: crime, public safety, graffiti
+  broader: crime
 
 graffiti:
   bg: графити
@@ -3941,6 +4001,7 @@ juvenile justice:
   sl: mladoletniško pravosodje
   sv: ungdomsstraffrätt
   see: crime, young people, youth crime, juvenile court
+  broader: criminal law
 
 youth crime:
   bg: престъпност на непълнолетни, детска престъпност
@@ -3968,6 +4029,7 @@ youth crime:
   sl: mladoletniško prestopništvo, mladinska kriminaliteta
   sv: ungdomsbrottslighet, ungdomsbrott
   see: juvenile justice, crime, young people
+  broader: crime
 
 automated decision:
   bg: автоматизирано вземане на решения
@@ -4049,6 +4111,7 @@ privacy by design:
   sl: vgrajeno varstvo podatkov
   sv: inbyggt dataskydd
   see: data protection, privacy-enhancing technology, data minimisation
+  broader: data protection
 
 data minimisation:
   bg: свеждане на данните до минимум
@@ -4076,6 +4139,7 @@ data minimisation:
   sl: najmanjši obseg podatkov
   sv: uppgiftsminimering
   see: privacy by design
+  broader: data protection
 
 jurisdiction:
   bg: юрисдикция, компетентен съд
@@ -4265,6 +4329,7 @@ e-justice:
   sl: e-pravosodje
   sv: e-juridik
   see: legal tech
+  broader: legal tech
 
 model contract:
   bg: примерен договор, типов договор, образец на договор, образци на договори, бланка договор
@@ -4292,6 +4357,7 @@ model contract:
   sl: vzorčna pogodba, vzorec pogodbe, vzorci pogodb
   sv: avtalsmall, standardavtal, mallar för avtal, kontraktsmall
   see: contract
+  broader: contract
 
 international law:
   bg: международно право
@@ -4319,6 +4385,7 @@ international law:
   sl: mednarodno pravo
   sv: folkrätt, internationell rätt
   see: foreign affairs, law, United Nations, treaty
+  broader: law
 
 treaty:
   bg: международен договор, международни договори
@@ -4400,6 +4467,7 @@ European arrest warrant:
   sl: evropski nalog za prijetje
   sv: europeisk arresteringsorder
   see: judicial cooperation
+  broader: judicial cooperation
 
 extradition:
   bg: екстрадиция
@@ -4427,6 +4495,7 @@ extradition:
   sl: izročitev, izročitve
   sv: utlämning för brott
   see: judicial cooperation
+  broader: judicial cooperation
 
 environmental law:
   bg: екологично право, екологично законодателство
@@ -4454,6 +4523,7 @@ environmental law:
   sl: okoljsko pravo, okoljska zakonodaja
   sv: miljörätt, miljöbalken, miljölagstiftning
   see: environmental protection, legislation
+  broader: law
 
 tax law:
   bg: данъчно право, данъчно законодателство
@@ -4481,6 +4551,7 @@ tax law:
   sl: davčno pravo, davčna zakonodaja
   sv: skatterätt, skattelagstiftning
   see: tax, law
+  broader: law
 
 building regulations:
   bg: строителни норми, строително право
@@ -4508,6 +4579,7 @@ building regulations:
   sl: gradbeni predpisi, gradbeni zakon
   sv: byggregler, byggnormer, plan- och bygglagen, BBR, Boverkets byggregler, PBL
   see: building permit, construction, zoning plan
+  broader: law
 
 road traffic law:
   bg: закон за движението по пътищата, правила за движение, ЗДвП, правилник за движение
@@ -4535,6 +4607,7 @@ road traffic law:
   sl: cestnoprometni predpisi, zakon o pravilih cestnega prometa, CPP, prometni predpisi
   sv: trafikregler, trafikförordningen, trafikregel
   see: traffic offence, road safety, driving licence, penalty points
+  broader: law
 
 patient rights:
   bg: права на пациента
@@ -4589,6 +4662,7 @@ informed consent:
   sl: privolitev po pojasnilu
   sv: informerat samtycke
   see: patient rights
+  broader: consent
 
 right to repair:
   bg: право на ремонт
@@ -4616,6 +4690,7 @@ right to repair:
   sl: pravica do popravila
   sv: rätt till reparation
   see: repair, consumer protection, circular economy, repairability
+  broader: consumer protection
 
 repairability:
   bg: ремонтопригодност
@@ -4670,6 +4745,7 @@ database right:
   sl: pravica izdelovalca podatkovne baze
   sv: databasskydd, katalogskydd
   see: copyright, data mining, text and data mining
+  broader: intellectual property
 
 text and data mining:
   bg: извличане на текст и данни
@@ -4697,6 +4773,7 @@ text and data mining:
   sl: besedilno in podatkovno rudarjenje
   sv: text- och datautvinning
   see: data mining, database right, copyright
+  broader: text mining
 
 image rights:
   bg: право на образ
@@ -4724,6 +4801,7 @@ image rights:
   sl: pravica do lastne podobe
   sv: rätten till egen bild
   see: copyright, privacy, defamation, personality rights
+  broader: personality rights
 
 defamation:
   bg: клевета
@@ -4913,6 +4991,7 @@ telecommunications law:
   sl: zakon o elektronskih komunikacijah
   sv: telekommunikationsrätt
   see: telecom regulator, media law, IT law, ePrivacy, law
+  broader: law
 
 media law:
   bg: медийно право
@@ -4940,6 +5019,7 @@ media law:
   sl: medijsko pravo
   sv: medierätt
   see: telecommunications law
+  broader: law
 
 IT law:
   bg: ИТ право
@@ -4967,6 +5047,7 @@ IT law:
   sl: informacijsko pravo
   sv: it-rätt
   see: telecommunications law
+  broader: law
 
 ePrivacy:
   bg: ePrivacy
@@ -5021,6 +5102,7 @@ subprocessor:
   sl: podobdelovalec, podobdelovalca
   sv: underbiträde, underpersonuppgiftsbiträde
   see: data processing agreement, supplier
+  broader: data processor
 
 open source licence:
   bg: лиценз за отворен код
@@ -5048,6 +5130,7 @@ open source licence:
   sl: odprtokodna licenca
   sv: öppen källkodslicens
   see: open source software, software licence, GPL, EUPL, open licence
+  broader: open licence
 
 GPL:
   bg: GPL
@@ -5075,6 +5158,7 @@ GPL:
   sl: GPL
   sv: GPL
   see: open source licence
+  broader: open source licence
 
 EUPL:
   bg: EUPL
@@ -5102,6 +5186,7 @@ EUPL:
   sl: EUPL
   sv: EUPL
   see: open source licence
+  broader: open source licence
 
 open data law:
   bg: директива за отворените данни
@@ -5129,6 +5214,7 @@ open data law:
   sl: direktiva o odprtih podatkih
   sv: öppna data-lagen, öppna data-direktivet
   see: open data, data reuse, transparency, freedom of information
+  broader: law
 
 accessibility law:
   bg: Европейски акт за достъпност, закон за достъпността
@@ -5156,6 +5242,7 @@ accessibility law:
   sl: Evropski akt o dostopnosti
   sv: tillgänglighetsdirektivet, tillgänglighetslagen
   see: digital accessibility, accessibility
+  broader: law
 
 public demonstration:
   bg: демонстрация, протест, митинг, шествие
@@ -5210,6 +5297,7 @@ freedom of assembly:
   sl: svoboda zbiranja
   sv: mötesfrihet
   see: public demonstration, freedom of expression
+  broader: fundamental rights
 
 European Court of Justice:
   bg: Съд на Европейския съюз, СЕС
@@ -5237,6 +5325,7 @@ European Court of Justice:
   sl: Sodišče EU
   sv: EU-domstolen
   see: court, EU law, supreme court, constitutional court, European Court of Human Rights
+  broader: court
 
 supreme court:
   bg: Върховен касационен съд
@@ -5264,6 +5353,7 @@ supreme court:
   sl: Vrhovno sodišče
   sv: Högsta domstolen
   see: European Court of Justice, court
+  broader: court
 
 constitutional court:
   bg: Конституционен съд
@@ -5291,6 +5381,7 @@ constitutional court:
   sl: Ustavno sodišče
   sv: författningsdomstol
   see: European Court of Justice, court
+  broader: court
 
 European Court of Human Rights:
   bg: Европейски съд по правата на човека, ЕСПЧ
@@ -5318,6 +5409,7 @@ European Court of Human Rights:
   sl: ESČP
   sv: Europadomstolen
   see: European Court of Justice
+  broader: court
 
 employee data protection:
   bg: защита на данните на служителите
@@ -5345,6 +5437,7 @@ employee data protection:
   sl: varstvo podatkov zaposlenih
   sv: dataskydd i arbetslivet
   see: data protection, labour law, employee monitoring
+  broader: data protection
 
 employee monitoring:
   bg: наблюдение на служителите
@@ -5399,6 +5492,7 @@ data protection fine:
   sl: globa GDPR
   sv: GDPR-böter, GDPR-sanktionsavgift
   see: GDPR, data breach, punishment
+  broader: monetary fine
 
 copy protection:
   bg: защита срещу копиране

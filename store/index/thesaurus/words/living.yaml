@@ -53,6 +53,7 @@ housing market:
   sl: stanovanjski trg
   sv: bostadsmarknad
   see: housing, real estate, property price
+  broader: real estate
 
 house building:
   bg: жилищно строителство
@@ -80,6 +81,7 @@ house building:
   sl: stanovanjska gradnja
   sv: bostadsbyggande
   see: housing, housing completions
+  broader: construction
 
 apartment:
   bg: апартамент, квартира
@@ -107,6 +109,7 @@ apartment:
   sl: stanovanje, stanovanja
   sv: lägenhet
   see: housing, rent, house, room
+  broader: housing
 
 house:
   bg: къща, еднофамилна къща
@@ -242,6 +245,7 @@ social housing:
   sl: neprofitno stanovanje, socialno stanovanje, občinsko stanovanje, stanovanjski sklad najem
   sv: allmännytta, social bostad, kommunal bostad, allmännyttan
   see: housing, rent, homelessness, housing association
+  broader: housing
 
 real estate:
   bg: недвижим имот, недвижими имоти, ?имот
@@ -377,6 +381,7 @@ student housing:
   sl: študentski dom, študentski domovi, soba za študente
   sv: studentbostad, studentlägenhet, studentrum, studentbostäder, studentkorridor
   see: student, housing
+  broader: housing
 
 smart home:
   bg: умен дом, домашна автоматизация, smart home, интелигентен дом
@@ -512,6 +517,7 @@ monument:
   sl: spomenik, kulturni spomenik
   sv: byggnadsminne, kulturminne, monument, K-märkt
   see: cultural heritage, castle, sights, memorial, heritage register
+  broader: cultural heritage
 
 memorial:
   bg: паметник, монумент
@@ -539,6 +545,7 @@ memorial:
   sl: obeležje
   sv: minnesmärke
   see: monument, war memorial
+  broader: monument
 
 museum:
   bg: музей, музеи, музеен, музейни
@@ -566,6 +573,7 @@ museum:
   sl: muzej, muzejski
   sv: museum, museer, museet
   see: exhibition, cultural heritage, museum object, museum collection, art
+  broader: cultural institution
 
 museum collection:
   bg: музейна колекция
@@ -620,6 +628,7 @@ exhibition:
   sl: razstava
   sv: utställning, ställa ut
   see: museum, art, event, art gallery, exhibition space
+  broader: cultural event
 
 art gallery:
   bg: художествена галерия, галерия
@@ -647,6 +656,7 @@ art gallery:
   sl: galerija
   sv: galleri, konsthall
   see: exhibition, exhibition space, art
+  broader: cultural institution
 
 art:
   bg: изкуство, художествен
@@ -728,6 +738,7 @@ public art:
   sl: javna plastika
   sv: offentlig konst
   see: art, monument, street art, sculpture, mural, sculptor
+  broader: art
 
 sculpture:
   bg: скулптура, статуя
@@ -755,6 +766,7 @@ sculpture:
   sl: kip, skulptura
   sv: skulptur, staty
   see: public art
+  broader: art
 
 library:
   bg: библиотека, библиотечен, библиотечни
@@ -782,6 +794,7 @@ library:
   sl: knjižnica, splošna knjižnica, knjižničen
   sv: bibliotek, folkbibliotek, biblioteket
   see: book, archive, library loan
+  broader: cultural institution
 
 book:
   bg: книга, книги, книжен, книжни
@@ -863,6 +876,7 @@ bookshop:
   sl: knjigarna
   sv: bokhandel, bokaffär
   see: book
+  broader: shop
 
 literature:
   bg: литература, литературен
@@ -944,6 +958,7 @@ poetry:
   sl: poezija
   sv: poesi, dikter
   see: literature, poet
+  broader: literature
 
 bibliographic data:
   bg: библиографски данни, библиография
@@ -998,6 +1013,7 @@ library catalogue:
   sl: knjižnični katalog
   sv: bibliotekskatalog
   see: bibliographic data
+  broader: bibliographic data
 
 ISBN:
   bg: ISBN
@@ -1160,6 +1176,7 @@ archaeological site:
   sl: arheološko najdišče, izkopavanje
   sv: fornlämning, utgrävning
   see: archaeology
+  broader: cultural heritage
 
 theatre:
   bg: театър, представление, театрална пиеса, театри, театрален, представления
@@ -1187,6 +1204,7 @@ theatre:
   sl: gledališče, gledališka predstava, gledališki
   sv: teater, teaterföreställning, teatrar, pjäs, föreställning
   see: event, actor, performing arts, cabaret, dance, concert, stand-up comedy
+  broader: cultural institution
 
 performing arts:
   bg: сценични изкуства
@@ -1241,6 +1259,7 @@ opera:
   sl: opera
   sv: opera
   see: theatre, opera house, ballet, dance
+  broader: performing arts
 
 ballet:
   bg: балет
@@ -1268,6 +1287,7 @@ ballet:
   sl: balet
   sv: balett
   see: opera, dance
+  broader: dance
 
 dance:
   bg: танц, танцов, танцувам
@@ -1295,6 +1315,7 @@ dance:
   sl: ples, plesni, plesati
   sv: dans, dansa
   see: ballet, dance school, theatre, music, opera, dance class, opera house
+  broader: performing arts
 
 concert:
   bg: концерт, концертен, концертни
@@ -1322,6 +1343,7 @@ concert:
   sl: koncert, koncertni
   sv: konsert, livemusik, spelning
   see: music, event, concert hall, music festival
+  broader: cultural event
 
 concert hall:
   bg: концертна зала
@@ -1349,6 +1371,7 @@ concert hall:
   sl: koncertna dvorana
   sv: konserthus
   see: concert, music
+  broader: cultural institution
 
 music:
   bg: музика, музикален, музикални
@@ -1403,6 +1426,7 @@ song:
   sl: pesem, pesmi
   sv: sång, ?låt
   see: music
+  broader: music
 
 music school:
   bg: музикално училище
@@ -1511,6 +1535,7 @@ television:
   sl: televizija, TV, televizijski
   sv: television, tv, tv-kanal
   see: news, cinema, radio, radio and television
+  broader: radio and television
 
 radio:
   bg: радио
@@ -1538,6 +1563,7 @@ radio:
   sl: radio, radijski
   sv: radio, radiokanal
   see: television, radio station, radio and television
+  broader: radio and television
 
 radio and television:
   bg: радио и телевизия
@@ -1565,6 +1591,7 @@ radio and television:
   sl: radiodifuzija
   sv: rundradio
   see: television, news, cinema, radio, radio station
+  broader: mass media
 
 news:
   bg: новини, актуално
@@ -1619,6 +1646,7 @@ newspaper:
   sl: časopis, ?tisk, časnik
   sv: tidning, ?press, dagstidning
   see: news, newspaper library
+  broader: mass media
 
 mass media:
   bg: медии
@@ -1727,6 +1755,7 @@ Facebook:
   sl: Facebook
   sv: Facebook
   see: social media
+  broader: social media
 
 Instagram:
   bg: Instagram, Инстаграм
@@ -1754,6 +1783,7 @@ Instagram:
   sl: Instagram
   sv: Instagram
   see: social media
+  broader: social media
 
 Mastodon:
   bg: Mastodon
@@ -1781,6 +1811,7 @@ Mastodon:
   sl: Mastodon
   sv: Mastodon
   see: social media
+  broader: social media
 
 religion:
   bg: религия, вяра
@@ -1835,6 +1866,7 @@ church:
   sl: cerkev, cerkve
   sv: kyrka
   see: religion, parish
+  broader: place of worship
 
 castle:
   bg: замък, замъци
@@ -1862,6 +1894,7 @@ castle:
   sl: ?grad, gradovi, grajski
   sv: ?slott, borg, slottet, slottsruin
   see: monument, palace, manor house, fortress, sights, cultural heritage, fortification
+  broader: sights
 
 fortress:
   bg: крепост
@@ -1889,6 +1922,7 @@ fortress:
   sl: trdnjava
   sv: fästning
   see: castle, city wall
+  broader: fortification
 
 sights:
   bg: забележителност, туристически обект, атракция, какво да видя, разглеждане
@@ -1997,6 +2031,7 @@ hotel:
   sl: hotel
   sv: hotell
   see: tourism, guest house, lodging, hostel, holiday home, camping, overnight stays, tourist accommodation
+  broader: lodging
 
 lodging:
   bg: място за настаняване, настаняване
@@ -2051,6 +2086,7 @@ hostel:
   sl: hostel
   sv: vandrarhem
   see: hotel
+  broader: lodging
 
 holiday home:
   bg: ваканционно жилище, вила под наем, апартамент за почивка
@@ -2078,6 +2114,7 @@ holiday home:
   sl: počitniška hiša, počitniško stanovanje, apartma, apartmaji, vikend hiša
   sv: fritidshus, sommarstuga, stuga, sommarhus, hyra stuga
   see: hotel, short-term rental, Airbnb, second home, tourism, rent, guest house
+  broader: lodging
 
 short-term rental:
   bg: краткосрочен наем
@@ -2105,6 +2142,7 @@ short-term rental:
   sl: kratkoročni najem
   sv: korttidsuthyrning
   see: holiday home, Airbnb
+  broader: lodging
 
 Airbnb:
   bg: Airbnb
@@ -2132,6 +2170,7 @@ Airbnb:
   sl: Airbnb
   sv: Airbnb
   see: holiday home
+  broader: short-term rental
 
 camping:
   bg: къмпинг, къмпингуване
@@ -2159,6 +2198,7 @@ camping:
   sl: kamp, kampiranje, kampirati
   sv: campingplats, camping, campingplatser
   see: hotel, motorhome site, touring caravan, campervan, tourism, hiking
+  broader: lodging
 
 campervan:
   bg: кемпер
@@ -2186,6 +2226,7 @@ campervan:
   sl: avtodom, avtodomi
   sv: husbil
   see: camping, motorhome site
+  broader: vehicle
 
 overnight stays:
   bg: нощувки, пренощували лица
@@ -2321,6 +2362,7 @@ restaurant:
   sl: restavracija, gostilna, gostinstvo
   sv: restaurang, krog, äta ute
   see: food, café, bar, caterer, hospitality industry, tourism, pizzeria, takeaway
+  broader: food and drink establishments
 
 café:
   bg: кафене
@@ -2348,6 +2390,7 @@ café:
   sl: kavarna
   sv: kafé, café
   see: restaurant, pub
+  broader: food and drink establishments
 
 bar:
   bg: бар
@@ -2375,6 +2418,7 @@ bar:
   sl: bar
   sv: pub
   see: restaurant, nightlife
+  broader: food and drink establishments
 
 nightlife:
   bg: нощен живот
@@ -2429,6 +2473,7 @@ nightclub:
   sl: nočni klub, diskoteka, ?klub
   sv: nattklubb, diskotek, disco
   see: nightlife
+  broader: nightlife
 
 sport:
   bg: спорт, спортен, спортувам, спортни
@@ -2510,6 +2555,7 @@ stadium:
   sl: stadion
   sv: arena
   see: sports facility
+  broader: sports facility
 
 sports hall:
   bg: спортна зала, физкултурен салон
@@ -2537,6 +2583,7 @@ sports hall:
   sl: športna dvorana, telovadnica, dvorana
   sv: sporthall, gymnastiksal
   see: sports facility
+  broader: sports facility
 
 sports ground:
   bg: игрище, спортна площадка
@@ -2564,6 +2611,7 @@ sports ground:
   sl: športno igrišče, igrišče
   sv: idrottsplats, idrottsplatser
   see: sports facility, kickabout area
+  broader: sports facility
 
 sports club:
   bg: спортен клуб, спортно дружество, спортни клубове
@@ -2591,6 +2639,7 @@ sports club:
   sl: športni klub, športno društvo, klubi športni
   sv: idrottsförening, idrottsklubb, sportklubb
   see: sport, association, football club, sports federation
+  broader: association
 
 football:
   bg: футбол, футболен мач, футболен, футболни
@@ -2618,6 +2667,7 @@ football:
   sl: nogomet, nogometna tekma, nogometni
   sv: fotboll, fotbollsmatch
   see: sport, sports results, football club, football pitch
+  broader: ball sports
 
 sports results:
   bg: спортни резултати
@@ -2672,6 +2722,7 @@ Olympic Games:
   sl: olimpijske igre, olimpijada
   sv: olympiska spelen, OS
   see: sports results
+  broader: sports competition
 
 sports competition:
   bg: състезание, първенство, турнир
@@ -2726,6 +2777,7 @@ swimming pool:
   sl: bazen, kopališče, pokriti bazen
   sv: simhall, badhus, utomhusbad, simbassäng
   see: bathing place, sports facility, swimming, swimming lessons, water park
+  broader: sports facility
 
 swimming:
   bg: плуване, плувам
@@ -2753,6 +2805,7 @@ swimming:
   sl: plavanje, plavati
   sv: simning, simma
   see: swimming pool
+  broader: sport
 
 bathing place:
   bg: къпане, къпя се, място за къпане
@@ -2861,6 +2914,7 @@ winter sports:
   sl: zimski športi
   sv: vintersport
   see: sport, skiing, ice rink, ice skating, mountain, ski slope, ski resort, snowboarding
+  broader: sport
 
 skiing:
   bg: ски
@@ -2888,6 +2942,7 @@ skiing:
   sl: smučanje, smuči, smučati
   sv: skidåkning, skidor, åka skidor
   see: winter sports, ski resort, ski slope
+  broader: winter sports
 
 ski slope:
   bg: ски писта
@@ -2915,6 +2970,7 @@ ski slope:
   sl: smučišče
   sv: skidbacke
   see: skiing, ski resort, winter sports
+  broader: sports facility
 
 ice rink:
   bg: пързалка
@@ -2942,6 +2998,7 @@ ice rink:
   sl: drsališče
   sv: isbana
   see: winter sports
+  broader: sports facility
 
 gym:
   bg: фитнес зала, фитнес център, фитнеси
@@ -2969,6 +3026,7 @@ gym:
   sl: fitnes center, fitnes, telovadnica za fitnes
   sv: gym, styrketräning, fitness, träningslokal
   see: sport, health, outdoor gym, fitness trail
+  broader: sports facility
 
 leisure:
   bg: свободно време, отдих, хоби
@@ -3131,6 +3189,7 @@ lottery:
   sl: loterija, loto
   sv: lotteri, Lotto
   see: gambling
+  broader: gambling
 
 betting:
   bg: залози, залагания, букмейкър
@@ -3158,6 +3217,7 @@ betting:
   sl: stave, športne stave
   sv: vadslagning, odds, betting
   see: gambling, betting shop
+  broader: gambling
 
 event:
   bg: събитие, културен календар, мероприятие, събития, мероприятия, какво да правя, ивент
@@ -3212,6 +3272,7 @@ festival:
   sl: festival, ljudska veselica, veselica
   sv: festival, stadsfest, fest
   see: event, concert, funfair, carnival, music festival, harvest festival
+  broader: event
 
 carnival:
   bg: карнавал
@@ -3239,6 +3300,7 @@ carnival:
   sl: karneval, pust
   sv: karneval
   see: festival
+  broader: festival
 
 conference:
   bg: конференция, конгрес, симпозиум
@@ -3266,6 +3328,7 @@ conference:
   sl: konferenca, kongres, konferenčni
   sv: konferens, kongress, konferenser, symposium
   see: event, meeting room, convention centre, trade fair, exhibition centre
+  broader: event
 
 trade fair:
   bg: панаир, изложение, изложения
@@ -3293,6 +3356,7 @@ trade fair:
   sl: poslovni sejem
   sv: ?mässa
   see: conference
+  broader: event
 
 meeting room:
   bg: зала за събрания, конферентна зала
@@ -3428,6 +3492,7 @@ cultural centre:
   sl: kulturni dom, kulturni center, kulturni domovi
   sv: kulturhus
   see: community centre, cultural venue
+  broader: cultural institution
 
 ticket sales:
   bg: продажба на билети, билет за събитие, билети за концерт, билети за театър
@@ -3482,6 +3547,7 @@ admission fee:
   sl: vstopnina
   sv: inträde, entré
   see: ticket sales
+  broader: fee
 
 visitor numbers:
   bg: брой посетители, посещаемост
@@ -3779,6 +3845,7 @@ classification of occupations:
   sl: klasifikacija poklicev
   sv: yrkesklassificering
   see: profession, statistical classification
+  broader: statistical classification
 
 skills:
   bg: умения, компетентности, умение, компетенции
@@ -3941,6 +4008,7 @@ strike:
   sl: stavka, stavkati
   sv: strejk
   see: trade union
+  broader: labour dispute
 
 collective agreement:
   bg: колективен трудов договор
@@ -4076,6 +4144,7 @@ baby:
   sl: dojenček, dojenčka
   sv: bebis, spädbarn
   see: child
+  broader: child
 
 young people:
   bg: младежи, младеж, тийнейджър, младежки, юноша
@@ -4184,6 +4253,7 @@ crèche:
   sl: jasli
   sv: småbarnsavdelning
   see: kindergarten
+  broader: kindergarten
 
 babysitting:
   bg: бавачка, детегледачка, гледане на деца
@@ -4238,6 +4308,7 @@ family benefits:
   sl: otroški dodatek, družinski prejemki, otroški dodatki
   sv: barnbidrag, barnbidraget
   see: family, social benefits, parental leave, maternity leave, parental allowance, birth grant, paternity leave, maternity benefit
+  broader: social benefits
 
 parental leave:
   bg: родителски отпуск
@@ -4292,6 +4363,7 @@ parental allowance:
   sl: starševsko nadomestilo
   sv: föräldrapenning
   see: parental leave, family benefits, maternity benefit
+  broader: family benefits
 
 maternity leave:
   bg: майчинство, майчински, отпуск по майчинство
@@ -4508,6 +4580,7 @@ cat:
   sl: mačka, maček
   sv: katt
   see: pet, stray animals
+  broader: pet
 
 dog:
   bg: куче, кучета, кучешки, кучето, пес
@@ -4535,6 +4608,7 @@ dog:
   sl: pes, psi, psa, psov, kuža
   sv: hund, hundar, valp
   see: pet, dog tax, dog register, dog park, animal shelter, dog breed, dog waste
+  broader: pet
 
 dog park:
   bg: площадка за кучета
@@ -4643,6 +4717,7 @@ park:
   sl: park, mestni park, parki
   sv: park, stadspark, parker, parkområde
   see: green space, playground, leisure
+  broader: green space
 
 garden:
   bg: градина, градинарство, цветна градина
@@ -4697,6 +4772,7 @@ botanical garden:
   sl: botanični vrt
   sv: botanisk trädgård
   see: garden
+  broader: garden
 
 allotment:
   bg: градска зеленчукова градина
@@ -4724,6 +4800,7 @@ allotment:
   sl: vrtički, vrtičkar
   sv: koloniträdgård, odlingslott, kolonilott
   see: garden, community garden
+  broader: garden
 
 barbecue area:
   bg: място за барбекю, ?огнище, барбекю, скара
@@ -4913,6 +4990,7 @@ running:
   sl: ?tek, tekači, teči, jogging
   sv: löpning, löpa, springa, jogga
   see: sport, running route, marathon, athletics, hiking, half marathon
+  broader: sport
 
 marathon:
   bg: маратон
@@ -4940,6 +5018,7 @@ marathon:
   sl: maraton
   sv: maraton
   see: running, half marathon, road race
+  broader: running
 
 athletics:
   bg: лека атлетика
@@ -4967,6 +5046,7 @@ athletics:
   sl: atletika
   sv: friidrott
   see: running, running route
+  broader: sport
 
 basketball game:
   bg: баскетбол, баскетболен
@@ -4994,6 +5074,7 @@ basketball game:
   sl: košarka, košarkarski
   sv: basket, basketboll
   see: tennis, volleyball, handball, ball sports, basketball court, sport, football, sports facility
+  broader: ball sports
 
 tennis:
   bg: тенис
@@ -5021,6 +5102,7 @@ tennis:
   sl: tenis
   sv: tennis
   see: basketball game, tennis court
+  broader: ball sports
 
 volleyball:
   bg: волейбол
@@ -5048,6 +5130,7 @@ volleyball:
   sl: odbojka
   sv: volleyboll
   see: basketball game
+  broader: ball sports
 
 handball:
   bg: хандбал
@@ -5075,6 +5158,7 @@ handball:
   sl: rokomet
   sv: handboll
   see: basketball game
+  broader: ball sports
 
 ball sports:
   bg: спортове с топка
@@ -5102,6 +5186,7 @@ ball sports:
   sl: športi z žogo
   sv: bollsport
   see: basketball game, football, tennis, volleyball
+  broader: sport
 
 water sports:
   bg: водни спортове
@@ -5129,6 +5214,7 @@ water sports:
   sl: vodni športi
   sv: vattensport
   see: surfing, rowing, canoeing, sailing, sport, marina, bathing place, scuba diving
+  broader: sport
 
 canoeing:
   bg: каяк, каяци
@@ -5156,6 +5242,7 @@ canoeing:
   sl: kajak, kajakaštvo
   sv: kanot, paddling, kajak
   see: water sports, canoe route
+  broader: water sports
 
 sailing:
   bg: ветроходство, яхтинг
@@ -5183,6 +5270,7 @@ sailing:
   sl: jadranje
   sv: segling, segla
   see: water sports
+  broader: water sports
 
 climbing:
   bg: катерене, скално катерене, катеря се, катерач
@@ -5210,6 +5298,7 @@ climbing:
   sl: plezanje, plezati, plezalec
   sv: klättring, bergsklättring
   see: sport, hiking, mountaineering, climbing wall, mountain, via ferrata
+  broader: sport
 
 mountaineering:
   bg: алпинизъм, алпинист
@@ -5237,6 +5326,7 @@ mountaineering:
   sl: alpinizem, alpinist
   sv: bergsbestigning, alpinism
   see: climbing
+  broader: sport
 
 skate park:
   bg: скейт парк, скейтборд
@@ -5264,6 +5354,7 @@ skate park:
   sl: rolkarski park, rolka
   sv: skatepark, skateboard
   see: playground, sports facility, pump track, roller skating
+  broader: sports facility
 
 angling:
   bg: спортен риболов, рибар любител
@@ -5345,6 +5436,7 @@ world heritage:
   sl: svetovna dediščina
   sv: världsarv
   see: cultural heritage, monument, UNESCO
+  broader: cultural heritage
 
 UNESCO:
   bg: ЮНЕСКО
@@ -5426,6 +5518,7 @@ intangible heritage:
   sl: nesnovna dediščina
   sv: immateriellt kulturarv
   see: tradition
+  broader: cultural heritage
 
 creative industries:
   bg: творчески индустрии, културни индустрии
@@ -5507,6 +5600,7 @@ arts funding:
   sl: financiranje kulture, sofinanciranje kulture
   sv: kulturstöd, kulturbidrag
   see: culture, subsidy
+  broader: subsidy
 
 digital collection:
   bg: цифрова колекция, дигитализация на културното наследство
@@ -5561,6 +5655,7 @@ Europeana:
   sl: Europeana
   sv: Europeana
   see: digital collection
+  broader: digital collection
 
 hairdresser:
   bg: фризьор, фризьорка, фризьорски салон, бръснар
@@ -5696,6 +5791,7 @@ vacant property:
   sl: prazna stanovanja, nezasedena stanovanja
   sv: tomma bostäder, outhyrda lägenheter, tomma lokaler, tomma lägenheter, ödehus
   see: housing, real estate, derelict building
+  broader: real estate
 
 discount card:
   bg: карта за отстъпки, градска карта
@@ -5804,6 +5900,7 @@ filming permit:
   sl: dovoljenje za snemanje
   sv: filmtillstånd
   see: filming location
+  broader: permit
 
 pilgrimage:
   bg: поклонничество, поклоннически маршрут
@@ -5858,6 +5955,7 @@ Way of St James:
   sl: Jakobova pot
   sv: Jakobsleden
   see: pilgrimage
+  broader: cultural route
 
 cultural route:
   bg: културен маршрут
@@ -5885,6 +5983,7 @@ cultural route:
   sl: kulturna pot
   sv: kulturrutt
   see: pilgrimage, tourist route
+  broader: tourist route
 
 streaming service:
   bg: стрийминг услуга, видео по заявка, филми онлайн
@@ -5939,6 +6038,7 @@ Netflix:
   sl: Netflix
   sv: Netflix
   see: streaming service
+  broader: streaming service
 
 Spotify:
   bg: Spotify
@@ -5966,6 +6066,7 @@ Spotify:
   sl: Spotify
   sv: Spotify
   see: streaming service, music
+  broader: streaming service
 
 women:
   bg: жени, жена, женски
@@ -6047,6 +6148,7 @@ housing benefit:
   sl: subvencija najemnine
   sv: bostadsbidrag, bostadstillägg
   see: housing, social benefits, rent
+  broader: social benefits
 
 LGBTI people:
   bg: ЛГБТИ, ЛГБТ
@@ -6101,6 +6203,7 @@ homosexuality:
   sl: homoseksualnost, gej, lezbijka
   sv: homosexuell, gay, lesbisk
   see: LGBTI people
+  broader: LGBTI people
 
 transgender:
   bg: трансджендър
@@ -6128,6 +6231,7 @@ transgender:
   sl: transspolnost
   sv: transperson
   see: LGBTI people
+  broader: LGBTI people
 
 seniors' centre:
   bg: клуб на пенсионера
@@ -6263,3 +6367,4 @@ gift card:
   sl: darilni bon
   sv: presentkort
   see: gift
+  broader: voucher

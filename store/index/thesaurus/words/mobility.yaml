@@ -80,6 +80,7 @@ public transport:
   sl: javni prevoz, javni potniški promet, mestni promet, javni promet
   sv: kollektivtrafik, lokaltrafik, buss och tåg
   see: bus, train, tram, timetable, city bus
+  broader: transport
 
 traffic:
   bg: трафик, пътно движение, движение по пътищата, движение, пътен трафик, трафици, движения
@@ -269,6 +270,7 @@ motorway:
   sl: avtocesta, hitra cesta, ?AC, avtocestni
   sv: motorväg
   see: road, toll, ring road, slip road, bypass road
+  broader: road
 
 road works:
   bg: пътни ремонти, ремонт на пътя, ремонт на улица
@@ -404,6 +406,7 @@ parking garage:
   sl: garažna hiša
   sv: p-hus, parkeringshus
   see: parking, multi-storey car park
+  broader: parking
 
 car:
   bg: кола, автомобил, лек автомобил, автомобилен, автомобилни
@@ -431,6 +434,7 @@ car:
   sl: avto, avtomobil, osebno vozilo, osebni avto
   sv: bil, personbil
   see: vehicle, car sharing, electric vehicle
+  broader: vehicle
 
 vehicle:
   bg: превозно средство, моторно превозно средство, МПС
@@ -566,6 +570,7 @@ bus:
   sl: avtobus, avtobusni
   sv: buss, lokalbuss
   see: public transport, trolleybus, coach, minibus, bus stop, long-distance bus
+  broader: public transport
 
 tram:
   bg: трамвай, трамваи, трамваен, трамвайни
@@ -593,6 +598,7 @@ tram:
   sl: tramvaj
   sv: spårvagn, spårväg
   see: public transport, metro, tram stop
+  broader: public transport
 
 metro:
   bg: метро, метрополитен, метрополитни
@@ -620,6 +626,7 @@ metro:
   sl: podzemna železnica, metro
   sv: tunnelbana, T-bana
   see: public transport, tram, metro station, commuter train, metro line
+  broader: public transport
 
 train:
   bg: влак
@@ -782,6 +789,7 @@ GTFS:
   sl: GTFS
   sv: GTFS
   see: timetable
+  broader: timetable
 
 delay:
   bg: закъснение, закъснения, закъснява
@@ -944,6 +952,7 @@ cycling:
   sl: kolesarjenje, kolesar, kolesarji
   sv: cykling, cyklist, cykeltrafik
   see: bicycle, cycle path
+  broader: active travel
 
 cycle path:
   bg: велоалея, велосипедна алея, веломрежа
@@ -998,6 +1007,7 @@ bike sharing:
   sl: izposoja koles, souporaba koles
   sv: lånecykel, lånecyklar
   see: bicycle, car sharing, bicycle rental
+  broader: bicycle rental
 
 bicycle rental:
   bg: велосипеди под наем, колело под наем, наем на велосипед
@@ -1133,6 +1143,7 @@ electric vehicle:
   sl: električno vozilo, električni avto, elektromobilnost, e-vozilo, električni avtomobili
   sv: elbil, elfordon, elektriskt fordon, elektrisk bil, eldriven
   see: charging station, car, hybrid car
+  broader: vehicle
 
 charging station:
   bg: зарядна станция, зарядна точка, зарядно за кола, зареждане на кола, зарядни
@@ -1214,6 +1225,7 @@ freight transport:
   sl: tovorni promet, prevoz blaga, tovor, tovorni, prevoz tovora
   sv: godstransport, gods, frakt, godstrafik
   see: logistics, truck, transport, road haulage, freight forwarding
+  broader: transport
 
 truck:
   bg: камион, товарен автомобил, тир
@@ -1241,6 +1253,7 @@ truck:
   sl: tovornjak, tovorno vozilo, kamion, vlačilec, vlačilca
   sv: lastbil, långtradare
   see: freight transport, van, lorry driver, heavy traffic, vehicle
+  broader: vehicle
 
 logistics:
   bg: логистика, логистичен
@@ -1295,6 +1308,7 @@ freight forwarding:
   sl: špedicija, špediter
   sv: spedition, speditör
   see: logistics, freight transport
+  broader: logistics
 
 delivery:
   bg: доставка, доставки, доставям, доставка до дома
@@ -1376,6 +1390,7 @@ courier:
   sl: kurir, kurirski
   sv: budfirma, ?bud
   see: parcel
+  broader: delivery
 
 postal service:
   bg: поща, пощенски услуги, пощенски
@@ -1565,6 +1580,7 @@ yacht:
   sl: jahta, jadrnica
   sv: segelbåt
   see: boat, marina
+  broader: boat
 
 marina:
   bg: яхтено пристанище, марина
@@ -1646,6 +1662,7 @@ maritime transport:
   sl: pomorski promet, pomorski prevoz, ladijski promet
   sv: sjöfart, sjötransport
   see: ship, seaport, ferry, shipping company, seafarer
+  broader: transport
 
 inland waterway:
   bg: вътрешни водни пътища
@@ -1727,6 +1744,7 @@ ferry:
   sl: trajekt
   sv: färja, färjeförbindelse, bilfärja, färjelinje
   see: ship, public transport, water bus
+  broader: ship
 
 airport:
   bg: летище, аерогара, летища, летищен, летищни
@@ -1970,6 +1988,7 @@ drone:
   sl: dron, brezpilotni zrakoplov
   sv: drönare, obemannat luftfartyg, UAV
   see: airspace, aviation
+  broader: aircraft
 
 taxi:
   bg: ?такси, таксиметров превоз, таксита, таксиметров
@@ -2213,6 +2232,7 @@ intelligent transport systems:
   sl: inteligentni prometni sistemi
   sv: intelligenta transportsystem
   see: traffic management
+  broader: traffic management
 
 travel time:
   bg: време за пътуване, време за пристигане
@@ -2537,6 +2557,7 @@ motorcycle:
   sl: motorno kolo, motocikel, ?motor
   sv: motorcykel, motorcyklar, MC
   see: vehicle, electric scooter, moped, motor scooter
+  broader: vehicle
 
 moped:
   bg: мотопед
@@ -2564,6 +2585,7 @@ moped:
   sl: moped
   sv: moped
   see: motorcycle, motor scooter
+  broader: motorcycle
 
 electric scooter:
   bg: електрическа тротинетка, тротинетка
@@ -2591,6 +2613,7 @@ electric scooter:
   sl: električni skiro, skiro, skiroji, električni skiroji
   sv: elsparkcykel, sparkcykel, elsparkcyklar, elscooter, elskoter, sparkcyklar
   see: bike sharing, motorcycle, micromobility, scooter sharing
+  broader: micromobility
 
 micromobility:
   bg: микромобилност
@@ -2672,6 +2695,7 @@ connected vehicle:
   sl: povezano vozilo
   sv: uppkopplat fordon, uppkopplad bil
   see: autonomous driving, vehicle, vehicle data
+  broader: vehicle
 
 vehicle data:
   bg: данни от превозни средства
@@ -2888,6 +2912,7 @@ mobility plan:
   sl: celostna prometna strategija
   sv: trafikplan
   see: transport planning
+  broader: transport planning
 
 low-emission zone:
   bg: нискоемисионна зона, зона с ниски емисии
@@ -2942,6 +2967,7 @@ rail freight:
   sl: železniški tovorni promet, tovorni vlak
   sv: järnvägsgods, godståg
   see: freight transport, railway, intermodal transport, freight terminal
+  broader: freight transport
 
 intermodal transport:
   bg: интермодален транспорт
@@ -2969,6 +2995,7 @@ intermodal transport:
   sl: kombinirani prevoz
   sv: kombinerad transport
   see: rail freight, freight transport
+  broader: freight transport
 
 rolling stock:
   bg: подвижен състав
@@ -3077,6 +3104,7 @@ roundabout:
   sl: krožišče, rondo
   sv: cirkulationsplats, rondell
   see: intersection
+  broader: intersection
 
 road condition:
   bg: състояние на пътя, пътни условия
@@ -3131,6 +3159,7 @@ pothole:
   sl: udarna jama, luknja na cesti
   sv: potthål, potthål i gatan, gropar i vägen
   see: road condition, sinkhole, defect report
+  broader: road condition
 
 road maintenance:
   bg: поддръжка на пътищата
@@ -3185,6 +3214,7 @@ winter maintenance:
   sl: zimska služba, pluženje snega, pluženje, posipanje, čiščenje snega
   sv: vinterväghållning, snöröjning, plogning, snöplogning, halkbekämpning, sandning
   see: road maintenance, snow plough, gritting route
+  broader: road maintenance
 
 traffic offence:
   bg: пътно нарушение
@@ -3239,6 +3269,7 @@ traffic fine:
   sl: kazen za hitrost, prometna kazen
   sv: fortkörningsböter, trafikböter
   see: traffic offence, parking fine, highway code violation, illegal parking, monetary fine
+  broader: monetary fine
 
 parking permit:
   bg: абонамент за паркиране
@@ -3266,6 +3297,7 @@ parking permit:
   sl: parkirna dovolilnica, abonma za parkiranje
   sv: parkeringstillstånd, boendeparkering, boendeparkeringstillstånd, p-tillstånd, parkeringskort
   see: parking, parking meter, parking zone, residents' parking, disc parking zone
+  broader: permit
 
 parking zone:
   bg: синя зона, зона за платено паркиране, зелена зона, платено паркиране
@@ -3293,6 +3325,7 @@ parking zone:
   sl: modra cona, bele cone
   sv: parkeringszon, betalparkering
   see: parking permit, parking fee, parking, disc parking zone
+  broader: parking
 
 park and ride:
   bg: буферен паркинг, паркирай и пътувай, P+R
@@ -3320,6 +3353,7 @@ park and ride:
   sl: parkiraj in se pelji, P+R
   sv: infartsparkering, pendlarparkering
   see: parking, public transport
+  broader: parking
 
 bicycle parking:
   bg: паркинг за велосипеди, велостоянка
@@ -3374,6 +3408,7 @@ cargo bike:
   sl: tovorno kolo
   sv: lastcykel, lådcykel, lådcyklar, lastcyklar
   see: bicycle, delivery
+  broader: bicycle
 
 electric bike:
   bg: електрически велосипед, електровелосипед, електрическо колело
@@ -3401,6 +3436,7 @@ electric bike:
   sl: električno kolo, e-kolo, električna kolesa
   sv: elcykel, elcyklar, elassisterad cykel
   see: bicycle, electric scooter
+  broader: bicycle
 
 dangerous goods:
   bg: опасни товари, превоз на опасни товари, ADR
@@ -3455,6 +3491,7 @@ heavy load transport:
   sl: izredni prevoz
   sv: tungtransport, dispenstransport
   see: truck, freight transport
+  broader: freight transport
 
 cold chain:
   bg: хладилна верига, хладилен транспорт
@@ -3482,6 +3519,7 @@ cold chain:
   sl: hladna veriga, hladilni prevoz
   sv: kylkedja, kyltransport
   see: logistics, freight transport
+  broader: logistics
 
 used car:
   bg: употребяван автомобил, кола втора ръка, коли втора употреба
@@ -3509,6 +3547,7 @@ used car:
   sl: rabljen avto, rabljeno vozilo, rabljeni avtomobili
   sv: begagnad bil, bytbil
   see: car, vehicle inspection, car dealer, new registrations
+  broader: car
 
 car dealer:
   bg: автокъща
@@ -3590,6 +3629,7 @@ car repair:
   sl: avtoservis, avtomehanična delavnica, avtomehanik, servis avtomobila
   sv: bilverkstad, bilreparation, bilverkstäder, bilmekaniker, verkstad, laga bilen
   see: car, vehicle inspection, vehicle breakdown, car parts, tyre, roadside assistance
+  broader: repair
 
 car parts:
   bg: авточасти, части за кола
@@ -3860,6 +3900,7 @@ demand-responsive transport:
   sl: prevoz na klic, prevoz na zahtevo
   sv: anropsstyrd trafik, ringbuss
   see: public transport, taxi
+  broader: public transport
 
 school transport:
   bg: ученически превоз, училищен автобус
@@ -3914,6 +3955,7 @@ high-speed train:
   sl: hitri vlak, hitra železnica
   sv: höghastighetståg, snabbtåg
   see: train, railway, long-distance train
+  broader: train
 
 cable car:
   bg: въжена линия, кабинков лифт, ?лифт, гондола, кабинка
@@ -4103,6 +4145,7 @@ TEN-T:
   sl: TEN-T
   sv: TEN-T
   see: transport infrastructure
+  broader: transport infrastructure
 
 moving company:
   bg: хамалски услуги, преместване на домакинство, хамали
@@ -4211,6 +4254,7 @@ hydrogen vehicle:
   sl: vozilo na vodik
   sv: vätgasbil, bränslecellsfordon
   see: electric vehicle, petrol station, hydrogen infrastructure, hydrogen refuelling station
+  broader: vehicle
 
 hydrogen refuelling station:
   bg: водородна зарядна станция
@@ -4265,6 +4309,7 @@ electric bus:
   sl: električni avtobus
   sv: elbuss
   see: bus, electric vehicle
+  broader: electric vehicle
 
 bus lane:
   bg: бус лента
@@ -4346,6 +4391,7 @@ lorry parking:
   sl: parkirišče za tovornjake
   sv: lastbilsparkering
   see: rest area
+  broader: parking
 
 transport company:
   bg: транспортна фирма, превозвач
@@ -4400,6 +4446,7 @@ train ticket:
   sl: vozovnica za vlak, karta za vlak
   sv: tågbiljett
   see: travel ticket, train
+  broader: travel ticket
 
 sustainable mobility:
   bg: устойчива мобилност
@@ -4454,6 +4501,7 @@ active travel:
   sl: aktivna mobilnost
   sv: aktiv mobilitet
   see: sustainable mobility, cycling
+  broader: sustainable mobility
 
 traffic sensor:
   bg: датчик за трафик
@@ -4481,6 +4529,7 @@ traffic sensor:
   sl: prometni senzor
   sv: trafiksensor, trafiksensorer
   see: traffic count, traffic management, traffic camera, induction loop
+  broader: sensor
 
 traffic camera:
   bg: камера за трафик
@@ -4508,6 +4557,7 @@ traffic camera:
   sl: prometna kamera
   sv: trafikkamera, vägkamera
   see: traffic sensor, webcam
+  broader: webcam
 
 mobility data:
   bg: данни за мобилност, транспортни данни
@@ -4589,6 +4639,7 @@ Mobilithek:
   sl: Mobilithek
   sv: Mobilithek
   see: mobility data, national access point
+  broader: national access point
 
 season ticket:
   bg: абонаментна карта, карта за градски транспорт, карта за транспорт, месечна карта, абонаментни карти
@@ -4616,6 +4667,7 @@ season ticket:
   sl: mesečna vozovnica, terminska vozovnica, mesečna karta, letna vozovnica
   sv: periodkort, månadskort, årskort, periodbiljett
   see: travel ticket, public transport, Deutschlandticket, fare zone
+  broader: travel ticket
 
 Deutschlandticket:
   bg: Deutschlandticket
@@ -4643,6 +4695,7 @@ Deutschlandticket:
   sl: Deutschlandticket
   sv: Deutschlandticket
   see: season ticket
+  broader: season ticket
 
 passenger rights:
   bg: права на пътниците, обезщетение за закъснял полет
@@ -4670,6 +4723,7 @@ passenger rights:
   sl: pravice potnikov, odškodnina za zamudo
   sv: passagerarrättigheter, förseningsersättning, ersättning vid försening
   see: passenger, delay, flight, flight delay
+  broader: consumer protection
 
 air freight:
   bg: въздушни товарни превози, авиокарго
@@ -4697,6 +4751,7 @@ air freight:
   sl: letalski tovor, zračni tovorni promet
   sv: flygfrakt
   see: freight transport, aviation, airport
+  broader: freight transport
 
 vehicle emissions:
   bg: емисии от превозни средства, изгорели газове
@@ -4805,6 +4860,7 @@ abandoned vehicle:
   sl: zapuščeno vozilo
   sv: övergivet fordon
   see: vehicle, vehicle towing, end-of-life vehicle, car scrapping, recycling, scrapyard
+  broader: vehicle
 
 end-of-life vehicle:
   bg: излязло от употреба превозно средство
@@ -4832,3 +4888,4 @@ end-of-life vehicle:
   sl: izrabljeno vozilo
   sv: skrotbil
   see: abandoned vehicle, car scrapping
+  broader: vehicle

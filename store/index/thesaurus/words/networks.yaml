@@ -80,6 +80,7 @@ mobile operator:
   sl: mobilni operater
   sv: mobiloperatör, mobiloperatörer
   see: telecom operator, mobile network
+  broader: telecom operator
 
 internet:
   bg: интернет, световна мрежа, нет, интернета
@@ -161,6 +162,7 @@ internet provider:
   sl: ponudnik interneta, ponudnik internetnih storitev, operater interneta
   sv: internetleverantör, bredbandsleverantör, bredbandsbolag, ISP, internetoperatör
   see: internet access, telecom operator
+  broader: telecom operator
 
 broadband:
   bg: широколентов интернет, широколентов достъп, високоскоростен интернет, бърз интернет
@@ -188,6 +190,7 @@ broadband:
   sl: širokopasovni internet, širokopasovni dostop, hitri internet
   sv: bredband, höghastighetsinternet, snabbt internet, bredbandsutbyggnad
   see: broadband coverage, fibre optic, internet access
+  broader: internet access
 
 broadband coverage:
   bg: широколентово покритие, покритие с интернет
@@ -242,6 +245,7 @@ fibre optic:
   sl: optično vlakno, optično omrežje, optični internet, optični kabel
   sv: fiber, fibernät, optisk fiber, bredband via fiber, fiberanslutning, fiberkabel, fiberbredband
   see: broadband, telecom infrastructure
+  broader: broadband
 
 DSL:
   bg: DSL
@@ -269,6 +273,7 @@ DSL:
   sl: DSL, ADSL
   sv: DSL, ADSL
   see: broadband, internet access, cable internet, cable television
+  broader: broadband
 
 cable internet:
   bg: кабелен интернет
@@ -296,6 +301,7 @@ cable internet:
   sl: kabelski internet
   sv: kabelinternet
   see: DSL, broadband
+  broader: broadband
 
 satellite communication:
   bg: сателитна връзка, спътникови комуникации
@@ -323,6 +329,7 @@ satellite communication:
   sl: satelitske komunikacije
   sv: satellitkommunikation
   see: broadband, space, satellite internet, Starlink
+  broader: telecommunications
 
 satellite internet:
   bg: сателитен интернет
@@ -350,6 +357,7 @@ satellite internet:
   sl: satelitski internet
   sv: satellitinternet
   see: satellite communication, broadband, Starlink
+  broader: satellite communication
 
 Starlink:
   bg: Starlink, Старлинк
@@ -377,6 +385,7 @@ Starlink:
   sl: Starlink
   sv: Starlink
   see: satellite internet, satellite communication
+  broader: satellite internet
 
 internet speed:
   bg: скорост на интернет, бързина на интернет
@@ -539,6 +548,7 @@ mobile network:
   sl: mobilno omrežje, mobilne komunikacije, mobilna telefonija
   sv: mobilnät, mobiltelefonnät, mobilkommunikation, mobilnätet, mobiltelefoni
   see: 5G, mobile coverage, telecom operator
+  broader: telecommunications
 
 5G:
   bg: 5G, мрежа от пето поколение
@@ -566,6 +576,7 @@ mobile network:
   sl: 5G, omrežje 5G
   sv: 5G, 5G-nät
   see: mobile network, 4G, private mobile network, mobile coverage
+  broader: mobile network
 
 4G:
   bg: LTE, 4G
@@ -593,6 +604,7 @@ mobile network:
   sl: LTE, 4G
   sv: LTE, 4G
   see: mobile network, 5G, mobile coverage
+  broader: mobile network
 
 private mobile network:
   bg: частна 5G мрежа, частна мобилна мрежа
@@ -620,6 +632,7 @@ private mobile network:
   sl: zasebno omrežje 5G
   sv: privat 5G-nät, privat mobilnät
   see: 5G, industry 4.0, edge computing
+  broader: mobile network
 
 mobile coverage:
   bg: мобилно покритие, покритие на мобилна мрежа, ?обхват, карта на покритието, мобилен сигнал
@@ -674,6 +687,7 @@ mobile mast:
   sl: bazna postaja, antenski stolp, oddajnik mobilni
   sv: mobilmast, basstation, telemast, mobilmaster, mobilantenn, ?master
   see: mobile coverage, mobile network, electromagnetic field
+  broader: telecom infrastructure
 
 radio spectrum:
   bg: радиочестотен спектър, радиочестоти, ?честоти
@@ -782,6 +796,7 @@ eSIM:
   sl: eSIM
   sv: eSIM
   see: SIM card
+  broader: SIM card
 
 mobile tariff:
   bg: мобилен план, абонаментен план за телефон, абонамент за телефон, тарифен план, мобилни планове
@@ -863,6 +878,7 @@ prepaid mobile:
   sl: predplačniška kartica
   sv: kontantkort
   see: mobile tariff, SIM card, prepaid
+  broader: mobile tariff
 
 smartphone:
   bg: смартфон, мобилен телефон, мобилни телефони, GSM апарат
@@ -917,6 +933,7 @@ iPhone:
   sl: iPhone
   sv: iPhone
   see: smartphone
+  broader: smartphone
 
 tablet computer:
   bg: таблет
@@ -944,6 +961,7 @@ tablet computer:
   sl: tablični računalnik, tablica
   sv: surfplatta
   see: smartphone, computer
+  broader: computer
 
 telephone:
   bg: телефон, телефония, телефонен, телефонни
@@ -998,6 +1016,7 @@ landline:
   sl: stacionarni telefon, stacionarni
   sv: fast telefoni, fast telefon
   see: telephone
+  broader: telephone
 
 phone call:
   bg: обаждам се
@@ -1052,6 +1071,7 @@ telephone number:
   sl: telefonska številka, številka telefona
   sv: telefonnummer, telefonnumret, mobilnummer, ?nummer
   see: telephone, telephone directory, area code, number portability
+  broader: contact details
 
 telephone directory:
   bg: телефонен указател
@@ -1133,6 +1153,7 @@ internet telephony:
   sl: internetna telefonija, VoIP, IP-telefonija, klici prek interneta
   sv: IP-telefoni, VoIP, internettelefoni
   see: telephone system, telephone, video conferencing
+  broader: telephone
 
 telephone system:
   bg: телефонна централа, облачна централа
@@ -1295,6 +1316,7 @@ Zoom:
   sl: ?Zoom
   sv: ?Zoom
   see: video conferencing
+  broader: video conferencing
 
 Jitsi:
   bg: Jitsi
@@ -1322,6 +1344,7 @@ Jitsi:
   sl: Jitsi
   sv: Jitsi
   see: video conferencing
+  broader: video conferencing
 
 webinar:
   bg: уебинар, онлайн семинар, webinar
@@ -1403,6 +1426,7 @@ live stream:
   sl: livestream, prenos v živo, v živo
   sv: livesändning, livestream, direktsändning
   see: video streaming, webcam
+  broader: video streaming
 
 instant messaging:
   bg: чат, незабавни съобщения, месинджър
@@ -1457,6 +1481,7 @@ WhatsApp:
   sl: WhatsApp
   sv: WhatsApp
   see: instant messaging
+  broader: instant messaging
 
 online forum:
   bg: онлайн форум, дискусионен форум, форум
@@ -1538,6 +1563,7 @@ email hosting:
   sl: gostovanje e-pošte, e-pošta za podjetje, službeni mail
   sv: e-posttjänst
   see: email, web hosting, collaboration software, mail server, email account
+  broader: hosting
 
 mail server:
   bg: мейл сървър
@@ -1673,6 +1699,7 @@ email marketing:
   sl: email marketing
   sv: e-postmarknadsföring, e-postutskick, mailutskick
   see: newsletter, online marketing, marketing software
+  broader: online marketing
 
 domain name:
   bg: домейн, име на домейн
@@ -1781,6 +1808,7 @@ name server:
   sl: imenski strežnik
   sv: namnserver
   see: DNS
+  broader: DNS
 
 IP address:
   bg: IP адрес, IP
@@ -1835,6 +1863,7 @@ IPv6:
   sl: IPv6
   sv: IPv6
   see: IP address
+  broader: IP address
 
 IPv4:
   bg: IPv4
@@ -1862,6 +1891,7 @@ IPv4:
   sl: IPv4
   sv: IPv4
   see: IP address
+  broader: IP address
 
 wireless internet:
   bg: безжичен интернет, безжична мрежа, Wi-Fi, wifi, WLAN, уайфай
@@ -1916,6 +1946,7 @@ public wifi:
   sl: javni Wi-Fi, brezplačni Wi-Fi, dostopna točka Wi-Fi, brezplačen internet, hotspot, javni wifi
   sv: offentligt wifi, gratis wifi, trådlös surfzon, gratis internet, öppet wifi, wifi-surfzon, hotspot
   see: wireless internet, internet access, public space, WiFi4EU
+  broader: wireless internet
 
 WiFi4EU:
   bg: WiFi4EU
@@ -1943,6 +1974,7 @@ WiFi4EU:
   sl: WiFi4EU
   sv: WiFi4EU
   see: public wifi
+  broader: public wifi
 
 router:
   bg: рутер, маршрутизатор, router
@@ -1970,6 +2002,7 @@ router:
   sl: usmerjevalnik, router, ruter
   sv: router, routrar, wifi-router, trådlös router
   see: network equipment, wireless internet, modem, wireless access point
+  broader: network equipment
 
 modem:
   bg: модем
@@ -1997,6 +2030,7 @@ modem:
   sl: modem, modemi
   sv: modem
   see: router
+  broader: network equipment
 
 wireless access point:
   bg: access point
@@ -2024,6 +2058,7 @@ wireless access point:
   sl: dostopna točka
   sv: accesspunkt
   see: router, wireless internet
+  broader: network equipment
 
 network equipment:
   bg: мрежово оборудване, мрежови устройства
@@ -2078,6 +2113,7 @@ network switch:
   sl: switch, omrežno stikalo, stikalo za omrežje
   sv: nätverksswitch, switch
   see: network equipment
+  broader: network equipment
 
 computer network:
   bg: компютърна мрежа, ?мрежа
@@ -2132,6 +2168,7 @@ local area network:
   sl: lokalno omrežje
   sv: lokalt nätverk, lokala nätverk
   see: computer network
+  broader: computer network
 
 wide area network:
   bg: глобална мрежа
@@ -2159,6 +2196,7 @@ wide area network:
   sl: prostrano omrežje, WAN
   sv: fjärrnät, WAN
   see: leased line, virtual private network, computer network, SD-WAN, corporate network
+  broader: computer network
 
 SD-WAN:
   bg: SD-WAN
@@ -2186,6 +2224,7 @@ SD-WAN:
   sl: SD-WAN
   sv: SD-WAN
   see: wide area network
+  broader: wide area network
 
 corporate network:
   bg: корпоративна мрежа
@@ -2213,6 +2252,7 @@ corporate network:
   sl: omrežje podjetja
   sv: företagsnätverk
   see: wide area network, computer network
+  broader: computer network
 
 virtual private network:
   bg: VPN, виртуална частна мрежа, VPN връзка
@@ -2294,6 +2334,7 @@ dark fibre:
   sl: dark fiber
   sv: svartfiber
   see: leased line, fibre optic
+  broader: fibre optic
 
 network interconnection:
   bg: пиъринг
@@ -2348,6 +2389,7 @@ internet exchange point:
   sl: internetno stičišče
   sv: internetknutpunkt
   see: network interconnection, data centre
+  broader: network interconnection
 
 backbone network:
   bg: опорна мрежа, магистрална мрежа
@@ -2375,6 +2417,7 @@ backbone network:
   sl: hrbtenično omrežje
   sv: stomnät för data, kärnnät
   see: fibre optic, network interconnection, submarine cable
+  broader: telecom infrastructure
 
 submarine cable:
   bg: подводен кабел
@@ -2456,6 +2499,7 @@ Cloudflare:
   sl: Cloudflare
   sv: Cloudflare
   see: content delivery network
+  broader: content delivery network
 
 load balancer:
   bg: балансиране на натоварването, балансьор на натоварване
@@ -2564,6 +2608,7 @@ network monitoring:
   sl: nadzor omrežja, spremljanje omrežja
   sv: nätverksövervakning
   see: IT monitoring, network management, network outage
+  broader: IT monitoring
 
 network outage:
   bg: прекъсване на интернета, срив на мрежата, няма интернет, не работи интернет
@@ -2591,6 +2636,7 @@ network outage:
   sl: izpad interneta, izpad omrežja, internet ne dela, ni interneta
   sv: nätverksavbrott, internetavbrott, nätverksstörning, internet fungerar inte, inget internet, bredbandsavbrott
   see: service outage, network monitoring
+  broader: service outage
 
 network protocol:
   bg: мрежов протокол
@@ -2645,6 +2691,7 @@ TCP/IP:
   sl: TCP/IP
   sv: TCP/IP
   see: network protocol
+  broader: network protocol
 
 HTTP:
   bg: HTTP
@@ -2672,6 +2719,7 @@ HTTP:
   sl: HTTP
   sv: HTTP
   see: network protocol
+  broader: network protocol
 
 software-defined networking:
   bg: софтуерно дефинирана мрежа
@@ -2726,6 +2774,7 @@ virtual network:
   sl: navidezno omrežje
   sv: virtuellt nätverk
   see: software-defined networking
+  broader: computer network
 
 telecom infrastructure:
   bg: телекомуникационна инфраструктура
@@ -2942,6 +2991,7 @@ telecom regulator:
   sl: regulator telekomunikacij
   sv: telemyndighet
   see: telecommunications, radio spectrum, net neutrality
+  broader: supervisory authority
 
 net neutrality:
   bg: мрежова неутралност
@@ -3023,6 +3073,7 @@ edge node:
   sl: robno vozlišče, robni strežnik
   sv: kantnod, edge-server
   see: edge computing, data centre, IoT gateway, edge data centre
+  broader: edge computing
 
 edge data centre:
   bg: периферен център за данни
@@ -3050,6 +3101,7 @@ edge data centre:
   sl: robni podatkovni center
   sv: lokalt datacenter
   see: edge node, edge computing, data centre
+  broader: data centre
 
 Internet of Things:
   bg: интернет на нещата, IoT, интернет на предметите
@@ -3239,6 +3291,7 @@ temperature sensor:
   sl: temperaturni senzor, senzor temperature, temperaturna sonda
   sv: temperaturgivare, temperatursensor, temperatursensorer
   see: sensor, temperature, humidity sensor, thermometer
+  broader: sensor
 
 humidity sensor:
   bg: сензор за влажност, влагомер
@@ -3266,6 +3319,7 @@ humidity sensor:
   sl: senzor vlage, vlagomer
   sv: fuktsensor, fuktsensorer
   see: temperature sensor, sensor
+  broader: sensor
 
 thermometer:
   bg: термометър, термометри
@@ -3293,6 +3347,7 @@ thermometer:
   sl: termometer
   sv: termometer
   see: temperature sensor, temperature
+  broader: measuring instrument
 
 motion sensor:
   bg: датчик за движение
@@ -3320,6 +3375,7 @@ motion sensor:
   sl: senzor gibanja
   sv: rörelsesensor, rörelsedetektor, rörelsevakt, rörelsesensorer
   see: sensor, alarm system, smart home, presence sensor
+  broader: sensor
 
 presence sensor:
   bg: сензор за присъствие
@@ -3347,6 +3403,7 @@ presence sensor:
   sl: senzor prisotnosti
   sv: närvarogivare
   see: motion sensor, sensor
+  broader: sensor
 
 people counting:
   bg: броене на хора, брояч на посетители
@@ -3401,6 +3458,7 @@ LoRaWAN:
   sl: LoRaWAN
   sv: LoRaWAN
   see: LPWAN, sensor network, Internet of Things, IoT gateway, NB-IoT
+  broader: LPWAN
 
 NB-IoT:
   bg: NB-IoT
@@ -3428,6 +3486,7 @@ NB-IoT:
   sl: NB-IoT
   sv: NB-IoT
   see: LPWAN, Internet of Things, LoRaWAN
+  broader: LPWAN
 
 LPWAN:
   bg: LPWAN
@@ -3536,6 +3595,7 @@ Zigbee:
   sl: Zigbee
   sv: Zigbee
   see: smart home, IoT protocol, NFC
+  broader: IoT protocol
 
 RFID:
   bg: RFID, RFID етикет, радиочестотна идентификация
@@ -3590,6 +3650,7 @@ MQTT:
   sl: MQTT
   sv: MQTT
   see: message broker, Internet of Things, network protocol, OPC UA, IoT protocol
+  broader: IoT protocol
 
 OPC UA:
   bg: OPC UA
@@ -3617,6 +3678,7 @@ OPC UA:
   sl: OPC UA
   sv: OPC UA
   see: IoT protocol, industrial control system, machine data, MQTT
+  broader: IoT protocol
 
 IoT protocol:
   bg: протокол за IoT
@@ -3644,6 +3706,7 @@ IoT protocol:
   sl: protokol IoT
   sv: IoT-protokoll
   see: MQTT, OPC UA, Internet of Things
+  broader: network protocol
 
 machine-to-machine communication:
   bg: комуникация между машини, M2M
@@ -3698,6 +3761,7 @@ IoT gateway:
   sl: prehod IoT
   sv: IoT-gateway
   see: edge node, LoRaWAN, Internet of Things, network gateway
+  broader: network gateway
 
 network gateway:
   bg: мрежов шлюз
@@ -3725,6 +3789,7 @@ network gateway:
   sl: omrežni prehod
   sv: nätverksgateway
   see: IoT gateway, router
+  broader: network equipment
 
 microcontroller:
   bg: микроконтролер
@@ -3752,6 +3817,7 @@ microcontroller:
   sl: mikrokrmilnik
   sv: mikrokontroller
   see: embedded system, electronics, sensor, Arduino, Raspberry Pi
+  broader: embedded system
 
 Arduino:
   bg: Arduino
@@ -3779,6 +3845,7 @@ Arduino:
   sl: Arduino
   sv: Arduino
   see: microcontroller
+  broader: microcontroller
 
 Raspberry Pi:
   bg: Raspberry Pi
@@ -3914,6 +3981,7 @@ remote meter reading:
   sl: daljinsko odčitavanje
   sv: fjärravläsning
   see: telemetry, smart meter
+  broader: telemetry
 
 remote monitoring:
   bg: дистанционно наблюдение
@@ -3968,6 +4036,7 @@ fill level sensor:
   sl: senzor nivoja, senzor napolnjenosti
   sv: nivågivare, nivåsensor, nivåsensorer
   see: sensor, waste container, water level
+  broader: sensor
 
 CO2 sensor:
   bg: сензор за CO2
@@ -3995,6 +4064,7 @@ CO2 sensor:
   sl: senzor CO2
   sv: koldioxidmätare, CO2-sensor, CO2-sensorer
   see: sensor, air quality, indoor air, gas sensor
+  broader: sensor
 
 gas sensor:
   bg: газов датчик
@@ -4022,6 +4092,7 @@ gas sensor:
   sl: detektor plina
   sv: gassensor, gassensorer
   see: CO2 sensor, sensor
+  broader: sensor
 
 asset tracking:
   bg: проследяване на активи
@@ -4184,6 +4255,7 @@ projector:
   sl: projektor
   sv: projektor, videoprojektor
   see: audiovisual equipment
+  broader: audiovisual equipment
 
 microphone:
   bg: микрофон
@@ -4211,6 +4283,7 @@ microphone:
   sl: mikrofon
   sv: mikrofon
   see: audiovisual equipment
+  broader: audiovisual equipment
 
 headphones:
   bg: слушалки
@@ -4238,6 +4311,7 @@ headphones:
   sl: slušalke
   sv: headset, hörlurar
   see: audiovisual equipment
+  broader: audiovisual equipment
 
 loudspeaker:
   bg: тонколона
@@ -4265,6 +4339,7 @@ loudspeaker:
   sl: zvočnik
   sv: högtalare
   see: audiovisual equipment
+  broader: audiovisual equipment
 
 two-way radio:
   bg: радиостанция
@@ -4400,6 +4475,7 @@ email address:
   sl: e-poštni naslov
   sv: e-postadress, mejladress
   see: address book, email
+  broader: contact details
 
 contact details:
   bg: контакти, данни за контакт
@@ -4535,6 +4611,7 @@ research network:
   sl: akademsko omrežje, raziskovalno omrežje
   sv: forskningsnät, universitetsnätverk
   see: research infrastructure, university, computer network, eduroam
+  broader: computer network
 
 eduroam:
   bg: eduroam
@@ -4589,6 +4666,7 @@ government network:
   sl: omrežje državne uprave, vladno omrežje
   sv: myndighetsnätverk, statligt nät
   see: public administration, wide area network
+  broader: computer network
 
 community network:
   bg: общностна мрежа, свободна мрежа
@@ -4643,6 +4721,7 @@ mesh network:
   sl: zankasto omrežje
   sv: meshnät
   see: community network
+  broader: computer network
 
 broadband funding:
   bg: финансиране на широколентов интернет
@@ -4670,6 +4749,7 @@ broadband funding:
   sl: sofinanciranje širokopasovnih omrežij
   sv: bredbandsstöd
   see: broadband, fibre optic
+  broader: subsidy
 
 unified communications:
   bg: унифицирани комуникации
@@ -4751,6 +4831,7 @@ smart street lighting:
   sl: pametna javna razsvetljava
   sv: smart gatubelysning
   see: smart city, street lighting, Internet of Things, smart lighting
+  broader: street lighting
 
 smart lighting:
   bg: интелигентно осветление
@@ -4778,6 +4859,7 @@ smart lighting:
   sl: pametna razsvetljava
   sv: smart belysning
   see: smart street lighting
+  broader: lighting
 
 number portability:
   bg: преносимост на номера
@@ -4859,6 +4941,7 @@ NTP:
   sl: NTP
   sv: NTP
   see: time server
+  broader: network protocol
 
 time synchronisation:
   bg: синхронизация на времето
@@ -4913,6 +4996,7 @@ internet television:
   sl: internetna televizija, IPTV, televizija prek interneta
   sv: internet-tv, IPTV
   see: streaming service, radio and television, broadband, smart TV
+  broader: television
 
 smart TV:
   bg: smart TV, смарт телевизор
@@ -4994,6 +5078,7 @@ smart speaker:
   sl: pametni zvočnik
   sv: smart högtalare
   see: smart home, virtual assistant
+  broader: smart home
 
 payment terminal:
   bg: платежен терминал, POS терминал
@@ -5021,6 +5106,7 @@ payment terminal:
   sl: plačilni terminal, POS terminal
   sv: betalterminal, kortterminal, kortmaskin
   see: payment, point of sale, card reader
+  broader: card reader
 
 card reader:
   bg: четец на карти
@@ -5156,6 +5242,7 @@ internet censorship:
   sl: internetna cenzura, blokiranje spletnih strani
   sv: internetcensur, webbplatsblockering
   see: internet, telecom regulator
+  broader: censorship
 
 registered electronic delivery:
   bg: електронно връчване, система за сигурно електронно връчване
@@ -5183,6 +5270,7 @@ registered electronic delivery:
   sl: e-vročanje, varni elektronski predal
   sv: digital brevlåda, elektronisk delgivning
   see: email, e-government, secure messaging
+  broader: trust service
 
 top-level domain:
   bg: домейн от първо ниво
@@ -5210,6 +5298,7 @@ top-level domain:
   sl: vrhnja domena
   sv: toppdomän, toppnivådomän
   see: domain name, DNS
+  broader: domain name
 
 quantum communication:
   bg: квантова комуникация
@@ -5264,6 +5353,7 @@ quantum key distribution:
   sl: QKD, kvantna kriptografija
   sv: QKD
   see: quantum communication, encryption, post-quantum cryptography
+  broader: quantum communication
 
 public telephone:
   bg: телефонна кабина, уличен телефон
@@ -5291,6 +5381,7 @@ public telephone:
   sl: telefonska govorilnica, javni telefon
   sv: telefonkiosk, telefonautomat, telefonhytt
   see: telephone, street furniture
+  broader: telephone
 
 satellite phone:
   bg: сателитен телефон
@@ -5318,6 +5409,7 @@ satellite phone:
   sl: satelitski telefon
   sv: satellittelefon
   see: satellite communication, emergency radio
+  broader: satellite communication
 
 light sensor:
   bg: сензор за светлина
@@ -5345,6 +5437,7 @@ light sensor:
   sl: svetlobni senzor
   sv: ljussensor, ljusgivare, ljussensorer
   see: sensor, smart street lighting
+  broader: sensor
 
 vibration sensor:
   bg: сензор за вибрации
@@ -5372,6 +5465,7 @@ vibration sensor:
   sl: senzor vibracij
   sv: vibrationssensor, vibrationssensorer
   see: sensor, condition monitoring, predictive maintenance, pressure sensor
+  broader: sensor
 
 pressure sensor:
   bg: сензор за налягане
@@ -5399,6 +5493,7 @@ pressure sensor:
   sl: senzor tlaka
   sv: trycksensor, trycksensorer
   see: vibration sensor, sensor
+  broader: sensor
 
 flow meter:
   bg: разходомер
@@ -5426,6 +5521,7 @@ flow meter:
   sl: merilnik pretoka
   sv: flödesmätare
   see: sensor, water consumption, leak detector
+  broader: sensor
 
 leak detector:
   bg: сензор за теч
@@ -5453,6 +5549,7 @@ leak detector:
   sl: senzor puščanja
   sv: läckagesensor, läckagedetektor, läckagesensorer
   see: flow meter, sensor
+  broader: sensor
 
 distance sensor:
   bg: сензор за разстояние
@@ -5480,6 +5577,7 @@ distance sensor:
   sl: senzor razdalje
   sv: avståndssensor, avståndssensorer
   see: sensor, laser scanning, autonomous driving, radar sensor
+  broader: sensor
 
 radar sensor:
   bg: радарен сензор
@@ -5507,6 +5605,7 @@ radar sensor:
   sl: radarski senzor
   sv: radarsensor, radarsensorer
   see: distance sensor, sensor
+  broader: sensor
 
 noise sensor:
   bg: сензор за шум, шумомер
@@ -5534,6 +5633,7 @@ noise sensor:
   sl: senzor hrupa, merilnik hrupa
   sv: bullersensor, ljudnivåmätare, bullermätare, bullersensorer
   see: sensor, noise
+  broader: sensor
 
 Bluetooth beacon:
   bg: Bluetooth маяк, iBeacon
@@ -5561,6 +5661,7 @@ Bluetooth beacon:
   sl: oddajnik Bluetooth, iBeacon
   sv: Bluetooth-fyr, iBeacon
   see: indoor positioning, Bluetooth, NFC
+  broader: Bluetooth
 
 smart lock:
   bg: умна брава, интелигентна ключалка
@@ -5588,6 +5689,7 @@ smart lock:
   sl: pametna ključavnica, elektronska ključavnica
   sv: smart lås, elektroniskt lås
   see: door access system, smart home
+  broader: door access system
 
 citizen sensing:
   bg: граждански измервания
@@ -5642,6 +5744,7 @@ website monitoring:
   sl: spremljanje spletne strani
   sv: webbplatsövervakning
   see: website, IT monitoring, availability
+  broader: IT monitoring
 
 contact form:
   bg: форма за контакт
@@ -5669,6 +5772,7 @@ contact form:
   sl: kontaktni obrazec
   sv: kontaktformulär
   see: online form, website, contact details
+  broader: online form
 
 phone repair:
   bg: ремонт на телефони, сервиз за телефони, сервиз GSM
@@ -5696,6 +5800,7 @@ phone repair:
   sl: popravilo telefonov, servis mobilnih telefonov, servis telefona
   sv: mobilreparation, telefonreparation, laga mobil, laga telefon
   see: smartphone, repair
+  broader: repair
 
 interactive voice response:
   bg: гласово меню
@@ -5777,6 +5882,7 @@ onboard wifi:
   sl: Wi-Fi na vlaku, Wi-Fi na avtobusu
   sv: wifi på tåget, wifi ombord
   see: public wifi, train, bus
+  broader: public wifi
 
 mobile router:
   bg: мобилен рутер, преносим Wi-Fi
@@ -5804,6 +5910,7 @@ mobile router:
   sl: prenosni usmerjevalnik, mobilna dostopna točka
   sv: mobil router
   see: mobile tariff, router, 5G, mobile internet
+  broader: router
 
 quality of service:
   bg: качество на мрежата, качество на обслужване в мрежата
@@ -5858,6 +5965,7 @@ smart waste bin:
   sl: pameten zabojnik za odpadke, pametni koš
   sv: smart papperskorg, smart sopkärl
   see: fill level sensor, waste container, smart city
+  broader: waste container
 
 IoT SIM card:
   bg: SIM карта за устройства, M2M SIM
@@ -5885,6 +5993,7 @@ IoT SIM card:
   sl: kartica SIM za IoT, M2M SIM
   sv: IoT-SIM, M2M-abonnemang
   see: SIM card, Internet of Things, mobile network
+  broader: SIM card
 
 smart plug:
   bg: умен контакт
@@ -5912,6 +6021,7 @@ smart plug:
   sl: pametna vtičnica
   sv: smart vägguttag, smart kontakt
   see: smart home, IoT device, electricity consumption
+  broader: smart home
 
 intercom:
   bg: домофон, видеодомофон

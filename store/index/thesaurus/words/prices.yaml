@@ -134,6 +134,7 @@ coupon:
   sl: kupon
   sv: rabattkod, kupong
   see: discount
+  broader: discount
 
 to buy:
   bg: купувам, покупка, закупуване, купя, купуване, пазарувам, закупя
@@ -323,6 +324,7 @@ pay per use:
   sl: plačilo po porabi, plačaj po porabi
   sv: betala per användning, pay per use
   see: pricing model
+  broader: pricing model
 
 flat rate:
   bg: фиксирана цена
@@ -350,6 +352,7 @@ flat rate:
   sl: pavšal
   sv: fast pris, fastpris
   see: pricing model
+  broader: pricing model
 
 fee:
   bg: такса, държавна такса, ?такси
@@ -566,6 +569,7 @@ open licence:
   sl: odprta licenca, prosta licenca
   sv: öppen licens, fri licens, öppna licenser
   see: Creative Commons, CC BY, licence, open data, commercial use, attribution
+  broader: licence
 
 Creative Commons:
   bg: Creative Commons, Криейтив Комънс
@@ -593,6 +597,7 @@ Creative Commons:
   sl: Creative Commons
   sv: Creative Commons
   see: open licence, CC BY, CC0
+  broader: open licence
 
 CC BY:
   bg: CC BY
@@ -620,6 +625,7 @@ CC BY:
   sl: CC BY
   sv: CC BY
   see: Creative Commons, open licence, attribution
+  broader: Creative Commons
 
 terms of use:
   bg: общи условия, условия за ползване, условия, правила за ползване
@@ -701,6 +707,7 @@ framework agreement:
   sl: okvirni sporazum
   sv: ramavtal
   see: contract, public procurement
+  broader: contract
 
 contract term:
   bg: срок на договора
@@ -782,6 +789,7 @@ re-use of information:
   sl: ponovna uporaba podatkov
   sv: vidareutnyttjande, återanvändning av data
   see: data reuse, commercial use, open licence, open data law
+  broader: data reuse
 
 cancellation:
   bg: прекратяване на договор, анулиране, прекратяване, отказвам се, анулирам
@@ -890,6 +898,7 @@ right of withdrawal:
   sl: odstop od pogodbe
   sv: ångerrätt
   see: cancellation
+  broader: consumer protection
 
 guarantee:
   bg: гаранция, гаранционен срок, гаранционен, гаранционни
@@ -1193,6 +1202,7 @@ small business:
   sl: malo podjetje, mala in srednja podjetja, MSP, mali podjetnik
   sv: småföretag, små och medelstora företag, litet företag, små företag, SMF, mindre företag
   see: company, startup, craftsman, microenterprise, sole proprietorship, self-employment
+  broader: company
 
 microenterprise:
   bg: микропредприятие
@@ -1220,6 +1230,7 @@ microenterprise:
   sl: mikro podjetje
   sv: mikroföretag
   see: small business
+  broader: small business
 
 large company:
   bg: голямо предприятие, корпорация, голяма фирма, големи компании
@@ -1247,6 +1258,7 @@ large company:
   sl: veliko podjetje, korporacija, velika firma
   sv: storföretag, stora företag, enterprise, storbolag
   see: company, small business, multinational, corporate group
+  broader: company
 
 multinational:
   bg: международна компания
@@ -1274,6 +1286,7 @@ multinational:
   sl: multinacionalka
   sv: multinationellt företag
   see: large company
+  broader: large company
 
 corporate group:
   bg: концерн
@@ -1301,6 +1314,7 @@ corporate group:
   sl: koncern
   sv: koncern
   see: large company
+  broader: large company
 
 provider:
   bg: доставчик на услуги, изпълнител на услуги, изпълнител
@@ -2356,6 +2370,7 @@ consumer prices:
   sl: cene življenjskih potrebščin
   sv: konsumentpriser
   see: cost of living, price index, inflation, price
+  broader: price
 
 consumer price index:
   bg: индекс на потребителските цени
@@ -2383,6 +2398,7 @@ consumer price index:
   sl: indeks cen življenjskih potrebščin
   sv: konsumentprisindex
   see: consumer prices, inflation
+  broader: price index
 
 fuel price:
   bg: цена на горивата
@@ -2410,6 +2426,7 @@ fuel price:
   sl: cene goriv
   sv: bränslepris, drivmedelspris
   see: petrol station, price, petrol price, diesel price, fuel, petrol, diesel, oil price
+  broader: price
 
 petrol price:
   bg: цени на бензина
@@ -2437,6 +2454,7 @@ petrol price:
   sl: cena bencina
   sv: bensinpris
   see: fuel price, diesel price, petrol station
+  broader: fuel price
 
 diesel price:
   bg: цена на дизела
@@ -2464,6 +2482,7 @@ diesel price:
   sl: cena dizla
   sv: dieselpris
   see: fuel price, petrol price, petrol station
+  broader: fuel price
 
 sharing economy:
   bg: споделена икономика, споделяне на вещи
@@ -2653,6 +2672,7 @@ data transfer fee:
   sl: stroški prenosa podatkov, nadomestilo za izhodni promet
   sv: dataöverföringsavgift, avgift för utgående trafik
   see: fee, cloud migration, vendor lock-in
+  broader: fee
 
 prepaid:
   bg: предплатен, авансово, предплащане
@@ -2707,6 +2727,7 @@ down payment:
   sl: avans, akontacija
   sv: handpenning, förskott
   see: prepaid
+  broader: advance payment
 
 quarterly:
   general: true
@@ -3275,6 +3296,7 @@ price trend:
   sl: gibanje cen
   sv: prisutveckling, prishistorik
   see: price index
+  broader: price
 
 emergency:
   bg: спешен случай, авариен, аварийни
@@ -3464,6 +3486,7 @@ unit price:
   sl: cena na enoto, cena na kos
   sv: enhetspris, styckpris, pris per styck, jämförpris
   see: price, bulk order, net price
+  broader: price
 
 net price:
   bg: цена без ДДС
@@ -3491,6 +3514,7 @@ net price:
   sl: neto cena
   sv: nettopris
   see: unit price
+  broader: price
 
 bulk order:
   bg: поръчка на едро
@@ -3518,6 +3542,7 @@ bulk order:
   sl: količinsko naročilo, nakup na veliko
   sv: storbeställning
   see: wholesale, order, discount, volume discount, minimum order
+  broader: order
 
 volume discount:
   bg: отстъпка за количество
@@ -3545,6 +3570,7 @@ volume discount:
   sl: količinski popust
   sv: mängdrabatt
   see: bulk order
+  broader: discount
 
 minimum order:
   bg: минимално количество
@@ -3788,6 +3814,7 @@ royalty:
   sl: licenčnina, tantieme
   sv: licensavgift, royalty
   see: licence, copyright, fee
+  broader: fee
 
 parking fee:
   bg: такса за паркиране, цена на паркиране
@@ -3815,6 +3842,7 @@ parking fee:
   sl: parkirnina, cena parkiranja
   sv: parkeringsavgift, parkeringstaxa, p-avgift, betala parkering
   see: parking, fee, parking permit
+  broader: fee
 
 household bills:
   bg: битови сметки, сметки за дома, битови разходи
@@ -3869,6 +3897,7 @@ water price:
   sl: cena vode
   sv: vattenpris, vattenräkning, VA-taxa
   see: household bills
+  broader: price
 
 waste charge:
   bg: такса смет
@@ -3896,6 +3925,7 @@ waste charge:
   sl: cena odvoza odpadkov
   sv: sophämtningsavgift, sopavgift
   see: household bills, fee, waste collection
+  broader: fee
 
 contract renewal:
   bg: подновяване на договор
@@ -3950,6 +3980,7 @@ minimum term:
   sl: vezava
   sv: bindningstid
   see: contract renewal
+  broader: contract term
 
 price transparency:
   bg: ценова прозрачност

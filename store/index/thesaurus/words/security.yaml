@@ -80,6 +80,7 @@ data security:
   sl: varnost podatkov, zaščita podatkov, varni podatki
   sv: datasäkerhet, skydda data, säkra data
   see: cybersecurity, data protection, encryption
+  broader: cybersecurity
 
 encryption:
   bg: криптиране, шифроване, шифър, криптирам, шифровам
@@ -107,6 +108,7 @@ encryption:
   sl: šifriranje, šifrirati, enkripcija, šifra, kriptiranje, šifriran
   sv: kryptering, krypterad
   see: data security, key management, end-to-end encryption, cryptography
+  broader: cryptography
 
 cryptography:
   bg: криптография, криптографски
@@ -161,6 +163,7 @@ end-to-end encryption:
   sl: šifriranje od konca do konca, E2EE
   sv: totalsträckskryptering, end-to-end-kryptering, end-to-end krypterad
   see: encryption, secure messaging
+  broader: encryption
 
 key management:
   bg: управление на ключове
@@ -323,6 +326,7 @@ post-quantum cryptography:
   sl: postkvantna kriptografija
   sv: postkvantkryptografi, kvantsäker kryptering
   see: encryption, quantum communication, quantum key distribution
+  broader: cryptography
 
 electronic signature:
   bg: електронен подпис, цифров подпис, ?подпис, е-подпис, ?подписвам
@@ -350,6 +354,7 @@ electronic signature:
   sl: elektronski podpis, e-podpis, digitalni podpis, ?podpis, ?podpisati, digitalno podpisovanje, podpis dokumenta
   sv: elektronisk underskrift, elektronisk signatur, e-underskrift, digital signatur, ?signera, ?underskrift, e-signering
   see: trust service, digital certificate, electronic seal, qualified electronic signature
+  broader: trust service
 
 qualified electronic signature:
   bg: КЕП, квалифициран подпис
@@ -377,6 +382,7 @@ qualified electronic signature:
   sl: kvalificirani elektronski podpis
   sv: kvalificerad elektronisk underskrift
   see: electronic signature, eIDAS, trust service
+  broader: electronic signature
 
 electronic seal:
   bg: електронен печат, е-печат
@@ -404,6 +410,7 @@ electronic seal:
   sl: elektronski žig, e-žig
   sv: elektronisk stämpel
   see: electronic signature, trust service
+  broader: trust service
 
 time stamp:
   bg: времеви печат, електронен времеви печат, timestamp
@@ -431,6 +438,7 @@ time stamp:
   sl: časovni žig, timestamp
   sv: tidsstämpel
   see: electronic signature, trust service
+  broader: trust service
 
 digital certificate:
   bg: цифров сертификат
@@ -512,6 +520,7 @@ TLS certificate:
   sl: certifikat SSL
   sv: SSL-certifikat, TLS-certifikat
   see: digital certificate, secure connection
+  broader: digital certificate
 
 certificate authority:
   bg: удостоверяващ орган
@@ -539,6 +548,7 @@ certificate authority:
   sl: overitelj potrdil
   sv: certifikatutfärdare
   see: digital certificate, trust service
+  broader: trust service
 
 Let's Encrypt:
   bg: Let's Encrypt
@@ -566,6 +576,7 @@ Let's Encrypt:
   sl: Let's Encrypt
   sv: Let's Encrypt
   see: digital certificate, TLS certificate
+  broader: certificate authority
 
 secure connection:
   bg: защитена връзка, криптирана връзка
@@ -620,6 +631,7 @@ TLS:
   sl: TLS, SSL
   sv: TLS, SSL
   see: secure connection, TLS certificate, encryption, HTTPS, digital certificate
+  broader: secure connection
 
 HTTPS:
   bg: HTTPS
@@ -647,6 +659,7 @@ HTTPS:
   sl: HTTPS
   sv: HTTPS
   see: TLS, secure connection, web security
+  broader: secure connection
 
 password:
   bg: парола, password
@@ -755,6 +768,7 @@ OAuth:
   sl: OAuth
   sv: OAuth
   see: authentication, single sign-on, access token, API key
+  broader: authentication
 
 two-factor authentication:
   bg: двуфакторно удостоверяване, многофакторно удостоверяване, 2FA, MFA, двустепенна проверка, двуфакторна автентикация
@@ -782,6 +796,7 @@ two-factor authentication:
   sl: dvofaktorska avtentikacija, dvostopenjsko preverjanje, večfaktorska avtentikacija, 2FA, MFA, dvofaktorska prijava, dvostopenjska prijava
   sv: tvåfaktorsautentisering, tvåstegsverifiering, multifaktorautentisering, 2FA, MFA, tvåfaktorsinloggning, tvåfaktor
   see: authentication, security token, one-time password
+  broader: authentication
 
 one-time password:
   bg: еднократна парола, OTP
@@ -809,6 +824,7 @@ one-time password:
   sl: enkratno geslo, OTP
   sv: engångslösenord, OTP
   see: two-factor authentication, password
+  broader: password
 
 security token:
   bg: хардуерен ключ за сигурност, ?токен
@@ -890,6 +906,7 @@ passkey:
   sl: passkey
   sv: passkey
   see: security token, password, authentication
+  broader: authentication
 
 YubiKey:
   bg: YubiKey
@@ -917,6 +934,7 @@ YubiKey:
   sl: YubiKey
   sv: YubiKey
   see: security token
+  broader: security token
 
 single sign-on:
   bg: единен вход, еднократен вход, SSO
@@ -944,6 +962,7 @@ single sign-on:
   sl: enotna prijava, SSO
   sv: enkel inloggning, samlad inloggning, SSO
   see: authentication, identity management, login, SAML, OpenID Connect, Keycloak
+  broader: authentication
 
 SAML:
   bg: SAML
@@ -971,6 +990,7 @@ SAML:
   sl: SAML
   sv: SAML
   see: single sign-on, OpenID Connect
+  broader: single sign-on
 
 OpenID Connect:
   bg: OpenID Connect, OIDC
@@ -998,6 +1018,7 @@ OpenID Connect:
   sl: OpenID Connect, OIDC
   sv: OpenID Connect, OIDC
   see: single sign-on, OAuth
+  broader: single sign-on
 
 login:
   bg: вход в системата, влизане, логин, влизам, вход с парола
@@ -1106,6 +1127,7 @@ user management:
   sl: upravljanje uporabnikov, upravljanje računov
   sv: användarhantering, hantera användare
   see: identity management, user account
+  broader: identity management
 
 Keycloak:
   bg: Keycloak
@@ -1133,6 +1155,7 @@ Keycloak:
   sl: Keycloak
   sv: Keycloak
   see: identity management, single sign-on
+  broader: identity management
 
 directory service:
   bg: директорийна услуга
@@ -1187,6 +1210,7 @@ LDAP:
   sl: LDAP
   sv: LDAP
   see: directory service, Active Directory
+  broader: directory service
 
 Active Directory:
   bg: Active Directory
@@ -1214,6 +1238,7 @@ Active Directory:
   sl: Active Directory
   sv: Active Directory
   see: directory service, LDAP, identity management
+  broader: directory service
 
 digital identity:
   bg: цифрова самоличност, електронна идентификация, eID, електронна самоличност
@@ -1268,6 +1293,7 @@ BankID:
   sl: BankID
   sv: BankID
   see: digital identity
+  broader: digital identity
 
 BundID:
   bg: BundID
@@ -1295,6 +1321,7 @@ BundID:
   sl: BundID
   sv: BundID
   see: digital identity
+  broader: digital identity
 
 DigiD:
   bg: DigiD
@@ -1322,6 +1349,7 @@ DigiD:
   sl: DigiD
   sv: DigiD
   see: digital identity
+  broader: digital identity
 
 FranceConnect:
   bg: FranceConnect
@@ -1349,6 +1377,7 @@ FranceConnect:
   sl: FranceConnect
   sv: FranceConnect
   see: digital identity
+  broader: digital identity
 
 MitID:
   bg: MitID
@@ -1376,6 +1405,7 @@ MitID:
   sl: MitID
   sv: MitID
   see: digital identity
+  broader: digital identity
 
 SPID:
   bg: SPID
@@ -1403,6 +1433,7 @@ SPID:
   sl: SPID
   sv: SPID
   see: digital identity
+  broader: digital identity
 
 Smart-ID:
   bg: Smart-ID
@@ -1430,6 +1461,7 @@ Smart-ID:
   sl: Smart-ID
   sv: Smart-ID
   see: digital identity
+  broader: digital identity
 
 digital wallet:
   bg: цифров портфейл, портфейл в телефона
@@ -1484,6 +1516,7 @@ identity wallet:
   sl: denarnica za digitalno identiteto, EUDI
   sv: identitetsplånbok, EU-plånbok, identitetsplånböcker, EU-plånböcker
   see: digital wallet, digital identity
+  broader: digital wallet
 
 verifiable credential:
   bg: проверимо удостоверение, електронно удостоверение за атрибути
@@ -1565,6 +1598,7 @@ know your customer:
   sl: KYC
   sv: kundkännedom, KYC
   see: identity verification, money laundering
+  broader: identity verification
 
 age verification:
   bg: проверка на възрастта
@@ -1673,6 +1707,7 @@ privileged access:
   sl: privilegirani dostop, skrbniški dostop
   sv: privilegierad åtkomst, administratörsbehörighet
   see: access control
+  broader: access control
 
 door access system:
   bg: контрол на физическия достъп, система за достъп до сгради
@@ -1781,6 +1816,7 @@ fingerprint:
   sl: prstni odtis
   sv: fingeravtryck
   see: biometrics
+  broader: biometrics
 
 firewall:
   bg: защитна стена, файъруол, firewall
@@ -1808,6 +1844,7 @@ firewall:
   sl: požarni zid, firewall, požarni zidovi
   sv: brandvägg, firewall
   see: network security, web application firewall
+  broader: network security
 
 web application firewall:
   bg: web application firewall, WAF
@@ -1835,6 +1872,7 @@ web application firewall:
   sl: web application firewall, WAF
   sv: web application firewall, WAF
   see: firewall, web security
+  broader: firewall
 
 network security:
   bg: мрежова сигурност, сигурност на мрежата
@@ -1862,6 +1900,7 @@ network security:
   sl: varnost omrežja, omrežna varnost
   sv: nätverkssäkerhet, nätsäkerhet
   see: cybersecurity, firewall, virtual private network, intrusion detection
+  broader: cybersecurity
 
 cloud security:
   bg: сигурност в облака, облачна сигурност
@@ -1889,6 +1928,7 @@ cloud security:
   sl: varnost v oblaku, varnost oblaka
   sv: molnsäkerhet
   see: cybersecurity, cloud computing
+  broader: cybersecurity
 
 email security:
   bg: защита на електронната поща
@@ -1916,6 +1956,7 @@ email security:
   sl: varnost e-pošte
   sv: e-postsäkerhet
   see: phishing, email, spam, spam filter
+  broader: cybersecurity
 
 spam:
   bg: спам, нежелана поща
@@ -1970,6 +2011,7 @@ spam filter:
   sl: filter neželene pošte, antispam
   sv: skräppostfilter, spamfilter
   see: email security, spam
+  broader: email security
 
 endpoint security:
   bg: защита на крайни устройства, защита на компютър
@@ -1997,6 +2039,7 @@ endpoint security:
   sl: zaščita končnih naprav, varnost končnih točk, zaščita računalnika
   sv: klientskydd, slutpunktsskydd, enhetssäkerhet
   see: antivirus, cybersecurity, endpoint detection and response
+  broader: cybersecurity
 
 endpoint detection and response:
   bg: endpoint detection and response, ?EDR
@@ -2024,6 +2067,7 @@ endpoint detection and response:
   sl: endpoint detection and response, ?EDR
   sv: endpoint detection and response, ?EDR
   see: endpoint security, intrusion detection, emergency radio
+  broader: endpoint security
 
 antivirus:
   bg: антивирус, антивирусна програма, антивирусна защита, антивирусен, антивирусни
@@ -2051,6 +2095,7 @@ antivirus:
   sl: protivirusni program, protivirusna zaščita, antivirus, antivirusni program, protivirusni
   sv: antivirus, virusskydd, antivirusprogram, virusprogram, antivirusprogrammet, viruskontroll
   see: malware, endpoint security
+  broader: endpoint security
 
 malware:
   bg: зловреден софтуер, злонамерен софтуер, malware
@@ -2078,6 +2123,7 @@ malware:
   sl: zlonamerna programska oprema, zlonamerna koda, malware
   sv: skadlig programvara, skadlig kod, sabotageprogram, malware
   see: ransomware, antivirus, cyberattack, computer virus, trojan
+  broader: cyber threat
 
 computer virus:
   bg: компютърен вирус, вирус в компютъра
@@ -2105,6 +2151,7 @@ computer virus:
   sl: računalniški virus, virus v računalniku, virusi na računalniku
   sv: datavirus, datorvirus
   see: malware, antivirus
+  broader: malware
 
 trojan:
   bg: троянец, троянци
@@ -2132,6 +2179,7 @@ trojan:
   sl: trojanec
   sv: trojan
   see: malware
+  broader: malware
 
 ransomware:
   bg: софтуер за откуп, рансъмуер, криптовирус, ransomware
@@ -2159,6 +2207,7 @@ ransomware:
   sl: izsiljevalska programska oprema, izsiljevalski virus, ransomware
   sv: utpressningsprogram, gisslanprogram, ransomware, utpressningsvirus
   see: malware, cyberattack
+  broader: malware
 
 phishing:
   bg: фишинг, phishing, фалшив имейл
@@ -2186,6 +2235,7 @@ phishing:
   sl: lažno predstavljanje, phishing, ribarjenje podatkov, lažna e-pošta
   sv: nätfiske, phishing, bluffmejl, nätfiskemejl
   see: online fraud, email security, identity theft, social engineering
+  broader: social engineering
 
 social engineering:
   bg: социално инженерство
@@ -2294,6 +2344,7 @@ denial-of-service attack:
   sl: napad z onemogočanjem storitve, napad DDoS, DDoS
   sv: överbelastningsattack, DDoS-attack, DDoS
   see: cyberattack, network security, DDoS protection
+  broader: cyberattack
 
 DDoS protection:
   bg: защита от DDoS
@@ -2321,6 +2372,7 @@ DDoS protection:
   sl: zaščita pred DDoS
   sv: DDoS-skydd
   see: denial-of-service attack, web application firewall
+  broader: network security
 
 cybercrime:
   bg: киберпрестъпност, компютърни престъпления, компютърно престъпление
@@ -2348,6 +2400,7 @@ cybercrime:
   sl: kibernetska kriminaliteta, računalniška kriminaliteta, spletni kriminal
   sv: it-brottslighet, cyberbrott, cyberbrottslighet
   see: cyberattack, crime, online fraud
+  broader: crime
 
 online fraud:
   bg: онлайн измама, интернет измама, измама в интернет
@@ -2375,6 +2428,7 @@ online fraud:
   sl: spletna prevara, spletna goljufija
   sv: nätbedrägeri, internetbedrägeri, bedrägeri på nätet
   see: fraud, phishing, cybercrime
+  broader: cybercrime
 
 fraud detection:
   bg: разкриване на измами
@@ -2456,6 +2510,7 @@ identity theft:
   sl: kraja identitete, ukradena identiteta
   sv: identitetsstöld, id-kapning, identitetskapning
   see: phishing, data breach
+  broader: fraud
 
 data breach:
   bg: изтичане на данни, нарушение на сигурността на данните, теч на данни, изтекли данни
@@ -2483,6 +2538,7 @@ data breach:
   sl: kršitev varstva podatkov, uhajanje podatkov, odtekanje podatkov, vdor v podatke
   sv: dataläcka, personuppgiftsincident, dataläckage, läckta uppgifter
   see: data protection, security incident, cyberattack, data theft
+  broader: security incident
 
 data theft:
   bg: кражба на данни, откраднати данни
@@ -2510,6 +2566,7 @@ data theft:
   sl: kraja podatkov, ukradeni podatki
   sv: datastöld, stulna uppgifter
   see: data breach, cybercrime
+  broader: cybercrime
 
 data loss prevention:
   bg: предотвратяване на загуба на данни, DLP
@@ -2537,6 +2594,7 @@ data loss prevention:
   sl: preprečevanje izgube podatkov, DLP
   sv: skydd mot dataförlust, DLP
   see: data security, data breach, backup, data loss
+  broader: data security
 
 data loss:
   bg: загуба на данни
@@ -2645,6 +2703,7 @@ CVE:
   sl: CVE
   sv: CVE
   see: vulnerability
+  broader: vulnerability
 
 vulnerability scan:
   bg: сканиране за уязвимости
@@ -2699,6 +2758,7 @@ security update:
   sl: varnostna posodobitev, varnostni popravek, popravek, varnostni popravki, patch, varnostne posodobitve, popravka
   sv: säkerhetsuppdatering, säkerhetspatch, patch, patchning
   see: vulnerability, patch management, software update
+  broader: software update
 
 patch management:
   bg: управление на корекции
@@ -2753,6 +2813,7 @@ penetration test:
   sl: penetracijski test, vdorni test, pentest
   sv: penetrationstest, intrångstest, pentest, etisk hackning
   see: vulnerability, security audit, vulnerability scan, hacker
+  broader: security audit
 
 intrusion detection:
   bg: откриване на проникване, IDS
@@ -2780,6 +2841,7 @@ intrusion detection:
   sl: zaznavanje vdorov, odkrivanje vdorov, IDS
   sv: intrångsdetektering, attackdetektering, IDS
   see: network security, security operations centre, anomaly detection
+  broader: network security
 
 security operations centre:
   bg: център за операции по сигурността, SOC
@@ -2834,6 +2896,7 @@ SIEM:
   sl: SIEM
   sv: SIEM
   see: security operations centre, security monitoring, logging
+  broader: security monitoring
 
 security monitoring:
   bg: мониторинг на сигурността
@@ -3050,6 +3113,7 @@ zero trust:
   sl: ničelno zaupanje, zero trust
   sv: nolltillit, zero trust
   see: access control, network security
+  broader: cybersecurity
 
 confidential computing:
   bg: поверителни изчисления
@@ -3077,6 +3141,7 @@ confidential computing:
   sl: zaupno računalništvo
   sv: konfidentiell databehandling
   see: encryption, privacy-enhancing technology, cloud security, trusted execution environment
+  broader: privacy-enhancing technology
 
 trusted execution environment:
   bg: доверена среда за изпълнение
@@ -3104,6 +3169,7 @@ trusted execution environment:
   sl: zaupanja vredno izvajalno okolje
   sv: betrodd exekveringsmiljö
   see: confidential computing
+  broader: confidential computing
 
 application security:
   bg: сигурност на приложенията
@@ -3131,6 +3197,7 @@ application security:
   sl: varnost aplikacij
   sv: applikationssäkerhet
   see: software supply chain, vulnerability, software development, secure software development
+  broader: cybersecurity
 
 secure software development:
   bg: сигурно програмиране
@@ -3158,6 +3225,7 @@ secure software development:
   sl: varen razvoj programske opreme
   sv: säker programutveckling
   see: application security, software development
+  broader: application security
 
 software supply chain:
   bg: верига за доставка на софтуер
@@ -3266,6 +3334,7 @@ risk assessment:
   sl: ocena tveganja, analiza tveganj
   sv: riskbedömning, riskanalys, riskanalyser
   see: risk management, risk
+  broader: risk management
 
 risk:
   bg: риск
@@ -3374,6 +3443,7 @@ cyber resilience:
   sl: kibernetska odpornost
   sv: cyberresiliens
   see: resilience, cybersecurity, Cyber Resilience Act
+  broader: cybersecurity
 
 critical infrastructure:
   bg: критична инфраструктура
@@ -3482,6 +3552,7 @@ cyber exercise:
   sl: kibernetska vaja
   sv: cyberövning
   see: crisis exercise, security incident, security awareness training, civil protection, emergency drill
+  broader: crisis exercise
 
 crisis exercise:
   bg: учение за бедствия
@@ -3536,6 +3607,7 @@ bug bounty:
   sl: nagrada za odkrite napake
   sv: buggbelöning
   see: vulnerability, penetration test, vulnerability disclosure
+  broader: vulnerability disclosure
 
 vulnerability disclosure:
   bg: докладване на уязвимости
@@ -3590,6 +3662,7 @@ industrial security:
   sl: varnost industrijskih sistemov
   sv: OT-säkerhet, säkerhet i styrsystem
   see: industrial control system, cybersecurity, IoT security
+  broader: cybersecurity
 
 IoT security:
   bg: сигурност на интернет на нещата
@@ -3617,6 +3690,7 @@ IoT security:
   sl: varnost interneta stvari
   sv: IoT-säkerhet
   see: industrial security, Internet of Things
+  broader: cybersecurity
 
 secure messaging:
   bg: защитени съобщения, защитена комуникация
@@ -3644,6 +3718,7 @@ secure messaging:
   sl: varno sporočanje, varna komunikacija
   sv: säkra meddelanden, säker kommunikation, krypterad chatt
   see: end-to-end encryption
+  broader: instant messaging
 
 secure data exchange:
   bg: сигурен обмен на данни, защитен обмен на файлове
@@ -3671,6 +3746,7 @@ secure data exchange:
   sl: varna izmenjava podatkov, varen prenos datotek
   sv: säkert datautbyte, säker filöverföring
   see: data sharing, encryption, digital safe, file transfer
+  broader: data exchange
 
 privacy-enhancing technology:
   bg: технологии за защита на личните данни
@@ -3725,6 +3801,7 @@ differential privacy:
   sl: diferencialna zasebnost
   sv: differentiell integritet
   see: privacy-enhancing technology, anonymisation
+  broader: privacy-enhancing technology
 
 homomorphic encryption:
   bg: хомоморфно криптиране
@@ -3752,6 +3829,7 @@ homomorphic encryption:
   sl: homomorfno šifriranje
   sv: homomorf kryptering
   see: privacy-enhancing technology, encryption
+  broader: encryption
 
 bot protection:
   bg: защита от ботове
@@ -3806,6 +3884,7 @@ CAPTCHA:
   sl: CAPTCHA
   sv: CAPTCHA
   see: bot protection
+  broader: bot protection
 
 disinformation:
   bg: дезинформация, фалшиви новини, фейк новини, fake news
@@ -3995,6 +4074,7 @@ child protection online:
   sl: varnost otrok na spletu
   sv: barns säkerhet på nätet
   see: age verification, parental control, cyberbullying, child protection, content moderation, bullying
+  broader: child protection
 
 parental control:
   bg: родителски контрол
@@ -4022,6 +4102,7 @@ parental control:
   sl: starševski nadzor
   sv: föräldrakontroll, barnlås
   see: child protection online, web filter
+  broader: child protection online
 
 cyberbullying:
   bg: кибертормоз, онлайн тормоз
@@ -4049,6 +4130,7 @@ cyberbullying:
   sl: spletno nasilje, ustrahovanje na spletu
   sv: nätmobbning, mobbning på nätet
   see: child protection online, hate speech
+  broader: bullying
 
 anonymity:
   bg: анонимност, анонимен, анонимно
@@ -4130,6 +4212,7 @@ alarm system:
   sl: alarmni sistem, protivlomni alarm, ?alarm, alarm za hišo, alarmni
   sv: larmsystem, inbrottslarm, ?larm, hemlarm, villalarm
   see: burglary, building security, fire alarm
+  broader: building security
 
 building security:
   bg: физическа охрана, охрана на сгради
@@ -4211,6 +4294,7 @@ burglary:
   sl: vlom, vlomilec, vlomilca
   sv: inbrott, inbrottstjuv
   see: crime, alarm system, theft, robbery, stolen
+  broader: crime
 
 theft:
   bg: кражба, крадец, крада, крадци
@@ -4238,6 +4322,7 @@ theft:
   sl: tatvina, tat, ukrasti
   sv: stöld, tjuv, stulen, stjäla
   see: burglary, robbery, crime
+  broader: crime
 
 public safety:
   bg: обществена безопасност
@@ -4346,6 +4431,7 @@ fire extinguisher:
   sl: gasilni aparat, gasilniki
   sv: brandsläckare
   see: fire protection
+  broader: fire protection
 
 fire alarm:
   bg: пожароизвестяване, пожароизвестителна система
@@ -4373,6 +4459,7 @@ fire alarm:
   sl: požarni alarm, javljalnik požara
   sv: brandlarm
   see: fire protection, alarm system, smoke detector
+  broader: fire protection
 
 smoke detector:
   bg: детектор за дим, димен датчик, датчик за дим
@@ -4400,6 +4487,7 @@ smoke detector:
   sl: detektor dima, dimni alarm, senzor dima
   sv: brandvarnare, rökdetektor, rökvarnare
   see: fire alarm, fire protection
+  broader: fire alarm
 
 fire hydrant:
   bg: пожарен хидрант, хидрант
@@ -4481,6 +4569,7 @@ natural disaster:
   sl: naravna nesreča, ujma
   sv: naturkatastrof
   see: disaster, flood, earthquake, storm
+  broader: disaster
 
 emergency plan:
   bg: авариен план, план за действие при бедствия
@@ -4508,6 +4597,7 @@ emergency plan:
   sl: načrt zaščite in reševanja, krizni načrt
   sv: beredskapsplan, krisplan
   see: civil protection, evacuation, emergency preparedness, business continuity
+  broader: emergency preparedness
 
 emergency preparedness:
   bg: готовност при бедствия
@@ -4697,6 +4787,7 @@ TETRA:
   sl: TETRA
   sv: TETRA
   see: emergency radio, two-way radio
+  broader: emergency radio
 
 weapon:
   bg: оръжие, оръжия
@@ -4751,6 +4842,7 @@ firearm:
   sl: strelno orožje
   sv: skjutvapen
   see: weapon, firearms licence, ammunition
+  broader: weapon
 
 unexploded ordnance:
   bg: невзривен боеприпас
@@ -4859,6 +4951,7 @@ mobile device management:
   sl: upravljanje mobilnih naprav, MDM
   sv: hantering av mobila enheter, MDM
   see: endpoint security, device management
+  broader: device management
 
 blocklist:
   bg: черен списък, списък за блокиране
@@ -4940,6 +5033,7 @@ industrial espionage:
   sl: industrijsko vohunjenje
   sv: industrispionage
   see: espionage, trade secret
+  broader: espionage
 
 security classification:
   bg: класифицирана информация, ниво на секретност
@@ -5048,6 +5142,7 @@ checksum:
   sl: kontrolna vsota
   sv: kontrollsumma
   see: integrity check, hash function
+  broader: integrity check
 
 hash function:
   bg: хеш функция, хеш
@@ -5075,6 +5170,7 @@ hash function:
   sl: zgoščevalna funkcija, hash
   sv: hashfunktion
   see: integrity check, checksum, cryptography
+  broader: cryptography
 
 API key:
   bg: API ключ
@@ -5156,6 +5252,7 @@ web security:
   sl: spletna varnost, varnost spletnih strani
   sv: webbsäkerhet, webbplatssäkerhet
   see: application security, secure connection, web application firewall
+  broader: cybersecurity
 
 security service provider:
   bg: доставчик на услуги за киберсигурност
@@ -5183,6 +5280,7 @@ security service provider:
   sl: ponudnik varnostnih storitev
   sv: säkerhetsleverantör, hanterade säkerhetstjänster
   see: cybersecurity, security operations centre, security consulting
+  broader: IT service provider
 
 security consulting:
   bg: консултации по киберсигурност
@@ -5210,6 +5308,7 @@ security consulting:
   sl: svetovanje o kibernetski varnosti
   sv: säkerhetskonsult
   see: security service provider, IT consulting
+  broader: consulting
 
 public event safety:
   bg: безопасност на масови прояви
@@ -5291,6 +5390,7 @@ security architecture:
   sl: varnostna arhitektura
   sv: säkerhetsarkitektur
   see: zero trust, cybersecurity, security by design
+  broader: cybersecurity
 
 security by design:
   bg: security by design
@@ -5345,6 +5445,7 @@ security solution:
   sl: varnostna programska oprema, varnostna rešitev, varnostne rešitve
   sv: säkerhetsprogram, säkerhetslösning
   see: cybersecurity, antivirus, firewall
+  broader: cybersecurity
 
 spyware:
   bg: шпионски софтуер, софтуер за следене
@@ -5372,6 +5473,7 @@ spyware:
   sl: vohunska programska oprema, spyware
   sv: spionprogram, spionprogramvara
   see: malware, espionage
+  broader: malware
 
 botnet:
   bg: ботнет, ботмрежа
@@ -5399,6 +5501,7 @@ botnet:
   sl: botnet, omrežje botov
   sv: botnät
   see: denial-of-service attack, malware
+  broader: cyber threat
 
 secure boot:
   bg: сигурно стартиране
@@ -5453,6 +5556,7 @@ disk encryption:
   sl: šifriranje diska
   sv: diskkryptering, hårddiskkryptering
   see: encryption, data storage, encryption at rest
+  broader: encryption
 
 encryption at rest:
   bg: криптиране на данни в покой
@@ -5480,6 +5584,7 @@ encryption at rest:
   sl: šifriranje mirujočih podatkov
   sv: kryptering i vila
   see: disk encryption, encryption
+  broader: encryption
 
 emergency exit:
   bg: авариен изход
@@ -5534,6 +5639,7 @@ evacuation plan:
   sl: načrt evakuacije
   sv: utrymningsplan
   see: emergency exit, evacuation, emergency plan
+  broader: emergency plan
 
 emergency supplies:
   bg: запаси за извънредни ситуации
@@ -5561,6 +5667,7 @@ emergency supplies:
   sl: zaloge za nujne primere
   sv: beredskapslager
   see: civil protection, emergency plan, strategic reserve, emergency preparedness
+  broader: emergency preparedness
 
 strategic reserve:
   bg: държавен резерв
@@ -5642,6 +5749,7 @@ nuclear emergency:
   sl: jedrska nesreča, radiološka nesreča
   sv: kärnkraftsolycka, strålningsolycka
   see: radiation, disaster, public warning, iodine tablets
+  broader: disaster
 
 iodine tablets:
   bg: йодни таблетки
@@ -5750,6 +5858,7 @@ ENISA:
   sl: ENISA
   sv: ENISA
   see: cybersecurity agency
+  broader: cybersecurity agency
 
 BSI:
   bg: BSI
@@ -5777,6 +5886,7 @@ BSI:
   sl: BSI
   sv: BSI
   see: cybersecurity agency, IT baseline protection, C5
+  broader: cybersecurity agency
 
 ANSSI:
   bg: ANSSI
@@ -5804,6 +5914,7 @@ ANSSI:
   sl: ANSSI
   sv: ANSSI
   see: cybersecurity agency, SecNumCloud
+  broader: cybersecurity agency
 
 email encryption:
   bg: криптиране на електронна поща
@@ -5831,6 +5942,7 @@ email encryption:
   sl: šifriranje e-pošte
   sv: e-postkryptering, krypterad e-post
   see: email security, encryption, email, PGP
+  broader: encryption
 
 PGP:
   bg: PGP, OpenPGP
@@ -5858,6 +5970,7 @@ PGP:
   sl: PGP, OpenPGP
   sv: PGP, OpenPGP
   see: email encryption, encryption
+  broader: email encryption
 
 web filter:
   bg: уеб филтър, филтриране на съдържание, блокиране на сайтове
@@ -5966,6 +6079,7 @@ cyber defence:
   sl: kibernetska obramba
   sv: cyberförsvar
   see: armed forces, cyberattack, disinformation, hybrid threats
+  broader: cybersecurity
 
 hybrid threats:
   bg: хибридни заплахи
@@ -6020,3 +6134,4 @@ audit trail:
   sl: revizijska sled
   sv: granskningslogg, revisionsspår, spårbarhetslogg
   see: logging, security audit
+  broader: logging

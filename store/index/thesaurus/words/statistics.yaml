@@ -81,6 +81,7 @@ Eurostat:
   sl: Eurostat
   sv: Eurostat
   see: statistical office
+  broader: statistical office
 
 population:
   bg: население, жители, брой на населението, колко жители, популация
@@ -162,6 +163,7 @@ population density:
   sl: gostota prebivalstva, gostota poselitve
   sv: befolkningstäthet
   see: population, demography
+  broader: population
 
 population forecast:
   bg: прогноза за населението, демографска прогноза
@@ -189,6 +191,7 @@ population forecast:
   sl: projekcije prebivalstva, demografska projekcija
   sv: befolkningsprognos, befolkningsframskrivning
   see: population, prediction
+  broader: demography
 
 census:
   bg: преброяване на населението, преброяване
@@ -243,6 +246,7 @@ microcensus:
   sl: Mikrozensus
   sv: Mikrozensus
   see: census, household survey
+  broader: census
 
 age:
   bg: възраст, възрастова група, възрастова структура, на колко години, възрастов
@@ -351,6 +355,7 @@ life expectancy:
   sl: pričakovano trajanje življenja, pričakovana življenjska doba
   sv: förväntad livslängd, medellivslängd
   see: death, demography, life table
+  broader: demography
 
 marriage:
   bg: бракове, брак, женени
@@ -459,6 +464,7 @@ immigration:
   sl: priseljevanje, priseljenci, priseljenec
   sv: invandring, invandrare
   see: migration
+  broader: migration
 
 emigration:
   bg: емигранти, емиграция
@@ -486,6 +492,7 @@ emigration:
   sl: izseljevanje, izseljenci
   sv: utvandring, utvandrare
   see: migration
+  broader: migration
 
 foreign population:
   bg: чужденци, чужди граждани, чужденец
@@ -513,6 +520,7 @@ foreign population:
   sl: tujci, tuji državljani, tujec, tujka
   sv: utländska medborgare, utlänningar, utländsk
   see: migration, citizenship, migration background, immigration, population, immigrants
+  broader: population
 
 economy:
   bg: икономика, икономически, стопанство, стопански
@@ -567,6 +575,7 @@ gross domestic product:
   sl: bruto domači proizvod, BDP, BDP na prebivalca
   sv: bruttonationalprodukt, BNP, BNP per capita
   see: economy, economic growth, national accounts, value added
+  broader: economic indicator
 
 economic growth:
   bg: икономически растеж, ръст на БВП
@@ -729,6 +738,7 @@ business climate:
   sl: gospodarska klima
   sv: konjunkturbarometer
   see: economic indicator, business tendency survey
+  broader: economic indicator
 
 consumer confidence:
   bg: доверие на потребителите
@@ -756,6 +766,7 @@ consumer confidence:
   sl: zaupanje potrošnikov
   sv: konsumentförtroende
   see: economic indicator
+  broader: economic indicator
 
 average wage:
   bg: работна заплата, средна заплата, средна работна заплата
@@ -783,6 +794,7 @@ average wage:
   sl: povprečna plača
   sv: medellön, lönestatistik, genomsnittslön, snittlön
   see: income, employment, minimum wage, median wage, payroll
+  broader: salary
 
 minimum wage:
   bg: минимална заплата, минималка, МРЗ
@@ -810,6 +822,7 @@ minimum wage:
   sl: minimalna plača, minimalna, minimalna plača neto
   sv: minimilön
   see: average wage
+  broader: salary
 
 median wage:
   bg: медианна заплата
@@ -837,6 +850,7 @@ median wage:
   sl: mediana plač
   sv: medianlön
   see: average wage
+  broader: salary
 
 gender pay gap:
   bg: разлика в заплащането между половете
@@ -864,6 +878,7 @@ gender pay gap:
   sl: plačna vrzel, plačna vrzel med spoloma
   sv: lönegap, löneskillnad
   see: average wage, gender equality
+  broader: inequality
 
 poverty:
   bg: бедност, риск от бедност, беден, бедни, мизерия
@@ -972,6 +987,7 @@ Gini coefficient:
   sl: Ginijev količnik
   sv: Gini-koefficient
   see: inequality
+  broader: inequality
 
 wealth:
   bg: богатство, имущество на домакинствата, богат, имущество
@@ -1107,6 +1123,7 @@ employment:
   sl: zaposlenost, zaposlitev, delovno aktivni, zaposleni
   sv: sysselsättning, sysselsatta, anställning, arbetsplatser
   see: labour market, unemployment, employer, employee, average wage, staff
+  broader: labour market
 
 employee:
   bg: наети лица, служител, работник
@@ -1161,6 +1178,7 @@ unemployment:
   sl: brezposelnost, brezposelni, stopnja brezposelnosti, brez dela
   sv: arbetslöshet, arbetslösa, arbetslös, arbetslöshetssiffror, utan jobb
   see: labour market, employment, job search, unemployment benefit
+  broader: labour market
 
 unemployment benefit:
   bg: обезщетение за безработица
@@ -1188,6 +1206,7 @@ unemployment benefit:
   sl: nadomestilo za brezposelnost
   sv: arbetslöshetsersättning
   see: unemployment
+  broader: social benefits
 
 working time:
   bg: отработено време
@@ -1242,6 +1261,7 @@ part-time:
   sl: krajši delovni čas, polovični delovni čas, polovičen delavnik
   sv: deltid, deltidsarbete
   see: working time
+  broader: employment
 
 overtime:
   bg: извънреден труд, извънреден, извънредни
@@ -1269,6 +1289,7 @@ overtime:
   sl: nadure
   sv: övertid
   see: working time
+  broader: working time
 
 self-employment:
   bg: самонаети лица, свободна практика, фрийлансър, самоосигуряващ се, самоосигуряващ, свободна професия
@@ -1296,6 +1317,7 @@ self-employment:
   sl: samozaposleni, samostojni podjetnik, samozaposlitev, espe, freelancer, samostojno podjetništvo, samozaposlitve
   sv: egenföretagare, frilansare, egenanställning, frilans, enskild firma
   see: employment, company, small business
+  broader: employment
 
 labour shortage:
   bg: недостиг на работна ръка, недостиг на кадри, липса на кадри, липса на работници
@@ -1323,6 +1345,7 @@ labour shortage:
   sl: pomanjkanje delovne sile, deficitarni poklici, primanjkuje delavcev
   sv: arbetskraftsbrist, kompetensbrist, bristyrken, personalbrist
   see: labour market, skills, job vacancy
+  broader: labour market
 
 labour costs:
   bg: разходи за труд
@@ -1377,6 +1400,7 @@ labour productivity:
   sl: produktivnost dela
   sv: arbetsproduktivitet
   see: labour costs, competitiveness, productivity
+  broader: productivity
 
 business statistics:
   bg: бизнес статистика, брой предприятия
@@ -1458,6 +1482,7 @@ NACE:
   sl: SKD, NACE
   sv: SNI-kod, NACE
   see: economic activity, statistical classification
+  broader: statistical classification
 
 statistical classification:
   bg: статистическа класификация, номенклатура, кодов списък
@@ -1566,6 +1591,7 @@ opinion poll:
   sl: javnomnenjska raziskava, javno mnenje
   sv: opinionsundersökning, opinionsmätning, opinionssiffror
   see: survey, election, election poll, Eurobarometer
+  broader: survey
 
 election poll:
   bg: предизборно проучване
@@ -1593,6 +1619,7 @@ election poll:
   sl: volilne ankete, anketa volitve
   sv: väljarbarometer, väljarstöd
   see: opinion poll, election
+  broader: opinion poll
 
 Eurobarometer:
   bg: Евробарометър
@@ -1620,6 +1647,7 @@ Eurobarometer:
   sl: Eurobarometer
   sv: Eurobarometer
   see: opinion poll
+  broader: opinion poll
 
 sample:
   bg: извадка, представителна извадка
@@ -1783,6 +1811,7 @@ life satisfaction:
   sl: zadovoljstvo z življenjem
   sv: livstillfredsställelse
   see: quality of life
+  broader: quality of life
 
 education level:
   bg: образователно равнище, завършено образование
@@ -2222,6 +2251,7 @@ correlation:
   sl: korelacija
   sv: korrelation
   see: statistical analysis, data science, regression analysis
+  broader: statistical analysis
 
 regression analysis:
   bg: регресионен анализ
@@ -2249,6 +2279,7 @@ regression analysis:
   sl: regresijska analiza
   sv: regressionsanalys
   see: correlation
+  broader: statistical analysis
 
 statistical analysis:
   bg: статистически анализ
@@ -2276,6 +2307,7 @@ statistical analysis:
   sl: statistična analiza
   sv: statistisk analys
   see: statistics, data analysis, statistical software, econometrics, correlation
+  broader: data analysis
 
 statistical software:
   bg: статистически софтуер
@@ -2303,6 +2335,7 @@ statistical software:
   sl: statistična programska oprema
   sv: statistikprogram
   see: statistical analysis
+  broader: scientific software
 
 econometrics:
   bg: иконометрия
@@ -2330,6 +2363,7 @@ econometrics:
   sl: ekonometrija
   sv: ekonometri
   see: statistical analysis
+  broader: statistical analysis
 
 regional statistics:
   bg: регионална статистика, общинска статистика, статистика по области
@@ -2546,6 +2580,7 @@ population ageing:
   sl: staranje prebivalstva
   sv: åldrande befolkning
   see: demography, older people, ageing index, dependency ratio, age
+  broader: demography
 
 infant mortality:
   bg: детска смъртност
@@ -2573,6 +2608,7 @@ infant mortality:
   sl: umrljivost dojenčkov
   sv: spädbarnsdödlighet
   see: death, birth, child
+  broader: death
 
 youth unemployment:
   bg: младежка безработица
@@ -2600,6 +2636,7 @@ youth unemployment:
   sl: brezposelnost mladih
   sv: ungdomsarbetslöshet
   see: unemployment, young people, NEET
+  broader: unemployment
 
 temporary work:
   bg: временна заетост, срочен трудов договор, временна работа
@@ -2627,6 +2664,7 @@ temporary work:
   sl: začasno delo, zaposlitev za določen čas, začasna zaposlitev, začasne zaposlitve
   sv: tidsbegränsad anställning, visstidsanställning, vikariat
   see: employment, agency work, seasonal work, Minijob, working time
+  broader: employment
 
 seasonal work:
   bg: сезонна работа
@@ -2654,6 +2692,7 @@ seasonal work:
   sl: sezonsko delo
   sv: säsongsarbete, säsongsjobb
   see: temporary work
+  broader: temporary work
 
 Minijob:
   bg: Minijob
@@ -2681,6 +2720,7 @@ Minijob:
   sl: Minijob
   sv: Minijob
   see: temporary work, part-time
+  broader: employment
 
 undeclared work:
   bg: недеклариран труд
@@ -2708,6 +2748,7 @@ undeclared work:
   sl: delo na črno
   sv: svartarbete, odeklarerat arbete
   see: employment, labour market, shadow economy
+  broader: shadow economy
 
 shadow economy:
   bg: сива икономика
@@ -2762,6 +2803,7 @@ industrial output:
   sl: industrijska proizvodnja, indeks industrijske proizvodnje
   sv: industriproduktion, industriproduktionsindex
   see: industry, economic indicator
+  broader: economic indicator
 
 seasonal adjustment:
   bg: сезонно изгладени данни, сезонно изглаждане
@@ -2816,6 +2858,7 @@ panel study:
   sl: panelna raziskava, longitudinalna študija
   sv: panelstudie, longitudinell studie
   see: survey, research, cohort study
+  broader: survey
 
 cohort study:
   bg: кохортно проучване
@@ -2843,6 +2886,7 @@ cohort study:
   sl: kohortna študija
   sv: kohortstudie
   see: panel study
+  broader: panel study
 
 probability:
   bg: вероятност, вероятен, вероятни

@@ -53,6 +53,7 @@ cloud drive:
   sl: disk v oblaku
   sv: cloud drive
   see: object storage, file sharing, Nextcloud, data storage
+  broader: data storage
 
 Dropbox:
   bg: Dropbox
@@ -80,6 +81,7 @@ Dropbox:
   sl: Dropbox
   sv: Dropbox
   see: cloud drive, file sharing, object storage
+  broader: cloud drive
 
 Google Drive:
   bg: Google Drive
@@ -107,6 +109,7 @@ Google Drive:
   sl: Google Drive
   sv: Google Drive
   see: cloud drive, file sharing, object storage
+  broader: cloud drive
 
 OneDrive:
   bg: OneDrive
@@ -134,6 +137,7 @@ OneDrive:
   sl: OneDrive
   sv: OneDrive
   see: cloud drive, file sharing, object storage
+  broader: cloud drive
 
 Nextcloud:
   bg: Nextcloud
@@ -161,6 +165,7 @@ Nextcloud:
   sl: Nextcloud
   sv: Nextcloud
   see: cloud drive, file sharing, object storage
+  broader: cloud drive
 
 object storage:
   bg: обектно хранилище, обектно съхранение, S3, облачно хранилище, съхранение в облак, облачно съхранение, cloud storage
@@ -188,6 +193,7 @@ object storage:
   sl: objektna shramba, shramba objektov, S3, shramba v oblaku, shranjevanje v oblaku, cloud storage
   sv: objektlagring, objektlager, S3, S3-lagring, bucket, object storage, molnlagring, lagring i molnet, lagra i molnet, spara i molnet, cloud storage
   see: data storage, cloud drive, block storage, file sharing, Dropbox, Google Drive, OneDrive, Nextcloud
+  broader: data storage
 
 block storage:
   bg: блоково хранилище, блоково съхранение
@@ -215,6 +221,7 @@ block storage:
   sl: blokovna shramba, bločna shramba
   sv: blocklagring, blocklager
   see: data storage, virtual machine, object storage
+  broader: data storage
 
 network storage:
   bg: мрежово хранилище, NAS
@@ -242,6 +249,7 @@ network storage:
   sl: omrežna shramba, NAS
   sv: nätverkslagring, NAS, nätverksdisk
   see: data storage, file sharing, file server
+  broader: data storage
 
 file server:
   bg: файлов сървър
@@ -269,6 +277,7 @@ file server:
   sl: datotečni strežnik
   sv: filserver
   see: network storage
+  broader: network storage
 
 hard disk:
   bg: твърд диск, ?диск, HDD, хард диск
@@ -296,6 +305,7 @@ hard disk:
   sl: trdi disk, ?disk, HDD
   sv: hårddisk, HDD
   see: data storage, computer hardware, external drive, SSD, USB stick
+  broader: data storage
 
 SSD:
   bg: SSD
@@ -323,6 +333,7 @@ SSD:
   sl: SSD
   sv: SSD, SSD-disk
   see: hard disk
+  broader: data storage
 
 external drive:
   bg: външен диск
@@ -350,6 +361,7 @@ external drive:
   sl: zunanji disk
   sv: extern hårddisk
   see: hard disk, data storage, USB stick, memory card
+  broader: data storage
 
 USB stick:
   bg: USB памет, флашка, USB флашка
@@ -377,6 +389,7 @@ USB stick:
   sl: USB ključ, pendrive
   sv: USB-minne, USB-sticka
   see: external drive, hard disk, data storage, memory card
+  broader: data storage
 
 memory card:
   bg: карта памет, SD карта
@@ -404,6 +417,7 @@ memory card:
   sl: pomnilniška kartica, SD kartica
   sv: minneskort, SD-kort
   see: external drive, USB stick
+  broader: data storage
 
 tape storage:
   bg: лентово устройство, магнитна лента, лентова библиотека
@@ -431,6 +445,7 @@ tape storage:
   sl: tračna knjižnica, magnetni trak
   sv: bandlagring, magnetband, bandbibliotek
   see: archive storage, backup
+  broader: data storage
 
 archive storage:
   bg: архивно хранилище, студено съхранение
@@ -458,6 +473,7 @@ archive storage:
   sl: arhivska shramba, dolgoročna hramba podatkov
   sv: arkivlagring, kall lagring, långtidslagring
   see: data archiving, tape storage, data storage
+  broader: data storage
 
 backup:
   bg: резервно копие, архивиране на данни, бекъп, backup, бекъп на данни, архивно копие, резервни копия
@@ -512,6 +528,7 @@ cloud backup:
   sl: varnostno kopiranje v oblak, varnostna kopija v oblaku
   sv: molnbackup, säkerhetskopiering i molnet
   see: backup, object storage
+  broader: backup
 
 data recovery:
   bg: възстановяване на данни, възстановяване от архив, възстановя файлове, спасяване на данни
@@ -566,6 +583,7 @@ disaster recovery:
   sl: okrevanje po katastrofi, obnovitev po nesreči, disaster recovery
   sv: katastrofåterställning, återställningsplan, disaster recovery
   see: backup, availability, data recovery
+  broader: business continuity
 
 storage snapshot:
   bg: моментна снимка на диск, моментно копие
@@ -593,6 +611,7 @@ storage snapshot:
   sl: posnetek stanja, snapshot
   sv: ögonblicksbild, snapshot
   see: backup, virtual machine
+  broader: backup
 
 data replication:
   bg: репликация на данни, огледално копие
@@ -674,6 +693,7 @@ digital preservation:
   sl: digitalno ohranjanje, dolgoročno arhiviranje
   sv: digitalt bevarande, långsiktigt bevarande
   see: data archiving, archive, document digitisation
+  broader: data archiving
 
 document digitisation:
   bg: сканиране на документи, дигитализация на документи, сканирам, сканиране, цифровизация на документи
@@ -782,6 +802,7 @@ SharePoint:
   sl: SharePoint
   sv: SharePoint
   see: document management
+  broader: document management
 
 records management:
   bg: деловодство, деловодна система
@@ -809,6 +830,7 @@ records management:
   sl: upravljanje dokumentarnega gradiva, pisarniško poslovanje
   sv: ärendehantering, diarieföring, diarium, diarieför
   see: document management, data archiving, electronic case file
+  broader: document management
 
 electronic case file:
   bg: електронно досие
@@ -836,6 +858,7 @@ electronic case file:
   sl: elektronski spis
   sv: e-akt
   see: records management
+  broader: document management
 
 file sharing:
   bg: споделяне на файлове, обмен на файлове, споделям файлове
@@ -890,6 +913,7 @@ file transfer:
   sl: prenos datotek, pošiljanje velikih datotek, poslati datoteko, poslati veliko datoteko
   sv: filöverföring, skicka stora filer, skicka filer, överföra filer
   see: file sharing, data transfer, FTP, SFTP
+  broader: data transfer
 
 FTP:
   bg: FTP
@@ -917,6 +941,7 @@ FTP:
   sl: FTP
   sv: FTP
   see: file transfer
+  broader: file transfer
 
 SFTP:
   bg: SFTP
@@ -944,6 +969,7 @@ SFTP:
   sl: SFTP
   sv: SFTP
   see: file transfer, secure data exchange
+  broader: file transfer
 
 data synchronisation:
   bg: синхронизация на данни, синхронизиране на файлове, синхронизация, синхронизирам
@@ -1106,6 +1132,7 @@ relational database:
   sl: relacijska podatkovna baza, baza SQL
   sv: relationsdatabas
   see: database, PostgreSQL, MySQL, SQL, managed database, MariaDB
+  broader: database
 
 PostgreSQL:
   bg: PostgreSQL, Postgres
@@ -1133,6 +1160,7 @@ PostgreSQL:
   sl: PostgreSQL, Postgres
   sv: PostgreSQL, Postgres
   see: relational database
+  broader: relational database
 
 MySQL:
   bg: MySQL
@@ -1160,6 +1188,7 @@ MySQL:
   sl: MySQL
   sv: MySQL
   see: relational database
+  broader: relational database
 
 SQL:
   bg: SQL
@@ -1187,6 +1216,7 @@ SQL:
   sl: SQL
   sv: SQL
   see: relational database
+  broader: query language
 
 MariaDB:
   bg: MariaDB
@@ -1214,6 +1244,7 @@ MariaDB:
   sl: MariaDB
   sv: MariaDB
   see: relational database
+  broader: relational database
 
 NoSQL database:
   bg: NoSQL
@@ -1241,6 +1272,7 @@ NoSQL database:
   sl: NoSQL
   sv: NoSQL
   see: database, graph database, MongoDB, document database
+  broader: database
 
 MongoDB:
   bg: MongoDB
@@ -1268,6 +1300,7 @@ MongoDB:
   sl: MongoDB
   sv: MongoDB
   see: NoSQL database
+  broader: NoSQL database
 
 document database:
   bg: документна база данни
@@ -1295,6 +1328,7 @@ document database:
   sl: dokumentna podatkovna baza
   sv: dokumentdatabas
   see: NoSQL database
+  broader: NoSQL database
 
 graph database:
   bg: графова база данни
@@ -1322,6 +1356,7 @@ graph database:
   sl: grafna podatkovna baza
   sv: grafdatabas
   see: database, knowledge graph, SPARQL
+  broader: database
 
 SPARQL:
   bg: SPARQL
@@ -1349,6 +1384,7 @@ SPARQL:
   sl: SPARQL
   sv: SPARQL
   see: graph database, linked data
+  broader: query language
 
 managed database:
   bg: управлявана база данни, база данни като услуга, DBaaS
@@ -1376,6 +1412,7 @@ managed database:
   sl: upravljana podatkovna baza, podatkovna baza kot storitev, DBaaS
   sv: hanterad databas, databas som tjänst, DBaaS, hyra databas, databashotell
   see: database, platform as a service
+  broader: database
 
 database administration:
   bg: администриране на бази данни, администратор на бази данни
@@ -1484,6 +1521,7 @@ vector database:
   sl: vektorska podatkovna baza
   sv: vektordatabas
   see: database, semantic search
+  broader: database
 
 time series database:
   bg: база данни за времеви редове
@@ -1511,6 +1549,7 @@ time series database:
   sl: podatkovna baza časovnih vrst
   sv: tidsseriedatabas
   see: database, time series, InfluxDB
+  broader: database
 
 InfluxDB:
   bg: InfluxDB
@@ -1538,6 +1577,7 @@ InfluxDB:
   sl: InfluxDB
   sv: InfluxDB
   see: time series database
+  broader: time series database
 
 data warehouse:
   bg: склад за данни, хранилище за анализи, DWH, data warehouse
@@ -1565,6 +1605,7 @@ data warehouse:
   sl: podatkovno skladišče, skladišče podatkov, DWH, data warehouse
   sv: datalager, informationslager, data warehouse
   see: data lake, business intelligence, database
+  broader: analytical database
 
 data lake:
   bg: езеро от данни, data lake
@@ -1944,6 +1985,7 @@ master data management:
   sl: upravljanje matičnih podatkov
   sv: masterdatahantering
   see: master data
+  broader: data management
 
 base register:
   bg: основен регистър, базов регистър
@@ -1971,6 +2013,7 @@ base register:
   sl: temeljni register, osnovni register
   sv: basregister, grunddataregister
   see: master data, database, public register
+  broader: public register
 
 public register:
   bg: публичен регистър, регистър, регистри, публични регистри
@@ -2052,6 +2095,7 @@ ETL:
   sl: ETL
   sv: ETL
   see: data integration, data pipeline
+  broader: data integration
 
 data pipeline:
   bg: поток за обработка на данни
@@ -2295,6 +2339,7 @@ electronic data interchange:
   sl: EDI, elektronska izmenjava podatkov
   sv: EDI
   see: data exchange
+  broader: data exchange
 
 data sharing:
   bg: споделяне на данни, съвместно ползване на данни, споделям данни, data sharing
@@ -2430,6 +2475,7 @@ data marketplace:
   sl: podatkovna tržnica, trg podatkov
   sv: datamarknadsplats, datamarknad
   see: data product, data provider, digital marketplace
+  broader: digital marketplace
 
 data provider:
   bg: доставчик на данни
@@ -2592,6 +2638,7 @@ data altruism:
   sl: podatkovni altruizem, darovanje podatkov
   sv: dataaltruism, datadonation
   see: data sharing, data intermediary, Data Governance Act
+  broader: data sharing
 
 data access:
   bg: достъп до данни
@@ -2889,6 +2936,7 @@ data deduplication:
   sl: deduplikacija, podvojeni podatki, dvojniki, duplikati
   sv: deduplicering, dubbletter
   see: data cleaning, data enrichment, backup
+  broader: data cleaning
 
 record linkage:
   bg: свързване на данни, свързване на записи
@@ -2970,6 +3018,7 @@ ZIP:
   sl: ?ZIP, zip datoteka
   sv: ?ZIP, zip-fil, zippa
   see: data compression
+  broader: data compression
 
 data conversion:
   bg: конвертиране на данни, преобразуване на данни, ?конвертор, конвертиране, ?преобразуване, ?конвертирам
@@ -3024,6 +3073,7 @@ data virtualisation:
   sl: virtualizacija podatkov
   sv: datavirtualisering
   see: data integration, data platform, data federation
+  broader: data integration
 
 data federation:
   bg: федерирани данни
@@ -3051,6 +3101,7 @@ data federation:
   sl: federacija podatkov
   sv: datafederation
   see: data virtualisation
+  broader: data integration
 
 data versioning:
   bg: версии на данни, история на версиите
@@ -3132,6 +3183,7 @@ DOI:
   sl: ?DOI
   sv: ?DOI
   see: persistent identifier
+  broader: persistent identifier
 
 data repository:
   bg: хранилище за научни данни, репозиторий
@@ -3186,6 +3238,7 @@ institutional repository:
   sl: institucionalni repozitorij
   sv: institutionellt arkiv
   see: data repository, scientific publication
+  broader: data repository
 
 data management plan:
   bg: план за управление на данните
@@ -3267,6 +3320,7 @@ data standard:
   sl: podatkovni standard
   sv: datastandard
   see: interoperability, data model, standard, semantic interoperability
+  broader: standard
 
 semantic interoperability:
   bg: семантична съвместимост
@@ -3294,6 +3348,7 @@ semantic interoperability:
   sl: semantična interoperabilnost
   sv: semantisk interoperabilitet
   see: data standard, interoperability
+  broader: interoperability
 
 data inventory:
   bg: опис на данните, инвентаризация на данни
@@ -3348,6 +3403,7 @@ data sharing agreement:
   sl: dogovor o souporabi podatkov, podatkovna pogodba
   sv: datadelningsavtal, dataavtal
   see: data sharing, data usage contract, contract
+  broader: data usage contract
 
 data ownership:
   bg: собственост върху данните
@@ -3429,6 +3485,7 @@ data literacy:
   sl: podatkovna pismenost
   sv: datakunnighet, datakompetens
   see: digital skills, data science
+  broader: digital skills
 
 virtual data room:
   bg: виртуална стая за данни
@@ -3564,6 +3621,7 @@ personal cloud:
   sl: osebni oblak
   sv: personligt moln
   see: personal data store, cloud drive
+  broader: cloud drive
 
 email archiving:
   bg: архивиране на имейли
@@ -3591,6 +3649,7 @@ email archiving:
   sl: arhiviranje e-pošte
   sv: e-postarkivering, e-postarkiv
   see: data archiving, email
+  broader: data archiving
 
 web archive:
   bg: уеб архив, архивиране на уебсайтове
@@ -3618,6 +3677,7 @@ web archive:
   sl: spletni arhiv, arhiviranje spleta
   sv: webbarkiv, webbarkivering
   see: digital preservation, website, archive
+  broader: archive
 
 digital safe:
   bg: цифров сейф, електронен сейф
@@ -3672,6 +3732,7 @@ immutable storage:
   sl: nespremenljiva shramba, WORM
   sv: oföränderlig lagring, WORM
   see: backup, ransomware, data archiving, immutable backup
+  broader: data storage
 
 immutable backup:
   bg: непроменимо резервно копие
@@ -3699,6 +3760,7 @@ immutable backup:
   sl: nespremenljiva varnostna kopija
   sv: oföränderlig säkerhetskopia
   see: immutable storage, backup, ransomware
+  broader: backup
 
 software-defined storage:
   bg: софтуерно дефинирано съхранение
@@ -3726,6 +3788,7 @@ software-defined storage:
   sl: programsko določena shramba
   sv: programvarudefinierad lagring
   see: data storage, object storage, block storage, Ceph, distributed file system
+  broader: data storage
 
 Ceph:
   bg: Ceph
@@ -3753,6 +3816,7 @@ Ceph:
   sl: Ceph
   sv: Ceph
   see: software-defined storage
+  broader: software-defined storage
 
 distributed file system:
   bg: разпределена файлова система
@@ -3780,6 +3844,7 @@ distributed file system:
   sl: porazdeljeni datotečni sistem
   sv: distribuerat filsystem
   see: software-defined storage, file system, Ceph
+  broader: file system
 
 sample data:
   bg: примерни данни
@@ -3915,6 +3980,7 @@ OAI-PMH:
   sl: OAI-PMH
   sv: OAI-PMH
   see: metadata harvesting
+  broader: metadata harvesting
 
 document destruction:
   bg: унищожаване на документи, нарязване на документи
@@ -4239,6 +4305,7 @@ data consulting:
   sl: podatkovno svetovanje
   sv: datarådgivning
   see: data science, IT consulting, data analyst, data engineering
+  broader: consulting
 
 data analyst:
   bg: анализатор на данни
@@ -4320,6 +4387,7 @@ spatial database:
   sl: prostorska podatkovna baza
   sv: rumslig databas, geodatabas
   see: database, geodata, PostGIS
+  broader: database
 
 PostGIS:
   bg: PostGIS
@@ -4347,6 +4415,7 @@ PostGIS:
   sl: PostGIS
   sv: PostGIS
   see: spatial database
+  broader: spatial database
 
 electronic document:
   bg: електронен документ, е-документ
@@ -4428,6 +4497,7 @@ backup software:
   sl: programska oprema za varnostno kopiranje
   sv: säkerhetskopieringsprogram, backupprogram
   see: backup, cloud backup, Veeam
+  broader: backup
 
 Veeam:
   bg: Veeam
@@ -4455,6 +4525,7 @@ Veeam:
   sl: Veeam
   sv: Veeam
   see: backup software
+  broader: backup software
 
 photo storage:
   bg: съхранение на снимки, снимки в облака
@@ -4482,6 +4553,7 @@ photo storage:
   sl: shranjevanje fotografij, fotografije v oblaku
   sv: bildlagring, fotolagring, spara bilder, spara foton
   see: object storage, photo, digital asset management, photo album
+  broader: data storage
 
 photo album:
   bg: онлайн фотоалбум, фотоалбум
@@ -4698,6 +4770,7 @@ data cooperative:
   sl: podatkovna zadruga
   sv: datakooperativ
   see: data sharing, data intermediary
+  broader: data intermediary
 
 data clean room:
   bg: data clean room
@@ -4725,6 +4798,7 @@ data clean room:
   sl: data clean room
   sv: data clean room
   see: privacy-enhancing technology, data sharing, research data, secure processing environment
+  broader: secure processing environment
 
 secure processing environment:
   bg: защитена среда за анализ на данни
@@ -4806,6 +4880,7 @@ dataset search:
   sl: iskanje podatkov
   sv: datasökning, hitta data
   see: data catalogue, search engine
+  broader: search engine
 
 analytical database:
   bg: аналитична база данни
@@ -4833,6 +4908,7 @@ analytical database:
   sl: analitična podatkovna baza
   sv: analysdatabas
   see: data warehouse, database, OLAP
+  broader: database
 
 OLAP:
   bg: OLAP
@@ -4860,6 +4936,7 @@ OLAP:
   sl: OLAP
   sv: OLAP
   see: analytical database
+  broader: analytical database
 
 data lab:
   bg: лаборатория за данни
@@ -4968,6 +5045,7 @@ e-discovery:
   sl: e-discovery
   sv: e-discovery
   see: document search
+  broader: document search
 
 mobile data collection:
   bg: мобилно събиране на данни
@@ -4995,6 +5073,7 @@ mobile data collection:
   sl: terensko zbiranje podatkov
   sv: fältdatainsamling, mobil datainsamling
   see: data collection, online form
+  broader: data collection
 
 data availability:
   bg: наличност на данни, достъпност на данните
@@ -5049,6 +5128,7 @@ phone backup:
   sl: varnostna kopija telefona, kopija telefona, backup telefona
   sv: säkerhetskopiera mobilen, mobilbackup, säkerhetskopiera telefon
   see: backup, smartphone
+  broader: backup
 
 database backup:
   bg: архивиране на база данни
@@ -5076,6 +5156,7 @@ database backup:
   sl: varnostna kopija podatkovne baze
   sv: databasbackup
   see: backup, database, server backup
+  broader: backup
 
 server backup:
   bg: архивиране на сървър
@@ -5103,6 +5184,7 @@ server backup:
   sl: varnostna kopija strežnika
   sv: serverbackup
   see: database backup, backup, server
+  broader: backup
 
 search index:
   bg: ?индексиране, индекс за търсене
@@ -5157,6 +5239,7 @@ Elasticsearch:
   sl: Elasticsearch
   sv: Elasticsearch
   see: search index
+  broader: search engine
 
 data mapping:
   bg: съпоставяне на данни, картографиране на полета
@@ -5265,6 +5348,7 @@ open science cloud:
   sl: evropski oblak odprte znanosti, EOSC
   sv: öppna forskningsmolnet, EOSC
   see: research data, research infrastructure, cloud computing, research cloud
+  broader: research cloud
 
 research cloud:
   bg: научен облак
@@ -5292,6 +5376,7 @@ research cloud:
   sl: raziskovalni oblak
   sv: forskningsmoln
   see: open science cloud, cloud computing
+  broader: cloud computing
 
 data journalism:
   bg: журналистика на данни
@@ -5319,6 +5404,7 @@ data journalism:
   sl: podatkovno novinarstvo
   sv: datajournalistik
   see: open data, visualisation, news
+  broader: journalism
 
 video storage:
   bg: съхранение на видео, видеа в облака
@@ -5346,6 +5432,7 @@ video storage:
   sl: shranjevanje videoposnetkov, videi v oblaku
   sv: videolagring
   see: object storage, video streaming, video, video archive
+  broader: data storage
 
 video archive:
   bg: видеоархив
@@ -5373,3 +5460,4 @@ video archive:
   sl: videoarhiv
   sv: videoarkiv
   see: video storage, archive
+  broader: archive

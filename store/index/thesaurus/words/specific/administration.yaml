@@ -50,6 +50,7 @@ municipal staff:
   nl: gemeentepersoneel
   pl: pracownicy urzędu, pracownicy samorządowi
   see: staff
+  broader: staff
 
 absenteeism:
   de: Fehlzeiten, Abwesenheitsquote, Fehltage
@@ -70,6 +71,7 @@ sick days:
   nl: ziektedagen
   pl: dni chorobowe
   see: absenteeism
+  broader: absenteeism
 
 parking fine:
   bg: фиш за паркиране
@@ -96,6 +98,7 @@ parking fine:
   sl: kazen za parkiranje
   sv: parkeringsbot, p-bot
   see: traffic fine, illegal parking, traffic offence
+  broader: traffic fine
 
 highway code violation:
   de: Verstoß gegen die Straßenverkehrsordnung
@@ -103,6 +106,7 @@ highway code violation:
   fr: infraction au code de la route
   it: violazioni codice della strada, infrazioni codice della strada, violazioni CdS
   see: traffic fine
+  broader: traffic offence
 
 security camera:
   de: Überwachungskamera, Videoüberwachung
@@ -113,6 +117,7 @@ security camera:
   nl: bewakingscamera, cameratoezicht
   pl: monitoring wizyjny, monitoring miejski
   see: police
+  broader: video surveillance
 
 regional election:
   de: Landtagswahl, Regionalwahl
@@ -123,6 +128,7 @@ regional election:
   nl: Vlaamse verkiezingen, provinciale verkiezingen, Provinciale Statenverkiezingen
   pl: wybory do sejmiku, wybory regionalne
   see: election
+  broader: election
 
 European election:
   da: EU-valg
@@ -135,6 +141,7 @@ European election:
   pl: wybory europejskie, eurowybory, wybory do parlamentu europejskiego
   sv: EU-val
   see: election
+  broader: election
 
 election candidate:
   de: Wahlkandidat, Wahlbewerber
@@ -192,6 +199,7 @@ council minutes:
   nl: notulen gemeenteraad
   pl: protokół z sesji
   see: council meeting
+  broader: minutes of meeting
 
 administrative procedure:
   cs: správní řízení
@@ -246,6 +254,7 @@ mayoral order:
   nl: burgemeestersbesluit
   pl: zarządzenia, zarządzenia burmistrza, zarządzenia prezydenta
   see: administrative act
+  broader: administrative act
 
 official notice board:
   de: amtliche Bekanntmachung, Amtstafel
@@ -288,6 +297,7 @@ personnel costs:
   nl: personeelskosten, personeelsuitgaven
   pl: koszty osobowe, wydatki na wynagrodzenia
   see: labour costs, staff
+  broader: labour costs
 
 senior official:
   de: Führungskräfte, Amtsleiter
@@ -298,6 +308,7 @@ senior official:
   nl: leidinggevenden, topambtenaren
   pl: kadra kierownicza, dyrektorów
   see: civil servant
+  broader: civil servant
 
 administrative staff:
   de: Verwaltungspersonal, Verwaltungsmitarbeiter
@@ -308,6 +319,7 @@ administrative staff:
   nl: administratief personeel
   pl: pracownicy administracyjni, pracownicy administracji
   see: staff
+  broader: staff
 
 staff training:
   de: Mitarbeiterschulung
@@ -318,6 +330,7 @@ staff training:
   nl: personeelsopleiding
   pl: szkolenia pracowników
   see: course, staff
+  broader: course
 
 official travel:
   de: Dienstreise
@@ -348,6 +361,7 @@ official car:
   nl: dienstwagen, dienstvoertuig
   pl: samochód służbowy
   see: fleet management
+  broader: car
 
 declaration of assets:
   de: Vermögenserklärung, Vermögen Politiker
@@ -398,6 +412,7 @@ website visits:
   sk: návštevnosť webu
   sl: obiskanost spletne strani
   see: web analytics, visitor numbers, page views
+  broader: web analytics
 
 page views:
   da: sidevisninger
@@ -411,6 +426,7 @@ page views:
   pl: odsłony strony
   sv: sidvisningar
   see: website visits, web analytics
+  broader: web analytics
 
 satisfaction:
   de: Zufriedenheit
@@ -431,6 +447,7 @@ citizen satisfaction:
   nl: burgertevredenheid
   pl: zadowolenie mieszkańców
   see: satisfaction
+  broader: satisfaction
 
 municipal police:
   de: Ordnungsamt, Stadtpolizei, Gemeindepolizei
@@ -443,6 +460,7 @@ municipal police:
   pt: polícia municipal
   ro: poliția locală
   see: police
+  broader: police
 
 administrative court:
   de: Verwaltungsgericht
@@ -454,6 +472,7 @@ administrative court:
   nl: bestuursrechter
   pl: sąd administracyjny
   see: court
+  broader: court
 
 life-saving equipment:
   de: Rettungsmittel
@@ -486,6 +505,7 @@ lifebuoy:
   sl: rešilni obroč
   sv: livboj
   see: life-saving equipment, lifeguard
+  broader: life-saving equipment
 
 Seveso site:
   de: Störfallbetrieb, Seveso, Seveso-Betrieb

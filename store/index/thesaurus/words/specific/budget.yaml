@@ -29,6 +29,7 @@ municipal spending:
   nl: gemeentelijke uitgaven
   pl: wydatki gminy, wydatki miasta
   see: expenditure
+  broader: public spending
 
 municipal property:
   de: Liegenschaften, städtisches Eigentum, städtische Immobilien, Gemeindeeigentum, Gemeindevermögen, Immobilienbesitz, kommunale Immobilien
@@ -39,6 +40,7 @@ municipal property:
   nl: stadseigendom, gemeentelijk vastgoed, stadspatrimonium, gemeentelijk eigendom, gemeentelijke eigendommen
   pl: mienie komunalne, nieruchomości gminne, majątek gminy, majątek miasta, nieruchomości miejskie
   see: real estate, public building, municipal buildings, municipal land
+  broader: public property
 
 municipal buildings:
   de: städtische Gebäude
@@ -49,6 +51,7 @@ municipal buildings:
   nl: stadsgebouwen
   pl: budynki gminne
   see: municipal property
+  broader: municipal property
 
 municipal land:
   de: städtische Grundstücke
@@ -59,6 +62,7 @@ municipal land:
   nl: gemeentegrond
   pl: grunty gminne
   see: municipal property
+  broader: municipal property
 
 local charges:
   de: kommunale Gebühren
@@ -69,6 +73,7 @@ local charges:
   nl: gemeentelijke retributies
   pl: opłaty lokalne
   see: local tax
+  broader: fee
 
 final accounts:
   de: Haushaltsrechnung, Rechnungsabschluss, Jahresrechnung
@@ -124,6 +129,7 @@ recovery and resilience plan:
   ro: PNRR
   sk: plán obnovy
   see: EU funds, NextGenerationEU
+  broader: EU funds
 
 NextGenerationEU:
   de: Wiederaufbaufonds, NextGenerationEU
@@ -134,6 +140,7 @@ NextGenerationEU:
   nl: NextGenerationEU
   pl: NextGenerationEU
   see: recovery and resilience plan
+  broader: EU funds
 
 European Social Fund:
   da: Socialfonden
@@ -147,6 +154,7 @@ European Social Fund:
   pt: fundo social europeu, FSE
   sv: ESF
   see: EU funds
+  broader: EU funds
 
 minor contract:
   de: Kleinaufträge
@@ -157,6 +165,7 @@ minor contract:
   nl: opdracht van beperkte waarde
   pl: zamówienia podprogowe
   see: contract award, direct award
+  broader: contract award
 
 direct award:
   de: Direktvergabe, freihändige Vergabe
@@ -170,6 +179,7 @@ direct award:
   pt: ajuste direto
   ro: achiziție directă
   see: minor contract, contract award
+  broader: contract award
 
 public works:
   de: öffentliche Bauvorhaben, öffentliche Bauarbeiten
@@ -192,6 +202,7 @@ public investment:
   nl: overheidsinvesteringen
   pl: inwestycje publiczne, inwestycje miejskie
   see: public works
+  broader: public spending
 
 property auction:
   de: Immobilienversteigerung
@@ -202,6 +213,7 @@ property auction:
   nl: openbare verkoop
   pl: licytacja nieruchomości, przetargi na nieruchomości
   see: auction, municipal property, foreclosure, land sale, sale of public property
+  broader: auction
 
 sale of public property:
   de: Verkauf städtischer Immobilien
@@ -222,6 +234,7 @@ price list:
   nl: prijslijst
   pl: cennik
   see: price, construction price list
+  broader: price
 
 construction price list:
   de: Baupreisliste
@@ -231,6 +244,7 @@ construction price list:
   it: prezzario, prezziario
   pl: cennik robót budowlanych
   see: price list
+  broader: price list
 
 wholesale price:
   de: Großhandelspreis
@@ -241,3 +255,4 @@ wholesale price:
   nl: groothandelsprijs
   pl: ceny hurtowe
   see: price, wholesale
+  broader: price

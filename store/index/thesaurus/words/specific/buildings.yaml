@@ -95,6 +95,7 @@ terraced house:
   nl: rijtjeshuis, rijwoning, tussenwoning
   pl: dom szeregowy
   see: house
+  broader: house
 
 apartment building:
   de: Mehrfamilienhaus, Wohnblock, Mehrfamilienhäuser
@@ -109,6 +110,7 @@ apartment building:
   pl: budynek wielorodzinny
   ro: bloc de apartamente
   see: homeowners association, building
+  broader: building
 
 housing estate:
   bg: жилищен комплекс
@@ -203,6 +205,7 @@ densification:
   pl: dogęszczanie zabudowy
   sv: förtätning
   see: urban regeneration
+  broader: urban development
 
 scaffolding:
   de: Baugerüst, Gerüste
@@ -224,6 +227,7 @@ tower crane:
   it: gru a torre
   nl: bouwkraan, torenkraan
   pl: żuraw wieżowy
+  broader: crane
 
 ground lease:
   de: Erbbaurecht, Erbpacht
@@ -251,6 +255,7 @@ green belt:
   it: cintura verde
   nl: groene gordel
   pl: zielony pierścień
+  broader: green space
 
 office building:
   de: Bürogebäude
@@ -261,6 +266,7 @@ office building:
   nl: kantoorgebouw
   pl: biurowiec
   see: office space
+  broader: building
 
 office space:
   de: Bürofläche
@@ -280,6 +286,7 @@ barracks:
   it: caserma militare
   nl: legerkazerne
   pl: koszary
+  broader: military area
 
 military area:
   de: Militärgelände
@@ -300,6 +307,7 @@ military training area:
   nl: militair oefenterrein
   pl: poligon wojskowy
   see: military area
+  broader: military area
 
 bell tower:
   de: Glockenturm, Kirchturm
@@ -343,6 +351,7 @@ bricks:
   sk: tehla
   sl: opeka
   see: building material
+  broader: building material
 
 housing stock:
   de: Wohnungsbestand
@@ -353,6 +362,7 @@ housing stock:
   nl: woningvoorraad
   pl: zasoby mieszkaniowe
   see: housing
+  broader: housing
 
 housing shortage:
   da: boligmangel
@@ -385,6 +395,7 @@ shared flat:
   it: appartamento condiviso
   nl: woningdelen
   pl: mieszkanie współdzielone
+  broader: housing
 
 cohousing:
   de: gemeinschaftliches Wohnen
@@ -394,6 +405,7 @@ cohousing:
   it: cohousing
   nl: cohousing, woongroep
   pl: cohousing
+  broader: housing
 
 squatting:
   de: Hausbesetzung
@@ -421,6 +433,7 @@ half-timbered house:
   it: casa a graticcio
   nl: vakwerkhuis
   pl: dom szachulcowy, mur pruski
+  broader: house
 
 green wall:
   bg: зелена фасада
@@ -433,6 +446,7 @@ green wall:
   pl: zielona ściana
   pt: jardim vertical
   see: green roof
+  broader: green infrastructure
 
 double glazing:
   de: Doppelverglasung, Isolierglas
@@ -472,6 +486,7 @@ occupancy permit:
   nl: gebruiksvergunning
   pl: pozwolenie na użytkowanie
   pt: licença de habitação
+  broader: permit
 
 building collapse:
   de: Gebäudeeinsturz
@@ -490,6 +505,7 @@ Roman aqueduct:
   it: acquedotto romano
   nl: aquaduct
   pl: akwedukt
+  broader: monument
 
 city gate:
   de: Stadttor
@@ -499,3 +515,4 @@ city gate:
   it: porta urbica
   nl: stadspoort
   pl: brama miejska
+  broader: monument

@@ -9,6 +9,7 @@ cathedral:
   it: cattedrale, duomo
   nl: kathedraal
   pl: kościół katedralny, ?katedra
+  broader: church
 
 basilica:
   de: Basilika
@@ -18,6 +19,7 @@ basilica:
   it: chiesa basilicale
   nl: basiliek
   pl: bazylika
+  broader: church
 
 diocese:
   de: Bistum, Diözese
@@ -38,6 +40,7 @@ priest:
   pl: ksiądz, księża
   ro: preot
   see: clergy, religion
+  broader: clergy
 
 clergy:
   de: Klerus
@@ -77,6 +80,7 @@ Islam:
   nl: islam
   pl: islam
   see: Muslim
+  broader: religion
 
 Jewish:
   de: jüdisch, Juden
@@ -97,6 +101,7 @@ Judaism:
   nl: jodendom
   pl: judaizm
   see: Jewish
+  broader: religion
 
 Buddhism:
   de: Buddhismus
@@ -106,6 +111,7 @@ Buddhism:
   it: buddismo
   nl: boeddhisme
   pl: buddyzm
+  broader: religion
 
 religious affiliation:
   de: Religionszugehörigkeit, Konfession
@@ -168,6 +174,7 @@ Christmas:
   pl: Boże Narodzenie
   sv: jul
   see: public holiday
+  broader: public holiday
 
 Easter:
   da: påske
@@ -185,6 +192,7 @@ Easter:
   pl: Wielkanoc
   sv: påsk
   see: public holiday
+  broader: public holiday
 
 New Year's Eve:
   de: Silvester
@@ -203,6 +211,7 @@ Holocaust:
   it: Olocausto, Shoah
   nl: Holocaust
   pl: Holokaust
+  broader: history
 
 First World War:
   de: Erster Weltkrieg
@@ -212,6 +221,7 @@ First World War:
   it: prima guerra mondiale
   nl: Eerste Wereldoorlog
   pl: pierwsza wojna światowa
+  broader: war
 
 Second World War:
   de: Zweiter Weltkrieg
@@ -221,6 +231,7 @@ Second World War:
   it: seconda guerra mondiale
   nl: Tweede Wereldoorlog
   pl: druga wojna światowa
+  broader: war
 
 Middle Ages:
   de: Mittelalter, mittelalterlich
@@ -230,6 +241,7 @@ Middle Ages:
   it: medievale
   nl: middeleeuwen, middeleeuws
   pl: średniowiecze, średniowieczny
+  broader: history
 
 prehistory:
   de: Urgeschichte, prähistorisch
@@ -239,6 +251,7 @@ prehistory:
   it: preistoria
   nl: prehistorie
   pl: prehistoria
+  broader: history
 
 baroque:
   de: Barock
@@ -266,6 +279,7 @@ war grave:
   it: cimitero di guerra
   nl: oorlogsgraven
   pl: groby wojenne, cmentarz wojenny
+  broader: cemetery
 
 industrial heritage:
   de: Industriekultur, Industriedenkmal
@@ -275,6 +289,7 @@ industrial heritage:
   it: archeologia industriale
   nl: industrieel erfgoed
   pl: zabytki techniki
+  broader: cultural heritage
 
 manuscript:
   de: Manuskript
@@ -327,6 +342,7 @@ comic book:
   it: fumetto
   nl: stripverhaal
   pl: komiks
+  broader: book
 
 children's book:
   de: Kinderbuch
@@ -336,6 +352,7 @@ children's book:
   it: libri per bambini
   nl: kinderboek
   pl: książki dla dzieci
+  broader: book
 
 mobile library:
   de: Bücherbus, Fahrbibliothek
@@ -345,6 +362,7 @@ mobile library:
   it: bibliobus
   nl: bibliobus
   pl: bibliobus
+  broader: library
 
 book fair:
   de: Buchmesse
@@ -354,6 +372,7 @@ book fair:
   it: fiera del libro
   nl: boekenbeurs
   pl: targi książki
+  broader: trade fair
 
 biography:
   de: Biografie, Biographie
@@ -363,6 +382,7 @@ biography:
   it: biografia
   nl: biografie
   pl: biografia
+  broader: book
 
 choir:
   da: kor
@@ -403,6 +423,7 @@ brass band:
   nl: fanfare
   pl: orkiestra dęta
   see: music
+  broader: music
 
 music composer:
   de: Komponist
@@ -430,6 +451,7 @@ jazz:
   it: jazz
   nl: jazz
   pl: jazz
+  broader: music
 
 puppet theatre:
   de: Puppentheater
@@ -439,6 +461,7 @@ puppet theatre:
   it: teatro dei burattini
   nl: poppentheater
   pl: teatr lalek
+  broader: theatre
 
 busker:
   de: Straßenkünstler
@@ -459,6 +482,7 @@ street musician:
   nl: straatmuzikant
   pl: muzyk uliczny
   see: busker
+  broader: busker
 
 film festival:
   de: Filmfestival
@@ -468,6 +492,7 @@ film festival:
   it: festival del cinema
   nl: filmfestival
   pl: festiwal filmowy
+  broader: festival
 
 documentary film:
   de: Dokumentarfilm
@@ -477,6 +502,7 @@ documentary film:
   it: film documentario
   nl: documentairefilm
   pl: film dokumentalny
+  broader: film
 
 open-air cinema:
   de: Freiluftkino
@@ -486,6 +512,7 @@ open-air cinema:
   it: cinema all'aperto
   nl: openluchtbioscoop
   pl: kino plenerowe
+  broader: cinema
 
 open-air museum:
   de: Freilichtmuseum
@@ -495,6 +522,7 @@ open-air museum:
   it: museo all'aperto
   nl: openluchtmuseum
   pl: skansen
+  broader: museum
 
 planetarium:
   bg: планетариум
@@ -536,6 +564,7 @@ Protestant church:
   it: chiesa evangelica
   nl: protestantse kerk
   pl: ewangelicki
+  broader: church
 
 Orthodox church:
   de: orthodoxe Kirche
@@ -545,6 +574,7 @@ Orthodox church:
   it: chiesa ortodossa
   nl: orthodoxe kerk
   pl: cerkiew, prawosławny, cerkwie
+  broader: church
 
 leaving the church:
   de: Kirchenaustritt
@@ -563,6 +593,7 @@ pipe organ:
   it: organo a canne
   nl: kerkorgel
   pl: organy piszczałkowe
+  broader: musical instrument
 
 stained glass:
   de: Glasmalerei
@@ -572,6 +603,7 @@ stained glass:
   it: vetrata artistica
   nl: glas in lood
   pl: witraż
+  broader: art
 
 amphitheatre:
   de: Amphitheater
@@ -591,6 +623,7 @@ megalith:
   nl: megaliet
   pl: megalit
   see: dolmen
+  broader: monument
 
 dolmen:
   de: Hünengrab, Dolmen
@@ -601,6 +634,7 @@ dolmen:
   nl: hunebed
   pl: dolmen
   see: megalith
+  broader: megalith
 
 concentration camp:
   de: Konzentrationslager
@@ -619,6 +653,7 @@ civil war:
   it: guerra civile
   nl: burgeroorlog
   pl: wojna domowa
+  broader: war
 
 contemporary art:
   de: zeitgenössische Kunst
@@ -628,6 +663,7 @@ contemporary art:
   it: arte contemporanea
   nl: hedendaagse kunst
   pl: sztuka współczesna
+  broader: art
 
 classical music:
   de: klassische Musik
@@ -637,6 +673,7 @@ classical music:
   it: musica classica
   nl: klassieke muziek
   pl: muzyka klasyczna
+  broader: music
 
 artist's studio:
   de: Künstleratelier
@@ -684,6 +721,7 @@ fairy tale:
   it: fiaba
   nl: sprookje
   pl: baśń, baśnie
+  broader: literature
 
 short film:
   de: Kurzfilm
@@ -693,6 +731,7 @@ short film:
   it: cortometraggio
   nl: kortfilm
   pl: film krótkometrażowy
+  broader: film
 
 patron saint festival:
   de: Patronatsfest, Kirchweih
@@ -702,3 +741,4 @@ patron saint festival:
   it: festa patronale
   nl: patroonsfeest
   pl: odpust parafialny
+  broader: festival

@@ -11,6 +11,7 @@ heart failure:
   pl: niewydolność serca
   sv: hjärtsvikt
   see: cardiovascular disease
+  broader: cardiovascular disease
 
 cardiac arrest:
   da: hjertestop
@@ -21,6 +22,7 @@ cardiac arrest:
   it: arresto cardiaco
   nl: hartstilstand
   pl: zatrzymanie krążenia
+  broader: cardiovascular disease
 
 lung cancer:
   de: Lungenkrebs
@@ -30,6 +32,7 @@ lung cancer:
   it: tumore del polmone
   nl: longkanker
   pl: rak płuca, rak płuc
+  broader: cancer
 
 bowel cancer:
   de: Darmkrebs
@@ -39,6 +42,7 @@ bowel cancer:
   it: tumore del colon
   nl: darmkanker
   pl: rak jelita grubego
+  broader: cancer
 
 prostate cancer:
   de: Prostatakrebs
@@ -48,6 +52,7 @@ prostate cancer:
   it: tumore della prostata
   nl: prostaatkanker
   pl: rak prostaty
+  broader: cancer
 
 cervical cancer:
   de: Gebärmutterhalskrebs
@@ -57,6 +62,7 @@ cervical cancer:
   it: tumore della cervice
   nl: baarmoederhalskanker
   pl: rak szyjki macicy
+  broader: cancer
 
 leukaemia:
   de: Leukämie
@@ -69,6 +75,7 @@ leukaemia:
   pt: leucemia
   ro: leucemie
   see: cancer
+  broader: cancer
 
 pneumonia:
   da: lungebetændelse
@@ -88,6 +95,7 @@ pneumonia:
   pl: zapalenie płuc
   sv: lunginflammation
   see: respiratory disease
+  broader: respiratory disease
 
 bronchitis:
   de: Bronchitis
@@ -101,6 +109,7 @@ bronchitis:
   pt: bronquite
   ro: bronșită
   see: respiratory disease
+  broader: respiratory disease
 
 chickenpox:
   de: Windpocken
@@ -110,6 +119,7 @@ chickenpox:
   it: varicella
   nl: waterpokken
   pl: ospa wietrzna
+  broader: infectious disease
 
 whooping cough:
   de: Keuchhusten
@@ -119,6 +129,7 @@ whooping cough:
   it: pertosse
   nl: kinkhoest
   pl: krztusiec
+  broader: infectious disease
 
 mumps:
   de: Mumps
@@ -128,6 +139,7 @@ mumps:
   it: parotite
   nl: bofvirus
   pl: zapalenie przyusznic
+  broader: infectious disease
 
 meningitis:
   de: Hirnhautentzündung, Meningitis
@@ -137,6 +149,7 @@ meningitis:
   it: meningite
   nl: hersenvliesontsteking
   pl: zapalenie opon mózgowych
+  broader: infectious disease
 
 polio:
   de: Kinderlähmung
@@ -146,6 +159,7 @@ polio:
   it: poliomielite
   nl: kinderverlamming
   pl: poliomyelitis
+  broader: infectious disease
 
 tetanus:
   de: Tetanus
@@ -155,6 +169,7 @@ tetanus:
   it: tetano
   nl: tetanus
   pl: tężec
+  broader: infectious disease
 
 malaria:
   de: Malaria
@@ -164,6 +179,7 @@ malaria:
   it: malaria
   nl: malaria
   pl: malaria
+  broader: infectious disease
 
 cholera:
   de: Cholera
@@ -171,6 +187,7 @@ cholera:
   fr: choléra
   nl: cholera
   pl: cholera
+  broader: infectious disease
 
 rabies:
   bg: бяс
@@ -187,6 +204,7 @@ rabies:
   sk: besnota
   sl: steklina
   see: animal disease
+  broader: animal disease
 
 salmonella:
   bg: салмонела
@@ -206,6 +224,7 @@ salmonella:
   sl: salmonela
   sv: salmonella
   see: food safety
+  broader: bacteria
 
 legionella:
   de: Legionellen
@@ -218,6 +237,7 @@ legionella:
   pt: legionela
   ro: legionella
   see: bacteria
+  broader: bacteria
 
 mpox:
   de: Affenpocken
@@ -227,6 +247,7 @@ mpox:
   it: vaiolo delle scimmie
   nl: apenpokken
   pl: ospa małpia
+  broader: infectious disease
 
 syphilis:
   de: Syphilis
@@ -236,6 +257,7 @@ syphilis:
   it: sifilide
   nl: syfilis
   pl: syfilis
+  broader: sexually transmitted infection
 
 diarrhoea:
   de: Durchfall
@@ -245,6 +267,7 @@ diarrhoea:
   it: diarrea
   nl: diarree
   pl: biegunka
+  broader: symptom
 
 sepsis:
   de: Sepsis, Blutvergiftung
@@ -254,6 +277,7 @@ sepsis:
   it: sepsi
   nl: sepsis
   pl: sepsa
+  broader: disease
 
 multiple sclerosis:
   de: Multiple Sklerose
@@ -266,6 +290,7 @@ multiple sclerosis:
   pt: esclerose múltipla
   ro: scleroză multiplă
   see: neurology
+  broader: chronic disease
 
 schizophrenia:
   de: Schizophrenie
@@ -275,6 +300,7 @@ schizophrenia:
   it: schizofrenia
   nl: schizofrenie
   pl: schizofrenia
+  broader: mental illness
 
 eating disorder:
   de: Essstörung
@@ -285,6 +311,7 @@ eating disorder:
   nl: eetstoornis
   pl: zaburzenia odżywiania
   see: anorexia
+  broader: mental illness
 
 anorexia:
   de: Magersucht
@@ -295,6 +322,7 @@ anorexia:
   nl: anorexia
   pl: anoreksja
   see: eating disorder
+  broader: eating disorder
 
 osteoporosis:
   de: Osteoporose
@@ -305,6 +333,7 @@ osteoporosis:
   it: osteoporosi
   nl: osteoporose
   pl: osteoporoza
+  broader: chronic disease
 
 bone fracture:
   cs: zlomenina
@@ -329,6 +358,7 @@ bone fracture:
   sl: zlom kosti
   sv: benbrott
   see: orthopaedics
+  broader: injury
 
 coeliac disease:
   de: Zöliakie
@@ -339,6 +369,7 @@ coeliac disease:
   nl: coeliakie
   pl: celiakia
   see: gluten-free
+  broader: chronic disease
 
 thyroid:
   de: Schilddrüse
@@ -385,6 +416,7 @@ overdose:
   nl: overdosis
   pl: przedawkowanie
   see: drug deaths
+  broader: poisoning
 
 drug deaths:
   de: Drogentote
@@ -421,6 +453,7 @@ caesarean:
   ro: cezariană
   sv: kejsarsnitt
   see: childbirth
+  broader: childbirth
 
 miscarriage:
   de: Fehlgeburt
@@ -496,6 +529,7 @@ antigen test:
   nl: antigeentest
   pl: test antygenowy
   see: rapid test
+  broader: rapid test
 
 vaccination centre:
   de: Impfzentrum, Impfzentren
@@ -525,6 +559,7 @@ morbidity:
   it: morbosità
   nl: morbiditeit
   pl: zachorowalność, zachorowania, zachorowań
+  broader: disease frequency
 
 hospital discharge:
   de: Krankenhausentlassung
@@ -565,6 +600,7 @@ generic drug:
   it: farmaco generico
   nl: generiek geneesmiddel
   pl: leki generyczne
+  broader: medicine
 
 urology:
   de: Urologie, Urologe
@@ -592,6 +628,7 @@ podiatrist:
   it: podologo
   nl: podoloog
   pl: podolog
+  broader: health professional
 
 occupational therapy:
   de: Ergotherapie
@@ -601,6 +638,7 @@ occupational therapy:
   it: terapia occupazionale
   nl: ergotherapie
   pl: terapia zajęciowa
+  broader: therapy
 
 dietitian:
   bg: диетолог
@@ -628,6 +666,7 @@ dietitian:
   sl: dietetik
   sv: dietist
   see: nutrition
+  broader: health professional
 
 autopsy:
   de: Obduktion, Autopsie
@@ -657,6 +696,7 @@ pacemaker:
   it: pacemaker
   nl: pacemaker
   pl: rozrusznik serca
+  broader: medical device
 
 school health:
   de: Schulgesundheit
@@ -667,6 +707,7 @@ school health:
   nl: schoolgezondheidszorg
   pl: medycyna szkolna
   see: school doctor
+  broader: child health
 
 school doctor:
   de: Schularzt
@@ -677,6 +718,7 @@ school doctor:
   nl: schoolarts
   pl: lekarz szkolny
   see: school health
+  broader: doctor
 
 anaemia:
   de: Anämie, Blutarmut
@@ -686,6 +728,7 @@ anaemia:
   it: anemia
   nl: bloedarmoede
   pl: niedokrwistość
+  broader: disease
 
 thrombosis:
   de: Thrombose
@@ -695,6 +738,7 @@ thrombosis:
   it: trombosi
   nl: trombose
   pl: zakrzepica
+  broader: cardiovascular disease
 
 cirrhosis:
   de: Leberzirrhose
@@ -704,6 +748,7 @@ cirrhosis:
   it: cirrosi
   nl: levercirrose
   pl: marskość wątroby
+  broader: disease
 
 glaucoma:
   de: Glaukom
@@ -713,6 +758,7 @@ glaucoma:
   it: glaucoma
   nl: glaucoom
   pl: jaskra
+  broader: disease
 
 cystic fibrosis:
   de: Mukoviszidose
@@ -722,6 +768,7 @@ cystic fibrosis:
   it: fibrosi cistica
   nl: taaislijmziekte
   pl: mukowiscydoza
+  broader: rare disease
 
 trisomy 21:
   de: Down-Syndrom
@@ -749,6 +796,7 @@ diphtheria:
   it: difterite
   nl: difterie
   pl: błonica
+  broader: infectious disease
 
 scarlet fever:
   de: Scharlach
@@ -758,6 +806,7 @@ scarlet fever:
   it: scarlattina
   nl: roodvonk
   pl: szkarlatyna
+  broader: infectious disease
 
 scabies:
   de: Skabies
@@ -767,6 +816,7 @@ scabies:
   it: scabbia
   nl: schurft
   pl: świerzb
+  broader: infectious disease
 
 head lice:
   de: Kopfläuse
@@ -787,6 +837,7 @@ dengue:
   pl: gorączka denga
   pt: dengue
   see: mosquito
+  broader: infectious disease
 
 gonorrhoea:
   de: Gonorrhö
@@ -796,6 +847,7 @@ gonorrhoea:
   it: gonorrea
   nl: gonorroe
   pl: rzeżączka
+  broader: sexually transmitted infection
 
 gastroenteritis:
   de: Gastroenteritis
@@ -805,6 +857,7 @@ gastroenteritis:
   it: gastroenterite
   nl: buikgriep
   pl: nieżyt żołądkowo-jelitowy
+  broader: infectious disease
 
 stomach cancer:
   de: Magenkrebs
@@ -814,6 +867,7 @@ stomach cancer:
   it: tumore dello stomaco
   nl: maagkanker
   pl: rak żołądka
+  broader: cancer
 
 menopause:
   de: Wechseljahre
@@ -833,6 +887,7 @@ IVF:
   nl: ivf
   pl: zapłodnienie in vitro
   see: assisted reproduction, reproductive health
+  broader: assisted reproduction
 
 euthanasia:
   de: Sterbehilfe
@@ -868,6 +923,7 @@ hip replacement:
   it: protesi d'anca
   nl: heupprothese
   pl: endoproteza biodra
+  broader: surgery
 
 bone marrow:
   cs: kostní dřeň
@@ -899,6 +955,7 @@ cocaine:
   it: cocaina
   nl: cocaïne
   pl: kokaina
+  broader: illegal drugs
 
 e-cigarette:
   da: vape
@@ -925,6 +982,7 @@ gambling addiction:
   nl: gokverslaving
   pl: uzależnienie od hazardu
   see: addiction
+  broader: addiction
 
 condom:
   da: kondom
@@ -939,6 +997,7 @@ condom:
   pl: prezerwatywa
   sv: kondom
   see: reproductive health
+  broader: contraception
 
 day hospital:
   de: Tagesklinik
@@ -948,6 +1007,7 @@ day hospital:
   it: day hospital
   nl: dagziekenhuis
   pl: oddział dzienny
+  broader: hospital
 
 private hospital:
   de: Privatklinik
@@ -958,6 +1018,7 @@ private hospital:
   nl: privékliniek
   pl: szpital prywatny, prywatne kliniki, prywatne szpitale
   see: hospital
+  broader: hospital
 
 health card:
   da: sygesikringskort, gult kort, sygesikringsbevis
@@ -1008,6 +1069,7 @@ air ambulance:
   it: elisoccorso
   nl: traumahelikopter
   pl: pogotowie lotnicze
+  broader: emergency medical service
 
 patient transport:
   de: Krankentransport

@@ -19,6 +19,7 @@ craft business:
   nl: ambachtsman, ambacht
   pl: rzemieślnik, rzemieślnicy, rzemiosło, zakłady rzemieślnicze, firmy rzemieślnicze
   see: craftsman, handicrafts
+  broader: company
 
 handicrafts:
   de: Kunsthandwerk
@@ -62,6 +63,7 @@ women-owned business:
   nl: vrouwelijke ondernemers
   pl: firmy kobiet, przedsiębiorczość kobiet
   see: entrepreneur
+  broader: company
 
 young entrepreneurs:
   de: Jungunternehmer, junge Unternehmer
@@ -72,6 +74,7 @@ young entrepreneurs:
   nl: jonge ondernemers
   pl: młodzi przedsiębiorcy
   see: startup
+  broader: entrepreneur
 
 merchant:
   bg: търговец, търговци
@@ -102,6 +105,7 @@ street vendor:
   nl: straathandel, venters, ambulante handel
   pl: handel obwoźny, handel uliczny
   see: street market
+  broader: merchant
 
 business centre:
   de: Gewerbezentrum, Gewerbehof
@@ -156,6 +160,7 @@ disability pension:
   sk: invalidný dôchodok
   sl: invalidska pokojnina
   see: pension, disability, pensioner
+  broader: pension
 
 newsstand:
   de: Zeitungskiosk
@@ -166,6 +171,7 @@ newsstand:
   nl: krantenwinkel, dagbladhandel
   pl: kiosk z prasą, kioski z gazetami
   see: kiosk
+  broader: kiosk
 
 tobacconist:
   de: Tabakladen, ?Trafik
@@ -178,6 +184,7 @@ tobacconist:
   pt: tabacaria, tabacarias
   ro: tutungerie
   see: kiosk
+  broader: shop
 
 laundry:
   bg: пералня
@@ -203,6 +210,7 @@ launderette:
   nl: wasserette, wassalon
   pl: pralnia samoobsługowa
   see: laundry
+  broader: laundry
 
 fishmonger:
   de: Fischgeschäft
@@ -214,6 +222,7 @@ fishmonger:
   nl: viswinkel
   pl: sklep rybny
   see: fish
+  broader: shop
 
 flea market:
   bg: битпазар
@@ -236,6 +245,7 @@ flea market:
   sl: bolšji sejem, bolšjak
   sv: loppis, loppmarknad, loppmarknader
   see: second-hand goods, market, street market
+  broader: market
 
 Christmas market:
   da: julemarked
@@ -251,6 +261,7 @@ Christmas market:
   ro: târg de Crăciun
   sv: julmarknad
   see: market, street market
+  broader: market
 
 pavement café:
   de: Außengastronomie, Schanigarten, Schanigärten, Freisitze, Straßencafés, Straßencafé
@@ -262,6 +273,7 @@ pavement café:
   pl: ogródek gastronomiczny, ogródki gastronomiczne, ogródki letnie
   sv: uteservering
   see: restaurant, beer garden
+  broader: restaurant
 
 slaughterhouse:
   bg: кланица
@@ -314,6 +326,7 @@ vineyard:
   sl: vinograd
   sv: vingård
   see: wine
+  broader: agricultural land
 
 orchard:
   bg: овощни градини
@@ -335,6 +348,7 @@ orchard:
   sk: ovocné sady
   sl: sadovnjak
   see: fruit
+  broader: agricultural land
 
 local produce:
   cs: regionální potraviny, regionální produkt
@@ -359,6 +373,7 @@ local produce:
   sl: lokalna hrana
   sv: närproducerad mat, lokalproducerat
   see: protected designation of origin, food, farm shop
+  broader: food
 
 quarry:
   bg: каменоломна
@@ -385,6 +400,7 @@ quarry:
   sl: kamnolom, kamnolomi
   sv: stenbrott
   see: mining, gravel pit
+  broader: mining
 
 gravel pit:
   da: grusgrav
@@ -398,6 +414,7 @@ gravel pit:
   pl: żwirownia
   ro: balastieră
   see: quarry, gravel, mining
+  broader: mining
 
 land value:
   de: Bodenrichtwert, Grundstückspreis, Bodenpreis
@@ -408,3 +425,4 @@ land value:
   nl: grondprijs, grondprijzen
   pl: ceny gruntów, ceny działek
   see: property price
+  broader: property price

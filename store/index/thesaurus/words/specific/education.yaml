@@ -28,6 +28,7 @@ doctorate:
   ro: doctorat
   sl: doktorat
   see: research, student, doctoral student, doctorates awarded, degree programme, scientific publication
+  broader: academic degree
 
 doctoral student:
   de: Doktorand, Promovierende, Doktorandinnen, Promotionsstudenten
@@ -38,6 +39,7 @@ doctoral student:
   nl: promovendus, promovendi, doctorandi, doctoraatsstudenten
   pl: doktorant, doktoranci
   see: doctorate, research fellowship
+  broader: student
 
 thesis:
   bg: дипломна работа
@@ -65,6 +67,7 @@ doctoral thesis:
   nl: proefschrift, proefschriften
   pl: rozprawa doktorska, praca doktorska
   see: thesis, doctorates awarded, scientific publication
+  broader: thesis
 
 master's students:
   de: Masterstudenten, Masterstudierende
@@ -75,6 +78,7 @@ master's students:
   nl: masterstudenten
   pl: studenci studiów magisterskich
   see: master's degree
+  broader: student
 
 bachelor's students:
   de: Bachelorstudenten, Bachelorstudierende
@@ -85,6 +89,7 @@ bachelor's students:
   nl: bachelorstudenten
   pl: studenci studiów licencjackich
   see: bachelor's degree
+  broader: student
 
 enrolment:
   de: Einschreibung, Immatrikulation, eingeschrieben, Studierendenzahlen, Studierendenzahl, Studentenzahlen, Studierendenstatistik, Immatrikulierte, immatrikuliert
@@ -105,6 +110,7 @@ first-year student:
   nl: eerstejaars, generatiestudenten, instroom studenten, eerstejaarsstudenten
   pl: studenci pierwszego roku, pierwszoroczni, nowi studenci
   see: enrolment, student
+  broader: student
 
 admission grade:
   de: Numerus clausus, Zulassungsnote, NC, Zulassungsgrenzen, Auswahlgrenzen
@@ -136,6 +142,7 @@ academic staff:
   nl: docent, academisch personeel
   pl: wykładowca, wykładowcy, nauczyciele akademiccy, kadra akademicka, wykładowców, kadra naukowa, wykładowcy akademiccy, kadra dydaktyczna
   see: teacher, scientist, professor
+  broader: staff
 
 professor:
   de: Professor, Professoren, Professorinnen, Professur, Professuren
@@ -146,6 +153,7 @@ professor:
   nl: hoogleraar, hoogleraren
   pl: profesor, profesorowie, profesorów
   see: academic staff
+  broader: academic staff
 
 faculty:
   bg: факултет
@@ -186,6 +194,7 @@ school dropout:
   pt: abandono escolar
   ro: abandon școlar
   see: dropout, education level
+  broader: dropout
 
 university dropout:
   de: Studienabbruch, Studienabbrecher, Studienabbrüche
@@ -196,6 +205,7 @@ university dropout:
   nl: studie-uitval
   pl: rezygnacja ze studiów, porzucanie studiów, przerwane studia
   see: dropout
+  broader: dropout
 
 tuition fee:
   de: Studiengebühren, Studienbeiträge, Semestergebühren
@@ -207,6 +217,7 @@ tuition fee:
   pl: czesne, opłaty za studia, koszt studiów
   pt: propinas
   see: student, fee
+  broader: fee
 
 conservatory:
   de: Konservatorium, Musikhochschule
@@ -217,6 +228,7 @@ conservatory:
   nl: conservatorium
   pl: akademia muzyczna
   see: music school
+  broader: music school
 
 library loan:
   bg: вземане на книги
@@ -248,6 +260,7 @@ most borrowed books:
   nl: meest uitgeleende boeken
   pl: najczęściej wypożyczane
   see: library loan
+  broader: library loan
 
 class timetable:
   de: Stundenplan, Vorlesungsplan, Vorlesungszeiten
@@ -285,6 +298,7 @@ university lecture:
   sl: predavanje
   sv: föreläsning
   see: taught subject, course
+  broader: course
 
 course catalogue:
   de: Vorlesungsverzeichnis, Modulhandbuch, Lehrangebot
@@ -365,6 +379,7 @@ international student:
   nl: buitenlandse studenten, internationale studenten
   pl: studenci zagraniczni, cudzoziemcy na studiach, studenci cudzoziemcy, zagraniczni studenci
   see: student, student exchange
+  broader: student
 
 academic year:
   de: Studienjahr, akademisches Jahr
@@ -456,6 +471,7 @@ postgraduate course:
   pl: studia podyplomowe, podyplomowe, podyplomówka
   pt: pós-graduação
   see: master's degree
+  broader: degree programme
 
 language skills:
   de: Sprachkenntnisse
@@ -466,6 +482,7 @@ language skills:
   nl: talenkennis
   pl: znajomość języków
   see: language course
+  broader: skills
 
 research group:
   de: Forschungsgruppe
@@ -517,6 +534,7 @@ school street:
   nl: schoolstraat, schoolstraten
   pl: ulica szkolna
   see: road safety, route to school
+  broader: road
 
 route to school:
   da: skolevej
@@ -539,6 +557,7 @@ school building:
   nl: schoolgebouw, onderwijshuisvesting
   pl: budynek szkolny
   see: school, school renovation
+  broader: public building
 
 school renovation:
   de: Schulsanierung
@@ -549,6 +568,7 @@ school renovation:
   nl: renovatie scholen
   pl: remont szkół
   see: school building
+  broader: renovation
 
 textbook:
   de: Schulbuch, Lehrbuch
@@ -559,3 +579,4 @@ textbook:
   nl: schoolboek
   pl: podręcznik szkolny, podręczniki
   see: learning materials
+  broader: learning materials

@@ -23,6 +23,7 @@ noise map:
   sl: karta hrupa
   sv: bullerkarta
   see: noise, noise exposure
+  broader: thematic map
 
 heat map:
   de: Hitzekarte
@@ -33,6 +34,7 @@ heat map:
   nl: hittekaart
   pl: mapa ciepła
   see: urban heat island, heat stress
+  broader: thematic map
 
 sewage treatment plant:
   bg: пречиствателна станция
@@ -57,6 +59,7 @@ sewage treatment plant:
   sl: čistilna naprava
   sv: avloppsreningsverk, reningsverk
   see: wastewater
+  broader: wastewater treatment
 
 ditch:
   de: Graben, Gräben, Wassergraben
@@ -91,6 +94,7 @@ composting:
   sl: kompostiranje
   sv: kompostera
   see: biowaste, compost bin, compost
+  broader: recycling
 
 compost:
   bg: компост
@@ -159,6 +163,7 @@ community garden:
   sk: komunitná záhrada
   sl: skupnostni vrt
   see: allotment, garden
+  broader: garden
 
 soil sealing:
   de: Bodenversiegelung, Versiegelung
@@ -206,6 +211,7 @@ hail:
   sl: toča
   sv: hagel
   see: storm
+  broader: precipitation
 
 wind turbine:
   bg: вятърна турбина, ветрогенератор
@@ -233,6 +239,7 @@ wind turbine:
   sl: vetrna elektrarna, vetrnica, vetrna turbina
   sv: vindkraftverk, vindsnurra
   see: wind power
+  broader: wind power
 
 waste collection calendar:
   bg: график за извозване
@@ -285,6 +292,7 @@ bulky waste:
   pt: recolha de monos, recolha de monstros
   sv: grovsopor
   see: waste collection, recycling centre
+  broader: waste
 
 waste paper:
   de: Altpapier
@@ -295,6 +303,7 @@ waste paper:
   nl: oud papier
   pl: makulatura
   see: recycling
+  broader: waste
 
 clothing bank:
   de: Altkleidercontainer
@@ -305,6 +314,7 @@ clothing bank:
   nl: textielcontainer, kledingcontainer, textielbak, textielinzameling
   pl: kontener na odzież, pojemniki na odzież, kontenery na odzież
   see: waste container, used clothing
+  broader: waste container
 
 used clothing:
   de: Altkleider
@@ -315,6 +325,7 @@ used clothing:
   nl: oude kleding
   pl: odzież używana
   see: clothing bank
+  broader: clothing
 
 used cooking oil:
   de: Altspeiseöl
@@ -335,6 +346,7 @@ waste oil:
   nl: afgewerkte olie
   pl: zużyty olej
   see: used cooking oil
+  broader: hazardous waste
 
 dog waste:
   de: Hundekot
@@ -366,6 +378,7 @@ aircraft noise:
   nl: vliegtuiglawaai, geluid luchthaven
   pl: hałas lotniczy
   see: noise
+  broader: noise
 
 railway noise:
   de: Bahnlärm, Schienenlärm
@@ -376,6 +389,7 @@ railway noise:
   nl: spoorlawaai, geluid spoor
   pl: hałas kolejowy
   see: noise
+  broader: noise
 
 road noise:
   da: trafikstøj
@@ -388,6 +402,7 @@ road noise:
   pl: hałas drogowy, hałas komunikacyjny
   sv: trafikbuller
   see: noise
+  broader: noise
 
 noise barrier:
   de: Lärmschutzwand
@@ -398,6 +413,7 @@ noise barrier:
   nl: geluidsscherm
   pl: ekran akustyczny
   see: noise
+  broader: noise protection
 
 soil map:
   bg: почвена карта
@@ -423,6 +439,7 @@ soil map:
   sk: pôdna mapa
   sl: pedološka karta, talna karta
   see: soil, soil type, soil science
+  broader: thematic map
 
 soil type:
   de: Bodenart, Bodentyp
@@ -475,6 +492,7 @@ surface water:
   nl: oppervlaktewater, wateroppervlakte
   pl: wody powierzchniowe
   see: hydrography, water
+  broader: water body
 
 pond:
   cs: rybník
@@ -495,6 +513,7 @@ pond:
   sk: rybník
   sl: ribnik
   see: lake
+  broader: water body
 
 water spring:
   de: Wasserquelle, Quellwasser, Wasserquellen
@@ -581,6 +600,7 @@ ecological status:
   nl: ecologische toestand
   pl: stan ekologiczny
   see: water quality
+  broader: water quality
 
 coastal waters:
   de: Küstengewässer
@@ -591,6 +611,7 @@ coastal waters:
   nl: kustwater
   pl: wody przybrzeżne
   see: sea, coast, transitional waters
+  broader: water body
 
 transitional waters:
   de: Übergangsgewässer
@@ -601,6 +622,7 @@ transitional waters:
   nl: overgangswater
   pl: wody przejściowe
   see: coastal waters
+  broader: water body
 
 bathymetry:
   bg: батиметрия
@@ -638,6 +660,7 @@ dune:
   nl: duin, duinen
   pl: wydma
   see: coast
+  broader: landform
 
 cave:
   de: Höhle
@@ -683,6 +706,7 @@ meadow:
   sl: travnik
   sv: äng
   see: pasture
+  broader: grassland
 
 veteran tree:
   de: Baumdenkmal
@@ -693,6 +717,7 @@ veteran tree:
   nl: monumentale bomen, waardevolle bomen, bijzondere bomen, beschermde bomen, beschermwaardige bomen
   pl: drzewa pomnikowe
   see: tree, natural monument
+  broader: tree
 
 natural monument:
   de: Naturdenkmal
@@ -703,6 +728,7 @@ natural monument:
   nl: natuurmonument
   pl: pomnik przyrody, pomniki przyrody
   see: veteran tree
+  broader: protected area
 
 tree felling:
   cs: kácení stromů
@@ -733,6 +759,7 @@ green corridor:
   nl: groenas, groenstructuur
   pl: zielony korytarz
   see: green space, ecological corridor
+  broader: green space
 
 ecological corridor:
   de: Biotopverbund
@@ -787,6 +814,7 @@ wild boar:
   sl: divji prašič
   sv: vildsvin
   see: wildlife
+  broader: wildlife
 
 stray animals:
   de: Streuner
@@ -816,6 +844,7 @@ stray cats:
   nl: zwerfkatten, zwerfkattenbeleid, zwerfkat
   pl: bezdomne koty, koty wolno żyjące
   see: stray animals, animal shelter
+  broader: stray animals
 
 stray dogs:
   bg: бездомни кучета, улични кучета
@@ -837,6 +866,7 @@ stray dogs:
   sk: túlavé psy
   sl: potepuški psi
   see: stray animals, animal shelter
+  broader: stray animals
 
 hunter:
   bg: ловец
@@ -911,6 +941,7 @@ substation:
   sl: razdelilna transformatorska postaja
   sv: ställverk
   see: power line, electricity grid, transformer station
+  broader: energy infrastructure
 
 transformer station:
   cs: trafostanice
@@ -932,3 +963,4 @@ transformer station:
   sl: transformatorska postaja
   sv: transformatorstation
   see: substation, power line
+  broader: energy infrastructure

@@ -9,6 +9,7 @@ multiple birth:
   it: parto plurimo
   nl: meerlinggeboorte
   pl: poród mnogi, porody mnogie
+  broader: birth
 
 stillbirth:
   de: Totgeburt, Totgeborene
@@ -29,6 +30,7 @@ live birth:
   nl: levendgeborenen
   pl: urodzenia żywe
   see: birth
+  broader: birth
 
 premature birth:
   de: Frühgeburt, Frühgeborene, Frühchen
@@ -38,6 +40,7 @@ premature birth:
   it: parto prematuro, parto pretermine
   nl: vroeggeboorte
   pl: wcześniak, poród przedwczesny
+  broader: birth
 
 birth weight:
   de: Geburtsgewicht
@@ -129,6 +132,7 @@ unmarried:
   nl: ongehuwd, ongehuwden
   pl: kawalerowie i panny, stanu wolnego
   see: marital status
+  broader: marital status
 
 cohabitation:
   de: nichteheliche Lebensgemeinschaft
@@ -151,6 +155,7 @@ same-sex marriage:
   nl: homohuwelijk
   pl: małżeństwo jednopłciowe
   see: civil partnership
+  broader: marriage
 
 childless:
   de: kinderlos, Kinderlosigkeit
@@ -170,6 +175,7 @@ large family:
   nl: kroostrijk gezin, grote gezinnen
   pl: rodzina wielodzietna, rodziny wielodzietne
   see: household size, family
+  broader: family
 
 child maintenance:
   de: Kindesunterhalt
@@ -180,6 +186,7 @@ child maintenance:
   nl: alimentatie
   pl: alimenty
   see: maintenance advance, family law
+  broader: alimony
 
 maintenance advance:
   de: Unterhaltsvorschuss
@@ -188,6 +195,7 @@ maintenance advance:
   fr: allocation de soutien familial
   pl: fundusz alimentacyjny
   see: child maintenance
+  broader: family benefits
 
 household type:
   de: Haushaltstyp, Haushaltsstruktur
@@ -267,6 +275,7 @@ natural increase:
   nl: geboorteoverschot, natuurlijke aangroei
   pl: przyrost naturalny, ruch naturalny
   see: population change
+  broader: population change
 
 internal migration:
   de: Binnenwanderung, Binnenmigration
@@ -277,6 +286,7 @@ internal migration:
   nl: binnenlandse migratie
   pl: migracje wewnętrzne
   see: change of residence
+  broader: migration
 
 depopulation:
   de: Bevölkerungsrückgang, Entvölkerung
@@ -288,6 +298,7 @@ depopulation:
   pl: wyludnianie, depopulacja
   pt: despovoamento
   see: urbanisation
+  broader: population change
 
 migration background:
   de: Migrationshintergrund
@@ -311,6 +322,7 @@ main residence:
   nl: hoofdverblijfplaats
   pl: miejsce stałego pobytu
   see: occupied dwellings
+  broader: place of residence
 
 place of residence:
   de: Wohnort, Wohnsitz
@@ -362,6 +374,7 @@ family reunification:
   it: ricongiungimento familiare
   nl: gezinshereniging
   pl: łączenie rodzin
+  broader: immigration
 
 deportation:
   de: Abschiebung
@@ -381,6 +394,7 @@ unaccompanied minor:
   nl: niet-begeleide minderjarigen, alleenstaande minderjarige vreemdelingen
   pl: małoletni bez opieki
   see: asylum seeker
+  broader: refugee
 
 refugee shelter:
   da: asylcenter, asylcentre
@@ -413,6 +427,7 @@ excess mortality:
   it: eccesso di mortalità
   nl: oversterfte
   pl: nadmiarowe zgony
+  broader: death
 
 maternal mortality:
   de: Müttersterblichkeit
@@ -422,6 +437,7 @@ maternal mortality:
   it: mortalità materna
   nl: moedersterfte
   pl: umieralność matek
+  broader: death
 
 obituary:
   de: Todesanzeige, Nachruf
@@ -467,6 +483,7 @@ teenage pregnancy:
   it: gravidanza adolescenziale
   nl: tienerzwangerschap
   pl: ciąża nastolatek
+  broader: pregnancy
 
 legal separation:
   de: Trennung von Ehepaaren
@@ -487,6 +504,7 @@ stepfamily:
   it: famiglia ricostituita
   nl: samengesteld gezin
   pl: rodzina patchworkowa
+  broader: family
 
 family planning:
   de: Familienplanung
@@ -497,6 +515,7 @@ family planning:
   nl: gezinsplanning
   pl: planowanie rodziny
   see: family centre, contraception
+  broader: reproductive health
 
 household members:
   de: Haushaltsmitglieder
@@ -516,6 +535,7 @@ return migration:
   it: migrazione di ritorno
   nl: remigratie
   pl: reemigracja
+  broader: migration
 
 brain drain:
   de: Braindrain
@@ -525,6 +545,7 @@ brain drain:
   it: fuga dei cervelli
   nl: hersenvlucht
   pl: drenaż mózgów
+  broader: emigration
 
 daytime population:
   de: Tagbevölkerung
@@ -534,6 +555,7 @@ daytime population:
   it: popolazione diurna
   nl: dagbevolking
   pl: ludność dzienna
+  broader: population
 
 sex ratio:
   de: Geschlechterverhältnis
@@ -571,6 +593,7 @@ columbarium:
   nl: columbarium, urnenmuur
   pl: kolumbarium
   see: cemetery, urn grave
+  broader: cemetery
 
 urn grave:
   de: Urnengräber, Urnengrab
@@ -579,6 +602,7 @@ urn grave:
   nl: urnengraf
   pl: grób urnowy
   see: columbarium
+  broader: grave
 
 mortuary:
   de: Leichenhalle

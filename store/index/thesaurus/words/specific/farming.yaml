@@ -8,6 +8,7 @@ buckwheat:
   it: grano saraceno
   nl: boekweit
   pl: gryka
+  broader: cereals
 
 sorghum:
   de: Sorghum
@@ -17,6 +18,7 @@ sorghum:
   it: sorgo da granella
   nl: sorghum
   pl: sorgo
+  broader: cereals
 
 alfalfa:
   de: Saat-Luzerne, Alfalfa
@@ -26,6 +28,7 @@ alfalfa:
   it: erba medica
   nl: luzerne
   pl: lucerna
+  broader: legumes
 
 clover:
   de: Klee
@@ -35,6 +38,7 @@ clover:
   it: trifoglio
   nl: klaver
   pl: koniczyna
+  broader: legumes
 
 hay:
   bg: сено
@@ -57,6 +61,7 @@ hay:
   sk: seno
   sl: seno
   see: animal feed, pasture
+  broader: animal feed
 
 fallow land:
   de: Brachland, Ackerbrache
@@ -66,6 +71,7 @@ fallow land:
   it: maggese
   nl: braakland
   pl: ugór, ugory
+  broader: agricultural land
 
 crop rotation:
   cs: osevní postup
@@ -87,6 +93,7 @@ cover crop:
   it: coltura di copertura
   nl: groenbemester, vanggewas
   pl: międzyplon, poplon
+  broader: crop
 
 tillage:
   de: Bodenbearbeitung
@@ -107,6 +114,7 @@ ploughing:
   nl: ploegen
   pl: orka
   see: tillage
+  broader: tillage
 
 flower strip:
   de: Blühstreifen, Blühfläche
@@ -162,6 +170,7 @@ alpine pasture:
   nl: alpenweide
   pl: pastwisko górskie
   see: pasture
+  broader: pasture
 
 shepherd:
   de: Schäferei
@@ -190,6 +199,7 @@ fur farm:
   it: animali da pelliccia
   nl: pelsdierhouderij
   pl: zwierzęta futerkowe
+  broader: farm
 
 cod:
   da: torsk
@@ -203,6 +213,7 @@ cod:
   pt: bacalhau
   sv: torsk
   see: fish
+  broader: fish
 
 herring:
   da: sild
@@ -217,6 +228,7 @@ herring:
   pl: śledź atlantycki, śledź
   sv: sill
   see: fish
+  broader: fish
 
 mackerel:
   de: Makrele
@@ -226,6 +238,7 @@ mackerel:
   it: sgombro
   nl: makreel
   pl: makrela
+  broader: fish
 
 sardine:
   de: Sardine
@@ -238,6 +251,7 @@ sardine:
   pl: sardynka
   pt: sardinha
   see: fish
+  broader: fish
 
 anchovy:
   de: Sardelle
@@ -247,6 +261,7 @@ anchovy:
   it: acciuga, acciughe
   nl: ansjovis
   pl: sardela
+  broader: fish
 
 hake:
   de: Seehecht
@@ -257,6 +272,7 @@ hake:
   nl: Europese heek
   pl: morszczuk
   see: fish
+  broader: fish
 
 trout:
   da: ørred
@@ -269,6 +285,7 @@ trout:
   pl: pstrąg
   ro: păstrăv
   see: fish
+  broader: fish
 
 carp:
   bg: шаран
@@ -285,6 +302,7 @@ carp:
   sk: kapor
   sl: krap
   see: fish
+  broader: fish
 
 eel:
   de: Aal
@@ -294,6 +312,7 @@ eel:
   it: anguilla
   nl: paling
   pl: węgorz
+  broader: fish
 
 sturgeon:
   de: Störfisch
@@ -303,6 +322,7 @@ sturgeon:
   it: storione
   nl: steur
   pl: jesiotr
+  broader: fish
 
 oyster:
   de: Auster
@@ -343,6 +363,7 @@ crayfish:
   it: gambero di fiume
   nl: rivierkreeft
   pl: rak szlachetny
+  broader: invertebrate
 
 octopus:
   de: Oktopus
@@ -388,6 +409,7 @@ fishing port:
   it: porto peschereccio
   nl: vissershaven
   pl: port rybacki
+  broader: seaport
 
 fish stocking:
   de: Fischbesatz
@@ -406,6 +428,7 @@ spawning ground:
   it: area di frega
   nl: paaiplaats
   pl: tarlisko
+  broader: habitat
 
 onion:
   bg: лук
@@ -420,6 +443,7 @@ onion:
   sk: cibuľa
   sl: čebula
   see: vegetables
+  broader: vegetables
 
 cabbage:
   da: kål
@@ -432,6 +456,7 @@ cabbage:
   nl: sluitkool, witte kool
   pl: kapusta
   see: vegetables
+  broader: vegetables
 
 cauliflower:
   de: Blumenkohl
@@ -441,6 +466,7 @@ cauliflower:
   it: cavolfiore
   nl: bloemkool
   pl: kalafior
+  broader: vegetables
 
 broccoli:
   de: Brokkoli
@@ -450,6 +476,7 @@ broccoli:
   it: broccoli
   nl: broccoli
   pl: brokuł
+  broader: vegetables
 
 cucumber:
   bg: краставици
@@ -473,6 +500,7 @@ cucumber:
   sl: kumare
   sv: gurka
   see: vegetables
+  broader: vegetables
 
 asparagus:
   de: Spargel
@@ -482,6 +510,7 @@ asparagus:
   it: asparago, asparagi
   nl: asperge
   pl: szparagi
+  broader: vegetables
 
 spinach:
   de: Spinat
@@ -491,6 +520,7 @@ spinach:
   it: spinaci
   nl: spinazie
   pl: szpinak
+  broader: vegetables
 
 leek:
   de: Lauch, Porree
@@ -500,6 +530,7 @@ leek:
   it: porro
   nl: prei
   pl: por uprawny
+  broader: vegetables
 
 pumpkin:
   de: Kürbis
@@ -509,6 +540,7 @@ pumpkin:
   it: zucca
   nl: pompoen
   pl: dynia
+  broader: vegetables
 
 courgette:
   de: Zucchini
@@ -518,6 +550,7 @@ courgette:
   it: zucchina
   nl: courgette
   pl: cukinia
+  broader: vegetables
 
 aubergine:
   de: Aubergine
@@ -527,6 +560,7 @@ aubergine:
   it: melanzana
   nl: aubergine
   pl: bakłażan
+  broader: vegetables
 
 artichoke:
   de: Artischocke
@@ -536,6 +570,7 @@ artichoke:
   it: carciofo
   nl: artisjok
   pl: karczoch
+  broader: vegetables
 
 plum:
   bg: сливи
@@ -551,6 +586,7 @@ plum:
   sk: slivky
   sl: slive
   see: fruit
+  broader: fruit
 
 apricot:
   de: Aprikose, Marille
@@ -560,6 +596,7 @@ apricot:
   it: albicocca
   nl: abrikoos
   pl: morela
+  broader: fruit
 
 melon:
   de: Melone
@@ -569,6 +606,7 @@ melon:
   it: melone
   nl: meloen
   pl: melon
+  broader: fruit
 
 watermelon:
   de: Wassermelone
@@ -578,6 +616,7 @@ watermelon:
   it: anguria, cocomero
   nl: watermeloen
   pl: arbuz
+  broader: fruit
 
 banana:
   de: Banane
@@ -587,6 +626,7 @@ banana:
   it: banana
   nl: banaan, bananen
   pl: banan
+  broader: fruit
 
 avocado:
   de: Avocado
@@ -596,6 +636,7 @@ avocado:
   it: avocado
   nl: avocado
   pl: awokado
+  broader: fruit
 
 currants:
   de: Johannisbeere
@@ -605,6 +646,7 @@ currants:
   it: ribes
   nl: aalbes
   pl: porzeczka
+  broader: berries
 
 cocoa:
   de: Kakao
@@ -623,6 +665,7 @@ pasta:
   it: pasta alimentare
   nl: deegwaren
   pl: makaron
+  broader: food
 
 ice cream:
   bg: сладолед
@@ -646,6 +689,7 @@ ice cream:
   sl: sladoled
   sv: glass
   see: ice cream parlour, sweets
+  broader: sweets
 
 ice cream parlour:
   de: Eisdiele
@@ -665,6 +709,7 @@ marmalade:
   it: marmellata, confettura
   nl: confituur
   pl: dżem, konfitura
+  broader: food
 
 vinegar:
   de: Essig
@@ -683,6 +728,7 @@ cider:
   it: sidro
   nl: cider
   pl: cydr
+  broader: beverages
 
 distillery:
   de: Brennerei
@@ -701,6 +747,7 @@ frozen food:
   it: surgelati
   nl: diepvriesproducten
   pl: mrożonki
+  broader: food
 
 fast food:
   de: Schnellrestaurant
@@ -711,6 +758,7 @@ fast food:
   nl: fastfood
   pl: fast food
   see: snack bar
+  broader: restaurant
 
 food truck:
   de: Imbisswagen, Foodtruck
@@ -729,6 +777,7 @@ durum wheat:
   it: grano duro, frumento duro
   nl: durumtarwe
   pl: pszenica twarda
+  broader: cereals
 
 triticale:
   de: Triticale
@@ -739,6 +788,7 @@ triticale:
   nl: triticale
   pl: pszenżyto
   see: cereals
+  broader: cereals
 
 spelt:
   de: Dinkel
@@ -748,6 +798,7 @@ spelt:
   it: farro
   nl: speltgraan
   pl: orkisz
+  broader: cereals
 
 lupin:
   de: Lupine
@@ -757,6 +808,7 @@ lupin:
   it: lupino
   nl: lupine
   pl: łubin
+  broader: legumes
 
 saffron:
   de: Safran
@@ -767,6 +819,7 @@ saffron:
   nl: saffraan
   pl: szafran
   see: spices, herbs
+  broader: spices
 
 sugar cane:
   de: Zuckerrohr
@@ -778,6 +831,7 @@ sugar cane:
   pl: trzcina cukrowa
   pt: cana-de-açúcar
   see: sugar
+  broader: crop
 
 common land:
   de: Allmende
@@ -796,6 +850,7 @@ young farmer:
   it: giovane agricoltore
   nl: jonge landbouwer
   pl: młody rolnik
+  broader: farmer
 
 plaice:
   de: Goldbutt
@@ -805,6 +860,7 @@ plaice:
   it: platessa
   nl: pladijs
   pl: gładzica
+  broader: fish
 
 sprat:
   de: Sprotte
@@ -814,6 +870,7 @@ sprat:
   it: spratto
   nl: sprot
   pl: szprot
+  broader: fish
 
 sea bass:
   de: Wolfsbarsch
@@ -823,6 +880,7 @@ sea bass:
   it: spigola, branzino
   nl: zeebaars
   pl: labraks
+  broader: fish
 
 swordfish:
   de: Schwertfisch
@@ -833,6 +891,7 @@ swordfish:
   mt: pixxispad
   nl: zwaardvis
   pl: miecznik
+  broader: fish
 
 pike:
   de: Hecht
@@ -843,6 +902,7 @@ pike:
   it: luccio
   nl: snoek
   pl: szczupak
+  broader: fish
 
 clam:
   de: Venusmuschel

@@ -18,6 +18,7 @@ clay soil:
   it: argilla
   nl: klei
   pl: glina
+  broader: soil
 
 limestone:
   de: Kalkstein
@@ -72,6 +73,7 @@ loess:
   it: loess
   nl: lössgrond
   pl: gleby lessowe
+  broader: soil
 
 peat:
   de: Torf
@@ -110,6 +112,7 @@ bedrock:
   pl: podłoże skalne
   sv: berggrund
   see: geology
+  broader: geology
 
 lithology:
   de: Lithologie
@@ -119,6 +122,7 @@ lithology:
   it: litologia
   nl: lithologie
   pl: litologia
+  broader: geology
 
 hydrogeology:
   de: Hydrogeologie
@@ -128,6 +132,7 @@ hydrogeology:
   it: idrogeologia
   nl: hydrogeologie
   pl: hydrogeologia
+  broader: geology
 
 geomorphology:
   de: Geomorphologie
@@ -146,6 +151,7 @@ geological fault:
   it: faglia, faglie
   nl: breuklijn
   pl: uskok
+  broader: geology
 
 geosite:
   de: Geotop
@@ -173,6 +179,7 @@ karst:
   it: carsismo, carsico
   nl: karst
   pl: zjawiska krasowe
+  broader: landform
 
 sinkhole:
   de: Erdfall, Doline
@@ -183,6 +190,7 @@ sinkhole:
   nl: zinkgat
   pl: zapadlisko
   see: ground motion, pothole
+  broader: land subsidence
 
 palaeontology:
   de: Paläontologie
@@ -221,6 +229,7 @@ opencast mine:
   it: miniera a cielo aperto
   nl: dagbouw
   pl: kopalnia odkrywkowa
+  broader: mining
 
 spoil heap:
   de: Abraumhalde, Bergehalde
@@ -257,6 +266,7 @@ copper:
   sl: baker
   sv: koppar
   see: metal
+  broader: metal
 
 iron ore:
   de: Eisenerz
@@ -266,6 +276,7 @@ iron ore:
   it: minerale di ferro
   nl: ijzererts
   pl: ruda żelaza
+  broader: raw material
 
 uranium:
   de: Uran
@@ -293,6 +304,7 @@ valley:
   it: vallata, fondovalle
   nl: vallei
   pl: dolina
+  broader: landform
 
 cliff:
   de: Klippe, Steilküste
@@ -302,6 +314,7 @@ cliff:
   it: falesia, scogliera
   nl: klif
   pl: klif
+  broader: landform
 
 canyon:
   de: Schlucht
@@ -311,6 +324,7 @@ canyon:
   it: canyon, burrone
   nl: ravijn
   pl: wąwóz
+  broader: landform
 
 peninsula:
   de: Halbinsel
@@ -329,6 +343,7 @@ heathland:
   it: brughiera
   nl: heide
   pl: wrzosowisko
+  broader: habitat
 
 scrubland:
   de: Gebüsch
@@ -338,6 +353,7 @@ scrubland:
   it: macchia mediterranea, arbusteti
   nl: struweel
   pl: zarośla
+  broader: habitat
 
 polder:
   de: Polder
@@ -451,6 +467,7 @@ gravimetry:
   it: gravimetria
   nl: gravimetrie
   pl: grawimetria
+  broader: geophysics
 
 geomagnetism:
   de: Erdmagnetfeld, Geomagnetik
@@ -460,6 +477,7 @@ geomagnetism:
   it: geomagnetismo
   nl: aardmagnetisme
   pl: geomagnetyzm
+  broader: geophysics
 
 geophysics:
   de: Geophysik
@@ -508,6 +526,7 @@ floor plan:
   sl: tloris
   sv: planritning
   see: indoor positioning
+  broader: building plan
 
 biogeographical region:
   de: biogeografische Region
@@ -554,6 +573,7 @@ seismometer:
   it: sismografo
   nl: seismometer
   pl: sejsmograf
+  broader: measuring instrument
 
 anemometer:
   de: Windmesser
@@ -564,6 +584,7 @@ anemometer:
   nl: windmeter
   pl: wiatromierz
   see: wind
+  broader: measuring instrument
 
 radiosonde:
   de: Radiosonde, Wetterballon
@@ -573,6 +594,7 @@ radiosonde:
   it: radiosondaggio
   nl: weerballon
   pl: radiosonda
+  broader: measuring instrument
 
 basalt:
   de: Basalt
@@ -620,6 +642,7 @@ salt mine:
   nl: zoutmijn, zoutwinning
   pl: kopalnia soli
   see: rock salt
+  broader: mining
 
 salt pan:
   de: Salzgarten
@@ -638,6 +661,7 @@ sand extraction:
   it: cava di sabbia
   nl: zandwinning
   pl: piaskownia
+  broader: mining
 
 zinc:
   de: Zink
@@ -650,6 +674,7 @@ zinc:
   pt: zinco
   ro: zinc
   see: metal
+  broader: metal
 
 nickel:
   de: Nickel
@@ -659,6 +684,7 @@ nickel:
   it: nichel
   nl: nikkel
   pl: nikiel
+  broader: metal
 
 cobalt:
   de: Kobalt
@@ -668,6 +694,7 @@ cobalt:
   it: cobalto
   nl: kobalt
   pl: kobalt
+  broader: metal
 
 moraine:
   de: Moräne
@@ -677,6 +704,7 @@ moraine:
   it: morena
   nl: morene
   pl: morena
+  broader: landform
 
 erratic boulder:
   de: Findling
@@ -704,6 +732,7 @@ stratigraphy:
   it: stratigrafia
   nl: stratigrafie
   pl: stratygrafia
+  broader: geology
 
 tectonics:
   de: Tektonik
@@ -713,6 +742,7 @@ tectonics:
   it: tettonica
   nl: tektoniek
   pl: tektonika
+  broader: geology
 
 alluvium:
   de: Schwemmland
@@ -722,6 +752,7 @@ alluvium:
   it: depositi alluvionali
   nl: alluvium
   pl: aluwia
+  broader: sediment
 
 debris flow:
   de: Murgang, Mure, Schlammlawine
@@ -733,6 +764,7 @@ debris flow:
   pl: spływ gruzowy
   sv: slamström
   see: landslide
+  broader: landslide
 
 geotechnics:
   de: Geotechnik
@@ -742,6 +774,7 @@ geotechnics:
   it: geotecnica
   nl: geotechniek
   pl: geotechnika
+  broader: civil engineering
 
 meteorite:
   de: Meteorit

@@ -9,6 +9,7 @@ outpatient clinic:
   nl: polikliniek, polykliniek
   pl: poliklinika, ambulatorium, poradnie specjalistyczne
   see: health centre
+  broader: health centre
 
 out-of-hours doctor:
   de: ärztlicher Bereitschaftsdienst, Bereitschaftspraxis, Notfallpraxis
@@ -21,6 +22,7 @@ out-of-hours doctor:
   pl: nocna pomoc lekarska, dyżur lekarski
   sl: dežurni zdravnik
   see: general practitioner, emergency department
+  broader: doctor
 
 adult day care:
   bg: дневен център за възрастни
@@ -35,6 +37,7 @@ adult day care:
   pt: centro de dia
   sv: dagverksamhet
   see: nursing care, seniors' centre
+  broader: nursing care
 
 respite care:
   de: Kurzzeitpflege
@@ -45,6 +48,7 @@ respite care:
   nl: kortverblijf, respijtzorg
   pl: opieka wytchnieniowa, opieka krótkoterminowa
   see: nursing care
+  broader: nursing care
 
 assisted living:
   de: betreutes Wohnen
@@ -57,6 +61,7 @@ assisted living:
   pl: mieszkanie chronione, mieszkania wspomagane
   sv: serviceboende
   see: nursing home
+  broader: elderly care
 
 youth welfare:
   de: Jugendhilfe
@@ -65,6 +70,7 @@ youth welfare:
   nl: jeugdzorg, jeugdhulp
   pl: pomoc dla młodzieży
   see: child protection, youth welfare office, foster care
+  broader: social services
 
 youth welfare office:
   de: Jugendamt
@@ -82,6 +88,7 @@ youth work:
   nl: jeugdwerk, jeugdwerking, jongerenwerk
   pl: praca z młodzieżą
   see: youth centre, youth organisation, youth policy, young people
+  broader: youth welfare
 
 youth policy:
   de: Jugendpolitik
@@ -102,6 +109,7 @@ welfare office:
   nl: OCMW, sociaal centrum, welzijnsbureau, sociaal huis, sociale huizen
   pl: ośrodek pomocy społecznej, MOPS, GOPS, OPS, ośrodki pomocy społecznej
   see: social services
+  broader: social services
 
 family centre:
   de: Familienzentrum, Familienzentren
@@ -123,6 +131,7 @@ family counselling:
   nl: gezinsbegeleiding
   pl: poradnia rodzinna
   see: family centre
+  broader: counselling
 
 soup kitchen:
   de: Suppenküche
@@ -145,6 +154,7 @@ drug addict:
   nl: drugsverslaving
   pl: narkomania, narkomani
   see: addiction, illegal drugs, drug use
+  broader: addiction
 
 drug use:
   de: Drogenkonsum
@@ -175,6 +185,7 @@ health services provided:
   nl: zorgprestaties
   pl: świadczenia zdrowotne, świadczenia medyczne
   see: health care, specialist outpatient care
+  broader: health care
 
 specialist outpatient care:
   de: ambulante fachärztliche Versorgung
@@ -182,6 +193,7 @@ specialist outpatient care:
   it: prestazioni specialistiche, specialistica ambulatoriale
   pl: ambulatoryjna opieka specjalistyczna
   see: health services provided
+  broader: health care
 
 medical equipment:
   de: medizinische Geräte
@@ -192,6 +204,7 @@ medical equipment:
   nl: medische apparatuur
   pl: aparatura medyczna, sprzęt medyczny
   see: medical device
+  broader: medical device
 
 health authority:
   de: Gesundheitsamt, Gesundheitsbehörde
@@ -221,6 +234,7 @@ avoidable mortality:
   nl: vermijdbare sterfte
   pl: zgony możliwe do uniknięcia
   see: cause of death
+  broader: death
 
 visually impaired:
   de: Sehbehinderte
@@ -231,6 +245,7 @@ visually impaired:
   nl: slechtzienden
   pl: niedowidzący
   see: disability, blind people
+  broader: disability
 
 blind people:
   de: Blinde
@@ -241,6 +256,7 @@ blind people:
   nl: blinden
   pl: niewidomi, niewidomych
   see: visually impaired
+  broader: visually impaired
 
 tactile paving:
   de: Blindenleitsystem, Blindenleitlinie, Leitstreifen
@@ -251,6 +267,7 @@ tactile paving:
   nl: blindegeleidelijn, geleidelijn
   pl: ścieżka dotykowa
   see: accessibility, visually impaired
+  broader: accessibility
 
 cooling spot:
   de: kühle Orte

@@ -12,6 +12,7 @@ presidential election:
   pl: wybory prezydenckie
   ro: alegeri prezidențiale
   see: election
+  broader: election
 
 mayoral election:
   de: Bürgermeisterwahl, Oberbürgermeisterwahl
@@ -21,6 +22,7 @@ mayoral election:
   it: elezione del sindaco
   nl: burgemeestersverkiezing
   pl: wybory burmistrza
+  broader: municipal election
 
 runoff election:
   de: Stichwahl
@@ -30,6 +32,7 @@ runoff election:
   it: ballottaggio
   nl: tweede stemronde
   pl: druga tura, druga tura wyborów
+  broader: election
 
 ballot paper:
   da: stemmeseddel, stemmesedler
@@ -51,6 +54,7 @@ invalid votes:
   it: schede nulle, voti nulli
   nl: ongeldige stemmen
   pl: głosy nieważne
+  broader: election results
 
 abstention:
   de: Nichtwähler
@@ -69,6 +73,7 @@ preference votes:
   nl: naamstemmen, voorkeurstemmen
   pl: głosy preferencyjne, głosy na kandydatów
   see: election candidate
+  broader: election results
 
 distribution of seats:
   de: Sitzverteilung
@@ -78,6 +83,7 @@ distribution of seats:
   it: ripartizione dei seggi
   nl: zetelverdeling
   pl: podział mandatów
+  broader: election results
 
 poll worker:
   de: Wahlhelfer
@@ -154,6 +160,7 @@ youth council:
   it: consiglio dei giovani
   nl: jeugdraad
   pl: młodzieżowa rada
+  broader: citizen participation
 
 advisory board:
   de: Beirat
@@ -230,6 +237,7 @@ volunteer fire brigade:
   pt: bombeiros voluntários
   sl: PGD
   see: fire brigade
+  broader: fire brigade
 
 robbery:
   bg: обир
@@ -256,6 +264,7 @@ robbery:
   sl: rop
   sv: rån
   see: mugging, burglary
+  broader: crime
 
 mugging:
   de: Straßenraub
@@ -263,6 +272,7 @@ mugging:
   es: atraco callejero
   nl: straatroof
   see: robbery
+  broader: robbery
 
 pickpocketing:
   de: Taschendiebstahl
@@ -272,6 +282,7 @@ pickpocketing:
   it: borseggio
   nl: zakkenrollerij
   pl: kradzież kieszonkowa
+  broader: theft
 
 shoplifting:
   de: Ladendiebstahl
@@ -281,6 +292,7 @@ shoplifting:
   it: taccheggio
   nl: winkeldiefstal
   pl: kradzież sklepowa
+  broader: theft
 
 bodily harm:
   bg: побой
@@ -294,6 +306,7 @@ bodily harm:
   pl: uszkodzenie ciała, pobicie
   sv: misshandel
   see: violent crime
+  broader: violent crime
 
 sexual assault:
   de: sexuelle Gewalt, Sexualdelikt
@@ -304,6 +317,7 @@ sexual assault:
   nl: seksueel geweld, zedendelict, aanranding
   pl: przemoc seksualna
   see: rape, violent crime, sexual violence
+  broader: sexual violence
 
 rape:
   de: Vergewaltigung
@@ -314,6 +328,7 @@ rape:
   nl: verkrachting
   pl: zgwałcenie, gwałt
   see: sexual assault, violent crime
+  broader: sexual violence
 
 sexual harassment:
   de: sexuelle Belästigung
@@ -332,6 +347,7 @@ femicide:
   it: femminicidio
   nl: femicide
   pl: kobietobójstwo
+  broader: homicide
 
 hate crime:
   de: Hasskriminalität
@@ -341,6 +357,7 @@ hate crime:
   it: crimine d'odio
   nl: haatmisdrijf
   pl: przestępstwo z nienawiści
+  broader: crime
 
 kidnapping:
   de: Entführung
@@ -350,6 +367,7 @@ kidnapping:
   it: sequestro di persona
   nl: ontvoering
   pl: uprowadzenie
+  broader: crime
 
 extortion:
   de: Erpressung
@@ -359,6 +377,7 @@ extortion:
   it: estorsione
   nl: afpersing
   pl: szantaż
+  broader: crime
 
 smuggling:
   de: Schmuggel
@@ -368,6 +387,7 @@ smuggling:
   it: contrabbando
   nl: smokkel
   pl: przemyt
+  broader: crime
 
 crime suspect:
   de: Tatverdächtige
@@ -397,6 +417,7 @@ acquittal:
   it: assoluzione
   nl: vrijspraak
   pl: uniewinnienie
+  broader: court decision
 
 reoffending:
   de: Rückfallquote
@@ -442,6 +463,7 @@ lay judge:
   it: giudice popolare
   nl: lekenrechter
   pl: ławnik, ławnicy
+  broader: judge
 
 justice of the peace:
   de: Friedensrichter
@@ -451,6 +473,7 @@ justice of the peace:
   it: giudice di pace
   nl: vrederechter, vredegerecht
   pl: sędzia pokoju
+  broader: judge
 
 labour court:
   de: Arbeitsgericht
@@ -460,6 +483,7 @@ labour court:
   it: tribunale del lavoro
   nl: arbeidsrechtbank
   pl: sąd pracy
+  broader: court
 
 court of appeal:
   de: Berufungsgericht, Oberlandesgericht
@@ -474,6 +498,7 @@ court of appeal:
   ro: curte de apel
   sv: hovrätt
   see: court
+  broader: court
 
 administrative offence:
   de: Ordnungswidrigkeit
@@ -503,6 +528,7 @@ eligible voters:
   nl: kiesgerechtigden
   pl: uprawnieni do głosowania, wyborcy
   see: electoral roll
+  broader: voter
 
 valid votes:
   de: gültige Stimmen
@@ -512,6 +538,7 @@ valid votes:
   it: voti validi
   nl: geldige stemmen
   pl: głosy ważne
+  broader: election results
 
 blank votes:
   de: leere Stimmzettel
@@ -521,6 +548,7 @@ blank votes:
   it: schede bianche
   nl: blanco stemmen
   pl: głosy puste
+  broader: election results
 
 roll-call vote:
   de: namentliche Abstimmung
@@ -545,6 +573,7 @@ citizens' initiative:
   pl: inicjatywa obywatelska
   sv: medborgarförslag
   see: citizen participation
+  broader: citizen participation
 
 election manifesto:
   de: Wahlprogramm
@@ -563,6 +592,7 @@ election poster:
   it: manifesto elettorale, tabelloni elettorali
   nl: verkiezingsaffiche, verkiezingsborden, aanplakborden
   pl: plakat wyborczy
+  broader: election campaign
 
 head of state:
   de: Staatsoberhaupt
@@ -601,6 +631,7 @@ regional parliament:
   it: consiglio regionale
   nl: provinciale staten
   pl: sejmik
+  broader: parliament
 
 council committee:
   de: Ratsausschuss
@@ -629,6 +660,7 @@ public hearing:
   it: audizione pubblica
   nl: hoorzitting
   pl: wysłuchanie publiczne
+  broader: public consultation
 
 municipal association:
   de: Gemeindeverband, Zweckverband
@@ -711,6 +743,7 @@ drug offence:
   it: reati di droga
   nl: drugsdelict
   pl: przestępstwa narkotykowe
+  broader: crime
 
 restraining order:
   de: Kontaktverbot
@@ -739,6 +772,7 @@ community service order:
   it: lavori di pubblica utilità
   nl: taakstraf
   pl: prace społecznie użyteczne
+  broader: punishment
 
 death penalty:
   de: Todesstrafe
@@ -748,6 +782,7 @@ death penalty:
   it: pena di morte
   nl: doodstraf
   pl: kara śmierci
+  broader: punishment
 
 amnesty:
   de: Amnestie
@@ -786,6 +821,7 @@ pending cases:
   it: procedimenti pendenti, pendenze, pendenti
   nl: aanhangige zaken
   pl: sprawy w toku, sprawy sądowe w toku
+  broader: legal proceedings
 
 court fees:
   de: Gerichtskosten

@@ -30,6 +30,7 @@ high-rise building:
   nl: hoogbouw
   pl: wieżowiec, wysokościowiec
   see: building height, skyscraper
+  broader: building
 
 skyscraper:
   de: Wolkenkratzer
@@ -40,6 +41,7 @@ skyscraper:
   nl: wolkenkrabber
   pl: drapacz chmur
   see: high-rise building
+  broader: high-rise building
 
 historic centre:
   de: Altstadt
@@ -61,6 +63,7 @@ administrative boundary:
   nl: bestuurlijke grenzen
   pl: granice administracyjne
   see: boundary, municipal boundary
+  broader: boundary
 
 cadastral map:
   bg: кадастрална карта
@@ -87,6 +90,7 @@ cadastral map:
   sk: katastrálna mapa
   sv: fastighetskarta
   see: cadastre
+  broader: cadastre
 
 landscape plan:
   de: Landschaftsplan
@@ -97,6 +101,7 @@ landscape plan:
   nl: landschapsplan
   pl: plan krajobrazowy
   see: landscape, spatial planning
+  broader: spatial planning
 
 right of first refusal:
   de: Vorkaufsrecht
@@ -146,6 +151,7 @@ derelict building:
   pt: casa abandonada
   ro: case părăsite, case abandonate, clădire abandonată, clădiri abandonate
   see: vacant property, unfit housing
+  broader: building
 
 illegal building:
   de: Schwarzbau, Schwarzbauten, Bauverstoß, Bauverstöße, illegale Bauten

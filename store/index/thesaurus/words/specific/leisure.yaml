@@ -46,6 +46,7 @@ mosque:
   ro: moschee
   sv: moské
   see: religion
+  broader: place of worship
 
 funfair:
   de: Kirmes, Jahrmarkt, Rummel
@@ -56,6 +57,7 @@ funfair:
   nl: kermis, foor
   pl: wesołe miasteczko
   see: festival
+  broader: festival
 
 street market:
   de: Wochenmarkt, Wochenmärkte, Straßenmarkt, Markttage
@@ -66,6 +68,7 @@ street market:
   nl: weekmarkt, openbare markt, marktdagen, warenmarkt
   pl: targowisko, bazar, dni targowe
   see: market, producers' market, street vendor
+  broader: market
 
 bakery:
   bg: пекарна, хлебар, хлебарница
@@ -93,6 +96,7 @@ bakery:
   sl: pekarna, pek
   sv: bageri, bagare
   see: bread, shop
+  broader: shop
 
 butcher:
   cs: řeznictví
@@ -118,6 +122,7 @@ butcher:
   sl: mesnica
   sv: köttbutik, slaktare
   see: meat, shop
+  broader: shop
 
 pub:
   de: Kneipe, Kneipen
@@ -128,6 +133,7 @@ pub:
   nl: café, cafés, kroeg
   pl: pub, knajpa, knajpy
   see: restaurant, nightlife, café
+  broader: bar
 
 shopping street:
   de: Einkaufsstraße, Geschäftsstraßen
@@ -149,6 +155,7 @@ sandpit:
   nl: zandbak
   pl: ?piaskownica, piaskownice, piaskownica dla dzieci
   see: playground
+  broader: play equipment
 
 play equipment:
   de: Spielgerät
@@ -166,6 +173,7 @@ kickabout area:
   en: kickabout area
   nl: trapveld, trapveldjes
   see: sports ground
+  broader: sports ground
 
 outdoor gym:
   bg: фитнес на открито
@@ -189,6 +197,7 @@ outdoor gym:
   sl: zunanji fitnes
   sv: utegym
   see: gym, fitness trail, calisthenics
+  broader: sports facility
 
 calisthenics:
   de: Calisthenics
@@ -199,6 +208,7 @@ calisthenics:
   nl: calisthenics
   pl: kalistenika
   see: outdoor gym
+  broader: physical activity
 
 fitness trail:
   de: Trimm-dich-Pfad, Fitnessparcours
@@ -208,6 +218,7 @@ fitness trail:
   nl: trimpiste, fitometer
   pl: ścieżka zdrowia
   see: outdoor gym, gym
+  broader: outdoor gym
 
 running route:
   cs: běžecká trasa
@@ -235,6 +246,7 @@ running track:
   nl: atletiekbaan
   pl: bieżnia
   see: running route
+  broader: sports facility
 
 tennis court:
   bg: тенис корт
@@ -253,6 +265,7 @@ tennis court:
   sk: tenisový kurt
   sl: tenis igrišče
   see: ball sports, basketball game
+  broader: sports ground
 
 golf course:
   de: Golfplatz, Golfplätze
@@ -263,6 +276,7 @@ golf course:
   nl: golfbaan
   pl: pole golfowe
   see: sports facility
+  broader: sports facility
 
 riding school:
   cs: jízdárna, jízdáren
@@ -288,6 +302,7 @@ viewpoint:
   nl: uitkijkpunt
   pl: punkt widokowy
   see: sights, observation tower
+  broader: sights
 
 observation tower:
   de: Aussichtsturm
@@ -298,6 +313,7 @@ observation tower:
   nl: uitkijktoren
   pl: wieża widokowa
   see: viewpoint
+  broader: viewpoint
 
 mountain hut:
   de: Berghütte
@@ -310,6 +326,7 @@ mountain hut:
   pt: refúgio de montanha
   ro: cabană montană
   see: mountain, hiking
+  broader: tourist accommodation
 
 youth hostel:
   de: Jugendherberge, Hostel
@@ -320,6 +337,7 @@ youth hostel:
   nl: jeugdherberg, hostel
   pl: schronisko młodzieżowe, hostel
   see: hotel
+  broader: hostel
 
 guest house:
   bg: къща за гости
@@ -346,6 +364,7 @@ guest house:
   sl: penzion
   sv: bed and breakfast
   see: hotel, tourist accommodation, holiday home
+  broader: tourist accommodation
 
 tourist arrivals:
   de: Gästeankünfte, Touristenzahlen, Gästezahlen
@@ -362,6 +381,7 @@ tourist arrivals:
   ro: sosiri turiști
   sl: prihodi turistov
   see: overnight stays
+  broader: tourism
 
 cultural venue:
   de: Kulturstätten, Kultureinrichtung
@@ -372,6 +392,7 @@ cultural venue:
   nl: cultuurlocatie
   pl: instytucje kultury
   see: cultural centre, culture
+  broader: cultural institution
 
 party venue:
   de: Festsaal, Partyraum, Festsäle
@@ -382,6 +403,7 @@ party venue:
   nl: feestzaal, feestruimte, fuifruimte, fuifzaal
   pl: sala bankietowa, sala imprezowa
   see: hall hire, meeting room, event venue, function room
+  broader: event venue
 
 event venue:
   de: Veranstaltungsort, Veranstaltungsraum, Stadthalle
@@ -412,6 +434,7 @@ war memorial:
   nl: oorlogsmonument
   pl: pomnik poległych
   see: monument, commemorative plaque, memorial
+  broader: memorial
 
 commemorative plaque:
   de: Gedenktafel, Gedenktafeln
@@ -422,6 +445,7 @@ commemorative plaque:
   nl: gedenkplaat
   pl: tablica pamiątkowa
   see: war memorial
+  broader: memorial
 
 historic house:
   de: historische Häuser, historische Gebäude
@@ -442,6 +466,7 @@ windmill:
   nl: ?windmolen
   pl: ?wiatrak
   see: monument, watermill, mill, wind power
+  broader: mill
 
 watermill:
   de: Wassermühle
@@ -452,6 +477,7 @@ watermill:
   nl: watermolen
   pl: młyn wodny
   see: windmill
+  broader: mill
 
 mill:
   de: Mühle
@@ -472,6 +498,7 @@ city wall:
   nl: stadsmuur
   pl: mury miejskie
   see: castle, fortification, fortress
+  broader: fortification
 
 fortification:
   de: Festung
@@ -509,6 +536,7 @@ monastery:
   sl: samostan
   sv: kloster
   see: religion, place of worship
+  broader: religious heritage
 
 synagogue:
   de: Synagoge
@@ -519,6 +547,7 @@ synagogue:
   nl: synagoge
   pl: synagoga
   see: place of worship
+  broader: place of worship
 
 chapel:
   de: Kapelle
@@ -530,6 +559,7 @@ chapel:
   nl: kapel
   pl: kaplica
   see: church, wayside cross
+  broader: place of worship
 
 fireworks:
   de: Feuerwerk
@@ -549,6 +579,7 @@ light festival:
   nl: lichtfestival
   pl: festiwal światła
   see: festival
+  broader: festival
 
 toy library:
   de: Ludothek
@@ -567,6 +598,7 @@ petting zoo:
   nl: kinderboerderij
   pl: mini zoo
   see: zoo, educational farm
+  broader: zoo
 
 educational farm:
   de: Lehrbauernhof, Lehrbauernhöfe
@@ -578,3 +610,4 @@ educational farm:
   pl: zagroda edukacyjna
   pt: quinta pedagógica
   see: petting zoo, agritourism
+  broader: farm

@@ -127,6 +127,7 @@ decile:
   it: decile
   nl: deciel
   pl: decyl
+  broader: percentile
 
 quintile:
   de: Quintil
@@ -136,6 +137,7 @@ quintile:
   it: quintile
   nl: kwintiel
   pl: kwintyl
+  broader: percentile
 
 cumulative:
   de: kumuliert, kumulativ
@@ -263,6 +265,7 @@ quartile:
   it: quartile
   nl: kwartiel
   pl: kwartyl
+  broader: percentile
 
 base year:
   de: Basisjahr
@@ -308,3 +311,4 @@ household survey:
   it: indagine sulle famiglie
   nl: huishoudenquête
   pl: badanie gospodarstw domowych
+  broader: survey

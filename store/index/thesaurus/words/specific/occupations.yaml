@@ -18,6 +18,7 @@ long-term unemployed:
   it: disoccupati di lunga durata
   nl: langdurig werklozen
   pl: długotrwale bezrobotni
+  broader: unemployment
 
 economically inactive:
   de: Nichterwerbspersonen
@@ -54,6 +55,7 @@ permanent contract:
   it: contratto a tempo indeterminato, tempo indeterminato
   nl: vast contract
   pl: umowa na czas nieokreślony
+  broader: employment contract
 
 shift work:
   de: Schichtarbeit
@@ -68,6 +70,7 @@ shift work:
   pl: praca zmianowa
   pt: ?turnos
   see: workforce scheduling
+  broader: working time
 
 annual leave:
   de: Jahresurlaub, Urlaubstage
@@ -124,6 +127,7 @@ pay scale:
   nl: salarisschaal, weddeschaal
   pl: tabela wynagrodzeń
   see: pay grade
+  broader: salary
 
 severance pay:
   de: Abfindung
@@ -151,6 +155,7 @@ occupational disease:
   it: malattia professionale
   nl: beroepsziekte
   pl: choroba zawodowa
+  broader: disease
 
 labour inspection:
   de: Arbeitsinspektion, Gewerbeaufsicht
@@ -160,6 +165,7 @@ labour inspection:
   it: ispettorato del lavoro
   nl: arbeidsinspectie
   pl: inspekcja pracy
+  broader: inspection
 
 cross-border worker:
   de: Grenzgänger, Grenzpendler
@@ -170,6 +176,7 @@ cross-border worker:
   nl: grensarbeider
   pl: pracownik przygraniczny
   see: border region
+  broader: commuting
 
 foreign worker:
   de: ausländische Arbeitnehmer
@@ -206,6 +213,7 @@ retraining:
   ro: reconversie profesională
   sk: rekvalifikácia, rekvalifikácií
   see: adult education
+  broader: vocational training
 
 work-life balance:
   de: Vereinbarkeit von Familie und Beruf
@@ -243,6 +251,7 @@ bricklayer:
   sl: zidar
   sv: murare
   see: craftsman
+  broader: craftsman
 
 locksmith:
   bg: шлосер
@@ -261,6 +270,7 @@ locksmith:
   sk: zámočník
   sl: ključavničar
   see: metalworking
+  broader: craftsman
 
 waiter:
   de: Kellner
@@ -283,6 +293,7 @@ dressmaker:
   nl: kleermaker
   pl: krawiec, krawcowa
   see: textile
+  broader: craftsman
 
 shoemaker:
   de: Schuhmacher
@@ -292,6 +303,7 @@ shoemaker:
   it: calzolaio
   nl: schoenmaker
   pl: szewc
+  broader: craftsman
 
 watchmaker:
   de: Uhrmacher
@@ -301,6 +313,7 @@ watchmaker:
   it: orologiaio
   nl: horlogemaker
   pl: zegarmistrz
+  broader: craftsman
 
 postman:
   bg: пощальон
@@ -349,6 +362,7 @@ blue-collar worker:
   it: lavoratori manuali
   nl: handarbeider
   pl: robotnicy
+  broader: employee
 
 skilled worker:
   de: Facharbeiter, Fachkräfte
@@ -368,6 +382,7 @@ low pay:
   it: bassi salari
   nl: laag loon
   pl: niskie płace
+  broader: salary
 
 hourly wage:
   da: timeløn
@@ -383,6 +398,7 @@ hourly wage:
   pl: płaca godzinowa
   sv: timlön
   see: hourly rate
+  broader: salary
 
 gross pay:
   de: Bruttolohn, Bruttoverdienst
@@ -392,6 +408,7 @@ gross pay:
   it: retribuzione lorda
   nl: brutoloon
   pl: wynagrodzenie brutto
+  broader: salary
 
 net pay:
   de: Nettolohn
@@ -401,6 +418,7 @@ net pay:
   it: retribuzione netta
   nl: nettoloon
   pl: wynagrodzenie netto
+  broader: salary
 
 performance bonus:
   de: Leistungsprämie
@@ -458,6 +476,7 @@ mass redundancy:
   nl: collectief ontslag
   pl: zwolnienia grupowe
   see: dismissal
+  broader: dismissal
 
 wage subsidy:
   de: Lohnkostenzuschuss
@@ -467,6 +486,7 @@ wage subsidy:
   it: incentivi all'assunzione
   nl: loonkostensubsidie
   pl: dofinansowanie wynagrodzeń
+  broader: subsidy
 
 job fair:
   de: Jobmesse
@@ -476,6 +496,7 @@ job fair:
   it: fiera del lavoro
   nl: banenmarkt, jobbeurs
   pl: targi pracy
+  broader: trade fair
 
 child labour:
   de: Kinderarbeit
@@ -495,6 +516,7 @@ housework:
   nl: huishoudelijk werk
   pl: prace domowe
   see: unpaid work
+  broader: unpaid work
 
 unpaid work:
   de: unbezahlte Arbeit
@@ -525,6 +547,7 @@ security guard:
   nl: bewakingsagent
   pl: ochroniarz
   see: building security
+  broader: security service
 
 professional association:
   de: Berufsverband, Berufskammer

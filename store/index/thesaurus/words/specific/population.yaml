@@ -11,6 +11,7 @@ divorce rate:
   pl: współczynnik rozwodów
   sk: rozvodovosť
   see: divorce, marriage
+  broader: divorce
 
 marriages:
   de: Eheschließung, Heirat, Ehe, Ehen, Hochzeiten, Trauungen
@@ -21,6 +22,7 @@ marriages:
   nl: huwelijk
   pl: małżeństwo, małżeństw, śluby, zawarte małżeństwa
   see: wedding, marriage, marriage certificate
+  broader: marriage
 
 emigrants:
   de: Auswanderer, Auswanderung, Ausgewanderte
@@ -31,12 +33,14 @@ emigrants:
   nl: emigrant, emigratie, uitwijking
   pl: emigranci, emigracja
   see: migration, citizens abroad, out-migration
+  broader: migration
 
 out-migration:
   de: Fortzüge, Wegzüge, Weggezogene, Fortgezogene, Abwanderung
   en: out-migration
   pl: odpływ ludności
   see: emigrants
+  broader: migration
 
 nationality:
   de: Nationalität, Staatsangehörigkeit, Staatsbürgerschaft
@@ -47,6 +51,7 @@ nationality:
   nl: nationaliteit
   pl: narodowość, obywatelstwo
   see: citizenship, foreign population
+  broader: citizenship
 
 sex:
   de: Geschlecht
@@ -106,6 +111,7 @@ single-person household:
   nl: alleenwonenden, eenpersoonshuishouden, alleenstaanden
   pl: gospodarstwo jednoosobowe, mieszkające samotnie, mieszkający samotnie
   see: household
+  broader: household
 
 single parent:
   da: enlig forsørger
@@ -120,6 +126,7 @@ single parent:
   pl: samotny rodzic
   sv: ensamstående förälder
   see: family, single mother
+  broader: family
 
 single mother:
   de: alleinerziehende Mutter
@@ -130,6 +137,7 @@ single mother:
   nl: alleenstaande moeder
   pl: samotne matki
   see: single parent
+  broader: single parent
 
 household size:
   de: Haushaltsgröße, Familiengröße
@@ -153,6 +161,7 @@ age structure:
   pt: pirâmide etária
   ro: piramida vârstelor
   see: age, population, age group
+  broader: demography
 
 age group:
   de: Altersgruppe
@@ -173,6 +182,7 @@ population change:
   nl: bevolkingsgroei, bevolkingsevolutie, bevolkingsontwikkeling, loop van de bevolking
   pl: zmiany ludności
   see: population, demography, natural increase
+  broader: population
 
 centenarian:
   de: Hundertjährige
@@ -183,6 +193,7 @@ centenarian:
   nl: honderdjarigen, eeuwelingen
   pl: stulatek, stulatkowie
   see: older people, very old people
+  broader: older people
 
 citizens abroad:
   de: Auslandsdeutsche, Bürger im Ausland, Deutsche im Ausland
@@ -229,6 +240,7 @@ net migration:
   nl: migratiesaldo
   pl: saldo migracji
   see: change of residence
+  broader: migration
 
 fertility:
   de: ?Fruchtbarkeit, Fertilität, Geburtenziffer
@@ -241,6 +253,7 @@ fertility:
   pt: taxa de fecundidade
   sv: fruktsamhet
   see: birth
+  broader: demography
 
 census tract:
   de: Zählbezirk, statistischer Bezirk
@@ -308,6 +321,7 @@ country of birth:
   nl: geboorteland
   pl: kraj urodzenia
   see: place of birth
+  broader: place of birth
 
 adoption of children:
   de: Adoptionen, Adoptivkinder
@@ -318,6 +332,7 @@ adoption of children:
   nl: adopties
   pl: adopcje, przysposobienie
   see: child protection
+  broader: child adoption
 
 foundling:
   de: Findelkind
@@ -350,6 +365,7 @@ cremation:
   pt: cremação
   sl: upepelitev, upepelitve
   see: cemetery, crematorium
+  broader: burial
 
 crematorium:
   bg: крематориум

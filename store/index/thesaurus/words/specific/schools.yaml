@@ -13,6 +13,7 @@ private school:
   nl: privéschool, particuliere school
   pl: szkoła prywatna, szkoła niepubliczna, szkoły niepubliczne
   see: charter school, school
+  broader: school
 
 charter school:
   da: friskole
@@ -23,6 +24,7 @@ charter school:
   it: scuola paritaria, scuole paritarie
   sv: friskola
   see: private school, school
+  broader: private school
 
 state school:
   de: öffentliche Schule
@@ -32,6 +34,7 @@ state school:
   it: scuola statale
   nl: openbare school
   pl: szkoła publiczna
+  broader: school
 
 boarding school:
   de: Internatsschule
@@ -41,6 +44,7 @@ boarding school:
   it: convitto
   nl: kostschool
   pl: szkoła z internatem
+  broader: school
 
 all-day school:
   de: Ganztagsschule
@@ -50,6 +54,7 @@ all-day school:
   it: scuola a tempo pieno
   nl: hele dag school
   pl: szkoła całodzienna
+  broader: school
 
 type of school:
   de: Schulart, Schulform, Schultyp
@@ -77,6 +82,7 @@ head teacher:
   it: dirigente scolastico, preside
   nl: schooldirecteur, schoolleider
   pl: dyrektor szkoły
+  broader: teacher
 
 school leaver:
   de: Schulabgänger, Schulabsolventen
@@ -114,6 +120,7 @@ compulsory education:
   it: obbligo scolastico
   nl: leerplicht
   pl: obowiązek szkolny
+  broader: education
 
 bullying:
   da: mobning
@@ -176,6 +183,7 @@ home schooling:
   it: istruzione parentale
   nl: thuisonderwijs
   pl: edukacja domowa
+  broader: education
 
 bilingual:
   de: zweisprachig, bilingual
@@ -186,6 +194,7 @@ bilingual:
   nl: tweetalig
   pl: dwujęzyczny
   see: multilingual
+  broader: multilingual
 
 physical education:
   de: Sportunterricht, Schulsport
@@ -197,6 +206,7 @@ physical education:
   nl: lichamelijke opvoeding
   pl: wychowanie fizyczne
   see: physical activity
+  broader: education
 
 religious education:
   de: Religionsunterricht
@@ -206,6 +216,7 @@ religious education:
   it: insegnamento della religione
   nl: godsdienstonderwijs
   pl: lekcje religii
+  broader: education
 
 career guidance:
   de: Berufsberatung, Berufsorientierung
@@ -215,6 +226,7 @@ career guidance:
   it: orientamento professionale
   nl: loopbaanbegeleiding
   pl: doradztwo zawodowe
+  broader: counselling
 
 teacher training:
   de: Lehrerbildung, Lehramt
@@ -235,6 +247,7 @@ education spending:
   it: spesa per istruzione
   nl: onderwijsuitgaven
   pl: wydatki na oświatę
+  broader: public spending
 
 entrance exam:
   cs: přijímací zkoušky, přijímačky
@@ -247,6 +260,7 @@ entrance exam:
   pl: egzamin wstępny
   sk: prijímačky
   see: exam
+  broader: exam
 
 semester:
   de: Semester
@@ -302,6 +316,7 @@ technical university:
   nl: technische universiteit
   pl: politechnika
   see: university
+  broader: university
 
 student union:
   de: Studierendenvertretung, Studentenvertretung, Fachschaft, AStA, Studierendenparlament
@@ -351,6 +366,7 @@ linguistics:
   pl: językoznawstwo
   sv: språkvetenskap
   see: language
+  broader: humanities
 
 philology:
   de: Philologie
@@ -362,6 +378,7 @@ philology:
   pl: filologia
   ro: filologie
   see: humanities
+  broader: humanities
 
 theology:
   de: Theologie
@@ -371,6 +388,7 @@ theology:
   it: teologia
   nl: theologie
   pl: teologia
+  broader: humanities
 
 anthropology:
   de: Anthropologie
@@ -380,6 +398,7 @@ anthropology:
   it: antropologia
   nl: antropologie
   pl: antropologia
+  broader: social sciences
 
 pedagogy:
   de: Pädagogik, Erziehungswissenschaft
@@ -411,6 +430,7 @@ middle school:
   pl: gimnazjum
   ro: școală gimnazială, școli gimnaziale, gimnaziu
   see: primary school
+  broader: secondary school
 
 school class:
   de: Schulklasse
@@ -438,6 +458,7 @@ school library:
   it: biblioteca scolastica
   nl: schoolbibliotheek
   pl: biblioteka szkolna
+  broader: library
 
 university library:
   de: Universitätsbibliothek, Unibibliothek, Hochschulbibliothek
@@ -447,6 +468,7 @@ university library:
   it: biblioteca universitaria, biblioteche di ateneo, sistema bibliotecario di ateneo
   nl: universiteitsbibliotheek
   pl: biblioteka uniwersytecka, biblioteka uczelniana, biblioteka akademicka
+  broader: library
 
 parents' association:
   de: Elternverein
@@ -456,6 +478,7 @@ parents' association:
   it: associazione genitori
   nl: oudervereniging
   see: parents' council
+  broader: association
 
 parents' council:
   de: Elternbeirat
@@ -493,6 +516,7 @@ road safety education:
   it: educazione stradale
   nl: verkeerseducatie
   pl: wychowanie komunikacyjne
+  broader: road safety
 
 gifted pupils:
   de: Hochbegabte
@@ -502,6 +526,7 @@ gifted pupils:
   it: plusdotazione
   nl: hoogbegaafd
   pl: uczniowie zdolni
+  broader: pupil
 
 substitute teacher:
   de: Vertretungslehrer
@@ -512,6 +537,7 @@ substitute teacher:
   it: docente supplente
   nl: invalleerkracht
   pl: nauczyciel na zastępstwo
+  broader: teacher
 
 summer school:
   de: Sommerschule
@@ -530,6 +556,7 @@ double degree:
   it: doppia laurea
   nl: dubbel diploma
   pl: podwójny dyplom
+  broader: degree programme
 
 study places:
   de: Studienplätze, Studienplatz, Aufnahmekapazität
@@ -575,3 +602,4 @@ spin-off:
   it: spin-off
   nl: spin-off
   pl: spółka spin-off
+  broader: startup

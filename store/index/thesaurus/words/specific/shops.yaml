@@ -10,6 +10,7 @@ jeweller:
   nl: juwelier
   pl: jubiler
   see: jewellery
+  broader: shop
 
 jewellery:
   de: Schmuck
@@ -30,6 +31,7 @@ greengrocer:
   it: fruttivendolo
   nl: groenteboer
   pl: warzywniak
+  broader: grocery store
 
 pizzeria:
   bg: пицария
@@ -52,6 +54,7 @@ pizzeria:
   sl: picerija
   sv: pizzeria
   see: pizza, restaurant
+  broader: restaurant
 
 pizza:
   de: Pizza
@@ -62,6 +65,7 @@ pizza:
   nl: pizza
   pl: pizza
   see: pizzeria
+  broader: food
 
 liquor store:
   de: Spirituosengeschäft
@@ -72,6 +76,7 @@ liquor store:
   nl: slijterij
   pl: sklep monopolowy
   see: wine shop, drinks shop
+  broader: shop
 
 wine shop:
   de: Weinhandlung, Weinhandlungen
@@ -84,6 +89,7 @@ wine shop:
   nl: wijnhandel
   pl: sklep z winem
   see: liquor store, wine
+  broader: shop
 
 drinks shop:
   de: Getränkemarkt, Getränkemärkte
@@ -94,6 +100,7 @@ drinks shop:
   nl: drankenhandel
   pl: sklep z napojami
   see: liquor store
+  broader: shop
 
 perfumery:
   de: Parfümerie
@@ -103,6 +110,7 @@ perfumery:
   it: profumeria
   nl: parfumerie
   pl: perfumeria
+  broader: shop
 
 stationery:
   de: Schreibwaren
@@ -123,6 +131,7 @@ shoe shop:
   it: negozio di scarpe
   nl: schoenenwinkel
   pl: sklep obuwniczy
+  broader: shop
 
 antique shop:
   de: Antiquitäten
@@ -132,6 +141,7 @@ antique shop:
   it: antiquariato
   nl: antiekwinkel
   pl: antyki
+  broader: shop
 
 department store:
   cs: obchodní dům
@@ -145,6 +155,7 @@ department store:
   pl: dom towarowy
   sk: obchodný dom
   see: shopping centre
+  broader: shop
 
 night shop:
   de: Spätkauf, Spätverkauf, Späti, Spätis
@@ -155,6 +166,7 @@ night shop:
   nl: nachtwinkel, avondwinkel
   pl: sklep nocny
   see: kiosk
+  broader: kiosk
 
 pawnshop:
   de: Pfandhaus, Pfandleihe
@@ -187,6 +199,7 @@ market hall:
   sk: tržnica
   sv: saluhall
   see: market
+  broader: market
 
 market stall:
   de: Marktstand, Marktstände, Standplatz, Standplätze, Marktstandplätze
@@ -206,6 +219,7 @@ wholesale market:
   it: mercato all'ingrosso
   nl: groothandelsmarkt
   pl: rynek hurtowy
+  broader: market
 
 sales area:
   de: Verkaufsfläche
@@ -224,6 +238,7 @@ commercial premises:
   it: locale commerciale, locali commerciali
   nl: handelspand, winkelpand, handelspanden, bedrijfspand, winkelpanden, bedrijfspanden
   pl: lokal użytkowy, lokale użytkowe
+  broader: commercial property
 
 Sunday shopping:
   de: verkaufsoffener Sonntag
@@ -252,6 +267,7 @@ family business:
   it: impresa familiare
   nl: familiebedrijf
   pl: firma rodzinna
+  broader: company
 
 company size:
   de: Unternehmensgröße, Betriebsgröße
@@ -310,6 +326,7 @@ trade balance:
   it: bilancia commerciale
   nl: handelsbalans
   pl: bilans handlowy
+  broader: foreign trade
 
 producer prices:
   de: Erzeugerpreise
@@ -369,6 +386,7 @@ slot machine:
   nl: gokautomaat, speelautomaat, gokkast
   pl: automat do gier
   see: gambling
+  broader: gambling
 
 amusement arcade:
   de: Spielhalle
@@ -378,6 +396,7 @@ amusement arcade:
   it: sala giochi
   nl: speelhal
   pl: salon gier
+  broader: gambling
 
 delicatessen:
   de: Feinkost
@@ -387,6 +406,7 @@ delicatessen:
   it: negozio di gastronomia
   nl: delicatessenzaak
   pl: delikatesy
+  broader: grocery store
 
 sports shop:
   de: Sportgeschäft
@@ -396,6 +416,7 @@ sports shop:
   it: negozio di articoli sportivi
   nl: sportwinkel
   pl: sklep sportowy
+  broader: shop
 
 bike shop:
   de: Fahrradladen
@@ -405,6 +426,7 @@ bike shop:
   it: negozio di biciclette
   nl: fietsenwinkel
   pl: sklep rowerowy
+  broader: shop
 
 souvenir shop:
   de: Souvenirladen
@@ -414,6 +436,7 @@ souvenir shop:
   it: negozio di souvenir
   nl: souvenirwinkel
   pl: sklep z pamiątkami
+  broader: shop
 
 health food shop:
   de: Reformhaus
@@ -423,6 +446,7 @@ health food shop:
   nl: natuurvoedingswinkel
   pl: sklep ze zdrową żywnością
   see: organic shop, herbalist
+  broader: shop
 
 organic shop:
   de: Bioladen
@@ -433,6 +457,7 @@ organic shop:
   nl: biowinkel
   pl: sklep ekologiczny
   see: health food shop
+  broader: grocery store
 
 herbalist:
   de: Kräuterladen
@@ -443,6 +468,7 @@ herbalist:
   nl: kruidenwinkel
   pl: sklep zielarski
   see: health food shop
+  broader: shop
 
 discount store:
   de: Discounter
@@ -452,6 +478,7 @@ discount store:
   it: hard discount
   nl: discountwinkel
   pl: dyskont spożywczy, dyskonty
+  broader: supermarket
 
 hypermarket:
   cs: hypermarket
@@ -466,6 +493,7 @@ hypermarket:
   pt: hipermercado
   ro: hipermarket
   see: supermarket
+  broader: supermarket
 
 franchise:
   de: Franchise
@@ -484,6 +512,7 @@ historic shop:
   it: bottega storica, negozio storico, botteghe storiche, locali storici, attività storiche, negozi storici, esercizi storici
   nl: historische winkel
   pl: sklep z tradycjami
+  broader: shop
 
 vacant shops:
   de: Ladenleerstand, leere Läden
@@ -494,6 +523,7 @@ vacant shops:
   nl: winkelleegstand, leegstaande handelspanden, leegstand winkels, leegstaande winkels, leegstand handelspanden
   pl: puste lokale użytkowe, puste lokale, wolne lokale użytkowe
   see: commercial premises
+  broader: vacant property
 
 shop window:
   de: Schaufenster
@@ -512,6 +542,7 @@ wine bar:
   it: enoteca
   nl: wijnbar
   pl: bar winny
+  broader: bar
 
 market share:
   de: Marktanteil
@@ -530,3 +561,4 @@ subsidiary company:
   it: società controllata
   nl: dochteronderneming
   pl: spółka zależna
+  broader: company

@@ -8,6 +8,7 @@ oak:
   it: quercia, querce
   nl: eik, eiken
   pl: dąb szypułkowy, dęby
+  broader: tree
 
 beech:
   de: Rotbuche
@@ -18,6 +19,7 @@ beech:
   nl: beuk
   pl: buk zwyczajny
   see: beech forest
+  broader: tree
 
 beech forest:
   de: Buchenwald
@@ -28,6 +30,7 @@ beech forest:
   nl: beukenbos
   pl: buczyna
   see: beech
+  broader: forest
 
 pine tree:
   de: Kiefernbaum
@@ -38,6 +41,7 @@ pine tree:
   nl: dennenboom
   pl: sosna
   see: pine forest, Scots pine
+  broader: tree
 
 Scots pine:
   de: Waldkiefer
@@ -48,6 +52,7 @@ Scots pine:
   nl: grove den
   pl: sosna zwyczajna
   see: pine tree
+  broader: pine tree
 
 pine forest:
   de: Kiefernwald
@@ -58,6 +63,7 @@ pine forest:
   nl: dennenbos
   pl: bór sosnowy
   see: pine tree
+  broader: forest
 
 spruce:
   de: Fichte
@@ -67,6 +73,7 @@ spruce:
   it: abete rosso
   nl: fijnspar
   pl: świerk
+  broader: tree
 
 fir tree:
   de: Tanne
@@ -76,6 +83,7 @@ fir tree:
   it: abeti
   pl: jodła
   see: silver fir
+  broader: tree
 
 silver fir:
   de: Weißtanne
@@ -86,6 +94,7 @@ silver fir:
   nl: zilverspar
   pl: jodła pospolita
   see: fir tree
+  broader: fir tree
 
 birch:
   de: Birke
@@ -95,6 +104,7 @@ birch:
   it: betulla
   nl: berk
   pl: brzoza
+  broader: tree
 
 maple:
   de: Ahorn
@@ -104,6 +114,7 @@ maple:
   it: acero
   nl: esdoorn
   pl: klon zwyczajny
+  broader: tree
 
 linden:
   de: Lindenbaum, Winterlinde
@@ -113,6 +124,7 @@ linden:
   it: tiglio, tigli
   nl: lindeboom
   pl: lipa drobnolistna
+  broader: tree
 
 poplar:
   de: Pappel
@@ -122,6 +134,7 @@ poplar:
   it: pioppo, pioppeto
   nl: populier
   pl: topola
+  broader: tree
 
 willow:
   de: Weidenbaum
@@ -131,6 +144,7 @@ willow:
   it: salice
   nl: wilg
   pl: wierzba
+  broader: tree
 
 elm:
   de: Ulmenbaum, Bergulme
@@ -140,6 +154,7 @@ elm:
   it: olmo
   nl: iep
   pl: wiąz pospolity
+  broader: tree
 
 ash tree:
   de: Esche
@@ -149,6 +164,7 @@ ash tree:
   it: frassino
   nl: essenboom
   pl: jesion
+  broader: tree
 
 alder:
   de: Erle, Schwarzerle
@@ -158,6 +174,7 @@ alder:
   it: ontano
   nl: zwarte els
   pl: olsza, olcha
+  broader: tree
 
 larch:
   de: Lärche
@@ -167,6 +184,7 @@ larch:
   it: larice
   nl: lariks
   pl: modrzew
+  broader: tree
 
 plane tree:
   de: Platane
@@ -176,6 +194,7 @@ plane tree:
   it: platano
   nl: plataan
   pl: platan
+  broader: tree
 
 palm tree:
   de: Palme
@@ -185,6 +204,7 @@ palm tree:
   it: palmizio, palmeto
   nl: palmboom
   pl: palma
+  broader: tree
 
 cork oak:
   de: Korkeiche
@@ -194,6 +214,7 @@ cork oak:
   it: sughera
   nl: kurkeik
   pl: dąb korkowy
+  broader: oak
 
 eucalyptus:
   de: Eukalyptus
@@ -203,6 +224,7 @@ eucalyptus:
   it: eucalipto
   nl: eucalyptus
   pl: eukaliptus
+  broader: tree
 
 conifer:
   de: Nadelbaum
@@ -213,6 +235,7 @@ conifer:
   nl: naaldboom
   pl: drzewa iglaste
   see: coniferous forest
+  broader: tree
 
 coniferous forest:
   de: Nadelwald
@@ -223,6 +246,7 @@ coniferous forest:
   nl: naaldbos
   pl: las iglasty
   see: conifer
+  broader: forest
 
 broadleaved forest:
   de: Laubwald
@@ -233,6 +257,7 @@ broadleaved forest:
   nl: loofbos
   pl: las liściasty
   see: deciduous tree
+  broader: forest
 
 deciduous tree:
   de: Laubbaum
@@ -243,6 +268,7 @@ deciduous tree:
   nl: loofboom
   pl: drzewa liściaste
   see: broadleaved forest
+  broader: tree
 
 fruit tree:
   da: frugttræer
@@ -259,6 +285,7 @@ fruit tree:
   pt: árvores de fruto
   sv: fruktträd
   see: fruit
+  broader: tree
 
 tree canopy:
   de: Baumkrone
@@ -307,6 +334,7 @@ tree nursery:
   it: vivaio forestale
   nl: boomkwekerij
   pl: szkółka leśna
+  broader: plant nursery
 
 pruning:
   de: Baumschnitt, Gehölzschnitt
@@ -331,6 +359,7 @@ afforestation:
   nl: bebossing
   pl: zalesianie
   see: reforestation
+  broader: tree planting
 
 reforestation:
   de: Wiederaufforstung
@@ -341,6 +370,7 @@ reforestation:
   nl: herbebossing
   pl: odnowienie lasu
   see: afforestation
+  broader: afforestation
 
 deadwood:
   de: Totholz
@@ -359,6 +389,7 @@ old-growth forest:
   it: foresta vetusta
   nl: oerbos
   pl: las pierwotny, starodrzew
+  broader: forest
 
 riparian forest:
   de: Auwald, Auenwald
@@ -368,6 +399,7 @@ riparian forest:
   it: bosco ripariale
   nl: ooibos
   pl: las łęgowy
+  broader: forest
 
 lawn:
   cs: trávník
@@ -382,6 +414,7 @@ lawn:
   pl: trawnik
   sk: trávnik
   see: green space
+  broader: green space
 
 mowing:
   bg: косене на трева
@@ -405,6 +438,7 @@ moss:
   it: briofite
   nl: mossen
   pl: mchy, mszaki
+  broader: plant
 
 lichen:
   de: Flechten
@@ -423,6 +457,7 @@ fern:
   it: felce
   nl: varenplant
   pl: paproć, paprocie
+  broader: plant
 
 orchid:
   de: Orchidee
@@ -432,6 +467,7 @@ orchid:
   it: orchidea
   nl: orchidee
   pl: storczyk
+  broader: plant
 
 reed bed:
   de: Schilf, Röhricht
@@ -442,6 +478,7 @@ reed bed:
   it: canneto
   nl: rietland
   pl: trzcinowisko, szuwary
+  broader: wetland
 
 seagrass:
   de: Seegras
@@ -452,6 +489,7 @@ seagrass:
   nl: zeegras
   pl: trawa morska
   see: Posidonia
+  broader: aquatic plant
 
 Posidonia:
   de: Neptungras
@@ -460,6 +498,7 @@ Posidonia:
   fr: posidonie
   it: posidonia
   see: seagrass
+  broader: seagrass
 
 giant hogweed:
   da: kæmpebjørneklo
@@ -476,6 +515,7 @@ giant hogweed:
   pl: barszcz Sosnowskiego
   sv: jätteloka
   see: invasive species, weed control
+  broader: invasive species
 
 knotweed:
   de: Staudenknöterich
@@ -487,6 +527,7 @@ knotweed:
   pl: rdestowiec
   sv: parkslide
   see: invasive species
+  broader: invasive species
 
 tulip:
   da: tulipaner
@@ -500,6 +541,7 @@ tulip:
   pl: tulipan
   sv: tulpaner
   see: flowers
+  broader: flowers
 
 lavender:
   de: Lavendel
@@ -509,6 +551,7 @@ lavender:
   it: lavandeto
   nl: lavendel
   pl: lawenda
+  broader: plant
 
 medicinal plant:
   bg: лечебни растения
@@ -530,6 +573,7 @@ medicinal plant:
   sk: liečivé rastliny
   sl: zdravilne rastline
   see: alternative medicine, herbs
+  broader: plant
 
 herbarium:
   de: Herbarium
@@ -548,6 +592,7 @@ mammal:
   it: mammifero
   nl: zoogdier
   pl: ssak, ssaki
+  broader: wildlife
 
 bats:
   de: Fledermaus, Fledermäuse
@@ -557,6 +602,7 @@ bats:
   it: pipistrello, chirotteri
   nl: vleermuis, vleermuizen
   pl: nietoperz
+  broader: mammal
 
 beaver:
   de: Biber
@@ -566,6 +612,7 @@ beaver:
   it: castoro
   nl: bever
   pl: bóbr, bobry
+  broader: mammal
 
 otter:
   de: Fischotter
@@ -575,6 +622,7 @@ otter:
   it: lontra
   nl: otter
   pl: wydra
+  broader: mammal
 
 fox:
   de: Fuchs, Füchse
@@ -584,6 +632,7 @@ fox:
   it: volpe
   nl: vossen
   pl: lis rudy, lisy
+  broader: wildlife
 
 badger:
   de: Dachse
@@ -592,6 +641,7 @@ badger:
   fr: blaireau
   it: tasso europeo
   pl: borsuk
+  broader: wildlife
 
 deer:
   da: hjorte
@@ -604,6 +654,7 @@ deer:
   nl: hert, herten
   pl: jeleń
   see: red deer, wildlife
+  broader: wildlife
 
 red deer:
   de: Rotwild, Rothirsch
@@ -614,6 +665,7 @@ red deer:
   nl: edelhert
   pl: jeleń szlachetny
   see: deer
+  broader: deer
 
 roe deer:
   bg: сърна
@@ -631,6 +683,7 @@ roe deer:
   sl: srna
   sv: rådjur
   see: wildlife
+  broader: wildlife
 
 moose:
   de: Elch
@@ -645,6 +698,7 @@ moose:
   pl: łoś euroazjatycki
   sv: älg
   see: wildlife
+  broader: wildlife
 
 reindeer:
   de: Rentiere
@@ -654,6 +708,7 @@ reindeer:
   it: renna
   nl: rendier
   pl: renifer
+  broader: deer
 
 bison:
   de: Wisent
@@ -663,6 +718,7 @@ bison:
   it: bisonte
   nl: wisent
   pl: żubr
+  broader: wildlife
 
 chamois:
   de: Gämse
@@ -672,6 +728,7 @@ chamois:
   it: camoscio
   nl: alpengems
   pl: kozica
+  broader: wildlife
 
 hare:
   de: Feldhase
@@ -684,6 +741,7 @@ hare:
   pl: zając szarak
   sl: zajec, zajca
   see: pet
+  broader: wildlife
 
 rabbit:
   bg: заек
@@ -710,6 +768,7 @@ hedgehog:
   it: riccio europeo
   nl: egel
   pl: jeż europejski
+  broader: mammal
 
 squirrel:
   de: Eichhörnchen
@@ -719,6 +778,7 @@ squirrel:
   it: scoiattolo
   nl: eekhoorn
   pl: wiewiórka
+  broader: mammal
 
 hamster:
   de: Hamster
@@ -729,6 +789,7 @@ hamster:
   nl: hamster
   pl: chomik
   see: pet
+  broader: rodent
 
 raccoon:
   de: Waschbär
@@ -738,6 +799,7 @@ raccoon:
   it: procione
   nl: wasbeer
   pl: szop pracz
+  broader: mammal
 
 wildcat:
   de: Wildkatze
@@ -747,6 +809,7 @@ wildcat:
   it: gatto selvatico
   nl: wilde kat
   pl: żbik
+  broader: mammal
 
 brown bear:
   bg: мечка
@@ -774,6 +837,7 @@ brown bear:
   sl: medved, medvedje
   sv: björn
   see: wolf
+  broader: large carnivores
 
 rodent:
   de: Nagetier
@@ -783,6 +847,7 @@ rodent:
   it: roditore
   nl: knaagdier
   pl: gryzoń, gryzonie
+  broader: mammal
 
 donkey:
   de: Esel
@@ -792,6 +857,7 @@ donkey:
   it: asino
   nl: ezel
   pl: osioł, osły
+  broader: livestock
 
 buffalo:
   de: Büffel
@@ -801,6 +867,7 @@ buffalo:
   it: bufalini
   nl: buffel
   pl: bawół
+  broader: livestock
 
 pigeon:
   de: Stadttaube, Tauben
@@ -810,6 +877,7 @@ pigeon:
   it: piccione
   nl: duif, duiven
   pl: gołąb, gołębie
+  broader: birds
 
 gull:
   de: Möwe
@@ -819,6 +887,7 @@ gull:
   it: gabbiano
   nl: meeuw
   pl: mewa
+  broader: birds
 
 stork:
   bg: щъркел
@@ -836,6 +905,7 @@ stork:
   sk: bocian
   sl: štorklja
   see: birds
+  broader: birds
 
 swan:
   de: Höckerschwan, Schwäne
@@ -846,6 +916,7 @@ swan:
   it: cigno
   nl: zwaan, zwanen
   pl: łabędź, łabędzie
+  broader: birds
 
 goose:
   de: Gans, Gänse
@@ -857,6 +928,7 @@ goose:
   nl: ganzen
   pl: gęś, gęsi
   see: birds
+  broader: birds
 
 duck:
   de: Enten
@@ -867,6 +939,7 @@ duck:
   it: anatra
   nl: eend
   pl: kaczka
+  broader: birds
 
 eagle:
   de: Adler
@@ -877,6 +950,7 @@ eagle:
   nl: arend
   pl: orzeł, orły
   sv: örn
+  broader: bird of prey
 
 owl:
   de: Eule
@@ -886,6 +960,7 @@ owl:
   it: gufo
   nl: uil
   pl: sowa
+  broader: birds
 
 vulture:
   de: Geier
@@ -895,6 +970,7 @@ vulture:
   it: avvoltoio
   nl: gieren
   pl: sępy
+  broader: bird of prey
 
 bird of prey:
   de: Greifvogel, Greifvögel
@@ -904,6 +980,7 @@ bird of prey:
   it: rapaci
   nl: roofvogel
   pl: ptaki drapieżne
+  broader: birds
 
 woodpecker:
   de: Specht
@@ -913,6 +990,7 @@ woodpecker:
   it: picchi
   nl: specht
   pl: dzięcioł
+  broader: birds
 
 sparrow:
   de: Sperling, Spatz
@@ -922,6 +1000,7 @@ sparrow:
   it: passero domestico
   nl: huismus
   pl: wróbel
+  broader: birds
 
 heron:
   de: Reiher, Graureiher
@@ -931,6 +1010,7 @@ heron:
   it: airone
   nl: reiger
   pl: czapla
+  broader: birds
 
 cormorant:
   de: Kormoran
@@ -940,6 +1020,7 @@ cormorant:
   it: cormorano
   nl: aalscholver
   pl: kormoran
+  broader: birds
 
 waterfowl:
   de: Wasservogel, Wasservögel
@@ -949,6 +1030,7 @@ waterfowl:
   it: uccelli acquatici
   nl: watervogel
   pl: ptaki wodne
+  broader: birds
 
 seabird:
   de: Seevogel, Seevögel
@@ -958,6 +1040,7 @@ seabird:
   it: uccelli marini
   nl: zeevogel
   pl: ptaki morskie
+  broader: birds
 
 breeding bird:
   da: ynglefugle
@@ -971,6 +1054,7 @@ breeding bird:
   pl: ptaki lęgowe
   sv: häckande fåglar
   see: birds
+  broader: birds
 
 migratory bird:
   de: Zugvogel
@@ -981,6 +1065,7 @@ migratory bird:
   nl: trekvogel
   pl: ptaki wędrowne
   see: birds, bird migration
+  broader: birds
 
 bird migration:
   de: Vogelzug
@@ -1012,6 +1097,7 @@ toad:
   pl: ropucha
   sv: paddor
   see: amphibians, snake
+  broader: amphibians
 
 newt:
   de: Molch
@@ -1022,6 +1108,7 @@ newt:
   nl: watersalamander
   pl: traszka
   see: crested newt, amphibians
+  broader: amphibians
 
 crested newt:
   de: Kammmolch
@@ -1032,6 +1119,7 @@ crested newt:
   nl: kamsalamander
   pl: traszka grzebieniasta
   see: newt
+  broader: newt
 
 butterfly:
   bg: пеперуди
@@ -1059,6 +1147,7 @@ butterfly:
   sl: metulji
   sv: fjärilar
   see: insects
+  broader: insects
 
 dragonfly:
   de: Libelle
@@ -1068,6 +1157,7 @@ dragonfly:
   it: libellula, odonati
   nl: libellen
   pl: ważki różnoskrzydłe
+  broader: insects
 
 beetle:
   cs: brouci
@@ -1081,6 +1171,7 @@ beetle:
   sk: chrobáky
   sv: skalbaggar
   see: insects
+  broader: insects
 
 processionary moth:
   de: Eichenprozessionsspinner
@@ -1090,6 +1181,7 @@ processionary moth:
   it: processionaria
   nl: eikenprocessierups, processierups
   pl: korowódka
+  broader: plant pests
 
 hornet:
   de: Hornisse
@@ -1100,6 +1192,7 @@ hornet:
   nl: hoornaar
   pl: szerszeń
   see: Asian hornet, insects
+  broader: insects
 
 Asian hornet:
   de: Asiatische Hornisse
@@ -1111,6 +1204,7 @@ Asian hornet:
   pl: szerszeń azjatycki
   pt: vespa asiática
   see: hornet, invasive species
+  broader: invasive species
 
 bumblebee:
   de: Hummel
@@ -1120,6 +1214,7 @@ bumblebee:
   it: bombo terrestre
   nl: hommel
   pl: trzmiel
+  broader: insects
 
 ants:
   bg: мравки
@@ -1137,6 +1232,7 @@ ants:
   sk: mravce
   sl: mravlje
   see: insects
+  broader: insects
 
 spiders:
   de: Spinnentiere
@@ -1146,6 +1242,7 @@ spiders:
   it: ragno
   nl: spinachtigen
   pl: pająk
+  broader: invertebrate
 
 grasshopper:
   de: Heuschrecke
@@ -1156,6 +1253,7 @@ grasshopper:
   nl: sprinkhaan
   pl: pasikonik
   see: locust
+  broader: insects
 
 locust:
   de: Wanderheuschrecke
@@ -1166,6 +1264,7 @@ locust:
   nl: treksprinkhaan
   pl: szarańcza
   see: grasshopper
+  broader: grasshopper
 
 snail:
   de: Schnecke
@@ -1175,6 +1274,7 @@ snail:
   it: lumaca, lumache
   nl: landslakken
   pl: ślimak
+  broader: invertebrate
 
 earthworm:
   de: Regenwurm
@@ -1184,6 +1284,7 @@ earthworm:
   it: lombrico
   nl: regenworm
   pl: dżdżownica
+  broader: invertebrate
 
 invertebrate:
   de: Wirbellose
@@ -1202,6 +1303,7 @@ jellyfish:
   it: medusa
   nl: kwal
   pl: meduza
+  broader: invertebrate
 
 plankton:
   de: Plankton
@@ -1222,6 +1324,7 @@ phytoplankton:
   nl: fytoplankton
   pl: fitoplankton
   see: plankton
+  broader: plankton
 
 coral:
   de: Koralle
@@ -1232,6 +1335,7 @@ coral:
   nl: koraal
   pl: koralowiec
   see: coral reef
+  broader: invertebrate
 
 coral reef:
   de: Korallenriff
@@ -1242,6 +1346,7 @@ coral reef:
   nl: koraalrif
   pl: rafa koralowa
   see: coral, reef
+  broader: reef
 
 shark:
   de: Haifisch
@@ -1251,6 +1356,7 @@ shark:
   it: squalo
   nl: haai
   pl: rekin
+  broader: fish
 
 wildlife crossing:
   de: Grünbrücke, Wildbrücke
@@ -1269,6 +1375,7 @@ cypress:
   it: cipresso
   nl: cipres
   pl: cyprys
+  broader: tree
 
 juniper:
   de: Wacholder
@@ -1278,6 +1385,7 @@ juniper:
   it: ginepro
   nl: jeneverbes
   pl: jałowiec
+  broader: conifer
 
 yew:
   de: Eibe
@@ -1287,6 +1395,7 @@ yew:
   it: Taxus baccata
   nl: taxus
   pl: cis pospolity
+  broader: tree
 
 hornbeam:
   de: Hainbuche
@@ -1296,6 +1405,7 @@ hornbeam:
   it: carpino
   nl: haagbeuk
   pl: grab pospolity
+  broader: tree
 
 holm oak:
   de: Steineiche
@@ -1305,6 +1415,7 @@ holm oak:
   it: leccio, lecceta
   nl: steeneik
   pl: dąb ostrolistny
+  broader: oak
 
 horse chestnut:
   de: Rosskastanie
@@ -1314,6 +1425,7 @@ horse chestnut:
   it: ippocastano
   nl: paardenkastanje
   pl: kasztanowiec
+  broader: tree
 
 black locust:
   de: Robinie
@@ -1323,6 +1435,7 @@ black locust:
   it: robinia
   nl: robinia
   pl: robinia
+  broader: tree
 
 Douglas fir:
   de: Douglasie
@@ -1332,6 +1445,7 @@ Douglas fir:
   it: douglasia
   nl: douglasspar
   pl: daglezja
+  broader: tree
 
 ivy:
   de: Efeu
@@ -1341,6 +1455,7 @@ ivy:
   it: edera
   nl: klimop
   pl: bluszcz
+  broader: plant
 
 mistletoe:
   de: Mistel
@@ -1350,6 +1465,7 @@ mistletoe:
   it: vischio
   nl: maretak
   pl: jemioła
+  broader: plant
 
 bamboo:
   de: Bambus
@@ -1359,6 +1475,7 @@ bamboo:
   it: bambù
   nl: bamboe
   pl: bambus
+  broader: plant
 
 aquatic plant:
   de: Wasserpflanze, Makrophyten
@@ -1368,6 +1485,7 @@ aquatic plant:
   it: piante acquatiche, macrofite
   nl: waterplant
   pl: rośliny wodne, makrofity
+  broader: plant
 
 wildflower:
   de: Wildblume
@@ -1378,6 +1496,7 @@ wildflower:
   nl: wilde bloemen
   pl: dzikie kwiaty
   see: wildflower meadow
+  broader: flowers
 
 wildflower meadow:
   de: Blühwiese, Blumenwiese
@@ -1388,6 +1507,7 @@ wildflower meadow:
   nl: bloemenweide, bloemrijk grasland
   pl: łąka kwietna
   see: wildflower
+  broader: grassland
 
 tree stump:
   de: Baumstumpf
@@ -1426,6 +1546,7 @@ leaf collection:
   nl: bladkorf
   pl: zbiórka liści
   see: fallen leaves
+  broader: waste collection
 
 rose garden:
   de: Rosengarten
@@ -1435,6 +1556,7 @@ rose garden:
   it: roseto
   nl: rozentuin
   pl: ogród różany
+  broader: garden
 
 marten:
   de: Marder
@@ -1445,6 +1567,7 @@ marten:
   nl: marter
   pl: kuna
   see: stone marten
+  broader: mammal
 
 stone marten:
   de: Steinmarder
@@ -1455,6 +1578,7 @@ stone marten:
   nl: steenmarter
   pl: kuna domowa
   see: marten
+  broader: marten
 
 mink:
   de: Nerz
@@ -1464,6 +1588,7 @@ mink:
   it: visone
   nl: nerts
   pl: norka amerykańska
+  broader: mammal
 
 muskrat:
   de: Bisamratte
@@ -1473,6 +1598,7 @@ muskrat:
   it: topo muschiato
   nl: muskusrat
   pl: piżmak
+  broader: rodent
 
 marmot:
   de: Murmeltier
@@ -1482,6 +1608,7 @@ marmot:
   it: marmotta
   nl: marmot
   pl: świstak
+  broader: rodent
 
 dormouse:
   de: Bilch
@@ -1492,6 +1619,7 @@ dormouse:
   nl: slaapmuis
   pl: popielica
   see: hazel dormouse
+  broader: rodent
 
 hazel dormouse:
   de: Haselmaus
@@ -1502,6 +1630,7 @@ hazel dormouse:
   nl: hazelmuis
   pl: orzesznica
   see: dormouse
+  broader: dormouse
 
 Alpine ibex:
   de: Alpensteinbock
@@ -1511,6 +1640,7 @@ Alpine ibex:
   it: stambecco
   nl: alpensteenbok
   pl: koziorożec alpejski
+  broader: wildlife
 
 fallow deer:
   de: Damhirsch, Damwild
@@ -1520,6 +1650,7 @@ fallow deer:
   it: daino
   nl: damhert
   pl: daniel zwyczajny
+  broader: deer
 
 jackal:
   de: Goldschakal
@@ -1529,6 +1660,7 @@ jackal:
   it: sciacallo
   nl: jakhals
   pl: szakal
+  broader: mammal
 
 porpoise:
   da: marsvin
@@ -1541,6 +1673,7 @@ porpoise:
   pl: morświn
   sv: tumlare
   see: marine mammals
+  broader: marine mammals
 
 falcon:
   de: Falke
@@ -1551,6 +1684,7 @@ falcon:
   nl: valk
   pl: sokół
   see: peregrine falcon, kestrel
+  broader: bird of prey
 
 peregrine falcon:
   de: Wanderfalke
@@ -1561,6 +1695,7 @@ peregrine falcon:
   nl: slechtvalk
   pl: sokół wędrowny
   see: falcon
+  broader: falcon
 
 kestrel:
   de: Turmfalke
@@ -1571,6 +1706,7 @@ kestrel:
   nl: torenvalk
   pl: pustułka
   see: falcon
+  broader: falcon
 
 red kite:
   de: Rotmilan
@@ -1580,6 +1716,7 @@ red kite:
   it: nibbio
   nl: rode wouw
   pl: kania ruda
+  broader: bird of prey
 
 pheasant:
   de: Fasan
@@ -1589,6 +1726,7 @@ pheasant:
   it: fagiano
   nl: fazant
   pl: bażant
+  broader: birds
 
 partridge:
   de: Rebhuhn
@@ -1598,6 +1736,7 @@ partridge:
   it: pernice
   nl: patrijs
   pl: kuropatwa
+  broader: birds
 
 capercaillie:
   de: Auerhuhn
@@ -1607,6 +1746,7 @@ capercaillie:
   it: gallo cedrone
   nl: auerhoen
   pl: głuszec
+  broader: birds
 
 lapwing:
   de: Kiebitz
@@ -1616,6 +1756,7 @@ lapwing:
   it: pavoncella
   nl: kievit
   pl: czajka
+  broader: birds
 
 skylark:
   de: Feldlerche
@@ -1625,6 +1766,7 @@ skylark:
   it: allodola
   nl: veldleeuwerik
   pl: skowronek
+  broader: birds
 
 kingfisher:
   de: Eisvogel
@@ -1634,6 +1776,7 @@ kingfisher:
   it: martin pescatore
   nl: ijsvogel
   pl: zimorodek
+  broader: birds
 
 barn swallow:
   de: Schwalbe, Rauchschwalbe
@@ -1643,6 +1786,7 @@ barn swallow:
   it: rondine
   nl: zwaluw
   pl: jaskółka
+  broader: birds
 
 parakeet:
   de: Sittich
@@ -1652,6 +1796,7 @@ parakeet:
   it: parrocchetto
   nl: parkiet
   see: parrot
+  broader: parrot
 
 parrot:
   de: Papagei
@@ -1662,6 +1807,7 @@ parrot:
   nl: papegaai
   pl: papuga
   see: parakeet
+  broader: birds
 
 flamingo:
   de: Flamingo
@@ -1671,6 +1817,7 @@ flamingo:
   it: fenicottero
   nl: flamingo
   pl: flaming
+  broader: birds
 
 bird ringing:
   de: Vogelberingung
@@ -1680,6 +1827,7 @@ bird ringing:
   it: inanellamento
   nl: vogelringen
   pl: obrączkowanie ptaków
+  broader: ornithology
 
 salamander:
   de: Salamander
@@ -1690,6 +1838,7 @@ salamander:
   nl: salamander
   pl: salamandra
   see: fire salamander, amphibians
+  broader: amphibians
 
 fire salamander:
   de: Feuersalamander
@@ -1700,6 +1849,7 @@ fire salamander:
   nl: vuursalamander
   pl: salamandra plamista
   see: salamander
+  broader: salamander
 
 bedbug:
   bg: дървеници
@@ -1723,6 +1873,7 @@ bedbug:
   sl: stenice
   sv: vägglöss
   see: pest control
+  broader: vermin
 
 aphid:
   de: Blattlaus, Blattläuse
@@ -1732,6 +1883,7 @@ aphid:
   it: afide
   nl: bladluis
   pl: mszyca
+  broader: plant pests
 
 poaching:
   de: Wilderei
@@ -1741,3 +1893,4 @@ poaching:
   it: bracconaggio
   nl: stroperij
   pl: kłusownictwo
+  broader: environmental crime

@@ -11,6 +11,7 @@ table tennis:
   pl: tenis stołowy
   ro: ping-pong
   see: table tennis table
+  broader: ball sports
 
 table tennis table:
   de: Tischtennisplatte
@@ -21,6 +22,7 @@ table tennis table:
   nl: pingpongtafel, tafeltennistafel
   pl: stół do ping-ponga
   see: table tennis
+  broader: sports equipment
 
 chess:
   de: Schach
@@ -30,6 +32,7 @@ chess:
   it: scacchi
   nl: schaken
   pl: szachy
+  broader: board game
 
 boules:
   de: Boule
@@ -40,6 +43,7 @@ boules:
   nl: petanque, jeu de boules
   pl: petanka
   see: boules court
+  broader: ball sports
 
 boules court:
   de: Bouleplatz
@@ -50,6 +54,7 @@ boules court:
   nl: petanquebaan, petanqueveld
   pl: bulodrom
   see: boules
+  broader: sports ground
 
 bowling:
   de: Bowling
@@ -67,6 +72,7 @@ skittles:
   fr: jeu de quilles
   nl: kegelbaan
   see: bowling
+  broader: bowling
 
 martial arts:
   de: Kampfsport
@@ -76,6 +82,7 @@ martial arts:
   it: arti marziali
   nl: vechtsport
   pl: sztuki walki
+  broader: sport
 
 judo:
   de: Judo
@@ -85,6 +92,7 @@ judo:
   it: judo
   nl: judo
   pl: judo
+  broader: martial arts
 
 gymnastics:
   bg: гимнастика
@@ -98,6 +106,7 @@ gymnastics:
   nl: gymnastiek
   pl: gimnastyka
   see: physical activity
+  broader: sport
 
 yoga:
   de: Yoga
@@ -107,6 +116,7 @@ yoga:
   it: yoga
   nl: yoga
   pl: joga
+  broader: physical activity
 
 ice hockey:
   de: Eishockey
@@ -117,6 +127,7 @@ ice hockey:
   lv: hokejs
   nl: ijshockey
   pl: hokej na lodzie
+  broader: winter sports
 
 baseball:
   de: Baseball
@@ -126,6 +137,7 @@ baseball:
   it: baseball
   nl: honkbal
   pl: baseball
+  broader: ball sports
 
 beach volleyball:
   de: Beachvolleyball
@@ -135,6 +147,7 @@ beach volleyball:
   it: beach volley
   nl: beachvolleybal
   pl: siatkówka plażowa
+  broader: volleyball
 
 padel:
   da: padel
@@ -153,6 +166,7 @@ padel:
   pt: padel
   sv: padel
   see: padel court, basketball game
+  broader: ball sports
 
 padel court:
   de: Padelplatz
@@ -163,6 +177,7 @@ padel court:
   nl: padelbaan
   pl: kort do padla
   see: padel
+  broader: sports ground
 
 archery:
   de: Bogenschießen
@@ -172,6 +187,7 @@ archery:
   it: tiro con l'arco
   nl: boogschieten
   pl: łucznictwo
+  broader: sport
 
 shooting range:
   de: Schießstand
@@ -181,6 +197,7 @@ shooting range:
   it: poligono di tiro
   nl: schietbaan
   pl: strzelnica
+  broader: sports facility
 
 triathlon:
   de: Triathlon
@@ -190,6 +207,7 @@ triathlon:
   it: triathlon
   nl: triatlon
   pl: triathlon
+  broader: sport
 
 velodrome:
   de: Radrennbahn
@@ -199,6 +217,7 @@ velodrome:
   it: velodromo
   nl: wielerbaan
   pl: tor kolarski
+  broader: sports facility
 
 racecourse:
   de: Pferderennbahn
@@ -209,6 +228,7 @@ racecourse:
   nl: paardenrenbaan
   pl: tor wyścigów konnych
   see: horse racing
+  broader: sports facility
 
 horse racing:
   de: Pferderennen
@@ -219,6 +239,7 @@ horse racing:
   nl: paardenrennen
   pl: wyścigi konne
   see: racecourse
+  broader: sport
 
 motorsport:
   de: Motorsport
@@ -228,6 +249,7 @@ motorsport:
   it: sport motoristici
   nl: autosport
   pl: sporty motorowe
+  broader: sport
 
 cross-country skiing:
   de: Langlauf
@@ -238,6 +260,7 @@ cross-country skiing:
   nl: langlaufen
   pl: narciarstwo biegowe
   see: cross-country ski trail
+  broader: skiing
 
 cross-country ski trail:
   de: Loipe
@@ -258,6 +281,7 @@ sledging:
   it: slittino
   nl: rodelbaan
   pl: saneczkarstwo
+  broader: winter sports
 
 paragliding:
   de: Gleitschirmfliegen
@@ -267,6 +291,7 @@ paragliding:
   it: parapendio
   nl: parapente
   pl: paralotniarstwo
+  broader: sport
 
 minigolf:
   de: Minigolf
@@ -285,6 +310,7 @@ indoor pool:
   it: piscina coperta
   nl: binnenzwembad, binnenbad, overdekt zwembad
   pl: pływalnia kryta, baseny kryte
+  broader: swimming pool
 
 paddling pool:
   de: Planschbecken
@@ -294,6 +320,7 @@ paddling pool:
   it: piscina per bambini
   nl: pierenbad
   pl: brodzik dla dzieci
+  broader: swimming pool
 
 artificial turf:
   de: Kunstrasen
@@ -332,6 +359,7 @@ sporting event:
   it: manifestazione sportiva
   nl: sportevenement
   pl: impreza sportowa, zawody sportowe
+  broader: event
 
 referee:
   de: Schiedsrichter
@@ -351,6 +379,7 @@ medal:
   nl: medaille
   pl: medal
   see: award
+  broader: award
 
 doping:
   de: Doping
@@ -370,6 +399,7 @@ Paralympics:
   nl: Paralympische Spelen
   pl: paraolimpiada
   see: disability sport
+  broader: sports competition
 
 disability sport:
   de: Behindertensport
@@ -380,6 +410,7 @@ disability sport:
   nl: gehandicaptensport
   pl: sport niepełnosprawnych
   see: Paralympics
+  broader: sport
 
 scouting movement:
   de: Pfadfinder
@@ -389,6 +420,7 @@ scouting movement:
   it: scautismo
   nl: padvinders, scouting, scouts
   pl: harcerstwo, harcerze
+  broader: youth organisation
 
 nature trail:
   de: Naturlehrpfad, Lehrpfad
@@ -398,6 +430,7 @@ nature trail:
   it: sentiero natura
   nl: natuurpad
   pl: ścieżka przyrodnicza, ścieżka dydaktyczna
+  broader: hiking
 
 excursion:
   bg: екскурзии
@@ -426,6 +459,7 @@ boat trip:
   it: gita in barca
   nl: rondvaart
   pl: rejs wycieczkowy
+  broader: excursion
 
 foreign tourists:
   de: ausländische Gäste
@@ -464,6 +498,7 @@ wine tourism:
   nl: wijntoerisme
   pl: enoturystyka
   see: wine route
+  broader: tourism
 
 wine route:
   de: Weinstraße
@@ -474,6 +509,7 @@ wine route:
   nl: wijnroute
   pl: szlak winny
   see: wine tourism
+  broader: tourist route
 
 seaside resort:
   de: Seebad, Badeort
@@ -483,6 +519,7 @@ seaside resort:
   it: località balneare
   nl: badplaats
   pl: kurort nadmorski
+  broader: tourist destination
 
 holiday village:
   de: Feriendorf, Ferienpark
@@ -492,6 +529,7 @@ holiday village:
   it: villaggio turistico
   nl: vakantiepark
   pl: ośrodek wypoczynkowy
+  broader: tourist accommodation
 
 beer garden:
   de: Biergarten
@@ -502,6 +540,7 @@ beer garden:
   nl: biertuin
   pl: ogródek piwny, ogródki piwne
   see: pavement café
+  broader: restaurant
 
 luggage storage:
   de: Gepäckaufbewahrung
@@ -520,6 +559,7 @@ futsal:
   it: calcio a cinque, calcetto
   nl: zaalvoetbal
   pl: futsal
+  broader: football
 
 water polo:
   de: Wasserball
@@ -530,6 +570,7 @@ water polo:
   mt: waterpolo
   nl: waterpolo
   pl: piłka wodna
+  broader: water sports
 
 weightlifting:
   de: Gewichtheben
@@ -539,6 +580,7 @@ weightlifting:
   it: sollevamento pesi
   nl: gewichtheffen
   pl: podnoszenie ciężarów
+  broader: sport
 
 orienteering race:
   de: Orientierungslauf
@@ -548,6 +590,7 @@ orienteering race:
   it: corsa di orientamento
   nl: oriëntatieloop
   pl: bieg na orientację
+  broader: sport
 
 billiards:
   de: Billard
@@ -566,6 +609,7 @@ ski jump:
   it: salto con gli sci
   nl: skischans
   pl: skocznia narciarska
+  broader: winter sports
 
 via ferrata:
   cs: ferrata
@@ -578,6 +622,7 @@ via ferrata:
   pl: via ferrata
   sk: ferrata
   see: climbing
+  broader: climbing
 
 sports coach:
   de: Übungsleiter
@@ -610,6 +655,7 @@ cruise passengers:
   nl: cruisepassagiers
   pl: pasażerowie wycieczkowców
   see: cruise ship
+  broader: passenger
 
 business tourism:
   de: Geschäftstourismus
@@ -619,6 +665,7 @@ business tourism:
   it: turismo d'affari
   nl: zakelijk toerisme
   pl: turystyka biznesowa
+  broader: tourism
 
 cycle tourism:
   de: Radtourismus
@@ -628,6 +675,7 @@ cycle tourism:
   it: cicloturismo
   nl: fietstoerisme
   pl: turystyka rowerowa
+  broader: cycling
 
 ecotourism:
   de: Ökotourismus
@@ -637,6 +685,7 @@ ecotourism:
   it: ecoturismo
   nl: ecotoerisme
   pl: ekoturystyka
+  broader: tourism
 
 nudist:
   de: FKK

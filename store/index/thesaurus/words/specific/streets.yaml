@@ -33,6 +33,7 @@ address point:
   nl: adrespunt, adrespunten, adresposities
   pl: punkty adresowe
   see: house number
+  broader: address
 
 street directory:
   bg: списък на улиците, списък улици
@@ -53,6 +54,7 @@ street directory:
   sk: zoznam ulíc
   sl: seznam ulic
   see: street name, road network, address, road centreline
+  broader: street name
 
 pedestrian zone:
   da: gågade
@@ -106,6 +108,7 @@ average speed check:
   nl: trajectcontrole
   pl: odcinkowy pomiar prędkości
   see: speed camera
+  broader: speed check
 
 one-way street:
   de: Einbahnstraße
@@ -116,6 +119,7 @@ one-way street:
   nl: eenrichtingsverkeer, eenrichtingsstraat
   pl: ulica jednokierunkowa
   see: direction of travel
+  broader: road
 
 restricted traffic zone:
   de: Zufahrtsbeschränkung, Zufahrtskontrolle
@@ -139,6 +143,7 @@ litter bin:
   pt: papeleira
   sv: papperskorg
   see: waste container
+  broader: waste container
 
 bottle bank:
   da: glascontainer
@@ -151,6 +156,7 @@ bottle bank:
   pl: pojemnik na szkło
   pt: vidrão
   see: waste container, recycling, waste glass
+  broader: waste container
 
 waste glass:
   de: Altglas
@@ -161,6 +167,7 @@ waste glass:
   nl: glasafval
   pl: odpady szklane
   see: bottle bank
+  broader: waste
 
 billboard:
   de: Werbetafel, Plakatwand, Werbetafeln, Plakattafeln
@@ -171,6 +178,7 @@ billboard:
   nl: reclamebord, reclamepaneel
   pl: billboard, tablice reklamowe
   see: street furniture, notice board, advertising column, outdoor advertising
+  broader: outdoor advertising
 
 notice board:
   de: Anschlagtafel
@@ -180,6 +188,7 @@ notice board:
   nl: aanplakbord, vrije plakplaats
   pl: tablica ogłoszeń
   see: billboard
+  broader: street furniture
 
 advertising column:
   de: Litfaßsäule
@@ -189,6 +198,7 @@ advertising column:
   nl: aanplakzuil, reclamezuil, plakzuil
   pl: słup ogłoszeniowy
   see: billboard
+  broader: street furniture
 
 street art:
   de: Straßenkunst
@@ -201,6 +211,7 @@ street art:
   pt: arte urbana
   ro: arta stradală, street art
   see: public art, mural, graffiti
+  broader: public art
 
 mural:
   bg: стенопис
@@ -226,6 +237,7 @@ mural:
   sl: stenska poslikava, mural
   sv: muralmålning
   see: street art, fresco, public art
+  broader: public art
 
 disabled parking:
   de: Behindertenparkplatz, Behindertenparkplätze, Schwerbehindertenparkplatz
@@ -236,6 +248,7 @@ disabled parking:
   nl: gehandicaptenparkeerplaats, mindervalideplaats, parkeerplaats voor personen met een handicap, invalidenparkeerplaats, parkeerplaatsen mindervaliden, mindervalidenparkeerplaats, andersvalidenparking, parkeerplaatsen voor gehandicapten, parkeerplaatsen handicap
   pl: parking dla niepełnosprawnych, miejsca dla niepełnosprawnych, koperty dla niepełnosprawnych, miejsca parkingowe dla niepełnosprawnych
   see: parking, accessibility
+  broader: parking
 
 parking meter:
   bg: паркометър
@@ -305,6 +318,7 @@ bus shelter:
   pt: abrigo de passageiros
   sv: busskur
   see: bus stop, street furniture
+  broader: street furniture
 
 bicycle counter:
   de: Fahrradzählstelle, Radzählstelle, Fahrradzähler, Radverkehrszählung
@@ -315,6 +329,7 @@ bicycle counter:
   nl: fietstelpaal, fietstelpalen, fietstelling, fietsteller
   pl: licznik rowerów, liczniki rowerowe, liczniki rowerzystów, liczniki rowerów
   see: traffic count, bicycle, bicycle traffic
+  broader: traffic count
 
 mooring:
   de: Liegeplatz, Liegeplätze, Bootsliegeplatz
@@ -349,6 +364,7 @@ tram line:
   sk: električková linka
   sv: spårvagnslinje
   see: transit route, tram, tram network
+  broader: transit route
 
 tram network:
   de: Straßenbahnnetz
@@ -367,6 +383,7 @@ disc parking zone:
   it: zona disco, disco orario
   nl: blauwe zone
   see: parking zone, short-stay parking, parking permit
+  broader: parking zone
 
 residents' parking:
   de: Anwohnerparken, Bewohnerparken, Bewohnerparkzone, Anwohnerparkplatz
@@ -377,6 +394,7 @@ residents' parking:
   nl: bewonersparkeren, bewonerszone, bewonerskaartzone, vergunningsgebied
   pl: parkowanie dla mieszkańców, parkowanie mieszkańców
   see: parking permit, resident parking permit
+  broader: parking
 
 resident parking permit:
   de: Anwohnerparkausweis, Bewohnerparkausweis
@@ -387,6 +405,7 @@ resident parking permit:
   nl: bewonerskaart, bewonersvergunning
   pl: abonament mieszkańca, karty parkingowe mieszkańców
   see: residents' parking
+  broader: parking permit
 
 multi-storey car park:
   de: Parkhaus, Parkhäuser
@@ -397,6 +416,7 @@ multi-storey car park:
   nl: parkeergarage, parkeergebouw
   pl: parking wielopoziomowy
   see: parking, underground car park, parking garage
+  broader: parking
 
 underground car park:
   de: Tiefgarage
@@ -407,6 +427,7 @@ underground car park:
   nl: ondergrondse parking
   pl: parking podziemny
   see: multi-storey car park
+  broader: parking garage
 
 coach parking:
   de: Busparkplatz, Reisebusparkplatz
@@ -417,6 +438,7 @@ coach parking:
   nl: autocar parking, touringcarparking, autocarparking, touringcar parkeerplaats
   pl: parking dla autokarów
   see: parking
+  broader: parking
 
 motorhome site:
   de: Wohnmobilstellplatz, Wohnmobilstellplätze
@@ -428,6 +450,7 @@ motorhome site:
   pl: miejsca dla kamperów
   sv: ställplats
   see: camping, campervan
+  broader: camping
 
 carpool car park:
   de: Mitfahrparkplatz, Pendlerparkplatz
@@ -435,6 +458,7 @@ carpool car park:
   fr: aire de covoiturage
   nl: carpoolparking, carpoolplaats
   see: carpooling
+  broader: parking
 
 parking guidance:
   de: Parkleitroute, Parkleitsystem
@@ -485,6 +509,7 @@ vehicle pound:
   pt: zona 30
   sv: 30-zon
   see: speed limit
+  broader: speed limit
 
 home zone:
   de: Spielstraße, verkehrsberuhigter Bereich
@@ -514,6 +539,7 @@ speed bump:
   nl: verkeersdrempel, ?drempel, verkeerskussen
   pl: próg zwalniający, progi zwalniające
   see: road safety, traffic calming
+  broader: traffic calming
 
 bollard:
   de: Poller, Sperrpfosten
@@ -524,6 +550,7 @@ bollard:
   nl: paaltjes, antiparkeerpaal, afsluitpaal
   pl: słupek, słupki, pachołek
   see: street furniture, mooring bollard
+  broader: street furniture
 
 mooring bollard:
   de: Festmacherpoller
@@ -552,6 +579,7 @@ cycle street:
   nl: fietsstraat, fietsstraten
   pl: ulica rowerowa
   see: cycle path
+  broader: cycle path
 
 bicycle pump:
   de: Fahrradpumpe
@@ -607,6 +635,7 @@ farm track:
   nl: landweg, buurtweg, buurtwegen
   pl: droga polna
   see: footpath
+  broader: road
 
 road network:
   bg: пътна мрежа
@@ -632,6 +661,7 @@ road network:
   sl: cestno omrežje
   sv: vägnät
   see: road, street directory, road section, road centreline
+  broader: road
 
 road centreline:
   de: Straßenachse
@@ -652,6 +682,7 @@ regional road:
   nl: gewestweg, provinciale weg, gewestwegen, provinciale wegen
   pl: droga wojewódzka
   see: road, county road
+  broader: road
 
 county road:
   de: Kreisstraße
@@ -661,6 +692,7 @@ county road:
   it: strada provinciale, strade provinciali, viabilità provinciale
   pl: droga powiatowa
   see: regional road
+  broader: road
 
 ring road:
   de: Ringstraße
@@ -672,6 +704,7 @@ ring road:
   pl: obwodnica
   ro: centură
   see: motorway, bypass road
+  broader: road
 
 bypass road:
   de: Umgehungsstraße, Ortsumgehung
@@ -682,6 +715,7 @@ bypass road:
   it: variante stradale
   nl: omleidingsweg
   see: ring road, motorway
+  broader: road
 
 kilometre post:
   de: Kilometerstein, Kilometrierung
@@ -702,6 +736,7 @@ signpost:
   nl: wegwijzer, bewegwijzering
   pl: drogowskaz
   see: traffic sign
+  broader: traffic sign
 
 information board:
   de: Infotafel, Informationstafel, Infotafeln, Informationstafeln
@@ -712,6 +747,7 @@ information board:
   nl: infobord
   pl: tablica informacyjna
   see: billboard, variable message sign, display case
+  broader: street furniture
 
 display case:
   de: Schaukasten, Schaukästen
@@ -741,6 +777,7 @@ footfall:
   nl: druktemeting, passantentelling, ?passanten, voetgangerstelling
   pl: natężenie ruchu pieszego, liczba pieszych
   see: pedestrian, visitor numbers
+  broader: people counting
 
 occupation of public space:
   de: Sondernutzung
@@ -830,6 +867,7 @@ construction fence:
   it: recinzione di cantiere
   nl: bouwhek
   see: fence
+  broader: fence
 
 lamp post:
   da: lygtepæl
@@ -844,6 +882,7 @@ lamp post:
   pt: poste de luz
   ro: stâlpi de iluminat
   see: street lighting, light fixture
+  broader: street lighting
 
 electrical cabinet:
   de: Schaltschrank, Verteilerkasten, Stromkasten

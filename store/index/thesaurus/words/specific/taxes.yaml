@@ -10,6 +10,7 @@ dog tax:
   nl: hondenbelasting
   pl: opłata od posiadania psów
   see: dog
+  broader: local tax
 
 business tax:
   de: Gewerbesteuer
@@ -19,6 +20,7 @@ business tax:
   it: imposta sulle attività produttive, IRAP
   nl: bedrijfsbelasting
   pl: podatek od działalności gospodarczej
+  broader: tax
 
 property transfer tax:
   de: Grunderwerbsteuer
@@ -30,6 +32,7 @@ property transfer tax:
   pl: podatek od czynności cywilnoprawnych
   pt: IMT
   see: property tax
+  broader: tax
 
 stamp duty:
   de: Stempelsteuer
@@ -42,6 +45,7 @@ stamp duty:
   pl: opłata skarbowa
   pt: imposto do selo
   see: property tax
+  broader: tax
 
 entertainment tax:
   de: Vergnügungssteuer
@@ -51,6 +55,7 @@ entertainment tax:
   it: imposta sugli intrattenimenti
   nl: vermakelijkheidsbelasting
   pl: podatek od rozrywki
+  broader: local tax
 
 advertising tax:
   de: Werbeabgabe
@@ -60,6 +65,7 @@ advertising tax:
   it: imposta sulla pubblicità
   nl: reclamebelasting
   pl: opłata reklamowa
+  broader: local tax
 
 tax rate:
   da: skatteprocent
@@ -96,6 +102,7 @@ taxable income:
   it: reddito imponibile
   nl: belastbaar inkomen
   pl: dochód do opodatkowania
+  broader: income
 
 tax arrears:
   de: Steuerrückstände, Steuerschulden
@@ -105,6 +112,7 @@ tax arrears:
   it: debiti tributari
   nl: belastingschuld
   pl: zaległości podatkowe
+  broader: debt
 
 tax refund:
   de: Steuererstattung
@@ -149,6 +157,7 @@ budget amendment:
   it: variazione di bilancio
   nl: begrotingswijziging
   pl: zmiany w budżecie
+  broader: public budget
 
 draft budget:
   de: Haushaltsentwurf
@@ -158,6 +167,7 @@ draft budget:
   it: progetto di bilancio
   nl: ontwerpbegroting
   pl: projekt budżetu
+  broader: public budget
 
 capital expenditure:
   de: Investitionsausgaben
@@ -167,6 +177,7 @@ capital expenditure:
   it: spese in conto capitale
   nl: investeringsuitgaven
   pl: wydatki majątkowe, wydatki inwestycyjne
+  broader: investment
 
 operating expenditure:
   de: Betriebsausgaben, Betriebskosten
@@ -187,6 +198,7 @@ administrative costs:
   nl: administratiekosten
   pl: koszty administracyjne
   see: operating expenditure
+  broader: operating expenditure
 
 multiannual financial plan:
   de: mittelfristige Finanzplanung
@@ -196,6 +208,7 @@ multiannual financial plan:
   it: bilancio pluriennale
   nl: meerjarenbegroting, meerjarenplan
   pl: wieloletnia prognoza finansowa, WPF
+  broader: financial planning
 
 fiscal year:
   de: Haushaltsjahr, Geschäftsjahr
@@ -267,6 +280,7 @@ shareholder:
   sk: akcionár
   sl: delničar
   see: share
+  broader: investor
 
 remittances:
   de: Rücküberweisungen
@@ -285,6 +299,7 @@ banknote:
   it: banconota
   nl: bankbiljet
   pl: banknot
+  broader: cash
 
 disposable income:
   de: verfügbares Einkommen
@@ -294,6 +309,7 @@ disposable income:
   it: reddito disponibile
   nl: besteedbaar inkomen
   pl: dochód rozporządzalny
+  broader: income
 
 procurement plan:
   de: Beschaffungsplan
@@ -303,6 +319,7 @@ procurement plan:
   it: programma degli acquisti
   nl: inkoopplan
   pl: plan zamówień, plan postępowań
+  broader: public procurement
 
 contracting authority:
   de: Vergabestelle, öffentlicher Auftraggeber
@@ -327,6 +344,7 @@ contract register:
   nl: contractenregister
   pl: rejestr umów, wykaz umów
   see: contract management
+  broader: public register
 
 privatisation:
   de: Privatisierung
@@ -346,6 +364,7 @@ institutional advertising:
   nl: overheidsreclame
   pl: reklama rządowa
   see: advertising spending
+  broader: advertising
 
 advertising spending:
   de: Werbeausgaben
@@ -368,6 +387,7 @@ withholding tax:
   pt: retenção na fonte
   sv: källskatt
   see: income tax
+  broader: tax
 
 capital gains tax:
   de: Kapitalertragsteuer
@@ -378,6 +398,7 @@ capital gains tax:
   it: imposta sulle plusvalenze
   nl: meerwaardebelasting
   pl: podatek od zysków kapitałowych
+  broader: tax
 
 church tax:
   de: Kirchensteuer
@@ -387,6 +408,7 @@ church tax:
   it: imposta ecclesiastica
   nl: kerkbelasting
   pl: podatek kościelny
+  broader: tax
 
 tax inspection:
   de: Steuerprüfung
@@ -459,6 +481,7 @@ negotiated procedure:
   it: procedura negoziata
   nl: onderhandelingsprocedure
   pl: negocjacje z ogłoszeniem
+  broader: public procurement
 
 contract amendment:
   de: Vertragsänderung

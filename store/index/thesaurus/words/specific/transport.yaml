@@ -45,6 +45,7 @@ footbridge:
   sk: lávka, lávok
   sl: brv
   see: bridge
+  broader: bridge
 
 drawbridge:
   de: Klappbrücke
@@ -54,6 +55,7 @@ drawbridge:
   it: ponte mobile, ponte levatoio
   nl: ophaalbrug, beweegbare brug
   pl: most zwodzony
+  broader: bridge
 
 guardrail:
   de: Leitplanke, Schutzplanke
@@ -120,6 +122,7 @@ cul-de-sac:
   it: strada senza uscita, vicolo cieco
   nl: doodlopende straat
   pl: ślepa ulica
+  broader: road
 
 carriageway:
   da: kørebane
@@ -144,6 +147,7 @@ roadside verge:
   nl: wegberm, berm
   pl: pobocze
   see: hard shoulder
+  broader: green space
 
 forest road:
   de: Waldweg, Forstweg, Forststraße
@@ -153,6 +157,7 @@ forest road:
   it: strada forestale
   nl: bosweg, bospad
   pl: droga leśna
+  broader: road
 
 mountain pass:
   de: Gebirgspass, Alpenpass
@@ -198,6 +203,7 @@ public clock:
   it: orologio pubblico, orologi pubblici
   nl: openbare klok
   pl: zegar miejski
+  broader: street furniture
 
 flagpole:
   de: Fahnenmast
@@ -216,6 +222,7 @@ flower bed:
   it: aiuola, aiuole
   nl: bloemperk, plantvak, bloembed
   pl: rabata kwiatowa, kwietnik
+  broader: green space
 
 planter box:
   de: Pflanzkübel, Blumenkübel
@@ -225,6 +232,7 @@ planter box:
   it: fioriera
   nl: bloembak, plantenbak
   pl: donica
+  broader: street furniture
 
 ashtray:
   de: Aschenbecher
@@ -280,6 +288,7 @@ urinal:
   nl: urinoir
   pl: pisuar
   see: public toilet
+  broader: public toilet
 
 bandstand:
   de: Musikpavillon
@@ -298,6 +307,7 @@ Christmas lights:
   it: luminarie natalizie
   nl: kerstverlichting
   pl: iluminacja świąteczna
+  broader: lighting
 
 street sweeper:
   de: Kehrmaschine
@@ -323,6 +333,7 @@ trolleybus:
   pl: trolejbus
   sk: trolejbus
   see: bus
+  broader: bus
 
 night bus:
   de: Nachtbus
@@ -332,6 +343,7 @@ night bus:
   it: autobus notturno
   nl: nachtbus
   pl: autobus nocny
+  broader: bus
 
 shuttle bus:
   de: Pendelbus, Shuttlebus
@@ -341,6 +353,7 @@ shuttle bus:
   it: bus navetta
   nl: pendelbus
   pl: autobus wahadłowy
+  broader: bus
 
 night train:
   de: Nachtzug, Nachtzüge
@@ -350,6 +363,7 @@ night train:
   it: treno notturno
   nl: nachttrein
   pl: pociąg nocny
+  broader: train
 
 commuter train:
   da: S-tog
@@ -365,6 +379,7 @@ commuter train:
   pt: comboio urbano
   sv: pendeltåg
   see: train
+  broader: train
 
 railway platform:
   da: perron
@@ -413,6 +428,7 @@ disused railway:
   it: ferrovia dismessa
   nl: opgeheven spoorlijn
   pl: nieczynna linia kolejowa
+  broader: railway
 
 bus depot:
   de: Busdepot
@@ -498,6 +514,7 @@ classic car:
   it: auto d'epoca
   nl: oldtimer
   pl: pojazd zabytkowy
+  broader: car
 
 hybrid car:
   da: hybridbil
@@ -512,6 +529,7 @@ hybrid car:
   nl: hybride auto
   pl: samochód hybrydowy, auta hybrydowe
   see: electric vehicle
+  broader: electric vehicle
 
 seat belt:
   de: Sicherheitsgurt
@@ -545,6 +563,7 @@ helmet:
   sl: čelada
   sv: hjälm
   see: bicycle helmet, protective equipment
+  broader: protective equipment
 
 bicycle helmet:
   de: Fahrradhelm
@@ -555,6 +574,7 @@ bicycle helmet:
   nl: fietshelm
   pl: kask rowerowy
   see: helmet
+  broader: helmet
 
 drink driving:
   de: Trunkenheit am Steuer
@@ -565,6 +585,7 @@ drink driving:
   nl: rijden onder invloed
   pl: nietrzeźwi kierujący, pijani kierowcy
   see: breath test
+  broader: traffic offence
 
 breath test:
   de: Alkoholkontrollen
@@ -602,6 +623,7 @@ roadkill:
   it: incidenti con fauna selvatica
   nl: wildaanrijding
   pl: kolizje ze zwierzętami
+  broader: traffic accident
 
 bicycle theft:
   de: Fahrraddiebstahl, gestohlene Fahrräder
@@ -611,6 +633,7 @@ bicycle theft:
   it: furto di biciclette
   nl: fietsdiefstal, fietsendiefstal
   pl: kradzież roweru
+  broader: theft
 
 car theft:
   de: Autodiebstahl, Kfz-Diebstahl
@@ -620,6 +643,7 @@ car theft:
   it: furto d'auto
   nl: autodiefstal
   pl: kradzież samochodu, kradzieże aut
+  broader: theft
 
 mountain bike:
   de: Mountainbike, MTB
@@ -630,6 +654,7 @@ mountain bike:
   nl: mountainbike
   pl: rower górski
   see: bicycle
+  broader: bicycle
 
 cycle highway:
   da: supercykelsti
@@ -641,6 +666,7 @@ cycle highway:
   nl: fietssnelweg, snelfietsroute
   pl: velostrada
   see: cycle path
+  broader: cycle path
 
 rush hour:
   de: Hauptverkehrszeit, Berufsverkehr, Stoßzeit
@@ -660,6 +686,7 @@ helicopter:
   it: elicottero
   nl: helikopter
   pl: śmigłowiec, helikopter
+  broader: aircraft
 
 heliport:
   de: Hubschrauberlandeplatz
@@ -687,6 +714,7 @@ glider:
   it: aliante
   nl: zweefvliegtuig
   pl: szybowiec
+  broader: aircraft
 
 shipwreck:
   de: Schiffswrack
@@ -734,6 +762,7 @@ houseboat:
   it: casa galleggiante
   nl: woonboot, woonschip
   pl: barka mieszkalna
+  broader: boat
 
 tugboat:
   de: Schleppschiff
@@ -743,6 +772,7 @@ tugboat:
   it: rimorchiatore
   nl: sleepboot
   pl: holownik
+  broader: ship
 
 dredging:
   de: Nassbaggerung
@@ -770,6 +800,7 @@ dropped kerb:
   it: scivolo per disabili
   nl: verlaagde stoeprand
   pl: obniżony krawężnik
+  broader: kerb
 
 wheelchair ramp:
   de: Rollstuhlrampe
@@ -781,6 +812,7 @@ wheelchair ramp:
   pl: podjazd dla wózków
   sv: rullstolsramp
   see: accessibility
+  broader: accessibility
 
 hard shoulder:
   de: Standstreifen, Seitenstreifen
@@ -821,6 +853,7 @@ variable message sign:
   nl: matrixbord
   pl: znak zmiennej treści
   see: information board
+  broader: traffic sign
 
 emergency telephone:
   de: Notrufsäule
@@ -849,6 +882,7 @@ private road:
   it: strada privata
   nl: privéweg
   pl: droga prywatna
+  broader: road
 
 towpath:
   de: Treidelpfad, Leinpfad
@@ -877,6 +911,7 @@ wayside cross:
   nl: wegkruis
   pl: krzyż przydrożny
   see: chapel, wayside shrine
+  broader: monument
 
 wayside shrine:
   de: Bildstock
@@ -887,6 +922,7 @@ wayside shrine:
   nl: veldkapel
   pl: kapliczka
   see: wayside cross
+  broader: monument
 
 sundial:
   de: Sonnenuhr
@@ -923,6 +959,7 @@ bus fleet:
   it: parco autobus
   nl: busvloot
   pl: tabor autobusowy
+  broader: vehicle fleet
 
 low-floor vehicle:
   de: Niederflurbus, Niederflurfahrzeug
@@ -945,6 +982,7 @@ replacement bus:
   pl: komunikacja zastępcza
   sv: ersättningsbuss
   see: public transport disruption
+  broader: bus
 
 narrow-gauge railway:
   de: Schmalspurbahn
@@ -954,6 +992,7 @@ narrow-gauge railway:
   it: scartamento ridotto
   nl: smalspoor
   pl: kolej wąskotorowa
+  broader: railway
 
 rack railway:
   de: Zahnradbahn
@@ -964,6 +1003,7 @@ rack railway:
   it: ferrovia a cremagliera
   nl: tandradbaan
   pl: kolej zębata
+  broader: railway
 
 signal box:
   de: Stellwerk
@@ -991,6 +1031,7 @@ hit-and-run:
   it: pirata della strada
   nl: vluchtmisdrijf
   pl: ucieczka z miejsca wypadku
+  broader: traffic offence
 
 accident black spot:
   de: Unfallschwerpunkt, Unfallhäufungsstelle
@@ -1058,6 +1099,7 @@ snowmobile:
   it: motoslitta
   nl: sneeuwscooter
   pl: skuter śnieżny
+  broader: vehicle
 
 jet ski:
   de: Wassermotorrad, Jetski
@@ -1076,6 +1118,7 @@ hot-air balloon:
   it: mongolfiera
   nl: luchtballon
   pl: balon na ogrzane powietrze
+  broader: aircraft
 
 bird strike:
   de: Vogelschlag
@@ -1094,6 +1137,7 @@ night flight:
   it: volo notturno
   nl: nachtvlucht
   pl: loty nocne
+  broader: flight
 
 oil tanker:
   de: Tankschiff
@@ -1103,6 +1147,7 @@ oil tanker:
   it: petroliera
   nl: olietanker
   pl: tankowiec
+  broader: ship
 
 icebreaker:
   de: Eisbrecher
@@ -1112,6 +1157,7 @@ icebreaker:
   it: rompighiaccio
   nl: ijsbreker
   pl: lodołamacz
+  broader: ship
 
 shipping lane:
   de: Fahrrinne, Fahrwasser

@@ -28,6 +28,7 @@ shale gas:
   nl: schaliegas
   pl: gaz łupkowy
   see: fracking
+  broader: natural gas
 
 fracking:
   de: Fracking
@@ -56,6 +57,7 @@ underground cable:
   it: cavo interrato
   nl: grondkabel
   pl: kabel podziemny
+  broader: power line
 
 pumped storage:
   de: Pumpspeicher, Pumpspeicherwerk, Pumpspeicherkraftwerk
@@ -66,6 +68,7 @@ pumped storage:
   nl: pompcentrale
   pl: elektrownia szczytowo-pompowa
   see: hydropower
+  broader: hydropower
 
 district cooling:
   de: Fernkälte
@@ -75,6 +78,7 @@ district cooling:
   it: teleraffrescamento
   nl: koudenet
   pl: chłód sieciowy
+  broader: cooling
 
 fuel cell:
   de: Brennstoffzelle
@@ -102,6 +106,7 @@ kerosene:
   it: cherosene
   nl: kerosine
   pl: paliwo lotnicze
+  broader: fossil fuels
 
 scrap metal:
   de: Schrott, Altmetall
@@ -114,6 +119,7 @@ scrap metal:
   nl: schroot
   pl: złom
   see: metal
+  broader: waste
 
 medical waste:
   bg: болнични отпадъци
@@ -124,6 +130,7 @@ medical waste:
   it: rifiuti sanitari
   nl: medisch afval
   pl: odpady medyczne
+  broader: waste
 
 marine litter:
   de: Meeresmüll
@@ -133,6 +140,7 @@ marine litter:
   it: rifiuti marini
   nl: zwerfvuil op zee
   pl: odpady morskie
+  broader: waste
 
 cigarette butts:
   de: Zigarettenkippen
@@ -142,6 +150,7 @@ cigarette butts:
   it: mozziconi
   nl: peuken
   pl: niedopałki
+  broader: waste
 
 Christmas tree:
   de: Weihnachtsbaum, Weihnachtsbäume
@@ -188,6 +197,7 @@ bottle deposit:
   nl: statiegeld
   pl: system kaucyjny
   see: packaging waste
+  broader: deposit return
 
 repair cafe:
   de: Reparaturcafé, Repair-Café
@@ -216,6 +226,7 @@ oil spill:
   it: sversamento di petrolio
   nl: olieramp, olielek
   pl: wyciek ropy
+  broader: environmental accident
 
 sulphur dioxide:
   de: Schwefeldioxid
@@ -225,6 +236,7 @@ sulphur dioxide:
   it: biossido di zolfo
   nl: zwaveldioxide
   pl: dwutlenek siarki
+  broader: air pollution
 
 carbon monoxide:
   de: Kohlenmonoxid
@@ -234,6 +246,7 @@ carbon monoxide:
   it: monossido di carbonio
   nl: koolmonoxide
   pl: tlenek węgla
+  broader: air pollution
 
 benzene:
   de: Benzol
@@ -243,6 +256,7 @@ benzene:
   it: benzene
   nl: benzeen
   pl: benzen
+  broader: volatile organic compounds
 
 soot:
   de: Rußpartikel
@@ -252,6 +266,7 @@ soot:
   it: fuliggine
   nl: roet
   pl: sadza
+  broader: particulate matter
 
 dioxin:
   de: Dioxin
@@ -261,6 +276,7 @@ dioxin:
   it: diossina
   nl: dioxine
   pl: dioksyny
+  broader: hazardous substances
 
 volatile organic compounds:
   de: flüchtige organische Verbindungen
@@ -270,6 +286,7 @@ volatile organic compounds:
   it: composti organici volatili
   nl: vluchtige organische stoffen
   pl: lotne związki organiczne
+  broader: air pollution
 
 nitrous oxide:
   de: Lachgas, Distickstoffoxid
@@ -280,6 +297,7 @@ nitrous oxide:
   nl: lachgas
   pl: podtlenek azotu
   see: methane
+  broader: greenhouse gas
 
 chlorine:
   de: Chlor
@@ -350,6 +368,7 @@ arson:
   it: incendio doloso
   nl: brandstichting
   pl: podpalenie
+  broader: crime
 
 false alarm:
   de: Fehlalarm
@@ -392,6 +411,7 @@ sea rescue:
   nl: redding op zee
   pl: ratownictwo morskie
   see: search and rescue
+  broader: search and rescue
 
 coastguard:
   bg: брегова охрана
@@ -436,6 +456,7 @@ dog bite:
   nl: hondenbeet, bijtincidenten
   pl: pogryzienie przez psa
   see: dangerous dog
+  broader: injury
 
 gas flaring:
   de: Gasfackel
@@ -478,6 +499,7 @@ light bulb:
   sk: žiarovka
   sl: žarnica
   see: lighting
+  broader: lighting
 
 shore power:
   de: Landstrom
@@ -515,6 +537,7 @@ polycyclic aromatic hydrocarbons:
   nl: polycyclische aromatische koolwaterstoffen
   pl: wielopierścieniowe węglowodory aromatyczne
   see: benzopyrene
+  broader: hazardous substances
 
 benzopyrene:
   de: Benzopyren
@@ -525,6 +548,7 @@ benzopyrene:
   nl: benzopyreen
   pl: benzopiren
   see: polycyclic aromatic hydrocarbons
+  broader: polycyclic aromatic hydrocarbons
 
 formaldehyde:
   de: Formaldehyd
@@ -534,6 +558,7 @@ formaldehyde:
   it: formaldeide
   nl: formaldehyde
   pl: formaldehyd
+  broader: volatile organic compounds
 
 lightning rod:
   de: Blitzableiter
@@ -574,6 +599,7 @@ life jacket:
   it: giubbotto di salvataggio
   nl: reddingsvest
   pl: kamizelka ratunkowa
+  broader: protective equipment
 
 landmine:
   de: Landmine
@@ -588,6 +614,7 @@ landmine:
   nl: landmijn
   pl: mina lądowa
   see: unexploded ordnance, demining
+  broader: unexploded ordnance
 
 demining:
   de: Minenräumung

@@ -17,6 +17,7 @@ weir:
   it: traversa fluviale
   nl: stuw
   pl: jaz
+  broader: dam
 
 fish ladder:
   de: Fischtreppe, Fischaufstiegsanlage
@@ -35,6 +36,7 @@ estuary:
   it: estuario
   nl: estuarium, riviermonding
   pl: estuarium, ujście rzeki
+  broader: water body
 
 lagoon:
   de: Lagune, Haff
@@ -44,6 +46,7 @@ lagoon:
   it: laguna
   nl: lagune
   pl: laguna
+  broader: water body
 
 fjord:
   de: Fjord
@@ -53,6 +56,7 @@ fjord:
   it: fiordo
   nl: fjord
   pl: fiord
+  broader: water body
 
 reef:
   de: Riff
@@ -72,6 +76,7 @@ mudflat:
   nl: wadplaat, slikken
   pl: równia pływowa
   see: Wadden Sea
+  broader: wetland
 
 Wadden Sea:
   de: Wattenmeer
@@ -93,6 +98,7 @@ salt marsh:
   pl: słonawy, solnisko
   pt: sapal
   see: wetland
+  broader: wetland
 
 tributary:
   de: Nebenfluss
@@ -102,6 +108,7 @@ tributary:
   it: affluente
   nl: zijrivier
   pl: dopływ
+  broader: river
 
 oxbow lake:
   de: Altarm, Altwasser
@@ -111,6 +118,7 @@ oxbow lake:
   it: lanca
   nl: dode rivierarm
   pl: starorzecze
+  broader: lake
 
 river discharge:
   cs: průtok
@@ -133,6 +141,7 @@ river discharge:
   sl: pretok
   sv: vattenföring, vattenflöde
   see: water level, gauging station
+  broader: hydrology
 
 gauging station:
   de: Abflussmessstelle
@@ -153,6 +162,7 @@ low water:
   nl: laagwater
   pl: niżówka
   see: drought
+  broader: water level
 
 storm surge:
   da: stormflod
@@ -163,6 +173,7 @@ storm surge:
   it: mareggiata
   nl: stormvloed
   pl: wezbranie sztormowe
+  broader: flood
 
 ocean current:
   de: Meeresströmung
@@ -172,6 +183,7 @@ ocean current:
   it: corrente marina
   nl: zeestroming
   pl: prąd morski
+  broader: oceanography
 
 salinity:
   de: Salzgehalt
@@ -200,6 +212,7 @@ turbidity:
   it: torbidità
   nl: troebelheid
   pl: mętność
+  broader: water quality
 
 water hardness:
   da: vandets hårdhed
@@ -214,6 +227,7 @@ water hardness:
   pl: twardość wody
   sv: vattenhårdhet
   see: drinking water
+  broader: water quality
 
 dissolved oxygen:
   de: Sauerstoffgehalt
@@ -223,6 +237,7 @@ dissolved oxygen:
   it: ossigeno disciolto
   nl: zuurstofgehalte
   pl: tlen rozpuszczony
+  broader: water quality
 
 eutrophication:
   de: Eutrophierung
@@ -300,6 +315,7 @@ sewage sludge:
   nl: zuiveringsslib
   pl: osady ściekowe
   see: wastewater
+  broader: waste
 
 desalination:
   de: Entsalzung
@@ -330,6 +346,7 @@ water leak:
   pl: wyciek wody
   sv: vattenläcka
   see: water supply, burst pipe, water loss
+  broader: water loss
 
 water loss:
   de: Wasserverlust
@@ -350,6 +367,7 @@ burst pipe:
   nl: leidingbreuk
   pl: awaria wodociągowa
   see: water leak
+  broader: water leak
 
 dew point:
   de: Taupunkt
@@ -393,6 +411,7 @@ wind direction:
   pl: kierunek wiatru
   sv: vindriktning
   see: wind
+  broader: wind
 
 snowmelt:
   de: Schneeschmelze
@@ -414,12 +433,14 @@ heavy rain:
   pl: ulewa, deszcz nawalny
   sv: skyfall
   see: precipitation, heavy rain hazard map
+  broader: precipitation
 
 heavy rain hazard map:
   de: Starkregenkarte, Starkregengefahrenkarte, Starkregengefahr
   en: heavy rain hazard map
   nl: wateroverlastkaart
   see: heavy rain
+  broader: flood mapping
 
 rain gauge:
   de: Regenmesser, Niederschlagsmesser
@@ -429,6 +450,7 @@ rain gauge:
   it: pluviometro
   nl: regenmeter
   pl: deszczomierz
+  broader: measuring instrument
 
 lightning strike:
   bg: мълния
@@ -464,6 +486,7 @@ cold wave:
   it: ondata di freddo
   nl: koudegolf
   pl: fala mrozów
+  broader: weather
 
 tropical night:
   de: Tropennacht
@@ -482,6 +505,7 @@ soil temperature:
   it: temperatura del suolo
   nl: bodemtemperatuur
   pl: temperatura gleby
+  broader: temperature
 
 growing season:
   de: Vegetationsperiode
@@ -542,6 +566,7 @@ tsunami:
   it: tsunami, maremoto
   nl: tsunami
   pl: tsunami
+  broader: natural disaster
 
 sandbank:
   de: Sandbank
@@ -560,6 +585,7 @@ groyne:
   it: pennello costiero
   nl: strandhoofd
   pl: ostroga brzegowa
+  broader: coastal protection
 
 beach nourishment:
   de: Sandvorspülung
@@ -569,6 +595,7 @@ beach nourishment:
   it: ripascimento
   nl: zandsuppletie
   pl: refulacja
+  broader: coastal protection
 
 continental shelf:
   de: Festlandsockel
@@ -633,6 +660,7 @@ water balance:
   it: bilancio idrico
   nl: waterbalans
   pl: bilans wodny
+  broader: hydrology
 
 water reuse:
   de: Wasserwiederverwendung
@@ -660,6 +688,7 @@ rain garden:
   it: giardino della pioggia
   nl: regentuin
   pl: ogród deszczowy
+  broader: green infrastructure
 
 hot spring:
   de: Thermalquelle
@@ -708,6 +737,7 @@ freezing rain:
   nl: ijsregen
   pl: marznący deszcz
   see: black ice, frost
+  broader: precipitation
 
 sleet:
   da: slud
@@ -718,6 +748,7 @@ sleet:
   it: nevischio
   nl: natte sneeuw
   pl: deszcz ze śniegiem
+  broader: precipitation
 
 blizzard:
   de: Schneesturm
@@ -728,6 +759,7 @@ blizzard:
   lv: sniegputenis
   nl: sneeuwstorm
   pl: śnieżyca
+  broader: storm
 
 wind chill:
   de: gefühlte Temperatur
@@ -737,6 +769,7 @@ wind chill:
   it: temperatura percepita
   nl: gevoelstemperatuur
   pl: temperatura odczuwalna
+  broader: temperature
 
 Saharan dust:
   de: Saharastaub
@@ -746,6 +779,7 @@ Saharan dust:
   it: polvere sahariana
   nl: Saharastof
   pl: pył saharyjski
+  broader: particulate matter
 
 aerosol:
   de: Aerosol

@@ -13,6 +13,7 @@ care allowance:
   pl: zasiłek pielęgnacyjny, świadczenie pielęgnacyjne
   sk: príspevok na opatrovanie
   see: people needing care, social benefits
+  broader: social benefits
 
 birth grant:
   de: Geburtenbeihilfe, Babybonus
@@ -27,6 +28,7 @@ birth grant:
   pl: becikowe
   sk: príspevok pri narodení
   see: family benefits
+  broader: family benefits
 
 survivor's pension:
   de: Witwenrente, Hinterbliebenenrente
@@ -37,6 +39,7 @@ survivor's pension:
   nl: nabestaandenpensioen, overlevingspensioen, Anw
   pl: renta rodzinna
   see: pension
+  broader: pension
 
 early retirement:
   da: efterløn
@@ -48,6 +51,7 @@ early retirement:
   nl: vervroegd pensioen, brugpensioen
   pl: wcześniejsza emerytura
   see: pension
+  broader: pension
 
 child poverty:
   da: børnefattigdom
@@ -62,6 +66,7 @@ child poverty:
   pl: ubóstwo dzieci
   sv: barnfattigdom
   see: poverty
+  broader: poverty
 
 overindebtedness:
   de: Überschuldung
@@ -72,6 +77,7 @@ overindebtedness:
   nl: overmatige schuldenlast, problematische schulden
   pl: nadmierne zadłużenie
   see: debt counselling, debt
+  broader: debt
 
 night shelter:
   de: Notschlafstelle, Notübernachtung
@@ -82,6 +88,7 @@ night shelter:
   nl: nachtopvang
   pl: noclegownia
   see: homeless shelter, homelessness
+  broader: homeless shelter
 
 meals on wheels:
   de: Essen auf Rädern, Mahlzeitendienst
@@ -92,6 +99,7 @@ meals on wheels:
   nl: maaltijdservice, maaltijden aan huis, maaltijdbedeling
   pl: dowóz posiłków, posiłki z dowozem
   see: home care
+  broader: home care
 
 telecare:
   de: Hausnotruf
@@ -102,6 +110,7 @@ telecare:
   nl: personenalarmering
   pl: teleopieka
   see: home care
+  broader: home care
 
 sheltered workshop:
   de: Behindertenwerkstatt, geschützte Werkstätten
@@ -135,6 +144,7 @@ children's home:
   sk: detský domov
   sl: dom za otroke
   see: children in care, foster care, child protection
+  broader: youth welfare
 
 child abuse:
   de: Kindesmisshandlung
@@ -155,6 +165,7 @@ severe disability:
   nl: zware handicap
   pl: znaczny stopień niepełnosprawności
   see: disability
+  broader: disability
 
 intellectual disability:
   de: geistige Behinderung
@@ -164,6 +175,7 @@ intellectual disability:
   it: disabilità intellettiva
   nl: verstandelijke beperking
   pl: niepełnosprawność intelektualna
+  broader: disability
 
 guide dog:
   de: Blindenhund
@@ -174,6 +186,7 @@ guide dog:
   nl: geleidehond
   pl: pies przewodnik
   see: assistance dog
+  broader: assistance dog
 
 assistance dog:
   de: Assistenzhund
@@ -184,6 +197,7 @@ assistance dog:
   nl: hulphond
   pl: pies asystujący
   see: guide dog
+  broader: dog
 
 self-help group:
   de: Selbsthilfegruppe
@@ -203,6 +217,7 @@ social enterprise:
   nl: sociale onderneming
   pl: przedsiębiorstwo społeczne
   see: social economy, social cooperative
+  broader: company
 
 social economy:
   de: Sozialwirtschaft
@@ -223,6 +238,7 @@ social cooperative:
   nl: sociale coöperatie
   pl: spółdzielnia socjalna
   see: social enterprise
+  broader: social enterprise
 
 social inclusion:
   de: soziale Teilhabe
@@ -243,6 +259,7 @@ Red Cross:
   it: Croce Rossa
   nl: Rode Kruis
   pl: Czerwony Krzyż
+  broader: NGO
 
 war veterans:
   de: Kriegsveteranen
@@ -302,6 +319,7 @@ heating allowance:
   pl: dopłata do ogrzewania
   ro: ajutor pentru încălzire
   see: energy subsidy
+  broader: social benefits
 
 social tariff:
   de: Sozialtarif
@@ -334,6 +352,7 @@ social grocery:
   nl: sociale kruidenier
   pl: sklep socjalny
   see: food bank
+  broader: food bank
 
 street outreach:
   de: Straßensozialarbeit, Streetwork
@@ -343,6 +362,7 @@ street outreach:
   it: educativa di strada
   nl: straathoekwerk
   pl: streetworking
+  broader: social services
 
 care level:
   de: Pflegegrad, Pflegestufe
@@ -361,6 +381,7 @@ care insurance:
   it: assicurazione di assistenza
   nl: verzekering langdurige zorg
   pl: ubezpieczenie pielęgnacyjne
+  broader: social security
 
 personal assistance:
   bg: личен асистент
@@ -408,6 +429,7 @@ reduced mobility:
   pl: ograniczona mobilność
   pt: mobilidade reduzida
   see: accessibility, disability
+  broader: disability
 
 Braille:
   de: Blindenschrift, Braille
@@ -438,6 +460,7 @@ university of the third age:
   pl: uniwersytet trzeciego wieku
   sk: univerzita tretieho veku
   see: adult education
+  broader: adult education
 
 voluntary service:
   de: Freiwilligendienst
@@ -448,6 +471,7 @@ voluntary service:
   nl: vrijwilligersdienst
   pl: służba wolontariacka
   see: volunteering
+  broader: volunteering
 
 social cohesion:
   de: sozialer Zusammenhalt

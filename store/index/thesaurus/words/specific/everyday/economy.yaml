@@ -53,6 +53,7 @@ accident insurance:
   nl: ongevallenverzekering
   pl: ubezpieczenie wypadkowe
   see: insurance
+  broader: insurance
 
 bank branch:
   de: Bankfiliale
@@ -63,6 +64,7 @@ bank branch:
   nl: bankkantoor, bankkantoren
   pl: oddział banku, placówka bankowa
   see: bank
+  broader: bank
 
 bank deposit:
   de: Bankeinlagen, Spareinlagen
@@ -73,6 +75,7 @@ bank deposit:
   nl: deposito, bankdeposito
   pl: depozyt bankowy, lokata
   see: savings
+  broader: savings
 
 bureau de change:
   de: Wechselstube
@@ -83,6 +86,7 @@ bureau de change:
   nl: wisselkantoor
   pl: kantor
   see: currency
+  broader: currency exchange
 
 microcredit:
   de: Mikrokredit
@@ -93,6 +97,7 @@ microcredit:
   nl: microkrediet
   pl: mikrokredyt, mikropożyczka
   see: loan, crowdfunding
+  broader: microfinance
 
 bad loans:
   de: notleidende Kredite, faule Kredite
@@ -104,6 +109,7 @@ bad loans:
   nl: probleemleningen
   pl: kredyty zagrożone
   see: loan
+  broader: loan
 
 protested bills:
   de: Wechselprotest, geplatzte Wechsel
@@ -122,6 +128,7 @@ share capital:
   it: capitale sociale
   nl: aandelenkapitaal
   pl: kapitał zakładowy
+  broader: equity capital
 
 equity capital:
   de: Eigenkapital
@@ -141,6 +148,7 @@ liabilities:
   nl: passiva
   pl: pasywa, zobowiązania
   see: debt
+  broader: debt
 
 receivables:
   cs: pohledávka
@@ -178,6 +186,7 @@ foreign investment:
   nl: buitenlandse investeringen
   pl: inwestycje zagraniczne
   see: investment
+  broader: investment
 
 business tendency survey:
   de: Konjunkturumfrage
@@ -188,6 +197,7 @@ business tendency survey:
   nl: conjunctuurenquête
   pl: badanie koniunktury
   see: business climate
+  broader: survey
 
 voucher:
   de: Gutschein, Einkaufsgutschein
@@ -229,6 +239,7 @@ new businesses:
   pl: nowe firmy, nowo zarejestrowane podmioty, zakładanie firm, nowo zarejestrowane firmy
   sv: nystartade företag
   see: startup, business demography, business closure, business statistics
+  broader: business demography
 
 business demography:
   de: Unternehmensdemografie
@@ -239,6 +250,7 @@ business demography:
   nl: bedrijvendemografie
   pl: demografia przedsiębiorstw
   see: new businesses
+  broader: business statistics
 
 active businesses:
   de: aktive Unternehmen
@@ -249,6 +261,7 @@ active businesses:
   nl: actieve ondernemingen, actieve bedrijven
   pl: aktywne przedsiębiorstwa
   see: business statistics, business directory, local unit
+  broader: company
 
 local unit:
   de: Betriebsstätte, örtliche Einheit
@@ -270,6 +283,7 @@ foreign-owned business:
   nl: buitenlandse bedrijven, buitenlandse ondernemingen
   pl: firmy zagraniczne
   see: entrepreneur, migrant entrepreneurs
+  broader: company
 
 migrant entrepreneurs:
   de: ausländische Unternehmer
@@ -280,6 +294,7 @@ migrant entrepreneurs:
   nl: buitenlandse ondernemers
   pl: przedsiębiorcy cudzoziemcy
   see: foreign-owned business
+  broader: entrepreneur
 
 limited company:
   cs: s.r.o, společnost s ručením omezeným
@@ -302,6 +317,7 @@ limited company:
   sk: s.r.o, spoločnosť s ručením obmedzeným
   sl: d.o.o, družba z omejeno odgovornostjo
   see: joint-stock company, incorporated company, company, legal form
+  broader: company
 
 incorporated company:
   de: Kapitalgesellschaft
@@ -312,6 +328,7 @@ incorporated company:
   nl: kapitaalvennootschap
   pl: spółka kapitałowa
   see: limited company
+  broader: company
 
 joint-stock company:
   bg: акционерно дружество
@@ -328,6 +345,7 @@ joint-stock company:
   nl: naamloze vennootschap
   pl: spółka akcyjna
   see: limited company, legal form
+  broader: company
 
 sole proprietorship:
   bg: ЕТ
@@ -342,6 +360,7 @@ sole proprietorship:
   pl: jednoosobowa działalność, JDG
   sl: s.p
   see: self-employment, small business
+  broader: company
 
 listed company:
   de: börsennotierte Unternehmen
@@ -352,6 +371,7 @@ listed company:
   nl: beursgenoteerd
   pl: spółka giełdowa
   see: stock exchange
+  broader: company
 
 exporter:
   bg: износител
@@ -435,6 +455,7 @@ convenience store:
   pl: sklep osiedlowy, małe sklepy
   sv: närbutik
   see: shop, kiosk, supermarket
+  broader: grocery store
 
 chain store:
   bg: търговска верига
@@ -451,6 +472,7 @@ chain store:
   pl: sieć sklepów, sieć handlowa
   sv: butikskedja, handelskedja
   see: retail
+  broader: shop
 
 clothes shop:
   da: tøjbutik
@@ -464,6 +486,7 @@ clothes shop:
   nl: kledingwinkel
   pl: sklep odzieżowy
   see: clothing
+  broader: shop
 
 furniture shop:
   de: Möbelhaus, Möbelgeschäft
@@ -476,6 +499,7 @@ furniture shop:
   nl: meubelwinkel
   pl: sklep meblowy
   see: furniture
+  broader: shop
 
 florist:
   bg: цветарски магазин
@@ -503,6 +527,7 @@ florist:
   sl: cvetličarna
   sv: blomsterhandel, florist
   see: flowers
+  broader: shop
 
 garden centre:
   da: havecenter, havecentre
@@ -520,6 +545,7 @@ garden centre:
   pt: centro de jardinagem
   sv: trädgårdscenter, trädgårdscentrum
   see: hardware store
+  broader: shop
 
 pet shop:
   de: Zoohandlung
@@ -534,6 +560,7 @@ pet shop:
   nl: dierenwinkel
   pl: sklep zoologiczny
   see: pet
+  broader: shop
 
 toy shop:
   da: legetøjsbutik
@@ -552,6 +579,7 @@ toy shop:
   ro: magazin de jucării
   sv: leksaksaffär
   see: toy
+  broader: shop
 
 drugstore:
   de: Drogerie
@@ -561,6 +589,7 @@ drugstore:
   it: drogheria
   nl: drogist, drogisterij
   pl: drogeria
+  broader: shop
 
 charity shop:
   en: charity shop
@@ -569,6 +598,7 @@ charity shop:
   ga: siopa carthanachta
   pl: sklep charytatywny
   see: second-hand goods, second-hand shop
+  broader: second-hand shop
 
 second-hand shop:
   cs: sekáč
@@ -584,6 +614,7 @@ second-hand shop:
   nl: kringloopwinkel, kringwinkel, tweedehandswinkel, rommelwinkel
   pl: lumpeks
   see: charity shop, second-hand goods
+  broader: shop
 
 copy shop:
   de: Copyshop
@@ -608,6 +639,7 @@ dry cleaner:
   sk: čistiareň odevov
   sl: kemična čistilnica
   see: laundry, cleaning service
+  broader: laundry
 
 nail salon:
   de: Nagelstudio
@@ -620,6 +652,7 @@ nail salon:
   pl: salon paznokci
   sv: nagelsalong
   see: beauty salon, hairdresser
+  broader: beauty salon
 
 betting shop:
   de: Wettbüro
@@ -630,6 +663,7 @@ betting shop:
   nl: wedkantoor
   pl: zakład bukmacherski, bukmacher
   see: gambling, betting
+  broader: betting
 
 pastry shop:
   de: Konditorei
@@ -644,6 +678,7 @@ pastry shop:
   pt: pastelaria
   ro: patiserie, cofetărie
   see: bakery, bread, sweets
+  broader: shop
 
 snack bar:
   de: Imbissbude, Imbissstand, Imbiss
@@ -654,6 +689,7 @@ snack bar:
   nl: cafetaria, snackbar
   pl: bar przekąskowy, budki z jedzeniem, mała gastronomia
   see: fast food, kebab shop, chip shop
+  broader: restaurant
 
 chip shop:
   de: Pommesbude
@@ -661,6 +697,7 @@ chip shop:
   fr: friterie
   nl: frituur
   see: snack bar
+  broader: snack bar
 
 kebab shop:
   de: Dönerladen, Dönerläden
@@ -671,6 +708,7 @@ kebab shop:
   nl: kebabzaak
   pl: kebab
   see: snack bar
+  broader: snack bar
 
 takeaway:
   de: zum Mitnehmen
@@ -682,6 +720,7 @@ takeaway:
   nl: afhaalmaaltijd, afhaalrestaurant
   pl: na wynos
   see: restaurant
+  broader: restaurant
 
 food delivery:
   de: Essenslieferung
@@ -692,6 +731,7 @@ food delivery:
   it: consegna di cibo
   nl: maaltijdbezorging
   pl: dowóz jedzenia
+  broader: delivery
 
 canteen:
   bg: столова
@@ -719,6 +759,7 @@ caterer:
   nl: catering, traiteur
   pl: catering
   see: restaurant
+  broader: hospitality industry
 
 hospitality industry:
   de: Gastgewerbe, Gastwirte
@@ -739,6 +780,7 @@ food and drink establishments:
   nl: eet- en drinkgelegenheden
   pl: lokale gastronomiczne
   see: hospitality industry
+  broader: hospitality industry
 
 menu:
   de: Speisekarte, Speiseplan
@@ -762,6 +804,7 @@ alcohol licence:
   pl: zezwolenie na sprzedaż alkoholu, koncesje na alkohol, zezwolenia na sprzedaż alkoholu, koncesja na alkohol, koncesja alkoholowa
   sv: serveringstillstånd, alkoholtillstånd
   see: trade licence
+  broader: permit
 
 closing time:
   de: Sperrstunde, Ladenschluss
@@ -772,6 +815,7 @@ closing time:
   nl: sluitingsuur, sluitingstijd
   pl: godzina zamknięcia
   see: opening hours
+  broader: opening hours
 
 producers' market:
   bg: фермерски пазар
@@ -795,6 +839,7 @@ producers' market:
   sl: kmečka tržnica
   sv: bondens marknad
   see: street market, farm shop, market
+  broader: market
 
 market trader:
   de: Marktbeschicker, Markthändler
@@ -805,6 +850,7 @@ market trader:
   nl: marktkramer, marktkoopman
   pl: handlarz targowy
   see: market stall, street market, showman
+  broader: merchant
 
 showman:
   de: Schausteller
@@ -833,6 +879,7 @@ clearance sale:
   sk: výpredaj
   sl: razprodaja
   see: discount
+  broader: discount
 
 shopping basket:
   bg: потребителска кошница
@@ -862,6 +909,7 @@ selling price:
   nl: verkoopprijs, verkoopprijzen
   pl: cena sprzedaży
   see: price
+  broader: price
 
 construction costs:
   de: Baukosten, Baupreise
@@ -895,6 +943,7 @@ gold:
   sl: zlato
   sv: guld
   see: metal, commodity price
+  broader: metal
 
 silver:
   bg: сребро
@@ -918,6 +967,7 @@ silver:
   sl: srebro
   sv: silver
   see: metal
+  broader: metal
 
 ceramics:
   bg: керамика
@@ -981,6 +1031,7 @@ sawmill:
   sl: žaga
   sv: sågverk
   see: wood
+  broader: wood industry
 
 foundry:
   cs: slévárna
@@ -1004,6 +1055,7 @@ foundry:
   sl: livarna
   sv: gjuteri
   see: metalworking
+  broader: metalworking
 
 washing machine:
   cs: pračka
@@ -1030,6 +1082,7 @@ washing machine:
   sl: pralni stroj
   sv: tvättmaskin
   see: household appliance
+  broader: household appliance
 
 refrigerator:
   bg: хладилник
@@ -1057,6 +1110,7 @@ refrigerator:
   sl: hladilnik
   sv: kylskåp
   see: household appliance
+  broader: household appliance
 
 pump:
   bg: помпа
@@ -1123,6 +1177,7 @@ fixed-term contract:
   nl: tijdelijk contract, tijdelijke contracten, bepaalde duur
   pl: umowa na czas określony
   see: temporary work
+  broader: employment contract
 
 agency work:
   da: vikararbejde
@@ -1136,6 +1191,7 @@ agency work:
   nl: uitzendwerk, uitzendarbeid, uitzendbureau, uitzendkracht
   pl: agencja pracy tymczasowej, pracownicy tymczasowi
   see: temporary work, employment agency, recruitment
+  broader: temporary work
 
 employment agency:
   da: vikarbureau
@@ -1169,6 +1225,7 @@ full-time:
   sl: polni delovni čas
   sv: heltid
   see: working time
+  broader: working time
 
 night work:
   de: Nachtarbeit
@@ -1179,6 +1236,7 @@ night work:
   nl: nachtarbeid, nachtwerk
   pl: praca nocna
   see: shift work
+  broader: working time
 
 flexible working hours:
   de: Gleitzeit
@@ -1188,6 +1246,7 @@ flexible working hours:
   it: orario flessibile
   nl: flexibele werktijden
   pl: elastyczny czas pracy
+  broader: working time
 
 student job:
   da: studiejob
@@ -1262,6 +1321,7 @@ work permit:
   ro: permis de muncă
   sv: arbetstillstånd
   see: visa
+  broader: permit
 
 resignation:
   de: Eigenkündigung, Rücktritt
@@ -1272,6 +1332,7 @@ resignation:
   nl: vrijwillig ontslag
   pl: rezygnacja
   ro: demisie
+  broader: termination of employment
 
 termination of employment:
   de: Beendigung des Arbeitsverhältnisses
@@ -1342,6 +1403,7 @@ posted worker:
   it: lavoratore distaccato
   nl: gedetacheerde werknemer
   pl: pracownik delegowany
+  broader: employee
 
 white-collar worker:
   de: Büroangestellte
@@ -1351,6 +1413,7 @@ white-collar worker:
   it: impiegati
   nl: bediende, kantoormedewerker
   pl: pracownik biurowy
+  broader: employee
 
 manager:
   de: Führungskraft, Manager
@@ -1401,6 +1464,7 @@ subcontractor:
   ro: subcontractant, subcontractor
   sl: podizvajalec, podizvajalca
   see: supplier, outsourcing
+  broader: supplier
 
 plumber:
   bg: водопроводчик
@@ -1428,6 +1492,7 @@ plumber:
   sl: vodovodar
   sv: rörmokare, rörläggare
   see: craftsman
+  broader: craftsman
 
 electrician:
   bg: електротехник
@@ -1455,6 +1520,7 @@ electrician:
   sl: električar
   sv: elektriker
   see: craftsman, electrical installation
+  broader: craftsman
 
 carpenter:
   bg: дърводелец
@@ -1470,6 +1536,7 @@ carpenter:
   pl: cieśla
   pt: carpintaria, carpinteiro
   see: joiner, wood, craftsman
+  broader: craftsman
 
 joiner:
   cs: truhlář
@@ -1493,6 +1560,7 @@ joiner:
   sk: stolár, truhlár
   sl: mizar
   see: carpenter, wood, craftsman
+  broader: craftsman
 
 roofer:
   bg: майстор покриви
@@ -1514,6 +1582,7 @@ roofer:
   sl: krovec, krovca
   sv: takläggare
   see: roof
+  broader: craftsman
 
 house painter:
   cs: malíř pokojů
@@ -1534,6 +1603,7 @@ house painter:
   sk: maliar izieb
   sl: pleskar
   see: paint, craftsman
+  broader: craftsman
 
 welder:
   bg: заварчик
@@ -1582,6 +1652,7 @@ blacksmith:
   sk: kováč
   sl: kovač
   see: metalworking
+  broader: craftsman
 
 gardener:
   bg: градинар
@@ -1757,6 +1828,7 @@ savings bank:
   pl: kasa oszczędnościowa
   sv: sparbank
   see: bank
+  broader: bank
 
 cooperative bank:
   de: Genossenschaftsbank, Volksbank
@@ -1767,6 +1839,7 @@ cooperative bank:
   nl: coöperatieve bank
   pl: bank spółdzielczy
   see: bank
+  broader: bank
 
 cheque:
   de: Scheck
@@ -1844,6 +1917,7 @@ local currency:
   it: moneta locale
   nl: lokale munt
   pl: waluta lokalna
+  broader: currency
 
 household debt:
   de: Verschuldung privater Haushalte
@@ -1854,6 +1928,7 @@ household debt:
   nl: schulden van huishoudens
   pl: zadłużenie gospodarstw domowych, zadłużenie gospodarstw
   see: debt
+  broader: debt
 
 profit and loss account:
   da: resultatopgørelse
@@ -1869,6 +1944,7 @@ profit and loss account:
   ro: cont de profit
   sv: resultaträkning
   see: annual accounts, profit
+  broader: annual accounts
 
 production costs:
   de: Produktionskosten
@@ -1974,6 +2050,7 @@ older workers:
   it: lavoratori anziani
   nl: oudere werknemers
   pl: starsi pracownicy
+  broader: employee
 
 female employment:
   de: Frauenerwerbstätigkeit
@@ -1984,6 +2061,7 @@ female employment:
   nl: vrouwelijke tewerkstelling
   pl: zatrudnienie kobiet
   see: employment
+  broader: employment
 
 youth employment:
   de: Jugendbeschäftigung, Jobs für Jugendliche
@@ -1994,6 +2072,7 @@ youth employment:
   nl: jongerentewerkstelling
   pl: zatrudnienie młodzieży, praca dla młodych
   see: youth unemployment
+  broader: employment
 
 platform work:
   de: Plattformarbeit
@@ -2003,6 +2082,7 @@ platform work:
   it: lavoro su piattaforma
   nl: platformwerk
   pl: praca platformowa
+  broader: employment
 
 precarious work:
   de: prekäre Beschäftigung
@@ -2013,6 +2093,7 @@ precarious work:
   nl: precair werk
   pl: prekariat
   see: temporary work
+  broader: employment
 
 forced labour:
   de: Zwangsarbeit
@@ -2033,6 +2114,7 @@ employers' association:
   pl: organizacja pracodawców
   ro: asociație patronală, patronat
   see: chamber of commerce
+  broader: business association
 
 traders' association:
   de: Werbegemeinschaft, Gewerbeverein
@@ -2042,6 +2124,7 @@ traders' association:
   it: associazione dei commercianti
   nl: winkeliersvereniging, handelaarsvereniging
   pl: stowarzyszenie kupców
+  broader: business association
 
 consumer organisation:
   de: Verbraucherzentrale
@@ -2080,6 +2163,7 @@ innovative companies:
   nl: innovatieve bedrijven
   pl: przedsiębiorstwa innowacyjne
   see: startup
+  broader: company
 
 offshoring:
   de: Standortverlagerung
@@ -2136,6 +2220,7 @@ free trade:
   nl: vrijhandel
   pl: wolny handel
   see: foreign trade
+  broader: foreign trade
 
 trading partner:
   de: Handelspartner
@@ -2183,6 +2268,7 @@ retail park:
   nl: retailpark
   pl: park handlowy
   see: shopping centre
+  broader: shopping centre
 
 large retail outlets:
   de: großflächiger Einzelhandel
@@ -2193,6 +2279,7 @@ large retail outlets:
   nl: grootschalige detailhandel
   pl: sklepy wielkopowierzchniowe
   see: supermarket, shopping centre, medium-sized retail outlets
+  broader: retail
 
 medium-sized retail outlets:
   en: medium-sized retail outlets
@@ -2200,6 +2287,7 @@ medium-sized retail outlets:
   fr: moyennes surfaces
   it: medie strutture di vendita, medie strutture
   see: large retail outlets
+  broader: retail
 
 factory outlet:
   de: Fabrikverkauf, Outlet
@@ -2209,6 +2297,7 @@ factory outlet:
   it: outlet
   nl: outlet
   pl: outlet
+  broader: shop
 
 pop-up shop:
   de: Pop-up-Store
@@ -2218,6 +2307,7 @@ pop-up shop:
   it: temporary shop
   nl: pop-upwinkel
   pl: sklep tymczasowy
+  broader: shop
 
 mail order:
   de: Versandhandel
@@ -2227,6 +2317,7 @@ mail order:
   it: vendita per corrispondenza
   nl: postorder
   pl: sprzedaż wysyłkowa
+  broader: retail
 
 door-to-door sales:
   de: Haustürgeschäft
@@ -2254,6 +2345,7 @@ cheese shop:
   it: negozio di formaggi
   nl: kaaswinkel
   pl: sklep z serami
+  broader: shop
 
 record shop:
   de: Plattenladen
@@ -2263,6 +2355,7 @@ record shop:
   it: negozio di dischi
   nl: platenwinkel
   pl: sklep płytowy
+  broader: shop
 
 haberdashery:
   de: Kurzwaren
@@ -2299,6 +2392,7 @@ shisha bar:
   it: shisha bar
   nl: shishabar, shishalounge
   pl: shisha bar
+  broader: bar
 
 goldsmith:
   de: Goldschmied
@@ -2309,6 +2403,7 @@ goldsmith:
   nl: goudsmid
   pl: złotnik
   see: jeweller
+  broader: craftsman
 
 glazier:
   bg: стъклар
@@ -2326,6 +2421,7 @@ glazier:
   sk: sklenár
   sl: steklar
   see: glass
+  broader: craftsman
 
 upholsterer:
   de: Polsterer
@@ -2335,6 +2431,7 @@ upholsterer:
   it: tappezziere
   nl: stoffeerder
   pl: tapicer
+  broader: craftsman
 
 stonemason:
   de: Steinmetz
@@ -2344,6 +2441,7 @@ stonemason:
   it: scalpellino
   nl: steenhouwer
   pl: kamieniarz
+  broader: craftsman
 
 technician:
   de: Techniker
@@ -2390,6 +2488,7 @@ legal metrology:
   it: metrologia legale, ufficio metrico
   nl: ijkwezen
   pl: urząd miar, metrologia prawna
+  broader: metrology
 
 service voucher:
   de: Dienstleistungsscheck, Dienstleistungsschecks
@@ -2400,6 +2499,7 @@ service voucher:
   nl: dienstencheques
   pl: czeki usługowe
   see: domestic worker
+  broader: voucher
 
 disability employment:
   de: Beschäftigung Schwerbehinderter
@@ -2410,6 +2510,7 @@ disability employment:
   nl: werk voor arbeidsgehandicapten
   pl: zatrudnienie niepełnosprawnych
   see: sheltered workshop
+  broader: employment
 
 workfare:
   de: Ein-Euro-Job, Ein-Euro-Jobs, Arbeitsgelegenheiten
@@ -2420,6 +2521,7 @@ workfare:
   nl: wijk-werken, participatiebanen
   pl: prace interwencyjne
   see: labour market integration
+  broader: labour market integration
 
 electronics shop:
   de: Elektrogeschäft, Elektrogeschäfte, Elektronikmarkt
@@ -2431,6 +2533,7 @@ electronics shop:
   nl: elektronicawinkel, elektrozaak
   pl: sklep elektroniczny
   see: electronics
+  broader: shop
 
 phone shop:
   de: Handyladen, Handyläden
@@ -2440,6 +2543,7 @@ phone shop:
   it: negozio di telefonia
   nl: telefoonwinkel
   pl: salon GSM
+  broader: shop
 
 business relocation:
   de: Firmenumzug, Firmenumzüge, Betriebsverlagerung
@@ -2468,6 +2572,7 @@ consumer complaint:
   sl: reklamacija
   sv: reklamation
   see: consumer protection, complaint, returns
+  broader: complaint
 
 business grants:
   de: Unternehmensförderung, Zuschüsse für Firmen
@@ -2478,6 +2583,7 @@ business grants:
   nl: bedrijfssteun, ondernemerssubsidie, steun aan ondernemingen
   pl: dotacje dla firm
   see: state aid, subsidy
+  broader: subsidy
 
 top earners:
   de: Spitzenverdiener, Topverdiener

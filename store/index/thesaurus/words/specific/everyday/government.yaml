@@ -40,6 +40,7 @@ central government:
   nl: centrale overheid, federale overheid
   pl: administracja rządowa
   see: government
+  broader: government
 
 regional government:
   de: Landesregierung, Landesverwaltung
@@ -50,6 +51,7 @@ regional government:
   nl: Vlaamse regering, gedeputeerde staten
   pl: zarząd województwa, urząd marszałkowski
   see: government
+  broader: government
 
 county administration:
   de: Landratsamt, Kreisverwaltung
@@ -121,6 +123,7 @@ senate:
   pt: senado
   ro: senat
   see: parliament, senator
+  broader: parliament
 
 senator:
   de: Senator
@@ -131,6 +134,7 @@ senator:
   nl: senator
   pl: senator
   see: senate, parliament
+  broader: member of parliament
 
 European Parliament:
   de: Europäisches Parlament
@@ -144,6 +148,7 @@ European Parliament:
   nl: Europees Parlement
   pl: Parlament Europejski
   see: European Union, MEP
+  broader: parliament
 
 MEP:
   de: Europaabgeordnete
@@ -154,6 +159,7 @@ MEP:
   nl: Europarlementariër
   pl: europoseł
   see: European Parliament
+  broader: member of parliament
 
 member state:
   de: Mitgliedstaat
@@ -184,6 +190,7 @@ elected official:
   nl: mandataris, mandatarissen, ambtsdrager
   pl: osoby pełniące funkcje publiczne, samorządowcy, wybrani radni
   see: councillor
+  broader: politician
 
 chairperson:
   de: Vorsitzende, Vorsitz
@@ -203,6 +210,7 @@ town clerk:
   nl: gemeentesecretaris
   pl: sekretarz gminy, sekretarz miasta
   see: senior official
+  broader: senior official
 
 treasurer:
   de: Kämmerer, Schatzmeister
@@ -277,6 +285,7 @@ inquiry committee:
   it: commissione d'inchiesta
   nl: onderzoekscommissie, parlementaire enquête
   pl: komisja śledcza
+  broader: committee
 
 meeting:
   de: Sitzung
@@ -309,6 +318,7 @@ OParl:
   de: OParl
   en: OParl
   see: council information system
+  broader: council information system
 
 council motion:
   de: Fraktionsantrag, Ratsantrag
@@ -319,6 +329,7 @@ council motion:
   nl: motie
   pl: wnioski radnych
   see: city council
+  broader: council papers
 
 legislative amendment:
   de: Änderungsantrag
@@ -339,6 +350,7 @@ amendment of a law:
   nl: wetswijziging
   pl: nowelizacja
   see: legislative amendment
+  broader: legislation
 
 coalition:
   de: Koalition
@@ -378,6 +390,7 @@ opposition party:
   nl: oppositie
   pl: opozycja
   see: political party
+  broader: political party
 
 official diary:
   de: Terminkalender des Bürgermeisters
@@ -427,6 +440,7 @@ verbatim report:
   nl: woordelijk verslag
   pl: stenogram
   see: parliamentary debate
+  broader: minutes of meeting
 
 appointment to office:
   de: Ernennung
@@ -482,6 +496,7 @@ honours:
   nl: koninklijke onderscheiding, lintjes
   pl: odznaczenia
   see: award
+  broader: award
 
 state visit:
   de: Staatsbesuch
@@ -500,6 +515,7 @@ cooperation agreement:
   it: protocollo d'intesa, convenzioni
   nl: convenant, samenwerkingsovereenkomst
   pl: porozumienie
+  broader: contract
 
 United Nations:
   bg: ООН
@@ -516,6 +532,7 @@ United Nations:
   sk: OSN
   sl: OZN
   see: international law
+  broader: international organisation
 
 NATO:
   de: NATO
@@ -526,6 +543,7 @@ NATO:
   nl: NAVO
   pl: NATO
   see: armed forces
+  broader: international organisation
 
 soldier:
   bg: войник
@@ -551,6 +569,7 @@ soldier:
   sl: vojak
   sv: soldater
   see: armed forces
+  broader: armed forces
 
 navy:
   de: Kriegsmarine, Bundesmarine
@@ -563,6 +582,7 @@ navy:
   pl: marynarka wojenna
   sv: marinen
   see: armed forces
+  broader: armed forces
 
 air force:
   de: Luftwaffe
@@ -574,6 +594,7 @@ air force:
   nl: luchtmacht
   pl: siły powietrzne
   see: armed forces
+  broader: armed forces
 
 defence spending:
   de: Verteidigungsausgaben, Militärausgaben
@@ -584,6 +605,7 @@ defence spending:
   nl: defensie-uitgaven
   pl: wydatki na obronność
   see: armed forces
+  broader: public spending
 
 official certificate:
   de: Bescheinigung
@@ -672,6 +694,7 @@ citizen suggestions:
   it: suggerimenti, reclami e suggerimenti
   nl: suggesties
   see: complaint, defect report
+  broader: citizen participation
 
 citizens' assembly:
   de: Bürgerrat
@@ -682,6 +705,7 @@ citizens' assembly:
   nl: burgerberaad
   pl: panel obywatelski
   see: citizen participation, residents' meeting
+  broader: citizen participation
 
 residents' meeting:
   da: borgermøde
@@ -695,6 +719,7 @@ residents' meeting:
   nl: bewonersavond
   pl: zebranie mieszkańców
   see: citizens' assembly, citizen participation
+  broader: citizen participation
 
 freedom of information request:
   de: IFG-Anfrage, Informationsfreiheitsanfrage, Akteneinsicht, Auskunftsanträge, Informationsanfragen
@@ -705,6 +730,7 @@ freedom of information request:
   nl: Woo-verzoek, Wob-verzoek, openbaarheid van bestuur
   pl: wniosek o informację publiczną, wnioski o informację publiczną
   see: transparency
+  broader: freedom of information
 
 transparency portal:
   de: Transparenzportal
@@ -754,6 +780,7 @@ external consultants:
   nl: externe inhuur, inhuur derden
   pl: doradcy zewnętrzni, zewnętrzni doradcy
   see: consulting
+  broader: consulting
 
 remuneration of officials:
   de: Amtsbezüge, Aufwandsentschädigung, Politikergehälter
@@ -774,6 +801,7 @@ mayor's salary:
   nl: salaris burgemeester
   pl: pensja burmistrza, wynagrodzenie burmistrza
   see: remuneration of officials
+  broader: remuneration of officials
 
 councillors' pay:
   de: Vergütung Ratsmitglieder
@@ -784,6 +812,7 @@ councillors' pay:
   nl: raadsvergoeding
   pl: zarobki radnych
   see: remuneration of officials
+  broader: remuneration of officials
 
 performance plan:
   de: Zielvereinbarung
@@ -812,6 +841,7 @@ activity report:
   it: relazione sulle attività
   nl: activiteitenverslag
   pl: sprawozdanie z działalności
+  broader: annual report
 
 supervisory board:
   de: Aufsichtsrat
@@ -840,6 +870,7 @@ municipal company:
   nl: gemeentebedrijf
   pl: spółki komunalne, spółki miejskie
   see: public shareholdings
+  broader: public enterprise
 
 contract staff:
   de: Tarifbeschäftigte, Vertragsbedienstete
@@ -850,6 +881,7 @@ contract staff:
   nl: contractueel personeel
   pl: pracownicy kontraktowi
   see: staff
+  broader: staff
 
 staff promotion:
   de: Beförderungen im Dienst
@@ -890,6 +922,7 @@ vote count:
   nl: stemmentelling
   pl: liczenie głosów
   see: election results
+  broader: election results
 
 vote share:
   de: Stimmenanteil
@@ -900,6 +933,7 @@ vote share:
   nl: stemmenpercentage
   pl: odsetek głosów
   see: election results
+  broader: election results
 
 first round:
   de: erster Wahlgang
@@ -910,6 +944,7 @@ first round:
   nl: eerste stemronde
   pl: pierwsza tura
   see: election
+  broader: election
 
 party list vote:
   de: Zweitstimme, Listenstimme, Parteistimmen
@@ -920,6 +955,7 @@ party list vote:
   nl: lijststemmen
   pl: głosy na listy, głosy na partie
   see: election results
+  broader: election results
 
 by-election:
   de: Nachwahl, Ergänzungswahl
@@ -930,6 +966,7 @@ by-election:
   nl: tussentijdse verkiezing
   pl: wybory uzupełniające
   see: election
+  broader: election
 
 senate election:
   de: Senatswahl
@@ -940,6 +977,7 @@ senate election:
   nl: Eerste Kamerverkiezing
   pl: wybory do senatu
   see: general election
+  broader: election
 
 county election:
   de: Kreistagswahl
@@ -950,6 +988,7 @@ county election:
   nl: provincieraadsverkiezing
   pl: wybory do rad powiatów
   see: election
+  broader: election
 
 proxy vote:
   de: Stimmrechtsvollmacht
@@ -960,6 +999,7 @@ proxy vote:
   nl: volmachtstem
   pl: głosowanie przez pełnomocnika
   see: vote
+  broader: vote
 
 right to vote:
   de: Wahlrecht, Stimmrecht
@@ -969,6 +1009,7 @@ right to vote:
   it: diritto di voto
   nl: stemrecht, kiesrecht
   pl: prawo wyborcze
+  broader: fundamental rights
 
 ballot box:
   de: Wahlurne
@@ -999,6 +1040,7 @@ campaign spending:
   nl: verkiezingsuitgaven
   pl: wydatki wyborcze
   see: party financing
+  broader: party financing
 
 first-time voters:
   de: Erstwähler, Jungwähler
@@ -1009,6 +1051,7 @@ first-time voters:
   nl: jonge kiezers
   pl: młodzi wyborcy
   see: electoral roll
+  broader: voter
 
 budget estimate:
   de: Haushaltsansatz, Voranschlag
@@ -1019,6 +1062,7 @@ budget estimate:
   nl: programmabegroting
   pl: plan budżetu, uchwała budżetowa
   see: public budget
+  broader: public budget
 
 consolidated accounts:
   de: Gesamtabschluss, Konzernabschluss
@@ -1029,6 +1073,7 @@ consolidated accounts:
   nl: geconsolideerde jaarrekening
   pl: bilans skonsolidowany
   see: annual accounts
+  broader: annual accounts
 
 treasury:
   de: Stadtkasse, Staatskasse
@@ -1086,6 +1131,7 @@ supplier payments:
   nl: betalingen aan leveranciers, inkoopuitgaven, spenddata
   pl: płatności dla dostawców, faktury zapłacone, zapłacone faktury
   see: expenditure, invoice
+  broader: public spending
 
 petty cash:
   de: Handkasse
@@ -1105,6 +1151,7 @@ budget cuts:
   nl: bezuiniging
   pl: cięcia budżetowe
   see: austerity
+  broader: austerity
 
 austerity:
   de: Sparpolitik
@@ -1135,6 +1182,7 @@ debt brake:
   nl: schuldenrem
   pl: hamulec zadłużenia
   see: spending limit
+  broader: spending limit
 
 investment programme:
   de: Investitionsprogramm, Investitionsplan
@@ -1174,6 +1222,7 @@ village fund:
   nl: dorpsbudget
   pl: fundusz sołecki
   see: participatory budget
+  broader: participatory budget
 
 rental income:
   de: Mieteinnahmen, Pachteinnahmen
@@ -1183,6 +1232,7 @@ rental income:
   it: fitti attivi, canoni percepiti
   nl: huurinkomsten
   pl: dochody z najmu
+  broader: income
 
 tax revenue:
   de: Steueraufkommen, Steuereinnahmen
@@ -1193,6 +1243,7 @@ tax revenue:
   nl: belastingopbrengst, belastingontvangsten, belastinginkomsten
   pl: dochody podatkowe, wpływy podatkowe
   see: revenue, tax
+  broader: revenue
 
 wealth tax:
   de: Vermögensteuer
@@ -1204,6 +1255,7 @@ wealth tax:
   pl: podatek majątkowy
   sv: förmögenhetsskatt
   see: inheritance tax
+  broader: tax
 
 wage tax:
   de: Lohnsteuer
@@ -1214,6 +1266,7 @@ wage tax:
   nl: loonbelasting, loonheffing, bedrijfsvoorheffing
   pl: podatek od wynagrodzeń
   see: income tax, payroll tax
+  broader: income tax
 
 payroll tax:
   de: Lohnsummensteuer
@@ -1221,6 +1274,7 @@ payroll tax:
   es: impuesto sobre nóminas
   fr: taxe sur les salaires
   see: wage tax
+  broader: tax
 
 tax surcharge:
   de: Steuerzuschlag, Einkommensteuerzuschlag
@@ -1229,6 +1283,7 @@ tax surcharge:
   it: addizionale IRPEF, addizionale comunale
   nl: opcentiemen, opcenten, aanvullende personenbelasting
   see: local tax, solidarity surcharge
+  broader: tax
 
 solidarity surcharge:
   de: Solidaritätszuschlag
@@ -1236,6 +1291,7 @@ solidarity surcharge:
   it: contributo di solidarietà
   pl: danina solidarnościowa
   see: tax surcharge
+  broader: tax surcharge
 
 second home tax:
   de: Zweitwohnungsteuer, Zweitwohnsitzsteuer
@@ -1245,6 +1301,7 @@ second home tax:
   it: IMU seconda casa
   nl: forensenbelasting, tweedeverblijfsbelasting
   pl: podatek od drugiego mieszkania
+  broader: local tax
 
 vacancy tax:
   de: Leerstandsabgabe
@@ -1254,6 +1311,7 @@ vacancy tax:
   it: tassa case sfitte
   nl: leegstandsheffing, leegstandsbelasting
   pl: podatek od pustostanów
+  broader: tax
 
 environmental tax:
   bg: екологична такса
@@ -1266,6 +1324,7 @@ environmental tax:
   nl: milieubelasting, milieuheffing
   pl: podatki środowiskowe, opłata środowiskowa
   see: excise duty
+  broader: tax
 
 carbon tax:
   bg: въглероден данък
@@ -1293,6 +1352,7 @@ carbon tax:
   sl: ogljični davek
   sv: koldioxidskatt
   see: emissions trading
+  broader: environmental tax
 
 energy tax:
   da: energiafgift
@@ -1305,6 +1365,7 @@ energy tax:
   pl: podatek energetyczny
   sv: energiskatt
   see: excise duty, electricity tax
+  broader: excise duty
 
 electricity tax:
   de: Stromsteuer
@@ -1315,6 +1376,7 @@ electricity tax:
   nl: elektriciteitsbelasting
   pl: akcyza na prąd
   see: energy tax
+  broader: energy tax
 
 fuel tax:
   de: Mineralölsteuer
@@ -1326,6 +1388,7 @@ fuel tax:
   nl: brandstofaccijns
   pl: opłata paliwowa
   see: excise duty
+  broader: energy tax
 
 tobacco tax:
   de: Tabaksteuer
@@ -1336,6 +1399,7 @@ tobacco tax:
   nl: tabaksaccijns
   pl: akcyza tytoniowa
   see: excise duty
+  broader: excise duty
 
 gambling tax:
   de: Glücksspielabgabe
@@ -1345,6 +1409,7 @@ gambling tax:
   it: imposta sui giochi
   nl: kansspelbelasting
   pl: podatek od gier
+  broader: tax
 
 agricultural tax:
   de: Grundsteuer A
@@ -1355,6 +1420,7 @@ agricultural tax:
   nl: belasting op landbouwgrond
   pl: podatek rolny
   see: property tax
+  broader: property tax
 
 sewage charge:
   de: Abwassergebühr
@@ -1364,6 +1430,7 @@ sewage charge:
   it: canone di fognatura
   nl: rioolheffing, zuiveringsheffing
   pl: opłata za ścieki
+  broader: fee
 
 public space charge:
   de: Sondernutzungsgebühr
@@ -1374,6 +1441,7 @@ public space charge:
   nl: precariobelasting
   pl: opłata za zajęcie pasa
   see: occupation of public space
+  broader: fee
 
 administrative fee:
   de: Verwaltungsgebühr
@@ -1384,6 +1452,7 @@ administrative fee:
   nl: retributie
   pl: opłata administracyjna
   see: fee
+  broader: fee
 
 direct taxes:
   de: direkte Steuern
@@ -1394,6 +1463,7 @@ direct taxes:
   nl: directe belastingen
   pl: podatki bezpośrednie
   see: tax
+  broader: tax
 
 indirect taxes:
   de: indirekte Steuern
@@ -1404,6 +1474,7 @@ indirect taxes:
   nl: indirecte belastingen
   pl: podatki pośrednie
   see: tax
+  broader: tax
 
 tax assessment:
   da: årsopgørelse
@@ -1437,6 +1508,7 @@ enforced collection:
   nl: dwanginvordering
   pl: egzekucja podatkowa
   see: tax collection
+  broader: tax collection
 
 tax remission:
   de: Steuererlass
@@ -1447,6 +1519,7 @@ tax remission:
   nl: kwijtschelding
   pl: umorzenie podatku, umorzenia
   see: tax relief
+  broader: tax relief
 
 tax deduction:
   de: Steuerabzug
@@ -1457,6 +1530,7 @@ tax deduction:
   nl: aftrekpost, belastingaftrek
   pl: odliczenia podatkowe
   see: tax relief, tax-free allowance
+  broader: tax relief
 
 tax-free allowance:
   de: Freibetrag
@@ -1466,6 +1540,7 @@ tax-free allowance:
   nl: belastingvrije som
   pl: kwota wolna
   see: tax deduction
+  broader: tax relief
 
 tax credit:
   de: Steuergutschrift
@@ -1478,6 +1553,7 @@ tax credit:
   nl: heffingskorting, belastingkrediet
   pl: kredyt podatkowy
   see: tax relief
+  broader: tax relief
 
 tax calendar:
   de: Steuertermine
@@ -1497,6 +1573,7 @@ tax bylaw:
   nl: belastingverordening, belastingreglement
   pl: uchwała podatkowa
   see: local tax
+  broader: local bylaw
 
 bidder:
   de: Bieter
@@ -1533,6 +1610,7 @@ open procedure:
   nl: openbare procedure
   pl: przetarg nieograniczony
   see: call for tenders
+  broader: call for tenders
 
 restricted procedure:
   de: beschränkte Ausschreibung
@@ -1543,6 +1621,7 @@ restricted procedure:
   nl: niet-openbare procedure
   pl: przetarg ograniczony
   see: call for tenders
+  broader: call for tenders
 
 tender documents:
   da: udbudsmateriale
@@ -1555,6 +1634,7 @@ tender documents:
   pt: caderno de encargos
   sl: razpisna dokumentacija
   see: call for tenders
+  broader: call for tenders
 
 award criteria:
   de: Zuschlagskriterien
@@ -1574,6 +1654,7 @@ works contract:
   nl: opdracht voor werken
   pl: zamówienie na roboty budowlane
   see: public procurement
+  broader: public procurement
 
 service contract:
   de: Dienstleistungsauftrag
@@ -1584,6 +1665,7 @@ service contract:
   nl: opdracht voor diensten
   pl: zamówienie na usługi
   see: public procurement
+  broader: public procurement
 
 supply contract:
   de: Lieferauftrag
@@ -1594,6 +1676,7 @@ supply contract:
   nl: opdracht voor leveringen
   pl: zamówienie na dostawy
   see: public procurement
+  broader: public procurement
 
 emergency contract:
   de: Dringlichkeitsvergabe
@@ -1604,6 +1687,7 @@ emergency contract:
   nl: spoedopdracht
   pl: zamówienie w trybie pilnym
   see: public procurement
+  broader: public procurement
 
 green procurement:
   de: nachhaltige Beschaffung
@@ -1614,6 +1698,7 @@ green procurement:
   nl: duurzaam inkopen
   pl: zielone zamówienia
   see: public procurement
+  broader: public procurement
 
 e-procurement:
   de: E-Vergabe, Vergabeplattform
@@ -1623,6 +1708,7 @@ e-procurement:
   nl: elektronisch aanbesteden
   pl: e-zamówienia
   see: public procurement
+  broader: public procurement
 
 central purchasing body:
   de: zentrale Beschaffungsstelle
@@ -1673,6 +1759,7 @@ funding programme:
   nl: subsidieregeling
   pl: program dotacyjny
   see: subsidy
+  broader: subsidy
 
 funded projects:
   de: geförderte Projekte, Förderprojekte
@@ -1693,6 +1780,7 @@ grants awarded:
   nl: subsidieregister, verleende subsidies, subsidieverstrekkingen, verstrekte subsidies, toegekende subsidies
   pl: udzielone dotacje
   see: subsidy
+  broader: subsidy
 
 ERDF:
   de: EFRE
@@ -1705,6 +1793,7 @@ ERDF:
   pl: EFRR
   pt: FEDER
   see: EU funds
+  broader: structural funds
 
 EAFRD:
   de: ELER
@@ -1715,6 +1804,7 @@ EAFRD:
   nl: ELFPO
   pl: EFRROW
   see: EU funds, rural development
+  broader: EU funds
 
 cohesion policy:
   de: Kohäsionspolitik
@@ -1735,6 +1825,7 @@ Cohesion Fund:
   nl: Cohesiefonds
   pl: Fundusz Spójności
   see: cohesion policy
+  broader: structural funds
 
 operational programme:
   de: operationelles Programm
@@ -1745,6 +1836,7 @@ operational programme:
   nl: operationeel programma
   pl: program operacyjny
   see: EU funds
+  broader: EU funds
 
 Interreg:
   de: Interreg
@@ -1759,6 +1851,7 @@ Interreg:
   sl: Interreg
   sv: Interreg
   see: EU funds, border region
+  broader: EU funds
 
 Just Transition Fund:
   de: Fonds für gerechten Übergang
@@ -1769,6 +1862,7 @@ Just Transition Fund:
   nl: Fonds rechtvaardige transitie
   pl: Fundusz Sprawiedliwej Transformacji
   see: EU funds
+  broader: EU funds
 
 local action group:
   de: lokale Aktionsgruppe
@@ -1799,6 +1893,7 @@ environmental permit:
   sl: okoljevarstveno dovoljenje
   sv: miljötillstånd
   see: permit, industrial emissions
+  broader: permit
 
 demolition permit:
   de: Abbruchgenehmigung, Abrissgenehmigung
@@ -1811,6 +1906,7 @@ demolition permit:
   pl: pozwolenie na rozbiórkę
   sv: rivningslov
   see: demolition
+  broader: permit
 
 felling permit:
   de: Fällgenehmigung
@@ -1822,6 +1918,7 @@ felling permit:
   nl: kapvergunning, kapmachtiging
   pl: zezwolenie na wycinkę
   see: tree felling, tree
+  broader: permit
 
 firearms licence:
   bg: разрешително за оръжие
@@ -1849,6 +1946,7 @@ firearms licence:
   sl: orožni list
   sv: vapenlicens, vapenlicenser
   see: weapon
+  broader: permit
 
 circular letter:
   de: Rundschreiben, Runderlass
@@ -1867,6 +1965,7 @@ legal opinion:
   it: parere legale
   nl: rechtsadvies
   pl: opinia prawna
+  broader: expert opinion
 
 consolidated text:
   de: konsolidierte Fassung
@@ -1877,6 +1976,7 @@ consolidated text:
   nl: geconsolideerde tekst
   pl: tekst jednolity
   see: legislation
+  broader: legislation
 
 infringement procedure:
   de: Vertragsverletzungsverfahren
@@ -1887,6 +1987,7 @@ infringement procedure:
   nl: inbreukprocedure
   pl: postępowanie o naruszenie
   see: EU law
+  broader: legal proceedings
 
 violation:
   de: Verstoß, Verstöße
@@ -1907,6 +2008,7 @@ police checks:
   nl: politiecontrole
   pl: kontrole policyjne
   see: police operation
+  broader: police operation
 
 courthouse:
   de: Gerichtsgebäude, Justizzentrum
@@ -1918,6 +2020,7 @@ courthouse:
   nl: gerechtsgebouw, justitiepaleis
   pl: budynek sądu
   see: court
+  broader: court
 
 judicial district:
   de: Gerichtsbezirk
@@ -1949,6 +2052,7 @@ district court:
   sk: okresný súd
   sv: tingsrätt
   see: court
+  broader: court
 
 Council of State:
   de: Staatsrat
@@ -1968,6 +2072,7 @@ family court:
   nl: familierechtbank
   pl: sąd rodzinny
   see: court
+  broader: court
 
 commercial court:
   de: Handelsgericht
@@ -1978,6 +2083,7 @@ commercial court:
   nl: ondernemingsrechtbank
   pl: sąd gospodarczy
   see: court
+  broader: court
 
 tax court:
   de: Finanzgericht
@@ -1987,6 +2093,7 @@ tax court:
   it: commissione tributaria
   nl: belastingrechter
   see: court, tax litigation
+  broader: court
 
 tax litigation:
   de: Steuerstreit
@@ -1997,6 +2104,7 @@ tax litigation:
   nl: belastinggeschil
   pl: spory podatkowe
   see: tax court
+  broader: lawsuit
 
 sworn translator:
   bg: заклет преводач
@@ -2048,6 +2156,7 @@ court hearing:
   pl: rozprawa sądowa, wokanda
   sl: sodna obravnava
   see: legal proceedings
+  broader: legal proceedings
 
 criminal proceedings:
   da: straffesag
@@ -2066,6 +2175,7 @@ criminal proceedings:
   pt: processo penal
   ro: dosar penal
   see: legal proceedings, criminal law
+  broader: legal proceedings
 
 civil proceedings:
   bg: граждански процес
@@ -2077,6 +2187,7 @@ civil proceedings:
   nl: civiele zaken
   pl: postępowanie cywilne, sprawy cywilne
   see: legal proceedings
+  broader: legal proceedings
 
 length of proceedings:
   de: Verfahrensdauer
@@ -2100,6 +2211,7 @@ foreclosure:
   pl: egzekucja z nieruchomości, licytacja komornicza
   sv: exekutiv auktion, exekutiv försäljning
   see: debt enforcement, property auction
+  broader: debt enforcement
 
 prison sentence:
   de: Freiheitsstrafe, Haftstrafe
@@ -2111,6 +2223,7 @@ prison sentence:
   nl: gevangenisstraf
   pl: pozbawienie wolności
   see: punishment
+  broader: punishment
 
 probation:
   de: Bewährungshilfe, Bewährung
@@ -2160,6 +2273,7 @@ young offender institution:
   nl: jeugdgevangenis
   pl: zakład poprawczy
   see: juvenile justice
+  broader: prison
 
 offender:
   bg: престъпник
@@ -2205,6 +2319,7 @@ reported crime:
   nl: geregistreerde misdrijven
   pl: przestępstwa stwierdzone
   see: crime report
+  broader: crime
 
 wanted person:
   cs: hledané osoby
@@ -2250,6 +2365,7 @@ property crime:
   nl: vermogensdelict, vermogensmisdrijven
   pl: przestępstwa przeciwko mieniu
   see: theft
+  broader: crime
 
 economic crime:
   de: Wirtschaftskriminalität
@@ -2262,6 +2378,7 @@ economic crime:
   pl: przestępstwa gospodarcze
   sv: ekonomisk brottslighet
   see: fraud
+  broader: crime
 
 embezzlement:
   de: Veruntreuung, Unterschlagung
@@ -2273,6 +2390,7 @@ embezzlement:
   nl: verduistering
   pl: sprzeniewierzenie
   see: fraud
+  broader: economic crime
 
 forgery:
   de: Urkundenfälschung
@@ -2282,6 +2400,7 @@ forgery:
   it: falso documentale
   nl: valsheid in geschrifte
   pl: fałszerstwo
+  broader: crime
 
 stalking:
   de: Stalking, Nachstellung
@@ -2291,6 +2410,7 @@ stalking:
   it: stalking, atti persecutori
   nl: stalking, belaging
   pl: stalking, nękanie
+  broader: crime
 
 antisocial behaviour:
   de: Ordnungsstörung
@@ -2311,6 +2431,7 @@ disturbance of the peace:
   nl: burengerucht
   pl: zakłócanie ciszy
   see: antisocial behaviour, noise
+  broader: antisocial behaviour
 
 riot:
   de: Krawall, Ausschreitungen
@@ -2333,6 +2454,7 @@ shooting incident:
   pl: strzelanina
   sv: skjutningar
   see: violent crime
+  broader: violent crime
 
 xenophobia:
   de: Fremdenfeindlichkeit
@@ -2344,6 +2466,7 @@ xenophobia:
   pl: ksenofobia
   pt: xenofobia
   see: racism, discrimination
+  broader: discrimination
 
 antisemitism:
   de: Antisemitismus
@@ -2354,6 +2477,7 @@ antisemitism:
   nl: antisemitisme
   pl: antysemityzm
   see: hate crime, discrimination
+  broader: discrimination
 
 right-wing extremism:
   de: Rechtsextremismus
@@ -2364,6 +2488,7 @@ right-wing extremism:
   nl: rechts-extremisme
   pl: skrajna prawica
   see: extremism
+  broader: extremism
 
 police officer:
   de: Polizist, Polizeibeamte
@@ -2374,6 +2499,7 @@ police officer:
   nl: politieagent, politiepersoneel
   pl: policjant, policjanci
   see: police
+  broader: police
 
 community police officer:
   de: Kontaktbereichsbeamte
@@ -2384,6 +2510,7 @@ community police officer:
   nl: wijkagent, wijkinspecteur
   pl: dzielnicowy
   see: police
+  broader: police officer
 
 police district:
   de: Polizeibezirk, Polizeiabschnitt
@@ -2405,6 +2532,7 @@ gendarmerie:
   pl: żandarmeria
   ro: jandarmerie, jandarmi
   see: police
+  broader: police
 
 traffic police:
   de: Verkehrspolizei
@@ -2415,6 +2543,7 @@ traffic police:
   nl: verkeerspolitie, wegpolitie
   pl: policja drogowa, drogówka
   see: police
+  broader: police
 
 border guard:
   de: Grenzpolizei, Grenzschutz
@@ -2472,6 +2601,7 @@ neighbourhood watch:
   pl: straż sąsiedzka
   sv: grannsamverkan
   see: crime prevention
+  broader: crime prevention
 
 alcohol ban:
   de: Alkoholverbot, Alkoholverbotszonen
@@ -2491,6 +2621,7 @@ firefighter:
   nl: brandweerman, brandweerlieden
   pl: strażak, strażacy
   see: fire brigade
+  broader: fire brigade
 
 fire brigade callout:
   de: Feuerwehreinsatz, Feuerwehreinsätze
@@ -2501,6 +2632,7 @@ fire brigade callout:
   nl: brandweerinterventies, uitrukken brandweer, brandweerincidenten, brandweermeldingen, uitrukken
   pl: interwencje straży pożarnej, wyjazdy straży pożarnej
   see: fire brigade
+  broader: fire brigade
 
 emergency call:
   de: Notruf
@@ -2546,6 +2678,7 @@ state of disaster:
   nl: ramptoestand
   pl: stan klęski żywiołowej
   see: state of emergency
+  broader: state of emergency
 
 head of department:
   de: Abteilungsleiter, Fachbereichsleiter
@@ -2556,6 +2689,7 @@ head of department:
   nl: afdelingshoofd, diensthoofd
   pl: naczelnik wydziału
   see: senior official
+  broader: senior official
 
 director general:
   de: Generaldirektor
@@ -2566,6 +2700,7 @@ director general:
   nl: directeur-generaal, algemeen directeur
   pl: dyrektor generalny
   see: senior official
+  broader: senior official
 
 staff directory:
   de: Mitarbeiterverzeichnis
@@ -2606,6 +2741,7 @@ interim staff:
   nl: invalkrachten
   pl: pracownicy na zastępstwo
   see: temporary work
+  broader: temporary work
 
 registry office:
   de: Standesämter
@@ -2616,6 +2752,7 @@ registry office:
   nl: dienst burgerlijke stand
   pl: USC
   see: civil registry
+  broader: civil registry
 
 customs office:
   cs: celnice
@@ -2667,6 +2804,7 @@ regulatory impact assessment:
   it: analisi impatto regolamentazione
   nl: reguleringsimpactanalyse
   pl: ocena skutków regulacji
+  broader: impact assessment
 
 regional law:
   de: Landesgesetz, Landesrecht, Regionalgesetze
@@ -2677,6 +2815,7 @@ regional law:
   nl: Vlaamse codex, provinciale verordening
   pl: prawo regionalne
   see: legislation
+  broader: legislation
 
 legislative process:
   de: Gesetzgebungsverfahren
@@ -2727,6 +2866,7 @@ council of ministers:
   nl: ministerraad
   pl: Rada Ministrów
   see: government
+  broader: government
 
 president of the republic:
   de: Bundespräsident, Staatspräsident
@@ -2737,6 +2877,7 @@ president of the republic:
   nl: staatspresident
   pl: prezydent RP
   see: head of state
+  broader: head of state
 
 speaker of parliament:
   de: Parlamentspräsident, Bundestagspräsident
@@ -2766,6 +2907,7 @@ council seats:
   nl: raadszetels
   pl: mandaty radnych
   see: distribution of seats, parliamentary seats
+  broader: distribution of seats
 
 parliamentary seats:
   de: Parlamentssitze
@@ -2798,6 +2940,7 @@ early voting:
   pt: voto antecipado
   sv: förtidsröstning
   see: postal vote, polling station
+  broader: vote
 
 voters abroad:
   de: Auslandswähler
@@ -2808,6 +2951,7 @@ voters abroad:
   nl: kiezers in het buitenland
   pl: głosowanie za granicą
   see: vote
+  broader: voter
 
 primary election:
   de: Urwahl
@@ -2817,6 +2961,7 @@ primary election:
   it: elezioni primarie
   nl: voorverkiezing
   pl: prawybory
+  broader: election
 
 district council election:
   de: Bezirkswahl, Bezirksvertretungswahl, Ortsbeiratswahl
@@ -2827,6 +2972,7 @@ district council election:
   nl: districtsraadsverkiezing
   pl: wybory do rad dzielnic
   see: municipal election
+  broader: municipal election
 
 party donation:
   de: Parteispende
@@ -2837,6 +2983,7 @@ party donation:
   nl: giften aan partijen
   pl: darowizny dla partii
   see: party financing
+  broader: party financing
 
 party members:
   de: Parteimitglieder
@@ -2895,6 +3042,7 @@ arms exports:
   nl: wapenexport
   pl: eksport uzbrojenia
   see: weapon
+  broader: exports
 
 reservist:
   de: Reservist
@@ -2905,6 +3053,7 @@ reservist:
   nl: reservist
   pl: rezerwista
   see: armed forces
+  broader: soldier
 
 ammunition:
   bg: муниции
@@ -2930,6 +3079,7 @@ knife crime:
   nl: steekpartij, steekincident
   pl: atak nożem
   see: violent crime
+  broader: violent crime
 
 criminal gang:
   bg: банда
@@ -2945,6 +3095,7 @@ criminal gang:
   sk: gang
   sl: tolpa
   see: organised crime, youth gang
+  broader: organised crime
 
 youth gang:
   de: Jugendbande
@@ -2955,6 +3106,7 @@ youth gang:
   nl: jeugdbende
   pl: gangi młodzieżowe
   see: criminal gang
+  broader: criminal gang
 
 mafia:
   de: Mafia
@@ -2965,6 +3117,7 @@ mafia:
   nl: maffia
   pl: mafia
   see: organised crime
+  broader: organised crime
 
 terrorist attack:
   de: Terroranschlag
@@ -2975,6 +3128,7 @@ terrorist attack:
   nl: terreuraanslag
   pl: zamach
   see: terrorism
+  broader: terrorism
 
 criminal threats:
   de: Bedrohungsdelikt
@@ -2985,6 +3139,7 @@ criminal threats:
   nl: doodsbedreiging
   pl: groźby karalne
   see: coercion
+  broader: crime
 
 coercion:
   de: Nötigung
@@ -2994,6 +3149,7 @@ coercion:
   it: violenza privata
   pl: zmuszanie
   see: criminal threats
+  broader: crime
 
 handling stolen goods:
   de: Hehlerei
@@ -3004,6 +3160,7 @@ handling stolen goods:
   nl: heling
   pl: paserstwo
   see: theft
+  broader: property crime
 
 bag snatching:
   de: Handtaschenraub
@@ -3014,6 +3171,7 @@ bag snatching:
   nl: tasjesroof
   pl: wyrwanie torebki
   see: theft
+  broader: theft
 
 theft from vehicles:
   de: Autoaufbruch
@@ -3024,6 +3182,7 @@ theft from vehicles:
   nl: autoinbraak, autokraak
   pl: włamanie do samochodu
   see: theft
+  broader: theft
 
 domestic burglary:
   de: Wohnungseinbruch, Wohnungseinbrüche
@@ -3034,6 +3193,7 @@ domestic burglary:
   nl: woninginbraak, woninginbraken
   pl: włamanie do mieszkania
   see: burglary
+  broader: burglary
 
 counterfeit money:
   de: Falschgeld
@@ -3044,6 +3204,7 @@ counterfeit money:
   nl: vals geld
   pl: fałszywe pieniądze
   see: counterfeit
+  broader: counterfeit
 
 police violence:
   de: Polizeigewalt
@@ -3053,6 +3214,7 @@ police violence:
   it: violenza della polizia
   nl: politiegeweld
   pl: przemoc policji
+  broader: violence
 
 crime rate:
   de: Kriminalitätsrate, Häufigkeitszahl
@@ -3063,6 +3225,7 @@ crime rate:
   nl: criminaliteitscijfers, criminaliteitsgraad
   pl: wskaźnik przestępczości
   see: crime
+  broader: crime
 
 crime hotspot:
   de: Kriminalitätsschwerpunkt
@@ -3071,6 +3234,7 @@ crime hotspot:
   fr: points chauds de délinquance
   nl: veiligheidsrisicogebied
   see: crime, crime map
+  broader: crime
 
 crime map:
   de: Kriminalitätsatlas
@@ -3081,6 +3245,7 @@ crime map:
   nl: misdaadkaart
   pl: mapa zagrożeń
   see: crime hotspot
+  broader: crime
 
 police report:
   de: Polizeibericht
@@ -3100,6 +3265,7 @@ police news:
   nl: politiebericht
   pl: kronika policyjna
   see: police report
+  broader: police report
 
 police car:
   de: Streifenwagen, Polizeifahrzeug
@@ -3110,6 +3276,7 @@ police car:
   nl: politieauto, politievoertuig
   pl: radiowóz
   see: police
+  broader: vehicle
 
 police dog:
   de: Polizeihund, Diensthund
@@ -3141,6 +3308,7 @@ criminal police:
   pl: policja kryminalna
   pt: polícia judiciária
   see: criminal investigation
+  broader: police
 
 body camera:
   de: Bodycam
@@ -3179,6 +3347,7 @@ identity check:
   fr: contrôle d'identité
   it: persone controllate
   pl: legitymowanie
+  broader: police checks
 
 administrative fine:
   de: Verwaltungsstrafe, Ordnungsstrafen
@@ -3188,6 +3357,7 @@ administrative fine:
   nl: bestuurlijke boete, GAS-boete, GAS-boetes, gemeentelijke administratieve sancties
   pl: kara administracyjna, kary pieniężne, kary porządkowe
   see: punishment
+  broader: monetary fine
 
 life sentence:
   de: lebenslange Haft
@@ -3198,6 +3368,7 @@ life sentence:
   nl: levenslange gevangenisstraf
   pl: dożywocie
   see: prison sentence
+  broader: prison sentence
 
 suspended sentence:
   de: Bewährungsstrafe
@@ -3208,6 +3379,7 @@ suspended sentence:
   nl: voorwaardelijke straf
   pl: kara w zawieszeniu
   see: probation
+  broader: punishment
 
 prison overcrowding:
   de: Gefängnisbelegung
@@ -3256,6 +3428,7 @@ lawsuit:
   nl: rechtszaak, rechtszaken, geschil
   pl: pozew, spory sądowe, pozwy
   see: legal proceedings
+  broader: legal proceedings
 
 class action:
   de: Sammelklage
@@ -3265,6 +3438,7 @@ class action:
   it: azione di classe
   nl: collectieve actie
   pl: pozew zbiorowy
+  broader: lawsuit
 
 payment order:
   de: Mahnbescheid, Mahnverfahren
@@ -3285,6 +3459,7 @@ case law:
   nl: jurisprudentie
   pl: orzecznictwo
   see: court decision
+  broader: court decision
 
 court registry:
   de: Gerichtskanzlei
@@ -3305,6 +3480,7 @@ social court:
   nl: Centrale Raad van Beroep
   pl: sąd ubezpieczeń społecznych
   see: court
+  broader: court
 
 juvenile court:
   de: Jugendgericht
@@ -3315,6 +3491,7 @@ juvenile court:
   nl: jeugdrechtbank, kinderrechter
   pl: sąd dla nieletnich
   see: juvenile justice
+  broader: court
 
 criminal court:
   de: Strafgericht
@@ -3325,6 +3502,7 @@ criminal court:
   nl: strafrechter, correctionele rechtbank
   pl: sąd karny
   see: court, assize court
+  broader: court
 
 assize court:
   de: Schwurgericht
@@ -3333,6 +3511,7 @@ assize court:
   it: corte d'assise
   nl: hof van assisen
   see: criminal court
+  broader: criminal court
 
 bar association:
   de: Rechtsanwaltskammer
@@ -3354,6 +3533,7 @@ law firm:
   nl: advocatenkantoor
   pl: kancelaria prawna
   see: lawyer
+  broader: lawyer
 
 notarial deed:
   bg: нотариален акт
@@ -3398,6 +3578,7 @@ war crime:
   it: crimine di guerra
   nl: oorlogsmisdaad
   pl: zbrodnia wojenna
+  broader: crime
 
 religious freedom:
   de: Religionsfreiheit
@@ -3408,6 +3589,7 @@ religious freedom:
   nl: godsdienstvrijheid
   pl: wolność wyznania
   see: fundamental rights
+  broader: fundamental rights
 
 building fire:
   da: bygningsbrand
@@ -3420,6 +3602,7 @@ building fire:
   nl: gebouwbrand
   pl: pożar budynku
   see: fire, dwelling fire
+  broader: fire
 
 dwelling fire:
   de: Wohnungsbrand
@@ -3433,6 +3616,7 @@ dwelling fire:
   ro: foc în casă
   sv: villabrand
   see: building fire, fire
+  broader: building fire
 
 fire inspection:
   de: Brandschau, Feuerbeschau
@@ -3444,6 +3628,7 @@ fire inspection:
   pl: kontrola przeciwpożarowa
   sv: brandskyddskontroll
   see: fire protection
+  broader: fire protection
 
 youth fire brigade:
   de: Jugendfeuerwehr
@@ -3454,6 +3639,7 @@ youth fire brigade:
   nl: jeugdbrandweer
   pl: młodzieżowa drużyna pożarnicza
   see: volunteer fire brigade
+  broader: fire brigade
 
 emergency response time:
   de: Hilfsfrist
@@ -3474,6 +3660,7 @@ emergency drill:
   nl: rampenoefening
   pl: ćwiczenia ratownicze
   see: civil protection, cyber exercise
+  broader: crisis exercise
 
 disaster aid:
   de: Katastrophenhilfe
@@ -3493,6 +3680,7 @@ flood relief:
   it: contributi alluvione
   pl: pomoc powodzianom
   see: disaster aid
+  broader: disaster aid
 
 municipal debt:
   de: Kommunalschulden, Schulden der Stadt, Schulden Gemeinde, Kredite Gemeinde
@@ -3503,6 +3691,7 @@ municipal debt:
   nl: gemeenteschuld, gemeentelijke schuld
   pl: zadłużenie gminy, zadłużenie miasta, długi miasta, dług gminy, kredyty gminy
   see: public debt
+  broader: public debt
 
 interest expenditure:
   de: Zinsausgaben
@@ -3513,6 +3702,7 @@ interest expenditure:
   nl: rentelasten
   pl: koszty odsetek
   see: debt service
+  broader: debt service
 
 functional classification:
   de: Produkthaushalt, Produktbereich
@@ -3573,6 +3763,7 @@ own revenue:
   nl: eigen inkomsten
   pl: dochody własne
   see: revenue
+  broader: revenue
 
 non-tax revenue:
   de: nichtsteuerliche Einnahmen
@@ -3583,6 +3774,7 @@ non-tax revenue:
   nl: niet-fiscale ontvangsten
   pl: dochody niepodatkowe
   see: revenue
+  broader: revenue
 
 tax capacity:
   de: Steuerkraft
@@ -3604,6 +3796,7 @@ tax bracket:
   pl: próg podatkowy
   pt: escalões de IRS
   see: income tax
+  broader: income tax
 
 tax exemption:
   de: Steuerbefreiung
@@ -3622,6 +3815,7 @@ tax exemption:
   ro: scutire de impozit, scutiri de taxe, scutiri de impozit
   sl: davčna oprostitev, davčne oprostitve
   see: tax relief
+  broader: tax relief
 
 tax roll:
   de: Steuerregister
@@ -3650,6 +3844,7 @@ flat tax:
   nl: vlaktaks
   pl: podatek liniowy
   see: lump-sum taxation
+  broader: tax
 
 lump-sum taxation:
   de: Pauschalsteuer
@@ -3660,6 +3855,7 @@ lump-sum taxation:
   nl: forfaitaire belasting
   pl: ryczałt
   see: flat tax
+  broader: tax
 
 sugar tax:
   de: Zuckersteuer
@@ -3669,6 +3865,7 @@ sugar tax:
   it: sugar tax
   nl: suikertaks
   pl: opłata cukrowa
+  broader: excise duty
 
 alcohol duty:
   de: Alkoholsteuer
@@ -3681,6 +3878,7 @@ alcohol duty:
   pl: akcyza na alkohol
   sv: alkoholskatt
   see: excise duty
+  broader: excise duty
 
 broadcasting fee:
   de: Rundfunkbeitrag
@@ -3690,6 +3888,7 @@ broadcasting fee:
   it: canone RAI
   nl: omroepbijdrage
   pl: abonament RTV
+  broader: fee
 
 market fee:
   de: Marktgebühr, Standgebühr
@@ -3699,6 +3898,7 @@ market fee:
   it: canone mercatale
   nl: marktgeld
   pl: opłata targowa
+  broader: fee
 
 cemetery fee:
   de: Friedhofsgebühr
@@ -3708,6 +3908,7 @@ cemetery fee:
   it: tariffe cimiteriali
   nl: grafrechten, lijkbezorgingsrechten
   pl: opłaty cmentarne
+  broader: fee
 
 contract notice:
   de: Auftragsbekanntmachung
@@ -3718,6 +3919,7 @@ contract notice:
   nl: aankondiging van opdracht
   pl: ogłoszenie o zamówieniu
   see: call for tenders
+  broader: call for tenders
 
 tender results:
   de: Vergabeergebnis, vergebene Aufträge
@@ -3728,6 +3930,7 @@ tender results:
   nl: gegunde opdrachten, gunningen
   pl: wyniki przetargów, udzielone zamówienia
   see: contract award
+  broader: contract award
 
 procurement review:
   de: Vergabekammer, Nachprüfungsverfahren
@@ -3777,6 +3980,7 @@ association grants:
   nl: verenigingssubsidie, subsidies verenigingen
   pl: dotacje dla organizacji, dotacje dla stowarzyszeń
   see: subsidy
+  broader: subsidy
 
 confiscated property:
   de: beschlagnahmte Güter, beschlagnahmte Immobilien
@@ -3807,6 +4011,7 @@ property tax rate:
   nl: OZB-tarief, opcentiemen onroerende voorheffing
   pl: stawki podatku od nieruchomości
   see: property tax, tax rate
+  broader: tax rate
 
 tax designation:
   de: Steuerspenden, Steuerwidmung
@@ -3821,6 +4026,7 @@ eight per thousand:
   en: eight per thousand
   it: otto per mille, 8 per mille
   see: tax designation
+  broader: tax designation
 
 land value increase tax:
   de: Wertzuwachssteuer
@@ -3831,6 +4037,7 @@ land value increase tax:
   nl: planbatenheffing
   pl: renta planistyczna
   see: local tax
+  broader: local tax
 
 payment deferral:
   de: Stundung
@@ -3851,6 +4058,7 @@ in-house contract:
   nl: inbesteding
   pl: zamówienia in-house
   see: contract award
+  broader: contract award
 
 municipal police operations:
   de: Einsätze Ordnungsamt
@@ -3861,6 +4069,7 @@ municipal police operations:
   nl: interventies lokale politie
   pl: interwencje straży miejskiej
   see: municipal police, police operation
+  broader: police operation
 
 rescue operation:
   de: Rettungseinsätze
@@ -3900,6 +4109,7 @@ citizen helpline:
   nl: klantcontactcentrum
   pl: infolinia miejska
   see: citizen enquiries
+  broader: hotline
 
 resident survey:
   de: Bürgerumfrage, Bürgerbefragung
@@ -3910,6 +4120,7 @@ resident survey:
   nl: burgerpeiling, inwonersenquête, stadsmonitor, omnibusenquête
   pl: ankieta mieszkańców, badanie opinii mieszkańców
   see: satisfaction
+  broader: survey
 
 fireworks ban:
   de: Böllerverbot, Feuerwerksverbot, Böllerverbotszonen
@@ -3967,6 +4178,7 @@ criminal offences:
   nl: misdrijven, delicten, strafbare feiten
   pl: czyny karalne
   see: crime
+  broader: crime
 
 official forms:
   de: Formulare, Vordrucke
@@ -3987,6 +4199,7 @@ party group funding:
   nl: fractievergoeding, fractiebudget
   pl: finansowanie klubów
   see: party financing
+  broader: party financing
 
 weapons ban zone:
   de: Waffenverbotszone
@@ -4006,3 +4219,4 @@ online applications:
   nl: online aanvragen, digitale aanvragen
   pl: wnioski online, wnioski elektroniczne
   see: e-government
+  broader: e-government

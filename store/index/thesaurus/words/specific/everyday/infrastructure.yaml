@@ -11,6 +11,7 @@ avenue:
   pl: aleja, bulwar
   pt: avenida
   see: road
+  broader: road
 
 alley:
   de: Gasse
@@ -21,6 +22,7 @@ alley:
   nl: steeg, stegen
   pl: zaułek
   see: road
+  broader: road
 
 path:
   de: Pfad, ?Weg
@@ -31,6 +33,7 @@ path:
   nl: ?pad, paden
   pl: alejka
   see: footpath
+  broader: footpath
 
 municipal road:
   de: Gemeindestraße
@@ -41,6 +44,7 @@ municipal road:
   nl: gemeenteweg
   pl: droga gminna
   see: road
+  broader: road
 
 national road:
   de: Bundesstraße, Nationalstraße, Fernstraße
@@ -52,6 +56,7 @@ national road:
   pl: droga krajowa
   sv: riksväg
   see: road
+  broader: road
 
 main road:
   de: Hauptstraße, Hauptverkehrsstraße
@@ -63,6 +68,7 @@ main road:
   nl: hoofdweg, invalsweg, hoofdwegennet
   pl: droga główna, główne ulice
   see: road
+  broader: road
 
 side street:
   de: Nebenstraße, Seitenstraße
@@ -73,6 +79,7 @@ side street:
   nl: zijstraat, secundaire weg
   pl: boczna ulica
   see: road
+  broader: road
 
 service road:
   de: Anliegerstraße, Erschließungsstraße
@@ -83,6 +90,7 @@ service road:
   nl: ventweg, toegangsweg
   pl: droga dojazdowa, droga serwisowa
   see: road
+  broader: road
 
 unpaved road:
   de: unbefestigte Straße, Schotterweg
@@ -93,6 +101,7 @@ unpaved road:
   nl: onverharde weg, zandweg
   pl: droga gruntowa, droga nieutwardzona
   see: road
+  broader: road
 
 public road:
   de: öffentliche Straße
@@ -103,6 +112,7 @@ public road:
   nl: openbare weg
   pl: droga publiczna
   see: road
+  broader: road
 
 road class:
   de: Straßenklasse, Straßenkategorie, Straßentyp
@@ -172,6 +182,7 @@ asphalt:
   pt: asfalto
   ro: asfalt
   see: road surface, road condition
+  broader: road surface
 
 resurfacing:
   de: Straßensanierung, Deckenerneuerung, Asphaltierung
@@ -182,6 +193,7 @@ resurfacing:
   nl: asfaltering, herbestrating
   pl: wymiana nawierzchni, asfaltowanie
   see: road works
+  broader: road works
 
 road building:
   de: Straßenbau, Straßenausbau, Straßenbauprojekte
@@ -192,6 +204,7 @@ road building:
   nl: wegenbouw, wegaanleg
   pl: budowa dróg, budowa drogi, inwestycje drogowe
   see: road works
+  broader: road works
 
 street excavation:
   de: Aufgrabung, Straßenaufbruch
@@ -202,6 +215,7 @@ street excavation:
   nl: graafwerkzaamheden, graafwerken, opbreking
   pl: wykopy
   see: road works
+  broader: road works
 
 traffic lane:
   da: vejbane
@@ -242,6 +256,7 @@ viaduct:
   sl: viadukt
   sv: viadukt
   see: bridge, overpass
+  broader: bridge
 
 overpass:
   de: Überführung
@@ -253,6 +268,7 @@ overpass:
   it: cavalcavia, sovrappasso
   pl: estakada
   see: viaduct, bridge
+  broader: bridge
 
 railway bridge:
   de: Eisenbahnbrücke
@@ -263,6 +279,7 @@ railway bridge:
   nl: spoorbrug
   pl: most kolejowy
   see: bridge
+  broader: bridge
 
 bridge opening:
   da: broåbning
@@ -304,6 +321,7 @@ motorway junction:
   nl: verkeersknooppunt, verkeerswisselaar
   pl: węzeł autostradowy, węzeł drogowy
   see: slip road
+  broader: intersection
 
 toll booth:
   de: Mautstelle, Mautstation
@@ -328,6 +346,7 @@ congestion charge:
   pl: opłata za wjazd
   sv: trängselskatt
   see: toll
+  broader: toll
 
 driving ban:
   de: Fahrverbot, Durchfahrtsverbot
@@ -348,6 +367,7 @@ lorry ban:
   nl: vrachtwagenverbod
   pl: zakaz ruchu ciężarówek
   see: driving ban
+  broader: driving ban
 
 traffic order:
   de: Verkehrsanordnung, verkehrsrechtliche Anordnung
@@ -415,6 +435,7 @@ hairpin bend:
   it: tornante
   nl: haarspeldbocht
   see: road bend
+  broader: road bend
 
 through traffic:
   de: Durchgangsverkehr, Transitverkehr
@@ -425,6 +446,7 @@ through traffic:
   nl: doorgaand verkeer
   pl: ruch tranzytowy
   see: traffic
+  broader: traffic
 
 heavy traffic:
   de: Schwerverkehr, Lkw-Verkehr
@@ -435,6 +457,7 @@ heavy traffic:
   nl: vrachtverkeer, zwaar verkeer
   pl: ruch ciężarowy
   see: truck
+  broader: traffic
 
 average daily traffic:
   de: DTV, durchschnittlicher täglicher Verkehr, Verkehrsstärke
@@ -445,6 +468,7 @@ average daily traffic:
   nl: etmaalintensiteit
   pl: średni dobowy ruch, SDRR
   see: traffic count
+  broader: traffic count
 
 counting station:
   de: Zählstelle, Dauerzählstelle, Verkehrszählstelle
@@ -455,6 +479,7 @@ counting station:
   nl: telpunt, tellocatie, telpost
   pl: punkt pomiaru ruchu
   see: traffic count
+  broader: traffic count
 
 induction loop:
   de: Induktionsschleife
@@ -465,6 +490,7 @@ induction loop:
   nl: detectielus, meetlus, tellus, verkeerslus
   pl: pętla indukcyjna
   see: traffic sensor
+  broader: traffic sensor
 
 number plate camera:
   de: Kennzeichenerfassung
@@ -474,6 +500,7 @@ number plate camera:
   it: lettura targhe, varchi elettronici
   nl: ANPR, kentekencamera
   pl: rozpoznawanie tablic
+  broader: number plate recognition
 
 red light camera:
   de: Rotlichtblitzer, Ampelblitzer
@@ -484,6 +511,7 @@ red light camera:
   nl: roodlichtcamera
   pl: rejestrator czerwonego światła
   see: speed camera
+  broader: traffic camera
 
 driving speed:
   da: fart
@@ -521,6 +549,7 @@ speeding:
   ro: depășirea vitezei
   sv: fortkörning
   see: traffic offence
+  broader: traffic offence
 
 traffic check:
   de: Verkehrskontrolle
@@ -530,6 +559,7 @@ traffic check:
   it: controlli stradali
   nl: verkeerscontrole
   pl: kontrola drogowa
+  broader: police checks
 
 traffic information:
   da: trafikinfo, trafikinformation
@@ -555,6 +585,7 @@ road death:
   nl: verkeersdoden
   pl: śmiertelne ofiary wypadków
   see: traffic accident, road casualty
+  broader: road casualty
 
 cycling accident:
   de: Fahrradunfall, Fahrradunfälle, Radunfall
@@ -565,6 +596,7 @@ cycling accident:
   nl: fietsongeval, fietsongeluk
   pl: wypadki rowerowe, wypadki rowerzystów
   see: traffic accident
+  broader: traffic accident
 
 pedestrian accident:
   de: Fußgängerunfall, Fußgängerunfälle
@@ -575,6 +607,7 @@ pedestrian accident:
   nl: voetgangersongeval
   pl: potrącenie pieszego
   see: traffic accident
+  broader: traffic accident
 
 railway accident:
   de: Bahnunfall, Eisenbahnunfall, Zugunglück
@@ -630,6 +663,7 @@ audible signal:
   nl: rateltikker
   pl: sygnalizacja dźwiękowa
   see: traffic light
+  broader: traffic light
 
 street name sign:
   de: Straßennamenschild, Straßenschild
@@ -640,6 +674,7 @@ street name sign:
   nl: straatnaambord
   pl: tablica z nazwą ulicy
   see: street name, traffic sign
+  broader: traffic sign
 
 signboard:
   de: Schild, Schilder
@@ -666,6 +701,7 @@ snow plough:
   pt: limpa-neves
   sk: pluh
   see: winter maintenance, gritter, road maintenance
+  broader: winter maintenance
 
 gritter:
   de: Streufahrzeug
@@ -686,6 +722,7 @@ cycle route:
   nl: fietsroute
   pl: trasa rowerowa, szlak rowerowy
   see: cycle path, cycle tour
+  broader: cycle path
 
 cycle tour:
   de: Radtour
@@ -696,6 +733,7 @@ cycle tour:
   nl: fietstocht
   pl: wycieczka rowerowa
   see: cycle route
+  broader: cycle route
 
 cycle network:
   de: Radverkehrsnetz, Radwegenetz, Radnetz
@@ -706,6 +744,7 @@ cycle network:
   nl: fietsnetwerk, fietsroutenetwerk, fietsnet
   pl: sieć rowerowa
   see: cycle path
+  broader: cycle path
 
 cycle junction:
   de: Radknotenpunkt, Knotenpunktnetz, Radknotenpunkte
@@ -726,6 +765,7 @@ cycle lane:
   nl: fietsstrook, fietsstroken
   pl: pas rowerowy, pasy rowerowe
   see: cycle path
+  broader: cycle path
 
 contraflow cycling:
   de: Radverkehr in Gegenrichtung
@@ -755,6 +795,7 @@ cyclist:
   nl: fietser, fietsers
   pl: rowerzysta, rowerzyści
   see: bicycle
+  broader: road user
 
 bicycle traffic:
   de: Radverkehr, Fahrradverkehr
@@ -765,6 +806,7 @@ bicycle traffic:
   nl: fietsverkeer, fietsgebruik, fietsintensiteit
   pl: ruch rowerowy
   see: bicycle, bicycle counter
+  broader: cycling
 
 bicycle rack:
   de: Fahrradständer, Fahrradbügel, Anlehnbügel
@@ -775,6 +817,7 @@ bicycle rack:
   nl: fietsenrek, fietsrek, fietsbeugel, fietsnietje
   pl: stojak rowerowy, stojaki na rowery
   see: bicycle parking
+  broader: bicycle parking
 
 bicycle locker:
   de: Fahrradbox
@@ -785,6 +828,7 @@ bicycle locker:
   nl: fietskluis, fietskluizen, fietstrommel
   pl: boks rowerowy
   see: bicycle parking, bicycle garage, bicycle shelter
+  broader: bicycle parking
 
 bicycle garage:
   de: Fahrradgarage, Fahrradparkhaus, Fahrradkeller
@@ -794,6 +838,7 @@ bicycle garage:
   nl: buurtstalling, buurtfietsenstalling
   pl: garaż rowerowy
   see: bicycle locker
+  broader: bicycle parking
 
 bicycle shelter:
   de: Fahrradunterstand
@@ -803,6 +848,7 @@ bicycle shelter:
   nl: overdekte fietsenstalling
   pl: wiata rowerowa
   see: bicycle locker
+  broader: bicycle parking
 
 bike share station:
   de: Leihradstation, Fahrradverleihstation, Fahrradverleih Stationen, Leihradstationen
@@ -813,6 +859,7 @@ bike share station:
   nl: deelfietsstation, fietsstation, velostation
   pl: stacja rowerowa, stacje rowerów miejskich
   see: bike sharing
+  broader: bike sharing
 
 abandoned bicycle:
   de: Schrottrad, Schrotträder, Fahrradleiche, Schrottfahrrad, Schrottfahrräder
@@ -832,6 +879,7 @@ bicycle tunnel:
   nl: fietstunnel
   pl: tunel rowerowy
   see: underpass
+  broader: tunnel
 
 bicycle bridge:
   de: Radbrücke, Fahrradbrücke
@@ -842,6 +890,7 @@ bicycle bridge:
   nl: fietsbrug
   pl: kładka rowerowa
   see: footbridge
+  broader: bridge
 
 shared path:
   de: Geh- und Radweg
@@ -852,6 +901,7 @@ shared path:
   nl: gemengd fietspad
   pl: ciąg pieszo-rowerowy
   see: cycle path
+  broader: cycle path
 
 greenway:
   de: Bahntrassenradweg
@@ -863,6 +913,7 @@ greenway:
   nl: groene fietsroute
   pl: zielony szlak rowerowy
   see: cycle route, cycle path
+  broader: cycle path
 
 shared mobility:
   de: geteilte Mobilität, Sharing-Angebote
@@ -896,6 +947,7 @@ scooter sharing:
   pl: hulajnogi na minuty
   sv: hyrsparkcykel
   see: electric scooter, moped sharing
+  broader: shared mobility
 
 moped sharing:
   de: Mopedsharing
@@ -906,6 +958,7 @@ moped sharing:
   nl: deelscooter
   pl: skutery na minuty
   see: scooter sharing
+  broader: shared mobility
 
 parking space:
   de: Stellplatz, Stellplätze, Parkstand, Parkbucht, Parkfläche
@@ -916,6 +969,7 @@ parking space:
   nl: parkeerplaats, parkeervak, parkeerplek
   pl: miejsce parkingowe, miejsce postojowe
   see: parking
+  broader: parking
 
 on-street parking:
   de: Straßenparken, Parken im Straßenraum
@@ -926,6 +980,7 @@ on-street parking:
   nl: straatparkeren
   pl: parkowanie przyuliczne
   see: parking
+  broader: parking
 
 short-stay parking:
   de: Kurzzeitparken, Kurzparkzone, Kurzzeitparkplatz, Kurzzeitparkplätze
@@ -936,6 +991,7 @@ short-stay parking:
   nl: kortparkeren, kortparkeerplaats, shop en go
   pl: parkowanie krótkoterminowe
   see: parking zone, disc parking zone
+  broader: parking
 
 kiss and ride:
   de: Elternhaltestelle, Kiss and Ride
@@ -955,6 +1011,7 @@ free parking:
   nl: gratis parkeren
   pl: bezpłatny parking, darmowy parking
   see: parking
+  broader: parking
 
 motorcycle parking:
   de: Motorradparkplatz, Motorradparkplätze
@@ -965,6 +1022,7 @@ motorcycle parking:
   nl: motorparkeerplaats, motorparking
   pl: parking dla motocykli
   see: parking
+  broader: parking
 
 parking pressure:
   de: Parkdruck
@@ -975,6 +1033,7 @@ parking pressure:
   nl: parkeerdruk
   pl: popyt na parkowanie
   see: parking occupancy
+  broader: parking occupancy
 
 parking standard:
   de: Stellplatzsatzung, Stellplatzschlüssel
@@ -994,6 +1053,7 @@ disabled parking permit:
   nl: gehandicaptenparkeerkaart
   pl: karta parkingowa
   see: disabled parking
+  broader: parking permit
 
 parking warden:
   de: Politesse
@@ -1069,6 +1129,7 @@ van:
   sl: kombi
   sv: skåpbil
   see: truck, vehicle
+  broader: commercial vehicle
 
 commercial vehicle:
   de: Nutzfahrzeug
@@ -1079,6 +1140,7 @@ commercial vehicle:
   nl: bedrijfsvoertuig
   pl: pojazd użytkowy
   see: truck, van
+  broader: vehicle
 
 vehicle trailer:
   de: Anhänger
@@ -1089,6 +1151,7 @@ vehicle trailer:
   nl: aanhangwagen
   pl: przyczepa
   see: semi-trailer
+  broader: vehicle
 
 semi-trailer:
   de: Auflieger
@@ -1099,6 +1162,7 @@ semi-trailer:
   nl: oplegger
   pl: naczepa
   see: vehicle trailer
+  broader: vehicle trailer
 
 touring caravan:
   bg: каравана
@@ -1123,6 +1187,7 @@ touring caravan:
   sk: karavan
   sv: husvagn
   see: camping
+  broader: vehicle trailer
 
 motor scooter:
   bg: скутер
@@ -1148,6 +1213,7 @@ motor scooter:
   sl: skuter
   sv: skoter
   see: moped, motorcycle
+  broader: motorcycle
 
 quad bike:
   de: Quad
@@ -1157,6 +1223,7 @@ quad bike:
   it: quad
   nl: quad
   pl: quad, czterokołowiec
+  broader: vehicle
 
 mobility scooter:
   de: Elektromobil, Seniorenmobil
@@ -1166,6 +1233,7 @@ mobility scooter:
   it: scooter per disabili
   nl: scootmobiel
   pl: skuter inwalidzki
+  broader: assistive device
 
 coach:
   de: Reisebus
@@ -1179,6 +1247,7 @@ coach:
   pl: autokar
   ro: autocar, autocare
   see: bus
+  broader: bus
 
 long-distance bus:
   da: fjernbus
@@ -1195,6 +1264,7 @@ long-distance bus:
   pl: autobus dalekobieżny, autobus międzymiastowy
   sv: långfärdsbuss
   see: bus, regional bus
+  broader: bus
 
 regional bus:
   de: Regionalbus, Überlandbus
@@ -1205,6 +1275,7 @@ regional bus:
   nl: streekbus
   pl: autobus regionalny
   see: long-distance bus
+  broader: bus
 
 city bus:
   bg: градски автобус
@@ -1218,6 +1289,7 @@ city bus:
   pl: autobus miejski
   sl: mestni avtobus
   see: bus, public transport
+  broader: bus
 
 minibus:
   de: Kleinbus
@@ -1232,6 +1304,7 @@ minibus:
   pl: mikrobus
   ro: microbuz
   see: bus
+  broader: bus
 
 express bus:
   de: Schnellbus, Expressbus
@@ -1242,11 +1315,13 @@ express bus:
   nl: snelbus
   pl: autobus pospieszny
   see: bus, bus rapid transit
+  broader: bus
 
 bus rapid transit:
   en: bus rapid transit
   fr: BHNS
   see: express bus
+  broader: bus
 
 community bus:
   de: Bürgerbus
@@ -1255,6 +1330,7 @@ community bus:
   nl: buurtbus
   pl: autobus gminny
   see: demand-responsive transport
+  broader: bus
 
 disabled transport:
   de: Behindertenfahrdienst, Sonderfahrdienst
@@ -1274,6 +1350,7 @@ accessible taxi:
   it: taxi per disabili
   nl: rolstoeltaxi
   see: disabled transport
+  broader: taxi
 
 new registrations:
   de: Neuzulassung, Neuwagen, Erstzulassung, Autozulassungen
@@ -1284,6 +1361,7 @@ new registrations:
   nl: nieuwe inschrijvingen voertuigen, nieuwe personenauto's
   pl: pierwsze rejestracje, nowe samochody
   see: vehicle registration
+  broader: vehicle registration
 
 car ownership:
   de: Motorisierungsgrad, Pkw-Dichte, Autobesitz
@@ -1382,6 +1460,7 @@ exhaust gas:
   pl: spaliny
   sv: avgaser
   see: vehicle emissions, air pollution
+  broader: emission
 
 car scrapping:
   de: Autoverwertung, verschrottete Autos, verschrottet
@@ -1441,6 +1520,7 @@ motorist:
   nl: automobilist
   pl: kierujący samochodem
   see: driver
+  broader: driver
 
 bus driver:
   da: buschauffør
@@ -1456,6 +1536,7 @@ bus driver:
   pl: kierowca autobusu
   sv: busschaufför
   see: driver
+  broader: driver
 
 taxi licence:
   de: Taxikonzession, Taxigenehmigung
@@ -1466,6 +1547,7 @@ taxi licence:
   nl: taxivergunning
   pl: licencja taxi, licencje taksówkarskie, licencje taxi
   see: taxi
+  broader: permit
 
 private hire:
   de: Mietwagen mit Fahrer
@@ -1487,6 +1569,7 @@ fast charger:
   nl: snellader, snellaadstation
   pl: szybka ładowarka
   see: charging station
+  broader: charging station
 
 charging session:
   de: Ladevorgang, Ladevorgänge
@@ -1526,6 +1609,7 @@ metro station:
   ro: stație de metrou
   sv: tunnelbanestation
   see: metro
+  broader: metro
 
 metro line:
   de: U-Bahn-Linie
@@ -1539,6 +1623,7 @@ metro line:
   pt: linha de metro
   ro: linii de metrou
   see: metro, metro network, transit route
+  broader: metro
 
 metro network:
   de: U-Bahn-Netz
@@ -1549,6 +1634,7 @@ metro network:
   nl: metronet
   pl: sieć metra
   see: metro line
+  broader: metro
 
 line:
   de: Linie
@@ -1602,6 +1688,7 @@ departure:
   nl: ?vertrek, vertrektijd
   pl: odjazd
   see: timetable
+  broader: timetable
 
 arrival:
   de: Ankunft, Ankünfte
@@ -1621,6 +1708,7 @@ departure board:
   nl: vertrekbord
   pl: tablica odjazdów
   see: timetable, passenger information
+  broader: passenger information
 
 passenger information:
   de: Fahrgastinformation
@@ -1724,6 +1812,7 @@ travel survey:
   sl: anketa o mobilnosti
   sv: resvaneundersökning
   see: travel behaviour
+  broader: survey
 
 passenger transport:
   de: Personenverkehr, Personenbeförderung
@@ -1734,6 +1823,7 @@ passenger transport:
   nl: personenvervoer, reizigersvervoer
   pl: przewozy pasażerskie, przewóz osób
   see: passenger
+  broader: transport
 
 ridership:
   de: Fahrgastzahlen, Fahrgastaufkommen, Einsteiger, Fahrgastzählung
@@ -1744,6 +1834,7 @@ ridership:
   nl: reizigersaantallen, instappers, opstappers
   pl: liczba pasażerów, potoki pasażerskie
   see: passenger
+  broader: passenger
 
 passenger-kilometres:
   de: Personenkilometer
@@ -1876,6 +1967,7 @@ railway track:
   nl: spoorbaan, treinspoor, rails
   pl: tory, tor kolejowy, torowisko
   see: railway
+  broader: railway
 
 railway line:
   de: Bahnstrecke, Bahnlinie, Eisenbahnstrecke
@@ -1886,6 +1978,7 @@ railway line:
   nl: spoorlijn
   pl: linia kolejowa
   see: railway, rail network
+  broader: railway
 
 rail network:
   de: Schienennetz
@@ -1896,6 +1989,7 @@ rail network:
   nl: spoorwegnet, spoornet
   pl: sieć kolejowa
   see: railway line
+  broader: railway
 
 tram track:
   de: Straßenbahngleis
@@ -1935,6 +2029,7 @@ regional train:
   nl: stoptrein, regionale trein
   pl: pociąg regionalny
   see: train
+  broader: train
 
 long-distance train:
   de: Fernzug, Fernverkehr
@@ -1946,6 +2041,7 @@ long-distance train:
   nl: intercity
   pl: pociąg dalekobieżny
   see: train, high-speed train
+  broader: train
 
 locomotive:
   bg: локомотив
@@ -1973,6 +2069,7 @@ locomotive:
   sl: lokomotiva
   sv: lok
   see: rolling stock
+  broader: rolling stock
 
 railway wagon:
   bg: вагон
@@ -1999,6 +2096,7 @@ railway wagon:
   sl: vagon
   sv: järnvägsvagn
   see: rolling stock, freight wagon
+  broader: rolling stock
 
 freight wagon:
   de: Güterwagen
@@ -2009,6 +2107,7 @@ freight wagon:
   nl: goederenwagon
   pl: wagon towarowy
   see: railway wagon
+  broader: railway wagon
 
 heritage railway:
   de: Museumsbahn
@@ -2018,6 +2117,7 @@ heritage railway:
   it: ferrovia turistica, treno storico
   nl: museumspoorlijn
   pl: kolej turystyczna
+  broader: railway
 
 funicular:
   de: Standseilbahn
@@ -2037,6 +2137,7 @@ funicular:
   ro: funicular
   sl: vzpenjača
   see: cable car
+  broader: cable car
 
 freight terminal:
   de: Güterterminal, Güterbahnhof
@@ -2059,6 +2160,7 @@ road haulage:
   pl: drogowy transport towarów
   sv: lastbilstransport
   see: freight transport
+  broader: freight transport
 
 cargo handling:
   de: Güterumschlag, Hafenumschlag
@@ -2079,6 +2181,7 @@ bulk cargo:
   nl: bulkgoederen, droge bulk, massagoed
   pl: ładunki masowe
   see: freight transport
+  broader: freight transport
 
 container terminal:
   de: Containerterminal, Containerhafen
@@ -2089,6 +2192,7 @@ container terminal:
   nl: containerterminal
   pl: terminal kontenerowy
   see: seaport
+  broader: freight terminal
 
 cargo ship:
   da: fragtskib
@@ -2103,6 +2207,7 @@ cargo ship:
   pl: statek towarowy
   sv: lastfartyg
   see: ship, container ship
+  broader: ship
 
 container ship:
   da: containerskib
@@ -2114,6 +2219,7 @@ container ship:
   nl: containerschip
   pl: kontenerowiec
   see: cargo ship
+  broader: cargo ship
 
 cruise ship:
   de: Kreuzfahrtschiff
@@ -2124,6 +2230,7 @@ cruise ship:
   nl: cruiseschip, cruiseschepen
   pl: wycieczkowiec, statek wycieczkowy, statki wycieczkowe
   see: ship, cruise passengers, cruise
+  broader: ship
 
 cruise:
   de: Kreuzfahrt
@@ -2146,6 +2253,7 @@ barge:
   nl: binnenschip, binnenvaartschip, binnenschepen
   pl: barka
   see: inland waterway
+  broader: ship
 
 motorboat:
   bg: моторница
@@ -2166,6 +2274,7 @@ motorboat:
   sl: motorni čoln
   sv: motorbåt
   see: boat
+  broader: boat
 
 recreational boating:
   de: Sportschifffahrt, Sportboot
@@ -2186,6 +2295,7 @@ water bus:
   nl: waterbus
   pl: tramwaj wodny
   see: ferry, water taxi
+  broader: ferry
 
 water taxi:
   de: Wassertaxi
@@ -2228,6 +2338,7 @@ merchant fleet:
   nl: koopvaardijvloot
   pl: flota handlowa
   see: ship register
+  broader: ship
 
 ship traffic:
   de: Schiffsverkehr, Schiffsbewegungen
@@ -2239,6 +2350,7 @@ ship traffic:
   nl: scheepsverkeer, scheepvaartverkeer, scheepsbewegingen
   pl: ruch statków
   see: maritime transport, port call, ship
+  broader: maritime transport
 
 shipping company:
   de: Reederei
@@ -2251,6 +2363,7 @@ shipping company:
   nl: rederij
   pl: armator
   see: maritime transport
+  broader: transport company
 
 inland port:
   de: Binnenhafen
@@ -2302,6 +2415,7 @@ port dues:
   it: tasse portuali
   nl: havengeld, liggeld
   pl: opłaty portowe
+  broader: fee
 
 pilotage:
   de: Lotse, Lotsenwesen
@@ -2342,6 +2456,7 @@ harbour crane:
   it: gru portuale
   nl: havenkraan, havenkranen
   pl: dźwig portowy
+  broader: crane
 
 ship draught:
   de: Tiefgang
@@ -2361,6 +2476,7 @@ air traffic:
   nl: vliegverkeer, luchtverkeer, vliegbewegingen
   pl: ruch lotniczy, operacje lotnicze
   see: aviation, flight, aircraft landing
+  broader: aviation
 
 air passenger:
   de: Fluggast, Fluggäste, Flugpassagiere
@@ -2371,6 +2487,7 @@ air passenger:
   nl: luchtvaartpassagiers, luchtreizigers
   pl: pasażerowie lotnisk
   see: airport, passenger
+  broader: passenger
 
 airfield:
   de: Flugplatz, Flugplätze, Landeplatz
@@ -2401,6 +2518,7 @@ no-fly zone:
   nl: vliegverbod, no-flyzone
   pl: strefa zakazu lotów
   see: airspace
+  broader: airspace
 
 aircraft landing:
   de: Landung
@@ -2411,6 +2529,7 @@ aircraft landing:
   nl: landingen
   pl: lądowanie
   see: air traffic, take-off
+  broader: air traffic
 
 take-off:
   de: Flugzeugstart
@@ -2421,6 +2540,7 @@ take-off:
   nl: opstijgen
   pl: start samolotu
   see: aircraft landing
+  broader: air traffic
 
 picnic table:
   de: Picknicktisch, Picknickbank
@@ -2431,6 +2551,7 @@ picnic table:
   nl: picknicktafel, picknickbank
   pl: stół piknikowy
   see: bench, picnic area
+  broader: street furniture
 
 dog waste bin:
   de: Hundekotstation
@@ -2441,6 +2562,7 @@ dog waste bin:
   nl: hondenpoepbak
   pl: kosze na psie odchody
   see: litter bin, dog waste bags, dog toilet
+  broader: litter bin
 
 dog toilet:
   de: Hundetoilette
@@ -2505,6 +2627,7 @@ retractable bollard:
   nl: verzinkbare paal, beweegbare paal
   pl: słupek automatyczny
   see: bollard
+  broader: bollard
 
 pole:
   de: ?Mast, Pfosten
@@ -2601,6 +2724,7 @@ accessible toilet:
   nl: invalidentoilet, aangepast toilet
   pl: toaleta dla niepełnosprawnych
   see: public toilet
+  broader: public toilet
 
 outdoor advertising:
   de: Außenwerbung, Werbeanlage
@@ -2611,6 +2735,7 @@ outdoor advertising:
   nl: buitenreclame
   pl: reklama zewnętrzna, nośniki reklamowe
   see: billboard
+  broader: advertising
 
 light fixture:
   bg: осветително тяло
@@ -2632,6 +2757,7 @@ light fixture:
   sk: svietidlo
   sl: svetilka
   see: lamp post, street lighting, lighting
+  broader: lighting
 
 gas lamp:
   de: Gaslaterne, Gasbeleuchtung
@@ -2642,6 +2768,7 @@ gas lamp:
   nl: gaslantaarn
   pl: latarnia gazowa
   see: lamp post
+  broader: street lighting
 
 floodlight:
   de: Scheinwerfer
@@ -2652,6 +2779,7 @@ floodlight:
   nl: schijnwerper
   pl: naświetlacz
   see: lighting
+  broader: lighting
 
 LED lighting:
   bg: ?LED
@@ -2678,6 +2806,7 @@ LED lighting:
   sk: ?LED
   sl: ?LED
   see: lighting
+  broader: lighting
 
 public utilities:
   de: Stadtwerke, Versorgungsunternehmen
@@ -2737,6 +2866,7 @@ gas pipeline:
   sl: plinovod
   sv: gasledning
   see: gas network
+  broader: pipeline
 
 oil pipeline:
   cs: ropovod
@@ -2749,6 +2879,7 @@ oil pipeline:
   pl: ropociąg
   sk: ropovod
   see: pipeline, oil
+  broader: pipeline
 
 cable:
   de: Kabel
@@ -2789,6 +2920,7 @@ gas connection:
   pl: przyłącze gazowe
   ro: racordare gaze
   see: service connection, gas network
+  broader: service connection
 
 pylon:
   da: højspændingsmast, elmaster
@@ -2820,6 +2952,7 @@ high voltage:
   ro: înaltă tensiune
   sk: vysoké napätie
   see: power line
+  broader: electricity grid
 
 medium voltage:
   de: Mittelspannung
@@ -2830,6 +2963,7 @@ medium voltage:
   nl: middenspanning
   pl: średnie napięcie
   see: electricity grid
+  broader: electricity grid
 
 low voltage:
   de: Niederspannung
@@ -2840,6 +2974,7 @@ low voltage:
   nl: laagspanning
   pl: niskie napięcie
   see: electricity grid
+  broader: electricity grid
 
 grid operator:
   da: netselskab
@@ -2853,6 +2988,7 @@ grid operator:
   pl: operator sieci, operator sieci energetycznej
   sv: nätägare, elnätsbolag, elnätsföretag
   see: electricity grid, distribution system operator
+  broader: energy company
 
 distribution system operator:
   de: Verteilnetzbetreiber
@@ -2863,6 +2999,7 @@ distribution system operator:
   nl: distributienetbeheerder
   pl: operator systemu dystrybucyjnego
   see: grid operator
+  broader: grid operator
 
 grid losses:
   de: Netzverluste
@@ -2897,6 +3034,7 @@ feed-in tariff:
   nl: terugleververgoeding
   pl: taryfa gwarantowana
   see: self-consumption
+  broader: renewable support scheme
 
 installed capacity:
   de: installierte Leistung, Nennleistung
@@ -2916,6 +3054,7 @@ peak load:
   nl: piekbelasting, piekvraag
   pl: obciążenie szczytowe
   see: electricity consumption
+  broader: electricity consumption
 
 load profile:
   de: Lastgang, Lastprofil
@@ -2926,6 +3065,7 @@ load profile:
   nl: verbruiksprofiel, belastingprofiel
   pl: profil obciążenia
   see: electricity consumption
+  broader: electricity consumption
 
 kilowatt-hour:
   da: kWh
@@ -3041,6 +3181,7 @@ energy bill:
   pl: rachunki za energię
   ro: factura la energie
   see: energy price, electricity bill, gas bill, energy tariff
+  broader: household bills
 
 electricity bill:
   bg: сметка за ток
@@ -3068,6 +3209,7 @@ electricity bill:
   sl: račun za elektriko, položnica za elektriko
   sv: elräkning
   see: energy bill, energy tariff
+  broader: energy bill
 
 gas bill:
   de: Gasrechnung
@@ -3079,6 +3221,7 @@ gas bill:
   nl: gasrekening
   pl: rachunki za gaz
   see: energy bill
+  broader: energy bill
 
 energy supplier:
   cs: dodavatel energie
@@ -3095,6 +3238,7 @@ energy supplier:
   ro: furnizor de energie
   sk: dodávateľ energie
   see: energy company, electricity supplier, gas supplier, energy tariff
+  broader: energy company
 
 electricity supplier:
   bg: доставчик на ток
@@ -3119,6 +3263,7 @@ electricity supplier:
   sl: dobavitelj elektrike
   sv: elhandelsbolag, elleverantör, elhandlare
   see: energy supplier, energy tariff
+  broader: energy supplier
 
 gas supplier:
   da: gasselskab
@@ -3132,6 +3277,7 @@ gas supplier:
   pl: dostawca gazu
   sv: gasleverantör
   see: energy supplier, natural gas
+  broader: energy supplier
 
 gas price:
   bg: цена на газа
@@ -3159,6 +3305,7 @@ gas price:
   sl: cena plina
   sv: gaspris
   see: energy price
+  broader: energy price
 
 oil price:
   da: oliepris
@@ -3177,6 +3324,7 @@ oil price:
   ro: preț petrol
   sv: oljepris
   see: oil, commodity price, fuel price
+  broader: energy price
 
 heating costs:
   de: Heizkosten
@@ -3190,6 +3338,7 @@ heating costs:
   pl: koszty ogrzewania
   sv: uppvärmningskostnad, värmekostnad
   see: energy price
+  broader: household bills
 
 energy source:
   da: energikilde
@@ -3231,6 +3380,7 @@ electricity mix:
   nl: stroommix
   sv: elmix
   see: energy mix, electricity generation
+  broader: energy mix
 
 energy production:
   de: Energieerzeugung, Energieproduktion
@@ -3268,6 +3418,7 @@ energy saving:
   sl: varčevanje z energijo
   sv: spara el, energibesparing, spara energi, energisparande
   see: energy efficiency, electricity consumption
+  broader: energy efficiency
 
 energy renovation:
   de: energetische Sanierung
@@ -3289,6 +3440,7 @@ energy renovation:
   sl: energetska prenova, energetska sanacija
   sv: energirenovering
   see: insulation
+  broader: renovation
 
 energy dependence:
   de: Energieabhängigkeit
@@ -3309,6 +3461,7 @@ energy imports:
   nl: energie-invoer
   pl: import energii
   see: energy dependence
+  broader: imports
 
 fuel:
   bg: гориво
@@ -3348,6 +3501,7 @@ petrol:
   pl: benzyna
   sv: bensin
   see: fuel, petrol station, fuel price
+  broader: fuel
 
 diesel:
   cs: nafta
@@ -3367,6 +3521,7 @@ diesel:
   sk: nafta
   sv: diesel
   see: fuel, oil, petrol station, fuel price
+  broader: fuel
 
 heating oil:
   da: fyringsolie
@@ -3388,6 +3543,7 @@ heating oil:
   sl: kurilno olje
   sv: eldningsolja
   see: oil, fuel oil
+  broader: petroleum products
 
 fuel oil:
   de: Schweröl
@@ -3402,6 +3558,7 @@ fuel oil:
   pl: mazut
   ro: păcură
   see: heating oil, oil
+  broader: petroleum products
 
 petroleum products:
   cs: ropné produkty
@@ -3417,6 +3574,7 @@ petroleum products:
   pl: produkty naftowe
   sk: ropné produkty
   see: oil
+  broader: oil
 
 liquefied natural gas:
   da: LNG
@@ -3437,6 +3595,7 @@ liquefied natural gas:
   pt: GNL
   sv: LNG
   see: natural gas
+  broader: natural gas
 
 compressed natural gas:
   de: CNG
@@ -3447,6 +3606,7 @@ compressed natural gas:
   nl: CNG
   pl: CNG
   see: natural gas
+  broader: natural gas
 
 coal:
   bg: въглища
@@ -3473,6 +3633,7 @@ coal:
   sl: premog
   sv: ?kol
   see: fossil fuels, hard coal
+  broader: fossil fuels
 
 hard coal:
   de: Steinkohle
@@ -3487,6 +3648,7 @@ hard coal:
   pl: węgiel kamienny
   sv: stenkol
   see: coal, fossil fuels
+  broader: coal
 
 lignite:
   cs: uhlí hnědé
@@ -3502,6 +3664,7 @@ lignite:
   pl: węgiel brunatny
   sv: brunkol
   see: coal, fossil fuels
+  broader: coal
 
 biogas:
   bg: биогаз
@@ -3529,6 +3692,7 @@ biogas:
   sl: bioplin
   sv: biogas
   see: bioenergy, biogas plant, upgraded biogas
+  broader: bioenergy
 
 biogas plant:
   bg: биогаз инсталация
@@ -3546,6 +3710,7 @@ biogas plant:
   sk: bioplynová stanica
   sl: bioplinarna
   see: biogas, bioenergy
+  broader: biogas
 
 wood pellets:
   bg: пелети
@@ -3571,6 +3736,7 @@ wood pellets:
   sl: peleti
   sv: träpellets
   see: firewood, bioenergy
+  broader: bioenergy
 
 gas storage:
   cs: zásobník plynu
@@ -3590,6 +3756,7 @@ gas storage:
   sk: zásobník plynu
   sv: gaslager
   see: gas network
+  broader: energy storage
 
 gas extraction:
   de: Erdgasförderung
@@ -3632,6 +3799,7 @@ oil tank:
   nl: stookolietank, olietank
   pl: zbiornik paliwa
   see: storage tank, oil
+  broader: storage tank
 
 gas-free:
   de: gasfrei
@@ -3667,6 +3835,7 @@ wind farm:
   sk: veterný park
   sv: vindkraftspark, vindkraftpark
   see: wind power, wind turbine
+  broader: wind power
 
 solar panel:
   bg: соларни панели, слънчеви панели
@@ -3694,6 +3863,7 @@ solar panel:
   sl: sončni paneli, solarni paneli
   sv: solpaneler, solcellsmodul
   see: solar power, inverter
+  broader: solar power
 
 balcony solar:
   da: altansolceller
@@ -3708,6 +3878,7 @@ balcony solar:
   pl: fotowoltaika balkonowa
   sv: balkongsolceller
   see: solar panel, self-consumption
+  broader: solar panel
 
 hydroelectric plant:
   bg: водноелектрическа централа, ВЕЦ, хидроцентрала
@@ -3733,6 +3904,7 @@ hydroelectric plant:
   sl: hidroelektrarna
   sv: vattenkraftverk, vattenkraftstation
   see: hydropower
+  broader: hydropower
 
 nuclear power plant:
   bg: атомна електроцентрала, АЕЦ
@@ -3760,6 +3932,7 @@ nuclear power plant:
   sl: jedrska elektrarna, nuklearka
   sv: kärnkraftverk
   see: nuclear energy, atomic reactor
+  broader: nuclear energy
 
 coal power plant:
   da: kulkraftværk
@@ -3774,6 +3947,7 @@ coal power plant:
   pl: elektrownia węglowa
   sv: kolkraftverk
   see: power plant
+  broader: power plant
 
 thermal power plant:
   de: Wärmekraftwerk
@@ -3786,6 +3960,7 @@ thermal power plant:
   pt: central térmica
   ro: termocentrală
   see: power plant, gas power plant
+  broader: power plant
 
 gas power plant:
   de: Gaskraftwerk
@@ -3797,6 +3972,7 @@ gas power plant:
   nl: gascentrale
   pl: elektrownia gazowa
   see: thermal power plant, power plant
+  broader: power plant
 
 heating plant:
   cs: teplárna, tepláren
@@ -3831,6 +4007,7 @@ heating system:
   nl: verwarmingsinstallatie
   pl: źródło ciepła, system grzewczy
   see: heating, boiler, central heating
+  broader: heating
 
 central heating:
   de: Zentralheizung
@@ -3841,6 +4018,7 @@ central heating:
   nl: centrale verwarming
   pl: centralne ogrzewanie
   see: heating system
+  broader: heating system
 
 heat demand:
   de: Wärmebedarf
@@ -3881,6 +4059,7 @@ wood stove:
   sl: peč na drva
   sv: braskamin
   see: boiler, fireplace
+  broader: fireplace
 
 radiator:
   bg: радиатор
@@ -4004,6 +4183,7 @@ dead zone:
   pt: zonas sem cobertura
   sv: ingen täckning
   see: mobile coverage, broadband coverage
+  broader: mobile coverage
 
 broadcast transmitter:
   da: sendemast
@@ -4016,6 +4196,7 @@ broadcast transmitter:
   pl: nadajnik, stacja nadawcza
   sv: sändarmast
   see: antenna, television tower
+  broader: radio transmitter
 
 television tower:
   de: Fernsehturm
@@ -4026,6 +4207,7 @@ television tower:
   nl: televisietoren
   pl: wieża telewizyjna
   see: broadcast transmitter
+  broader: tower
 
 radio link:
   de: Richtfunk
@@ -4058,6 +4240,7 @@ cable television:
   pl: telewizja kablowa, kablówka
   sk: káblovka
   see: DSL
+  broader: television
 
 road section:
   de: Streckenabschnitt, Straßenstück, Straßenabschnitt
@@ -4097,6 +4280,7 @@ road damage:
   nl: wegschade, wegdekschade
   pl: uszkodzenia nawierzchni
   see: road condition, pothole
+  broader: road condition
 
 paving stone:
   de: Pflasterstein
@@ -4104,6 +4288,7 @@ paving stone:
   it: lastricato
   nl: straatsteen, klinkers
   see: road surface, cobblestones, paving slab
+  broader: road surface
 
 paving slab:
   de: Gehwegplatte
@@ -4113,6 +4298,7 @@ paving slab:
   nl: stoeptegel
   pl: płyta chodnikowa
   see: paving stone
+  broader: road surface
 
 street gutter:
   de: Rinnstein
@@ -4159,6 +4345,7 @@ boardwalk:
   nl: vlonderpad, knuppelpad
   pl: kładka drewniana
   see: footpath
+  broader: footpath
 
 emergency access:
   de: Feuerwehrzufahrt
@@ -4197,6 +4384,7 @@ circulation plan:
   nl: circulatieplan, verkeerscirculatieplan
   pl: plan organizacji ruchu
   see: transport planning
+  broader: transport planning
 
 traffic forecast:
   de: Verkehrsprognose
@@ -4216,6 +4404,7 @@ private transport:
   nl: autoverkeer, gemotoriseerd verkeer
   pl: transport indywidualny
   see: traffic
+  broader: traffic
 
 pedestrian traffic:
   de: Fußverkehr, Fußgängerverkehr
@@ -4226,6 +4415,7 @@ pedestrian traffic:
   nl: voetgangersverkeer
   pl: ruch pieszy
   see: pedestrian, footfall, pedestrian zone
+  broader: traffic
 
 walking distance:
   de: Gehdistanz, Gehzeit, fußläufig
@@ -4275,6 +4465,7 @@ free public transport:
   nl: gratis openbaar vervoer
   pl: bezpłatna komunikacja
   see: fare
+  broader: public transport
 
 concessionary fare:
   de: ermäßigte Fahrkarte
@@ -4285,12 +4476,14 @@ concessionary fare:
   nl: kortingskaart openbaar vervoer
   pl: bilet ulgowy, ulgi na przejazdy, ulgi przejazdowe
   see: fare, social transit ticket
+  broader: fare
 
 social transit ticket:
   de: Sozialticket
   en: social transit ticket
   fr: tarification solidaire
   see: concessionary fare
+  broader: concessionary fare
 
 student travel pass:
   de: Semesterticket
@@ -4301,6 +4494,7 @@ student travel pass:
   nl: studentenreisproduct
   pl: bilet semestralny
   see: season ticket, school travel pass
+  broader: season ticket
 
 school travel pass:
   de: Schülerticket
@@ -4311,6 +4505,7 @@ school travel pass:
   nl: schoolabonnement
   pl: bilet szkolny
   see: student travel pass
+  broader: season ticket
 
 day ticket:
   de: Tageskarte, Tagesticket
@@ -4321,6 +4516,7 @@ day ticket:
   nl: dagkaart, dagpas
   pl: bilet dobowy
   see: travel ticket
+  broader: travel ticket
 
 single ticket:
   de: Einzelfahrschein, Einzelticket
@@ -4331,6 +4527,7 @@ single ticket:
   nl: enkeltje
   pl: bilet jednorazowy
   see: travel ticket
+  broader: travel ticket
 
 transport authority:
   de: Verkehrsverbund
@@ -4351,6 +4548,7 @@ night service:
   nl: nachtlijn, nachtnet
   pl: linia nocna
   see: night bus
+  broader: public transport
 
 vehicle position:
   de: Fahrzeugposition
@@ -4361,6 +4559,7 @@ vehicle position:
   nl: voertuigpositie
   pl: pozycje pojazdów
   see: vehicle tracking
+  broader: vehicle tracking
 
 train driver:
   de: Lokführer, Triebfahrzeugführer
@@ -4388,6 +4587,7 @@ lorry driver:
   ro: șofer de tir
   sv: lastbilschaufför
   see: driver, truck
+  broader: driver
 
 taxi driver:
   bg: таксиметров шофьор
@@ -4408,6 +4608,7 @@ taxi driver:
   sk: taxikár
   sl: taksist
   see: taxi
+  broader: driver
 
 taxi fare:
   de: Taxitarif
@@ -4450,6 +4651,7 @@ railway company:
   nl: spoorwegmaatschappij, spoorvervoerder
   pl: przewoźnik kolejowy
   see: transport company
+  broader: transport company
 
 railway tunnel:
   de: Eisenbahntunnel
@@ -4460,6 +4662,7 @@ railway tunnel:
   nl: spoortunnel
   pl: tunel kolejowy
   see: tunnel
+  broader: tunnel
 
 track gauge:
   de: Spurweite
@@ -4489,6 +4692,7 @@ tanker lorry:
   nl: tankwagen
   pl: autocysterna
   see: truck
+  broader: truck
 
 two-wheeler:
   de: Zweirad, Zweiräder
@@ -4499,6 +4703,7 @@ two-wheeler:
   nl: tweewieler
   pl: jednoślad
   see: motorcycle, bicycle
+  broader: vehicle
 
 off-road vehicle:
   de: Geländewagen
@@ -4509,6 +4714,7 @@ off-road vehicle:
   nl: terreinwagen
   pl: samochód terenowy
   see: car, SUV
+  broader: vehicle
 
 SUV:
   de: SUV
@@ -4519,6 +4725,7 @@ SUV:
   nl: SUV
   pl: SUV
   see: off-road vehicle
+  broader: car
 
 diesel car:
   de: Dieselfahrzeug, Diesel-Pkw, Dieselautos
@@ -4529,6 +4736,7 @@ diesel car:
   nl: dieselauto, dieselwagen
   pl: samochód z dieslem
   see: diesel
+  broader: car
 
 fuel type:
   de: Kraftstoffart, Antriebsart
@@ -4549,6 +4757,7 @@ alternative fuel:
   nl: alternatieve brandstoffen
   pl: paliwa alternatywne
   see: fuel
+  broader: fuel
 
 vehicle owner:
   de: Fahrzeughalter
@@ -4597,6 +4806,7 @@ passenger ship:
   nl: passagiersschip
   pl: statek pasażerski
   see: ship
+  broader: ship
 
 gross tonnage:
   de: Bruttoraumzahl, Tonnage
@@ -4646,6 +4856,7 @@ flight delay:
   sl: zamuda leta
   sv: försenat flyg
   see: delay, passenger rights, flight
+  broader: delay
 
 domestic flight:
   de: Inlandsflug, Inlandsflüge
@@ -4656,6 +4867,7 @@ domestic flight:
   nl: binnenlandse vlucht
   pl: loty krajowe
   see: flight
+  broader: flight
 
 low-cost airline:
   de: Billigflieger, Billigfluggesellschaft
@@ -4666,6 +4878,7 @@ low-cost airline:
   nl: lagekostenmaatschappij
   pl: tanie linie lotnicze
   see: airline
+  broader: airline
 
 street redesign:
   de: Straßenumgestaltung, Straßenumbau
@@ -4676,6 +4889,7 @@ street redesign:
   nl: heraanleg, herinrichting straat
   pl: przebudowa ulicy
   see: road works
+  broader: road works
 
 parklet:
   de: Parklet
@@ -4686,6 +4900,7 @@ parklet:
   nl: parklet
   pl: parklet
   see: street furniture
+  broader: street furniture
 
 light failure:
   da: defekt gadelampe
@@ -4711,6 +4926,7 @@ overhead power line:
   nl: hoogspanningslijn, bovengrondse leiding
   pl: linia napowietrzna
   see: power line
+  broader: power line
 
 electricity customer:
   de: Stromkunde
@@ -4730,6 +4946,7 @@ final energy:
   nl: finaal energieverbruik
   pl: energia finalna
   see: energy consumption
+  broader: energy consumption
 
 primary energy:
   de: Primärenergie, Primärenergieverbrauch
@@ -4740,6 +4957,7 @@ primary energy:
   nl: primaire energie
   pl: energia pierwotna
   see: energy balance
+  broader: energy consumption
 
 energy intensity:
   de: Energieintensität
@@ -4750,6 +4968,7 @@ energy intensity:
   nl: energie-intensiteit
   pl: energochłonność
   see: energy efficiency
+  broader: energy efficiency
 
 energy audit:
   bg: енергиен одит
@@ -4788,6 +5007,7 @@ ground source heat:
   nl: bodemenergiesysteem, bodemenergie
   pl: gruntowy wymiennik ciepła
   see: geothermal energy, heat pump
+  broader: geothermal energy
 
 gas heating:
   de: Gasheizung
@@ -4799,6 +5019,7 @@ gas heating:
   nl: gasverwarming
   pl: ogrzewanie gazowe
   see: boiler, gas boiler
+  broader: heating system
 
 oil heating:
   de: Ölheizung
@@ -4810,6 +5031,7 @@ oil heating:
   nl: stookolieketel
   pl: ogrzewanie olejowe
   see: boiler
+  broader: heating system
 
 boiler replacement:
   de: Heizungstausch
@@ -4830,6 +5052,7 @@ solid fuel:
   nl: vaste brandstof
   pl: paliwo stałe, paliwa stałe
   see: coal
+  broader: fuel
 
 landfill gas:
   de: Deponiegas
@@ -4840,6 +5063,7 @@ landfill gas:
   nl: stortgas
   pl: gaz składowiskowy
   see: biogas
+  broader: biogas
 
 cooling tower:
   de: Kühlturm, Kühltürme
@@ -4916,6 +5140,7 @@ mobile internet:
   pl: internet mobilny
   sv: mobilt bredband
   see: mobile network, mobile tariff, mobile router
+  broader: internet access
 
 digital radio:
   de: Digitalradio, DAB
@@ -4925,6 +5150,7 @@ digital radio:
   it: radio digitale, DAB
   nl: digitale radio, DAB
   pl: radio cyfrowe, DAB
+  broader: radio
 
 terrestrial television:
   de: Antennenfernsehen, DVB-T
@@ -4935,6 +5161,7 @@ terrestrial television:
   nl: DVB-T
   pl: telewizja naziemna, DVB-T
   see: broadcast transmitter
+  broader: television
 
 satellite dish:
   bg: сателитна антена
@@ -4953,6 +5180,7 @@ satellite dish:
   sl: satelitska antena
   sv: parabol
   see: antenna
+  broader: antenna
 
 illegal parking:
   de: Falschparker, Falschparken, Parkverstoß, Parkverstöße
@@ -4963,6 +5191,7 @@ illegal parking:
   nl: foutparkeren, foutparkeerder, parkeerovertreding
   pl: nieprawidłowe parkowanie, źle zaparkowane auta, źle zaparkowane
   see: traffic fine, traffic offence, parking fine
+  broader: traffic offence
 
 pay-by-phone parking:
   de: Handyparken
@@ -5029,6 +5258,7 @@ road casualty:
   nl: verkeersslachtoffer, verkeersgewonden, verkeersslachtoffers
   pl: ofiary wypadków, ranni w wypadkach, ofiary wypadków drogowych
   see: traffic accident, road death
+  broader: traffic accident
 
 traffic calming:
   de: Verkehrsberuhigung
@@ -5039,3 +5269,4 @@ traffic calming:
   nl: snelheidsremmende maatregelen, verkeersremmer, snelheidsremmer
   pl: uspokojenie ruchu
   see: speed bump, 30 km/h zone, home zone
+  broader: traffic management

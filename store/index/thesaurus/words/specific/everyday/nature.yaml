@@ -147,6 +147,7 @@ mercury:
   sl: živo srebro
   sv: kvicksilver
   see: heavy metals
+  broader: heavy metals
 
 lead metal:
   bg: олово
@@ -174,6 +175,7 @@ lead metal:
   sl: svinec, svinca
   sv: bly
   see: heavy metals
+  broader: heavy metals
 
 arsenic:
   de: Arsen
@@ -186,6 +188,7 @@ arsenic:
   pt: arsénio
   ro: arsen
   see: heavy metals
+  broader: heavy metals
 
 cadmium:
   de: Cadmium
@@ -199,6 +202,7 @@ cadmium:
   ro: cadmiu
   sv: kadmium
   see: heavy metals
+  broader: heavy metals
 
 radon:
   bg: радон
@@ -226,6 +230,7 @@ radon:
   sl: radon
   sv: radon
   see: radiation
+  broader: radiation
 
 oxygen:
   de: Sauerstoff
@@ -261,6 +266,7 @@ glyphosate:
   ro: glifosat
   sv: glyfosat
   see: pesticide
+  broader: herbicide
 
 herbicide:
   bg: хербициди
@@ -285,6 +291,7 @@ herbicide:
   sl: herbicidi
   sv: ogräsmedel
   see: pesticide
+  broader: pesticide
 
 insecticide:
   de: Insektizid, Insektizide
@@ -299,6 +306,7 @@ insecticide:
   pt: inseticida
   ro: insecticid
   see: pesticide
+  broader: pesticide
 
 fungicide:
   de: Fungizid
@@ -310,6 +318,7 @@ fungicide:
   pl: fungicydy
   ro: fungicid
   see: pesticide
+  broader: pesticide
 
 microplastics:
   bg: микропластмаси
@@ -337,6 +346,7 @@ microplastics:
   sl: mikroplastika
   sv: mikroplast
   see: plastic waste
+  broader: plastic waste
 
 coliform bacteria:
   de: Kolibakterien
@@ -347,6 +357,7 @@ coliform bacteria:
   nl: colibacteriën
   pl: bakterie coli
   see: E. coli
+  broader: bacteria
 
 E. coli:
   de: E. coli
@@ -357,6 +368,7 @@ E. coli:
   nl: E. coli
   pl: E. coli
   see: coliform bacteria
+  broader: coliform bacteria
 
 blue-green algae:
   cs: sinice
@@ -381,6 +393,7 @@ blue-green algae:
   sl: modrozelene alge
   sv: cyanobakterier
   see: algae
+  broader: algae
 
 monitoring station:
   bg: измервателна станция
@@ -430,6 +443,7 @@ water pollution:
   nl: waterverontreiniging, watervervuiling
   pl: zanieczyszczenie wody
   see: water quality
+  broader: pollution
 
 effluent discharge:
   de: Abwassereinleitung, Einleitstelle
@@ -440,6 +454,7 @@ effluent discharge:
   nl: lozing, lozingspunt
   pl: zrzut ścieków
   see: wastewater
+  broader: wastewater
 
 air pressure:
   bg: атмосферно налягане
@@ -467,6 +482,7 @@ air pressure:
   sl: zračni tlak
   sv: lufttryck
   see: humidity
+  broader: weather
 
 thunderstorm:
   bg: гръмотевична буря
@@ -491,6 +507,7 @@ thunderstorm:
   sl: nevihta
   sv: åska, åskväder
   see: lightning strike, storm
+  broader: storm
 
 tornado:
   de: Tornado, Windhose
@@ -503,6 +520,7 @@ tornado:
   pl: trąba powietrzna, tornado
   ro: tornadă
   see: storm
+  broader: storm
 
 hurricane:
   bg: ураган
@@ -520,6 +538,7 @@ hurricane:
   ro: uragan
   sv: orkan
   see: storm
+  broader: storm
 
 wind speed:
   bg: скорост на вятъра, сила на вятъра
@@ -547,6 +566,7 @@ wind speed:
   sl: hitrost vetra, moč vetra
   sv: vindhastighet, vindstyrka
   see: wind
+  broader: wind
 
 wind gust:
   de: Windböe, Böen
@@ -560,6 +580,7 @@ wind gust:
   pt: rajadas
   ro: rafale
   see: wind
+  broader: wind
 
 sunshine duration:
   bg: слънчево греене
@@ -583,6 +604,7 @@ sunshine duration:
   sk: slnečný svit
   sv: soltimmar
   see: solar radiation
+  broader: weather
 
 ultraviolet:
   bg: UV лъчение
@@ -602,6 +624,7 @@ ultraviolet:
   sl: UV sevanje
   sv: UV-strålning
   see: solar radiation, UV index
+  broader: solar radiation
 
 sun:
   bg: слънце
@@ -655,6 +678,7 @@ cold weather:
   nl: kou, koude
   pl: zimno, chłód
   see: cold wave, frost, temperature
+  broader: weather
 
 frost day:
   de: Frosttag
@@ -665,6 +689,7 @@ frost day:
   nl: vorstdagen
   pl: dni mroźne
   see: frost
+  broader: frost
 
 rainy day:
   de: Regentag, Niederschlagstag
@@ -675,6 +700,7 @@ rainy day:
   nl: regendagen, neerslagdagen
   pl: dni z opadem, dni deszczowe
   see: precipitation
+  broader: precipitation
 
 dry:
   de: trocken
@@ -803,6 +829,7 @@ wave height:
   pl: wysokość fal
   sv: våghöjd
   see: sea wave, sea level
+  broader: sea wave
 
 bay:
   de: Bucht
@@ -823,6 +850,7 @@ North Sea:
   nl: Noordzee
   pl: Morze Północne
   see: sea
+  broader: sea
 
 Baltic Sea:
   da: Østersøen
@@ -836,6 +864,7 @@ Baltic Sea:
   pl: Bałtyk, Morze Bałtyckie
   sv: Östersjön
   see: sea
+  broader: sea
 
 Mediterranean:
   de: Mittelmeer
@@ -845,6 +874,7 @@ Mediterranean:
   it: Mediterraneo
   nl: Middellandse Zee
   pl: Morze Śródziemne
+  broader: sea
 
 Atlantic:
   de: Atlantik
@@ -854,6 +884,7 @@ Atlantic:
   it: Atlantico
   nl: Atlantische Oceaan
   pl: Atlantyk
+  broader: sea
 
 Adriatic:
   de: Adria
@@ -866,6 +897,7 @@ Adriatic:
   pl: Adriatyk
   sl: Jadran
   see: sea
+  broader: sea
 
 Alps:
   de: Alpen
@@ -876,6 +908,7 @@ Alps:
   nl: Alpen
   pl: Alpy
   see: mountain
+  broader: mountain
 
 Pyrenees:
   de: Pyrenäen
@@ -886,6 +919,7 @@ Pyrenees:
   nl: Pyreneeën
   pl: Pireneje
   see: mountain
+  broader: mountain
 
 Rhine:
   de: Rhein
@@ -896,6 +930,7 @@ Rhine:
   nl: Rijn
   pl: ?Ren
   see: river
+  broader: river
 
 Danube:
   bg: Дунав
@@ -910,6 +945,7 @@ Danube:
   ro: Dunăre
   sk: Dunaj
   see: river
+  broader: river
 
 Vistula:
   de: Weichsel
@@ -919,6 +955,7 @@ Vistula:
   it: Vistola
   nl: Wisła
   pl: Wisła
+  broader: river
 
 Scheldt:
   de: Schelde
@@ -928,6 +965,7 @@ Scheldt:
   it: Schelda
   nl: Schelde
   pl: Skalda
+  broader: river
 
 Meuse:
   de: Maas
@@ -937,6 +975,7 @@ Meuse:
   it: Mosa
   nl: Maas
   pl: Moza
+  broader: river
 
 brook:
   cs: potok
@@ -961,6 +1000,7 @@ brook:
   sl: potok
   sv: bäck
   see: watercourse, river
+  broader: watercourse
 
 watercourse:
   cs: vodní tok
@@ -982,6 +1022,7 @@ watercourse:
   sl: vodotok
   sv: vattendrag
   see: river, hydrography
+  broader: water body
 
 catchment:
   bg: воден басейн
@@ -1031,6 +1072,7 @@ flooded areas:
   nl: overstroomde gebieden
   pl: tereny zalane
   see: floodplain
+  broader: flood
 
 flood protection:
   de: Hochwasserschutz, Hochwasserschutzanlage
@@ -1066,6 +1108,7 @@ fresh water:
   pl: woda słodka, słodkowodny
   sv: sötvatten
   see: water
+  broader: water
 
 seawater:
   de: Meerwasser
@@ -1076,6 +1119,7 @@ seawater:
   it: acqua di mare, acque marine
   nl: zeewater
   pl: woda morska
+  broader: water
 
 groundwater level:
   da: grundvandsstand
@@ -1089,6 +1133,7 @@ groundwater level:
   pl: poziom wód gruntowych
   sv: grundvattennivå, grundvattennivåer
   see: groundwater, piezometer
+  broader: groundwater
 
 mud:
   de: Schlamm
@@ -1132,6 +1177,7 @@ septic tank:
   sk: septik
   sl: greznica
   see: wastewater, sewerage
+  broader: wastewater treatment
 
 marsh:
   bg: блато
@@ -1149,6 +1195,7 @@ marsh:
   sl: močvirje
   sv: kärr, sumpmark
   see: wetland
+  broader: wetland
 
 bog:
   bg: торфище
@@ -1173,6 +1220,7 @@ bog:
   sl: barje
   sv: torvmark, mossar
   see: peat, wetland
+  broader: wetland
 
 hill:
   bg: хълм
@@ -1194,6 +1242,7 @@ hill:
   sl: hrib
   sv: kullar
   see: mountain
+  broader: landform
 
 mountain peak:
   bg: ?връх
@@ -1217,6 +1266,7 @@ mountain peak:
   sl: ?vrh
   sv: bergstopp
   see: mountain
+  broader: mountain
 
 lowland:
   de: Tiefland, Flachland
@@ -1226,6 +1276,7 @@ lowland:
   it: pianura
   nl: laagland, laagvlakte
   pl: nizina, równina
+  broader: landform
 
 plateau:
   de: Hochebene
@@ -1235,6 +1286,7 @@ plateau:
   it: altopiano
   nl: hoogvlakte
   pl: płaskowyż, wyżyna
+  broader: landform
 
 desert:
   de: Wüste
@@ -1372,6 +1424,7 @@ geological map:
   sl: geološka karta
   sv: geologisk karta
   see: geology
+  broader: geology
 
 rockfall:
   de: Steinschlag, Felssturz
@@ -1383,6 +1436,7 @@ rockfall:
   nl: steenslag
   pl: obryw skalny
   see: landslide
+  broader: landslide
 
 seismic zone:
   de: Erdbebenzone
@@ -1393,6 +1447,7 @@ seismic zone:
   nl: aardbevingszone
   pl: strefa sejsmiczna
   see: earthquake, seismic microzonation, seismic hazard
+  broader: seismic hazard
 
 seismic microzonation:
   de: seismische Mikrozonierung
@@ -1401,6 +1456,7 @@ seismic microzonation:
   fr: microzonage sismique
   it: microzonazione sismica, microzonazione
   see: seismic zone
+  broader: seismic hazard
 
 seismic hazard:
   de: Erdbebengefährdung
@@ -1412,6 +1468,7 @@ seismic hazard:
   pl: zagrożenie sejsmiczne
   ro: risc seismic
   see: seismic zone
+  broader: natural hazard
 
 natural hazard:
   de: Naturgefahr
@@ -1459,6 +1516,7 @@ burnt area:
   nl: verbrande oppervlakte
   pl: pożarzysko
   see: wildfire
+  broader: wildfire
 
 storm damage:
   de: Sturmschaden, Sturmschäden
@@ -1480,6 +1538,7 @@ household waste:
   nl: huishoudelijk afval, huisvuil
   pl: odpady domowe
   see: waste, municipal waste
+  broader: waste
 
 municipal waste:
   de: Siedlungsabfälle
@@ -1491,6 +1550,7 @@ municipal waste:
   nl: stedelijk afval
   pl: odpady komunalne
   see: household waste
+  broader: waste
 
 residual waste:
   de: Restmüll, Restabfall
@@ -1501,6 +1561,7 @@ residual waste:
   nl: restafval
   pl: odpady zmieszane
   see: waste
+  broader: waste
 
 garden waste:
   da: haveaffald, grønt affald
@@ -1517,6 +1578,7 @@ garden waste:
   pl: odpady zielone
   sv: trädgårdsavfall
   see: biowaste
+  broader: biowaste
 
 industrial waste:
   de: Industrieabfälle
@@ -1527,6 +1589,7 @@ industrial waste:
   nl: industrieel afval
   pl: odpady przemysłowe
   see: commercial waste
+  broader: waste
 
 commercial waste:
   de: Gewerbeabfall
@@ -1536,6 +1599,7 @@ commercial waste:
   it: rifiuti commerciali
   nl: bedrijfsafval
   see: industrial waste
+  broader: waste
 
 underground container:
   de: Unterflurcontainer
@@ -1546,6 +1610,7 @@ underground container:
   nl: ondergrondse container
   pl: pojemnik podziemny
   see: waste container
+  broader: waste container
 
 litter:
   de: Vermüllung, Littering
@@ -1561,6 +1626,7 @@ litter:
   pl: zaśmiecanie
   sv: nedskräpning
   see: illegal dumping
+  broader: waste
 
 used batteries:
   da: gamle batterier
@@ -1575,6 +1641,7 @@ used batteries:
   pl: zużyte baterie
   sv: gamla batterier
   see: battery bank, electronic waste
+  broader: waste
 
 battery bank:
   de: Batteriesammelstelle
@@ -1586,6 +1653,7 @@ battery bank:
   pl: pojemniki na baterie
   sv: batteriholk
   see: used batteries
+  broader: waste collection point
 
 waste tyres:
   de: Altreifen
@@ -1595,6 +1663,7 @@ waste tyres:
   it: pneumatici fuori uso
   nl: afvalbanden
   pl: zużyte opony
+  broader: waste
 
 decibel:
   de: Dezibel
@@ -1616,6 +1685,7 @@ noise level:
   nl: geluidsniveau
   pl: poziom hałasu
   see: decibel
+  broader: noise
 
 noise zoning:
   de: Lärmschutzzone, Lärmschutzbereich, Lärmzone
@@ -1636,6 +1706,7 @@ industrial noise:
   nl: industrielawaai
   pl: hałas przemysłowy
   see: noise
+  broader: noise
 
 vibration:
   de: Erschütterung, Vibration
@@ -1665,6 +1736,7 @@ nature park:
   pt: parque natural, parques naturais
   ro: parc natural, parcuri naturale
   see: protected area, national park
+  broader: protected area
 
 biosphere reserve:
   de: Biosphärenreservat
@@ -1676,6 +1748,7 @@ biosphere reserve:
   pl: rezerwat biosfery
   sv: biosfärområde
   see: protected area, national park
+  broader: protected area
 
 Natura 2000:
   bg: Натура 2000
@@ -1703,6 +1776,7 @@ Natura 2000:
   sl: Natura 2000
   sv: Natura 2000
   see: protected area, special area of conservation
+  broader: protected area
 
 special area of conservation:
   de: FFH-Gebiet
@@ -1713,6 +1787,7 @@ special area of conservation:
   nl: habitatrichtlijngebied
   pl: obszar siedliskowy
   see: Natura 2000
+  broader: Natura 2000
 
 bird sanctuary:
   de: Vogelschutzgebiet
@@ -1723,6 +1798,7 @@ bird sanctuary:
   nl: vogelrichtlijngebied, vogelreservaat
   pl: ostoja ptaków
   see: protected area
+  broader: protected area
 
 marine protected area:
   de: Meeresschutzgebiet
@@ -1733,6 +1809,7 @@ marine protected area:
   nl: beschermd zeegebied, zeereservaat
   pl: morski obszar chroniony
   see: protected area
+  broader: protected area
 
 endangered species:
   bg: застрашени видове
@@ -1759,6 +1836,7 @@ endangered species:
   sl: ogrožene vrste
   sv: hotade arter
   see: species, red list
+  broader: species
 
 animal:
   bg: животни
@@ -1837,6 +1915,7 @@ hunting licence:
   ro: permis de vânătoare
   sv: jaktlicens
   see: hunting, angling
+  broader: permit
 
 fishing licence:
   bg: билет за риболов
@@ -1862,6 +1941,7 @@ fishing licence:
   sl: ribolovna dovolilnica, ribiška dovolilnica, ribiška karta
   sv: fiskekort
   see: angling
+  broader: permit
 
 game animals:
   de: Jagdwild, ?Wild
@@ -1872,6 +1952,7 @@ game animals:
   nl: jachtwild
   pl: zwierzyna, zwierzęta łowne
   see: hunting
+  broader: wildlife
 
 grass:
   de: Gras, Gräser
@@ -1882,6 +1963,7 @@ grass:
   nl: gras
   pl: trawa
   see: lawn
+  broader: plant
 
 shrub:
   da: buske
@@ -1898,6 +1980,7 @@ shrub:
   ro: arbuști
   sv: buskar
   see: plant
+  broader: plant
 
 tree species:
   de: Baumart
@@ -1908,6 +1991,7 @@ tree species:
   nl: boomsoort, boomsoorten
   pl: gatunek drzewa, gatunki drzew
   see: tree
+  broader: tree
 
 tree inventory:
   bg: кадастър на дърветата
@@ -1925,6 +2009,7 @@ tree inventory:
   sl: kataster dreves
   sv: trädinventering
   see: tree, urban trees
+  broader: tree
 
 urban trees:
   bg: градски дървета
@@ -1940,6 +2025,7 @@ urban trees:
   pt: arvoredo urbano
   sv: stadsträd
   see: tree inventory, tree
+  broader: tree
 
 street tree:
   da: gadetræer
@@ -1953,6 +2039,7 @@ street tree:
   pl: drzewa przyuliczne
   sv: gatuträd
   see: tree
+  broader: urban trees
 
 tree trunk:
   de: Baumstamm
@@ -2017,6 +2104,7 @@ bark beetle:
   sl: lubadar
   sv: granbarkborre
   see: forest damage
+  broader: plant pests
 
 ragweed:
   bg: амброзия
@@ -2032,6 +2120,7 @@ ragweed:
   ro: ambrozie
   sl: ambrozija
   see: weed control
+  broader: plant
 
 lynx:
   de: Luchs, Luchse
@@ -2053,6 +2142,7 @@ lynx:
   sl: ris
   sv: lodjur, lo
   see: wolf
+  broader: large carnivores
 
 whale:
   bg: кит
@@ -2079,6 +2169,7 @@ whale:
   sk: veľryba
   sl: kit
   see: marine mammals
+  broader: marine mammals
 
 dolphin:
   bg: делфин
@@ -2105,6 +2196,7 @@ dolphin:
   sl: delfin
   sv: delfin
   see: marine mammals
+  broader: marine mammals
 
 harbour seal:
   de: Seehund
@@ -2115,6 +2207,7 @@ harbour seal:
   nl: gewone zeehond
   pl: foka pospolita
   see: marine mammals, pinniped
+  broader: pinniped
 
 pinniped:
   da: sæl
@@ -2135,6 +2228,7 @@ pinniped:
   pt: foca
   sv: säl
   see: harbour seal, marine mammals
+  broader: marine mammals
 
 frog:
   bg: жаба
@@ -2162,6 +2256,7 @@ frog:
   sl: žabe
   sv: grodor
   see: amphibians, snake
+  broader: amphibians
 
 snake:
   bg: змии
@@ -2187,6 +2282,7 @@ snake:
   sl: kače
   sv: ormar
   see: reptiles, wildlife, species, frog, amphibians, turtle, lizard, toad
+  broader: reptiles
 
 lizard:
   de: Eidechse
@@ -2200,6 +2296,7 @@ lizard:
   nl: hagedis
   pl: jaszczurka
   see: reptiles, snake
+  broader: reptiles
 
 turtle:
   bg: костенурка
@@ -2218,6 +2315,7 @@ turtle:
   sk: korytnačka, korytnačiek
   sl: želva
   see: reptiles, snake, marine mammals
+  broader: reptiles
 
 rat:
   bg: плъхове
@@ -2244,6 +2342,7 @@ rat:
   sl: podgane
   sv: råttor
   see: pest control
+  broader: vermin
 
 cockroach:
   bg: хлебарки
@@ -2264,6 +2363,7 @@ cockroach:
   sk: šváby
   sl: ščurki
   see: pest control
+  broader: vermin
 
 wasp:
   bg: оси
@@ -2285,6 +2385,7 @@ wasp:
   sl: ose
   sv: getingar
   see: hornet, insects
+  broader: insects
 
 bee:
   bg: пчели
@@ -2312,6 +2413,7 @@ bee:
   sl: čebele
   sv: honungsbin, bin
   see: beekeeping, wild bee
+  broader: insects
 
 wild bee:
   de: Wildbiene, Wildbienen
@@ -2322,6 +2424,7 @@ wild bee:
   nl: wilde bijen
   pl: dzikie pszczoły
   see: bee
+  broader: bee
 
 pollinator:
   da: bestøvere
@@ -2366,6 +2469,7 @@ beehive:
   sl: panj
   sv: bikupa
   see: beekeeping, apiary, bee colony
+  broader: beekeeping
 
 bee colony:
   da: bifamilie
@@ -2377,6 +2481,7 @@ bee colony:
   nl: bijenvolk
   pl: rodziny pszczele
   see: beehive, beekeeping
+  broader: bee
 
 apiary:
   de: Bienenstand
@@ -2389,6 +2494,7 @@ apiary:
   pl: pasieka
   ro: stupină
   see: beehive, beekeeping
+  broader: beekeeping
 
 insect hotel:
   de: Insektenhotel
@@ -2407,6 +2513,7 @@ crow:
   it: cornacchia
   nl: kraai
   pl: wrona
+  broader: birds
 
 crane bird:
   de: Kranich
@@ -2416,6 +2523,7 @@ crane bird:
   it: gru cenerina
   nl: kraanvogel
   pl: ?żuraw
+  broader: birds
 
 sheep:
   bg: овце
@@ -2443,6 +2551,7 @@ sheep:
   sl: ovce
   sv: ?får
   see: sheep and goats
+  broader: sheep and goats
 
 goat:
   bg: кози
@@ -2470,6 +2579,7 @@ goat:
   sl: koze
   sv: getter, get
   see: sheep and goats
+  broader: sheep and goats
 
 dairy cow:
   da: malkekøer
@@ -2482,6 +2592,7 @@ dairy cow:
   pl: krowy mleczne
   sv: mjölkkor
   see: cattle, dairy farm
+  broader: cattle
 
 dairy farm:
   de: Milchbauern, Milchviehbetrieb
@@ -2493,6 +2604,7 @@ dairy farm:
   nl: melkveebedrijf
   pl: gospodarstwo mleczne
   see: dairy cow
+  broader: farm
 
 calf:
   bg: телета
@@ -2515,6 +2627,7 @@ calf:
   sl: tele
   sv: kalvar
   see: cattle
+  broader: cattle
 
 chicken:
   bg: кокошки, пилета
@@ -2542,6 +2655,7 @@ chicken:
   sl: kokoši, piščanci
   sv: höns, kyckling
   see: poultry, laying hens, broiler
+  broader: poultry
 
 laying hens:
   de: Legehennen
@@ -2552,6 +2666,7 @@ laying hens:
   nl: leghennen, legkippen
   pl: kury nioski
   see: chicken
+  broader: chicken
 
 broiler:
   de: Masthähnchen
@@ -2563,6 +2678,7 @@ broiler:
   nl: vleeskuikens
   pl: brojlery
   see: chicken
+  broader: chicken
 
 turkey bird:
   de: Pute, Truthahn
@@ -2575,6 +2691,7 @@ turkey bird:
   pl: indyk
   ro: curcan
   see: poultry
+  broader: poultry
 
 egg:
   bg: яйца
@@ -2602,6 +2719,7 @@ egg:
   sl: jajca
   sv: ägg
   see: poultry
+  broader: food
 
 wool:
   da: uld
@@ -2645,6 +2763,7 @@ bird flu:
   sl: ptičja gripa
   sv: fågelinfluensa
   see: animal disease
+  broader: animal disease
 
 swine fever:
   da: svinepest
@@ -2662,6 +2781,7 @@ swine fever:
   ro: pestă porcină
   sv: svinpest
   see: animal disease, African swine fever
+  broader: animal disease
 
 African swine fever:
   bg: африканска чума по свинете
@@ -2686,6 +2806,7 @@ African swine fever:
   sl: afriška prašičja kuga
   sv: afrikansk svinpest
   see: swine fever, animal disease
+  broader: swine fever
 
 grazing:
   bg: паша
@@ -2725,6 +2846,7 @@ manure:
   sl: gnoj
   sv: stallgödsel
   see: fertiliser, slurry, manure spreading
+  broader: fertiliser
 
 slurry:
   cs: kejda
@@ -2743,6 +2865,7 @@ slurry:
   pt: chorume
   sl: gnojevka
   see: manure, fertiliser
+  broader: manure
 
 manure spreading:
   de: Gülleausbringung
@@ -2779,6 +2902,7 @@ straw:
   sl: slama
   sv: halm
   see: biomass
+  broader: biomass
 
 silage:
   de: Silage
@@ -2794,6 +2918,7 @@ silage:
   pt: silagem
   ro: siloz furajer
   see: animal feed
+  broader: animal feed
 
 sowing:
   bg: сеитба
@@ -2825,6 +2950,7 @@ horticulture:
   nl: tuinbouw
   pl: ogrodnictwo
   see: flowers
+  broader: agriculture
 
 winery:
   bg: винарна
@@ -2841,6 +2967,7 @@ winery:
   pl: winiarnia
   pt: adega
   see: wine
+  broader: winemaker
 
 grape:
   bg: грозде
@@ -2863,6 +2990,7 @@ grape:
   sk: hrozno
   sl: grozdje
   see: wine
+  broader: fruit
 
 brewery:
   bg: пивоварна
@@ -2914,6 +3042,7 @@ hops:
   sl: hmelj
   sv: humle
   see: beer
+  broader: crop
 
 olive oil:
   bg: зехтин, маслиново масло
@@ -2941,6 +3070,7 @@ olive oil:
   sl: oljčno olje
   sv: olivolja
   see: olive
+  broader: edible oil
 
 wheat:
   bg: пшеница, жито
@@ -2968,6 +3098,7 @@ wheat:
   sl: pšenica
   sv: vete
   see: cereals
+  broader: cereals
 
 barley:
   bg: ечемик
@@ -2994,6 +3125,7 @@ barley:
   sk: jačmeň
   sl: ječmen
   see: cereals
+  broader: cereals
 
 rye:
   bg: ръж
@@ -3017,6 +3149,7 @@ rye:
   sk: raž
   sl: rž
   see: cereals
+  broader: cereals
 
 oats:
   cs: oves
@@ -3039,6 +3172,7 @@ oats:
   sl: oves
   sv: havre
   see: cereals
+  broader: cereals
 
 maize:
   bg: царевица
@@ -3063,6 +3197,7 @@ maize:
   sk: kukurica
   sl: koruza
   see: cereals
+  broader: cereals
 
 sunflower:
   bg: слънчоглед
@@ -3088,6 +3223,7 @@ sunflower:
   sl: sončnice
   sv: solros
   see: oilseeds
+  broader: oilseeds
 
 soybean:
   bg: соя
@@ -3115,6 +3251,7 @@ soybean:
   sl: soja
   sv: soja
   see: oilseeds
+  broader: oilseeds
 
 sugar beet:
   bg: захарно цвекло
@@ -3141,6 +3278,7 @@ sugar beet:
   sl: sladkorna pesa
   sv: sockerbetor
   see: sugar
+  broader: crop
 
 flax:
   bg: лен
@@ -3167,6 +3305,7 @@ flax:
   sl: lan
   sv: lin
   see: fibre crops
+  broader: fibre crops
 
 hemp:
   bg: коноп за влакно
@@ -3194,6 +3333,7 @@ hemp:
   sl: industrijska konoplja, konoplja za vlakna
   sv: industrihampa, hampa
   see: fibre crops
+  broader: fibre crops
 
 cotton:
   bg: памук
@@ -3221,6 +3361,7 @@ cotton:
   sl: bombaž
   sv: bomull
   see: fibre crops
+  broader: fibre crops
 
 beans:
   bg: фасул, боб
@@ -3248,6 +3389,7 @@ beans:
   sl: fižol
   sv: bönor
   see: legumes
+  broader: legumes
 
 peas:
   bg: грах
@@ -3274,6 +3416,7 @@ peas:
   sl: grah
   sv: ärtor
   see: legumes
+  broader: legumes
 
 lentils:
   bg: леща
@@ -3296,6 +3439,7 @@ lentils:
   sl: leča
   sv: linser
   see: legumes
+  broader: legumes
 
 chickpeas:
   da: kikærter
@@ -3313,6 +3457,7 @@ chickpeas:
   ro: năut
   sv: kikärtor
   see: legumes
+  broader: legumes
 
 tomato:
   bg: домати
@@ -3340,6 +3485,7 @@ tomato:
   sl: paradižnik
   sv: tomater
   see: vegetables
+  broader: vegetables
 
 carrot:
   bg: моркови
@@ -3361,6 +3507,7 @@ carrot:
   sl: korenje
   sv: morötter
   see: vegetables
+  broader: vegetables
 
 lettuce:
   da: salat
@@ -3376,6 +3523,7 @@ lettuce:
   sl: solata
   sv: sallad
   see: vegetables
+  broader: vegetables
 
 garlic:
   de: Knoblauch
@@ -3385,6 +3533,7 @@ garlic:
   it: aglio
   nl: knoflook
   pl: czosnek
+  broader: vegetables
 
 bell pepper:
   de: Paprika
@@ -3397,6 +3546,7 @@ bell pepper:
   pl: papryka
   ro: ardei
   see: vegetables
+  broader: vegetables
 
 apple:
   bg: ябълки
@@ -3424,6 +3574,7 @@ apple:
   sl: jabolka
   sv: äpplen
   see: fruit
+  broader: fruit
 
 pear:
   bg: круши
@@ -3449,6 +3600,7 @@ pear:
   sl: hruške
   sv: päron
   see: fruit
+  broader: fruit
 
 cherry:
   da: kirsebær
@@ -3462,6 +3614,7 @@ cherry:
   pl: wiśnia, czereśnia
   sv: körsbär
   see: fruit
+  broader: fruit
 
 peach:
   de: Pfirsich
@@ -3473,6 +3626,7 @@ peach:
   nl: perzik
   pl: brzoskwinia
   see: fruit
+  broader: fruit
 
 strawberry:
   bg: ягоди
@@ -3500,6 +3654,7 @@ strawberry:
   sl: jagode
   sv: jordgubbar
   see: berries
+  broader: berries
 
 raspberry:
   bg: малини
@@ -3521,6 +3676,7 @@ raspberry:
   sl: maline
   sv: hallon
   see: berries
+  broader: berries
 
 blueberry:
   bg: боровинки
@@ -3545,6 +3701,7 @@ blueberry:
   sl: borovnice
   sv: blåbär
   see: berries
+  broader: berries
 
 oranges:
   bg: портокали
@@ -3572,6 +3729,7 @@ oranges:
   sl: pomaranče
   sv: apelsiner
   see: citrus fruit
+  broader: citrus fruit
 
 lemon:
   bg: лимони
@@ -3599,6 +3757,7 @@ lemon:
   sl: limona
   sv: citroner
   see: citrus fruit
+  broader: citrus fruit
 
 almond:
   bg: бадеми
@@ -3626,6 +3785,7 @@ almond:
   sl: mandlji
   sv: mandlar
   see: nuts
+  broader: nuts
 
 hazelnut:
   bg: лешници
@@ -3644,6 +3804,7 @@ hazelnut:
   sl: lešniki
   sv: hasselnötter
   see: nuts
+  broader: nuts
 
 walnut:
   bg: орехи
@@ -3665,6 +3826,7 @@ walnut:
   sl: orehi
   sv: valnötter
   see: nuts
+  broader: nuts
 
 chestnut:
   de: Kastanie
@@ -3688,6 +3850,7 @@ truffle:
   pt: trufas
   ro: trufe
   see: mushrooms
+  broader: mushrooms
 
 honey:
   bg: ?мед, пчелен мед
@@ -3715,6 +3878,7 @@ honey:
   sl: čebelji med, ?med
   sv: honung
   see: beekeeping
+  broader: food
 
 cheese:
   bg: сирене
@@ -3742,6 +3906,7 @@ cheese:
   sl: sir
   sv: ost
   see: milk
+  broader: dairy products
 
 butter:
   cs: ?máslo
@@ -3764,6 +3929,7 @@ butter:
   sl: ?maslo
   sv: smör
   see: milk
+  broader: dairy products
 
 yoghurt:
   cs: jogurt
@@ -3789,6 +3955,7 @@ yoghurt:
   sl: jogurt
   sv: yoghurt
   see: milk
+  broader: dairy products
 
 beef:
   bg: телешко
@@ -3807,6 +3974,7 @@ beef:
   sk: hovädzie
   sl: govedina
   see: meat, cattle
+  broader: meat
 
 pork:
   bg: свинско, свинско месо
@@ -3827,6 +3995,7 @@ pork:
   sk: bravčové
   sl: svinjina
   see: meat, pigs
+  broader: meat
 
 sausage:
   da: pølser
@@ -3848,6 +4017,7 @@ sausage:
   ro: cârnați
   sv: korv
   see: meat, cured meats
+  broader: meat
 
 cured meats:
   bg: колбаси
@@ -3863,6 +4033,7 @@ cured meats:
   ro: mezeluri
   sv: charkuterier
   see: sausage, meat
+  broader: meat
 
 ham:
   da: skinke
@@ -3879,6 +4050,7 @@ ham:
   ro: șuncă
   sv: skinka
   see: meat
+  broader: meat
 
 flour:
   bg: брашно
@@ -3906,6 +4078,7 @@ flour:
   sl: moka
   sv: mjöl
   see: bread
+  broader: food
 
 salt:
   da: salt
@@ -3951,6 +4124,7 @@ coffee:
   sl: kava
   sv: kaffe
   see: beverages
+  broader: beverages
 
 tea:
   bg: чай
@@ -3977,6 +4151,7 @@ tea:
   sl: čaj
   sv: ?te
   see: beverages
+  broader: beverages
 
 juice:
   bg: сок
@@ -4004,6 +4179,7 @@ juice:
   sl: sok
   sv: juice
   see: beverages
+  broader: beverages
 
 soft drink:
   bg: безалкохолно
@@ -4027,6 +4203,7 @@ soft drink:
   sl: brezalkoholne pijače
   sv: läsk
   see: beverages
+  broader: beverages
 
 mineral water:
   bg: минерална вода
@@ -4048,6 +4225,7 @@ mineral water:
   sk: minerálka
   sl: mineralna voda
   see: beverages
+  broader: beverages
 
 chocolate:
   bg: шоколад
@@ -4075,6 +4253,7 @@ chocolate:
   sl: čokolada
   sv: choklad
   see: sweets
+  broader: sweets
 
 salmon:
   bg: сьомга
@@ -4098,6 +4277,7 @@ salmon:
   sl: losos
   sv: lax
   see: fish
+  broader: fish
 
 tuna:
   de: Thunfisch
@@ -4108,6 +4288,7 @@ tuna:
   nl: tonijn
   pl: tuńczyk
   see: fish
+  broader: fish
 
 mussel:
   de: Miesmuschel
@@ -4119,6 +4300,7 @@ mussel:
   pl: omułek
   pt: mexilhão
   see: aquaculture, shellfish
+  broader: shellfish
 
 seafood:
   bg: морски дарове
@@ -4143,6 +4325,7 @@ seafood:
   sk: morské plody
   sl: morski sadeži
   see: shellfish, fish
+  broader: food
 
 shellfish:
   da: skaldyr
@@ -4156,6 +4339,7 @@ shellfish:
   pl: małże
   sv: skaldjur
   see: seafood, fish, mussel
+  broader: seafood
 
 fishing vessel:
   bg: риболовен кораб
@@ -4183,6 +4367,7 @@ fishing vessel:
   sl: ribiško plovilo
   sv: fiskefartyg
   see: fishery, fishing fleet, fishing quota
+  broader: ship
 
 fishing fleet:
   de: Fischereiflotte
@@ -4197,6 +4382,7 @@ fishing fleet:
   pt: frota pesqueira
   sv: fiskeflotta
   see: fishing vessel, fishing quota
+  broader: fishing vessel
 
 fish landings:
   de: Anlandungen
@@ -4207,6 +4393,7 @@ fish landings:
   nl: visaanvoer, aanlandingen
   pl: wyładunki ryb
   see: fishery, fish catch
+  broader: fish catch
 
 fish catch:
   de: Fangmenge
@@ -4217,6 +4404,7 @@ fish catch:
   nl: visvangst
   pl: połowy
   see: fish landings
+  broader: fishery
 
 fish auction:
   de: Fischauktion
@@ -4314,6 +4502,7 @@ building footprint:
   nl: gebouwcontouren, pandcontouren
   pl: obrys budynku
   see: building
+  broader: building
 
 suburb:
   cs: předměstí
@@ -4350,6 +4539,7 @@ air temperature:
   nl: luchttemperatuur
   pl: temperatura powietrza
   see: temperature
+  broader: temperature
 
 maximum temperature:
   de: Höchsttemperatur
@@ -4360,6 +4550,7 @@ maximum temperature:
   nl: maximumtemperatuur
   pl: temperatura maksymalna
   see: temperature
+  broader: temperature
 
 minimum temperature:
   de: Tiefsttemperatur
@@ -4370,6 +4561,7 @@ minimum temperature:
   nl: minimumtemperatuur
   pl: temperatura minimalna
   see: temperature
+  broader: temperature
 
 mean temperature:
   de: Durchschnittstemperatur, Mitteltemperatur
@@ -4380,6 +4572,7 @@ mean temperature:
   nl: gemiddelde temperatuur
   pl: średnia temperatura
   see: temperature
+  broader: temperature
 
 surface temperature:
   de: Oberflächentemperatur
@@ -4390,6 +4583,7 @@ surface temperature:
   nl: oppervlaktetemperatuur
   pl: temperatura powierzchni
   see: temperature
+  broader: temperature
 
 hot day:
   de: Hitzetag, Hitzetage
@@ -4414,6 +4608,7 @@ snow depth:
   pl: grubość pokrywy śnieżnej
   sv: snödjup, snödjupet
   see: snow
+  broader: snow
 
 extreme weather:
   de: Extremwetter
@@ -4424,6 +4619,7 @@ extreme weather:
   nl: extreem weer
   pl: ekstremalne zjawiska pogodowe
   see: storm
+  broader: weather
 
 climate zone:
   de: Klimazone
@@ -4443,6 +4639,7 @@ climate plan:
   nl: klimaatplan, klimaatactieplan
   pl: plan klimatyczny
   see: climate change
+  broader: climate action
 
 carbon:
   de: Kohlenstoff
@@ -4484,6 +4681,7 @@ wood smoke:
   it: fumo di legna
   nl: houtrook
   see: wood burning
+  broader: smoke
 
 wood burning:
   de: Holzfeuerung
@@ -4494,6 +4692,7 @@ wood burning:
   nl: houtstook
   pl: spalanie drewna
   see: wood smoke
+  broader: heating
 
 nitrogen deposition:
   de: Stickstoffdeposition, Stickstoffeintrag
@@ -4514,6 +4713,7 @@ emission inventory:
   nl: emissie-inventaris, emissieregistratie
   pl: inwentaryzacja emisji
   see: emission
+  broader: emission
 
 soil remediation:
   da: jordrensning
@@ -4578,6 +4778,7 @@ pesticide residues:
   nl: pesticidenresiduen
   pl: pozostałości pestycydów
   see: pesticide
+  broader: pesticide
 
 sulphate:
   de: Sulfat
@@ -4633,6 +4834,7 @@ chromium:
   nl: chroom
   pl: chrom
   see: heavy metals
+  broader: heavy metals
 
 conductivity:
   de: Leitfähigkeit
@@ -4674,6 +4876,7 @@ aquifer:
   pl: warstwa wodonośna
   pt: aquífero
   see: groundwater
+  broader: groundwater
 
 flash flood:
   de: Sturzflut, Sturzfluten
@@ -4684,6 +4887,7 @@ flash flood:
   nl: stortvloed
   pl: powódź błyskawiczna
   see: flood, heavy rain
+  broader: flood
 
 flood risk:
   da: oversvømmelsesrisiko, oversvømmelsesrisici
@@ -4701,6 +4905,7 @@ flood risk:
   sl: poplavna nevarnost
   sv: översvämningsrisk
   see: flood
+  broader: flood
 
 fire danger:
   de: Waldbrandgefahr, Brandgefahr, Waldbrandgefahrenstufe
@@ -4725,6 +4930,7 @@ sea level rise:
   pl: wzrost poziomu morza
   sv: havsnivåhöjning
   see: sea level
+  broader: sea level
 
 volcanic eruption:
   bg: вулканично изригване
@@ -4742,6 +4948,7 @@ volcanic eruption:
   ro: erupție vulcanică
   sv: vulkanutbrott
   see: volcano
+  broader: volcano
 
 epicentre:
   de: Epizentrum
@@ -4761,6 +4968,7 @@ headland:
   it: promontorio
   nl: kaap
   pl: przylądek
+  broader: landform
 
 archipelago:
   de: Inselgruppe, Archipel
@@ -4774,6 +4982,7 @@ archipelago:
   pt: arquipélago
   sv: skärgård
   see: island
+  broader: island
 
 river delta:
   de: Flussdelta
@@ -4794,6 +5003,7 @@ inland waters:
   nl: binnenwateren
   pl: wody śródlądowe
   see: hydrography
+  broader: water body
 
 Black Sea:
   bg: Черно море
@@ -4806,6 +5016,7 @@ Black Sea:
   pl: Morze Czarne
   ro: Marea Neagră
   see: sea
+  broader: sea
 
 Arctic:
   de: Arktis
@@ -4833,6 +5044,7 @@ Elbe:
   it: fiume Elba
   nl: Elbe
   pl: Łaba
+  broader: river
 
 Tiber:
   de: Tiber
@@ -4842,6 +5054,7 @@ Tiber:
   it: Tevere
   nl: Tiber
   pl: Tyber
+  broader: river
 
 Moselle:
   de: Mosel
@@ -4851,6 +5064,7 @@ Moselle:
   it: Mosella
   nl: Moezel
   pl: Mozela
+  broader: river
 
 Apennines:
   de: Apennin
@@ -4860,6 +5074,7 @@ Apennines:
   it: Appennino, Appennini
   nl: Apennijnen
   pl: Apeniny
+  broader: mountain
 
 Dolomites:
   de: Dolomiten
@@ -4869,6 +5084,7 @@ Dolomites:
   it: Dolomiti
   nl: Dolomieten
   pl: Dolomity
+  broader: mountain
 
 Carpathians:
   de: Karpaten
@@ -4880,6 +5096,7 @@ Carpathians:
   pl: Karpaty
   ro: Carpați
   see: mountain
+  broader: mountain
 
 Lake Garda:
   de: Gardasee
@@ -4889,6 +5106,7 @@ Lake Garda:
   it: lago di Garda
   nl: Gardameer
   pl: jezioro Garda
+  broader: lake
 
 Lake Constance:
   de: Bodensee
@@ -4898,6 +5116,7 @@ Lake Constance:
   it: lago di Costanza
   nl: Bodenmeer
   pl: Jezioro Bodeńskie
+  broader: lake
 
 steppe:
   de: Steppe
@@ -4916,6 +5135,7 @@ rainforest:
   it: foresta pluviale
   nl: regenwoud
   pl: las deszczowy
+  broader: forest
 
 wilderness:
   de: Wildnis
@@ -4935,6 +5155,7 @@ mixed forest:
   nl: gemengd bos
   pl: las mieszany
   see: forest
+  broader: forest
 
 state forest:
   de: Staatswald, Landeswald
@@ -4945,6 +5166,7 @@ state forest:
   nl: domeinbos, openbaar bos
   pl: lasy państwowe
   see: forest
+  broader: forest
 
 private forest:
   de: Privatwald
@@ -4955,6 +5177,7 @@ private forest:
   nl: privébos
   pl: lasy prywatne
   see: forest
+  broader: forest
 
 protection forest:
   de: Schutzwald
@@ -4965,6 +5188,7 @@ protection forest:
   nl: schermbos
   pl: lasy ochronne
   see: forest
+  broader: forest
 
 forest cover:
   de: Waldfläche, Waldanteil
@@ -4975,6 +5199,7 @@ forest cover:
   nl: bosoppervlakte, bosareaal
   pl: lesistość, powierzchnia lasów
   see: forest
+  broader: forest
 
 forest type:
   de: Waldtyp
@@ -4985,6 +5210,7 @@ forest type:
   nl: bostype
   pl: typ lasu
   see: forest inventory
+  broader: forest
 
 forest ranger:
   bg: лесничей
@@ -5032,6 +5258,7 @@ tree care:
   nl: boomonderhoud, boomverzorging
   pl: pielęgnacja drzew
   see: pruning, tree inspection
+  broader: green maintenance
 
 tree inspection:
   de: Baumkontrolle
@@ -5063,6 +5290,7 @@ tree row:
   nl: bomenrij
   pl: szpaler drzew
   see: street tree
+  broader: tree
 
 leaf:
   de: Blätter
@@ -5109,6 +5337,7 @@ flowering:
   nl: bloei
   pl: kwitnienie
   see: plant phenology
+  broader: plant phenology
 
 rose:
   bg: рози
@@ -5123,6 +5352,7 @@ rose:
   pl: róża, róże
   sk: ruže
   see: flowers
+  broader: flowers
 
 flower bulb:
   de: Blumenzwiebel
@@ -5141,6 +5371,7 @@ daffodil:
   it: narciso
   nl: narcis
   pl: żonkil, narcyz
+  broader: flowers
 
 nettle:
   de: Brennnessel
@@ -5150,6 +5381,7 @@ nettle:
   it: ortica
   nl: brandnetel
   pl: pokrzywa
+  broader: plant
 
 thistle:
   de: Distel
@@ -5159,6 +5391,7 @@ thistle:
   it: cardo
   nl: distel
   pl: oset
+  broader: plant
 
 cactus:
   de: Kaktus, Kakteen
@@ -5168,6 +5401,7 @@ cactus:
   it: cactus
   nl: cactus
   pl: kaktus
+  broader: plant
 
 elder tree:
   de: Holunder
@@ -5177,6 +5411,7 @@ elder tree:
   it: sambuco
   nl: vlier
   pl: czarny bez
+  broader: shrub
 
 rowan:
   de: Eberesche, Vogelbeere
@@ -5186,6 +5421,7 @@ rowan:
   it: sorbo
   nl: lijsterbes
   pl: jarzębina
+  broader: tree
 
 hawthorn:
   de: Weißdorn
@@ -5195,6 +5431,7 @@ hawthorn:
   it: biancospino
   nl: meidoorn
   pl: głóg
+  broader: shrub
 
 cedar:
   de: Zeder
@@ -5204,6 +5441,7 @@ cedar:
   it: cedro
   nl: ceder
   pl: cedr
+  broader: tree
 
 mulberry:
   de: Maulbeere
@@ -5213,6 +5451,7 @@ mulberry:
   it: gelso
   nl: moerbei
   pl: morwa
+  broader: tree
 
 seaweed:
   de: Seetang
@@ -5224,6 +5463,7 @@ seaweed:
   nl: zeewier
   pl: wodorosty
   see: algae
+  broader: algae
 
 native species:
   de: heimische Arten
@@ -5234,6 +5474,7 @@ native species:
   nl: inheemse soorten
   pl: gatunki rodzime
   see: species
+  broader: species
 
 protected species:
   bg: защитени видове
@@ -5259,6 +5500,7 @@ protected species:
   sl: zavarovane vrste
   sv: fridlysta arter
   see: species
+  broader: species
 
 endemic:
   de: endemisch
@@ -5297,6 +5539,7 @@ bird count:
   nl: vogeltelling
   pl: liczenie ptaków
   see: birds
+  broader: birds
 
 meadow bird:
   de: Wiesenvögel, Wiesenbrüter
@@ -5307,6 +5550,7 @@ meadow bird:
   nl: weidevogels
   pl: ptaki łąkowe
   see: birds
+  broader: birds
 
 songbird:
   de: Singvogel, Singvögel
@@ -5317,6 +5561,7 @@ songbird:
   nl: zangvogels
   pl: ptaki śpiewające
   see: birds
+  broader: birds
 
 blackbird:
   de: Amsel
@@ -5326,6 +5571,7 @@ blackbird:
   it: merlo
   nl: merel
   pl: kos
+  broader: songbird
 
 starling:
   de: ?Star
@@ -5335,6 +5581,7 @@ starling:
   it: ?storno
   nl: spreeuw
   pl: szpak
+  broader: songbird
 
 magpie:
   de: Elster
@@ -5344,6 +5591,7 @@ magpie:
   it: gazza
   nl: ekster
   pl: sroka
+  broader: birds
 
 common swift:
   de: Mauersegler
@@ -5353,6 +5601,7 @@ common swift:
   it: rondone
   nl: gierzwaluw
   pl: jerzyk
+  broader: birds
 
 titmouse:
   de: Meise
@@ -5362,6 +5611,7 @@ titmouse:
   it: cincia
   nl: koolmees
   pl: sikora
+  broader: songbird
 
 nightingale:
   de: Nachtigall
@@ -5371,6 +5621,7 @@ nightingale:
   it: usignolo
   nl: nachtegaal
   pl: słowik
+  broader: songbird
 
 cuckoo:
   de: Kuckuck
@@ -5380,6 +5631,7 @@ cuckoo:
   it: cuculo
   nl: koekoek
   pl: kukułka
+  broader: birds
 
 buzzard:
   de: Bussard
@@ -5390,6 +5642,7 @@ buzzard:
   nl: buizerd
   pl: myszołów
   see: bird of prey
+  broader: bird of prey
 
 quail:
   de: Wachtel
@@ -5399,6 +5652,7 @@ quail:
   it: quaglia
   nl: kwartel
   pl: przepiórka
+  broader: birds
 
 wader:
   de: Watvögel, Limikolen
@@ -5409,6 +5663,7 @@ wader:
   nl: steltlopers
   pl: siewkowe
   see: waterfowl
+  broader: birds
 
 penguin:
   de: Pinguin
@@ -5418,6 +5673,7 @@ penguin:
   it: pinguino
   nl: pinguïn
   pl: pingwin
+  broader: birds
 
 ostrich:
   de: ?Strauß
@@ -5427,6 +5683,7 @@ ostrich:
   it: struzzo
   nl: struisvogel
   pl: struś
+  broader: birds
 
 mole:
   de: Maulwurf
@@ -5436,6 +5693,7 @@ mole:
   it: talpa
   nl: ?mol
   pl: kret
+  broader: wildlife
 
 vole:
   de: Wühlmaus
@@ -5446,6 +5704,7 @@ vole:
   nl: woelmuis
   pl: nornik
   see: rodent
+  broader: rodent
 
 mice:
   de: Mäuse
@@ -5463,6 +5722,7 @@ mice:
   pl: myszy
   sl: miši
   see: rodent, pest control
+  broader: rodent
 
 coypu:
   de: Nutria
@@ -5472,6 +5732,7 @@ coypu:
   it: nutria
   nl: beverrat
   pl: nutria
+  broader: wildlife
 
 weasel:
   de: Wiesel
@@ -5481,6 +5742,7 @@ weasel:
   it: donnola
   nl: wezel
   pl: łasica
+  broader: wildlife
 
 polecat:
   de: Iltis
@@ -5490,6 +5752,7 @@ polecat:
   it: puzzola
   nl: bunzing
   pl: tchórz
+  broader: wildlife
 
 mouflon:
   de: Mufflon
@@ -5499,6 +5762,7 @@ mouflon:
   it: muflone
   nl: moeflon
   pl: muflon
+  broader: wildlife
 
 predator:
   de: Raubtier
@@ -5508,6 +5772,7 @@ predator:
   it: predatore
   nl: roofdier
   pl: drapieżnik
+  broader: wildlife
 
 ungulates:
   de: Huftiere, Schalenwild
@@ -5517,6 +5782,7 @@ ungulates:
   it: ungulati
   nl: hoefdieren
   pl: kopytne
+  broader: wildlife
 
 wildlife damage:
   de: Wildschaden, Wildschäden
@@ -5592,6 +5858,7 @@ moth:
   nl: nachtvlinder
   pl: ćma
   see: butterfly
+  broader: insects
 
 caterpillar:
   de: Raupe
@@ -5601,6 +5868,7 @@ caterpillar:
   it: bruco
   nl: rups
   pl: gąsienica
+  broader: insects
 
 ladybird:
   de: Marienkäfer
@@ -5610,6 +5878,7 @@ ladybird:
   it: coccinella
   nl: lieveheersbeestje
   pl: biedronka
+  broader: insects
 
 larva:
   de: Larve
@@ -5632,6 +5901,7 @@ tiger mosquito:
   pl: komar tygrysi
   sl: tigrasti komar
   see: mosquito
+  broader: mosquito
 
 crab:
   de: Krabbe
@@ -5641,6 +5911,7 @@ crab:
   it: granchio
   nl: krab
   pl: krab
+  broader: crustacean
 
 crustacean:
   de: Krebstiere
@@ -5679,6 +5950,7 @@ cuttlefish:
   it: seppia
   nl: zeekat
   pl: mątwa
+  broader: mollusc
 
 benthos:
   de: Benthos, Makrozoobenthos
@@ -5697,6 +5969,7 @@ perch:
   it: pesce persico
   nl: baars
   pl: okoń
+  broader: fish
 
 zander:
   de: Zander
@@ -5706,6 +5979,7 @@ zander:
   it: lucioperca
   nl: snoekbaars
   pl: sandacz
+  broader: fish
 
 catfish:
   de: ?Wels
@@ -5716,6 +5990,7 @@ catfish:
   it: pesce siluro
   nl: meerval
   pl: ?sum
+  broader: fish
 
 sea bream:
   de: Dorade
@@ -5725,6 +6000,7 @@ sea bream:
   it: orata
   nl: goudbrasem
   pl: dorada
+  broader: fish
 
 common sole:
   de: Seezunge
@@ -5734,6 +6010,7 @@ common sole:
   it: sogliola
   nl: zeetong
   pl: ?sola
+  broader: fish
 
 turbot:
   de: Steinbutt
@@ -5743,6 +6020,7 @@ turbot:
   it: rombo chiodato
   nl: tarbot
   pl: turbot
+  broader: fish
 
 haddock:
   de: Schellfisch
@@ -5752,6 +6030,7 @@ haddock:
   it: eglefino
   nl: schelvis
   pl: plamiak
+  broader: fish
 
 lamprey:
   de: Neunauge
@@ -5761,6 +6040,7 @@ lamprey:
   it: lampreda
   nl: lamprei
   pl: minóg
+  broader: fish
 
 fish stock:
   bg: рибни ресурси
@@ -5778,6 +6058,7 @@ fish stock:
   sl: staleži rib
   sv: fiskbestånd
   see: fish, fish fauna
+  broader: fish
 
 fish fauna:
   de: Fischfauna
@@ -5788,6 +6069,7 @@ fish fauna:
   nl: visfauna
   pl: ichtiofauna
   see: fish stock
+  broader: fish
 
 trawling:
   de: Schleppnetz
@@ -5798,6 +6080,7 @@ trawling:
   nl: sleepnet
   pl: trałowanie
   see: fishing gear
+  broader: fishery
 
 fishing ground:
   de: Fanggebiet, Fischgründe
@@ -5838,6 +6121,7 @@ livestock numbers:
   nl: veestapel, dieraantallen
   pl: pogłowie
   see: livestock
+  broader: livestock
 
 livestock unit:
   de: Großvieheinheit
@@ -5867,6 +6151,7 @@ lamb:
   ro: miel, miei
   sv: lamm
   see: sheep, lamb meat, sheep and goats
+  broader: sheep
 
 lamb meat:
   da: lammekød
@@ -5879,6 +6164,7 @@ lamb meat:
   nl: lamsvlees
   pl: jagnięcina
   see: lamb, sheep and goats
+  broader: meat
 
 piglet:
   da: smågrise
@@ -5896,6 +6182,7 @@ piglet:
   ro: purcel, purcei
   sv: smågrisar
   see: pigs
+  broader: pigs
 
 bull:
   de: Stier, Bulle
@@ -5909,6 +6196,7 @@ bull:
   ro: taur
   sl: bik
   see: cattle
+  broader: cattle
 
 factory farming:
   de: Massentierhaltung, Intensivtierhaltung
@@ -5919,6 +6207,7 @@ factory farming:
   nl: intensieve veehouderij
   pl: ferma przemysłowa
   see: livestock
+  broader: livestock
 
 free range:
   de: Freilandhaltung
@@ -5940,6 +6229,7 @@ bluetongue:
   pt: língua azul
   ro: bluetongue
   see: animal disease
+  broader: animal disease
 
 foot-and-mouth disease:
   bg: шап
@@ -5962,6 +6252,7 @@ foot-and-mouth disease:
   sl: slinavka
   sv: mul- och klövsjuka
   see: animal disease
+  broader: animal disease
 
 dairy plant:
   bg: мандра
@@ -5995,6 +6286,7 @@ cheese dairy:
   pl: serowarnia
   sl: sirarna
   see: dairy plant, milk
+  broader: dairy plant
 
 oil mill:
   de: Ölmühle
@@ -6013,6 +6305,7 @@ olive mill:
   es: almazara
   it: frantoio, frantoi
   see: oil mill, olive
+  broader: oil mill
 
 olive grove:
   de: Olivenhain
@@ -6025,6 +6318,7 @@ olive grove:
   pl: gaj oliwny
   pt: olival
   see: olive
+  broader: agricultural land
 
 grape variety:
   de: Rebsorte
@@ -6035,6 +6329,7 @@ grape variety:
   nl: druivenras
   pl: odmiana winorośli
   see: wine
+  broader: plant variety
 
 grape harvest:
   bg: гроздобер
@@ -6050,6 +6345,7 @@ grape harvest:
   pt: vindima
   sl: trgatev, trgatve
   see: wine, harvest
+  broader: harvest
 
 sparkling wine:
   de: Sekt, Schaumwein
@@ -6060,6 +6356,7 @@ sparkling wine:
   nl: mousserende wijn
   pl: wino musujące
   see: wine
+  broader: wine
 
 crop yield:
   bg: добиви, добив от декар
@@ -6083,6 +6380,7 @@ crop yield:
   sk: hektárový výnos
   sv: hektarskörd
   see: harvest, crop production
+  broader: harvest
 
 crop production:
   de: Erntemenge
@@ -6093,6 +6391,7 @@ crop production:
   nl: oogsthoeveelheid
   pl: zbiory upraw
   see: crop yield
+  broader: harvest
 
 cultivated area:
   de: Anbaufläche
@@ -6103,6 +6402,7 @@ cultivated area:
   nl: teeltoppervlakte, areaal
   pl: powierzchnia upraw, powierzchnia zasiewów
   see: crop, agricultural land
+  broader: agricultural land
 
 permanent crops:
   de: Dauerkulturen
@@ -6113,6 +6413,7 @@ permanent crops:
   nl: blijvende teelten
   pl: uprawy trwałe
   see: crop
+  broader: crop
 
 permanent grassland:
   de: Dauergrünland
@@ -6123,6 +6424,7 @@ permanent grassland:
   nl: blijvend grasland
   pl: trwałe użytki zielone
   see: meadow
+  broader: grassland
 
 fodder crops:
   de: Futterpflanzen
@@ -6133,6 +6435,7 @@ fodder crops:
   nl: voedergewassen
   pl: rośliny pastewne
   see: animal feed
+  broader: animal feed
 
 energy crops:
   de: Energiepflanzen
@@ -6143,6 +6446,7 @@ energy crops:
   nl: energiegewassen
   pl: rośliny energetyczne
   see: biomass
+  broader: biomass
 
 rainfed farming:
   de: Regenfeldbau
@@ -6152,6 +6456,7 @@ rainfed farming:
   it: colture non irrigue
   nl: regenafhankelijke landbouw
   pl: uprawy nienawadniane
+  broader: agriculture
 
 farm size:
   de: Hofgröße
@@ -6171,6 +6476,7 @@ agri-environment scheme:
   it: misure agroambientali
   nl: agrarisch natuurbeheer, beheerovereenkomst
   pl: program rolnośrodowiskowy
+  broader: agricultural subsidies
 
 food consumption:
   de: Lebensmittelverbrauch
@@ -6214,6 +6520,7 @@ canned food:
   it: conserve
   nl: conserven
   pl: konserwy
+  broader: food
 
 cream:
   de: Sahne
@@ -6224,6 +6531,7 @@ cream:
   it: panna
   nl: slagroom
   pl: śmietana
+  broader: dairy products
 
 milk powder:
   de: Milchpulver
@@ -6236,6 +6544,7 @@ milk powder:
   pt: leite em pó
   ro: lapte praf
   see: milk, baby food
+  broader: dairy products
 
 margarine:
   de: Margarine
@@ -6245,6 +6554,7 @@ margarine:
   it: margarina
   nl: margarine
   pl: margaryna
+  broader: food
 
 cake:
   da: kager
@@ -6266,6 +6576,7 @@ cake:
   sk: koláč
   sl: torta
   see: pastry, sweets, bread
+  broader: pastry
 
 pastry:
   de: Gebäck
@@ -6275,6 +6586,7 @@ pastry:
   it: pasticcini
   pl: wypieki
   see: cake, bread
+  broader: food
 
 biscuit:
   bg: бисквити
@@ -6291,6 +6603,7 @@ biscuit:
   ro: biscuiți
   sl: piškoti
   see: sweets
+  broader: pastry
 
 soup:
   de: Suppe
@@ -6300,6 +6613,7 @@ soup:
   it: zuppa, minestra
   nl: soep
   pl: zupa
+  broader: food
 
 malt:
   de: Malz
@@ -6345,6 +6659,7 @@ millet:
   it: ?miglio
   nl: gierst
   pl: proso
+  broader: cereals
 
 celery:
   de: Sellerie
@@ -6354,6 +6669,7 @@ celery:
   it: sedano
   nl: selderij
   pl: seler
+  broader: vegetables
 
 radish:
   de: Radieschen
@@ -6363,6 +6679,7 @@ radish:
   it: ravanello
   nl: radijs
   pl: rzodkiewka
+  broader: vegetables
 
 beetroot:
   de: Rote Bete
@@ -6372,6 +6689,7 @@ beetroot:
   it: barbabietola rossa
   nl: rode biet
   pl: burak ćwikłowy
+  broader: vegetables
 
 chicory:
   de: Chicorée
@@ -6381,6 +6699,7 @@ chicory:
   it: cicoria
   nl: witloof, witlof, cichorei
   pl: cykoria
+  broader: vegetables
 
 fennel:
   de: Fenchel
@@ -6390,6 +6709,7 @@ fennel:
   it: finocchio
   nl: venkel
   pl: koper włoski
+  broader: vegetables
 
 parsley:
   de: Petersilie
@@ -6399,6 +6719,7 @@ parsley:
   it: prezzemolo
   nl: peterselie
   pl: pietruszka
+  broader: herbs
 
 Brussels sprouts:
   de: Rosenkohl
@@ -6408,6 +6729,7 @@ Brussels sprouts:
   it: cavoletti di Bruxelles
   nl: spruitjes, spruitkool
   pl: brukselka
+  broader: vegetables
 
 sweet potato:
   de: Süßkartoffel
@@ -6418,6 +6740,7 @@ sweet potato:
   nl: zoete aardappel
   pl: batat
   pt: batata-doce
+  broader: vegetables
 
 rhubarb:
   de: Rhabarber
@@ -6427,6 +6750,7 @@ rhubarb:
   it: rabarbaro
   nl: rabarber
   pl: rabarbar
+  broader: vegetables
 
 fig:
   de: Feige
@@ -6436,6 +6760,7 @@ fig:
   it: fico, fichi
   nl: vijg
   pl: figa
+  broader: fruit
 
 kiwi:
   de: Kiwi
@@ -6445,6 +6770,7 @@ kiwi:
   it: kiwi, actinidia
   nl: kiwi
   pl: kiwi
+  broader: fruit
 
 mandarin orange:
   de: Mandarine
@@ -6459,6 +6785,7 @@ mandarin orange:
   pt: tangerinas
   ro: mandarine
   see: citrus fruit, clementine
+  broader: citrus fruit
 
 clementine:
   de: Clementine
@@ -6469,6 +6796,7 @@ clementine:
   nl: clementine
   pl: klementynka
   see: mandarin orange
+  broader: citrus fruit
 
 pineapple:
   de: Ananas
@@ -6478,6 +6806,7 @@ pineapple:
   it: ananas
   nl: ananas
   pl: ananas
+  broader: fruit
 
 blackberry:
   de: Brombeere
@@ -6491,6 +6820,7 @@ blackberry:
   pl: jeżyna
   ro: mure
   see: berries
+  broader: berries
 
 pistachio:
   de: Pistazie
@@ -6502,6 +6832,7 @@ pistachio:
   pl: pistacja
   ro: fistic
   see: nuts
+  broader: nuts
 
 peanut:
   de: Erdnuss, Erdnüsse
@@ -6513,6 +6844,7 @@ peanut:
   pl: orzeszki ziemne
   ro: arahide
   see: nuts
+  broader: nuts
 
 palm oil:
   de: Palmöl
@@ -6523,6 +6855,7 @@ palm oil:
   nl: palmolie
   pl: olej palmowy
   see: edible oil
+  broader: edible oil
 
 waste generation:
   de: Abfallaufkommen, Abfallmenge, Müllmenge
@@ -6533,6 +6866,7 @@ waste generation:
   nl: afvalproductie, hoeveelheid afval, afvalcijfers
   pl: ilość odpadów, odpady wytworzone
   see: waste, waste collected
+  broader: waste
 
 waste collected:
   de: gesammelte Abfälle
@@ -6543,6 +6877,7 @@ waste collected:
   nl: ingezameld afval
   pl: odpady zebrane
   see: waste generation
+  broader: waste
 
 waste treatment:
   de: Abfallbehandlung
@@ -6553,6 +6888,7 @@ waste treatment:
   nl: afvalverwerking
   pl: przetwarzanie odpadów
   see: waste
+  broader: waste management
 
 recycling rate:
   de: Recyclingquote, Verwertungsquote
@@ -6563,6 +6899,7 @@ recycling rate:
   nl: recyclingpercentage, recyclagegraad
   pl: poziom recyklingu
   see: recycling
+  broader: recycling
 
 plastic bag:
   de: Plastiktüte
@@ -6606,6 +6943,7 @@ noise exposure:
   nl: geluidbelasting, geluidsblootstelling, geluidsbelasting
   pl: narażenie na hałas
   see: noise map, noise
+  broader: noise
 
 noise action plan:
   de: Lärmaktionsplan
@@ -6616,6 +6954,7 @@ noise action plan:
   nl: actieplan geluid, geluidsactieplan
   pl: program ochrony przed hałasem
   see: noise
+  broader: noise protection
 
 mineral:
   de: Mineral, Mineralien
@@ -6637,6 +6976,7 @@ ore:
   pl: ruda
   sv: malm
   see: mining
+  broader: raw material
 
 amber:
   de: Bernstein
@@ -6655,6 +6995,7 @@ quartz:
   it: quarzo
   nl: kwarts
   pl: kwarc
+  broader: mineral
 
 marl:
   de: Mergel
@@ -6664,6 +7005,7 @@ marl:
   it: marna
   nl: mergel
   pl: margiel
+  broader: rock
 
 lava:
   de: Lava
@@ -6732,6 +7074,7 @@ spot height:
   nl: hoogtepunt
   pl: pikieta wysokościowa
   see: elevation
+  broader: elevation
 
 levelling:
   de: Nivellement
@@ -6742,6 +7085,7 @@ levelling:
   nl: waterpassing
   pl: niwelacja
   see: surveying
+  broader: surveying
 
 road map:
   de: Straßenkarte
@@ -6777,6 +7121,7 @@ national border:
   sk: hranice štátu
   sl: državna meja
   see: boundary, border control
+  broader: boundary
 
 infrared:
   de: Infrarot
@@ -6831,6 +7176,7 @@ dog register:
   pt: registo de cães
   sk: evidencia psov
   see: dog, pet, pet register, dog population
+  broader: pet register
 
 dog population:
   de: Hundebestand
@@ -6841,6 +7187,7 @@ dog population:
   nl: aantal honden
   pl: liczba psów
   see: dog register
+  broader: dog
 
 pet register:
   de: Haustierregister
@@ -6876,6 +7223,7 @@ dog breed:
   pl: rasa psa
   sv: hundras
   see: animal breed, dog
+  broader: animal breed
 
 dangerous dog:
   de: Kampfhund, Listenhund, gefährliche Hunde
@@ -6886,6 +7234,7 @@ dangerous dog:
   nl: gevaarlijke honden
   pl: agresywne psy, niebezpieczne psy
   see: dog, dog bite
+  broader: dog
 
 neutering:
   de: Kastration
@@ -6906,6 +7255,7 @@ cat neutering:
   nl: sterilisatie katten
   pl: sterylizacja kotów
   see: neutering
+  broader: neutering
 
 pet adoption:
   de: Tiervermittlung
@@ -6935,6 +7285,7 @@ dog adoption:
   sk: adopcia psa
   sl: posvojitev psa
   see: pet adoption, animal shelter
+  broader: pet adoption
 
 pet cemetery:
   de: Tierfriedhof, Tierfriedhöfe
@@ -6954,6 +7305,7 @@ air monitoring station:
   nl: luchtmeetnet, meetstations luchtkwaliteit, meetpunten luchtkwaliteit
   pl: czujniki smogu, czujniki powietrza
   see: air quality, monitoring station
+  broader: monitoring station
 
 green adoption:
   de: Grünpatenschaft, Beetpatenschaft
@@ -6972,6 +7324,7 @@ tree sponsorship:
   nl: boomadoptie
   pl: adopcja drzew
   see: green adoption
+  broader: green adoption
 
 waste collection point:
   de: Sammelstelle, Müllsammelstelle, Containerstandort, Containerstandplatz
@@ -6994,6 +7347,7 @@ paper bank:
   nl: papiercontainer, papierbak
   pl: pojemniki na papier
   see: waste container, waste paper
+  broader: waste container
 
 waste medicines:
   de: Altmedikamente

@@ -25,6 +25,7 @@ boys:
   sl: fantje, fant
   sv: pojkar, killar
   see: child, men
+  broader: child
 
 girls:
   bg: момичета
@@ -52,6 +53,7 @@ girls:
   sl: dekleta, dekle, punca
   sv: flickor, tjejer
   see: child, women
+  broader: child
 
 newborn:
   bg: новородени
@@ -74,6 +76,7 @@ newborn:
   sl: novorojenček, novorojenčka
   sv: nyfödda
   see: birth
+  broader: baby
 
 toddler:
   da: småbørn
@@ -88,6 +91,7 @@ toddler:
   sl: malček, malčka
   sv: småbarn
   see: child, early childhood
+  broader: child
 
 early childhood:
   de: frühe Kindheit
@@ -133,6 +137,7 @@ mother:
   sl: mama
   sv: mamma
   see: family
+  broader: parents
 
 father:
   bg: баща
@@ -153,6 +158,7 @@ father:
   sk: otec
   sl: oče
   see: family
+  broader: parents
 
 couple:
   de: Paare, ?Paar
@@ -173,6 +179,7 @@ twins:
   nl: tweeling
   pl: bliźnięta, bliźniaki
   see: multiple birth
+  broader: multiple birth
 
 married:
   de: verheiratet, Verheiratete
@@ -183,6 +190,7 @@ married:
   nl: gehuwd, gehuwden, getrouwd
   pl: żonaci, zamężne
   see: marital status
+  broader: marital status
 
 divorced:
   da: ?skilt
@@ -199,6 +207,7 @@ divorced:
   pt: divorciados
   sv: skild
   see: divorce, marital status, marriage
+  broader: marital status
 
 civil wedding:
   de: standesamtliche Trauung, Ziviltrauung
@@ -208,6 +217,7 @@ civil wedding:
   nl: burgerlijk huwelijk
   pl: ślub cywilny
   see: marriages
+  broader: wedding
 
 church wedding:
   de: kirchliche Trauung
@@ -218,6 +228,7 @@ church wedding:
   nl: kerkelijk huwelijk
   pl: ślub kościelny, małżeństwa wyznaniowe
   see: marriages, civil wedding
+  broader: wedding
 
 wedding venue:
   bg: ритуална зала
@@ -245,6 +256,7 @@ mixed marriage:
   nl: gemengd huwelijk
   pl: małżeństwa mieszane
   see: marriages
+  broader: marriages
 
 marriage banns:
   de: Ehe-Aufgebot
@@ -292,6 +304,7 @@ marriage rate:
   nl: huwelijkscijfer
   pl: współczynnik małżeństw
   see: marriages
+  broader: marriages
 
 births outside marriage:
   de: nichteheliche Geburten
@@ -315,6 +328,7 @@ death certificate:
   ro: certificat de deces, certificat constatator al decesului
   sv: dödsbevis
   see: civil registry, cause of death, death
+  broader: official certificate
 
 marriage certificate:
   cs: oddací list
@@ -329,6 +343,7 @@ marriage certificate:
   ro: certificat de căsătorie
   sk: sobášny list
   see: civil registry, marriages
+  broader: official certificate
 
 residence certificate:
   da: bopælsattest
@@ -340,6 +355,7 @@ residence certificate:
   nl: attest van woonst, uittreksel BRP
   pl: zaświadczenie o zameldowaniu
   see: civil registry
+  broader: official certificate
 
 deregistration of residence:
   de: Wohnsitzabmeldung
@@ -373,6 +389,7 @@ moving house:
   ro: mutare apartament
   sv: flytt
   see: change of residence, residence registration, moving company
+  broader: change of residence
 
 immigrants:
   de: Einwanderer, Zuwanderer, Zuwanderung, Einwanderung, Zugewanderte
@@ -387,6 +404,7 @@ immigrants:
   pl: imigranci, imigracja
   pt: população imigrante
   see: migration, foreign population
+  broader: migration
 
 dual citizenship:
   de: doppelte Staatsbürgerschaft, Doppelstaatler
@@ -400,6 +418,7 @@ dual citizenship:
   pt: dupla nacionalidade
   ro: dublă cetățenie
   see: nationality, citizenship
+  broader: citizenship
 
 EU citizens:
   de: EU-Bürger, Unionsbürger
@@ -410,6 +429,7 @@ EU citizens:
   nl: EU-burgers
   pl: obywatele UE
   see: foreign population
+  broader: foreign population
 
 third-country nationals:
   de: Drittstaatsangehörige
@@ -420,6 +440,7 @@ third-country nationals:
   nl: derdelanders
   pl: obywatele państw trzecich
   see: foreign population
+  broader: foreign population
 
 asylum application:
   de: Asylantrag, Asylanträge
@@ -430,6 +451,7 @@ asylum application:
   nl: asielaanvraag, asielaanvragen, asielverzoek
   pl: wniosek o azyl, wnioski o azyl
   see: refugee, international protection
+  broader: asylum
 
 international protection:
   de: internationaler Schutz
@@ -440,6 +462,7 @@ international protection:
   nl: internationale bescherming
   pl: ochrona międzynarodowa
   see: asylum application
+  broader: asylum
 
 temporary protection:
   de: vorübergehender Schutz
@@ -460,6 +483,7 @@ irregular migration:
   mt: migranti irregolari
   nl: ongedocumenteerden, illegale migratie
   pl: nielegalna migracja
+  broader: migration
 
 permanent residence:
   bg: постоянно пребиваване
@@ -473,6 +497,7 @@ permanent residence:
   pl: pobyt stały
   sk: trvalý pobyt cudzincov
   see: residence permit, visa
+  broader: residence permit
 
 temporary residence:
   de: befristeter Aufenthalt
@@ -484,6 +509,7 @@ temporary residence:
   pl: pobyt czasowy
   sl: začasno prebivanje
   see: residence permit, visa
+  broader: residence permit
 
 ethnic minority:
   de: ethnische Minderheit
@@ -494,6 +520,7 @@ ethnic minority:
   nl: etnische minderheid
   pl: mniejszości narodowe, mniejszość etniczna
   see: ethnicity, minority, ethnic group
+  broader: minority
 
 ethnicity:
   de: Ethnie
@@ -524,6 +551,7 @@ Roma people:
   sk: rómovia
   sl: romi
   see: itinerant communities, minority
+  broader: ethnic minority
 
 itinerant communities:
   de: Fahrende
@@ -553,6 +581,7 @@ life table:
   pl: tablice trwania życia
   pt: tábuas de mortalidade
   see: life expectancy
+  broader: life expectancy
 
 median age:
   de: Medianalter
@@ -563,6 +592,7 @@ median age:
   nl: mediane leeftijd
   pl: mediana wieku
   see: average age
+  broader: average age
 
 dependency ratio:
   de: Abhängigkeitsquotient, Gesamtquotient
@@ -590,6 +620,7 @@ ageing index:
   sk: index starnutia
   sl: indeks staranja
   see: population ageing
+  broader: population ageing
 
 very old people:
   de: Hochaltrige, Hochbetagte
@@ -599,6 +630,7 @@ very old people:
   it: grandi anziani, ultraottantenni
   nl: hoogbejaarden
   pl: osoby sędziwe
+  broader: older people
 
 young adults:
   de: junge Erwachsene
@@ -609,6 +641,7 @@ young adults:
   nl: jongvolwassenen
   pl: młodzi dorośli
   see: young people
+  broader: young people
 
 families with children:
   de: Familien mit Kindern, Haushalte mit Kindern
@@ -619,6 +652,7 @@ families with children:
   nl: gezinnen met kinderen, huishoudens met kinderen
   pl: rodziny z dziećmi
   see: family
+  broader: family
 
 number of children:
   de: Kinderzahl
@@ -656,6 +690,7 @@ parenting support:
   nl: opvoedingsondersteuning
   pl: wsparcie rodzicielskie
   see: family centre, family support
+  broader: family support
 
 family support:
   de: Familienhilfe
@@ -678,6 +713,7 @@ shared custody:
   pt: guarda partilhada
   ro: custodie comună
   see: child custody, family law
+  broader: child custody
 
 childminder:
   da: dagpleje
@@ -701,6 +737,7 @@ childcare places:
   nl: opvangplaatsen, kindplaatsen
   pl: miejsca w żłobkach, miejsca w przedszkolach
   see: kindergarten
+  broader: kindergarten
 
 pre-school education:
   de: Vorschule, vorschulische Bildung
@@ -711,6 +748,7 @@ pre-school education:
   nl: kleuteronderwijs, kleuterschool, voorschoolse educatie
   pl: wychowanie przedszkolne
   see: kindergarten
+  broader: kindergarten
 
 childcare worker:
   de: Erzieher, Erzieherin
@@ -747,6 +785,7 @@ paternity leave:
   pt: licença de paternidade
   sv: pappaledig
   see: parental leave, family benefits
+  broader: parental leave
 
 maternity benefit:
   de: Mutterschaftsgeld
@@ -761,6 +800,7 @@ maternity benefit:
   nl: moederschapsuitkering
   pl: zasiłek macierzyński
   see: family benefits
+  broader: family benefits
 
 family card:
   de: Familienkarte
@@ -771,6 +811,7 @@ family card:
   nl: gezinskaart
   pl: Karta Dużej Rodziny
   see: large family
+  broader: discount card
 
 old-age pension:
   de: Altersrente, Alterspension
@@ -781,6 +822,7 @@ old-age pension:
   nl: ouderdomspensioen, rustpensioen, AOW
   pl: świadczenie emerytalne
   see: pension
+  broader: pension
 
 minimum pension:
   de: Mindestrente, Grundrente
@@ -791,6 +833,7 @@ minimum pension:
   nl: minimumpensioen
   pl: emerytura minimalna
   see: pension, social pension
+  broader: pension
 
 social pension:
   de: Grundsicherung im Alter
@@ -800,6 +843,7 @@ social pension:
   it: assegno sociale, pensione sociale
   nl: inkomensgarantie voor ouderen
   see: minimum pension
+  broader: pension
 
 pension amount:
   de: Rentenhöhe, Durchschnittsrente
@@ -810,6 +854,7 @@ pension amount:
   nl: pensioenbedrag
   pl: wysokość emerytur, przeciętna emerytura
   see: pension
+  broader: pension
 
 orphan's pension:
   de: Waisenrente
@@ -820,6 +865,7 @@ orphan's pension:
   nl: wezenpensioen
   pl: renta sieroca
   see: survivor's pension
+  broader: survivor's pension
 
 benefit recipients:
   de: Leistungsempfänger, Leistungsbezieher, Leistungsberechtigte
@@ -840,6 +886,7 @@ funeral grant:
   it: assegno funerario
   nl: begrafenisvergoeding
   pl: zasiłek pogrzebowy
+  broader: social benefits
 
 sickness benefit:
   da: sygedagpenge
@@ -860,6 +907,7 @@ sickness benefit:
   sl: nadomestilo za bolniško
   sv: sjukpenning
   see: sick leave
+  broader: social benefits
 
 emergency financial aid:
   de: finanzielle Nothilfe
@@ -870,6 +918,7 @@ emergency financial aid:
   nl: bijzondere bijstand
   pl: zasiłek celowy, zapomogi, zapomoga, zasiłki celowe
   see: social benefits
+  broader: social benefits
 
 food aid:
   bg: хранителна помощ
@@ -901,6 +950,7 @@ food vouchers:
   nl: voedselbonnen
   pl: bony żywnościowe
   see: food aid
+  broader: food aid
 
 means test:
   de: Bedürftigkeitsprüfung
@@ -920,6 +970,7 @@ poverty risk:
   nl: armoederisico
   pl: zagrożenie ubóstwem
   see: poverty
+  broader: poverty
 
 poverty line:
   de: Armutsgrenze
@@ -943,6 +994,7 @@ old-age poverty:
   nl: armoede bij ouderen
   pl: ubóstwo seniorów
   see: poverty
+  broader: poverty
 
 material deprivation:
   de: materielle Entbehrung
@@ -953,6 +1005,7 @@ material deprivation:
   nl: materiële deprivatie
   pl: deprywacja materialna
   see: poverty
+  broader: poverty
 
 vulnerable people:
   de: vulnerable Gruppen, Bedürftige
@@ -979,6 +1032,7 @@ debt counselling:
   sk: dlhové poradenstvo
   sv: skuldrådgivning, budget- och skuldrådgivning
   see: overindebtedness, financial advice, counselling
+  broader: counselling
 
 social worker:
   bg: социален работник
@@ -1013,6 +1067,7 @@ helpline:
   it: telefono amico
   pl: telefon zaufania
   see: counselling
+  broader: counselling
 
 crisis intervention:
   de: Krisenintervention, Krisendienst
@@ -1023,6 +1078,7 @@ crisis intervention:
   it: pronto intervento sociale
   nl: crisishulp
   pl: interwencja kryzysowa
+  broader: psychological support
 
 women's shelter:
   de: Frauenhaus, Frauenhäuser
@@ -1034,12 +1090,14 @@ women's shelter:
   nl: vrouwenopvang, vluchthuis
   pl: schronisko dla kobiet
   see: anti-violence centre, domestic violence
+  broader: victim support
 
 anti-violence centre:
   de: Gewaltschutzzentrum
   en: anti-violence centre
   it: centri antiviolenza, centro antiviolenza
   see: women's shelter
+  broader: victim support
 
 social spending:
   de: Sozialausgaben
@@ -1049,6 +1107,7 @@ social spending:
   it: spesa sociale
   nl: sociale uitgaven
   pl: wydatki socjalne
+  broader: public spending
 
 people needing care:
   de: Pflegebedürftige, pflegebedürftig
@@ -1069,6 +1128,7 @@ care home places:
   nl: woongelegenheden woonzorgcentra
   pl: miejsca w DPS
   see: nursing home
+  broader: nursing home
 
 care assistant:
   cs: ošetřovatel
@@ -1084,6 +1144,7 @@ care assistant:
   pl: opiekun medyczny
   sv: undersköterska
   see: nurse, nursing care
+  broader: health professional
 
 degree of disability:
   de: Grad der Behinderung
@@ -1104,6 +1165,7 @@ physical disability:
   nl: lichamelijke beperking, fysieke handicap
   pl: niepełnosprawność ruchowa
   see: disability
+  broader: disability
 
 deaf:
   de: Gehörlose, gehörlos
@@ -1114,6 +1176,7 @@ deaf:
   nl: doven
   pl: głusi, niesłyszący
   see: hearing, hard of hearing
+  broader: disability
 
 hard of hearing:
   de: Schwerhörige, Hörbehinderung
@@ -1124,6 +1187,7 @@ hard of hearing:
   nl: slechthorenden
   pl: niedosłyszący
   see: deaf
+  broader: disability
 
 wheelchair:
   bg: инвалидна количка
@@ -1151,6 +1215,7 @@ wheelchair:
   sl: invalidski voziček
   sv: rullstol
   see: reduced mobility, wheelchair user, assistive device, accessibility
+  broader: assistive device
 
 wheelchair user:
   cs: vozíčkář
@@ -1206,6 +1271,7 @@ hospital admission:
   nl: ziekenhuisopname, hospitalisatie
   pl: hospitalizacja
   see: hospital discharge
+  broader: hospital stays
 
 inpatient:
   de: ?stationär, vollstationär
@@ -1216,6 +1282,7 @@ inpatient:
   nl: klinische opname, intramuraal
   pl: leczenie stacjonarne
   see: hospital admission
+  broader: health care
 
 outpatient:
   de: ambulant
@@ -1226,6 +1293,7 @@ outpatient:
   nl: ambulant, poliklinisch
   pl: ambulatoryjny
   see: outpatient clinic
+  broader: health care
 
 hospital ward:
   de: Fachabteilung, Krankenstation
@@ -1245,6 +1313,7 @@ readmission:
   it: riammissioni ospedaliere
   nl: heropname
   pl: rehospitalizacja
+  broader: hospital admission
 
 university hospital:
   de: Universitätsklinikum, Uniklinik
@@ -1258,6 +1327,7 @@ university hospital:
   pt: hospital universitário
   sv: universitetssjukhus
   see: hospital, medical education
+  broader: hospital
 
 children's hospital:
   de: Kinderklinik, Kinderkrankenhaus
@@ -1272,6 +1342,7 @@ children's hospital:
   pl: szpital dziecięcy
   sv: barnsjukhus
   see: paediatrics
+  broader: hospital
 
 psychiatric hospital:
   de: psychiatrische Klinik
@@ -1282,6 +1353,7 @@ psychiatric hospital:
   nl: psychiatrisch ziekenhuis
   pl: szpital psychiatryczny
   see: mental health
+  broader: hospital
 
 health facility:
   cs: zdravotnické zařízení
@@ -1304,6 +1376,7 @@ doctor's practice:
   pl: gabinet lekarski, praktyka lekarska
   ro: cabinet medical
   see: doctor, general practitioner, health centre
+  broader: health facility
 
 medical specialty:
   de: medizinisches Fachgebiet
@@ -1334,6 +1407,7 @@ primary care:
   pt: cuidados primários
   sv: primärvård
   see: general practitioner, health centre
+  broader: health care
 
 doctor shortage:
   de: Ärztemangel
@@ -1343,6 +1417,7 @@ doctor shortage:
   it: carenza di medici
   nl: artsentekort
   pl: niedobór lekarzy
+  broader: labour shortage
 
 junior doctor:
   de: Assistenzarzt
@@ -1352,6 +1427,7 @@ junior doctor:
   it: specializzandi
   nl: arts-assistent
   pl: lekarz rezydent
+  broader: doctor
 
 medical referral:
   de: ärztliche Überweisung
@@ -1412,6 +1488,7 @@ self-rated health:
   nl: ervaren gezondheid
   pl: samoocena zdrowia
   see: health status
+  broader: health status
 
 healthy life years:
   de: gesunde Lebensjahre
@@ -1421,6 +1498,7 @@ healthy life years:
   nl: gezonde levensverwachting
   pl: lata życia w zdrowiu
   see: life expectancy
+  broader: life expectancy
 
 lifestyle:
   de: Lebensstil
@@ -1528,6 +1606,7 @@ home birth:
   nl: thuisbevalling
   pl: poród domowy
   see: childbirth
+  broader: childbirth
 
 delivery room:
   de: Kreißsaal, Kreißsäle
@@ -1540,6 +1619,7 @@ delivery room:
   pl: sala porodowa
   pt: sala de partos
   see: maternity ward, childbirth
+  broader: maternity ward
 
 perinatal mortality:
   de: perinatale Sterblichkeit
@@ -1550,6 +1630,7 @@ perinatal mortality:
   nl: perinatale sterfte
   pl: umieralność okołoporodowa
   see: infant mortality, neonatal mortality
+  broader: infant mortality
 
 neonatal mortality:
   de: Neugeborenensterblichkeit
@@ -1560,6 +1641,7 @@ neonatal mortality:
   nl: neonatale sterfte
   pl: umieralność noworodków
   see: perinatal mortality
+  broader: infant mortality
 
 premature mortality:
   de: vorzeitige Sterblichkeit
@@ -1580,6 +1662,7 @@ notifiable disease:
   nl: meldingsplichtige ziekte
   pl: choroby podlegające zgłoszeniu
   see: infectious disease
+  broader: infectious disease
 
 hospital infection:
   de: Krankenhausinfektion, nosokomiale Infektion, Krankenhauskeime
@@ -1590,6 +1673,7 @@ hospital infection:
   nl: ziekenhuisinfectie, zorginfectie
   pl: zakażenia szpitalne
   see: hygiene
+  broader: infectious disease
 
 food poisoning:
   bg: хранително отравяне
@@ -1612,6 +1696,7 @@ food poisoning:
   sl: zastrupitev s hrano
   sv: matförgiftning
   see: food safety
+  broader: disease
 
 confirmed cases:
   de: bestätigte Fälle, Neuinfektionen, Infizierte
@@ -1641,6 +1726,7 @@ booster dose:
   nl: boosterprik, herhaalprik
   pl: dawka przypominająca
   see: vaccination
+  broader: vaccination
 
 vaccine doses:
   de: Impfdosen
@@ -1651,6 +1737,7 @@ vaccine doses:
   nl: vaccindoses
   pl: dawki szczepionki
   see: vaccination
+  broader: vaccination
 
 flu vaccination:
   bg: противогрипна ваксина
@@ -1671,6 +1758,7 @@ flu vaccination:
   sl: cepljenje proti gripi
   sv: influensavaccin
   see: influenza
+  broader: vaccination
 
 testing centre:
   de: Teststelle, Testzentrum, Testzentren
@@ -1696,6 +1784,7 @@ breast cancer:
   pl: rak piersi
   sv: bröstcancer
   see: cancer
+  broader: cancer
 
 skin cancer:
   da: hudkræft
@@ -1710,6 +1799,7 @@ skin cancer:
   pl: rak skóry
   sv: hudcancer
   see: cancer, melanoma, dermatology
+  broader: cancer
 
 melanoma:
   de: Melanom
@@ -1720,6 +1810,7 @@ melanoma:
   nl: melanoom
   pl: czerniak
   see: skin cancer
+  broader: skin cancer
 
 breast cancer screening:
   de: Brustkrebsvorsorge
@@ -1730,6 +1821,7 @@ breast cancer screening:
   nl: borstkankerscreening
   pl: profilaktyka raka piersi
   see: mammography
+  broader: screening
 
 HPV:
   de: HPV, Papillomaviren
@@ -1739,6 +1831,7 @@ HPV:
   it: papillomavirus, HPV
   nl: HPV
   pl: HPV
+  broader: sexually transmitted infection
 
 COPD:
   cs: CHOPN
@@ -1759,6 +1852,7 @@ COPD:
   sl: KOPB
   sv: ?KOL
   see: respiratory disease
+  broader: respiratory disease
 
 common cold:
   bg: настинка
@@ -1778,6 +1872,7 @@ common cold:
   sl: prehlad
   sv: förkylning
   see: influenza
+  broader: infectious disease
 
 hay fever:
   bg: алергия към полени
@@ -1795,6 +1890,7 @@ hay fever:
   sl: alergija na pelod
   sv: hösnuva
   see: allergy, pollen
+  broader: allergy
 
 fever:
   da: feber
@@ -1817,6 +1913,7 @@ fever:
   ro: febră
   sv: feber
   see: symptom
+  broader: symptom
 
 cough:
   da: hoste
@@ -1836,6 +1933,7 @@ cough:
   pt: tosse
   ro: tuse
   see: respiratory disease, symptom
+  broader: symptom
 
 headache:
   bg: главоболие
@@ -1861,6 +1959,7 @@ headache:
   sl: glavobol
   sv: huvudvärk
   see: pain, neurology, migraine headache
+  broader: pain
 
 back pain:
   bg: болка в гърба
@@ -1886,6 +1985,7 @@ back pain:
   sl: bolečine v hrbtu
   sv: ryggont, ryggvärk
   see: orthopaedics, pain
+  broader: pain
 
 arthritis:
   de: Arthritis
@@ -1898,6 +1998,7 @@ arthritis:
   pl: zapalenie stawów
   pt: artrite
   see: osteoarthritis, rheumatism, orthopaedics
+  broader: rheumatism
 
 osteoarthritis:
   de: Arthrose
@@ -1909,6 +2010,7 @@ osteoarthritis:
   pl: choroba zwyrodnieniowa stawów
   pt: artrose
   see: arthritis, orthopaedics
+  broader: disease
 
 Parkinson's disease:
   bg: паркинсон
@@ -1930,6 +2032,7 @@ Parkinson's disease:
   sl: Parkinson
   sv: Parkinson
   see: neurology
+  broader: disease
 
 burnout:
   bg: бърнаут
@@ -1954,6 +2057,7 @@ burnout:
   sl: izgorelost
   sv: utmattningssyndrom, utbränd
   see: depression
+  broader: mental health
 
 self-harm:
   de: Selbstverletzung
@@ -1964,6 +2068,7 @@ self-harm:
   nl: zelfbeschadiging
   pl: samookaleczenie
   see: suicide
+  broader: mental health
 
 cataract:
   de: grauer Star, Katarakt
@@ -1973,6 +2078,7 @@ cataract:
   it: cataratta
   nl: cataract
   pl: zaćma
+  broader: disease
 
 burn injury:
   de: Brandverletzung
@@ -1983,6 +2089,7 @@ burn injury:
   nl: brandwonden
   pl: oparzenia
   see: injury
+  broader: injury
 
 drowning:
   bg: удавяне
@@ -2010,6 +2117,7 @@ drowning:
   sl: utopitev, utopitve
   sv: drunkning
   see: lifeguard
+  broader: cause of death
 
 home accident:
   de: Haushaltsunfall, Haushaltsunfälle
@@ -2040,6 +2148,7 @@ fall prevention:
   nl: valpreventie
   pl: zapobieganie upadkom
   see: accidental falls
+  broader: prevention
 
 kidney:
   bg: бъбреци
@@ -2125,6 +2234,7 @@ digestive disease:
   nl: spijsverteringsziekten
   pl: choroby układu pokarmowego
   see: gastroenterology, digestive system
+  broader: disease
 
 gastroenterology:
   de: Gastroenterologie
@@ -2135,6 +2245,7 @@ gastroenterology:
   nl: gastro-enterologie
   pl: gastroenterologia
   see: digestive disease
+  broader: internal medicine
 
 digestive system:
   de: Verdauungssystem
@@ -2190,6 +2301,7 @@ CT scan:
   sl: CT
   sv: datortomografi
   see: medical imaging
+  broader: medical imaging
 
 psychologist:
   de: Psychologe, Psychologin
@@ -2210,6 +2322,7 @@ psychiatrist:
   nl: psychiater
   pl: psychiatra, psychiatrzy
   see: mental health
+  broader: medical specialist
 
 paediatrician:
   de: Kinderärzte, Kinderärztin, Kinderarztpraxen, Kinderarztpraxis
@@ -2220,6 +2333,7 @@ paediatrician:
   nl: kinderarts, pediater
   pl: pediatra, pediatrzy
   see: paediatrics
+  broader: medical specialist
 
 optician:
   cs: optik
@@ -2254,6 +2368,7 @@ optometrist:
   nl: optometrist
   pl: optometrysta
   see: optician, eye care
+  broader: health professional
 
 orthodontist:
   bg: ортодонт
@@ -2271,6 +2386,7 @@ orthodontist:
   sl: ortodont
   sv: tandreglering
   see: dentist
+  broader: dentist
 
 oral health:
   de: Zahngesundheit, Mundgesundheit
@@ -2297,6 +2413,7 @@ paramedic:
   sk: záchranár
   sl: reševalec
   see: emergency medical service
+  broader: health professional
 
 ambulance station:
   de: Rettungswache
@@ -2347,6 +2464,7 @@ pharmaceutical spending:
   nl: geneesmiddelenuitgaven
   pl: wydatki na leki
   see: health expenditure
+  broader: health expenditure
 
 reimbursed medicines:
   de: erstattungsfähige Arzneimittel
@@ -2358,6 +2476,7 @@ reimbursed medicines:
   pl: leki refundowane, refundacja leków
   ro: medicamente compensate
   see: medicine
+  broader: medicine
 
 over-the-counter medicine:
   de: rezeptfreie Arzneimittel
@@ -2368,6 +2487,7 @@ over-the-counter medicine:
   nl: zelfzorgmiddelen
   pl: leki bez recepty
   see: medicine
+  broader: medicine
 
 antidepressant:
   de: Antidepressiva
@@ -2377,6 +2497,7 @@ antidepressant:
   it: antidepressivi
   nl: antidepressiva
   pl: leki przeciwdepresyjne
+  broader: medicine
 
 opioid:
   de: Opioide, Opiate
@@ -2396,6 +2517,7 @@ heroin:
   nl: heroïne
   pl: heroina
   see: drug addict
+  broader: illegal drugs
 
 methadone:
   de: Methadon
@@ -2406,6 +2528,7 @@ methadone:
   nl: methadon
   pl: metadon
   see: drug addict
+  broader: opioid
 
 addiction treatment:
   da: afvænning
@@ -2428,6 +2551,7 @@ addiction counselling:
   en: addiction counselling
   pl: poradnia uzależnień
   see: addiction treatment
+  broader: counselling
 
 smoking ban:
   de: Rauchverbot, rauchfrei
@@ -2448,6 +2572,7 @@ passive smoking:
   nl: meeroken
   pl: bierne palenie
   see: smoking
+  broader: smoking
 
 binge drinking:
   de: Rauschtrinken
@@ -2458,6 +2583,7 @@ binge drinking:
   nl: bingedrinken
   pl: upijanie się
   see: alcohol
+  broader: alcohol
 
 gluten-free:
   de: glutenfrei
@@ -2488,6 +2614,7 @@ foreign pupils:
   nl: buitenlandse leerlingen
   pl: uczniowie cudzoziemcy
   see: newcomer class
+  broader: pupil
 
 school starters:
   bg: първокласник, първокласници
@@ -2500,6 +2627,7 @@ school starters:
   nl: eersteklassers
   pl: pierwszoklasiści
   see: pupil
+  broader: pupil
 
 year group:
   de: Klassenstufe, Jahrgangsstufe, Schulstufe
@@ -2524,6 +2652,7 @@ grammar school:
   sk: gymnázium, gympel, gymnázií
   sl: gimnazija
   see: secondary school
+  broader: secondary school
 
 upper secondary:
   de: Sekundarstufe II, Oberstufe
@@ -2534,6 +2663,7 @@ upper secondary:
   nl: hoger secundair onderwijs, bovenbouw
   pl: szkoła ponadpodstawowa, szkoła ponadgimnazjalna
   see: secondary school
+  broader: secondary school
 
 comprehensive school:
   de: Gesamtschule, Gemeinschaftsschule
@@ -2544,6 +2674,7 @@ comprehensive school:
   nl: brede scholengemeenschap
   pl: szkoła zintegrowana
   see: secondary school
+  broader: secondary school
 
 technical school:
   de: Fachoberschule, technische Schule
@@ -2554,6 +2685,7 @@ technical school:
   nl: technische school, technisch secundair onderwijs
   pl: technikum
   see: vocational school
+  broader: vocational school
 
 special school:
   bg: помощно училище
@@ -2575,6 +2707,7 @@ special school:
   sl: šola s prilagojenim programom, posebna šola
   sv: anpassad grundskola, särskola
   see: special needs education
+  broader: school
 
 international school:
   de: internationale Schule
@@ -2584,6 +2717,7 @@ international school:
   it: scuola internazionale
   nl: internationale school
   pl: szkoła międzynarodowa
+  broader: school
 
 faith school:
   de: Bekenntnisschule, kirchliche Schule
@@ -2594,6 +2728,7 @@ faith school:
   nl: bijzonder onderwijs
   pl: szkoła wyznaniowa
   see: Catholic school
+  broader: school
 
 Catholic school:
   de: katholische Schule
@@ -2604,6 +2739,7 @@ Catholic school:
   nl: katholieke school
   pl: szkoła katolicka
   see: faith school
+  broader: faith school
 
 evening school:
   bg: вечерно училище
@@ -2617,6 +2753,7 @@ evening school:
   pl: szkoła wieczorowa
   pt: ensino noturno
   see: adult education
+  broader: adult education
 
 rural school:
   de: Dorfschule
@@ -2626,6 +2763,7 @@ rural school:
   it: scuola rurale
   nl: dorpsschool
   pl: szkoła wiejska
+  broader: school
 
 language school:
   de: Sprachschule
@@ -2687,6 +2825,7 @@ teacher shortage:
   pl: brak nauczycieli
   sv: lärarbrist
   see: teacher
+  broader: labour shortage
 
 support teacher:
   bg: ресурсен учител
@@ -2698,6 +2837,7 @@ support teacher:
   nl: zorgleerkracht
   pl: nauczyciel wspomagający
   see: special needs education, teaching assistant
+  broader: teacher
 
 teaching assistant:
   de: Schulbegleiter
@@ -2741,6 +2881,7 @@ homework help:
   nl: huiswerkbegeleiding
   pl: pomoc w lekcjach
   see: homework
+  broader: tutoring
 
 grade point average:
   de: Notendurchschnitt
@@ -2751,6 +2892,7 @@ grade point average:
   nl: gemiddeld cijfer
   pl: średnia ocen
   see: school grades
+  broader: school grades
 
 exam results:
   de: Prüfungsergebnisse, Abiturergebnisse
@@ -2764,6 +2906,7 @@ exam results:
   pl: wyniki egzaminów
   ro: note la examen
   see: exam
+  broader: exam
 
 exam dates:
   de: Prüfungstermine, Prüfungsplan
@@ -2787,6 +2930,7 @@ standardised test:
   pt: provas de aferição
   sv: nationella prov, nationellt prov
   see: exam results, exam
+  broader: exam
 
 learning difficulties:
   de: Lernschwierigkeiten, Lernbehinderung
@@ -2808,6 +2952,7 @@ educational disadvantage:
   nl: onderwijsachterstand, onderwijskansarmoede, indicatorleerlingen, achterstandsleerlingen
   pl: nierówności edukacyjne
   see: compensatory education
+  broader: inequality
 
 compensatory education:
   de: kompensatorische Erziehung
@@ -2903,6 +3048,7 @@ apprentice:
   nl: leerjongen, leercontract
   pl: praktyczna nauka zawodu
   see: vocational training, internship
+  broader: vocational training
 
 training place:
   de: Ausbildungsplatz, Ausbildungsplätze, Lehrstelle
@@ -2913,6 +3059,7 @@ training place:
   nl: leerwerkplek, leerbaan
   pl: miejsce nauki zawodu
   see: apprentice
+  broader: apprenticeship
 
 training provider:
   de: Bildungsträger, Bildungsanbieter
@@ -2942,6 +3089,7 @@ highly educated:
   nl: hoogopgeleiden, hooggeschoolden
   pl: wykształcenie wyższe
   see: education level
+  broader: education level
 
 low-skilled:
   de: Geringqualifizierte
@@ -2952,6 +3100,7 @@ low-skilled:
   nl: laagopgeleiden, laaggeschoolden
   pl: niskie kwalifikacje
   see: education level
+  broader: education level
 
 university of applied sciences:
   da: professionshøjskole
@@ -2967,6 +3116,7 @@ university of applied sciences:
   pl: uczelnia zawodowa
   pt: politécnico
   see: university
+  broader: university
 
 private university:
   de: Privatuniversität, private Hochschule
@@ -2977,6 +3127,7 @@ private university:
   nl: particuliere universiteit
   pl: uczelnia niepubliczna
   see: university
+  broader: university
 
 public university:
   de: staatliche Hochschule
@@ -2987,6 +3138,7 @@ public university:
   nl: openbare universiteit
   pl: uczelnia publiczna
   see: university
+  broader: university
 
 engineering school:
   de: Ingenieurschule
@@ -2997,6 +3149,7 @@ engineering school:
   nl: ingenieursopleiding
   pl: studia inżynierskie
   see: technical university
+  broader: university
 
 business school:
   de: Wirtschaftshochschule
@@ -3006,6 +3159,7 @@ business school:
   it: business school
   nl: handelshogeschool
   pl: szkoła biznesu
+  broader: university
 
 university department:
   de: Hochschulinstitut
@@ -3026,6 +3180,7 @@ dean:
   nl: decaan
   pl: dziekan
   see: dean's office
+  broader: university staff
 
 dean's office:
   de: Dekanat
@@ -3065,6 +3220,7 @@ research staff:
   nl: onderzoekspersoneel, wetenschappelijk personeel
   pl: pracownicy naukowi, personel badawczy
   see: scientist, academic staff
+  broader: scientist
 
 associate professor:
   de: außerordentlicher Professor
@@ -3075,6 +3231,7 @@ associate professor:
   nl: hoofddocent
   pl: profesor nadzwyczajny
   see: academic staff
+  broader: academic staff
 
 visiting professor:
   de: Gastprofessor
@@ -3085,6 +3242,7 @@ visiting professor:
   nl: gasthoogleraar, gastdocent
   pl: profesor wizytujący
   see: visiting researcher
+  broader: university staff
 
 visiting researcher:
   de: Gastwissenschaftler
@@ -3094,6 +3252,7 @@ visiting researcher:
   it: ricercatore ospite
   nl: gastonderzoeker
   see: visiting professor
+  broader: scientist
 
 adjunct lecturer:
   de: Lehrbeauftragte
@@ -3104,6 +3263,7 @@ adjunct lecturer:
   nl: praktijkdocent
   pl: wykładowca zewnętrzny
   see: academic staff
+  broader: academic staff
 
 emeritus:
   de: Emeritus, emeritiert
@@ -3132,6 +3292,7 @@ research fellowship:
   nl: onderzoeksbeurs
   pl: stypendium naukowe
   see: research funding, doctoral student
+  broader: research funding
 
 staff mobility:
   de: Dozentenmobilität, Personalmobilität
@@ -3151,6 +3312,7 @@ incoming students:
   nl: inkomende studenten
   pl: studenci przyjeżdżający
   see: student exchange
+  broader: student exchange
 
 outgoing students:
   de: Outgoing-Studierende, Outgoing, Outgoings
@@ -3161,6 +3323,7 @@ outgoing students:
   nl: uitgaande studenten
   pl: studenci wyjeżdżający, wyjazdy studentów
   see: student exchange
+  broader: student exchange
 
 partner university:
   de: Partnerhochschule, Partneruniversität
@@ -3209,6 +3372,7 @@ long-term students:
   nl: langstudeerders
   pl: studenci przedłużający studia
   see: length of studies
+  broader: student
 
 change of course:
   de: Studienfachwechsel, Fachwechsel, Studiengangwechsel, Studienwechsel
@@ -3238,6 +3402,7 @@ elective course:
   nl: keuzevak
   pl: przedmiot fakultatywny, przedmioty obieralne, przedmioty do wyboru
   see: taught subject
+  broader: taught subject
 
 final project:
   de: Studienabschlussarbeit
@@ -3247,6 +3412,7 @@ final project:
   it: tesi di laurea
   nl: afstudeerscriptie
   see: thesis, bachelor's thesis, master's thesis
+  broader: thesis
 
 bachelor's thesis:
   de: Bachelorarbeit
@@ -3300,6 +3466,7 @@ final grade:
   it: voto di laurea
   nl: eindcijfer
   pl: ocena końcowa
+  broader: school grades
 
 alumni:
   de: Alumni
@@ -3310,6 +3477,7 @@ alumni:
   nl: alumni, oud-studenten
   pl: byli studenci
   see: graduate
+  broader: graduate
 
 student satisfaction:
   de: Studierendenzufriedenheit, Studentenzufriedenheit
@@ -3330,6 +3498,7 @@ student survey:
   nl: studentenenquête
   pl: ankieta studencka
   see: student satisfaction
+  broader: survey
 
 student loan:
   da: studielån
@@ -3345,6 +3514,7 @@ student loan:
   pl: kredyt studencki
   sv: studielån
   see: scholarship, student debt
+  broader: student financial aid
 
 student debt:
   de: Studienschulden
@@ -3354,6 +3524,7 @@ student debt:
   it: debito studentesco
   nl: studieschuld
   see: student loan
+  broader: debt
 
 scholarship holder:
   de: Stipendiat
@@ -3374,6 +3545,7 @@ fee waiver:
   nl: vrijstelling collegegeld
   pl: zwolnienie z czesnego, zwolnienia z czesnego
   see: tuition fee
+  broader: student financial aid
 
 university canteen:
   de: Mensa, Mensen
@@ -3414,6 +3586,7 @@ student counselling:
   it: tutorato, orientamento universitario
   nl: studiebegeleiding, studieadvies
   pl: doradztwo dla studentów
+  broader: counselling
 
 university sport:
   de: Hochschulsport
@@ -3423,6 +3596,7 @@ university sport:
   it: sport universitario
   nl: studentensport
   pl: sport akademicki
+  broader: sport
 
 university ranking:
   de: Hochschulranking
@@ -3432,6 +3606,7 @@ university ranking:
   it: classifica università
   nl: universiteitsranking
   pl: ranking uczelni
+  broader: ranking
 
 academic calendar:
   de: Semestertermine, Vorlesungszeit
@@ -3515,6 +3690,7 @@ research contract:
   it: contratti di ricerca, conto terzi
   nl: contractonderzoek
   pl: badania zlecone
+  broader: contract
 
 research evaluation:
   de: Forschungsevaluation
@@ -3524,6 +3700,7 @@ research evaluation:
   it: valutazione della ricerca, VQR
   nl: onderzoeksevaluatie
   pl: ewaluacja działalności naukowej
+  broader: evaluation
 
 academic journal:
   bg: научно списание
@@ -3538,6 +3715,7 @@ academic journal:
   pt: revista científica
   ro: revistă științifică
   see: scientific publication
+  broader: scientific publication
 
 citations:
   de: Zitationen, Zitierungen
@@ -3548,6 +3726,7 @@ citations:
   nl: citaties
   pl: cytowania
   see: bibliometrics
+  broader: bibliometrics
 
 publication fees:
   de: Publikationsgebühren, Publikationskosten
@@ -3611,6 +3790,7 @@ political science:
   sk: politológia, politológií
   sl: politologija
   see: social sciences
+  broader: social sciences
 
 daughter:
   de: Tochter, Töchter
@@ -3640,6 +3820,7 @@ adolescents:
   nl: tieners, adolescenten
   pl: nastolatki, nastolatkowie
   see: young people
+  broader: young people
 
 birth cohort:
   de: Geburtskohorte, Alterskohorte
@@ -3681,6 +3862,7 @@ golden wedding:
   nl: gouden bruiloft
   pl: złote gody
   see: wedding anniversary
+  broader: wedding anniversary
 
 remarriage:
   de: Wiederheirat
@@ -3691,6 +3873,7 @@ remarriage:
   nl: hertrouwen
   pl: małżeństwa powtórne
   see: marriages
+  broader: marriages
 
 forced marriage:
   de: Zwangsheirat, Zwangsehe
@@ -3700,6 +3883,7 @@ forced marriage:
   it: matrimonio forzato
   nl: gedwongen huwelijk
   pl: przymusowe małżeństwo
+  broader: marriage
 
 marital property regime:
   de: Güterstand
@@ -3720,6 +3904,7 @@ prenuptial agreement:
   nl: huwelijkscontract
   pl: intercyza
   see: marital property regime
+  broader: contract
 
 same-sex couple:
   de: gleichgeschlechtliche Paare
@@ -3730,6 +3915,7 @@ same-sex couple:
   nl: paren van gelijk geslacht
   pl: pary jednopłciowe
   see: same-sex marriage
+  broader: couple
 
 childbearing age:
   de: gebärfähiges Alter
@@ -3768,6 +3954,7 @@ native population:
   it: autoctoni
   nl: autochtonen
   pl: ludność rodzima
+  broader: population
 
 second generation:
   da: efterkommere
@@ -3779,6 +3966,7 @@ second generation:
   nl: tweede generatie
   pl: drugie pokolenie
   see: migration background
+  broader: migration background
 
 new residents:
   de: Neubürger, Zuzüge, Zugezogene
@@ -3789,6 +3977,7 @@ new residents:
   nl: nieuwe inwoners
   pl: nowi mieszkańcy
   see: change of residence
+  broader: change of residence
 
 rural population:
   bg: селско население
@@ -3815,6 +4004,7 @@ rural population:
   sl: podeželsko prebivalstvo
   sv: landsbygdsbefolkning
   see: urbanisation
+  broader: population
 
 urban population:
   bg: градско население
@@ -3842,6 +4032,7 @@ urban population:
   sl: mestno prebivalstvo
   sv: tätortsbefolkning
   see: urbanisation
+  broader: population
 
 rural exodus:
   de: Landflucht
@@ -3852,6 +4043,7 @@ rural exodus:
   nl: plattelandsvlucht
   pl: odpływ ludności wiejskiej
   see: depopulation
+  broader: migration
 
 seasonal population:
   de: saisonale Bevölkerung
@@ -3861,6 +4053,7 @@ seasonal population:
   it: popolazione stagionale
   nl: seizoensbevolking
   pl: ludność sezonowa
+  broader: population
 
 population grid:
   de: Bevölkerungsraster, Einwohnerraster
@@ -3871,6 +4064,7 @@ population grid:
   nl: bevolkingsraster
   pl: siatka ludności
   see: population density
+  broader: population
 
 institutional household:
   de: Anstaltshaushalt
@@ -3880,6 +4074,7 @@ institutional household:
   it: convivenze anagrafiche
   nl: institutioneel huishouden, collectief huishouden
   pl: gospodarstwo zbiorowe
+  broader: household
 
 household forecast:
   de: Haushaltsprognose
@@ -3900,6 +4095,7 @@ labour migration:
   nl: arbeidsmigratie
   pl: migracja zarobkowa
   see: foreign worker
+  broader: migration
 
 international migration:
   de: Außenwanderung
@@ -3910,6 +4106,7 @@ international migration:
   nl: buitenlandse migratie, internationale migratie
   pl: migracje zagraniczne
   see: migration
+  broader: migration
 
 voluntary return:
   de: freiwillige Rückkehr
@@ -3920,6 +4117,7 @@ voluntary return:
   nl: vrijwillige terugkeer
   pl: dobrowolny powrót
   see: return migration
+  broader: return migration
 
 resettlement:
   de: Neuansiedlung von Flüchtlingen
@@ -3939,6 +4137,7 @@ repatriates:
   it: rimpatriati
   nl: repatrianten
   pl: repatrianci, repatriacja
+  broader: immigrants
 
 recognised refugees:
   de: anerkannte Flüchtlinge, Schutzberechtigte
@@ -3949,6 +4148,7 @@ recognised refugees:
   nl: statushouders, erkende vluchtelingen, vergunninghouders
   pl: status uchodźcy
   see: refugee
+  broader: refugee
 
 immigration office:
   de: Ausländerbehörde, Ausländeramt
@@ -3997,6 +4197,7 @@ violent death:
   nl: niet-natuurlijke dood
   pl: zgony gwałtowne
   see: cause of death
+  broader: cause of death
 
 cot death:
   de: plötzlicher Kindstod
@@ -4007,6 +4208,7 @@ cot death:
   nl: wiegendood
   pl: śmierć łóżeczkowa
   see: infant mortality
+  broader: infant mortality
 
 bereavement:
   de: Trauer
@@ -4026,6 +4228,7 @@ family mediation:
   nl: familiebemiddeling
   pl: mediacja rodzinna
   see: child contact centre
+  broader: mediation
 
 child contact centre:
   de: begleiteter Umgang
@@ -4044,6 +4247,7 @@ marriage counselling:
   it: terapia di coppia
   nl: relatietherapie
   pl: poradnictwo małżeńskie
+  broader: counselling
 
 pregnancy counselling:
   de: Schwangerschaftsberatung, Schwangerenberatung
@@ -4054,6 +4258,7 @@ pregnancy counselling:
   nl: zwangerschapsbegeleiding
   pl: poradnictwo dla ciężarnych
   see: pregnancy
+  broader: counselling
 
 intercountry adoption:
   de: Auslandsadoption
@@ -4064,6 +4269,7 @@ intercountry adoption:
   nl: interlandelijke adoptie
   pl: adopcja zagraniczna
   see: adoption of children
+  broader: adoption of children
 
 children in care:
   da: anbragte børn
@@ -4075,6 +4281,7 @@ children in care:
   nl: uithuisplaatsing
   pl: dzieci w pieczy zastępczej
   see: foster care, children's home, child protection
+  broader: child protection
 
 childcare subsidy:
   de: Kinderbetreuungszuschuss
@@ -4085,6 +4292,7 @@ childcare subsidy:
   nl: kinderopvangtoeslag
   pl: dofinansowanie żłobka
   see: nursery fees
+  broader: family benefits
 
 childcare coverage:
   de: Betreuungsquote
@@ -4105,6 +4313,7 @@ workplace nursery:
   nl: bedrijfscrèche
   pl: żłobek przyzakładowy
   see: crèche
+  broader: crèche
 
 playgroup:
   de: Spielgruppe, Krabbelgruppe
@@ -4123,6 +4332,7 @@ senior card:
   it: carta d'argento
   nl: seniorenpas
   pl: karta seniora
+  broader: discount card
 
 elder abuse:
   de: Gewalt gegen Ältere
@@ -4132,6 +4342,7 @@ elder abuse:
   it: maltrattamento anziani
   nl: ouderenmishandeling
   pl: przemoc wobec seniorów
+  broader: violence
 
 frailty:
   de: Gebrechlichkeit
@@ -4158,6 +4369,7 @@ multigenerational centre:
   es: centro intergeneracional
   fr: maison intergénérationnelle
   see: intergenerational
+  broader: community centre
 
 care advice:
   de: Pflegeberatung, Pflegestützpunkt
@@ -4167,6 +4379,7 @@ care advice:
   it: punto unico di accesso
   nl: zorgloket, Wmo-loket
   pl: doradztwo opiekuńcze
+  broader: counselling
 
 personal care budget:
   de: persönliches Budget
@@ -4177,6 +4390,7 @@ personal care budget:
   nl: persoonsgebonden budget, persoonsvolgend budget, pgb
   pl: budżet osobisty
   see: care allowance
+  broader: social benefits
 
 disability benefit:
   de: Behindertenbeihilfe
@@ -4189,6 +4403,7 @@ disability benefit:
   nl: integratietegemoetkoming, Wajong
   pl: świadczenie wspierające
   see: disability
+  broader: social benefits
 
 home adaptation:
   de: Wohnraumanpassung
@@ -4226,6 +4441,7 @@ pension contributions:
   nl: pensioenpremie, pensioenbijdragen
   pl: składki emerytalne
   see: pension
+  broader: social security
 
 civil service pension:
   de: Beamtenversorgung, Versorgungsempfänger
@@ -4236,6 +4452,7 @@ civil service pension:
   nl: ambtenarenpensioen
   pl: emerytury urzędników
   see: pension
+  broader: pension
 
 low income:
   de: Niedrigeinkommen, einkommensschwach
@@ -4256,6 +4473,7 @@ working poor:
   nl: werkende armen
   pl: ubodzy pracujący
   see: poverty
+  broader: poverty
 
 extreme poverty:
   de: extreme Armut
@@ -4266,6 +4484,7 @@ extreme poverty:
   nl: extreme armoede
   pl: skrajne ubóstwo
   see: poverty
+  broader: poverty
 
 deprivation index:
   de: Sozialindex, Deprivationsindex
@@ -4295,6 +4514,7 @@ benefit fraud:
   it: frode previdenziale
   nl: uitkeringsfraude, sociale fraude
   pl: wyłudzanie świadczeń
+  broader: fraud
 
 social reintegration:
   de: Resozialisierung, soziale Wiedereingliederung
@@ -4305,6 +4525,7 @@ social reintegration:
   nl: resocialisatie
   pl: reintegracja społeczna
   see: social inclusion
+  broader: social inclusion
 
 winter shelter:
   de: Kältehilfe, Wärmestube
@@ -4315,6 +4536,7 @@ winter shelter:
   nl: winteropvang
   pl: ogrzewalnia
   see: night shelter
+  broader: homeless shelter
 
 neighbourly help:
   de: Nachbarschaftshilfe
@@ -4352,6 +4574,7 @@ health inequality:
   it: disuguaglianze di salute
   nl: gezondheidsverschillen, gezondheidsongelijkheid
   pl: nierówności w zdrowiu
+  broader: inequality
 
 unmet care needs:
   de: ungedeckter Versorgungsbedarf
@@ -4411,6 +4634,7 @@ outpatient surgery:
   nl: dagchirurgie
   pl: chirurgia jednego dnia
   see: day hospital
+  broader: surgery
 
 heart surgery:
   de: Herzchirurgie
@@ -4421,6 +4645,7 @@ heart surgery:
   nl: hartchirurgie
   pl: kardiochirurgia
   see: surgery
+  broader: surgery
 
 plastic surgery:
   de: plastische Chirurgie
@@ -4431,6 +4656,7 @@ plastic surgery:
   nl: plastische chirurgie
   pl: chirurgia plastyczna
   see: surgery, cosmetic surgery
+  broader: surgery
 
 cosmetic surgery:
   de: Schönheitsoperation
@@ -4441,6 +4667,7 @@ cosmetic surgery:
   nl: cosmetische chirurgie
   pl: chirurgia estetyczna
   see: plastic surgery
+  broader: plastic surgery
 
 neurosurgery:
   de: Neurochirurgie
@@ -4452,6 +4679,7 @@ neurosurgery:
   nl: neurochirurgie
   pl: neurochirurgia
   see: surgery
+  broader: surgery
 
 internal medicine:
   de: Innere Medizin, Internist
@@ -4461,6 +4689,7 @@ internal medicine:
   it: medicina interna
   nl: interne geneeskunde, inwendige geneeskunde
   pl: choroby wewnętrzne, internista
+  broader: medical specialty
 
 endocrinology:
   de: Endokrinologie
@@ -4470,6 +4699,7 @@ endocrinology:
   it: endocrinologia
   nl: endocrinologie
   pl: endokrynologia
+  broader: internal medicine
 
 haematology:
   de: Hämatologie
@@ -4479,6 +4709,7 @@ haematology:
   it: ematologia
   nl: hematologie
   pl: hematologia
+  broader: internal medicine
 
 ear nose throat:
   bg: УНГ
@@ -4501,6 +4732,7 @@ ear nose throat:
   ro: ORL
   sk: ORL
   see: hearing
+  broader: medical specialty
 
 child psychiatry:
   de: Kinderpsychiatrie, Jugendpsychiatrie
@@ -4511,6 +4743,7 @@ child psychiatry:
   nl: kinderpsychiatrie, jeugd-ggz
   pl: psychiatria dziecięca
   see: mental health
+  broader: psychiatry
 
 forensic medicine:
   de: Rechtsmedizin
@@ -4521,6 +4754,7 @@ forensic medicine:
   nl: forensische geneeskunde
   pl: medycyna sądowa
   see: autopsy
+  broader: medical specialty
 
 nuclear medicine:
   de: Nuklearmedizin
@@ -4532,6 +4766,7 @@ nuclear medicine:
   pl: medycyna nuklearna
   pt: medicina nuclear
   see: chemotherapy
+  broader: medical specialty
 
 osteopath:
   de: Osteopath, Osteopathie
@@ -4543,6 +4778,7 @@ osteopath:
   pl: osteopata
   pt: osteopata
   see: physiotherapy
+  broader: alternative medicine
 
 acupuncture:
   bg: акупунктура
@@ -4568,6 +4804,7 @@ acupuncture:
   sl: akupunktura
   sv: akupunktur
   see: alternative medicine
+  broader: alternative medicine
 
 dentures:
   de: Zahnersatz
@@ -4605,6 +4842,7 @@ prosthesis:
   sl: proteza
   sv: protes
   see: assistive device
+  broader: assistive device
 
 ventilator:
   de: Beatmungsgerät
@@ -4615,6 +4853,7 @@ ventilator:
   nl: beademingsapparaat
   pl: respirator
   see: intensive care, mechanical ventilation
+  broader: medical device
 
 mechanical ventilation:
   de: Beatmung
@@ -4635,6 +4874,7 @@ syringe:
   nl: injectiespuit
   pl: strzykawka
   see: needle exchange
+  broader: medical device
 
 needle exchange:
   de: Spritzentausch
@@ -4645,6 +4885,7 @@ needle exchange:
   nl: spuitenruil
   pl: wymiana igieł
   see: syringe
+  broader: addiction treatment
 
 drug consumption room:
   de: Drogenkonsumraum
@@ -4655,6 +4896,7 @@ drug consumption room:
   nl: gebruiksruimte
   pl: pokój iniekcyjny
   see: addiction treatment
+  broader: addiction treatment
 
 amphetamine:
   de: Amphetamin
@@ -4665,6 +4907,7 @@ amphetamine:
   nl: amfetamine
   pl: amfetamina
   see: ecstasy
+  broader: illegal drugs
 
 ecstasy:
   de: Ecstasy
@@ -4675,6 +4918,7 @@ ecstasy:
   nl: xtc
   pl: ecstasy
   see: amphetamine
+  broader: illegal drugs
 
 sedatives:
   de: Beruhigungsmittel
@@ -4685,6 +4929,7 @@ sedatives:
   nl: kalmeermiddelen
   pl: leki uspokajające
   see: sleeping pills
+  broader: medicine
 
 sleeping pills:
   de: Schlafmittel
@@ -4695,6 +4940,7 @@ sleeping pills:
   nl: slaapmiddelen
   pl: leki nasenne
   see: sedatives
+  broader: medicine
 
 insulin:
   bg: инсулин
@@ -4717,6 +4963,7 @@ insulin:
   sl: inzulin
   sv: insulin
   see: diabetes
+  broader: medicine
 
 antibodies:
   de: Antikörper
@@ -4747,6 +4994,7 @@ virus variant:
   nl: virusvariant
   pl: warianty wirusa
   see: COVID-19
+  broader: virus
 
 reproduction number:
   de: Reproduktionszahl, R-Wert
@@ -4767,6 +5015,7 @@ long COVID:
   nl: postcovid
   pl: długi covid
   see: COVID-19
+  broader: COVID-19
 
 zoonosis:
   de: Zoonose
@@ -4777,6 +5026,7 @@ zoonosis:
   it: zoonosi
   nl: zoönose
   pl: choroby odzwierzęce
+  broader: infectious disease
 
 West Nile fever:
   de: West-Nil-Fieber
@@ -4786,6 +5036,7 @@ West Nile fever:
   it: West Nile
   nl: westnijlvirus
   pl: gorączka Zachodniego Nilu
+  broader: infectious disease
 
 shingles:
   de: Gürtelrose
@@ -4795,6 +5046,7 @@ shingles:
   it: herpes zoster
   nl: gordelroos
   pl: półpasiec
+  broader: infectious disease
 
 chlamydia:
   de: Chlamydien
@@ -4807,6 +5059,7 @@ chlamydia:
   pl: chlamydia
   sv: klamydia
   see: sexually transmitted infection, HIV
+  broader: sexually transmitted infection
 
 listeriosis:
   de: Listeriose, Listerien
@@ -4816,6 +5069,7 @@ listeriosis:
   it: listeriosi
   nl: listeriose, listeria
   pl: listerioza
+  broader: infectious disease
 
 norovirus:
   de: Norovirus
@@ -4826,6 +5080,7 @@ norovirus:
   nl: norovirus
   pl: norowirus
   see: gastroenteritis
+  broader: infectious disease
 
 pancreatic cancer:
   de: Bauchspeicheldrüsenkrebs
@@ -4836,6 +5091,7 @@ pancreatic cancer:
   nl: alvleesklierkanker
   pl: rak trzustki
   see: cancer
+  broader: cancer
 
 ovarian cancer:
   de: Eierstockkrebs
@@ -4846,6 +5102,7 @@ ovarian cancer:
   nl: eierstokkanker
   pl: rak jajnika
   see: cancer
+  broader: cancer
 
 brain tumour:
   de: Hirntumor
@@ -4856,6 +5113,7 @@ brain tumour:
   nl: hersentumor
   pl: guz mózgu
   see: cancer
+  broader: cancer
 
 childhood cancer:
   de: Kinderkrebs
@@ -4866,6 +5124,7 @@ childhood cancer:
   nl: kinderkanker
   pl: nowotwory dziecięce
   see: cancer
+  broader: cancer
 
 lymphoma:
   de: Lymphom
@@ -4876,6 +5135,7 @@ lymphoma:
   nl: lymfoom
   pl: chłoniak
   see: cancer
+  broader: cancer
 
 mesothelioma:
   de: Mesotheliom
@@ -4886,6 +5146,7 @@ mesothelioma:
   nl: mesothelioom
   pl: międzybłoniak
   see: cancer
+  broader: cancer
 
 coronary heart disease:
   de: koronare Herzkrankheit
@@ -4896,6 +5157,7 @@ coronary heart disease:
   nl: coronaire hartziekte
   pl: choroba niedokrwienna serca
   see: cardiovascular disease
+  broader: cardiovascular disease
 
 childhood obesity:
   de: Übergewicht bei Kindern
@@ -4906,6 +5168,7 @@ childhood obesity:
   nl: overgewicht bij kinderen
   pl: otyłość dzieci, otyłe dzieci
   see: obesity
+  broader: obesity
 
 bipolar disorder:
   de: bipolare Störung
@@ -4916,6 +5179,7 @@ bipolar disorder:
   nl: bipolaire stoornis
   pl: choroba dwubiegunowa
   see: mental health
+  broader: mental illness
 
 endometriosis:
   de: Endometriose
@@ -4925,6 +5189,7 @@ endometriosis:
   it: endometriosi
   nl: endometriose
   pl: endometrioza
+  broader: disease
 
 menstruation:
   de: Menstruation
@@ -4971,6 +5236,7 @@ head injury:
   nl: hoofdletsel
   pl: uraz głowy
   see: injury, brain injury
+  broader: injury
 
 brain injury:
   de: Hirnschädigung
@@ -4981,6 +5247,7 @@ brain injury:
   nl: hersenletsel
   pl: uszkodzenie mózgu
   see: head injury
+  broader: injury
 
 lead poisoning:
   de: Bleivergiftung
@@ -4991,6 +5258,7 @@ lead poisoning:
   nl: loodvergiftiging
   pl: ołowica
   see: poisoning
+  broader: poisoning
 
 heat deaths:
   de: Hitzetote, hitzebedingte Sterblichkeit
@@ -5001,6 +5269,7 @@ heat deaths:
   nl: hittesterfte
   pl: zgony z powodu upałów
   see: heatstroke
+  broader: cause of death
 
 newborn screening:
   de: Neugeborenenscreening
@@ -5011,6 +5280,7 @@ newborn screening:
   nl: hielprik
   pl: badania przesiewowe noworodków
   see: screening
+  broader: screening
 
 prenatal care:
   da: svangreomsorg
@@ -5034,6 +5304,7 @@ prenatal diagnosis:
   nl: prenatale diagnostiek
   pl: badania prenatalne
   see: prenatal care
+  broader: prenatal care
 
 health education:
   de: Gesundheitserziehung
@@ -5044,6 +5315,7 @@ health education:
   nl: gezondheidsvoorlichting
   pl: edukacja zdrowotna
   see: prevention, health literacy
+  broader: prevention
 
 health literacy:
   de: Gesundheitskompetenz
@@ -5082,6 +5354,7 @@ school violence:
   nl: geweld op school
   pl: przemoc w szkole
   see: bullying
+  broader: violence
 
 school exclusion:
   de: Schulverweis
@@ -5157,6 +5430,7 @@ school funding:
   nl: onderwijsbekostiging
   pl: subwencja oświatowa
   see: education spending
+  broader: education spending
 
 school capacity:
   de: Schulplätze
@@ -5221,6 +5495,7 @@ remedial teaching:
   nl: remediëring
   pl: zajęcia wyrównawcze
   see: tutoring
+  broader: tutoring
 
 language support:
   de: Sprachförderung
@@ -5257,6 +5532,7 @@ Montessori school:
   it: scuola Montessori
   nl: montessorischool
   pl: szkoła Montessori
+  broader: school
 
 Waldorf school:
   de: Waldorfschule
@@ -5266,6 +5542,7 @@ Waldorf school:
   it: scuola steineriana
   nl: steinerschool
   pl: szkoła waldorfska
+  broader: school
 
 agricultural school:
   de: Landwirtschaftsschule
@@ -5275,6 +5552,7 @@ agricultural school:
   it: istituto agrario
   nl: landbouwschool, landbouwonderwijs
   pl: szkoła rolnicza
+  broader: vocational school
 
 nursing school:
   de: Pflegeschule, Krankenpflegeschule
@@ -5284,6 +5562,7 @@ nursing school:
   it: scuola infermieri
   nl: verpleegkundeopleiding
   pl: szkoła pielęgniarska
+  broader: vocational school
 
 hotel school:
   de: Hotelfachschule
@@ -5293,6 +5572,7 @@ hotel school:
   it: istituto alberghiero
   nl: hotelschool
   pl: szkoła hotelarska
+  broader: vocational school
 
 preparatory course:
   de: Vorkurs, Studienkolleg
@@ -5302,6 +5582,7 @@ preparatory course:
   it: corso propedeutico
   nl: schakeljaar, voorbereidend jaar
   pl: kurs przygotowawczy
+  broader: course
 
 language certificate:
   de: Sprachzertifikat
@@ -5321,6 +5602,7 @@ disabled students:
   it: studenti con disabilità
   nl: studenten met functiebeperking
   pl: studenci niepełnosprawni
+  broader: student
 
 student retention:
   de: Studienverbleib
@@ -5359,6 +5641,7 @@ university funding:
   nl: financiering hoger onderwijs
   pl: finanse uczelni
   see: education spending
+  broader: education spending
 
 research prize:
   de: Forschungspreis, Wissenschaftspreis
@@ -5368,6 +5651,7 @@ research prize:
   it: premio scientifico
   nl: wetenschapsprijs
   pl: nagroda naukowa
+  broader: award
 
 principal investigator:
   de: Forschungsleiter
@@ -5377,6 +5661,7 @@ principal investigator:
   it: responsabile scientifico
   nl: hoofdonderzoeker
   pl: kierownik grantu
+  broader: scientist
 
 impact factor:
   de: Impact-Faktor
@@ -5387,6 +5672,7 @@ impact factor:
   nl: impactfactor
   pl: współczynnik wpływu
   see: bibliometrics
+  broader: bibliometrics
 
 conference paper:
   de: Konferenzbeitrag
@@ -5397,6 +5683,7 @@ conference paper:
   nl: congresbijdrage
   pl: referat konferencyjny
   see: scientific publication, conference proceedings
+  broader: scientific publication
 
 conference proceedings:
   de: Tagungsband
@@ -5407,6 +5694,7 @@ conference proceedings:
   nl: congresbundel
   pl: materiały konferencyjne
   see: conference paper
+  broader: scientific publication
 
 university press:
   de: Universitätsverlag
@@ -5416,6 +5704,7 @@ university press:
   it: editoria universitaria
   nl: universitaire uitgeverij
   pl: wydawnictwo uczelniane
+  broader: publishing house
 
 basic research:
   de: Grundlagenforschung
@@ -5426,6 +5715,7 @@ basic research:
   nl: fundamenteel onderzoek
   pl: badania podstawowe
   see: research
+  broader: research
 
 applied research:
   de: angewandte Forschung
@@ -5436,6 +5726,7 @@ applied research:
   nl: toegepast onderzoek
   pl: badania stosowane
   see: research
+  broader: research
 
 academy of sciences:
   de: Akademie der Wissenschaften
@@ -5455,6 +5746,7 @@ new pensions:
   nl: nieuwe gepensioneerden
   pl: nowo przyznane emerytury, nowi emeryci
   see: pensioner, pension
+  broader: pension
 
 insured contributors:
   de: Beitragszahler
@@ -5484,6 +5776,7 @@ private medical practice:
   it: intramoenia, libera professione intramuraria
   pl: prywatne wizyty lekarskie
   see: private hospital, private healthcare
+  broader: private healthcare
 
 private healthcare:
   de: private Gesundheitsversorgung
@@ -5494,6 +5787,7 @@ private healthcare:
   nl: particuliere zorg
   pl: prywatna opieka zdrowotna
   see: private medical practice
+  broader: health care
 
 medical appointment:
   de: Arzttermin, Arzttermine
@@ -5504,6 +5798,7 @@ medical appointment:
   nl: doktersafspraak
   pl: rejestracja do lekarza
   see: waiting list
+  broader: appointment
 
 bowel cancer screening:
   de: Darmkrebsvorsorge, Darmkrebsfrüherkennung
@@ -5514,6 +5809,7 @@ bowel cancer screening:
   nl: dikkedarmkankerscreening, bevolkingsonderzoek darmkanker
   pl: badania przesiewowe jelita grubego
   see: bowel cancer, screening
+  broader: screening
 
 medicine prices:
   da: medicinpriser
@@ -5535,6 +5831,7 @@ pension spending:
   nl: pensioenuitgaven
   pl: wydatki na emerytury
   see: pension amount
+  broader: social spending
 
 care home fees:
   de: Heimkosten, Pflegeheimkosten

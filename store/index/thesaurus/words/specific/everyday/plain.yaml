@@ -1871,6 +1871,7 @@ Saturday:
   sl: sobota
   sv: lördag
   see: weekend
+  broader: weekend
 
 Sunday:
   bg: неделя
@@ -1897,6 +1898,7 @@ Sunday:
   sl: nedelja
   sv: söndag
   see: weekend
+  broader: weekend
 
 abroad:
   bg: в чужбина

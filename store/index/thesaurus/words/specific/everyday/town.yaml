@@ -44,6 +44,7 @@ shed:
   it: ?tettoia, capanno
   nl: tuinhuis, berging
   pl: szopa, ?altana
+  broader: outbuilding
 
 barn:
   bg: плевня
@@ -67,6 +68,7 @@ barn:
   sl: skedenj
   sv: lada
   see: farm building
+  broader: farm building
 
 farmhouse:
   de: Bauernhaus, Bauernhäuser
@@ -76,6 +78,7 @@ farmhouse:
   it: cascina, masseria, casale
   nl: hoeve, woonboerderij
   pl: dom wiejski
+  broader: house
 
 outbuilding:
   de: Nebengebäude
@@ -86,6 +89,7 @@ outbuilding:
   nl: bijgebouw
   pl: budynek gospodarczy
   see: shed
+  broader: building
 
 flat roof:
   de: Flachdach, Flachdächer
@@ -96,6 +100,7 @@ flat roof:
   nl: plat dak, platte daken
   pl: dach płaski
   see: roof
+  broader: roof
 
 roof shape:
   de: Dachform
@@ -134,6 +139,7 @@ residential building:
   nl: woongebouw
   pl: budynek mieszkalny, budynki mieszkalne, budynków mieszkalnych
   see: housing stock
+  broader: building
 
 non-residential building:
   de: Nichtwohngebäude
@@ -144,6 +150,7 @@ non-residential building:
   nl: utiliteitsbouw, niet-residentiële gebouwen
   pl: budynek niemieszkalny
   see: building use
+  broader: building
 
 new build:
   da: nybyggeri
@@ -158,6 +165,7 @@ new build:
   pl: nowe budynki, nowe mieszkania
   sv: nybyggnation
   see: housing completions, construction
+  broader: building
 
 old building:
   de: Altbau, Altbauten
@@ -168,6 +176,7 @@ old building:
   nl: oude gebouwen
   pl: stare budownictwo
   see: year of construction
+  broader: building
 
 housing starts:
   de: Baubeginne
@@ -178,6 +187,7 @@ housing starts:
   nl: in aanbouw genomen woningen
   pl: mieszkania rozpoczęte
   see: housing completions
+  broader: house building
 
 semi-detached house:
   de: Doppelhaus, Doppelhaushälfte
@@ -190,6 +200,7 @@ semi-detached house:
   nl: twee-onder-een-kap, halfopen bebouwing
   pl: dom bliźniaczy
   see: house
+  broader: house
 
 detached house:
   de: Einfamilienhaus, Einfamilienhäuser
@@ -200,6 +211,7 @@ detached house:
   nl: eengezinswoning, vrijstaande woning
   pl: dom jednorodzinny
   see: house, home ownership
+  broader: house
 
 tenement:
   de: Mietshaus, Mietshäuser, Zinshaus
@@ -210,6 +222,7 @@ tenement:
   nl: huurkazerne
   pl: kamienica
   see: apartment building
+  broader: apartment building
 
 dwelling type:
   de: Wohnungstyp, Wohnform
@@ -286,6 +299,7 @@ building project:
   pt: projeto de construção
   sv: byggprojekt
   see: construction, construction site
+  broader: construction
 
 property developer:
   de: Bauträger, Projektentwickler
@@ -322,6 +336,7 @@ rent arrears:
   it: morosità incolpevole
   nl: huurachterstand
   pl: zaległości czynszowe, zadłużenie czynszowe
+  broader: debt
 
 rent control:
   de: Mietpreisbremse, Mietendeckel
@@ -332,6 +347,7 @@ rent control:
   nl: huurregulering
   pl: regulacja czynszów
   see: rent
+  broader: housing policy
 
 rent increase:
   de: Mieterhöhung
@@ -342,6 +358,7 @@ rent increase:
   nl: huurverhoging, huurstijging
   pl: podwyżka czynszu
   see: rent
+  broader: rent
 
 housing costs:
   de: Wohnkosten
@@ -354,6 +371,7 @@ housing costs:
   nl: ?woonlasten, woonkosten
   pl: koszty mieszkaniowe
   see: rent, household bills
+  broader: cost of living
 
 housing conditions:
   de: Wohnverhältnisse, Wohnsituation, Wohnqualität
@@ -364,6 +382,7 @@ housing conditions:
   nl: woonsituatie, woningkwaliteit, woonkwaliteit
   pl: warunki mieszkaniowe
   see: housing
+  broader: housing
 
 housing applicants:
   de: Wohnungssuchende
@@ -394,6 +413,7 @@ housing subsidy:
   nl: woonsubsidie, woonpremie
   pl: dopłaty mieszkaniowe
   see: social housing
+  broader: subsidy
 
 housing tenure:
   de: Wohnstatus, Wohnbesitzverhältnis
@@ -414,6 +434,7 @@ unfit housing:
   nl: onbewoonbaar
   pl: mieszkania substandardowe
   see: derelict building
+  broader: housing
 
 occupied dwellings:
   de: bewohnte Wohnungen
@@ -424,6 +445,7 @@ occupied dwellings:
   nl: bewoonde woningen
   pl: mieszkania zamieszkane
   see: housing stock, main residence
+  broader: housing stock
 
 senior housing:
   da: ældrebolig
@@ -437,6 +459,7 @@ senior housing:
   pl: mieszkania dla seniorów
   sv: seniorboende
   see: assisted living, nursing home
+  broader: housing
 
 price per square metre:
   de: Quadratmeterpreis
@@ -447,6 +470,7 @@ price per square metre:
   nl: vierkantemeterprijs
   pl: cena za metr kwadratowy
   see: property price
+  broader: property price
 
 cadastral value:
   de: Einheitswert, Grundsteuerwert
@@ -460,6 +484,7 @@ cadastral value:
   pl: wartość katastralna
   pt: valor patrimonial
   see: property price, property tax
+  broader: property valuation
 
 property valuation:
   da: ejendomsvurdering
@@ -483,6 +508,7 @@ market value:
   nl: marktwaarde
   pl: wartość rynkowa
   see: property valuation
+  broader: property price
 
 landowner:
   de: Grundeigentümer, Grundbesitzer, Grundstückseigentümer
@@ -537,6 +563,7 @@ land readjustment:
   it: ?ricomposizione fondiaria
   nl: herverkaveling
   pl: scalenie i podział
+  broader: land consolidation
 
 cadastral district:
   de: Gemarkung, Katastralgemeinde
@@ -594,6 +621,7 @@ development area:
   nl: woonuitbreidingsgebied, ontwikkelingsgebied
   pl: tereny rozwojowe
   see: building land, zoning plan
+  broader: building land
 
 regional plan:
   da: regionalplan
@@ -607,6 +635,7 @@ regional plan:
   nl: gewestplan, streekplan
   pl: plan zagospodarowania województwa
   see: spatial planning
+  broader: spatial planning
 
 master plan:
   de: Masterplan, Rahmenplan, Stadtentwicklungskonzept
@@ -617,6 +646,7 @@ master plan:
   nl: masterplan, structuurvisie, structuurplan
   pl: studium uwarunkowań
   see: urban planning
+  broader: urban planning
 
 development freeze:
   de: Veränderungssperre, Bausperre
@@ -626,6 +656,7 @@ development freeze:
   it: misure di salvaguardia
   nl: voorbereidingsbesluit
   pl: zakaz zabudowy
+  broader: planning restriction
 
 planning restriction:
   de: Baubeschränkung, Baulast
@@ -732,6 +763,7 @@ hamlet:
   pt: lugarejo
   sk: osada
   see: village
+  broader: village
 
 small town:
   da: lille by, småby
@@ -809,6 +841,7 @@ neighbourhood association:
   pl: stowarzyszenie mieszkańców
   pt: associação de moradores
   see: association, community centre
+  broader: association
 
 neighbourhood management:
   de: Quartiersmanagement
@@ -847,6 +880,7 @@ street renaming:
   nl: straatnaamwijziging
   pl: zmiana nazwy ulicy
   see: street name, street naming
+  broader: street naming
 
 street naming:
   de: Straßenbenennung
@@ -875,6 +909,7 @@ palace:
   pt: palácio
   ro: palat
   see: castle
+  broader: castle
 
 manor house:
   da: herregård
@@ -894,6 +929,7 @@ manor house:
   sl: dvorec, dvorca
   sv: herrgård
   see: historic house, castle
+  broader: historic house
 
 bunker:
   bg: бункер
@@ -928,6 +964,7 @@ air-raid shelter:
   nl: ?schuilkelder
   pl: ?schron
   see: bunker, civil protection
+  broader: bunker
 
 moat:
   de: Burggraben, Stadtgraben
@@ -947,6 +984,7 @@ burial mound:
   nl: grafheuvel
   pl: kurhan
   see: archaeology
+  broader: archaeological site
 
 necropolis:
   de: Gräberfeld, Nekropole
@@ -957,6 +995,7 @@ necropolis:
   nl: grafveld
   pl: cmentarzysko, nekropolia
   see: archaeology
+  broader: archaeological site
 
 hillfort:
   de: Burgwall, Ringwall
@@ -969,6 +1008,7 @@ hillfort:
   nl: walburg
   pl: grodzisko
   see: archaeology, mountain
+  broader: archaeological site
 
 archaeological find:
   da: arkæologiske fund
@@ -980,6 +1020,7 @@ archaeological find:
   nl: archeologische vondsten
   pl: znalezisko archeologiczne
   see: archaeology
+  broader: archaeology
 
 rock art:
   de: Felskunst, Höhlenmalerei
@@ -989,6 +1030,7 @@ rock art:
   it: arte rupestre
   nl: rotskunst
   pl: sztuka naskalna
+  broader: cultural heritage
 
 battlefield:
   de: Schlachtfeld
@@ -1007,6 +1049,7 @@ mass grave:
   it: fossa comune
   nl: massagraf
   pl: zbiorowa mogiła
+  broader: grave
 
 gravestone:
   de: Grabstein, Grabmal
@@ -1026,6 +1069,7 @@ mausoleum:
   it: mausoleo
   nl: mausoleum
   pl: mauzoleum
+  broader: grave
 
 stumbling stones:
   de: Stolpersteine
@@ -1036,6 +1080,7 @@ stumbling stones:
   nl: struikelstenen, Stolpersteine
   pl: kamienie pamięci
   see: war memorial
+  broader: memorial
 
 commemoration:
   de: Gedenken
@@ -1046,6 +1091,7 @@ commemoration:
   nl: herdenking
   pl: upamiętnienie
   see: historical memory
+  broader: historical memory
 
 historical memory:
   de: Erinnerungskultur
@@ -1076,6 +1122,7 @@ fallen soldiers:
   nl: gesneuvelden
   pl: polegli
   see: war victims
+  broader: war victims
 
 heraldry:
   de: Heraldik
@@ -1115,6 +1162,7 @@ local history:
   nl: heemkunde, stadsgeschiedenis
   pl: historia lokalna
   see: history
+  broader: history
 
 oral history:
   de: Zeitzeugen
@@ -1124,6 +1172,7 @@ oral history:
   it: storia orale
   nl: mondelinge geschiedenis
   pl: historia mówiona
+  broader: history
 
 historical photos:
   de: historische Fotos
@@ -1134,6 +1183,7 @@ historical photos:
   nl: oude foto's
   pl: stare zdjęcia, fotografie archiwalne
   see: photo, photo archive, image bank
+  broader: photo
 
 photo archive:
   da: billedarkiv
@@ -1147,6 +1197,7 @@ photo archive:
   pl: archiwum fotograficzne
   sv: bildarkiv
   see: historical photos, photo, digital asset management
+  broader: archive
 
 parish register:
   da: kirkebøger
@@ -1188,6 +1239,7 @@ historic garden:
   nl: historische tuin, kasteelpark
   pl: park zabytkowy
   see: park
+  broader: park
 
 heritage day:
   de: Tag des offenen Denkmals
@@ -1197,6 +1249,7 @@ heritage day:
   it: giornate del patrimonio
   nl: Open Monumentendag, Erfgoeddag
   pl: dni dziedzictwa
+  broader: cultural event
 
 movable heritage:
   de: bewegliches Kulturgut
@@ -1207,6 +1260,7 @@ movable heritage:
   nl: roerend erfgoed
   pl: zabytki ruchome
   see: cultural heritage
+  broader: cultural heritage
 
 Roman era:
   de: Römerzeit, römisch, Römer
@@ -1216,6 +1270,7 @@ Roman era:
   it: epoca romana
   nl: Romeins, Romeinen
   pl: rzymski
+  broader: antiquity
 
 antiquity:
   de: Antike, Altertum
@@ -1225,6 +1280,7 @@ antiquity:
   it: antichità
   nl: oudheid
   pl: starożytność
+  broader: history
 
 Stone Age:
   de: Steinzeit
@@ -1235,6 +1291,7 @@ Stone Age:
   nl: steentijd
   pl: epoka kamienia
   see: prehistory, Neolithic, Palaeolithic
+  broader: prehistory
 
 Neolithic:
   de: Neolithikum, Jungsteinzeit
@@ -1245,6 +1302,7 @@ Neolithic:
   nl: neolithicum
   pl: neolit
   see: Stone Age
+  broader: Stone Age
 
 Palaeolithic:
   de: Altsteinzeit
@@ -1255,6 +1313,7 @@ Palaeolithic:
   nl: paleolithicum
   pl: paleolit
   see: Stone Age
+  broader: Stone Age
 
 Bronze Age:
   de: Bronzezeit
@@ -1265,6 +1324,7 @@ Bronze Age:
   nl: bronstijd
   pl: epoka brązu
   see: prehistory
+  broader: prehistory
 
 Iron Age:
   de: Eisenzeit
@@ -1275,6 +1335,7 @@ Iron Age:
   nl: ijzertijd
   pl: epoka żelaza
   see: prehistory
+  broader: prehistory
 
 Gothic:
   de: Gotik, gotisch
@@ -1284,6 +1345,7 @@ Gothic:
   it: gotico
   nl: gotiek, gotisch
   pl: gotyk, gotycki
+  broader: architectural style
 
 Romanesque:
   de: Romanik
@@ -1293,6 +1355,7 @@ Romanesque:
   it: romanico
   nl: romaans
   pl: romański
+  broader: architectural style
 
 Renaissance:
   de: Renaissance
@@ -1349,6 +1412,7 @@ art museum:
   nl: kunstmuseum, kunstmusea
   pl: muzeum sztuki
   see: museum
+  broader: museum
 
 local history museum:
   de: Heimatmuseum, Stadtmuseum
@@ -1359,6 +1423,7 @@ local history museum:
   nl: streekmuseum, stadsmuseum
   pl: muzeum regionalne
   see: museum
+  broader: museum
 
 natural history museum:
   de: Naturkundemuseum
@@ -1369,6 +1434,7 @@ natural history museum:
   nl: natuurhistorisch museum
   pl: muzeum przyrodnicze
   see: museum
+  broader: museum
 
 museum visitors:
   de: Museumsbesucher, Museumsbesuche, Museumseintritte
@@ -1379,6 +1445,7 @@ museum visitors:
   nl: museumbezoek, museumbezoekers
   pl: zwiedzający muzea, frekwencja w muzeach
   see: museum, visitor numbers
+  broader: visitor numbers
 
 art collection:
   de: Kunstsammlung
@@ -1389,6 +1456,7 @@ art collection:
   nl: kunstcollectie
   pl: kolekcja sztuki
   see: art, museum
+  broader: museum collection
 
 exhibition space:
   de: Ausstellungsraum, Ausstellungsräume
@@ -1423,6 +1491,7 @@ painting:
   sl: slikarstvo, slike na platnu
   sv: målning, tavlor, måleri
   see: art
+  broader: art
 
 drawing:
   bg: рисунка
@@ -1447,6 +1516,7 @@ drawing:
   sl: risba
   sv: teckning
   see: illustration
+  broader: visual arts
 
 engraving:
   de: Druckgrafik, Kupferstich
@@ -1456,6 +1526,7 @@ engraving:
   it: incisione
   nl: prent, gravure
   pl: rycina
+  broader: art
 
 portrait:
   de: Porträt, Bildnis
@@ -1476,6 +1547,7 @@ fresco:
   nl: fresco
   pl: fresk
   see: mural
+  broader: mural
 
 mosaic art:
   de: ?Mosaik
@@ -1485,6 +1557,7 @@ mosaic art:
   it: ?mosaico
   nl: ?mozaïek
   pl: ?mozaika
+  broader: art
 
 tapestry:
   de: Wandteppich
@@ -1494,6 +1567,7 @@ tapestry:
   it: arazzo
   nl: wandtapijt
   pl: gobelin, arras
+  broader: decorative arts
 
 folk costume:
   bg: носия
@@ -1512,6 +1586,7 @@ folk costume:
   sk: kroj
   sl: narodna noša
   see: tradition
+  broader: tradition
 
 ethnography:
   de: Volkskunde, Ethnografie
@@ -1523,6 +1598,7 @@ ethnography:
   nl: volkskunde, etnografie
   pl: etnografia
   see: tradition
+  broader: anthropology
 
 poet:
   bg: поет
@@ -1541,6 +1617,7 @@ poet:
   ro: poet
   sl: pesnik
   see: poetry, literature
+  broader: writer
 
 fiction:
   de: Belletristik
@@ -1551,6 +1628,7 @@ fiction:
   nl: fictie
   pl: beletrystyka
   see: book, novel
+  broader: literature
 
 novel:
   bg: роман
@@ -1578,6 +1656,7 @@ novel:
   sl: roman
   sv: roman
   see: fiction, book, literature
+  broader: fiction
 
 non-fiction:
   de: Sachbuch, Sachbücher
@@ -1588,6 +1667,7 @@ non-fiction:
   nl: non-fictie
   pl: literatura faktu
   see: book
+  broader: book
 
 newspaper library:
   de: Zeitungsarchiv
@@ -1598,6 +1678,7 @@ newspaper library:
   nl: krantenarchief
   pl: archiwum prasy
   see: newspaper
+  broader: archive
 
 radio station:
   de: Radiosender, Hörfunk, Radio
@@ -1608,6 +1689,7 @@ radio station:
   nl: radiozender, radio
   pl: rozgłośnia, stacja radiowa, radio
   see: radio and television
+  broader: radio
 
 audience ratings:
   de: Einschaltquote
@@ -1656,6 +1738,7 @@ rare books:
   nl: oude drukken
   pl: starodruki
   see: incunabula
+  broader: book
 
 incunabula:
   de: Inkunabeln
@@ -1666,6 +1749,7 @@ incunabula:
   nl: incunabelen
   pl: inkunabuły
   see: rare books
+  broader: rare books
 
 singing:
   de: Gesang
@@ -1678,6 +1762,7 @@ singing:
   nl: zang
   pl: śpiew
   see: music, singer
+  broader: music
 
 singer:
   de: Sänger
@@ -1688,6 +1773,7 @@ singer:
   nl: zanger
   pl: wokalista
   see: singing
+  broader: musician
 
 musician:
   bg: музикант
@@ -1708,6 +1794,7 @@ musician:
   sk: hudobník
   sl: glasbenik
   see: music
+  broader: artist
 
 musical instrument:
   de: Musikinstrument
@@ -1730,6 +1817,7 @@ folk music:
   nl: volksmuziek
   pl: muzyka ludowa
   see: music
+  broader: music
 
 pop music:
   de: Popmusik
@@ -1740,6 +1828,7 @@ pop music:
   nl: popmuziek
   pl: muzyka rozrywkowa
   see: music, rock music
+  broader: music
 
 rock music:
   de: Rockmusik
@@ -1750,6 +1839,7 @@ rock music:
   nl: rockmuziek
   pl: muzyka rockowa
   see: pop music
+  broader: music
 
 music festival:
   da: musikfestival
@@ -1762,6 +1852,7 @@ music festival:
   nl: muziekfestival
   pl: festiwal muzyczny
   see: festival, concert
+  broader: festival
 
 dance school:
   da: danseskole
@@ -1836,6 +1927,7 @@ theatre company:
   nl: theatergezelschap, toneelvereniging
   pl: zespół teatralny
   see: theatre
+  broader: theatre
 
 cabaret:
   de: Kabarett, Kleinkunst
@@ -1846,6 +1938,7 @@ cabaret:
   nl: cabaret, kleinkunst
   pl: kabaret
   see: theatre, stand-up comedy
+  broader: performing arts
 
 stand-up comedy:
   da: standup
@@ -1858,6 +1951,7 @@ stand-up comedy:
   nl: stand-upcomedy
   pl: stand-up
   see: cabaret, theatre
+  broader: performing arts
 
 live performance:
   de: Aufführung
@@ -1868,6 +1962,7 @@ live performance:
   nl: voorstelling
   pl: spektakl, przedstawienie
   see: theatre
+  broader: performing arts
 
 film screening:
   de: Filmvorführung
@@ -1879,6 +1974,7 @@ film screening:
   pl: seans
   pt: sessões de cinema
   see: cinema
+  broader: cultural event
 
 cinema admissions:
   de: Kinobesucher, Kinobesuche
@@ -1889,6 +1985,7 @@ cinema admissions:
   nl: bioscoopbezoek
   pl: widzowie w kinach
   see: cinema
+  broader: visitor numbers
 
 film production:
   de: Filmproduktion, Filmwirtschaft
@@ -1899,6 +1996,7 @@ film production:
   nl: filmproductie
   pl: produkcja filmowa
   see: cinema
+  broader: creative industries
 
 cultural participation:
   de: Kulturteilhabe, kulturelle Teilhabe
@@ -1921,6 +2019,7 @@ cultural association:
   pl: stowarzyszenie kulturalne
   sl: kulturno društvo
   see: association, community centre
+  broader: association
 
 cultural event:
   bg: културно събитие
@@ -1938,6 +2037,7 @@ cultural event:
   sk: kultúrna akcia
   sl: kulturna prireditev, kulturne prireditve
   see: event, cultural calendar, culture
+  broader: event
 
 cultural calendar:
   de: Kulturprogramm, Kulturkalender
@@ -1958,6 +2058,7 @@ arts education:
   it: educazione artistica
   nl: cultuureducatie, kunsteducatie
   pl: edukacja kulturalna
+  broader: education
 
 literary prize:
   de: Literaturpreis
@@ -1967,6 +2068,7 @@ literary prize:
   it: premio letterario
   nl: literatuurprijs
   pl: nagroda literacka
+  broader: award
 
 contest:
   de: ?Wettbewerb
@@ -1997,6 +2099,7 @@ convention centre:
   nl: congrescentrum
   pl: centrum kongresowe
   see: conference, exhibition centre, event venue
+  broader: event venue
 
 exhibition centre:
   de: Messegelände
@@ -2008,6 +2111,7 @@ exhibition centre:
   nl: beursgebouw
   pl: tereny targowe
   see: convention centre, conference
+  broader: event venue
 
 event site:
   de: Festplatz, Veranstaltungsfläche
@@ -2018,6 +2122,7 @@ event site:
   nl: evenemententerrein, evenementenlocatie
   pl: teren imprez
   see: party venue
+  broader: event venue
 
 major event:
   de: Großveranstaltung
@@ -2028,6 +2133,7 @@ major event:
   nl: grootschalig evenement
   pl: impreza masowa
   see: event
+  broader: event
 
 street party:
   de: Straßenfest, Nachbarschaftsfest
@@ -2038,6 +2144,7 @@ street party:
   nl: straatfeest, buurtfeest
   pl: festyn osiedlowy
   see: festival
+  broader: festival
 
 food festival:
   de: Food-Festival
@@ -2048,6 +2155,7 @@ food festival:
   nl: culinair festival
   pl: festiwal kulinarny
   see: festival
+  broader: festival
 
 parade:
   de: Festumzug, Parade
@@ -2057,6 +2165,7 @@ parade:
   it: sfilata, parata
   nl: optocht, stoet
   pl: parada, pochód
+  broader: event
 
 procession:
   de: Prozession
@@ -2093,6 +2202,7 @@ open day:
   it: porte aperte
   nl: open dag, opendeurdag
   pl: dzień otwarty
+  broader: event
 
 organiser:
   de: Veranstalter
@@ -2127,6 +2237,7 @@ Easter bonfire:
   en: Easter bonfire
   nl: paasvuur
   see: bonfire
+  broader: bonfire
 
 free admission:
   de: freier Eintritt
@@ -2147,6 +2258,7 @@ Christianity:
   nl: christendom, christelijk
   pl: chrześcijaństwo, chrześcijanie
   see: religion
+  broader: religion
 
 Hinduism:
   de: Hinduismus
@@ -2156,6 +2268,7 @@ Hinduism:
   it: induismo
   nl: hindoeïsme
   pl: hinduizm
+  broader: religion
 
 atheism:
   de: Atheismus
@@ -2198,6 +2311,7 @@ shrine:
   nl: bedevaartsoord
   pl: sanktuarium
   see: church
+  broader: place of worship
 
 altar:
   de: Altar
@@ -2238,6 +2352,7 @@ carillon:
   nl: beiaard, carillon
   pl: carillon
   see: church bell
+  broader: musical instrument
 
 bishop:
   de: Bischof
@@ -2325,6 +2440,7 @@ badminton:
   sk: bedminton
   sl: badminton
   see: basketball game
+  broader: sport
 
 squash:
   de: Squash
@@ -2334,6 +2450,7 @@ squash:
   it: squash
   nl: squash
   pl: squash
+  broader: ball sports
 
 rugby:
   de: Rugby
@@ -2346,6 +2463,7 @@ rugby:
   pl: rugby
   ro: rugby
   see: basketball game
+  broader: ball sports
 
 field hockey:
   de: Hockey, Feldhockey
@@ -2355,6 +2473,7 @@ field hockey:
   it: hockey su prato
   nl: hockey
   pl: hokej na trawie
+  broader: ball sports
 
 golf:
   de: ?Golf
@@ -2365,6 +2484,7 @@ golf:
   nl: ?golf, golfsport
   pl: golf
   see: golf course
+  broader: sport
 
 boxing:
   de: ?Boxen, Boxsport
@@ -2375,6 +2495,7 @@ boxing:
   nl: boksen
   pl: boks
   see: martial arts
+  broader: martial arts
 
 wrestling:
   de: Ringkampf
@@ -2385,6 +2506,7 @@ wrestling:
   nl: worstelen
   pl: zapaśnictwo
   see: martial arts
+  broader: martial arts
 
 karate:
   de: Karate
@@ -2395,6 +2517,7 @@ karate:
   nl: karate
   pl: karate
   see: martial arts
+  broader: martial arts
 
 sport fencing:
   de: Fechten
@@ -2404,6 +2527,7 @@ sport fencing:
   it: ?scherma
   nl: schermsport
   pl: szermierka
+  broader: sport
 
 half marathon:
   de: Halbmarathon
@@ -2416,6 +2540,7 @@ half marathon:
   pt: meia maratona
   ro: semimaraton
   see: marathon, running
+  broader: running
 
 road race:
   de: Stadtlauf, Volkslauf
@@ -2426,6 +2551,7 @@ road race:
   nl: stratenloop
   pl: bieg uliczny
   see: marathon
+  broader: running
 
 cycle racing:
   de: Radsport, Radrennen
@@ -2435,6 +2561,7 @@ cycle racing:
   it: gara ciclistica
   nl: wielrennen, wielerwedstrijd
   pl: kolarstwo
+  broader: cycling
 
 horse riding:
   bg: езда, конна езда
@@ -2461,6 +2588,7 @@ horse riding:
   sl: jahanje, jahati
   sv: ridning, rida
   see: riding school, horse
+  broader: sport
 
 bridleway:
   de: Reitweg
@@ -2489,6 +2617,7 @@ rowing:
   ro: canotaj, vâslit
   sl: veslanje
   see: water sports
+  broader: water sports
 
 canoe route:
   de: Wasserwanderweg
@@ -2517,6 +2646,7 @@ surfing:
   ro: surf
   sv: surfa
   see: water sports, windsurfing, kitesurfing
+  broader: water sports
 
 windsurfing:
   de: Windsurfen
@@ -2528,6 +2658,7 @@ windsurfing:
   nl: windsurfen
   pl: windsurfing
   see: surfing, water sports
+  broader: water sports
 
 kitesurfing:
   de: Kitesurfen
@@ -2538,6 +2669,7 @@ kitesurfing:
   nl: kitesurfen
   pl: kitesurfing
   see: surfing
+  broader: water sports
 
 scuba diving:
   da: dykning
@@ -2556,6 +2688,7 @@ scuba diving:
   pt: mergulho
   ro: scufundări
   see: water sports
+  broader: water sports
 
 ice skating:
   de: Eislaufen, Schlittschuhlaufen
@@ -2573,6 +2706,7 @@ ice skating:
   pt: patinagem no gelo
   sl: drsanje
   see: ice rink, winter sports
+  broader: winter sports
 
 roller skating:
   bg: ролкови кънки
@@ -2594,6 +2728,7 @@ roller skating:
   sl: rolanje
   sv: rullskridskor
   see: skate park
+  broader: sport
 
 ski resort:
   bg: ски курорт
@@ -2607,6 +2742,7 @@ ski resort:
   pl: ośrodek narciarski
   pt: estância de esqui
   see: winter sports, ski slope, skiing
+  broader: skiing
 
 chairlift:
   de: Sessellift
@@ -2620,6 +2756,7 @@ chairlift:
   pt: telecadeira
   ro: telescaun
   see: ski lift, cable car
+  broader: ski lift
 
 football pitch:
   da: fodboldbane
@@ -2635,6 +2772,7 @@ football pitch:
   pt: campo de futebol
   sv: fotbollsplan
   see: sports ground, football, sports facility
+  broader: sports ground
 
 multi-use games area:
   de: Multifunktionsspielfeld, Kleinspielfeld
@@ -2645,6 +2783,7 @@ multi-use games area:
   nl: multisportveld, sportkooi
   pl: boisko wielofunkcyjne
   see: sports ground
+  broader: sports ground
 
 outdoor pool:
   de: Freibad, Freibäder, Sommerbad
@@ -2655,6 +2794,7 @@ outdoor pool:
   nl: openluchtzwembad, buitenbad, buitenzwembad
   pl: basen odkryty
   see: swimming pool
+  broader: swimming pool
 
 water park:
   bg: аквапарк
@@ -2673,6 +2813,7 @@ water park:
   sk: aquapark
   sl: vodni park
   see: swimming pool, amusement park
+  broader: swimming pool
 
 swimming lessons:
   bg: уроци по плуване
@@ -2693,6 +2834,7 @@ swimming lessons:
   ro: cursuri de înot
   sv: simskola
   see: swimming pool
+  broader: swimming
 
 beach club:
   de: Strandbad
@@ -2702,6 +2844,7 @@ beach club:
   it: stabilimento balneare
   nl: strandclub
   see: bathing place, beach concession, beach bar, state land
+  broader: bathing place
 
 beach concession:
   de: Strandkonzession
@@ -2721,6 +2864,7 @@ beach bar:
   nl: strandpaviljoen, strandtent
   pl: bar plażowy
   see: beach club
+  broader: bar
 
 blue flag:
   de: Blaue Flagge
@@ -2732,6 +2876,7 @@ blue flag:
   pl: błękitna flaga
   pt: bandeira azul
   see: bathing place, bathing water
+  broader: eco-label
 
 grandstand:
   de: Tribüne
@@ -2775,6 +2920,7 @@ elite sport:
   it: sport agonistico
   nl: topsport
   pl: sport wyczynowy
+  broader: sport
 
 sports participation:
   de: Sportverhalten, Sportbeteiligung
@@ -2785,6 +2931,7 @@ sports participation:
   nl: sportdeelname, sportparticipatie
   pl: uczestnictwo w sporcie
   see: sport
+  broader: physical activity
 
 sports licence:
   de: Spielerpass
@@ -2805,6 +2952,7 @@ sports funding:
   nl: sportsubsidie
   pl: dotacje na sport
   see: sports voucher
+  broader: subsidy
 
 sports voucher:
   de: Sportgutschein, Sportgutscheine
@@ -2815,6 +2963,7 @@ sports voucher:
   nl: sportcheque
   pl: bon sportowy
   see: sports funding
+  broader: sports funding
 
 sports courses:
   de: Sportkurse, Sportangebot
@@ -2835,6 +2984,7 @@ sports camp:
   nl: sportkamp
   pl: obóz sportowy
   see: holiday camp
+  broader: holiday camp
 
 championship:
   de: Meisterschaft
@@ -2845,6 +2995,7 @@ championship:
   nl: kampioenschap
   pl: mistrzostwa
   see: sports results
+  broader: sports competition
 
 tournament:
   de: Turnier
@@ -2855,6 +3006,7 @@ tournament:
   nl: toernooi
   pl: turniej
   see: sporting event, sports results
+  broader: sports competition
 
 football fans:
   de: Fußballfans
@@ -2879,6 +3031,7 @@ football club:
   pt: clube de futebol
   sv: fotbollsklubb
   see: sports club, football
+  broader: sports club
 
 clubhouse:
   de: Vereinsheim, Vereinshaus
@@ -2936,6 +3089,7 @@ playground swing:
   sl: gugalnica
   sv: gungor
   see: play equipment, playground
+  broader: play equipment
 
 playground slide:
   bg: пързалка за деца
@@ -2954,6 +3108,7 @@ playground slide:
   ro: tobogan
   sl: tobogan
   see: play equipment, playground
+  broader: play equipment
 
 seesaw:
   de: Wippe
@@ -2964,6 +3119,7 @@ seesaw:
   nl: wipwap, wiptoestel
   pl: huśtawka wagowa
   see: play equipment
+  broader: play equipment
 
 climbing frame:
   cs: prolézačky
@@ -2976,6 +3132,7 @@ climbing frame:
   pl: drabinki
   sk: preliezky
   see: play equipment, playground
+  broader: play equipment
 
 trampoline:
   de: Trampolin
@@ -2995,6 +3152,7 @@ water playground:
   nl: waterspeelplaats, waterspeeltuin
   pl: wodny plac zabaw
   see: playground
+  broader: playground
 
 adventure playground:
   de: Abenteuerspielplatz
@@ -3004,6 +3162,7 @@ adventure playground:
   it: parco giochi avventura
   nl: avonturenspeeltuin
   see: playground, nature playground
+  broader: playground
 
 nature playground:
   de: Naturspielplatz, Spielwald, Spielwälder
@@ -3012,6 +3171,7 @@ nature playground:
   nl: natuurspeeltuin, speelbos, speelbossen
   pl: naturalny plac zabaw
   see: adventure playground
+  broader: playground
 
 indoor playground:
   de: Indoorspielplatz
@@ -3022,6 +3182,7 @@ indoor playground:
   nl: binnenspeeltuin
   pl: sala zabaw
   see: playground
+  broader: playground
 
 ropes course:
   cs: lanové centrum
@@ -3076,6 +3237,7 @@ casino:
   sl: igralnica, casino, kazino
   sv: kasino
   see: gambling
+  broader: gambling
 
 wildlife park:
   de: Wildpark, Wildgehege
@@ -3086,6 +3248,7 @@ wildlife park:
   nl: wildpark, hertenkamp
   pl: zagroda pokazowa
   see: zoo
+  broader: zoo
 
 recreation area:
   de: Erholungsgebiet, Naherholung, Naherholungsgebiet
@@ -3106,6 +3269,7 @@ long-distance trail:
   nl: langeafstandswandelpad
   pl: szlak długodystansowy
   see: hiking
+  broader: hiking
 
 circular walk:
   de: Rundwanderweg, Rundweg
@@ -3116,6 +3280,7 @@ circular walk:
   nl: rondwandeling, wandellus
   pl: pętla spacerowa
   see: hiking
+  broader: hiking
 
 tourist route:
   de: Ferienstraße, Themenroute
@@ -3136,6 +3301,7 @@ city walk:
   nl: stadswandeling
   pl: spacer miejski
   see: guided tour
+  broader: guided tour
 
 tour guide:
   bg: екскурзовод, туристически гид
@@ -3172,6 +3338,7 @@ tourist accommodation:
   nl: logies, logiesaccommodatie, toeristische accommodatie
   pl: obiekty noclegowe, baza noclegowa, nocleg
   see: hotel, guest house, non-hotel accommodation, hotel beds
+  broader: lodging
 
 non-hotel accommodation:
   de: Parahotellerie
@@ -3179,6 +3346,7 @@ non-hotel accommodation:
   es: alojamientos extrahoteleros
   it: extralberghiere, extralberghieri, extra alberghiere
   see: tourist accommodation
+  broader: tourist accommodation
 
 rural tourism:
   bg: селски туризъм
@@ -3200,6 +3368,7 @@ rural tourism:
   sk: vidiecky turizmus
   sv: landsbygdsturism
   see: holiday home, agritourism
+  broader: tourism
 
 hotel occupancy:
   de: Bettenauslastung, Hotelauslastung
@@ -3225,6 +3394,7 @@ hotel rooms:
   pl: pokoje hotelowe
   sv: hotellrum
   see: hotel beds, hotel
+  broader: hotel
 
 hotel rating:
   de: Hotelsterne, Hotelklassifizierung
@@ -3255,6 +3425,7 @@ domestic tourism:
   nl: binnenlands toerisme
   pl: turystyka krajowa
   see: tourist arrivals
+  broader: tourism
 
 outbound tourism:
   de: Auslandsreisen
@@ -3265,6 +3436,7 @@ outbound tourism:
   nl: buitenlandse vakanties
   pl: turystyka wyjazdowa
   see: tourism
+  broader: tourism
 
 day visitors:
   de: Tagesgäste, Tagestourismus
@@ -3305,6 +3477,7 @@ cultural tourism:
   nl: cultuurtoerisme
   pl: turystyka kulturowa
   see: tourism
+  broader: tourism
 
 active tourism:
   de: Aktivurlaub, Aktivtourismus
@@ -3315,6 +3488,7 @@ active tourism:
   nl: actieve vakantie
   pl: turystyka aktywna
   see: tourism
+  broader: tourism
 
 overtourism:
   de: Übertourismus
@@ -3325,6 +3499,7 @@ overtourism:
   nl: overtoerisme
   pl: nadmierna turystyka
   see: mass tourism
+  broader: tourism
 
 mass tourism:
   de: Massentourismus
@@ -3335,6 +3510,7 @@ mass tourism:
   nl: massatoerisme
   pl: turystyka masowa
   see: overtourism
+  broader: tourism
 
 tourism promotion:
   de: Tourismusmarketing, Tourismusförderung
@@ -3345,6 +3521,7 @@ tourism promotion:
   nl: toeristische promotie
   pl: promocja turystyki
   see: tourism, city marketing
+  broader: marketing
 
 city marketing:
   de: Stadtmarketing
@@ -3355,6 +3532,7 @@ city marketing:
   nl: citymarketing
   pl: marketing miejski
   see: tourism promotion
+  broader: marketing
 
 amateur:
   de: Amateur
@@ -3453,6 +3631,7 @@ front garden:
   nl: voortuin
   pl: przedogródek
   see: garden
+  broader: garden
 
 roof tile:
   bg: керемиди
@@ -3466,6 +3645,7 @@ roof tile:
   pl: dachówka
   ro: țiglă
   see: roof
+  broader: building material
 
 thatched roof:
   de: Reetdach
@@ -3476,6 +3656,7 @@ thatched roof:
   nl: rieten dak
   pl: strzecha
   see: roof
+  broader: roof
 
 roof area:
   de: Dachfläche
@@ -3513,6 +3694,7 @@ pavilion:
   it: padiglione
   nl: paviljoen
   pl: pawilon
+  broader: building
 
 timber building:
   cs: dřevostavba, dřevostaveb
@@ -3525,6 +3707,7 @@ timber building:
   nl: houtbouw
   pl: budownictwo drewniane, architektura drewniana
   see: prefabricated building
+  broader: building
 
 passive house:
   cs: pasivní dům
@@ -3549,6 +3732,7 @@ passive house:
   sl: pasivna hiša
   sv: passivhus
   see: low-energy house, building energy
+  broader: low-energy house
 
 low-energy house:
   de: Niedrigenergiehaus
@@ -3559,6 +3743,7 @@ low-energy house:
   nl: lage-energiewoning
   pl: dom energooszczędny
   see: passive house
+  broader: sustainable building
 
 tiny house:
   de: Minihaus, Tiny House
@@ -3568,6 +3753,7 @@ tiny house:
   it: minicasa
   nl: tiny house
   pl: mikrodom
+  broader: house
 
 self-build:
   de: Selbstbau
@@ -3596,6 +3782,7 @@ upward extension:
   nl: optoppen
   pl: nadbudowa
   see: building extension
+  broader: building extension
 
 industrial building:
   de: Industriegebäude, Industriebau
@@ -3608,6 +3795,7 @@ industrial building:
   pt: pavilhão industrial
   ro: hală industrială
   see: non-residential building, industrial estate
+  broader: building
 
 floor space:
   de: Nutzfläche, Geschossfläche
@@ -3641,6 +3829,7 @@ property boundary:
   pl: granice działek, granice działki
   sv: fastighetsgräns, fastighetsgränser
   see: land parcel
+  broader: boundary
 
 building volume:
   de: Bauvolumen, umbauter Raum
@@ -3664,6 +3853,7 @@ building register:
   pl: ewidencja budynków
   sl: kataster stavb
   see: building footprint, building
+  broader: public register
 
 housing census:
   de: Wohnungszählung
@@ -3674,6 +3864,7 @@ housing census:
   nl: woningtelling
   pl: spis mieszkań
   see: housing stock
+  broader: census
 
 housing policy:
   bg: жилищна политика
@@ -3720,6 +3911,7 @@ temporary housing:
   it: alloggio temporaneo
   nl: noodwoning, flexwoning
   pl: pomieszczenie tymczasowe
+  broader: housing
 
 accessible housing:
   de: barrierefreie Wohnung
@@ -3729,6 +3921,7 @@ accessible housing:
   it: alloggio accessibile
   nl: aangepaste woning
   pl: mieszkanie bez barier
+  broader: housing
 
 subletting:
   de: Untermiete
@@ -3757,6 +3950,7 @@ asking price:
   nl: vraagprijs
   pl: cena ofertowa
   see: property price
+  broader: property price
 
 property listing:
   de: Immobilienanzeige, Wohnungsangebot
@@ -3767,6 +3961,7 @@ property listing:
   nl: woningaanbod
   pl: oferty nieruchomości
   see: real estate
+  broader: real estate
 
 commercial property:
   de: Gewerbeimmobilie
@@ -3777,6 +3972,7 @@ commercial property:
   nl: commercieel vastgoed
   pl: nieruchomości komercyjne
   see: commercial premises
+  broader: real estate
 
 land sale:
   de: Grundstücksverkäufe, Grundstücksverkauf
@@ -3787,6 +3983,7 @@ land sale:
   nl: gronduitgifte, grondverkoop
   pl: sprzedaż gruntów, sprzedaż działek
   see: property sales, property auction
+  broader: property sales
 
 state land:
   de: Staatsland
@@ -3797,6 +3994,7 @@ state land:
   nl: staatsgrond
   pl: grunty Skarbu Państwa
   see: beach club
+  broader: public property
 
 usufruct:
   de: Nießbrauch
@@ -3837,6 +4035,7 @@ field name:
   nl: veldnaam
   pl: nazwy terenowe
   see: place name
+  broader: place name
 
 district boundary:
   de: Stadtteilgrenze, Bezirksgrenze, Ortsteilgrenze
@@ -3847,6 +4046,7 @@ district boundary:
   nl: wijkgrens, buurtgrens, wijkindeling, buurtgrenzen
   pl: granice dzielnic, granice osiedli
   see: city district
+  broader: administrative boundary
 
 village renewal:
   de: Dorferneuerung, Dorfentwicklung
@@ -3857,6 +4057,7 @@ village renewal:
   nl: dorpsvernieuwing
   pl: odnowa wsi
   see: rural development
+  broader: rural development
 
 abandoned village:
   de: Wüstung
@@ -3895,6 +4096,7 @@ urban design:
   nl: stadsontwerp
   pl: projektowanie urbanistyczne
   see: urban planning
+  broader: urban planning
 
 architecture competition:
   de: Architekturwettbewerb
@@ -3904,6 +4106,7 @@ architecture competition:
   it: concorso di progettazione
   nl: architectuurwedstrijd
   pl: konkurs architektoniczny
+  broader: contest
 
 architectural style:
   de: Baustil
@@ -3922,6 +4125,7 @@ vernacular architecture:
   it: architettura rurale
   nl: landelijke bouwkunst
   pl: budownictwo ludowe
+  broader: architecture
 
 line of sight:
   de: Sichtachse
@@ -3942,6 +4146,7 @@ cultural landscape:
   pl: krajobraz kulturowy
   sv: kulturlandskap
   see: landscape
+  broader: landscape
 
 local amenities:
   de: Nahversorgung
@@ -3987,6 +4192,7 @@ watchtower:
   it: torre di avvistamento
   nl: wachttoren
   pl: wieża strażnicza
+  broader: fortification
 
 citadel:
   de: Zitadelle
@@ -3997,6 +4203,7 @@ citadel:
   nl: citadel
   pl: cytadela
   see: castle
+  broader: fortress
 
 obelisk:
   de: Obelisk
@@ -4006,6 +4213,7 @@ obelisk:
   it: obelisco
   nl: obelisk
   pl: obelisk
+  broader: monument
 
 triumphal arch:
   de: Triumphbogen
@@ -4015,6 +4223,7 @@ triumphal arch:
   it: arco di trionfo
   nl: triomfboog
   pl: łuk triumfalny
+  broader: monument
 
 crypt:
   de: Krypta, Gruft
@@ -4062,6 +4271,7 @@ Jewish cemetery:
   nl: joodse begraafplaats
   pl: cmentarz żydowski, kirkut
   see: cemetery
+  broader: cemetery
 
 maritime heritage:
   de: maritimes Erbe
@@ -4071,6 +4281,7 @@ maritime heritage:
   it: patrimonio marittimo
   nl: varend erfgoed, maritiem erfgoed
   pl: dziedzictwo morskie
+  broader: cultural heritage
 
 religious heritage:
   de: Sakralbau, Sakralbauten
@@ -4081,6 +4292,7 @@ religious heritage:
   nl: religieus erfgoed
   pl: zabytki sakralne, obiekty sakralne
   see: church
+  broader: cultural heritage
 
 sacred art:
   de: sakrale Kunst
@@ -4090,6 +4302,7 @@ sacred art:
   it: arte sacra
   nl: religieuze kunst
   pl: sztuka sakralna
+  broader: art
 
 looted art:
   de: Raubkunst
@@ -4099,6 +4312,7 @@ looted art:
   it: opere trafugate
   nl: roofkunst
   pl: straty wojenne
+  broader: art
 
 prisoner of war:
   de: Kriegsgefangene
@@ -4135,6 +4349,7 @@ Cold War:
   it: guerra fredda
   nl: Koude Oorlog
   pl: zimna wojna
+  broader: history
 
 Berlin Wall:
   de: Berliner Mauer
@@ -4247,6 +4462,7 @@ watercolour:
   nl: aquarel
   pl: akwarela
   see: painting
+  broader: painting
 
 fine art painter:
   cs: malíř
@@ -4264,6 +4480,7 @@ fine art painter:
   sk: maliar
   sl: slikar
   see: artist, art
+  broader: artist
 
 sculptor:
   bg: скулптор
@@ -4280,6 +4497,7 @@ sculptor:
   sk: sochár
   sl: kipar
   see: sculpture, public art
+  broader: artist
 
 visual arts:
   de: bildende Kunst
@@ -4290,6 +4508,7 @@ visual arts:
   nl: beeldende kunst
   pl: sztuki plastyczne, sztuki wizualne
   see: art
+  broader: art
 
 decorative arts:
   de: Kunstgewerbe
@@ -4300,6 +4519,7 @@ decorative arts:
   nl: toegepaste kunst
   pl: sztuka użytkowa
   see: handicrafts
+  broader: art
 
 lacemaking:
   de: Klöppeln
@@ -4343,6 +4563,7 @@ museum object:
   nl: museumstuk, museumobject
   pl: eksponat, muzealia
   see: museum
+  broader: museum collection
 
 museum night:
   de: Museumsnacht
@@ -4352,6 +4573,7 @@ museum night:
   it: notte dei musei
   nl: museumnacht
   pl: noc muzeów
+  broader: cultural event
 
 science museum:
   de: Wissenschaftsmuseum
@@ -4362,6 +4584,7 @@ science museum:
   nl: wetenschapsmuseum
   pl: centrum nauki
   see: museum, technology museum
+  broader: museum
 
 technology museum:
   de: Technikmuseum
@@ -4372,6 +4595,7 @@ technology museum:
   nl: techniekmuseum
   pl: muzeum techniki
   see: science museum
+  broader: museum
 
 archaeological museum:
   de: archäologisches Museum
@@ -4382,6 +4606,7 @@ archaeological museum:
   nl: archeologisch museum
   pl: muzeum archeologiczne
   see: museum
+  broader: museum
 
 interpretation centre:
   de: Besucherzentrum
@@ -4467,6 +4692,7 @@ amateur theatre:
   nl: amateurtoneel
   pl: teatr amatorski
   see: amateur arts
+  broader: theatre
 
 opera house:
   de: Opernhaus
@@ -4478,6 +4704,7 @@ opera house:
   nl: operahuis, operagebouw
   pl: teatr operowy
   see: opera, dance
+  broader: theatre
 
 open-air theatre:
   de: Freilichtbühne
@@ -4488,6 +4715,7 @@ open-air theatre:
   nl: openluchttheater
   pl: scena plenerowa
   see: theatre
+  broader: theatre
 
 street theatre:
   de: Straßentheater
@@ -4498,6 +4726,7 @@ street theatre:
   nl: straattheater
   pl: teatr uliczny
   see: busker
+  broader: theatre
 
 music venue:
   de: Musikclub, Musikspielstätte
@@ -4508,6 +4737,7 @@ music venue:
   nl: poppodium, muziekclub
   pl: klub muzyczny
   see: concert hall
+  broader: event venue
 
 recording studio:
   de: Tonstudio
@@ -4535,6 +4765,7 @@ piano:
   it: pianoforte
   nl: piano
   pl: fortepian, pianino
+  broader: musical instrument
 
 guitar:
   de: Gitarre
@@ -4544,6 +4775,7 @@ guitar:
   it: chitarra
   nl: gitaar
   pl: gitara
+  broader: musical instrument
 
 violin:
   de: Geige, Violine
@@ -4553,6 +4785,7 @@ violin:
   it: violino
   nl: viool
   pl: skrzypce
+  broader: musical instrument
 
 anthem:
   de: Hymne
@@ -4562,6 +4795,7 @@ anthem:
   it: inno
   nl: volkslied
   pl: hymn
+  broader: song
 
 flamenco:
   de: Flamenco
@@ -4571,6 +4805,7 @@ flamenco:
   it: flamenco
   nl: flamenco
   pl: flamenco
+  broader: dance
 
 feature film:
   de: Spielfilm
@@ -4581,6 +4816,7 @@ feature film:
   nl: speelfilm, langspeelfilm
   pl: film fabularny
   see: cinema
+  broader: film
 
 animated film:
   de: Animationsfilm, Zeichentrickfilm
@@ -4590,6 +4826,7 @@ animated film:
   it: film d'animazione
   nl: animatiefilm, tekenfilm
   pl: film animowany
+  broader: film
 
 film archive:
   de: Filmarchiv
@@ -4599,6 +4836,7 @@ film archive:
   it: cineteca
   nl: filmarchief
   pl: filmoteka
+  broader: archive
 
 TV series:
   bg: сериали
@@ -4614,6 +4852,7 @@ TV series:
   sk: seriály
   sl: serije
   see: streaming service
+  broader: television
 
 crime fiction:
   de: Krimi, Kriminalroman
@@ -4623,6 +4862,7 @@ crime fiction:
   it: romanzo giallo
   nl: misdaadroman
   pl: kryminał
+  broader: fiction
 
 bestseller:
   de: Bestseller
@@ -4632,6 +4872,7 @@ bestseller:
   it: libri più venduti
   nl: bestseller
   pl: bestseller
+  broader: book
 
 legal deposit:
   de: Pflichtexemplar
@@ -4651,6 +4892,7 @@ interlibrary loan:
   nl: interbibliothecair leenverkeer
   pl: wypożyczenia międzybiblioteczne
   see: library loan
+  broader: library loan
 
 branch library:
   de: Stadtteilbibliothek, Zweigbibliothek
@@ -4661,6 +4903,7 @@ branch library:
   nl: bibliotheekfiliaal, wijkbibliotheek
   pl: filia biblioteczna
   see: library
+  broader: library
 
 storytelling:
   de: Vorlesen, Vorlesestunde
@@ -4679,6 +4922,7 @@ All Saints' Day:
   it: Ognissanti
   nl: Allerheiligen
   pl: Wszystkich Świętych
+  broader: public holiday
 
 Ramadan:
   de: Ramadan
@@ -4727,6 +4971,7 @@ harvest festival:
   nl: oogstfeest
   pl: dożynki, dożynek
   see: festival
+  broader: festival
 
 wine festival:
   de: Weinfest
@@ -4737,6 +4982,7 @@ wine festival:
   nl: wijnfeest
   pl: święto wina
   see: festival
+  broader: festival
 
 historical reenactment:
   de: Reenactment
@@ -4757,6 +5003,7 @@ medieval market:
   nl: middeleeuwse markt
   pl: jarmark średniowieczny
   see: historical reenactment
+  broader: market
 
 first communion:
   de: Erstkommunion
@@ -4794,6 +5041,7 @@ cricket:
   it: cricket
   nl: cricket
   pl: krykiet
+  broader: ball sports
 
 korfball:
   de: Korfball
@@ -4803,6 +5051,7 @@ korfball:
   it: korfball
   nl: korfbal
   pl: korfball
+  broader: ball sports
 
 darts:
   de: Darts
@@ -4812,6 +5061,7 @@ darts:
   it: freccette
   nl: darten
   pl: rzutki
+  broader: sport
 
 pelota:
   de: Pelota
@@ -4821,6 +5071,7 @@ pelota:
   it: pelota basca
   nl: pelota
   pl: pelota
+  broader: ball sports
 
 parkour:
   de: Parkour
@@ -4830,6 +5081,7 @@ parkour:
   it: parkour
   nl: freerunning, parkour
   pl: parkour
+  broader: sport
 
 BMX:
   de: BMX
@@ -4840,6 +5092,7 @@ BMX:
   nl: BMX, fietscross
   pl: BMX
   see: skate park
+  broader: cycling
 
 pump track:
   cs: pumptrack
@@ -4851,6 +5104,7 @@ pump track:
   nl: pumptrack
   pl: pumptrack
   see: skate park
+  broader: sports facility
 
 karting:
   de: Kartbahn
@@ -4861,6 +5115,7 @@ karting:
   nl: kartbaan
   pl: tor kartingowy
   see: motorsport
+  broader: motorsport
 
 motocross:
   de: Motocross
@@ -4871,6 +5126,7 @@ motocross:
   nl: motorcross
   pl: motocross
   see: motorsport
+  broader: motorsport
 
 race track:
   de: Rennstrecke
@@ -4881,6 +5137,7 @@ race track:
   nl: racecircuit
   pl: tor wyścigowy
   see: motorsport
+  broader: sports facility
 
 skydiving:
   de: Fallschirmspringen
@@ -4890,6 +5147,7 @@ skydiving:
   it: paracadutismo
   nl: parachutespringen
   pl: spadochroniarstwo
+  broader: sport
 
 caving:
   de: Höhlenforschung
@@ -4924,6 +5182,7 @@ rafting:
   sk: raft
   sl: rafting
   see: whitewater, water sports
+  broader: water sports
 
 whitewater:
   de: Wildwasser
@@ -4955,6 +5214,7 @@ climbing wall:
   sl: plezalna stena
   sv: klättervägg
   see: climbing
+  broader: sports facility
 
 Nordic walking:
   de: Nordic Walking
@@ -4964,6 +5224,7 @@ Nordic walking:
   it: nordic walking
   nl: nordic walking
   pl: nordic walking
+  broader: physical activity
 
 snowboarding:
   bg: сноуборд
@@ -4978,6 +5239,7 @@ snowboarding:
   nl: snowboarden
   pl: snowboard
   see: winter sports
+  broader: winter sports
 
 snowshoeing:
   de: Schneeschuhwandern
@@ -4988,6 +5250,7 @@ snowshoeing:
   nl: sneeuwschoenwandelen
   pl: rakiety śnieżne
   see: winter sports
+  broader: winter sports
 
 biathlon:
   de: Biathlon
@@ -4997,6 +5260,7 @@ biathlon:
   it: biathlon
   nl: biatlon
   pl: biathlon
+  broader: winter sports
 
 water skiing:
   de: Wasserski
@@ -5007,6 +5271,7 @@ water skiing:
   nl: waterskiën
   pl: narty wodne
   see: water sports
+  broader: water sports
 
 regatta:
   de: Regatta
@@ -5017,6 +5282,7 @@ regatta:
   nl: zeilwedstrijd, regatta
   pl: regaty
   see: sailing
+  broader: sports competition
 
 boat hire:
   de: Bootsverleih
@@ -5059,6 +5325,7 @@ floodlights:
   it: torri faro
   nl: veldverlichting
   pl: oświetlenie boiska
+  broader: lighting
 
 sports injury:
   de: Sportverletzung, Sportunfall
@@ -5068,6 +5335,7 @@ sports injury:
   it: infortuni sportivi
   nl: sportblessure
   pl: kontuzja
+  broader: injury
 
 league table:
   de: Ligatabelle
@@ -5078,6 +5346,7 @@ league table:
   nl: competitiestand
   pl: tabela ligowa
   see: sports results
+  broader: sports results
 
 World Cup:
   de: Weltmeisterschaft
@@ -5088,6 +5357,7 @@ World Cup:
   nl: wereldkampioenschap
   pl: mistrzostwa świata
   see: championship
+  broader: championship
 
 hooliganism:
   de: Hooligans
@@ -5133,6 +5403,7 @@ card game:
   it: gioco di carte
   nl: kaartspel
   pl: gra karciana
+  broader: game
 
 bingo:
   de: Bingo
@@ -5143,6 +5414,7 @@ bingo:
   nl: bingo
   pl: bingo
   see: gambling
+  broader: gambling
 
 raffle:
   de: Tombola
@@ -5153,6 +5425,7 @@ raffle:
   nl: tombola
   pl: loteria fantowa
   see: lottery
+  broader: lottery
 
 knitting:
   de: Stricken
@@ -5200,6 +5473,7 @@ dog beach:
   it: spiaggia per cani
   nl: hondenstrand
   pl: plaża dla psów
+  broader: beach
 
 bathing season:
   de: Badesaison
@@ -5239,6 +5513,7 @@ sightseeing bus:
   nl: toeristenbus
   pl: autobus turystyczny
   see: guided tour
+  broader: guided tour
 
 tour operator:
   bg: туроператор
@@ -5277,6 +5552,7 @@ package holiday:
   sk: zájazd
   sv: paketresa
   see: travel agency
+  broader: vacation
 
 tourist card:
   de: Gästekarte, Touristenkarte
@@ -5286,6 +5562,7 @@ tourist card:
   it: carta turistica
   nl: toeristenpas
   pl: karta turysty
+  broader: discount card
 
 health tourism:
   de: Gesundheitstourismus
@@ -5296,6 +5573,7 @@ health tourism:
   nl: gezondheidstoerisme
   pl: turystyka zdrowotna
   see: spa tourism
+  broader: tourism
 
 spa tourism:
   de: Kurtourismus
@@ -5306,6 +5584,7 @@ spa tourism:
   nl: kuurtoerisme
   pl: turystyka uzdrowiskowa
   see: health tourism
+  broader: health tourism
 
 food tourism:
   de: kulinarischer Tourismus
@@ -5315,6 +5594,7 @@ food tourism:
   it: turismo enogastronomico
   nl: culinair toerisme
   pl: turystyka kulinarna
+  broader: tourism
 
 camping pitch:
   de: Campingstellplatz
@@ -5325,6 +5605,7 @@ camping pitch:
   nl: kampeerplaats
   pl: parcela kempingowa
   see: camping
+  broader: camping
 
 group accommodation:
   de: Gruppenunterkunft
@@ -5334,6 +5615,7 @@ group accommodation:
   it: case per ferie
   nl: groepsaccommodatie, jeugdverblijf
   pl: noclegi grupowe
+  broader: lodging
 
 motel:
   de: Motel
@@ -5344,6 +5626,7 @@ motel:
   nl: motel
   pl: motel
   see: hotel
+  broader: hotel
 
 inn:
   da: kro
@@ -5355,6 +5638,7 @@ inn:
   nl: herberg
   pl: zajazd, gospoda
   see: guest house
+  broader: tourist accommodation
 
 marquee:
   de: Festzelt
@@ -5384,6 +5668,7 @@ municipal hall:
   nl: gemeentezaal
   pl: sala gminna
   see: hall hire
+  broader: function room
 
 minor building works:
   de: kleine Bauarbeiten, verfahrensfreie Bauvorhaben, Bauanzeige, Bauanzeigen
@@ -5406,6 +5691,7 @@ renovation grant:
   nl: renovatiepremie, verbouwpremie, renovatiesubsidie
   pl: dotacje na remont, premia remontowa
   see: renovation, housing subsidy, energy subsidy
+  broader: subsidy
 
 rent paid:
   de: Mietausgaben, Mietaufwand, gezahlte Mieten
@@ -5416,6 +5702,7 @@ rent paid:
   nl: huuruitgaven
   pl: wydatki na najem, czynsze płacone
   see: rent, leased premises
+  broader: rent
 
 leased premises:
   de: angemietete, Anmietungen
@@ -5456,6 +5743,7 @@ heritage register:
   nl: monumentenlijst
   pl: rejestr zabytków, ewidencja zabytków
   see: monument, historic house, listed buildings
+  broader: public register
 
 listed buildings:
   de: denkmalgeschützte Gebäude
@@ -5466,6 +5754,7 @@ listed buildings:
   nl: rijksmonument
   pl: obiekty zabytkowe
   see: heritage register
+  broader: monument
 
 grave:
   de: Gräber, Grabstätte, Grabstätten
@@ -5495,6 +5784,7 @@ basketball court:
   nl: basketbalveld, basketbalplein
   pl: boisko do koszykówki, boiska do koszykówki
   see: sports ground, basketball hoop, basketball game
+  broader: sports ground
 
 basketball hoop:
   de: Basketballkorb, Basketballkörbe
@@ -5505,3 +5795,4 @@ basketball hoop:
   nl: basketbalring
   pl: kosz do koszykówki
   see: basketball court
+  broader: sports equipment

@@ -17,6 +17,7 @@ entry qualification:
   it: titolo di accesso, diploma di provenienza, tipo di diploma
   nl: vooropleiding
   see: entry route
+  broader: qualification
 
 restricted admission:
   de: Zulassungsbeschränkung, zulassungsbeschränkt
@@ -27,6 +28,7 @@ restricted admission:
   nl: numerus fixus
   pl: limit miejsc na studiach
   see: study places, admission grade
+  broader: university admission
 
 deregistration of students:
   de: Exmatrikulation, Exmatrikulierte
@@ -114,6 +116,7 @@ failed exams:
   nl: gezakten, niet geslaagd
   pl: niezdane egzaminy, oblane egzaminy
   see: exam results, academic performance
+  broader: exam results
 
 resit:
   de: Wiederholungsprüfung, Nachprüfung
@@ -124,6 +127,7 @@ resit:
   nl: herexamen, herkansing
   pl: egzamin poprawkowy
   see: exam results
+  broader: exam
 
 state examination:
   de: Staatsexamen, Staatsprüfung
@@ -134,6 +138,7 @@ state examination:
   nl: staatsexamen
   pl: egzamin państwowy
   see: exam results
+  broader: exam
 
 compulsory course:
   de: Pflichtfach, Pflichtfächer, Pflichtmodul
@@ -154,6 +159,7 @@ single-cycle degree:
   nl: ongedeelde opleiding
   pl: jednolite studia magisterskie, studia jednolite
   see: master's degree
+  broader: degree programme
 
 specialist training:
   de: Facharztausbildung, Facharztweiterbildung
@@ -165,6 +171,7 @@ specialist training:
   pl: specjalizacje lekarskie, rezydentura
   ro: rezidențiat
   see: junior doctor
+  broader: medical education
 
 full professor:
   de: ordentlicher Professor, Lehrstuhlinhaber, Ordinarius
@@ -175,6 +182,7 @@ full professor:
   nl: gewoon hoogleraar
   pl: profesor zwyczajny, profesor tytularny
   see: academic staff
+  broader: academic staff
 
 assistant professor:
   de: Juniorprofessor, Juniorprofessoren, Juniorprofessur
@@ -185,6 +193,7 @@ assistant professor:
   nl: universitair docent
   pl: adiunkt, adiunkci, adiunktów
   see: academic staff
+  broader: academic staff
 
 non-academic staff:
   de: nichtwissenschaftliches Personal
@@ -195,6 +204,7 @@ non-academic staff:
   nl: administratief en technisch personeel, onderwijsondersteunend personeel
   pl: pracownicy administracyjni uczelni, pracownicy niepedagogiczni
   see: administrative staff, university staff
+  broader: university staff
 
 student assistant:
   de: studentische Hilfskraft, Hilfskräfte, Hiwi
@@ -205,6 +215,7 @@ student assistant:
   nl: student-assistent
   pl: asystent student
   see: student job
+  broader: student job
 
 teaching merit:
   de: Lehrzulage
@@ -225,6 +236,7 @@ doctorates awarded:
   nl: doctoraten, gepromoveerden
   pl: obronione doktoraty, stopień doktora, doktorzy
   see: doctorate, thesis, doctoral thesis
+  broader: doctorate
 
 affiliated college:
   de: An-Institut
@@ -264,6 +276,7 @@ domestic student exchange:
   nl: Erasmus Belgica
   pl: program MOST
   see: student exchange
+  broader: student exchange
 
 room use:
   de: Raumbelegung, Raumauslastung, Hörsaalbelegung
@@ -304,6 +317,7 @@ diploma:
   nl: diploma, diploma's, studiebewijzen
   pl: dyplom, dyplomy, dyplomów
   see: graduate
+  broader: qualification
 
 school commuters:
   de: Schulpendler, Bildungspendler, Ausbildungspendler
@@ -314,6 +328,7 @@ school commuters:
   nl: schoolpendel, leerlingenstromen
   pl: dojazdy do szkół
   see: school transport
+  broader: commuting
 
 school site:
   de: Schulstandort
@@ -324,6 +339,7 @@ school site:
   nl: vestigingsplaatsen scholen, schoolvestiging, schoollocatie, onderwijslocatie
   pl: lokalizacja szkół
   see: school
+  broader: school
 
 school cluster:
   de: Schulverbund, Schulzentrum
@@ -334,6 +350,7 @@ school cluster:
   nl: scholengemeenschap, scholengroep
   pl: zespół szkół, zespoły szkół
   see: school
+  broader: school
 
 before-school care:
   de: Frühbetreuung, Frühhort
@@ -374,6 +391,7 @@ newcomer class:
   nl: OKAN, onthaalklas, onthaalonderwijs, schakelklas
   pl: oddział przygotowawczy
   see: foreign pupils
+  broader: school class
 
 school counselling:
   de: Schulberatung
@@ -384,6 +402,7 @@ school counselling:
   nl: CLB
   pl: poradnia psychologiczno-pedagogiczna
   see: school psychologist
+  broader: counselling
 
 community school:
   en: community school
@@ -392,6 +411,7 @@ community school:
   it: scuole aperte
   nl: brede school, brede scholen
   pl: szkoła środowiskowa
+  broader: school
 
 higher vocational education:
   de: Fachschule, Berufsakademie
@@ -403,6 +423,7 @@ higher vocational education:
   pl: szkoła policealna
   sv: yrkeshögskola, YH
   see: vocational school, vocational training
+  broader: vocational training
 
 medical students:
   de: Medizinstudenten, Medizinstudierende
@@ -413,6 +434,7 @@ medical students:
   nl: geneeskundestudenten, studenten geneeskunde
   pl: studenci medycyny
   see: medical education, medical degree
+  broader: student
 
 medical degree:
   de: Studiengang Medizin
@@ -423,6 +445,7 @@ medical degree:
   nl: opleiding geneeskunde
   pl: kierunek lekarski
   see: medical students
+  broader: degree programme
 
 electronic resources:
   de: elektronische Ressourcen, E-Medien
@@ -443,6 +466,7 @@ electronic journals:
   nl: elektronische tijdschriften
   pl: czasopisma elektroniczne
   see: electronic resources
+  broader: electronic resources
 
 university building:
   de: Universitätsgebäude, Hochschulgebäude, Unigebäude, Uni Gebäude
@@ -511,6 +535,7 @@ student election:
   nl: studentenverkiezingen
   pl: wybory studenckie
   see: university election
+  broader: university election
 
 rector election:
   de: Rektorwahl
@@ -520,6 +545,7 @@ rector election:
   nl: rectorverkiezing
   pl: wybory rektora
   see: university election
+  broader: university election
 
 mobility grant:
   de: Auslandsstipendium, Mobilitätsstipendium
@@ -530,6 +556,7 @@ mobility grant:
   nl: mobiliteitsbeurs
   pl: stypendia zagraniczne
   see: student exchange, scholarship, Erasmus grant
+  broader: scholarship
 
 Erasmus grant:
   de: Erasmusstipendium
@@ -540,6 +567,7 @@ Erasmus grant:
   nl: Erasmusbeurs
   pl: stypendium Erasmus
   see: mobility grant
+  broader: scholarship
 
 internship abroad:
   de: Auslandspraktikum, Auslandspraktika
@@ -550,3 +578,4 @@ internship abroad:
   nl: buitenlandse stage
   pl: praktyki zagraniczne
   see: internship, student exchange
+  broader: internship
