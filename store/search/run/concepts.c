@@ -134,14 +134,14 @@ static enum fc_err join_words(struct fc_buf *words, struct fc_span more)
 static enum fc_err add_concept(struct fc_search_run *run, uint16_t concept, enum side side,
                                const struct fc_span *typed, struct fc_unit *unit)
 {
+    const unsigned tiers = side == KIND ? FC_TIER_KEYWORD + 1 : typed ? FC_TIERS : FC_TIER_DETAIL;
     struct fc_buf words = {0};
     enum fc_err err = FC_OK;
     for (uint32_t i = 0; i < run->part_count && err == FC_OK; i++) {
         struct fc_cached_postings own = {0};
         const struct fc_cached_postings *docs;
         err = docs_of(run->parts[i], concept, side, &own, &docs);
-        for (unsigned tier = 0; tier < (typed ? FC_TIERS : FC_TIER_DETAIL) && err == FC_OK;
-             tier++) {
+        for (unsigned tier = 0; tier < tiers && err == FC_OK; tier++) {
             unsigned related = tier == FC_TIER_NAME ? FC_PLACE_NEAR : FC_PLACE_FAR;
             err = fc_part_lift(run->parts[i], docs->tiers[tier],
                                &unit->tiers[typed ? FC_TIERS + tier : related]);
