@@ -4,11 +4,15 @@
  * fc-concepts TABLE small.yaml WORDS.yaml...
  *
  * The first file lists stop words, which are ignored in phrases. Each other file is a subject
- * field, with unindented "concept:" lines and, indented, "xx: a word, another" for each language;
- * all these words must mean the same. "see: concept, concept" lists related concepts, and
- * "broader: concept" names the one of which it is a kind. `?` marks a word as ambiguous. Any error
- * is reported with its line and fails the build. "general: true" marks a concept that usually only
- * qualifies the subject of a query, such as "monthly" or "map".
+ * field, with unindented "concept:" lines and, indented:
+ *
+ *   xx: a word, another     for each language; all mean the same. `?` marks one as ambiguous
+ *   see: concept, concept   related concepts
+ *   see xx: a word          related words that have no concept
+ *   broader: concept        it is a kind of that one
+ *   general: true           it usually only qualifies a query's subject: "monthly", "map"
+ *
+ * Any error is reported with its line and fails the build.
  *
  * Concepts in specific/ need not cover all languages and may repeat words of the other files. */
 #include <inttypes.h>
@@ -50,7 +54,7 @@ struct concept
 struct word {
     uint64_t hash, terms; /* of its stems, and of its index terms */
     uint32_t text, concept, language, line;
-    bool loose, variant;
+    bool loose, related, variant;
 };
 struct form {
     uint32_t text, languages, small;
@@ -162,7 +166,8 @@ static void add_forms(struct table *table, int language, const char *text)
     }
 }
 
-static void add_word(struct table *table, struct concept *concept, int language, char *text)
+static void add_word(struct table *table, struct concept *concept, int language, char *text,
+                     bool related)
 {
     struct fc_phrase_stems stems, terms;
     bool loose = text[0] == '?';
@@ -185,7 +190,7 @@ static void add_word(struct table *table, struct concept *concept, int language,
         const struct word *other = &table->words[i];
         if (other->language != (uint32_t)language || other->terms != looked_up)
             continue;
-        if (other->hash == hash && stems.words > 1)
+        if (related || (other->hash == hash && stems.words > 1))
             return; /* phrases are looked up by their stems alone */
         variant = true;
     }
@@ -200,7 +205,8 @@ static void add_word(struct table *table, struct concept *concept, int language,
         .concept = (uint32_t)(concept - table->concepts),
         .language = (uint32_t)language,
         .line = table->line,
-        .loose = loose,
+        .loose = loose || related,
+        .related = related,
         .variant = variant,
     };
     concept->count++;
@@ -223,7 +229,8 @@ static int official_language(const char *code)
 
 static void read_value(struct table *table, struct concept *concept, const char *name, char *value)
 {
-    int language = official_language(name);
+    const bool related = strncmp(name, "see ", 4) == 0;
+    int language = official_language(name + (related ? 4 : 0));
     if (strcmp(name, "see") == 0 || strcmp(name, "broader") == 0) {
         need(*(name[0] == 's' ? &concept->see : &concept->broader) = strdup(value));
         return;
@@ -236,13 +243,13 @@ static void read_value(struct table *table, struct concept *concept, const char 
         fault(table, table->file, table->line, "not an official EU language: ", name);
         return;
     }
-    concept->languages |= 1u << language;
+    concept->languages |= related ? 0 : 1u << language;
     if (holds_small(table, concept)) {
         add_small(table, language, value);
         return;
     }
     for (char *rest = value, *word; (word = strsep(&rest, ","));)
-        add_word(table, concept, language, trim(word));
+        add_word(table, concept, language, trim(word), related);
 }
 
 static struct concept *begin_concept(struct table *table, const char *name)
@@ -316,7 +323,8 @@ static void check_words(struct table *table, const struct word *word, const stru
 {
     char text[2 * UINT8_MAX];
     if (other->language != word->language || other->concept == word->concept ||
-        (word->loose && other->loose) || word->variant || other->variant ||
+        (word->loose && other->loose) || word->variant || other->variant || word->related ||
+        other->related ||
         table->concepts[word->concept].specific != table->concepts[other->concept].specific ||
         !is_same(text_of(table, word->text), text_of(table, other->text)))
         return;
@@ -503,7 +511,10 @@ static void put_table(struct table *table, struct fc_buf *out, uint32_t counts[F
         const struct word *word = &table->words[i];
         put(out, word->text, 3);
         put(out, word->concept, 2);
-        put(out, word->language | (uint32_t)word->loose << 7 | (uint32_t)word->variant << 6, 1);
+        put(out,
+            word->language | (uint32_t)word->loose << 7 | (uint32_t)word->variant << 6 |
+                (uint32_t)word->related << 5,
+            1);
     }
     for (uint32_t i = 0; i < table->stem_slots; i++) {
         put(out, table->stems[i], 3);

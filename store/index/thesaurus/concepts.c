@@ -75,8 +75,9 @@ static void read_word(uint32_t number, struct fc_concept_word *out)
     const uint8_t *row = row_of(FC_CONCEPTS_WORDS, number);
     *out = (struct fc_concept_word){.text = text_at(row),
                                     .concept = number16(row + 3),
-                                    .language = row[5] & 0x3f,
+                                    .language = row[5] & 0x1f,
                                     .loose = row[5] >> 7,
+                                    .related = row[5] >> 5 & 1,
                                     .variant = row[5] >> 6 & 1};
 }
 

@@ -29,6 +29,7 @@ struct fc_concept_word {
     uint16_t concept;
     uint8_t language;
     bool loose;   /* ambiguous: counts only beside a word of its field */
+    bool related; /* no synonym, so it gives only partial hits; `loose` is set too */
     bool variant; /* has an earlier word's index terms: it serves only to recognise a query */
 };
 

@@ -12,8 +12,8 @@
 enum fc_concepts_part {
     FC_CONCEPTS_ROWS,  /* name (3), first word (3), words (1), field and, in the highest bits,
                           specific and general (1), near (8 times 2), broader (2) */
-    FC_CONCEPTS_WORDS, /* text (3), concept (2), language and, in the highest bits, loose and
-                          variant (1) */
+    FC_CONCEPTS_WORDS, /* text (3), concept (2), language and, in the highest bits, loose,
+                          variant and related (1) */
     FC_CONCEPTS_STEMS, /* by hash: word + 1, or 0 (3), the last byte of its mark (1) */
     FC_CONCEPTS_FORMS, /* by hash: its mark, or 0 (4), languages that have it (4) */
     FC_CONCEPTS_SMALL, /* the same for the languages in which it is a stop word */

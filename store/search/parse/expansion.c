@@ -12,7 +12,8 @@ struct candidate {
     /* Language sets: those that have the word; where it is ambiguous; those with the exact word,
      * not just its stem. */
     uint32_t languages, loose, exact;
-    bool whole; /* one of its words was typed with its accents, and at most an ending added */
+    bool synonym; /* the word is not only related */
+    bool whole;   /* one of its words was typed with its accents, and at most an ending added */
 };
 struct sense { /* candidate concepts starting at each word; longer matches are better */
     struct candidate candidates[CANDIDATES_MAX];
@@ -71,6 +72,7 @@ static void add_candidate(struct sense *sense, const struct fc_concept_word *fou
     struct candidate *candidate = &sense->candidates[i];
     uint32_t language = 1u << found->language;
     candidate->languages |= language;
+    candidate->synonym = candidate->synonym || !found->related;
     candidate->whole = candidate->whole || whole;
     if (exact)
         candidate->loose &= ~language;
@@ -297,7 +299,7 @@ static uint16_t choose(const struct reading *reading, const struct sense *senses
             fc_concept(candidate->concept).specific != specific)
             continue;
         bool supported = is_supported(senses, reading->count, at, candidate->concept);
-        if (!supported && is_loose(reading, candidate))
+        if (!candidate->synonym || (!supported && is_loose(reading, candidate)))
             continue;
         uint32_t weight =
             1 + ((uint32_t)(candidate->exact != 0) << 14) + ((uint32_t)supported << 13) +

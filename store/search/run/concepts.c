@@ -189,7 +189,7 @@ enum fc_err fc_run_broader(struct fc_search_run *run, uint16_t concept, uint16_t
     uint32_t missing = run->languages;
     enum fc_err err = FC_OK;
     for (uint32_t i = 0; fc_concept_word(concept, i, &word); i++)
-        missing &= ~(1u << word.language);
+        missing &= ~((uint32_t)!word.related << word.language);
     for (uint32_t i = 0; missing && err == FC_OK && fc_concept_word(broader, i, &word); i++)
         if (!word.loose && !word.variant && missing & 1u << word.language)
             err = fc_run_synonym(run, &word, typed, unit);

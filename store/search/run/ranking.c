@@ -18,7 +18,7 @@ static const uint32_t place_weights[FC_PLACES] = {
     [FC_TIERS + FC_TIER_PROVIDER] = 11,
     [FC_TIERS + FC_TIER_TEXT] = 12,
     [FC_TIERS + FC_TIER_DETAIL] = 10,
-    [FC_PLACE_NEAR] = 11,
+    [FC_PLACE_NEAR] = 12,
     [FC_PLACE_FAR] = 7,
 };
 

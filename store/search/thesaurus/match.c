@@ -200,6 +200,8 @@ static unsigned built_in(struct fc_stemmer *stemmer, int language, struct fc_spa
     fc_concept_stems(stemmer, language, text, &stems);
     while (stems.words > 0 &&
            fc_concept_find(stemmer, language, fc_span(stems.text, stems.len), &at, &found)) {
+        if (found.related)
+            continue;
         flags |= found.loose ? AMBIGUOUS : 0;
         flags |= found.concept == concept ? SAME : OTHER;
     }

@@ -53,6 +53,7 @@ farm:
   sl: kmetija, kmetijsko gospodarstvo, kmetija na podeželju, posestvo
   sv: gård, jordbruksföretag, bondgård, lantgård
   see: agriculture, agricultural land, farmer
+  see en: smallholding, ranch
 
 farmer:
   bg: земеделски производител, фермер, земеделец, земеделци
@@ -107,6 +108,7 @@ agricultural land:
   sl: kmetijsko zemljišče, kmetijska zemlja, ?polje
   sv: jordbruksmark
   see: farm, soil, agricultural subsidies, agricultural parcel, agriculture, arable land
+  see ro: extravilan, teren extravilan
 
 arable land:
   bg: обработваема земя, орна земя, ниви
@@ -133,7 +135,7 @@ arable land:
   sk: orná pôda
   sl: njiva
   sv: åkermark, åker, åkrar, åkerareal
-  see: agricultural land, crop
+  see: agricultural land, crop, agricultural parcel
   broader: agricultural land
 
 farmland prices:
@@ -188,7 +190,7 @@ agricultural parcel:
   sk: poľnohospodársky pozemok
   sl: GERK
   sv: jordbruksblock
-  see: agricultural land, land parcel
+  see: agricultural land, land parcel, arable land
   broader: agricultural land
 
 agricultural subsidies:
@@ -217,6 +219,19 @@ agricultural subsidies:
   sl: kmetijske subvencije, neposredna plačila, subvencije za kmete
   sv: jordbruksstöd, lantbrukarstöd, EU-stöd lantbruk, gårdsstöd
   see: agriculture, rural development, common agricultural policy
+  see bg: ДФЗ
+  see cs: SZIF
+  see el: ΟΠΕΚΕΠΕ
+  see es: FEGA
+  see et: PRIA
+  see hr: APPRRR
+  see it: AGEA
+  see lt: pasėlių deklaravimas, NMA
+  see pl: ARiMR
+  see pt: IFAP
+  see ro: APIA, AFIR
+  see sk: PPA
+  see sl: KOPOP, ARSKTRP
   broader: subsidy
 
 common agricultural policy:
@@ -272,6 +287,8 @@ organic farming:
   sl: ekološko kmetijstvo, eko kmetija, ekološko kmetovanje
   sv: ekologisk odling, ekologiskt jordbruk, ekologiskt, eko, KRAV-odling
   see: agriculture, food, organic food
+  see hu: biopiac
+  see sv: KRAV-märkt
   broader: agriculture
 
 organic food:
@@ -328,6 +345,8 @@ crop:
   sl: poljščine, poljedelstvo, kmetijske rastline, pridelava
   sv: gröda, växtodling, odling, odla
   see: agriculture, harvest, cereals, crop rotation, sowing
+  see nl: akkerbouwer
+  see pl: plantacja
   broader: agriculture
 
 cereals:
@@ -356,6 +375,7 @@ cereals:
   sl: žita
   sv: spannmål, korn, säd
   see: crop, wheat, maize, barley, harvest, bread, rye, oats
+  see da: kornmarked
   broader: crop
 
 rice:
@@ -412,6 +432,8 @@ potato:
   sl: krompir, krompirja
   sv: potatis, potatisodling
   see: crop, vegetables
+  see it: patate novelle
+  see nl: frieten
   broader: crop
 
 sugar:
@@ -440,6 +462,15 @@ sugar:
   sl: sladkor, sladkorja
   sv: socker
   see: food, sugar beet, sugar cane, crop
+  see cs: cukrovar
+  see en: sugar factory
+  see es: azucarera
+  see fr: sucrerie
+  see it: zuccherificio
+  see pl: cukrownia
+  see pt: beterraba
+  see ro: sfeclă, fabrică de zahăr
+  see sk: cukrovar
   broader: food
 
 oilseeds:
@@ -468,6 +499,18 @@ oilseeds:
   sl: oljnice
   sv: oljeväxter, oljefrön
   see: edible oil, rapeseed, sunflower, soybean, crop
+  see cs: řepkový olej
+  see da: rapsolie
+  see de: Rapsöl
+  see en: sunflower seeds
+  see fi: rypsiöljy
+  see hr: ulje od suncokreta
+  see hu: napraforgóolaj, repceolaj
+  see it: semi di girasole
+  see pl: olej rzepakowy
+  see ro: ulei de floarea-soarelui
+  see sk: repkový olej
+  see sv: rapsolja
   broader: crop
 
 rapeseed:
@@ -495,7 +538,7 @@ rapeseed:
   sk: repka
   sl: oljna ogrščica
   sv: raps
-  see: oilseeds, edible oil
+  see: oilseeds, edible oil, sunflower, soybean
   broader: oilseeds
 
 legumes:
@@ -524,6 +567,11 @@ legumes:
   sl: stročnice
   sv: baljväxter
   see: crop, beans, peas, lentils, vegetables, chickpeas
+  see da: hestebønner
+  see fi: härkäpapu, härkäpavun
+  see hu: zöldbab
+  see pt: favas
+  see sl: bob
   broader: crop
 
 vegetables:
@@ -552,6 +600,14 @@ vegetables:
   sl: zelenjava
   sv: grönsaker, grönsaksodling
   see: fruit, greenhouse, food, tomato, carrot, cucumber, lettuce, onion
+  see el: οπωροκηπευτικά, μαναβική
+  see es: huerta
+  see et: juurvili
+  see fr: primeurs
+  see hu: répa
+  see it: insalata, ortofrutta
+  see mt: ħasil
+  see ro: solar legume
   broader: food
 
 fruit:
@@ -580,6 +636,10 @@ fruit:
   sl: sadje, sadjarstvo
   sv: frukt, fruktodling
   see: vegetables, food, orchard, apple, pear, fruit tree, cherry, plum
+  see el: δενδροκαλλιέργεια
+  see et: õunapuu
+  see fr: arboriculture
+  see hu: barack
   broader: food
 
 berries:
@@ -608,6 +668,10 @@ berries:
   sl: jagodičevje
   sv: bär
   see: fruit, strawberry, raspberry, blueberry, mushrooms, blackberry
+  see fi: puolukka, marjanpoiminta
+  see ga: caora fíniúna
+  see lv: dzērvenes
+  see sv: lingon, bärplockning
   broader: fruit
 
 citrus fruit:
@@ -636,6 +700,23 @@ citrus fruit:
   sl: agrumi, citrusi
   sv: citrusfrukter, citrus
   see: fruit, oranges, lemon, mandarin orange
+  see bg: грейпфрут
+  see cs: grapefruit
+  see da: grapefrugt
+  see el: γκρέιπφρουτ
+  see en: grapefruit
+  see es: pomelo
+  see fi: greippi
+  see fr: orange amère, pamplemousse
+  see hr: grejp, grejpfrut
+  see hu: grépfrút
+  see it: pompelmo
+  see lt: greipfrutai
+  see nl: grapefruit, pompelmoes
+  see pl: grejpfrut
+  see pt: toranja
+  see sl: grenivka
+  see sv: grapefrukt
   broader: fruit
 
 olive:
@@ -664,6 +745,8 @@ olive:
   sl: oljke, oljka
   sv: oliver
   see: olive oil, olive grove, fruit, edible oil, olive mill
+  see es: AOVE
+  see it: olio extravergine
 
 edible oil:
   bg: олио, растително масло, олио за готвене
@@ -691,6 +774,25 @@ edible oil:
   sl: jedilno olje, rastlinsko olje, olje za kuhanje
   sv: vegetabilisk olja, matolja, ?olja
   see: oilseeds, olive, food
+  see bg: слънчогледово олио
+  see cs: slunečnicový olej
+  see da: solsikkeolie
+  see de: Sonnenblumenöl
+  see el: ηλιέλαιο
+  see en: sunflower oil, rapeseed oil
+  see es: aceite de girasol
+  see et: rapsiõli
+  see fi: auringonkukkaöljy
+  see fr: huile de tournesol, huile de colza
+  see ga: ola ráibe
+  see hr: suncokretovo ulje
+  see hu: napraforgó olaj
+  see it: olio di girasole
+  see nl: zonnebloemolie
+  see pl: olej słonecznikowy
+  see pt: óleo de girassol
+  see sk: slnečnicový olej
+  see sl: sončnično olje
   broader: food
 
 wine:
@@ -719,6 +821,22 @@ wine:
   sl: vino
   sv: vin
   see: viticulture, vineyard, winery, alcohol, protected designation of origin, beverages, grape, winemaker
+  see cs: vinný sklep
+  see da: rødvin, vingård
+  see de: Rotwein
+  see el: αμπέλι, οινοποιία
+  see es: enología
+  see fi: punaviini
+  see fr: vigne
+  see hr: loza
+  see hu: borászat, pince, borvidék, vörösbor
+  see lt: vynininkystė, vyninė
+  see mt: dwieli
+  see pl: winorośl
+  see ro: viță de vie
+  see sk: vínna pivnica
+  see sl: trta, vinska klet
+  see sv: rödvin
   broader: beverages
 
 winemaker:
@@ -746,7 +864,7 @@ winemaker:
   sk: vinár
   sl: vinar
   sv: vinbonde
-  see: wine, winery, viticulture
+  see: wine, winery, viticulture, vineyard, grape, wine shop
   broader: farmer
 
 viticulture:
@@ -774,7 +892,7 @@ viticulture:
   sk: vinohradníctvo, vinárstvo
   sl: vinogradništvo
   sv: vinodling
-  see: wine, vineyard, grape, winery
+  see: wine, vineyard, grape, winery, winemaker, wine shop
   broader: agriculture
 
 beer:
@@ -803,6 +921,25 @@ beer:
   sl: pivo
   sv: öl
   see: alcohol, beverages, brewery, hops
+  see bg: пивовар
+  see cs: pivovarnictví
+  see da: ølbrygning, mikrobryggeri, brygge øl
+  see de: brauen
+  see en: craft beer, brewer, lager
+  see es: cervecería artesanal
+  see fi: pienpanimo, oluen panenta
+  see fr: brasserie artisanale, brasseur
+  see ga: grúdaireacht, pionta
+  see hr: pivar, craft pivo
+  see hu: kézműves sör, sörfőzés
+  see it: birra artigianale
+  see lt: darykla
+  see nl: pils, bierbrouwer, brouwen
+  see pt: cervejaria artesanal
+  see ro: berărie, bere artizanală
+  see sk: pivovarníctvo
+  see sl: pivovar
+  see sv: brygga öl, mikrobryggeri
   broader: beverages
 
 beverages:
@@ -831,6 +968,17 @@ beverages:
   sl: pijače
   sv: drycker
   see: food, soft drink, coffee, juice, wine, beer, tea, mineral water
+  see da: saft
+  see de: trinken
+  see el: εμφιαλωμένο νερό
+  see es: bebida alcohólica
+  see fr: cafés
+  see ga: uisce buidéil, sú oráistí
+  see hu: inni
+  see mt: ilma tal-flixkun
+  see nl: limonade, drinken
+  see sl: kavni
+  see sv: saft, dricka
 
 flowers:
   bg: цветя, цветарство, цвете
@@ -858,6 +1006,23 @@ flowers:
   sl: cvetje, rože
   sv: blommor
   see: ornamental plants, florist, horticulture, plant, garden, greenhouse, plant nursery, rose
+  see bg: букет
+  see da: stauder
+  see en: bouquet
+  see es: ramo de flores, horticultura ornamental
+  see et: aiataimed
+  see fi: puutarhakukat
+  see fr: bouquet, horticole
+  see hu: virágos
+  see it: florovivaismo
+  see lv: stādi
+  see mt: ward
+  see nl: snijbloemen
+  see pl: bukiet
+  see pt: ramo de flores
+  see ro: buchet de flori
+  see sk: kytica
+  see sl: šopek, šopka
   broader: ornamental plants
 
 plant nursery:
@@ -885,7 +1050,7 @@ plant nursery:
   sk: škôlka rastlín
   sl: drevesnica
   sv: plantskola
-  see: flowers, tree nursery, garden centre
+  see: flowers, tree nursery, garden centre, florist, rose, ornamental plants, tulip
 
 ornamental plants:
   bg: декоративни растения
@@ -912,7 +1077,7 @@ ornamental plants:
   sk: okrasné rastliny
   sl: okrasne rastline
   sv: prydnadsväxter
-  see: flowers, horticulture, garden
+  see: flowers, horticulture, garden, florist, rose, plant nursery, tulip
 
 greenhouse:
   bg: оранжерия, парник, парници
@@ -940,6 +1105,7 @@ greenhouse:
   sl: rastlinjak, steklenjak
   sv: växthus
   see: vegetables, flowers
+  see es: plásticos agrícolas
 
 harvest:
   bg: реколта, жътва
@@ -967,6 +1133,9 @@ harvest:
   sl: žetev, letina, pridelek, žetve, pridelka
   sv: skörd
   see: crop, cereals, crop yield, grape harvest, yield forecast
+  see el: αγροτική παραγωγή
+  see en: grain harvest, yields
+  see ga: táirgeacht barr
 
 seed:
   bg: семена, посевен материал, семе
@@ -994,6 +1163,15 @@ seed:
   sl: semena, seme
   sv: utsäde, frön, ?frö, fröer
   see: crop, plant variety, plant breeding, sowing, genetically modified organism, seedling
+  see cs: sadba
+  see da: frøavl, frøfirma
+  see de: Samenbank
+  see el: σποροπαραγωγή, πολλαπλασιαστικό υλικό
+  see hr: sadni materijal
+  see lt: selekcija
+  see lv: selekcija, stādāmais materiāls
+  see nl: pootgoed
+  see sk: sadivo
 
 plant variety:
   bg: сортове растения
@@ -1020,7 +1198,7 @@ plant variety:
   sk: odrody rastlín
   sl: sorte rastlin
   sv: växtsort
-  see: seed, plant breeding
+  see: seed, plant breeding, seedling, sowing
 
 plant breeding:
   bg: селекция на растенията
@@ -1047,7 +1225,7 @@ plant breeding:
   sk: šľachtenie rastlín
   sl: žlahtnjenje rastlin
   sv: växtförädling
-  see: seed, plant variety
+  see: seed, plant variety, seedling, sowing
 
 genetically modified organism:
   bg: ГМО, генетично модифицирани организми, генно модифициран
@@ -1075,6 +1253,11 @@ genetically modified organism:
   sl: GSO, gensko spremenjeni organizmi, genska sprememba
   sv: GMO, genmodifierade organismer, genmodifierad
   see: seed, genetics
+  see da: gensplejsning, genteknologi
+  see de: Genmais, Gentechnikfrei
+  see en: gene editing
+  see fi: geenitekniikka
+  see sv: genteknik
 
 fertiliser:
   bg: тор, торове, торене, минерален тор
@@ -1102,6 +1285,14 @@ fertiliser:
   sl: gnojilo, gnojila, gnojenje, gnojiti
   sv: gödsel, gödselmedel, konstgödsel, gödsla, gödsling, gödselspridning
   see: soil, nitrate, manure, slurry
+  see de: Düngeverordnung
+  see en: compost fertiliser
+  see es: compost agrícola
+  see fr: engrais azotés, compost agricole
+  see lv: mēsli
+  see nl: mestwet
+  see pl: mocznik
+  see ro: azotat de amoniu
 
 nitrate:
   bg: нитрати
@@ -1129,6 +1320,10 @@ nitrate:
   sl: nitrati
   sv: nitrat
   see: fertiliser, nitrogen, water quality, nitrate vulnerable zone, groundwater, phosphate, phosphorus
+  see cs: nitrátová směrnice
+  see da: kvælstofudledning
+  see fi: ravinnekuormitus, ravinnekuormituksen
+  see pl: saletra
 
 nitrate vulnerable zone:
   bg: нитратно уязвими зони
@@ -1155,7 +1350,7 @@ nitrate vulnerable zone:
   sk: zraniteľné oblasti
   sl: območja ranljiva za nitrate
   sv: nitratkänsliga områden
-  see: nitrate, fertiliser
+  see: nitrate, fertiliser, nitrogen
 
 pesticide:
   bg: пестициди, продукти за растителна защита
@@ -1183,6 +1378,16 @@ pesticide:
   sl: pesticidi, fitofarmacevtska sredstva, FFS, škropivo
   sv: bekämpningsmedel, växtskyddsmedel, pesticider
   see: plant disease, herbicide, insecticide, glyphosate, hazardous substances, plant health, fungicide
+  see bg: пръскане
+  see cs: postřik
+  see da: Roundup
+  see hr: prskanje, zaprašivanje
+  see hu: permetezés
+  see lt: chemikalai laukams
+  see pl: opryski
+  see sk: postrek
+  see sl: škropljenje
+  see sv: besprutning
 
 plant disease:
   bg: болести по растенията
@@ -1210,6 +1415,12 @@ plant disease:
   sl: bolezni rastlin, bolezen rastlin
   sv: växtsjukdomar
   see: pesticide, crop, plant pests, plant health
+  see en: blight, Xylella
+  see es: xylella, mildiu
+  see fr: mildiou
+  see it: xylella, peronospora
+  see pt: míldio, xylella
+  see ro: mană
 
 plant pests:
   bg: вредители по растенията, вредители
@@ -1236,7 +1447,7 @@ plant pests:
   sk: škodcovia rastlín, škodcovia
   sl: škodljivci rastlin, škodljivci
   sv: växtskadegörare
-  see: plant disease, pesticide, pest control
+  see: plant disease, pesticide, pest control, plant health
 
 plant health:
   bg: здраве на растенията, растителна защита
@@ -1263,7 +1474,7 @@ plant health:
   sk: rastlinolekárstvo
   sl: zdravje rastlin
   sv: växtskydd
-  see: plant disease, plant pests, pesticide
+  see: plant disease, plant pests, pesticide, herbicide, glyphosate, insecticide, fungicide
 
 irrigation:
   bg: напояване, поливане, напоителна система
@@ -1291,6 +1502,12 @@ irrigation:
   sl: namakanje, zalivanje, namakati
   sv: bevattning, bevattna, bevattningssystem, vattna
   see: crop, water consumption, drought
+  see bg: капково напояване
+  see en: sprinkler irrigation, drip irrigation
+  see es: comunidad de regantes, riego por goteo, bocas de riego
+  see it: consorzio di bonifica
+  see pt: rega gota-a-gota
+  see ro: picurare
 
 soil:
   bg: почва, почвен, ?пръст
@@ -1317,7 +1534,16 @@ soil:
   sk: pôda, pôdny, zemina
   sl: tla, ?prst, prst in tla, zemlja
   sv: jordart, jordmån, jord
-  see: soil analysis, agricultural land, soil map, contaminated site
+  see: soil analysis, agricultural land, soil map, contaminated site, soil type
+  see da: muldjord
+  see en: topsoil
+  see es: tierra vegetal
+  see fr: terre végétale
+  see hr: zemlja za sadnju
+  see it: terriccio
+  see pt: terra vegetal
+  see ro: pământ vegetal
+  see sv: markkartering, matjord
 
 soil analysis:
   bg: почвен анализ, проба от почвата
@@ -1345,6 +1571,9 @@ soil analysis:
   sl: analiza tal, vzorci tal
   sv: jordprov, jordanalys
   see: soil, soil fertility, soil quality, fertiliser, humus, organic matter
+  see en: soil organic carbon
+  see pl: pH gleby
+  see ro: agrochimie
 
 soil fertility:
   bg: плодородие на почвата
@@ -1426,6 +1655,10 @@ soil erosion:
   sl: erozija tal, erozija
   sv: jorderosion, markerosion, erosion
   see: soil, desertification, drought
+  see cs: protierozní ochrana
+  see en: land degradation
+  see fr: dégradation des sols
+  see pt: degradação do solo
 
 precision farming:
   bg: прецизно земеделие, дигитално земеделие
@@ -1481,6 +1714,9 @@ farm management software:
   sl: program za vodenje kmetije, evidenca del na kmetiji, aplikacija za kmete
   sv: växtodlingsprogram, lantbruksprogram
   see: precision farming, farm
+  see cs: evidence pozemků
+  see fi: viljelysuunnittelu
+  see sk: evidencia pozemkov
   broader: business software
 
 agricultural machinery:
@@ -1509,6 +1745,9 @@ agricultural machinery:
   sl: kmetijska mehanizacija, kmetijski stroji
   sv: lantbruksmaskiner, jordbruksmaskiner
   see: farm, precision farming, tractor, combine harvester, ISOBUS
+  see da: maskinstation
+  see et: niiduk
+  see lv: pļaujmašīna
 
 ISOBUS:
   bg: ISOBUS
@@ -1562,7 +1801,7 @@ tractor:
   sk: traktor
   sl: traktor, traktorji
   sv: traktor, traktorer
-  see: agricultural machinery
+  see: agricultural machinery, combine harvester
   broader: agricultural machinery
 
 combine harvester:
@@ -1590,7 +1829,7 @@ combine harvester:
   sk: kombajn
   sl: kombajn
   sv: skördetröska, tröska
-  see: agricultural machinery, harvest
+  see: agricultural machinery, harvest, tractor
   broader: agricultural machinery
 
 livestock:
@@ -1619,6 +1858,19 @@ livestock:
   sl: živinoreja, rejne živali, živina, reja
   sv: djurhållning, boskap, lantbruksdjur, kreatur, djurbesättning, djuruppfödning
   see: cattle, pigs, poultry, animal feed
+  see bg: животновъд
+  see cs: chovatel
+  see en: cattle farming
+  see fr: éleveur
+  see hr: stočar
+  see hu: állattartó
+  see nl: veehouder, veeboer
+  see pl: hodowca
+  see pt: criador de gado
+  see ro: crescător de animale
+  see sk: chovateľ
+  see sl: rejec, rejca
+  see sv: uppfödare
   broader: agriculture
 
 cattle:
@@ -1647,6 +1899,9 @@ cattle:
   sl: govedo, krave
   sv: nötkreatur, kor, ko, nöt
   see: livestock, dairy cow, calf, beef, milk, meat, bull
+  see ga: laofheoil
+  see hu: tehenészeti
+  see lv: piena lopkopība
   broader: livestock
 
 milk:
@@ -1675,6 +1930,14 @@ milk:
   sl: mleko
   sv: mjölk
   see: dairy products, dairy cow, dairy plant, cattle, food, cheese, yoghurt, butter
+  see bg: кашкавал
+  see el: φέτα
+  see es: lechería
+  see et: piimandus, kohupiim, piimatööstus
+  see lt: varškė
+  see lv: biezpiens
+  see mt: ġbejniet
+  see pl: mleczarstwo
   broader: dairy products
 
 dairy products:
@@ -1702,7 +1965,7 @@ dairy products:
   sk: mliečne výrobky
   sl: mlečni izdelki
   sv: mejeriprodukter
-  see: milk, cheese, butter, dairy plant
+  see: milk, cheese, butter, dairy plant, yoghurt, cheese dairy
   broader: food
 
 pigs:
@@ -1731,6 +1994,10 @@ pigs:
   sl: prašiči, prašičereja, pujsi, svinja
   sv: grisar, svin, svinuppfödning
   see: livestock, pork, piglet, swine fever, meat, animal disease
+  see es: cochinillo
+  see fr: truie
+  see ga: bagún, bagúin
+  see it: scrofa
   broader: livestock
 
 poultry:
@@ -1759,6 +2026,11 @@ poultry:
   sl: perutnina
   sv: fjäderfä
   see: livestock, chicken, egg, meat, turkey bird, rabbit
+  see bg: пилешко
+  see de: Hennen
+  see en: turkey farming
+  see hr: piletina
+  see lt: vištiena
   broader: livestock
 
 sheep and goats:
@@ -1787,6 +2059,17 @@ sheep and goats:
   sl: drobnica
   sv: får och getter
   see: livestock, sheep, goat, lamb, pasture, lamb meat
+  see cs: ovčín
+  see da: fårehold
+  see de: Schafhaltung
+  see en: ewe
+  see et: lambakasvatus
+  see hu: juhászat
+  see lt: aviena
+  see lv: aitkopība, kazkopība
+  see sk: salaš
+  see sl: ovčereja
+  see sv: fårskötsel, fårfarm, baggar
   broader: livestock
 
 horse:
@@ -1815,6 +2098,22 @@ horse:
   sl: konj, konji
   sv: häst, hästar
   see: livestock, horse riding, riding school, sport
+  see da: pony
+  see de: Reitstall, Reiterhof, Pony
+  see en: pony
+  see es: yegua, ecuestre
+  see et: ratsatalu
+  see fi: poni
+  see hr: konjički, kobila
+  see hu: póni, lovas
+  see it: equestre, ippica
+  see lt: žirgynas
+  see lv: zirgaudzētava, staļļi
+  see nl: pony
+  see pt: hípico, equestre, égua
+  see ro: ecvestru, iapă
+  see sl: konjeništvo
+  see sv: ridhus, ponny
 
 beekeeping:
   bg: пчеларство, пчелар
@@ -1869,6 +2168,15 @@ animal feed:
   sl: krma, krmila, krmila za živali, hrana za živali
   sv: foder, djurfoder, fodermedel
   see: livestock, hay, silage, fodder crops, pet food
+  see cs: granule
+  see da: hundefoder, kattemad
+  see de: Hundefutter
+  see en: feed additives
+  see fi: koiranruoka, kissanruoka, koiranruoan, kissanruoan
+  see hu: kutyatáp, macskaeledel
+  see nl: hondenvoer, kattenvoer
+  see sk: granule
+  see sv: hundmat, kattmat
 
 pet food:
   bg: храна за домашни любимци
@@ -1895,7 +2203,7 @@ pet food:
   sk: krmivo pre domáce zvieratá
   sl: hrana za hišne ljubljenčke
   sv: sällskapsdjursfoder
-  see: animal feed, pet
+  see: animal feed, pet, hay, silage
   broader: animal feed
 
 pasture:
@@ -1924,6 +2232,8 @@ pasture:
   sl: pašnik
   sv: betesmark, bete
   see: livestock, grassland, meadow, grazing, agricultural land, hay, alpine pasture
+  see es: dehesa
+  see pt: montado
   broader: agricultural land
 
 grassland:
@@ -1951,7 +2261,7 @@ grassland:
   sk: trávne porasty
   sl: travinje
   sv: gräsmark
-  see: pasture, meadow, permanent grassland
+  see: pasture, meadow, permanent grassland, hay, grazing
 
 animal disease:
   bg: болести по животните
@@ -1979,6 +2289,10 @@ animal disease:
   sl: bolezni živali
   sv: djursjukdomar
   see: livestock, veterinary medicine, bird flu, swine fever, African swine fever, foot-and-mouth disease, rabies, bluetongue
+  see el: ευλογιά προβάτων
+  see es: tuberculosis bovina
+  see it: brucellosi
+  see pt: brucelose
 
 animal identification:
   bg: идентификация на животните, регистър на животните
@@ -2006,6 +2320,25 @@ animal identification:
   sl: označevanje živali, register živali
   sv: djurregister, märkning av djur
   see: livestock, traceability, ear tag
+  see bg: чип за куче, чипиране
+  see cs: čipování psů
+  see de: HIT-Datenbank
+  see el: τσιπ ζώων
+  see en: pet microchip, livestock passport
+  see es: microchip animal
+  see et: loomade kiibistamine, mikrokiip loomale, loomade kiibistamise
+  see fr: puce électronique animale, I-CAD
+  see ga: micrishlis ainmhí
+  see hr: čipiranje pasa
+  see it: microchip animali
+  see lt: gyvūnų čipavimas, mikroschema gyvūnui
+  see lv: dzīvnieku čipēšana
+  see mt: mikroċippa tal-annimali
+  see pl: czip dla psa, kolczykowanie
+  see pt: microchip animal
+  see ro: pașaport animal
+  see sk: čipovanie psov
+  see sl: čipiranje psov
 
 ear tag:
   bg: ушни марки
@@ -2061,6 +2394,14 @@ meat:
   sl: meso, mesni izdelki
   sv: kött
   see: food, slaughterhouse, butcher, sausage, livestock, ham, cured meats, pork
+  see bg: пилешко месо
+  see cs: kuřecí
+  see et: lihatööstus
+  see fr: steak
+  see it: salame
+  see pt: chouriço
+  see sk: kuracie
+  see sl: piščanec
   broader: food
 
 food:
@@ -2089,6 +2430,17 @@ food:
   sl: živila, hrana, živilo, jedi, prehrambeni, živilski
   sv: livsmedel, mat, matvaror
   see: nutrition, food safety, food industry
+  see da: måltider
+  see de: Ernährungswirtschaft
+  see et: söögikoht
+  see fi: syödä
+  see fr: manger
+  see ga: béilí, béile
+  see hu: enni
+  see it: mangiare
+  see lv: ēst
+  see nl: maaltijden
+  see sv: måltider
 
 food safety:
   bg: безопасност на храните, опасни храни
@@ -2116,6 +2468,15 @@ food safety:
   sl: varnost živil, varnost hrane
   sv: livsmedelssäkerhet, säker mat
   see: food, food inspection, food recall, food poisoning, product safety, salmonella
+  see el: ΕΦΕΤ
+  see es: AESAN
+  see ga: FSAI
+  see hr: pokvarena hrana
+  see lt: VMVT
+  see lv: PVD
+  see pl: skażona żywność
+  see ro: ANSVSA
+  see sl: pokvarjena hrana
 
 food recall:
   bg: изтегляне на храни
@@ -2142,7 +2503,7 @@ food recall:
   sk: stiahnutie potravín z trhu
   sl: odpoklic živil
   sv: återkallelse av livsmedel
-  see: food safety, product safety
+  see: food safety, product safety, food poisoning, salmonella
   broader: product recall
 
 food inspection:
@@ -2171,6 +2532,18 @@ food inspection:
   sl: nadzor živil, inšpekcija za hrano, živilska inšpekcija
   sv: livsmedelskontroll, restaurangkontroll, livsmedelsinspektör, smiley för restauranger
   see: food safety, restaurant
+  see bg: БАБХ, агенция по храните
+  see cs: SZPI
+  see da: smiley, Fødevarestyrelsen
+  see hr: HAPIH
+  see hu: Nébih
+  see it: NAS carabinieri
+  see nl: NVWA, FAVV
+  see pl: sanepid
+  see pt: ASAE
+  see ro: DSVSA
+  see sk: RÚVZ
+  see sl: UVHVVR
   broader: food safety
 
 food labelling:
@@ -2199,6 +2572,24 @@ food labelling:
   sl: označevanje živil
   sv: livsmedelsmärkning
   see: nutrition, ingredient, food additive, Nutri-Score, food, allergy, nutritional value
+  see bg: състав на храните, алергени в храните
+  see cs: složení potravin, složení výrobku, alergeny v jídle
+  see da: E-numre, nøglehulsmærket
+  see de: Inhaltsstoffe
+  see en: allergens on labels
+  see es: aditivos, alérgenos alimentarios
+  see fi: E-koodi
+  see fr: additifs
+  see hr: alergeni u hrani
+  see hu: E-számok, allergének jelölése
+  see it: tabella nutrizionale
+  see nl: allergeneninformatie
+  see pl: skład produktu
+  see pt: aditivos
+  see ro: aditivi
+  see sk: zloženie potravín, zloženie výrobku
+  see sl: aditivi, alergeni v hrani
+  see sv: innehållsförteckning, E-nummer, tillsatser
 
 Nutri-Score:
   bg: Nutri-Score
@@ -2225,7 +2616,7 @@ Nutri-Score:
   sk: Nutri-Score
   sl: Nutri-Score
   sv: Nutri-Score
-  see: food labelling, nutrition
+  see: food labelling, nutrition, food additive, ingredient, nutritional value
   broader: food labelling
 
 food waste:
@@ -2254,6 +2645,9 @@ food waste:
   sl: zavržena hrana, izguba hrane, odpadna hrana, metanje hrane stran
   sv: matsvinn, livsmedelssvinn, matrester, slängd mat
   see: biowaste, food
+  see da: stop spild
+  see de: Foodsharing, Essen retten
+  see pl: jadłodzielnia
   broader: biowaste
 
 food bank:
@@ -2282,6 +2676,13 @@ food bank:
   sl: banka hrane
   sv: matbank, matutdelning
   see: food aid, soup kitchen, social grocery, social services, food
+  see en: food parcel
+  see fr: Restos du Cœur, colis alimentaire
+  see it: pacco alimentare
+  see lv: pārtikas pakas
+  see pl: paczki żywnościowe, paczek żywnościowych
+  see pt: cabaz alimentar
+  see ro: pachete cu alimente
 
 food security:
   bg: продоволствена сигурност
@@ -2309,6 +2710,12 @@ food security:
   sl: prehranska varnost
   sv: livsmedelsförsörjning, tryggad livsmedelsförsörjning
   see: food, agriculture, hunger
+  see en: food shortage
+  see es: soberanía alimentaria
+  see fr: souveraineté alimentaire, sécurité des approvisionnements
+  see it: sovranità alimentare
+  see pt: soberania alimentar, segurança no abastecimento
+  see sl: samooskrba s hrano
 
 hunger:
   bg: глад
@@ -2363,6 +2770,10 @@ food prices:
   sl: cene živil, cene hrane, podražitve hrane
   sv: matpriser, livsmedelspriser, matkassens pris, dyr mat
   see: food, agricultural prices
+  see de: Brotpreis
+  see el: καλάθι του νοικοκυριού
+  see hu: élelmiszerár-figyelő
+  see pl: ceny w sklepach, ceny chleba
   broader: consumer prices
 
 agricultural prices:
@@ -2391,6 +2802,21 @@ agricultural prices:
   sl: cene kmetijskih proizvodov, odkupne cene
   sv: jordbrukspriser, avräkningspriser
   see: agriculture, food prices, grain prices
+  see bg: зърнена борса, цена на пшеницата
+  see cs: zemědělské komodity, cena pšenice
+  see de: Agrarmarkt
+  see en: wheat price, milk price
+  see es: lonjas agrarias, precio del trigo
+  see fi: tuottajahinnat
+  see fr: marchés agricoles, prix du blé
+  see hr: TISUP, cijena pšenice
+  see hu: agrárpiac
+  see it: borsa merci agricola, prezzo del grano
+  see pl: cena pszenicy
+  see pt: mercados agrícolas, preço do trigo, SIMA
+  see ro: preț grâu, bursa cerealelor
+  see sk: poľnohospodárske komodity, cena pšenice
+  see sl: cena pšenice
 
 grain prices:
   bg: цени на зърното
@@ -2446,6 +2872,28 @@ bread:
   sl: kruh
   sv: bröd
   see: food, bakery, flour, cereals, pastry shop, cake, pastry
+  see bg: питка, тестени изделия
+  see cs: pečivo, rohlík
+  see da: rugbrød
+  see de: Backwaren, Brötchen
+  see el: αρτοποιία
+  see en: bread rolls
+  see es: horno de pan
+  see et: pagaritooted, leivatööstus
+  see fi: leipomotuote, pulla
+  see fr: baguette
+  see ga: bácáil
+  see hr: pecivo
+  see hu: péksütemény, kifli, pékáru
+  see lt: bandelės
+  see lv: bulciņas
+  see mt: pastizzi, forn
+  see nl: broodjes
+  see pl: bułki
+  see ro: covrigi
+  see sk: pečivo, rožok
+  see sl: pecivo
+  see sv: limpa, bageriprodukter
   broader: food
 
 recipe:
@@ -2474,6 +2922,22 @@ recipe:
   sl: kuharski recepti, ?recept, recepti za jedi
   sv: matrecept, ?recept
   see: food, nutrition, cooking
+  see cs: kuchařka, kuchařek
+  see da: kogebog
+  see en: cookbook
+  see es: platos típicos
+  see fi: keittokirja
+  see fr: plat cuisiné
+  see ga: cócaire
+  see hr: kuharica
+  see hu: szakácskönyv, sütni
+  see it: piatti tipici
+  see lt: kepimas
+  see mt: kok
+  see nl: kookboek
+  see pl: kuchnia polska
+  see sl: kuharica
+  see sv: kokbok, kokböcker
 
 cooking:
   bg: готвене
@@ -2528,6 +2992,9 @@ vegetarian food:
   sl: vegetarijanska prehrana, vegetarijanec, brezmesno, vegetarijanca
   sv: vegetarisk mat, växtbaserad mat, vegetarisk, vegetarian
   see: food, nutrition, vegan food
+  see fi: kasviproteiini
+  see nl: vleesvervangers
+  see ro: mâncare de post
 
 vegan food:
   bg: веган, вегански, веганство
@@ -2583,6 +3050,17 @@ protected designation of origin:
   sl: zaščitena označba porekla
   sv: skyddad ursprungsbeteckning
   see: geographical indication, local produce, wine, trademark, food
+  see bg: традиционен продукт
+  see en: local speciality
+  see hr: autohtoni proizvodi, izvorni proizvod
+  see hu: hungarikum, hungarikumok
+  see it: DOCG
+  see lt: tautinis paveldas
+  see pl: produkt tradycyjny
+  see pt: produtos tradicionais
+  see ro: produse tradiționale, produs tradițional
+  see sk: tradičný produkt
+  see sl: shema kakovosti
   broader: geographical indication
 
 geographical indication:
@@ -2610,7 +3088,7 @@ geographical indication:
   sk: zemepisné označenie
   sl: geografska označba
   sv: geografisk beteckning
-  see: protected designation of origin
+  see: protected designation of origin, local produce
 
 fishery:
   bg: риболов, рибарство, рибарски
@@ -2638,6 +3116,8 @@ fishery:
   sl: ribištvo, ribolov
   sv: fiske, fiskerinäring, fångst av fisk, yrkesfiske
   see: fish, aquaculture, marine environment, fisherman
+  see en: trawler
+  see es: cofradía de pescadores
 
 fisherman:
   bg: рибар
@@ -2692,6 +3172,9 @@ fish:
   sl: ribe, riba
   sv: fisk
   see: fishery, seafood, fish stock, salmon, food, wildlife, shellfish, herring
+  see fi: muikku
+  see hr: ribe i školjke
+  see mt: lampuki, pixkerija
 
 aquaculture:
   bg: аквакултура, рибовъдство, рибарник, развъждане на риба, рибарници
@@ -2719,6 +3202,15 @@ aquaculture:
   sl: akvakultura, ribogojstvo, gojenje rib, ribogojnica
   sv: vattenbruk, fiskodling
   see: fishery, fish, mussel
+  see da: muslingeopdræt
+  see en: oyster farming
+  see fr: conchyliculture, ostréiculture
+  see ga: bradán feirme
+  see hr: marikultura
+  see it: mitilicoltura
+  see nl: oesterkweek
+  see pl: hodowla karpia
+  see sv: musselodling, odlad lax
 
 forest:
   bg: гора, гори, горски
@@ -2746,6 +3238,12 @@ forest:
   sl: gozd, gozdovi, gozdni
   sv: skog, skogar, skogsmark, skogsområde
   see: forestry, tree, nature
+  see da: urørt skov
+  see et: metsaomanik
+  see fi: metsänomistaja
+  see fr: bois communal
+  see it: bosco ceduo
+  see sv: skogsägare
 
 forestry:
   bg: горско стопанство, лесовъдство
@@ -2773,6 +3271,26 @@ forestry:
   sl: gozdarstvo, gospodarjenje z gozdovi
   sv: skogsbruk, skogsvård
   see: forest, wood, timber harvest, forest ranger, agriculture, tree felling
+  see bg: дървосекач
+  see cs: Lesy ČR
+  see da: skovejer
+  see de: Forstamt, Waldbesitzer
+  see el: δασαρχείο, δασολόγος
+  see et: metsamees, raieluba, metsateatis
+  see fi: metsäteollisuus, metsuri, metsänhoitoyhdistys
+  see fr: exploitant forestier, ONF
+  see ga: foraoiseoir, foraoiseoirí, foraoiseora
+  see hr: Hrvatske šume
+  see it: boscaiolo
+  see lt: medkirtys, miškų urėdija, VMU
+  see lv: mežsaimnieks, LVM
+  see nl: Staatsbosbeheer
+  see pl: nadleśnictwo
+  see pt: sapadores florestais, ICNF
+  see ro: ocol silvic, Romsilva
+  see sk: Lesy SR
+  see sl: Zavod za gozdove
+  see sv: skogsindustri, kalhygge, Skogsstyrelsen
 
 timber harvest:
   bg: дърводобив, сеч
@@ -2799,7 +3317,7 @@ timber harvest:
   sk: ťažba dreva
   sl: sečnja
   sv: avverkning
-  see: forestry, wood, tree felling
+  see: forestry, wood, tree felling, forest ranger
   broader: forestry
 
 forest inventory:
@@ -2828,6 +3346,16 @@ forest inventory:
   sl: gozdna inventura
   sv: riksskogstaxering, skogsinventering
   see: forest, forestry, forest map
+  see cs: lesní hospodářský plán
+  see da: skovstatistik
+  see de: Forsteinrichtung, Waldzustand
+  see et: metsaregister
+  see lt: miškų kadastras
+  see lv: meža valsts reģistrs
+  see nl: bosreferentielaag
+  see pl: plan urządzenia lasu, drzewostan
+  see ro: amenajament silvic
+  see sk: program starostlivosti o les
 
 forest map:
   bg: горски карти
@@ -2883,6 +3411,12 @@ forest damage:
   sl: poškodovanost gozdov
   sv: skogsskador
   see: forest, bark beetle, deforestation, storm damage, wildfire, plant disease
+  see da: stormfald
+  see de: Windwurf, Baumsterben
+  see es: plagas forestales
+  see fr: maladie des arbres
+  see pt: pragas florestais, doenças florestais, nemátodo do pinheiro
+  see ro: tăieri ilegale
 
 mushrooms:
   bg: гъби
@@ -2910,6 +3444,24 @@ mushrooms:
   sl: gobe
   sv: svampar, matsvamp
   see: forest, food, mushroom picking, truffle
+  see bg: манатарки, печурки
+  see cs: hřiby
+  see da: champignon, kantareller
+  see de: Pilzzucht, Champignons
+  see en: foraging
+  see es: micología, champiñones
+  see fi: kantarelli
+  see fr: cueillette, cèpes
+  see hr: vrganji, gljivari
+  see hu: gombaszakellenőrzés, gombavizsgálat
+  see it: tesserino funghi
+  see lv: gailenes
+  see nl: champignons
+  see pl: pieczarki
+  see ro: hribi
+  see sk: hríby, hubár
+  see sl: jurčki, lisičke
+  see sv: kantareller
 
 rural development:
   bg: развитие на селските райони, ПРСР, развитие на селото
@@ -2937,6 +3489,21 @@ rural development:
   sl: razvoj podeželja
   sv: landsbygdsutveckling
   see: rural area, agricultural subsidies, local action group, village renewal, agriculture, rural
+  see da: udkantsdanmark
+  see de: Landleben
+  see el: LEADER
+  see en: LEADER programme
+  see es: LEADER
+  see et: LEADER
+  see fr: LEADER
+  see ga: LEADER, saol na tuaithe
+  see hr: selo i razvoj
+  see hu: vidéki élet
+  see lt: LEADER
+  see lv: LEADER
+  see mt: LEADER
+  see pt: PEPAC
+  see ro: LEADER
 
 rural area:
   bg: селски райони, селски, селски район
@@ -2963,7 +3530,7 @@ rural area:
   sk: vidiek, vidiecky
   sl: podeželje, podeželski
   sv: landsbygd, glesbygd
-  see: rural development, village
+  see: rural development, village, rural, local action group
 
 agricultural census:
   bg: преброяване на земеделските стопанства
@@ -2991,6 +3558,7 @@ agricultural census:
   sl: popis kmetijstva
   sv: lantbruksräkning, strukturundersökning jordbruk
   see: agriculture, farm, agricultural statistics
+  see fr: Agreste
   broader: agricultural statistics
 
 agricultural statistics:
@@ -3046,6 +3614,12 @@ agricultural cooperative:
   sl: kmetijska zadruga
   sv: lantbrukskooperativ
   see: farm, agriculture, producer organisation, cooperative society
+  see cs: odbytových družstev
+  see fr: CUMA
+  see it: consorzio agrario
+  see pl: spółdzielnia mleczarska
+  see pt: adega cooperativa
+  see ro: asociație agricolă
   broader: cooperative society
 
 producer organisation:
@@ -3073,7 +3647,7 @@ producer organisation:
   sk: organizácia výrobcov
   sl: organizacija proizvajalcev
   sv: producentorganisation
-  see: agricultural cooperative
+  see: agricultural cooperative, cooperative society
 
 agricultural research:
   bg: аграрни изследвания, агрономия
@@ -3101,6 +3675,15 @@ agricultural research:
   sl: agronomija, kmetijske raziskave
   sv: lantbruksforskning, agronomi
   see: agriculture, research
+  see de: Feldversuche
+  see el: ΕΛΓΟ-ΔΗΜΗΤΡΑ
+  see en: field trials
+  see es: ensayos de campo, INIA, ingeniero agrónomo
+  see et: põldkatsed
+  see fr: INRAE
+  see nl: veldproeven
+  see pt: INIAV
+  see sv: fältförsök
   broader: research
 
 agricultural advice:
@@ -3129,6 +3712,11 @@ agricultural advice:
   sl: kmetijsko svetovanje, kmetijska svetovalna služba
   sv: lantbruksrådgivning, växtodlingsråd
   see: farm, agriculture, chamber of agriculture
+  see de: Bauernverband
+  see et: konsulent, konsulendi
+  see it: CAA
+  see lv: LLKC
+  see ro: inginer agronom
   broader: consulting
 
 chamber of agriculture:
@@ -3184,6 +3772,12 @@ land consolidation:
   sl: komasacija
   sv: omarrondering
   see: agricultural land, land registry, land lease, farmland prices
+  see bg: рента за земя
+  see de: Pachtpreise, Pachtland
+  see fr: SAFER
+  see hu: földbérleti díj, földbérletek
+  see nl: pachtgrond
+  see pt: bolsa de terras
 
 plant phenology:
   bg: фенология, фенологични наблюдения
@@ -3211,6 +3805,11 @@ plant phenology:
   sl: fenologija
   sv: fenologi
   see: plant, crop, growing season, flowering, climate
+  see da: vækststadier
+  see de: Blühbeginn, Wachstumsphasen
+  see en: growth stage
+  see fr: stades de croissance, débourrement
+  see it: fioritura delle piante
 
 agroforestry:
   bg: агролесовъдство
@@ -3238,6 +3837,8 @@ agroforestry:
   sl: kmetijsko-gozdarski sistemi
   sv: agroforestry, skogsjordbruk
   see: agriculture, regenerative agriculture, agroecology, hedge, soil, organic farming, carbon farming, permaculture
+  see da: kulstoflagring i jord
+  see de: Humusaufbau
   broader: agriculture
 
 permaculture:
@@ -3265,7 +3866,7 @@ permaculture:
   sk: permakultúra
   sl: permakultura
   sv: permakultur
-  see: agroforestry, organic farming
+  see: agroforestry, organic farming, carbon farming, regenerative agriculture, agroecology, hedge
   broader: agriculture
 
 regenerative agriculture:
@@ -3293,7 +3894,7 @@ regenerative agriculture:
   sk: regeneratívne poľnohospodárstvo
   sl: regenerativno kmetijstvo
   sv: regenerativt jordbruk
-  see: agroforestry, organic farming, agroecology
+  see: agroforestry, organic farming, agroecology, carbon farming, hedge, permaculture
   broader: agriculture
 
 carbon farming:
@@ -3321,7 +3922,7 @@ carbon farming:
   sk: uhlíkové poľnohospodárstvo
   sl: ogljično kmetovanje
   sv: kolinlagrande jordbruk
-  see: agroforestry, carbon sink, regenerative agriculture
+  see: agroforestry, carbon sink, regenerative agriculture, agroecology, hedge, permaculture
   broader: agriculture
 
 agroecology:
@@ -3349,7 +3950,7 @@ agroecology:
   sk: agroekológia
   sl: agroekologija
   sv: agroekologi
-  see: agroforestry, organic farming
+  see: agroforestry, organic farming, carbon farming, regenerative agriculture, hedge, permaculture
   broader: agriculture
 
 vertical farming:
@@ -3378,6 +3979,9 @@ vertical farming:
   sl: vertikalno kmetijstvo
   sv: vertikal odling
   see: greenhouse, vegetables, hydroponics, urban farming, aquaponics
+  see en: indoor farming
+  see fr: potager urbain
+  see ro: grădini urbane
   broader: agriculture
 
 aquaponics:
@@ -3405,7 +4009,7 @@ aquaponics:
   sk: akvapónia
   sl: akvaponika
   sv: akvaponik
-  see: vertical farming, hydroponics, aquaculture
+  see: vertical farming, hydroponics, aquaculture, urban farming
   broader: hydroponics
 
 hydroponics:
@@ -3433,7 +4037,7 @@ hydroponics:
   sk: hydropónia
   sl: hidroponika
   sv: hydroponik
-  see: vertical farming, greenhouse
+  see: vertical farming, greenhouse, urban farming, aquaponics
 
 urban farming:
   bg: градско земеделие
@@ -3460,7 +4064,7 @@ urban farming:
   sk: mestské poľnohospodárstvo
   sl: urbano kmetijstvo
   sv: stadsodling
-  see: vertical farming, allotment
+  see: vertical farming, allotment, hydroponics, aquaponics
   broader: agriculture
 
 nuts:
@@ -3489,6 +4093,7 @@ nuts:
   sl: oreščki
   sv: nötter
   see: fruit, almond, walnut, hazelnut, food, peanut, pistachio, chestnut
+  see el: φιστίκια
   broader: food
 
 spices:
@@ -3545,6 +4150,23 @@ herbs:
   sl: zelišča
   sv: örter
   see: spices, medicinal plant, plant, food, salt, saffron
+  see bg: черен пипер
+  see cs: pepř
+  see da: peber
+  see de: Pfeffer
+  see el: ρίγανη, πιπέρι, βασιλικός
+  see en: pepper, basil
+  see es: pimienta, pimentón, albahaca
+  see fi: pippuri
+  see fr: poivre, basilic
+  see hr: papar, bilje
+  see hu: bors
+  see it: basilico, pepe
+  see nl: peper
+  see pt: pimenta, canela, manjericão
+  see ro: piper, busuioc
+  see sl: poper
+  see sv: peppar
 
 fibre crops:
   bg: влакнодайни култури
@@ -3572,6 +4194,9 @@ fibre crops:
   sl: predivnice
   sv: spånadsväxter
   see: flax, hemp, cotton, textile, crop, wool
+  see cs: lněný
+  see en: linen
+  see pt: fibras naturais
   broader: crop
 
 biomass:
@@ -3600,6 +4225,14 @@ biomass:
   sl: biomasa
   sv: biomassa
   see: bioenergy, bioeconomy, straw, energy crops, crop
+  see de: nachwachsende Rohstoffe
+  see en: crop residues
+  see es: pellets de biomasa, residuos agrícolas
+  see et: puitmass
+  see fr: résidus agricoles, biosourcé
+  see it: scarti agricoli
+  see pl: drewno energetyczne
+  see pt: resíduos agrícolas, biomassa florestal
 
 bioeconomy:
   bg: биоикономика
@@ -3626,7 +4259,7 @@ bioeconomy:
   sk: biohospodárstvo
   sl: biogospodarstvo
   sv: bioekonomi
-  see: biomass
+  see: biomass, straw
 
 farm income:
   bg: доходи в земеделието
@@ -3710,6 +4343,17 @@ agricultural insurance:
   sl: zavarovanje kmetijske proizvodnje, zavarovanje posevkov
   sv: skördeförsäkring
   see: farm, harvest
+  see de: Hagelversicherung, Ernteausfall
+  see el: ΕΛΓΑ, αποζημιώσεις αγροτών
+  see en: crop loss
+  see es: Agroseguro, pérdida de cosecha
+  see fi: satovahinko, satovahingon
+  see fr: calamités agricoles, assurance grêle
+  see hr: štete u poljoprivredi
+  see hu: agrárkár-enyhítés
+  see it: assicurazione grandine
+  see pl: szkody w uprawach
+  see sv: skördeskada
   broader: insurance
 
 farm shop:
@@ -3738,6 +4382,27 @@ farm shop:
   sl: prodaja na kmetiji, kmetija prodaja
   sv: gårdsbutik, gårdsförsäljning
   see: farm, local produce, short supply chain, producers' market, food
+  see bg: фермерски продукти, от производител, домашни продукти, фермерска храна
+  see cs: farmářské produkty, bedýnky
+  see da: vejbod
+  see de: Solidarische Landwirtschaft, SoLaWi
+  see el: αγροτικά προϊόντα, παραδοσιακά προϊόντα
+  see et: talutoit, talutoodang
+  see fi: REKO, lähiruokatori
+  see fr: AMAP, panier paysan
+  see ga: bia feirme
+  see hr: domaći proizvodi, od proizvođača, domaća hrana, OPG dostava
+  see hu: háztáji, termelőtől
+  see lt: ūkininkų produkcija, produktai iš ūkio, kaimiški produktai
+  see lv: lauku labumi, zemnieku produkti, mājražotāji, lauku produkti
+  see mt: prodotti Maltin
+  see nl: streekwinkel
+  see pl: jedzenie od rolnika
+  see pt: cabaz de produtos
+  see ro: produse de la țară, producători locali
+  see sk: farmárske výrobky
+  see sl: domači izdelki
+  see sv: REKO-ring
 
 short supply chain:
   bg: къса верига на доставки
@@ -3764,7 +4429,7 @@ short supply chain:
   sk: krátky dodávateľský reťazec
   sl: kratke verige
   sv: korta livsmedelskedjor
-  see: farm shop, local produce
+  see: farm shop, local produce, producers' market
 
 fishing quota:
   bg: риболовна квота
@@ -3792,6 +4457,7 @@ fishing quota:
   sl: ribolovna kvota
   sv: fiskekvot
   see: fishery, fishing vessel, ship, fishing fleet
+  see fr: chalutier
 
 crop monitoring:
   bg: мониторинг на посевите
@@ -3845,7 +4511,7 @@ yield forecast:
   sk: odhad úrody
   sl: napoved pridelka
   sv: skördeprognos, skördeuppskattning
-  see: crop monitoring, crop yield, harvest
+  see: crop monitoring, crop yield, harvest, vegetation index, normalised difference vegetation index
   broader: prediction
 
 normalised difference vegetation index:
@@ -3873,7 +4539,7 @@ normalised difference vegetation index:
   sk: NDVI
   sl: NDVI
   sv: NDVI
-  see: crop monitoring, vegetation index, remote sensing
+  see: crop monitoring, vegetation index, remote sensing, yield forecast
   broader: vegetation index
 
 sweets:
@@ -3902,6 +4568,14 @@ sweets:
   sl: slaščice, sladkarije, bonboni
   sv: godis, konfektyr, lösgodis
   see: sugar, chocolate, cake, biscuit, food, ice cream, pastry shop
+  see cs: zákusky
+  see da: slikbutik
+  see et: kondiiter
+  see fr: chocolatier
+  see it: cioccolatini
+  see lt: konditerija
+  see mt: ħelwa
+  see sk: zákusky
   broader: food
 
 animal breeding:
@@ -3930,6 +4604,18 @@ animal breeding:
   sl: selekcija živali
   sv: djuravel, uppfödning, avel
   see: livestock, animal breed, herd book, artificial insemination, genetics
+  see da: avlsdyr, opdrætter
+  see de: Zuchtwert, Züchter
+  see el: ζωοτεχνία
+  see en: breeds
+  see es: criador
+  see fi: kasvattaja
+  see fr: éleveur sélectionneur, pedigree
+  see hu: tenyésztő, tenyészet, tenyészeti
+  see it: fecondazione artificiale bovini
+  see nl: fokker
+  see pl: hodowla bydła, inseminacja krów
+  see pt: raças autóctones
 
 herd book:
   bg: племенна книга
@@ -3956,7 +4642,7 @@ herd book:
   sk: plemenná kniha
   sl: rodovniška knjiga
   sv: stambok, stamböcker
-  see: animal breeding, animal breed
+  see: animal breeding, animal breed, artificial insemination
 
 artificial insemination:
   bg: изкуствено осеменяване
@@ -3983,7 +4669,7 @@ artificial insemination:
   sk: inseminácia, inseminácií
   sl: osemenjevanje
   sv: seminering
-  see: animal breeding
+  see: animal breeding, herd book, animal breed
 
 grain storage:
   bg: зърнохранилище, силоз
@@ -4011,6 +4697,9 @@ grain storage:
   sl: silos, skladiščenje žita
   sv: spannmålslager, spannmålssilo
   see: cereals, warehouse
+  see et: silotorn
+  see ga: sadhlann, sadhlainne, sadhlanna
+  see it: essiccatoio
 
 seasonal farm work:
   bg: сезонни работници
@@ -4038,6 +4727,22 @@ seasonal farm work:
   sl: sezonsko delo v kmetijstvu, sezonski delavci
   sv: säsongsarbete i jordbruket, säsongsarbetare
   see: farm, temporary work
+  see bg: бране на плодове, бране на ягоди
+  see cs: sběr jahod
+  see de: Spargelstecher
+  see el: εργόσημο, μετακλητοί εργάτες
+  see en: farm labour, fruit picking, fruit picker
+  see es: recogida de fruta
+  see fr: main-d'œuvre agricole, vendangeur, cueilleur
+  see hr: berba jabuka, branje voća
+  see hu: gyümölcsszedés
+  see it: raccolta frutta lavoro
+  see nl: aspergestekers, plukkers
+  see pl: zbieranie truskawek
+  see pt: apanha da fruta, trabalhadores agrícolas
+  see ro: cules de fructe, culegători
+  see sk: zber jahôd
+  see sl: obiranje jabolk, delo v sadovnjaku
   broader: seasonal work
 
 agritourism:
@@ -4066,6 +4771,13 @@ agritourism:
   sl: turistična kmetija, turizem na kmetiji, počitnice na kmetiji
   sv: bo på lantgård, bondgårdssemester
   see: tourism, farm, rural tourism, educational farm
+  see bg: къща на село
+  see fr: gîte rural
+  see lt: sodyba kaime, kaimo sodybos
+  see lv: lauku mājas
+  see nl: kamperen bij de boer, boerderijcamping
+  see pl: wczasy pod gruszą
+  see pt: turismo no espaço, turismo de habitação
   broader: rural tourism
 
 animal transport:
@@ -4121,6 +4833,9 @@ weed control:
   sl: zatiranje plevela
   sv: ogräsbekämpning, rensa ogräs
   see: weeds, herbicide, crop, pesticide, ragweed, giant hogweed
+  see en: invasive weeds
+  see es: desbroce, herbicida natural
+  see pt: herbicida caseiro, limpeza de terrenos
 
 weeds:
   bg: плевели
@@ -4175,6 +4890,22 @@ farm building:
   sl: gospodarsko poslopje
   sv: ekonomibyggnad
   see: farm, animal shed, barn, livestock
+  see bg: краварник, краварници
+  see cs: kravín
+  see da: staldbyggeri
+  see de: Stallbau, Kuhstall
+  see el: κτηνοτροφικές εγκαταστάσεις
+  see en: cowshed, cattle shed
+  see et: lauda ehitus
+  see fi: talli, sikala
+  see hr: svinjac
+  see hu: magtár
+  see lt: ferma
+  see pl: chlew, stajnia, stajen
+  see pt: armazém agrícola, curral, currais
+  see ro: saivan
+  see sk: stajňa
+  see sl: kozolec, kozolca
   broader: building
 
 animal shed:
@@ -4202,7 +4933,7 @@ animal shed:
   sk: maštaľ, chliev
   sl: hlev, štala
   sv: ladugård, stall
-  see: farm building, livestock
+  see: farm building, livestock, barn
   broader: farm building
 
 agricultural trade:
@@ -4231,6 +4962,7 @@ agricultural trade:
   sl: trgovina s kmetijskimi proizvodi
   sv: handel med jordbruksvaror
   see: foreign trade, agricultural prices, food exports
+  see en: agri-food imports
 
 food exports:
   bg: износ на храни
@@ -4286,6 +5018,24 @@ baby food:
   sl: hrana za dojenčke
   sv: barnmat
   see: food, nutrition, infant formula, breastfeeding, paediatrics, breast milk, milk powder
+  see bg: бебешки пюрета
+  see cs: Sunar, příkrmy
+  see da: grød
+  see de: Babybrei
+  see el: παιδική διατροφή
+  see en: baby bottle
+  see es: papillas, biberón
+  see et: imikutoitu
+  see fi: soseet
+  see fr: petits pots, biberon
+  see hr: kašice
+  see it: omogeneizzati, biberon
+  see pl: kaszki
+  see pt: biberão
+  see ro: biberon
+  see sk: príkrmy, Sunar
+  see sl: kašica
+  see sv: välling, barnmatsburkar
   broader: food
 
 infant formula:
@@ -4313,5 +5063,5 @@ infant formula:
   sk: dojčenské mlieko
   sl: mleko za dojenčke
   sv: modersmjölksersättning
-  see: baby food, breastfeeding
+  see: baby food, breastfeeding, breast milk, milk powder
   broader: baby food

@@ -26,6 +26,7 @@ artificial intelligence:
   sl: umetna inteligenca, AI, ?UI, artificial intelligence
   sv: artificiell intelligens, AI, AI-system, AI-teknik
   see: machine learning, generative AI, language model, AI service, AI tool
+  see nl: slimme software
 
 machine learning:
   bg: машинно обучение, машинно самообучение, machine learning
@@ -137,6 +138,7 @@ language model:
   sl: jezikovni model, velik jezikovni model, LLM
   sv: språkmodell, stor språkmodell, LLM
   see: generative AI, natural language processing, chatbot, AI model, GPT, ChatGPT, Mistral AI
+  see fr: Mistral
   broader: generative AI
 
 ChatGPT:
@@ -164,7 +166,7 @@ ChatGPT:
   sk: ChatGPT
   sl: ChatGPT
   sv: ChatGPT
-  see: language model, chatbot, generative AI
+  see: language model, chatbot, generative AI, GPT
   broader: chatbot
 
 GPT:
@@ -277,6 +279,7 @@ chatbot:
   sl: klepetalni robot, pogovorni robot, chatbot, klepetalni boti, ?bot
   sv: chattbot, chattrobot, chatbot
   see: virtual assistant, language model, ChatGPT
+  see el: ψηφιακός βοηθός
   broader: virtual assistant
 
 virtual assistant:
@@ -305,6 +308,14 @@ virtual assistant:
   sl: virtualni pomočnik, digitalni asistent, digitalni pomočnik
   sv: virtuell assistent, digital assistent
   see: chatbot, AI agent, voice assistant, Copilot
+  see bg: асистент
+  see cs: asistent
+  see et: Siri
+  see fr: copilote
+  see hr: asistent
+  see pl: asystent, asystenci
+  see sk: asistent
+  see sl: pomočnik
 
 voice assistant:
   bg: гласов асистент
@@ -331,7 +342,7 @@ voice assistant:
   sk: hlasový asistent
   sl: glasovni pomočnik
   sv: röstassistent
-  see: virtual assistant, speech recognition, smart speaker
+  see: virtual assistant, speech recognition, smart speaker, Copilot
   broader: virtual assistant
 
 Copilot:
@@ -359,7 +370,7 @@ Copilot:
   sk: Copilot
   sl: Copilot
   sv: Copilot
-  see: virtual assistant, coding assistant
+  see: virtual assistant, coding assistant, voice assistant, code generation, GitHub Copilot
   broader: virtual assistant
 
 AI agent:
@@ -499,7 +510,7 @@ AI platform:
   sk: AI platforma
   sl: platforma umetne inteligence
   sv: AI-plattform
-  see: AI service, MLOps
+  see: AI service, MLOps, AI tool
   broader: artificial intelligence
 
 AI tool:
@@ -527,7 +538,7 @@ AI tool:
   sk: AI nástroje
   sl: AI orodja, orodja UI
   sv: AI-verktyg
-  see: AI service, artificial intelligence
+  see: AI service, artificial intelligence, AI platform
   broader: artificial intelligence
 
 training data:
@@ -583,6 +594,8 @@ data annotation:
   sl: označevanje podatkov, anotacija podatkov
   sv: dataannotering, datamärkning, annotering, annotera, märka data
   see: training data, machine learning
+  see en: image annotation
+  see ro: adnotarea imaginilor
 
 model training:
   bg: обучение на модел, трениране на модел
@@ -665,6 +678,8 @@ inference:
   sl: inferenca, sklepanje modela
   sv: inferens, modellkörning
   see: AI model, AI service
+  see fr: API d'inférence, serveur d'inférence
+  see it: API di inferenza
 
 natural language processing:
   bg: обработка на естествен език, езикови технологии, NLP
@@ -692,6 +707,13 @@ natural language processing:
   sl: obdelava naravnega jezika, jezikovne tehnologije, NLP
   sv: naturlig språkbehandling, språkteknologi, NLP, språkbehandling
   see: language model, text mining, machine translation, speech recognition
+  see bg: обработка на текст
+  see cs: zpracování textu
+  see en: text processing
+  see nl: tekstbegrip
+  see pl: przetwarzanie tekstu
+  see sk: spracovanie textu
+  see sl: obdelava besedil
   broader: artificial intelligence
 
 machine translation:
@@ -747,7 +769,7 @@ DeepL:
   sk: DeepL
   sl: DeepL
   sv: DeepL
-  see: machine translation
+  see: machine translation, Google Translate
   broader: machine translation
 
 Google Translate:
@@ -775,7 +797,7 @@ Google Translate:
   sk: Google Translate
   sl: Google prevajalnik, Google Translate
   sv: Google Translate
-  see: machine translation
+  see: machine translation, DeepL
   broader: machine translation
 
 translation:
@@ -804,6 +826,13 @@ translation:
   sl: prevod, prevajalec, prevajanje, prevesti, prevajati, prevajalca
   sv: översättning, översättare, översättningsbyrå, översättningstjänst
   see: machine translation, terminology, sworn translator, interpreting
+  see en: sworn translation, certified translation
+  see es: traducción jurada
+  see fr: traduction assermentée
+  see hu: szakfordítás
+  see it: traduzione giurata
+  see pt: tradução certificada
+  see ro: traduceri legalizate
 
 speech recognition:
   bg: разпознаване на реч, гласово разпознаване, говор в текст, диктовка
@@ -831,6 +860,15 @@ speech recognition:
   sl: prepoznavanje govora, razpoznavanje govora, pretvorba govora, narekovanje, speech to text
   sv: taligenkänning, röstigenkänning, tal till text, diktering, speech-to-text
   see: transcription, speech synthesis, natural language processing
+  see en: voice control
+  see es: comandos de voz
+  see fr: commande vocale
+  see hu: hangvezérlés
+  see it: comandi vocali
+  see nl: spraakgestuurd
+  see pt: comandos de voz
+  see ro: comandă vocală
+  see sv: röststyrning
   broader: natural language processing
 
 speech synthesis:
@@ -859,6 +897,7 @@ speech synthesis:
   sl: sinteza govora, text to speech, TTS, bralnik besedila
   sv: talsyntes, text till tal, text-to-speech, uppläsning, läsa upp text
   see: speech recognition, natural language processing
+  see pl: lektor
   broader: natural language processing
 
 text recognition:
@@ -998,6 +1037,14 @@ image processing:
   sl: obdelava slik
   sv: bildbehandling
   see: computer vision, image recognition, graphic design, image analysis, photo editing
+  see da: Photoshop
+  see de: Photoshop
+  see en: image enhancement
+  see fi: Photoshop
+  see fr: Photoshop
+  see hu: Photoshop
+  see nl: Photoshop
+  see sv: Photoshop
 
 image analysis:
   bg: анализ на изображения
@@ -1024,7 +1071,7 @@ image analysis:
   sk: analýza obrazu
   sl: analiza slik
   sv: bildanalys
-  see: image processing, image recognition
+  see: image processing, image recognition, photo editing
   broader: image processing
 
 face recognition:
@@ -1053,6 +1100,8 @@ face recognition:
   sl: prepoznavanje obrazov, prepoznava obraza
   sv: ansiktsigenkänning, känna igen ansikten
   see: biometrics, image recognition
+  see en: facial ID, face ID
+  see fr: visage
   broader: image recognition
 
 object detection:
@@ -1081,6 +1130,7 @@ object detection:
   sl: zaznavanje predmetov, prepoznavanje predmetov
   sv: objektigenkänning, objektdetektering
   see: image recognition, computer vision
+  see en: object tracking
   broader: computer vision
 
 number plate recognition:
@@ -1109,6 +1159,7 @@ number plate recognition:
   sl: prepoznavanje registrskih tablic, prepoznava tablic, ANPR
   sv: registreringsskyltavläsning, nummerplåtsigenkänning, ANPR
   see: text recognition, object detection, video surveillance, number plate camera
+  see nl: ANPR-camera
   broader: image recognition
 
 video analysis:
@@ -1137,6 +1188,7 @@ video analysis:
   sl: analiza videoposnetkov, videoanaliza
   sv: videoanalys
   see: computer vision, video surveillance, object detection
+  see fr: vidéosurveillance algorithmique
   broader: computer vision
 
 image generation:
@@ -1220,6 +1272,7 @@ automatic summarisation:
   sl: samodejno povzemanje, povzemanje besedil, povzeti besedilo
   sv: automatisk sammanfattning, textsammanfattning, sammanfatta
   see: natural language processing, text mining, text summary
+  see mt: fil-qosor
   broader: natural language processing
 
 text summary:
@@ -1247,7 +1300,7 @@ text summary:
   sk: zhrnutie
   sl: povzetek, povzetki
   sv: sammanfattning
-  see: automatic summarisation, overview
+  see: automatic summarisation, overview, summary
 
 text mining:
   bg: анализ на текст
@@ -1275,6 +1328,10 @@ text mining:
   sl: analiza besedil, besedilno rudarjenje
   sv: textanalys, textutvinning, text mining
   see: natural language processing, data mining, sentiment analysis
+  see bg: извличане на информация от текст
+  see en: information extraction
+  see es: extracción de información
+  see fr: extraction d'information
   broader: natural language processing
 
 sentiment analysis:
@@ -1442,6 +1499,30 @@ search engine:
   sl: iskalnik, spletni iskalnik, ?iskanje
   sv: sökmotor, söktjänst, sökfunktion
   see: semantic search, full-text search
+  see bg: Google, търся
+  see cs: hledat, Google, Seznam, hledání
+  see da: Google
+  see de: Google
+  see el: Google
+  see en: enterprise search, Google
+  see es: Google
+  see et: Google
+  see fi: Google
+  see fr: Google, Qwant, référencement naturel
+  see ga: Google
+  see hr: tražiti, Google, pretraživati
+  see hu: Google, keresni
+  see it: Google
+  see lt: Google
+  see lv: Google
+  see mt: Google
+  see nl: Google, doorzoeken
+  see pl: szukanie, szukać, Google
+  see pt: Google
+  see ro: Google
+  see sk: hľadať, Google, hľadanie
+  see sl: iskati, Google, poišči
+  see sv: Google
 
 full-text search:
   bg: пълнотекстово търсене
@@ -1497,6 +1578,12 @@ semantic search:
   sl: semantično iskanje
   sv: semantisk sökning, smart sökning
   see: search engine, retrieval-augmented generation, text embedding, vector database
+  see de: Vektorsuche
+  see en: vector search
+  see es: búsqueda vectorial
+  see fr: recherche vectorielle
+  see it: ricerca vettoriale
+  see nl: vectorzoekmachine
   broader: search engine
 
 retrieval-augmented generation:
@@ -1579,6 +1666,14 @@ recommendation system:
   sl: priporočilni sistem, priporočila izdelkov
   sv: rekommendationssystem, rekommendationsmotor
   see: machine learning, customer analysis
+  see da: anbefalinger
+  see de: Empfehlungen
+  see et: soovitused
+  see fi: suositukset
+  see ga: moltaí
+  see nl: aanbevelingen
+  see pl: rekomendacje
+  see pt: recomendação
 
 knowledge graph:
   bg: граф на знанието, граф на знания
@@ -1661,6 +1756,12 @@ terminology:
   sl: terminologija, strokovni izrazi, izrazje
   sv: terminologi
   see: dictionary, translation, ontology, term base
+  see cs: pojmy
+  see de: Begriffe
+  see el: θησαυρός όρων
+  see lt: terminas žodynas
+  see pl: słownictwo
+  see sk: pojmy
 
 term base:
   bg: терминологичен речник
@@ -1716,6 +1817,22 @@ dictionary:
   sl: slovar, slovarji
   sv: ordbok, lexikon, ordböcker
   see: terminology, text corpus, glossary, controlled vocabulary
+  see cs: tezaurus, tezauru
+  see da: leksikon, Den Danske Ordbog
+  see de: Wortschatz, Lexikon, Duden
+  see en: vocabulary, thesaurus
+  see es: vocabulario, definición de palabras, tesauro
+  see fr: vocabulaire, thésaurus
+  see hr: tezaurus, leksikon
+  see hu: szókincs, lexikon
+  see it: significato delle parole, thesaurus
+  see mt: kelma Maltija
+  see nl: Van Dale, woordenschat
+  see pl: tezaurus
+  see pt: vocabulário, significado de palavras, tesauro
+  see ro: DEX, vocabular
+  see sl: tezaver, SSKJ
+  see sv: SAOL
 
 glossary:
   bg: глосар
@@ -1771,6 +1888,7 @@ text corpus:
   sl: besedilni korpus, jezikovni korpus
   sv: textkorpus, språkkorpus
   see: natural language processing, training data
+  see en: parallel corpus
 
 transcription:
   bg: транскрипция, транскрибиране, запис в текст, препис на запис
@@ -1798,6 +1916,9 @@ transcription:
   sl: prepis govora, transkripcija, prepis, prepisovanje posnetkov, prepisati posnetek
   sv: transkribering, transkription, transkribera, skriva ut intervju
   see: speech recognition, subtitles
+  see fr: prise de notes
+  see lt: iššifravimas
+  see lv: atšifrēšana
 
 subtitles:
   bg: субтитри
@@ -1825,6 +1946,7 @@ subtitles:
   sl: podnapisi
   sv: undertexter, undertext, textning, texta film
   see: transcription, translation
+  see hr: prijevod filma
 
 spell checking:
   bg: проверка на правописа, правописна проверка
@@ -1852,6 +1974,30 @@ spell checking:
   sl: črkovalnik, preverjanje črkovanja
   sv: stavningskontroll, rättstavning
   see: natural language processing, dictionary, proofreading, grammar checker
+  see bg: правопис, коректор, граматика
+  see cs: pravopis, gramatika
+  see da: stave, stavning
+  see de: Lektorat, Rechtschreibung
+  see el: ορθογραφία, διορθωτής κειμένου
+  see en: spelling, grammar
+  see es: ortografía, faltas de ortografía, gramática
+  see et: õigekiri, õigekirja
+  see fi: kielioppi, oikoluvun
+  see fr: orthographe, correcteur, grammaire, fautes d'orthographe
+  see ga: gramadach, litriú, GaelSpell, litrithe
+  see hr: pravopis, gramatika
+  see hu: helyesírás
+  see it: ortografia, grammatica, errori di ortografia
+  see lt: rašybos klaidos
+  see lv: pareizrakstība
+  see mt: ortografija, grammatika
+  see nl: spelling, taalcontrole
+  see pl: korekta, poprawność językowa
+  see pt: ortografia, erros ortográficos, gramática
+  see ro: ortografie, gramatică, greșeli de scriere
+  see sk: pravopis, gramatika
+  see sl: pravopis, slovnica
+  see sv: stavning
 
 proofreading:
   bg: корекция на текст
@@ -1878,7 +2024,7 @@ proofreading:
   sk: korektúra
   sl: lektoriranje, lektor
   sv: korrekturläsning, språkgranskning
-  see: spell checking, translation
+  see: spell checking, translation, grammar checker
 
 grammar checker:
   bg: проверка на граматиката
@@ -1905,7 +2051,7 @@ grammar checker:
   sk: kontrola gramatiky
   sl: preverjanje slovnice
   sv: grammatikkontroll
-  see: spell checking
+  see: spell checking, proofreading
 
 document processing:
   bg: обработка на документи
@@ -1960,6 +2106,8 @@ knowledge base:
   sl: baza znanja
   sv: kunskapsbas, kunskapsbank, kunskapsdatabas
   see: knowledge graph, knowledge management, wiki
+  see da: vidensdeling
+  see nl: kennisdeling
 
 knowledge management:
   bg: управление на знания
@@ -1986,7 +2134,7 @@ knowledge management:
   sk: manažment znalostí
   sl: upravljanje znanja
   sv: kunskapshantering
-  see: knowledge base
+  see: knowledge base, wiki
 
 wiki:
   bg: уики, wiki
@@ -2013,7 +2161,7 @@ wiki:
   sk: wiki
   sl: wiki
   sv: wiki
-  see: knowledge base, collaboration software
+  see: knowledge base, collaboration software, knowledge management
   broader: knowledge base
 
 expert system:
@@ -2042,6 +2190,12 @@ expert system:
   sl: ekspertni sistem
   sv: expertsystem
   see: decision support, artificial intelligence
+  see de: Regelmaschine
+  see en: rule engine
+  see es: motor de reglas
+  see fr: moteur de règles
+  see it: motore di regole
+  see sv: regelmotor
   broader: artificial intelligence
 
 decision support:
@@ -2070,6 +2224,9 @@ decision support:
   sl: podpora odločanju
   sv: beslutsstöd
   see: business intelligence, expert system, decision making
+  see bg: решения за управление
+  see it: decisioni
+  see sl: odločitve
 
 decision making:
   bg: вземане на решения
@@ -2124,6 +2281,12 @@ data analysis:
   sl: analiza podatkov, podatkovna analitika, analitika, analizirati podatke
   sv: dataanalys, ?analys, analytik, analysera data, data analytics
   see: data science, business intelligence, big data, visualisation
+  see bg: анализатор
+  see da: analyseværktøj
+  see fr: analyse statistique descriptive
+  see hr: analitičar
+  see pl: dane analityczne
+  see sv: analysverktyg
 
 data science:
   bg: наука за данните, data science
@@ -2205,6 +2368,12 @@ business intelligence:
   sl: poslovna inteligenca, poslovna analitika, poslovno obveščanje
   sv: business intelligence, beslutsanalys, affärsanalys, BI-verktyg, ?BI
   see: data analysis, dashboard, reporting, Power BI
+  see da: Tableau
+  see de: Tableau
+  see fi: Tableau
+  see hu: Tableau
+  see nl: Tableau
+  see sv: Tableau
   broader: data analysis
 
 Power BI:
@@ -2288,6 +2457,7 @@ data mining:
   sl: podatkovno rudarjenje, rudarjenje podatkov, data mining
   sv: datautvinning, data mining
   see: data analysis, text mining
+  see de: Datengewinnung
   broader: data analysis
 
 prediction:
@@ -2316,6 +2486,9 @@ prediction:
   sl: napoved, napovedovanje, prognoza
   sv: prognos, förutsägelse, förutse, prediktion, prognosticera, forecast
   see: time series, machine learning, simulation, predictive analytics
+  see hu: jóslás
+  see lt: spėjimas
+  see nl: vooruitzicht
 
 predictive analytics:
   bg: прогнозен анализ
@@ -2371,6 +2544,9 @@ time series:
   sl: časovna vrsta, časovne vrste
   sv: tidsserie, tidsserier
   see: prediction, data analysis, historical data
+  see de: Zeitreihenanalyse
+  see en: time series analysis
+  see hu: idősorelemzés
 
 anomaly detection:
   bg: откриване на аномалии
@@ -2398,6 +2574,16 @@ anomaly detection:
   sl: zaznavanje anomalij, odkrivanje anomalij
   sv: avvikelsedetektering, anomalidetektering
   see: intrusion detection, data analysis, machine learning
+  see de: Anomalien
+  see en: anomalies, outliers
+  see es: anomalías, valores atípicos
+  see fi: poikkeamat
+  see fr: anomalie, valeurs aberrantes
+  see it: anomalie, valori anomali
+  see nl: uitschieters
+  see pt: anomalias, valores atípicos
+  see ro: anomalii
+  see sv: avvikelser
 
 pattern recognition:
   bg: разпознаване на образи, разпознаване на модели
@@ -2425,6 +2611,7 @@ pattern recognition:
   sl: razpoznavanje vzorcev, prepoznavanje vzorcev
   sv: mönsterigenkänning
   see: machine learning, image recognition
+  see en: pattern matching
 
 cluster analysis:
   bg: клъстерен анализ, клъстеризация
@@ -2452,6 +2639,19 @@ cluster analysis:
   sl: analiza skupin, gručenje, razvrščanje v skupine
   sv: klusteranalys, klustring
   see: data classification, data mining
+  see da: segmentering
+  see de: Segmentierung
+  see en: segmentation
+  see es: segmentación
+  see fr: segmentation
+  see it: segmentazione
+  see mt: segmentazzjoni
+  see nl: segmentatie
+  see pl: segmentacja
+  see pt: segmentação
+  see ro: segmentare
+  see sk: segmentácia, segmentácií
+  see sv: segmentering
   broader: data analysis
 
 graph analysis:
@@ -2480,6 +2680,19 @@ graph analysis:
   sl: analiza grafov, analiza omrežij
   sv: grafanalys, nätverksanalys
   see: knowledge graph, data analysis
+  see cs: analýza sociálních sítí
+  see de: soziale Netzwerkanalyse
+  see el: ανάλυση κοινωνικών δικτύων
+  see en: social network analysis
+  see es: análisis de redes sociales
+  see fr: analyse des réseaux sociaux
+  see ga: anailís líonra shóisialta
+  see hr: analiza društvenih mreža
+  see it: analisi delle reti sociali
+  see pl: analiza sieci społecznych
+  see pt: análise de redes sociais
+  see ro: analiza rețelelor sociale
+  see sk: analýza sociálnych sietí
   broader: data analysis
 
 algorithm:
@@ -2508,6 +2721,10 @@ algorithm:
   sl: algoritem, algoritmi
   sv: algoritm, algoritmer
   see: artificial intelligence, automated decision
+  see bg: алгоритъм за търсене
+  see en: algorithm register
+  see es: registro de algoritmos
+  see nl: algoritmeregister
 
 optimisation:
   bg: оптимизация, оптимизиране, оптимизирам
@@ -2535,6 +2752,13 @@ optimisation:
   sl: optimizacija, optimizirati
   sv: optimering, optimera
   see: algorithm, simulation
+  see da: forbedring
+  see en: operations research
+  see es: investigación operativa
+  see fr: recherche opérationnelle
+  see it: ricerca operativa
+  see pt: investigação operacional
+  see ro: cercetări operaționale
 
 simulation:
   bg: симулация, моделиране и симулация, симулатор
@@ -2562,6 +2786,15 @@ simulation:
   sl: simulacija, simulator, simulirati
   sv: simulering, simulator, simulera
   see: digital twin, prediction, optimisation
+  see bg: моделиране
+  see cs: modelování
+  see el: μοντελοποίηση
+  see et: modelleerimine, modelleerimise
+  see ga: samhaltú, samhaltaithe
+  see hr: modeliranje
+  see lv: modelēšana
+  see sk: modelovanie
+  see sl: modeliranje
 
 automation:
   bg: автоматизация, автоматизиране, автоматичен, автоматика, автоматични
@@ -2589,6 +2822,12 @@ automation:
   sl: avtomatizacija, avtomatizirati, avtomatika
   sv: automatisering, automation, automatisera
   see: workflow, robot
+  see cs: automat, automatu
+  see hr: automat
+  see nl: robotisering
+  see pl: automat
+  see sk: automat
+  see sl: avtomat
 
 robot:
   bg: робот, роботика, роботизация
@@ -2697,6 +2936,13 @@ dashboard:
   sl: nadzorna plošča, kontrolna plošča, dashboard, plošča kazalnikov
   sv: instrumentpanel, dashboard, översiktspanel, cockpit
   see: visualisation, business intelligence, reporting, admin panel
+  see da: kontrolpanel
+  see en: control panel, scorecard
+  see lt: suvestinė
+  see nl: controlepaneel
+  see pl: panel sterowania
+  see sk: ovládací panel
+  see sv: kontrollpanel
   broader: visualisation
 
 chart:
@@ -2725,6 +2971,19 @@ chart:
   sl: grafikon, diagram, graf
   sv: diagram, graf
   see: visualisation, infographic
+  see bg: кръгова диаграма
+  see cs: koláčový graf
+  see da: søjlediagram, lagkagediagram
+  see en: pie chart
+  see fi: pylväskaavio
+  see fr: courbe, camembert
+  see hu: ábra, oszlopdiagram, kördiagram
+  see it: grafico a torta
+  see nl: staafdiagram, taartdiagram
+  see pl: wykres kołowy
+  see sk: koláčový graf
+  see sl: tortni diagram
+  see sv: stapeldiagram, cirkeldiagram
   broader: visualisation
 
 infographic:
@@ -2781,6 +3040,11 @@ reporting:
   sl: poročanje
   sv: rapportering, rapportera, reporting, redovisa
   see: dashboard, data analysis, report
+  see bg: справка
+  see de: Auswertung
+  see es: memoria anual de actividad
+  see fr: compte-rendu, comptes rendus
+  see pt: relatório de gestão
 
 report:
   bg: отчет, доклад
@@ -2862,6 +3126,12 @@ virtual reality:
   sl: virtualna resničnost, navidezna resničnost, VR
   sv: virtuell verklighet, virtual reality, VR
   see: augmented reality, digital twin, metaverse, VR headset, virtual tour
+  see en: extended reality, immersive
+  see es: realidad extendida
+  see fr: réalité étendue
+  see nl: virtuele wereld
+  see pt: óculos de realidade
+  see sv: virtuell värld
 
 metaverse:
   bg: метавселена
@@ -2888,7 +3158,7 @@ metaverse:
   sk: metaverzum
   sl: metaverzum
   sv: metaversum, metaverse
-  see: virtual reality
+  see: virtual reality, virtual tour, VR headset
 
 VR headset:
   bg: VR очила
@@ -2915,7 +3185,7 @@ VR headset:
   sk: VR okuliare
   sl: VR očala
   sv: VR-glasögon
-  see: virtual reality
+  see: virtual reality, metaverse, virtual tour
 
 augmented reality:
   bg: добавена реалност, разширена реалност, AR
@@ -2943,6 +3213,14 @@ augmented reality:
   sl: obogatena resničnost, razširjena resničnost, ?AR
   sv: förstärkt verklighet, augmenterad verklighet, augmented reality
   see: virtual reality, mixed reality
+  see da: AR-briller
+  see de: AR-Brille
+  see en: AR glasses, XR
+  see fi: AR-lasit
+  see hu: AR-szemüveg
+  see it: occhiali AR
+  see nl: AR-bril
+  see sv: AR-glasögon
 
 mixed reality:
   bg: смесена реалност
@@ -2997,6 +3275,19 @@ synthetic data:
   sl: sintetični podatki
   sv: syntetiska data
   see: training data, anonymisation, sample data
+  see de: Testdaten
+  see en: test data
+  see es: datos de prueba
+  see et: testandmed
+  see fi: testidata
+  see fr: données de test
+  see hu: tesztadatok
+  see it: dati di prova
+  see nl: testdata
+  see pl: dane testowe
+  see pt: dados de teste
+  see sl: testni podatki
+  see sv: testdata
 
 federated learning:
   bg: федеративно обучение
@@ -3024,6 +3315,8 @@ federated learning:
   sl: federativno učenje, zvezno učenje
   sv: federerad inlärning, federerad maskininlärning
   see: machine learning, privacy-enhancing technology
+  see de: verteiltes Lernen
+  see en: distributed learning
   broader: machine learning
 
 reinforcement learning:
@@ -3108,6 +3401,16 @@ trustworthy AI:
   sl: zaupanja vredna umetna inteligenca
   sv: tillförlitlig AI, ansvarsfull AI
   see: AI regulation, explainable AI, artificial intelligence, AI ethics
+  see da: dataetik
+  see de: Ethik
+  see en: algorithmic bias
+  see es: sesgo algorítmico
+  see fi: etiikka
+  see fr: biais algorithmiques
+  see hu: etika, etikai
+  see it: pregiudizi algoritmici
+  see nl: ethiek
+  see sv: etik
   broader: artificial intelligence
 
 AI ethics:
@@ -3163,6 +3466,17 @@ customer analysis:
   sl: analiza strank
   sv: kundanalys
   see: data analysis, recommendation system, consumer behaviour
+  see bg: сегментиране на клиенти
+  see cs: segmentace zákazníků
+  see en: customer segmentation, customer loyalty
+  see es: segmentación de clientes, fidelización
+  see fr: segmentation client, fidélité client
+  see hr: segmentacija kupaca
+  see it: profilazione clienti, fidelizzazione
+  see pl: segmentacja klientów
+  see pt: segmentação de clientes, fidelização de clientes
+  see sk: segmentácia zákazníkov
+  see sl: segmentacija strank
   broader: data analysis
 
 consumer behaviour:
@@ -3218,6 +3532,9 @@ web analytics:
   sl: spletna analitika, statistika obiska
   sv: webbanalys, webbstatistik, besöksstatistik
   see: data analysis, website visits, Google Analytics, Matomo, cookie, page views
+  see da: webtrafik
+  see hu: látogatottság, látogatószám weboldalon
+  see nl: bezoekcijfers
   broader: data analysis
 
 Google Analytics:
@@ -3245,7 +3562,7 @@ Google Analytics:
   sk: Google Analytics
   sl: Google Analytics
   sv: Google Analytics
-  see: web analytics
+  see: web analytics, website visits, Matomo, page views
   broader: web analytics
 
 Matomo:
@@ -3273,7 +3590,7 @@ Matomo:
   sk: Matomo
   sl: Matomo
   sv: Matomo
-  see: web analytics
+  see: web analytics, Google Analytics, website visits, page views
   broader: web analytics
 
 media monitoring:
@@ -3302,6 +3619,14 @@ media monitoring:
   sl: spremljanje medijev, kliping
   sv: mediebevakning
   see: text mining, sentiment analysis, social media monitoring, press review
+  see da: medieanalyse
+  see de: Medienanalyse
+  see es: reputación online, clipping
+  see fr: veille, e-réputation
+  see it: reputazione online
+  see pl: monitoring internetu
+  see pt: reputação online
+  see sv: omvärldsbevakning, medieanalys
 
 social media monitoring:
   bg: мониторинг на социални мрежи
@@ -3328,7 +3653,7 @@ social media monitoring:
   sk: monitoring sociálnych sietí
   sl: spremljanje družbenih omrežij
   sv: bevakning av sociala medier
-  see: media monitoring, social media
+  see: media monitoring, social media, press review
   broader: media monitoring
 
 press review:
@@ -3356,7 +3681,7 @@ press review:
   sk: prehľad tlače
   sl: pregled tiska
   sv: pressklipp
-  see: media monitoring, news
+  see: media monitoring, news, social media monitoring
   broader: media monitoring
 
 emotion recognition:
@@ -3412,6 +3737,16 @@ gesture recognition:
   sl: prepoznavanje kretenj
   sv: gestigenkänning
   see: computer vision, motion capture
+  see bg: анализ на движението
+  see da: bevægelsesgenkendelse
+  see de: Bewegungserkennung
+  see en: pose estimation
+  see et: liikumistuvastus
+  see hu: mozgásfelismerés
+  see lt: judesio atpažinimas
+  see lv: kustību atpazīšana
+  see nl: bewegingsherkenning
+  see sv: rörelseigenkänning
   broader: computer vision
 
 motion capture:
@@ -3494,6 +3829,7 @@ data cleaning:
   sl: čiščenje podatkov
   sv: datatvätt, datarensning, tvätta data, rensa data, data cleaning
   see: data quality, data processing, data preparation
+  see de: Dublettenprüfung, Datenpflege
   broader: data preparation
 
 data preparation:
@@ -3633,7 +3969,7 @@ picture:
   sk: obrázok
   sl: slika
   sv: bild
-  see: photo, image file, illustration
+  see: photo, image file, illustration, photo archive
 
 video:
   bg: видео, видеозапис, видеоклип, клип
@@ -3688,6 +4024,10 @@ audio:
   sl: zvok, zvočni posnetek, avdio, avdio posnetek, snemanje zvoka, audio
   sv: ljud, ljudinspelning, ljudupptagning, inspelning
   see: speech recognition, video, audio file
+  see es: grabadora
+  see fr: enregistreur
+  see pt: gravador
+  see ro: reportofon
 
 coding assistant:
   bg: асистент за програмиране
@@ -3742,7 +4082,7 @@ GitHub Copilot:
   sk: GitHub Copilot
   sl: GitHub Copilot
   sv: GitHub Copilot
-  see: coding assistant, Copilot
+  see: coding assistant, Copilot, code generation
   broader: coding assistant
 
 code generation:
@@ -3770,7 +4110,7 @@ code generation:
   sk: generovanie kódu
   sl: generiranje kode
   sv: kodgenerering
-  see: coding assistant, programming
+  see: coding assistant, programming, Copilot, GitHub Copilot
 
 MLOps:
   bg: MLOps
@@ -3798,6 +4138,15 @@ MLOps:
   sl: MLOps, upravljanje modelov
   sv: MLOps, modellhantering, modelldrift
   see: AI model, machine learning, inference
+  see bg: внедряване на модели
+  see cs: nasazení modelu
+  see de: Modellbereitstellung
+  see en: model deployment, model registry
+  see es: despliegue de modelos
+  see fr: déploiement de modèles
+  see pl: wdrażanie modeli
+  see pt: implantação de modelos
+  see sk: nasadenie modelu
 
 prompt:
   bg: промпт, подкана
@@ -3825,6 +4174,7 @@ prompt:
   sl: poziv, prompt
   sv: prompt
   see: language model, generative AI, prompt engineering
+  see de: Eingabeaufforderung
 
 prompt engineering:
   bg: prompt engineering
@@ -3879,6 +4229,10 @@ AI literacy:
   sl: pismenost na področju umetne inteligence
   sv: AI-kunnighet
   see: artificial intelligence, AI regulation, AI course
+  see en: learn AI
+  see es: aprender IA
+  see fr: apprendre l'IA
+  see pt: aprender IA
 
 AI course:
   bg: обучение по изкуствен интелект, курс по AI
@@ -3934,6 +4288,7 @@ AI benchmark:
   sl: vrednotenje modelov
   sv: modellutvärdering
   see: AI model, performance test, benchmark
+  see en: leaderboard
   broader: benchmark
 
 benchmark:
@@ -3989,6 +4344,7 @@ data notebook:
   sl: interaktivni zvezek
   sv: interaktiv anteckningsbok
   see: data science, data analysis, Jupyter
+  see en: analysis environment
 
 Jupyter:
   bg: Jupyter
@@ -4044,6 +4400,13 @@ translation memory:
   sl: pomnilnik prevodov, prevajalski spomin
   sv: översättningsminne
   see: translation, text corpus
+  see bg: CAT инструмент
+  see cs: CAT nástroj
+  see en: TMX
+  see hr: CAT alat
+  see pl: CAT
+  see sk: CAT nástroj
+  see sl: CAT orodje
 
 sign language:
   bg: жестов език, жестомимичен език
@@ -4071,6 +4434,20 @@ sign language:
   sl: znakovni jezik
   sv: teckenspråk
   see: translation, accessibility, interpreting
+  see bg: преводач на жестомимичен
+  see cs: tlumočník znakového jazyka
+  see de: Gebärdendolmetscher, DGS
+  see en: sign language interpreter, sign interpreter, BSL
+  see es: LSE, intérprete de signos
+  see fr: LSF, interprète LSF
+  see hr: tumač znakovnog jezika
+  see hu: jeltolmács
+  see it: LIS, interprete LIS
+  see pl: PJM, tłumacz migowy
+  see pt: LGP, Libras, intérprete de língua gestual
+  see ro: interpret mimico-gestual
+  see sk: tlmočník posunkového jazyka
+  see sl: tolmač znakovnega jezika, gluhi jezik
 
 plain language:
   bg: лесен език, опростен език
@@ -4098,6 +4475,8 @@ plain language:
   sl: preprost jezik, enostavno besedilo, razumljiv jezik
   sv: klarspråk
   see: accessibility, spell checking, easy read
+  see en: readability
+  see nl: B1-taalniveau
 
 easy read:
   bg: лесен за четене текст
@@ -4153,6 +4532,13 @@ keyword extraction:
   sl: luščenje ključnih besed
   sv: nyckelordsextraktion
   see: text mining, data classification, subject indexing
+  see el: λέξεις-κλειδιά
+  see en: topic modelling
+  see es: palabras clave
+  see fr: mot-clé
+  see it: parole chiave
+  see pt: palavra-chave
+  see ro: cuvinte-cheie, cuvânt cheie
   broader: text mining
 
 subject indexing:
@@ -4262,6 +4648,18 @@ hackathon:
   sl: hekaton, hackathon
   sv: hackathon
   see: data science, open data, data challenge
+  see cs: programátorská soutěž
+  see da: innovationskonkurrence
+  see de: Innovationswettbewerb
+  see en: coding competition, innovation contest
+  see es: concurso de innovación
+  see fr: concours d'innovation
+  see it: contest di innovazione
+  see pt: concurso de inovação
+  see ro: concurs de inovare
+  see sk: programátorská súťaž
+  see sl: tekmovanje programerjev
+  see sv: innovationstävling
 
 data challenge:
   bg: състезание с данни
@@ -4316,6 +4714,23 @@ AI research:
   sl: raziskave umetne inteligence
   sv: AI-forskning
   see: artificial intelligence, AI factory
+  see bg: лаборатория за изкуствен интелект
+  see cs: laboratoř umělé inteligence
+  see da: AI-laboratorium, AI-laboratorier
+  see de: KI-Labor
+  see el: εργαστήριο τεχνητής νοημοσύνης
+  see en: AI lab
+  see es: laboratorio de IA
+  see et: tehisintellekti labor
+  see fi: tekoälylaboratorio
+  see fr: laboratoire d'IA, labo IA
+  see hu: MI-laboratórium
+  see it: laboratorio di IA
+  see nl: AI-lab
+  see pl: laboratorium AI
+  see pt: laboratório de IA, centro de IA
+  see sk: AI laboratórium
+  see sv: AI-labb
   broader: research
 
 AI factory:
@@ -4371,6 +4786,24 @@ text generation:
   sl: ustvarjanje besedil, generiranje besedila, generator besedila
   sv: textgenerering, AI-texter
   see: generative AI, language model, writing assistant
+  see bg: писане на текстове, копирайтинг
+  see cs: psaní textů, copywriting
+  see da: skrive tekster
+  see de: Texte schreiben, Texte erstellen
+  see el: συγγραφή κειμένων
+  see en: copywriting
+  see es: escribir textos
+  see et: teksti kirjutamine
+  see fr: rédiger un texte, rédaction web
+  see hr: pisanje tekstova, copywriting
+  see hu: szövegírás, szövegíró
+  see it: scrivere testi, copywriting
+  see nl: teksten schrijven
+  see pl: pisanie tekstów, copywriting
+  see pt: escrever textos
+  see sk: písanie textov, copywriting
+  see sl: pisanje besedil, copywriting
+  see sv: skriva texter
   broader: generative AI
 
 writing assistant:
@@ -4509,3 +4942,4 @@ interpreting:
   sl: tolmačenje, tolmač, tolmačiti, simultano tolmačenje
   sv: tolkning, tolk, simultantolkning, tolkförmedling, tolktjänst
   see: translation, sign language
+  see hr: sudski tumač usmeno

@@ -26,6 +26,10 @@ certification:
   sl: certificiranje, certifikat, ?potrdilo, certificirati, certificiran
   sv: certifiering, certifikat, certifierad, ?intyg
   see: audit, conformity assessment, standard
+  see bg: удостоверение за качество
+  see es: acreditar conocimientos
+  see hr: potvrda kvalitete
+  see sl: spričevalo kakovosti
 
 standard:
   bg: стандарт, норма
@@ -53,6 +57,16 @@ standard:
   sl: standard, norma, normativ
   sv: standard, norm
   see: certification, open standard, standardisation
+  see bg: БДС
+  see cs: ČSN
+  see es: norma UNE, norma ISO
+  see et: EVS
+  see ga: NSAI
+  see it: norma ISO, norma UNI
+  see lv: LVS
+  see mt: MCCAA
+  see pt: norma ISO
+  see sk: STN
 
 standardisation:
   bg: стандартизация
@@ -190,6 +204,7 @@ security audit:
   sl: varnostni pregled, varnostna revizija
   sv: säkerhetsrevision, säkerhetsgranskning
   see: audit, penetration test, ISO 27001, IT audit
+  see es: auditoría ENS
   broader: audit
 
 IT audit:
@@ -246,6 +261,18 @@ ISO 27001:
   sl: ISO 27001, 27001, certifikat ISO 27001
   sv: ISO 27001, ISO 27001-certifiering, ISO27001
   see: information security management system, security audit, cloud security certification
+  see bg: стандарт за информационна сигурност
+  see cs: norma bezpečnosti informací
+  see et: infoturbe standard
+  see fi: tietoturvastandardi
+  see ga: caighdeán slándála faisnéise
+  see hr: norma informacijske sigurnosti
+  see hu: információbiztonsági szabvány
+  see lt: informacijos saugumo standartas
+  see lv: informācijas drošības standarts
+  see mt: standard tas-sigurtà tal-informazzjoni
+  see sk: norma informačnej bezpečnosti
+  see sl: standard informacijske varnosti
   broader: information security management system
 
 information security management system:
@@ -274,6 +301,7 @@ information security management system:
   sl: sistem upravljanja informacijske varnosti, SUIV, SVIV, ISMS
   sv: ledningssystem för informationssäkerhet, LIS, ISMS
   see: ISO 27001, security policy
+  see el: ασφάλεια πληροφοριών ISO
 
 cloud security certification:
   bg: сертифициране на облачни услуги
@@ -301,6 +329,10 @@ cloud security certification:
   sl: certificiranje storitev v oblaku
   sv: certifiering av molntjänster
   see: ISO 27001, C5, SecNumCloud, EUCS, cloud security, Gaia-X label, CSA STAR, Esquema Nacional de Seguridad
+  see es: ENS, ENS alto, certificado ENS
+  see fi: PiTuKri
+  see fr: qualification ANSSI, hébergeur SecNumCloud
+  see it: qualificazione ACN, qualificazione AgID, marketplace cloud PA
   broader: certification
 
 EUCS:
@@ -328,7 +360,7 @@ EUCS:
   sk: EUCS
   sl: EUCS
   sv: EUCS
-  see: cloud security certification
+  see: cloud security certification, C5
   broader: cloud security certification
 
 C5:
@@ -356,7 +388,7 @@ C5:
   sk: C5
   sl: C5
   sv: C5
-  see: cloud security certification, BSI
+  see: cloud security certification, BSI, EUCS
   broader: cloud security certification
 
 SecNumCloud:
@@ -469,6 +501,15 @@ IT baseline protection:
   sl: minimalne varnostne zahteve, osnovna zaščita
   sv: grundläggande säkerhetskrav, basnivå för informationssäkerhet
   see: ISO 27001, security policy, BSI, IT-Grundschutz
+  see da: D-mærket
+  see de: Mindeststandard
+  see en: cyber essentials
+  see et: Eesti infoturbestandard, E-ITS
+  see fi: Katakri, Julkri
+  see fr: référentiel général de sécurité, RGS, hygiène informatique
+  see nl: Baseline Informatiebeveiliging Overheid, BIO
+  see pl: Krajowe Ramy Interoperacyjności, KRI
+  see pt: quadro nacional de cibersegurança
 
 IT-Grundschutz:
   bg: IT-Grundschutz
@@ -524,6 +565,8 @@ SOC 2 report:
   sl: SOC 2
   sv: SOC 2
   see: audit, ISO 27001, ISAE 3402
+  see da: revisorerklæring
+  see en: SOC 1
   broader: audit report
 
 ISAE 3402:
@@ -580,6 +623,7 @@ common criteria:
   sl: Common Criteria, skupna merila
   sv: Common Criteria
   see: certification, hardware security module, EUCC, product certification
+  see en: evaluation assurance level
   broader: product certification
 
 EUCC:
@@ -607,7 +651,7 @@ EUCC:
   sk: EUCC
   sl: EUCC
   sv: EUCC
-  see: common criteria, EUCS
+  see: common criteria, EUCS, product certification
   broader: common criteria
 
 product certification:
@@ -635,7 +679,7 @@ product certification:
   sk: certifikácia výrobkov
   sl: certificiranje proizvodov
   sv: produktcertifiering
-  see: common criteria, certification, conformity assessment, quality label
+  see: common criteria, certification, conformity assessment, quality label, EUCC
   broader: certification
 
 payment card security:
@@ -719,6 +763,8 @@ Gaia-X:
   sl: Gaia-X
   sv: Gaia-X
   see: data space, Gaia-X label, self-description, European data infrastructure
+  see de: GXFS
+  see en: GXDCH
   broader: European data infrastructure
 
 European data infrastructure:
@@ -802,6 +848,8 @@ self-description:
   sl: samoopis
   sv: självbeskrivning
   see: Gaia-X, verifiable credential, metadata, service description
+  see el: περιγραφή παρόχου
+  see en: Gaia-X credential
   broader: service description
 
 service description:
@@ -857,6 +905,8 @@ trust service:
   sl: storitev zaupanja, ponudnik storitev zaupanja
   sv: betrodd tjänst, tillhandahållare av betrodda tjänster
   see: electronic signature, digital identity, trust framework, eIDAS
+  see en: trusted list
+  see fr: tiers de confiance
 
 eIDAS:
   bg: eIDAS
@@ -912,6 +962,26 @@ trust framework:
   sl: okvir zaupanja
   sv: tillitsramverk
   see: Gaia-X, trust service, trust anchor, trust
+  see bg: доверие
+  see cs: důvěryhodnost
+  see da: tillid
+  see de: Vertrauenswürdigkeit
+  see el: εμπιστοσύνη
+  see en: trustworthiness
+  see es: confianza digital
+  see fi: luottamusverkosto
+  see fr: confiance numérique
+  see ga: iontaoibh
+  see hr: digitalno povjerenje
+  see it: fiducia digitale
+  see lt: patikimumas
+  see lv: uzticamība
+  see mt: fiduċja
+  see nl: digitaal vertrouwen
+  see pl: zaufanie cyfrowe
+  see pt: confiança digital
+  see sk: dôveryhodnosť
+  see sv: digital tillit
 
 trust anchor:
   bg: котва на доверие
@@ -966,6 +1036,19 @@ accreditation:
   sl: akreditacija, akreditiran
   sv: ackreditering, ackrediterad
   see: certification, conformity assessment, accreditation body
+  see bg: БСА
+  see cs: ČIA
+  see el: ΕΣΥΔ
+  see en: accredited lab
+  see es: ENAC
+  see fr: COFRAC, agrément
+  see hr: HAA
+  see it: Accredia
+  see pl: PCA
+  see pt: IPAC
+  see ro: RENAR
+  see sk: SNAS
+  see sl: Slovenska akreditacija
 
 accreditation body:
   bg: орган по акредитация
@@ -1020,6 +1103,8 @@ conformity assessment:
   sl: ugotavljanje skladnosti
   sv: bedömning av överensstämmelse
   see: CE marking, certification, accreditation, notified body
+  see de: Konformität
+  see en: conformity
 
 notified body:
   bg: нотифициран орган
@@ -1128,6 +1213,8 @@ compliance:
   sl: skladnost, skladnost s predpisi, skladen, compliance
   sv: regelefterlevnad, efterlevnad, compliance, följa regler, regeluppfyllnad
   see: audit, governance, legal obligation
+  see el: κανονιστικές απαιτήσεις
+  see en: regulatory requirements
 
 governance:
   bg: управление на организацията
@@ -1155,6 +1242,13 @@ governance:
   sl: upravljanje organizacije
   sv: styrning, styrmodell, governance, ledning och styrning
   see: compliance, data governance, corporate governance
+  see de: IT-Governance
+  see en: IT governance, steering committee
+  see fr: instances de gouvernance, comité de pilotage
+  see hu: irányítási rendszer
+  see it: cabina di regia
+  see nl: bestuur
+  see sv: styrelse
 
 corporate governance:
   bg: корпоративно управление
@@ -1210,6 +1304,8 @@ data governance:
   sl: upravljanje podatkov, upravljanje s podatki, data governance
   sv: datastyrning, dataförvaltning, data governance
   see: data quality, governance, data management, data strategy, Data Governance Act
+  see en: data stewardship
+  see hu: adatkezelési stratégia
   broader: governance
 
 quality label:
@@ -1238,6 +1334,9 @@ quality label:
   sl: znak kakovosti, oznaka kakovosti
   sv: kvalitetsmärkning, kvalitetsmärke, kvalitetsstämpel, ?märkning, ?sigill
   see: certification, eco-label, quality control, product certification
+  see fr: label rouge
+  see it: certificazione di qualità prodotto
+  see pl: znak jakości Q
 
 data quality:
   bg: качество на данните
@@ -1265,6 +1364,12 @@ data quality:
   sl: kakovost podatkov
   sv: datakvalitet
   see: data governance, data cleaning, FAIR data
+  see da: dårlige data
+  see de: schlechte Daten
+  see el: αξιοπιστία δεδομένων
+  see en: data accuracy, data completeness
+  see pl: dobre dane
+  see sv: dålig data
 
 data sovereignty:
   bg: суверенитет на данните, контрол върху данните
@@ -1292,6 +1397,7 @@ data sovereignty:
   sl: suverenost podatkov, podatkovna suverenost
   sv: datasuveränitet, kontroll över data, rådighet över data
   see: digital sovereignty, data residency, data space, data ownership
+  see de: Souveränität
   broader: digital sovereignty
 
 data residency:
@@ -1320,6 +1426,24 @@ data residency:
   sl: lokacija podatkov
   sv: datalokalisering, datans plats
   see: data sovereignty, international data transfer, cloud region, data storage in the EU
+  see bg: сървър в България, данни в България
+  see cs: data v Česku, servery v Česku
+  see da: data i Danmark, dansk datacenter, lagring i Danmark
+  see de: Daten in Deutschland, Serverstandort Deutschland, Datenspeicherung in Deutschland
+  see el: φιλοξενία στην Ελλάδα
+  see es: datos en España, servidores en España
+  see fi: data Suomessa, suomalainen datakeskus, tiedot Suomessa
+  see fr: hébergé en France, données en France
+  see hr: podaci u Hrvatskoj, server u Hrvatskoj
+  see hu: adatok Magyarországon, magyar adatközpont, hazai adattárolás
+  see it: dati in Italia, server in Italia
+  see nl: data in Nederland, datacenter in Nederland
+  see pl: serwer w Polsce, dane w Polsce
+  see pt: dados em Portugal, servidores em Portugal
+  see ro: date în România, servere în România
+  see sk: dáta na Slovensku, servery na Slovensku
+  see sl: strežnik v Sloveniji, podatki v Sloveniji
+  see sv: data i Sverige, lagring i Sverige, svenskt datacenter
 
 data storage in the EU:
   bg: съхранение на данни в ЕС, сървъри в ЕС
@@ -1375,6 +1499,23 @@ European provider:
   sl: evropski ponudnik, evropsko podjetje
   sv: europeisk leverantör, leverantör inom EU
   see: digital sovereignty, cloud provider, European alternative, data storage in the EU
+  see bg: български доставчик
+  see cs: český poskytovatel
+  see da: dansk udbyder, dansk leverandør, dansk alternativ
+  see de: Made in Europe, deutscher Anbieter, Made in Germany, aus Deutschland
+  see en: made in Europe
+  see es: hecho en Europa
+  see fi: suomalainen toimittaja, kotimainen palveluntarjoaja, suomalainen pilvipalvelu, kotimainen, kotimaisen
+  see fr: made in Europe
+  see hr: hrvatski pružatelj
+  see hu: magyar szolgáltató, hazai szolgáltató, magyar felhő
+  see it: made in Europe
+  see nl: Nederlandse aanbieder, Nederlandse cloud, Belgische aanbieder
+  see pl: polski dostawca
+  see pt: feito na Europa
+  see sk: slovenský poskytovateľ
+  see sl: slovenski ponudnik
+  see sv: svensk leverantör, svensk molntjänst, svenskt alternativ
 
 European alternative:
   bg: европейска алтернатива
@@ -1429,6 +1570,13 @@ extraterritorial access:
   sl: ekstrateritorialni dostop
   sv: extraterritoriell åtkomst
   see: digital sovereignty, international data transfer, CLOUD Act, Patriot Act
+  see da: amerikansk adgang
+  see de: US-Zugriff
+  see en: FISA
+  see fr: FISA
+  see hu: amerikai hozzáférés
+  see nl: Amerikaanse toegang
+  see sv: amerikansk åtkomst
 
 CLOUD Act:
   bg: CLOUD Act
@@ -1510,6 +1658,15 @@ ISO 9001:
   sl: ISO 9001
   sv: ISO 9001
   see: quality control, certification, quality certification, quality management
+  see cs: řízení kvality ISO
+  see es: sistema de calidad
+  see fr: norme qualité
+  see hr: upravljanje kvalitetom ISO
+  see it: sistema qualità
+  see pl: zarządzanie jakością ISO
+  see pt: sistema da qualidade
+  see ro: sistem de calitate
+  see sl: vodenje kakovosti ISO
   broader: quality certification
 
 quality certification:
@@ -1566,6 +1723,11 @@ environmental management system:
   sl: sistem ravnanja z okoljem
   sv: miljöledningssystem, miljöledning
   see: eco-label, certification, ISO 14001, EMAS
+  see en: environmental certificate
+  see es: certificado ambiental
+  see it: certificazione ambientale
+  see pt: certificação ambiental
+  see ro: certificare de mediu
 
 ISO 14001:
   bg: ISO 14001, ISO14001
@@ -1649,6 +1811,7 @@ data protection certification:
   sl: certifikat za varstvo podatkov
   sv: dataskyddscertifiering, GDPR-certifiering
   see: data protection, GDPR, certification, ISO 27701
+  see en: Europrivacy
   broader: certification
 
 ISO 27701:
@@ -1705,6 +1868,8 @@ health data hosting certification:
   sl: certificirano gostovanje zdravstvenih podatkov
   sv: certifierad lagring av hälsodata
   see: health data, cloud security certification
+  see en: healthcare cloud
+  see nl: NEN 7510
   broader: certification
 
 automotive information security:
@@ -1733,6 +1898,7 @@ automotive information security:
   sl: TISAX
   sv: TISAX
   see: ISO 27001
+  see de: VDA ISA
 
 code of conduct:
   bg: кодекс за поведение, етичен кодекс, правила за поведение
@@ -1760,6 +1926,12 @@ code of conduct:
   sl: kodeks ravnanja, etični kodeks, pravila vedenja
   sv: uppförandekod, etisk kod
   see: compliance, GDPR, EU Cloud Code of Conduct
+  see en: CISPE
+  see es: deontología
+  see fr: charte, déontologie
+  see it: deontologia
+  see pt: deontologia
+  see ro: deontologie
 
 EU Cloud Code of Conduct:
   bg: EU Cloud Code of Conduct
@@ -1815,6 +1987,23 @@ guideline:
   sl: smernice, priporočila
   sv: riktlinjer, vägledning, rekommendationer
   see: standard, compliance, best practice
+  see cs: příručka, příruček
+  see da: gode råd
+  see de: Ratgeber, Merkblatt
+  see en: how-to, handbook
+  see es: manual de buenas prácticas
+  see fi: käsikirja
+  see ga: treoirleabhar
+  see hu: segédlet, kalauz
+  see it: guida pratica
+  see lv: rokasgrāmata, ceļvedis
+  see mt: istruzzjonijiet
+  see pl: poradnik
+  see pt: guia prático
+  see ro: ghiduri
+  see sk: príručka
+  see sl: priročnik
+  see sv: guide, handledning
 
 best practice:
   bg: добра практика, добри практики
@@ -1869,6 +2058,19 @@ service level agreement:
   sl: sporazum o ravni storitev, pogodba o ravni storitev, SLA, raven storitev
   sv: servicenivåavtal, tjänstenivåavtal, SLA, SLA-avtal
   see: availability, contract
+  see cs: garance dostupnosti
+  see da: serviceaftale, garanteret oppetid
+  see de: garantierte Verfügbarkeit
+  see en: guaranteed uptime, uptime guarantee
+  see es: garantía de disponibilidad
+  see fr: garantie de disponibilité, GTR
+  see hu: garantált rendelkezésre állás
+  see it: garanzia di disponibilità
+  see pl: gwarancja dostępności
+  see pt: garantia de disponibilidade
+  see ro: disponibilitate garantată
+  see sk: garancia dostupnosti
+  see sv: garanterad tillgänglighet
   broader: contract
 
 testing laboratory:
@@ -1897,6 +2099,19 @@ testing laboratory:
   sl: preskusni laboratorij
   sv: provningslaboratorium, provlaboratorium, testlabb, provningslaboratorier, provlaboratorier
   see: accreditation, conformity assessment, product testing
+  see bg: протокол от изпитване
+  see da: produkttest
+  see de: Labortest
+  see el: εργαστηριακός έλεγχος
+  see en: test report
+  see es: laboratorio acreditado
+  see fi: testaus, tuotetestit, testauksen
+  see fr: rapport d'essai
+  see hu: bevizsgálás
+  see nl: keuringsinstantie, producttest, keuring, keuringsdienst
+  see pl: badania laboratoryjne
+  see pt: laboratório acreditado
+  see sv: provning
   broader: laboratory
 
 product testing:
@@ -1952,6 +2167,17 @@ inspection:
   sl: inšpekcija, inšpektor, inšpekcijski nadzor, ?nadzor, ?pregled, ?kontrola
   sv: inspektion, tillsyn, inspektör, ?kontroll, inspektera, besiktning
   see: audit, supervisory authority
+  see bg: контролен орган
+  see cs: kontrolní zpráva
+  see de: Kontrollbericht
+  see en: inspection report
+  see es: revisión técnica
+  see fi: tarkastuskertomus, tarkastuskertomuksen
+  see fr: rapport d'inspection
+  see ga: tuarascáil chigireachta, HIQA
+  see hr: inspektorat
+  see nl: inspectierapport
+  see sl: inšpektorat
 
 FAIR data:
   bg: принципи FAIR, FAIR данни
@@ -2033,6 +2259,11 @@ data centre certification:
   sl: certificiranje podatkovnih centrov
   sv: certifiering av datacenter
   see: data centre, certification, EN 50600, Tier III, Tier IV
+  see en: Uptime Institute
+  see es: Uptime Institute
+  see fr: Uptime Institute
+  see it: Uptime Institute
+  see pt: Uptime Institute
   broader: certification
 
 EN 50600:
@@ -2060,7 +2291,7 @@ EN 50600:
   sk: EN 50600
   sl: EN 50600
   sv: EN 50600
-  see: data centre certification, data centre
+  see: data centre certification, data centre, Tier III, Tier IV
   broader: data centre certification
 
 Tier III:
@@ -2088,7 +2319,7 @@ Tier III:
   sk: Tier III, Tier 3
   sl: Tier III, Tier 3
   sv: Tier III, Tier 3
-  see: data centre certification, data centre, Tier IV
+  see: data centre certification, data centre, Tier IV, EN 50600
   broader: data centre certification
 
 Tier IV:
@@ -2116,7 +2347,7 @@ Tier IV:
   sk: Tier IV, Tier 4
   sl: Tier IV, Tier 4
   sv: Tier IV, Tier 4
-  see: data centre certification, data centre, Tier III
+  see: data centre certification, data centre, Tier III, EN 50600
   broader: data centre certification
 
 standardisation body:
@@ -2145,6 +2376,30 @@ standardisation body:
   sl: organizacija za standardizacijo
   sv: standardiseringsorgan
   see: standard, ISO
+  see bg: CEN, БИС
+  see cs: CEN, ÚNMZ
+  see da: Dansk Standard, CEN
+  see de: DIN, CEN
+  see el: ΕΛΟΤ, CEN
+  see en: CEN, ETSI
+  see es: UNE, CEN
+  see et: CEN
+  see fi: SFS, CEN
+  see fr: AFNOR, CEN, comité de normalisation
+  see ga: CEN
+  see hr: CEN, HZN
+  see hu: CEN
+  see it: UNI, CEN
+  see lt: CEN
+  see lv: CEN
+  see mt: CEN
+  see nl: NEN, CEN
+  see pl: PKN, CEN, Polski Komitet Normalizacyjny
+  see pt: CEN, IPQ, ABNT
+  see ro: ASRO, CEN
+  see sk: CEN, ÚNMS
+  see sl: SIST, CEN
+  see sv: SIS, CEN
 
 ISO:
   bg: ISO
@@ -2200,6 +2455,7 @@ cloud privacy standard:
   sl: ISO 27018
   sv: ISO 27018
   see: ISO 27001, cloud security certification, data protection certification, ISO 27017
+  see en: cloud privacy standard
   broader: cloud security certification
 
 ISO 27017:
@@ -2256,6 +2512,14 @@ cybersecurity framework:
   sl: okvir kibernetske varnosti
   sv: ramverk för cybersäkerhet
   see: IT baseline protection, ISO 27001, NIST
+  see da: CIS18
+  see de: CIS Controls
+  see en: CIS controls, security controls
+  see es: controles de seguridad
+  see fi: Kybermittari
+  see fr: mesures de sécurité
+  see it: framework nazionale per la cybersecurity
+  see nl: CyberFundamentals
 
 NIST:
   bg: NIST
@@ -2365,6 +2629,12 @@ customer review:
   sl: mnenje strank, ocena strank, ocena uporabnikov, ?mnenja, recenzija, izkušnje strank
   sv: kundomdöme, recension, omdöme, kundbetyg, ?erfarenheter, betyg från kunder
   see: quality label, customer satisfaction
+  see da: Trustpilot
+  see de: Testbericht
+  see el: ανατροφοδότηση
+  see fi: asiakaskokemus, asiakaskokemuksen
+  see lt: apžvalga, grįžtamasis ryšys
+  see pl: informacja zwrotna
 
 customer satisfaction:
   bg: удовлетвореност на клиентите, доволни клиенти
@@ -2392,6 +2662,26 @@ customer satisfaction:
   sl: zadovoljstvo strank, zadovoljstvo
   sv: kundnöjdhet, nöjda kunder
   see: customer review, survey, satisfaction survey
+  see bg: NPS
+  see cs: NPS
+  see da: NPS
+  see en: NPS
+  see es: NPS
+  see et: kliendiküsitlus, kliendiküsitlused
+  see fi: NPS
+  see fr: NPS
+  see hr: NPS
+  see hu: NPS
+  see it: NPS
+  see lt: klientų apklausa
+  see lv: klientu aptauja
+  see nl: NPS
+  see pl: NPS
+  see pt: NPS
+  see ro: NPS
+  see sk: NPS
+  see sl: NPS
+  see sv: NKI
 
 satisfaction survey:
   bg: проучване на удовлетвореността
@@ -2447,6 +2737,22 @@ ranking:
   sl: lestvica, rangiranje
   sv: rankning, topplista, ranking
   see: customer review, provider comparison
+  see bg: топ 10, най-добрите
+  see cs: srovnání firem, nejlepší, hodnocení firem
+  see de: Top 10
+  see el: βαθμολόγηση
+  see en: top 10
+  see es: clasificación de proveedores, comparativa, top 10, comparativas
+  see et: reiting
+  see fi: top 10
+  see fr: comparatif, top 10, comparatifs
+  see hr: najbolji
+  see it: top 10
+  see nl: top 10
+  see pt: top 10
+  see ro: top 10
+  see sk: najlepší
+  see sl: najboljši
 
 provider comparison:
   bg: сравнение на доставчици
@@ -2501,6 +2807,24 @@ award:
   sl: nagrada, priznanje
   sv: utmärkelse
   see: quality label, winner, medal
+  see bg: конкурс за награда, победител, медал
+  see cs: cena za inovace, vítěz soutěže, medaile
+  see da: prisuddeling, prisvinder
+  see de: Preisverleihung
+  see en: prize winner, competition prize
+  see es: concurso con premio
+  see fi: palkitseminen, voittaja, palkitsemisen
+  see fr: trophée
+  see hr: pobjednik, medalja, pobjednici
+  see hu: díjazott, díjátadó
+  see it: premiazione
+  see nl: prijswinnaar, prijsuitreiking
+  see pl: wygrana, laureaci
+  see pt: vencedores
+  see ro: concurs cu premii
+  see sk: laureát, víťaz súťaže, medaila
+  see sl: zmagovalec, medalja, zmagovalca
+  see sv: pristagare, prisutdelning, vinnare
 
 maturity model:
   bg: модел на зрялост
@@ -2528,6 +2852,8 @@ maturity model:
   sl: model zrelosti
   sv: mognadsmodell, mognadsmätning
   see: audit, governance, self-assessment, checklist
+  see el: ψηφιακή ωριμότητα
+  see et: digiküpsus
 
 self-assessment:
   bg: самооценка
@@ -2581,7 +2907,7 @@ checklist:
   sk: kontrolný zoznam
   sl: kontrolni seznam
   sv: checklista
-  see: maturity model, guideline
+  see: maturity model, guideline, self-assessment
 
 recognition of qualifications:
   bg: признаване на квалификации, признаване на диплома, легализация на диплома
@@ -2609,6 +2935,30 @@ recognition of qualifications:
   sl: priznavanje kvalifikacij, nostrifikacija, priznanje diplome
   sv: erkännande av kvalifikationer, validera utländsk examen
   see: profession, vocational training, skills
+  see bg: професионална квалификация
+  see cs: odborná kvalifikace
+  see da: faglig kvalifikation, udenlandsk uddannelse, autorisation
+  see de: Berufsqualifikation, Personenzertifizierung, Anerkennung
+  see el: ΔΟΑΤΑΠ
+  see en: professional qualification, foreign diploma
+  see es: cualificación profesional, títulos extranjeros
+  see et: kutsetunnistus, kutsetunnistused
+  see fi: ammattipätevyys, ammattipätevyyden
+  see fr: diplôme étranger, ENIC-NARIC
+  see ga: cáilíocht ghairmiúil, QQI
+  see hr: stručna kvalifikacija
+  see hu: szakmai képesítés, külföldi diploma
+  see it: titoli esteri, CIMEA
+  see lt: profesinė kvalifikacija, SKVC
+  see lv: profesionālā kvalifikācija, AIC
+  see mt: kwalifika professjonali, MQRIC
+  see nl: beroepskwalificatie, buitenlands diploma
+  see pl: kwalifikacje zawodowe
+  see pt: diploma estrangeiro
+  see ro: CNRED, diplomă străină
+  see sk: odborná kvalifikácia
+  see sl: poklicna kvalifikacija
+  see sv: yrkeskvalifikation, UHR, utländsk utbildning
 
 conformance test:
   bg: тест за съответствие
@@ -2636,6 +2986,7 @@ conformance test:
   sl: preskus skladnosti
   sv: konformitetstest
   see: interoperability, conformity assessment, validation
+  see lt: patvirtinimo priemonė
   broader: conformity assessment
 
 validation:
@@ -2719,6 +3070,10 @@ green building certification:
   sl: certificiranje stavb
   sv: miljöcertifierad byggnad
   see: sustainable building, eco-label, LEED, BREEAM, construction
+  see de: DGNB
+  see fr: HQE, bâtiment HQE
+  see it: Casaclima
+  see sv: Miljöbyggnad
   broader: certification
 
 sustainable building:
@@ -2746,7 +3101,7 @@ sustainable building:
   sk: zelená budova
   sl: trajnostna gradnja
   sv: hållbart byggande
-  see: green building certification, construction, sustainability
+  see: green building certification, construction, sustainability, BREEAM, LEED
 
 LEED:
   bg: LEED
@@ -2773,7 +3128,7 @@ LEED:
   sk: LEED
   sl: LEED
   sv: LEED
-  see: green building certification, BREEAM
+  see: green building certification, BREEAM, sustainable building
   broader: green building certification
 
 BREEAM:
@@ -2801,7 +3156,7 @@ BREEAM:
   sk: BREEAM
   sl: BREEAM
   sv: BREEAM
-  see: green building certification, LEED
+  see: green building certification, LEED, sustainable building
   broader: green building certification
 
 corporate social responsibility:
@@ -2830,6 +3185,10 @@ corporate social responsibility:
   sl: družbena odgovornost podjetij, družbena odgovornost, CSR
   sv: företagens samhällsansvar, socialt ansvar, CSR
   see: sustainability reporting, supply chain due diligence
+  see el: ESG
+  see en: sustainable company
+  see et: vastutustundlikkus
+  see fr: mécénat d'entreprise
 
 IT service management:
   bg: управление на ИТ услуги, ITSM
@@ -2856,7 +3215,9 @@ IT service management:
   sk: riadenie IT služieb, ITSM
   sl: upravljanje storitev IT, ITSM
   sv: IT-tjänstehantering, ITSM
-  see: IT operations, service level agreement, ITIL, ISO 20000, ticket system
+  see: IT operations, service level agreement, ITIL, ISO 20000, ticket system, Jira
+  see de: IT-Service
+  see pl: obsługa IT
 
 ITIL:
   bg: ITIL
@@ -2940,6 +3301,15 @@ supplier assessment:
   sl: ocenjevanje dobaviteljev, usposobljenost dobaviteljev
   sv: leverantörsbedömning, leverantörsgranskning
   see: supplier, risk management, public procurement
+  see da: leverandørstyring
+  see de: Präqualifikation, Dienstleistersteuerung, Lieferantenaudit
+  see el: προεπιλογή προμηθευτών
+  see en: prequalification, third-party risk, supplier audit
+  see es: clasificación de contratistas, riesgo de terceros
+  see fi: toimittajariski
+  see fr: risque tiers, audit fournisseur
+  see ga: réamhcháiliú, réamhcháilithe
+  see hr: pretkvalifikacija
 
 transparency report:
   bg: доклад за прозрачност
@@ -2995,6 +3365,12 @@ strategic autonomy:
   sl: strateška avtonomija
   sv: strategiskt oberoende
   see: digital sovereignty, European provider, technological independence
+  see de: Unabhängigkeit, Autonomie
+  see el: ανεξαρτησία από ΗΠΑ
+  see en: independence
+  see es: autonomía digital
+  see fr: indépendance numérique
+  see it: autonomia digitale
 
 technological independence:
   bg: технологична независимост
@@ -3050,6 +3426,21 @@ age rating:
   sl: starostna omejitev, starostna oznaka, starostne omejitve
   sv: åldersmärkning, åldersgräns
   see: age verification
+  see bg: PEGI
+  see cs: PEGI
+  see de: USK, FSK
+  see el: ακατάλληλο για ανηλίκους
+  see en: PEGI
+  see es: PEGI, apto para menores
+  see fr: PEGI, interdit aux mineurs
+  see hr: PEGI
+  see it: PEGI, vietato ai minori
+  see nl: Kijkwijzer, PEGI
+  see pl: PEGI, od 18 lat
+  see pt: PEGI, maiores de 18
+  see ro: PEGI, interzis minorilor
+  see sk: PEGI
+  see sl: PEGI
 
 certificate of origin:
   bg: сертификат за произход
@@ -3077,6 +3468,17 @@ certificate of origin:
   sl: potrdilo o poreklu
   sv: ursprungsintyg
   see: customs, traceability, product origin, country of origin
+  see bg: произход на стоката, произведено в България
+  see cs: vyrobeno v Česku
+  see es: hecho en España, made in Spain, origen español
+  see fr: fabriqué en France, made in France
+  see hr: hrvatsko podrijetlo, izvorno hrvatsko
+  see it: made in Italy, prodotto in Italia
+  see pl: Made in Poland
+  see pt: feito em Portugal, produto português, made in Portugal
+  see ro: fabricat în România, produs în România, made in Romania
+  see sk: vyrobené na Slovensku
+  see sl: slovensko poreklo, narejeno v Sloveniji
 
 product origin:
   bg: страна на произход, произход на продукта
@@ -3103,7 +3505,7 @@ product origin:
   sk: krajina pôvodu, pôvod výrobku
   sl: država porekla, poreklo izdelka
   sv: ursprungsland, produktursprung
-  see: certificate of origin, traceability, place of birth
+  see: certificate of origin, traceability, place of birth, country of origin, country of birth
 
 internal control:
   bg: вътрешен контрол
@@ -3158,6 +3560,7 @@ compliance software:
   sl: programska oprema za skladnost
   sv: complianceverktyg
   see: compliance, risk management, compliance management, GRC
+  see en: compliance monitoring
   broader: business software
 
 compliance management:
@@ -3242,6 +3645,10 @@ fair trade:
   sl: pravična trgovina
   sv: rättvis handel, rättvisemärkt
   see: quality label, trade
+  see en: ethical trade
+  see es: comercio ético
+  see fr: Max Havelaar
+  see pt: comércio ético
 
 peer review:
   bg: партньорска проверка, рецензиране
@@ -3269,6 +3676,8 @@ peer review:
   sl: strokovna recenzija
   sv: kollegial granskning
   see: scientific publication, quality control, expert opinion
+  see cs: oponentní posudek
+  see pl: recenzent, recenzenci
 
 expert opinion:
   bg: експертно становище
@@ -3323,6 +3732,16 @@ evaluation:
   sl: vrednotenje, evalvacija, ocenjevanje
   sv: utvärdering, utvärdera
   see: reporting, strategy, impact assessment
+  see bg: оценяване на политики
+  see de: Wirksamkeit
+  see en: programme evaluation
+  see es: evaluación de políticas
+  see et: programmi hindamine
+  see fr: évaluation des politiques, bilan d'évaluation
+  see it: monitoraggio e valutazione
+  see pt: avaliação de políticas
+  see ro: evaluarea politicilor
+  see sv: uppföljning
 
 impact assessment:
   bg: оценка на въздействието
@@ -3404,6 +3823,18 @@ document authenticity:
   sl: pristnost dokumenta, preverjanje pristnosti listin
   sv: dokumentäkthet, äkthetskontroll, äkta dokument
   see: electronic signature, identity verification, forgery
+  see da: falske dokumenter
+  see de: gefälschte Dokumente
+  see el: πιστό αντίγραφο
+  see en: forged documents, fake documents
+  see es: código seguro de verificación, CSV de autenticidad, documentos falsos, código CSV
+  see fr: faux documents, document falsifié
+  see hu: hamis irat
+  see it: documenti falsi, autentica di documenti
+  see nl: vals document
+  see pt: documento falso
+  see ro: documente false, acte false
+  see sv: falska dokument
 
 digital badge:
   bg: цифрова значка
@@ -3431,6 +3862,10 @@ digital badge:
   sl: digitalna značka
   sv: digitalt märke
   see: verifiable credential, recognition of qualifications, micro-credential
+  see de: digitales Zeugnis
+  see en: digital diploma
+  see fr: attestation de formation
+  see it: attestato digitale
 
 micro-credential:
   bg: микроквалификация
@@ -3541,6 +3976,13 @@ interoperability framework:
   sl: okvir interoperabilnosti
   sv: interoperabilitetsramverk
   see: interoperability, open standard, e-government
+  see cs: evropský rámec interoperability
+  see de: XÖV
+  see en: European Interoperability Framework, EIF
+  see es: Esquema Nacional de Interoperabilidad, ENI
+  see fi: yhteentoimivuusalusta
+  see fr: référentiel général d'interopérabilité, RGI
+  see it: PDND
 
 product test:
   bg: тест на продукти, сравнителен тест на продукти
@@ -3568,6 +4010,16 @@ product test:
   sl: test izdelkov, primerjalni test izdelkov
   sv: produkttest, konsumenttest
   see: testing laboratory, consumer protection
+  see cs: dTest
+  see da: bedst i test, testvinder, Forbrugerrådet Tænk
+  see de: Stiftung Warentest, Testergebnisse, Testsieger
+  see en: product comparison
+  see es: comparativa de productos
+  see fi: tuotevertailu, testivoittaja
+  see hu: tesztgyőztes, teszteredmény
+  see nl: productvergelijking, testwinnaar, Consumentenbond, Test-Aankoop
+  see pt: comparar produtos, Deco Proteste
+  see sv: bäst i test, testvinnare, Råd och Rön
   broader: product testing
 
 occupational safety management:
@@ -3596,6 +4048,7 @@ occupational safety management:
   sl: vodenje varnosti pri delu
   sv: arbetsmiljöledning
   see: occupational health, certification, ISO 45001
+  see pl: BHP w firmie
   broader: occupational health
 
 ISO 45001:
@@ -3680,6 +4133,8 @@ good manufacturing practice:
   sl: dobra proizvodna praksa, GMP
   sv: god tillverkningssed, GMP
   see: pharmaceutical industry, quality control
+  see de: GxP
+  see en: GxP
 
 International Data Spaces:
   bg: International Data Spaces, IDSA
@@ -3707,6 +4162,8 @@ International Data Spaces:
   sl: International Data Spaces, IDSA
   sv: International Data Spaces, IDSA
   see: data space, data space connector, Gaia-X
+  see de: IDS-Zertifizierung
+  see en: IDS certification
   broader: data space
 
 IT security label:
@@ -3735,6 +4192,9 @@ IT security label:
   sl: oznaka kibernetske varnosti
   sv: cybersäkerhetsmärkning
   see: common criteria, quality label, cybersecurity
+  see en: cyber trust mark
+  see fr: cyberscore
+  see pt: selo de maturidade digital
   broader: quality label
 
 forest certification:
@@ -3763,6 +4223,7 @@ forest certification:
   sl: certificiranje gozdov
   sv: skogscertifiering
   see: forestry, eco-label, FSC, PEFC, wood
+  see en: certified wood
   broader: certification
 
 FSC:
@@ -3847,6 +4308,10 @@ food safety certification:
   sl: certifikat za živila
   sv: livsmedelscertifiering
   see: food safety, certification, HACCP, ISO 22000
+  see da: egenkontrol
+  see de: IFS
+  see el: ασφάλεια τροφίμων ISO
+  see fi: omavalvonta
   broader: certification
 
 HACCP:
@@ -3874,7 +4339,7 @@ HACCP:
   sk: HACCP
   sl: HACCP
   sv: HACCP
-  see: food safety certification, food safety
+  see: food safety certification, food safety, ISO 22000
   broader: food safety certification
 
 ISO 22000:
@@ -3902,5 +4367,5 @@ ISO 22000:
   sk: ISO 22000
   sl: ISO 22000
   sv: ISO 22000
-  see: food safety certification, food safety
+  see: food safety certification, food safety, HACCP
   broader: food safety certification

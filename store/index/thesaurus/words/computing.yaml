@@ -53,6 +53,7 @@ cloud provider:
   sl: ponudnik storitev v oblaku, ponudnik oblaka, oblačni ponudnik
   sv: molnleverantör, molntjänstleverantör, molnoperatör
   see: cloud computing, IT service provider, hyperscaler, AWS
+  see nl: cloudplatform
 
 hyperscaler:
   bg: hyperscaler
@@ -276,6 +277,23 @@ sovereign cloud:
   sl: suvereni oblak, evropski oblak
   sv: suverän molntjänst, suveränt moln, europeiskt moln, sovereign cloud
   see: cloud computing, digital sovereignty, government cloud
+  see bg: български облак
+  see cs: český cloud
+  see da: dansk cloud
+  see de: deutsche Cloud
+  see es: nube española
+  see fi: suomalainen pilvi, kotimainen pilvi
+  see fr: cloud français
+  see hr: CDU, hrvatski oblak
+  see hu: magyar felhőszolgáltatás
+  see it: cloud italiano, PSN, Polo Strategico Nazionale
+  see lt: Lietuviška debesija
+  see pl: polska chmura
+  see pt: nuvem portuguesa
+  see ro: cloud românesc
+  see sk: slovenský cloud
+  see sl: slovenski oblak
+  see sv: svenskt moln
   broader: cloud computing
 
 government cloud:
@@ -332,6 +350,7 @@ digital sovereignty:
   sl: digitalna suverenost, digitalna neodvisnost
   sv: digital suveränitet
   see: sovereign cloud, vendor lock-in
+  see fr: dépendance aux GAFAM
 
 vendor lock-in:
   bg: зависимост от доставчик, обвързване с доставчик
@@ -359,6 +378,7 @@ vendor lock-in:
   sl: odvisnost od ponudnika, vezanost na ponudnika, vendor lock-in
   sv: leverantörsinlåsning, inlåsningseffekt, inlåsning, leverantörsberoende, lock-in
   see: interoperability, digital sovereignty, cloud migration, provider switching
+  see fr: réversibilité
 
 infrastructure as a service:
   bg: инфраструктура като услуга, IaaS
@@ -414,6 +434,14 @@ platform as a service:
   sl: platforma kot storitev, PaaS
   sv: plattform som tjänst, PaaS
   see: cloud computing, serverless computing, container orchestration
+  see da: udviklingsplatform
+  see de: Entwicklungsplattform
+  see el: πλατφόρμα cloud
+  see fi: kehitysalusta
+  see fr: hébergement d'applications
+  see hu: fejlesztői platform
+  see nl: ontwikkelplatform
+  see sv: utvecklingsplattform
   broader: cloud computing
 
 software as a service:
@@ -470,6 +498,8 @@ serverless computing:
   sl: brezstrežniško računalništvo, serverless, FaaS
   sv: serverlös, serverless, FaaS
   see: platform as a service, cloud computing
+  see de: Lambda, Cloud Functions
+  see el: lambda
   broader: cloud computing
 
 server:
@@ -498,6 +528,11 @@ server:
   sl: strežnik, server, strežniški, serverji
   sv: server, servrar, serverlösning
   see: dedicated server, virtual machine, hosting
+  see en: server hosting
+  see et: serveriteenus, serveriteenused
+  see fi: palvelintila
+  see ro: servere de închiriat
+  see sv: serverdrift
 
 dedicated server:
   bg: нает сървър, самостоятелен сървър, физически сървър, dedicated server
@@ -525,6 +560,20 @@ dedicated server:
   sl: namenski strežnik, fizični strežnik, bare metal, fizični server
   sv: dedikerad server, fysisk server, bare metal
   see: server, hosting, colocation
+  see bg: сървър под наем, наем на сървър
+  see cs: pronájem serveru
+  see da: egen server, leje server
+  see de: Mietserver, eigener Server, Server mieten
+  see et: rendiserver, serverirent, serverirendi
+  see fi: oma palvelin, vuokrapalvelin, vuokrapalvelimen
+  see hr: najam servera
+  see hu: saját szerver, szerverbérlés
+  see lt: serverių nuoma
+  see lv: serveru noma
+  see nl: eigen server, server huren
+  see sk: prenájom servera
+  see sl: najem strežnika
+  see sv: egen server, hyra server
   broader: server
 
 virtual machine:
@@ -607,7 +656,7 @@ hypervisor:
   sk: hypervízor
   sl: hipervizor
   sv: hypervisor
-  see: virtualization
+  see: virtualization, VMware, Proxmox
   broader: virtualization
 
 VMware:
@@ -635,7 +684,7 @@ VMware:
   sk: VMware
   sl: VMware
   sv: VMware
-  see: virtualization, hypervisor, virtual machine
+  see: virtualization, hypervisor, virtual machine, Proxmox
   broader: virtualization
 
 Proxmox:
@@ -663,7 +712,7 @@ Proxmox:
   sk: Proxmox
   sl: Proxmox
   sv: Proxmox
-  see: virtualization, hypervisor, virtual machine
+  see: virtualization, hypervisor, virtual machine, VMware
   broader: virtualization
 
 software container:
@@ -692,6 +741,7 @@ software container:
   sl: programski vsebnik, kontejnerizacija, ?vsebnik, kontejner za aplikacije
   sv: programvarucontainer, containerteknik, ?container, containrar
   see: container orchestration, virtual machine, Docker, Podman
+  see en: container hosting
 
 Docker:
   bg: Docker
@@ -718,7 +768,7 @@ Docker:
   sk: Docker
   sl: Docker
   sv: Docker, Docker-container
-  see: software container
+  see: software container, Podman
   broader: software container
 
 Podman:
@@ -746,7 +796,7 @@ Podman:
   sk: Podman
   sl: Podman
   sv: Podman
-  see: software container
+  see: software container, Docker
   broader: software container
 
 container orchestration:
@@ -830,6 +880,14 @@ hosting:
   sl: hosting, gostovanje v podatkovnem centru, ?gostovanje
   sv: hosting, hosta
   see: web hosting, server, data centre
+  see et: veebiserveri majutus
+  see fi: palvelinhotelli, ylläpitopalvelu
+  see fr: infogérance d'hébergement
+  see ga: óstach
+  see it: hosting gestito
+  see pl: host
+  see ro: găzduire site
+  see sv: drift av servrar, serverhotell, driftpartner
 
 web hosting:
   bg: уеб хостинг, хостинг на сайт, хостинг за сайт, хостинг план
@@ -857,6 +915,18 @@ web hosting:
   sl: spletno gostovanje, gostovanje spletnih strani, gostovanje strani, web hosting
   sv: webbhotell, webbhosting, webbhotellstjänst, webhotell, webbhost
   see: hosting, website, domain name
+  see bg: WordPress хостинг
+  see cs: hosting WordPress
+  see en: WordPress hosting
+  see es: hosting WordPress, hosting compartido
+  see fr: hébergement WordPress, hébergement mutualisé
+  see hr: hosting WordPress
+  see it: hosting WordPress, hosting condiviso
+  see pl: hosting WordPress
+  see pt: alojamento WordPress
+  see ro: găzduire WordPress
+  see sk: hosting WordPress
+  see sl: hosting WordPress, gostovanje domene
   broader: hosting
 
 data centre:
@@ -912,6 +982,7 @@ colocation:
   sl: kolokacija, gostovanje strežnikov
   sv: samlokalisering, colocation, rackplats, hyra rack, serverplats
   see: data centre, dedicated server, server rack
+  see sv: serverhall
   broader: hosting
 
 on premises:
@@ -967,6 +1038,18 @@ high-performance computing:
   sl: visokozmogljivo računalništvo, superračunalnik, HPC
   sv: högpresterande datorsystem, superdator, HPC, superdatorer
   see: computing power, graphics processor, quantum computing
+  see da: regnetid
+  see de: Rechenzeit
+  see en: number crunching
+  see es: MareNostrum
+  see fi: CSC
+  see ga: ICHEC
+  see hr: Supek
+  see it: Leonardo supercomputer
+  see nl: rekentijd
+  see pt: Deucalion
+  see sl: Vega
+  see sv: beräkningsresurser
 
 computing power:
   bg: изчислителна мощност, изчислителни ресурси
@@ -994,6 +1077,9 @@ computing power:
   sl: računska moč, računske zmogljivosti
   sv: beräkningskraft, beräkningskapacitet, datorkraft, datorresurser
   see: high-performance computing, processor, server
+  see fi: laskenta
+  see nl: rekenen
+  see sv: beräkningar
 
 processor:
   bg: процесор, CPU
@@ -1021,6 +1107,8 @@ processor:
   sl: procesor, CPU, procesorji
   sv: processor, CPU
   see: graphics processor, server, computing power
+  see de: Rechenkern
+  see en: vCPU
   broader: computer hardware
 
 graphics processor:
@@ -1076,7 +1164,7 @@ GPU server:
   sk: GPU server
   sl: strežnik GPU
   sv: GPU-server
-  see: graphics processor, server, high-performance computing
+  see: graphics processor, server, high-performance computing, Nvidia
   broader: server
 
 Nvidia:
@@ -1133,6 +1221,8 @@ quantum computing:
   sl: kvantno računalništvo, kvantni računalnik
   sv: kvantberäkning, kvantdator, kvantdatorer
   see: high-performance computing
+  see da: kvanteteknologi
+  see el: quantum
 
 computer:
   bg: компютър, компютри, PC, компютърен, компютърни
@@ -1160,6 +1250,18 @@ computer:
   sl: računalnik, PC, računalniški
   sv: dator, PC, datorer
   see: computer hardware, operating system, laptop
+  see bg: настолен компютър, работна станция
+  see cs: pracovní stanice
+  see da: stationær computer
+  see en: workstation, desktop computer
+  see fi: pöytäkone, työasema
+  see hr: radna stanica
+  see hu: asztali gép, munkaállomás
+  see lt: kompas
+  see nl: werkstation
+  see pl: stacja robocza
+  see pt: estação de trabalho
+  see sv: stationär dator
   broader: computer hardware
 
 laptop:
@@ -1216,6 +1318,13 @@ computer hardware:
   sl: strojna oprema, računalniška oprema, hardver, hardware
   sv: hårdvara, it-utrustning, datorutrustning, it-hårdvara
   see: computer, server
+  see cs: technika
+  see de: Endgeräte
+  see el: ηλεκτρονικός εξοπλισμός
+  see fr: parc informatique
+  see nl: apparatuur
+  see sk: technika
+  see sv: datorer och skärmar
 
 operating system:
   bg: операционна система, ОС
@@ -1269,7 +1378,7 @@ Linux:
   sk: Linux
   sl: Linux
   sv: Linux
-  see: operating system, Ubuntu
+  see: operating system, Ubuntu, Microsoft Windows, macOS
   broader: operating system
 
 Microsoft Windows:
@@ -1297,7 +1406,7 @@ Microsoft Windows:
   sk: Microsoft Windows, ?Windows
   sl: Microsoft Windows, ?Windows
   sv: Microsoft Windows, ?Windows
-  see: operating system
+  see: operating system, Linux, Ubuntu, macOS
   broader: operating system
 
 macOS:
@@ -1325,7 +1434,7 @@ macOS:
   sk: macOS
   sl: macOS
   sv: macOS
-  see: operating system
+  see: operating system, Linux, Microsoft Windows, Ubuntu
   broader: operating system
 
 Ubuntu:
@@ -1353,7 +1462,7 @@ Ubuntu:
   sk: Ubuntu
   sl: Ubuntu
   sv: Ubuntu
-  see: Linux, operating system
+  see: Linux, operating system, Microsoft Windows, macOS
   broader: Linux
 
 software:
@@ -1463,6 +1572,15 @@ mobile app:
   sl: mobilna aplikacija, aplikacija za telefon
   sv: app, mobilapp, mobilapplikation
   see: application, smartphone, Android, iOS
+  see da: iPhone-app
+  see de: iPhone-App
+  see en: Android app, iPhone app
+  see es: app Android
+  see fi: iPhone-sovellus
+  see fr: application Android
+  see it: app Android
+  see nl: iPhone-app
+  see sv: iPhone-app
 
 Android:
   bg: Android
@@ -1489,7 +1607,7 @@ Android:
   sk: Android
   sl: Android
   sv: Android
-  see: mobile app, smartphone
+  see: mobile app, smartphone, iOS, tablet computer, iPhone
   broader: operating system
 
 iOS:
@@ -1517,7 +1635,7 @@ iOS:
   sk: iOS
   sl: iOS
   sv: iOS
-  see: mobile app
+  see: mobile app, Android
   broader: operating system
 
 website:
@@ -1546,6 +1664,11 @@ website:
   sl: spletna stran, spletišče, spletno mesto, splet, ?stran
   sv: webbplats, webbsida, hemsida, webbsajt, sajt, webbplatser
   see: web hosting, content management system, web design
+  see bg: www
+  see cs: www
+  see pl: WWW
+  see sk: www
+  see sl: www
 
 open source software:
   bg: софтуер с отворен код, свободен софтуер, отворен код, open source, отворен код софтуер
@@ -1573,6 +1696,7 @@ open source software:
   sl: odprta koda, odprtokodna programska oprema, prosto programje, open source, odprtokodno
   sv: öppen källkod, öppen programvara, fri programvara, open source, öppen mjukvara
   see: software, source code
+  see et: vabavara
 
 source code:
   bg: изходен код, програмен код, ?код, сорс код
@@ -1653,7 +1777,7 @@ version control:
   sk: správa verzií
   sl: upravljanje različic
   sv: versionshantering, versionskontroll
-  see: code repository, Git
+  see: code repository, Git, GitHub, GitLab
 
 Git:
   bg: Git
@@ -1680,7 +1804,7 @@ Git:
   sk: Git
   sl: Git
   sv: Git
-  see: code repository
+  see: code repository, version control, GitHub, GitLab
   broader: version control
 
 GitHub:
@@ -1708,7 +1832,7 @@ GitHub:
   sk: GitHub
   sl: GitHub
   sv: GitHub
-  see: code repository
+  see: code repository, Git, version control, GitLab
   broader: code repository
 
 GitLab:
@@ -1736,7 +1860,7 @@ GitLab:
   sk: GitLab
   sl: GitLab
   sv: GitLab
-  see: code repository
+  see: code repository, Git, version control, GitHub
   broader: code repository
 
 programming:
@@ -1765,6 +1889,9 @@ programming:
   sl: programiranje, programirati, kodiranje
   sv: programmering, kodning, koda, programmera
   see: software development, source code, programming language, Python, Java
+  see el: κώδικας
+  see en: learn to code
+  see ga: cláir
   broader: software development
 
 programming language:
@@ -1792,7 +1919,7 @@ programming language:
   sk: programovací jazyk
   sl: programski jezik
   sv: programmeringsspråk
-  see: programming
+  see: programming, Python, Java
 
 Python:
   bg: ?Python
@@ -1819,7 +1946,7 @@ Python:
   sk: ?Python
   sl: ?Python
   sv: ?Python
-  see: programming language, programming
+  see: programming language, programming, Java
   broader: programming language
 
 Java:
@@ -1847,7 +1974,7 @@ Java:
   sk: ?Java
   sl: ?Java
   sv: ?Java
-  see: programming language, programming
+  see: programming language, programming, Python
   broader: programming language
 
 software development:
@@ -1876,6 +2003,9 @@ software development:
   sl: razvoj programske opreme, razvoj aplikacij, izdelava programov
   sv: programvaruutveckling, systemutveckling, mjukvaruutveckling, utveckla system
   see: programming, DevOps, software, custom software, software vendor, software developer
+  see en: software project
+  see et: arendus
+  see fi: ohjelmistokehitysprojekti
 
 custom software:
   bg: софтуер по поръчка
@@ -1959,6 +2089,26 @@ web design:
   sl: spletno oblikovanje
   sv: webbdesign
   see: web development, website, user interface
+  see bg: уеб дизайнер, нов сайт
+  see cs: webdesigner, nový web
+  see da: webbureau
+  see de: Webagentur
+  see en: web agency, webmaster
+  see es: webmaster
+  see et: veebiarendaja
+  see fi: web-suunnittelija, digitoimisto
+  see fr: webmaster, agence web
+  see ga: dearthóir gréasáin
+  see hr: web dizajner, nova web stranica
+  see hu: webfejlesztő
+  see it: siti web professionali, webmaster, web agency
+  see mt: web developer
+  see nl: webdesigner, webbureau
+  see pt: webdesigner, webmaster
+  see ro: webdesigner, agenție web
+  see sk: webdizajnér
+  see sl: spletni oblikovalec, nova spletna stran
+  see sv: webbyrå
 
 web development:
   bg: изработка на уебсайт, изработка на сайт, направа на сайт, създаване на сайт
@@ -2097,6 +2247,7 @@ API management:
   sl: upravljanje API
   sv: API-hantering
   see: application programming interface, system integration, API gateway
+  see en: API catalogue
 
 API gateway:
   bg: API шлюз
@@ -2178,7 +2329,7 @@ SDK:
   sk: SDK
   sl: SDK
   sv: SDK
-  see: software library
+  see: software library, software framework
   broader: software library
 
 software framework:
@@ -2206,7 +2357,7 @@ software framework:
   sk: framework
   sl: programsko ogrodje
   sv: framework, ramverk för programvara, programvaruramverk
-  see: software library
+  see: software library, SDK
 
 software package:
   bg: софтуерен пакет
@@ -2234,6 +2385,14 @@ software package:
   sl: programski paket
   sv: programpaket
   see: software library, software container, container registry, package registry
+  see cs: npm
+  see de: Paketverwaltung, Pakete installieren, npm
+  see et: paketihaldus
+  see fi: paketinhallinta
+  see hu: csomagkezelő
+  see nl: npm, pakketbeheer
+  see pl: npm
+  see sv: pakethantering
 
 container registry:
   bg: container registry
@@ -2288,7 +2447,7 @@ package registry:
   sk: register balíčkov
   sl: register paketov
   sv: paketregister
-  see: software package
+  see: software package, container registry
 
 microservice:
   bg: микроуслуга, микроуслуги, микросървиси
@@ -2344,6 +2503,10 @@ IT architecture:
   sl: arhitektura IT
   sv: it-arkitektur
   see: system integration, microservice, software architecture, enterprise architecture
+  see el: σχεδίαση συστημάτων
+  see et: IT arhitekt
+  see fr: architecte informatique
+  see lt: IT architektas
 
 software architecture:
   bg: софтуерна архитектура
@@ -2370,7 +2533,7 @@ software architecture:
   sk: softvérová architektúra
   sl: arhitektura programske opreme
   sv: programvaruarkitektur
-  see: IT architecture
+  see: IT architecture, enterprise architecture
   broader: IT architecture
 
 enterprise architecture:
@@ -2398,7 +2561,7 @@ enterprise architecture:
   sk: podniková architektúra
   sl: poslovna arhitektura
   sv: verksamhetsarkitektur
-  see: IT architecture
+  see: IT architecture, software architecture
   broader: IT architecture
 
 DevOps:
@@ -2427,6 +2590,10 @@ DevOps:
   sl: DevOps
   sv: DevOps
   see: software development, IT automation, software deployment, continuous integration
+  see fr: devsecops
+  see it: devsecops
+  see pl: deployment
+  see pt: devsecops
 
 continuous integration:
   bg: непрекъсната интеграция, CI/CD
@@ -2482,6 +2649,27 @@ software testing:
   sl: testiranje programske opreme, ?testiranje, QA
   sv: programvarutestning, mjukvarutestning, ?testa, mjukvarutest
   see: software development, test environment
+  see bg: тестер
+  see cs: tester
+  see da: testautomatisering
+  see de: Testautomatisierung, Softwarequalität
+  see en: test automation, tester, unit tests, software quality assurance
+  see es: automatización de pruebas, tester
+  see et: testija
+  see fi: testiautomaatio, testaaja
+  see fr: tests automatisés, tests unitaires, testeur logiciel
+  see hr: tester
+  see hu: tesztautomatizálás, tesztelő
+  see it: test automatici, software tester
+  see lt: testuotojas
+  see lv: testētājs
+  see nl: testautomatisering, tester
+  see pl: testy automatyczne, tester
+  see pt: tester, testes automáticos
+  see ro: testare automată
+  see sk: tester
+  see sl: tester
+  see sv: testautomatisering
 
 test environment:
   bg: тестова среда, ?пясъчник
@@ -2509,6 +2697,7 @@ test environment:
   sl: testno okolje, sandbox, ?peskovnik
   sv: testmiljö, sandbox, ?sandlåda
   see: software testing, development environment
+  see pl: środowisko deweloperskie
 
 development environment:
   bg: среда за разработка, IDE
@@ -2536,6 +2725,22 @@ development environment:
   sl: razvojno okolje, IDE
   sv: utvecklingsmiljö, IDE
   see: software development, test environment
+  see cs: vývojářské nástroje
+  see da: kodeeditor, VS Code
+  see de: Entwicklerwerkzeuge, Code-Editor, VS Code
+  see en: developer tools
+  see es: herramientas de desarrollo, editor de código, VS Code
+  see fi: kehitystyökalut, koodieditori, VS Code
+  see fr: outils de développement, VS Code, éditeur de code
+  see hr: razvojni alati
+  see hu: fejlesztői eszközök, kódszerkesztő, VS Code
+  see it: strumenti di sviluppo, editor di codice, Visual Studio
+  see lv: izstrādes rīki
+  see nl: ontwikkeltools, code-editor, VS Code
+  see pl: narzędzia programistyczne, Visual Studio, narzędzia deweloperskie
+  see sk: vývojové nástroje
+  see sl: razvojna orodja
+  see sv: utvecklingsverktyg, kodredigerare, VS Code
 
 low-code:
   bg: low-code
@@ -2671,7 +2876,7 @@ software update:
   sk: aktualizácia softvéru, upgrade, ?aktualizácia, update, ?aktualizovať, ?aktualizácií
   sl: posodobitev programske opreme, nadgradnja, ?posodobitev, ?posodobitve, update
   sv: programvaruuppdatering, uppgradering, ?uppdatering, ?uppdatera, programuppdatering
-  see: IT maintenance, software deployment, security update
+  see: IT maintenance, software deployment, security update, patch management
 
 cloud migration:
   bg: миграция към облака, облачна миграция, преминаване към облака
@@ -2726,6 +2931,16 @@ digital transformation:
   sl: digitalna preobrazba, digitalizacija, digitaliziranje, digitalizirati
   sv: digital omställning, digitalisering, digital transformation, digitalisera, digital förändring
   see: IT consulting, information technology
+  see bg: дигитален, цифров, дигитални
+  see cs: digitální
+  see en: going paperless
+  see es: kit digital
+  see fi: digitointi
+  see hr: digitalni
+  see it: innovazione digitale
+  see pl: transformacja
+  see sk: digitálny
+  see sl: digitalni
 
 information technology:
   bg: информационни технологии, информатика, ИТ, ИКТ, IT, компютърни технологии
@@ -2753,6 +2968,16 @@ information technology:
   sl: informacijska tehnologija, informatika, IKT, IT, ICT
   sv: informationsteknik, informatik, datateknik, IKT, IT, ADB
   see: software, digital transformation, IT service provider, computer science
+  see bg: информационен
+  see cs: výpočetní
+  see en: tech
+  see fr: DSI
+  see lt: technologijos
+  see mt: teknoloġija
+  see nl: automatiseringsafdeling
+  see pl: komputeryzacja
+  see sk: výpočtový
+  see sv: data-IT
 
 computer science:
   bg: компютърни науки
@@ -2807,6 +3032,12 @@ IT service provider:
   sl: ponudnik IT storitev, IT storitve, informacijske storitve, IT podjetje, računalniško podjetje
   sv: it-leverantör, it-tjänster, it-företag, it-partner, it-bolag
   see: managed service, IT consulting, cloud provider
+  see cs: správa počítačů
+  see es: empresa tecnológica
+  see it: assistenza IT
+  see mt: support tal-IT
+  see sk: správa počítačov
+  see sv: it-konsultbolag
 
 IT consulting:
   bg: ИТ консултации, консултантски ИТ услуги, IT консултант
@@ -2834,6 +3065,8 @@ IT consulting:
   sl: IT svetovanje, informacijsko svetovanje, IT svetovalec
   sv: it-konsult, it-rådgivning, it-konsulttjänster, konsultbolag inom IT
   see: IT service provider, digital transformation
+  see de: Cloud-Beratung
+  see en: cloud consulting
   broader: consulting
 
 managed service:
@@ -2862,6 +3095,15 @@ managed service:
   sl: upravljana storitev, upravljane storitve, managed services
   sv: hanterade tjänster, managerade tjänster, MSP, managed services
   see: IT service provider, IT operations, IT outsourcing
+  see da: hosted it
+  see de: Managed Hosting
+  see en: managed hosting
+  see et: IT partner
+  see fi: palvelinylläpito
+  see hr: održavanje računala
+  see lt: IT nuoma
+  see sl: vzdrževanje računalnikov
+  see sv: it-outsourcingpartner
   broader: IT service provider
 
 IT outsourcing:
@@ -2889,7 +3131,7 @@ IT outsourcing:
   sk: IT outsourcing
   sl: zunanje izvajanje IT
   sv: it-outsourcing
-  see: managed service, outsourcing
+  see: managed service, outsourcing, IT operations
   broader: outsourcing
 
 IT operations:
@@ -2917,7 +3159,14 @@ IT operations:
   sk: prevádzka IT, správa systémov, správa serverov
   sl: sistemska administracija, upravljanje sistemov, delovanje IT
   sv: it-drift, systemadministration, systemdrift, serveradministration, ?drift, serverhantering
-  see: managed service, IT monitoring, IT maintenance, system administrator
+  see: managed service, IT monitoring, IT maintenance, system administrator, IT outsourcing
+  see bg: администратор
+  see cs: administrátor, správa počítačové sítě
+  see de: Administration
+  see hr: administrator
+  see pl: administrator
+  see sk: administrátor
+  see sl: administrator
 
 IT maintenance:
   bg: поддръжка на софтуер, техническо обслужване на ИТ
@@ -2945,6 +3194,8 @@ IT maintenance:
   sl: vzdrževanje programske opreme, vzdrževanje sistemov
   sv: programvaruunderhåll, systemunderhåll, systemförvaltning, it-underhåll
   see: technical support, software update
+  see el: συμβόλαιο συντήρησης
+  see fr: contrat de maintenance
 
 technical support:
   bg: техническа поддръжка, помощ за потребители, хелпдеск, ?поддръжка, съпорт, helpdesk, компютърна помощ
@@ -2972,6 +3223,9 @@ technical support:
   sl: tehnična podpora, tehnična pomoč, podpora uporabnikom, ?podpora, helpdesk, ?pomoč, support
   sv: teknisk support, it-support, helpdesk, kundsupport, support, it-hjälp, ?hjälp
   see: ticket system, IT maintenance, technical documentation, customer service
+  see el: τεχνικός υπολογιστών
+  see fr: dépannage à distance
+  see pl: serwisant
 
 ticket system:
   bg: система за заявки, тикет система, тикет, заявка за поддръжка
@@ -2999,6 +3253,11 @@ ticket system:
   sl: sistem zahtevkov, upravljanje zahtevkov, zahtevek, ticket, zahtevka
   sv: ärendehanteringssystem, ärendesystem, ärenden, helpdesksystem
   see: technical support, IT monitoring, Jira, IT service management
+  see de: Störungsmeldung
+  see el: σύστημα εισιτηρίων
+  see fi: asiakaspalvelujärjestelmä
+  see fr: GLPI
+  see nl: Topdesk
 
 Jira:
   bg: Jira
@@ -3025,7 +3284,7 @@ Jira:
   sk: Jira
   sl: Jira
   sv: Jira
-  see: ticket system, project management
+  see: ticket system, project management, IT service management, task management
   broader: ticket system
 
 technical documentation:
@@ -3054,6 +3313,14 @@ technical documentation:
   sl: tehnična dokumentacija, dokumentacija
   sv: teknisk dokumentation
   see: technical support, user manual
+  see de: Tutorial
+  see en: tutorial
+  see es: tutorial
+  see fr: tutoriel
+  see it: tutorial
+  see nl: tutorial
+  see pt: tutorial
+  see ro: tutorial
 
 user manual:
   bg: ръководство за потребителя, наръчник, инструкция, упътване за употреба, ръководство за употреба, упътване
@@ -3135,7 +3402,7 @@ Grafana:
   sk: Grafana
   sl: Grafana
   sv: Grafana
-  see: IT monitoring
+  see: IT monitoring, Zabbix
   broader: IT monitoring
 
 Zabbix:
@@ -3163,7 +3430,7 @@ Zabbix:
   sk: Zabbix
   sl: Zabbix
   sv: Zabbix
-  see: IT monitoring
+  see: IT monitoring, Grafana
   broader: IT monitoring
 
 logging:
@@ -3219,6 +3486,16 @@ availability:
   sl: visoka razpoložljivost, razpoložljivost storitve, ?razpoložljivost, uptime
   sv: hög tillgänglighet, drifttid, tjänstetillgänglighet, upptid, ?tillgänglighet
   see: IT monitoring, service outage, scalability
+  see bg: отказоустойчивост
+  see en: fault tolerance
+  see es: tolerancia a fallos
+  see fi: vikasietoisuus, vikasietoisuuden
+  see fr: tolérance aux pannes
+  see hu: elérhető
+  see it: affidabilità del servizio
+  see lt: atsparumas gedimams
+  see pl: niezawodność systemu, SLA 99
+  see ro: redundanță
 
 service outage:
   bg: прекъсване на услугата, срив на системата, авария на системата, ?срив, ?не работи, ?повреда
@@ -3246,6 +3523,9 @@ service outage:
   sl: izpad storitve, izpad sistema, izpad, ?okvara, ?ne deluje
   sv: driftstörning, driftavbrott, systemfel, ?avbrott, driftstopp, serverkrasch, nertid
   see: availability, technical support
+  see da: driftsstatus
+  see en: service status
+  see fr: bug général
 
 scalability:
   bg: мащабируемост, скалируемост, скалиране
@@ -3328,6 +3608,15 @@ IT automation:
   sl: avtomatizacija IT
   sv: it-automatisering
   see: DevOps, workflow, IT operations, infrastructure as code, Terraform, Ansible
+  see da: konfigurationsstyring
+  see de: Konfigurationsmanagement
+  see en: configuration management
+  see fi: konfiguraationhallinta
+  see fr: gestion de configuration
+  see hu: konfigurációkezelés
+  see nl: configuratiebeheer, automatisch uitrollen
+  see pl: zarządzanie konfiguracją
+  see sv: konfigurationshantering
   broader: automation
 
 infrastructure as code:
@@ -3383,7 +3672,7 @@ Terraform:
   sk: Terraform
   sl: Terraform
   sv: Terraform
-  see: IT automation
+  see: IT automation, infrastructure as code, Ansible
   broader: infrastructure as code
 
 Ansible:
@@ -3411,7 +3700,7 @@ Ansible:
   sk: Ansible
   sl: Ansible
   sv: Ansible
-  see: IT automation
+  see: IT automation, infrastructure as code, Terraform
   broader: infrastructure as code
 
 booking system:
@@ -3440,6 +3729,12 @@ booking system:
   sl: rezervacijski sistem, spletna rezervacija, ?rezervacija, ?rezervirati
   sv: bokningssystem, onlinebokning, ?bokning, ?reservation, ?reservera, ?boka
   see: digital calendar, online form, appointment
+  see cs: objednávkový systém
+  see da: bestille online
+  see el: σύστημα ραντεβού
+  see hu: időpontfoglaló, asztalfoglalás
+  see lt: registracija internetu
+  see nl: afsprakensysteem
 
 system integration:
   bg: системна интеграция, интеграция на системи, ?интеграция, свързване на системи
@@ -3467,6 +3762,17 @@ system integration:
   sl: sistemska integracija, povezovanje sistemov, ?integracija, integrator, integracija sistemov
   sv: systemintegration, integrera system, integrationer, koppla ihop system
   see: interoperability, application programming interface, middleware
+  see da: integrationsplatform
+  see de: Integrationsplattform
+  see en: integration platform, iPaaS
+  see es: plataforma de integración
+  see fi: integraatioalusta
+  see fr: plateforme d'intégration
+  see it: piattaforma di integrazione
+  see lv: integrācijas platforma
+  see nl: integratieplatform
+  see pt: plataforma de integração
+  see sv: integrationsplattform
 
 interoperability:
   bg: оперативна съвместимост
@@ -3603,6 +3909,10 @@ message broker:
   sl: sporočilna vrsta, posrednik sporočil
   sv: meddelandekö, meddelandeförmedlare
   see: middleware, data streaming, Apache Kafka
+  see el: RabbitMQ
+  see en: event bus
+  see fr: RabbitMQ
+  see pl: RabbitMQ, system kolejkowy
   broader: middleware
 
 Apache Kafka:
@@ -3714,6 +4024,9 @@ distributed computing:
   sl: porazdeljeno računalništvo, porazdeljeni sistem
   sv: distribuerad databehandling, distribuerat system
   see: high-performance computing, cloud federation, parallel computing
+  see de: Grid-Computing
+  see en: grid computing
+  see fr: grille de calcul, grid computing
 
 parallel computing:
   bg: паралелни изчисления
@@ -3768,6 +4081,8 @@ cloud federation:
   sl: federacija oblakov, zvezni oblak
   sv: molnfederation, federerat moln
   see: sovereign cloud, edge computing, data space
+  see de: Cloud-Edge-Kontinuum
+  see en: cloud-edge continuum
   broader: cloud computing
 
 cloud region:
@@ -3796,6 +4111,12 @@ cloud region:
   sl: regija oblaka
   sv: molnregion
   see: data centre, cloud provider, availability zone, data residency
+  see de: Serverstandort
+  see en: server location
+  see et: serveri asukoht
+  see fi: palvelinsijainti, palvelinsijainnin
+  see fr: localisation des serveurs
+  see nl: serverlocatie
 
 availability zone:
   bg: зона на наличност
@@ -3850,6 +4171,7 @@ multi-tenancy:
   sl: večnajemniška arhitektura, multi-tenant
   sv: flerkundsarkitektur, multi-tenant
   see: software as a service, cloud computing
+  see en: tenant isolation
 
 virtual desktop:
   bg: виртуален работен плот, VDI
@@ -3877,6 +4199,20 @@ virtual desktop:
   sl: navidezno namizje, VDI
   sv: virtuellt skrivbord, virtuell arbetsplats, VDI
   see: digital workplace, remote maintenance, virtual machine, remote desktop
+  see da: Citrix, terminalserver
+  see de: Citrix
+  see en: Citrix
+  see es: Citrix
+  see et: kaugarvuti
+  see fi: Citrix
+  see fr: Citrix
+  see hu: Citrix
+  see it: Citrix
+  see nl: Citrix
+  see pt: Citrix
+  see ro: Citrix
+  see sl: oddaljena pomoč namizje
+  see sv: Citrix, terminalserver
 
 remote desktop:
   bg: remote desktop, RDP, отдалечен работен плот
@@ -3932,6 +4268,12 @@ remote maintenance:
   sl: vzdrževanje na daljavo, podpora na daljavo, oddaljena pomoč
   sv: fjärrsupport, fjärrunderhåll, fjärrhjälp
   see: virtual desktop, technical support, remote access, TeamViewer
+  see bg: AnyDesk
+  see cs: AnyDesk
+  see hr: AnyDesk
+  see pl: AnyDesk
+  see sk: AnyDesk
+  see sl: AnyDesk
   broader: technical support
 
 remote access:
@@ -3959,7 +4301,7 @@ remote access:
   sk: vzdialený prístup
   sl: oddaljeni dostop
   sv: fjärråtkomst, fjärrstyra datorn
-  see: remote maintenance, remote desktop, virtual private network
+  see: remote maintenance, remote desktop, virtual private network, TeamViewer
 
 TeamViewer:
   bg: TeamViewer
@@ -3986,7 +4328,7 @@ TeamViewer:
   sk: TeamViewer
   sl: TeamViewer
   sv: TeamViewer
-  see: remote maintenance
+  see: remote maintenance, remote access
   broader: remote maintenance
 
 digital workplace:
@@ -4015,6 +4357,9 @@ digital workplace:
   sl: digitalno delovno mesto, digitalno delovno okolje
   sv: digital arbetsplats, digital arbetsmiljö
   see: collaboration software, office software, virtual desktop, Microsoft 365
+  see fr: espace de travail, poste de travail
+  see it: postazione di lavoro
+  see pl: narzędzia do pracy
 
 business software:
   bg: бизнес софтуер, софтуер за фирми, корпоративен софтуер, програма за фирми
@@ -4042,6 +4387,7 @@ business software:
   sl: poslovna programska oprema, poslovni programi, program za podjetja
   sv: affärssystem, företagsprogramvara, verksamhetssystem, program för företag, branschsystem
   see: enterprise resource planning, customer relationship management, software
+  see el: εμπορική διαχείριση
 
 enterprise resource planning:
   bg: ERP, планиране на ресурсите, ERP система, ERP софтуер
@@ -4069,6 +4415,12 @@ enterprise resource planning:
   sl: ERP, sistem ERP, celovita programska rešitev, ERP sistem, poslovni informacijski sistem
   sv: ERP, ERP-system, resursplaneringssystem, affärssystemet
   see: business software, accounting software, inventory, SAP, Odoo, inventory software
+  see da: Navision, økonomisystem, Business Central
+  see fi: Netvisor
+  see lt: Navision, Rivilė
+  see lv: Horizon
+  see nl: Exact
+  see pt: PHC, Primavera ERP
   broader: business software
 
 SAP:
@@ -4096,7 +4448,7 @@ SAP:
   sk: ?SAP
   sl: ?SAP
   sv: ?SAP
-  see: enterprise resource planning
+  see: enterprise resource planning, inventory software, Odoo
   broader: enterprise resource planning
 
 Odoo:
@@ -4124,7 +4476,7 @@ Odoo:
   sk: Odoo
   sl: Odoo
   sv: Odoo
-  see: enterprise resource planning
+  see: enterprise resource planning, SAP, inventory software
   broader: enterprise resource planning
 
 customer relationship management:
@@ -4153,6 +4505,17 @@ customer relationship management:
   sl: CRM, upravljanje odnosov s strankami, CRM sistem
   sv: CRM, kundhantering, kundrelationshantering, CRM-system, kundsystem
   see: business software, marketing software, call centre, Salesforce
+  see bg: база клиенти
+  see cs: databáze zákazníků
+  see da: kundekartotek
+  see el: πελατολόγιο
+  see et: kliendibaas, kliendibaasi
+  see hr: baza kupaca
+  see lv: klientu datu bāze
+  see pl: baza kontaktów
+  see sk: databáza zákazníkov
+  see sl: baza strank CRM
+  see sv: säljstöd
   broader: business software
 
 Salesforce:
@@ -4209,6 +4572,16 @@ accounting software:
   sl: računovodski program, računovodska programska oprema, računovodstvo online
   sv: bokföringsprogram, ekonomisystem, redovisningsprogram, bokföringssystem
   see: enterprise resource planning, invoicing software, accounting
+  see cs: Pohoda
+  see da: Dinero, e-conomic
+  see de: Finanzbuchhaltung, Fibu, DATEV, Lexware
+  see el: απλογραφικά βιβλία
+  see fi: Procountor
+  see lt: Finvalda
+  see lv: Jumis
+  see ro: Saga contabilitate
+  see sl: Vasco, Pantheon
+  see sv: Fortnox, Visma
   broader: business software
 
 invoicing software:
@@ -4237,6 +4610,16 @@ invoicing software:
   sl: program za izdajo računov, program za fakturiranje, izdaja računov, računi online, izstavljanje računov
   sv: faktureringsprogram, fakturaprogram, fakturera, skapa faktura, faktureringssystem
   see: accounting software, invoice
+  see cs: iDoklad
+  see el: myDATA
+  see es: Verifactu
+  see hr: Solo program, fiskalizacija
+  see hu: számlázz
+  see lt: i.SAF
+  see pl: KSeF, fakturowanie elektroniczne
+  see pt: software certificado
+  see sk: SuperFaktúra
+  see sl: Minimax
   broader: business software
 
 human resources software:
@@ -4265,6 +4648,13 @@ human resources software:
   sl: kadrovski program, kadrovski sistem
   sv: HR-system, personalsystem, HR-program
   see: business software, time tracking, payroll software, human resources, payroll
+  see es: portal del empleado
+  see fr: logiciel congés
+  see hr: kadrovska evidencija
+  see hu: bérlista
+  see nl: personeelsadministratie
+  see ro: Revisal
+  see sv: personaladministration
   broader: business software
 
 payroll software:
@@ -4292,7 +4682,7 @@ payroll software:
   sk: mzdový softvér, mzdový program
   sl: program za obračun plač, obračun plač program
   sv: lönesystem, löneprogram
-  see: human resources software, payroll
+  see: human resources software, payroll, human resources
   broader: human resources software
 
 time tracking:
@@ -4321,6 +4711,10 @@ time tracking:
   sl: evidenca delovnega časa, beleženje delovnega časa
   sv: tidrapportering, tidredovisning, tidrapport, tidrapporteringssystem, rapportera tid
   see: human resources software, project management, time clock
+  see hr: radni sati zaposlenika
+  see it: badge presenze
+  see pl: czas pracy pracowników
+  see sl: delovni čas zaposlenih
 
 time clock:
   bg: терминал за работно време
@@ -4376,6 +4770,29 @@ project management:
   sl: projektno vodenje, upravljanje projektov
   sv: projektledning, projekthantering, projektplanering, projektverktyg
   see: collaboration software, time tracking, task management, Jira
+  see bg: мениджър на проекти, Trello, ръководител проект
+  see cs: projektový manažer, Trello, úkoly
+  see da: Trello, kanban
+  see de: Kanban, Trello
+  see en: kanban, Trello
+  see es: Trello, jefe de proyecto
+  see et: projektijuht
+  see fi: Trello, kanban
+  see fr: Trello, chef de projet
+  see ga: bainisteoir tionscadail, tascanna
+  see hr: voditelj projekta, Trello, zadaci
+  see hu: Trello, kanban
+  see it: project manager, Trello
+  see lt: projektų vadovas
+  see lv: projektu vadītājs
+  see mt: maniġer tal-proġett
+  see nl: kanban, Trello
+  see pl: projekty i zadania, Trello, kierownik projektu
+  see pt: Trello, gestor de projetos
+  see ro: manager de proiect, Trello
+  see sk: projektový manažér, Trello
+  see sl: projektni vodja, vodja projekta, naloge, Trello
+  see sv: kanban, Trello
 
 task management:
   bg: управление на задачи
@@ -4430,6 +4847,20 @@ collaboration software:
   sl: programska oprema za sodelovanje, orodje za sodelovanje, sodelovanje online
   sv: samarbetsverktyg, samarbetsprogram, grupprogramvara, samarbetsyta, samarbetsplattform
   see: digital workplace, video conferencing, file sharing, Microsoft Teams, Slack
+  see bg: екипна работа, работа в екип
+  see cs: týmová spolupráce
+  see de: Teamarbeit
+  see en: teamwork
+  see es: trabajo en equipo
+  see fi: tiimityö
+  see hr: timski rad
+  see hu: csapatmunka, közös munka
+  see lt: komandinis darbas
+  see pl: praca zespołowa, praca grupowa, praca w grupie
+  see pt: trabalho em equipa
+  see ro: lucru în echipă
+  see sk: tímová spolupráca
+  see sl: skupinsko delo
 
 Microsoft Teams:
   bg: Microsoft Teams, ?Teams
@@ -4456,7 +4887,7 @@ Microsoft Teams:
   sk: Microsoft Teams, ?Teams
   sl: Microsoft Teams, ?Teams
   sv: Microsoft Teams, ?Teams
-  see: collaboration software, video conferencing
+  see: collaboration software, video conferencing, Slack
   broader: collaboration software
 
 Slack:
@@ -4484,7 +4915,7 @@ Slack:
   sk: ?Slack
   sl: ?Slack
   sv: ?Slack
-  see: collaboration software
+  see: collaboration software, Microsoft Teams
   broader: collaboration software
 
 office software:
@@ -4513,6 +4944,10 @@ office software:
   sl: pisarniški paket, pisarniška programska oprema, ?Office
   sv: kontorsprogram, kontorspaket, ?Office
   see: word processor, spreadsheet, Microsoft Office, collaboration software, document management, LibreOffice, Microsoft 365
+  see cs: Open Office
+  see lt: Word redaktorius
+  see pl: OpenOffice
+  see sl: Word in Excel
 
 word processor:
   bg: текстообработка
@@ -4539,7 +4974,7 @@ word processor:
   sk: textový editor
   sl: urejevalnik besedil
   sv: ordbehandling
-  see: office software, text document
+  see: office software, text document, LibreOffice, Microsoft Office, Microsoft 365, Microsoft Word
   broader: office software
 
 Microsoft 365:
@@ -4567,7 +5002,7 @@ Microsoft 365:
   sk: Microsoft 365, Office 365
   sl: Microsoft 365, Office 365
   sv: Microsoft 365, Office 365
-  see: office software, digital workplace, Microsoft Office
+  see: office software, digital workplace, Microsoft Office, word processor, LibreOffice
   broader: office software
 
 Microsoft Office:
@@ -4595,7 +5030,7 @@ Microsoft Office:
   sk: Microsoft Office
   sl: Microsoft Office
   sv: Microsoft Office
-  see: office software
+  see: office software, word processor, LibreOffice, Microsoft 365
   broader: office software
 
 LibreOffice:
@@ -4623,7 +5058,7 @@ LibreOffice:
   sk: LibreOffice
   sl: LibreOffice
   sv: LibreOffice
-  see: office software
+  see: office software, word processor, Microsoft Office, Microsoft 365
   broader: office software
 
 content management system:
@@ -4652,6 +5087,8 @@ content management system:
   sl: sistem za upravljanje vsebin, upravljanje vsebin, CMS, CMS sistem
   sv: innehållshanteringssystem, publiceringssystem, CMS
   see: website, document management, WordPress, Drupal, Joomla, TYPO3
+  see da: Umbraco
+  see sv: Sitevision
 
 WordPress:
   bg: WordPress
@@ -4678,7 +5115,7 @@ WordPress:
   sk: WordPress
   sl: WordPress
   sv: WordPress
-  see: content management system, web hosting, website builder
+  see: content management system, web hosting, website builder, Joomla, Drupal
   broader: content management system
 
 Drupal:
@@ -4706,7 +5143,7 @@ Drupal:
   sk: Drupal
   sl: Drupal
   sv: Drupal
-  see: content management system
+  see: content management system, WordPress, Joomla
   broader: content management system
 
 Joomla:
@@ -4734,7 +5171,7 @@ Joomla:
   sk: Joomla
   sl: Joomla
   sv: Joomla
-  see: content management system
+  see: content management system, WordPress, Drupal
   broader: content management system
 
 TYPO3:
@@ -4791,6 +5228,18 @@ online shop:
   sl: spletna trgovina, e-trgovina, webshop
   sv: webbutik, nätbutik, webshop, webbshop
   see: e-commerce, digital marketplace, point of sale
+  see bg: онлайн пазаруване
+  see cs: nakupování online
+  see es: comprar por internet
+  see ga: siopadóireacht ar líne
+  see it: acquisti online
+  see mt: xiri onlajn
+  see pl: zakupy online
+  see pt: compras online
+  see ro: cumpărături online
+  see sk: nakupovanie online
+  see sl: spletno nakupovanje, nakup prek spleta
+  see sv: handla på nätet
   broader: e-commerce
 
 e-commerce:
@@ -4846,6 +5295,7 @@ point of sale:
   sl: blagajniški sistem, POS, ?blagajna
   sv: kassasystem, ?kassa, kassaterminal
   see: online shop, retail, cash register
+  see sk: eKasa
 
 cash register:
   bg: касов апарат, ?каса, фискално устройство
@@ -4900,7 +5350,7 @@ inventory software:
   sk: skladové hospodárstvo, správa skladu, riadenie zásob, skladový program, skladový softvér
   sl: upravljanje zalog, vodenje skladišča, skladiščno poslovanje, program za skladišče
   sv: lagerstyrning, lagersystem
-  see: enterprise resource planning, warehouse, logistics
+  see: enterprise resource planning, warehouse, logistics, SAP, Odoo
   broader: business software
 
 marketing software:
@@ -4929,6 +5379,13 @@ marketing software:
   sl: trženjska programska oprema
   sv: marknadsföringsprogram
   see: customer relationship management, newsletter, marketing, search engine optimisation, online marketing, email marketing
+  see de: Marketing-Automation
+  see en: marketing automation
+  see es: mailing
+  see fi: markkinoinnin automaatio
+  see hu: marketing automatizáció
+  see nl: marketingautomatisering
+  see pt: mailing
   broader: business software
 
 search engine optimisation:
@@ -4956,7 +5413,7 @@ search engine optimisation:
   sk: SEO
   sl: SEO
   sv: SEO, sökmotoroptimering
-  see: marketing software, online marketing
+  see: marketing software, online marketing, email marketing
   broader: online marketing
 
 online marketing:
@@ -4984,7 +5441,7 @@ online marketing:
   sk: digitálny marketing, online marketing, reklama na internete
   sl: digitalno trženje, digitalni marketing, oglaševanje na spletu, spletno oglaševanje
   sv: digital marknadsföring, onlinemarknadsföring
-  see: marketing software, marketing, search engine optimisation
+  see: marketing software, marketing, search engine optimisation, email marketing
   broader: marketing
 
 workflow:
@@ -5013,6 +5470,9 @@ workflow:
   sl: delovni tok, potek dela, workflow
   sv: arbetsflöde
   see: business process, document management, IT automation, robotic process automation, process automation
+  see en: approval process
+  see fr: circuit de validation
+  see pl: obieg dokumentów
 
 robotic process automation:
   bg: RPA
@@ -5096,6 +5556,7 @@ business process:
   sl: poslovni proces, ?procesi
   sv: affärsprocess, ?processer, arbetsprocess, verksamhetsprocess
   see: workflow, business software, business process management
+  see en: process mining
 
 business process management:
   bg: BPM, управление на бизнес процеси
@@ -5150,6 +5611,24 @@ digital calendar:
   sl: skupni koledar, digitalni koledar
   sv: delad kalender, digital kalender, planeringskalender
   see: booking system, collaboration software
+  see bg: Google календар
+  see cs: kalendář Google
+  see da: Google Kalender
+  see en: Google Calendar
+  see es: Google Calendar
+  see fi: Google-kalenteri
+  see fr: Google Agenda
+  see hr: Google kalendar
+  see hu: Google Naptár
+  see it: Google Calendar
+  see lt: Google kalendorius
+  see nl: Google Calendar
+  see pl: kalendarz Google
+  see pt: Google Calendar
+  see ro: Google Calendar
+  see sk: Google kalendár
+  see sl: Google koledar
+  see sv: Google Kalender
   broader: calendar
 
 online form:
@@ -5178,6 +5657,18 @@ online form:
   sl: spletni obrazec, elektronski obrazec, obrazec na spletu
   sv: webbformulär, e-formulär, onlineformulär
   see: booking system, online survey
+  see da: Google Forms
+  see de: Google Forms
+  see en: Google Forms
+  see es: Google Forms
+  see fi: Google Forms
+  see fr: Google Forms, créer un formulaire
+  see hu: Google Űrlapok
+  see it: Google Forms
+  see nl: Google Forms
+  see pt: Google Forms
+  see ro: Google Forms
+  see sv: Google Forms
 
 online survey:
   bg: онлайн анкета, онлайн въпросник
@@ -5233,6 +5724,15 @@ call centre:
   sl: klicni center, kontaktni center
   sv: callcenter, kontaktcenter, telefonkundtjänst, callcentrum, kontaktcentrum
   see: technical support, customer relationship management, telephone system, customer service
+  see cs: zákaznická linka, zákaznických linek
+  see de: Kundenhotline
+  see en: customer hotline
+  see es: teleoperador
+  see et: infotelefon klientidele
+  see fr: téléconseiller
+  see it: centralinista
+  see ro: operator telefonic
+  see sk: zákaznícka linka, zákazníckych liniek
 
 customer service:
   bg: обслужване на клиенти
@@ -5287,6 +5787,10 @@ user interface:
   sl: uporabniški vmesnik, UI vmesnik, ?vmesnik
   sv: användargränssnitt, UI
   see: web design, user experience
+  see fi: käyttäjäystävällisyys
+  see lt: dizainas vartotojui
+  see nl: bediening
+  see pl: użyteczność, ergonomia
 
 user experience:
   bg: UX, потребителско изживяване
@@ -5341,6 +5845,11 @@ digital marketplace:
   sl: digitalna tržnica, spletna tržnica, marketplace
   sv: digital marknadsplats, marknadsplats online, marknadsplats
   see: online shop, digital platform, app store
+  see bg: OLX
+  see cs: Aukro
+  see hr: Njuškalo
+  see pl: Allegro
+  see sl: Bolha
   broader: digital platform
 
 app store:
@@ -5424,6 +5933,16 @@ web portal:
   sl: spletni portal, internetni portal, portal
   sv: webbportal, internetportal, portal
   see: website, digital platform, intranet
+  see en: extranet
+  see es: extranet
+  see fi: ekstranet
+  see fr: extranet
+  see hr: ekstranet
+  see it: extranet
+  see lt: savitarnos svetainė
+  see pt: extranet
+  see ro: extranet
+  see sk: extranet
 
 intranet:
   bg: интранет
@@ -5478,6 +5997,28 @@ software licence:
   sl: licenca za programsko opremo, programska licenca
   sv: programvarulicens, köpa licens, programlicens
   see: software, open source software, licence
+  see bg: лиценз за Windows, лицензен ключ
+  see cs: licence Windows, licenční klíč
+  see da: licensnøgle, licensstyring
+  see de: Lizenzverwaltung, Lizenzmanagement, Lizenzschlüssel
+  see el: κλειδί προϊόντος
+  see en: licence management, licence key, license key
+  see es: gestión de licencias, clave de licencia
+  see et: litsentsivõti, litsentsivõtme
+  see fi: lisenssinhallinta, lisenssiavain, lisenssiavaimen
+  see fr: gestion des licences, clé de licence
+  see hr: licenca za Windows, licencni ključ
+  see hu: licenckezelés, licenckulcs
+  see it: gestione delle licenze, chiave di licenza
+  see lt: licencijos raktas
+  see lv: licences atslēga
+  see nl: licentiebeheer, licentiesleutel, licentiecode
+  see pl: klucz licencyjny
+  see pt: gestão de licenças, chave de licença
+  see ro: licențe Windows
+  see sk: licencia Windows, licenčný kľúč
+  see sl: licenčni ključ, licenca za Windows
+  see sv: licenshantering, licensnyckel, licensnycklar
   broader: licence
 
 computer-aided design:
@@ -5506,6 +6047,15 @@ computer-aided design:
   sl: CAD, računalniško podprto načrtovanje, risanje načrtov
   sv: CAD, datorstödd konstruktion, CAD-program
   see: simulation, image processing, 3D modelling, AutoCAD, 3D model
+  see bg: чертане
+  see cs: program na kreslení
+  see da: tegneprogram
+  see en: design software
+  see fi: piirto-ohjelma
+  see fr: logiciel 3D
+  see nl: tekenprogramma
+  see sk: program na kreslenie
+  see sv: ritprogram
 
 3D modelling:
   bg: 3D моделиране
@@ -5532,7 +6082,7 @@ computer-aided design:
   sk: 3D modelovanie
   sl: 3D modeliranje
   sv: 3D-modellering
-  see: computer-aided design
+  see: computer-aided design, AutoCAD, 3D model
 
 AutoCAD:
   bg: AutoCAD
@@ -5559,7 +6109,7 @@ AutoCAD:
   sk: AutoCAD
   sl: AutoCAD
   sv: AutoCAD
-  see: computer-aided design
+  see: computer-aided design, 3D modelling, 3D model
   broader: computer-aided design
 
 graphic design:
@@ -5588,6 +6138,22 @@ graphic design:
   sl: grafično oblikovanje, grafik, grafični oblikovalec
   sv: grafisk formgivning
   see: image processing, photo, video editing, photo editing
+  see bg: Photoshop, дизайнер
+  see cs: grafický software, Photoshop
+  see de: Grafiksoftware
+  see el: Photoshop
+  see en: Photoshop
+  see et: Photoshop
+  see ga: Photoshop
+  see hr: Photoshop
+  see lt: Photoshop, dizaineris
+  see lv: dizainers, Photoshop
+  see mt: Photoshop
+  see pl: Photoshop
+  see pt: Photoshop
+  see ro: Photoshop
+  see sk: grafický softvér, Photoshop
+  see sl: Photoshop
 
 photo editing:
   bg: обработка на снимки, редактиране на изображения
@@ -5614,7 +6180,7 @@ photo editing:
   sk: úprava fotografií, úprava fotiek, úprava obrázkov
   sl: urejanje slik, obdelava fotografij, urejanje fotografije
   sv: bildredigering, fotoredigering, redigera bilder
-  see: graphic design, image processing
+  see: graphic design, image processing, image analysis
   broader: image processing
 
 video editing:
@@ -5643,6 +6209,26 @@ video editing:
   sl: urejanje videa, videomontaža, montaža videa, video montaža, program za video
   sv: videoredigering, redigera video, klippa film, videoklippning
   see: image processing, video streaming, video production
+  see bg: рендиране
+  see cs: renderování, střihač
+  see da: rendering
+  see de: Rendering
+  see en: transcoding, rendering
+  see es: renderizado
+  see et: renderdamine, renderdamise
+  see fi: renderöinti
+  see fr: transcodage, rendu 3D, monteur vidéo
+  see hr: renderiranje, montažer
+  see hu: renderelés
+  see it: rendering, videomaker
+  see lv: renderēšana
+  see nl: rendering
+  see pl: renderowanie
+  see pt: renderização
+  see ro: randare
+  see sk: renderovanie, strihač
+  see sl: upodabljanje
+  see sv: rendering
 
 video production:
   bg: видео продукция
@@ -5697,6 +6283,18 @@ game server:
   sl: igralni strežnik
   sv: spelserver
   see: game, dedicated server
+  see bg: Minecraft сървър, онлайн игри
+  see cs: Minecraft server, online hry
+  see el: Minecraft
+  see en: Minecraft server
+  see hr: Minecraft server, online igre
+  see lt: Minecraft serveris
+  see lv: Minecraft serveris
+  see pl: serwer Minecraft, gry online
+  see pt: servidor Minecraft
+  see ro: server Minecraft
+  see sk: Minecraft server, online hry
+  see sl: Minecraft strežnik, spletne igre
   broader: server
 
 blockchain:
@@ -5725,6 +6323,12 @@ blockchain:
   sl: veriga podatkovnih blokov, blockchain, veriga blokov
   sv: blockkedja, blockchain
   see: distributed computing, cryptocurrency, smart contract, distributed ledger
+  see en: web3
+  see es: web3
+  see fr: web3
+  see it: web3
+  see pt: web3
+  see ro: web3
   broader: distributed ledger
 
 distributed ledger:
@@ -5752,7 +6356,7 @@ distributed ledger:
   sk: distribuovaná účtovná kniha
   sl: razpršena evidenca
   sv: distribuerad liggare
-  see: blockchain
+  see: blockchain, smart contract
 
 smart contract:
   bg: smart contract, умен договор
@@ -5779,7 +6383,7 @@ smart contract:
   sk: inteligentná zmluva
   sl: pametna pogodba
   sv: smart kontrakt
-  see: blockchain
+  see: blockchain, distributed ledger
 
 digital skills:
   bg: цифрови умения, дигитални компетентности, компютърна грамотност
@@ -5807,6 +6411,12 @@ digital skills:
   sl: digitalne spretnosti, digitalna pismenost
   sv: digital kompetens, digitala färdigheter, datorvana
   see: e-learning, information technology, IT training
+  see de: Medienkompetenz
+  see el: ECDL
+  see fr: médiation numérique, conseiller numérique, Pix
+  see it: facilitazione digitale
+  see mt: ECDL
+  see nl: mediawijsheid
 
 IT training:
   bg: ИТ обучение, компютърен курс, компютърни курсове
@@ -5916,6 +6526,18 @@ legacy system:
   sl: podedovani sistem, zastareli sistem, star sistem
   sv: äldre system, legacysystem, gamla system, föråldrat system
   see: IT architecture, cloud migration, mainframe
+  see bg: COBOL
+  see cs: COBOL
+  see en: modernisation of applications, COBOL
+  see es: modernización de aplicaciones, COBOL
+  see fr: Cobol
+  see hr: COBOL
+  see it: modernizzazione applicativa, COBOL
+  see pl: COBOL
+  see pt: modernização de aplicações, COBOL
+  see ro: COBOL
+  see sk: COBOL
+  see sl: COBOL
 
 mainframe:
   bg: мейнфрейм
@@ -5971,6 +6593,10 @@ IT asset management:
   sl: upravljanje IT sredstev, popis IT opreme
   sv: it-tillgångshantering, it-inventarie
   see: device management, IT operations, CMDB
+  see de: Inventarisierung
+  see es: parque informático
+  see it: parco macchine IT
+  see pt: parque informático
 
 CMDB:
   bg: CMDB
@@ -6025,6 +6651,20 @@ printing service:
   sl: storitve tiskanja, natisniti
   sv: utskriftstjänst, skriva ut, utskrift
   see: printer, photocopier, office software, computer hardware
+  see bg: копиране, тонер
+  see cs: toner
+  see de: Druckserver
+  see el: τόνερ
+  see et: tooner
+  see fr: photocopie
+  see ga: dúch printéara
+  see hr: toner, fotokopiranje
+  see lv: toneris
+  see mt: fotokopji, toner
+  see pl: ksero, toner
+  see pt: fotocópias
+  see sk: toner
+  see sl: kopiranje, toner
 
 printer:
   bg: принтер
@@ -6051,7 +6691,7 @@ printer:
   sk: tlačiareň
   sl: tiskalnik, printer
   sv: skrivare
-  see: printing service
+  see: printing service, photocopier
   broader: computer hardware
 
 photocopier:
@@ -6079,7 +6719,7 @@ photocopier:
   sk: kopírka
   sl: fotokopirni stroj
   sv: kopiator
-  see: printing service
+  see: printing service, printer
 
 web browser:
   bg: уеб браузър, браузър
@@ -6133,7 +6773,7 @@ Firefox:
   sk: Firefox
   sl: Firefox
   sv: Firefox
-  see: web browser
+  see: web browser, Google Chrome
   broader: web browser
 
 Google Chrome:
@@ -6161,7 +6801,7 @@ Google Chrome:
   sk: Google Chrome, ?Chrome
   sl: Google Chrome, ?Chrome
   sv: Google Chrome, ?Chrome
-  see: web browser
+  see: web browser, Firefox
   broader: web browser
 
 agile development:
@@ -6246,6 +6886,11 @@ software requirement:
   sl: programske zahteve, ?specifikacija, ?zahteve
   sv: kravspecifikation, programvarukrav, krav på system
   see: software development, standard, technical specification
+  see de: Anforderungsmanagement
+  see en: requirements engineering
+  see es: análisis de requisitos
+  see it: analisi dei requisiti
+  see pt: análise de requisitos
 
 technical specification:
   bg: техническо задание, функционална спецификация
@@ -6300,6 +6945,13 @@ software bug:
   sl: programska napaka, ?hrošč, bug, ?napaka
   sv: programfel, mjukvarufel, bugg
   see: software testing, ticket system, debugging
+  see da: fejlmeddelelse
+  see de: Fehlermeldung
+  see en: bug tracker
+  see fi: virheilmoitus
+  see hu: hibaüzenet
+  see nl: foutmelding
+  see sv: felmeddelande
 
 debugging:
   bg: отстраняване на грешки
@@ -6354,6 +7006,8 @@ computer memory:
   sl: delovni pomnilnik, RAM, ?pomnilnik, RAM pomnilnik
   sv: arbetsminne, internminne, RAM
   see: processor, server, cache
+  see en: memory module
+  see fr: barrette mémoire
   broader: computer hardware
 
 cache:
@@ -6382,6 +7036,7 @@ cache:
   sl: predpomnilnik, predpomnjenje
   sv: cacheminne, cache, mellanlagring
   see: computer memory, content delivery network, Redis
+  see fr: vider le cache
 
 Redis:
   bg: Redis
@@ -6464,7 +7119,7 @@ Nginx:
   sk: Nginx
   sl: Nginx
   sv: Nginx
-  see: web server
+  see: web server, Apache HTTP Server
   broader: web server
 
 Apache HTTP Server:
@@ -6492,7 +7147,7 @@ Apache HTTP Server:
   sk: Apache HTTP Server, Apache
   sl: Apache HTTP Server, Apache
   sv: Apache HTTP Server, Apache
-  see: web server
+  see: web server, Nginx
   broader: web server
 
 software localisation:
@@ -6521,6 +7176,30 @@ software localisation:
   sl: lokalizacija programske opreme
   sv: programvarulokalisering
   see: machine translation, software development
+  see bg: преводачески софтуер
+  see cs: překladatelský software
+  see da: oversættelsessoftware
+  see de: Übersetzungssoftware, Mehrsprachigkeit
+  see el: μεταφραστικό λογισμικό
+  see en: translation software
+  see es: software de traducción
+  see et: tõlketarkvara
+  see fi: käännösohjelma
+  see fr: logiciel de traduction
+  see ga: bogearraí aistriúcháin
+  see hr: prevoditeljski softver
+  see hu: fordítószoftver
+  see it: software di traduzione
+  see lt: vertimo programa
+  see lv: tulkošanas programmatūra
+  see mt: software tat-traduzzjoni
+  see nl: vertaalsoftware
+  see pl: oprogramowanie do tłumaczeń
+  see pt: software de tradução
+  see ro: software de traducere
+  see sk: prekladateľský softvér
+  see sl: prevajalska programska oprema
+  see sv: översättningsprogram
   broader: translation
 
 digital accessibility:
@@ -6549,6 +7228,14 @@ digital accessibility:
   sl: digitalna dostopnost, dostopnost spletišč, stran za slepe
   sv: digital tillgänglighet, tillgänglig webbplats, webbtillgänglighet
   see: user interface, website, WCAG, accessibility
+  see da: skærmlæser, tilgængelighedserklæring
+  see de: BITV, Screenreader
+  see fi: saavutettavuusseloste, ruudunlukija
+  see fr: RGAA, audit RGAA
+  see hu: képernyőolvasó
+  see it: dichiarazione di accessibilità
+  see nl: schermlezer
+  see sv: skärmläsare, webbtillgänglighetsanalys
   broader: accessibility
 
 WCAG:
@@ -6632,6 +7319,7 @@ information system:
   sl: informacijski sistem, računalniški sistem
   sv: informationssystem, it-system, datorsystem
   see: software, database, IT infrastructure
+  see de: Fachanwendung
 
 cloud management platform:
   bg: платформа за управление на облак
@@ -6741,6 +7429,18 @@ admin panel:
   sl: skrbniška plošča, upravljalna plošča, administracija strani
   sv: administrationspanel
   see: web hosting, user interface, customer portal
+  see da: Plesk, cPanel
+  see de: Plesk, cPanel
+  see en: cPanel, Plesk
+  see es: cPanel, Plesk
+  see fi: Plesk, cPanel
+  see fr: cPanel, Plesk
+  see hu: Plesk, cPanel
+  see it: cPanel, Plesk
+  see nl: Plesk, cPanel
+  see pt: cPanel, Plesk
+  see ro: cPanel, Plesk
+  see sv: Plesk, cPanel
 
 customer portal:
   bg: клиентски портал
@@ -6796,6 +7496,16 @@ machine image:
   sl: slika navideznega stroja
   sv: maskinavbildning
   see: virtual machine, operating system, disk image
+  see bg: ISO образ
+  see cs: ISO obraz
+  see de: ISO-Image
+  see en: ISO image
+  see es: imagen ISO
+  see fr: image ISO
+  see it: immagine ISO
+  see pl: obraz ISO
+  see pt: imagem ISO
+  see ro: imagine ISO
   broader: disk image
 
 disk image:
@@ -6851,6 +7561,7 @@ server cluster:
   sl: gruča strežnikov, računska gruča, ?cluster, ?gruča
   sv: serverkluster, beräkningskluster
   see: high-performance computing, server, availability
+  see fr: ferme de serveurs
   broader: server
 
 performance test:
@@ -6879,6 +7590,14 @@ performance test:
   sl: preizkus zmogljivosti
   sv: prestandatest för programvara
   see: software testing, scalability, load test
+  see bg: бързодействие
+  see cs: benchmark, rychlost aplikace
+  see fr: banc d'essai logiciel, stress test
+  see hr: brzina aplikacije
+  see mt: benchmark
+  see pl: wydajność systemu
+  see sk: rýchlosť aplikácie
+  see sl: hitrost aplikacije
   broader: software testing
 
 load test:
@@ -6935,6 +7654,15 @@ green IT:
   sl: zelena informatika, trajnostni IT
   sv: grön it, hållbar it
   see: data centre, energy efficiency
+  see bg: енергийно ефективен център за данни
+  see cs: energeticky úsporné datové centrum
+  see de: grünes Rechenzentrum
+  see el: πράσινο κέντρο δεδομένων
+  see en: green cloud, green data centre
+  see es: centro de datos verde
+  see fr: écoconception numérique, impact du numérique
+  see nl: duurzaam datacenter
+  see pt: centro de dados verde
 
 server room:
   bg: сървърно помещение, сървърна стая
@@ -6962,6 +7690,10 @@ server room:
   sl: strežniška soba
   sv: serverrum
   see: data centre, colocation, server rack
+  see bg: охлаждане на сървъри
+  see de: Rechenzentrumskühlung
+  see en: data centre cooling
+  see es: refrigeración de centros de datos
 
 server rack:
   bg: сървърен шкаф, рак шкаф
@@ -7043,7 +7775,7 @@ computer keyboard:
   sk: klávesnica
   sl: tipkovnica
   sv: tangentbord
-  see: computer accessories
+  see: computer accessories, computer monitor, computer mouse
   broader: computer accessories
 
 computer mouse:
@@ -7071,7 +7803,7 @@ computer mouse:
   sk: myš
   sl: miška
   sv: ?mus
-  see: computer accessories
+  see: computer accessories, computer monitor, computer keyboard
   broader: computer accessories
 
 computer monitor:
@@ -7099,7 +7831,7 @@ computer monitor:
   sk: monitor
   sl: monitor, zaslon
   sv: bildskärm, skärm
-  see: computer accessories
+  see: computer accessories, computer keyboard, computer mouse
   broader: computer accessories
 
 plugin:
@@ -7183,6 +7915,9 @@ scripting:
   sl: skript, skriptni jezik
   sv: skript, script
   see: programming, IT automation, PowerShell, Bash, command line
+  see cs: terminál Linuxu
+  see da: terminal
+  see sv: terminal
 
 PowerShell:
   bg: PowerShell
@@ -7209,7 +7944,7 @@ PowerShell:
   sk: PowerShell
   sl: PowerShell
   sv: PowerShell
-  see: scripting
+  see: scripting, command line, Bash
   broader: scripting
 
 Bash:
@@ -7237,7 +7972,7 @@ Bash:
   sk: ?Bash
   sl: ?Bash
   sv: ?Bash
-  see: scripting
+  see: scripting, command line, PowerShell
   broader: scripting
 
 command line:
@@ -7265,7 +8000,7 @@ command line:
   sk: príkazový riadok
   sl: ukazna vrstica
   sv: kommandorad
-  see: scripting
+  see: scripting, Bash, PowerShell
 
 web scraping:
   bg: извличане на данни от уебсайтове, уеб скрейпинг, scraping
@@ -7293,6 +8028,7 @@ web scraping:
   sl: spletno strganje, web scraping, scraping
   sv: webbskrapning, web scraping, skrapa webben, scraping
   see: data collection, website, web crawler
+  see de: Daten auslesen
 
 web crawler:
   bg: crawler
@@ -7347,6 +8083,11 @@ code review:
   sl: pregled kode
   sv: kodgranskning
   see: software testing, source code, static code analysis, code quality
+  see en: linter
+  see es: SonarQube
+  see fr: SonarQube
+  see it: SonarQube
+  see pt: SonarQube
 
 static code analysis:
   bg: статичен анализ
@@ -7400,7 +8141,7 @@ code quality:
   sk: kvalita kódu
   sl: kakovost kode
   sv: kodkvalitet
-  see: code review
+  see: code review, static code analysis
 
 software catalogue:
   bg: каталог на софтуер
@@ -7428,6 +8169,8 @@ software catalogue:
   sl: katalog programske opreme
   sv: programvarukatalog
   see: open source software, software, service catalogue, software reuse
+  see en: public code
+  see it: Developers Italia
 
 software reuse:
   bg: повторно използване на софтуер
@@ -7482,6 +8225,8 @@ service catalogue:
   sl: katalog storitev
   sv: tjänstekatalog
   see: digital service, data catalogue
+  see fr: offre de services
+  see sv: tjänsteutbud
 
 digital service:
   bg: цифрова услуга, онлайн услуга, електронна услуга
@@ -7509,6 +8254,8 @@ digital service:
   sl: digitalna storitev, e-storitev, elektronska storitev, digitalne storitve, elektronske storitve
   sv: digital tjänst, onlinetjänst, nättjänst
   see: digital platform, e-government
+  see lt: elektroninės paslaugos gyventojams
+  see lv: e-pakalpojumi valstī
 
 public sector software:
   bg: софтуер за администрацията, софтуер за общини
@@ -7536,6 +8283,7 @@ public sector software:
   sl: programska oprema za javno upravo, programska oprema za občine
   sv: programvara för offentlig sektor, kommunala it-system, system för kommuner, kommunsystem
   see: e-government, business software
+  see hu: ASP
 
 IT strategy:
   bg: ИТ стратегия
@@ -7563,6 +8311,8 @@ IT strategy:
   sl: IT strategija
   sv: it-strategi
   see: IT consulting, digital transformation, cloud strategy, digital strategy
+  see fr: feuille de route
+  see it: piano triennale informatica
 
 cloud strategy:
   bg: облачна стратегия
@@ -7589,7 +8339,7 @@ cloud strategy:
   sk: cloudová stratégia
   sl: strategija oblaka
   sv: molnstrategi
-  see: IT strategy, cloud computing
+  see: IT strategy, cloud computing, digital strategy
   broader: IT strategy
 
 digital strategy:
@@ -7617,7 +8367,7 @@ digital strategy:
   sk: digitálna stratégia
   sl: digitalna strategija
   sv: digital strategi
-  see: IT strategy, digital transformation
+  see: IT strategy, digital transformation, cloud strategy
 
 presentation software:
   bg: софтуер за презентации
@@ -7672,7 +8422,7 @@ online whiteboard:
   sk: online tabuľa
   sl: spletna tabla
   sv: digital whiteboard, whiteboard
-  see: presentation software, collaboration software
+  see: presentation software, collaboration software, slide presentation, PowerPoint
   broader: collaboration software
 
 PowerPoint:
@@ -7700,7 +8450,7 @@ PowerPoint:
   sk: PowerPoint
   sl: PowerPoint
   sv: PowerPoint
-  see: presentation software
+  see: presentation software, slide presentation, online whiteboard
   broader: presentation software
 
 slide presentation:
@@ -7728,7 +8478,7 @@ slide presentation:
   sk: prezentácia, prezentácií
   sl: diaprojekcija, prezentacija
   sv: bildspel, presentation
-  see: presentation software
+  see: presentation software, online whiteboard, PowerPoint
 
 property management software:
   bg: софтуер за управление на имоти, софтуер за етажна собственост
@@ -7756,6 +8506,12 @@ property management software:
   sl: programska oprema za upravljanje nepremičnin
   sv: fastighetssystem, programvara för fastighetsförvaltning
   see: business software, real estate
+  see cs: správa bytových domů
+  see en: facility management software, CAFM
+  see et: kinnisvarahaldus
+  see fr: gestion de patrimoine immobilier
+  see lt: pastatų ūkio valdymas
+  see sk: správa bytových domov
   broader: business software
 
 hotel software:
@@ -7784,6 +8540,8 @@ hotel software:
   sl: hotelska programska oprema
   sv: hotellsystem, hotellbokningssystem
   see: booking system, hotel, restaurant, restaurant software
+  see da: restaurantbooking
+  see en: hospitality software
   broader: business software
 
 restaurant software:
@@ -7840,6 +8598,24 @@ school management software:
   sl: šolski informacijski sistem
   sv: skoladministrativt system
   see: school, e-learning, digital class register
+  see bg: Школо
+  see da: Aula
+  see de: Schulcloud, Moodle für Schulen
+  see el: myschool
+  see et: e-kool, eKool, Stuudium, e-kooli
+  see fi: Wilma
+  see fr: espace numérique de travail, ENT, Pronote
+  see hu: KRÉTA, eKréta
+  see it: Argo scuola
+  see lt: Tamo, Mano dienynas
+  see lv: e-klase, Mykoob
+  see mt: MySchool
+  see nl: leerlingvolgsysteem, Magister, Smartschool
+  see pl: Librus, Vulcan
+  see pt: Inovar escola
+  see sk: EduPage
+  see sl: eAsistent
+  see sv: elevregister
 
 digital class register:
   bg: електронен дневник, е-дневник
@@ -7895,6 +8671,9 @@ membership software:
   sl: vodenje članstva, evidenca članov
   sv: medlemsregister, medlemssystem, föreningssystem, medlemshantering, föreningsprogram
   see: association, customer relationship management
+  see es: cuotas de socios
+  see fr: adhérents, cotisations, adhésion en ligne
+  see pt: quotas de sócios
 
 product information management:
   bg: управление на продуктова информация, PIM
@@ -7949,6 +8728,18 @@ scientific software:
   sl: znanstvena programska oprema, raziskovalna programska oprema
   sv: vetenskaplig programvara, forskningsprogramvara
   see: high-performance computing, research, simulation
+  see en: scientific computing
+  see es: computación científica
+  see et: teadusarvutused
+  see fi: tieteellinen laskenta
+  see fr: calcul scientifique
+  see hu: tudományos számítás
+  see it: calcolo scientifico
+  see lt: moksliniai skaičiavimai
+  see lv: zinātniskā skaitļošana
+  see pl: obliczenia naukowe
+  see pt: computação científica
+  see ro: calcul științific
 
 digital signage:
   bg: рекламен екран, информационен екран
@@ -7976,6 +8767,9 @@ digital signage:
   sl: digitalni prikazovalnik, informacijski zaslon, digitalni zaslon, reklamni zaslon
   sv: digital skyltning, informationsskärm
   see: marketing, content management system, information kiosk
+  see fr: panneau lumineux
+  see it: pannelli informativi, totem
+  see sl: infotočka
 
 information kiosk:
   bg: информационен киоск
@@ -8030,6 +8824,12 @@ proof of concept:
   sl: dokaz koncepta, PoC
   sv: konceptvalidering, proof of concept
   see: product development, software development, pilot project
+  see bg: макет на приложение
+  see el: πρωτότυπο λογισμικού
+  see en: mock-up, MVP
+  see fr: maquette fonctionnelle
+  see lt: prototipo kūrimas
+  see pt: protótipo funcional
 
 pilot project:
   bg: пилотен проект
@@ -8084,6 +8884,13 @@ remote work:
   sl: delo na daljavo, delo od doma, home office, delo na domu, doma delo
   sv: distansarbete, hemarbete, jobba hemifrån, arbeta hemifrån, hemmakontor
   see: digital workplace, virtual private network
+  see da: hybridarbejde
+  see fi: hybridityö
+  see fr: travail hybride
+  see ga: mol digiteach
+  see hu: hibrid munkavégzés
+  see nl: hybride werken
+  see sv: hybridarbete
 
 software vendor:
   bg: софтуерна компания, производител на софтуер
@@ -8138,6 +8945,11 @@ IT specialist:
   sl: informatik, IT strokovnjak, računalničar
   sv: it-specialist, it-tekniker, it-expert, systemtekniker
   see: IT service provider, digital skills, system administrator
+  see fi: nörtti
+  see hr: serviser računala
+  see lt: administratorius
+  see lv: administrators
+  see sv: administratör
 
 system administrator:
   bg: системен администратор, системни администратори, сисадмин
@@ -8193,6 +9005,7 @@ IT leasing:
   sl: najem računalniške opreme, leasing računalnikov
   sv: it-leasing, hyra datorer, hyra dator, leasa datorer, hyra laptop
   see: computer hardware, computer, refurbished computer
+  see de: Refurbished
   broader: leasing
 
 refurbished computer:
@@ -8249,6 +9062,14 @@ mobile app development:
   sl: razvoj mobilnih aplikacij, izdelava mobilne aplikacije, izdelava aplikacije
   sv: apputveckling, utveckling av mobilappar, utveckla app, bygga app
   see: mobile app, software development
+  see da: apputvikler
+  see en: app developer
+  see fi: mobiilikehittäjä
+  see fr: développeur mobile, application sur mesure
+  see hu: mobilfejlesztő
+  see nl: appontwikkelaar
+  see pt: programador de apps
+  see sv: apputvecklare
   broader: software development
 
 cloud application:
@@ -8332,6 +9153,14 @@ computer repair:
   sl: popravilo računalnikov, servis računalnikov, servis prenosnikov, popravilo prenosnika
   sv: datorreparation, datorservice, laga dator, laga datorn
   see: technical support, computer, repair
+  see da: computerhjælp, pc-hjælp
+  see de: Computerhilfe, PC-Hilfe
+  see es: técnico de ordenadores
+  see fi: tietokoneapu, tietokoneavun
+  see hu: számítógépes segítség
+  see it: tecnico PC
+  see nl: computerhulp, pc-hulp
+  see sv: datorhjälp
   broader: repair
 
 workforce scheduling:
@@ -8360,6 +9189,12 @@ workforce scheduling:
   sl: razpored dela, načrtovanje izmen, urnik dela, ?urniki
   sv: schemaläggning av personal, bemanningsplanering, ?schema, schemaläggning, arbetsschema, schemaprogram
   see: human resources software, time tracking, shift work
+  see bg: смени
+  see cs: směny
+  see fi: työvuorot
+  see pt: horários de trabalho
+  see sk: zmeny v práci
+  see sl: izmene
 
 medical practice software:
   bg: софтуер за лекарски практики
@@ -8387,6 +9222,13 @@ medical practice software:
   sl: programska oprema za ordinacije
   sv: vårdcentralssystem, journalsystem för mottagning
   see: hospital information system, electronic health record
+  see es: agenda médica
+  see et: meditsiinitarkvara
+  see fr: Doctolib, agenda médical
+  see it: agenda medico
+  see lt: medicinos programinė įranga
+  see lv: medicīnas programmatūra
+  see pt: agenda médica
 
 field service software:
   bg: управление на мобилни екипи
@@ -8414,6 +9256,16 @@ field service software:
   sl: upravljanje terenskih storitev
   sv: fältservice, arbetsordersystem
   see: business software, maintenance
+  see bg: мобилни техници
+  see de: Außendienst
+  see en: mobile workforce
+  see es: partes de trabajo, técnicos de campo
+  see fr: techniciens itinérants
+  see hr: radni nalozi
+  see nl: werkbonnen
+  see pl: zlecenia serwisowe
+  see pt: ordens de trabalho, técnicos no terreno, folhas de obra
+  see sl: delovni nalogi
   broader: business software
 
 cloud broker:
@@ -8497,6 +9349,22 @@ front-end:
   sl: frontend
   sv: frontend, front-end
   see: web development, back-end, JavaScript, user interface, web design, software development, PHP
+  see da: React
+  see de: React
+  see el: web development
+  see en: full-stack
+  see es: full stack
+  see et: veebiprogrammeerimine, veebiprogrammeerimise
+  see fi: React
+  see fr: fullstack
+  see hu: React
+  see it: full stack
+  see lt: web programavimas
+  see lv: web programmēšana
+  see nl: React
+  see pt: full stack
+  see ro: full stack
+  see sv: React
 
 back-end:
   bg: бекенд
@@ -8523,7 +9391,7 @@ back-end:
   sk: backend
   sl: backend
   sv: backend, back-end
-  see: front-end
+  see: front-end, JavaScript, PHP
 
 JavaScript:
   bg: JavaScript
@@ -8550,7 +9418,7 @@ JavaScript:
   sk: JavaScript
   sl: JavaScript
   sv: JavaScript
-  see: programming language, front-end, web development
+  see: programming language, front-end, web development, back-end, PHP
   broader: programming language
 
 PHP:
@@ -8578,7 +9446,7 @@ PHP:
   sk: PHP
   sl: PHP
   sv: PHP
-  see: programming language, web development, front-end
+  see: programming language, web development, front-end, back-end, JavaScript
   broader: programming language
 
 instance type:
@@ -8607,6 +9475,14 @@ instance type:
   sl: vrsta instance, velikost navideznega stroja
   sv: instanstyp, storlek på virtuell maskin
   see: virtual machine, infrastructure as a service
+  see de: Instanz
+  see en: cloud instance
+  see fr: instance cloud
+  see it: istanza cloud
+  see nl: cloudinstance
+  see pl: instancja w chmurze
+  see pt: instância na nuvem
+  see ro: instanță cloud
 
 public computer:
   bg: компютър за обществено ползване
@@ -8634,6 +9510,10 @@ public computer:
   sl: javni računalnik, e-točka
   sv: allmän dator, publik dator, låna dator
   see: public wifi, library, digital divide, internet cafe, computer room
+  see es: telecentro
+  see fr: espace public numérique, cyber-base
+  see pl: internet w bibliotece
+  see pt: espaço internet
 
 internet cafe:
   bg: интернет клуб
@@ -8688,3 +9568,25 @@ website builder:
   sl: orodje za izdelavo spletnih strani
   sv: hemsideverktyg, bygga egen hemsida
   see: web hosting, content management system, website, web development, WordPress
+  see bg: Wix
+  see cs: tvorba webu zdarma, Wix, Webnode
+  see da: Wix
+  see de: Wix, Jimdo
+  see el: Wix
+  see en: Wix, Squarespace
+  see es: Wix
+  see et: Wix
+  see fi: Wix
+  see fr: Wix, site vitrine
+  see hr: Wix
+  see hu: Wix
+  see it: Wix
+  see lt: Wix
+  see lv: Wix
+  see nl: Wix
+  see pl: Wix
+  see pt: Wix, site grátis
+  see ro: site gratuit, Wix
+  see sk: tvorba webu zdarma, Wix, Webnode
+  see sl: Wix
+  see sv: Wix

@@ -52,7 +52,7 @@ energy supply:
   sk: zásobovanie energiou
   sl: oskrba z energijo
   sv: energiförsörjning
-  see: energy, energy security, energy supplier
+  see: energy, energy security, energy supplier, energy source
 
 electricity:
   bg: електричество, електроенергия, ток, електрически
@@ -80,6 +80,8 @@ electricity:
   sl: električna energija, elektrika, električni, tok
   sv: el, elektricitet, elkraft, ?ström, elektrisk, kraft och el
   see: energy, electricity grid, power plant, electricity supply
+  see fr: EDF
+  see pt: EDP
   broader: energy
 
 electricity supply:
@@ -164,6 +166,7 @@ energy consumption:
   sl: poraba energije, raba energije
   sv: energianvändning, energiförbrukning, energiåtgång
   see: energy, energy efficiency, electricity consumption
+  see en: power use
 
 electricity generation:
   bg: производство на електроенергия
@@ -218,6 +221,8 @@ power plant:
   sl: elektrarna
   sv: kraftverk, elverk, kraftstation
   see: electricity generation, thermal power plant, nuclear power plant, hydroelectric plant, nuclear energy, hydropower, coal power plant, gas power plant
+  see bg: централа
+  see de: Marktstammdatenregister
 
 renewable energy:
   bg: възобновяема енергия, ВЕИ, зелена енергия, възобновяеми източници
@@ -245,6 +250,8 @@ renewable energy:
   sl: obnovljivi viri energije, OVE, zelena energija, obnovljivi viri
   sv: förnybar energi, förnybart, grön energi
   see: energy, solar power, wind power, green electricity
+  see de: EEG
+  see et: rohelepe
   broader: energy
 
 green electricity:
@@ -301,6 +308,10 @@ solar power:
   sl: sončna energija, fotovoltaika, sončna elektrarna, solarna energija, fotovoltaični
   sv: solenergi, solceller, solel, solkraft, solcellsanläggning
   see: renewable energy, solar panel, solar park, solar potential, solar radiation
+  see el: ηλιακός συλλέκτης, φωτοβολταϊκά στη στέγη
+  see et: päikesejaam
+  see fi: aurinkokenno
+  see pl: solary
   broader: renewable energy
 
 solar potential:
@@ -356,6 +367,7 @@ solar thermal energy:
   sl: sončni kolektorji, solarno ogrevanje
   sv: solvärme, solfångare
   see: solar power, heating, hot water
+  see es: termosolar
   broader: renewable energy
 
 wind power:
@@ -384,6 +396,18 @@ wind power:
   sl: vetrna energija
   sv: vindkraft, vindenergi
   see: renewable energy, wind turbine, wind farm, offshore wind, wind, windmill
+  see bg: перка, вятърна централа
+  see cs: větrník, větrných elektráren
+  see da: havvindmøllepark
+  see es: molinos de viento
+  see fi: tuulimylly
+  see ga: muileann gaoithe
+  see hr: vjetrenjače
+  see lt: vėjo malūnai
+  see lv: vēja elektrostacijas, vējdzirnavas
+  see pt: torre eólica
+  see ro: centrală eoliană
+  see sk: veterník
   broader: renewable energy
 
 hydropower:
@@ -412,6 +436,14 @@ hydropower:
   sl: vodna energija
   sv: vattenkraft
   see: renewable energy, hydroelectric plant, pumped storage, reservoir
+  see cs: malá vodní elektrárna
+  see hr: mala hidroelektrana
+  see it: diga idroelettrica
+  see pl: MEW
+  see ro: Hidroelectrica
+  see sk: malá vodná elektráreň
+  see sl: mala hidroelektrarna
+  see sv: kraftverksdamm
   broader: renewable energy
 
 geothermal energy:
@@ -440,6 +472,7 @@ geothermal energy:
   sl: geotermalna energija
   sv: geotermisk energi, bergvärme, geotermi
   see: renewable energy, heat pump, ground source heat
+  see cs: tepelné vrty
   broader: renewable energy
 
 bioenergy:
@@ -468,6 +501,11 @@ bioenergy:
   sl: bioenergija
   sv: bioenergi
   see: biomass, biofuel, biogas, wood pellets, renewable energy, biogas plant, upgraded biogas
+  see en: anaerobic digestion
+  see es: digestión anaerobia
+  see it: centrale a biomasse
+  see lt: granulės, pelečių, biokuras
+  see lv: granulas, briketes, šķeldas katls, brikešu
   broader: renewable energy
 
 upgraded biogas:
@@ -495,7 +533,7 @@ upgraded biogas:
   sk: biometán
   sl: biometan
   sv: biometan
-  see: bioenergy, biogas, natural gas
+  see: bioenergy, biogas, natural gas, biogas plant, wood pellets
   broader: biogas
 
 nuclear energy:
@@ -524,6 +562,18 @@ nuclear energy:
   sl: jedrska energija, atomska energija
   sv: kärnkraft, kärnenergi, atomkraft, nukleär, atomenergi
   see: nuclear power plant, atomic reactor, radioactive waste, radiation, power plant
+  see bg: Козлодуй
+  see cs: Temelín, Dukovany
+  see es: nucleares
+  see fr: atome
+  see hr: Krško, reaktor
+  see hu: Paks
+  see it: nucleari
+  see lt: Ignalinos AE
+  see pl: reaktor, SMR
+  see ro: Cernavodă
+  see sk: reaktor, Mochovce
+  see sl: NEK, reaktor
   broader: energy
 
 atomic reactor:
@@ -579,6 +629,8 @@ radioactive waste:
   sl: radioaktivni odpadki
   sv: radioaktivt avfall, kärnavfall, atomsopor
   see: nuclear energy, hazardous waste, final repository
+  see de: Castor
+  see sv: kärnbränsle
   broader: waste
 
 final repository:
@@ -634,6 +686,8 @@ natural gas:
   sl: zemeljski plin, plin
   sv: naturgas, gas
   see: gas network, gas consumption, gas supply, liquefied natural gas, energy, gas supplier
+  see bg: газификация, газификация на дома
+  see en: methane gas
   broader: fossil fuels
 
 gas supply:
@@ -661,7 +715,7 @@ gas supply:
   sk: dodávka plynu
   sl: oskrba s plinom
   sv: gasförsörjning
-  see: natural gas, gas network, energy supplier
+  see: natural gas, gas network, energy supplier, gas supplier, liquefied natural gas
   broader: energy supply
 
 gas network:
@@ -690,6 +744,10 @@ gas network:
   sl: plinovodno omrežje, plinsko omrežje
   sv: gasnät
   see: natural gas, gas pipeline, gas storage, electricity grid, gas connection
+  see el: ΔΕΣΦΑ
+  see fi: kaasunsiirto, kaasunsiirron
+  see hr: LNG terminal
+  see pl: gazownia
   broader: energy infrastructure
 
 gas consumption:
@@ -746,6 +804,12 @@ oil:
   sl: nafta, surova nafta
   sv: råolja, petroleum, ?olja, bergolja
   see: fossil fuels, heating oil, petroleum products, oil price, energy, diesel, fuel oil, oil tank
+  see bg: нафта
+  see de: Ölheizöl
+  see et: bensiin ja diisel
+  see fr: fuel, carburant fossile
+  see ga: íle
+  see pl: ropa i gaz, nafta
   broader: fossil fuels
 
 fossil fuels:
@@ -774,6 +838,15 @@ fossil fuels:
   sl: fosilna goriva
   sv: fossila bränslen
   see: coal, oil, natural gas, lignite, energy, hard coal, peat
+  see bg: въглищен, мина за въглища, въглищни
+  see cs: uhelný
+  see da: brændsel
+  see el: κάρβουνο
+  see et: põlevkivi
+  see hr: rudnik ugljena
+  see pl: ekogroszek
+  see sk: uhoľný
+  see sl: premogovnik
 
 hydrogen:
   bg: водород, водороден, водородни
@@ -801,6 +874,7 @@ hydrogen:
   sl: vodik
   sv: vätgas, väte
   see: energy, energy storage, green hydrogen, electrolyser
+  see da: Power-to-X
 
 green hydrogen:
   bg: зелен водород
@@ -856,6 +930,23 @@ electricity grid:
   sl: električno omrežje, elektroenergetsko omrežje, omrežje elektrike
   sv: elnät
   see: transmission grid, distribution grid, power line, grid operator, electricity, smart grid, grid expansion
+  see bg: ЕСО
+  see cs: ČEPS
+  see da: Energinet
+  see el: ΔΕΔΔΗΕ, ΑΔΜΗΕ
+  see et: Elering, Elektrilevi
+  see fi: Fingrid
+  see fr: Enedis, RTE
+  see ga: EirGrid, ESB
+  see hr: HOPS, HEP ODS
+  see it: Terna
+  see lt: Litgrid
+  see lv: AST
+  see mt: Enemalta netwerk
+  see pt: REN
+  see ro: sistem energetic, Transelectrica
+  see sk: SEPS
+  see sl: ELES
   broader: energy infrastructure
 
 grid expansion:
@@ -910,7 +1001,7 @@ transmission grid:
   sk: prenosová sústava
   sl: prenosno omrežje
   sv: stamnät, transmissionsnät
-  see: electricity grid, grid operator, high voltage
+  see: electricity grid, grid operator, high voltage, distribution grid
   broader: electricity grid
 
 distribution grid:
@@ -938,7 +1029,7 @@ distribution grid:
   sk: distribučná sústava
   sl: distribucijsko omrežje
   sv: eldistributionsnät
-  see: electricity grid, grid operator, low voltage
+  see: electricity grid, grid operator, low voltage, transmission grid
   broader: electricity grid
 
 grid congestion:
@@ -967,6 +1058,9 @@ grid congestion:
   sl: prezasedenost omrežja
   sv: kapacitetsbrist
   see: electricity grid, smart grid, grid connection, grid capacity
+  see de: Redispatch
+  see et: liitumistasu
+  see ro: aviz tehnic de racordare, ATR
 
 grid connection:
   bg: присъединяване към мрежата
@@ -993,7 +1087,7 @@ grid connection:
   sk: pripojenie do siete
   sl: priključitev na omrežje
   sv: nätanslutning, elanslutning
-  see: grid congestion, electricity grid, service connection, electrical installation
+  see: grid congestion, electricity grid, service connection, electrical installation, grid capacity, power socket
 
 grid capacity:
   bg: капацитет на мрежата
@@ -1020,7 +1114,7 @@ grid capacity:
   sk: kapacita siete
   sl: zmogljivost omrežja
   sv: nätkapacitet
-  see: grid congestion, electricity grid
+  see: grid congestion, electricity grid, grid connection
 
 smart grid:
   bg: интелигентна мрежа
@@ -1048,6 +1142,7 @@ smart grid:
   sl: pametno omrežje, pametna omrežja
   sv: smart elnät, smarta elnät
   see: electricity grid, smart meter, demand response, virtual power plant, energy management
+  see en: flexibility market
   broader: electricity grid
 
 demand response:
@@ -1075,7 +1170,7 @@ demand response:
   sk: riadenie odberu
   sl: prilagajanje odjema
   sv: efterfrågeflexibilitet
-  see: smart grid, balancing energy
+  see: smart grid, balancing energy, virtual power plant
 
 virtual power plant:
   bg: виртуална електроцентрала
@@ -1102,7 +1197,7 @@ virtual power plant:
   sk: virtuálna elektráreň
   sl: virtualna elektrarna
   sv: virtuellt kraftverk
-  see: smart grid, power plant
+  see: smart grid, power plant, demand response
 
 power line:
   bg: електропровод
@@ -1130,6 +1225,15 @@ power line:
   sl: daljnovod, električni vod
   sv: kraftledning, högspänningsledning, elledning
   see: electricity grid, substation, pylon, high voltage, transformer station, transformer
+  see da: højspændingskabel
+  see en: power cable
+  see es: cables de alta tensión
+  see fi: sähkötolppa
+  see hu: villanyoszlop
+  see nl: stroomkabel
+  see pt: poste elétrico
+  see ro: stâlp electric, stâlpi de curent
+  see sv: elstolpe
   broader: electricity grid
 
 transformer:
@@ -1157,7 +1261,7 @@ transformer:
   sk: transformátor
   sl: transformator
   sv: transformator
-  see: power line, substation
+  see: power line, substation, high voltage, transformer station, pylon
 
 power outage:
   bg: прекъсване на тока, авария в електрозахранването, спиране на тока, няма ток
@@ -1185,6 +1289,9 @@ power outage:
   sl: izpad električne energije, izpad elektrike, ni elektrike, mrk, izklop elektrike
   sv: strömavbrott, elavbrott, strömlöst, blackout
   see: electricity grid, critical infrastructure
+  see cs: odstávky
+  see fr: délestage
+  see sl: redukcija
 
 energy storage:
   bg: съхранение на енергия
@@ -1212,6 +1319,8 @@ energy storage:
   sl: shranjevanje energije, hranilnik energije
   sv: energilagring, energilager, lagra energi
   see: battery, renewable energy, electricity grid, battery storage
+  see de: Speicherkraftwerk
+  see et: akupank, akupanga
 
 battery storage:
   bg: батерии за съхранение
@@ -1267,6 +1376,8 @@ battery:
   sl: baterija, akumulator, akumulatorji
   sv: batteri, batterier, ackumulator
   see: energy storage, electronic waste, lithium battery
+  see en: car batteries
+  see hu: szárazelem
 
 lithium battery:
   bg: литиева батерия
@@ -1322,6 +1433,16 @@ smart meter:
   sl: pametni števec
   sv: smart elmätare
   see: electricity meter, meter reading, electricity consumption, energy management
+  see de: Messstellenbetrieb
+  see en: metering data
+  see et: elektrinäit, arvesti, elektrinäidi
+  see fi: sähkömittarin lukema
+  see fr: Gazpar
+  see hr: brojilo
+  see hu: mérőóra
+  see lt: elektros rodmenys, skaitiklis
+  see lv: elektrības rādījumi
+  see sl: števec, števca
   broader: electricity meter
 
 energy efficiency:
@@ -1350,6 +1471,16 @@ energy efficiency:
   sl: energetska učinkovitost, energetsko varčen
   sv: energieffektivitet, energieffektivisering, energieffektiv, energisnål
   see: energy saving, energy consumption, insulation
+  see bg: пестене на ток, енергоспестяващ
+  see cs: úsporný
+  see el: εξοικονόμηση
+  see fi: sähkön säästö
+  see fr: sobriété énergétique
+  see hu: energiatakarékos, takarékosság
+  see lv: elektrības taupīšana
+  see mt: tfaddal l-enerġija
+  see sk: úsporný
+  see sl: varčna raba
 
 energy management:
   bg: енергиен мениджмънт
@@ -1377,6 +1508,10 @@ energy management:
   sl: upravljanje z energijo
   sv: energiledning
   see: energy monitoring, energy efficiency, energy audit, ISO 50001, energy consumption, smart meter
+  see es: gestor energético
+  see it: energy manager
+  see pt: gestor de energia
+  see ro: manager energetic
 
 ISO 50001:
   bg: ISO 50001
@@ -1403,7 +1538,7 @@ ISO 50001:
   sk: ISO 50001
   sl: ISO 50001
   sv: ISO 50001
-  see: energy management, certification
+  see: energy management, certification, energy audit, energy monitoring
   broader: energy management
 
 energy monitoring:
@@ -1431,7 +1566,7 @@ energy monitoring:
   sk: monitoring spotreby energie
   sl: energetski monitoring
   sv: energiuppföljning
-  see: energy management, energy consumption, smart meter
+  see: energy management, energy consumption, smart meter, ISO 50001, energy audit
   broader: energy management
 
 heating:
@@ -1460,6 +1595,14 @@ heating:
   sl: ogrevanje, ogrevati, gretje
   sv: uppvärmning, värme, värmesystem, uppvärma
   see: district heating, heat pump, boiler, radiator, heating system
+  see en: heater
+  see es: calefactor
+  see et: kütteseade
+  see mt: heaters, heater
+  see pl: ciepłownictwo
+  see pt: aquecedor
+  see sl: kurjava
+  see sv: element
 
 district heating:
   bg: топлофикация, централно топлоснабдяване, топлофикационен
@@ -1487,6 +1630,9 @@ district heating:
   sl: daljinsko ogrevanje, vročevod, toplovod
   sv: fjärrvärme, fjärrvärmenät
   see: heating, cogeneration, waste heat, heating plant
+  see bg: ТЕЦ
+  see nl: blokverwarming
+  see ro: Termoenergetica, RADET
   broader: heating
 
 heat pump:
@@ -1515,6 +1661,12 @@ heat pump:
   sl: toplotna črpalka
   sv: värmepump
   see: heating, geothermal energy
+  see da: luft til vand-varmepumpe, luft-luft
+  see et: õhksoojuspump, maasoojuspump, õhksoojuspumba, maasoojuspumba
+  see fi: ilmalämpöpumppu, ilmavesilämpöpumppu
+  see fr: PAC air-eau
+  see lt: oras vanduo siurblys
+  see sv: luftvärmepump
   broader: heating
 
 boiler:
@@ -1543,6 +1695,29 @@ boiler:
   sl: kotel, kotli
   sv: värmepanna, panna
   see: heating, gas boiler, oil heating, wood stove, natural gas, fireplace, gas heating, chimney
+  see bg: пелетна камина, печка
+  see cs: kamna, kotlíková dotace, kotel na uhlí
+  see da: oliefyr, pillefyr
+  see de: Brennwertkessel
+  see el: σόμπα, λέβητας πετρελαίου
+  see en: furnace
+  see es: estufa de pellets
+  see et: ahi, ahjud, boiler, pottsepp
+  see fi: puulämmitys, uuni
+  see fr: chaudière à granulés
+  see ga: sorn, sornóg, sornóige
+  see hr: peć, peć na pelete
+  see hu: kályha, fafűtés
+  see it: stufa a pellet, caldaia a condensazione
+  see lt: krosnis, pečius
+  see lv: krāsns
+  see mt: gejżer
+  see pl: kopciuch
+  see pt: salamandra, recuperador de calor
+  see ro: sobă, centrală pe lemne
+  see sk: kachle, piecka
+  see sl: peč, peč na pelete
+  see sv: vedeldning, kamin, vedpanna, pelletspanna
   broader: heating
 
 gas boiler:
@@ -1570,7 +1745,7 @@ gas boiler:
   sk: plynový kotol
   sl: plinski kotel
   sv: gaspanna
-  see: boiler, gas heating
+  see: boiler, gas heating, wood stove, fireplace
   broader: boiler
 
 fireplace:
@@ -1598,7 +1773,7 @@ fireplace:
   sk: krb, kozub
   sl: kamin
   sv: öppen spis
-  see: boiler, wood stove, firewood
+  see: boiler, wood stove, firewood, gas boiler
 
 hot water:
   bg: топла вода, гореща вода
@@ -1680,6 +1855,17 @@ air conditioning:
   sl: klimatizacija, klimatska naprava, klima
   sv: luftkonditionering, AC, luftkonditioneringsanläggning
   see: cooling, ventilation, heating, indoor air, heatwave, heat recovery
+  see bg: вентилатор
+  see da: ventilator, udluftning, køleanlæg
+  see es: aire frío
+  see fi: tuuletin
+  see fr: VMC
+  see hr: ventilator
+  see hu: ventilátor
+  see mt: fann
+  see nl: ventilator, luchtbehandeling
+  see pl: wentylator
+  see sv: fjärrkyla
   broader: cooling
 
 cooling:
@@ -1707,7 +1893,7 @@ cooling:
   sk: chladenie
   sl: hlajenje
   sv: kylning, kyla
-  see: air conditioning, district cooling
+  see: air conditioning, district cooling, ventilation, heat recovery
 
 cogeneration:
   bg: комбинирано производство, когенерация
@@ -1762,6 +1948,7 @@ waste heat:
   sl: odvečna toplota, odpadna toplota
   sv: spillvärme, restvärme
   see: district heating, energy efficiency, heat recovery
+  see de: Abwärmekataster
 
 heat recovery:
   bg: рекуперация
@@ -1788,7 +1975,7 @@ heat recovery:
   sk: rekuperácia
   sl: rekuperacija
   sv: värmeåtervinning
-  see: waste heat, energy efficiency, air conditioning
+  see: waste heat, energy efficiency, air conditioning, ventilation, cooling
 
 heat planning:
   bg: планиране на отоплението
@@ -1816,6 +2003,21 @@ heat planning:
   sl: načrtovanje ogrevanja
   sv: värmeplan
   see: heating, district heating, heat demand
+  see bg: топлинна карта
+  see cs: tepelná mapa
+  see da: varmeatlas
+  see de: Wärmeatlas
+  see el: χάρτης θερμότητας, θερμικός χάρτης
+  see es: mapa de calor de demanda
+  see fi: lämpökartta
+  see hr: toplinska karta
+  see hu: hőtérkép
+  see lv: siltuma karte
+  see mt: mappa tas-sħana
+  see pt: mapa de calor
+  see ro: hartă termică
+  see sk: tepelná mapa
+  see sl: toplotna karta
 
 insulation:
   bg: топлоизолация, изолация
@@ -1843,6 +2045,26 @@ insulation:
   sl: toplotna izolacija, izolacija, izolacija hiše
   sv: isolering, tilläggsisolering, isolera, värmeisolering
   see: energy efficiency, energy renovation, double glazing, energy performance certificate, renovation
+  see bg: стиропор, саниране на блок
+  see cs: polystyren
+  see da: hulmursisolering, loftisolering
+  see de: Dämmstoff
+  see el: θερμοπρόσοψη
+  see en: loft insulation, cavity wall insulation
+  see es: SATE
+  see et: villa
+  see fr: isolation des combles
+  see hr: fasada izolacija, stiropor, toplinska fasada
+  see hu: szigetelőanyag, nyílászárócsere, nyílászárócserék
+  see lt: vata
+  see lv: vate
+  see nl: verduurzamen woning, spouwmuurisolatie, dakisolatie
+  see pl: styropian, wełna mineralna
+  see pt: capoto
+  see ro: polistiren
+  see sk: polystyrén
+  see sl: stiropor
+  see sv: vindsisolering
 
 energy performance certificate:
   bg: енергиен сертификат, енергиен паспорт
@@ -1870,6 +2092,11 @@ energy performance certificate:
   sl: energetska izkaznica
   sv: energideklaration, energiklass, energideklarera
   see: building energy, insulation
+  see fr: passoire thermique
+  see it: CENED
+  see lt: pastato energinis naudingumas
+  see pt: eficiência do edifício
+  see sk: energetická hospodárnosť budov
 
 building energy:
   bg: енергийно потребление на сгради
@@ -1897,6 +2124,9 @@ building energy:
   sl: raba energije v stavbah
   sv: byggnaders energianvändning
   see: energy consumption, energy performance certificate, passive house, zero-energy building, facility management
+  see de: Gebäudeenergiegesetz, GEG
+  see nl: energieneutraal
+  see pl: budynek energooszczędny
   broader: energy consumption
 
 zero-energy building:
@@ -1953,6 +2183,7 @@ building automation:
   sl: avtomatizacija stavb
   sv: fastighetsautomation, byggnadsautomation
   see: building energy, smart building, smart home, energy management
+  see sv: styr- och reglerteknik
   broader: automation
 
 energy label:
@@ -1981,6 +2212,8 @@ energy label:
   sl: energijska nalepka
   sv: energimärkning
   see: household appliance, energy efficiency, ecodesign
+  see de: EPREL
+  see en: EPREL
 
 ecodesign:
   bg: екодизайн
@@ -2035,6 +2268,25 @@ lighting:
   sl: razsvetljava, luč
   sv: belysning, ljus
   see: street lighting, light fixture, light bulb, LED lighting, energy efficiency
+  see bg: лампа
+  see cs: lampa
+  see da: lampe, lysstofrør
+  see de: Lampen
+  see el: λάμπες
+  see en: lamps
+  see es: lámparas
+  see et: lamp
+  see fi: lamppu
+  see ga: lampa
+  see hr: lampa
+  see hu: lámpa
+  see lt: lempos
+  see lv: lampas
+  see mt: lampi
+  see pt: candeeiro
+  see ro: lampă
+  see sk: lampa
+  see sv: lampa, lysrör
 
 street lighting:
   bg: улично осветление, улични лампи
@@ -2090,6 +2342,11 @@ electricity price:
   sl: cena električne energije, cena elektrike, cena toka, cena kWh
   sv: elpris, elpriser, elkostnad
   see: electricity market, energy price, energy tariff, electricity spot price
+  see es: PVPC
+  see et: Nord Pool
+  see lv: Nord Pool
+  see nl: dynamische prijzen
+  see pl: taryfa G11
   broader: energy price
 
 electricity spot price:
@@ -2146,6 +2403,15 @@ energy price:
   sl: cene energije, podražitev energije
   sv: energipriser, energikostnad
   see: electricity price, gas price, heating costs, fuel price, energy
+  see bg: поскъпване на тока
+  see da: varmepris, varmeregning
+  see de: Fernwärmepreis
+  see et: soojuse hind
+  see fi: kaukolämmön hinta
+  see hu: rezsi, rezsicsökkentés
+  see lt: šilumos kaina
+  see lv: siltuma tarifs, apkures tarifs, siltumenerģijas cena
+  see sk: cena tepla
 
 energy tariff:
   bg: тарифа за ток, тарифа на тока
@@ -2173,6 +2439,28 @@ energy tariff:
   sl: tarifa za elektriko
   sv: elavtal
   see: electricity price, energy supplier, energy bill, price comparison, energy price, electricity bill, electricity supplier
+  see bg: смяна доставчик ток
+  see cs: změna dodavatele energií
+  see da: skifte elselskab, billig strøm
+  see de: Gastarif, Ökostromtarif
+  see el: φθηνό ρεύμα
+  see en: dynamic tariff, switch energy supplier
+  see es: tarifa de gas
+  see et: odavam elekter
+  see fi: sähköyhtiö, sähkön kilpailutus, halpa sähkö
+  see fr: heures creuses
+  see hr: promjena opskrbljivača, režije struja
+  see hu: rezsiszámla
+  see lt: nepriklausomas tiekėjas, Ignitis, pigesnė elektra
+  see lv: Latvenergo, Elektrum, lētāka elektrība
+  see mt: ARMS
+  see nl: energie vergelijken
+  see pl: tani prąd, zmiana sprzedawcy prądu
+  see pt: mudar de comercializador
+  see ro: comparator energie
+  see sk: zmena dodávateľa energií
+  see sl: menjava dobavitelja elektrike
+  see sv: elhandel, byta elavtal
   broader: energy price
 
 electricity market:
@@ -2201,6 +2489,13 @@ electricity market:
   sl: trg električne energije, borza električne energije
   sv: elmarknad, elbörs
   see: electricity price, balancing energy, energy trading
+  see cs: OTE
+  see en: ENTSO-E
+  see es: OMIE
+  see it: GME
+  see pl: TGE
+  see pt: OMIP
+  see ro: OPCOM
 
 energy trading:
   bg: търговия с енергия
@@ -2255,6 +2550,12 @@ balancing energy:
   sl: izravnalna energija
   sv: balanskraft, reglerkraft
   see: electricity market, electricity grid, smart grid, ancillary services, grid frequency
+  see cs: odchylka soustavy
+  see en: frequency regulation
+  see lt: papildomos paslaugos
+  see nl: onbalans
+  see sk: odchýlka sústavy
+  see sv: frekvensreglering
   broader: ancillary services
 
 ancillary services:
@@ -2282,7 +2583,7 @@ ancillary services:
   sk: podporné služby, podporných služieb
   sl: sistemske storitve
   sv: stödtjänster
-  see: balancing energy, electricity grid
+  see: balancing energy, electricity grid, grid frequency
 
 grid frequency:
   bg: честота на мрежата
@@ -2309,7 +2610,7 @@ grid frequency:
   sk: frekvencia siete
   sl: omrežna frekvenca
   sv: nätfrekvens
-  see: balancing energy, power quality
+  see: balancing energy, power quality, ancillary services
 
 energy forecast:
   bg: енергийна прогноза
@@ -2337,6 +2638,11 @@ energy forecast:
   sl: energetska napoved
   sv: elprognos
   see: load forecast, generation forecast, weather forecast, electricity consumption, electricity generation
+  see da: produktionsprognose for vindkraft
+  see en: wind power forecast, solar forecast
+  see es: previsión eólica
+  see fi: tuulivoimaennuste
+  see sv: vindkraftsprognos
   broader: prediction
 
 load forecast:
@@ -2364,7 +2670,7 @@ load forecast:
   sk: predikcia spotreby
   sl: napoved porabe energije
   sv: förbrukningsprognos
-  see: energy forecast, electricity consumption, demand forecast
+  see: energy forecast, electricity consumption, demand forecast, generation forecast
   broader: energy forecast
 
 generation forecast:
@@ -2392,7 +2698,7 @@ generation forecast:
   sk: predikcia výroby energie
   sl: napoved proizvodnje
   sv: produktionsprognos
-  see: energy forecast, electricity generation, weather forecast
+  see: energy forecast, electricity generation, weather forecast, load forecast
   broader: energy forecast
 
 guarantee of origin:
@@ -2421,6 +2727,8 @@ guarantee of origin:
   sl: potrdilo o izvoru
   sv: ursprungsgaranti
   see: renewable energy, electricity market, power purchase agreement
+  see de: Stromkennzeichnung
+  see nl: stroometikettering
 
 power purchase agreement:
   bg: договор за изкупуване на електроенергия
@@ -2502,7 +2810,7 @@ carbon price:
   sk: cena uhlíka
   sl: cena ogljika
   sv: koldioxidpris
-  see: emissions trading, carbon tax
+  see: emissions trading, carbon tax, carbon offset
 
 carbon offset:
   bg: въглеродни кредити
@@ -2529,7 +2837,7 @@ carbon offset:
   sk: uhlíkové kredity
   sl: ogljični krediti
   sv: klimatkompensation
-  see: emissions trading, climate neutrality, carbon capture
+  see: emissions trading, climate neutrality, carbon capture, carbon tax, carbon price, carbon sink
   broader: climate action
 
 carbon intensity:
@@ -2612,6 +2920,8 @@ carbon capture:
   sl: zajemanje ogljika, shranjevanje CO2, CCS
   sv: koldioxidinfångning, koldioxidlagring, CCS, koldioxidinlagring
   see: greenhouse gas, climate neutrality, carbon sink, carbon offset
+  see en: carbon removal
+  see et: süsiniku sidumine, süsiniku sidumise
 
 energy transition:
   bg: енергиен преход
@@ -2639,6 +2949,7 @@ energy transition:
   sl: energetski prehod
   sv: energiomställning
   see: renewable energy, climate neutrality, green transition, European Green Deal
+  see de: Wärmewende
 
 green transition:
   bg: зелен преход
@@ -2693,6 +3004,9 @@ energy community:
   sl: energetska skupnost, samooskrbna skupnost, energetska zadruga
   sv: energigemenskap
   see: solar power, renewable energy, self-consumption, energy sharing
+  see da: solcellelaug, vindmøllelaug
+  see de: Mieterstrom
+  see sv: solcellsförening
 
 energy sharing:
   bg: споделяне на енергия
@@ -2747,6 +3061,20 @@ self-consumption:
   sl: samooskrba z elektriko, lastna raba, samooskrba
   sv: egenanvändning, egenproducerad el
   see: solar power, prosumer, feed-in tariff, balcony solar, energy community, smart meter, net metering, grid feed-in
+  see da: sælge overskudsstrøm
+  see el: net billing
+  see en: sell electricity, sell solar power
+  see es: excedentes solares, placas solares autoconsumo, compensación de excedentes, vender excedentes
+  see fi: pientuotanto, ylijäämäsähkö, pientuotannon
+  see fr: vendre son électricité, revente d'électricité
+  see hu: háztartási méretű kiserőmű, HMKE
+  see it: vendere energia, ritiro dedicato
+  see lv: mikroģenerācija
+  see pl: net-billing
+  see pt: UPAC, venda à rede, vender energia, venda de excedente, painéis para autoconsumo
+  see ro: vânzare energie în rețea
+  see sk: lokálny zdroj
+  see sv: sälja överskottsel
 
 prosumer:
   bg: просюмър
@@ -2773,7 +3101,7 @@ prosumer:
   sk: prosumer
   sl: proizvajalec-odjemalec
   sv: mikroproducent
-  see: self-consumption, solar power
+  see: self-consumption, solar power, grid feed-in, net metering, balcony solar, feed-in tariff
 
 net metering:
   bg: нетно отчитане
@@ -2800,7 +3128,7 @@ net metering:
   sk: net metering
   sl: neto meritve, net metering
   sv: nettodebitering
-  see: self-consumption, feed-in tariff, grid feed-in
+  see: self-consumption, feed-in tariff, grid feed-in, prosumer, balcony solar
 
 energy poverty:
   bg: енергийна бедност
@@ -2828,6 +3156,13 @@ energy poverty:
   sl: energetska revščina
   sv: energifattigdom
   see: poverty, energy price, social tariff, heating allowance
+  see de: Stromsperre
+  see en: help with bills, energy bill support
+  see es: bono social eléctrico, ayuda para luz
+  see fr: chèque énergie, aide facture énergie, aide énergie
+  see it: bonus energia, bonus bollette, bonus sociale
+  see pt: tarifa social de energia, apoio à luz, vale eficiência
+  see ro: consumator vulnerabil, ajutor pentru facturi, ajutor energie
   broader: poverty
 
 energy balance:
@@ -2883,7 +3218,7 @@ energy statistics:
   sk: energetická štatistika
   sl: energetska statistika
   sv: energistatistik
-  see: energy balance, statistics, energy data
+  see: energy balance, statistics, energy data, primary energy
   broader: energy data
 
 energy policy:
@@ -2912,6 +3247,17 @@ energy policy:
   sl: energetska politika, energetski koncept
   sv: energipolitik, energistrategi, energiplan
   see: energy transition, legislation
+  see da: energiaftale
+  see de: Energierecht
+  see el: ΕΣΕΚ
+  see en: energy regulation
+  see es: PNIEC
+  see fr: programmation pluriannuelle de l'énergie
+  see it: PNIEC
+  see nl: klimaatakkoord
+  see pt: PNEC
+  see ro: ANRE
+  see sl: NEPN
 
 energy subsidy:
   bg: субсидии за енергийна ефективност, помощи за енергия
@@ -2939,6 +3285,29 @@ energy subsidy:
   sl: subvencije za energetsko prenovo
   sv: energibidrag
   see: subsidy, solar subsidy, renovation grant, energy efficiency, solar power, heating grant, heating allowance, white certificates
+  see bg: безплатно саниране
+  see cs: Nová zelená úsporám, NZÚ
+  see da: bygningspuljen, varmepumpepuljen
+  see de: KfW-Förderung, BAFA
+  see el: Εξοικονομώ, επιδότηση ρεύματος, Εξοικονομώ κατ' οίκον
+  see en: insulation grant
+  see es: plan renove
+  see et: KredEx toetus, elektritoetus, elektritoetused
+  see fi: öljylämmityksen tuki, sähkötuki
+  see fr: MaPrimeRénov', aide isolation
+  see ga: deontais SEAI
+  see hr: FZOEU
+  see hu: otthonfelújítás
+  see it: ecobonus, conto termico, superbonus, bonus casa
+  see lt: APVA, parama šildymui
+  see lv: ALTUM atbalsts
+  see nl: ISDE, SDE++, isolatiesubsidie, premie isolatie
+  see pl: Czyste Powietrze, Mój Prąd
+  see pt: Fundo Ambiental
+  see ro: Casa Verde, Casa Verde Fotovoltaice, voucher energie, AFM
+  see sk: Zelená domácnostiam
+  see sl: Eko sklad, subvencija za elektrarno, subvencija za fasado
+  see sv: grön teknik avdrag, elstöd
   broader: subsidy
 
 heating grant:
@@ -2966,7 +3335,7 @@ heating grant:
   sk: kotlíkové dotácie
   sl: subvencija za ogrevalni sistem
   sv: bidrag värmepump
-  see: energy subsidy, heating, boiler replacement
+  see: energy subsidy, heating, boiler replacement, solar subsidy, heating allowance, renovation grant
   broader: energy subsidy
 
 solar subsidy:
@@ -2994,7 +3363,7 @@ solar subsidy:
   sk: dotácie na fotovoltiku
   sl: subvencija za sončno elektrarno
   sv: stöd för solceller, solcellsbidrag
-  see: energy subsidy, solar power
+  see: energy subsidy, solar power, heating grant, heating allowance, renovation grant
   broader: energy subsidy
 
 energy company:
@@ -3023,6 +3392,29 @@ energy company:
   sl: energetsko podjetje, elektropodjetje, elektropodjetij
   sv: energibolag, elbolag, elbolaget, energiföretag
   see: energy supplier, public utilities, energy tariff, grid operator, electricity grid
+  see bg: електроразпределително дружество, ЕВН, ЧЕЗ, Електрохолд, Енерго-Про
+  see cs: ČEZ, E.ON
+  see da: forsyningsselskab, forsyningsvirksomhed, Ørsted
+  see el: ΔΕΗ
+  see en: municipal utility
+  see es: empresa de servicios públicos, Iberdrola, Endesa
+  see et: Eesti Energia
+  see fi: Fortum
+  see fr: régie d'électricité
+  see ga: fóntas, fóntais
+  see hr: HEP, elektra
+  see hu: közműszolgáltató, MVM
+  see it: Enel, gestore energia
+  see lt: komunalinių paslaugų įmonė, Ignitis grupė
+  see lv: komunālo pakalpojumu uzņēmums
+  see mt: Enemalta
+  see nl: nutsbedrijven
+  see pl: PGE, Tauron
+  see pt: empresa de serviços públicos, Galp, Endesa
+  see ro: companie de utilități, Enel
+  see sk: ZSE, SSE, VSE
+  see sl: Gen-I, Petrol, ECE
+  see sv: kommunalt energibolag, Vattenfall
 
 cross-border electricity:
   bg: трансграничен обмен на електроенергия
@@ -3050,6 +3442,8 @@ cross-border electricity:
   sl: čezmejna izmenjava elektrike
   sv: gränsöverskridande elhandel
   see: electricity market, interconnector, electricity import, electricity export, electricity grid
+  see et: ühendusvõimsus, Estlink
+  see hu: határkeresztező kapacitás
 
 interconnector:
   bg: междусистемен електропровод
@@ -3076,7 +3470,7 @@ interconnector:
   sk: cezhraničné vedenie
   sl: interkonekcijski vod
   sv: utlandsförbindelse el
-  see: cross-border electricity, transmission grid
+  see: cross-border electricity, transmission grid, electricity import, electricity export
   broader: power line
 
 electricity import:
@@ -3104,7 +3498,7 @@ electricity import:
   sk: dovoz elektriny
   sl: uvoz elektrike
   sv: elimport
-  see: cross-border electricity, imports
+  see: cross-border electricity, imports, electricity export, interconnector
   broader: cross-border electricity
 
 electricity export:
@@ -3132,7 +3526,7 @@ electricity export:
   sk: vývoz elektriny
   sl: izvoz elektrike
   sv: elexport
-  see: cross-border electricity, exports
+  see: cross-border electricity, exports, electricity import, interconnector
   broader: cross-border electricity
 
 energy security:
@@ -3161,6 +3555,9 @@ energy security:
   sl: energetska varnost, zanesljivost oskrbe
   sv: energisäkerhet, försörjningstrygghet
   see: energy policy, natural gas, critical infrastructure, energy crisis
+  see bg: газови запаси
+  see cs: zásoby plynu
+  see de: Gasspeicherfüllstand
 
 energy crisis:
   bg: енергийна криза
@@ -3215,6 +3612,22 @@ energy data:
   sl: energetski podatki
   sv: energidata
   see: energy, smart meter, energy consumption, data space, electricity consumption, energy data space
+  see bg: данни за потреблението
+  see cs: datové centrum elektroenergetiky
+  see da: forbrugsdata
+  see de: Smart-Meter-Daten
+  see el: δεδομένα μετρήσεων
+  see en: energy data hub, consumption data
+  see es: Datadis
+  see et: Estfeed, tarbimisandmed
+  see fi: Datahub
+  see hu: fogyasztási adatok
+  see lv: patēriņa dati
+  see pl: CSIRE
+  see ro: date de consum
+  see sk: energetické dátové centrum
+  see sl: podatki o porabi
+  see sv: mätvärden, förbrukningsdata
 
 energy data space:
   bg: пространство за енергийни данни
@@ -3270,6 +3683,7 @@ offshore wind:
   sl: vetrne elektrarne na morju
   sv: havsbaserad vindkraft, havsvind
   see: wind power, marine environment
+  see es: eólica flotante
   broader: wind power
 
 ocean energy:
@@ -3325,7 +3739,7 @@ tidal energy:
   sk: prílivová energia
   sl: energija plimovanja
   sv: tidvattenkraft
-  see: ocean energy, tide
+  see: ocean energy, tide, wave energy
   broader: ocean energy
 
 wave energy:
@@ -3353,7 +3767,7 @@ wave energy:
   sk: energia vĺn
   sl: energija valov
   sv: vågkraft
-  see: ocean energy, sea wave
+  see: ocean energy, sea wave, tidal energy
   broader: ocean energy
 
 biofuel:
@@ -3409,7 +3823,7 @@ biodiesel:
   sk: bionafta
   sl: biodizel
   sv: biodiesel
-  see: biofuel, diesel
+  see: biofuel, diesel, bioethanol, synthetic fuel
   broader: biofuel
 
 bioethanol:
@@ -3437,7 +3851,7 @@ bioethanol:
   sk: bioetanol
   sl: bioetanol
   sv: bioetanol
-  see: biofuel
+  see: biofuel, biodiesel, synthetic fuel
   broader: biofuel
 
 synthetic fuel:
@@ -3465,7 +3879,7 @@ synthetic fuel:
   sk: syntetické palivá
   sl: sintetična goriva
   sv: elektrobränsle
-  see: biofuel, alternative fuel
+  see: biofuel, alternative fuel, biodiesel, bioethanol
   broader: alternative fuel
 
 firewood:
@@ -3494,6 +3908,20 @@ firewood:
   sl: drva za kurjavo, drva
   sv: brännved, ?ved, köpa ved
   see: bioenergy, wood chips, wood pellets, wood stove, heating, forest
+  see bg: брикети
+  see cs: brikety
+  see de: Holzheizung
+  see es: leña de encina
+  see et: puubrikett
+  see fr: bois énergie
+  see hr: briketi
+  see hu: tüzelő
+  see lt: briketai
+  see pl: opał
+  see ro: brichete
+  see sk: brikety
+  see sl: briketi
+  see sv: vedklyv
 
 wood chips:
   bg: дървесен чипс
@@ -3549,6 +3977,7 @@ degree days:
   sl: temperaturni primanjkljaj, stopinjski dnevi
   sv: graddagar
   see: heating, temperature, energy consumption
+  see en: cooling degree days
 
 uninterruptible power supply:
   bg: UPS
@@ -3659,6 +4088,8 @@ energy research:
   sl: energetske raziskave
   sv: energiforskning
   see: energy, research, nuclear fusion
+  see de: Energietechnik
+  see en: energy technology
   broader: research
 
 nuclear fusion:
@@ -3768,6 +4199,10 @@ energy advice:
   sl: energetsko svetovanje
   sv: energirådgivning, energi- och klimatrådgivning, energirådgivare, spartips el
   see: energy efficiency, insulation
+  see fr: conseiller France Rénov'
+  see hu: energetikus
+  see nl: bespaartips
+  see sl: ENSVET
   broader: consulting
 
 electrical installation:
@@ -3796,6 +4231,16 @@ electrical installation:
   sl: električna napeljava, elektroinštalacije, elektrika v hiši
   sv: elinstallation, eljobb
   see: electricity, electrician, power socket, service connection, craftsman, grid connection, electrical cabinet
+  see cs: revize elektro
+  see da: eltavle
+  see en: fuse box
+  see es: boletín eléctrico
+  see et: elektriprojekt, elektriprojekti
+  see fr: Consuel, tableau électrique, mise aux normes
+  see hu: áram bekötése
+  see nl: meterkast
+  see pt: quadro elétrico
+  see ro: tablou electric, siguranțe electrice
 
 inverter:
   bg: инвертор
@@ -3823,6 +4268,8 @@ inverter:
   sl: razsmernik, inverter
   sv: växelriktare, solcellsväxelriktare
   see: solar power, electronics, solar panel
+  see en: power electronics
+  see fr: micro-onduleur
 
 microgrid:
   bg: микромрежа
@@ -3850,6 +4297,7 @@ microgrid:
   sl: mikroomrežje
   sv: mikronät
   see: smart grid, energy storage, off-grid power
+  see de: Arealnetz
   broader: electricity grid
 
 off-grid power:
@@ -3905,6 +4353,8 @@ energy performance contracting:
   sl: energetsko pogodbeništvo
   sv: EPC-projekt
   see: energy efficiency, energy management, white certificates, energy services company, ESCO
+  see da: energispareordning
+  see hu: energiahatékonysági kötelezettségi rendszer, EKR
 
 white certificates:
   bg: бели сертификати
@@ -3931,7 +4381,7 @@ white certificates:
   sk: biele certifikáty
   sl: beli certifikati
   sv: vita certifikat
-  see: energy performance contracting, energy efficiency, energy subsidy
+  see: energy performance contracting, energy efficiency, energy subsidy, energy services company, ESCO
 
 energy services company:
   bg: ЕСКО
@@ -3958,7 +4408,7 @@ energy services company:
   sk: ?ESCO
   sl: ?ESCO
   sv: energitjänster
-  see: energy performance contracting, energy company
+  see: energy performance contracting, energy company, white certificates, ESCO
 
 hydrogen infrastructure:
   bg: водородна инфраструктура
@@ -3986,6 +4436,8 @@ hydrogen infrastructure:
   sl: vodikova infrastruktura
   sv: vätgasinfrastruktur
   see: hydrogen, gas network, electrolyser
+  see en: hydrogen valley
+  see pl: dolina wodorowa
   broader: energy infrastructure
 
 electrolyser:
@@ -4013,7 +4465,7 @@ electrolyser:
   sk: elektrolyzér
   sl: elektrolizer
   sv: elektrolysör
-  see: hydrogen infrastructure, hydrogen
+  see: hydrogen infrastructure, hydrogen, green hydrogen
 
 heating cost billing:
   bg: топлинно счетоводство, сметка за парно
@@ -4041,6 +4493,18 @@ heating cost billing:
   sl: delitev stroškov ogrevanja
   sv: individuell mätning och debitering
   see: heating, heating costs, heat meter, energy price, smart meter
+  see de: Heizkostenverteiler
+  see en: heat cost allocator
+  see es: repartidor de costes de calefacción
+  see fr: répartiteur de chauffage
+  see hr: razdjelnik topline
+  see hu: fűtési költségmegosztó
+  see lt: daliklis
+  see lv: alokators
+  see pl: podzielnik ciepła
+  see pt: repartidor de custos de aquecimento
+  see ro: repartitor de căldură
+  see sl: delilnik stroškov ogrevanja
 
 heat meter:
   bg: топломер
@@ -4095,6 +4559,19 @@ liquefied petroleum gas:
   sl: utekočinjen naftni plin, UNP, avtoplin, LPG, plin v jeklenki
   sv: gasol, propan
   see: natural gas, oil, gas cylinder
+  see da: campinggas
+  see de: Campinggas
+  see el: βουτάνιο
+  see en: butane
+  see es: butano
+  see fi: retkikaasu
+  see fr: butane
+  see hr: butan
+  see hu: gázpalackcsere, gázpalackcserék
+  see it: butano
+  see nl: butaan, campinggas
+  see pt: gás butano
+  see sv: fordonsgas, campinggas
   broader: fossil fuels
 
 gas cylinder:
@@ -4150,6 +4627,10 @@ chimney sweep:
   sl: dimnikar, dimnikarska služba
   sv: skorstensfejare, sotare, sotning
   see: boiler, chimney, heating inspection, firewood
+  see cs: revize komína
+  see de: Kehrbezirk
+  see en: flue inspection
+  see fi: hormi
 
 thermography:
   bg: термография, термовизионно заснемане
@@ -4177,6 +4658,16 @@ thermography:
   sl: termografija, toplotna slika, termovizija
   sv: termografering, termografi
   see: insulation, aerial photo, heating
+  see bg: термокамера
+  see cs: termokamera
+  see fi: lämpökamera
+  see hr: termovizijska kamera
+  see hu: hőkamera, hőkamerák
+  see lv: termokamera
+  see pl: kamera termowizyjna
+  see sk: termokamera
+  see sl: termokamera
+  see sv: värmekamera
 
 wind atlas:
   bg: ветрови атлас, вятърен потенциал
@@ -4231,6 +4722,9 @@ grid fee:
   sl: omrežnina
   sv: nätavgift, elnätsavgift
   see: electricity grid, energy tariff
+  see de: Konzessionsabgabe
+  see it: oneri di sistema
+  see sv: effekttariff
 
 vehicle-to-grid:
   bg: двупосочно зареждане
@@ -4312,6 +4806,8 @@ heat storage:
   sl: hranilnik toplote, shranjevanje toplote
   sv: värmelager, värmelagring, ackumulatortank
   see: energy storage, district heating
+  see da: damvarmelager
+  see nl: WKO
   broader: energy storage
 
 solar park:
@@ -4396,6 +4892,7 @@ thermostat:
   sl: termostat, pametni termostat
   sv: termostat, smart termostat
   see: heating, smart home, building automation
+  see it: termovalvole
 
 power quality:
   bg: качество на електроенергията
@@ -4423,6 +4920,9 @@ power quality:
   sl: kakovost električne energije
   sv: elkvalitet, spänningskvalitet
   see: electricity grid, power outage, voltage
+  see bg: напрежение
+  see cs: napětí
+  see en: harmonics
 
 energy infrastructure:
   bg: енергийна инфраструктура
@@ -4450,6 +4950,7 @@ energy infrastructure:
   sl: energetska infrastruktura
   sv: energiinfrastruktur
   see: energy, electricity grid, gas network, energy atlas
+  see de: Energieleitungen
 
 energy atlas:
   bg: енергиен атлас
@@ -4504,6 +5005,18 @@ electric heating:
   sl: električno ogrevanje, električni radiator
   sv: elvärme, eluppvärmning, direktel
   see: heating, electricity consumption
+  see bg: инфрачервено отопление, подово отопление
+  see de: Nachtspeicherheizung, Infrarotheizung
+  see el: θερμοσυσσωρευτής, θερμάστρα
+  see en: storage heater, infrared heating
+  see es: acumulador nocturno
+  see hr: podno grijanje
+  see hu: hőtárolós kályha
+  see nl: infraroodverwarming
+  see pl: ogrzewanie podłogowe
+  see pt: acumulador de calor
+  see ro: aeroterme
+  see sl: talno ogrevanje
   broader: heating
 
 heat consumption:
@@ -4560,6 +5073,17 @@ renewable energy auction:
   sl: dražba za OVE
   sv: auktion för förnybar el
   see: renewable energy, energy subsidy, renewable support scheme
+  see de: Marktprämie, Ausschreibung Windenergie
+  see en: contracts for difference
+  see fr: complément de rémunération
+  see ga: RESS
+  see hr: premijski model
+  see it: GSE
+  see lv: obligātais iepirkums
+  see nl: tender wind op zee
+  see pt: leilão solar
+  see ro: contracte pentru diferență, certificate verzi
+  see sv: elcertifikat
 
 renewable support scheme:
   bg: схема за подпомагане на ВЕИ
@@ -4615,4 +5139,6 @@ municipal energy consumption:
   sl: raba energije v javnih stavbah
   sv: energianvändning i kommunala fastigheter
   see: building energy, public building, energy management
+  see de: Energiebericht, kommunales Energiemanagement
+  see hr: ISGE
   broader: energy consumption

@@ -26,6 +26,7 @@ environment:
   sl: okolje, okoljski, ekološki
   sv: miljö, miljön, miljödata
   see: nature, climate, environment agency
+  see mt: ERA
 
 environmental protection:
   bg: опазване на околната среда, екозащита
@@ -53,6 +54,16 @@ environmental protection:
   sl: varstvo okolja, okoljevarstvo
   sv: miljöskydd, miljövård, miljöarbete
   see: environment, nature conservation, sustainability, environment agency, eco-friendly
+  see cs: ochránci přírody, ekolog
+  see en: environmentalist
+  see es: ecologista
+  see fi: SYKE
+  see hr: ekolog, zaštitar okoliša, ekolozi
+  see hu: környezetvédő
+  see pl: ekolodzy
+  see pt: ambientalista
+  see ro: Garda de Mediu
+  see sl: ekolog
 
 environment agency:
   bg: агенция по околна среда
@@ -79,7 +90,7 @@ environment agency:
   sk: agentúra životného prostredia
   sl: agencija za okolje, ARSO
   sv: miljömyndighet, Naturvårdsverket
-  see: environmental protection, environment, weather
+  see: environmental protection, environment, weather, eco-friendly
 
 climate:
   bg: климат, климатични данни, климатичен, климата, климатични
@@ -134,6 +145,7 @@ climate change:
   sl: podnebne spremembe, globalno segrevanje, klimatske spremembe, segrevanje ozračja, podnebna kriza
   sv: klimatförändring, klimatförändringar, global uppvärmning, klimatkris
   see: climate, greenhouse gas, climate adaptation, climate action
+  see da: drivhuseffekt
 
 climate action:
   bg: действия в областта на климата
@@ -189,6 +201,8 @@ climate adaptation:
   sl: prilagajanje podnebnim spremembam
   sv: klimatanpassning
   see: climate change, heatwave, flood
+  see fr: PNACC
+  see it: PNACC
 
 climate neutrality:
   bg: климатична неутралност, въглероден неутралитет
@@ -216,6 +230,7 @@ climate neutrality:
   sl: podnebna nevtralnost, ogljična nevtralnost, brezogljičen
   sv: klimatneutralitet, klimatneutral, nettonoll, koldioxidneutral
   see: climate change, greenhouse gas, decarbonisation, European Green Deal
+  see sv: fossilfri
 
 decarbonisation:
   bg: декарбонизация
@@ -242,7 +257,7 @@ decarbonisation:
   sk: dekarbonizácia, dekarbonizácií
   sl: razogljičenje, dekarbonizacija
   sv: utfasning av fossila bränslen
-  see: climate neutrality, energy transition
+  see: climate neutrality, energy transition, European Green Deal
   broader: climate action
 
 European Green Deal:
@@ -270,7 +285,7 @@ European Green Deal:
   sk: zelená dohoda, Green Deal
   sl: zeleni dogovor
   sv: gröna given
-  see: climate neutrality, energy transition
+  see: climate neutrality, energy transition, decarbonisation
 
 greenhouse gas:
   bg: парникови газове
@@ -298,6 +313,7 @@ greenhouse gas:
   sl: toplogredni plini
   sv: växthusgas, växthusgaser, utsläpp av växthusgaser, klimatutsläpp
   see: carbon dioxide, climate change, carbon footprint, emission, emissions trading
+  see pl: emisja gazów
 
 carbon dioxide:
   bg: въглероден диоксид, CO2, емисии на CO2
@@ -324,7 +340,7 @@ carbon dioxide:
   sk: oxid uhličitý, CO2, emisie CO2
   sl: ogljikov dioksid, CO2, emisije CO2
   sv: koldioxid, CO2, koldioxidutsläpp
-  see: greenhouse gas, climate change
+  see: greenhouse gas, climate change, emission
   broader: greenhouse gas
 
 carbon footprint:
@@ -353,6 +369,16 @@ carbon footprint:
   sl: ogljični odtis
   sv: koldioxidavtryck, klimatavtryck
   see: greenhouse gas, sustainability, ecological footprint, life cycle assessment
+  see da: CO2-beregner
+  see de: CO2-Rechner
+  see en: carbon calculator
+  see es: calcular huella
+  see fi: hiilijalanjälkilaskuri, päästölaskuri
+  see fr: calculer son empreinte
+  see hu: karbonkalkulátor
+  see nl: CO2-calculator
+  see pt: calcular pegada
+  see sv: klimatpåverkan, klimatkalkylator
 
 ecological footprint:
   bg: екологичен отпечатък
@@ -379,7 +405,7 @@ ecological footprint:
   sk: ekologická stopa
   sl: okoljski odtis
   sv: ekologiskt fotavtryck
-  see: carbon footprint, sustainability
+  see: carbon footprint, sustainability, life cycle assessment
 
 life cycle assessment:
   bg: оценка на жизнения цикъл
@@ -406,7 +432,7 @@ life cycle assessment:
   sk: posudzovanie životného cyklu
   sl: analiza življenjskega cikla
   sv: livscykelanalys, LCA
-  see: carbon footprint, sustainability
+  see: carbon footprint, sustainability, ecological footprint
 
 sustainability:
   bg: устойчиво развитие, устойчивост, устойчив
@@ -434,6 +460,9 @@ sustainability:
   sl: trajnost, trajnostni razvoj, trajnosten, trajnostni, vzdržnost
   sv: hållbarhet, hållbar utveckling, hållbar, hållbart, hållbarhetsarbete
   see: environmental protection, circular economy, development goals
+  see en: sustainable living
+  see ga: buanú, buanaithe
+  see nl: groener
 
 weather:
   bg: времето, метеорология, метеорологични данни, ?време, метеорологичен
@@ -461,6 +490,10 @@ weather:
   sl: meteorologija, vremenski podatki, ?vreme, vremenski
   sv: väder, meteorologi, väderdata, vädret, ?väderlek
   see: weather forecast, climate, temperature, weather service, environment agency
+  see bg: синоптик
+  see cs: meteorolog
+  see hr: meteorolog, meteorolozi
+  see sl: meteorolog
 
 weather service:
   bg: метеорологична служба, НИМХ
@@ -515,6 +548,11 @@ weather forecast:
   sl: vremenska napoved, vreme jutri, napoved vremena, vreme za vikend
   sv: väderprognos, väderleksrapport, väderprognoser, vädret imorgon, väderutsikter
   see: weather, weather warning
+  see da: vejrapp
+  see de: Wetter-App
+  see hu: időkép
+  see nl: weerapp
+  see sv: väderapp
   broader: weather
 
 weather warning:
@@ -543,6 +581,12 @@ weather warning:
   sl: vremensko opozorilo, alarm za neurje
   sv: vädervarning, klass 3-varning, stormvarning
   see: weather forecast, storm, civil protection, extreme weather
+  see cs: výstraha
+  see da: skybrudsvarsel
+  see el: έκτακτο δελτίο
+  see lt: pavojingi meteorologiniai reiškiniai
+  see pl: alert RCB
+  see sk: výstraha
   broader: public warning
 
 weather station:
@@ -598,6 +642,7 @@ weather radar:
   sl: vremenski radar, radarska slika padavin, radar padavin
   sv: väderradar, regnradar
   see: weather, precipitation
+  see pl: mapa burz
 
 temperature:
   bg: температура, температура на въздуха
@@ -625,6 +670,21 @@ temperature:
   sl: temperatura, temperatura zraka
   sv: temperatur, lufttemperatur, utetemperatur
   see: weather, heatwave, air temperature, thermometer, cold weather
+  see bg: градуси
+  see cs: stupně
+  see da: grader
+  see de: Grad Celsius
+  see el: ζέστη, βαθμοί Κελσίου
+  see fi: asteet
+  see hr: stupnjevi
+  see hu: celsius
+  see lt: karštis, laipsniai, karščio
+  see lv: karstums, grādi
+  see mt: sħana
+  see nl: graden Celsius
+  see sk: stupne
+  see sl: stopinje
+  see sv: grader
 
 precipitation:
   bg: валежи, дъжд, дъждовен, дъждовни
@@ -652,6 +712,11 @@ precipitation:
   sl: padavine, dež, deževje, dežja, deževno
   sv: nederbörd, regn, regnmängd
   see: weather, flood, drought, heavy rain
+  see es: chubascos
+  see fr: averses
+  see nl: buien, neerslagtekort
+  see pt: aguaceiros
+  see ro: averse
   broader: weather
 
 snow:
@@ -680,6 +745,7 @@ snow:
   sl: sneg, snežna odeja, sneženje
   sv: snö, snöfall, snöa
   see: weather, avalanche, snow depth
+  see mt: silġ
   broader: precipitation
 
 wind:
@@ -708,6 +774,12 @@ wind:
   sl: veter, vetra
   sv: vind, blåst, blåsigt
   see: wind speed, wind direction, storm, wind power, weather, wind gust
+  see el: μποφόρ
+  see en: gale
+  see es: vendaval
+  see hr: bura, jugo
+  see pt: ventania
+  see sl: burja
   broader: weather
 
 storm:
@@ -736,6 +808,20 @@ storm:
   sl: neurje, vihar
   sv: storm, oväder
   see: weather warning, thunderstorm, hail, hurricane, wind, disaster, lightning strike, tornado
+  see bg: гръмотевици, гръм
+  see da: torden
+  see en: thunder
+  see es: DANA, relámpago, trueno
+  see fr: cyclone
+  see ga: spéirling
+  see hr: grom
+  see hu: orkán
+  see lt: viesulas
+  see lv: viesulis, pērkons
+  see mt: silġ tax-xita, riefnu
+  see nl: wervelwind
+  see sk: orkán
+  see sl: grom
   broader: weather
 
 fog:
@@ -764,6 +850,7 @@ fog:
   sl: megla, megel
   sv: dimma
   see: weather, meteorological visibility
+  see nl: zicht in mist
   broader: weather
 
 meteorological visibility:
@@ -847,6 +934,13 @@ humidity:
   sl: vlažnost zraka, vlaga, vlažnost
   sv: luftfuktighet
   see: weather, temperature, air pressure
+  see bg: налягане
+  see cs: tlak
+  see es: barómetro
+  see fr: baromètre
+  see hr: tlak
+  see sk: tlak
+  see sl: tlak
 
 solar radiation:
   bg: слънчева радиация
@@ -874,6 +968,10 @@ solar radiation:
   sl: sončno sevanje, sončno obsevanje
   sv: solinstrålning, solstrålning
   see: weather, solar power, sunshine duration, ultraviolet, UV index, sun, sunrise
+  see bg: слънчев
+  see sk: slnečný
+  see sl: sončno
+  see sv: solsken
 
 UV index:
   bg: UV индекс
@@ -900,7 +998,7 @@ UV index:
   sk: UV index
   sl: UV-indeks
   sv: UV-index
-  see: solar radiation, ultraviolet
+  see: solar radiation, ultraviolet, sunshine duration, sun
 
 frost:
   bg: слана, мраз
@@ -928,6 +1026,21 @@ frost:
   sl: pozeba, zmrzal, mraz, slana
   sv: frost, frysa, minusgrader
   see: weather, snow, black ice, frost day, freezing rain
+  see bg: заледяване, заледен път
+  see cs: námraza
+  see da: glatføre, islag
+  see el: ολισθηρότητα
+  see en: icy
+  see et: libedus
+  see fi: liukkaus, jäätyminen, liukkaat kelit, liukkauksen
+  see hu: jegesedés, síkosság
+  see lt: plikšala
+  see lv: apledojums
+  see nl: gladheid, ijzelgevaar
+  see pt: frio extremo
+  see sk: námraza
+  see sl: žled
+  see sv: halka
   broader: weather
 
 heatwave:
@@ -956,6 +1069,13 @@ heatwave:
   sl: vročinski val, vročina, vročinski valovi
   sv: värmebölja, hetta
   see: temperature, urban heat island, drought, hot day, heatstroke
+  see de: Hitzeaktionsplan, heiß, Hitzeschutz
+  see fr: plan canicule
+  see hu: hőségriadó, hőségriasztás
+  see it: bollino rosso caldo
+  see nl: hitteplan
+  see sk: teplo vonku
+  see sv: värmevarning
   broader: extreme weather
 
 urban heat island:
@@ -984,6 +1104,8 @@ urban heat island:
   sl: mestni toplotni otok
   sv: urban värmeö, värmeö
   see: heatwave, urban climate, heat stress, cooling spot, climate adaptation
+  see de: Klimakarte
+  see en: cool places
   broader: urban climate
 
 urban climate:
@@ -1067,6 +1189,13 @@ drought:
   sl: suša
   sv: torka
   see: precipitation, water scarcity, low water, water consumption
+  see cs: vyschnutí
+  see da: tørt, vandingsforbud
+  see en: hosepipe ban
+  see es: restricciones de agua
+  see fr: restrictions d'eau
+  see hu: száraz
+  see sv: torrt, bevattningsförbud
   broader: natural disaster
 
 water scarcity:
@@ -1122,6 +1251,10 @@ flood:
   sl: poplava
   sv: översvämning, högt vatten
   see: flood risk, floodplain, flood protection, water level, disaster, precipitation, river, flood mapping
+  see da: vand i kælderen
+  see es: gota fría
+  see fr: PPRI
+  see nl: waterschade
   broader: natural disaster
 
 flood mapping:
@@ -1149,7 +1282,7 @@ flood mapping:
   sk: povodňová mapa
   sl: poplavna karta
   sv: översvämningskarta
-  see: flood, flood risk, hazard map
+  see: flood, flood risk, hazard map, flood protection, floodplain
   broader: hazard map
 
 wildfire:
@@ -1178,6 +1311,14 @@ wildfire:
   sl: gozdni požar, požar v naravi
   sv: skogsbrand, gräsbrand
   see: disaster, fire brigade, forest, fire danger
+  see da: afbrændingsforbud
+  see fi: metsäpalovaroitus, ruohikkopalovaroitus, metsäpalovaroituksen, ruohikkopalovaroituksen
+  see fr: débroussaillement
+  see hu: tűzgyújtási tilalom, tűzgyújtás
+  see lv: kūlas dedzināšana
+  see mt: nirien
+  see pt: queimadas
+  see sv: eldningsförbud
   broader: natural disaster
 
 earthquake:
@@ -1206,6 +1347,10 @@ earthquake:
   sl: potres
   sv: jordbävning, jordskalv, skalv
   see: disaster, volcano, seismology, seismic zone
+  see cs: zemětřesení v Česku
+  see it: INGV
+  see ro: INFP
+  see sl: potresna varnost
   broader: natural disaster
 
 seismology:
@@ -1261,6 +1406,8 @@ volcano:
   sl: vulkan, ognjenik
   sv: vulkan
   see: earthquake, volcanic eruption, lava, disaster
+  see it: Etna
+  see pl: erupcja
 
 landslide:
   bg: свлачище, свлачища
@@ -1288,6 +1435,9 @@ landslide:
   sl: zemeljski plaz, usad, plazovi zemlje
   sv: jordskred, ?ras, ?skred, lerskred, ras och skred
   see: disaster, avalanche, rockfall, debris flow
+  see de: Bergsturz
+  see it: dissesto idrogeologico, vincolo idrogeologico, assetto idrogeologico, IFFI
+  see pt: desabamento
   broader: natural disaster
 
 avalanche:
@@ -1372,6 +1522,7 @@ air quality:
   sl: kakovost zraka, čist zrak
   sv: luftkvalitet, ren luft, luftmätning
   see: air pollution, particulate matter, air, air monitoring station
+  see fi: hengitysilma
 
 air pollution:
   bg: замърсяване на въздуха, мръсен въздух, замърсен въздух
@@ -1399,6 +1550,8 @@ air pollution:
   sl: onesnaženost zraka, onesnaženje zraka, onesnažen zrak
   sv: luftförorening, luftföroreningar, smutsig luft
   see: air quality, nitrogen dioxide, pollution, smog, exhaust gas
+  see de: Feinstaubalarm
+  see it: superamento PM10
   broader: pollution
 
 smog:
@@ -1426,7 +1579,7 @@ smog:
   sk: smog
   sl: smog
   sv: smog
-  see: air pollution, particulate matter
+  see: air pollution, particulate matter, exhaust gas
   broader: air pollution
 
 particulate matter:
@@ -1455,6 +1608,9 @@ particulate matter:
   sl: trdni delci, prašni delci, PM10, delci
   sv: partiklar i luft, luftburna partiklar, PM10, partikelhalt
   see: air quality, air pollution, PM2.5, dust
+  see cs: polétavý
+  see es: PM2, 5
+  see fi: katupöly
   broader: air pollution
 
 PM2.5:
@@ -1482,7 +1638,7 @@ PM2.5:
   sk: PM2.5
   sl: PM2.5
   sv: PM2.5
-  see: particulate matter, air quality
+  see: particulate matter, air quality, dust
   broader: particulate matter
 
 nitrogen dioxide:
@@ -1622,6 +1778,7 @@ pollen:
   sl: cvetni prah, pelod, cvetni koledar
   sv: pollen, pollenprognos, pollenhalt, pollenrapport
   see: allergy, air quality, hay fever
+  see hu: parlagfűpollen
 
 pollution:
   bg: замърсяване, замърсители, замърсен
@@ -1649,6 +1806,7 @@ pollution:
   sl: onesnaženje, onesnaževala, onesnaževanje, onesnažen
   sv: förorening, föroreningar, förorena, miljögifter, nedsmutsning
   see: environment, air pollution, contaminated site
+  see hu: méreganyag
 
 industrial emissions:
   bg: промишлени емисии
@@ -1676,6 +1834,15 @@ industrial emissions:
   sl: industrijske emisije
   sv: industriutsläpp
   see: pollution, emission, environmental permit, pollutant release register, greenhouse gas
+  see bg: комплексно разрешително
+  see cs: IPPC
+  see de: Immissionsschutz, Schornsteinabgase
+  see fr: installations classées, ICPE
+  see hu: egységes környezethasználati engedély
+  see it: AIA
+  see lt: TIPK leidimas, išmetamieji teršalai
+  see lv: piesārņojošas darbības atļauja
+  see sk: integrované povolenie, IPKZ
   broader: emission
 
 pollutant release register:
@@ -1703,7 +1870,7 @@ pollutant release register:
   sk: PRTR
   sl: PRTR
   sv: utsläppsregister, PRTR
-  see: industrial emissions, emission inventory
+  see: industrial emissions, emission inventory, environmental permit
   broader: emission inventory
 
 water:
@@ -1732,6 +1899,9 @@ water:
   sl: voda, vodni
   sv: vatten, vattnet
   see: drinking water, water management, water resources, water body, water supply, water quality, fresh water, surface water
+  see mt: Water Services
+  see nl: watersysteem
+  see ro: Apele Române
 
 water management:
   bg: управление на водите
@@ -1758,7 +1928,7 @@ water management:
   sk: vodné hospodárstvo
   sl: upravljanje voda
   sv: vattenförvaltning
-  see: water, river basin management, water board
+  see: water, river basin management, water board, water resources, fresh water
 
 water resources:
   bg: водни ресурси
@@ -1812,7 +1982,7 @@ water body:
   sk: vodný útvar, povrchové vody
   sl: vodno telo, površinske vode
   sv: vattenförekomst, ytvatten
-  see: water, river, lake, hydrography
+  see: water, river, lake, hydrography, pond, surface water
   broader: water resources
 
 water quality:
@@ -1841,6 +2011,7 @@ water quality:
   sl: kakovost vode, kakovost voda
   sv: vattenkvalitet, rent vatten
   see: water, drinking water, bathing water, water sample
+  see es: calidad del agua del grifo
 
 drinking water:
   bg: питейна вода, чешмяна вода, вода за пиене
@@ -1868,6 +2039,10 @@ drinking water:
   sl: pitna voda, voda iz pipe, kakovost pitne vode
   sv: dricksvatten, kranvatten, kommunalt vatten
   see: water quality, water supply, water hardness, waterworks
+  see de: Wasserspender
+  see et: puhas vesi
+  see lt: švarus vanduo
+  see lv: tīrs ūdens
   broader: water
 
 water supply:
@@ -1896,6 +2071,21 @@ water supply:
   sl: vodovod, oskrba z vodo, vodooskrba, vodovodni
   sv: vattenförsörjning
   see: drinking water, water mains, water utility, waterworks, water, sewerage
+  see de: Wasseranschluss
+  see el: ΕΥΔΑΠ
+  see es: corte de agua
+  see et: Tallinna Vesi
+  see fi: vesiliittymä
+  see fr: coupure d'eau
+  see hr: Vodoopskrba i odvodnja
+  see lt: Vilniaus vandenys
+  see lv: Rīgas ūdens
+  see mt: Korporazzjoni għas-Servizzi, WSC
+  see nl: wateraansluiting
+  see pt: corte de água
+  see ro: întrerupere apă, apă oprită, Apa Nova, avarie apă
+  see sl: komunala vodovod
+  see sv: kommunalt VA
 
 water utility:
   bg: ВиК, ВиК оператор
@@ -1922,7 +2112,7 @@ water utility:
   sk: vodárenská spoločnosť, vodárne
   sl: vodovodno podjetje
   sv: vattenbolag
-  see: water supply, public utilities
+  see: water supply, public utilities, waterworks, water mains
   broader: public utilities
 
 waterworks:
@@ -1950,7 +2140,7 @@ waterworks:
   sk: úpravňa vody
   sl: vodarna
   sv: vattenverk
-  see: water supply, drinking water
+  see: water supply, drinking water, water utility, water mains
 
 water mains:
   bg: водопроводна мрежа
@@ -1977,7 +2167,7 @@ water mains:
   sk: vodovodná sieť
   sl: vodovodno omrežje
   sv: vattenledning
-  see: water supply, utility network, water leak
+  see: water supply, utility network, water leak, water utility, waterworks
 
 water consumption:
   bg: потребление на вода
@@ -2005,6 +2195,15 @@ water consumption:
   sl: poraba vode
   sv: vattenförbrukning
   see: water supply, drinking water, water meter
+  see en: water bill
+  see es: factura del agua
+  see et: veenäit, veenäidi
+  see fr: facture d'eau
+  see it: bolletta acqua
+  see lt: vandens rodmenys
+  see lv: ūdens rādījumi
+  see pt: conta da água, fatura da água
+  see ro: factură la apă, citire apometru, index apă
 
 water meter:
   bg: водомер
@@ -2059,6 +2258,17 @@ groundwater:
   sl: podzemna voda, podtalnica
   sv: grundvatten
   see: water, groundwater level, aquifer, water well, water level
+  see bg: сондаж за вода, сонда
+  see da: vandboring
+  see el: γεώτρηση
+  see et: puurkaev, salvkaev
+  see fi: kaivovesi, kaivoveden
+  see fr: forage d'eau
+  see lv: dziļurbums
+  see mt: borehole
+  see ro: foraj apă
+  see sk: vrt na vodu
+  see sl: vodnjak na vrtu, vrtina za vodo
   broader: water
 
 water level:
@@ -2087,6 +2297,10 @@ water level:
   sl: vodostaj, vodostaj rek
   sv: vattenstånd, vattennivå, vattenstånden, pegel
   see: flood, water, hydrology, river discharge
+  see bg: воден отток
+  see fr: Vigicrues
+  see pt: nível das barragens
+  see ro: debit, nivelul Dunării
 
 hydrology:
   bg: хидрология
@@ -2141,6 +2355,16 @@ wastewater:
   sl: odpadna voda, odplake
   sv: avloppsvatten, spillvatten
   see: sewerage, wastewater treatment, sewage treatment plant, septic tank, water
+  see bg: пречистване на вода
+  see cs: čistírna, žumpa
+  see et: biopuhasti
+  see hr: pročišćivač
+  see hu: emésztő
+  see lt: valymo įrenginiai
+  see lv: attīrīšanas iekārtas, bioloģiskās attīrīšanas iekārtas
+  see pt: estação de tratamento
+  see sk: čistička, čistiareň, žumpa
+  see sv: enskilt avlopp
 
 wastewater treatment:
   bg: пречистване на отпадъчни води
@@ -2167,7 +2391,7 @@ wastewater treatment:
   sk: čistenie odpadových vôd
   sl: čiščenje odpadnih voda
   sv: avloppsrening
-  see: wastewater, sewage treatment plant
+  see: wastewater, sewage treatment plant, septic tank
 
 sewerage:
   bg: канализация, канализационен, канал, канализационни
@@ -2195,6 +2419,17 @@ sewerage:
   sl: kanalizacija, kanalizacijski
   sv: avlopp, avloppsnät, avloppsledning, VA-nät, avloppsrör, kloak
   see: wastewater, stormwater, manhole, septic tank
+  see de: Entwässerung
+  see en: drainage, blocked drain
+  see et: kanalisatsiooniühendus, kanalisatsiooniühendused
+  see ga: draenáil, draenála
+  see hu: lefolyó
+  see it: allaccio fognatura
+  see lt: drenažas
+  see pt: ligação ao saneamento, drenagem
+  see ro: racordare la canalizare
+  see sl: odtok
+  see sv: vatten och avlopp, VA
 
 stormwater:
   bg: дъждовна вода
@@ -2222,6 +2457,17 @@ stormwater:
   sl: padavinska voda, meteorna voda, deževnica
   sv: dagvatten, regnvatten
   see: sewerage, precipitation, surface runoff, rainwater harvesting, flood, retention basin, cistern
+  see bg: дъждовна канализация
+  see cs: nádrž na dešťovku, dešťová kanalizace
+  see da: LAR, faskine
+  see de: Starkregenvorsorge, Regenwasserkanal
+  see hr: kišna kanalizacija
+  see hu: esővízgyűjtő
+  see lv: lietus kanalizācija
+  see nl: regenton, afkoppelen, regenwaterafvoer
+  see pl: kanalizacja deszczowa
+  see pt: aproveitamento de água
+  see sk: nádrž na dažďovku
 
 rainwater harvesting:
   bg: събиране на дъждовна вода
@@ -2248,7 +2494,7 @@ rainwater harvesting:
   sk: využitie dažďovej vody
   sl: zbiranje deževnice
   sv: regnvatteninsamling
-  see: stormwater, cistern
+  see: stormwater, cistern, surface runoff
 
 bathing water:
   bg: води за къпане
@@ -2276,6 +2522,9 @@ bathing water:
   sl: kopalne vode, kopalna voda
   sv: badvatten, badvattenkvalitet, badvattenprov
   see: water quality, bathing place, blue flag, water
+  see el: ποιότητα θάλασσας
+  see en: clean beaches
+  see lt: maudynės
   broader: water body
 
 reservoir:
@@ -2304,6 +2553,8 @@ reservoir:
   sl: zadrževalnik, akumulacijsko jezero, zajezitev, vodni zbiralnik, zajezitve
   sv: vattenmagasin
   see: hydropower, water level, lake, dam
+  see el: υδατοδεξαμενή
+  see sk: vodné dielo
   broader: water body
 
 dam:
@@ -2359,6 +2610,7 @@ marine environment:
   sl: morsko okolje
   sv: havsmiljö
   see: sea, oceanography, sea level, fishery, bathing water
+  see sv: ocean
 
 oceanography:
   bg: океанография
@@ -2413,6 +2665,14 @@ sea level:
   sl: gladina morja, morska gladina
   sv: havsnivå, havsvattenstånd, vattennivå i havet
   see: water level, sea level rise, tide, sea wave, marine environment, wave height
+  see da: vandstigning, højvandsstand
+  see de: Ebbe
+  see en: tide times
+  see es: tabla de mareas
+  see fr: horaires des marées
+  see hu: apály, dagály
+  see it: acqua alta
+  see pt: tabela de marés
 
 coastal erosion:
   bg: брегова ерозия, ерозия на брега
@@ -2440,6 +2700,9 @@ coastal erosion:
   sl: obalna erozija
   sv: kusterosion, stranderosion
   see: sea level, marine environment, coast, coastal protection, dyke, flood protection
+  see cs: eroze břehů
+  see en: sea wall
+  see nl: dijkverzwaring
 
 coastal protection:
   bg: брегозащита
@@ -2494,6 +2757,15 @@ glacier:
   sl: ledenik
   sv: glaciär, glaciärer
   see: snow, climate change, permafrost, sea ice
+  see da: indlandsis, isen i Grønland
+  see de: Gletscherschmelze
+  see en: melting ice
+  see fr: fonte des glaces
+  see it: scioglimento dei ghiacci
+  see nl: poolijs
+  see pt: degelo
+  see ro: topirea ghețarilor
+  see sv: isar
 
 waste:
   bg: отпадъци, боклук, смет, боклуци
@@ -2521,6 +2793,13 @@ waste:
   sl: odpadki, smeti, odpadek
   sv: avfall, sopor, skräp, avfallet
   see: waste management, waste collection, recycling, household waste
+  see da: affaldsplan
+  see fi: roskien vienti
+  see hr: smetlište
+  see lv: miskaste, miskasšu
+  see ro: rebuturi
+  see sl: smetišče
+  see sv: sopsortering hushåll
 
 waste management:
   bg: управление на отпадъците
@@ -2547,7 +2826,7 @@ waste management:
   sk: odpadové hospodárstvo
   sl: ravnanje z odpadki
   sv: avfallshantering, sophantering
-  see: waste, waste collection, waste treatment
+  see: waste, waste collection, waste treatment, household waste
 
 waste collection:
   bg: извозване на отпадъци, сметосъбиране, извозване на боклук, сметоизвозване
@@ -2575,6 +2854,17 @@ waste collection:
   sl: odvoz odpadkov, zbiranje odpadkov, odvoz smeti
   sv: sophämtning, avfallsinsamling, hämtning av sopor
   see: waste, waste container, waste collection calendar, bulky waste, garbage truck, waste sorting
+  see cs: popeláři
+  see es: recogida de muebles
+  see et: prügivedaja
+  see fi: tyhjennysväli
+  see fr: éboueurs
+  see hr: smetlari
+  see hu: szemétszállító
+  see mt: WasteServ, żibel bulky refuse
+  see ro: ridicare moloz
+  see sk: smetiari
+  see sl: smetarji, komunala odpadki
   broader: waste management
 
 waste container:
@@ -2603,6 +2893,15 @@ waste container:
   sl: zabojnik za odpadke, koš za smeti, smetnjak, smeti koš, zabojniki, koš
   sv: soptunna, avfallskärl, avfallsbehållare, sopkärl
   see: waste collection, litter bin, bottle bank, underground container, recycling, waste collection point
+  see de: Restmülltonne
+  see el: κάδος ανακύκλωσης, μπλε κάδος
+  see es: contenedor de reciclaje, contenedor amarillo
+  see et: pakendikonteiner
+  see fr: bac jaune
+  see ga: bosca donn
+  see lt: rūšiavimo konteineriai
+  see lv: šķirošanas konteineri
+  see pt: ecoponto, contentor amarelo
 
 recycling:
   bg: рециклиране, рециклирам
@@ -2630,6 +2929,16 @@ recycling:
   sl: recikliranje, reciklaža, reciklirati
   sv: återvinning, återvinna
   see: waste, circular economy, recycling centre, waste sorting, waste paper
+  see bg: вторични суровини
+  see de: gelber Sack
+  see fi: kierrätyspiste
+  see hu: szelektív, papírgyűjtés
+  see lt: antrinės žaliavos
+  see lv: otrreizējās izejvielas
+  see mt: borża ħadra
+  see nl: pmd
+  see pl: surowce wtórne
+  see sv: pappersåtervinning, återanvända
   broader: waste management
 
 waste sorting:
@@ -2686,6 +2995,12 @@ recycling centre:
   sl: zbirni center, zbirni centri, smetarski center
   sv: återvinningscentral, tippen, ÅVC
   see: recycling, waste, bulky waste
+  see da: lossepladsen
+  see fr: horaires déchetterie
+  see hr: mobilno reciklažno dvorište
+  see hu: gyűjtőpont, gyűjtőpontok
+  see mt: bring-in sites
+  see sv: återvinningsstation, sopstation
 
 hazardous waste:
   bg: опасни отпадъци
@@ -2713,6 +3028,13 @@ hazardous waste:
   sl: nevarni odpadki
   sv: farligt avfall, kemikalieavfall
   see: waste, hazardous substances
+  see da: miljøboks, malingrester
+  see de: Schadstoffmobil
+  see et: ohtlike jäätmete kogumine
+  see fr: produits toxiques
+  see hu: festékmaradék
+  see it: rifiuti speciali
+  see sv: miljöstation, färgrester
   broader: waste
 
 electronic waste:
@@ -2741,6 +3063,11 @@ electronic waste:
   sl: elektronski odpadki, e-odpadki, stari aparati, odpadna elektronika
   sv: elektronikavfall, elavfall, elskrot
   see: waste, recycling, used batteries
+  see bg: батерии
+  see cs: elektrozařízení
+  see de: Batterien entsorgen
+  see hu: elemgyűjtés
+  see pl: stary telewizor
   broader: waste
 
 plastic waste:
@@ -2769,6 +3096,17 @@ plastic waste:
   sl: plastični odpadki
   sv: plastavfall, plastskräp
   see: plastic, packaging waste, microplastics, marine litter, recycling
+  see bg: пластмаса в морето
+  see cs: plasty v moři
+  see da: plastik i havet
+  see el: πλαστικά μιας χρήσης
+  see en: single-use plastic
+  see hr: plastika u moru
+  see nl: plastic soep, zwerfplastic
+  see pl: plastik w oceanach
+  see sk: plasty v mori
+  see sl: plastika v morju
+  see sv: plast i havet
   broader: waste
 
 packaging waste:
@@ -2797,6 +3135,28 @@ packaging waste:
   sl: odpadna embalaža, embalaža odpadki
   sv: förpackningsavfall
   see: packaging, plastic waste, recycling, bottle deposit, deposit return
+  see bg: пластмасови бутилки, амбалаж
+  see cs: obaly, vratné lahve
+  see da: pantflasker, pantautomat
+  see de: Mehrweg, Pfandflaschen, Leergut
+  see en: returnable bottles
+  see es: envases, envases reciclables
+  see et: taara, taaraautomaat, pudelid, taaraautomaadi
+  see fi: palautuspullot, pantillinen, pullonpalautuksen, pantillisen
+  see fr: emballages recyclables
+  see ga: buidéil
+  see hr: plastične boce
+  see hu: visszaváltható palack, REpont
+  see it: imballaggi
+  see lt: pakuotės, taromatas, tara, buteliai, pakuočių
+  see lv: depozīts, tara, taromāts
+  see mt: fliexken
+  see nl: lege flessen, statiegeldfles
+  see pl: butelkomat
+  see pt: embalagens, tara recuperável
+  see ro: RetuRO, returnare ambalaje, returnare sticle
+  see sk: obaly, PET fľaše
+  see sv: pantburkar, pantflaskor, returförpackningar
   broader: waste
 
 deposit return:
@@ -2852,6 +3212,23 @@ biowaste:
   sl: biološki odpadki, biološke smeti
   sv: matavfall, bioavfall, biologiskt avfall
   see: waste, composting, garden waste, food waste, recycling, compost, compost bin
+  see cs: hnědá popelnice
+  see da: bioposer
+  see de: Biotonne
+  see el: καφέ κάδος
+  see en: food scraps
+  see es: contenedor marrón
+  see et: toidujäätmed, komposti
+  see fi: ruokajäte
+  see fr: déchets alimentaires
+  see ga: dramhaíl bhia
+  see lt: maisto atliekos
+  see mt: skart tal-ikel, borża bajda
+  see nl: gft-bak
+  see pl: odpady kuchenne
+  see ro: resturi alimentare
+  see sk: hnedá nádoba
+  see sv: matavfallspåse
   broader: waste
 
 landfill:
@@ -2880,6 +3257,11 @@ landfill:
   sl: odlagališče odpadkov, deponija, odlagališče
   sv: deponi, soptipp, deponera
   see: waste, contaminated site
+  see bg: депо
+  see hr: Jakuševec
+  see lv: poligons
+  see mt: Magħtab
+  see nl: afvalberg
   broader: waste management
 
 waste incineration:
@@ -2936,6 +3318,9 @@ circular economy:
   sl: krožno gospodarstvo
   sv: cirkulär ekonomi, cirkulär, cirkularitet
   see: recycling, sustainability, product reuse
+  see de: Kreislaufwirtschaftsgesetz
+  see et: taaskasutuskeskus
+  see lv: lietu apmaiņa
 
 product reuse:
   bg: повторна употреба на продукти
@@ -2962,7 +3347,7 @@ product reuse:
   sk: opätovné použitie výrobkov
   sl: ponovna uporaba izdelkov, ponovna uporaba
   sv: återbruk av material, återbruk
-  see: circular economy, second-hand goods
+  see: circular economy, second-hand goods, second-hand shop, flea market
   broader: circular economy
 
 illegal dumping:
@@ -2991,6 +3376,8 @@ illegal dumping:
   sl: divje odlagališče, črno odlagališče
   sv: olaglig dumpning, dumpade sopor
   see: waste, defect report, litter, litter pick
+  see cs: nepořádek
+  see da: affaldsindsamling i naturen
 
 hazardous substances:
   bg: опасни вещества, опасни химикали
@@ -3018,6 +3405,7 @@ hazardous substances:
   sl: nevarne snovi
   sv: farliga ämnen, giftiga ämnen
   see: chemical industry, pollution, poisoning, REACH regulation
+  see fi: myrkyllinen, myrkyllisen
 
 REACH regulation:
   bg: регламент REACH
@@ -3101,6 +3489,7 @@ heavy metals:
   sl: težke kovine
   sv: tungmetaller
   see: pollution, lead metal, mercury, cadmium, contaminated site, arsenic
+  see en: lead pollution
   broader: hazardous substances
 
 contaminated site:
@@ -3129,6 +3518,10 @@ contaminated site:
   sl: onesnažena tla
   sv: förorenad mark, förorenade områden
   see: pollution, soil, landfill, soil remediation
+  see fr: dépollution, BASOL
+  see it: bonifiche
+  see ro: decontaminare
+  see sv: EBH
   broader: pollution
 
 asbestos:
@@ -3157,6 +3550,16 @@ asbestos:
   sl: azbest, salonitne plošče
   sv: asbest
   see: hazardous substances, renovation, demolition, asbestos removal
+  see de: Asbestdach, Asbestdächer
+  see es: fibrocemento, tejados de uralita
+  see fr: diagnostic amiante
+  see hr: azbestni krov
+  see lt: šiferis
+  see lv: šīferis
+  see nl: asbestdaken
+  see pl: dachy azbestowe
+  see pt: fibrocimento, telhado de amianto
+  see sl: azbestna streha
   broader: hazardous substances
 
 asbestos removal:
@@ -3212,6 +3615,7 @@ radiation:
   sl: sevanje, radioaktivnost, radioaktiven, jedrsko sevanje
   sv: strålning, radioaktivitet, radioaktiv
   see: nuclear energy, electromagnetic field, radiation protection, radon
+  see fi: STUK
 
 radiation protection:
   bg: радиационна защита
@@ -3238,7 +3642,7 @@ radiation protection:
   sk: radiačná ochrana
   sl: varstvo pred sevanji
   sv: strålskydd, strålsäkerhet
-  see: radiation, nuclear emergency
+  see: radiation, nuclear emergency, radon
 
 electromagnetic field:
   bg: електромагнитно поле, електросмог
@@ -3266,6 +3670,13 @@ electromagnetic field:
   sl: elektromagnetno sevanje, elektromagnetno polje, elektrosmog
   sv: elektromagnetiskt fält, elektromagnetiska fält
   see: radiation
+  see bg: 5G излъчване
+  see cs: záření 5G
+  see fr: électrosensibilité
+  see hr: 5G zračenje
+  see pl: promieniowanie 5G
+  see sk: žiarenie 5G
+  see sl: sevanje 5G
 
 noise:
   bg: шум, шумово замърсяване, шумен, шумни
@@ -3293,6 +3704,19 @@ noise:
   sl: hrup, hrupnost
   sv: buller, oljud, ljudnivå
   see: noise map, road noise, noise measurement, noise protection, decibel, environment, pollution, noise complaint
+  see cs: hlasitý
+  see da: larmende naboer
+  see en: noisy neighbours
+  see es: ruido de vecinos
+  see fi: meluselvitys, meluaminen, äänekäs naapuri
+  see hu: hangos szomszéd, csendrendelet
+  see mt: ħoss għoli
+  see nl: burenlawaai
+  see pl: głośno
+  see pt: vizinhos barulhentos
+  see ro: vecini gălăgioși
+  see sl: glasen
+  see sv: störande grannar
 
 noise measurement:
   bg: измерване на шума
@@ -3319,7 +3743,7 @@ noise measurement:
   sk: meranie hluku
   sl: meritve hrupa
   sv: bullermätning
-  see: noise, noise sensor
+  see: noise, noise sensor, noise map, road noise, noise complaint, disturbance of the peace
   broader: environmental monitoring
 
 noise protection:
@@ -3374,7 +3798,7 @@ noise complaint:
   sk: sťažnosť na hluk
   sl: pritožba zaradi hrupa
   sv: bullerklagomål
-  see: noise, complaint
+  see: noise, complaint, noise map, road noise, noise measurement, disturbance of the peace
   broader: complaint
 
 odour:
@@ -3430,6 +3854,7 @@ light pollution:
   sl: svetlobno onesnaževanje
   sv: ljusförorening
   see: pollution, street lighting
+  see en: night sky
   broader: pollution
 
 nature:
@@ -3458,6 +3883,11 @@ nature:
   sl: narava, naravni
   sv: natur
   see: environment, nature conservation, biodiversity
+  see da: naturområde
+  see et: loodusmaastik
+  see fi: luontokohde, luontokohteen
+  see sl: naravoslovje
+  see sv: naturområde
 
 nature conservation:
   bg: защита на природата, опазване на природата
@@ -3485,6 +3915,13 @@ nature conservation:
   sl: varstvo narave, ohranjanje narave
   sv: naturvård, naturskydd
   see: nature, protected area, biodiversity
+  see da: Danmarks Naturfredningsforening, fredning
+  see de: Landschaftspflege, NABU
+  see fi: luonnonsuojeluliitto
+  see fr: conservatoire d'espaces naturels
+  see hu: természetvédő, természetvédelmi őr
+  see nl: Natuurmonumenten, natuurorganisatie
+  see sv: naturskyddsföreningen
   broader: environmental protection
 
 protected area:
@@ -3513,6 +3950,15 @@ protected area:
   sl: zavarovano območje
   sv: skyddat område, naturskyddsområde, skyddad natur
   see: nature reserve, national park, Natura 2000, nature conservation, habitat, protected landscape
+  see da: §3-område
+  see el: NATURA
+  see es: espacios naturales
+  see et: hoiuala
+  see fr: ZNIEFF
+  see mt: Natura Trust
+  see pl: użytki ekologiczne
+  see ro: ANANP
+  see sl: naravni park
 
 protected landscape:
   bg: защитена местност
@@ -3539,7 +3985,7 @@ protected landscape:
   sk: chránená krajinná oblasť, CHKO
   sl: krajinski park
   sv: landskapsskyddsområde
-  see: protected area, landscape, nature park, national park
+  see: protected area, landscape, nature park, national park, biosphere reserve
   broader: protected area
 
 nature reserve:
@@ -3567,7 +4013,7 @@ nature reserve:
   sk: prírodná rezervácia, rezervácia prírodná
   sl: naravni rezervat, rezervat
   sv: naturreservat, naturreservaten, reservat
-  see: protected area, national park, nature conservation
+  see: protected area, national park, nature conservation, Natura 2000
   broader: protected area
 
 national park:
@@ -3596,6 +4042,18 @@ national park:
   sl: narodni park
   sv: nationalpark
   see: protected area, nature, nature park, biosphere reserve, protected landscape, nature reserve
+  see bg: Рила, Пирин
+  see cs: KRNAP
+  see fi: Metsähallitus
+  see fr: PNR
+  see hr: Plitvička jezera, Krka
+  see it: parchi regionali
+  see lt: regioninis parkas
+  see mt: Majjistral
+  see pt: Gerês
+  see ro: Delta Dunării
+  see sk: TANAP
+  see sl: regijski park, Triglavski narodni park, TNP
   broader: protected area
 
 biodiversity:
@@ -3624,6 +4082,7 @@ biodiversity:
   sl: biotska raznovrstnost, biodiverziteta
   sv: biologisk mångfald, biodiversitet, artrikedom
   see: nature, species, habitat
+  see da: vild natur
 
 species:
   bg: биологичен вид, видове животни, видове растения
@@ -3651,6 +4110,11 @@ species:
   sl: ?vrsta, živalske vrste, rastlinske vrste
   sv: djurarter, arter
   see: biodiversity, endangered species, protected species, species occurrence, wildlife, plant, red list, species protection
+  see en: endangered animals
+  see es: peligro de extinción
+  see hu: védett állatok
+  see nl: flora- en faunawet
+  see pt: animais em extinção
 
 species protection:
   bg: опазване на видовете
@@ -3677,7 +4141,7 @@ species protection:
   sk: druhová ochrana
   sl: varstvo vrst
   sv: artskydd
-  see: species, protected species, nature conservation
+  see: species, protected species, nature conservation, red list, endangered species, species occurrence
   broader: nature conservation
 
 red list:
@@ -3705,7 +4169,7 @@ red list:
   sk: červený zoznam
   sl: rdeči seznam
   sv: rödlista
-  see: species, endangered species
+  see: species, endangered species, protected species, species occurrence, species protection
 
 species occurrence:
   bg: разпространение на видовете
@@ -3732,7 +4196,7 @@ species occurrence:
   sk: výskyt druhov
   sl: razširjenost vrst
   sv: artobservation
-  see: species, sighting
+  see: species, sighting, protected species, red list, endangered species, species protection
 
 invasive species:
   bg: инвазивни видове
@@ -3760,6 +4224,12 @@ invasive species:
   sl: invazivne vrste, tujerodne vrste
   sv: invasiva arter, främmande arter, invasiv
   see: species, biodiversity, giant hogweed, knotweed, Asian hornet
+  see da: mårhund
+  see es: cotorra argentina
+  see fi: lupiini, jättipalsami
+  see hu: selyemkóró
+  see it: granchio blu, cimice asiatica
+  see pt: acácias
 
 habitat:
   bg: местообитание, биотоп
@@ -3787,6 +4257,8 @@ habitat:
   sl: habitat, biotop, habitatni tip
   sv: livsmiljö, naturtyp, biotop
   see: biodiversity, ecosystem, protected area
+  see bg: ареал
+  see de: Biotopkartierung
 
 ecosystem:
   bg: ?екосистема
@@ -3840,7 +4312,7 @@ ecology:
   sk: ekológia, ekológií
   sl: ekologija
   sv: ekologi
-  see: ecosystem, nature, environment
+  see: ecosystem, nature, environment, ecosystem services
   broader: biology
 
 ecosystem services:
@@ -3868,7 +4340,7 @@ ecosystem services:
   sk: ekosystémové služby
   sl: ekosistemske storitve
   sv: ekosystemtjänster
-  see: ecosystem
+  see: ecosystem, ecology
 
 nature restoration:
   bg: възстановяване на природата
@@ -3896,6 +4368,7 @@ nature restoration:
   sl: obnova narave, renaturacija
   sv: naturrestaurering, restaurering av natur
   see: nature conservation, biodiversity, afforestation
+  see de: Ausgleichsfläche
   broader: nature conservation
 
 wetland:
@@ -3924,6 +4397,14 @@ wetland:
   sl: mokrišče
   sv: våtmark
   see: habitat, nature, bog, marsh, peat, salt marsh
+  see da: tørvejord, kær
+  see et: soo
+  see fi: suo, suot, suon
+  see lt: pelkė
+  see lv: purvs
+  see mt: għadajjar
+  see ro: deltă
+  see sv: myr
   broader: habitat
 
 wildlife:
@@ -3952,6 +4433,8 @@ wildlife:
   sl: divje živali, favna, divjad
   sv: vilda djur, fauna, vilt
   see: animal, species, birds, wild boar, nature, roe deer, moose, deer
+  see fi: peura
+  see lv: savvaļa
 
 birds:
   bg: птици, птичи
@@ -3979,6 +4462,12 @@ birds:
   sl: ptice, ptiči
   sv: fåglar, fågel, fågelarter
   see: wildlife, ornithology, breeding bird, birdwatching, species, stork, bird migration
+  see da: DOF
+  see de: Vogelschutz
+  see fi: lintuhavainnot
+  see fr: LPO
+  see hu: madárles
+  see nl: vogelbescherming
   broader: wildlife
 
 ornithology:
@@ -4006,7 +4495,7 @@ ornithology:
   sk: ornitológia, ornitológií
   sl: ornitologija
   sv: ornitologi
-  see: birds, birdwatching
+  see: birds, birdwatching, stork, breeding bird
 
 insects:
   bg: насекоми
@@ -4034,6 +4523,7 @@ insects:
   sl: žuželke
   sv: insekter
   see: wildlife, butterfly, pollinator, mosquito, beekeeping, wasp, ants, beetle
+  see de: Insektensterben
 
 mosquito:
   bg: комар
@@ -4061,6 +4551,21 @@ mosquito:
   sl: komar, komarji
   sv: mygga, myggor, stickmyggor
   see: insects, pest control, infectious disease, tiger mosquito, dengue
+  see bg: пръскане срещу комари
+  see cs: postřik komárů
+  see da: myggestik, mitter
+  see en: mosquito bite
+  see es: picadura de mosquito
+  see fi: mäkärä
+  see fr: chikungunya
+  see hr: prskanje komaraca
+  see hu: szúnyoggyérítés, szúnyogirtás
+  see pl: kleszcze i komary, odkomarzanie
+  see pt: picada de mosquito
+  see ro: dezinsecție țânțari, tigru asiatic
+  see sk: postrek komárov
+  see sl: piki komarjev
+  see sv: knott, myggmedel
   broader: insects
 
 wolf:
@@ -4089,6 +4594,14 @@ wolf:
   sl: volk, volkovi
   sv: varg
   see: wildlife, large carnivores, brown bear, lynx, angling
+  see da: ulvetælling
+  see de: Wolfsmonitoring, Wolfsrisse
+  see fi: ahma
+  see fr: attaque de loup
+  see hu: medveriasztás
+  see nl: wolvenroedel
+  see ro: atac de urs
+  see sv: järv
   broader: large carnivores
 
 large carnivores:
@@ -4145,6 +4658,13 @@ marine mammals:
   sl: morski sesalci
   sv: marina däggdjur
   see: marine environment, whale, dolphin, harbour seal, wildlife, pinniped, porpoise, turtle
+  see el: θαλάσσια χελώνα
+  see es: cetáceos
+  see et: vaali
+  see fi: norppa
+  see it: cetacei, foca monaca
+  see pt: cetáceos
+  see sv: val i havet
   broader: wildlife
 
 amphibians:
@@ -4172,7 +4692,7 @@ amphibians:
   sk: obojživelníky
   sl: dvoživke
   sv: groddjur
-  see: wildlife, reptiles, frog, toad, snake
+  see: wildlife, reptiles, frog, toad, snake, turtle, lizard
   broader: wildlife
 
 reptiles:
@@ -4200,7 +4720,7 @@ reptiles:
   sk: plazy
   sl: plazilci
   sv: kräldjur
-  see: amphibians, snake, lizard, turtle
+  see: amphibians, snake, lizard, turtle, frog, toad
   broader: wildlife
 
 plant:
@@ -4229,6 +4749,7 @@ plant:
   sl: rastline, rastlinstvo, flora, rastlinski
   sv: växter, flora, vegetation, växtarter
   see: tree, species, botany, shrub
+  see ga: luibh
 
 botany:
   bg: ботаника
@@ -4255,7 +4776,7 @@ botany:
   sk: botanika
   sl: botanika
   sv: botanik
-  see: plant, herbarium
+  see: plant, herbarium, shrub
   broader: biology
 
 tree:
@@ -4284,6 +4805,10 @@ tree:
   sl: drevo, drevesa
   sv: träd
   see: tree inventory, street tree, green space, forest, plant, tree planting, tree felling, urban trees
+  see bg: рязане на дървета
+  see cs: pasport zeleně
+  see et: raie linnas
+  see lt: želdiniai
 
 green space:
   bg: зелени площи, озеленяване, зеленина
@@ -4311,6 +4836,14 @@ green space:
   sl: zelena površina, zelene površine, zelenica
   sv: grönområde, grönyta, grönområden, parkmark
   see: park, tree, garden, public space, lawn, mowing
+  see en: open space
+  see es: jardines públicos, parques y jardines
+  see fi: viherrakentaminen, viherrakentamisen
+  see ga: páirc, páirce
+  see lt: parkai ir skverai
+  see mt: ġonna
+  see ro: parcuri și grădini
+  see sl: trava, park in zelenice
 
 animal shelter:
   bg: приют за животни, приют
@@ -4338,6 +4871,23 @@ animal shelter:
   sl: zavetišče za živali, zavetišče
   sv: djurhem, katthem
   see: pet, animal welfare, stray animals, pet adoption, stray dogs, dog adoption, stray cats
+  see da: bortløben kat, omplacering af dyr
+  see de: Fundtiere, entlaufene Katze
+  see el: φιλοζωική
+  see en: rescue dog
+  see es: perro perdido
+  see et: loomakaitseselts, loomakaitseseltsi
+  see fi: löytöeläimet, löytökissa, karannut koira
+  see fr: SPA, chien perdu
+  see ga: ISPCA
+  see hu: elveszett kutya, gazdikereső
+  see it: cane smarrito
+  see lt: beglobis
+  see nl: vermiste kat
+  see pt: cão perdido
+  see ro: câine pierdut
+  see sk: karanténna stanica
+  see sv: hittedjur, hittekatt, bortsprungen katt
 
 animal welfare:
   bg: хуманно отношение към животните, защита на животните, права на животните
@@ -4365,6 +4915,9 @@ animal welfare:
   sl: dobrobit živali, zaščita živali, pravice živali
   sv: djurskydd, djurvälfärd, djurens rätt
   see: livestock, animal shelter, animal cruelty, animal testing
+  see da: dyreetik, Dyrenes Beskyttelse
+  see fi: SEY
+  see hu: állatvédő
 
 animal cruelty:
   bg: насилие над животни
@@ -4391,7 +4944,7 @@ animal cruelty:
   sk: týranie zvierat
   sl: mučenje živali
   sv: djurplågeri
-  see: animal welfare
+  see: animal welfare, animal testing
 
 animal testing:
   bg: опити с животни
@@ -4418,7 +4971,7 @@ animal testing:
   sk: pokusy na zvieratách
   sl: poskusi na živalih
   sv: djurförsök
-  see: animal welfare, laboratory
+  see: animal welfare, laboratory, animal cruelty
 
 pest control:
   bg: борба с вредители
@@ -4446,6 +4999,19 @@ pest control:
   sl: zatiranje škodljivcev
   sv: skadedjursbekämpning
   see: hygiene, mosquito, rodent control, vermin, rat, bedbug, cockroach, mice
+  see bg: дезинсекция, мишки у дома
+  see cs: dezinsekce
+  see da: rotteanmeldelse, rottefænger, anmeld rotter
+  see hr: dezinsekcija
+  see hu: rovarirtás, poloska, poloskák
+  see lt: dezinsekcija
+  see lv: dezinsekcija
+  see pl: dezynsekcja
+  see pt: ratos
+  see ro: dezinsecție, gândaci
+  see sk: dezinsekcia, myši v dome
+  see sl: dezinsekcija
+  see sv: Anticimex
 
 rodent control:
   bg: дератизация
@@ -4472,7 +5038,7 @@ rodent control:
   sk: deratizácia, deratizácií
   sl: deratizacija
   sv: råttbekämpning
-  see: pest control, rat, rodent
+  see: pest control, rat, rodent, cockroach, bedbug, vermin, mice
   broader: pest control
 
 vermin:
@@ -4500,7 +5066,7 @@ vermin:
   sk: škodcovia v domácnosti
   sl: mrčes
   sv: skadedjur, ohyra
-  see: pest control, rat, cockroach, bedbug
+  see: pest control, rat, cockroach, bedbug, rodent control, mice
 
 algae:
   bg: водорасли
@@ -4528,6 +5094,12 @@ algae:
   sl: alge
   sv: alger
   see: water quality, blue-green algae, seaweed, algal bloom, bathing water
+  see es: sargazo
+  see fi: levätilanne, sinilevätilanne, levätilanteen, sinilevätilanteen
+  see fr: algues vertes
+  see it: mucillagine
+  see pl: zakwit sinic
+  see pt: sargaço
 
 algal bloom:
   bg: цъфтеж на водата
@@ -4554,7 +5126,7 @@ algal bloom:
   sk: vodný kvet
   sl: cvetenje morja
   sv: algblomning
-  see: algae, blue-green algae, bathing water
+  see: algae, blue-green algae, bathing water, seaweed
 
 water temperature:
   bg: температура на водата
@@ -4609,6 +5181,9 @@ environmental monitoring:
   sl: monitoring okolja
   sv: miljöövervakning, miljömätning
   see: environment, air quality, monitoring station, sensor, weather station
+  see de: Messnetz
+  see en: environmental sensor
+  see nl: meetnet
 
 environmental impact assessment:
   bg: оценка на въздействието върху околната среда, ОВОС
@@ -4636,6 +5211,7 @@ environmental impact assessment:
   sl: presoja vplivov na okolje, PVO
   sv: miljökonsekvensbeskrivning, MKB
   see: environmental protection, industrial emissions, environmental impact, strategic environmental assessment
+  see ro: acord de mediu
   broader: impact assessment
 
 environmental impact:
@@ -4719,6 +5295,10 @@ eco-label:
   sl: znak za okolje, ekološki znak
   sv: miljömärkning
   see: sustainability, carbon footprint, green products
+  see da: svanemærket
+  see de: Blauer Engel
+  see fi: joutsenmerkki
+  see sv: svanenmärkt
   broader: quality label
 
 environmental education:
@@ -4747,6 +5327,8 @@ environmental education:
   sl: okoljska vzgoja
   sv: miljöutbildning, naturpedagogik
   see: environment, sustainability
+  see de: Bildung für nachhaltige Entwicklung
+  see en: climate education
   broader: education
 
 green roof:
@@ -4775,6 +5357,7 @@ green roof:
   sl: zelena streha
   sv: grönt tak, gröna tak
   see: green infrastructure, green wall, climate adaptation, stormwater, green space
+  see fr: végétalisation
   broader: green infrastructure
 
 green infrastructure:
@@ -4802,7 +5385,7 @@ green infrastructure:
   sk: zelená infraštruktúra
   sl: zelena infrastruktura
   sv: grön infrastruktur
-  see: green roof, green space, green corridor
+  see: green roof, green space, green corridor, green wall
 
 indoor air:
   bg: въздух в помещенията
@@ -4830,6 +5413,19 @@ indoor air:
   sl: kakovost notranjega zraka
   sv: inomhusmiljö, inomhusluft, inneklimat
   see: air quality, air conditioning, mould, ventilation, air purifier
+  see bg: микроклимат
+  see da: ventilere
+  see de: CO2-Ampel
+  see el: αερισμός χώρων
+  see en: damp
+  see es: humedad en casa, ventilación interior
+  see fi: sisäilmaongelma, homekoulu
+  see hu: szellőztetés
+  see lt: mikroklimatas
+  see nl: ventileren
+  see pt: humidade em casa
+  see ro: igrasie
+  see sv: OVK
   broader: air quality
 
 air purifier:
@@ -4857,7 +5453,7 @@ air purifier:
   sk: čistička vzduchu
   sl: čistilec zraka
   sv: luftrenare
-  see: indoor air
+  see: indoor air, mould
 
 mould:
   bg: мухъл, мухъл в дома
@@ -4884,7 +5480,7 @@ mould:
   sk: pleseň, plesne, pleseň v byte
   sl: plesen, plesen v stanovanju
   sv: mögel
-  see: indoor air
+  see: indoor air, air purifier
 
 climate model:
   bg: климатичен модел
@@ -4912,6 +5508,7 @@ climate model:
   sl: podnebni model
   sv: klimatmodell
   see: climate change, climate, climate projection, reanalysis
+  see da: klimaatlas
 
 reanalysis:
   bg: реанализ
@@ -4993,6 +5590,7 @@ water protection area:
   sl: vodovarstveno območje
   sv: vattenskyddsområde
   see: groundwater, drinking water, protected area
+  see fr: aire d'alimentation de captage
   broader: protected area
 
 river basin management:
@@ -5048,7 +5646,7 @@ Water Framework Directive:
   sk: rámcová smernica o vode
   sl: okvirna direktiva o vodah
   sv: vattendirektivet
-  see: river basin management, ecological status
+  see: river basin management, ecological status, catchment
   broader: EU directive
 
 methane:
@@ -5105,6 +5703,12 @@ environmental crime:
   sl: okoljska kriminaliteta
   sv: miljöbrott
   see: environmental protection, crime, environmental accident
+  see en: environmental inspection
+  see fi: ympäristövahinko, ympäristövahingon
+  see fr: accident industriel
+  see hu: környezeti kár
+  see it: ecomafia, danno ambientale, terra dei fuochi
+  see pl: szkoda w środowisku
   broader: crime
 
 environmental accident:
@@ -5160,6 +5764,7 @@ wastewater monitoring:
   sl: spremljanje odpadnih voda
   sv: avloppsvattenövervakning, virus i avloppsvatten
   see: wastewater, epidemiology
+  see fr: SUM'EAU
 
 sustainable consumption:
   bg: устойчиво потребление
@@ -5187,6 +5792,12 @@ sustainable consumption:
   sl: trajnostna potrošnja
   sv: hållbar konsumtion
   see: sustainability, eco-label, green products, eco-friendly, zero waste
+  see de: Unverpackt
+  see el: οικολογικός τρόπος ζωής
+  see es: vida sostenible
+  see it: vivere sostenibile
+  see pt: vida sustentável
+  see ro: viață sustenabilă
 
 green products:
   bg: екологични продукти, еко продукти
@@ -5213,7 +5824,7 @@ green products:
   sk: ekologické výrobky, eko výrobky
   sl: okolju prijazni izdelki, eko izdelki
   sv: miljövänliga produkter
-  see: sustainable consumption, eco-label
+  see: sustainable consumption, eco-label, zero waste, eco-friendly
 
 eco-friendly:
   bg: екологосъобразен
@@ -5240,7 +5851,7 @@ eco-friendly:
   sk: šetrný k životnému prostrediu
   sl: okolju prijazen
   sv: miljövänlig
-  see: sustainable consumption, environmental protection, sustainability
+  see: sustainable consumption, environmental protection, sustainability, environment agency, green products, zero waste
 
 zero waste:
   bg: нулеви отпадъци, zero waste
@@ -5267,4 +5878,4 @@ zero waste:
   sk: zero waste
   sl: zero waste
   sv: zero waste
-  see: sustainable consumption, circular economy
+  see: sustainable consumption, circular economy, green products, eco-friendly

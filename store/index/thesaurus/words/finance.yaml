@@ -26,6 +26,13 @@ finance:
   sl: finance, finančne storitve, finančni
   sv: finans, finansiella tjänster, ekonomi och finans
   see: bank, payment, insurance, investment, money
+  see da: finansiering
+  see es: financiación
+  see et: rahandusministeerium
+  see fi: rahoittaa
+  see hu: finanszírozás
+  see nl: financieren
+  see sv: finansiering, ekonomitjänster
 
 money:
   bg: пари
@@ -80,6 +87,7 @@ bank:
   sl: banka, bančništvo, bančni
   sv: bank, kreditinstitut, bankkontor
   see: finance, bank account, loan, cash machine, savings bank
+  see hu: takarékszövetkezet, takarékszövetkezetek
 
 bank account:
   bg: банкова сметка, сметка в банка, разплащателна сметка, откриване на сметка
@@ -107,6 +115,9 @@ bank account:
   sl: bančni račun, transakcijski račun, TRR, račun na banki, odprtje računa, osebni račun
   sv: bankkonto, lönekonto, ?konto, konton
   see: bank, payment, open banking, IBAN
+  see da: NemKonto
+  see de: Kontogebühren
+  see sv: bankgiro
 
 IBAN:
   bg: IBAN
@@ -161,6 +172,8 @@ payment:
   sl: plačilo, plačilne storitve, plačati, plačevanje
   sv: betalning, betaltjänst, betala, betalningssätt
   see: online payment, bank transfer, payment card, invoice
+  see da: indbetalingskort
+  see fr: règlement par carte
 
 online payment:
   bg: онлайн плащане, електронно плащане, виртуален ПОС
@@ -188,6 +201,25 @@ online payment:
   sl: spletno plačilo, elektronsko plačilo, plačilo prek spleta
   sv: onlinebetalning, e-betalning, betala på nätet
   see: payment, payment card, mobile payment, digital wallet, online shop, PayPal
+  see bg: плащане с карта
+  see da: MobilePay, Apple Pay
+  see de: Apple Pay
+  see el: πληρωμές με κάρτα, IRIS
+  see en: Stripe
+  see es: Bizum, Stripe
+  see fi: MobilePay, Apple Pay
+  see fr: Stripe
+  see hr: KEKS Pay
+  see hu: SimplePay, Apple Pay
+  see it: pagoPA, Satispay
+  see lv: maksāšana ar karti
+  see mt: ħlas bil-karta, Revolut
+  see nl: iDEAL, Bancontact, Apple Pay
+  see pl: BLIK, PayU
+  see pt: MB Way, Pix
+  see ro: ghiseul.ro
+  see sl: Flik
+  see sv: Swish, Klarna
   broader: payment
 
 mobile payment:
@@ -215,7 +247,7 @@ mobile payment:
   sk: mobilná platba, platba mobilom, mobilných platieb
   sl: mobilno plačilo, plačilo s telefonom
   sv: mobilbetalning
-  see: online payment
+  see: online payment, PayPal
   broader: payment
 
 PayPal:
@@ -243,7 +275,7 @@ PayPal:
   sk: PayPal
   sl: PayPal
   sv: PayPal
-  see: online payment
+  see: online payment, mobile payment
   broader: online payment
 
 payment card:
@@ -272,6 +304,15 @@ payment card:
   sl: plačilna kartica, bančna kartica, ?kartica
   sv: betalkort, bankkort, kontokort
   see: payment, online payment, cash machine, credit card, debit card
+  see da: Visa-kort
+  see el: Visa Mastercard
+  see en: prepaid card
+  see es: tarjeta prepago
+  see fi: Visa-kortti
+  see it: carta prepagata
+  see pt: cartão pré-pago
+  see ro: card de cumpărături
+  see sv: Visa-kort
 
 credit card:
   bg: кредитна карта, кредитни карти
@@ -298,7 +339,7 @@ credit card:
   sk: kreditná karta, kreditka
   sl: kreditna kartica
   sv: kreditkort
-  see: payment card
+  see: payment card, debit card
   broader: payment card
 
 debit card:
@@ -326,7 +367,7 @@ debit card:
   sk: debetná karta
   sl: debetna kartica
   sv: debetkort
-  see: payment card
+  see: payment card, credit card
   broader: payment card
 
 bank transfer:
@@ -355,6 +396,9 @@ bank transfer:
   sl: bančno nakazilo, nakazilo, nakazati denar
   sv: banköverföring, överföring av pengar, föra över pengar, girering
   see: payment, bank account, direct debit, instant payment, SEPA, standing order
+  see en: remittance
+  see es: remesa de dinero
+  see hr: uplatnica
   broader: payment
 
 standing order:
@@ -382,7 +426,7 @@ standing order:
   sk: trvalý príkaz
   sl: trajnik
   sv: stående överföring
-  see: bank transfer
+  see: bank transfer, direct debit, SEPA, instant payment
   broader: bank transfer
 
 direct debit:
@@ -410,7 +454,7 @@ direct debit:
   sk: inkaso
   sl: direktna obremenitev
   sv: autogiro
-  see: bank transfer
+  see: bank transfer, SEPA, instant payment, standing order
   broader: payment
 
 instant payment:
@@ -438,7 +482,7 @@ instant payment:
   sk: okamžitá platba
   sl: takojšnje plačilo
   sv: direktbetalning
-  see: bank transfer
+  see: bank transfer, direct debit, SEPA, standing order
   broader: bank transfer
 
 SEPA:
@@ -466,7 +510,7 @@ SEPA:
   sk: SEPA
   sl: SEPA
   sv: SEPA
-  see: bank transfer
+  see: bank transfer, direct debit, instant payment, standing order
 
 open banking:
   bg: отворено банкиране
@@ -494,6 +538,11 @@ open banking:
   sl: odprto bančništvo
   sv: öppen bankverksamhet
   see: online banking, PSD2, bank account, fintech, bank
+  see de: Kontoinformationsdienst
+  see en: account information service
+  see et: pangalink
+  see nl: bankieren
+  see pl: konto internetowe
 
 online banking:
   bg: онлайн банкиране, интернет банкиране, мобилно банкиране
@@ -520,7 +569,7 @@ online banking:
   sk: internetové bankovníctvo, internetbanking
   sl: spletna banka, spletno bančništvo, e-banka, mobilna banka
   sv: internetbank, nätbank, bankapp
-  see: open banking
+  see: open banking, PSD2
 
 PSD2:
   bg: PSD2
@@ -547,7 +596,7 @@ PSD2:
   sk: PSD2
   sl: PSD2
   sv: PSD2
-  see: open banking
+  see: open banking, online banking
   broader: EU directive
 
 cash machine:
@@ -576,6 +625,10 @@ cash machine:
   sl: bankomat, dvig gotovine, dvig denarja
   sv: bankomat, uttagsautomat, ta ut pengar, bankomater, kontantuttag
   see: bank, payment, cash
+  see fi: seteli
+  see it: banconote
+  see nl: pinnen
+  see pl: wpłatomat
 
 cash:
   bg: пари в брой
@@ -630,6 +683,23 @@ currency:
   sl: valuta
   sv: valuta
   see: central bank, financial market data, exchange rate, currency exchange, euro currency
+  see da: kroner, dollar, valutaomregner
+  see de: Währungsrechner, Dollar
+  see el: δολάριο
+  see en: currency converter
+  see es: dólar, dólares
+  see et: dollar
+  see fi: kruunu, dollari, valuuttalaskuri
+  see fr: dollar
+  see ga: dollar
+  see hu: forint, dollár
+  see it: dollaro
+  see lv: dolārs
+  see mt: dollaru
+  see nl: dollar
+  see pt: dólar
+  see ro: euro leu
+  see sv: kronor, dollar
 
 euro currency:
   bg: евро
@@ -656,7 +726,7 @@ euro currency:
   sk: ?euro
   sl: evro
   sv: ?euro
-  see: currency
+  see: currency, exchange rate, currency exchange
   broader: currency
 
 exchange rate:
@@ -684,7 +754,7 @@ exchange rate:
   sk: výmenný kurz, devízový kurz, kurz eura, kurzy mien
   sl: menjalni tečaj, devizni tečaj, tečaj evra, tečajnica
   sv: växelkurs, valutakurs
-  see: currency
+  see: currency, currency exchange, euro currency
 
 currency exchange:
   bg: обмяна на валута, чейндж
@@ -711,7 +781,7 @@ currency exchange:
   sk: zmenáreň, zmenárne
   sl: menjalnica
   sv: växla pengar
-  see: currency
+  see: currency, exchange rate, euro currency
 
 digital euro:
   bg: цифрово евро
@@ -794,6 +864,13 @@ cryptocurrency:
   sl: kriptovaluta, kriptosredstvo, kripto
   sv: kryptovaluta, kryptotillgång, krypto
   see: blockchain, currency, investment, Bitcoin
+  see da: Ethereum
+  see de: Ethereum
+  see en: ethereum
+  see fi: Ethereum
+  see hu: Ethereum
+  see nl: Ethereum
+  see sv: Ethereum
   broader: digital assets
 
 Bitcoin:
@@ -850,6 +927,25 @@ central bank:
   sl: centralna banka
   sv: centralbank, riksbank
   see: interest rate, currency, financial supervision, monetary policy, European Central Bank
+  see bg: БНБ, Българска народна банка
+  see cs: ČNB, Česká národní banka
+  see de: Bundesbank
+  see el: Τράπεζα της Ελλάδος
+  see es: Banco de España
+  see et: Eesti Pank
+  see fi: Suomen Pankki
+  see ga: Banc Ceannais Éireann
+  see hr: HNB
+  see hu: MNB, Magyar Nemzeti Bank
+  see it: Banca d'Italia
+  see lt: Lietuvos bankas
+  see lv: Latvijas Banka
+  see nl: Nederlandsche Bank
+  see pl: NBP, Narodowy Bank Polski
+  see pt: Banco de Portugal
+  see ro: BNR
+  see sk: NBS, Národná banka Slovenska
+  see sl: Banka Slovenije
 
 monetary policy:
   bg: парична политика
@@ -876,7 +972,7 @@ monetary policy:
   sk: menová politika
   sl: denarna politika
   sv: penningpolitik
-  see: central bank
+  see: central bank, European Central Bank
 
 European Central Bank:
   bg: ЕЦБ, Европейска централна банка
@@ -903,7 +999,7 @@ European Central Bank:
   sk: ECB
   sl: ECB
   sv: ECB
-  see: central bank
+  see: central bank, monetary policy
   broader: central bank
 
 interest rate:
@@ -932,6 +1028,12 @@ interest rate:
   sl: obrestna mera, obresti, obresti na kredit
   sv: räntesats, ränta, räntan
   see: central bank, loan, key interest rate, Euribor
+  see en: yield curve
+  see fi: viitekorko, koron nousu
+  see fr: taux immobilier
+  see it: tasso fisso
+  see pl: WIBOR
+  see ro: ROBOR, IRCC
 
 key interest rate:
   bg: основен лихвен процент
@@ -958,7 +1060,7 @@ key interest rate:
   sk: základná úroková sadzba
   sl: ključna obrestna mera
   sv: styrränta, reporänta
-  see: interest rate
+  see: interest rate, Euribor
   broader: interest rate
 
 Euribor:
@@ -986,7 +1088,7 @@ Euribor:
   sk: euribor
   sl: euribor
   sv: Euribor
-  see: interest rate
+  see: interest rate, key interest rate
   broader: interest rate
 
 loan:
@@ -1015,6 +1117,8 @@ loan:
   sl: posojilo, kredit, izposoja denarja
   sv: kredit, banklån, ?lån, låna pengar
   see: mortgage, interest rate, credit rating, debt, consumer credit, payday loan, microfinance
+  see ga: comhar creidmheasa
+  see pl: chwilówek
 
 mortgage:
   bg: ипотека, жилищен кредит, ипотечен кредит, кредит за жилище, ипотечни кредити
@@ -1042,6 +1146,16 @@ mortgage:
   sl: hipoteka, stanovanjski kredit, kredit za stanovanje, kredit za hišo, hipotekarni kredit
   sv: bolån, hypotekslån, huslån, bostadslån
   see: loan, housing
+  see da: boliglånsrente, omlægning af lån
+  see de: Hypothekenzinsen, Bauzinsen
+  see fi: asuntolainan korko, lyhennys, lyhennyksen
+  see fr: prêt à taux zéro, PTZ
+  see hu: babaváró, hitelkalkulátor, CSOK
+  see lv: ALTUM garantija
+  see nl: hypotheekrente
+  see pt: crédito à habitação jovem
+  see ro: Prima Casă, Noua Casă
+  see sv: bolåneränta, amortering
   broader: loan
 
 credit rating:
@@ -1070,6 +1184,22 @@ credit rating:
   sl: bonitetna ocena, kreditna sposobnost, bonitetno poročilo
   sv: kreditbetyg, kreditvärdighet, kreditupplysning, kreditprövning
   see: loan, company, debt, financial risk, credit risk
+  see bg: ЦКР
+  see da: RKI
+  see de: Schufa, Schufa-Auskunft, KSV
+  see el: Τειρεσίας
+  see es: ASNEF, lista de morosos
+  see et: krediidiregister, maksehäire
+  see fi: maksuhäiriömerkintä
+  see fr: fichage bancaire
+  see hu: KHR, BAR-lista
+  see it: CRIF, cattivo pagatore
+  see lt: Creditinfo
+  see nl: BKR, BKR-registratie
+  see pl: BIK
+  see pt: mapa de responsabilidades
+  see ro: birou de credit
+  see sv: UC, betalningsanmärkning
 
 debt:
   bg: задължения, дълг, задлъжнялост
@@ -1097,6 +1227,13 @@ debt:
   sl: dolg, dolgovi, zadolženost
   sv: skuld, skuldsatt
   see: loan, public debt, insolvency, debt collection, debtor, receivables, debt enforcement, overindebtedness
+  see bg: неплатени вземания, колектор
+  see da: gældssanering
+  see et: võlanõue
+  see fi: velkajärjestely
+  see ga: MABS
+  see pl: komornik długi
+  see sv: skuldsanering
 
 debt collection:
   bg: събиране на вземания
@@ -1123,7 +1260,7 @@ debt collection:
   sk: vymáhanie pohľadávok
   sl: izterjava dolgov, izterjava
   sv: inkasso, inkassobolag
-  see: debt, debt enforcement
+  see: debt, debt enforcement, debtor, receivables, bailiff, foreclosure
 
 debtor:
   bg: длъжник, длъжници
@@ -1150,7 +1287,7 @@ debtor:
   sk: dlžník
   sl: dolžnik
   sv: gäldenär
-  see: debt
+  see: debt, debt collection, debt enforcement, receivables
 
 insolvency:
   bg: несъстоятелност, фалит, личен фалит, банкрут
@@ -1178,6 +1315,10 @@ insolvency:
   sl: insolventnost, stečaj, osebni stečaj, bankrot
   sv: konkurs, insolvens, konkurser, gå i konkurs, bankrutt, obestånd
   see: debt, company
+  see da: konkursbo
+  see el: εξωδικαστικός μηχανισμός
+  see et: saneerimine, saneerimise
+  see ro: lichidare firmă
 
 leasing:
   bg: лизинг, лизингов
@@ -1205,6 +1346,22 @@ leasing:
   sl: lizing, finančni najem, leasing
   sv: leasing, leasa, leasingavtal
   see: loan, to rent, factoring, instalment payment
+  see bg: лизинг на кола
+  see cs: leasing auta
+  see de: Mietkauf, Mietkaufvertrag
+  see en: hire purchase, car leasing
+  see es: leasing de vehículos
+  see et: autoliising
+  see ga: fruilcheannach
+  see hr: leasing auta
+  see hu: autólízing
+  see it: leasing auto
+  see pl: leasing samochodu
+  see pt: leasing automóvel
+  see ro: leasing auto
+  see sk: leasing auta
+  see sl: lizing avtomobila
+  see sv: hyrköp
 
 factoring:
   bg: факторинг
@@ -1313,6 +1470,23 @@ stock exchange:
   sl: borza, borza vrednostnih papirjev, LJSE, borzni
   sv: börs, aktiemarknad, fondbörs, börsen, aktiehandel
   see: share, bond, financial market data
+  see bg: БФБ
+  see da: C25, Københavns Fondsbørs, Nasdaq
+  see de: DAX
+  see el: χρηματιστήριο Αθηνών
+  see es: IBEX 35, bolsa de Madrid, trading
+  see et: Nasdaq Tallinn
+  see fi: Helsingin pörssi, Nasdaq
+  see fr: Bourse de Paris, CAC 40, Euronext, trading
+  see hr: tržište kapitala, ZSE
+  see it: Borsa Italiana, Piazza Affari, trading, FTSE MIB
+  see lt: Nasdaq Vilnius
+  see lv: Nasdaq Riga
+  see nl: AEX, Euronext, beursgang
+  see pl: GPW
+  see pt: Euronext Lisboa, PSI 20, trading
+  see ro: BVB, trading
+  see sv: Stockholmsbörsen, Nasdaq
 
 share:
   bg: акции, акция на дружество
@@ -1367,7 +1541,7 @@ securities:
   sk: cenné papiere
   sl: vrednostni papirji
   sv: värdepapper, värdepappren
-  see: share
+  see: share, dividend, shareholder
 
 dividend:
   bg: дивидент
@@ -1394,7 +1568,7 @@ dividend:
   sk: dividenda
   sl: dividenda
   sv: utdelning
-  see: share
+  see: share, securities, shareholder
 
 bond:
   bg: облигация, облигации
@@ -1422,6 +1596,11 @@ bond:
   sl: obveznica
   sv: obligation, ränteobligation
   see: government bond, corporate bond, green bond, securities, share, public debt, investment
+  see el: έντοκα γραμμάτια
+  see es: letras del Tesoro
+  see hu: PMÁP
+  see pt: certificados de aforro
+  see ro: titluri de stat Fidelis, Tezaur
   broader: securities
 
 corporate bond:
@@ -1449,7 +1628,7 @@ corporate bond:
   sk: podnikový dlhopis
   sl: podjetniška obveznica
   sv: företagsobligation
-  see: bond
+  see: bond, government bond, green bond
   broader: bond
 
 green bond:
@@ -1477,7 +1656,7 @@ green bond:
   sk: zelený dlhopis
   sl: zelena obveznica
   sv: grön obligation
-  see: bond
+  see: bond, government bond, corporate bond
   broader: bond
 
 government bond:
@@ -1505,7 +1684,8 @@ government bond:
   sk: štátny dlhopis
   sl: državna obveznica
   sv: statsobligation
-  see: bond, public debt
+  see: bond, public debt, corporate bond, green bond
+  see es: letras del Tesoro
   broader: bond
 
 investment fund:
@@ -1534,6 +1714,17 @@ investment fund:
   sl: investicijski sklad, vzajemni sklad, skladi
   sv: investeringsfond, fond
   see: investment, share, ETF, wealth management
+  see da: indeksfond
+  see es: gestora de fondos
+  see et: indeksfond
+  see fi: indeksirahasto
+  see fr: PEA
+  see hr: upravljanje fondovima
+  see hu: indexalap
+  see nl: indexfonds
+  see pl: TFI
+  see pt: gestor de fundos
+  see sv: aktiefond, indexfond
   broader: investment
 
 ETF:
@@ -1561,7 +1752,7 @@ ETF:
   sk: ETF
   sl: ETF
   sv: ETF
-  see: investment fund
+  see: investment fund, wealth management
   broader: investment fund
 
 wealth management:
@@ -1589,7 +1780,7 @@ wealth management:
   sk: správa aktív
   sl: upravljanje premoženja
   sv: förmögenhetsförvaltning
-  see: investment fund
+  see: investment fund, ETF
 
 venture capital:
   bg: рисков капитал, venture capital
@@ -1617,6 +1808,16 @@ venture capital:
   sl: tvegani kapital, venture capital
   sv: riskkapital, riskkapitalbolag, VC
   see: startup, investment, private equity, business angel, crowdfunding
+  see da: startkapital
+  see de: Startkapital
+  see en: seed funding
+  see es: capital semilla, ronda de inversión
+  see fi: alkupääoma
+  see fr: levée de fonds
+  see nl: startkapitaal, participaties
+  see pt: ronda de investimento
+  see ro: investitori privați
+  see sv: startkapital
   broader: business financing
 
 private equity:
@@ -1644,7 +1845,7 @@ private equity:
   sk: private equity
   sl: zasebni kapital, private equity
   sv: private equity
-  see: venture capital
+  see: venture capital, business angel
   broader: investment
 
 business angel:
@@ -1672,7 +1873,7 @@ business angel:
   sk: business angel
   sl: poslovni angel
   sv: affärsängel
-  see: venture capital
+  see: venture capital, private equity
   broader: investor
 
 crowdfunding:
@@ -1701,6 +1902,13 @@ crowdfunding:
   sl: množično financiranje, crowdfunding
   sv: gräsrotsfinansiering, crowdfunding
   see: venture capital, loan, donation, microfinance, microcredit
+  see cs: Hithit
+  see de: Startnext
+  see en: peer-to-peer lending
+  see es: colecta
+  see it: equity crowdfunding
+  see pt: campanha de angariação
+  see ro: campanie de strângere
 
 microfinance:
   bg: микрофинансиране
@@ -1727,7 +1935,7 @@ microfinance:
   sk: mikrofinancovanie
   sl: mikrokredit
   sv: mikrolån
-  see: crowdfunding, loan
+  see: crowdfunding, loan, microcredit
   broader: loan
 
 sustainable finance:
@@ -1782,7 +1990,7 @@ ESG:
   sk: ESG
   sl: ESG
   sv: ESG
-  see: sustainable finance
+  see: sustainable finance, EU taxonomy
 
 EU taxonomy:
   bg: таксономия на ЕС
@@ -1809,7 +2017,7 @@ EU taxonomy:
   sk: taxonómia EÚ
   sl: taksonomija EU
   sv: EU-taxonomi
-  see: sustainable finance, sustainability reporting
+  see: sustainable finance, sustainability reporting, ESG
 
 sustainability reporting:
   bg: отчитане за устойчивост, доклад за устойчивост, ESG доклад
@@ -1892,6 +2100,12 @@ financial market data:
   sl: podatki finančnih trgov, borzni tečaji, tečaji delnic
   sv: finansmarknadsdata, aktiekurser, börskurser
   see: stock exchange, currency, share
+  see en: financial data
+  see es: datos financieros
+  see fr: données financières
+  see it: dati finanziari
+  see pt: dados financeiros
+  see ro: date financiare
 
 commodity price:
   bg: цени на суровините
@@ -1919,6 +2133,8 @@ commodity price:
   sl: cene surovin
   sv: råvarupriser
   see: raw material, price, gold price, commodity exchange, oil price, gold
+  see cs: cena mědi
+  see pl: cena miedzi
 
 gold price:
   bg: цена на златото
@@ -1945,7 +2161,7 @@ gold price:
   sk: cena zlata
   sl: cena zlata
   sv: guldpris
-  see: commodity price
+  see: commodity price, commodity exchange, gold, oil price
   broader: commodity price
 
 commodity exchange:
@@ -1973,7 +2189,7 @@ commodity exchange:
   sk: komoditná burza
   sl: blagovna borza
   sv: råvarubörs
-  see: commodity price
+  see: commodity price, gold price, gold, oil price
 
 insurance:
   bg: застраховка, застраховане, застраховам, застрахователен, застрахователна полица, застрахователни
@@ -2027,7 +2243,7 @@ insurer:
   sk: poisťovňa
   sl: zavarovalnica
   sv: försäkringsbolag
-  see: insurance
+  see: insurance, insurance broker
 
 car insurance:
   bg: автомобилна застраховка, застраховка на кола
@@ -2055,6 +2271,12 @@ car insurance:
   sl: avtomobilsko zavarovanje, avtozavarovanje, zavarovanje avta
   sv: bilförsäkring, försäkra bilen
   see: insurance, car, comprehensive car insurance, motor liability insurance
+  see fr: bonus-malus, constat amiable
+  see hr: obvezno osiguranje
+  see lt: privalomasis draudimas
+  see ro: RCA ieftin
+  see sl: obvezno zavarovanje
+  see sv: halvförsäkring
   broader: insurance
 
 comprehensive car insurance:
@@ -2082,7 +2304,7 @@ comprehensive car insurance:
   sk: havarijné poistenie, kasko
   sl: kasko
   sv: helförsäkring
-  see: car insurance
+  see: car insurance, motor liability insurance
   broader: car insurance
 
 motor liability insurance:
@@ -2110,7 +2332,7 @@ motor liability insurance:
   sk: povinné zmluvné poistenie, PZP, povinné ručenie
   sl: zavarovanje avtomobilske odgovornosti
   sv: trafikförsäkring
-  see: car insurance
+  see: car insurance, comprehensive car insurance
   broader: car insurance
 
 liability insurance:
@@ -2139,6 +2361,20 @@ liability insurance:
   sl: zavarovanje odgovornosti
   sv: ansvarsförsäkring
   see: insurance, cyber insurance
+  see bg: професионална отговорност
+  see da: erhvervsforsikring
+  see de: Betriebshaftpflicht
+  see el: αστική ευθύνη
+  see en: professional indemnity, business insurance
+  see es: responsabilidad civil profesional
+  see fi: yritysvakuutus, yritysvakuutuksen
+  see fr: assurance professionnelle, assurance RC pro, responsabilité civile professionnelle, assurance pro
+  see it: assicurazione professionale, RC professionale
+  see nl: bedrijfsverzekering
+  see pl: OC zawodowe
+  see pt: seguro profissional
+  see ro: răspundere civilă profesională, malpraxis asigurare
+  see sv: företagsförsäkring
   broader: insurance
 
 cyber insurance:
@@ -2195,6 +2431,11 @@ home insurance:
   sl: zavarovanje doma, zavarovanje premoženja, stanovanjsko zavarovanje, zavarovanje hiše, zavarovanje stanovanja
   sv: hemförsäkring, villaförsäkring, villahemförsäkring, bostadsförsäkring
   see: insurance, housing, contents insurance
+  see fi: palovakuutus
+  see fr: assurance des biens
+  see hu: vagyonbiztosítás
+  see pl: ubezpieczenie majątkowe
+  see ro: PAD
   broader: insurance
 
 contents insurance:
@@ -2251,6 +2492,7 @@ life insurance:
   sl: življenjsko zavarovanje
   sv: livförsäkring
   see: insurance, pension
+  see es: seguro de decesos
   broader: insurance
 
 insurance claim:
@@ -2279,6 +2521,15 @@ insurance claim:
   sl: škodni zahtevek, prijava škode, prijaviti škodo
   sv: skadeanmälan, försäkringsersättning, skadereglering, anmäla skada, försäkringsärende
   see: insurance, traffic accident, damages
+  see bg: щета
+  see hr: šteta
+  see hu: kárfelmérés
+  see it: constatazione amichevole
+  see lt: žala
+  see pl: szkoda komunikacyjna
+  see pt: declaração amigável
+  see ro: constatare amiabilă, daune
+  see sl: škoda
 
 tax:
   bg: данък, данъци, данъчен, данъчно облагане, облагане
@@ -2306,6 +2557,10 @@ tax:
   sl: davek, davki, obdavčitev, davčni, obdavčitve
   sv: skatt, skatter, beskattning, beskatta
   see: value added tax, income tax, tax return, tax office, tax rate, taxpayer
+  see da: skattekort
+  see el: εφορίες και φόροι
+  see fi: verokortti
+  see sv: skattetabell
 
 value added tax:
   bg: ДДС, данък върху добавената стойност, ставка на ДДС
@@ -2333,6 +2588,17 @@ value added tax:
   sl: DDV, davek na dodano vrednost, stopnja DDV, davek DDV
   sv: moms, mervärdesskatt, momssats
   see: tax, invoice, tax number, VAT number
+  see bg: регистрация по ДДС
+  see cs: plátce DPH
+  see da: momsregistrering, momsangivelse
+  see en: sales tax
+  see fi: ALV-ilmoitus, ALV-ilmoituksen
+  see hr: povrat PDV-a
+  see hu: áfabevallás
+  see nl: btw-aangifte
+  see ro: plătitor de TVA
+  see sk: platca DPH
+  see sv: momsdeklaration
   broader: tax
 
 income tax:
@@ -2361,6 +2627,18 @@ income tax:
   sl: dohodnina, davek od dohodkov, dohodninski
   sv: inkomstskatt
   see: tax, tax return, income, corporation tax, wage tax, tax bracket, withholding tax
+  see cs: zdanění mezd
+  see da: kommuneskat, topskat, bundskat
+  see de: Steuerklasse
+  see el: φορολογικοί συντελεστές
+  see et: tulumaksuvaba miinimum
+  see fi: kunnallisveroprosentti, ansiotulot
+  see ga: ÍMAT, MSU
+  see hu: kata, szja-visszatérítés
+  see it: tasse sul lavoro
+  see lt: NPD
+  see ro: impozit microîntreprindere
+  see sv: kommunalskatt, statlig skatt
   broader: tax
 
 corporation tax:
@@ -2388,7 +2666,7 @@ corporation tax:
   sk: daň z príjmov právnických osôb
   sl: davek od dobička
   sv: bolagsskatt
-  see: income tax
+  see: income tax, wage tax, tax bracket, withholding tax
   broader: tax
 
 property tax:
@@ -2417,6 +2695,12 @@ property tax:
   sl: davek na nepremičnine, NUSZ
   sv: fastighetsskatt, fastighetsavgift
   see: tax, real estate, property transfer tax, local tax, cadastral value, stamp duty, vehicle tax
+  see el: δημοτικά τέλη
+  see en: business rates
+  see fr: taxe d'habitation
+  see hr: komunalna naknada
+  see pt: caderneta predial
+  see ro: impozite și taxe
   broader: tax
 
 local tax:
@@ -2473,6 +2757,7 @@ excise duty:
   sl: trošarina, trošarine
   sv: punktskatt, accis
   see: tax, customs, environmental tax, vehicle tax, fuel tax, energy tax, tobacco tax, alcohol duty
+  see da: registreringsafgift
   broader: tax
 
 vehicle tax:
@@ -2500,7 +2785,7 @@ vehicle tax:
   sk: daň z motorových vozidiel
   sl: davek na motorna vozila
   sv: fordonsskatt, bilskatt
-  see: excise duty, tax, property tax
+  see: excise duty, tax, property tax, environmental tax, energy tax, fuel tax
   broader: tax
 
 tax return:
@@ -2529,6 +2814,14 @@ tax return:
   sl: davčna napoved, davčni obračun, napoved za odmero dohodnine, napoved dohodnine
   sv: inkomstdeklaration, skattedeklaration, deklaration, deklarera
   see: tax, income tax, tax adviser, tax refund, accounting, tax assessment
+  see da: forskudsopgørelse, TastSelv, skatteopgørelse
+  see el: Ε9
+  see es: gestoría
+  see et: e-maksuamet, e-maksuameti
+  see fi: OmaVero
+  see it: CAF
+  see lv: EDS
+  see pt: reembolso de IRS
 
 tax adviser:
   bg: данъчен консултант
@@ -2555,7 +2848,7 @@ tax adviser:
   sk: daňový poradca
   sl: davčni svetovalec
   sv: skatterådgivare
-  see: tax return
+  see: tax return, tax assessment, tax refund
 
 tax office:
   bg: НАП, данъчна служба, данъчна администрация, данъчни, НАП офис
@@ -2582,7 +2875,14 @@ tax office:
   sk: daňový úrad, finančná správa, daniari
   sl: finančna uprava, FURS, davčni urad, durs, finančni urad
   sv: skatteverket, skattemyndighet
-  see: tax, tax return
+  see: tax, tax return, tax rate
+  see el: taxisnet
+  see fr: trésorerie municipale
+  see ga: ROS
+  see hr: ePorezna
+  see lt: i.MAS
+  see pt: portal das finanças
+  see ro: Spațiul Privat Virtual, SPV
 
 tax evasion:
   bg: укриване на данъци, данъчна измама
@@ -2610,6 +2910,13 @@ tax evasion:
   sl: davčna utaja, davčna goljufija
   sv: skatteflykt, skattefusk, skattebrott, skattesmitning
   see: tax, tax avoidance, tax haven, fraud, money laundering
+  see da: sorte penge
+  see de: Schwarzgeld
+  see es: defraudar
+  see fi: pimeät rahat
+  see hu: áfacsalás, feketepénz
+  see nl: zwart geld
+  see sv: svarta pengar
   broader: crime
 
 tax avoidance:
@@ -2637,7 +2944,7 @@ tax avoidance:
   sk: vyhýbanie sa daňovým povinnostiam
   sl: izogibanje davkom
   sv: aggressiv skatteplanering
-  see: tax evasion
+  see: tax evasion, tax haven
 
 tax haven:
   bg: данъчен рай
@@ -2664,7 +2971,7 @@ tax haven:
   sk: daňový raj
   sl: davčna oaza
   sv: skatteparadis
-  see: tax evasion
+  see: tax evasion, tax avoidance
 
 accounting:
   bg: счетоводство, счетоводител, счетоводна къща, счетоводен, счетоводни
@@ -2692,6 +2999,8 @@ accounting:
   sl: računovodstvo, knjigovodstvo, računovodja, knjigovodja, računovodski, računovodski servis
   sv: bokföring, redovisning, redovisningskonsult, bokföra, redovisningsbyrå, bokföringsbyrå
   see: annual accounts, invoice, financial audit, business software
+  see da: revisor
+  see it: prima nota
 
 invoice:
   bg: фактура, фактуриране, издавам фактура
@@ -2719,6 +3028,10 @@ invoice:
   sl: fakturiranje, ?račun, faktura, izdati račun
   sv: faktura, fakturering, fakturera kund, räkningar
   see: e-invoicing, payment, accounting, receipt, value added tax, Peppol, XRechnung
+  see da: EAN-faktura
+  see de: ZUGFeRD, Lieferantenrechnungen
+  see lv: pavadzīme
+  see nl: UBL, rekeningen betalen
 
 e-invoicing:
   bg: електронна фактура
@@ -2884,6 +3197,8 @@ annual accounts:
   sl: letni računovodski izkazi
   sv: årsredovisning, bokslut, årsbokslut
   see: accounting, financial audit, annual report, balance sheet, company register, profit and loss account
+  see fr: liasse fiscale
+  see pt: balancete, IES
   broader: financial reporting
 
 balance sheet:
@@ -2911,7 +3226,8 @@ balance sheet:
   sk: súvaha
   sl: bilanca stanja
   sv: balansräkning
-  see: annual accounts
+  see: annual accounts, annual report, profit and loss account
+  see it: bilancio di esercizio
   broader: annual accounts
 
 annual report:
@@ -2939,7 +3255,7 @@ annual report:
   sk: výročná správa
   sl: letno poročilo
   sv: årsberättelse
-  see: annual accounts
+  see: annual accounts, balance sheet, profit and loss account
   broader: report
 
 financial audit:
@@ -2996,6 +3312,7 @@ internal audit:
   sl: notranja revizija
   sv: internrevision
   see: financial audit, internal control
+  see es: auditorías
   broader: audit
 
 profit:
@@ -3024,6 +3341,19 @@ profit:
   sl: dobiček, dobička
   sv: vinst
   see: business revenue, profitability, cost, annual accounts, sales, profit and loss account, rate of return
+  see bg: марж
+  see cs: marže, ztráta firmy
+  see da: underskud
+  see el: ζημίες και κέρδη
+  see fi: tappio
+  see fr: marge bénéficiaire
+  see hr: marža, gubitak
+  see hu: veszteség
+  see pt: margem de lucro
+  see ro: marjă de profit
+  see sk: marža
+  see sl: marža, izguba
+  see sv: förlust
 
 business revenue:
   bg: приходи
@@ -3050,7 +3380,7 @@ business revenue:
   sk: výnosy
   sl: prihodki
   sv: intäkter
-  see: profit
+  see: profit, profit and loss account, rate of return, profitability
 
 profitability:
   bg: рентабилност
@@ -3077,7 +3407,7 @@ profitability:
   sk: ziskovosť
   sl: donosnost, dobičkonosnost
   sv: lönsamhet
-  see: profit, rate of return
+  see: profit, rate of return, business revenue, profit and loss account
 
 rate of return:
   bg: доходност
@@ -3104,7 +3434,7 @@ rate of return:
   sk: výnosnosť
   sl: donos naložbe
   sv: avkastning
-  see: profitability, profit
+  see: profitability, profit, business revenue, profit and loss account
 
 payroll:
   bg: ведомост за заплати, ТРЗ
@@ -3131,7 +3461,12 @@ payroll:
   sk: mzdové účtovníctvo
   sl: obračun plač
   sv: löneadministration, lönehantering
-  see: accounting, employment, payslip, salary, human resources software
+  see: accounting, employment, payslip, salary, human resources software, payroll software, human resources
+  see de: Lohnsumme, Beamtengehälter
+  see et: palgakalkulaator
+  see lv: bruto neto
+  see mt: FSS
+  see ro: calcul salariu
 
 payslip:
   bg: фиш за заплата
@@ -3158,7 +3493,7 @@ payslip:
   sk: výplatná páska, výplatných pások
   sl: plačilna lista
   sv: lönebesked, lönespecifikation
-  see: payroll
+  see: payroll, salary
 
 salary:
   bg: заплата, заплати, възнаграждение, възнаграждения
@@ -3185,7 +3520,7 @@ salary:
   sk: mzda, plat, výplata
   sl: plača, zaslužek, izplačilo
   sv: lön
-  see: payroll, average wage, income, employment
+  see: payroll, average wage, income, employment, payslip
   broader: income
 
 fintech:
@@ -3214,6 +3549,7 @@ fintech:
   sl: fintech, finančna tehnologija
   sv: fintech, finansteknik
   see: open banking, online payment, finance
+  see en: embedded finance
 
 financial supervision:
   bg: финансов надзор, банков надзор
@@ -3241,6 +3577,8 @@ financial supervision:
   sl: finančni nadzor, bančni nadzor
   sv: finanstillsyn, finansinspektionen, banktillsyn
   see: central bank, bank, compliance
+  see cs: bankovní dohled ČNB
+  see it: vigilanza assicurativa
 
 public budget:
   bg: бюджет, бюджетен, бюджетни
@@ -3294,7 +3632,7 @@ state budget:
   sk: štátny rozpočet
   sl: državni proračun
   sv: statsbudget, budgetproposition
-  see: public budget
+  see: public budget, municipal budget, municipal finances
   broader: public budget
 
 municipal budget:
@@ -3322,7 +3660,7 @@ municipal budget:
   sk: rozpočet obce
   sl: občinski proračun
   sv: kommunal budget, kommunens budget
-  see: public budget, municipal finances, public spending
+  see: public budget, municipal finances, public spending, state budget
   broader: public budget
 
 public spending:
@@ -3351,6 +3689,9 @@ public spending:
   sl: javni odhodki, proračunski odhodki, javna poraba
   sv: offentliga utgifter, statens utgifter
   see: public budget, public procurement, subsidy
+  see de: Steuerverschwendung
+  see el: Διαύγεια δαπάνες
+  see ro: bani publici
 
 public debt:
   bg: държавен дълг, публичен дълг
@@ -3378,6 +3719,7 @@ public debt:
   sl: javni dolg
   sv: statsskuld, offentlig skuld
   see: public budget, bond, debt, budget deficit
+  see el: δημοσιονομικός
   broader: debt
 
 budget deficit:
@@ -3433,6 +3775,8 @@ subsidy:
   sl: subvencija, nepovratna sredstva, sofinanciranje, finančna pomoč, dotacija
   sv: bidrag, finansieringsstöd, statsbidrag, subvention, ?stöd, stöd och bidrag
   see: state aid, EU funds, public spending, grant application, call for proposals, de minimis aid
+  see it: finanziamenti agevolati
+  see mt: skemi
 
 state aid:
   bg: държавна помощ
@@ -3460,6 +3804,7 @@ state aid:
   sl: državna pomoč
   sv: statligt stöd
   see: subsidy, competition law, de minimis aid
+  see de: Beihilferecht
   broader: subsidy
 
 de minimis aid:
@@ -3516,6 +3861,11 @@ EU funds:
   sl: evropska sredstva, evropski skladi, evropski denar, EU sredstva
   sv: EU-fonder, EU-medel, EU-bidrag, EU-stöd
   see: subsidy, structural funds, ERDF, recovery and resilience plan, European Union, European Social Fund, Horizon Europe
+  see el: Ταμείο Ανάκαμψης
+  see et: taasterahastu
+  see pt: Portugal 2030
+  see ro: Start-Up Nation
+  see sl: kohezija
   broader: subsidy
 
 structural funds:
@@ -3543,7 +3893,7 @@ structural funds:
   sk: štrukturálne fondy
   sl: strukturni skladi, kohezijska sredstva
   sv: strukturfonder
-  see: EU funds, ERDF, European Social Fund, cohesion policy
+  see: EU funds, ERDF, European Social Fund, cohesion policy, recovery and resilience plan, Horizon Europe
   broader: EU funds
 
 Horizon Europe:
@@ -3571,7 +3921,7 @@ Horizon Europe:
   sk: Horizont Európa
   sl: Obzorje Evropa
   sv: Horisont Europa
-  see: research funding, research project, EU funds
+  see: research funding, research project, EU funds, structural funds, recovery and resilience plan, European Social Fund, ERDF
   broader: EU funds
 
 donation:
@@ -3600,6 +3950,15 @@ donation:
   sl: donacija, donirati
   sv: donation, gåva, skänka, skänka pengar, donera
   see: crowdfunding, association, fundraising, philanthropy, tax designation
+  see da: gave
+  see fr: donateur
+  see hr: humanitarni
+  see hu: 1 százalék
+  see lv: ziedotājs
+  see mt: L-Istrina
+  see pt: doador
+  see ro: redirecționare impozit
+  see sl: humanitarni
 
 fundraising:
   bg: набиране на средства, кампания за дарения
@@ -3626,7 +3985,7 @@ fundraising:
   sk: zbierka peňazí, zbierka, zbierok
   sl: zbiranje sredstev
   sv: insamling
-  see: donation
+  see: donation, philanthropy
 
 philanthropy:
   bg: благотворителност, благотворителен
@@ -3653,7 +4012,7 @@ philanthropy:
   sk: charita
   sl: dobrodelnost, dobrodelni
   sv: välgörenhet
-  see: donation, association
+  see: donation, association, fundraising, NGO, foundation, non-profit
 
 money laundering:
   bg: изпиране на пари, мерки срещу изпирането на пари, AML, мръсни пари
@@ -3681,6 +4040,9 @@ money laundering:
   sl: pranje denarja, preprečevanje pranja denarja, AML, umazan denar
   sv: penningtvätt, åtgärder mot penningtvätt
   see: identity verification, sanctions, fraud
+  see es: SEPBLAC
+  see fr: TRACFIN
+  see ro: bani negri
   broader: crime
 
 sanctions:
@@ -3709,6 +4071,17 @@ sanctions:
   sl: sankcije, sankcijski seznam, omejevalni ukrepi
   sv: sanktioner, sanktionslista
   see: money laundering, foreign trade, trade embargo
+  see da: sanktioner mod Rusland
+  see de: Russland-Sanktionen
+  see en: politically exposed person
+  see es: congelación de activos
+  see fi: Venäjä-pakotteet
+  see fr: gel des avoirs
+  see hu: Oroszország elleni szankciók
+  see it: congelamento dei beni
+  see nl: sancties tegen Rusland
+  see pt: congelamento de bens
+  see sv: sanktioner mot Ryssland
 
 trade embargo:
   bg: ембарго
@@ -3764,6 +4137,8 @@ fraud:
   sl: goljufija, finančna goljufija, prevara, prevarant, goljuf
   sv: bedrägeri, bedragare, lura, svindel, bluff
   see: fraud detection, money laundering, crime, corruption, embezzlement, economic crime
+  see cs: šmejdi
+  see sk: úplatky a korupcia
   broader: crime
 
 beneficial owner:
@@ -3792,6 +4167,7 @@ beneficial owner:
   sl: dejanski lastnik, register dejanskih lastnikov
   sv: verklig huvudman, register över verkliga huvudmän
   see: company register, identity verification
+  see sk: register partnerov verejného sektora, RPVS
 
 legal entity identifier:
   bg: идентификатор на правния субект, LEI код
@@ -3846,7 +4222,7 @@ company number:
   sk: IČO
   sl: matična številka podjetja
   sv: organisationsnummer
-  see: legal entity identifier
+  see: legal entity identifier, tax number
 
 income:
   bg: доход, доходи, доходи на домакинствата
@@ -3928,6 +4304,14 @@ cost:
   sl: strošek, stroški, izdatki, izdatek, odhodki
   sv: kostnad, kostnader, utgifter, omkostnad
   see: price, profit, financial planning, cost accounting
+  see bg: анализ на разходите
+  see es: cuánto cuesta
+  see fr: combien ça coûte
+  see hu: mibe kerül
+  see it: quanto costa
+  see mt: kemm jiswa
+  see nl: duurte
+  see pt: quanto custa
 
 cost accounting:
   bg: управленско счетоводство
@@ -3983,6 +4367,14 @@ financial planning:
   sl: finančno načrtovanje
   sv: finansiell planering, budgetering, ekonomisk planering, budgetplanering
   see: cost, cash flow, liquidity, business plan, accounting, public budget, treasury
+  see bg: семеен бюджет
+  see cs: rodinný rozpočet
+  see fr: trésorerie, plan de trésorerie
+  see hr: kućni budžet
+  see pl: budżet domowy
+  see pt: tesouraria
+  see sk: rodinný rozpočet
+  see sl: družinski proračun
 
 cash flow:
   bg: паричен поток, кеш флоу
@@ -4009,7 +4401,7 @@ cash flow:
   sk: peňažný tok, cash flow
   sl: denarni tok, cash flow
   sv: kassaflöde, cashflow
-  see: financial planning
+  see: financial planning, liquidity, business plan
 
 liquidity:
   bg: ликвидност
@@ -4036,7 +4428,7 @@ liquidity:
   sk: likvidita
   sl: likvidnost
   sv: likviditet
-  see: financial planning
+  see: financial planning, cash flow, business plan
 
 business plan:
   bg: бизнес план
@@ -4063,7 +4455,7 @@ business plan:
   sk: podnikateľský plán
   sl: poslovni načrt
   sv: affärsplan
-  see: financial planning
+  see: financial planning, cash flow, liquidity
 
 savings:
   bg: спестявания, спестявам
@@ -4091,6 +4483,19 @@ savings:
   sl: varčevanje, prihranki, varčevati
   sv: sparande, spara pengar, sparpengar
   see: bank, investment, interest rate, savings account, bank deposit
+  see bg: срочен депозит
+  see cs: stavební spoření
+  see da: rente på opsparing
+  see de: Festgeld
+  see el: προθεσμιακή κατάθεση
+  see es: depósitos a plazo
+  see hr: oročena štednja
+  see hu: lekötött betét
+  see it: salvadanaio
+  see nl: spaarrente, spaarbank rente
+  see pt: depósito a prazo
+  see sk: termínovaný vklad, stavebné sporenie
+  see sv: sparande ränta
 
 savings account:
   bg: спестовна сметка, депозит, влог
@@ -4117,7 +4522,7 @@ savings account:
   sk: sporiaci účet, vklad
   sl: varčevalni račun, bančni depozit, hranilna vloga, depozit
   sv: sparkonto, insättning
-  see: savings
+  see: savings, bank deposit
   broader: bank account
 
 financial advice:
@@ -4146,6 +4551,9 @@ financial advice:
   sl: finančno svetovanje, finančni svetovalec
   sv: finansiell rådgivning, budgetrådgivning, ekonomisk rådgivare
   see: debt counselling, financial literacy, savings, investment, debt
+  see da: privatøkonomi
+  see nl: geldzaken, Nibud
+  see sv: privatekonomi
 
 financial literacy:
   bg: финансова грамотност
@@ -4172,7 +4580,7 @@ financial literacy:
   sk: finančná gramotnosť
   sl: finančna pismenost
   sv: finansiell läskunnighet
-  see: financial advice
+  see: financial advice, debt counselling
 
 merger:
   bg: сливания и придобивания, сливане на дружества, придобиване на фирма, продажба на фирма, покупка на фирма
@@ -4280,7 +4688,7 @@ credit risk:
   sk: úverové riziko
   sl: kreditno tveganje
   sv: kreditrisk
-  see: financial risk, credit rating
+  see: financial risk, credit rating, market risk
   broader: financial risk
 
 market risk:
@@ -4308,7 +4716,7 @@ market risk:
   sk: trhové riziko
   sl: tržno tveganje
   sv: marknadsrisk
-  see: financial risk
+  see: financial risk, credit risk
   broader: financial risk
 
 bank guarantee:
@@ -4337,6 +4745,7 @@ bank guarantee:
   sl: bančna garancija
   sv: bankgaranti, borgen
   see: loan, foreign trade, letter of credit
+  see en: trade finance
 
 letter of credit:
   bg: акредитив
@@ -4391,6 +4800,20 @@ pension fund:
   sl: pokojninski sklad
   sv: pensionsfond
   see: pension, investment fund, savings, supplementary pension
+  see bg: пенсионно осигуряване, втори стълб
+  see da: ATP
+  see de: Riester
+  see et: pensionisammas, teine sammas
+  see fi: työeläke
+  see hr: drugi mirovinski stup, treći stup, mirovinsko osiguranje
+  see lt: antra pakopa
+  see lv: otrais līmenis, pensiju otrais līmenis
+  see nl: lijfrente
+  see pl: PPK, IKE, IKZE
+  see ro: pilonul 2, pilonul 3
+  see sk: druhý pilier, tretí pilier
+  see sl: drugi steber, pokojninsko zavarovanje
+  see sv: AP-fond, premiepension
 
 supplementary pension:
   bg: допълнителна пенсия, втора пенсия
@@ -4446,6 +4869,14 @@ consumer credit:
   sl: potrošniški kredit
   sv: konsumentkredit, privatlån
   see: loan, debt, credit rating, instalment payment, payday loan, instalment
+  see cs: rychlých půjček
+  see el: άτοκες δόσεις
+  see en: buy now pay later, BNPL
+  see it: cessione del quinto
+  see lt: lizingas prekėms
+  see nl: achteraf betalen
+  see ro: IFN
+  see sk: rýchlych pôžičiek
   broader: loan
 
 instalment payment:
@@ -4473,7 +4904,7 @@ instalment payment:
   sk: nákup na splátky, splátky, na splátky
   sl: obročno plačilo, na obroke, obroki
   sv: delbetalning, köpa på avbetalning, avbetalning
-  see: consumer credit, leasing
+  see: consumer credit, leasing, payday loan, instalment
   broader: payment
 
 payday loan:
@@ -4501,7 +4932,7 @@ payday loan:
   sk: rýchla pôžička
   sl: hitri kredit
   sv: snabblån, sms-lån
-  see: consumer credit, loan
+  see: consumer credit, loan, instalment payment, instalment
   broader: consumer credit
 
 bank statement:
@@ -4611,7 +5042,7 @@ gift tax:
   sk: darovacia daň, daň z daru
   sl: davek na darila
   sv: gåvoskatt
-  see: inheritance tax
+  see: inheritance tax, wealth tax
   broader: tax
 
 tourist tax:
@@ -4640,6 +5071,8 @@ tourist tax:
   sl: turistična taksa
   sv: turistskatt
   see: tax, tourism
+  see hr: eVisitor
+  see sk: miestny poplatok
   broader: local tax
 
 tax relief:
@@ -4668,6 +5101,15 @@ tax relief:
   sl: davčna olajšava, olajšava
   sv: skatteavdrag, skattelättnad, skattereduktion
   see: tax, tax credit, tax exemption, subsidy, tax return
+  see bg: облекчение за деца
+  see da: håndværkerfradrag, kørselsfradrag, befordringsfradrag
+  see et: tulumaksuvabastus
+  see fi: kotitalousvähennys, matkakuluvähennys, kotitalousvähennyksen
+  see fr: CIR
+  see hu: családi adókedvezmény
+  see lt: GPM grąžinimas
+  see pt: SIFIDE
+  see sv: ROT-avdrag, RUT-avdrag, jobbskatteavdrag
 
 public-private partnership:
   bg: публично-частно партньорство
@@ -4695,6 +5137,7 @@ public-private partnership:
   sl: javno-zasebno partnerstvo
   sv: offentlig-privat samverkan, OPS
   see: public procurement, investment, concession contract
+  see fi: elinkaarimalli
 
 concession contract:
   bg: концесия
@@ -4750,6 +5193,8 @@ late payment:
   sl: zamuda pri plačilu, neplačan račun, zapadli računi
   sv: sen betalning, obetald faktura, förfallen faktura
   see: invoice, debt, payment terms, payment reminder, payment times
+  see da: rykkergebyr
+  see nl: wanbetaler
 
 payment terms:
   bg: срок на плащане
@@ -4776,7 +5221,7 @@ payment terms:
   sk: splatnosť faktúr
   sl: plačilni rok
   sv: betalningsvillkor
-  see: late payment
+  see: late payment, payment reminder, payment times
 
 payment reminder:
   bg: напомняне за плащане
@@ -4803,7 +5248,7 @@ payment reminder:
   sk: upomienka
   sl: opomin za plačilo
   sv: betalningspåminnelse, påminnelse
-  see: late payment, debt
+  see: late payment, debt, payment terms, payment times
 
 economic crisis:
   bg: финансова криза, икономическа криза
@@ -4831,6 +5276,15 @@ economic crisis:
   sl: gospodarska kriza, finančna kriza
   sv: ekonomisk kris, finanskris, kris i ekonomin
   see: economy, insolvency, recession
+  see bg: криза
+  see cs: krize
+  see el: κρίση
+  see fr: krach
+  see hr: kriza
+  see hu: válság
+  see pl: krach
+  see sk: kríza
+  see sl: kriza
 
 recession:
   bg: рецесия
@@ -4886,6 +5340,9 @@ travel insurance:
   sl: turistično zavarovanje, potovalno zavarovanje, zavarovanje v tujini, zavarovanje za potovanje
   sv: reseförsäkring
   see: insurance, tourism
+  see bg: медицинска застраховка чужбина
+  see de: Auslandskrankenversicherung
+  see pl: EKUZ
   broader: insurance
 
 natural hazard insurance:
@@ -4914,6 +5371,14 @@ natural hazard insurance:
   sl: zavarovanje pred naravnimi nesrečami
   sv: naturskadeförsäkring
   see: insurance, flood, financial risk, reinsurance
+  see bg: застраховка земетресение, застраховка наводнение
+  see cs: pojištění proti povodni
+  see da: stormflodsforsikring
+  see el: ασφάλεια σεισμού
+  see hr: osiguranje od potresa, osiguranje od poplave
+  see pl: ubezpieczenie od powodzi
+  see sk: poistenie proti povodni
+  see sl: zavarovanje pred poplavo
   broader: insurance
 
 reinsurance:
@@ -4969,7 +5434,10 @@ tax number:
   sk: daňové identifikačné číslo, DIČ, daňové číslo, daňových čísiel
   sl: davčna številka
   sv: skatteregistreringsnummer
-  see: tax, legal entity identifier, value added tax, VAT number
+  see: tax, legal entity identifier, value added tax, VAT number, company number
+  see es: NIE
+  see it: calcolo codice fiscale, tessera sanitaria codice
+  see ro: CNP
 
 VAT number:
   bg: ДДС номер
@@ -5051,7 +5519,7 @@ financial reporting:
   sk: finančné výkazníctvo
   sl: finančno poročanje
   sv: finansiell rapportering
-  see: regulatory reporting
+  see: regulatory reporting, XBRL
 
 XBRL:
   bg: XBRL
@@ -5078,7 +5546,7 @@ XBRL:
   sk: XBRL
   sl: XBRL
   sv: XBRL
-  see: regulatory reporting
+  see: regulatory reporting, financial reporting
   broader: financial reporting
 
 business financing:
@@ -5107,6 +5575,17 @@ business financing:
   sl: financiranje podjetij
   sv: företagsfinansiering
   see: business loan, subsidy, venture capital, startup, loan, working capital
+  see da: Vækstfonden, EIFO, kassekredit
+  see de: Betriebsmittelkredit, Förderkredit
+  see es: ICO
+  see fi: Finnvera, yritystuki
+  see fr: BPI, aide création entreprise
+  see hr: HBOR, HAMAG
+  see hu: Széchenyi Kártya
+  see pt: linha de crédito
+  see ro: IMM Invest
+  see sl: SPS
+  see sv: Almi
 
 working capital:
   bg: оборотен капитал
@@ -5133,7 +5612,7 @@ working capital:
   sk: prevádzkový kapitál
   sl: obratni kapital
   sv: rörelsekapital
-  see: business financing
+  see: business financing, business loan
 
 business loan:
   bg: бизнес кредит, кредит за фирми, кредит за бизнеса
@@ -5160,7 +5639,7 @@ business loan:
   sk: podnikateľský úver, úver pre firmy
   sl: poslovno posojilo, kredit za podjetje
   sv: företagslån, företagskredit
-  see: business financing
+  see: business financing, working capital
   broader: loan
 
 digital assets:
@@ -5215,7 +5694,7 @@ asset tokenisation:
   sk: tokenizácia aktív
   sl: tokenizacija sredstev
   sv: tokenisering av tillgångar
-  see: digital assets
+  see: digital assets, NFT
 
 NFT:
   bg: NFT
@@ -5242,7 +5721,7 @@ NFT:
   sk: NFT
   sl: NFT
   sv: NFT
-  see: digital assets
+  see: digital assets, asset tokenisation
   broader: digital assets
 
 grant application:
@@ -5271,6 +5750,10 @@ grant application:
   sl: vloga za sofinanciranje, kako do subvencije, vloga za subvencijo
   sv: bidragsansökan, ansökan om bidrag, söka stöd, söka projektmedel, söka bidrag
   see: subsidy, EU funds, application form, call for proposals
+  see bg: как да кандидатствам
+  see de: Förderdatenbank
+  see fi: apurahahakemus
+  see hu: pályázatfigyelő
 
 call for proposals:
   bg: покана за проекти
@@ -5324,7 +5807,10 @@ municipal finances:
   sk: hospodárenie obcí
   sl: finance občin
   sv: kommunal ekonomi, kommunalekonomi
-  see: municipal budget, public budget, local government revenue, fiscal equalisation, municipality, tax
+  see: municipal budget, public budget, local government revenue, fiscal equalisation, municipality, tax, state budget
+  see fi: valtionosuus, valtionosuuden
+  see fr: dotation de l'État, dotations, DGF
+  see it: entrate tributarie comunali
 
 local government revenue:
   bg: местни приходи

@@ -26,6 +26,22 @@ file format:
   sl: oblika datoteke, format datoteke, podatkovni format, tip datoteke
   sv: filformat, dataformat, format, filtyp
   see: computer file, data conversion
+  see bg: разширение на файл
+  see cs: přípona souboru
+  see en: file extension
+  see es: extensión de archivo
+  see fi: tiedostopääte
+  see fr: extension de fichier
+  see hr: nastavak datoteke
+  see hu: kiterjesztés
+  see it: estensione file
+  see nl: bestandsextensie
+  see pl: rozszerzenie pliku
+  see pt: extensão de ficheiro
+  see ro: extensie fișier
+  see sk: prípona súboru
+  see sl: končnica datoteke
+  see sv: filändelse
 
 spreadsheet:
   bg: електронна таблица, ?таблица
@@ -53,6 +69,12 @@ spreadsheet:
   sl: preglednica, ?tabela, razpredelnica
   sv: kalkylblad, kalkylark, ?tabell
   see: CSV, data table, Excel
+  see da: Google Sheets
+  see de: Google Sheets
+  see fi: Google Sheets
+  see hu: Google Táblázatok
+  see nl: Google Sheets
+  see sv: Google Sheets
 
 Excel:
   bg: Excel, ексел, XLSX, XLS
@@ -135,6 +157,12 @@ text document:
   sl: besedilni dokument
   sv: textdokument
   see: PDF, office software, word processor, Microsoft Word
+  see en: ODT
+  see es: ODT
+  see fr: ODT
+  see it: ODT
+  see pl: pismo
+  see pt: ODT
 
 Microsoft Word:
   bg: Word, Word файл, DOCX, Microsoft Word
@@ -161,7 +189,7 @@ Microsoft Word:
   sk: Word, dokument Word, DOCX, Microsoft Word
   sl: Word, Wordov dokument, DOCX, Microsoft Word
   sv: Word, Word-dokument, Word-fil, DOC, DOCX, Microsoft Word
-  see: text document
+  see: text document, word processor
   broader: text document
 
 plain text:
@@ -245,6 +273,12 @@ document:
   sl: dokument, dokumenti, listina, papirji
   sv: dokument, handling, handlingar
   see: document management, reporting
+  see es: documental, justificante
+  see fr: pièce justificative, justificatif
+  see it: allegati, certificati e documenti
+  see nl: dossier
+  see pt: documental, comprovativo
+  see ro: adeverință
 
 publication:
   bg: публикация, публикации, издание, издания
@@ -272,6 +306,7 @@ publication:
   sl: publikacija
   sv: publikation, ?skrift, publicera
   see: reporting, scientific publication, book, brochure, magazine
+  see lt: leidyba
 
 brochure:
   bg: брошура, листовка
@@ -298,7 +333,7 @@ brochure:
   sk: brožúra, leták
   sl: brošura, zgibanka, letak
   sv: broschyr, folder
-  see: publication
+  see: publication, magazine
   broader: publication
 
 magazine:
@@ -326,7 +361,7 @@ magazine:
   sk: časopis
   sl: revija
   sv: tidskrift
-  see: publication
+  see: publication, brochure
   broader: publication
 
 press release:
@@ -355,6 +390,15 @@ press release:
   sl: sporočilo za javnost, novinarsko sporočilo
   sv: pressmeddelande, pressrelease
   see: news
+  see bg: за медиите
+  see cs: pro novináře
+  see en: announcement
+  see es: dossier de prensa
+  see fr: dossier de presse
+  see it: cartella stampa
+  see nl: persbericht versturen, nieuwsbericht
+  see pl: dla prasy
+  see sl: za medije
 
 minutes of meeting:
   bg: протокол от заседание, стенограма, протокол
@@ -382,6 +426,8 @@ minutes of meeting:
   sl: zapisnik, zapisnik seje
   sv: mötesprotokoll, protokoll, mötesanteckningar, nämndprotokoll
   see: city council, parliament, document, meeting agenda, council resolution, meeting
+  see en: proceedings
+  see hu: előterjesztés
 
 meeting agenda:
   bg: дневен ред
@@ -408,7 +454,7 @@ meeting agenda:
   sk: program zasadnutia
   sl: dnevni red
   sv: dagordning, föredragningslista
-  see: minutes of meeting, council meeting
+  see: minutes of meeting, council meeting, council resolution
 
 council resolution:
   bg: решение на общинския съвет, решения на общинския съвет
@@ -435,7 +481,9 @@ council resolution:
   sk: uznesenie, uznesenie zastupiteľstva
   sl: sklep seje, ?sklepi
   sv: fullmäktigebeslut
-  see: minutes of meeting, city council, administrative act, local bylaw
+  see: minutes of meeting, city council, administrative act, local bylaw, meeting agenda
+  see es: acuerdos junta de gobierno
+  see nl: collegebesluit
 
 illustration:
   bg: илюстрация
@@ -463,6 +511,11 @@ illustration:
   sl: ilustracija
   sv: illustration
   see: chart, visualisation, poster, drawing, pictogram
+  see cs: obrázky do knihy
+  see el: σκίτσο
+  see et: ikoonid
+  see lv: ikonas
+  see mt: ikoni
   broader: picture
 
 poster:
@@ -490,7 +543,7 @@ poster:
   sk: plagát
   sl: plakat
   sv: poster, affisch
-  see: illustration
+  see: illustration, drawing
 
 logo:
   bg: лого, емблема
@@ -518,6 +571,12 @@ logo:
   sl: logotip
   sv: logotyp, logo
   see: image file, coat of arms, flag, pictogram
+  see bg: символ
+  see da: symbol
+  see de: Symbole
+  see fi: symboli
+  see hu: jelkép
+  see sv: symboler
 
 coat of arms:
   bg: герб
@@ -544,7 +603,7 @@ coat of arms:
   sk: erb
   sl: grb
   sv: kommunvapen
-  see: logo, heraldry
+  see: logo, heraldry, flag, pictogram
 
 flag:
   bg: знаме, знамена
@@ -571,7 +630,7 @@ flag:
   sk: vlajka, vlajok
   sl: zastava
   sv: flagga
-  see: logo
+  see: logo, coat of arms, pictogram
 
 pictogram:
   bg: пиктограма
@@ -598,7 +657,7 @@ pictogram:
   sk: piktogram
   sl: piktogram
   sv: ikon, piktogram
-  see: logo, illustration
+  see: logo, illustration, coat of arms, flag
 
 image file:
   bg: графичен файл
@@ -626,6 +685,8 @@ image file:
   sl: slikovna datoteka
   sv: bildfil
   see: photo, JPEG, PNG, TIFF, vector graphics, GIF
+  see nl: plaatje
+  see pl: obrazek JPG
   broader: picture
 
 JPEG:
@@ -653,7 +714,7 @@ JPEG:
   sk: JPEG, JPG
   sl: JPEG, JPG
   sv: JPEG, JPG
-  see: image file
+  see: image file, PNG, TIFF, GIF
   broader: image file
 
 PNG:
@@ -681,7 +742,7 @@ PNG:
   sk: PNG
   sl: PNG
   sv: PNG
-  see: image file
+  see: image file, JPEG, TIFF, GIF
   broader: image file
 
 TIFF:
@@ -709,7 +770,7 @@ TIFF:
   sk: TIFF
   sl: TIFF
   sv: TIFF
-  see: image file
+  see: image file, JPEG, PNG, GIF
   broader: image file
 
 GIF:
@@ -737,7 +798,7 @@ GIF:
   sk: GIF
   sl: GIF
   sv: GIF
-  see: image file, animation
+  see: image file, animation, JPEG, PNG, TIFF
   broader: image file
 
 vector graphics:
@@ -848,7 +909,7 @@ DWG:
   sk: DWG
   sl: DWG
   sv: DWG
-  see: technical drawing
+  see: technical drawing, building plan, DXF
   broader: technical drawing
 
 DXF:
@@ -876,7 +937,7 @@ DXF:
   sk: DXF
   sl: DXF
   sv: DXF
-  see: technical drawing
+  see: technical drawing, building plan, DWG
   broader: technical drawing
 
 building plan:
@@ -904,7 +965,7 @@ building plan:
   sk: stavebný výkres, projekt domu
   sl: gradbeni načrt, načrt hiše, projekt hiše
   sv: byggritning, planlösning, bygglovsritning
-  see: technical drawing, architect
+  see: technical drawing, architect, DWG, DXF
   broader: technical drawing
 
 animation:
@@ -933,6 +994,10 @@ animation:
   sl: animacija, animirani film, risanka, animiran
   sv: animering, animerad film, tecknad film, animationer
   see: video, cinema, GIF
+  see de: Erklärvideo
+  see en: explainer video
+  see fr: motion design
+  see it: motion graphics
   broader: video
 
 e-book:
@@ -961,6 +1026,19 @@ e-book:
   sl: e-knjiga, elektronska knjiga, ebook
   sv: e-bok, e-böcker, ebok
   see: book, library, EPUB, audiobook
+  see cs: čtečka knih
+  see da: eReolen
+  see de: Kindle
+  see fi: lukulaite
+  see fr: liseuse
+  see hr: čitač knjiga
+  see hu: e-könyv-olvasó
+  see nl: e-reader
+  see pl: czytnik książek
+  see pt: e-reader
+  see sk: čítačka kníh
+  see sl: bralnik knjig
+  see sv: läsplatta
   broader: book
 
 EPUB:
@@ -988,7 +1066,7 @@ EPUB:
   sk: EPUB
   sl: EPUB
   sv: EPUB
-  see: e-book
+  see: e-book, audiobook
   broader: e-book
 
 audiobook:
@@ -1016,7 +1094,7 @@ audiobook:
   sk: audiokniha
   sl: zvočna knjiga
   sv: ljudbok, ljudböcker
-  see: e-book, book, audio
+  see: e-book, book, audio, EPUB
   broader: book
 
 language:
@@ -1045,6 +1123,8 @@ language:
   sl: jezik, jeziki, jezikovni
   sv: språk
   see: translation, multilingual, language course, official language, linguistics
+  see bg: език на документа
+  see da: sprogbrug
 
 official language:
   bg: официален език
@@ -1099,6 +1179,15 @@ character encoding:
   sl: kodiranje znakov, nabor znakov
   sv: teckenkodning, teckenuppsättning
   see: file format, language, UTF-8, Unicode, typeface
+  see bg: азбука
+  see cs: abeceda
+  see el: αλφάβητο
+  see es: caracteres especiales
+  see et: täpitähed
+  see ga: aibítir
+  see it: caratteri speciali
+  see pt: caracteres especiais
+  see ro: diacritice
 
 UTF-8:
   bg: UTF-8
@@ -1125,7 +1214,7 @@ UTF-8:
   sk: UTF-8
   sl: UTF-8
   sv: UTF-8
-  see: character encoding
+  see: character encoding, typeface
   broader: character encoding
 
 Unicode:
@@ -1181,7 +1270,7 @@ typeface:
   sk: font, typ písma, písmo
   sl: font, pisava
   sv: fonter, typsnitt, teckensnitt
-  see: character encoding, graphic design
+  see: character encoding, graphic design, UTF-8
 
 unit of measurement:
   bg: мерна единица, мерни единици, ?мерки
@@ -1209,6 +1298,23 @@ unit of measurement:
   sl: merska enota, merske enote, ?mere
   sv: måttenhet, måttenheter, mätenhet, ?enheter, mått och vikt
   see: measuring instrument
+  see bg: преобразуване на единици
+  see cs: převod jednotek
+  see da: omregne, omregning
+  see de: Umrechnung, Gewichte
+  see en: unit conversion, measurement conversion, metric system
+  see es: conversión de unidades, kilómetros
+  see fi: yksikkömuunnos, mittayksikön muunnos, yksikkömuunnoksen
+  see fr: kilomètres, convertir des unités, système métrique
+  see hr: pretvorba jedinica
+  see hu: átváltás, átváltani
+  see it: convertire unità, chilometri
+  see nl: omrekenen
+  see pl: przelicznik jednostek
+  see pt: converter unidades, quilómetros
+  see sk: prevod jednotiek
+  see sl: pretvorba enot
+  see sv: omvandla enheter
 
 calendar:
   bg: календар
@@ -1236,6 +1342,14 @@ calendar:
   sl: koledar, koledarji
   sv: kalender, almanacka
   see: event, public holiday, digital calendar, iCalendar, calendar date
+  see bg: бележник, бележници
+  see cs: datum a čas, diář
+  see de: Termine
+  see hr: rokovnik, rokovnici
+  see it: date importanti
+  see mt: dati importanti
+  see sk: diár
+  see sl: rokovnik
 
 iCalendar:
   bg: iCalendar, iCal, ?ICS, календарен файл
@@ -1262,7 +1376,7 @@ iCalendar:
   sk: iCalendar, iCal, ?ICS
   sl: iCalendar, iCal, ?ICS
   sv: iCalendar, iCal, ?ICS
-  see: calendar
+  see: calendar, calendar date
 
 calendar date:
   bg: дати
@@ -1289,7 +1403,7 @@ calendar date:
   sk: dátum
   sl: datumi
   sv: datum
-  see: calendar
+  see: calendar, iCalendar
 
 technical interface:
   bg: интерфейс за данни
@@ -1317,6 +1431,10 @@ technical interface:
   sl: podatkovni vmesnik
   sv: datagränssnitt
   see: application programming interface, web service, data endpoint
+  see en: data feed
+  see fr: flux de données
+  see it: flusso di dati
+  see sv: dataflöde
 
 data endpoint:
   bg: крайна точка
@@ -1397,7 +1515,7 @@ RDF:
   sk: RDF
   sl: RDF
   sv: RDF
-  see: linked data
+  see: linked data, semantic web
   broader: linked data
 
 semantic web:
@@ -1425,7 +1543,7 @@ semantic web:
   sk: sémantický web
   sl: semantični splet
   sv: semantisk webb
-  see: linked data, ontology
+  see: linked data, ontology, RDF
 
 scientific data format:
   bg: научен формат за данни
@@ -1507,7 +1625,7 @@ HDF5:
   sk: HDF5
   sl: HDF5
   sv: HDF5
-  see: scientific data format
+  see: scientific data format, NetCDF, GRIB
   broader: scientific data format
 
 GRIB:
@@ -1535,7 +1653,7 @@ GRIB:
   sk: GRIB
   sl: GRIB
   sv: GRIB
-  see: scientific data format, NetCDF
+  see: scientific data format, NetCDF, HDF5
   broader: scientific data format
 
 CSV:
@@ -1729,6 +1847,7 @@ HTML:
   sl: HTML, stran HTML
   sv: HTML, html-sida
   see: website
+  see en: HTML table
 
 shapefile:
   bg: shapefile, SHP
@@ -1924,6 +2043,10 @@ Parquet:
   sl: Parquet
   sv: Parquet
   see: file format, big data
+  see de: Spaltenformat
+  see en: columnar format, Arrow
+  see es: formato en columnas
+  see fr: format en colonnes
 
 RSS feed:
   bg: RSS, RSS емисия
@@ -1951,6 +2074,9 @@ RSS feed:
   sl: RSS, vir RSS
   sv: RSS, RSS-flöde, nyhetsflöde
   see: news, newsletter
+  see en: Atom feed
+  see fr: fil d'actualité
+  see hu: hírcsatornák
 
 GraphQL:
   bg: GraphQL
@@ -2061,6 +2187,15 @@ OpenAPI:
   sl: OpenAPI, Swagger
   sv: OpenAPI, Swagger
   see: application programming interface, technical documentation
+  see de: API-Spezifikation, Schnittstellenbeschreibung
+  see en: API specification, API description
+  see es: especificación de API
+  see fi: rajapintakuvaus, rajapintakuvauksen
+  see fr: spécification d'API
+  see it: specifica API
+  see nl: API-specificatie
+  see pl: specyfikacja API
+  see sv: API-specifikation
   broader: application programming interface
 
 OData:
@@ -2117,6 +2252,9 @@ SDMX:
   sl: SDMX
   sv: SDMX
   see: statistics, data exchange
+  see de: Austauschformat für Statistik
+  see en: statistical data exchange
+  see fr: échange de données statistiques
 
 DCAT:
   bg: DCAT
@@ -2338,7 +2476,7 @@ video file:
   sk: videosúbor
   sl: videodatoteka
   sv: videofil
-  see: MP4, video
+  see: MP4, video, MPEG
   broader: video
 
 podcast:
@@ -2367,6 +2505,8 @@ podcast:
   sl: podkast, podcast
   sv: podd, poddradio, podcast
   see: audio, radio and television
+  see fr: émission audio
+  see pl: audycja
   broader: audio
 
 German:
@@ -2557,6 +2697,9 @@ Dutch:
   sl: nizozemščina, holandščina
   sv: nederländska, holländska
   see: language, Netherlands, Belgium
+  see el: φλαμανδικά
+  see en: Flemish
+  see nl: Vlaams
 
 Polish:
   bg: полски език, полски
@@ -3016,6 +3159,7 @@ Irish:
   sl: irščina
   sv: iriska
   see: language, Ireland
+  see ga: Gaeltacht, Gaeilgeoir
 
 Ukrainian:
   bg: украински език, украински

@@ -26,6 +26,7 @@ geodata:
   sl: prostorski podatki, geopodatki, geoprostorski podatki, podatki GIS
   sv: geodata, geografiska data, geografisk information, GIS-data, geografiska dataset
   see: map, geographic information system, geoportal
+  see pl: mapy cyfrowe
 
 geography:
   bg: география, географски
@@ -53,6 +54,8 @@ geography:
   sl: geografija, zemljepis, geografski
   sv: geografi, geografisk
   see: geodata, map
+  see el: γεωγραφικός χώρος
+  see lt: geografas
 
 map:
   general: true
@@ -81,6 +84,8 @@ map:
   sl: zemljevid, ?karta
   sv: karta, kartor, kartbild, kartan
   see: geodata, interactive map, cartography, city map, topographic map, Google Maps
+  see hu: atlasztérkép
+  see lv: kartes Latvija, Latvijas karte
 
 cartography:
   bg: картография, картографски
@@ -107,7 +112,7 @@ cartography:
   sk: kartografia, kartografií
   sl: kartografija, kartografski
   sv: kartografi
-  see: map, geodata
+  see: map, geodata, city map, Google Maps
 
 interactive map:
   bg: интерактивна карта, онлайн карта, карта онлайн
@@ -135,6 +140,8 @@ interactive map:
   sl: interaktivni zemljevid, spletni zemljevid, pregledovalnik kart, spletna karta
   sv: interaktiv karta, webbkarta, karttjänst, karttittare, digital karta, kartor på nätet, kartvisare
   see: map, map service, geoportal, Google Maps
+  see cs: Mapy.cz
+  see lv: Balticmaps
 
 Google Maps:
   bg: Google Maps
@@ -161,7 +168,7 @@ Google Maps:
   sk: Google Maps
   sl: Google Maps
   sv: Google Maps
-  see: interactive map, map
+  see: interactive map, map, cartography, city map
   broader: interactive map
 
 topographic map:
@@ -190,6 +197,11 @@ topographic map:
   sl: topografska karta, državna topografska karta
   sv: topografisk karta, terrängkarta
   see: map, elevation, topography, hiking map
+  see da: Danmarkskort
+  see el: τοπογραφικό διάγραμμα
+  see fr: Géoportail IGN
+  see hu: domborzati térkép
+  see sv: orienteringskarta
 
 topography:
   bg: топография
@@ -216,7 +228,7 @@ topography:
   sk: topografia, topografií
   sl: topografija
   sv: topografi
-  see: topographic map, terrain, elevation
+  see: topographic map, terrain, elevation, hiking map
 
 hiking map:
   bg: туристическа карта
@@ -243,7 +255,7 @@ hiking map:
   sk: turistická mapa
   sl: planinska karta
   sv: vandringskarta, fjällkarta
-  see: topographic map, hiking
+  see: topographic map, hiking, topography
 
 base map:
   bg: базова карта, подложка
@@ -298,6 +310,10 @@ thematic map:
   sl: tematska karta
   sv: temakarta, tematisk karta
   see: map, visualisation, atlas
+  see en: choropleth map
+  see es: mapa coroplético
+  see fr: carte choroplèthe
+  see pl: kartogram
 
 atlas:
   bg: атлас
@@ -405,7 +421,7 @@ QGIS:
   sk: QGIS
   sl: QGIS
   sv: QGIS
-  see: geographic information system
+  see: geographic information system, ArcGIS, geoinformatics
   broader: geographic information system
 
 ArcGIS:
@@ -433,7 +449,7 @@ ArcGIS:
   sk: ArcGIS
   sl: ArcGIS
   sv: ArcGIS
-  see: geographic information system
+  see: geographic information system, QGIS, geoinformatics
   broader: geographic information system
 
 geoinformatics:
@@ -461,7 +477,7 @@ geoinformatics:
   sk: geoinformatika
   sl: geoinformatika
   sv: geoinformatik
-  see: geographic information system, geodata
+  see: geographic information system, geodata, QGIS, ArcGIS
 
 geoportal:
   bg: геопортал
@@ -489,6 +505,9 @@ geoportal:
   sl: geoportal
   sv: geodataportal
   see: geodata, interactive map, spatial data infrastructure, data portal, INSPIRE
+  see el: geodata.gov.gr
+  see es: visor SIG
+  see ro: geoportalul ANCPI
 
 spatial data infrastructure:
   bg: инфраструктура за пространствена информация
@@ -571,6 +590,8 @@ map service:
   sl: kartografska storitev, storitev pregledovanja, WMS, kartografske storitve
   sv: visningstjänst, kartvisningstjänst, WMS
   see: interactive map, feature service, base map, tile service
+  see de: Geodienst
+  see et: kaardikiht
 
 tile service:
   bg: WMTS
@@ -737,6 +758,10 @@ address:
   sl: ?naslov, ?naslovi, register naslovov, hišni naslov
   sv: adress, adresser, adressregister, hemadress, adresslista, adressdata
   see: postcode, street name, geocoding, house number, street directory
+  see cs: RÚIAN
+  see da: bopæl
+  see et: aadressiotsing kaardil
+  see nl: BAG
 
 postcode:
   bg: пощенски код
@@ -791,6 +816,15 @@ street name:
   sl: ime ulice, imena ulic
   sv: gatunamn
   see: address, street directory, house number, road
+  see cs: ulice města, číslo popisné
+  see fi: katuosoite
+  see hr: ulice u gradu
+  see it: stradario vie
+  see pl: ulice miasta
+  see ro: număr poștal
+  see sk: súpisné číslo, ulice mesta
+  see sl: ulice v mestu
+  see sv: gatuadress, gator
 
 place name:
   bg: географско име, географски имена, топоним
@@ -845,6 +879,10 @@ geocoding:
   sl: geokodiranje, iskanje naslovov
   sv: geokodning, adressökning
   see: address, coordinates, place
+  see en: address validation
+  see es: validación de direcciones
+  see fr: autocomplétion d'adresse
+  see it: georeferenziazione
 
 coordinates:
   bg: координати, географски координати, GPS координати
@@ -953,6 +991,23 @@ coordinate reference system:
   sl: koordinatni sistem
   sv: koordinatsystem, referenssystem, koordinatsystemet
   see: coordinates, map projection, ETRS89, WGS84, surveying, Universal Transverse Mercator, EPSG
+  see cs: S-JTSK
+  see el: ΕΓΣΑ87
+  see et: L-EST97
+  see fi: ETRS-TM35FIN
+  see fr: Lambert 93
+  see hr: HTRS96
+  see hu: EOV
+  see it: Gauss-Boaga
+  see lt: LKS-94
+  see lv: LKS-92
+  see nl: rijksdriehoekstelsel, RD-coördinaten, Lambert 72
+  see pl: PUWG 1992
+  see pt: PT-TM06
+  see ro: Stereo 70
+  see sk: S-JTSK
+  see sl: D96
+  see sv: SWEREF 99
 
 Universal Transverse Mercator:
   bg: UTM
@@ -979,7 +1034,7 @@ Universal Transverse Mercator:
   sk: Universal Transverse Mercator
   sl: UTM
   sv: UTM
-  see: coordinate reference system, map projection
+  see: coordinate reference system, map projection, ETRS89, WGS84
   broader: coordinate reference system
 
 EPSG:
@@ -1035,7 +1090,7 @@ map projection:
   sk: kartografické zobrazenie
   sl: kartografska projekcija
   sv: kartprojektion
-  see: coordinate reference system
+  see: coordinate reference system, ETRS89, Universal Transverse Mercator, WGS84
 
 ETRS89:
   bg: ETRS89
@@ -1062,7 +1117,7 @@ ETRS89:
   sk: ETRS89
   sl: ETRS89
   sv: ETRS89
-  see: coordinate reference system
+  see: coordinate reference system, map projection, Universal Transverse Mercator, WGS84
   broader: coordinate reference system
 
 WGS84:
@@ -1090,7 +1145,7 @@ WGS84:
   sk: WGS84
   sl: WGS84
   sv: WGS84
-  see: coordinate reference system
+  see: coordinate reference system, map projection, ETRS89, Universal Transverse Mercator
   broader: coordinate reference system
 
 cadastre:
@@ -1119,6 +1174,21 @@ cadastre:
   sl: kataster nepremičnin, kataster, zemljiški kataster, katastrski, kataster online
   sv: fastighetsregister, fastighetsindelning, fastighetsinformation, fastighetsregistret
   see: land parcel, cadastral map, land registry, real estate
+  see bg: скица на имот
+  see da: ejendomsoplysninger
+  see de: Katasteramt, Katasterauszug
+  see el: ΚΑΕΚ
+  see es: referencia catastral, sede del catastro
+  see et: katastritunnus
+  see fi: kiinteistötunnus, kiinteistörekisteriote
+  see hr: uređena zemlja, izvod iz katastra
+  see hu: helyrajziszám-térkép, ingatlantérkép
+  see lt: kadastriniai matavimai
+  see pt: BUPi
+  see ro: număr cadastral, intabulare
+  see sk: ZBGIS
+  see sl: prostorski portal
+  see sv: fastighetsbeteckning
 
 land parcel:
   bg: поземлен имот, парцел, парцели, номер на имот, УПИ
@@ -1146,6 +1216,10 @@ land parcel:
   sl: parcela, zemljišče, zemljiška parcela, številka parcele
   sv: tomt, markområde, markbit
   see: cadastre, land registry, property boundary
+  see da: skel
+  see ga: suíomh tí, suímh
+  see lv: zemes robežas
+  see mt: għalqa għall-bejgħ
 
 land registry:
   bg: имотен регистър
@@ -1173,6 +1247,14 @@ land registry:
   sl: zemljiška knjiga, zemljiškoknjižni izpisek, ZK izpisek
   sv: lagfart, inskrivningsregister
   see: cadastre, land ownership, title deed, land parcel, real estate
+  see da: ejeroplysninger
+  see fi: kiinteistön omistaja
+  see fr: cadastre propriétaire
+  see hu: ingatlan tulajdonosa, TAKARNET
+  see it: visura catastale, proprietari terreni
+  see lt: Registrų centras
+  see pt: caderneta do terreno, conservatória
+  see sv: fastighetsägare, ägarbyte fastighet
 
 land ownership:
   bg: собственост върху земята, собственост на имот
@@ -1199,7 +1281,7 @@ land ownership:
   sk: vlastníctvo pôdy
   sl: lastništvo zemljišč
   sv: markägande
-  see: land registry, landowner, ownership
+  see: land registry, landowner, ownership, title deed
 
 boundary:
   bg: ?граница, административна граница
@@ -1227,6 +1309,17 @@ boundary:
   sl: ?meja, upravne meje
   sv: ?gräns, administrativa gränser, gränser
   see: municipal boundary, administrative division, national border, region, municipality
+  see cs: hranice krajů
+  see da: regionsgrænser
+  see de: Landesgrenze
+  see es: deslinde
+  see fi: maakuntarajat
+  see fr: contours
+  see hu: megyehatár
+  see nl: provinciegrenzen
+  see pt: limites de freguesias
+  see sk: hranice krajov
+  see sv: länsgräns
 
 administrative division:
   bg: административно деление
@@ -1253,7 +1346,7 @@ administrative division:
   sk: administratívne členenie
   sl: upravna delitev
   sv: administrativ indelning
-  see: boundary, administrative boundary, municipality
+  see: boundary, administrative boundary, municipality, national border, municipal boundary
 
 municipal boundary:
   bg: граници на общини
@@ -1280,7 +1373,7 @@ municipal boundary:
   sk: hranice obce
   sl: občinske meje, meje občin
   sv: kommungränser, kommungräns
-  see: boundary, administrative boundary, municipality
+  see: boundary, administrative boundary, municipality, administrative division, national border
   broader: boundary
 
 region:
@@ -1309,6 +1402,8 @@ region:
   sl: regija, statistična regija, regionalni
   sv: region, regional, ?landskap, ?område, ?områden
   see: province, county, federal state, boundary, country
+  see de: Regierungsbezirk
+  see ro: Transilvania
 
 federal state:
   bg: федерална провинция
@@ -1364,6 +1459,10 @@ province:
   sl: pokrajina, provinca
   sv: provins, provinser
   see: region, county, district, municipality, boundary, federal state, metropolitan area
+  see de: Kanton
+  see es: diputación
+  see pt: concelho
+  see sv: landsting
   broader: administrative division
 
 county:
@@ -1391,7 +1490,7 @@ county:
   sk: okres, okresný
   sl: okrožje
   sv: ?län
-  see: province, region, county administration
+  see: province, region, county administration, district
   broader: administrative division
 
 district:
@@ -1419,7 +1518,7 @@ district:
   sk: obvod
   sl: okraj
   sv: distrikt
-  see: province, city district
+  see: province, city district, county
   broader: administrative division
 
 country:
@@ -1448,6 +1547,10 @@ country:
   sl: država, države, dežela
   sv: ?land, länder, stat, nation
   see: European Union, region
+  see el: έθνος
+  see et: kodumaa
+  see fi: kansakunta
+  see hu: nemzet, nemzetek
 
 Europe:
   bg: Европа, европейски
@@ -1475,6 +1578,14 @@ Europe:
   sl: Evropa, evropski
   sv: Europa, europeisk
   see: European Union, country, continent
+  see da: EU-lande
+  see de: EU-weit
+  see fi: EU-maat
+  see fr: UE 27
+  see hu: EU-országok
+  see nl: EU-landen
+  see pl: unijny
+  see sv: EU-länder
 
 continent:
   bg: континент
@@ -1530,6 +1641,12 @@ city:
   sl: mesto, mesta, mestni, mestece, velemesto
   sv: stad, tätort, storstad, storstäder
   see: municipality, city district, city centre, capital city, metropolitan area, regional capital
+  see bg: мегаполис
+  see da: centrum
+  see fr: villes moyennes
+  see hr: metropola
+  see it: metropoli
+  see pl: metropolia
 
 city district:
   bg: квартал, градски район, квартали, микрорайон
@@ -1557,6 +1674,8 @@ city district:
   sl: mestna četrt, četrtna skupnost, soseska, krajevna skupnost, četrt, naselje v mestu
   sv: stadsdel, stadsdelar, ?kvarter, stadsområde
   see: city, municipality, district boundary, residential area, housing estate
+  see fi: lähiö
+  see it: municipi di Roma
 
 village:
   bg: село, села, селце
@@ -1584,6 +1703,13 @@ village:
   sl: ?vas, vasi, vaški, vasica
   sv: ?by, byar, småort, samhälle på landet, landsbygdsort
   see: rural area, hamlet, settlement, municipality, rural development, city, small town
+  see fr: villageois, villages de France
+  see ga: bailte fearainn
+  see lv: pagasts
+  see pl: sołectwo
+  see pt: aldeamento
+  see ro: sătean, comune
+  see sk: obce a dediny
   broader: settlement
 
 settlement:
@@ -1611,7 +1737,7 @@ settlement:
   sk: ?sídlo
   sl: naselje
   sv: bosättning
-  see: village, city, built-up area
+  see: village, city, built-up area, hamlet
 
 metropolitan area:
   bg: агломерация, метрополен район
@@ -1639,6 +1765,12 @@ metropolitan area:
   sl: metropolitansko območje, mestno območje
   sv: storstadsområde, storstadsregion
   see: city, region, suburb, province, municipal association
+  see bg: крайградска зона
+  see cs: příměstská oblast
+  see it: hinterland, periferie
+  see lv: Pierīga, piepilsēta
+  see pt: arredores, periferia
+  see ro: periferie
 
 place:
   general: true
@@ -1721,6 +1853,23 @@ distance:
   sl: razdalja, oddaljenost, daljava
   sv: avstånd
   see: place, route planning, proximity, nearby, mileage
+  see bg: дължина, километри
+  see cs: kilometry
+  see da: kilometer
+  see el: χιλιόμετρα
+  see et: kilomeeter
+  see fi: kilometri
+  see ga: ciliméadar, míle slí
+  see hr: kilometri, daleko
+  see hu: kilométer
+  see lt: kilometrai
+  see lv: kilometri
+  see mt: kilometri
+  see nl: kilometer
+  see pl: kilometry
+  see sk: kilometre
+  see sl: kilometri
+  see sv: kilometer
 
 proximity:
   bg: близост, ?близо
@@ -1747,7 +1896,7 @@ proximity:
   sk: najbližší, ?blízko
   sl: najbližji, blizu
   sv: närhet, närmaste, nära mig
-  see: distance, nearby
+  see: distance, nearby, mileage
 
 surface area:
   bg: площ, повърхност, квадратура
@@ -1775,6 +1924,15 @@ surface area:
   sl: ?površina, površina ozemlja, kvadratura
   sv: areal, landareal, ytareal, ?yta
   see: land parcel, land use, square metre, hectare, square kilometre
+  see bg: декари
+  see de: Flächenberechnung
+  see el: στρέμματα
+  see en: acres
+  see ga: acra
+  see lt: plotas hektarais
+  see lv: platība hektāros
+  see mt: tomna
+  see pt: área em hectares
 
 square kilometre:
   bg: квадратни километри
@@ -1801,7 +1959,7 @@ square kilometre:
   sk: kilometre štvorcové
   sl: kvadratni kilometri
   sv: kvadratkilometer
-  see: surface area, hectare
+  see: surface area, hectare, square metre
 
 square metre:
   bg: квадратни метри
@@ -1828,7 +1986,7 @@ square metre:
   sk: metre štvorcové
   sl: kvadratni metri
   sv: kvadratmeter
-  see: surface area, hectare
+  see: surface area, hectare, square kilometre
 
 elevation:
   bg: надморска височина, височина
@@ -1856,6 +2014,14 @@ elevation:
   sl: nadmorska višina, višina terena
   sv: höjd över havet, höjddata, ?höjd, meter över havet
   see: digital terrain model, terrain, topographic map, mountain, landform
+  see da: højdepunkt
+  see de: Höhenmeter
+  see en: ascent
+  see es: desnivel
+  see fr: dénivelé, profil altimétrique
+  see it: dislivello
+  see nl: zeeniveau
+  see pt: desnível
 
 landform:
   bg: релеф
@@ -1966,6 +2132,11 @@ contour lines:
   sl: plastnice, izohipse
   sv: höjdkurvor, nivåkurvor
   see: elevation, topographic map
+  see en: isolines
+  see es: isolíneas
+  see fr: isolignes
+  see nl: isolijnen
+  see pt: isolinhas
   broader: elevation
 
 laser scanning:
@@ -1994,6 +2165,7 @@ laser scanning:
   sl: lasersko skeniranje, lidar
   sv: laserskanning, lidar, laserdata
   see: digital terrain model, remote sensing, 3D city model, point cloud
+  see el: 3D σάρωση
   broader: remote sensing
 
 point cloud:
@@ -2049,6 +2221,7 @@ point cloud:
   sl: 3D model mesta
   sv: 3D-stadsmodell, stadsmodell
   see: building, digital twin, laser scanning, 3D model, CityGML
+  see el: 3D χάρτης
   broader: 3D model
 
 CityGML:
@@ -2104,7 +2277,7 @@ CityGML:
   sk: trojrozmerný model, 3D model
   sl: trirazsežni model, 3D model
   sv: 3D-modell
-  see: 3D city model, computer-aided design
+  see: 3D city model, computer-aided design, 3D modelling, AutoCAD
 
 building:
   bg: сграда, сгради, сграден фонд, ?обект, постройка
@@ -2132,6 +2305,11 @@ building:
   sl: stavba, stavbe, zgradba, objekt
   sv: byggnad, byggnader, byggnadsdata, bebyggelse, byggnadsverk
   see: house, building footprint, building register, public building, construction, apartment building
+  see et: EHR
+  see it: costruzione edificio
+  see mt: blokka
+  see nl: gebouwde omgeving
+  see ro: blocuri
 
 aerial photo:
   bg: въздушна снимка, аерофотоснимка, снимки от въздуха, аерофото
@@ -2159,6 +2337,10 @@ aerial photo:
   sl: letalski posnetek, aeroposnetek, letalski posnetki, posnetki iz zraka, aeroposnetka
   sv: flygfoto, flygbild, flygbilder, flygfoton
   see: satellite image, orthophoto, drone image, map, drone
+  see da: skråfoto
+  see de: Schrägluftbild
+  see es: vuelo fotogramétrico
+  see fr: prises de vue
 
 drone image:
   bg: снимки от дрон
@@ -2185,7 +2367,7 @@ drone image:
   sk: fotky z dronu
   sl: posnetki z dronom
   sv: drönarbild
-  see: aerial photo, drone
+  see: aerial photo, drone, orthophoto
   broader: aerial photo
 
 orthophoto:
@@ -2213,7 +2395,7 @@ orthophoto:
   sk: ortofoto, ortofotomozaika
   sl: ortofoto
   sv: ortofoto
-  see: aerial photo, satellite image
+  see: aerial photo, satellite image, drone image
   broader: aerial photo
 
 street view:
@@ -2242,6 +2424,27 @@ street view:
   sl: pogled ulice
   sv: gatuvy, gatubilder
   see: aerial photo, road, panoramic image
+  see bg: Google Street View
+  see cs: Google Street View, panoramatu, panoram
+  see da: Google Street View
+  see de: Google Street View
+  see es: Google Street View
+  see et: Google Street View
+  see fi: Google Street View
+  see fr: Panoramax, Google Street View
+  see hr: Google Street View
+  see hu: Google Street View
+  see it: Google Street View
+  see lt: Google Street View
+  see lv: Google Street View
+  see mt: Google Street View
+  see nl: Google Street View
+  see pl: Google Street View
+  see pt: Google Street View
+  see ro: Google Street View
+  see sk: Google Street View
+  see sl: Google Street View
+  see sv: Google Street View
 
 panoramic image:
   bg: панорама
@@ -2434,6 +2637,7 @@ remote sensing:
   sl: daljinsko zaznavanje
   sv: fjärranalys
   see: earth observation, satellite image, laser scanning, photogrammetry
+  see en: multispectral, radar imagery
   broader: earth observation
 
 satellite navigation:
@@ -2462,6 +2666,12 @@ satellite navigation:
   sl: satelitska navigacija, GPS, GNSS, GPS navigacija
   sv: satellitnavigering, satellitpositionering, GPS, GNSS
   see: positioning, Galileo, coordinates, navigation system, satellite
+  see el: στίγμα
+  see hr: CROPOS
+  see lt: LitPOS
+  see lv: LatPos
+  see mt: navigatur
+  see ro: ROMPOS
   broader: positioning
 
 Galileo:
@@ -2489,7 +2699,7 @@ Galileo:
   sk: Galileo
   sl: Galileo
   sv: Galileo
-  see: satellite navigation
+  see: satellite navigation, positioning
   broader: satellite navigation
 
 positioning:
@@ -2517,7 +2727,7 @@ positioning:
   sk: určovanie polohy
   sl: določanje položaja
   sv: positionering
-  see: satellite navigation, geolocation, indoor positioning, place
+  see: satellite navigation, geolocation, indoor positioning, place, Galileo
 
 indoor positioning:
   bg: позициониране на закрито
@@ -2545,6 +2755,9 @@ indoor positioning:
   sl: notranje pozicioniranje, notranja navigacija
   sv: inomhuspositionering, inomhusnavigering
   see: positioning, building, floor plan, satellite navigation
+  see da: indendørs kort
+  see en: indoor map
+  see fi: sisäkartta
   broader: positioning
 
 surveying:
@@ -2573,6 +2786,18 @@ surveying:
   sl: geodezija, geodetska izmera, geodetski, meritev parcele
   sv: lantmäteri, geodesi, inmätning
   see: cadastre, coordinate reference system, land surveyor, survey marker, geodetic network
+  see bg: трасиране на имот
+  see cs: vytyčení pozemku
+  see da: afsætning af hus
+  see de: Vermessungsamt
+  see fi: mittausryhmä
+  see fr: bornage
+  see hr: iskolčenje
+  see hu: telekkitűzés
+  see lv: topogrāfiskais plāns
+  see sk: vytýčenie pozemku
+  see sl: zakoličba
+  see sv: utstakning
 
 land surveyor:
   bg: геодезист
@@ -2599,7 +2824,7 @@ land surveyor:
   sk: geodet
   sl: geodet
   sv: lantmätare, mätningsingenjör
-  see: surveying
+  see: surveying, geodetic network, survey marker
 
 land cover:
   bg: земно покритие
@@ -2653,7 +2878,7 @@ CORINE:
   sk: CORINE
   sl: CORINE
   sv: CORINE
-  see: land cover
+  see: land cover, soil sealing
   broader: land cover
 
 land use:
@@ -2709,6 +2934,21 @@ urban planning:
   sl: urbanizem, urbanistično načrtovanje, mestno načrtovanje
   sv: stadsplanering, samhällsplanering, stadsbyggnad, stadsplan
   see: zoning plan, spatial planning, building permit, urban development, planning certificate
+  see cs: urbanista, rozvoj obce
+  see da: byplanlægger
+  see en: urban planner, town planner
+  see es: urbanista, plan urbanístico
+  see et: linnaplaneerija
+  see fi: kaupunkisuunnittelija
+  see ga: pleanálaí baile
+  see hr: urbanist
+  see mt: ippjanar
+  see nl: stadsplanner
+  see pl: architektura miasta, planista, urbanista, planiści
+  see pt: urbanista, planos urbanísticos
+  see sk: územný rozvoj, urbanista
+  see sl: urbanist
+  see sv: stadsbyggnadskontoret, stadsplanerare
   broader: spatial planning
 
 urban development:
@@ -2764,6 +3004,17 @@ zoning plan:
   sl: podrobni prostorski načrt, zazidalni načrt, prostorski načrt, OPPN
   sv: detaljplan, detaljplaner
   see: urban planning, land-use plan, land use, building permit, building regulations, building land
+  see bg: виза за проектиране
+  see da: kommuneplanramme, zonestatus
+  see de: Baugebiet
+  see el: όροι δόμησης
+  see en: building regulations plan
+  see fi: kaavamuutos
+  see fr: zone constructible
+  see hr: lokacijska informacija
+  see sk: regulatívy
+  see sl: lokacijska informacija
+  see sv: planändring, planbesked
   broader: urban planning
 
 land-use plan:
@@ -2820,6 +3071,10 @@ spatial planning:
   sl: prostorsko načrtovanje, prostorsko planiranje
   sv: fysisk planering, regionplanering
   see: urban planning, region, regional development, regional plan, land use
+  see cs: zásady územního rozvoje
+  see el: χωροταξικό σχέδιο
+  see fr: schéma régional
+  see lt: TPDRIS
 
 regional development:
   bg: регионално развитие
@@ -2846,7 +3101,7 @@ regional development:
   sk: regionálny rozvoj
   sl: regionalni razvoj
   sv: regional utveckling
-  see: spatial planning, region
+  see: spatial planning, region, regional plan
 
 utility network:
   bg: подземни съоръжения, подземен кадастър, инженерни мрежи
@@ -2874,6 +3129,11 @@ utility network:
   sl: gospodarska javna infrastruktura, komunalni vodi, kataster infrastrukture, GJI, komunalna infrastruktura
   sv: ledningsnät, ledningskarta, ledningskollen
   see: water supply, electricity grid
+  see es: tuberías
+  see fr: plan de récolement, DT-DICT
+  see it: tubature
+  see pt: tubagens
+  see ro: aviz utilități
 
 geology:
   bg: геология, геоложки
@@ -2901,6 +3161,11 @@ geology:
   sl: geologija
   sv: geologi
   see: geological map, borehole, rock, soil, mining, groundwater, geologist, subsoil
+  see bg: скали
+  see fr: BRGM
+  see lt: geologiniai tyrimai
+  see lv: ģeoloģiskā izpēte
+  see sv: jordartskarta
 
 geologist:
   bg: геолог
@@ -2927,7 +3192,7 @@ geologist:
   sk: geológ
   sl: geolog
   sv: geolog
-  see: geology
+  see: geology, geological map, borehole, rock
 
 mountain:
   bg: планина, планини, планински
@@ -2955,6 +3220,12 @@ mountain:
   sl: gora, gore, gorovje
   sv: berg, fjäll, bergskedja
   see: elevation, mountain peak, hill, Alps, hiking, winter sports, mountain hut, Pyrenees
+  see bg: Витоша, Стара планина
+  see cs: Krkonoše
+  see hr: Velebit
+  see pl: Tatry
+  see sk: Tatry
+  see sl: Triglav, planina
 
 river:
   bg: река, реки, речен
@@ -2982,6 +3253,14 @@ river:
   sl: reka, reke, rečni
   sv: älv, flod, ?å
   see: watercourse, brook, catchment, water level, lake, flood, Danube, hydrography
+  see bg: Марица
+  see cs: Vltava
+  see da: vandløb og åer
+  see hr: Sava
+  see hu: Tisza
+  see mt: wied, widien, fluss tal-ilma
+  see pl: Odra rzeka
+  see sl: Sava
   broader: water body
 
 lake:
@@ -3010,6 +3289,19 @@ lake:
   sl: jezero, jezera, jezerski
   sv: sjö, sjöar, insjö
   see: river, pond, water body, bathing place, water quality
+  see cs: vodní plocha
+  see da: skovsø
+  see de: Stillgewässer
+  see es: laguna
+  see fr: plan d'eau
+  see hu: Balaton, állóvíz
+  see it: specchio d'acqua
+  see mt: għadira, għadajjar tal-ilma
+  see pl: zbiornik wodny, Mazury
+  see pt: espelho de água
+  see sk: vodná plocha
+  see sl: Blejsko jezero
+  see sv: Vänern, Mälaren
   broader: water body
 
 sea:
@@ -3038,6 +3330,7 @@ sea:
   sl: morje, ocean, morski
   sv: hav, havsområde
   see: marine environment, coast, maritime transport, Baltic Sea, North Sea, Black Sea, Adriatic
+  see sv: Västerhavet
 
 coast:
   bg: крайбрежие, бряг, брегова линия, морски бряг, морско крайбрежие
@@ -3065,6 +3358,12 @@ coast:
   sl: obala, obalna črta, obalni, morska obala
   sv: kust, kustlinje, strandlinje, kustområde
   see: sea, bathing place, coastal erosion, river bank
+  see et: kallas
+  see pl: brzeg
+  see ro: faleză
+  see sk: breh
+  see sl: obrežje
+  see sv: skärgårdskust
 
 island:
   bg: остров, острови
@@ -3092,6 +3391,10 @@ island:
   sl: otok, otoki
   sv: ö, öar
   see: coast, sea, archipelago, peninsula
+  see et: Saaremaa, Hiiumaa
+  see mt: Għawdex, Kemmuna, Għawdxi
+  see pt: Açores
+  see sk: ostrovy a polostrovy
 
 seabed:
   bg: морско дъно
@@ -3119,6 +3422,7 @@ seabed:
   sl: morsko dno
   sv: havsbotten
   see: sea, bathymetry, nautical chart, elevation
+  see hu: vízmélység
 
 landscape:
   bg: ландшафт, пейзаж
@@ -3146,6 +3450,15 @@ landscape:
   sl: krajina
   sv: landskapsbild, landskapstyp
   see: nature, land cover, cultural landscape, landscape plan
+  see el: θέα
+  see et: maastikukaitse
+  see fr: atlas des paysages
+  see hu: tájvédelem, tájvédelmi
+  see it: vincolo paesaggistico
+  see lv: ainavu aizsardzība
+  see pl: audyt krajobrazowy
+  see pt: arquitetura paisagista
+  see ro: peisagistică
 
 building land:
   bg: терен за застрояване, урегулиран поземлен имот, парцел за строеж, УПИ за строеж
@@ -3173,6 +3486,13 @@ building land:
   sl: zazidljivo zemljišče, stavbno zemljišče, gradbena parcela, zazidljiva parcela
   sv: tomtmark, byggklar mark, byggtomt, villatomt, lediga tomter, byggnadstomt
   see: land parcel, zoning plan, undeveloped land, brownfield, industrial estate, land for sale
+  see da: erhvervsgrunde, byggemodning
+  see de: Baulücke
+  see es: suelo industrial
+  see fi: tonttihaku
+  see lt: laisvas sklypas, apleista teritorija
+  see nl: bedrijfskavel
+  see sv: ledig industrimark
 
 land for sale:
   bg: парцел за продажба
@@ -3199,7 +3519,7 @@ land for sale:
   sk: pozemok na predaj
   sl: parcela na prodaj
   sv: tomt till salu
-  see: building land, land sale
+  see: building land, land sale, brownfield, undeveloped land
 
 urban regeneration:
   bg: градско обновяване, саниране на квартали
@@ -3227,6 +3547,9 @@ urban regeneration:
   sl: urbana prenova, prenova mesta
   sv: stadsförnyelse, områdesutveckling
   see: urban planning, renovation, eco-district, densification
+  see de: Städtebauförderung
+  see fr: politique de la ville, ANRU
+  see it: riqualificare
   broader: urban development
 
 border region:
@@ -3255,6 +3578,11 @@ border region:
   sl: obmejno območje
   sv: gränstrakt, gränsregion
   see: boundary, region, cross-border cooperation, cross-border, Interreg, cross-border worker
+  see cs: euroregion
+  see de: Euregio
+  see fr: frontalier
+  see pl: euroregion
+  see sk: euroregión
 
 cross-border cooperation:
   bg: трансгранично сътрудничество
@@ -3309,6 +3637,9 @@ mapping agency:
   sl: Geodetska uprava, GURS
   sv: Lantmäteriet
   see: map, surveying, cadastre
+  see da: Kortforsyningen
+  see mt: Planning Authority mapserver
+  see nl: PDOK
 
 raster data:
   bg: растерни данни
@@ -3336,6 +3667,7 @@ raster data:
   sl: rastrski podatki
   sv: rasterdata
   see: geodata, aerial photo, satellite image, GeoTIFF
+  see en: coverage
   broader: geodata
 
 GeoTIFF:
@@ -3419,6 +3751,12 @@ ground motion:
   sl: premiki tal
   sv: markrörelser
   see: landslide, earthquake, earth observation, land subsidence, InSAR
+  see cs: poddolované území
+  see fi: maannousu
+  see fr: retrait-gonflement des argiles, retrait-gonflement, fissures maison, cavités souterraines
+  see it: sprofondamento, sinkhole
+  see pl: szkody górnicze
+  see sv: landhöjning
 
 InSAR:
   bg: InSAR
@@ -3445,7 +3783,7 @@ InSAR:
   sk: InSAR
   sl: InSAR
   sv: InSAR
-  see: ground motion, remote sensing
+  see: ground motion, remote sensing, land subsidence
   broader: remote sensing
 
 land subsidence:
@@ -3473,7 +3811,7 @@ land subsidence:
   sk: poklesy terénu
   sl: pogrezanje tal
   sv: marksättningar
-  see: ground motion, sinkhole
+  see: ground motion, sinkhole, InSAR
   broader: ground motion
 
 emergency mapping:
@@ -3502,6 +3840,8 @@ emergency mapping:
   sl: krizno kartiranje
   sv: kriskartering
   see: civil protection, hazard map, map, flood
+  see et: üleujutusohuga alad
+  see sv: räddningskarta
 
 location-based service:
   bg: услуги по местоположение
@@ -3529,6 +3869,13 @@ location-based service:
   sl: lokacijske storitve
   sv: platsbaserade tjänster
   see: place, satellite navigation, geolocation, geofencing
+  see bg: местоположение на устройство
+  see el: τοποθεσία χρήστη
+  see en: locate
+  see es: localización móvil, ubicación en tiempo real
+  see it: posizione GPS, localizzazione
+  see pt: localizar, localização em tempo real
+  see ro: localizare, localizare telefon
 
 geolocation:
   bg: геолокация
@@ -3555,7 +3902,7 @@ geolocation:
   sk: geolokácia
   sl: geolokacija
   sv: geolokalisering
-  see: location-based service, positioning, place
+  see: location-based service, positioning, place, geofencing
   broader: positioning
 
 geofencing:
@@ -3640,6 +3987,27 @@ time zone:
   sl: časovni pas
   sv: tidszon
   see: calendar, daylight saving time
+  see bg: зимно часово време
+  see cs: zimní čas
+  see da: vintertid, klokkeslæt
+  see de: Uhrzeit
+  see el: ώρα Ελλάδας, χειμερινή ώρα
+  see en: time difference
+  see es: horario de invierno, diferencia horaria
+  see et: kellaaeg, talveaeg, talveaja
+  see fi: talviaika, kellonaika, talviajan
+  see fr: décalage horaire, heure d'hiver
+  see hr: zimsko vrijeme, vremenska razlika
+  see hu: téli időszámítás, pontos idő
+  see it: ora solare
+  see lt: žiemos laikas
+  see lv: ziemas laiks, pulksteņa laiks
+  see nl: wintertijd
+  see pt: hora de inverno, diferença horária
+  see ro: ora de iarnă, diferență de fus orar
+  see sk: zimný čas
+  see sl: zimski čas
+  see sv: vintertid, klockslag
 
 daylight saving time:
   bg: лятно часово време, смяна на времето
@@ -3694,6 +4062,9 @@ Germany:
   sl: Nemčija
   sv: Tyskland
   see: country, Europe
+  see el: γερμανικές εταιρείες
+  see lt: vokiečių
+  see ro: germani, nemți
 
 Austria:
   bg: Австрия
@@ -3748,6 +4119,8 @@ Switzerland:
   sl: Švica
   sv: Schweiz
   see: country, Europe
+  see fr: suisse romande
+  see it: Ticino
 
 France:
   bg: Франция
@@ -3775,6 +4148,7 @@ France:
   sl: Francija
   sv: Frankrike
   see: country, Europe
+  see fr: métropole et outre-mer
 
 Italy:
   bg: Италия
@@ -3829,6 +4203,7 @@ Spain:
   sl: Španija
   sv: Spanien
   see: country, Europe
+  see pt: espanhóis
 
 Portugal:
   bg: Португалия
@@ -3964,6 +4339,7 @@ Netherlands:
   sl: Nizozemska, Holandija
   sv: Nederländerna, Holland
   see: country, Europe
+  see pt: holandeses
 
 Luxembourg:
   bg: Люксембург
@@ -4261,6 +4637,8 @@ Czechia:
   sl: Češka, Češka republika
   sv: Tjeckien, Tjeckiska republiken
   see: country, Europe
+  see cs: Čechy, Morava
+  see sk: Čechy, Morava
 
 Slovakia:
   bg: Словакия
@@ -4288,6 +4666,7 @@ Slovakia:
   sl: Slovaška
   sv: Slovakien
   see: country, Europe
+  see hu: Felvidék
 
 Hungary:
   bg: Унгария
@@ -4477,6 +4856,7 @@ Cyprus:
   sl: Ciper
   sv: Cypern
   see: country, Europe
+  see el: Λευκωσία
 
 Malta:
   bg: Малта
@@ -4584,7 +4964,7 @@ England:
   sk: Anglicko
   sl: Anglija
   sv: England
-  see: United Kingdom
+  see: United Kingdom, Scotland
 
 Scotland:
   bg: Шотландия
@@ -4611,7 +4991,7 @@ Scotland:
   sk: Škótsko
   sl: Škotska
   sv: Skottland
-  see: United Kingdom
+  see: United Kingdom, England
 
 Ukraine:
   bg: Украйна
@@ -4774,6 +5154,7 @@ Paris:
   sl: Pariz
   sv: Paris
   see: France
+  see fr: Île-de-France
 
 Rome:
   bg: Рим
@@ -5179,6 +5560,7 @@ Athens:
   sl: Atene
   sv: ?Aten
   see: Greece
+  see el: Αττική
 
 Dublin:
   bg: Дъблин
@@ -5285,6 +5667,7 @@ Moldova:
   sk: Moldavsko
   sl: Moldavija
   sv: Moldavien
+  see ro: Basarabia
 
 Serbia:
   bg: Сърбия
@@ -5545,6 +5928,7 @@ Monaco:
   sk: Monako
   sl: Monako
   sv: Monaco
+  see it: Montecarlo
 
 Andorra:
   bg: Андора

@@ -27,6 +27,8 @@ public administration:
   sl: javna uprava, javni sektor, uprava, državna uprava, državni organi
   sv: offentlig förvaltning, offentlig sektor, myndighet, förvaltning, offentliga myndigheter
   see: government, municipality, public service
+  see de: Amtsweg
+  see fr: collectivités
 
 government:
   bg: правителство, министерски съвет, правителствен
@@ -54,6 +56,9 @@ government:
   sl: vlada, vladni
   sv: regering, ministrar
   see: public administration, ministry, parliament, head of government, regional government, decree
+  see da: statsministeriet
+  see it: presidenza del consiglio
+  see sv: regeringskansliet
 
 head of government:
   bg: премиер
@@ -108,6 +113,8 @@ ministry:
   sl: ministrstvo, ministrski, ministrstev
   sv: departement, ministerium, departementet
   see: government, government minister
+  see hu: államtitkárság
+  see pt: secretaria de Estado
 
 government minister:
   bg: министър, министри
@@ -163,6 +170,8 @@ municipality:
   sl: občina, občinski, lokalna samouprava
   sv: kommun, kommunal, kommunalt
   see: public administration, city council, city
+  see mt: lokalità u kunsill
+  see sl: župani in občine
 
 city council:
   bg: общински съвет
@@ -190,6 +199,9 @@ city council:
   sl: občinski svet, mestni svet
   sv: kommunfullmäktige, stadsfullmäktige, fullmäktige
   see: municipality, mayor, councillor, council meeting, municipal executive
+  see es: concejalía
+  see pl: urząd gminy
+  see sv: nämnd
 
 councillor:
   bg: общински съветник, общински съветници
@@ -216,7 +228,7 @@ councillor:
   sk: poslanec zastupiteľstva, poslanci mesta
   sl: občinski svetnik, svetniki
   sv: kommunpolitiker
-  see: city council
+  see: city council, council meeting, municipal executive
 
 council meeting:
   bg: сесия на съвета
@@ -243,7 +255,7 @@ council meeting:
   sk: zasadnutie zastupiteľstva
   sl: seja občinskega sveta
   sv: fullmäktigemöte
-  see: city council, council minutes
+  see: city council, council minutes, councillor, municipal executive
 
 mayor:
   bg: кмет, кметски
@@ -271,6 +283,9 @@ mayor:
   sl: županja, župan
   sv: borgmästare, kommunalråd, kommunstyrelsens ordförande
   see: municipality, city council
+  see hr: župan
+  see it: vicesindaco
+  see ro: viceprimar
 
 parliament:
   bg: парламент, народно събрание, НС, парламентарен, парламентарни
@@ -298,6 +313,7 @@ parliament:
   sl: parlament, državni zbor, parlamentarni
   sv: parlament, riksdag
   see: member of parliament, government, senate, regional parliament, election, political party, senator
+  see da: Christiansborg
 
 member of parliament:
   bg: народен представител, депутат
@@ -324,7 +340,7 @@ member of parliament:
   sk: poslanec, poslanci
   sl: poslanec, poslanci
   sv: riksdagsledamot, riksdagsman
-  see: parliament
+  see: parliament, senate, senator
 
 election:
   bg: избори, изборен, вот, изборни
@@ -352,6 +368,9 @@ election:
   sl: volitve, volilni, volitev
   sv: ?val, valet
   see: election results, general election, municipal election, vote, polling station, political party, election candidate, European election
+  see da: valgdag
+  see hu: voks
+  see lt: VRK
 
 election results:
   bg: изборен резултат
@@ -378,7 +397,8 @@ election results:
   sk: výsledky volieb
   sl: volilni izidi
   sv: valresultat, valresultaten
-  see: election, vote count
+  see: election, vote count, general election, municipal election, European election, election candidate
+  see it: risultati referendum
 
 general election:
   bg: парламентарни избори
@@ -405,7 +425,7 @@ general election:
   sk: parlamentné voľby
   sl: državnozborske volitve
   sv: riksdagsval
-  see: election
+  see: election, election results, municipal election, European election, election candidate
   broader: election
 
 municipal election:
@@ -433,7 +453,7 @@ municipal election:
   sk: komunálne voľby
   sl: lokalne volitve
   sv: kommunalval
-  see: election
+  see: election, election results, general election, European election, election candidate
   broader: election
 
 vote:
@@ -462,6 +482,7 @@ vote:
   sl: glasovanje, glasovati, ?glas, glasovi
   sv: ?röst, rösta, omröstning, röstning
   see: election, referendum, electoral roll, voter, ballot paper, polling card
+  see en: register to vote
 
 voter:
   bg: гласоподавател
@@ -488,7 +509,7 @@ voter:
   sk: volič
   sl: volivec, volivci
   sv: väljare
-  see: vote, electoral roll
+  see: vote, electoral roll, ballot paper
 
 polling station:
   bg: избирателна секция, къде гласувам
@@ -516,6 +537,7 @@ polling station:
   sl: volišče, kje volim
   sv: vallokal, röstningslokal, röstlokal
   see: election, vote, electoral district, polling district, electoral commission, early voting
+  see da: stemme ved valg
 
 electoral district:
   bg: избирателен район
@@ -542,7 +564,7 @@ electoral district:
   sk: volebný obvod
   sl: volilni okraj, volilna enota
   sv: valkrets
-  see: polling station, polling district
+  see: polling station, polling district, electoral commission, early voting
 
 polling district:
   bg: избирателен участък
@@ -569,7 +591,7 @@ polling district:
   sk: volebný okrsok
   sl: območje volišča
   sv: valdistrikt
-  see: polling station, electoral district
+  see: polling station, electoral district, electoral commission, early voting
 
 political party:
   bg: политическа партия, партии
@@ -597,6 +619,12 @@ political party:
   sl: politična stranka, stranke v parlamentu
   sv: politiskt parti, partier
   see: election, parliament
+  see de: CDU, SPD
+  see en: politics
+  see fi: kokoomus, kokoomuksen
+  see mt: PL, PN
+  see nl: VVD
+  see pl: komitety wyborcze
 
 referendum:
   bg: референдум, допитване
@@ -652,6 +680,23 @@ public procurement:
   sl: javno naročilo, javna naročila, javno naročanje
   sv: offentlig upphandling, upphandling, upphandla
   see: call for tenders, contract award, procurement law, contracting authority
+  see bg: АОП
+  see da: SKI, SKI-aftale
+  see de: VgV
+  see el: ΕΣΗΔΗΣ, ΚΗΜΔΗΣ
+  see es: PLACSP, perfil del contratante
+  see fr: BOAMP, DCE
+  see ga: eTenders
+  see hr: EOJN
+  see it: MEPA, Consip
+  see lt: CVP IS, VPT
+  see lv: EIS, IUB
+  see mt: ePPS
+  see pt: base.gov
+  see ro: SEAP, SICAP
+  see sk: ÚVO
+  see sl: enaročanje
+  see sv: ramavtalsupphandling
 
 procurement law:
   bg: ЗОП, закон за обществените поръчки
@@ -706,6 +751,14 @@ call for tenders:
   sl: javni razpis, razpis, razpisni, tender, natečaj
   sv: anbudsinfordran, anbud, upphandlingsannons, pågående upphandlingar, anbudsgivning
   see: public procurement, tender documents
+  see da: afgive tilbud, udbudsportal
+  see el: πρόσκληση ενδιαφέροντος
+  see et: pakkumuse esitamine
+  see fi: Hilma
+  see fr: soumissionner
+  see lv: cenu aptauja
+  see nl: TenderNed, inschrijven op tender
+  see sv: lämna anbud
   broader: public procurement
 
 contract award:
@@ -734,6 +787,7 @@ contract award:
   sl: oddaja naročila
   sv: tilldelning av kontrakt, tilldelningsbeslut
   see: public procurement, call for tenders, contractor, minor contract, direct award
+  see et: hanke võitja
   broader: public procurement
 
 public service:
@@ -762,6 +816,7 @@ public service:
   sl: javna storitev, javne storitve
   sv: offentlig tjänst, offentliga tjänster, samhällsservice
   see: public administration, e-government, citizen service office
+  see da: velfærd
 
 e-government:
   bg: електронно управление, електронно правителство, електронни услуги, е-управление, е-услуги, е-правителство
@@ -789,6 +844,27 @@ e-government:
   sl: e-uprava, digitalna uprava, eUprava, spletna uprava, e-storitve države
   sv: e-förvaltning, digital förvaltning, e-tjänst, digital myndighet, digital kommun
   see: public service, public administration
+  see bg: електронно подаване
+  see cs: portál občana
+  see da: borger.dk
+  see de: Onlinezugangsgesetz, OZG
+  see el: gov.gr
+  see es: carpeta ciudadana
+  see et: eesti.ee, riigiportaal
+  see fi: Suomi.fi
+  see fr: démarche administrative
+  see ga: gov.ie, MyGovID, seirbhísí rialtais
+  see hr: e-građani, eGrađani
+  see hu: ügyintézés, digitális állampolgárság
+  see lt: elektroniniai valdžios vartai, epaslaugos.lt
+  see lv: latvija.lv
+  see mt: servizz.gov.mt, e-ID servizzi
+  see nl: MijnOverheid
+  see pl: gov.pl
+  see pt: gov.pt, ePortugal
+  see ro: ghiseul
+  see sk: slovensko.sk
+  see sv: Mina sidor
 
 citizen service office:
   bg: център за административно обслужване, гише, ЦАО
@@ -816,6 +892,17 @@ citizen service office:
   sl: upravna enota, SPOT točka, urad za občane
   sv: medborgarkontor, servicekontor, medborgarservice, kontaktcenter kommun, medborgarkontoret
   see: public service, town hall
+  see bg: общинска администрация
+  see cs: podatelna, úřední záležitosti, podatelen
+  see de: Behördengänge
+  see en: citizens advice
+  see es: OMIC, 010, oficina de registro
+  see ga: Intreo
+  see hr: matičar ured
+  see mt: servizz.gov
+  see pl: urząd miasta, sprawy urzędowe
+  see ro: registratură primărie, program cu publicul primărie
+  see sk: mestský úrad, magistrát, vybavovanie na úrade, miestny úrad
 
 town hall:
   bg: кметство, сграда на общината
@@ -843,6 +930,8 @@ town hall:
   sl: mestna hiša, rotovž
   sv: stadshus, rådhus, kommunhus, stadshuset, kommunkontor, kommunhuset
   see: municipality, mayor
+  see et: linnavalitsus
+  see fr: horaires mairie
   broader: public building
 
 application form:
@@ -925,6 +1014,8 @@ permit:
   sl: dovoljenje, dovoliti
   sv: tillstånd, söka tillstånd, tillståndsansökan
   see: building permit, application form
+  see da: dispensation
+  see sv: dispens
 
 building permit:
   bg: разрешение за строеж, строително разрешение, строеж разрешение
@@ -952,6 +1043,24 @@ building permit:
   sl: gradbeno dovoljenje
   sv: bygglov, bygglovsansökan, söka bygglov
   see: permit, urban planning, building, minor building works
+  see bg: акт 16
+  see cs: stavební úřad, ohlášení stavby
+  see da: BBR-meddelelse
+  see de: Bauamt
+  see el: e-άδειες
+  see es: obra mayor, obras mayores
+  see et: ehitusteatis
+  see fi: Lupapiste
+  see fr: déclaration préalable, déclaration de travaux
+  see ga: pleanáil, pleanála
+  see hr: legalizacija, prijava gradnje
+  see hu: egyszerű bejelentés, építéshatóság
+  see lv: būvprojekts, BIS
+  see pl: zgłoszenie budowy
+  see pt: comunicação prévia
+  see sk: stavebný úrad, ohlásenie stavby
+  see sl: prijava gradnje
+  see sv: bygganmälan, attefallshus
   broader: permit
 
 identity card:
@@ -980,6 +1089,9 @@ identity card:
   sl: osebna izkaznica, osebna, osebni dokument
   sv: id-kort, identitetskort, legitimation, leg
   see: civil registry, citizenship, passport
+  see de: Passamt
+  see mt: Identità
+  see nl: eID
 
 passport:
   bg: паспорт, международен паспорт
@@ -1034,6 +1146,21 @@ civil registry:
   sl: matični register
   sv: civilståndsregister
   see: population register, birth certificate, residence registration, identity card, population, marriage certificate, residence certificate, death certificate
+  see bg: ЕГН, постоянен адрес
+  see cs: trvalé bydliště, rodné číslo, rodných čísel
+  see da: CPR-nummer
+  see el: πιστοποιητικό οικογενειακής κατάστασης
+  see et: rahvastikuregistri väljavõte
+  see fi: virkatodistus, DVV, henkilötunnus
+  see fr: livret de famille
+  see hr: izvadak iz matice, domovnica
+  see hu: lakcím, lakcímkártya
+  see lv: PMLP
+  see nl: uittreksel
+  see pl: PESEL
+  see sk: trvalý pobyt, rodné číslo
+  see sl: stalno prebivališče, EMŠO, izpisek iz matičnega
+  see sv: personbevis, folkbokförd
 
 population register:
   bg: регистър на населението, ЕСГРАОН
@@ -1060,7 +1187,8 @@ population register:
   sk: register obyvateľov
   sl: register prebivalstva
   sv: folkbokföring, befolkningsregister
-  see: civil registry, population
+  see: civil registry, population, residence registration, birth certificate, marriage certificate, residence certificate
+  see pl: PESEL
 
 birth certificate:
   bg: акт за раждане
@@ -1087,7 +1215,7 @@ birth certificate:
   sk: rodný list
   sl: rojstni list
   sv: födelseattest
-  see: civil registry, birth
+  see: civil registry, birth, population register, residence registration, marriage certificate, residence certificate
 
 residence registration:
   bg: адресна регистрация
@@ -1114,7 +1242,7 @@ residence registration:
   sk: prihlásenie na pobyt
   sl: prijava prebivališča
   sv: flyttanmälan, anmäla flytt
-  see: civil registry, change of residence, moving house
+  see: civil registry, change of residence, moving house, population register, birth certificate, marriage certificate, residence certificate
 
 citizenship:
   bg: гражданство
@@ -1142,6 +1270,17 @@ citizenship:
   sl: državljanstvo
   sv: medborgarskap, nationalitet
   see: citizen, naturalisation, dual citizenship, migration, civil registry
+  see cs: občanský
+  see da: dansk statsborger
+  see en: become citizen
+  see es: nacionalidad española
+  see et: kodakondsuse taotlemine, kodakondsuse taotlemise
+  see fi: kansalaisuushakemus, kansalaisuushakemuksen
+  see mt: passaport Malti
+  see pl: obywatelski, obywatelskiego
+  see pt: nacionalidade portuguesa
+  see ro: cetățenie română
+  see sk: občiansky život
 
 citizen:
   bg: гражданин, граждани
@@ -1168,7 +1307,7 @@ citizen:
   sk: občan
   sl: državljan
   sv: medborgare
-  see: citizenship
+  see: citizenship, naturalisation, dual citizenship
 
 citizen participation:
   bg: гражданско участие
@@ -1196,6 +1335,11 @@ citizen participation:
   sl: sodelovanje javnosti
   sv: medborgardialog, medborgarinflytande, delaktighet
   see: petition, participatory budget, public consultation, municipality, vote, citizens' initiative, residents' meeting
+  see bg: обществен форум
+  see et: rahvaküsitlus, rahvaküsitlused
+  see hr: mjesni zbor
+  see lv: ManaBalss
+  see sl: pobuda
 
 petition:
   bg: петиция
@@ -1222,7 +1366,8 @@ petition:
   sk: petícia, petícií
   sl: peticija
   sv: namninsamling
-  see: citizen participation
+  see: citizen participation, public consultation, participatory budget, citizens' initiative, residents' meeting
+  see de: Bürgerantrag
   broader: citizen participation
 
 participatory budget:
@@ -1250,7 +1395,8 @@ participatory budget:
   sk: participatívny rozpočet
   sl: participativni proračun
   sv: medborgarbudget
-  see: citizen participation
+  see: citizen participation, public consultation, petition, citizens' initiative, residents' meeting
+  see nl: wijkbudget
   broader: citizen participation
 
 public consultation:
@@ -1278,7 +1424,8 @@ public consultation:
   sk: verejná diskusia
   sl: javna razprava, posvet z občani
   sv: samråd
-  see: citizen participation
+  see: citizen participation, petition, participatory budget, citizens' initiative, residents' meeting
+  see de: Öffentlichkeitsbeteiligung
   broader: citizen participation
 
 defect report:
@@ -1307,6 +1454,13 @@ defect report:
   sl: prijava napake, pobuda občana, prijaviti napako, javi napako
   sv: felanmälan, anmäla fel, rapportera fel
   see: municipality, citizen participation, complaint, light failure, pothole
+  see cs: závady
+  see hr: komunalni redar
+  see hu: járókelő
+  see lt: Tvarkau miestą
+  see nl: losse stoeptegel
+  see sk: odkaz pre starostu
+  see sv: synpunkter
 
 transparency:
   bg: прозрачност, прозрачен, прозрачни
@@ -1334,6 +1488,8 @@ transparency:
   sl: transparentnost, pregledno
   sv: öppenhet, insyn, öppenhet och insyn, transparens
   see: open data, public administration, open government, freedom of information, freedom of information request
+  see el: Διαύγεια
+  see fr: CADA, document administratif
 
 open government:
   bg: открито управление
@@ -1360,7 +1516,7 @@ open government:
   sk: otvorené vládnutie
   sl: odprta vlada
   sv: öppen förvaltning
-  see: transparency
+  see: transparency, freedom of information, freedom of information request
 
 freedom of information:
   bg: достъп до информация, ЗДОИ
@@ -1387,7 +1543,7 @@ freedom of information:
   sk: slobodný prístup k informáciám, infozákon
   sl: dostop do informacij, informacije javnega značaja, IJZ, zakon o dostopu do informacij javnega značaja
   sv: offentlighetsprincipen, begära ut handling
-  see: transparency, open data law
+  see: transparency, open data law, open government, freedom of information request
   broader: transparency
 
 open data:
@@ -1417,6 +1573,13 @@ open data:
   sl: odprti podatki, open data, javni podatki
   sv: öppna data, öppen data, open data
   see: dataset, transparency
+  see el: data.gov.gr
+  see fr: data.gouv.fr
+  see ga: data.gov.ie
+  see lt: data.gov.lt
+  see lv: data.gov.lv
+  see pt: dados.gov
+  see ro: data.gov.ro
 
 police:
   bg: полиция, полицай, полицейски, полицаи
@@ -1444,6 +1607,16 @@ police:
   sl: policija, policist, policijski
   sv: polis
   see: crime, police station, municipal police, gendarmerie, civil protection, crime report
+  see bg: МВР
+  see da: 114
+  see de: 110
+  see hr: MUP
+  see hu: feljelentés
+  see it: carabiniere
+  see lt: ePolicija
+  see pt: GNR
+  see ro: polițiști locali
+  see sv: 114 14
 
 police station:
   bg: полицейско управление, участък
@@ -1470,7 +1643,8 @@ police station:
   sk: policajná stanica
   sl: policijska postaja
   sv: polisstation
-  see: police
+  see: police, crime report, municipal police, gendarmerie
+  see it: caserma dei carabinieri
 
 crime:
   bg: престъпност, престъпление, престъпления, криминален, криминални
@@ -1525,6 +1699,9 @@ fire brigade:
   sl: gasilci, gasilska brigada, gasilec, gasilski
   sv: brandkår, brandman, räddningstjänst
   see: fire station, civil protection, volunteer fire brigade, fire protection, police, fire engine
+  see de: 112
+  see it: 115
+  see mt: CPD
   broader: emergency services
 
 fire station:
@@ -1552,7 +1729,7 @@ fire station:
   sk: hasičská stanica
   sl: gasilski dom
   sv: brandstation
-  see: fire brigade
+  see: fire brigade, volunteer fire brigade, fire engine
 
 civil protection:
   bg: гражданска защита, защита при бедствия, цивилна защита
@@ -1580,6 +1757,22 @@ civil protection:
   sl: civilna zaščita
   sv: civilförsvar, krisberedskap, civilt försvar
   see: fire brigade, police, emergency shelter, crisis management, air-raid shelter
+  see bg: кризисен щаб
+  see da: totalforsvar
+  see de: THW
+  see el: 112
+  see es: UME
+  see et: kaitseliit, kaitseliidu
+  see fi: poikkeusolot
+  see fr: réserve civile, risques majeurs
+  see hr: stožer civilne zaštite
+  see hu: veszélyhelyzet, veszélyhelyzetek
+  see it: protezione civile regionale
+  see lv: krīze
+  see nl: veiligheidsregio, rampenplannen
+  see ro: situații de urgență
+  see sl: krizni štab
+  see sv: MSB, totalförsvar, krisberedskapsveckan
 
 crisis management:
   bg: управление на кризи
@@ -1606,7 +1799,7 @@ crisis management:
   sk: krízové riadenie
   sl: krizno upravljanje
   sv: krishantering
-  see: civil protection
+  see: civil protection, air-raid shelter
 
 armed forces:
   bg: въоръжени сили, армия, войска, военен, военни
@@ -1634,6 +1827,10 @@ armed forces:
   sl: oborožene sile, slovenska vojska, vojska, vojaški
   sv: försvarsmakten, militär, armé
   see: government, conscription, soldier, national defence, navy
+  see fi: varusmies
+  see lt: karo tarnyba, šauktiniai
+  see lv: Zemessardze
+  see nl: landmacht
 
 national defence:
   bg: отбрана
@@ -1660,7 +1857,7 @@ national defence:
   sk: obrana štátu, obrana
   sl: ?obramba
   sv: ?försvar
-  see: armed forces
+  see: armed forces, soldier, conscription, navy
 
 embassy:
   bg: посолство
@@ -1688,6 +1885,21 @@ embassy:
   sl: veleposlaništvo, ambasada
   sv: ambassad, ambassader
   see: foreign affairs, government, consulate, diplomacy
+  see bg: посланик, посланици
+  see cs: velvyslanec, velvyslanci
+  see da: ambassadør
+  see el: πρέσβης
+  see et: suursaadik
+  see fi: suurlähettiläs, suurlähettilään
+  see ga: ambasadóir, ambasadóirí, ambasadóra
+  see hr: veleposlanik
+  see hu: nagykövet
+  see mt: ambaxxatur
+  see nl: ambassadeur
+  see pl: ambasador
+  see ro: ambasador
+  see sk: veľvyslanec
+  see sl: veleposlanik
 
 consulate:
   bg: консулство, консулски, консул
@@ -1714,7 +1926,7 @@ consulate:
   sk: konzulát, konzul
   sl: konzulat, konzul, konzularni
   sv: konsulat, konsulaten
-  see: embassy
+  see: embassy, diplomacy
 
 diplomacy:
   bg: дипломация, дипломатически
@@ -1741,7 +1953,7 @@ diplomacy:
   sk: diplomacia, diplomacií, diplomatický
   sl: diplomacija, diplomatski
   sv: diplomati
-  see: embassy, foreign affairs
+  see: embassy, foreign affairs, consulate, foreign ministry
   broader: foreign affairs
 
 foreign affairs:
@@ -1770,6 +1982,7 @@ foreign affairs:
   sl: zunanje zadeve, zunanja politika, mednarodni odnosi
   sv: utrikespolitik, utrikesfrågor, internationella relationer
   see: embassy, development aid, diplomacy, foreign ministry
+  see pl: zagraniczny
 
 foreign ministry:
   bg: МВнР
@@ -1796,7 +2009,7 @@ foreign ministry:
   sk: ministerstvo zahraničia
   sl: MZZ
   sv: utrikesdepartementet
-  see: foreign affairs
+  see: foreign affairs, diplomacy
   broader: ministry
 
 development aid:
@@ -1825,6 +2038,13 @@ development aid:
   sl: razvojna pomoč, razvojno sodelovanje
   sv: utvecklingsbistånd, bistånd, u-hjälp, biståndsprojekt
   see: foreign affairs, humanitarian aid
+  see da: Danida
+  see es: AECID, cooperación internacional
+  see fr: AFD, coopération internationale
+  see it: cooperazione internazionale
+  see pt: cooperação internacional
+  see ro: cooperare internațională
+  see sv: Sida
 
 humanitarian aid:
   bg: хуманитарна помощ
@@ -1879,6 +2099,16 @@ European Union:
   sl: Evropska unija, EU
   sv: Europeiska unionen, EU, unionen
   see: foreign affairs, government, European Parliament, European Commission
+  see cs: Brusel EU
+  see da: EU-institutioner
+  see en: EU institutions, European Council
+  see es: instituciones europeas, Consejo Europeo
+  see fr: institutions européennes, conseil européen
+  see it: istituzioni europee, Consiglio europeo
+  see lt: Briuselio institucijos
+  see pl: Bruksela UE
+  see pt: instituições europeias, Conselho Europeu
+  see ro: instituții europene, Consiliul European
 
 European Commission:
   bg: Европейска комисия
@@ -1905,7 +2135,7 @@ European Commission:
   sk: Európska komisia
   sl: Evropska komisija
   sv: Europeiska kommissionen, EU-kommissionen
-  see: European Union
+  see: European Union, European Parliament
 
 civil servant:
   bg: държавен служител, публичен служител, чиновник, държавни служители, служител на общината, чиновници
@@ -1933,6 +2163,11 @@ civil servant:
   sl: javni uslužbenec, uradnik, javni uslužbenci, uradnica
   sv: tjänsteman, statstjänsteman, offentliganställd, myndighetsanställd
   see: public administration, employment, civil service exam
+  see da: sagsbehandler
+  see el: ΑΣΕΠ
+  see hu: ügyintéző
+  see pt: BEP
+  see sv: handläggare
 
 organisation chart:
   bg: организационна структура, органиграма
@@ -1987,6 +2222,7 @@ lobbying:
   sl: lobiranje, interesna skupina, lobist
   sv: lobbying, intresseorganisation
   see: transparency, parliament, lobby register
+  see it: portatori di interessi
 
 lobby register:
   bg: регистър на лобистите
@@ -2041,6 +2277,13 @@ street cleaning:
   sl: čiščenje ulic, javna snaga, pometanje ulic
   sv: gatusopning, gaturenhållning, gatustädning, sandupptagning, sopa gator, sopning
   see: municipality, street sweeper
+  see en: dirty street
+  see es: calle sucia
+  see fr: rue sale
+  see it: strade sporche
+  see lt: gatvių priežiūra
+  see pt: rua suja
+  see ro: salubrizare, stradă murdară
 
 public toilet:
   bg: обществена тоалетна, тоалетна, WC, градска тоалетна
@@ -2068,6 +2311,7 @@ public toilet:
   sl: javno stranišče, javne sanitarije, WC, stranišče, toaleta, sanitarije
   sv: offentlig toalett, toalett, WC, dass
   see: public space, urinal
+  see nl: plaskruis
 
 drinking fountain:
   bg: чешма, питейна чешма
@@ -2095,6 +2339,7 @@ drinking fountain:
   sl: pitnik
   sv: dricksvattenfontän, dricksvattenpost, vattenpost
   see: public space, fountain
+  see hr: zdenci
 
 fountain:
   bg: фонтан
@@ -2149,6 +2394,8 @@ cemetery:
   sl: pokopališče
   sv: kyrkogård, begravningsplats
   see: burial, burial plot, undertaker, cremation, death, municipality, funeral, crematorium
+  see bg: траурен
+  see fi: siunaustilaisuus
 
 burial:
   bg: погребение
@@ -2175,7 +2422,7 @@ burial:
   sk: pohreb
   sl: pogreb
   sv: begravning
-  see: cemetery
+  see: cemetery, undertaker, crematorium, burial plot, funeral, cremation
 
 undertaker:
   bg: погребална агенция
@@ -2202,7 +2449,7 @@ undertaker:
   sk: pohrebná služba, pohrebných služieb
   sl: pogrebna služba
   sv: begravningsbyrå
-  see: cemetery, funeral
+  see: cemetery, funeral, burial, crematorium, burial plot, cremation
 
 burial plot:
   bg: гроб
@@ -2229,7 +2476,7 @@ burial plot:
   sk: hrob
   sl: ?grob, grobovi
   sv: gravplats, ?grav
-  see: cemetery
+  see: cemetery, burial, undertaker, crematorium, funeral, cremation
 
 lost property:
   bg: изгубени вещи, намерени вещи, загубени вещи, изгубен
@@ -2284,6 +2531,8 @@ appointment:
   sl: naročanje, rezervacija termina, naročiti se, termin, rezervirati termin, naročanje na termin
   sv: tidsbokning, boka tid, boka möte, tidsbeställning
   see: citizen service office, booking system
+  see pl: kolejka online
+  see sv: drop-in
 
 public space:
   bg: обществено пространство
@@ -2392,7 +2641,7 @@ bench:
   sk: lavička, lavičky v parku, lavičiek
   sl: ?klop, klopi v parku, klopca
   sv: parkbänk, sittbänk
-  see: street furniture
+  see: street furniture, bus shelter
   broader: street furniture
 
 public building:
@@ -2448,7 +2697,7 @@ public property:
   sk: majetok mesta, majetok štátu
   sl: občinsko premoženje
   sv: kommunala fastigheter
-  see: public building
+  see: public building, municipal property
 
 public enterprise:
   bg: държавно предприятие, общинско предприятие
@@ -2476,6 +2725,9 @@ public enterprise:
   sl: javno podjetje, državno podjetje
   sv: offentligt företag, statligt bolag, kommunalt bolag
   see: public administration
+  see cs: příspěvková organizace
+  see en: public company
+  see lv: kapitālsabiedrība
 
 border control:
   bg: граничен контрол
@@ -2503,6 +2755,13 @@ border control:
   sl: mejna kontrola
   sv: gränskontroll
   see: migration, visa, border crossing, Schengen, national border, customs office
+  see bg: граничен, гранични
+  see fr: douanier frontière
+  see hr: granica s BiH, carinik, carinici
+  see it: dogana frontiera
+  see pt: SEF
+  see ro: vamă frontieră
+  see sl: meja s Hrvaško, carinik
 
 border crossing:
   bg: гранично преминаване, граничен пункт, КПП
@@ -2529,7 +2788,7 @@ border crossing:
   sk: hraničný priechod
   sl: mejni prehod
   sv: gränsövergång
-  see: border control
+  see: border control, national border, Schengen
 
 Schengen:
   bg: Шенген
@@ -2556,7 +2815,7 @@ Schengen:
   sk: Schengen
   sl: Schengen
   sv: Schengen
-  see: border control
+  see: border control, border crossing, national border
 
 visa:
   bg: виза, визов
@@ -2584,6 +2843,17 @@ visa:
   sl: vizum, vize
   sv: visum, ?visa, inresetillstånd
   see: migration, border control, work permit, residence permit, permanent residence, temporary residence
+  see cs: pobyt cizinců, trvalý pobyt
+  see de: Einreise
+  see el: διαβατήριο και βίζα, golden visa
+  see es: residencia legal
+  see hr: boravak stranaca
+  see hu: tartózkodás
+  see it: visto turistico
+  see mt: single permit
+  see pt: visto de residência, AIMA
+  see ro: viză turistică
+  see sk: pobyt cudzincov
 
 residence permit:
   bg: разрешение за пребиваване
@@ -2610,7 +2880,7 @@ residence permit:
   sk: povolenie na pobyt
   sl: dovoljenje za prebivanje
   sv: uppehållstillstånd
-  see: visa
+  see: visa, permanent residence, work permit
 
 refugee:
   bg: бежанец, бежанци
@@ -2638,6 +2908,9 @@ refugee:
   sl: begunec, begunci
   sv: flykting
   see: migration, integration of immigrants, refugee shelter, asylum, asylum seeker, asylum application
+  see fr: migrant
+  see ro: migranți
+  see sv: flyktingmottagning
 
 asylum:
   bg: убежище
@@ -2664,7 +2937,7 @@ asylum:
   sk: azyl, azylový
   sl: azil, azilni
   sv: asyl, asylansökan
-  see: refugee, asylum seeker
+  see: refugee, asylum seeker, refugee shelter, asylum application
 
 asylum seeker:
   bg: търсещ убежище
@@ -2691,7 +2964,7 @@ asylum seeker:
   sk: žiadateľ o azyl
   sl: prosilec za azil
   sv: asylsökande
-  see: asylum, refugee, migration, asylum application
+  see: asylum, refugee, migration, asylum application, refugee shelter
   broader: refugee
 
 integration of immigrants:
@@ -2720,6 +2993,14 @@ integration of immigrants:
   sl: vključevanje priseljencev, integracija tujcev
   sv: integration av nyanlända, etablering av nyanlända
   see: migration, refugee, integration course, social inclusion
+  see de: Migrationsberatung
+  see en: newcomers
+  see es: arraigo social, arraigo
+  see fr: étranger en France, OFII
+  see it: corsi per stranieri, mediazione culturale
+  see nl: inburgeringsexamen
+  see pt: aulas para imigrantes
+  see ro: cursuri pentru refugiați
 
 integration course:
   bg: интеграционен курс
@@ -2775,6 +3056,8 @@ education:
   sl: izobraževanje, šolstvo, vzgoja, učenje, izobraževalni, poučevanje, šolanje
   sv: utbildning, undervisning, undervisa, lära
   see: school, university, vocational training, pedagogy
+  see de: Bildungseinrichtungen
+  see et: haridusasutus
 
 school:
   bg: училище, училищен, училища, учебно заведение, училищни
@@ -2802,6 +3085,7 @@ school:
   sl: šola, šolski
   sv: skola, skolor, skolenhet, skolan, skolregister
   see: education, primary school, secondary school, private school, charter school
+  see ga: Gaelscoil, Gaelscoileanna
 
 primary school:
   bg: основно училище, начално училище, начален курс, основни училища, ОУ
@@ -2829,6 +3113,11 @@ primary school:
   sl: osnovna šola, osnovnošolski
   sv: grundskola, lågstadium, mellanstadium, lågstadieskola
   see: school, kindergarten, middle school
+  see en: primary pupils
+  see et: algklass
+  see hr: osnovnoškolac
+  see lt: progimnazija, pradinukas
+  see ro: clasa pregătitoare
   broader: school
 
 secondary school:
@@ -2857,6 +3146,14 @@ secondary school:
   sl: srednja šola, srednješolski
   sv: gymnasieskola, gymnasium, högstadium, gymnasiet, gymnasier
   see: school, vocational training, grammar school
+  see da: HF, STX
+  see de: Realschule, Hauptschule
+  see el: ΕΠΑΛ
+  see fr: collégien, lycéen
+  see ga: pobalscoil, gaelcholáiste
+  see hu: technikum, technikumok
+  see nl: havo, vmbo
+  see sv: gymnasieprogram
   broader: school
 
 pupil:
@@ -2885,6 +3182,8 @@ pupil:
   sl: učenec, dijak, učenci, učenka
   sv: elev, skolelev, elever, skolbarn, elevantal
   see: school, student, school starters
+  see en: school enrolment
+  see es: escolarización
 
 teacher:
   bg: учител, преподавател, учителка, даскал
@@ -2912,6 +3211,13 @@ teacher:
   sl: učitelj, profesor, učiteljica, profesorica
   sv: lärare, pedagogisk personal, fröken, lärarinna
   see: school, pupil, teacher shortage, teacher training
+  see da: pædagog
+  see fi: oven
+  see ga: léachtóir, léachtóirí, léachtóra
+  see lt: dėstytojas
+  see mt: lecturer
+  see pt: colocação de professores
+  see ro: titularizare
 
 vocational training:
   bg: професионално образование, професионално обучение
@@ -2939,6 +3245,14 @@ vocational training:
   sl: poklicno izobraževanje
   sv: yrkesutbildning, yrkesprogram
   see: apprenticeship, vocational school, skills, adult education, education, apprentice, higher vocational education
+  see fr: CAP
+  see hu: OKJ
+  see lt: PRC
+  see mt: MCAST, snajja'
+  see nl: roc
+  see pl: praktyki zawodowe, technika, praktyki
+  see pt: IEFP
+  see sl: obvezna praksa
   broader: education
 
 apprenticeship:
@@ -2966,7 +3280,7 @@ apprenticeship:
   sk: duálne vzdelávanie, učeň
   sl: vajeništvo, vajenec, vajenca
   sv: lärlingsutbildning, lärling
-  see: vocational training
+  see: vocational training, vocational school, apprentice, higher vocational education
   broader: vocational training
 
 vocational school:
@@ -2994,7 +3308,7 @@ vocational school:
   sk: učilište, SOU, učňovka
   sl: poklicna šola
   sv: yrkesskola
-  see: vocational training
+  see: vocational training, apprenticeship, apprentice, higher vocational education
   broader: school
 
 adult education:
@@ -3023,6 +3337,11 @@ adult education:
   sl: izobraževanje odraslih, vseživljenjsko učenje, tečaji za odrasle
   sv: vuxenutbildning, fortbildning, livslångt lärande, komvux, vuxenstudier
   see: education, vocational training, retraining, adult education centre, evening school, university of the third age
+  see es: formación para el empleo
+  see fr: CPF
+  see pt: Centro Qualifica, RVCC
+  see ro: seral
+  see sv: studieförbund
   broader: education
 
 adult education centre:
@@ -3050,7 +3369,7 @@ adult education centre:
   sk: centrum vzdelávania dospelých
   sl: ljudska univerza
   sv: folkhögskola
-  see: adult education
+  see: adult education, evening school, retraining, university of the third age
   broader: adult education
 
 university:
@@ -3079,6 +3398,15 @@ university:
   sl: univerza, fakulteta, visoko šolstvo
   sv: universitet, högskola, högre utbildning, lärosäte
   see: education, student, faculty, university of applied sciences, research, campus, technical university
+  see da: højskole
+  see de: Hochschulstatistik
+  see el: ΤΕΙ
+  see et: TalTech
+  see fr: grande école
+  see ga: DCU
+  see lt: kolegija, VU, KTU
+  see lv: koledža, RTU, LU
+  see pl: akademia
 
 student:
   bg: студент, студентски, студентка
@@ -3106,6 +3434,9 @@ student:
   sl: študent, študenti, študentka, študentski
   sv: student, högskolestudent, studerande, studentantal
   see: university, scholarship
+  see da: studiestart
+  see fr: vie étudiante
+  see it: studiare
 
 degree programme:
   bg: специалност, следвам
@@ -3133,6 +3464,8 @@ degree programme:
   sl: študijski program, študij, študirati, bolonjski študij
   sv: utbildningsprogram, program på högskola, studera
   see: university, bachelor's degree, master's degree, academic degree, exam, doctorate
+  see ga: CAO
+  see sl: diplomska
 
 bachelor's degree:
   bg: бакалавър, бакалаври
@@ -3159,7 +3492,9 @@ bachelor's degree:
   sk: bakalár
   sl: dodiplomski študij
   sv: kandidatprogram, kandidatexamen
-  see: degree programme, bachelor's students
+  see: degree programme, bachelor's students, master's degree, academic degree, doctorate
+  see es: egresados grado
+  see it: laureati triennali
   broader: degree programme
 
 master's degree:
@@ -3187,7 +3522,7 @@ master's degree:
   sk: magister
   sl: magisterij
   sv: masterprogram
-  see: degree programme, master's students
+  see: degree programme, master's students, bachelor's degree, academic degree, doctorate
   broader: degree programme
 
 academic degree:
@@ -3215,7 +3550,7 @@ academic degree:
   sk: akademický titul
   sl: diploma
   sv: examen
-  see: degree programme
+  see: degree programme, bachelor's degree, master's degree, doctorate
 
 exam:
   bg: изпит, тест в училище
@@ -3243,6 +3578,15 @@ exam:
   sl: izpit, preizkus znanja, testi v šoli
   sv: ?prov, tentamen, tentor
   see: school-leaving exam, school grades, exam results, entrance exam, school, pupil, standardised test
+  see bg: НВО
+  see de: Abiturnoten
+  see fi: todistukset
+  see fr: brevet des collèges
+  see ga: teastas sóisearach
+  see mt: SEC, riżultati
+  see pl: ósmoklasista, ósmoklasiści
+  see ro: evaluare națională
+  see sv: högskoleprov
 
 school-leaving exam:
   bg: матура
@@ -3269,7 +3613,8 @@ school-leaving exam:
   sk: maturita
   sl: matura, maturitetni
   sv: studentexamen
-  see: exam
+  see: exam, entrance exam, school grades, exam results, standardised test
+  see de: Abiturnoten
   broader: exam
 
 school grades:
@@ -3297,7 +3642,7 @@ school grades:
   sk: školské známky
   sl: ?ocene
   sv: ?betyg
-  see: exam, exam results, grade point average
+  see: exam, exam results, grade point average, school-leaving exam, entrance exam, standardised test
 
 scholarship:
   bg: стипендия
@@ -3325,6 +3670,13 @@ scholarship:
   sl: štipendija
   sv: stipendium, stipendier
   see: student, subsidy, student loan, Erasmus, student financial aid
+  see de: Stipendienanträge
+  see el: ΙΚΥ
+  see es: becas MEC
+  see ga: SUSI
+  see it: dote scuola
+  see nl: DUO
+  see sv: CSN
   broader: student financial aid
 
 student financial aid:
@@ -3352,7 +3704,7 @@ student financial aid:
   sk: finančná podpora študentov
   sl: finančna pomoč študentom
   sv: studiemedel, studiestöd
-  see: scholarship
+  see: scholarship, student loan, Erasmus
 
 Erasmus:
   bg: Еразъм
@@ -3379,7 +3731,7 @@ Erasmus:
   sk: Erasmus
   sl: Erasmus
   sv: Erasmus
-  see: scholarship, student exchange
+  see: scholarship, student exchange, student loan, student financial aid
   broader: student exchange
 
 learning materials:
@@ -3408,6 +3760,20 @@ learning materials:
   sl: učno gradivo
   sv: läromedel
   see: education, e-learning, schoolbook, school curriculum, worksheet, textbook, school supplies, curriculum
+  see de: OER
+  see el: ασκήσεις μαθητών
+  see es: apuntes, ejercicios
+  see et: e-koolikott, töövihik
+  see ga: nótaí scoile
+  see hr: radna bilježnica
+  see hu: munkafüzet, munkafüzetek
+  see lt: pratybos
+  see lv: darba burtnīca
+  see mt: noti tal-iskola
+  see pl: lektury, scenariusz lekcji
+  see pt: exercícios
+  see sl: delovni zvezek
+  see sv: övningsuppgifter
 
 worksheet:
   bg: работни листове
@@ -3434,7 +3800,7 @@ worksheet:
   sk: pracovné listy
   sl: delovni listi
   sv: arbetsblad
-  see: learning materials
+  see: learning materials, schoolbook, school curriculum, textbook, curriculum, school supplies
   broader: learning materials
 
 schoolbook:
@@ -3462,7 +3828,7 @@ schoolbook:
   sk: učebnica, učebnice pre školy
   sl: učbenik
   sv: lärobok, läroböcker, skolböcker
-  see: learning materials
+  see: learning materials, school curriculum, worksheet, textbook, curriculum, school supplies
   broader: learning materials
 
 school curriculum:
@@ -3490,7 +3856,7 @@ school curriculum:
   sk: učebné osnovy
   sl: učni načrt
   sv: läroplan
-  see: learning materials
+  see: learning materials, schoolbook, worksheet, textbook, curriculum, school supplies
 
 e-learning:
   bg: електронно обучение, дистанционно обучение, онлайн курс, e-learning, онлайн обучение, онлайн уроци
@@ -3601,6 +3967,9 @@ course:
   sl: tečaj, usposabljanje, seminar, delavnica, seminarji
   sv: ?kurs, utbildningstillfälle, seminarium, kurser, workshop
   see: adult education, e-learning, university lecture
+  see da: foredrag, kursusudbyder
+  see et: koolitaja
+  see sv: kursplats
 
 school holidays:
   bg: училищна ваканция, ?ваканция
@@ -3628,6 +3997,22 @@ school holidays:
   sl: šolske počitnice, počitnice v šoli
   sv: skollov
   see: school, public holiday, school calendar
+  see bg: лятна ваканция, зимна ваканция
+  see cs: letní prázdniny, vánoční prázdniny, jarní prázdniny
+  see da: efterårsferie, vinterferie, sommerferie
+  see es: vacaciones de Navidad
+  see fi: hiihtoloma, syysloma, kesäloma
+  see fr: zone de vacances
+  see hr: zimski praznici, ljetni praznici
+  see hu: nyári szünet, őszi szünet, tavaszi szünet, téli szünet
+  see it: vacanze di Natale
+  see nl: herfstvakantie, zomervakantie
+  see pl: ferie zimowe, przerwa świąteczna
+  see pt: férias da Páscoa, férias de Natal
+  see ro: vacanța de vară
+  see sk: letné prázdniny, jarné prázdniny, vianočné prázdniny
+  see sl: poletne počitnice, krompirjeve počitnice
+  see sv: sportlov, höstlov, sommarlov, jullov
 
 school calendar:
   bg: училищен календар
@@ -3683,6 +4068,15 @@ school meals:
   sl: šolska prehrana, šolska kuhinja, malica, kosilo v šoli, šolska malica
   sv: skolmat, skollunch, skolmåltid, skolmatsal, bamba, skolmatsedel
   see: school, food, canteen
+  see cs: obědy
+  see de: Mensaessen
+  see en: free school meals
+  see hr: užina, marenda
+  see hu: közétkeztetés, menza befizetés
+  see it: buoni pasto scuola
+  see pl: obiady
+  see ro: corn și lapte
+  see sk: obedy
 
 special needs education:
   bg: специално образование, специални образователни потребности, СОП
@@ -3710,6 +4104,7 @@ special needs education:
   sl: ?posebne potrebe, OPP
   sv: specialpedagogik
   see: school, disability, special school, inclusive education, support teacher
+  see fr: AESH, ULIS
   broader: education
 
 inclusive education:
@@ -3737,7 +4132,7 @@ inclusive education:
   sk: inkluzívne vzdelávanie, inklúzia, inklúzií
   sl: inkluzivno izobraževanje
   sv: inkluderande undervisning
-  see: special needs education
+  see: special needs education, special school
   broader: education
 
 literacy:
@@ -3766,6 +4161,15 @@ literacy:
   sl: pismenost, bralna pismenost, branje in pisanje
   sv: läskunnighet, läsförståelse
   see: education, pupil, PISA
+  see bg: четене
+  see cs: čtení
+  see de: Schulleistungsstudie
+  see en: numeracy, reading
+  see ga: uimhearthacht
+  see hr: čitanje
+  see pl: czytanie
+  see sk: čítanie
+  see sl: branje
 
 PISA:
   bg: PISA
@@ -3820,6 +4224,12 @@ research:
   sl: raziskave, raziskovanje, raziskave in razvoj, raziskovalni
   sv: forskning, forskning och utveckling, FoU, R&D, forska
   see: science, research project, university
+  see da: forskningsresultater
+  see es: CSIC
+  see fr: CNRS
+  see ga: taighdeoirí
+  see it: CNR
+  see pt: FCT
 
 science:
   bg: наука, научен, научни
@@ -3847,6 +4257,8 @@ science:
   sl: znanost, znanstven
   sv: vetenskap, vetenskaplig
   see: research, university
+  see da: naturvidenskab
+  see en: natural science
 
 research project:
   bg: научен проект, изследователски проект
@@ -3874,6 +4286,14 @@ research project:
   sl: raziskovalni projekt
   sv: forskningsprojekt
   see: research, research funding, Horizon Europe
+  see fi: Suomen Akatemia
+  see fr: ANR, appel à recherche
+  see hu: OTKA, NKFIH
+  see it: PRIN, bando di ricerca
+  see nl: NWO
+  see pt: projetos FCT
+  see ro: UEFISCDI
+  see sv: Vetenskapsrådet, Vinnova
   broader: research
 
 research funding:
@@ -3901,7 +4321,7 @@ research funding:
   sk: výskumný grant
   sl: financiranje raziskav
   sv: forskningsanslag, forskningsfinansiering
-  see: research project
+  see: research project, Horizon Europe
   broader: subsidy
 
 scientist:
@@ -3957,6 +4377,9 @@ scientific publication:
   sl: znanstvena objava, znanstveni članek
   sv: vetenskaplig publikation, vetenskaplig artikel, artikel i tidskrift
   see: research, open science, academic journal, dissertation, thesis, doctoral thesis, doctorate, master's thesis
+  see hu: tanulmány
+  see sl: članki
+  see sv: uppsats
   broader: publication
 
 dissertation:
@@ -3984,7 +4407,7 @@ dissertation:
   sk: dizertačná práca
   sl: doktorska disertacija
   sv: avhandling, doktorsavhandling
-  see: scientific publication, thesis
+  see: scientific publication, thesis, doctoral thesis, academic journal, doctorate, master's thesis
   broader: scientific publication
 
 research data:
@@ -4013,6 +4436,7 @@ research data:
   sl: raziskovalni podatki, znanstveni podatki
   sv: forskningsdata, vetenskapliga data
   see: research, dataset, open science, research data management
+  see de: Forschungsdatenrepositorium
 
 research data management:
   bg: управление на изследователски данни
@@ -4068,6 +4492,7 @@ open science:
   sl: odprta znanost
   sv: öppen vetenskap
   see: research data, open access, FAIR data, open data, scientific publication
+  see fr: HAL
 
 open access:
   bg: отворен достъп
@@ -4123,6 +4548,9 @@ laboratory:
   sl: laboratorij, laboratorijski
   sv: laboratorium, labb, laboratorier
   see: research, science, scientific experiment
+  see da: laboratorieudstyr
+  see de: Laborgeräte
+  see fi: koeasema
 
 scientific experiment:
   bg: експеримент, опит
@@ -4177,6 +4605,8 @@ innovation:
   sl: inovacija, inovativen, inovator
   sv: innovation, innovativ
   see: research
+  see et: innovatsiooniprojekt
+  see pl: wynalazczość
 
 physics:
   bg: физика, физически науки
@@ -4204,6 +4634,14 @@ physics:
   sl: fizika, fizikalen
   sv: fysik
   see: science, chemistry, astronomy
+  see el: φυσικές επιστήμες
+  see en: particle physics
+  see es: física de partículas
+  see fr: physique des particules
+  see it: fisica delle particelle
+  see pt: física de partículas
+  see ro: fizica particulelor
+  see sv: partikelfysik
   broader: science
 
 chemistry:
@@ -4260,6 +4698,13 @@ mathematics:
   sl: matematika, matematičen
   sv: matematik, matematisk
   see: science, algebra
+  see cs: počítání
+  see en: geometry
+  see es: geometría
+  see fr: géométrie
+  see pt: geometria
+  see ro: geometrie
+  see sk: počítanie
 
 algebra:
   bg: алгебра
@@ -4315,6 +4760,9 @@ astronomy:
   sl: astronomija
   sv: astronomi
   see: space, star, planet, telescope, science, physics, astronomical observatory, planetarium
+  see da: stjernehimmel
+  see et: tähistaevas
+  see sv: rymdteleskop
   broader: science
 
 star:
@@ -4342,7 +4790,7 @@ star:
   sk: ?hviezda
   sl: ?zvezda
   sv: ?stjärna
-  see: astronomy
+  see: astronomy, telescope, astronomical observatory, planet, planetarium
 
 planet:
   bg: планети
@@ -4369,7 +4817,7 @@ planet:
   sk: planéta
   sl: planet
   sv: planeter
-  see: astronomy
+  see: astronomy, telescope, astronomical observatory, planetarium, star
 
 telescope:
   bg: телескоп
@@ -4396,7 +4844,7 @@ telescope:
   sk: ďalekohľad
   sl: teleskop
   sv: teleskop
-  see: astronomy
+  see: astronomy, astronomical observatory, planet, planetarium, star
 
 astronomical observatory:
   bg: обсерватория
@@ -4423,7 +4871,7 @@ astronomical observatory:
   sk: hvezdáreň
   sl: observatorij
   sv: observatorium
-  see: astronomy
+  see: astronomy, telescope, planet, planetarium, star
 
 social sciences:
   bg: социални науки, обществени науки
@@ -4477,7 +4925,7 @@ sociology:
   sk: sociológia, sociológií
   sl: sociologija, sociolog
   sv: sociologi
-  see: social sciences
+  see: social sciences, political science
   broader: social sciences
 
 humanities:
@@ -4506,6 +4954,9 @@ humanities:
   sl: humanistika
   sv: humaniora
   see: social sciences, history, philosophy, digital humanities, science, philology
+  see el: φιλόλογος
+  see fr: lettres classiques
+  see pt: filólogo
 
 philosophy:
   bg: философия
@@ -4532,7 +4983,7 @@ philosophy:
   sk: filozofia, filozofií
   sl: filozofija
   sv: filosofi
-  see: humanities
+  see: humanities, digital humanities
   broader: humanities
 
 digital humanities:
@@ -4560,7 +5011,7 @@ digital humanities:
   sk: digital humanities
   sl: digitalna humanistika
   sv: digital humaniora
-  see: humanities
+  see: humanities, philosophy
   broader: humanities
 
 social services:
@@ -4589,6 +5040,12 @@ social services:
   sl: socialne storitve, socialno varstvo, center za socialno delo, CSD, socialna služba
   sv: socialtjänst, socialt arbete, socialkontor
   see: social benefits, nursing care, disability, social worker
+  see bg: АСП, социален, социални
+  see fi: hyvinvointialue
+  see hr: HZSR
+  see mt: FSWS, Appoġġ
+  see nl: wmo
+  see ro: DGASPC
 
 social benefits:
   bg: социални помощи, социално подпомагане, ?обезщетение, целева помощ
@@ -4616,6 +5073,17 @@ social benefits:
   sl: socialni prejemki, socialna pomoč, socialni transferji, socialna podpora, denarna pomoč
   sv: socialbidrag, bidrag från kommunen, soc-bidrag
   see: social services, social security, poverty, minimum income, care allowance, employment office
+  see cs: hmotná nouze
+  see da: kontanthjælpsmodtager
+  see de: Sozialhilfeempfänger
+  see el: ΟΠΕΚΑ
+  see et: toimetulek
+  see fi: Kela
+  see fr: prime d'activité
+  see lt: kompensacijos
+  see lv: trūcīgas personas statuss
+  see pt: complemento solidário
+  see sk: hmotná núdza
 
 minimum income:
   bg: гарантиран минимален доход
@@ -4643,6 +5111,7 @@ minimum income:
   sl: denarna socialna pomoč
   sv: försörjningsstöd, ekonomiskt bistånd
   see: social benefits
+  see pl: zasiłek stały
   broader: social benefits
 
 social security:
@@ -4671,6 +5140,22 @@ social security:
   sl: socialna varnost, socialno zavarovanje, socialna zaščita
   sv: socialförsäkring, social trygghet
   see: pension, social benefits, social contributions
+  see bg: НОИ
+  see cs: ČSSZ
+  see de: Sozialversicherungsnummer, SV-Nummer
+  see el: ΕΦΚΑ, ΙΚΑ, ΑΜΚΑ, ένσημα
+  see es: vida laboral, INSS
+  see et: sotsiaalkindlustusamet, sotsiaalmaks, sotsiaalkindlustusameti, sotsiaalmaksu
+  see fr: URSSAF, CPAM
+  see it: INPS, contributi INPS
+  see lt: sodra
+  see lv: VSAA
+  see mt: bolla
+  see pl: ZUS
+  see pt: TSU, Segurança Social Direta, INSS
+  see ro: CASS
+  see sk: sociálna poisťovňa
+  see sv: försäkringskassan
 
 pension:
   bg: пенсия, пенсиониране, пенсионен, пенсионни
@@ -4698,6 +5183,10 @@ pension:
   sl: pokojnina, upokojitev, starostna pokojnina, upokojitve
   sv: pension, ålderspension, gå i pension
   see: social security, older people, retirement age, pensioner
+  see fr: retraité, caisse de retraite
+  see hr: HZMO
+  see ro: casa de pensii
+  see sl: ZPIZ
 
 pensioner:
   bg: пенсионер
@@ -4724,7 +5213,7 @@ pensioner:
   sk: dôchodca, dôchodcovia
   sl: upokojenec, upokojenci
   sv: pensionär, pensionärer
-  see: pension, disability pension, older people
+  see: pension, disability pension, older people, retirement age
 
 disability:
   bg: увреждане, хора с увреждания, инвалидност, инвалид, хора с инвалидност, инвалиден
@@ -4752,6 +5241,17 @@ disability:
   sl: invalidnost, invalidi, osebe z invalidnostjo, hendikep
   sv: funktionsnedsättning, funktionshinder, handikapp, funktionshindrad, funktionsvariation
   see: accessibility, severe disability, disability card, disability benefit, social services, disability pension, reduced mobility
+  see bg: ТЕЛК
+  see cs: ZTP
+  see de: Inklusion
+  see et: töövõime hindamine, töövõimetoetus, töövõimetoetused
+  see fi: vammaispalvelut
+  see fr: MDPH
+  see it: legge 104
+  see lv: VDEĀVK
+  see mt: CRPD
+  see pt: atestado multiusos
+  see sv: LSS
 
 accessibility:
   bg: достъпност, достъпна среда, достъп за инвалиди, достъпен, достъпни
@@ -4779,6 +5279,8 @@ accessibility:
   sl: dostopnost, dostop za invalide, dostop za vozičke, brez ovir
   sv: tillgänglighetsanpassning, rullstolsanpassad, tillgänglig för rullstol, handikappanpassad
   see: disability, wheelchair, reduced mobility, digital accessibility, ramp, wheelchair user, wheelchair ramp
+  see pl: podjazd
+  see ro: rampe pentru persoane
 
 older people:
   bg: възрастни хора, стари хора, стари, трета възраст
@@ -4806,6 +5308,7 @@ older people:
   sl: starejši, starostniki, seniorji, starejši ljudje
   sv: äldre, seniorer, gamla, äldre personer
   see: nursing care, pension, pensioner
+  see bg: възрастни
 
 homelessness:
   bg: бездомност, бездомни хора, бездомник, бездомни
@@ -4833,6 +5336,11 @@ homelessness:
   sl: brezdomstvo, brezdomci, brezdomec
   sv: hemlöshet, hemlösa, hemlös, uteliggare, bostadslösa
   see: poverty, social housing, homeless shelter, night shelter
+  see bg: кризисен център
+  see da: bolig til hjemløse
+  see es: indigentes
+  see fr: 115
+  see pt: desalojados
 
 homeless shelter:
   bg: приют за бездомни
@@ -4887,6 +5395,17 @@ child protection:
   sl: zaščita otrok
   sv: barnskydd
   see: social services, foster care, child adoption, children's home, child, children in care, orphan
+  see cs: OSPOD
+  see da: underretning
+  see et: lastekaitsespetsialist
+  see fi: huostaanotto, lastensuojeluilmoitus
+  see ga: Tusla
+  see hu: gyámhivatal
+  see lv: bāriņtiesa
+  see mt: trabi abbandunati
+  see pt: CPCJ
+  see ro: copii abandonați
+  see sv: orosanmälan
   broader: social services
 
 foster care:
@@ -4914,7 +5433,7 @@ foster care:
   sk: pestúnska starostlivosť, pestúni
   sl: rejništvo, rejnik
   sv: familjehem, fosterhem, fosterbarn
-  see: child protection, youth welfare
+  see: child protection, youth welfare, child adoption, children's home
   broader: child protection
 
 child adoption:
@@ -4942,7 +5461,7 @@ child adoption:
   sk: adopcia, adoptovať, adopcií
   sl: posvojitev, posvojitve
   sv: adoption, adoptera
-  see: child protection, family law
+  see: child protection, family law, foster care, children's home, divorce, alimony, child custody, child maintenance
 
 volunteering:
   bg: доброволчество, доброволец, доброволци, доброволен, доброволческа кауза, доброволни
@@ -4970,6 +5489,12 @@ volunteering:
   sl: prostovoljstvo, prostovoljec, prostovoljci, prostovoljno
   sv: volontärarbete, ideellt arbete, volontär, frivilligarbete, frivilliga, volontärer
   see: association, voluntary service
+  see cs: pomáhat
+  see da: frivilligcenter, frivilligcentre
+  see fi: talkoot
+  see pl: pomagać
+  see sk: pomáhať
+  see sl: pomagati
 
 association:
   bg: сдружение, асоциация, сдружения
@@ -4997,6 +5522,19 @@ association:
   sl: društvo, društev
   sv: förening, ideell organisation, ideella föreningar
   see: volunteering, NGO, foundation, non-profit, philanthropy
+  see bg: благотворителна организация
+  see da: velgørende forening
+  see de: Vereinsregister, Vereinsverzeichnis
+  see el: οργάνωση
+  see es: registro de asociaciones
+  see ga: carthanas, carthanais, eagraíochtaí, eagraíocht
+  see hr: humanitarna organizacija
+  see it: albo associazioni, associazioni di promozione sociale
+  see mt: organizzazzjoni
+  see pl: OPP, instytucja charytatywna
+  see pt: IPSS
+  see sl: humanitarna organizacija
+  see sv: föreningsregister
 
 NGO:
   bg: неправителствена организация, НПО
@@ -5023,7 +5561,7 @@ NGO:
   sk: mimovládna organizácia, mimovládka
   sl: nevladna organizacija, NVO
   sv: icke-statlig organisation
-  see: association
+  see: association, foundation, non-profit, philanthropy
   broader: non-profit
 
 foundation:
@@ -5051,7 +5589,7 @@ foundation:
   sk: nadácia
   sl: ?ustanova, fundacija
   sv: stiftelse
-  see: association
+  see: association, NGO, non-profit, philanthropy
 
 gender equality:
   bg: равенство между половете, равнопоставеност, равноправие
@@ -5079,6 +5617,18 @@ gender equality:
   sl: enakost spolov, enakopravnost
   sv: jämställdhet
   see: discrimination, equal opportunities, feminism, sex
+  see da: køn
+  see de: Gender, Gleichstellungsbeauftragte, Frauenquote
+  see en: women's rights, sexism
+  see es: machismo
+  see et: võrdne kohtlemine
+  see fi: naisten asema
+  see fr: sexisme
+  see hu: egyenlő bánásmód
+  see nl: gender
+  see pl: parytet
+  see pt: machismo
+  see sv: könsfördelning, genus
 
 equal opportunities:
   bg: равни възможности
@@ -5105,7 +5655,7 @@ equal opportunities:
   sk: rovnosť príležitostí
   sl: enake možnosti
   sv: lika möjligheter
-  see: gender equality
+  see: gender equality, feminism
 
 feminism:
   bg: феминизъм
@@ -5132,7 +5682,7 @@ feminism:
   sk: feminizmus
   sl: feminizem
   sv: feminism
-  see: gender equality
+  see: gender equality, equal opportunities
 
 discrimination:
   bg: дискриминация, дискриминационен, дискриминационни
@@ -5160,6 +5710,15 @@ discrimination:
   sl: diskriminacija, diskriminirati
   sv: diskriminering, diskriminera
   see: gender equality, minority, racism, antisemitism, xenophobia
+  see en: homophobia
+  see es: homofobia
+  see et: ahistamine, ahistamise
+  see fi: yhdenvertaisuus, yhdenvertaisuuden
+  see it: omofobia
+  see nl: gelijke behandeling
+  see pl: nietolerancja
+  see pt: homofobia
+  see ro: CNCD, homofobie
 
 racism:
   bg: расизъм, расист
@@ -5215,6 +5774,9 @@ minority:
   sl: manjšina, narodna manjšina
   sv: minoritet, nationell minoritet
   see: discrimination, population, Roma people, ethnic group, ethnic minority, ethnicity
+  see ga: an lucht siúil
+  see it: minoranza linguistica
+  see ro: rom
 
 ethnic group:
   bg: етническа група, етнически
@@ -5241,7 +5803,7 @@ ethnic group:
   sk: národnosť
   sl: narodnost
   sv: etnisk grupp
-  see: minority, ethnic minority
+  see: minority, ethnic minority, Roma people
 
 domestic violence:
   bg: домашно насилие, насилие в семейството
@@ -5269,6 +5831,14 @@ domestic violence:
   sl: nasilje v družini, družinsko nasilje
   sv: våld i nära relationer, partnervåld
   see: crime, social services, women's shelter, violence against women, violence
+  see cs: týrání
+  see el: κακοποίηση
+  see es: 016
+  see fr: 3919
+  see it: 1522
+  see pl: niebieska karta
+  see pt: vítima de violência
+  see sk: týranie
   broader: violence
 
 violence against women:
@@ -5296,7 +5866,7 @@ violence against women:
   sk: násilie na ženách
   sl: nasilje nad ženskami
   sv: kvinnofrid, våld mot kvinnor
-  see: domestic violence
+  see: domestic violence, violence, women's shelter
   broader: violence
 
 prison:
@@ -5325,6 +5895,7 @@ prison:
   sl: zapor, kaznilnica
   sv: fängelse, kriminalvård, anstalt, häkte
   see: crime, police, prisoner
+  see mt: Kordin
 
 prisoner:
   bg: затворник, затворници
@@ -5405,7 +5976,7 @@ action plan:
   sk: akčný plán
   sl: akcijski načrt
   sv: handlingsplan
-  see: strategy
+  see: strategy, public policy
 
 public policy:
   bg: ?политика
@@ -5432,7 +6003,7 @@ public policy:
   sk: ?politika
   sl: ?politika
   sv: policy, ?politik
-  see: strategy
+  see: strategy, action plan
 
 public audit:
   bg: сметна палата, одит на публични средства
@@ -5460,6 +6031,7 @@ public audit:
   sl: računsko sodišče
   sv: riksrevisionen, kommunrevision
   see: public administration, transparency
+  see cs: kontrolní činnost
   broader: audit
 
 smart city:
@@ -5515,6 +6087,7 @@ school catchment area:
   sl: šolski okoliš
   sv: upptagningsområde för skola, skolområde
   see: school, primary school
+  see pt: agrupamento de escolas
 
 research infrastructure:
   bg: научна инфраструктура
@@ -5542,6 +6115,11 @@ research infrastructure:
   sl: raziskovalna infrastruktura
   sv: forskningsinfrastruktur, forskningsanläggning
   see: research, laboratory, university, research institute
+  see el: ινστιτούτο
+  see et: instituut
+  see lt: institutas
+  see lv: institūts
+  see mt: istitut
 
 research institute:
   bg: изследователски център, научен институт
@@ -5569,6 +6147,7 @@ research institute:
   sl: raziskovalni inštitut
   sv: forskningsinstitut
   see: research infrastructure, research group
+  see nl: kennisinstelling
 
 technology transfer:
   bg: трансфер на технологии, трансфер на знания
@@ -5596,6 +6175,10 @@ technology transfer:
   sl: prenos tehnologije, prenos znanja
   sv: tekniköverföring, kunskapsöverföring
   see: innovation, research
+  see es: OTRI
+  see fr: SATT
+  see it: spin-off universitario
+  see pt: spin-off
 
 biology:
   bg: биология, биологичен, биологични
@@ -5679,6 +6262,15 @@ counselling:
   sl: svetovalnica, svetovanje v stiski
   sv: rådgivningscentrum
   see: social services, crisis line, psychological support, debt counselling, mental health, helpline
+  see cs: linka bezpečí
+  see el: στήριξη
+  see es: teléfono de la esperanza
+  see fr: point conseil budget
+  see hr: plavi telefon
+  see lt: konsultacija psichologo, Jaunimo linija
+  see lv: krīzes centrs
+  see ro: telefonul copilului
+  see sl: TOM telefon
 
 crisis line:
   bg: телефон на доверието
@@ -5705,7 +6297,7 @@ crisis line:
   sk: linka pomoci, linka dôvery
   sl: telefon za pomoč
   sv: stödlinje
-  see: counselling
+  see: counselling, psychological support, debt counselling, helpline
   broader: counselling
 
 psychological support:
@@ -5733,7 +6325,7 @@ psychological support:
   sk: psychologická pomoc
   sl: psihološka svetovalnica
   sv: psykologiskt stöd
-  see: counselling
+  see: counselling, crisis line, debt counselling, helpline
   broader: counselling
 
 public warning:
@@ -5762,6 +6354,18 @@ public warning:
   sl: obveščanje in alarmiranje
   sv: viktigt meddelande, VMA
   see: civil protection, warning siren, early warning
+  see bg: BG-ALERT
+  see cs: zkouška sirén
+  see de: Warn-App
+  see et: EE-ALARM
+  see fr: FR-Alert, Cell Broadcast
+  see it: IT-alert
+  see lt: LT72
+  see lv: šūnu apraide, šūnu apraižu
+  see nl: NL-Alert
+  see ro: RO-Alert, mesaj RO-Alert
+  see sk: skúška sirén
+  see sl: preizkus siren
 
 warning siren:
   bg: сирена
@@ -5788,7 +6392,7 @@ warning siren:
   sk: siréna
   sl: sirena
   sv: siren
-  see: public warning
+  see: public warning, early warning
   broader: public warning
 
 early warning:
@@ -5816,7 +6420,7 @@ early warning:
   sk: včasné varovanie
   sl: zgodnje opozarjanje
   sv: tidig varning
-  see: public warning
+  see: public warning, warning siren
 
 terrorism:
   bg: тероризъм, терорист, терористичен, атентат, терористични
@@ -5844,6 +6448,8 @@ terrorism:
   sl: terorizem, terorist, teroristični, atentat
   sv: terrorism
   see: crime, armed forces, extremism, radicalisation
+  see es: yihadismo
+  see fr: Vigipirate
 
 extremism:
   bg: екстремизъм
@@ -5925,6 +6531,12 @@ war:
   sl: vojna, oborožen spopad, spopad
   sv: krig, väpnad konflikt
   see: armed forces, refugee
+  see da: krigen i Ukraine
+  see de: Ukrainekrieg
+  see fi: Ukrainan sota
+  see hu: ukrajnai háború
+  see nl: oorlog in Oekraïne
+  see sv: kriget i Ukraina
 
 party financing:
   bg: финансиране на партии
@@ -6006,6 +6618,22 @@ language course:
   sl: jezikovni tečaj, učenje jezikov, jezikovna šola
   sv: språkkurs, språkundervisning
   see: language, course, foreign language, English course
+  see bg: английски за възрастни
+  see da: lære dansk, danskkursus, danskuddannelse
+  see de: Deutschkurs, Deutsch lernen
+  see es: aprender español
+  see et: eesti keele kursus
+  see fi: suomen kurssi, oppia suomea
+  see fr: cours de français, FLE
+  see ga: cúrsa Gaeilge, ranganna Gaeilge, cúrsaí Gaeilge, Duolingo
+  see hu: magyarul tanulni
+  see it: imparare l'italiano
+  see lt: lietuvių kalbos kursai
+  see lv: latviešu valodas kursi
+  see mt: lezzjonijiet tal-Malti, kors tal-Malti
+  see nl: Nederlands leren
+  see pt: aprender português, aulas de português
+  see sv: SFI, svenskkurs, lära sig svenska, svenska för invandrare
   broader: course
 
 English course:
@@ -6033,7 +6661,7 @@ English course:
   sk: kurz angličtiny
   sl: tečaj angleščine, učenje angleščine
   sv: engelskkurs
-  see: language course
+  see: language course, foreign language
   broader: language course
 
 space:
@@ -6062,6 +6690,17 @@ space:
   sl: vesolje, vesoljski
   sv: rymden, universum
   see: astronomy, satellite, space exploration, rocket
+  see bg: НАСА, ЕКА
+  see cs: ESA
+  see en: spacecraft
+  see es: nave espacial
+  see et: kosmoseagentuur
+  see ga: spásárthach, spáseitleán, spáseitleáin
+  see hr: ESA
+  see hu: űrhajós
+  see pl: ESA
+  see sk: ESA
+  see sl: ESA
 
 space exploration:
   bg: космически изследвания
@@ -6172,6 +6811,22 @@ trade licence:
   sl: obrtno dovoljenje, obratovalno dovoljenje, obrt dovoljenje
   sv: näringstillstånd
   see: permit, company, alcohol licence
+  see bg: фирма регистрация
+  see cs: živnostenský úřad
+  see de: Gewerbeamt
+  see el: έναρξη επιχείρησης, notifybusiness
+  see en: open a shop
+  see es: abrir un negocio, licencia de bar
+  see fr: débit de boissons, carte professionnelle
+  see hu: üzletek nyilvántartása
+  see it: aprire un negozio
+  see lt: individuali veikla
+  see nl: horecavergunning
+  see pt: abrir um negócio, licença de café, Balcão do Empreendedor
+  see ro: deschidere magazin, deschidere firmă comercială
+  see sk: živnostenský úrad
+  see sl: odprtje s.p
+  see sv: F-skatt
   broader: permit
 
 event permit:
@@ -6200,6 +6855,13 @@ event permit:
   sl: dovoljenje za prireditev
   sv: evenemangstillstånd
   see: permit, event, public space, street occupation permit, occupation of public space
+  see en: demonstration permit, organise an event
+  see es: licencia de terraza, organizar evento, permiso terraza
+  see fr: organiser un événement
+  see it: organizzare un evento
+  see nl: terrasvergunning
+  see pt: licença de ruído, licença de esplanada
+  see ro: organizare eveniment, autorizație terasă
   broader: permit
 
 street occupation permit:
@@ -6227,7 +6889,7 @@ street occupation permit:
   sk: záber verejného priestranstva
   sl: uporaba javne površine
   sv: polistillstånd för offentlig plats
-  see: event permit, public space
+  see: event permit, public space, occupation of public space
   broader: permit
 
 school enrolment:
@@ -6256,6 +6918,18 @@ school enrolment:
   sl: vpis v šolo, vpis v srednjo
   sv: skolval, skolplacering, gymnasieantagning, söka skola, skolansökan, gymnasieval, söka gymnasium
   see: school, school catchment area, university, university admission
+  see cs: zápis do školky, zápis do školek
+  see da: skoleskift
+  see el: μηχανογραφικό
+  see et: sisseastumiskatsed
+  see fr: Parcoursup
+  see hr: upis u vrtić
+  see hu: iskolaválasztás, pontszámítás
+  see lt: LAMA BPO
+  see pl: zapisy do przedszkola
+  see ro: înscrieri grădiniță
+  see sk: zápis do škôlky
+  see sl: vpis v vrtec
 
 university admission:
   bg: прием в университет

@@ -26,6 +26,10 @@ hospital:
   sl: bolnišnica, klinika, bolnica, bolnišnični, klinični center
   sv: sjukhus, klinik, lasarett, sjukhuset
   see: health care, patient, emergency department
+  see el: εφημερεύοντα νοσοκομεία
+  see et: PERH
+  see mt: Mater Dei
+  see sl: UKC
 
 health care:
   bg: здравеопазване, здравни грижи, здравен, медицински, здравна система, здравни
@@ -53,6 +57,12 @@ health care:
   sl: zdravstvo, zdravstvena oskrba, zdravstveno varstvo, zdravstveni, zdravstvene storitve, medicinski
   sv: hälso- och sjukvård, sjukvård, vård, hälsovård
   see: health, hospital
+  see en: care services
+  see et: meditsiin
+  see fi: sote
+  see lt: medicina
+  see lv: medicīna
+  see sv: vårdgivare
 
 health:
   bg: здраве, здравето, здравословен, здравословни
@@ -107,6 +117,18 @@ public health:
   sl: javno zdravje
   sv: folkhälsa
   see: health, epidemiology, health authority
+  see bg: РЗИ
+  see cs: hygienická stanice, KHS
+  see da: Sundhedsstyrelsen
+  see fi: THL
+  see hr: HZJZ
+  see hu: ÁNTSZ, NNGYK
+  see nl: RIVM, Sciensano
+  see pt: DGS
+  see ro: DSP, Direcția de Sănătate Publică
+  see sk: hygienik, ÚVZ, hygienici
+  see sl: NIJZ
+  see sv: Folkhälsomyndigheten
   broader: health
 
 patient:
@@ -135,6 +157,7 @@ patient:
   sl: pacient, bolnik, pacientka
   sv: patient
   see: health care, hospital
+  see de: Patientenzahlen
 
 doctor:
   bg: лекар, доктор, лекарски, докторка
@@ -162,6 +185,9 @@ doctor:
   sl: zdravnik, zdravnica, doktor, zdravniški
   sv: läkare, läkarmottagning, doktor
   see: general practitioner, health professional, medical specialist
+  see de: Ärzteliste, Ärzteverzeichnis, Ärztedichte
+  see el: ιατρικός
+  see ga: leighis
   broader: health professional
 
 medical specialist:
@@ -218,6 +244,7 @@ general practitioner:
   sl: osebni zdravnik, družinski zdravnik, splošni zdravnik, izbrani zdravnik, splošna ambulanta
   sv: allmänläkare, husläkare, distriktsläkare, vårdcentralsläkare
   see: doctor, health care, primary care
+  see pl: przychodnia POZ
   broader: doctor
 
 health professional:
@@ -246,6 +273,13 @@ health professional:
   sl: zdravstveni delavec, zdravstveno osebje
   sv: vårdpersonal, hälso- och sjukvårdspersonal
   see: doctor, nurse
+  see de: Krankenhauspersonal
+  see es: auxiliar de clínica
+  see fr: paramédical
+  see it: OSS
+  see pl: personel szpitala
+  see pt: auxiliar de saúde
+  see ro: infirmieră
 
 nurse:
   bg: медицинска сестра, сестра
@@ -273,6 +307,7 @@ nurse:
   sl: medicinska sestra, sestra, medicinski tehnik, sester
   sv: sjuksköterska, sköterska
   see: health professional, nursing care, care assistant
+  see da: sosu
   broader: health professional
 
 pharmacy:
@@ -301,6 +336,7 @@ pharmacy:
   sl: lekarna, farmacevt, lekarniški
   sv: apotek, apoteket
   see: medicine, prescription, duty pharmacy, drugstore
+  see mt: POYC
 
 duty pharmacy:
   bg: денонощна аптека
@@ -437,6 +473,12 @@ prescription:
   sl: zdravniški recept, ?recept, recepti za zdravila
   sv: läkemedelsrecept, ?recept, receptbelagt
   see: medicine, pharmacy, electronic prescription
+  see da: forny recept
+  see en: repeat prescription
+  see fi: reseptin uusiminen
+  see nl: herhaalrecept
+  see ro: rețete compensate
+  see sv: förnya recept
 
 electronic prescription:
   bg: електронна рецепта, е-рецепта, електронни рецепти
@@ -492,6 +534,15 @@ vaccination:
   sl: cepljenje, cepivo, cepiti, vakcina
   sv: vaccination, vaccin, vaccinera, vaccinera sig
   see: infectious disease, COVID-19, vaccination coverage, booster dose
+  see da: børnevaccination
+  see de: Impfpass, Kinderimpfungen
+  see es: calendario de vacunas
+  see fi: piikki
+  see ga: instealladh
+  see mt: labra
+  see pt: boletim de vacinas, plano de vacinação
+  see ro: schemă de vaccinare
+  see sv: spruta
 
 disease:
   bg: болест, заболяване
@@ -629,6 +680,17 @@ COVID-19:
   sl: COVID-19, koronavirus, covid, korona
   sv: COVID-19, coronavirus, covid, corona
   see: epidemic, vaccination, infectious disease, rapid test
+  see da: coronatest
+  see de: Corona-Test, Coronatote
+  see en: covid test
+  see es: test covid
+  see fi: koronatesti, koronarokotus
+  see hu: koronateszt, koronatesztek
+  see it: tampone covid
+  see nl: coronatest
+  see pt: teste covid
+  see ro: test covid
+  see sv: covidtest
   broader: infectious disease
 
 influenza:
@@ -685,6 +747,8 @@ cancer:
   sl: rak, rakava bolezen, tumor, onkološki
   sv: cancer, tumör, cancersjukdom, tumörer
   see: disease, oncology, breast cancer, leukaemia, screening, cancer registry
+  see de: Krebstote
+  see fi: syövän hoito
   broader: disease
 
 oncology:
@@ -712,7 +776,7 @@ oncology:
   sk: onkológia, onkológií
   sl: onkologija, onkolog
   sv: onkologi
-  see: cancer
+  see: cancer, breast cancer, leukaemia
 
 diabetes:
   bg: диабет, диабетик, диабетици
@@ -740,6 +804,25 @@ diabetes:
   sl: sladkorna bolezen, diabetes, sladkorna, diabetik, sladkorni bolnik
   sv: diabetes, diabetiker, sockersjuka
   see: disease, obesity, insulin
+  see bg: кръвна захар
+  see cs: diabetologie
+  see da: blodsukker
+  see de: Blutzucker
+  see en: blood sugar
+  see es: azúcar en sangre
+  see et: veresuhkur, veresuhkru
+  see fi: verensokeri
+  see fr: glycémie
+  see hr: šećer u krvi
+  see hu: vércukor
+  see it: glicemia
+  see mt: zokkor fid-demm
+  see nl: bloedsuiker
+  see pl: diabetolog, diabetolodzy
+  see pt: glicemia
+  see ro: glicemie
+  see sk: diabetológ
+  see sv: blodsocker
   broader: chronic disease
 
 cardiovascular disease:
@@ -768,6 +851,8 @@ cardiovascular disease:
   sl: bolezen srca in ožilja, srčno-žilna bolezen
   sv: hjärt-kärlsjukdom, hjärtsjukdom
   see: disease, cardiology, heart attack, heart, stroke, heart failure
+  see bg: сърдечен, сърдечни
+  see da: blodprop
   broader: disease
 
 cardiology:
@@ -795,7 +880,7 @@ cardiology:
   sk: kardiológia, kardiológií
   sl: kardiologija, kardiolog
   sv: kardiologi
-  see: cardiovascular disease
+  see: cardiovascular disease, heart attack, heart, heart failure
 
 heart attack:
   bg: инфаркт, инфаркт на миокарда
@@ -822,7 +907,7 @@ heart attack:
   sk: infarkt
   sl: infarkt, srčni infarkt
   sv: hjärtinfarkt, hjärtattack
-  see: cardiovascular disease
+  see: cardiovascular disease, cardiology, heart, heart failure
   broader: cardiovascular disease
 
 heart:
@@ -850,7 +935,7 @@ heart:
   sk: srdce
   sl: srce
   sv: hjärta
-  see: cardiovascular disease, cardiology
+  see: cardiovascular disease, cardiology, heart attack, heart failure
 
 stroke:
   bg: мозъчен инсулт, инсулт, удар мозъчен
@@ -878,6 +963,11 @@ stroke:
   sl: možganska kap, kap
   sv: stroke, slaganfall
   see: cardiovascular disease, disease
+  see da: hjerneblødning
+  see hr: moždani
+  see nl: hersenbloeding
+  see pt: trombose
+  see sv: hjärnblödning
   broader: cardiovascular disease
 
 mental health:
@@ -906,6 +996,12 @@ mental health:
   sl: duševno zdravje
   sv: psykisk hälsa
   see: health, psychotherapy, psychiatry, mental illness, psychiatrist
+  see el: ψυχολογική υποστήριξη
+  see et: vaimse tervise abi
+  see fi: mielenterveyspalvelut
+  see lv: psihologa palīdzība
+  see nl: GGZ
+  see sv: må dåligt, BUP
   broader: health
 
 psychiatry:
@@ -933,7 +1029,7 @@ psychiatry:
   sk: psychiatria, psychiater, psychiatrií
   sl: psihiatrija, psihiater
   sv: psykiatri, psykiater
-  see: mental health
+  see: mental health, mental illness, psychiatrist
   broader: mental health
 
 mental illness:
@@ -961,7 +1057,7 @@ mental illness:
   sk: duševná choroba
   sl: duševna bolezen, duševne motnje
   sv: psykisk ohälsa, psykiska problem
-  see: mental health
+  see: mental health, psychiatry, psychiatrist
   broader: disease
 
 psychotherapy:
@@ -990,6 +1086,14 @@ psychotherapy:
   sl: psihoterapija, psihoterapevt, terapevt
   sv: psykoterapi, terapeut, samtalsterapi
   see: mental health, therapy, psychology, psychologist
+  see cs: psychologická pomoc
+  see da: psykologhjælp
+  see et: psühholoogiline abi
+  see fr: psychanalyse
+  see hr: psihološka pomoć
+  see it: bonus psicologo
+  see pl: pomoc psychologiczna
+  see sv: KBT
   broader: therapy
 
 psychology:
@@ -1017,7 +1121,7 @@ psychology:
   sk: psychológ
   sl: psiholog, psihologija, psihologinja
   sv: psykolog, psykologi
-  see: psychotherapy
+  see: psychotherapy, psychologist
 
 dementia:
   bg: деменция
@@ -1045,6 +1149,12 @@ dementia:
   sl: demenca, demenca pri starejših
   sv: demens, dement, demenssjukdom
   see: disease, nursing care, Alzheimer's disease
+  see en: memory loss
+  see es: pérdida de memoria
+  see fr: perte de mémoire
+  see it: perdita di memoria
+  see pt: perda de memória
+  see ro: pierderi de memorie
   broader: disease
 
 Alzheimer's disease:
@@ -1101,6 +1211,13 @@ emergency medical service:
   sl: nujna medicinska pomoč, reševalno vozilo, reševalna služba, rešilec, urgentni prevoz, rešilca
   sv: ambulans, ambulanssjukvård, ambulanser
   see: emergency services, emergency department, paramedic, emergency number, patient transport
+  see da: akutlæge, redder
+  see de: Notarzt
+  see hr: spasilac
+  see hu: mentőorvos
+  see nl: spoedarts
+  see ro: ambulanța privată
+  see sv: ambulanspersonal
   broader: emergency services
 
 emergency services:
@@ -1129,6 +1246,12 @@ emergency services:
   sl: službe za nujne primere
   sv: blåljus, utryckning, blåljusmyndigheter
   see: fire brigade, emergency medical service, dispatch centre, emergency number, civil protection, emergency call
+  see cs: 155, 158, 150
+  see fi: pelastaja
+  see hr: 194, 192, 193
+  see sk: 155, 158, 150
+  see sl: 113
+  see sv: SOS Alarm
 
 emergency number:
   bg: телефон 112, 112
@@ -1155,7 +1278,7 @@ emergency number:
   sk: tiesňová linka, 112, tiesňové volanie
   sl: klic v sili, 112
   sv: nödnummer, 112, ringa 112
-  see: emergency services, emergency medical service
+  see: emergency services, emergency medical service, paramedic, dispatch centre, emergency call
 
 emergency department:
   bg: спешно отделение, спешен кабинет, спешен център
@@ -1183,6 +1306,8 @@ emergency department:
   sl: urgenca, urgentni center
   sv: akutmottagning, akuten, akutsjukhus, akutvård
   see: hospital, emergency medical service, out-of-hours doctor
+  see hu: ügyelet, ügyeleti
+  see mt: emerġenza Mater Dei
 
 intensive care:
   bg: интензивно отделение, интензивно лечение
@@ -1264,6 +1389,7 @@ surgery:
   sl: kirurgija, kirurški poseg, operacija, kirurg
   sv: kirurgi, operation, operera, kirurg
   see: hospital, anaesthesia, operating theatre
+  see sv: operationskö
 
 dentist:
   bg: зъболекар, стоматолог, дентална медицина, зъболекарски, стоматолози
@@ -1291,6 +1417,14 @@ dentist:
   sl: zobozdravnik, zobozdravstvo, zobar
   sv: tandläkare, tandvård, folktandvården
   see: doctor, oral health, teeth, orthodontist, health care
+  see cs: rovnátka, dentální hygiena
+  see da: tandbøjle, tandlægevagt
+  see hu: fogászati ügyelet
+  see it: apparecchio dentale
+  see pt: cheque-dentista
+  see ro: aparat dentar
+  see sk: strojček na zuby, dentálna hygiena
+  see sv: tandläkare akut, tandhygienist
   broader: doctor
 
 teeth:
@@ -1318,7 +1452,7 @@ teeth:
   sk: zuby
   sl: zobje, zob
   sv: tänder
-  see: dentist, oral health
+  see: dentist, oral health, orthodontist
 
 medical device:
   bg: медицинско изделие, медицинска апаратура
@@ -1346,6 +1480,7 @@ medical device:
   sl: medicinski pripomoček, medicinska oprema
   sv: medicinteknisk produkt, medicinteknik, medicinsk utrustning
   see: hospital, health care
+  see en: medical supplies
 
 health insurance:
   bg: здравно осигуряване, здравна каса, НЗОК, здравни осигуровки
@@ -1373,6 +1508,18 @@ health insurance:
   sl: zdravstveno zavarovanje, zdravstvena zavarovalnica, ZZZS, obvezno zdravstveno
   sv: sjukförsäkring, sjukvårdsförsäkring, försäkring för sjukvård
   see: health care, health card
+  see bg: допълнително здравно осигуряване
+  see cs: VZP
+  see de: AOK
+  see el: ιδιωτική ασφάλεια υγείας
+  see en: private health insurance
+  see fr: complémentaire santé, remboursement de soins
+  see ga: VHI, cárta leighis
+  see hr: dopunsko osiguranje, dopunsko zdravstveno
+  see pl: prywatne ubezpieczenie zdrowotne
+  see pt: ADSE
+  see sk: VšZP, Dôvera poisťovňa
+  see sl: dopolnilno zavarovanje
   broader: insurance
 
 electronic health record:
@@ -1401,6 +1548,16 @@ electronic health record:
   sl: elektronski zdravstveni zapis, zdravstveni karton, karton, zVEM
   sv: patientjournal, elektronisk hälsojournal, journal, 1177 journalen, patientjournaler
   see: health data, patient, telemedicine, eHealth
+  see cs: lékařská zpráva
+  see da: sundhed.dk, sundhedsplatformen
+  see et: terviseportaal, terviseportaali
+  see fi: potilastietojärjestelmä
+  see hr: nalazi, portal zdravlja
+  see hu: leletek
+  see it: referti online
+  see sk: lekárska správa
+  see sl: izvidi
+  see sv: journalsystem
   broader: health data
 
 health data:
@@ -1511,6 +1668,10 @@ medical imaging:
   sl: medicinsko slikanje, radiologija
   sv: bilddiagnostik, radiologi
   see: diagnosis, X-ray, MRI, ultrasound scan, hospital, CT scan
+  see bg: скенер на тяло, ехограф
+  see da: scanning
+  see fr: scanner médical
+  see mt: scan
 
 X-ray:
   bg: рентген, рентгенова снимка
@@ -1537,7 +1698,7 @@ X-ray:
   sk: röntgen
   sl: rentgen
   sv: röntgen
-  see: medical imaging
+  see: medical imaging, MRI, CT scan, ultrasound scan
   broader: medical imaging
 
 MRI:
@@ -1565,7 +1726,8 @@ MRI:
   sk: magnetická rezonancia, MR
   sl: magnetna resonanca, MR
   sv: magnetkamera, MR
-  see: medical imaging
+  see: medical imaging, X-ray, CT scan, ultrasound scan
+  see de: MRT Geräte
   broader: medical imaging
 
 ultrasound scan:
@@ -1593,7 +1755,7 @@ ultrasound scan:
   sk: ultrazvuk
   sl: ultrazvok
   sv: ultraljud
-  see: medical imaging
+  see: medical imaging, X-ray, MRI, CT scan
   broader: medical imaging
 
 diagnosis:
@@ -1622,6 +1784,9 @@ diagnosis:
   sl: diagnoza, diagnostika, diagnosticirati, diagnostični
   sv: diagnos, diagnostik
   see: disease, medical laboratory, ICD-10
+  see da: diagnosekoder
+  see en: diagnostic test
+  see es: pruebas diagnósticas
 
 ICD-10:
   bg: МКБ-10
@@ -1677,6 +1842,13 @@ medical laboratory:
   sl: medicinski laboratorij
   sv: medicinskt laboratorium, laboratoriemedicin, provtagning
   see: diagnosis, hospital, blood test
+  see de: Laborbefund
+  see el: μικροβιολόγος
+  see et: Synlab
+  see it: punti prelievo, centri prelievi
+  see lv: E. Gulbja laboratorija
+  see nl: prikpost
+  see pl: punkty pobrań, punkt pobrań
   broader: laboratory
 
 blood test:
@@ -1733,6 +1905,10 @@ blood donation:
   sl: krvodajalstvo, krvodajalec, darovati kri, krvodajalska akcija, krvodajalca
   sv: blodgivning, blodgivare, ge blod, donera blod
   see: hospital, organ transplant, blood bank, blood group, blood, blood transfusion
+  see de: Blutkonserve
+  see fi: SPR
+  see fr: EFS
+  see nl: Sanquin
 
 blood bank:
   bg: кръвен център
@@ -1759,7 +1935,7 @@ blood bank:
   sk: transfúzna stanica
   sl: transfuzijski center
   sv: blodbank, blodcentral
-  see: blood donation
+  see: blood donation, blood, blood group
 
 organ transplant:
   bg: трансплантация
@@ -1787,6 +1963,13 @@ organ transplant:
   sl: presaditev organov, transplantacija, presaditev, presaditve
   sv: organtransplantation, transplantation
   see: surgery, blood donation, organ donation, organ donor
+  see da: donorregister, donorregistre
+  see de: Organspendeausweis
+  see es: ONT
+  see fi: elinluovutuskortti
+  see nl: donorregister
+  see pl: dawca szpiku
+  see sv: donationskort
   broader: surgery
 
 organ donation:
@@ -1814,7 +1997,7 @@ organ donation:
   sk: darcovstvo orgánov
   sl: darovanje organov, darovalec organov
   sv: organdonation, organdonator
-  see: organ transplant
+  see: organ transplant, organ donor
 
 clinical trial:
   bg: клинично изпитване, клинично проучване
@@ -1898,6 +2081,11 @@ epidemiology:
   sl: epidemiologija
   sv: epidemiologi
   see: public health, infectious disease, disease frequency
+  see en: disease surveillance
+  see es: vigilancia epidemiológica
+  see fr: surveillance épidémiologique
+  see it: sorveglianza epidemiologica
+  see pt: vigilância epidemiológica
 
 disease frequency:
   bg: заболеваемост
@@ -1979,6 +2167,14 @@ nursing care:
   sl: zdravstvena nega
   sv: omvårdnad, omsorg
   see: nursing home, long-term care, elderly care, care level, home care, nurse, care assistant
+  see es: ley de dependencia
+  see et: hooldaja
+  see fr: APA
+  see ga: cúramóirí baile
+  see hu: idősgondozó
+  see lt: prižiūrėtoja
+  see mt: carers
+  see sk: ošetrovateľ
 
 long-term care:
   bg: дългосрочни грижи
@@ -2005,7 +2201,7 @@ long-term care:
   sk: dlhodobá starostlivosť
   sl: dolgotrajna oskrba
   sv: långtidsvård
-  see: nursing care
+  see: nursing care, elderly care
   broader: nursing care
 
 elderly care:
@@ -2033,7 +2229,7 @@ elderly care:
   sk: starostlivosť o seniorov
   sl: oskrba starejših
   sv: äldreomsorg, äldrevård
-  see: nursing care, nursing home
+  see: nursing care, nursing home, long-term care
   broader: nursing care
 
 nursing home:
@@ -2062,6 +2258,11 @@ nursing home:
   sl: dom za starejše, dom starejših občanov, dom upokojencev, domovi za starejše, dom za ostarele, DSO
   sv: äldreboende, vårdhem, särskilt boende, ålderdomshem
   see: nursing care, home care, assisted living, senior housing
+  see bg: хоспис за възрастни
+  see cs: LDN
+  see de: Heimbewohner
+  see fr: foyer logement
+  see mt: San Vinċenz
 
 home care:
   bg: домашни грижи, домашен патронаж, гледачка, гледане на възрастни
@@ -2089,6 +2290,7 @@ home care:
   sl: pomoč na domu, oskrba na domu, patronaža, negovalka, pomoč starejšim doma
   sv: hemtjänst, hemsjukvård, hemhjälp, hemvård, hemtjänstpersonal
   see: nursing care, nurse, meals on wheels
+  see el: αποκλειστική νοσοκόμα
   broader: nursing care
 
 palliative care:
@@ -2145,6 +2347,8 @@ rehabilitation:
   sl: rehabilitacija
   sv: rehabilitering, rehab, rehabilitera
   see: physiotherapy, disability, health resort
+  see hr: toplička rehabilitacija
+  see sl: zdraviliško zdravljenje
 
 physiotherapy:
   bg: физиотерапия, кинезитерапия, физиотерапевт, кинезитерапевт
@@ -2172,6 +2376,9 @@ physiotherapy:
   sl: fizioterapija, fizioterapevt
   sv: fysioterapi, fysioterapeut, sjukgymnast, sjukgymnastik, fysio
   see: rehabilitation, massage, occupational therapy, osteopath, therapy
+  see da: kiropraktor
+  see pl: rehabilitacja kręgosłupa
+  see sv: naprapat
   broader: therapy
 
 massage:
@@ -2199,7 +2406,7 @@ massage:
   sk: masáž, masér
   sl: masaža, maser
   sv: massage
-  see: physiotherapy, spa
+  see: physiotherapy, spa, osteopath, sauna, hot spring
 
 therapy:
   bg: терапия, медицинско лечение, лечение, лекувам, лечения
@@ -2227,6 +2434,9 @@ therapy:
   sl: terapija, zdravljenje, zdraviti
   sv: terapi, medicinsk behandling, behandling, behandla
   see: health care, medicine
+  see de: Therapeut
+  see el: θεραπευτής
+  see ga: teiripeoirí
 
 pregnancy:
   bg: бременност, бременна
@@ -2254,6 +2464,14 @@ pregnancy:
   sl: nosečnost, noseča, nosečnica
   sv: graviditet, gravid
   see: childbirth, midwife, prenatal care
+  see bg: женска консултация
+  see en: maternal health
+  see es: salud materna
+  see et: rasedustest, rasedustesti
+  see fi: äitiysneuvola, neuvola
+  see fr: santé maternelle
+  see pt: saúde materna
+  see sv: graviditetstest, mödravårdscentral
 
 childbirth:
   bg: раждане, раждам, родилен, родилни
@@ -2281,6 +2499,11 @@ childbirth:
   sl: porod, roditi, porodni
   sv: förlossning, barnafödande, föda barn
   see: pregnancy, maternity ward, obstetrics, caesarean, midwife, delivery room
+  see bg: родилка
+  see en: maternity
+  see es: maternidad
+  see ga: máithreachas, máithreachais
+  see nl: kraamzorg, kraamhulp
 
 maternity ward:
   bg: родилно отделение, родилен дом
@@ -2307,7 +2530,7 @@ maternity ward:
   sk: pôrodnica
   sl: porodnišnica
   sv: förlossningsvård, BB
-  see: childbirth, delivery room
+  see: childbirth, delivery room, caesarean, obstetrics
 
 obstetrics:
   bg: акушерство
@@ -2334,7 +2557,7 @@ obstetrics:
   sk: pôrodníctvo
   sl: porodništvo
   sv: obstetrik
-  see: childbirth, gynaecology
+  see: childbirth, gynaecology, maternity ward, caesarean, delivery room
 
 midwife:
   bg: акушерка
@@ -2362,6 +2585,7 @@ midwife:
   sl: babica
   sv: barnmorska, barnmorskemottagning
   see: childbirth, pregnancy
+  see sk: dula
   broader: health professional
 
 paediatrics:
@@ -2390,6 +2614,8 @@ paediatrics:
   sl: pediatrija, pediater, otroški zdravnik, pediatri, pediatrinja
   sv: pediatrik, barnläkare, barndoktor
   see: doctor, vaccination, child health, children's hospital, baby clinic
+  see da: børneafdeling, sundhedsplejerske
+  see sv: barnhälsovård
 
 child health:
   bg: детско здраве
@@ -2416,7 +2642,7 @@ child health:
   sk: zdravie detí
   sl: zdravje otrok
   sv: barnhälsa
-  see: paediatrics
+  see: paediatrics, children's hospital
   broader: health
 
 gynaecology:
@@ -2445,6 +2671,15 @@ gynaecology:
   sl: ginekologija, ginekolog
   sv: gynekologi, gynekolog, kvinnoklinik, gynekologmottagning, gynmottagning
   see: pregnancy, reproductive health
+  see bg: женско здраве
+  see da: kvindesundhed
+  see de: Frauengesundheit
+  see en: women's health
+  see es: salud de la mujer
+  see fr: santé des femmes
+  see ga: sláinte na mban
+  see pt: saúde da mulher
+  see sv: kvinnohälsa
 
 reproductive health:
   bg: репродуктивно здраве
@@ -2472,6 +2707,19 @@ reproductive health:
   sl: reproduktivno zdravje
   sv: reproduktiv hälsa
   see: infertility, contraception, abortion, assisted reproduction, gynaecology, pregnancy, condom, sex education
+  see cs: sex
+  see da: p-piller
+  see de: Kinderwunsch
+  see en: abortion clinic
+  see fi: e-pilleri
+  see fr: pilule
+  see nl: anticonceptiepil
+  see pl: tabletka po
+  see pt: pílula
+  see ro: pilulă
+  see sk: sex
+  see sl: spolnost
+  see sv: p-piller
   broader: health
 
 contraception:
@@ -2499,7 +2747,7 @@ contraception:
   sk: antikoncepcia
   sl: kontracepcija
   sv: preventivmedel
-  see: reproductive health, family planning
+  see: reproductive health, family planning, abortion, assisted reproduction, infertility, sex education, condom, IVF
 
 abortion:
   bg: аборт
@@ -2526,7 +2774,7 @@ abortion:
   sk: potrat, interrupcia
   sl: splav
   sv: abort
-  see: reproductive health
+  see: reproductive health, contraception, assisted reproduction, infertility, sex education, condom, IVF
 
 assisted reproduction:
   bg: инвитро, ин витро
@@ -2553,7 +2801,7 @@ assisted reproduction:
   sk: asistovaná reprodukcia
   sl: oploditev z biomedicinsko pomočjo, umetna oploditev
   sv: assisterad befruktning, IVF
-  see: reproductive health, IVF
+  see: reproductive health, IVF, contraception, abortion, infertility, sex education, condom
 
 obesity:
   bg: затлъстяване, наднормено тегло, затлъстял
@@ -2581,6 +2829,11 @@ obesity:
   sl: debelost, prekomerna telesna teža, debel
   sv: fetma, övervikt, obesitas, överviktig
   see: nutrition, body weight, weight loss, body mass index, diabetes
+  see el: δίαιτα
+  see et: dieet
+  see fi: painonhallinta
+  see lt: dieta
+  see lv: diēta
 
 weight loss:
   bg: отслабване
@@ -2607,7 +2860,7 @@ weight loss:
   sk: chudnutie
   sl: hujšanje
   sv: bantning
-  see: obesity
+  see: obesity, body mass index
 
 body mass index:
   bg: индекс на телесната маса
@@ -2634,7 +2887,7 @@ body mass index:
   sk: BMI
   sl: indeks telesne mase
   sv: BMI
-  see: obesity
+  see: obesity, weight loss
 
 nutrition:
   bg: хранене, хранителен режим, диета
@@ -2662,6 +2915,15 @@ nutrition:
   sl: prehrana, prehranjevanje, dieta
   sv: ?kost, nutrition, näringslära, näring
   see: food, nutritional value, calories, dietitian, obesity
+  see cs: jídelní plán
+  see da: næringsstoffer
+  see de: Nährstoffe, Ernährungsberatung
+  see en: nutrients
+  see et: toitumisnõustamine, toitumisnõustamise
+  see ga: cothaitheoirí
+  see hr: jelovnik, jelovnici
+  see nl: voedingsstoffen
+  see sl: jedilnik
 
 nutritional value:
   bg: хранителни стойности
@@ -2688,7 +2950,7 @@ nutritional value:
   sk: výživové hodnoty
   sl: hranilna vrednost
   sv: näringsvärde
-  see: nutrition, food labelling
+  see: nutrition, food labelling, food additive, ingredient, Nutri-Score, calories, dietitian
 
 calories:
   bg: калории
@@ -2715,7 +2977,7 @@ calories:
   sk: kalórie
   sl: kalorije
   sv: kalorier
-  see: nutrition, nutritional value
+  see: nutrition, nutritional value, dietitian
 
 alcohol:
   bg: алкохол, алкохолен, алкохолни
@@ -2743,6 +3005,15 @@ alcohol:
   sl: alkohol
   sv: alkohol, alkoholkonsumtion
   see: addiction, public health, alcoholism
+  see cs: opilost
+  see da: spiritus
+  see fi: viina
+  see hr: liječenje alkoholizma, pijan
+  see lt: degtinė
+  see pl: wódka, wódek
+  see sk: protialkoholický
+  see sl: pijan, zdravljenje alkoholizma
+  see sv: sprit
 
 alcoholism:
   bg: алкохолизъм, алкохолик
@@ -2798,6 +3069,27 @@ smoking:
   sl: kajenje, tobak, cigarete, kaditi, kadilec, kadilca
   sv: rökning, tobak, cigaretter, röka
   see: addiction, cancer, e-cigarette
+  see bg: никотин
+  see cs: nikotin, odvykání kouření
+  see da: rygestop
+  see en: quit smoking
+  see es: dejar de fumar
+  see fi: nikotiini, tupakan polton lopettaminen
+  see fr: arrêter de fumer
+  see ga: vapála
+  see hr: nikotin
+  see hu: leszokás
+  see it: smettere di fumare
+  see lt: mesti rūkyti
+  see lv: vapes
+  see mt: pipi
+  see nl: stoppen met roken
+  see pl: nikotyna, rzucić palenie
+  see pt: deixar de fumar
+  see ro: renunțare la fumat
+  see sk: nikotín
+  see sl: nikotin
+  see sv: sluta röka, snus
 
 addiction:
   bg: наркомания, ?зависимост
@@ -2825,6 +3117,10 @@ addiction:
   sl: zasvojenost, ?odvisnost, zasvojen, narkoman
   sv: missbruk, ?beroende, drogberoende
   see: alcohol, smoking, addiction treatment, illegal drugs, mental health, drug use
+  see cs: odvykačka
+  see el: ΟΚΑΝΑ
+  see mt: Caritas, Sedqa
+  see sk: odvykanie
 
 illegal drugs:
   bg: наркотици, дрога, наркотичен, наркотични
@@ -2851,7 +3147,7 @@ illegal drugs:
   sk: drogy
   sl: droge, mamila
   sv: narkotika, droger, knark
-  see: addiction, drug addict
+  see: addiction, drug addict, addiction treatment
 
 suicide:
   bg: самоубийство
@@ -2879,6 +3175,16 @@ suicide:
   sl: samomor
   sv: självmord, suicid
   see: mental health, cause of death, self-harm
+  see de: Suizidprävention
+  see en: suicide prevention
+  see es: prevención del suicidio
+  see fi: itsetuhoisuus, itsetuhoisuuden
+  see fr: prévention du suicide
+  see it: prevenzione suicidio
+  see pl: myśli samobójcze
+  see pt: prevenção do suicídio
+  see ro: prevenirea suicidului
+  see sv: självmordstankar, suicidprevention
 
 allergy:
   bg: алергия, алергичен, алергични
@@ -2906,6 +3212,18 @@ allergy:
   sl: alergija, alergičen
   sv: allergi, allergisk, allergiker
   see: pollen, respiratory disease, allergens, hay fever
+  see bg: алерголог
+  see cs: alergolog
+  see da: allergitest
+  see de: Lebensmittelallergie
+  see et: allergoloog
+  see hr: alergolog, alergolozi
+  see lt: alergologas
+  see lv: alergologs
+  see pl: alergolog, alergolodzy
+  see ro: alergolog
+  see sk: alergológ
+  see sl: alergolog
   broader: disease
 
 allergens:
@@ -2961,6 +3279,22 @@ respiratory disease:
   sl: bolezen dihal, pljučna bolezen
   sv: luftvägssjukdom, lungsjukdom
   see: disease, asthma, COPD, lung, air quality, allergy, pneumonia, cough
+  see bg: пулмолог
+  see cs: plicní lékař
+  see el: πνευμονολόγος
+  see en: breathing problems
+  see es: neumología, neumólogo
+  see et: kopsuarst, kopsuarsti
+  see fr: pneumologie, pneumologue
+  see hr: pulmolog, pulmolozi
+  see it: pneumologia
+  see lt: pulmonologas
+  see lv: pulmonologs
+  see pl: pulmonolog, pulmonolodzy
+  see pt: pneumologia
+  see ro: pneumolog
+  see sk: pľúcny lekár
+  see sl: pulmolog
   broader: disease
 
 asthma:
@@ -2988,7 +3322,7 @@ asthma:
   sk: astma, astmatik, astmatici
   sl: astma
   sv: astma
-  see: respiratory disease
+  see: respiratory disease, lung, COPD, pneumonia, cough, bronchitis
   broader: respiratory disease
 
 HIV:
@@ -3017,6 +3351,13 @@ HIV:
   sl: HIV, AIDS
   sv: hiv, aids
   see: infectious disease, reproductive health, sexually transmitted infection, chlamydia
+  see en: HIV test
+  see es: prueba del VIH
+  see fr: test VIH
+  see it: test HIV
+  see pl: wenerolog, wenerolodzy
+  see pt: teste VIH
+  see ro: test HIV
   broader: sexually transmitted infection
 
 sexually transmitted infection:
@@ -3157,6 +3498,9 @@ virus:
   sl: ?virus
   sv: ?virus
   see: infectious disease, bacteria, virology
+  see de: Viruserkrankung
+  see en: viral disease
+  see fi: virustauti, virustaudin
 
 virology:
   bg: вирусология
@@ -3212,6 +3556,11 @@ bacteria:
   sl: bakterije
   sv: bakterier
   see: infectious disease, antibiotics, microbiology, legionella
+  see da: resistente bakterier
+  see el: μικρόβια
+  see nl: ziektekiemen
+  see pl: drobnoustroje
+  see sv: smittämnen
 
 microbiology:
   bg: микробиология
@@ -3238,7 +3587,7 @@ microbiology:
   sk: mikrobiológia, mikrobiológií
   sl: mikrobiologija
   sv: mikrobiologi
-  see: bacteria
+  see: bacteria, legionella
   broader: biology
 
 antibiotics:
@@ -3267,6 +3616,10 @@ antibiotics:
   sl: antibiotiki
   sv: antibiotika
   see: medicine, bacteria, antibiotic resistance
+  see da: penicillin
+  see fi: penisilliini
+  see hu: penicillin
+  see sv: penicillin
   broader: medicine
 
 antibiotic resistance:
@@ -3322,6 +3675,23 @@ genetics:
   sl: genetika, genetski, genski
   sv: genetik, gener, ärftlighet
   see: biobank, rare disease, genome, DNA
+  see bg: генетични изследвания
+  see cs: genetické testy
+  see da: gentest
+  see de: Gentest, DNS-Analyse
+  see en: genetic test
+  see es: prueba genética
+  see et: geenivaramu
+  see fi: geenitesti
+  see fr: test ADN
+  see hr: genetsko testiranje
+  see it: test genetico
+  see pl: badania genetyczne
+  see pt: teste genético
+  see ro: test genetic
+  see sk: genetické testy
+  see sl: genetsko testiranje
+  see sv: gentest
   broader: biology
 
 genome:
@@ -3349,7 +3719,7 @@ genome:
   sk: genóm
   sl: genom
   sv: genom, arvsmassa
-  see: genetics
+  see: genetics, DNA
   broader: genetics
 
 DNA:
@@ -3377,7 +3747,7 @@ DNA:
   sk: DNA
   sl: DNK
   sv: DNA
-  see: genetics
+  see: genetics, genome
 
 biobank:
   bg: биобанка, тъканна банка
@@ -3405,6 +3775,8 @@ biobank:
   sl: biobanka, tkivna banka
   sv: biobank, vävnadsbank
   see: medical research, genetics
+  see de: Bioprobe
+  see en: biological samples
 
 rare disease:
   bg: рядка болест
@@ -3432,6 +3804,8 @@ rare disease:
   sl: redka bolezen
   sv: sällsynt sjukdom, sällsynt diagnos
   see: disease, genetics
+  see de: Orphan Drugs
+  see en: orphan drugs
   broader: disease
 
 screening:
@@ -3460,6 +3834,18 @@ screening:
   sl: presejalni program, preventivni pregled, presejanje
   sv: hälsokontroll, ?screening, hälsoundersökning
   see: cancer, diagnosis, mammography, colonoscopy
+  see da: celleprøve
+  see el: τεστ ΠΑΠ
+  see en: smear test
+  see fi: papakoe
+  see ga: BreastCheck
+  see it: pap test
+  see nl: uitstrijkje
+  see pl: cytologia
+  see pt: papanicolau
+  see ro: Papanicolau, test Babeș-Papanicolau
+  see sl: ZORA, SVIT
+  see sv: cellprov, cellprovtagning
   broader: prevention
 
 mammography:
@@ -3487,7 +3873,7 @@ mammography:
   sk: mamografia, mamografií
   sl: mamografija
   sv: mammografi
-  see: screening, breast cancer screening
+  see: screening, breast cancer screening, colonoscopy
   broader: screening
 
 waiting list:
@@ -3516,6 +3902,10 @@ waiting list:
   sl: čakalna doba, čakalna vrsta, čakalni seznam
   sv: vårdkö, väntetid, väntelista, köer i vården
   see: hospital, health care, medical appointment
+  see bg: записване за преглед
+  see da: behandlingsgaranti
+  see hu: sorban állás
+  see sv: vårdgaranti
 
 first aid:
   bg: първа помощ
@@ -3543,6 +3933,24 @@ first aid:
   sl: prva pomoč
   sv: första hjälpen
   see: emergency services, defibrillator, resuscitation
+  see bg: аптечка, курс първа помощ
+  see cs: lékárnička, kurz první pomoci, lékárniček
+  see da: førstehjælpskursus, forbindskasse
+  see de: Erste-Hilfe-Kurs, Verbandskasten
+  see en: first aid course, first aid kit
+  see es: botiquín
+  see fi: ensiapukurssi, EA-kurssi
+  see fr: PSC1
+  see hr: kutija prve pomoći
+  see hu: elsősegély tanfolyam
+  see it: BLS, corso primo soccorso
+  see nl: EHBO-cursus, verbanddoos, BHV
+  see pl: kurs pierwszej pomocy, apteczka, apteczek
+  see pt: suporte básico de vida, curso de socorrismo
+  see ro: curs de prim ajutor, trusă de prim ajutor
+  see sk: lekárnička, kurz prvej pomoci, lekárničiek
+  see sl: komplet prve pomoči
+  see sv: förbandslåda, HLR-kurs
 
 resuscitation:
   bg: кардиопулмонална ресусцитация
@@ -3626,6 +4034,16 @@ poisoning:
   sl: zastrupitev, zastrupitve
   sv: förgiftning
   see: hazardous substances, emergency department, toxicology, poison, toxic
+  see cs: toxikologické středisko, toxikologických středisek
+  see da: giftlinjen
+  see de: Giftnotruf, Giftinformation
+  see el: κέντρο δηλητηριάσεων
+  see en: poison centre
+  see fi: myrkytystietokeskus, myrkytystietokeskuksen
+  see fr: centre antipoison
+  see it: centro antiveleni
+  see nl: antigifcentrum, antigifcentra
+  see pt: centro antivenenos, CIAV
 
 toxicology:
   bg: токсикология
@@ -3652,7 +4070,7 @@ toxicology:
   sk: toxikológia
   sl: toksikologija
   sv: toxikologi
-  see: poisoning
+  see: poisoning, poison, toxic
 
 poison:
   bg: отрова, отровен, отровни
@@ -3679,7 +4097,7 @@ poison:
   sk: jed, jedovatý
   sl: strup, strupen
   sv: gift, giftig
-  see: poisoning
+  see: poisoning, toxicology, toxic
 
 injury:
   bg: нараняване, травма, контузия, рана
@@ -3707,6 +4125,21 @@ injury:
   sl: poškodba, rana
   sv: personskada, skadade, trauma, skada sig, sår
   see: emergency department, surgery
+  see bg: травматология
+  see cs: traumatologie
+  see da: traumatologi
+  see de: Unfallchirurgie
+  see fr: traumatologie
+  see hr: traumatologija, nezgoda
+  see hu: baleseti sebészet, baleset
+  see it: traumatologia
+  see lt: traumatologas
+  see lv: traumatologs
+  see nl: traumatologie
+  see pl: traumatologia
+  see sk: traumatológia, traumatológií
+  see sl: travmatologija, nezgoda
+  see sv: olycksfall
 
 occupational health:
   bg: безопасност и здраве при работа, ЗБУТ
@@ -3734,6 +4167,21 @@ occupational health:
   sl: varnost in zdravje pri delu, varstvo pri delu, VZD
   sv: arbetsmiljö
   see: health, labour inspection, accident at work, occupational medicine, injury
+  see cs: bezpečák
+  see da: Arbejdstilsynet, sikkerhedsrepræsentant, APV
+  see de: Berufsgenossenschaft
+  see el: τεχνικός ασφαλείας
+  see et: töökeskkonnaspetsialist
+  see fi: työturvallisuuskortti
+  see ga: HSA
+  see hr: liječnički za posao
+  see it: INAIL, RSPP
+  see lv: obligātā veselības pārbaude
+  see mt: OHSA
+  see pl: behapowiec, badania okresowe
+  see ro: control medicina muncii
+  see sl: medicina dela pregled
+  see sv: skyddsombud, arbetsmiljöverket
 
 accident at work:
   bg: трудова злополука
@@ -3760,7 +4208,7 @@ accident at work:
   sk: pracovný úraz
   sl: delovna nesreča
   sv: arbetsolycka, arbetsskada
-  see: occupational health, injury
+  see: occupational health, injury, occupational medicine
 
 occupational medicine:
   bg: трудова медицина, СТМ
@@ -3787,7 +4235,7 @@ occupational medicine:
   sk: pracovné lekárstvo, pracovná zdravotná služba
   sl: medicina dela
   sv: företagshälsovård
-  see: occupational health
+  see: occupational health, accident at work
   broader: occupational health
 
 sick leave:
@@ -3816,6 +4264,9 @@ sick leave:
   sl: bolniška odsotnost, bolniška, bolniški stalež, bolniški list
   sv: sjukfrånvaro, sjukskrivning, sjukskriven, sjukanmälan
   see: health insurance, occupational health, sickness benefit
+  see da: raskmelding
+  see et: hooldusleht, hoolduslehti
+  see sv: sjuklön, VAB
 
 health centre:
   bg: здравен център, медицински център, поликлиника, ДКЦ, амбулатория, медицински центрове
@@ -3843,6 +4294,7 @@ health centre:
   sl: zdravstveni dom, ambulanta, poliklinika, zdravstveni domovi, ZD
   sv: vårdcentral, hälsocentral, ?mottagning, läkarstation
   see: health care, general practitioner, doctor's practice
+  see en: walk-in clinic
 
 prevention:
   bg: профилактика, здравна профилактика, профилактичен, превенция на болести, профилактични
@@ -3897,6 +4349,7 @@ chronic disease:
   sl: kronična bolezen
   sv: kronisk sjukdom
   see: disease, diabetes
+  see en: non-communicable disease
   broader: disease
 
 kidney disease:
@@ -3925,6 +4378,22 @@ kidney disease:
   sl: ledvična bolezen
   sv: njursjukdom
   see: disease, organ transplant, dialysis, kidney
+  see bg: нефролог
+  see cs: nefrologie, nefrolog
+  see de: Nephrologie
+  see el: νεφρολόγος
+  see en: nephrology
+  see es: nefrología
+  see fr: néphrologie
+  see hr: nefrolog, nefrolozi
+  see it: nefrologia
+  see lt: nefrologas
+  see lv: nefrologs
+  see pl: nefrolog, nefrolodzy
+  see pt: nefrologia
+  see ro: nefrologie
+  see sk: nefrológ
+  see sl: nefrolog
   broader: disease
 
 dialysis:
@@ -3952,7 +4421,7 @@ dialysis:
   sk: dialýza
   sl: dializa
   sv: dialys
-  see: kidney disease
+  see: kidney disease, kidney
 
 hepatitis:
   bg: хепатит, жълтеница
@@ -3980,6 +4449,9 @@ hepatitis:
   sl: hepatitis, zlatenica
   sv: hepatit, gulsot
   see: infectious disease, vaccination, liver
+  see de: Gelbsucht, Lebererkrankung
+  see en: liver disease
+  see nl: leverziekte
   broader: infectious disease
 
 tick-borne disease:
@@ -4008,6 +4480,11 @@ tick-borne disease:
   sl: klopne bolezni
   sv: fästingburna sjukdomar
   see: infectious disease, Lyme disease, tick-borne encephalitis, ticks, disease
+  see bg: енцефалит
+  see en: encephalitis
+  see et: puugivaktsiin
+  see fi: punkkirokote
+  see sv: TBE-vaccin
   broader: infectious disease
 
 Lyme disease:
@@ -4035,7 +4512,7 @@ Lyme disease:
   sk: borelióza
   sl: borelioza, lymska borelioza
   sv: borrelia
-  see: tick-borne disease
+  see: tick-borne disease, ticks, tick-borne encephalitis
   broader: tick-borne disease
 
 tick-borne encephalitis:
@@ -4063,7 +4540,7 @@ tick-borne encephalitis:
   sk: kliešťová encefalitída
   sl: klopni meningoencefalitis
   sv: TBE
-  see: tick-borne disease
+  see: tick-borne disease, Lyme disease, ticks
   broader: tick-borne disease
 
 ticks:
@@ -4091,7 +4568,7 @@ ticks:
   sk: kliešť
   sl: klopi
   sv: fästing, fästingbett
-  see: tick-borne disease
+  see: tick-borne disease, Lyme disease, tick-borne encephalitis
 
 eye care:
   bg: офталмология, очен лекар
@@ -4119,6 +4596,26 @@ eye care:
   sl: oftalmologija, okulist
   sv: ögonläkare, ögonsjukvård
   see: doctor, health care, spectacles, optician, optometrist
+  see bg: очни болести, очи, око
+  see cs: oči, oko, zrak
+  see da: øjensygdom, øjne, synsprøve, kontaktlinser
+  see de: Augen, Kontaktlinsen
+  see el: μάτια, όραση
+  see et: silmad, nägemine
+  see fi: silmät, näöntarkastus, piilolinssit
+  see fr: yeux
+  see ga: súil, radharc, súile
+  see hr: oči, oko
+  see hu: kontaktlencse, szemvizsgálat
+  see lt: akys, regėjimas
+  see lv: acis, redze
+  see mt: għajnejn, vista
+  see nl: ogen, lenzen
+  see pl: oczy, wzrok
+  see pt: lentes de contacto
+  see sk: oči, oko, zrak
+  see sl: oči, oko, vid
+  see sv: ögon, kontaktlinser, synundersökning
 
 spectacles:
   bg: очила
@@ -4145,7 +4642,7 @@ spectacles:
   sk: okuliare
   sl: očala
   sv: glasögon
-  see: eye care, optician
+  see: eye care, optician, optometrist
 
 hearing:
   bg: глух, загуба на слуха, слух
@@ -4173,6 +4670,20 @@ hearing:
   sl: izguba sluha, gluhost, gluh, naglušen
   sv: hörselnedsättning, döv, hörselskadad, hörsel
   see: assistive device, disability, hearing aid, ear nose throat
+  see bg: уши, ухо
+  see cs: uši, ucho
+  see da: ører
+  see en: hearing test
+  see fr: audioprothésiste
+  see ga: éisteacht, éisteachta
+  see hr: uši, uho
+  see hu: hallásvizsgálat
+  see lv: dziržu
+  see mt: widna, widnejn
+  see pl: uszy, ucho
+  see sk: uši, ucho
+  see sl: uho, ušesa
+  see sv: öron
 
 hearing aid:
   bg: слухов апарат
@@ -4199,7 +4710,7 @@ hearing aid:
   sk: načúvací prístroj
   sl: slušni aparat
   sv: hörapparat, hörapparater
-  see: hearing, assistive device
+  see: hearing, assistive device, ear nose throat
   broader: assistive device
 
 orthopaedics:
@@ -4228,6 +4739,25 @@ orthopaedics:
   sl: ortopedija, ortoped
   sv: ortopedi, ortoped
   see: surgery, rheumatology, bone fracture, back pain, physiotherapy, rheumatism, osteoarthritis, arthritis
+  see bg: счупване, кости, гръбнак
+  see cs: kosti, páteř
+  see da: brækket ben
+  see de: Gelenkersatz
+  see el: πόνος στη μέση
+  see en: bones
+  see es: traumatología, traumatólogo
+  see et: liigesed
+  see fi: tekonivel, luut
+  see hr: kralježnica, kosti
+  see hu: gerinc, törött láb, csont
+  see lt: sąnariai
+  see lv: locītavas
+  see mt: għadam
+  see nl: gebroken been
+  see pl: kręgosłup
+  see sk: kosti, chrbtica
+  see sl: hrbtenica, kosti
+  see sv: brutet ben
 
 rheumatology:
   bg: ревматология, ревматолог
@@ -4254,7 +4784,7 @@ rheumatology:
   sk: reumatológia
   sl: revmatologija
   sv: reumatologi
-  see: orthopaedics, rheumatism
+  see: orthopaedics, rheumatism, bone fracture, back pain, arthritis, osteoarthritis
 
 rheumatism:
   bg: ревматизъм
@@ -4281,7 +4811,7 @@ rheumatism:
   sk: reuma
   sl: revma
   sv: reumatism
-  see: rheumatology, arthritis, orthopaedics
+  see: rheumatology, arthritis, orthopaedics, osteoarthritis, bone fracture, back pain
   broader: disease
 
 dermatology:
@@ -4310,6 +4840,30 @@ dermatology:
   sl: dermatologija, dermatolog
   sv: hudläkare, dermatologi
   see: doctor, disease, skin disease, skin cancer
+  see bg: кожа, екзема, акне, псориазис
+  see cs: kůže, ekzém, akné
+  see da: hud, eksem, psoriasis
+  see de: Haut, Neurodermitis
+  see el: δέρμα
+  see en: eczema, acne
+  see es: eczema, acné
+  see et: nahk
+  see fi: iho, ihottuma
+  see fr: eczéma
+  see ga: craiceann
+  see hr: ekcem, akne, psorijaza
+  see hu: ekcéma
+  see it: eczema
+  see lt: oda
+  see lv: āda
+  see mt: ġilda
+  see nl: huid, eczeem
+  see pl: łuszczyca, trądzik, egzema
+  see pt: eczema, acne
+  see ro: acnee, eczemă
+  see sk: ekzém, akné, lupienka
+  see sl: ekcem, akne, luskavica
+  see sv: hud, eksem, psoriasis
 
 skin disease:
   bg: кожни болести
@@ -4336,7 +4890,7 @@ skin disease:
   sk: kožné ochorenie
   sl: kožna bolezen
   sv: hudsjukdom
-  see: dermatology
+  see: dermatology, skin cancer
   broader: disease
 
 neurology:
@@ -4365,6 +4919,17 @@ neurology:
   sl: nevrologija, nevrolog
   sv: neurologi, neurolog
   see: disease, brain, epilepsy, Parkinson's disease, dementia, stroke, migraine headache, multiple sclerosis
+  see da: hjerneforskning
+  see de: Nerven
+  see el: νευροεπιστήμη
+  see en: neuroscience
+  see es: neurociencia
+  see fi: aivotutkimus, hermosto
+  see fr: neurosciences
+  see hu: agykutatás
+  see it: neuroscienze
+  see pt: neurociência
+  see sv: nerver
 
 brain:
   bg: мозък, мозъци
@@ -4391,7 +4956,7 @@ brain:
   sk: mozog, mozgu
   sl: možgani
   sv: hjärna
-  see: neurology
+  see: neurology, epilepsy, migraine headache, Parkinson's disease, multiple sclerosis, headache
 
 epilepsy:
   bg: епилепсия
@@ -4418,7 +4983,7 @@ epilepsy:
   sk: epilepsia
   sl: epilepsija
   sv: epilepsi
-  see: neurology
+  see: neurology, brain, migraine headache, Parkinson's disease, multiple sclerosis, headache
   broader: disease
 
 depression:
@@ -4447,6 +5012,15 @@ depression:
   sl: depresija
   sv: depression, deprimerad, nedstämd
   see: mental health, anxiety, stress, burnout, psychotherapy
+  see bg: паническа атака
+  see el: κρίση πανικού
+  see en: panic attack
+  see es: ansiolíticos, ataques de pánico
+  see fi: uupumus
+  see it: attacchi di panico
+  see pl: nerwica
+  see pt: ataques de pânico
+  see ro: atac de panică, atacuri de panică
   broader: mental illness
 
 anxiety:
@@ -4474,7 +5048,7 @@ anxiety:
   sk: úzkosť
   sl: tesnoba, anksioznost
   sv: ångest
-  see: depression, mental health
+  see: depression, mental health, stress, burnout
   broader: mental illness
 
 stress:
@@ -4502,7 +5076,7 @@ stress:
   sk: stres, stresový
   sl: stres, stresen
   sv: stress
-  see: depression, burnout
+  see: depression, burnout, anxiety
 
 autism:
   bg: аутизъм, аутист, аутистичен спектър
@@ -4530,6 +5104,7 @@ autism:
   sl: avtizem, avtist, spekter avtizma
   sv: autism
   see: mental health, disability, ADHD
+  see en: neurodiversity
 
 ADHD:
   bg: СДВХ
@@ -4584,6 +5159,18 @@ sleep:
   sl: spanje, spati
   sv: sömn, sova
   see: health, mental health, sleep disorder
+  see da: søvnapnø
+  see de: Schlafapnoe
+  see en: sleep apnoea
+  see es: apnea del sueño
+  see fi: uniapnea
+  see fr: apnée du sommeil
+  see hu: alvási apnoé
+  see it: apnea notturna
+  see nl: slaapapneu
+  see pt: apneia do sono
+  see ro: apnee în somn
+  see sv: sömnapné
 
 sleep disorder:
   bg: безсъние
@@ -4638,6 +5225,23 @@ pain:
   sl: bolečina, boli
   sv: smärta, värk, ?ont
   see: therapy, painkiller, migraine headache, headache, anaesthesia, back pain
+  see cs: léčba bolesti
+  see da: smertebehandling
+  see de: Schmerztherapie
+  see en: pain management
+  see es: tratamiento del dolor
+  see et: valuravi
+  see fi: kivunhoito, kivunhoidon
+  see hr: liječenje boli
+  see it: terapia del dolore
+  see lt: skausmo gydymas
+  see nl: pijnbestrijding
+  see pl: leczenie bólu
+  see pt: tratamento da dor
+  see ro: terapia durerii
+  see sk: liečba bolesti
+  see sl: zdravljenje bolečine
+  see sv: smärtlindring
 
 painkiller:
   bg: обезболяващо
@@ -4664,7 +5268,7 @@ painkiller:
   sk: analgetikum, analgetiku
   sl: protibolečinsko zdravilo
   sv: smärtstillande
-  see: pain, medicine
+  see: pain, medicine, headache, back pain, migraine headache
   broader: medicine
 
 migraine headache:
@@ -4692,7 +5296,7 @@ migraine headache:
   sk: migréna
   sl: migrena
   sv: migrän
-  see: pain, headache, neurology
+  see: pain, headache, neurology, brain, epilepsy, Parkinson's disease, multiple sclerosis, painkiller
   broader: headache
 
 anaesthesia:
@@ -4748,6 +5352,30 @@ hygiene:
   sl: higiena
   sv: hygien, vårdhygien
   see: infectious disease, hospital, disinfection, hospital infection
+  see bg: стерилизация, миене на ръце
+  see cs: sterilizace, mytí rukou
+  see da: sterilisation, håndvask, håndsprit
+  see de: Sterilisation, Hände waschen
+  see el: αποστείρωση
+  see en: sterilisation, hand sanitiser
+  see es: esterilización, gel hidroalcohólico
+  see et: steriliseerimine, kätepesu, steriliseerimise
+  see fi: sterilointi, käsidesi, käsien pesu
+  see fr: stérilisation, gel hydroalcoolique
+  see ga: steiriliú, steirilithe
+  see hr: sterilizacija, pranje ruku
+  see hu: sterilizálás, kézmosás, kézfertőtlenítő
+  see it: sterilizzazione
+  see lt: sterilizacija
+  see lv: sterilizācija
+  see mt: sterilizzazzjoni
+  see nl: handen wassen
+  see pl: sterylizacja, mycie rąk
+  see pt: esterilização, álcool gel
+  see ro: sterilizare
+  see sk: sterilizácia, umývanie rúk
+  see sl: sterilizacija, umivanje rok
+  see sv: sterilisering, handtvätt, handsprit
 
 disinfection:
   bg: дезинфекция, дезинфектант
@@ -4774,7 +5402,7 @@ disinfection:
   sk: dezinfekcia, dezinfikovať, dezinfekcií
   sl: razkuževanje, razkužilo, razkužiti
   sv: desinfektion, desinficera
-  see: hygiene
+  see: hygiene, hospital infection
   broader: hygiene
 
 protective equipment:
@@ -4803,6 +5431,30 @@ protective equipment:
   sl: osebna varovalna oprema
   sv: skyddsutrustning, skyddskläder
   see: hygiene, occupational health, face mask, helmet
+  see bg: ръкавици, предпазна каска
+  see cs: rukavice
+  see da: handsker, arbejdstøj, sikkerhedssko
+  see de: Schutzhandschuhe
+  see el: γάντια
+  see en: safety gloves, hard hat
+  see es: guantes, casco de obra
+  see et: kindad
+  see fi: työvaatteet
+  see fr: gants, casque de chantier
+  see ga: lámhainní
+  see hr: rukavice
+  see hu: munkaruha, védőkesztyű
+  see it: guanti, casco da lavoro
+  see lt: pirštinės
+  see lv: cimdi
+  see mt: ingwanti
+  see nl: veiligheidsschoenen, werkkleding
+  see pl: rękawice ochronne, rękawiczki
+  see pt: luvas, capacete de obra
+  see ro: mănuși, cască de protecție
+  see sk: rukavice
+  see sl: rokavice
+  see sv: skyddshandskar, arbetskläder
 
 face mask:
   bg: маска, предпазна маска
@@ -4829,7 +5481,7 @@ face mask:
   sk: rúško, respirátor
   sl: zaščitna maska, maske
   sv: munskydd, ansiktsmask
-  see: protective equipment, mask mandate
+  see: protective equipment, mask mandate, helmet
   broader: protective equipment
 
 side effect:
@@ -4858,6 +5510,7 @@ side effect:
   sl: neželeni učinek, stranski učinek, neželeni učinki, stranski učinki
   sv: biverkning
   see: medicine, vaccination, pharmacovigilance
+  see de: Impfschäden
 
 pharmacovigilance:
   bg: лекарствена безопасност
@@ -4912,6 +5565,7 @@ dietary supplement:
   sl: prehransko dopolnilo, dodatki k prehrani
   sv: kosttillskott
   see: nutrition, medicine, vitamins
+  see cs: minerály
 
 vitamins:
   bg: витамини
@@ -4967,6 +5621,13 @@ alternative medicine:
   sl: alternativna medicina, naravno zdravljenje
   sv: alternativmedicin
   see: therapy, medicinal plant, homeopathy, acupuncture, health
+  see bg: билки, билкар, билка за здраве
+  see cs: čínská medicína
+  see el: βότανα
+  see en: herbal medicine, herbal remedies
+  see pt: ervanária
+  see ro: plafar
+  see sk: čínska medicína, bylinkárstvo
 
 homeopathy:
   bg: хомеопатия
@@ -4993,7 +5654,7 @@ homeopathy:
   sk: homeopatia, homeopatií
   sl: homeopatija
   sv: homeopati
-  see: alternative medicine
+  see: alternative medicine, acupuncture, medicinal plant
   broader: alternative medicine
 
 medical cannabis:
@@ -5022,6 +5683,12 @@ medical cannabis:
   sl: medicinska konoplja
   sv: medicinsk cannabis
   see: medicine, addiction, cannabis
+  see bg: CBD
+  see cs: CBD
+  see hr: CBD
+  see pl: CBD
+  see sk: CBD
+  see sl: CBD
   broader: cannabis
 
 cannabis:
@@ -5077,6 +5744,28 @@ assistive device:
   sl: ortopedski pripomoček
   sv: hjälpmedel
   see: medical device, disability, wheelchair, prosthesis, rehabilitation
+  see bg: патерици
+  see cs: vozík, berle
+  see da: rollator
+  see de: Gehhilfe, Rollator, Hilfsmittelverzeichnis
+  see el: πατερίτσες
+  see en: walking frame, crutches
+  see es: ortopedia técnica, andador, muletas
+  see et: kepid
+  see fi: rollaattori, apuvälinelainaamo
+  see fr: déambulateur, lit médicalisé
+  see hr: štake
+  see hu: járókeret, járókeretek
+  see it: deambulatore, ortopedia sanitaria
+  see lt: vežimėlis, ramentai
+  see lv: kruķi
+  see nl: rollator, kunstbeen
+  see pl: wózek dla niepełnosprawnych
+  see pt: andarilho, cama articulada, muletas
+  see ro: cârje, cadru de mers
+  see sk: vozík, barle
+  see sl: voziček, bergle, vozička
+  see sv: rullator, hjälpmedelscentral
 
 speech therapy:
   bg: логопед, логопедия
@@ -5104,6 +5793,17 @@ speech therapy:
   sl: logopedija, logoped, logopedinja
   sv: logoped, logopedi, talterapi
   see: therapy, rehabilitation
+  see bg: заекване
+  see cs: koktání
+  see es: tartamudez, problemas del habla
+  see fr: bégaiement
+  see hr: mucanje
+  see it: balbuzie
+  see pl: jąkanie
+  see pt: gaguez
+  see ro: bâlbâială
+  see sk: zajakávanie
+  see sl: jecljanje
   broader: therapy
 
 informal carer:
@@ -5132,6 +5832,12 @@ informal carer:
   sl: oskrbovalec družinskega člana
   sv: anhörigvårdare, anhörigstöd
   see: home care, nursing care, disability, personal assistance
+  see bg: социален асистент
+  see et: hoolduskoormus
+  see fi: omaishoidon tuki
+  see it: badante, assistente familiare
+  see lv: asistents
+  see ro: însoțitor
 
 health expenditure:
   bg: разходи за здравеопазване
@@ -5241,6 +5947,12 @@ hospital information system:
   sl: bolnišnični informacijski sistem
   sv: vårdinformationssystem, vårdsystem
   see: hospital, electronic health record, FHIR, medical practice software
+  see da: sundheds-it
+  see en: clinical software
+  see es: software médico
+  see fr: logiciel médical
+  see it: software medico
+  see pt: software médico
   broader: eHealth
 
 FHIR:
@@ -5269,6 +5981,8 @@ FHIR:
   sl: FHIR
   sv: FHIR
   see: health data, HL7, DICOM, openEHR, electronic health record, medical terminology
+  see bg: медицински стандарт
+  see de: ISiK
   broader: HL7
 
 HL7:
@@ -5296,7 +6010,7 @@ HL7:
   sk: HL7
   sl: HL7
   sv: HL7
-  see: FHIR
+  see: FHIR, DICOM
 
 DICOM:
   bg: DICOM
@@ -5323,7 +6037,7 @@ DICOM:
   sk: DICOM
   sl: DICOM
   sv: DICOM
-  see: FHIR, medical imaging
+  see: FHIR, medical imaging, HL7
 
 openEHR:
   bg: openEHR
@@ -5404,7 +6118,7 @@ SNOMED CT:
   sk: SNOMED CT
   sl: SNOMED CT
   sv: SNOMED CT
-  see: medical terminology
+  see: medical terminology, LOINC
   broader: medical terminology
 
 LOINC:
@@ -5432,7 +6146,7 @@ LOINC:
   sk: LOINC
   sl: LOINC
   sv: LOINC
-  see: medical terminology
+  see: medical terminology, SNOMED CT
   broader: medical terminology
 
 wearable:
@@ -5487,7 +6201,7 @@ smartwatch:
   sk: inteligentné hodinky, inteligentných hodiniek
   sl: pametna ura
   sv: smartklocka, smartwatch
-  see: wearable
+  see: wearable, fitness tracker, health app
   broader: wearable
 
 fitness tracker:
@@ -5515,7 +6229,7 @@ fitness tracker:
   sk: fitness náramok
   sl: športna zapestnica
   sv: aktivitetsarmband, stegräknare, pulsklocka
-  see: wearable
+  see: wearable, health app, smartwatch
   broader: wearable
 
 health app:
@@ -5543,7 +6257,7 @@ health app:
   sk: zdravotná aplikácia
   sl: zdravstvena aplikacija
   sv: hälsoapp
-  see: wearable, eHealth
+  see: wearable, eHealth, fitness tracker, smartwatch
   broader: eHealth
 
 search and rescue:
@@ -5572,6 +6286,13 @@ search and rescue:
   sl: iskanje in reševanje
   sv: räddningsinsats, efterforskning och räddning
   see: emergency services, mountain rescue, water rescue, coastguard, civil protection, sea rescue
+  see el: ΕΜΑΚ
+  see en: lifeboat
+  see fr: SNSM, PGHM
+  see hr: HGSS
+  see it: guardia costiera soccorso
+  see nl: KNRM
+  see pl: GOPR
   broader: emergency services
 
 mountain rescue:
@@ -5599,7 +6320,7 @@ mountain rescue:
   sk: horská záchranná služba
   sl: gorska reševalna služba
   sv: fjällräddning
-  see: search and rescue
+  see: search and rescue, water rescue, coastguard, sea rescue
   broader: search and rescue
 
 water rescue:
@@ -5627,7 +6348,7 @@ water rescue:
   sk: vodná záchranná služba
   sl: reševanje iz vode
   sv: sjöräddning
-  see: search and rescue, coastguard
+  see: search and rescue, coastguard, mountain rescue, sea rescue
   broader: search and rescue
 
 veterinary medicine:
@@ -5656,6 +6377,7 @@ veterinary medicine:
   sl: veterinar, veterinarska medicina, veterinarji, veterinarska ambulanta, veterinarski
   sv: veterinär, djursjukhus, djurläkare, veterinärer, djurklinik, veterinärklinik
   see: animal disease, animal welfare
+  see de: Veterinäramt
 
 physical activity:
   bg: физическа активност, упражнения, спортуване
@@ -5683,6 +6405,7 @@ physical activity:
   sl: telesna dejavnost, telesna vadba, gibanje za zdravje, vadba, telovadba, telovaditi
   sv: fysisk aktivitet, träning, ?motion, träna, motionera, rörelse
   see: health, obesity, gymnastics, physical education
+  see de: Bewegungsförderung
 
 medical education:
   bg: медицинско образование, медицински университет
@@ -5710,6 +6433,7 @@ medical education:
   sl: medicinska fakulteta, študij medicine
   sv: läkarutbildning
   see: doctor, medical research, university hospital
+  see de: Pflegeausbildung
 
 hospital quality:
   bg: качество на здравните грижи
@@ -5791,6 +6515,23 @@ blood pressure:
   sl: krvni tlak, krvni pritisk
   sv: blodtryck
   see: cardiovascular disease, diagnosis, hypertension, cholesterol
+  see bg: апарат за кръвно
+  see cs: tlakoměr
+  see da: blodtryksmåler
+  see de: Blutdruckmessgerät
+  see el: πιεσόμετρο
+  see et: vererõhuaparaat, vererõhuaparaadi
+  see fi: verenpainemittari
+  see fr: tensiomètre
+  see hr: tlakomjer
+  see hu: vérnyomásmérő
+  see lt: spaudimo matuoklis
+  see nl: bloeddrukmeter
+  see pl: ciśnieniomierz
+  see ro: tensiometru
+  see sk: tlakomer
+  see sl: merilnik tlaka
+  see sv: blodtrycksmätare
 
 hypertension:
   bg: хипертония, високо кръвно
@@ -5817,7 +6558,7 @@ hypertension:
   sk: hypertenzia, vysoký tlak, hypertenzií
   sl: hipertenzija, visok tlak
   sv: högt blodtryck
-  see: blood pressure
+  see: blood pressure, cholesterol
   broader: cardiovascular disease
 
 cholesterol:
@@ -5845,7 +6586,7 @@ cholesterol:
   sk: cholesterol
   sl: holesterol
   sv: kolesterol
-  see: blood pressure
+  see: blood pressure, hypertension
 
 symptom:
   bg: симптом, признаци на болест
@@ -5873,6 +6614,8 @@ symptom:
   sl: simptom, bolezenski znak, znaki bolezni, simptomi
   sv: symtom, symptom, sjukdomstecken
   see: diagnosis, disease, fever, cough
+  see en: symptom checker
+  see fi: oirearvio
 
 chemotherapy:
   bg: химиотерапия
@@ -5927,7 +6670,7 @@ radiotherapy:
   sk: rádioterapia, ožarovanie, ožiarenie, rádioterapií
   sl: radioterapija, obsevanje
   sv: strålbehandling
-  see: chemotherapy, cancer
+  see: chemotherapy, cancer, nuclear medicine
   broader: therapy
 
 biotechnology:
@@ -5983,6 +6726,12 @@ pharmaceutical industry:
   sl: farmacevtska industrija, farmacevtski
   sv: läkemedelsindustri, läkemedelsföretag
   see: medicine, biotechnology
+  see bg: фармация, Софарма
+  see cs: farmacie, farmaceut
+  see hr: farmacija, farmaceut, Pliva
+  see pl: farmacja
+  see sk: farmaceut, farmácia, farmácií
+  see sl: farmacija, Krka
   broader: industry
 
 health data space:
@@ -6011,6 +6760,8 @@ health data space:
   sl: zdravstveni podatkovni prostor, EHDS
   sv: hälsodataområde, EHDS
   see: health data, data space, medical research, secondary use of health data
+  see de: Forschungsdatenzentrum Gesundheit
+  see fr: Health Data Hub, entrepôt de données de santé
   broader: data space
 
 secondary use of health data:
@@ -6066,6 +6817,14 @@ medicine authorisation:
   sl: dovoljenje za promet z zdravilom
   sv: läkemedelsgodkännande
   see: medicine, side effect, medicines register, package leaflet
+  see cs: SÚKL
+  see da: produktresume
+  see de: Fachinformation
+  see el: ΕΟΦ
+  see es: ficha técnica, AEMPS
+  see it: AIFA
+  see pt: Infarmed
+  see ro: ANMDMR
 
 medicines register:
   bg: регистър на лекарствата
@@ -6092,7 +6851,7 @@ medicines register:
   sk: databáza liekov
   sl: baza zdravil
   sv: FASS
-  see: medicine authorisation
+  see: medicine authorisation, package leaflet
 
 package leaflet:
   bg: листовка за пациента
@@ -6119,7 +6878,7 @@ package leaflet:
   sk: príbalový leták
   sl: navodilo za uporabo zdravila
   sv: bipacksedel
-  see: medicine authorisation
+  see: medicine authorisation, medicines register
 
 hospital stays:
   bg: хоспитализации
@@ -6147,6 +6906,10 @@ hospital stays:
   sl: hospitalizacije, bolnišnično zdravljenje
   sv: sluten vård, vårdtillfällen, inskrivningar på sjukhus
   see: hospital, hospital bed, diagnosis-related group, hospital discharge
+  see bg: клинични пътеки
+  see fr: PMSI, GHS
+  see it: schede di dimissione ospedaliera
+  see sl: SPP primeri
 
 health survey:
   bg: здравно проучване
@@ -6174,6 +6937,12 @@ health survey:
   sl: anketa o zdravju
   sv: folkhälsoenkät, hälsoenkät
   see: public health, survey, health status, health behaviour
+  see de: Gesundheitsberichterstattung
+  see en: health indicators
+  see es: indicadores de salud
+  see fi: terveysindikaattorit
+  see fr: indicateurs de santé
+  see it: indicatori di salute
   broader: survey
 
 health status:

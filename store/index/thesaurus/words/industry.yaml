@@ -26,6 +26,13 @@ industry:
   sl: industrija, industrijski
   sv: industri, industriell
   see: manufacturing, factory, industry 4.0
+  see da: industrivirksomhed
+  see de: Industriebetrieb
+  see et: tööstusettevõte
+  see fi: teollisuusyritys
+  see hu: iparvállalat, iparvállalatok
+  see nl: industriebedrijven
+  see sv: industriföretag
 
 manufacturing:
   bg: производство, преработваща промишленост, произвеждам, производствен
@@ -53,6 +60,10 @@ manufacturing:
   sl: proizvodnja, predelovalna industrija, proizvajati, izdelava, proizvodni
   sv: tillverkning, produktion, tillverkningsindustri, producera, framställning, tillverka
   see: industry, factory, production planning
+  see da: produktionsvirksomhed
+  see et: toodang, tootmisettevõte
+  see fi: tuotantoyritys
+  see ro: producător industrial
   broader: industry
 
 factory:
@@ -81,6 +92,9 @@ factory:
   sl: tovarna, proizvodni obrat, tovarniški, obrat
   sv: fabrik, produktionsanläggning, bruk
   see: manufacturing, industrial estate, machine
+  see en: shop floor
+  see pl: zakład pracy
+  see sv: industrilokal
 
 industry 4.0:
   bg: индустрия 4.0, умно производство, интелигентна фабрика
@@ -108,6 +122,7 @@ industry 4.0:
   sl: industrija 4.0, pametna tovarna
   sv: industri 4.0, smart fabrik, smart industri
   see: manufacturing, digital twin, automation, industrial data
+  see it: transizione 5.0
 
 industrial data:
   bg: индустриални данни, производствени данни
@@ -218,6 +233,12 @@ machine:
   sl: stroj, strojni
   sv: maskin
   see: machine tool, machine data, maintenance, mechanical engineering
+  see bg: съоръжение, съоръжения
+  see el: μηχανολογικός εξοπλισμός
+  see et: seadmed
+  see lt: staklės, įranga
+  see lv: tehnika
+  see nl: werktuigen
 
 mechanical engineering:
   bg: машиностроене
@@ -273,6 +294,14 @@ machine data:
   sl: podatki strojev, strojni podatki
   sv: maskindata
   see: machine, condition monitoring, industrial data
+  see de: Betriebsdatenerfassung, Maschinenanbindung, BDE
+  see en: machine monitoring
+  see es: monitorización de máquinas
+  see nl: machinemonitoring
+  see pl: monitoring maszyn
+  see pt: monitorização de máquinas
+  see ro: monitorizarea utilajelor
+  see sv: maskinövervakning
   broader: industrial data
 
 machine tool:
@@ -301,6 +330,14 @@ machine tool:
   sl: obdelovalni stroj
   sv: verktygsmaskin
   see: machine, metalworking, machining, CNC, tool, milling, lathe
+  see bg: машина с ЦПУ, фреза
+  see cs: frézek
+  see et: treimine
+  see it: torneria
+  see lt: tekinimas
+  see lv: virpošana
+  see ro: strungărie
+  see sk: fréza
   broader: machine
 
 machining:
@@ -328,7 +365,7 @@ machining:
   sk: CNC obrábanie
   sl: CNC obdelava
   sv: CNC-bearbetning, skärande bearbetning
-  see: machine tool, CNC, metalworking
+  see: machine tool, CNC, metalworking, milling, lathe
   broader: metalworking
 
 CNC:
@@ -356,7 +393,7 @@ CNC:
   sk: CNC
   sl: CNC
   sv: CNC
-  see: machine tool, machining
+  see: machine tool, machining, milling, lathe
 
 milling:
   bg: фрезоване
@@ -383,7 +420,7 @@ milling:
   sk: frézovanie
   sl: rezkanje, rezkalni stroj
   sv: fräsning, fräsmaskin
-  see: machine tool, machining
+  see: machine tool, machining, CNC, lathe
   broader: machining
 
 lathe:
@@ -411,7 +448,7 @@ lathe:
   sk: sústruh
   sl: stružnica
   sv: svarv
-  see: machine tool, machining
+  see: machine tool, machining, milling, CNC
   broader: machine tool
 
 tool:
@@ -440,6 +477,29 @@ tool:
   sl: orodje, orodij
   sv: ?verktyg
   see: machine tool, machine, hand tool, power tool
+  see bg: бормашина, чук, отвертка
+  see cs: vrtačka, kladivo, šroubovák, vrtaček
+  see da: boremaskine, skruemaskine
+  see de: Bohrmaschine, Akkuschrauber
+  see el: τρυπάνι
+  see es: taladro
+  see et: tööriistarent, akutrell, tööriistarendi
+  see fi: porakone, akkuporakone
+  see fr: perceuse, outils de bricolage
+  see ga: druilire
+  see hr: bušilica, čekić, odvijač
+  see hu: fúrógép, csavarhúzó
+  see it: trapano, attrezzatura
+  see lt: gręžtuvas
+  see lv: urbjmašīna
+  see mt: drill
+  see nl: boormachine, schroevendraaier
+  see pl: wiertarka, młotek, wiertarek, młotka
+  see pt: berbequim
+  see ro: bormașină
+  see sk: vŕtačka, kladivo, skrutkovač, vŕtačiek
+  see sl: vrtalnik, kladivo, izvijač
+  see sv: borrmaskin, skruvdragare
 
 hand tool:
   bg: ръчни инструменти
@@ -523,6 +583,11 @@ industrial control system:
   sl: industrijski krmilni sistem
   sv: industriellt styrsystem, styrsystem
   see: industrial automation, programmable logic controller, SCADA, industry 4.0, automation, machine
+  see da: SRO
+  see fr: automaticien
+  see pl: sterownik
+  see sl: krmilnik
+  see sv: styr- och övervakningssystem
 
 industrial automation:
   bg: промишлена автоматизация
@@ -549,7 +614,7 @@ industrial automation:
   sk: priemyselná automatizácia
   sl: industrijska avtomatizacija
   sv: industriautomation
-  see: industrial control system, automation
+  see: industrial control system, automation, programmable logic controller, SCADA
   broader: automation
 
 programmable logic controller:
@@ -577,7 +642,7 @@ programmable logic controller:
   sk: PLC
   sl: PLC
   sv: PLC
-  see: industrial control system, SCADA
+  see: industrial control system, SCADA, industrial automation
   broader: industrial control system
 
 SCADA:
@@ -605,7 +670,7 @@ SCADA:
   sk: SCADA
   sl: SCADA
   sv: SCADA
-  see: industrial control system, programmable logic controller
+  see: industrial control system, programmable logic controller, industrial automation
   broader: industrial control system
 
 industrial robot:
@@ -634,6 +699,9 @@ industrial robot:
   sl: industrijski robot
   sv: industrirobot
   see: robot, automation, machine, robot arm, cobot
+  see cs: kolaborativní robot
+  see es: cobots
+  see pt: cobots
   broader: robot
 
 robot arm:
@@ -661,7 +729,7 @@ robot arm:
   sk: robotické rameno
   sl: robotska roka
   sv: robotarm
-  see: industrial robot, robot
+  see: industrial robot, robot, cobot
   broader: robot
 
 cobot:
@@ -689,7 +757,7 @@ cobot:
   sk: cobot
   sl: cobot
   sv: cobot
-  see: industrial robot, robot
+  see: industrial robot, robot, robot arm
   broader: industrial robot
 
 production planning:
@@ -718,6 +786,8 @@ production planning:
   sl: načrtovanje proizvodnje, vodenje proizvodnje
   sv: produktionsplanering, produktionsstyrning
   see: manufacturing, business software, manufacturing execution system
+  see fr: GPAO
+  see it: software produzione
 
 manufacturing execution system:
   bg: manufacturing execution system
@@ -773,6 +843,17 @@ maintenance:
   sl: vzdrževanje strojev, vzdrževanje opreme, vzdrževanje, ?servis
   sv: maskinunderhåll, industriellt underhåll, driftunderhåll, underhåll
   see: predictive maintenance, repair, spare part
+  see cs: údržbář
+  see el: συντηρητής
+  see en: maintenance engineer
+  see es: mantenedor, técnico de mantenimiento, GMAO
+  see fr: GMAO, mainteneur, technicien de maintenance
+  see hr: serviser
+  see hu: karbantartó
+  see it: manutentore
+  see pt: técnico de manutenção
+  see sk: údržbár
+  see sl: vzdrževalec, vzdrževalca
 
 predictive maintenance:
   bg: предиктивна поддръжка, прогнозна поддръжка
@@ -911,6 +992,13 @@ repair:
   sl: popravilo, popraviti, serviser, servisiranje
   sv: reparation, reparera, lagning, reparatör, ?laga
   see: maintenance, spare part, car repair, repair cafe
+  see bg: майстор за ремонт
+  see da: i stykker, ødelagt
+  see de: kaputt
+  see fi: rikki
+  see hu: szerelő, elromlott
+  see nl: kapot
+  see sv: trasig
 
 spare part:
   bg: резервна част, резервни части
@@ -938,6 +1026,13 @@ spare part:
   sl: rezervni del, nadomestni del
   sv: reservdel
   see: repair, maintenance, component
+  see bg: части, резервна
+  see el: ανταλλακτικών κατάστημα, κομμάτια
+  see hr: dijelovi, rezervni
+  see hu: alkatrészellátás
+  see lt: dalys
+  see mt: partijiet
+  see sk: diely
 
 component:
   bg: компонент, детайл, машинна част
@@ -965,6 +1060,10 @@ component:
   sl: sestavni del, komponenta
   sv: komponent, maskindel, ?delar
   see: product, spare part, supplier, bill of materials
+  see el: ρουλεμάν, βίδες
+  see et: laager, kruvid
+  see lt: guoliai, varžtai
+  see lv: gultņi, skrūves
 
 bill of materials:
   bg: спецификация на материалите
@@ -1019,6 +1118,22 @@ quality control:
   sl: nadzor kakovosti, kontrola kakovosti
   sv: kvalitetskontroll
   see: quality management, quality assurance, manufacturing, product safety, certification
+  see bg: качество
+  see cs: kvalita, jakost, kvalitář
+  see de: Prüfprotokoll
+  see el: QA
+  see et: kvaliteet, kvaliteedijuht, kvaliteedi
+  see fi: laatu, laadun
+  see fr: qualiticien
+  see ga: cáilíocht táirgí
+  see hr: kvaliteta, kontrolor kvalitete
+  see hu: minőségellenőr
+  see lt: kokybė
+  see lv: kvalitāte
+  see mt: kwalità
+  see pl: kontroler jakości
+  see sk: kvalita, kvalitár
+  see sl: kakovost, kontrolor kakovosti
   broader: quality assurance
 
 quality management:
@@ -1046,7 +1161,7 @@ quality management:
   sk: riadenie kvality, manažérstvo kvality
   sl: vodenje kakovosti
   sv: kvalitetsledning, kvalitetsarbete, kvalitetsledningssystem
-  see: quality control, ISO 9001
+  see: quality control, ISO 9001, quality assurance
 
 quality assurance:
   bg: осигуряване на качеството
@@ -1102,6 +1217,9 @@ product:
   sl: izdelek, proizvod, blago, izdelki, artikel, produkt
   sv: produkt, vara, artikel, artiklar
   see: product catalogue, product safety, component
+  see da: varenummer, varenumre
+  see de: Artikelnummer
+  see el: είδος προϊόντος
 
 product catalogue:
   bg: продуктов каталог
@@ -1129,6 +1247,8 @@ product catalogue:
   sl: katalog izdelkov
   sv: produktkatalog
   see: product, barcode, online shop, product data
+  see de: Produktdatenbank
+  see en: PIM
 
 product data:
   bg: данни за продукти
@@ -1238,6 +1358,7 @@ traceability:
   sl: sledljivost
   sv: spårbarhet, spåra produkter
   see: supply chain, digital product passport, barcode, product origin
+  see fi: alkuperä
 
 supply chain:
   bg: верига за доставки, верига на доставките
@@ -1265,6 +1386,9 @@ supply chain:
   sl: dobavna veriga, oskrbovalna veriga
   sv: leveranskedja, försörjningskedja, supply chain
   see: supplier, logistics, traceability, supply chain due diligence, value chain
+  see en: SCM
+  see nl: keten
+  see sv: varuförsörjning
 
 value chain:
   bg: верига на стойността
@@ -1319,6 +1443,16 @@ supply chain due diligence:
   sl: skrbni pregled dobavne verige
   sv: tillbörlig aktsamhet i leveranskedjan
   see: supply chain, fundamental rights
+  see de: LkSG
+  see en: responsible sourcing, CSDDD
+  see es: abastecimiento responsable
+  see fi: vastuullinen hankinta
+  see fr: achats responsables
+  see it: approvvigionamento responsabile
+  see lt: atsakingas tiekimas
+  see nl: verantwoorde inkoop
+  see pt: compras responsáveis
+  see sv: ansvarsfulla inköp
 
 supplier:
   bg: доставчик, снабдител, доставчици
@@ -1346,6 +1480,11 @@ supplier:
   sl: dobavitelj
   sv: leverantör, underleverantör, leverantörer, underleverantörer
   see: supply chain, purchasing, subcontractor
+  see fi: alihankinta
+  see hr: kooperant
+  see it: terzista
+  see pl: kooperant, kooperanci
+  see sl: kooperant
 
 purchasing:
   bg: снабдяване, отдел покупки, покупки за фирмата
@@ -1373,6 +1512,21 @@ purchasing:
   sl: nabava, nabavni
   sv: företagsinköp, inköpsavdelning, köpa in
   see: supplier, public procurement, to buy, purchase order, central purchasing body
+  see cs: nákupčí
+  see es: comprador profesional
+  see et: sisseostja, ostujuht
+  see fi: hankintapäällikkö
+  see fr: acheteur professionnel, e-achat
+  see hr: nabavljač
+  see hu: beszerző
+  see it: buyer
+  see lt: pirkimų vadybininkas
+  see lv: iepirkumu speciālists
+  see nl: inkoper
+  see pl: kupiec
+  see sk: nákupca
+  see sl: nabavnik
+  see sv: inköpschef
 
 purchase order:
   bg: поръчка за покупка
@@ -1428,6 +1582,17 @@ inventory:
   sl: zaloge, stanje zalog
   sv: lagersaldo, lagerstatus, lagerartiklar, ?lager
   see: warehouse, inventory software, stocktaking, purchasing, product
+  see bg: инвентар
+  see da: lagervarer, lagerføring
+  see es: gestión de inventario, control de stock
+  see fr: gestion des stocks
+  see hu: raktárkészletek
+  see it: gestione scorte, gestione magazzino scorte
+  see lt: inventorius
+  see nl: voorraadbeheer, inventaris
+  see pt: gestão de stocks, controlo de stocks
+  see ro: gestiune stocuri
+  see sv: lagerhållning
 
 stocktaking:
   bg: инвентаризация, ревизия на склад
@@ -1482,6 +1647,21 @@ asset management:
   sl: upravljanje sredstev
   sv: anläggningsförvaltning
   see: maintenance, facility management, asset tracking, fixed assets
+  see cs: evidence majetku, majetek firmy
+  see de: Verwaltungsschale
+  see en: equipment register
+  see et: seadmete register
+  see fi: laiterekisteri
+  see hr: evidencija opreme
+  see hu: eszköznyilvántartás
+  see it: registro cespiti
+  see lt: įrangos apskaita
+  see lv: iekārtu uzskaite, iekārtu uzskaišu
+  see pl: ewidencja środków trwałych, majątek firmy
+  see ro: evidența echipamentelor
+  see sk: evidencia majetku, majetok firmy
+  see sl: evidenca opreme, premoženje podjetja
+  see sv: utrustningsregister
 
 engineering:
   bg: инженерство, инженерингови услуги, инженерен, инженерни
@@ -1509,6 +1689,20 @@ engineering:
   sl: inženiring, inženirstvo
   sv: ingenjörskonst
   see: product development, engineer, civil engineering, engineering office, computer-aided design
+  see bg: проектант
+  see cs: konstruktér, projektant
+  see da: rådgivende ingeniør
+  see de: Konstruktion
+  see el: μελετητής, μηχανολόγος
+  see et: projekteerimine, projekteerija, projekteerimise
+  see fi: konetekniikka
+  see hr: projektant
+  see lt: projektavimas
+  see lv: projektēšana
+  see pl: konstruktor
+  see sk: konštruktér, projektant
+  see sl: projektant, konstruktor
+  see sv: konstruktör
 
 engineering office:
   bg: инженерно бюро
@@ -1563,6 +1757,10 @@ product development:
   sl: razvoj izdelkov
   sv: produktutveckling
   see: innovation, engineering, product design, prototype, product, product lifecycle management
+  see cs: designér
+  see et: tootearendaja
+  see nl: productontwerper
+  see sk: dizajnér výrobkov
 
 product design:
   bg: продуктов дизайн, дизайн на продукт
@@ -1589,7 +1787,7 @@ product design:
   sk: priemyselný dizajn
   sl: industrijsko oblikovanje
   sv: industridesign
-  see: product development, computer-aided design
+  see: product development, computer-aided design, prototype, product lifecycle management
   broader: product development
 
 prototype:
@@ -1617,7 +1815,7 @@ prototype:
   sk: prototyp
   sl: prototip
   sv: prototyp
-  see: product development, proof of concept
+  see: product development, proof of concept, product design, product lifecycle management
 
 product lifecycle management:
   bg: PLM, product lifecycle management
@@ -1644,7 +1842,7 @@ product lifecycle management:
   sk: PLM, product lifecycle management
   sl: PLM, product lifecycle management
   sv: PLM, product lifecycle management
-  see: product development, product data
+  see: product development, product data, product design, prototype
 
 3D printing:
   bg: 3D печат, триизмерен печат, адитивно производство, 3D принтиране
@@ -1727,6 +1925,20 @@ material:
   sl: material, materiali
   sv: material
   see: raw material, metal, plastic, materials science
+  see bg: свойства на материалите
+  see cs: materiálové vlastnosti
+  see da: materialeegenskaber
+  see de: Werkstoffdaten
+  see el: ιδιότητες υλικών
+  see en: material properties
+  see es: composites, materiales compuestos
+  see fr: composites, matériaux composites
+  see hu: anyagjellemzők, alapanyag
+  see lt: medžiagų savybės
+  see nl: materiaaleigenschappen
+  see pl: właściwości materiałów
+  see sk: materiálové vlastnosti
+  see sv: materialegenskaper
 
 materials science:
   bg: материалознание
@@ -1781,6 +1993,7 @@ raw material:
   sl: surovina, surovine
   sv: råvara, råmaterial
   see: mining, material, metal, critical raw materials, rare earths, lithium
+  see fr: métaux rares
 
 critical raw materials:
   bg: критични суровини
@@ -1807,7 +2020,7 @@ critical raw materials:
   sk: kritické suroviny
   sl: kritične surovine
   sv: kritiska råvaror
-  see: raw material, rare earths, supply shortage
+  see: raw material, rare earths, supply shortage, lithium
   broader: raw material
 
 rare earths:
@@ -1835,7 +2048,7 @@ rare earths:
   sk: vzácne zeminy
   sl: redke zemlje
   sv: sällsynta jordartsmetaller
-  see: raw material, critical raw materials
+  see: raw material, critical raw materials, lithium
   broader: critical raw materials
 
 lithium:
@@ -1863,7 +2076,7 @@ lithium:
   sk: lítium
   sl: litij
   sv: litium
-  see: raw material, critical raw materials, battery
+  see: raw material, critical raw materials, battery, rare earths
   broader: critical raw materials
 
 metal:
@@ -1892,6 +2105,11 @@ metal:
   sl: kovina, kovinski
   sv: metall
   see: steel, metalworking, aluminium, copper, raw material, silver, gold, zinc
+  see bg: цветни метали, мед и алуминий
+  see cs: stříber
+  see de: Metalllegierung
+  see el: χρυσός και ασήμι
+  see sv: legering
 
 aluminium:
   bg: алуминий
@@ -1918,7 +2136,7 @@ aluminium:
   sk: hliník
   sl: aluminij
   sv: aluminium
-  see: metal
+  see: metal, silver, copper, gold, zinc, scrap metal
   broader: metal
 
 steel:
@@ -1947,6 +2165,19 @@ steel:
   sl: jeklo, jeklen, jekel
   sv: stål
   see: metal, metalworking, iron, steel industry
+  see da: jernvarer
+  see el: ανοξείδωτο
+  see en: stainless steel
+  see es: inoxidable
+  see et: teraskonstruktsioon
+  see fi: rautatuotteet
+  see fr: inox
+  see hu: acélszerkezet, acélszerkezetek
+  see it: inox
+  see mt: stainless steel
+  see pt: inox
+  see ro: inox
+  see sk: U.S. Steel
   broader: metal
 
 iron:
@@ -1974,7 +2205,7 @@ iron:
   sk: železo, železný
   sl: železo
   sv: järn
-  see: steel, metal, iron ore
+  see: steel, metal, iron ore, steel industry
   broader: metal
 
 steel industry:
@@ -2002,7 +2233,7 @@ steel industry:
   sk: hutníctvo, hutníctvo železa
   sl: jeklarna, železarna
   sv: stålverk, stålindustri, järnverk
-  see: steel, industry
+  see: steel, industry, iron
   broader: industry
 
 metalworking:
@@ -2031,6 +2262,19 @@ metalworking:
   sl: kovinarstvo
   sv: metallbearbetning
   see: metal, steel, machine tool, welding, welder, foundry, blacksmith, locksmith
+  see bg: леене
+  see da: smedje
+  see de: Blechbearbeitung, Schlosserei
+  see en: sheet metal
+  see es: cerrajería, calderería
+  see fi: peltiseppä
+  see fr: chaudronnerie, ferronnerie
+  see lt: metalo gaminiai, metalo konstrukcijos
+  see lv: metālizstrādājumi, metāla konstrukcijas
+  see nl: metaalbewerker
+  see pl: spawarka, odlewy
+  see pt: serralharia
+  see sv: plåtslagare, smide
 
 metallurgy:
   bg: металургия
@@ -2057,7 +2301,7 @@ metallurgy:
   sk: metalurgia
   sl: metalurgija
   sv: metallurgi
-  see: metalworking, metal, steel industry
+  see: metalworking, metal, steel industry, welding, welder, locksmith, blacksmith, foundry
 
 welding:
   bg: заваряване, заварки
@@ -2084,7 +2328,7 @@ welding:
   sk: zváranie, zvárať
   sl: varjenje, variti
   sv: svetsning, svetsa
-  see: metalworking, welder
+  see: metalworking, welder, locksmith, blacksmith, foundry, metallurgy
   broader: metalworking
 
 plastic:
@@ -2113,6 +2357,23 @@ plastic:
   sl: plastika, plastična masa, plastičen, umetna masa
   sv: plast, plastdetaljer
   see: material, packaging, chemical industry, polymer, injection moulding, rubber
+  see bg: пластмасов, найлон, фолио
+  see cs: fólie
+  see da: plastindustri
+  see en: PVC
+  see es: PVC
+  see et: kile
+  see fi: muoviteollisuus, muoviteollisuuden
+  see fr: plasturgie, PVC
+  see hr: folija
+  see hu: műanyagipar
+  see it: PVC
+  see pl: folia
+  see pt: PVC
+  see ro: PVC
+  see sk: fólia, fólií
+  see sl: folija
+  see sv: plastindustri
 
 polymer:
   bg: полимер
@@ -2139,7 +2400,7 @@ polymer:
   sk: polymér
   sl: polimer
   sv: polymer
-  see: plastic, chemistry
+  see: plastic, chemistry, injection moulding, rubber
 
 injection moulding:
   bg: шприцване
@@ -2166,7 +2427,7 @@ injection moulding:
   sk: vstrekovanie plastov
   sl: brizganje plastike
   sv: formsprutning
-  see: plastic, manufacturing
+  see: plastic, manufacturing, polymer, rubber
   broader: manufacturing
 
 wood:
@@ -2195,6 +2456,27 @@ wood:
   sl: les, lesen, mizarski les
   sv: trävara, virke, trä, timmer
   see: forestry, furniture, building material, wood industry, sawmill, joiner, carpenter
+  see bg: дъски, талпи
+  see cs: prkna
+  see da: brædder, planker
+  see de: Bretter
+  see es: tablones
+  see et: saetööstus
+  see fi: lankku, lauta
+  see fr: charpente
+  see ga: siúinéirí
+  see hr: daske
+  see hu: deszka
+  see it: tavole di legno
+  see lt: lentos
+  see lv: dēļi
+  see mt: twavel
+  see nl: planken
+  see pl: deski, drewien
+  see ro: scândură
+  see sk: dosky
+  see sl: deske
+  see sv: plankor
 
 wood industry:
   bg: дървообработване
@@ -2221,7 +2503,7 @@ wood industry:
   sk: drevospracujúci priemysel
   sl: lesna industrija
   sv: träindustri
-  see: wood, sawmill, carpenter
+  see: wood, sawmill, carpenter, joiner
   broader: industry
 
 paper:
@@ -2250,6 +2532,7 @@ paper:
   sl: papir, papirnat
   sv: papper
   see: paper industry, cardboard, pulp, printing, wood, packaging, stationery
+  see mt: karta u kartun
 
 paper industry:
   bg: хартиена промишленост
@@ -2276,7 +2559,7 @@ paper industry:
   sk: papierenský priemysel
   sl: papirna industrija, papirnica
   sv: pappersindustri, pappersbruk
-  see: paper, industry
+  see: paper, industry, pulp, cardboard, stationery
   broader: industry
 
 cardboard:
@@ -2304,7 +2587,7 @@ cardboard:
   sk: kartón, lepenka, lepeniek
   sl: lepenka
   sv: kartong
-  see: paper, packaging, waste paper
+  see: paper, packaging, waste paper, pulp, paper industry, stationery
 
 pulp:
   bg: целулоза
@@ -2331,7 +2614,7 @@ pulp:
   sk: celulóza
   sl: celuloza
   sv: pappersmassa
-  see: paper, wood
+  see: paper, wood, paper industry, cardboard, stationery
 
 glass:
   bg: стъкло, стъклен
@@ -2359,6 +2642,26 @@ glass:
   sl: steklo, steklen, stekel
   sv: glas
   see: material, building material, ceramics, glazier, porcelain
+  see cs: sklářství, sklárna
+  see da: glasplade
+  see de: Glasindustrie
+  see el: υαλουργία, τζάμι, υαλικά, πλακάκια
+  see en: window glass
+  see es: cristalería
+  see et: keraamiline, plaadid, keraamilise
+  see fi: lasiteollisuus, lasitus, lasiteollisuuden, lasituksen
+  see fr: industrie du verre, verrerie, vitrage
+  see ga: tíleanna, cré-earraí
+  see hu: üvegipar, kerámiák, porcelánok
+  see it: industria del vetro, vetreria
+  see lt: plytelės, keraminis
+  see lv: flīzes
+  see mt: madum, fuħħar
+  see nl: glasindustrie
+  see pl: szyba
+  see ro: sticlărie
+  see sk: sklárstvo
+  see sv: glasindustri, glasruta, glasbruk
 
 textile:
   bg: текстил, плат, текстилен, тъкани, текстилни
@@ -2386,6 +2689,20 @@ textile:
   sl: tekstil, tkanina, blago za šivanje, tekstilni
   sv: textil, tyg
   see: clothing, material, textile industry, wool, dressmaker
+  see da: garn
+  see el: κλωστές
+  see en: yarn
+  see es: hilatura
+  see et: õmblus, õmblemine, õmblemise
+  see fi: lanka
+  see fr: filature
+  see ga: fuáil
+  see lt: siuvimas, siuvykla
+  see lv: šūšana
+  see mt: ħjata
+  see pl: materiał na ubrania
+  see pt: fiação, malhas
+  see ro: croitorie
 
 textile industry:
   bg: текстилна промишленост
@@ -2412,7 +2729,7 @@ textile industry:
   sk: textilný priemysel
   sl: tekstilna industrija
   sv: textilindustri
-  see: textile, industry
+  see: textile, industry, wool, dressmaker
   broader: industry
 
 clothing:
@@ -2441,6 +2758,22 @@ clothing:
   sl: oblačila, obleka, oblačilni
   sv: kläder, klädesplagg
   see: textile, shop, footwear, fashion, clothes shop
+  see bg: рокля, детски дрехи
+  see cs: oblečení pro děti, šaty
+  see da: bukser, jakke
+  see de: Hosen
+  see es: ropa de trabajo, vestir
+  see fi: housut
+  see ga: éide, geansaí
+  see hr: haljina, odjeća za djecu
+  see hu: kabát, nadrág
+  see mt: libsa, qomos
+  see nl: jas, broek
+  see pl: sukienka
+  see pt: fatos
+  see sk: šaty, oblečenie pre deti
+  see sl: oblačila za otroke
+  see sv: byxor, jackor
 
 footwear:
   bg: обувки
@@ -2467,7 +2800,7 @@ footwear:
   sk: obuv, topánky
   sl: obutev, čevlji
   sv: skor, sko
-  see: clothing, shoe shop
+  see: clothing, shoe shop, fashion, clothes shop
   broader: clothing
 
 fashion:
@@ -2495,7 +2828,7 @@ fashion:
   sk: móda
   sl: moda
   sv: mode
-  see: clothing, textile industry
+  see: clothing, textile industry, footwear, clothes shop
 
 furniture:
   bg: мебели, обзавеждане
@@ -2523,6 +2856,30 @@ furniture:
   sl: pohištvo, pohištven
   sv: möbler, möbel
   see: wood, shop, furniture shop
+  see bg: легло, шкаф, диван, маса
+  see cs: vybavení interiéru, skříň, postel, sedačka, stůl
+  see da: indretning, sofa, stol, bord, kontormøbler
+  see de: Möbelindustrie, Sofa, Tisch, Stühle, Büromöbel
+  see el: καναπές, έπιπλα γραφείου
+  see en: chairs, office furniture
+  see es: sillas, muebles de oficina, mesas, mesa
+  see et: sisustus, diivan, köögimööbel, kontorimööbel
+  see fi: sisustus, sohva, pöytä, tuoli, toimistokalusteet
+  see fr: bureau meuble
+  see ga: cathaoir, tolg, bord cistine
+  see hr: ormar, krevet, kauč, stol
+  see hu: lakberendezés, asztal, szék, kanapé, irodabútor
+  see it: mobilificio, sedie
+  see lt: sofa
+  see lv: dīvāns
+  see mt: sufan, mejda, siġġijiet
+  see nl: tafel, stoelen, kantoormeubilair, bureaustoel
+  see pl: kanapa, szafa, biurko, biurek
+  see pt: cadeiras, mesa, mesas
+  see ro: scaune, mobilă la comandă, mese, masă
+  see sk: zariadenie interiéru, skriňa, posteľ, stôl, sedačka
+  see sl: notranja oprema, omara, postelja, kavč, miza
+  see sv: inredning, möblera, stol, soffa, kontorsmöbler
 
 chemical industry:
   bg: химическа промишленост
@@ -2550,6 +2907,12 @@ chemical industry:
   sl: kemijska industrija
   sv: kemisk industri
   see: chemistry, plastic, industry, chemicals
+  see de: REACH
+  see el: REACH
+  see en: REACH, chemical plant
+  see et: REACH
+  see fr: usine chimique
+  see ro: combinat chimic
   broader: industry
 
 chemicals:
@@ -2605,6 +2968,12 @@ electronics:
   sl: elektronika, elektronski
   sv: elektronik, elektronisk, elektronikprodukter
   see: semiconductor, sensor, electronic components, circuit board, component, electronics shop
+  see cs: elektro
+  see de: Elektrotechnik
+  see hr: elektroničar
+  see nl: elektrotechniek
+  see ro: circuite
+  see sk: elektro
 
 electronic components:
   bg: електронни компоненти, електронни части
@@ -2631,7 +3000,7 @@ electronic components:
   sk: elektronické súčiastky, elektronických súčiastok
   sl: elektronske komponente
   sv: elektronikkomponenter
-  see: electronics, semiconductor
+  see: electronics, semiconductor, circuit board, electronics shop
   broader: electronics
 
 circuit board:
@@ -2659,7 +3028,7 @@ circuit board:
   sk: plošný spoj
   sl: tiskano vezje
   sv: kretskort
-  see: electronics, electronic components
+  see: electronics, electronic components, electronics shop
   broader: electronic components
 
 semiconductor:
@@ -2688,6 +3057,7 @@ semiconductor:
   sl: polprevodnik
   sv: halvledare
   see: electronics, processor, microchip, microelectronics
+  see it: microprocessori industria
   broader: electronic components
 
 microchip:
@@ -2715,7 +3085,7 @@ microchip:
   sk: mikročip, čip
   sl: mikročip, čip
   sv: mikrochip, chip, chipp, datorchip
-  see: semiconductor, processor
+  see: semiconductor, processor, microelectronics
   broader: semiconductor
 
 microelectronics:
@@ -2772,6 +3142,12 @@ mining:
   sl: rudarstvo, rudnik
   sv: gruvdrift, gruva, gruvindustri
   see: raw material, geology, quarry, miner, gravel pit, ore
+  see bg: кариера
+  see da: råstofgrav
+  see es: áridos
+  see fi: malminetsintä
+  see fr: granulats
+  see sv: gruvbolag
 
 construction:
   bg: строителство, строеж, строителен, строя, строителни
@@ -2799,6 +3175,10 @@ construction:
   sl: gradbeništvo, gradnja, graditi, gradbeni
   sv: byggande, byggbransch, byggnation
   see: construction site, building material, construction company, building permit, civil engineering, new build
+  see cs: stavebník
+  see es: albañilería
+  see hr: građevina radovi
+  see it: lavori edili
 
 construction company:
   bg: строителна фирма
@@ -2825,7 +3205,7 @@ construction company:
   sk: stavebná firma
   sl: gradbinec, gradbeno podjetje, gradbinca
   sv: byggföretag, byggfirma
-  see: construction, civil engineering
+  see: construction, civil engineering, new build
 
 construction site:
   bg: строителна площадка, строителен обект
@@ -2853,6 +3233,12 @@ construction site:
   sl: gradbišče
   sv: byggarbetsplats, byggplats, bygge
   see: construction, construction machinery, road works, building project
+  see cs: stavbyvedoucí
+  see da: byggeleder
+  see de: Baustellenmanagement, Bauleitung
+  see hu: építésvezető
+  see pl: kierownik budowy
+  see sk: stavbyvedúci
 
 building material:
   bg: строителни материали, строителен материал
@@ -2880,6 +3266,14 @@ building material:
   sl: gradbeni material
   sv: byggmaterial, byggprodukt
   see: construction, concrete, cement, bricks, wood, glass, sand
+  see et: kipsplaat
+  see fr: béton armé
+  see hu: tüzép
+  see lt: blokeliai, gipskartonis
+  see lv: ģipškartons
+  see mt: ġebel
+  see pl: pustaki
+  see ro: BCA
 
 concrete:
   bg: бетон
@@ -2906,7 +3300,7 @@ concrete:
   sk: betón, betónový
   sl: beton, betonski
   sv: betong
-  see: building material, cement
+  see: building material, cement, bricks
   broader: building material
 
 cement:
@@ -2934,7 +3328,7 @@ cement:
   sk: cement
   sl: cement
   sv: cement
-  see: building material, concrete
+  see: building material, concrete, bricks
   broader: building material
 
 building information modelling:
@@ -2963,6 +3357,9 @@ building information modelling:
   sl: BIM, informacijsko modeliranje gradenj
   sv: BIM, byggnadsinformationsmodell
   see: construction, building, digital twin
+  see en: IFC model
+  see fr: IFC
+  see it: IFC
 
 civil engineering:
   bg: строително инженерство, инженерни съоръжения
@@ -2990,6 +3387,12 @@ civil engineering:
   sl: gradbeni inženiring, nizke gradnje, inženirski objekti
   sv: anläggningsarbete, väg och vatten, samhällsbyggnadsteknik, väg- och vattenbyggnad
   see: construction, bridge, engineering, public works
+  see da: kloakarbejde
+  see de: Statik
+  see en: structural engineering
+  see nl: constructeur
+  see pl: roboty ziemne
+  see sv: anläggningsentreprenör, markarbete
   broader: engineering
 
 architect:
@@ -3018,6 +3421,10 @@ architect:
   sl: arhitekt
   sv: arkitekt, arkitektkontor, arkitektbyrå
   see: construction, urban planning, architecture
+  see et: sisearhitekt, sisearhitekti
+  see lt: interjero dizaineris
+  see lv: interjera dizains
+  see mt: interior designer
 
 architecture:
   bg: архитектура, архитектурен, архитектурни
@@ -3072,6 +3479,13 @@ renovation:
   sl: prenova stavb, obnova stavb, adaptacija, prenova, obnova hiše, prenova stanovanja, prenoviti
   sv: renovering, ombyggnad, byggnadsrenovering, renovera, bygga om
   see: construction, building, energy efficiency
+  see es: rehabilitación de fachadas
+  see et: siseviimistlus
+  see fi: putkiremontti
+  see lt: apdaila
+  see lv: apdare
+  see ro: amenajări interioare, amenajări
+  see sv: stambyte
 
 demolition:
   bg: събаряне, разрушаване на сгради
@@ -3099,6 +3513,7 @@ demolition:
   sl: rušenje stavb, rušenje, podiranje
   sv: rivning, riva, riva hus
   see: construction, waste, construction waste, demolition permit
+  see sl: gradbeni material odpad
 
 construction waste:
   bg: строителни отпадъци
@@ -3125,7 +3540,7 @@ construction waste:
   sk: stavebný odpad, suť
   sl: gradbeni odpadki
   sv: byggavfall
-  see: demolition, waste
+  see: demolition, waste, demolition permit
   broader: waste
 
 construction machinery:
@@ -3154,6 +3569,16 @@ construction machinery:
   sl: gradbena mehanizacija
   sv: entreprenadmaskin
   see: construction site, machine, excavator, crane, forklift, scaffolding
+  see bg: бобкат
+  see el: μπουλντόζα, χωματουργικά
+  see es: hormigonera
+  see fr: tractopelle, nacelle
+  see hr: valjak
+  see it: betoniera, ruspa
+  see lt: statybinės technikos nuoma
+  see pt: retroescavadora, betoneira
+  see ro: buldozer
+  see sl: dvigalo gradbeno, valjar
   broader: machine
 
 excavator:
@@ -3181,7 +3606,7 @@ excavator:
   sk: bager, bagre
   sl: bager, bagri
   sv: grävmaskin
-  see: construction machinery
+  see: construction machinery, crane, forklift, scaffolding
   broader: construction machinery
 
 crane:
@@ -3209,7 +3634,7 @@ crane:
   sk: žeriav
   sl: žerjav
   sv: byggkran, lyftkran, kranar
-  see: construction machinery, tower crane
+  see: construction machinery, tower crane, excavator, forklift, scaffolding
   broader: construction machinery
 
 forklift:
@@ -3237,7 +3662,7 @@ forklift:
   sk: vysokozdvižný vozík, ješterka
   sl: viličar
   sv: gaffeltruck, truck
-  see: construction machinery, warehouse
+  see: construction machinery, warehouse, excavator, crane, scaffolding
 
 craftsman:
   bg: занаятчия, занаяти, майстор
@@ -3265,6 +3690,17 @@ craftsman:
   sl: obrtnik, obrt
   sv: hantverkare
   see: construction, repair, small business, craft business, plumber, electrician, bricklayer, handicrafts
+  see da: VVS, altmuligmand
+  see el: βιοτεχνία, τεχνικός
+  see en: handyman
+  see et: santehnik, töömees
+  see fi: remonttimies
+  see it: fabbro artigiano, tuttofare
+  see lt: amatai, vyras valandai
+  see lv: vīrs uz stundu
+  see nl: klusjesman
+  see pt: biscates
+  see sv: VVS
 
 facility management:
   bg: управление на сгради, фасилити мениджмънт
@@ -3292,6 +3728,19 @@ facility management:
   sl: upravljanje stavb, upravljanje objektov
   sv: fastighetsförvaltning, fastighetsskötsel
   see: building, cleaning service, maintenance, caretaker
+  see de: Hausmeisterdienst
+  see el: διαχειριστής κτιρίου
+  see en: building maintenance
+  see es: conserjería, mantenimiento de edificios
+  see et: haldusfirma
+  see fi: huoltoyhtiö, kiinteistöhuollon
+  see fr: gestion technique du bâtiment
+  see it: manutenzione edifici
+  see lt: pastato administratorius, pastatų ūkio priežiūra, kiemsargis
+  see lv: namu pārvaldnieks, sētnieks
+  see pt: manutenção de edifícios, porteiro
+  see ro: administrator clădire
+  see sv: lokalvård, fastighetsförvaltare
 
 cleaning service:
   bg: почистване, фирма за почистване, чистене
@@ -3319,6 +3768,21 @@ cleaning service:
   sl: čiščenje prostorov, čistilni servis, čistiti, čiščenje
   sv: städning, städfirma, städhjälp, städa
   see: facility management, cleaner, laundry, dry cleaner, domestic worker
+  see cs: mytí oken
+  see da: rengøringshjælp, vinduespudser
+  see en: house cleaning
+  see et: aknapesu
+  see fi: kotisiivous, ikkunanpesu
+  see fr: ménage à domicile
+  see hu: ablaktisztítás
+  see lt: namų tvarkymas
+  see lv: logu mazgāšana
+  see nl: glazenwasser
+  see pl: pranie
+  see pt: diarista
+  see ro: menajeră, curățenie la domiciliu
+  see sk: umývanie okien
+  see sv: hemstädning, fönsterputs
 
 lift:
   bg: асансьор
@@ -3346,6 +3810,20 @@ lift:
   sl: dvigalo, lift
   sv: hiss
   see: accessibility, building, escalator, stairs
+  see da: trappelift
+  see de: Treppenlift
+  see el: συντήρηση ανελκυστήρα
+  see en: stairlift
+  see es: montacargas
+  see et: liftihooldus
+  see fi: porrashissi
+  see fr: monte-charge, ascensoriste
+  see it: montacarichi
+  see lt: keltuvas
+  see lv: pacēlājs
+  see nl: traplift
+  see pt: monta-cargas
+  see sv: trapphiss
 
 industrial estate:
   bg: индустриална зона, бизнес парк, промишлена зона
@@ -3373,6 +3851,12 @@ industrial estate:
   sl: industrijska cona, poslovna cona, obrtna cona
   sv: industriområde, företagspark, verksamhetsområde, industrimark, industriområden, företagsområde
   see: factory, company, land use, industrial building, brownfield, business incubator
+  see de: freie Gewerbeflächen
+  see fi: yritystontti, teollisuustontti
+  see hu: ipari telephely, telephely
+  see lt: LEZ
+  see nl: bedrijfsruimte
+  see pl: teren inwestycyjny, strefa ekonomiczna, SSE
 
 packaging:
   bg: опаковка, опаковки
@@ -3400,6 +3884,26 @@ packaging:
   sl: embalaža, pakiranje
   sv: förpackning, emballage, packa
   see: product, recycling, barcode, product label, pallet
+  see bg: кутия, кашон
+  see cs: krabice, krabička, krabiček
+  see da: papkasser
+  see el: κουτιά
+  see en: cardboard boxes
+  see es: cajas de cartón
+  see et: karp, karbid
+  see fi: laatikko
+  see ga: boscaí, bosca cairtchláir
+  see hr: kutija
+  see hu: doboz, címke
+  see lt: dėžės
+  see lv: kastes
+  see mt: kaxxi
+  see nl: dozen
+  see pl: pudełko, karton do wysyłki, pudełek
+  see pt: caixas de cartão
+  see ro: cutii de carton
+  see sk: krabica, krabička
+  see sl: škatla, karton za pošiljanje, škatel
 
 product label:
   bg: етикет
@@ -3426,7 +3930,7 @@ product label:
   sk: etiketa
   sl: nalepka izdelka
   sv: etikett
-  see: packaging, barcode, food labelling
+  see: packaging, barcode, food labelling, pallet
 
 pallet:
   bg: палет
@@ -3453,7 +3957,7 @@ pallet:
   sk: paleta
   sl: paleta
   sv: lastpall
-  see: packaging, logistics
+  see: packaging, logistics, product label
 
 printing:
   bg: печатница, печатни услуги, полиграфия, отпечатване, печатар
@@ -3481,6 +3985,29 @@ printing:
   sl: tiskarna, tiskanje, tiskati
   sv: tryckeri, tryckning, trycka
   see: paper, 3D printing, copy shop
+  see bg: печат на листовки
+  see cs: tisk letáků, tisk knih
+  see da: visitkort
+  see de: Visitenkarten
+  see el: φωτοτυπίες
+  see en: flyers printing
+  see es: serigrafía
+  see et: koopiad
+  see fi: käyntikortit
+  see fr: sérigraphie
+  see ga: fótachóip
+  see hr: tisak letaka
+  see hu: névjegykártya, szórólapnyomtatás
+  see it: serigrafia
+  see lt: kopijavimas
+  see lv: kopēšana
+  see nl: visitekaartjes
+  see pl: druk ulotek
+  see pt: serigrafia
+  see ro: serigrafie
+  see sk: tlač letákov, tlač kníh
+  see sl: tisk letakov
+  see sv: visitkort
 
 barcode:
   bg: баркод
@@ -3508,6 +4035,15 @@ barcode:
   sl: črtna koda
   sv: streckkod, barcode
   see: product, QR code, RFID, GTIN, traceability, inventory
+  see cs: čtečka kódů
+  see el: barcode scanner
+  see et: triipkoodi lugeja
+  see fi: EAN-koodi
+  see hu: EAN-kód
+  see lt: brūkšninių kodų skaitytuvas
+  see nl: barcodescanner
+  see pl: skaner kodów
+  see sk: čítačka kódov
 
 QR code:
   bg: QR код, QR
@@ -3534,7 +4070,7 @@ QR code:
   sk: QR kód, QR
   sl: koda QR, QR koda, QR
   sv: QR-kod
-  see: barcode
+  see: barcode, RFID, GTIN
   broader: barcode
 
 GTIN:
@@ -3562,7 +4098,7 @@ GTIN:
   sk: GTIN, EAN
   sl: GTIN, EAN
   sv: GTIN, EAN
-  see: barcode, product data, product classification
+  see: barcode, product data, product classification, QR code, RFID
 
 product safety:
   bg: безопасност на продуктите
@@ -3590,6 +4126,20 @@ product safety:
   sl: varnost proizvodov
   sv: produktsäkerhet
   see: product, consumer protection, product recall, market surveillance
+  see bg: опасни продукти
+  see cs: nebezpečný výrobek
+  see da: farlige produkter
+  see de: Produktwarnung
+  see en: dangerous products, unsafe product
+  see es: producto peligroso, productos defectuosos, alerta de producto
+  see fi: vaaralliset tuotteet, Tukes
+  see it: prodotti difettosi, prodotto pericoloso
+  see nl: veiligheidswaarschuwing product
+  see pl: niebezpieczny produkt
+  see pt: produtos defeituosos
+  see ro: produse periculoase, produs periculos
+  see sk: nebezpečné výrobky
+  see sv: farliga produkter
 
 product recall:
   bg: изтегляне на продукт
@@ -3616,7 +4166,7 @@ product recall:
   sk: stiahnutie výrobku
   sl: odpoklic izdelka
   sv: återkallelse, återkalla produkt
-  see: product safety, consumer protection
+  see: product safety, consumer protection, market surveillance
 
 market surveillance:
   bg: надзор на пазара
@@ -3643,7 +4193,7 @@ market surveillance:
   sk: dohľad nad trhom
   sl: nadzor trga
   sv: marknadskontroll
-  see: product safety, consumer protection
+  see: product safety, consumer protection, product recall
 
 trade:
   bg: търговия, търговски, търгувам
@@ -3671,6 +4221,12 @@ trade:
   sl: trgovanje, ?trgovina, trgovinski, trgovati
   sv: handel, handla, näringshandel
   see: foreign trade, retail, wholesale, merchant
+  see da: handelsvirksomhed
+  see de: Handelsunternehmen
+  see et: kaubandusettevõte
+  see ga: trádálaí, tráchtálaí
+  see nl: handelsbedrijf, handelsbedrijven
+  see sv: handelsföretag
 
 foreign trade:
   bg: външна търговия
@@ -3698,6 +4254,8 @@ foreign trade:
   sl: zunanja trgovina
   sv: utrikeshandel, utlandshandel
   see: trade, customs, exports, imports, importer, exporter
+  see de: Warenverkehr
+  see es: ICEX
   broader: trade
 
 exports:
@@ -3725,7 +4283,7 @@ exports:
   sk: vývoz, export, exportovať, vyvážať
   sl: izvoz, izvoziti
   sv: export, exportera
-  see: foreign trade, imports, exporter
+  see: foreign trade, imports, exporter, importer
   broader: foreign trade
 
 imports:
@@ -3753,7 +4311,7 @@ imports:
   sk: dovoz, import
   sl: uvoz, uvoziti
   sv: import, importera
-  see: foreign trade, exports, importer
+  see: foreign trade, exports, importer, exporter
   broader: foreign trade
 
 customs:
@@ -3782,6 +4340,13 @@ customs:
   sl: carina, carinski, carinjenje
   sv: tull, förtulla, tullverket
   see: foreign trade, tax, border control, customs declaration, customs duty, commodity code
+  see bg: митничар
+  see cs: celník
+  see et: tolliagent
+  see fi: tullausarvo
+  see pt: despachante
+  see ro: vameș
+  see sk: colník
 
 customs declaration:
   bg: митническа декларация
@@ -3808,7 +4373,7 @@ customs declaration:
   sk: colné vyhlásenie
   sl: carinska deklaracija
   sv: tulldeklaration
-  see: customs, imports, exports
+  see: customs, imports, exports, customs duty
 
 customs duty:
   bg: мито
@@ -3835,7 +4400,7 @@ customs duty:
   sk: clo
   sl: carinska dajatev
   sv: tulltaxa, tullavgift
-  see: customs, foreign trade, product classification
+  see: customs, foreign trade, product classification, customs declaration
 
 wholesale:
   bg: търговия на едро, едро, търговец на едро
@@ -3863,6 +4428,11 @@ wholesale:
   sl: veleprodaja, trgovina na debelo, grosist, veletrgovina
   sv: partihandel, grossist, grosshandel
   see: trade, retail
+  see bg: склад на едро, дистрибутор, борса за стоки
+  see cs: distributor, velkosklad
+  see en: distributor, cash and carry
+  see et: hulgiladu, hulgilao
+  see sk: distribútor, veľkosklad
   broader: trade
 
 retail:
@@ -3891,6 +4461,11 @@ retail:
   sl: maloprodaja, trgovina na drobno, maloprodajni, trgovec, trgovca
   sv: detaljhandel, detaljhandeln
   see: shop, trade, online shop, chain store
+  see de: Einzelhandelsgeschäft, Innenstadthandel, Einzelhandelsumsatz
+  see en: high street retail
+  see fr: magasin de détail
+  see it: negozio al dettaglio
+  see sv: återförsäljare
   broader: trade
 
 shop:
@@ -3919,6 +4494,16 @@ shop:
   sl: prodajalna, ?trgovina
   sv: butik, affär, affärer, shop
   see: retail, supermarket, shopping centre, opening hours
+  see de: einkaufen gehen
+  see el: ψώνια
+  see et: ostlemine, ostlemise
+  see ga: siopadóireacht
+  see hu: áruház
+  see lt: apsipirkimas
+  see lv: iepirkšanās
+  see mt: tax-xiri, shopping
+  see pt: lojista
+  see sv: shoppa
 
 supermarket:
   bg: супермаркет
@@ -3946,6 +4531,26 @@ supermarket:
   sl: supermarket
   sv: stormarknad
   see: shop, grocery store, hypermarket, discount store, food, convenience store
+  see bg: Кауфланд, Лидл, Билла
+  see cs: Kaufland, Lidl, Albert
+  see da: Netto
+  see de: Aldi, Rewe
+  see es: Mercadona
+  see et: Selver, Maxima, Rimi
+  see fi: Prisma, K-kauppa
+  see hr: Konzum, Lidl, Kaufland
+  see hu: Tesco, Lidl
+  see it: spesa online
+  see lt: prekybos tinklas, Maxima, Lidl
+  see lv: Rimi, Maxima
+  see mt: Lidl
+  see nl: Albert Heijn
+  see pl: Lidl
+  see pt: Pingo Doce
+  see ro: Kaufland, Lidl
+  see sk: Kaufland, Lidl, Tesco
+  see sl: Mercator, Spar, Lidl
+  see sv: ICA, Coop
   broader: grocery store
 
 grocery store:
@@ -3973,7 +4578,7 @@ grocery store:
   sk: potraviny
   sl: živilska trgovina, trgovina z živili
   sv: matbutik, livsmedelsbutik, mataffär
-  see: supermarket, food, shop
+  see: supermarket, food, shop, hypermarket, convenience store
   broader: shop
 
 shopping centre:
@@ -4002,6 +4607,19 @@ shopping centre:
   sl: nakupovalno središče, trgovsko središče, nakupovalni center, trgovski center
   sv: köpcentrum, galleria, shoppingcenter, shoppingcentrum
   see: shop, retail, shopping street, department store
+  see de: shoppen
+  see en: shopping
+  see es: ir de compras
+  see fi: ostosparatiisi
+  see fr: shopping, centre-ville commerçant
+  see hr: šoping
+  see hu: shopping
+  see it: shopping
+  see lt: Akropolis
+  see pt: ir às compras
+  see ro: cumpărături mall, shopping
+  see sl: BTC
+  see sv: handelsområde, shopping
 
 customer:
   bg: клиент, купувач, клиентски
@@ -4056,6 +4674,28 @@ sales:
   sl: prodaja, prodajni
   sv: försäljning, försäljningssiffror, säljstatistik, sälj
   see: retail, marketing, turnover, sales representative, customer, shop assistant
+  see bg: търговски отдел
+  see cs: obchodník, obchodníci
+  see da: sælger
+  see el: πωλητής
+  see en: salesperson
+  see es: vendedor, fuerza de ventas
+  see et: müügimees, müügimehe
+  see fi: myyjä
+  see fr: force de vente, vendeur
+  see ga: díoltóir, díoltóirí, díoltóra
+  see hu: értékesítő
+  see it: venditore, forza vendita
+  see lt: pardavėjas
+  see lv: pārdevējs
+  see mt: bejjiegħ, salesman
+  see nl: verkoper
+  see pl: handlowcy
+  see pt: vendedor, força de vendas
+  see ro: vânzător
+  see sk: obchodník, obchodníci
+  see sl: prodajalca
+  see sv: säljare
 
 turnover:
   bg: оборот, оборот на предприятията
@@ -4082,7 +4722,7 @@ turnover:
   sk: tržby, obrat
   sl: prihodki od prodaje, promet podjetja
   sv: omsättning
-  see: sales, profit, business statistics
+  see: sales, profit, business statistics, sales representative, shop assistant
 
 marketing:
   bg: маркетинг
@@ -4110,6 +4750,17 @@ marketing:
   sl: trženje, marketing
   sv: marknadsföring
   see: sales, market research, customer analysis, advertising
+  see bg: промоциране
+  see da: reklamebureau
+  see de: Werbeagentur
+  see el: διαφημιστική εταιρεία
+  see en: advertising agency
+  see et: reklaamibüroo
+  see fi: mainostoimisto
+  see hr: promocija
+  see hu: reklámügynökség
+  see nl: reclamebureau
+  see sv: reklambyrå
 
 advertising:
   bg: реклама, рекламен, рекламирам, рекламни
@@ -4165,6 +4816,8 @@ market research:
   sl: raziskava trga, tržna analiza
   sv: marknadsundersökning, marknadsanalys
   see: marketing, survey
+  see de: Marktdaten
+  see en: market data
 
 company:
   bg: фирма, предприятие, дружество, компания, предприятия, фирмен
@@ -4192,6 +4845,9 @@ company:
   sl: podjetje, gospodarska družba, firma, podjetij
   sv: företag, bolag, firma
   see: company register, small business, startup, limited company, entrepreneur
+  see bg: ЕООД
+  see fi: osakeyhtiö, oy
+  see sv: aktiebolag, AB
 
 startup:
   bg: стартъп, стартираща фирма, startup
@@ -4219,6 +4875,9 @@ startup:
   sl: startup, zagonsko podjetje, start-up
   sv: startup, nystartat företag, start-up
   see: business incubator, entrepreneurship, starting a business, venture capital, company, innovation, entrepreneur
+  see fi: kasvuyritys
+  see ga: gnó nua, oifig fiontair áitiúil
+  see nl: starter
   broader: company
 
 business incubator:
@@ -4246,7 +4905,7 @@ business incubator:
   sk: podnikateľský inkubátor, inkubátor
   sl: podjetniški inkubator, inkubator
   sv: företagsinkubator
-  see: startup, innovation, business centre, industrial estate
+  see: startup, innovation, business centre, industrial estate, entrepreneur, starting a business, entrepreneurship
 
 entrepreneurship:
   bg: предприемачество
@@ -4273,7 +4932,7 @@ entrepreneurship:
   sk: podnikavosť
   sl: podjetništvo
   sv: entreprenörskap
-  see: startup, entrepreneur, company
+  see: startup, entrepreneur, company, business incubator, starting a business
 
 starting a business:
   bg: създаване на фирма
@@ -4300,7 +4959,7 @@ starting a business:
   sk: začatie podnikania
   sl: zagon podjetja
   sv: starta företag, nyföretagande
-  see: startup, entrepreneurship, new businesses
+  see: startup, entrepreneurship, new businesses, business incubator, entrepreneur
 
 manufacturer:
   bg: производител
@@ -4328,6 +4987,7 @@ manufacturer:
   sl: proizvajalec, izdelovalec, proizvajalci, izdelovalca
   sv: tillverkare, producent, tillverkande företag
   see: manufacturing, company, supplier
+  see en: OEM
 
 chamber of commerce:
   bg: търговска камара, стопанска камара
@@ -4355,6 +5015,18 @@ chamber of commerce:
   sl: gospodarska zbornica, trgovinska zbornica
   sv: handelskammare
   see: company, trade, business association, employers' association
+  see da: erhvervsfremme
+  see de: Handwerkskammer
+  see el: ΕΒΕΑ
+  see es: CEOE
+  see fr: chambre de métiers, CMA, MEDEF
+  see hr: obrtnička komora
+  see it: Confindustria
+  see lv: LTRK
+  see mt: Malta Chamber
+  see pt: CIP
+  see ro: CCIR
+  see sl: obrtna zbornica
 
 business association:
   bg: бизнес асоциация
@@ -4409,6 +5081,11 @@ automotive industry:
   sl: avtomobilska industrija
   sv: bilindustri, fordonsindustri
   see: industry, car, manufacturing, car manufacturer
+  see de: Automobilzulieferer
+  see fr: Renault, équipementier automobile
+  see it: Fiat
+  see pt: Autoeuropa
+  see ro: Dacia
   broader: industry
 
 car manufacturer:
@@ -4465,6 +5142,10 @@ shipbuilding:
   sl: ladjedelništvo
   sv: skeppsbyggeri
   see: industry, ship, shipyard
+  see da: bådebygger
+  see fi: veneenrakennus, veneenrakennuksen
+  see nl: jachtbouw
+  see sv: båtbyggeri
   broader: industry
 
 shipyard:
@@ -4520,6 +5201,12 @@ food industry:
   sl: živilska industrija, živilskopredelovalna industrija
   sv: livsmedelsindustri, livsmedelsproduktion
   see: food, industry
+  see de: Getränkeindustrie
+  see en: beverage industry
+  see es: industria de bebidas, agroindustria
+  see fi: juomateollisuus, juomateollisuuden
+  see hu: italgyártás
+  see pt: indústria de bebidas
   broader: industry
 
 defence industry:
@@ -4548,6 +5235,12 @@ defence industry:
   sl: obrambna industrija, orožarska industrija
   sv: försvarsindustri, vapenindustri
   see: armed forces, industry
+  see de: Sicherheitsindustrie
+  see es: armamento
+  see fr: armement
+  see it: armamenti
+  see pt: armamento
+  see ro: armament, Romarm
   broader: industry
 
 engine:
@@ -4576,6 +5269,24 @@ engine:
   sl: ?motor, motorji
   sv: motor, motorer
   see: machine, component, vehicle, electric motor, pump, turbine
+  see da: forbrændingsmotor, gearkasse
+  see de: Antrieb, Getriebe
+  see el: μηχανή εσωτερικής καύσης
+  see en: drive system
+  see es: motor de combustión, bomba hidráulica, bombas de agua
+  see et: diiselmootor
+  see fi: vaihteisto
+  see fr: moteur thermique, pompe hydraulique
+  see hr: motor s unutarnjim izgaranjem, pogonski
+  see hu: hajtómű, hajtóművek
+  see it: motore a combustione
+  see mt: magna tal-kombustjoni
+  see nl: verbrandingsmotor, aandrijving
+  see pl: napęd
+  see pt: motor de combustão, bomba de água
+  see ro: motor cu ardere
+  see sl: motor z notranjim zgorevanjem, pogon
+  see sv: förbränningsmotor, drivlina, växellåda
 
 electric motor:
   bg: електродвигател, електромотор
@@ -4602,7 +5313,7 @@ electric motor:
   sk: elektromotor
   sl: elektromotor
   sv: elmotor
-  see: engine
+  see: engine, pump, turbine
   broader: engine
 
 measuring instrument:
@@ -4631,6 +5342,23 @@ measuring instrument:
   sl: merilni instrument, merilna naprava, merilnik
   sv: mätinstrument, mätare
   see: sensor, quality control, calibration, metrology, measurement
+  see bg: везна
+  see cs: váha
+  see de: Waage
+  see el: ζυγαριά, ζυγός
+  see en: weighing scale
+  see es: báscula
+  see et: kaal, kaalud
+  see fi: mitata, vaaka
+  see hr: vaga
+  see hu: mérni
+  see lt: svarstyklės
+  see lv: svari
+  see mt: miżien, mwieżen
+  see nl: ijking, weegschaal
+  see ro: cântar
+  see sl: tehtnica
+  see sv: mäta
 
 calibration:
   bg: калибриране
@@ -4657,7 +5385,7 @@ calibration:
   sk: kalibrácia, kalibrovať, kalibrácií
   sl: umerjanje, kalibracija
   sv: kalibrering
-  see: measuring instrument, metrology
+  see: measuring instrument, metrology, measurement
 
 metrology:
   bg: метрология
@@ -4684,7 +5412,7 @@ metrology:
   sk: metrológia
   sl: meroslovje
   sv: mätteknik
-  see: measuring instrument, calibration, legal metrology
+  see: measuring instrument, calibration, legal metrology, measurement
 
 laser:
   bg: лазер
@@ -4712,6 +5440,9 @@ laser:
   sl: laser
   sv: laser
   see: machine tool, physics, optics, photonics
+  see es: corte láser
+  see fr: fibre laser
+  see it: laser industriale, incisione laser
 
 optics:
   bg: оптика
@@ -4793,6 +5524,29 @@ household appliance:
   sl: gospodinjski aparat, bela tehnika
   sv: hushållsapparat, vitvaror
   see: electronics, energy label, product, washing machine, refrigerator
+  see bg: пералня уред, съдомиялна, прахосмукачка
+  see cs: myčka, vysavač
+  see da: støvsuger, opvaskemaskine
+  see de: Unterhaltungselektronik, Staubsauger
+  see el: κουζίνα
+  see en: consumer electronics, dishwasher
+  see es: lavavajillas, lavaplatos
+  see et: nõudepesumasin, pliidid
+  see fi: kodinelektroniikka, pölynimuri
+  see fr: électronique grand public
+  see ga: miasniteoir
+  see hr: perilica posuđa, usisavač
+  see hu: szórakoztató elektronika, porszívó
+  see it: lavastoviglie
+  see lt: buitinės technikos parduotuvė, indaplovė
+  see lv: sadzīves tehnikas veikals, trauku mašīna
+  see nl: stofzuiger, afwasmachine, vaatwasser
+  see pl: zmywarka, odkurzacz
+  see pt: máquina da loiça
+  see ro: mașină de spălat vase, aragaz
+  see sk: umývačka, vysávač
+  see sl: pomivalni stroj, sesalnik
+  see sv: hemelektronik, dammsugare
 
 toy:
   bg: играчки
@@ -4820,6 +5574,22 @@ toy:
   sl: igrača, igrače
   sv: leksak, leksaker
   see: product safety, product, toy shop
+  see bg: детски стоки, лего, кукла
+  see cs: stavebnice, panenka, lego, panenek
+  see da: dukker, LEGO
+  see de: Puppe
+  see en: doll
+  see es: muñeca
+  see fi: nukke
+  see fr: poupée
+  see hr: lego, lutka
+  see hu: játékbaba, játékbabák
+  see it: giochi per bambini piccoli, bambola
+  see pl: lalka, klocki, lalek
+  see pt: boneca
+  see ro: păpușă
+  see sk: stavebnica, bábika, lego
+  see sl: kocke, punčka
 
 cosmetics:
   bg: козметика, козметични продукти
@@ -4847,6 +5617,30 @@ cosmetics:
   sl: kozmetika, kozmetični izdelki
   sv: kosmetika
   see: product, chemical industry, perfumery
+  see bg: парфюм, крем, грим
+  see cs: parfém, krém, make-up
+  see da: plejeprodukter, makeup, shampoo, parfume, creme
+  see de: Körperpflegemittel, Shampoo, Schminke, Parfüm
+  see el: άρωμα, μακιγιάζ
+  see en: personal care products, makeup, perfume
+  see es: maquillaje, perfume
+  see et: parfüüm, meik, nahahooldus
+  see fi: meikki, shampoo, hajuvesi, hajuveden
+  see fr: maquillage, parfum
+  see ga: smideadh, cumhrán, cumhráin
+  see hr: parfem, krema, šminka
+  see hu: smink, sampon, parfüm, parfümök
+  see it: profumo
+  see lt: kvepalai, makiažas
+  see lv: smaržas, parfimērija
+  see mt: makeup, fwieħa
+  see nl: make-up, shampoo, parfum
+  see pl: perfumy, makijaż
+  see pt: maquilhagem, perfume, maquiagem
+  see ro: machiaj, parfum, farduri
+  see sk: parfum, krém
+  see sl: parfum, krema, ličila
+  see sv: hygienprodukter, smink, schampo, parfym
 
 second-hand goods:
   bg: стоки втора употреба, втора ръка, втора употреба, употребявано, секънд хенд
@@ -4874,6 +5668,19 @@ second-hand goods:
   sl: rabljeno blago, rabljeni izdelki, rabljeno, iz druge roke, second hand
   sv: begagnade varor, second hand, begagnat, secondhand
   see: used car, repair, circular economy, charity shop, second-hand shop, flea market, product reuse
+  see cs: bazar, bazoš
+  see da: DBA, loppefund
+  see de: Kleinanzeigen
+  see fi: Tori.fi
+  see ga: éadaí athláimhe
+  see hu: használtruha, Jófogás, antikvárium
+  see lt: dėvėti drabužiai, dėvėti rūbai, padėvėti drabužiai
+  see lv: humpalas
+  see pl: OLX
+  see pt: OLX
+  see ro: OLX
+  see sk: bazár, bazoš
+  see sv: Blocket
 
 trademark:
   bg: търговска марка, защита на марка
@@ -4901,6 +5708,15 @@ trademark:
   sl: blagovna znamka, zaščita imena
   sv: registrera varumärke, ?varumärke
   see: patent, product, registered design, brand
+  see de: Markenrecht
+  see es: OEPM
+  see fi: PRH
+  see fr: INPI
+  see it: UIBM
+  see mt: ditta kummerċjali
+  see pt: INPI
+  see ro: OSIM
+  see sv: PRV
   broader: intellectual property
 
 brand:
@@ -4928,7 +5744,7 @@ brand:
   sk: značka výrobku, ?značka
   sl: ?znamka
   sv: ?varumärke
-  see: trademark, marketing
+  see: trademark, marketing, registered design
 
 registered design:
   bg: промишлен дизайн
@@ -4955,7 +5771,7 @@ registered design:
   sk: priemyselný vzor
   sl: registriran model
   sv: mönsterskydd
-  see: trademark, intellectual property, product design
+  see: trademark, intellectual property, product design, brand
   broader: intellectual property
 
 nanotechnology:
@@ -4984,6 +5800,7 @@ nanotechnology:
   sl: nanotehnologija
   sv: nanoteknik
   see: material, research, nanomaterials
+  see en: advanced materials
 
 nanomaterials:
   bg: наноматериали
@@ -5038,6 +5855,21 @@ business directory:
   sl: poslovni imenik, seznam podjetij, seznam firm
   sv: företagskatalog, företagslista, branschregister, lista över företag, gula sidorna
   see: company, company register
+  see bg: фирми в България
+  see da: virksomhedsregistre, krak
+  see el: επιχειρήσεις κοντά
+  see en: local businesses
+  see es: empresas por sector
+  see fi: Fonecta
+  see hu: cégjegyzékek
+  see it: anagrafe delle imprese
+  see lt: Rekvizitai
+  see lv: firmas.lv, Lursoft
+  see nl: bedrijvenregister
+  see pl: panorama firm
+  see ro: firme din România
+  see sl: Bizi
+  see sv: allabolag, företagsregister sök
 
 returns:
   bg: връщане на стока, връщане, върна стока
@@ -5065,6 +5897,20 @@ returns:
   sl: vračilo blaga, vračila, vrniti blago
   sv: produktretur, retur av varor, returnera, retur, lämna tillbaka
   see: online shop, guarantee, complaint, consumer complaint
+  see cs: reklamovat
+  see da: bytte vare
+  see de: Umtausch
+  see en: reverse logistics
+  see es: logística inversa
+  see fi: vaihto-oikeus
+  see fr: logistique inverse
+  see it: logistica inversa
+  see mt: refund ta' prodott
+  see nl: ruilen van aankoop
+  see pt: logística inversa
+  see sk: reklamovať, reklamácií
+  see sl: reklamirati
+  see sv: byta vara
 
 order:
   bg: поръчка, поръчки, поръчвам, поръчай
@@ -5146,6 +5992,11 @@ competitiveness:
   sl: konkurenčnost, konkurenčen
   sv: konkurrenskraft
   see: economy, company, productivity, labour productivity
+  see bg: конкуренция
+  see cs: konkurence
+  see hr: konkurencija
+  see sk: konkurencia, konkurencií
+  see sl: konkurenca
 
 productivity:
   bg: производителност
@@ -5200,6 +6051,18 @@ industrial internet of things:
   sl: industrijski internet stvari, IIoT
   sv: industriellt internet, IIoT
   see: Internet of Things, machine data, industry 4.0
+  see bg: свързани машини
+  see cs: propojené stroje
+  see da: forbundne maskiner
+  see de: vernetzte Maschinen
+  see en: connected machines
+  see es: máquinas conectadas
+  see fi: yhdistetyt koneet
+  see fr: machines connectées
+  see it: macchine connesse
+  see nl: verbonden machines
+  see pt: máquinas conectadas
+  see sv: uppkopplade maskiner
   broader: Internet of Things
 
 production downtime:
@@ -5228,6 +6091,7 @@ production downtime:
   sl: zastoj proizvodnje
   sv: produktionsstopp
   see: maintenance, machine failure, predictive maintenance, overall equipment effectiveness, machine data
+  see el: βλάβη παραγωγής
 
 machine failure:
   bg: авария на машина
@@ -5254,7 +6118,7 @@ machine failure:
   sk: porucha stroja
   sl: okvara stroja
   sv: maskinhaveri
-  see: production downtime, maintenance
+  see: production downtime, maintenance, overall equipment effectiveness
   broader: production downtime
 
 overall equipment effectiveness:
@@ -5282,7 +6146,7 @@ overall equipment effectiveness:
   sk: OEE
   sl: OEE
   sv: OEE
-  see: production downtime
+  see: production downtime, machine failure
 
 supply shortage:
   bg: недостиг на суровини, прекъсване на доставките
@@ -5365,6 +6229,14 @@ export control:
   sl: nadzor izvoza
   sv: exportkontroll
   see: foreign trade, customs, sanctions, dual-use goods
+  see de: Ausfuhrgenehmigung
+  see en: export licence
+  see es: licencia de exportación
+  see fi: vientilupa, vientiluvan
+  see fr: licence d'exportation
+  see hu: exportengedély
+  see it: licenza di esportazione
+  see nl: exportvergunning
 
 dual-use goods:
   bg: стоки с двойна употреба
@@ -5419,6 +6291,7 @@ product classification:
   sl: klasifikacija blaga
   sv: produktklassificering
   see: product, customs, statistical classification, commodity code, GTIN
+  see de: ECLASS
   broader: statistical classification
 
 commodity code:
@@ -5502,6 +6375,10 @@ machine safety:
   sl: varnost strojev
   sv: maskinsäkerhet
   see: machine, CE marking, occupational health, functional safety
+  see cs: strojní zařízení
+  see de: Maschinenrichtlinie
+  see en: machinery regulation
+  see it: direttiva macchine
 
 functional safety:
   bg: функционална безопасност
@@ -5556,6 +6433,29 @@ hardware store:
   sl: trgovina z gradbenim materialom, železnina
   sv: byggvaruhus, järnhandel, bygghandel, järnaffär
   see: shop, tool, building material, garden centre
+  see bg: Практикер, Баумакс
+  see cs: Obi, Hornbach
+  see da: Silvan, trælast
+  see de: Eisenwaren
+  see el: χρωματοπωλείο, είδη σπιτιού
+  see en: DIY
+  see es: bricolaje, Leroy Merlin
+  see et: Bauhof
+  see fi: K-Rauta, Bauhaus
+  see fr: bricolage, Leroy Merlin
+  see ga: péint agus crua-earraí, DIY
+  see hr: Bauhaus, Pevex
+  see hu: Obi, Praktiker
+  see it: fai da te, bricolage, ferramenta online
+  see lt: statybinės prekės, Senukai, ūkinės prekės
+  see lv: Depo
+  see nl: doe-het-zelf, Gamma
+  see pl: castorama
+  see pt: bricolage, Leroy Merlin, ferragens
+  see ro: bricolaj, Dedeman
+  see sk: Obi, Hornbach
+  see sl: Merkur, Bauhaus, OBI
+  see sv: Bauhaus
   broader: shop
 
 kiosk:
@@ -5584,6 +6484,19 @@ kiosk:
   sl: kiosk, trafika
   sv: kiosk
   see: shop, vending machine, convenience store, tobacconist, retail, night shop
+  see bg: кафемашина автомат
+  see cs: automat na kávu
+  see da: 7-Eleven
+  see fi: R-kioski, automaatti
+  see fr: tabac presse
+  see hr: aparat za kavu
+  see lv: Narvesen
+  see nl: automaat
+  see pl: automat z napojami
+  see pt: papelaria e tabacaria
+  see sk: automat na kávu
+  see sl: avtomat za kavo
+  see sv: pressbyrå, automat
   broader: shop
 
 prefabricated building:
@@ -5612,6 +6525,13 @@ prefabricated building:
   sl: montažna hiša, modularna gradnja
   sv: prefabricerat hus, modulbygge, monteringsfärdigt hus
   see: construction, house, timber building
+  see de: Fertigteil
+  see et: soojak
+  see fr: Algeco
+  see hu: könnyűszerkezetes ház
+  see lt: konteinerinis namelis
+  see lv: karkasa māja
+  see ro: container locuit
   broader: building
 
 roof:
@@ -5640,6 +6560,22 @@ roof:
   sl: streha
   sv: yttertak, tak
   see: construction, roofer, facade, window, renovation, door, roof tile
+  see bg: прозорци и врати, дограма
+  see cs: okna a dveře
+  see el: κουφώματα, κουφώματα αλουμινίου
+  see et: katusetööd
+  see fi: kattoremontti
+  see hr: prozori i vrata
+  see hu: nyílászáró
+  see lt: langai ir durys
+  see lv: logi un durvis
+  see mt: aperturi
+  see nl: dakwerken
+  see pt: janelas e portas
+  see ro: ferestre și uși, termopan
+  see sk: okná a dvere, dvier
+  see sl: okna in vrata
+  see sv: fönster och dörrar
 
 paint:
   bg: бои и лакове, боя, бои
@@ -5667,6 +6603,26 @@ paint:
   sl: barve in laki, barva
   sv: målarfärg, färg
   see: adhesive, coating, building material, house painter, chemical industry
+  see bg: лак, боядисване
+  see cs: lak
+  see da: lak, malerarbejde
+  see de: Lack
+  see en: varnish
+  see es: barniz, barnices
+  see et: värvimine, maalritööd
+  see fi: maalata, lakka, lakan
+  see fr: vernis
+  see ga: péinteáil, péinteála
+  see hr: lak, bojanje zidova
+  see hu: lakk, festeni
+  see lt: dažymas
+  see lv: krāsošana
+  see nl: verven, schilderwerk, lak
+  see pl: lakier
+  see pt: pintor, verniz
+  see sk: lak
+  see sl: lak, barvanje sten
+  see sv: lack, måla
 
 adhesive:
   bg: лепило
@@ -5693,7 +6649,7 @@ adhesive:
   sk: lepidlo, lepidiel
   sl: lepilo
   sv: lim
-  see: paint
+  see: paint, house painter, coating
 
 coating:
   bg: покритие на повърхности
@@ -5720,7 +6676,7 @@ coating:
   sk: povrchová úprava
   sl: premaz
   sv: ytbeläggning
-  see: paint, material
+  see: paint, material, adhesive, house painter
 
 electric cable:
   bg: електрически кабел, проводник, кабел, проводници
@@ -5748,6 +6704,27 @@ electric cable:
   sl: električni kabel, kabel, kabli
   sv: elkabel, kabel, kablar, sladd
   see: electronics, component, electrical equipment
+  see bg: разклонител
+  see cs: kabeláž, drát, prodlužovačka
+  see da: forlængerledning
+  see de: Verlängerungskabel
+  see en: switchgear
+  see es: cableado
+  see et: juhtmestik, pikendusjuhe
+  see fi: jatkojohto
+  see fr: câblage
+  see hr: elektroinstalacije, žica, produžni kabel
+  see hu: hosszabbító
+  see it: cablaggio
+  see lt: prailgintuvas
+  see lv: pagarinātājs
+  see mt: extension
+  see nl: bekabeling, verlengsnoer
+  see pt: cablagem
+  see ro: cablaj
+  see sk: kabeláž, drôt, predlžovačka
+  see sl: napeljava, žica, podaljšek
+  see sv: kablage, förlängningssladd
   broader: electrical equipment
 
 electrical equipment:
@@ -5803,3 +6780,17 @@ market:
   sl: tržnica
   sv: torghandel, marknad
   see: shop, flea market, Christmas market, market hall, food, event, producers' market
+  see da: kræmmermarked
+  see el: δημοτική αγορά, παζάρι
+  see en: food market
+  see es: mercado municipal
+  see et: laat, laadad, turg Tallinnas
+  see hr: plac Dolac, sajam antikviteta
+  see it: mercatino
+  see lt: mugė, turgaviečių
+  see lv: gadatirgus, tirdziņš
+  see pl: bazarku
+  see pt: praça do peixe, feira da cidade
+  see ro: târg, târguri
+  see sk: burza vecí
+  see sl: sejem

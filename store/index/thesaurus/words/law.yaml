@@ -26,6 +26,14 @@ data protection:
   sl: varstvo podatkov, varstvo osebnih podatkov, varovanje podatkov, varstvo zasebnih podatkov
   sv: dataskydd, skydd av personuppgifter, skydda personuppgifter
   see: GDPR, personal data, privacy, privacy policy, data security
+  see da: databeskyttelsesloven
+  see es: LOPD, LOPDGDD
+  see et: isikuandmete töötlemine, isikuandmete töötlemise
+  see fi: tietosuojalaki, tietosuojalain
+  see hu: adatvédelmi törvény
+  see nl: privacywet
+  see pt: LGPD
+  see sv: dataskyddslagen
 
 privacy policy:
   bg: политика за поверителност
@@ -80,6 +88,10 @@ GDPR:
   sl: GDPR, Splošna uredba o varstvu podatkov, SUVP, skladnost z GDPR
   sv: GDPR, dataskyddsförordningen, allmänna dataskyddsförordningen, GDPR-säker
   see: data protection, personal data, data processing agreement
+  see bg: регламент за данните
+  see da: persondatalov
+  see es: reglamento europeo de datos
+  see fr: loi informatique et libertés
   broader: data protection
 
 personal data:
@@ -108,6 +120,10 @@ personal data:
   sl: osebni podatki, osebni podatek
   sv: personuppgifter, persondata, privata uppgifter
   see: data protection, anonymisation, GDPR, sensitive data
+  see el: στοιχεία ταυτότητας προσώπου
+  see lt: asmens duomenų tvarkymas
+  see lv: personas datu apstrāde
+  see pl: dane osobowe klientów
 
 privacy:
   bg: неприкосновеност на личния живот, поверителност на личния живот, лично пространство
@@ -135,6 +151,8 @@ privacy:
   sl: zasebnost, zasebnost podatkov, zaseben, varovanje zasebnosti
   sv: personlig integritet, privatliv, integritetsskydd, integritet, ?privat
   see: data protection, fundamental rights, privacy policy
+  see el: απορρήτου πολιτική
+  see pt: íntimo
 
 anonymisation:
   bg: анонимизиране, анонимни данни, анонимизация
@@ -162,6 +180,8 @@ anonymisation:
   sl: anonimizacija, anonimizirani podatki, anonimizirati
   sv: anonymisering, avidentifiering, anonymisera, anonym, maska uppgifter
   see: personal data, data protection, synthetic data, pseudonymisation
+  see de: schwärzen
+  see nl: onleesbaar maken
 
 pseudonymisation:
   bg: псевдонимизация
@@ -270,6 +290,10 @@ cookie:
   sl: piškotki, piškotek, cookie
   sv: ?kakor, cookies, webbkakor
   see: consent, cookie banner, online tracking, privacy, web analytics
+  see bg: политика за бисквитки
+  see el: πολιτική cookies
+  see es: política de cookies
+  see nl: volgcookies
 
 cookie banner:
   bg: банер за бисквитки
@@ -296,7 +320,7 @@ cookie banner:
   sk: cookie lišta
   sl: obvestilo o piškotkih
   sv: cookiebanner
-  see: cookie
+  see: cookie, online tracking
 
 online tracking:
   bg: проследяване
@@ -323,7 +347,7 @@ online tracking:
   sk: sledovanie na internete
   sl: spletno sledenje
   sv: spårning
-  see: cookie
+  see: cookie, cookie banner
 
 data processing agreement:
   bg: договор за обработка на лични данни
@@ -515,6 +539,7 @@ international data transfer:
   sl: prenos podatkov v tretje države
   sv: överföring till tredjeland
   see: data residency, GDPR, extraterritorial access, standard contractual clauses
+  see en: adequacy decision
 
 standard contractual clauses:
   bg: стандартни договорни клаузи
@@ -570,6 +595,11 @@ right to erasure:
   sl: pravica do izbrisa, pravica do pozabe, izbris mojih podatkov
   sv: rätten att bli bortglömd, rätt till radering, radera mina uppgifter
   see: data subject rights, data erasure
+  see bg: изтриване на профил
+  see fr: déréférencement
+  see hr: brisanje računa
+  see pl: usunięcie konta
+  see sl: izbris računa
   broader: data subject rights
 
 data subject rights:
@@ -680,6 +710,7 @@ supervisory authority:
   sl: nadzorni organ, regulator
   sv: tillsynsmyndighet
   see: data protection, inspection, data protection authority
+  see fr: plainte CNIL
 
 data protection authority:
   bg: Комисия за защита на личните данни, КЗЛД
@@ -735,6 +766,7 @@ data usage contract:
   sl: pogodba o uporabi podatkov, pogoji uporabe podatkov
   sv: dataanvändningsavtal, villkor för dataanvändning
   see: data sharing, contract, licence
+  see de: Datennutzung
   broader: contract
 
 Data Governance Act:
@@ -819,6 +851,7 @@ AI regulation:
   sl: akt o umetni inteligenci, uredba o umetni inteligenci
   sv: AI-förordningen, AI-akten, AI-lagen
   see: artificial intelligence, trustworthy AI
+  see en: high-risk AI
 
 Digital Services Act:
   bg: Акт за цифровите услуги
@@ -1014,6 +1047,11 @@ liability:
   sl: odgovornost za škodo
   sv: ansvarsskyldighet, skadeståndsansvar
   see: damages, contract, liability insurance, consumer protection
+  see bg: гаранционна отговорност
+  see hu: felelős
+  see lv: kompensācija
+  see ro: daune morale
+  see sv: ansvarig
 
 damages:
   bg: обезщетение за вреди
@@ -1068,6 +1106,13 @@ confidentiality:
   sl: zaupnost, molčečnost
   sv: konfidentialitet, tystnadsplikt, hemlighålla
   see: trade secret, security classification, non-disclosure agreement
+  see cs: mlčenlivý
+  see es: secreto profesional
+  see fr: secret professionnel
+  see it: segreto professionale
+  see nl: beroepsgeheim
+  see pt: segredo profissional
+  see ro: secret profesional
 
 non-disclosure agreement:
   bg: споразумение за поверителност, NDA, NDA договор
@@ -1206,6 +1251,19 @@ copyright:
   sl: avtorska pravica, avtorske pravice, avtorski, copyright
   sv: upphovsrätt, copyright
   see: intellectual property, licence, public domain
+  see da: KODA, rettigheder til billeder
+  see de: Urheber, GEMA
+  see en: related rights, royalty collection
+  see es: SGAE
+  see fi: Teosto
+  see fr: droits voisins, SACEM
+  see hu: Artisjus
+  see it: SIAE
+  see lt: LATGA
+  see lv: AKKA LAA
+  see nl: Buma Stemra
+  see ro: ORDA
+  see sv: STIM, upphovsman
   broader: intellectual property
 
 patent:
@@ -1234,6 +1292,9 @@ patent:
   sl: patent, patentirati
   sv: patent, patentansökan
   see: intellectual property, innovation, invention, inventor
+  see de: Gebrauchsmuster, Patentamt
+  see et: patendiamet, patendiameti
+  see pl: urząd patentowy
   broader: intellectual property
 
 inventor:
@@ -1261,7 +1322,7 @@ inventor:
   sk: vynálezca
   sl: izumitelj
   sv: uppfinnare
-  see: patent
+  see: patent, invention
 
 invention:
   bg: изобретение, изобретения
@@ -1288,7 +1349,7 @@ invention:
   sk: vynález
   sl: izum
   sv: uppfinning, uppfinna
-  see: patent
+  see: patent, inventor
 
 public domain:
   bg: обществено достояние
@@ -1316,6 +1377,8 @@ public domain:
   sl: javna last
   sv: fri från upphovsrätt, allmän egendom
   see: copyright, open licence, CC0
+  see hr: javno dobro
+  see lt: viešasis turtas
 
 CC0:
   bg: CC0
@@ -1371,6 +1434,9 @@ counterfeit:
   sl: ponaredek, ponarejanje, ponaredki, lažen izdelek
   sv: varumärkesförfalskning, förfalskning, falsk, falska varor
   see: intellectual property, trademark, crime, copyright piracy, plagiarism
+  see de: Fake
+  see hu: kamu
+  see sv: kopia
 
 copyright piracy:
   bg: пиратство, пиратски
@@ -1425,6 +1491,12 @@ law:
   sl: zakon, zakoni, pravo, pravni, zakonski
   sv: lag, lagar, juridik, lagar och regler, juridisk, lagtext, rättslig
   see: legislation, legal information, court
+  see da: paragraf
+  see de: Paragraf
+  see et: õigused
+  see fi: oikeustiede, pykälä
+  see hu: jogszabálytár, paragrafus
+  see nl: wetsartikel
 
 legislation:
   bg: законодателство, нормативен акт, нормативна уредба
@@ -1452,6 +1524,10 @@ legislation:
   sl: zakonodaja, predpis, pravni akt
   sv: lagstiftning, författning, rättsakt
   see: law, parliament, regulation, official gazette, draft law
+  see el: κωδικοποίηση νομοθεσίας
+  see ga: irishstatutebook.ie
+  see mt: legislation.mt
+  see pt: decreto-lei
 
 draft law:
   bg: законопроект
@@ -1507,6 +1583,10 @@ regulation:
   sl: uredba, pravilnik, odlok, regulacija
   sv: förordning, föreskrift, reglering, regler, regelverk
   see: legislation, law, EU law, decree
+  see de: Satzung
+  see el: υπουργική απόφαση
+  see hr: odluka
+  see ro: ordonanță de urgență
   broader: legislation
 
 decree:
@@ -1563,6 +1643,13 @@ EU law:
   sl: pravo EU, evropska zakonodaja
   sv: EU-rätt, EU-lagstiftning
   see: legislation, European Union, EU directive, EU regulation
+  see de: EUR-Lex
+  see el: EUR-Lex
+  see en: EUR-Lex
+  see et: EUR-Lex
+  see lt: EUR-Lex
+  see lv: EUR-Lex
+  see mt: EUR-Lex
   broader: law
 
 EU directive:
@@ -1590,7 +1677,7 @@ EU directive:
   sk: smernica EÚ
   sl: direktiva EU
   sv: EU-direktiv
-  see: EU law
+  see: EU law, EU regulation
   broader: EU law
 
 EU regulation:
@@ -1618,7 +1705,7 @@ EU regulation:
   sk: nariadenie EÚ
   sl: uredba EU
   sv: EU-förordning
-  see: EU law
+  see: EU law, EU directive
   broader: EU law
 
 constitution:
@@ -1675,6 +1762,14 @@ official gazette:
   sl: uradni list
   sv: officiell tidning, post- och inrikes tidningar, svensk författningssamling, SFS
   see: legislation, public procurement, official notice board
+  see da: lovtidende A
+  see de: Bekanntmachung
+  see el: εθνικό τυπογραφείο
+  see en: public notice
+  see es: DOGC
+  see ga: fógra poiblí
+  see lv: likumi.lv
+  see sv: kungörelse
 
 legal information:
   bg: правна информация, правна информационна система
@@ -1702,6 +1797,18 @@ legal information:
   sl: pravne informacije, pravni informacijski sistem
   sv: rättsinformation, juridisk databas
   see: law, court decision, legislation
+  see bg: Апис, lex.bg
+  see cs: ASPI
+  see el: νομικά θέματα, Taxheaven
+  see fi: Finlex
+  see fr: Légifrance
+  see hr: zakon.hr
+  see it: Normattiva
+  see pl: ISAP, LEX
+  see pt: DGSI
+  see ro: legis
+  see sk: Slov-Lex
+  see sl: PISRS
 
 court:
   bg: съд, съдилища, съдебен, съдебни
@@ -1729,6 +1836,14 @@ court:
   sl: sodišče, sodišča, sodni
   sv: domstol
   see: judiciary, court decision, judge, legal proceedings, district court, court of appeal, courthouse
+  see da: landsret
+  see de: Landgericht
+  see en: civil court
+  see es: audiencia provincial
+  see et: maakohtu
+  see mt: awla
+  see ro: portal instanțe
+  see sl: okrožno sodišče
 
 judiciary:
   bg: съдебна система
@@ -1755,7 +1870,7 @@ judiciary:
   sk: súdnictvo
   sl: sodstvo
   sv: rättsväsende, rättsväsendet
-  see: court
+  see: court, district court, court of appeal
 
 court decision:
   bg: съдебно решение, съдебна практика, присъда, съдебни решения
@@ -1783,6 +1898,8 @@ court decision:
   sl: sodna odločba, sodba, sodna praksa, razsodba
   sv: domstolsavgörande, ?dom, rättspraxis, rättsfall, domslut
   see: court, legal information
+  see lt: e. teismas sprendimai
+  see pt: julgamento
 
 judge:
   bg: съдия, съдии, съдийка
@@ -1810,6 +1927,7 @@ judge:
   sl: sodnik, sodniki, sodnica
   sv: domare
   see: court
+  see en: judicial
 
 legal proceedings:
   bg: съдебно производство, съдебно дело, иск, съдя се, дело, искова молба
@@ -1837,6 +1955,11 @@ legal proceedings:
   sl: sodni postopek, tožba, tožiti, pravda, sodni spor
   sv: rättegång, domstolsprocess, stämning, tvist i domstol, stämma, stämningsansökan
   see: court, lawyer, mediation, court hearing
+  see el: μήνυση, δικάσιμος
+  see es: poner una denuncia, denunciar
+  see fr: porter plainte
+  see it: denunciare
+  see nl: aanklagen
 
 lawyer:
   bg: адвокат, юрист, адвокатска кантора, адвокатски, адвокатка
@@ -1864,6 +1987,9 @@ lawyer:
   sl: odvetnik, pravnik, odvetniška pisarna, advokat, odvetnica
   sv: advokat, jurist, advokatbyrå, advokater, juristbyrå, advokatfirma
   see: legal advice, court
+  see fr: avocat spécialisé
+  see mt: prokuratur legali
+  see pt: solicitador
 
 legal advice:
   bg: правна помощ, правна консултация, правен съвет, адвокат онлайн
@@ -1891,6 +2017,10 @@ legal advice:
   sl: pravno svetovanje, pravna pomoč, pravni nasvet, pravnik online
   sv: juridisk rådgivning, juridisk hjälp, juristhjälp
   see: lawyer, legal aid
+  see de: Rechtshilfe, Rechtsschutzversicherung
+  see fr: point-justice
+  see nl: juridisch loket, rechtsbijstandverzekering
+  see sv: rättsskydd
 
 legal aid:
   bg: безплатна правна помощ
@@ -1918,6 +2048,7 @@ legal aid:
   sl: brezplačna pravna pomoč
   sv: rättshjälp
   see: legal advice
+  see es: turno de oficio
   broader: legal advice
 
 notary:
@@ -1946,6 +2077,12 @@ notary:
   sl: notar, notarji, notarski
   sv: notarius publicus, notarie
   see: lawyer, notarial deed, notarisation, apostille, power of attorney
+  see da: bekræftet kopi
+  see de: beglaubigte Kopie
+  see el: συμβόλαιο ακινήτου
+  see fr: frais de notaire
+  see hu: hiteles másolat
+  see sv: bestyrkt kopia
 
 notarisation:
   bg: нотариална заверка, заверка на подпис
@@ -1972,7 +2109,7 @@ notarisation:
   sk: notárske overenie, overený podpis
   sl: notarska overitev, notarske overitve
   sv: vidimera
-  see: notary
+  see: notary, apostille, notarial deed
 
 apostille:
   bg: апостил
@@ -1999,7 +2136,7 @@ apostille:
   sk: apostila
   sl: apostille
   sv: apostille
-  see: notary, legalisation of documents
+  see: notary, legalisation of documents, notarisation, notarial deed
   broader: notarisation
 
 power of attorney:
@@ -2028,6 +2165,21 @@ power of attorney:
   sl: pooblastilo, pooblaščenec, pooblastiti, pooblaščenca
   sv: fullmakt, ombud
   see: notary, guardianship
+  see da: fremtidsfuldmagt, fuldmægtig
+  see de: Vorsorgevollmacht, Handlungsvollmacht
+  see en: legal representation, legal representative
+  see es: representación legal
+  see et: esindaja
+  see fi: edunvalvontavaltuutus, edunvalvontavaltuutuksen
+  see ga: ionadaíocht dlíthiúil, cumhacht aturnae bhuanseasmhach
+  see hr: zastupanje
+  see it: rappresentanza legale
+  see lt: atstovavimas
+  see mt: rappreżentanza legali
+  see nl: digitaal machtigen
+  see pt: representação legal
+  see sl: zastopanje
+  see sv: framtidsfullmakt
 
 guardianship:
   bg: настойничество, попечителство, настойник, попечител, настойници
@@ -2055,6 +2207,15 @@ guardianship:
   sl: skrbništvo, skrbnik
   sv: förmyndarskap, god man, förvaltare
   see: power of attorney, family law
+  see bg: запрещение
+  see cs: svéprávnost
+  see el: επιμέλεια
+  see es: incapacitación judicial
+  see hr: poslovna sposobnost
+  see it: interdizione
+  see pl: opiekun dziecka, ubezwłasnowolnienie
+  see ro: interdicție judecătorească
+  see sl: poslovna sposobnost
 
 mediation:
   bg: медиация, медиатор
@@ -2082,6 +2243,20 @@ mediation:
   sl: mediacija, mediator
   sv: medling, medlare
   see: legal proceedings, complaint, arbitration, dispute resolution
+  see bg: преговори, спогодба
+  see cs: vyjednávání
+  see da: tvist
+  see es: árbitro
+  see fi: riita, riidat
+  see hr: pregovori, nagodba, spor
+  see hu: vita
+  see nl: arbiter
+  see pl: negocjacje, spór, ugoda
+  see pt: julgados de paz, árbitro
+  see ro: arbitru
+  see sk: vyjednávanie
+  see sl: pogajanja, poravnava, spor
+  see sv: tvist, förlikning
   broader: dispute resolution
 
 arbitration:
@@ -2109,7 +2284,7 @@ arbitration:
   sk: rozhodcovské konanie
   sl: arbitraža
   sv: skiljeförfarande
-  see: mediation
+  see: mediation, dispute resolution
   broader: dispute resolution
 
 dispute resolution:
@@ -2137,7 +2312,7 @@ dispute resolution:
   sk: riešenie sporov, urovnanie sporu
   sl: reševanje sporov
   sv: tvistlösning
-  see: mediation
+  see: mediation, arbitration
 
 complaint:
   bg: жалба, оплакване
@@ -2164,7 +2339,11 @@ complaint:
   sk: sťažovať sa, sťažnosť
   sl: pritožba, pritožiti se
   sv: klaga, reklamera, klagomål
-  see: appeal, ombudsman, consumer protection, defect report, mediation
+  see: appeal, ombudsman, consumer protection, defect report, mediation, light failure, pothole
+  see da: klagenævn
+  see ga: an Coimisinéir Teanga
+  see pt: livro de reclamações
+  see sv: JO-anmälan
 
 ombudsman:
   bg: омбудсман
@@ -2191,7 +2370,7 @@ ombudsman:
   sk: ombudsman
   sl: varuh človekovih pravic, varuh pravic
   sv: justitieombudsman
-  see: complaint
+  see: complaint, appeal
 
 appeal:
   bg: обжалване, обжалвам, възражение
@@ -2218,7 +2397,8 @@ appeal:
   sk: odvolanie, odvolať sa, námietka, námietok
   sl: ugovor
   sv: överklagande, besvär
-  see: complaint, legal proceedings
+  see: complaint, legal proceedings, ombudsman
+  see es: recursos judiciales
 
 consumer protection:
   bg: защита на потребителите, права на потребителите
@@ -2246,6 +2426,27 @@ consumer protection:
   sl: varstvo potrošnikov, pravice potrošnikov
   sv: konsumentskydd, konsumenträttigheter
   see: complaint, product safety, cancellation, consumer organisation, consumer complaint
+  see bg: КЗП, потребителски
+  see cs: ČOI, spotřebitelský
+  see da: Forbrugerombudsmanden
+  see el: ΙΝΚΑ
+  see en: consumer advice
+  see es: OCU, oficina del consumidor
+  see et: tarbijakaitseamet, tarbijakaitseameti
+  see fi: kuluttajaneuvonta, kuluttajariitalautakunta
+  see fr: UFC-Que Choisir, DGCCRF, litige consommation
+  see hr: potrošački
+  see hu: békéltető
+  see it: Altroconsumo
+  see lt: VVTAT
+  see lv: PTAC
+  see mt: MCCAA konsumatur
+  see pl: UOKiK, rzecznik konsumentów
+  see pt: DECO, centro de arbitragem, Procon
+  see ro: ANPC, reclamație ANPC
+  see sk: spotrebiteľský
+  see sl: ZPS, potrošniški, tržni inšpektorat
+  see sv: Konsumentverket, ARN, konsumentvägledning
 
 competition law:
   bg: конкурентно право, защита на конкуренцията
@@ -2273,6 +2474,19 @@ competition law:
   sl: konkurenčno pravo, varstvo konkurence
   sv: konkurrensrätt, konkurrenslagstiftning
   see: cartel, monopoly, Digital Markets Act, state aid, market research, Digital Services Act, unfair competition
+  see bg: КЗК
+  see cs: hospodářská soutěž, ÚOHS
+  see el: ανταγωνισμός
+  see en: competition authority
+  see es: CNMC
+  see fr: concurrence
+  see hr: AZTN
+  see hu: versenyhatóság
+  see it: AGCM
+  see pt: concorrência, autoridade da concorrência
+  see ro: concurență, Consiliul Concurenței
+  see sk: PMÚ
+  see sl: AVK
   broader: law
 
 unfair competition:
@@ -2300,7 +2514,7 @@ unfair competition:
   sk: nekalá súťaž
   sl: nelojalna konkurenca
   sv: illojal konkurrens
-  see: competition law
+  see: competition law, cartel, monopoly
 
 cartel:
   bg: картел
@@ -2327,7 +2541,7 @@ cartel:
   sk: kartel
   sl: kartel
   sv: kartell
-  see: competition law
+  see: competition law, monopoly, unfair competition
 
 monopoly:
   bg: монопол
@@ -2354,7 +2568,7 @@ monopoly:
   sk: monopol
   sl: monopol
   sv: monopol
-  see: competition law
+  see: competition law, cartel, unfair competition
 
 labour law:
   bg: трудово право, кодекс на труда
@@ -2382,6 +2596,17 @@ labour law:
   sl: delovno pravo, ZDR
   sv: arbetsrätt
   see: employment, trade union, employment contract, dismissal, collective agreement, notice period, labour dispute
+  see da: funktionærloven
+  see de: Kündigungsschutz
+  see es: abogado laboralista
+  see fi: työsuhde, työsuhteen
+  see fr: prud'homal
+  see it: giuslavorista
+  see lt: atostogos darbe
+  see mt: DIER
+  see nl: ontslagrecht
+  see pt: demissão, ACT
+  see ro: ITM
   broader: law
 
 employment contract:
@@ -2409,7 +2634,7 @@ employment contract:
   sk: pracovná zmluva
   sl: pogodba o zaposlitvi, pogodba za delo
   sv: anställningsavtal, anställningskontrakt
-  see: labour law, new hires
+  see: labour law, new hires, collective agreement, dismissal
   broader: contract
 
 dismissal:
@@ -2437,7 +2662,7 @@ dismissal:
   sk: výpoveď z práce
   sl: odpoved delovnega razmerja
   sv: uppsägning av anställd, avskedande
-  see: labour law, termination of employment, mass redundancy
+  see: labour law, termination of employment, mass redundancy, employment contract, collective agreement
   broader: termination of employment
 
 tenancy law:
@@ -2466,6 +2691,17 @@ tenancy law:
   sl: najemno pravo, pravice najemnika
   sv: hyreslagen
   see: rent, housing, tenancy agreement, eviction, security deposit
+  see da: huslejenævn
+  see de: Mieterverein
+  see el: ηλεκτρονικό μισθωτήριο
+  see fr: état des lieux
+  see ga: RTB
+  see it: cedolare secca
+  see lt: nuomos sutarties pavyzdys
+  see lv: īres līguma paraugs
+  see mt: kirja
+  see nl: huurcommissie
+  see sv: hyresnämnden
   broader: law
 
 tenancy agreement:
@@ -2493,7 +2729,7 @@ tenancy agreement:
   sk: nájomná zmluva, zmluva o nájme
   sl: najemna pogodba, pogodba o najemu
   sv: hyreskontrakt, hyresavtal
-  see: tenancy law, rent
+  see: tenancy law, rent, eviction, security deposit
   broader: contract
 
 eviction:
@@ -2521,7 +2757,7 @@ eviction:
   sk: vysťahovanie
   sl: izselitev, izselitve
   sv: vräkning
-  see: tenancy law
+  see: tenancy law, tenancy agreement, security deposit
 
 family law:
   bg: семейно право
@@ -2549,6 +2785,12 @@ family law:
   sl: družinsko pravo
   sv: familjerätt
   see: divorce, alimony, child custody, guardianship, marriage, child protection, child adoption, child maintenance
+  see bg: развеждам се, бракоразводен
+  see da: samvær
+  see fr: pension alimentaire impayée
+  see ga: colscaradh dlíthiúil
+  see hu: láthatás
+  see pl: opieka nad dzieckiem
   broader: law
 
 alimony:
@@ -2576,7 +2818,7 @@ alimony:
   sk: výživné, alimenty
   sl: preživnina
   sv: underhållsbidrag
-  see: family law
+  see: family law, divorce, child custody, child adoption, child maintenance, shared custody
 
 child custody:
   bg: родителски права
@@ -2603,7 +2845,7 @@ child custody:
   sk: zverenie do starostlivosti
   sl: skrbništvo nad otrokom
   sv: vårdnad av barn, vårdnadstvist
-  see: family law, shared custody
+  see: family law, shared custody, divorce, alimony, child adoption, child maintenance
 
 inheritance:
   bg: наследство, наследяване, наследявам, наследствен
@@ -2631,6 +2873,12 @@ inheritance:
   sl: dedovanje, zapuščina, dediščina po starših, dedovati, zapuščinski
   sv: arv, arvsrätt
   see: family law, inheritance tax, notary, testament, heir
+  see da: skifteret
+  see et: päranna
+  see fi: perukirja
+  see pt: habilitação de herdeiros
+  see ro: certificat de moștenitor
+  see sv: bouppteckning
 
 heir:
   bg: наследник
@@ -2657,7 +2905,7 @@ heir:
   sk: dedič
   sl: dedič
   sv: arvinge
-  see: inheritance
+  see: inheritance, testament
 
 testament:
   bg: завещание, завещания
@@ -2684,7 +2932,7 @@ testament:
   sk: závet, testament
   sl: oporoka
   sv: testamente
-  see: inheritance
+  see: inheritance, heir
 
 criminal law:
   bg: наказателно право, наказателен кодекс, наказателен, наказателни
@@ -2712,6 +2960,10 @@ criminal law:
   sl: kazensko pravo, kazenski zakonik, kazenski
   sv: straffrätt, brottsbalken
   see: crime, public prosecutor, criminal proceedings, punishment, court
+  see de: Anzeige erstatten
+  see es: abogado penalista
+  see pl: adwokat karny
+  see sv: polisanmäla, åtala
   broader: law
 
 public prosecutor:
@@ -2739,7 +2991,7 @@ public prosecutor:
   sk: prokuratúra, prokurátor
   sl: državno tožilstvo, tožilstvo, tožilec, tožilca
   sv: åklagare
-  see: criminal law, criminal investigation
+  see: criminal law, criminal investigation, criminal proceedings
 
 civil law:
   bg: гражданско право
@@ -2767,6 +3019,7 @@ civil law:
   sl: civilno pravo
   sv: civilrätt, privaträtt
   see: law, contract
+  see sl: obligacijski zakonik
   broader: law
 
 administrative law:
@@ -2823,6 +3076,9 @@ punishment:
   sl: kazen, kazni
   sv: straff, bestraffning
   see: criminal law, traffic offence, prison, monetary fine, prison sentence
+  see hr: prekršajni nalog
+  see mt: ċitazzjoni
+  see sl: položnica za kazen
 
 monetary fine:
   bg: глоба за нарушение
@@ -2849,7 +3105,7 @@ monetary fine:
   sk: pokuta
   sl: globa
   sv: böter, bötesbelopp, sanktionsavgift
-  see: punishment, traffic fine
+  see: punishment, traffic fine, parking fine, highway code violation
   broader: punishment
 
 criminal record:
@@ -2878,6 +3134,11 @@ criminal record:
   sl: potrdilo o nekaznovanosti, kazenska evidenca, nekaznovanost
   sv: belastningsregister, belastningsregisterutdrag, utdrag ur belastningsregistret
   see: crime, police
+  see da: børneattest
+  see en: background check
+  see es: certificado de delitos sexuales
+  see ga: grinnfhiosrúchán, grinnfhiosrúcháin
+  see it: carichi pendenti
 
 fundamental rights:
   bg: основни права, права на човека, човешки права
@@ -2959,7 +3220,7 @@ press freedom:
   sk: sloboda tlače
   sl: svoboda tiska
   sv: pressfrihet
-  see: freedom of expression
+  see: freedom of expression, censorship
   broader: fundamental rights
 
 censorship:
@@ -2987,7 +3248,7 @@ censorship:
   sk: cenzúra
   sl: cenzura
   sv: censur
-  see: freedom of expression
+  see: freedom of expression, press freedom
 
 children's rights:
   bg: права на детето, права на децата
@@ -3098,6 +3359,7 @@ conflict of interest:
   sl: nasprotje interesov
   sv: intressekonflikt
   see: bribery
+  see it: inconferibilità
 
 corruption:
   bg: корупция, корупционен
@@ -3207,6 +3469,7 @@ limitation period:
   sl: zastaranje
   sv: preskription
   see: legal obligation, deadline
+  see pt: prescrição de dívidas
 
 local bylaw:
   bg: общинска наредба
@@ -3234,6 +3497,7 @@ local bylaw:
   sl: občinski odlok, občinski predpisi
   sv: kommunal författningssamling, lokala ordningsföreskrifter
   see: municipality, city council, regulation, council resolution
+  see de: Gemeindeordnung
   broader: regulation
 
 ownership:
@@ -3262,6 +3526,10 @@ ownership:
   sl: lastništvo, lastninska pravica, lastniški, posest
   sv: äganderätt, ägande, äga, ägarskap
   see: real estate, land registry, title deed, owner
+  see bg: вещни права
+  see de: Sachenrecht
+  see fr: nue-propriété
+  see it: nuda proprietà
 
 owner:
   bg: собственик, собственици
@@ -3288,7 +3556,7 @@ owner:
   sk: vlastník, majiteľ, vlastníci
   sl: lastnik
   sv: ägare, ägarna
-  see: ownership
+  see: ownership, title deed
 
 expropriation:
   bg: отчуждаване
@@ -3316,6 +3584,8 @@ expropriation:
   sl: razlastitev, razlastitve
   sv: expropriation, tvångsinlösen
   see: ownership, property restitution
+  see et: riigistamine, riigistamise
+  see ro: despăgubiri expropriere
 
 property restitution:
   bg: реституция
@@ -3370,6 +3640,13 @@ company register:
   sl: poslovni register, sodni register, AJPES, AJPES register, izpis iz registra
   sv: företagsregister, bolagsregister, Bolagsverket
   see: company, legal form, beneficial owner, company registration
+  see cs: justice.cz
+  see el: ΓΕΜΗ αριθμός, στοιχεία εταιρείας
+  see es: CIF de empresa, denominación social
+  see et: ettevõtte registreerimise
+  see fr: infogreffe
+  see mt: iftaħ kumpanija
+  see pt: empresa na hora
   broader: public register
 
 legal form:
@@ -3398,6 +3675,20 @@ legal form:
   sl: pravna oblika
   sv: företagsform
   see: company register, company law, legal entity, limited company, company, company registration, joint-stock company
+  see bg: регистрация на ООД
+  see cs: společnost s ručením
+  see de: Handelsrecht, GmbH gründen
+  see en: articles of association
+  see es: autónomo o sociedad, estatutos sociales
+  see fr: SAS, statuts de société
+  see hr: društvo s ograničenom, jednostavno društvo
+  see it: ragione sociale, statuto societario
+  see lt: MB, mažoji bendrija
+  see lv: sabiedrība ar ierobežotu
+  see pt: unipessoal, estatutos
+  see ro: PFA sau SRL, act constitutiv
+  see sk: spoločnosť s ručením
+  see sl: družba z omejeno
 
 company law:
   bg: дружествено право
@@ -3424,7 +3715,7 @@ company law:
   sk: obchodné právo
   sl: pravo družb
   sv: bolagsrätt
-  see: legal form
+  see: legal form, legal entity, company registration, limited company, joint-stock company
   broader: law
 
 legal entity:
@@ -3452,7 +3743,7 @@ legal entity:
   sk: právnická osoba
   sl: pravna oseba
   sv: juridisk person
-  see: legal form
+  see: legal form, company law, company registration, limited company, joint-stock company
 
 company registration:
   bg: регистрация на фирма, учредяване на фирма
@@ -3479,7 +3770,7 @@ company registration:
   sk: založenie firmy
   sl: ustanovitev podjetja
   sv: företagsregistrering
-  see: company register, legal form, startup
+  see: company register, legal form, startup, company law, legal entity, limited company, joint-stock company
 
 debt enforcement:
   bg: принудително изпълнение, запор
@@ -3506,7 +3797,14 @@ debt enforcement:
   sk: exekučný, exekúcia, exekúcií
   sl: izvršba, rubež
   sv: utmätning, löneutmätning
-  see: debt, bailiff, foreclosure, debt collection, insolvency, court
+  see: debt, bailiff, foreclosure, debt collection, insolvency, court, debtor, receivables
+  see da: fogedret
+  see es: procurador
+  see fi: ulosottovelka
+  see hr: blokada računa, FINA ovrha
+  see hu: ingatlanárverés
+  see it: cartella esattoriale
+  see pt: execução fiscal
 
 bailiff:
   bg: съдебен изпълнител, ЧСИ, съдебни изпълнители
@@ -3533,7 +3831,7 @@ bailiff:
   sk: exekútor
   sl: izvršitelj
   sv: Kronofogden
-  see: debt enforcement
+  see: debt enforcement, foreclosure, debt collection
 
 evidence:
   bg: доказателство
@@ -3561,6 +3859,12 @@ evidence:
   sl: dokaz
   sv: bevis, bevisning, bevismaterial
   see: court, digital forensics, witness, expert witness
+  see bg: експертиза
+  see el: αποδείξεις και μάρτυρες, πραγματογνωμοσύνη
+  see es: peritaje
+  see it: perizie giudiziarie
+  see pt: peritagem
+  see ro: expertize judiciare
 
 witness:
   bg: свидетел
@@ -3587,7 +3891,7 @@ witness:
   sk: svedok, svedkovia, svedectvo
   sl: priča
   sv: vittne
-  see: evidence
+  see: evidence, expert witness
 
 expert witness:
   bg: вещо лице
@@ -3614,7 +3918,7 @@ expert witness:
   sk: súdny znalec
   sl: sodni izvedenec, izvedenec, izvedenca
   sv: sakkunnigvittne
-  see: evidence
+  see: evidence, witness
 
 victim support:
   bg: подкрепа на жертви
@@ -3642,6 +3946,7 @@ victim support:
   sl: pomoč žrtvam
   sv: brottsofferstöd, brottsofferjour
   see: crime, domestic violence, crime victim
+  see pt: APAV
 
 crime victim:
   bg: жертва на престъпление, жертва, пострадал
@@ -3696,6 +4001,16 @@ criminal investigation:
   sl: kriminalistična preiskava, preiskava
   sv: brottsutredning, förundersökning, utreda brott, spaning
   see: police, law enforcement, criminal police, arrest, crime, criminal law, public prosecutor
+  see bg: следовател, детектив
+  see cs: trestní stíhání, detektiv, vyšetřovatel
+  see en: arrest warrant
+  see fr: enquêteur
+  see hr: detektiv, istražitelj
+  see hu: nyomozó
+  see nl: rechercheur
+  see pl: detektyw
+  see sk: trestné stíhanie, detektív, vyšetrovateľ
+  see sl: detektiv, kriminalist
   broader: law enforcement
 
 arrest:
@@ -3723,7 +4038,8 @@ arrest:
   sk: zatknutie
   sl: aretacija
   sv: gripande, anhållen
-  see: criminal investigation
+  see: criminal investigation, criminal police, law enforcement
+  see fr: garde à vue
 
 law enforcement:
   bg: правоприлагане
@@ -3750,7 +4066,7 @@ law enforcement:
   sk: presadzovanie práva
   sl: kazenski pregon
   sv: brottsbekämpning
-  see: criminal investigation
+  see: criminal investigation, arrest, criminal police
 
 organised crime:
   bg: организирана престъпност, мафия
@@ -3778,6 +4094,10 @@ organised crime:
   sl: organizirani kriminal, mafija
   sv: organiserad brottslighet
   see: crime, money laundering, drug trafficking, human trafficking, criminal gang
+  see en: drug dealer
+  see it: camorra
+  see pt: traficante
+  see ro: DIICOT
   broader: crime
 
 drug trafficking:
@@ -3805,7 +4125,7 @@ drug trafficking:
   sk: obchod s drogami
   sl: trgovina z drogami
   sv: narkotikahandel, narkotikabrott
-  see: organised crime, drug offence
+  see: organised crime, drug offence, human trafficking, criminal gang
   broader: drug offence
 
 human trafficking:
@@ -3833,7 +4153,7 @@ human trafficking:
   sk: obchodovanie s ľuďmi
   sl: trgovina z ljudmi
   sv: människohandel
-  see: organised crime
+  see: organised crime, drug trafficking, criminal gang
   broader: organised crime
 
 violent crime:
@@ -3862,6 +4182,21 @@ violent crime:
   sl: nasilna kriminaliteta
   sv: våldsbrott, ?våld
   see: crime, homicide, sexual violence, bodily harm, domestic violence, rape, sexual assault, shooting incident
+  see bg: убиец, убийци
+  see cs: vrah, přepadení, vrazi
+  see da: overfald
+  see de: Schlägerei
+  see es: asesino
+  see fr: agression
+  see hr: ubojica, napad nožem
+  see hu: gyilkos, verekedés, késelés
+  see it: aggressione
+  see pl: morderca, napad
+  see pt: agressão
+  see ro: agresiune
+  see sk: vrah, prepadnutie
+  see sl: morilec, morilca
+  see sv: slagsmål
   broader: crime
 
 homicide:
@@ -3889,7 +4224,7 @@ homicide:
   sk: vražda
   sl: umor, uboj
   sv: mord
-  see: violent crime
+  see: violent crime, sexual violence, bodily harm, rape, sexual assault
   broader: violent crime
 
 sexual violence:
@@ -3917,7 +4252,7 @@ sexual violence:
   sk: sexuálne násilie, znásilnenie
   sl: spolno nasilje, posilstvo
   sv: sexualbrott
-  see: violent crime, sexual assault
+  see: violent crime, sexual assault, homicide, bodily harm, rape
   broader: violent crime
 
 vandalism:
@@ -3973,7 +4308,7 @@ graffiti:
   sk: graffiti
   sl: grafiti
   sv: klotter
-  see: vandalism, street art
+  see: vandalism, street art, mural
 
 juvenile justice:
   bg: детско правосъдие
@@ -4111,6 +4446,7 @@ privacy by design:
   sl: vgrajeno varstvo podatkov
   sv: inbyggt dataskydd
   see: data protection, privacy-enhancing technology, data minimisation
+  see en: privacy by default
   broader: data protection
 
 data minimisation:
@@ -4221,6 +4557,7 @@ lawful interception:
   sl: zakonito prestrezanje, prisluškovanje
   sv: hemlig avlyssning, avlyssning
   see: privacy, criminal investigation, mass surveillance, telecommunications data retention
+  see et: sideandmete säilitamise
 
 mass surveillance:
   bg: масово наблюдение
@@ -4247,7 +4584,7 @@ mass surveillance:
   sk: hromadné sledovanie
   sl: množični nadzor
   sv: massövervakning
-  see: lawful interception
+  see: lawful interception, telecommunications data retention
 
 telecommunications data retention:
   bg: съхраняване на трафични данни
@@ -4274,7 +4611,7 @@ telecommunications data retention:
   sk: uchovávanie prevádzkových údajov
   sl: hramba prometnih podatkov
   sv: lagring av trafikuppgifter
-  see: lawful interception
+  see: lawful interception, mass surveillance
 
 legal tech:
   bg: правни технологии
@@ -4302,6 +4639,7 @@ legal tech:
   sl: pravna tehnologija
   sv: juridisk teknik, legal tech
   see: legal information, court, e-justice
+  see et: e-toimik
 
 e-justice:
   bg: електронно правосъдие
@@ -4357,6 +4695,15 @@ model contract:
   sl: vzorčna pogodba, vzorec pogodbe, vzorci pogodb
   sv: avtalsmall, standardavtal, mallar för avtal, kontraktsmall
   see: contract
+  see bg: правни образци
+  see cs: vzor dokumentu
+  see de: Musterformular, Musterbrief
+  see fr: modèle de bail
+  see hu: iratminta
+  see nl: voorbeeldbrief, modelbrief, voorbeeldbrieven
+  see pl: wzór pisma, wzory dokumentów
+  see sk: vzor dokumentu
+  see sl: vzorec dokumenta
   broader: contract
 
 international law:
@@ -4412,7 +4759,7 @@ treaty:
   sk: medzinárodná zmluva, zmluvy medzi štátmi
   sl: mednarodna pogodba
   sv: fördrag
-  see: international law
+  see: international law, United Nations
 
 judicial cooperation:
   bg: съдебно сътрудничество
@@ -4466,7 +4813,7 @@ European arrest warrant:
   sk: európsky zatýkací rozkaz
   sl: evropski nalog za prijetje
   sv: europeisk arresteringsorder
-  see: judicial cooperation
+  see: judicial cooperation, extradition
   broader: judicial cooperation
 
 extradition:
@@ -4494,7 +4841,7 @@ extradition:
   sk: vydávanie osôb
   sl: izročitev, izročitve
   sv: utlämning för brott
-  see: judicial cooperation
+  see: judicial cooperation, European arrest warrant
   broader: judicial cooperation
 
 environmental law:
@@ -4579,6 +4926,8 @@ building regulations:
   sl: gradbeni predpisi, gradbeni zakon
   sv: byggregler, byggnormer, plan- och bygglagen, BBR, Boverkets byggregler, PBL
   see: building permit, construction, zoning plan
+  see el: πολεοδομική νομοθεσία
+  see fr: droit de l'urbanisme
   broader: law
 
 road traffic law:
@@ -4635,6 +4984,9 @@ patient rights:
   sl: pacientove pravice, pravice pacientov
   sv: patienträttigheter, patientlagen
   see: patient, consumer protection, living will, informed consent, medical error
+  see da: patientklage
+  see fi: potilasasiavastaava
+  see fr: secret médical
 
 informed consent:
   bg: информирано съгласие
@@ -4661,7 +5013,7 @@ informed consent:
   sk: informovaný súhlas
   sl: privolitev po pojasnilu
   sv: informerat samtycke
-  see: patient rights
+  see: patient rights, living will
   broader: consent
 
 right to repair:
@@ -4745,6 +5097,7 @@ database right:
   sl: pravica izdelovalca podatkovne baze
   sv: databasskydd, katalogskydd
   see: copyright, data mining, text and data mining
+  see en: text and data mining exception
   broader: intellectual property
 
 text and data mining:
@@ -4801,6 +5154,7 @@ image rights:
   sl: pravica do lastne podobe
   sv: rätten till egen bild
   see: copyright, privacy, defamation, personality rights
+  see es: derecho al honor
   broader: personality rights
 
 defamation:
@@ -4828,7 +5182,7 @@ defamation:
   sk: ohováranie
   sl: obrekovanje
   sv: förtal
-  see: image rights
+  see: image rights, personality rights
 
 personality rights:
   bg: защита на личността
@@ -4855,7 +5209,7 @@ personality rights:
   sk: ochrana osobnosti
   sl: osebnostne pravice
   sv: personlighetsskydd
-  see: image rights
+  see: image rights, defamation
 
 legal notice:
   bg: правна информация за сайта
@@ -4937,6 +5291,8 @@ regulatory sandbox:
   sl: regulativni peskovnik
   sv: regulatorisk sandlåda, regulatorisk testmiljö
   see: AI regulation, innovation
+  see de: Experimentierklausel
+  see en: experimentation clause
 
 data ethics:
   bg: етика на данните, цифрова етика
@@ -4964,6 +5320,7 @@ data ethics:
   sl: podatkovna etika, digitalna etika
   sv: digital etik
   see: trustworthy AI, data protection
+  see en: ethics committee
 
 telecommunications law:
   bg: закон за електронните съобщения
@@ -4991,6 +5348,8 @@ telecommunications law:
   sl: zakon o elektronskih komunikacijah
   sv: telekommunikationsrätt
   see: telecom regulator, media law, IT law, ePrivacy, law
+  see de: TDDDG
+  see es: LSSI
   broader: law
 
 media law:
@@ -5018,7 +5377,7 @@ media law:
   sk: mediálne právo
   sl: medijsko pravo
   sv: medierätt
-  see: telecommunications law
+  see: telecommunications law, ePrivacy, IT law
   broader: law
 
 IT law:
@@ -5046,7 +5405,7 @@ IT law:
   sk: právo informačných technológií
   sl: informacijsko pravo
   sv: it-rätt
-  see: telecommunications law
+  see: telecommunications law, media law, ePrivacy
   broader: law
 
 ePrivacy:
@@ -5074,7 +5433,7 @@ ePrivacy:
   sk: ePrivacy
   sl: ePrivacy
   sv: ePrivacy
-  see: telecommunications law
+  see: telecommunications law, media law, IT law
 
 subprocessor:
   bg: подизпълнител по обработване на данни
@@ -5130,6 +5489,7 @@ open source licence:
   sl: odprtokodna licenca
   sv: öppen källkodslicens
   see: open source software, software licence, GPL, EUPL, open licence
+  see de: Copyleft
   broader: open licence
 
 GPL:
@@ -5157,7 +5517,7 @@ GPL:
   sk: GPL
   sl: GPL
   sv: GPL
-  see: open source licence
+  see: open source licence, EUPL
   broader: open source licence
 
 EUPL:
@@ -5185,7 +5545,7 @@ EUPL:
   sk: EUPL
   sl: EUPL
   sv: EUPL
-  see: open source licence
+  see: open source licence, GPL
   broader: open source licence
 
 open data law:
@@ -5214,6 +5574,8 @@ open data law:
   sl: direktiva o odprtih podatkih
   sv: öppna data-lagen, öppna data-direktivet
   see: open data, data reuse, transparency, freedom of information
+  see bg: повторно използване на обществена информация
+  see fr: loi pour une République numérique
   broader: law
 
 accessibility law:
@@ -5242,6 +5604,8 @@ accessibility law:
   sl: Evropski akt o dostopnosti
   sv: tillgänglighetsdirektivet, tillgänglighetslagen
   see: digital accessibility, accessibility
+  see fr: loi handicap
+  see it: legge Stanca
   broader: law
 
 public demonstration:
@@ -5270,6 +5634,7 @@ public demonstration:
   sl: protest, javni shod, demonstracije, shod
   sv: demonstration, protest, allmän sammankomst, demonstrera, protestera
   see: public safety, fundamental rights, freedom of assembly
+  see cs: demonstrace v Praze
 
 freedom of assembly:
   bg: свобода на събранията
@@ -5325,6 +5690,7 @@ European Court of Justice:
   sl: Sodišče EU
   sv: EU-domstolen
   see: court, EU law, supreme court, constitutional court, European Court of Human Rights
+  see pl: Trybunał
   broader: court
 
 supreme court:
@@ -5352,7 +5718,7 @@ supreme court:
   sk: Najvyšší súd
   sl: Vrhovno sodišče
   sv: Högsta domstolen
-  see: European Court of Justice, court
+  see: European Court of Justice, court, European Court of Human Rights, constitutional court
   broader: court
 
 constitutional court:
@@ -5380,7 +5746,7 @@ constitutional court:
   sk: Ústavný súd
   sl: Ustavno sodišče
   sv: författningsdomstol
-  see: European Court of Justice, court
+  see: European Court of Justice, court, European Court of Human Rights, supreme court
   broader: court
 
 European Court of Human Rights:
@@ -5408,7 +5774,7 @@ European Court of Human Rights:
   sk: ESĽP
   sl: ESČP
   sv: Europadomstolen
-  see: European Court of Justice
+  see: European Court of Justice, constitutional court, supreme court
   broader: court
 
 employee data protection:
@@ -5437,6 +5803,7 @@ employee data protection:
   sl: varstvo podatkov zaposlenih
   sv: dataskydd i arbetslivet
   see: data protection, labour law, employee monitoring
+  see da: medarbejderdata
   broader: data protection
 
 employee monitoring:
@@ -5492,6 +5859,9 @@ data protection fine:
   sl: globa GDPR
   sv: GDPR-böter, GDPR-sanktionsavgift
   see: GDPR, data breach, punishment
+  see de: Datenschutzverstoß
+  see en: privacy violation
+  see pl: naruszenie RODO
   broader: monetary fine
 
 copy protection:
@@ -5574,3 +5944,12 @@ works council:
   sl: svet delavcev
   sv: företagsråd
   see: labour law, trade union
+  see da: tillidsrepræsentant
+  see de: Mitbestimmung
+  see es: delegado sindical, elecciones sindicales
+  see fi: yhteistoiminta, luottamusmies, luottamusmiehen
+  see fr: élections professionnelles
+  see it: RLS
+  see nl: medezeggenschap
+  see pt: delegado sindical
+  see sv: medbestämmande

@@ -26,6 +26,8 @@ housing:
   sl: bivanje, stanovanjski sklad, stanovanjski, bivalni, stanovati
   sv: boende, bostad, bostadsbestånd, bostäder
   see: apartment, housing shortage, housing market, house building, rent, social housing, housing policy, place of residence
+  see es: acceso a la vivienda
+  see pt: crise da habitação, acesso à habitação
 
 housing market:
   bg: жилищен пазар
@@ -52,7 +54,7 @@ housing market:
   sk: trh s bývaním
   sl: stanovanjski trg
   sv: bostadsmarknad
-  see: housing, real estate, property price
+  see: housing, real estate, property price, housing policy, housing shortage, house building, place of residence
   broader: real estate
 
 house building:
@@ -80,7 +82,7 @@ house building:
   sk: bytová výstavba
   sl: stanovanjska gradnja
   sv: bostadsbyggande
-  see: housing, housing completions
+  see: housing, housing completions, housing policy, housing market, housing shortage, place of residence
   broader: construction
 
 apartment:
@@ -109,6 +111,28 @@ apartment:
   sl: stanovanje, stanovanja
   sv: lägenhet
   see: housing, rent, house, room
+  see bg: гарсониера, двустаен, блок, двустайни
+  see cs: garsonka, panelák, garsonek
+  see da: ejerlejlighed, andelsbolig
+  see de: Wohnungssuche, Eigentumswohnung, WG-Zimmer
+  see el: γκαρσονιέρα
+  see en: studio flat
+  see et: toakorter
+  see fi: asunnon etsintä, yksiö, kaksio
+  see fr: studios
+  see hr: garsonijera
+  see hu: garzon, panellakás, szoba
+  see it: monolocale, bilocale, trilocale, attico
+  see lt: kambarys
+  see lv: istaba
+  see mt: penthouse
+  see nl: woning zoeken
+  see pl: kawalerka, kawalerek
+  see pt: T2, T1, kitchenette
+  see ro: garsonieră, apartament două camere
+  see sk: garsónka, panelák, garsónok
+  see sl: garsonjera, blok
+  see sv: bostadsrätt, söka lägenhet
   broader: housing
 
 house:
@@ -137,6 +161,23 @@ house:
   sl: hiša, enodružinska hiša, hišica
   sv: hus, småhus, villa
   see: housing, building, apartment, terraced house, detached house, semi-detached house
+  see bg: вила
+  see cs: vila
+  see el: μεζονέτα
+  see en: villa, bungalow
+  see fr: villa, villas
+  see ga: tithe ar díol, bungaló
+  see hr: vila
+  see hu: eladó ház
+  see it: villa
+  see lt: kotedžas
+  see mt: djar għall-bejgħ, maisonette
+  see nl: villa
+  see pt: sobrado
+  see ro: vilă, duplex
+  see sk: vila
+  see sl: vila
+  see sv: husköp
 
 rent:
   bg: наем, наеми, под наем апартамент, квартира под наем
@@ -164,6 +205,9 @@ rent:
   sl: najemnina, najem stanovanja, oddaja stanovanja, stanovanje za najem
   sv: hyra, hyresrätt, hyreslägenhet, hyran, hyresnivå
   see: housing, tenant, rent index, landlord, property price
+  see bg: свободни квартири
+  see da: lejebolig søges
+  see sl: podnajemnik
 
 tenant:
   bg: наемател
@@ -245,6 +289,14 @@ social housing:
   sl: neprofitno stanovanje, socialno stanovanje, občinsko stanovanje, stanovanjski sklad najem
   sv: allmännytta, social bostad, kommunal bostad, allmännyttan
   see: housing, rent, homelessness, housing association
+  see cs: startovací byt
+  see da: venteliste til bolig
+  see de: WBS, Wohnberechtigungsschein
+  see fr: demande de HLM
+  see it: ALER
+  see ro: ANL
+  see sk: štartovací byt
+  see sv: bostadskö
   broader: housing
 
 real estate:
@@ -273,6 +325,20 @@ real estate:
   sl: nepremičnina, nepremičnine, nepremičninski
   sv: fastighet, fastighetsmarknad
   see: property price, cadastre, housing, real estate agency, property listing
+  see bg: имоти за продажба
+  see da: købe hus, købe bolig, huskøb
+  see de: Hauskauf
+  see el: αγορά σπιτιού
+  see en: property for sale
+  see es: pisos en venta
+  see fi: talon osto, asuntokauppa, Oikotie
+  see ga: Daft
+  see hu: házvásárlás, lakásvásárlás
+  see nl: huis kopen, huis verkopen, woning kopen
+  see pl: deweloper mieszkaniowy
+  see pt: casas à venda
+  see ro: anunțuri imobiliare
+  see sv: köpa hus, köpa bostad, Hemnet
 
 real estate agency:
   bg: агенция за имоти, брокер, агенция недвижими
@@ -327,6 +393,8 @@ property price:
   sl: cene nepremičnin, cene stanovanj, cena hiše, cena parcele, cena na kvadrat
   sv: bostadspriser, fastighetspriser, huspriser, lägenhetspriser, villapriser
   see: real estate, cadastral value, land value, property valuation, rent
+  see et: maa hindamine
+  see nl: WOZ
 
 household:
   bg: домакинство, домакинства
@@ -354,6 +422,7 @@ household:
   sl: gospodinjstvo, gospodinjstva, gospodinjstev
   sv: hushåll
   see: family, population, housing, household size
+  see fr: foyer fiscal
 
 student housing:
   bg: студентско общежитие, общежитие, общежития, квартира за студенти
@@ -381,6 +450,8 @@ student housing:
   sl: študentski dom, študentski domovi, soba za študente
   sv: studentbostad, studentlägenhet, studentrum, studentbostäder, studentkorridor
   see: student, housing
+  see fi: HOAS
+  see sl: dijaški dom
   broader: housing
 
 smart home:
@@ -462,7 +533,7 @@ cultural institution:
   sk: kultúrna inštitúcia
   sl: kulturna ustanova
   sv: kulturinstitution
-  see: culture, museum, theatre, library
+  see: culture, museum, theatre, library, cultural event, cultural venue
 
 cultural heritage:
   bg: културно наследство, културни ценности, недвижими културни ценности
@@ -490,6 +561,10 @@ cultural heritage:
   sl: kulturna dediščina, varstvo dediščine, dediščina, spomeniško varstvo
   sv: kulturarv, kulturmiljö, kulturmiljövård
   see: monument, museum, archaeology
+  see bg: НИНКН
+  see cs: památkář
+  see it: soprintendenza
+  see sk: pamiatkar
 
 monument:
   bg: паметник на културата, исторически паметник, паметници
@@ -516,7 +591,8 @@ monument:
   sk: pamiatka, kultúrna pamiatka, pamiatok, kultúrnych pamiatok
   sl: spomenik, kulturni spomenik
   sv: byggnadsminne, kulturminne, monument, K-märkt
-  see: cultural heritage, castle, sights, memorial, heritage register
+  see: cultural heritage, castle, sights, memorial, heritage register, listed buildings
+  see mt: tempji
   broader: cultural heritage
 
 memorial:
@@ -544,7 +620,7 @@ memorial:
   sk: pomník, pamätník, pamätníci
   sl: obeležje
   sv: minnesmärke
-  see: monument, war memorial
+  see: monument, war memorial, commemorative plaque
   broader: monument
 
 museum:
@@ -573,6 +649,8 @@ museum:
   sl: muzej, muzejski
   sv: museum, museer, museet
   see: exhibition, cultural heritage, museum object, museum collection, art
+  see et: muuseumipilet, muuseumipileti
+  see mt: Heritage Malta
   broader: cultural institution
 
 museum collection:
@@ -628,6 +706,15 @@ exhibition:
   sl: razstava
   sv: utställning, ställa ut
   see: museum, art, event, art gallery, exhibition space
+  see cs: vernisáž
+  see da: fernisering
+  see fr: vernissage
+  see hr: otvorenje izložbe
+  see pl: wernisaż
+  see ro: vernisaj
+  see sk: vernisáž
+  see sl: otvoritev razstave
+  see sv: vernissage
   broader: cultural event
 
 art gallery:
@@ -684,6 +771,7 @@ art:
   sl: umetnost, umetniško delo, umetniški
   sv: konst, konstverk
   see: museum, exhibition, artist, painting, public art, fine art painter, art gallery
+  see pl: obraz olejny
 
 artist:
   bg: художник, художници
@@ -710,7 +798,7 @@ artist:
   sk: umelec, umelci
   sl: umetnik
   sv: konstnär, konstnärer
-  see: art
+  see: art, painting, fine art painter
 
 public art:
   bg: изкуство в публичното пространство
@@ -738,6 +826,7 @@ public art:
   sl: javna plastika
   sv: offentlig konst
   see: art, monument, street art, sculpture, mural, sculptor
+  see mt: vara
   broader: art
 
 sculpture:
@@ -765,7 +854,8 @@ sculpture:
   sk: socha
   sl: kip, skulptura
   sv: skulptur, staty
-  see: public art
+  see: public art, mural, sculptor, street art
+  see de: Standbild
   broader: art
 
 library:
@@ -794,6 +884,22 @@ library:
   sl: knjižnica, splošna knjižnica, knjižničen
   sv: bibliotek, folkbibliotek, biblioteket
   see: book, archive, library loan
+  see da: bibliotekar
+  see el: βιβλιοθηκονόμος
+  see en: librarian
+  see es: bibliotecario
+  see et: raamatukoguhoidja
+  see fi: kirjastonhoitaja
+  see fr: bibliothécaire
+  see ga: leabharlannaí
+  see hu: könyvtáros
+  see it: bibliotecario
+  see lt: bibliotekininkas
+  see lv: bibliotekārs
+  see mt: librar
+  see pt: bibliotecário
+  see ro: bibliotecar
+  see sv: bibliotekarie
   broader: cultural institution
 
 book:
@@ -822,6 +928,8 @@ book:
   sl: knjiga, knjige, knjižni
   sv: bok, böcker
   see: library, publishing house, bookshop, fiction, literature, bibliographic data, novel
+  see es: leer libros
+  see pt: leitura de livros
 
 publishing house:
   bg: издателство
@@ -848,7 +956,7 @@ publishing house:
   sk: vydavateľstvo
   sl: založba
   sv: bokförlag, förlag
-  see: book
+  see: book, bookshop, novel
 
 bookshop:
   bg: книжарница
@@ -875,7 +983,7 @@ bookshop:
   sk: kníhkupectvo
   sl: knjigarna
   sv: bokhandel, bokaffär
-  see: book
+  see: book, publishing house, novel
   broader: shop
 
 literature:
@@ -904,6 +1012,9 @@ literature:
   sl: književnost, literaren
   sv: litteratur
   see: book, fiction, writer, poetry, library, poet, novel
+  see ga: gearrscéal
+  see hr: pjesme i proza
+  see sl: pesmi in proza
 
 writer:
   bg: писател
@@ -930,7 +1041,7 @@ writer:
   sk: spisovateľ
   sl: pisatelj
   sv: författare, författarinna
-  see: literature
+  see: literature, poetry, poet, novel
 
 poetry:
   bg: поезия, стихове, стихотворение
@@ -957,7 +1068,7 @@ poetry:
   sk: poézia, básne, báseň, poézií
   sl: poezija
   sv: poesi, dikter
-  see: literature, poet
+  see: literature, poet, writer, novel
   broader: literature
 
 bibliographic data:
@@ -1012,7 +1123,7 @@ library catalogue:
   sk: knižničný katalóg
   sl: knjižnični katalog
   sv: bibliotekskatalog
-  see: bibliographic data
+  see: bibliographic data, ISBN
   broader: bibliographic data
 
 ISBN:
@@ -1040,7 +1151,7 @@ ISBN:
   sk: ISBN
   sl: ISBN
   sv: ISBN
-  see: bibliographic data, book
+  see: bibliographic data, book, library catalogue
 
 archive:
   bg: държавен архив, архивни документи, архивен фонд, архив, архивен, архивни
@@ -1068,6 +1179,11 @@ archive:
   sl: arhivsko gradivo, zgodovinski arhiv, Arhiv Republike Slovenije, arhiv, arhivski
   sv: riksarkivet, stadsarkiv, arkivhandlingar, arkiv, landsarkiv, kommunarkiv
   see: history, library, genealogy
+  see el: αρχειονόμος
+  see en: archivist
+  see es: archivero
+  see pt: Torre do Tombo
+  see ro: arhivar
 
 history:
   bg: история, исторически, минало
@@ -1095,6 +1211,19 @@ history:
   sl: zgodovina, zgodovinski, preteklost
   sv: historia, historisk
   see: cultural heritage, archive, archaeology
+  see bg: историк, историци
+  see cs: historik, historici
+  see en: historian
+  see et: ajaloolane, ajaloolase
+  see fr: historien
+  see ga: staraí
+  see hr: povjesničar
+  see lt: istorikas
+  see lv: vēsturnieks
+  see pl: historyk, historycy
+  see pt: historiador
+  see sk: historik, historici
+  see sl: zgodovinar
 
 genealogy:
   bg: генеалогия, родословие, родословно дърво, предци, родова памет
@@ -1122,6 +1251,7 @@ genealogy:
   sl: rodoslovje, genealogija, družinsko drevo, predniki, rodovnik
   sv: släktforskning, släktträd, anfäder, släktforska
   see: archive, history, parish register
+  see cs: matriky předků
 
 archaeology:
   bg: археология, археологически
@@ -1149,6 +1279,14 @@ archaeology:
   sl: arheologija
   sv: arkeologi
   see: cultural heritage, history, archaeological site
+  see cs: archeolog
+  see el: αρχαιολόγος
+  see en: archaeologist
+  see es: arqueólogo
+  see et: arheoloog
+  see fr: archéologue
+  see hr: arheolog, arheolozi
+  see sl: arheolog
 
 archaeological site:
   bg: археологически обект, разкопки
@@ -1204,6 +1342,11 @@ theatre:
   sl: gledališče, gledališka predstava, gledališki
   sv: teater, teaterföreställning, teatrar, pjäs, föreställning
   see: event, actor, performing arts, cabaret, dance, concert, stand-up comedy
+  see da: revy
+  see es: espectáculos
+  see hu: színházjegy
+  see it: commedia
+  see mt: Manoel
   broader: cultural institution
 
 performing arts:
@@ -1231,7 +1374,7 @@ performing arts:
   sk: scénické umenie
   sl: uprizoritvene umetnosti
   sv: scenkonst
-  see: theatre
+  see: theatre, actor
 
 opera:
   bg: опера
@@ -1258,7 +1401,7 @@ opera:
   sk: opera
   sl: opera
   sv: opera
-  see: theatre, opera house, ballet, dance
+  see: theatre, opera house, ballet, dance, dance class, dance school
   broader: performing arts
 
 ballet:
@@ -1286,7 +1429,7 @@ ballet:
   sk: balet
   sl: balet
   sv: balett
-  see: opera, dance
+  see: opera, dance, dance class, dance school
   broader: dance
 
 dance:
@@ -1315,6 +1458,12 @@ dance:
   sl: ples, plesni, plesati
   sv: dans, dansa
   see: ballet, dance school, theatre, music, opera, dance class, opera house
+  see el: χορευτής
+  see et: balletikool
+  see fr: chorégraphie
+  see ga: céilí
+  see mt: żeffiena, ballerina
+  see pl: taniec towarzyski
   broader: performing arts
 
 concert:
@@ -1343,6 +1492,17 @@ concert:
   sl: koncert, koncertni
   sv: konsert, livemusik, spelning
   see: music, event, concert hall, music festival
+  see bg: филхармония
+  see cs: filharmonie
+  see da: koncertbilletter
+  see de: Konzertkarten
+  see et: kontserdipiletid
+  see hr: filharmonija
+  see hu: koncertjegy
+  see nl: concertkaartjes
+  see sk: filharmónia, filharmónií
+  see sl: filharmonija
+  see sv: konsertbiljetter
   broader: cultural event
 
 concert hall:
@@ -1371,6 +1531,7 @@ concert hall:
   sl: koncertna dvorana
   sv: konserthus
   see: concert, music
+  see it: auditorium
   broader: cultural institution
 
 music:
@@ -1399,6 +1560,15 @@ music:
   sl: glasba, glasbeni
   sv: musik
   see: concert, song, music school, choir, culture, musician, musical instrument, orchestra
+  see bg: музикална група
+  see cs: kapela
+  see et: bänd, laulupidu
+  see fi: bändi
+  see hr: sastav
+  see hu: zenekar
+  see pl: zespół muzyczny
+  see sk: kapela
+  see sl: ansambel
 
 song:
   bg: песен, песни
@@ -1425,7 +1595,7 @@ song:
   sk: pieseň, pesnička, piesne
   sl: pesem, pesmi
   sv: sång, ?låt
-  see: music
+  see: music, musician, music school, choir, orchestra, musical instrument
   broader: music
 
 music school:
@@ -1453,7 +1623,8 @@ music school:
   sk: hudobná škola
   sl: glasbena šola
   sv: musikskola
-  see: music, school, conservatory
+  see: music, school, conservatory, song, musician, choir, orchestra, musical instrument
+  see nl: kunstonderwijs
 
 cinema:
   bg: кино, кинотеатър, киносалон, кинотеатри
@@ -1481,6 +1652,13 @@ cinema:
   sl: kino, kinematograf
   sv: biograf, ?bio, se på bio
   see: culture, event, film, feature film, film screening
+  see da: biografbilletter
+  see de: Filmförderung, Kinoprogramm
+  see es: cartelera
+  see et: kinokava
+  see hu: moziműsor
+  see it: cinema oggi
+  see ro: program cinema
 
 film:
   bg: филм, филми, филмов
@@ -1534,7 +1712,7 @@ television:
   sk: televízia, TV, televízny
   sl: televizija, TV, televizijski
   sv: television, tv, tv-kanal
-  see: news, cinema, radio, radio and television
+  see: news, cinema, radio, radio and television, radio station
   broader: radio and television
 
 radio:
@@ -1591,6 +1769,20 @@ radio and television:
   sl: radiodifuzija
   sv: rundradio
   see: television, news, cinema, radio, radio station
+  see bg: БНТ
+  see da: DR
+  see el: ΕΡΤ
+  see et: teler, ERR, telekas
+  see fi: Yle
+  see ga: TG4, RTÉ
+  see hr: HRT
+  see it: RAI
+  see lt: LRT, televizorius
+  see lv: televizors, LTV
+  see mt: PBS, TVM
+  see ro: televizor
+  see sl: RTV
+  see sv: SVT
   broader: mass media
 
 news:
@@ -1619,6 +1811,7 @@ news:
   sl: novice, aktualno
   sv: nyheter
   see: television, newspaper, mass media, journalism, radio and television, social media, journalist
+  see mt: Times of Malta
 
 newspaper:
   bg: вестник, ?преса, вестници
@@ -1645,7 +1838,7 @@ newspaper:
   sk: noviny, ?tlač
   sl: časopis, ?tisk, časnik
   sv: tidning, ?press, dagstidning
-  see: news, newspaper library
+  see: news, newspaper library, mass media, journalism, journalist
   broader: mass media
 
 mass media:
@@ -1673,7 +1866,7 @@ mass media:
   sk: médiá
   sl: mediji
   sv: medier
-  see: news
+  see: news, newspaper, journalism, journalist
 
 journalism:
   bg: журналист
@@ -1700,7 +1893,7 @@ journalism:
   sk: novinár
   sl: novinar
   sv: journalist
-  see: news
+  see: news, newspaper, mass media, journalist
 
 social media:
   bg: социални мрежи, социални медии
@@ -1728,6 +1921,18 @@ social media:
   sl: družbena omrežja, družbeni mediji, družabna omrežja, socialna omrežja
   sv: sociala medier, socialt nätverk
   see: news, Facebook, Instagram, Mastodon
+  see bg: TikTok
+  see cs: TikTok
+  see en: influencer
+  see es: Twitter, influencer
+  see fr: influenceur
+  see hr: TikTok
+  see it: influencer
+  see pl: TikTok
+  see pt: influenciador
+  see ro: TikTok
+  see sk: TikTok
+  see sl: TikTok
 
 Facebook:
   bg: Фейсбук, Facebook
@@ -1754,7 +1959,7 @@ Facebook:
   sk: Facebook
   sl: Facebook
   sv: Facebook
-  see: social media
+  see: social media, Instagram, Mastodon
   broader: social media
 
 Instagram:
@@ -1782,7 +1987,7 @@ Instagram:
   sk: Instagram
   sl: Instagram
   sv: Instagram
-  see: social media
+  see: social media, Facebook, Mastodon
   broader: social media
 
 Mastodon:
@@ -1810,7 +2015,7 @@ Mastodon:
   sk: Mastodon
   sl: Mastodon
   sv: Mastodon
-  see: social media
+  see: social media, Facebook, Instagram
   broader: social media
 
 religion:
@@ -1839,6 +2044,10 @@ religion:
   sl: religija
   sv: religion, tro
   see: monastery, mosque, place of worship, church, monument, cultural heritage, church service, parish
+  see cs: církev
+  see es: templo
+  see hu: egyház
+  see sk: cirkev
 
 church:
   bg: църква, храм, църковен
@@ -1865,7 +2074,7 @@ church:
   sk: kostol
   sl: cerkev, cerkve
   sv: kyrka
-  see: religion, parish
+  see: religion, parish, monastery, church service, mosque, religious community, place of worship
   broader: place of worship
 
 castle:
@@ -1894,6 +2103,9 @@ castle:
   sl: ?grad, gradovi, grajski
   sv: ?slott, borg, slottet, slottsruin
   see: monument, palace, manor house, fortress, sights, cultural heritage, fortification
+  see it: palazzo storico
+  see mt: torri
+  see pl: pałacyk
   broader: sights
 
 fortress:
@@ -1921,7 +2133,7 @@ fortress:
   sk: pevnosť
   sl: trdnjava
   sv: fästning
-  see: castle, city wall
+  see: castle, city wall, fortification, palace, manor house
   broader: fortification
 
 sights:
@@ -1950,6 +2162,8 @@ sights:
   sl: znamenitost, turistična zanimivost, turistična atrakcija, kaj videti, atrakcije
   sv: sevärdhet, turistattraktion, besöksmål, utflyktsmål, attraktioner
   see: tourism, monument, point of interest, excursion
+  see hu: kirándulni
+  see nl: uitje, dagje uit
 
 tourism:
   bg: туризъм, турист, туристически, пътуване, пътувам, пътешествие
@@ -1976,7 +2190,10 @@ tourism:
   sk: cestovný ruch, turizmus, turista, cestovanie, turistický, cestovať
   sl: turizem, turist, turistični, potovanje, potovati
   sv: turism, turist, besöksnäring, resa, turistnäring
-  see: hotel, sights, overnight stays, travel agency, vacation
+  see: hotel, sights, overnight stays, travel agency, vacation, tour operator, excursion, package holiday
+  see cs: výlet do zahraničí
+  see ga: Fáilte Ireland
+  see pl: wypoczynek
 
 tourist information:
   bg: туристически информационен център, туристическа информация, туристически център, инфо център
@@ -2004,6 +2221,7 @@ tourist information:
   sl: turistično informacijski center, TIC, turistične informacije, infocenter
   sv: turistbyrå, turistinformation, turistcenter, turistbyråer, turistcentrum
   see: tourism, sights
+  see it: pro loco
 
 hotel:
   bg: хотел
@@ -2031,6 +2249,17 @@ hotel:
   sl: hotel
   sv: hotell
   see: tourism, guest house, lodging, hostel, holiday home, camping, overnight stays, tourist accommodation
+  see bg: стая
+  see cs: ubytovna, pokoj
+  see de: Übernachtung
+  see el: ενοικιαζόμενα δωμάτια
+  see hr: sobe
+  see it: pensione completa
+  see lt: apartamentai
+  see lv: apartamenti
+  see pt: pousada
+  see sk: ubytovňa, izba
+  see sl: soba, nočitev
   broader: lodging
 
 lodging:
@@ -2058,7 +2287,7 @@ lodging:
   sk: ubytovanie, ubytovacie zariadenie, nocľah
   sl: nastanitev, prenočišče
   sv: logi, boendeanläggning
-  see: hotel, holiday home, camping
+  see: hotel, holiday home, camping, hostel, guest house, hotel rooms, tourist accommodation, youth hostel
 
 hostel:
   bg: ?хостел
@@ -2085,7 +2314,7 @@ hostel:
   sk: hostel
   sl: hostel
   sv: vandrarhem
-  see: hotel
+  see: hotel, lodging, guest house, hotel rooms, tourist accommodation, youth hostel
   broader: lodging
 
 holiday home:
@@ -2114,6 +2343,9 @@ holiday home:
   sl: počitniška hiša, počitniško stanovanje, apartma, apartmaji, vikend hiša
   sv: fritidshus, sommarstuga, stuga, sommarhus, hyra stuga
   see: hotel, short-term rental, Airbnb, second home, tourism, rent, guest house
+  see el: βίλα
+  see mt: villa
+  see pt: turismo de aldeia
   broader: lodging
 
 short-term rental:
@@ -2141,7 +2373,7 @@ short-term rental:
   sk: krátkodobý prenájom
   sl: kratkoročni najem
   sv: korttidsuthyrning
-  see: holiday home, Airbnb
+  see: holiday home, Airbnb, second home
   broader: lodging
 
 Airbnb:
@@ -2169,7 +2401,7 @@ Airbnb:
   sk: Airbnb
   sl: Airbnb
   sv: Airbnb
-  see: holiday home
+  see: holiday home, short-term rental, second home
   broader: short-term rental
 
 camping:
@@ -2198,6 +2430,26 @@ camping:
   sl: kamp, kampiranje, kampirati
   sv: campingplats, camping, campingplatser
   see: hotel, motorhome site, touring caravan, campervan, tourism, hiking
+  see bg: палатка
+  see cs: stan
+  see da: telt
+  see es: tienda de campaña
+  see et: telk
+  see fi: teltta
+  see fr: tente
+  see ga: puball
+  see hr: šator
+  see hu: sátor, sátrak
+  see lt: palapinė
+  see lv: telts
+  see mt: tinda
+  see nl: tent
+  see pl: namiot
+  see pt: tenda
+  see ro: cort, corturi
+  see sk: stan
+  see sl: šotor, prikolica
+  see sv: tält
   broader: lodging
 
 campervan:
@@ -2225,7 +2477,7 @@ campervan:
   sk: obytné auto
   sl: avtodom, avtodomi
   sv: husbil
-  see: camping, motorhome site
+  see: camping, motorhome site, touring caravan
   broader: vehicle
 
 overnight stays:
@@ -2254,6 +2506,14 @@ overnight stays:
   sl: prenočitve
   sv: övernattningar, gästnätter
   see: tourism, hotel occupancy, tourist arrivals, occupancy, hotel
+  see cs: návštěvnost ubytovacích zařízení
+  see el: αφίξεις
+  see et: majutatud
+  see ga: líon turasóirí
+  see lv: apkalpotie viesi
+  see pl: korzystający z noclegów
+  see ro: sosiri în hoteluri
+  see sv: beläggningsgrad
 
 travel agency:
   bg: туристическа агенция, турагенция
@@ -2281,6 +2541,18 @@ travel agency:
   sl: potovalna agencija, turistična agencija
   sv: resebyrå, resebyråer
   see: tourism, vacation, tour operator, package holiday, hotel, excursion
+  see bg: last minute
+  see cs: last minute
+  see da: feriereise, charterrejse, bestille rejse
+  see de: Reisen buchen
+  see hr: last minute, aranžman
+  see hu: last minute
+  see nl: reis boeken, vakantie boeken
+  see pl: last minute, wycieczek
+  see ro: bilete de odihnă
+  see sk: last minute
+  see sl: last minute, izleti z agencijo
+  see sv: boka resa, charter
 
 vacation:
   bg: почивка
@@ -2307,7 +2579,7 @@ vacation:
   sk: dovolenka
   sl: počitnice, dopust
   sv: semester
-  see: travel agency, tourism
+  see: travel agency, tourism, tour operator, excursion, package holiday
 
 guided tour:
   bg: екскурзия с екскурзовод, обиколка, пешеходна обиколка
@@ -2335,6 +2607,17 @@ guided tour:
   sl: vodeni ogled, ogled mesta
   sv: guidad tur, guidad visning, stadsvandring, visning
   see: sights, tourism, audio guide, tour guide
+  see bg: гид
+  see cs: průvodce
+  see de: Reiseführer
+  see fi: oppaat
+  see ga: treoraithe
+  see hr: vodič
+  see hu: séta
+  see pl: przewodnicy
+  see sk: sprievodca
+  see sl: vodnik, vodiči
+  see sv: guide på stan
 
 restaurant:
   bg: ресторант, заведение за хранене, механа, заведение, заведения
@@ -2362,6 +2645,14 @@ restaurant:
   sl: restavracija, gostilna, gostinstvo
   sv: restaurang, krog, äta ute
   see: food, café, bar, caterer, hospitality industry, tourism, pizzeria, takeaway
+  see de: Sternerestaurants
+  see el: σουβλατζίδικο
+  see es: tapas
+  see et: lõunapakkumine, lõunapakkumise
+  see fi: lounas, lounaan
+  see lt: dienos pietūs
+  see lv: pusdienas
+  see pt: cafés e bares
   broader: food and drink establishments
 
 café:
@@ -2389,7 +2680,7 @@ café:
   sk: kaviareň, kaviarne
   sl: kavarna
   sv: kafé, café
-  see: restaurant, pub
+  see: restaurant, pub, pizzeria, bar, caterer
   broader: food and drink establishments
 
 bar:
@@ -2417,7 +2708,7 @@ bar:
   sk: krčma, bar
   sl: bar
   sv: pub
-  see: restaurant, nightlife
+  see: restaurant, nightlife, café, pizzeria, caterer, nightclub, pub
   broader: food and drink establishments
 
 nightlife:
@@ -2446,6 +2737,9 @@ nightlife:
   sl: nočno življenje, zabava ponoči
   sv: nattliv, uteliv
   see: restaurant, concert, bar, nightclub, pub
+  see fi: bileet
+  see hu: buli
+  see mt: Paceville
 
 nightclub:
   bg: нощен клуб, дискотека, клубове
@@ -2472,7 +2766,7 @@ nightclub:
   sk: nočný klub, diskotéka, ?klub
   sl: nočni klub, diskoteka, ?klub
   sv: nattklubb, diskotek, disco
-  see: nightlife
+  see: nightlife, bar, pub
   broader: nightlife
 
 sport:
@@ -2501,6 +2795,7 @@ sport:
   sl: šport, športni, športen, športati
   sv: idrott, sport
   see: sports facility, football, sports club, athlete, sports coach
+  see ga: CLG, GAA
 
 sports facility:
   bg: спортно съоръжение
@@ -2528,6 +2823,7 @@ sports facility:
   sl: športni objekt
   sv: idrottsanläggning
   see: sports ground, stadium, sports hall, sport, swimming pool, football pitch
+  see pl: boisko szkolne, orlik
 
 stadium:
   bg: стадион
@@ -2554,7 +2850,7 @@ stadium:
   sk: štadión
   sl: stadion
   sv: arena
-  see: sports facility
+  see: sports facility, sports hall, sports ground, football pitch
   broader: sports facility
 
 sports hall:
@@ -2582,7 +2878,7 @@ sports hall:
   sk: športová hala, ?hala, telocvičňa
   sl: športna dvorana, telovadnica, dvorana
   sv: sporthall, gymnastiksal
-  see: sports facility
+  see: sports facility, stadium, sports ground, football pitch
   broader: sports facility
 
 sports ground:
@@ -2610,7 +2906,9 @@ sports ground:
   sk: ihrisko
   sl: športno igrišče, igrišče
   sv: idrottsplats, idrottsplatser
-  see: sports facility, kickabout area
+  see: sports facility, kickabout area, stadium, sports hall, football pitch
+  see nl: buurtsport
+  see pl: orlik
   broader: sports facility
 
 sports club:
@@ -2639,6 +2937,13 @@ sports club:
   sl: športni klub, športno društvo, klubi športni
   sv: idrottsförening, idrottsklubb, sportklubb
   see: sport, association, football club, sports federation
+  see bg: отбор
+  see cs: Sokol
+  see et: trenn
+  see ga: club CLG
+  see lt: sporto mokykla
+  see lv: sporta skola
+  see mt: nursery tal-futbol, tim sportiv
   broader: association
 
 football:
@@ -2667,6 +2972,27 @@ football:
   sl: nogomet, nogometna tekma, nogometni
   sv: fotboll, fotbollsmatch
   see: sport, sports results, football club, football pitch
+  see bg: футболист, мач
+  see cs: fotbalista
+  see da: Superliga, fodboldhold
+  see de: Bundesliga
+  see el: Super League, μπάλα
+  see fi: Veikkausliiga
+  see fr: Ligue 1
+  see ga: peileadóir, peileadóirí, peileadóra
+  see hr: nogometaš, utakmice
+  see hu: focicsapat, labdarúgó
+  see it: calciatore
+  see lt: futbolininkas
+  see lv: futbolists
+  see mt: plejer
+  see nl: Eredivisie
+  see pl: piłkarz, mecz
+  see pt: Liga Portugal, Benfica
+  see ro: Superliga, fotbalist, meci
+  see sk: futbalista
+  see sl: nogometaš, tekme
+  see sv: fotbollslag, Allsvenskan
   broader: ball sports
 
 sports results:
@@ -2695,6 +3021,15 @@ sports results:
   sl: športni rezultati
   sv: sportresultat, matchresultat
   see: sport, football, Olympic Games, sports competition, tournament, championship
+  see bg: лига
+  see fi: ottelu, olympialaisten tulokset
+  see fr: JO 2024
+  see ga: cluichí, corn
+  see hr: liga
+  see hu: meccs
+  see pl: liga
+  see sk: liga
+  see sl: liga
 
 Olympic Games:
   bg: олимпийски игри, олимпиада
@@ -2721,7 +3056,7 @@ Olympic Games:
   sk: olympijské hry, olympiáda
   sl: olimpijske igre, olimpijada
   sv: olympiska spelen, OS
-  see: sports results
+  see: sports results, sports competition, tournament, championship
   broader: sports competition
 
 sports competition:
@@ -2749,7 +3084,7 @@ sports competition:
   sk: majstrovstvá, turnaj, preteky
   sl: prvenstvo, turnir, turnirji
   sv: mästerskap, turnering, tävling
-  see: sports results
+  see: sports results, Olympic Games, tournament, championship
 
 swimming pool:
   bg: плувен басейн, басейн
@@ -2777,6 +3112,10 @@ swimming pool:
   sl: bazen, kopališče, pokriti bazen
   sv: simhall, badhus, utomhusbad, simbassäng
   see: bathing place, sports facility, swimming, swimming lessons, water park
+  see de: Badegäste
+  see et: ujumistrenn
+  see fr: horaires piscine
+  see mt: għawwiem
   broader: sports facility
 
 swimming:
@@ -2804,7 +3143,7 @@ swimming:
   sk: plávanie, plávať
   sl: plavanje, plavati
   sv: simning, simma
-  see: swimming pool
+  see: swimming pool, water park, swimming lessons
   broader: sport
 
 bathing place:
@@ -2833,6 +3172,7 @@ bathing place:
   sl: naravno kopališče, kopanje, kopati se
   sv: badplats, havsbad, badplatser, badsjö, bada
   see: swimming pool, bathing water, coast, beach
+  see ga: cladaigh
 
 beach:
   bg: плаж, морски плаж, плажен, плажни
@@ -2887,6 +3227,17 @@ hiking:
   sl: pohodništvo, pohodniška pot, planinska pot, pohodi, planinstvo, izlet v hribe
   sv: vandring, vandringsled, vandringsleder, vandra, vandringsstig
   see: tourism, cycle path, mountain, footpath
+  see bg: разходка
+  see cs: procházka
+  see da: gåtur
+  see es: excursión
+  see hr: izlet u prirodu, šetnja
+  see it: camminata
+  see pl: spacer
+  see pt: passadiços
+  see sk: prechádzka, prechádzok
+  see sl: sprehod
+  see sv: promenad
 
 winter sports:
   bg: зимни спортове
@@ -2914,6 +3265,14 @@ winter sports:
   sl: zimski športi
   sv: vintersport
   see: sport, skiing, ice rink, ice skating, mountain, ski slope, ski resort, snowboarding
+  see bg: кънки
+  see cs: brusle
+  see da: skøjter, kælkebakke
+  see et: suusarada, suusarajad
+  see hu: korcsolya
+  see it: impianti sciistici
+  see pt: Serra da Estrela
+  see sk: korčule
   broader: sport
 
 skiing:
@@ -2941,7 +3300,7 @@ skiing:
   sk: lyžovanie, lyže, lyžovať
   sl: smučanje, smuči, smučati
   sv: skidåkning, skidor, åka skidor
-  see: winter sports, ski resort, ski slope
+  see: winter sports, ski resort, ski slope, snowboarding, ice rink, ice skating, cross-country ski trail
   broader: winter sports
 
 ski slope:
@@ -2969,7 +3328,7 @@ ski slope:
   sk: zjazdovka
   sl: smučišče
   sv: skidbacke
-  see: skiing, ski resort, winter sports
+  see: skiing, ski resort, winter sports, snowboarding, ice rink, ice skating, cross-country ski trail
   broader: sports facility
 
 ice rink:
@@ -2997,7 +3356,7 @@ ice rink:
   sk: klzisko
   sl: drsališče
   sv: isbana
-  see: winter sports
+  see: winter sports, skiing, ski slope, snowboarding, ski resort, ice skating, cross-country ski trail
   broader: sports facility
 
 gym:
@@ -3026,6 +3385,22 @@ gym:
   sl: fitnes center, fitnes, telovadnica za fitnes
   sv: gym, styrketräning, fitness, träningslokal
   see: sport, health, outdoor gym, fitness trail
+  see bg: тренировка
+  see cs: trénink
+  see el: φυσική κατάσταση
+  see en: personal trainer, crossfit
+  see es: crossfit, entrenador personal
+  see hr: trening
+  see it: crossfit, allenamento
+  see lt: treniruokliai
+  see lv: trenažieri
+  see mt: personal trainer
+  see pl: trener personalny
+  see pt: crossfit, personal trainer
+  see ro: antrenor personal
+  see sk: tréning
+  see sl: trening
+  see sv: gymkort
   broader: sports facility
 
 leisure:
@@ -3054,6 +3429,9 @@ leisure:
   sl: prosti čas, rekreacija, hobi, sprostitev, sprostitve
   sv: fritid, rekreation, hobby, fritidsaktiviteter, fritidsintresse
   see: sport, event, playground, entertainment
+  see et: huviring
+  see lv: pulciņi
+  see sv: friluftsliv
 
 entertainment:
   bg: развлечения, забавление, развлекателен, развлекателни
@@ -3108,6 +3486,22 @@ game:
   sl: videoigra, računalniška igra, gaming, videoiger
   sv: datorspel, tv-spel, dataspel, gaming
   see: leisure, board game
+  see bg: игри, геймър
+  see cs: hry, hra
+  see da: spil
+  see de: Spiele
+  see et: mängud
+  see fi: peli, pelata
+  see fr: jeux
+  see hr: igra, igrice, igara
+  see lt: žaidimai
+  see lv: spēles
+  see mt: logħob, logħba
+  see nl: spelletjes
+  see pl: gry, gra
+  see sk: hry, hra
+  see sl: igra, iger
+  see sv: spel, spela spel
 
 board game:
   bg: настолна игра
@@ -3162,6 +3556,16 @@ gambling:
   sl: igre na srečo
   sv: spel om pengar
   see: leisure, casino, lottery, betting, addiction, slot machine, betting shop
+  see cs: Sportka
+  see el: τζόκερ, ΟΠΑΠ
+  see fi: Veikkaus, raaputusarpa
+  see hu: Tippmix
+  see it: gratta e vinci
+  see lv: Latloto
+  see mt: każinò, iGaming
+  see nl: Staatsloterij
+  see pt: euromilhões, raspadinha
+  see sk: Tipos
 
 lottery:
   bg: лотария, тото
@@ -3188,7 +3592,7 @@ lottery:
   sk: lotéria
   sl: loterija, loto
   sv: lotteri, Lotto
-  see: gambling
+  see: gambling, casino, betting, slot machine
   broader: gambling
 
 betting:
@@ -3216,7 +3620,7 @@ betting:
   sk: stávky, tipovanie
   sl: stave, športne stave
   sv: vadslagning, odds, betting
-  see: gambling, betting shop
+  see: gambling, betting shop, casino, lottery, slot machine
   broader: gambling
 
 event:
@@ -3244,7 +3648,7 @@ event:
   sk: podujatie, kalendár podujatí, ?udalosť, akcie cez víkend, program podujatí, čo robiť
   sl: dogodek, prireditev, koledar dogodkov, dogodki, prireditve, kaj početi, dogajanje
   sv: evenemang, evenemangskalender, ?händelse, arrangemang, aktiviteter, vad händer
-  see: festival, concert, conference, cultural event
+  see: festival, concert, conference, cultural event, cultural calendar
 
 festival:
   bg: фестивал, празненство, събор, празник на града
@@ -3272,6 +3676,13 @@ festival:
   sl: festival, ljudska veselica, veselica
   sv: festival, stadsfest, fest
   see: event, concert, funfair, carnival, music festival, harvest festival
+  see es: fallas
+  see et: laulupeod
+  see ga: aonach, Oireachtas na Samhna
+  see lv: Jāņi
+  see nl: braderie
+  see sk: jarmok
+  see sv: nöjesfält, marknadsdagar
   broader: event
 
 carnival:
@@ -3299,7 +3710,7 @@ carnival:
   sk: karneval
   sl: karneval, pust
   sv: karneval
-  see: festival
+  see: festival, funfair
   broader: festival
 
 conference:
@@ -3328,6 +3739,7 @@ conference:
   sl: konferenca, kongres, konferenčni
   sv: konferens, kongress, konferenser, symposium
   see: event, meeting room, convention centre, trade fair, exhibition centre
+  see es: ferias y congresos
   broader: event
 
 trade fair:
@@ -3355,7 +3767,8 @@ trade fair:
   sk: veľtrh
   sl: poslovni sejem
   sv: ?mässa
-  see: conference
+  see: conference, convention centre
+  see pl: jarmark, jarmarki
   broader: event
 
 meeting room:
@@ -3384,6 +3797,13 @@ meeting room:
   sl: sejna soba, konferenčna dvorana
   sv: möteslokal, mötesrum, konferensrum
   see: conference, community centre, hall hire, function room, event venue, party venue
+  see bg: зала
+  see cs: sál
+  see de: Saal
+  see el: αίθουσα
+  see hr: sala
+  see mt: sala, swali
+  see pt: auditório
 
 hall hire:
   bg: зала под наем, наем на зала
@@ -3410,7 +3830,7 @@ hall hire:
   sk: prenájom sály, prenájom priestorov
   sl: najem dvorane, dvorana za najem, najem prostora
   sv: boka lokal, hyra lokal, hyra rum
-  see: meeting room, function room, party venue, municipal hall
+  see: meeting room, function room, party venue, municipal hall, event venue, community centre
 
 function room:
   bg: зала за събития
@@ -3437,7 +3857,7 @@ function room:
   sk: kultúrna sála
   sl: prireditveni prostor
   sv: samlingslokal
-  see: hall hire, meeting room, party venue
+  see: hall hire, meeting room, party venue, event venue, community centre
 
 community centre:
   bg: читалище, обществен център, читалища
@@ -3464,7 +3884,11 @@ community centre:
   sk: komunitné centrum
   sl: dom krajanov
   sv: medborgarhus, allaktivitetshus, bygdegård, folkets hus, samlingspunkt
-  see: meeting room, culture, cultural centre, youth centre, neighbourhood association, cultural association
+  see: meeting room, culture, cultural centre, youth centre, neighbourhood association, cultural association, hall hire, function room
+  see de: Stadtteilbüro
+  see fr: MJC
+  see it: oratorio
+  see lt: bendruomenė
 
 cultural centre:
   bg: културен дом
@@ -3491,7 +3915,7 @@ cultural centre:
   sk: kultúrny dom, kultúrne stredisko, kulturák, osvetové stredisko
   sl: kulturni dom, kulturni center, kulturni domovi
   sv: kulturhus
-  see: community centre, cultural venue
+  see: community centre, cultural venue, youth centre
   broader: cultural institution
 
 ticket sales:
@@ -3520,6 +3944,9 @@ ticket sales:
   sl: prodaja vstopnic, vstopnica, karte za koncert
   sv: biljettförsäljning, entrébiljett, inträdesbiljett, köpa biljett
   see: event, travel ticket, admission fee
+  see et: Piletilevi
+  see lt: Bilietai.lt
+  see lv: Biļešu serviss, biļešu paradīze
 
 admission fee:
   bg: входна такса
@@ -3629,6 +4056,11 @@ public holiday:
   sl: praznik, dela prost dan, državni praznik, dela prosti dnevi, prost dan
   sv: helgdag, röd dag, helgdagar
   see: school holidays, calendar, Christmas, Easter
+  see da: pinse
+  see fi: juhannus
+  see nl: Koningsdag
+  see pl: długi weekend
+  see sv: midsommar
 
 job vacancy:
   bg: обява за работа, свободно работно място, ?работа, работни места, свободни позиции, вакантна позиция, търсят се
@@ -3683,6 +4115,12 @@ job search:
   sl: iskanje zaposlitve, iščem delo, iskanje dela
   sv: arbetssökande, söka jobb, söka arbete, jobbsökare
   see: job vacancy, unemployment, employment office, curriculum vitae, job placement
+  see da: jobansøgning, ansøgning til job
+  see de: bewerben
+  see fi: työhakemus
+  see lt: CVbankas
+  see nl: solliciteren, sollicitatie
+  see sv: jobbansökan
 
 employment office:
   bg: бюро по труда, бюро труда
@@ -3709,7 +4147,7 @@ employment office:
   sk: úrad práce
   sl: zavod za zaposlovanje, zavod
   sv: arbetsförmedling
-  see: job search, social benefits
+  see: job search, social benefits, curriculum vitae, job placement
 
 curriculum vitae:
   bg: CV, автобиография
@@ -3736,7 +4174,7 @@ curriculum vitae:
   sk: životopis, CV
   sl: življenjepis, CV
   sv: CV
-  see: job search
+  see: job search, employment office, job placement
 
 recruitment:
   bg: подбор на персонал, набиране на персонал, подбор, рекрутър
@@ -3764,6 +4202,8 @@ recruitment:
   sl: kadrovanje, zaposlovanje
   sv: rekrytering, rekrytera
   see: job vacancy, human resources, agency work, staff, payroll, employment agency
+  see bg: кадри
+  see sv: bemanning
 
 human resources:
   bg: човешки ресурси, HR
@@ -3790,7 +4230,7 @@ human resources:
   sk: ľudské zdroje, personalistika, ?HR, personalista, personálny
   sl: človeški viri, kadrovska služba, ?HR, kadrovik
   sv: personalfrågor, HR
-  see: recruitment, payroll, staff, human resources software
+  see: recruitment, payroll, staff, human resources software, payroll software, employment agency, agency work
 
 profession:
   bg: професия, професионален, професионални
@@ -3818,6 +4258,9 @@ profession:
   sl: poklic, poklicni
   sv: yrke, yrken, yrkesgrupp, yrkeskategori
   see: employment, skills, classification of occupations, career, vocational training
+  see es: salidas profesionales
+  see fi: työtehtävä
+  see sv: arbetsuppgifter
 
 classification of occupations:
   bg: класификация на професиите
@@ -3873,6 +4316,7 @@ skills:
   sl: spretnosti, kompetence, veščine, ?znanja
   sv: färdigheter, kompetens, kompetenser
   see: profession, vocational training, qualification, ESCO
+  see fr: bilan de compétences
 
 qualification:
   bg: квалификация
@@ -3926,7 +4370,7 @@ ESCO:
   sk: klasifikácia ESCO, ?ESCO
   sl: klasifikacija ESCO, ?ESCO
   sv: ESCO-klassificering, ESCO
-  see: skills, classification of occupations, energy performance contracting
+  see: skills, classification of occupations, energy performance contracting, white certificates, energy services company
 
 internship:
   bg: стаж, стажант, стажантска програма, практика за студенти
@@ -3954,6 +4398,18 @@ internship:
   sl: praksa, pripravništvo, pripravnik
   sv: praktikplats, praktikant, praktik, praktikplatser
   see: job vacancy, student, student job, apprentice
+  see cs: brigáda, brigádník, brigádníci
+  see da: fritidsjob, sommerjob
+  see en: summer job
+  see fi: kesätyö, kesätyöpaikka
+  see fr: job d'été
+  see ga: post samhraidh
+  see hr: student servis
+  see hu: nyári munka
+  see nl: vakantiewerk
+  see sk: brigáda, brigádnik, brigádnici
+  see sl: študentski servis, delo prek študenta
+  see sv: sommarjobb, feriejobb
 
 trade union:
   bg: профсъюз, синдикат
@@ -3981,6 +4437,14 @@ trade union:
   sl: sindikat
   sv: fackförening, fackförbund, facket, ?fack
   see: employment, working time, strike, collective agreement, union leave
+  see bg: КНСБ, Подкрепа
+  see de: Tariflohn, Gewerkschaftsmitglieder
+  see el: ΓΣΕΕ
+  see es: CCOO
+  see fr: CGT
+  see mt: GWU
+  see nl: FNV
+  see pt: CGTP
 
 strike:
   bg: стачка
@@ -4007,7 +4471,7 @@ strike:
   sk: štrajk, štrajkovať
   sl: stavka, stavkati
   sv: strejk
-  see: trade union
+  see: trade union, collective agreement
   broader: labour dispute
 
 collective agreement:
@@ -4035,7 +4499,8 @@ collective agreement:
   sk: kolektívna zmluva
   sl: kolektivna pogodba
   sv: kollektivavtal
-  see: trade union, pay negotiations, labour law
+  see: trade union, pay negotiations, labour law, employment contract, dismissal, strike
+  see de: Tarifbindung
 
 family:
   bg: семейство, семеен, семейни
@@ -4063,6 +4528,8 @@ family:
   sl: družina, družinski
   sv: familj, barnfamilj
   see: child, parents, mother, father, household, family benefits, single parent, large family
+  see es: hijos
+  see pt: filhos
 
 parents:
   bg: родители
@@ -4089,7 +4556,7 @@ parents:
   sk: rodičia
   sl: starši
   sv: föräldrar, förälder
-  see: family, mother, father, single parent
+  see: family, mother, father, single parent, large family
 
 child:
   bg: дете, деца, детски
@@ -4117,6 +4584,8 @@ child:
   sl: otrok, otroci, otroški
   sv: barn, barnen, barnet
   see: family, baby, toddler, minors, kindergarten, young people
+  see el: παιδιών δραστηριότητες
+  see nl: kinderen en jongeren
 
 baby:
   bg: бебе
@@ -4143,7 +4612,7 @@ baby:
   sk: bábätko, dojča, dojčat
   sl: dojenček, dojenčka
   sv: bebis, spädbarn
-  see: child
+  see: child, toddler, minors
   broader: child
 
 young people:
@@ -4172,6 +4641,11 @@ young people:
   sl: mladi, mladina, mladostnik, najstnik, mladinski
   sv: ungdomar, unga, ungdom, tonåring
   see: child, school, youth centre, youth work
+  see da: ungdomsskole
+  see el: νέων προγράμματα
+  see fr: mission locale
+  see it: informagiovani
+  see sv: ungdomsmottagning
 
 youth centre:
   bg: младежки център, младежки дом
@@ -4198,7 +4672,7 @@ youth centre:
   sk: centrum mládeže
   sl: mladinski center
   sv: fritidsgård, ungdomsgård
-  see: young people, community centre
+  see: young people, community centre, cultural centre
 
 kindergarten:
   bg: детска градина, забавачка
@@ -4226,6 +4700,7 @@ kindergarten:
   sl: vrtec, otroški vrtec, predšolska vzgoja, vrtci, varstvo v vrtcu
   sv: förskola, dagis, barnomsorg, förskolor, förskoleplats, daghem, barndaghem, förskoleplatser
   see: child, primary school, crèche, family
+  see pt: creche feliz
 
 crèche:
   bg: ясла, детски ясли
@@ -4253,6 +4728,7 @@ crèche:
   sl: jasli
   sv: småbarnsavdelning
   see: kindergarten
+  see it: sezioni primavera
   broader: kindergarten
 
 babysitting:
@@ -4308,6 +4784,12 @@ family benefits:
   sl: otroški dodatek, družinski prejemki, otroški dodatki
   sv: barnbidrag, barnbidraget
   see: family, social benefits, parental leave, maternity leave, parental allowance, birth grant, paternity leave, maternity benefit
+  see bg: еднократна помощ
+  see fr: CAF
+  see hu: anyasági támogatás
+  see lt: vienkartinė išmoka
+  see lv: paternitātes pabalsts
+  see pt: abono pré-natal
   broader: social benefits
 
 parental leave:
@@ -4335,7 +4817,8 @@ parental leave:
   sk: rodičovská
   sl: starševski dopust
   sv: föräldraledighet
-  see: family benefits, parental allowance, maternity leave
+  see: family benefits, parental allowance, maternity leave, birth grant, maternity benefit, paternity leave
+  see es: excedencia por cuidado
 
 parental allowance:
   bg: обезщетение за отглеждане на дете
@@ -4362,7 +4845,7 @@ parental allowance:
   sk: rodičovský príspevok
   sl: starševsko nadomestilo
   sv: föräldrapenning
-  see: parental leave, family benefits, maternity benefit
+  see: parental leave, family benefits, maternity benefit, maternity leave, birth grant, paternity leave
   broader: family benefits
 
 maternity leave:
@@ -4390,7 +4873,7 @@ maternity leave:
   sk: materská dovolenka, materská
   sl: porodniška, materinski dopust, porodniški dopust
   sv: mammaledig
-  see: parental leave, paternity leave, family benefits
+  see: parental leave, paternity leave, family benefits, parental allowance, birth grant, maternity benefit
 
 playground:
   bg: детска площадка, площадка за игра
@@ -4418,6 +4901,7 @@ playground:
   sl: otroško igrišče
   sv: lekplats, lekpark, lekplatser
   see: child, play equipment, sports ground, playground swing, park, sports facility, playground slide, climbing frame
+  see it: scivolo e altalene
 
 holiday camp:
   bg: детски лагер, летен лагер, лагер, летни лагери
@@ -4445,6 +4929,9 @@ holiday camp:
   sl: letovanje otrok, poletni tabor, tabor, počitniško varstvo, kolonija
   sv: sommarläger, kollo, lovaktiviteter
   see: school holidays, child, after-school care, extracurricular activities
+  see bg: зелено училище
+  see ga: coláiste samhraidh, coláistí samhraidh
+  see pt: atividades de tempos livres, ocupação de tempos livres
 
 wedding:
   bg: сватба, граждански брак, сватбен, женитба
@@ -4472,6 +4959,10 @@ wedding:
   sl: poroka, sklenitev zakonske zveze, poročiti, poročni, svatba
   sv: bröllop, vigsel, borgerlig vigsel, gifta sig
   see: marriage, civil registry, wedding venue
+  see fr: dossier de mariage, traiteur mariage
+  see it: wedding planner
+  see mt: għarusa
+  see sv: vigselförrättare
 
 given name:
   bg: собствено име, популярни имена, име, имена, имена на деца
@@ -4499,6 +4990,9 @@ given name:
   sl: osebno ime, imena otrok, ?ime, imena
   sv: förnamn, tilltalsnamn, namnstatistik, babynamn, vanligaste namnen
   see: birth, civil registry, surname, name
+  see ga: ainmneacha
+  see hu: névnap
+  see lv: vārda diena
 
 surname:
   bg: фамилно име, фамилия
@@ -4553,6 +5047,9 @@ pet:
   sl: hišni ljubljenček, domača žival, ljubljenčki
   sv: sällskapsdjur, husdjur
   see: dog, cat, hamster, pet shop, animal shelter, veterinary medicine, rabbit, hare
+  see lt: zooprekės, gyvūnų prekės
+  see lv: zoo preces
+  see sv: marsvin
 
 cat:
   bg: котка, котешки
@@ -4579,7 +5076,7 @@ cat:
   sk: mačka, mačiek
   sl: mačka, maček
   sv: katt
-  see: pet, stray animals
+  see: pet, stray animals, rabbit, pet shop, hare
   broader: pet
 
 dog:
@@ -4608,6 +5105,15 @@ dog:
   sl: pes, psi, psa, psov, kuža
   sv: hund, hundar, valp
   see: pet, dog tax, dog register, dog park, animal shelter, dog breed, dog waste
+  see bg: разходка на кучета
+  see da: hundetræning
+  see en: dog licence, dog walking
+  see ga: ceadúnas madra
+  see hr: škola za pse
+  see it: passeggiare il cane
+  see pl: hodowla psów
+  see sl: pasja šola
+  see sv: hundägare
   broader: pet
 
 dog park:
@@ -4635,7 +5141,7 @@ dog park:
   sk: výbeh pre psov
   sl: pasji park
   sv: hundrastgård
-  see: dog, park
+  see: dog, park, dog register, dog breed, dog waste
 
 zoo:
   bg: зоопарк, зоологическа градина
@@ -4663,6 +5169,9 @@ zoo:
   sl: živalski vrt, živalski vrtovi, ZOO
   sv: djurpark, zoo
   see: sights, park, aquarium
+  see fi: Korkeasaari
+  see nl: Artis
+  see sv: Skansen
 
 aquarium:
   bg: аквариум
@@ -4745,6 +5254,13 @@ garden:
   sl: vrt, vrtovi
   sv: trädgård
   see: park, plant, botanical garden, allotment, gardener, community garden
+  see bg: двор
+  see cs: zahradnictví
+  see fi: piha
+  see lt: vejos priežiūra
+  see mt: bidwi tal-ġonna
+  see sk: záhradníctvo
+  see sv: odla grönsaker
 
 botanical garden:
   bg: ботаническа градина
@@ -4771,7 +5287,7 @@ botanical garden:
   sk: botanická záhrada
   sl: botanični vrt
   sv: botanisk trädgård
-  see: garden
+  see: garden, gardener, allotment, community garden
   broader: garden
 
 allotment:
@@ -4799,7 +5315,7 @@ allotment:
   sk: záhradkárska osada
   sl: vrtički, vrtičkar
   sv: koloniträdgård, odlingslott, kolonilott
-  see: garden, community garden
+  see: garden, community garden, botanical garden, gardener
   broader: garden
 
 barbecue area:
@@ -4828,6 +5344,13 @@ barbecue area:
   sl: kurišče, žar, roštilj
   sv: grillplats, eldplats, grilla, grillplatser
   see: park, hiking, picnic area, hikers' shelter
+  see cs: táborák
+  see da: shelter
+  see fi: laavu
+  see hu: pihenőhely
+  see lt: poilsiavietė, laužaviečių
+  see lv: atpūtas vieta
+  see sv: vindskydd, rastplats natur
 
 picnic area:
   bg: място за пикник, пикник, пикници
@@ -4882,6 +5405,17 @@ amusement park:
   sl: zabaviščni park, tematski park
   sv: nöjespark, temapark, tivoli
   see: leisure, sights, circus, water park, merry-go-round, ropes course
+  see bg: приключенски парк
+  see da: Legoland, Djurs Sommerland
+  see en: rollercoaster
+  see fi: Linnanmäki, Särkänniemi
+  see hr: adrenalinski park
+  see hu: kalandpark
+  see it: giostre, Gardaland
+  see nl: Efteling
+  see ro: parc de aventură
+  see sl: adrenalinski park
+  see sv: Liseberg, Gröna Lund
 
 circus:
   bg: цирк
@@ -4908,7 +5442,7 @@ circus:
   sk: cirkus
   sl: cirkus
   sv: cirkus
-  see: amusement park, funfair
+  see: amusement park, funfair, merry-go-round, ropes course, water park
 
 spa:
   bg: спа, спа център, минерални бани, уелнес
@@ -4936,6 +5470,16 @@ spa:
   sl: toplice, zdravilišče, termalno kopališče, terme, wellness
   sv: spa, kurort, varmbad
   see: swimming pool, tourism, sauna, massage, hot spring
+  see bg: СПА хотел, джакузи
+  see cs: vířivka, vířivek
+  see et: spaahotell, spaahotelli
+  see fi: kylpylähotelli
+  see fr: hammam
+  see hr: jacuzzi
+  see pl: jacuzzi
+  see sk: vírivka
+  see sl: jacuzzi
+  see sv: kallbadhus, spahotell
 
 sauna:
   bg: сауна
@@ -4962,7 +5506,7 @@ sauna:
   sk: sauna
   sl: savna
   sv: bastu, bastur
-  see: spa
+  see: spa, hot spring, massage
 
 running:
   bg: бягане, бягам, бегач, джогинг, крос
@@ -4990,6 +5534,9 @@ running:
   sl: ?tek, tekači, teči, jogging
   sv: löpning, löpa, springa, jogga
   see: sport, running route, marathon, athletics, hiking, half marathon
+  see el: μαραθώνιος Αθήνας
+  see fi: pururata
+  see ga: parkrun
   broader: sport
 
 marathon:
@@ -5017,7 +5564,7 @@ marathon:
   sk: maratón
   sl: maraton
   sv: maraton
-  see: running, half marathon, road race
+  see: running, half marathon, road race, athletics, running route
   broader: running
 
 athletics:
@@ -5045,7 +5592,7 @@ athletics:
   sk: atletika
   sl: atletika
   sv: friidrott
-  see: running, running route
+  see: running, running route, marathon, half marathon
   broader: sport
 
 basketball game:
@@ -5074,6 +5621,12 @@ basketball game:
   sl: košarka, košarkarski
   sv: basket, basketboll
   see: tennis, volleyball, handball, ball sports, basketball court, sport, football, sports facility
+  see et: korvpalliklubi
+  see fi: salibandy
+  see ga: iomáint, iománaíocht, camógaíocht
+  see lv: florbols
+  see mt: netball
+  see sv: innebandy
   broader: ball sports
 
 tennis:
@@ -5101,7 +5654,7 @@ tennis:
   sk: tenis
   sl: tenis
   sv: tennis
-  see: basketball game, tennis court
+  see: basketball game, tennis court, volleyball, handball, badminton, padel, rugby
   broader: ball sports
 
 volleyball:
@@ -5129,7 +5682,7 @@ volleyball:
   sk: volejbal
   sl: odbojka
   sv: volleyboll
-  see: basketball game
+  see: basketball game, tennis, handball, tennis court, badminton, padel, rugby
   broader: ball sports
 
 handball:
@@ -5157,7 +5710,7 @@ handball:
   sk: hádzaná
   sl: rokomet
   sv: handboll
-  see: basketball game
+  see: basketball game, volleyball, tennis, tennis court, badminton, padel, rugby
   broader: ball sports
 
 ball sports:
@@ -5214,6 +5767,12 @@ water sports:
   sl: vodni športi
   sv: vattensport
   see: surfing, rowing, canoeing, sailing, sport, marina, bathing place, scuba diving
+  see el: καταδύσεις θάλασσα
+  see ga: bádóireacht
+  see lt: irklentė
+  see lv: SUP dēlis
+  see pt: aulas de surf
+  see sl: supanje
   broader: sport
 
 canoeing:
@@ -5241,7 +5800,7 @@ canoeing:
   sk: vodáctvo, kanoe, kajak, splav
   sl: kajak, kajakaštvo
   sv: kanot, paddling, kajak
-  see: water sports, canoe route
+  see: water sports, canoe route, sailing, surfing, rafting, scuba diving, rowing
   broader: water sports
 
 sailing:
@@ -5269,7 +5828,7 @@ sailing:
   sk: plachtenie
   sl: jadranje
   sv: segling, segla
-  see: water sports
+  see: water sports, canoeing, surfing, rafting, scuba diving, rowing
   broader: water sports
 
 climbing:
@@ -5298,6 +5857,11 @@ climbing:
   sl: plezanje, plezati, plezalec
   sv: klättring, bergsklättring
   see: sport, hiking, mountaineering, climbing wall, mountain, via ferrata
+  see el: ορειβατικός σύλλογος
+  see fi: kiipeilyhalli
+  see hr: sportsko penjalište, planinar penjač
+  see pl: ścianka, wspinaczek
+  see sl: plezališče
   broader: sport
 
 mountaineering:
@@ -5325,7 +5889,7 @@ mountaineering:
   sk: horolezectvo, horolezec, horolezci
   sl: alpinizem, alpinist
   sv: bergsbestigning, alpinism
-  see: climbing
+  see: climbing, climbing wall, via ferrata
   broader: sport
 
 skate park:
@@ -5354,6 +5918,14 @@ skate park:
   sl: rolkarski park, rolka
   sv: skatepark, skateboard
   see: playground, sports facility, pump track, roller skating
+  see el: πατίνια
+  see en: skating
+  see es: pista de patinaje, patinaje, patines
+  see et: tõukekas
+  see it: pattini
+  see lt: paspirtukai triukams
+  see pt: patins, patinagem
+  see sk: korčuľovanie
   broader: sports facility
 
 angling:
@@ -5382,6 +5954,11 @@ angling:
   sl: športni ribolov
   sv: sportfiske
   see: leisure, fishery, fishing licence, fishing spot, hunting, hunter, hunting ground, hunting licence
+  see bg: въдица
+  see es: caña de pescar
+  see mt: nassab, insib
+  see pt: cana de pesca
+  see ro: undiță, baltă de pescuit
 
 hunting:
   bg: лов, ловен
@@ -5408,7 +5985,8 @@ hunting:
   sk: poľovníctvo, lov
   sl: lov
   sv: jakt, jaga
-  see: leisure, hunting licence, hunting ground, hunter, angling
+  see: leisure, hunting licence, hunting ground, hunter, angling, fishing licence
+  see nl: jachtplan
 
 world heritage:
   bg: световно наследство
@@ -5491,6 +6069,15 @@ tradition:
   sl: tradicija, ljudsko izročilo, folklora, običaji, ljudski
   sv: tradition, folklore, folkminnen, sed
   see: cultural heritage, craftsman, folk costume, intangible heritage
+  see da: højtider
+  see el: λαογραφικό μουσείο
+  see et: rahvatants
+  see ga: sean-nós, scéalaíocht
+  see hu: néptánc
+  see lt: liaudies dainos, tautiniai šokiai, Kūčios
+  see lv: tautas dejas, tautasdziesmas
+  see mt: għana, bizzilla
+  see sv: högtider
 
 intangible heritage:
   bg: нематериално наследство
@@ -5517,7 +6104,7 @@ intangible heritage:
   sk: nehmotné dedičstvo
   sl: nesnovna dediščina
   sv: immateriellt kulturarv
-  see: tradition
+  see: tradition, folk costume
   broader: cultural heritage
 
 creative industries:
@@ -5546,6 +6133,11 @@ creative industries:
   sl: kreativne industrije
   sv: kreativa näringar
   see: culture, art, design
+  see et: disainibüroo
+  see fi: suunnittelija
+  see fr: graphiste
+  see hu: tervezőgrafikus
+  see it: grafico designer
 
 design:
   bg: дизайн
@@ -5600,6 +6192,13 @@ arts funding:
   sl: financiranje kulture, sofinanciranje kulture
   sv: kulturstöd, kulturbidrag
   see: culture, subsidy
+  see en: arts council
+  see es: mecenazgo
+  see fr: mécénat
+  see ga: an chomhairle ealaíon
+  see lt: kultūros taryba
+  see mt: kunsill tal-arti
+  see sv: kulturrådet
   broader: subsidy
 
 digital collection:
@@ -5628,6 +6227,8 @@ digital collection:
   sl: digitalna zbirka, digitalna knjižnica, digitalizirana dediščina
   sv: digital samling, digitalt bibliotek, digitaliserat kulturarv
   see: cultural heritage, museum, library, Europeana
+  see bg: Европеана
+  see fr: Gallica
 
 Europeana:
   bg: Europeana
@@ -5683,6 +6284,24 @@ hairdresser:
   sl: frizer, frizerski salon, frizerka, brivec
   sv: frisör, barberare, frisörer, frisersalong, klippa håret
   see: shop, beauty salon, nail salon
+  see bg: маникюр
+  see cs: manikúra
+  see da: negle
+  see el: μανικιούρ
+  see es: manicura
+  see et: maniküür
+  see fr: manucure
+  see hr: manikura
+  see hu: műköröm
+  see it: manicure
+  see lt: manikiūras
+  see lv: manikīrs
+  see mt: manicure
+  see pl: manicure
+  see pt: manicure
+  see ro: manichiură
+  see sk: manikúra
+  see sl: manikura
 
 beauty salon:
   bg: козметичен салон, салон за красота
@@ -5709,7 +6328,7 @@ beauty salon:
   sk: kozmetický salón
   sl: kozmetični salon, kozmetičarka
   sv: skönhetssalong
-  see: hairdresser
+  see: hairdresser, nail salon
 
 homeowners association:
   bg: етажна собственост
@@ -5737,6 +6356,21 @@ homeowners association:
   sl: etažni lastniki, lastniki stanovanj
   sv: bostadsrättsförening, BRF, samfällighet, samfällighetsförening
   see: real estate, building, housing cooperative, property management, apartment building
+  see bg: вход на блок
+  see da: boligforening
+  see de: Hausgeld
+  see el: κοινόχρηστα
+  see en: service charge
+  see es: gastos de comunidad, presidente de comunidad
+  see et: ühistu esimees
+  see fi: vastike
+  see fr: charges de copropriété
+  see hr: predstavnik stanara, pričuva
+  see hu: közös költség
+  see it: spese condominiali
+  see pl: spółdzielnie
+  see pt: quota de condomínio
+  see ro: întreținere bloc, întreținere apartament, listă de întreținere
 
 property management:
   bg: домоуправител, управа на вход
@@ -5763,7 +6397,7 @@ property management:
   sk: správa bytov, správca domu
   sl: upravnik
   sv: bostadsförvaltning
-  see: homeowners association
+  see: homeowners association, housing cooperative, apartment building
 
 vacant property:
   bg: празни жилища, необитаеми жилища
@@ -5819,6 +6453,12 @@ discount card:
   sl: kartica ugodnosti, mestna kartica
   sv: rabattkort, fritidskort, kulturpass
   see: ticket sales, social benefits, loyalty card, student card
+  see cs: slevy pro seniory
+  see de: Ermäßigung, ermäßigt
+  see en: concession, student discount
+  see es: bono cultural, bono cultural joven
+  see hu: kedvezmény, diákkedvezmény
+  see ro: bilete reduse
 
 tutoring:
   bg: частни уроци, занимания за ученици, частен учител, частни учители
@@ -5846,6 +6486,10 @@ tutoring:
   sl: inštrukcije, učna pomoč, inštruktor, pomoč pri učenju
   sv: läxhjälp, privatlektioner, privatlärare
   see: school, pupil, homework
+  see bg: уроци по математика
+  see fr: cours de maths
+  see hr: instrukcije iz matematike
+  see ro: meditații matematică
 
 filming location:
   bg: място за снимки
@@ -5873,6 +6517,11 @@ filming location:
   sl: filmska lokacija
   sv: inspelningsplats, filminspelning
   see: cinema, filming permit
+  see de: Filmkommission
+  see en: film commission
+  see fi: elokuvakomissio
+  see it: film commission
+  see pl: komisja filmowa
 
 filming permit:
   bg: разрешение за снимане
@@ -5928,6 +6577,9 @@ pilgrimage:
   sl: romanje, romarska pot
   sv: pilgrimsvandring, pilgrimsled, pilgrimsväg
   see: hiking, religion, Way of St James, cultural route, tourism
+  see es: albergue de peregrinos
+  see it: via Francigena
+  see pt: Fátima a pé
 
 Way of St James:
   bg: Камино де Сантяго
@@ -5954,7 +6606,7 @@ Way of St James:
   sk: Svätojakubská cesta
   sl: Jakobova pot
   sv: Jakobsleden
-  see: pilgrimage
+  see: pilgrimage, cultural route
   broader: cultural route
 
 cultural route:
@@ -5982,7 +6634,7 @@ cultural route:
   sk: kultúrna cesta
   sl: kulturna pot
   sv: kulturrutt
-  see: pilgrimage, tourist route
+  see: pilgrimage, tourist route, Way of St James
   broader: tourist route
 
 streaming service:
@@ -6011,6 +6663,7 @@ streaming service:
   sl: storitev pretakanja, video na zahtevo, filmi na spletu
   sv: strömningstjänst, playtjänst, streama, streamingtjänst
   see: television, cinema, Netflix, Spotify, radio and television, video, TV series
+  see ro: HBO Max
 
 Netflix:
   bg: Netflix
@@ -6037,7 +6690,7 @@ Netflix:
   sk: Netflix
   sl: Netflix
   sv: Netflix
-  see: streaming service
+  see: streaming service, TV series, Spotify
   broader: streaming service
 
 Spotify:
@@ -6065,7 +6718,7 @@ Spotify:
   sk: Spotify
   sl: Spotify
   sv: Spotify
-  see: streaming service, music
+  see: streaming service, music, Netflix, TV series
   broader: streaming service
 
 women:
@@ -6121,6 +6774,7 @@ men:
   sl: moški
   sv: män, ?man, herrar
   see: gender equality, population, boys
+  see pl: ojca
 
 housing benefit:
   bg: помощ за наем, помощ за жилище
@@ -6148,6 +6802,7 @@ housing benefit:
   sl: subvencija najemnine
   sv: bostadsbidrag, bostadstillägg
   see: housing, social benefits, rent
+  see sk: podpora nájomného bývania
   broader: social benefits
 
 LGBTI people:
@@ -6176,6 +6831,21 @@ LGBTI people:
   sl: LGBT, LGBTI
   sv: hbtq, hbtqi, LGBT, queer
   see: gender equality, discrimination, homosexuality, transgender, civil partnership
+  see bg: прайд, транс
+  see cs: duhový
+  see en: sexual orientation
+  see es: orientación sexual
+  see et: samasooline, samasoolise
+  see fi: sateenkaariperhe
+  see fr: orientation sexuelle
+  see hr: istospolni
+  see it: orientamento sessuale
+  see lt: tos pačios lyties
+  see lv: viendzimuma, lesbiešu
+  see pl: tęczowy, lesbijek
+  see pt: orientação sexual
+  see sk: dúhový
+  see sl: mavrica, istospolni
 
 homosexuality:
   bg: хомосексуалност, гей, лесбийка
@@ -6202,7 +6872,7 @@ homosexuality:
   sk: homosexualita, gay, lesba
   sl: homoseksualnost, gej, lezbijka
   sv: homosexuell, gay, lesbisk
-  see: LGBTI people
+  see: LGBTI people, transgender
   broader: LGBTI people
 
 transgender:
@@ -6230,7 +6900,7 @@ transgender:
   sk: transrodový
   sl: transspolnost
   sv: transperson
-  see: LGBTI people
+  see: LGBTI people, homosexuality
   broader: LGBTI people
 
 seniors' centre:
@@ -6259,6 +6929,13 @@ seniors' centre:
   sl: dnevni center aktivnosti, društvo upokojencev
   sv: träffpunkt för äldre, seniorträff
   see: older people, community centre, adult day care
+  see fi: päiväkeskus, päiväkeskuksen
+  see fr: foyer restaurant
+  see hr: dnevni centar
+  see lt: dienos centras
+  see lv: dienas centrs
+  see mt: ċentru ta' matul il-jum
+  see ro: centru de zi
 
 photography:
   bg: фотограф, фотографско студио
@@ -6286,6 +6963,17 @@ photography:
   sl: fotografiranje, fotograf
   sv: fotografering, fotograf, fotostudio
   see: photo, art, photo camera
+  see bg: сватбен фотограф
+  see cs: svatební fotograf
+  see da: bryllupsfotograf
+  see el: φωτογράφος γάμου
+  see et: pulmafotograaf
+  see fi: hääkuvaaja
+  see hr: fotograf za vjenčanje
+  see hu: esküvői fotós
+  see sk: svadobný fotograf
+  see sl: poročni fotograf
+  see sv: bröllopsfotograf
 
 photo camera:
   bg: фотоапарат

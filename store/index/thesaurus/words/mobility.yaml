@@ -80,6 +80,26 @@ public transport:
   sl: javni prevoz, javni potniški promet, mestni promet, javni promet
   sv: kollektivtrafik, lokaltrafik, buss och tåg
   see: bus, train, tram, timetable, city bus
+  see bg: ЦГМ
+  see cs: dopravní podnik města
+  see da: DSB, bustrafik
+  see el: ΟΑΣΑ, ΟΑΣΘ
+  see es: EMT
+  see et: bussiliiklus
+  see fi: HSL
+  see fr: RATP
+  see ga: Bus Éireann, seirbhísí bus, TFI, cárta leap
+  see hr: ZET
+  see hu: BKK, MÁV
+  see it: ATAC, ATM trasporti
+  see lt: maršrutinis taksi, Trafi
+  see lv: Rīgas Satiksme
+  see mt: Malta Public Transport
+  see nl: De Lijn
+  see pl: MPK, ZTM
+  see ro: STB
+  see sl: LPP
+  see sv: SL
   broader: transport
 
 traffic:
@@ -108,6 +128,8 @@ traffic:
   sl: promet, cestni promet, promet na cestah
   sv: trafik, vägtrafik, trafikläge, trafikläget
   see: traffic jam, traffic count, road, traffic information, transport
+  see hr: HAK
+  see sv: trafikanter
 
 traffic jam:
   bg: задръстване, тапа
@@ -189,6 +211,7 @@ traffic accident:
   sl: prometna nesreča, nesreča na cesti, trk
   sv: trafikolycka, bilolycka, krock, olycka
   see: road safety, traffic
+  see de: Unfallatlas
 
 road safety:
   bg: пътна безопасност, безопасност на движението
@@ -216,6 +239,7 @@ road safety:
   sl: varnost v cestnem prometu, prometna varnost
   sv: trafiksäkerhet
   see: traffic accident, speed limit, traffic
+  see es: DGT
 
 road:
   bg: път, улица, пътен, шосе, пътни
@@ -243,6 +267,8 @@ road:
   sl: cesta, ulica, cestni
   sv: väg, gata, gator och vägar
   see: motorway, road network, regional road, national road, traffic, road works, avenue, carriageway
+  see hu: országút
+  see sv: landsväg
 
 motorway:
   bg: магистрала, автомагистрала, АМ
@@ -270,6 +296,13 @@ motorway:
   sl: avtocesta, hitra cesta, ?AC, avtocestni
   sv: motorväg
   see: road, toll, ring road, slip road, bypass road
+  see bg: Тракия магистрала
+  see el: Αττική Οδός
+  see et: maantee
+  see hr: HAC
+  see lv: autoceļš
+  see pt: IC19
+  see sl: DARS
   broader: road
 
 road works:
@@ -298,6 +331,13 @@ road works:
   sl: delo na cesti
   sv: vägarbete, gatuarbete
   see: road, road closure, detour, traffic jam
+  see cs: dopravní omezení
+  see el: κυκλοφοριακές ρυθμίσεις
+  see et: liikluspiirang
+  see hr: regulacija prometa, prometovanje regulirano
+  see lt: eismo ribojimas
+  see lv: satiksmes ierobežojumi
+  see pt: trânsito condicionado
 
 road closure:
   bg: затворен път, затворена улица
@@ -325,6 +365,7 @@ road closure:
   sl: zapora ceste
   sv: avstängd väg, vägavstängning
   see: road works, detour, traffic information
+  see it: modifiche alla viabilità
 
 detour:
   bg: обходен маршрут
@@ -351,7 +392,7 @@ detour:
   sk: obchádzka, obchádzok
   sl: obvoz
   sv: omledning
-  see: road works, road closure, public transport disruption
+  see: road works, road closure, public transport disruption, traffic information, replacement bus
 
 parking:
   bg: паркиране, паркинг, паркомясто, паркирам, места за паркиране, паркоместа
@@ -379,6 +420,9 @@ parking:
   sl: parkiranje, parkirišče, parkirno mesto, parkirati, parkirni
   sv: parkering, parkeringsplats, parkera, parkeringsplatser
   see: traffic, car, garage, parking garage, multi-storey car park
+  see es: plaza de garaje
+  see pt: EMEL
+  see ro: parcare cu plată
 
 parking garage:
   bg: многоетажен паркинг
@@ -405,7 +449,7 @@ parking garage:
   sk: parkovací dom
   sl: garažna hiša
   sv: p-hus, parkeringshus
-  see: parking, multi-storey car park
+  see: parking, multi-storey car park, garage
   broader: parking
 
 car:
@@ -434,6 +478,9 @@ car:
   sl: avto, avtomobil, osebno vozilo, osebni avto
   sv: bil, personbil
   see: vehicle, car sharing, electric vehicle
+  see en: new car
+  see it: auto nuova
+  see pt: carro novo
   broader: vehicle
 
 vehicle:
@@ -489,6 +536,22 @@ vehicle registration:
   sl: registracija vozil, registracija avta, prometno dovoljenje, podaljšanje registracije
   sv: fordonsregister, fordonsregistrering, bilregister
   see: vehicle, driving licence, number plate
+  see bg: КАТ
+  see cs: přepis auta
+  see el: μεταβίβαση οχήματος
+  see es: transferencia de vehículo
+  see et: transpordiamet, ARK
+  see ga: cáin mhótair
+  see hr: tehnički i registracija
+  see hu: autó átírása
+  see it: passaggio di proprietà
+  see lt: Regitra
+  see lv: CSDD
+  see mt: Transport Malta, trasferiment ta' vettura
+  see nl: RDW
+  see pt: transferência de propriedade
+  see sk: prepis auta
+  see sv: Transportstyrelsen
 
 number plate:
   bg: регистрационен номер, номер на кола
@@ -543,6 +606,7 @@ driving licence:
   sl: vozniško dovoljenje, vozniška
   sv: körkort, körkortet, körkortstillstånd, förnya körkort
   see: vehicle registration, vehicle, penalty points
+  see ga: triail teoirice
 
 bus:
   bg: автобус, автобусен, рейс, автобусни
@@ -570,6 +634,8 @@ bus:
   sl: avtobus, avtobusni
   sv: buss, lokalbuss
   see: public transport, trolleybus, coach, minibus, bus stop, long-distance bus
+  see hu: Volán
+  see ro: maxitaxi
   broader: public transport
 
 tram:
@@ -626,6 +692,10 @@ metro:
   sl: podzemna železnica, metro
   sv: tunnelbana, T-bana
   see: public transport, tram, metro station, commuter train, metro line
+  see el: Μετρό Αθήνας
+  see fr: RER
+  see hu: HÉV
+  see ro: Metrorex
   broader: public transport
 
 train:
@@ -654,6 +724,24 @@ train:
   sl: vlak, vlakovni
   sv: tåg, tågtrafik, tåget, tågresa
   see: railway, railway station, public transport, regional train, commuter train
+  see bg: БДЖ
+  see cs: České dráhy
+  see el: Hellenic Train
+  see es: Renfe
+  see et: Elron
+  see fr: SNCF, Transilien
+  see ga: DART
+  see hr: HŽ
+  see hu: InterCity
+  see it: Trenitalia
+  see lt: LTG Link
+  see lv: Vivi
+  see pl: PKP, Intercity
+  see pt: CP comboios
+  see ro: CFR, CFR Călători
+  see sk: ZSSK
+  see sl: SŽ
+  see sv: SJ
 
 railway:
   bg: железница, железопътен транспорт, жп линия, железопътен, релси, жп, железопътни
@@ -680,7 +768,16 @@ railway:
   sk: železnica, železničná trať, železničný, trate
   sl: železnica, železniška proga, železniški, proge
   sv: järnväg, spårtrafik, räls, järnvägsspår, tågspår
-  see: train, railway station, railway line
+  see: train, railway station, railway line, rail network
+  see da: Banedanmark
+  see de: Deutsche Bahn, ÖBB
+  see el: ΟΣΕ
+  see es: Adif
+  see et: Rail Baltic
+  see lt: Rail Baltica
+  see lv: Rail Baltica
+  see nl: ProRail, NMBS
+  see sk: ŽSR
 
 railway station:
   bg: гара, железопътна гара, централна гара, жп гара
@@ -708,6 +805,10 @@ railway station:
   sl: železniška postaja, vlakovna postaja
   sv: järnvägsstation, tågstation, ?station, centralstation
   see: railway, train, bus stop, railway platform
+  see el: σταθμός Λαρίσης
+  see fr: gare SNCF
+  see ga: Stáisiún Heuston
+  see ro: gara de nord
 
 bus stop:
   bg: спирка, автобусна спирка
@@ -735,6 +836,7 @@ bus stop:
   sl: postajališče, avtobusna postaja, ?postaja
   sv: hållplats, busshållplats, busshållplatser, hållplatser
   see: bus, public transport, bus shelter, tram stop, timetable
+  see fi: katos
 
 timetable:
   bg: разписание, разписания, разписание на автобусите, разписание на влаковете, ?часове
@@ -762,6 +864,8 @@ timetable:
   sl: vozni red, odhodi avtobusov, odhodi
   sv: tidtabell, avgångar, avgångstider, busstider, tågtider, busstider
   see: public transport, delay, bus stop, GTFS
+  see cs: IDOS
+  see lt: stops.lt
 
 GTFS:
   bg: GTFS
@@ -844,6 +948,10 @@ travel ticket:
   sl: vozovnica, karta za avtobus, avtobusna karta
   sv: biljett, färdbiljett, bussbiljett, enkelbiljett
   see: public transport, passenger, fare
+  see da: rejsekort
+  see el: ATH.ENA card
+  see et: ühiskaart
+  see sl: Urbana
 
 fare:
   bg: цена на билета
@@ -951,7 +1059,7 @@ cycling:
   sk: cyklistika, cyklista
   sl: kolesarjenje, kolesar, kolesarji
   sv: cykling, cyklist, cykeltrafik
-  see: bicycle, cycle path
+  see: bicycle, cycle path, bicycle traffic, cyclist
   broader: active travel
 
 cycle path:
@@ -980,6 +1088,11 @@ cycle path:
   sl: kolesarska steza, kolesarska pot
   sv: cykelväg, cykelbana, cykelled, cykelnät
   see: bicycle, road, greenway, cycle highway
+  see da: cykelkort
+  see de: Fahrradkarte
+  see fi: pyöräkartta
+  see hu: kerékpáros térkép
+  see sv: cykelkarta
 
 bike sharing:
   bg: споделени велосипеди
@@ -1007,6 +1120,16 @@ bike sharing:
   sl: izposoja koles, souporaba koles
   sv: lånecykel, lånecyklar
   see: bicycle, car sharing, bicycle rental
+  see cs: Rekola, nextbike
+  see es: Bicing, BiciMAD, usos de bicicletas
+  see fr: Vélib
+  see hr: nextbike, bajs
+  see hu: Bubi
+  see it: BikeMi
+  see lt: Cyclocity
+  see nl: OV-fiets
+  see pl: Veturilo
+  see sl: BicikeLJ
   broader: bicycle rental
 
 bicycle rental:
@@ -1062,6 +1185,23 @@ car sharing:
   sl: souporaba avtomobilov, car sharing, deljenje avtomobila
   sv: bilpool, bildelning, dela bil
   see: car, bike sharing, car rental, carpooling
+  see bg: BlaBlaCar
+  see cs: BlaBlaCar
+  see da: GoMore
+  see en: BlaBlaCar
+  see es: BlaBlaCar
+  see et: Bolt Drive, CityBee
+  see fr: BlaBlaCar
+  see hr: BlaBlaCar
+  see hu: Oszkár telekocsi
+  see it: BlaBlaCar
+  see lt: CityBee, Bolt Drive
+  see lv: CityBee, Bolt Drive
+  see pl: BlaBlaCar
+  see pt: BlaBlaCar
+  see ro: BlaBlaCar
+  see sk: BlaBlaCar
+  see sl: prevozi.org
 
 carpooling:
   bg: споделено пътуване
@@ -1116,6 +1256,14 @@ car rental:
   sl: najem avtomobila, najem vozil, rent a car, najem avta, izposoja avta
   sv: biluthyrning, hyrbil, hyra bil, biluthyrare
   see: car, car sharing
+  see en: van hire
+  see es: alquiler de furgonetas
+  see fr: location utilitaire
+  see it: noleggio furgone, noleggio a lungo termine
+  see lt: mikroautobusų nuoma
+  see lv: mikroautobusa noma
+  see pt: alugar carrinha
+  see ro: închirieri dube
 
 electric vehicle:
   bg: електромобил, електрическо превозно средство, електрическа кола, електрически автомобил
@@ -1143,6 +1291,20 @@ electric vehicle:
   sl: električno vozilo, električni avto, elektromobilnost, e-vozilo, električni avtomobili
   sv: elbil, elfordon, elektriskt fordon, elektrisk bil, eldriven
   see: charging station, car, hybrid car
+  see bg: Tesla, Тесла
+  see cs: Tesla
+  see da: pluginhybrid
+  see en: plug-in hybrid
+  see es: híbrido enchufable
+  see fi: hybridi, ladattava hybridi
+  see fr: hybride rechargeable
+  see hr: Tesla
+  see pl: Tesla
+  see pt: híbrido plug-in
+  see ro: hibrid plug-in, Rabla Plus
+  see sk: Tesla
+  see sl: Tesla
+  see sv: laddhybrid
   broader: vehicle
 
 charging station:
@@ -1171,6 +1333,11 @@ charging station:
   sl: polnilnica, polnilna postaja, polnjenje avta, polnilec, polnilca
   sv: laddstation, laddstolpe, laddpunkt, ladda elbil, laddplats
   see: electric vehicle, petrol station
+  see da: ladeboks
+  see de: Wallbox
+  see en: wallbox
+  see fi: kotilatausasema
+  see sv: laddbox
 
 petrol station:
   bg: бензиностанция, зареждане с гориво
@@ -1198,6 +1365,10 @@ petrol station:
   sl: bencinska črpalka, bencinski servis, bencinska, tankanje
   sv: bensinstation, tankstation, mack, tanka, bensinmack
   see: charging station, vehicle, fuel, petrol, diesel
+  see et: Circle K
+  see hr: INA
+  see lt: kuras automobiliui
+  see pl: CPN, Orlen
 
 freight transport:
   bg: товарен превоз, превоз на товари, товарен, товари, товарни
@@ -1225,6 +1396,10 @@ freight transport:
   sl: tovorni promet, prevoz blaga, tovor, tovorni, prevoz tovora
   sv: godstransport, gods, frakt, godstrafik
   see: logistics, truck, transport, road haulage, freight forwarding
+  see da: fragtmand, fragtmænd
+  see es: transporte pesado
+  see pt: transporte rodoviário
+  see sv: fraktbolag
   broader: transport
 
 truck:
@@ -1253,6 +1428,9 @@ truck:
   sl: tovornjak, tovorno vozilo, kamion, vlačilec, vlačilca
   sv: lastbil, långtradare
   see: freight transport, van, lorry driver, heavy traffic, vehicle
+  see bg: бус
+  see hr: kombi
+  see ro: camionetă
   broader: vehicle
 
 logistics:
@@ -1281,6 +1459,10 @@ logistics:
   sl: logistika, logistični
   sv: logistik, logistikföretag
   see: freight transport, warehouse, delivery, freight forwarding, supply chain
+  see el: 3PL
+  see en: 3PL
+  see fr: plateforme logistique, 3PL
+  see sv: tredjepartslogistik
 
 freight forwarding:
   bg: спедитор, спедиция
@@ -1336,6 +1518,14 @@ delivery:
   sl: dostava, dobava, dostaviti, dostava na dom
   sv: leverans, hemleverans, leverera, leveranser, hemkörning, utkörning
   see: parcel, logistics
+  see en: last mile, delivery driver
+  see es: última milla, repartidor
+  see fr: dernier kilomètre, livreur
+  see it: ultimo miglio
+  see lt: Wolt
+  see lv: Wolt
+  see pl: ostatnia mila
+  see ro: livratori
 
 parcel:
   bg: колет, пратка
@@ -1363,6 +1553,18 @@ parcel:
   sl: paket, pošiljka, dostava paketov
   sv: paket, försändelse, skicka paket
   see: delivery, postal service, parcel locker, courier, parcel shop
+  see bg: Еконт, Спиди
+  see cs: Zásilkovna
+  see da: PostNord, GLS
+  see de: DHL
+  see en: track parcel
+  see fi: Matkahuolto
+  see fr: suivi de colis, Colissimo, Chronopost
+  see nl: PostNL
+  see pt: seguir encomenda
+  see ro: urmărire colet, easybox
+  see sk: Packeta
+  see sv: PostNord
 
 courier:
   bg: куриер, куриерски
@@ -1389,7 +1591,7 @@ courier:
   sk: kuriér, kuriérsky
   sl: kurir, kurirski
   sv: budfirma, ?bud
-  see: parcel
+  see: parcel, parcel locker, parcel shop
   broader: delivery
 
 postal service:
@@ -1418,6 +1620,28 @@ postal service:
   sl: poštne storitve, pošta, poštni
   sv: posttjänst, post
   see: parcel, letter box, post office, postage stamp, delivery, postman
+  see bg: писмо, Български пощи
+  see cs: Česká pošta, dopis
+  see da: brev
+  see el: ΕΛΤΑ, γράμμα
+  see es: carta certificada
+  see et: Omniva, kirja saatmine
+  see fi: kirje, kirjeet
+  see fr: La Poste
+  see ga: litir, litreacha
+  see hr: pismo, Hrvatska pošta
+  see hu: levél, levelek
+  see it: Poste Italiane
+  see lt: laiškas
+  see lv: vēstule
+  see mt: MaltaPost, ittra
+  see nl: brieven
+  see pl: Poczta Polska
+  see pt: CTT, carta registada
+  see ro: Poșta Română, scrisoare
+  see sk: Slovenská pošta, list
+  see sl: Pošta Slovenije, pismo
+  see sv: brev, Postnord brev
 
 post office:
   bg: пощенски клон
@@ -1444,7 +1668,7 @@ post office:
   sk: poštový úrad
   sl: poštni urad
   sv: postkontor
-  see: postal service
+  see: postal service, postman, postage stamp, letter box
 
 warehouse:
   bg: склад, складова база, складиране, складов, складирам
@@ -1472,6 +1696,20 @@ warehouse:
   sl: skladišče, skladiščenje blaga, skladiščiti, skladiščni
   sv: varulager, lagerlokal, lagerhantering, magasin
   see: logistics, inventory
+  see da: lagerstyring, opmagasinering, lagerrum
+  see de: Lagerverwaltung, Selfstorage
+  see en: storage unit, self storage
+  see es: gestión de almacenes, trastero
+  see fi: varastonhallinta, varaston vuokraus
+  see fr: gestion d'entrepôt, WMS entrepôt, garde-meuble
+  see ga: aonad stórála
+  see hu: raktárkezelés, raktárbérlés, csarnok
+  see it: gestione magazzino
+  see lv: noliktavu pārvaldība
+  see nl: magazijnbeheer, opslagruimte huren
+  see pl: gospodarka magazynowa
+  see pt: gestão de armazéns, guarda-móveis
+  see sv: hyra förråd, förråd
 
 shipping container:
   bg: товарен контейнер, морски контейнер, ?контейнер
@@ -1499,6 +1737,7 @@ shipping container:
   sl: ladijski zabojnik, tovorni zabojnik
   sv: fraktcontainer, sjöcontainer, ?container
   see: freight transport, seaport, ship
+  see de: Containerverkehr
 
 ship:
   bg: кораб, плавателен съд, корабен, параход, корабни
@@ -1526,6 +1765,7 @@ ship:
   sl: ladja, plovilo, ladijski
   sv: fartyg, skepp
   see: maritime transport, cargo ship, cruise ship, ship traffic, seaport, boat, cruise
+  see en: AIS
 
 boat:
   bg: лодка
@@ -1553,6 +1793,11 @@ boat:
   sl: čoln
   sv: båt, fritidsbåt
   see: ship, yacht, motorboat, boat hire, marina, boat licence
+  see el: φουσκωτό
+  see fi: soutuvene
+  see it: gommone
+  see mt: luzzu
+  see sv: roddbåt
 
 yacht:
   bg: яхта, платноходка
@@ -1579,7 +1824,7 @@ yacht:
   sk: jachta, plachetnica
   sl: jahta, jadrnica
   sv: segelbåt
-  see: boat, marina
+  see: boat, marina, motorboat, boat hire, boat licence
   broader: boat
 
 marina:
@@ -1608,6 +1853,8 @@ marina:
   sl: marina
   sv: småbåtshamn, gästhamn
   see: boat, seaport, mooring
+  see fr: amarrer
+  see ro: portul Tomis
 
 seaport:
   bg: пристанище, морско пристанище, пристанища, пристанищен, пристанищни
@@ -1635,6 +1882,13 @@ seaport:
   sl: pristanišče, luka, luški
   sv: hamn, sjöhamn
   see: ship, maritime transport, port authority, inland port, marina
+  see el: ΟΛΠ
+  see lv: Rīgas brīvosta
+  see mt: Freeport
+  see nl: Rotterdamse haven
+  see ro: portul Constanța
+  see sl: Luka Koper
+  see sv: Göteborgs hamn
 
 maritime transport:
   bg: морски транспорт, корабоплаване, мореплаване
@@ -1662,6 +1916,12 @@ maritime transport:
   sl: pomorski promet, pomorski prevoz, ladijski promet
   sv: sjöfart, sjötransport
   see: ship, seaport, ferry, shipping company, seafarer
+  see el: εφοπλιστής
+  see es: AIS
+  see fr: AIS
+  see it: AIS
+  see pt: armador, AIS
+  see ro: AIS
   broader: transport
 
 inland waterway:
@@ -1690,6 +1950,16 @@ inland waterway:
   sl: celinske plovne poti
   sv: inre vattenvägar, farled
   see: ship, inland shipping, canal lock, barge, maritime transport
+  see da: kanal, sejlrende
+  see es: canal navegable
+  see fi: kanava
+  see fr: VNF
+  see ga: canáil
+  see hu: hajózható csatorna
+  see it: canale navigabile
+  see pt: canal navegável
+  see ro: canal navigabil, Dunărea navigabilă
+  see sv: kanal
 
 inland shipping:
   bg: речен транспорт
@@ -1716,7 +1986,7 @@ inland shipping:
   sk: vnútrozemská plavba, vnútrozemských plavieb
   sl: plovba po celinskih vodah
   sv: inlandssjöfart
-  see: inland waterway
+  see: inland waterway, canal lock, barge
 
 ferry:
   bg: ферибот
@@ -1744,6 +2014,17 @@ ferry:
   sl: trajekt
   sv: färja, färjeförbindelse, bilfärja, färjelinje
   see: ship, public transport, water bus
+  see el: ακτοπλοϊκά εισιτήρια
+  see es: barco a Baleares
+  see et: praamipilet, Tallink, laevapilet, praamipileti, laevapileti
+  see fi: laivamatka
+  see ga: bád go hÁrainn
+  see hr: Jadrolinija, katamaran
+  see it: aliscafo, traghetti per Sardegna
+  see lv: Tallink
+  see mt: Gozo Channel, vapur ta' Għawdex
+  see pl: prom do Szwecji
+  see pt: barco para a Madeira
   broader: ship
 
 airport:
@@ -1772,6 +2053,16 @@ airport:
   sl: letališče, letališki
   sv: flygplats, flygplatser
   see: flight, aviation, airport terminal
+  see da: Kastrup
+  see el: Ελευθέριος Βενιζέλος
+  see es: AENA
+  see fi: Helsinki-Vantaa
+  see hu: Ferihegy
+  see lt: Vilniaus oro uostas
+  see nl: Schiphol, Zaventem
+  see pt: ANA aeroportos
+  see ro: aeroportul Otopeni
+  see sv: Arlanda, Landvetter
 
 flight:
   bg: полет, самолетен полет
@@ -1799,6 +2090,14 @@ flight:
   sl: let, letalski let
   sv: flygning, flygresa, flyg, flygavgångar
   see: airport, aviation, flight delay, air ticket
+  see bg: евтини полети
+  see cs: levné letenky, levných letenek
+  see en: cheap flights
+  see et: odavlennud
+  see hr: jeftini letovi
+  see pl: tanie loty
+  see sk: lacné letenky, lacných leteniek
+  see sl: poceni leti
 
 air ticket:
   bg: самолетен билет, самолетни билети
@@ -1825,7 +2124,7 @@ air ticket:
   sk: letenka, leteniek
   sl: letalska karta
   sv: flygbiljett
-  see: flight
+  see: flight, flight delay
 
 aviation:
   bg: въздушен транспорт, авиация, авиационен, авиационни
@@ -1853,6 +2152,23 @@ aviation:
   sl: letalstvo, zračni promet, letalski
   sv: luftfart, flygtrafik, flygindustri
   see: airport, flight, aircraft, airline, airspace
+  see bg: пилот
+  see cs: pilot
+  see da: SAS
+  see fi: Finnair
+  see fr: pilote
+  see ga: Aer Lingus
+  see hr: pilot
+  see hu: Wizz Air
+  see lv: airBaltic
+  see mt: KM Malta Airlines
+  see nl: KLM
+  see pl: piloci
+  see pt: TAP, piloto
+  see ro: pilot
+  see sk: pilot
+  see sl: pilot
+  see sv: SAS
 
 aircraft:
   bg: самолет
@@ -1879,7 +2195,7 @@ aircraft:
   sk: lietadlo, lietadiel
   sl: letalo
   sv: flygplan
-  see: aviation
+  see: aviation, airline
 
 airline:
   bg: авиокомпания
@@ -1906,7 +2222,7 @@ airline:
   sk: aerolinky
   sl: letalska družba
   sv: flygbolag
-  see: aviation
+  see: aviation, aircraft
 
 airspace:
   bg: въздушно пространство
@@ -1988,6 +2304,18 @@ drone:
   sl: dron, brezpilotni zrakoplov
   sv: drönare, obemannat luftfartyg, UAV
   see: airspace, aviation
+  see da: dronebevis, dronepilot
+  see de: Drohnenführerschein
+  see en: drone pilot
+  see es: piloto de drones
+  see et: drooniluba, drooniloa
+  see fr: pilote de drone
+  see hu: drónengedély
+  see it: patentino drone
+  see nl: dronepiloot
+  see pt: piloto de drones
+  see ro: pilot de dronă
+  see sv: drönarkort, drönarfoto
   broader: aircraft
 
 taxi:
@@ -2016,6 +2344,17 @@ taxi:
   sl: taksi, taksiji
   sv: taxi, taxibil, taxiresa
   see: taxi rank, taxi driver, private hire, Uber, car, public transport
+  see cs: Bolt
+  see de: Fahrdienst
+  see es: Cabify
+  see et: Bolt
+  see fr: chauffeur VTC
+  see hr: Bolt
+  see hu: Bolt taxi
+  see lt: Bolt
+  see mt: Bolt
+  see pl: Bolt
+  see sk: Bolt
 
 Uber:
   bg: Uber
@@ -2042,7 +2381,7 @@ Uber:
   sk: Uber
   sl: Uber
   sv: Uber
-  see: taxi, private hire
+  see: taxi, private hire, taxi driver, taxi rank
 
 traffic light:
   bg: светофар
@@ -2070,6 +2409,7 @@ traffic light:
   sl: semafor, semaforji, semaforizirano križišče
   sv: trafikljus, trafiksignal, rödljus
   see: traffic sign, traffic management
+  see de: Fußgängerampel, Fußgängerampeln
 
 traffic sign:
   bg: пътен знак, пътни знаци, знак на пътя
@@ -2097,6 +2437,9 @@ traffic sign:
   sl: prometni znak, prometna signalizacija
   sv: vägmärke, trafikskylt, skyltar, vägskylt
   see: traffic light, speed limit, road marking, street name sign
+  see en: street sign
+  see es: señal de stop
+  see pt: sinal de stop
 
 speed limit:
   bg: ограничение на скоростта, скорост на пътя
@@ -2124,6 +2467,9 @@ speed limit:
   sl: omejitev hitrosti, hitrost na cesti, omejitve
   sv: hastighetsgräns, hastighetsbegränsning
   see: road safety, traffic sign, 30 km/h zone, speed camera, driving speed
+  see da: fartbøde
+  see fi: ylinopeussakko
+  see hu: gyorshajtási bírság
 
 speed camera:
   bg: камера за скорост, радар
@@ -2150,7 +2496,7 @@ speed camera:
   sk: rýchlostný radar, radar, meranie rýchlosti
   sl: merilnik hitrosti, radar, radarji
   sv: fartkamera, hastighetskamera, fortkörningskamera
-  see: speed limit, speed check, average speed check
+  see: speed limit, speed check, average speed check, 30 km/h zone
 
 toll:
   bg: пътна такса, тол такса, винетка, тол система, е-винетка
@@ -2178,6 +2524,16 @@ toll:
   sl: cestnina, vinjeta, e-vinjeta
   sv: vägavgift, vägtull, broavgift
   see: motorway, truck, toll booth, congestion charge
+  see cs: mýtná brána
+  see da: brobizz, Storebælt pris
+  see el: e-pass
+  see es: telepeaje
+  see fr: télépéage
+  see ga: M50
+  see hr: ENC
+  see it: Telepass
+  see pt: Via Verde, SCUT
+  see sk: mýtna brána
 
 traffic management:
   bg: управление на трафика
@@ -2260,6 +2616,9 @@ travel time:
   sl: čas potovanja, potovalni čas
   sv: restid, körtid
   see: route planning, traffic jam
+  see en: isochrone
+  see es: isócrona
+  see fr: isochrone
 
 route planning:
   bg: планиране на маршрут, маршрут, как да стигна, планирай пътуване
@@ -2287,6 +2646,10 @@ route planning:
   sl: načrtovanje poti, načrtovalnik poti, ?pot, kako priti do, navodila za pot
   sv: ruttplanering, reseplanerare, rutt, vägbeskrivning, planera resa
   see: travel time, navigation system
+  see da: Rejseplanen
+  see et: trajektoor
+  see fr: Mappy
+  see sl: prometne povezave
 
 navigation system:
   bg: навигация, навигационна система, GPS за кола
@@ -2314,6 +2677,13 @@ navigation system:
   sl: navigacija, navigacijski sistem, GPS za avto
   sv: navigationssystem, bilnavigering, navigator, GPS i bilen
   see: route planning, vehicle tracking
+  see en: Waze
+  see es: Waze
+  see fr: Waze
+  see it: Waze
+  see nl: tomtom
+  see pt: Waze
+  see ro: Waze
 
 fleet management:
   bg: управление на автопарк
@@ -2341,6 +2711,20 @@ fleet management:
   sl: upravljanje voznega parka
   sv: vagnparkshantering, fleet management
   see: vehicle, vehicle tracking, official car, vehicle fleet, logistics, vehicle stock
+  see bg: служебни автомобили
+  see cs: firemní auta
+  see da: firmabiler
+  see en: telematics, company cars
+  see es: flota municipal
+  see fi: yrityksen autot, työsuhdeautot
+  see hr: službeni auti
+  see hu: céges autó, cégautó
+  see it: auto aziendali
+  see nl: leaseauto's, bedrijfswagens
+  see pl: auta służbowe
+  see sk: firemné autá
+  see sl: službeni avti
+  see sv: tjänstebilar, företagsbilar
 
 vehicle fleet:
   bg: автопарк
@@ -2395,6 +2779,17 @@ vehicle tracking:
   sl: sledenje vozil, GPS sledenje, GPS za vozila
   sv: fordonsspårning, fordonsposition, spåra bil, GPS-spårning
   see: fleet management, navigation system
+  see cs: kniha jízd
+  see da: kørebog
+  see de: Sendungsverfolgung
+  see en: track and trace
+  see fi: ajopäiväkirja
+  see hu: útnyilvántartás
+  see it: antifurto satellitare
+  see nl: ritregistratie, track and trace
+  see sk: kniha jázd
+  see sl: potni nalogi vozil
+  see sv: körjournal
 
 bridge:
   bg: пътен мост, мост
@@ -2422,6 +2817,7 @@ bridge:
   sl: most, mostovi
   sv: bro, vägbro, broar
   see: road, tunnel, viaduct, footbridge, overpass, bridge opening
+  see pt: passagem pedonal
 
 tunnel:
   bg: тунел
@@ -2502,7 +2898,8 @@ pavement:
   sk: chodník
   sl: pločnik
   sv: trottoar, gångbana
-  see: pedestrian
+  see: pedestrian, pedestrian crossing, footpath, pedestrian zone
+  see de: Gehwegbreite
 
 pedestrian crossing:
   bg: пешеходна пътека, зебра
@@ -2529,7 +2926,7 @@ pedestrian crossing:
   sk: priechod pre chodcov, priechod
   sl: prehod za pešce, ?zebra
   sv: övergångsställe
-  see: pedestrian
+  see: pedestrian, pavement, footpath, pedestrian zone
 
 motorcycle:
   bg: мотоциклет, мотор
@@ -2557,6 +2954,19 @@ motorcycle:
   sl: motorno kolo, motocikel, ?motor
   sv: motorcykel, motorcyklar, MC
   see: vehicle, electric scooter, moped, motor scooter
+  see bg: моторист
+  see cs: motorkář
+  see en: scooter, biker
+  see es: motero
+  see fr: motard
+  see hr: motorist
+  see hu: motoros
+  see it: motociclista, moto usate
+  see nl: motorrijder
+  see pl: motocyklista, motocykliści
+  see ro: motociclist
+  see sk: motorkár
+  see sl: motoristi
   broader: vehicle
 
 moped:
@@ -2613,6 +3023,9 @@ electric scooter:
   sl: električni skiro, skiro, skiroji, električni skiroji
   sv: elsparkcykel, sparkcykel, elsparkcyklar, elscooter, elskoter, sparkcyklar
   see: bike sharing, motorcycle, micromobility, scooter sharing
+  see de: Tretroller
+  see en: kick scooter
+  see fr: gyroroue
   broader: micromobility
 
 micromobility:
@@ -2640,7 +3053,7 @@ micromobility:
   sk: mikromobilita
   sl: mikromobilnost
   sv: mikromobilitet
-  see: electric scooter
+  see: electric scooter, scooter sharing
 
 autonomous driving:
   bg: автономно шофиране, автономни превозни средства, кола без шофьор
@@ -2668,6 +3081,8 @@ autonomous driving:
   sl: avtonomna vožnja, avtonomno vozilo, samovozeče vozilo, avto brez voznika
   sv: självkörande bil, autonom körning, självkörande fordon, självkörande, förarlös bil
   see: connected vehicle, car
+  see fr: navette autonome
+  see lt: autopilotas
 
 connected vehicle:
   bg: свързан автомобил
@@ -2804,6 +3219,9 @@ commuting:
   sl: dnevna migracija, vožnja na delo, vožnja v službo, pot v službo
   sv: pendling, arbetspendling, pendlare, arbetsresor, resa till jobbet
   see: travel behaviour, public transport
+  see es: plan de movilidad laboral
+  see fr: forfait mobilités durables
+  see it: mobility manager
 
 travel behaviour:
   bg: транспортно поведение
@@ -2831,6 +3249,8 @@ travel behaviour:
   sl: potovalne navade
   sv: resvanor
   see: commuting, mobility, modal split, travel survey, traffic count, origin-destination
+  see de: Bewegungsdaten
+  see fr: EMC2
 
 modal split:
   bg: модално разпределение
@@ -2857,7 +3277,7 @@ modal split:
   sk: deľba prepravnej práce
   sl: modalna razdelitev
   sv: färdmedelsfördelning
-  see: travel behaviour
+  see: travel behaviour, travel survey
 
 transport planning:
   bg: транспортно планиране
@@ -2885,6 +3305,13 @@ transport planning:
   sl: prometno načrtovanje
   sv: trafikplanering
   see: transport, traffic, travel behaviour, mobility plan
+  see de: Verkehrsmodell
+  see en: transport model
+  see fi: liikennemalli
+  see fr: PDE
+  see nl: verkeersmodel
+  see pl: model ruchu
+  see sv: trafikmodell
 
 mobility plan:
   bg: план за мобилност
@@ -2940,6 +3367,12 @@ low-emission zone:
   sl: nizkoemisijsko območje, okoljska cona
   sv: miljözon, lågutsläppszon
   see: traffic, car, restricted traffic zone, congestion charge, emissions sticker
+  see de: Dieselfahrverbot
+  see el: δακτύλιος κυκλοφορίας
+  see es: ZBE Madrid, Madrid Central
+  see it: ZTL varchi, blocco del traffico
+  see pt: zona sem carros
+  see ro: vinieta Oxigen
 
 rail freight:
   bg: железопътен товарен превоз, товарен влак
@@ -3023,6 +3456,10 @@ rolling stock:
   sl: železniška vozila
   sv: rullande materiel
   see: train, railway, locomotive, railway wagon
+  see de: Triebwagen
+  see en: carriages
+  see it: carrozze
+  see ro: rame de metrou
 
 level crossing:
   bg: железопътен прелез, прелез
@@ -3132,6 +3569,7 @@ road condition:
   sl: stanje cest, stanje vozišča
   sv: väglag, vägens skick
   see: road, road surface, pothole, carriageway, road maintenance, asphalt
+  see fr: routes verglacées
 
 pothole:
   bg: дупки по пътя, дупка, дупка на пътя
@@ -3158,7 +3596,7 @@ pothole:
   sk: výtlk, diera na ceste
   sl: udarna jama, luknja na cesti
   sv: potthål, potthål i gatan, gropar i vägen
-  see: road condition, sinkhole, defect report
+  see: road condition, sinkhole, defect report, light failure, complaint, road surface, carriageway, asphalt
   broader: road condition
 
 road maintenance:
@@ -3187,6 +3625,10 @@ road maintenance:
   sl: vzdrževanje cest
   sv: vägunderhåll
   see: road condition, winter maintenance, snow plough, road salt, road works, gritter
+  see da: vintervej
+  see de: Straßenmeisterei
+  see lt: sniegas gatvėse
+  see ro: utilaje de deszăpezire, material antiderapant
 
 winter maintenance:
   bg: зимно поддържане, снегопочистване, почистване на сняг, опесъчаване
@@ -3242,6 +3684,9 @@ traffic offence:
   sl: prometni prekršek, prekrški, prometni prekrški
   sv: trafikförseelse
   see: parking, speeding, traffic fine, penalty points, speed limit, road safety, parking fine, wheel clamp
+  see fr: ANTAI
+  see mt: LESA
+  see nl: CJIB
 
 traffic fine:
   bg: глоба, фиш, глоба за скорост
@@ -3268,7 +3713,8 @@ traffic fine:
   sk: pokuta za rýchlosť, dopravná pokuta
   sl: kazen za hitrost, prometna kazen
   sv: fortkörningsböter, trafikböter
-  see: traffic offence, parking fine, highway code violation, illegal parking, monetary fine
+  see: traffic offence, parking fine, highway code violation, illegal parking, monetary fine, wheel clamp, penalty points, speeding
+  see de: Bußgeldeinnahmen
   broader: monetary fine
 
 parking permit:
@@ -3296,7 +3742,15 @@ parking permit:
   sk: parkovacia karta, rezidentské parkovanie, rezident
   sl: parkirna dovolilnica, abonma za parkiranje
   sv: parkeringstillstånd, boendeparkering, boendeparkeringstillstånd, p-tillstånd, parkeringskort
-  see: parking, parking meter, parking zone, residents' parking, disc parking zone
+  see: parking, parking meter, parking zone, residents' parking, disc parking zone, resident parking permit
+  see bg: паркоматен
+  see en: parking disc
+  see fi: parkkikiekko
+  see ga: disc pháirceála
+  see lt: m.Parking
+  see nl: bezoekersparkeren
+  see sk: parkovacia politika
+  see sl: parkirna ura
   broader: permit
 
 parking zone:
@@ -3324,7 +3778,7 @@ parking zone:
   sk: parkovacia zóna
   sl: modra cona, bele cone
   sv: parkeringszon, betalparkering
-  see: parking permit, parking fee, parking, disc parking zone
+  see: parking permit, parking fee, parking, disc parking zone, parking meter
   broader: parking
 
 park and ride:
@@ -3380,7 +3834,7 @@ bicycle parking:
   sk: parkovanie bicyklov, stojan na bicykle
   sl: parkirišče za kolesa, kolesarnica, stojalo za kolesa
   sv: cykelparkering, cykelställ, cykelgarage
-  see: bicycle, parking, bicycle locker
+  see: bicycle, parking, bicycle locker, bicycle garage
 
 cargo bike:
   bg: товарен велосипед, карго велосипед
@@ -3436,6 +3890,8 @@ electric bike:
   sl: električno kolo, e-kolo, električna kolesa
   sv: elcykel, elcyklar, elassisterad cykel
   see: bicycle, electric scooter
+  see fr: VTTAE
+  see nl: speedpedelec
   broader: bicycle
 
 dangerous goods:
@@ -3491,6 +3947,7 @@ heavy load transport:
   sl: izredni prevoz
   sv: tungtransport, dispenstransport
   see: truck, freight transport
+  see de: Schwerlastverkehr
   broader: freight transport
 
 cold chain:
@@ -3519,6 +3976,8 @@ cold chain:
   sl: hladna veriga, hladilni prevoz
   sv: kylkedja, kyltransport
   see: logistics, freight transport
+  see es: camión frigorífico
+  see fr: camion frigorifique
   broader: logistics
 
 used car:
@@ -3547,6 +4006,27 @@ used car:
   sl: rabljen avto, rabljeno vozilo, rabljeni avtomobili
   sv: begagnad bil, bytbil
   see: car, vehicle inspection, car dealer, new registrations
+  see bg: mobile.bg
+  see da: købe bil, Bilbasen
+  see de: Auto kaufen
+  see en: buy a car, sell my car
+  see es: vender coche
+  see et: autode müük, auto24, autode müügi
+  see fi: auton osto, Nettiauto
+  see fr: acheter une voiture
+  see ga: carranna ar díol, DoneDeal
+  see hr: Index auti
+  see hu: autóvásárlás
+  see it: comprare auto
+  see lt: automobilių pardavimas, automobilių turgus, Autoplius
+  see lv: auto sludinājumi
+  see mt: karozzi għall-bejgħ
+  see nl: auto kopen
+  see pl: Otomoto
+  see pt: comprar carro
+  see ro: vând mașină, autovit, mașini de vânzare
+  see sl: Avto.net
+  see sv: köpa bil
   broader: car
 
 car dealer:
@@ -3602,6 +4082,8 @@ vehicle inspection:
   sl: tehnični pregled vozila, tehnični pregled
   sv: bilbesiktning, kontrollbesiktning, fordonsbesiktning, besikta bilen, besiktiga
   see: vehicle, vehicle registration, car repair
+  see hu: zöldkártya
+  see sv: Bilprovningen
 
 car repair:
   bg: автосервиз, ремонт на автомобили, автомонтьор, монтьор, сервиз за коли
@@ -3629,6 +4111,17 @@ car repair:
   sl: avtoservis, avtomehanična delavnica, avtomehanik, servis avtomobila
   sv: bilverkstad, bilreparation, bilverkstäder, bilmekaniker, verkstad, laga bilen
   see: car, vehicle inspection, vehicle breakdown, car parts, tyre, roadside assistance
+  see cs: pneuservis
+  see el: φανοποιείο
+  see fr: carrossier
+  see hr: vulkanizer
+  see hu: autómentő
+  see it: carrozzeria, gommista
+  see mt: panel beater
+  see pt: bate-chapas
+  see ro: vopsitorie auto
+  see sk: pneuservis
+  see sl: vulkanizer
   broader: repair
 
 car parts:
@@ -3656,7 +4149,7 @@ car parts:
   sk: autodiely, diely na auto
   sl: avtodeli, rezervni deli avto
   sv: bildelar
-  see: car repair
+  see: car repair, roadside assistance
 
 tyre:
   bg: автомобилна гума, гуми, автогуми
@@ -3684,6 +4177,26 @@ tyre:
   sl: pnevmatika, avtoguma, gume
   sv: däck, bildäck
   see: car repair, vehicle
+  see bg: зимни гуми
+  see cs: zimní pneu
+  see da: vinterdæk, dækskifte, sommerdæk
+  see de: Winterreifen, Reifenwechsel
+  see el: βουλκανιζατέρ
+  see en: winter tyres, snow chains
+  see es: cadenas de nieve
+  see et: rehvivahetus, rehvitöökoda, talverehvid
+  see fi: talvirenkaat, rengasliike, renkaanvaihto
+  see fr: pneu hiver, pneus neige
+  see hr: zimske gume
+  see hu: téli gumi, gumicsere, gumis, gumicserék
+  see it: gomme invernali, catene da neve
+  see nl: winterbanden, bandenwissel
+  see pl: wulkanizacja, wymiana opon
+  see pt: jantes
+  see ro: vulcanizare, anvelope de iarnă
+  see sk: zimné pneu
+  see sl: zimske gume, letne gume
+  see sv: vinterdäck, däckbyte, sommardäck
 
 driver:
   bg: шофьор, водач
@@ -3711,6 +4224,10 @@ driver:
   sl: voznik, šofer, šoferji
   sv: förare, chaufför, bilförare
   see: driving licence, tachograph, lorry driver, bus driver, driving school, truck
+  see bg: професионален шофьор
+  see de: Lenkzeiten
+  see el: επαγγελματίας οδηγός
+  see ro: șofer profesionist
 
 driving school:
   bg: автошкола, шофьорски курс
@@ -3738,6 +4255,7 @@ driving school:
   sl: avtošola, vožnja v avtošoli
   sv: körskola, trafikskola, körkortsutbildning, körlektion, övningskörning
   see: driving licence, driver, driving test
+  see lv: B kategorija
 
 driving test:
   bg: изпит за книжка
@@ -3792,6 +4310,8 @@ bus station:
   sl: glavna avtobusna postaja, avtobusni terminal, avtobusni kolodvor, kolodvor
   sv: busstation, bussterminal
   see: bus, bus stop, transport interchange
+  see ga: Busáras
+  see pl: PKS
 
 transit route:
   bg: автобусна линия, линия на градския транспорт, маршрутна мрежа, линия
@@ -3819,6 +4339,10 @@ transit route:
   sl: avtobusna linija, linije javnega prevoza, ?linija
   sv: busslinje, linjenät, ?linje
   see: public transport, tram line, metro line, transit map, bus, timetable
+  see da: togrute
+  see lt: maršruto numeris
+  see lv: maršruta numurs
+  see pl: numer linii
 
 transit map:
   bg: схема на градския транспорт
@@ -3845,7 +4369,7 @@ transit map:
   sk: schéma liniek
   sl: shema linij
   sv: linjekarta
-  see: transit route
+  see: transit route, tram line, metro line
 
 public transport disruption:
   bg: промени в обществения транспорт, прекъсване на движението, промяна на маршрут, отклонение на автобус
@@ -3873,6 +4397,15 @@ public transport disruption:
   sl: motnje v prometu
   sv: trafikstörning, inställda tåg, inställt
   see: delay, public transport, replacement bus, traffic information, road works, detour
+  see el: απεργία μετρό, απεργία ΜΜΜ
+  see en: train strike, bus strike
+  see es: huelga de metro, huelga de trenes
+  see fr: grève SNCF
+  see hu: mávinform
+  see it: sciopero treni, sciopero mezzi
+  see nl: treinstaking
+  see pt: greve dos comboios, greve do metro
+  see ro: grevă metrou, grevă STB
 
 demand-responsive transport:
   bg: транспорт по заявка, транспорт при поискване
@@ -3928,6 +4461,7 @@ school transport:
   sl: šolski prevoz, šolski avtobus
   sv: skolskjuts, skolbuss
   see: bus, public transport, school street, route to school
+  see en: school run
 
 high-speed train:
   bg: високоскоростен влак, високоскоростна железница
@@ -3955,6 +4489,14 @@ high-speed train:
   sl: hitri vlak, hitra železnica
   sv: höghastighetståg, snabbtåg
   see: train, railway, long-distance train
+  see de: ICE
+  see en: TGV
+  see es: trenes AVE, Ouigo, Iryo
+  see fr: TGV, Ouigo, Eurostar
+  see hu: gyorsvonat, gyorsvonatok
+  see it: Frecciarossa
+  see pt: TGV, Alfa Pendular
+  see ro: tren rapid
   broader: train
 
 cable car:
@@ -3983,6 +4525,9 @@ cable car:
   sl: žičnica, gondolska žičnica, gondola
   sv: linbana, kabinbana, gondol
   see: public transport, funicular, ski lift, chairlift
+  see da: kabelbane
+  see de: Bergbahn
+  see sv: bergbana
 
 ski lift:
   bg: ски влек
@@ -4009,7 +4554,7 @@ ski lift:
   sk: vlek, lyžiarsky vlek
   sl: vlečnica, smučarske žičnice
   sv: skidlift
-  see: cable car, skiing, winter sports, chairlift
+  see: cable car, skiing, winter sports, chairlift, funicular
 
 nautical chart:
   bg: морска карта, навигационни карти
@@ -4037,6 +4582,12 @@ nautical chart:
   sl: pomorska karta, navtična karta
   sv: sjökort
   see: maritime transport, ship, lighthouse, buoy
+  see de: Seezeichen
+  see et: navigatsioonimärk, navigatsioonimärgi
+  see fi: merimerkki
+  see fr: balise maritime, SHOM
+  see nl: vaarwegmarkering
+  see sv: sjömärke
 
 lighthouse:
   bg: морски фар
@@ -4063,7 +4614,7 @@ lighthouse:
   sk: maják
   sl: svetilnik
   sv: fyr
-  see: nautical chart
+  see: nautical chart, buoy
 
 port call:
   bg: посещение на пристанище
@@ -4091,6 +4642,19 @@ port call:
   sl: prihod ladje, privez ladje
   sv: hamnanlöp, fartygsanlöp
   see: seaport, mooring, cargo handling, quay, ship
+  see bg: пристанищна дейност
+  see cs: přístavní operace
+  see es: estiba
+  see et: kai
+  see fi: laiturialue
+  see fr: dockers
+  see ga: beart loinge
+  see hu: kikötőhely
+  see lt: krova
+  see lv: piestātne, kravu apgrozījums
+  see ro: dană
+  see sk: prístavné operácie
+  see sv: kajplats
 
 transport infrastructure:
   bg: транспортна инфраструктура
@@ -4118,6 +4682,7 @@ transport infrastructure:
   sl: prometna infrastruktura, prometno omrežje
   sv: transportinfrastruktur, transportnät
   see: transport, road, railway, TEN-T
+  see bg: пътна инфраструктура
 
 TEN-T:
   bg: TEN-T
@@ -4173,6 +4738,16 @@ moving company:
   sl: selitev, selitveni servis, selitve, selitveni
   sv: flyttfirma, flytthjälp
   see: truck, delivery, moving house
+  see bg: преместване
+  see da: flyttebil
+  see de: Umzugswagen
+  see en: removal van
+  see fi: muuttoauto, muuttolaatikot
+  see fr: camion de déménagement
+  see hu: tehertaxi
+  see lv: kravu taksi
+  see nl: verhuiswagen, verhuislift
+  see sv: flyttbil
 
 space industry:
   bg: космонавтика, космически полет
@@ -4200,6 +4775,23 @@ space industry:
   sl: vesoljska industrija, vesoljski polet
   sv: rymdfart, rymdindustri
   see: aviation, rocket
+  see bg: астронавт, космонавт
+  see cs: kosmonaut, astronaut
+  see de: Luft- und Raumfahrt
+  see el: αεροδιαστημική
+  see en: aerospace
+  see es: industria aeroespacial, aeroespacial, lanzadera espacial
+  see fr: Ariane, aéronautique
+  see ga: aeraspás
+  see hr: astronaut
+  see it: aerospazio, ASI spazio, aerospaziale
+  see mt: ajruspazju
+  see nl: lucht- en ruimtevaart
+  see pl: astronauta, astronauci
+  see pt: setor aeroespacial, aeroespacial
+  see ro: industrie aerospațială, aerospațial
+  see sk: kozmonaut, astronaut
+  see sl: astronavt
 
 rocket:
   bg: ракета носител, ракети
@@ -4364,6 +4956,9 @@ rest area:
   sl: počivališče
   sv: rastplats, rastplatser
   see: motorway, truck, parking, lorry parking
+  see da: vejkro, motorvejscafeteria
+  see nl: wegrestaurant
+  see sv: vägkrog
 
 lorry parking:
   bg: паркинг за камиони
@@ -4419,6 +5014,7 @@ transport company:
   sl: prevoznik, prevozno podjetje
   sv: åkeri, trafikbolag, transportföretag, trafikoperatör
   see: transport, logistics, public transport, transport authority
+  see de: Spediteur, Busunternehmen
 
 train ticket:
   bg: железопътен билет, билет за влак
@@ -4446,6 +5042,28 @@ train ticket:
   sl: vozovnica za vlak, karta za vlak
   sv: tågbiljett
   see: travel ticket, train
+  see bg: резервация на място
+  see cs: místenka, místenek
+  see da: pladsreservation
+  see de: Sitzplatzreservierung
+  see el: κράτηση θέσης τρένου
+  see en: seat reservation
+  see es: reserva de asiento, billete Renfe
+  see et: istekoha broneerimine
+  see fi: paikkavaraus, paikkavarauksen
+  see fr: réservation de place, billet SNCF, SNCF Connect
+  see hr: rezervacija sjedala
+  see hu: helyjegy
+  see it: prenotazione posto
+  see lt: vietos rezervavimas
+  see lv: sēdvietas rezervācija
+  see nl: zitplaatsreservering
+  see pl: miejscówka, bilety PKP, miejscówek
+  see pt: reserva de lugar
+  see ro: rezervare loc, bilete CFR
+  see sk: miestenka, miesteniek
+  see sl: rezervacija sedeža
+  see sv: platsreservation, sittplatsbiljett
   broader: travel ticket
 
 sustainable mobility:
@@ -4529,6 +5147,12 @@ traffic sensor:
   sl: prometni senzor
   sv: trafiksensor, trafiksensorer
   see: traffic count, traffic management, traffic camera, induction loop
+  see cs: parkovací senzor
+  see de: Parksensor
+  see en: floating car data, parking sensor
+  see es: sensor de aparcamiento
+  see et: parkimisandur
+  see nl: parkeersensor
   broader: sensor
 
 traffic camera:
@@ -4556,7 +5180,7 @@ traffic camera:
   sk: dopravná kamera
   sl: prometna kamera
   sv: trafikkamera, vägkamera
-  see: traffic sensor, webcam
+  see: traffic sensor, webcam, induction loop
   broader: webcam
 
 mobility data:
@@ -4667,6 +5291,22 @@ season ticket:
   sl: mesečna vozovnica, terminska vozovnica, mesečna karta, letna vozovnica
   sv: periodkort, månadskort, årskort, periodbiljett
   see: travel ticket, public transport, Deutschlandticket, fare zone
+  see da: ungdomskort
+  see de: Klimaticket
+  see en: transport card
+  see es: tarjeta de transporte, abono joven
+  see fi: matkakortti, HSL-kortti
+  see fr: carte de transport, Navigo, pass Navigo
+  see hu: diákbérlet, országbérlet
+  see it: tessera di trasporto
+  see lt: transporto kortelė
+  see lv: e-talons
+  see mt: tallinja card
+  see nl: ov-chipkaart
+  see pl: karta miejska
+  see pt: passe sub23, Andante
+  see ro: card de transport
+  see sv: resekort, SL-kort
   broader: travel ticket
 
 Deutschlandticket:
@@ -4723,6 +5363,18 @@ passenger rights:
   sl: pravice potnikov, odškodnina za zamudo
   sv: passagerarrättigheter, förseningsersättning, ersättning vid försening
   see: passenger, delay, flight, flight delay
+  see bg: отменен полет
+  see cs: zrušený let
+  see en: cancelled flight
+  see es: vuelo cancelado, devolución de billete
+  see fr: remboursement billet, vol annulé
+  see hr: otkazan let
+  see it: volo cancellato
+  see pl: odwołany lot
+  see pt: reembolso de bilhete, voo cancelado
+  see ro: zbor anulat
+  see sk: zrušený let
+  see sl: odpovedan let
   broader: consumer protection
 
 air freight:
@@ -4751,6 +5403,7 @@ air freight:
   sl: letalski tovor, zračni tovorni promet
   sv: flygfrakt
   see: freight transport, aviation, airport
+  see de: Frachtflugzeug
   broader: freight transport
 
 vehicle emissions:
@@ -4779,6 +5432,13 @@ vehicle emissions:
   sl: emisije vozil, izpuh
   sv: fordonsutsläpp, bilutsläpp
   see: car, low-emission zone, emission standard, fuel consumption, air pollution
+  see de: Euro 6
+  see el: κάρτα καυσαερίων
+  see es: norma Euro 6
+  see fr: malus écologique, Euro 6
+  see it: Euro 6
+  see pt: Euro 6
+  see ro: Euro 6
 
 fuel consumption:
   bg: разход на гориво, разход на кола
@@ -4805,7 +5465,7 @@ fuel consumption:
   sk: spotreba paliva, spotreba auta
   sl: poraba goriva, poraba avta
   sv: bränsleförbrukning, bensinförbrukning
-  see: vehicle emissions
+  see: vehicle emissions, emission standard
 
 parking occupancy:
   bg: свободни паркоместа, заетост на паркинги, свободни места за паркиране
@@ -4860,6 +5520,13 @@ abandoned vehicle:
   sl: zapuščeno vozilo
   sv: övergivet fordon
   see: vehicle, vehicle towing, end-of-life vehicle, car scrapping, recycling, scrapyard
+  see bg: паяк
+  see da: fjernede biler
+  see fi: ajoneuvon siirto
+  see hr: pauk služba
+  see it: carro attrezzi
+  see ro: Rabla, remat
+  see sl: pajek za avte
   broader: vehicle
 
 end-of-life vehicle:
@@ -4887,5 +5554,5 @@ end-of-life vehicle:
   sk: vrak vozidla, vrak
   sl: izrabljeno vozilo
   sv: skrotbil
-  see: abandoned vehicle, car scrapping
+  see: abandoned vehicle, car scrapping, vehicle towing, scrapyard
   broader: vehicle

@@ -26,6 +26,10 @@ telecommunications:
   sl: telekomunikacije, elektronske komunikacije, telekom, telekomunikacijski
   sv: telekommunikation, elektronisk kommunikation, telekom, tele, telekombransch
   see: internet, mobile network, telephone, telecom operator
+  see de: Telekom, Telko
+  see el: επικοινωνίες
+  see ga: cumarsáid
+  see mt: komunikazzjoni
 
 telecom operator:
   bg: телекомуникационен оператор, ?оператор
@@ -53,6 +57,29 @@ telecom operator:
   sl: telekomunikacijski operater, ?operater, ?operaterji
   sv: teleoperatör, telekomoperatör, ?operatör, telebolag
   see: internet provider, mobile network, telecommunications, mobile operator
+  see bg: Виваком, Йеттел
+  see cs: T-Mobile, Vodafone
+  see da: TDC, Telenor
+  see de: Vodafone
+  see el: Cosmote, Vodafone
+  see es: Movistar
+  see et: Telia, Elisa, Tele2
+  see fi: Elisa
+  see fr: SFR
+  see ga: Eir, Vodafone
+  see hr: Telemach
+  see hu: Vodafone, Yettel, Telekom
+  see it: TIM, Vodafone
+  see lt: Telia, Tele2
+  see lv: LMT, Tele2
+  see mt: GO, Melita, Epic
+  see nl: KPN, Proximus
+  see pl: Orange, T-Mobile
+  see pt: MEO, NOS, Vodafone
+  see ro: Vodafone, Digi
+  see sk: Orange, Telekom
+  see sl: Telekom Slovenije, Telemach
+  see sv: Telia
 
 mobile operator:
   bg: мобилен оператор
@@ -108,6 +135,8 @@ internet:
   sl: internet, medmrežje, svetovni splet, ?net, internetni
   sv: internet, webben, nätet, world wide web
   see: internet access, broadband, website
+  see el: ίντερνετ σπιτιού
+  see et: võrguühendus, võrguühendused
 
 internet access:
   bg: достъп до интернет, интернет връзка, интернет у дома, домашен интернет, ?връзка
@@ -135,6 +164,7 @@ internet access:
   sl: dostop do interneta, internetna povezava, internetni priključek, ?povezava, priključek za internet, internet doma
   sv: internetåtkomst, internetuppkoppling, internetanslutning, internet hemma, internetabonnemang, uppkoppling
   see: broadband, internet provider, wireless internet
+  see de: WLAN-Anschluss
 
 internet provider:
   bg: интернет доставчик, доставчик на интернет, провайдър
@@ -190,6 +220,14 @@ broadband:
   sl: širokopasovni internet, širokopasovni dostop, hitri internet
   sv: bredband, höghastighetsinternet, snabbt internet, bredbandsutbyggnad
   see: broadband coverage, fibre optic, internet access
+  see da: gigabit
+  see de: Gigabit
+  see en: gigabit
+  see fi: giganetti
+  see hu: gigabites internet
+  see it: ADSL veloce
+  see nl: gigabit
+  see sv: gigabit
   broader: internet access
 
 broadband coverage:
@@ -218,6 +256,14 @@ broadband coverage:
   sl: pokritost s širokopasovnim internetom
   sv: bredbandstäckning, bredbandskarta, bredbandskartläggning
   see: broadband, mobile coverage, fibre optic, dead zone
+  see el: διαθεσιμότητα οπτικής ίνας
+  see en: fibre availability, fibre coverage
+  see es: cobertura de fibra
+  see fr: carte fibre, éligibilité fibre, déploiement fibre
+  see it: copertura fibra, copertura ADSL
+  see pt: cobertura de fibra
+  see ro: acoperire fibră
+  see sl: bele lise
 
 fibre optic:
   bg: оптичен интернет, оптични влакна, оптична мрежа, оптика до дома, оптичен кабел, фибър, фибри
@@ -273,6 +319,12 @@ DSL:
   sl: DSL, ADSL
   sv: DSL, ADSL
   see: broadband, internet access, cable internet, cable television
+  see cs: VDSL
+  see de: VDSL
+  see el: VDSL
+  see fr: VDSL, fin du cuivre
+  see pl: kablówek
+  see sk: kábloviek
   broader: broadband
 
 cable internet:
@@ -300,7 +352,7 @@ cable internet:
   sk: káblový internet
   sl: kabelski internet
   sv: kabelinternet
-  see: DSL, broadband
+  see: DSL, broadband, cable television
   broader: broadband
 
 satellite communication:
@@ -413,6 +465,18 @@ internet speed:
   sl: hitrost interneta, hitrost neta
   sv: internethastighet, bredbandshastighet
   see: broadband, bandwidth, internet speed test
+  see da: langsomt internet
+  see de: langsames Internet
+  see en: slow internet
+  see es: internet lento
+  see fi: hidas netti
+  see fr: connexion lente
+  see hu: lassú internet
+  see it: internet lento
+  see nl: traag internet
+  see pt: internet lenta
+  see ro: internet lent
+  see sv: långsamt internet, bredbandskollen
 
 internet speed test:
   bg: speedtest, тест за скорост
@@ -467,6 +531,18 @@ bandwidth:
   sl: pasovna širina, hitrost prenosa, prepustnost
   sv: bandbredd, dataöverföringshastighet
   see: internet speed, internet traffic, latency
+  see bg: пинг
+  see cs: ping
+  see en: ping, Mbps
+  see es: ping, Mbps, megas
+  see fr: ping, Mbit/s
+  see hr: ping
+  see it: ping, Mbps
+  see pl: ping, megabity
+  see pt: ping, Mbps, megas
+  see ro: ping, Mbps
+  see sk: ping
+  see sl: ping
 
 latency:
   bg: латентност
@@ -521,6 +597,13 @@ internet traffic:
   sl: internetni promet, podatkovni promet
   sv: internettrafik, datatrafik
   see: bandwidth, network monitoring
+  see de: Datenvolumen
+  see en: data volume
+  see et: andmemaht
+  see fi: datamäärä
+  see lv: datu apjoms
+  see nl: datavolume
+  see sv: datavolym
 
 mobile network:
   bg: мобилна мрежа, мобилни комуникации, мобилна връзка
@@ -548,6 +631,17 @@ mobile network:
   sl: mobilno omrežje, mobilne komunikacije, mobilna telefonija
   sv: mobilnät, mobiltelefonnät, mobilkommunikation, mobilnätet, mobiltelefoni
   see: 5G, mobile coverage, telecom operator
+  see bg: мобилен, GSM, мобилни
+  see cs: GSM, mobilní
+  see en: phone network
+  see es: red telefónica
+  see fr: réseau téléphonique
+  see hr: mobilni, GSM
+  see lv: mobilais
+  see pl: komórkowy, GSM
+  see ro: rețea de telefonie
+  see sk: GSM, mobilný
+  see sl: mobilni, GSM
   broader: telecommunications
 
 5G:
@@ -632,6 +726,7 @@ private mobile network:
   sl: zasebno omrežje 5G
   sv: privat 5G-nät, privat mobilnät
   see: 5G, industry 4.0, edge computing
+  see en: campus network
   broader: mobile network
 
 mobile coverage:
@@ -660,6 +755,18 @@ mobile coverage:
   sl: pokritost z mobilnim signalom, mobilni signal, ?signal, karta pokritosti, pokritost s signalom
   sv: mobiltäckning, täckningskarta, nättäckning, ?täckning
   see: mobile network, mobile mast, broadband coverage, dead zone
+  see bg: няма обхват
+  see da: dårlig dækning
+  see en: 5G coverage
+  see es: cobertura 5G
+  see fr: couverture 4G, couverture 5G
+  see it: copertura 5G, copertura 4G
+  see lt: blogas ryšys
+  see nl: 4G-dekking
+  see pl: zasięg LTE
+  see pt: cobertura 5G
+  see ro: acoperire 5G
+  see sv: dålig täckning
 
 mobile mast:
   bg: базова станция, мобилна антена, клетъчна кула, антени на оператори
@@ -687,6 +794,12 @@ mobile mast:
   sl: bazna postaja, antenski stolp, oddajnik mobilni
   sv: mobilmast, basstation, telemast, mobilmaster, mobilantenn, ?master
   see: mobile coverage, mobile network, electromagnetic field
+  see en: 5G mast, 5G antenna
+  see es: antena 5G, repetidor
+  see fr: antenne 5G
+  see it: antenne 5G
+  see pt: antenas 5G
+  see ro: antene 5G
   broader: telecom infrastructure
 
 radio spectrum:
@@ -715,6 +828,10 @@ radio spectrum:
   sl: radijski spekter, radijske frekvence, ?frekvence
   sv: radiospektrum, radiofrekvenser
   see: mobile network, telecom regulator
+  see de: Frequenzvergabe
+  see en: frequency allocation
+  see fr: attribution de fréquences, ANFR
+  see sv: frekvenstilldelning
 
 roaming:
   bg: роуминг, интернет в чужбина
@@ -742,6 +859,8 @@ roaming:
   sl: gostovanje v tujini, roaming, internet v tujini, telefon v tujini
   sv: roaming
   see: mobile tariff, mobile network
+  see es: llamar al extranjero
+  see it: telefonare all'estero
 
 SIM card:
   bg: SIM карта, СИМ карта, SIM карти, SIM
@@ -769,6 +888,8 @@ SIM card:
   sl: kartica SIM, SIM, SIM kartica
   sv: SIM-kort, simkort, sim
   see: mobile tariff, smartphone, eSIM, prepaid mobile
+  see it: schede telefoniche
+  see pl: starter
 
 eSIM:
   bg: eSIM
@@ -795,7 +916,7 @@ eSIM:
   sk: eSIM
   sl: eSIM
   sv: eSIM
-  see: SIM card
+  see: SIM card, prepaid mobile
   broader: SIM card
 
 mobile tariff:
@@ -824,6 +945,13 @@ mobile tariff:
   sl: mobilni paket, naročnina za telefon, paket za telefon
   sv: mobilabonnemang, surfpott
   see: mobile network, SIM card, price comparison, mobile data, prepaid mobile, mobile internet
+  see bg: неограничени минути
+  see cs: volání neomezeně
+  see da: billigt mobilabonnement
+  see hr: neograničeni internet
+  see lt: Pildyk
+  see lv: Zelta zivtiņa
+  see sl: neomejeni klici
 
 mobile data:
   bg: мобилни данни
@@ -850,7 +978,7 @@ mobile data:
   sk: mobilné dáta
   sl: mobilni podatki
   sv: mobildata, mobilsurf
-  see: mobile tariff, mobile network
+  see: mobile tariff, mobile network, prepaid mobile, mobile internet
 
 prepaid mobile:
   bg: предплатена карта
@@ -877,7 +1005,7 @@ prepaid mobile:
   sk: predplatená karta
   sl: predplačniška kartica
   sv: kontantkort
-  see: mobile tariff, SIM card, prepaid
+  see: mobile tariff, SIM card, prepaid, eSIM, mobile data, mobile internet
   broader: mobile tariff
 
 smartphone:
@@ -906,6 +1034,7 @@ smartphone:
   sl: pametni telefon, mobilni telefon, mobitel, smartphone
   sv: smartphone, mobiltelefon, smarttelefon, mobil
   see: mobile app, mobile device management, telephone, iPhone, tablet computer, Android
+  see fi: mobiililaite
 
 iPhone:
   bg: iPhone
@@ -932,7 +1061,7 @@ iPhone:
   sk: iPhone
   sl: iPhone
   sv: iPhone
-  see: smartphone
+  see: smartphone, tablet computer, Android
   broader: smartphone
 
 tablet computer:
@@ -960,7 +1089,7 @@ tablet computer:
   sk: tablet
   sl: tablični računalnik, tablica
   sv: surfplatta
-  see: smartphone, computer
+  see: smartphone, computer, iPhone, Android
   broader: computer
 
 telephone:
@@ -1015,7 +1144,7 @@ landline:
   sk: pevná linka, pevných liniek
   sl: stacionarni telefon, stacionarni
   sv: fast telefoni, fast telefon
-  see: telephone
+  see: telephone, phone call
   broader: telephone
 
 phone call:
@@ -1043,7 +1172,7 @@ phone call:
   sk: volať, telefonovať
   sl: klicati
   sv: ringa, samtal, telefonsamtal
-  see: telephone
+  see: telephone, landline
 
 telephone number:
   bg: телефонен номер, телефонни номера, номер на телефон
@@ -1098,7 +1227,7 @@ telephone directory:
   sk: telefónny zoznam
   sl: telefonski imenik
   sv: telefonkatalog, nummerupplysning
-  see: telephone number, useful phone numbers
+  see: telephone number, useful phone numbers, area code
 
 area code:
   bg: код за избиране, телефонни кодове
@@ -1125,7 +1254,7 @@ area code:
   sk: predvoľba, predvolieb
   sl: klicna koda
   sv: riktnummer
-  see: telephone number
+  see: telephone number, telephone directory
 
 internet telephony:
   bg: интернет телефония, VoIP, обаждания през интернет
@@ -1153,6 +1282,11 @@ internet telephony:
   sl: internetna telefonija, VoIP, IP-telefonija, klici prek interneta
   sv: IP-telefoni, VoIP, internettelefoni
   see: telephone system, telephone, video conferencing
+  see de: SIP
+  see en: SIP, IP phone
+  see es: SIP
+  see fr: softphone, SIP
+  see pt: SIP
   broader: telephone
 
 telephone system:
@@ -1208,6 +1342,15 @@ text message:
   sl: SMS, kratko sporočilo, besedilno sporočilo, SMS-i, sporočila SMS, SMS sporočilo
   sv: sms, textmeddelande, skicka sms, sms-tjänst, sms-utskick
   see: instant messaging, push notification
+  see bg: съобщение, съобщения
+  see cs: SMS brána, hromadné SMS
+  see de: SMS-Gateway
+  see el: μαζικά SMS
+  see en: SMS gateway
+  see hr: poruka
+  see mt: messaġġ
+  see pl: bramka SMS
+  see sk: hromadné SMS
 
 push notification:
   bg: push известие, известия на телефона
@@ -1235,6 +1378,27 @@ push notification:
   sl: potisno obvestilo
   sv: pushnotis, pushmeddelande
   see: text message, mobile app, alert notification
+  see de: Benachrichtigungsdienst
+  see el: υπηρεσία ειδοποιήσεων
+  see en: notification service
+  see es: servicio de notificaciones
+  see et: teavitusteenus, teavitusteenused
+  see fi: ilmoituspalvelu
+  see fr: service de notification
+  see ga: seirbhís fógraí
+  see hr: usluga obavijesti
+  see hu: értesítési szolgáltatás
+  see it: servizio di notifica
+  see lt: pranešimų paslauga
+  see lv: paziņojumu pakalpojums
+  see mt: servizz ta' notifika
+  see nl: notificatiedienst
+  see pl: usługa powiadomień
+  see pt: serviço de notificações
+  see ro: serviciu de notificări
+  see sk: notifikačná služba, notifikačných služieb
+  see sl: storitev obveščanja
+  see sv: aviseringstjänst
 
 fax:
   bg: факс
@@ -1262,6 +1426,7 @@ fax:
   sl: ?faks, telefaks
   sv: fax, telefax
   see: telephone, email
+  see de: Faxserver
 
 video conferencing:
   bg: видеоконференция, онлайн среща, видеоразговор, видео разговор
@@ -1372,6 +1537,10 @@ webinar:
   sl: spletni seminar, webinar, webinarji, webinar online, spletno predavanje
   sv: webbinarium, webbseminarium, webinar, webinarium, onlineseminarium
   see: video conferencing, course
+  see en: web conference, online event
+  see fr: conférence en ligne
+  see it: conferenza online
+  see pl: szkolenie online
 
 video streaming:
   bg: видео стрийминг, стрийминг, стрийм
@@ -1399,6 +1568,7 @@ video streaming:
   sl: pretakanje videa, streaming
   sv: videoströmning, streaming
   see: content delivery network, streaming service, webcam, live stream
+  see sl: prenos tekme
 
 live stream:
   bg: livestream, предаване на живо, излъчване на живо
@@ -1454,6 +1624,27 @@ instant messaging:
   sl: neposredno sporočanje, klepet, klepetalnik, chat
   sv: snabbmeddelanden, chatt, meddelandeapp, chat, meddelandetjänst
   see: video conferencing, secure messaging, text message, WhatsApp
+  see bg: Viber, Вайбър, Messenger
+  see da: Signal, Messenger, beskeder
+  see de: Nachrichten senden
+  see el: μηνύματα, Viber
+  see en: Telegram
+  see es: Telegram
+  see et: Messenger
+  see fi: Signal
+  see fr: Tchap
+  see ga: teachtaireachtaí, comhrá
+  see hr: Messenger, Viber
+  see hu: Viber, Messenger
+  see it: Telegram
+  see lt: Messenger
+  see mt: Messenger
+  see pl: Messenger, Signal
+  see pt: Telegram
+  see ro: Telegram
+  see sk: Messenger
+  see sl: Messenger, Viber
+  see sv: Signal
 
 WhatsApp:
   bg: WhatsApp
@@ -1509,6 +1700,19 @@ online forum:
   sl: spletni forum, razpravni forum, forum
   sv: nätforum, diskussionsforum, forum
   see: social media, instant messaging
+  see bg: дискусия
+  see cs: diskuse
+  see de: Community
+  see en: online community
+  see es: comunidad online
+  see fr: communauté en ligne
+  see hr: rasprava
+  see it: comunità online, community
+  see pt: comunidade online
+  see ro: comunitate online
+  see sk: diskusia, diskusií
+  see sl: debata
+  see sv: community
 
 email:
   bg: електронна поща, имейл, мейл, email, e-mail
@@ -1536,6 +1740,10 @@ email:
   sl: e-pošta, elektronska pošta, mail, email, e-mail, mejl
   sv: e-post, mejl, elektronisk post, mail, epost, e-mail
   see: email hosting, newsletter, email security, email address
+  see en: webmail, inbox
+  see es: correo web
+  see nl: webmail
+  see pt: caixa de entrada
 
 email hosting:
   bg: хостинг на електронна поща, фирмена поща, поща за фирма
@@ -1563,6 +1771,18 @@ email hosting:
   sl: gostovanje e-pošte, e-pošta za podjetje, službeni mail
   sv: e-posttjänst
   see: email, web hosting, collaboration software, mail server, email account
+  see bg: Outlook
+  see cs: Outlook
+  see da: Exchange
+  see de: Exchange
+  see fi: Exchange
+  see hr: Outlook
+  see hu: Exchange
+  see nl: Exchange
+  see pl: Outlook
+  see sk: Outlook
+  see sl: Outlook
+  see sv: Exchange
   broader: hosting
 
 mail server:
@@ -1590,7 +1810,7 @@ mail server:
   sk: poštový server
   sl: poštni strežnik
   sv: e-postserver, mailserver, mejlserver
-  see: email hosting, email
+  see: email hosting, email, email account
 
 email account:
   bg: пощенска кутия
@@ -1617,7 +1837,7 @@ email account:
   sk: e-mailová schránka, mailbox, mailová schránka
   sl: e-poštni predal, poštni predal
   sv: e-postlåda, e-postkonto
-  see: email hosting, email
+  see: email hosting, email, mail server
 
 newsletter:
   bg: информационен бюлетин, имейл бюлетин, бюлетин по имейл, нюзлетър, newsletter, бюлетин
@@ -1645,6 +1865,17 @@ newsletter:
   sl: e-novice, glasilo po e-pošti, newsletter, e-novičnik
   sv: nyhetsbrev
   see: email, marketing software, mailing list, email marketing
+  see cs: mailing, rozesílka
+  see da: Mailchimp
+  see de: Mailchimp
+  see fi: Mailchimp
+  see hr: mailing
+  see hu: hírlevélküldő, Mailchimp
+  see nl: mailing, Mailchimp
+  see pl: mailing
+  see sk: mailing
+  see sl: mailing
+  see sv: Mailchimp, utskick
 
 mailing list:
   bg: пощенски списък
@@ -1671,7 +1902,7 @@ mailing list:
   sk: e-mailová konferencia
   sl: poštni seznam
   sv: e-postlista
-  see: newsletter
+  see: newsletter, email marketing
 
 email marketing:
   bg: имейл маркетинг
@@ -1698,7 +1929,7 @@ email marketing:
   sk: email marketing, hromadné e-maily
   sl: email marketing
   sv: e-postmarknadsföring, e-postutskick, mailutskick
-  see: newsletter, online marketing, marketing software
+  see: newsletter, online marketing, marketing software, search engine optimisation, mailing list
   broader: online marketing
 
 domain name:
@@ -1727,6 +1958,12 @@ domain name:
   sl: domena, ime domene
   sv: domännamn, domän, domännamnet
   see: DNS, web hosting, website, domain registration
+  see bg: bg домейн
+  see fi: fi-tunnus
+  see fr: registrar
+  see ga: .ie
+  see hr: hr domena
+  see mt: .mt
 
 domain registration:
   bg: регистрация на домейн, купуване на домейн
@@ -1781,6 +2018,12 @@ DNS:
   sl: DNS, sistem domenskih imen
   sv: DNS, domännamnssystem
   see: domain name, IP address, name server
+  see en: DNS resolver, DNS hosting
+  see es: zona DNS
+  see fr: résolveur DNS, zone DNS
+  see it: record DNS
+  see pt: zona DNS
+  see ro: zonă DNS
 
 name server:
   bg: DNS сървър
@@ -1836,6 +2079,12 @@ IP address:
   sl: naslov IP, IP naslov, IP
   sv: IP-adress, IP-nummer
   see: DNS, computer network, IPv6, IPv4
+  see en: floating IP, static IP, fixed IP
+  see es: IP fija
+  see fr: IP fixe, adresse IP fixe
+  see it: IP statico, IP pubblico
+  see pt: IP fixo
+  see ro: IP static, IP fix
 
 IPv6:
   bg: IPv6
@@ -1862,7 +2111,7 @@ IPv6:
   sk: IPv6
   sl: IPv6
   sv: IPv6
-  see: IP address
+  see: IP address, IPv4
   broader: IP address
 
 IPv4:
@@ -1890,7 +2139,7 @@ IPv4:
   sk: IPv4
   sl: IPv4
   sv: IPv4
-  see: IP address
+  see: IP address, IPv6
   broader: IP address
 
 wireless internet:
@@ -1919,6 +2168,9 @@ wireless internet:
   sl: brezžično omrežje, brezžični internet, Wi-Fi, wifi, WLAN
   sv: trådlöst nätverk, trådlöst internet, wifi, wi-fi, trådlöst nät, WLAN
   see: public wifi, internet access, router
+  see bg: безжичен
+  see hr: bežični
+  see sl: brezžični
 
 public wifi:
   bg: безплатен Wi-Fi, обществен Wi-Fi, точка за достъп до интернет, безплатен интернет, hotspot, безплатно wifi
@@ -1946,6 +2198,7 @@ public wifi:
   sl: javni Wi-Fi, brezplačni Wi-Fi, dostopna točka Wi-Fi, brezplačen internet, hotspot, javni wifi
   sv: offentligt wifi, gratis wifi, trådlös surfzon, gratis internet, öppet wifi, wifi-surfzon, hotspot
   see: wireless internet, internet access, public space, WiFi4EU
+  see de: Freifunk
   broader: wireless internet
 
 WiFi4EU:
@@ -2002,6 +2255,10 @@ router:
   sl: usmerjevalnik, router, ruter
   sv: router, routrar, wifi-router, trådlös router
   see: network equipment, wireless internet, modem, wireless access point
+  see de: Fritzbox
+  see es: repetidor wifi
+  see fr: livebox
+  see it: modem router
   broader: network equipment
 
 modem:
@@ -2029,7 +2286,7 @@ modem:
   sk: modem
   sl: modem, modemi
   sv: modem
-  see: router
+  see: router, wireless access point
   broader: network equipment
 
 wireless access point:
@@ -2057,7 +2314,7 @@ wireless access point:
   sk: access point
   sl: dostopna točka
   sv: accesspunkt
-  see: router, wireless internet
+  see: router, wireless internet, modem
   broader: network equipment
 
 network equipment:
@@ -2086,6 +2343,12 @@ network equipment:
   sl: omrežna oprema
   sv: nätverksutrustning, nätverksprodukter
   see: computer network, router, computer hardware, network switch
+  see en: Cisco
+  see es: Cisco
+  see fr: Cisco
+  see it: Cisco
+  see pt: Cisco
+  see ro: Cisco
 
 network switch:
   bg: мрежов комутатор, суич
@@ -2141,6 +2404,12 @@ computer network:
   sl: računalniško omrežje, ?omrežje
   sv: datornätverk, datanät, ?nätverk
   see: wide area network, network equipment, network management, local area network
+  see bg: домашна мрежа
+  see cs: firemní síť, domácí síť
+  see hr: kućna mreža
+  see pl: sieć w firmie
+  see sk: firemná sieť, domáca sieť
+  see sl: domače omrežje
 
 local area network:
   bg: LAN, локална мрежа
@@ -2223,7 +2492,7 @@ SD-WAN:
   sk: SD-WAN
   sl: SD-WAN
   sv: SD-WAN
-  see: wide area network
+  see: wide area network, corporate network
   broader: wide area network
 
 corporate network:
@@ -2251,7 +2520,7 @@ corporate network:
   sk: podniková sieť
   sl: omrežje podjetja
   sv: företagsnätverk
-  see: wide area network, computer network
+  see: wide area network, computer network, SD-WAN
   broader: computer network
 
 virtual private network:
@@ -2307,6 +2576,7 @@ leased line:
   sl: najeti vod, zakupljena linija
   sv: hyrd förbindelse, dedikerad förbindelse
   see: wide area network, network interconnection, dark fibre
+  see en: direct connect
 
 dark fibre:
   bg: тъмно влакно
@@ -2472,6 +2742,7 @@ content delivery network:
   sl: omrežje za dostavo vsebin, CDN
   sv: innehållsleveransnätverk, CDN
   see: cache, web hosting, video streaming, Cloudflare
+  see pl: przyspieszenie strony
 
 Cloudflare:
   bg: Cloudflare
@@ -2554,6 +2825,19 @@ proxy server:
   sl: posredniški strežnik, proxy
   sv: proxyserver
   see: load balancer, web server
+  see cs: reverzní proxy
+  see da: reverse proxy
+  see de: Reverse Proxy
+  see en: reverse proxy
+  see es: proxy inverso
+  see fr: proxy inverse
+  see hu: fordított proxy
+  see it: reverse proxy
+  see nl: reverse proxy
+  see pt: proxy inverso
+  see ro: proxy invers
+  see sk: reverzné proxy
+  see sv: omvänd proxy
 
 network management:
   bg: управление на мрежи, мрежово администриране
@@ -2690,7 +2974,7 @@ TCP/IP:
   sk: TCP/IP
   sl: TCP/IP
   sv: TCP/IP
-  see: network protocol
+  see: network protocol, HTTP
   broader: network protocol
 
 HTTP:
@@ -2718,7 +3002,7 @@ HTTP:
   sk: HTTP
   sl: HTTP
   sv: HTTP
-  see: network protocol
+  see: network protocol, TCP/IP
   broader: network protocol
 
 software-defined networking:
@@ -2747,6 +3031,7 @@ software-defined networking:
   sl: programsko določeno omrežje, SDN
   sv: programvarudefinierat nätverk, SDN
   see: computer network, virtualization, infrastructure as a service, virtual network
+  see en: VPC
 
 virtual network:
   bg: виртуална мрежа
@@ -2802,6 +3087,9 @@ telecom infrastructure:
   sl: telekomunikacijska infrastruktura
   sv: teleinfrastruktur
   see: fibre optic, mobile mast, utility network, cable duct
+  see fi: televerkko
+  see fr: génie civil télécom
+  see hu: alépítmény
 
 cable duct:
   bg: кабелна канална мрежа
@@ -2856,6 +3144,11 @@ network cable:
   sl: omrežni kabel, kabel za internet, UTP
   sv: nätverkskabel, nätverkskablar, datakabel
   see: computer network, network equipment, Ethernet, structured cabling
+  see es: RJ45
+  see fr: RJ45
+  see mt: kejbil
+  see pt: RJ45
+  see sv: nätverksuttag
 
 Ethernet:
   bg: Ethernet
@@ -2882,7 +3175,7 @@ Ethernet:
   sk: Ethernet
   sl: Ethernet
   sv: Ethernet
-  see: network cable
+  see: network cable, structured cabling
 
 structured cabling:
   bg: структурно окабеляване
@@ -2909,7 +3202,7 @@ structured cabling:
   sk: štruktúrovaná kabeláž
   sl: strukturirano ožičenje
   sv: strukturerat kablage
-  see: network cable
+  see: network cable, Ethernet
 
 digital divide:
   bg: цифрово разделение
@@ -2936,7 +3229,13 @@ digital divide:
   sk: digitálna priepasť
   sl: digitalni razkorak
   sv: digital klyfta, digitalt utanförskap
-  see: internet access, digital skills, broadband coverage, digital inclusion, digital economy, internet usage
+  see: internet access, digital skills, broadband coverage, digital inclusion, digital economy, internet usage, DESI
+  see bg: интернет потребители
+  see cs: uživatelé internetu
+  see es: analfabetismo digital
+  see fr: illectronisme
+  see nl: digibeet
+  see pt: iliteracia digital
 
 digital inclusion:
   bg: цифрово приобщаване
@@ -2963,7 +3262,7 @@ digital inclusion:
   sk: digitálne začlenenie
   sl: digitalna vključenost
   sv: digital inkludering
-  see: digital divide, digital skills
+  see: digital divide, digital skills, internet usage
 
 telecom regulator:
   bg: регулатор на съобщенията
@@ -2991,6 +3290,18 @@ telecom regulator:
   sl: regulator telekomunikacij
   sv: telemyndighet
   see: telecommunications, radio spectrum, net neutrality
+  see de: Telekommunikationsregulierung
+  see el: ΕΕΤΤ
+  see en: telecommunications regulation
+  see es: CMT
+  see et: TTJA
+  see fr: régulation des télécoms, ARCEP
+  see it: AGCOM
+  see lt: RRT
+  see lv: SPRK
+  see mt: MCA
+  see pt: ANACOM
+  see ro: ANCOM
   broader: supervisory authority
 
 net neutrality:
@@ -3046,6 +3357,8 @@ edge computing:
   sl: računalništvo na robu, robno računalništvo, edge computing, edge
   sv: kantdatabehandling, edge computing, edge-beräkning
   see: edge node, Internet of Things, cloud computing
+  see de: Fog-Computing
+  see en: fog computing, multi-access edge computing
 
 edge node:
   bg: периферен възел
@@ -3073,6 +3386,8 @@ edge node:
   sl: robno vozlišče, robni strežnik
   sv: kantnod, edge-server
   see: edge computing, data centre, IoT gateway, edge data centre
+  see bg: крайно устройство
+  see en: edge device
   broader: edge computing
 
 edge data centre:
@@ -3291,6 +3606,8 @@ temperature sensor:
   sl: temperaturni senzor, senzor temperature, temperaturna sonda
   sv: temperaturgivare, temperatursensor, temperatursensorer
   see: sensor, temperature, humidity sensor, thermometer
+  see it: termometro digitale
+  see ro: termometru digital
   broader: sensor
 
 humidity sensor:
@@ -3318,7 +3635,7 @@ humidity sensor:
   sk: senzor vlhkosti, vlhkomer
   sl: senzor vlage, vlagomer
   sv: fuktsensor, fuktsensorer
-  see: temperature sensor, sensor
+  see: temperature sensor, sensor, thermometer
   broader: sensor
 
 thermometer:
@@ -3346,7 +3663,7 @@ thermometer:
   sk: teplomer
   sl: termometer
   sv: termometer
-  see: temperature sensor, temperature
+  see: temperature sensor, temperature, cold weather, humidity sensor
   broader: measuring instrument
 
 motion sensor:
@@ -3431,6 +3748,7 @@ people counting:
   sl: štetje ljudi, števec obiskovalcev
   sv: personräkning, besöksräknare, fotgängarräkning
   see: sensor, visitor numbers, traffic count
+  see es: control de aforo
 
 LoRaWAN:
   bg: LoRaWAN
@@ -3458,6 +3776,13 @@ LoRaWAN:
   sl: LoRaWAN
   sv: LoRaWAN
   see: LPWAN, sensor network, Internet of Things, IoT gateway, NB-IoT
+  see cs: Sigfox
+  see es: Sigfox
+  see fr: Sigfox
+  see it: Sigfox
+  see pt: Sigfox
+  see ro: Sigfox
+  see sk: Sigfox
   broader: LPWAN
 
 NB-IoT:
@@ -3513,7 +3838,7 @@ LPWAN:
   sk: LPWAN
   sl: LPWAN
   sv: LPWAN
-  see: LoRaWAN
+  see: LoRaWAN, NB-IoT
 
 Bluetooth:
   bg: Bluetooth, блутут
@@ -3540,7 +3865,7 @@ Bluetooth:
   sk: Bluetooth
   sl: Bluetooth
   sv: Bluetooth
-  see: wireless internet, NFC, Bluetooth beacon, IoT device
+  see: wireless internet, NFC, Bluetooth beacon, IoT device, Zigbee
 
 NFC:
   bg: NFC
@@ -3568,6 +3893,12 @@ NFC:
   sl: NFC
   sv: NFC, närfältskommunikation
   see: RFID, Bluetooth, wireless internet, IoT device, Zigbee
+  see bg: безконтактна комуникация
+  see cs: bezkontaktní komunikace, bezdrátový, bezkontaktní
+  see hr: komunikacija kratkog dometa
+  see pl: bezprzewodowy, płatność zbliżeniowa
+  see sk: bezkontaktná komunikácia, bezdrôtový, bezkontaktný
+  see sl: komunikacija kratkega dosega
 
 Zigbee:
   bg: Zigbee
@@ -3594,7 +3925,7 @@ Zigbee:
   sk: Zigbee
   sl: Zigbee
   sv: Zigbee
-  see: smart home, IoT protocol, NFC
+  see: smart home, IoT protocol, NFC, Bluetooth
   broader: IoT protocol
 
 RFID:
@@ -3622,7 +3953,7 @@ RFID:
   sk: rádiofrekvenčná identifikácia, RFID čip, RFID
   sl: radiofrekvenčna identifikacija, oznaka RFID, RFID
   sv: radiofrekvensidentifiering, RFID-tagg, RFID
-  see: barcode, asset tracking, Bluetooth, NFC
+  see: barcode, asset tracking, Bluetooth, NFC, QR code, GTIN
 
 MQTT:
   bg: MQTT
@@ -3817,6 +4148,16 @@ microcontroller:
   sl: mikrokrmilnik
   sv: mikrokontroller
   see: embedded system, electronics, sensor, Arduino, Raspberry Pi
+  see bg: ESP32
+  see cs: ESP32
+  see de: Einplatinencomputer, ESP32
+  see en: single-board computer
+  see fr: nano-ordinateur
+  see hr: ESP32
+  see pl: ESP32
+  see sk: ESP32
+  see sl: ESP32
+  see sv: enkortsdator, enkortsdatorer
   broader: embedded system
 
 Arduino:
@@ -3844,7 +4185,7 @@ Arduino:
   sk: Arduino
   sl: Arduino
   sv: Arduino
-  see: microcontroller
+  see: microcontroller, Raspberry Pi
   broader: microcontroller
 
 Raspberry Pi:
@@ -3872,7 +4213,7 @@ Raspberry Pi:
   sk: Raspberry Pi
   sl: Raspberry Pi
   sv: Raspberry Pi
-  see: microcontroller
+  see: microcontroller, Arduino
 
 actuator:
   bg: изпълнителен механизъм, задвижка
@@ -3900,6 +4241,10 @@ actuator:
   sl: aktuator, izvršilni člen
   sv: ställdon, aktuator
   see: sensor, industrial control system, automation
+  see cs: servopohon
+  see en: servo drive
+  see fr: servomoteur
+  see sk: servopohon
 
 data logger:
   bg: регистратор на данни
@@ -3927,6 +4272,8 @@ data logger:
   sl: zapisovalnik podatkov
   sv: datalogger
   see: sensor, telemetry, environmental monitoring, monitoring station
+  see fi: mittauspiste
+  see sv: mätpunkt
 
 telemetry:
   bg: телеметрия
@@ -3954,6 +4301,8 @@ telemetry:
   sl: telemetrija
   sv: telemetri
   see: sensor data, smart meter, condition monitoring, remote meter reading, remote monitoring
+  see es: telecontrol
+  see pt: telegestão
 
 remote meter reading:
   bg: дистанционно отчитане
@@ -3980,7 +4329,7 @@ remote meter reading:
   sk: diaľkový odpočet
   sl: daljinsko odčitavanje
   sv: fjärravläsning
-  see: telemetry, smart meter
+  see: telemetry, smart meter, remote monitoring
   broader: telemetry
 
 remote monitoring:
@@ -4008,7 +4357,7 @@ remote monitoring:
   sk: diaľkové monitorovanie
   sl: daljinski nadzor
   sv: fjärrövervakning
-  see: telemetry, condition monitoring
+  see: telemetry, condition monitoring, remote meter reading
 
 fill level sensor:
   bg: сензор за ниво
@@ -4036,6 +4385,13 @@ fill level sensor:
   sl: senzor nivoja, senzor napolnjenosti
   sv: nivågivare, nivåsensor, nivåsensorer
   see: sensor, waste container, water level
+  see bg: ниво на запълване
+  see da: fyldningsgrad
+  see de: Füllstand
+  see en: fill level
+  see nl: vulgraad
+  see ro: grad de umplere
+  see sv: fyllnadsgrad
   broader: sensor
 
 CO2 sensor:
@@ -4064,6 +4420,7 @@ CO2 sensor:
   sl: senzor CO2
   sv: koldioxidmätare, CO2-sensor, CO2-sensorer
   see: sensor, air quality, indoor air, gas sensor
+  see en: air quality sensor
   broader: sensor
 
 gas sensor:
@@ -4119,7 +4476,10 @@ asset tracking:
   sk: sledovanie majetku
   sl: sledenje sredstvom
   sv: spårning av tillgångar
-  see: vehicle tracking, RFID, satellite navigation, GPS tracker, asset management
+  see: vehicle tracking, RFID, satellite navigation, GPS tracker, asset management, fixed assets
+  see de: Ortung
+  see en: location tracking
+  see fi: GPS-seuranta
 
 GPS tracker:
   bg: GPS тракер, тракер, локатор
@@ -4174,6 +4534,13 @@ webcam:
   sl: spletna kamera, kamera v živo
   sv: webbkamera, livekamera, webcam, webbkameran
   see: video streaming, video surveillance
+  see et: kaamera
+  see ga: ceamaraí
+  see hr: kamera
+  see lt: kamera
+  see lv: kamera
+  see mt: kamera
+  see sl: kamera
 
 device management:
   bg: управление на устройства, отдалечено управление на устройства
@@ -4201,6 +4568,8 @@ device management:
   sl: upravljanje naprav
   sv: fjärrhantering av enheter, enhetshantering
   see: mobile device management, IoT platform, IT asset management
+  see en: over-the-air update
+  see es: actualización remota de dispositivos
 
 audiovisual equipment:
   bg: аудиовизуална техника
@@ -4228,6 +4597,20 @@ audiovisual equipment:
   sl: avdiovizualna oprema
   sv: av-utrustning
   see: projector, loudspeaker, microphone, video conferencing, meeting room, computer accessories, headphones
+  see bg: озвучаване
+  see cs: ozvučení
+  see es: equipo de sonido
+  see et: helitehnika
+  see fr: sono
+  see ga: córas fuaime
+  see hr: ozvučenje
+  see lt: garso aparatūra
+  see lv: apskaņošana
+  see mt: sound system
+  see pl: nagłośnienie
+  see pt: equipamento de som
+  see sk: ozvučenie
+  see sl: ozvočenje
 
 projector:
   bg: проектор
@@ -4254,7 +4637,7 @@ projector:
   sk: projektor, dataprojektor
   sl: projektor
   sv: projektor, videoprojektor
-  see: audiovisual equipment
+  see: audiovisual equipment, microphone, headphones, loudspeaker
   broader: audiovisual equipment
 
 microphone:
@@ -4282,7 +4665,7 @@ microphone:
   sk: mikrofón
   sl: mikrofon
   sv: mikrofon
-  see: audiovisual equipment
+  see: audiovisual equipment, projector, headphones, loudspeaker
   broader: audiovisual equipment
 
 headphones:
@@ -4310,7 +4693,7 @@ headphones:
   sk: slúchadlá
   sl: slušalke
   sv: headset, hörlurar
-  see: audiovisual equipment
+  see: audiovisual equipment, projector, microphone, loudspeaker
   broader: audiovisual equipment
 
 loudspeaker:
@@ -4338,7 +4721,7 @@ loudspeaker:
   sk: reproduktor
   sl: zvočnik
   sv: högtalare
-  see: audiovisual equipment
+  see: audiovisual equipment, projector, microphone, headphones
   broader: audiovisual equipment
 
 two-way radio:
@@ -4367,6 +4750,25 @@ two-way radio:
   sl: ročna radijska postaja, walkie-talkie, voki toki
   sv: kommunikationsradio, walkie-talkie, komradio
   see: emergency radio, telecommunications
+  see bg: радиовръзка
+  see da: radiokommunikation
+  see de: Betriebsfunk
+  see el: CB
+  see en: professional mobile radio
+  see et: raadioside
+  see fi: radioviestintä
+  see fr: radiocommunication professionnelle
+  see hr: radioveza
+  see hu: rádiókommunikáció
+  see lt: radijo ryšys
+  see lv: radiosakari
+  see mt: komunikazzjoni bir-radju
+  see nl: radiocommunicatie
+  see pl: łączność radiowa, radio CB
+  see pt: radiocomunicações
+  see ro: radiocomunicații
+  see sl: radijske zveze
+  see sv: radiokommunikation, jaktradio
 
 antenna:
   bg: антена
@@ -4394,6 +4796,8 @@ antenna:
   sl: antena
   sv: antenn
   see: mobile mast, radio spectrum, radio and television, radio transmitter, satellite dish, broadcast transmitter
+  see et: raadiomast, raadiomasti
+  see fi: radiomasto
 
 radio transmitter:
   bg: радиопредавател
@@ -4420,7 +4824,7 @@ radio transmitter:
   sk: vysielač
   sl: oddajnik
   sv: radiosändare
-  see: antenna, radio and television
+  see: antenna, radio and television, satellite dish, broadcast transmitter
 
 address book:
   bg: адресна книга, списък с контакти
@@ -4474,7 +4878,7 @@ email address:
   sk: e-mailová adresa
   sl: e-poštni naslov
   sv: e-postadress, mejladress
-  see: address book, email
+  see: address book, email, contact details
   broader: contact details
 
 contact details:
@@ -4502,7 +4906,7 @@ contact details:
   sk: kontakt, kontaktné údaje
   sl: kontakti, kontaktni podatki
   sv: kontaktuppgifter, kontakter
-  see: address book, contact form
+  see: address book, contact form, email address
 
 hotline:
   bg: гореща линия, информационен телефон, безплатен телефон
@@ -4530,6 +4934,12 @@ hotline:
   sl: telefonska linija za pomoč, informacijska linija, brezplačna številka, klicna linija
   sv: hjälplinje, telefonrådgivning, telefontjänst
   see: call centre, telephone number, counselling
+  see bg: телефон за връзка
+  see da: telefonlinje
+  see el: τηλέφωνο επικοινωνίας
+  see en: phone line
+  see es: 900
+  see sv: telefonlinje
 
 web address:
   bg: уеб адрес, URL, адрес на сайт
@@ -4557,6 +4967,7 @@ web address:
   sl: spletni naslov, URL, naslov strani
   sv: webbadress, URL, internetadress
   see: website, domain name, hyperlink
+  see de: Domainadresse
 
 hyperlink:
   bg: хипервръзка, линк
@@ -4611,6 +5022,7 @@ research network:
   sl: akademsko omrežje, raziskovalno omrežje
   sv: forskningsnät, universitetsnätverk
   see: research infrastructure, university, computer network, eduroam
+  see de: Forschungsverbund
   broader: computer network
 
 eduroam:
@@ -4666,6 +5078,8 @@ government network:
   sl: omrežje državne uprave, vladno omrežje
   sv: myndighetsnätverk, statligt nät
   see: public administration, wide area network
+  see cs: krajská síť
+  see de: Netze des Bundes
   broader: computer network
 
 community network:
@@ -4777,6 +5191,19 @@ unified communications:
   sl: poenotene komunikacije, združene komunikacije
   sv: enhetlig kommunikation
   see: video conferencing, telephone system, instant messaging
+  see bg: бизнес комуникация
+  see cs: firemní komunikace
+  see da: virksomhedskommunikation
+  see de: Unternehmenskommunikation
+  see el: επιχειρησιακή επικοινωνία
+  see en: business communications
+  see es: comunicaciones empresariales
+  see hr: poslovna komunikacija
+  see hu: vállalati kommunikáció
+  see lt: verslo komunikacija
+  see pt: comunicações empresariais
+  see sk: firemná komunikácia
+  see sv: företagskommunikation
 
 smart building:
   bg: умна сграда, интелигентна сграда
@@ -4887,6 +5314,14 @@ number portability:
   sl: prenosljivost številk, prenos telefonske številke
   sv: nummerportabilitet, flytta telefonnummer
   see: telephone number, telecom operator
+  see bg: смяна на оператор
+  see cs: změna operátora
+  see en: switch operator
+  see hr: promjena operatera
+  see it: cambio operatore
+  see pl: zmiana operatora
+  see sk: zmena operátora
+  see sl: zamenjava operaterja
 
 time server:
   bg: сървър за точно време
@@ -4940,7 +5375,7 @@ NTP:
   sk: NTP
   sl: NTP
   sv: NTP
-  see: time server
+  see: time server, time synchronisation
   broader: network protocol
 
 time synchronisation:
@@ -4968,7 +5403,7 @@ time synchronisation:
   sk: synchronizácia času
   sl: sinhronizacija časa
   sv: tidssynkronisering
-  see: time server
+  see: time server, NTP
 
 internet television:
   bg: интернет телевизия, IPTV, телевизия през интернет
@@ -5051,6 +5486,11 @@ voicemail:
   sl: glasovna pošta, telefonski odzivnik
   sv: röstbrevlåda, telefonsvarare
   see: telephone, telephone system
+  see en: voice message
+  see es: mensaje de voz
+  see it: messaggio vocale
+  see pt: gravador de chamadas
+  see ro: mesaj vocal
 
 smart speaker:
   bg: умен високоговорител, интелигентна тонколона
@@ -5078,6 +5518,12 @@ smart speaker:
   sl: pametni zvočnik
   sv: smart högtalare
   see: smart home, virtual assistant
+  see en: Alexa
+  see es: Alexa
+  see fr: Alexa
+  see it: Alexa
+  see pt: Alexa
+  see ro: Alexa
   broader: smart home
 
 payment terminal:
@@ -5106,6 +5552,13 @@ payment terminal:
   sl: plačilni terminal, POS terminal
   sv: betalterminal, kortterminal, kortmaskin
   see: payment, point of sale, card reader
+  see bg: терминал
+  see cs: terminál, platba kartou
+  see es: TPV virtual
+  see hr: terminal, plaćanje karticom
+  see pl: terminal, płatność kartą
+  see sk: terminál, platba kartou
+  see sl: terminal, plačilo s kartico
   broader: card reader
 
 card reader:
@@ -5242,6 +5695,8 @@ internet censorship:
   sl: internetna cenzura, blokiranje spletnih strani
   sv: internetcensur, webbplatsblockering
   see: internet, telecom regulator
+  see bg: спиране на интернет
+  see en: internet shutdown
   broader: censorship
 
 registered electronic delivery:
@@ -5270,6 +5725,18 @@ registered electronic delivery:
   sl: e-vročanje, varni elektronski predal
   sv: digital brevlåda, elektronisk delgivning
   see: email, e-government, secure messaging
+  see bg: ССЕВ
+  see cs: ISDS
+  see da: e-Boks
+  see de: De-Mail
+  see es: burofax, burofax online
+  see fi: Suomi.fi-viestit
+  see hr: KP pretinac
+  see hu: ügyfélkapu tárhely, cégkapu
+  see pl: ePUAP, skrzynka ePUAP
+  see pt: Via CTT
+  see sk: eDesk, schránka na slovensko.sk
+  see sv: Mina meddelanden
   broader: trust service
 
 top-level domain:
@@ -5298,6 +5765,14 @@ top-level domain:
   sl: vrhnja domena
   sv: toppdomän, toppnivådomän
   see: domain name, DNS
+  see bg: домейн .eu
+  see cs: doména .eu
+  see de: Länderdomain
+  see en: country-code domain
+  see es: dominio territorial
+  see fi: aluetunnus, aluetunnuksen
+  see hr: nacionalna domena
+  see pl: domena krajowa
   broader: domain name
 
 quantum communication:
@@ -5465,6 +5940,18 @@ vibration sensor:
   sl: senzor vibracij
   sv: vibrationssensor, vibrationssensorer
   see: sensor, condition monitoring, predictive maintenance, pressure sensor
+  see cs: akcelerometr
+  see el: επιταχυνσιόμετρο
+  see en: accelerometer
+  see es: acelerómetro
+  see fi: kiihtyvyysanturi
+  see fr: accéléromètre
+  see hr: akcelerometar
+  see hu: gyorsulásmérő
+  see it: accelerometro
+  see pl: akcelerometr
+  see pt: acelerómetro
+  see sv: accelerometer
   broader: sensor
 
 pressure sensor:
@@ -5577,6 +6064,19 @@ distance sensor:
   sl: senzor razdalje
   sv: avståndssensor, avståndssensorer
   see: sensor, laser scanning, autonomous driving, radar sensor
+  see en: lidar sensor, ultrasonic sensor
+  see es: sensor lidar
+  see fr: capteur lidar
+  see ga: braiteoir lidar
+  see it: sensore lidar
+  see lt: lidaras
+  see lv: lidars
+  see mt: sensur lidar
+  see nl: lidarsensor
+  see pt: sensor lidar
+  see ro: senzor lidar
+  see sl: lidarski senzor
+  see sv: lidarsensor, lidarsensorer
   broader: sensor
 
 radar sensor:
@@ -5661,6 +6161,12 @@ Bluetooth beacon:
   sl: oddajnik Bluetooth, iBeacon
   sv: Bluetooth-fyr, iBeacon
   see: indoor positioning, Bluetooth, NFC
+  see de: Funkbake
+  see el: ραδιοφάρος
+  see en: radio beacon
+  see et: raadiomajakas
+  see ga: rabhchán raidió
+  see sv: radiofyr
   broader: Bluetooth
 
 smart lock:
@@ -5689,6 +6195,17 @@ smart lock:
   sl: pametna ključavnica, elektronska ključavnica
   sv: smart lås, elektroniskt lås
   see: door access system, smart home
+  see bg: брава с код
+  see cs: zámek na kód
+  see da: kodelås, dørlås
+  see de: Türschloss
+  see fi: ovikoodi
+  see hr: brava na šifru
+  see hu: kódzár
+  see pl: zamek na kod
+  see sk: zámok na kód
+  see sl: ključavnica na kodo
+  see sv: kodlås
   broader: door access system
 
 citizen sensing:
@@ -5717,6 +6234,21 @@ citizen sensing:
   sl: meritve občanov
   sv: medborgarmätningar
   see: sensor network, citizen participation, air quality
+  see en: crowdsourced data
+  see es: datos colaborativos
+  see et: ühisloome andmed
+  see fi: joukkoistettu data
+  see fr: données participatives
+  see ga: sonraí sluafhoinsithe
+  see hr: podaci iz mnoštva
+  see hu: közösségi adatgyűjtés
+  see it: dati partecipativi
+  see lt: sutelktiniai duomenys
+  see pl: dane społecznościowe
+  see pt: dados colaborativos
+  see ro: date colaborative
+  see sl: množično zbrani podatki
+  see sv: gräsrotsdata
 
 website monitoring:
   bg: наблюдение на уебсайт, проверка за достъпност на сайт
@@ -5772,6 +6304,23 @@ contact form:
   sl: kontaktni obrazec
   sv: kontaktformulär
   see: online form, website, contact details
+  see bg: пишете ни
+  see cs: kontaktujte nás
+  see da: kontakt os
+  see de: Kontakt aufnehmen
+  see el: επικοινωνία
+  see et: kontakt
+  see fi: ota yhteyttä, yhteydenotto
+  see ga: teagmháil, teagmhála
+  see hr: pišite nam
+  see lt: susisiekti
+  see lv: sazināties, saziņa
+  see mt: kuntatt, ikkuntattja, ikkuntattjana
+  see nl: contact opnemen
+  see pl: formularz zgłoszeniowy, napisz do nas
+  see sk: kontaktujte nás
+  see sl: pišite nam
+  see sv: kontakta oss
   broader: online form
 
 phone repair:
@@ -5800,6 +6349,29 @@ phone repair:
   sl: popravilo telefonov, servis mobilnih telefonov, servis telefona
   sv: mobilreparation, telefonreparation, laga mobil, laga telefon
   see: smartphone, repair
+  see bg: счупен екран, смяна на дисплей
+  see cs: rozbitý displej, výměna displeje
+  see da: skærmskift
+  see de: Displayreparatur
+  see el: επισκευή iPhone
+  see en: refurbished phone, broken screen, cracked screen
+  see es: móvil reacondicionado, pantalla rota
+  see et: ekraani vahetus
+  see fi: näytön vaihto
+  see fr: téléphone reconditionné, écran cassé, smartphone reconditionné
+  see ga: fón briste
+  see hr: razbijen ekran, zamjena ekrana
+  see hu: kijelzőcsere, kijelzőcserék
+  see it: telefono ricondizionato, schermo rotto, riparazione iPhone, cellulari ricondizionati
+  see lt: telefono ekrano keitimas, iPhone remontas
+  see lv: ekrāna maiņa, iPhone remonts
+  see nl: refurbished telefoon, scherm repareren
+  see pl: wymiana szybki, zbity ekran
+  see pt: telemóvel recondicionado, ecrã partido
+  see ro: schimbare ecran, ecran spart
+  see sk: rozbitý displej, výmena displeja
+  see sl: razbit zaslon, menjava zaslona
+  see sv: skärmbyte
   broader: repair
 
 interactive voice response:
@@ -5828,6 +6400,7 @@ interactive voice response:
   sl: glasovni odzivnik, IVR
   sv: röstmeny, IVR
   see: call centre, telephone system, call recording
+  see en: call routing
 
 call recording:
   bg: запис на разговори
@@ -5910,6 +6483,13 @@ mobile router:
   sl: prenosni usmerjevalnik, mobilna dostopna točka
   sv: mobil router
   see: mobile tariff, router, 5G, mobile internet
+  see de: Surfstick
+  see en: tethering
+  see fr: partage de connexion, clé 4G, clé 5G
+  see it: chiavetta internet
+  see pl: modem USB
+  see pt: internet portátil, pen de internet
+  see ro: stick internet, internet portabil
   broader: router
 
 quality of service:
@@ -5993,6 +6573,11 @@ IoT SIM card:
   sl: kartica SIM za IoT, M2M SIM
   sv: IoT-SIM, M2M-abonnemang
   see: SIM card, Internet of Things, mobile network
+  see en: IoT connectivity
+  see es: conectividad IoT
+  see fr: connectivité IoT
+  see ga: nascacht IoT
+  see it: connettività IoT
   broader: SIM card
 
 smart plug:
@@ -6021,6 +6606,9 @@ smart plug:
   sl: pametna vtičnica
   sv: smart vägguttag, smart kontakt
   see: smart home, IoT device, electricity consumption
+  see bg: умен ключ
+  see cs: chytrý vypínač
+  see en: smart switch
   broader: smart home
 
 intercom:
@@ -6049,6 +6637,7 @@ intercom:
   sl: domofon, videodomofon
   sv: porttelefon, videodörrklocka
   see: door access system, smart home, doorbell
+  see fr: digicode
 
 doorbell:
   bg: звънец, звънци
@@ -6103,6 +6692,7 @@ network slicing:
   sl: rezinjenje omrežja, network slicing
   sv: nätverksskivning, network slicing
   see: 5G, software-defined networking
+  see en: Open RAN
 
 email forwarding:
   bg: пренасочване на имейли
@@ -6130,3 +6720,20 @@ email forwarding:
   sl: preusmerjanje e-pošte
   sv: vidarebefordran av e-post
   see: email hosting, email
+  see bg: имейл псевдоним
+  see cs: e-mailový alias
+  see da: mailalias
+  see de: E-Mail-Alias
+  see en: email alias, out-of-office reply
+  see es: alias de correo
+  see et: e-posti alias
+  see fi: sähköpostialias
+  see fr: alias d'e-mail
+  see hr: alias e-pošte
+  see hu: e-mail-alias
+  see it: alias email
+  see nl: e-mailalias
+  see pl: alias e-mail
+  see ro: alias de e-mail
+  see sk: e-mailový alias
+  see sv: e-postalias

@@ -26,6 +26,7 @@ price:
   sl: cena, cene, cenik, koliko stane, cenovni
   sv: pris, priser, prislista, vad kostar, prisuppgift, prissättning, ?kostar
   see: cost, pricing model, price comparison, cheap
+  see ga: costas seirbhíse
 
 free of charge:
   bg: безплатно, безплатен, без заплащане, гратис, free, даром
@@ -107,6 +108,9 @@ discount:
   sl: popust, znižanje, akcijska ponudba, akcija, znižano
   sv: rabatt, specialerbjudande, nedsatt pris, rea, erbjudande
   see: cheap, coupon, clearance sale, discount card, price, voucher
+  see el: ευκαιρία
+  see et: kampaania
+  see sv: kampanj
 
 coupon:
   bg: ваучер, купон
@@ -133,7 +137,7 @@ coupon:
   sk: zľavový kupón, kupón
   sl: kupon
   sv: rabattkod, kupong
-  see: discount
+  see: discount, clearance sale, voucher
   broader: discount
 
 to buy:
@@ -189,6 +193,9 @@ to sell:
   sl: prodati, naprodaj, prodam, prodajati, na prodaj
   sv: sälja, till salu
   see: sales, to buy, data monetisation
+  see fr: revendre
+  see it: rivendere
+  see pt: revender
 
 to rent:
   bg: наемам, под наем, отдаване под наем, наемане, отдавам под наем, давам под наем
@@ -270,6 +277,11 @@ subscription:
   sl: naročnina, mesečna naročnina, abonma
   sv: abonnemang, prenumeration, månadsabonnemang, abonnera, prenumerera
   see: pricing model, contract, software licence, membership fee
+  see cs: měsíční platba, členství měsíčně, měsíčních plateb
+  see el: συνδρομητής
+  see ga: síntiúsóir, ballraíocht, síntiúsóirí, síntiúsóra, ballraíochta
+  see mt: sħubija fi klabb
+  see sk: členstvo mesačne
 
 pricing model:
   bg: ценови модел, тарифа
@@ -297,6 +309,7 @@ pricing model:
   sl: cenovni model, tarifa
   sv: prismodell, prissättningsmodell
   see: price, pay per use, flat rate, subscription, cloud cost management
+  see ro: tarif lunar
 
 pay per use:
   bg: плащане според потреблението, такса според ползване
@@ -323,7 +336,7 @@ pay per use:
   sk: platba podľa spotreby
   sl: plačilo po porabi, plačaj po porabi
   sv: betala per användning, pay per use
-  see: pricing model
+  see: pricing model, flat rate
   broader: pricing model
 
 flat rate:
@@ -351,7 +364,7 @@ flat rate:
   sk: paušál
   sl: pavšal
   sv: fast pris, fastpris
-  see: pricing model
+  see: pricing model, pay per use
   broader: pricing model
 
 fee:
@@ -380,6 +393,11 @@ fee:
   sl: pristojbina, taksa, nadomestilo
   sv: avgift, avgifter, taxa, avgiftsbelagd
   see: price, tax, cost, tuition fee, sales commission
+  see fr: frais de dossier
+  see mt: dritt tal-applikazzjoni, ħlas tal-applikazzjoni
+  see pl: składka, składek
+  see ro: taxă de înscriere
+  see sv: betaltjänstavgift
 
 sales commission:
   bg: комисиона, комисионна
@@ -406,7 +424,7 @@ sales commission:
   sk: provízia, provízií
   sl: provizija
   sv: provision
-  see: fee
+  see: fee, tuition fee
 
 price comparison:
   bg: сравнение на цени, сравняване на цени, сравни цени
@@ -434,6 +452,22 @@ price comparison:
   sl: primerjava cen, primerjati cene
   sv: prisjämförelse, jämföra priser, jämför priser
   see: price, comparison, cheap
+  see bg: pazaruvaj
+  see cs: Heureka
+  see da: Pricerunner
+  see de: Check24
+  see el: Skroutz
+  see fi: Hintaopas
+  see hr: Nabava.net
+  see hu: Árukereső
+  see lt: Kaina24
+  see lv: Salidzini.lv
+  see nl: Independer
+  see pl: Ceneo
+  see pt: KuantoKusta
+  see sk: Heureka
+  see sl: ceneje.si
+  see sv: Pricerunner, Prisjakt
 
 quote:
   bg: оферта, ценова оферта, оферти, ?предложение, ?запитване
@@ -461,6 +495,7 @@ quote:
   sl: predračun, ponudba cene, ?povpraševanje, ?ponudba, povpraševanje za ceno
   sv: offert, prisförslag, offertförfrågan, begära offert, prisförfrågan
   see: price, call for tenders, purchasing
+  see bg: количествена сметка
 
 auction:
   bg: аукцион, търг с наддаване, наддаване
@@ -488,6 +523,16 @@ auction:
   sl: dražba, avkcija, licitacija, javna dražba
   sv: auktion, auktionera
   see: to buy, to sell
+  see da: Lauritz
+  see de: eBay
+  see en: auction house
+  see es: subastas judiciales
+  see fi: Huuto.net
+  see fr: commissaire-priseur
+  see it: asta giudiziaria, aste giudiziarie
+  see pt: leilões judiciais
+  see ro: licitații executări silite
+  see sv: Tradera
 
 trial version:
   bg: пробна версия, безплатен пробен период, демо, пробен период, тествам, trial, изпробвам
@@ -515,6 +560,8 @@ trial version:
   sl: preizkusna različica, brezplačni preizkus, demo, preizkus, poskusna verzija, trial, preizkusiti
   sv: provversion, gratis provperiod, demo, prova gratis, testversion, testa gratis, demoversion
   see: free of charge, subscription
+  see el: δωρεάν έκδοση
+  see lt: nemokama versija
 
 licence:
   bg: лиценз, лицензионни условия, лицензен, лицензни
@@ -569,6 +616,8 @@ open licence:
   sl: odprta licenca, prosta licenca
   sv: öppen licens, fri licens, öppna licenser
   see: Creative Commons, CC BY, licence, open data, commercial use, attribution
+  see fr: Etalab
+  see it: IODL
   broader: licence
 
 Creative Commons:
@@ -653,6 +702,8 @@ terms of use:
   sl: pogoji uporabe, splošni pogoji, ?pogoji, pravila uporabe
   sv: användarvillkor, villkor, allmänna villkor, användningsvillkor, avtalsvillkor
   see: licence, contract
+  see fi: toimitusehdot
+  see pl: OWU
 
 contract:
   bg: договор, договори, договорен, контракт, договорни
@@ -706,7 +757,7 @@ framework agreement:
   sk: rámcová zmluva
   sl: okvirni sporazum
   sv: ramavtal
-  see: contract, public procurement
+  see: contract, public procurement, contract term
   broader: contract
 
 contract term:
@@ -734,7 +785,7 @@ contract term:
   sk: doba trvania zmluvy
   sl: trajanje pogodbe
   sv: avtalstid
-  see: contract
+  see: contract, framework agreement
 
 commercial use:
   bg: търговска употреба, търговско ползване, комерсиален, търговски цели, комерсиални
@@ -843,7 +894,7 @@ notice period:
   sk: výpovedná lehota
   sl: odpovedni rok
   sv: uppsägningstid
-  see: cancellation, labour law
+  see: cancellation, labour law, right of withdrawal, refund
 
 refund:
   bg: връщане на пари
@@ -870,7 +921,7 @@ refund:
   sk: vrátenie peňazí
   sl: vračilo denarja
   sv: återbetalning
-  see: cancellation
+  see: cancellation, right of withdrawal, notice period
 
 right of withdrawal:
   bg: право на отказ, отказ от договор
@@ -897,7 +948,7 @@ right of withdrawal:
   sk: odstúpenie od zmluvy
   sl: odstop od pogodbe
   sv: ångerrätt
-  see: cancellation
+  see: cancellation, refund, notice period
   broader: consumer protection
 
 guarantee:
@@ -926,6 +977,11 @@ guarantee:
   sl: garancija, garancijski rok, jamstvo, jamčiti
   sv: garanti, garantitid, garanterad
   see: contract, repair, returns
+  see en: money-back guarantee
+  see et: garantiiremont, garantiiremondi
+  see lt: garantinis remontas
+  see ro: garanție extinsă
+  see sl: stvarna napaka
 
 round-the-clock service:
   bg: денонощно, денонощна поддръжка, 24/7, 24 часа, нон стоп, денонощен
@@ -953,6 +1009,13 @@ round-the-clock service:
   sl: neprekinjeno, 24/7, 24 ur, non-stop, nonstop
   sv: dygnet runt, 24/7, dygnet-runt-öppet, 24 timmar
   see: technical support, availability, opening hours
+  see de: Bereitschaftsdienst
+  see fr: astreinte
+  see hr: dežurstvo, cijeli dan
+  see it: reperibilità
+  see nl: nachtservice
+  see sl: dežurna služba
+  see sv: jourtjänst, jour, jouröppet
 
 real-time:
   bg: в реално време, на живо, реално време
@@ -980,6 +1043,11 @@ real-time:
   sl: v realnem času, realni čas, sproti, real time, v živo podatki
   sv: realtid, i realtid, live, realtidsuppdaterad
   see: real-time data, up to date, real-time analytics
+  see bg: моментално
+  see cs: okamžitě
+  see lt: dabartinis
+  see lv: tiešsaistes dati
+  see sk: okamžite
 
 up to date:
   general: true
@@ -1008,6 +1076,7 @@ up to date:
   sl: ažuren, aktualen, najnovejši, aktualno stanje
   sv: aktuell, uppdaterad, senaste, nyaste, färsk, senaste versionen
   see: real-time, update frequency, new
+  see mt: l-aħħar aħbar
 
 update frequency:
   bg: честота на обновяване
@@ -1035,6 +1104,7 @@ update frequency:
   sl: pogostost posodabljanja, pogostost osveževanja
   sv: uppdateringsfrekvens, uppdateringsintervall, hur ofta uppdateras
   see: daily, up to date, metadata
+  see bg: актуализиране
 
 daily:
   general: true
@@ -1063,6 +1133,8 @@ daily:
   sl: dnevno, dnevni, vsak dan
   sv: daglig, dagligen, varje dag, per dag
   see: update frequency, hourly, weekly
+  see ga: lae
+  see mt: jum, ġurnata
 
 hourly:
   general: true
@@ -1091,6 +1163,8 @@ hourly:
   sl: urni podatki, vsako uro, na uro, urno
   sv: timvis, varje timme, timvärden, per timme
   see: daily, real-time
+  see de: minütlich
+  see en: per minute
 
 weekly:
   general: true
@@ -1147,6 +1221,7 @@ monthly:
   sl: mesečno, mesečni, vsak mesec
   sv: månadsvis, varje månad, per månad, månatligen
   see: update frequency, weekly, annual
+  see hu: hónap
 
 annual:
   general: true
@@ -1175,6 +1250,9 @@ annual:
   sl: letno, letni, vsako leto
   sv: årlig, årligen, varje år, per år, årsvis
   see: update frequency, monthly
+  see el: έτος
+  see ga: bliana
+  see lt: metai
 
 small business:
   bg: малко предприятие, малки и средни предприятия, МСП, малка фирма, малък бизнес
@@ -1202,6 +1280,11 @@ small business:
   sl: malo podjetje, mala in srednja podjetja, MSP, mali podjetnik
   sv: småföretag, små och medelstora företag, litet företag, små företag, SMF, mindre företag
   see: company, startup, craftsman, microenterprise, sole proprietorship, self-employment
+  see hr: obrtnik poduzetnik
+  see it: PMI italiane, medie imprese
+  see mt: self-employed negozju
+  see nl: middenstand
+  see pt: MEI
   broader: company
 
 microenterprise:
@@ -1229,7 +1312,8 @@ microenterprise:
   sk: mikropodnik
   sl: mikro podjetje
   sv: mikroföretag
-  see: small business
+  see: small business, sole proprietorship
+  see de: Kleingewerbe
   broader: small business
 
 large company:
@@ -1258,6 +1342,7 @@ large company:
   sl: veliko podjetje, korporacija, velika firma
   sv: storföretag, stora företag, enterprise, storbolag
   see: company, small business, multinational, corporate group
+  see fr: ETI
   broader: company
 
 multinational:
@@ -1285,7 +1370,7 @@ multinational:
   sk: nadnárodná spoločnosť
   sl: multinacionalka
   sv: multinationellt företag
-  see: large company
+  see: large company, corporate group
   broader: large company
 
 corporate group:
@@ -1313,7 +1398,7 @@ corporate group:
   sk: koncern
   sl: koncern
   sv: koncern
-  see: large company
+  see: large company, multinational
   broader: large company
 
 provider:
@@ -1342,6 +1427,8 @@ provider:
   sl: ponudnik, ponudnik storitev, izvajalec storitev, izvajalec, izvajalca
   sv: leverantör av tjänster, tjänsteleverantör, tjänsteutövare
   see: supplier, European provider
+  see el: παρέχω υπηρεσίες
+  see fr: prestation
 
 consulting:
   bg: консултантски услуги, бизнес консултант, консултант, консултации, съветник, консултиране фирми
@@ -1396,6 +1483,9 @@ outsourcing:
   sl: zunanje izvajanje, izločanje dejavnosti, outsourcing, zunanji izvajalec
   sv: outsourcing, utkontraktering, utläggning, outsourca, lägga ut
   see: managed service, supplier, subcontractor
+  see cs: externista
+  see hr: vanjski suradnik
+  see sk: externista
 
 access request:
   bg: заявка за достъп
@@ -1423,6 +1513,10 @@ access request:
   sl: zahteva za dostop
   sv: begäran om åtkomst, ansöka om åtkomst, begära tillgång
   see: data sharing, licence, freely accessible, restricted access
+  see da: få adgang
+  see et: andmetele juurdepääs
+  see fi: käyttölupa, käyttöluvan
+  see nl: toegang tot data
 
 restricted access:
   bg: ограничен достъп
@@ -1504,6 +1598,9 @@ registration:
   sl: registracija, ustvarjanje računa, vpis, registrirati se, prijava, prijaviti se
   sv: registrering, skapa konto, anmälan, registrera, registrera sig, anmäla sig
   see: login, application form
+  see hr: prijava na tečaj
+  see lv: pieteikšanās kursiem
+  see sk: prihlásenie na kurz
 
 online:
   bg: онлайн, през интернет, online, по интернет
@@ -1531,6 +1628,7 @@ online:
   sl: na spletu, prek spleta, online, spletno, prek interneta
   sv: på nätet, online
   see: digital service, internet, remotely
+  see cs: z domova
 
 remotely:
   bg: дистанционно, от разстояние
@@ -1612,6 +1710,25 @@ national:
   sl: nacionalni, državni, vsa država
   sv: nationell, rikstäckande, hela landet, nationellt, riksomfattande
   see: local, Europe, region
+  see bg: в цяла България
+  see cs: v celé ČR, v Česku
+  see da: hele Danmark
+  see de: österreichweit, deutschlandweit
+  see es: toda España
+  see fi: koko Suomi
+  see fr: France entière
+  see hr: u cijeloj Hrvatskoj
+  see it: in tutta Italia
+  see lt: visoje Lietuvoje
+  see lv: visa Latvija
+  see mt: kullimkien f'Malta
+  see nl: in heel Nederland
+  see pl: w całej Polsce
+  see pt: Portugal inteiro
+  see ro: în toată România
+  see sk: na celom Slovensku, na Slovensku
+  see sl: po vsej Sloveniji, celotna Slovenija
+  see sv: i hela Sverige
 
 local:
   general: true
@@ -1640,6 +1757,12 @@ local:
   sl: lokalni, krajevni
   sv: lokalt, lokal, på plats
   see: region, municipality, near me, nearby
+  see et: lähim teenus
+  see fr: communal
+  see it: territoriale
+  see lv: blakus
+  see pt: vizinho
+  see ro: municipal
 
 near me:
   bg: близо до мен, наблизо
@@ -1667,7 +1790,7 @@ near me:
   sl: v bližini, blizu mene, v okolici
   sv: i närheten
   general: true
-  see: local
+  see: local, nearby
 
 international:
   bg: международен, световен, глобален, международни, световни
@@ -1695,6 +1818,14 @@ international:
   sl: mednarodni, svetovni, globalni
   sv: internationell, världsomspännande, global, internationellt, världen
   see: cross-border, Europe, abroad
+  see bg: от чужбина
+  see cs: ze zahraničí
+  see hr: iz inozemstva
+  see hu: külföldi
+  see lt: užsienio
+  see lv: ārzemju
+  see sk: zo zahraničia
+  see sl: iz tujine
 
 cross-border:
   bg: трансграничен, презграничен
@@ -1749,6 +1880,16 @@ multilingual:
   sl: večjezični, večjezičen
   sv: flerspråkig, på flera språk
   see: translation, software localisation, bilingual
+  see bg: на български, българска версия
+  see cs: v češtině, česká verze
+  see da: tosproget
+  see es: trilingüe
+  see hr: na hrvatskom, hrvatska verzija
+  see pl: po polsku, wersja polska
+  see pt: bilingue
+  see ro: bilingv, poliglot
+  see sk: v slovenčine, slovenská verzia, po slovensky
+  see sl: v slovenščini, slovenska verzija, po slovensko
 
 complete:
   bg: пълен, пълен набор, изчерпателен, цял, цялостен, комплексен, пълни
@@ -1829,7 +1970,7 @@ accurate:
   sk: presný
   sl: natančen, natančno
   sv: noggrann, exakt, precis
-  see: detailed
+  see: detailed, high-resolution
 
 high-resolution:
   bg: висока разделителна способност
@@ -1856,7 +1997,7 @@ high-resolution:
   sk: vysoké rozlíšenie
   sl: visoka ločljivost
   sv: högupplöst
-  see: detailed
+  see: detailed, accurate
 
 alternative:
   bg: алтернатива, заместител, алтернативен, вместо, алтернативни
@@ -1884,6 +2025,7 @@ alternative:
   sl: alternativa, nadomestek, alternativni, namesto, nadomestka
   sv: alternativ, ersättare
   see: European provider, vendor lock-in, European alternative
+  see lt: pakeitimas
 
 easy to use:
   bg: лесен за употреба, удобен, прост, лесно, лесен, просто, удобни
@@ -1992,6 +2134,13 @@ fast:
   sl: hiter, ekspresni, hitrost, hitro, ekspres
   sv: snabb, express, hastighet, snabbt, kvick
   see: deadline
+  see bg: веднага
+  see cs: ihned
+  see el: άμεσος
+  see hr: odmah
+  see pl: natychmiast
+  see sk: ihneď
+  see sl: takoj
 
 reliable:
   bg: надежден, проверен, надеждност, сигурен доставчик, стабилен, надеждни, стабилни
@@ -2046,6 +2195,8 @@ efficiency:
   sl: učinkovitost, učinkovit
   sv: effektivitet, effektiv, effektivisera, effektivisering
   see: cost, optimisation, competitiveness, cost saving
+  see da: spare tid
+  see et: säästlikkus
 
 cost saving:
   bg: спестяване на разходи
@@ -2100,6 +2251,9 @@ deadline:
   sl: rok, končni rok, do kdaj, deadline, rok za oddajo
   sv: tidsfrist, sista dag, slutdatum, deadline, sista ansökningsdag
   see: fast, call for tenders, digital calendar, delivery time
+  see es: fecha de entrega
+  see fi: hakuaika, hakuajat
+  see sv: ansökningstid
 
 delivery time:
   bg: срок на доставка
@@ -2127,6 +2281,11 @@ delivery time:
   sl: dobavni rok, rok dobave
   sv: leveranstid
   see: delivery, inventory, in stock, deadline
+  see bg: бърза доставка, доставка днес
+  see en: fast delivery
+  see pl: wysyłka w 24h, od zaraz
+  see pt: entrega rápida
+  see ro: livrare rapidă
 
 in stock:
   bg: в наличност, налично веднага
@@ -2181,6 +2340,8 @@ project:
   sl: projekt, projekti
   sv: projekt
   see: project management, research project, subsidy, initiative
+  see fr: projet local
+  see sv: projektplan
 
 partner:
   bg: партньор
@@ -2234,7 +2395,7 @@ partnership:
   sk: partnerstvo, spolupráca, spolupracovať, kooperácia, kooperácií
   sl: partnerstvo, sodelovanje, sodelovati
   sv: partnerskap, samarbete, samverkan
-  see: partner
+  see: partner, cooperation
 
 demand:
   bg: търсене, нужда, потребност
@@ -2343,6 +2504,15 @@ cost of living:
   sl: življenjski stroški, draginja
   sv: levnadskostnader, levnadskostnad, dyrt att leva
   see: inflation, consumer prices, household spending, shopping basket, price
+  see da: rådighedsbeløb
+  see de: Lebensmittelkosten
+  see es: precio de la compra
+  see hr: život u Hrvatskoj
+  see mt: COLA
+  see nl: dure boodschappen
+  see pl: koszyk inflacyjny
+  see pt: preço das compras
+  see ro: coșul zilnic, coșul minim
 
 consumer prices:
   bg: потребителски цени
@@ -2369,7 +2539,7 @@ consumer prices:
   sk: spotrebiteľské ceny, spotrebiteľských cien
   sl: cene življenjskih potrebščin
   sv: konsumentpriser
-  see: cost of living, price index, inflation, price
+  see: cost of living, price index, inflation, price, shopping basket
   broader: price
 
 consumer price index:
@@ -2397,7 +2567,7 @@ consumer price index:
   sk: index spotrebiteľských cien
   sl: indeks cen življenjskih potrebščin
   sv: konsumentprisindex
-  see: consumer prices, inflation
+  see: consumer prices, inflation, price increase
   broader: price index
 
 fuel price:
@@ -2426,6 +2596,9 @@ fuel price:
   sl: cene goriv
   sv: bränslepris, drivmedelspris
   see: petrol station, price, petrol price, diesel price, fuel, petrol, diesel, oil price
+  see el: fuelprices
+  see pl: cena LPG
+  see sl: cena nafte
   broader: price
 
 petrol price:
@@ -2453,7 +2626,7 @@ petrol price:
   sk: cena benzínu
   sl: cena bencina
   sv: bensinpris
-  see: fuel price, diesel price, petrol station
+  see: fuel price, diesel price, petrol station, fuel, petrol
   broader: fuel price
 
 diesel price:
@@ -2481,7 +2654,7 @@ diesel price:
   sk: cena nafty
   sl: cena dizla
   sv: dieselpris
-  see: fuel price, petrol price, petrol station
+  see: fuel price, petrol price, petrol station, fuel, petrol
   broader: fuel price
 
 sharing economy:
@@ -2510,6 +2683,22 @@ sharing economy:
   sl: delitvena ekonomija
   sv: delningsekonomi
   see: to rent, second-hand goods, car sharing, barter
+  see cs: půjčování věcí
+  see da: låne ting, låne ud, gives væk
+  see de: Bibliothek der Dinge, verschenken, teilen, Verschenkmarkt
+  see en: borrow, lending library
+  see et: laenamine, laenamise
+  see fi: lainaaminen, jakaa, annetaan, lainata tavaroita
+  see fr: emprunter
+  see hu: kölcsönadás, megosztani, ingyen elvihető
+  see it: prestito oggetti
+  see lv: aizņemšanās
+  see nl: lenen van spullen, delen, weggeven
+  see pl: pożyczanie
+  see ro: împrumut între vecini
+  see sk: požičiavanie
+  see sl: sposojanje
+  see sv: låna saker, låna ut, bortskänkes
 
 barter:
   bg: размяна
@@ -2564,6 +2753,8 @@ reseller:
   sl: preprodajalec, pooblaščeni zastopnik, zastopnik, distributer, preprodajalca
   sv: auktoriserad återförsäljare, vidareförsäljare, reseller, återförsäljarnät
   see: provider, wholesale, partner, partner programme
+  see fi: edustaja
+  see pl: dystrybucja, sprzedawca
 
 partner programme:
   bg: партньорска програма
@@ -2618,6 +2809,18 @@ cost calculator:
   sl: kalkulator stroškov, kalkulator cen, izračun stroškov
   sv: kostnadskalkylator, priskalkylator, räkna ut kostnad
   see: price, quote, cloud cost management, cost estimation
+  see bg: калкулатор
+  see cs: kalkulačka, kalkulaček
+  see da: beregne, lommeregner
+  see de: berechnen, Kalkulator
+  see fi: laskuri
+  see hr: kalkulator
+  see hu: kalkulátor, kiszámolni, számológép
+  see nl: berekenen, rekentool
+  see pl: kalkulator
+  see sk: kalkulačka, kalkulačiek
+  see sl: kalkulator
+  see sv: räkna ut, kalkylator, räknare
 
 cost estimation:
   bg: оценка на разходите
@@ -2672,6 +2875,9 @@ data transfer fee:
   sl: stroški prenosa podatkov, nadomestilo za izhodni promet
   sv: dataöverföringsavgift, avgift för utgående trafik
   see: fee, cloud migration, vendor lock-in
+  see de: Wechselgebühren
+  see en: switching charges
+  see nl: overstapkosten
   broader: fee
 
 prepaid:
@@ -2700,6 +2906,13 @@ prepaid:
   sl: predplačilo, predplačniški
   sv: förskottsbetalning, förbetald
   see: payment, subscription, security deposit, down payment, advance payment
+  see cs: kredit
+  see da: taletid
+  see el: προπληρωμένη κάρτα
+  see nl: beltegoed
+  see pt: cauções
+  see ro: garanție plătită
+  see sk: kredit
 
 down payment:
   bg: капаро, аванс
@@ -2726,7 +2939,7 @@ down payment:
   sk: preddavok
   sl: avans, akontacija
   sv: handpenning, förskott
-  see: prepaid
+  see: prepaid, security deposit, advance payment
   broader: advance payment
 
 quarterly:
@@ -2783,6 +2996,11 @@ seasonal:
   sl: sezonski, sezona, letna doba
   sv: säsongsbetonad, säsong, årstid
   see: annual, monthly, summer, winter
+  see bg: летен, зимен
+  see cs: letní, zimní
+  see hr: ljetni, zimski
+  see sk: letný, zimný
+  see sl: poletni, zimski
 
 weekend:
   bg: уикенд, събота и неделя
@@ -2810,6 +3028,7 @@ weekend:
   sl: konec tedna, vikend, ob vikendih
   sv: helg, veckoslut
   see: opening hours, public holiday, Saturday, Sunday
+  see mt: ħadd
 
 at night:
   bg: през нощта, нощен, нощни услуги, нощни
@@ -2864,6 +3083,13 @@ planned:
   sl: načrtovan, prihajajoči, kmalu
   sv: planerad, kommande
   see: project, prediction, future
+  see bg: планирам
+  see cs: plánovat
+  see de: Vorschau
+  see hr: planirati
+  see pl: planować
+  see sk: plánovať
+  see sl: načrtovati
 
 temporary:
   bg: временен, за кратко време, временно, за кратко
@@ -2891,6 +3117,8 @@ temporary:
   sl: začasen, začasno
   sv: tillfällig, tidsbegränsad, temporär
   see: duration, long-term, short-term
+  see da: vikar
+  see fi: sijaisuus, keikkatyö
 
 short-term:
   bg: краткосрочен, краткосрочни
@@ -2971,7 +3199,7 @@ permanently:
   sk: trvalý, natrvalo
   sl: trajen, stalen, trajno
   sv: permanent
-  see: long-term
+  see: long-term, permanent
 
 duration:
   bg: продължителност, времетраене, колко време, колко трае
@@ -2999,6 +3227,8 @@ duration:
   sl: trajanje, koliko časa, kako dolgo
   sv: varaktighet, löptid, hur länge, tidslängd
   see: deadline, time series, time period, period
+  see da: gyldighedsperiode
+  see sv: giltighetstid
 
 time period:
   bg: период
@@ -3025,7 +3255,7 @@ time period:
   sk: obdobie
   sl: obdobje, časovni razpon, obdobij
   sv: tidsperiod
-  see: duration
+  see: duration, period
 
 installation:
   bg: инсталиране, монтаж, инсталация, инсталирам, монтирам
@@ -3053,6 +3283,21 @@ installation:
   sl: namestitev, montaža, instalacija, inštalirati, namestitve
   sv: installation, montering, installera, montera
   see: software deployment, ready to use, commissioning
+  see bg: монтажник
+  see cs: montér
+  see da: installatør
+  see et: paigaldaja
+  see fi: kokoonpano, asentaja
+  see ga: suiteálaí
+  see hr: monter
+  see lt: montuotojas
+  see lv: montieris
+  see mt: installatur
+  see pl: instalator
+  see pt: instalações
+  see sk: montér
+  see sl: monter
+  see sv: installatör
 
 commissioning:
   bg: въвеждане в експлоатация
@@ -3107,6 +3352,7 @@ interactive:
   sl: interaktiven, interaktivni
   sv: interaktiv
   see: visualisation, dashboard
+  see cs: interaktivní aplikace
 
 self-service:
   bg: самообслужване
@@ -3134,6 +3380,7 @@ self-service:
   sl: samopostrežba, samopostrežni
   sv: självbetjäning, självservice
   see: online, web portal
+  see mt: servizz personali
 
 confidential:
   bg: поверителен, непубличен, за служебно ползване, поверителни
@@ -3161,6 +3408,8 @@ confidential:
   sl: zaupno, interno, nejavno
   sv: konfidentiell, intern användning
   see: access request, privacy
+  see en: classified
+  see es: clasificado
 
 for the public sector:
   bg: за публичния сектор, за общини, за администрации
@@ -3215,6 +3464,13 @@ for businesses:
   sl: za podjetja, poslovne stranke, B2B, za podjetnike
   sv: för företag, företagskunder, B2B
   see: company, small business, customer
+  see bg: бизнес
+  see cs: byznys, podnikání
+  see fr: professionnels
+  see hr: biznis, poslovni
+  see pl: biznes
+  see sk: biznis, podnikanie
+  see sl: biznis, poslovni
 
 non-profit:
   bg: с нестопанска цел, нестопанска организация
@@ -3241,7 +3497,11 @@ non-profit:
   sk: neziskový, nezisková organizácia, neziskovka
   sl: neprofiten, neprofitna organizacija
   sv: ideell, icke-vinstdrivande
-  see: association, free of charge
+  see: association, free of charge, NGO, foundation, philanthropy
+  see cs: dobročinný, charitativní
+  see de: für Vereine
+  see nl: liefdadig
+  see pl: niekomercyjny
 
 price index:
   bg: индекс на цените
@@ -3324,6 +3584,17 @@ emergency:
   sl: nujen primer, nujni primeri
   sv: nödsituation, nödläge, nödfall, krissituation
   see: emergency services, round-the-clock service, urgently, urgent
+  see de: Notdienst
+  see en: immediate
+  see es: inmediato
+  see et: kiire abi
+  see fr: immédiat
+  see hu: baj
+  see it: immediato, immediatamente
+  see lt: skubi pagalba, avarinė tarnyba
+  see pt: imediato
+  see ro: imediat
+  see sl: sila
 
 urgently:
   bg: спешно, неотложен, спешен, неотложни
@@ -3350,7 +3621,7 @@ urgently:
   sk: naliehavý, urgentný, akútny
   sl: nujno
   sv: brådskande, akut, bråttom
-  see: emergency
+  see: emergency, urgent
 
 comparison:
   bg: сравнение, сравняване, сравнителен анализ, сравнявам, съпоставка, сравнения
@@ -3378,6 +3649,9 @@ comparison:
   sl: primerjava, primerjati, primerjalna analiza
   sv: jämförelse, jämföra, benchmarking, jämför
   see: price comparison, ranking, indicator, difference
+  see de: Städtevergleich
+  see fr: comparer des offres
+  see sl: primerjava ponudb
 
 hourly rate:
   bg: почасова ставка, цена на час, колко на час
@@ -3405,6 +3679,13 @@ hourly rate:
   sl: urna postavka, urna cena, koliko na uro
   sv: timpris, timarvode, timtaxa
   see: day rate, professional fee, hourly wage, price, consulting, pricing model
+  see bg: надник
+  see cs: sazba
+  see da: konsulentpris
+  see hr: dnevnica
+  see pl: stawka
+  see sk: sadzba
+  see sl: tarifa dela
 
 day rate:
   bg: дневна ставка
@@ -3431,7 +3712,7 @@ day rate:
   sk: denná sadzba
   sl: dnevna postavka
   sv: dagspris
-  see: hourly rate
+  see: hourly rate, professional fee, hourly wage
 
 professional fee:
   bg: хонорар
@@ -3458,7 +3739,7 @@ professional fee:
   sk: honorár
   sl: honorar
   sv: arvode, konsultarvode
-  see: hourly rate
+  see: hourly rate, day rate, hourly wage
 
 unit price:
   bg: единична цена, цена на брой
@@ -3542,6 +3823,10 @@ bulk order:
   sl: količinsko naročilo, nakup na veliko
   sv: storbeställning
   see: wholesale, order, discount, volume discount, minimum order
+  see bg: големи количества
+  see cs: velké množství
+  see pl: większa ilość
+  see sk: veľké množstvo
   broader: order
 
 volume discount:
@@ -3569,7 +3854,7 @@ volume discount:
   sk: množstevná zľava
   sl: količinski popust
   sv: mängdrabatt
-  see: bulk order
+  see: bulk order, minimum order
   broader: discount
 
 minimum order:
@@ -3597,7 +3882,7 @@ minimum order:
   sk: minimálny odber
   sl: minimalno naročilo
   sv: minsta orderkvantitet
-  see: bulk order
+  see: bulk order, volume discount
 
 response time:
   bg: време за реакция, време за отговор
@@ -3625,6 +3910,7 @@ response time:
   sl: odzivni čas, čas odziva
   sv: svarstid, responstid
   see: service level agreement, technical support, fast, resolution time
+  see en: support hours
 
 resolution time:
   bg: време за отстраняване
@@ -3706,6 +3992,8 @@ contract penalty:
   sl: pogodbena kazen
   sv: avtalsvite, vite
   see: contract, service level agreement
+  see de: Servicegutschrift
+  see en: service credits
 
 non-commercial use:
   bg: некомерсиална употреба
@@ -3733,6 +4021,8 @@ non-commercial use:
   sl: nekomercialna uporaba
   sv: icke-kommersiell användning
   see: commercial use, licence, open licence, personal use
+  see de: nur für Forschung
+  see en: research use only
 
 personal use:
   bg: за лична употреба
@@ -3842,6 +4132,12 @@ parking fee:
   sl: parkirnina, cena parkiranja
   sv: parkeringsavgift, parkeringstaxa, p-avgift, betala parkering
   see: parking, fee, parking permit
+  see da: parkeringsbillet
+  see de: Parkschein, Parkticket, Parkeinnahmen
+  see fi: parkkilippu
+  see hu: parkolójegy, mobilparkolás
+  see nl: parkeerkaartje
+  see sv: parkeringsbiljett
   broader: fee
 
 household bills:
@@ -3870,6 +4166,10 @@ household bills:
   sl: položnice
   sv: hushållsräkningar
   see: cost of living, electricity price, water price, waste charge, rent, housing costs
+  see fi: hoitovastike
+  see nl: gemeentelijke belastingen
+  see sl: stroški bivanja
+  see sv: driftkostnad
 
 water price:
   bg: цена на водата
@@ -3896,7 +4196,7 @@ water price:
   sk: cena vody
   sl: cena vode
   sv: vattenpris, vattenräkning, VA-taxa
-  see: household bills
+  see: household bills, waste charge, housing costs
   broader: price
 
 waste charge:
@@ -3924,7 +4224,7 @@ waste charge:
   sk: poplatok za odpad
   sl: cena odvoza odpadkov
   sv: sophämtningsavgift, sopavgift
-  see: household bills, fee, waste collection
+  see: household bills, fee, waste collection, water price, housing costs
   broader: fee
 
 contract renewal:
@@ -3953,6 +4253,21 @@ contract renewal:
   sl: podaljšanje pogodbe
   sv: avtalsförlängning, förlänga avtal, förlängning
   see: contract, minimum term, cancellation, subscription
+  see da: uden binding
+  see de: ohne Mindestlaufzeit
+  see en: no minimum contract, cancel anytime
+  see es: sin permanencia
+  see fi: määräaikainen sopimus
+  see fr: sans engagement
+  see hu: hűségidő nélkül
+  see it: senza vincoli
+  see nl: zonder verplichting
+  see pl: bez zobowiązań
+  see pt: sem fidelização
+  see ro: fără obligații
+  see sk: bez viazanosti
+  see sl: brez vezave
+  see sv: utan bindningstid
 
 minimum term:
   bg: минимален срок на договора
@@ -4062,3 +4377,5 @@ inflation:
   sl: inflacija, stopnja inflacije, podražitve, draženje
   sv: inflation, inflationstakt, prisökning
   see: price index, cost of living, economy, consumer prices, price increase, consumer price index
+  see nl: duurder
+  see sv: dyrare

@@ -26,6 +26,11 @@ cybersecurity:
   sl: kibernetska varnost, informacijska varnost, kibernetski, cybersecurity, IT varnost, kibervarnost
   sv: cybersäkerhet, it-säkerhet, informationssäkerhet, cybersecurity, cyberskydd, datorsäkerhet
   see: data security, network security, cyberattack, security
+  see da: it-sikkerhedsløsning
+  see el: κυβερνοασφάλεια εταιρειών
+  see et: küberkaitse teenus, küberkaitse ettevõttele
+  see hu: kibervédelmi megoldás
+  see sv: it-säkerhetslösning
 
 security:
   bg: сигурност
@@ -108,6 +113,11 @@ encryption:
   sl: šifriranje, šifrirati, enkripcija, šifra, kriptiranje, šifriran
   sv: kryptering, krypterad
   see: data security, key management, end-to-end encryption, cryptography
+  see da: krypteringsprogram
+  see de: Verschlüsselungssoftware
+  see fi: salausohjelma
+  see hu: titkosító program
+  see sv: krypteringsprogram
   broader: cryptography
 
 cryptography:
@@ -163,6 +173,12 @@ end-to-end encryption:
   sl: šifriranje od konca do konca, E2EE
   sv: totalsträckskryptering, end-to-end-kryptering, end-to-end krypterad
   see: encryption, secure messaging
+  see bg: end-to-end
+  see cs: end-to-end
+  see en: zero-knowledge encryption
+  see hr: end-to-end
+  see sk: end-to-end
+  see sl: end-to-end
   broader: encryption
 
 key management:
@@ -191,6 +207,12 @@ key management:
   sl: upravljanje ključev, KMS
   sv: nyckelhantering, hantera nycklar, KMS
   see: encryption, hardware security module, encryption key, secrets management
+  see da: Vault
+  see de: Vault
+  see fi: Vault
+  see hu: Vault
+  see nl: Vault
+  see sv: Vault
 
 encryption key:
   bg: ключ за криптиране
@@ -217,7 +239,7 @@ encryption key:
   sk: šifrovací kľúč
   sl: šifrirni ključ
   sv: krypteringsnyckel, krypteringsnycklar
-  see: key management, encryption
+  see: key management, encryption, secrets management
 
 secrets management:
   bg: управление на тайни
@@ -244,7 +266,7 @@ secrets management:
   sk: správa tajomstiev
   sl: upravljanje skrivnosti
   sv: hantering av hemligheter
-  see: key management, password manager
+  see: key management, password manager, encryption key
 
 hardware security module:
   bg: хардуерен модул за сигурност, HSM
@@ -354,6 +376,10 @@ electronic signature:
   sl: elektronski podpis, e-podpis, digitalni podpis, ?podpis, ?podpisati, digitalno podpisovanje, podpis dokumenta
   sv: elektronisk underskrift, elektronisk signatur, e-underskrift, digital signatur, ?signera, ?underskrift, e-signering
   see: trust service, digital certificate, electronic seal, qualified electronic signature
+  see es: AutoFirma, portafirmas
+  see et: DigiDoc
+  see fr: parapheur électronique
+  see hu: e-szignó
   broader: trust service
 
 qualified electronic signature:
@@ -410,6 +436,7 @@ electronic seal:
   sl: elektronski žig, e-žig
   sv: elektronisk stämpel
   see: electronic signature, trust service
+  see pl: pieczęć
   broader: trust service
 
 time stamp:
@@ -466,6 +493,13 @@ digital certificate:
   sl: digitalno potrdilo, spletno potrdilo
   sv: digitalt certifikat
   see: electronic signature, TLS certificate, public key infrastructure, certificate authority, secure connection, trust service, Let's Encrypt, TLS
+  see bg: удостоверение за електронен подпис, квалифицирано удостоверение, B-Trust
+  see cs: certifikát pro podpis, kvalifikovaný certifikát
+  see es: FNMT, certificado FNMT
+  see hr: FINA certifikat, kvalificirani certifikat
+  see pl: certyfikat kwalifikowany
+  see sk: kvalifikovaný certifikát, certifikát pre podpis
+  see sl: SIGENCA, kvalificirano potrdilo
 
 public key infrastructure:
   bg: PKI
@@ -492,7 +526,7 @@ public key infrastructure:
   sk: infraštruktúra verejných kľúčov, PKI
   sl: infrastruktura javnih ključev, PKI
   sv: PKI
-  see: digital certificate, certificate authority
+  see: digital certificate, certificate authority, TLS certificate, TLS, Let's Encrypt
 
 TLS certificate:
   bg: SSL сертификат
@@ -519,7 +553,7 @@ TLS certificate:
   sk: SSL certifikát
   sl: certifikat SSL
   sv: SSL-certifikat, TLS-certifikat
-  see: digital certificate, secure connection
+  see: digital certificate, secure connection, public key infrastructure, TLS, Let's Encrypt, certificate authority
   broader: digital certificate
 
 certificate authority:
@@ -547,7 +581,7 @@ certificate authority:
   sk: certifikačná autorita
   sl: overitelj potrdil
   sv: certifikatutfärdare
-  see: digital certificate, trust service
+  see: digital certificate, trust service, public key infrastructure, TLS certificate, TLS, Let's Encrypt
   broader: trust service
 
 Let's Encrypt:
@@ -575,7 +609,7 @@ Let's Encrypt:
   sk: Let's Encrypt
   sl: Let's Encrypt
   sv: Let's Encrypt
-  see: digital certificate, TLS certificate
+  see: digital certificate, TLS certificate, public key infrastructure, TLS, certificate authority
   broader: certificate authority
 
 secure connection:
@@ -630,7 +664,7 @@ TLS:
   sk: TLS, SSL
   sl: TLS, SSL
   sv: TLS, SSL
-  see: secure connection, TLS certificate, encryption, HTTPS, digital certificate
+  see: secure connection, TLS certificate, encryption, HTTPS, digital certificate, public key infrastructure, Let's Encrypt, certificate authority
   broader: secure connection
 
 HTTPS:
@@ -687,6 +721,24 @@ password:
   sl: geslo, gesel
   sv: lösenord, kodord
   see: authentication, two-factor authentication, password manager, passkey
+  see bg: забравена парола
+  see cs: zapomenuté heslo, zapomenutých hesel
+  see da: glemt kodeord, pinkode, PIN
+  see de: Passwort vergessen, PIN
+  see en: forgot password
+  see es: olvidé la contraseña
+  see fi: unohtunut salasana, PIN-koodi
+  see fr: mot de passe oublié
+  see hr: zaboravljena lozinka
+  see hu: elfelejtett jelszó, PIN-kód
+  see it: password dimenticata
+  see nl: pincode, wachtwoord vergeten
+  see pl: zapomniane hasło
+  see pt: esqueci a senha
+  see ro: am uitat parola, resetare parolă
+  see sk: zabudnuté heslo, zabudnutých hesiel
+  see sl: pozabljeno geslo
+  see sv: pinkod, glömt lösenord, PIN
 
 password manager:
   bg: управление на пароли
@@ -741,6 +793,15 @@ authentication:
   sl: avtentikacija, overjanje pristnosti, preverjanje pristnosti
   sv: autentisering, autentisera
   see: two-factor authentication, single sign-on, identity management, OAuth
+  see bg: оторизация
+  see cs: ověřování, ověřit, autorizace
+  see da: verificering
+  see hr: autorizacija
+  see nl: verificatie
+  see pl: autoryzacja
+  see sk: overiť, autorizácia, autorizácií
+  see sl: avtorizacija
+  see sv: verifiering
 
 OAuth:
   bg: OAuth
@@ -796,6 +857,7 @@ two-factor authentication:
   sl: dvofaktorska avtentikacija, dvostopenjsko preverjanje, večfaktorska avtentikacija, 2FA, MFA, dvofaktorska prijava, dvostopenjska prijava
   sv: tvåfaktorsautentisering, tvåstegsverifiering, multifaktorautentisering, 2FA, MFA, tvåfaktorsinloggning, tvåfaktor
   see: authentication, security token, one-time password
+  see de: TAN
   broader: authentication
 
 one-time password:
@@ -852,6 +914,8 @@ security token:
   sl: varnostni ključ, ?žeton
   sv: säkerhetsnyckel, säkerhetsdosa, bankdosa, ?token
   see: two-factor authentication, identity card, smart card, passkey, YubiKey
+  see da: nøglekort
+  see en: FIDO
 
 smart card:
   bg: смарт карта
@@ -878,7 +942,7 @@ smart card:
   sk: čipová karta
   sl: pametna kartica
   sv: smartkort
-  see: security token, identity card
+  see: security token, identity card, YubiKey, passkey
 
 passkey:
   bg: passkey
@@ -905,7 +969,7 @@ passkey:
   sk: passkey
   sl: passkey
   sv: passkey
-  see: security token, password, authentication
+  see: security token, password, authentication, smart card, YubiKey
   broader: authentication
 
 YubiKey:
@@ -933,7 +997,7 @@ YubiKey:
   sk: YubiKey
   sl: YubiKey
   sv: YubiKey
-  see: security token
+  see: security token, smart card, passkey
   broader: security token
 
 single sign-on:
@@ -1046,6 +1110,16 @@ login:
   sl: prijava v sistem, login, prijaviti v račun, prijava v račun
   sv: inloggning, logga in, login
   see: authentication, password, user account
+  see da: brugernavn
+  see el: είσοδος με taxisnet
+  see en: username
+  see es: nombre de usuario, usuario y contraseña
+  see et: kasutajatunnus
+  see fi: käyttäjätunnus
+  see it: nome utente
+  see mt: kont
+  see nl: itsme inloggen
+  see pt: nome de utilizador
 
 user account:
   bg: потребителски профил
@@ -1126,7 +1200,7 @@ user management:
   sk: správa používateľov, správa účtov
   sl: upravljanje uporabnikov, upravljanje računov
   sv: användarhantering, hantera användare
-  see: identity management, user account
+  see: identity management, user account, access control, Keycloak
   broader: identity management
 
 Keycloak:
@@ -1154,7 +1228,7 @@ Keycloak:
   sk: Keycloak
   sl: Keycloak
   sv: Keycloak
-  see: identity management, single sign-on
+  see: identity management, single sign-on, access control, user management
   broader: identity management
 
 directory service:
@@ -1183,6 +1257,7 @@ directory service:
   sl: imeniška storitev, imeniške storitve
   sv: katalogtjänst
   see: identity management, LDAP, Active Directory
+  see de: AD
 
 LDAP:
   bg: LDAP
@@ -1266,6 +1341,26 @@ digital identity:
   sl: digitalna identiteta, elektronska identifikacija, eID
   sv: digital identitet, e-legitimation, e-leg, elektronisk identifiering
   see: identity management, identity wallet, identity card, eIDAS, digital wallet, Smart-ID, BankID, MitID
+  see bg: е-лична карта, ПИК
+  see cs: bankovní identita, eObčanka
+  see da: NemID
+  see de: elektronischer Ausweis, ID Austria
+  see es: Cl@ve, Cl@ve PIN, Clave PIN
+  see et: mobiil-ID, ID-kaardi tarkvara
+  see fi: mobiilivarmenne, pankkitunnukset, mobiilivarmenteen
+  see fr: France Identité, France Connect
+  see ga: MyGovID cuntas
+  see hr: e-osobna, NIAS
+  see hu: Ügyfélkapu, DÁP, eSzemélyi, e-személyi
+  see it: identità SPID, CIE ID, accesso SPID
+  see lt: Mobile-ID, mobilus parašas
+  see nl: eHerkenning
+  see pl: profil zaufany, e-dowód, mojeID, węzeł krajowy
+  see pt: Chave Móvel Digital, CMD, autenticação.gov, id.gov, cartão de cidadão digital
+  see ro: ROeID
+  see sk: elektronický občiansky
+  see sl: SI-PASS, e-osebna, smsPASS
+  see sv: Freja
 
 BankID:
   bg: BankID
@@ -1489,6 +1584,12 @@ digital wallet:
   sl: digitalna denarnica, denarnica v telefonu
   sv: digital plånbok, wallet
   see: digital identity, verifiable credential, identity wallet
+  see cs: eDoklady
+  see el: Gov.gr Wallet
+  see fr: porte-monnaie électronique
+  see it: IT Wallet
+  see pl: mObywatel
+  see sk: doklady v mobile
 
 identity wallet:
   bg: портфейл за цифрова самоличност, EUDI
@@ -1571,6 +1672,8 @@ identity verification:
   sl: preverjanje identitete, ugotavljanje istovetnosti
   sv: identitetskontroll, identitetsverifiering, identifiera, legitimering
   see: digital identity, money laundering, age verification, know your customer
+  see de: Video-Ident, PostIdent, VideoIdent
+  see hu: videós azonosítás
 
 know your customer:
   bg: KYC, идентификация на клиент
@@ -1652,7 +1755,10 @@ access control:
   sk: riadenie prístupu, kontrola prístupu
   sl: nadzor dostopa
   sv: åtkomstkontroll, behörighetsstyrning
-  see: identity management, authentication, privileged access, access rights
+  see: identity management, authentication, privileged access, access rights, user management, Keycloak
+  see de: Zugriff
+  see hu: hozzáférés
+  see sv: åtkomst
 
 access rights:
   bg: права за достъп
@@ -1707,6 +1813,7 @@ privileged access:
   sl: privilegirani dostop, skrbniški dostop
   sv: privilegierad åtkomst, administratörsbehörighet
   see: access control
+  see fr: bastion d'administration
   broader: access control
 
 door access system:
@@ -1735,6 +1842,23 @@ door access system:
   sl: sistem pristopne kontrole, pristopna kontrola, vstopni sistem
   sv: passersystem
   see: alarm system, building security, key card, turnstile
+  see cs: elektronický vrátný
+  see da: nøgle
+  see de: Schließanlage, Türöffner
+  see en: door lock
+  see es: cerradura
+  see et: ukselukk, ukseluku
+  see fi: lukitusjärjestelmä, avain, avaimet, lukko
+  see fr: serrure
+  see ga: glas dorais
+  see hu: kulcs
+  see it: serratura, badges
+  see mt: serratura
+  see nl: deurslot, sleutel, toegangspoort
+  see pl: zamek do drzwi, bramka wejściowa, bramek wejściowych
+  see pt: fechadura
+  see ro: încuietoare, încuietori
+  see sv: dörrlås, nyckel, nycklar
 
 key card:
   bg: карта за достъп, чип за вход
@@ -1761,7 +1885,7 @@ key card:
   sk: vstupná karta
   sl: vstopna kartica, kartica za vrata
   sv: passerkort
-  see: door access system, smart card
+  see: door access system, smart card, turnstile
 
 biometrics:
   bg: биометрия, биометрични данни, биометричен
@@ -1789,6 +1913,14 @@ biometrics:
   sl: biometrija, biometrični podatki, biometrični
   sv: biometri, biometriska uppgifter
   see: face recognition, authentication, fingerprint
+  see cs: snímání obličeje
+  see da: fingeraftryksscanner, ansigtsscanning
+  see en: iris scan
+  see fi: sormenjälkitunnistin, sormenjälkitunnistimen
+  see hu: ujjlenyomat-olvasó
+  see nl: irisscan
+  see pl: skan twarzy
+  see sv: irisavläsning
 
 fingerprint:
   bg: пръстов отпечатък, пръстови отпечатъци
@@ -1844,6 +1976,10 @@ firewall:
   sl: požarni zid, firewall, požarni zidovi
   sv: brandvägg, firewall
   see: network security, web application firewall
+  see cs: UTM
+  see fr: pare-feu applicatif
+  see pl: UTM
+  see sk: UTM
   broader: network security
 
 web application firewall:
@@ -1956,6 +2092,7 @@ email security:
   sl: varnost e-pošte
   sv: e-postsäkerhet
   see: phishing, email, spam, spam filter
+  see et: rämpsposti
   broader: cybersecurity
 
 spam:
@@ -2095,6 +2232,13 @@ antivirus:
   sl: protivirusni program, protivirusna zaščita, antivirus, antivirusni program, protivirusni
   sv: antivirus, virusskydd, antivirusprogram, virusprogram, antivirusprogrammet, viruskontroll
   see: malware, endpoint security
+  see en: free antivirus
+  see es: antivirus gratis
+  see fi: F-Secure
+  see fr: antivirus gratuit
+  see it: antivirus gratis
+  see pt: antivírus grátis
+  see ro: antivirus gratuit
   broader: endpoint security
 
 malware:
@@ -2123,6 +2267,9 @@ malware:
   sl: zlonamerna programska oprema, zlonamerna koda, malware
   sv: skadlig programvara, skadlig kod, sabotageprogram, malware
   see: ransomware, antivirus, cyberattack, computer virus, trojan
+  see es: malware móvil
+  see hu: kártevő
+  see mt: softwer malizzjuż virus
   broader: cyber threat
 
 computer virus:
@@ -2150,7 +2297,7 @@ computer virus:
   sk: počítačový vírus, vírus v počítači
   sl: računalniški virus, virus v računalniku, virusi na računalniku
   sv: datavirus, datorvirus
-  see: malware, antivirus
+  see: malware, antivirus, trojan
   broader: malware
 
 trojan:
@@ -2178,7 +2325,7 @@ trojan:
   sk: trojan
   sl: trojanec
   sv: trojan
-  see: malware
+  see: malware, computer virus
   broader: malware
 
 ransomware:
@@ -2207,6 +2354,24 @@ ransomware:
   sl: izsiljevalska programska oprema, izsiljevalski virus, ransomware
   sv: utpressningsprogram, gisslanprogram, ransomware, utpressningsvirus
   see: malware, cyberattack
+  see bg: заключени файлове, откуп
+  see cs: výkupné, zašifrované soubory
+  see da: løsesum, løsepenge
+  see de: Lösegeldforderung, Lösegeld
+  see en: ransom, data held hostage
+  see es: rescate de datos
+  see fi: lunnaat
+  see fr: rançon informatique
+  see hr: otkupnina, zaključane datoteke
+  see hu: váltságdíj
+  see it: riscatto informatico, ransom
+  see nl: losgeld, gegijzelde bestanden
+  see pl: zaszyfrowane pliki, okup
+  see pt: resgate de dados
+  see ro: date blocate, răscumpărare date
+  see sk: výkupné
+  see sl: odkupnina
+  see sv: lösensumma
   broader: malware
 
 phishing:
@@ -2235,6 +2400,21 @@ phishing:
   sl: lažno predstavljanje, phishing, ribarjenje podatkov, lažna e-pošta
   sv: nätfiske, phishing, bluffmejl, nätfiskemejl
   see: online fraud, email security, identity theft, social engineering
+  see bg: фалшиви съобщения
+  see cs: podvodná SMS
+  see da: falske sms'er, smishing
+  see en: smishing, fake SMS
+  see es: suplantación de identidad, SMS falso, smishing
+  see fr: SMS frauduleux
+  see hr: lažni SMS
+  see it: smishing, SMS truffa
+  see mt: messaġġ falz
+  see pl: wyłudzenie, fałszywy SMS
+  see pt: SMS falso, smishing
+  see ro: mesaje false, SMS fals, SMS-uri false
+  see sk: podvodná SMS
+  see sl: lažni SMS
+  see sv: bluff-sms
   broader: social engineering
 
 social engineering:
@@ -2290,6 +2470,10 @@ cyberattack:
   sl: kibernetski napad, hekerski napad, napad hekerjev
   sv: cyberattack, cyberangrepp, dataintrång, hackerattack, it-attack
   see: cybersecurity, malware, denial-of-service attack, cybercrime, hacker, cyber threat
+  see en: hacked account
+  see pl: atak, atak na firmę
+  see ro: spart contul
+  see sv: intrång
 
 hacker:
   bg: хакер, хакерски
@@ -2317,6 +2501,13 @@ hacker:
   sl: heker, hekerji, hacker, hekerski
   sv: hackare, hacker, hackers
   see: cyberattack, penetration test
+  see bg: хакнат профил
+  see cs: hacknutý účet
+  see en: ethical hacker
+  see hr: hakiran račun
+  see pl: włamanie na konto
+  see ro: spărgător de coduri
+  see sl: vdor v račun
 
 denial-of-service attack:
   bg: отказ от услуга, DDoS атака, DDoS
@@ -2400,6 +2591,7 @@ cybercrime:
   sl: kibernetska kriminaliteta, računalniška kriminaliteta, spletni kriminal
   sv: it-brottslighet, cyberbrott, cyberbrottslighet
   see: cyberattack, crime, online fraud
+  see el: Δίωξη Ηλεκτρονικού Εγκλήματος
   broader: crime
 
 online fraud:
@@ -2428,6 +2620,26 @@ online fraud:
   sl: spletna prevara, spletna goljufija
   sv: nätbedrägeri, internetbedrägeri, bedrägeri på nätet
   see: fraud, phishing, cybercrime
+  see bg: фалшив магазин
+  see cs: podvodný e-shop, podvodné stránky, podvodných stránek
+  see da: falsk webshop
+  see de: Fake-Shop, Fakeshop
+  see en: scam, fake shop, scammers
+  see et: petuskeem, petukõne
+  see fi: huijauskauppa, valeverkkokauppa
+  see fr: arnaque
+  see ga: camscéimeanna, scam, caimiléireacht
+  see hr: lažni webshop
+  see hu: kamu webshop
+  see lt: telefoniniai sukčiai
+  see lv: telefonkrāpnieki, krāpnieciski zvani
+  see mt: scam, scams, truffa
+  see nl: nepwebshop, WhatsApp-fraude, bankhelpdeskfraude
+  see pl: fałszywy sklep
+  see pt: burla MB Way
+  see sk: falošný e-shop
+  see sl: lažna trgovina
+  see sv: bluffbutik, bluffmakare, falsk webbutik
   broader: cybercrime
 
 fraud detection:
@@ -2510,6 +2722,11 @@ identity theft:
   sl: kraja identitete, ukradena identiteta
   sv: identitetsstöld, id-kapning, identitetskapning
   see: phishing, data breach
+  see cs: zneužití údajů
+  see es: robo de datos personales
+  see pl: kradzież danych osobowych, zastrzec PESEL
+  see pt: roubo de dados pessoais
+  see ro: furt de date personale
   broader: fraud
 
 data breach:
@@ -2538,6 +2755,8 @@ data breach:
   sl: kršitev varstva podatkov, uhajanje podatkov, odtekanje podatkov, vdor v podatke
   sv: dataläcka, personuppgiftsincident, dataläckage, läckta uppgifter
   see: data protection, security incident, cyberattack, data theft
+  see pl: wyciek
+  see sl: odtekanje
   broader: security incident
 
 data theft:
@@ -2649,6 +2868,10 @@ data erasure:
   sl: izbris podatkov, uničenje podatkov, brisanje podatkov, izbrisati podatke, brisanje diska
   sv: radering av data, dataradering, dataförstöring, ?radera, radera data, radera hårddisk, ta bort data
   see: data security, right to erasure, document destruction
+  see es: formatear disco
+  see it: formattare disco
+  see pt: formatar disco
+  see ro: formatare disc
 
 vulnerability:
   bg: уязвимост, уязвимости, уязвимост в сигурността
@@ -2676,6 +2899,8 @@ vulnerability:
   sl: ranljivost, varnostna luknja, varnostna ranljivost
   sv: sårbarhet, säkerhetshål, säkerhetsbrist, säkerhetsluckor
   see: security update, vulnerability scan, cyberattack, CVE, penetration test
+  see bg: пробив в сигурността
+  see hr: propust
 
 CVE:
   bg: CVE
@@ -2813,6 +3038,23 @@ penetration test:
   sl: penetracijski test, vdorni test, pentest
   sv: penetrationstest, intrångstest, pentest, etisk hackning
   see: vulnerability, security audit, vulnerability scan, hacker
+  see cs: testování bezpečnosti
+  see da: sikkerhedstest, etisk hacker
+  see de: Sicherheitstest
+  see en: security test
+  see et: turvatestimine
+  see fi: tietoturvatestaus
+  see fr: hacker éthique
+  see ga: tástáil slándála
+  see hu: etikus hacker
+  see it: test di sicurezza, ethical hacker
+  see lt: saugumo testavimas
+  see lv: drošības testēšana
+  see nl: beveiligingstest, ethisch hacker
+  see pl: testy bezpieczeństwa
+  see sk: testovanie bezpečnosti
+  see sl: varnostni test
+  see sv: säkerhetstest
   broader: security audit
 
 intrusion detection:
@@ -2841,6 +3083,10 @@ intrusion detection:
   sl: zaznavanje vdorov, odkrivanje vdorov, IDS
   sv: intrångsdetektering, attackdetektering, IDS
   see: network security, security operations centre, anomaly detection
+  see en: intrusion prevention, threat detection
+  see es: detección de amenazas
+  see fr: détection des menaces
+  see it: rilevamento delle minacce
   broader: network security
 
 security operations centre:
@@ -2951,6 +3197,10 @@ threat intelligence:
   sl: obveščanje o grožnjah, analiza groženj
   sv: hotinformation, hotanalys
   see: cyberattack, security operations centre, cyber threat
+  see de: Bedrohungslage
+  see en: threat landscape, indicators of compromise
+  see nl: dreigingsbeeld
+  see sv: hotbild
 
 cyber threat:
   bg: киберзаплаха
@@ -3005,6 +3255,13 @@ security incident:
   sl: varnostni incident, kibernetski incident
   sv: säkerhetsincident, it-incident
   see: CERT, data breach, cyberattack, incident response
+  see bg: инцидент
+  see cs: incident
+  see de: IT-Notfall
+  see hr: incident
+  see pl: incydent, zgłoszenie incydentu
+  see sk: incident
+  see sl: incident
 
 incident response:
   bg: реагиране при инциденти
@@ -3059,6 +3316,7 @@ CERT:
   sl: odzivni center, skupina za odzivanje na incidente, CERT, CSIRT
   sv: incidenthanteringsteam, CERT, CSIRT
   see: security incident, cybersecurity, cybersecurity agency
+  see sl: SI-CERT
 
 digital forensics:
   bg: компютърна криминалистика, цифрова криминалистика
@@ -3086,6 +3344,9 @@ digital forensics:
   sl: digitalna forenzika, računalniška forenzika
   sv: it-forensik, digital forensik
   see: security incident, cybercrime, police
+  see el: ψηφιακά πειστήρια
+  see en: forensics
+  see fr: forensique
 
 zero trust:
   bg: нулево доверие, zero trust
@@ -3113,6 +3374,7 @@ zero trust:
   sl: ničelno zaupanje, zero trust
   sv: nolltillit, zero trust
   see: access control, network security
+  see en: ZTNA
   broader: cybersecurity
 
 confidential computing:
@@ -3197,6 +3459,10 @@ application security:
   sl: varnost aplikacij
   sv: applikationssäkerhet
   see: software supply chain, vulnerability, software development, secure software development
+  see da: DevSecOps
+  see de: DevSecOps
+  see en: DevSecOps
+  see es: DevSecOps
   broader: cybersecurity
 
 secure software development:
@@ -3307,6 +3573,15 @@ risk management:
   sl: obvladovanje tveganj
   sv: riskhantering
   see: business continuity, compliance, risk assessment, risk
+  see bg: заплаха
+  see cs: hrozba, hrozeb
+  see en: risk register
+  see fr: matrice des risques
+  see hr: prijetnja
+  see nl: risicomanager
+  see pl: zagrożenie
+  see sk: hrozba, hrozieb
+  see sl: grožnja
 
 risk assessment:
   bg: оценка на риска, анализ на риска
@@ -3389,6 +3664,7 @@ business continuity:
   sl: neprekinjeno poslovanje, načrt neprekinjenega poslovanja
   sv: driftskontinuitet, kontinuitetshantering, kontinuitetsplan, kontinuitetsplanering
   see: disaster recovery, risk management, resilience, emergency plan
+  see sv: reservrutiner
 
 resilience:
   bg: устойчивост на кризи
@@ -3416,6 +3692,16 @@ resilience:
   sl: odpornost
   sv: motståndskraft, resiliens
   see: critical infrastructure, business continuity, cyber resilience
+  see bg: оперативна устойчивост
+  see de: Ausfallsicherheit
+  see en: operational resilience
+  see es: resiliencia operativa
+  see fr: résilience opérationnelle
+  see hr: operativna otpornost
+  see it: resilienza operativa
+  see lt: veiklos atsparumas
+  see pl: odporność operacyjna
+  see pt: resiliência operacional
 
 cyber resilience:
   bg: киберустойчивост
@@ -3471,6 +3757,7 @@ critical infrastructure:
   sl: kritična infrastruktura
   sv: kritisk infrastruktur, samhällsviktig verksamhet
   see: resilience, civil protection, NIS2 directive
+  see fi: huoltovarmuus, huoltovarmuuden
 
 security policy:
   bg: политика за сигурност, политика за информационна сигурност
@@ -3525,6 +3812,9 @@ security awareness training:
   sl: usposabljanje za kibernetsko varnost, ozaveščanje o varnosti
   sv: säkerhetsutbildning, säkerhetsmedvetenhet
   see: phishing, cybersecurity
+  see bg: повишаване на осведомеността
+  see en: phishing simulation
+  see es: concienciación
 
 cyber exercise:
   bg: учение по киберсигурност
@@ -3552,6 +3842,8 @@ cyber exercise:
   sl: kibernetska vaja
   sv: cyberövning
   see: crisis exercise, security incident, security awareness training, civil protection, emergency drill
+  see en: cyber range
+  see fr: exercice d'évacuation
   broader: crisis exercise
 
 crisis exercise:
@@ -3579,7 +3871,7 @@ crisis exercise:
   sk: krízové cvičenie
   sl: vaja zaščite in reševanja
   sv: krisövning, beredskapsövning
-  see: cyber exercise, civil protection, emergency plan
+  see: cyber exercise, civil protection, emergency plan, emergency drill
 
 bug bounty:
   bg: програма за възнаграждения за уязвимости
@@ -3607,6 +3899,7 @@ bug bounty:
   sl: nagrada za odkrite napake
   sv: buggbelöning
   see: vulnerability, penetration test, vulnerability disclosure
+  see en: security.txt
   broader: vulnerability disclosure
 
 vulnerability disclosure:
@@ -3718,6 +4011,7 @@ secure messaging:
   sl: varno sporočanje, varna komunikacija
   sv: säkra meddelanden, säker kommunikation, krypterad chatt
   see: end-to-end encryption
+  see nl: veilig mailen
   broader: instant messaging
 
 secure data exchange:
@@ -3746,6 +4040,7 @@ secure data exchange:
   sl: varna izmenjava podatkov, varen prenos datotek
   sv: säkert datautbyte, säker filöverföring
   see: data sharing, encryption, digital safe, file transfer
+  see et: X-tee
   broader: data exchange
 
 privacy-enhancing technology:
@@ -3800,7 +4095,7 @@ differential privacy:
   sk: diferenciálne súkromie
   sl: diferencialna zasebnost
   sv: differentiell integritet
-  see: privacy-enhancing technology, anonymisation
+  see: privacy-enhancing technology, anonymisation, homomorphic encryption
   broader: privacy-enhancing technology
 
 homomorphic encryption:
@@ -3828,7 +4123,7 @@ homomorphic encryption:
   sk: homomorfné šifrovanie
   sl: homomorfno šifriranje
   sv: homomorf kryptering
-  see: privacy-enhancing technology, encryption
+  see: privacy-enhancing technology, encryption, differential privacy
   broader: encryption
 
 bot protection:
@@ -3857,6 +4152,10 @@ bot protection:
   sl: zaščita pred boti
   sv: botskydd
   see: email security, authentication, CAPTCHA
+  see es: reCAPTCHA
+  see fr: reCAPTCHA
+  see it: reCAPTCHA
+  see pt: reCAPTCHA
 
 CAPTCHA:
   bg: CAPTCHA
@@ -3912,6 +4211,9 @@ disinformation:
   sl: dezinformacije, lažne novice, fake news
   sv: desinformation, falska nyheter, fake news
   see: deepfake, content moderation, fact-checking, propaganda
+  see de: Lügen im Netz
+  see en: conspiracy theories
+  see sv: lögner på nätet, källkritik
 
 fact-checking:
   bg: проверка на факти
@@ -3938,7 +4240,7 @@ fact-checking:
   sk: overovanie faktov
   sl: preverjanje dejstev
   sv: faktagranskning
-  see: disinformation, news
+  see: disinformation, news, propaganda
 
 propaganda:
   bg: пропаганда
@@ -3965,7 +4267,7 @@ propaganda:
   sk: propaganda
   sl: propaganda
   sv: propaganda
-  see: disinformation
+  see: disinformation, fact-checking
 
 content moderation:
   bg: модериране на съдържание, модерация
@@ -3993,6 +4295,7 @@ content moderation:
   sl: moderiranje vsebin, moderiranje
   sv: innehållsmoderering
   see: disinformation, child protection online, illegal content, hate speech
+  see sv: hatbrott på nätet
 
 illegal content:
   bg: незаконно съдържание
@@ -4019,7 +4322,7 @@ illegal content:
   sk: nezákonný obsah
   sl: nezakonita vsebina
   sv: olagligt innehåll
-  see: content moderation, Digital Services Act
+  see: content moderation, Digital Services Act, hate speech
 
 hate speech:
   bg: реч на омразата, hate speech
@@ -4046,7 +4349,7 @@ hate speech:
   sk: nenávistné prejavy, hate speech
   sl: sovražni govor, hate speech
   sv: hatpropaganda, näthat
-  see: content moderation, cyberbullying, discrimination, hate crime
+  see: content moderation, cyberbullying, discrimination, hate crime, illegal content
 
 child protection online:
   bg: безопасност на децата онлайн
@@ -4074,6 +4377,21 @@ child protection online:
   sl: varnost otrok na spletu
   sv: barns säkerhet på nätet
   see: age verification, parental control, cyberbullying, child protection, content moderation, bullying
+  see bg: безопасен интернет
+  see cs: bezpečný internet
+  see de: Jugendschutz
+  see el: ασφαλές διαδίκτυο
+  see fi: nettikiusaaminen koulussa
+  see fr: contrôle des écrans
+  see hr: siguran internet
+  see hu: zaklatás
+  see lt: saugus internetas
+  see lv: drošs internets
+  see mt: BeSmartOnline
+  see nl: veilig internetten
+  see pl: hejt w szkole, bezpieczny internet
+  see sk: bezpečný internet
+  see sl: varna raba interneta, safe.si
   broader: child protection
 
 parental control:
@@ -4101,7 +4419,7 @@ parental control:
   sk: rodičovská kontrola
   sl: starševski nadzor
   sv: föräldrakontroll, barnlås
-  see: child protection online, web filter
+  see: child protection online, web filter, cyberbullying, bullying
   broader: child protection online
 
 cyberbullying:
@@ -4129,7 +4447,7 @@ cyberbullying:
   sk: kyberšikana, šikana na internete
   sl: spletno nasilje, ustrahovanje na spletu
   sv: nätmobbning, mobbning på nätet
-  see: child protection online, hate speech
+  see: child protection online, hate speech, parental control, bullying
   broader: bullying
 
 anonymity:
@@ -4158,6 +4476,18 @@ anonymity:
   sl: anonimnost, anonimen, anonimno
   sv: anonymitet
   see: anonymisation, privacy
+  see bg: анонимен достъп
+  see cs: anonymní přístup
+  see da: anonym adgang
+  see de: anonymes Surfen, Tor-Netzwerk
+  see el: ανώνυμη περιήγηση, Tor
+  see en: anonymous browsing, Tor
+  see es: navegación anónima
+  see fr: navigation anonyme
+  see it: navigazione anonima
+  see nl: anoniem surfen
+  see pt: navegação anónima
+  see sv: anonym surfning
 
 video surveillance:
   bg: видеонаблюдение, камера за наблюдение, ?камери, CCTV, охранителна камера
@@ -4185,6 +4515,12 @@ video surveillance:
   sl: videonadzor, nadzorna kamera, varnostna kamera, CCTV, videonadzorni
   sv: kameraövervakning, övervakningskamera, kamerabevakning, säkerhetskamera, bevakningskamera, CCTV
   see: building security, video analysis, face recognition
+  see bg: камера за дома
+  see cs: kamera na dům
+  see hr: kamera za kuću
+  see pl: kamera do domu
+  see sk: kamera na dom
+  see sl: kamera za hišo
 
 alarm system:
   bg: алармена система, охранителна система, СОТ, ?аларма, аларма за дома
@@ -4212,6 +4548,11 @@ alarm system:
   sl: alarmni sistem, protivlomni alarm, ?alarm, alarm za hišo, alarmni
   sv: larmsystem, inbrottslarm, ?larm, hemlarm, villalarm
   see: burglary, building security, fire alarm
+  see et: häire
+  see fi: hälytys
+  see fr: télésurveillance
+  see hu: riasztás
+  see nl: inbraakbeveiliging
   broader: building security
 
 building security:
@@ -4240,6 +4581,22 @@ building security:
   sl: varovanje objektov, fizično varovanje
   sv: fastighetssäkerhet, fysisk säkerhet
   see: video surveillance, alarm system, door access system, security service, security guard
+  see bg: охрана
+  see da: dørmand, dørmænd
+  see de: Türsteher
+  see el: security
+  see en: bouncer
+  see et: G4S
+  see fi: järjestyksenvalvoja
+  see hu: portás, őrzés-védelmi
+  see lt: apsauga
+  see mt: security
+  see nl: portier
+  see pl: ochrona
+  see ro: bodyguard
+  see sk: ochranka
+  see sl: varovanje
+  see sv: ordningsvakt
 
 security service:
   bg: охранителна фирма, охранител, пазач
@@ -4294,6 +4651,11 @@ burglary:
   sl: vlom, vlomilec, vlomilca
   sv: inbrott, inbrottstjuv
   see: crime, alarm system, theft, robbery, stolen
+  see cs: lupič
+  see en: stolen goods
+  see fr: vols et cambriolages
+  see pt: roubo
+  see ro: spargeri
   broader: crime
 
 theft:
@@ -4321,7 +4683,7 @@ theft:
   sk: krádež, zlodej, kradnúť, zlodeja
   sl: tatvina, tat, ukrasti
   sv: stöld, tjuv, stulen, stjäla
-  see: burglary, robbery, crime
+  see: burglary, robbery, crime, stolen
   broader: crime
 
 public safety:
@@ -4350,6 +4712,14 @@ public safety:
   sl: javna varnost
   sv: allmän säkerhet
   see: police, crime, civil protection, public order
+  see de: Ordnung und Sicherheit
+  see en: homeland security
+  see es: inseguridad
+  see et: siseturvalisus
+  see fi: sisäinen turvallisuus
+  see fr: insécurité, maintien de l'ordre
+  see pt: insegurança
+  see sv: inre säkerhet
 
 fire:
   bg: пожар, пожари, огън
@@ -4377,6 +4747,17 @@ fire:
   sl: požar, požari, ogenj
   sv: brand, eldsvåda, bränder, eld, brinner
   see: fire brigade, fire protection, wildfire, building fire, dwelling fire
+  see bg: запалване
+  see de: Großbrand
+  see en: burn
+  see es: quemar
+  see fr: brûler
+  see it: bruciare
+  see lt: liepsna
+  see lv: liesmas
+  see nl: brandmelding
+  see pt: queimar
+  see sv: brandutryckning
 
 fire protection:
   bg: противопожарна защита, противопожарен, противопожарни, пожарна безопасност
@@ -4404,6 +4785,17 @@ fire protection:
   sl: požarna varnost, varstvo pred požarom, požarni
   sv: brandskydd, brandsäkerhet
   see: fire, fire alarm, fire hydrant, fire extinguisher, fire brigade
+  see da: brandtæppe, sprinkler
+  see de: Löschanlage, Brandschutzverordnung, Sprinkler
+  see el: πιστοποιητικό πυρασφάλειας
+  see en: sprinkler
+  see et: tuleohutuse nõuded
+  see fi: sammutuspeite, sprinkleri
+  see fr: SSIAP
+  see hu: sprinkler
+  see nl: blusdeken
+  see ro: autorizație ISU
+  see sv: brandfilt, sprinkler
 
 fire extinguisher:
   bg: пожарогасител
@@ -4459,6 +4851,11 @@ fire alarm:
   sl: požarni alarm, javljalnik požara
   sv: brandlarm
   see: fire protection, alarm system, smoke detector
+  see et: vinguandur
+  see fi: palohälytin, häkävaroitin
+  see hu: szén-monoxid-érzékelő
+  see nl: koolmonoxidemelder
+  see pl: czujnik czadu
   broader: fire protection
 
 smoke detector:
@@ -4515,6 +4912,8 @@ fire hydrant:
   sl: hidrant, požarni hidrant
   sv: brandpost, brandhydrant
   see: fire brigade, fire protection, firefighting water
+  see de: Feuerlöschteich
+  see et: tuletõrje veevõtukoht
 
 disaster:
   bg: бедствие, бедствия
@@ -4542,6 +4941,13 @@ disaster:
   sl: katastrofa
   sv: katastrof
   see: civil protection, natural disaster, flood, earthquake, evacuation
+  see bg: авария
+  see cs: neštěstí
+  see de: Unglück
+  see et: õnnetused
+  see fi: onnettomuustilanne, onnettomuustilanteen
+  see fr: sinistre
+  see sk: nešťastie
 
 natural disaster:
   bg: природно бедствие, природни бедствия
@@ -4597,6 +5003,10 @@ emergency plan:
   sl: načrt zaščite in reševanja, krizni načrt
   sv: beredskapsplan, krisplan
   see: civil protection, evacuation, emergency preparedness, business continuity
+  see de: Einsatzplan
+  see fr: ORSEC
+  see it: piano di evacuazione comunale
+  see pl: plan kryzysowy firmy
   broader: emergency preparedness
 
 emergency preparedness:
@@ -4624,7 +5034,7 @@ emergency preparedness:
   sk: krízová pripravenosť
   sl: pripravljenost na nesreče
   sv: hemberedskap
-  see: emergency plan, civil protection, emergency supplies
+  see: emergency plan, civil protection, emergency supplies, strategic reserve
 
 evacuation:
   bg: евакуация, евакуирам, евакуационен, евакуационни
@@ -4652,6 +5062,8 @@ evacuation:
   sl: evakuacija, evakuirati, evakuacijski
   sv: evakuering, utrymning, evakuera, utrymma
   see: disaster, emergency shelter, emergency plan, evacuation route, assembly point, emergency exit
+  see fi: hätäpoistuminen
+  see pt: ponto de encontro
 
 evacuation route:
   bg: евакуационен маршрут
@@ -4679,6 +5091,7 @@ evacuation route:
   sl: evakuacijska pot
   sv: utrymningsväg
   see: evacuation, emergency exit, assembly point, civil protection
+  see nl: urgentieroute
 
 emergency shelter:
   bg: бомбоубежище, скривалище, защитно съоръжение, скривалища, бомбоубежища
@@ -4706,6 +5119,14 @@ emergency shelter:
   sl: zaklonišče
   sv: skyddsrummen
   see: civil protection, evacuation, bunker
+  see de: Notunterkunft
+  see es: punto de evacuación
+  see fr: abris
+  see it: aree di emergenza
+  see lt: priedangos žemėlapis
+  see nl: noodopvang
+  see pl: miejsce ewakuacji
+  see ro: adăposturi
 
 alert notification:
   bg: известие, известяване, аларма за събитие, известия, уведомление, предупреждение
@@ -4733,6 +5154,13 @@ alert notification:
   sl: obvestilo, opozorilo, obveščanje
   sv: notis, avisering, varning, larm-sms, notifikation
   see: IT monitoring, public warning, push notification
+  see bg: напомняне
+  see cs: připomínka, připomínek
+  see da: sirenevarsel
+  see hr: podsjetnik, podsjetnici
+  see pl: przypomnienie
+  see sk: pripomienka, pripomienok
+  see sl: opomnik
 
 emergency radio:
   bg: радиовръзка за спешни служби
@@ -4760,6 +5188,15 @@ emergency radio:
   sl: radijske zveze reševalnih služb
   sv: blåljusradio
   see: emergency services, civil protection, TETRA, endpoint detection and response
+  see da: SINE
+  see en: mission-critical communication
+  see et: ESTER
+  see fi: VIRVE
+  see fr: réseau radio du futur
+  see nl: C2000
+  see pl: łączność krytyczna
+  see pt: SIRESP
+  see sv: Rakel
 
 TETRA:
   bg: TETRA
@@ -4815,6 +5252,29 @@ weapon:
   sl: orožje
   sv: vapen
   see: crime, armed forces, firearm, firearms licence, ammunition
+  see bg: пистолет, пушка
+  see cs: pistole
+  see da: pistol, gevær, jagtvåben
+  see de: Pistole
+  see el: οπλοφορία
+  see en: rifle
+  see es: pistola, escopeta
+  see et: püss
+  see fi: pistooli, metsästysase, kivääri
+  see fr: fusil
+  see hr: pištolj, puška
+  see hu: pisztoly, puska, puskák
+  see it: pistola, fucile
+  see lt: šautuvas
+  see lv: šautene
+  see mt: xkubetta
+  see nl: pistool, geweer
+  see pl: pistolet, karabin
+  see pt: pistola, espingarda
+  see ro: pistol, pușcă
+  see sk: pištoľ, puška
+  see sl: pištola, puška
+  see sv: gevär, pistol
 
 firearm:
   bg: огнестрелно оръжие
@@ -4870,6 +5330,27 @@ unexploded ordnance:
   sl: neeksplodirana ubojna sredstva
   sv: oexploderad ammunition
   see: war, public safety, explosives, landmine, demining, ammunition
+  see bg: бомба, сапьор
+  see cs: pyrotechnik, bomba, mina, pyrotechnici
+  see da: bombe
+  see el: βόμβα
+  see en: bomb disposal, bomb
+  see es: artefacto explosivo
+  see et: pomm, demineerija
+  see fi: raivaus räjähteistä
+  see ga: buama, buamaí
+  see hr: bomba, mina, minski sumnjivo
+  see hu: bombahatástalanítás
+  see it: bonifica bellica
+  see lt: bomba
+  see lv: bumba, spridzeklis
+  see mt: bomba
+  see nl: explosievenopruiming
+  see pl: bomba, saper, mina
+  see pt: engenho explosivo
+  see sk: pyrotechnik, bomba, mína, pyrotechnici
+  see sl: bomba, mina, minsko polje
+  see sv: röjning av ammunition
 
 explosives:
   bg: взривни вещества, експлозив
@@ -4896,7 +5377,7 @@ explosives:
   sk: výbušniny
   sl: eksploziv
   sv: sprängämne
-  see: unexploded ordnance, dangerous goods
+  see: unexploded ordnance, dangerous goods, landmine, demining
 
 missing person:
   bg: изчезнало лице, изчезнал
@@ -4924,6 +5405,21 @@ missing person:
   sl: pogrešana oseba, pogrešan
   sv: försvunnen person, försvunna personer, försvunnen, saknad
   see: police, search and rescue, wanted person
+  see bg: издирване
+  see cs: pátrání po osobách
+  see da: efterlysning
+  see el: Silver Alert, Amber Alert
+  see en: missing child
+  see fi: etsintäkuulutus, etsintäkuulutuksen
+  see fr: avis de recherche
+  see hr: potraga za osobama
+  see hu: körözés
+  see lv: pazudis bērns
+  see nl: opsporing verzocht, vermiste kinderen
+  see pl: Itaka
+  see ro: copil dispărut, copii dispăruți
+  see sk: pátranie po osobách
+  see sv: efterlysning, Missing People
 
 mobile device management:
   bg: управление на мобилни устройства, MDM
@@ -4979,6 +5475,7 @@ blocklist:
   sl: seznam blokiranih, črni seznam
   sv: blockeringslista, spärrlista, svartlista
   see: threat intelligence, email security
+  see en: IP reputation
 
 espionage:
   bg: шпионаж, шпионин
@@ -5006,6 +5503,22 @@ espionage:
   sl: vohunjenje, vohun, vohunski
   sv: spionage, spion
   see: cyberattack, trade secret, industrial espionage, intelligence service
+  see bg: разузнаване, ДАНС
+  see da: PET
+  see de: Verfassungsschutz
+  see el: ΕΥΠ
+  see es: CNI
+  see et: luure, KAPO
+  see fi: Supo
+  see fr: DGSE
+  see hr: obavještajni
+  see lt: VSD
+  see lv: VDD
+  see nl: AIVD
+  see pl: wywiad wojskowy, wywiad
+  see pt: SIS
+  see sl: obveščevalci
+  see sv: SÄPO
 
 industrial espionage:
   bg: индустриален шпионаж
@@ -5032,7 +5545,7 @@ industrial espionage:
   sk: priemyselná špionáž
   sl: industrijsko vohunjenje
   sv: industrispionage
-  see: espionage, trade secret
+  see: espionage, trade secret, intelligence service
   broader: espionage
 
 security classification:
@@ -5061,6 +5574,10 @@ security classification:
   sl: tajni podatki, stopnja tajnosti
   sv: säkerhetsskyddsklassificerade uppgifter, informationsklassning
   see: confidentiality, data security
+  see de: Schutzbedarf
+  see en: confidential information, security clearance
+  see fi: salassa pidettävä tieto
+  see sv: sekretess
 
 integrity check:
   bg: проверка на целостта
@@ -5114,7 +5631,7 @@ data integrity:
   sk: integrita údajov
   sl: celovitost podatkov
   sv: dataintegritet
-  see: integrity check, data security
+  see: integrity check, data security, checksum, hash function
 
 checksum:
   bg: контролна сума
@@ -5141,7 +5658,7 @@ checksum:
   sk: kontrolný súčet
   sl: kontrolna vsota
   sv: kontrollsumma
-  see: integrity check, hash function
+  see: integrity check, hash function, data integrity
   broader: integrity check
 
 hash function:
@@ -5169,7 +5686,7 @@ hash function:
   sk: hašovacia funkcia, hash
   sl: zgoščevalna funkcija, hash
   sv: hashfunktion
-  see: integrity check, checksum, cryptography
+  see: integrity check, checksum, cryptography, data integrity
   broader: cryptography
 
 API key:
@@ -5252,6 +5769,7 @@ web security:
   sl: spletna varnost, varnost spletnih strani
   sv: webbsäkerhet, webbplatssäkerhet
   see: application security, secure connection, web application firewall
+  see en: DNSSEC
   broader: cybersecurity
 
 security service provider:
@@ -5390,6 +5908,7 @@ security architecture:
   sl: varnostna arhitektura
   sv: säkerhetsarkitektur
   see: zero trust, cybersecurity, security by design
+  see bg: сигурна инфраструктура
   broader: cybersecurity
 
 security by design:
@@ -5473,6 +5992,10 @@ spyware:
   sl: vohunska programska oprema, spyware
   sv: spionprogram, spionprogramvara
   see: malware, espionage
+  see de: Staatstrojaner
+  see en: stalkerware
+  see fr: Pegasus
+  see ro: Pegasus
   broader: malware
 
 botnet:
@@ -5529,6 +6052,11 @@ secure boot:
   sl: varni zagon
   sv: säker start
   see: hardware security module, confidential computing, trusted platform module
+  see bg: доверена платформа
+  see de: vertrauenswürdige Hardware
+  see en: trusted computing, remote attestation
+  see es: computación confiable
+  see fr: informatique de confiance
 
 disk encryption:
   bg: криптиране на диск
@@ -5556,6 +6084,14 @@ disk encryption:
   sl: šifriranje diska
   sv: diskkryptering, hårddiskkryptering
   see: encryption, data storage, encryption at rest
+  see bg: BitLocker, VeraCrypt
+  see cs: BitLocker, VeraCrypt
+  see de: Datenbankverschlüsselung
+  see en: database encryption
+  see hr: BitLocker, VeraCrypt
+  see pl: BitLocker, VeraCrypt
+  see sk: BitLocker, VeraCrypt
+  see sl: BitLocker, VeraCrypt
   broader: encryption
 
 encryption at rest:
@@ -5612,6 +6148,8 @@ emergency exit:
   sl: zasilni izhod
   sv: nödutgång
   see: evacuation, fire protection, evacuation plan
+  see bg: табела за авариен изход
+  see en: fire escape
 
 evacuation plan:
   bg: план за евакуация
@@ -5667,6 +6205,15 @@ emergency supplies:
   sl: zaloge za nujne primere
   sv: beredskapslager
   see: civil protection, emergency plan, strategic reserve, emergency preparedness
+  see cs: nouzové zásobování vodou
+  see da: hjemmeberedskab, prepping
+  see de: Trinkwassernotversorgung, Notbrunnen
+  see en: emergency water supply, emergency kit, prepper
+  see es: kit de emergencia
+  see fi: 72 tuntia, prepperi
+  see fr: kit d'urgence
+  see nl: noodpakket, noodwatervoorziening
+  see sv: krislåda, nödvatten, prepping, krisberedskap hemma
   broader: emergency preparedness
 
 strategic reserve:
@@ -5694,7 +6241,7 @@ strategic reserve:
   sk: štátne hmotné rezervy
   sl: blagovne rezerve
   sv: strategisk reserv
-  see: emergency supplies, civil protection
+  see: emergency supplies, civil protection, emergency preparedness
 
 industrial accident:
   bg: промишлена авария
@@ -5722,6 +6269,20 @@ industrial accident:
   sl: industrijska nesreča
   sv: industriolycka
   see: hazardous substances, disaster, Seveso site
+  see bg: химическа авария
+  see cs: havárie s únikem nebezpečných látek
+  see da: kemikalieuheld
+  see de: Chemieunfall
+  see el: Seveso
+  see en: chemical accident, major accident hazard
+  see es: accidente químico
+  see fi: kemikaalionnettomuus, kemikaalionnettomuuden
+  see fr: risque technologique
+  see hr: velika nesreća Seveso
+  see hu: Seveso
+  see nl: chemisch ongeval
+  see sk: Seveso
+  see sv: kemikalieolycka
 
 nuclear emergency:
   bg: ядрена авария, радиационна авария
@@ -5804,6 +6365,14 @@ lifeguard:
   sl: reševalec iz vode, reševalci iz vode
   sv: badvakt
   see: search and rescue, bathing place, drowning, life-saving equipment, lifebuoy
+  see bg: спасяване на давещи се, удавник, удавници
+  see en: water safety
+  see es: playa vigilada
+  see fr: plage surveillée
+  see it: spiaggia sorvegliata
+  see pl: WOPR ratownik
+  see pt: praia vigiada
+  see ro: plajă supravegheată
 
 cybersecurity agency:
   bg: агенция за киберсигурност
@@ -5831,6 +6400,17 @@ cybersecurity agency:
   sl: urad za informacijsko varnost
   sv: Nationellt cybersäkerhetscenter
   see: CERT, cybersecurity, ENISA, BSI, ANSSI
+  see cs: NÚKIB
+  see el: ΕΑΚ κυβερνοασφάλεια
+  see es: INCIBE
+  see et: RIA
+  see fi: Traficom
+  see it: ACN
+  see lt: NKSC
+  see pl: NASK
+  see pt: CNCS
+  see ro: DNSC
+  see sl: URSIV
 
 ENISA:
   bg: ENISA
@@ -5998,6 +6578,9 @@ web filter:
   sl: spletni filter, filtriranje vsebin, blokiranje strani
   sv: webbfilter, innehållsfilter
   see: child protection online, network security, parental control
+  see de: Jugendschutzfilter, DNS-Filter
+  see en: DNS filtering
+  see fr: filtrage DNS
 
 crime prevention:
   bg: превенция на престъпността
@@ -6025,6 +6608,12 @@ crime prevention:
   sl: preprečevanje kriminalitete, preventiva kriminalitete
   sv: brottsförebyggande arbete
   see: crime, public safety, burglary, neighbourhood watch
+  see da: forebyggelse af indbrud
+  see de: Einbruchschutz
+  see en: burglary prevention
+  see fr: participation citoyenne sécurité
+  see hu: polgárőrség
+  see nl: inbraakpreventie
 
 travel warning:
   bg: предупреждение за пътуване, съвети за пътуващи
@@ -6052,6 +6641,15 @@ travel warning:
   sl: opozorilo za potovanje, varno na pot
   sv: reseavrådan, reseinformation, UD avråder, säkert att resa
   see: foreign affairs, tourism
+  see de: Sicherheitshinweise, Auswärtiges Amt
+  see en: dangerous countries, travel safety
+  see es: países peligrosos
+  see fr: pays à risque, voyager en sécurité
+  see hu: biztonságos úti cél
+  see it: paesi a rischio, sicurezza in viaggio
+  see nl: veilig reizen
+  see pt: países perigosos, segurança em viagem
+  see ro: țări periculoase
 
 cyber defence:
   bg: киберотбрана
@@ -6079,6 +6677,12 @@ cyber defence:
   sl: kibernetska obramba
   sv: cyberförsvar
   see: armed forces, cyberattack, disinformation, hybrid threats
+  see bg: кибервойна
+  see da: cyberkrig
+  see de: Cyberkrieg
+  see en: cyber warfare
+  see es: ciberguerra
+  see fr: cyberguerre
   broader: cybersecurity
 
 hybrid threats:
@@ -6134,4 +6738,10 @@ audit trail:
   sl: revizijska sled
   sv: granskningslogg, revisionsspår, spårbarhetslogg
   see: logging, security audit
+  see bg: журнал на достъпа
+  see da: adgangslog
+  see de: Revisionssicherheit
+  see el: αρχείο καταγραφής πρόσβασης
+  see en: access log
+  see fi: lokivalvonta, käyttöloki
   broader: logging

@@ -26,7 +26,12 @@ statistics:
   sk: štatistika, štatistické údaje, štatistický
   sl: statistika, statistični podatki, statistični, uradna statistika
   sv: statistik, statistiska uppgifter, siffror, statistisk, officiell statistik
-  see: indicator, survey, statistical office
+  see: indicator, survey, statistical office, Eurostat
+  see da: statistikbanken
+  see fi: StatFin
+  see pl: dane GUS
+  see pt: Pordata
+  see sv: statistikdatabas
 
 statistical office:
   bg: статистически институт, НСИ
@@ -54,6 +59,10 @@ statistical office:
   sl: statistični urad, SURS
   sv: statistiska centralbyrån, SCB
   see: statistics, Eurostat
+  see es: IDESCAT
+  see et: stat.ee
+  see lt: Oficialiosios statistikos portalas
+  see lv: stat.gov.lv
 
 Eurostat:
   bg: Евростат
@@ -80,7 +89,7 @@ Eurostat:
   sk: Eurostat
   sl: Eurostat
   sv: Eurostat
-  see: statistical office
+  see: statistical office, statistics
   broader: statistical office
 
 population:
@@ -109,6 +118,8 @@ population:
   sl: prebivalstvo, število prebivalcev, prebivalci, prebivalec, koliko prebivalcev, populacija
   sv: befolkning, folkmängd, invånare, invånarantal, befolkningsmängd
   see: demography, census, population density
+  see bg: население на България
+  see mt: nies f'Malta
 
 demography:
   bg: демография, демографски
@@ -273,7 +284,7 @@ age:
   sk: vek, veková skupina, veková štruktúra, koľko rokov, vekový
   sl: ?starost, starostna skupina, starostna struktura, koliko let, starostni, leta starosti
   sv: ålder, åldersgrupp, åldersfördelning, ?gammal
-  see: population, older people, age structure, average age, child
+  see: population, older people, age structure, average age, child, age group
 
 birth:
   bg: раждания, раждаемост, раждане на дете
@@ -301,6 +312,10 @@ birth:
   sl: rojstva, rodnost, rojeni, nataliteta, rojstev
   sv: födslar, födda, nativitet, födelsetal
   see: demography, fertility, newborn, birth certificate, childbirth, given name, date of birth
+  see da: dåbsattest
+  see de: Geburtenrückgang
+  see el: υπογεννητικότητα
+  see it: denatalità
 
 death:
   bg: смъртност, умирания, починали, умрели, смърт
@@ -383,6 +398,13 @@ marriage:
   sl: sklenitve zakonskih zvez, zakonska zveza
   sv: äktenskap, giftermål
   see: wedding, demography, marital status, divorce, family, divorced, spouse, divorce rate
+  see bg: съпруг
+  see cs: manžel, manželka, svatby a rozvody
+  see et: perekonnaseisuandmed
+  see fr: pacsé
+  see hr: muž
+  see sk: manžel, manželka, manželiek
+  see sl: mož, žena
 
 divorce:
   bg: разводи, развод
@@ -409,7 +431,7 @@ divorce:
   sk: rozvod, rozvod manželstva
   sl: razveza, ločitve, razveza zakonske zveze, ločitev, ločiti se
   sv: skilsmässa
-  see: marriage, divorce rate, family law
+  see: marriage, divorce rate, family law, alimony, child custody, child adoption, child maintenance, shared custody
 
 migration:
   bg: миграция, мигранти
@@ -463,7 +485,7 @@ immigration:
   sk: prisťahovalectvo, imigrácia, imigrant, prisťahovalec
   sl: priseljevanje, priseljenci, priseljenec
   sv: invandring, invandrare
-  see: migration
+  see: migration, emigration, immigrants, emigrants
   broader: migration
 
 emigration:
@@ -491,7 +513,7 @@ emigration:
   sk: emigrácia
   sl: izseljevanje, izseljenci
   sv: utvandring, utvandrare
-  see: migration
+  see: migration, immigration, immigrants, emigrants
   broader: migration
 
 foreign population:
@@ -520,6 +542,13 @@ foreign population:
   sl: tujci, tuji državljani, tujec, tujka
   sv: utländska medborgare, utlänningar, utländsk
   see: migration, citizenship, migration background, immigration, population, immigrants
+  see da: herkomst
+  see en: foreign-born
+  see fi: vieraskieliset
+  see nl: allochtonen
+  see pl: Ukraińcy w Polsce
+  see ro: imigranți în România
+  see sv: utrikes födda, utlandsfödda
   broader: population
 
 economy:
@@ -548,6 +577,15 @@ economy:
   sl: gospodarstvo, ekonomija, gospodarski, ekonomski
   sv: ekonomi, ekonomisk, näringsliv, ekonomin, ekonomiskt läge
   see: gross domestic product, economic indicator, company, business cycle
+  see bg: икономист
+  see cs: ekonom
+  see en: economics, economist
+  see hr: ekonomist
+  see hu: közgazdaságtan, közgazdaság
+  see pl: ekonomista, ekonomiści
+  see ro: economist
+  see sk: ekonóm, ekonóma
+  see sl: ekonomist
 
 gross domestic product:
   bg: брутен вътрешен продукт, БВП, БВП на човек, БВП на глава
@@ -575,6 +613,7 @@ gross domestic product:
   sl: bruto domači proizvod, BDP, BDP na prebivalca
   sv: bruttonationalprodukt, BNP, BNP per capita
   see: economy, economic growth, national accounts, value added
+  see nl: bruto nationaal product
   broader: economic indicator
 
 economic growth:
@@ -603,6 +642,11 @@ economic growth:
   sl: gospodarska rast, rast BDP
   sv: ekonomisk tillväxt, tillväxt
   see: gross domestic product, economy, business cycle
+  see en: economic recovery
+  see es: recuperación económica
+  see fr: reprise économique
+  see it: ripresa economica
+  see pt: retoma económica
 
 business cycle:
   bg: икономически цикъл
@@ -737,7 +781,7 @@ business climate:
   sk: konjunkturálny prieskum
   sl: gospodarska klima
   sv: konjunkturbarometer
-  see: economic indicator, business tendency survey
+  see: economic indicator, business tendency survey, consumer confidence
   broader: economic indicator
 
 consumer confidence:
@@ -765,7 +809,7 @@ consumer confidence:
   sk: spotrebiteľská dôvera
   sl: zaupanje potrošnikov
   sv: konsumentförtroende
-  see: economic indicator
+  see: economic indicator, business climate
   broader: economic indicator
 
 average wage:
@@ -821,7 +865,7 @@ minimum wage:
   sk: minimálna mzda, minimálny plat
   sl: minimalna plača, minimalna, minimalna plača neto
   sv: minimilön
-  see: average wage
+  see: average wage, median wage
   broader: salary
 
 median wage:
@@ -849,7 +893,7 @@ median wage:
   sk: mediánová mzda
   sl: mediana plač
   sv: medianlön
-  see: average wage
+  see: average wage, minimum wage
   broader: salary
 
 gender pay gap:
@@ -878,6 +922,8 @@ gender pay gap:
   sl: plačna vrzel, plačna vrzel med spoloma
   sv: lönegap, löneskillnad
   see: average wage, gender equality
+  see fr: index égalité
+  see sv: lönekartläggning
   broader: inequality
 
 poverty:
@@ -906,6 +952,10 @@ poverty:
   sl: revščina, tveganje revščine, reven, revni, revež
   sv: fattigdom, ekonomisk utsatthet, fattig
   see: income, child poverty, social exclusion, poverty line, inequality, social benefits
+  see en: deprivation
+  see es: AROPE
+  see fr: précarité
+  see ga: díothacht, díothachta
 
 social exclusion:
   bg: социално изключване
@@ -932,7 +982,7 @@ social exclusion:
   sk: sociálne vylúčenie
   sl: socialna izključenost
   sv: social utestängning
-  see: poverty, social inclusion
+  see: poverty, social inclusion, child poverty, poverty line
 
 inequality:
   bg: неравенство, подоходно неравенство
@@ -1015,6 +1065,12 @@ wealth:
   sl: premoženje, premoženje gospodinjstev, bogastvo, bogat
   sv: förmögenhet, rikedom, hushållens förmögenhet, rik
   see: income, inequality
+  see da: millionærer
+  see de: Millionäre
+  see fi: miljonäärit
+  see hu: milliomos
+  see nl: miljonairs
+  see sv: miljonärer
 
 household spending:
   bg: потребление, разходи на домакинствата
@@ -1042,6 +1098,8 @@ household spending:
   sl: poraba gospodinjstev, izdatki gospodinjstev
   sv: hushållens utgifter, hushållens konsumtion
   see: household, income
+  see da: forbrugsundersøgelse
+  see en: household budget survey
 
 labour market:
   bg: пазар на труда
@@ -1069,6 +1127,8 @@ labour market:
   sl: trg dela
   sv: arbetsmarknad
   see: employment, unemployment, labour force, employment rate, job vacancy
+  see es: EPA
+  see fr: actifs occupés
 
 labour force:
   bg: работна сила
@@ -1123,6 +1183,8 @@ employment:
   sl: zaposlenost, zaposlitev, delovno aktivni, zaposleni
   sv: sysselsättning, sysselsatta, anställning, arbetsplatser
   see: labour market, unemployment, employer, employee, average wage, staff
+  see bg: наемам служители
+  see es: afiliados seguridad social, afiliados a la seguridad social
   broader: labour market
 
 employee:
@@ -1150,7 +1212,7 @@ employee:
   sk: zamestnanec, zamestnanci, pracovník
   sl: delavec, delavci, delojemalec
   sv: anställda, arbetstagare
-  see: employment
+  see: employment, employer
 
 unemployment:
   bg: безработица, безработен, безработни, без работа
@@ -1178,6 +1240,9 @@ unemployment:
   sl: brezposelnost, brezposelni, stopnja brezposelnosti, brez dela
   sv: arbetslöshet, arbetslösa, arbetslös, arbetslöshetssiffror, utan jobb
   see: labour market, employment, job search, unemployment benefit
+  see da: a-kasse
+  see fi: työkkäri
+  see sv: a-kassa
   broader: labour market
 
 unemployment benefit:
@@ -1206,6 +1271,7 @@ unemployment benefit:
   sl: nadomestilo za brezposelnost
   sv: arbetslöshetsersättning
   see: unemployment
+  see it: disoccupazione agricola
   broader: social benefits
 
 working time:
@@ -1234,6 +1300,9 @@ working time:
   sl: delovne ure, opravljene ure
   sv: arbetstid, arbetade timmar
   see: employment, part-time, overtime, full-time, average wage
+  see el: τετραήμερη εργασία
+  see fr: 35 heures, RTT
+  see pl: etat pracy
 
 part-time:
   bg: непълно работно време, половин работен ден
@@ -1260,7 +1329,7 @@ part-time:
   sk: čiastočný úväzok, polovičný úväzok
   sl: krajši delovni čas, polovični delovni čas, polovičen delavnik
   sv: deltid, deltidsarbete
-  see: working time
+  see: working time, overtime, full-time
   broader: employment
 
 overtime:
@@ -1288,7 +1357,7 @@ overtime:
   sk: nadčas
   sl: nadure
   sv: övertid
-  see: working time
+  see: working time, part-time, full-time
   broader: working time
 
 self-employment:
@@ -1317,6 +1386,10 @@ self-employment:
   sl: samozaposleni, samostojni podjetnik, samozaposlitev, espe, freelancer, samostojno podjetništvo, samozaposlitve
   sv: egenföretagare, frilansare, egenanställning, frilans, enskild firma
   see: employment, company, small business
+  see cs: švarcsystém
+  see es: cuota de autónomos
+  see fr: micro-entreprise
+  see it: partita IVA forfettaria
   broader: employment
 
 labour shortage:
@@ -1345,6 +1418,7 @@ labour shortage:
   sl: pomanjkanje delovne sile, deficitarni poklici, primanjkuje delavcev
   sv: arbetskraftsbrist, kompetensbrist, bristyrken, personalbrist
   see: labour market, skills, job vacancy
+  see de: gefragte Berufe
   broader: labour market
 
 labour costs:
@@ -1537,6 +1611,7 @@ survey:
   sl: anketa, anketna raziskava, anketirati
   sv: enkät, enkätundersökning, enkäter, undersökning
   see: opinion poll, statistics, sample, questionnaire
+  see fi: haastattelu
 
 questionnaire:
   bg: въпросник, въпросници
@@ -1563,7 +1638,7 @@ questionnaire:
   sk: dotazník
   sl: vprašalnik
   sv: frågeformulär
-  see: survey
+  see: survey, opinion poll
 
 opinion poll:
   bg: обществено мнение, социологическо проучване
@@ -1590,7 +1665,11 @@ opinion poll:
   sk: prieskum verejnej mienky, verejná mienka
   sl: javnomnenjska raziskava, javno mnenje
   sv: opinionsundersökning, opinionsmätning, opinionssiffror
-  see: survey, election, election poll, Eurobarometer
+  see: survey, election, election poll, Eurobarometer, questionnaire
+  see da: exitpoll
+  see es: CIS
+  see hr: crobarometar
+  see pl: CBOS
   broader: survey
 
 election poll:
@@ -1675,6 +1754,9 @@ sample:
   sl: statistični vzorec, vzorčenje, ?vzorec
   sv: urval, stickprov, urvalsundersökning
   see: survey, statistics
+  see en: sample size
+  see es: tamaño muestral
+  see fr: panel représentatif
 
 indicator:
   general: true
@@ -1730,6 +1812,7 @@ index:
   sl: indeks, sestavljeni indeks
   sv: index, indextal
   see: indicator, price index
+  see el: ευρετήριο
 
 quality of life:
   bg: качество на живот, благосъстояние
@@ -1757,6 +1840,11 @@ quality of life:
   sl: kakovost življenja, blaginja
   sv: livskvalitet, välbefinnande
   see: income, health, standard of living, life satisfaction, survey
+  see da: lykke
+  see el: ευτυχία
+  see en: happiness
+  see it: benessere equo e sostenibile, BES
+  see lt: laimės indeksas
 
 standard of living:
   bg: жизнен стандарт
@@ -1783,7 +1871,7 @@ standard of living:
   sk: životná úroveň, životné podmienky
   sl: življenjski pogoji
   sv: levnadsförhållanden
-  see: quality of life
+  see: quality of life, life satisfaction
 
 life satisfaction:
   bg: удовлетвореност от живота
@@ -1810,7 +1898,7 @@ life satisfaction:
   sk: spokojnosť so životom
   sl: zadovoljstvo z življenjem
   sv: livstillfredsställelse
-  see: quality of life
+  see: quality of life, standard of living
   broader: quality of life
 
 education level:
@@ -1839,6 +1927,7 @@ education level:
   sl: stopnja izobrazbe, izobrazba, dosežena izobrazba
   sv: utbildningsnivå, utbildningsbakgrund
   see: education, population, dropout, school dropout
+  see it: laureati percentuale
 
 time use:
   bg: използване на времето
@@ -1866,6 +1955,7 @@ time use:
   sl: poraba časa, anketa o porabi časa
   sv: tidsanvändning, tidsanvändningsundersökning
   see: survey, leisure
+  see cs: denní režim
 
 microdata:
   bg: микроданни, индивидуални данни
@@ -2197,6 +2287,7 @@ estimate:
   sl: ocena vrednosti, ocenjen
   sv: skattning, uppskattning, uppskatta, beräknad
   see: prediction, statistics, provisional data
+  see en: extrapolation
 
 provisional data:
   bg: предварителни данни
@@ -2307,6 +2398,11 @@ statistical analysis:
   sl: statistična analiza
   sv: statistisk analys
   see: statistics, data analysis, statistical software, econometrics, correlation
+  see es: SPSS
+  see fr: logiciel R, statisticien, SPSS
+  see it: statistico analista, SPSS
+  see pt: SPSS
+  see ro: SPSS
   broader: data analysis
 
 statistical software:
@@ -2334,7 +2430,7 @@ statistical software:
   sk: štatistický softvér
   sl: statistična programska oprema
   sv: statistikprogram
-  see: statistical analysis
+  see: statistical analysis, econometrics
   broader: scientific software
 
 econometrics:
@@ -2362,7 +2458,7 @@ econometrics:
   sk: ekonometria
   sl: ekonometrija
   sv: ekonometri
-  see: statistical analysis
+  see: statistical analysis, statistical software
   broader: statistical analysis
 
 regional statistics:
@@ -2391,6 +2487,8 @@ regional statistics:
   sl: regionalna statistika, statistika občin
   sv: regional statistik, kommunstatistik, områdesstatistik
   see: statistics, region, municipality
+  see nl: wijken en buurten
+  see pl: bank danych lokalnych
 
 purchasing power parity:
   bg: паритет на покупателната способност, стандарт на покупателната способност
@@ -2472,6 +2570,9 @@ digital economy:
   sl: digitalno gospodarstvo
   sv: digital ekonomi
   see: economy, digital skills, internet usage, DESI, digital divide
+  see de: Digitalisierungsgrad
+  see en: digital decade
+  see es: década digital
 
 internet usage:
   bg: използване на интернет
@@ -2498,7 +2599,7 @@ internet usage:
   sk: využívanie internetu, používanie internetu
   sl: uporaba interneta
   sv: internetanvändning
-  see: digital economy, digital divide
+  see: digital economy, digital divide, digital inclusion, DESI
 
 DESI:
   bg: DESI, ДЕСИ
@@ -2525,7 +2626,7 @@ DESI:
   sk: DESI
   sl: DESI
   sv: DESI
-  see: digital economy
+  see: digital economy, internet usage, digital divide
 
 urbanisation:
   bg: урбанизация
@@ -2580,6 +2681,8 @@ population ageing:
   sl: staranje prebivalstva
   sv: åldrande befolkning
   see: demography, older people, ageing index, dependency ratio, age
+  see de: Altersquotient
+  see en: old-age dependency ratio
   broader: demography
 
 infant mortality:
@@ -2608,6 +2711,9 @@ infant mortality:
   sl: umrljivost dojenčkov
   sv: spädbarnsdödlighet
   see: death, birth, child
+  see de: Kindersterblichkeit
+  see en: child mortality
+  see nl: kindersterfte
   broader: death
 
 youth unemployment:
@@ -2664,6 +2770,16 @@ temporary work:
   sl: začasno delo, zaposlitev za določen čas, začasna zaposlitev, začasne zaposlitve
   sv: tidsbegränsad anställning, visstidsanställning, vikariat
   see: employment, agency work, seasonal work, Minijob, working time
+  see bg: граждански договор
+  see cs: DPP, dohoda o práci
+  see de: Aushilfen
+  see hr: ugovor o djelu
+  see hu: EFO
+  see nl: oproepkracht
+  see pl: umowa zlecenie
+  see sk: dohoda o vykonaní práce, dohodár, dohoda o brigáde
+  see sl: podjemna pogodba
+  see sv: timanställd
   broader: employment
 
 seasonal work:
@@ -2691,7 +2807,8 @@ seasonal work:
   sk: sezónna práca
   sl: sezonsko delo
   sv: säsongsarbete, säsongsjobb
-  see: temporary work
+  see: temporary work, agency work
+  see es: fijos discontinuos
   broader: temporary work
 
 Minijob:
@@ -2748,6 +2865,7 @@ undeclared work:
   sl: delo na črno
   sv: svartarbete, odeklarerat arbete
   see: employment, labour market, shadow economy
+  see en: moonlighting
   broader: shadow economy
 
 shadow economy:
@@ -2914,6 +3032,10 @@ probability:
   sl: verjetnost, verjeten
   sv: sannolikhet
   see: statistical analysis, sample, confidence interval
+  see bg: статистическа грешка
+  see cs: statistická chyba
+  see da: usikkerhed
+  see pl: losowość
 
 confidence interval:
   bg: доверителен интервал

@@ -26,6 +26,8 @@ data storage:
   sl: shranjevanje podatkov, hramba podatkov, prostor za shranjevanje, shramba, storage, shraniti podatke, prostor na disku
   sv: datalagring, lagringsutrymme, lagring, lagra data, lagra, spara data
   see: object storage, backup
+  see ga: stóras
+  see it: stoccaggio dati
 
 cloud drive:
   bg: облачен диск
@@ -52,7 +54,7 @@ cloud drive:
   sk: cloudový disk
   sl: disk v oblaku
   sv: cloud drive
-  see: object storage, file sharing, Nextcloud, data storage
+  see: object storage, file sharing, Nextcloud, data storage, Dropbox, Google Drive, OneDrive
   broader: data storage
 
 Dropbox:
@@ -80,7 +82,7 @@ Dropbox:
   sk: Dropbox
   sl: Dropbox
   sv: Dropbox
-  see: cloud drive, file sharing, object storage
+  see: cloud drive, file sharing, object storage, Google Drive, OneDrive, Nextcloud
   broader: cloud drive
 
 Google Drive:
@@ -108,7 +110,7 @@ Google Drive:
   sk: Google Drive
   sl: Google Drive
   sv: Google Drive
-  see: cloud drive, file sharing, object storage
+  see: cloud drive, file sharing, object storage, Dropbox, OneDrive, Nextcloud
   broader: cloud drive
 
 OneDrive:
@@ -136,7 +138,7 @@ OneDrive:
   sk: OneDrive
   sl: OneDrive
   sv: OneDrive
-  see: cloud drive, file sharing, object storage
+  see: cloud drive, file sharing, object storage, Dropbox, Google Drive, Nextcloud
   broader: cloud drive
 
 Nextcloud:
@@ -164,7 +166,7 @@ Nextcloud:
   sk: Nextcloud
   sl: Nextcloud
   sv: Nextcloud
-  see: cloud drive, file sharing, object storage
+  see: cloud drive, file sharing, object storage, Dropbox, Google Drive, OneDrive
   broader: cloud drive
 
 object storage:
@@ -221,6 +223,8 @@ block storage:
   sl: blokovna shramba, bločna shramba
   sv: blocklagring, blocklager
   see: data storage, virtual machine, object storage
+  see bg: диск за виртуална машина
+  see en: virtual disk
   broader: data storage
 
 network storage:
@@ -249,6 +253,26 @@ network storage:
   sl: omrežna shramba, NAS
   sv: nätverkslagring, NAS, nätverksdisk
   see: data storage, file sharing, file server
+  see cs: SAN
+  see da: SAN, Synology
+  see de: Synology
+  see el: SAN
+  see en: SAN, Synology
+  see es: SAN, Synology
+  see et: SAN
+  see fi: SAN, Synology
+  see fr: SAN, Synology
+  see hr: SAN
+  see hu: SAN, Synology
+  see it: SAN, Synology
+  see lt: SAN
+  see nl: Synology
+  see pl: SAN
+  see pt: SAN, Synology
+  see ro: SAN, Synology
+  see sk: SAN
+  see sl: SAN
+  see sv: SAN, Synology
   broader: data storage
 
 file server:
@@ -305,6 +329,21 @@ hard disk:
   sl: trdi disk, ?disk, HDD
   sv: hårddisk, HDD
   see: data storage, computer hardware, external drive, SSD, USB stick
+  see bg: дисков масив
+  see cs: diskové pole
+  see da: diskarray
+  see de: RAID
+  see el: συστοιχία δίσκων
+  see en: disk array
+  see et: kettamassiiv
+  see fr: baie de disques
+  see hu: lemeztömb
+  see lv: disku masīvs
+  see nl: RAID
+  see pl: macierz dyskowa
+  see sk: diskové pole
+  see sl: diskovno polje
+  see sv: diskarray
   broader: data storage
 
 SSD:
@@ -389,6 +428,28 @@ USB stick:
   sl: USB ključ, pendrive
   sv: USB-minne, USB-sticka
   see: external drive, hard disk, data storage, memory card
+  see bg: USB
+  see cs: USB
+  see da: USB
+  see de: Datenträger, USB
+  see el: USB
+  see en: removable storage
+  see es: memoria externa
+  see et: USB
+  see fi: USB
+  see fr: support amovible
+  see ga: USB
+  see hr: USB
+  see hu: adathordozó, USB
+  see lt: USB
+  see lv: USB
+  see mt: USB
+  see nl: USB
+  see pl: nośnik danych, USB
+  see pt: suporte amovível
+  see sk: USB
+  see sl: USB
+  see sv: USB
   broader: data storage
 
 memory card:
@@ -445,6 +506,24 @@ tape storage:
   sl: tračna knjižnica, magnetni trak
   sv: bandlagring, magnetband, bandbibliotek
   see: archive storage, backup
+  see cs: LTO
+  see da: LTO
+  see de: LTO
+  see el: LTO
+  see en: LTO
+  see es: LTO
+  see et: LTO
+  see fr: LTO
+  see hr: LTO
+  see it: LTO
+  see lt: LTO
+  see lv: LTO
+  see nl: LTO
+  see pl: LTO
+  see pt: LTO
+  see ro: LTO
+  see sk: LTO
+  see sl: LTO
   broader: data storage
 
 archive storage:
@@ -473,6 +552,7 @@ archive storage:
   sl: arhivska shramba, dolgoročna hramba podatkov
   sv: arkivlagring, kall lagring, långtidslagring
   see: data archiving, tape storage, data storage
+  see pl: zimne dane
   broader: data storage
 
 backup:
@@ -501,6 +581,10 @@ backup:
   sl: varnostna kopija, varnostno kopiranje, rezervna kopija, backup, narediti kopijo
   sv: säkerhetskopia, säkerhetskopiering, backup, säkerhetskopiera, backa upp
   see: cloud backup, data recovery, disaster recovery
+  see el: αντίγραφο
+  see en: save data
+  see es: hacer copia
+  see hr: kopiranje podataka
 
 cloud backup:
   bg: облачен бекъп, архивиране в облак
@@ -556,6 +640,27 @@ data recovery:
   sl: obnovitev podatkov, reševanje podatkov, obnova podatkov, obnoviti datoteke
   sv: dataräddning, dataåterställning, återställning av data, rädda filer, återskapa filer, återställa data
   see: backup, disaster recovery
+  see bg: изтрити файлове, изгубени данни
+  see cs: smazané soubory, ztracená data
+  see da: slettede filer
+  see de: gelöschte Dateien
+  see el: χαμένα αρχεία
+  see en: deleted files, lost files
+  see es: archivos borrados
+  see et: kustutatud failid
+  see fi: poistetut tiedostot
+  see fr: fichiers perdus
+  see ga: comhaid chaillte
+  see hr: izbrisane datoteke, izgubljeni podaci
+  see it: file cancellati, file persi
+  see mt: fajls mitlufa
+  see nl: verwijderde bestanden
+  see pl: usunięte pliki
+  see pt: ficheiros apagados
+  see ro: fișiere șterse
+  see sk: zmazané súbory, stratené dáta
+  see sl: izbrisane datoteke, izgubljeni podatki
+  see sv: raderade filer
 
 disaster recovery:
   bg: възстановяване след бедствие, план за възстановяване, disaster recovery
@@ -666,6 +771,9 @@ data archiving:
   sl: arhiviranje podatkov, elektronski arhiv, arhiviranje, arhivirati
   sv: dataarkivering, e-arkiv, arkivering, arkivera, arkivsystem
   see: digital preservation, records management, archive storage
+  see de: revisionssichere Archivierung
+  see fr: archivage légal
+  see it: archiviazione sostitutiva, conservazione sostitutiva
 
 digital preservation:
   bg: дигитално съхранение, дългосрочно опазване на данни
@@ -721,6 +829,7 @@ document digitisation:
   sl: skeniranje dokumentov, skenirati, skeniranje, digitalizacija arhiva, digitalizacija dokumentov
   sv: dokumentdigitalisering, skanning av dokument, scanna, skanna dokument, digitalisera arkiv
   see: document management, text recognition, document scanner, document processing
+  see en: paperless
 
 document scanner:
   bg: скенер
@@ -830,6 +939,9 @@ records management:
   sl: upravljanje dokumentarnega gradiva, pisarniško poslovanje
   sv: ärendehantering, diarieföring, diarium, diarieför
   see: document management, data archiving, electronic case file
+  see da: sagsbehandling
+  see hu: akták
+  see sv: akter
   broader: document management
 
 electronic case file:
@@ -886,6 +998,13 @@ file sharing:
   sl: deljenje datotek, izmenjava datotek, souporaba datotek, deliti datoteke
   sv: fildelning, dela filer, dela dokument, dela filer säkert
   see: object storage, file transfer, collaboration software, Nextcloud
+  see bg: споделяне
+  see cs: sdílený disk, sdílet
+  see el: αποστολή αρχείων
+  see en: shared drive
+  see hr: dijeliti
+  see sk: zdieľať
+  see sl: deliti
 
 file transfer:
   bg: прехвърляне на файлове, изпращане на големи файлове, изпращане на файл, изпратя голям файл
@@ -913,6 +1032,27 @@ file transfer:
   sl: prenos datotek, pošiljanje velikih datotek, poslati datoteko, poslati veliko datoteko
   sv: filöverföring, skicka stora filer, skicka filer, överföra filer
   see: file sharing, data transfer, FTP, SFTP
+  see bg: WeTransfer
+  see cs: Úschovna
+  see da: WeTransfer
+  see de: WeTransfer
+  see el: WeTransfer
+  see en: WeTransfer
+  see es: WeTransfer, archivos grandes
+  see et: WeTransfer
+  see fi: WeTransfer
+  see fr: WeTransfer, gros fichiers
+  see hr: WeTransfer
+  see hu: WeTransfer
+  see it: WeTransfer, file pesanti
+  see lt: WeTransfer
+  see lv: WeTransfer
+  see nl: WeTransfer
+  see pl: WeTransfer
+  see pt: WeTransfer, ficheiros grandes
+  see ro: WeTransfer, fișiere mari
+  see sl: WeTransfer
+  see sv: WeTransfer
   broader: data transfer
 
 FTP:
@@ -940,7 +1080,7 @@ FTP:
   sk: FTP
   sl: FTP
   sv: FTP
-  see: file transfer
+  see: file transfer, SFTP
   broader: file transfer
 
 SFTP:
@@ -968,7 +1108,7 @@ SFTP:
   sk: SFTP
   sl: SFTP
   sv: SFTP
-  see: file transfer, secure data exchange
+  see: file transfer, secure data exchange, FTP
   broader: file transfer
 
 data synchronisation:
@@ -1024,6 +1164,7 @@ computer file:
   sl: datoteka
   sv: datafil, datorfil, ?fil
   see: file sharing, data storage, file system, file folder
+  see de: Ordnerstruktur
 
 file system:
   bg: файлова система
@@ -1050,7 +1191,7 @@ file system:
   sk: súborový systém
   sl: datotečni sistem
   sv: filsystem
-  see: computer file
+  see: computer file, file folder
 
 file folder:
   bg: папка, ?директория
@@ -1077,7 +1218,7 @@ file folder:
   sk: priečinok, priečinky
   sl: ?mapa
   sv: mapp
-  see: computer file
+  see: computer file, file system
 
 database:
   bg: база данни, бази данни, СУБД, ?бази, database, база от данни
@@ -1132,6 +1273,18 @@ relational database:
   sl: relacijska podatkovna baza, baza SQL
   sv: relationsdatabas
   see: database, PostgreSQL, MySQL, SQL, managed database, MariaDB
+  see bg: Oracle
+  see cs: Oracle
+  see en: SQL Server
+  see es: Oracle, SQL Server
+  see fr: Oracle, SQL Server
+  see hr: Oracle
+  see it: Oracle, SQL Server
+  see pl: Oracle
+  see pt: Oracle, SQL Server
+  see ro: Oracle, SQL Server
+  see sk: Oracle
+  see sl: Oracle
   broader: database
 
 PostgreSQL:
@@ -1159,7 +1312,7 @@ PostgreSQL:
   sk: PostgreSQL, Postgres
   sl: PostgreSQL, Postgres
   sv: PostgreSQL, Postgres
-  see: relational database
+  see: relational database, SQL, MySQL, MariaDB
   broader: relational database
 
 MySQL:
@@ -1187,7 +1340,7 @@ MySQL:
   sk: MySQL
   sl: MySQL
   sv: MySQL
-  see: relational database
+  see: relational database, SQL, PostgreSQL, MariaDB
   broader: relational database
 
 SQL:
@@ -1215,7 +1368,7 @@ SQL:
   sk: SQL
   sl: SQL
   sv: SQL
-  see: relational database
+  see: relational database, PostgreSQL, MySQL, MariaDB
   broader: query language
 
 MariaDB:
@@ -1243,7 +1396,7 @@ MariaDB:
   sk: MariaDB
   sl: MariaDB
   sv: MariaDB
-  see: relational database
+  see: relational database, SQL, PostgreSQL, MySQL
   broader: relational database
 
 NoSQL database:
@@ -1272,6 +1425,7 @@ NoSQL database:
   sl: NoSQL
   sv: NoSQL
   see: database, graph database, MongoDB, document database
+  see en: key-value store
   broader: database
 
 MongoDB:
@@ -1299,7 +1453,7 @@ MongoDB:
   sk: MongoDB
   sl: MongoDB
   sv: MongoDB
-  see: NoSQL database
+  see: NoSQL database, document database
   broader: NoSQL database
 
 document database:
@@ -1327,7 +1481,7 @@ document database:
   sk: dokumentová databáza
   sl: dokumentna podatkovna baza
   sv: dokumentdatabas
-  see: NoSQL database
+  see: NoSQL database, MongoDB
   broader: NoSQL database
 
 graph database:
@@ -1356,6 +1510,8 @@ graph database:
   sl: grafna podatkovna baza
   sv: grafdatabas
   see: database, knowledge graph, SPARQL
+  see de: Triplestore
+  see en: triple store
   broader: database
 
 SPARQL:
@@ -1467,6 +1623,8 @@ database query:
   sl: poizvedba v podatkovni bazi
   sv: databasfråga
   see: database, relational database, query language
+  see nl: zoekopdracht in database
+  see sv: databassökning
 
 query language:
   bg: език за заявки
@@ -1521,6 +1679,24 @@ vector database:
   sl: vektorska podatkovna baza
   sv: vektordatabas
   see: database, semantic search
+  see bg: векторно търсене
+  see cs: vektorové vyhledávání
+  see da: vektorsøgning
+  see el: διανυσματική αναζήτηση
+  see et: vektorotsing
+  see fi: vektorihaku, vektorihaun
+  see ga: cuardach veicteora
+  see hr: vektorsko pretraživanje
+  see hu: vektoros keresés
+  see lt: vektorinė paieška
+  see lv: vektoru meklēšana
+  see nl: vectorzoeken
+  see pl: wyszukiwanie wektorowe
+  see pt: pesquisa vetorial
+  see ro: căutare vectorială
+  see sk: vektorové vyhľadávanie
+  see sl: vektorsko iskanje
+  see sv: vektorsökning
   broader: database
 
 time series database:
@@ -1605,6 +1781,8 @@ data warehouse:
   sl: podatkovno skladišče, skladišče podatkov, DWH, data warehouse
   sv: datalager, informationslager, data warehouse
   see: data lake, business intelligence, database
+  see en: data mart
+  see hu: adatpiac
   broader: analytical database
 
 data lake:
@@ -1633,6 +1811,8 @@ data lake:
   sl: podatkovno jezero, data lake
   sv: datasjö, data lake
   see: data warehouse, big data, object storage
+  see de: Lakehouse
+  see en: lakehouse
 
 dataset:
   general: true
@@ -1715,6 +1895,18 @@ data portal:
   sl: podatkovni portal, portal odprtih podatkov
   sv: dataportal, portal för öppna data
   see: open data, data catalogue, data platform
+  see bg: data.egov.bg
+  see cs: data.gov.cz
+  see de: GovData
+  see en: data hub
+  see et: andmevärav
+  see fi: avoindata.fi
+  see hr: data.gov.hr
+  see nl: data.overheid.nl
+  see pl: dane.gov.pl
+  see ro: data.gov
+  see sk: data.gov.sk
+  see sl: OPSI
 
 metadata:
   bg: метаданни
@@ -1769,6 +1961,11 @@ data platform:
   sl: podatkovna platforma
   sv: dataplattform
   see: data portal, data lake, smart city
+  see bg: градска платформа за данни
+  see cs: městská datová platforma
+  see de: urbane Datenplattform
+  see en: urban data platform
+  see fr: plateforme de données urbaines
 
 data management:
   bg: управление на данни, data management, боравене с данни
@@ -1795,7 +1992,9 @@ data management:
   sk: riadenie dát, data management, manažment dát, manažment údajov
   sl: ravnanje s podatki, data management
   sv: informationshantering, datahantering
-  see: data governance, data quality, data lifecycle
+  see: data governance, data quality, data lifecycle, data strategy
+  see en: information management
+  see es: gestión de la información
 
 data strategy:
   bg: стратегия за данните, стратегия за данни
@@ -1822,7 +2021,7 @@ data strategy:
   sk: dátová stratégia, stratégia údajov
   sl: podatkovna strategija, strategija za podatke
   sv: datastrategi
-  see: data governance, IT strategy, data policy
+  see: data governance, IT strategy, data policy, data management
 
 data policy:
   bg: политика за данните
@@ -1877,6 +2076,14 @@ data steward:
   sl: skrbnik podatkov, podatkovni skrbnik
   sv: dataförvaltare, datasteward
   see: data governance, data management, data holder
+  see da: dataejer
+  see de: Dateneigner
+  see en: chief data officer
+  see et: andmejuht
+  see fr: chief data officer
+  see ga: príomhoifigeach sonraí
+  see mt: uffiċjal ewlieni tad-data
+  see nl: chief data officer
 
 data model:
   bg: модел на данни, модел на данните, схема на данните
@@ -1904,6 +2111,22 @@ data model:
   sl: podatkovni model, shema podatkov
   sv: datamodell, informationsmodell, dataschema
   see: metadata, data dictionary, ontology
+  see de: Datenstruktur
+  see en: data structure
+  see es: estructura de datos
+  see et: andmestruktuur
+  see fi: tietorakenne, tietorakenteen
+  see fr: structure de données
+  see hu: adatszerkezet, adatszerkezetek
+  see it: struttura dati
+  see lt: duomenų struktūra
+  see lv: datu struktūra
+  see nl: datastructuur
+  see pl: struktura danych, schemat
+  see pt: estrutura de dados
+  see ro: structură de date
+  see sk: dátová štruktúra
+  see sl: podatkovna struktura
 
 data dictionary:
   bg: речник на данните, описание на полетата
@@ -1931,6 +2154,7 @@ data dictionary:
   sl: podatkovni slovar, slovar podatkov
   sv: datalexikon, dataordlista
   see: data model, metadata
+  see en: business glossary
 
 master data:
   bg: основни данни, мастър данни, нормативно-справочна информация
@@ -1958,6 +2182,18 @@ master data:
   sl: matični podatki, glavni podatki
   sv: masterdata, grunddata
   see: data management, base register, master data management
+  see en: reference data
+  see es: datos de referencia
+  see ga: sonraí tagartha
+  see hr: referentni podaci
+  see mt: data ta' referenza
+  see nl: referentiegegevens
+  see pl: dane referencyjne
+  see pt: dados de referência
+  see ro: date de referință
+  see sk: referenčné údaje
+  see sl: referenčni podatki
+  see sv: referensdata
 
 master data management:
   bg: управление на основни данни
@@ -2013,6 +2249,7 @@ base register:
   sl: temeljni register, osnovni register
   sv: basregister, grunddataregister
   see: master data, database, public register
+  see de: Registermodernisierung
   broader: public register
 
 public register:
@@ -2068,6 +2305,7 @@ data integration:
   sl: integracija podatkov, povezovanje podatkov
   sv: dataintegration
   see: data pipeline, data warehouse, system integration, ETL
+  see en: ELT
 
 ETL:
   bg: ETL
@@ -2123,6 +2361,20 @@ data pipeline:
   sl: podatkovni cevovod
   sv: datapipeline
   see: data integration, data processing, data streaming, data engineering
+  see de: Datenfluss
+  see en: data flow
+  see es: flujo de datos, data engineer
+  see et: andmevoog
+  see fi: tietovirta
+  see fr: data engineer
+  see it: data engineer
+  see lt: duomenų srautas
+  see lv: datu plūsma
+  see nl: gegevensstroom
+  see pl: przepływ danych
+  see pt: fluxo de dados, data engineer
+  see ro: flux de date, data engineer
+  see sl: podatkovni tok
 
 data engineering:
   bg: инженеринг на данни, инженер по данни
@@ -2149,7 +2401,7 @@ data engineering:
   sk: dátové inžinierstvo, dátový inžinier
   sl: podatkovno inženirstvo, podatkovni inženir
   sv: data engineering, dataingenjör
-  see: data pipeline, data consulting
+  see: data pipeline, data consulting, data analyst
 
 data streaming:
   bg: поточни данни, стрийминг на данни
@@ -2204,6 +2456,7 @@ real-time data:
   sl: podatki v realnem času, podatki v živo
   sv: realtidsdata, realtidsinformation
   see: data streaming, sensor data
+  see ga: fíor-am
 
 raw data:
   bg: сурови данни, необработени данни
@@ -2231,6 +2484,7 @@ raw data:
   sl: surovi podatki, neobdelani podatki
   sv: rådata
   see: dataset, data processing
+  see de: Einzeldaten
 
 data migration:
   bg: миграция на данни, прехвърляне на данни към нова система
@@ -2285,6 +2539,7 @@ data transfer:
   sl: prenos podatkov, poslati podatke, prenašati podatke
   sv: dataöverföring, datatransmission, överföra data, skicka data
   see: data exchange, file transfer
+  see en: data egress
 
 data exchange:
   bg: обмен на данни
@@ -2312,6 +2567,7 @@ data exchange:
   sl: izmenjava podatkov
   sv: datautbyte, informationsutbyte, utbyta data
   see: data sharing, interoperability, data transfer, electronic data interchange
+  see fi: palveluväylä
 
 electronic data interchange:
   bg: EDI, електронен обмен на данни
@@ -2421,6 +2677,7 @@ data space connector:
   sl: konektor podatkovnega prostora, EDC
   sv: dataområdesanslutning, datarymdskoppling, EDC
   see: data space, data exchange
+  see en: IDS connector
 
 data intermediary:
   bg: услуга за посредничество на данни, посредник на данни, посредник при споделяне на данни
@@ -2447,7 +2704,7 @@ data intermediary:
   sk: sprostredkovateľ údajov, sprostredkovanie údajov
   sl: podatkovni posrednik, storitev podatkovnega posredovanja, podatkovno posredovanje
   sv: dataförmedlare, dataförmedlingstjänst
-  see: data sharing, data marketplace, Data Governance Act
+  see: data sharing, data marketplace, Data Governance Act, data altruism
 
 data marketplace:
   bg: пазар на данни, борса за данни
@@ -2475,6 +2732,16 @@ data marketplace:
   sl: podatkovna tržnica, trg podatkov
   sv: datamarknadsplats, datamarknad
   see: data product, data provider, digital marketplace
+  see bg: купуване на данни
+  see cs: koupit data
+  see de: Daten kaufen
+  see en: buy data
+  see es: compra de datos
+  see fr: acheter des données
+  see hr: kupiti podatke
+  see pl: kupić dane
+  see sk: kúpiť dáta
+  see sl: kupiti podatke
   broader: digital marketplace
 
 data provider:
@@ -2557,6 +2824,11 @@ data product:
   sl: podatkovni produkt
   sv: dataprodukt
   see: data marketplace, dataset, data as a service
+  see cs: data mesh
+  see de: Data Mesh
+  see en: data mesh
+  see fr: data mesh
+  see it: data mesh
 
 data as a service:
   bg: данни като услуга
@@ -2611,6 +2883,9 @@ data economy:
   sl: podatkovno gospodarstvo, podatkovna ekonomija
   sv: dataekonomi
   see: data marketplace, data sharing, data monetisation
+  see bg: основана на данни
+  see en: data value
+  see nl: datawaarde
 
 data altruism:
   bg: алтруизъм по отношение на данните, даряване на данни
@@ -2991,6 +3266,13 @@ data compression:
   sl: stiskanje podatkov, stiskanje
   sv: datakomprimering, komprimera
   see: data storage, computer file, ZIP
+  see bg: RAR
+  see cs: RAR
+  see fi: purkaa zip
+  see hr: RAR
+  see pl: RAR
+  see sk: RAR
+  see sl: RAR
 
 ZIP:
   bg: ?ZIP, архивиране ZIP
@@ -3073,6 +3355,7 @@ data virtualisation:
   sl: virtualizacija podatkov
   sv: datavirtualisering
   see: data integration, data platform, data federation
+  see en: data fabric
   broader: data integration
 
 data federation:
@@ -3156,6 +3439,21 @@ persistent identifier:
   sl: trajni identifikator
   sv: beständig identifierare, persistent identifierare
   see: metadata, research data, DOI
+  see bg: идентификатор, UUID
+  see cs: identifikátor, UUID
+  see de: Kennung, ORCID
+  see en: unique identifier
+  see fr: identifiant unique
+  see hr: identifikator, UUID
+  see hu: egyedi azonosító
+  see it: identificativo univoco
+  see lt: unikalus identifikatorius
+  see lv: unikālais identifikators
+  see nl: unieke identificatie
+  see pl: unikalny identyfikator, identyfikator, UUID
+  see ro: identificator unic
+  see sk: jedinečný identifikátor, identifikátor, UUID
+  see sl: enolični identifikator, identifikator, UUID
 
 DOI:
   bg: ?DOI
@@ -3211,6 +3509,7 @@ data repository:
   sl: podatkovni repozitorij, repozitorij podatkov
   sv: datarepositorium, forskningsdataarkiv
   see: research data, data archiving, digital preservation, institutional repository
+  see fr: Recherche Data Gouv
 
 institutional repository:
   bg: институционално хранилище
@@ -3293,6 +3592,21 @@ controlled vocabulary:
   sl: nadzorovani slovar
   sv: kontrollerad vokabulär
   see: terminology, data model, master data, statistical classification
+  see bg: класификатор
+  see cs: číselníky
+  see de: Codelisten
+  see el: κωδικολόγιο
+  see en: codelist, classification codes
+  see fi: koodiluettelo
+  see hr: popis šifri
+  see hu: kódjegyzék
+  see lv: kodu saraksts
+  see mt: lista ta' kodiċijiet
+  see nl: waardelijst
+  see pl: lista kodów, klasyfikator
+  see sk: číselníky
+  see sl: seznam kod
+  see sv: kodverk
 
 data standard:
   bg: стандарт за данни
@@ -3376,6 +3690,8 @@ data inventory:
   sl: popis podatkov, popis podatkovnih zbirk
   sv: datainventering, informationskartläggning
   see: data catalogue, data management
+  see et: andmekirjeldus, andmekirjeldused
+  see fi: tietovaranto, tietovarannon
 
 data sharing agreement:
   bg: споразумение за споделяне на данни, договор за данни
@@ -3513,6 +3829,7 @@ virtual data room:
   sl: virtualna podatkovna soba, data room
   sv: virtuellt datarum, datarum
   see: file sharing, document management
+  see de: Projektraum
 
 digital asset management:
   bg: управление на цифрови активи, DAM
@@ -3540,6 +3857,19 @@ digital asset management:
   sl: upravljanje digitalnih sredstev, DAM
   sv: digital tillgångshantering, mediebank, ?DAM
   see: document management, photo, content management system, image bank, photo archive
+  see bg: медийна библиотека
+  see cs: mediální knihovna, mediálních knihoven
+  see da: mediebibliotek
+  see el: βιβλιοθήκη πολυμέσων
+  see en: media library, stock photos
+  see es: biblioteca de medios
+  see fr: médiathèque en ligne
+  see ga: leabharlann meán
+  see hu: médiatár
+  see it: libreria multimediale
+  see mt: librerija tal-midja
+  see nl: mediabibliotheek
+  see pt: biblioteca multimédia
 
 image bank:
   bg: банка за изображения
@@ -3566,7 +3896,7 @@ image bank:
   sk: banka obrázkov
   sl: banka slik
   sv: bildbank
-  see: digital asset management, photo, historical photos
+  see: digital asset management, photo, historical photos, photo archive
 
 personal data store:
   bg: лично хранилище за данни
@@ -3594,6 +3924,9 @@ personal data store:
   sl: osebna podatkovna shramba
   sv: personligt datalager
   see: personal data, data intermediary, personal cloud
+  see en: data wallet
+  see fi: MyData
+  see sv: egna data
 
 personal cloud:
   bg: личен облак
@@ -3705,6 +4038,7 @@ digital safe:
   sl: digitalni sef, digitalni trezor
   sv: digitalt bankfack, digitalt valv
   see: document management, encryption, secure data exchange
+  see fr: Digiposte
 
 immutable storage:
   bg: непроменимо хранилище, WORM
@@ -3732,6 +4066,7 @@ immutable storage:
   sl: nespremenljiva shramba, WORM
   sv: oföränderlig lagring, WORM
   see: backup, ransomware, data archiving, immutable backup
+  see en: object lock
   broader: data storage
 
 immutable backup:
@@ -3815,7 +4150,7 @@ Ceph:
   sk: Ceph
   sl: Ceph
   sv: Ceph
-  see: software-defined storage
+  see: software-defined storage, distributed file system
   broader: software-defined storage
 
 distributed file system:
@@ -3872,6 +4207,18 @@ sample data:
   sl: vzorčni podatki
   sv: exempeldata
   see: synthetic data, test environment
+  see bg: тестови данни
+  see cs: testovací data
+  see da: testdata
+  see el: δοκιμαστικά δεδομένα
+  see ga: sonraí tástála
+  see hr: testni podaci
+  see lt: bandomieji duomenys
+  see lv: testa dati
+  see mt: data tal-ittestjar
+  see nl: testgegevens
+  see ro: date de test
+  see sk: testovacie údaje
 
 missing data:
   bg: липсващи данни, непълни данни
@@ -3899,6 +4246,22 @@ missing data:
   sl: manjkajoči podatki
   sv: saknade data, databrist, datalucka
   see: data quality
+  see cs: úplnost dat
+  see de: Vollständigkeit der Daten
+  see el: πληρότητα δεδομένων
+  see et: andmete täielikkus
+  see fi: tietojen kattavuus
+  see fr: complétude des données
+  see hr: potpunost podataka
+  see hu: adatteljesség
+  see it: completezza dei dati
+  see lt: duomenų išsamumas
+  see lv: datu pilnīgums
+  see mt: kompletezza tad-data
+  see nl: volledigheid van gegevens
+  see pl: kompletność danych
+  see sk: úplnosť údajov
+  see sl: popolnost podatkov
 
 data update:
   bg: актуализиране на данни
@@ -3926,6 +4289,15 @@ data update:
   sl: posodabljanje podatkov
   sv: datauppdatering
   see: data quality, real-time data, up to date
+  see bg: актуалност на данните
+  see cs: aktuálnost dat
+  see de: Aktualität der Daten
+  see en: data freshness, timeliness
+  see et: andmete ajakohasus
+  see fi: tietojen ajantasaisuus
+  see fr: fraîcheur des données
+  see hu: adatok naprakészsége
+  see nl: actualiteit van gegevens
 
 metadata harvesting:
   bg: събиране на метаданни, харвестване
@@ -3953,6 +4325,7 @@ metadata harvesting:
   sl: zbiranje metapodatkov, žetje metapodatkov
   sv: skördning av metadata, metadataskördning
   see: data catalogue, metadata, OAI-PMH
+  see es: federación de catálogos
 
 OAI-PMH:
   bg: OAI-PMH
@@ -4008,6 +4381,9 @@ document destruction:
   sl: uničevanje dokumentov, uničenje dokumentov
   sv: dokumentförstöring
   see: data erasure, records management, paper shredder
+  see de: Datenträgervernichtung
+  see fi: tietoturvajäte
+  see sv: sekretessavfall
 
 paper shredder:
   bg: шредер
@@ -4089,6 +4465,7 @@ contract management:
   sl: upravljanje pogodb, evidenca pogodb
   sv: avtalshantering, kontraktshantering
   see: document management, contract, contract register
+  see pl: umowy w firmie
 
 high-value dataset:
   bg: набори от данни с висока стойност
@@ -4143,6 +4520,7 @@ sensitive data:
   sl: občutljivi podatki, zaupni podatki
   sv: känsliga uppgifter, känsliga data, konfidentiella data
   see: personal data, data security
+  see fr: données critiques
 
 customer data:
   bg: данни за клиенти, клиентски данни
@@ -4170,6 +4548,8 @@ customer data:
   sl: podatki o strankah, baza strank
   sv: kunddata, kunduppgifter, kundregister, kundlista, kundregistret
   see: customer relationship management, personal data
+  see en: CDP
+  see fr: CDP
 
 unstructured data:
   bg: неструктурирани данни
@@ -4332,7 +4712,7 @@ data analyst:
   sk: dátový analytik
   sl: podatkovni analitik
   sv: dataanalytiker
-  see: data consulting, data analysis
+  see: data consulting, data analysis, data engineering
 
 data reuse:
   bg: повторно използване на данни
@@ -4360,6 +4740,30 @@ data reuse:
   sl: vnovična uporaba podatkov
   sv: vidareutnyttjande av data
   see: open data, data sharing
+  see bg: използване на данни
+  see cs: využití dat, příklady využití dat
+  see da: dataanvendelse
+  see de: Anwendungsfall
+  see el: χρήση δεδομένων
+  see en: data use case, use cases
+  see es: caso de uso de datos, casos de uso
+  see et: andmete kasutamine, andmete kasutamise
+  see fi: datan hyödyntäminen
+  see fr: cas d'usage des données
+  see ga: cás úsáide sonraí
+  see hr: korištenje podataka
+  see hu: adatfelhasználás
+  see it: caso d'uso dei dati
+  see lt: duomenų panaudojimas
+  see lv: datu izmantošana
+  see mt: użu tad-data
+  see nl: datagebruik
+  see pl: wykorzystanie danych
+  see pt: utilização de dados, casos de uso
+  see ro: utilizarea datelor, cazuri de utilizare
+  see sk: využitie údajov
+  see sl: uporaba podatkov
+  see sv: dataanvändning
 
 spatial database:
   bg: пространствена база данни
@@ -4443,6 +4847,9 @@ electronic document:
   sl: elektronski dokument, e-dokument
   sv: elektroniskt dokument
   see: document management, electronic signature, document template
+  see cs: vzor žádosti
+  see sk: vzor žiadosti
+  see sl: vzorec vloge
 
 document template:
   bg: образец на документ, образец, ?шаблон, образци
@@ -4497,6 +4904,7 @@ backup software:
   sl: programska oprema za varnostno kopiranje
   sv: säkerhetskopieringsprogram, backupprogram
   see: backup, cloud backup, Veeam
+  see en: backup appliance
   broader: backup
 
 Veeam:
@@ -4553,6 +4961,19 @@ photo storage:
   sl: shranjevanje fotografij, fotografije v oblaku
   sv: bildlagring, fotolagring, spara bilder, spara foton
   see: object storage, photo, digital asset management, photo album
+  see bg: Google Photos
+  see cs: Google Fotky
+  see da: Google Fotos
+  see de: Google Fotos
+  see el: Google Photos
+  see fi: Google Kuvat
+  see hr: Google Photos
+  see hu: Google Fotók
+  see nl: Google Photos
+  see pl: Google Photos
+  see sk: Google Fotky
+  see sl: Google Photos
+  see sv: Google Foto
   broader: data storage
 
 photo album:
@@ -4608,6 +5029,13 @@ measurement data:
   sl: merilni podatki, meritve, meritev
   sv: mätdata, mätresultat
   see: sensor data, time series
+  see bg: измервам
+  see cs: měřit
+  see hr: mjeriti
+  see lv: mērīšana
+  see pl: mierzyć
+  see sk: merať
+  see sl: merjenje
 
 usage data:
   bg: данни за използване, статистика за използване
@@ -4635,6 +5063,7 @@ usage data:
   sl: podatki o uporabi, statistika uporabe
   sv: användningsdata, användningsstatistik
   see: web analytics, customer data
+  see en: user data
 
 data import:
   bg: импортиране на данни, зареждане на данни
@@ -4689,6 +5118,9 @@ data extraction:
   sl: ekstrakcija podatkov, pridobivanje podatkov iz dokumentov
   sv: dataextraktion
   see: web scraping, document processing, data integration
+  see fr: extraction d'informations
+  see it: estrazione di informazioni
+  see pt: extração de informação
 
 data monitoring:
   bg: мониторинг на данни, наблюдение на данни
@@ -4770,6 +5202,12 @@ data cooperative:
   sl: podatkovna zadruga
   sv: datakooperativ
   see: data sharing, data intermediary
+  see da: datafællesskab
+  see en: data commons, data community
+  see es: comunes de datos
+  see fr: communs de données
+  see it: beni comuni di dati
+  see sv: datagemenskap
   broader: data intermediary
 
 data clean room:
@@ -4798,6 +5236,7 @@ data clean room:
   sl: data clean room
   sv: data clean room
   see: privacy-enhancing technology, data sharing, research data, secure processing environment
+  see en: safe haven
   broader: secure processing environment
 
 secure processing environment:
@@ -4908,6 +5347,8 @@ analytical database:
   sl: analitična podatkovna baza
   sv: analysdatabas
   see: data warehouse, database, OLAP
+  see de: spaltenorientierte Datenbank
+  see en: columnar database
   broader: database
 
 OLAP:
@@ -4964,6 +5405,12 @@ data lab:
   sl: podatkovni laboratorij
   sv: datalabb, datalaboratorium, datalaboratorier
   see: data science, data strategy
+  see bg: експертен център за данни
+  see cs: datové kompetenční centrum
+  see da: datakompetencecenter, datakompetencecentre
+  see de: Datenkompetenzzentrum
+  see en: data competence centre, data office
+  see es: oficina del dato
 
 filing plan:
   bg: номенклатура на делата, класификационна схема
@@ -4991,6 +5438,7 @@ filing plan:
   sl: klasifikacijski načrt, načrt klasifikacijskih znakov
   sv: dokumenthanteringsplan, klassificeringsplan för handlingar
   see: records management
+  see nl: selectielijst
 
 document search:
   bg: търсене в документи
@@ -5018,6 +5466,7 @@ document search:
   sl: iskanje dokumentov
   sv: dokumentsökning
   see: document management, search engine, e-discovery
+  see bg: правно търсене на документи
 
 e-discovery:
   bg: e-discovery
@@ -5073,6 +5522,7 @@ mobile data collection:
   sl: terensko zbiranje podatkov
   sv: fältdatainsamling, mobil datainsamling
   see: data collection, online form
+  see bg: теренни данни
   broader: data collection
 
 data availability:
@@ -5128,6 +5578,12 @@ phone backup:
   sl: varnostna kopija telefona, kopija telefona, backup telefona
   sv: säkerhetskopiera mobilen, mobilbackup, säkerhetskopiera telefon
   see: backup, smartphone
+  see bg: копие на контакти
+  see en: WhatsApp backup, iPhone backup
+  see es: copia de WhatsApp
+  see it: backup iPhone
+  see pt: backup do WhatsApp
+  see ro: backup iPhone, backup WhatsApp
   broader: backup
 
 database backup:
@@ -5404,6 +5860,7 @@ data journalism:
   sl: podatkovno novinarstvo
   sv: datajournalistik
   see: open data, visualisation, news
+  see en: data story, data storytelling
   broader: journalism
 
 video storage:
@@ -5432,6 +5889,10 @@ video storage:
   sl: shranjevanje videoposnetkov, videi v oblaku
   sv: videolagring
   see: object storage, video streaming, video, video archive
+  see en: upload videos
+  see es: subir vídeos
+  see it: caricare video
+  see ro: încarc videoclipuri
   broader: data storage
 
 video archive:

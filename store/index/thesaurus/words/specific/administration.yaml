@@ -20,7 +20,7 @@ electoral roll:
   nl: kiezerslijst
   pl: spis wyborców
   pt: recenseamento eleitoral
-  see: election, eligible voters, vote
+  see: election, eligible voters, vote, voter, ballot paper
 
 staff:
   da: personale
@@ -39,7 +39,7 @@ staff:
   pl: pracownicy, personel, kadra, pracowników
   sl: kadri
   sv: personal
-  see: civil servant, municipal staff, recruitment, employment
+  see: civil servant, municipal staff, recruitment, employment, human resources, employment agency, agency work
 
 municipal staff:
   de: Gemeindeangestellte, Gemeindebedienstete
@@ -61,6 +61,7 @@ absenteeism:
   nl: verzuim, ?afwezigheid, absenteïsme
   pl: absencja, nieobecności, absencja pracowników
   see: sick leave, sick days
+  see it: assenze e presenze
 
 sick days:
   de: Krankheitstage
@@ -97,7 +98,7 @@ parking fine:
   sk: pokuta za parkovanie
   sl: kazen za parkiranje
   sv: parkeringsbot, p-bot
-  see: traffic fine, illegal parking, traffic offence
+  see: traffic fine, illegal parking, traffic offence, wheel clamp, penalty points, speeding, monetary fine, highway code violation
   broader: traffic fine
 
 highway code violation:
@@ -105,7 +106,7 @@ highway code violation:
   en: highway code violation
   fr: infraction au code de la route
   it: violazioni codice della strada, infrazioni codice della strada, violazioni CdS
-  see: traffic fine
+  see: traffic fine, parking fine, monetary fine
   broader: traffic offence
 
 security camera:
@@ -140,7 +141,7 @@ European election:
   nl: Europese verkiezingen, verkiezingen Europees Parlement
   pl: wybory europejskie, eurowybory, wybory do parlamentu europejskiego
   sv: EU-val
-  see: election
+  see: election, election results, general election, municipal election, election candidate
   broader: election
 
 election candidate:
@@ -154,7 +155,7 @@ election candidate:
   pl: kandydaci w wyborach, kandydatów
   pt: candidatos
   ro: candidați
-  see: election, preference votes, candidate list
+  see: election, preference votes, candidate list, election results, general election, municipal election, European election
 
 candidate list:
   de: Kandidatenliste
@@ -188,7 +189,7 @@ municipal executive:
   nl: schepencollege
   pl: zarząd miasta
   sv: kommunstyrelse
-  see: alderman, city council
+  see: alderman, city council, councillor, council meeting
 
 council minutes:
   de: Ratsprotokolle
@@ -215,7 +216,7 @@ administrative procedure:
   pl: postępowanie administracyjne, procedury urzędowe
   sk: správne konanie
   sl: upravni postopek
-  see: administrative law, public service, catalogue of procedures
+  see: administrative law, public service, catalogue of procedures, administrative act
 
 catalogue of procedures:
   de: Dienstleistungskatalog
@@ -243,7 +244,7 @@ administrative act:
   pl: decyzja administracyjna, wydane decyzje
   pt: ato administrativo
   ro: act administrativ
-  see: administrative law, council resolution, mayoral order
+  see: administrative law, council resolution, mayoral order, administrative procedure
 
 mayoral order:
   de: Verordnungen Bürgermeister
@@ -275,6 +276,7 @@ mail register:
   nl: postregistratie
   pl: dziennik podawczy, korespondencja przychodząca
   see: archive
+  see pl: korespondencja
 
 civil service exam:
   de: Auswahlverfahren
@@ -287,6 +289,7 @@ civil service exam:
   pt: concurso para função pública
   ro: concurs funcție publică
   see: recruitment, civil servant
+  see es: oferta de empleo público
 
 personnel costs:
   de: Personalkosten, Personalausgaben
@@ -297,6 +300,7 @@ personnel costs:
   nl: personeelskosten, personeelsuitgaven
   pl: koszty osobowe, wydatki na wynagrodzenia
   see: labour costs, staff
+  see it: conto annuale
   broader: labour costs
 
 senior official:
@@ -330,6 +334,7 @@ staff training:
   nl: personeelsopleiding
   pl: szkolenia pracowników
   see: course, staff
+  see de: Personalentwicklung
   broader: course
 
 official travel:
@@ -372,6 +377,7 @@ declaration of assets:
   nl: vermogensaangifte
   pl: oświadczenie majątkowe
   see: transparency
+  see it: redditi amministratori
 
 patronage:
   de: Schirmherrschaft
@@ -392,6 +398,7 @@ useful phone numbers:
   nl: nuttige nummers
   pl: ważne telefony
   see: public service, telephone directory
+  see de: Rufnummern
 
 website visits:
   bg: посещения на сайта
@@ -411,7 +418,7 @@ website visits:
   ro: trafic web, vizite pe site
   sk: návštevnosť webu
   sl: obiskanost spletne strani
-  see: web analytics, visitor numbers, page views
+  see: web analytics, visitor numbers, page views, Google Analytics, Matomo
   broader: web analytics
 
 page views:
@@ -425,7 +432,7 @@ page views:
   nl: paginaweergaven
   pl: odsłony strony
   sv: sidvisningar
-  see: website visits, web analytics
+  see: website visits, web analytics, Google Analytics, Matomo
   broader: web analytics
 
 satisfaction:
@@ -459,7 +466,8 @@ municipal police:
   pl: straż miejska, straży miejskiej, straż gminna, strażnicy miejscy, strażników miejskich
   pt: polícia municipal
   ro: poliția locală
-  see: police
+  see: police, police station, crime report, gendarmerie
+  see nl: gemeenschapswacht
   broader: police
 
 administrative court:
@@ -504,7 +512,7 @@ lifebuoy:
   ro: colac de salvare
   sl: rešilni obroč
   sv: livboj
-  see: life-saving equipment, lifeguard
+  see: life-saving equipment, lifeguard, drowning
   broader: life-saving equipment
 
 Seveso site:
@@ -527,3 +535,4 @@ Seveso site:
   sl: obrat Seveso
   sv: Sevesoanläggning
   see: hazardous substances, industrial accident
+  see es: accidentes graves

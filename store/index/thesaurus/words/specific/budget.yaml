@@ -39,7 +39,10 @@ municipal property:
   it: patrimonio immobiliare, immobili comunali, immobili pubblici, immobili di proprietà, patrimonio comunale, inventario beni
   nl: stadseigendom, gemeentelijk vastgoed, stadspatrimonium, gemeentelijk eigendom, gemeentelijke eigendommen
   pl: mienie komunalne, nieruchomości gminne, majątek gminy, majątek miasta, nieruchomości miejskie
-  see: real estate, public building, municipal buildings, municipal land
+  see: real estate, public building, municipal buildings, municipal land, public property
+  see it: beni immobili
+  see nl: eigendommen
+  see pl: mienie
   broader: public property
 
 municipal buildings:
@@ -103,7 +106,7 @@ payment times:
   it: tempestività dei pagamenti, tempi di pagamento, indicatore di tempestività, tempestività pagamenti, tempi medi di pagamento
   nl: betaaltermijn
   pl: terminy płatności, terminowość płatności
-  see: late payment
+  see: late payment, payment terms, payment reminder
 
 grant recipient:
   de: Begünstigte, Zuwendungsempfänger, Fördermittelempfänger, Subventionsempfänger, Fördermittel Empfänger
@@ -128,7 +131,7 @@ recovery and resilience plan:
   pt: PRR
   ro: PNRR
   sk: plán obnovy
-  see: EU funds, NextGenerationEU
+  see: EU funds, NextGenerationEU, structural funds, European Social Fund, ERDF, Horizon Europe
   broader: EU funds
 
 NextGenerationEU:
@@ -153,7 +156,7 @@ European Social Fund:
   pl: Europejski Fundusz Społeczny, EFS
   pt: fundo social europeu, FSE
   sv: ESF
-  see: EU funds
+  see: EU funds, structural funds, recovery and resilience plan, ERDF, Horizon Europe
   broader: EU funds
 
 minor contract:
@@ -165,6 +168,7 @@ minor contract:
   nl: opdracht van beperkte waarde
   pl: zamówienia podprogowe
   see: contract award, direct award
+  see pl: zapytania ofertowe
   broader: contract award
 
 direct award:
@@ -178,7 +182,7 @@ direct award:
   pl: zamówienie z wolnej ręki
   pt: ajuste direto
   ro: achiziție directă
-  see: minor contract, contract award
+  see: minor contract, contract award, contractor
   broader: contract award
 
 public works:
@@ -192,6 +196,7 @@ public works:
   pt: obras públicas, obra pública
   ro: lucrări publice
   see: civil engineering, public procurement, public investment
+  see it: programma triennale lavori
 
 public investment:
   de: öffentliche Investitionen

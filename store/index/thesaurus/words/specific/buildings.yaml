@@ -109,7 +109,7 @@ apartment building:
   nl: flatgebouw, meergezinswoning, appartementsgebouw
   pl: budynek wielorodzinny
   ro: bloc de apartamente
-  see: homeowners association, building
+  see: homeowners association, building, property management, housing cooperative
   broader: building
 
 housing estate:
@@ -124,7 +124,7 @@ housing estate:
   nl: woonwijk
   pl: osiedle mieszkaniowe
   sk: sídlisko
-  see: city district
+  see: city district, residential area
 
 housing cooperative:
   cs: družstvo bytové, bytové družstvo, bytových družstev
@@ -137,7 +137,7 @@ housing cooperative:
   nl: wooncoöperatie
   pl: spółdzielnia mieszkaniowa
   sk: bytové družstvo
-  see: homeowners association
+  see: homeowners association, property management, apartment building
 
 housing completions:
   de: Baufertigstellungen
@@ -204,7 +204,7 @@ densification:
   nl: inbreiding
   pl: dogęszczanie zabudowy
   sv: förtätning
-  see: urban regeneration
+  see: urban regeneration, eco-district
   broader: urban development
 
 scaffolding:
@@ -217,7 +217,7 @@ scaffolding:
   pl: rusztowanie
   pt: andaimes
   ro: schelă
-  see: construction machinery
+  see: construction machinery, excavator, crane, forklift
 
 tower crane:
   de: Baukran
@@ -317,6 +317,7 @@ bell tower:
   it: campanile
   nl: klokkentoren, kerktoren
   pl: dzwonnica
+  see fr: beffroi
 
 ruins:
   de: Ruine
@@ -350,7 +351,7 @@ bricks:
   ro: cărămizi, cărămidă
   sk: tehla
   sl: opeka
-  see: building material
+  see: building material, concrete, cement
   broader: building material
 
 housing stock:
@@ -376,7 +377,7 @@ housing shortage:
   nl: woningtekort, woningnood
   pl: deficyt mieszkaniowy
   sv: bostadsbrist
-  see: housing
+  see: housing, housing policy, housing market, house building, place of residence
 
 number of rooms:
   de: Zimmerzahl, Zahl der Räume
@@ -445,7 +446,7 @@ green wall:
   nl: gevelgroen, groene gevel
   pl: zielona ściana
   pt: jardim vertical
-  see: green roof
+  see: green roof, green infrastructure
   broader: green infrastructure
 
 double glazing:
@@ -496,6 +497,7 @@ building collapse:
   it: crollo di edifici
   nl: instorting
   pl: zawalenie budynku
+  see pl: katastrofa budowlana
 
 Roman aqueduct:
   de: Aquädukt

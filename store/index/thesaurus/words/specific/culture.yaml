@@ -153,7 +153,7 @@ church service:
   sk: omša, bohoslužba
   sl: maša
   sv: gudstjänst
-  see: religious community, religion
+  see: religious community, religion, church, monastery, parish, mosque, place of worship
 
 Christmas:
   da: jul
@@ -173,7 +173,7 @@ Christmas:
   nl: Kerstmis, kerst
   pl: Boże Narodzenie
   sv: jul
-  see: public holiday
+  see: public holiday, Easter
   broader: public holiday
 
 Easter:
@@ -191,7 +191,7 @@ Easter:
   nl: paasfeest, ?Pasen
   pl: Wielkanoc
   sv: påsk
-  see: public holiday
+  see: public holiday, Christmas
   broader: public holiday
 
 New Year's Eve:
@@ -323,7 +323,7 @@ postage stamp:
   pt: selos
   ro: timbre
   sv: frimärke
-  see: postal service
+  see: postal service, post office, postman, letter box
 
 numismatics:
   de: Numismatik
@@ -398,7 +398,7 @@ choir:
   lv: koris
   nl: zangkoor, koor
   pl: zespół chóralny, ?chór
-  see: music
+  see: music, song, musician, music school, orchestra, musical instrument
 
 orchestra:
   da: orkester
@@ -411,7 +411,7 @@ orchestra:
   nl: orkest
   pl: orkiestra
   sv: orkester
-  see: music
+  see: music, song, musician, music school, choir, musical instrument
 
 brass band:
   de: Blaskapelle, Blasmusik
@@ -536,7 +536,7 @@ planetarium:
   pl: planetarium
   pt: planetário
   sk: planetárium
-  see: astronomy
+  see: astronomy, telescope, astronomical observatory, planet, star
 
 spectators:
   de: Zuschauer
@@ -546,6 +546,7 @@ spectators:
   it: spettatori
   nl: toeschouwers
   pl: widzowie
+  see de: Theaterbesucher
 
 bullfighting:
   de: Stierkampf

@@ -10,7 +10,7 @@ heart failure:
   nl: hartfalen
   pl: niewydolność serca
   sv: hjärtsvikt
-  see: cardiovascular disease
+  see: cardiovascular disease, cardiology, heart attack, heart
   broader: cardiovascular disease
 
 cardiac arrest:
@@ -74,7 +74,7 @@ leukaemia:
   pl: białaczka
   pt: leucemia
   ro: leucemie
-  see: cancer
+  see: cancer, oncology, breast cancer
   broader: cancer
 
 pneumonia:
@@ -94,7 +94,7 @@ pneumonia:
   nl: longontsteking
   pl: zapalenie płuc
   sv: lunginflammation
-  see: respiratory disease
+  see: respiratory disease, asthma, lung, COPD, cough, bronchitis
   broader: respiratory disease
 
 bronchitis:
@@ -108,7 +108,7 @@ bronchitis:
   pl: zapalenie oskrzeli
   pt: bronquite
   ro: bronșită
-  see: respiratory disease
+  see: respiratory disease, asthma, lung, COPD, pneumonia, cough
   broader: respiratory disease
 
 chickenpox:
@@ -203,7 +203,7 @@ rabies:
   pl: wścieklizna
   sk: besnota
   sl: steklina
-  see: animal disease
+  see: animal disease, African swine fever, bird flu, foot-and-mouth disease, swine fever, bluetongue
   broader: animal disease
 
 salmonella:
@@ -223,7 +223,7 @@ salmonella:
   sk: salmonela
   sl: salmonela
   sv: salmonella
-  see: food safety
+  see: food safety, food poisoning, food recall
   broader: bacteria
 
 legionella:
@@ -236,7 +236,7 @@ legionella:
   pl: legionella, legionelloza
   pt: legionela
   ro: legionella
-  see: bacteria
+  see: bacteria, microbiology
   broader: bacteria
 
 mpox:
@@ -289,7 +289,7 @@ multiple sclerosis:
   pl: stwardnienie rozsiane
   pt: esclerose múltipla
   ro: scleroză multiplă
-  see: neurology
+  see: neurology, brain, epilepsy, migraine headache, Parkinson's disease, headache
   broader: chronic disease
 
 schizophrenia:
@@ -357,7 +357,7 @@ bone fracture:
   sk: zlomenina
   sl: zlom kosti
   sv: benbrott
-  see: orthopaedics
+  see: orthopaedics, rheumatism, rheumatology, back pain, arthritis, osteoarthritis
   broader: injury
 
 coeliac disease:
@@ -452,7 +452,7 @@ caesarean:
   pl: cesarskie cięcie
   ro: cezariană
   sv: kejsarsnitt
-  see: childbirth
+  see: childbirth, maternity ward, obstetrics, delivery room
   broader: childbirth
 
 miscarriage:
@@ -480,7 +480,7 @@ infertility:
   nl: onvruchtbaarheid
   pl: niepłodność
   sl: neplodnost
-  see: reproductive health
+  see: reproductive health, contraception, abortion, assisted reproduction, sex education, condom, IVF
 
 quarantine:
   de: Quarantäne
@@ -579,6 +579,7 @@ length of stay:
   it: permanenza media, degenza media
   nl: verblijfsduur
   pl: długość pobytu, długość hospitalizacji, długość pobytu w szpitalu
+  see it: giornate di degenza
 
 operating theatre:
   de: Operationssaal
@@ -628,6 +629,7 @@ podiatrist:
   it: podologo
   nl: podoloog
   pl: podolog
+  see de: Fußpflege
   broader: health professional
 
 occupational therapy:
@@ -665,7 +667,7 @@ dietitian:
   sk: výživový poradca
   sl: dietetik
   sv: dietist
-  see: nutrition
+  see: nutrition, nutritional value, calories
   broader: health professional
 
 autopsy:
@@ -836,7 +838,7 @@ dengue:
   nl: knokkelkoorts
   pl: gorączka denga
   pt: dengue
-  see: mosquito
+  see: mosquito, tiger mosquito
   broader: infectious disease
 
 gonorrhoea:
@@ -886,7 +888,7 @@ IVF:
   it: fecondazione in vitro
   nl: ivf
   pl: zapłodnienie in vitro
-  see: assisted reproduction, reproductive health
+  see: assisted reproduction, reproductive health, contraception, abortion, infertility, sex education, condom
   broader: assisted reproduction
 
 euthanasia:
@@ -913,7 +915,7 @@ colonoscopy:
   pl: kolonoskopia
   sk: kolonoskopia
   sl: kolonoskopija
-  see: screening
+  see: screening, mammography
 
 hip replacement:
   de: Hüftprothese
@@ -945,7 +947,7 @@ blood group:
   pl: grupa krwi
   pt: grupo sanguíneo
   ro: grupă de sânge, grupe sanguine
-  see: blood donation
+  see: blood donation, blood bank, blood
 
 cocaine:
   de: Kokain
@@ -996,7 +998,7 @@ condom:
   nl: condoom
   pl: prezerwatywa
   sv: kondom
-  see: reproductive health
+  see: reproductive health, contraception, abortion, assisted reproduction, infertility, sex education, IVF
   broader: contraception
 
 day hospital:
@@ -1018,6 +1020,7 @@ private hospital:
   nl: privékliniek
   pl: szpital prywatny, prywatne kliniki, prywatne szpitale
   see: hospital
+  see it: strutture private accreditate
   broader: hospital
 
 health card:

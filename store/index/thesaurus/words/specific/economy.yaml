@@ -34,7 +34,7 @@ handicrafts:
   mt: artiġjanat
   pl: rękodzieło, rzemiosło artystyczne
   pt: artesanato
-  see: craft business, decorative arts, craftsman
+  see: craft business, decorative arts, craftsman, plumber, electrician, carpenter, bricklayer, joiner
 
 entrepreneur:
   da: iværksætter
@@ -52,7 +52,7 @@ entrepreneur:
   nl: ondernemer
   pl: przedsiębiorca, przedsiębiorcy
   sv: entreprenör
-  see: startup, self-employment, company
+  see: startup, self-employment, company, business incubator, starting a business, entrepreneurship
 
 women-owned business:
   de: Unternehmerinnen, frauengeführte Unternehmen, von Frauen geführte Unternehmen
@@ -105,6 +105,7 @@ street vendor:
   nl: straathandel, venters, ambulante handel
   pl: handel obwoźny, handel uliczny
   see: street market
+  see nl: ventvergunning, standplaatsvergunning
   broader: merchant
 
 business centre:
@@ -126,6 +127,7 @@ coworking:
   nl: coworking
   pl: coworking
   see: meeting room
+  see nl: flexwerkplek
 
 new hires:
   de: Neueinstellungen
@@ -136,6 +138,7 @@ new hires:
   nl: aanwervingen
   pl: przyjęcia do pracy
   see: recruitment, employment contract
+  see it: comunicazioni obbligatorie
 
 employment rate:
   de: Erwerbstätigenquote, Beschäftigungsquote
@@ -159,7 +162,7 @@ disability pension:
   pl: renta inwalidzka, ?renty, renciści
   sk: invalidný dôchodok
   sl: invalidska pokojnina
-  see: pension, disability, pensioner
+  see: pension, disability, pensioner, disability card, disability benefit
   broader: pension
 
 newsstand:
@@ -171,6 +174,7 @@ newsstand:
   nl: krantenwinkel, dagbladhandel
   pl: kiosk z prasą, kioski z gazetami
   see: kiosk
+  see it: giornali e riviste, quotidiani e periodici
   broader: kiosk
 
 tobacconist:
@@ -183,7 +187,7 @@ tobacconist:
   pl: sklep tytoniowy
   pt: tabacaria, tabacarias
   ro: tutungerie
-  see: kiosk
+  see: kiosk, vending machine, convenience store
   broader: shop
 
 laundry:
@@ -199,7 +203,7 @@ laundry:
   pl: pralnia
   sk: práčovňa
   sl: pralnica
-  see: cleaning service, launderette
+  see: cleaning service, launderette, cleaner, dry cleaner
 
 launderette:
   de: Waschsalon
@@ -221,7 +225,7 @@ fishmonger:
   it: pescheria
   nl: viswinkel
   pl: sklep rybny
-  see: fish
+  see: fish, seafood, carp, salmon, shellfish, herring, shrimp, cod
   broader: shop
 
 flea market:
@@ -244,7 +248,7 @@ flea market:
   ro: talcioc
   sl: bolšji sejem, bolšjak
   sv: loppis, loppmarknad, loppmarknader
-  see: second-hand goods, market, street market
+  see: second-hand goods, market, street market, second-hand shop, product reuse, producers' market, Christmas market, market hall
   broader: market
 
 Christmas market:
@@ -260,7 +264,7 @@ Christmas market:
   pl: jarmark bożonarodzeniowy
   ro: târg de Crăciun
   sv: julmarknad
-  see: market, street market
+  see: market, street market, producers' market, flea market, market hall
   broader: market
 
 pavement café:
@@ -273,6 +277,7 @@ pavement café:
   pl: ogródek gastronomiczny, ogródki gastronomiczne, ogródki letnie
   sv: uteservering
   see: restaurant, beer garden
+  see nl: terrasvergunning
   broader: restaurant
 
 slaughterhouse:
@@ -300,7 +305,7 @@ slaughterhouse:
   sk: bitúnok
   sl: klavnica
   sv: slakteri
-  see: meat
+  see: meat, pork, beef, cured meats, butcher, sausage, ham
 
 vineyard:
   bg: лозя
@@ -325,7 +330,7 @@ vineyard:
   sk: vinohrad
   sl: vinograd
   sv: vingård
-  see: wine
+  see: wine, viticulture, grape, winery, winemaker, wine shop
   broader: agricultural land
 
 orchard:
@@ -347,7 +352,7 @@ orchard:
   ro: livadă, livezi
   sk: ovocné sady
   sl: sadovnjak
-  see: fruit
+  see: fruit, apple, pear, plum, fruit tree, cherry
   broader: agricultural land
 
 local produce:
@@ -372,7 +377,9 @@ local produce:
   sk: regionálne potraviny, lokálne potraviny
   sl: lokalna hrana
   sv: närproducerad mat, lokalproducerat
-  see: protected designation of origin, food, farm shop
+  see: protected designation of origin, food, farm shop, geographical indication, producers' market, short supply chain
+  see de: Spezialitäten
+  see it: prodotti enogastronomici
   broader: food
 
 quarry:
@@ -399,7 +406,9 @@ quarry:
   sk: kameňolom, lom
   sl: kamnolom, kamnolomi
   sv: stenbrott
-  see: mining, gravel pit
+  see: mining, gravel pit, miner
+  see it: attività estrattive, piano cave
+  see nl: ontginningsgebied
   broader: mining
 
 gravel pit:
@@ -413,7 +422,7 @@ gravel pit:
   nl: grindgroeve
   pl: żwirownia
   ro: balastieră
-  see: quarry, gravel, mining
+  see: quarry, gravel, mining, miner
   broader: mining
 
 land value:
@@ -425,4 +434,5 @@ land value:
   nl: grondprijs, grondprijzen
   pl: ceny gruntów, ceny działek
   see: property price
+  see it: valori agricoli
   broader: property price

@@ -9,6 +9,8 @@ graduate:
   nl: afgestudeerde, gediplomeerden, afgestudeerden
   pl: absolwent, absolwenci, absolwentki, absolwentów
   see: student, degree programme, school leaver
+  see de: Bachelorabsolventen, Masterabsolventen
+  see nl: behaalde diploma's
 
 doctorate:
   bg: докторат
@@ -27,7 +29,8 @@ doctorate:
   pt: doutoramento
   ro: doctorat
   sl: doktorat
-  see: research, student, doctoral student, doctorates awarded, degree programme, scientific publication
+  see: research, student, doctoral student, doctorates awarded, degree programme, scientific publication, bachelor's degree, master's degree
+  see es: predoctoral, predoctorales
   broader: academic degree
 
 doctoral student:
@@ -56,7 +59,7 @@ thesis:
   pl: praca dyplomowa
   sk: diplomovka, diplomová práca, diplomoviek
   sl: diplomsko delo
-  see: scientific publication, doctoral thesis, final project, dissertation
+  see: scientific publication, doctoral thesis, final project, dissertation, academic journal, doctorate, master's thesis
 
 doctoral thesis:
   de: Dissertation, Doktorarbeit
@@ -66,7 +69,7 @@ doctoral thesis:
   it: tesi di dottorato
   nl: proefschrift, proefschriften
   pl: rozprawa doktorska, praca doktorska
-  see: thesis, doctorates awarded, scientific publication
+  see: thesis, doctorates awarded, scientific publication, dissertation, academic journal, doctorate, master's thesis
   broader: thesis
 
 master's students:
@@ -132,6 +135,7 @@ student exchange:
   nl: uitwisselingsstudent, studentenmobiliteit
   pl: wymiana studencka, mobilność studentów, wymiana studentów, studia za granicą
   see: student, Erasmus
+  see de: Auslandsaufenthalt, Erasmusstudenten
 
 academic staff:
   de: Dozent, Hochschullehrer, Lehrpersonal, Dozentinnen, Lehrende, Hochschuldozenten
@@ -170,7 +174,7 @@ faculty:
   pl: wydział
   sk: fakulta
   sv: fakultet
-  see: university, university department
+  see: university, university department, university of applied sciences, campus
 
 dropout:
   de: Abbruchquote, Abbrecher, Abbrecherquote
@@ -181,6 +185,7 @@ dropout:
   nl: uitvalpercentage
   pl: porzucanie nauki
   see: student, school dropout, university dropout, school leaver
+  see es: fracaso escolar
 
 school dropout:
   de: Schulabbruch, Schulabbrecher
@@ -193,7 +198,7 @@ school dropout:
   pl: przedwczesne kończenie nauki
   pt: abandono escolar
   ro: abandon școlar
-  see: dropout, education level
+  see: dropout, education level, university dropout
   broader: dropout
 
 university dropout:
@@ -204,7 +209,7 @@ university dropout:
   it: abbandoni universitari
   nl: studie-uitval
   pl: rezygnacja ze studiów, porzucanie studiów, przerwane studia
-  see: dropout
+  see: dropout, school dropout
   broader: dropout
 
 tuition fee:
@@ -216,7 +221,9 @@ tuition fee:
   nl: collegegeld, studiegeld, inschrijvingsgeld
   pl: czesne, opłaty za studia, koszt studiów
   pt: propinas
-  see: student, fee
+  see: student, fee, sales commission
+  see de: Semesterbeitrag, Studienkosten
+  see es: precios públicos
   broader: fee
 
 conservatory:
@@ -297,7 +304,7 @@ university lecture:
   sk: prednáška, prednášok
   sl: predavanje
   sv: föreläsning
-  see: taught subject, course
+  see: taught subject, course, course catalogue
   broader: course
 
 course catalogue:
@@ -308,7 +315,7 @@ course catalogue:
   it: catalogo degli insegnamenti
   nl: studiegids
   pl: katalog przedmiotów
-  see: taught subject
+  see: taught subject, university lecture
 
 curriculum:
   de: Lehrplan, Studienplan, ?Curriculum
@@ -318,7 +325,10 @@ curriculum:
   it: curricula, piano di studi
   nl: leerplan, ?curriculum
   pl: program nauczania, program studiów, plany studiów
-  see: learning materials, degree programme
+  see: learning materials, degree programme, schoolbook, school curriculum, worksheet, textbook, school supplies
+  see en: syllabus
+  see es: guía docente
+  see pl: sylabus
 
 academic performance:
   de: Studienerfolg, Studienleistung, Prüfungserfolg, Leistungsquote
@@ -369,6 +379,8 @@ graduate employment:
   nl: arbeidsmarktintrede
   pl: losy absolwentów, zatrudnienie absolwentów, praca po studiach
   see: graduate, employment
+  see de: Absolventenbefragung, Absolventenstudie
+  see it: AlmaLaurea
 
 international student:
   de: ausländische Studierende, ausländische Studenten, internationale Studierende, Bildungsausländer, Auslandsstudenten
@@ -379,6 +391,7 @@ international student:
   nl: buitenlandse studenten, internationale studenten
   pl: studenci zagraniczni, cudzoziemcy na studiach, studenci cudzoziemcy, zagraniczni studenci
   see: student, student exchange
+  see it: laureati stranieri
   broader: student
 
 academic year:
@@ -459,7 +472,7 @@ campus:
   nl: campus
   pl: kampus
   pt: campus
-  see: university
+  see: university, faculty, university of applied sciences
 
 postgraduate course:
   de: Aufbaustudium, Weiterbildungsstudium
@@ -471,6 +484,7 @@ postgraduate course:
   pl: studia podyplomowe, podyplomowe, podyplomówka
   pt: pós-graduação
   see: master's degree
+  see es: estudios no oficiales
   broader: degree programme
 
 language skills:
@@ -503,6 +517,7 @@ art school:
   nl: kunstacademie
   pl: szkoła artystyczna, szkoła plastyczna
   see: music school
+  see it: AFAM
 
 after-school care:
   bg: занималня
@@ -534,6 +549,7 @@ school street:
   nl: schoolstraat, schoolstraten
   pl: ulica szkolna
   see: road safety, route to school
+  see nl: schoolomgeving
   broader: road
 
 route to school:
@@ -578,5 +594,5 @@ textbook:
   it: libri di testo
   nl: schoolboek
   pl: podręcznik szkolny, podręczniki
-  see: learning materials
+  see: learning materials, schoolbook, school curriculum, worksheet, curriculum, school supplies
   broader: learning materials

@@ -22,7 +22,8 @@ noise map:
   sk: hluková mapa
   sl: karta hrupa
   sv: bullerkarta
-  see: noise, noise exposure
+  see: noise, noise exposure, road noise, noise measurement, noise complaint, disturbance of the peace
+  see nl: Lden
   broader: thematic map
 
 heat map:
@@ -58,7 +59,7 @@ sewage treatment plant:
   sk: čistiareň odpadových vôd, ČOV
   sl: čistilna naprava
   sv: avloppsreningsverk, reningsverk
-  see: wastewater
+  see: wastewater, septic tank, wastewater treatment
   broader: wastewater treatment
 
 ditch:
@@ -71,6 +72,8 @@ ditch:
   nl: sloot, sloten
   pl: rów melioracyjny
   see: river
+  see es: acequia
+  see nl: gracht
 
 composting:
   bg: компостиране
@@ -93,7 +96,8 @@ composting:
   sk: kompostovanie
   sl: kompostiranje
   sv: kompostera
-  see: biowaste, compost bin, compost
+  see: biowaste, compost bin, compost, garden waste
+  see nl: wormenhotel
   broader: recycling
 
 compost:
@@ -121,7 +125,7 @@ compost:
   sk: kompost
   sl: kompost
   sv: kompost
-  see: composting, biowaste
+  see: composting, biowaste, compost bin, garden waste
 
 compost bin:
   bg: компостер
@@ -142,7 +146,7 @@ compost bin:
   ro: compostor
   sk: kompostér
   sl: kompostnik
-  see: composting, biowaste
+  see: composting, biowaste, compost, garden waste
 
 community garden:
   cs: komunitní zahrada
@@ -162,7 +166,7 @@ community garden:
   ro: grădină comunitară
   sk: komunitná záhrada
   sl: skupnostni vrt
-  see: allotment, garden
+  see: allotment, garden, botanical garden, gardener
   broader: garden
 
 soil sealing:
@@ -174,7 +178,7 @@ soil sealing:
   nl: verharding
   pl: uszczelnienie gleby
   pt: impermeabilização do solo
-  see: land use, land take, land cover
+  see: land use, land take, land cover, CORINE
 
 land take:
   de: Flächenverbrauch
@@ -210,7 +214,7 @@ hail:
   sk: krupobitie, krúpy
   sl: toča
   sv: hagel
-  see: storm
+  see: storm, hurricane, thunderstorm, lightning strike, tornado
   broader: precipitation
 
 wind turbine:
@@ -238,7 +242,7 @@ wind turbine:
   sk: veterná elektráreň, veterná turbína
   sl: vetrna elektrarna, vetrnica, vetrna turbina
   sv: vindkraftverk, vindsnurra
-  see: wind power
+  see: wind power, wind farm, windmill
   broader: wind power
 
 waste collection calendar:
@@ -262,7 +266,7 @@ waste collection calendar:
   sk: harmonogram vývozu
   sl: urnik odvoza
   sv: sophämtningsschema, hämtschema
-  see: waste collection, waste collection zone
+  see: waste collection, waste collection zone, bulky waste, garbage truck
 
 waste collection zone:
   de: Abfuhrbezirk
@@ -291,7 +295,7 @@ bulky waste:
   pl: odpady wielkogabarytowe, gabaryty
   pt: recolha de monos, recolha de monstros
   sv: grovsopor
-  see: waste collection, recycling centre
+  see: waste collection, recycling centre, waste collection calendar, garbage truck
   broader: waste
 
 waste paper:
@@ -357,7 +361,7 @@ dog waste:
   nl: hondenpoep
   pl: psie odchody
   pt: dejetos caninos
-  see: dog, dog waste bags
+  see: dog, dog waste bags, dog park, dog register, dog breed
 
 dog waste bags:
   de: Hundekotbeutel, Hundekotbeutelspender
@@ -367,7 +371,7 @@ dog waste bags:
   it: sacchetti per deiezioni
   nl: hondenpoepzakjes
   pl: woreczki na psie odchody
-  see: dog waste, dog waste bin
+  see: dog waste, dog waste bin, dog toilet
 
 aircraft noise:
   de: Fluglärm, Flughafenlärm
@@ -401,7 +405,7 @@ road noise:
   nl: verkeerslawaai, geluid wegverkeer
   pl: hałas drogowy, hałas komunikacyjny
   sv: trafikbuller
-  see: noise
+  see: noise, noise map, noise measurement, noise complaint, disturbance of the peace
   broader: noise
 
 noise barrier:
@@ -449,7 +453,7 @@ soil type:
   it: tipo di suolo
   nl: bodemtype
   pl: typ gleby
-  see: soil map
+  see: soil map, soil
 
 soil science:
   de: Bodenkunde
@@ -481,7 +485,7 @@ hydrography:
   it: idrografia, reticolo idrografico
   nl: hydrografie
   pl: hydrografia
-  see: river, lake, surface water, water body
+  see: river, lake, surface water, water body, catchment, Danube, watercourse, brook
 
 surface water:
   de: Gewässer, Oberflächengewässer, Wasserfläche
@@ -491,7 +495,7 @@ surface water:
   it: acque superficiali
   nl: oppervlaktewater, wateroppervlakte
   pl: wody powierzchniowe
-  see: hydrography, water
+  see: hydrography, water, water body
   broader: water body
 
 pond:
@@ -512,7 +516,7 @@ pond:
   ro: iaz, iazuri
   sk: rybník
   sl: ribnik
-  see: lake
+  see: lake, water body
   broader: water body
 
 water spring:
@@ -548,7 +552,7 @@ water well:
   ro: ?puț, fântână, puțuri
   sk: studňa
   sv: brunn
-  see: groundwater, piezometer
+  see: groundwater, piezometer, groundwater level, aquifer
 
 dyke:
   da: dige
@@ -559,7 +563,7 @@ dyke:
   it: argine, argini
   nl: dijk
   pl: wał przeciwpowodziowy
-  see: coastal erosion, flood
+  see: coastal erosion, flood, coastal protection
 
 culvert:
   de: ?Durchlass
@@ -580,6 +584,7 @@ land drainage:
   nl: afwatering, drainage
   pl: melioracja, odwodnienie
   see: ditch
+  see it: consorzio di bonifica
 
 river bank:
   de: Ufer, Uferzone
@@ -590,6 +595,7 @@ river bank:
   nl: oever, oeverzone, waterrand
   pl: brzeg rzeki
   see: river, coast
+  see nl: beschoeiing
 
 ecological status:
   de: ökologischer Zustand
@@ -681,7 +687,8 @@ hedge:
   nl: ?hagen, heg, heggen
   pl: żywopłot
   pt: ?sebes
-  see: green space, agroforestry
+  see: green space, agroforestry, carbon farming, regenerative agriculture, agroecology, permaculture
+  see nl: houtkant
 
 meadow:
   bg: ливади
@@ -705,7 +712,7 @@ meadow:
   sk: lúky
   sl: travnik
   sv: äng
-  see: pasture
+  see: pasture, grassland, hay, grazing
   broader: grassland
 
 veteran tree:
@@ -748,7 +755,8 @@ tree felling:
   sk: výrub stromov
   sl: posek dreves
   sv: trädfällning, fälla träd
-  see: tree, felling permit, forestry
+  see: tree, felling permit, forestry, timber harvest, forest ranger, urban trees, tree inventory, tree planting
+  see nl: houtopstand
 
 green corridor:
   de: Grünzug, Grünkorridor
@@ -792,7 +800,7 @@ vegetation index:
   sk: vegetačný index
   sl: vegetacijski indeks
   sv: vegetationsindex
-  see: crop monitoring, remote sensing, plant, normalised difference vegetation index
+  see: crop monitoring, remote sensing, plant, normalised difference vegetation index, yield forecast
 
 wild boar:
   bg: глиган, дива свиня
@@ -813,7 +821,7 @@ wild boar:
   sk: diviak
   sl: divji prašič
   sv: vildsvin
-  see: wildlife
+  see: wildlife, animal, roe deer, deer, moose
   broader: wildlife
 
 stray animals:
@@ -832,7 +840,8 @@ stray animals:
   nl: zwerfdieren
   pl: bezdomne zwierzęta
   sl: zapuščene živali
-  see: animal shelter, stray cats, stray dogs
+  see: animal shelter, stray cats, stray dogs, dog adoption, pet adoption
+  see de: Fundtiere
 
 stray cats:
   de: streunende Katzen, Katzenkolonie, Straßenkatzen
@@ -843,7 +852,7 @@ stray cats:
   mt: qtates tat-triq
   nl: zwerfkatten, zwerfkattenbeleid, zwerfkat
   pl: bezdomne koty, koty wolno żyjące
-  see: stray animals, animal shelter
+  see: stray animals, animal shelter, stray dogs
   broader: stray animals
 
 stray dogs:
@@ -865,7 +874,7 @@ stray dogs:
   ro: câini fără stăpân, câini comunitari
   sk: túlavé psy
   sl: potepuški psi
-  see: stray animals, animal shelter
+  see: stray animals, animal shelter, dog adoption, pet adoption, stray cats
   broader: stray animals
 
 hunter:
@@ -888,7 +897,7 @@ hunter:
   pt: caçador
   sk: poľovník
   sl: lovec
-  see: hunting, angling
+  see: hunting, angling, hunting ground, fishing licence, hunting licence
 
 hunting ground:
   cs: honitba
@@ -904,7 +913,7 @@ hunting ground:
   pt: zona de caça
   sk: poľovný revír
   sl: lovišče
-  see: hunting, angling
+  see: hunting, angling, hunter, fishing licence, hunting licence
 
 fishing spot:
   cs: rybářský revír
@@ -940,7 +949,7 @@ substation:
   sk: rozvodňa
   sl: razdelilna transformatorska postaja
   sv: ställverk
-  see: power line, electricity grid, transformer station
+  see: power line, electricity grid, transformer station, transformer, high voltage, pylon
   broader: energy infrastructure
 
 transformer station:
@@ -962,5 +971,5 @@ transformer station:
   sk: trafostanica
   sl: transformatorska postaja
   sv: transformatorstation
-  see: substation, power line
+  see: substation, power line, transformer, high voltage, pylon
   broader: energy infrastructure

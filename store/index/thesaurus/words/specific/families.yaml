@@ -62,7 +62,7 @@ date of birth:
   nl: geboortedatum
   pl: data urodzenia
   sv: födelsedatum
-  see: year of birth, birth
+  see: year of birth, birth, newborn, fertility
 
 year of birth:
   de: Geburtsjahr, Geburtsjahrgang
@@ -112,7 +112,7 @@ spouse:
   nl: echtgenoot
   pl: małżonek, małżonkowie
   sl: zakonec
-  see: married couple, marriage
+  see: married couple, marriage, divorce, marital status, divorced
 
 married couple:
   de: Ehepaar
@@ -174,7 +174,7 @@ large family:
   it: famiglia numerosa, tre figli
   nl: kroostrijk gezin, grote gezinnen
   pl: rodzina wielodzietna, rodziny wielodzietne
-  see: household size, family
+  see: household size, family, parents, mother, father, single parent
   broader: family
 
 child maintenance:
@@ -185,7 +185,7 @@ child maintenance:
   it: assegno di mantenimento
   nl: alimentatie
   pl: alimenty
-  see: maintenance advance, family law
+  see: maintenance advance, family law, divorce, alimony, child custody, child adoption, shared custody
   broader: alimony
 
 maintenance advance:
@@ -264,7 +264,8 @@ retirement age:
   ro: vârstă de pensionare
   sk: dôchodkový vek
   sv: pensionsålder
-  see: pension
+  see: pension, pensioner
+  see pl: wiek poprodukcyjny
 
 natural increase:
   de: Geburtenüberschuss, Geburtensaldo
@@ -297,7 +298,7 @@ depopulation:
   nl: ontvolking, bevolkingskrimp
   pl: wyludnianie, depopulacja
   pt: despovoamento
-  see: urbanisation
+  see: urbanisation, urban population, rural population
   broader: population change
 
 migration background:
@@ -311,7 +312,8 @@ migration background:
   nl: migratieachtergrond
   pl: pochodzenie migracyjne
   sv: utländsk bakgrund
-  see: foreign population, place of birth
+  see: foreign population, place of birth, immigrants
+  see de: Migrantenanteil
 
 main residence:
   de: Hauptwohnsitz, Hauptwohnung
@@ -337,7 +339,7 @@ place of residence:
   nl: ?woonplaats
   pl: miejsce zamieszkania
   ro: domiciliu
-  see: housing
+  see: housing, housing policy, housing market, housing shortage, house building
 
 length of residence:
   de: Wohndauer
@@ -408,7 +410,8 @@ refugee shelter:
   nl: asielzoekerscentrum, opvangcentrum asielzoekers, azc, lokaal opvanginitiatief, asielopvang, asielzoekerscentra
   pl: ośrodek dla uchodźców, ośrodki dla uchodźców, ośrodek dla cudzoziemców
   sv: asylboende
-  see: asylum seeker, refugee
+  see: asylum seeker, refugee, asylum, asylum application
+  see it: SPRAR, SIPROIMI
 
 loneliness:
   de: Einsamkeit, einsam, einsame
@@ -593,6 +596,7 @@ columbarium:
   nl: columbarium, urnenmuur
   pl: kolumbarium
   see: cemetery, urn grave
+  see it: ossari
   broader: cemetery
 
 urn grave:
@@ -633,3 +637,4 @@ exhumation:
   nl: ontgraving
   pl: ekshumacja
   see: cemetery
+  see it: estumulazioni

@@ -60,7 +60,8 @@ hay:
   ro: ?fân
   sk: seno
   sl: seno
-  see: animal feed, pasture
+  see: animal feed, pasture, silage, pet food, meadow, grassland, grazing
+  see de: Heuernte
   broader: animal feed
 
 fallow land:
@@ -83,7 +84,7 @@ crop rotation:
   nl: vruchtwisseling
   pl: płodozmian
   ro: rotația culturilor
-  see: crop
+  see: crop, sowing
 
 cover crop:
   de: Zwischenfrucht
@@ -212,7 +213,7 @@ cod:
   pl: dorsz
   pt: bacalhau
   sv: torsk
-  see: fish
+  see: fish, seafood, carp, salmon, shellfish, herring, shrimp, fish stock
   broader: fish
 
 herring:
@@ -227,7 +228,7 @@ herring:
   nl: haring
   pl: śledź atlantycki, śledź
   sv: sill
-  see: fish
+  see: fish, seafood, carp, salmon, shellfish, shrimp, cod, fish stock
   broader: fish
 
 mackerel:
@@ -301,7 +302,7 @@ carp:
   ro: ?crap
   sk: kapor
   sl: krap
-  see: fish
+  see: fish, seafood, salmon, shellfish, herring, shrimp, cod, fish stock
   broader: fish
 
 eel:
@@ -333,6 +334,7 @@ oyster:
   nl: oester
   pl: ostryga
   see: aquaculture
+  see fr: ostréiculture
 
 shrimp:
   da: rejer
@@ -344,7 +346,7 @@ shrimp:
   nl: garnaal, garnalen
   pl: krewetka
   sv: räkor
-  see: fish
+  see: fish, seafood, carp, salmon, shellfish, herring, cod, fish stock
 
 lobster:
   de: Hummer
@@ -354,6 +356,7 @@ lobster:
   it: astice
   nl: zeekreeft
   pl: homar
+  see it: aragosta
 
 crayfish:
   de: Flusskrebs
@@ -442,7 +445,7 @@ onion:
   pl: cebula
   sk: cibuľa
   sl: čebula
-  see: vegetables
+  see: vegetables, tomato, cucumber, carrot, lettuce
   broader: vegetables
 
 cabbage:
@@ -499,7 +502,7 @@ cucumber:
   sk: uhorky
   sl: kumare
   sv: gurka
-  see: vegetables
+  see: vegetables, tomato, carrot, onion, lettuce
   broader: vegetables
 
 asparagus:
@@ -585,7 +588,7 @@ plum:
   pl: śliwka
   sk: slivky
   sl: slive
-  see: fruit
+  see: fruit, orchard, apple, pear, fruit tree, cherry
   broader: fruit
 
 apricot:
@@ -688,7 +691,7 @@ ice cream:
   sk: zmrzlina
   sl: sladoled
   sv: glass
-  see: ice cream parlour, sweets
+  see: ice cream parlour, sweets, chocolate, biscuit, pastry shop, cake
   broader: sweets
 
 ice cream parlour:

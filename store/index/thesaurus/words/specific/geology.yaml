@@ -90,7 +90,7 @@ peat:
   lv: kūdra
   nl: veengrond
   pl: torf
-  see: wetland, fossil fuels
+  see: wetland, fossil fuels, coal, lignite, hard coal, marsh, bog
 
 sediment:
   de: Sediment
@@ -265,7 +265,7 @@ copper:
   sk: meď
   sl: baker
   sv: koppar
-  see: metal
+  see: metal, aluminium, silver, gold, zinc, scrap metal
   broader: metal
 
 iron ore:
@@ -385,7 +385,7 @@ humus:
   sk: humus
   sl: humus
   sv: mull
-  see: soil analysis
+  see: soil analysis, soil fertility
 
 soil compaction:
   de: Bodenverdichtung
@@ -427,7 +427,8 @@ survey marker:
   pl: reper
   pt: vértices geodésicos
   sv: stompunkt
-  see: surveying, geodetic network
+  see: surveying, geodetic network, land surveyor
+  see nl: meetbouten
 
 geodetic network:
   bg: геодезическа мрежа
@@ -439,7 +440,7 @@ geodetic network:
   it: rete geodetica
   nl: geodetisch net
   pl: osnowa geodezyjna
-  see: survey marker, surveying
+  see: survey marker, surveying, land surveyor
 
 boundary stone:
   de: Grenzstein
@@ -673,7 +674,7 @@ zinc:
   pl: cynk
   pt: zinco
   ro: zinc
-  see: metal
+  see: metal, aluminium, silver, copper, gold, scrap metal
   broader: metal
 
 nickel:
@@ -704,6 +705,7 @@ moraine:
   it: morena
   nl: morene
   pl: morena
+  see nl: stuwwal
   broader: landform
 
 erratic boulder:
@@ -763,7 +765,7 @@ debris flow:
   nl: puinstroom, modderstroom
   pl: spływ gruzowy
   sv: slamström
-  see: landslide
+  see: landslide, rockfall
   broader: landslide
 
 geotechnics:
@@ -774,6 +776,7 @@ geotechnics:
   it: geotecnica
   nl: geotechniek
   pl: geotechnika
+  see de: Baugrund
   broader: civil engineering
 
 meteorite:

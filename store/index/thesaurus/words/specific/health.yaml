@@ -9,6 +9,7 @@ outpatient clinic:
   nl: polikliniek, polykliniek
   pl: poliklinika, ambulatorium, poradnie specjalistyczne
   see: health centre
+  see it: ambulatoriali
   broader: health centre
 
 out-of-hours doctor:
@@ -37,6 +38,8 @@ adult day care:
   pt: centro de dia
   sv: dagverksamhet
   see: nursing care, seniors' centre
+  see de: Tagesstätte
+  see pl: środowiskowy dom samopomocy, środowiskowe domy samopomocy
   broader: nursing care
 
 respite care:
@@ -60,7 +63,7 @@ assisted living:
   nl: assistentiewoning, serviceflat, aanleunwoning
   pl: mieszkanie chronione, mieszkania wspomagane
   sv: serviceboende
-  see: nursing home
+  see: nursing home, senior housing
   broader: elderly care
 
 youth welfare:
@@ -70,6 +73,7 @@ youth welfare:
   nl: jeugdzorg, jeugdhulp
   pl: pomoc dla młodzieży
   see: child protection, youth welfare office, foster care
+  see it: tutela minori
   broader: social services
 
 youth welfare office:
@@ -109,6 +113,7 @@ welfare office:
   nl: OCMW, sociaal centrum, welzijnsbureau, sociaal huis, sociale huizen
   pl: ośrodek pomocy społecznej, MOPS, GOPS, OPS, ośrodki pomocy społecznej
   see: social services
+  see nl: welzijnswerk
   broader: social services
 
 family centre:
@@ -143,7 +148,8 @@ soup kitchen:
   lt: labdaros valgykla
   pl: jadłodajnia
   ro: cantină socială
-  see: food bank
+  see: food bank, food aid, social grocery
+  see nl: sociaal restaurant, sociale restaurants
 
 drug addict:
   de: Drogenabhängige, Drogensucht
@@ -204,6 +210,7 @@ medical equipment:
   nl: medische apparatuur
   pl: aparatura medyczna, sprzęt medyczny
   see: medical device
+  see de: Großgeräte
   broader: medical device
 
 health authority:

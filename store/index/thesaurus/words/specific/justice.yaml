@@ -44,7 +44,7 @@ ballot paper:
   it: scheda elettorale
   nl: stembiljet
   pl: karta do głosowania
-  see: vote
+  see: vote, voter, electoral roll
 
 invalid votes:
   de: ungültige Stimmen
@@ -63,6 +63,8 @@ abstention:
   fr: abstention
   it: astensione
   pl: absencja wyborcza
+  see de: Stimmenthaltung
+  see nl: stemonthouding
 
 preference votes:
   de: Vorzugsstimmen
@@ -104,7 +106,7 @@ electoral commission:
   nl: kiesraad
   pl: komisja wyborcza
   sk: volebná komisia
-  see: polling station
+  see: polling station, electoral district, polling district, early voting
 
 parliamentary group:
   de: Parlamentsfraktion, Ratsfraktion, ?Fraktion, Fraktionen, Ratsfraktionen
@@ -221,7 +223,7 @@ conscription:
   nl: dienstplicht
   pl: służba wojskowa
   sv: värnplikt
-  see: armed forces
+  see: armed forces, national defence, soldier, navy
 
 volunteer fire brigade:
   cs: SDH
@@ -236,7 +238,7 @@ volunteer fire brigade:
   pl: ochotnicza straż pożarna, OSP
   pt: bombeiros voluntários
   sl: PGD
-  see: fire brigade
+  see: fire brigade, fire station, fire engine
   broader: fire brigade
 
 robbery:
@@ -263,7 +265,7 @@ robbery:
   sk: lúpež
   sl: rop
   sv: rån
-  see: mugging, burglary
+  see: mugging, burglary, theft, stolen
   broader: crime
 
 mugging:
@@ -305,7 +307,7 @@ bodily harm:
   nl: slagen en verwondingen, mishandeling
   pl: uszkodzenie ciała, pobicie
   sv: misshandel
-  see: violent crime
+  see: violent crime, homicide, sexual violence, rape, sexual assault
   broader: violent crime
 
 sexual assault:
@@ -316,7 +318,7 @@ sexual assault:
   it: violenza sessuale
   nl: seksueel geweld, zedendelict, aanranding
   pl: przemoc seksualna
-  see: rape, violent crime, sexual violence
+  see: rape, violent crime, sexual violence, homicide, bodily harm
   broader: sexual violence
 
 rape:
@@ -327,7 +329,7 @@ rape:
   it: stupro
   nl: verkrachting
   pl: zgwałcenie, gwałt
-  see: sexual assault, violent crime
+  see: sexual assault, violent crime, homicide, sexual violence, bodily harm
   broader: sexual violence
 
 sexual harassment:
@@ -377,6 +379,7 @@ extortion:
   it: estorsione
   nl: afpersing
   pl: szantaż
+  see en: blackmail
   broader: crime
 
 smuggling:
@@ -497,7 +500,7 @@ court of appeal:
   pl: sąd apelacyjny
   ro: curte de apel
   sv: hovrätt
-  see: court
+  see: court, judiciary, district court
   broader: court
 
 administrative offence:
@@ -572,7 +575,7 @@ citizens' initiative:
   nl: burgerinitiatief
   pl: inicjatywa obywatelska
   sv: medborgarförslag
-  see: citizen participation
+  see: citizen participation, public consultation, petition, participatory budget, residents' meeting
   broader: citizen participation
 
 election manifesto:
@@ -592,6 +595,7 @@ election poster:
   it: manifesto elettorale, tabelloni elettorali
   nl: verkiezingsaffiche, verkiezingsborden, aanplakborden
   pl: plakat wyborczy
+  see it: propaganda elettorale
   broader: election campaign
 
 head of state:

@@ -101,6 +101,7 @@ landscape plan:
   nl: landschapsplan
   pl: plan krajobrazowy
   see: landscape, spatial planning
+  see pl: audyt krajobrazowy
   broader: spatial planning
 
 right of first refusal:
@@ -122,6 +123,7 @@ easement:
   nl: erfdienstbaarheid
   pl: służebność
   see: land registry
+  see de: Wegerecht
 
 brownfield:
   cs: brownfield
@@ -138,7 +140,7 @@ brownfield:
   pl: tereny poprzemysłowe, teren poprzemysłowy
   sk: brownfield
   sl: degradirano območje
-  see: contaminated site, vacant property, undeveloped land, building land, industrial estate
+  see: contaminated site, vacant property, undeveloped land, building land, industrial estate, land for sale, industrial building
 
 derelict building:
   de: Schrottimmobilie, verwahrloste Gebäude, baufällig
@@ -163,6 +165,7 @@ illegal building:
   nl: bouwovertreding, bouwmisdrijf, stedenbouwkundige inbreuk, illegale bouw
   pl: samowola budowlana
   see: building regulations
+  see es: disciplina urbanística
 
 second home:
   de: Zweitwohnung, Zweitwohnsitz
@@ -172,7 +175,7 @@ second home:
   it: seconde case, seconda casa
   nl: tweede verblijf, tweede woning, tweede verblijven
   pl: drugi dom
-  see: holiday home
+  see: holiday home, short-term rental, Airbnb
 
 property sales:
   de: Immobilienverkäufe, Kauffälle, Hausverkäufe, Wohnungsverkäufe

@@ -10,7 +10,7 @@ place of worship:
   pl: miejsce kultu, świątynia
   pt: local de culto
   ro: lăcaș de cult
-  see: religion
+  see: religion, church, monastery, church service, parish, mosque, religious community
 
 parish:
   cs: farnost
@@ -30,7 +30,7 @@ parish:
   pl: parafia
   sk: farnosť
   sl: župnija
-  see: church, religion
+  see: church, religion, monastery, church service, mosque, religious community, place of worship
 
 mosque:
   da: moské
@@ -45,7 +45,7 @@ mosque:
   pt: mesquita
   ro: moschee
   sv: moské
-  see: religion
+  see: religion, church, monastery, church service, parish, religious community, place of worship
   broader: place of worship
 
 funfair:
@@ -56,7 +56,9 @@ funfair:
   it: luna park
   nl: kermis, foor
   pl: wesołe miasteczko
-  see: festival
+  see: festival, carnival
+  see es: casetas de feria
+  see pl: jarmarki, jarmark
   broader: festival
 
 street market:
@@ -95,7 +97,7 @@ bakery:
   sk: pekáreň, pekár, pekárstvo
   sl: pekarna, pek
   sv: bageri, bagare
-  see: bread, shop
+  see: bread, shop, flour, cake, pastry shop
   broader: shop
 
 butcher:
@@ -121,7 +123,7 @@ butcher:
   sk: mäsiarstvo
   sl: mesnica
   sv: köttbutik, slaktare
-  see: meat, shop
+  see: meat, shop, slaughterhouse, pork, beef, cured meats, sausage, ham
   broader: shop
 
 pub:
@@ -132,7 +134,7 @@ pub:
   it: bar
   nl: café, cafés, kroeg
   pl: pub, knajpa, knajpy
-  see: restaurant, nightlife, café
+  see: restaurant, nightlife, café, nightclub, bar
   broader: bar
 
 shopping street:
@@ -144,7 +146,7 @@ shopping street:
   nl: winkelstraat
   pl: ulica handlowa
   pt: rua comercial
-  see: shop, retail, shopping centre
+  see: shop, retail, shopping centre, department store
 
 sandpit:
   de: Sandkasten, Sandkiste, Sandkästen
@@ -197,6 +199,7 @@ outdoor gym:
   sl: zunanji fitnes
   sv: utegym
   see: gym, fitness trail, calisthenics
+  see de: Fitnessgeräte
   broader: sports facility
 
 calisthenics:
@@ -235,7 +238,8 @@ running route:
   sk: bežecká trať
   sl: tekaška pot
   sv: motionsspår
-  see: running, running track
+  see: running, running track, marathon, athletics, half marathon
+  see nl: loopfaciliteiten
 
 running track:
   de: Laufbahn
@@ -264,7 +268,7 @@ tennis court:
   ro: teren de tenis
   sk: tenisový kurt
   sl: tenis igrišče
-  see: ball sports, basketball game
+  see: ball sports, basketball game, volleyball, tennis, handball, badminton, padel, rugby
   broader: sports ground
 
 golf course:
@@ -291,7 +295,7 @@ riding school:
   nl: manege
   pl: stadnina
   sv: ridskola
-  see: horse
+  see: horse, horse riding
 
 viewpoint:
   de: Aussichtspunkt
@@ -325,7 +329,7 @@ mountain hut:
   pl: schronisko górskie
   pt: refúgio de montanha
   ro: cabană montană
-  see: mountain, hiking
+  see: mountain, hiking, hill, mountain peak, Alps
   broader: tourist accommodation
 
 youth hostel:
@@ -336,7 +340,7 @@ youth hostel:
   it: ostello
   nl: jeugdherberg, hostel
   pl: schronisko młodzieżowe, hostel
-  see: hotel
+  see: hotel, lodging, hostel, guest house, hotel rooms, tourist accommodation
   broader: hostel
 
 guest house:
@@ -363,7 +367,7 @@ guest house:
   sk: penzión
   sl: penzion
   sv: bed and breakfast
-  see: hotel, tourist accommodation, holiday home
+  see: hotel, tourist accommodation, holiday home, lodging, hostel, hotel rooms, youth hostel
   broader: tourist accommodation
 
 tourist arrivals:
@@ -380,7 +384,7 @@ tourist arrivals:
   pl: ruch turystyczny, liczba turystów
   ro: sosiri turiști
   sl: prihodi turistov
-  see: overnight stays
+  see: overnight stays, hotel occupancy
   broader: tourism
 
 cultural venue:
@@ -391,7 +395,7 @@ cultural venue:
   it: luoghi della cultura
   nl: cultuurlocatie
   pl: instytucje kultury
-  see: cultural centre, culture
+  see: cultural centre, culture, cultural institution, cultural event
   broader: cultural institution
 
 party venue:
@@ -413,7 +417,7 @@ event venue:
   it: luoghi per eventi
   nl: evenementenzaal, evenementenhal
   pl: miejsce wydarzeń
-  see: party venue, convention centre, meeting room
+  see: party venue, convention centre, meeting room, hall hire, function room, community centre
 
 rehearsal room:
   de: Proberaum, Proberäume
@@ -424,6 +428,7 @@ rehearsal room:
   nl: repetitieruimte
   pl: sala prób
   see: music
+  see nl: repetitie
 
 war memorial:
   de: Kriegerdenkmal
@@ -444,7 +449,7 @@ commemorative plaque:
   it: ?lapidi
   nl: gedenkplaat
   pl: tablica pamiątkowa
-  see: war memorial
+  see: war memorial, memorial
   broader: memorial
 
 historic house:
@@ -456,6 +461,8 @@ historic house:
   nl: historische huizen
   pl: zabytkowe budynki
   see: monument, manor house
+  see it: ville storiche
+  see nl: herenhuis, bouwkundig erfgoed
 
 windmill:
   de: Windmühle
@@ -465,7 +472,7 @@ windmill:
   it: mulino a vento
   nl: ?windmolen
   pl: ?wiatrak
-  see: monument, watermill, mill, wind power
+  see: monument, watermill, mill, wind power, wind turbine, wind farm
   broader: mill
 
 watermill:
@@ -476,7 +483,7 @@ watermill:
   it: mulino ad acqua
   nl: watermolen
   pl: młyn wodny
-  see: windmill
+  see: windmill, mill
   broader: mill
 
 mill:
@@ -487,7 +494,7 @@ mill:
   it: mulino
   nl: molen
   pl: młyn
-  see: windmill
+  see: windmill, watermill
 
 city wall:
   de: Stadtmauer
@@ -508,7 +515,7 @@ fortification:
   it: fortificazioni
   nl: vesting
   pl: fortyfikacje, twierdza
-  see: city wall, castle
+  see: city wall, castle, fortress, palace, manor house
 
 monastery:
   bg: манастир
@@ -535,7 +542,7 @@ monastery:
   sk: kláštor
   sl: samostan
   sv: kloster
-  see: religion, place of worship
+  see: religion, place of worship, church, church service, parish, mosque, religious community
   broader: religious heritage
 
 synagogue:
@@ -609,5 +616,5 @@ educational farm:
   nl: educatieve boerderij
   pl: zagroda edukacyjna
   pt: quinta pedagógica
-  see: petting zoo, agritourism
+  see: petting zoo, agritourism, rural tourism
   broader: farm

@@ -81,6 +81,7 @@ annual leave:
   lv: atvaļinājums
   nl: vakantiedagen
   pl: urlop wypoczynkowy
+  see pl: urlopy
 
 length of service:
   de: Dienstalter, Betriebszugehörigkeit
@@ -212,7 +213,7 @@ retraining:
   pl: przekwalifikowanie
   ro: reconversie profesională
   sk: rekvalifikácia, rekvalifikácií
-  see: adult education
+  see: adult education, evening school, university of the third age, adult education centre
   broader: vocational training
 
 work-life balance:
@@ -250,7 +251,7 @@ bricklayer:
   sk: murár
   sl: zidar
   sv: murare
-  see: craftsman
+  see: craftsman, plumber, electrician, carpenter, joiner, house painter, handicrafts
   broader: craftsman
 
 locksmith:
@@ -269,7 +270,7 @@ locksmith:
   ro: lăcătuș
   sk: zámočník
   sl: ključavničar
-  see: metalworking
+  see: metalworking, welding, welder, blacksmith, foundry, metallurgy
   broader: craftsman
 
 waiter:
@@ -292,7 +293,7 @@ dressmaker:
   mt: ħajjata
   nl: kleermaker
   pl: krawiec, krawcowa
-  see: textile
+  see: textile, textile industry, wool
   broader: craftsman
 
 shoemaker:
@@ -329,7 +330,7 @@ postman:
   pl: listonosz
   sk: poštár
   sl: poštar
-  see: postal service
+  see: postal service, post office, postage stamp, letter box
 
 cashier:
   de: Kassierer
@@ -352,7 +353,7 @@ shop assistant:
   nl: winkelbediende
   pl: ekspedient
   sl: prodajalec
-  see: sales
+  see: sales, sales representative, turnover
 
 blue-collar worker:
   de: Arbeiterschaft
@@ -397,7 +398,7 @@ hourly wage:
   nl: uurloon
   pl: płaca godzinowa
   sv: timlön
-  see: hourly rate
+  see: hourly rate, day rate, professional fee
   broader: salary
 
 gross pay:
@@ -546,7 +547,7 @@ security guard:
   it: guardia giurata
   nl: bewakingsagent
   pl: ochroniarz
-  see: building security
+  see: building security, security service
   broader: security service
 
 professional association:
@@ -557,3 +558,4 @@ professional association:
   it: ordine professionale
   nl: beroepsvereniging
   pl: samorząd zawodowy
+  see it: albo professionale

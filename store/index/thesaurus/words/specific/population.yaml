@@ -32,7 +32,7 @@ emigrants:
   it: emigrati, emigrazione
   nl: emigrant, emigratie, uitwijking
   pl: emigranci, emigracja
-  see: migration, citizens abroad, out-migration
+  see: migration, citizens abroad, out-migration, immigration, emigration, immigrants
   broader: migration
 
 out-migration:
@@ -78,7 +78,7 @@ marital status:
   pl: stan cywilny, stanu cywilnego
   pt: estado civil
   sv: civilstånd
-  see: marriage
+  see: marriage, divorce, divorced, spouse
 
 civil partnership:
   cs: registrované partnerství
@@ -111,6 +111,8 @@ single-person household:
   nl: alleenwonenden, eenpersoonshuishouden, alleenstaanden
   pl: gospodarstwo jednoosobowe, mieszkające samotnie, mieszkający samotnie
   see: household
+  see de: Singles
+  see it: anziani soli
   broader: household
 
 single parent:
@@ -125,7 +127,7 @@ single parent:
   nl: eenoudergezin, alleenstaande ouder
   pl: samotny rodzic
   sv: ensamstående förälder
-  see: family, single mother
+  see: family, single mother, parents, mother, father, large family
   broader: family
 
 single mother:
@@ -171,7 +173,7 @@ age group:
   it: classi di età, classe di età, fasce di età
   nl: leeftijdsgroep, leeftijdsklasse
   pl: grupa wiekowa
-  see: age structure
+  see: age structure, age
 
 population change:
   de: Bevölkerungsentwicklung, Einwohnerentwicklung, Bevölkerungswachstum, Bevölkerungsbewegung
@@ -205,6 +207,8 @@ citizens abroad:
   pl: mieszkający za granicą, Polacy za granicą
   ro: diasporă
   see: emigrants
+  see de: Italiener im Ausland
+  see es: CERA
 
 naturalisation:
   de: Einbürgerung, Eingebürgerte, eingebürgert, einbürgern
@@ -219,7 +223,7 @@ naturalisation:
   pl: naturalizacja, nadanie obywatelstwa
   pt: naturalização
   sv: bli svensk medborgare
-  see: citizenship
+  see: citizenship, citizen, dual citizenship
 
 change of residence:
   de: Wohnortwechsel
@@ -252,7 +256,7 @@ fertility:
   pl: dzietność, płodność
   pt: taxa de fecundidade
   sv: fruktsamhet
-  see: birth
+  see: birth, newborn, date of birth
   broader: demography
 
 census tract:
@@ -310,7 +314,7 @@ country of origin:
   it: provenienza
   nl: ?herkomst
   pl: kraj pochodzenia, ?pochodzenie
-  see: place of birth, certificate of origin
+  see: place of birth, certificate of origin, product origin, country of birth
 
 country of birth:
   de: Geburtsland
@@ -320,7 +324,7 @@ country of birth:
   it: paese di nascita
   nl: geboorteland
   pl: kraj urodzenia
-  see: place of birth
+  see: place of birth, country of origin, product origin
   broader: place of birth
 
 adoption of children:
@@ -364,7 +368,7 @@ cremation:
   pl: kremacja
   pt: cremação
   sl: upepelitev, upepelitve
-  see: cemetery, crematorium
+  see: cemetery, crematorium, burial, undertaker, burial plot, funeral
   broader: burial
 
 crematorium:
@@ -379,7 +383,7 @@ crematorium:
   nl: crematorium
   pl: krematorium
   sk: krematórium
-  see: cremation, cemetery
+  see: cremation, cemetery, burial, undertaker, burial plot, funeral
 
 funeral:
   de: Bestattung, Beerdigung
@@ -389,4 +393,5 @@ funeral:
   it: funerali, sepoltura, inumazioni
   nl: begrafenis, uitvaart
   pl: pogrzeb, pochówek
-  see: cemetery, mortuary, undertaker
+  see: cemetery, mortuary, undertaker, burial, crematorium, burial plot, cremation
+  see it: tumulazioni

@@ -93,6 +93,7 @@ school leaver:
   nl: schoolverlater, schoolverlaters
   pl: absolwenci szkół
   see: graduate, dropout
+  see de: Schulabschlüsse
 
 grade repetition:
   de: Klassenwiederholung, Sitzenbleiber, Klassenwiederholer, Wiederholer
@@ -102,6 +103,7 @@ grade repetition:
   it: ripetenti, ripetenze
   nl: zittenblijven, zittenblijvers, schoolse vertraging, doubleren
   pl: drugoroczność, drugoroczni, powtarzanie klasy
+  see nl: schoolse achterstand
 
 truancy:
   de: Schulschwänzen, Schulabsentismus
@@ -134,7 +136,7 @@ bullying:
   nl: pestgedrag, ?pesten
   pl: nękanie w szkole
   sv: mobbning
-  see: child protection online
+  see: child protection online, parental control, cyberbullying
 
 schoolyard:
   de: Schulhof
@@ -164,7 +166,7 @@ school supplies:
   pl: przybory szkolne, wyprawka szkolna
   pt: material escolar
   ro: rechizite
-  see: learning materials
+  see: learning materials, schoolbook, school curriculum, worksheet, textbook, curriculum
 
 school inspection:
   de: Schulaufsicht, Schulinspektion
@@ -259,7 +261,7 @@ entrance exam:
   nl: toelatingsexamen
   pl: egzamin wstępny
   sk: prijímačky
-  see: exam
+  see: exam, school-leaving exam, school grades, exam results, standardised test
   broader: exam
 
 semester:
@@ -270,6 +272,7 @@ semester:
   it: semestre
   nl: semester
   pl: semestr
+  see de: Wintersemester, Sommersemester
 
 academic credits:
   de: Leistungspunkte, ECTS, Credits, Kreditpunkte
@@ -288,6 +291,8 @@ university rector:
   it: rettore
   nl: rector magnificus
   pl: rektor
+  see de: Rektorat
+  see es: rectorado
 
 postdoc:
   de: Postdoktorand
@@ -584,6 +589,7 @@ teaching evaluation:
   it: valutazione della didattica, opinioni degli studenti
   nl: onderwijsevaluatie
   pl: ocena zajęć dydaktycznych, ocena wykładowców, ankiety studenckie
+  see es: DOCENTIA
 
 business administration:
   de: Betriebswirtschaft

@@ -53,7 +53,7 @@ pizzeria:
   sk: pizzeria
   sl: picerija
   sv: pizzeria
-  see: pizza, restaurant
+  see: pizza, restaurant, café, bar, caterer
   broader: restaurant
 
 pizza:
@@ -88,7 +88,7 @@ wine shop:
   it: negozio di vini
   nl: wijnhandel
   pl: sklep z winem
-  see: liquor store, wine
+  see: liquor store, wine, viticulture, vineyard, grape, winery, winemaker
   broader: shop
 
 drinks shop:
@@ -121,7 +121,7 @@ stationery:
   nl: kantoorboekhandel
   pl: artykuły papiernicze
   ro: papetărie
-  see: paper
+  see: paper, pulp, paper industry, cardboard
 
 shoe shop:
   de: Schuhgeschäft
@@ -154,7 +154,7 @@ department store:
   nl: warenhuis, warenhuizen
   pl: dom towarowy
   sk: obchodný dom
-  see: shopping centre
+  see: shopping centre, shopping street
   broader: shop
 
 night shop:
@@ -198,7 +198,7 @@ market hall:
   pl: hala targowa
   sk: tržnica
   sv: saluhall
-  see: market
+  see: market, producers' market, flea market, Christmas market
   broader: market
 
 market stall:
@@ -238,6 +238,8 @@ commercial premises:
   it: locale commerciale, locali commerciali
   nl: handelspand, winkelpand, handelspanden, bedrijfspand, winkelpanden, bedrijfspanden
   pl: lokal użytkowy, lokale użytkowe
+  see de: Gewerbemieten
+  see es: censo de locales
   broader: commercial property
 
 Sunday shopping:
@@ -307,7 +309,7 @@ cooperative society:
   pl: spółdzielnia
   sk: družstvo
   sl: zadruga
-  see: agricultural cooperative
+  see: agricultural cooperative, producer organisation
 
 service sector:
   de: Dienstleistungssektor
@@ -317,6 +319,7 @@ service sector:
   it: settore terziario
   nl: dienstensector
   pl: sektor usług
+  see pl: punkty usługowe, zakłady usługowe
 
 trade balance:
   de: Handelsbilanz
@@ -365,6 +368,7 @@ leather:
   nl: leder
   pl: skóra wyprawiona
   see: tannery
+  see fr: maroquinerie
 
 tannery:
   de: Gerberei
@@ -385,7 +389,7 @@ slot machine:
   it: slot machine
   nl: gokautomaat, speelautomaat, gokkast
   pl: automat do gier
-  see: gambling
+  see: gambling, casino, lottery, betting
   broader: gambling
 
 amusement arcade:
@@ -492,7 +496,7 @@ hypermarket:
   pl: hipermarket
   pt: hipermercado
   ro: hipermarket
-  see: supermarket
+  see: supermarket, grocery store, convenience store
   broader: supermarket
 
 franchise:

@@ -51,7 +51,7 @@ Scots pine:
   it: pino silvestre
   nl: grove den
   pl: sosna zwyczajna
-  see: pine tree
+  see: pine tree, pine forest
   broader: pine tree
 
 pine forest:
@@ -62,7 +62,7 @@ pine forest:
   it: pineta
   nl: dennenbos
   pl: bór sosnowy
-  see: pine tree
+  see: pine tree, Scots pine
   broader: forest
 
 spruce:
@@ -114,6 +114,7 @@ maple:
   it: acero
   nl: esdoorn
   pl: klon zwyczajny
+  see it: acero campestre
   broader: tree
 
 linden:
@@ -144,6 +145,9 @@ willow:
   it: salice
   nl: wilg
   pl: wierzba
+  see de: Kopfweide
+  see es: sauce llorón
+  see nl: knotwilg
   broader: tree
 
 elm:
@@ -284,7 +288,7 @@ fruit tree:
   pl: drzewa owocowe
   pt: árvores de fruto
   sv: fruktträd
-  see: fruit
+  see: fruit, orchard, apple, pear, plum, cherry
   broader: tree
 
 tree canopy:
@@ -324,7 +328,8 @@ tree planting:
   ro: plantare copaci
   sk: výsadba stromov
   sl: sajenje dreves
-  see: tree
+  see: tree, urban trees, tree inventory, tree felling, street tree, pruning
+  see it: bilancio arboreo
 
 tree nursery:
   de: Baumschule
@@ -347,7 +352,7 @@ pruning:
   pl: przycinanie drzew
   pt: poda
   ro: toaletare copaci
-  see: tree
+  see: tree, urban trees, tree inventory, tree planting, tree felling, street tree
 
 afforestation:
   bg: залесяване
@@ -413,7 +418,7 @@ lawn:
   nl: gazon, grasveld
   pl: trawnik
   sk: trávnik
-  see: green space
+  see: green space, mowing
   broader: green space
 
 mowing:
@@ -428,7 +433,7 @@ mowing:
   nl: maaien, maaibeheer, maaiplan, maaikaart, maaischema
   pl: koszenie
   sk: kosenie
-  see: green space
+  see: green space, lawn
 
 moss:
   de: Moose
@@ -514,7 +519,7 @@ giant hogweed:
   nl: reuzenberenklauw
   pl: barszcz Sosnowskiego
   sv: jätteloka
-  see: invasive species, weed control
+  see: invasive species, weed control, Asian hornet
   broader: invasive species
 
 knotweed:
@@ -540,7 +545,7 @@ tulip:
   nl: tulp, tulpen
   pl: tulipan
   sv: tulpaner
-  see: flowers
+  see: flowers, florist, rose, ornamental plants, plant nursery
   broader: flowers
 
 lavender:
@@ -572,7 +577,7 @@ medicinal plant:
   ro: plante medicinale
   sk: liečivé rastliny
   sl: zdravilne rastline
-  see: alternative medicine, herbs
+  see: alternative medicine, herbs, homeopathy, acupuncture
   broader: plant
 
 herbarium:
@@ -641,6 +646,8 @@ badger:
   fr: blaireau
   it: tasso europeo
   pl: borsuk
+  see de: Dachsbau
+  see nl: dassenburcht
   broader: wildlife
 
 deer:
@@ -653,7 +660,7 @@ deer:
   it: cervo
   nl: hert, herten
   pl: jeleń
-  see: red deer, wildlife
+  see: red deer, wildlife, animal, wild boar, roe deer, moose
   broader: wildlife
 
 red deer:
@@ -682,7 +689,7 @@ roe deer:
   sk: srnec
   sl: srna
   sv: rådjur
-  see: wildlife
+  see: wildlife, animal, wild boar, deer, moose
   broader: wildlife
 
 moose:
@@ -697,7 +704,7 @@ moose:
   nl: eland
   pl: łoś euroazjatycki
   sv: älg
-  see: wildlife
+  see: wildlife, animal, wild boar, roe deer, deer
   broader: wildlife
 
 reindeer:
@@ -708,6 +715,7 @@ reindeer:
   it: renna
   nl: rendier
   pl: renifer
+  see de: Rentierzucht
   broader: deer
 
 bison:
@@ -740,7 +748,7 @@ hare:
   nl: haas
   pl: zając szarak
   sl: zajec, zajca
-  see: pet
+  see: pet, cat, rabbit, pet shop
   broader: wildlife
 
 rabbit:
@@ -758,7 +766,7 @@ rabbit:
   pl: królik
   sk: králik
   sv: kanin
-  see: pet, poultry
+  see: pet, poultry, cat, pet shop, hare
 
 hedgehog:
   de: Igel
@@ -789,6 +797,7 @@ hamster:
   nl: hamster
   pl: chomik
   see: pet
+  see de: Feldhamster
   broader: rodent
 
 raccoon:
@@ -836,7 +845,7 @@ brown bear:
   sk: medveď
   sl: medved, medvedje
   sv: björn
-  see: wolf
+  see: wolf, large carnivores, lynx
   broader: large carnivores
 
 rodent:
@@ -904,7 +913,7 @@ stork:
   ro: barză
   sk: bocian
   sl: štorklja
-  see: birds
+  see: birds, ornithology, breeding bird, birdwatching
   broader: birds
 
 swan:
@@ -950,6 +959,7 @@ eagle:
   nl: arend
   pl: orzeł, orły
   sv: örn
+  see it: aquila reale
   broader: bird of prey
 
 owl:
@@ -960,6 +970,7 @@ owl:
   it: gufo
   nl: uil
   pl: sowa
+  see es: lechuza
   broader: birds
 
 vulture:
@@ -970,6 +981,8 @@ vulture:
   it: avvoltoio
   nl: gieren
   pl: sępy
+  see nl: vale gier
+  see pl: sęp płowy
   broader: bird of prey
 
 bird of prey:
@@ -990,6 +1003,8 @@ woodpecker:
   it: picchi
   nl: specht
   pl: dzięcioł
+  see fr: pic épeiche
+  see it: picchio rosso
   broader: birds
 
 sparrow:
@@ -1053,7 +1068,7 @@ breeding bird:
   nl: broedvogel, broedvogels
   pl: ptaki lęgowe
   sv: häckande fåglar
-  see: birds
+  see: birds, ornithology, stork, birdwatching
   broader: birds
 
 migratory bird:
@@ -1096,7 +1111,8 @@ toad:
   nl: gewone pad, padden
   pl: ropucha
   sv: paddor
-  see: amphibians, snake
+  see: amphibians, snake, reptiles, frog, turtle, lizard
+  see nl: paddentrek
   broader: amphibians
 
 newt:
@@ -1146,7 +1162,7 @@ butterfly:
   sk: motýle
   sl: metulji
   sv: fjärilar
-  see: insects
+  see: insects, ants, wasp, beetle, pollinator
   broader: insects
 
 dragonfly:
@@ -1170,7 +1186,7 @@ beetle:
   pl: chrząszcz
   sk: chrobáky
   sv: skalbaggar
-  see: insects
+  see: insects, butterfly, ants, wasp, pollinator
   broader: insects
 
 processionary moth:
@@ -1203,7 +1219,7 @@ Asian hornet:
   nl: Aziatische hoornaar
   pl: szerszeń azjatycki
   pt: vespa asiática
-  see: hornet, invasive species
+  see: hornet, invasive species, giant hogweed
   broader: invasive species
 
 bumblebee:
@@ -1231,7 +1247,7 @@ ants:
   pl: mrówka, mrówki, mrówek
   sk: mravce
   sl: mravlje
-  see: insects
+  see: insects, butterfly, wasp, beetle, pollinator
   broader: insects
 
 spiders:
@@ -1567,6 +1583,7 @@ marten:
   nl: marter
   pl: kuna
   see: stone marten
+  see pl: kuna leśna
   broader: mammal
 
 stone marten:
@@ -1619,6 +1636,7 @@ dormouse:
   nl: slaapmuis
   pl: popielica
   see: hazel dormouse
+  see de: Siebenschläfer
   broader: rodent
 
 hazel dormouse:
@@ -1640,6 +1658,7 @@ Alpine ibex:
   it: stambecco
   nl: alpensteenbok
   pl: koziorożec alpejski
+  see es: cabra montés
   broader: wildlife
 
 fallow deer:
@@ -1672,7 +1691,7 @@ porpoise:
   nl: bruinvis
   pl: morświn
   sv: tumlare
-  see: marine mammals
+  see: marine mammals, dolphin, whale, pinniped
   broader: marine mammals
 
 falcon:
@@ -1796,6 +1815,7 @@ parakeet:
   it: parrocchetto
   nl: parkiet
   see: parrot
+  see de: Halsbandsittich
   broader: parrot
 
 parrot:
@@ -1872,7 +1892,7 @@ bedbug:
   sk: ploštice
   sl: stenice
   sv: vägglöss
-  see: pest control
+  see: pest control, rodent control, cockroach, rat, vermin, mice
   broader: vermin
 
 aphid:

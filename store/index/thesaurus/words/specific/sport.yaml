@@ -165,7 +165,7 @@ padel:
   pl: padel
   pt: padel
   sv: padel
-  see: padel court, basketball game
+  see: padel court, basketball game, volleyball, tennis, handball, tennis court, badminton, rugby
   broader: ball sports
 
 padel court:
@@ -271,7 +271,7 @@ cross-country ski trail:
   it: pista di fondo
   nl: langlaufloipe
   sv: skidspår
-  see: cross-country skiing, winter sports
+  see: cross-country skiing, winter sports, skiing, ski slope, snowboarding, ice rink, ski resort, ice skating
 
 sledging:
   de: Rodeln, Rodelbahn
@@ -449,7 +449,7 @@ excursion:
   sk: výlet
   sl: izlet
   sv: utflykt
-  see: sights, travel agency
+  see: sights, travel agency, tour operator, vacation, package holiday, tourism
 
 boat trip:
   de: Bootsfahrt, Schiffsrundfahrt
@@ -600,6 +600,7 @@ billiards:
   it: biliardo
   nl: biljart
   pl: bilard
+  see en: snooker
 
 ski jump:
   de: Skisprungschanze, Skispringen
@@ -621,7 +622,7 @@ via ferrata:
   nl: via ferrata
   pl: via ferrata
   sk: ferrata
-  see: climbing
+  see: climbing, mountaineering, climbing wall
   broader: climbing
 
 sports coach:
@@ -635,7 +636,7 @@ sports coach:
   lv: treneris
   nl: sporttrainer
   pl: trener sportowy
-  see: sport
+  see: sport, athlete
 
 club members:
   de: Vereinsmitglieder
@@ -645,6 +646,7 @@ club members:
   it: tesserati
   nl: clubleden
   pl: członkowie klubów
+  see es: abonados
 
 cruise passengers:
   de: Kreuzfahrtpassagiere
@@ -695,3 +697,4 @@ nudist:
   it: nudismo, nudista
   nl: naturisme
   pl: naturyzm
+  see nl: naaktstrand

@@ -22,7 +22,7 @@ house number:
   sk: číslo domu, orientačné číslo
   sl: hišna številka
   sv: husnummer, husnumret
-  see: address, address point, street name
+  see: address, address point, street name, street directory
 
 address point:
   de: Adresspunkt, Hauskoordinaten
@@ -53,7 +53,7 @@ street directory:
   ro: nomenclator stradal, nomenclator străzi
   sk: zoznam ulíc
   sl: seznam ulic
-  see: street name, road network, address, road centreline
+  see: street name, road network, address, road centreline, house number
   broader: street name
 
 pedestrian zone:
@@ -66,7 +66,7 @@ pedestrian zone:
   nl: voetgangerszone, voetgangersgebied, voetgangersstraat, wandelzone, autovrij gebied
   pl: strefa piesza, deptak
   ro: zonă pietonală
-  see: pedestrian, car-free, pedestrian traffic, restricted traffic zone
+  see: pedestrian, car-free, pedestrian traffic, restricted traffic zone, pedestrian crossing, pavement, footpath
 
 car-free:
   de: autofrei
@@ -142,7 +142,7 @@ litter bin:
   pl: kosz na śmieci, kosze na śmieci, kosze uliczne
   pt: papeleira
   sv: papperskorg
-  see: waste container
+  see: waste container, bottle bank
   broader: waste container
 
 bottle bank:
@@ -155,7 +155,7 @@ bottle bank:
   nl: glascontainer, glasbol, glasbak
   pl: pojemnik na szkło
   pt: vidrão
-  see: waste container, recycling, waste glass
+  see: waste container, recycling, waste glass, litter bin
   broader: waste container
 
 waste glass:
@@ -178,6 +178,7 @@ billboard:
   nl: reclamebord, reclamepaneel
   pl: billboard, tablice reklamowe
   see: street furniture, notice board, advertising column, outdoor advertising
+  see nl: reclameobject
   broader: outdoor advertising
 
 notice board:
@@ -187,7 +188,7 @@ notice board:
   it: bacheca
   nl: aanplakbord, vrije plakplaats
   pl: tablica ogłoszeń
-  see: billboard
+  see: billboard, advertising column
   broader: street furniture
 
 advertising column:
@@ -197,7 +198,7 @@ advertising column:
   fr: colonne Morris
   nl: aanplakzuil, reclamezuil, plakzuil
   pl: słup ogłoszeniowy
-  see: billboard
+  see: billboard, notice board
   broader: street furniture
 
 street art:
@@ -210,7 +211,7 @@ street art:
   pl: sztuka uliczna
   pt: arte urbana
   ro: arta stradală, street art
-  see: public art, mural, graffiti
+  see: public art, mural, graffiti, sculpture, sculptor
   broader: public art
 
 mural:
@@ -236,7 +237,7 @@ mural:
   sk: nástenná maľba, nástenných malieb
   sl: stenska poslikava, mural
   sv: muralmålning
-  see: street art, fresco, public art
+  see: street art, fresco, public art, sculpture, sculptor, graffiti
   broader: public art
 
 disabled parking:
@@ -267,7 +268,7 @@ parking meter:
   ro: parcometru
   sk: parkovací automat
   sl: parkomat
-  see: parking fee, parking permit
+  see: parking fee, parking permit, parking zone
 
 parking ban:
   de: Parkverbot, Halteverbot, Parkverbotszone, Halteverbotszone
@@ -304,7 +305,7 @@ taxi rank:
   nl: taxistandplaats, standplaatsen taxi, taxistandplaatsen, taxistaanplaats
   pl: postój taksówek, postoje taksówek
   pt: praça de táxis
-  see: taxi
+  see: taxi, Uber, taxi driver, private hire
 
 bus shelter:
   da: læskur
@@ -317,7 +318,7 @@ bus shelter:
   pl: wiata przystankowa
   pt: abrigo de passageiros
   sv: busskur
-  see: bus stop, street furniture
+  see: bus stop, street furniture, bench, tram stop
   broader: street furniture
 
 bicycle counter:
@@ -346,7 +347,8 @@ mooring:
   pt: amarração
   sl: privez za plovila
   sv: båtplatser, båtplats
-  see: marina, seaport, jetty, port call
+  see: marina, seaport, jetty, port call, quay
+  see nl: meerpaal
 
 tram line:
   bg: трамвайна линия
@@ -363,7 +365,7 @@ tram line:
   pl: linia tramwajowa, linie tramwajowe, trasy tramwajów, trasy tramwajowe
   sk: električková linka
   sv: spårvagnslinje
-  see: transit route, tram, tram network
+  see: transit route, tram, tram network, transit map, metro line
   broader: transit route
 
 tram network:
@@ -404,7 +406,7 @@ resident parking permit:
   it: pass residenti, permessi residenti, contrassegni residenti
   nl: bewonerskaart, bewonersvergunning
   pl: abonament mieszkańca, karty parkingowe mieszkańców
-  see: residents' parking
+  see: residents' parking, parking permit
   broader: parking permit
 
 multi-storey car park:
@@ -415,7 +417,8 @@ multi-storey car park:
   it: autorimessa, parcheggio multipiano, parcheggi in struttura, autosilo
   nl: parkeergarage, parkeergebouw
   pl: parking wielopoziomowy
-  see: parking, underground car park, parking garage
+  see: parking, underground car park, parking garage, garage
+  see nl: rotatieparking, buurtparking
   broader: parking
 
 underground car park:
@@ -438,6 +441,7 @@ coach parking:
   nl: autocar parking, touringcarparking, autocarparking, touringcar parkeerplaats
   pl: parking dla autokarów
   see: parking
+  see nl: touringcarhalte
   broader: parking
 
 motorhome site:
@@ -449,7 +453,7 @@ motorhome site:
   nl: camperplaats, kampeerautoterrein
   pl: miejsca dla kamperów
   sv: ställplats
-  see: camping, campervan
+  see: camping, campervan, touring caravan
   broader: camping
 
 carpool car park:
@@ -488,7 +492,8 @@ vehicle towing:
   sk: odťah vozidiel, odtiahnuté auto, odťah
   sl: odvoz vozil, odvoz avta
   sv: fordonsflytt
-  see: abandoned vehicle, vehicle pound
+  see: abandoned vehicle, vehicle pound, end-of-life vehicle
+  see it: carro attrezzi
 
 vehicle pound:
   de: Verwahrplatz
@@ -508,7 +513,8 @@ vehicle pound:
   pl: strefa tempo 30, strefa 30
   pt: zona 30
   sv: 30-zon
-  see: speed limit
+  see: speed limit, speed camera
+  see it: isole ambientali
   broader: speed limit
 
 home zone:
@@ -539,6 +545,7 @@ speed bump:
   nl: verkeersdrempel, ?drempel, verkeerskussen
   pl: próg zwalniający, progi zwalniające
   see: road safety, traffic calming
+  see nl: verkeersplateau
   broader: traffic calming
 
 bollard:
@@ -599,7 +606,7 @@ bicycle repair station:
   it: colonnine manutenzione bici
   nl: fietsreparatiezuil, fietsherstelpunt
   pl: stacja naprawy rowerów
-  see: bicycle pump
+  see: bicycle pump, bicycle workshop
 
 bicycle workshop:
   de: Fahrradwerkstatt
@@ -609,7 +616,7 @@ bicycle workshop:
   it: ciclofficina
   nl: fietsherstel
   pl: serwis rowerowy
-  see: bicycle pump
+  see: bicycle pump, bicycle repair station
 
 footpath:
   da: gangsti
@@ -624,7 +631,8 @@ footpath:
   nl: voetweg, voetwegen
   pl: ciąg pieszy, ?ścieżka, ścieżka piesza
   sv: gångväg
-  see: pedestrian, hiking, farm track, drove road
+  see: pedestrian, hiking, farm track, drove road, pedestrian crossing, pavement, pedestrian zone
+  see nl: trage weg, trageweg, trage wegen
 
 farm track:
   de: Feldweg, Wirtschaftsweg
@@ -660,7 +668,7 @@ road network:
   sk: cestná sieť
   sl: cestno omrežje
   sv: vägnät
-  see: road, street directory, road section, road centreline
+  see: road, street directory, road section, road centreline, carriageway, avenue
   broader: road
 
 road centreline:
@@ -671,7 +679,7 @@ road centreline:
   it: assi stradali
   nl: straatas, wegassen
   pl: oś drogi
-  see: road network, street directory
+  see: road network, street directory, road section
 
 regional road:
   de: Landesstraße, Landstraße
@@ -747,6 +755,8 @@ information board:
   nl: infobord
   pl: tablica informacyjna
   see: billboard, variable message sign, display case
+  see de: Anzeigetafel
+  see nl: digitale borden
   broader: street furniture
 
 display case:
@@ -787,7 +797,8 @@ occupation of public space:
   it: occupazione suolo pubblico, occupazione di suolo pubblico, occupazioni del suolo pubblico, concessioni suolo pubblico
   nl: inname openbaar domein, innames openbare weg, inname van het openbaar domein
   pl: zajęcie pasa drogowego
-  see: event permit, public space, permit
+  see: event permit, public space, permit, street occupation permit
+  see nl: GIPOD
 
 vehicle stock:
   de: Fahrzeugbestand, Kfz-Bestand, Pkw-Bestand, Kraftfahrzeugbestand, Autobestand
@@ -798,7 +809,7 @@ vehicle stock:
   it: parco circolante, parco veicolare, parco veicoli, veicoli circolanti, autovetture circolanti, parco auto, parco autovetture
   nl: voertuigenpark, wagenpark, motorvoertuigenpark
   pl: liczba pojazdów, zarejestrowane pojazdy, liczba aut, liczba samochodów
-  see: vehicle registration, vehicle, car ownership, fleet management
+  see: vehicle registration, vehicle, car ownership, fleet management, vehicle fleet
 
 quay:
   de: ?Kai, Kaimauer
@@ -811,7 +822,8 @@ quay:
   pl: nabrzeże
   pt: cais
   ro: cheu
-  see: port call, seaport, harbour basin
+  see: port call, seaport, harbour basin, mooring
+  see nl: kaainummer
 
 harbour basin:
   de: Hafenbecken
@@ -847,7 +859,7 @@ canal lock:
   pt: eclusa
   ro: ecluză
   sv: sluss
-  see: inland waterway
+  see: inland waterway, inland shipping, barge
 
 fence:
   de: Zaun, Zäune
@@ -881,7 +893,7 @@ lamp post:
   pl: latarnia uliczna, latarnie, słup oświetleniowy
   pt: poste de luz
   ro: stâlpi de iluminat
-  see: street lighting, light fixture
+  see: street lighting, light fixture, light failure
   broader: street lighting
 
 electrical cabinet:
@@ -913,7 +925,7 @@ manhole cover:
   it: chiusino
   nl: putdeksel
   pl: właz kanałowy
-  see: manhole
+  see: manhole, storm drain
 
 storm drain:
   de: Gully, Straßenablauf, Sinkkasten, Gullys, Gullis, Straßenabläufe
@@ -924,4 +936,4 @@ storm drain:
   nl: straatkolk, kolken, rioolkolk
   pl: wpust uliczny, wpusty uliczne
   pt: sarjeta
-  see: manhole
+  see: manhole, manhole cover

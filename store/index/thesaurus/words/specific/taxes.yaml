@@ -80,7 +80,7 @@ tax rate:
   nl: belastingtarief, aanslagvoet
   pl: stawka podatku, stawki podatkowe
   sv: skattesats
-  see: tax
+  see: tax, tax office
 
 taxpayer:
   de: Steuerzahler, Steuerpflichtige
@@ -129,7 +129,7 @@ tax refund:
   mt: refund tat-taxxa
   nl: belastingteruggave
   pl: zwrot podatku
-  see: tax return
+  see: tax return, tax adviser, tax assessment
 
 tax burden:
   de: Steuerlast, Steuerquote
@@ -251,7 +251,7 @@ fixed assets:
   pl: środki trwałe
   sk: dlhodobý majetok
   sl: osnovna sredstva
-  see: asset management
+  see: asset management, asset tracking
 
 creditor:
   de: Gläubiger
@@ -279,7 +279,7 @@ shareholder:
   ro: acționar
   sk: akcionár
   sl: delničar
-  see: share
+  see: share, dividend, securities
   broader: investor
 
 remittances:
@@ -364,6 +364,7 @@ institutional advertising:
   nl: overheidsreclame
   pl: reklama rządowa
   see: advertising spending
+  see it: comunicazione istituzionale
   broader: advertising
 
 advertising spending:
@@ -386,7 +387,7 @@ withholding tax:
   pl: podatek u źródła
   pt: retenção na fonte
   sv: källskatt
-  see: income tax
+  see: income tax, corporation tax, wage tax, tax bracket
   broader: tax
 
 capital gains tax:
@@ -492,6 +493,7 @@ contract amendment:
   nl: contractwijziging
   pl: aneks do umowy
   see: contract renewal
+  see es: prórrogas de contratos
 
 contract value:
   de: Auftragswert

@@ -22,7 +22,8 @@ stairs:
   pl: schody
   sk: schody
   sl: stopnice
-  see: lift
+  see: lift, escalator
+  see nl: trappenhuis
 
 underpass:
   de: Unterführung
@@ -44,7 +45,7 @@ footbridge:
   pl: kładka, kładek
   sk: lávka, lávok
   sl: brv
-  see: bridge
+  see: bridge, bridge opening, viaduct, overpass
   broader: bridge
 
 drawbridge:
@@ -55,6 +56,7 @@ drawbridge:
   it: ponte mobile, ponte levatoio
   nl: ophaalbrug, beweegbare brug
   pl: most zwodzony
+  see de: Zugbrücke
   broader: bridge
 
 guardrail:
@@ -136,7 +138,7 @@ carriageway:
   pl: jezdnia
   ro: carosabil
   sv: körbana
-  see: road width, road, road condition
+  see: road width, road, road condition, road network, avenue, pothole, road surface, asphalt
 
 roadside verge:
   de: Straßenbegleitgrün, Straßenrand, Grünstreifen
@@ -268,7 +270,7 @@ parcel locker:
   nl: pakketautomaat, pakketkluis
   pl: paczkomat
   sl: paketnik
-  see: parcel
+  see: parcel, courier, parcel shop
 
 public shower:
   de: öffentliche Dusche
@@ -332,7 +334,8 @@ trolleybus:
   nl: trolleybus
   pl: trolejbus
   sk: trolejbus
-  see: bus
+  see: bus, long-distance bus, coach, minibus
+  see it: filovia
   broader: bus
 
 night bus:
@@ -378,7 +381,7 @@ commuter train:
   pl: kolej podmiejska, kolej aglomeracyjna
   pt: comboio urbano
   sv: pendeltåg
-  see: train
+  see: train, regional train
   broader: train
 
 railway platform:
@@ -410,6 +413,7 @@ railway siding:
   it: raccordo ferroviario
   nl: zijspoor
   pl: bocznica
+  see de: Gleisanschluss
 
 marshalling yard:
   de: Rangierbahnhof
@@ -439,6 +443,7 @@ bus depot:
   nl: busremise
   pl: zajezdnia
   see: tram depot
+  see de: Betriebshof
 
 tram depot:
   de: Straßenbahndepot
@@ -485,7 +490,7 @@ mileage:
   it: chilometraggio
   nl: voertuigkilometers
   pl: przebieg pojazdu
-  see: odometer reading, distance
+  see: odometer reading, distance, proximity, nearby
 
 odometer reading:
   de: Kilometerstand
@@ -562,7 +567,7 @@ helmet:
   sk: prilba
   sl: čelada
   sv: hjälm
-  see: bicycle helmet, protective equipment
+  see: bicycle helmet, protective equipment, face mask
   broader: protective equipment
 
 bicycle helmet:
@@ -585,6 +590,7 @@ drink driving:
   nl: rijden onder invloed
   pl: nietrzeźwi kierujący, pijani kierowcy
   see: breath test
+  see de: Alkoholunfall
   broader: traffic offence
 
 breath test:
@@ -613,7 +619,7 @@ penalty points:
   pt: pontos da carta
   ro: puncte penalizare
   sl: kazenske točke
-  see: road traffic law, driving licence, traffic offence
+  see: road traffic law, driving licence, traffic offence, traffic fine, parking fine, wheel clamp, speeding
 
 roadkill:
   de: Wildunfall, Wildunfälle
@@ -782,6 +788,7 @@ dredging:
   it: dragaggio
   nl: baggeren, baggerwerk
   pl: prace pogłębiarskie
+  see de: Baggergut
 
 traffic mirror:
   de: Verkehrsspiegel
@@ -981,7 +988,7 @@ replacement bus:
   nl: vervangend vervoer
   pl: komunikacja zastępcza
   sv: ersättningsbuss
-  see: public transport disruption
+  see: public transport disruption, traffic information, detour
   broader: bus
 
 narrow-gauge railway:
@@ -1062,7 +1069,7 @@ roadside assistance:
   it: soccorso stradale
   nl: pechhulp, wegenwacht
   pl: pomoc drogowa
-  see: vehicle breakdown, car repair
+  see: vehicle breakdown, car repair, car parts
 
 child car seat:
   de: Kindersitz
@@ -1147,6 +1154,7 @@ oil tanker:
   it: petroliera
   nl: olietanker
   pl: tankowiec
+  see it: nave cisterna
   broader: ship
 
 icebreaker:

@@ -118,7 +118,7 @@ scrap metal:
   lv: metāllūžņi
   nl: schroot
   pl: złom
-  see: metal
+  see: metal, aluminium, silver, copper, gold, zinc
   broader: waste
 
 medical waste:
@@ -186,7 +186,7 @@ garbage truck:
   pl: śmieciarka, śmieciarek
   pt: camião do lixo
   sv: sopbil
-  see: waste collection
+  see: waste collection, waste collection calendar, bulky waste
 
 bottle deposit:
   de: Flaschenpfand, Einwegpfand
@@ -196,7 +196,7 @@ bottle deposit:
   it: vuoto a rendere
   nl: statiegeld
   pl: system kaucyjny
-  see: packaging waste
+  see: packaging waste, deposit return
   broader: deposit return
 
 repair cafe:
@@ -348,7 +348,7 @@ fire engine:
   nl: brandweerwagen
   pl: wóz strażacki
   sv: brandbil
-  see: fire brigade
+  see: fire brigade, fire station, volunteer fire brigade
 
 firebreak:
   de: Brandschneise, Waldbrandschutzstreifen
@@ -391,7 +391,8 @@ assembly point:
   nl: verzamelplaats
   pl: miejsce zbiórki
   sv: återsamlingsplats
-  see: evacuation
+  see: evacuation, evacuation route
+  see it: aree di emergenza
 
 rescue point:
   de: Rettungspunkt
@@ -410,7 +411,7 @@ sea rescue:
   it: soccorso in mare
   nl: redding op zee
   pl: ratownictwo morskie
-  see: search and rescue
+  see: search and rescue, mountain rescue, water rescue, coastguard
   broader: search and rescue
 
 coastguard:
@@ -427,7 +428,7 @@ coastguard:
   nl: kustwacht
   pl: straż przybrzeżna
   pt: guarda costeira
-  see: search and rescue
+  see: search and rescue, mountain rescue, water rescue, sea rescue
 
 explosion:
   de: Explosion
@@ -498,7 +499,7 @@ light bulb:
   ro: becuri, bec
   sk: žiarovka
   sl: žarnica
-  see: lighting
+  see: lighting, light fixture
   broader: lighting
 
 shore power:
@@ -613,7 +614,7 @@ landmine:
   lv: mīnas
   nl: landmijn
   pl: mina lądowa
-  see: unexploded ordnance, demining
+  see: unexploded ordnance, demining, explosives
   broader: unexploded ordnance
 
 demining:
@@ -630,4 +631,4 @@ demining:
   pl: rozminowanie
   ro: deminare
   sl: razminiranje
-  see: landmine, unexploded ordnance
+  see: landmine, unexploded ordnance, explosives

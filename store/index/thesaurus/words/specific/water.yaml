@@ -140,7 +140,7 @@ river discharge:
   sk: prietok
   sl: pretok
   sv: vattenföring, vattenflöde
-  see: water level, gauging station
+  see: water level, gauging station, hydrology
   broader: hydrology
 
 gauging station:
@@ -295,6 +295,7 @@ retention basin:
   nl: retentiebekken, wachtbekken, bufferbekken, waterberging
   pl: zbiornik retencyjny
   see: stormwater
+  see nl: bergbezinkbassin
 
 cistern:
   de: Zisterne
@@ -335,6 +336,8 @@ water abstraction:
   nl: wateronttrekking, onttrekking
   pl: pobór wody, ujęcia wody
   see: water consumption
+  see it: concessioni idriche
+  see nl: grondwaterwinning
 
 water leak:
   de: Wasserleck
@@ -356,7 +359,7 @@ water loss:
   it: perdite idriche
   nl: waterverlies
   pl: straty wody
-  see: water leak
+  see: water leak, burst pipe
 
 burst pipe:
   de: Rohrbruch
@@ -366,7 +369,7 @@ burst pipe:
   it: rottura tubazione
   nl: leidingbreuk
   pl: awaria wodociągowa
-  see: water leak
+  see: water leak, water loss
   broader: water leak
 
 dew point:
@@ -410,7 +413,7 @@ wind direction:
   nl: windrichting
   pl: kierunek wiatru
   sv: vindriktning
-  see: wind
+  see: wind, wind speed, wind gust
   broader: wind
 
 snowmelt:
@@ -476,7 +479,7 @@ lightning strike:
   sk: blesk
   sl: strela
   sv: blixt
-  see: storm
+  see: storm, hurricane, hail, thunderstorm, tornado
 
 cold wave:
   de: Kältewelle
@@ -688,6 +691,7 @@ rain garden:
   it: giardino della pioggia
   nl: regentuin
   pl: ogród deszczowy
+  see de: Versickerungsmulde
   broader: green infrastructure
 
 hot spring:
@@ -699,7 +703,7 @@ hot spring:
   it: sorgente termale
   nl: warmwaterbron
   pl: gorące źródła
-  see: spa
+  see: spa, sauna, massage
 
 black ice:
   bg: поледица

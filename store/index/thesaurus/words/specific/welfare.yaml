@@ -27,7 +27,7 @@ birth grant:
   nl: geboortepremie, startbedrag, kraamgeld
   pl: becikowe
   sk: príspevok pri narodení
-  see: family benefits
+  see: family benefits, maternity leave, parental allowance, parental leave, maternity benefit, paternity leave
   broader: family benefits
 
 survivor's pension:
@@ -39,6 +39,7 @@ survivor's pension:
   nl: nabestaandenpensioen, overlevingspensioen, Anw
   pl: renta rodzinna
   see: pension
+  see it: superstiti
   broader: pension
 
 early retirement:
@@ -51,6 +52,7 @@ early retirement:
   nl: vervroegd pensioen, brugpensioen
   pl: wcześniejsza emerytura
   see: pension
+  see it: quota 100, opzione donna, APE sociale
   broader: pension
 
 child poverty:
@@ -65,7 +67,7 @@ child poverty:
   nl: kinderarmoede, kinderkansarmoede
   pl: ubóstwo dzieci
   sv: barnfattigdom
-  see: poverty
+  see: poverty, social exclusion, poverty line
   broader: poverty
 
 overindebtedness:
@@ -143,7 +145,7 @@ children's home:
   ro: orfelinat
   sk: detský domov
   sl: dom za otroke
-  see: children in care, foster care, child protection
+  see: children in care, foster care, child protection, child adoption
   broader: youth welfare
 
 child abuse:
@@ -155,6 +157,7 @@ child abuse:
   it: maltrattamento di minori
   nl: kindermishandeling
   pl: krzywdzenie dzieci
+  see de: Kindeswohlgefährdung
 
 severe disability:
   de: Schwerbehinderung, Schwerbehinderte
@@ -318,7 +321,7 @@ heating allowance:
   nl: verwarmingstoelage
   pl: dopłata do ogrzewania
   ro: ajutor pentru încălzire
-  see: energy subsidy
+  see: energy subsidy, solar subsidy, heating grant, renovation grant
   broader: social benefits
 
 social tariff:
@@ -351,7 +354,8 @@ social grocery:
   it: emporio solidale
   nl: sociale kruidenier
   pl: sklep socjalny
-  see: food bank
+  see: food bank, food aid, soup kitchen
+  see de: Sozialkaufhaus
   broader: food bank
 
 street outreach:
@@ -415,7 +419,7 @@ disability card:
   nl: gehandicaptenkaart
   pl: orzeczenie o niepełnosprawności
   ro: certificat de handicap
-  see: disability
+  see: disability, disability benefit, disability pension
 
 reduced mobility:
   de: mobilitätseingeschränkt
@@ -428,7 +432,7 @@ reduced mobility:
   nl: beperkte mobiliteit
   pl: ograniczona mobilność
   pt: mobilidade reduzida
-  see: accessibility, disability
+  see: accessibility, disability, ramp, wheelchair user, wheelchair
   broader: disability
 
 Braille:
@@ -459,7 +463,7 @@ university of the third age:
   nl: seniorenuniversiteit
   pl: uniwersytet trzeciego wieku
   sk: univerzita tretieho veku
-  see: adult education
+  see: adult education, evening school, retraining, adult education centre
   broader: adult education
 
 voluntary service:
@@ -471,6 +475,7 @@ voluntary service:
   nl: vrijwilligersdienst
   pl: służba wolontariacka
   see: volunteering
+  see de: Zivildienst
   broader: volunteering
 
 social cohesion:
@@ -500,3 +505,4 @@ nursery fees:
   nl: ouderbijdrage
   pl: opłaty za przedszkole, opłaty za żłobek
   see: crèche
+  see de: Kinderbetreuungskosten

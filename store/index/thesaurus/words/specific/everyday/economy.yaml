@@ -10,7 +10,7 @@ insurance broker:
   pl: broker ubezpieczeniowy
   pt: corretor de seguros
   ro: broker de asigurări
-  see: insurance, insurance agent
+  see: insurance, insurance agent, insurer
 
 insurance agent:
   de: Versicherungsvertreter
@@ -74,7 +74,7 @@ bank deposit:
   it: depositi bancari
   nl: deposito, bankdeposito
   pl: depozyt bankowy, lokata
-  see: savings
+  see: savings, savings account
   broader: savings
 
 bureau de change:
@@ -96,7 +96,7 @@ microcredit:
   it: microcredito
   nl: microkrediet
   pl: mikrokredyt, mikropożyczka
-  see: loan, crowdfunding
+  see: loan, crowdfunding, microfinance
   broader: microfinance
 
 bad loans:
@@ -164,7 +164,7 @@ receivables:
   sk: pohľadávka
   sl: terjatve
   sv: fordringar
-  see: debt
+  see: debt, debtor, debt collection, debt enforcement
 
 value added:
   de: Wertschöpfung, Bruttowertschöpfung
@@ -207,7 +207,7 @@ voucher:
   it: voucher
   nl: waardebon, cadeaubon
   pl: ?bon, voucher
-  see: discount
+  see: discount, coupon, clearance sale
 
 sponsorship:
   de: Sponsoring, Sponsor
@@ -218,6 +218,7 @@ sponsorship:
   nl: sponsoring
   pl: sponsoring
   ro: sponsorizare
+  see fr: mécénat
 
 accountant:
   de: Buchhalter
@@ -239,6 +240,7 @@ new businesses:
   pl: nowe firmy, nowo zarejestrowane podmioty, zakładanie firm, nowo zarejestrowane firmy
   sv: nystartade företag
   see: startup, business demography, business closure, business statistics
+  see de: Existenzgründer
   broader: business demography
 
 business demography:
@@ -261,6 +263,8 @@ active businesses:
   nl: actieve ondernemingen, actieve bedrijven
   pl: aktywne przedsiębiorstwa
   see: business statistics, business directory, local unit
+  see it: imprese registrate
+  see nl: btw-plichtige ondernemingen
   broader: company
 
 local unit:
@@ -316,7 +320,7 @@ limited company:
   ro: SRL
   sk: s.r.o, spoločnosť s ručením obmedzeným
   sl: d.o.o, družba z omejeno odgovornostjo
-  see: joint-stock company, incorporated company, company, legal form
+  see: joint-stock company, incorporated company, company, legal form, company law, legal entity, company registration
   broader: company
 
 incorporated company:
@@ -344,7 +348,7 @@ joint-stock company:
   lv: akciju sabiedrība
   nl: naamloze vennootschap
   pl: spółka akcyjna
-  see: limited company, legal form
+  see: limited company, legal form, company law, legal entity, company registration
   broader: company
 
 sole proprietorship:
@@ -359,7 +363,7 @@ sole proprietorship:
   nl: eenmanszaak, eenmanszaken
   pl: jednoosobowa działalność, JDG
   sl: s.p
-  see: self-employment, small business
+  see: self-employment, small business, microenterprise
   broader: company
 
 listed company:
@@ -386,7 +390,7 @@ exporter:
   nl: exporteur
   pl: eksporter
   sl: izvoznik
-  see: exports, foreign trade
+  see: exports, foreign trade, imports, importer
 
 importer:
   bg: вносител
@@ -404,7 +408,7 @@ importer:
   nl: importeur, invoerder
   pl: importer
   sl: uvoznik
-  see: imports, foreign trade
+  see: imports, foreign trade, exports, exporter
 
 shop sign:
   de: Ladenschild
@@ -440,7 +444,7 @@ vending machine:
   sk: predajný automat
   sl: prodajni avtomat
   sv: varuautomat
-  see: kiosk
+  see: kiosk, convenience store, tobacconist
 
 convenience store:
   da: nærbutik
@@ -454,7 +458,7 @@ convenience store:
   nl: buurtwinkel, buurtwinkels, buurtsupermarkt
   pl: sklep osiedlowy, małe sklepy
   sv: närbutik
-  see: shop, kiosk, supermarket
+  see: shop, kiosk, supermarket, grocery store, hypermarket, vending machine, tobacconist
   broader: grocery store
 
 chain store:
@@ -485,7 +489,7 @@ clothes shop:
   it: negozio di abbigliamento
   nl: kledingwinkel
   pl: sklep odzieżowy
-  see: clothing
+  see: clothing, footwear, fashion
   broader: shop
 
 furniture shop:
@@ -526,7 +530,7 @@ florist:
   sk: kvetinárstvo
   sl: cvetličarna
   sv: blomsterhandel, florist
-  see: flowers
+  see: flowers, rose, ornamental plants, plant nursery, tulip
   broader: shop
 
 garden centre:
@@ -559,7 +563,7 @@ pet shop:
   mt: pet shop
   nl: dierenwinkel
   pl: sklep zoologiczny
-  see: pet
+  see: pet, cat, rabbit, hare
   broader: shop
 
 toy shop:
@@ -613,7 +617,7 @@ second-hand shop:
   lv: lietotu preču veikals
   nl: kringloopwinkel, kringwinkel, tweedehandswinkel, rommelwinkel
   pl: lumpeks
-  see: charity shop, second-hand goods
+  see: charity shop, second-hand goods, flea market, product reuse
   broader: shop
 
 copy shop:
@@ -638,7 +642,7 @@ dry cleaner:
   pl: pralnia chemiczna
   sk: čistiareň odevov
   sl: kemična čistilnica
-  see: laundry, cleaning service
+  see: laundry, cleaning service, cleaner
   broader: laundry
 
 nail salon:
@@ -677,7 +681,7 @@ pastry shop:
   pl: cukiernia
   pt: pastelaria
   ro: patiserie, cofetărie
-  see: bakery, bread, sweets
+  see: bakery, bread, sweets, cake, flour, chocolate, biscuit, ice cream
   broader: shop
 
 snack bar:
@@ -689,6 +693,7 @@ snack bar:
   nl: cafetaria, snackbar
   pl: bar przekąskowy, budki z jedzeniem, mała gastronomia
   see: fast food, kebab shop, chip shop
+  see es: churrería
   broader: restaurant
 
 chip shop:
@@ -758,7 +763,7 @@ caterer:
   it: catering
   nl: catering, traiteur
   pl: catering
-  see: restaurant
+  see: restaurant, café, pizzeria, bar
   broader: hospitality industry
 
 hospitality industry:
@@ -779,7 +784,7 @@ food and drink establishments:
   it: pubblici esercizi, esercizi pubblici, somministrazione di alimenti e bevande, somministrazione alimenti, esercizi di somministrazione
   nl: eet- en drinkgelegenheden
   pl: lokale gastronomiczne
-  see: hospitality industry
+  see: hospitality industry, restaurant
   broader: hospitality industry
 
 menu:
@@ -804,6 +809,7 @@ alcohol licence:
   pl: zezwolenie na sprzedaż alkoholu, koncesje na alkohol, zezwolenia na sprzedaż alkoholu, koncesja na alkohol, koncesja alkoholowa
   sv: serveringstillstånd, alkoholtillstånd
   see: trade licence
+  see it: vendita di alcolici
   broader: permit
 
 closing time:
@@ -838,7 +844,7 @@ producers' market:
   sk: farmárske trhy
   sl: kmečka tržnica
   sv: bondens marknad
-  see: street market, farm shop, market
+  see: street market, farm shop, market, local produce, short supply chain, flea market, Christmas market, market hall
   broader: market
 
 market trader:
@@ -878,7 +884,8 @@ clearance sale:
   pt: saldos
   sk: výpredaj
   sl: razprodaja
-  see: discount
+  see: discount, coupon, voucher
+  see it: vendita di liquidazione
   broader: discount
 
 shopping basket:
@@ -898,7 +905,7 @@ shopping basket:
   pt: cabaz de compras
   ro: coș de consum
   sk: spotrebný kôš
-  see: price index, cost of living
+  see: price index, cost of living, consumer prices
 
 selling price:
   de: Verkaufspreis
@@ -942,7 +949,7 @@ gold:
   sk: zlato
   sl: zlato
   sv: guld
-  see: metal, commodity price
+  see: metal, commodity price, commodity exchange, gold price, oil price, aluminium, silver, copper
   broader: metal
 
 silver:
@@ -966,7 +973,7 @@ silver:
   sk: striebro
   sl: srebro
   sv: silver
-  see: metal
+  see: metal, aluminium, copper, gold, zinc, scrap metal
   broader: metal
 
 ceramics:
@@ -994,7 +1001,8 @@ ceramics:
   sk: keramika
   sl: keramika
   sv: keramik
-  see: glass
+  see: glass, porcelain, glazier
+  see de: Töpferei
 
 rubber:
   de: Gummi, Kautschuk
@@ -1006,7 +1014,7 @@ rubber:
   pl: guma, kauczuk
   pt: borracha
   ro: cauciuc
-  see: plastic
+  see: plastic, polymer, injection moulding
 
 sawmill:
   cs: pila na dřevo
@@ -1030,7 +1038,7 @@ sawmill:
   sk: píla
   sl: žaga
   sv: sågverk
-  see: wood
+  see: wood, wood industry, joiner, carpenter
   broader: wood industry
 
 foundry:
@@ -1054,7 +1062,7 @@ foundry:
   sk: zlievareň
   sl: livarna
   sv: gjuteri
-  see: metalworking
+  see: metalworking, welding, welder, locksmith, blacksmith, metallurgy
   broader: metalworking
 
 washing machine:
@@ -1081,7 +1089,7 @@ washing machine:
   sk: práčka
   sl: pralni stroj
   sv: tvättmaskin
-  see: household appliance
+  see: household appliance, refrigerator
   broader: household appliance
 
 refrigerator:
@@ -1109,7 +1117,7 @@ refrigerator:
   sk: chladnička
   sl: hladilnik
   sv: kylskåp
-  see: household appliance
+  see: household appliance, washing machine
   broader: household appliance
 
 pump:
@@ -1137,7 +1145,7 @@ pump:
   sk: čerpadlo, pumpa, čerpadiel
   sl: črpalka
   sv: pump
-  see: engine
+  see: engine, electric motor, turbine
 
 employer:
   bg: работодател
@@ -1156,7 +1164,7 @@ employer:
   sk: zamestnávateľ
   sl: delodajalec
   sv: arbetsgivare
-  see: employment
+  see: employment, employee
 
 jobseeker:
   de: Arbeitsuchende, Arbeitssuchende
@@ -1177,6 +1185,7 @@ fixed-term contract:
   nl: tijdelijk contract, tijdelijke contracten, bepaalde duur
   pl: umowa na czas określony
   see: temporary work
+  see it: lavoro flessibile
   broader: employment contract
 
 agency work:
@@ -1190,7 +1199,7 @@ agency work:
   it: lavoro interinale, lavoro somministrato, somministrazione di lavoro
   nl: uitzendwerk, uitzendarbeid, uitzendbureau, uitzendkracht
   pl: agencja pracy tymczasowej, pracownicy tymczasowi
-  see: temporary work, employment agency, recruitment
+  see: temporary work, employment agency, recruitment, human resources, staff, seasonal work
   broader: temporary work
 
 employment agency:
@@ -1206,7 +1215,7 @@ employment agency:
   pl: agencje pracy, agencje zatrudnienia
   pt: empresa de trabalho temporário
   sv: bemanningsföretag
-  see: agency work, recruitment
+  see: agency work, recruitment, human resources, staff
 
 full-time:
   bg: пълен работен ден
@@ -1224,7 +1233,7 @@ full-time:
   pt: full-time
   sl: polni delovni čas
   sv: heltid
-  see: working time
+  see: working time, part-time, overtime
   broader: working time
 
 night work:
@@ -1304,6 +1313,7 @@ social contributions:
   pt: contribuições sociais
   ro: contribuții sociale
   see: social security
+  see es: bases de cotización
 
 work permit:
   da: arbejdstilladelse
@@ -1320,7 +1330,7 @@ work permit:
   pl: zezwolenie na pracę, pozwolenia na pracę
   ro: permis de muncă
   sv: arbetstillstånd
-  see: visa
+  see: visa, residence permit, permanent residence
   broader: permit
 
 resignation:
@@ -1372,7 +1382,7 @@ job placement:
   it: collocamento
   nl: arbeidsbemiddeling
   pl: pośrednictwo pracy
-  see: employment office, job search
+  see: employment office, job search, curriculum vitae
 
 labour market integration:
   de: berufliche Eingliederung
@@ -1491,7 +1501,7 @@ plumber:
   sk: inštalatér
   sl: vodovodar
   sv: rörmokare, rörläggare
-  see: craftsman
+  see: craftsman, electrician, carpenter, bricklayer, joiner, house painter, handicrafts
   broader: craftsman
 
 electrician:
@@ -1519,7 +1529,7 @@ electrician:
   sk: elektrikár
   sl: električar
   sv: elektriker
-  see: craftsman, electrical installation
+  see: craftsman, electrical installation, plumber, carpenter, bricklayer, joiner, house painter, handicrafts
   broader: craftsman
 
 carpenter:
@@ -1535,7 +1545,7 @@ carpenter:
   nl: timmerman
   pl: cieśla
   pt: carpintaria, carpinteiro
-  see: joiner, wood, craftsman
+  see: joiner, wood, craftsman, wood industry, sawmill, plumber, electrician, bricklayer
   broader: craftsman
 
 joiner:
@@ -1559,7 +1569,7 @@ joiner:
   ro: tâmplărie
   sk: stolár, truhlár
   sl: mizar
-  see: carpenter, wood, craftsman
+  see: carpenter, wood, craftsman, wood industry, sawmill, plumber, electrician, bricklayer
   broader: craftsman
 
 roofer:
@@ -1581,7 +1591,7 @@ roofer:
   sk: pokrývač
   sl: krovec, krovca
   sv: takläggare
-  see: roof
+  see: roof, facade, window, door, roof tile
   broader: craftsman
 
 house painter:
@@ -1602,7 +1612,7 @@ house painter:
   ro: zugrav
   sk: maliar izieb
   sl: pleskar
-  see: paint, craftsman
+  see: paint, craftsman, plumber, electrician, carpenter, bricklayer, joiner, handicrafts
   broader: craftsman
 
 welder:
@@ -1627,7 +1637,7 @@ welder:
   ro: sudor
   sk: zvárač
   sl: varilec
-  see: metalworking
+  see: metalworking, welding, locksmith, blacksmith, foundry, metallurgy
 
 blacksmith:
   bg: ковач
@@ -1651,7 +1661,7 @@ blacksmith:
   ro: fierar
   sk: kováč
   sl: kovač
-  see: metalworking
+  see: metalworking, welding, welder, locksmith, foundry, metallurgy
   broader: craftsman
 
 gardener:
@@ -1677,7 +1687,7 @@ gardener:
   sk: záhradník
   sl: vrtnar
   sv: trädgårdsmästare
-  see: garden
+  see: garden, botanical garden, allotment, community garden
 
 chef:
   de: Koch, Köche
@@ -1713,7 +1723,7 @@ cleaner:
   sk: upratovačka
   sl: čistilka
   sv: städare
-  see: cleaning service
+  see: cleaning service, laundry, dry cleaner
 
 caretaker:
   da: vicevært, pedel
@@ -1756,7 +1766,7 @@ engineer:
   sk: inžinier
   sl: inženir, inženirji
   sv: ingenjör, ingenjörer
-  see: engineering
+  see: engineering, engineering office
 
 journalist:
   de: Journalist
@@ -1766,7 +1776,7 @@ journalist:
   it: giornalista
   nl: journalist
   pl: dziennikarz
-  see: news
+  see: news, newspaper, mass media, journalism
 
 miner:
   bg: миньор
@@ -1782,7 +1792,7 @@ miner:
   pt: mineiro
   sk: baník
   sl: rudar
-  see: mining
+  see: mining, quarry, gravel pit
 
 seafarer:
   de: Seeleute, Seemann
@@ -1797,7 +1807,7 @@ seafarer:
   mt: baħri, baħħara
   nl: zeeman, zeevarenden
   pl: marynarz
-  see: maritime transport
+  see: maritime transport, shipping company
 
 sales representative:
   bg: търговски представител
@@ -1813,7 +1823,7 @@ sales representative:
   ro: agent de vânzări
   sk: obchodný zástupca
   sl: komercialist
-  see: sales
+  see: sales, shop assistant, turnover
 
 savings bank:
   cs: spořitelna
@@ -1858,7 +1868,7 @@ instalment:
   it: rateizzazione, rateizzazioni, rateazioni
   nl: afbetaling, afbetalingsplan
   pl: raty, rozłożenie na raty
-  see: payment deferral, consumer credit
+  see: payment deferral, consumer credit, payday loan, instalment payment
 
 advance payment:
   de: Vorauszahlung, Vorschuss
@@ -1868,7 +1878,7 @@ advance payment:
   it: acconto
   nl: voorschot
   pl: zaliczka
-  see: prepaid
+  see: prepaid, down payment, security deposit
 
 security deposit:
   da: depositum
@@ -1889,7 +1899,7 @@ security deposit:
   ro: garanție chirie, cauțiune
   sl: varščina, kavcija
   sv: deposition
-  see: prepaid, tenancy law
+  see: prepaid, tenancy law, tenancy agreement, eviction, down payment, advance payment
 
 usury:
   de: Wucher
@@ -1943,7 +1953,7 @@ profit and loss account:
   pl: rachunek zysków i strat
   ro: cont de profit
   sv: resultaträkning
-  see: annual accounts, profit
+  see: annual accounts, profit, balance sheet, annual report, business revenue, rate of return, profitability
   broader: annual accounts
 
 production costs:
@@ -1967,7 +1977,7 @@ price increase:
   nl: prijsstijging
   pl: podwyżka cen, wzrost cen
   sv: prishöjning
-  see: inflation
+  see: inflation, consumer price index
 
 pay rise:
   de: Lohnerhöhung, Gehaltserhöhung
@@ -2032,6 +2042,7 @@ job creation:
   nl: banengroei, jobcreatie
   pl: tworzenie miejsc pracy
   see: new hires
+  see es: planes de empleo
 
 job description:
   de: Stellenbeschreibung
@@ -2113,7 +2124,7 @@ employers' association:
   nl: werkgeversorganisatie
   pl: organizacja pracodawców
   ro: asociație patronală, patronat
-  see: chamber of commerce
+  see: chamber of commerce, business association
   broader: business association
 
 traders' association:
@@ -2134,7 +2145,7 @@ consumer organisation:
   it: associazione dei consumatori, associazione consumatori
   nl: consumentenorganisatie
   pl: organizacja konsumencka
-  see: consumer protection
+  see: consumer protection, consumer complaint
 
 consortium:
   de: Konsortium
@@ -2279,6 +2290,7 @@ large retail outlets:
   nl: grootschalige detailhandel
   pl: sklepy wielkopowierzchniowe
   see: supermarket, shopping centre, medium-sized retail outlets
+  see nl: baanwinkels
   broader: retail
 
 medium-sized retail outlets:
@@ -2420,7 +2432,7 @@ glazier:
   pt: vidraceiro
   sk: sklenár
   sl: steklar
-  see: glass
+  see: glass, ceramics, porcelain
   broader: craftsman
 
 upholsterer:
@@ -2479,6 +2491,7 @@ gold buyer:
   nl: goudinkoop
   pl: skup złota
   see: jeweller, pawnshop
+  see it: oggetti preziosi
 
 legal metrology:
   de: Eichamt, Eichwesen
@@ -2510,6 +2523,9 @@ disability employment:
   nl: werk voor arbeidsgehandicapten
   pl: zatrudnienie niepełnosprawnych
   see: sheltered workshop
+  see de: Behindertenquote
+  see it: categorie protette
+  see nl: arbeidshandicap, banenafspraak, arbeidsbeperking
   broader: employment
 
 workfare:
@@ -2532,7 +2548,7 @@ electronics shop:
   it: negozio di elettronica
   nl: elektronicawinkel, elektrozaak
   pl: sklep elektroniczny
-  see: electronics
+  see: electronics, electronic components, circuit board
   broader: shop
 
 phone shop:
@@ -2571,7 +2587,8 @@ consumer complaint:
   sk: reklamácia
   sl: reklamacija
   sv: reklamation
-  see: consumer protection, complaint, returns
+  see: consumer protection, complaint, returns, consumer organisation
+  see it: sportello del consumatore
   broader: complaint
 
 business grants:
@@ -2583,6 +2600,7 @@ business grants:
   nl: bedrijfssteun, ondernemerssubsidie, steun aan ondernemingen
   pl: dotacje dla firm
   see: state aid, subsidy
+  see nl: kmo-portefeuille
   broader: subsidy
 
 top earners:

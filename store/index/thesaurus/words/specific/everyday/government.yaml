@@ -20,6 +20,7 @@ organisational unit:
   nl: organisatie-eenheid, stadsdiensten
   pl: jednostka organizacyjna, komórka organizacyjna, wydziały urzędu
   see: organisation chart
+  see it: elenco uffici
 
 public institution:
   de: öffentliche Einrichtung
@@ -122,7 +123,7 @@ senate:
   pl: senat
   pt: senado
   ro: senat
-  see: parliament, senator
+  see: parliament, senator, member of parliament
   broader: parliament
 
 senator:
@@ -133,7 +134,7 @@ senator:
   it: senatore
   nl: senator
   pl: senator
-  see: senate, parliament
+  see: senate, parliament, member of parliament
   broader: member of parliament
 
 European Parliament:
@@ -147,7 +148,7 @@ European Parliament:
   lv: Eiropas Parlaments
   nl: Europees Parlement
   pl: Parlament Europejski
-  see: European Union, MEP
+  see: European Union, MEP, European Commission
   broader: parliament
 
 MEP:
@@ -190,6 +191,7 @@ elected official:
   nl: mandataris, mandatarissen, ambtsdrager
   pl: osoby pełniące funkcje publiczne, samorządowcy, wybrani radni
   see: councillor
+  see it: anagrafe degli amministratori
   broader: politician
 
 chairperson:
@@ -257,6 +259,7 @@ political adviser:
   fr: collaborateur de cabinet
   it: uffici di diretta collaborazione
   nl: kabinetsmedewerker
+  see pl: gabinet polityczny
 
 committee:
   de: Ausschuss, Ausschüsse, Gremium, Gremien
@@ -531,7 +534,7 @@ United Nations:
   ro: ONU
   sk: OSN
   sl: OZN
-  see: international law
+  see: international law, treaty
   broader: international organisation
 
 NATO:
@@ -568,7 +571,7 @@ soldier:
   sk: vojak
   sl: vojak
   sv: soldater
-  see: armed forces
+  see: armed forces, national defence, conscription, navy
   broader: armed forces
 
 navy:
@@ -581,7 +584,7 @@ navy:
   nl: Koninklijke Marine, zeemacht
   pl: marynarka wojenna
   sv: marinen
-  see: armed forces
+  see: armed forces, national defence, soldier, conscription
   broader: armed forces
 
 air force:
@@ -694,6 +697,7 @@ citizen suggestions:
   it: suggerimenti, reclami e suggerimenti
   nl: suggesties
   see: complaint, defect report
+  see pl: skargi i wnioski
   broader: citizen participation
 
 citizens' assembly:
@@ -705,6 +709,7 @@ citizens' assembly:
   nl: burgerberaad
   pl: panel obywatelski
   see: citizen participation, residents' meeting
+  see nl: burgerpanel
   broader: citizen participation
 
 residents' meeting:
@@ -718,7 +723,7 @@ residents' meeting:
   it: assemblea pubblica
   nl: bewonersavond
   pl: zebranie mieszkańców
-  see: citizens' assembly, citizen participation
+  see: citizens' assembly, citizen participation, public consultation, petition, participatory budget, citizens' initiative
   broader: citizen participation
 
 freedom of information request:
@@ -729,7 +734,8 @@ freedom of information request:
   it: accesso civico, accesso agli atti, FOIA, richieste di accesso
   nl: Woo-verzoek, Wob-verzoek, openbaarheid van bestuur
   pl: wniosek o informację publiczną, wnioski o informację publiczną
-  see: transparency
+  see: transparency, open government, freedom of information
+  see it: registro degli accessi
   broader: freedom of information
 
 transparency portal:
@@ -741,6 +747,7 @@ transparency portal:
   nl: transparantieportaal
   pl: Biuletyn Informacji Publicznej, BIP
   see: transparency
+  see es: publicidad activa
 
 gifts register:
   de: Geschenkeregister, Geschenke Politiker
@@ -770,6 +777,7 @@ anti-corruption:
   nl: corruptiebestrijding
   pl: antykorupcyjny
   see: bribery
+  see es: antifraude
 
 external consultants:
   de: externe Berater, Beraterverträge, Beraterhonorare, Beraterkosten
@@ -780,6 +788,10 @@ external consultants:
   nl: externe inhuur, inhuur derden
   pl: doradcy zewnętrzni, zewnętrzni doradcy
   see: consulting
+  see de: Beratungsleistungen
+  see it: incarichi conferiti
+  see nl: inhuur
+  see pl: usługi doradcze
   broader: consulting
 
 remuneration of officials:
@@ -800,7 +812,7 @@ mayor's salary:
   it: compensi sindaco
   nl: salaris burgemeester
   pl: pensja burmistrza, wynagrodzenie burmistrza
-  see: remuneration of officials
+  see: remuneration of officials, councillors' pay
   broader: remuneration of officials
 
 councillors' pay:
@@ -811,7 +823,7 @@ councillors' pay:
   it: compensi consiglieri
   nl: raadsvergoeding
   pl: zarobki radnych
-  see: remuneration of officials
+  see: remuneration of officials, mayor's salary
   broader: remuneration of officials
 
 performance plan:
@@ -822,6 +834,7 @@ performance plan:
   it: piano della performance
   nl: prestatieplan
   pl: plan działalności
+  see it: PIAO
 
 staff appraisal:
   de: Leistungsbeurteilung, Mitarbeiterbeurteilung
@@ -860,6 +873,7 @@ public shareholdings:
   it: società partecipate, partecipazioni societarie, enti controllati, partecipate, organismi partecipati
   nl: verbonden partijen, deelnemingen
   see: public enterprise, municipal company
+  see it: enti vigilati
 
 municipal company:
   de: kommunale Unternehmen
@@ -1083,6 +1097,8 @@ treasury:
   it: tesoreria
   nl: schatkist, thesaurie
   see: cash balance, financial planning
+  see de: Kämmerei
+  see pl: skarb państwa
 
 cash balance:
   de: Kassenbestand
@@ -1102,6 +1118,7 @@ financial reserves:
   it: fondo di riserva
   nl: financiële reserves
   pl: rezerwa budżetowa
+  see es: remanente de tesorería
 
 budget commitments:
   de: Verpflichtungsermächtigung
@@ -1131,6 +1148,8 @@ supplier payments:
   nl: betalingen aan leveranciers, inkoopuitgaven, spenddata
   pl: płatności dla dostawców, faktury zapłacone, zapłacone faktury
   see: expenditure, invoice
+  see es: registro de facturas
+  see it: SIOPE
   broader: public spending
 
 petty cash:
@@ -1254,7 +1273,7 @@ wealth tax:
   nl: vermogensbelasting
   pl: podatek majątkowy
   sv: förmögenhetsskatt
-  see: inheritance tax
+  see: inheritance tax, gift tax
   broader: tax
 
 wage tax:
@@ -1265,7 +1284,7 @@ wage tax:
   it: ritenute sul lavoro
   nl: loonbelasting, loonheffing, bedrijfsvoorheffing
   pl: podatek od wynagrodzeń
-  see: income tax, payroll tax
+  see: income tax, payroll tax, corporation tax, tax bracket, withholding tax
   broader: income tax
 
 payroll tax:
@@ -1283,6 +1302,7 @@ tax surcharge:
   it: addizionale IRPEF, addizionale comunale
   nl: opcentiemen, opcenten, aanvullende personenbelasting
   see: local tax, solidarity surcharge
+  see es: recargo tributario
   broader: tax
 
 solidarity surcharge:
@@ -1323,7 +1343,7 @@ environmental tax:
   it: imposte ambientali
   nl: milieubelasting, milieuheffing
   pl: podatki środowiskowe, opłata środowiskowa
-  see: excise duty
+  see: excise duty, energy tax, vehicle tax, fuel tax
   broader: tax
 
 carbon tax:
@@ -1351,7 +1371,7 @@ carbon tax:
   sk: uhlíková daň
   sl: ogljični davek
   sv: koldioxidskatt
-  see: emissions trading
+  see: emissions trading, carbon price, carbon offset
   broader: environmental tax
 
 energy tax:
@@ -1364,7 +1384,7 @@ energy tax:
   nl: energiebelasting
   pl: podatek energetyczny
   sv: energiskatt
-  see: excise duty, electricity tax
+  see: excise duty, electricity tax, environmental tax, vehicle tax, fuel tax
   broader: excise duty
 
 electricity tax:
@@ -1387,7 +1407,7 @@ fuel tax:
   it: accise carburanti, accisa benzina
   nl: brandstofaccijns
   pl: opłata paliwowa
-  see: excise duty
+  see: excise duty, environmental tax, energy tax, vehicle tax
   broader: energy tax
 
 tobacco tax:
@@ -1409,6 +1429,7 @@ gambling tax:
   it: imposta sui giochi
   nl: kansspelbelasting
   pl: podatek od gier
+  see de: Wettsteuer
   broader: tax
 
 agricultural tax:
@@ -1487,7 +1508,7 @@ tax assessment:
   nl: belastingaanslag, aanslagbiljet
   pl: decyzja podatkowa
   sv: skattebesked
-  see: tax return
+  see: tax return, tax adviser, tax refund
 
 tax collection:
   de: Steuererhebung
@@ -1498,6 +1519,7 @@ tax collection:
   nl: belastinginning, invordering
   pl: pobór podatków
   see: enforced collection
+  see es: gestión tributaria
 
 enforced collection:
   de: Steuervollstreckung
@@ -1552,7 +1574,7 @@ tax credit:
   mt: kreditu ta' taxxa, tax credit
   nl: heffingskorting, belastingkrediet
   pl: kredyt podatkowy
-  see: tax relief
+  see: tax relief, tax exemption
   broader: tax relief
 
 tax calendar:
@@ -1573,6 +1595,7 @@ tax bylaw:
   nl: belastingverordening, belastingreglement
   pl: uchwała podatkowa
   see: local tax
+  see de: Gebührensatzung
   broader: local bylaw
 
 bidder:
@@ -1599,7 +1622,7 @@ contractor:
   pt: adjudicatário
   sk: úspešný uchádzač
   sl: izbrani ponudnik
-  see: contract award
+  see: contract award, direct award
 
 open procedure:
   de: offenes Verfahren
@@ -1634,6 +1657,7 @@ tender documents:
   pt: caderno de encargos
   sl: razpisna dokumentacija
   see: call for tenders
+  see de: Leistungsverzeichnis
   broader: call for tenders
 
 award criteria:
@@ -1708,6 +1732,8 @@ e-procurement:
   nl: elektronisch aanbesteden
   pl: e-zamówienia
   see: public procurement
+  see fr: profil d'acheteur
+  see it: MEPA
   broader: public procurement
 
 central purchasing body:
@@ -1792,7 +1818,7 @@ ERDF:
   nl: EFRO
   pl: EFRR
   pt: FEDER
-  see: EU funds
+  see: EU funds, structural funds, recovery and resilience plan, European Social Fund, Horizon Europe
   broader: structural funds
 
 EAFRD:
@@ -1850,7 +1876,7 @@ Interreg:
   pt: Interreg
   sl: Interreg
   sv: Interreg
-  see: EU funds, border region
+  see: EU funds, border region, cross-border cooperation
   broader: EU funds
 
 Just Transition Fund:
@@ -1874,7 +1900,7 @@ local action group:
   nl: plaatselijke actiegroep
   pl: lokalna grupa działania
   ro: GAL
-  see: rural development
+  see: rural development, rural area, rural
 
 environmental permit:
   da: miljøgodkendelse
@@ -1892,7 +1918,7 @@ environmental permit:
   ro: autorizație de mediu
   sl: okoljevarstveno dovoljenje
   sv: miljötillstånd
-  see: permit, industrial emissions
+  see: permit, industrial emissions, pollutant release register
   broader: permit
 
 demolition permit:
@@ -1905,7 +1931,8 @@ demolition permit:
   nl: sloopvergunning
   pl: pozwolenie na rozbiórkę
   sv: rivningslov
-  see: demolition
+  see: demolition, construction waste
+  see nl: sloopmelding
   broader: permit
 
 felling permit:
@@ -1945,7 +1972,7 @@ firearms licence:
   sk: zbrojný preukaz
   sl: orožni list
   sv: vapenlicens, vapenlicenser
-  see: weapon
+  see: weapon, firearm, ammunition
   broader: permit
 
 circular letter:
@@ -2051,7 +2078,7 @@ district court:
   pl: sąd rejonowy
   sk: okresný súd
   sv: tingsrätt
-  see: court
+  see: court, judiciary, court of appeal
   broader: court
 
 Council of State:
@@ -2174,7 +2201,7 @@ criminal proceedings:
   pl: postępowanie karne, sprawy karne
   pt: processo penal
   ro: dosar penal
-  see: legal proceedings, criminal law
+  see: legal proceedings, criminal law, public prosecutor
   broader: legal proceedings
 
 civil proceedings:
@@ -2210,7 +2237,7 @@ foreclosure:
   nl: executieverkoop
   pl: egzekucja z nieruchomości, licytacja komornicza
   sv: exekutiv auktion, exekutiv försäljning
-  see: debt enforcement, property auction
+  see: debt enforcement, property auction, bailiff, debt collection
   broader: debt enforcement
 
 prison sentence:
@@ -2308,7 +2335,7 @@ crime report:
   nl: aangifte politie
   pl: zawiadomienie o przestępstwie
   sv: polisanmälan
-  see: crime, reported crime, police
+  see: crime, reported crime, police, police station, municipal police, gendarmerie
 
 reported crime:
   de: erfasste Straftaten
@@ -2354,7 +2381,7 @@ violence:
   nl: geweld
   pl: przemoc
   sl: nasilje
-  see: violent crime, domestic violence
+  see: violent crime, domestic violence, violence against women, women's shelter
 
 property crime:
   de: Eigentumsdelikt, Vermögensdelikt
@@ -2430,7 +2457,7 @@ disturbance of the peace:
   it: disturbo della quiete, schiamazzi
   nl: burengerucht
   pl: zakłócanie ciszy
-  see: antisocial behaviour, noise
+  see: antisocial behaviour, noise, noise map, road noise, noise measurement, noise complaint
   broader: antisocial behaviour
 
 riot:
@@ -2531,7 +2558,7 @@ gendarmerie:
   nl: marechaussee
   pl: żandarmeria
   ro: jandarmerie, jandarmi
-  see: police
+  see: police, police station, crime report, municipal police
   broader: police
 
 traffic police:
@@ -2586,7 +2613,8 @@ intelligence service:
   sk: spravodajská služba, tajná služba, rozviedka, spravodajských služieb
   sl: obveščevalna služba
   sv: underrättelsetjänst
-  see: espionage
+  see: espionage, industrial espionage
+  see de: Verfassungsschutz
 
 neighbourhood watch:
   de: Nachbarschaftswache
@@ -2611,6 +2639,7 @@ alcohol ban:
   it: divieto di alcol
   nl: alcoholverbod, alcoholverbodsgebied
   pl: zakaz spożywania alkoholu, zakaz picia alkoholu
+  see es: botellón
 
 firefighter:
   de: Feuerwehrleute, Feuerwehrmann
@@ -2642,7 +2671,7 @@ emergency call:
   it: chiamate di emergenza
   nl: noodoproep, noodoproepen
   pl: zgłoszenia alarmowe
-  see: emergency services
+  see: emergency services, emergency number, dispatch centre
 
 dispatch centre:
   da: alarmcentral
@@ -2657,7 +2686,7 @@ dispatch centre:
   nl: meldkamer, noodcentrale
   pl: centrum powiadamiania ratunkowego
   sv: larmcentral
-  see: emergency services
+  see: emergency services, emergency number, emergency call
 
 state of emergency:
   de: Ausnahmezustand
@@ -2689,6 +2718,7 @@ head of department:
   nl: afdelingshoofd, diensthoofd
   pl: naczelnik wydziału
   see: senior official
+  see it: posizioni organizzative
   broader: senior official
 
 director general:
@@ -2731,6 +2761,7 @@ equal opportunities plan:
   nl: gelijkekansenplan
   pl: plan równości
   see: gender equality
+  see de: Frauenförderplan
 
 interim staff:
   de: Vertretungskräfte
@@ -2775,6 +2806,7 @@ business one-stop shop:
   nl: ondernemersloket, ondernemingsloket
   pl: punkt obsługi przedsiębiorcy
   see: trade licence
+  see de: Gewerbeanträge
 
 administrative simplification:
   de: Bürokratieabbau
@@ -2939,7 +2971,7 @@ early voting:
   pl: wcześniejsze głosowanie
   pt: voto antecipado
   sv: förtidsröstning
-  see: postal vote, polling station
+  see: postal vote, polling station, electoral district, polling district, electoral commission
   broader: vote
 
 voters abroad:
@@ -3032,6 +3064,7 @@ peacekeeping:
   nl: vredesmissie
   pl: misje pokojowe
   see: armed forces
+  see de: Auslandseinsatz
 
 arms exports:
   de: Rüstungsexport, Waffenexport
@@ -3068,7 +3101,7 @@ ammunition:
   pl: amunicja
   sk: strelivo, munícia
   sl: strelivo
-  see: weapon, unexploded ordnance
+  see: weapon, unexploded ordnance, firearm, firearms licence
 
 knife crime:
   de: Messerangriff
@@ -3094,7 +3127,7 @@ criminal gang:
   pl: gangi, gang
   sk: gang
   sl: tolpa
-  see: organised crime, youth gang
+  see: organised crime, youth gang, drug trafficking, human trafficking
   broader: organised crime
 
 youth gang:
@@ -3117,6 +3150,7 @@ mafia:
   nl: maffia
   pl: mafia
   see: organised crime
+  see it: antimafia
   broader: organised crime
 
 terrorist attack:
@@ -3307,7 +3341,7 @@ criminal police:
   nl: gerechtelijke politie, recherche
   pl: policja kryminalna
   pt: polícia judiciária
-  see: criminal investigation
+  see: criminal investigation, arrest, law enforcement
   broader: police
 
 body camera:
@@ -3428,6 +3462,7 @@ lawsuit:
   nl: rechtszaak, rechtszaken, geschil
   pl: pozew, spory sądowe, pozwy
   see: legal proceedings
+  see es: demandas contra ayuntamiento
   broader: legal proceedings
 
 class action:
@@ -3547,7 +3582,7 @@ notarial deed:
   pl: akt notarialny
   pt: escritura pública
   ro: act notarial, acte notariale
-  see: notary
+  see: notary, notarisation, apostille
 
 legalisation of documents:
   de: Beglaubigung
@@ -3602,6 +3637,7 @@ building fire:
   nl: gebouwbrand
   pl: pożar budynku
   see: fire, dwelling fire
+  see es: incendios urbanos
   broader: fire
 
 dwelling fire:
@@ -3628,6 +3664,7 @@ fire inspection:
   pl: kontrola przeciwpożarowa
   sv: brandskyddskontroll
   see: fire protection
+  see it: certificato prevenzione incendi
   broader: fire protection
 
 youth fire brigade:
@@ -3659,7 +3696,7 @@ emergency drill:
   it: esercitazione protezione civile
   nl: rampenoefening
   pl: ćwiczenia ratownicze
-  see: civil protection, cyber exercise
+  see: civil protection, cyber exercise, crisis exercise
   broader: crisis exercise
 
 disaster aid:
@@ -3691,6 +3728,9 @@ municipal debt:
   nl: gemeenteschuld, gemeentelijke schuld
   pl: zadłużenie gminy, zadłużenie miasta, długi miasta, dług gminy, kredyty gminy
   see: public debt
+  see de: Schuldenstand
+  see fr: encours de dette
+  see it: debito residuo
   broader: public debt
 
 interest expenditure:
@@ -3795,7 +3835,8 @@ tax bracket:
   nl: belastingschijf, belastingschijven
   pl: próg podatkowy
   pt: escalões de IRS
-  see: income tax
+  see: income tax, corporation tax, wage tax, withholding tax
+  see de: Steuerklasse
   broader: income tax
 
 tax exemption:
@@ -3814,7 +3855,7 @@ tax exemption:
   pt: isenção fiscal
   ro: scutire de impozit, scutiri de taxe, scutiri de impozit
   sl: davčna oprostitev, davčne oprostitve
-  see: tax relief
+  see: tax relief, tax credit
   broader: tax relief
 
 tax roll:
@@ -3878,6 +3919,7 @@ alcohol duty:
   pl: akcyza na alkohol
   sv: alkoholskatt
   see: excise duty
+  see de: Biersteuer
   broader: excise duty
 
 broadcasting fee:
@@ -3991,6 +4033,7 @@ confiscated property:
   nl: verbeurdverklaarde goederen
   pl: skonfiskowane mienie, skonfiskowane nieruchomości
   see: confiscation, mafia
+  see de: Mafiagüter
 
 unpaid invoices:
   de: unbezahlte Rechnungen
@@ -4001,6 +4044,7 @@ unpaid invoices:
   nl: openstaande facturen
   pl: niezapłacone faktury, niezapłacone zobowiązania, zobowiązania wymagalne
   see: payment times
+  see it: imprese creditrici
 
 property tax rate:
   de: Grundsteuersätze, Grundsteuerhebesatz
@@ -4090,6 +4134,7 @@ legal costs:
   nl: advocatenkosten, juridische kosten
   pl: koszty prawników, obsługa prawna
   see: lawsuit
+  see it: incarichi legali
 
 citizen enquiries:
   de: Bürgeranfragen
@@ -4219,4 +4264,5 @@ online applications:
   nl: online aanvragen, digitale aanvragen
   pl: wnioski online, wnioski elektroniczne
   see: e-government
+  see es: registro electrónico
   broader: e-government

@@ -10,7 +10,7 @@ avenue:
   nl: laan, lanen, dreef
   pl: aleja, bulwar
   pt: avenida
-  see: road
+  see: road, road network, carriageway
   broader: road
 
 alley:
@@ -169,7 +169,7 @@ road surface:
   pl: nawierzchnia
   pt: pavimento rodoviário, piso da estrada
   sv: vägbeläggning
-  see: road condition
+  see: road condition, pothole, carriageway, asphalt
 
 asphalt:
   de: Asphalt
@@ -181,7 +181,7 @@ asphalt:
   pl: asfalt
   pt: asfalto
   ro: asfalt
-  see: road surface, road condition
+  see: road surface, road condition, pothole, carriageway
   broader: road surface
 
 resurfacing:
@@ -255,7 +255,7 @@ viaduct:
   ro: viaduct
   sl: viadukt
   sv: viadukt
-  see: bridge, overpass
+  see: bridge, overpass, footbridge, bridge opening
   broader: bridge
 
 overpass:
@@ -267,7 +267,7 @@ overpass:
   hu: felüljáró
   it: cavalcavia, sovrappasso
   pl: estakada
-  see: viaduct, bridge
+  see: viaduct, bridge, footbridge, bridge opening
   broader: bridge
 
 railway bridge:
@@ -291,7 +291,8 @@ bridge opening:
   nl: brugopening
   pl: otwarcie mostu
   sv: broöppning
-  see: drawbridge, bridge
+  see: drawbridge, bridge, footbridge, viaduct, overpass
+  see nl: brugbediening
 
 engineering structure:
   de: Ingenieurbauwerk
@@ -302,6 +303,7 @@ engineering structure:
   nl: civiele kunstwerken
   pl: obiekty inżynierskie
   see: bridge, tunnel
+  see pl: obiekty mostowe
 
 infrastructure:
   de: Infrastruktur
@@ -346,6 +348,7 @@ congestion charge:
   pl: opłata za wjazd
   sv: trängselskatt
   see: toll
+  see it: Area C
   broader: toll
 
 driving ban:
@@ -446,6 +449,7 @@ through traffic:
   nl: doorgaand verkeer
   pl: ruch tranzytowy
   see: traffic
+  see nl: sluipverkeer
   broader: traffic
 
 heavy traffic:
@@ -479,6 +483,7 @@ counting station:
   nl: telpunt, tellocatie, telpost
   pl: punkt pomiaru ruchu
   see: traffic count
+  see nl: telraam
   broader: traffic count
 
 induction loop:
@@ -489,7 +494,7 @@ induction loop:
   it: ?spire, spira induttiva, spira di traffico
   nl: detectielus, meetlus, tellus, verkeerslus
   pl: pętla indukcyjna
-  see: traffic sensor
+  see: traffic sensor, traffic camera
   broader: traffic sensor
 
 number plate camera:
@@ -548,7 +553,7 @@ speeding:
   pt: excesso de velocidade
   ro: depășirea vitezei
   sv: fortkörning
-  see: traffic offence
+  see: traffic offence, traffic fine, parking fine, wheel clamp, penalty points
   broader: traffic offence
 
 traffic check:
@@ -574,7 +579,7 @@ traffic information:
   pl: utrudnienia drogowe, utrudnienia w ruchu
   sl: prometne informacije
   sv: trafikinformation
-  see: traffic, road closure, public transport disruption
+  see: traffic, road closure, public transport disruption, replacement bus, detour
 
 road death:
   de: Verkehrstote, Unfalltote
@@ -765,6 +770,7 @@ cycle lane:
   nl: fietsstrook, fietsstroken
   pl: pas rowerowy, pasy rowerowe
   see: cycle path
+  see nl: fietssuggestiestrook
   broader: cycle path
 
 contraflow cycling:
@@ -794,7 +800,7 @@ cyclist:
   it: ciclista, ciclisti
   nl: fietser, fietsers
   pl: rowerzysta, rowerzyści
-  see: bicycle
+  see: bicycle, cycling, bicycle traffic
   broader: road user
 
 bicycle traffic:
@@ -805,7 +811,7 @@ bicycle traffic:
   it: mobilità ciclistica, traffico ciclistico, flussi ciclabili
   nl: fietsverkeer, fietsgebruik, fietsintensiteit
   pl: ruch rowerowy
-  see: bicycle, bicycle counter
+  see: bicycle, bicycle counter, cycling, cyclist
   broader: cycling
 
 bicycle rack:
@@ -837,7 +843,7 @@ bicycle garage:
   it: velostazione, ciclostazione
   nl: buurtstalling, buurtfietsenstalling
   pl: garaż rowerowy
-  see: bicycle locker
+  see: bicycle locker, bicycle parking
   broader: bicycle parking
 
 bicycle shelter:
@@ -869,6 +875,7 @@ abandoned bicycle:
   it: biciclette abbandonate
   nl: fietswrak, weesfiets
   pl: porzucony rower
+  see nl: fietsdepot
 
 bicycle tunnel:
   de: Radtunnel
@@ -946,7 +953,9 @@ scooter sharing:
   nl: deelstep
   pl: hulajnogi na minuty
   sv: hyrsparkcykel
-  see: electric scooter, moped sharing
+  see: electric scooter, moped sharing, micromobility
+  see de: E-Scooter Abstellflächen
+  see nl: dropzone
   broader: shared mobility
 
 moped sharing:
@@ -1001,6 +1010,7 @@ kiss and ride:
   it: kiss and ride
   nl: zoenzone, kiss and ride
   pl: kiss and ride
+  see de: Elterntaxi
 
 free parking:
   de: kostenlos parken, kostenlose Parkplätze
@@ -1033,6 +1043,7 @@ parking pressure:
   nl: parkeerdruk
   pl: popyt na parkowanie
   see: parking occupancy
+  see de: Parkraumauslastung
   broader: parking occupancy
 
 parking standard:
@@ -1086,7 +1097,7 @@ wheel clamp:
   nl: wielklem
   pl: blokada na koło
   sk: papuča
-  see: traffic offence
+  see: traffic offence, traffic fine, parking fine, penalty points, speeding
 
 garage:
   bg: гараж
@@ -1106,7 +1117,7 @@ garage:
   sk: garáž
   sl: garaža
   sv: garage
-  see: parking
+  see: parking, parking garage, multi-storey car park
 
 van:
   cs: dodávka
@@ -1128,7 +1139,7 @@ van:
   sk: dodávka, dodávok
   sl: kombi
   sv: skåpbil
-  see: truck, vehicle
+  see: truck, vehicle, lorry driver
   broader: commercial vehicle
 
 commercial vehicle:
@@ -1186,7 +1197,7 @@ touring caravan:
   ro: rulotă
   sk: karavan
   sv: husvagn
-  see: camping
+  see: camping, campervan, motorhome site
   broader: vehicle trailer
 
 motor scooter:
@@ -1223,6 +1234,9 @@ quad bike:
   it: quad
   nl: quad
   pl: quad, czterokołowiec
+  see es: cuadriciclo
+  see fr: quadricycle
+  see it: quadriciclo
   broader: vehicle
 
 mobility scooter:
@@ -1246,7 +1260,7 @@ coach:
   nl: touringcar, autocar
   pl: autokar
   ro: autocar, autocare
-  see: bus
+  see: bus, trolleybus, long-distance bus, minibus
   broader: bus
 
 long-distance bus:
@@ -1263,7 +1277,7 @@ long-distance bus:
   nl: langeafstandsbus
   pl: autobus dalekobieżny, autobus międzymiastowy
   sv: långfärdsbuss
-  see: bus, regional bus
+  see: bus, regional bus, trolleybus, coach, minibus
   broader: bus
 
 regional bus:
@@ -1303,7 +1317,7 @@ minibus:
   nl: minibus
   pl: mikrobus
   ro: microbuz
-  see: bus
+  see: bus, trolleybus, long-distance bus, coach
   broader: bus
 
 express bus:
@@ -1330,6 +1344,8 @@ community bus:
   nl: buurtbus
   pl: autobus gminny
   see: demand-responsive transport
+  see fr: transport solidaire
+  see it: trasporto sociale
   broader: bus
 
 disabled transport:
@@ -1434,7 +1450,7 @@ emission standard:
   sk: emisná trieda
   sl: emisijski razred
   sv: utsläppsklass
-  see: vehicle emissions, emissions sticker
+  see: vehicle emissions, emissions sticker, fuel consumption
 
 emissions sticker:
   de: Umweltplakette
@@ -1459,7 +1475,7 @@ exhaust gas:
   nl: uitlaatgas, uitlaatgassen
   pl: spaliny
   sv: avgaser
-  see: vehicle emissions, air pollution
+  see: vehicle emissions, air pollution, smog
   broader: emission
 
 car scrapping:
@@ -1480,7 +1496,7 @@ scrapyard:
   it: autodemolitori
   nl: autosloperij
   pl: stacja demontażu pojazdów
-  see: car scrapping, abandoned vehicle
+  see: car scrapping, abandoned vehicle, end-of-life vehicle
 
 brake:
   de: Bremse
@@ -1510,6 +1526,7 @@ licence withdrawal:
   nl: rijontzegging, intrekking rijbewijs
   pl: zatrzymane prawa jazdy
   see: driving licence
+  see it: sospensione patente
 
 motorist:
   de: Autofahrer
@@ -1535,7 +1552,7 @@ bus driver:
   nl: buschauffeur
   pl: kierowca autobusu
   sv: busschaufför
-  see: driver
+  see: driver, lorry driver, tachograph
   broader: driver
 
 taxi licence:
@@ -1558,7 +1575,8 @@ private hire:
   nl: verhuur met chauffeur
   pl: przewóz okazjonalny
   pt: TVDE
-  see: taxi
+  see: taxi, Uber, taxi driver, taxi rank
+  see en: ride-hailing
 
 fast charger:
   de: Schnellladesäule, Schnelllader, Schnellladestation
@@ -1592,7 +1610,7 @@ tram stop:
   pl: przystanek tramwajowy, przystanki tramwajowe
   ro: stație de tramvai
   sv: spårvagnshållplats
-  see: bus stop, tram
+  see: bus stop, tram, bus shelter
 
 metro station:
   da: metrostation
@@ -1608,7 +1626,7 @@ metro station:
   pt: estação de metro
   ro: stație de metrou
   sv: tunnelbanestation
-  see: metro
+  see: metro, metro line
   broader: metro
 
 metro line:
@@ -1622,7 +1640,7 @@ metro line:
   pl: linia metra
   pt: linha de metro
   ro: linii de metrou
-  see: metro, metro network, transit route
+  see: metro, metro network, transit route, metro station, tram line, transit map
   broader: metro
 
 metro network:
@@ -1654,6 +1672,7 @@ terminus:
   it: capolinea
   nl: eindhalte, eindstation
   pl: przystanek końcowy
+  see pl: pętla autobusowa
 
 transport interchange:
   cs: přestupní uzel
@@ -1688,6 +1707,9 @@ departure:
   nl: ?vertrek, vertrektijd
   pl: odjazd
   see: timetable
+  see de: Abflug, Abflüge
+  see es: tiempos de espera autobús
+  see pl: odlot
   broader: timetable
 
 arrival:
@@ -1698,6 +1720,7 @@ arrival:
   it: arrivo, arrivi
   nl: aankomst, aankomsttijd
   pl: przyjazd
+  see pl: przylot
 
 departure board:
   de: Abfahrtsmonitor, Abfahrtstafel
@@ -1811,7 +1834,7 @@ travel survey:
   pt: inquérito à mobilidade
   sl: anketa o mobilnosti
   sv: resvaneundersökning
-  see: travel behaviour
+  see: travel behaviour, modal split
   broader: survey
 
 passenger transport:
@@ -1920,7 +1943,7 @@ turnstile:
   pl: kołowrotek wejściowy
   pt: torniquete
   ro: turnichet
-  see: door access system
+  see: door access system, key card
 
 waiting room:
   de: Warteraum, Wartesaal
@@ -1956,7 +1979,7 @@ escalator:
   sk: eskalátor
   sl: tekoče stopnice
   sv: rulltrappa
-  see: lift
+  see: lift, stairs
 
 railway track:
   de: Gleis, Schiene, Gleisanlage
@@ -1988,7 +2011,7 @@ rail network:
   it: rete ferroviaria
   nl: spoorwegnet, spoornet
   pl: sieć kolejowa
-  see: railway line
+  see: railway line, railway
   broader: railway
 
 tram track:
@@ -2028,7 +2051,7 @@ regional train:
   it: treno regionale
   nl: stoptrein, regionale trein
   pl: pociąg regionalny
-  see: train
+  see: train, commuter train
   broader: train
 
 long-distance train:
@@ -2068,7 +2091,7 @@ locomotive:
   sk: lokomotíva, rušeň
   sl: lokomotiva
   sv: lok
-  see: rolling stock
+  see: rolling stock, railway wagon
   broader: rolling stock
 
 railway wagon:
@@ -2095,7 +2118,7 @@ railway wagon:
   sk: železničný vozeň, vagón
   sl: vagon
   sv: järnvägsvagn
-  see: rolling stock, freight wagon
+  see: rolling stock, freight wagon, locomotive
   broader: rolling stock
 
 freight wagon:
@@ -2117,6 +2140,7 @@ heritage railway:
   it: ferrovia turistica, treno storico
   nl: museumspoorlijn
   pl: kolej turystyczna
+  see nl: stoomtrein
   broader: railway
 
 funicular:
@@ -2136,7 +2160,7 @@ funicular:
   pt: funicular
   ro: funicular
   sl: vzpenjača
-  see: cable car
+  see: cable car, ski lift, chairlift
   broader: cable car
 
 freight terminal:
@@ -2148,6 +2172,7 @@ freight terminal:
   nl: goederenterminal, overslagterminal
   pl: terminal intermodalny, terminal towarowy
   see: logistics, rail freight
+  see de: Güterverkehrszentrum
 
 road haulage:
   de: Straßengüterverkehr, Güterkraftverkehr
@@ -2171,6 +2196,8 @@ cargo handling:
   nl: overslag, goederenoverslag
   pl: przeładunek, przeładunki, obroty ładunkowe, przeładunki w portach
   see: seaport, port call
+  see de: Containerumschlag
+  see it: traffico merci
 
 bulk cargo:
   de: Massengut, Schüttgut
@@ -2206,7 +2233,7 @@ cargo ship:
   nl: vrachtschip, vrachtschepen
   pl: statek towarowy
   sv: lastfartyg
-  see: ship, container ship
+  see: ship, container ship, ship traffic, cruise, cruise ship
   broader: ship
 
 container ship:
@@ -2229,7 +2256,7 @@ cruise ship:
   it: nave da crociera
   nl: cruiseschip, cruiseschepen
   pl: wycieczkowiec, statek wycieczkowy, statki wycieczkowe
-  see: ship, cruise passengers, cruise
+  see: ship, cruise passengers, cruise, cargo ship, ship traffic
   broader: ship
 
 cruise:
@@ -2242,7 +2269,7 @@ cruise:
   pl: rejs wycieczkowcem
   pt: cruzeiro
   ro: croazieră
-  see: cruise ship, ship
+  see: cruise ship, ship, cargo ship, ship traffic
 
 barge:
   de: Binnenschiff, Lastkahn
@@ -2252,7 +2279,7 @@ barge:
   it: chiatta
   nl: binnenschip, binnenvaartschip, binnenschepen
   pl: barka
-  see: inland waterway
+  see: inland waterway, inland shipping, canal lock
   broader: ship
 
 motorboat:
@@ -2273,7 +2300,7 @@ motorboat:
   sk: motorový čln
   sl: motorni čoln
   sv: motorbåt
-  see: boat
+  see: boat, yacht, boat hire, boat licence
   broader: boat
 
 recreational boating:
@@ -2317,7 +2344,7 @@ boat licence:
   pl: patent żeglarski
   pt: carta de marinheiro
   ro: permis ambarcațiune
-  see: boat
+  see: boat, yacht, motorboat, boat hire
 
 ship register:
   de: Schiffsregister
@@ -2349,7 +2376,7 @@ ship traffic:
   it: traffico marittimo, traffico navale
   nl: scheepsverkeer, scheepvaartverkeer, scheepsbewegingen
   pl: ruch statków
-  see: maritime transport, port call, ship
+  see: maritime transport, port call, ship, cargo ship, cruise, cruise ship
   broader: maritime transport
 
 shipping company:
@@ -2362,7 +2389,7 @@ shipping company:
   it: armatore, compagnia di navigazione
   nl: rederij
   pl: armator
-  see: maritime transport
+  see: maritime transport, seafarer
   broader: transport company
 
 inland port:
@@ -2436,7 +2463,7 @@ buoy:
   nl: boei, betonning
   pl: boja, pława
   pt: boia
-  see: nautical chart
+  see: nautical chart, lighthouse
 
 dry dock:
   de: Trockendock
@@ -2498,6 +2525,7 @@ airfield:
   nl: vliegveld
   pl: lotnisko sportowe
   see: airport
+  see it: aviosuperficie
 
 flight path:
   de: Flugroute, Einflugschneise
@@ -2529,6 +2557,8 @@ aircraft landing:
   nl: landingen
   pl: lądowanie
   see: air traffic, take-off
+  see de: Starts und Landungen
+  see en: take-off and landing
   broader: air traffic
 
 take-off:
@@ -2570,7 +2600,7 @@ dog toilet:
   fr: canisette
   nl: hondentoilet
   pl: toaleta dla psów
-  see: dog waste bin
+  see: dog waste bin, dog waste bags
 
 letter box:
   da: postkasse
@@ -2584,7 +2614,7 @@ letter box:
   nl: brievenbus
   pl: skrzynka pocztowa
   sv: brevlåda
-  see: postal service
+  see: postal service, post office, postman, postage stamp
 
 parcel shop:
   da: pakkeshop
@@ -2596,7 +2626,7 @@ parcel shop:
   nl: pakketpunt
   pl: punkt odbioru paczek
   sv: paketombud
-  see: parcel locker, parcel
+  see: parcel locker, parcel, courier
 
 boom barrier:
   de: Schranke
@@ -2657,7 +2687,7 @@ ramp:
   nl: hellingbaan
   pl: rampa, pochylnia
   ro: ?rampă
-  see: accessibility
+  see: accessibility, wheelchair user, wheelchair, reduced mobility
 
 pergola:
   de: Pergola
@@ -2735,6 +2765,7 @@ outdoor advertising:
   nl: buitenreclame
   pl: reklama zewnętrzna, nośniki reklamowe
   see: billboard
+  see es: mupi, mupis
   broader: advertising
 
 light fixture:
@@ -2756,7 +2787,7 @@ light fixture:
   ro: corpuri de iluminat
   sk: svietidlo
   sl: svetilka
-  see: lamp post, street lighting, lighting
+  see: lamp post, street lighting, lighting, light bulb
   broader: lighting
 
 gas lamp:
@@ -2865,7 +2896,7 @@ gas pipeline:
   sk: plynovod
   sl: plinovod
   sv: gasledning
-  see: gas network
+  see: gas network, gas storage
   broader: pipeline
 
 oil pipeline:
@@ -2908,6 +2939,7 @@ service connection:
   nl: huisaansluiting
   pl: przyłącze
   see: gas connection, electrical installation, grid connection
+  see de: Stromanschlüsse
 
 gas connection:
   de: Gasanschlüsse
@@ -2932,7 +2964,7 @@ pylon:
   it: traliccio
   nl: hoogspanningsmast
   pl: słup wysokiego napięcia
-  see: power line
+  see: power line, substation, transformer, high voltage, transformer station
 
 high voltage:
   bg: високо напрежение
@@ -2951,7 +2983,8 @@ high voltage:
   pt: alta tensão
   ro: înaltă tensiune
   sk: vysoké napätie
-  see: power line
+  see: power line, substation, transformer, transformer station, pylon
+  see de: Höchstspannung
   broader: electricity grid
 
 medium voltage:
@@ -2987,7 +3020,7 @@ grid operator:
   nl: netbeheerder, netwerkbedrijf
   pl: operator sieci, operator sieci energetycznej
   sv: nätägare, elnätsbolag, elnätsföretag
-  see: electricity grid, distribution system operator
+  see: electricity grid, distribution system operator, transmission grid, distribution grid
   broader: energy company
 
 distribution system operator:
@@ -3020,7 +3053,7 @@ grid feed-in:
   it: energia immessa
   nl: teruglevering, invoeding, terugleveren
   pl: energia wprowadzona do sieci
-  see: electricity generation, self-consumption
+  see: electricity generation, self-consumption, prosumer, net metering, balcony solar, feed-in tariff
 
 feed-in tariff:
   de: Einspeisevergütung
@@ -3033,7 +3066,7 @@ feed-in tariff:
   mt: feed-in tariff
   nl: terugleververgoeding
   pl: taryfa gwarantowana
-  see: self-consumption
+  see: self-consumption, prosumer, grid feed-in, net metering, balcony solar
   broader: renewable support scheme
 
 installed capacity:
@@ -3064,7 +3097,7 @@ load profile:
   it: curva di carico
   nl: verbruiksprofiel, belastingprofiel
   pl: profil obciążenia
-  see: electricity consumption
+  see: electricity consumption, kilowatt-hour, energy saving
   broader: electricity consumption
 
 kilowatt-hour:
@@ -3086,7 +3119,7 @@ kilowatt-hour:
   ro: kWh
   sv: kWh
   general: true
-  see: megawatt-hour, electricity consumption
+  see: megawatt-hour, electricity consumption, energy saving, load profile
 
 megawatt-hour:
   de: Megawattstunde, MWh
@@ -3113,7 +3146,7 @@ meter reading:
   pl: odczyt licznika
   ro: citire contor
   sv: mätarställning, mätaravläsning
-  see: smart meter
+  see: smart meter, electricity meter
 
 electricity meter:
   bg: електромер
@@ -3140,7 +3173,7 @@ electricity meter:
   sk: elektromer
   sl: števec električne energije, števec elektrike, električni števec
   sv: elmätare
-  see: smart meter
+  see: smart meter, meter reading
 
 gas meter:
   bg: газомер
@@ -3180,7 +3213,7 @@ energy bill:
   nl: energierekening, energiefactuur
   pl: rachunki za energię
   ro: factura la energie
-  see: energy price, electricity bill, gas bill, energy tariff
+  see: energy price, electricity bill, gas bill, energy tariff, electricity supplier, energy supplier
   broader: household bills
 
 electricity bill:
@@ -3208,7 +3241,7 @@ electricity bill:
   sk: vyúčtovanie elektriny
   sl: račun za elektriko, položnica za elektriko
   sv: elräkning
-  see: energy bill, energy tariff
+  see: energy bill, energy tariff, electricity supplier, energy supplier
   broader: energy bill
 
 gas bill:
@@ -3237,7 +3270,7 @@ energy supplier:
   pt: comercializador de energia
   ro: furnizor de energie
   sk: dodávateľ energie
-  see: energy company, electricity supplier, gas supplier, energy tariff
+  see: energy company, electricity supplier, gas supplier, energy tariff, electricity bill, energy bill
   broader: energy company
 
 electricity supplier:
@@ -3262,7 +3295,7 @@ electricity supplier:
   sk: dodávateľ elektriny
   sl: dobavitelj elektrike
   sv: elhandelsbolag, elleverantör, elhandlare
-  see: energy supplier, energy tariff
+  see: energy supplier, energy tariff, electricity bill, energy bill
   broader: energy supplier
 
 gas supplier:
@@ -3276,7 +3309,7 @@ gas supplier:
   nl: gasleverancier
   pl: dostawca gazu
   sv: gasleverantör
-  see: energy supplier, natural gas
+  see: energy supplier, natural gas, gas supply, liquefied natural gas
   broader: energy supplier
 
 gas price:
@@ -3304,7 +3337,7 @@ gas price:
   sk: cena plynu
   sl: cena plina
   sv: gaspris
-  see: energy price
+  see: energy price, heating costs
   broader: energy price
 
 oil price:
@@ -3323,7 +3356,7 @@ oil price:
   pt: preço do petróleo
   ro: preț petrol
   sv: oljepris
-  see: oil, commodity price, fuel price
+  see: oil, commodity price, fuel price, petroleum products, diesel, heating oil, oil tank, fuel oil
   broader: energy price
 
 heating costs:
@@ -3337,7 +3370,7 @@ heating costs:
   nl: stookkosten, verwarmingskosten
   pl: koszty ogrzewania
   sv: uppvärmningskostnad, värmekostnad
-  see: energy price
+  see: energy price, gas price
   broader: household bills
 
 energy source:
@@ -3352,7 +3385,7 @@ energy source:
   nl: energiebron, energiedrager
   pl: nośnik energii, źródło energii
   sv: energikälla
-  see: energy
+  see: energy, energy supply
 
 energy mix:
   bg: енергиен микс
@@ -3417,7 +3450,7 @@ energy saving:
   sk: úspora energie, šetrenie energiou
   sl: varčevanje z energijo
   sv: spara el, energibesparing, spara energi, energisparande
-  see: energy efficiency, electricity consumption
+  see: energy efficiency, electricity consumption, kilowatt-hour, load profile
   broader: energy efficiency
 
 energy renovation:
@@ -3480,7 +3513,7 @@ fuel:
   pl: paliwo, paliw
   sk: pohonné hmoty
   sl: gorivo
-  see: fuel price, petrol station
+  see: fuel price, petrol station, petrol, petrol price, diesel price
 
 petrol:
   da: benzin
@@ -3500,7 +3533,7 @@ petrol:
   nl: benzine
   pl: benzyna
   sv: bensin
-  see: fuel, petrol station, fuel price
+  see: fuel, petrol station, fuel price, petrol price, diesel price
   broader: fuel
 
 diesel:
@@ -3520,7 +3553,7 @@ diesel:
   pt: gasóleo
   sk: nafta
   sv: diesel
-  see: fuel, oil, petrol station, fuel price
+  see: fuel, oil, petrol station, fuel price, petroleum products, heating oil, oil price, oil tank
   broader: fuel
 
 heating oil:
@@ -3542,7 +3575,7 @@ heating oil:
   ro: motorină de încălzire
   sl: kurilno olje
   sv: eldningsolja
-  see: oil, fuel oil
+  see: oil, fuel oil, petroleum products, diesel, oil price, oil tank
   broader: petroleum products
 
 fuel oil:
@@ -3557,7 +3590,7 @@ fuel oil:
   nl: zware stookolie
   pl: mazut
   ro: păcură
-  see: heating oil, oil
+  see: heating oil, oil, petroleum products, diesel, oil price, oil tank
   broader: petroleum products
 
 petroleum products:
@@ -3573,7 +3606,7 @@ petroleum products:
   nl: aardolieproducten
   pl: produkty naftowe
   sk: ropné produkty
-  see: oil
+  see: oil, diesel, heating oil, oil price, oil tank, fuel oil
   broader: oil
 
 liquefied natural gas:
@@ -3594,7 +3627,7 @@ liquefied natural gas:
   pl: LNG, skroplony gaz ziemny
   pt: GNL
   sv: LNG
-  see: natural gas
+  see: natural gas, gas supply, gas supplier
   broader: natural gas
 
 compressed natural gas:
@@ -3606,6 +3639,7 @@ compressed natural gas:
   nl: CNG
   pl: CNG
   see: natural gas
+  see de: Erdgastankstelle
   broader: natural gas
 
 coal:
@@ -3632,7 +3666,7 @@ coal:
   sk: uhlie
   sl: premog
   sv: ?kol
-  see: fossil fuels, hard coal
+  see: fossil fuels, hard coal, lignite, peat
   broader: fossil fuels
 
 hard coal:
@@ -3647,7 +3681,7 @@ hard coal:
   lv: akmeņogles
   pl: węgiel kamienny
   sv: stenkol
-  see: coal, fossil fuels
+  see: coal, fossil fuels, lignite, peat
   broader: coal
 
 lignite:
@@ -3663,7 +3697,7 @@ lignite:
   nl: bruinkool
   pl: węgiel brunatny
   sv: brunkol
-  see: coal, fossil fuels
+  see: coal, fossil fuels, hard coal, peat
   broader: coal
 
 biogas:
@@ -3691,7 +3725,7 @@ biogas:
   sk: bioplyn
   sl: bioplin
   sv: biogas
-  see: bioenergy, biogas plant, upgraded biogas
+  see: bioenergy, biogas plant, upgraded biogas, wood pellets
   broader: bioenergy
 
 biogas plant:
@@ -3709,7 +3743,7 @@ biogas plant:
   ro: stație de biogaz
   sk: bioplynová stanica
   sl: bioplinarna
-  see: biogas, bioenergy
+  see: biogas, bioenergy, upgraded biogas, wood pellets
   broader: biogas
 
 wood pellets:
@@ -3735,7 +3769,7 @@ wood pellets:
   sk: pelety, peletky
   sl: peleti
   sv: träpellets
-  see: firewood, bioenergy
+  see: firewood, bioenergy, biogas, biogas plant, upgraded biogas, wood chips
   broader: bioenergy
 
 gas storage:
@@ -3755,7 +3789,7 @@ gas storage:
   pl: magazyn gazu
   sk: zásobník plynu
   sv: gaslager
-  see: gas network
+  see: gas network, gas pipeline
   broader: energy storage
 
 gas extraction:
@@ -3787,6 +3821,8 @@ storage tank:
   nl: opslagtank
   pl: zbiornik magazynowy
   see: oil tank
+  see fr: dépôt pétrolier
+  see it: deposito carburanti
 
 oil tank:
   da: olietank
@@ -3798,7 +3834,7 @@ oil tank:
   it: serbatoio carburante
   nl: stookolietank, olietank
   pl: zbiornik paliwa
-  see: storage tank, oil
+  see: storage tank, oil, petroleum products, diesel, heating oil, oil price, fuel oil
   broader: storage tank
 
 gas-free:
@@ -3834,7 +3870,7 @@ wind farm:
   ro: parc eolian
   sk: veterný park
   sv: vindkraftspark, vindkraftpark
-  see: wind power, wind turbine
+  see: wind power, wind turbine, windmill
   broader: wind power
 
 solar panel:
@@ -3877,7 +3913,7 @@ balcony solar:
   nl: stekkerzonnepaneel
   pl: fotowoltaika balkonowa
   sv: balkongsolceller
-  see: solar panel, self-consumption
+  see: solar panel, self-consumption, prosumer, grid feed-in, net metering, feed-in tariff
   broader: solar panel
 
 hydroelectric plant:
@@ -3946,7 +3982,7 @@ coal power plant:
   nl: kolencentrale
   pl: elektrownia węglowa
   sv: kolkraftverk
-  see: power plant
+  see: power plant, gas power plant, thermal power plant
   broader: power plant
 
 thermal power plant:
@@ -3959,7 +3995,7 @@ thermal power plant:
   pl: elektrownia cieplna
   pt: central térmica
   ro: termocentrală
-  see: power plant, gas power plant
+  see: power plant, gas power plant, coal power plant
   broader: power plant
 
 gas power plant:
@@ -3971,7 +4007,7 @@ gas power plant:
   it: centrale a gas
   nl: gascentrale
   pl: elektrownia gazowa
-  see: thermal power plant, power plant
+  see: thermal power plant, power plant, coal power plant
   broader: power plant
 
 heating plant:
@@ -4058,7 +4094,7 @@ wood stove:
   pt: fogão a lenha
   sl: peč na drva
   sv: braskamin
-  see: boiler, fireplace
+  see: boiler, fireplace, gas boiler
   broader: fireplace
 
 radiator:
@@ -4136,7 +4172,7 @@ ventilation:
   sk: vetranie, ventilácia
   sl: prezračevanje, ventilacija
   sv: ventilation
-  see: air conditioning
+  see: air conditioning, cooling, heat recovery
 
 power socket:
   bg: контакт за ток
@@ -4157,7 +4193,7 @@ power socket:
   sk: zásuvka, zásuviek
   sl: vtičnica
   sv: eluttag
-  see: electrical installation
+  see: electrical installation, grid connection
 
 motorised:
   de: motorisiert
@@ -4195,7 +4231,7 @@ broadcast transmitter:
   nl: omroepzender, zendstation
   pl: nadajnik, stacja nadawcza
   sv: sändarmast
-  see: antenna, television tower
+  see: antenna, television tower, radio transmitter, satellite dish
   broader: radio transmitter
 
 television tower:
@@ -4239,7 +4275,7 @@ cable television:
   nl: kabeltelevisie
   pl: telewizja kablowa, kablówka
   sk: káblovka
-  see: DSL
+  see: DSL, cable internet
   broader: television
 
 road section:
@@ -4250,7 +4286,7 @@ road section:
   it: tratto stradale, tratta stradale, archi stradali, elementi stradali
   nl: wegdeel, wegvakonderdeel, wegsegment, wegvak, wegvakken
   pl: odcinek drogi
-  see: road network
+  see: road network, road centreline
 
 road number:
   de: Straßennummer
@@ -4494,6 +4530,7 @@ student travel pass:
   nl: studentenreisproduct
   pl: bilet semestralny
   see: season ticket, school travel pass
+  see es: abono joven
   broader: season ticket
 
 school travel pass:
@@ -4586,7 +4623,7 @@ lorry driver:
   pt: camionista
   ro: șofer de tir
   sv: lastbilschaufför
-  see: driver, truck
+  see: driver, truck, van, bus driver, tachograph
   broader: driver
 
 taxi driver:
@@ -4607,7 +4644,7 @@ taxi driver:
   ro: taximetrist
   sk: taxikár
   sl: taksist
-  see: taxi
+  see: taxi, Uber, taxi rank, private hire
   broader: driver
 
 taxi fare:
@@ -4640,7 +4677,7 @@ tachograph:
   sk: tachograf
   sl: tahograf
   sv: färdskrivare
-  see: driver
+  see: driver, bus driver, lorry driver
 
 railway company:
   de: Eisenbahnunternehmen, Eisenbahnverkehrsunternehmen
@@ -4757,6 +4794,7 @@ alternative fuel:
   nl: alternatieve brandstoffen
   pl: paliwa alternatywne
   see: fuel
+  see de: alternative Antriebe
   broader: fuel
 
 vehicle owner:
@@ -4855,7 +4893,7 @@ flight delay:
   sk: meškajúci let
   sl: zamuda leta
   sv: försenat flyg
-  see: delay, passenger rights, flight
+  see: delay, passenger rights, flight, air ticket
   broader: delay
 
 domestic flight:
@@ -4915,7 +4953,7 @@ light failure:
   pt: candeeiro avariado
   ro: bec ars stradă
   sv: trasig gatlampa
-  see: street lighting, defect report
+  see: street lighting, defect report, lamp post, complaint, pothole
 
 overhead power line:
   de: Freileitung
@@ -4956,7 +4994,7 @@ primary energy:
   it: energia primaria
   nl: primaire energie
   pl: energia pierwotna
-  see: energy balance
+  see: energy balance, energy statistics
   broader: energy consumption
 
 energy intensity:
@@ -4995,7 +5033,7 @@ energy audit:
   sk: energetický audit
   sl: energetski pregled
   sv: energikartläggning
-  see: energy management
+  see: energy management, ISO 50001, energy monitoring
 
 ground source heat:
   de: Erdwärmesonde
@@ -5007,6 +5045,7 @@ ground source heat:
   nl: bodemenergiesysteem, bodemenergie
   pl: gruntowy wymiennik ciepła
   see: geothermal energy, heat pump
+  see de: Erdwärmekollektor
   broader: geothermal energy
 
 gas heating:
@@ -5084,7 +5123,7 @@ turbine:
   pl: turbina
   pt: turbina
   ro: turbină
-  see: engine
+  see: engine, electric motor, pump
 
 hub height:
   de: Nabenhöhe
@@ -5139,7 +5178,7 @@ mobile internet:
   nl: mobiel internet
   pl: internet mobilny
   sv: mobilt bredband
-  see: mobile network, mobile tariff, mobile router
+  see: mobile network, mobile tariff, mobile router, mobile data, prepaid mobile
   broader: internet access
 
 digital radio:
@@ -5179,7 +5218,7 @@ satellite dish:
   pl: antena satelitarna
   sl: satelitska antena
   sv: parabol
-  see: antenna
+  see: antenna, radio transmitter, broadcast transmitter
   broader: antenna
 
 illegal parking:
@@ -5258,6 +5297,8 @@ road casualty:
   nl: verkeersslachtoffer, verkeersgewonden, verkeersslachtoffers
   pl: ofiary wypadków, ranni w wypadkach, ofiary wypadków drogowych
   see: traffic accident, road death
+  see de: Unfallopfer
+  see nl: letselongevallen
   broader: traffic accident
 
 traffic calming:

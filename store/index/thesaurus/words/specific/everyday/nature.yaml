@@ -33,7 +33,7 @@ emission:
   ro: emisii
   sk: emisie
   sl: emisije
-  see: greenhouse gas, industrial emissions
+  see: greenhouse gas, industrial emissions, carbon dioxide
 
 dust:
   bg: прах
@@ -48,7 +48,7 @@ dust:
   pl: pył, kurz
   sk: prach
   sl: prah
-  see: particulate matter
+  see: particulate matter, PM2.5
 
 ammonia:
   bg: амоняк
@@ -98,7 +98,7 @@ nitrogen:
   sk: dusík
   sl: dušik
   sv: kväve
-  see: nitrate
+  see: nitrate, nitrate vulnerable zone
 
 phosphorus:
   de: Phosphor
@@ -146,7 +146,7 @@ mercury:
   sk: ortuť
   sl: živo srebro
   sv: kvicksilver
-  see: heavy metals
+  see: heavy metals, lead metal, cadmium, arsenic
   broader: heavy metals
 
 lead metal:
@@ -174,7 +174,7 @@ lead metal:
   sk: olovo
   sl: svinec, svinca
   sv: bly
-  see: heavy metals
+  see: heavy metals, mercury, cadmium, arsenic
   broader: heavy metals
 
 arsenic:
@@ -187,7 +187,7 @@ arsenic:
   pl: arsen
   pt: arsénio
   ro: arsen
-  see: heavy metals
+  see: heavy metals, lead metal, mercury, cadmium
   broader: heavy metals
 
 cadmium:
@@ -201,7 +201,7 @@ cadmium:
   pt: cádmio
   ro: cadmiu
   sv: kadmium
-  see: heavy metals
+  see: heavy metals, lead metal, mercury, arsenic
   broader: heavy metals
 
 radon:
@@ -229,7 +229,7 @@ radon:
   sk: radón
   sl: radon
   sv: radon
-  see: radiation
+  see: radiation, radiation protection
   broader: radiation
 
 oxygen:
@@ -265,7 +265,7 @@ glyphosate:
   pt: glifosato
   ro: glifosat
   sv: glyfosat
-  see: pesticide
+  see: pesticide, herbicide, plant health, insecticide, fungicide
   broader: herbicide
 
 herbicide:
@@ -290,7 +290,7 @@ herbicide:
   sk: herbicídy
   sl: herbicidi
   sv: ogräsmedel
-  see: pesticide
+  see: pesticide, glyphosate, plant health, insecticide, fungicide
   broader: pesticide
 
 insecticide:
@@ -305,7 +305,7 @@ insecticide:
   pl: insektycydy
   pt: inseticida
   ro: insecticid
-  see: pesticide
+  see: pesticide, herbicide, glyphosate, plant health, fungicide
   broader: pesticide
 
 fungicide:
@@ -317,7 +317,7 @@ fungicide:
   nl: fungicide
   pl: fungicydy
   ro: fungicid
-  see: pesticide
+  see: pesticide, herbicide, glyphosate, plant health, insecticide
   broader: pesticide
 
 microplastics:
@@ -392,7 +392,7 @@ blue-green algae:
   sk: sinice
   sl: modrozelene alge
   sv: cyanobakterier
-  see: algae
+  see: algae, algal bloom, seaweed
   broader: algae
 
 monitoring station:
@@ -506,7 +506,7 @@ thunderstorm:
   sk: búrka
   sl: nevihta
   sv: åska, åskväder
-  see: lightning strike, storm
+  see: lightning strike, storm, hurricane, hail, tornado
   broader: storm
 
 tornado:
@@ -519,7 +519,7 @@ tornado:
   nl: windhoos, tornado
   pl: trąba powietrzna, tornado
   ro: tornadă
-  see: storm
+  see: storm, hurricane, hail, thunderstorm, lightning strike
   broader: storm
 
 hurricane:
@@ -537,7 +537,7 @@ hurricane:
   pt: furacão
   ro: uragan
   sv: orkan
-  see: storm
+  see: storm, hail, thunderstorm, lightning strike, tornado
   broader: storm
 
 wind speed:
@@ -565,7 +565,7 @@ wind speed:
   sk: rýchlosť vetra, sila vetra
   sl: hitrost vetra, moč vetra
   sv: vindhastighet, vindstyrka
-  see: wind
+  see: wind, wind direction, wind gust
   broader: wind
 
 wind gust:
@@ -579,7 +579,7 @@ wind gust:
   pl: porywy wiatru
   pt: rajadas
   ro: rafale
-  see: wind
+  see: wind, wind speed, wind direction
   broader: wind
 
 sunshine duration:
@@ -603,7 +603,7 @@ sunshine duration:
   ro: ore de soare
   sk: slnečný svit
   sv: soltimmar
-  see: solar radiation
+  see: solar radiation, UV index, sun, ultraviolet
   broader: weather
 
 ultraviolet:
@@ -623,7 +623,7 @@ ultraviolet:
   sk: UV žiarenie
   sl: UV sevanje
   sv: UV-strålning
-  see: solar radiation, UV index
+  see: solar radiation, UV index, sunshine duration, sun
   broader: solar radiation
 
 sun:
@@ -646,7 +646,7 @@ sun:
   ro: ?soare
   sk: slnko
   sl: sonce
-  see: solar radiation
+  see: solar radiation, sunshine duration, UV index, ultraviolet
 
 moon:
   de: Mond
@@ -677,7 +677,7 @@ cold weather:
   mt: kesħa
   nl: kou, koude
   pl: zimno, chłód
-  see: cold wave, frost, temperature
+  see: cold wave, frost, temperature, thermometer
   broader: weather
 
 frost day:
@@ -751,7 +751,7 @@ permafrost:
   sk: permafrost
   sl: permafrost
   sv: permafrost
-  see: glacier
+  see: glacier, sea ice
 
 sea ice:
   de: Meereis
@@ -765,7 +765,7 @@ sea ice:
   pl: lód morski
   pt: gelo marinho
   sv: havsis
-  see: glacier
+  see: glacier, permafrost
 
 tide:
   bg: приливи
@@ -792,7 +792,7 @@ tide:
   sk: príliv a odliv
   sl: plimovanje
   sv: tidvatten, ebb och flod
-  see: tide gauge, sea level
+  see: tide gauge, sea level, wave height, sea wave, sea level rise
 
 sea wave:
   de: Seegang, Wellen
@@ -807,7 +807,7 @@ sea wave:
   pl: falowanie, ?fale, falowanie morza
   pt: agitação marítima, ondas
   ro: valuri
-  see: wave height, sea level
+  see: wave height, sea level, tide, sea level rise
 
 wave height:
   bg: височина на вълните
@@ -828,7 +828,7 @@ wave height:
   nl: golfhoogte
   pl: wysokość fal
   sv: våghöjd
-  see: sea wave, sea level
+  see: sea wave, sea level, tide, sea level rise
   broader: sea wave
 
 bay:
@@ -849,7 +849,7 @@ North Sea:
   it: Mare del Nord
   nl: Noordzee
   pl: Morze Północne
-  see: sea
+  see: sea, Baltic Sea
   broader: sea
 
 Baltic Sea:
@@ -863,7 +863,7 @@ Baltic Sea:
   nl: Oostzee
   pl: Bałtyk, Morze Bałtyckie
   sv: Östersjön
-  see: sea
+  see: sea, North Sea
   broader: sea
 
 Mediterranean:
@@ -907,7 +907,7 @@ Alps:
   it: Alpi
   nl: Alpen
   pl: Alpy
-  see: mountain
+  see: mountain, hill, mountain peak, mountain hut
   broader: mountain
 
 Pyrenees:
@@ -944,7 +944,7 @@ Danube:
   pl: Dunaj
   ro: Dunăre
   sk: Dunaj
-  see: river
+  see: river, hydrography, catchment, watercourse, brook
   broader: river
 
 Vistula:
@@ -999,7 +999,8 @@ brook:
   sk: potok
   sl: potok
   sv: bäck
-  see: watercourse, river
+  see: watercourse, river, hydrography, catchment, Danube
+  see es: ramblas
   broader: watercourse
 
 watercourse:
@@ -1021,7 +1022,7 @@ watercourse:
   sk: vodný tok
   sl: vodotok
   sv: vattendrag
-  see: river, hydrography
+  see: river, hydrography, catchment, Danube, brook
   broader: water body
 
 catchment:
@@ -1048,7 +1049,7 @@ catchment:
   sk: povodie
   sl: povodje, porečje
   sv: avrinningsområde
-  see: river, river basin management
+  see: river, river basin management, Water Framework Directive, hydrography, Danube, watercourse, brook
 
 floodplain:
   de: Überschwemmungsgebiet, Aue, Überflutungsfläche
@@ -1061,7 +1062,7 @@ floodplain:
   pl: teren zalewowy, obszar zalewowy
   ro: zone inundabile
   sl: poplavno območje
-  see: flood, flooded areas
+  see: flood, flooded areas, flood risk, flood protection, flood mapping
 
 flooded areas:
   de: überflutete Flächen
@@ -1083,7 +1084,7 @@ flood protection:
   it: difesa idraulica
   nl: waterkering, waterveiligheid
   pl: ochrona przeciwpowodziowa
-  see: dyke, flood, coastal erosion
+  see: dyke, flood, coastal erosion, flood risk, floodplain, flood mapping
 
 water board:
   de: Wasserverband
@@ -1107,7 +1108,7 @@ fresh water:
   nl: zoetwater, zoet water
   pl: woda słodka, słodkowodny
   sv: sötvatten
-  see: water
+  see: water, water management, water resources
   broader: water
 
 seawater:
@@ -1132,7 +1133,7 @@ groundwater level:
   nl: grondwaterstand, grondwaterpeil
   pl: poziom wód gruntowych
   sv: grundvattennivå, grundvattennivåer
-  see: groundwater, piezometer
+  see: groundwater, piezometer, water well, aquifer
   broader: groundwater
 
 mud:
@@ -1176,7 +1177,8 @@ septic tank:
   ro: fosă septică
   sk: septik
   sl: greznica
-  see: wastewater, sewerage
+  see: wastewater, sewerage, sewage treatment plant, wastewater treatment
+  see de: Kleinkläranlage
   broader: wastewater treatment
 
 marsh:
@@ -1194,7 +1196,7 @@ marsh:
   ro: mlaștină
   sl: močvirje
   sv: kärr, sumpmark
-  see: wetland
+  see: wetland, bog, peat
   broader: wetland
 
 bog:
@@ -1219,7 +1221,7 @@ bog:
   sk: rašelinisko
   sl: barje
   sv: torvmark, mossar
-  see: peat, wetland
+  see: peat, wetland, marsh
   broader: wetland
 
 hill:
@@ -1241,7 +1243,7 @@ hill:
   sk: kopec
   sl: hrib
   sv: kullar
-  see: mountain
+  see: mountain, mountain peak, Alps, mountain hut
   broader: landform
 
 mountain peak:
@@ -1265,7 +1267,7 @@ mountain peak:
   ro: vârf montan, ?vârf
   sl: ?vrh
   sv: bergstopp
-  see: mountain
+  see: mountain, hill, Alps, mountain hut
   broader: mountain
 
 lowland:
@@ -1331,6 +1333,7 @@ terrain:
   nl: ?terrein
   pl: ?teren
   see: elevation
+  see nl: maaiveld
 
 sand:
   de: Sand
@@ -1362,7 +1365,7 @@ rock:
   pl: skała, kamień
   sk: hornina
   sv: bergart
-  see: lithology, geology
+  see: lithology, geology, geological map, borehole, geologist
 
 subsoil:
   da: undergrund
@@ -1396,7 +1399,7 @@ borehole:
   sk: vrty
   sl: vrtine
   sv: borrhål
-  see: geology
+  see: geology, geological map, rock, geologist
 
 geological map:
   bg: геоложка карта
@@ -1423,7 +1426,7 @@ geological map:
   sk: geologická mapa
   sl: geološka karta
   sv: geologisk karta
-  see: geology
+  see: geology, borehole, rock, geologist
   broader: geology
 
 rockfall:
@@ -1435,7 +1438,7 @@ rockfall:
   it: caduta massi
   nl: steenslag
   pl: obryw skalny
-  see: landslide
+  see: landslide, debris flow
   broader: landslide
 
 seismic zone:
@@ -1537,7 +1540,7 @@ household waste:
   it: rifiuti domestici
   nl: huishoudelijk afval, huisvuil
   pl: odpady domowe
-  see: waste, municipal waste
+  see: waste, municipal waste, waste management
   broader: waste
 
 municipal waste:
@@ -1577,7 +1580,7 @@ garden waste:
   nl: groenafval, tuinafval, snoeiafval
   pl: odpady zielone
   sv: trädgårdsavfall
-  see: biowaste
+  see: biowaste, compost, composting, compost bin
   broader: biowaste
 
 industrial waste:
@@ -1589,6 +1592,7 @@ industrial waste:
   nl: industrieel afval
   pl: odpady przemysłowe
   see: commercial waste
+  see it: rifiuti speciali
   broader: waste
 
 commercial waste:
@@ -1625,7 +1629,7 @@ litter:
   nl: zwerfvuil, zwerfafval
   pl: zaśmiecanie
   sv: nedskräpning
-  see: illegal dumping
+  see: illegal dumping, litter pick
   broader: waste
 
 used batteries:
@@ -1684,7 +1688,7 @@ noise level:
   it: livello sonoro
   nl: geluidsniveau
   pl: poziom hałasu
-  see: decibel
+  see: decibel, noise
   broader: noise
 
 noise zoning:
@@ -1696,6 +1700,7 @@ noise zoning:
   nl: geluidszone, geluidzone
   pl: strefa hałasu
   see: noise
+  see es: zonas acústicamente saturadas
 
 industrial noise:
   de: Industrielärm, Gewerbelärm
@@ -1735,7 +1740,7 @@ nature park:
   pl: park krajobrazowy
   pt: parque natural, parques naturais
   ro: parc natural, parcuri naturale
-  see: protected area, national park
+  see: protected area, national park, protected landscape, biosphere reserve
   broader: protected area
 
 biosphere reserve:
@@ -1747,7 +1752,7 @@ biosphere reserve:
   nl: biosfeerreservaat
   pl: rezerwat biosfery
   sv: biosfärområde
-  see: protected area, national park
+  see: protected area, national park, nature park, protected landscape
   broader: protected area
 
 Natura 2000:
@@ -1775,7 +1780,7 @@ Natura 2000:
   sk: Natura 2000
   sl: Natura 2000
   sv: Natura 2000
-  see: protected area, special area of conservation
+  see: protected area, special area of conservation, nature reserve
   broader: protected area
 
 special area of conservation:
@@ -1835,7 +1840,7 @@ endangered species:
   sk: ohrozené druhy
   sl: ogrožene vrste
   sv: hotade arter
-  see: species, red list
+  see: species, red list, protected species, species occurrence, species protection
   broader: species
 
 animal:
@@ -1863,7 +1868,7 @@ animal:
   sk: zvieratá, zviera
   sl: živali
   sv: djur
-  see: wildlife
+  see: wildlife, wild boar, roe deer, deer, moose
 
 nest:
   de: Nest, Nistplatz, Brutplatz
@@ -1889,7 +1894,7 @@ birdwatching:
   pt: observação de aves
   ro: observarea păsărilor
   sv: fågelskådning
-  see: birds, bird hide
+  see: birds, bird hide, ornithology, stork, breeding bird
 
 bird hide:
   de: Vogelbeobachtungshütte
@@ -1914,7 +1919,7 @@ hunting licence:
   pt: carta de caçador
   ro: permis de vânătoare
   sv: jaktlicens
-  see: hunting, angling
+  see: hunting, angling, fishing licence, hunter, hunting ground
   broader: permit
 
 fishing licence:
@@ -1940,7 +1945,7 @@ fishing licence:
   sk: rybársky lístok
   sl: ribolovna dovolilnica, ribiška dovolilnica, ribiška karta
   sv: fiskekort
-  see: angling
+  see: angling, hunting, hunter, hunting ground, hunting licence
   broader: permit
 
 game animals:
@@ -1979,7 +1984,7 @@ shrub:
   pt: arbustos
   ro: arbuști
   sv: buskar
-  see: plant
+  see: plant, botany
   broader: plant
 
 tree species:
@@ -2008,7 +2013,7 @@ tree inventory:
   pl: inwentaryzacja drzew
   sl: kataster dreves
   sv: trädinventering
-  see: tree, urban trees
+  see: tree, urban trees, tree planting, tree felling, street tree, pruning
   broader: tree
 
 urban trees:
@@ -2024,7 +2029,7 @@ urban trees:
   pl: drzewa miejskie, drzewostan miejski
   pt: arvoredo urbano
   sv: stadsträd
-  see: tree inventory, tree
+  see: tree inventory, tree, tree planting, tree felling, street tree, pruning
   broader: tree
 
 street tree:
@@ -2038,7 +2043,7 @@ street tree:
   nl: straatbomen, laanbomen
   pl: drzewa przyuliczne
   sv: gatuträd
-  see: tree
+  see: tree, urban trees, tree inventory, tree planting, tree felling, pruning
   broader: urban trees
 
 tree trunk:
@@ -2059,6 +2064,7 @@ depaving:
   nl: ontharding
   pl: odbetonowanie
   see: soil sealing
+  see nl: tegelwippen
 
 deforestation:
   de: Entwaldung, Abholzung, Rodung
@@ -2079,7 +2085,7 @@ deforestation:
   sk: odlesňovanie
   sl: krčenje gozdov
   sv: avskogning
-  see: forest damage
+  see: forest damage, bark beetle
 
 bark beetle:
   bg: корояд
@@ -2103,7 +2109,7 @@ bark beetle:
   sk: lykožrút
   sl: lubadar
   sv: granbarkborre
-  see: forest damage
+  see: forest damage, deforestation
   broader: plant pests
 
 ragweed:
@@ -2119,7 +2125,7 @@ ragweed:
   pl: ambrozja
   ro: ambrozie
   sl: ambrozija
-  see: weed control
+  see: weed control, weeds
   broader: plant
 
 lynx:
@@ -2141,7 +2147,7 @@ lynx:
   sk: rys
   sl: ris
   sv: lodjur, lo
-  see: wolf
+  see: wolf, brown bear, large carnivores
   broader: large carnivores
 
 whale:
@@ -2168,7 +2174,7 @@ whale:
   ro: balenă
   sk: veľryba
   sl: kit
-  see: marine mammals
+  see: marine mammals, dolphin, pinniped, porpoise
   broader: marine mammals
 
 dolphin:
@@ -2195,7 +2201,7 @@ dolphin:
   sk: delfín
   sl: delfin
   sv: delfin
-  see: marine mammals
+  see: marine mammals, whale, pinniped, porpoise
   broader: marine mammals
 
 harbour seal:
@@ -2227,7 +2233,7 @@ pinniped:
   pl: foka
   pt: foca
   sv: säl
-  see: harbour seal, marine mammals
+  see: harbour seal, marine mammals, dolphin, whale, porpoise
   broader: marine mammals
 
 frog:
@@ -2255,7 +2261,7 @@ frog:
   sk: žaby
   sl: žabe
   sv: grodor
-  see: amphibians, snake
+  see: amphibians, snake, reptiles, turtle, toad, lizard
   broader: amphibians
 
 snake:
@@ -2282,6 +2288,14 @@ snake:
   sl: kače
   sv: ormar
   see: reptiles, wildlife, species, frog, amphibians, turtle, lizard, toad
+  see da: hugorm
+  see de: Krötenwanderung
+  see et: uss, rästik
+  see fi: kyy
+  see it: vipera
+  see nl: paddentrek
+  see ro: viperă
+  see sv: huggorm
   broader: reptiles
 
 lizard:
@@ -2295,7 +2309,7 @@ lizard:
   mt: gremxul
   nl: hagedis
   pl: jaszczurka
-  see: reptiles, snake
+  see: reptiles, snake, amphibians, frog, turtle, toad
   broader: reptiles
 
 turtle:
@@ -2314,7 +2328,7 @@ turtle:
   pt: tartaruga
   sk: korytnačka, korytnačiek
   sl: želva
-  see: reptiles, snake, marine mammals
+  see: reptiles, snake, marine mammals, amphibians, frog, toad, lizard
   broader: reptiles
 
 rat:
@@ -2341,7 +2355,7 @@ rat:
   sk: potkany
   sl: podgane
   sv: råttor
-  see: pest control
+  see: pest control, rodent control, cockroach, bedbug, vermin, mice
   broader: vermin
 
 cockroach:
@@ -2362,7 +2376,7 @@ cockroach:
   pl: karaluch, karaluchy
   sk: šváby
   sl: ščurki
-  see: pest control
+  see: pest control, rodent control, bedbug, rat, vermin, mice
   broader: vermin
 
 wasp:
@@ -2384,7 +2398,7 @@ wasp:
   sk: osy
   sl: ose
   sv: getingar
-  see: hornet, insects
+  see: hornet, insects, butterfly, ants, beetle, pollinator
   broader: insects
 
 bee:
@@ -2412,7 +2426,7 @@ bee:
   sk: včely
   sl: čebele
   sv: honungsbin, bin
-  see: beekeeping, wild bee
+  see: beekeeping, wild bee, beehive, honey, bee colony, apiary
   broader: insects
 
 wild bee:
@@ -2446,7 +2460,7 @@ pollinator:
   sk: opeľovače
   sl: opraševalci
   sv: pollinatörer
-  see: bee, insects
+  see: bee, insects, butterfly, ants, wasp, beetle
 
 beehive:
   bg: кошер
@@ -2468,7 +2482,7 @@ beehive:
   ro: stup
   sl: panj
   sv: bikupa
-  see: beekeeping, apiary, bee colony
+  see: beekeeping, apiary, bee colony, bee, honey
   broader: beekeeping
 
 bee colony:
@@ -2480,7 +2494,7 @@ bee colony:
   it: colonia di api
   nl: bijenvolk
   pl: rodziny pszczele
-  see: beehive, beekeeping
+  see: beehive, beekeeping, bee, honey, apiary
   broader: bee
 
 apiary:
@@ -2493,7 +2507,7 @@ apiary:
   nl: bijenstand
   pl: pasieka
   ro: stupină
-  see: beehive, beekeeping
+  see: beehive, beekeeping, bee, honey, bee colony
   broader: beekeeping
 
 insect hotel:
@@ -2550,7 +2564,7 @@ sheep:
   sk: ovce
   sl: ovce
   sv: ?får
-  see: sheep and goats
+  see: sheep and goats, goat, lamb
   broader: sheep and goats
 
 goat:
@@ -2578,7 +2592,7 @@ goat:
   sk: kozy
   sl: koze
   sv: getter, get
-  see: sheep and goats
+  see: sheep and goats, sheep, lamb
   broader: sheep and goats
 
 dairy cow:
@@ -2591,7 +2605,7 @@ dairy cow:
   nl: melkkoeien, melkvee
   pl: krowy mleczne
   sv: mjölkkor
-  see: cattle, dairy farm
+  see: cattle, dairy farm, calf, beef, bull
   broader: cattle
 
 dairy farm:
@@ -2626,7 +2640,7 @@ calf:
   sk: teľa
   sl: tele
   sv: kalvar
-  see: cattle
+  see: cattle, dairy cow, beef, bull
   broader: cattle
 
 chicken:
@@ -2654,7 +2668,7 @@ chicken:
   sk: sliepky, kurčatá
   sl: kokoši, piščanci
   sv: höns, kyckling
-  see: poultry, laying hens, broiler
+  see: poultry, laying hens, broiler, egg
   broader: poultry
 
 laying hens:
@@ -2718,7 +2732,7 @@ egg:
   sk: vajcia, vajíčka
   sl: jajca
   sv: ägg
-  see: poultry
+  see: poultry, chicken
   broader: food
 
 wool:
@@ -2735,7 +2749,7 @@ wool:
   pl: wełna
   pt: ?lã
   sv: ull
-  see: textile, fibre crops
+  see: textile, fibre crops, textile industry, dressmaker
 
 bird flu:
   bg: птичи грип
@@ -2762,7 +2776,7 @@ bird flu:
   sk: vtáčia chrípka
   sl: ptičja gripa
   sv: fågelinfluensa
-  see: animal disease
+  see: animal disease, African swine fever, rabies, foot-and-mouth disease, swine fever, bluetongue
   broader: animal disease
 
 swine fever:
@@ -2780,7 +2794,7 @@ swine fever:
   pl: pomór świń
   ro: pestă porcină
   sv: svinpest
-  see: animal disease, African swine fever
+  see: animal disease, African swine fever, bird flu, rabies, foot-and-mouth disease, bluetongue
   broader: animal disease
 
 African swine fever:
@@ -2805,7 +2819,7 @@ African swine fever:
   sk: africký mor ošípaných
   sl: afriška prašičja kuga
   sv: afrikansk svinpest
-  see: swine fever, animal disease
+  see: swine fever, animal disease, bird flu, rabies, foot-and-mouth disease, bluetongue
   broader: swine fever
 
 grazing:
@@ -2819,7 +2833,7 @@ grazing:
   nl: begrazing, beweiding
   pl: wypas
   sl: paša
-  see: pasture
+  see: pasture, meadow, grassland, hay
 
 manure:
   bg: оборски тор
@@ -2901,7 +2915,7 @@ straw:
   sk: slama
   sl: slama
   sv: halm
-  see: biomass
+  see: biomass, bioeconomy
   broader: biomass
 
 silage:
@@ -2917,7 +2931,7 @@ silage:
   pl: kiszonka
   pt: silagem
   ro: siloz furajer
-  see: animal feed
+  see: animal feed, hay, pet food
   broader: animal feed
 
 sowing:
@@ -2939,7 +2953,7 @@ sowing:
   pt: semear, sementeira
   ro: semănat
   sl: sejanje
-  see: seed, crop
+  see: seed, crop, crop rotation, plant variety, seedling, plant breeding
 
 horticulture:
   de: Gartenbau
@@ -2966,7 +2980,7 @@ winery:
   nl: wijnmakerij, wijndomein
   pl: winiarnia
   pt: adega
-  see: wine
+  see: wine, viticulture, vineyard, grape, winemaker, wine shop
   broader: winemaker
 
 grape:
@@ -2989,7 +3003,7 @@ grape:
   ro: struguri
   sk: hrozno
   sl: grozdje
-  see: wine
+  see: wine, viticulture, vineyard, winery, winemaker, wine shop
   broader: fruit
 
 brewery:
@@ -3016,7 +3030,7 @@ brewery:
   sk: pivovar
   sl: pivovarna
   sv: bryggeri, ölbryggeri
-  see: beer
+  see: beer, hops
 
 hops:
   bg: хмел
@@ -3041,7 +3055,7 @@ hops:
   sk: chmeľ
   sl: hmelj
   sv: humle
-  see: beer
+  see: beer, brewery
   broader: crop
 
 olive oil:
@@ -3069,7 +3083,7 @@ olive oil:
   sk: olivový olej
   sl: oljčno olje
   sv: olivolja
-  see: olive
+  see: olive, olive grove, olive mill
   broader: edible oil
 
 wheat:
@@ -3097,7 +3111,7 @@ wheat:
   sk: pšenica
   sl: pšenica
   sv: vete
-  see: cereals
+  see: cereals, barley, maize, rye, oats
   broader: cereals
 
 barley:
@@ -3124,7 +3138,7 @@ barley:
   ro: orz
   sk: jačmeň
   sl: ječmen
-  see: cereals
+  see: cereals, wheat, maize, rye, oats
   broader: cereals
 
 rye:
@@ -3148,7 +3162,7 @@ rye:
   ro: secară
   sk: raž
   sl: rž
-  see: cereals
+  see: cereals, wheat, barley, maize, oats
   broader: cereals
 
 oats:
@@ -3171,7 +3185,7 @@ oats:
   ro: ovăz
   sl: oves
   sv: havre
-  see: cereals
+  see: cereals, wheat, barley, maize, rye
   broader: cereals
 
 maize:
@@ -3196,7 +3210,7 @@ maize:
   ro: porumb
   sk: kukurica
   sl: koruza
-  see: cereals
+  see: cereals, wheat, barley, rye, oats
   broader: cereals
 
 sunflower:
@@ -3222,7 +3236,7 @@ sunflower:
   sk: slnečnica
   sl: sončnice
   sv: solros
-  see: oilseeds
+  see: oilseeds, rapeseed, soybean
   broader: oilseeds
 
 soybean:
@@ -3250,7 +3264,7 @@ soybean:
   sk: sója
   sl: soja
   sv: soja
-  see: oilseeds
+  see: oilseeds, sunflower, rapeseed
   broader: oilseeds
 
 sugar beet:
@@ -3304,7 +3318,7 @@ flax:
   sk: ľan
   sl: lan
   sv: lin
-  see: fibre crops
+  see: fibre crops, hemp, cotton
   broader: fibre crops
 
 hemp:
@@ -3332,7 +3346,7 @@ hemp:
   sk: technické konope, konope siate
   sl: industrijska konoplja, konoplja za vlakna
   sv: industrihampa, hampa
-  see: fibre crops
+  see: fibre crops, flax, cotton
   broader: fibre crops
 
 cotton:
@@ -3360,7 +3374,7 @@ cotton:
   sk: bavlna
   sl: bombaž
   sv: bomull
-  see: fibre crops
+  see: fibre crops, hemp, flax
   broader: fibre crops
 
 beans:
@@ -3388,7 +3402,7 @@ beans:
   sk: fazuľa
   sl: fižol
   sv: bönor
-  see: legumes
+  see: legumes, lentils, peas, chickpeas
   broader: legumes
 
 peas:
@@ -3415,7 +3429,7 @@ peas:
   sk: hrach
   sl: grah
   sv: ärtor
-  see: legumes
+  see: legumes, beans, lentils, chickpeas
   broader: legumes
 
 lentils:
@@ -3438,7 +3452,7 @@ lentils:
   sk: šošovica
   sl: leča
   sv: linser
-  see: legumes
+  see: legumes, beans, peas, chickpeas
   broader: legumes
 
 chickpeas:
@@ -3456,7 +3470,7 @@ chickpeas:
   pt: grão de bico
   ro: năut
   sv: kikärtor
-  see: legumes
+  see: legumes, beans, lentils, peas
   broader: legumes
 
 tomato:
@@ -3484,7 +3498,7 @@ tomato:
   sk: paradajky
   sl: paradižnik
   sv: tomater
-  see: vegetables
+  see: vegetables, cucumber, carrot, onion, lettuce
   broader: vegetables
 
 carrot:
@@ -3506,7 +3520,7 @@ carrot:
   sk: mrkva
   sl: korenje
   sv: morötter
-  see: vegetables
+  see: vegetables, tomato, cucumber, onion, lettuce
   broader: vegetables
 
 lettuce:
@@ -3522,7 +3536,7 @@ lettuce:
   pt: alface
   sl: solata
   sv: sallad
-  see: vegetables
+  see: vegetables, tomato, cucumber, carrot, onion
   broader: vegetables
 
 garlic:
@@ -3573,7 +3587,8 @@ apple:
   sk: jablká
   sl: jabolka
   sv: äpplen
-  see: fruit
+  see: fruit, orchard, pear, plum, fruit tree, cherry
+  see pl: jabłoń
   broader: fruit
 
 pear:
@@ -3599,7 +3614,7 @@ pear:
   sk: hrušky
   sl: hruške
   sv: päron
-  see: fruit
+  see: fruit, orchard, apple, plum, fruit tree, cherry
   broader: fruit
 
 cherry:
@@ -3613,7 +3628,7 @@ cherry:
   nl: kers, kersen
   pl: wiśnia, czereśnia
   sv: körsbär
-  see: fruit
+  see: fruit, orchard, apple, pear, plum, fruit tree
   broader: fruit
 
 peach:
@@ -3653,7 +3668,7 @@ strawberry:
   sk: jahody
   sl: jagode
   sv: jordgubbar
-  see: berries
+  see: berries, raspberry, blueberry, blackberry
   broader: berries
 
 raspberry:
@@ -3675,7 +3690,7 @@ raspberry:
   sk: maliny
   sl: maline
   sv: hallon
-  see: berries
+  see: berries, strawberry, blueberry, blackberry
   broader: berries
 
 blueberry:
@@ -3700,7 +3715,7 @@ blueberry:
   sk: čučoriedky
   sl: borovnice
   sv: blåbär
-  see: berries
+  see: berries, strawberry, raspberry, blackberry
   broader: berries
 
 oranges:
@@ -3728,7 +3743,7 @@ oranges:
   sk: pomaranče
   sl: pomaranče
   sv: apelsiner
-  see: citrus fruit
+  see: citrus fruit, lemon, mandarin orange
   broader: citrus fruit
 
 lemon:
@@ -3756,7 +3771,7 @@ lemon:
   sk: citrón
   sl: limona
   sv: citroner
-  see: citrus fruit
+  see: citrus fruit, oranges, mandarin orange
   broader: citrus fruit
 
 almond:
@@ -3784,7 +3799,7 @@ almond:
   sk: mandle
   sl: mandlji
   sv: mandlar
-  see: nuts
+  see: nuts, walnut, hazelnut, peanut, chestnut, pistachio
   broader: nuts
 
 hazelnut:
@@ -3803,7 +3818,7 @@ hazelnut:
   ro: alune
   sl: lešniki
   sv: hasselnötter
-  see: nuts
+  see: nuts, walnut, almond, peanut, chestnut, pistachio
   broader: nuts
 
 walnut:
@@ -3825,7 +3840,7 @@ walnut:
   sk: vlašské orechy
   sl: orehi
   sv: valnötter
-  see: nuts
+  see: nuts, almond, hazelnut, peanut, chestnut, pistachio
   broader: nuts
 
 chestnut:
@@ -3837,7 +3852,7 @@ chestnut:
   nl: kastanje
   pl: kasztan
   pt: castanhas
-  see: nuts
+  see: nuts, walnut, almond, hazelnut, peanut, pistachio
 
 truffle:
   de: Trüffel
@@ -3849,7 +3864,7 @@ truffle:
   pl: trufla
   pt: trufas
   ro: trufe
-  see: mushrooms
+  see: mushrooms, mushroom picking
   broader: mushrooms
 
 honey:
@@ -3877,7 +3892,7 @@ honey:
   sk: včelí med
   sl: čebelji med, ?med
   sv: honung
-  see: beekeeping
+  see: beekeeping, bee, beehive, bee colony, apiary
   broader: food
 
 cheese:
@@ -3905,7 +3920,7 @@ cheese:
   sk: syr
   sl: sir
   sv: ost
-  see: milk
+  see: milk, dairy products, dairy plant, yoghurt, butter, cheese dairy
   broader: dairy products
 
 butter:
@@ -3928,7 +3943,7 @@ butter:
   sk: ?maslo
   sl: ?maslo
   sv: smör
-  see: milk
+  see: milk, dairy products, cheese, dairy plant, yoghurt, cheese dairy
   broader: dairy products
 
 yoghurt:
@@ -3954,7 +3969,7 @@ yoghurt:
   ro: iaurt
   sl: jogurt
   sv: yoghurt
-  see: milk
+  see: milk, dairy products, cheese, dairy plant, butter, cheese dairy
   broader: dairy products
 
 beef:
@@ -3973,7 +3988,7 @@ beef:
   pl: wołowina
   sk: hovädzie
   sl: govedina
-  see: meat, cattle
+  see: meat, cattle, calf, dairy cow, bull, slaughterhouse, pork, cured meats
   broader: meat
 
 pork:
@@ -3994,7 +4009,7 @@ pork:
   pl: wieprzowina
   sk: bravčové
   sl: svinjina
-  see: meat, pigs
+  see: meat, pigs, piglet, slaughterhouse, beef, cured meats, butcher, sausage
   broader: meat
 
 sausage:
@@ -4016,7 +4031,7 @@ sausage:
   pl: kiełbasa
   ro: cârnați
   sv: korv
-  see: meat, cured meats
+  see: meat, cured meats, slaughterhouse, pork, beef, butcher, ham
   broader: meat
 
 cured meats:
@@ -4032,7 +4047,7 @@ cured meats:
   pt: enchidos
   ro: mezeluri
   sv: charkuterier
-  see: sausage, meat
+  see: sausage, meat, slaughterhouse, pork, beef, butcher, ham
   broader: meat
 
 ham:
@@ -4049,7 +4064,7 @@ ham:
   pt: presunto
   ro: șuncă
   sv: skinka
-  see: meat
+  see: meat, slaughterhouse, pork, beef, cured meats, butcher, sausage
   broader: meat
 
 flour:
@@ -4077,7 +4092,7 @@ flour:
   sk: múka
   sl: moka
   sv: mjöl
-  see: bread
+  see: bread, bakery, cake, pastry shop
   broader: food
 
 salt:
@@ -4096,7 +4111,7 @@ salt:
   nl: zout
   pl: sól, soli
   sv: salt
-  see: herbs
+  see: herbs, spices
 
 coffee:
   bg: кафе
@@ -4123,7 +4138,7 @@ coffee:
   sk: káva
   sl: kava
   sv: kaffe
-  see: beverages
+  see: beverages, juice, tea, mineral water, soft drink
   broader: beverages
 
 tea:
@@ -4150,7 +4165,7 @@ tea:
   sk: čaj
   sl: čaj
   sv: ?te
-  see: beverages
+  see: beverages, juice, coffee, mineral water, soft drink
   broader: beverages
 
 juice:
@@ -4178,7 +4193,7 @@ juice:
   sk: džús
   sl: sok
   sv: juice
-  see: beverages
+  see: beverages, coffee, tea, mineral water, soft drink
   broader: beverages
 
 soft drink:
@@ -4202,7 +4217,7 @@ soft drink:
   sk: limonáda
   sl: brezalkoholne pijače
   sv: läsk
-  see: beverages
+  see: beverages, juice, coffee, tea, mineral water
   broader: beverages
 
 mineral water:
@@ -4224,7 +4239,7 @@ mineral water:
   ro: apă minerală
   sk: minerálka
   sl: mineralna voda
-  see: beverages
+  see: beverages, juice, coffee, tea, soft drink
   broader: beverages
 
 chocolate:
@@ -4252,7 +4267,7 @@ chocolate:
   sk: čokoláda
   sl: čokolada
   sv: choklad
-  see: sweets
+  see: sweets, biscuit, ice cream, pastry shop, cake
   broader: sweets
 
 salmon:
@@ -4276,7 +4291,7 @@ salmon:
   sk: losos
   sl: losos
   sv: lax
-  see: fish
+  see: fish, seafood, carp, shellfish, herring, shrimp, cod, fish stock
   broader: fish
 
 tuna:
@@ -4287,7 +4302,7 @@ tuna:
   it: tonno
   nl: tonijn
   pl: tuńczyk
-  see: fish
+  see: fish, seafood, carp, salmon, shellfish, herring, shrimp, cod
   broader: fish
 
 mussel:
@@ -4300,6 +4315,7 @@ mussel:
   pl: omułek
   pt: mexilhão
   see: aquaculture, shellfish
+  see de: Muschel
   broader: shellfish
 
 seafood:
@@ -4324,7 +4340,7 @@ seafood:
   ro: fructe de mare
   sk: morské plody
   sl: morski sadeži
-  see: shellfish, fish
+  see: shellfish, fish, carp, salmon, herring, shrimp, cod, fish stock
   broader: food
 
 shellfish:
@@ -4338,7 +4354,7 @@ shellfish:
   nl: schelpdieren
   pl: małże
   sv: skaldjur
-  see: seafood, fish, mussel
+  see: seafood, fish, mussel, carp, salmon, herring, shrimp, cod
   broader: seafood
 
 fishing vessel:
@@ -4436,7 +4452,7 @@ food additive:
   ro: aditivi alimentari
   sk: prídavné látky, éčka, prídavných látok, éčok
   sv: livsmedelstillsatser
-  see: food labelling
+  see: food labelling, ingredient, Nutri-Score, nutritional value
 
 hectare:
   bg: хектар
@@ -4463,7 +4479,7 @@ hectare:
   sk: hektár
   sl: hektar
   sv: hektar
-  see: surface area
+  see: surface area, square metre, square kilometre
 
 city map:
   bg: карта на града
@@ -4482,7 +4498,7 @@ city map:
   ro: hartă oraș
   sk: plán mesta
   sl: karta mesta
-  see: map
+  see: map, cartography, Google Maps
 
 map scale:
   de: Maßstab
@@ -4639,6 +4655,7 @@ climate plan:
   nl: klimaatplan, klimaatactieplan
   pl: plan klimatyczny
   see: climate change
+  see it: PAES
   broader: climate action
 
 carbon:
@@ -4661,7 +4678,7 @@ carbon sink:
   pl: pochłanianie CO2
   pt: sumidouro de carbono
   sv: kolsänka
-  see: carbon capture
+  see: carbon capture, carbon offset
 
 smoke:
   de: Rauch
@@ -4737,6 +4754,7 @@ soil quality:
   nl: bodemkwaliteit
   pl: jakość gleby, bonitacja
   see: soil analysis
+  see nl: bodemkwaliteitskaart
 
 organic matter:
   de: organische Substanz
@@ -4767,7 +4785,7 @@ toxic:
   it: tossico, velenoso
   nl: giftig, toxisch
   pl: toksyczny, trujący
-  see: poisoning
+  see: poisoning, toxicology, poison
 
 pesticide residues:
   de: Pestizidrückstände
@@ -4862,7 +4880,7 @@ surface runoff:
   it: deflusso superficiale, ruscellamento
   nl: afstroming
   pl: spływ powierzchniowy
-  see: stormwater
+  see: stormwater, rainwater harvesting
 
 aquifer:
   de: Grundwasserleiter
@@ -4875,7 +4893,7 @@ aquifer:
   nl: watervoerende laag, aquifer
   pl: warstwa wodonośna
   pt: aquífero
-  see: groundwater
+  see: groundwater, water well, groundwater level
   broader: groundwater
 
 flash flood:
@@ -4904,7 +4922,9 @@ flood risk:
   ro: risc de inundații
   sl: poplavna nevarnost
   sv: översvämningsrisk
-  see: flood
+  see: flood, flood protection, floodplain, flood mapping
+  see it: PGRA
+  see nl: watertoets
   broader: flood
 
 fire danger:
@@ -4929,7 +4949,7 @@ sea level rise:
   nl: zeespiegelstijging
   pl: wzrost poziomu morza
   sv: havsnivåhöjning
-  see: sea level
+  see: sea level, tide, wave height, sea wave
   broader: sea level
 
 volcanic eruption:
@@ -4947,7 +4967,7 @@ volcanic eruption:
   pt: erupção vulcânica
   ro: erupție vulcanică
   sv: vulkanutbrott
-  see: volcano
+  see: volcano, lava
   broader: volcano
 
 epicentre:
@@ -5227,7 +5247,7 @@ forest ranger:
   pl: leśniczy, leśnik
   sk: lesník, lesníci
   sl: gozdar
-  see: forestry
+  see: forestry, timber harvest, tree felling
 
 tree height:
   de: Baumhöhe
@@ -5258,6 +5278,7 @@ tree care:
   nl: boomonderhoud, boomverzorging
   pl: pielęgnacja drzew
   see: pruning, tree inspection
+  see de: Baumschäden
   broader: green maintenance
 
 tree inspection:
@@ -5326,7 +5347,7 @@ seedling:
   ro: răsaduri
   sk: sadenice
   sl: sadike
-  see: seed
+  see: seed, plant variety, sowing, plant breeding
 
 flowering:
   de: Blüte, Blütezeit
@@ -5337,6 +5358,8 @@ flowering:
   nl: bloei
   pl: kwitnienie
   see: plant phenology
+  see en: blossom
+  see nl: bloesem
   broader: plant phenology
 
 rose:
@@ -5351,7 +5374,7 @@ rose:
   nl: roos, rozen
   pl: róża, róże
   sk: ruže
-  see: flowers
+  see: flowers, florist, ornamental plants, plant nursery, tulip
   broader: flowers
 
 flower bulb:
@@ -5462,7 +5485,7 @@ seaweed:
   it: macroalghe
   nl: zeewier
   pl: wodorosty
-  see: algae
+  see: algae, algal bloom, blue-green algae
   broader: algae
 
 native species:
@@ -5499,7 +5522,7 @@ protected species:
   sk: chránené druhy
   sl: zavarovane vrste
   sv: fridlysta arter
-  see: species
+  see: species, red list, endangered species, species occurrence, species protection
   broader: species
 
 endemic:
@@ -5721,7 +5744,7 @@ mice:
   nl: muizen
   pl: myszy
   sl: miši
-  see: rodent, pest control
+  see: rodent, pest control, rodent control, cockroach, bedbug, rat, vermin
   broader: rodent
 
 coypu:
@@ -5812,6 +5835,7 @@ hunting season:
   nl: jachtseizoen
   pl: sezon łowiecki
   see: hunting
+  see it: calendario venatorio
 
 closed season:
   de: Schonzeit
@@ -5900,7 +5924,7 @@ tiger mosquito:
   nl: tijgermug
   pl: komar tygrysi
   sl: tigrasti komar
-  see: mosquito
+  see: mosquito, dengue
   broader: mosquito
 
 crab:
@@ -5922,7 +5946,7 @@ crustacean:
   it: crostacei
   nl: schaaldieren, kreeftachtigen
   pl: skorupiaki
-  see: fish
+  see: fish, seafood, carp, salmon, shellfish, herring, shrimp, cod
 
 mollusc:
   de: Weichtiere
@@ -6057,7 +6081,7 @@ fish stock:
   pl: zasoby ryb
   sl: staleži rib
   sv: fiskbestånd
-  see: fish, fish fauna
+  see: fish, fish fauna, seafood, carp, salmon, shellfish, herring, shrimp
   broader: fish
 
 fish fauna:
@@ -6080,6 +6104,7 @@ trawling:
   nl: sleepnet
   pl: trałowanie
   see: fishing gear
+  see nl: boomkor
   broader: fishery
 
 fishing ground:
@@ -6150,7 +6175,7 @@ lamb:
   pt: borrego, cordeiro
   ro: miel, miei
   sv: lamm
-  see: sheep, lamb meat, sheep and goats
+  see: sheep, lamb meat, sheep and goats, goat
   broader: sheep
 
 lamb meat:
@@ -6181,7 +6206,7 @@ piglet:
   pt: leitão
   ro: purcel, purcei
   sv: smågrisar
-  see: pigs
+  see: pigs, pork
   broader: pigs
 
 bull:
@@ -6195,7 +6220,7 @@ bull:
   pl: byk, buhaj
   ro: taur
   sl: bik
-  see: cattle
+  see: cattle, calf, dairy cow, beef
   broader: cattle
 
 factory farming:
@@ -6207,6 +6232,7 @@ factory farming:
   nl: intensieve veehouderij
   pl: ferma przemysłowa
   see: livestock
+  see nl: megastal
   broader: livestock
 
 free range:
@@ -6228,7 +6254,7 @@ bluetongue:
   pl: choroba niebieskiego języka
   pt: língua azul
   ro: bluetongue
-  see: animal disease
+  see: animal disease, African swine fever, bird flu, rabies, foot-and-mouth disease, swine fever
   broader: animal disease
 
 foot-and-mouth disease:
@@ -6251,7 +6277,7 @@ foot-and-mouth disease:
   sk: slintačka
   sl: slinavka
   sv: mul- och klövsjuka
-  see: animal disease
+  see: animal disease, African swine fever, bird flu, rabies, swine fever, bluetongue
   broader: animal disease
 
 dairy plant:
@@ -6273,7 +6299,7 @@ dairy plant:
   sk: mliekareň, mliekarne
   sl: mlekarna
   sv: mejeri
-  see: milk, cheese dairy
+  see: milk, cheese dairy, dairy products, cheese, yoghurt, butter
 
 cheese dairy:
   de: Käserei
@@ -6285,7 +6311,7 @@ cheese dairy:
   nl: kaasmakerij
   pl: serowarnia
   sl: sirarna
-  see: dairy plant, milk
+  see: dairy plant, milk, dairy products, cheese, yoghurt, butter
   broader: dairy plant
 
 oil mill:
@@ -6304,7 +6330,7 @@ olive mill:
   en: olive mill
   es: almazara
   it: frantoio, frantoi
-  see: oil mill, olive
+  see: oil mill, olive, olive oil, olive grove
   broader: oil mill
 
 olive grove:
@@ -6317,7 +6343,7 @@ olive grove:
   nl: olijfgaard
   pl: gaj oliwny
   pt: olival
-  see: olive
+  see: olive, olive oil, olive mill
   broader: agricultural land
 
 grape variety:
@@ -6344,7 +6370,7 @@ grape harvest:
   pl: winobranie
   pt: vindima
   sl: trgatev, trgatve
-  see: wine, harvest
+  see: wine, harvest, crop yield
   broader: harvest
 
 sparkling wine:
@@ -6379,7 +6405,7 @@ crop yield:
   ro: randament agricol
   sk: hektárový výnos
   sv: hektarskörd
-  see: harvest, crop production
+  see: harvest, crop production, grape harvest
   broader: harvest
 
 crop production:
@@ -6510,7 +6536,7 @@ ingredient:
   ro: ingrediente
   sl: sestavine živil, sestavine
   sv: ingredienser
-  see: food labelling
+  see: food labelling, food additive, Nutri-Score, nutritional value
 
 canned food:
   de: Konserven
@@ -6543,7 +6569,7 @@ milk powder:
   pl: mleko w proszku
   pt: leite em pó
   ro: lapte praf
-  see: milk, baby food
+  see: milk, baby food, infant formula, breastfeeding, breast milk
   broader: dairy products
 
 margarine:
@@ -6575,7 +6601,7 @@ cake:
   ro: prăjituri, tort
   sk: koláč
   sl: torta
-  see: pastry, sweets, bread
+  see: pastry, sweets, bread, pastry shop, bakery, flour, chocolate, biscuit
   broader: pastry
 
 pastry:
@@ -6602,7 +6628,7 @@ biscuit:
   pt: bolachas
   ro: biscuiți
   sl: piškoti
-  see: sweets
+  see: sweets, chocolate, ice cream, pastry shop, cake
   broader: pastry
 
 soup:
@@ -6679,6 +6705,7 @@ radish:
   it: ravanello
   nl: radijs
   pl: rzodkiewka
+  see de: Rettich
   broader: vegetables
 
 beetroot:
@@ -6699,6 +6726,7 @@ chicory:
   it: cicoria
   nl: witloof, witlof, cichorei
   pl: cykoria
+  see it: radicchio
   broader: vegetables
 
 fennel:
@@ -6784,7 +6812,7 @@ mandarin orange:
   pl: mandarynka
   pt: tangerinas
   ro: mandarine
-  see: citrus fruit, clementine
+  see: citrus fruit, clementine, oranges, lemon
   broader: citrus fruit
 
 clementine:
@@ -6819,7 +6847,7 @@ blackberry:
   nl: braam, bramen
   pl: jeżyna
   ro: mure
-  see: berries
+  see: berries, strawberry, raspberry, blueberry
   broader: berries
 
 pistachio:
@@ -6831,7 +6859,7 @@ pistachio:
   nl: pistache
   pl: pistacja
   ro: fistic
-  see: nuts
+  see: nuts, walnut, almond, hazelnut, peanut, chestnut
   broader: nuts
 
 peanut:
@@ -6843,7 +6871,7 @@ peanut:
   nl: pinda
   pl: orzeszki ziemne
   ro: arahide
-  see: nuts
+  see: nuts, walnut, almond, hazelnut, chestnut, pistachio
   broader: nuts
 
 palm oil:
@@ -7016,7 +7044,7 @@ lava:
   nl: lava
   pl: ?lawa
   pt: lava
-  see: volcano
+  see: volcano, volcanic eruption
 
 Quaternary:
   de: Quartär
@@ -7120,7 +7148,7 @@ national border:
   pl: granica państwa, granica kraju
   sk: hranice štátu
   sl: državna meja
-  see: boundary, border control
+  see: boundary, border control, administrative division, municipal boundary, border crossing, Schengen
   broader: boundary
 
 infrared:
@@ -7175,7 +7203,8 @@ dog register:
   pl: rejestr psów, zarejestrowane psy
   pt: registo de cães
   sk: evidencia psov
-  see: dog, pet, pet register, dog population
+  see: dog, pet, pet register, dog population, dog park, dog breed, dog waste
+  see pl: czipowanie psów
   broader: pet register
 
 dog population:
@@ -7208,7 +7237,7 @@ animal breed:
   nl: rassen
   pl: rasa, rasy
   ro: rase de animale
-  see: dog breed, animal breeding
+  see: dog breed, animal breeding, herd book, artificial insemination
 
 dog breed:
   da: hunderace
@@ -7222,7 +7251,7 @@ dog breed:
   nl: hondenras
   pl: rasa psa
   sv: hundras
-  see: animal breed, dog
+  see: animal breed, dog, dog park, dog register, dog waste
   broader: animal breed
 
 dangerous dog:
@@ -7245,6 +7274,7 @@ neutering:
   nl: castratie, sterilisatie
   pl: kastracja
   see: stray animals, cat neutering
+  see pl: sterylizacja psów
 
 cat neutering:
   de: Katzenkastration
@@ -7267,7 +7297,7 @@ pet adoption:
   pl: adopcja zwierząt
   pt: adoção de animais
   ro: adopție animale
-  see: animal shelter, dog adoption
+  see: animal shelter, dog adoption, stray dogs, stray animals
 
 dog adoption:
   bg: осиновяване на куче
@@ -7284,7 +7314,7 @@ dog adoption:
   ro: adopție câini
   sk: adopcia psa
   sl: posvojitev psa
-  see: pet adoption, animal shelter
+  see: pet adoption, animal shelter, stray dogs, stray animals
   broader: pet adoption
 
 pet cemetery:

@@ -75,7 +75,7 @@ newborn:
   sk: novorodenec, novorodenci
   sl: novorojenček, novorojenčka
   sv: nyfödda
-  see: birth
+  see: birth, date of birth, fertility
   broader: baby
 
 toddler:
@@ -90,7 +90,7 @@ toddler:
   pl: małe dzieci
   sl: malček, malčka
   sv: småbarn
-  see: child, early childhood
+  see: child, early childhood, baby, minors
   broader: child
 
 early childhood:
@@ -114,7 +114,7 @@ minors:
   pl: nieletni, małoletni, niepełnoletni
   pt: menores
   ro: minori
-  see: child
+  see: child, baby, toddler
 
 mother:
   bg: майка
@@ -136,7 +136,7 @@ mother:
   sk: matka, matiek
   sl: mama
   sv: mamma
-  see: family
+  see: family, parents, father, single parent, large family
   broader: parents
 
 father:
@@ -157,7 +157,7 @@ father:
   ro: tată
   sk: otec
   sl: oče
-  see: family
+  see: family, parents, mother, single parent, large family
   broader: parents
 
 couple:
@@ -206,7 +206,7 @@ divorced:
   pl: rozwiedzeni, rozwiedziony
   pt: divorciados
   sv: skild
-  see: divorce, marital status, marriage
+  see: divorce, marital status, marriage, spouse
   broader: marital status
 
 civil wedding:
@@ -217,6 +217,7 @@ civil wedding:
   nl: burgerlijk huwelijk
   pl: ślub cywilny
   see: marriages
+  see it: matrimoni per rito
   broader: wedding
 
 church wedding:
@@ -342,7 +343,7 @@ marriage certificate:
   pt: certidão de casamento
   ro: certificat de căsătorie
   sk: sobášny list
-  see: civil registry, marriages
+  see: civil registry, marriages, population register, residence registration, birth certificate, residence certificate
   broader: official certificate
 
 residence certificate:
@@ -354,7 +355,8 @@ residence certificate:
   it: certificato di residenza
   nl: attest van woonst, uittreksel BRP
   pl: zaświadczenie o zameldowaniu
-  see: civil registry
+  see: civil registry, population register, residence registration, birth certificate, marriage certificate
+  see it: certificati anagrafici
   broader: official certificate
 
 deregistration of residence:
@@ -403,7 +405,7 @@ immigrants:
   nl: immigranten, immigratie, inwijking
   pl: imigranci, imigracja
   pt: população imigrante
-  see: migration, foreign population
+  see: migration, foreign population, immigration, emigration, emigrants, migration background
   broader: migration
 
 dual citizenship:
@@ -417,7 +419,7 @@ dual citizenship:
   pl: podwójne obywatelstwo
   pt: dupla nacionalidade
   ro: dublă cetățenie
-  see: nationality, citizenship
+  see: nationality, citizenship, citizen, naturalisation
   broader: citizenship
 
 EU citizens:
@@ -450,7 +452,8 @@ asylum application:
   it: richieste di asilo
   nl: asielaanvraag, asielaanvragen, asielverzoek
   pl: wniosek o azyl, wnioski o azyl
-  see: refugee, international protection
+  see: refugee, international protection, asylum, asylum seeker, refugee shelter
+  see de: Asylverfahren
   broader: asylum
 
 international protection:
@@ -496,7 +499,7 @@ permanent residence:
   nl: duurzaam verblijf
   pl: pobyt stały
   sk: trvalý pobyt cudzincov
-  see: residence permit, visa
+  see: residence permit, visa, work permit
   broader: residence permit
 
 temporary residence:
@@ -550,7 +553,7 @@ Roma people:
   ro: romi, rromi
   sk: rómovia
   sl: romi
-  see: itinerant communities, minority
+  see: itinerant communities, minority, ethnic group
   broader: ethnic minority
 
 itinerant communities:
@@ -604,7 +607,7 @@ dependency ratio:
   nl: demografische druk, afhankelijkheidsratio
   pl: obciążenie demograficzne
   sv: försörjningskvot
-  see: population ageing
+  see: population ageing, ageing index
 
 ageing index:
   de: Alterungsindex
@@ -619,7 +622,7 @@ ageing index:
   pt: índice de envelhecimento
   sk: index starnutia
   sl: indeks staranja
-  see: population ageing
+  see: population ageing, dependency ratio
   broader: population ageing
 
 very old people:
@@ -690,6 +693,7 @@ parenting support:
   nl: opvoedingsondersteuning
   pl: wsparcie rodzicielskie
   see: family centre, family support
+  see pl: asystent rodziny
   broader: family support
 
 family support:
@@ -712,7 +716,7 @@ shared custody:
   pl: opieka naprzemienna
   pt: guarda partilhada
   ro: custodie comună
-  see: child custody, family law
+  see: child custody, family law, divorce, alimony, child adoption, child maintenance
   broader: child custody
 
 childminder:
@@ -784,7 +788,7 @@ paternity leave:
   pl: urlop ojcowski
   pt: licença de paternidade
   sv: pappaledig
-  see: parental leave, family benefits
+  see: parental leave, family benefits, maternity leave, parental allowance, birth grant, maternity benefit
   broader: parental leave
 
 maternity benefit:
@@ -799,7 +803,7 @@ maternity benefit:
   lv: maternitātes pabalsts
   nl: moederschapsuitkering
   pl: zasiłek macierzyński
-  see: family benefits
+  see: family benefits, maternity leave, parental allowance, parental leave, birth grant, paternity leave
   broader: family benefits
 
 family card:
@@ -833,6 +837,7 @@ minimum pension:
   nl: minimumpensioen
   pl: emerytura minimalna
   see: pension, social pension
+  see pl: renta socjalna
   broader: pension
 
 social pension:
@@ -854,6 +859,7 @@ pension amount:
   nl: pensioenbedrag
   pl: wysokość emerytur, przeciętna emerytura
   see: pension
+  see it: reddito pensionistico, classi di importo
   broader: pension
 
 orphan's pension:
@@ -939,7 +945,7 @@ food aid:
   ro: ajutor alimentar
   sk: potravinová pomoc
   sl: pomoč v hrani
-  see: food vouchers, food bank
+  see: food vouchers, food bank, social grocery, soup kitchen
 
 food vouchers:
   de: Lebensmittelgutschein
@@ -970,6 +976,7 @@ poverty risk:
   nl: armoederisico
   pl: zagrożenie ubóstwem
   see: poverty
+  see es: AROPE
   broader: poverty
 
 poverty line:
@@ -983,7 +990,7 @@ poverty line:
   pl: granica ubóstwa
   pt: limiar de pobreza
   ro: pragul sărăciei
-  see: poverty
+  see: poverty, social exclusion, child poverty
 
 old-age poverty:
   de: Altersarmut
@@ -1031,7 +1038,7 @@ debt counselling:
   pl: doradztwo dla zadłużonych
   sk: dlhové poradenstvo
   sv: skuldrådgivning, budget- och skuldrådgivning
-  see: overindebtedness, financial advice, counselling
+  see: overindebtedness, financial advice, counselling, financial literacy, psychological support, crisis line, helpline
   broader: counselling
 
 social worker:
@@ -1066,7 +1073,7 @@ helpline:
   fr: ligne d'écoute
   it: telefono amico
   pl: telefon zaufania
-  see: counselling
+  see: counselling, psychological support, crisis line, debt counselling
   broader: counselling
 
 crisis intervention:
@@ -1078,6 +1085,7 @@ crisis intervention:
   it: pronto intervento sociale
   nl: crisishulp
   pl: interwencja kryzysowa
+  see nl: crisisopvang
   broader: psychological support
 
 women's shelter:
@@ -1089,7 +1097,7 @@ women's shelter:
   it: casa rifugio
   nl: vrouwenopvang, vluchthuis
   pl: schronisko dla kobiet
-  see: anti-violence centre, domestic violence
+  see: anti-violence centre, domestic violence, violence against women, violence
   broader: victim support
 
 anti-violence centre:
@@ -1214,7 +1222,7 @@ wheelchair:
   sk: invalidný vozík
   sl: invalidski voziček
   sv: rullstol
-  see: reduced mobility, wheelchair user, assistive device, accessibility
+  see: reduced mobility, wheelchair user, assistive device, accessibility, ramp, prosthesis
   broader: assistive device
 
 wheelchair user:
@@ -1227,7 +1235,7 @@ wheelchair user:
   nl: rolstoelgebruiker
   pl: osoby na wózkach
   sk: vozičkár
-  see: wheelchair, accessibility
+  see: wheelchair, accessibility, ramp, reduced mobility
 
 seniors' council:
   de: Seniorenbeirat, Seniorenvertretung
@@ -1341,7 +1349,7 @@ children's hospital:
   nl: kinderziekenhuis, kinderziekenhuizen
   pl: szpital dziecięcy
   sv: barnsjukhus
-  see: paediatrics
+  see: paediatrics, child health
   broader: hospital
 
 psychiatric hospital:
@@ -1395,6 +1403,8 @@ doctor's visit:
   it: visita medica
   nl: doktersbezoek
   pl: porada lekarska, wizyta lekarska
+  see it: visite specialistiche
+  see nl: huisartsbezoek
 
 primary care:
   de: Primärversorgung, hausärztliche Versorgung
@@ -1417,6 +1427,7 @@ doctor shortage:
   it: carenza di medici
   nl: artsentekort
   pl: niedobór lekarzy
+  see nl: huisartsentekort
   broader: labour shortage
 
 junior doctor:
@@ -1457,6 +1468,7 @@ medical error:
   nl: medische fout
   pl: błąd medyczny, błędy medyczne
   see: patient rights
+  see it: sinistri sanitari, responsabilità sanitaria
 
 patient satisfaction:
   de: Patientenzufriedenheit
@@ -1477,7 +1489,7 @@ living will:
   nl: wilsverklaring
   pl: testament życia
   pt: testamento vital
-  see: patient rights
+  see: patient rights, informed consent
 
 self-rated health:
   de: subjektive Gesundheit
@@ -1582,7 +1594,7 @@ breastfeeding:
   sk: dojčenie
   sl: dojenje
   sv: amning, amma
-  see: breast milk, baby food
+  see: breast milk, baby food, infant formula, milk powder
 
 breast milk:
   de: Muttermilch
@@ -1595,7 +1607,7 @@ breast milk:
   it: latte materno
   nl: moedermelk
   pl: mleko matki
-  see: breastfeeding, baby food
+  see: breastfeeding, baby food, infant formula, milk powder
 
 home birth:
   de: Hausgeburt
@@ -1618,7 +1630,7 @@ delivery room:
   nl: verloskamer
   pl: sala porodowa
   pt: sala de partos
-  see: maternity ward, childbirth
+  see: maternity ward, childbirth, caesarean, obstetrics
   broader: maternity ward
 
 perinatal mortality:
@@ -1672,7 +1684,7 @@ hospital infection:
   it: infezioni ospedaliere
   nl: ziekenhuisinfectie, zorginfectie
   pl: zakażenia szpitalne
-  see: hygiene
+  see: hygiene, disinfection
   broader: infectious disease
 
 food poisoning:
@@ -1695,7 +1707,7 @@ food poisoning:
   sk: otrava jedlom
   sl: zastrupitev s hrano
   sv: matförgiftning
-  see: food safety
+  see: food safety, salmonella, food recall
   broader: disease
 
 confirmed cases:
@@ -1757,7 +1769,7 @@ flu vaccination:
   ro: vaccin antigripal
   sl: cepljenje proti gripi
   sv: influensavaccin
-  see: influenza
+  see: influenza, common cold
   broader: vaccination
 
 testing centre:
@@ -1783,7 +1795,7 @@ breast cancer:
   nl: borstkanker
   pl: rak piersi
   sv: bröstcancer
-  see: cancer
+  see: cancer, oncology, leukaemia
   broader: cancer
 
 skin cancer:
@@ -1798,7 +1810,7 @@ skin cancer:
   nl: huidkanker
   pl: rak skóry
   sv: hudcancer
-  see: cancer, melanoma, dermatology
+  see: cancer, melanoma, dermatology, skin disease
   broader: cancer
 
 melanoma:
@@ -1851,7 +1863,7 @@ COPD:
   ro: BPOC
   sl: KOPB
   sv: ?KOL
-  see: respiratory disease
+  see: respiratory disease, asthma, lung, pneumonia, cough, bronchitis
   broader: respiratory disease
 
 common cold:
@@ -1871,7 +1883,7 @@ common cold:
   sk: nachladnutie
   sl: prehlad
   sv: förkylning
-  see: influenza
+  see: influenza, flu vaccination
   broader: infectious disease
 
 hay fever:
@@ -1912,7 +1924,7 @@ fever:
   pt: febre
   ro: febră
   sv: feber
-  see: symptom
+  see: symptom, cough
   broader: symptom
 
 cough:
@@ -1932,7 +1944,7 @@ cough:
   pl: kaszel
   pt: tosse
   ro: tuse
-  see: respiratory disease, symptom
+  see: respiratory disease, symptom, asthma, lung, COPD, pneumonia, bronchitis, fever
   broader: symptom
 
 headache:
@@ -1958,7 +1970,7 @@ headache:
   sk: bolesť hlavy
   sl: glavobol
   sv: huvudvärk
-  see: pain, neurology, migraine headache
+  see: pain, neurology, migraine headache, brain, epilepsy, Parkinson's disease, multiple sclerosis, painkiller
   broader: pain
 
 back pain:
@@ -1984,7 +1996,7 @@ back pain:
   sk: bolesť chrbta
   sl: bolečine v hrbtu
   sv: ryggont, ryggvärk
-  see: orthopaedics, pain
+  see: orthopaedics, pain, rheumatism, rheumatology, bone fracture, arthritis, osteoarthritis, painkiller
   broader: pain
 
 arthritis:
@@ -1997,7 +2009,7 @@ arthritis:
   nl: artritis
   pl: zapalenie stawów
   pt: artrite
-  see: osteoarthritis, rheumatism, orthopaedics
+  see: osteoarthritis, rheumatism, orthopaedics, rheumatology, bone fracture, back pain
   broader: rheumatism
 
 osteoarthritis:
@@ -2009,7 +2021,7 @@ osteoarthritis:
   nl: artrose
   pl: choroba zwyrodnieniowa stawów
   pt: artrose
-  see: arthritis, orthopaedics
+  see: arthritis, orthopaedics, rheumatism, rheumatology, bone fracture, back pain
   broader: disease
 
 Parkinson's disease:
@@ -2031,7 +2043,7 @@ Parkinson's disease:
   sk: Parkinson
   sl: Parkinson
   sv: Parkinson
-  see: neurology
+  see: neurology, brain, epilepsy, migraine headache, multiple sclerosis, headache
   broader: disease
 
 burnout:
@@ -2056,7 +2068,7 @@ burnout:
   sk: vyhorenie
   sl: izgorelost
   sv: utmattningssyndrom, utbränd
-  see: depression
+  see: depression, anxiety, stress
   broader: mental health
 
 self-harm:
@@ -2116,7 +2128,7 @@ drowning:
   sk: utopenie, topenie
   sl: utopitev, utopitve
   sv: drunkning
-  see: lifeguard
+  see: lifeguard, lifebuoy
   broader: cause of death
 
 home accident:
@@ -2169,7 +2181,7 @@ kidney:
   ro: rinichi
   sk: obličky
   sl: ledvice
-  see: kidney disease
+  see: kidney disease, dialysis
 
 liver:
   bg: черен дроб
@@ -2207,7 +2219,7 @@ lung:
   sk: pľúca
   sl: pljuča
   sv: lungor
-  see: respiratory disease
+  see: respiratory disease, asthma, COPD, pneumonia, cough, bronchitis
 
 blood:
   bg: кръв
@@ -2223,7 +2235,7 @@ blood:
   pl: krew, krwi
   sk: krv
   sl: kri
-  see: blood donation
+  see: blood donation, blood bank, blood group
 
 digestive disease:
   de: Krankheiten des Verdauungssystems
@@ -2244,7 +2256,7 @@ gastroenterology:
   it: gastroenterologia
   nl: gastro-enterologie
   pl: gastroenterologia
-  see: digestive disease
+  see: digestive disease, digestive system
   broader: internal medicine
 
 digestive system:
@@ -2255,7 +2267,7 @@ digestive system:
   it: apparato digerente
   nl: spijsverteringsstelsel
   pl: układ pokarmowy
-  see: digestive disease
+  see: digestive disease, gastroenterology
 
 blood transfusion:
   de: Bluttransfusion
@@ -2276,7 +2288,7 @@ organ donor:
   it: donazione di organi, donatori di organi
   nl: orgaandonor, orgaandonatie
   pl: dawca narządów, dawstwo narządów
-  see: organ transplant
+  see: organ transplant, organ donation
 
 CT scan:
   cs: CT
@@ -2300,7 +2312,7 @@ CT scan:
   sk: CT
   sl: CT
   sv: datortomografi
-  see: medical imaging
+  see: medical imaging, X-ray, MRI, ultrasound scan
   broader: medical imaging
 
 psychologist:
@@ -2311,7 +2323,7 @@ psychologist:
   it: psicologo
   nl: psycholoog, psychologen
   pl: psycholog, psycholodzy
-  see: psychotherapy
+  see: psychotherapy, psychology
 
 psychiatrist:
   de: Psychiater
@@ -2321,7 +2333,7 @@ psychiatrist:
   it: psichiatra
   nl: psychiater
   pl: psychiatra, psychiatrzy
-  see: mental health
+  see: mental health, psychiatry, mental illness
   broader: medical specialist
 
 paediatrician:
@@ -2355,7 +2367,7 @@ optician:
   sk: optik
   sl: optik
   sv: optiker
-  see: eye care, optometrist
+  see: eye care, optometrist, spectacles
 
 optometrist:
   de: Optometrist
@@ -2367,7 +2379,7 @@ optometrist:
   lv: optometrists
   nl: optometrist
   pl: optometrysta
-  see: optician, eye care
+  see: optician, eye care, spectacles
   broader: health professional
 
 orthodontist:
@@ -2385,7 +2397,7 @@ orthodontist:
   pt: ortodontia
   sl: ortodont
   sv: tandreglering
-  see: dentist
+  see: dentist, teeth
   broader: dentist
 
 oral health:
@@ -2397,6 +2409,7 @@ oral health:
   nl: mondgezondheid
   pl: zdrowie jamy ustnej
   see: dentist
+  see nl: mondzorg
 
 paramedic:
   bg: парамедик
@@ -2412,7 +2425,7 @@ paramedic:
   pl: ratownik medyczny, ratownicy medyczni
   sk: záchranár
   sl: reševalec
-  see: emergency medical service
+  see: emergency medical service, emergency number
   broader: health professional
 
 ambulance station:
@@ -2544,7 +2557,8 @@ addiction treatment:
   nl: verslavingszorg, drughulpverlening
   pl: leczenie uzależnień, odwyk
   sv: beroendevård
-  see: addiction, addiction counselling
+  see: addiction, addiction counselling, illegal drugs
+  see it: dipendenze patologiche
 
 addiction counselling:
   de: Suchtberatung, Drogenberatung
@@ -2614,6 +2628,7 @@ foreign pupils:
   nl: buitenlandse leerlingen
   pl: uczniowie cudzoziemcy
   see: newcomer class
+  see nl: anderstalige nieuwkomers
   broader: pupil
 
 school starters:
@@ -2627,6 +2642,7 @@ school starters:
   nl: eersteklassers
   pl: pierwszoklasiści
   see: pupil
+  see it: iscritti alla prima classe
   broader: pupil
 
 year group:
@@ -2706,7 +2722,7 @@ special school:
   sk: špeciálna škola
   sl: šola s prilagojenim programom, posebna šola
   sv: anpassad grundskola, särskola
-  see: special needs education
+  see: special needs education, inclusive education
   broader: school
 
 international school:
@@ -2752,7 +2768,7 @@ evening school:
   nl: avondschool, avondonderwijs
   pl: szkoła wieczorowa
   pt: ensino noturno
-  see: adult education
+  see: adult education, retraining, university of the third age, adult education centre
   broader: adult education
 
 rural school:
@@ -2905,7 +2921,7 @@ exam results:
   nl: examenresultaten, examenuitslag
   pl: wyniki egzaminów
   ro: note la examen
-  see: exam
+  see: exam, school-leaving exam, entrance exam, school grades, standardised test
   broader: exam
 
 exam dates:
@@ -2917,6 +2933,7 @@ exam dates:
   nl: examenrooster
   pl: terminy egzaminów
   see: exam
+  see pl: sesja egzaminacyjna
 
 standardised test:
   de: Vergleichsarbeiten, Schulleistungstest
@@ -2929,7 +2946,7 @@ standardised test:
   pl: egzamin ósmoklasisty
   pt: provas de aferição
   sv: nationella prov, nationellt prov
-  see: exam results, exam
+  see: exam results, exam, school-leaving exam, entrance exam, school grades
   broader: exam
 
 learning difficulties:
@@ -2995,7 +3012,7 @@ foreign language:
   sk: cudzí jazyk
   sl: tuji jezik
   sv: främmande språk
-  see: language skills, language course
+  see: language skills, language course, English course
 
 language of instruction:
   de: Unterrichtssprache
@@ -3017,7 +3034,7 @@ sex education:
   nl: seksuele voorlichting
   pl: edukacja seksualna
   sk: sexuálna výchova
-  see: reproductive health
+  see: reproductive health, contraception, abortion, assisted reproduction, infertility, condom, IVF
 
 civic education:
   de: politische Bildung
@@ -3047,7 +3064,9 @@ apprentice:
   mt: apprentice
   nl: leerjongen, leercontract
   pl: praktyczna nauka zawodu
-  see: vocational training, internship
+  see: vocational training, internship, apprenticeship, vocational school, higher vocational education
+  see nl: duaal leren
+  see pl: młodociany pracownik
   broader: vocational training
 
 training place:
@@ -3115,7 +3134,7 @@ university of applied sciences:
   nl: hogeschool, hogescholen, hbo
   pl: uczelnia zawodowa
   pt: politécnico
-  see: university
+  see: university, faculty, campus
   broader: university
 
 private university:
@@ -3170,6 +3189,7 @@ university department:
   nl: vakgroep
   pl: ?katedra, katedry uczelni
   see: faculty
+  see de: Lehrstuhl
 
 dean:
   de: Dekan
@@ -3344,6 +3364,7 @@ university applicants:
   nl: studieaanmeldingen
   pl: kandydaci na studia, rekrutacja na studia, kandydatów na studia, chętni na studia
   see: school enrolment, university admission
+  see fr: Parcoursup
 
 part-time study:
   de: Teilzeitstudium, berufsbegleitendes Studium
@@ -3422,7 +3443,7 @@ bachelor's thesis:
   it: tesi triennale
   nl: bachelorproef
   pl: praca licencjacka
-  see: final project
+  see: final project, master's thesis
 
 master's thesis:
   de: Masterarbeit
@@ -3436,7 +3457,7 @@ master's thesis:
   lv: maģistra darbs
   nl: masterproef
   pl: praca magisterska
-  see: final project, scientific publication
+  see: final project, scientific publication, academic journal, doctorate, dissertation, thesis, doctoral thesis, bachelor's thesis
 
 thesis supervisor:
   de: Doktorvater
@@ -3513,7 +3534,7 @@ student loan:
   nl: studielening
   pl: kredyt studencki
   sv: studielån
-  see: scholarship, student debt
+  see: scholarship, student debt, student financial aid, Erasmus
   broader: student financial aid
 
 student debt:
@@ -3565,6 +3586,7 @@ student association:
   it: associazioni studentesche
   nl: studentenvereniging
   pl: organizacja studencka
+  see pl: koło naukowe
 
 student card:
   de: Studierendenausweis, Studentenausweis
@@ -3700,6 +3722,7 @@ research evaluation:
   it: valutazione della ricerca, VQR
   nl: onderzoeksevaluatie
   pl: ewaluacja działalności naukowej
+  see es: sexenios
   broader: evaluation
 
 academic journal:
@@ -3714,7 +3737,7 @@ academic journal:
   pl: czasopismo naukowe
   pt: revista científica
   ro: revistă științifică
-  see: scientific publication
+  see: scientific publication, doctorate, dissertation, thesis, doctoral thesis, master's thesis
   broader: scientific publication
 
 citations:
@@ -3773,6 +3796,7 @@ health sciences:
   it: scienze della salute
   nl: gezondheidswetenschappen
   pl: nauki o zdrowiu
+  see it: professioni sanitarie
 
 political science:
   bg: политология
@@ -3789,7 +3813,7 @@ political science:
   ro: științe politice
   sk: politológia, politológií
   sl: politologija
-  see: social sciences
+  see: social sciences, sociology
   broader: social sciences
 
 daughter:
@@ -4003,7 +4027,7 @@ rural population:
   sk: vidiecke obyvateľstvo
   sl: podeželsko prebivalstvo
   sv: landsbygdsbefolkning
-  see: urbanisation
+  see: urbanisation, urban population, depopulation
   broader: population
 
 urban population:
@@ -4031,7 +4055,7 @@ urban population:
   sk: mestské obyvateľstvo
   sl: mestno prebivalstvo
   sv: tätortsbefolkning
-  see: urbanisation
+  see: urbanisation, rural population, depopulation
   broader: population
 
 rural exodus:
@@ -4218,6 +4242,7 @@ bereavement:
   it: lutto
   nl: rouwverwerking
   pl: żałoba
+  see de: Trauerbegleitung
 
 family mediation:
   de: Familienmediation
@@ -4402,7 +4427,8 @@ disability benefit:
   it: assegno di invalidità
   nl: integratietegemoetkoming, Wajong
   pl: świadczenie wspierające
-  see: disability
+  see: disability, disability card, disability pension
+  see it: invalidi civili, invalidità civile
   broader: social benefits
 
 home adaptation:
@@ -4731,7 +4757,7 @@ ear nose throat:
   pt: otorrino
   ro: ORL
   sk: ORL
-  see: hearing
+  see: hearing, hearing aid
   broader: medical specialty
 
 child psychiatry:
@@ -4765,7 +4791,7 @@ nuclear medicine:
   nl: nucleaire geneeskunde
   pl: medycyna nuklearna
   pt: medicina nuclear
-  see: chemotherapy
+  see: chemotherapy, radiotherapy
   broader: medical specialty
 
 osteopath:
@@ -4777,7 +4803,7 @@ osteopath:
   nl: osteopaat
   pl: osteopata
   pt: osteopata
-  see: physiotherapy
+  see: physiotherapy, massage
   broader: alternative medicine
 
 acupuncture:
@@ -4803,7 +4829,7 @@ acupuncture:
   sk: akupunktúra
   sl: akupunktura
   sv: akupunktur
-  see: alternative medicine
+  see: alternative medicine, homeopathy, medicinal plant
   broader: alternative medicine
 
 dentures:
@@ -4841,7 +4867,7 @@ prosthesis:
   sk: protéza
   sl: proteza
   sv: protes
-  see: assistive device
+  see: assistive device, wheelchair
   broader: assistive device
 
 ventilator:
@@ -5373,6 +5399,7 @@ school social work:
   it: servizio sociale scolastico
   nl: schoolmaatschappelijk werk
   pl: pedagog szkolny
+  see nl: leerlingenbegeleiding
 
 school garden:
   de: Schulgarten
@@ -5459,6 +5486,7 @@ school recommendation:
   it: consiglio orientativo
   nl: schooladvies
   pl: rekomendacja szkolna
+  see de: Übergangsquote
 
 school segregation:
   de: schulische Segregation
@@ -5582,6 +5610,7 @@ preparatory course:
   it: corso propedeutico
   nl: schakeljaar, voorbereidend jaar
   pl: kurs przygotowawczy
+  see fr: CPGE
   broader: course
 
 language certificate:
@@ -5798,6 +5827,7 @@ medical appointment:
   nl: doktersafspraak
   pl: rejestracja do lekarza
   see: waiting list
+  see it: centro unico di prenotazione, sportelli CUP
   broader: appointment
 
 bowel cancer screening:
@@ -5821,6 +5851,7 @@ medicine prices:
   nl: geneesmiddelenprijzen, medicijnprijzen
   pl: ceny leków
   see: pharmaceutical spending, reimbursed medicines
+  see it: liste di trasparenza
 
 pension spending:
   de: Rentenausgaben

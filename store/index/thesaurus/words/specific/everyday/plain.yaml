@@ -237,7 +237,7 @@ permanent:
   it: permanente
   nl: permanent, blijvend
   pl: stały, trwały
-  see: long-term
+  see: long-term, permanently
 
 provisional:
   general: true
@@ -663,7 +663,7 @@ rural:
   it: rurale
   nl: ?landelijk, platteland
   pl: wiejski
-  see: rural development
+  see: rural development, rural area, local action group
 
 federal:
   general: true
@@ -1086,7 +1086,7 @@ door:
   sk: dvere
   sl: vrata
   sv: dörrar
-  see: roof
+  see: roof, facade, window, roofer, roof tile
 
 window:
   bg: прозорци
@@ -1113,7 +1113,7 @@ window:
   sk: okná
   sl: okna
   sv: fönster
-  see: roof
+  see: roof, facade, door, roofer, roof tile
 
 facade:
   bg: фасада
@@ -1140,7 +1140,7 @@ facade:
   sk: fasáda
   sl: fasada
   sv: fasad
-  see: roof
+  see: roof, window, door, roofer, roof tile
 
 wall:
   de: Mauer, ?Wand
@@ -1484,7 +1484,7 @@ measurement:
   pl: pomiar
   sv: mätningar
   general: true
-  see: measuring instrument
+  see: measuring instrument, calibration, metrology
 
 damage:
   de: Schaden, Schäden
@@ -1610,7 +1610,7 @@ summary:
   it: riepilogo, sintesi
   nl: samenvatting
   pl: podsumowanie
-  see: overview
+  see: overview, text summary
 
 list:
   general: true
@@ -1661,7 +1661,7 @@ period:
   it: periodo
   nl: periode
   pl: okres
-  see: duration
+  see: duration, time period
 
 start:
   general: true
@@ -1770,7 +1770,7 @@ summer:
   nl: zomer
   pl: ?lato, letni
   sl: poletje
-  see: seasonal
+  see: seasonal, winter
 
 winter:
   bg: зима
@@ -1789,7 +1789,7 @@ winter:
   pl: zima, zimowy
   sk: zima
   sl: zima
-  see: seasonal
+  see: seasonal, summer
 
 autumn:
   de: Herbst
@@ -1870,7 +1870,7 @@ Saturday:
   sk: sobota
   sl: sobota
   sv: lördag
-  see: weekend
+  see: weekend, Sunday
   broader: weekend
 
 Sunday:
@@ -1897,7 +1897,7 @@ Sunday:
   sk: nedeľa
   sl: nedelja
   sv: söndag
-  see: weekend
+  see: weekend, Saturday
   broader: weekend
 
 abroad:
@@ -2095,7 +2095,7 @@ nearby:
   it: vicino
   nl: nabij, dichtstbijzijnde
   pl: w pobliżu, najbliższy, pobliżu
-  see: distance, local
+  see: distance, local, proximity, mileage, near me
 
 additional:
   general: true
@@ -2256,7 +2256,7 @@ urgent:
   it: urgente
   nl: dringend
   pl: pilny
-  see: emergency
+  see: emergency, urgently
 
 strategic:
   general: true
@@ -2386,7 +2386,7 @@ stolen:
   it: rubato
   nl: gestolen
   pl: skradziony
-  see: burglary
+  see: burglary, theft, robbery
 
 damaged:
   de: beschädigt, defekt
@@ -2843,7 +2843,7 @@ cooperation:
   it: collaborazione, cooperazione
   nl: samenwerking
   pl: współpraca
-  see: partner
+  see: partner, partnership
 
 trust:
   de: Vertrauen

@@ -67,7 +67,7 @@ barn:
   sk: stodola
   sl: skedenj
   sv: lada
-  see: farm building
+  see: farm building, animal shed
   broader: farm building
 
 farmhouse:
@@ -78,6 +78,7 @@ farmhouse:
   it: cascina, masseria, casale
   nl: hoeve, woonboerderij
   pl: dom wiejski
+  see es: caserío
   broader: house
 
 outbuilding:
@@ -164,7 +165,7 @@ new build:
   nl: nieuwbouw, nieuwbouwwoning
   pl: nowe budynki, nowe mieszkania
   sv: nybyggnation
-  see: housing completions, construction
+  see: housing completions, construction, construction company
   broader: building
 
 old building:
@@ -200,6 +201,7 @@ semi-detached house:
   nl: twee-onder-een-kap, halfopen bebouwing
   pl: dom bliźniaczy
   see: house
+  see de: Zweifamilienhaus
   broader: house
 
 detached house:
@@ -284,6 +286,7 @@ building application:
   nl: bouwaanvraag, bouwaanvragen
   pl: wniosek o pozwolenie na budowę
   see: building permit, minor building works
+  see it: titoli abilitativi, titoli edilizi
 
 building project:
   da: byggeprojekt
@@ -326,7 +329,7 @@ landlord:
   pl: wynajmujący
   pt: senhorio
   sv: hyresvärd
-  see: rent
+  see: rent, tenant
 
 rent arrears:
   de: Mietschulden, Mietrückstände
@@ -347,6 +350,7 @@ rent control:
   nl: huurregulering
   pl: regulacja czynszów
   see: rent
+  see es: zona tensionada
   broader: housing policy
 
 rent increase:
@@ -370,7 +374,7 @@ housing costs:
   it: spese per l'abitazione
   nl: ?woonlasten, woonkosten
   pl: koszty mieszkaniowe
-  see: rent, household bills
+  see: rent, household bills, waste charge, water price
   broader: cost of living
 
 housing conditions:
@@ -483,7 +487,8 @@ cadastral value:
   nl: kadastraal inkomen, WOZ-waarde
   pl: wartość katastralna
   pt: valor patrimonial
-  see: property price, property tax
+  see: property price, property tax, property valuation
+  see nl: WOZ
   broader: property valuation
 
 property valuation:
@@ -497,7 +502,7 @@ property valuation:
   nl: taxatie
   pl: wycena nieruchomości
   pt: avaliação de casas
-  see: property price, market value
+  see: property price, market value, cadastral value
 
 market value:
   de: Verkehrswert
@@ -519,6 +524,7 @@ landowner:
   nl: grondeigenaar
   pl: właściciel gruntu
   see: land registry
+  see nl: grondbezit
 
 land lease:
   bg: аренда, наем на земя
@@ -587,7 +593,7 @@ undeveloped land:
   pl: niezabudowany
   pt: terreno devoluto
   ro: teren viran
-  see: building land, brownfield
+  see: building land, brownfield, land for sale
 
 residential area:
   da: boligområde
@@ -600,7 +606,7 @@ residential area:
   nl: woongebied, woonzone
   pl: tereny mieszkaniowe
   sv: bostadsområde
-  see: zoning plan, city district
+  see: zoning plan, city district, housing estate
 
 mixed-use area:
   de: Mischgebiet, Mischnutzung
@@ -634,7 +640,7 @@ regional plan:
   it: piano territoriale, PTCP
   nl: gewestplan, streekplan
   pl: plan zagospodarowania województwa
-  see: spatial planning
+  see: spatial planning, regional development
   broader: spatial planning
 
 master plan:
@@ -646,6 +652,7 @@ master plan:
   nl: masterplan, structuurvisie, structuurplan
   pl: studium uwarunkowań
   see: urban planning
+  see nl: omgevingsvisie
   broader: urban planning
 
 development freeze:
@@ -714,6 +721,7 @@ townscape:
   it: paesaggio urbano
   nl: stadsbeeld, beeldkwaliteit
   pl: krajobraz miejski
+  see nl: welstandsnota, welstandsgebied
 
 conservation area:
   de: Denkmalbereich, Erhaltungssatzung, Denkmalzone
@@ -749,7 +757,7 @@ city centre:
   pt: centro da cidade
   ro: centrul orașului
   sv: innerstad
-  see: historic centre, city
+  see: historic centre, city, capital city
 
 hamlet:
   cs: osada
@@ -762,7 +770,7 @@ hamlet:
   pl: przysiółek, osada
   pt: lugarejo
   sk: osada
-  see: village
+  see: village, settlement
   broader: village
 
 small town:
@@ -810,7 +818,7 @@ capital city:
   sk: hlavné mesto, hlavných miest
   sl: glavno mesto
   sv: huvudstad
-  see: regional capital, city
+  see: regional capital, city, city centre
 
 regional capital:
   de: Landeshauptstadt
@@ -908,7 +916,8 @@ palace:
   pl: pałac
   pt: palácio
   ro: palat
-  see: castle
+  see: castle, fortress, manor house, fortification
+  see it: palazzo storico
   broader: castle
 
 manor house:
@@ -928,7 +937,8 @@ manor house:
   sk: kaštieľ
   sl: dvorec, dvorca
   sv: herrgård
-  see: historic house, castle
+  see: historic house, castle, fortress, palace, fortification
+  see de: Gutshof
   broader: historic house
 
 bunker:
@@ -963,7 +973,7 @@ air-raid shelter:
   lv: patvertne
   nl: ?schuilkelder
   pl: ?schron
-  see: bunker, civil protection
+  see: bunker, civil protection, crisis management
   broader: bunker
 
 moat:
@@ -1196,7 +1206,7 @@ photo archive:
   nl: beeldbank, fotoarchief, fotoarchieven
   pl: archiwum fotograficzne
   sv: bildarkiv
-  see: historical photos, photo, digital asset management
+  see: historical photos, photo, digital asset management, image bank, picture
   broader: archive
 
 parish register:
@@ -1210,6 +1220,7 @@ parish register:
   pl: księgi metrykalne, ksiąg metrykalnych
   sv: kyrkböcker
   see: genealogy
+  see nl: doopboek
 
 finding aid:
   de: Findbuch, Findmittel
@@ -1301,7 +1312,7 @@ Neolithic:
   it: neolitico
   nl: neolithicum
   pl: neolit
-  see: Stone Age
+  see: Stone Age, Palaeolithic
   broader: Stone Age
 
 Palaeolithic:
@@ -1312,7 +1323,7 @@ Palaeolithic:
   it: paleolitico
   nl: paleolithicum
   pl: paleolit
-  see: Stone Age
+  see: Stone Age, Neolithic
   broader: Stone Age
 
 Bronze Age:
@@ -1490,7 +1501,7 @@ painting:
   sk: maľba
   sl: slikarstvo, slike na platnu
   sv: målning, tavlor, måleri
-  see: art
+  see: art, artist, fine art painter
   broader: art
 
 drawing:
@@ -1515,7 +1526,7 @@ drawing:
   sk: kresba, kresieb
   sl: risba
   sv: teckning
-  see: illustration
+  see: illustration, poster
   broader: visual arts
 
 engraving:
@@ -1547,6 +1558,7 @@ fresco:
   nl: fresco
   pl: fresk
   see: mural
+  see pl: polichromia
   broader: mural
 
 mosaic art:
@@ -1585,7 +1597,7 @@ folk costume:
   ro: port popular
   sk: kroj
   sl: narodna noša
-  see: tradition
+  see: tradition, intangible heritage
   broader: tradition
 
 ethnography:
@@ -1616,7 +1628,7 @@ poet:
   pt: poeta
   ro: poet
   sl: pesnik
-  see: poetry, literature
+  see: poetry, literature, writer, novel
   broader: writer
 
 fiction:
@@ -1655,7 +1667,7 @@ novel:
   sk: román
   sl: roman
   sv: roman
-  see: fiction, book, literature
+  see: fiction, book, literature, publishing house, bookshop, writer, poetry, poet
   broader: fiction
 
 non-fiction:
@@ -1688,7 +1700,7 @@ radio station:
   it: emittente radiofonica, radio
   nl: radiozender, radio
   pl: rozgłośnia, stacja radiowa, radio
-  see: radio and television
+  see: radio and television, television, radio
   broader: radio
 
 audience ratings:
@@ -1718,6 +1730,7 @@ library users:
   nl: bibliotheekleden, leners
   pl: czytelnicy, czytelnicy bibliotek
   see: library
+  see de: Bibliotheksbesucher
 
 library holdings:
   de: Medienbestand, Bibliotheksbestand
@@ -1793,7 +1806,7 @@ musician:
   ro: muzician
   sk: hudobník
   sl: glasbenik
-  see: music
+  see: music, song, music school, choir, orchestra, musical instrument
   broader: artist
 
 musical instrument:
@@ -1806,7 +1819,7 @@ musical instrument:
   pl: instrument muzyczny
   pt: instrumento musical
   ro: instrument muzical
-  see: music
+  see: music, song, musician, music school, choir, orchestra
 
 folk music:
   de: Volksmusik, Volkslied
@@ -1828,6 +1841,7 @@ pop music:
   nl: popmuziek
   pl: muzyka rozrywkowa
   see: music, rock music
+  see fr: musiques actuelles
   broader: music
 
 rock music:
@@ -1867,7 +1881,7 @@ dance school:
   nl: dansschool
   pl: szkoła tańca
   sv: dansskola
-  see: dance, dance class
+  see: dance, dance class, opera, ballet
 
 dance class:
   bg: уроци по танци
@@ -1887,7 +1901,7 @@ dance class:
   sk: kurz tanca
   sl: plesni tečaj
   sv: danskurs
-  see: dance school, dance
+  see: dance school, dance, opera, ballet
 
 actor:
   bg: актьор
@@ -1907,7 +1921,7 @@ actor:
   sk: herec, herci
   sl: igralec, igralca
   sv: skådespelare
-  see: theatre
+  see: theatre, performing arts
 
 film director:
   de: Regisseur
@@ -2036,7 +2050,7 @@ cultural event:
   ro: evenimente culturale
   sk: kultúrna akcia
   sl: kulturna prireditev, kulturne prireditve
-  see: event, cultural calendar, culture
+  see: event, cultural calendar, culture, cultural institution, cultural venue
   broader: event
 
 cultural calendar:
@@ -2048,7 +2062,7 @@ cultural calendar:
   nl: cultuuragenda, uitagenda
   pl: kalendarz kulturalny
   pt: agenda de cultura
-  see: cultural event, culture
+  see: cultural event, culture, event
 
 arts education:
   de: kulturelle Bildung
@@ -2098,7 +2112,7 @@ convention centre:
   it: centro congressi
   nl: congrescentrum
   pl: centrum kongresowe
-  see: conference, exhibition centre, event venue
+  see: conference, exhibition centre, event venue, trade fair
   broader: event venue
 
 exhibition centre:
@@ -2300,7 +2314,7 @@ religious community:
   pl: związek wyznaniowy, związki wyznaniowe
   sl: verska skupnost
   sv: trossamfund
-  see: religion, church service
+  see: religion, church service, church, monastery, parish, mosque, place of worship
 
 shrine:
   de: Wallfahrtskirche, Wallfahrtsort
@@ -2439,7 +2453,7 @@ badminton:
   pl: badminton
   sk: bedminton
   sl: badminton
-  see: basketball game
+  see: basketball game, volleyball, tennis, handball, tennis court, padel, rugby
   broader: sport
 
 squash:
@@ -2462,7 +2476,7 @@ rugby:
   nl: rugby
   pl: rugby
   ro: rugby
-  see: basketball game
+  see: basketball game, volleyball, tennis, handball, tennis court, badminton, padel
   broader: ball sports
 
 field hockey:
@@ -2539,7 +2553,7 @@ half marathon:
   pl: półmaraton
   pt: meia maratona
   ro: semimaraton
-  see: marathon, running
+  see: marathon, running, athletics, running route, road race
   broader: running
 
 road race:
@@ -2550,7 +2564,7 @@ road race:
   it: corsa podistica
   nl: stratenloop
   pl: bieg uliczny
-  see: marathon
+  see: marathon, half marathon
   broader: running
 
 cycle racing:
@@ -2616,7 +2630,7 @@ rowing:
   pt: ?remo
   ro: canotaj, vâslit
   sl: veslanje
-  see: water sports
+  see: water sports, sailing, canoeing, surfing, rafting, scuba diving
   broader: water sports
 
 canoe route:
@@ -2645,7 +2659,7 @@ surfing:
   pt: surf
   ro: surf
   sv: surfa
-  see: water sports, windsurfing, kitesurfing
+  see: water sports, windsurfing, kitesurfing, sailing, canoeing, rafting, scuba diving, rowing
   broader: water sports
 
 windsurfing:
@@ -2687,7 +2701,7 @@ scuba diving:
   pl: nurkowanie
   pt: mergulho
   ro: scufundări
-  see: water sports
+  see: water sports, sailing, canoeing, surfing, rafting, rowing
   broader: water sports
 
 ice skating:
@@ -2705,7 +2719,7 @@ ice skating:
   pl: łyżwiarstwo, łyżwy
   pt: patinagem no gelo
   sl: drsanje
-  see: ice rink, winter sports
+  see: ice rink, winter sports, skiing, ski slope, snowboarding, ski resort, cross-country ski trail
   broader: winter sports
 
 roller skating:
@@ -2727,7 +2741,7 @@ roller skating:
   ro: patine cu rotile
   sl: rolanje
   sv: rullskridskor
-  see: skate park
+  see: skate park, pump track
   broader: sport
 
 ski resort:
@@ -2741,7 +2755,7 @@ ski resort:
   nl: skigebied
   pl: ośrodek narciarski
   pt: estância de esqui
-  see: winter sports, ski slope, skiing
+  see: winter sports, ski slope, skiing, snowboarding, ice rink, ice skating, cross-country ski trail
   broader: skiing
 
 chairlift:
@@ -2755,7 +2769,7 @@ chairlift:
   pl: wyciąg krzesełkowy
   pt: telecadeira
   ro: telescaun
-  see: ski lift, cable car
+  see: ski lift, cable car, funicular
   broader: ski lift
 
 football pitch:
@@ -2771,7 +2785,7 @@ football pitch:
   pl: boisko piłkarskie, boiska do piłki, boisko do piłki nożnej
   pt: campo de futebol
   sv: fotbollsplan
-  see: sports ground, football, sports facility
+  see: sports ground, football, sports facility, stadium, sports hall, football club
   broader: sports ground
 
 multi-use games area:
@@ -2812,7 +2826,7 @@ water park:
   ro: parc acvatic, aquapark
   sk: aquapark
   sl: vodni park
-  see: swimming pool, amusement park
+  see: swimming pool, amusement park, swimming, swimming lessons, circus, merry-go-round, ropes course
   broader: swimming pool
 
 swimming lessons:
@@ -2833,7 +2847,7 @@ swimming lessons:
   pt: aulas de natação
   ro: cursuri de înot
   sv: simskola
-  see: swimming pool
+  see: swimming pool, swimming, water park
   broader: swimming
 
 beach club:
@@ -2853,7 +2867,7 @@ beach concession:
   fr: concession de plage
   it: concessioni demaniali marittime, concessioni balneari
   nl: strandconcessie
-  see: beach club
+  see: beach club, beach bar
 
 beach bar:
   de: Strandbar
@@ -2863,7 +2877,7 @@ beach bar:
   it: bar sulla spiaggia
   nl: strandpaviljoen, strandtent
   pl: bar plażowy
-  see: beach club
+  see: beach club, beach concession
   broader: bar
 
 blue flag:
@@ -2910,7 +2924,7 @@ athlete:
   sk: športovec, športovci
   sl: športnik
   sv: idrottare
-  see: sport
+  see: sport, sports coach
 
 elite sport:
   de: Leistungssport, Spitzensport
@@ -2974,6 +2988,7 @@ sports courses:
   nl: sportaanbod, sportlessen
   pl: zajęcia sportowe
   see: sports club
+  see es: escuelas deportivas
 
 sports camp:
   de: Sportcamp
@@ -2994,7 +3009,7 @@ championship:
   it: campionato
   nl: kampioenschap
   pl: mistrzostwa
-  see: sports results
+  see: sports results, sports competition, Olympic Games, tournament
   broader: sports competition
 
 tournament:
@@ -3005,7 +3020,7 @@ tournament:
   it: torneo
   nl: toernooi
   pl: turniej
-  see: sporting event, sports results
+  see: sporting event, sports results, sports competition, Olympic Games, championship
   broader: sports competition
 
 football fans:
@@ -3030,7 +3045,7 @@ football club:
   pl: klub piłkarski
   pt: clube de futebol
   sv: fotbollsklubb
-  see: sports club, football
+  see: sports club, football, football pitch
   broader: sports club
 
 clubhouse:
@@ -3088,7 +3103,7 @@ playground swing:
   sk: hojdačky
   sl: gugalnica
   sv: gungor
-  see: play equipment, playground
+  see: play equipment, playground, playground slide
   broader: play equipment
 
 playground slide:
@@ -3107,7 +3122,7 @@ playground slide:
   pt: escorrega
   ro: tobogan
   sl: tobogan
-  see: play equipment, playground
+  see: play equipment, playground, playground swing
   broader: play equipment
 
 seesaw:
@@ -3194,7 +3209,7 @@ ropes course:
   nl: klimbos, klimpark
   pl: park linowy
   sk: lanové centrum
-  see: amusement park
+  see: amusement park, circus, merry-go-round, water park
 
 merry-go-round:
   bg: въртележка
@@ -3210,7 +3225,7 @@ merry-go-round:
   pt: carrossel
   sk: kolotoč
   sl: vrtiljak
-  see: funfair, amusement park
+  see: funfair, amusement park, circus, ropes course, water park
 
 casino:
   bg: казино
@@ -3236,7 +3251,7 @@ casino:
   sk: kasíno
   sl: igralnica, casino, kazino
   sv: kasino
-  see: gambling
+  see: gambling, lottery, betting, slot machine
   broader: gambling
 
 wildlife park:
@@ -3327,7 +3342,7 @@ tour guide:
   sk: turistický sprievodca
   sl: turistični vodnik
   sv: turistguide
-  see: guided tour
+  see: guided tour, audio guide
 
 tourist accommodation:
   de: Beherbergungsbetriebe, Beherbergung, Unterkunft, Unterkünfte
@@ -3337,7 +3352,8 @@ tourist accommodation:
   it: strutture ricettive, esercizi ricettivi, ricettività
   nl: logies, logiesaccommodatie, toeristische accommodatie
   pl: obiekty noclegowe, baza noclegowa, nocleg
-  see: hotel, guest house, non-hotel accommodation, hotel beds
+  see: hotel, guest house, non-hotel accommodation, hotel beds, lodging, hostel, hotel rooms, youth hostel
+  see it: capacità ricettiva
   broader: lodging
 
 non-hotel accommodation:
@@ -3367,7 +3383,7 @@ rural tourism:
   ro: turism rural
   sk: vidiecky turizmus
   sv: landsbygdsturism
-  see: holiday home, agritourism
+  see: holiday home, agritourism, educational farm
   broader: tourism
 
 hotel occupancy:
@@ -3380,7 +3396,7 @@ hotel occupancy:
   pl: obłożenie hoteli
   pt: taxa de ocupação hoteleira, ocupação hoteleira
   ro: grad de ocupare hoteluri
-  see: overnight stays
+  see: overnight stays, tourist arrivals
 
 hotel rooms:
   da: hotelværelse
@@ -3393,7 +3409,7 @@ hotel rooms:
   nl: hotelkamers
   pl: pokoje hotelowe
   sv: hotellrum
-  see: hotel beds, hotel
+  see: hotel beds, hotel, lodging, hostel, guest house, tourist accommodation, youth hostel
   broader: hotel
 
 hotel rating:
@@ -3631,6 +3647,7 @@ front garden:
   nl: voortuin
   pl: przedogródek
   see: garden
+  see nl: geveltuin
   broader: garden
 
 roof tile:
@@ -3644,7 +3661,7 @@ roof tile:
   nl: dakpan
   pl: dachówka
   ro: țiglă
-  see: roof
+  see: roof, facade, window, door, roofer
   broader: building material
 
 thatched roof:
@@ -3731,7 +3748,7 @@ passive house:
   sk: pasívny dom
   sl: pasivna hiša
   sv: passivhus
-  see: low-energy house, building energy
+  see: low-energy house, building energy, zero-energy building
   broader: low-energy house
 
 low-energy house:
@@ -3763,6 +3780,7 @@ self-build:
   it: autocostruzione
   nl: zelfbouw
   pl: budownictwo indywidualne
+  see de: Baugemeinschaft
 
 building extension:
   de: Gebäudeerweiterung
@@ -3794,7 +3812,7 @@ industrial building:
   pl: budynek przemysłowy
   pt: pavilhão industrial
   ro: hală industrială
-  see: non-residential building, industrial estate
+  see: non-residential building, industrial estate, brownfield
   broader: building
 
 floor space:
@@ -3864,6 +3882,7 @@ housing census:
   nl: woningtelling
   pl: spis mieszkań
   see: housing stock
+  see de: Gebäudezählung
   broader: census
 
 housing policy:
@@ -3879,7 +3898,7 @@ housing policy:
   pl: polityka mieszkaniowa
   sk: bytová politika
   sl: stanovanjska politika
-  see: housing
+  see: housing, housing market, housing shortage, house building, place of residence
 
 housing demand:
   de: Wohnungsbedarf, Wohnungsnachfrage
@@ -4015,7 +4034,7 @@ title deed:
   nl: eigendomsakte
   pl: akt własności
   ro: titlu de proprietate, acte de proprietate, titluri de proprietate
-  see: land registry, ownership
+  see: land registry, ownership, land ownership, owner
 
 site plan:
   de: Lageplan
@@ -4085,7 +4104,7 @@ eco-district:
   it: ecoquartiere
   nl: ecowijk
   pl: ekoosiedle
-  see: urban regeneration
+  see: urban regeneration, densification
 
 urban design:
   de: Stadtgestaltung
@@ -4479,7 +4498,7 @@ fine art painter:
   pl: artysta malarz
   sk: maliar
   sl: slikar
-  see: artist, art
+  see: artist, art, painting
   broader: artist
 
 sculptor:
@@ -4496,7 +4515,7 @@ sculptor:
   pl: rzeźbiarz
   sk: sochár
   sl: kipar
-  see: sculpture, public art
+  see: sculpture, public art, mural, street art
   broader: artist
 
 visual arts:
@@ -4552,7 +4571,7 @@ porcelain:
   nl: porselein
   pl: porcelana
   sv: porslin
-  see: glass
+  see: glass, ceramics, glazier
 
 museum object:
   de: Exponat, Museumsobjekt
@@ -4630,7 +4649,7 @@ audio guide:
   pl: audioprzewodnik
   pt: audioguia
   ro: audioghid
-  see: guided tour
+  see: guided tour, tour guide
 
 virtual tour:
   bg: виртуална разходка
@@ -4645,7 +4664,7 @@ virtual tour:
   pl: wirtualny spacer
   sk: virtuálna prehliadka, virtuálnych prehliadok
   sl: navidezni sprehod
-  see: virtual reality
+  see: virtual reality, metaverse, VR headset
 
 artist residency:
   de: Künstlerresidenz
@@ -4851,7 +4870,7 @@ TV series:
   pl: serial, seriale
   sk: seriály
   sl: serije
-  see: streaming service
+  see: streaming service, Netflix, Spotify
   broader: television
 
 crime fiction:
@@ -5071,6 +5090,7 @@ pelota:
   it: pelota basca
   nl: pelota
   pl: pelota
+  see es: frontón
   broader: ball sports
 
 parkour:
@@ -5092,6 +5112,7 @@ BMX:
   nl: BMX, fietscross
   pl: BMX
   see: skate park
+  see de: Dirtpark
   broader: cycling
 
 pump track:
@@ -5103,7 +5124,7 @@ pump track:
   it: pump track
   nl: pumptrack
   pl: pumptrack
-  see: skate park
+  see: skate park, roller skating
   broader: sports facility
 
 karting:
@@ -5181,7 +5202,7 @@ rafting:
   pl: rafting
   sk: raft
   sl: rafting
-  see: whitewater, water sports
+  see: whitewater, water sports, sailing, canoeing, surfing, scuba diving, rowing
   broader: water sports
 
 whitewater:
@@ -5213,7 +5234,8 @@ climbing wall:
   sk: lezecká stena
   sl: plezalna stena
   sv: klättervägg
-  see: climbing
+  see: climbing, mountaineering, via ferrata
+  see de: Boulderhalle
   broader: sports facility
 
 Nordic walking:
@@ -5238,7 +5260,7 @@ snowboarding:
   lv: snovbords
   nl: snowboarden
   pl: snowboard
-  see: winter sports
+  see: winter sports, skiing, ski slope, ice rink, ski resort, ice skating, cross-country ski trail
   broader: winter sports
 
 snowshoeing:
@@ -5297,7 +5319,7 @@ boat hire:
   nl: bootverhuur
   pl: wypożyczalnia łodzi
   pt: alugar barco
-  see: boat
+  see: boat, yacht, motorboat, boat licence
 
 e-sports:
   de: E-Sport
@@ -5463,7 +5485,7 @@ mushroom picking:
   sk: hubárčenie
   sl: gobarjenje
   sv: svampplockning
-  see: mushrooms
+  see: mushrooms, truffle
 
 dog beach:
   de: Hundestrand
@@ -5531,7 +5553,7 @@ tour operator:
   pl: organizator turystyki
   pt: operador turístico
   sv: researrangör
-  see: travel agency
+  see: travel agency, vacation, excursion, package holiday, tourism
 
 package holiday:
   cs: zájezd
@@ -5551,7 +5573,7 @@ package holiday:
   ro: pachete turistice
   sk: zájazd
   sv: paketresa
-  see: travel agency
+  see: travel agency, tour operator, vacation, excursion, tourism
   broader: vacation
 
 tourist card:
@@ -5690,7 +5712,7 @@ renovation grant:
   it: contributi ristrutturazione, bonus ristrutturazione
   nl: renovatiepremie, verbouwpremie, renovatiesubsidie
   pl: dotacje na remont, premia remontowa
-  see: renovation, housing subsidy, energy subsidy
+  see: renovation, housing subsidy, energy subsidy, solar subsidy, heating grant, heating allowance
   broader: subsidy
 
 rent paid:
@@ -5702,6 +5724,7 @@ rent paid:
   nl: huuruitgaven
   pl: wydatki na najem, czynsze płacone
   see: rent, leased premises
+  see it: canoni di locazione
   broader: rent
 
 leased premises:
@@ -5733,6 +5756,7 @@ sports facility booking:
   nl: bezetting sporthallen, verhuur sportaccommodaties
   pl: rezerwacja boisk
   see: sports facility
+  see it: assegnazione palestre
 
 heritage register:
   de: Denkmalliste, Denkmalverzeichnis
@@ -5743,6 +5767,7 @@ heritage register:
   nl: monumentenlijst
   pl: rejestr zabytków, ewidencja zabytków
   see: monument, historic house, listed buildings
+  see nl: monumenten
   broader: public register
 
 listed buildings:
@@ -5753,7 +5778,7 @@ listed buildings:
   it: beni vincolati, edifici vincolati, immobili vincolati, vincoli monumentali, beni tutelati
   nl: rijksmonument
   pl: obiekty zabytkowe
-  see: heritage register
+  see: heritage register, monument
   broader: monument
 
 grave:

@@ -59,6 +59,7 @@ standard period of study:
   nl: nominale studieduur, modeltraject
   pl: nominalny czas studiów
   see: length of studies, graduation rate, on-time graduates
+  see it: studenti regolari
 
 on-time graduates:
   de: Absolventen in Regelstudienzeit
@@ -204,6 +205,7 @@ non-academic staff:
   nl: administratief en technisch personeel, onderwijsondersteunend personeel
   pl: pracownicy administracyjni uczelni, pracownicy niepedagogiczni
   see: administrative staff, university staff
+  see de: Hochschulverwaltung
   broader: university staff
 
 student assistant:
@@ -266,6 +268,8 @@ student origin:
   nl: herkomst studenten, woonplaats studenten
   pl: pochodzenie studentów
   see: international student, enrolment
+  see es: lugar de procedencia
+  see it: provenienza geografica, fuori sede
 
 domestic student exchange:
   de: Studierendenmobilität im Inland
@@ -411,6 +415,8 @@ community school:
   it: scuole aperte
   nl: brede school, brede scholen
   pl: szkoła środowiskowa
+  see de: Stadtteilschule
+  see nl: kindcentrum
   broader: school
 
 higher vocational education:
@@ -422,7 +428,7 @@ higher vocational education:
   nl: graduaatsopleiding, associate degree
   pl: szkoła policealna
   sv: yrkeshögskola, YH
-  see: vocational school, vocational training
+  see: vocational school, vocational training, apprenticeship, apprentice
   broader: vocational training
 
 medical students:
