@@ -33,6 +33,7 @@ struct scan {
     struct fc_bbox part;
 
     struct hull hull; /* around the finished parts */
+    struct fc_bbox last;
     struct fc_bbox *out;
     size_t capacity;
 };
@@ -155,6 +156,12 @@ static bool crosses_antimeridian(const struct scan *scan)
            p[2].x <= box->west && p[2].y >= box->north;
 }
 
+static bool is_within(const struct fc_bbox *inner, const struct fc_bbox *outer)
+{
+    return outer->west <= inner->west && inner->west <= inner->east && inner->east <= outer->east &&
+           outer->south <= inner->south && inner->north <= outer->north;
+}
+
 static void end_part(struct scan *scan)
 {
     struct fc_bbox box = scan->part;
@@ -172,10 +179,13 @@ static void end_part(struct scan *scan)
     box.east += box.east < -181 ? 360 : box.east > 181 ? -360 : 0;
     box = (struct fc_bbox){fmin(fmax(box.west, -180), 180), fmin(fmax(box.south, -90), 90),
                            fmin(fmax(box.east, -180), 180), fmin(fmax(box.north, -90), 90)};
+    scan->positions = 0;
+    if (scan->hull.count > 0 && is_within(&box, &scan->last))
+        return; /* a hole, or an island that adds nothing */
     if (scan->hull.count < scan->capacity)
         scan->out[scan->hull.count] = box;
     hull_add(&scan->hull, box);
-    scan->positions = 0;
+    scan->last = box;
 }
 
 static void add_position(struct scan *scan, double first, double second)

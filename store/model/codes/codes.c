@@ -337,7 +337,8 @@ void fc_licenses_in(struct fc_span text, struct fc_license_mentions *found)
     unsigned negated = 0; /* words that the last negation still applies to */
     struct fc_word word;
     for (size_t end = 0; fc_word_next(&reader, &word); end = reader.pos) {
-        negated = negated == 0 || has_pause(text, end, word.at) ? 0 : negated - 1;
+        const bool listing = code && code->open && text.data[end] == ','; /* "not CC0, ODbL" */
+        negated = negated == 0 || (has_pause(text, end, word.at) && !listing) ? 0 : negated - 1;
         code = read_mention(&reader, word.at);
         if (is_row(code, "negation"))
             negated = NEGATED_WORDS + 1;

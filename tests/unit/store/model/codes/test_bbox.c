@@ -67,7 +67,8 @@ static void geometries_have_a_bounding_box(void **state)
 static void each_part_has_its_own_box(void **state)
 {
     static const char *const texts[] = {
-        "MULTIPOLYGON(((1 2,3 2,3 4,1 2)),((50 -20,51 -20,51 -19,50 -20)))",
+        "MULTIPOLYGON(((1 2,3 2,3 4,1 2),(2 2.5,2.5 2.5,2.5 3,2 2.5)),((50 -20,51 -20,51 -19,50 "
+        "-20)))",
         "GEOMETRYCOLLECTION(LINESTRING(1 2,3 4),LINESTRING(50 -20,51 -19))",
         "{\"bbox\":[1,-20,51,4],\"coordinates\":[[[1,2],[3,4]],[[50,-20],[51,-19]]]}",
         "<MultiSurface><posList>1 2 3 2 3 4 1 2</posList>"

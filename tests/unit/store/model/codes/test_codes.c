@@ -220,6 +220,7 @@ static void licences_in_sentences(void **state)
         {"Samples are CC BY 4.0. Full data: all rights reserved.", "CC-BY-4.0 !other-closed"},
         {"CC BY 4.0, for commercial and non-commercial purposes", "CC-BY-4.0"},
         {"These data are not available under CC BY 4.0", ""},
+        {"Licence Ouverte / Open License (compatible ODC-BY, CC-BY 2.0)", "etalab"},
         {"Die Lizenz CC BY 4.0 gilt nicht", ""},
         {"The metadata are licensed under CC0", ""},
         {"Nutzung nur mit Lizenz. An open database in PostgreSQL; gestion du domaine public", ""},
