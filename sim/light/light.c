@@ -126,11 +126,6 @@ const struct fc_light_delta *fc_light_delta(const struct fc_light *light, uint32
     return &light->deltas[delta];
 }
 
-bool fc_light_has(const struct fc_light *light, uint32_t node, uint32_t delta)
-{
-    return fc_light_holds(&light->nodes[node], delta);
-}
-
 /* -- what happens to a node ------------------------------------------------------------------- */
 
 static void on_words(struct fc_light_node *node, const struct fc_network_news *news)
@@ -472,11 +467,6 @@ bool fc_light_is_up(const struct fc_light *light, uint32_t node)
     return light->nodes[node].view != NULL;
 }
 
-struct fc_view *fc_light_view_of(const struct fc_light *light, uint32_t node)
-{
-    return light->nodes[node].view;
-}
-
 void fc_light_look(struct fc_light *light, uint32_t index)
 {
     struct fc_light_node *node = &light->nodes[index];
@@ -530,15 +520,5 @@ void fc_light_counts(const struct fc_light *light, struct fc_light_counts *out)
         out->duplicates += one.duplicates;
         out->refused += one.refused;
         out->punished += one.punished;
-    }
-}
-
-void fc_light_reset_counts(struct fc_light *light)
-{
-    for (uint32_t i = 0; i < light->config.nodes; i++) {
-        struct fc_light_node *node = &light->nodes[i];
-        node->counts = (struct fc_light_counts){0};
-        node->sent = node->sent_bytes = node->received = node->received_bytes = 0;
-        node->deltas = node->duplicates = 0;
     }
 }

@@ -113,15 +113,12 @@ void fc_light_start(struct fc_light *light, uint32_t node, uint32_t contact);
 void fc_light_crash(struct fc_light *light, uint32_t node);
 bool fc_light_is_up(const struct fc_light *light, uint32_t node);
 
-/* The node's view, for what a module offers beside fc_view_ops; NULL: it is down. */
-struct fc_view *fc_light_view_of(const struct fc_light *light, uint32_t node);
 /* A module of the node was called from elsewhere: its next deadline is looked up. */
 void fc_light_look(struct fc_light *light, uint32_t node);
 
 /* The next version of a feed, at a node that is up. The delta's number, from 0. */
 uint32_t fc_light_publish(struct fc_light *light, uint32_t node, uint32_t feed, uint32_t size);
 const struct fc_light_delta *fc_light_delta(const struct fc_light *light, uint32_t delta);
-bool fc_light_has(const struct fc_light *light, uint32_t node, uint32_t delta);
 
 /* A message as people read it, of nodes n0, n1, ...; appends. */
 void fc_light_print(const struct fc_light *light, const struct fc_light_message *message,
@@ -142,8 +139,6 @@ struct fc_light_counts {
 void fc_light_node_counts(const struct fc_light *light, uint32_t node, struct fc_light_counts *out);
 /* Of all nodes. */
 void fc_light_counts(const struct fc_light *light, struct fc_light_counts *out);
-/* From now on, of all. */
-void fc_light_reset_counts(struct fc_light *light);
 
 /* The transport key a node goes by, and back; FC_LIGHT_NONE: nobody's. */
 struct fc_key fc_light_key(uint32_t node);

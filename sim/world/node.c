@@ -387,32 +387,6 @@ void fc_world_crash(struct fc_world *world, uint32_t index)
         world->config.observer.life(world->config.observer.ctx, index, false);
 }
 
-void fc_world_restart(struct fc_world *world, uint32_t index)
-{
-    if (world->nodes[index]->up)
-        return;
-    fc_world_say(world, "%s starts again", world->nodes[index]->name);
-    fc_world_start(world, index);
-}
-
-void fc_world_group(struct fc_world *world, uint32_t index, uint32_t group)
-{
-    fc_world_say(world, "%s is now in part %u", world->nodes[index]->name, group);
-    fc_network_group(world->network, index, group);
-}
-
-void fc_world_heal(struct fc_world *world)
-{
-    fc_world_say(world, "the parts are joined");
-    fc_network_heal(world->network);
-}
-
-void fc_world_cut(struct fc_world *world, uint32_t a, uint32_t b)
-{
-    fc_world_say(world, "link %s - %s is cut", world->nodes[a]->name, world->nodes[b]->name);
-    fc_network_cut(world->network, a, b);
-}
-
 void fc_world_inject(struct fc_world *world, uint32_t from, uint32_t to, struct fc_span message)
 {
     uint32_t link = fc_network_link(world->network, from, to);

@@ -200,53 +200,8 @@ static void happen(void *ctx, const struct fc_network_news *news)
 
 /* -- time ------------------------------------------------------------------------------------- */
 
-void fc_world_run(struct fc_world *world, uint64_t for_us)
-{
-    fc_network_run(world->network, fc_world_now_us(world) + for_us);
-}
-
 void fc_world_alarm(struct fc_world *world, uint64_t at_us, uint64_t tag)
 {
     assert((tag & FC_WORLD_LOST_DIAL) == 0);
     fc_network_alarm(world->network, at_us, 0, tag);
-}
-
-static enum fc_err add_missing(void *ctx, const struct fc_feed *feed)
-{
-    uint64_t *missing = ctx;
-    *missing += feed->missing;
-    return FC_OK;
-}
-
-bool fc_world_is_converged(const struct fc_world *world)
-{
-    struct fc_digest first = {0}, digest;
-    size_t records = 0;
-    bool any = false;
-    for (uint32_t i = 0; i < world->node_count; i++) {
-        const struct fc_world_node *node = world->nodes[i];
-        uint64_t missing = 0;
-        if (!node->up)
-            continue;
-        if (fc_replica_digest(node->replica, &digest) != FC_OK ||
-            fc_replica_feeds(node->replica, add_missing, &missing) != FC_OK || missing != 0)
-            return false;
-        size_t held = fc_ledger_record_count(fc_replica_ledger(node->replica));
-        if (any && (held != records || !fc_hash_eq(&first.hash, &digest.hash)))
-            return false;
-        first = digest;
-        records = held;
-        any = true;
-    }
-    return true;
-}
-
-void fc_world_get_stats(const struct fc_world *world, struct fc_world_stats *out)
-{
-    struct fc_network_stats network;
-    fc_network_get_stats(world->network, &network);
-    *out = (struct fc_world_stats){.events = network.events,
-                                   .messages = network.messages,
-                                   .bytes = network.bytes,
-                                   .blocked = network.blocked};
 }

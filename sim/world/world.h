@@ -165,16 +165,10 @@ void fc_world_false_head(struct fc_world *world, uint32_t owner, uint32_t at, st
 /* -- what happens to them --------------------------------------------------------------------- */
 
 void fc_world_crash(struct fc_world *world, uint32_t node);
-void fc_world_restart(struct fc_world *world, uint32_t node);
 /* While its disk is full, what would add to a node's store fails. */
 void fc_world_disk_full(struct fc_world *world, uint32_t node, bool full);
 /* It is up, has room, and knows the charter that governors act under. */
 bool fc_world_can_govern(const struct fc_world *world, uint32_t node);
-/* Nodes of different groups do not reach each other; all begin in group 0. */
-void fc_world_group(struct fc_world *world, uint32_t node, uint32_t group);
-void fc_world_heal(struct fc_world *world); /* all into group 0 */
-/* Cuts the links between two nodes; they dial anew when they see fit. */
-void fc_world_cut(struct fc_world *world, uint32_t a, uint32_t b);
 /* Bytes that the far end of a link takes for a message of `from`. */
 void fc_world_inject(struct fc_world *world, uint32_t from, uint32_t to, struct fc_span message);
 /* The next commit of the node fails with this error. */
@@ -183,16 +177,9 @@ void fc_world_fail_commit(struct fc_world *world, uint32_t node, enum fc_err err
 /* -- time ------------------------------------------------------------------------------------- */
 
 uint64_t fc_world_now_us(const struct fc_world *world);
-void fc_world_run(struct fc_world *world, uint64_t for_us);
 /* Calls the observer's alarm at that time. */
 void fc_world_alarm(struct fc_world *world, uint64_t at_us, uint64_t tag);
-/* Whether all nodes that are up hold the same heads and records and miss no contents. */
-bool fc_world_is_converged(const struct fc_world *world);
 
-struct fc_world_stats {
-    uint64_t events, messages, bytes, blocked; /* messages and bytes that arrived */
-};
-void fc_world_get_stats(const struct fc_world *world, struct fc_world_stats *out);
 /* Over every line of the trace so far, whether or not it was shown. */
 struct fc_hash fc_world_trace_hash(const struct fc_world *world);
 /* Adds a line of one's own. */

@@ -4,6 +4,7 @@
 #define FC_TESTS_SUPPORT_STORY_H
 
 #include "sim/world/world.h"
+#include "tests/support/world.h"
 
 struct fc_story {
     struct fc_world *world;

@@ -10,6 +10,7 @@
 #include "net/spread/spread.h"
 #include "sim/network/view_hyparview.h"
 #include "tests/bench/published/published.h"
+#include "tests/support/light.h"
 
 enum { STEPS = 50, SPACING_US = PUBLISHED_SECOND, EARLY = 10 };
 

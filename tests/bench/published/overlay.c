@@ -3,6 +3,7 @@
 
 #include "sim/network/view_hyparview.h"
 #include "tests/bench/published/published.h"
+#include "tests/support/light.h"
 
 enum { LATENCY_US = 10 * PUBLISHED_MS, JOIN_EVERY_US = 20 * PUBLISHED_MS, DELTA_BYTES = 500 };
 

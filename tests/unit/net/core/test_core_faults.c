@@ -64,7 +64,7 @@ static void fault(struct fc_world *world, uint64_t *rng)
 /* True when it ends with one catalogue everywhere. */
 static bool run(uint64_t seed, uint32_t queue_max, struct fc_hash *trace)
 {
-    struct fc_world_stats stats;
+    struct fc_network_stats stats;
     struct fc_world_config config = {.seed = seed, .jitter_us = 30000, .queue_max = queue_max};
     struct fc_world *world;
     uint64_t rng = seed;
@@ -86,7 +86,7 @@ static bool run(uint64_t seed, uint32_t queue_max, struct fc_hash *trace)
         fc_world_restart(world, i);
     bool converged = fc_world_converge(world, 600 * second_us);
     *trace = fc_world_trace_hash(world);
-    fc_world_get_stats(world, &stats);
+    fc_network_get_stats(fc_world_network(world), &stats);
     assert_int_equal(stats.blocked != 0, queue_max != 0);
     fc_world_destroy(world);
     return converged;

@@ -51,14 +51,14 @@ struct counts {
 static struct counts count(const struct fc_world *world)
 {
     struct counts counts = {0};
-    struct fc_world_stats stats;
+    struct fc_network_stats stats;
     for (uint32_t i = 0; i < fc_world_count(world); i++) {
         struct fc_core_status status;
         fc_core_get_status(fc_world_core(world, i), &status);
         counts.in += status.deltas_in;
         counts.duplicate += status.deltas_duplicate;
     }
-    fc_world_get_stats(world, &stats);
+    fc_network_get_stats(fc_world_network(world), &stats);
     counts.bytes = stats.bytes;
     return counts;
 }
@@ -95,10 +95,10 @@ static void nothing_comes_twice(void **state)
 
 static uint64_t messages_in(struct fc_world *world, uint64_t for_us)
 {
-    struct fc_world_stats before, after;
-    fc_world_get_stats(world, &before);
+    struct fc_network_stats before, after;
+    fc_network_get_stats(fc_world_network(world), &before);
     fc_world_run(world, for_us);
-    fc_world_get_stats(world, &after);
+    fc_network_get_stats(fc_world_network(world), &after);
     return after.messages - before.messages;
 }
 
@@ -249,7 +249,7 @@ static void suffer(const struct fc_spread_ops *ops, uint64_t seed, uint32_t node
                    uint32_t queue_max)
 {
     enum { MESSAGES_MAX = 100000 };
-    struct fc_world_stats stats;
+    struct fc_network_stats stats;
     struct fc_world *world =
         make((struct fc_world_config){.seed = seed, .spread = ops, .queue_max = queue_max});
     uint8_t bytes[32] = {(uint8_t)seed, 1};
@@ -279,7 +279,7 @@ static void suffer(const struct fc_spread_ops *ops, uint64_t seed, uint32_t node
     for (uint32_t i = 0; i < nodes; i++)
         fc_world_restart(world, i);
     must_converge(world);
-    fc_world_get_stats(world, &stats);
+    fc_network_get_stats(fc_world_network(world), &stats);
     assert_true(stats.messages < MESSAGES_MAX);
     fc_world_destroy(world);
 }

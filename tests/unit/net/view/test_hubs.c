@@ -10,6 +10,7 @@
 
 #include "net/view/registry.h"
 #include "sim/light/light.h"
+#include "tests/support/light.h"
 
 enum { MS = 1000, SECOND = 1000 * MS, NODES = 1100 };
 

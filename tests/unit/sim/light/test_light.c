@@ -15,6 +15,7 @@
 #include "sim/network/view_hyparview.h"
 #include "sim/network/view_static.h"
 #include "sim/scenario/modules.h"
+#include "tests/support/light.h"
 #include "tests/support/rng.h"
 
 enum { MS = 1000, SECOND = 1000 * MS, NODES_MAX = 1000, SIZE = 500 };
