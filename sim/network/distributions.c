@@ -40,17 +40,18 @@ static double log_gamma(double x)
     return (x - 0.5) * fc_sample_log(x) - x + HALF_LN_2_PI + series - fc_sample_log(product);
 }
 
-double fc_sample_uniform(struct fc_rng *rng)
+/* Uniform over (0, 1]. */
+static double sample_uniform(struct fc_rng *rng)
 {
     return (double)((fc_rng_next(rng) >> 11) + 1) / 9007199254740992.0;
 }
 
-/* Marsaglia's polar method, which needs no sine or cosine. */
-double fc_sample_normal(struct fc_rng *rng)
+/* Mean 0, standard deviation 1, by Marsaglia's polar method, which needs no sine or cosine. */
+static double sample_normal(struct fc_rng *rng)
 {
     for (;;) {
-        double u = 2 * fc_sample_uniform(rng) - 1;
-        double v = 2 * fc_sample_uniform(rng) - 1;
+        double u = 2 * sample_uniform(rng) - 1;
+        double v = 2 * sample_uniform(rng) - 1;
         double square = u * u + v * v;
         if (square > 0 && square < 1)
             return u * sqrt(-2 * fc_sample_log(square) / square);
@@ -59,12 +60,12 @@ double fc_sample_normal(struct fc_rng *rng)
 
 double fc_sample_exponential(struct fc_rng *rng)
 {
-    return -fc_sample_log(fc_sample_uniform(rng));
+    return -fc_sample_log(sample_uniform(rng));
 }
 
 double fc_sample_lognormal(struct fc_rng *rng, double sigma)
 {
-    return fc_sample_exp(sigma * fc_sample_normal(rng) - sigma * sigma / 2);
+    return fc_sample_exp(sigma * sample_normal(rng) - sigma * sigma / 2);
 }
 
 double fc_sample_pareto(struct fc_rng *rng, double shape)
@@ -124,7 +125,7 @@ uint64_t fc_jitter_add(const struct fc_jitter *jitter, struct fc_rng *rng, uint6
             return latency_us + fc_rng_below(rng, jitter->us + 1);
         return latency_us + ((fc_rng_next(rng) >> 32) * (jitter->us + 1) >> 32);
     case FC_JITTER_NORMAL:
-        variate = fc_sample_normal(rng);
+        variate = sample_normal(rng);
         break;
     case FC_JITTER_EXPONENTIAL:
         variate = fc_sample_exponential(rng);

@@ -10,11 +10,6 @@
 double fc_sample_log(double x); /* x > 0 */
 double fc_sample_exp(double x); /* x is clamped to -700..700 */
 
-/* Uniform over (0, 1]. */
-double fc_sample_uniform(struct fc_rng *rng);
-/* Mean 0, standard deviation 1. */
-double fc_sample_normal(struct fc_rng *rng);
-
 /* These have mean 1: multiply them by the mean you need. */
 double fc_sample_exponential(struct fc_rng *rng);
 /* `sigma` is the standard deviation of the logarithm. */

@@ -86,7 +86,7 @@ struct fc_run {
     uint32_t popularity_milli;
     struct fc_publishers *publishers; /* of each workload */
     uint64_t *published_by;           /* of each workload */
-    uint64_t published, last_publish_us;
+    uint64_t published;
     uint32_t traced_node;      /* the number of config.node */
     uint64_t last_start_us;    /* of the initial nodes */
     uint64_t startup_check_us; /* when to check next whether start-up is over; UINT64_MAX: it is */
@@ -114,8 +114,7 @@ struct fc_run {
     struct fc_hash_map first_head; /* by owner and version: the first signed there */
     struct fc_hash_map verified;   /* heads whose signatures were looked at, at the end */
     char failure[256];             /* the first broken promise */
-    uint64_t failure_us;
-    uint32_t apart[2]; /* honest nodes that did not hold the same at the last look */
+    uint32_t apart[2];             /* honest nodes that did not hold the same at the last look */
 };
 
 static inline uint64_t fc_run_now_us(const struct fc_run *run)

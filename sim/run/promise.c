@@ -20,7 +20,6 @@ void fc_promise_broken(struct fc_run *run, const char *format, ...)
     va_start(args, format);
     vsnprintf(run->failure + len, sizeof run->failure - (size_t)len, format, args);
     va_end(args);
-    run->failure_us = fc_run_now_us(run);
     fc_run_say(run, "BROKEN %s", run->failure);
 }
 

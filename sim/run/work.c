@@ -247,7 +247,6 @@ static void publish(struct fc_run *run, const struct fc_workload_spec *work)
                                              .bytes = publication.bytes,
                                              .farthest_direct_us = farthest_us(run, node)};
             run->published++;
-            run->last_publish_us = fc_run_now_us(run);
             run->feeds[feed].acknowledged = publication.version;
             if (run->honest[node] && !run->left[node])
                 fc_results_publish(run->results, fc_run_now_us(run), &delta);

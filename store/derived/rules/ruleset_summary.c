@@ -6,7 +6,8 @@
 
 enum { WARNINGS_SHOWN = 10 };
 
-const char *fc_ruleset_state_name(enum fc_err err)
+/* "none", "arriving", "in_force" or "unusable", for a result of fc_ruleset_in_force. */
+static const char *state_name(enum fc_err err)
 {
     return err == FC_OK          ? "in_force"
            : err == FC_E_MISSING ? "none"
@@ -71,9 +72,9 @@ static void files_json(struct fc_json *json, const struct fc_ruleset *rules, con
 void fc_ruleset_status_json(struct fc_json *json, const struct fc_ruleset_status *status,
                             const char *href)
 {
-    const bool unusable = strcmp(fc_ruleset_state_name(status->err), "unusable") == 0;
+    const bool unusable = strcmp(state_name(status->err), "unusable") == 0;
     fc_json_object(json, NULL);
-    fc_json_text(json, "state", fc_ruleset_state_name(status->err));
+    fc_json_text(json, "state", state_name(status->err));
     if (status->err == FC_E_MISSING) {
         fc_json_null(json, "hash");
         fc_json_null(json, "record");

@@ -5,9 +5,6 @@
 #include "store/derived/rules/cache.h"
 #include "store/util/json/json.h"
 
-/* "none", "arriving", "in_force" or "unusable", for a result of fc_ruleset_in_force. */
-const char *fc_ruleset_state_name(enum fc_err err);
-
 struct fc_ruleset_status {
     enum fc_err err; /* as from fc_ruleset_in_force */
     struct fc_ruleset_ruling ruling;

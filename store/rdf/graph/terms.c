@@ -370,25 +370,6 @@ enum fc_err fc_rdf_terms_borrow(struct fc_rdf_terms *terms, struct fc_rdf_held *
     return enter(terms, at, held->hash, *id);
 }
 
-enum fc_err fc_rdf_terms_adopt(struct fc_rdf_terms *terms, const struct fc_rdf_held *held,
-                               fc_rdf_id *id)
-{
-    size_t at, size = offsetof(struct fc_rdf_held, texts) + held->text_len + held->extra_len + 2;
-    if (find_held(terms, held, &at, id))
-        return FC_OK;
-    if (terms->count == FC_RDF_TERMS_MAX)
-        return FC_E_BOUND;
-    struct fc_rdf_held *copy = NULL;
-    if (fc_spill_room(terms->list, terms->count, terms->cap))
-        copy = take(terms, size);
-    if (!copy)
-        return FC_E_NOMEM;
-    memcpy(copy, held, size);
-    terms->list[terms->count] = copy;
-    *id = (fc_rdf_id)terms->count++;
-    return enter(terms, at, held->hash, *id);
-}
-
 void fc_rdf_terms_foresee(const struct fc_rdf_terms *terms, const struct fc_rdf_term *term)
 {
     size_t at = seek(terms, term).hash & (terms->slot_cap - 1);

@@ -59,9 +59,6 @@ FC_MUST_USE enum fc_err fc_rdf_terms_intern(struct fc_rdf_terms *terms,
 /* Adds a term of the whole graph; FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_rdf_terms_borrow(struct fc_rdf_terms *terms, struct fc_rdf_held *held,
                                             fc_rdf_id *id);
-/* The same, copied. FC_E_BOUND: there are too many. */
-FC_MUST_USE enum fc_err fc_rdf_terms_adopt(struct fc_rdf_terms *terms,
-                                           const struct fc_rdf_held *held, fc_rdf_id *id);
 /* Keeps some of its terms, renumbered from 0, and drops all others. */
 void fc_rdf_terms_choose(struct fc_rdf_terms *terms, struct fc_rdf_held **chosen, size_t count);
 void fc_rdf_terms_foresee(const struct fc_rdf_terms *terms, const struct fc_rdf_term *term);

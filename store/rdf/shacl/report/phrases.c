@@ -170,8 +170,9 @@ static void put_others(struct fc_violation_phrase *phrase, const char *conjuncti
     fc_phrase_add(phrase, count == 1 ? " other" : " others");
 }
 
-void fc_phrase_terms(struct fc_violation_phrase *phrase, const struct fc_rdf_term *terms,
-                     size_t count)
+/* "a, b or c", and after many "or 12 others". */
+static void put_term_list(struct fc_violation_phrase *phrase, const struct fc_rdf_term *terms,
+                          size_t count)
 {
     for (size_t i = 0; i < count && i < LISTED; i++) {
         fc_phrase_add(phrase, i == 0 ? "" : i + 1 == count ? " or " : ", ");
@@ -415,7 +416,7 @@ static void put_constraint(struct fc_violation_phrase *phrase,
         break;
     case MEMBERS:
         fc_phrase_add(phrase, constraint->value_count > 0 ? lead : "nothing");
-        fc_phrase_terms(phrase, constraint->values, constraint->value_count);
+        put_term_list(phrase, constraint->values, constraint->value_count);
         break;
     case ANY:
     case ALL:

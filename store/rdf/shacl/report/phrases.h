@@ -19,9 +19,6 @@ void fc_phrase_plain(struct fc_violation_phrase *phrase, struct fc_span text, si
 void fc_phrase_term(struct fc_violation_phrase *phrase, const struct fc_rdf_term *term);
 /* In SPARQL syntax, with short names. */
 void fc_phrase_path(struct fc_violation_phrase *phrase, const struct fc_shacl_path *path);
-/* "a, b or c", and after many "or 12 others". */
-void fc_phrase_terms(struct fc_violation_phrase *phrase, const struct fc_rdf_term *terms,
-                     size_t count);
 /* The kind of value that a term is: "an IRI", "plain text", "a date (xsd:date)". */
 void fc_phrase_kind(struct fc_violation_phrase *phrase, const struct fc_rdf_term *term);
 
