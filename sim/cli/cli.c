@@ -164,14 +164,9 @@ static void append_word(struct fc_buf *out, const char *word)
 void fc_cli_command(const char *verb, const struct fc_cli_choice *choice,
                     const struct fc_scenario *scenario, struct fc_buf *out)
 {
-    char seed[32];
-    snprintf(seed, sizeof seed, "%" PRIu64, scenario->seed);
-    fc_buf_text(out, "fedcat-sim ");
-    fc_buf_text(out, verb);
+    fc_buf_format(out, "fedcat-sim %s", verb);
     append_word(out, choice->name);
-    fc_buf_text(out, choice->small ? " --small" : "");
-    fc_buf_text(out, " --seed ");
-    fc_buf_text(out, seed);
+    fc_buf_format(out, "%s --seed %" PRIu64, choice->small ? " --small" : "", scenario->seed);
     if (choice->nodes) {
         fc_buf_text(out, " --nodes");
         append_word(out, choice->nodes);

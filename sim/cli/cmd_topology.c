@@ -59,8 +59,6 @@ static const char format_doc[] =
 static void say_what(const struct fc_topology *topology, const char *path)
 {
     struct fc_hash digest = fc_topology_digest(topology);
-    char hex[65];
-    fc_hex(digest.b, sizeof digest.b, hex);
     if (strcmp(path, "-") == 0)
         return;
     printf("%s: %u nodes, ", path, topology->node_count);
@@ -68,7 +66,7 @@ static void say_what(const struct fc_topology *topology, const char *path)
         printf("whole");
     else
         printf("%" PRIu64 " edges", topology->edge_count);
-    printf(", digest %.16s\n", hex);
+    printf(", digest %.16s\n", fc_hex_of(&digest));
 }
 
 static int save(const struct fc_topology *topology, const char *path,
@@ -413,7 +411,6 @@ static int describe(int argc, char **argv)
     struct input options = {.seed = 1};
     struct fc_topology topology;
     struct fc_topology_shape shape;
-    char digest[65];
     int status = load("FILE", describe_doc, describe_options, argc, argv, &options, &topology);
     if (status != EXIT_SUCCESS)
         return status;
@@ -424,7 +421,7 @@ static int describe(int argc, char **argv)
         return EXIT_FAILURE;
     }
     struct fc_hash hash = fc_topology_digest(&topology);
-    fc_hex(hash.b, sizeof hash.b, digest);
+    const char *digest = fc_hex_of(&hash);
     if (options.json)
         status = print_json(&topology, &shape, digest) ? EXIT_SUCCESS : EXIT_FAILURE;
     else

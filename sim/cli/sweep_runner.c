@@ -32,9 +32,7 @@ static void add_member(struct fc_buf *line, const char *name, struct fc_span val
     if (line->failed)
         return;
     line->len -= strlen("}\n");
-    fc_buf_text(line, ",\"");
-    fc_buf_text(line, name);
-    fc_buf_text(line, "\":");
+    fc_buf_format(line, ",\"%s\":", name);
     fc_buf_put(line, value);
     fc_buf_text(line, "}\n");
 }

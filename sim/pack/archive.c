@@ -88,10 +88,7 @@ bool fc_archive_add(struct fc_archive *archive, const char *name, struct fc_span
     if (bytes.len > FC_STUDY_FILE_BYTES_MAX || archive->files + 1 == FC_ARCHIVE_FILES_MAX)
         return fc_fail("%s: an archive holds at most %d files of up to 1 GiB each", name,
                        FC_ARCHIVE_FILES_MAX);
-    fc_buf_text(sums, sum.hex);
-    fc_buf_text(sums, "  ");
-    fc_buf_text(sums, name);
-    fc_buf_text(sums, "\n");
+    fc_buf_format(sums, "%s  %s\n", sum.hex, name);
     if (sums->failed)
         return fc_fail_memory();
     const uint8_t *same_name =

@@ -358,11 +358,8 @@ static bool add_folder(struct pack *pack)
 static void list_names(struct fc_buf *out, const char *heading, const struct fc_strings *names)
 {
     fc_buf_text(out, names->count > 0 ? heading : "");
-    for (uint32_t i = 0; i < names->count; i++) {
-        fc_buf_text(out, "- `");
-        fc_buf_text(out, names->list[i]);
-        fc_buf_text(out, "`\n");
-    }
+    for (uint32_t i = 0; i < names->count; i++)
+        fc_buf_format(out, "- `%s`\n", names->list[i]);
 }
 
 static bool add_readme(struct pack *pack)
@@ -371,11 +368,8 @@ static bool add_readme(struct pack *pack)
     char line[256];
     fc_buf_format(&text, "# Simulation results\n\nRuns: %u. Settings: %u.\n", pack->row_count,
                   pack->scenario_count);
-    if (fc_coverage_missing(&pack->coverage, line, sizeof line)) {
-        fc_buf_text(&text, "This archive is partial: ");
-        fc_buf_text(&text, line);
-        fc_buf_text(&text, ".\n");
-    }
+    if (fc_coverage_missing(&pack->coverage, line, sizeof line))
+        fc_buf_format(&text, "This archive is partial: %s.\n", line);
     list_names(&text, "\nThey were made with fedcat's simulator:\n\n", &pack->builds);
     fc_buf_text(&text, "\nTo repeat all runs and compare the results, run this here:\n\n"
                        "    fedcat-sim reproduce .");

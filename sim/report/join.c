@@ -95,11 +95,7 @@ enum fc_err fc_join_add(struct fc_join *join, struct fc_span text, uint32_t *lin
 {
     *line = 0;
     while (text.len > 0) {
-        const uint8_t *newline = memchr(text.data, '\n', text.len);
-        size_t len = newline ? (size_t)(newline - text.data) : text.len;
-        struct fc_span row = fc_span(text.data, len);
-        size_t past = newline ? len + 1 : len;
-        text = fc_span(text.data + past, text.len - past);
+        struct fc_span row = fc_span_take(&text, '\n');
         ++*line;
         if (fc_span_is_made_of(row, " \t\r"))
             continue;

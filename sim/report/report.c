@@ -244,13 +244,10 @@ static enum fc_err read_lines(const char *path, struct fc_buf *out, struct fc_er
 /* What a sweep varies, of the line that has it. */
 static void find_scenario(struct fc_span lines, struct fc_buf *scenario)
 {
-    for (size_t at = 0; at < lines.len && scenario->len == 0;) {
-        const uint8_t *end = memchr(lines.data + at, '\n', lines.len - at);
-        size_t len = end ? (size_t)(end - lines.data) - at : lines.len - at;
-        bool may = memmem(lines.data + at, len, "\"scenario\"", 10) != NULL;
-        if (may)
-            (void)fc_summary_read_scenario(fc_span(lines.data + at, len), scenario);
-        at += len + 1;
+    while (lines.len > 0 && scenario->len == 0) {
+        struct fc_span line = fc_span_take(&lines, '\n');
+        if (fc_span_contains(line, "\"scenario\""))
+            (void)fc_summary_read_scenario(line, scenario);
     }
 }
 

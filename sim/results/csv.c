@@ -40,17 +40,15 @@ void fc_csv_text(struct fc_buf *out, const char *text)
 
 void fc_csv_uint(struct fc_buf *out, uint64_t value)
 {
-    char text[24];
     begin(out);
-    fc_buf_append(out, text, (size_t)snprintf(text, sizeof text, "%" PRIu64, value));
+    fc_buf_format(out, "%" PRIu64, value);
 }
 
 void fc_csv_real(struct fc_buf *out, double value, unsigned decimals)
 {
-    char text[400];
     begin(out);
     if (isfinite(value))
-        fc_buf_append(out, text, (size_t)snprintf(text, sizeof text, "%.*f", (int)decimals, value));
+        fc_buf_format(out, "%.*f", (int)decimals, value);
 }
 
 void fc_csv_micro(struct fc_buf *out, int64_t millionths)

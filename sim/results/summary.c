@@ -31,12 +31,8 @@ void fc_summary_init(struct fc_summary *summary)
 void fc_summary_sets(const struct fc_summary_set *sets, uint32_t count, const char *between,
                      struct fc_buf *out)
 {
-    for (uint32_t i = 0; i < count; i++) {
-        fc_buf_append(out, between, i > 0);
-        fc_buf_append(out, sets[i].key, strlen(sets[i].key));
-        fc_buf_append(out, "=", 1);
-        fc_buf_append(out, sets[i].value, strlen(sets[i].value));
-    }
+    for (uint32_t i = 0; i < count; i++)
+        fc_buf_format(out, "%s%s=%s", i > 0 ? between : "", sets[i].key, sets[i].value);
 }
 
 static void add_sets(const struct fc_summary *summary, struct fc_buf *out)
@@ -68,9 +64,7 @@ bool fc_summary_extra(const struct fc_summary *summary, uint32_t index,
 
 static void add_pair(struct fc_buf *list, const char *name, double value)
 {
-    char text[FC_SUMMARY_NAME_MAX + 32];
-    snprintf(text, sizeof text, "%s%s=%.15g", list->len > 0 ? ";" : "", name, value);
-    fc_buf_append(list, text, strlen(text));
+    fc_buf_format(list, "%s%s=%.15g", list->len > 0 ? ";" : "", name, value);
 }
 
 /* What differs from run to run is in lists, so that all shards of a sweep have one header. */

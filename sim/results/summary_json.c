@@ -162,12 +162,8 @@ static enum fc_err read_seed(const json_t *value, uint64_t *out)
         return FC_OK;
     }
     const char *text = json_string_value(value);
-    char *end;
-    if (!text || *text < '0' || *text > '9' || strlen(text) > 20)
-        return FC_E_FORMAT;
-    errno = 0;
-    *out = strtoull(text, &end, 10);
-    return *end == 0 && errno != ERANGE ? FC_OK : FC_E_FORMAT;
+    bool valid = text && strlen(text) <= 20 && fc_span_uint(fc_span_str(text), UINT64_MAX, out);
+    return valid ? FC_OK : FC_E_FORMAT;
 }
 
 static enum fc_err read_sets(json_t *object, struct fc_summary *out)

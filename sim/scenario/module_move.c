@@ -9,9 +9,7 @@ enum fc_err fc_scenario_move_module(struct fc_scenario *scenario, const char *na
     struct fc_error error;
     struct fc_buf assignment = {0};
     enum fc_err err = fc_scenario_module(scenario, name, &module, &clash);
-    fc_buf_text(&assignment, "modules.");
-    fc_buf_text(&assignment, name);
-    fc_buf_text(&assignment, "={file: ");
+    fc_buf_format(&assignment, "modules.%s={file: ", name);
     fc_buf_quoted(&assignment, path);
     for (uint32_t i = 0; err == FC_OK && i < module.param_count; i++) {
         fc_buf_text(&assignment, ", ");

@@ -11,9 +11,7 @@ bool fc_inputs_set_module(struct fc_scenario *scenario, const char *name, const 
 {
     struct fc_error error = {.text = "out of memory"};
     struct fc_buf text = {0};
-    fc_buf_text(&text, "modules.");
-    fc_buf_text(&text, name);
-    fc_buf_text(&text, ".file=");
+    fc_buf_format(&text, "modules.%s.file=", name);
     fc_buf_quoted(&text, path);
     fc_buf_append(&text, "", 1);
     bool ok = !text.failed && fc_scenario_set(scenario, (char *)text.data, &error) == FC_OK;

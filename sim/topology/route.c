@@ -4,6 +4,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "store/util/sorted.h"
+
 #define NONE FC_TOPOLOGY_NONE
 
 /* A path's cost is its latency in the upper 32 bits plus the sum of its edges' tie-breakers. */
@@ -210,17 +212,9 @@ uint32_t fc_routes_edge(const struct fc_routes *routes, uint32_t a, uint32_t b)
     const struct fc_topology *topology = routes->topology;
     if (topology->whole)
         return NONE;
-    uint64_t low = topology->first[a], high = topology->first[a + 1];
-    while (low < high) {
-        uint64_t middle = low + (high - low) / 2;
-        if (topology->neighbours[middle] == b)
-            return routes->slot_edge[middle];
-        if (topology->neighbours[middle] < b)
-            low = middle + 1;
-        else
-            high = middle;
-    }
-    return NONE;
+    uint64_t first = topology->first[a], end = topology->first[a + 1];
+    uint64_t at = first + fc_lower_bound(i, end - first, topology->neighbours[first + i] < b);
+    return at < end && topology->neighbours[at] == b ? routes->slot_edge[at] : NONE;
 }
 
 static bool are_connected(const struct fc_routes *routes, uint32_t a, uint32_t b)

@@ -213,8 +213,7 @@ enum fc_err fc_percent_decode(struct fc_span text, bool plus, struct fc_buf *out
 
 static bool is_unreserved(uint8_t c)
 {
-    return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '-' ||
-           c == '.' || c == '_' || c == '~';
+    return fc_ascii_alnum(c) || c == '-' || c == '.' || c == '_' || c == '~';
 }
 
 void fc_percent_encode(struct fc_span text, struct fc_buf *out)

@@ -5,6 +5,7 @@
 
 #include "store/model/document/text.h"
 #include "store/util/list.h"
+#include "store/util/sorted.h"
 #include "store/util/url.h"
 
 void fc_dcat_members_finish(struct fc_dcat_members *members)
@@ -51,17 +52,10 @@ static int by_url(const void *left, const void *right)
 
 const struct fc_dcat_member *fc_dcat_members_named(struct fc_dcat_members *members, const char *iri)
 {
-    size_t from = 0, to = members->count;
     if (!members->sorted && members->count > 0)
         qsort(members->list, members->count, sizeof *members->list, by_url);
     members->sorted = true;
-    while (from < to) {
-        size_t middle = (from + to) / 2;
-        if (strcmp(members->list[middle].url, iri) < 0)
-            from = middle + 1;
-        else
-            to = middle;
-    }
+    size_t from = fc_lower_bound(i, members->count, strcmp(members->list[i].url, iri) < 0);
     bool found = from < members->count && iri[0] && strcmp(members->list[from].url, iri) == 0;
     return found ? &members->list[from] : NULL;
 }

@@ -8,14 +8,14 @@
 
 static bool names_agent(const struct fc_rdf *rdf, fc_rdf_id property)
 {
-    static const char *const links[] = {
-        FC_DCT "publisher",    FC_DCT "creator",       FC_DCT "contributor",
-        FC_DCT "rightsHolder", FC_DCAT "contactPoint", FC_PROV "agent",
-    };
-    for (size_t i = 0; i < sizeof links / sizeof links[0]; i++)
-        if (fc_rdf_is(rdf, property, links[i]))
-            return true;
-    return false;
+    static const char *const links[] = {FC_DCT "publisher",
+                                        FC_DCT "creator",
+                                        FC_DCT "contributor",
+                                        FC_DCT "rightsHolder",
+                                        FC_DCAT "contactPoint",
+                                        FC_PROV "agent",
+                                        NULL};
+    return fc_span_is_one_of(fc_rdf_term(rdf, property).text, links);
 }
 
 struct adding {

@@ -80,11 +80,8 @@ static enum fc_err learn(struct fc_dcat_words *words, const struct word *word, b
 static bool is_text(const struct fc_rdf *rdf, fc_rdf_id property)
 {
     static const char *const properties[] = {FC_DCT "title", FC_DCT "description",
-                                             FC_DCAT "keyword"};
-    for (size_t i = 0; i < sizeof properties / sizeof properties[0]; i++)
-        if (fc_rdf_is(rdf, property, properties[i]))
-            return true;
-    return false;
+                                             FC_DCAT "keyword", NULL};
+    return fc_span_is_one_of(fc_rdf_term(rdf, property).text, properties);
 }
 
 static enum fc_err list_words(struct fc_dcat_words *words, const struct fc_rdf *rdf)

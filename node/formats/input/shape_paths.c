@@ -25,14 +25,11 @@ static const char *file_url(struct fc_shape_paths *out, const char *path)
     char *real = strcmp(path, "-") == 0 ? NULL : realpath(path, NULL);
     struct fc_buf url = {0};
     fc_buf_text(&url, "file://");
-    for (const uint8_t *at = (const uint8_t *)real; at && *at; at++) {
-        char escaped[4];
-        fc_rdf_format(escaped, sizeof escaped, "%%%02X", *at);
+    for (const uint8_t *at = (const uint8_t *)real; at && *at; at++)
         if (*at <= ' ' || *at >= 0x7f || strchr("\"#%<>?[\\]^`{|}", *at))
-            fc_buf_text(&url, escaped);
+            fc_buf_format(&url, "%%%02X", *at);
         else
             fc_buf_append(&url, at, 1);
-    }
     const char *kept = real && !url.failed ? keep(out, fc_buf_span(&url)) : NULL;
     fc_buf_finish(&url);
     free(real);

@@ -11,6 +11,7 @@
 #include "store/util/crypto.h"
 #include "store/util/hash_map.h"
 #include "store/util/quick_hash.h"
+#include "store/util/sorted.h"
 #include "store/util/url.h"
 
 #define DEFAULT_BASE "urn:fedcat:sheet:"
@@ -229,14 +230,7 @@ static uint32_t find_clue(struct grouping *grouping, const char *title, const ch
     const struct clue last = {first.hash, range[1], UINT32_MAX};
     uint32_t key = 0;
     collect_clues(grouping);
-    size_t low = 0;
-    for (size_t high = grouping->clue_count; low < high;) {
-        const size_t middle = (low + high) / 2;
-        if (by_clue(&grouping->clues[middle], &first) < 0)
-            low = middle + 1;
-        else
-            high = middle;
-    }
+    size_t low = fc_lower_bound(i, grouping->clue_count, by_clue(&grouping->clues[i], &first) < 0);
     for (; low < grouping->clue_count && by_clue(&grouping->clues[low], &last) <= 0; low++) {
         if (key && key != grouping->clues[low].key)
             return only ? 0 : key;

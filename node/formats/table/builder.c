@@ -4,6 +4,7 @@
 #include <stdlib.h>
 
 #include "store/util/os/memory_budget.h"
+#include "store/util/sorted.h"
 
 void fc_table_builder_finish(struct fc_workbook_builder *builder)
 {
@@ -174,15 +175,9 @@ void fc_table_builder_range(struct fc_workbook_builder *builder, struct fc_cell_
 /* The first row of the current worksheet with at least this number. */
 static size_t row_from(const struct fc_workbook *book, uint32_t number)
 {
-    size_t low = book->worksheets[book->worksheet_count - 1].first, high = book->row_count;
-    while (low < high) {
-        size_t middle = (low + high) / 2;
-        if (book->rows[middle].number < number)
-            low = middle + 1;
-        else
-            high = middle;
-    }
-    return low;
+    size_t first = book->worksheets[book->worksheet_count - 1].first;
+    return first +
+           fc_lower_bound(i, book->row_count - first, book->rows[first + i].number < number);
 }
 
 /* Moves a row to the end of the cells, unless it is there, and inserts a cell. */

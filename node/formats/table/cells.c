@@ -3,6 +3,7 @@
 #include <math.h>
 
 #include "store/util/date.h"
+#include "store/util/sorted.h"
 #include "store/util/text/compose.h"
 
 void fc_workbook_finish(struct fc_workbook *book)
@@ -16,17 +17,9 @@ void fc_workbook_finish(struct fc_workbook *book)
 const struct fc_cell *fc_workbook_cell(const struct fc_workbook *book, size_t row, size_t column)
 {
     const struct fc_cell *cells = book->cells + book->rows[row].first;
-    size_t low = 0, high = book->rows[row].count;
-    while (low < high) {
-        size_t middle = (low + high) / 2;
-        if (cells[middle].column == column)
-            return &cells[middle];
-        if (cells[middle].column < column)
-            low = middle + 1;
-        else
-            high = middle;
-    }
-    return NULL;
+    size_t count = book->rows[row].count;
+    size_t at = fc_lower_bound(i, count, cells[i].column < column);
+    return at < count && cells[at].column == column ? &cells[at] : NULL;
 }
 
 char *fc_column_name(size_t column, char out[FC_COLUMN_NAME_BYTES])

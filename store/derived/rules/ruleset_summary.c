@@ -231,13 +231,9 @@ void fc_ruleset_change_text(const struct fc_ruleset *before, const struct fc_rul
         put_count(out, d.unchanged, "file");
         fc_buf_text(out, " unchanged\n");
     }
-    for (; fc_ruleset_warning(after, warnings); warnings++) {
-        if (warnings < WARNINGS_SHOWN) {
-            fc_buf_text(out, "warning: ");
-            fc_buf_text(out, fc_ruleset_warning(after, warnings));
-            fc_buf_text(out, "\n");
-        }
-    }
+    for (; fc_ruleset_warning(after, warnings); warnings++)
+        if (warnings < WARNINGS_SHOWN)
+            fc_buf_format(out, "warning: %s\n", fc_ruleset_warning(after, warnings));
     if (warnings > WARNINGS_SHOWN) {
         put_count(out, warnings - WARNINGS_SHOWN, "more warning");
         fc_buf_text(out, "; --json lists them\n");

@@ -324,10 +324,8 @@ enum fc_err fc_index_docs_put(struct fc_index *index, const struct fc_index_key 
                               uint32_t chunk, const struct fc_docs *docs)
 {
     struct fc_buf *value = &index->value;
-    if (fc_docs_count(docs) == 0) {
-        enum fc_err err = fc_kv_del(index->txn, FC_TABLE_INDEX, fc_index_span(key));
-        return err == FC_E_MISSING ? FC_OK : err;
-    }
+    if (fc_docs_count(docs) == 0)
+        return fc_index_row_del(index, key);
     fc_buf_clear(value);
     enum fc_err err = fc_docs_pack(docs, chunk, value);
     return err == FC_OK ? fc_index_row_put(index, key, fc_buf_span(value)) : err;

@@ -2,6 +2,7 @@
 
 #include "store/util/list.h"
 #include "store/util/os/spill.h"
+#include "store/util/sorted.h"
 
 void fc_rdf_lines_finish(struct fc_rdf_lines *lines)
 {
@@ -113,15 +114,7 @@ enum fc_err fc_rdf_lines_select(struct fc_rdf_lines *lines, const uint8_t *subje
 static size_t lower_bound(const struct fc_rdf_lines *lines, const size_t *list, size_t count,
                           struct fc_rdf_triple triple)
 {
-    size_t low = 0, high = count;
-    while (low < high) {
-        const size_t mid = low + (high - low) / 2;
-        if (compare_triples(&lines->items[list[mid]].triple, &triple) < 0)
-            low = mid + 1;
-        else
-            high = mid;
-    }
-    return low;
+    return fc_lower_bound(i, count, compare_triples(&lines->items[list[i]].triple, &triple) < 0);
 }
 
 /* SIZE_MAX: the subject lacks the property. */
@@ -154,15 +147,8 @@ struct fc_rdf_location fc_rdf_lines_find(const struct fc_rdf_lines *lines,
             return (struct fc_rdf_location){0};
         item = lines->starts[at];
     }
-    size_t low = 0, high = lines->source_count; /* finds the first source after the item */
-    while (low < high) {
-        const size_t mid = low + (high - low) / 2;
-        if (lines->sources[mid].first <= item)
-            low = mid + 1;
-        else
-            high = mid;
-    }
-    const struct fc_rdf_source *source = low > 0 ? &lines->sources[low - 1] : NULL;
+    size_t after = fc_lower_bound(i, lines->source_count, lines->sources[i].first <= item);
+    const struct fc_rdf_source *source = after > 0 ? &lines->sources[after - 1] : NULL;
     return (struct fc_rdf_location){source ? source->name : NULL, lines->items[item].line,
                                     source && source->rows};
 }

@@ -6,6 +6,7 @@
 #include "store/search/read/name_order.h"
 #include "store/search/read/search_run.h"
 #include "store/util/reserve.h"
+#include "store/util/sorted.h"
 
 enum {
     BACKWARD_COST = 8, /* of a step back by key hash, in steps forward */
@@ -70,14 +71,8 @@ static uint32_t range_of(const struct fc_key_range *list, size_t low, size_t hig
 {
     if (version <= fc_get_be64(list[low].last.version))
         return (uint32_t)low; /* the oldest has most entries */
-    while (low < high) {
-        size_t middle = (low + high) / 2;
-        if (version <= fc_get_be64(list[middle].last.version))
-            high = middle;
-        else
-            low = middle + 1;
-    }
-    return (uint32_t)low;
+    size_t older = fc_lower_bound(i, high - low, fc_get_be64(list[low + i].last.version) < version);
+    return (uint32_t)(low + older);
 }
 
 static enum fc_err pass_feed(struct pass *pass, size_t first, size_t last)

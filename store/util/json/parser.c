@@ -2,6 +2,8 @@
 
 #include <string.h>
 
+#include "store/util/ascii.h"
+
 static const uint32_t invalid = UINT32_MAX; /* in place of a code point */
 
 uint8_t fc_json_parser_skip_space(struct fc_json_parser *parser)
@@ -30,13 +32,10 @@ static uint32_t read_escape(const uint8_t **at, const uint8_t *end)
     if (letter != 'u')
         return values[letter] ? values[letter] : invalid;
     for (int i = 0; i < 4; i++, ++*at) {
-        uint8_t c = *at < end ? **at : 0, lower = c | 0x20;
-        if (c >= '0' && c <= '9')
-            code = code << 4 | (uint32_t)(c - '0');
-        else if (lower >= 'a' && lower <= 'f')
-            code = code << 4 | (uint32_t)(lower - 'a' + 10);
-        else
+        int digit = *at < end ? fc_ascii_hex(**at) : -1;
+        if (digit < 0)
             return invalid;
+        code = code << 4 | (uint32_t)digit;
     }
     return code;
 }

@@ -4,6 +4,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "store/util/ascii.h"
 #include "store/util/text/words.h"
 
 /* -- character references ---------------------------------------------------------------------- */
@@ -181,11 +182,6 @@ struct tag {
     size_t len;
 };
 
-static bool is_name(char c)
-{
-    return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9');
-}
-
 static size_t after_blanks(const struct source *in, size_t at)
 {
     while (at < in->len && (uint8_t)in->text[at] <= ' ')
@@ -201,7 +197,8 @@ static bool goes_on(const struct source *in, size_t at)
         return true;
     if (next == at)
         return false;
-    while (next < in->len && (is_name(in->text[next]) || strchr("-_:", in->text[next])))
+    while (next < in->len &&
+           (fc_ascii_alnum((uint8_t)in->text[next]) || strchr("-_:", in->text[next])))
         next++;
     next = after_blanks(in, next);
     return next < in->len && (in->text[next] == '=' || in->text[next] == '>');
@@ -241,7 +238,7 @@ static struct tag tag_at(struct source *in, size_t start)
         return (struct tag){.effect = at ? INLINE : NONE, .len = at ? at + 3 - start : 0};
     }
     size_t name = start + 1 + tag.closes, at = name;
-    while (at < in->len && is_name(in->text[at]))
+    while (at < in->len && fc_ascii_alnum((uint8_t)in->text[at]))
         at++;
     if (goes_on(in, at))
         tag.effect = effect_of(in->text + name, at - name);
