@@ -88,12 +88,8 @@ const char *fc_builder_label(const struct fc_builder *builder, uint32_t node)
 
 static const char *keep(struct fc_builder *builder, struct fc_span text)
 {
-    char *copy = fc_arena_take(&builder->strings, text.len + 1);
-    if (!fc_builder_allocated(builder, copy != NULL))
-        return NULL;
-    if (text.len > 0)
-        memcpy(copy, text.data, text.len);
-    copy[text.len] = 0;
+    char *copy = fc_arena_copy(&builder->strings, text);
+    fc_builder_allocated(builder, copy != NULL);
     return copy;
 }
 

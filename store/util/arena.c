@@ -63,6 +63,17 @@ static void free_blocks(const struct fc_arena *arena, struct fc_arena_block *blo
     }
 }
 
+char *fc_arena_copy(struct fc_arena *arena, struct fc_span text)
+{
+    char *copy = fc_arena_take(arena, text.len + 1);
+    if (!copy)
+        return NULL;
+    if (text.len > 0)
+        memcpy(copy, text.data, text.len);
+    copy[text.len] = '\0';
+    return copy;
+}
+
 void fc_arena_clear(struct fc_arena *arena)
 {
     struct fc_arena_block *kept = arena->blocks;

@@ -32,6 +32,8 @@ static inline void *fc_arena_take(struct fc_arena *arena, size_t size)
     arena->at += size;
     return arena->at - size;
 }
+/* A copy with a NUL after it. NULL as above. */
+char *fc_arena_copy(struct fc_arena *arena, struct fc_span text);
 /* Why an allocation failed. */
 FC_MUST_USE static inline enum fc_err fc_arena_fault(const struct fc_arena *arena)
 {

@@ -190,12 +190,10 @@ static enum fc_err try_member(struct unpacking *unpacking, const struct fc_catal
 static enum fc_err add_unpacked(void *ctx, const struct fc_unpacked *unpacked)
 {
     struct unpacking *unpacking = ctx;
-    size_t size = strlen(unpacked->name) + 1;
-    char *name = fc_arena_take(&unpacking->catalogue->file_names, size);
+    char *name = fc_arena_copy(&unpacking->catalogue->file_names, fc_span_str(unpacked->name));
     if (!name)
         return FC_E_NOMEM;
-    const struct fc_catalogue_file file = {memcpy(name, unpacked->name, size),
-                                           unpacking->packed->base, unpacked->bytes};
+    const struct fc_catalogue_file file = {name, unpacking->packed->base, unpacked->bytes};
     bool fine = !unpacked->member || !member_is_hidden(name);
     enum fc_err err = fine && unpacked->member ? try_member(unpacking, &file, &fine) : FC_OK;
     if (err != FC_OK || !fine)

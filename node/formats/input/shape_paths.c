@@ -8,17 +8,6 @@
 #include "store/util/os/directory.h"
 #include "store/util/os/file.h"
 
-/* A copy with a NUL after it; NULL: out of memory. */
-static char *keep(struct fc_shape_paths *out, struct fc_span bytes)
-{
-    char *copy = fc_arena_take(&out->memory, bytes.len + 1);
-    if (copy && bytes.len > 0)
-        memcpy(copy, bytes.data, bytes.len);
-    if (copy)
-        copy[bytes.len] = '\0';
-    return copy;
-}
-
 /* NULL: it has none, like standard input. */
 static const char *file_url(struct fc_shape_paths *out, const char *path)
 {
@@ -30,7 +19,7 @@ static const char *file_url(struct fc_shape_paths *out, const char *path)
             fc_buf_format(&url, "%%%02X", *at);
         else
             fc_buf_append(&url, at, 1);
-    const char *kept = real && !url.failed ? keep(out, fc_buf_span(&url)) : NULL;
+    const char *kept = real && !url.failed ? fc_arena_copy(&out->memory, fc_buf_span(&url)) : NULL;
     fc_buf_finish(&url);
     free(real);
     return kept;
@@ -40,11 +29,11 @@ static const char *file_url(struct fc_shape_paths *out, const char *path)
 static enum fc_err add_file(struct fc_shape_paths *out, struct fc_shape_file file)
 {
     struct fc_buf bytes = {0};
-    file.name = keep(out, fc_span_str(file.name));
+    file.name = fc_arena_copy(&out->memory, fc_span_str(file.name));
     enum fc_err err =
         file.name ? fc_file_read(file.name, FC_SHAPE_FILE_BYTES_MAX, &bytes) : FC_E_NOMEM;
     if (err == FC_OK) {
-        file.bytes = fc_span(keep(out, fc_buf_span(&bytes)), bytes.len);
+        file.bytes = fc_span(fc_arena_copy(&out->memory, fc_buf_span(&bytes)), bytes.len);
         file.base = file.base ? file.base : file_url(out, file.name);
         if (file.bytes.data && fc_list_room_of(out->files, out->count))
             out->files[out->count++] = file;
@@ -65,7 +54,7 @@ static enum fc_err add_mapped(struct fc_shape_paths *out, const char *mapping)
         fc_rdf_say(&out->loaded.fault, 0, 0, "expected IRI=FILE");
         return FC_E_ARG;
     }
-    const char *iri = keep(out, fc_span(mapping, (size_t)(sign - mapping)));
+    const char *iri = fc_arena_copy(&out->memory, fc_span(mapping, (size_t)(sign - mapping)));
     const struct fc_shape_file file = {.name = sign + 1, .iri = iri, .optional = true};
     return iri ? add_file(out, file) : FC_E_NOMEM;
 }
@@ -99,7 +88,8 @@ static enum fc_err add_candidate(struct fc_shape_paths *out, const char *path, s
 static enum fc_err add_neighbours(struct fc_shape_paths *out, const char *path, size_t *bytes_left)
 {
     const char *slash = strrchr(path, '/');
-    const char *folder = keep(out, fc_span(path, slash ? (size_t)(slash - path) + 1 : 0));
+    const char *folder =
+        fc_arena_copy(&out->memory, fc_span(path, slash ? (size_t)(slash - path) + 1 : 0));
     struct fc_directory files = {0};
     enum fc_err err =
         folder ? fc_directory_list(slash ? folder : ".", FC_DIRECTORY_VISIBLE, &files) : FC_E_NOMEM;

@@ -49,10 +49,10 @@ static enum fc_err add_iri(struct loader *l, struct iris *list, struct fc_rdf_te
 {
     if (term.kind == FC_RDF_BLANK)
         return FC_OK;
-    char *copy = fc_arena_take(&l->out->texts, term.text.len + 1);
+    char *copy = fc_arena_copy(&l->out->texts, term.text);
     if (!copy || !fc_list_room_of(list->items, list->count))
         return FC_E_NOMEM;
-    list->items[list->count++] = memcpy(copy, term.text.data, term.text.len + 1);
+    list->items[list->count++] = copy;
     return FC_OK;
 }
 

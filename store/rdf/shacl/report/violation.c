@@ -277,13 +277,9 @@ struct writer {
 static const char *keep(struct writer *w)
 {
     struct fc_buf *text = &w->phrase.text;
-    char *copy = text->failed ? NULL : fc_arena_take(w->arena, text->len + 1);
+    char *copy = text->failed ? NULL : fc_arena_copy(w->arena, fc_buf_span(text));
     if (!copy && w->err == FC_OK)
         w->err = text->failed ? FC_E_NOMEM : fc_arena_fault(w->arena);
-    if (copy && text->len > 0)
-        memcpy(copy, text->data, text->len);
-    if (copy)
-        copy[text->len] = '\0';
     fc_buf_clear(text);
     return copy;
 }
