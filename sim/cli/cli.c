@@ -216,18 +216,13 @@ void fc_cli_meter_end(struct fc_cli_meter *meter)
 
 /* -- results ---------------------------------------------------------------------------------- */
 
-static void print_row(const char *label, const char *text)
-{
-    printf("  %-36s %s\n", label, text);
-}
-
 static void print_as(const struct fc_summary *summary, const char *label, enum fc_measure measure,
                      const char *unit)
 {
     char text[FC_WORDING_MAX];
     fc_wording_value(unit, summary->value[measure], text);
     if (!isnan(summary->value[measure]))
-        print_row(label, text);
+        printf("  %-36s %s\n", label, text);
 }
 
 static void print_value(const struct fc_summary *summary, const char *label,

@@ -348,11 +348,6 @@ static enum fc_err add_data(const char *const *paths, uint32_t count, struct fc_
     return err;
 }
 
-static bool put(FILE *file, struct fc_span bytes)
-{
-    return fwrite(bytes.data, 1, bytes.len, file) == bytes.len;
-}
-
 static bool put_page(FILE *file, struct fc_span data)
 {
     static const char head[] =
@@ -383,7 +378,7 @@ static bool put_page(FILE *file, struct fc_span data)
         fc_span_str("</script>\n</body>\n</html>\n"),
     };
     for (size_t i = 0; i < sizeof pieces / sizeof pieces[0]; i++)
-        if (!put(file, pieces[i]))
+        if (fwrite(pieces[i].data, 1, pieces[i].len, file) != pieces[i].len)
             return false;
     return true;
 }

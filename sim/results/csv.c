@@ -44,6 +44,14 @@ void fc_csv_uint(struct fc_buf *out, uint64_t value)
     fc_buf_format(out, "%" PRIu64, value);
 }
 
+void fc_csv_uint_if(struct fc_buf *out, bool known, uint64_t value)
+{
+    if (known)
+        fc_csv_uint(out, value);
+    else
+        fc_csv_text(out, "");
+}
+
 void fc_csv_real(struct fc_buf *out, double value, unsigned decimals)
 {
     begin(out);

@@ -10,6 +10,7 @@
 void fc_csv_text(struct fc_buf *out, const char *text);
 void fc_csv_span(struct fc_buf *out, struct fc_span text);
 void fc_csv_uint(struct fc_buf *out, uint64_t value);
+void fc_csv_uint_if(struct fc_buf *out, bool known, uint64_t value);   /* else empty */
 void fc_csv_real(struct fc_buf *out, double value, unsigned decimals); /* NAN: empty */
 void fc_csv_micro(struct fc_buf *out, int64_t millionths); /* with a point and six decimals */
 void fc_csv_end(struct fc_buf *out);

@@ -38,14 +38,6 @@ static void put_peers(const struct fc_eclipse_row *row, struct fc_buf *out)
     fc_buf_finish(&text);
 }
 
-static void put_wait(const struct fc_eclipse_row *row, uint64_t at_us, struct fc_buf *out)
-{
-    if (at_us == FC_ECLIPSE_NEVER)
-        fc_csv_text(out, "");
-    else
-        fc_csv_uint(out, at_us - row->joined_us);
-}
-
 void fc_eclipse_write_row(const struct fc_results *results, uint32_t *next, struct fc_buf *out)
 {
     static const char *const verdicts[] = {
@@ -58,8 +50,9 @@ void fc_eclipse_write_row(const struct fc_results *results, uint32_t *next, stru
     put_peers(row, out);
     fc_csv_uint(out, row->peer_count);
     fc_csv_uint(out, row->dishonest_peers);
-    put_wait(row, row->first_head_us, out);
-    put_wait(row, row->all_heads_us, out);
+    fc_csv_uint_if(out, row->first_head_us != FC_ECLIPSE_NEVER,
+                   row->first_head_us - row->joined_us);
+    fc_csv_uint_if(out, row->all_heads_us != FC_ECLIPSE_NEVER, row->all_heads_us - row->joined_us);
     fc_csv_text(out, verdicts[row->verdict]);
     fc_csv_end(out);
 }

@@ -300,12 +300,6 @@ static void warn_of_startup(const struct fc_results *results, struct fc_summary 
                 results->starting ? "outlasted the run of" : "lasted", end_s, effect);
 }
 
-static void results_warn(const struct fc_results *results, struct fc_summary *summary)
-{
-    warn_of_limits(results, &summary->warnings);
-    warn_of_startup(results, summary);
-}
-
 enum fc_err fc_results_finish(struct fc_results *results, uint64_t at_us,
                               const struct fc_results_cost *cost, struct fc_summary *summary)
 {
@@ -327,7 +321,8 @@ enum fc_err fc_results_finish(struct fc_results *results, uint64_t at_us,
         fill_faults(results, summary->value);
         fill_cost(results, cost, summary->value);
         fc_catch_up_summarize(results, summary->value);
-        results_warn(results, summary);
+        warn_of_limits(results, &summary->warnings);
+        warn_of_startup(results, summary);
     } else {
         results->failed = true;
     }

@@ -26,14 +26,6 @@ static void put_traffic(struct fc_buf *out, const uint64_t *bytes)
         fc_csv_uint(out, bytes[i]);
 }
 
-static void put_latency(struct fc_buf *out, const struct fc_result_delta *delta, uint64_t value_us)
-{
-    if (delta->timed > 0)
-        fc_csv_uint(out, value_us);
-    else
-        fc_csv_text(out, "");
-}
-
 static void delta_rows(const struct fc_results *results, uint32_t *next, struct fc_buf *out)
 {
     for (; *next < results->delta_count && out->len < CHUNK_BYTES; ++*next) {
@@ -48,10 +40,10 @@ static void delta_rows(const struct fc_results *results, uint32_t *next, struct 
         fc_csv_uint(out, delta->bytes);
         fc_csv_uint(out, delta->wanted);
         fc_csv_uint(out, delta->reached);
-        put_latency(out, delta, delta->p50_us);
-        put_latency(out, delta, delta->p95_us);
-        put_latency(out, delta, delta->p99_us);
-        put_latency(out, delta, delta->last_us);
+        fc_csv_uint_if(out, delta->timed > 0, delta->p50_us);
+        fc_csv_uint_if(out, delta->timed > 0, delta->p95_us);
+        fc_csv_uint_if(out, delta->timed > 0, delta->p99_us);
+        fc_csv_uint_if(out, delta->timed > 0, delta->last_us);
         fc_csv_uint(out, delta->farthest_direct_us);
         if (delta->hops_known > 0)
             fc_csv_real(out, (double)delta->hops_sum / delta->hops_known, 3);
@@ -174,14 +166,8 @@ static void fault_rows(const struct fc_results *results, uint32_t *next, struct 
         fc_csv_uint(out, fault->at_us);
         fc_csv_text(out, fault->what);
         fc_csv_uint(out, fault->nodes);
-        if (ended)
-            fc_csv_uint(out, fault->end_us);
-        else
-            fc_csv_text(out, "");
-        if (ended && fault->converged)
-            fc_csv_uint(out, fault->last_us - fault->end_us);
-        else
-            fc_csv_text(out, "");
+        fc_csv_uint_if(out, ended, fault->end_us);
+        fc_csv_uint_if(out, ended && fault->converged, fault->last_us - fault->end_us);
         fc_csv_uint(out, fault->missing_bytes);
         fc_csv_uint(out, fault->bytes);
         fc_csv_end(out);
@@ -197,10 +183,7 @@ static void catch_up_rows(const struct fc_results *results, uint32_t *next, stru
         fc_csv_text(out, row->first ? "join" : "restart");
         fc_csv_uint(out, row->missing);
         fc_csv_uint(out, row->missing_bytes);
-        if (row->done_us != UINT64_MAX)
-            fc_csv_uint(out, row->done_us - row->at_us);
-        else
-            fc_csv_text(out, "");
+        fc_csv_uint_if(out, row->done_us != UINT64_MAX, row->done_us - row->at_us);
         fc_csv_uint(out, row->bytes);
         fc_csv_end(out);
     }
@@ -230,15 +213,9 @@ static void way_rows(const struct fc_results *results, uint32_t index, const cha
         fc_csv_text(out, role);
         fc_csv_uint(out, index);
         fc_csv_uint(out, arrival->node);
-        if (arrival->from != FC_RESULTS_NONE)
-            fc_csv_uint(out, arrival->from);
-        else
-            fc_csv_text(out, "");
+        fc_csv_uint_if(out, arrival->from != FC_RESULTS_NONE, arrival->from);
         fc_csv_uint(out, arrival->after_us);
-        if (arrival->hops != FC_HOPS_UNKNOWN)
-            fc_csv_uint(out, arrival->hops);
-        else
-            fc_csv_text(out, "");
+        fc_csv_uint_if(out, arrival->hops != FC_HOPS_UNKNOWN, arrival->hops);
         fc_csv_uint(out, arrival->timed);
         fc_csv_end(out);
     }

@@ -160,7 +160,7 @@ void fc_fault_leave(struct fc_run *run, struct fc_active_fault *fault, enum fc_p
     }
 }
 
-static void readmit(struct fc_run *run, uint32_t owner, uint32_t at, fc_version last_valid)
+static void admit(struct fc_run *run, uint32_t owner, uint32_t at, fc_version last_valid)
 {
     (void)last_valid;
     fc_world_admit(run->fleet.world, owner, at);
@@ -180,20 +180,14 @@ static void open_incarnations(struct fc_run *run, const struct fc_active_fault *
 void fc_fault_readmit(struct fc_run *run, struct fc_active_fault *fault, enum fc_phase phase)
 {
     if (phase == FC_PHASE_BEGIN)
-        govern(run, fault, readmit, true);
+        govern(run, fault, admit, true);
     open_incarnations(run, fault, phase);
-}
-
-static void renew(struct fc_run *run, uint32_t owner, uint32_t at, fc_version last_valid)
-{
-    (void)last_valid;
-    fc_world_admit(run->fleet.world, owner, at);
 }
 
 void fc_fault_renew(struct fc_run *run, struct fc_active_fault *fault, enum fc_phase phase)
 {
     (void)phase;
-    govern(run, fault, renew, false);
+    govern(run, fault, admit, false);
 }
 
 /* Uses a very short-lived certificate. */
@@ -205,7 +199,7 @@ static void let_end(struct fc_run *run, uint32_t owner, uint32_t at, fc_version 
 
 void fc_fault_expire(struct fc_run *run, struct fc_active_fault *fault, enum fc_phase phase)
 {
-    govern(run, fault, phase == FC_PHASE_END ? renew : let_end, false);
+    govern(run, fault, phase == FC_PHASE_END ? admit : let_end, false);
 }
 
 static void take_down(struct fc_run *run, uint32_t owner, uint32_t at, fc_version last_valid)

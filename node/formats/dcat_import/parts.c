@@ -30,44 +30,22 @@ struct item { /* a statement of the entry, with the nodes it reaches */
     uint64_t place, bytes;
 };
 
-/* Word lists for the parts of a dataset (node/formats/dcat_import/parts.h). They are added to the
- * dataset's entry so that searches find it by the text of its parts. */
-
-struct fc_dcat_words;
-
 struct word {
     struct fc_span language, text; /* original spelling */
 };
-struct fc_dcat_words {
+/* Word lists for the parts of a dataset. They are added to the dataset's entry so that searches
+ * find it by the text of its parts. */
+struct words {
     struct word *list; /* words of the current graph */
     size_t count, cap;
     struct fc_hash_map known; /* set of 8-byte digests of words */
-    size_t left;
+    size_t left;              /* bytes of words that may still be collected */
 };
-
-/* `bytes_max` limits the collected words. NULL: out of memory. */
-static struct fc_dcat_words *dcat_words_create(size_t bytes_max)
-{
-    struct fc_dcat_words *words = calloc(1, sizeof *words);
-    if (words)
-        words->left = bytes_max;
-    return words;
-}
-
-/* NULL is fine */
-static void dcat_words_destroy(struct fc_dcat_words *words)
-{
-    if (!words)
-        return;
-    free(words->list);
-    fc_hash_map_finish(&words->known);
-    free(words);
-}
 
 /* -- known words ------------------------------------------------------------------------------- */
 
 /* Records a word; `*first`: it was new. */
-static enum fc_err learn(struct fc_dcat_words *words, const struct word *word, bool *first)
+static enum fc_err learn(struct words *words, const struct word *word, bool *first)
 {
     struct fc_hash hash = fc_hash2("fedcat.dcat.word", word->language, word->text);
     struct fc_span key = fc_span(hash.b, 8);
@@ -84,7 +62,7 @@ static bool is_text(const struct fc_rdf *rdf, fc_rdf_id property)
     return fc_span_is_one_of(fc_rdf_term(rdf, property).text, properties);
 }
 
-static enum fc_err list_words(struct fc_dcat_words *words, const struct fc_rdf *rdf)
+static enum fc_err list_words(struct words *words, const struct fc_rdf *rdf)
 {
     size_t count;
     const struct fc_rdf_triple *all = fc_rdf_all(rdf, &count);
@@ -130,8 +108,8 @@ static enum fc_err say(struct fc_rdf *to, const char *node, struct fc_span langu
 /* Collects the words of titles, descriptions and keywords in a graph, once per language. New words
  * become descriptions of `node` in `to`, in a deterministic order. With `to` NULL they are only
  * marked as known. FC_E_NOMEM. */
-static enum fc_err dcat_words_gather(struct fc_dcat_words *words, const struct fc_rdf *rdf,
-                                     struct fc_rdf *to, const char *node)
+static enum fc_err gather_words(struct words *words, const struct fc_rdf *rdf, struct fc_rdf *to,
+                                const char *node)
 {
     struct fc_buf text = {0}; /* in one language */
     enum fc_err err = list_words(words, rdf);
@@ -163,7 +141,7 @@ struct parting {
     struct item *items; /* sorted by place */
     size_t count;
     struct fc_rdf *own; /* the entry's own document; NULL: not started */
-    struct fc_dcat_words *words;
+    struct words words;
 };
 
 /* The sizes above are for documents of FC_CONTENT_BYTES_MAX, and shrink with a lower limit. */
@@ -330,7 +308,7 @@ static enum fc_err begin_own(struct parting *parting, const struct item *items, 
     free(text);
     if (err == FC_OK && len > scaled(parting->split, OWN_ROOM))
         err = FC_E_BOUND;
-    return err == FC_OK ? dcat_words_gather(parting->words, parting->own, NULL, NULL) : err;
+    return err == FC_OK ? gather_words(&parting->words, parting->own, NULL, NULL) : err;
 }
 
 static bool is_no_word(void *ctx, const struct fc_rdf_triple *triple)
@@ -406,7 +384,7 @@ static enum fc_err name_part(struct parting *parting, const struct fc_rdf *part,
                                NULL);
     if (err == FC_OK)
         err = say_closed_license(parting, part, key);
-    return err == FC_OK ? dcat_words_gather(parting->words, part, parting->own, key) : err;
+    return err == FC_OK ? gather_words(&parting->words, part, parting->own, key) : err;
 }
 
 /* FC_E_BOUND: it is too large. */
@@ -514,8 +492,8 @@ enum fc_err fc_dcat_parts_give(struct fc_dcat_cut *cut, fc_rdf_id entry,
                               .split = split,
                               .entry = entry,
                               .iri = fc_rdf_term(cut->from, entry).text,
-                              .words = dcat_words_create(scaled(split, WORDS_BYTES_MAX))};
-    enum fc_err err = parting.words ? give_all(&parting) : FC_E_NOMEM;
+                              .words.left = scaled(split, WORDS_BYTES_MAX)};
+    enum fc_err err = give_all(&parting);
     if (err == FC_E_BOUND) {
         if (parting.count > 0)
             split->fault(split->ctx, name_of(&parting),
@@ -525,7 +503,8 @@ enum fc_err fc_dcat_parts_give(struct fc_dcat_cut *cut, fc_rdf_id entry,
         err = FC_OK;
     }
     fc_rdf_destroy(parting.own);
-    dcat_words_destroy(parting.words);
+    free(parting.words.list);
+    fc_hash_map_finish(&parting.words.known);
     free(parting.items);
     cut->to = NULL;
     return err;

@@ -5,10 +5,9 @@
 #include "node/formats/dcat_import/generated_iris.h"
 #include "store/rdf/graph/names.h"
 
-static uint64_t hash_of(struct fc_span text, uint64_t seed)
+static uint64_t hash_of(struct fc_span text)
 {
-    uint8_t first[sizeof seed];
-    fc_put_be64(first, seed);
+    static const uint8_t first[8];
     return fc_get_be64(fc_hash2("fedcat.traits.1", fc_span(first, sizeof first), text).b) | 1;
 }
 
@@ -20,7 +19,7 @@ static void add_value(const struct fc_rdf *rdf, fc_rdf_id value, uint64_t *sum)
     if (value == FC_RDF_NONE || fc_rdf_kind(rdf, value) == FC_RDF_BLANK)
         return;
     struct fc_span text = fc_rdf_term(rdf, value).text;
-    *sum += text.len > 0 ? hash_of(text, 0) : 0;
+    *sum += text.len > 0 ? hash_of(text) : 0;
 }
 
 static void add_files(const struct fc_rdf *rdf, fc_rdf_id node, uint64_t *traits)
@@ -51,7 +50,7 @@ struct fc_dcat_traits fc_dcat_traits_of(const struct fc_rdf *rdf, fc_rdf_id entr
     struct fc_dcat_traits traits = {.partner = FC_TRAITS_UNPAIRED};
     size_t count;
     const struct fc_rdf_triple *of = fc_rdf_of(rdf, entry, &count);
-    traits.of[FC_TRAIT_KEY] = hash_of(fc_rdf_term(rdf, entry).text, 0);
+    traits.of[FC_TRAIT_KEY] = hash_of(fc_rdf_term(rdf, entry).text);
     traits.of[FC_TRAIT_CONTENT] = fc_get_be64(fc_dcat_content_hash(rdf, entry).b) | 1;
     add_files(rdf, entry, traits.of);
     for (size_t i = 0; i < count; i++) {

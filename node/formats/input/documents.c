@@ -37,11 +37,6 @@ static bool is_document(const char *name)
     return ends_with(name, endings, 5) || is_lines(name);
 }
 
-static void too_large(const struct fc_documents *documents, const char *place)
-{
-    documents->fault(documents->ctx, place, "the document is larger than 1 MiB");
-}
-
 static void too_long(const struct fc_documents *documents, const char *path)
 {
     documents->fault(
@@ -75,7 +70,7 @@ static enum fc_err give(void *ctx, unsigned line, unsigned column, struct fc_spa
     char *place = place_of(giving, line, column);
     enum fc_err err = place ? FC_OK : FC_E_NOMEM;
     if (err == FC_OK && document.len > FC_CONTENT_BYTES_MAX)
-        too_large(documents, place);
+        documents->fault(documents->ctx, place, "the document is larger than 1 MiB");
     else if (err == FC_OK)
         err = documents->each(documents->ctx, place, document);
     free(place);

@@ -58,9 +58,8 @@ static struct fc_span unquoted(struct fc_span document)
     return fc_jwt_split(inside, &jwt) ? inside : document;
 }
 
-static enum fc_err give(void *ctx, const uint8_t *begins, struct fc_span document)
+static enum fc_err give(struct splitting *s, const uint8_t *begins, struct fc_span document)
 {
-    struct splitting *s = ctx;
     if (document.data == s->text.data && document.len == s->text.len)
         return s->split->each(s->split->ctx, 0, 0, unquoted(document));
     count_to(s, begins);
@@ -69,8 +68,6 @@ static enum fc_err give(void *ctx, const uint8_t *begins, struct fc_span documen
 
 /* Splitter for expanded JSON-LD: an array of nodes that refer to one another. Each unreferenced
  * node is the subject of a document that includes the nodes it reaches. */
-
-typedef enum fc_err fc_split_each(void *ctx, const uint8_t *begins, struct fc_span document);
 
 enum { STEPS_MAX = 1 << 20 }; /* references followed, over all subjects */
 
@@ -185,7 +182,7 @@ static enum fc_err join(struct graph *graph, struct fc_buf *out)
 }
 
 static enum fc_err give_subject(struct graph *graph, struct node *subject, struct fc_span array,
-                                void *ctx, fc_split_each *each)
+                                struct splitting *s)
 {
     struct fc_buf joined = {0};
     graph->subject++;
@@ -198,13 +195,12 @@ static enum fc_err give_subject(struct graph *graph, struct node *subject, struc
     bool whole = graph->found_count == graph->count;
     enum fc_err err = join(graph, &joined);
     if (err == FC_OK)
-        err = each(ctx, subject->text.data, whole ? array : fc_buf_span(&joined));
+        err = give(s, subject->text.data, whole ? array : fc_buf_span(&joined));
     fc_buf_finish(&joined);
     return err;
 }
 
-static enum fc_err give_subjects(struct graph *graph, struct fc_span array, void *ctx,
-                                 fc_split_each *each)
+static enum fc_err give_subjects(struct graph *graph, struct fc_span array, struct splitting *s)
 {
     enum fc_err err = FC_OK;
     for (size_t i = 0; i < graph->count; i++)
@@ -214,7 +210,7 @@ static enum fc_err give_subjects(struct graph *graph, struct fc_span array, void
         for (size_t i = 0; i < graph->count && err == FC_OK; i++) {
             struct node *node = &graph->nodes[i];
             if (!node->given && (circles || !node->referred))
-                err = give_subject(graph, node, array, ctx, each);
+                err = give_subject(graph, node, array, s);
         }
     }
     return err;
@@ -222,7 +218,7 @@ static enum fc_err give_subjects(struct graph *graph, struct fc_span array, void
 
 /* If all elements are nodes of expanded JSON-LD, emits a document per subject; otherwise `*taken`
  * is false. FC_E_BOUND: too many references to follow; FC_E_NOMEM, or the error from `each`. */
-static enum fc_err split_graph(struct fc_span array, void *ctx, fc_split_each *each, bool *taken)
+static enum fc_err split_graph(struct fc_span array, struct splitting *s, bool *taken)
 {
     struct fc_arena arena = {0};
     const struct fc_json_view *root = NULL;
@@ -242,7 +238,7 @@ static enum fc_err split_graph(struct fc_span array, void *ctx, fc_split_each *e
         err = FC_E_NOMEM;
     } else if (read_nodes(&graph, array, root)) {
         *taken = true;
-        err = give_subjects(&graph, array, ctx, each);
+        err = give_subjects(&graph, array, s);
     }
     free(graph.nodes);
     free(graph.by_id);
@@ -256,7 +252,7 @@ static enum fc_err split_array(struct splitting *s, struct fc_span array)
     struct fc_elements elements = fc_elements_of(array);
     struct fc_span element;
     bool graph = false;
-    enum fc_err err = split_graph(array, s, give, &graph);
+    enum fc_err err = split_graph(array, s, &graph);
     if (err == FC_E_BOUND && graph) {
         tell(s, array.data,
              "its nodes refer to one another too often (the limit is 1,048,576 references "

@@ -45,7 +45,7 @@ static enum fc_err get(struct fc_txn *txn, struct fc_buf *hold, struct fc_activi
 }
 
 /* The time row of the activity that this one replaces stays until it expires; readers skip it. */
-static enum fc_err put(struct fc_activity_log *log, const struct fc_activity *activity)
+enum fc_err fc_duplicate_keep(struct fc_activity_log *log, const struct fc_activity *activity)
 {
     const struct fc_activity_key key = row_key(activity);
     const struct fc_activity_key time = fc_activity_time_key('T', activity->time_us);
@@ -75,12 +75,7 @@ enum fc_err fc_duplicate_note(struct fc_activity_log *log, const struct fc_activ
     next.version = shown ? shown->version : 0;
     next.key = last->key;
     next.time_us = log->mark.last_us = fc_activity_next_us(log);
-    return put(log, &next);
-}
-
-enum fc_err fc_duplicate_keep(struct fc_activity_log *log, const struct fc_activity *deletion)
-{
-    return put(log, deletion);
+    return fc_duplicate_keep(log, &next);
 }
 
 enum fc_err fc_duplicate_succeed(struct fc_activity_log *log, const struct fc_activity *gone,
@@ -91,7 +86,7 @@ enum fc_err fc_duplicate_succeed(struct fc_activity_log *log, const struct fc_ac
     deletion.kind = FC_ACTIVITY_DELETE;
     deletion.time_us = log->mark.last_us = fc_activity_next_us(log);
     enum fc_err err = fc_kv_del(log->replica->txn, FC_TABLE_LOCAL, fc_activity_key_span(&key));
-    return err == FC_OK || err == FC_E_MISSING ? put(log, &deletion) : err;
+    return err == FC_OK || err == FC_E_MISSING ? fc_duplicate_keep(log, &deletion) : err;
 }
 
 enum fc_err fc_duplicate_next_holder(struct fc_txn *txn, const struct fc_hash *key_hash,

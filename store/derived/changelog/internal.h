@@ -93,9 +93,10 @@ FC_MUST_USE enum fc_err fc_duplicate_note(struct fc_activity_log *log,
                                           const struct fc_activity *last,
                                           const struct fc_hash *participant,
                                           const struct fc_entry *shown, bool existed);
-/* Keeps a deletion, at its own time, that another participant's entry replaces in the main log. */
+/* Keeps an activity at its own time, such as a deletion that another participant's entry replaces
+ * in the main log. */
 FC_MUST_USE enum fc_err fc_duplicate_keep(struct fc_activity_log *log,
-                                          const struct fc_activity *deletion);
+                                          const struct fc_activity *activity);
 /* Logs the deletion of the entry that represented a key, whose place a duplicate takes. */
 FC_MUST_USE enum fc_err fc_duplicate_succeed(struct fc_activity_log *log,
                                              const struct fc_activity *gone,

@@ -175,7 +175,7 @@ enum fc_err fc_canon_explained(const struct fc_rdf *rdf, enum fc_canon_hash hash
         err = list_labels(&c, labels);
     if (err == FC_E_BOUND)
         explain(&c, fault);
-    fc_canon_hasher_destroy(c.hasher);
+    fc_canon_digest_finish(&c);
     free(c.related);
     free(c.quads);
     free(c.lines);

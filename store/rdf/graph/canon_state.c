@@ -1,5 +1,6 @@
 #include "store/rdf/graph/canon_state.h"
 
+#include <openssl/evp.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -7,16 +8,30 @@
 #include "store/util/append.h"
 #include "store/util/sorted.h"
 
+/* Canonicalization hashes millions of short strings. OpenSSL uses the processor's SHA instructions;
+ * libsodium does not. */
 struct fc_canon_digest fc_canon_digest(struct fc_canon_state *c, struct fc_span bytes)
 {
     struct fc_canon_digest out;
     uint8_t hash[48];
+    unsigned len = 0;
+    if (!c->algorithm)
+        c->algorithm = EVP_MD_fetch(NULL, c->hash == FC_CANON_SHA384 ? "SHA384" : "SHA256", NULL);
     if (!c->hasher)
-        c->hasher = fc_canon_hasher_create(c->hash == FC_CANON_SHA384);
-    size_t len = c->hasher ? fc_canon_hasher_run(c->hasher, bytes, hash) : 0;
-    c->failed = c->failed || len == 0;
-    fc_hex(hash, len, out.hex);
+        c->hasher = EVP_MD_CTX_new();
+    bool done = c->algorithm && c->hasher &&
+                EVP_DigestInit_ex2(c->hasher, c->algorithm, NULL) == 1 &&
+                EVP_DigestUpdate(c->hasher, bytes.data, bytes.len) == 1 &&
+                EVP_DigestFinal_ex(c->hasher, hash, &len) == 1;
+    c->failed = c->failed || !done;
+    fc_hex(hash, done ? len : 0, out.hex);
     return out;
+}
+
+void fc_canon_digest_finish(struct fc_canon_state *c)
+{
+    EVP_MD_CTX_free(c->hasher);
+    EVP_MD_free(c->algorithm);
 }
 
 void fc_canon_put_label(struct fc_buf *out, const char *prefix, uint32_t number)

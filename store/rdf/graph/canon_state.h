@@ -3,7 +3,6 @@
 #define FC_STORE_RDF_GRAPH_CANON_STATE_H
 
 #include "store/rdf/graph/canon.h"
-#include "store/rdf/graph/canon_hasher.h"
 
 #define FC_CANON_NONE UINT32_MAX
 
@@ -33,14 +32,16 @@ struct fc_canon_state {
     struct fc_buf text, sorted;
     uint64_t work, work_max;
     unsigned depth;
-    bool too_deep; /* why the work ended with FC_E_BOUND */
-    struct fc_canon_hasher *hasher;
+    bool too_deep;               /* why the work ended with FC_E_BOUND */
+    struct evp_md_st *algorithm; /* OpenSSL's EVP_MD and EVP_MD_CTX; NULL: not needed yet */
+    struct evp_md_ctx_st *hasher;
     struct fc_canon_related *related; /* cache of related hashes; NULL: not needed yet */
     size_t related_slots;
     bool failed; /* sticky: hashing ran out of memory */
 };
 
 struct fc_canon_digest fc_canon_digest(struct fc_canon_state *c, struct fc_span bytes);
+void fc_canon_digest_finish(struct fc_canon_state *c);
 /* Appends "_:c14n7". */
 void fc_canon_put_label(struct fc_buf *out, const char *prefix, uint32_t number);
 
