@@ -179,4 +179,17 @@ void fc_read_matrix(struct fc_builder *builder, struct fc_span text, const char 
 enum fc_format fc_edge_list_format(struct fc_span text, const char *separator);
 void fc_read_edge_list(struct fc_builder *builder, struct fc_span text, const char *separator);
 
+/* -- input.c ----------------------------------------------------------------------------------- */
+
+/* From a file to its text: decompression and character encodings. */
+
+/* Reads a file, or standard input for "-", into an empty buffer, and decompresses it. FC_E_MISSING,
+ * FC_E_IO, FC_E_FORMAT, FC_E_BOUND, FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_input_read(const char *path, struct fc_buf *out,
+                                      struct fc_topology_fault *fault);
+/* Returns the bytes as UTF-8, which may be stored in `hold`; XML that declares a legacy encoding is
+ * left to its parser. Fails the builder if the bytes are not text. */
+struct fc_span fc_input_text(struct fc_builder *builder, struct fc_span bytes,
+                             struct fc_buf hold[2]);
+
 #endif

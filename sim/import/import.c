@@ -3,8 +3,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/import/builder.h"
 #include "sim/import/delimited_text.h"
-#include "sim/import/input.h"
 #include "sim/topology/priv.h"
 #include "store/util/ascii.h"
 

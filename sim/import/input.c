@@ -1,5 +1,3 @@
-#include "sim/import/input.h"
-
 #include <archive.h>
 #include <errno.h>
 #include <fcntl.h>
@@ -7,6 +5,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "sim/import/builder.h"
 #include "sim/import/delimited_text.h"
 #include "sim/topology/priv.h"
 #include "store/util/ascii.h"

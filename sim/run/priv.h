@@ -154,7 +154,7 @@ void fc_fault_end_outages(struct fc_run *run);
 /* Warns if routes of other nodes pass through the sites that a partition or isolation separates. */
 void fc_fault_warn_of_transit(struct fc_run *run, const struct fc_active_fault *fault);
 
-/* sim/run/node_lifecycle.c */
+/* sim/run/fault_node.c */
 /* Unless a fault keeps it down; later, when it cannot be let in yet. */
 void fc_run_start(struct fc_run *run, uint32_t node);
 /* Several faults may keep a node down; it is back when the last lets go. */
@@ -200,7 +200,7 @@ const char *fc_run_pick_fault(const struct fc_run *run, const struct fc_pick *pi
 /* How many it wants; of countries one at least. */
 uint32_t fc_run_pick_asks(const struct fc_run *run, const struct fc_pick *pick);
 
-/* sim/run/class_report.c: puts the classes and the initial nodes, or one joiner, in the results */
+/* sim/run/classes.c: puts the classes and the initial nodes, or one joiner, in the results */
 void fc_run_record_classes(struct fc_run *run);
 void fc_run_record_class(struct fc_run *run, uint32_t node);
 

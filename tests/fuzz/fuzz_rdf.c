@@ -8,7 +8,6 @@
 #include "node/formats/dcat_import/listed.h"
 #include "node/formats/dcat_import/pagination.h"
 #include "node/formats/dcat_import/split.h"
-#include "node/formats/dcat_import/subject.h"
 #include "store/core/record/part.h"
 #include "store/model/description/document.h"
 #include "store/rdf/graph/diagnostics.h"

@@ -5,6 +5,8 @@
 #include "node/formats/dcat_export/export.h"
 #include "node/formats/dcat_export/statements.h"
 
+enum { FC_DCAT_WHOLE_BYTES_MAX = 128 * 1024 * 1024 }; /* of an entry with all its parts */
+
 /* Adds the entry's own statements if it is DCAT, else those that its description maps to.
  * `contexts`: NULL: those in the program. The graph is not sorted.
  * FC_E_NOMEM. */

@@ -11,7 +11,6 @@
 #ifndef FC_NODE_FORMATS_DCAT_IMPORT_PARTS_H
 #define FC_NODE_FORMATS_DCAT_IMPORT_PARTS_H
 
-#include "node/formats/dcat_export/reassemble.h"
 #include "node/formats/dcat_import/split.h"
 #include "node/formats/dcat_import/subgraph.h"
 

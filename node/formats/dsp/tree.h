@@ -4,7 +4,27 @@
 #define FC_NODE_FORMATS_DSP_TREE_H
 
 #include "store/model/document/statements.h"
+#include "store/util/arena.h"
 #include "store/util/crypto.h"
+
+/* Zeroed memory and strings for converting one dataset, allocated from an arena. */
+
+struct fc_dsp_scratch { /* all zero is empty */
+    struct fc_arena arena;
+    bool failed; /* out of memory: all later calls return NULL */
+};
+void fc_dsp_scratch_finish(struct fc_dsp_scratch *scratch);
+void *fc_dsp_scratch_take(struct fc_dsp_scratch *scratch, size_t size); /* zeroed */
+/* Concatenates two strings. */
+const char *fc_dsp_scratch_join(struct fc_dsp_scratch *scratch, const char *a, const char *b);
+/* Copies the span to a string; also NULL if it contains a NUL. */
+const char *fc_dsp_scratch_span(struct fc_dsp_scratch *scratch, struct fc_span span);
+
+/* Builds a message from a NULL-terminated list of parts. Long parts are truncated at a character
+ * boundary. */
+const char *fc_dsp_scratch_say(struct fc_dsp_scratch *scratch, const char *const *parts);
+#define FC_DSP_SAY(scratch, ...)                                                                   \
+    fc_dsp_scratch_say(scratch, (const char *const[]){__VA_ARGS__, NULL})
 
 enum fc_dsp_kind { FC_DSP_LITERAL, FC_DSP_NODE, FC_DSP_LIST };
 

@@ -44,4 +44,11 @@ void fc_table_builder_range(struct fc_workbook_builder *builder, struct fc_cell_
 /* Applies the ranges: a merged cell's value is repeated in each non-empty row that it spans. */
 void fc_table_builder_end_worksheet(struct fc_workbook_builder *builder);
 
+/* The readers of each spreadsheet format. Errors go to the builder. */
+
+void fc_read_delimited(struct fc_workbook_builder *builder, struct fc_span bytes,
+                       const struct fc_workbook_options *options);
+void fc_read_xlsx(struct fc_workbook_builder *builder, struct fc_span bytes);
+void fc_read_ods(struct fc_workbook_builder *builder, struct fc_span bytes);
+
 #endif

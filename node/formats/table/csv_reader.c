@@ -2,8 +2,8 @@
 #include <stdlib.h>
 #include <strings.h>
 
+#include "node/formats/table/builder.h"
 #include "node/formats/table/code_page.h"
-#include "node/formats/table/readers.h"
 #include "store/util/ascii.h"
 #include "store/util/pack.h"
 #include "store/util/text_encoding.h"

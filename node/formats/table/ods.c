@@ -1,7 +1,7 @@
 /* ODS reader (OpenDocument 1.3, part 3, section 9). */
 #include <stdlib.h>
 
-#include "node/formats/table/readers.h"
+#include "node/formats/table/builder.h"
 #include "node/formats/table/zip_package.h"
 
 struct reading {

@@ -3,7 +3,7 @@
 
 #include <strings.h>
 
-#include "node/formats/table/readers.h"
+#include "node/formats/table/builder.h"
 #include "node/formats/table/zip_package.h"
 #include "store/util/json/json.h"
 

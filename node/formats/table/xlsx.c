@@ -2,7 +2,7 @@
 #include <stdlib.h>
 #include <strings.h>
 
-#include "node/formats/table/readers.h"
+#include "node/formats/table/builder.h"
 #include "node/formats/table/zip_package.h"
 #include "store/util/ascii.h"
 #include "store/util/crypto.h"

@@ -5,7 +5,7 @@
 
 #include "node/formats/dcat_import/listed.h"
 #include "node/formats/dcat_import/origins.h"
-#include "node/formats/dcat_import/subject.h"
+#include "node/formats/dcat_import/split.h"
 #include "node/formats/restricted/restricted.h"
 #include "node/ingest/publish/existing_entries.h"
 #include "store/core/record/part.h"

@@ -12,4 +12,12 @@ bool fc_query_is_id(struct fc_span text); /* a full id or a prefix of one */
 /* The field that a misspelt word may have meant; NULL: none. */
 const char *fc_query_field_near(struct fc_span name);
 
+/* Localised field and state names, as on the web page: a user who sees "Land" can type
+ * "Land:Frankreich". tests/unit/store/search/parse/test_shown_names.c checks them against
+ * node/web/i18n. */
+
+/* FC_E_MISSING: unknown name. */
+FC_MUST_USE enum fc_err fc_field_named(struct fc_span name, enum fc_query_field *field);
+const char *fc_state_named(struct fc_span text); /* NULL: not a state */
+
 #endif

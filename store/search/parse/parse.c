@@ -6,7 +6,6 @@
 
 #include "store/index/postings/priv.h"
 #include "store/search/parse/fields.h"
-#include "store/search/parse/localised_names.h"
 #include "store/search/parse/ranges.h"
 #include "store/util/pack.h"
 

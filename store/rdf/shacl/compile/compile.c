@@ -1,7 +1,6 @@
 /* Compiles each shape of a shapes graph: its path, annotations, targets and notices. */
 #include <stdlib.h>
 
-#include "store/rdf/shacl/compile/constraints.h"
 #include "store/rdf/shacl/compile/reader.h"
 #include "store/rdf/shacl/compiled.h"
 #include "store/util/append.h"

@@ -1,7 +1,6 @@
-#include "store/rdf/shacl/compile/constraints.h"
-
 #include <stdlib.h>
 
+#include "store/rdf/shacl/compile/reader.h"
 #include "store/rdf/shacl/literal/regex_syntax.h"
 #include "store/util/append.h"
 #include "store/util/list.h"

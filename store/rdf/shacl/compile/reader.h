@@ -97,4 +97,10 @@ bool fc_shacl_read_path(struct fc_shacl_reader *reader, fc_rdf_id node, struct f
 const struct fc_shacl_shape *fc_shacl_read_reference(struct fc_shacl_reader *reader, int word,
                                                      fc_rdf_id value);
 
+/* Compiles the constraints of a shape (SHACL section 4). */
+
+/* Sets the constraints of a shape whose path has been read. Each value of a parameter is one
+ * constraint. Problems are recorded in the reader. */
+void fc_shacl_read_constraints(struct fc_shacl_reader *reader, struct fc_shacl_shape *shape);
+
 #endif

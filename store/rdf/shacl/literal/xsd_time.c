@@ -1,5 +1,4 @@
-#include "store/rdf/shacl/literal/xsd_time.h"
-
+#include "store/rdf/shacl/literal/xsd.h"
 #include "store/util/ascii.h"
 
 enum { DAY_S = 86400, ZONE_SPAN_S = 14 * 3600 };

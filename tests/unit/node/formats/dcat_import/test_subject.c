@@ -8,7 +8,7 @@
 
 #include <cmocka.h>
 
-#include "node/formats/dcat_import/subject.h"
+#include "node/formats/dcat_import/split.h"
 #include "store/model/description/document.h"
 #include "store/rdf/parse/read.h"
 #include "store/rdf/write/write.h"

@@ -9,7 +9,7 @@
 #include <string.h>
 
 #include "store/model/document/country.h"
-#include "store/search/parse/localised_names.h"
+#include "store/search/parse/fields.h"
 #include "store/util/text/theme.h"
 #include "store/util/text/words.h"
 #include "tests/support/golden.h"
