@@ -1,6 +1,5 @@
 /* Edge lists, including those of CAIDA (AS relationships) and SNAP. A row is an edge, or one name
  * that declares a node. Nodes are numbered in the order in which they appear. */
-#include <inttypes.h>
 #include <stdio.h>
 
 #include "sim/import/builder.h"

@@ -1,5 +1,4 @@
 /* Detects the format of a file, and runs its reader and the builder. */
-#include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
 

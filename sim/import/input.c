@@ -6,7 +6,6 @@
 #include <unistd.h>
 
 #include "sim/import/builder.h"
-#include "sim/import/delimited_text.h"
 #include "sim/topology/priv.h"
 #include "store/util/ascii.h"
 #include "store/util/pack.h"

@@ -1,13 +1,10 @@
 /* Latency matrices, with or without names for the columns and the rows. Each cell with a value is
  * an edge from the node of its row to the node of its column. */
-#include <inttypes.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "sim/import/builder.h"
 #include "sim/import/delimited_text.h"
-#include "store/util/ascii.h"
 
 struct shape {
     size_t rows, columns; /* of values */

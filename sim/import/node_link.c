@@ -1,7 +1,5 @@
 /* Node-link JSON, as NetworkX, D3 and TopoHub write it: "nodes", and "links" or "edges". */
-#include <inttypes.h>
 #include <jansson.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "sim/import/builder.h"

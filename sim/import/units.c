@@ -1,5 +1,4 @@
 /* Chooses the attribute that holds the latencies, and converts all measures to base units. */
-#include <inttypes.h>
 #include <math.h>
 #include <stdio.h>
 #include <stdlib.h>

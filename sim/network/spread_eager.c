@@ -1,7 +1,6 @@
 #include "sim/network/spread_eager.h"
 
 #include <stdlib.h>
-#include <string.h>
 
 #include "store/util/list.h"
 

@@ -10,7 +10,6 @@
 
 #include "sim/sweep/errors.h"
 #include "sim/sweep/inputs.h"
-#include "store/util/append.h"
 #include "store/util/os/file.h"
 #include "store/util/os/path.h"
 

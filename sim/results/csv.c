@@ -2,8 +2,6 @@
 
 #include <inttypes.h>
 #include <math.h>
-#include <stdio.h>
-#include <string.h>
 
 /* A field begins: a comma before it unless it is the first of its row. */
 static void begin(struct fc_buf *out)

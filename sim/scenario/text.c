@@ -2,8 +2,6 @@
 
 #include <string.h>
 
-#include "store/core/record/record.h"
-
 #include "store/util/pack.h"
 #include "store/util/text.h"
 

@@ -1,5 +1,3 @@
-#include <string.h>
-
 #include "sim/scenario/fields.h"
 #include "sim/scenario/module_load.h"
 

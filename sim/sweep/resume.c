@@ -1,14 +1,12 @@
 #include "sim/sweep/resume.h"
 
 #include <errno.h>
-#include <inttypes.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
 #include "sim/results/build.h"
 #include "sim/sweep/errors.h"
 #include "sim/sweep/rows.h"
-#include "store/util/append.h"
 #include "store/util/list.h"
 #include "store/util/os/file.h"
 #include "store/util/os/path.h"

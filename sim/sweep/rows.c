@@ -1,12 +1,10 @@
 #include "sim/sweep/rows.h"
 
-#include <errno.h>
 #include <inttypes.h>
 #include <sys/stat.h>
 
 #include "sim/sweep/errors.h"
 #include "store/util/list.h"
-#include "store/util/os/file.h"
 #include "store/util/os/path.h"
 
 static bool read_position(struct fc_run_row *row)

@@ -1,6 +1,5 @@
 /* Writes an edge list: first each node's name, which fixes their order, then the edges. */
 #include <inttypes.h>
-#include <stdio.h>
 #include <string.h>
 
 #include "sim/topology/priv.h"

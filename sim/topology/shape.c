@@ -1,7 +1,6 @@
 #include <stdlib.h>
 
 #include "sim/topology/graph.h"
-#include "sim/topology/priv.h"
 #include "store/util/sorted.h"
 
 /* Nodes and ends of edges that are walked over, some seconds' worth. */

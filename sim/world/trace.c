@@ -1,6 +1,5 @@
 #include <stdarg.h>
 #include <stdio.h>
-#include <string.h>
 
 #include "net/wire/wire.h"
 #include "sim/world/priv.h"

@@ -1,5 +1,3 @@
-#include <stdio.h>
-
 #include "net/spread/message.h"
 #include "net/view/message.h"
 #include "sim/world/trace.h"

@@ -1,7 +1,5 @@
 #include "store/maintenance/priv.h"
 
-#include <string.h>
-
 /* The heads kept of one feed. */
 struct head_check {
     struct fc_verify *verify;

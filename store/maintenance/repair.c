@@ -1,7 +1,6 @@
 /* Verification findings and their repairs, which are deferred until the affected table is no longer
  * being read. */
 #include <assert.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "store/maintenance/priv.h"

@@ -1,7 +1,5 @@
 #include "store/util/text_encoding.h"
 
-#include <string.h>
-
 enum { NEVER_UTF8 = 0xff };
 
 enum fc_encoding fc_encoding_of(struct fc_span head, size_t *mark)

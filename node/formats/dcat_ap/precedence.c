@@ -3,7 +3,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "store/model/document/text.h"
 #include "store/util/list.h"
 #include "store/util/sorted.h"
 #include "store/util/url.h"

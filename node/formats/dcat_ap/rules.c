@@ -1,7 +1,5 @@
 #include "node/formats/dcat_ap/rules.h"
 
-#include <string.h>
-
 /* What the shapes that are published with DCAT-AP 3.0.1 ask for as violations (SEMICeu/DCAT-AP,
  * CC-BY 4.0), in order of class. */
 #define RULE(type, property, min, max, value)                                                      \

@@ -1,7 +1,6 @@
 #include "node/formats/dcat_export/agents.h"
 
 #include <stdio.h>
-#include <stdlib.h>
 
 #include "node/formats/dcat_export/entry.h"
 #include "store/rdf/graph/names.h"

@@ -1,7 +1,6 @@
 #include "node/formats/dcat_import/listed.h"
 
 #include <stdlib.h>
-#include <string.h>
 
 #include "store/core/record/part.h"
 #include "store/rdf/graph/names.h"

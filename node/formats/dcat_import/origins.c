@@ -1,6 +1,5 @@
 #include "node/formats/dcat_import/origins.h"
 
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 

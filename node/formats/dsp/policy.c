@@ -1,6 +1,5 @@
 #include "node/formats/dsp/policy.h"
 
-#include <stdio.h>
 #include <string.h>
 
 #include "node/formats/dsp/compaction.h"

@@ -14,7 +14,6 @@
 #include "node/formats/input/diagnostics.h"
 #include "node/formats/sheet/converter.h"
 #include "node/formats/table/workbook.h"
-#include "store/util/ascii.h"
 #include "store/util/bytes.h"
 #include "store/util/text_encoding.h"
 

@@ -3,7 +3,6 @@
 #include <sys/stat.h>
 
 #include "store/util/append.h"
-#include "store/util/ascii.h"
 #include "store/util/list.h"
 #include "store/util/os/directory.h"
 #include "store/util/os/file.h"

@@ -1,7 +1,6 @@
 #include "node/formats/table/builder.h"
 
 #include <stdarg.h>
-#include <stdlib.h>
 
 #include "store/util/os/memory_budget.h"
 #include "store/util/sorted.h"

@@ -1,6 +1,5 @@
 #include "node/formats/table/code_page.h"
 
-#include <limits.h>
 #include <strings.h>
 #include <uchar.h>
 

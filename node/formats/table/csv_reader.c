@@ -1,5 +1,4 @@
 /* CSV reader: RFC 4180 and the dialects of spreadsheet programs. */
-#include <stdlib.h>
 #include <strings.h>
 
 #include "node/formats/table/builder.h"

@@ -1,6 +1,5 @@
 /* XLSX reader (ECMA-376, part 1, section 18). */
 #include <stdlib.h>
-#include <strings.h>
 
 #include "node/formats/table/builder.h"
 #include "node/formats/table/zip_package.h"

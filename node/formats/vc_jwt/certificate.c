@@ -9,7 +9,6 @@
 #include <string.h>
 
 #include "node/formats/vc_jwt/verdict.h"
-#include "store/model/document/text.h"
 #include "store/util/json/base64.h"
 
 enum { DER_BYTES_MAX = 16 * 1024, ROOTS_FILE_BYTES_MAX = 8 * 1024 * 1024 };

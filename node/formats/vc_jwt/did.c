@@ -3,7 +3,6 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "store/model/document/text.h"
 #include "store/util/json/base64.h"
 
 enum {

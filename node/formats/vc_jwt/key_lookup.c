@@ -1,7 +1,5 @@
 #include "node/formats/vc_jwt/key_lookup.h"
 
-#include <string.h>
-
 #include "node/formats/vc_jwt/verdict.h"
 
 static void explain(struct fc_credential *one, enum fc_err err, const struct fc_signer *signer)

@@ -5,8 +5,6 @@
 #include "node/formats/vc_jwt/did.h"
 #include "node/formats/vc_jwt/verdict.h"
 #include "node/formats/vc_proofs/internal.h"
-#include "store/model/document/json_members.h"
-#include "store/model/document/text.h"
 #include "store/util/date.h"
 #include "store/util/json/base64.h"
 

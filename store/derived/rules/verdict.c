@@ -1,8 +1,5 @@
 #include "store/derived/rules/verdict.h"
 
-#include <string.h>
-#include <strings.h>
-
 #include "store/derived/rules/verdict_sets.h"
 #include "store/util/ascii.h"
 

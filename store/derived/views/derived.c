@@ -1,7 +1,6 @@
 #include "store/derived/views/derived.h"
 
 #include <assert.h>
-#include <string.h>
 
 #include "store/core/replica/priv.h"
 

@@ -6,7 +6,6 @@
 #include "store/index/analyser/identifier_terms.h"
 #include "store/index/thesaurus/concepts.h"
 #include "store/model/description/document.h"
-#include "store/model/document/text.h"
 #include "store/util/ascii.h"
 #include "store/util/quick_hash.h"
 #include "store/util/text.h"

@@ -5,7 +5,6 @@
  * is gathered once, and each step removes it from the next range of terms. The last step does what
  * must not be repeated, and deletes the PURGED rows. The progress is kept only in memory: after an
  * abort or a restart the batch starts again. */
-#include "store/index/postings/internal.h"
 
 #include <stdlib.h>
 

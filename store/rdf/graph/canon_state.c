@@ -2,7 +2,6 @@
 
 #include <openssl/evp.h>
 #include <stdlib.h>
-#include <string.h>
 
 #include "store/rdf/graph/nquads.h"
 #include "store/util/append.h"

@@ -1,7 +1,6 @@
 #include "store/rdf/graph/rdf.h"
 
 #include <stdlib.h>
-#include <string.h>
 
 #include "store/rdf/graph/internal.h"
 #include "store/util/os/spill.h"

@@ -1,7 +1,6 @@
 #include "store/rdf/graph/terms.h"
 
 #include <stdalign.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "store/rdf/graph/characters.h"

@@ -1,6 +1,5 @@
 /* Context Processing (API, 4.1). A list of contexts becomes a chain: each link has its own terms
  * and points to the previous one. */
-#include <string.h>
 
 #include "store/rdf/graph/iri.h"
 #include "store/rdf/jsonld/reader.h"

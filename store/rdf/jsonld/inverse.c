@@ -3,7 +3,6 @@
  */
 #include <stdio.h>
 #include <stdlib.h>
-#include <string.h>
 
 #include "store/rdf/jsonld/compact.h"
 #include "store/rdf/jsonld/reader.h"

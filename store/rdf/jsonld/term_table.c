@@ -1,6 +1,5 @@
 /* Term table: a hash table of the terms that a context defines, which also caches lookups in outer
  * contexts. */
-#include <string.h>
 
 #include "store/rdf/jsonld/reader.h"
 

@@ -1,5 +1,4 @@
 /* Value Expansion, and the handling of map keys. */
-#include <string.h>
 
 #include "store/rdf/jsonld/compact.h"
 #include "store/rdf/jsonld/reader.h"

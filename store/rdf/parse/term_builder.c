@@ -8,7 +8,6 @@
 #include "store/rdf/graph/names.h"
 #include "store/util/ascii.h"
 #include "store/util/date.h"
-#include "store/util/pack.h"
 
 /* Label prefix of blank nodes that replace a node whose IRI is unknown; labels in a document never
  * have it. */

@@ -1,7 +1,6 @@
 /* RDF/XML name resolution and attribute classification. */
 #include "store/rdf/parse/xml_internal.h"
 
-#include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 

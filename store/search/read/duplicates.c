@@ -2,7 +2,6 @@
 
 #include <string.h>
 
-#include "store/model/description/document.h"
 #include "store/search/read/joint_search.h"
 #include "store/search/read/names.h"
 #include "store/util/url.h"

@@ -6,7 +6,6 @@
 #include "store/model/description/cache.h"
 #include "store/model/description/document.h"
 #include "store/model/document/stem.h"
-#include "store/model/document/text.h"
 #include "store/search/read/result.h"
 #include "store/util/date.h"
 

@@ -1,7 +1,6 @@
 #include "store/util/json/strict.h"
 
 #include <jansson.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 

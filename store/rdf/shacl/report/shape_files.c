@@ -2,7 +2,6 @@
 
 #include "store/rdf/graph/names.h"
 #include "store/rdf/shacl/shapes.h"
-#include "store/util/ascii.h"
 #include "store/util/list.h"
 #include "store/util/text_encoding.h"
 

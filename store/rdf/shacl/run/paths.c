@@ -2,8 +2,6 @@
  * pushed on the run's stack, without duplicates; the caller pops them. */
 #include "store/rdf/shacl/run/internal.h"
 
-#include <stdlib.h>
-
 #include "store/util/quick_hash.h"
 #include "store/util/sorted.h"
 
