@@ -164,14 +164,9 @@ static void append_word(struct fc_buf *out, const char *word)
 void fc_cli_command(const char *verb, const struct fc_cli_choice *choice,
                     const struct fc_scenario *scenario, struct fc_buf *out)
 {
-    char seed[32];
-    snprintf(seed, sizeof seed, "%" PRIu64, scenario->seed);
-    fc_buf_text(out, "fedcat-sim ");
-    fc_buf_text(out, verb);
+    fc_buf_format(out, "fedcat-sim %s", verb);
     append_word(out, choice->name);
-    fc_buf_text(out, choice->small ? " --small" : "");
-    fc_buf_text(out, " --seed ");
-    fc_buf_text(out, seed);
+    fc_buf_format(out, "%s --seed %" PRIu64, choice->small ? " --small" : "", scenario->seed);
     if (choice->nodes) {
         fc_buf_text(out, " --nodes");
         append_word(out, choice->nodes);
@@ -221,18 +216,13 @@ void fc_cli_meter_end(struct fc_cli_meter *meter)
 
 /* -- results ---------------------------------------------------------------------------------- */
 
-static void print_row(const char *label, const char *text)
-{
-    printf("  %-36s %s\n", label, text);
-}
-
 static void print_as(const struct fc_summary *summary, const char *label, enum fc_measure measure,
                      const char *unit)
 {
     char text[FC_WORDING_MAX];
     fc_wording_value(unit, summary->value[measure], text);
     if (!isnan(summary->value[measure]))
-        print_row(label, text);
+        printf("  %-36s %s\n", label, text);
 }
 
 static void print_value(const struct fc_summary *summary, const char *label,

@@ -1,10 +1,9 @@
 /* Detects the format of a file, and runs its reader and the builder. */
-#include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/import/builder.h"
 #include "sim/import/delimited_text.h"
-#include "sim/import/input.h"
 #include "sim/topology/priv.h"
 #include "store/util/ascii.h"
 

@@ -244,13 +244,10 @@ static enum fc_err read_lines(const char *path, struct fc_buf *out, struct fc_er
 /* What a sweep varies, of the line that has it. */
 static void find_scenario(struct fc_span lines, struct fc_buf *scenario)
 {
-    for (size_t at = 0; at < lines.len && scenario->len == 0;) {
-        const uint8_t *end = memchr(lines.data + at, '\n', lines.len - at);
-        size_t len = end ? (size_t)(end - lines.data) - at : lines.len - at;
-        bool may = memmem(lines.data + at, len, "\"scenario\"", 10) != NULL;
-        if (may)
-            (void)fc_summary_read_scenario(fc_span(lines.data + at, len), scenario);
-        at += len + 1;
+    while (lines.len > 0 && scenario->len == 0) {
+        struct fc_span line = fc_span_take(&lines, '\n');
+        if (fc_span_contains(line, "\"scenario\""))
+            (void)fc_summary_read_scenario(line, scenario);
     }
 }
 
@@ -351,11 +348,6 @@ static enum fc_err add_data(const char *const *paths, uint32_t count, struct fc_
     return err;
 }
 
-static bool put(FILE *file, struct fc_span bytes)
-{
-    return fwrite(bytes.data, 1, bytes.len, file) == bytes.len;
-}
-
 static bool put_page(FILE *file, struct fc_span data)
 {
     static const char head[] =
@@ -386,7 +378,7 @@ static bool put_page(FILE *file, struct fc_span data)
         fc_span_str("</script>\n</body>\n</html>\n"),
     };
     for (size_t i = 0; i < sizeof pieces / sizeof pieces[0]; i++)
-        if (!put(file, pieces[i]))
+        if (fwrite(pieces[i].data, 1, pieces[i].len, file) != pieces[i].len)
             return false;
     return true;
 }

@@ -2,8 +2,6 @@
 
 #include <inttypes.h>
 #include <math.h>
-#include <stdio.h>
-#include <string.h>
 
 /* A field begins: a comma before it unless it is the first of its row. */
 static void begin(struct fc_buf *out)
@@ -40,17 +38,23 @@ void fc_csv_text(struct fc_buf *out, const char *text)
 
 void fc_csv_uint(struct fc_buf *out, uint64_t value)
 {
-    char text[24];
     begin(out);
-    fc_buf_append(out, text, (size_t)snprintf(text, sizeof text, "%" PRIu64, value));
+    fc_buf_format(out, "%" PRIu64, value);
+}
+
+void fc_csv_uint_if(struct fc_buf *out, bool known, uint64_t value)
+{
+    if (known)
+        fc_csv_uint(out, value);
+    else
+        fc_csv_text(out, "");
 }
 
 void fc_csv_real(struct fc_buf *out, double value, unsigned decimals)
 {
-    char text[400];
     begin(out);
     if (isfinite(value))
-        fc_buf_append(out, text, (size_t)snprintf(text, sizeof text, "%.*f", (int)decimals, value));
+        fc_buf_format(out, "%.*f", (int)decimals, value);
 }
 
 void fc_csv_micro(struct fc_buf *out, int64_t millionths)

@@ -86,7 +86,7 @@ struct fc_run {
     uint32_t popularity_milli;
     struct fc_publishers *publishers; /* of each workload */
     uint64_t *published_by;           /* of each workload */
-    uint64_t published, last_publish_us;
+    uint64_t published;
     uint32_t traced_node;      /* the number of config.node */
     uint64_t last_start_us;    /* of the initial nodes */
     uint64_t startup_check_us; /* when to check next whether start-up is over; UINT64_MAX: it is */
@@ -114,8 +114,7 @@ struct fc_run {
     struct fc_hash_map first_head; /* by owner and version: the first signed there */
     struct fc_hash_map verified;   /* heads whose signatures were looked at, at the end */
     char failure[256];             /* the first broken promise */
-    uint64_t failure_us;
-    uint32_t apart[2]; /* honest nodes that did not hold the same at the last look */
+    uint32_t apart[2];             /* honest nodes that did not hold the same at the last look */
 };
 
 static inline uint64_t fc_run_now_us(const struct fc_run *run)
@@ -155,7 +154,7 @@ void fc_fault_end_outages(struct fc_run *run);
 /* Warns if routes of other nodes pass through the sites that a partition or isolation separates. */
 void fc_fault_warn_of_transit(struct fc_run *run, const struct fc_active_fault *fault);
 
-/* sim/run/node_lifecycle.c */
+/* sim/run/fault_node.c */
 /* Unless a fault keeps it down; later, when it cannot be let in yet. */
 void fc_run_start(struct fc_run *run, uint32_t node);
 /* Several faults may keep a node down; it is back when the last lets go. */
@@ -201,7 +200,7 @@ const char *fc_run_pick_fault(const struct fc_run *run, const struct fc_pick *pi
 /* How many it wants; of countries one at least. */
 uint32_t fc_run_pick_asks(const struct fc_run *run, const struct fc_pick *pick);
 
-/* sim/run/class_report.c: puts the classes and the initial nodes, or one joiner, in the results */
+/* sim/run/classes.c: puts the classes and the initial nodes, or one joiner, in the results */
 void fc_run_record_classes(struct fc_run *run);
 void fc_run_record_class(struct fc_run *run, uint32_t node);
 
