@@ -186,12 +186,6 @@ static enum fc_exit change(struct fc_cli *cli, struct fc_client *client, void *f
     return status;
 }
 
-static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
-{
-    struct input input = {0};
-    return fc_client_run(cli, argc, argv, &input, change);
-}
-
 const struct fc_command fc_command_delete = {
     .name = "delete",
     .family = "catalogue",
@@ -201,7 +195,9 @@ const struct fc_command fc_command_delete = {
             "guessed from what nodes keep of a deleted entry.",
     .example = "fedcat delete https://offers.cloud.example/compute-1",
     .options = delete_options,
-    .run = run,
+    .input = &(struct input){.status_name = NULL},
+    .work = change,
+    .run = fc_client_run_command,
 };
 
 const struct fc_command fc_command_set_status = {
@@ -214,5 +210,7 @@ const struct fc_command fc_command_set_status = {
     .example = "fedcat set-status deprecated https://offers.cloud.example/compute-1",
     .options = status_options,
     .check = check_status,
-    .run = run,
+    .input = &(struct input){.status_name = NULL},
+    .work = change,
+    .run = fc_client_run_command,
 };

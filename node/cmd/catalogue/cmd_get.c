@@ -217,12 +217,6 @@ static enum fc_exit get(struct fc_cli *cli, struct fc_client *client, void *from
     return print(cli, client, &found, input);
 }
 
-static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
-{
-    struct input input = {0};
-    return fc_client_run(cli, argc, argv, &input, get);
-}
-
 const struct fc_command fc_command_get = {
     .name = "get",
     .family = "catalogue",
@@ -237,5 +231,7 @@ const struct fc_command fc_command_get = {
             "control characters are shown as question marks.",
     .example = "fedcat get https://offers.cloud.example/compute-1",
     .options = options,
-    .run = run,
+    .input = &(struct input){0},
+    .work = get,
+    .run = fc_client_run_command,
 };

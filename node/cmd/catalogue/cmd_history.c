@@ -123,12 +123,6 @@ static enum fc_exit history(struct fc_cli *cli, struct fc_client *client, void *
     return err == FC_OK ? FC_EXIT_OK : fc_client_fail(cli, client, err, input->participant);
 }
 
-static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
-{
-    struct input input = {.count = 20};
-    return fc_client_run(cli, argc, argv, &input, history);
-}
-
 const struct fc_command fc_command_history = {
     .name = "history",
     .family = "catalogue",
@@ -139,5 +133,7 @@ const struct fc_command fc_command_history = {
     .example = "fedcat history \"Nordlicht Cloud\" --count 5",
     .options = options,
     .check = check,
-    .run = run,
+    .input = &(struct input){.count = 20},
+    .work = history,
+    .run = fc_client_run_command,
 };

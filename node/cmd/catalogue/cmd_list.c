@@ -156,12 +156,6 @@ static enum fc_exit list(struct fc_cli *cli, struct fc_client *client, void *fro
     return err == FC_OK ? FC_EXIT_OK : fc_client_fail(cli, client, err, "list");
 }
 
-static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
-{
-    struct input input = {0};
-    return fc_client_run(cli, argc, argv, &input, list);
-}
-
 const struct fc_command fc_command_list = {
     .name = "list",
     .family = "catalogue",
@@ -170,5 +164,7 @@ const struct fc_command fc_command_list = {
     .example = "fedcat list --participant \"Nordlicht Cloud\" --status active",
     .options = options,
     .check = check,
-    .run = run,
+    .input = &(struct input){0},
+    .work = list,
+    .run = fc_client_run_command,
 };

@@ -49,11 +49,6 @@ static enum fc_exit list(struct fc_cli *cli, struct fc_client *client, void *inp
     return err == FC_OK ? FC_EXIT_OK : fc_client_fail(cli, client, err, "participants");
 }
 
-static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
-{
-    return fc_client_run(cli, argc, argv, NULL, list);
-}
-
 const struct fc_command fc_command_participants = {
     .name = "participants",
     .family = "catalogue",
@@ -62,5 +57,6 @@ const struct fc_command fc_command_participants = {
             "frozen; revoked; expired; silent (no heartbeat for three intervals). --json prints "
             "one object per line.",
     .example = "fedcat participants --json",
-    .run = run,
+    .work = list,
+    .run = fc_client_run_command,
 };

@@ -177,12 +177,6 @@ static enum fc_exit prepare_all(struct fc_cli *cli, struct fc_client *client, vo
     return work.faults ? FC_EXIT_PARTLY : FC_EXIT_OK;
 }
 
-static enum fc_exit run_prepare(struct fc_cli *cli, int argc, char **argv)
-{
-    struct input input = {0};
-    return fc_client_run(cli, argc, argv, &input, prepare_all);
-}
-
 const struct fc_command fc_command_prepare = {
     .name = "prepare",
     .family = "catalogue",
@@ -192,7 +186,9 @@ const struct fc_command fc_command_prepare = {
     .example = "fedcat prepare --participant \"Nordlicht Cloud\" --out offers.prepared offers/",
     .options = prepare_options,
     .check = check_prepare,
-    .run = run_prepare,
+    .input = &(struct input){0},
+    .work = prepare_all,
+    .run = fc_client_run_command,
 };
 
 static const struct fc_option sign_options[] = {

@@ -95,12 +95,6 @@ static enum fc_exit prove(struct fc_cli *cli, struct fc_client *client, void *fr
                         : fc_cli_fail(cli, err, "%s", input->out ? input->out : "proof");
 }
 
-static enum fc_exit run_prove(struct fc_cli *cli, int argc, char **argv)
-{
-    struct input input = {0};
-    return fc_client_run(cli, argc, argv, &input, prove);
-}
-
 const struct fc_command fc_command_prove = {
     .name = "prove",
     .family = "catalogue",
@@ -110,7 +104,9 @@ const struct fc_command fc_command_prove = {
             "document. fedcat check-proof verifies it without a node or a network.",
     .example = "fedcat prove https://offers.cloud.example/compute-1 -o compute-1.proof",
     .options = prove_options,
-    .run = run_prove,
+    .input = &(struct input){0},
+    .work = prove,
+    .run = fc_client_run_command,
 };
 
 static const struct fc_option check_options[] = {

@@ -266,12 +266,6 @@ static enum fc_exit work_on(struct fc_cli *cli, struct fc_client *client, void *
     return status;
 }
 
-static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
-{
-    struct input input = {0};
-    return fc_client_run(cli, argc, argv, &input, work_on);
-}
-
 const struct fc_command fc_command_publish = {
     .name = "publish",
     .family = "catalogue",
@@ -290,5 +284,7 @@ const struct fc_command fc_command_publish = {
     .example = "fedcat publish offers/ extra.ndjson",
     .options = options,
     .check = check,
-    .run = run,
+    .input = &(struct input){.paths = NULL},
+    .work = work_on,
+    .run = fc_client_run_command,
 };

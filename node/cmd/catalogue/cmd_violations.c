@@ -121,12 +121,6 @@ static enum fc_exit report(struct fc_cli *cli, struct fc_client *client, void *f
     return show(cli, fc_unpack_bin(&in, FC_RESPONSE_BYTES_MAX));
 }
 
-static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
-{
-    struct input input = {.limit = FC_VERDICT_REPORT_ROWS};
-    return fc_client_run(cli, argc, argv, &input, report);
-}
-
 const struct fc_command fc_command_violations = {
     .name = "violations",
     .family = "catalogue",
@@ -139,5 +133,7 @@ const struct fc_command fc_command_violations = {
     .example = "fedcat violations --source data.example",
     .options = options,
     .check = check,
-    .run = run,
+    .input = &(struct input){.limit = FC_VERDICT_REPORT_ROWS},
+    .work = report,
+    .run = fc_client_run_command,
 };

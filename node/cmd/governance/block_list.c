@@ -97,11 +97,6 @@ static enum fc_exit list(struct fc_cli *cli, struct fc_client *client, void *inp
     return FC_EXIT_OK;
 }
 
-static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
-{
-    return fc_client_run(cli, argc, argv, NULL, list);
-}
-
 const struct fc_command fc_command_blocks = {
     .name = "blocks",
     .family = "governance",
@@ -109,5 +104,6 @@ const struct fc_command fc_command_blocks = {
     .help = "Every version of a blocked key is withheld. fedcat takedown blocks a key, and fedcat "
             "takedown --lift ends the block.",
     .example = "fedcat blocks --json",
-    .run = run,
+    .work = list,
+    .run = fc_client_run_command,
 };

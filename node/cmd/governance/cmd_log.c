@@ -113,12 +113,6 @@ static enum fc_exit show(struct fc_cli *cli, struct fc_client *client, void *inp
     return status;
 }
 
-static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
-{
-    struct input input = {0};
-    return fc_client_run(cli, argc, argv, &input, show);
-}
-
 const struct fc_command fc_command_log = {
     .name = "log",
     .family = "governance",
@@ -129,5 +123,7 @@ const struct fc_command fc_command_log = {
     .example = "fedcat log --type certificate --full",
     .options = options,
     .check = check,
-    .run = run,
+    .input = &(struct input){0},
+    .work = show,
+    .run = fc_client_run_command,
 };

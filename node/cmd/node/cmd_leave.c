@@ -555,12 +555,6 @@ static enum fc_exit work(struct fc_cli *cli, struct fc_client *client, void *ctx
     return status;
 }
 
-static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
-{
-    struct input input = {.reason = "left at its own request", .wait_ms = DEFAULT_WAIT_MS};
-    return fc_client_run(cli, argc, argv, &input, work);
-}
-
 const struct fc_command fc_command_leave = {
     .name = "leave",
     .family = "life",
@@ -572,5 +566,7 @@ const struct fc_command fc_command_leave = {
         "--as, a hosted participant leaves and the node stays.",
     .example = "fedcat leave --as alpha.example",
     .options = options,
-    .run = run,
+    .input = &(struct input){.reason = "left at its own request", .wait_ms = DEFAULT_WAIT_MS},
+    .work = work,
+    .run = fc_client_run_command,
 };

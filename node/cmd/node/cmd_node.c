@@ -268,12 +268,6 @@ static enum fc_exit work(struct fc_cli *cli, struct fc_client *client, void *ctx
     return status;
 }
 
-static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
-{
-    struct input input = {0};
-    return fc_client_run(cli, argc, argv, &input, work);
-}
-
 const struct fc_command fc_command_node = {
     .name = "node",
     .family = "life",
@@ -284,5 +278,7 @@ const struct fc_command fc_command_node = {
     .example = "fedcat node add 5c1f... --endpoint tcp://second.nimbus.example:7400",
     .options = options,
     .check = check,
-    .run = run,
+    .input = &(struct input){0},
+    .work = work,
+    .run = fc_client_run_command,
 };

@@ -54,11 +54,6 @@ static enum fc_exit list(struct fc_cli *cli, struct fc_client *client, void *ctx
     return status;
 }
 
-static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
-{
-    return fc_client_run(cli, argc, argv, NULL, list);
-}
-
 const struct fc_command fc_command_nodes = {
     .name = "nodes",
     .family = "life",
@@ -67,5 +62,6 @@ const struct fc_command fc_command_nodes = {
             "makes a federation private. The first releases announce nothing, nor does a node that "
             "cannot sign with its operator's feed key.",
     .example = "fedcat nodes",
-    .run = run,
+    .work = list,
+    .run = fc_client_run_command,
 };

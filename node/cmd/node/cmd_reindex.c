@@ -123,11 +123,6 @@ static enum fc_exit reindex(struct fc_cli *cli, struct fc_client *client, void *
     return fc_cli_print_json(cli, json);
 }
 
-static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
-{
-    return fc_client_run(cli, argc, argv, NULL, reindex);
-}
-
 const struct fc_command fc_command_reindex = {
     .name = "reindex",
     .family = "catalogue",
@@ -138,5 +133,6 @@ const struct fc_command fc_command_reindex = {
             "disk must have space for both. The command waits for the rebuild, but a running node "
             "finishes it even if you interrupt the command.",
     .example = "fedcat reindex",
-    .run = run,
+    .work = reindex,
+    .run = fc_client_run_command,
 };

@@ -715,15 +715,11 @@ static enum fc_exit digest(struct fc_cli *cli, struct fc_client *client, void *i
     return fc_cli_print_json(cli, json);
 }
 
-static enum fc_exit run_digest(struct fc_cli *cli, int argc, char **argv)
-{
-    return fc_client_run(cli, argc, argv, NULL, digest);
-}
-
 const struct fc_command fc_command_digest = {
     .name = "digest",
     .family = "catalogue",
     .summary = "Print one hash over all feeds: equal digests mean equal catalogues",
     .example = "fedcat digest",
-    .run = run_digest,
+    .work = digest,
+    .run = fc_client_run_command,
 };

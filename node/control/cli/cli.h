@@ -40,6 +40,7 @@ struct fc_cli {
     bool cut_off_untold;         /* no message has included that yet */
 };
 
+struct fc_client;
 struct fc_command {
     const char *name;                /* "publish", "charter sign" */
     const char *family;              /* "life", "catalogue" or "governance" */
@@ -53,6 +54,9 @@ struct fc_command {
      * `state->input` is what was given to fc_cli_parse. NULL: nothing. */
     void (*check)(struct argp_state *state);
     enum fc_exit (*run)(struct fc_cli *cli, int argc, char **argv);
+    /* For fc_client_run_command; `input` holds the defaults of the options. */
+    void *input;
+    enum fc_exit (*work)(struct fc_cli *cli, struct fc_client *client, void *input);
 };
 
 /* main() of the program with these commands, which end with NULL and are in the order --help shows

@@ -258,6 +258,11 @@ enum fc_exit fc_client_run(struct fc_cli *cli, int argc, char **argv, void *inpu
     return status;
 }
 
+enum fc_exit fc_client_run_command(struct fc_cli *cli, int argc, char **argv)
+{
+    return fc_client_run(cli, argc, argv, cli->command->input, cli->command->work);
+}
+
 enum fc_exit fc_client_probe(struct fc_cli *cli, int argc, char **argv, void *input,
                              enum fc_exit (*work)(struct fc_cli *cli, struct fc_client *client,
                                                   void *input))

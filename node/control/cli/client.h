@@ -7,8 +7,6 @@
 #include "node/control/rpc/message.h"
 #include "node/control/rpc/service.h"
 
-struct fc_client;
-
 /* Prints the one clear line and sets cli->status when it fails. FC_E_MISSING: neither a running
  * node nor a store (init and join come first); FC_E_LOCKED, and what opening a store may report. */
 FC_MUST_USE enum fc_err fc_client_open(struct fc_cli *cli, struct fc_client **client);
@@ -23,6 +21,7 @@ FC_MUST_USE enum fc_exit fc_client_begin(struct fc_cli *cli, int argc, char **ar
 FC_MUST_USE enum fc_exit fc_client_run(struct fc_cli *cli, int argc, char **argv, void *input,
                                        enum fc_exit (*work)(struct fc_cli *cli,
                                                             struct fc_client *client, void *input));
+enum fc_exit fc_client_run_command(struct fc_cli *cli, int argc, char **argv); /* with its table */
 /* The same for commands that check on the node: calls fail if the daemon stays silent for ten
  * seconds, and fc_client_fail then reports that. */
 FC_MUST_USE enum fc_exit fc_client_probe(struct fc_cli *cli, int argc, char **argv, void *input,

@@ -181,12 +181,6 @@ static enum fc_exit work(struct fc_cli *cli, struct fc_client *client, void *ctx
     return status;
 }
 
-static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
-{
-    struct input input = {0};
-    return fc_client_run(cli, argc, argv, &input, work);
-}
-
 const struct fc_command fc_command_group = {
     .name = "group",
     .family = "catalogue",
@@ -204,5 +198,7 @@ const struct fc_command fc_command_group = {
     .example = "fedcat group new partners \"Nimbus Cloud\" 3fa85f64",
     .options = options,
     .check = check,
-    .run = run,
+    .input = &(struct input){.word = NULL},
+    .work = work,
+    .run = fc_client_run_command,
 };

@@ -198,12 +198,6 @@ static enum fc_exit work(struct fc_cli *cli, struct fc_client *client, void *ctx
     return status;
 }
 
-static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
-{
-    struct input input = {0};
-    return fc_client_run(cli, argc, argv, &input, work);
-}
-
 const struct fc_command fc_command_reading_key = {
     .name = "reading-key",
     .family = "life",
@@ -217,5 +211,7 @@ const struct fc_command fc_command_reading_key = {
     .example = "fedcat reading-key export reading.key",
     .options = options,
     .check = check,
-    .run = run,
+    .input = &(struct input){.verb = NULL},
+    .work = work,
+    .run = fc_client_run_command,
 };

@@ -599,12 +599,6 @@ static enum fc_exit erase(struct fc_cli *cli, struct fc_client *client, void *ct
     return status;
 }
 
-static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
-{
-    struct input input = {0};
-    return fc_client_run(cli, argc, argv, &input, erase);
-}
-
 const struct fc_command fc_command_erase = {
     .name = "erase",
     .family = "catalogue",
@@ -618,5 +612,7 @@ const struct fc_command fc_command_erase = {
             "longer than erase_within (24 hours by default). Backups and exports are not changed.",
     .example = "fedcat erase",
     .options = options,
-    .run = run,
+    .input = &(struct input){0},
+    .work = erase,
+    .run = fc_client_run_command,
 };

@@ -212,12 +212,6 @@ static enum fc_exit bootstrap(struct fc_cli *cli, struct fc_client *client, void
     return status;
 }
 
-static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
-{
-    struct input input = {0};
-    return fc_client_run(cli, argc, argv, &input, bootstrap);
-}
-
 const struct fc_command fc_command_bootstrap = {
     .name = "bootstrap",
     .family = "life",
@@ -228,5 +222,7 @@ const struct fc_command fc_command_bootstrap = {
     .example = "fedcat bootstrap --seed seed.nimbus.example --out bootstrap.json",
     .options = options,
     .check = check,
-    .run = run,
+    .input = &(struct input){0},
+    .work = bootstrap,
+    .run = fc_client_run_command,
 };
