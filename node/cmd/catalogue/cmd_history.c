@@ -32,9 +32,7 @@ static enum fc_err print_json(const struct fc_record *record, const struct fc_he
 {
     struct fc_json *json = fc_json_create();
     fc_show_head_json(json, NULL, record, head, ops);
-    enum fc_err err = fc_json_print(json, stdout, false);
-    fc_json_destroy(json);
-    return err;
+    return fc_cli_print_json_line(json);
 }
 
 /* `known`: the operations are held. Those of a head that came by catch-up are not. */

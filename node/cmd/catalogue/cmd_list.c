@@ -76,9 +76,7 @@ static enum fc_err print_entry(struct listing *listing, const struct fc_message_
             fc_signature_json(json, &credential);
         }
         fc_json_end(json);
-        enum fc_err err = fc_json_print(json, stdout, false);
-        fc_json_destroy(json);
-        return err;
+        return fc_cli_print_json_line(json);
     }
     printf("  %-12s %-8s %8" PRIu64 "  ", fc_show_entry_state(entry, state),
            fc_version_text(entry->entry.version, version), entry->entry.size);

@@ -17,9 +17,7 @@ static enum fc_err show(void *ctx, const struct fc_message_participant *message)
         fc_json_object(json, NULL);
         fc_show_participant_json(json, &participant);
         fc_json_end(json);
-        enum fc_err err = fc_json_print(json, stdout, false);
-        fc_json_destroy(json);
-        return err;
+        return fc_cli_print_json_line(json);
     }
     char id[65], version[FC_VERSION_TEXT_BYTES], age[FC_CLOCK_TEXT_BYTES] = "-";
     char state[FC_SHOW_STATE_BYTES];

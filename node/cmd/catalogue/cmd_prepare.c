@@ -205,15 +205,13 @@ static void check_sign(struct argp_state *state)
     }
 }
 
-static enum fc_err sign_bundle(struct fc_author_key *key, const struct fc_bundle *prepared,
-                               struct fc_buf *bytes)
+/* It needs only the head, which is all that an erased counter has: a prepared file with the same
+ * head gives the same delta. */
+static enum fc_err write_signed(struct fc_span head_record, const struct fc_bundle *prepared,
+                                struct fc_buf *bytes)
 {
-    struct fc_buf record = {0}, delta = {0};
-    enum fc_err err = fc_author_sign_head(key, prepared->head_body, prepared->ops,
-                                          prepared->contents, prepared->content_count, &record);
-    if (err == FC_OK) {
-        err = fc_delta_write(fc_buf_span(&record), prepared->ops, &delta);
-    }
+    struct fc_buf delta = {0};
+    enum fc_err err = fc_delta_write(head_record, prepared->ops, &delta);
     struct fc_bundle done = {.is_signed = true,
                              .delta = fc_buf_span(&delta),
                              .contents = prepared->contents,
@@ -221,8 +219,20 @@ static enum fc_err sign_bundle(struct fc_author_key *key, const struct fc_bundle
     if (err == FC_OK) {
         err = fc_bundle_write(&done, bytes);
     }
-    fc_buf_finish(&record);
     fc_buf_finish(&delta);
+    return err;
+}
+
+static enum fc_err sign_bundle(struct fc_author_key *key, const struct fc_bundle *prepared,
+                               struct fc_buf *bytes)
+{
+    struct fc_buf record = {0};
+    enum fc_err err = fc_author_sign_head(key, prepared->head_body, prepared->ops,
+                                          prepared->contents, prepared->content_count, &record);
+    if (err == FC_OK) {
+        err = write_signed(fc_buf_span(&record), prepared, bytes);
+    }
+    fc_buf_finish(&record);
     return err;
 }
 
@@ -233,25 +243,6 @@ static bool signed_before(const struct fc_author_key *key, const struct fc_bundl
     struct fc_record record;
     return last->serial > 0 && fc_record_parse(last->head_record, &record) == FC_OK &&
            fc_span_eq(record.body, prepared->head_body);
-}
-
-/* An erased counter has only the head. The prepared file has the same head, and so the same delta.
- */
-static enum fc_err write_again(const struct fc_author_key *key, const struct fc_bundle *prepared,
-                               struct fc_buf *bytes)
-{
-    const struct fc_counter_state *last = fc_counter_state(key->counter);
-    struct fc_buf delta = {0};
-    enum fc_err err = fc_delta_write(last->head_record, prepared->ops, &delta);
-    struct fc_bundle done = {.is_signed = true,
-                             .delta = fc_buf_span(&delta),
-                             .contents = prepared->contents,
-                             .content_count = prepared->content_count};
-    if (err == FC_OK) {
-        err = fc_bundle_write(&done, bytes);
-    }
-    fc_buf_finish(&delta);
-    return err;
 }
 
 static enum fc_exit sign_with(struct fc_cli *cli, const struct input *input, const char *key_path,
@@ -266,8 +257,9 @@ static enum fc_exit sign_with(struct fc_cli *cli, const struct input *input, con
     }
     enum fc_err err = fc_counter_open(key_path, &key->key.public_key, &key->counter);
     if (err == FC_OK) {
-        err = signed_before(key, prepared) ? write_again(key, prepared, &bytes)
-                                           : sign_bundle(key, prepared, &bytes);
+        err = signed_before(key, prepared)
+                  ? write_signed(fc_counter_state(key->counter)->head_record, prepared, &bytes)
+                  : sign_bundle(key, prepared, &bytes);
     }
     /* A node prepares a version only on top of one that it has stored. */
     if (err == FC_OK) {

@@ -529,14 +529,25 @@ static void put_question(struct fc_buf *arguments, const struct input *input, st
         fc_pack_uint(arguments, 1);
 }
 
+static enum fc_err ask(struct fc_client *client, const struct input *input, struct fc_span query,
+                       bool together, struct fc_unpack *in)
+{
+    struct fc_buf arguments = {0};
+    put_question(&arguments, input, query, together, true);
+    enum fc_err err = fc_client_call(client, FC_VERB_ASK, &arguments, in);
+    if (err != FC_E_BOUND)
+        return err;
+    /* An older node cannot explain its hits, and sends no verdicts. */
+    put_question(&arguments, input, query, together, false);
+    return fc_client_call(client, FC_VERB_ASK, &arguments, in);
+}
+
 static enum fc_exit search(struct fc_cli *cli, struct input *input)
 {
     struct fc_client *client = NULL;
-    struct fc_buf arguments = {0};
     struct fc_unpack in;
-    if (read_note(cli, input) != FC_OK || fc_client_open(cli, &client) != FC_OK)
-        return cli->status;
-    if (fc_client_read_as(cli, client, input->reader) != FC_OK) {
+    if (read_note(cli, input) != FC_OK || fc_client_open(cli, &client) != FC_OK ||
+        fc_client_read_as(cli, client, input->reader) != FC_OK) {
         fc_client_close(client);
         return cli->status;
     }
@@ -545,12 +556,7 @@ static enum fc_exit search(struct fc_cli *cli, struct input *input)
         fc_client_close(client);
         return fc_cli_fail(cli, err, "cannot rebuild the search index");
     }
-    put_question(&arguments, input, fc_buf_span(&input->query), !cli->json, true);
-    err = fc_client_call(client, FC_VERB_ASK, &arguments, &in);
-    if (err == FC_E_BOUND) { /* an older node cannot explain its hits */
-        put_question(&arguments, input, fc_buf_span(&input->query), !cli->json, false);
-        err = fc_client_call(client, FC_VERB_ASK, &arguments, &in);
-    }
+    err = ask(client, input, fc_buf_span(&input->query), !cli->json, &in);
     enum fc_exit status =
         err == FC_OK ? show(cli, input, &in) : fc_client_fail(cli, client, err, "search");
     fc_client_close(client);
@@ -568,26 +574,18 @@ static enum fc_err show_hit(struct fc_cli *cli, const struct shown *shown)
     }
     struct fc_json *json = fc_json_create();
     fc_search_hit_json(json, &shown->hit, NULL, fc_standing_state_name(shown->standing));
-    enum fc_err err = fc_json_print(json, stdout, false);
-    fc_json_destroy(json);
-    return err;
+    return fc_cli_print_json_line(json);
 }
 
 static enum fc_err show_new(struct fc_cli *cli, struct fc_client *client,
                             const struct fc_hash *participant, const struct fc_hash *key_hash)
 {
     struct input one = {.limit = 1};
-    struct fc_buf arguments = {0};
     struct fc_unpack in;
     char text[192];
     snprintf(text, sizeof text, "key:%s participant:%s", fc_hex_of(key_hash),
              fc_hex_of(participant));
-    put_question(&arguments, &one, fc_span_str(text), false, true);
-    enum fc_err err = fc_client_call(client, FC_VERB_ASK, &arguments, &in);
-    if (err == FC_E_BOUND) { /* an older node sends no verdicts */
-        put_question(&arguments, &one, fc_span_str(text), false, false);
-        err = fc_client_call(client, FC_VERB_ASK, &arguments, &in);
-    }
+    enum fc_err err = ask(client, &one, fc_span_str(text), false, &in);
     if (err != FC_OK)
         return err;
     fc_unpack_array(&in, 8, 13);

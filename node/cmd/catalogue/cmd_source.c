@@ -207,9 +207,8 @@ static void show(struct fc_cli *cli, const struct fc_source *source)
     if (cli->json) {
         struct fc_json *json = fc_json_create();
         fc_source_json_own(json, NULL, source);
-        if (fc_json_print(json, stdout, false) != FC_OK)
+        if (fc_cli_print_json_line(json) != FC_OK)
             fc_cli_warn(cli, "cannot write the output");
-        fc_json_destroy(json);
         return;
     }
     printf("%-24s  %-9s  %6" PRIu64 " entries  %s  %s\n", source->name,

@@ -60,9 +60,7 @@ static enum fc_err show(void *ctx, const struct fc_record *record, uint64_t came
     fc_json_time(json, "came", came_ms);
     fc_record_json(json, "application", record, NULL);
     fc_json_end(json);
-    enum fc_err err = fc_json_print(json, stdout, false);
-    fc_json_destroy(json);
-    return err;
+    return fc_cli_print_json_line(json);
 }
 
 static enum fc_exit fail(struct fc_cli *cli, enum fc_err err, const char *which)

@@ -71,8 +71,7 @@ static enum fc_exit show(struct fc_cli *cli, const struct fc_grant *grant)
     fc_json_time(json, "created", grant->created_ms);
     fc_json_text(json, "role", role_names[grant->role]);
     fc_json_end(json);
-    enum fc_err err = fc_json_print(json, stdout, false);
-    fc_json_destroy(json);
+    enum fc_err err = fc_cli_print_json_line(json);
     return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "cannot write the output");
 }
 

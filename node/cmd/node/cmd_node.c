@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "node/cmd/catalogue/ingest/publisher_setup.h"
 #include "node/cmd/node/descriptor.h"
 #include "node/cmd/review/quorum/governance.h"
 #include "node/control/cli/client.h"
@@ -49,23 +50,6 @@ static void check(struct argp_state *state)
 }
 
 /* -- the operator ------------------------------------------------------------------------------ */
-
-static enum fc_exit key_path(struct fc_cli *cli, const char *as, char **path)
-{
-    struct fc_config *config = NULL;
-    struct fc_error fault;
-    if (as)
-        return fc_cli_key_path(cli, "feed", as, path);
-    enum fc_err err = fc_config_load(&cli->home, &config, &fault);
-    if (err != FC_OK) {
-        fc_cli_warn(cli, "%s/fedcat.yaml: %s", cli->home.path,
-                    fault.text[0] ? fault.text : fc_err_text(err));
-        return fc_cli_exit(err);
-    }
-    enum fc_exit status = fc_cli_key_path(cli, "feed", config->operator_name, path);
-    fc_config_free(config);
-    return status;
-}
 
 static enum fc_exit find_operator(struct fc_cli *cli, const struct fc_ledger *ledger,
                                   const char *path, struct fc_participant *out)
@@ -254,9 +238,9 @@ static enum fc_exit work(struct fc_cli *cli, struct fc_client *client, void *ctx
     struct fc_ledger *ledger = NULL;
     struct fc_participant owner = {0};
     char *path = NULL;
-    enum fc_exit status = key_path(cli, input->as, &path);
-    if (status == FC_EXIT_OK)
-        status = fc_governance_from(cli, client, &ledger);
+    if (fc_publisher_key_path(cli, &(struct fc_publisher_options){.as = input->as}, &path) != FC_OK)
+        return cli->status;
+    enum fc_exit status = fc_governance_from(cli, client, &ledger);
     bool lists = strcmp(input->verb, "list") == 0;
     if (status == FC_EXIT_OK && !(lists && find_listed(cli, ledger, input->as, path, &owner)))
         status = find_operator(cli, ledger, path, &owner);

@@ -25,8 +25,7 @@ static enum fc_exit print_json(struct fc_cli *cli, const struct fc_ledger *ledge
     put_announced(json, "release", node->release);
     put_announced(json, "private", node->privacy);
     fc_json_end(json);
-    enum fc_err err = fc_json_print(json, stdout, false);
-    fc_json_destroy(json);
+    enum fc_err err = fc_cli_print_json_line(json);
     return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "cannot write the output");
 }
 

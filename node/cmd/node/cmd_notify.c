@@ -47,8 +47,7 @@ static enum fc_exit print_json(struct fc_cli *cli, const char *name, const struc
         fc_json_text(json, "name", name);
     fc_json_text(json, "public_key", key->text);
     fc_json_end(json);
-    const enum fc_err err = fc_json_print(json, stdout, false);
-    fc_json_destroy(json);
+    const enum fc_err err = fc_cli_print_json_line(json);
     return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "cannot write the output");
 }
 

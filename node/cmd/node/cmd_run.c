@@ -78,11 +78,8 @@ static enum fc_exit look(struct fc_cli *cli, const struct fc_config *config)
     fc_roots_destroy(roots);
     if (err == FC_OK)
         err = check_thesauri(cli, config, &fault);
-    if (err != FC_OK) {
-        fc_cli_warn(cli, "%s/fedcat.yaml: %s", cli->home.path,
-                    fault.text[0] ? fault.text : fc_err_text(err));
-        return fc_cli_exit(err);
-    }
+    if (err != FC_OK)
+        return fc_cli_config_fail(cli, err, fault.text);
     fc_cli_note(cli,
                 "%s/fedcat.yaml is valid; to apply it to a running node, use systemctl reload "
                 "fedcat or send SIGHUP",
@@ -94,18 +91,13 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
 {
     struct input input = {0};
     struct fc_config *config = NULL;
-    struct fc_error fault;
     enum fc_exit status = fc_cli_parse(cli, argc, argv, &input);
     if (status != FC_EXIT_OK)
         return status;
     if (input.check)
         fc_home_choose(&cli->home, FC_HOME_NODE);
-    enum fc_err err = fc_config_load(&cli->home, &config, &fault);
-    if (err != FC_OK) {
-        fc_cli_warn(cli, "%s/fedcat.yaml: %s", cli->home.path,
-                    fault.text[0] ? fault.text : fc_err_text(err));
-        return fc_cli_exit(err);
-    }
+    if (fc_cli_config(cli, &config) != FC_OK)
+        return cli->status;
     fc_outbound_proxy_set(config->outbound_proxy, config->no_proxy);
     const struct fc_log_options log = {
         input.format ? fc_span_index(fc_span_str(input.format), fc_config_formats) : -1,

@@ -155,9 +155,8 @@ static void show(struct fc_cli *cli, const struct fc_token *token)
     fc_json_text(json, "role", role);
     fc_json_bool(json, "reads_restricted", token->reads);
     fc_json_end(json);
-    if (fc_json_print(json, stdout, false) != FC_OK)
+    if (fc_cli_print_json_line(json) != FC_OK)
         fc_cli_warn(cli, "cannot write the output");
-    fc_json_destroy(json);
 }
 
 /* What is wrong with one stands beside those that are right. */

@@ -100,6 +100,12 @@ const char *fc_cli_plain(const struct fc_cli *cli);
 /* Prints a JSON value and destroys it; FC_EXIT_OK or the status of a failure. Indented on a
  * terminal, else one line. */
 enum fc_exit fc_cli_print_json(struct fc_cli *cli, struct fc_json *json);
+/* The same, always on one line, for lists. It reports nothing: FC_E_NOMEM, FC_E_IO. */
+FC_MUST_USE enum fc_err fc_cli_print_json_line(struct fc_json *json);
+/* Both report what is wrong with fedcat.yaml and set cli->status; the first one loads it. */
+struct fc_config;
+FC_MUST_USE enum fc_err fc_cli_config(struct fc_cli *cli, struct fc_config **config);
+enum fc_exit fc_cli_config_fail(struct fc_cli *cli, enum fc_err err, const char *fault);
 
 /* 64 hexadecimal digits. FC_E_FORMAT. */
 FC_MUST_USE enum fc_err fc_cli_hash(const char *text, struct fc_hash *hash);

@@ -5,6 +5,7 @@
 #include "node/control/cli/cli.h"
 #include "node/os/clock.h"
 #include "node/os/terminal.h"
+#include "node/state/config/config.h"
 
 const char *fc_cli_bold(const struct fc_cli *cli)
 {
@@ -31,6 +32,28 @@ enum fc_exit fc_cli_print_json(struct fc_cli *cli, struct fc_json *json)
     enum fc_err err = fc_json_print(json, stdout, isatty(STDOUT_FILENO) == 1);
     fc_json_destroy(json);
     return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "cannot write the output");
+}
+
+enum fc_err fc_cli_print_json_line(struct fc_json *json)
+{
+    enum fc_err err = fc_json_print(json, stdout, false);
+    fc_json_destroy(json);
+    return err;
+}
+
+enum fc_exit fc_cli_config_fail(struct fc_cli *cli, enum fc_err err, const char *fault)
+{
+    fc_cli_warn(cli, "%s/fedcat.yaml: %s", cli->home.path, fault[0] ? fault : fc_err_text(err));
+    return cli->status = fc_cli_exit(err);
+}
+
+enum fc_err fc_cli_config(struct fc_cli *cli, struct fc_config **config)
+{
+    struct fc_error fault = {0};
+    enum fc_err err = fc_config_load(&cli->home, config, &fault);
+    if (err != FC_OK)
+        fc_cli_config_fail(cli, err, fault.text);
+    return err;
 }
 
 enum fc_err fc_cli_hash(const char *text, struct fc_hash *hash)

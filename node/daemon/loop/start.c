@@ -131,13 +131,10 @@ static enum fc_err open_thesauri(struct fc_daemon *d)
         fc_thesaurus_loader_start(&d->thesauri, &d->cli->home, d->config);
         err = fc_thesaurus_loader_apply(&d->thesauri, &fault);
     }
-    if (err == FC_OK) {
+    if (err == FC_OK)
         fc_thesaurus_loader_end(&d->thesauri, true, &d->log);
-    } else {
-        fc_cli_warn(d->cli, "%s/fedcat.yaml: %s", d->cli->home.path,
-                    fault.text[0] ? fault.text : fc_err_text(err));
-        d->cli->status = fc_cli_exit(err);
-    }
+    else
+        fc_cli_config_fail(d->cli, err, fault.text);
     return err;
 }
 

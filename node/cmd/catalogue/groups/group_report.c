@@ -152,9 +152,7 @@ static enum fc_err list_group(struct fc_cli *cli, struct fc_client *client,
     fc_json_uint(json, "members", count);
     fc_json_uint(json, "readers", readers);
     fc_json_end(json);
-    err = fc_json_print(json, stdout, false);
-    fc_json_destroy(json);
-    return err;
+    return fc_cli_print_json_line(json);
 }
 
 /* Calls back for each group but the built-in one. */

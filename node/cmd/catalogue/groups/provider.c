@@ -7,14 +7,6 @@
 #include "node/state/home/marks.h"
 #include "node/state/restricted/reading_keys.h"
 
-static bool names_key_file(const struct fc_home *home, const char *name)
-{
-    char *path = NULL;
-    bool exists = fc_home_key_path(home, "feed", name, &path) == FC_OK && access(path, F_OK) == 0;
-    free(path);
-    return exists;
-}
-
 enum fc_exit fc_provider_find(struct fc_cli *cli, struct fc_client *client,
                               const struct fc_publisher_options *options,
                               struct fc_hash *participant)
@@ -22,7 +14,7 @@ enum fc_exit fc_provider_find(struct fc_cli *cli, struct fc_client *client,
     struct fc_message_participant found;
     struct fc_keyfile key;
     char *path = NULL;
-    if (options->as && !options->key_file && !names_key_file(&cli->home, options->as)) {
+    if (options->as && !options->key_file && !fc_publisher_has_key(&cli->home, options->as)) {
         return fc_client_find_participant(cli, client, options->as, participant) == FC_OK
                    ? FC_EXIT_OK
                    : cli->status;

@@ -47,27 +47,16 @@ struct fc_reporter fc_cli_reporter(struct fc_cli *cli)
     return (struct fc_reporter){cli, print_event, .wants_notes = !cli->quiet && !cli->json};
 }
 
-static enum fc_err config_error(struct fc_cli *cli, enum fc_err err, const char *fault)
-{
-    fc_cli_warn(cli, "%s/fedcat.yaml: %s", cli->home.path, fault[0] ? fault : fc_err_text(err));
-    cli->status = fc_cli_exit(err);
-    return err;
-}
-
-static enum fc_err load_config(struct fc_cli *cli, struct fc_config **config)
-{
-    struct fc_error fault;
-    enum fc_err err = fc_config_load(&cli->home, config, &fault);
-    return err == FC_OK ? FC_OK : config_error(cli, err, fault.text);
-}
-
 enum fc_err fc_context_folder(struct fc_cli *cli, char **folder)
 {
     struct fc_config *config = NULL;
-    enum fc_err err = load_config(cli, &config);
+    enum fc_err err = fc_cli_config(cli, &config);
     *folder = err == FC_OK ? strdup(config->contexts) : NULL;
     fc_config_free(config);
-    return err == FC_OK && !*folder ? config_error(cli, FC_E_NOMEM, "") : err;
+    if (err != FC_OK || *folder)
+        return err;
+    fc_cli_config_fail(cli, FC_E_NOMEM, "");
+    return FC_E_NOMEM;
 }
 
 /* -- publisher --------------------------------------------------------------------------------- */
@@ -83,7 +72,7 @@ enum fc_err fc_publisher_key_path(struct fc_cli *cli, const struct fc_publisher_
             fc_cli_fail(cli, FC_E_NOMEM, "cannot start");
         return *path ? FC_OK : FC_E_NOMEM;
     }
-    enum fc_err err = options->as ? FC_OK : load_config(cli, &config);
+    enum fc_err err = options->as ? FC_OK : fc_cli_config(cli, &config);
     if (err != FC_OK)
         return err;
     const char *name = options->as ? options->as : config->operator_name;
@@ -92,7 +81,7 @@ enum fc_err fc_publisher_key_path(struct fc_cli *cli, const struct fc_publisher_
     return status == FC_EXIT_OK ? FC_OK : FC_E_ARG;
 }
 
-static bool is_key(const struct fc_home *home, const char *name)
+bool fc_publisher_has_key(const struct fc_home *home, const char *name)
 {
     char *path = NULL;
     bool is = fc_home_key_path(home, "feed", name, &path) == FC_OK && access(path, F_OK) == 0;
@@ -308,7 +297,8 @@ enum fc_err fc_publisher_open(struct fc_cli *cli, struct fc_client *client,
     char *path = NULL;
     *out = (struct fc_publisher){
         .home = &cli->home, .client = client, .reporter = fc_cli_reporter(cli)};
-    bool by_participant = !options->key_file && options->as && !is_key(&cli->home, options->as);
+    bool by_participant =
+        !options->key_file && options->as && !fc_publisher_has_key(&cli->home, options->as);
     enum fc_err err = by_participant ? key_of_participant(cli, client, options->as, &path)
                                      : fc_publisher_key_path(cli, options, &path);
     if (err == FC_OK) {

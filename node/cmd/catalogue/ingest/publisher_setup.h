@@ -31,6 +31,7 @@ struct fc_publisher_options {
 FC_MUST_USE enum fc_err fc_publisher_key_path(struct fc_cli *cli,
                                               const struct fc_publisher_options *options,
                                               char **path);
+bool fc_publisher_has_key(const struct fc_home *home, const char *name); /* keys/feed-NAME.key */
 /* Finds the key and its participant. Prints what is wrong and sets cli->status. */
 FC_MUST_USE enum fc_err fc_publisher_open(struct fc_cli *cli, struct fc_client *client,
                                           const struct fc_publisher_options *options,

@@ -189,14 +189,9 @@ static enum fc_exit bootstrap(struct fc_cli *cli, struct fc_client *client, void
     struct fc_bootfile boot = {0};
     struct fc_config *config = NULL;
     struct fc_unpack in;
-    struct fc_error fault;
-    enum fc_err err = fc_config_load(&cli->home, &config, &fault);
-    if (err != FC_OK) {
-        fc_cli_warn(cli, "%s/fedcat.yaml: %s", cli->home.path,
-                    fault.text[0] ? fault.text : fc_err_text(err));
-        return fc_cli_exit(err);
-    }
-    err = fc_client_call(client, FC_VERB_BOOTSTRAP, NULL, &in);
+    if (fc_cli_config(cli, &config) != FC_OK)
+        return cli->status;
+    enum fc_err err = fc_client_call(client, FC_VERB_BOOTSTRAP, NULL, &in);
     if (err == FC_OK)
         err = read_bootstrap(&in, &boot);
     enum fc_exit status = err == FC_OK ? add_seeds(cli, input, config, &boot)

@@ -79,26 +79,14 @@ static void listen_for(const char *announced, char out[FC_OPERATOR_ENDPOINT_BYTE
     snprintf(out, FC_OPERATOR_ENDPOINT_BYTES, "tcp://0.0.0.0%s", strrchr(announced, ':'));
 }
 
-static enum fc_exit load_config(struct fc_cli *cli, struct fc_config **config)
-{
-    struct fc_error fault = {0};
-    enum fc_err err = fc_config_load(&cli->home, config, &fault);
-    if (err == FC_OK)
-        return FC_EXIT_OK;
-    fc_cli_warn(cli, "%s/fedcat.yaml: %s", cli->home.path,
-                fault.text[0] ? fault.text : fc_err_text(err));
-    return fc_cli_exit(err);
-}
-
 enum fc_exit fc_operator_make(struct fc_cli *cli, const struct fc_operator *operator)
 {
     char announced[FC_OPERATOR_ENDPOINT_BYTES] = "", listening[FC_OPERATOR_ENDPOINT_BYTES] = "";
     const char *announce = announced, *listen = listening;
     struct fc_new_node_keys keys;
     struct fc_config *config = NULL;
-    enum fc_exit status = load_config(cli, &config);
-    if (status != FC_EXIT_OK)
-        return status;
+    if (fc_cli_config(cli, &config) != FC_OK)
+        return cli->status;
     bool reached = operator->address && fc_operator_endpoint(operator->address, announced);
     const char *configured = config->announce_count > 0 ? config->announce[0] : "";
     if (operator->address && fc_home_has(&cli->home, "fedcat.yaml") &&
@@ -122,7 +110,7 @@ enum fc_exit fc_operator_make(struct fc_cli *cli, const struct fc_operator *oper
     };
     bool quiet = cli->quiet;
     cli->quiet = true; /* an existing configuration is expected */
-    status = fc_new_node_make(cli, &plan, &keys);
+    enum fc_exit status = fc_new_node_make(cli, &plan, &keys);
     cli->quiet = quiet;
     fc_config_free(config);
     return status;
@@ -146,9 +134,8 @@ enum fc_exit fc_operator_apply(struct fc_cli *cli, const struct fc_operator *ope
                                struct fc_hash *participant)
 {
     struct fc_config *config = NULL;
-    enum fc_exit status = load_config(cli, &config);
-    if (status != FC_EXIT_OK)
-        return status;
+    if (fc_cli_config(cli, &config) != FC_OK)
+        return cli->status;
     struct fc_ledger *ledger = NULL;
     fc_governance_try(cli, NULL, &ledger);
     struct fc_applicant applicant = {
@@ -162,7 +149,7 @@ enum fc_exit fc_operator_apply(struct fc_cli *cli, const struct fc_operator *ope
         .feed = config->operator_name,
         .recovery = operator->recovery ? operator->recovery : config->operator_name,
         .ledger = ledger, };
-    status = read_node_key(cli, &applicant.node_key);
+    enum fc_exit status = read_node_key(cli, &applicant.node_key);
     if (status == FC_EXIT_OK)
         status = fc_applicant_check(cli, &applicant);
     if (status == FC_EXIT_OK)
