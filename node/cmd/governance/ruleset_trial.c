@@ -35,15 +35,12 @@ struct trial {
 static enum fc_err add_feed(void *ctx, const struct fc_message_participant *participant)
 {
     struct trial *trial = ctx;
-    struct fc_record record;
     struct fc_certificate certificate;
     if (!fc_list_room_of(trial->feeds, trial->feed_count))
         return FC_E_NOMEM;
     struct feed *feed = &trial->feeds[trial->feed_count++];
     *feed = (struct feed){.participant = participant->id};
-    enum fc_err err = fc_record_parse(participant->certificate, &record);
-    if (err == FC_OK)
-        err = fc_certificate_parse(&record, &certificate);
+    enum fc_err err = fc_message_certificate(participant, &certificate);
     if (err == FC_OK)
         (void)snprintf(feed->name, sizeof feed->name, "%.*s", (int)certificate.name.len,
                        (const char *)certificate.name.data);

@@ -382,13 +382,11 @@ struct search {
 static enum fc_err compare(void *ctx, const struct fc_message_participant *participant)
 {
     struct search *search = ctx;
-    struct fc_record record;
     struct fc_certificate certificate;
     char hex[65];
     fc_hex(participant->id.b, 32, hex);
     bool fits = search->hex && strncasecmp(hex, search->text, search->len) == 0;
-    if (!fits && fc_record_parse(participant->certificate, &record) == FC_OK &&
-        fc_certificate_parse(&record, &certificate) == FC_OK) {
+    if (!fits && fc_message_certificate(participant, &certificate) == FC_OK) {
         fits = certificate.name.len == search->len &&
                memcmp(certificate.name.data, search->text, search->len) == 0;
     }

@@ -73,10 +73,8 @@ void fc_show_entry_json(struct fc_json *json, const struct fc_message_entry *ent
 void fc_show_participant_read(const struct fc_message_participant *message,
                               struct fc_show_participant *out)
 {
-    struct fc_record record;
     *out = (struct fc_show_participant){.message = *message};
-    if (fc_record_parse(message->certificate, &record) != FC_OK ||
-        fc_certificate_parse(&record, &out->certificate) != FC_OK) {
+    if (fc_message_certificate(message, &out->certificate) != FC_OK) {
         out->certificate = (struct fc_certificate){0};
     }
 }

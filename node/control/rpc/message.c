@@ -74,6 +74,14 @@ void fc_message_get_participant(struct fc_unpack *in, struct fc_message_particip
     out->feed.participant = out->id;
 }
 
+enum fc_err fc_message_certificate(const struct fc_message_participant *of,
+                                   struct fc_certificate *out)
+{
+    struct fc_record record;
+    enum fc_err err = fc_record_parse(of->certificate, &record);
+    return err == FC_OK ? fc_certificate_parse(&record, out) : err;
+}
+
 #define OF fc_message_entry
 static const struct fc_member entry[] = {FIXED(participant),
                                          FIXED(entry.key_hash),

@@ -25,6 +25,8 @@ struct fc_message_participant {
 };
 void fc_message_put_participant(struct fc_buf *out, const struct fc_message_participant *in);
 void fc_message_get_participant(struct fc_unpack *in, struct fc_message_participant *out);
+FC_MUST_USE enum fc_err fc_message_certificate(const struct fc_message_participant *of,
+                                               struct fc_certificate *out);
 
 struct fc_message_entry {
     struct fc_hash participant;

@@ -217,12 +217,10 @@ static void say_bytes(uint64_t bytes, char *out, size_t size)
 static void look_at_quota(struct fc_publisher *publisher, uint64_t size)
 {
     struct fc_message_participant participant;
-    struct fc_record record;
     struct fc_certificate about;
     publisher->full[0] = '\0';
     if (fc_client_participant(publisher->client, &publisher->participant, &participant) != FC_OK ||
-        fc_record_parse(participant.certificate, &record) != FC_OK ||
-        fc_certificate_parse(&record, &about) != FC_OK)
+        fc_message_certificate(&participant, &about) != FC_OK)
         return;
     bool bytes = participant.feed.bytes + size > about.quota_bytes;
     char amount[32];

@@ -194,14 +194,12 @@ static enum fc_err list_members(struct fc_cli *cli, struct fc_client *client,
                                 const struct fc_hash *provider, struct fc_span name)
 {
     struct fc_message_participant owner;
-    struct fc_record record;
     struct fc_certificate certificate;
     struct fc_unpack in;
     uint64_t keys = 0;
     uint32_t count = 0;
     enum fc_err err = fc_client_participant(client, provider, &owner);
-    err = err == FC_OK ? fc_record_parse(owner.certificate, &record) : err;
-    err = err == FC_OK ? fc_certificate_parse(&record, &certificate) : err;
+    err = err == FC_OK ? fc_message_certificate(&owner, &certificate) : err;
     if (err != FC_OK || cli->json)
         return err;
     printf("group   ");

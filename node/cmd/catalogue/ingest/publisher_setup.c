@@ -118,11 +118,9 @@ struct hosted_search {
 static enum fc_err match_hosted(void *ctx, const struct fc_message_participant *participant)
 {
     struct hosted_search *search = ctx;
-    struct fc_record record;
     struct fc_certificate certificate;
     char url[FC_TEXT_BYTES_MAX + 1], name[FC_HOME_NAME_BYTES_MAX + 1];
-    if (fc_record_parse(participant->certificate, &record) != FC_OK ||
-        fc_certificate_parse(&record, &certificate) != FC_OK)
+    if (fc_message_certificate(participant, &certificate) != FC_OK)
         return FC_OK;
     snprintf(url, sizeof url, "%.*s", (int)certificate.url.len, (const char *)certificate.url.data);
     fc_hosted_key(url, name);
@@ -152,16 +150,13 @@ static enum fc_err key_of_participant(struct fc_cli *cli, struct fc_client *clie
 {
     struct fc_hash id;
     struct fc_message_participant participant;
-    struct fc_record record;
     struct fc_certificate certificate;
     enum fc_err err = find_named(cli, client, name, &id);
     if (err != FC_OK)
         return err;
     err = fc_client_participant(client, &id, &participant);
     if (err == FC_OK)
-        err = fc_record_parse(participant.certificate, &record);
-    if (err == FC_OK)
-        err = fc_certificate_parse(&record, &certificate);
+        err = fc_message_certificate(&participant, &certificate);
     if (err == FC_OK)
         err = find_key(cli, &certificate.feed_key, path);
     if (err == FC_E_MISSING) {
@@ -198,12 +193,10 @@ static bool explain_replaced(const struct fc_cli *cli, const struct fc_publisher
 {
     struct former_key former = {.key = publisher->feed_key};
     struct fc_message_participant now;
-    struct fc_record record;
     struct fc_certificate standing;
     if (fc_client_records(publisher->client, note_holder, &former) != FC_OK ||
         fc_client_participant(publisher->client, &former.participant, &now) != FC_OK ||
-        fc_record_parse(now.certificate, &record) != FC_OK ||
-        fc_certificate_parse(&record, &standing) != FC_OK || standing.incarnation == 1 ||
+        fc_message_certificate(&now, &standing) != FC_OK || standing.incarnation == 1 ||
         fc_key_eq(&standing.feed_key, &former.key))
         return false;
     fc_cli_warn(cli,
@@ -216,7 +209,6 @@ static bool explain_replaced(const struct fc_cli *cli, const struct fc_publisher
 static enum fc_err find_participant(struct fc_cli *cli, struct fc_publisher *publisher)
 {
     struct fc_message_participant participant;
-    struct fc_record record;
     struct fc_certificate certificate;
     enum fc_err err = fc_client_by_feed_key(publisher->client, &publisher->feed_key, &participant);
     if (err == FC_E_MISSING && explain_replaced(cli, publisher)) {
@@ -235,9 +227,7 @@ static enum fc_err find_participant(struct fc_cli *cli, struct fc_publisher *pub
         return err;
     }
     if (err == FC_OK)
-        err = fc_record_parse(participant.certificate, &record);
-    if (err == FC_OK)
-        err = fc_certificate_parse(&record, &certificate);
+        err = fc_message_certificate(&participant, &certificate);
     if (err != FC_OK) {
         fc_client_fail(cli, publisher->client, err, "participant");
         return err;

@@ -172,7 +172,6 @@ static enum fc_err judge(struct fc_erase_pass *pass, const struct fc_counter_sta
                          struct verdict *verdict)
 {
     struct fc_message_participant owner;
-    struct fc_record record;
     struct fc_certificate certificate;
     *verdict = (struct verdict){.stored = last->serial == 0};
     if (verdict->stored)
@@ -182,8 +181,7 @@ static enum fc_err judge(struct fc_erase_pass *pass, const struct fc_counter_sta
         return err == FC_E_MISSING || err == FC_E_UNKNOWN ? FC_OK : err;
     verdict->stored = owner.feed.version >= last->version;
     verdict->superseded =
-        owner.revoked != 0 || (fc_record_parse(owner.certificate, &record) == FC_OK &&
-                               fc_certificate_parse(&record, &certificate) == FC_OK &&
+        owner.revoked != 0 || (fc_message_certificate(&owner, &certificate) == FC_OK &&
                                certificate.incarnation > fc_version_incarnation(last->version));
     return FC_OK;
 }
