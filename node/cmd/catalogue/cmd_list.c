@@ -49,11 +49,9 @@ struct listing {
 
 static bool wanted(const struct input *input, const struct fc_message_entry *entry)
 {
-    size_t len = input->prefix ? strlen(input->prefix) : 0;
     return !fc_part_is(entry->entry.key) &&
            (!input->status || input->status == entry->entry.status) &&
-           len <= entry->entry.key.len &&
-           (len == 0 || memcmp(entry->entry.key.data, input->prefix, len) == 0);
+           (!input->prefix || fc_span_begins(entry->entry.key, fc_span_str(input->prefix)));
 }
 
 static enum fc_err print_entry(struct listing *listing, const struct fc_message_entry *entry,

@@ -452,7 +452,7 @@ static enum fc_err answer_json(struct fc_json *json, const struct input *input,
     for (uint32_t i = 0; i < facets && in->err == FC_OK; i++)
         facet_json(json, in);
     fc_json_end(json);
-    fc_search_span_json(json, "next", fc_unpack_str(in, FC_QUERY_CURSOR_BYTES_MAX));
+    fc_show_span_json(json, "next", fc_unpack_str(in, FC_QUERY_CURSOR_BYTES_MAX));
     struct fc_query_also also[FC_QUERY_ALSO_MAX];
     fc_search_also_json(json, also, get_also(in, also));
     struct fc_query_filter filters[FC_QUERY_FILTERS];

@@ -553,11 +553,8 @@ static void trim_argument(struct input *input)
 {
     if (!input->what || strlen(input->what) >= sizeof input->trimmed)
         return;
-    const char *text = input->what + strspn(input->what, " \t\r\n");
-    size_t len = strlen(text);
-    while (len > 0 && fc_ascii_space((uint8_t)text[len - 1]))
-        len--;
-    snprintf(input->trimmed, sizeof input->trimmed, "%.*s", (int)len, text);
+    const struct fc_span text = fc_ascii_strip(fc_span_str(input->what));
+    snprintf(input->trimmed, sizeof input->trimmed, "%.*s", (int)text.len, (const char *)text.data);
     input->what = input->trimmed;
 }
 

@@ -1,6 +1,7 @@
 #include "node/cmd/governance/block_list.h"
 
 #include "node/control/cli/rules_client.h"
+#include "node/control/render/show.h"
 #include "node/os/terminal.h"
 
 static enum fc_err put_json(void *ctx, const struct fc_block *block)
@@ -11,10 +12,7 @@ static enum fc_err put_json(void *ctx, const struct fc_block *block)
     fc_json_object(json, NULL);
     fc_json_hash(json, "participant", &block->participant);
     fc_json_span(json, "name", block->name);
-    if (block->key.len > 0)
-        fc_json_span(json, "key", block->key);
-    else
-        fc_json_null(json, "key");
+    fc_show_span_json(json, "key", block->key);
     fc_json_hash(json, "key_hash", &block->key_hash);
     fc_json_span(json, "reason", block->reason);
     fc_json_uint(json, "serial", block->serial);
@@ -25,12 +23,10 @@ static enum fc_err put_json(void *ctx, const struct fc_block *block)
 
 static void put_block(const struct fc_block *block)
 {
-    char hex[65];
-    fc_hex(block->key_hash.b, sizeof block->key_hash.b, hex);
     if (block->key.len > 0)
         fc_terminal_put(stdout, block->key, FC_KEY_BYTES_MAX, false);
     else
-        printf("%s (hash of a deleted key)", hex);
+        printf("%s (hash of a deleted key)", fc_hex_of(&block->key_hash));
     fputs(" of ", stdout);
     fc_terminal_put(stdout, block->name, FC_TEXT_BYTES_MAX, false);
     if (block->lifted) {

@@ -146,10 +146,8 @@ static enum fc_err carry_over(const struct fc_ledger *ledger, struct fc_charter 
 
 static bool leaves(const struct fc_governor *governor, const struct input *input)
 {
-    char hex[65];
-    fc_hex(governor->key.b, 32, hex);
     for (uint32_t i = 0; i < input->drop_count; i++)
-        if (strcmp(hex, input->drop[i]) == 0 ||
+        if (strcmp(fc_hex_of(&governor->key), input->drop[i]) == 0 ||
             fc_span_eq(governor->name, fc_span_str(input->drop[i])))
             return true;
     return false;

@@ -314,9 +314,7 @@ static void print_text(const struct fc_ruleset_status *status)
 {
     const struct fc_ruleset_files *files = fc_ruleset_files(status->rules);
     struct fc_buf line = {0};
-    char hex[65];
-    fc_hex(status->ruling.hash.b, sizeof status->ruling.hash.b, hex);
-    printf("rule set %" PRIu64 ", %s%s", status->ruling.serial, hex,
+    printf("rule set %" PRIu64 ", %s%s", status->ruling.serial, fc_hex_of(&status->ruling.hash),
            status->ruling.reason.len ? ": " : "");
     fc_terminal_put_unwrapped(stdout, status->ruling.reason);
     puts(files->count ? "" : "\nit has no files");

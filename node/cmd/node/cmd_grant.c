@@ -75,16 +75,11 @@ static enum fc_exit show(struct fc_cli *cli, const struct fc_grant *grant)
     return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "cannot write the output");
 }
 
-static bool read_id(const char *text, struct fc_hash *id)
-{
-    return strlen(text) == 64 && fc_unhex(text, id->b, sizeof id->b) == FC_OK;
-}
-
 /* A whole id needs no node, and may be that of an applicant. False: the error was reported. */
 static bool find_participant(struct fc_cli *cli, const char *who, struct fc_hash *id)
 {
     struct fc_client *client = NULL;
-    if (read_id(who, id))
+    if (fc_cli_hash(who, id) == FC_OK)
         return true;
     bool found = fc_client_open(cli, &client) == FC_OK &&
                  fc_client_find_participant(cli, client, who, id) == FC_OK;
@@ -96,7 +91,7 @@ static enum fc_exit add(struct fc_cli *cli, const struct input *input,
                         const struct fc_hash *participant)
 {
     struct fc_caller caller = {0};
-    if (!read_id(input->user, &caller.id)) {
+    if (fc_cli_hash(input->user, &caller.id) != FC_OK) {
         fc_cli_warn(cli, "a user id has 64 hexadecimal digits; users see theirs under \"My "
                          "account\", and fedcat audit --json lists it");
         return FC_EXIT_USAGE;

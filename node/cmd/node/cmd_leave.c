@@ -512,7 +512,7 @@ static enum fc_exit leave(struct leaving *at, const char *path)
 
 static enum fc_exit leave_if_member(struct leaving *at)
 {
-    char hex[65], name[32];
+    char name[32];
     const struct fc_held *revocation = at->member.revocation;
     if (revocation && revocation->revocation.mode == FC_REVOKE_REMOVE)
         return report(at, NULL);
@@ -525,8 +525,7 @@ static enum fc_exit leave_if_member(struct leaving *at)
     }
     if (at->input->out)
         return leave(at, at->input->out);
-    fc_hex(at->member.id.b, 32, hex);
-    snprintf(name, sizeof name, "removal-%.12s.fcr", hex);
+    snprintf(name, sizeof name, "removal-%.12s.fcr", fc_hex_of(&at->member.id));
     char *path = fc_home_path(&at->cli->home, name);
     enum fc_exit status = path ? leave(at, path) : fc_cli_fail(at->cli, FC_E_NOMEM, "%s", name);
     free(path);

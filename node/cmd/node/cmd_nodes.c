@@ -2,14 +2,7 @@
 #include "node/cmd/governance/privacy_report.h"
 #include "node/cmd/review/quorum/governance.h"
 #include "node/control/cli/client.h"
-
-static void put_announced(struct fc_json *json, const char *name, struct fc_span text)
-{
-    if (text.len > 0)
-        fc_json_span(json, name, text);
-    else
-        fc_json_null(json, name);
-}
+#include "node/control/render/show.h"
 
 static enum fc_exit print_json(struct fc_cli *cli, const struct fc_ledger *ledger,
                                const struct fc_node *node)
@@ -22,8 +15,8 @@ static enum fc_exit print_json(struct fc_cli *cli, const struct fc_ledger *ledge
     fc_json_hash(json, "participant", &node->participant);
     fc_json_span(json, "name", known ? owner.certificate->certificate.name : fc_span_str(""));
     fc_json_span(json, "region", node->region);
-    put_announced(json, "release", node->release);
-    put_announced(json, "private", node->privacy);
+    fc_show_span_json(json, "release", node->release);
+    fc_show_span_json(json, "private", node->privacy);
     fc_json_end(json);
     enum fc_err err = fc_cli_print_json_line(json);
     return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "cannot write the output");

@@ -243,11 +243,9 @@ static void status_text(struct fc_cli *cli, const struct fc_message_status *stat
                         const struct fc_core_transfer *transfer,
                         const struct fc_status_bootstrap *bootstrap)
 {
-    char federation[65], operator_id[65], digest[65], text[FC_CLOCK_TEXT_BYTES];
+    char operator_id[65], text[FC_CLOCK_TEXT_BYTES];
     const char *word = fc_show_sync(status);
-    fc_hex(status->federation.b, 32, federation);
     fc_hex(status->operator_id.b, 32, operator_id);
-    fc_hex(status->digest.hash.b, 32, digest);
     if (!status->health.left)
         fc_status_revocation_print(bootstrap);
     printf("%s%s%s", strcmp(word, "in sync") == 0 ? fc_cli_green(cli) : fc_cli_bold(cli), word,
@@ -277,7 +275,7 @@ static void status_text(struct fc_cli *cli, const struct fc_message_status *stat
     printf("  charter %" PRIu64 "%s\n            %s\n", status->charter_version,
            status->disputed ? "  DISPUTED: two rival charters; choose one with fedcat charter pin"
                             : "",
-           federation);
+           fc_hex_of(&status->federation));
     if (status->health.lapsed > 0)
         printf("lapsed      %" PRIu64
                " decision%s left out by a charter rotation: governors run fedcat review\n",
@@ -291,7 +289,7 @@ static void status_text(struct fc_cli *cli, const struct fc_message_status *stat
         printf(", newest signed %s ago",
                fc_clock_age(age(status->now_ms, status->newest_ms), text));
     }
-    printf("\ndigest      %s\n", digest);
+    printf("\ndigest      %s\n", fc_hex_of(&status->digest.hash));
     if (!status->index_ready) {
         printf("search      the index is %s: %" PRIu64 " of %" PRIu64 " entries%s\n",
                status->running ? "being built" : "incomplete", status->indexed,
@@ -380,10 +378,7 @@ static void status_hubs_json(struct fc_json *json, const struct fc_status_hubs *
         const struct fc_status_hub *hub = &hubs->list[i];
         fc_json_object(json, NULL);
         fc_json_text(json, "name", hub->name);
-        if (has_key(hub))
-            fc_json_key(json, "key", &hub->key);
-        else
-            fc_json_null(json, "key");
+        fc_show_id_json(json, "key", has_key(hub) ? hub->key.b : NULL);
         fc_json_text(json, "state", hub->revoked ? "revoked" : fc_named_hub_code(hub->state));
         fc_json_end(json);
     }
@@ -525,10 +520,7 @@ static void status_views_json(struct fc_json *json, struct fc_client *client)
         else
             fc_json_null(json, "backlog_feeds");
         fc_json_bool(json, "ready", view.ready);
-        if (view.failure.len > 0)
-            fc_json_span(json, "problem", view.failure);
-        else
-            fc_json_null(json, "problem");
+        fc_show_span_json(json, "problem", view.failure);
         fc_json_end(json);
     }
     fc_json_end(json);

@@ -24,10 +24,7 @@ struct reading {
 static bool has_extension(const char *path, const char *const *extensions)
 {
     const char *dot = strrchr(path, '.');
-    for (; dot && *extensions; extensions++)
-        if (strcasecmp(dot + 1, *extensions) == 0)
-            return true;
-    return false;
+    return dot && fc_ascii_is_one_of(fc_span_str(dot + 1), extensions);
 }
 
 static bool is_ndjson(const char *path)

@@ -31,13 +31,10 @@ static void put_key(struct fc_buf *out, const char *property)
 static void put_term(struct fc_buf *out, const struct fc_rdf_term *term, uint64_t graph,
                      fc_rdf_id id)
 {
-    char label[48];
-    if (term->kind != FC_RDF_BLANK) {
+    if (term->kind == FC_RDF_BLANK)
+        fc_buf_format(out, "_:g%" PRIu64 "n%" PRIu32, graph, id);
+    else
         fc_nquads_put(out, term);
-        return;
-    }
-    fc_rdf_format(label, sizeof label, "_:g%" PRIu64 "n%" PRIu32, graph, id);
-    fc_buf_text(out, label);
 }
 
 static void put_path(struct fc_buf *out, const struct fc_shacl_path *path)
@@ -159,11 +156,8 @@ void fc_validate_turtle_finding(struct fc_buf *out, const struct fc_validate_fin
         fc_buf_text(out, finding->turtle);
     else
         put_from_strings(out, violation);
-    fc_buf_text(&words, violation->problem);
-    fc_buf_text(&words, ". Allowed: ");
-    fc_buf_text(&words, violation->expected);
-    fc_buf_text(&words, ". ");
-    fc_buf_text(&words, violation->fix);
+    fc_buf_format(&words, "%s. Allowed: %s. %s", violation->problem, violation->expected,
+                  violation->fix);
     /* A shape's own messages must be the only ones (section 2.1.5). */
     put_key(out, violation->message && finding->turtle ? "rdfs:comment" : "sh:resultMessage");
     put_text(out, fc_buf_span(&words));

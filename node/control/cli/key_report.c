@@ -1,5 +1,6 @@
 #include "node/control/cli/key_report.h"
 
+#include "node/control/render/show.h"
 #include "node/os/terminal.h"
 
 enum { KEYS_SHOWN = 16, NAME_COLUMNS = 60 };
@@ -78,10 +79,8 @@ void fc_key_report_json(struct fc_json *json, struct fc_span report)
     for (uint32_t i = 0; i < count && read_row(&in, &row); i++) {
         fc_json_object(json, NULL);
         fc_json_text(json, "file", row.file);
-        if (fc_hash_is_zero(&row.participant))
-            fc_json_null(json, "participant");
-        else
-            fc_json_hash(json, "participant", &row.participant);
+        fc_show_id_json(json, "participant",
+                        fc_hash_is_zero(&row.participant) ? NULL : row.participant.b);
         fc_json_span(json, "name", row.name);
         fc_json_text(json, "reason", fc_key_reason_name(row.reason));
         fc_json_text(json, "message", fc_key_reason_text(row.reason));

@@ -109,7 +109,7 @@ static enum fc_err hash_in_force(struct fc_client *client, struct fc_hash *hash)
 {
     struct fc_unpack in;
     enum fc_err err = fc_client_call(client, FC_VERB_RULESET, NULL, &in);
-    if (err == FC_E_FORMAT || err == FC_E_VERSION || err == FC_E_BOUND || err == FC_E_ARG)
+    if (is_unknown_verb(err))
         return FC_E_MISSING; /* the node does not know the verb */
     if (err != FC_OK)
         return err;

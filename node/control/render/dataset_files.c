@@ -27,10 +27,7 @@ static bool read_number(struct fc_span digits, uint32_t *out)
 
 bool fc_files_cursor_parse(struct fc_span text, struct fc_files_position *out)
 {
-    const uint8_t *dot = text.len > 0 ? memchr(text.data, '.', text.len) : NULL;
-    size_t len = dot ? (size_t)(dot - text.data) : 0;
-    return dot && read_number(fc_span(text.data, len), &out->part) &&
-           read_number(fc_span(dot + 1, text.len - len - 1), &out->index);
+    return read_number(fc_span_take(&text, '.'), &out->part) && read_number(text, &out->index);
 }
 
 bool fc_files_is_link(const char *url)

@@ -17,6 +17,22 @@ static void add_word(char out[FC_SHOW_STATE_BYTES], const char *word)
     snprintf(out + len, FC_SHOW_STATE_BYTES - len, "%s%s", len ? ", " : "", word);
 }
 
+void fc_show_span_json(struct fc_json *json, const char *key, struct fc_span text)
+{
+    if (text.len > 0)
+        fc_json_span(json, key, text);
+    else
+        fc_json_null(json, key);
+}
+
+void fc_show_id_json(struct fc_json *json, const char *key, const uint8_t *id)
+{
+    if (id)
+        fc_json_hex(json, key, id, sizeof(struct fc_hash));
+    else
+        fc_json_null(json, key);
+}
+
 void fc_show_restricted_json(struct fc_json *json, struct fc_span key)
 {
     const char *kind = fc_restricted_kind_name(fc_restricted_kind(key));

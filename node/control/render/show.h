@@ -10,6 +10,9 @@
 
 /* Marks a restricted offer, group or reading key in an open JSON object; nothing for other keys. */
 void fc_show_restricted_json(struct fc_json *json, struct fc_span key);
+/* A text, or null if it is empty. The 32 bytes of a hash or a key, or null for NULL. */
+void fc_show_span_json(struct fc_json *json, const char *key, struct fc_span text);
+void fc_show_id_json(struct fc_json *json, const char *key, const uint8_t *id);
 /* What to call such an entry, which has no name; NULL for other keys. */
 const char *fc_show_restricted_label(struct fc_span key);
 

@@ -90,11 +90,7 @@ static void audit_json(struct fc_json *json, const struct fc_message_status *sta
     fc_json_uint(json, "audits_lacking", audit->found);
     fc_json_uint(json, "records_fetched", audit->fetched);
     fc_json_time(json, "audited", audit->last_ms);
-    if (audit->last_ms) {
-        fc_json_key(json, "audited_with", &audit->peer);
-    } else {
-        fc_json_null(json, "audited_with");
-    }
+    fc_show_id_json(json, "audited_with", audit->last_ms ? audit->peer.b : NULL);
     fc_json_uint(json, "audit_lacking", audit->lacking);
     fc_json_uint(json, "audit_ahead", audit->ahead);
     fc_json_uint(json, "checkpoints_agreeing", status->core.witnessed);
@@ -144,11 +140,8 @@ void fc_show_status_members(struct fc_json *json, const struct fc_message_status
     fc_json_bool(json, "disputed", status->disputed);
     fc_json_uint(json, "lapsed", status->health.lapsed);
     fc_json_key(json, "node_key", &status->node_key);
-    if (fc_hash_is_zero(&status->operator_id)) {
-        fc_json_null(json, "operator");
-    } else {
-        fc_json_hash(json, "operator", &status->operator_id);
-    }
+    fc_show_id_json(json, "operator",
+                    fc_hash_is_zero(&status->operator_id) ? NULL : status->operator_id.b);
     fc_json_time(json, "started", status->started_ms);
     fc_json_time(json, "now", status->now_ms);
     fc_json_hash(json, "digest", &status->digest.hash);
@@ -182,11 +175,7 @@ void fc_show_status_members(struct fc_json *json, const struct fc_message_status
         fc_json_end(json);
     }
     fc_json_text(json, "clock", clock_name(status->clock.view));
-    if (status->store_fault.len > 0) {
-        fc_json_span(json, "store_fault", status->store_fault);
-    } else {
-        fc_json_null(json, "store_fault");
-    }
+    fc_show_span_json(json, "store_fault", status->store_fault);
     fc_json_uint(json, "hosts_unanswered", status->unanswered);
     fc_json_uint(json, "feeds_held_back", status->held_back.feeds);
     fc_json_time(json, "held_back_until", status->held_back.until_ms);

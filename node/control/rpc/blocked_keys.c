@@ -79,19 +79,12 @@ static enum fc_err list_blocks(struct listing *listing, const struct fc_hash *on
     return err;
 }
 
-static const struct fc_hash *get_hash_or_nil(struct fc_unpack *in, struct fc_hash *hash)
-{
-    if (fc_unpack_nil(in))
-        return NULL;
-    *hash = fc_message_get_hash(in);
-    return hash;
-}
-
 enum fc_err fc_service_blocks(struct fc_call *call)
 {
     struct listing listing = {.replica = call->replica, .page = {.call = call, .max = UINT16_MAX}};
     struct fc_hash participant;
-    const struct fc_hash *only = get_hash_or_nil(&call->in, &participant);
+    const struct fc_hash *only =
+        fc_message_get_hash_or_nil(&call->in, &participant) ? &participant : NULL;
     bool hosted = fc_unpack_uint(&call->in, 1) == 1;
     listing.skip = fc_unpack_uint(&call->in, UINT64_MAX);
     enum fc_err err = fc_call_ready(call);
@@ -141,9 +134,9 @@ enum fc_err fc_service_covered(struct fc_call *call)
     struct fc_buf hold = {0};
     struct fc_entry entry;
     covering.participant = fc_message_get_hash(&call->in);
-    covering.whole = get_hash_or_nil(&call->in, &key_hash);
+    covering.whole = fc_message_get_hash_or_nil(&call->in, &key_hash) ? &key_hash : NULL;
     bool scan = fc_unpack_uint(&call->in, 1) == 1;
-    const struct fc_hash *after = get_hash_or_nil(&call->in, &last);
+    const struct fc_hash *after = fc_message_get_hash_or_nil(&call->in, &last) ? &last : NULL;
     enum fc_err err = fc_call_ready(call);
     if (err == FC_OK && (scan || !covering.whole)) {
         err = fc_replica_entries_all(call->replica, &covering.participant, after, put_if_covered,

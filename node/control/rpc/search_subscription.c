@@ -44,11 +44,10 @@ static enum fc_err match(struct news *news)
 {
     struct fc_query query = news->query;
     struct fc_query_result *result = NULL;
-    char digits[65];
     enum fc_err err = news->count > 0 ? fc_query_clause(&query, false) : FC_OK;
     for (uint32_t i = 0; i < news->count && err == FC_OK; i++) {
-        fc_hex(news->entries[i].key_hash.b, 32, digits);
-        err = fc_query_term(&query, FC_QUERY_KEY, FC_QUERY_EQUAL, fc_span_str(digits));
+        err = fc_query_term(&query, FC_QUERY_KEY, FC_QUERY_EQUAL,
+                            fc_span_str(fc_hex_of(&news->entries[i].key_hash)));
     }
     if (err == FC_OK && news->count > 0)
         err = fc_query_run(news->call->replica, &query, &result);

@@ -440,16 +440,14 @@ enum fc_exit fc_daemon_run(struct fc_cli *cli, const struct fc_config *config,
                           .log_options = log_options,
                           .budget.bytes_max = FC_CACHE_BUDGET_BYTES_MAX,
                           .signal_fd = -1};
-    char key[65];
     const struct fc_config_log log = fc_daemon_log_config(&d);
     fc_log_init(&d.log, &log);
     setvbuf(stderr, NULL, _IOLBF, 0);
     enum fc_err err = start(&d);
     enum fc_exit status = cli->status;
     if (err == FC_OK) {
-        fc_hex(d.service.node_key.b, 32, key);
         fc_log_say(&d.log, FC_LOG_INFO, "fedcat %s running in %s, node %s", FEDCAT_VERSION,
-                   cli->home.path, key);
+                   cli->home.path, fc_hex_of(&d.service.node_key));
         for (uint32_t i = 0; fc_transport_endpoint(d.transport, i); i++) {
             fc_log_say(&d.log, FC_LOG_INFO, "takes connections at %s",
                        fc_transport_endpoint(d.transport, i));

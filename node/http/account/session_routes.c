@@ -1,6 +1,7 @@
 /* /v1/session: who is signed in, signing in with a token, and signing out. */
 #include <stdlib.h>
 
+#include "node/control/render/show.h"
 #include "node/http/server/access.h"
 #include "node/http/server/cookies.h"
 #include "node/http/server/inside.h"
@@ -79,10 +80,7 @@ static void get_session(struct fc_http_call *call)
     fc_json_object(json, NULL);
     fc_json_bool(json, "signed_in", signed_in);
     put_settings(json, call);
-    if (signed_in)
-        fc_json_hash(json, "user", &caller->id);
-    else
-        fc_json_null(json, "user");
+    fc_show_id_json(json, "user", signed_in ? caller->id.b : NULL);
     fc_json_text(json, "name", signed_in ? caller->name : NULL);
     fc_json_text(json, "email", caller->email[0] ? caller->email : NULL);
     fc_json_text(json, "csrf", caller->session ? csrf : NULL);

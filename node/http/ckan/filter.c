@@ -128,16 +128,14 @@ static enum fc_err keep_organization(struct fc_ckan_request *request,
                                      const struct fc_solr_node *node, struct fc_docs *docs)
 {
     struct fc_ckan_organization owner;
-    char id[2 * sizeof owner.participant + 1];
     if (is_any(node))
         return FC_OK;
     if (node->kind == FC_SOLR_RANGE || node->kind == FC_SOLR_PREFIX)
         return refuse_form(request, node, "a whole name or id from organization_list");
     if (!fc_ckan_organization_find(fc_replica_ledger(request->replica), node->value, &owner))
         return keep_all_if(false, docs);
-    fc_hex(owner.participant.b, sizeof owner.participant, id);
-    return fc_ckan_filter_term(request, FC_QUERY_PARTICIPANT, FC_QUERY_EQUAL, fc_span_str(id),
-                               docs);
+    return fc_ckan_filter_term(request, FC_QUERY_PARTICIPANT, FC_QUERY_EQUAL,
+                               fc_span_str(fc_hex_of(&owner.participant)), docs);
 }
 
 struct group {

@@ -8,6 +8,7 @@
 #include "node/http/dsp/query.h"
 #include "store/model/document/text.h"
 #include "store/util/ascii.h"
+#include "store/util/sorted.h"
 #include "store/util/text/words.h"
 
 enum { VALUE_NS = 100, NUMBER_BYTE_NS = 3, FOLD_NS = 50, STEP_NS = 2 };
@@ -133,11 +134,6 @@ static bool is_number(const char *text, double *out)
     return *text && *end == 0 && !isnan(*out);
 }
 
-static int by_text(const void *a, const void *b)
-{
-    return strcmp(*(const char *const *)a, *(const char *const *)b);
-}
-
 static int by_number(const void *a, const void *b)
 {
     const double x = *(const double *)a, y = *(const double *)b;
@@ -164,7 +160,7 @@ enum fc_err fc_dsp_criterion_prepare(struct fc_dsp_criterion *criterion)
         criterion->number_count +=
             is_number(criterion->rights[i], &numbers[criterion->number_count]);
     qsort(numbers, criterion->number_count, sizeof *numbers, by_number);
-    qsort(criterion->rights, criterion->right_count, sizeof *criterion->rights, by_text);
+    qsort(criterion->rights, criterion->right_count, sizeof *criterion->rights, fc_compare_strings);
     return FC_OK;
 }
 
@@ -184,7 +180,8 @@ static bool is_in(const struct fc_dsp_criterion *criterion, const char *value, b
     if (typed && criterion->number_count > 0 && is_number(value, &number))
         return bsearch(&number, criterion->numbers, criterion->number_count, sizeof number,
                        by_number);
-    return bsearch(&value, criterion->rights, criterion->right_count, sizeof value, by_text);
+    return bsearch(&value, criterion->rights, criterion->right_count, sizeof value,
+                   fc_compare_strings);
 }
 
 static bool holds(const struct matching *m, const char *value, bool number)

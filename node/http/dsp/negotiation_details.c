@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "node/control/render/show.h"
 #include "node/formats/dsp/message.h"
 #include "node/formats/dsp/upstream_ids.h"
 #include "node/http/dsp/scan.h"
@@ -122,10 +123,7 @@ static enum fc_err write(const struct fc_json_value *dataset, const struct fc_do
     struct fc_json *json = fc_json_create();
     fc_json_object(json, NULL);
     fc_json_text(json, "connector", connector);
-    if (participant.len > 0)
-        fc_json_span(json, "participant_id", participant);
-    else
-        fc_json_null(json, "participant_id");
+    fc_show_span_json(json, "participant_id", participant);
     fc_json_text(json, "asset_id", asset_of(dataset, document));
     fc_json_array(json, "offer_ids");
     for (size_t i = 0; i < fc_json_count(offers); i++)

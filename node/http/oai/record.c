@@ -47,14 +47,13 @@ static enum fc_err look_up(struct fc_pmh_records *records, const struct fc_activ
 
 static void put_header(const struct fc_activity *activity, bool deleted, struct fc_buf *out)
 {
-    char time[FC_DATE_TEXT_BYTES], set[65];
+    char time[FC_DATE_TEXT_BYTES];
     fc_time_text((int64_t)(activity->time_us / 1000000), time);
-    fc_hex(activity->participant.b, sizeof activity->participant.b, set);
     fc_markup(out, NULL, deleted ? "<header status=\"deleted\">" : "<header>");
     fc_markup(out, NULL, "<identifier>");
     fc_pmh_identifier_write(activity->key, out);
     fc_markup(out, NULL, "</identifier><datestamp>%s</datestamp><setSpec>%s</setSpec></header>\n",
-              time, set);
+              time, fc_hex_of(&activity->participant));
 }
 
 enum fc_err fc_pmh_write_header(struct fc_pmh_records *records, const struct fc_activity *activity,

@@ -56,10 +56,8 @@ struct page {
 static void put_event(struct fc_buf *out, const char *id, const char *name, struct fc_json *json)
 {
     struct fc_buf data = {0};
-    char lead[FC_ARRIVAL_CURSOR_BYTES + 32];
-    int len = snprintf(lead, sizeof lead, "id: %s\nevent: %s\ndata: ", id, name);
+    fc_buf_format(out, "id: %s\nevent: %s\ndata: ", id, name);
     enum fc_err err = fc_json_write(json, &data); /* one line: JSON has none but escaped */
-    fc_buf_append(out, lead, (size_t)len);
     fc_buf_append(out, data.data, data.len);
     fc_buf_append(out, "\n\n", 2);
     out->failed = out->failed || err != FC_OK;

@@ -1,6 +1,7 @@
 /* Entries: their original bytes, what is known of them, proofs. */
 #include <string.h>
 
+#include "node/control/render/show.h"
 #include "node/control/rpc/withheld.h"
 #include "node/http/server/views.h"
 #include "node/http/v1/v1.h"
@@ -266,11 +267,7 @@ static void get_entries(struct fc_http_call *call)
             fc_replica_entries_listed(page.replica, &id, resumed ? &after : NULL, list_one, &page);
     }
     fc_json_end(page.json);
-    if (page.more) {
-        fc_json_hash(page.json, "next", &page.last);
-    } else {
-        fc_json_null(page.json, "next");
-    }
+    fc_show_id_json(page.json, "next", page.more ? page.last.b : NULL);
     fc_json_end(page.json);
     if (err == FC_OK || err == FC_E_AGAIN) {
         fc_http_reply_json(call, 200, page.json);

@@ -83,8 +83,7 @@ static void then_ready(struct fc_http_call *call, enum fc_err code, struct fc_sp
     if (!read_status(call, code, text, body, &status))
         return;
     const char *word = fc_show_ready(&status) ? fc_show_sync(&status) : fc_show_unready(&status);
-    fc_buf_append(&line, word, strlen(word));
-    fc_buf_append(&line, "\n", 1);
+    fc_buf_format(&line, "%s\n", word);
     fc_http_reply(call, fc_show_ready(&status) ? 200 : 503, text_plain, &line);
 }
 

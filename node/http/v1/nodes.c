@@ -1,6 +1,7 @@
 /* The federation's nodes: who operates them, where, and what each last said it holds. */
 #include <stdlib.h>
 
+#include "node/control/render/show.h"
 #include "node/http/server/privacy.h"
 #include "node/http/v1/v1.h"
 #include "store/util/sorted.h"
@@ -94,11 +95,7 @@ static void write_page(struct fc_json *json, const struct fc_ledger *ledger,
         }
     }
     fc_json_end(json);
-    if (i < count && written > 0) {
-        fc_json_key(json, "next", &node.key);
-    } else {
-        fc_json_null(json, "next");
-    }
+    fc_show_id_json(json, "next", i < count && written > 0 ? node.key.b : NULL);
     fc_json_end(json);
 }
 

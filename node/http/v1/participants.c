@@ -62,11 +62,7 @@ static void get_participants(struct fc_http_call *call)
     }
     fc_search_counts_destroy(counts);
     fc_json_end(json);
-    if (more) {
-        fc_json_hash(json, "next", &last);
-    } else {
-        fc_json_null(json, "next");
-    }
+    fc_show_id_json(json, "next", more ? last.b : NULL);
     fc_json_end(json);
     if (good) {
         fc_http_reply_json(call, 200, json);

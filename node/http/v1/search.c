@@ -1,6 +1,7 @@
 /* Search, from this node's own index as of the last commit. */
 #include <string.h>
 
+#include "node/control/render/show.h"
 #include "node/control/rpc/signature.h"
 #include "node/http/i18n/messages.h"
 #include "node/http/server/views.h"
@@ -170,7 +171,7 @@ static void reply_result(struct fc_http_call *call, const struct fc_query_result
     for (uint32_t i = 0; i < result->facet_count; i++)
         facet_json(json, &result->facets[i]);
     fc_json_end(json);
-    fc_search_span_json(json, "next", result->next);
+    fc_show_span_json(json, "next", result->next);
     fc_search_also_json(json, result->also, result->also_count);
     fc_search_filters_json(json, result->filters, result->filter_count);
     fc_json_uint(json, "truncated_entries", result->truncated);

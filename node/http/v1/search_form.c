@@ -2,6 +2,8 @@
 
 #include <string.h>
 
+#include "node/control/render/show.h"
+
 static unsigned find_facet(struct fc_span name)
 {
     unsigned i = 0;
@@ -19,14 +21,10 @@ bool fc_search_facets(struct fc_span list, uint32_t *facets)
         return true;
     }
     while (list.len > 0) {
-        const uint8_t *comma = memchr(list.data, ',', list.len);
-        size_t len = comma ? (size_t)(comma - list.data) : list.len;
-        unsigned facet = find_facet(fc_span(list.data, len));
+        unsigned facet = find_facet(fc_span_take(&list, ','));
         if (facet == FC_FACETS)
             return false;
         *facets |= 1u << facet;
-        len += comma != NULL;
-        list = fc_span(list.data + len, list.len - len);
     }
     return true;
 }
@@ -50,7 +48,7 @@ void fc_search_also_json(struct fc_json *json, const struct fc_query_also *also,
         fc_json_object(json, NULL);
         fc_json_span(json, "typed", also[i].typed);
         fc_json_span(json, "word", also[i].word);
-        fc_search_span_json(json, "language", fc_span_str(also[i].language));
+        fc_show_span_json(json, "language", fc_span_str(also[i].language));
         fc_json_end(json);
     }
     fc_json_end(json);
@@ -69,14 +67,6 @@ void fc_search_filters_json(struct fc_json *json, const struct fc_query_filter *
         fc_json_end(json);
     }
     fc_json_end(json);
-}
-
-void fc_search_span_json(struct fc_json *json, const char *key, struct fc_span text)
-{
-    if (text.len > 0)
-        fc_json_span(json, key, text);
-    else
-        fc_json_null(json, key);
 }
 
 void fc_search_pending_json(struct fc_json *json, bool has_rules, uint64_t pending)

@@ -23,8 +23,6 @@ void fc_search_also_json(struct fc_json *json, const struct fc_query_also *also,
 /* "suggested_filters". */
 void fc_search_filters_json(struct fc_json *json, const struct fc_query_filter *filters,
                             uint32_t count);
-/* A text, or null where there is none. */
-void fc_search_span_json(struct fc_json *json, const char *key, struct fc_span text);
 /* "pending_verdicts" of a search by verdict: null if there are no rules. */
 void fc_search_pending_json(struct fc_json *json, bool has_rules, uint64_t pending);
 

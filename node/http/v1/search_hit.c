@@ -169,7 +169,7 @@ static void others_json(struct fc_json *json, const struct fc_query_hit *hit)
         fc_json_object(json, NULL);
         fc_json_span(json, "key", hit->others[i].key);
         fc_json_hash(json, "participant", &hit->others[i].participant);
-        fc_search_span_json(json, "participant_name", hit->others[i].member);
+        fc_show_span_json(json, "participant_name", hit->others[i].member);
         fc_json_hash(json, "key_hash", &hit->others[i].key_hash);
         if (hit->others[i].view != 0)
             fc_json_bool(json, "restricted", true);

@@ -145,10 +145,7 @@ static void withheld_json(struct fc_json *json, struct fc_replica *replica,
     fc_json_object(json, "withheld");
     fc_json_text(json, "by", own ? "node" : "governors");
     fc_json_text(json, "reason", withheld.reason);
-    if (own)
-        fc_json_null(json, "record");
-    else
-        fc_json_hash(json, "record", &withheld.record);
+    fc_show_id_json(json, "record", own ? NULL : withheld.record.b);
     fc_json_end(json);
 }
 

@@ -142,8 +142,7 @@ static struct mention mention_of(const struct mentions *mentions, const struct f
 
 bool fc_xfsc_is_identity(struct fc_span media_type)
 {
-    static const char did[] = "application/did";
-    return media_type.len >= sizeof did - 1 && memcmp(media_type.data, did, sizeof did - 1) == 0;
+    return fc_span_begins(media_type, fc_span_str("application/did"));
 }
 
 static enum fc_err note_mention(void *ctx, const struct fc_hash *participant,

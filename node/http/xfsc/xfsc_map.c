@@ -50,10 +50,7 @@ bool fc_xfsc_next(struct fc_span *list, struct fc_span *value)
     if (list->len == 0) {
         return false;
     }
-    const uint8_t *comma = memchr(list->data, ',', list->len);
-    size_t len = comma ? (size_t)(comma - list->data) : list->len;
-    *value = fc_span(list->data, len);
-    *list = fc_span(list->data + len + (comma ? 1 : 0), list->len - len - (comma ? 1 : 0));
+    *value = fc_span_take(list, ',');
     return true;
 }
 

@@ -68,10 +68,8 @@ static enum fc_err take_found(struct self *self, const struct fc_hash *participa
 {
     struct fc_query *query = malloc(sizeof *query);
     struct fc_query_result *result = NULL;
-    char id[65];
     if (!query)
         return FC_E_NOMEM;
-    fc_hex(participant->b, sizeof participant->b, id);
     fc_query_init(query);
     query->snippets = false;
     query->sort = FC_QUERY_NEWEST;
@@ -82,7 +80,8 @@ static enum fc_err take_found(struct self *self, const struct fc_hash *participa
     if (err == FC_OK)
         err = fc_query_clause(query, false);
     if (err == FC_OK)
-        err = fc_query_term(query, FC_QUERY_PARTICIPANT, FC_QUERY_EQUAL, fc_span_str(id));
+        err = fc_query_term(query, FC_QUERY_PARTICIPANT, FC_QUERY_EQUAL,
+                            fc_span_str(fc_hex_of(participant)));
     if (err == FC_OK)
         err = fc_query_run(self->replica, query, &result);
     for (uint32_t i = 0; err == FC_OK && i < result->hit_count; i++) {

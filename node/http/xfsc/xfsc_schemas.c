@@ -6,6 +6,7 @@
 #include "node/http/server/rules.h"
 #include "store/derived/rules/ruleset_file.h"
 #include "store/rdf/write/write.h"
+#include "store/util/ascii.h"
 
 /* XFSC calls a SKOS code list a vocabulary, and other statements an ontology. */
 enum schema_type { ONTOLOGY, SHAPE, VOCABULARY, JSON_SCHEMA, XML_SCHEMA, TYPES };
@@ -130,8 +131,7 @@ static enum schema_type asked_type(struct fc_http_call *call)
 {
     struct fc_span name;
     enum schema_type type = fc_http_query(call, "type", &name) ? ONTOLOGY : TYPES;
-    while (type < TYPES && (name.len != strlen(types[type].name) ||
-                            strncasecmp((const char *)name.data, types[type].name, name.len) != 0))
+    while (type < TYPES && !fc_ascii_eq(name, types[type].name))
         type++;
     return type;
 }

@@ -88,9 +88,7 @@ static void put_field(struct fc_buf *form, const char *name, struct fc_span valu
 {
     if (value.len == 0)
         return;
-    fc_buf_text(form, "&");
-    fc_buf_text(form, name);
-    fc_buf_text(form, "=");
+    fc_buf_format(form, "&%s=", name);
     fc_percent_encode(value, form);
 }
 

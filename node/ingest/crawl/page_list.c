@@ -138,12 +138,8 @@ enum fc_err fc_page_list_read(const char *folder, const char *file, struct fc_pa
     *list = (struct fc_page_list){.count = 0};
     enum fc_err err = path ? fc_file_read(path, LIST_BYTES_MAX, &text) : FC_E_NOMEM;
     struct fc_span left = fc_buf_span(&text);
-    while (err == FC_OK && left.len > 0) {
-        const uint8_t *end = memchr(left.data, '\n', left.len);
-        size_t len = end ? (size_t)(end - left.data) : left.len;
-        err = read_line(list, fc_span(left.data, len));
-        left = fc_span(left.data + len + (end != NULL), left.len - len - (end != NULL));
-    }
+    while (err == FC_OK && left.len > 0)
+        err = read_line(list, fc_span_take(&left, '\n'));
     if (list->count > 1)
         qsort(list->pages, list->count, sizeof *list->pages, by_url);
     fc_buf_finish(&text);

@@ -8,6 +8,7 @@
 #include "node/control/cli/rules_client.h"
 #include "node/ingest/harvest/internal.h"
 #include "store/util/os/file.h"
+#include "store/util/sorted.h"
 
 static const char list_file[] = "published";
 static const char removed_mark[] = "pages/removed";
@@ -56,11 +57,6 @@ static bool has_mark(const struct review *review, const char *mark)
     return has;
 }
 
-static int by_key_hash(const void *a, const void *b)
-{
-    return memcmp(a, b, sizeof(struct fc_hash));
-}
-
 static void locate_items(struct review *review)
 {
     review->items = (struct item *)(review->file.data + sizeof review->participant);
@@ -69,7 +65,8 @@ static void locate_items(struct review *review)
 
 static struct item *find(const struct review *review, const struct fc_hash *key_hash)
 {
-    return bsearch(key_hash, review->items, review->count, sizeof *review->items, by_key_hash);
+    return bsearch(key_hash, review->items, review->count, sizeof *review->items,
+                   fc_compare_hashes);
 }
 
 /* A missing or damaged list, or that of another feed, reads as empty. */
@@ -111,7 +108,7 @@ static enum fc_err add_keys(struct review *review, const struct fc_harvest_keys 
     if (failed)
         return FC_E_NOMEM;
     locate_items(review);
-    qsort(review->items, review->count, sizeof *review->items, by_key_hash);
+    qsort(review->items, review->count, sizeof *review->items, fc_compare_hashes);
     return FC_OK;
 }
 

@@ -102,15 +102,12 @@ enum fc_err fc_harvest_state_write_file(const char *folder, const char *name,
                                      [MAPPING] = state->mapping};
     uint8_t header[HEADER_BYTES];
     struct fc_buf file = {0};
-    for (size_t i = 0; i < HEADER_BYTES; i++)
-        header[i] = (uint8_t)(fields[i / FIELD_BYTES] >> (8 * (FIELD_BYTES - 1 - i % FIELD_BYTES)));
+    for (size_t i = 0; i < FIELDS; i++)
+        fc_put_be64(header + (i * FIELD_BYTES), fields[i]);
     fc_buf_append(&file, header, sizeof header);
-    if (state->records.count > 0)
-        fc_buf_append(&file, state->records.list,
-                      state->records.count * sizeof *state->records.list);
-    if (state->absences.count > 0)
-        fc_buf_append(&file, state->absences.list,
-                      state->absences.count * sizeof *state->absences.list);
+    fc_buf_append(&file, state->records.list, state->records.count * sizeof *state->records.list);
+    fc_buf_append(&file, state->absences.list,
+                  state->absences.count * sizeof *state->absences.list);
     char *path = fc_path_join(folder, name);
     enum fc_err err = path ? fc_buf_check(&file) : FC_E_NOMEM;
     if (err == FC_OK)
@@ -145,13 +142,8 @@ static int by_id_and_key(const void *a, const void *b)
 
 static void sort(struct fc_inventory_records *records)
 {
-    size_t kept = 0;
-    if (records->count > 1)
-        qsort(records->list, records->count, sizeof *records->list, by_id_and_key);
-    for (size_t i = 0; i < records->count; i++)
-        if (kept == 0 || by_id_and_key(&records->list[kept - 1], &records->list[i]) != 0)
-            records->list[kept++] = records->list[i];
-    records->count = kept;
+    records->count =
+        fc_sort_unique(records->list, records->count, sizeof *records->list, by_id_and_key);
 }
 
 void fc_harvest_state_prepare(struct fc_inventory *inventory)

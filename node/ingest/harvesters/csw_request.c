@@ -3,6 +3,7 @@
 #include <stdlib.h>
 
 #include "store/rdf/graph/parse_error.h"
+#include "store/util/append.h"
 #include "store/util/ascii.h"
 #include "store/util/date.h"
 #include "store/util/url.h"
@@ -43,11 +44,6 @@ struct fc_csw_request fc_csw_request_of(const char *url)
     return valid ? r : (struct fc_csw_request){0};
 }
 
-static void append(struct fc_buf *url, const char *text)
-{
-    fc_buf_append(url, text, strlen(text));
-}
-
 /* Frees the buffer. */
 static bool copy_out(struct fc_buf *text, char *out, size_t size)
 {
@@ -80,13 +76,12 @@ bool fc_csw_parameter(const char *url, const char *name, char *out, size_t size)
 static bool is_replaced(struct fc_span name, bool constraint_too)
 {
     static const char *const names[] = {
-        "service",      "version",       "request",        "acceptVersions", "sections",
-        "resultType",   "typeNames",     "elementSetName", "elementName",    "outputSchema",
-        "outputFormat", "startPosition", "maxRecords",     "sortBy",         "id"};
-    for (size_t i = 0; i < sizeof names / sizeof names[0]; i++)
-        if (fc_ascii_eq(name, names[i]))
-            return true;
-    return name.len == 0 || (constraint_too && fc_ascii_begins(name, "constraint"));
+        "service",     "version",      "request",      "acceptVersions",
+        "sections",    "resultType",   "typeNames",    "elementSetName",
+        "elementName", "outputSchema", "outputFormat", "startPosition",
+        "maxRecords",  "sortBy",       "id",           NULL};
+    return name.len == 0 || fc_ascii_is_one_of(name, names) ||
+           (constraint_too && fc_ascii_begins(name, "constraint"));
 }
 
 static void begin(struct fc_buf *out, const char *url, const char *operation, bool unconstrained)
@@ -94,22 +89,20 @@ static void begin(struct fc_buf *out, const char *url, const char *operation, bo
     struct fc_span query = fc_url_query(url);
     struct fc_url_parameter it;
     fc_buf_append(out, url, (size_t)((const char *)query.data - url));
-    append(out, "?");
+    fc_buf_text(out, "?");
     while (fc_url_next_parameter(&query, &it)) {
         if (!is_replaced(it.name, unconstrained)) {
             fc_buf_append(out, it.whole.data, it.whole.len);
-            append(out, "&");
+            fc_buf_text(out, "&");
         }
     }
-    append(out, "service=CSW&version=2.0.2&request=");
-    append(out, operation);
+    fc_buf_text(out, "service=CSW&version=2.0.2&request=");
+    fc_buf_text(out, operation);
 }
 
 static void add(struct fc_buf *url, const char *name, const char *value)
 {
-    append(url, "&");
-    append(url, name);
-    append(url, "=");
+    fc_buf_format(url, "&%s=", name);
     fc_percent_encode(fc_span_str(value), url);
 }
 
@@ -127,7 +120,7 @@ static void add_filter(struct fc_buf *url, const struct fc_csw_request *request)
         iso ? "apiso=\"http://www.opengis.net/cat/csw/apiso/1.0\""
             : "dct=\"http://purl.org/dc/terms/\"",
         iso ? "apiso:Modified" : "dct:modified", day);
-    append(url, "&constraintLanguage=FILTER&constraint_language_version=1.1.0");
+    fc_buf_text(url, "&constraintLanguage=FILTER&constraint_language_version=1.1.0");
     add(url, "constraint", filter);
 }
 
@@ -141,38 +134,36 @@ static void add_query(struct fc_buf *out, const char *url, const struct fc_csw_r
             "xmlns(csw=" CSW_NS "),xmlns(gmd=" GMD_NS
             "),xmlns(dc=http://purl.org/dc/elements/1.1/)");
     }
-    append(out, schema == FC_CSW_ISO19139 ? "&typeNames=gmd:MD_Metadata" : "&typeNames=csw:Record");
-    append(out, "&elementSetName=full");
+    fc_buf_text(out,
+                schema == FC_CSW_ISO19139 ? "&typeNames=gmd:MD_Metadata" : "&typeNames=csw:Record");
+    fc_buf_text(out, "&elementSetName=full");
     add(out, "outputSchema", schemas[schema]);
     if (request->step != FC_CSW_SIZE && request->sort < FC_CSW_UNSORTED)
         add(out, "sortBy", sorts[request->sort]);
     if (request->step != FC_CSW_SIZE && request->since > 0)
         add_filter(out, request);
     if (request->step < FC_CSW_PAGE) {
-        append(out, "&resultType=hits");
+        fc_buf_text(out, "&resultType=hits");
         return;
     }
-    fc_rdf_format(text, sizeof text, "&resultType=results&maxRecords=%u&startPosition=%u",
-                  request->size, request->start);
-    append(out, text);
+    fc_buf_format(out, "&resultType=results&maxRecords=%u&startPosition=%u", request->size,
+                  request->start);
 }
 
 bool fc_csw_request_url(const char *url, const struct fc_csw_request *request,
                         char out[FC_FETCH_URL_BYTES])
 {
     struct fc_buf text = {0};
-    char state[128];
     bool capabilities = request->step == FC_CSW_CAPABILITIES;
     const struct fc_csw_request before = fc_csw_request_of(url);
     begin(&text, url, capabilities ? "GetCapabilities" : "GetRecords", before.since > 0);
     if (capabilities)
-        append(&text, "&acceptVersions=2.0.2");
+        fc_buf_text(&text, "&acceptVersions=2.0.2");
     else
         add_query(&text, url, request);
-    fc_rdf_format(state, sizeof state, "%s,%u,%u,%u,%u,%u,%u,%u,%u,%u", mark, request->step,
-                  request->schema, request->sort, request->since, request->start, request->size,
-                  request->total, request->received, request->failures);
-    append(&text, state);
+    fc_buf_format(&text, "%s,%u,%u,%u,%u,%u,%u,%u,%u,%u", mark, request->step, request->schema,
+                  request->sort, request->since, request->start, request->size, request->total,
+                  request->received, request->failures);
     return copy_out(&text, out, FC_FETCH_URL_BYTES);
 }
 
@@ -180,7 +171,7 @@ bool fc_csw_record_url(const char *url, const char *ids, char out[FC_FETCH_URL_B
 {
     struct fc_buf text = {0};
     begin(&text, url, "GetRecordById&elementSetName=brief&id=", true);
-    append(&text, ids);
-    append(&text, FC_CSW_RECORD_MARK);
+    fc_buf_text(&text, ids);
+    fc_buf_text(&text, FC_CSW_RECORD_MARK);
     return copy_out(&text, out, FC_FETCH_URL_BYTES);
 }

@@ -81,18 +81,15 @@ static enum fc_err ask(const char *url, struct fc_buf *body)
     static const char edc[] = "https://w3id.org/edc/v0.0.1/ns/";
     struct place place = place_of(url);
     const struct version *version = place.version;
-    char text[600];
     if (!version)
         return FC_OK;
-    int len = snprintf(text, sizeof text, "{\"@context\":%s,\"@type\":\"%sCatalogRequestMessage\"",
-                       version->context, version->prefix);
-    fc_buf_append(body, text, (size_t)len);
+    fc_buf_format(body, "{\"@context\":%s,\"@type\":\"%sCatalogRequestMessage\"", version->context,
+                  version->prefix);
     if (place.offset > 0) {
-        len = snprintf(text, sizeof text,
-                       ",\"%sfilter\":[{\"@type\":\"%sQuerySpec\",\"%soffset\":%" PRIu64
-                       ",\"%slimit\":%d}]",
-                       version->prefix, edc, edc, place.offset, edc, PAGE);
-        fc_buf_append(body, text, (size_t)len);
+        fc_buf_format(body,
+                      ",\"%sfilter\":[{\"@type\":\"%sQuerySpec\",\"%soffset\":%" PRIu64
+                      ",\"%slimit\":%d}]",
+                      version->prefix, edc, edc, place.offset, edc, PAGE);
     }
     fc_buf_append(body, "}", 1);
     return fc_buf_check(body);
@@ -125,9 +122,8 @@ static const char *text_in(const struct fc_json_value *object, const char *name)
 static bool is(const struct fc_source_page *page)
 {
     struct fc_json_value *answer = NULL;
-    static const char word[] = "protocolVersions";
-    bool perhaps = memmem(page->body.data, page->body.len, word, sizeof word - 1) != NULL;
-    bool is = perhaps && fc_json_parse(page->body, &answer, NULL) == FC_OK && versions_in(answer);
+    bool is = fc_span_contains(page->body, "protocolVersions") &&
+              fc_json_parse(page->body, &answer, NULL) == FC_OK && versions_in(answer);
     fc_json_free(answer);
     return is;
 }
@@ -303,11 +299,10 @@ static size_t lead_inside(const struct fc_source_page *page, const struct fc_jso
 
 static void report_unfollowed(struct fc_catalogue *catalogue, const struct fc_source_page *page)
 {
-    static const char member[] = "catalog\"";
     const struct place place = place_of(page->url);
     struct fc_json_value *answer = NULL;
     char text[128];
-    if (!memmem(page->body.data, page->body.len, member, sizeof member - 1) ||
+    if (!fc_span_contains(page->body, "catalog\"") ||
         fc_json_parse(page->body, &answer, NULL) != FC_OK)
         return;
     size_t count = lead_inside(page, answer, &place, NULL);

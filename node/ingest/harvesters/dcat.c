@@ -31,11 +31,6 @@ static const char *const places[] = {
     FC_DKAN_PACKAGES,
     NULL};
 
-static bool mentions(struct fc_span text, const char *word)
-{
-    return text.len > 0 && memmem(text.data, text.len, word, strlen(word));
-}
-
 /* With a remote context, a catalogue need not mention DCAT at all. */
 static bool names_context(struct fc_span body)
 {
@@ -44,7 +39,7 @@ static bool names_context(struct fc_span body)
         brace ? fc_json_skim_member(fc_span(brace, body.len - (size_t)(brace - body.data)),
                                     "@context")
               : fc_span("", 0);
-    return context.len > 0 && context.data[0] != '{' && !mentions(context, "schema.org");
+    return context.len > 0 && context.data[0] != '{' && !fc_span_contains(context, "schema.org");
 }
 
 static bool is(const struct fc_source_page *page)
@@ -53,10 +48,10 @@ static bool is(const struct fc_source_page *page)
     if (fc_catalogue_file_is_converted(body))
         return true;
     enum fc_rdf_syntax syntax = fc_media_syntax(page->type, page->url, body);
-    bool schema_org = mentions(body, "schema.org") &&
-                      (mentions(body, "Dataset") || mentions(body, "DataCatalog"));
+    bool schema_org = fc_span_contains(body, "schema.org") &&
+                      (fc_span_contains(body, "Dataset") || fc_span_contains(body, "DataCatalog"));
     return syntax != 0 && body.len > 0 &&
-           (mentions(body, "ns/dcat") || mentions(body, "dcat:") || schema_org ||
+           (fc_span_contains(body, "ns/dcat") || fc_span_contains(body, "dcat:") || schema_org ||
             (syntax == FC_RDF_JSON_LD && names_context(body)));
 }
 

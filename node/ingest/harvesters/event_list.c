@@ -14,12 +14,10 @@ static bool is_named(const struct fc_url_parameter *parameter, const char *name)
 void fc_event_list_url(const char *url, unsigned size, const char *type, const char *last,
                        struct fc_buf *out)
 {
-    char paging[40];
     struct fc_span query = fc_url_query(url);
     struct fc_url_parameter it;
-    (void)snprintf(paging, sizeof paging, "?page=0&size=%u", size);
     fc_buf_append(out, url, (size_t)((const char *)query.data - url));
-    fc_buf_text(out, paging);
+    fc_buf_format(out, "?page=0&size=%u", size);
     while (fc_url_next_parameter(&query, &it)) {
         if (is_named(&it, "page") || is_named(&it, "size") || (type && is_named(&it, "type")) ||
             (last[0] && is_named(&it, "lastReceivedID")))

@@ -8,11 +8,6 @@
 
 static const char *const places[] = {NULL}; /* no conventional paths */
 
-static bool says(struct fc_span body, const char *text)
-{
-    return memmem(body.data, body.len, text, strlen(text)) != NULL;
-}
-
 /* A name with the media type's file extension, for servers whose URLs have none. */
 static const char *name_of(const struct fc_source_page *page)
 {
@@ -29,7 +24,8 @@ static const char *name_of(const struct fc_source_page *page)
 
 static bool is(const struct fc_source_page *page)
 {
-    return says(page->body, "w3id.org/ldes#") && says(page->body, "EventStream") &&
+    return fc_span_contains(page->body, "w3id.org/ldes#") &&
+           fc_span_contains(page->body, "EventStream") &&
            fc_rdf_guess(name_of(page), page->body) != 0;
 }
 

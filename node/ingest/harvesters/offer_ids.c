@@ -62,12 +62,8 @@ static enum fc_err read_ids(const char *folder, const char *name, struct fc_buf 
     char *path = fc_path_join(folder, name);
     enum fc_err err = path ? fc_file_read(path, FILE_BYTES_MAX, text) : FC_E_NOMEM;
     struct fc_span left = fc_buf_span(text);
-    while (err == FC_OK && left.len > 0) {
-        const uint8_t *end = memchr(left.data, '\n', left.len);
-        size_t len = end ? (size_t)(end - left.data) : left.len;
-        err = add(ids, fc_span(left.data, len));
-        left = fc_span(left.data + len + (end != NULL), left.len - len - (end != NULL));
-    }
+    while (err == FC_OK && left.len > 0)
+        err = add(ids, fc_span_take(&left, '\n'));
     sort(ids);
     free(path);
     return err == FC_E_MISSING || err == FC_E_BOUND ? FC_OK : err;

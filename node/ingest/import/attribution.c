@@ -64,12 +64,10 @@ static uint32_t find_group(struct attribution *all, uint8_t trait, struct fc_spa
 static bool is_anonymous(const char *iri)
 {
     static const char *const hosts[] = {
-        "doi.org",  "dx.doi.org", "hdl.handle.net", "n2t.net",        "urn:doi",       "urn:nbn",
-        "urn:uuid", "urn:fedcat", "urn:ckan",       "urn:x-iso19115", "urn:ogc-record"};
-    for (size_t i = 0; i < sizeof hosts / sizeof hosts[0]; i++)
-        if (fc_ascii_eq(fc_harvest_host_of(iri), hosts[i]))
-            return true;
-    return !iri[0] || fc_ascii_begins(fc_span_str(iri), "doi:");
+        "doi.org",  "dx.doi.org", "hdl.handle.net", "n2t.net",        "urn:doi",        "urn:nbn",
+        "urn:uuid", "urn:fedcat", "urn:ckan",       "urn:x-iso19115", "urn:ogc-record", NULL};
+    return !iri[0] || fc_ascii_is_one_of(fc_harvest_host_of(iri), hosts) ||
+           fc_ascii_begins(fc_span_str(iri), "doi:");
 }
 
 /* An IRI or literal, or the name of a blank node; "" if there is none. */

@@ -12,8 +12,7 @@
 
 bool fc_harvesting_has(const struct fc_harvest *harvest, struct fc_span key)
 {
-    size_t len = harvest->prefix ? strlen(harvest->prefix) : 0;
-    return key.len >= len && (len == 0 || memcmp(key.data, harvest->prefix, len) == 0);
+    return !harvest->prefix || fc_span_begins(key, fc_span_str(harvest->prefix));
 }
 
 enum fc_err fc_harvesting_note(const struct fc_harvesting *run, const struct fc_hash *key_hash)

@@ -8,13 +8,7 @@
 
 void fc_harvest_keys_sort(struct fc_harvest_keys *keys)
 {
-    size_t kept = 0;
-    if (keys->count > 1)
-        qsort(keys->list, keys->count, sizeof *keys->list, fc_compare_hashes);
-    for (size_t i = 0; i < keys->count; i++)
-        if (kept == 0 || !fc_hash_eq(&keys->list[i], &keys->list[kept - 1]))
-            keys->list[kept++] = keys->list[i];
-    keys->count = kept;
+    keys->count = fc_sort_unique(keys->list, keys->count, sizeof *keys->list, fc_compare_hashes);
 }
 
 bool fc_harvest_keys_have(const struct fc_harvest_keys *keys, const struct fc_hash *key_hash)
@@ -42,15 +36,10 @@ enum fc_err fc_harvest_names_add(struct fc_harvest_names *names, struct fc_span 
     return FC_OK;
 }
 
-static int by_text(const void *a, const void *b)
-{
-    return strcmp(*(char *const *)a, *(char *const *)b);
-}
-
 void fc_harvest_names_sort(struct fc_harvest_names *names)
 {
     if (names->count > 1)
-        qsort(names->list, names->count, sizeof *names->list, by_text);
+        qsort(names->list, names->count, sizeof *names->list, fc_compare_strings);
 }
 
 void fc_harvest_names_finish(struct fc_harvest_names *names)

@@ -63,11 +63,9 @@ static bool is_current(struct fc_client *client, const struct fc_hash *participa
 static enum fc_exit print_key(struct fc_cli *cli, const struct fc_hash *participant,
                               const struct fc_key *key, bool current)
 {
-    char id[2 * sizeof participant->b + 1], digits[2 * sizeof key->b + 1];
     if (!cli->json) {
-        fc_hex(participant->b, sizeof participant->b, id);
-        fc_hex(key->b, sizeof key->b, digits);
-        printf("%s  participant %.12s  %s\n", digits, id, current ? "current" : "not current");
+        printf("%s  participant %.12s  %s\n", fc_hex_of(key), fc_hex_of(participant),
+               current ? "current" : "not current");
         return FC_EXIT_OK;
     }
     struct fc_json *json = fc_json_create();
@@ -129,9 +127,7 @@ static enum fc_exit run_delete(struct fc_cli *cli, struct fc_client *client,
     const struct fc_reading_key *found = NULL;
     size_t len = strlen(input->argument), matches = 0;
     for (size_t i = 0; i < keys->count && len >= KEY_DIGITS_LEAST; i++) {
-        char digits[2 * sizeof found->public_key.b + 1];
-        fc_hex(keys->list[i].public_key.b, sizeof found->public_key.b, digits);
-        if (strncmp(digits, input->argument, len) == 0) {
+        if (strncmp(fc_hex_of(&keys->list[i].public_key), input->argument, len) == 0) {
             found = &keys->list[i];
             matches++;
         }

@@ -32,13 +32,8 @@ static enum fc_exit export_key(struct fc_cli *cli, const char *from, const struc
 {
     struct fc_keyfile key;
     struct fc_buf text = {0};
-    char id[ID_DIGITS + 1];
-    if (reader) {
-        fc_hex(reader->b, sizeof reader->b, id);
-        fc_buf_text(&text, HEADING);
-        fc_buf_text(&text, id);
-        fc_buf_text(&text, "\n");
-    }
+    if (reader)
+        fc_buf_format(&text, HEADING "%s\n", fc_hex_of(reader));
     enum fc_err err = from && to ? fc_keyfile_read(from, &key) : FC_E_NOMEM;
     err = err == FC_OK ? fc_file_read(from, EXPORT_BYTES, &text) : err;
     const char *place = err == FC_OK ? to : from;
@@ -188,7 +183,7 @@ bool fc_reading_key_identify(const char *file, struct fc_hash *participant)
 /* Leaves only the participant and the public key in `key`. */
 static enum fc_exit install(struct fc_cli *cli, const char *file, struct exported *key)
 {
-    char id[ID_DIGITS + 1], *path = NULL;
+    char *path = NULL;
     enum fc_err err = read_export(file, key);
     if (err == FC_OK) {
         path = fc_reading_key_path(&cli->home, &key->participant, &key->public_key);
@@ -197,14 +192,14 @@ static enum fc_exit install(struct fc_cli *cli, const char *file, struct exporte
         fc_home_give_back(&cli->home); /* the node has to read it now */
     }
     fc_keyfile_wipe_buf(&key->text);
-    fc_hex(key->participant.b, sizeof key->participant.b, id);
     enum fc_exit status = err == FC_E_FORMAT ? FC_EXIT_USAGE : FC_EXIT_OK;
     if (err == FC_E_FORMAT)
         fc_cli_warn(cli, "%s: expected a file that fedcat reading-key export has written", file);
     else if (err != FC_OK)
         status = fc_cli_fail(cli, err, "%s", path ? path : file);
     else
-        fc_cli_note(cli, "imported the reading key of participant %.12s", id);
+        fc_cli_note(cli, "imported the reading key of participant %.12s",
+                    fc_hex_of(&key->participant));
     free(path);
     return status;
 }

@@ -216,13 +216,11 @@ static enum fc_err find_participant(struct fc_cli *cli, struct fc_publisher *pub
         return err;
     }
     if (err == FC_E_MISSING) {
-        char hex[65];
-        fc_hex(publisher->feed_key.b, 32, hex);
         fc_cli_warn(cli,
                     "no participant's certificate names the feed key %.16s...: it is not admitted "
                     "(fedcat apply), was replaced (fedcat recover), or this node has not received "
                     "the certificate yet",
-                    hex);
+                    fc_hex_of(&publisher->feed_key));
         cli->status = FC_EXIT_REFUSED;
         return err;
     }

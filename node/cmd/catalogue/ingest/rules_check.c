@@ -45,14 +45,11 @@ static void put_violation(struct fc_buf *out, const struct fc_violation *violati
     fc_buf_text(out, violation->focus_class && violation->focus ? " " : "");
     fc_buf_text(out, violation->focus ? violation->focus : "");
     fc_buf_text(out, violation->focus_class || violation->focus ? ": " : "");
-    fc_buf_text(out, violation->problem);
-    fc_buf_text(out, ". ");
-    fc_buf_text(out, violation->fix);
+    fc_buf_format(out, "%s. %s", violation->problem, violation->fix);
 }
 
 static enum fc_err describe(const struct fc_judgement *judgement, struct fc_buf *out)
 {
-    char more[64];
     uint32_t shown = 0;
     fc_buf_clear(out);
     fc_buf_text(out, judgement->outcome == FC_JUDGED_UNCHECKED
@@ -61,11 +58,9 @@ static enum fc_err describe(const struct fc_judgement *judgement, struct fc_buf 
     fc_buf_text(out, judgement->detail);
     for (; shown < judgement->violations && shown < VIOLATIONS_SHOWN; shown++)
         put_violation(out, &judgement->results[shown]);
-    if (shown < judgement->violations) {
-        (void)snprintf(more, sizeof more, "\n    and %" PRIu32 " more; fedcat validate lists all",
-                       judgement->violations - shown);
-        fc_buf_text(out, more);
-    }
+    if (shown < judgement->violations)
+        fc_buf_format(out, "\n    and %" PRIu32 " more; fedcat validate lists all",
+                      judgement->violations - shown);
     for (size_t i = 0; i < out->len; i++) /* it quotes the document */
         if ((out->data[i] < ' ' && out->data[i] != '\n') || out->data[i] == 0x7f)
             out->data[i] = '?';

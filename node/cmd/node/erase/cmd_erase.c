@@ -19,6 +19,7 @@
 #include "node/state/home/counter.h"
 #include "node/state/pending/hash_folder.h"
 #include "node/state/sources/source.h"
+#include "store/util/ascii.h"
 #include "store/util/date.h"
 #include "store/util/list.h"
 #include "store/util/os/directory.h"
@@ -161,10 +162,9 @@ static void erase_remove(struct fc_erase_pass *pass, const char *path, const cha
 static size_t erase_draft_stem(const char *name)
 {
     enum { RANDOM_CHARACTERS = 6 };
-    static const char alphabet[] = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789";
     const char *dot = strrchr(name, '.');
-    bool matches =
-        dot && strspn(dot + 1, alphabet) == RANDOM_CHARACTERS && dot[1 + RANDOM_CHARACTERS] == 0;
+    bool matches = dot && strspn(dot + 1, FC_ASCII_ALNUM) == RANDOM_CHARACTERS &&
+                   dot[1 + RANDOM_CHARACTERS] == 0;
     return matches ? (size_t)(dot - name) : 0;
 }
 
@@ -519,12 +519,8 @@ static bool is_empty(const struct fc_home *home, const char *folder)
 static bool is_harvest_draft(const char *name)
 {
     static const char *const written[] = {"report.json", "state.json", "seen.ndjson", "offers",
-                                          "keys",        "published",  "ledger"};
-    size_t stem = erase_draft_stem(name);
-    for (size_t i = 0; i < sizeof written / sizeof written[0]; i++)
-        if (stem == strlen(written[i]) && memcmp(name, written[i], stem) == 0)
-            return true;
-    return false;
+                                          "keys",        "published",  "ledger",      NULL};
+    return fc_span_is_one_of(fc_span(name, erase_draft_stem(name)), written);
 }
 
 static void visit_file(struct fc_erase_pass *pass, const char *path, const char *name)

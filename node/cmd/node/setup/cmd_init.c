@@ -2,6 +2,7 @@
 #include "node/cmd/review/quorum/governance.h"
 #include "node/cmd/review/quorum/identity.h"
 #include "node/control/cli/cli.h"
+#include "node/control/render/show.h"
 #include "node/state/config/config.h"
 #include "node/state/config/config_validators.h"
 #include "node/state/config/public_address.h"
@@ -51,11 +52,6 @@ static void check(struct argp_state *state)
     check_endpoints(state, &fc_config_form_announce, input->announce, input->announce_count);
 }
 
-static bool is_absent(const struct fc_key *key)
-{
-    return fc_key_eq(key, &(struct fc_key){{0}});
-}
-
 /* A member keeps its id when its keys are replaced or moved away. */
 static void participant_json(struct fc_cli *cli, struct fc_json *json,
                              const struct fc_new_node_keys *keys)
@@ -64,7 +60,7 @@ static void participant_json(struct fc_cli *cli, struct fc_json *json,
     struct fc_participant member = {.id = fc_participant_id(&keys->feed, &keys->recovery)};
     fc_governance_try(cli, NULL, &ledger);
     if (fc_identity_by_keys(ledger, &keys->feed, &keys->recovery, &member) ||
-        (!is_absent(&keys->feed) && !is_absent(&keys->recovery))) {
+        (!fc_key_is_zero(&keys->feed) && !fc_key_is_zero(&keys->recovery))) {
         fc_json_hash(json, "participant", &member.id);
     } else {
         fc_json_null(json, "participant");
@@ -84,10 +80,8 @@ static enum fc_exit report(struct fc_cli *cli, const struct fc_new_node_keys *ke
         fc_json_object(json, NULL);
         fc_json_text(json, "home", cli->home.path);
         for (int i = 0; i < 3; i++)
-            if (is_absent(shown[i].key))
-                fc_json_null(json, shown[i].name);
-            else
-                fc_json_key(json, shown[i].name, shown[i].key);
+            fc_show_id_json(json, shown[i].name,
+                            fc_key_is_zero(shown[i].key) ? NULL : shown[i].key->b);
         participant_json(cli, json, keys);
         fc_json_end(json);
         return fc_cli_print_json(cli, json);
@@ -95,8 +89,8 @@ static enum fc_exit report(struct fc_cli *cli, const struct fc_new_node_keys *ke
     printf("Node initialised in %s\n", cli->home.path);
     for (int i = 0; i < 3; i++) {
         printf("  %-13s %s\n", shown[i].name,
-               is_absent(shown[i].key) ? "not on this machine; no new key was created"
-                                       : fc_hex_of(shown[i].key));
+               fc_key_is_zero(shown[i].key) ? "not on this machine; no new key was created"
+                                            : fc_hex_of(shown[i].key));
     }
     fc_cli_note(cli, "\nNext:\n  fedcat join FILE            the federation's bootstrap or charter "
                      "file\n  fedcat apply --help         ask its governors for admission\n  "

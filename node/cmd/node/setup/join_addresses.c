@@ -191,15 +191,13 @@ static void show_federation(const struct fc_bootfile *boot, const char *source)
 {
     struct fc_record record;
     struct fc_charter *charter = calloc(1, sizeof *charter);
-    char hex[65];
-    fc_hex(boot->federation.b, 32, hex);
     fprintf(stderr, "%s belongs to this federation:\n  ", source);
     if (charter && fc_record_parse(fc_buf_span(&boot->charter), &record) == FC_OK &&
         fc_charter_parse(&record, charter) == FC_OK) {
         fc_terminal_put(stderr, charter->name, FC_TEXT_BYTES_MAX, false);
         fputs("\n  ", stderr);
     }
-    fprintf(stderr, "%s\n", hex);
+    fprintf(stderr, "%s\n", fc_hex_of(&boot->federation));
     free(charter);
 }
 

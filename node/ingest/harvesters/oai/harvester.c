@@ -91,13 +91,11 @@ static enum fc_err put_pieces(struct fc_rdf *rdf, struct fc_span content, struct
         size_t len = fc_utf8_fit(content, FC_RDF_TERM_BYTES_MAX);
         const struct fc_rdf_term piece = {.kind = FC_RDF_LITERAL,
                                           .text = fc_span(content.data, len)};
-        char number[16];
         fc_rdf_id id;
         enum fc_err err = len > 0 ? fc_rdf_intern(rdf, &piece, &id) : FC_E_FORMAT;
         if (err != FC_OK)
             return err;
-        fc_rdf_format(number, sizeof number, " %u", id);
-        fc_buf_append(version, number, strlen(number));
+        fc_buf_format(version, " %u", id);
         content = fc_span(content.data + len, content.len - len);
     }
     return FC_OK;

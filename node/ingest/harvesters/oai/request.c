@@ -3,13 +3,9 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "store/util/append.h"
 #include "store/util/ascii.h"
 #include "store/util/url.h"
-
-static void put(struct fc_buf *out, const char *text)
-{
-    fc_buf_append(out, text, strlen(text));
-}
 
 struct fc_span fc_oai_parameter(const char *url, const char *name)
 {
@@ -87,33 +83,30 @@ void fc_oai_request_read(const char *url, struct fc_oai_request *request)
 /* Writes the URL without the protocol's own arguments, and then the verb. */
 static void put_base(struct fc_buf *out, const char *url, const char *verb)
 {
-    static const char *const own[] = {"verb",  "metadataPrefix",  "set",       "from",
-                                      "until", "resumptionToken", "identifier"};
+    static const char *const own[] = {"verb",  "metadataPrefix",  "set",        "from",
+                                      "until", "resumptionToken", "identifier", NULL};
     struct fc_span query = fc_url_query(url);
     fc_buf_append(out, url, (size_t)((const char *)query.data - url));
-    put(out, "?");
+    fc_buf_text(out, "?");
     for (struct fc_url_parameter it; fc_url_next_parameter(&query, &it);) {
-        bool keep = true;
-        for (size_t i = 0; i < sizeof own / sizeof own[0]; i++)
-            keep = keep && !(it.value.data && fc_ascii_eq(it.name, own[i]));
-        if (keep) {
+        if (!it.value.data || !fc_ascii_is_one_of(it.name, own)) {
             fc_buf_append(out, it.whole.data, it.whole.len);
-            put(out, "&");
+            fc_buf_text(out, "&");
         }
     }
-    put(out, "verb=");
-    put(out, verb);
+    fc_buf_text(out, "verb=");
+    fc_buf_text(out, verb);
 }
 
 static void put_list_arguments(struct fc_buf *out, const struct fc_oai_request *request)
 {
-    put(out, "&metadataPrefix=");
-    put(out, request->format);
-    put(out, request->selection);
+    fc_buf_text(out, "&metadataPrefix=");
+    fc_buf_text(out, request->format);
+    fc_buf_text(out, request->selection);
     if (request->from[0]) {
-        put(out, "&from=");
-        put(out, request->from);
-        put(out, request->seconds ? "T00:00:00Z" : "");
+        fc_buf_text(out, "&from=");
+        fc_buf_text(out, request->from);
+        fc_buf_text(out, request->seconds ? "T00:00:00Z" : "");
     }
 }
 
@@ -128,10 +121,10 @@ static void put_state(struct fc_buf *out, const struct fc_oai_request *request)
                             habits[request->repeats][request->seconds],
                             request->spares};
     size_t count = fields[3][0] || fields[4][0] || fields[5][0] ? 6 : 3;
-    put(out, request->history ? "#history" : "#whole");
+    fc_buf_text(out, request->history ? "#history" : "#whole");
     for (size_t i = 0; i < count; i++) {
-        put(out, ",");
-        put(out, fields[i]);
+        fc_buf_text(out, ",");
+        fc_buf_text(out, fields[i]);
     }
 }
 
@@ -153,7 +146,7 @@ bool fc_oai_request_url(const struct fc_oai_request *request, const char *verb, 
     if (strcmp(verb, "ListRecords") == 0 && (!token[0] || request->repeats))
         put_list_arguments(&url, request);
     if (token[0]) {
-        put(&url, "&resumptionToken=");
+        fc_buf_text(&url, "&resumptionToken=");
         fc_percent_encode(fc_span_str(token), &url);
     }
     put_state(&url, request);
@@ -165,8 +158,8 @@ bool fc_oai_record_url(const char *url, const char *format, const char *id,
 {
     struct fc_buf text = {0};
     put_base(&text, url, "GetRecord&metadataPrefix=");
-    put(&text, format);
-    put(&text, "&identifier=");
+    fc_buf_text(&text, format);
+    fc_buf_text(&text, "&identifier=");
     fc_percent_encode(fc_span_str(id), &text);
     return finish_url(&text, out);
 }

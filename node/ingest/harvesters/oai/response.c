@@ -6,6 +6,8 @@
 
 #include "store/rdf/parse/xml_events.h"
 #include "store/rdf/parse/xml_repair.h"
+#include "store/util/append.h"
+#include "store/util/ascii.h"
 #include "store/util/bytes.h"
 #include "store/util/list.h"
 
@@ -51,10 +53,7 @@ static const char *attribute(const char **attributes, const char *name)
 
 static void copy(char *out, size_t size, struct fc_span text)
 {
-    while (text.len > 0 && memchr(" \t\r\n", text.data[0], 4))
-        text = fc_span(text.data + 1, text.len - 1);
-    while (text.len > 0 && memchr(" \t\r\n", text.data[text.len - 1], 4))
-        text.len--;
+    text = fc_ascii_strip(text);
     size_t len = text.len < size ? text.len : 0;
     memcpy(out, text.len > 0 ? text.data : (const uint8_t *)"", len);
     out[len] = 0;
@@ -295,10 +294,8 @@ static enum fc_err text(void *ctx, struct fc_span piece)
 
 bool fc_oai_is_answer(struct fc_span bytes)
 {
-    static const char space[] = "openarchives.org/OAI/2.0/";
-    struct fc_span head = fc_span(bytes.data, bytes.len < 4096 ? bytes.len : 4096);
-    return memmem(head.data, head.len, "OAI-PMH", 7) &&
-           memmem(head.data, head.len, space, sizeof space - 1);
+    struct fc_span head = fc_span_head(bytes, 4096);
+    return fc_span_contains(head, "OAI-PMH") && fc_span_contains(head, "openarchives.org/OAI/2.0/");
 }
 
 static enum fc_err parse(struct fc_span bytes, struct fc_oai_response *answer,
@@ -396,19 +393,14 @@ static bool is_well_formed(struct fc_span element, struct fc_error *fault)
     return err == FC_OK;
 }
 
-static void put(struct fc_buf *out, struct fc_span text)
-{
-    fc_buf_append(out, text.data, text.len);
-}
-
 static void put_without_declarations(struct fc_buf *out, const uint8_t *at, const uint8_t *end)
 {
     const uint8_t *found;
     while ((found = memmem(at, (size_t)(end - at), "<?xml ", 6))) {
-        put(out, between(at, found));
+        fc_buf_put(out, between(at, found));
         at = after_tag(found, end);
     }
-    put(out, between(at, end));
+    fc_buf_put(out, between(at, end));
 }
 
 static void put_record(struct fc_buf *out, const uint8_t *at, const uint8_t *end)
@@ -419,15 +411,15 @@ static void put_record(struct fc_buf *out, const uint8_t *at, const uint8_t *end
     if (out->failed || is_well_formed(fc_span(out->data + start, out->len - start), &fault))
         return;
     out->len = start;
-    put(out, fc_span_str("<record malformed=\""));
+    fc_buf_text(out, "<record malformed=\"");
     for (const char *c = fault.text; *c; c++)
         fc_buf_append(out, *c < ' ' || *c > '~' || strchr("\"<&", *c) ? "'" : c, 1);
-    put(out, fc_span_str("\">"));
+    fc_buf_text(out, "\">");
     at = find_tag(at, end, "header");
     struct fc_span header = between(at, after_tag(find_tag(at, end, "/header"), end));
     if (is_well_formed(header, &fault))
-        put(out, header);
-    put(out, fc_span_str("</record>"));
+        fc_buf_put(out, header);
+    fc_buf_text(out, "</record>");
 }
 
 /* Appends the root element without XML declarations inside records. A record that is still
@@ -440,7 +432,7 @@ static enum fc_err oai_salvage(struct fc_span response, struct fc_buf *out)
     if (!end)
         return FC_E_FORMAT;
     const uint8_t *record = find_record(at, end);
-    put(out, between(at, record));
+    fc_buf_put(out, between(at, record));
     at = record;
     while (record < end) {
         record = find_record(at + 1, end);
@@ -450,7 +442,7 @@ static enum fc_err oai_salvage(struct fc_span response, struct fc_buf *out)
         put_record(out, at, stop);
         at = stop;
     }
-    put(out, between(at, end));
+    fc_buf_put(out, between(at, end));
     return fc_buf_check(out);
 }
 
