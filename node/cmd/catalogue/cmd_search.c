@@ -248,13 +248,6 @@ static void search_print_advice(const struct fc_query_filter *filters, uint32_t 
     }
 }
 
-/* Says how many loose matches were left out, if any, and how to get them. */
-static void search_print_loose(uint64_t count)
-{
-    if (count > 0)
-        printf("looser matches: %" PRIu64 " (add match:all to see them)\n", count);
-}
-
 /* Continues a hit's line of facts; nothing if no rule applies. */
 static void search_print_verdict(enum fc_verdict verdict)
 {
@@ -346,12 +339,6 @@ static void print_facet(struct fc_cli *cli, struct fc_unpack *in)
         putchar('\n');
 }
 
-static void print_next(const struct input *input, struct fc_span next)
-{
-    if (next.len > 0 && input->limit > 0)
-        printf("more: --next %.*s\n", (int)next.len, (const char *)next.data);
-}
-
 /* "Krankenhaus" was also looked for as hôpital, ziekenhuis. */
 static void print_also(const struct fc_query_also *also, uint32_t count)
 {
@@ -401,13 +388,16 @@ static enum fc_err print_answer(struct fc_cli *cli, const struct input *input, s
         struct fc_query_filter filters[FC_QUERY_FILTERS];
         uint32_t count = fc_filters_unpack(in, filters);
         search_print_advice(filters, count, fc_unpack_uint(in, UINT64_MAX));
-        search_print_loose(fc_unpack_uint(in, UINT64_MAX));
+        uint64_t loose = fc_unpack_uint(in, UINT64_MAX);
+        if (loose > 0)
+            printf("looser matches: %" PRIu64 " (add match:all to see them)\n", loose);
     }
     if (fields > 11) {
         bool has_rules = fc_unpack_uint(in, 1) == 1;
         search_print_pending(has_rules, fc_unpack_uint(in, UINT64_MAX));
     }
-    print_next(input, next);
+    if (next.len > 0 && input->limit > 0)
+        printf("more: --next %.*s\n", (int)next.len, (const char *)next.data);
     return fc_unpack_end(in);
 }
 

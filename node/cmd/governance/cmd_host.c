@@ -35,11 +35,8 @@ static enum fc_exit make_key(struct fc_cli *cli, enum fc_key_kind kind, const ch
     struct fc_key public_key;
     char *path = NULL;
     enum fc_exit status = fc_cli_key_path(cli, fc_key_kind_name(kind), name, &path);
-    if (status == FC_EXIT_OK && access(path, F_OK) != 0) {
-        enum fc_err err = fc_passphrase_create_key(cli, path, kind, sealed, &public_key, &status);
-        *made = err == FC_OK;
-        status = err == FC_OK ? FC_EXIT_OK : status;
-    }
+    if (status == FC_EXIT_OK && access(path, F_OK) != 0)
+        *made = fc_passphrase_create_key(cli, path, kind, sealed, &public_key, &status) == FC_OK;
     free(path);
     return status;
 }

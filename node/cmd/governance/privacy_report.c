@@ -43,14 +43,15 @@ static bool has_setting(const struct fc_node *node, enum fc_config_privacy setti
     return fc_span_eq(node->privacy, fc_span_str(fc_config_privacy_words[setting]));
 }
 
-bool fc_privacy_node_complies(const struct fc_node *node)
+/* Whether the node has announced that it would apply the rule. */
+static bool privacy_node_complies(const struct fc_node *node)
 {
     return has_setting(node, FC_PRIVACY_BY_RULE) || has_setting(node, FC_PRIVACY_ALWAYS);
 }
 
 static const char *conduct_of(const struct fc_node *node)
 {
-    if (fc_privacy_node_complies(node))
+    if (privacy_node_complies(node))
         return has_setting(node, FC_PRIVACY_ALWAYS) ? "always private" : "follows the privacy rule";
     return has_setting(node, FC_PRIVACY_NEVER) ? "always public: overrides the privacy rule"
                                                : "may not know the privacy rule";
@@ -75,7 +76,7 @@ void fc_privacy_warn_of_nodes(const struct fc_cli *cli, const struct fc_ledger *
     for (size_t i = 0; i < fc_ledger_node_count(ledger); i++) {
         struct fc_node node;
         fc_ledger_node_at(ledger, i, &node);
-        if (fc_privacy_node_complies(&node))
+        if (privacy_node_complies(&node))
             continue;
         if (count++ == 0)
             fc_cli_warn(cli, "despite the rule, these nodes may let anyone read the catalogue:");

@@ -14,8 +14,6 @@ void fc_status_privacy_json(struct fc_json *json, const struct fc_home *home);
 /* The rule as this home knows it. */
 struct fc_privacy_rule fc_privacy_rule_of_home(const struct fc_home *home,
                                                const struct fc_ledger *ledger);
-/* Whether the node has announced that it would apply the rule. */
-bool fc_privacy_node_complies(const struct fc_node *node);
 /* Prints one line: key, operator, release and what the node does about the rule. */
 void fc_privacy_node_print(const struct fc_ledger *ledger, const struct fc_node *node, FILE *out);
 /* Lists the nodes that may stay public under the rule, if there are any. */

@@ -78,7 +78,8 @@ static enum fc_exit check_node(struct leaving *at, uint64_t entries)
     at->needs_peer = has_other_nodes(at) && (listed || !done);
     if (!at->needs_peer)
         return FC_EXIT_OK;
-    if (listed && fc_client_running(at->wait.client) && fc_peer_wait_connected(&at->wait) == FC_OK)
+    if (listed && fc_client_running(at->wait.client) &&
+        fc_peer_wait_connection(&at->wait, true) == FC_OK)
         return FC_EXIT_OK;
     fc_cli_warn(at->cli,
                 "%s, so no peer would learn of the deletion; nothing was changed. Check fedcat "
@@ -427,7 +428,7 @@ static enum fc_exit retire_nodes(struct leaving *at)
     if (status == FC_EXIT_OK)
         status = retire(at, true);
     if (status != FC_EXIT_OK || at->retired == others || !at->needs_peer ||
-        fc_peer_wait_disconnected(&at->wait) == FC_OK)
+        fc_peer_wait_connection(&at->wait, false) == FC_OK)
         return status;
     fc_cli_warn(at->cli, "peers are still connected and may not know that this node is retired: "
                          "keep it running until the governors have signed the removal");

@@ -74,18 +74,6 @@ static void note_loss(void *ctx, enum fc_table table, struct fc_span key)
     fc_buf_append(losses, &loss, sizeof loss);
 }
 
-/* `repair` must not move until it is finished. */
-static void journal_repair_init(struct fc_journal_repair *repair)
-{
-    *repair =
-        (struct fc_journal_repair){.damage = {.lost_change = note_loss, .ctx = &repair->losses}};
-}
-
-static void journal_repair_finish(struct fc_journal_repair *repair)
-{
-    fc_buf_finish(&repair->losses);
-}
-
 static enum fc_err draw_epoch(struct fc_replica *replica)
 {
     enum fc_err err = fc_kv_reserve(fc_replica_kv(replica), EPOCH_ROOM_BYTES);
@@ -447,14 +435,15 @@ static enum fc_exit open_and_verify(struct fc_cli *cli, struct input *input)
 static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
 {
     struct input input = {0};
-    journal_repair_init(&input.journal);
+    input.journal.damage =
+        (struct fc_lmdb_damage){.lost_change = note_loss, .ctx = &input.journal.losses};
     enum fc_exit status = fc_cli_parse(cli, argc, argv, &input);
     if (status == FC_EXIT_OK)
         status = open_and_verify(cli, &input);
     /* Nobody waits for a running node while it looks; for a repair they do, a part at a time. */
     if (status == FC_EXIT_OK && input.damaged)
         status = open_and_verify(cli, &input);
-    journal_repair_finish(&input.journal);
+    fc_buf_finish(&input.journal.losses);
     fc_buf_finish(&input.feeds);
     return status;
 }

@@ -34,7 +34,7 @@ static enum fc_err select_peer(const struct fc_peer_wait *wait, uint32_t turn, u
     return err == FC_OK ? in.err : err;
 }
 
-static enum fc_err wait_for_peers(const struct fc_peer_wait *wait, bool connected)
+enum fc_err fc_peer_wait_connection(const struct fc_peer_wait *wait, bool connected)
 {
     uint64_t start_us = fc_clock_mono_us();
     do {
@@ -45,16 +45,6 @@ static enum fc_err wait_for_peers(const struct fc_peer_wait *wait, bool connecte
             return err;
     } while (pause_within(wait, start_us));
     return FC_E_AGAIN;
-}
-
-enum fc_err fc_peer_wait_connected(const struct fc_peer_wait *wait)
-{
-    return wait_for_peers(wait, true);
-}
-
-enum fc_err fc_peer_wait_disconnected(const struct fc_peer_wait *wait)
-{
-    return wait_for_peers(wait, false);
 }
 
 /* A peer that has just gone is no error. */

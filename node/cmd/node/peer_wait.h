@@ -11,11 +11,10 @@ struct fc_peer_wait {
 };
 /* All return FC_E_AGAIN on a timeout, or the client's error. */
 
-/* Waits until a peer is connected. */
-FC_MUST_USE enum fc_err fc_peer_wait_connected(const struct fc_peer_wait *wait);
+/* Waits until some peer is `connected`, or until none is, as happens when the peers learn that
+ * this node is retired. */
+FC_MUST_USE enum fc_err fc_peer_wait_connection(const struct fc_peer_wait *wait, bool connected);
 /* Waits until a comparison that began after this call finds that a peer lacks nothing. */
 FC_MUST_USE enum fc_err fc_peer_wait_replicated(const struct fc_peer_wait *wait);
-/* Waits until no peer is connected, as happens when the peers learn that this node is retired. */
-FC_MUST_USE enum fc_err fc_peer_wait_disconnected(const struct fc_peer_wait *wait);
 
 #endif

@@ -20,12 +20,6 @@ struct fc_validate_frequent { /* all zero is empty */
     struct fc_hash_table table;
     struct fc_buf text;
 };
-/* FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_validate_frequent_add(struct fc_validate_frequent *frequent,
-                                                 const struct fc_violation *violation);
-/* Appends a line for each of the most frequent kinds. Nothing can be added afterwards. */
-void fc_validate_frequent_put(struct fc_validate_frequent *frequent, struct fc_buf *out);
-void fc_validate_frequent_finish(struct fc_validate_frequent *frequent);
 
 enum fc_validate_format { FC_VALIDATE_TEXT, FC_VALIDATE_TURTLE, FC_VALIDATE_JSON };
 

@@ -148,9 +148,6 @@ uint64_t fc_daemon_tasks_due_us(const struct fc_daemon *d); /* when the first wa
 
 /* Works until a signal ends it. */
 FC_MUST_USE enum fc_err fc_daemon_serve(struct fc_daemon *d);
-/* Tells systemd that work begins, or ended, that takes as long as the store is large and during
- * which the daemon gives no sign of life. */
-void fc_daemon_take_time(const struct fc_daemon *d, bool begins);
 /* The store did not take a write: the next is tried later. */
 void fc_daemon_note_failure(struct fc_daemon *d, enum fc_err err);
 void fc_daemon_note_success(struct fc_daemon *d); /* it took one */

@@ -24,7 +24,9 @@ void fc_daemon_note_success(struct fc_daemon *d)
     fc_alerts_store_over(&d->troubles);
 }
 
-void fc_daemon_take_time(const struct fc_daemon *d, bool begins)
+/* Tells systemd that work begins, or ended, that takes as long as the store is large and during
+ * which the daemon gives no sign of life. */
+static void daemon_take_time(const struct fc_daemon *d, bool begins)
 {
     enum { HOUR_S = 3600 };
     uint64_t hour_us = HOUR_S * 1000000ull;
@@ -73,10 +75,10 @@ void fc_daemon_answer(void *ctx, struct fc_span request, struct fc_buf *response
     /* A repair blocks everything else while it runs, because it may change any row. */
     bool takes_time = known && verb == FC_VERB_VERIFY;
     if (takes_time)
-        fc_daemon_take_time(d, true);
+        daemon_take_time(d, true);
     enum fc_err err = answer(d, known ? verb : FC_VERB_STATUS, request, response);
     if (takes_time)
-        fc_daemon_take_time(d, false);
+        daemon_take_time(d, false);
     if (err != FC_OK && err != FC_E_FORMAT && err != FC_E_VERSION) {
         fc_daemon_note_failure(d, err);
         d->lost = true; /* the replica changed without the core's knowledge */

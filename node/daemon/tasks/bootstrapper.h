@@ -20,13 +20,6 @@ struct fc_seed_poller { /* all zero except `address`: the first lookup is due */
     uint64_t started_us;          /* of the last lookup; 0: the next is due at once */
     uint32_t ttl_seconds, retries;
 };
-/* `isolated`: the node has no peers, so the seed is asked again sooner. Returns whether `peers` was
- * replaced. */
-bool fc_seed_poller_run(struct fc_seed_poller *seed, const struct fc_hash *federation,
-                        bool isolated, const struct fc_log *log, uint64_t now_us);
-/* Abandons any lookup in progress, and makes the next one due at once. */
-void fc_seed_poller_restart(struct fc_seed_poller *seed);
-void fc_seed_poller_finish(struct fc_seed_poller *seed);
 
 struct fc_bootstrapper { /* set `service` and `log`, and leave the rest zero */
     const struct fc_service *service;

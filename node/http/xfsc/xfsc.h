@@ -16,12 +16,10 @@ void fc_xfsc_refuse_err(struct fc_http_call *call, enum fc_err err, const char *
 void fc_xfsc_refuse_answer(struct fc_http_call *call, enum fc_err code, struct fc_span text);
 /* What the server itself refuses, for struct fc_http_group. */
 void fc_xfsc_fault(struct fc_json *json, const char *detail);
-/* The body as a document: `content` has its bytes, which `hold` may back. False: refused. */
-bool fc_xfsc_document(struct fc_http_call *call, struct fc_buf *hold, struct fc_span *content,
-                      struct fc_document *document);
-/* The same of one that is to be judged and not kept: it needs no identifier. */
-bool fc_xfsc_statement(struct fc_http_call *call, struct fc_buf *hold, struct fc_span *content,
-                       struct fc_document *document);
+/* The body as a document: `content` has its bytes, which `hold` may back. False: refused.
+ * Unless it `is_entry`, it needs no id that could be a key. */
+bool fc_xfsc_document(struct fc_http_call *call, bool is_entry, struct fc_buf *hold,
+                      struct fc_span *content, struct fc_document *document);
 /* Also one that holds no credential. */
 bool fc_xfsc_is_presentation(const struct fc_document *document);
 /* Whether it is a credential or a presentation. */

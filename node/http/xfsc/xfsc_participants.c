@@ -349,7 +349,7 @@ void fc_xfsc_member_renew(struct fc_http_call *call)
     struct fc_buf hold = {0};
     struct fc_span content;
     if (begin(call, replica, fc_xfsc_member_renew, &participant) &&
-        fc_xfsc_document(call, &hold, &content, &document) &&
+        fc_xfsc_document(call, true, &hold, &content, &document) &&
         fc_xfsc_is_acceptable(call, &document, content) &&
         fc_xfsc_check_schema(call, content, NULL)) {
         renew(call, replica, &participant, &document, content);

@@ -78,8 +78,8 @@ static enum fc_err read_keyless(struct fc_span content, struct fc_document *docu
     return key && strlen(key) > FC_KEY_BYTES_MAX ? FC_OK : err;
 }
 
-static bool read_document(struct fc_http_call *call, bool is_entry, struct fc_buf *hold,
-                          struct fc_span *content, struct fc_document *document)
+bool fc_xfsc_document(struct fc_http_call *call, bool is_entry, struct fc_buf *hold,
+                      struct fc_span *content, struct fc_document *document)
 {
     const char *type = fc_http_header(call, "Content-Type");
     struct fc_span body = fc_http_body(call);
@@ -107,12 +107,6 @@ static bool read_document(struct fc_http_call *call, bool is_entry, struct fc_bu
                        fault.text[0] ? fault.text : fc_err_text(err));
     }
     return err == FC_OK && matches_type(call, type, document);
-}
-
-bool fc_xfsc_document(struct fc_http_call *call, struct fc_buf *hold, struct fc_span *content,
-                      struct fc_document *document)
-{
-    return read_document(call, true, hold, content, document);
 }
 
 static bool has_node_of_type(const struct fc_statements *statements, const char *type)
@@ -181,12 +175,6 @@ bool fc_xfsc_is_acceptable(struct fc_http_call *call, const struct fc_document *
     if (err != FC_OK)
         fc_xfsc_refuse_err(call, err, "The credential cannot be checked");
     return err == FC_OK && fc_xfsc_is_valid_now(call, &credential);
-}
-
-bool fc_xfsc_statement(struct fc_http_call *call, struct fc_buf *hold, struct fc_span *content,
-                       struct fc_document *document)
-{
-    return read_document(call, false, hold, content, document);
 }
 
 bool fc_xfsc_query_bool(struct fc_http_call *call, const char *name, bool *out)

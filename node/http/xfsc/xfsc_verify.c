@@ -281,7 +281,7 @@ void fc_xfsc_verify(struct fc_http_call *call)
     struct fc_span content;
     if (!replica)
         return;
-    if (fc_xfsc_statement(call, &hold, &content, &document))
+    if (fc_xfsc_document(call, false, &hold, &content, &document))
         verify(call, replica, &document, content);
     fc_document_finish(&document);
     fc_buf_finish(&hold);

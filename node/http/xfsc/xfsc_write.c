@@ -350,7 +350,7 @@ static void put(struct fc_http_call *call, struct fc_replica *replica, struct wr
     struct fc_document document = {.key = NULL};
     struct fc_buf hold = {0};
     struct fc_span content;
-    if (fc_xfsc_document(call, &hold, &content, &document) &&
+    if (fc_xfsc_document(call, true, &hold, &content, &document) &&
         fc_xfsc_is_acceptable(call, &document, content) &&
         check_document(call, replica, writing, &document, content) &&
         fc_xfsc_check_schema(call, content, NULL)) {

@@ -20,8 +20,6 @@ enum { CREDENTIAL_BYTES_MAX = 16 * 1024, COMMAND_MS = 30 * 1000 };
 /* Client of a token service: the OAuth 2 client credentials grant (RFC 6749, section 4.4), which
  * the secure token service of the Decentralized Claims Protocol (DCP) also uses. */
 
-struct fc_token_service;
-
 enum { TIMEOUT_MS = 30 * 1000, TOKEN_RESPONSE_BYTES_MAX = 256 * 1024 };
 
 struct fc_token_service {

@@ -31,8 +31,6 @@ enum {
 
 enum { FC_PROBES_MAX = 20 }; /* missing records per harvest */
 
-struct fc_probes;
-
 enum fc_liveness {
     FC_LIVENESS_NOT_SHOWN, /* also if the source has no way to show it, or is filtered */
     FC_LIVENESS_SHOWN,
@@ -63,16 +61,6 @@ struct fc_probes {
     bool busy;
     bool live; /* the last answer held a live record */
 };
-
-/* The download is borrowed. FC_E_NOMEM. */
-static enum fc_err probes_create(const struct fc_download *download, struct fc_probes **probes)
-{
-    *probes = calloc(1, sizeof **probes);
-    if (!*probes)
-        return FC_E_NOMEM;
-    (*probes)->download = download;
-    return FC_OK;
-}
 
 /* NULL is fine */
 static void probes_destroy(struct fc_probes *probes)
@@ -410,14 +398,17 @@ static enum fc_err probe(struct judging *judging)
 {
     if (judging->rule->download->credential) /* a private record would look gone */
         return FC_OK;
-    enum fc_err err = probes_create(judging->rule->download, &judging->probes);
-    for (size_t i = 0; i < judging->absences.count && err == FC_OK; i++) {
+    judging->probes = calloc(1, sizeof *judging->probes);
+    if (!judging->probes)
+        return FC_E_NOMEM;
+    judging->probes->download = judging->rule->download;
+    for (size_t i = 0; i < judging->absences.count; i++) {
         struct fc_absence *absence = &judging->absences.list[i];
         if (!absence->proven && absence->probes < PROBES_EACH)
             probes_add(judging->probes, judging->missing.list[i], absence);
     }
-    if (err == FC_OK && probes_want_control(judging->probes))
-        err = scan_feed(judging, note_control);
+    enum fc_err err =
+        probes_want_control(judging->probes) ? scan_feed(judging, note_control) : FC_OK;
     if (err == FC_OK)
         err = probes_run(judging->probes);
     if (err == FC_OK)

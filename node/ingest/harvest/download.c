@@ -126,12 +126,6 @@ static enum fc_err novelty_judge(struct fc_novelty *novelty, const struct fc_har
     return tally.err;
 }
 
-static void novelty_finish(struct fc_novelty *novelty)
-{
-    tdestroy(novelty->seen, free);
-    novelty->seen = NULL;
-}
-
 struct work {
     struct fc_download *gather;
     struct fc_novelty novelty;
@@ -313,7 +307,7 @@ enum fc_err fc_download_run(struct fc_download *gather, struct fc_error *fault)
     if (err == FC_OK && gather->visit.unchanged && gather->reread)
         err = reread(gather, setup, fault);
     fc_report_end(gather->reporter);
-    novelty_finish(&work.novelty);
+    tdestroy(work.novelty.seen, free);
     if (err != FC_OK || gather->visit.unchanged)
         return err;
     err = put_together(gather, fault);

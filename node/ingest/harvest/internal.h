@@ -46,16 +46,11 @@ FC_MUST_USE enum fc_err fc_harvested_read(const struct fc_home *home,
                                           const struct fc_source *source,
                                           struct fc_harvest_keys *mine,
                                           struct fc_harvest_keys *others);
-/* Appends the keys of one source, with the same errors. */
+/* Appends the keys of the public or the restricted entries of one source, with the same errors. */
 FC_MUST_USE enum fc_err fc_harvested_add(const struct fc_home *home, const char *name,
-                                         struct fc_harvest_keys *keys);
+                                         bool restricted, struct fc_harvest_keys *keys);
 FC_MUST_USE enum fc_err fc_harvested_write(const struct fc_home *home, const char *name,
-                                           const struct fc_harvest_keys *keys);
-/* The same for the keys of its restricted entries. */
-FC_MUST_USE enum fc_err fc_harvested_add_restricted(const struct fc_home *home, const char *name,
-                                                    struct fc_harvest_keys *keys);
-FC_MUST_USE enum fc_err fc_harvested_write_restricted(const struct fc_home *home, const char *name,
-                                                      const struct fc_harvest_keys *keys);
+                                           bool restricted, const struct fc_harvest_keys *keys);
 
 /* -- unowned.c --------------------------------------------------------------------------------- */
 

@@ -31,7 +31,7 @@ enum fc_err fc_restricted_pass_init(struct fc_restricted_pass *pass, const struc
                                     const struct fc_source *source, const char *folder)
 {
     *pass = (struct fc_restricted_pass){.source = source, .folder = folder};
-    enum fc_err err = fc_harvested_add_restricted(home, source->name, &pass->mine);
+    enum fc_err err = fc_harvested_add(home, source->name, true, &pass->mine);
     fc_harvest_keys_sort(&pass->mine);
     return err == FC_OK ? fc_harvest_state_read_file(folder, state_file, &pass->crawl.state) : err;
 }
@@ -188,7 +188,7 @@ enum fc_err fc_restricted_pass_run(struct fc_restricted_pass *pass, const struct
     fc_harvest_keys_sort(&now);
     enum fc_err saved = FC_OK;
     if (!plan->dry_run && err != FC_E_NOMEM && now.count + pass->mine.count > 0)
-        saved = fc_harvested_write_restricted(publisher->home, pass->source->name, &now);
+        saved = fc_harvested_write(publisher->home, pass->source->name, true, &now);
     free(now.list);
     /* After an error too: what the source has closed must not stay public. */
     publisher->audience = (struct fc_audience){.group = NULL};

@@ -497,7 +497,7 @@ static enum fc_err publish_nothing(struct work *work)
     if (err == FC_OK)
         err = bring_in(work);
     if (err == FC_OK && !work->order->dry_run)
-        err = fc_harvested_write(work->home, work->source->name, &work->mine);
+        err = fc_harvested_write(work->home, work->source->name, false, &work->mine);
     return err;
 }
 
@@ -548,7 +548,7 @@ static enum fc_err harvest_public(struct work *work)
     if (err == FC_OK && work->deletion.kept.count == 0 && !is_part(work) && !work->coverage.changes)
         err = remember(work, true);
     if (err == FC_OK)
-        err = fc_harvested_write(home, work->source->name, &work->now);
+        err = fc_harvested_write(home, work->source->name, false, &work->now);
     if (err == FC_OK)
         err = write_state(work);
     /* After these, the next harvest must not count as unchanged. */

@@ -8,8 +8,8 @@
 #include "node/state/sources/published.h"
 #include "store/util/os/file.h"
 
-static enum fc_err add_keys(const struct fc_home *home, const char *name, bool restricted,
-                            struct fc_harvest_keys *keys)
+enum fc_err fc_harvested_add(const struct fc_home *home, const char *name, bool restricted,
+                             struct fc_harvest_keys *keys)
 {
     struct fc_buf bytes = {0};
     enum fc_err err = (restricted ? fc_source_restricted_keys : fc_source_keys)(home, name, &bytes);
@@ -26,33 +26,21 @@ static enum fc_err add_keys(const struct fc_home *home, const char *name, bool r
     return err;
 }
 
-enum fc_err fc_harvested_add(const struct fc_home *home, const char *name,
-                             struct fc_harvest_keys *keys)
-{
-    return add_keys(home, name, false, keys);
-}
-
-enum fc_err fc_harvested_add_restricted(const struct fc_home *home, const char *name,
-                                        struct fc_harvest_keys *keys)
-{
-    return add_keys(home, name, true, keys);
-}
-
 enum fc_err fc_harvested_read(const struct fc_home *home, const struct fc_source *source,
                               struct fc_harvest_keys *mine, struct fc_harvest_keys *others)
 {
     struct fc_source *list;
     size_t count;
     *mine = *others = (struct fc_harvest_keys){.count = 0};
-    enum fc_err err = fc_harvested_add(home, source->name, mine);
+    enum fc_err err = fc_harvested_add(home, source->name, false, mine);
     if (err == FC_OK)
         err = fc_source_list(home, &list, &count);
     if (err != FC_OK)
         return err;
     for (size_t i = 0; i < count && err == FC_OK; i++)
         if (strcmp(list[i].name, source->name) != 0 && strcmp(list[i].as, source->as) == 0) {
-            err = add_keys(home, list[i].name, false, others);
-            err = err == FC_OK ? add_keys(home, list[i].name, true, others) : err;
+            err = fc_harvested_add(home, list[i].name, false, others);
+            err = err == FC_OK ? fc_harvested_add(home, list[i].name, true, others) : err;
         }
     fc_harvest_keys_sort(mine);
     fc_harvest_keys_sort(others);
@@ -60,26 +48,14 @@ enum fc_err fc_harvested_read(const struct fc_home *home, const struct fc_source
     return err;
 }
 
-static enum fc_err write_keys(const struct fc_home *home, const char *name, const char *file,
-                              const struct fc_harvest_keys *keys)
+enum fc_err fc_harvested_write(const struct fc_home *home, const char *name, bool restricted,
+                               const struct fc_harvest_keys *keys)
 {
-    char *path = fc_source_path(home, name, file);
+    char *path = fc_source_path(home, name, restricted ? "restricted_keys" : "keys");
     enum fc_err err =
         path ? fc_file_write(path, fc_span(keys->list, keys->count * sizeof *keys->list), 0600,
                              false)
              : FC_E_NOMEM;
     free(path);
     return err;
-}
-
-enum fc_err fc_harvested_write(const struct fc_home *home, const char *name,
-                               const struct fc_harvest_keys *keys)
-{
-    return write_keys(home, name, "keys", keys);
-}
-
-enum fc_err fc_harvested_write_restricted(const struct fc_home *home, const char *name,
-                                          const struct fc_harvest_keys *keys)
-{
-    return write_keys(home, name, "restricted_keys", keys);
 }

@@ -27,17 +27,13 @@ static void tell(struct fc_harvesting *run, const char *name, const char *text)
 }
 
 /* Reports errors in order: those of earlier documents come first. */
-static void tell_in_turn(struct fc_harvesting *run, const char *name, const char *text)
+static void tell_in_turn(void *ctx, const char *name, const char *text)
 {
+    struct fc_harvesting *run = ctx;
     if (run->err == FC_OK)
         run->err = fc_compare_flush(run->compare);
     if (run->err == FC_OK)
         tell(run, name, text);
-}
-
-static void split_fault(void *ctx, const char *name, const char *text)
-{
-    tell_in_turn(ctx, name, text);
 }
 
 /* The document was counted when it entered the batch, but was not published. Parts are not counted.
@@ -284,7 +280,7 @@ enum fc_err fc_harvesting_put(struct fc_harvesting *run)
     const bool restricted = run->harvest->publisher->audience.group != NULL;
     const struct fc_dcat_split split = {.ctx = run,
                                         .each = take,
-                                        .fault = split_fault,
+                                        .fault = tell_in_turn,
                                         .ahead = read_ahead,
                                         .each_with = take_with,
                                         .forget = forget,

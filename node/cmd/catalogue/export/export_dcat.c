@@ -131,13 +131,6 @@ static enum fc_err holders_find(struct fc_holders *holders, struct fc_span key,
     return FC_OK;
 }
 
-static void holders_finish(struct fc_holders *holders)
-{
-    free(holders->feeds);
-    free(holders->list);
-    *holders = (struct fc_holders){0};
-}
-
 /* Lookups of participants and other entries for `fedcat export`. */
 
 struct fc_export_others {
@@ -181,7 +174,8 @@ static enum fc_err export_others_init(struct fc_export_others *others, struct fc
 static void export_others_finish(struct fc_export_others *others)
 {
     fc_dcat_members_finish(&others->members);
-    holders_finish(&others->holders);
+    free(others->holders.feeds);
+    free(others->holders.list);
 }
 
 struct choosing {
@@ -219,12 +213,6 @@ static enum fc_err find_holder(void *ctx, const char *key, struct fc_hash *parti
     struct choosing choosing = {.others = others, .key = key, .best = participant};
     enum fc_err err = fc_client_find(others->client, NULL, fc_span_str(key), choose, &choosing);
     return err == FC_OK && !choosing.any ? FC_E_MISSING : err;
-}
-
-/* The callbacks for node/formats/dcat_export/export.h; `others` must outlive them. */
-static struct fc_dcat_others export_others(struct fc_export_others *others)
-{
-    return (struct fc_dcat_others){&others->members, find_holder, others};
 }
 
 struct work {
@@ -494,7 +482,7 @@ static enum fc_err write_all(struct work *work, const struct head *head)
         .proof_suffix = work->options->base ? "/proof" : NULL,
         .federation = head->federation,
         .contexts = {work->options->contexts, fc_context_entry, work->client, {{0}}},
-        .others = export_others(&work->others),
+        .others = {&work->others.members, find_holder, &work->others},
         .strict = work->options->profile,
     };
     const struct fc_export_line_plan plan = {work,         read_entry,   put_entry,

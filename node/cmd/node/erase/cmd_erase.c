@@ -226,7 +226,7 @@ static void erase_counter(struct fc_erase_pass *pass, const char *path, const ch
         erase_done(pass, path, "erased the documents in the counter");
 }
 
-static void visit(struct fc_erase_pass *pass, const char *path, const char *name)
+static void visit_counter(struct fc_erase_pass *pass, const char *path, const char *name)
 {
     const char *suffix = strrchr(name, '.');
     bool first = suffix && strcmp(suffix, ".count0") == 0;
@@ -244,12 +244,6 @@ static void visit(struct fc_erase_pass *pass, const char *path, const char *name
         erase_counter(pass, path, key_path);
     }
     free(key_path);
-}
-
-/* The steps. */
-static void erase_counters(struct fc_erase_pass *pass)
-{
-    erase_each(pass, "keys", visit);
 }
 
 /* A running node answers with a ticket and scrubs in the background; a stopped one at once. */
@@ -477,12 +471,6 @@ static void erase_old_store(struct fc_erase_pass *pass, const char *path, const 
         erase_left(pass, path, "a link to a previous store; delete the store and the link");
 }
 
-/* needs `feed_behind` from the counters */
-static void erase_old_stores(struct fc_erase_pass *pass)
-{
-    erase_each(pass, "", erase_old_store);
-}
-
 /* Erases what harvests keep of other catalogues' text: downloaded pages, and the values quoted in
  * reports. Which page holds which entry is not recorded, so all pages of a source go if they may
  * hold removed text; its next harvest downloads those that it needs. */
@@ -558,11 +546,6 @@ static void visit_source(struct fc_erase_pass *pass, const char *path, const cha
         close(fd);
 }
 
-static void erase_sources(struct fc_erase_pass *pass)
-{
-    erase_each(pass, "sources", visit_source);
-}
-
 static enum fc_exit erase(struct fc_cli *cli, struct fc_client *client, void *ctx)
 {
     const struct input *input = ctx;
@@ -582,9 +565,9 @@ static enum fc_exit erase(struct fc_cli *cli, struct fc_client *client, void *ct
     pass.keep_after_ms = input->scheduled ? grace_from_ms(&pass, &erasure) : pass.now_ms;
     bool caught_up = check_caught_up(&pass);
     erase_store(&pass);
-    erase_counters(&pass);
-    erase_old_stores(&pass);
-    erase_sources(&pass);
+    erase_each(&pass, "keys", visit_counter);
+    erase_each(&pass, "", erase_old_store); /* needs `feed_behind` from the counters */
+    erase_each(&pass, "sources", visit_source);
     erase_leftovers(&pass);
     record(&pass, &erasure);
     close(lock);

@@ -243,11 +243,6 @@ static enum fc_exit renewal_begin(struct fc_renewal *renewal, struct fc_cli *cli
     return FC_EXIT_OK;
 }
 
-static void renewal_finish(struct fc_renewal *renewal)
-{
-    fc_ledger_destroy(renewal->ledger);
-}
-
 static bool agrees(const char *given, struct fc_span applied)
 {
     return !given || fc_span_eq(fc_span_str(given), applied);
@@ -323,7 +318,7 @@ static enum fc_exit apply_to(struct fc_join_request *join, struct fc_ask *ask,
         fc_cli_warn(cli, "cannot write to %s/forwarding", cli->home.path);
     if (status == FC_EXIT_OK)
         status = report_application(join, path, &application, &renewal.member);
-    renewal_finish(&renewal);
+    fc_ledger_destroy(renewal.ledger);
     fc_buf_finish(&application);
     return status;
 }

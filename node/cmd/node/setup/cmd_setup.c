@@ -395,7 +395,7 @@ static enum fc_exit set_up(struct fc_cli *cli, struct input *input, const char *
 {
     struct fc_ask ask;
     bool begun = access(draft, F_OK) == 0;
-    if (!begun && fc_next_is_member(cli)) {
+    if (!begun && fc_home_has(&cli->home, "bootstrap.json")) {
         fc_cli_warn(cli,
                     "%s: this node already belongs to a federation (see fedcat status); use a "
                     "different --home for a new one",

@@ -5,11 +5,6 @@
 #include <string.h>
 #include <unistd.h>
 
-bool fc_next_is_member(const struct fc_cli *cli)
-{
-    return fc_home_has(&cli->home, "bootstrap.json");
-}
-
 void fc_next_line(const char *command, const char *what)
 {
     printf("  fedcat %-24s %s\n", command, what);

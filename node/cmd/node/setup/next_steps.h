@@ -4,8 +4,6 @@
 
 #include "node/control/cli/cli.h"
 
-/* Whether the node in this home belongs to a federation. */
-bool fc_next_is_member(const struct fc_cli *cli);
 /* Prints "Next:" and, unless the node is running, how to start it. */
 void fc_next_start(const struct fc_cli *cli, bool runs);
 /* "  fedcat COMMAND   what it does" */

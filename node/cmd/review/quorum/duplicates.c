@@ -33,7 +33,8 @@ struct fc_duplicates {
 
 /* Case, accents, spaces and punctuation are dropped, as is "and", which is often written "&".
  * "ue" becomes "u", and so on, because umlauts are often written out. */
-void fc_duplicates_fold_name(struct fc_span name, struct fc_buf *out)
+/* The forms in which names and URLs are compared. Both append. */
+static void duplicates_fold_name(struct fc_span name, struct fc_buf *out)
 {
     struct fc_word_reader reader = fc_word_reader(name);
     struct fc_word word;
@@ -66,7 +67,7 @@ static size_t without_suffix(const char *text, size_t len, const char *suffix)
 }
 
 /* "https://WWW.Example.org:443/" and "did:web:example.org" both become "example.org". */
-void fc_duplicates_fold_url(struct fc_span url, struct fc_buf *out)
+static void duplicates_fold_url(struct fc_span url, struct fc_buf *out)
 {
     char folded[4 * FC_TEXT_BYTES_MAX], *text = folded;
     folded[fc_fold(url, folded, sizeof folded - 1)] = 0;
@@ -99,11 +100,11 @@ static void traits_of(const struct fc_certificate *certificate, struct fc_hash o
 {
     struct fc_buf text = {0};
     fc_buf_text(&text, "name ");
-    fc_duplicates_fold_name(certificate->name, &text);
+    duplicates_fold_name(certificate->name, &text);
     out[NAME] = fc_key_hash(fc_buf_span(&text));
     fc_buf_clear(&text);
     fc_buf_text(&text, "url ");
-    fc_duplicates_fold_url(certificate->url, &text);
+    duplicates_fold_url(certificate->url, &text);
     out[URL] = fc_key_hash(fc_buf_span(&text));
     fc_buf_finish(&text);
     out[FEED_KEY] = hash_of_key(&certificate->feed_key);

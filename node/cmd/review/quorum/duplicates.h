@@ -24,8 +24,4 @@ void fc_duplicates_describe(const struct fc_duplicates *index, const struct fc_r
 enum fc_exit fc_duplicates_confirm(struct fc_cli *cli, const struct fc_ledger *ledger,
                                    const struct fc_record_file *file);
 
-/* The forms in which names and URLs are compared. Both append. */
-void fc_duplicates_fold_name(struct fc_span name, struct fc_buf *out);
-void fc_duplicates_fold_url(struct fc_span url, struct fc_buf *out);
-
 #endif
