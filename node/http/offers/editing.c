@@ -254,13 +254,8 @@ static void describe(void *kept)
 static void reply(struct fc_http_call *call)
 {
     struct job *job = fc_http_kept(call);
-    struct fc_json *json = job->json;
-    if (job->err != FC_OK) {
-        fc_http_fail_err(call, job->err, "the entry cannot be read");
-        return;
-    }
+    fc_api_reply_json(call, job->json, job->err, "the entry cannot be read");
     job->json = NULL;
-    fc_http_reply_json(call, 200, json);
 }
 
 static enum fc_err read_restricted(const struct fc_own_feed *feed, const struct fc_hash *key_hash,
@@ -304,15 +299,12 @@ void fc_offers_get_entry(struct fc_http_call *call)
     const struct fc_certificate *certificate = fc_offers_certificate(call);
     if (!certificate)
         return;
-    struct job *job = calloc(1, sizeof *job);
-    if (!job) {
-        fc_http_fail_err(call, FC_E_NOMEM, NULL);
+    struct job *job = fc_api_keep_new(call, sizeof *job, destroy);
+    if (!job)
         return;
-    }
     job->home = fc_http_home(call);
     job->feed_key = certificate->feed_key;
     job->json = fc_json_create();
-    fc_http_keep(call, job, destroy);
     if (read_entry(call, &certificate->participant, job) && fc_http_ruleset(call, &job->rules))
         fc_http_work(call, describe, reply);
 }
@@ -334,12 +326,7 @@ void fc_offers_get_groups(struct fc_http_call *call)
     enum fc_err err = fc_own_feed_groups(&feed, add_group, json);
     fc_json_end(json);
     fc_json_end(json);
-    if (err == FC_OK) {
-        fc_http_reply_json(call, 200, json);
-    } else {
-        fc_json_destroy(json);
-        fc_http_fail_err(call, err, "the groups cannot be read");
-    }
+    fc_api_reply_json(call, json, err, "the groups cannot be read");
 }
 
 void fc_offers_post_preview(struct fc_http_call *call)
@@ -349,10 +336,5 @@ void fc_offers_post_preview(struct fc_http_call *call)
     fc_json_object(json, NULL);
     enum fc_err err = fc_show_description_json(json, files);
     fc_json_end(json);
-    if (err == FC_OK) {
-        fc_http_reply_json(call, 200, json);
-    } else {
-        fc_json_destroy(json);
-        fc_http_fail_err(call, err, "the document cannot be described");
-    }
+    fc_api_reply_json(call, json, err, "the document cannot be described");
 }

@@ -5,6 +5,7 @@
 #include "node/http/offers/internal.h"
 #include "node/http/offers/offers.h"
 #include "node/http/server/rules.h"
+#include "node/http/v1/v1.h"
 
 struct job {
     struct fc_ruleset *rules; /* NULL: none are in force */
@@ -73,25 +74,17 @@ static void describe_form(void *kept)
 static void reply(struct fc_http_call *call)
 {
     struct job *job = fc_http_kept(call);
-    struct fc_json *json = job->json;
-    if (job->err != FC_OK) {
-        fc_http_fail_err(call, job->err, "the form cannot be described");
-        return;
-    }
+    fc_api_reply_json(call, job->json, job->err, "the form cannot be described");
     job->json = NULL;
-    fc_http_reply_json(call, 200, json);
 }
 
 static void start(struct fc_http_call *call, void (*work)(void *kept))
 {
-    struct job *job = calloc(1, sizeof *job);
-    if (!job) {
-        fc_http_fail_err(call, FC_E_NOMEM, NULL);
+    struct job *job = fc_api_keep_new(call, sizeof *job, destroy);
+    if (!job)
         return;
-    }
     job->shape = UINT64_MAX;
     job->json = fc_json_create();
-    fc_http_keep(call, job, destroy);
     if (fc_offers_query(call, "kind", job->kind, sizeof job->kind) &&
         fc_offers_query(call, "language", job->language, sizeof job->language) &&
         fc_offers_query(call, "class", job->class_iri, sizeof job->class_iri) &&

@@ -3,6 +3,7 @@
 
 #include "node/http/offers/offers.h"
 #include "node/http/v1/own_offers.h"
+#include "node/http/v1/v1.h"
 
 struct download {
     struct fc_own_export export; /* its lines have not been sent yet */
@@ -43,12 +44,9 @@ void fc_offers_get_restricted(struct fc_http_call *call)
                      "node's operator for it.");
         return;
     }
-    struct download *download = calloc(1, sizeof *download);
-    if (!download) {
-        fc_http_fail_err(call, FC_E_NOMEM, NULL);
+    struct download *download = fc_api_keep_new(call, sizeof *download, destroy);
+    if (!download)
         return;
-    }
-    fc_http_keep(call, download, destroy);
     download->export.participant = feed.participant;
     enum fc_err err = fc_own_feed_export(&feed, &download->export, &download->hold);
     if (err == FC_E_MISSING) {

@@ -3,6 +3,7 @@
 
 #include "node/http/offers/offers.h"
 #include "node/http/offers/sheet_plan.h"
+#include "node/http/v1/v1.h"
 #include "node/os/clock.h"
 
 struct download {
@@ -108,12 +109,9 @@ static void collect(struct fc_http_call *call)
 static struct download *start(struct fc_http_call *call)
 {
     char format[8];
-    struct download *download = calloc(1, sizeof *download);
-    if (!download) {
-        fc_http_fail_err(call, FC_E_NOMEM, NULL);
+    struct download *download = fc_api_keep_new(call, sizeof *download, destroy);
+    if (!download)
         return NULL;
-    }
-    fc_http_keep(call, download, destroy);
     if (!fc_offers_query(call, "format", format, sizeof format) ||
         !fc_offers_query(call, "language", download->language, sizeof download->language)) {
         return NULL;

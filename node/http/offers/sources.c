@@ -9,6 +9,7 @@
 #include "node/control/rpc/verdicts.h"
 #include "node/http/offers/offers.h"
 #include "node/http/v1/own_offers.h"
+#include "node/http/v1/v1.h"
 #include "node/os/outbound_limits.h"
 #include "node/state/config/config.h"
 #include "node/state/sources/feed_sources.h"
@@ -320,11 +321,9 @@ static void start(struct fc_http_call *call, void (*act)(struct job *job), bool 
     const struct fc_certificate *certificate = fc_offers_certificate(call);
     if (!certificate)
         return;
-    struct job *job = calloc(1, sizeof *job);
-    if (!job) {
-        fc_http_fail_err(call, FC_E_NOMEM, NULL);
+    struct job *job = fc_api_keep_new(call, sizeof *job, destroy);
+    if (!job)
         return;
-    }
     job->act = act;
     job->home = fc_http_home(call);
     job->feed_key = certificate->feed_key;
@@ -333,7 +332,6 @@ static void start(struct fc_http_call *call, void (*act)(struct job *job), bool 
     job->name = named ? fc_http_param(call, "name") : fc_span_str("");
     job->body = fc_http_body(call);
     job->json = fc_json_create();
-    fc_http_keep(call, job, destroy);
     if (act != add || read_group(call, &certificate->participant, job))
         fc_http_work(call, work, act == look_up ? reply_violations : reply);
 }

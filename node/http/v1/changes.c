@@ -211,12 +211,8 @@ static void reply_page(struct fc_http_call *call, struct fc_replica *replica,
     fc_json_bool(page.json, "more", page.more);
     fc_json_end(page.json);
     fc_http_set(call, "Cache-Control", "no-store");
-    if (err == FC_OK || err == FC_E_AGAIN) {
-        fc_http_reply_json(call, 200, page.json);
-    } else {
-        fc_json_destroy(page.json);
-        fc_http_fail_err(call, err, "the arrival log cannot be read");
-    }
+    fc_api_reply_json(call, page.json, err == FC_E_AGAIN ? FC_OK : err,
+                      "the arrival log cannot be read");
 }
 
 static void look_again(struct fc_http_call *call)
@@ -309,12 +305,10 @@ static bool accepts_stream(struct fc_http_call *call)
 static void get_changes(struct fc_http_call *call)
 {
     uint64_t wait_s = 0;
-    struct following *following = calloc(1, sizeof *following);
+    struct following *following = fc_api_keep_new(call, sizeof *following, free);
     if (!following) {
-        fc_http_fail_err(call, FC_E_NOMEM, NULL);
         return;
     }
-    fc_http_keep(call, following, free);
     following->limit = FC_API_PAGE_DEFAULT;
     struct fc_replica *replica = fc_http_replica(call);
     bool stream = !fc_http_is_head(call) && accepts_stream(call);

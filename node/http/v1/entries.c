@@ -269,12 +269,8 @@ static void get_entries(struct fc_http_call *call)
     fc_json_end(page.json);
     fc_show_id_json(page.json, "next", page.more ? page.last.b : NULL);
     fc_json_end(page.json);
-    if (err == FC_OK || err == FC_E_AGAIN) {
-        fc_http_reply_json(call, 200, page.json);
-    } else {
-        fc_json_destroy(page.json);
-        fc_http_fail_err(call, err, "the entries cannot be read");
-    }
+    fc_api_reply_json(call, page.json, err == FC_E_AGAIN ? FC_OK : err,
+                      "the entries cannot be read");
 }
 
 /* -- proofs ------------------------------------------------------------------------------------ */

@@ -130,12 +130,7 @@ static void get_files(struct fc_http_call *call)
     if (err == FC_OK)
         err = write_files(json, &request, fc_buf_span(&content));
     fc_buf_finish(&content);
-    if (err == FC_OK) {
-        fc_http_reply_json(call, 200, json);
-        return;
-    }
-    fc_json_destroy(json);
-    fc_http_fail_err(call, err, "the entry's document cannot be read");
+    fc_api_reply_json(call, json, err, "the entry's document cannot be read");
 }
 
 static const struct fc_http_route routes[] = {

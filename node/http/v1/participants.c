@@ -64,12 +64,7 @@ static void get_participants(struct fc_http_call *call)
     fc_json_end(json);
     fc_show_id_json(json, "next", more ? last.b : NULL);
     fc_json_end(json);
-    if (good) {
-        fc_http_reply_json(call, 200, json);
-    } else {
-        fc_json_destroy(json);
-        fc_http_fail_err(call, FC_E_IO, "the feeds cannot be read");
-    }
+    fc_api_reply_json(call, json, good ? FC_OK : FC_E_IO, "the feeds cannot be read");
 }
 
 static void get_participant(struct fc_http_call *call)
@@ -159,12 +154,8 @@ static void get_history(struct fc_http_call *call)
     fc_json_end(heads.json);
     fc_json_text(heads.json, "next", heads.more ? fc_version_text(heads.last, version) : NULL);
     fc_json_end(heads.json);
-    if (err == FC_OK || err == FC_E_AGAIN || err == FC_E_MISSING) {
-        fc_http_reply_json(call, 200, heads.json);
-    } else {
-        fc_json_destroy(heads.json);
-        fc_http_fail_err(call, err, "the history cannot be read");
-    }
+    err = err == FC_E_AGAIN || err == FC_E_MISSING ? FC_OK : err;
+    fc_api_reply_json(call, heads.json, err, "the history cannot be read");
 }
 
 /* -- records ----------------------------------------------------------------------------------- */

@@ -2,6 +2,7 @@
 #include <stdlib.h>
 
 #include "node/http/server/rules.h"
+#include "node/http/v1/v1.h"
 #include "store/derived/rules/ruleset_summary.h"
 #include "store/model/document/envelope.h"
 #include "store/util/append.h"
@@ -144,13 +145,10 @@ static void reply_validated(struct fc_http_call *call)
 
 static void post_validate(struct fc_http_call *call)
 {
-    struct validation *job = calloc(1, sizeof *job);
-    if (!job) {
-        fc_http_fail_err(call, FC_E_NOMEM, NULL);
+    struct validation *job = fc_api_keep_new(call, sizeof *job, destroy_validation);
+    if (!job)
         return;
-    }
     job->body = fc_http_body(call);
-    fc_http_keep(call, job, destroy_validation);
     if (job->body.len == 0)
         fc_http_fail(call, 400, "FORMAT", "Send the document as the body.");
     else if (fc_http_ruleset(call, &job->rules))

@@ -1,6 +1,7 @@
 #include "node/http/v1/v1.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "node/control/cli/signature.h"
@@ -57,6 +58,27 @@ void fc_api_href_json(struct fc_json *json, const struct fc_http_call *call, con
     char href[FC_API_ENTRY_PATH_BYTES];
     snprintf(href, sizeof href, "%s%s", fc_http_root(call), path);
     fc_json_text(json, "href", href);
+}
+
+void *fc_api_keep_new(struct fc_http_call *call, size_t size, void (*destroy)(void *kept))
+{
+    void *kept = calloc(1, size);
+    if (kept)
+        fc_http_keep(call, kept, destroy);
+    else
+        fc_http_fail_err(call, FC_E_NOMEM, NULL);
+    return kept;
+}
+
+void fc_api_reply_json(struct fc_http_call *call, struct fc_json *json, enum fc_err err,
+                       const char *what)
+{
+    if (err == FC_OK) {
+        fc_http_reply_json(call, 200, json);
+    } else {
+        fc_json_destroy(json);
+        fc_http_fail_err(call, err, what);
+    }
 }
 
 char *fc_api_entry_tag(const struct fc_entry *entry, char out[FC_API_TAG_BYTES])

@@ -125,13 +125,11 @@ struct target {
 static void author(struct fc_http_call *call, const struct target *target, const struct fc_op *op,
                    const struct fc_content *content)
 {
-    struct writing *writing = calloc(1, sizeof *writing);
+    struct writing *writing = fc_api_keep_new(call, sizeof *writing, free);
     if (!writing) {
-        fc_http_fail_err(call, FC_E_NOMEM, NULL);
         return;
     }
     *writing = (struct writing){.participant = target->participant, .key_hash = op->key_hash};
-    fc_http_keep(call, writing, free);
     if (content) {
         fc_http_resulting_group(call, target->group, writing->group);
     }
