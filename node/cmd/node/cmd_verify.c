@@ -76,15 +76,10 @@ static void note_loss(void *ctx, enum fc_table table, struct fc_span key)
 
 static enum fc_err draw_epoch(struct fc_replica *replica)
 {
-    enum fc_err err = fc_kv_reserve(fc_replica_kv(replica), EPOCH_ROOM_BYTES);
-    if (err == FC_OK)
-        err = fc_replica_begin(replica);
+    enum fc_err err = fc_service_begin(replica, EPOCH_ROOM_BYTES);
     if (err == FC_OK)
         err = fc_replica_new_epoch(replica);
-    if (err == FC_OK)
-        return fc_replica_commit(replica);
-    fc_replica_abort(replica);
-    return err;
+    return fc_service_end(replica, err);
 }
 
 static void report_journal(const struct fc_lmdb_damage *damage, const struct reporter *reporter)

@@ -1,8 +1,19 @@
 #include "node/control/rpc/call.h"
 
+#include <stdarg.h>
+#include <stdio.h>
+
 enum fc_err fc_call_ready(struct fc_call *call)
 {
     return fc_unpack_end(&call->in);
+}
+
+void fc_call_say(struct fc_call *call, const char *format, ...)
+{
+    va_list arguments;
+    va_start(arguments, format);
+    (void)vsnprintf(call->text, sizeof call->text, format, arguments);
+    va_end(arguments);
 }
 
 bool fc_page_room(struct fc_page *page)

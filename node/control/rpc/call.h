@@ -32,6 +32,8 @@ FC_VERB_TABLE(FC_HANDLER)
 
 /* FC_OK when the arguments were whole and well-formed. */
 FC_MUST_USE enum fc_err fc_call_ready(struct fc_call *call);
+void fc_call_say(struct fc_call *call, const char *format, ...)
+    __attribute__((format(printf, 2, 3)));
 
 /* A page of an answer: items until it is full. */
 struct fc_page {

@@ -202,18 +202,15 @@ static enum fc_err dispatch(struct fc_call *call, uint64_t verb,
 static void explain(struct fc_call *call, enum fc_err err)
 {
     if (err == FC_E_DENIED)
-        snprintf(call->text, sizeof call->text,
-                 "this node has no usable reading key of that participant: run fedcat "
-                 "reading-key new, or import its key");
+        fc_call_say(call, "this node has no usable reading key of that participant: run fedcat "
+                          "reading-key new, or import its key");
     else if (err == FC_E_AGAIN)
-        snprintf(call->text, sizeof call->text,
-                 "the node is still opening this reader's offers: see fedcat status");
+        fc_call_say(call, "the node is still opening this reader's offers: see fedcat status");
     else if (err == FC_E_BOUND)
-        snprintf(call->text, sizeof call->text,
-                 "the reader has more than %d reading keys here: delete the old ones",
-                 FC_PRIVATE_SNAPSHOT_VIEWS_MAX);
+        fc_call_say(call, "the reader has more than %d reading keys here: delete the old ones",
+                    FC_PRIVATE_SNAPSHOT_VIEWS_MAX);
     else
-        snprintf(call->text, sizeof call->text, "cannot update the reader's folder in views/");
+        fc_call_say(call, "cannot update the reader's folder in views/");
 }
 
 /* Views are updated by the thread that writes the replica. */

@@ -19,9 +19,9 @@ enum fc_err fc_service_scrub(struct fc_call *call)
     if (err == FC_OK && !service->scrub && service->private_views)
         err = fc_private_views_scrub(service->private_views);
     if (err != FC_OK && err != FC_E_AGAIN) {
-        snprintf(call->text, sizeof call->text, "%s",
-                 err == FC_E_MISSING ? "the node was restarted meanwhile"
-                                     : fc_scrub_error_text(err));
+        fc_call_say(call, "%s",
+                    err == FC_E_MISSING ? "the node was restarted meanwhile"
+                                        : fc_scrub_error_text(err));
         return err;
     }
     fc_pack_array(&call->body, 2);

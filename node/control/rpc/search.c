@@ -128,26 +128,24 @@ static enum fc_err explain_index(struct fc_call *call)
     enum fc_err err = fc_replica_index_progress(call->replica, &at);
     if (err != FC_OK || !call->service->core)
         return err == FC_OK ? FC_E_MISSING : err;
-    snprintf(call->text, sizeof call->text,
-             "the search index is being rebuilt, %" PRIu64 " of %" PRIu64
-             " entries so far: try again later",
-             at.done, at.total);
+    fc_call_say(call,
+                "the search index is being rebuilt, %" PRIu64 " of %" PRIu64
+                " entries so far: try again later",
+                at.done, at.total);
     return FC_E_AGAIN;
 }
 
 static void explain(struct fc_call *call, enum fc_err err)
 {
-    const char *text = NULL;
-    if (err == FC_E_MISSING) {
-        text =
-            "the search index is incomplete or in another format: rebuild it with fedcat reindex";
-    } else if (err == FC_E_STALE) {
-        text = "the cursor belongs to another search, or the index was rebuilt: start over";
-    } else if (err == FC_E_FORMAT) {
-        text = "invalid search cursor";
-    }
-    if (text)
-        snprintf(call->text, sizeof call->text, "%s", text);
+    if (err == FC_E_MISSING)
+        fc_call_say(
+            call,
+            "the search index is incomplete or in another format: rebuild it with fedcat reindex");
+    else if (err == FC_E_STALE)
+        fc_call_say(call,
+                    "the cursor belongs to another search, or the index was rebuilt: start over");
+    else if (err == FC_E_FORMAT)
+        fc_call_say(call, "invalid search cursor");
 }
 
 static enum fc_err run(struct fc_call *call, const struct fc_query *query, bool whole,
@@ -189,7 +187,7 @@ static enum fc_err parse(struct fc_call *call, struct fc_query *query, struct fc
     struct fc_query_fault fault;
     enum fc_err err = fc_call_ready(call);
     if (err == FC_OK && fc_query_parse(query, text, &fault) != FC_OK) {
-        snprintf(call->text, sizeof call->text, "%s", fault.text);
+        fc_call_say(call, "%s", fault.text);
         err = FC_E_ARG;
     }
     return err;
@@ -253,8 +251,8 @@ static enum fc_err tell_renewal(struct fc_call *call)
     const bool filling = fc_replica_index_renewal(call->replica) == FC_RENEWAL_FILLING;
     enum fc_err err = service->index_fault != FC_OK ? service->index_fault : service->store_fault;
     if (err != FC_OK && (filling || fc_replica_index_state(call->replica) != FC_INDEX_READY)) {
-        (void)snprintf(call->text, sizeof call->text,
-                       "the node cannot write the index now; it will go on by itself when it can");
+        fc_call_say(call,
+                    "the node cannot write the index now; it will go on by itself when it can");
         return err;
     }
     struct fc_index_progress at;

@@ -146,13 +146,12 @@ static enum fc_err read_question(struct news *news, uint64_t *epoch)
     news->mark.key_hash = fc_message_get_hash(&call->in);
     enum fc_err err = fc_call_ready(call);
     if (err == FC_OK && fc_query_parse(&news->query, text, &fault) != FC_OK) {
-        snprintf(call->text, sizeof call->text, "%s", fault.text);
+        fc_call_say(call, "%s", fault.text);
         err = FC_E_ARG;
     }
     if (err == FC_OK && asks_for_pending(&news->query)) {
-        (void)snprintf(call->text, sizeof call->text,
-                       "--follow waits for each entry's verdict, so it cannot follow "
-                       "conforms:pending: search for that without --follow");
+        fc_call_say(call, "--follow waits for each entry's verdict, so it cannot follow "
+                          "conforms:pending: search for that without --follow");
         err = FC_E_ARG;
     }
     news->query.snippets = false;

@@ -111,24 +111,30 @@ static enum fc_err handle(struct fc_service *service, struct fc_span request, ui
     return verbs[verb].writes && ends_transaction(err) ? err : FC_OK;
 }
 
+enum fc_err fc_service_begin(struct fc_replica *replica, uint64_t room_bytes)
+{
+    enum fc_err err = fc_kv_reserve(fc_replica_kv(replica), room_bytes);
+    return err == FC_OK ? fc_replica_begin(replica) : err;
+}
+
+enum fc_err fc_service_end(struct fc_replica *replica, enum fc_err err)
+{
+    if (err == FC_OK) {
+        return fc_replica_commit(replica);
+    }
+    fc_replica_abort(replica);
+    return err;
+}
+
 static enum fc_err attempt(struct fc_service *service, struct fc_span request, uint64_t now_ms,
                            struct fc_buf *response)
 {
     /* Rows, tree nodes and index entries: a few times what came in, and pages copied on write. */
-    enum fc_err err =
-        fc_kv_reserve(fc_replica_kv(service->replica), 4 * request.len + 4 * 1024 * 1024);
-    if (err == FC_OK) {
-        err = fc_replica_begin(service->replica);
-    }
+    enum fc_err err = fc_service_begin(service->replica, 4 * request.len + 4 * 1024 * 1024);
     if (err != FC_OK) {
         return err;
     }
-    err = handle(service, request, now_ms, response);
-    if (err == FC_OK) {
-        return fc_replica_commit(service->replica);
-    }
-    fc_replica_abort(service->replica);
-    return err;
+    return fc_service_end(service->replica, handle(service, request, now_ms, response));
 }
 
 /* A signed delta is published sooner or later, since signing another would fork the feed. An
@@ -174,6 +180,26 @@ enum fc_err fc_service_run(struct fc_service *service, struct fc_span request, u
         }
     }
     fc_service_conclude(service, verb, err, start, response);
+    return err;
+}
+
+enum fc_err fc_service_call(struct fc_service *service, enum fc_verb verb, struct fc_buf *arguments,
+                            uint64_t now_ms, enum fc_err *code)
+{
+    struct fc_buf request = {0}, response = {0};
+    struct fc_span text, body;
+    fc_service_request(verb, fc_buf_span(arguments), &request);
+    enum fc_err err = arguments->failed ? FC_E_NOMEM : fc_buf_check(&request);
+    *code = FC_OK;
+    if (err == FC_OK) {
+        err = fc_service_run(service, fc_buf_span(&request), now_ms, &response);
+    }
+    if (err == FC_OK) {
+        err = fc_service_read(fc_buf_span(&response), code, &text, &body);
+    }
+    fc_buf_finish(arguments);
+    fc_buf_finish(&request);
+    fc_buf_finish(&response);
     return err;
 }
 

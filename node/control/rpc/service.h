@@ -195,6 +195,14 @@ FC_MUST_USE enum fc_err fc_service_read(struct fc_span response, enum fc_err *co
  * the transaction was aborted. */
 FC_MUST_USE enum fc_err fc_service_run(struct fc_service *service, struct fc_span request,
                                        uint64_t now_ms, struct fc_buf *response);
+/* The same for the node's own tasks. It frees `arguments`; `*code` is that of the response. */
+FC_MUST_USE enum fc_err fc_service_call(struct fc_service *service, enum fc_verb verb,
+                                        struct fc_buf *arguments, uint64_t now_ms,
+                                        enum fc_err *code);
+/* Begins a write transaction with room to grow. */
+FC_MUST_USE enum fc_err fc_service_begin(struct fc_replica *replica, uint64_t room_bytes);
+/* Commits it if `err` is FC_OK; otherwise aborts it and returns `err`. */
+FC_MUST_USE enum fc_err fc_service_end(struct fc_replica *replica, enum fc_err err);
 /* Ends a request that writes. After a store error, replaces the response from `start` on with one
  * that says whether the change may still take effect. fc_service_run calls this itself. */
 void fc_service_conclude(struct fc_service *service, enum fc_verb verb, enum fc_err err,

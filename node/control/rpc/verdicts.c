@@ -35,8 +35,7 @@ enum fc_err fc_service_judge_pending(const struct fc_service *service)
 static enum fc_err put_json(struct fc_call *call, enum fc_err err, struct fc_buf *text)
 {
     if (err == FC_E_AGAIN)
-        snprintf(call->text, sizeof call->text,
-                 "the node is loading the federation's rules: try again in a moment");
+        fc_call_say(call, "the node is loading the federation's rules: try again in a moment");
     fc_pack_array(&call->body, 1);
     fc_pack_bin(&call->body, fc_buf_span(text));
     fc_buf_finish(text);
@@ -65,9 +64,9 @@ static enum fc_err report_source(struct fc_call *call, struct fc_span name, uint
     if (found)
         err = fc_source_violations(call->replica, call->service->home, &source, rows, false, out);
     if (err == FC_E_MISSING)
-        snprintf(call->text, sizeof call->text, "%s",
-                 found ? "the source's participant is not admitted; see fedcat participants"
-                       : "there is no such source; see fedcat source list");
+        fc_call_say(call, "%s",
+                    found ? "the source's participant is not admitted; see fedcat participants"
+                          : "there is no such source; see fedcat source list");
     return err;
 }
 

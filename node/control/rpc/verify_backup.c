@@ -5,11 +5,6 @@
 #include "node/control/rpc/call.h"
 #include "store/maintenance/repair_steps.h"
 
-static void say(struct fc_call *call, const char *text)
-{
-    snprintf(call->text, sizeof call->text, "%s", text);
-}
-
 struct damages {
     struct fc_call *call;
     struct fc_buf found;
@@ -72,7 +67,7 @@ enum fc_err fc_service_backup(struct fc_call *call)
     struct fc_span path = fc_unpack_str(&call->in, 4096);
     enum fc_err err = fc_call_ready(call);
     if (err == FC_OK && (path.len == 0 || path.data[0] != '/')) {
-        say(call, "the backup path must be absolute");
+        fc_call_say(call, "the backup path must be absolute");
         err = FC_E_ARG;
     }
     char *text = err == FC_OK ? (char *)fc_span_dup(path) : NULL;
@@ -88,6 +83,6 @@ enum fc_err fc_service_backup(struct fc_call *call)
  * reached when they are all busy. */
 enum fc_err fc_service_copy(struct fc_call *call)
 {
-    say(call, "other backups of the store are in progress");
+    fc_call_say(call, "other backups of the store are in progress");
     return call->service->core ? FC_E_AGAIN : FC_E_ARG;
 }

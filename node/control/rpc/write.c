@@ -17,11 +17,6 @@
 #include "store/util/date.h"
 #include "store/util/list.h"
 
-static void say(struct fc_call *call, const char *text)
-{
-    snprintf(call->text, sizeof call->text, "%s", text);
-}
-
 __attribute__((format(printf, 2, 3))) static void say_also(struct fc_call *call, const char *format,
                                                            ...)
 {
@@ -63,7 +58,8 @@ static enum fc_err submit_opening(struct fc_call *call, const struct fc_delta *d
     enum fc_err err =
         fc_replica_apply_opening(call->replica, delta, contents, count, call->now_ms, bad);
     if (err == FC_E_ROOT) {
-        say(call, "the delta was prepared from different entries than this node has: submit it to "
+        fc_call_say(
+            call, "the delta was prepared from different entries than this node has: submit it to "
                   "the node that prepared it");
     }
     return err;
@@ -108,7 +104,8 @@ static enum fc_err submit_head(struct fc_call *call, const struct fc_delta *delt
     }
     if (err == FC_E_CONTESTED && fc_replica_contest(call->replica, &delta->record) == FC_OK) {
         call->service->changed = true;
-        say(call, "the key has signed another delta with this version: the feed is contested now");
+        fc_call_say(
+            call, "the key has signed another delta with this version: the feed is contested now");
     }
     if (err == FC_E_KNOWN)
         return FC_OK; /* handed in before: the answer may have been lost */
@@ -119,8 +116,8 @@ static enum fc_err submit_head(struct fc_call *call, const struct fc_delta *delt
     if (err == FC_OK) {
         call->service->changed = true;
         if (bad > 0) {
-            snprintf(call->text, sizeof call->text,
-                     "%u documents do not match their signed hashes and were skipped", bad);
+            fc_call_say(call, "%u documents do not match their signed hashes and were skipped",
+                        bad);
         }
     }
     return err;
@@ -156,10 +153,10 @@ enum fc_err fc_service_submit_record(struct fc_call *call)
     if (err == FC_OK)
         err = fc_record_parse(bytes, &record);
     if (err == FC_OK && record.type == FC_RECORD_HEAD) {
-        say(call, "a head cannot be submitted without its operations: submit the delta");
+        fc_call_say(call, "a head cannot be submitted without its operations: submit the delta");
         err = FC_E_ARG;
     } else if (err == FC_OK && record.type == FC_RECORD_APPLICATION) {
-        say(call, "an application must go to a governor, who runs fedcat admit");
+        fc_call_say(call, "an application must go to a governor, who runs fedcat admit");
         err = FC_E_ARG;
     }
     if (err == FC_OK) {
@@ -299,7 +296,7 @@ static enum fc_err check_condition(struct fc_call *call, const struct batch *bat
         err = same ? FC_OK : FC_E_STALE;
     }
     if (err == FC_E_STALE)
-        say(call, "the entry has changed since the request was made");
+        fc_call_say(call, "the entry has changed since the request was made");
     fc_buf_finish(&hold);
     return err;
 }
@@ -379,7 +376,7 @@ static enum fc_err read_batch(struct fc_call *call, bool has_audience, struct ba
 static enum fc_err no_key(struct fc_call *call, enum fc_err err)
 {
     if (err == FC_E_PASSPHRASE)
-        say(call, "the participant's feed key is passphrase-protected");
+        fc_call_say(call, "the participant's feed key is passphrase-protected");
     return err == FC_E_MISSING ? FC_E_NO_KEY : err;
 }
 
@@ -425,7 +422,7 @@ static enum fc_err sign_batch(struct fc_call *call, struct batch *batch, struct 
     if (last->serial != serial) {
         call->service->signed_change = (struct fc_signed_change){last->version, made->ops};
         if (err != FC_OK)
-            snprintf(call->text, sizeof call->text, FC_OUTCOME_UNKNOWN, fc_err_text(err));
+            fc_call_say(call, FC_OUTCOME_UNKNOWN, fc_err_text(err));
     } else if (err != FC_OK && ops == 0) { /* nothing reached the key */
         fc_encrypted_batch_abandon(&batch->encrypted, call->service->home, participant);
     }

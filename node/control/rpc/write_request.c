@@ -50,20 +50,9 @@ enum fc_verb fc_write_pack(const struct fc_write *write, struct fc_buf *argument
 enum fc_err fc_write_run(struct fc_service *service, const struct fc_write *write, uint64_t now_ms,
                          enum fc_err *code)
 {
-    struct fc_buf arguments = {0}, request = {0}, response = {0};
-    struct fc_span text, body;
+    struct fc_buf arguments = {0};
     const enum fc_verb verb = fc_write_pack(write, &arguments);
-    fc_service_request(verb, fc_buf_span(&arguments), &request);
-    enum fc_err err = arguments.failed ? FC_E_NOMEM : fc_buf_check(&request);
-    *code = FC_OK;
-    if (err == FC_OK)
-        err = fc_service_run(service, fc_buf_span(&request), now_ms, &response);
-    if (err == FC_OK)
-        err = fc_service_read(fc_buf_span(&response), code, &text, &body);
-    fc_buf_finish(&arguments);
-    fc_buf_finish(&request);
-    fc_buf_finish(&response);
-    return err;
+    return fc_service_call(service, verb, &arguments, now_ms, code);
 }
 
 uint32_t fc_write_changed(struct fc_span body)

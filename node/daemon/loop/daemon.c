@@ -80,19 +80,14 @@ static bool run_batch(struct fc_daemon *d)
     uint64_t arrivals = fc_replica_arrival_mark(d->replica).index;
     enum fc_err err = fc_early_send_settle(d);
     if (err == FC_OK)
-        err = fc_kv_reserve(fc_replica_kv(d->replica), FC_DAEMON_WRITE_BYTES);
-    if (err == FC_OK)
-        err = fc_replica_begin(d->replica);
+        err = fc_service_begin(d->replica, FC_DAEMON_WRITE_BYTES);
     if (err == FC_OK) {
         err = step_own(d);
         if (err == FC_OK)
             err = step_network(d, &full);
         if (err == FC_OK)
             err = fc_daemon_step_kind(d, FC_EVENT_TICK);
-        if (err == FC_OK)
-            err = fc_replica_commit(d->replica);
-        else
-            fc_replica_abort(d->replica);
+        err = fc_service_end(d->replica, err);
     }
     if (err == FC_OK && d->backoff_ms && fc_replica_arrival_mark(d->replica).index > arrivals)
         fc_daemon_note_success(d);

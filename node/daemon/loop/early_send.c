@@ -41,21 +41,14 @@ static enum fc_err lead(struct fc_daemon *d)
 
 static enum fc_err attempt(struct fc_daemon *d, struct fc_span request, struct fc_buf *response)
 {
-    enum fc_err err =
-        fc_kv_reserve(fc_replica_kv(d->replica), ROOM_TIMES * request.len + ROOM_BYTES);
-    if (err == FC_OK)
-        err = fc_replica_begin(d->replica);
+    enum fc_err err = fc_service_begin(d->replica, ROOM_TIMES * request.len + ROOM_BYTES);
     if (err != FC_OK)
         return err;
     /* fc_service_look does not begin a transaction of its own. */
     err = fc_service_look(&d->service, request, fc_clock_wall_ms(), response);
     if (err == FC_OK && d->service.changed)
         err = lead(d);
-    if (err != FC_OK) {
-        fc_replica_abort(d->replica);
-        return err;
-    }
-    err = fc_replica_commit(d->replica);
+    err = fc_service_end(d->replica, err);
     if (err == FC_OK) {
         d->led = false;
         fc_daemon_carry_out(d);
@@ -88,11 +81,7 @@ enum fc_err fc_early_send_settle(struct fc_daemon *d)
     enum fc_err err = fc_replica_begin(d->replica);
     if (err != FC_OK)
         return err;
-    err = fc_replica_new_epoch(d->replica);
-    if (err == FC_OK)
-        err = fc_replica_commit(d->replica);
-    else
-        fc_replica_abort(d->replica);
+    err = fc_service_end(d->replica, fc_replica_new_epoch(d->replica));
     d->led = err != FC_OK;
     d->lost = true; /* the core still uses the old epoch */
     return err;

@@ -20,16 +20,10 @@ enum {
 static enum fc_err tidy(struct fc_daemon *d)
 {
     bool more = false;
-    enum fc_err err = fc_kv_reserve(fc_replica_kv(d->replica), FC_DAEMON_WRITE_BYTES);
-    if (err == FC_OK)
-        err = fc_replica_begin(d->replica);
+    enum fc_err err = fc_service_begin(d->replica, FC_DAEMON_WRITE_BYTES);
     if (err != FC_OK)
         return err;
-    err = fc_replica_tidy(d->replica, TIDY_ROWS, &more);
-    if (err == FC_OK)
-        err = fc_replica_commit(d->replica);
-    else
-        fc_replica_abort(d->replica);
+    err = fc_service_end(d->replica, fc_replica_tidy(d->replica, TIDY_ROWS, &more));
     d->untidy = err == FC_OK && more;
     return err;
 }

@@ -1,5 +1,6 @@
 #include "node/daemon/tasks/changelog_writer.h"
 
+#include "node/control/rpc/service.h"
 #include "node/os/clock.h"
 
 enum {
@@ -32,19 +33,14 @@ uint64_t fc_changelog_writer_due_us(const struct fc_changelog_writer *telling)
 static enum fc_err tell(struct fc_changelog_writer *telling, uint32_t entries, uint64_t *took_us)
 {
     struct fc_replica *replica = telling->replica;
-    enum fc_err err = fc_kv_reserve(fc_replica_kv(replica), ROOM_BYTES);
-    if (err == FC_OK)
-        err = fc_replica_begin(replica);
+    enum fc_err err = fc_service_begin(replica, ROOM_BYTES);
     if (err != FC_OK)
         return err;
     uint64_t start_us = fc_clock_mono_us();
     err = fc_activity_follow(replica, &telling->place, fc_clock_wall_ms() * 1000, entries,
                              &telling->more);
     *took_us = fc_clock_mono_us() - start_us;
-    if (err == FC_OK)
-        return fc_replica_commit(replica);
-    fc_replica_abort(replica);
-    return err;
+    return fc_service_end(replica, err);
 }
 
 /* The batch size that would have taken `part_us` at the last batch's rate. */

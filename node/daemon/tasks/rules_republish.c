@@ -16,17 +16,11 @@ struct run {
 /* Returns a store error. */
 static enum fc_err keep(const struct run *run, struct fc_span piece)
 {
-    struct fc_buf arguments = {0}, request = {0}, response = {0};
+    struct fc_buf arguments = {0};
     fc_pack_array(&arguments, 1);
     fc_pack_bin(&arguments, piece);
-    fc_service_request(FC_VERB_KEEP_PIECE, fc_buf_span(&arguments), &request);
-    enum fc_err err = arguments.failed ? FC_E_NOMEM : fc_buf_check(&request);
-    if (err == FC_OK)
-        err = fc_service_run(run->service, fc_buf_span(&request), run->now_ms, &response);
-    fc_buf_finish(&arguments);
-    fc_buf_finish(&request);
-    fc_buf_finish(&response);
-    return err;
+    enum fc_err code;
+    return fc_service_call(run->service, FC_VERB_KEEP_PIECE, &arguments, run->now_ms, &code);
 }
 
 static enum fc_err publish(const struct run *run, const struct fc_hash *hash, struct fc_span piece)

@@ -96,21 +96,11 @@ static bool same_place(const struct fc_upkeep *upkeep, const struct fc_node *nod
 static enum fc_err submit(const struct fc_upkeep *upkeep, const struct fc_buf *record,
                           uint64_t now_ms)
 {
-    struct fc_buf arguments = {0}, request = {0}, response = {0};
+    struct fc_buf arguments = {0};
     fc_pack_array(&arguments, 1);
     fc_pack_bin(&arguments, fc_buf_span(record));
-    fc_service_request(FC_VERB_SUBMIT_RECORD, fc_buf_span(&arguments), &request);
-    enum fc_err code = FC_OK, err = arguments.failed ? FC_E_NOMEM : fc_buf_check(&request);
-    struct fc_span text, body;
-    if (err == FC_OK) {
-        err = fc_service_run(upkeep->service, fc_buf_span(&request), now_ms, &response);
-    }
-    if (err == FC_OK) {
-        err = fc_service_read(fc_buf_span(&response), &code, &text, &body);
-    }
-    fc_buf_finish(&arguments);
-    fc_buf_finish(&request);
-    fc_buf_finish(&response);
+    enum fc_err code,
+        err = fc_service_call(upkeep->service, FC_VERB_SUBMIT_RECORD, &arguments, now_ms, &code);
     return err == FC_OK ? code : err;
 }
 
