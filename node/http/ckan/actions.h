@@ -13,17 +13,13 @@ enum fc_err fc_ckan_package_show(struct fc_ckan_request *request);
 enum fc_err fc_ckan_recent_packages(struct fc_ckan_request *request);
 /* FC_E_AGAIN: resource ids are being indexed; call again in a moment. */
 enum fc_err fc_ckan_resource_show(struct fc_ckan_request *request);
-enum fc_err fc_ckan_organization_show(struct fc_ckan_request *request);
-enum fc_err fc_ckan_group_show(struct fc_ckan_request *request);
-enum fc_err fc_ckan_tag_show(struct fc_ckan_request *request);
+enum fc_err fc_ckan_facet_show(struct fc_ckan_request *request); /* an organization, group or tag */
 /* A long list is left in request->ids; fc_ckan_long_list then writes it. */
 enum fc_err fc_ckan_package_list(struct fc_ckan_request *request);
 void fc_ckan_long_list(void *kept);
 
 /* facets.c */
-enum fc_err fc_ckan_organization_list(struct fc_ckan_request *request);
-enum fc_err fc_ckan_group_list(struct fc_ckan_request *request);
-enum fc_err fc_ckan_tag_list(struct fc_ckan_request *request);
+enum fc_err fc_ckan_facet_list(struct fc_ckan_request *request); /* organizations, groups or tags */
 enum fc_err fc_ckan_license_list(struct fc_ckan_request *request);
 /* Writes the organisation, group or tag that "id" names as members of an open object, and narrows
  * request->packages to its own. */

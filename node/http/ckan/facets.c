@@ -42,16 +42,6 @@ static void organization_of(const struct fc_ckan_request *request, const char *p
 static const unsigned indexed[FC_CKAN_FACETS] = {FC_FACET_PARTICIPANT, FC_SUBSET_KEYWORDS,
                                                  FC_FACET_THEME, FC_FACET_FORMAT, FC_FACET_LICENSE};
 
-static const char *keep_text(struct tally *tally, struct fc_span text)
-{
-    char *kept = fc_arena_take(&tally->names, text.len + 1);
-    if (kept) {
-        memcpy(kept, text.data, text.len);
-        kept[text.len] = '\0';
-    }
-    return kept;
-}
-
 static enum fc_err add_value(void *ctx, struct fc_span key, uint64_t count)
 {
     struct tally *tally = ctx;
@@ -61,17 +51,17 @@ static enum fc_err add_value(void *ctx, struct fc_span key, uint64_t count)
         fc_hex(key.data, key.len, text);
         key = fc_span_str(text);
     }
-    const char *kept = keep_text(tally, key);
+    const char *kept = fc_ckan_keep(&tally->names, key);
     struct fc_ckan_value value = {tally->facet, kept, kept, kept, count};
     if (!kept || !fc_reserve(tally->values, tally->cap, tally->count + 1, 64))
         return FC_E_NOMEM;
     if (tally->facet == FC_CKAN_ORGANIZATION) {
         organization_of(tally->request, kept, &owner);
-        value.name = keep_text(tally, fc_span_str(owner.name));
-        value.title = keep_text(tally, owner.title);
+        value.name = fc_ckan_keep(&tally->names, fc_span_str(owner.name));
+        value.title = fc_ckan_keep(&tally->names, owner.title);
     } else if (tally->facet == FC_CKAN_GROUPS) {
         value.title = fc_ckan_group_name(kept, text);
-        value.name = keep_text(tally, fc_span_str(text));
+        value.name = fc_ckan_keep(&tally->names, fc_span_str(text));
     } else if (tally->facet == FC_CKAN_LICENSE) {
         const struct fc_code *code = fc_facet_code(FC_FACET_LICENSE, key);
         value.title = code ? code->name : kept;
@@ -246,7 +236,8 @@ static enum fc_err sort_values(struct fc_ckan_request *request, struct tally *ta
 static const char *keep_folded(struct tally *tally, const char *text)
 {
     char folded[1024];
-    return keep_text(tally, fc_span(folded, fc_fold(fc_span_str(text), folded, sizeof folded)));
+    return fc_ckan_keep(&tally->names,
+                        fc_span(folded, fc_fold(fc_span_str(text), folded, sizeof folded)));
 }
 
 /* Keeps the values whose name or title contains `part`, ignoring case and accents. */
@@ -266,8 +257,9 @@ static enum fc_err keep_containing(struct tally *tally, const char *part)
     return FC_OK;
 }
 
-static enum fc_err list(struct fc_ckan_request *request, enum fc_ckan_facet facet)
+enum fc_err fc_ckan_facet_list(struct fc_ckan_request *request)
 {
+    const enum fc_ckan_facet facet = request->action->facet;
     const char *part = fc_ckan_text(request, "query", 0);
     uint64_t offset = 0, limit = 0;
     bool whole = false, reversed = false;
@@ -297,21 +289,6 @@ static enum fc_err list(struct fc_ckan_request *request, enum fc_ckan_facet face
     fc_json_end(request->json);
     tally_finish(&tally);
     return err;
-}
-
-enum fc_err fc_ckan_organization_list(struct fc_ckan_request *request)
-{
-    return list(request, FC_CKAN_ORGANIZATION);
-}
-
-enum fc_err fc_ckan_group_list(struct fc_ckan_request *request)
-{
-    return list(request, FC_CKAN_GROUPS);
-}
-
-enum fc_err fc_ckan_tag_list(struct fc_ckan_request *request)
-{
-    return list(request, FC_CKAN_TAGS);
 }
 
 static enum fc_err show_organization(struct fc_ckan_request *request, const char *text)

@@ -142,12 +142,10 @@ void fc_ckan_group_write(struct fc_json *json, const char *name, const char *tit
 
 enum fc_ckan_facet fc_ckan_facet_find(const char *field)
 {
-    static const char *const names[FC_CKAN_FACETS] = {"organization", "tags", "groups",
-                                                      "res_format", "license_id"};
-    enum fc_ckan_facet facet = FC_CKAN_ORGANIZATION;
-    while (facet < FC_CKAN_FACETS && strcmp(names[facet], field) != 0)
-        facet++;
-    return facet;
+    static const char *const names[FC_CKAN_FACETS + 1] = {"organization", "tags",       "groups",
+                                                          "res_format",   "license_id", NULL};
+    const int at = fc_span_index(fc_span_str(field), names);
+    return at < 0 ? FC_CKAN_FACETS : (enum fc_ckan_facet)at;
 }
 
 static const char *code_or_name(const struct fc_desc_value *value, const char *language)
@@ -421,7 +419,6 @@ static void write_extras(struct writer *writer, const char *base)
     const struct fc_desc_agent *publisher =
         about->publisher.iri || about->publisher.names.count ? &about->publisher : &about->provider;
     const struct fc_desc_agent *contact = about->contacts.count ? about->contacts.items : NULL;
-    char participant[2 * sizeof(struct fc_hash) + 1], key_hash[sizeof participant];
     const char *const texts[][2] = {
         {"identifier", about->identifiers.count ? about->identifiers.items[0] : NULL},
         {"issued", about->issued},
@@ -445,12 +442,9 @@ static void write_extras(struct writer *writer, const char *base)
     write_list_extra(writer, "theme", about->themes);
     write_list_extra(writer, "applicable_legislation", about->legislation);
     write_list_extra(writer, "hvd_category", about->hvd_categories);
-    fc_hex(writer->package->participant.b, sizeof(struct fc_hash), participant);
-    fc_hex(writer->package->key_hash.b, sizeof(struct fc_hash), key_hash);
-    const char *const path[] = {base, "/v1/participants/", participant, "/entries/", key_hash};
     fc_buf_clear(&writer->text);
-    for (size_t i = 0; i < sizeof path / sizeof path[0]; i++)
-        fc_buf_append(&writer->text, path[i], strlen(path[i]));
+    fc_buf_format(&writer->text, "%s/v1/participants/%s/entries/%s", base,
+                  fc_hex_of(&writer->package->participant), fc_hex_of(&writer->package->key_hash));
     writer->err = writer->text.failed ? FC_E_NOMEM : writer->err;
     fc_ckan_extra_write(writer->json, "fedcat_document", fc_buf_span(&writer->text));
     fc_json_end(writer->json);

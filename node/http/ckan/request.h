@@ -46,6 +46,7 @@ struct fc_ckan_action {
     /* Names between spaces. A flag is marked "?" if it has no effect, "!" if it must be false, and
      * a parameter that may be a list is marked "*". */
     const char *parameters;
+    enum fc_ckan_facet facet; /* whose values it lists or shows, if any */
 };
 
 /* Records the error to respond with, and returns FC_E_ARG. */
@@ -59,5 +60,6 @@ const char *fc_ckan_text(const struct fc_ckan_request *request, const char *name
 /* These leave `*out` as it is if the parameter is absent. False: refused. */
 bool fc_ckan_flag(struct fc_ckan_request *request, const char *name, bool *out);
 bool fc_ckan_number(struct fc_ckan_request *request, const char *name, uint64_t max, uint64_t *out);
+const char *fc_ckan_keep(struct fc_arena *arena, struct fc_span text); /* a copy, or NULL */
 
 #endif

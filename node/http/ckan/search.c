@@ -377,9 +377,10 @@ enum fc_err fc_ckan_resource_show(struct fc_ckan_request *request)
     return with_page(request, show_resource);
 }
 
-static enum fc_err show_value(struct fc_ckan_request *request, enum fc_ckan_facet facet,
-                              uint64_t rows)
+enum fc_err fc_ckan_facet_show(struct fc_ckan_request *request)
 {
+    const enum fc_ckan_facet facet = request->action->facet;
+    const uint64_t rows = facet == FC_CKAN_TAGS ? FC_CKAN_ROWS_MAX : GROUP_PACKAGES_MAX;
     bool with_packages = false;
     if (!fc_ckan_flag(request, "include_datasets", &with_packages))
         return FC_E_ARG;
@@ -388,21 +389,6 @@ static enum fc_err show_value(struct fc_ckan_request *request, enum fc_ckan_face
     err = err == FC_OK && with_packages ? write_recent(request, "packages", 0, rows) : err;
     fc_json_end(request->json);
     return err;
-}
-
-enum fc_err fc_ckan_organization_show(struct fc_ckan_request *request)
-{
-    return show_value(request, FC_CKAN_ORGANIZATION, GROUP_PACKAGES_MAX);
-}
-
-enum fc_err fc_ckan_group_show(struct fc_ckan_request *request)
-{
-    return show_value(request, FC_CKAN_GROUPS, GROUP_PACKAGES_MAX);
-}
-
-enum fc_err fc_ckan_tag_show(struct fc_ckan_request *request)
-{
-    return show_value(request, FC_CKAN_TAGS, FC_CKAN_ROWS_MAX);
 }
 
 /* One slice of a long list. FC_E_AGAIN: there are more. An entry that changes between slices gets

@@ -124,10 +124,7 @@ static enum fc_err check_members(struct reading *r, const struct fc_json_value *
         return fc_error_set(r->fault, FC_E_FORMAT, "%s must be an object", what);
     for (const char *key; (key = fc_json_next(object, &cursor, &value));) {
         const char *local = key[0] == '@' ? key : fc_iri_local(key);
-        bool found = false;
-        for (size_t i = 0; known[i] && !found; i++)
-            found = strcmp(known[i], local) == 0;
-        if (!found)
+        if (!fc_is_one_of(local, known))
             return fc_error_set(r->fault, FC_E_FORMAT, "%s has an unsupported member \"%.80s\"",
                                 what, key);
     }

@@ -1,49 +1,11 @@
 #include "node/http/i18n/locale.h"
 
 #include <ctype.h>
-#include <pthread.h>
 #include <stdio.h>
 #include <string.h>
 #include <strings.h>
 
-#include "node/http/i18n/files.h"
 #include "store/util/date.h"
-
-/* Read once for the whole process, and never freed. */
-enum { LANGUAGES_MAX = 64 };
-static struct {
-    char language[4];
-    struct fc_lazy_json names;
-} all[LANGUAGES_MAX];
-static size_t count;
-static pthread_once_t once = PTHREAD_ONCE_INIT;
-
-/* "names/de.json" */
-static void add_file(void *ctx, const char *name, struct fc_span bytes)
-{
-    static const char folder[] = "names/";
-    const char *tag = name + sizeof folder - 1;
-    (void)ctx;
-    if (strncmp(name, folder, sizeof folder - 1) == 0 && strcspn(tag, ".") == 2 &&
-        count < LANGUAGES_MAX) {
-        all[count].names.bytes = bytes;
-        memcpy(all[count++].language, tag, 2);
-    }
-}
-
-static void read_all(void)
-{
-    fc_page_files(add_file, NULL);
-}
-
-static const struct fc_json_value *names_in(const struct fc_words *words)
-{
-    pthread_once(&once, read_all);
-    for (size_t i = 0; i < count; i++)
-        if (strcmp(all[i].language, fc_words_language(words)) == 0)
-            return fc_lazy_json_get(&all[i].names);
-    return NULL;
-}
 
 static struct fc_span name_of(const struct fc_words *words, const char *kind, struct fc_span code)
 {
@@ -51,7 +13,7 @@ static struct fc_span name_of(const struct fc_words *words, const char *kind, st
     if (code.len != 2)
         return code;
     memcpy(key, code.data, 2);
-    const char *name = fc_json_get_text(fc_json_get(names_in(words), kind), key);
+    const char *name = fc_json_get_text(fc_json_get(fc_words_names(words), kind), key);
     return name ? fc_span_str(name) : code;
 }
 
@@ -67,7 +29,7 @@ struct fc_span fc_name_of_language(const struct fc_words *words, struct fc_span 
 
 const char *fc_name_and(const struct fc_words *words)
 {
-    const char *text = fc_json_get_text(names_in(words), "and");
+    const char *text = fc_json_get_text(fc_words_names(words), "and");
     return text ? text : ", ";
 }
 
@@ -76,7 +38,8 @@ const char *fc_name_and(const struct fc_words *words)
 /* The date format for the reader's region: that of a tag in the page's language, else of any. */
 static const struct fc_json_value *date_names(const struct fc_words *words, const char *languages)
 {
-    const struct fc_json_value *names = names_in(words), *regional = fc_json_get(names, "regional");
+    const struct fc_json_value *names = fc_words_names(words),
+                               *regional = fc_json_get(names, "regional");
     char region[3] = "";
     for (const char *tag = languages; *tag; tag += *tag == ',') {
         bool own = strncasecmp(tag, fc_words_language(words), 2) == 0 && tag[2] == '-';
@@ -157,7 +120,7 @@ static void put_amount(const struct fc_json_value *money, double amount, struct 
 void fc_name_sum(const struct fc_words *words, double amount, const char *currency,
                  struct fc_buf *out)
 {
-    const struct fc_json_value *money = fc_json_get(names_in(words), "money");
+    const struct fc_json_value *money = fc_json_get(fc_words_names(words), "money");
     const char *form = currency ? fc_json_get_text(money, "form") : NULL;
     bool euro = currency && strcmp(currency, "EUR") == 0;
     const char *sign = euro ? fc_json_get_text(money, "euro") : currency;

@@ -12,7 +12,7 @@
 enum { LANGUAGES_MAX = 64 };
 struct fc_words {
     char language[4];
-    struct fc_lazy_json messages;
+    struct fc_lazy_json messages, names;
 };
 
 /* Read once for the whole process, and never freed. */
@@ -36,9 +36,22 @@ static void add_file(void *ctx, const char *name, struct fc_span bytes)
     count++;
 }
 
+/* "names/de.json" */
+static void add_names(void *ctx, const char *name, struct fc_span bytes)
+{
+    char wanted[16];
+    (void)ctx;
+    for (size_t i = 0; i < count; i++) {
+        (void)snprintf(wanted, sizeof wanted, "names/%.2s.json", all[i].language);
+        if (strcmp(name, wanted) == 0)
+            all[i].names.bytes = bytes;
+    }
+}
+
 static void read_all(void)
 {
     fc_page_files(add_file, NULL);
+    fc_page_files(add_names, NULL);
 }
 
 const struct fc_words *fc_words_at(size_t index)
@@ -50,6 +63,11 @@ const struct fc_words *fc_words_at(size_t index)
 const char *fc_words_language(const struct fc_words *words)
 {
     return words->language;
+}
+
+const struct fc_json_value *fc_words_names(const struct fc_words *words)
+{
+    return fc_lazy_json_get(&all[words - all].names);
 }
 
 /* Finds the messages for a tag's primary language: "de" for "de-AT". */

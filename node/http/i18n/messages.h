@@ -3,6 +3,7 @@
 #define FC_NODE_HTTP_I18N_MESSAGES_H
 
 #include "store/model/description/document.h"
+#include "store/util/json/json.h"
 
 struct fc_words; /* the messages of one language; never freed */
 
@@ -16,6 +17,8 @@ const struct fc_words *fc_words_choose(const char *languages);
 /* Enumerates the languages in tag order; NULL after the last. */
 const struct fc_words *fc_words_at(size_t index);
 const char *fc_words_language(const struct fc_words *words); /* "de" */
+/* The file of its names and formats; NULL if there is none. */
+const struct fc_json_value *fc_words_names(const struct fc_words *words);
 /* Looks up a message, falling back to English; NULL if the key is unknown. */
 const char *fc_word(const struct fc_words *words, const char *key);
 

@@ -80,10 +80,8 @@ static void put_message(const struct fc_words *words, const char *prefix, const 
         return;
     }
     fc_buf_append(out, text, (size_t)(open - text));
-    fc_buf_text(out, sign ? sign : "");
-    fc_buf_text(out, sign ? " " : "");
-    fc_buf_text(out, value ? value : "");
-    fc_buf_text(out, close + 1);
+    fc_buf_format(out, "%s%s%s%s", sign ? sign : "", sign ? " " : "", value ? value : "",
+                  close + 1);
 }
 
 static void put_subject(const struct fc_json_value *violation, struct fc_buf *out)

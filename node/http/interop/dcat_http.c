@@ -58,9 +58,7 @@ static bool refuse(struct fc_http_call *call, const char *why)
 
 static void keep(struct fc_dcat_request *request, const char *name, struct fc_span value)
 {
-    fc_buf_append(&request->parameters, "&", 1);
-    fc_buf_append(&request->parameters, name, strlen(name));
-    fc_buf_append(&request->parameters, "=", 1);
+    fc_buf_format(&request->parameters, "&%s=", name);
     fc_percent_encode(value, &request->parameters);
 }
 

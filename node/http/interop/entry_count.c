@@ -6,6 +6,7 @@
 #include "store/core/record/restricted.h"
 #include "store/core/replica/taken_down.h"
 #include "store/search/run/query.h"
+#include "store/util/sorted.h"
 
 enum fc_err fc_entry_count_query(struct fc_query *query, unsigned statuses)
 {
@@ -73,12 +74,11 @@ enum fc_err fc_entry_count_whole(struct fc_replica *replica, unsigned statuses, 
     enum fc_err err = fc_replica_feeds(replica, look_for_gaps, NULL);
     err = err == FC_OK ? fc_entry_count(replica, statuses, count) : err;
     err = err == FC_OK ? fc_replica_taken_down(replica, note_withheld, &withheld) : err;
-    uint8_t *names = withheld.names.data;
-    if (err == FC_OK && names)
-        qsort(names, withheld.names.len / NAME_BYTES, NAME_BYTES, compare_names);
-    for (size_t at = 0; err == FC_OK && names && at < withheld.names.len && *count > 0;
-         at += NAME_BYTES)
-        *count -= at == 0 || compare_names(names + at - NAME_BYTES, names + at) != 0;
+    if (err == FC_OK) {
+        const size_t distinct = fc_sort_unique(withheld.names.data, withheld.names.len / NAME_BYTES,
+                                               NAME_BYTES, compare_names);
+        *count -= distinct < *count ? distinct : *count;
+    }
     fc_buf_finish(&withheld.names);
     return err;
 }

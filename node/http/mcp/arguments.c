@@ -101,14 +101,11 @@ static void refuse_value(const struct fc_mcp_argument *argument, bool absent, st
     static const char *const wanted[] = {
         "a string", "a list of strings", "an integer from 1 to ", "true or false",
         "the 64 hexadecimal digits of a search hit's \"participant\""};
-    fc_buf_text(error, "\"");
-    fc_buf_text(error, argument->name);
-    fc_buf_text(error, absent ? "\" is required. It must be " : "\" must be ");
-    fc_buf_text(error, argument->choices ? "one of " : wanted[argument->type]);
-    for (const char *const *choice = argument->choices; choice && *choice; choice++) {
-        fc_buf_text(error, *choice);
-        fc_buf_text(error, choice[1] ? ", " : "");
-    }
+    fc_buf_format(error, "\"%s\" %s %s", argument->name,
+                  absent ? "is required. It must be" : "must be",
+                  argument->choices ? "one of " : wanted[argument->type]);
+    for (const char *const *choice = argument->choices; choice && *choice; choice++)
+        fc_buf_format(error, "%s%s", *choice, choice[1] ? ", " : "");
     if (argument->type == FC_MCP_ARG_COUNT)
         fc_buf_format(error, "%u", argument->maximum);
     fc_buf_text(error, ". ");
@@ -117,13 +114,10 @@ static void refuse_value(const struct fc_mcp_argument *argument, bool absent, st
 
 static void refuse_name(const struct fc_mcp_argument *table, const char *name, struct fc_buf *error)
 {
-    fc_buf_text(error, "Unknown argument \"");
-    fc_buf_append(error, name, fc_utf8_fit(fc_span_str(name), QUOTED_BYTES));
-    fc_buf_text(error, "\". This tool takes: ");
-    for (; table->name; table++) {
-        fc_buf_text(error, table->name);
-        fc_buf_text(error, table[1].name ? ", " : ".");
-    }
+    fc_buf_format(error, "Unknown argument \"%.*s\". This tool takes: ",
+                  (int)fc_utf8_fit(fc_span_str(name), QUOTED_BYTES), name);
+    for (; table->name; table++)
+        fc_buf_format(error, "%s%s", table->name, table[1].name ? ", " : ".");
 }
 
 bool fc_mcp_arguments_check(const struct fc_mcp_argument *table, const struct fc_json_value *given,
@@ -181,8 +175,7 @@ void fc_mcp_arguments_reword(const struct fc_mcp_argument *table, const char *me
         size_t len = table->parameter ? strlen(table->parameter) : 0;
         if (len > 0 && strncmp(message + 1, table->parameter, len) == 0 &&
             message[len + 1] == '"') {
-            fc_buf_text(out, "\"");
-            fc_buf_text(out, table->name);
+            fc_buf_format(out, "\"%s", table->name);
             message += len + 1;
             break;
         }

@@ -106,17 +106,15 @@ enum fc_err fc_built_in_shapes_init(struct fc_built_in_shapes *built_in)
     *built_in = (struct fc_built_in_shapes){NULL, NULL};
     fc_buf_text(&turtle, prefixes);
     for (size_t i = 0; i < sizeof properties / sizeof properties[0]; i++) {
-        char line[400];
-        (void)snprintf(
-            line, sizeof line,
+        fc_buf_format(
+            &turtle,
             "[ a sh:NodeShape; sh:targetClass %s; sh:property [ sh:path %s; %ssh:order %zu ] ] .\n",
             properties[i].target, properties[i].path, properties[i].constraints, i);
-        fc_buf_text(&turtle, line);
-        (void)snprintf(line, sizeof line,
-                       "[ sh:targetClass %s; sh:property [ sh:path %s; sh:minCount 1; "
-                       "sh:severity sh:Warning ] ] .\n",
-                       properties[i].target, properties[i].path);
-        fc_buf_text(&turtle, properties[i].recommended ? line : "");
+        if (properties[i].recommended)
+            fc_buf_format(&turtle,
+                          "[ sh:targetClass %s; sh:property [ sh:path %s; sh:minCount 1; "
+                          "sh:severity sh:Warning ] ] .\n",
+                          properties[i].target, properties[i].path);
     }
     enum fc_err err = fc_buf_check(&turtle);
     if (err == FC_OK)
