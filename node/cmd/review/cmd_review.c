@@ -206,13 +206,12 @@ static void review_skip_readmissions(const struct fc_cli *cli, struct fc_review 
 {
     for (size_t i = 0; i < review->count; i++) {
         struct fc_review_item *item = &review->items[i];
-        char hex[65];
         if (!item->readmits || (item->named && item->came_complete) ||
             (!item->chosen && item->tally.have < item->tally.need))
             continue;
         item->chosen = false;
         review->skipped = true;
-        fc_hex(item->stable_id.b, 32, hex);
+        const char *hex = fc_hex_of(&item->stable_id);
         fc_cli_warn(cli,
                     "%.8s was skipped: it is a readmission, which lifts a revocation. To readmit, "
                     "use --only %.8s; otherwise run fedcat applications drop %.8s",

@@ -70,11 +70,10 @@ void fc_review_skip_declined(const struct fc_cli *cli, struct fc_review *review)
 {
     for (size_t i = 0; i < review->count; i++) {
         struct fc_review_item *item = &review->items[i];
-        char hex[65];
         if (!item->declined_here || !item->chosen)
             continue;
         item->chosen = false;
-        fc_hex(item->stable_id.b, 32, hex);
+        const char *hex = fc_hex_of(&item->stable_id);
         fc_cli_note(cli, "%.8s was not signed, because you declined it; use --only %.8s", hex, hex);
     }
 }

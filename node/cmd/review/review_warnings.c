@@ -33,31 +33,19 @@ enum fc_exit fc_review_find_duplicates(struct fc_cli *cli, const struct fc_ledge
     return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "cannot check for duplicates");
 }
 
-/* Reads the line at `*at`, without its line feed; returns false at the end. */
-static bool next_line(const struct fc_buf *lines, size_t *at, struct fc_span *line)
-{
-    const uint8_t *end =
-        *at < lines->len ? memchr(lines->data + *at, '\n', lines->len - *at) : NULL;
-    if (!end)
-        return false;
-    *line = fc_span(lines->data + *at, (size_t)(end - lines->data) - *at);
-    *at += line->len + 1;
-    return true;
-}
-
 void fc_review_duplicates_print(const struct fc_review_item *item)
 {
-    struct fc_span line;
-    for (size_t at = 0; next_line(&item->duplicates, &at, &line);)
+    for (struct fc_span rest = fc_buf_span(&item->duplicates); rest.len > 0;) {
+        const struct fc_span line = fc_span_take(&rest, '\n');
         printf("    WARNING: possible duplicate: %.*s\n", (int)line.len, (const char *)line.data);
+    }
 }
 
 void fc_review_duplicates_json(struct fc_json *json, const struct fc_review_item *item)
 {
-    struct fc_span line;
     fc_json_array(json, "duplicates");
-    for (size_t at = 0; next_line(&item->duplicates, &at, &line);)
-        fc_json_span(json, NULL, line);
+    for (struct fc_span rest = fc_buf_span(&item->duplicates); rest.len > 0;)
+        fc_json_span(json, NULL, fc_span_take(&rest, '\n'));
     fc_json_end(json);
     fc_json_made(json, "conflicts", fc_buf_span(&item->conflicts));
 }
@@ -66,12 +54,11 @@ void fc_review_skip_duplicates(const struct fc_cli *cli, struct fc_review *revie
 {
     for (size_t i = 0; i < review->count; i++) {
         struct fc_review_item *item = &review->items[i];
-        char hex[65];
         if (!item->chosen || item->duplicates.len == 0 || fc_tally_complete(&item->tally))
             continue;
         item->chosen = false;
         review->skipped = true;
-        fc_hex(item->stable_id.b, 32, hex);
+        const char *hex = fc_hex_of(&item->stable_id);
         fc_cli_warn(cli,
                     "%.8s was not signed: its name, URL or key is already another "
                     "participant's. If it is no duplicate, sign it with --only %.8s",

@@ -8,6 +8,7 @@
 #include "node/control/render/record_text.h"
 #include "node/daemon/forward/destination.h"
 #include "node/daemon/forward/progress_poller.h"
+#include "node/daemon/tasks/restore_watch.h"
 #include "node/os/clock.h"
 #include "node/state/home/keyfile.h"
 #include "node/state/pending/hash_folder.h"
@@ -337,22 +338,11 @@ static enum fc_err summarise(struct fc_forward_round *round, const struct fc_wor
     return same ? FC_OK : fc_pending_summary_write(round->source.home, &next);
 }
 
-static uint64_t count_recoveries(const struct fc_ledger *ledger)
-{
-    uint64_t count = 0;
-    for (size_t i = 0; i < fc_ledger_participant_count(ledger); i++) {
-        struct fc_participant one;
-        fc_ledger_participant_at(ledger, i, &one);
-        count += one.certificate->certificate.incarnation - 1u;
-    }
-    return count;
-}
-
 static enum fc_err forward(struct fc_forward_round *round, const struct fc_work *work,
                            uint64_t now_ms)
 {
     enum fc_err first = FC_OK;
-    uint64_t recoveries = count_recoveries(round->source.ledger);
+    uint64_t recoveries = fc_restore_watch_recoveries(round->source.ledger);
     for (uint32_t i = 0; i < round->destination_count; i++) {
         struct fc_destination *destination = round->destinations[i];
         fc_destination_update(destination, work, round->log, now_ms);

@@ -6,6 +6,7 @@
 #include "store/util/json/json.h"
 #include "store/util/list.h"
 #include "store/util/os/entropy.h"
+#include "store/util/sorted.h"
 
 enum { BATCH = 256, ID_CHARS = 64 };
 
@@ -64,17 +65,10 @@ void fc_change_stream_destroy(struct fc_change_stream *stream)
 /* Finds or adds a participant's counter; NULL: out of memory. Valid until the next is added. */
 static struct counter *counter_of(struct fc_change_stream *stream, const struct fc_hash *id)
 {
-    size_t low = 0, high = stream->counter_count;
-    while (low < high) {
-        const size_t middle = (low + high) / 2;
-        const int order = memcmp(id->b, stream->counters[middle].participant.b, sizeof id->b);
-        if (order == 0)
-            return &stream->counters[middle];
-        if (order < 0)
-            high = middle;
-        else
-            low = middle + 1;
-    }
+    const size_t low = fc_lower_bound(i, stream->counter_count,
+                                      fc_hash_cmp(&stream->counters[i].participant, id) < 0);
+    if (low < stream->counter_count && fc_hash_eq(&stream->counters[low].participant, id))
+        return &stream->counters[low];
     if (!fc_list_room(stream->counters, stream->counter_count, stream->counter_cap))
         return NULL;
     struct counter *at = &stream->counters[low];

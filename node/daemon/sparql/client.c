@@ -133,8 +133,7 @@ static void percent_encode(struct fc_buf *out, const char *text)
 static const char *graph_url(struct fc_sparql_endpoint *endpoint, const char *name)
 {
     fc_buf_clear(&endpoint->url);
-    fc_buf_text(&endpoint->url, endpoint->config->graph_store);
-    fc_buf_text(&endpoint->url, "?graph=");
+    fc_buf_format(&endpoint->url, "%s?graph=", endpoint->config->graph_store);
     percent_encode(&endpoint->url, name);
     fc_buf_append(&endpoint->url, "", 1);
     return (const char *)endpoint->url.data;
@@ -165,17 +164,13 @@ static enum fc_err update(struct fc_sparql_endpoint *endpoint, const struct fc_s
     struct fc_buf *body = &endpoint->body;
     bool inserts = false;
     fc_buf_clear(body);
-    for (size_t i = 0; i < count; i++) {
-        fc_buf_text(body, i > 0 ? ";\nDROP SILENT GRAPH <" : "DROP SILENT GRAPH <");
-        fc_buf_text(body, graphs[i].name);
-        fc_buf_text(body, ">");
-    }
+    for (size_t i = 0; i < count; i++)
+        fc_buf_format(body, "%sDROP SILENT GRAPH <%s>", i > 0 ? ";\n" : "", graphs[i].name);
     for (size_t i = 0; i < count; i++) {
         if (graphs[i].triples.len == 0)
             continue;
-        fc_buf_text(body, inserts ? "GRAPH <" : ";\nINSERT DATA {\nGRAPH <");
-        fc_buf_text(body, graphs[i].name);
-        fc_buf_text(body, "> {\n");
+        fc_buf_format(body, "%sGRAPH <%s> {\n", inserts ? "" : ";\nINSERT DATA {\n",
+                      graphs[i].name);
         put_triples(body, graphs[i].triples);
         fc_buf_text(body, "}\n");
         inserts = true;

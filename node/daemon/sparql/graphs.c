@@ -9,6 +9,7 @@
 #include "store/rdf/graph/names.h"
 #include "store/rdf/graph/nquads.h"
 #include "store/util/append.h"
+#include "store/util/sorted.h"
 
 static bool is_public(const struct fc_replica *replica, const struct fc_hash *participant,
                       const struct fc_entry *entry)
@@ -55,14 +56,9 @@ enum fc_err fc_sparql_takedowns(struct fc_replica *replica, struct fc_buf *items
 static struct fc_span takedowns_of(struct fc_span takedowns, const struct fc_sparql_item *item)
 {
     const size_t size = sizeof *item, count = takedowns.len / size;
-    size_t first = 0, end = count;
-    while (first < end) {
-        size_t middle = first + (end - first) / 2;
-        if (compare_items(takedowns.data + middle * size, item) < 0)
-            first = middle + 1;
-        else
-            end = middle;
-    }
+    const size_t first =
+        fc_lower_bound(i, count, compare_items(takedowns.data + i * size, item) < 0);
+    size_t end = first;
     while (end < count &&
            memcmp(takedowns.data + end * size, item, offsetof(struct fc_sparql_item, stamp)) == 0)
         end++;

@@ -75,11 +75,8 @@ static enum fc_err write_manifest(const struct fc_sparql_shard_job *job, const s
             continue;
         if (!rows[i].current)
             memset(item.stamp, 0, sizeof item.stamp);
-        if (listed % ITEMS_PER_LITERAL == 0) {
-            fc_buf_text(&text, listed > 0 ? "\" .\n<" : "<");
-            fc_buf_text(&text, name);
-            fc_buf_text(&text, "> <urn:fedcat:sync> \"");
-        }
+        if (listed % ITEMS_PER_LITERAL == 0)
+            fc_buf_format(&text, "%s<%s> <urn:fedcat:sync> \"", listed > 0 ? "\" .\n" : "", name);
         listed++;
         fc_hex((const uint8_t *)&item, sizeof item, digits);
         fc_buf_text(&text, marker);

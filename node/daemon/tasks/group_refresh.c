@@ -63,8 +63,7 @@ static enum fc_err keep_provider(struct fc_group_keeper *keeper, struct fc_group
     }
     enum fc_err code = FC_OK,
                 err = send_request(keeper, &check->participant, &refresh, now_ms, &code);
-    char id[2 * sizeof check->participant.b + 1];
-    fc_hex(check->participant.b, sizeof check->participant.b, id);
+    const char *id = fc_hex_of(&check->participant);
     if (err == FC_OK && version_of(replica, &check->participant) != check->version) {
         ++*deltas;
         fc_log_say(keeper->log, FC_LOG_INFO, "updated the groups of participant %.12s", id);
@@ -111,8 +110,7 @@ static enum fc_err make_reading_key(const struct fc_group_keeper *keeper,
     bool is_saved = code == FC_OK;
     enum fc_err err =
         is_saved ? send_request(keeper, participant, &audience, now_ms, &code) : FC_OK;
-    char id[2 * sizeof participant->b + 1];
-    fc_hex(participant->b, sizeof participant->b, id);
+    const char *id = fc_hex_of(participant);
     if (err == FC_OK && code == FC_OK) {
         fc_log_say(keeper->log, FC_LOG_INFO, "made a reading key for participant %.12s", id);
     } else if (err == FC_OK) {

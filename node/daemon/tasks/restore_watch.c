@@ -67,16 +67,22 @@ static void check_key(const struct fc_restore_watch *watch, const char *name)
                    standing->incarnation, standing->floor);
 }
 
+uint64_t fc_restore_watch_recoveries(const struct fc_ledger *ledger)
+{
+    uint64_t count = 0;
+    for (size_t i = 0; i < fc_ledger_participant_count(ledger); i++) {
+        struct fc_participant one;
+        fc_ledger_participant_at(ledger, i, &one);
+        count += one.certificate->certificate.incarnation - 1u;
+    }
+    return count;
+}
+
 /* Reads the key files only after a recovery, because a hub may host thousands. */
 static void check_keys(struct fc_restore_watch *watch)
 {
     const struct fc_ledger *ledger = fc_replica_ledger(watch->service->replica);
-    uint64_t incarnations = 0;
-    for (size_t i = 0; i < fc_ledger_participant_count(ledger); i++) {
-        struct fc_participant owner;
-        fc_ledger_participant_at(ledger, i, &owner);
-        incarnations += owner.certificate->certificate.incarnation - 1u;
-    }
+    const uint64_t incarnations = fc_restore_watch_recoveries(ledger);
     char **names = NULL;
     size_t count = 0;
     if (incarnations != watch->incarnations &&

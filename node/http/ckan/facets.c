@@ -294,10 +294,9 @@ enum fc_err fc_ckan_facet_list(struct fc_ckan_request *request)
 static enum fc_err show_organization(struct fc_ckan_request *request, const char *text)
 {
     struct fc_ckan_organization owner;
-    char id[2 * sizeof owner.participant + 1];
     if (!fc_ckan_organization_find(fc_replica_ledger(request->replica), text, &owner))
         return fc_ckan_refuse(request, FC_CKAN_NOT_FOUND, NULL, "Not found");
-    fc_hex(owner.participant.b, sizeof owner.participant, id);
+    const char *id = fc_hex_of(&owner.participant);
     enum fc_err err = fc_ckan_filter_term(request, FC_QUERY_PARTICIPANT, FC_QUERY_EQUAL,
                                           fc_span_str(id), request->packages);
     write_value(request, &(struct fc_ckan_value){.facet = FC_CKAN_ORGANIZATION,

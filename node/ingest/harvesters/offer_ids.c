@@ -162,11 +162,10 @@ static enum fc_err keep_hashed(struct fc_rdf *rdf, const struct ids *before, fc_
     const struct fc_span text = fc_rdf_term(rdf, id).text;
     const size_t lasts = fc_offer_id_lasts(text);
     struct fc_buf kept = {0};
-    char hex[2 * sizeof(struct fc_hash) + 1];
     if (lasts == 0)
         return FC_OK;
     const struct fc_hash hash = fc_hash("fedcat.offer.id", fc_span(text.data, lasts));
-    fc_hex(hash.b, sizeof hash.b, hex);
+    const char *hex = fc_hex_of(&hash);
     const struct fc_span *had = find(before, fc_span_str(hex));
     const struct fc_span rest = had ? fc_span(had->data + strlen(hex), had->len - strlen(hex))
                                     : fc_span(text.data + lasts, text.len - lasts);

@@ -95,8 +95,7 @@ enum fc_exit fc_groups_resume(struct fc_cli *cli, struct fc_client *client,
                               const struct fc_hash *participant,
                               const struct fc_publisher_options *key)
 {
-    char id[2 * sizeof participant->b + 1];
-    fc_hex(participant->b, sizeof participant->b, id);
+    const char *id = fc_hex_of(participant);
     const struct fc_publisher_options here = {.as = id};
     enum fc_exit status = fc_mark_find(&cli->home, FC_MARK_STOLEN, participant->b) == FC_OK
                               ? replace_key(cli, client, participant, key ? key : &here)

@@ -132,8 +132,7 @@ static enum fc_exit refresh(struct fc_cli *cli, struct fc_publisher *publisher)
 static enum fc_exit confirm(struct fc_cli *cli, struct fc_client *client,
                             const struct fc_hash *provider)
 {
-    char id[2 * sizeof provider->b + 1];
-    fc_hex(provider->b, sizeof provider->b, id);
+    const char *id = fc_hex_of(provider);
     enum fc_err err = fc_group_report_members(cli, client, provider);
     if (err != FC_OK) {
         fc_cli_warn(cli, "participant %.12s: %s", id, fc_client_explain(client, err));

@@ -128,7 +128,7 @@ enum fc_exit fc_governance_from(struct fc_cli *cli, struct fc_client *client,
 
 /* A node that joined by an endpoint or a DNS seed has no charter until its first sync. If the
  * records are `optional`, that leaves *ledger NULL and is not an error. */
-static enum fc_exit from_node(struct fc_cli *cli, bool optional, struct fc_ledger **ledger)
+enum fc_exit fc_governance_of_node(struct fc_cli *cli, bool optional, struct fc_ledger **ledger)
 {
     struct fc_client *client = NULL;
     struct fc_buf charter = {0};
@@ -211,7 +211,7 @@ enum fc_exit fc_governance_open(struct fc_cli *cli, const char *records, struct 
 {
     *ledger = NULL;
     if (!records)
-        return from_node(cli, false, ledger);
+        return fc_governance_of_node(cli, false, ledger);
     enum fc_err err = open_file(cli, records, ledger);
     if (err == FC_OK)
         return FC_EXIT_OK;
@@ -255,7 +255,8 @@ void fc_governance_try(struct fc_cli *cli, const char *records, struct fc_ledger
 {
     *ledger = NULL;
     if (!records) {
-        if (fc_home_has(&cli->home, "store/data.mdb") && from_node(cli, true, ledger) != FC_EXIT_OK)
+        if (fc_home_has(&cli->home, "store/data.mdb") &&
+            fc_governance_of_node(cli, true, ledger) != FC_EXIT_OK)
             fc_cli_note(cli, "continuing without this node's records");
         return;
     }

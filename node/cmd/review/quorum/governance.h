@@ -54,6 +54,8 @@ enum fc_exit fc_governance_from(struct fc_cli *cli, struct fc_client *client,
                                 struct fc_ledger **ledger);
 /* The same where none may be had: *ledger stays NULL then, which is no failure. */
 void fc_governance_try(struct fc_cli *cli, const char *records, struct fc_ledger **ledger);
+/* From this node. If `optional`, a node without a charter is no failure, and gives no ledger. */
+enum fc_exit fc_governance_of_node(struct fc_cli *cli, bool optional, struct fc_ledger **ledger);
 
 /* The charter in force, with a word when governance is halted; NULL with *status set and the reason
  * printed when there is none. */

@@ -148,9 +148,8 @@ static enum fc_exit check_earlier(struct fc_cli *cli, const struct fc_rotation_g
                                   const struct fc_next_charter *old, const char *key,
                                   const char *path)
 {
-    char hex[65];
     size_t omitted = 0, len = guard->abandon ? strlen(guard->abandon) : 0;
-    fc_hex(old->record->hash.b, 32, hex);
+    const char *hex = fc_hex_of(&old->record->hash);
     if (fc_next_charter_complete(old->record, guard->ledger)) {
         fc_cli_warn(cli,
                     "another charter %" PRIu64 " (%.*s) is already complete, and a rival would "

@@ -6,22 +6,6 @@
 #include "node/control/cli/client.h"
 #include "store/core/ledger/lapse.h"
 
-/* Leaves *ledger NULL on a node that has no charter yet. */
-static enum fc_exit open_ledger(struct fc_cli *cli, struct fc_ledger **ledger)
-{
-    struct fc_client *client = NULL;
-    struct fc_buf charter = {0};
-    *ledger = NULL;
-    if (fc_client_open(cli, &client) != FC_OK)
-        return cli->status;
-    enum fc_exit status = fc_client_charter(client, 1, &charter, NULL) == FC_E_MISSING
-                              ? FC_EXIT_OK
-                              : fc_governance_from(cli, client, ledger);
-    fc_buf_finish(&charter);
-    fc_client_close(client);
-    return status;
-}
-
 /* Each record joins `ledger` after its check, so that two rivals in one file are noticed too. */
 static enum fc_exit check_charters(struct fc_cli *cli, const struct fc_record_file *file,
                                    struct fc_ledger *ledger, bool allow_rival)
@@ -81,13 +65,13 @@ enum fc_exit fc_rotation_submit(struct fc_cli *cli, struct fc_span records, bool
     enum fc_exit status = err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "records");
     bool has_charter = err == FC_OK && fc_record_file_last(&file, FC_RECORD_CHARTER);
     if (has_charter)
-        status = open_ledger(cli, &ledger);
+        status = fc_governance_of_node(cli, true, &ledger);
     if (ledger)
         status = check_charters(cli, &file, ledger, allow_rival);
     if (status == FC_EXIT_OK)
         status = fc_governance_submit(cli, records, became);
     if (status == FC_EXIT_OK && !has_charter)
-        status = open_ledger(cli, &ledger);
+        status = fc_governance_of_node(cli, true, &ledger);
     if (status == FC_EXIT_OK && !has_charter && ledger)
         status = report_void(cli, &file, ledger, became);
     fc_ledger_destroy(ledger);
