@@ -5,7 +5,7 @@
 #include "node/formats/convert/ckan_package.h"
 #include "node/formats/convert/data_json.h"
 #include "node/formats/convert/ogc_record.h"
-#include "node/ingest/harvesters/portals.h"
+#include "node/ingest/harvesters/harvesters.h"
 
 static void convert(const struct fc_converter *converter, struct fc_span bytes)
 {

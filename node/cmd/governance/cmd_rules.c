@@ -7,7 +7,7 @@
 
 #include "node/cmd/catalogue/ingest/publisher_setup.h"
 #include "node/cmd/governance/privacy_report.h"
-#include "node/cmd/governance/ruleset_trial.h"
+#include "node/cmd/governance/ruleset_draft.h"
 #include "node/cmd/review/quorum/governance.h"
 #include "node/cmd/review/quorum/takedowns.h"
 #include "node/control/cli/client.h"

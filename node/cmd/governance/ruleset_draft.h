@@ -27,4 +27,9 @@ enum fc_exit fc_ruleset_draft_init(struct fc_ruleset_draft *draft, struct fc_cli
                                    struct fc_client *client, const struct fc_ruleset_edit *edit);
 void fc_ruleset_draft_finish(struct fc_ruleset_draft *draft);
 
+/* ruleset_trial.c */
+/* Prints the change, the verdicts by participant and the most frequent violations. */
+enum fc_exit fc_ruleset_try(struct fc_cli *cli, struct fc_client *client,
+                            const struct fc_ruleset_draft *draft);
+
 #endif

@@ -1,4 +1,5 @@
-#include "node/cmd/governance/ruleset_trial.h"
+/* `fedcat rules try`: judges the whole catalogue under a draft. */
+#include "node/cmd/governance/ruleset_draft.h"
 
 #include <inttypes.h>
 

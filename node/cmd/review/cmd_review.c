@@ -8,7 +8,6 @@
 #include "node/cmd/review/quorum/member_client.h"
 #include "node/cmd/review/quorum/own_keys.h"
 #include "node/cmd/review/quorum/record_summary.h"
-#include "node/cmd/review/quorum/review_forwarded.h"
 #include "node/cmd/review/quorum/review_outcome.h"
 #include "node/cmd/review/quorum/review_queue.h"
 #include "node/cmd/review/quorum/signed_decisions.h"

@@ -6,6 +6,7 @@
 #include "node/control/cli/cli.h"
 #include "node/control/rpc/message.h"
 #include "node/control/rpc/service.h"
+#include "store/kv/lmdb/recovery.h"
 
 /* Prints the one clear line and sets cli->status when it fails. FC_E_MISSING: neither a running
  * node nor a store (init and join come first); FC_E_LOCKED, and what opening a store may report. */
@@ -144,5 +145,10 @@ FC_MUST_USE enum fc_err fc_client_records(struct fc_client *client,
                                           void *ctx);
 /* Whether a node accepts connections on the control socket of this home. */
 bool fc_client_node_runs(const struct fc_cli *cli);
+
+/* If opening ended with `err` because the store cannot be recovered from a crash, prints why and
+ * sets cli->status; else returns false. */
+bool fc_journal_error_print(struct fc_cli *cli, enum fc_err err,
+                            const struct fc_lmdb_damage *damage);
 
 #endif

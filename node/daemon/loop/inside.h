@@ -14,7 +14,7 @@
 #include "node/daemon/notify/notifier.h"
 #include "node/daemon/sparql/mirror.h"
 #include "node/daemon/tasks/alerts.h"
-#include "node/daemon/tasks/bootstrap_report.h"
+#include "node/daemon/tasks/bootstrapper.h"
 #include "node/daemon/tasks/changelog_writer.h"
 #include "node/daemon/tasks/clock_watch.h"
 #include "node/daemon/tasks/erasure_schedule.h"

@@ -13,7 +13,6 @@
 #include "net/spread/plumtree.h"
 #include "net/view/registry.h"
 #include "node/control/cli/client.h"
-#include "node/control/cli/journal_error.h"
 #include "node/control/cli/passphrase.h"
 #include "node/daemon/loop/inside.h"
 #include "node/os/clock.h"

@@ -1,4 +1,5 @@
-#include "node/daemon/tasks/bootstrap_report.h"
+/* Explains why a node has no peers, for `status` and the log. */
+#include "node/daemon/tasks/bootstrapper.h"
 
 #include "node/os/clock.h"
 #include "node/state/home/revocation.h"

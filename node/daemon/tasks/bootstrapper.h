@@ -30,7 +30,7 @@ struct fc_bootstrapper { /* set `service` and `log`, and leave the rest zero */
     uint32_t seed_count;
     bool seeds_stale, list_stale; /* a source has changed */
     uint64_t next_us;
-    /* For node/daemon/tasks/bootstrap_report.h: */
+    /* For bootstrap_report.c: */
     uint64_t isolated_us; /* since when the node has had no peers; 0: it has some */
     uint64_t logged_us;   /* when a problem was last logged; 0: not since it had peers */
     uint64_t logged_states;
@@ -53,5 +53,10 @@ bool fc_bootstrapper_expects_peers(const struct fc_bootstrapper *boot);
 const struct fc_bootfile *fc_bootstrapper_source(const struct fc_bootstrapper *boot, uint32_t index,
                                                  const char **name);
 void fc_bootstrapper_finish(struct fc_bootstrapper *boot);
+
+/* Writes the object that docs/monitoring.md describes. `ctx` is a struct fc_bootstrapper. */
+void fc_bootstrap_report_json(const void *ctx, struct fc_json *json);
+/* Logs a new problem, and changes to it at most once a minute. */
+void fc_bootstrap_report_log(struct fc_bootstrapper *boot, uint64_t now_us);
 
 #endif

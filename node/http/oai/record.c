@@ -5,7 +5,6 @@
 #include "node/formats/dcat_import/origins.h"
 #include "node/http/i18n/markup.h"
 #include "node/http/interop/dcat_lookup.h"
-#include "node/http/oai/metadata.h"
 #include "node/http/server/http.h"
 #include "store/core/record/part.h"
 #include "store/model/description/document.h"

@@ -3,6 +3,7 @@
 #define FC_NODE_HTTP_OAI_RECORD_H
 
 #include "node/control/rpc/feed_times.h"
+#include "node/formats/dcat_export/export.h"
 #include "node/http/interop/dcat_lookup.h"
 #include "node/http/oai/request.h"
 #include "store/derived/changelog/log.h"
@@ -27,5 +28,9 @@ FC_MUST_USE enum fc_err fc_pmh_write_header(struct fc_pmh_records *records,
 FC_MUST_USE enum fc_err fc_pmh_write_record(struct fc_pmh_records *records,
                                             const struct fc_activity *activity,
                                             enum fc_pmh_format format, struct fc_buf *out);
+
+#define FC_PMH_DC_NAMESPACE "http://www.openarchives.org/OAI/2.0/oai_dc/"
+#define FC_PMH_DC_SCHEMA    "http://www.openarchives.org/OAI/2.0/oai_dc.xsd"
+#define FC_PMH_XSI          "xmlns:xsi=\"http://www.w3.org/2001/XMLSchema-instance\""
 
 #endif

@@ -6,7 +6,6 @@
 
 #include "node/http/i18n/markup.h"
 #include "node/http/interop/interop.h"
-#include "node/http/oai/metadata.h"
 #include "node/http/oai/record.h"
 #include "node/http/server/branding.h"
 #include "node/os/clock.h"

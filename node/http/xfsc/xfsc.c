@@ -5,8 +5,6 @@
 #include <string.h>
 
 #include "node/http/server/text.h"
-#include "node/http/xfsc/xfsc_schemas.h"
-#include "node/http/xfsc/xfsc_versions.h"
 
 enum {
     BODY_BYTES_MAX = FC_CONTENT_BYTES_MAX,

@@ -86,4 +86,18 @@ fc_http_handler fc_xfsc_member_renew, fc_xfsc_member_withdraw; /* the same */
 fc_http_handler fc_xfsc_users;                                 /* the same */
 fc_http_handler fc_xfsc_verify;                                /* node/http/xfsc/xfsc_verify.c */
 
+/* xfsc_schemas.c */
+fc_http_handler fc_xfsc_schemas, fc_xfsc_schema, fc_xfsc_schema_latest, fc_xfsc_schema_change;
+
+/* xfsc_validate.c */
+fc_http_handler fc_xfsc_validate;
+/* If verifySchema or strict is true, judges the document and sets `*judged` (or NULL) when some
+ * shape applied. False: the call has been answered. */
+bool fc_xfsc_check_schema(struct fc_http_call *call, struct fc_span content, bool *judged);
+
+/* xfsc_versions.c */
+/* Whether the query specifies no version or the current one. False: the response for another
+ * version has been sent, or the request is waiting and resumes with `again`. */
+bool fc_xfsc_is_current(struct fc_http_call *call, fc_http_handler *again);
+
 #endif

@@ -7,7 +7,7 @@
 #include "node/control/rpc/precedence.h"
 #include "node/http/interop/interop.h"
 #include "node/http/interop/interop_publish.h"
-#include "node/http/xfsc/xfsc_schemas.h"
+#include "node/http/xfsc/xfsc.h"
 #include "store/search/run/query.h"
 
 enum {

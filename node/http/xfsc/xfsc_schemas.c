@@ -1,4 +1,5 @@
-#include "node/http/xfsc/xfsc_schemas.h"
+/* XFSC's schemas and validation, on the federation's rule set. A schema's id is its file's name. */
+#include "node/http/xfsc/xfsc.h"
 
 #include <stdlib.h>
 #include <strings.h>

@@ -2,7 +2,7 @@
 #include <stdlib.h>
 
 #include "node/http/server/rules.h"
-#include "node/http/xfsc/xfsc_schemas.h"
+#include "node/http/xfsc/xfsc.h"
 
 enum { ASSETS = 20 }; /* in one request, as in XFSC */
 

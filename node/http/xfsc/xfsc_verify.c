@@ -5,7 +5,7 @@
 
 #include "node/control/rpc/signature.h"
 #include "node/formats/vc_jwt/data_model.h"
-#include "node/http/xfsc/xfsc_schemas.h"
+#include "node/http/xfsc/xfsc.h"
 #include "store/model/description/credential_status.h"
 #include "store/model/description/document.h"
 #include "store/model/document/text.h"

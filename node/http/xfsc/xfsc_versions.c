@@ -1,6 +1,6 @@
 /* XFSC version routes: an asset's versions and their signers. Only the current version's content is
  * stored. */
-#include "node/http/xfsc/xfsc_versions.h"
+#include "node/http/xfsc/xfsc.h"
 
 #include <stdio.h>
 #include <string.h>

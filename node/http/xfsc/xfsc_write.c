@@ -7,7 +7,7 @@
 #include "node/http/server/text.h"
 #include "node/http/server/views.h"
 #include "node/http/v1/own_offers.h"
-#include "node/http/xfsc/xfsc_schemas.h"
+#include "node/http/xfsc/xfsc.h"
 #include "store/util/pack.h"
 #include "store/util/url.h"
 

@@ -9,8 +9,8 @@
 
 #include "node/ingest/crawl/crawl.h"
 #include "node/ingest/harvest/discover.h"
-#include "node/ingest/harvesters/csw.h"
 #include "node/ingest/harvesters/csw_request.h"
+#include "node/ingest/harvesters/harvesters.h"
 
 static bool asks_for_records(const char *url)
 {

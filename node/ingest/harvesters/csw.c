@@ -1,4 +1,5 @@
-#include "node/ingest/harvesters/csw.h"
+/* Harvester for OGC Catalogue Services for the Web (CSW) 2.0.2, such as GeoNetwork and pycsw. */
+#include "node/ingest/harvesters/harvesters.h"
 
 #include "node/formats/convert/iso/record.h"
 #include "node/ingest/harvesters/csw_request.h"

@@ -2,10 +2,6 @@
 
 #include <string.h>
 
-#include "node/ingest/harvesters/csw.h"
-#include "node/ingest/harvesters/ldes_source.h"
-#include "node/ingest/harvesters/portals.h"
-
 /* More specific harvesters come first, since pages of every kind may mention DCAT. */
 const struct fc_harvester *const fc_harvesters[] = {
     &fc_ckan_harvester,   &fc_ogc_records_harvester, &fc_dataspace_harvester,

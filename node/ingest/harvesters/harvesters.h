@@ -13,9 +13,13 @@ const struct fc_harvester *fc_harvester(const char *name);
 /* The harvester for a response; NULL if it is not a catalogue. */
 const struct fc_harvester *fc_harvester_of(const struct fc_source_page *page);
 
-extern const struct fc_harvester fc_dcat_harvester;      /* node/ingest/harvesters/dcat.c */
-extern const struct fc_harvester fc_dataspace_harvester; /* node/ingest/harvesters/dataspace.c */
-extern const struct fc_harvester fc_events_harvester;    /* node/ingest/harvesters/events.c */
+extern const struct fc_harvester fc_dcat_harvester;        /* dcat.c */
+extern const struct fc_harvester fc_dataspace_harvester;   /* dataspace.c */
+extern const struct fc_harvester fc_events_harvester;      /* events.c */
+extern const struct fc_harvester fc_csw_harvester;         /* csw.c */
+extern const struct fc_harvester fc_ldes_kind;             /* ldes_source.c */
+extern const struct fc_harvester fc_ckan_harvester;        /* ckan.c */
+extern const struct fc_harvester fc_ogc_records_harvester; /* ogc_records.c */
 
 /* Whether a connector's version document, fetched from `from`, lists `url` for some version. */
 bool fc_dataspace_lists_endpoint(const char *from, struct fc_span body, const char *url);

@@ -1,4 +1,5 @@
-#include "node/ingest/harvesters/ldes_source.h"
+/* Harvester for Linked Data Event Streams (node/state/sources/harvester.h). */
+#include "node/ingest/harvesters/harvesters.h"
 
 #include <string.h>
 

@@ -8,7 +8,7 @@
 #include "node/formats/convert/json_map/sequence.h"
 #include "node/formats/convert/json_map/skim.h"
 #include "node/formats/convert/ogc_record.h"
-#include "node/ingest/harvesters/portals.h"
+#include "node/ingest/harvesters/harvesters.h"
 #include "store/util/date.h"
 #include "store/util/url.h"
 

@@ -4,7 +4,6 @@
 #include <unistd.h>
 
 #include "node/control/cli/client.h"
-#include "node/control/cli/journal_error.h"
 #include "store/core/replica/replica.h"
 #include "store/index/postings/observer.h"
 #include "store/kv/lmdb/lmdb.h"

@@ -1,4 +1,5 @@
-#include "node/cmd/review/quorum/review_forwarded.h"
+/* The parts of `review` that deal with work forwarded from other nodes. */
+#include "node/cmd/review/quorum/review_queue.h"
 
 #include <stdlib.h>
 
