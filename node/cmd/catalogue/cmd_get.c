@@ -8,7 +8,6 @@
 #include "node/control/render/description.h"
 #include "node/control/render/show.h"
 #include "store/util/config/option_once.h"
-#include "store/util/os/file.h"
 
 struct input {
     const char *key, *participant, *out, *reader;

@@ -18,7 +18,6 @@
 #include "node/ingest/publish/existing_entries.h"
 #include "store/model/document/text.h"
 #include "store/util/config/quantity.h"
-#include "store/util/list.h"
 #include "store/util/os/spill.h"
 #include "store/util/url.h"
 

@@ -1,5 +1,4 @@
 #include <inttypes.h>
-#include <string.h>
 
 #include "node/control/cli/cli.h"
 #include "node/control/cli/client.h"

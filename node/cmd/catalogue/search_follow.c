@@ -1,9 +1,7 @@
 #include "node/cmd/catalogue/search_follow.h"
 
 #include <signal.h>
-#include <stdlib.h>
 #include <time.h>
-#include <unistd.h>
 
 #include "node/control/cli/client.h"
 #include "store/core/replica/news.h"

@@ -8,7 +8,6 @@
 #include "node/state/home/applications.h"
 #include "node/state/pending/dropping.h"
 #include "store/util/date.h"
-#include "store/util/os/file.h"
 
 struct input {
     const char *verb, *out;

@@ -6,7 +6,6 @@
 #include "node/control/cli/cli.h"
 #include "node/control/cli/output_files.h"
 #include "node/state/config/public_address.h"
-#include "store/util/os/file.h"
 
 /* `apply`: a request for a certificate, signed by the keys it names, as a file for governors. */
 struct input {

@@ -7,7 +7,6 @@
 #include "node/control/cli/client.h"
 #include "store/core/ledger/lapse.h"
 #include "store/util/merkle.h"
-#include "store/util/os/file.h"
 
 /* `charter sign|show|rotate|refresh|pin`. */
 struct input {

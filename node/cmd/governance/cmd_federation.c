@@ -1,4 +1,3 @@
-#include <string.h>
 
 #include "node/cmd/review/quorum/founding_charter.h"
 #include "node/cmd/review/quorum/governance.h"

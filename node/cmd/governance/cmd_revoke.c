@@ -1,5 +1,3 @@
-#include <stdlib.h>
-#include <string.h>
 
 #include "node/cmd/review/quorum/governance.h"
 #include "node/control/cli/cli.h"

@@ -1,4 +1,3 @@
-#include <string.h>
 
 #include "node/cmd/review/quorum/governance.h"
 #include "node/cmd/review/quorum/takedowns.h"

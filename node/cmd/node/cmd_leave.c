@@ -19,7 +19,6 @@
 #include "store/core/ledger/ledger.h"
 #include "store/core/proof/proof.h"
 #include "store/core/rules/section.h"
-#include "store/util/os/file.h"
 
 enum { DEFAULT_WAIT_MS = 60 * 1000 };
 

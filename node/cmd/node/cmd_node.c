@@ -9,11 +9,9 @@
 #include "node/control/cli/client.h"
 #include "node/control/cli/passphrase.h"
 #include "node/control/render/show.h"
-#include "node/state/config/config.h"
 #include "node/state/config/public_address.h"
 #include "node/state/home/node_operator.h"
 #include "store/core/ledger/feed_restart.h"
-#include "store/util/text.h"
 
 struct input {
     const char *verb, *which, *as, *region;

@@ -6,7 +6,6 @@
 #include "node/cmd/review/quorum/member_client.h"
 #include "node/cmd/review/quorum/records_age.h"
 #include "node/control/cli/output_files.h"
-#include "store/util/os/file.h"
 
 struct input {
     const char *url, *out, *federation, *token_file;

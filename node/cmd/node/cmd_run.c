@@ -1,5 +1,4 @@
 #include <stdlib.h>
-#include <string.h>
 
 #include "node/control/cli/cli.h"
 #include "node/daemon/loop/daemon.h"

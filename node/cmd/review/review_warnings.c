@@ -1,8 +1,6 @@
 /* Warnings in `review`: possible duplicates, and a records file that is behind the items. */
 #include "node/cmd/review/internal.h"
 
-#include <string.h>
-
 #include "node/cmd/review/quorum/duplicates.h"
 #include "node/cmd/review/quorum/records_age.h"
 

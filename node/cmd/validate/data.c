@@ -1,7 +1,6 @@
 #include "node/cmd/validate/data.h"
 
 #include <inttypes.h>
-#include <stdlib.h>
 
 #include "node/formats/vc_jwt/data_model.h"
 #include "store/model/document/envelope.h"

@@ -4,7 +4,6 @@
 #include <inttypes.h>
 
 #include "store/rdf/graph/nquads.h"
-#include "store/rdf/graph/parse_error.h"
 #include "store/util/append.h"
 
 static void put_iri(struct fc_buf *out, struct fc_span iri)

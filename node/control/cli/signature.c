@@ -1,7 +1,5 @@
 #include "node/control/cli/signature.h"
 
-#include <string.h>
-
 #include "node/control/render/show.h"
 #include "node/control/rpc/signature.h"
 #include "node/formats/vc_proofs/credential_status.h"

@@ -1,5 +1,4 @@
 #include <inttypes.h>
-#include <string.h>
 #include <unistd.h>
 
 #include "node/control/cli/cli.h"

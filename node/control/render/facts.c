@@ -4,7 +4,6 @@
 
 #include "node/os/terminal.h"
 #include "store/model/description/document.h"
-#include "store/util/limits.h"
 
 static const struct {
     const char *name;

@@ -1,6 +1,5 @@
 /* Requests that are answered as a participant reads them, from its private views and the public
  * replica; and the status of all views. */
-#include <stdio.h>
 
 #include "node/control/rpc/call.h"
 #include "node/control/rpc/precedence.h"

@@ -1,9 +1,8 @@
 /* The request that erases removed content from the store's files. */
-#include <stdio.h>
 
+#include "store/maintenance/scrub.h"
 #include "node/control/rpc/call.h"
 #include "node/state/restricted/views.h"
-#include "store/maintenance/scrub.h"
 
 enum fc_err fc_service_scrub(struct fc_call *call)
 {

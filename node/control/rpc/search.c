@@ -1,6 +1,5 @@
 /* Searching the catalogue. */
 #include <inttypes.h>
-#include <stdio.h>
 #include <string.h>
 
 #include "node/control/rpc/call.h"

@@ -1,6 +1,5 @@
 /* Search subscription: the new and changed entries that match a query, for `search --follow`. */
 #include <stdio.h>
-#include <string.h>
 
 #include "node/control/rpc/call.h"
 #include "store/core/record/part.h"

@@ -5,7 +5,6 @@
 
 #include "node/formats/vc_proofs/credential_status.h"
 #include "node/formats/vc_proofs/proofs.h"
-#include "store/model/description/document.h"
 #include "store/search/run/query.h"
 #include "store/util/cache.h"
 

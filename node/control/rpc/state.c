@@ -1,5 +1,4 @@
 /* What a node holds of the federation, and where others find it. */
-#include <string.h>
 
 #include "net/core/bootstrap_contacts.h"
 #include "node/control/rpc/call.h"

@@ -1,5 +1,4 @@
 /* Whole-store requests: verification, repair and backup. */
-#include <stdio.h>
 #include <stdlib.h>
 
 #include "node/control/rpc/call.h"

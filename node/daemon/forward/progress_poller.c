@@ -2,7 +2,6 @@
 
 #include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
 
 #include "node/os/call_queue.h"
 #include "node/os/clock.h"

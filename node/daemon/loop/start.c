@@ -5,7 +5,6 @@
 #include <signal.h>
 #include <stdint.h>
 #include <stdlib.h>
-#include <string.h>
 #include <sys/resource.h>
 #include <sys/signalfd.h>
 #include <unistd.h>
@@ -16,7 +15,6 @@
 #include "node/control/cli/passphrase.h"
 #include "node/daemon/loop/inside.h"
 #include "node/os/clock.h"
-#include "node/os/socket.h"
 #include "node/state/home/keyfile.h"
 #include "store/core/ledger/rules.h"
 #include "store/index/postings/observer.h"

@@ -4,7 +4,6 @@
 #include <stdio.h>
 
 #include "net/core/clock_skew.h"
-#include "node/control/cli/cli.h"
 #include "node/control/render/record_text.h"
 #include "node/control/rpc/future_heads.h"
 #include "node/os/clock.h"

@@ -1,7 +1,6 @@
 #include "node/daemon/tasks/erasure_schedule.h"
 
 #include <signal.h>
-#include <stdlib.h>
 #include <sys/wait.h>
 
 #include "node/os/clock.h"

@@ -5,7 +5,6 @@
 
 #include "node/control/restricted/eligible_readers.h"
 #include "node/control/restricted/owner.h"
-#include "node/control/rpc/message.h"
 #include "node/control/rpc/write_request.h"
 #include "node/state/access/grant.h"
 

@@ -9,7 +9,6 @@
 #include "node/http/interop/interop.h"
 #include "node/http/interop/scanner.h"
 #include "node/http/server/http.h"
-#include "node/http/server/text.h"
 #include "node/http/server/views.h"
 #include "node/os/clock.h"
 #include "store/rdf/graph/iri.h"

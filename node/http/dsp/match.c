@@ -6,7 +6,6 @@
 
 #include "node/http/dsp/policy_id_scan.h"
 #include "node/http/dsp/query.h"
-#include "store/model/document/text.h"
 #include "store/util/ascii.h"
 #include "store/util/sorted.h"
 #include "store/util/text/words.h"

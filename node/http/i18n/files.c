@@ -2,7 +2,6 @@
 #include "node/http/i18n/files.h"
 
 #include <pthread.h>
-#include <string.h>
 
 #include "node/http/server/http.h"
 #include "store/index/analyser/facets.h"

@@ -1,8 +1,5 @@
 #include "node/http/interop/interop_publish.h"
 
-#include <string.h>
-
-#include "node/control/rpc/message.h"
 #include "node/http/interop/interop.h"
 
 /* Checks every ?participant= against the caller. `*named`: there is one. */

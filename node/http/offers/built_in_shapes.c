@@ -2,8 +2,6 @@
  * validation. A warning's sh:minCount marks a field as recommended. */
 #include "node/http/offers/internal.h"
 
-#include <stdio.h>
-
 #include "store/rdf/parse/read.h"
 #include "store/util/append.h"
 

@@ -9,7 +9,6 @@
 #include "node/http/v1/v1.h"
 #include "node/os/clock.h"
 #include "store/rdf/graph/rdf.h"
-#include "store/util/pack.h"
 #include "store/util/text.h"
 
 enum {

@@ -4,7 +4,6 @@
 #include <pthread.h>
 #include <stdio.h>
 #include <stdlib.h>
-#include <strings.h>
 
 #include "node/control/rpc/verdicts.h"
 #include "node/http/offers/offers.h"

@@ -1,7 +1,5 @@
 #include "node/http/v1/own_offers.h"
 
-#include <string.h>
-
 #include "node/http/server/views.h"
 
 enum { PAGE_OFFERS = 64 };

@@ -8,7 +8,6 @@
 #include "node/http/v1/search_body.h"
 #include "node/http/v1/search_filters.h"
 #include "node/http/v1/search_form.h"
-#include "node/http/v1/v1.h"
 
 /* -- what is asked ----------------------------------------------------------------------------- */
 

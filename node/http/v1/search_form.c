@@ -1,7 +1,5 @@
 #include "node/http/v1/search_form.h"
 
-#include <string.h>
-
 #include "node/control/render/show.h"
 
 static unsigned find_facet(struct fc_span name)

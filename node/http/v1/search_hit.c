@@ -2,7 +2,6 @@
  * literals, which need no checks or escaping. */
 #include <string.h>
 
-#include "node/control/cli/cli.h"
 #include "node/control/render/facts.h"
 #include "node/control/render/record_text.h"
 #include "node/control/render/show.h"

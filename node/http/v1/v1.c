@@ -11,7 +11,6 @@
 #include "node/control/rpc/signature.h"
 #include "node/control/rpc/withheld.h"
 #include "node/http/dsp/negotiation_details.h"
-#include "node/os/clock.h"
 #include "store/core/record/restricted.h"
 #include "store/core/replica/news.h"
 #include "store/derived/rules/verdict.h"

@@ -4,8 +4,6 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "node/http/server/text.h"
-
 enum {
     BODY_BYTES_MAX = FC_CONTENT_BYTES_MAX,
     QUERY_BYTES_MAX = 64 * 1024,

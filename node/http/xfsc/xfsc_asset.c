@@ -1,5 +1,4 @@
 /* XFSC assets: loads entries as assets, and finds them by their own id or their subject's. */
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 

@@ -1,7 +1,6 @@
 /* GET /assets: filters, paging, and a count of all that match. */
 #include <stdio.h>
 #include <stdlib.h>
-#include <string.h>
 
 #include "node/http/interop/entry_count.h"
 #include "node/http/interop/interop.h"

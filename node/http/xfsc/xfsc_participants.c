@@ -5,7 +5,6 @@
 #include <string.h>
 
 #include "node/control/rpc/precedence.h"
-#include "node/http/interop/interop.h"
 #include "node/http/interop/interop_publish.h"
 #include "node/http/xfsc/xfsc.h"
 #include "store/search/run/query.h"

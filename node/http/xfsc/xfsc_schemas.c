@@ -2,7 +2,6 @@
 #include "node/http/xfsc/xfsc.h"
 
 #include <stdlib.h>
-#include <strings.h>
 
 #include "node/http/server/rules.h"
 #include "store/derived/rules/ruleset_file.h"

@@ -8,7 +8,6 @@
 #include "node/http/xfsc/xfsc.h"
 #include "store/model/description/credential_status.h"
 #include "store/model/description/document.h"
-#include "store/model/document/text.h"
 #include "store/util/date.h"
 
 /* What there is to say of a document, however far it was checked. */

@@ -2,9 +2,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "node/http/interop/interop.h"
 #include "node/http/interop/interop_publish.h"
-#include "node/http/server/text.h"
 #include "node/http/server/views.h"
 #include "node/http/v1/own_offers.h"
 #include "node/http/xfsc/xfsc.h"

@@ -3,7 +3,6 @@
 #include <string.h>
 
 #include "store/util/ascii.h"
-#include "store/util/list.h"
 
 enum { HEAD_BYTES = 1024 };
 

@@ -1,6 +1,5 @@
 #include "node/ingest/harvest/run.h"
 
-#include <errno.h>
 #include <fcntl.h>
 #include <inttypes.h>
 #include <stdio.h>

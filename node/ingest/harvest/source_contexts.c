@@ -8,7 +8,6 @@
 #include "store/rdf/contexts/contexts.h"
 #include "store/rdf/graph/parse_error.h"
 #include "store/util/append.h"
-#include "store/util/ascii.h"
 #include "store/util/os/file.h"
 #include "store/util/url.h"
 

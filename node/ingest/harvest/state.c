@@ -3,7 +3,6 @@
 #include "store/util/list.h"
 #include "store/util/os/file.h"
 #include "store/util/os/path.h"
-#include "store/util/pack.h"
 #include "store/util/sorted.h"
 
 /* The file has these numbers, big-endian, then the records, then the absences. */

@@ -1,6 +1,5 @@
 #include "node/ingest/harvesters/dsp_to_dcat.h"
 
-#include <stdlib.h>
 #include <string.h>
 
 #include "node/formats/dsp/message.h"

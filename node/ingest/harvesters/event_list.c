@@ -1,8 +1,5 @@
 #include "node/ingest/harvesters/event_list.h"
 
-#include <stdio.h>
-#include <string.h>
-
 #include "store/util/append.h"
 #include "store/util/url.h"
 

@@ -10,13 +10,11 @@
  * Referenced credentials are downloaded only if they changed, and are kept while temporarily
  * unavailable. */
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "node/ingest/harvesters/event_list.h"
 #include "node/ingest/harvesters/harvesters.h"
 #include "node/ingest/harvesters/signed_documents.h"
-#include "store/model/document/text.h"
 
 enum { PAGE = 200 }; /* events per request */
 static const char path[] = "credentials-events";

@@ -5,7 +5,6 @@
 
 #include "node/formats/dcat_ap/ldes_names.h"
 #include "node/formats/dcat_import/origins.h"
-#include "store/model/document/text.h"
 #include "store/rdf/graph/names.h"
 #include "store/util/date.h"
 

@@ -4,7 +4,6 @@
 #include "node/formats/dcat_import/catalogue.h"
 #include "node/ingest/crawl/links.h"
 #include "store/rdf/graph/names.h"
-#include "store/util/ascii.h"
 #include "store/util/os/spill.h"
 #include "store/util/url.h"
 

@@ -1,7 +1,6 @@
 #include "node/ingest/harvesters/signed_documents.h"
 
 #include <stdlib.h>
-#include <string.h>
 
 #include "node/formats/input/documents.h"
 #include "node/ingest/publish/batch.h"

@@ -1,7 +1,6 @@
 #include "node/ingest/import/key_list.h"
 
 #include <stdlib.h>
-#include <string.h>
 
 #include "store/util/list.h"
 #include "store/util/sorted.h"

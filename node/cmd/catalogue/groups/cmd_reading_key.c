@@ -1,5 +1,4 @@
 /* `reading-key`: the keys that open restricted offers. */
-#include <stdlib.h>
 
 #include "node/cmd/catalogue/groups/key_export.h"
 #include "node/cmd/catalogue/groups/provider.h"

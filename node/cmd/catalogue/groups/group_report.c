@@ -1,7 +1,6 @@
 #include "node/cmd/catalogue/groups/group_report.h"
 
 #include <inttypes.h>
-#include <stdlib.h>
 
 #include "node/cmd/catalogue/groups/provider.h"
 #include "node/control/cli/client_restricted.h"

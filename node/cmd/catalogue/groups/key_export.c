@@ -9,7 +9,6 @@
 #include "node/cmd/catalogue/groups/provider.h"
 #include "node/state/home/marks.h"
 #include "node/state/restricted/reading_keys.h"
-#include "store/util/append.h"
 #include "store/util/os/directory.h"
 #include "store/util/os/file.h"
 #include "store/util/os/path.h"

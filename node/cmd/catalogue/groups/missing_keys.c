@@ -1,7 +1,6 @@
 #include "node/cmd/catalogue/groups/missing_keys.h"
 
 #include "node/os/terminal.h"
-#include "store/util/append.h"
 
 enum { NAMES_SHOWN = 100 };
 #define SAVE "; save it off this machine with fedcat key export DIR"

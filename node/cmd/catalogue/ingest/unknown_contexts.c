@@ -2,7 +2,6 @@
 
 #include <inttypes.h>
 #include <stdlib.h>
-#include <string.h>
 
 #include "node/cmd/catalogue/ingest/publisher_setup.h"
 #include "store/rdf/contexts/contexts.h"

@@ -1,7 +1,6 @@
 #include "node/cmd/node/setup/bind_federation.h"
 
 #include <stdlib.h>
-#include <unistd.h>
 
 #include "node/control/cli/client.h"
 #include "store/core/replica/replica.h"

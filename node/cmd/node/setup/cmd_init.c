@@ -3,7 +3,6 @@
 #include "node/cmd/review/quorum/identity.h"
 #include "node/control/cli/cli.h"
 #include "node/control/render/show.h"
-#include "node/state/config/config.h"
 #include "node/state/config/config_validators.h"
 #include "node/state/config/public_address.h"
 

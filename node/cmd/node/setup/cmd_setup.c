@@ -17,7 +17,6 @@
 #include "node/control/cli/output_files.h"
 #include "node/control/cli/passphrase.h"
 #include "node/state/home/cosigned.h"
-#include "store/util/os/file.h"
 
 struct input {
     const char *federation, *governor, *key, *copy;

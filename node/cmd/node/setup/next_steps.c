@@ -1,9 +1,7 @@
 #include "node/cmd/node/setup/next_steps.h"
 
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
 
 void fc_next_line(const char *command, const char *what)
 {

@@ -1,7 +1,6 @@
 #include "node/cmd/review/quorum/entry_preview.h"
 
 #include <inttypes.h>
-#include <stdlib.h>
 #include <unistd.h>
 
 #include "node/cmd/review/quorum/ruleset_proposal.h"

@@ -1,7 +1,6 @@
 #include "node/cmd/review/quorum/next_charter.h"
 
 #include <stdlib.h>
-#include <string.h>
 
 #include "node/cmd/review/quorum/governance.h"
 #include "node/cmd/review/quorum/signature_count.h"

@@ -2,7 +2,6 @@
 
 #include <stdlib.h>
 
-#include "node/control/cli/cli.h"
 #include "node/control/render/record_text.h"
 #include "node/os/terminal.h"
 #include "store/core/record/rule.h"

@@ -3,7 +3,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "node/cmd/review/quorum/governance.h"
 #include "node/cmd/review/quorum/member_client.h"
 #include "node/cmd/review/quorum/rotation_guard.h"
 #include "node/control/cli/output_files.h"

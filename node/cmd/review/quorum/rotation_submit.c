@@ -1,10 +1,8 @@
 /* Submits governors' records to this node, with the checks and reports that a rotation needs. */
-#include <stdlib.h>
 
 #include "node/cmd/review/quorum/no_effect.h"
 #include "node/cmd/review/quorum/rotation_guard.h"
 #include "node/control/cli/client.h"
-#include "store/core/ledger/lapse.h"
 
 /* Each record joins `ledger` after its check, so that two rivals in one file are noticed too. */
 static enum fc_exit check_charters(struct fc_cli *cli, const struct fc_record_file *file,

@@ -3,7 +3,6 @@
 #include <stdlib.h>
 
 #include "node/cmd/review/quorum/governance.h"
-#include "node/cmd/review/quorum/own_keys.h"
 #include "store/core/proof/proof.h"
 
 enum fc_exit fc_signing_open(struct fc_cli *cli, const char *const *names, uint32_t count,

@@ -1,6 +1,5 @@
 #include "node/ingest/harvesters/oai/request.h"
 
-#include <stdio.h>
 #include <string.h>
 
 #include "store/util/append.h"

@@ -1,6 +1,5 @@
 #include "node/ingest/harvesters/oai/sets.h"
 
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
