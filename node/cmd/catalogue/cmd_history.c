@@ -32,9 +32,7 @@ static enum fc_err print_json(const struct fc_record *record, const struct fc_he
 {
     struct fc_json *json = fc_json_create();
     fc_show_head_json(json, NULL, record, head, ops);
-    enum fc_err err = fc_json_print(json, stdout, false);
-    fc_json_destroy(json);
-    return err;
+    return fc_cli_print_json_line(json);
 }
 
 /* `known`: the operations are held. Those of a head that came by catch-up are not. */
@@ -123,12 +121,6 @@ static enum fc_exit history(struct fc_cli *cli, struct fc_client *client, void *
     return err == FC_OK ? FC_EXIT_OK : fc_client_fail(cli, client, err, input->participant);
 }
 
-static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
-{
-    struct input input = {.count = 20};
-    return fc_client_run(cli, argc, argv, &input, history);
-}
-
 const struct fc_command fc_command_history = {
     .name = "history",
     .family = "catalogue",
@@ -139,5 +131,7 @@ const struct fc_command fc_command_history = {
     .example = "fedcat history \"Nordlicht Cloud\" --count 5",
     .options = options,
     .check = check,
-    .run = run,
+    .input = &(struct input){.count = 20},
+    .work = history,
+    .run = fc_client_run_command,
 };

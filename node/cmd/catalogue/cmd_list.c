@@ -1,5 +1,4 @@
 #include <inttypes.h>
-#include <string.h>
 
 #include "node/control/cli/cli.h"
 #include "node/control/cli/client.h"
@@ -49,11 +48,9 @@ struct listing {
 
 static bool wanted(const struct input *input, const struct fc_message_entry *entry)
 {
-    size_t len = input->prefix ? strlen(input->prefix) : 0;
     return !fc_part_is(entry->entry.key) &&
            (!input->status || input->status == entry->entry.status) &&
-           len <= entry->entry.key.len &&
-           (len == 0 || memcmp(entry->entry.key.data, input->prefix, len) == 0);
+           (!input->prefix || fc_span_begins(entry->entry.key, fc_span_str(input->prefix)));
 }
 
 static enum fc_err print_entry(struct listing *listing, const struct fc_message_entry *entry,
@@ -76,9 +73,7 @@ static enum fc_err print_entry(struct listing *listing, const struct fc_message_
             fc_signature_json(json, &credential);
         }
         fc_json_end(json);
-        enum fc_err err = fc_json_print(json, stdout, false);
-        fc_json_destroy(json);
-        return err;
+        return fc_cli_print_json_line(json);
     }
     printf("  %-12s %-8s %8" PRIu64 "  ", fc_show_entry_state(entry, state),
            fc_version_text(entry->entry.version, version), entry->entry.size);
@@ -156,12 +151,6 @@ static enum fc_exit list(struct fc_cli *cli, struct fc_client *client, void *fro
     return err == FC_OK ? FC_EXIT_OK : fc_client_fail(cli, client, err, "list");
 }
 
-static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
-{
-    struct input input = {0};
-    return fc_client_run(cli, argc, argv, &input, list);
-}
-
 const struct fc_command fc_command_list = {
     .name = "list",
     .family = "catalogue",
@@ -170,5 +159,7 @@ const struct fc_command fc_command_list = {
     .example = "fedcat list --participant \"Nordlicht Cloud\" --status active",
     .options = options,
     .check = check,
-    .run = run,
+    .input = &(struct input){0},
+    .work = list,
+    .run = fc_client_run_command,
 };

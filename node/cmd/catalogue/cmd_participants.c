@@ -17,9 +17,7 @@ static enum fc_err show(void *ctx, const struct fc_message_participant *message)
         fc_json_object(json, NULL);
         fc_show_participant_json(json, &participant);
         fc_json_end(json);
-        enum fc_err err = fc_json_print(json, stdout, false);
-        fc_json_destroy(json);
-        return err;
+        return fc_cli_print_json_line(json);
     }
     char id[65], version[FC_VERSION_TEXT_BYTES], age[FC_CLOCK_TEXT_BYTES] = "-";
     char state[FC_SHOW_STATE_BYTES];
@@ -49,11 +47,6 @@ static enum fc_exit list(struct fc_cli *cli, struct fc_client *client, void *inp
     return err == FC_OK ? FC_EXIT_OK : fc_client_fail(cli, client, err, "participants");
 }
 
-static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
-{
-    return fc_client_run(cli, argc, argv, NULL, list);
-}
-
 const struct fc_command fc_command_participants = {
     .name = "participants",
     .family = "catalogue",
@@ -62,5 +55,6 @@ const struct fc_command fc_command_participants = {
             "frozen; revoked; expired; silent (no heartbeat for three intervals). --json prints "
             "one object per line.",
     .example = "fedcat participants --json",
-    .run = run,
+    .work = list,
+    .run = fc_client_run_command,
 };

@@ -248,13 +248,6 @@ static void search_print_advice(const struct fc_query_filter *filters, uint32_t 
     }
 }
 
-/* Says how many loose matches were left out, if any, and how to get them. */
-static void search_print_loose(uint64_t count)
-{
-    if (count > 0)
-        printf("looser matches: %" PRIu64 " (add match:all to see them)\n", count);
-}
-
 /* Continues a hit's line of facts; nothing if no rule applies. */
 static void search_print_verdict(enum fc_verdict verdict)
 {
@@ -346,12 +339,6 @@ static void print_facet(struct fc_cli *cli, struct fc_unpack *in)
         putchar('\n');
 }
 
-static void print_next(const struct input *input, struct fc_span next)
-{
-    if (next.len > 0 && input->limit > 0)
-        printf("more: --next %.*s\n", (int)next.len, (const char *)next.data);
-}
-
 /* "Krankenhaus" was also looked for as hôpital, ziekenhuis. */
 static void print_also(const struct fc_query_also *also, uint32_t count)
 {
@@ -401,13 +388,16 @@ static enum fc_err print_answer(struct fc_cli *cli, const struct input *input, s
         struct fc_query_filter filters[FC_QUERY_FILTERS];
         uint32_t count = fc_filters_unpack(in, filters);
         search_print_advice(filters, count, fc_unpack_uint(in, UINT64_MAX));
-        search_print_loose(fc_unpack_uint(in, UINT64_MAX));
+        uint64_t loose = fc_unpack_uint(in, UINT64_MAX);
+        if (loose > 0)
+            printf("looser matches: %" PRIu64 " (add match:all to see them)\n", loose);
     }
     if (fields > 11) {
         bool has_rules = fc_unpack_uint(in, 1) == 1;
         search_print_pending(has_rules, fc_unpack_uint(in, UINT64_MAX));
     }
-    print_next(input, next);
+    if (next.len > 0 && input->limit > 0)
+        printf("more: --next %.*s\n", (int)next.len, (const char *)next.data);
     return fc_unpack_end(in);
 }
 
@@ -452,7 +442,7 @@ static enum fc_err answer_json(struct fc_json *json, const struct input *input,
     for (uint32_t i = 0; i < facets && in->err == FC_OK; i++)
         facet_json(json, in);
     fc_json_end(json);
-    fc_search_span_json(json, "next", fc_unpack_str(in, FC_QUERY_CURSOR_BYTES_MAX));
+    fc_show_span_json(json, "next", fc_unpack_str(in, FC_QUERY_CURSOR_BYTES_MAX));
     struct fc_query_also also[FC_QUERY_ALSO_MAX];
     fc_search_also_json(json, also, get_also(in, also));
     struct fc_query_filter filters[FC_QUERY_FILTERS];
@@ -529,14 +519,25 @@ static void put_question(struct fc_buf *arguments, const struct input *input, st
         fc_pack_uint(arguments, 1);
 }
 
+static enum fc_err ask(struct fc_client *client, const struct input *input, struct fc_span query,
+                       bool together, struct fc_unpack *in)
+{
+    struct fc_buf arguments = {0};
+    put_question(&arguments, input, query, together, true);
+    enum fc_err err = fc_client_call(client, FC_VERB_ASK, &arguments, in);
+    if (err != FC_E_BOUND)
+        return err;
+    /* An older node cannot explain its hits, and sends no verdicts. */
+    put_question(&arguments, input, query, together, false);
+    return fc_client_call(client, FC_VERB_ASK, &arguments, in);
+}
+
 static enum fc_exit search(struct fc_cli *cli, struct input *input)
 {
     struct fc_client *client = NULL;
-    struct fc_buf arguments = {0};
     struct fc_unpack in;
-    if (read_note(cli, input) != FC_OK || fc_client_open(cli, &client) != FC_OK)
-        return cli->status;
-    if (fc_client_read_as(cli, client, input->reader) != FC_OK) {
+    if (read_note(cli, input) != FC_OK || fc_client_open(cli, &client) != FC_OK ||
+        fc_client_read_as(cli, client, input->reader) != FC_OK) {
         fc_client_close(client);
         return cli->status;
     }
@@ -545,12 +546,7 @@ static enum fc_exit search(struct fc_cli *cli, struct input *input)
         fc_client_close(client);
         return fc_cli_fail(cli, err, "cannot rebuild the search index");
     }
-    put_question(&arguments, input, fc_buf_span(&input->query), !cli->json, true);
-    err = fc_client_call(client, FC_VERB_ASK, &arguments, &in);
-    if (err == FC_E_BOUND) { /* an older node cannot explain its hits */
-        put_question(&arguments, input, fc_buf_span(&input->query), !cli->json, false);
-        err = fc_client_call(client, FC_VERB_ASK, &arguments, &in);
-    }
+    err = ask(client, input, fc_buf_span(&input->query), !cli->json, &in);
     enum fc_exit status =
         err == FC_OK ? show(cli, input, &in) : fc_client_fail(cli, client, err, "search");
     fc_client_close(client);
@@ -568,26 +564,18 @@ static enum fc_err show_hit(struct fc_cli *cli, const struct shown *shown)
     }
     struct fc_json *json = fc_json_create();
     fc_search_hit_json(json, &shown->hit, NULL, fc_standing_state_name(shown->standing));
-    enum fc_err err = fc_json_print(json, stdout, false);
-    fc_json_destroy(json);
-    return err;
+    return fc_cli_print_json_line(json);
 }
 
 static enum fc_err show_new(struct fc_cli *cli, struct fc_client *client,
                             const struct fc_hash *participant, const struct fc_hash *key_hash)
 {
     struct input one = {.limit = 1};
-    struct fc_buf arguments = {0};
     struct fc_unpack in;
     char text[192];
     snprintf(text, sizeof text, "key:%s participant:%s", fc_hex_of(key_hash),
              fc_hex_of(participant));
-    put_question(&arguments, &one, fc_span_str(text), false, true);
-    enum fc_err err = fc_client_call(client, FC_VERB_ASK, &arguments, &in);
-    if (err == FC_E_BOUND) { /* an older node sends no verdicts */
-        put_question(&arguments, &one, fc_span_str(text), false, false);
-        err = fc_client_call(client, FC_VERB_ASK, &arguments, &in);
-    }
+    enum fc_err err = ask(client, &one, fc_span_str(text), false, &in);
     if (err != FC_OK)
         return err;
     fc_unpack_array(&in, 8, 13);

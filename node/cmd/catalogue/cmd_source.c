@@ -207,9 +207,8 @@ static void show(struct fc_cli *cli, const struct fc_source *source)
     if (cli->json) {
         struct fc_json *json = fc_json_create();
         fc_source_json_own(json, NULL, source);
-        if (fc_json_print(json, stdout, false) != FC_OK)
+        if (fc_cli_print_json_line(json) != FC_OK)
             fc_cli_warn(cli, "cannot write the output");
-        fc_json_destroy(json);
         return;
     }
     printf("%-24s  %-9s  %6" PRIu64 " entries  %s  %s\n", source->name,
@@ -554,11 +553,8 @@ static void trim_argument(struct input *input)
 {
     if (!input->what || strlen(input->what) >= sizeof input->trimmed)
         return;
-    const char *text = input->what + strspn(input->what, " \t\r\n");
-    size_t len = strlen(text);
-    while (len > 0 && fc_ascii_space((uint8_t)text[len - 1]))
-        len--;
-    snprintf(input->trimmed, sizeof input->trimmed, "%.*s", (int)len, text);
+    const struct fc_span text = fc_ascii_strip(fc_span_str(input->what));
+    snprintf(input->trimmed, sizeof input->trimmed, "%.*s", (int)text.len, (const char *)text.data);
     input->what = input->trimmed;
 }
 

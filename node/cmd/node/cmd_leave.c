@@ -19,7 +19,6 @@
 #include "store/core/ledger/ledger.h"
 #include "store/core/proof/proof.h"
 #include "store/core/rules/section.h"
-#include "store/util/os/file.h"
 
 enum { DEFAULT_WAIT_MS = 60 * 1000 };
 
@@ -78,7 +77,8 @@ static enum fc_exit check_node(struct leaving *at, uint64_t entries)
     at->needs_peer = has_other_nodes(at) && (listed || !done);
     if (!at->needs_peer)
         return FC_EXIT_OK;
-    if (listed && fc_client_running(at->wait.client) && fc_peer_wait_connected(&at->wait) == FC_OK)
+    if (listed && fc_client_running(at->wait.client) &&
+        fc_peer_wait_connection(&at->wait, true) == FC_OK)
         return FC_EXIT_OK;
     fc_cli_warn(at->cli,
                 "%s, so no peer would learn of the deletion; nothing was changed. Check fedcat "
@@ -427,7 +427,7 @@ static enum fc_exit retire_nodes(struct leaving *at)
     if (status == FC_EXIT_OK)
         status = retire(at, true);
     if (status != FC_EXIT_OK || at->retired == others || !at->needs_peer ||
-        fc_peer_wait_disconnected(&at->wait) == FC_OK)
+        fc_peer_wait_connection(&at->wait, false) == FC_OK)
         return status;
     fc_cli_warn(at->cli, "peers are still connected and may not know that this node is retired: "
                          "keep it running until the governors have signed the removal");
@@ -512,7 +512,7 @@ static enum fc_exit leave(struct leaving *at, const char *path)
 
 static enum fc_exit leave_if_member(struct leaving *at)
 {
-    char hex[65], name[32];
+    char name[32];
     const struct fc_held *revocation = at->member.revocation;
     if (revocation && revocation->revocation.mode == FC_REVOKE_REMOVE)
         return report(at, NULL);
@@ -525,8 +525,7 @@ static enum fc_exit leave_if_member(struct leaving *at)
     }
     if (at->input->out)
         return leave(at, at->input->out);
-    fc_hex(at->member.id.b, 32, hex);
-    snprintf(name, sizeof name, "removal-%.12s.fcr", hex);
+    snprintf(name, sizeof name, "removal-%.12s.fcr", fc_hex_of(&at->member.id));
     char *path = fc_home_path(&at->cli->home, name);
     enum fc_exit status = path ? leave(at, path) : fc_cli_fail(at->cli, FC_E_NOMEM, "%s", name);
     free(path);
@@ -555,12 +554,6 @@ static enum fc_exit work(struct fc_cli *cli, struct fc_client *client, void *ctx
     return status;
 }
 
-static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
-{
-    struct input input = {.reason = "left at its own request", .wait_ms = DEFAULT_WAIT_MS};
-    return fc_client_run(cli, argc, argv, &input, work);
-}
-
 const struct fc_command fc_command_leave = {
     .name = "leave",
     .family = "life",
@@ -572,5 +565,7 @@ const struct fc_command fc_command_leave = {
         "--as, a hosted participant leaves and the node stays.",
     .example = "fedcat leave --as alpha.example",
     .options = options,
-    .run = run,
+    .input = &(struct input){.reason = "left at its own request", .wait_ms = DEFAULT_WAIT_MS},
+    .work = work,
+    .run = fc_client_run_command,
 };

@@ -2,14 +2,7 @@
 #include "node/cmd/governance/privacy_report.h"
 #include "node/cmd/review/quorum/governance.h"
 #include "node/control/cli/client.h"
-
-static void put_announced(struct fc_json *json, const char *name, struct fc_span text)
-{
-    if (text.len > 0)
-        fc_json_span(json, name, text);
-    else
-        fc_json_null(json, name);
-}
+#include "node/control/render/show.h"
 
 static enum fc_exit print_json(struct fc_cli *cli, const struct fc_ledger *ledger,
                                const struct fc_node *node)
@@ -22,11 +15,10 @@ static enum fc_exit print_json(struct fc_cli *cli, const struct fc_ledger *ledge
     fc_json_hash(json, "participant", &node->participant);
     fc_json_span(json, "name", known ? owner.certificate->certificate.name : fc_span_str(""));
     fc_json_span(json, "region", node->region);
-    put_announced(json, "release", node->release);
-    put_announced(json, "private", node->privacy);
+    fc_show_span_json(json, "release", node->release);
+    fc_show_span_json(json, "private", node->privacy);
     fc_json_end(json);
-    enum fc_err err = fc_json_print(json, stdout, false);
-    fc_json_destroy(json);
+    enum fc_err err = fc_cli_print_json_line(json);
     return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "cannot write the output");
 }
 
@@ -54,11 +46,6 @@ static enum fc_exit list(struct fc_cli *cli, struct fc_client *client, void *ctx
     return status;
 }
 
-static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
-{
-    return fc_client_run(cli, argc, argv, NULL, list);
-}
-
 const struct fc_command fc_command_nodes = {
     .name = "nodes",
     .family = "life",
@@ -67,5 +54,6 @@ const struct fc_command fc_command_nodes = {
             "makes a federation private. The first releases announce nothing, nor does a node that "
             "cannot sign with its operator's feed key.",
     .example = "fedcat nodes",
-    .run = run,
+    .work = list,
+    .run = fc_client_run_command,
 };

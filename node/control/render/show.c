@@ -17,6 +17,22 @@ static void add_word(char out[FC_SHOW_STATE_BYTES], const char *word)
     snprintf(out + len, FC_SHOW_STATE_BYTES - len, "%s%s", len ? ", " : "", word);
 }
 
+void fc_show_span_json(struct fc_json *json, const char *key, struct fc_span text)
+{
+    if (text.len > 0)
+        fc_json_span(json, key, text);
+    else
+        fc_json_null(json, key);
+}
+
+void fc_show_id_json(struct fc_json *json, const char *key, const uint8_t *id)
+{
+    if (id)
+        fc_json_hex(json, key, id, sizeof(struct fc_hash));
+    else
+        fc_json_null(json, key);
+}
+
 void fc_show_restricted_json(struct fc_json *json, struct fc_span key)
 {
     const char *kind = fc_restricted_kind_name(fc_restricted_kind(key));
@@ -73,10 +89,8 @@ void fc_show_entry_json(struct fc_json *json, const struct fc_message_entry *ent
 void fc_show_participant_read(const struct fc_message_participant *message,
                               struct fc_show_participant *out)
 {
-    struct fc_record record;
     *out = (struct fc_show_participant){.message = *message};
-    if (fc_record_parse(message->certificate, &record) != FC_OK ||
-        fc_certificate_parse(&record, &out->certificate) != FC_OK) {
+    if (fc_message_certificate(message, &out->certificate) != FC_OK) {
         out->certificate = (struct fc_certificate){0};
     }
 }

@@ -1,6 +1,5 @@
 /* Search subscription: the new and changed entries that match a query, for `search --follow`. */
 #include <stdio.h>
-#include <string.h>
 
 #include "node/control/rpc/call.h"
 #include "store/core/record/part.h"
@@ -44,11 +43,10 @@ static enum fc_err match(struct news *news)
 {
     struct fc_query query = news->query;
     struct fc_query_result *result = NULL;
-    char digits[65];
     enum fc_err err = news->count > 0 ? fc_query_clause(&query, false) : FC_OK;
     for (uint32_t i = 0; i < news->count && err == FC_OK; i++) {
-        fc_hex(news->entries[i].key_hash.b, 32, digits);
-        err = fc_query_term(&query, FC_QUERY_KEY, FC_QUERY_EQUAL, fc_span_str(digits));
+        err = fc_query_term(&query, FC_QUERY_KEY, FC_QUERY_EQUAL,
+                            fc_span_str(fc_hex_of(&news->entries[i].key_hash)));
     }
     if (err == FC_OK && news->count > 0)
         err = fc_query_run(news->call->replica, &query, &result);
@@ -147,13 +145,12 @@ static enum fc_err read_question(struct news *news, uint64_t *epoch)
     news->mark.key_hash = fc_message_get_hash(&call->in);
     enum fc_err err = fc_call_ready(call);
     if (err == FC_OK && fc_query_parse(&news->query, text, &fault) != FC_OK) {
-        snprintf(call->text, sizeof call->text, "%s", fault.text);
+        fc_call_say(call, "%s", fault.text);
         err = FC_E_ARG;
     }
     if (err == FC_OK && asks_for_pending(&news->query)) {
-        (void)snprintf(call->text, sizeof call->text,
-                       "--follow waits for each entry's verdict, so it cannot follow "
-                       "conforms:pending: search for that without --follow");
+        fc_call_say(call, "--follow waits for each entry's verdict, so it cannot follow "
+                          "conforms:pending: search for that without --follow");
         err = FC_E_ARG;
     }
     news->query.snippets = false;

@@ -5,7 +5,6 @@
 #include <signal.h>
 #include <stdint.h>
 #include <stdlib.h>
-#include <string.h>
 #include <sys/resource.h>
 #include <sys/signalfd.h>
 #include <unistd.h>
@@ -13,11 +12,9 @@
 #include "net/spread/plumtree.h"
 #include "net/view/registry.h"
 #include "node/control/cli/client.h"
-#include "node/control/cli/journal_error.h"
 #include "node/control/cli/passphrase.h"
 #include "node/daemon/loop/inside.h"
 #include "node/os/clock.h"
-#include "node/os/socket.h"
 #include "node/state/home/keyfile.h"
 #include "store/core/ledger/rules.h"
 #include "store/index/postings/observer.h"
@@ -131,13 +128,10 @@ static enum fc_err open_thesauri(struct fc_daemon *d)
         fc_thesaurus_loader_start(&d->thesauri, &d->cli->home, d->config);
         err = fc_thesaurus_loader_apply(&d->thesauri, &fault);
     }
-    if (err == FC_OK) {
+    if (err == FC_OK)
         fc_thesaurus_loader_end(&d->thesauri, true, &d->log);
-    } else {
-        fc_cli_warn(d->cli, "%s/fedcat.yaml: %s", d->cli->home.path,
-                    fault.text[0] ? fault.text : fc_err_text(err));
-        d->cli->status = fc_cli_exit(err);
-    }
+    else
+        fc_cli_config_fail(d->cli, err, fault.text);
     return err;
 }
 
@@ -443,16 +437,14 @@ enum fc_exit fc_daemon_run(struct fc_cli *cli, const struct fc_config *config,
                           .log_options = log_options,
                           .budget.bytes_max = FC_CACHE_BUDGET_BYTES_MAX,
                           .signal_fd = -1};
-    char key[65];
     const struct fc_config_log log = fc_daemon_log_config(&d);
     fc_log_init(&d.log, &log);
     setvbuf(stderr, NULL, _IOLBF, 0);
     enum fc_err err = start(&d);
     enum fc_exit status = cli->status;
     if (err == FC_OK) {
-        fc_hex(d.service.node_key.b, 32, key);
         fc_log_say(&d.log, FC_LOG_INFO, "fedcat %s running in %s, node %s", FEDCAT_VERSION,
-                   cli->home.path, key);
+                   cli->home.path, fc_hex_of(&d.service.node_key));
         for (uint32_t i = 0; fc_transport_endpoint(d.transport, i); i++) {
             fc_log_say(&d.log, FC_LOG_INFO, "takes connections at %s",
                        fc_transport_endpoint(d.transport, i));

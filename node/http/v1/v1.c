@@ -1,6 +1,7 @@
 #include "node/http/v1/v1.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "node/control/cli/signature.h"
@@ -10,7 +11,6 @@
 #include "node/control/rpc/signature.h"
 #include "node/control/rpc/withheld.h"
 #include "node/http/dsp/negotiation_details.h"
-#include "node/os/clock.h"
 #include "store/core/record/restricted.h"
 #include "store/core/replica/news.h"
 #include "store/derived/rules/verdict.h"
@@ -57,6 +57,27 @@ void fc_api_href_json(struct fc_json *json, const struct fc_http_call *call, con
     char href[FC_API_ENTRY_PATH_BYTES];
     snprintf(href, sizeof href, "%s%s", fc_http_root(call), path);
     fc_json_text(json, "href", href);
+}
+
+void *fc_api_keep_new(struct fc_http_call *call, size_t size, void (*destroy)(void *kept))
+{
+    void *kept = calloc(1, size);
+    if (kept)
+        fc_http_keep(call, kept, destroy);
+    else
+        fc_http_fail_err(call, FC_E_NOMEM, NULL);
+    return kept;
+}
+
+void fc_api_reply_json(struct fc_http_call *call, struct fc_json *json, enum fc_err err,
+                       const char *what)
+{
+    if (err == FC_OK) {
+        fc_http_reply_json(call, 200, json);
+    } else {
+        fc_json_destroy(json);
+        fc_http_fail_err(call, err, what);
+    }
 }
 
 char *fc_api_entry_tag(const struct fc_entry *entry, char out[FC_API_TAG_BYTES])
@@ -145,10 +166,7 @@ static void withheld_json(struct fc_json *json, struct fc_replica *replica,
     fc_json_object(json, "withheld");
     fc_json_text(json, "by", own ? "node" : "governors");
     fc_json_text(json, "reason", withheld.reason);
-    if (own)
-        fc_json_null(json, "record");
-    else
-        fc_json_hash(json, "record", &withheld.record);
+    fc_show_id_json(json, "record", own ? NULL : withheld.record.b);
     fc_json_end(json);
 }
 

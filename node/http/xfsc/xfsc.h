@@ -16,12 +16,10 @@ void fc_xfsc_refuse_err(struct fc_http_call *call, enum fc_err err, const char *
 void fc_xfsc_refuse_answer(struct fc_http_call *call, enum fc_err code, struct fc_span text);
 /* What the server itself refuses, for struct fc_http_group. */
 void fc_xfsc_fault(struct fc_json *json, const char *detail);
-/* The body as a document: `content` has its bytes, which `hold` may back. False: refused. */
-bool fc_xfsc_document(struct fc_http_call *call, struct fc_buf *hold, struct fc_span *content,
-                      struct fc_document *document);
-/* The same of one that is to be judged and not kept: it needs no identifier. */
-bool fc_xfsc_statement(struct fc_http_call *call, struct fc_buf *hold, struct fc_span *content,
-                       struct fc_document *document);
+/* The body as a document: `content` has its bytes, which `hold` may back. False: refused.
+ * Unless it `is_entry`, it needs no id that could be a key. */
+bool fc_xfsc_document(struct fc_http_call *call, bool is_entry, struct fc_buf *hold,
+                      struct fc_span *content, struct fc_document *document);
 /* Also one that holds no credential. */
 bool fc_xfsc_is_presentation(const struct fc_document *document);
 /* Whether it is a credential or a presentation. */
@@ -87,5 +85,19 @@ fc_http_handler fc_xfsc_members, fc_xfsc_member; /* node/http/xfsc/xfsc_particip
 fc_http_handler fc_xfsc_member_renew, fc_xfsc_member_withdraw; /* the same */
 fc_http_handler fc_xfsc_users;                                 /* the same */
 fc_http_handler fc_xfsc_verify;                                /* node/http/xfsc/xfsc_verify.c */
+
+/* xfsc_schemas.c */
+fc_http_handler fc_xfsc_schemas, fc_xfsc_schema, fc_xfsc_schema_latest, fc_xfsc_schema_change;
+
+/* xfsc_validate.c */
+fc_http_handler fc_xfsc_validate;
+/* If verifySchema or strict is true, judges the document and sets `*judged` (or NULL) when some
+ * shape applied. False: the call has been answered. */
+bool fc_xfsc_check_schema(struct fc_http_call *call, struct fc_span content, bool *judged);
+
+/* xfsc_versions.c */
+/* Whether the query specifies no version or the current one. False: the response for another
+ * version has been sent, or the request is waiting and resumes with `again`. */
+bool fc_xfsc_is_current(struct fc_http_call *call, fc_http_handler *again);
 
 #endif

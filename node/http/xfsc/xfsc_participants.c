@@ -5,9 +5,8 @@
 #include <string.h>
 
 #include "node/control/rpc/precedence.h"
-#include "node/http/interop/interop.h"
 #include "node/http/interop/interop_publish.h"
-#include "node/http/xfsc/xfsc_schemas.h"
+#include "node/http/xfsc/xfsc.h"
 #include "store/search/run/query.h"
 
 enum {
@@ -68,10 +67,8 @@ static enum fc_err take_found(struct self *self, const struct fc_hash *participa
 {
     struct fc_query *query = malloc(sizeof *query);
     struct fc_query_result *result = NULL;
-    char id[65];
     if (!query)
         return FC_E_NOMEM;
-    fc_hex(participant->b, sizeof participant->b, id);
     fc_query_init(query);
     query->snippets = false;
     query->sort = FC_QUERY_NEWEST;
@@ -82,7 +79,8 @@ static enum fc_err take_found(struct self *self, const struct fc_hash *participa
     if (err == FC_OK)
         err = fc_query_clause(query, false);
     if (err == FC_OK)
-        err = fc_query_term(query, FC_QUERY_PARTICIPANT, FC_QUERY_EQUAL, fc_span_str(id));
+        err = fc_query_term(query, FC_QUERY_PARTICIPANT, FC_QUERY_EQUAL,
+                            fc_span_str(fc_hex_of(participant)));
     if (err == FC_OK)
         err = fc_query_run(self->replica, query, &result);
     for (uint32_t i = 0; err == FC_OK && i < result->hit_count; i++) {
@@ -350,7 +348,7 @@ void fc_xfsc_member_renew(struct fc_http_call *call)
     struct fc_buf hold = {0};
     struct fc_span content;
     if (begin(call, replica, fc_xfsc_member_renew, &participant) &&
-        fc_xfsc_document(call, &hold, &content, &document) &&
+        fc_xfsc_document(call, true, &hold, &content, &document) &&
         fc_xfsc_is_acceptable(call, &document, content) &&
         fc_xfsc_check_schema(call, content, NULL)) {
         renew(call, replica, &participant, &document, content);

@@ -5,10 +5,9 @@
 
 #include "node/control/rpc/signature.h"
 #include "node/formats/vc_jwt/data_model.h"
-#include "node/http/xfsc/xfsc_schemas.h"
+#include "node/http/xfsc/xfsc.h"
 #include "store/model/description/credential_status.h"
 #include "store/model/description/document.h"
-#include "store/model/document/text.h"
 #include "store/util/date.h"
 
 /* What there is to say of a document, however far it was checked. */
@@ -281,7 +280,7 @@ void fc_xfsc_verify(struct fc_http_call *call)
     struct fc_span content;
     if (!replica)
         return;
-    if (fc_xfsc_statement(call, &hold, &content, &document))
+    if (fc_xfsc_document(call, false, &hold, &content, &document))
         verify(call, replica, &document, content);
     fc_document_finish(&document);
     fc_buf_finish(&hold);

@@ -20,8 +20,6 @@ enum { CREDENTIAL_BYTES_MAX = 16 * 1024, COMMAND_MS = 30 * 1000 };
 /* Client of a token service: the OAuth 2 client credentials grant (RFC 6749, section 4.4), which
  * the secure token service of the Decentralized Claims Protocol (DCP) also uses. */
 
-struct fc_token_service;
-
 enum { TIMEOUT_MS = 30 * 1000, TOKEN_RESPONSE_BYTES_MAX = 256 * 1024 };
 
 struct fc_token_service {
@@ -88,9 +86,7 @@ static void put_field(struct fc_buf *form, const char *name, struct fc_span valu
 {
     if (value.len == 0)
         return;
-    fc_buf_text(form, "&");
-    fc_buf_text(form, name);
-    fc_buf_text(form, "=");
+    fc_buf_format(form, "&%s=", name);
     fc_percent_encode(value, form);
 }
 

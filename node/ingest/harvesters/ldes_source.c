@@ -1,4 +1,5 @@
-#include "node/ingest/harvesters/ldes_source.h"
+/* Harvester for Linked Data Event Streams (node/state/sources/harvester.h). */
+#include "node/ingest/harvesters/harvesters.h"
 
 #include <string.h>
 
@@ -7,11 +8,6 @@
 #include "node/ingest/harvesters/ldes_state.h"
 
 static const char *const places[] = {NULL}; /* no conventional paths */
-
-static bool says(struct fc_span body, const char *text)
-{
-    return memmem(body.data, body.len, text, strlen(text)) != NULL;
-}
 
 /* A name with the media type's file extension, for servers whose URLs have none. */
 static const char *name_of(const struct fc_source_page *page)
@@ -29,7 +25,8 @@ static const char *name_of(const struct fc_source_page *page)
 
 static bool is(const struct fc_source_page *page)
 {
-    return says(page->body, "w3id.org/ldes#") && says(page->body, "EventStream") &&
+    return fc_span_contains(page->body, "w3id.org/ldes#") &&
+           fc_span_contains(page->body, "EventStream") &&
            fc_rdf_guess(name_of(page), page->body) != 0;
 }
 

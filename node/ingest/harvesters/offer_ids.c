@@ -62,12 +62,8 @@ static enum fc_err read_ids(const char *folder, const char *name, struct fc_buf 
     char *path = fc_path_join(folder, name);
     enum fc_err err = path ? fc_file_read(path, FILE_BYTES_MAX, text) : FC_E_NOMEM;
     struct fc_span left = fc_buf_span(text);
-    while (err == FC_OK && left.len > 0) {
-        const uint8_t *end = memchr(left.data, '\n', left.len);
-        size_t len = end ? (size_t)(end - left.data) : left.len;
-        err = add(ids, fc_span(left.data, len));
-        left = fc_span(left.data + len + (end != NULL), left.len - len - (end != NULL));
-    }
+    while (err == FC_OK && left.len > 0)
+        err = add(ids, fc_span_take(&left, '\n'));
     sort(ids);
     free(path);
     return err == FC_E_MISSING || err == FC_E_BOUND ? FC_OK : err;
@@ -166,11 +162,10 @@ static enum fc_err keep_hashed(struct fc_rdf *rdf, const struct ids *before, fc_
     const struct fc_span text = fc_rdf_term(rdf, id).text;
     const size_t lasts = fc_offer_id_lasts(text);
     struct fc_buf kept = {0};
-    char hex[2 * sizeof(struct fc_hash) + 1];
     if (lasts == 0)
         return FC_OK;
     const struct fc_hash hash = fc_hash("fedcat.offer.id", fc_span(text.data, lasts));
-    fc_hex(hash.b, sizeof hash.b, hex);
+    const char *hex = fc_hex_of(&hash);
     const struct fc_span *had = find(before, fc_span_str(hex));
     const struct fc_span rest = had ? fc_span(had->data + strlen(hex), had->len - strlen(hex))
                                     : fc_span(text.data + lasts, text.len - lasts);

@@ -4,7 +4,6 @@
 #include "node/cmd/catalogue/groups/provider.h"
 #include "node/control/cli/key_report.h"
 #include "node/control/restricted/owner.h"
-#include "node/formats/restricted/reading_key.h"
 #include "node/state/home/marks.h"
 
 static enum fc_err ignore_entry(void *ctx, const struct fc_message_entry *entry)
@@ -95,8 +94,7 @@ enum fc_exit fc_groups_resume(struct fc_cli *cli, struct fc_client *client,
                               const struct fc_hash *participant,
                               const struct fc_publisher_options *key)
 {
-    char id[2 * sizeof participant->b + 1];
-    fc_hex(participant->b, sizeof participant->b, id);
+    const char *id = fc_hex_of(participant);
     const struct fc_publisher_options here = {.as = id};
     enum fc_exit status = fc_mark_find(&cli->home, FC_MARK_STOLEN, participant->b) == FC_OK
                               ? replace_key(cli, client, participant, key ? key : &here)

@@ -132,8 +132,7 @@ static enum fc_exit refresh(struct fc_cli *cli, struct fc_publisher *publisher)
 static enum fc_exit confirm(struct fc_cli *cli, struct fc_client *client,
                             const struct fc_hash *provider)
 {
-    char id[2 * sizeof provider->b + 1];
-    fc_hex(provider->b, sizeof provider->b, id);
+    const char *id = fc_hex_of(provider);
     enum fc_err err = fc_group_report_members(cli, client, provider);
     if (err != FC_OK) {
         fc_cli_warn(cli, "participant %.12s: %s", id, fc_client_explain(client, err));
@@ -181,12 +180,6 @@ static enum fc_exit work(struct fc_cli *cli, struct fc_client *client, void *ctx
     return status;
 }
 
-static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
-{
-    struct input input = {0};
-    return fc_client_run(cli, argc, argv, &input, work);
-}
-
 const struct fc_command fc_command_group = {
     .name = "group",
     .family = "catalogue",
@@ -204,5 +197,7 @@ const struct fc_command fc_command_group = {
     .example = "fedcat group new partners \"Nimbus Cloud\" 3fa85f64",
     .options = options,
     .check = check,
-    .run = run,
+    .input = &(struct input){.word = NULL},
+    .work = work,
+    .run = fc_client_run_command,
 };

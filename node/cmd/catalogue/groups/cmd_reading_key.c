@@ -1,5 +1,4 @@
 /* `reading-key`: the keys that open restricted offers. */
-#include <stdlib.h>
 
 #include "node/cmd/catalogue/groups/key_export.h"
 #include "node/cmd/catalogue/groups/provider.h"
@@ -63,11 +62,9 @@ static bool is_current(struct fc_client *client, const struct fc_hash *participa
 static enum fc_exit print_key(struct fc_cli *cli, const struct fc_hash *participant,
                               const struct fc_key *key, bool current)
 {
-    char id[2 * sizeof participant->b + 1], digits[2 * sizeof key->b + 1];
     if (!cli->json) {
-        fc_hex(participant->b, sizeof participant->b, id);
-        fc_hex(key->b, sizeof key->b, digits);
-        printf("%s  participant %.12s  %s\n", digits, id, current ? "current" : "not current");
+        printf("%s  participant %.12s  %s\n", fc_hex_of(key), fc_hex_of(participant),
+               current ? "current" : "not current");
         return FC_EXIT_OK;
     }
     struct fc_json *json = fc_json_create();
@@ -129,9 +126,7 @@ static enum fc_exit run_delete(struct fc_cli *cli, struct fc_client *client,
     const struct fc_reading_key *found = NULL;
     size_t len = strlen(input->argument), matches = 0;
     for (size_t i = 0; i < keys->count && len >= KEY_DIGITS_LEAST; i++) {
-        char digits[2 * sizeof found->public_key.b + 1];
-        fc_hex(keys->list[i].public_key.b, sizeof found->public_key.b, digits);
-        if (strncmp(digits, input->argument, len) == 0) {
+        if (strncmp(fc_hex_of(&keys->list[i].public_key), input->argument, len) == 0) {
             found = &keys->list[i];
             matches++;
         }
@@ -198,12 +193,6 @@ static enum fc_exit work(struct fc_cli *cli, struct fc_client *client, void *ctx
     return status;
 }
 
-static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
-{
-    struct input input = {0};
-    return fc_client_run(cli, argc, argv, &input, work);
-}
-
 const struct fc_command fc_command_reading_key = {
     .name = "reading-key",
     .family = "life",
@@ -217,5 +206,7 @@ const struct fc_command fc_command_reading_key = {
     .example = "fedcat reading-key export reading.key",
     .options = options,
     .check = check,
-    .run = run,
+    .input = &(struct input){.verb = NULL},
+    .work = work,
+    .run = fc_client_run_command,
 };

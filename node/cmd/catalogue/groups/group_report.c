@@ -1,7 +1,6 @@
 #include "node/cmd/catalogue/groups/group_report.h"
 
 #include <inttypes.h>
-#include <stdlib.h>
 
 #include "node/cmd/catalogue/groups/provider.h"
 #include "node/control/cli/client_restricted.h"
@@ -152,9 +151,7 @@ static enum fc_err list_group(struct fc_cli *cli, struct fc_client *client,
     fc_json_uint(json, "members", count);
     fc_json_uint(json, "readers", readers);
     fc_json_end(json);
-    err = fc_json_print(json, stdout, false);
-    fc_json_destroy(json);
-    return err;
+    return fc_cli_print_json_line(json);
 }
 
 /* Calls back for each group but the built-in one. */
@@ -196,14 +193,12 @@ static enum fc_err list_members(struct fc_cli *cli, struct fc_client *client,
                                 const struct fc_hash *provider, struct fc_span name)
 {
     struct fc_message_participant owner;
-    struct fc_record record;
     struct fc_certificate certificate;
     struct fc_unpack in;
     uint64_t keys = 0;
     uint32_t count = 0;
     enum fc_err err = fc_client_participant(client, provider, &owner);
-    err = err == FC_OK ? fc_record_parse(owner.certificate, &record) : err;
-    err = err == FC_OK ? fc_certificate_parse(&record, &certificate) : err;
+    err = err == FC_OK ? fc_message_certificate(&owner, &certificate) : err;
     if (err != FC_OK || cli->json)
         return err;
     printf("group   ");

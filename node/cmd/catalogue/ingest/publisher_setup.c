@@ -47,27 +47,16 @@ struct fc_reporter fc_cli_reporter(struct fc_cli *cli)
     return (struct fc_reporter){cli, print_event, .wants_notes = !cli->quiet && !cli->json};
 }
 
-static enum fc_err config_error(struct fc_cli *cli, enum fc_err err, const char *fault)
-{
-    fc_cli_warn(cli, "%s/fedcat.yaml: %s", cli->home.path, fault[0] ? fault : fc_err_text(err));
-    cli->status = fc_cli_exit(err);
-    return err;
-}
-
-static enum fc_err load_config(struct fc_cli *cli, struct fc_config **config)
-{
-    struct fc_error fault;
-    enum fc_err err = fc_config_load(&cli->home, config, &fault);
-    return err == FC_OK ? FC_OK : config_error(cli, err, fault.text);
-}
-
 enum fc_err fc_context_folder(struct fc_cli *cli, char **folder)
 {
     struct fc_config *config = NULL;
-    enum fc_err err = load_config(cli, &config);
+    enum fc_err err = fc_cli_config(cli, &config);
     *folder = err == FC_OK ? strdup(config->contexts) : NULL;
     fc_config_free(config);
-    return err == FC_OK && !*folder ? config_error(cli, FC_E_NOMEM, "") : err;
+    if (err != FC_OK || *folder)
+        return err;
+    fc_cli_config_fail(cli, FC_E_NOMEM, "");
+    return FC_E_NOMEM;
 }
 
 /* -- publisher --------------------------------------------------------------------------------- */
@@ -83,7 +72,7 @@ enum fc_err fc_publisher_key_path(struct fc_cli *cli, const struct fc_publisher_
             fc_cli_fail(cli, FC_E_NOMEM, "cannot start");
         return *path ? FC_OK : FC_E_NOMEM;
     }
-    enum fc_err err = options->as ? FC_OK : load_config(cli, &config);
+    enum fc_err err = options->as ? FC_OK : fc_cli_config(cli, &config);
     if (err != FC_OK)
         return err;
     const char *name = options->as ? options->as : config->operator_name;
@@ -92,7 +81,7 @@ enum fc_err fc_publisher_key_path(struct fc_cli *cli, const struct fc_publisher_
     return status == FC_EXIT_OK ? FC_OK : FC_E_ARG;
 }
 
-static bool is_key(const struct fc_home *home, const char *name)
+bool fc_publisher_has_key(const struct fc_home *home, const char *name)
 {
     char *path = NULL;
     bool is = fc_home_key_path(home, "feed", name, &path) == FC_OK && access(path, F_OK) == 0;
@@ -129,11 +118,9 @@ struct hosted_search {
 static enum fc_err match_hosted(void *ctx, const struct fc_message_participant *participant)
 {
     struct hosted_search *search = ctx;
-    struct fc_record record;
     struct fc_certificate certificate;
     char url[FC_TEXT_BYTES_MAX + 1], name[FC_HOME_NAME_BYTES_MAX + 1];
-    if (fc_record_parse(participant->certificate, &record) != FC_OK ||
-        fc_certificate_parse(&record, &certificate) != FC_OK)
+    if (fc_message_certificate(participant, &certificate) != FC_OK)
         return FC_OK;
     snprintf(url, sizeof url, "%.*s", (int)certificate.url.len, (const char *)certificate.url.data);
     fc_hosted_key(url, name);
@@ -163,16 +150,13 @@ static enum fc_err key_of_participant(struct fc_cli *cli, struct fc_client *clie
 {
     struct fc_hash id;
     struct fc_message_participant participant;
-    struct fc_record record;
     struct fc_certificate certificate;
     enum fc_err err = find_named(cli, client, name, &id);
     if (err != FC_OK)
         return err;
     err = fc_client_participant(client, &id, &participant);
     if (err == FC_OK)
-        err = fc_record_parse(participant.certificate, &record);
-    if (err == FC_OK)
-        err = fc_certificate_parse(&record, &certificate);
+        err = fc_message_certificate(&participant, &certificate);
     if (err == FC_OK)
         err = find_key(cli, &certificate.feed_key, path);
     if (err == FC_E_MISSING) {
@@ -209,12 +193,10 @@ static bool explain_replaced(const struct fc_cli *cli, const struct fc_publisher
 {
     struct former_key former = {.key = publisher->feed_key};
     struct fc_message_participant now;
-    struct fc_record record;
     struct fc_certificate standing;
     if (fc_client_records(publisher->client, note_holder, &former) != FC_OK ||
         fc_client_participant(publisher->client, &former.participant, &now) != FC_OK ||
-        fc_record_parse(now.certificate, &record) != FC_OK ||
-        fc_certificate_parse(&record, &standing) != FC_OK || standing.incarnation == 1 ||
+        fc_message_certificate(&now, &standing) != FC_OK || standing.incarnation == 1 ||
         fc_key_eq(&standing.feed_key, &former.key))
         return false;
     fc_cli_warn(cli,
@@ -227,7 +209,6 @@ static bool explain_replaced(const struct fc_cli *cli, const struct fc_publisher
 static enum fc_err find_participant(struct fc_cli *cli, struct fc_publisher *publisher)
 {
     struct fc_message_participant participant;
-    struct fc_record record;
     struct fc_certificate certificate;
     enum fc_err err = fc_client_by_feed_key(publisher->client, &publisher->feed_key, &participant);
     if (err == FC_E_MISSING && explain_replaced(cli, publisher)) {
@@ -235,20 +216,16 @@ static enum fc_err find_participant(struct fc_cli *cli, struct fc_publisher *pub
         return err;
     }
     if (err == FC_E_MISSING) {
-        char hex[65];
-        fc_hex(publisher->feed_key.b, 32, hex);
         fc_cli_warn(cli,
                     "no participant's certificate names the feed key %.16s...: it is not admitted "
                     "(fedcat apply), was replaced (fedcat recover), or this node has not received "
                     "the certificate yet",
-                    hex);
+                    fc_hex_of(&publisher->feed_key));
         cli->status = FC_EXIT_REFUSED;
         return err;
     }
     if (err == FC_OK)
-        err = fc_record_parse(participant.certificate, &record);
-    if (err == FC_OK)
-        err = fc_certificate_parse(&record, &certificate);
+        err = fc_message_certificate(&participant, &certificate);
     if (err != FC_OK) {
         fc_client_fail(cli, publisher->client, err, "participant");
         return err;
@@ -308,7 +285,8 @@ enum fc_err fc_publisher_open(struct fc_cli *cli, struct fc_client *client,
     char *path = NULL;
     *out = (struct fc_publisher){
         .home = &cli->home, .client = client, .reporter = fc_cli_reporter(cli)};
-    bool by_participant = !options->key_file && options->as && !is_key(&cli->home, options->as);
+    bool by_participant =
+        !options->key_file && options->as && !fc_publisher_has_key(&cli->home, options->as);
     enum fc_err err = by_participant ? key_of_participant(cli, client, options->as, &path)
                                      : fc_publisher_key_path(cli, options, &path);
     if (err == FC_OK) {

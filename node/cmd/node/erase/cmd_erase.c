@@ -19,6 +19,7 @@
 #include "node/state/home/counter.h"
 #include "node/state/pending/hash_folder.h"
 #include "node/state/sources/source.h"
+#include "store/util/ascii.h"
 #include "store/util/date.h"
 #include "store/util/list.h"
 #include "store/util/os/directory.h"
@@ -161,10 +162,9 @@ static void erase_remove(struct fc_erase_pass *pass, const char *path, const cha
 static size_t erase_draft_stem(const char *name)
 {
     enum { RANDOM_CHARACTERS = 6 };
-    static const char alphabet[] = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789";
     const char *dot = strrchr(name, '.');
-    bool matches =
-        dot && strspn(dot + 1, alphabet) == RANDOM_CHARACTERS && dot[1 + RANDOM_CHARACTERS] == 0;
+    bool matches = dot && strspn(dot + 1, FC_ASCII_ALNUM) == RANDOM_CHARACTERS &&
+                   dot[1 + RANDOM_CHARACTERS] == 0;
     return matches ? (size_t)(dot - name) : 0;
 }
 
@@ -172,7 +172,6 @@ static enum fc_err judge(struct fc_erase_pass *pass, const struct fc_counter_sta
                          struct verdict *verdict)
 {
     struct fc_message_participant owner;
-    struct fc_record record;
     struct fc_certificate certificate;
     *verdict = (struct verdict){.stored = last->serial == 0};
     if (verdict->stored)
@@ -182,8 +181,7 @@ static enum fc_err judge(struct fc_erase_pass *pass, const struct fc_counter_sta
         return err == FC_E_MISSING || err == FC_E_UNKNOWN ? FC_OK : err;
     verdict->stored = owner.feed.version >= last->version;
     verdict->superseded =
-        owner.revoked != 0 || (fc_record_parse(owner.certificate, &record) == FC_OK &&
-                               fc_certificate_parse(&record, &certificate) == FC_OK &&
+        owner.revoked != 0 || (fc_message_certificate(&owner, &certificate) == FC_OK &&
                                certificate.incarnation > fc_version_incarnation(last->version));
     return FC_OK;
 }
@@ -228,7 +226,7 @@ static void erase_counter(struct fc_erase_pass *pass, const char *path, const ch
         erase_done(pass, path, "erased the documents in the counter");
 }
 
-static void visit(struct fc_erase_pass *pass, const char *path, const char *name)
+static void visit_counter(struct fc_erase_pass *pass, const char *path, const char *name)
 {
     const char *suffix = strrchr(name, '.');
     bool first = suffix && strcmp(suffix, ".count0") == 0;
@@ -246,12 +244,6 @@ static void visit(struct fc_erase_pass *pass, const char *path, const char *name
         erase_counter(pass, path, key_path);
     }
     free(key_path);
-}
-
-/* The steps. */
-static void erase_counters(struct fc_erase_pass *pass)
-{
-    erase_each(pass, "keys", visit);
 }
 
 /* A running node answers with a ticket and scrubs in the background; a stopped one at once. */
@@ -479,12 +471,6 @@ static void erase_old_store(struct fc_erase_pass *pass, const char *path, const 
         erase_left(pass, path, "a link to a previous store; delete the store and the link");
 }
 
-/* needs `feed_behind` from the counters */
-static void erase_old_stores(struct fc_erase_pass *pass)
-{
-    erase_each(pass, "", erase_old_store);
-}
-
 /* Erases what harvests keep of other catalogues' text: downloaded pages, and the values quoted in
  * reports. Which page holds which entry is not recorded, so all pages of a source go if they may
  * hold removed text; its next harvest downloads those that it needs. */
@@ -521,12 +507,8 @@ static bool is_empty(const struct fc_home *home, const char *folder)
 static bool is_harvest_draft(const char *name)
 {
     static const char *const written[] = {"report.json", "state.json", "seen.ndjson", "offers",
-                                          "keys",        "published",  "ledger"};
-    size_t stem = erase_draft_stem(name);
-    for (size_t i = 0; i < sizeof written / sizeof written[0]; i++)
-        if (stem == strlen(written[i]) && memcmp(name, written[i], stem) == 0)
-            return true;
-    return false;
+                                          "keys",        "published",  "ledger",      NULL};
+    return fc_span_is_one_of(fc_span(name, erase_draft_stem(name)), written);
 }
 
 static void visit_file(struct fc_erase_pass *pass, const char *path, const char *name)
@@ -564,11 +546,6 @@ static void visit_source(struct fc_erase_pass *pass, const char *path, const cha
         close(fd);
 }
 
-static void erase_sources(struct fc_erase_pass *pass)
-{
-    erase_each(pass, "sources", visit_source);
-}
-
 static enum fc_exit erase(struct fc_cli *cli, struct fc_client *client, void *ctx)
 {
     const struct input *input = ctx;
@@ -588,21 +565,15 @@ static enum fc_exit erase(struct fc_cli *cli, struct fc_client *client, void *ct
     pass.keep_after_ms = input->scheduled ? grace_from_ms(&pass, &erasure) : pass.now_ms;
     bool caught_up = check_caught_up(&pass);
     erase_store(&pass);
-    erase_counters(&pass);
-    erase_old_stores(&pass);
-    erase_sources(&pass);
+    erase_each(&pass, "keys", visit_counter);
+    erase_each(&pass, "", erase_old_store); /* needs `feed_behind` from the counters */
+    erase_each(&pass, "sources", visit_source);
     erase_leftovers(&pass);
     record(&pass, &erasure);
     close(lock);
     enum fc_exit status = report(&pass, caught_up);
     erase_pass_finish(&pass);
     return status;
-}
-
-static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
-{
-    struct input input = {0};
-    return fc_client_run(cli, argc, argv, &input, erase);
 }
 
 const struct fc_command fc_command_erase = {
@@ -618,5 +589,7 @@ const struct fc_command fc_command_erase = {
             "longer than erase_within (24 hours by default). Backups and exports are not changed.",
     .example = "fedcat erase",
     .options = options,
-    .run = run,
+    .input = &(struct input){0},
+    .work = erase,
+    .run = fc_client_run_command,
 };

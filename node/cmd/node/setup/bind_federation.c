@@ -1,10 +1,8 @@
 #include "node/cmd/node/setup/bind_federation.h"
 
 #include <stdlib.h>
-#include <unistd.h>
 
 #include "node/control/cli/client.h"
-#include "node/control/cli/journal_error.h"
 #include "store/core/replica/replica.h"
 #include "store/index/postings/observer.h"
 #include "store/kv/lmdb/lmdb.h"

@@ -1,14 +1,7 @@
 #include "node/cmd/node/setup/next_steps.h"
 
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
-
-bool fc_next_is_member(const struct fc_cli *cli)
-{
-    return fc_home_has(&cli->home, "bootstrap.json");
-}
 
 void fc_next_line(const char *command, const char *what)
 {
