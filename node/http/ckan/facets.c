@@ -51,17 +51,17 @@ static enum fc_err add_value(void *ctx, struct fc_span key, uint64_t count)
         fc_hex(key.data, key.len, text);
         key = fc_span_str(text);
     }
-    const char *kept = fc_ckan_keep(&tally->names, key);
+    const char *kept = fc_arena_copy(&tally->names, key);
     struct fc_ckan_value value = {tally->facet, kept, kept, kept, count};
     if (!kept || !fc_reserve(tally->values, tally->cap, tally->count + 1, 64))
         return FC_E_NOMEM;
     if (tally->facet == FC_CKAN_ORGANIZATION) {
         organization_of(tally->request, kept, &owner);
-        value.name = fc_ckan_keep(&tally->names, fc_span_str(owner.name));
-        value.title = fc_ckan_keep(&tally->names, owner.title);
+        value.name = fc_arena_copy(&tally->names, fc_span_str(owner.name));
+        value.title = fc_arena_copy(&tally->names, owner.title);
     } else if (tally->facet == FC_CKAN_GROUPS) {
         value.title = fc_ckan_group_name(kept, text);
-        value.name = fc_ckan_keep(&tally->names, fc_span_str(text));
+        value.name = fc_arena_copy(&tally->names, fc_span_str(text));
     } else if (tally->facet == FC_CKAN_LICENSE) {
         const struct fc_code *code = fc_facet_code(FC_FACET_LICENSE, key);
         value.title = code ? code->name : kept;
@@ -236,8 +236,8 @@ static enum fc_err sort_values(struct fc_ckan_request *request, struct tally *ta
 static const char *keep_folded(struct tally *tally, const char *text)
 {
     char folded[1024];
-    return fc_ckan_keep(&tally->names,
-                        fc_span(folded, fc_fold(fc_span_str(text), folded, sizeof folded)));
+    return fc_arena_copy(&tally->names,
+                         fc_span(folded, fc_fold(fc_span_str(text), folded, sizeof folded)));
 }
 
 /* Keeps the values whose name or title contains `part`, ignoring case and accents. */

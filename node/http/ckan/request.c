@@ -25,16 +25,6 @@ enum fc_err fc_ckan_refuse(struct fc_ckan_request *request, enum fc_ckan_error e
     return FC_E_ARG;
 }
 
-const char *fc_ckan_keep(struct fc_arena *arena, struct fc_span text)
-{
-    char *kept = fc_arena_take(arena, text.len + 1);
-    if (kept) {
-        memcpy(kept, text.len ? text.data : (const uint8_t *)"", text.len);
-        kept[text.len] = '\0';
-    }
-    return kept;
-}
-
 /* The character after a name in the action's list; 0: the action has no such parameter. */
 static char mark_of(const struct fc_ckan_request *request, const char *name)
 {
@@ -69,7 +59,7 @@ static enum fc_err add(struct fc_ckan_request *request, const char *name, struct
     }
     if (mark != '*' && fc_ckan_text(request, name, 0))
         return fc_ckan_refuse(request, FC_CKAN_VALIDATION, name, "Must have only one value.");
-    const char *kept = fc_ckan_keep(&request->texts, value);
+    const char *kept = fc_arena_copy(&request->texts, value);
     if (!kept)
         return FC_E_NOMEM;
     request->parameters[request->parameter_count].name = name;
@@ -123,7 +113,7 @@ static enum fc_err parse_json(struct fc_ckan_request *request, struct fc_span te
 static enum fc_err add_named(struct fc_ckan_request *request, struct fc_span name,
                              const struct fc_json_view *value)
 {
-    const char *kept = fc_ckan_keep(&request->texts, name);
+    const char *kept = fc_arena_copy(&request->texts, name);
     if (!kept)
         return FC_E_NOMEM;
     if (strlen(kept) != name.len || !fc_utf8_valid(name)) {

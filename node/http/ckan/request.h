@@ -60,6 +60,5 @@ const char *fc_ckan_text(const struct fc_ckan_request *request, const char *name
 /* These leave `*out` as it is if the parameter is absent. False: refused. */
 bool fc_ckan_flag(struct fc_ckan_request *request, const char *name, bool *out);
 bool fc_ckan_number(struct fc_ckan_request *request, const char *name, uint64_t max, uint64_t *out);
-const char *fc_ckan_keep(struct fc_arena *arena, struct fc_span text); /* a copy, or NULL */
 
 #endif
