@@ -230,7 +230,7 @@ static fc_rdf_id add_record(struct converting *all, struct fc_span text, const s
         list_invalid(all, text);
         return FC_RDF_NONE;
     }
-    fc_data_json_clear_placeholders(record);
+    fc_data_json_clean(record);
     const struct list *list = list_for(fc_json_map_text(map, record, "@type"), from);
     const char *id = id_of(all, record, embedded || from != &lists[DATASETS] ? list : NULL);
     const char *parent = fc_json_map_text(map, record, "isPartOf");

@@ -22,13 +22,20 @@ static bool is_placeholder(struct fc_span text)
     return template || fc_ascii_eq(text, "\"\"") || fc_ascii_eq(text, "<Nobody>"); /* Socrata */
 }
 
-void fc_data_json_clear_placeholders(const struct fc_json_view *record)
+void fc_data_json_clean(const struct fc_json_view *record)
 {
+    struct fc_json_view *copy = (struct fc_json_view *)(uintptr_t)record; /* the map's own */
+    const struct fc_json_view *data = fc_json_view_get(record, "data");
+    if (data && record->count == 2 && fc_json_view_get(record, "identifier")) {
+        const struct fc_json_view outer = *record;
+        *copy = *data;
+        copy->next = outer.next, copy->name = outer.name, copy->hash = outer.hash;
+    }
     if (fc_json_view_is_array(record) || fc_json_view_is_object(record))
         for (const struct fc_json_view *item = record->first; item; item = item->next)
-            fc_data_json_clear_placeholders(item);
+            fc_data_json_clean(item);
     else if (fc_json_view_text(record) && is_placeholder(record->text))
-        ((struct fc_json_view *)(uintptr_t)record)->kind = FC_JSON_NULL; /* it is the map's copy */
+        copy->kind = FC_JSON_NULL;
 }
 
 /* The value's text; a value of another kind is reported. */

@@ -4,8 +4,9 @@
 
 #include "node/formats/convert/json_map/json_map.h"
 
-/* Turns strings that stand for a missing value into null, at any depth. */
-void fc_data_json_clear_placeholders(const struct fc_json_view *record);
+/* Turns strings that stand for a missing value into null, and replaces the references of DKAN 2,
+ * {"identifier": ..., "data": ...}, with their data, at any depth. */
+void fc_data_json_clean(const struct fc_json_view *record);
 
 struct fc_data_json_record {
     const struct fc_json_view *fields;

@@ -209,6 +209,7 @@ static const struct fc_xml_rule resource[] = {
                 FC_XML_TEXT),
     FC_XML_RULE("descriptions/description,description", FC_DCT "description", FC_XML_TEXT),
     NODE("creators/creator", FC_DCT "creator", FC_FOAF "Agent", agent),
+    FC_XML_RULE(".", NULL, FC_XML_CALL, .call = fc_xml_credit, .type = "creators/*/creatorName"),
     NODE("contributors/*[!contributorType=ContactPerson]", FC_DCT "contributor", FC_FOAF "Agent",
          agent),
     NODE("contributors/*[contributorType=ContactPerson]", FC_DCAT "contactPoint", FC_VCARD "Kind",

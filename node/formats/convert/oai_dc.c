@@ -169,6 +169,12 @@ static const char *side_of(struct fc_xml_map *map, const char *text, const char 
     return fc_xml_format(map, "%.*s", (int)strspn(at, "+-.0123456789"), at);
 }
 
+static bool is_bare_numbers(const struct fc_xml_node *node)
+{
+    return node->text[0] && strcmp(node->name, "spatial") == 0 &&
+           !node->text[strspn(node->text, "+-.,0123456789 ")];
+}
+
 /* dc:coverage is a place or a period, so only coordinates can be told. */
 static void add_coverage(struct fc_xml_map *map, struct fc_xml_subject *subject,
                          const struct fc_xml_node *node, const struct fc_xml_rule *rule)
@@ -181,10 +187,7 @@ static void add_coverage(struct fc_xml_map *map, struct fc_xml_subject *subject,
         fc_xml_add_box(
             map, &place,
             (const char *[]){west[0] ? west : east, south[0] ? south : north, east, north});
-    else if (node->text[0] && strcmp(node->name, "spatial") == 0 &&
-             !node->text[strspn(node->text, "+-.,0123456789 ")])
-        fc_catalogue_leave_out(map->ctx, "coordinates that do not say which is the latitude");
-    else
+    else if (!is_bare_numbers(node))
         fc_xml_add_text(map, subject, rule->property, node->text, fc_xml_text(node, "@lang"));
 }
 
@@ -196,6 +199,7 @@ static const struct fc_xml_rule rules[] = {
     FC_XML_RULE("**/description|abstract", FC_DCT "description", FC_XML_TEXT),
     FC_XML_RULE("**/subject", FC_DCAT "keyword", FC_XML_TEXT),
     FC_XML_RULE("**/creator", FC_DCT "creator", FC_XML_AGENT),
+    FC_XML_RULE(".", NULL, FC_XML_CALL, .call = fc_xml_credit, .type = "**/creator"),
     FC_XML_RULE("**/publisher", FC_DCT "publisher", FC_XML_AGENT, .once = true),
     FC_XML_RULE("**/contributor", FC_DCT "contributor", FC_XML_AGENT),
     FC_XML_RULE("**/type", FC_DCT "type", FC_XML_TEXT),
@@ -222,6 +226,9 @@ static void describe(struct fc_xml_map *map, const char *key, const struct fc_xm
     fc_xml_add_iri(map, &subject, FC_RDF_TYPE, *at ? FC_DCAT "Dataset" : FC_DCAT "Resource");
     fc_xml_map(map, &subject, record, rules);
     fc_xml_add_iri(map, &subject, FC_DCAT "landingPage", page_of(map, record));
+    for (at = fc_xml_select(map, record, "**/spatial"); *at; at++)
+        if (is_bare_numbers(*at) && !fc_xml_has(&subject, FC_DCT "spatial"))
+            fc_catalogue_leave_out(map->ctx, "coordinates that do not say which is the latitude");
     /* DCAT-AP allows only one publisher. */
     at = fc_xml_select(map, record, "**/publisher");
     for (bool first = true; *at; first = first && !(*at)->text[0], at++) {

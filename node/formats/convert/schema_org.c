@@ -10,6 +10,7 @@
 #include "store/util/os/spill.h"
 
 enum { LISTED = 32, CITED = 64, CANDIDATE = 128 }; /* marks, after the bits of the shapes */
+enum { CREDIT_BYTES_MAX = 1024 };
 
 /* An original statement. Adding to the graph unsorts it, so these are read from a copy. */
 struct statement {
@@ -310,6 +311,30 @@ static void add_access_url(struct converting *c, fc_rdf_id node, struct run run)
     }
 }
 
+/* Keeps the order of the authors. Terms are numbered as they are read, so it is known unless the
+ * file has mentioned one of them before the dataset. */
+static void add_credit(struct converting *c, fc_rdf_id node, struct run run)
+{
+    const struct statement *first = best(run, FC_PROP_CREATOR);
+    const char *text = "";
+    for (fc_rdf_id done = FC_RDF_NONE, next; first && strlen(text) < CREDIT_BYTES_MAX;
+         done = next) {
+        next = done;
+        for (const struct statement *at = run.at; at < run.end; at++)
+            if (at->triple.p == first->triple.p && (!text[0] || at->triple.o > done) &&
+                (next == done || at->triple.o < next))
+                next = at->triple.o;
+        if (next == done)
+            break;
+        const char *name = simple_text(c, next, FC_JSON_AS_TEXT);
+        if (!name || !name[0] || next < node || c->map.err != FC_OK)
+            return;
+        text = fc_json_map_format(&c->map, "%s%s%s", text, text[0] ? "; " : "", name);
+    }
+    if (strchr(text, ';'))
+        fc_json_map_add(&c->map, node, "http://schema.org/creditText", FC_JSON_AS_PLAIN, text);
+}
+
 static void describe(struct converting *c, fc_rdf_id node, const struct fc_schema_shape *shape)
 {
     if (c->marks[node] & shape->bit)
@@ -424,6 +449,7 @@ static void convert_all(struct converting *c)
             c->map.record = title;
             c->page = url && fc_iri_is_absolute(fc_span_str(url)) ? url : NULL;
             describe(c, node, &schema_dataset);
+            add_credit(c, node, run);
             listed = true;
         }
     }

@@ -21,14 +21,14 @@ static void add_polygon(struct fc_xml_map *map, struct fc_xml_subject *subject,
 {
     struct fc_xml_subject place = {
         .type = FC_DCT "Location", .parent = subject, .property = rule->property};
-    const char *system = "", *dimensions = "";
+    const char *system = "", *dimensions = "", *positions = node->text;
     struct fc_bbox box;
     for (const struct fc_xml_node *at = node; at; at = at->parent) {
         system = system[0] ? system : fc_xml_text(at, "@srsName");
         dimensions = dimensions[0] ? dimensions : fc_xml_text(at, "@srsDimension");
     }
     const char *gml = fc_xml_format(map, "<posList srsName='%s' srsDimension='%s'>%s</posList>",
-                                    system[0] ? system : "CRS84", dimensions, node->text);
+                                    system[0] ? system : "CRS84", dimensions, positions);
     if (fc_bbox_parse(fc_span_str(gml), &box))
         fc_xml_add_typed(map, &place, FC_DCAT "bbox",
                          fc_xml_format(map, "%s", fc_bbox_wkt(&box).text),
@@ -76,7 +76,11 @@ const struct fc_xml_rule fc_iso_extent_rules[] = {
     FC_ISO_CALL(".[!./geographicElement/*/westBoundLongitude]/" INCLUDED
                 "/polygon/**/posList|coordinates",
                 FC_DCT "spatial", add_polygon),
-    FC_ISO_CALL(INCLUDED "/geographicIdentifier/*/code,description", FC_DCT "spatial", add_place),
+    /* The description of an extent that is only temporal or vertical names no place. */
+    FC_ISO_CALL(INCLUDED
+                "/geographicIdentifier/*/code,.[./geographicElement/*]/description,"
+                ".[!./geographicElement/*][!./temporalElement/*][!./verticalElement/*]/description",
+                FC_DCT "spatial", add_place),
     FC_XML_RULE("temporalElement/*/extent/*", FC_DCT "temporal", FC_XML_NODE,
                 .type = FC_DCT "PeriodOfTime", .rules = period),
     FC_XML_END};

@@ -105,7 +105,7 @@ static const char *file_of(struct fc_xml_map *map, const char *url, const char *
 static bool is_download(const struct fc_iso_link *link, const char *file, const char *name)
 {
     static const char documents[] = " PDF DOC DOCX ODT RTF PPT PPTX ODP EPUB TXT XML SCHEMA_XML "
-                                    "XSLT JPEG PNG GIF BMP SVG MPEG4 JS CSS ";
+                                    "XSLT JPEG PNG GIF BMP SVG MPEG4 WMV AVI MOV WEBM JS CSS ";
     static const char *const words[] = {"download", "élécharge", "telecharge", "herunterladen",
                                         "descarga", "scarica",   "pobierz",    "ladda ner",
                                         "last ned", "ke stažení"};
@@ -146,11 +146,21 @@ void fc_iso_add_link(struct fc_xml_map *map, struct fc_xml_subject *subject,
     if (!service && !file && fc_span_contains(path, "/rest/services/") &&
         fc_span_contains(path, "Server"))
         service = "REST"; /* ArcGIS */
+    if (!service && path.len > 0 && fc_iso_parameter(map, url, "request")[0])
+        service =
+            service_format(fc_xml_format(map, "%.*s", (int)path.len, (const char *)path.data));
+    service = !service && fc_span_contains(path, "/thredds/catalog") ? "THREDDS" : service;
+    const char *output = fc_iso_parameter(map, url, "outputFormat");
+    const struct fc_code *code = fc_code_find(FC_CODES_FORMAT, fc_span_str(output));
+    if (code && !record->is_service && strcasestr(url, "request=GetFeature")) {
+        file = code->code; /* a complete WFS query gives a file */
+        service = NULL;
+    }
     if (record->is_service && service) {
         if (!fc_xml_has(subject, FC_DCAT "endpointURL"))
             add_endpoint(map, subject, url);
         add_format(map, subject, service);
-    } else if (record->is_service || !(service || is_download(link, file, name))) {
+    } else if (record->is_service || !(service || code || is_download(link, file, name))) {
         add_page(map, subject, url, file);
     } else {
         struct fc_xml_subject node = {

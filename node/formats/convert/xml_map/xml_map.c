@@ -275,6 +275,17 @@ void fc_xml_titles(struct fc_xml_map *map, struct fc_xml_subject *subject,
     }
 }
 
+void fc_xml_credit(struct fc_xml_map *map, struct fc_xml_subject *subject,
+                   const struct fc_xml_node *node, const struct fc_xml_rule *rule)
+{
+    enum { CREDIT_BYTES_MAX = 1024 };
+    const struct fc_xml_node *const *names = fc_xml_select(map, node, rule->type);
+    const char *text = names[0] && names[1] ? names[0]->text : "";
+    for (size_t i = 1; text[0] && names[i] && strlen(text) < CREDIT_BYTES_MAX; i++)
+        text = fc_xml_format(map, "%s; %s", text, names[i]->text);
+    fc_xml_add_text(map, subject, "http://schema.org/creditText", text, NULL);
+}
+
 static void apply(struct fc_xml_map *map, struct fc_xml_subject *subject,
                   const struct fc_xml_node *node, const struct fc_xml_rule *rule)
 {

@@ -79,6 +79,8 @@ void fc_xml_add_box(struct fc_xml_map *map, struct fc_xml_subject *location,
 /* A call for the titles at the path `rule->type`. The first is the main one. A later one is its
  * translation if it is the first in another language, and otherwise an alternative title. */
 fc_xml_call fc_xml_titles;
+/* A call for the authors' names at that path. It keeps their order, as schema:creditText "A; B". */
+fc_xml_call fc_xml_credit;
 /* Whether it was called before with this key and graph. */
 bool fc_xml_is_repeated(struct fc_xml_map *map, const char *key);
 /* The code of a format, by the extension of a URL's path; NULL for web pages. */

@@ -12,6 +12,7 @@ struct converted {
     enum fc_err err;
     size_t entries;
     uint64_t reports;
+    bool left_out;
     char lines[16384]; /* "property value\n" for each statement, by the property's local name */
 };
 
@@ -34,6 +35,7 @@ static inline const struct converted *converted(const char *text)
         assert_int_equal(fc_catalogue_close(&catalogue), FC_OK);
         result.entries = fc_dcat_count(catalogue.rdf);
         result.reports = fc_rdf_diagnostics_values(&catalogue.odds);
+        result.left_out = catalogue.odds.kept[FC_RDF_DIAGNOSTIC_LEFT_OUT][0].count > 0;
         const struct fc_rdf_triple *all = fc_rdf_all(catalogue.rdf, &count);
         for (size_t i = 0; i < count; i++) {
             const char *name = (const char *)fc_rdf_term(catalogue.rdf, all[i].p).text.data;

@@ -80,6 +80,17 @@ static void test_bad_record_costs_only_itself(void **state)
                      FC_E_FORMAT);
 }
 
+static void test_dkan_references(void **state)
+{
+    (void)state;
+    const struct converted *result = converted(
+        CATALOGUE("{'identifier':'1','title':'A','keyword':[{'identifier':'k','data':'elm'}],"
+                  "'publisher':{'identifier':'p','data':{'name':'Parks'}},'distribution':"
+                  "[{'data':{'downloadURL':'https://p.example/t.csv'},'identifier':'d'}]}"));
+    ASSERT_HAS(result, "keyword elm\n", "name Parks\n", "downloadURL https://p.example/t.csv\n");
+    assert_int_equal(result->reports, 0);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -87,6 +98,7 @@ int main(void)
         cmocka_unit_test(test_placeholders_are_absent),
         cmocka_unit_test(test_spatial_forms),
         cmocka_unit_test(test_version_1_0),
+        cmocka_unit_test(test_dkan_references),
         cmocka_unit_test(test_bad_record_costs_only_itself),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -74,6 +74,36 @@ static void test_web_page(void **state)
     assert_int_equal(converted("<html>" SCRIPT(DATASET("'version':")))->err, FC_E_FORMAT);
 }
 
+static void test_order_of_authors(void **state)
+{
+    (void)state;
+    const struct converted *result = converted(
+        "{'@context':'https://schema.org','@graph':[{'@type':'Dataset','@id':'https://p.example/1',"
+        "'name':'A','creator':[{'name':'Zoe'},{'@id':'https://p.example/max','name':'Max'},'Al']},"
+        "{'@type':'Dataset','@id':'https://p.example/2','name':'B',"
+        "'creator':[{'name':'Eve'},{'@id':'https://p.example/max'}]}]}");
+    ASSERT_HAS(result, "creditText Zoe; Max; Al\n");
+    assert_null(strstr(result->lines, "Max; Eve"));
+    ASSERT_HAS(converted("<resource xmlns='http://datacite.org/schema/kernel-4'><identifier "
+                         "identifierType='DOI'>10.1234/a</identifier><creators><creator>"
+                         "<creatorName>Zoe</creatorName></creator><creator><creatorName>Al"
+                         "</creatorName></creator></creators></resource>"),
+               "creditText Zoe; Al\n");
+}
+
+static void test_dublin_core(void **state)
+{
+#define DC(v)                                                                                      \
+    "<dc xmlns='http://www.openarchives.org/OAI/2.0/oai_dc/'>"                                     \
+    "<title>A</title><identifier>https://p.example/a</identifier>" v "</dc>"
+    (void)state;
+    ASSERT_HAS(converted(DC("<creator>Zoe</creator><creator>Al</creator>")),
+               "creditText Zoe; Al\n");
+    assert_true(converted(DC("<spatial>1 2 3 4</spatial>"))->left_out);
+    assert_false(
+        converted(DC("<spatial>1 2</spatial><coverage>North 1, East 2</coverage>"))->left_out);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -81,6 +111,8 @@ int main(void)
         cmocka_unit_test(test_what_becomes_an_entry),
         cmocka_unit_test(test_dcat_dataset_is_left_alone),
         cmocka_unit_test(test_croissant),
+        cmocka_unit_test(test_dublin_core),
+        cmocka_unit_test(test_order_of_authors),
         cmocka_unit_test(test_web_page),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

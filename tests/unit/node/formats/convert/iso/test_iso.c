@@ -191,10 +191,36 @@ static void the_first_title_of_a_csw_record_is_the_main_one(void **state)
     fc_catalogue_finish(&c);
 }
 
+static void links_and_extents_mean_what_they_say(void **state)
+{
+#define URL(v)    IN("onLine", TEXT("linkage", "https://x.example/" v))
+#define FILE_TYPE "http://publications.europa.eu/resource/authority/file-type/"
+    /* clang-format off */
+    struct fc_catalogue c = convert(fc_span_str(RECORD(UUID,
+        IN("identificationInfo",
+           IN("extent", TEXT("description", "Years") IN("temporalElement", ""))
+           IN("extent", TEXT("description", "Alps"))
+           IN("extent", TEXT("description", "Jura") IN("temporalElement", "")
+              IN("geographicElement", "")))
+        IN("distributionInfo", URL("ows?service=WFS&amp;request=GetFeature&amp;outputFormat=csv")
+           URL("geo/wms?request=GetCapabilities") URL("thredds/catalog/co2/catalog.html")
+           URL("help/wfs") URL("documentation/codes.csv")))));
+    /* clang-format on */
+    (void)state;
+    assert_int_equal(count(&c, FC_DCT "spatial", NULL), 2);
+    assert_int_equal(count(&c, "http://www.w3.org/2004/02/skos/core#prefLabel", "Years"), 0);
+    assert_int_equal(count(&c, FC_DCAT "distribution", NULL), 4);
+    assert_int_equal(count(&c, FC_DCAT "downloadURL", NULL), 2);
+    assert_int_equal(count(&c, FC_DCT "format", FILE_TYPE "CSV"), 2);
+    assert_int_equal(count(&c, FC_DCT "format", FILE_TYPE "WMS_SRVC"), 1);
+    fc_catalogue_finish(&c);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_dataset),
+        cmocka_unit_test(links_and_extents_mean_what_they_say),
         cmocka_unit_test(downloads_that_are_marked_as_links),
         cmocka_unit_test(the_first_title_of_a_csw_record_is_the_main_one),
         cmocka_unit_test(a_response_with_bad_records),
