@@ -55,12 +55,33 @@ static const char *first_checked(struct fc_describer *d, const struct fc_desc_no
     return found;
 }
 
+/* The names of the organisation that a person or a vCard belongs to. */
+static struct fc_desc_texts organisation_of(struct fc_describer *d, const struct fc_stmt_node *node)
+{
+    const struct fc_stmt_value *value = fc_stmt_values_named(node, "organization-name");
+    struct fc_desc_list names = {0};
+    if (!value && fc_stmt_has_type_named(node, "Person"))
+        value = fc_stmt_values_named(node, "memberOf");
+    if (value && value->kind == FC_STMT_NODE && !value->next)
+        return fc_desc_names(d, &d->nodes[value->node->number]);
+    for (; value && value->text && !fc_iri_ok(value->text) && d->budget > 0; value = value->next) {
+        struct fc_desc_object name = {
+            .text = value->text, .language = value->language, .len = (uint32_t)strlen(value->text)};
+        d->budget -= 1 + (name.len / 32);
+        fc_desc_add_texts(d, &names, (struct fc_desc_objects){&name, 1});
+    }
+    return fc_desc_texts_of(d, &names);
+}
+
+/* Authors and contacts go by their own names, and those who offer it by their organisation's. */
 static void read_agent_node(struct fc_describer *d, const struct fc_desc_node *node,
-                            struct fc_desc_agent *agent)
+                            enum fc_property role, struct fc_desc_agent *agent)
 {
     struct fc_desc_list names = {0};
     struct fc_desc_list urls = {0};
-    agent->names = fc_desc_names(d, node);
+    if (role != FC_PROP_CREATOR && role != FC_PROP_CONTACT)
+        agent->names = organisation_of(d, node->source);
+    agent->names = agent->names.count > 0 ? agent->names : fc_desc_names(d, node);
     if (agent->names.count == 0) {
         fc_desc_add_texts(d, &names, fc_desc_best(d, node, FC_PROP_CONTACT_NAME));
         agent->names = fc_desc_texts_of(d, &names);
@@ -112,7 +133,7 @@ static struct fc_desc_agent read_agent(struct fc_describer *d, struct fc_desc_ob
     if (node == d->main && d->class != FC_CLASS_PARTICIPANT)
         read_shared_node(d, &agent);
     else if (node)
-        read_agent_node(d, node, &agent);
+        read_agent_node(d, node, object->property, &agent);
     if (object->property == FC_PROP_CONTACT) { /* it may be nothing but an address */
         const char *text = fc_desc_scalar(d, object);
         agent.email = agent.email ? agent.email : checked(d, text, fc_contact_email);
@@ -161,6 +182,24 @@ static int compare_agents(const void *a, const void *b)
     return order ? order : fc_desc_compare(left->url, right->url);
 }
 
+/* RDF has no order, so authors are listed as schema:creditText names them: "A; B". */
+static void order_authors(struct fc_describer *d, struct fc_desc_agent *agents, uint32_t count)
+{
+    const char *text = fc_stmt_text(fc_stmt_values_named(d->main->source, "creditText"));
+    for (uint32_t placed = 0, part = 0; text && *text && part < 256; part++) {
+        const struct fc_span name = fc_span(text, strcspn(text, ";"));
+        for (uint32_t i = placed; i < count; i++) {
+            const struct fc_desc_agent agent = agents[i];
+            if (agent.names.count > 0 && fc_span_eq(name, fc_span_str(agent.names.items[0].text))) {
+                agents[i] = agents[placed];
+                agents[placed++] = agent;
+                break;
+            }
+        }
+        text += name.len + strspn(text + name.len, "; ");
+    }
+}
+
 static struct fc_desc_agents all_agents(struct fc_describer *d, enum fc_property property)
 {
     struct fc_desc_objects objects = fc_desc_all(d, d->main, property);
@@ -178,6 +217,8 @@ static struct fc_desc_agents all_agents(struct fc_describer *d, enum fc_property
             fc_desc_append(d, &agents, &own, sizeof own);
     }
     fc_desc_unique(d, &agents, sizeof(struct fc_desc_agent), compare_agents);
+    if (property == FC_PROP_CREATOR && agents.count > 1)
+        order_authors(d, agents.items, agents.count);
     return (struct fc_desc_agents){agents.items, agents.count};
 }
 

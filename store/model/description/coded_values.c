@@ -82,6 +82,9 @@ static struct fc_desc_value read_value(struct fc_describer *d, struct fc_desc_ob
     /* If a licence's IRI and name disagree, it is not taken for open. */
     for (uint32_t i = 0; (!value.code || value.code->open) && i < value.labels.count; i++) {
         const struct fc_code *code = find_code(d, list, value.labels.items[i].text);
+        const char *word = /* "Carte au format PDF" */
+            list == FC_CODES_FORMAT ? strcasestr(value.labels.items[i].text, " format") : NULL;
+        code = code || !word ? code : find_code(d, list, strchr(word + 1, ' '));
         value.code = code && (!value.code || !code->open) ? code : value.code;
     }
     return value;
@@ -136,10 +139,12 @@ void fc_desc_add_values(struct fc_describer *d, struct fc_desc_list *values,
     for (uint32_t i = 0; i < objects.count; i++) {
         struct fc_desc_value value;
         const char *text = splits ? fc_desc_text(d, &objects.items[i]) : NULL;
-        if (!(text && add_parts(d, values, text, list)) &&
-            fc_desc_value(d, &objects.items[i], list, &value)) {
+        if (!fc_desc_value(d, &objects.items[i], list, &value))
+            continue;
+        if (splits && !value.code && value.labels.count > 0)
+            text = value.labels.items[0].text;
+        if (!(text && add_parts(d, values, text, list)))
             fc_desc_append(d, values, &value, sizeof value);
-        }
     }
 }
 

@@ -132,6 +132,9 @@ static void describe_rights(struct fc_describer *d)
     struct fc_desc_list others = {0};
     for (uint32_t i = 0; i < stated.count; i++) {
         struct fc_desc_value value = stated.items[i];
+        const char *name = fc_desc_value_name(&value, NULL, NULL);
+        if (name && strcmp(fc_iri_local(name), "otherRestrictions") == 0)
+            continue; /* ISO 19115's code for "see the text" */
         struct fc_span iri = fc_span_str(value.iri ? value.iri : "");
         value.code = value.iri ? fc_desc_cache_code(d->cache, FC_CODES_ACCESS, iri) : NULL;
         const struct fc_code *license =

@@ -88,35 +88,59 @@ static void add_all(struct fc_describer *d, struct fc_desc_list *list,
     }
 }
 
-/* By title, then by address, so that blank nodes too are in an order that a reader can follow.
- * Those without an address come last. */
-static int compare_distributions(const void *a, const void *b, void *ctx)
+/* How directly it leads to the data: downloads, other links, data services, viewers, documents and
+ * media, and last what has no address. */
+static uint32_t rank_of(struct fc_describer *d, const struct fc_desc_distribution *file)
 {
-    const struct fc_desc_distribution *items = ctx;
-    uint32_t i = *(const uint32_t *)a;
-    uint32_t k = *(const uint32_t *)b;
-    int order = !fc_desc_distribution_url(&items[i]) - !fc_desc_distribution_url(&items[k]);
-    order = order ? order
-                  : fc_desc_compare(items[i].titles.count ? items[i].titles.items[0].text : NULL,
-                                    items[k].titles.count ? items[k].titles.items[0].text : NULL);
-    order = order ? order
-                  : fc_desc_compare(fc_desc_distribution_url(&items[i]),
-                                    fc_desc_distribution_url(&items[k]));
-    return order ? order : (i > k) - (i < k);
+    static const char *const formats[] = {
+        " WFS_SRVC WCS_SRVC ATOM REST API SPARQLQ ODATA ",
+        " WMS_SRVC WMTS_SRVC MAP_SRVC MAP_PRVW HTML XHTML ",
+        " PDF DOC DOCX ODT RTF PPT PPTX ODP EPUB JPEG PNG GIF SVG MP3 MPEG4 WMV AVI MOV WEBM "};
+    const char *url = fc_desc_distribution_url(file), *dot = url ? strrchr(url, '.') : NULL;
+    const struct fc_code *code = file->formats.count > 0 ? file->formats.items[0].code : NULL;
+    if (!url || strstr(url, "/documentation/"))
+        return url ? 4 : 5;
+    if (!code && dot && !strchr(dot, '/'))
+        code = fc_desc_cache_code(d->cache, FC_CODES_FORMAT, fc_span_str(dot + 1));
+    const char *word = code ? fc_desc_printf(d, " %s ", code->code) : NULL;
+    for (uint32_t i = 0; word && i < sizeof formats / sizeof formats[0]; i++)
+        if (strstr(formats[i], word))
+            return 2 + i;
+    return file->download_urls.count == 0;
 }
 
-static void sort_distributions(struct fc_describer *d, struct fc_desc_list *list)
+struct place {
+    uint32_t rank, index;
+    const char *title, *url;
+};
+
+static int compare_places(const void *a, const void *b)
+{
+    const struct place *left = a, *right = b;
+    int order = (int)left->rank - (int)right->rank;
+    order = order ? order : fc_desc_compare(left->title, right->title);
+    order = order ? order : fc_desc_compare(left->url, right->url);
+    return order ? order : (left->index > right->index) - (left->index < right->index);
+}
+
+/* By rank. Unless the document has `ordered` them, then by title and by address, so that blank
+ * nodes too are in an order that a reader can follow. */
+static void sort_distributions(struct fc_describer *d, struct fc_desc_list *list, bool ordered)
 {
     const struct fc_desc_distribution *items = list->items;
-    uint32_t *order = fc_desc_take(d, list->count * sizeof *order);
+    struct place *order = fc_desc_take(d, list->count * sizeof *order);
     struct fc_desc_distribution *sorted = fc_desc_take(d, list->count * sizeof *sorted);
     if (!order || !sorted)
         return;
+    for (uint32_t i = 0; i < list->count; i++) {
+        order[i] = (struct place){
+            rank_of(d, &items[i]), i,
+            ordered || items[i].titles.count == 0 ? NULL : items[i].titles.items[0].text,
+            ordered ? NULL : fc_desc_distribution_url(&items[i])};
+    }
+    qsort(order, list->count, sizeof *order, compare_places);
     for (uint32_t i = 0; i < list->count; i++)
-        order[i] = i;
-    qsort_r(order, list->count, sizeof *order, compare_distributions, list->items);
-    for (uint32_t i = 0; i < list->count; i++)
-        sorted[i] = items[order[i]];
+        sorted[i] = items[order[i].index];
     *list = (struct fc_desc_list){sorted, list->count, list->count};
 }
 
@@ -144,7 +168,7 @@ static void add_serving(struct fc_describer *d, struct fc_desc_list *list,
         }
     }
     if (services.count > 1)
-        sort_distributions(d, &services);
+        sort_distributions(d, &services, false);
     for (uint32_t i = 0; i < services.count; i++) {
         fc_desc_append(d, list, (struct fc_desc_distribution *)services.items + i,
                        sizeof(struct fc_desc_distribution));
@@ -210,8 +234,8 @@ static void list_distributions(struct fc_describer *d)
     struct fc_desc_objects files = fc_desc_all(d, dataset, FC_PROP_DISTRIBUTION);
     struct fc_desc_list list = {0};
     add_all(d, &list, files, false);
-    if (list.count > 1 && files.items[0].position == 0)
-        sort_distributions(d, &list);
+    if (list.count > 1)
+        sort_distributions(d, &list, files.items[0].position > 0);
     if (list.count == 0 && fc_desc_has(dataset, FC_PROP_DOWNLOAD_URL)) { /* it is its own file */
         struct fc_desc_distribution own = read_distribution(d, dataset, NULL, false);
         own.titles = own.descriptions = (struct fc_desc_texts){0};

@@ -987,6 +987,81 @@ static void long_ids(void **state)
     assert_int_equal(fc_document_read(fc_span_str(text), &document, NULL), FC_E_BOUND);
 }
 
+/* An apostrophe in `members` stands for a quotation mark. */
+static struct fc_document dataset_with(const char *members)
+{
+    static char text[2048];
+    struct fc_document document;
+    snprintf(text, sizeof text,
+             "{'@context':{'@vocab':'http://purl.org/dc/terms/','dcat':'http://www.w3.org/ns/dcat#',"
+             "'foaf':'http://xmlns.com/foaf/0.1/','v':'http://www.w3.org/2006/vcard/ns#'},"
+             "'@id':'https://x.example/d','@type':'dcat:Dataset',%s}",
+             members);
+    for (char *at = text; (at = strchr(at, '\''));)
+        *at = '"';
+    assert_int_equal(fc_document_describe(fc_span_str(text), &document, NULL), FC_OK);
+    return document;
+}
+
+static void data_comes_before_documents(void **state)
+{
+    struct fc_document document = dataset_with(
+        "'dcat:distribution':[{'title':'a','format':'PDF','dcat:downloadURL':'https://x.example/a'},"
+        "{'title':'b','dcat:downloadURL':'https://x.example/news.wmv'},"
+        "{'title':'c','format':'CSV','dcat:downloadURL':'https://x.example/documentation/c.csv'},"
+        "{'title':'d','format':'WMS','dcat:accessURL':'https://x.example/d'},"
+        "{'title':'e','format':'WFS','dcat:accessURL':'https://x.example/e'},"
+        "{'title':'f','dcat:accessURL':'https://x.example/f'},"
+        "{'title':'g','format':'CSV','dcat:downloadURL':'https://x.example/g'}]");
+    char order[8] = "";
+    (void)state;
+    for (uint32_t i = 0; i < document.about.distribution_count; i++)
+        order[i] = document.about.distributions[i].titles.items[0].text[0];
+    assert_string_equal(order, "gfedabc");
+    fc_document_finish(&document);
+}
+
+static void authors_keep_their_order(void **state)
+{
+    struct fc_document document = dataset_with(
+        "'creator':['Al','Li','Lin','Zoe'],'http://schema.org/creditText':'Zoe; Lin; Bo; Li'");
+    const char *const names[] = {"Zoe", "Lin", "Li", "Al"};
+    (void)state;
+    for (size_t i = 0; i < 4; i++)
+        assert_string_equal(document.about.creators.items[i].names.items[0].text, names[i]);
+    fc_document_finish(&document);
+}
+
+static void an_employee_stands_for_the_organisation(void **state)
+{
+#define MEMBER "'foaf:name':'Ann','http://www.w3.org/ns/org#memberOf':{'foaf:name':'Parks'}}"
+    static const char *const cases[][2] = {
+        {"'rightsHolder':{'@type':'foaf:Person'," MEMBER, "Parks"},
+        {"'publisher':{'v:fn':'Ann','v:organization-name':'Parks'}", "Parks"},
+        {"'publisher':{'@type':'foaf:Organization'," MEMBER, "Ann"},
+        {"'creator':{'@type':'foaf:Person'," MEMBER, "Ann"}};
+    (void)state;
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        struct fc_document document = dataset_with(cases[i][0]);
+        assert_string_equal(document.about.provider.names.items[0].text, cases[i][1]);
+        fc_document_finish(&document);
+    }
+}
+
+static void formats_and_rights_in_words(void **state)
+{
+    struct fc_document document =
+        dataset_with("'format':[{'title':'Geotiff, Shapefile'},'Carte au format PDF'],"
+                     "'rights':[{'title':'otherRestrictions'},'Ask us']");
+    const struct fc_desc_values formats = document.about.formats;
+    (void)state;
+    assert_int_equal(formats.count, 3);
+    for (uint32_t i = 0; i < formats.count; i++)
+        assert_true(formats.items[i].code && strstr("GEOTIFF SHP PDF", formats.items[i].code->code));
+    assert_int_equal(document.about.rights.count, 1);
+    fc_document_finish(&document);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -1009,6 +1084,10 @@ int main(void)
         cmocka_unit_test(texts_of_all_subjects_are_read),
         cmocka_unit_test(a_context_says_the_language),
         cmocka_unit_test(policies_are_read),
+        cmocka_unit_test(data_comes_before_documents),
+ cmocka_unit_test(authors_keep_their_order),
+ cmocka_unit_test(an_employee_stands_for_the_organisation),
+ cmocka_unit_test(formats_and_rights_in_words),
         cmocka_unit_test(standards_are_no_labels),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

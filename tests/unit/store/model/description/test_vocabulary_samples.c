@@ -51,13 +51,13 @@ static void each_file_keeps_its_licence(void **state)
                        "a'},'dct:license':'CC-BY-NC-4.0',"
                        "'dcat:accessService':{'dcat:endpointURL':'https://a.example/api'}}]}");
     assert_int_equal(about->distribution_count, 3);
-    assert_string_equal(fc_desc_distribution_url(&about->distributions[0]), "https://a.example/a");
-    assert_string_equal(about->distributions[1].licenses.items[0].code->code, "CC0-1.0");
-    assert_string_equal(about->distributions[1].formats.items[0].code->code, "CSV");
-    assert_int_equal(about->distributions[1].bytes, 1500);
+    assert_string_equal(fc_desc_distribution_url(&about->distributions[1]), "https://a.example/a");
+    assert_string_equal(about->distributions[0].licenses.items[0].code->code, "CC0-1.0");
+    assert_string_equal(about->distributions[0].formats.items[0].code->code, "CSV");
+    assert_int_equal(about->distributions[0].bytes, 1500);
     assert_true(about->distributions[2].service);
     assert_int_equal(about->own_licenses.count, 0);
-    assert_string_equal(document->license, "CC-BY-NC-4.0, CC0-1.0");
+    assert_string_equal(document->license, "CC0-1.0, CC-BY-NC-4.0");
 }
 
 static void blank_nodes_are_shown_by_their_labels(void **state)
