@@ -113,45 +113,46 @@ static size_t before(struct fc_span text, size_t at)
     return start;
 }
 
-static bool is_described(const struct fc_cached_hit *cached)
-{
-    for (uint32_t i = 0; i < cached->text_count; i++)
-        if (cached->texts[i].tier == FC_TIER_TEXT)
-            return true;
-    return false;
-}
-
 /* Lower is better, and below 256. `tag` is empty for an untagged text. */
 static unsigned language_rank(const struct fc_search_run *run, const struct fc_cached_hit *cached,
                               const char *tag)
 {
     const char *reader = run->query->languages[0] ? run->query->languages : run->query->language;
-    return reader[0] ? fc_desc_language_rank(tag[0] ? tag : NULL, reader, cached->tag) : 0;
+    tag = tag[0] ? tag : cached->tag;
+    return fc_desc_language_rank(tag[0] ? tag : NULL, reader, cached->tag);
 }
 
-/* The text to show, and the best place in it; NULL: there is none. A description goes before
- * another text that matches as often, one in the reader's language before others, and is shown if
- * nothing matches. Who provides is shown beside it, and is no description. */
+/* The text to show, and the best place in it; NULL: there is none. The language of the best
+ * description counts for more than the number of matches: another is shown only if neither the
+ * name nor a text in that language matches. A description goes before another text that matches as
+ * often, and is shown if nothing matches. The provider's name is no description. */
 static const struct fc_cached_text *best_text(struct fc_search_run *run,
-                                              const struct fc_cached_hit *cached,
+                                              const struct fc_cached_hit *cached, bool name_matches,
                                               struct piece *place)
 {
     const struct fc_cached_text *best = NULL;
     uint32_t best_rank = 0;
-    bool has_description = is_described(cached);
+    unsigned preferred = 255; /* the best rank of a description; 255: there is none */
+    for (uint32_t i = 0; i < cached->text_count; i++) {
+        const struct fc_cached_text *text = &cached->texts[i];
+        unsigned rank = text->tier == FC_TIER_TEXT ? language_rank(run, cached, text->tag) : 255;
+        preferred = rank < preferred ? rank : preferred;
+    }
     for (uint32_t i = 0; i < cached->text_count; i++) {
         const struct fc_cached_text *text = &cached->texts[i];
         bool described = text->tier == FC_TIER_TEXT;
         if (text->tier == FC_TIER_NAME)
             continue;
-        if (has_description && (text->tier == FC_TIER_PROVIDER ||
+        if (preferred < 255 && (text->tier == FC_TIER_PROVIDER ||
                                 (!described && text->text.len < FC_QUERY_SNIPPET_BYTES / 4)))
             continue; /* a keyword alone says less than a description */
         struct piece piece = best_piece(run, text->language, text->text);
         if (!described && piece.hits == 0)
             continue;
-        uint32_t rank =
-            512 * piece.hits + 256 * described + 255 - language_rank(run, cached, text->tag);
+        const unsigned language = language_rank(run, cached, text->tag);
+        uint32_t rank = (uint32_t)(piece.hits > 0 || name_matches) << 24 |
+                        (255 - (language > preferred ? language : preferred)) << 16 |
+                        piece.hits << 9 | (uint32_t)described << 8 | (255 - language);
         if (best && rank <= best_rank)
             continue;
         best = text;
@@ -169,7 +170,8 @@ static void put_name(struct fc_search_run *run, const struct fc_cached_hit *cach
         if (cached->facts[i].field == FC_FACT_NAMES &&
             fc_span_eq(fc_span_str(cached->facts[i].text), cached->name))
             name = &cached->facts[i];
-    unsigned best = language_rank(run, cached, name ? name->language : "");
+    const bool asked = run->query->languages[0] || run->query->language[0];
+    unsigned best = asked ? language_rank(run, cached, name ? name->language : "") : 0;
     for (uint32_t i = 0; i < cached->fact_count; i++) {
         const struct fc_document_fact *fact = &cached->facts[i];
         if (fact->field == FC_FACT_NAMES && language_rank(run, cached, fact->language) < best) {
@@ -205,8 +207,8 @@ static void describe(struct fc_search_run *run, const struct fc_cached_hit *cach
                      struct fc_query_hit *hit)
 {
     struct piece piece = {0};
-    const struct fc_cached_text *text = best_text(run, cached, &piece);
     put_name(run, cached, &hit->name);
+    const struct fc_cached_text *text = best_text(run, cached, hit->name.mark_count > 0, &piece);
     put_facts(run, cached, hit);
     if (cached->card.len > 0)
         hit->card = fc_run_keep(run, cached->card);

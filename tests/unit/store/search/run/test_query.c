@@ -251,6 +251,30 @@ static void test_names(void **state)
     fc_query_result_destroy(result);
 }
 
+static void test_snippet_language(void **state)
+{
+    /* The words, the reader's languages and the snippet's language. */
+    static const char *const cases[][3] = {{"solar", "fr,en", "fr"}, {"solar", "", "de"},
+                                           {"", "", "de"},           {"Städte", "", "de"},
+                                           {"zrovna", "fr", "cs"}};
+    struct world *world = *state;
+    fc_test_publish_one(&world->node, &world->acme, "https://x.example/1",
+                        "{\"id\":\"https://x.example/1\",\"type\":\"Dataset\",\"language\":\"de\","
+                        "\"title\":\"Städte\",\"description\":{\"cs\":\"zrovna solar solar Städte\","
+                        "\"de\":\"Orte solar\",\"fr\":\"villes solar\"}}");
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        struct fc_query query;
+        struct fc_query_result *result;
+        fc_query_init(&query);
+        assert_ok(fc_query_parse(&query, fc_span_str(cases[i][0]), NULL));
+        snprintf(query.languages, sizeof query.languages, "%s", cases[i][1]);
+        assert_ok(fc_query_run(world->node.replica, &query, &result));
+        assert_int_equal(result->hit_count, 1);
+        assert_string_equal(result->hits[0].snippet.language, cases[i][2]);
+        fc_query_result_destroy(result);
+    }
+}
+
 #define ON(f, name, at)                                                                            \
     {                                                                                              \
 #f name, f, setup, world_teardown, &fc_test_backends[at]                                   \
@@ -263,6 +287,7 @@ int main(void)
         ON(test_choices, " (lmdb)", 1),
         ON(test_bad_choices, " (memory)", 0),
         ON(test_directions, " (memory)", 0),
+        ON(test_snippet_language, " (memory)", 0),
         ON(test_values, "", 0),
         ON(test_umlauts, " (memory)", 0),
         ON(test_umlauts, " (lmdb)", 1),
