@@ -106,6 +106,38 @@ export async function datasetPage() {
   await close();
 }
 
+export async function reuse() {
+  const { page, open, close } = await reader({ locale: "fr", size: "phone" });
+  const fact = (name) => page.locator(`dt:text-is("${name}") + dd`).innerText();
+  const desk = (mail) => ({ "vcard:fn": "Reef desk", "vcard:hasEmail": { "@id": `mailto:${mail}@hub-fr.example` } });
+  const place = await published({ ...reefs, "@id": `${reefs["@id"]}/terms`, "dct:rights": "For teaching only. ".repeat(40), "dct:accrualPeriodicity": "asNeeded",
+    "dcat:contactPoint": [desk("a"), desk("b")], "dcat:distribution": { "dct:format": "PDF", "dcat:downloadURL": { "@id": "https://hub-fr.example/manual.pdf" },
+      "dcat:accessService": { "dcat:endpointURL": { "@id": "https://hub-fr.example/api" } } } });
+  const free = await published({ ...reefs, "@id": `${reefs["@id"]}/free`, "dct:title": "Atolls", "dct:license": { "@id": "http://www.usa.gov/publicdomain/label/1.0/" } });
+  const served = async (at) => (await (await fetch(base + at, { headers: { "Accept-Language": "fr" } })).text()).replace(/^[^]*<main|<[^>]*>/g, "");
+  const shown = async (at) => { await open(at); await loaded(page); return page.locator("main").innerText(); };
+  for (const read of [served, shown]) {
+    assert.match(await read(place), /Voir les conditions d’utilisation[^]*selon les besoins[^]*manual\.pdf/);
+    for (const at of [free, "/search?q=atolls"]) assert.match(await read(at), /^(?![^]*Public domain)[^]*Domaine public/);
+  }
+  await open(place);
+  ok(await page.locator(".button.main").getAttribute("href") === "https://hub-fr.example/api", "the main button leads to a manual");
+  ok((await fact("Droits")).length < 300, "long rights are not folded");
+  await sound(page, "dataset-terms");
+  const compared = await shown(`/compare?e=${place.slice(7).replace("/", ".")}`);
+  assert.deepEqual([compared.match(/Reef desk/g).length, compared.match(/21°\sS/g).length], [1, 2]);
+
+  const old = "https://hub-fr.example/expired";
+  put("fr", JSON.stringify({ "@context": ["https://www.w3.org/ns/credentials/v2"], id: old, type: ["VerifiableCredential"], issuer: "did:web:hub-fr.example",
+    validUntil: "2021-03-01T12:00:00Z", credentialSubject: { id: `${old}#it`, type: "gx:ServiceOffering", "gx:name": "Old" } }));
+  await open(await placeOf(old));
+  assert.match(await page.locator(".entry > header").innerText(), /Expiré le 1 mars 2021/);
+  await open("/search?q=hospital");
+  await loaded(page);
+  ok(await page.locator(".also .chip bdi").first().getAttribute("lang") === "fr", "the reader's synonyms do not come first");
+  await close();
+}
+
 export async function smallScreens() {
   const { page, open, close } = await reader({ locale: "fr" });
   await open("/");

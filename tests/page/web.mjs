@@ -7,7 +7,7 @@ import { openSync, readFileSync, readdirSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { below, proxied } from "./below.mjs";
 import { buying } from "./buying.mjs";
-import { datasetPage, datasets, frame, inWords, smallScreens } from "./datasets.mjs";
+import { datasetPage, datasets, frame, inWords, reuse, smallScreens } from "./datasets.mjs";
 import { copies, directions, entryAndProof, offers, proofFiles, signatures, states } from "./entries.mjs";
 import { contested, frozen, manyNodes } from "./feeds.mjs";
 import { likeness } from "./likeness.mjs";
@@ -336,7 +336,7 @@ async function tongues() {
 
 try {
   const only = process.env.ONLY?.split(",");
-  for (const run of [messages, below, searching, slowResponses, buying, onPaper, inForcedColours, heard, nowhere, entryAndProof, offers, proofFiles, states, signatures, directions, copies, datasets, inWords, datasetPage, smallScreens, frame, others, tongues, likeness, manyNodes, contested, frozen, proxied, changes].filter((it) => !only || only.includes(it.name))) await run();
+  for (const run of [messages, below, searching, slowResponses, buying, onPaper, inForcedColours, heard, nowhere, entryAndProof, offers, proofFiles, states, signatures, directions, copies, datasets, inWords, datasetPage, reuse, smallScreens, frame, others, tongues, likeness, manyNodes, contested, frozen, proxied, changes].filter((it) => !only || only.includes(it.name))) await run();
   console.log(`${checked()} checks of the page`);
 } catch (error) {
   for (const context of browser.contexts()) for (const page of context.pages()) console.error(page.url(), (await page.locator("main").innerText()).slice(0, 500));

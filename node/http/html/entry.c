@@ -182,7 +182,7 @@ static void put_details(const struct fc_value_writer *to, const struct fc_desc_d
     }
     if (file->licenses.count > 0) {
         fc_markup(to->out, NULL, "<span>");
-        fc_html_values(to, file->licenses, FC_VALUE_LINK, NULL);
+        fc_html_values(to, file->licenses, FC_VALUE_LINK, "license");
         fc_markup(to->out, NULL, "</span> ");
     }
     if (file->modified) {
@@ -299,7 +299,7 @@ static void put_citation(struct shown *shown)
     fc_buf_finish(&text);
 }
 
-/* A dataset's files come first, and its key facts stand beside them. */
+/* A dataset's key facts stand beside its description and files, or on a phone between them. */
 static void put_body(struct shown *shown, struct fc_desc_text text, struct fc_span provider)
 {
     struct fc_html_page *page = &shown->page;
@@ -311,16 +311,16 @@ static void put_body(struct shown *shown, struct fc_desc_text text, struct fc_sp
         put_paragraphs(&page->main, text.text, text.language);
     if (!dataset)
         fc_page_key_facts(page, about);
-    page_file_list(page, (struct fc_files){.key = shown->entry.key,
-                                           .content = fc_buf_span(&shown->content),
-                                           .about = about,
-                                           .read = fc_files_read_stored,
-                                           .ctx = &feed});
     fc_markup(&page->main, NULL, "</div><div class=\"beside stack loose\">\n");
     if (dataset)
         fc_page_key_facts(page, about);
     put_negotiation(shown);
     fc_markup(&page->main, NULL, "</div><div class=\"stack loose\">\n");
+    page_file_list(page, (struct fc_files){.key = shown->entry.key,
+                                           .content = fc_buf_span(&shown->content),
+                                           .about = about,
+                                           .read = fc_files_read_stored,
+                                           .ctx = &feed});
     fc_page_facts(page, about, provider, shown->member);
     put_citation(shown);
     fc_markup(&page->main, NULL, "</div></div>\n");

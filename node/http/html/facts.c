@@ -137,8 +137,10 @@ static void data_rows(struct list *list)
 {
     const struct fc_description *about = list->about;
     if (about->licenses.count == 0 && is_dataset(about))
-        fc_markup(&list->value, list->page->words, "{license.none}");
-    values_row(list, "field.license", about->licenses, FC_VALUE_LINK, NULL);
+        add_line(list, fc_word(list->page->words, about->rights.count + about->terms.count > 0
+                                                      ? "license.see_terms"
+                                                      : "license.none"));
+    values_row(list, "field.license", about->licenses, FC_VALUE_LINK, "license");
     values_row(list, "field.access_rights", about->access_rights, FC_VALUE_NAME, "access");
     day_row(list, "field.modified", about->modified);
     if (about->issued)

@@ -111,9 +111,11 @@ static void put_names(struct fc_html_page *page, struct fc_span card, enum fc_ca
                       unsigned shown)
 {
     unsigned count = 0;
-    for (const char *name; count <= shown && (name = fc_card_next(&card, field));)
+    for (const char *name; count <= shown && (name = fc_card_next(&card, field));) {
+        name = strcmp(name, "Public domain") ? name : fc_word(page->words, "license.public-domain");
         if (!fc_files_is_link(name))
             fc_markup(&page->main, NULL, "<span>%s</span> ", count++ < shown ? name : "…");
+    }
 }
 
 static void put_card_facts(struct fc_html_page *page, struct fc_span card)

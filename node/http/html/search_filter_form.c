@@ -37,6 +37,8 @@ static struct fc_span label_of(const struct fc_html_page *page, enum fc_facet fa
              TEXT(value->value));
     const char *word =
         facet == FC_FACET_OPEN || facet == FC_FACET_CONFORMS ? fc_word(page->words, key) : NULL;
+    if (facet == FC_FACET_LICENSE && fc_span_eq(value->name, fc_span_str("Public domain")))
+        word = fc_word(page->words, "license.public-domain");
     if (word)
         return fc_span_str(word);
     if (facet == FC_FACET_LICENSE && is_address(value->name))

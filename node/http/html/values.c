@@ -100,10 +100,10 @@ static void put_value(const struct fc_value_writer *to, const struct fc_desc_val
         fc_markup_text(to->out, place_of(to, value, name));
     else if (known.len > 3) /* not just the code again */
         fc_markup_text(to->out, known);
+    else if (form == FC_VALUE_LINK)
+        fc_html_link(to->out, iri, message && value->code ? message : name);
     else if (message)
         fc_markup(to->out, NULL, "%s", message);
-    else if (form == FC_VALUE_LINK)
-        fc_html_link(to->out, iri, name);
     else if (form == FC_VALUE_FORMAT || !fc_files_is_link(name))
         fc_markup(to->out, NULL, "%s", last_segment(name));
 }

@@ -84,8 +84,13 @@ export function decoded(segment) {
 /** @type {(prefix: string, code: string) => string} */
 export const inWords = (prefix, code) => known(`${prefix}.${code}`) ? t(`${prefix}.${code}`) : code.replaceAll("_", " ");
 
+/**
+ * Licences keep their proper names in all languages, but the public domain has none.
+ * @type {(name: string) => string}
+ */
+export const licenseWord = (name) => name === "Public domain" ? t("license.public-domain") : name;
 /** @type {(value: Value, own?: string) => string} */
-export const nameOf = (value, own) => (!value.code && textFor(value.labels, own).text) || value.name;
+export const nameOf = (value, own) => (!value.code && textFor(value.labels, own).text) || licenseWord(value.name);
 /** @type {(value: Value, own?: string) => string} */
 export const formatName = (value, own) => isLink(nameOf(value, own)) ? lastOf(nameOf(value, own)) : nameOf(value, own);
 /**
@@ -128,7 +133,7 @@ const firstOf = (names, n) => {
  */
 export function decidingList({ facts = {}, formats = [], licenses = [] }) {
   const { labels = [], locations = [], access_rights: access } = facts;
-  const words = [priceOf(facts), ...firstOf(labels, 1), locations.length > 0 && t("card.locations", { places: placesOf(locations) }), ...firstOf(licenses, 2),
+  const words = [priceOf(facts), ...firstOf(labels, 1), locations.length > 0 && t("card.locations", { places: placesOf(locations) }), ...firstOf(licenses.map(licenseWord), 2),
     access && access !== "PUBLIC" && known(`access.${access}`) && t(`access.${access}`)].filter(Boolean);
   const items = [...firstOf(formats, 5).map((it) => h("li", { class: "format" }, it)), ...words.map((it) => h("li", {}, it))];
   return items.length > 0 && h("ul", { class: "deciding" }, items);

@@ -7,6 +7,7 @@ import { fault } from "./states.js";
 /** @import { Content, DataFile, Description, Entry, FilePage, Problem } from "../types.js" */
 
 const FIRST = 10, MORE = 100;
+const DOCUMENT = /^(?:PDF|DOCX?|ODT|RTF|PPTX?|ODP|EPUB|JPEG|PNG|GIF|SVG|MP3|MPEG4|WMV|AVI|MOV|WEBM)$/;
 
 /**
  * The last segment of the URL's path, else its host.
@@ -18,12 +19,13 @@ const fileName = (url) => decoded(url.replace(/[?#].*/, "").split("/").filter(Bo
 const button = (url, look, ...words) => h("a", { class: look, href: url, rel: "noreferrer noopener", target: "_blank", "data-elsewhere": true }, words);
 
 /**
- * A dataset's main button: its first download, else its first file or service that can be opened, else its web page.
+ * A dataset's main button: its first file, which the node lists data first; a service rather than a document; else its web page.
  * @param {Description} description
  * @returns {Content}
  */
 export function mainAction({ files, files_next: next, homepages, language }) {
-  const linkable = files.filter((it) => isLink(it.url ?? "")), file = linkable.find((it) => it.download) ?? linkable[0], page = homepages?.find(isLink);
+  const linkable = files.filter((it) => isLink(it.url ?? "")), page = homepages?.find(isLink);
+  const file = (DOCUMENT.test(linkable[0]?.formats?.[0].code ?? "") && linkable.find((it) => it.service)) || linkable[0];
   if (!file?.url) return page && h("div", { class: "row actions" }, button(page, "button main", icon("away"), t("field.homepage")));
   const title = textFor(file.titles, language), about = [file.formats && formatName(file.formats[0], language), file.bytes && bytes(file.bytes)].filter(Boolean).join(", ");
   const several = files.length > 1 || Boolean(next);

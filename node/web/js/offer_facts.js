@@ -24,6 +24,16 @@ const located = (about) => [country(about.country), about.country_from && h("div
 const lines = (items) => some(items?.filter(Boolean), (all) => all.map((it) => h("div", {}, it)));
 /** @type {(items?: Content[]) => Content} */
 const commas = (items) => some(items, (all) => all.map((it, i) => [i > 0 && ", ", it]));
+/**
+ * A long value, folded behind its first words.
+ * @param {Content} content
+ * @returns {Content}
+ */
+const folded = (content) => {
+  if (!content) return content;
+  const all = h("div", {}, content), text = [...all.children].map((it) => it.textContent).join(" · ");
+  return text.length <= 240 ? all : h("details", { class: "long" }, h("summary", {}, h("span", {}, `${[...text].slice(0, 120).join("").replace(/[.,;]*\s+\S*$/, "")}…`), " ", t("participant.more")), all);
+};
 /** @type {(urls?: string[]) => Content} */
 const links = (urls) => lines(urls?.map((it) => link(it, shortUrl(it))));
 /** @type {(values: Value[] | undefined, it: Description) => Content} */
@@ -97,11 +107,11 @@ const rows = [
   ["labels", (it) => some(it.certifications?.map((value) => nameOf(value, it.language)), badges)],
   ["locations", (it) => some(it.hosting, placesOf)],
   ["audience", (it) => some(it.audiences?.map((value) => nameOf(value, it.language)).filter((name) => !isLink(name)), list)],
-  ["terms", (it) => links(it.terms)],
+  ["terms", (it) => folded(links(it.terms))],
   ["conditions", (it) => lines(it.conditions?.map(ruleOf))],
-  ["license", (it) => linkedValues(it.licenses, it) || (it.kind === "dataset" && h("span", { class: "no-license" }, t("license.none")))],
+  ["license", (it) => linkedValues(it.licenses, it) || (it.kind === "dataset" && h("span", { class: "no-license" }, t(it.rights?.length || it.terms?.length ? "license.see_terms" : "license.none")))],
   ["access_rights", (it) => names(it.access_rights, it, "access")],
-  ["rights", (it) => linkedValues(it.rights, it)],
+  ["rights", (it) => folded(linkedValues(it.rights, it))],
   ["data_protection", (it) => names(it.data_protection, it, "regime")],
   ["personal_data", (it) => it.personal_data !== undefined && t(it.personal_data ? "offer.personal_yes" : "offer.personal_no")],
   ["modified", (it) => it.modified && day(it.modified)],
@@ -112,10 +122,10 @@ const rows = [
   ["frequency", (it) => names(it.frequencies?.filter(({ code }) => code !== "UNKNOWN"), it, "frequency")],
   ["period", (it) => lines(it.periods?.map(({ start = "…", end = "…" }) => start === end ? day(start) : `${day(start)} – ${day(end)}`))],
   ["coverage", (it) => commas(placeNames(it))],
-  ["bbox", (it) => it.bbox && corners(it.bbox)],
+  ["bbox", (it) => it.bbox && folded(lines(distinct((it.areas ?? [it.bbox]).map(corners))))],
   ["formats", (it) => commas(distinct(it.formats?.map((value) => formatName(value, it.language))))],
   ["languages", (it) => some(it.languages?.map((value) => value.code ? tongue(value.code) : nameOf(value, it.language)).filter((name) => !isLink(name)), list)],
-  ["standards", (it) => linkedValues(it.standards, it)],
+  ["standards", (it) => folded(linkedValues(it.standards, it))],
   ["legislation", (it) => linkedValues(it.legislation, it)],
   ["hvd", (it) => names(it.hvd_categories, it, "hvd")],
 ];
@@ -153,7 +163,8 @@ export const keyFacts = (list) => h("dl", { class: "key-facts" }, list.map((it) 
  * @returns {{ first: Row[], rest: Row[] }}
  */
 export function glance(description) {
-  const keys = keyRows[description.kind === "dataset" ? "dataset" : "service"];
+  const keys = keyRows[description.kind === "dataset" ? "dataset" : "service"]
+    .flatMap((key) => key === "license" && !description.licenses?.length ? [key, "terms", "rights"] : key);
   const said = [...rows, ...furtherRows].map(/** @returns {Row} */ ([name, show]) => [name, show(description)]).filter(([, value]) => value);
   return { first: keys.flatMap((key) => said.filter(([name]) => name === key)), rest: said.filter(([name]) => !keys.includes(name)) };
 }
@@ -188,7 +199,7 @@ export function copied(text, followed = false) {
  */
 export const mailto = (address) => `mailto:${address.replace(/[%?#&=,;\s]/g, encodeURIComponent)}`;
 
-/** @type {(agent: Agent, own?: string) => Content[]} */
+/** @type {(agent: Agent, own?: string) => HTMLElement[]} */
 const contactLines = ({ names: all, email, phone, url }, own) => [textFor(all, own).text, email && h("a", { href: mailto(email) }, email),
   phone && h("a", { href: `tel:${phone.replace(/[^+\d]/g, "")}` }, phone), url && link(url)].filter(Boolean).map((it) => h("div", {}, it));
 
@@ -199,7 +210,8 @@ const contactLines = ({ names: all, email, phone, url }, own) => [textFor(all, o
  * @returns {Content[]}
  */
 export function contact({ contacts = [], language }, provider) {
-  const named = contacts.flatMap((it) => contactLines(it, language));
+  /* Records repeat a contact for each of its roles, with more or fewer details. */
+  const named = [...new Map(contacts.flatMap((it) => contactLines(it, language)).map((line) => [line.textContent, line])).values()];
   if (named.length > 0 || !provider) return named;
   const general = contactLines(provider);
   return general.length > 0 ? [...general, h("div", { class: "small muted" }, t("country.by_provider"))] : [];

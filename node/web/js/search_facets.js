@@ -1,5 +1,6 @@
 /* Facets: each a list of values to tick, the most frequent first. */
 import { h, icon } from "./dom.js";
+import { licenseWord } from "./facts_text.js";
 import { country, known, number, t, tongue } from "./i18n.js";
 import { clearName } from "./same_party.js";
 import { dateForm, placeForm, rangeChip, rangeNames } from "./search_ranges.js";
@@ -53,7 +54,7 @@ const unlessAddress = (name) => /^(?:[a-z\d][\w-]*\.)+[a-z]{2,}(?:[/:]|$)/.test(
 /* Like the sayers, for facets whose values may be mere codes or IRIs, which have no name to fall back on. */
 const namers = {
   place: ({ value }) => placeWord(value), hosting: ({ value }) => placeWord(value),
-  license: ({ value, name = value }) => value === "open" ? t("open.yes") : unlessAddress(name), legislation: ({ value, name = value }) => unlessAddress(name),
+  license: ({ value, name = value }) => value === "open" ? t("open.yes") : unlessAddress(licenseWord(name)), legislation: ({ value, name = value }) => unlessAddress(name),
   provider: ({ value, name }) => clearName(name ?? value),
   theme: ({ value, name = value, iri }) => dataTheme(value) ?? themeWord(name, iri) ?? (iri || /^(?:c_[0-9a-f]+|\d+)$/.test(name) ? undefined : name),
 };

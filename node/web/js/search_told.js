@@ -1,6 +1,6 @@
 /* Search notes: how the query was interpreted and expanded. */
 import { h, icon } from "./dom.js";
-import { known, rich, t } from "./i18n.js";
+import { known, primary, readerLanguages, rich, t } from "./i18n.js";
 /** @import { Content, SearchPage } from "../types.js" */
 
 /** @type {(text: string, at?: number, length?: number) => string} */
@@ -30,7 +30,10 @@ export function note(page, text) {
  * @returns {Content[]}
  */
 export function also(page, drop, unfolded = false) {
-  const meant = (page.also ?? []).filter((it) => !it.language), same = (page.also ?? []).filter((it) => it.language);
+  const wanted = [...readerLanguages().map(primary), "en"];
+  /** @type {(also: SearchPage["also"][number]) => number} */
+  const rank = ({ language }) => [...wanted, language].indexOf(language);
+  const meant = (page.also ?? []).filter((it) => !it.language), same = (page.also ?? []).filter((it) => it.language).sort((a, b) => rank(a) - rank(b));
   /** @type {(also: SearchPage["also"][number]) => HTMLElement} */
   const one = ({ word, language }) => h("li", {}, h("button", { type: "button", class: "chip", "aria-label": t("search.also.drop", { word }), on: { click: () => drop(word) } },
     h("bdi", { lang: language }, word), icon("cross")));

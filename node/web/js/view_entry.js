@@ -4,7 +4,7 @@ import { areaMap } from "./area_map.js";
 import { h, icon, replace, save, say } from "./dom.js";
 import { documentView, read } from "./document_view.js";
 import { compareButton } from "./comparing.js";
-import { decidingList, providerLink, textFor } from "./facts_text.js";
+import { day, decidingList, providerLink, textFor } from "./facts_text.js";
 import { fileList, mainAction } from "./file_list.js";
 import { ago, bytes as size, country, date, known, rich, t, time } from "./i18n.js";
 import { areaWords, copied, factList, glance, keyFacts, located, offers, providerCountry, providerName, providerOf, ways } from "./offer_facts.js";
@@ -44,6 +44,12 @@ function signaturePeriod(signature) {
   const text = signature.period === "expired" ? signature.valid_until ? t("signature.expired", { date: date(signature.valid_until) }) : t("signature.expired_once")
     : signature.period === "not yet valid" && t("signature.not_yet", { date: date(signature.valid_from) });
   return text && h("div", {}, h("span", { class: "badge warn" }, text));
+}
+
+/* The same beside the entry's status. A document without a signature can expire too. */
+function validity({ signature, description }) {
+  const until = description?.valid_until, over = until?.length >= 10 && Date.parse(until.length === 10 ? `${until}T23:59:59Z` : until) < Date.now();
+  return signaturePeriod(signature ?? {}) || (over && h("span", { class: "badge warn" }, t("signature.expired", { date: day(until) })));
 }
 
 /* Whether its issuer took it back since, and if that is not known, why. */
@@ -266,7 +272,8 @@ function blocks(meta, description, about, participant, signal) {
   const map = areaMap(description, areaWords(description));
   if (about.kind === "dataset") {
     const details = [factCard("details", "provenance.more", more), citation(description)];
-    return [[text, files], [factCard("said-facts", "entry.says", map, first.length > 0 && factList(first)), way, who], details];
+    const facts = factCard("said-facts", "entry.says", map, first.length > 0 && factList(first));
+    return matchMedia("(min-width: 60rem)").matches ? [[text, files], [facts, way, who], details] : [[text, facts, files], [way, who], details];
   }
   const facts = factCard("said-facts", "entry.says", first.length > 0 && keyFacts(first), more, description.bbox && map);
   return offers.includes(about.kind) ? [[text, facts, files], [way, who], []] : [[text, who, way, facts, files], [], []];
@@ -301,7 +308,7 @@ export async function open({ place, signal, go, parts: [participantId, keyHash] 
   replace(place, h("article", { class: "entry" },
     h("header", { class: "stack" },
       h("div", { class: "row" }, kindBadge(about.kind), restrictedBadge(meta), stateBadges([meta.status, participant.contested && "contested", meta.hidden ? "hidden" : meta.content !== "present" && meta.content].filter(Boolean), { all: true }),
-        verdictBadge(verdict?.conforms ?? meta.conforms), offered && compareButton(meta, title)),
+        validity(meta), verdictBadge(verdict?.conforms ?? meta.conforms), offered && compareButton(meta, title)),
       h("h1", { lang: language }, h("bdi", {}, title)),
       h("p", { class: "lead" }, providerName(about) && !publishesItself(about, participant) ? rich("entry.offered", { provider: providerOf(about, participant, description), participant: h("a", { href: `/participants/${participantId}` }, h("bdi", {}, participant.name)) })
         : rich("entry.published", { participant: h("a", { href: `/participants/${participantId}` }, h("bdi", {}, participant.name)), country: country(participant.country) })),
