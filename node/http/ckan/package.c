@@ -333,10 +333,10 @@ static void write_tags(struct writer *writer)
     fc_json_end(writer->json);
 }
 
-static struct fc_ckan_id resource_id(const char *package_id, uint32_t position)
+static struct fc_ckan_id resource_id(const char *package_id, uint32_t number)
 {
     char name[FC_CKAN_ID_BYTES + 12];
-    (void)snprintf(name, sizeof name, "%s/%" PRIu32, package_id, position);
+    (void)snprintf(name, sizeof name, "%s/%" PRIu32, package_id, number);
     return fc_ckan_id(NULL, fc_span_str(name));
 }
 
@@ -347,7 +347,7 @@ static void write_resource(struct writer *writer, const char *key, uint32_t posi
     struct fc_json *json = writer->json;
     char id[FC_CKAN_ID_BYTES];
     fc_json_object(json, key);
-    fc_json_text(json, "id", fc_ckan_id_text(resource_id(writer->id, position), id));
+    fc_json_text(json, "id", fc_ckan_id_text(resource_id(writer->id, file->number), id));
     fc_json_text(json, "package_id", writer->id);
     fc_json_uint(json, "position", position);
     fc_json_text(json, "state", "active");
@@ -545,7 +545,8 @@ enum fc_err fc_ckan_resource_write(struct fc_json *json, const char *key,
     if (err == FC_OK) {
         err = FC_E_MISSING;
         for (uint32_t i = 0; i < document.about.distribution_count && err != FC_OK; i++) {
-            const struct fc_ckan_id own = resource_id(writer.id, i);
+            const struct fc_ckan_id own =
+                resource_id(writer.id, document.about.distributions[i].number);
             if (own.high == id.high && own.low == id.low) {
                 write_resource(&writer, key, i);
                 err = FC_OK;

@@ -47,6 +47,7 @@ struct fc_desc_agents {
 
 struct fc_desc_distribution { /* a file, or a service that gives access to the data */
     bool service;
+    uint32_t number; /* its place before they were ranked; ids are made of it, so it must stay */
     const char *iri;
     struct fc_desc_texts titles, descriptions;
     struct fc_desc_strings download_urls;

@@ -123,25 +123,24 @@ static int compare_places(const void *a, const void *b)
     return order ? order : (left->index > right->index) - (left->index < right->index);
 }
 
-/* By rank. Unless the document has `ordered` them, then by title and by address, so that blank
- * nodes too are in an order that a reader can follow. */
-static void sort_distributions(struct fc_describer *d, struct fc_desc_list *list, bool ordered)
+/* Sorts by rank, or else by title and address, so that blank nodes too have a fixed order. */
+static void sort_distributions(struct fc_describer *d, struct fc_desc_distribution *items,
+                               uint32_t count, bool by_rank)
 {
-    const struct fc_desc_distribution *items = list->items;
-    struct place *order = fc_desc_take(d, list->count * sizeof *order);
-    struct fc_desc_distribution *sorted = fc_desc_take(d, list->count * sizeof *sorted);
-    if (!order || !sorted)
+    struct place *order = count > 1 ? fc_desc_take(d, count * sizeof *order) : NULL;
+    struct fc_desc_distribution *sorted = order ? fc_desc_take(d, count * sizeof *sorted) : NULL;
+    if (!sorted)
         return;
-    for (uint32_t i = 0; i < list->count; i++) {
-        order[i] = (struct place){
-            rank_of(d, &items[i]), i,
-            ordered || items[i].titles.count == 0 ? NULL : items[i].titles.items[0].text,
-            ordered ? NULL : fc_desc_distribution_url(&items[i])};
+    for (uint32_t i = 0; i < count; i++) {
+        const char *url = fc_desc_distribution_url(&items[i]);
+        const char *title = items[i].titles.count > 0 ? items[i].titles.items[0].text : NULL;
+        order[i] = by_rank ? (struct place){.rank = rank_of(d, &items[i]), .index = i}
+                           : (struct place){!url, i, title, url};
     }
-    qsort(order, list->count, sizeof *order, compare_places);
-    for (uint32_t i = 0; i < list->count; i++)
+    qsort(order, count, sizeof *order, compare_places);
+    for (uint32_t i = 0; i < count; i++)
         sorted[i] = items[order[i].index];
-    *list = (struct fc_desc_list){sorted, list->count, list->count};
+    memcpy(items, sorted, count * sizeof *sorted);
 }
 
 /* A part of a large entry states distributions of the whole dataset (store/core/record/part.h). */
@@ -167,8 +166,7 @@ static void add_serving(struct fc_describer *d, struct fc_desc_list *list,
                 add_all(d, &services, (struct fc_desc_objects){&service, 1}, true);
         }
     }
-    if (services.count > 1)
-        sort_distributions(d, &services, false);
+    sort_distributions(d, services.items, services.count, false);
     for (uint32_t i = 0; i < services.count; i++) {
         fc_desc_append(d, list, (struct fc_desc_distribution *)services.items + i,
                        sizeof(struct fc_desc_distribution));
@@ -234,8 +232,8 @@ static void list_distributions(struct fc_describer *d)
     struct fc_desc_objects files = fc_desc_all(d, dataset, FC_PROP_DISTRIBUTION);
     struct fc_desc_list list = {0};
     add_all(d, &list, files, false);
-    if (list.count > 1)
-        sort_distributions(d, &list, files.items[0].position > 0);
+    if (list.count > 1 && files.items[0].position == 0)
+        sort_distributions(d, list.items, list.count, false);
     if (list.count == 0 && fc_desc_has(dataset, FC_PROP_DOWNLOAD_URL)) { /* it is its own file */
         struct fc_desc_distribution own = read_distribution(d, dataset, NULL, false);
         own.titles = own.descriptions = (struct fc_desc_texts){0};
@@ -247,7 +245,11 @@ static void list_distributions(struct fc_describer *d)
     for (uint32_t i = 0; i < file_count; i++)
         add_services_of(d, &list, i);
     add_serving(d, &list, dataset);
-    d->about->distributions = list.items;
+    struct fc_desc_distribution *items = list.items;
+    for (uint32_t i = 0; i < list.count; i++)
+        items[i].number = i;
+    sort_distributions(d, items, file_count, true);
+    d->about->distributions = items;
     d->about->distribution_count = list.count;
 }
 

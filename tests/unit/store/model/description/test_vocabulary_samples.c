@@ -55,6 +55,7 @@ static void each_file_keeps_its_licence(void **state)
     assert_string_equal(about->distributions[0].licenses.items[0].code->code, "CC0-1.0");
     assert_string_equal(about->distributions[0].formats.items[0].code->code, "CSV");
     assert_int_equal(about->distributions[0].bytes, 1500);
+    assert_int_equal(about->distributions[0].number, 1); /* as in the ids of earlier releases */
     assert_true(about->distributions[2].service);
     assert_int_equal(about->own_licenses.count, 0);
     assert_string_equal(document->license, "CC0-1.0, CC-BY-NC-4.0");
