@@ -218,7 +218,8 @@ agricultural subsidies:
   sk: poľnohospodárske dotácie, priame platby, dotácie pre farmárov, agrodotácie, priamych platieb
   sl: kmetijske subvencije, neposredna plačila, subvencije za kmete
   sv: jordbruksstöd, lantbrukarstöd, EU-stöd lantbruk, gårdsstöd
-  see: agriculture, rural development, common agricultural policy
+  see: agriculture, rural development, common agricultural policy, agricultural land, farm income
+  broader: subsidy
   see bg: ДФЗ
   see cs: SZIF
   see el: ΟΠΕΚΕΠΕ
@@ -232,7 +233,6 @@ agricultural subsidies:
   see ro: APIA, AFIR
   see sk: PPA
   see sl: KOPOP, ARSKTRP
-  broader: subsidy
 
 common agricultural policy:
   bg: обща селскостопанска политика, ОСП
@@ -461,16 +461,7 @@ sugar:
   sk: cukor, cukru
   sl: sladkor, sladkorja
   sv: socker
-  see: food, sugar beet, sugar cane, crop
-  see cs: cukrovar
-  see en: sugar factory
-  see es: azucarera
-  see fr: sucrerie
-  see it: zuccherificio
-  see pl: cukrownia
-  see pt: beterraba
-  see ro: sfeclă, fabrică de zahăr
-  see sk: cukrovar
+  see: food, sugar beet, sugar cane, crop, sugar factory, sweets
   broader: food
 
 oilseeds:
@@ -700,24 +691,8 @@ citrus fruit:
   sl: agrumi, citrusi
   sv: citrusfrukter, citrus
   see: fruit, oranges, lemon, mandarin orange
-  see bg: грейпфрут
-  see cs: grapefruit
-  see da: grapefrugt
-  see el: γκρέιπφρουτ
-  see en: grapefruit
-  see es: pomelo
-  see fi: greippi
-  see fr: orange amère, pamplemousse
-  see hr: grejp, grejpfrut
-  see hu: grépfrút
-  see it: pompelmo
-  see lt: greipfrutai
-  see nl: grapefruit, pompelmoes
-  see pl: grejpfrut
-  see pt: toranja
-  see sl: grenivka
-  see sv: grapefrukt
   broader: fruit
+  see fr: orange amère
 
 olive:
   bg: маслини
@@ -773,27 +748,12 @@ edible oil:
   sk: rastlinný olej, jedlý olej, olej na varenie
   sl: jedilno olje, rastlinsko olje, olje za kuhanje
   sv: vegetabilisk olja, matolja, ?olja
-  see: oilseeds, olive, food
-  see bg: слънчогледово олио
-  see cs: slunečnicový olej
-  see da: solsikkeolie
-  see de: Sonnenblumenöl
-  see el: ηλιέλαιο
-  see en: sunflower oil, rapeseed oil
-  see es: aceite de girasol
-  see et: rapsiõli
-  see fi: auringonkukkaöljy
-  see fr: huile de tournesol, huile de colza
-  see ga: ola ráibe
-  see hr: suncokretovo ulje
-  see hu: napraforgó olaj
-  see it: olio di girasole
-  see nl: zonnebloemolie
-  see pl: olej słonecznikowy
-  see pt: óleo de girassol
-  see sk: slnečnicový olej
-  see sl: sončnično olje
+  see: oilseeds, olive, food, rapeseed
   broader: food
+  see en: rapeseed oil
+  see et: rapsiõli
+  see fr: huile de colza
+  see ga: ola ráibe
 
 wine:
   bg: вино, винопроизводство
@@ -821,23 +781,23 @@ wine:
   sl: vino
   sv: vin
   see: viticulture, vineyard, winery, alcohol, protected designation of origin, beverages, grape, winemaker
+  broader: beverages
   see cs: vinný sklep
-  see da: rødvin, vingård
+  see da: rødvin
   see de: Rotwein
-  see el: αμπέλι, οινοποιία
+  see el: αμπέλι
   see es: enología
   see fi: punaviini
   see fr: vigne
   see hr: loza
-  see hu: borászat, pince, borvidék, vörösbor
-  see lt: vynininkystė, vyninė
+  see hu: pince, borvidék, vörösbor
+  see lt: vynininkystė
   see mt: dwieli
   see pl: winorośl
   see ro: viță de vie
   see sk: vínna pivnica
   see sl: trta, vinska klet
   see sv: rödvin
-  broader: beverages
 
 winemaker:
   bg: винар
@@ -921,26 +881,23 @@ beer:
   sl: pivo
   sv: öl
   see: alcohol, beverages, brewery, hops
+  broader: beverages
   see bg: пивовар
   see cs: pivovarnictví
   see da: ølbrygning, mikrobryggeri, brygge øl
   see de: brauen
-  see en: craft beer, brewer, lager
+  see en: brewer, lager
   see es: cervecería artesanal
   see fi: pienpanimo, oluen panenta
   see fr: brasserie artisanale, brasseur
   see ga: grúdaireacht, pionta
-  see hr: pivar, craft pivo
-  see hu: kézműves sör, sörfőzés
-  see it: birra artigianale
-  see lt: darykla
+  see hr: pivar
+  see hu: sörfőzés
   see nl: pils, bierbrouwer, brouwen
   see pt: cervejaria artesanal
-  see ro: berărie, bere artizanală
   see sk: pivovarníctvo
   see sl: pivovar
   see sv: brygga öl, mikrobryggeri
-  broader: beverages
 
 beverages:
   bg: напитки
@@ -1104,7 +1061,7 @@ greenhouse:
   sk: skleník, fóliovník
   sl: rastlinjak, steklenjak
   sv: växthus
-  see: vegetables, flowers
+  see: vegetables, flowers, vertical farming, hydroponics
   see es: plásticos agrícolas
 
 harvest:
@@ -1132,10 +1089,9 @@ harvest:
   sk: úroda, zber úrody, žatva, žať
   sl: žetev, letina, pridelek, žetve, pridelka
   sv: skörd
-  see: crop, cereals, crop yield, grape harvest, yield forecast
+  see: crop, cereals, crop yield, grape harvest, yield forecast, combine harvester
   see el: αγροτική παραγωγή
   see en: grain harvest, yields
-  see ga: táirgeacht barr
 
 seed:
   bg: семена, посевен материал, семе
@@ -1284,9 +1240,8 @@ fertiliser:
   sk: hnojivo, hnojivá, hnojenie, hnojiť
   sl: gnojilo, gnojila, gnojenje, gnojiti
   sv: gödsel, gödselmedel, konstgödsel, gödsla, gödsling, gödselspridning
-  see: soil, nitrate, manure, slurry
+  see: soil, nitrate, manure, slurry, nitrate vulnerable zone, soil analysis
   see de: Düngeverordnung
-  see en: compost fertiliser
   see es: compost agrícola
   see fr: engrais azotés, compost agricole
   see lv: mēsli
@@ -1414,12 +1369,12 @@ plant disease:
   sk: choroby rastlín
   sl: bolezni rastlin, bolezen rastlin
   sv: växtsjukdomar
-  see: pesticide, crop, plant pests, plant health
-  see en: blight, Xylella
-  see es: xylella, mildiu
+  see: pesticide, crop, plant pests, plant health, forest damage
+  see en: blight
+  see es: mildiu
   see fr: mildiou
-  see it: xylella, peronospora
-  see pt: míldio, xylella
+  see it: peronospora
+  see pt: míldio
   see ro: mană
 
 plant pests:
@@ -1501,12 +1456,9 @@ irrigation:
   sk: zavlažovanie, závlahy, polievanie, zavlažovať
   sl: namakanje, zalivanje, namakati
   sv: bevattning, bevattna, bevattningssystem, vattna
-  see: crop, water consumption, drought
-  see bg: капково напояване
-  see en: sprinkler irrigation, drip irrigation
-  see es: comunidad de regantes, riego por goteo, bocas de riego
+  see: crop, water consumption, drought, soil moisture
+  see es: comunidad de regantes, bocas de riego
   see it: consorzio di bonifica
-  see pt: rega gota-a-gota
   see ro: picurare
 
 soil:
@@ -1534,7 +1486,7 @@ soil:
   sk: pôda, pôdny, zemina
   sl: tla, ?prst, prst in tla, zemlja
   sv: jordart, jordmån, jord
-  see: soil analysis, agricultural land, soil map, contaminated site, soil type
+  see: soil analysis, agricultural land, soil map, contaminated site, soil type, soil science
   see da: muldjord
   see en: topsoil
   see es: tierra vegetal
@@ -1654,11 +1606,8 @@ soil erosion:
   sk: erózia pôdy, erózia, erózií
   sl: erozija tal, erozija
   sv: jorderosion, markerosion, erosion
-  see: soil, desertification, drought
+  see: soil, desertification, drought, land degradation
   see cs: protierozní ochrana
-  see en: land degradation
-  see fr: dégradation des sols
-  see pt: degradação do solo
 
 precision farming:
   bg: прецизно земеделие, дигитално земеделие
@@ -1685,7 +1634,7 @@ precision farming:
   sk: presné poľnohospodárstvo, inteligentné poľnohospodárstvo, smart farming
   sl: precizno kmetijstvo, pametno kmetovanje
   sv: precisionsjordbruk, precisionsodling, smart lantbruk
-  see: farm management software, agricultural machinery
+  see: farm management software, agricultural machinery, ISOBUS, crop monitoring
   broader: agriculture
 
 farm management software:
@@ -1713,11 +1662,11 @@ farm management software:
   sk: softvér pre farmárov, aplikácia pre farmárov
   sl: program za vodenje kmetije, evidenca del na kmetiji, aplikacija za kmete
   sv: växtodlingsprogram, lantbruksprogram
-  see: precision farming, farm
+  see: precision farming, farm, herd book
+  broader: business software
   see cs: evidence pozemků
   see fi: viljelysuunnittelu
   see sk: evidencia pozemkov
-  broader: business software
 
 agricultural machinery:
   bg: земеделска техника, селскостопански машини, земеделски машини
@@ -1858,9 +1807,9 @@ livestock:
   sl: živinoreja, rejne živali, živina, reja
   sv: djurhållning, boskap, lantbruksdjur, kreatur, djurbesättning, djuruppfödning
   see: cattle, pigs, poultry, animal feed
+  broader: agriculture
   see bg: животновъд
   see cs: chovatel
-  see en: cattle farming
   see fr: éleveur
   see hr: stočar
   see hu: állattartó
@@ -1871,7 +1820,6 @@ livestock:
   see sk: chovateľ
   see sl: rejec, rejca
   see sv: uppfödare
-  broader: agriculture
 
 cattle:
   bg: говеда, крави
@@ -1879,7 +1827,7 @@ cattle:
   da: kvæg, køer, ko, kvægbrug
   de: Rinder, Kühe, Rinderhaltung, Rinderbestand
   el: βοοειδή, αγελάδες
-  en: cattle, cows, bovine
+  en: cattle, cows, bovine, cattle farming
   es: ganado bovino, ganado vacuno, vacas, bovino, vacuno
   et: veised, lehmad, veis, veisekasvatus
   fi: nautakarja, nautaeläimet, lehmät, nauta
@@ -1898,11 +1846,10 @@ cattle:
   sk: hovädzí dobytok, kravy
   sl: govedo, krave
   sv: nötkreatur, kor, ko, nöt
-  see: livestock, dairy cow, calf, beef, milk, meat, bull
+  see: livestock, dairy cow, calf, beef, milk, meat, bull, dairy farm
+  broader: livestock
   see ga: laofheoil
   see hu: tehenészeti
-  see lv: piena lopkopība
-  broader: livestock
 
 milk:
   bg: мляко, прясно мляко
@@ -2059,18 +2006,13 @@ sheep and goats:
   sl: drobnica
   sv: får och getter
   see: livestock, sheep, goat, lamb, pasture, lamb meat
-  see cs: ovčín
-  see da: fårehold
-  see de: Schafhaltung
-  see en: ewe
-  see et: lambakasvatus
-  see hu: juhászat
-  see lt: aviena
-  see lv: aitkopība, kazkopība
-  see sk: salaš
-  see sl: ovčereja
-  see sv: fårskötsel, fårfarm, baggar
   broader: livestock
+  see cs: ovčín
+  see en: ewe
+  see lt: aviena
+  see lv: kazkopība
+  see sk: salaš
+  see sv: fårfarm, baggar
 
 horse:
   bg: кон, коне, конен, конни
@@ -2099,7 +2041,7 @@ horse:
   sv: häst, hästar
   see: livestock, horse riding, riding school, sport
   see da: pony
-  see de: Reitstall, Reiterhof, Pony
+  see de: Pony
   see en: pony
   see es: yegua, ecuestre
   see et: ratsatalu
@@ -2167,16 +2109,11 @@ animal feed:
   sk: krmivo, krmivá, kŕmenie
   sl: krma, krmila, krmila za živali, hrana za živali
   sv: foder, djurfoder, fodermedel
-  see: livestock, hay, silage, fodder crops, pet food
+  see: livestock, hay, silage, fodder crops, pet food, dog food, cat food
   see cs: granule
-  see da: hundefoder, kattemad
-  see de: Hundefutter
   see en: feed additives
-  see fi: koiranruoka, kissanruoka, koiranruoan, kissanruoan
-  see hu: kutyatáp, macskaeledel
-  see nl: hondenvoer, kattenvoer
+  see fi: koiranruoan, kissanruoan
   see sk: granule
-  see sv: hundmat, kattmat
 
 pet food:
   bg: храна за домашни любимци
@@ -2431,7 +2368,6 @@ food:
   sv: livsmedel, mat, matvaror
   see: nutrition, food safety, food industry
   see da: måltider
-  see de: Ernährungswirtschaft
   see et: söögikoht
   see fi: syödä
   see fr: manger
@@ -2575,17 +2511,14 @@ food labelling:
   see bg: състав на храните, алергени в храните
   see cs: složení potravin, složení výrobku, alergeny v jídle
   see da: E-numre, nøglehulsmærket
-  see de: Inhaltsstoffe
   see en: allergens on labels
-  see es: aditivos, alérgenos alimentarios
+  see es: alérgenos alimentarios
   see fi: E-koodi
-  see fr: additifs
   see hr: alergeni u hrani
   see hu: E-számok, allergének jelölése
   see it: tabella nutrizionale
   see nl: allergeneninformatie
   see pl: skład produktu
-  see pt: aditivos
   see ro: aditivi
   see sk: zloženie potravín, zloženie výrobku
   see sl: aditivi, alergeni v hrani
@@ -2675,14 +2608,9 @@ food bank:
   sk: potravinová banka
   sl: banka hrane
   sv: matbank, matutdelning
-  see: food aid, soup kitchen, social grocery, social services, food
-  see en: food parcel
-  see fr: Restos du Cœur, colis alimentaire
-  see it: pacco alimentare
-  see lv: pārtikas pakas
-  see pl: paczki żywnościowe, paczek żywnościowych
-  see pt: cabaz alimentar
-  see ro: pachete cu alimente
+  see: food aid, soup kitchen, social grocery, social services, food, food parcel
+  see fr: Restos du Cœur
+  see pl: paczek żywnościowych
 
 food security:
   bg: продоволствена сигурност
@@ -2748,7 +2676,7 @@ food prices:
   bg: цени на храните, цени на хранителни стоки, поскъпване на храните
   cs: ceny potravin, zdražování potravin
   da: fødevarepriser, madpriser
-  de: Lebensmittelpreise
+  de: Lebensmittelpreise, Lebensmittelkosten
   el: τιμές τροφίμων, τιμές σουπερμάρκετ
   en: food prices, grocery prices, price of food, supermarket prices
   es: precios de los alimentos, precio de la comida
@@ -2769,12 +2697,12 @@ food prices:
   sk: ceny potravín, zdražovanie potravín
   sl: cene živil, cene hrane, podražitve hrane
   sv: matpriser, livsmedelspriser, matkassens pris, dyr mat
-  see: food, agricultural prices
+  see: food, agricultural prices, cost of living, shopping basket
+  broader: consumer prices
   see de: Brotpreis
   see el: καλάθι του νοικοκυριού
   see hu: élelmiszerár-figyelő
   see pl: ceny w sklepach, ceny chleba
-  broader: consumer prices
 
 agricultural prices:
   bg: цени на селскостопански продукти, изкупни цени
@@ -2785,7 +2713,7 @@ agricultural prices:
   en: agricultural prices, farm gate prices
   es: precios agrarios, precios agrícolas, precios en origen
   et: põllumajandustoodete hinnad, kokkuostuhinnad
-  fi: maataloustuotteiden hinnat
+  fi: maataloustuotteiden hinnat, tuottajahinnat
   fr: prix agricoles, cotations agricoles
   ga: praghsanna talmhaíochta
   hr: cijene poljoprivrednih proizvoda, otkupne cijene
@@ -2801,22 +2729,19 @@ agricultural prices:
   sk: ceny poľnohospodárskych výrobkov, výkupné ceny, výkupných cien
   sl: cene kmetijskih proizvodov, odkupne cene
   sv: jordbrukspriser, avräkningspriser
-  see: agriculture, food prices, grain prices
-  see bg: зърнена борса, цена на пшеницата
-  see cs: zemědělské komodity, cena pšenice
+  see: agriculture, food prices, grain prices, commodity price, producer prices, wholesale price, wheat price
+  see bg: зърнена борса
+  see cs: zemědělské komodity
   see de: Agrarmarkt
-  see en: wheat price, milk price
-  see es: lonjas agrarias, precio del trigo
-  see fi: tuottajahinnat
-  see fr: marchés agricoles, prix du blé
-  see hr: TISUP, cijena pšenice
+  see en: milk price
+  see es: lonjas agrarias
+  see fr: marchés agricoles
+  see hr: TISUP
   see hu: agrárpiac
-  see it: borsa merci agricola, prezzo del grano
-  see pl: cena pszenicy
-  see pt: mercados agrícolas, preço do trigo, SIMA
-  see ro: preț grâu, bursa cerealelor
-  see sk: poľnohospodárske komodity, cena pšenice
-  see sl: cena pšenice
+  see it: borsa merci agricola
+  see pt: mercados agrícolas, SIMA
+  see ro: bursa cerealelor
+  see sk: poľnohospodárske komodity
 
 grain prices:
   bg: цени на зърното
@@ -2839,7 +2764,7 @@ grain prices:
   nl: graanprijzen
   pl: ceny zbóż, ceny skupu zbóż
   pt: preço dos cereais
-  ro: prețul cerealelor
+  ro: prețul cerealelor, prețuri la cereale
   sk: ceny obilia
   sl: cene žit
   sv: spannmålspris
@@ -3115,7 +3040,7 @@ fishery:
   sk: rybolov, rybolovu
   sl: ribištvo, ribolov
   sv: fiske, fiskerinäring, fångst av fisk, yrkesfiske
-  see: fish, aquaculture, marine environment, fisherman
+  see: fish, aquaculture, marine environment, fisherman, fish catch
   see en: trawler
   see es: cofradía de pescadores
 
@@ -3173,7 +3098,6 @@ fish:
   sv: fisk
   see: fishery, seafood, fish stock, salmon, food, wildlife, shellfish, herring
   see fi: muikku
-  see hr: ribe i školjke
   see mt: lampuki, pixkerija
 
 aquaculture:
@@ -3201,10 +3125,10 @@ aquaculture:
   sk: akvakultúra, chov rýb, rybníky na chov
   sl: akvakultura, ribogojstvo, gojenje rib, ribogojnica
   sv: vattenbruk, fiskodling
-  see: fishery, fish, mussel
+  see: fishery, fish, mussel, aquaponics, oyster
   see da: muslingeopdræt
   see en: oyster farming
-  see fr: conchyliculture, ostréiculture
+  see fr: ostréiculture
   see ga: bradán feirme
   see hr: marikultura
   see it: mitilicoltura
@@ -3323,19 +3247,19 @@ timber harvest:
 forest inventory:
   bg: инвентаризация на горите
   cs: inventarizace lesů
-  da: skovtælling
+  da: skovtælling, skovstatistik
   de: Waldinventur
   el: απογραφή δασών
   en: forest inventory
   es: inventario forestal
-  et: metsainventuur
+  et: metsainventuur, metsaregister
   fi: metsävarat, valtakunnan metsien inventointi, metsävaratieto, metsävaratiedon
   fr: inventaire forestier
   ga: fardal foraoise
   hr: inventura šuma
   hu: erdőleltár, erdőállomány-adattár
   it: inventario forestale
-  lt: miškų inventorizacija
+  lt: miškų inventorizacija, miškų kadastras
   lv: meža inventarizācija
   mt: inventarju tal-foresti
   nl: bosinventarisatie, bosinventaris
@@ -3345,12 +3269,9 @@ forest inventory:
   sk: inventarizácia lesov
   sl: gozdna inventura
   sv: riksskogstaxering, skogsinventering
-  see: forest, forestry, forest map
+  see: forest, forestry, forest map, forest type
   see cs: lesní hospodářský plán
-  see da: skovstatistik
   see de: Forsteinrichtung, Waldzustand
-  see et: metsaregister
-  see lt: miškų kadastras
   see lv: meža valsts reģistrs
   see nl: bosreferentielaag
   see pl: plan urządzenia lasu, drzewostan
@@ -3443,7 +3364,7 @@ mushrooms:
   sk: huby
   sl: gobe
   sv: svampar, matsvamp
-  see: forest, food, mushroom picking, truffle
+  see: forest, food, mushroom picking, truffle, berries
   see bg: манатарки, печурки
   see cs: hřiby
   see da: champignon, kantareller
@@ -3675,16 +3596,11 @@ agricultural research:
   sl: agronomija, kmetijske raziskave
   sv: lantbruksforskning, agronomi
   see: agriculture, research
-  see de: Feldversuche
-  see el: ΕΛΓΟ-ΔΗΜΗΤΡΑ
-  see en: field trials
-  see es: ensayos de campo, INIA, ingeniero agrónomo
-  see et: põldkatsed
-  see fr: INRAE
-  see nl: veldproeven
-  see pt: INIAV
-  see sv: fältförsök
   broader: research
+  see el: ΕΛΓΟ-ΔΗΜΗΤΡΑ
+  see es: INIA, ingeniero agrónomo
+  see fr: INRAE
+  see pt: INIAV
 
 agricultural advice:
   bg: земеделски съвети, съвети за фермери
@@ -4227,12 +4143,12 @@ biomass:
   see: bioenergy, bioeconomy, straw, energy crops, crop
   see de: nachwachsende Rohstoffe
   see en: crop residues
-  see es: pellets de biomasa, residuos agrícolas
+  see es: residuos agrícolas
   see et: puitmass
   see fr: résidus agricoles, biosourcé
   see it: scarti agricoli
   see pl: drewno energetyczne
-  see pt: resíduos agrícolas, biomassa florestal
+  see pt: resíduos agrícolas
 
 bioeconomy:
   bg: биоикономика
@@ -4381,26 +4297,24 @@ farm shop:
   sk: predaj z dvora, z dvora, farmársky obchod
   sl: prodaja na kmetiji, kmetija prodaja
   sv: gårdsbutik, gårdsförsäljning
-  see: farm, local produce, short supply chain, producers' market, food
-  see bg: фермерски продукти, от производител, домашни продукти, фермерска храна
-  see cs: farmářské produkty, bedýnky
+  see: farm, local produce, short supply chain, producers' market, food, community-supported agriculture
+  see bg: от производител, домашни продукти, фермерска храна
+  see cs: bedýnky
   see da: vejbod
-  see de: Solidarische Landwirtschaft, SoLaWi
   see el: αγροτικά προϊόντα, παραδοσιακά προϊόντα
-  see et: talutoit, talutoodang
+  see et: talutoodang
   see fi: REKO, lähiruokatori
-  see fr: AMAP, panier paysan
+  see fr: panier paysan
   see ga: bia feirme
-  see hr: domaći proizvodi, od proizvođača, domaća hrana, OPG dostava
+  see hr: od proizvođača, domaća hrana, OPG dostava
   see hu: háztáji, termelőtől
-  see lt: ūkininkų produkcija, produktai iš ūkio, kaimiški produktai
-  see lv: lauku labumi, zemnieku produkti, mājražotāji, lauku produkti
+  see lt: produktai iš ūkio, kaimiški produktai
+  see lv: lauku labumi, mājražotāji, lauku produkti
   see mt: prodotti Maltin
   see nl: streekwinkel
   see pl: jedzenie od rolnika
   see pt: cabaz de produtos
   see ro: produse de la țară, producători locali
-  see sk: farmárske výrobky
   see sl: domači izdelki
   see sv: REKO-ring
 
@@ -4484,7 +4398,7 @@ crop monitoring:
   sk: monitoring plodín
   sl: spremljanje posevkov
   sv: grödövervakning
-  see: precision farming, satellite image, vegetation index, normalised difference vegetation index, crop, yield forecast
+  see: precision farming, satellite image, vegetation index, normalised difference vegetation index, crop, yield forecast, remote sensing, earth observation
 
 yield forecast:
   bg: прогноза за реколтата
@@ -4642,7 +4556,7 @@ herd book:
   sk: plemenná kniha
   sl: rodovniška knjiga
   sv: stambok, stamböcker
-  see: animal breeding, animal breed, artificial insemination
+  see: animal breeding, animal breed, artificial insemination, farm management software
 
 artificial insemination:
   bg: изкуствено осеменяване
@@ -4706,7 +4620,7 @@ seasonal farm work:
   cs: sezónní práce v zemědělství, brigáda na sklizeň
   da: sæsonarbejde i landbruget, høstarbejde
   de: Saisonarbeit Landwirtschaft, Erntehelfer
-  el: εποχικοί εργάτες γης, εργάτες γης
+  el: εποχικοί εργάτες γης, εργάτες γης, εργόσημο
   en: seasonal farm work, harvest workers
   es: temporeros, trabajo agrícola temporal, jornaleros
   et: hooajatöö põllumajanduses
@@ -4727,10 +4641,11 @@ seasonal farm work:
   sl: sezonsko delo v kmetijstvu, sezonski delavci
   sv: säsongsarbete i jordbruket, säsongsarbetare
   see: farm, temporary work
+  broader: seasonal work
   see bg: бране на плодове, бране на ягоди
   see cs: sběr jahod
   see de: Spargelstecher
-  see el: εργόσημο, μετακλητοί εργάτες
+  see el: μετακλητοί εργάτες
   see en: farm labour, fruit picking, fruit picker
   see es: recogida de fruta
   see fr: main-d'œuvre agricole, vendangeur, cueilleur
@@ -4743,7 +4658,6 @@ seasonal farm work:
   see ro: cules de fructe, culegători
   see sk: zber jahôd
   see sl: obiranje jabolk, delo v sadovnjaku
-  broader: seasonal work
 
 agritourism:
   bg: агротуризъм, почивка на село
@@ -4889,31 +4803,27 @@ farm building:
   sk: hospodárska budova
   sl: gospodarsko poslopje
   sv: ekonomibyggnad
-  see: farm, animal shed, barn, livestock
-  see bg: краварник, краварници
-  see cs: kravín
+  see: farm, animal shed, barn, livestock, cowshed
+  broader: building
+  see bg: краварници
   see da: staldbyggeri
-  see de: Stallbau, Kuhstall
-  see el: κτηνοτροφικές εγκαταστάσεις
-  see en: cowshed, cattle shed
+  see de: Stallbau
   see et: lauda ehitus
   see fi: talli, sikala
   see hr: svinjac
   see hu: magtár
   see lt: ferma
   see pl: chlew, stajnia, stajen
-  see pt: armazém agrícola, curral, currais
+  see pt: armazém agrícola, currais
   see ro: saivan
-  see sk: stajňa
   see sl: kozolec, kozolca
-  broader: building
 
 animal shed:
   bg: обор
   cs: stáj, chlév
   da: stald, staldbygning
   de: Stall, Viehstall
-  el: στάβλος
+  el: στάβλος, κτηνοτροφικές εγκαταστάσεις
   en: animal shed, livestock housing, ?stable
   es: establo, ?cuadra, nave ganadera
   et: laut
@@ -4928,9 +4838,9 @@ animal shed:
   mt: stalla
   nl: stal, stallen
   pl: obora, budynek inwentarski
-  pt: estábulo
+  pt: estábulo, curral
   ro: grajd, grajduri
-  sk: maštaľ, chliev
+  sk: maštaľ, chliev, stajňa
   sl: hlev, štala
   sv: ladugård, stall
   see: farm building, livestock, barn

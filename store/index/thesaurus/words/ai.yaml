@@ -137,9 +137,9 @@ language model:
   sk: jazykový model, veľký jazykový model, LLM
   sl: jezikovni model, velik jezikovni model, LLM
   sv: språkmodell, stor språkmodell, LLM
-  see: generative AI, natural language processing, chatbot, AI model, GPT, ChatGPT, Mistral AI
-  see fr: Mistral
+  see: generative AI, natural language processing, chatbot, AI model, GPT, ChatGPT, Mistral AI, text corpus
   broader: generative AI
+  see fr: Mistral
 
 ChatGPT:
   bg: ChatGPT
@@ -166,7 +166,7 @@ ChatGPT:
   sk: ChatGPT
   sl: ChatGPT
   sv: ChatGPT
-  see: language model, chatbot, generative AI, GPT
+  see: language model, chatbot, generative AI, GPT, foundation model
   broader: chatbot
 
 GPT:
@@ -278,8 +278,7 @@ chatbot:
   sk: chatbot, ?bot
   sl: klepetalni robot, pogovorni robot, chatbot, klepetalni boti, ?bot
   sv: chattbot, chattrobot, chatbot
-  see: virtual assistant, language model, ChatGPT
-  see el: ψηφιακός βοηθός
+  see: virtual assistant, language model, ChatGPT, question answering
   broader: virtual assistant
 
 virtual assistant:
@@ -287,7 +286,7 @@ virtual assistant:
   cs: virtuální asistent, digitální asistent, AI asistent
   da: virtuel assistent, digital assistent
   de: virtueller Assistent, KI-Assistent, digitaler Assistent
-  el: εικονικός βοηθός
+  el: εικονικός βοηθός, ψηφιακός βοηθός
   en: virtual assistant, AI assistant, digital assistant, AI helper
   es: asistente virtual, asistente de IA, copiloto de IA, asistente digital
   et: virtuaalassistent, digiassistent, virtuaalassistendi, digiassistendi
@@ -398,7 +397,7 @@ AI agent:
   sk: AI agent, inteligentný agent
   sl: agent umetne inteligence, inteligentni agent, AI agent, agenti UI
   sv: AI-agent, intelligent agent
-  see: generative AI, virtual assistant
+  see: generative AI, virtual assistant, coding assistant
   broader: artificial intelligence
 
 AI model:
@@ -454,7 +453,7 @@ foundation model:
   sk: predtrénovaný model
   sl: predhodno naučen model
   sv: förtränad modell, grundmodell
-  see: AI model, language model
+  see: AI model, language model, ChatGPT
   broader: AI model
 
 AI service:
@@ -482,7 +481,7 @@ AI service:
   sk: služba umelej inteligencie
   sl: storitev umetne inteligence
   sv: AI-tjänst, AI-lösning, AI-tillämpning
-  see: artificial intelligence, AI model, AI platform, AI tool
+  see: artificial intelligence, AI model, AI platform, AI tool, inference
   broader: artificial intelligence
 
 AI platform:
@@ -566,7 +565,7 @@ training data:
   sk: trénovacie dáta, trénovacie údaje, dáta na trénovanie
   sl: učni podatki, podatki za učenje, učna množica
   sv: träningsdata
-  see: machine learning, data annotation, synthetic data
+  see: machine learning, data annotation, synthetic data, language model, model training, text corpus
 
 data annotation:
   bg: анотиране на данни, етикетиране на данни
@@ -594,7 +593,6 @@ data annotation:
   sl: označevanje podatkov, anotacija podatkov
   sv: dataannotering, datamärkning, annotering, annotera, märka data
   see: training data, machine learning
-  see en: image annotation
   see ro: adnotarea imaginilor
 
 model training:
@@ -622,7 +620,7 @@ model training:
   sk: trénovanie modelu
   sl: učenje modela, treniranje modela
   sv: modellträning, träna AI, träna modell
-  see: training data, AI model, machine learning, fine-tuning
+  see: training data, AI model, machine learning, fine-tuning, GPU server
 
 fine-tuning:
   bg: дообучение, фино настройване
@@ -662,11 +660,11 @@ inference:
   es: inferencia, inferencia de modelos
   et: järeldamine, inferents, järeldamise
   fi: inferenssi, mallin päättely
-  fr: inférence, inférence de modèles
+  fr: inférence, inférence de modèles, API d'inférence
   ga: infeireas, infeiris
   hr: inferencija, zaključivanje modela
   hu: inferencia, következtetés, inferenciák
-  it: inferenza
+  it: inferenza, API di inferenza
   lt: išvedimas, modelio išvada
   lv: inference, secināšana
   mt: inferenza
@@ -677,9 +675,7 @@ inference:
   sk: inferencia
   sl: inferenca, sklepanje modela
   sv: inferens, modellkörning
-  see: AI model, AI service
-  see fr: API d'inférence, serveur d'inférence
-  see it: API di inferenza
+  see: AI model, AI service, language model, MLOps
 
 natural language processing:
   bg: обработка на естествен език, езикови технологии, NLP
@@ -717,31 +713,31 @@ natural language processing:
   broader: artificial intelligence
 
 machine translation:
-  bg: машинен превод, автоматичен превод, преводач онлайн, онлайн преводач
-  cs: strojový překlad, automatický překlad, překladač, online překladač
-  da: maskinoversættelse, automatisk oversættelse
-  de: maschinelle Übersetzung, automatische Übersetzung, Übersetzungsprogramm, Maschinenübersetzung
-  el: μηχανική μετάφραση, αυτόματη μετάφραση, αυτόματος μεταφραστής, μεταφραστικό εργαλείο
-  en: machine translation, automatic translation, translation tool, translate online
-  es: traducción automática, traductor automático, traductor online
-  et: masintõlge, automaattõlge, tõlkemootor
-  fi: konekäännös, konekääntäminen, automaattinen käännös, konekäännöksen, konekääntämisen
-  fr: traduction automatique, traduction IA, traduction instantanée
-  ga: meaisínaistriúchán, aistriúchán uathoibríoch, uirlis aistriúcháin, aistritheoir uathoibríoch, meaisínaistriúcháin
-  hr: strojno prevođenje, automatsko prevođenje, prevoditelj online, online prijevod
-  hu: gépi fordítás, fordítóprogram, fordítóprogramok
-  it: traduzione automatica, traduttore automatico
-  lt: mašininis vertimas, automatinis vertimas, automatinis vertėjas
-  lv: mašīntulkošana, mašīntulkojums, automātiskā tulkošana, tulkošanas rīks
-  mt: traduzzjoni awtomatika, għodda tat-traduzzjoni
-  nl: machinevertaling, automatische vertaling, vertaalmachine
-  pl: tłumaczenie maszynowe, tłumaczenie automatyczne, tłumacz online, translator, tłumaczenie AI
-  pt: tradução automática, tradutor automático, tradutor online
-  ro: traducere automată, traducere online
-  sk: strojový preklad, automatický preklad, prekladač, online prekladač
-  sl: strojno prevajanje, strojni prevod, prevajalnik, spletni prevajalnik
-  sv: maskinöversättning, automatisk översättning, översättningsmaskin
-  see: translation, natural language processing, DeepL, Google Translate
+  bg: машинен превод, автоматичен превод, преводач онлайн, онлайн преводач, преводачески софтуер
+  cs: strojový překlad, automatický překlad, překladač, online překladač, překladatelský software
+  da: maskinoversættelse, automatisk oversættelse, oversættelsessoftware
+  de: maschinelle Übersetzung, automatische Übersetzung, Übersetzungsprogramm, Maschinenübersetzung, Übersetzungssoftware, automatisch übersetzen
+  el: μηχανική μετάφραση, αυτόματη μετάφραση, αυτόματος μεταφραστής, μεταφραστικό εργαλείο, μεταφραστικό λογισμικό
+  en: machine translation, automatic translation, translation tool, translate online, translation software
+  es: traducción automática, traductor automático, traductor online, software de traducción
+  et: masintõlge, automaattõlge, tõlkemootor, tõlketarkvara
+  fi: konekäännös, konekääntäminen, automaattinen käännös, konekäännöksen, konekääntämisen, käännösohjelma
+  fr: traduction automatique, traduction IA, traduction instantanée, logiciel de traduction
+  ga: meaisínaistriúchán, aistriúchán uathoibríoch, uirlis aistriúcháin, aistritheoir uathoibríoch, meaisínaistriúcháin, bogearraí aistriúcháin
+  hr: strojno prevođenje, automatsko prevođenje, prevoditelj online, online prijevod, prevoditeljski softver
+  hu: gépi fordítás, fordítóprogram, fordítóprogramok, fordítószoftver
+  it: traduzione automatica, traduttore automatico, software di traduzione
+  lt: mašininis vertimas, automatinis vertimas, automatinis vertėjas, vertimo programa
+  lv: mašīntulkošana, mašīntulkojums, automātiskā tulkošana, tulkošanas rīks, tulkošanas programmatūra
+  mt: traduzzjoni awtomatika, għodda tat-traduzzjoni, software tat-traduzzjoni
+  nl: machinevertaling, automatische vertaling, vertaalmachine, vertaalsoftware
+  pl: tłumaczenie maszynowe, tłumaczenie automatyczne, tłumacz online, translator, tłumaczenie AI, oprogramowanie do tłumaczeń
+  pt: tradução automática, tradutor automático, tradutor online, software de tradução
+  ro: traducere automată, traducere online, software de traducere
+  sk: strojový preklad, automatický preklad, prekladač, online prekladač, prekladateľský softvér
+  sl: strojno prevajanje, strojni prevod, prevajalnik, spletni prevajalnik, prevajalska programska oprema
+  sv: maskinöversättning, automatisk översättning, översättningsmaskin, översätta automatiskt, översättningsprogram
+  see: translation, natural language processing, DeepL, Google Translate, software localisation, language detection
   broader: translation
 
 DeepL:
@@ -826,49 +822,34 @@ translation:
   sl: prevod, prevajalec, prevajanje, prevesti, prevajati, prevajalca
   sv: översättning, översättare, översättningsbyrå, översättningstjänst
   see: machine translation, terminology, sworn translator, interpreting
-  see en: sworn translation, certified translation
-  see es: traducción jurada
-  see fr: traduction assermentée
   see hu: szakfordítás
-  see it: traduzione giurata
-  see pt: tradução certificada
-  see ro: traduceri legalizate
 
 speech recognition:
-  bg: разпознаване на реч, гласово разпознаване, говор в текст, диктовка
-  cs: rozpoznávání řeči, rozpoznávání hlasu, převod řeči, diktování, speech to text
+  bg: разпознаване на реч, гласово разпознаване, говор в текст, диктовка, реч към текст
+  cs: rozpoznávání řeči, rozpoznávání hlasu, převod řeči, diktování, speech to text, převod řeči na text
   da: talegenkendelse, stemmegenkendelse, tale til tekst, diktering, speech-to-text
-  de: Spracherkennung, Speech-to-Text, Diktieren, Diktat, Spracheingabe, Diktiersoftware
-  el: αναγνώριση ομιλίας, αναγνώριση φωνής, φωνή σε κείμενο, speech to text, υπαγόρευση
+  de: Spracherkennung, Speech-to-Text, Diktieren, Diktat, Spracheingabe, Diktiersoftware, Sprache zu Text
+  el: αναγνώριση ομιλίας, αναγνώριση φωνής, φωνή σε κείμενο, speech to text, υπαγόρευση, μετατροπή ομιλίας σε κείμενο, ομιλία σε κείμενο
   en: speech recognition, speech to text, voice recognition, dictation
   es: reconocimiento de voz, reconocimiento del habla, voz a texto, dictado por voz, speech to text
   et: kõnetuvastus, kõne tekstiks, dikteerimine, kõnetuvastaja, dikteerimise
   fi: puheentunnistus, puhe tekstiksi, sanelu, speech-to-text, puheentunnistuksen
   fr: reconnaissance vocale, reconnaissance de la parole, dictée vocale, speech to text
   ga: aithint cainte, aithint urlabhra, caint go téacs, deachtú, deachtaithe
-  hr: prepoznavanje govora, prepoznavanje glasa, pretvaranje govora, diktiranje, speech to text
-  hu: beszédfelismerés, hangfelismerés, diktálás, beszédből szöveg, speech-to-text
+  hr: prepoznavanje govora, prepoznavanje glasa, pretvaranje govora, diktiranje, speech to text, pretvorba govora u tekst
+  hu: beszédfelismerés, hangfelismerés, diktálás, beszédből szöveg, speech-to-text, beszéd szöveggé alakítása
   it: riconoscimento vocale, riconoscimento del parlato, dettatura vocale, speech to text
   lt: kalbos atpažinimas, balso atpažinimas, balso vertimas tekstu, diktavimas, kalba į tekstą
   lv: runas atpazīšana, balss atpazīšana, runa tekstā, diktēšana, balss tekstā
   mt: għarfien tad-diskors, rikonoxximent tal-vuċi, vuċi għal test, speech to text, dettatura
   nl: spraakherkenning, spraak naar tekst, dicteren, speech-to-text
-  pl: rozpoznawanie mowy, rozpoznawanie głosu, speech to text, dyktowanie
-  pt: reconhecimento de voz, reconhecimento de fala, ditado por voz, speech to text, voz para texto
-  ro: recunoaștere vocală, recunoașterea vorbirii, dictare vocală, speech to text
-  sk: rozpoznávanie reči, rozpoznávanie hlasu, diktovanie, speech to text
-  sl: prepoznavanje govora, razpoznavanje govora, pretvorba govora, narekovanje, speech to text
+  pl: rozpoznawanie mowy, rozpoznawanie głosu, speech to text, dyktowanie, zamiana mowy na tekst, mowa na tekst
+  pt: reconhecimento de voz, reconhecimento de fala, ditado por voz, speech to text, voz para texto, fala para texto
+  ro: recunoaștere vocală, recunoașterea vorbirii, dictare vocală, speech to text, transformare vorbire în text
+  sk: rozpoznávanie reči, rozpoznávanie hlasu, diktovanie, speech to text, prevod reči na text
+  sl: prepoznavanje govora, razpoznavanje govora, pretvorba govora, narekovanje, speech to text, pretvorba govora v besedilo
   sv: taligenkänning, röstigenkänning, tal till text, diktering, speech-to-text
-  see: transcription, speech synthesis, natural language processing
-  see en: voice control
-  see es: comandos de voz
-  see fr: commande vocale
-  see hu: hangvezérlés
-  see it: comandi vocali
-  see nl: spraakgestuurd
-  see pt: comandos de voz
-  see ro: comandă vocală
-  see sv: röststyrning
+  see: transcription, speech synthesis, natural language processing, subtitles, voice assistant, audio
   broader: natural language processing
 
 speech synthesis:
@@ -896,9 +877,9 @@ speech synthesis:
   sk: syntéza reči, prevod textu na reč, text to speech, TTS, predčítanie
   sl: sinteza govora, text to speech, TTS, bralnik besedila
   sv: talsyntes, text till tal, text-to-speech, uppläsning, läsa upp text
-  see: speech recognition, natural language processing
-  see pl: lektor
+  see: speech recognition, natural language processing, storytelling
   broader: natural language processing
+  see pl: lektor
 
 text recognition:
   bg: оптично разпознаване на символи, разпознаване на текст, OCR, сканиране на текст
@@ -925,7 +906,7 @@ text recognition:
   sk: optické rozpoznávanie znakov, rozpoznávanie textu, OCR, prevod na text
   sl: optično prepoznavanje znakov, prepoznavanje besedila, OCR
   sv: textigenkänning, optisk teckenigenkänning, OCR, läsa av text, OCR-tolkning
-  see: document processing, image recognition, handwriting recognition
+  see: document processing, image recognition, handwriting recognition, document digitisation, number plate recognition
 
 handwriting recognition:
   bg: разпознаване на ръкописен текст
@@ -1008,7 +989,7 @@ computer vision:
   sk: počítačové videnie, strojové videnie, computer vision
   sl: računalniški vid, strojni vid, computer vision
   sv: datorseende, maskinseende, computer vision
-  see: image recognition, image processing, video analysis
+  see: image recognition, image processing, video analysis, quality control
   broader: artificial intelligence
 
 image processing:
@@ -1036,14 +1017,11 @@ image processing:
   sk: spracovanie obrazu
   sl: obdelava slik
   sv: bildbehandling
-  see: computer vision, image recognition, graphic design, image analysis, photo editing
+  see: computer vision, image recognition, graphic design, image analysis, photo editing, Photoshop
   see da: Photoshop
-  see de: Photoshop
   see en: image enhancement
   see fi: Photoshop
-  see fr: Photoshop
   see hu: Photoshop
-  see nl: Photoshop
   see sv: Photoshop
 
 image analysis:
@@ -1099,10 +1077,10 @@ face recognition:
   sk: rozpoznávanie tváre, rozpoznávanie tvárí, rozpoznanie tváre
   sl: prepoznavanje obrazov, prepoznava obraza
   sv: ansiktsigenkänning, känna igen ansikten
-  see: biometrics, image recognition
+  see: biometrics, image recognition, emotion recognition
+  broader: image recognition
   see en: facial ID, face ID
   see fr: visage
-  broader: image recognition
 
 object detection:
   bg: откриване на обекти, разпознаване на обекти
@@ -1129,9 +1107,9 @@ object detection:
   sk: detekcia objektov, rozpoznávanie objektov
   sl: zaznavanje predmetov, prepoznavanje predmetov
   sv: objektigenkänning, objektdetektering
-  see: image recognition, computer vision
-  see en: object tracking
+  see: image recognition, computer vision, number plate recognition, video analysis
   broader: computer vision
+  see en: object tracking
 
 number plate recognition:
   bg: разпознаване на регистрационни номера
@@ -1159,7 +1137,6 @@ number plate recognition:
   sl: prepoznavanje registrskih tablic, prepoznava tablic, ANPR
   sv: registreringsskyltavläsning, nummerplåtsigenkänning, ANPR
   see: text recognition, object detection, video surveillance, number plate camera
-  see nl: ANPR-camera
   broader: image recognition
 
 video analysis:
@@ -1187,9 +1164,9 @@ video analysis:
   sk: analýza videa, videoanalýza
   sl: analiza videoposnetkov, videoanaliza
   sv: videoanalys
-  see: computer vision, video surveillance, object detection
-  see fr: vidéosurveillance algorithmique
+  see: computer vision, video surveillance, object detection, video
   broader: computer vision
+  see fr: vidéosurveillance algorithmique
 
 image generation:
   bg: генериране на изображения, AI снимки, генератор на изображения
@@ -1328,11 +1305,8 @@ text mining:
   sl: analiza besedil, besedilno rudarjenje
   sv: textanalys, textutvinning, text mining
   see: natural language processing, data mining, sentiment analysis
-  see bg: извличане на информация от текст
-  see en: information extraction
-  see es: extracción de información
-  see fr: extraction d'information
   broader: natural language processing
+  see bg: извличане на информация от текст
 
 sentiment analysis:
   bg: анализ на настроенията, анализ на мнения
@@ -1359,7 +1333,7 @@ sentiment analysis:
   sk: analýza sentimentu
   sl: analiza sentimenta, analiza razpoloženja, analiza mnenj
   sv: sentimentanalys, attitydanalys
-  see: text mining, natural language processing
+  see: text mining, natural language processing, media monitoring, emotion recognition
   broader: text mining
 
 entity recognition:
@@ -1415,7 +1389,7 @@ data classification:
   sk: klasifikácia údajov
   sl: razvrščanje podatkov
   sv: dataklassificering
-  see: machine learning, cluster analysis, text classification
+  see: machine learning, cluster analysis, text classification, keyword extraction
 
 text classification:
   bg: класификация на текст
@@ -1578,12 +1552,6 @@ semantic search:
   sl: semantično iskanje
   sv: semantisk sökning, smart sökning
   see: search engine, retrieval-augmented generation, text embedding, vector database
-  see de: Vektorsuche
-  see en: vector search
-  see es: búsqueda vectorial
-  see fr: recherche vectorielle
-  see it: ricerca vettoriale
-  see nl: vectorzoekmachine
   broader: search engine
 
 retrieval-augmented generation:
@@ -1755,7 +1723,7 @@ terminology:
   sk: terminológia, názvoslovie, odborné výrazy, terminológií
   sl: terminologija, strokovni izrazi, izrazje
   sv: terminologi
-  see: dictionary, translation, ontology, term base
+  see: dictionary, translation, ontology, term base, glossary
   see cs: pojmy
   see de: Begriffe
   see el: θησαυρός όρων
@@ -1816,19 +1784,18 @@ dictionary:
   sk: slovník
   sl: slovar, slovarji
   sv: ordbok, lexikon, ordböcker
-  see: terminology, text corpus, glossary, controlled vocabulary
+  see: terminology, text corpus, glossary, controlled vocabulary, thesaurus, term base
   see cs: tezaurus, tezauru
   see da: leksikon, Den Danske Ordbog
   see de: Wortschatz, Lexikon, Duden
-  see en: vocabulary, thesaurus
-  see es: vocabulario, definición de palabras, tesauro
-  see fr: vocabulaire, thésaurus
+  see en: vocabulary
+  see es: vocabulario, definición de palabras
+  see fr: vocabulaire
   see hr: tezaurus, leksikon
   see hu: szókincs, lexikon
-  see it: significato delle parole, thesaurus
+  see it: significato delle parole
   see mt: kelma Maltija
   see nl: Van Dale, woordenschat
-  see pl: tezaurus
   see pt: vocabulário, significado de palavras, tesauro
   see ro: DEX, vocabular
   see sl: tezaver, SSKJ
@@ -1887,7 +1854,7 @@ text corpus:
   sk: textový korpus, jazykový korpus
   sl: besedilni korpus, jezikovni korpus
   sv: textkorpus, språkkorpus
-  see: natural language processing, training data
+  see: natural language processing, training data, language model
   see en: parallel corpus
 
 transcription:
@@ -1945,7 +1912,7 @@ subtitles:
   sk: titulky, titulky k filmom
   sl: podnapisi
   sv: undertexter, undertext, textning, texta film
-  see: transcription, translation
+  see: transcription, translation, speech recognition
   see hr: prijevod filma
 
 spell checking:
@@ -1966,18 +1933,18 @@ spell checking:
   lt: rašybos tikrinimas
   lv: pareizrakstības pārbaude
   mt: kontroll tal-ortografija, spell checker
-  nl: spellingcontrole, spellingchecker
+  nl: spellingcontrole, spellingchecker, taalcontrole
   pl: sprawdzanie pisowni, autokorekta
   pt: corretor ortográfico, verificação ortográfica
   ro: corector ortografic, verificarea ortografiei
   sk: kontrola pravopisu
   sl: črkovalnik, preverjanje črkovanja
   sv: stavningskontroll, rättstavning
-  see: natural language processing, dictionary, proofreading, grammar checker
+  see: natural language processing, dictionary, proofreading, grammar checker, plain language, writing assistant
   see bg: правопис, коректор, граматика
   see cs: pravopis, gramatika
   see da: stave, stavning
-  see de: Lektorat, Rechtschreibung
+  see de: Rechtschreibung
   see el: ορθογραφία, διορθωτής κειμένου
   see en: spelling, grammar
   see es: ortografía, faltas de ortografía, gramática
@@ -1991,8 +1958,8 @@ spell checking:
   see lt: rašybos klaidos
   see lv: pareizrakstība
   see mt: ortografija, grammatika
-  see nl: spelling, taalcontrole
-  see pl: korekta, poprawność językowa
+  see nl: spelling
+  see pl: poprawność językowa
   see pt: ortografia, erros ortográficos, gramática
   see ro: ortografie, gramatică, greșeli de scriere
   see sk: pravopis, gramatika
@@ -2003,7 +1970,7 @@ proofreading:
   bg: корекция на текст
   cs: korektura
   da: korrekturlæsning, korrektur
-  de: Korrektorat, Korrekturlesen
+  de: Korrektorat, Korrekturlesen, Lektorat
   el: διόρθωση κειμένου
   en: proofreading
   es: corrección de pruebas
@@ -2018,7 +1985,7 @@ proofreading:
   lv: korektūra
   mt: qari tal-provi
   nl: proeflezen
-  pl: korekta tekstu
+  pl: korekta tekstu, korekta
   pt: revisão de texto
   ro: corectură
   sk: korektúra
@@ -2105,7 +2072,7 @@ knowledge base:
   sk: znalostná báza, databáza znalostí
   sl: baza znanja
   sv: kunskapsbas, kunskapsbank, kunskapsdatabas
-  see: knowledge graph, knowledge management, wiki
+  see: knowledge graph, knowledge management, wiki, question answering
   see da: vidensdeling
   see nl: kennisdeling
 
@@ -2189,14 +2156,9 @@ expert system:
   sk: expertný systém
   sl: ekspertni sistem
   sv: expertsystem
-  see: decision support, artificial intelligence
-  see de: Regelmaschine
-  see en: rule engine
-  see es: motor de reglas
-  see fr: moteur de règles
-  see it: motore di regole
-  see sv: regelmotor
+  see: decision support, artificial intelligence, rule engine
   broader: artificial intelligence
+  see sv: regelmotor
 
 decision support:
   bg: подпомагане вземането на решения
@@ -2274,7 +2236,7 @@ data analysis:
   lv: datu analīze, datu analītika, analītika, datu analizēšana, ?analīze
   mt: analiżi tad-data, analitika tad-data, ?analiżi, analitika
   nl: data-analyse, gegevensanalyse, analytics, gegevens analyseren, data analyseren, data analytics
-  pl: analiza danych, analityka danych, analityka, analizować dane
+  pl: analiza danych, analityka danych, analityka, analizować dane, dane analityczne
   pt: análise de dados, analítica de dados, data analytics, analytics
   ro: analiza datelor, analiză de date, analitică, data analytics
   sk: analýza údajov, analýza dát, dátová analytika, analytika, analyzovať dáta
@@ -2285,7 +2247,6 @@ data analysis:
   see da: analyseværktøj
   see fr: analyse statistique descriptive
   see hr: analitičar
-  see pl: dane analityczne
   see sv: analysverktyg
 
 data science:
@@ -2367,14 +2328,14 @@ business intelligence:
   sk: business intelligence, obchodná analytika, BI
   sl: poslovna inteligenca, poslovna analitika, poslovno obveščanje
   sv: business intelligence, beslutsanalys, affärsanalys, BI-verktyg, ?BI
-  see: data analysis, dashboard, reporting, Power BI
+  see: data analysis, dashboard, reporting, Power BI, decision support
+  broader: data analysis
   see da: Tableau
   see de: Tableau
   see fi: Tableau
   see hu: Tableau
   see nl: Tableau
   see sv: Tableau
-  broader: data analysis
 
 Power BI:
   bg: Power BI
@@ -2522,16 +2483,16 @@ time series:
   bg: времеви ред, времеви редове, динамичен ред
   cs: časová řada, časové řady
   da: tidsserie, tidsserier
-  de: Zeitreihe
+  de: Zeitreihe, Zeitreihenanalyse
   el: χρονοσειρά, χρονοσειρές, χρονολογική σειρά
-  en: time series
+  en: time series, time series analysis
   es: serie temporal, series temporales, serie histórica, series cronológicas
   et: aegrida, aegread
   fi: aikasarja, aikasarjat
   fr: série temporelle, série chronologique, séries temporelles
   ga: amshraith, sraith ama
   hr: vremenski niz, vremenska serija
-  hu: idősor
+  hu: idősor, idősorelemzés
   it: serie temporale, serie storica
   lt: laiko eilutė, laiko eilutės
   lv: laikrinda, laika rinda, laikrindas
@@ -2544,9 +2505,6 @@ time series:
   sl: časovna vrsta, časovne vrste
   sv: tidsserie, tidsserier
   see: prediction, data analysis, historical data
-  see de: Zeitreihenanalyse
-  see en: time series analysis
-  see hu: idősorelemzés
 
 anomaly detection:
   bg: откриване на аномалии
@@ -2573,15 +2531,14 @@ anomaly detection:
   sk: detekcia anomálií, odhaľovanie anomálií
   sl: zaznavanje anomalij, odkrivanje anomalij
   sv: avvikelsedetektering, anomalidetektering
-  see: intrusion detection, data analysis, machine learning
+  see: intrusion detection, data analysis, machine learning, outlier
   see de: Anomalien
-  see en: anomalies, outliers
-  see es: anomalías, valores atípicos
+  see en: anomalies
+  see es: anomalías
   see fi: poikkeamat
-  see fr: anomalie, valeurs aberrantes
-  see it: anomalie, valori anomali
-  see nl: uitschieters
-  see pt: anomalias, valores atípicos
+  see fr: anomalie
+  see it: anomalie
+  see pt: anomalias
   see ro: anomalii
   see sv: avvikelser
 
@@ -2680,20 +2637,8 @@ graph analysis:
   sl: analiza grafov, analiza omrežij
   sv: grafanalys, nätverksanalys
   see: knowledge graph, data analysis
-  see cs: analýza sociálních sítí
-  see de: soziale Netzwerkanalyse
-  see el: ανάλυση κοινωνικών δικτύων
-  see en: social network analysis
-  see es: análisis de redes sociales
-  see fr: analyse des réseaux sociaux
-  see ga: anailís líonra shóisialta
-  see hr: analiza društvenih mreža
-  see it: analisi delle reti sociali
-  see pl: analiza sieci społecznych
-  see pt: análise de redes sociais
-  see ro: analiza rețelelor sociale
-  see sk: analýza sociálnych sietí
   broader: data analysis
+  see ga: anailís líonra shóisialta
 
 algorithm:
   bg: алгоритъм, алгоритми
@@ -2720,11 +2665,8 @@ algorithm:
   sk: algoritmus, algoritmy
   sl: algoritem, algoritmi
   sv: algoritm, algoritmer
-  see: artificial intelligence, automated decision
+  see: artificial intelligence, automated decision, algorithm register, optimisation, explainable AI
   see bg: алгоритъм за търсене
-  see en: algorithm register
-  see es: registro de algoritmos
-  see nl: algoritmeregister
 
 optimisation:
   bg: оптимизация, оптимизиране, оптимизирам
@@ -2751,12 +2693,8 @@ optimisation:
   sk: optimalizácia, optimalizovať, optimalizácií
   sl: optimizacija, optimizirati
   sv: optimering, optimera
-  see: algorithm, simulation
+  see: algorithm, simulation, operations research
   see da: forbedring
-  see en: operations research
-  see es: investigación operativa
-  see fr: recherche opérationnelle
-  see it: ricerca operativa
   see pt: investigação operacional
   see ro: cercetări operaționale
 
@@ -2935,7 +2873,8 @@ dashboard:
   sk: dashboard, informačný panel, ?panel
   sl: nadzorna plošča, kontrolna plošča, dashboard, plošča kazalnikov
   sv: instrumentpanel, dashboard, översiktspanel, cockpit
-  see: visualisation, business intelligence, reporting, admin panel
+  see: visualisation, business intelligence, reporting, admin panel, Power BI
+  broader: visualisation
   see da: kontrolpanel
   see en: control panel, scorecard
   see lt: suvestinė
@@ -2943,7 +2882,6 @@ dashboard:
   see pl: panel sterowania
   see sk: ovládací panel
   see sv: kontrollpanel
-  broader: visualisation
 
 chart:
   bg: графика, диаграма
@@ -3125,7 +3063,7 @@ virtual reality:
   sk: virtuálna realita, VR
   sl: virtualna resničnost, navidezna resničnost, VR
   sv: virtuell verklighet, virtual reality, VR
-  see: augmented reality, digital twin, metaverse, VR headset, virtual tour
+  see: augmented reality, digital twin, metaverse, VR headset, virtual tour, mixed reality
   see en: extended reality, immersive
   see es: realidad extendida
   see fr: réalité étendue
@@ -3218,7 +3156,6 @@ augmented reality:
   see en: AR glasses, XR
   see fi: AR-lasit
   see hu: AR-szemüveg
-  see it: occhiali AR
   see nl: AR-bril
   see sv: AR-glasögon
 
@@ -3274,20 +3211,7 @@ synthetic data:
   sk: syntetické údaje, syntetické dáta
   sl: sintetični podatki
   sv: syntetiska data
-  see: training data, anonymisation, sample data
-  see de: Testdaten
-  see en: test data
-  see es: datos de prueba
-  see et: testandmed
-  see fi: testidata
-  see fr: données de test
-  see hu: tesztadatok
-  see it: dati di prova
-  see nl: testdata
-  see pl: dane testowe
-  see pt: dados de teste
-  see sl: testni podatki
-  see sv: testdata
+  see: training data, anonymisation, sample data, test data
 
 federated learning:
   bg: федеративно обучение
@@ -3400,18 +3324,14 @@ trustworthy AI:
   sk: dôveryhodná umelá inteligencia
   sl: zaupanja vredna umetna inteligenca
   sv: tillförlitlig AI, ansvarsfull AI
-  see: AI regulation, explainable AI, artificial intelligence, AI ethics
+  see: AI regulation, explainable AI, artificial intelligence, AI ethics, algorithmic bias
+  broader: artificial intelligence
   see da: dataetik
   see de: Ethik
-  see en: algorithmic bias
-  see es: sesgo algorítmico
   see fi: etiikka
-  see fr: biais algorithmiques
   see hu: etika, etikai
-  see it: pregiudizi algoritmici
   see nl: ethiek
   see sv: etik
-  broader: artificial intelligence
 
 AI ethics:
   bg: етика на изкуствения интелект
@@ -3465,19 +3385,10 @@ customer analysis:
   sk: analýza zákazníkov
   sl: analiza strank
   sv: kundanalys
-  see: data analysis, recommendation system, consumer behaviour
-  see bg: сегментиране на клиенти
-  see cs: segmentace zákazníků
-  see en: customer segmentation, customer loyalty
-  see es: segmentación de clientes, fidelización
-  see fr: segmentation client, fidélité client
-  see hr: segmentacija kupaca
-  see it: profilazione clienti, fidelizzazione
-  see pl: segmentacja klientów
-  see pt: segmentação de clientes, fidelização de clientes
-  see sk: segmentácia zákazníkov
-  see sl: segmentacija strank
+  see: data analysis, recommendation system, consumer behaviour, customer loyalty
   broader: data analysis
+  see it: profilazione clienti
+  see pt: fidelização de clientes
 
 consumer behaviour:
   bg: поведение на потребителите
@@ -3612,21 +3523,20 @@ media monitoring:
   lv: mediju monitorings
   mt: monitoraġġ tal-midja
   nl: mediamonitoring, mediaberichten volgen
-  pl: monitoring mediów
+  pl: monitoring mediów, monitoring internetu
   pt: monitorização dos media, clipping, monitoramento de mídia
   ro: monitorizarea presei, monitorizare media
   sk: monitoring médií
   sl: spremljanje medijev, kliping
-  sv: mediebevakning
+  sv: mediebevakning, omvärldsbevakning
   see: text mining, sentiment analysis, social media monitoring, press review
   see da: medieanalyse
   see de: Medienanalyse
   see es: reputación online, clipping
   see fr: veille, e-réputation
   see it: reputazione online
-  see pl: monitoring internetu
   see pt: reputação online
-  see sv: omvärldsbevakning, medieanalys
+  see sv: medieanalys
 
 social media monitoring:
   bg: мониторинг на социални мрежи
@@ -3807,7 +3717,7 @@ data cleaning:
   bg: почистване на данни
   cs: čištění dat, vyčistit data
   da: datarensning, datavask, rense data, datavaskning
-  de: Datenbereinigung, Daten bereinigen
+  de: Datenbereinigung, Daten bereinigen, Datenpflege
   el: καθαρισμός δεδομένων, εκκαθάριση δεδομένων
   en: data cleaning, data cleansing
   es: limpieza de datos, depuración de datos, limpiar datos, data cleaning
@@ -3828,9 +3738,9 @@ data cleaning:
   sk: čistenie dát, čistenie údajov
   sl: čiščenje podatkov
   sv: datatvätt, datarensning, tvätta data, rensa data, data cleaning
-  see: data quality, data processing, data preparation
-  see de: Dublettenprüfung, Datenpflege
+  see: data quality, data processing, data preparation, data enrichment
   broader: data preparation
+  see de: Dublettenprüfung
 
 data preparation:
   bg: подготовка на данни
@@ -3962,7 +3872,7 @@ picture:
   lt: vaizdas, paveikslėlis
   lv: attēls, bilde, bilžu
   mt: stampa, immaġni
-  nl: afbeelding, beeld, beeldmateriaal, plaatjes
+  nl: afbeelding, beeld, beeldmateriaal, plaatjes, plaatje
   pl: obraz, obrazek, obrazka
   pt: imagem, imagens
   ro: imagine
@@ -4137,16 +4047,8 @@ MLOps:
   sk: MLOps
   sl: MLOps, upravljanje modelov
   sv: MLOps, modellhantering, modelldrift
-  see: AI model, machine learning, inference
-  see bg: внедряване на модели
-  see cs: nasazení modelu
-  see de: Modellbereitstellung
-  see en: model deployment, model registry
-  see es: despliegue de modelos
-  see fr: déploiement de modèles
-  see pl: wdrażanie modeli
-  see pt: implantação de modelos
-  see sk: nasadenie modelu
+  see: AI model, machine learning, inference, AI platform
+  see en: model registry
 
 prompt:
   bg: промпт, подкана
@@ -4229,10 +4131,6 @@ AI literacy:
   sl: pismenost na področju umetne inteligence
   sv: AI-kunnighet
   see: artificial intelligence, AI regulation, AI course
-  see en: learn AI
-  see es: aprender IA
-  see fr: apprendre l'IA
-  see pt: aprender IA
 
 AI course:
   bg: обучение по изкуствен интелект, курс по AI
@@ -4240,11 +4138,11 @@ AI course:
   da: AI-kursus
   de: KI-Schulung, KI-Weiterbildung, KI-Kurs
   el: εκπαίδευση στην τεχνητή νοημοσύνη
-  en: AI course, AI training course
-  es: formación en IA, curso de IA, curso de inteligencia artificial
+  en: AI course, AI training course, learn AI
+  es: formación en IA, curso de IA, curso de inteligencia artificial, aprender IA
   et: tehisintellekti koolitus
   fi: tekoälykoulutus, tekoälykoulutuksen
-  fr: formation à l'IA
+  fr: formation à l'IA, apprendre l'IA
   ga: cúrsa intleachta saorga
   hr: tečaj umjetne inteligencije, AI tečaj
   hu: MI-képzés
@@ -4254,7 +4152,7 @@ AI course:
   mt: taħriġ fl-IA
   nl: AI-cursus
   pl: szkolenie AI, kurs AI
-  pt: formação em IA, curso de IA, curso de inteligência artificial
+  pt: formação em IA, curso de IA, curso de inteligência artificial, aprender IA
   ro: cursuri de IA, curs IA, curs de inteligență artificială
   sk: školenie AI, kurz AI
   sl: usposabljanje za umetno inteligenco, tečaj umetne inteligence, AI delavnica
@@ -4433,21 +4331,17 @@ sign language:
   sk: posunkový jazyk, posunková reč
   sl: znakovni jezik
   sv: teckenspråk
-  see: translation, accessibility, interpreting
+  see: translation, accessibility, interpreting, sign language interpreter
   see bg: преводач на жестомимичен
-  see cs: tlumočník znakového jazyka
-  see de: Gebärdendolmetscher, DGS
-  see en: sign language interpreter, sign interpreter, BSL
-  see es: LSE, intérprete de signos
-  see fr: LSF, interprète LSF
-  see hr: tumač znakovnog jezika
-  see hu: jeltolmács
-  see it: LIS, interprete LIS
-  see pl: PJM, tłumacz migowy
-  see pt: LGP, Libras, intérprete de língua gestual
+  see de: DGS
+  see en: BSL
+  see es: LSE
+  see fr: LSF
+  see it: LIS
+  see pl: PJM
+  see pt: LGP, Libras
   see ro: interpret mimico-gestual
-  see sk: tlmočník posunkového jazyka
-  see sl: tolmač znakovnega jezika, gluhi jezik
+  see sl: gluhi jezik
 
 plain language:
   bg: лесен език, опростен език
@@ -4785,26 +4679,25 @@ text generation:
   sk: generovanie textu, generátor textu
   sl: ustvarjanje besedil, generiranje besedila, generator besedila
   sv: textgenerering, AI-texter
-  see: generative AI, language model, writing assistant
+  see: generative AI, language model, writing assistant, copywriting
+  broader: generative AI
   see bg: писане на текстове, копирайтинг
-  see cs: psaní textů, copywriting
+  see cs: psaní textů
   see da: skrive tekster
   see de: Texte schreiben, Texte erstellen
   see el: συγγραφή κειμένων
-  see en: copywriting
   see es: escribir textos
   see et: teksti kirjutamine
-  see fr: rédiger un texte, rédaction web
-  see hr: pisanje tekstova, copywriting
+  see fr: rédiger un texte
+  see hr: pisanje tekstova
   see hu: szövegírás, szövegíró
-  see it: scrivere testi, copywriting
+  see it: scrivere testi
   see nl: teksten schrijven
-  see pl: pisanie tekstów, copywriting
+  see pl: pisanie tekstów
   see pt: escrever textos
-  see sk: písanie textov, copywriting
-  see sl: pisanje besedil, copywriting
+  see sk: písanie textov
+  see sl: pisanje besedil
   see sv: skriva texter
-  broader: generative AI
 
 writing assistant:
   bg: асистент за писане

@@ -120,7 +120,7 @@ open standard:
   sk: otvorený štandard, otvorené štandardy
   sl: odprti standard, odprti standardi
   sv: öppen standard, öppna standarder
-  see: interoperability, standard, vendor lock-in
+  see: interoperability, standard, vendor lock-in, interoperability framework
   broader: standard
 
 audit:
@@ -329,11 +329,11 @@ cloud security certification:
   sl: certificiranje storitev v oblaku
   sv: certifiering av molntjänster
   see: ISO 27001, C5, SecNumCloud, EUCS, cloud security, Gaia-X label, CSA STAR, Esquema Nacional de Seguridad
-  see es: ENS, ENS alto, certificado ENS
-  see fi: PiTuKri
-  see fr: qualification ANSSI, hébergeur SecNumCloud
-  see it: qualificazione ACN, qualificazione AgID, marketplace cloud PA
   broader: certification
+  see es: ENS alto
+  see fi: PiTuKri
+  see fr: qualification ANSSI
+  see it: qualificazione ACN, qualificazione AgID, marketplace cloud PA
 
 EUCS:
   bg: EUCS
@@ -360,7 +360,7 @@ EUCS:
   sk: EUCS
   sl: EUCS
   sv: EUCS
-  see: cloud security certification, C5
+  see: cloud security certification, C5, EUCC
   broader: cloud security certification
 
 C5:
@@ -401,7 +401,7 @@ SecNumCloud:
   es: SecNumCloud
   et: SecNumCloud
   fi: SecNumCloud
-  fr: SecNumCloud
+  fr: SecNumCloud, hébergeur SecNumCloud
   ga: SecNumCloud
   hr: SecNumCloud
   hu: SecNumCloud
@@ -454,7 +454,7 @@ Esquema Nacional de Seguridad:
   de: Esquema Nacional de Seguridad
   el: Esquema Nacional de Seguridad
   en: Esquema Nacional de Seguridad
-  es: Esquema Nacional de Seguridad
+  es: Esquema Nacional de Seguridad, ENS, certificado ENS
   et: Esquema Nacional de Seguridad
   fi: Esquema Nacional de Seguridad
   fr: Esquema Nacional de Seguridad
@@ -500,7 +500,7 @@ IT baseline protection:
   sk: minimálne bezpečnostné opatrenia, základná ochrana IT
   sl: minimalne varnostne zahteve, osnovna zaščita
   sv: grundläggande säkerhetskrav, basnivå för informationssäkerhet
-  see: ISO 27001, security policy, BSI, IT-Grundschutz
+  see: ISO 27001, security policy, BSI, IT-Grundschutz, Esquema Nacional de Seguridad, cybersecurity framework
   see da: D-mærket
   see de: Mindeststandard
   see en: cyber essentials
@@ -622,9 +622,9 @@ common criteria:
   sk: Common Criteria, spoločné kritériá
   sl: Common Criteria, skupna merila
   sv: Common Criteria
-  see: certification, hardware security module, EUCC, product certification
-  see en: evaluation assurance level
+  see: certification, hardware security module, EUCC, product certification, IT security label
   broader: product certification
+  see en: evaluation assurance level
 
 EUCC:
   bg: EUCC
@@ -679,7 +679,7 @@ product certification:
   sk: certifikácia výrobkov
   sl: certificiranje proizvodov
   sv: produktcertifiering
-  see: common criteria, certification, conformity assessment, quality label, EUCC
+  see: common criteria, certification, conformity assessment, quality label, EUCC, product testing
   broader: certification
 
 payment card security:
@@ -762,10 +762,10 @@ Gaia-X:
   sk: Gaia-X
   sl: Gaia-X
   sv: Gaia-X
-  see: data space, Gaia-X label, self-description, European data infrastructure
+  see: data space, Gaia-X label, self-description, European data infrastructure, trust framework, International Data Spaces
+  broader: European data infrastructure
   see de: GXFS
   see en: GXDCH
-  broader: European data infrastructure
 
 European data infrastructure:
   bg: европейска инфраструктура за данни
@@ -819,7 +819,7 @@ Gaia-X label:
   sk: značka Gaia-X, súlad s Gaia-X
   sl: oznaka Gaia-X, skladnost z Gaia-X
   sv: Gaia-X-märkning, Gaia-X-efterlevnad
-  see: Gaia-X, certification, sovereign cloud
+  see: Gaia-X, certification, sovereign cloud, cloud security certification
   broader: certification
 
 self-description:
@@ -1035,11 +1035,10 @@ accreditation:
   sk: akreditácia, akreditácií
   sl: akreditacija, akreditiran
   sv: ackreditering, ackrediterad
-  see: certification, conformity assessment, accreditation body
+  see: certification, conformity assessment, accreditation body, testing laboratory
   see bg: БСА
   see cs: ČIA
   see el: ΕΣΥΔ
-  see en: accredited lab
   see es: ENAC
   see fr: COFRAC, agrément
   see hr: HAA
@@ -1158,7 +1157,7 @@ CE marking:
   sk: označenie CE, certifikát CE
   sl: oznaka CE, CE certifikat
   sv: CE-märkning
-  see: conformity assessment, product safety, declaration of conformity
+  see: conformity assessment, product safety, declaration of conformity, notified body
 
 declaration of conformity:
   bg: декларация за съответствие
@@ -1242,8 +1241,7 @@ governance:
   sl: upravljanje organizacije
   sv: styrning, styrmodell, governance, ledning och styrning
   see: compliance, data governance, corporate governance
-  see de: IT-Governance
-  see en: IT governance, steering committee
+  see en: steering committee
   see fr: instances de gouvernance, comité de pilotage
   see hu: irányítási rendszer
   see it: cabina di regia
@@ -1284,7 +1282,7 @@ data governance:
   da: datastyring, datagovernance, dataforvaltning, data governance
   de: Data Governance, Datensteuerung
   el: διακυβέρνηση δεδομένων, data governance
-  en: data governance
+  en: data governance, data stewardship
   es: gobernanza de datos, gobierno del dato
   et: andmehaldus, andmete valitsemine, andmejuhtimine, andmete valitsemise, andmejuhtimise
   fi: datan hallinta, tiedonhallinta, datahallinto, datahallinnon
@@ -1304,9 +1302,8 @@ data governance:
   sl: upravljanje podatkov, upravljanje s podatki, data governance
   sv: datastyrning, dataförvaltning, data governance
   see: data quality, governance, data management, data strategy, Data Governance Act
-  see en: data stewardship
-  see hu: adatkezelési stratégia
   broader: governance
+  see hu: adatkezelési stratégia
 
 quality label:
   bg: знак за качество, маркировка за качество
@@ -1367,7 +1364,7 @@ data quality:
   see da: dårlige data
   see de: schlechte Daten
   see el: αξιοπιστία δεδομένων
-  see en: data accuracy, data completeness
+  see en: data accuracy
   see pl: dobre dane
   see sv: dålig data
 
@@ -1396,9 +1393,9 @@ data sovereignty:
   sk: dátová suverenita, suverenita údajov
   sl: suverenost podatkov, podatkovna suverenost
   sv: datasuveränitet, kontroll över data, rådighet över data
-  see: digital sovereignty, data residency, data space, data ownership
-  see de: Souveränität
+  see: digital sovereignty, data residency, data space, data ownership, sovereign cloud, data storage in the EU
   broader: digital sovereignty
+  see de: Souveränität
 
 data residency:
   bg: местоположение на данните
@@ -1425,7 +1422,7 @@ data residency:
   sk: umiestnenie údajov, lokalizácia údajov
   sl: lokacija podatkov
   sv: datalokalisering, datans plats
-  see: data sovereignty, international data transfer, cloud region, data storage in the EU
+  see: data sovereignty, international data transfer, cloud region, data storage in the EU, server location, sovereign cloud
   see bg: сървър в България, данни в България
   see cs: data v Česku, servery v Česku
   see da: data i Danmark, dansk datacenter, lagring i Danmark
@@ -1477,42 +1474,37 @@ European provider:
   bg: европейски доставчик, доставчик от ЕС, европейска компания
   cs: evropský poskytovatel, poskytovatel z EU, evropská firma
   da: europæisk udbyder, europæisk leverandør
-  de: europäischer Anbieter, EU-Anbieter, Anbieter aus Europa
+  de: europäischer Anbieter, EU-Anbieter, Anbieter aus Europa, Made in Europe
   el: ευρωπαϊκός πάροχος, πάροχος από την ΕΕ, ευρωπαϊκή εταιρεία
-  en: European provider, EU provider, European company, EU company
-  es: proveedor europeo, empresa europea
+  en: European provider, EU provider, European company, EU company, Made in Europe
+  es: proveedor europeo, empresa europea, hecho en Europa
   et: Euroopa teenusepakkuja, Euroopa pakkuja, Euroopa ettevõte
   fi: eurooppalainen palveluntarjoaja, eurooppalainen toimittaja
-  fr: fournisseur européen, entreprise européenne
+  fr: fournisseur européen, entreprise européenne, Made in Europe
   ga: soláthraí Eorpach
   hr: europski pružatelj, europski dobavljač, europska tvrtka
   hu: európai szolgáltató, EU-s szolgáltató
-  it: fornitore europeo, azienda europea
+  it: fornitore europeo, azienda europea, Made in Europe
   lt: Europos tiekėjas, Europos paslaugų teikėjas, Europos įmonė
   lv: Eiropas pakalpojumu sniedzējs, Eiropas piegādātājs, Eiropas uzņēmums
   mt: fornitur Ewropew
   nl: Europese aanbieder, Europese leverancier, aanbieder uit Europa
   pl: europejski dostawca, dostawca z UE, europejska firma
-  pt: fornecedor europeu, fornecedores europeus, empresa europeia
+  pt: fornecedor europeu, fornecedores europeus, empresa europeia, feito na Europa
   ro: furnizor european, furnizori europeni, firmă europeană
   sk: európsky poskytovateľ, európsky dodávateľ, európska firma
   sl: evropski ponudnik, evropsko podjetje
   sv: europeisk leverantör, leverantör inom EU
-  see: digital sovereignty, cloud provider, European alternative, data storage in the EU
+  see: digital sovereignty, cloud provider, European alternative, data storage in the EU, sovereign cloud
   see bg: български доставчик
   see cs: český poskytovatel
   see da: dansk udbyder, dansk leverandør, dansk alternativ
-  see de: Made in Europe, deutscher Anbieter, Made in Germany, aus Deutschland
-  see en: made in Europe
-  see es: hecho en Europa
+  see de: deutscher Anbieter, Made in Germany, aus Deutschland
   see fi: suomalainen toimittaja, kotimainen palveluntarjoaja, suomalainen pilvipalvelu, kotimainen, kotimaisen
-  see fr: made in Europe
   see hr: hrvatski pružatelj
   see hu: magyar szolgáltató, hazai szolgáltató, magyar felhő
-  see it: made in Europe
   see nl: Nederlandse aanbieder, Nederlandse cloud, Belgische aanbieder
   see pl: polski dostawca
-  see pt: feito na Europa
   see sk: slovenský poskytovateľ
   see sl: slovenski ponudnik
   see sv: svensk leverantör, svensk molntjänst, svenskt alternativ
@@ -1810,9 +1802,9 @@ data protection certification:
   sk: certifikácia ochrany údajov
   sl: certifikat za varstvo podatkov
   sv: dataskyddscertifiering, GDPR-certifiering
-  see: data protection, GDPR, certification, ISO 27701
-  see en: Europrivacy
+  see: data protection, GDPR, certification, ISO 27701, EU Cloud Code of Conduct, cloud privacy standard
   broader: certification
+  see en: Europrivacy
 
 ISO 27701:
   bg: ISO 27701
@@ -1867,10 +1859,10 @@ health data hosting certification:
   sk: certifikovaný hosting zdravotných údajov
   sl: certificirano gostovanje zdravstvenih podatkov
   sv: certifierad lagring av hälsodata
-  see: health data, cloud security certification
+  see: health data, cloud security certification, electronic health record
+  broader: certification
   see en: healthcare cloud
   see nl: NEN 7510
-  broader: certification
 
 automotive information security:
   bg: TISAX, информационна сигурност в автомобилната индустрия
@@ -1972,38 +1964,33 @@ guideline:
   et: suunis, juhend, juhised, juhis, juhendid
   fi: suuntaviivat, suositus, ohjeistus, ohje
   fr: lignes directrices, guide pratique, recommandations, guide méthodologique
-  ga: treoirlínte, treoir phraiticiúil, treoir, treoracha, treoirlíne
+  ga: treoirlínte, treoir phraiticiúil, treoir, treoracha, treoirlíne, treoirleabhar
   hr: smjernice, preporuke
-  hu: iránymutatás, útmutató, ajánlás, irányelvek
-  it: linee guida, raccomandazioni, vademecum
+  hu: iránymutatás, útmutató, ajánlás, irányelvek, segédlet
+  it: linee guida, raccomandazioni, vademecum, guida pratica
   lt: gairės, rekomendacijos, metodika
   lv: vadlīnijas, ieteikumi, metodika, rekomendācijas
   mt: linji gwida, gwida
   nl: richtsnoer, richtlijnen, handreiking, leidraad
-  pl: wytyczne, zalecenia
-  pt: orientações, linhas de orientação, diretrizes, ?guia, recomendações
-  ro: ghid practic, orientări, ?recomandări, îndrumar
+  pl: wytyczne, zalecenia, poradnik
+  pt: orientações, linhas de orientação, diretrizes, ?guia, recomendações, guia prático
+  ro: ghid practic, orientări, ?recomandări, îndrumar, ghiduri
   sk: usmernenie, usmernenia, odporúčania, metodika, pokyny
   sl: smernice, priporočila
-  sv: riktlinjer, vägledning, rekommendationer
-  see: standard, compliance, best practice
+  sv: riktlinjer, vägledning, rekommendationer, handledning
+  see: standard, compliance, best practice, checklist
   see cs: příručka, příruček
   see da: gode råd
   see de: Ratgeber, Merkblatt
   see en: how-to, handbook
   see es: manual de buenas prácticas
   see fi: käsikirja
-  see ga: treoirleabhar
-  see hu: segédlet, kalauz
-  see it: guida pratica
+  see hu: kalauz
   see lv: rokasgrāmata, ceļvedis
   see mt: istruzzjonijiet
-  see pl: poradnik
-  see pt: guia prático
-  see ro: ghiduri
   see sk: príručka
   see sl: priročnik
-  see sv: guide, handledning
+  see sv: guide
 
 best practice:
   bg: добра практика, добри практики
@@ -2034,44 +2021,33 @@ best practice:
 
 service level agreement:
   bg: споразумение за ниво на обслужване, SLA, гарантирано ниво
-  cs: dohoda o úrovni služeb, SLA
-  da: serviceniveauaftale, SLA, SLA-aftale
-  de: Dienstgütevereinbarung, Service-Level-Agreement, Servicelevel, SLA, SLAs
+  cs: dohoda o úrovni služeb, SLA, garance dostupnosti
+  da: serviceniveauaftale, SLA, SLA-aftale, garanteret oppetid
+  de: Dienstgütevereinbarung, Service-Level-Agreement, Servicelevel, SLA, SLAs, garantierte Verfügbarkeit
   el: συμφωνία επιπέδου υπηρεσιών, SLA, επίπεδο υπηρεσιών
-  en: service level agreement, SLA, service level, SLAs
-  es: acuerdo de nivel de servicio, ANS, SLA, nivel de servicio
+  en: service level agreement, SLA, service level, SLAs, guaranteed uptime, uptime guarantee
+  es: acuerdo de nivel de servicio, ANS, SLA, nivel de servicio, garantía de disponibilidad
   et: teenustaseme leping, teenustasemelepe, SLA
   fi: palvelutasosopimus, palvelutaso, SLA, SLA-sopimus, palvelutasosopimuksen, SLA-sopimuksen
-  fr: accord de niveau de service, niveau de service, contrat de niveau de service, SLA, engagement de service
+  fr: accord de niveau de service, niveau de service, contrat de niveau de service, SLA, engagement de service, garantie de disponibilité
   ga: comhaontú leibhéal seirbhíse, SLA
   hr: ugovor o razini usluge, sporazum o razini usluga, SLA, razina usluge
-  hu: szolgáltatási szint megállapodás, szolgáltatásiszint-megállapodás, SLA, SLA-szerződés
-  it: accordo sul livello di servizio, livello di servizio, SLA
+  hu: szolgáltatási szint megállapodás, szolgáltatásiszint-megállapodás, SLA, SLA-szerződés, garantált rendelkezésre állás
+  it: accordo sul livello di servizio, livello di servizio, SLA, garanzia di disponibilità
   lt: paslaugų lygio susitarimas, paslaugos lygio sutartis, SLA
   lv: pakalpojuma līmeņa vienošanās, pakalpojumu līmeņa līgums, SLA
   mt: ftehim dwar il-livell tas-servizz, SLA
   nl: dienstverleningsovereenkomst, serviceniveauovereenkomst, SLA, service level agreement, dienstenniveauovereenkomst
-  pl: umowa o gwarantowanym poziomie świadczenia usług, umowa SLA, SLA, poziom usług
-  pt: acordo de nível de serviço, SLA, nível de serviço, ANS
-  ro: acord privind nivelul serviciilor, SLA, nivel de servicii
-  sk: dohoda o úrovni služieb, SLA
+  pl: umowa o gwarantowanym poziomie świadczenia usług, umowa SLA, SLA, poziom usług, gwarancja dostępności
+  pt: acordo de nível de serviço, SLA, nível de serviço, ANS, garantia de disponibilidade
+  ro: acord privind nivelul serviciilor, SLA, nivel de servicii, disponibilitate garantată
+  sk: dohoda o úrovni služieb, SLA, garancia dostupnosti
   sl: sporazum o ravni storitev, pogodba o ravni storitev, SLA, raven storitev
-  sv: servicenivåavtal, tjänstenivåavtal, SLA, SLA-avtal
+  sv: servicenivåavtal, tjänstenivåavtal, SLA, SLA-avtal, garanterad tillgänglighet
   see: availability, contract
-  see cs: garance dostupnosti
-  see da: serviceaftale, garanteret oppetid
-  see de: garantierte Verfügbarkeit
-  see en: guaranteed uptime, uptime guarantee
-  see es: garantía de disponibilidad
-  see fr: garantie de disponibilité, GTR
-  see hu: garantált rendelkezésre állás
-  see it: garanzia di disponibilità
-  see pl: gwarancja dostępności
-  see pt: garantia de disponibilidade
-  see ro: disponibilitate garantată
-  see sk: garancia dostupnosti
-  see sv: garanterad tillgänglighet
   broader: contract
+  see da: serviceaftale
+  see fr: GTR
 
 testing laboratory:
   bg: изпитвателна лаборатория
@@ -2098,21 +2074,20 @@ testing laboratory:
   sk: skúšobné laboratórium, skúšobňa
   sl: preskusni laboratorij
   sv: provningslaboratorium, provlaboratorium, testlabb, provningslaboratorier, provlaboratorier
-  see: accreditation, conformity assessment, product testing
+  see: accreditation, conformity assessment, product testing, product test
+  broader: laboratory
   see bg: протокол от изпитване
-  see da: produkttest
   see de: Labortest
   see el: εργαστηριακός έλεγχος
   see en: test report
   see es: laboratorio acreditado
-  see fi: testaus, tuotetestit, testauksen
+  see fi: testaus, testauksen
   see fr: rapport d'essai
   see hu: bevizsgálás
-  see nl: keuringsinstantie, producttest, keuring, keuringsdienst
+  see nl: keuringsinstantie, keuring, keuringsdienst
   see pl: badania laboratoryjne
   see pt: laboratório acreditado
   see sv: provning
-  broader: laboratory
 
 product testing:
   bg: изпитване на продукти
@@ -2170,10 +2145,8 @@ inspection:
   see bg: контролен орган
   see cs: kontrolní zpráva
   see de: Kontrollbericht
-  see en: inspection report
   see es: revisión técnica
   see fi: tarkastuskertomus, tarkastuskertomuksen
-  see fr: rapport d'inspection
   see ga: tuarascáil chigireachta, HIQA
   see hr: inspektorat
   see nl: inspectierapport
@@ -2204,7 +2177,7 @@ FAIR data:
   sk: princípy FAIR, FAIR údaje
   sl: načela FAIR, podatki FAIR
   sv: FAIR-principerna, FAIR-data
-  see: research data, open data, data quality
+  see: research data, open data, data quality, repository certification
 
 data provenance:
   bg: произход на данните, проследимост на данните
@@ -2375,7 +2348,7 @@ standardisation body:
   sk: normalizačná organizácia
   sl: organizacija za standardizacijo
   sv: standardiseringsorgan
-  see: standard, ISO
+  see: standard, ISO, standardisation
   see bg: CEN, БИС
   see cs: CEN, ÚNMZ
   see da: Dansk Standard, CEN
@@ -2628,7 +2601,7 @@ customer review:
   sk: recenzia, hodnotenie zákazníkov, ?hodnotenie, ?skúsenosti, názory zákazníkov, recenzií
   sl: mnenje strank, ocena strank, ocena uporabnikov, ?mnenja, recenzija, izkušnje strank
   sv: kundomdöme, recension, omdöme, kundbetyg, ?erfarenheter, betyg från kunder
-  see: quality label, customer satisfaction
+  see: quality label, customer satisfaction, ranking
   see da: Trustpilot
   see de: Testbericht
   see el: ανατροφοδότηση
@@ -2661,26 +2634,8 @@ customer satisfaction:
   sk: spokojnosť zákazníkov, spokojnosť
   sl: zadovoljstvo strank, zadovoljstvo
   sv: kundnöjdhet, nöjda kunder
-  see: customer review, survey, satisfaction survey
-  see bg: NPS
-  see cs: NPS
-  see da: NPS
-  see en: NPS
-  see es: NPS
-  see et: kliendiküsitlus, kliendiküsitlused
-  see fi: NPS
-  see fr: NPS
-  see hr: NPS
-  see hu: NPS
-  see it: NPS
-  see lt: klientų apklausa
-  see lv: klientu aptauja
-  see nl: NPS
-  see pl: NPS
-  see pt: NPS
-  see ro: NPS
-  see sk: NPS
-  see sl: NPS
+  see: customer review, survey, satisfaction survey, satisfaction
+  see et: kliendiküsitlused
   see sv: NKI
 
 satisfaction survey:
@@ -2691,15 +2646,15 @@ satisfaction survey:
   el: έρευνα ικανοποίησης
   en: satisfaction survey
   es: encuesta de satisfacción
-  et: rahulolu-uuring
+  et: rahulolu-uuring, kliendiküsitlus
   fi: tyytyväisyyskysely
   fr: enquête de satisfaction
   ga: suirbhé sástachta
   hr: anketa o zadovoljstvu
   hu: elégedettségi felmérés
   it: indagine di soddisfazione
-  lt: pasitenkinimo apklausa
-  lv: apmierinātības aptauja
+  lt: pasitenkinimo apklausa, klientų apklausa
+  lv: apmierinātības aptauja, klientu aptauja
   mt: stħarriġ dwar is-sodisfazzjon
   nl: tevredenheidsonderzoek
   pl: badanie satysfakcji
@@ -2742,7 +2697,7 @@ ranking:
   see de: Top 10
   see el: βαθμολόγηση
   see en: top 10
-  see es: clasificación de proveedores, comparativa, top 10, comparativas
+  see es: comparativa, top 10, comparativas
   see et: reiting
   see fi: top 10
   see fr: comparatif, top 10, comparatifs
@@ -2761,7 +2716,7 @@ provider comparison:
   de: Anbietervergleich
   el: σύγκριση παρόχων
   en: provider comparison
-  es: comparativa de proveedores
+  es: comparativa de proveedores, clasificación de proveedores
   et: pakkujate võrdlus
   fi: palveluntarjoajien vertailu
   fr: comparatif de fournisseurs
@@ -2811,7 +2766,7 @@ award:
   see cs: cena za inovace, vítěz soutěže, medaile
   see da: prisuddeling, prisvinder
   see de: Preisverleihung
-  see en: prize winner, competition prize
+  see en: competition prize
   see es: concurso con premio
   see fi: palkitseminen, voittaja, palkitsemisen
   see fr: trophée
@@ -2934,7 +2889,7 @@ recognition of qualifications:
   sk: uznávanie kvalifikácií, uznanie diplomu, nostrifikácia, nostrifikácií
   sl: priznavanje kvalifikacij, nostrifikacija, priznanje diplome
   sv: erkännande av kvalifikationer, validera utländsk examen
-  see: profession, vocational training, skills
+  see: profession, vocational training, skills, digital badge
   see bg: професионална квалификация
   see cs: odborná kvalifikace
   see da: faglig kvalifikation, udenlandsk uddannelse, autorisation
@@ -3426,21 +3381,15 @@ age rating:
   sl: starostna omejitev, starostna oznaka, starostne omejitve
   sv: åldersmärkning, åldersgräns
   see: age verification
-  see bg: PEGI
-  see cs: PEGI
   see de: USK, FSK
   see el: ακατάλληλο για ανηλίκους
-  see en: PEGI
-  see es: PEGI, apto para menores
-  see fr: PEGI, interdit aux mineurs
-  see hr: PEGI
-  see it: PEGI, vietato ai minori
-  see nl: Kijkwijzer, PEGI
-  see pl: PEGI, od 18 lat
-  see pt: PEGI, maiores de 18
-  see ro: PEGI, interzis minorilor
-  see sk: PEGI
-  see sl: PEGI
+  see es: apto para menores
+  see fr: interdit aux mineurs
+  see it: vietato ai minori
+  see nl: Kijkwijzer
+  see pl: od 18 lat
+  see pt: maiores de 18
+  see ro: interzis minorilor
 
 certificate of origin:
   bg: сертификат за произход
@@ -3467,7 +3416,7 @@ certificate of origin:
   sk: osvedčenie o pôvode
   sl: potrdilo o poreklu
   sv: ursprungsintyg
-  see: customs, traceability, product origin, country of origin
+  see: customs, traceability, product origin, country of origin, place of birth
   see bg: произход на стоката, произведено в България
   see cs: vyrobeno v Česku
   see es: hecho en España, made in Spain, origen español
@@ -3625,8 +3574,8 @@ fair trade:
   da: fairtrade, fair handel
   de: fairer Handel, Fairtrade
   el: δίκαιο εμπόριο
-  en: fair trade, fairtrade
-  es: comercio justo, fairtrade
+  en: fair trade, fairtrade, ethical trade
+  es: comercio justo, fairtrade, comercio ético
   et: õiglane kaubandus
   fi: reilu kauppa
   fr: commerce équitable
@@ -3645,8 +3594,6 @@ fair trade:
   sl: pravična trgovina
   sv: rättvis handel, rättvisemärkt
   see: quality label, trade
-  see en: ethical trade
-  see es: comercio ético
   see fr: Max Havelaar
   see pt: comércio ético
 
@@ -3707,16 +3654,16 @@ expert opinion:
   see: peer review, expert witness
 
 evaluation:
-  bg: оценяване
+  bg: оценяване, оценяване на политики
   cs: evaluace, vyhodnocení
   da: evaluering, evaluere
   de: Evaluation, Evaluierung, evaluieren
   el: αξιολόγηση, αξιολογώ, αποτίμηση
-  en: evaluation, ?assessment
-  es: evaluación, evaluar
-  et: hindamine, hindamise
+  en: evaluation, ?assessment, programme evaluation
+  es: evaluación, evaluar, evaluación de políticas
+  et: hindamine, hindamise, programmi hindamine
   fi: arviointi, arvioida, arvioinnit
-  fr: évaluation
+  fr: évaluation, évaluation des politiques
   ga: meastóireacht, measúnú, meastóireachtaí, measúnaithe
   hr: vrednovanje, evaluacija, ocjenjivanje
   hu: értékelés, értékelni, kiértékelés
@@ -3726,21 +3673,15 @@ evaluation:
   mt: evalwazzjoni, valutazzjoni
   nl: evaluatie, evalueren
   pl: ewaluacja, oceniać, ocenianie
-  pt: avaliação, avaliar
-  ro: evaluare, evaluări
+  pt: avaliação, avaliar, avaliação de políticas
+  ro: evaluare, evaluări, evaluarea politicilor
   sk: evaluácia, vyhodnotenie
   sl: vrednotenje, evalvacija, ocenjevanje
   sv: utvärdering, utvärdera
   see: reporting, strategy, impact assessment
-  see bg: оценяване на политики
   see de: Wirksamkeit
-  see en: programme evaluation
-  see es: evaluación de políticas
-  see et: programmi hindamine
-  see fr: évaluation des politiques, bilan d'évaluation
+  see fr: bilan d'évaluation
   see it: monitoraggio e valutazione
-  see pt: avaliação de políticas
-  see ro: evaluarea politicilor
   see sv: uppföljning
 
 impact assessment:
@@ -3976,9 +3917,8 @@ interoperability framework:
   sl: okvir interoperabilnosti
   sv: interoperabilitetsramverk
   see: interoperability, open standard, e-government
-  see cs: evropský rámec interoperability
   see de: XÖV
-  see en: European Interoperability Framework, EIF
+  see en: EIF
   see es: Esquema Nacional de Interoperabilidad, ENI
   see fi: yhteentoimivuusalusta
   see fr: référentiel général d'interopérabilité, RGI
@@ -3987,13 +3927,13 @@ interoperability framework:
 product test:
   bg: тест на продукти, сравнителен тест на продукти
   cs: test výrobků, spotřebitelský test
-  da: forbrugertest
+  da: forbrugertest, produkttest
   de: Warentest, Produkttest
   el: δοκιμή καταναλωτικών προϊόντων, τεστ προϊόντων, συγκριτικές δοκιμές
   en: product test, consumer test, product comparison test
   es: análisis comparativo de productos, prueba de productos
   et: tootetest, tarbijatest, tooteteest, tootetesti, tarbijatesti, tooteteesti
-  fi: tuotetesti, vertailutestit
+  fi: tuotetesti, vertailutestit, tuotetestit
   fr: test de produits, essai comparatif, essais comparatifs, banc d'essai produit
   ga: triail táirgí, tástáil tomhaltóirí
   hr: test proizvoda, usporedni test proizvoda
@@ -4002,7 +3942,7 @@ product test:
   lt: produktų testas, vartotojų testas
   lv: produktu tests, patērētāju tests
   mt: test tal-prodotti
-  nl: consumententest
+  nl: consumententest, producttest
   pl: test konsumencki, test produktów, test porównawczy produktów
   pt: teste comparativo de produtos, testes de produtos
   ro: test de produse, test comparativ de produse, teste de produse
@@ -4010,9 +3950,10 @@ product test:
   sl: test izdelkov, primerjalni test izdelkov
   sv: produkttest, konsumenttest
   see: testing laboratory, consumer protection
+  broader: product testing
   see cs: dTest
   see da: bedst i test, testvinder, Forbrugerrådet Tænk
-  see de: Stiftung Warentest, Testergebnisse, Testsieger
+  see de: Testergebnisse, Testsieger
   see en: product comparison
   see es: comparativa de productos
   see fi: tuotevertailu, testivoittaja
@@ -4020,7 +3961,6 @@ product test:
   see nl: productvergelijking, testwinnaar, Consumentenbond, Test-Aankoop
   see pt: comparar produtos, Deco Proteste
   see sv: bäst i test, testvinnare, Råd och Rön
-  broader: product testing
 
 occupational safety management:
   bg: система за здраве и безопасност при работа

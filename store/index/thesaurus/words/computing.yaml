@@ -18,14 +18,14 @@ cloud computing:
   lt: debesijos paslaugos, debesų kompiuterija, debesija, cloud, debesų paslaugos, debesų technologijos, ?debesis
   lv: mākoņdatošana, mākoņpakalpojumi, ?mākonis, cloud, mākoņa pakalpojumi, mākoņtehnoloģijas, mākoņa risinājumi
   mt: cloud computing, servizzi tal-cloud, cloud
-  nl: cloudcomputing, clouddiensten, cloud, in de cloud, cloudoplossing
+  nl: cloudcomputing, clouddiensten, cloud, in de cloud, cloudoplossing, cloudplatform
   pl: chmura obliczeniowa, usługi chmurowe, ?chmura, cloud, cloud computing, chmury obliczeniowej, w chmurze
   pt: computação em nuvem, serviços em nuvem, ?nuvem, cloud, serviços cloud
   ro: cloud computing, servicii cloud, cloud, nor informatic, serviciu cloud
   sk: cloud computing, cloudové služby, cloud, v cloude, cloudový
   sl: računalništvo v oblaku, storitve v oblaku, ?oblak, cloud, oblačne storitve, oblačno računalništvo, v oblaku
   sv: molntjänster, molnbaserade tjänster, ?moln, molnet, cloud, molnlösning
-  see: cloud provider, infrastructure as a service, hosting
+  see: cloud provider, infrastructure as a service, hosting, virtual machine
 
 cloud provider:
   bg: доставчик на облачни услуги, облачен доставчик, клауд доставчик
@@ -53,7 +53,6 @@ cloud provider:
   sl: ponudnik storitev v oblaku, ponudnik oblaka, oblačni ponudnik
   sv: molnleverantör, molntjänstleverantör, molnoperatör
   see: cloud computing, IT service provider, hyperscaler, AWS
-  see nl: cloudplatform
 
 hyperscaler:
   bg: hyperscaler
@@ -192,7 +191,7 @@ private cloud:
   sk: privátny cloud, súkromný cloud, private cloud, vlastný cloud
   sl: zasebni oblak, private cloud, lasten oblak
   sv: privat moln, privata moln, private cloud, eget moln
-  see: cloud computing, hybrid cloud, on premises
+  see: cloud computing, hybrid cloud, on premises, public cloud
   broader: cloud computing
 
 hybrid cloud:
@@ -220,7 +219,7 @@ hybrid cloud:
   sk: hybridný cloud
   sl: hibridni oblak, hybrid cloud
   sv: hybridmoln, hybrida moln, hybrid cloud
-  see: cloud computing, multicloud, private cloud
+  see: cloud computing, multicloud, private cloud, public cloud
   broader: cloud computing
 
 multicloud:
@@ -248,7 +247,7 @@ multicloud:
   sk: multicloud, multi-cloud
   sl: večoblačno okolje, multicloud
   sv: multimoln, multicloud
-  see: hybrid cloud, cloud computing
+  see: hybrid cloud, cloud computing, cloud management platform, cloud broker
   broader: cloud computing
 
 sovereign cloud:
@@ -276,7 +275,8 @@ sovereign cloud:
   sk: suverénny cloud, európsky cloud
   sl: suvereni oblak, evropski oblak
   sv: suverän molntjänst, suveränt moln, europeiskt moln, sovereign cloud
-  see: cloud computing, digital sovereignty, government cloud
+  see: cloud computing, digital sovereignty, government cloud, data residency, European provider, data sovereignty
+  broader: cloud computing
   see bg: български облак
   see cs: český cloud
   see da: dansk cloud
@@ -294,7 +294,6 @@ sovereign cloud:
   see sk: slovenský cloud
   see sl: slovenski oblak
   see sv: svenskt moln
-  broader: cloud computing
 
 government cloud:
   bg: държавен облак
@@ -321,7 +320,7 @@ government cloud:
   sk: vládny cloud
   sl: državni oblak
   sv: statligt moln
-  see: sovereign cloud, e-government
+  see: sovereign cloud, e-government, cloud security certification, for the public sector, public sector software
   broader: cloud computing
 
 digital sovereignty:
@@ -528,10 +527,8 @@ server:
   sl: strežnik, server, strežniški, serverji
   sv: server, servrar, serverlösning
   see: dedicated server, virtual machine, hosting
-  see en: server hosting
   see et: serveriteenus, serveriteenused
   see fi: palvelintila
-  see ro: servere de închiriat
   see sv: serverdrift
 
 dedicated server:
@@ -559,7 +556,8 @@ dedicated server:
   sk: dedikovaný server, fyzický server, bare metal
   sl: namenski strežnik, fizični strežnik, bare metal, fizični server
   sv: dedikerad server, fysisk server, bare metal
-  see: server, hosting, colocation
+  see: server, hosting, colocation, virtual machine, game server
+  broader: server
   see bg: сървър под наем, наем на сървър
   see cs: pronájem serveru
   see da: egen server, leje server
@@ -574,7 +572,6 @@ dedicated server:
   see sk: prenájom servera
   see sl: najem strežnika
   see sv: egen server, hyra server
-  broader: server
 
 virtual machine:
   bg: виртуална машина, виртуален сървър, VM, VPS, виртуални сървъри, виртуалка
@@ -582,26 +579,26 @@ virtual machine:
   da: virtuel maskine, virtuel server, VM, VPS, virtual machine, cloudserver
   de: virtuelle Maschine, virtueller Server, VM, VPS, VMs, vServer, VServer mieten, Cloud-Server
   el: εικονική μηχανή, εικονικός διακομιστής, VM, VPS, VPS server, virtual machine
-  en: virtual machine, virtual server, VM, VPS, VMs, virtual private server, cloud server
+  en: virtual machine, virtual server, VM, VPS, VMs, virtual private server, cloud server, cloud instance
   es: máquina virtual, servidor virtual, VM, VPS, servidor privado virtual
   et: virtuaalmasin, virtuaalserver, VM, VPS
   fi: virtuaalikone, virtuaalipalvelin, VM, VPS, virtuaalipalvelimet, virtual machine, pilvipalvelin, pilvipalvelimen
-  fr: machine virtuelle, serveur virtuel, VM, VPS, serveur privé virtuel
+  fr: machine virtuelle, serveur virtuel, VM, VPS, serveur privé virtuel, instance cloud
   ga: meaisín fíorúil, freastalaí fíorúil, VM, VPS, meaisíní fíorúla
   hr: virtualni stroj, virtualni poslužitelj, VM, VPS, virtualka, virtualni server
   hu: virtuális gép, virtuális szerver, VM, VPS, VPS-bérlés, felhőszerver
-  it: macchina virtuale, server virtuale, VM, VPS, VM cloud, server privato virtuale
+  it: macchina virtuale, server virtuale, VM, VPS, VM cloud, server privato virtuale, istanza cloud
   lt: virtualioji mašina, virtualus serveris, VM, VPS, virtualūs serveriai
   lv: virtuālā mašīna, virtuālais serveris, VM, VPS, virtuālie serveri
   mt: magna virtwali, server virtwali, VM, VPS, virtual machine
-  nl: virtuele machine, virtuele server, VM, VPS, virtuele machines, virtual machine, vserver, cloudserver
-  pl: maszyna wirtualna, serwer wirtualny, VM, VPS, wirtualka, wirtualne maszyny, serwer VPS
-  pt: máquina virtual, servidor virtual, VM, VPS, máquinas virtuais, servidor privado virtual
-  ro: mașină virtuală, server virtual, VM, VPS, servere virtuale, server VPS
+  nl: virtuele machine, virtuele server, VM, VPS, virtuele machines, virtual machine, vserver, cloudserver, cloudinstance
+  pl: maszyna wirtualna, serwer wirtualny, VM, VPS, wirtualka, wirtualne maszyny, serwer VPS, instancja w chmurze
+  pt: máquina virtual, servidor virtual, VM, VPS, máquinas virtuais, servidor privado virtual, instância na nuvem
+  ro: mașină virtuală, server virtual, VM, VPS, servere virtuale, server VPS, instanță cloud
   sk: virtuálny stroj, virtuálny server, VM, VPS, virtuálka
   sl: navidezni stroj, virtualni strežnik, VM, VPS, virtualka, virtualni stroj, navidezni strežnik
   sv: virtuell maskin, virtuell server, VM, VPS, virtuella servrar, VPS-server, molnserver
-  see: infrastructure as a service, server, virtualization
+  see: infrastructure as a service, server, virtualization, instance type, dedicated server, cloud computing
   broader: server
 
 virtualization:
@@ -740,7 +737,7 @@ software container:
   sk: kontajnerizácia, softvérový kontajner, ?kontajner
   sl: programski vsebnik, kontejnerizacija, ?vsebnik, kontejner za aplikacije
   sv: programvarucontainer, containerteknik, ?container, containrar
-  see: container orchestration, virtual machine, Docker, Podman
+  see: container orchestration, virtual machine, Docker, Podman, Kubernetes
   see en: container hosting
 
 Docker:
@@ -768,7 +765,7 @@ Docker:
   sk: Docker
   sl: Docker
   sv: Docker, Docker-container
-  see: software container, Podman
+  see: software container, Podman, Kubernetes, container orchestration, container registry
   broader: software container
 
 Podman:
@@ -824,7 +821,8 @@ container orchestration:
   sk: orchestrácia kontajnerov
   sl: orkestracija vsebnikov
   sv: containerorkestrering
-  see: Kubernetes, software container, platform as a service
+  see: Kubernetes, software container, platform as a service, Docker
+  broader: software container
 
 Kubernetes:
   bg: Kubernetes, K8s
@@ -851,7 +849,7 @@ Kubernetes:
   sk: Kubernetes, K8s
   sl: Kubernetes, K8s
   sv: Kubernetes, K8s
-  see: container orchestration, software container
+  see: container orchestration, software container, Docker
   broader: container orchestration
 
 hosting:
@@ -879,15 +877,11 @@ hosting:
   sk: hosting, hostovanie
   sl: hosting, gostovanje v podatkovnem centru, ?gostovanje
   sv: hosting, hosta
-  see: web hosting, server, data centre
-  see et: veebiserveri majutus
-  see fi: palvelinhotelli, ylläpitopalvelu
-  see fr: infogérance d'hébergement
+  see: web hosting, server, data centre, cloud computing, dedicated server
+  see fi: ylläpitopalvelu
   see ga: óstach
-  see it: hosting gestito
   see pl: host
-  see ro: găzduire site
-  see sv: drift av servrar, serverhotell, driftpartner
+  see sv: drift av servrar, driftpartner
 
 web hosting:
   bg: уеб хостинг, хостинг на сайт, хостинг за сайт, хостинг план
@@ -897,7 +891,7 @@ web hosting:
   el: φιλοξενία ιστοσελίδων, web hosting, φιλοξενία site
   en: web hosting, website hosting, webspace, webhosting, host a website
   es: alojamiento web, hospedaje web, hosting web, alojar página web
-  et: veebimajutus, kodulehe majutus, veebihosting, hostimine, hostimise
+  et: veebimajutus, kodulehe majutus, veebihosting, hostimine, hostimise, veebiserveri majutus
   fi: webhotelli, verkkosivujen hosting, webhosting, kotisivutila, verkkosivutila
   fr: hébergement web, hébergement de site, hébergeur web
   ga: óstáil gréasáin, óstáil suíomh gréasáin, óstáil suímh
@@ -915,19 +909,19 @@ web hosting:
   sl: spletno gostovanje, gostovanje spletnih strani, gostovanje strani, web hosting
   sv: webbhotell, webbhosting, webbhotellstjänst, webhotell, webbhost
   see: hosting, website, domain name
+  broader: hosting
   see bg: WordPress хостинг
   see cs: hosting WordPress
   see en: WordPress hosting
-  see es: hosting WordPress, hosting compartido
-  see fr: hébergement WordPress, hébergement mutualisé
+  see es: hosting WordPress
+  see fr: hébergement WordPress
   see hr: hosting WordPress
-  see it: hosting WordPress, hosting condiviso
+  see it: hosting WordPress
   see pl: hosting WordPress
   see pt: alojamento WordPress
   see ro: găzduire WordPress
   see sk: hosting WordPress
   see sl: hosting WordPress, gostovanje domene
-  broader: hosting
 
 data centre:
   bg: център за данни, дейта център, data center, дейтацентър, дата център, ЦОД
@@ -953,7 +947,7 @@ data centre:
   ro: centru de date, data center, centre de date, datacenter, data centere
   sk: dátové centrum, datacentrum, data center, ?DC, serverové centrum
   sl: podatkovni center, data center, ?DC, podatkovni centri, strežniški center
-  sv: datacenter, datahall, datacentral, datorhall, serverhallar, datacentrum
+  sv: datacenter, datahall, datacentral, datorhall, serverhallar, datacentrum, serverhall
   see: colocation, hosting, server
 
 colocation:
@@ -965,11 +959,11 @@ colocation:
   en: colocation, server housing, rack space, co-location, colo
   es: colocation, coubicación, housing, alojamiento en rack, housing de servidores
   et: serveriruumi rent, kolokatsioon
-  fi: konesalipalvelut, laitetilapalvelu, colocation, palvelimen sijoitus, räkkipaikka
+  fi: konesalipalvelut, laitetilapalvelu, colocation, palvelimen sijoitus, räkkipaikka, palvelinhotelli
   fr: colocation de serveurs, hébergement sec, colocalisation, housing informatique, location de baie, hébergement de serveurs
   ga: comhlonnú, comhshuíomh freastalaithe, comhlonnaithe
   hr: kolokacija, smještaj poslužitelja, smještaj servera, najam racka
-  hu: szerverelhelyezés, kolokáció, rackbérlés, szerverhely
+  hu: szerverelhelyezés, kolokáció, rackbérlés, szerverhely, szerver elhelyezés
   it: colocation, housing, housing server, affitto rack
   lt: serverių talpinimas, kolokacija
   lv: serveru izvietošana, kolokācija
@@ -980,9 +974,8 @@ colocation:
   ro: colocare servere, colocation, colocare
   sk: kolokácia, serverhousing, umiestnenie servera
   sl: kolokacija, gostovanje strežnikov
-  sv: samlokalisering, colocation, rackplats, hyra rack, serverplats
-  see: data centre, dedicated server, server rack
-  see sv: serverhall
+  sv: samlokalisering, colocation, rackplats, hyra rack, serverplats, serverhotell
+  see: data centre, dedicated server, server rack, hosting, server room
   broader: hosting
 
 on premises:
@@ -1037,7 +1030,7 @@ high-performance computing:
   sk: vysokovýkonné počítanie, superpočítač, HPC
   sl: visokozmogljivo računalništvo, superračunalnik, HPC
   sv: högpresterande datorsystem, superdator, HPC, superdatorer
-  see: computing power, graphics processor, quantum computing
+  see: computing power, graphics processor, quantum computing, scientific computing, GPU server
   see da: regnetid
   see de: Rechenzeit
   see en: number crunching
@@ -1164,7 +1157,7 @@ GPU server:
   sk: GPU server
   sl: strežnik GPU
   sv: GPU-server
-  see: graphics processor, server, high-performance computing, Nvidia
+  see: graphics processor, server, high-performance computing, Nvidia, model training
   broader: server
 
 Nvidia:
@@ -1250,19 +1243,14 @@ computer:
   sl: računalnik, PC, računalniški
   sv: dator, PC, datorer
   see: computer hardware, operating system, laptop
-  see bg: настолен компютър, работна станция
-  see cs: pracovní stanice
-  see da: stationær computer
-  see en: workstation, desktop computer
-  see fi: pöytäkone, työasema
-  see hr: radna stanica
-  see hu: asztali gép, munkaállomás
-  see lt: kompas
-  see nl: werkstation
-  see pl: stacja robocza
-  see pt: estação de trabalho
-  see sv: stationär dator
   broader: computer hardware
+  see bg: настолен компютър
+  see da: stationær computer
+  see en: desktop computer
+  see fi: pöytäkone
+  see hu: asztali gép
+  see lt: kompas
+  see sv: stationär dator
 
 laptop:
   bg: лаптоп
@@ -1572,15 +1560,8 @@ mobile app:
   sl: mobilna aplikacija, aplikacija za telefon
   sv: app, mobilapp, mobilapplikation
   see: application, smartphone, Android, iOS
-  see da: iPhone-app
-  see de: iPhone-App
-  see en: Android app, iPhone app
-  see es: app Android
   see fi: iPhone-sovellus
   see fr: application Android
-  see it: app Android
-  see nl: iPhone-app
-  see sv: iPhone-app
 
 Android:
   bg: Android
@@ -1723,7 +1704,7 @@ source code:
   sk: zdrojový kód, ?kód
   sl: izvorna koda, ?koda, programska koda
   sv: källkod
-  see: code repository, open source software, programming
+  see: code repository, open source software, programming, code review
 
 code repository:
   bg: хранилище за код
@@ -1983,7 +1964,7 @@ software development:
   da: softwareudvikling, systemudvikling, udvikle software
   de: Softwareentwicklung, Software-Entwicklung, Anwendungsentwicklung, Software entwickeln, Software programmieren
   el: ανάπτυξη λογισμικού, ανάπτυξη εφαρμογών, software development, κατασκευή λογισμικού, κατασκευή εφαρμογών
-  en: software development, application development, develop software
+  en: software development, application development, develop software, software project
   es: desarrollo de software, desarrollo de aplicaciones, desarrollo informático
   et: tarkvaraarendus, tarkvara arendamine, programmi tegemine
   fi: ohjelmistokehitys, sovelluskehitys, ohjelmiston kehittäminen, ohjelmistokehityksen, sovelluskehityksen
@@ -2003,7 +1984,6 @@ software development:
   sl: razvoj programske opreme, razvoj aplikacij, izdelava programov
   sv: programvaruutveckling, systemutveckling, mjukvaruutveckling, utveckla system
   see: programming, DevOps, software, custom software, software vendor, software developer
-  see en: software project
   see et: arendus
   see fi: ohjelmistokehitysprojekti
 
@@ -2088,54 +2068,48 @@ web design:
   sk: webdizajn
   sl: spletno oblikovanje
   sv: webbdesign
-  see: web development, website, user interface
+  see: web development, website, user interface, web agency, front-end
   see bg: уеб дизайнер, нов сайт
   see cs: webdesigner, nový web
-  see da: webbureau
-  see de: Webagentur
-  see en: web agency, webmaster
+  see en: webmaster
   see es: webmaster
-  see et: veebiarendaja
-  see fi: web-suunnittelija, digitoimisto
-  see fr: webmaster, agence web
+  see fi: web-suunnittelija
+  see fr: webmaster
   see ga: dearthóir gréasáin
   see hr: web dizajner, nova web stranica
-  see hu: webfejlesztő
-  see it: siti web professionali, webmaster, web agency
-  see mt: web developer
-  see nl: webdesigner, webbureau
+  see it: siti web professionali, webmaster
+  see nl: webdesigner
   see pt: webdesigner, webmaster
-  see ro: webdesigner, agenție web
+  see ro: webdesigner
   see sk: webdizajnér
   see sl: spletni oblikovalec, nova spletna stran
-  see sv: webbyrå
 
 web development:
   bg: изработка на уебсайт, изработка на сайт, направа на сайт, създаване на сайт
   cs: tvorba webu, tvorba webových stránek, tvorba stránek
-  da: webudvikling, få lavet hjemmeside
+  da: webudvikling, få lavet hjemmeside, webbureau
   de: Webentwicklung, Website erstellen, Homepage erstellen
-  el: κατασκευή ιστοσελίδων, δημιουργία ιστοσελίδων, κατασκευή site
+  el: κατασκευή ιστοσελίδων, δημιουργία ιστοσελίδων, κατασκευή site, web development
   en: web development, build a website, make a website
   es: desarrollo web, hacer página web, crear página web, crear web, hacer una web
-  et: veebiarendus, kodulehtede valmistamine, kodulehe tegemine
+  et: veebiarendus, kodulehtede valmistamine, kodulehe tegemine, veebiarendaja, veebiprogrammeerimine
   fi: verkkokehitys, verkkokehityksen, nettisivujen teko, kotisivujen teko
   fr: développement web, création de site internet, créer un site, création de sites
   ga: forbairt gréasáin, cruthú suímh
   hr: izrada web stranica
-  hu: webfejlesztés, honlapkészítés, weboldalkészítés, honlap készítése, honlapot készíteni
+  hu: webfejlesztés, honlapkészítés, weboldalkészítés, honlap készítése, honlapot készíteni, webfejlesztő
   it: sviluppo web, realizzazione siti web, creazione siti web, crea sito web, costruire un sito
-  lt: svetainių kūrimas, puslapių kūrimas, interneto puslapių kūrimas
-  lv: mājaslapu izstrāde, mājas lapu izstrāde, mājas lapas izveide, mājaslapu izstrāžu, mājaslapas izveide, mājaslapas izveižu
-  mt: żvilupp tal-web, ħolqien ta' websajt
-  nl: webontwikkeling, website laten maken, website maken
+  lt: svetainių kūrimas, puslapių kūrimas, interneto puslapių kūrimas, web programavimas
+  lv: mājaslapu izstrāde, mājas lapu izstrāde, mājas lapas izveide, mājaslapu izstrāžu, mājaslapas izveide, mājaslapas izveižu, web programmēšana
+  mt: żvilupp tal-web, ħolqien ta' websajt, web developer
+  nl: webontwikkeling, website laten maken, website maken, webbureau
   pl: projektowanie stron, tworzenie stron internetowych, zrobienie strony
   pt: desenvolvimento web, criar site, fazer um site, criação de sites
   ro: dezvoltare web, creare site, creare site-uri, realizare site-uri, creare site web, creez site
   sk: tvorba webových stránok, tvorba webu, tvorba stránok
   sl: izdelava spletnih strani
   sv: webbutveckling, bygga hemsida, skapa hemsida
-  see: web design, website builder
+  see: web design, website builder, front-end, JavaScript, PHP
   broader: software development
 
 application programming interface:
@@ -2419,7 +2393,7 @@ container registry:
   sk: container registry
   sl: container registry
   sv: container registry
-  see: software container, package registry, software package
+  see: software container, package registry, software package, Docker
   broader: package registry
 
 package registry:
@@ -2474,7 +2448,7 @@ microservice:
   sk: mikroslužba, mikroslužby
   sl: mikrostoritev, mikrostoritve
   sv: mikrotjänst, mikrotjänster
-  see: software container, IT architecture
+  see: software container, IT architecture, cloud application, cloud native
   broader: software architecture
 
 IT architecture:
@@ -2502,7 +2476,7 @@ IT architecture:
   sk: architektúra IT
   sl: arhitektura IT
   sv: it-arkitektur
-  see: system integration, microservice, software architecture, enterprise architecture
+  see: system integration, microservice, software architecture, enterprise architecture, legacy system
   see el: σχεδίαση συστημάτων
   see et: IT arhitekt
   see fr: architecte informatique
@@ -2590,10 +2564,7 @@ DevOps:
   sl: DevOps
   sv: DevOps
   see: software development, IT automation, software deployment, continuous integration
-  see fr: devsecops
-  see it: devsecops
   see pl: deployment
-  see pt: devsecops
 
 continuous integration:
   bg: непрекъсната интеграция, CI/CD
@@ -2648,28 +2619,25 @@ software testing:
   sk: testovanie softvéru, ?testovanie, QA
   sl: testiranje programske opreme, ?testiranje, QA
   sv: programvarutestning, mjukvarutestning, ?testa, mjukvarutest
-  see: software development, test environment
+  see: software development, test environment, software bug, code review
   see bg: тестер
   see cs: tester
-  see da: testautomatisering
-  see de: Testautomatisierung, Softwarequalität
-  see en: test automation, tester, unit tests, software quality assurance
-  see es: automatización de pruebas, tester
+  see de: Softwarequalität
+  see en: tester, software quality assurance
+  see es: tester
   see et: testija
-  see fi: testiautomaatio, testaaja
-  see fr: tests automatisés, tests unitaires, testeur logiciel
+  see fi: testaaja
+  see fr: testeur logiciel
   see hr: tester
-  see hu: tesztautomatizálás, tesztelő
-  see it: test automatici, software tester
+  see hu: tesztelő
+  see it: software tester
   see lt: testuotojas
   see lv: testētājs
-  see nl: testautomatisering, tester
-  see pl: testy automatyczne, tester
-  see pt: tester, testes automáticos
-  see ro: testare automată
+  see nl: tester
+  see pl: tester
+  see pt: tester
   see sk: tester
   see sl: tester
-  see sv: testautomatisering
 
 test environment:
   bg: тестова среда, ?пясъчник
@@ -2724,23 +2692,17 @@ development environment:
   sk: vývojové prostredie, IDE
   sl: razvojno okolje, IDE
   sv: utvecklingsmiljö, IDE
-  see: software development, test environment
-  see cs: vývojářské nástroje
-  see da: kodeeditor, VS Code
-  see de: Entwicklerwerkzeuge, Code-Editor, VS Code
-  see en: developer tools
-  see es: herramientas de desarrollo, editor de código, VS Code
-  see fi: kehitystyökalut, koodieditori, VS Code
-  see fr: outils de développement, VS Code, éditeur de code
-  see hr: razvojni alati
-  see hu: fejlesztői eszközök, kódszerkesztő, VS Code
-  see it: strumenti di sviluppo, editor di codice, Visual Studio
-  see lv: izstrādes rīki
-  see nl: ontwikkeltools, code-editor, VS Code
-  see pl: narzędzia programistyczne, Visual Studio, narzędzia deweloperskie
-  see sk: vývojové nástroje
-  see sl: razvojna orodja
-  see sv: utvecklingsverktyg, kodredigerare, VS Code
+  see: software development, test environment, developer tools
+  see da: VS Code
+  see de: VS Code
+  see es: VS Code
+  see fi: VS Code
+  see fr: VS Code
+  see hu: VS Code
+  see it: Visual Studio
+  see nl: VS Code
+  see pl: Visual Studio
+  see sv: VS Code
 
 low-code:
   bg: low-code
@@ -2919,7 +2881,7 @@ digital transformation:
   ga: claochlú digiteach, digitiú, trasdul digiteach, digitithe
   hr: digitalna transformacija, digitalizacija, digitalizirati
   hu: digitális átalakulás, digitalizáció, digitális transzformáció, digitalizálni, digitalizálás, digitális átállás
-  it: trasformazione digitale, digitalizzazione, digitalizzazione aziendale
+  it: trasformazione digitale, digitalizzazione, digitalizzazione aziendale, innovazione digitale
   lt: skaitmeninė transformacija, skaitmeninimas, skaitmenizacija, skaitmenizavimas, skaitmenizuoti
   lv: digitālā transformācija, digitalizācija, digitalizēt, digitālā pāreja
   mt: trasformazzjoni diġitali, diġitalizzazzjoni, diġitalizzar, bidla diġitali
@@ -2930,14 +2892,13 @@ digital transformation:
   sk: digitálna transformácia, digitalizácia, digitalizovať, digitalizácií
   sl: digitalna preobrazba, digitalizacija, digitaliziranje, digitalizirati
   sv: digital omställning, digitalisering, digital transformation, digitalisera, digital förändring
-  see: IT consulting, information technology
+  see: IT consulting, information technology, IT strategy, digital strategy
   see bg: дигитален, цифров, дигитални
   see cs: digitální
   see en: going paperless
   see es: kit digital
   see fi: digitointi
   see hr: digitalni
-  see it: innovazione digitale
   see pl: transformacja
   see sk: digitálny
   see sl: digitalni
@@ -2961,13 +2922,13 @@ information technology:
   lv: informācijas tehnoloģijas, informātika, IKT, IT
   mt: teknoloġija tal-informazzjoni, informatika, ICT
   nl: informatietechnologie, informatica, ICT, IT
-  pl: technologia informacyjna, informatyka, teleinformatyka, ICT, IT, informatyczny
+  pl: technologia informacyjna, informatyka, teleinformatyka, ICT, IT, informatyczny, komputeryzacja
   pt: informática, tecnologias da informação, TIC, TI, IT
   ro: tehnologia informației, informatică, TIC, IT, tehnologii informatice
   sk: informačné technológie, informatika, IKT, IT, ICT
   sl: informacijska tehnologija, informatika, IKT, IT, ICT
   sv: informationsteknik, informatik, datateknik, IKT, IT, ADB
-  see: software, digital transformation, IT service provider, computer science
+  see: software, digital transformation, IT service provider, computer science, digital skills
   see bg: информационен
   see cs: výpočetní
   see en: tech
@@ -2975,9 +2936,7 @@ information technology:
   see lt: technologijos
   see mt: teknoloġija
   see nl: automatiseringsafdeling
-  see pl: komputeryzacja
   see sk: výpočtový
-  see sv: data-IT
 
 computer science:
   bg: компютърни науки
@@ -3020,7 +2979,7 @@ IT service provider:
   ga: soláthraí seirbhísí TF, seirbhísí TF, comhlacht TF, comhlacht ríomhaireachta
   hr: pružatelj IT usluga, IT usluge, informatičke usluge, IT tvrtka, informatička tvrtka, IT firma
   hu: informatikai szolgáltató, informatikai szolgáltatások, IT-szolgáltató, IT-cég, informatikai cég, IT-partner
-  it: fornitore di servizi informatici, servizi informatici, servizi IT, azienda informatica, società informatica
+  it: fornitore di servizi informatici, servizi informatici, servizi IT, azienda informatica, società informatica, assistenza IT
   lt: IT paslaugų teikėjas, IT paslaugos, IT įmonė, IT kompanija, IT aptarnavimas
   lv: IT pakalpojumu sniedzējs, IT pakalpojumi, IT uzņēmums, IT kompānija, IT serviss
   mt: fornitur ta' servizzi tal-IT, servizzi tal-IT, kumpanija tal-IT
@@ -3030,14 +2989,12 @@ IT service provider:
   ro: furnizor de servicii IT, servicii IT, servicii informatice, firmă IT, companie IT
   sk: poskytovateľ IT služieb, IT služby, IT firma, IT služieb
   sl: ponudnik IT storitev, IT storitve, informacijske storitve, IT podjetje, računalniško podjetje
-  sv: it-leverantör, it-tjänster, it-företag, it-partner, it-bolag
+  sv: it-leverantör, it-tjänster, it-företag, it-partner, it-bolag, it-konsultbolag
   see: managed service, IT consulting, cloud provider
   see cs: správa počítačů
   see es: empresa tecnológica
-  see it: assistenza IT
   see mt: support tal-IT
   see sk: správa počítačov
-  see sv: it-konsultbolag
 
 IT consulting:
   bg: ИТ консултации, консултантски ИТ услуги, IT консултант
@@ -3094,17 +3051,15 @@ managed service:
   sk: spravované služby, riadená služba, managed services, spravovaných služieb, riadených služieb
   sl: upravljana storitev, upravljane storitve, managed services
   sv: hanterade tjänster, managerade tjänster, MSP, managed services
-  see: IT service provider, IT operations, IT outsourcing
+  see: IT service provider, IT operations, IT outsourcing, managed hosting
+  broader: IT service provider
   see da: hosted it
-  see de: Managed Hosting
-  see en: managed hosting
   see et: IT partner
   see fi: palvelinylläpito
   see hr: održavanje računala
   see lt: IT nuoma
   see sl: vzdrževanje računalnikov
   see sv: it-outsourcingpartner
-  broader: IT service provider
 
 IT outsourcing:
   bg: ИТ аутсорсинг
@@ -3193,7 +3148,7 @@ IT maintenance:
   sk: údržba softvéru, údržba IT
   sl: vzdrževanje programske opreme, vzdrževanje sistemov
   sv: programvaruunderhåll, systemunderhåll, systemförvaltning, it-underhåll
-  see: technical support, software update
+  see: technical support, software update, IT operations
   see el: συμβόλαιο συντήρησης
   see fr: contrat de maintenance
 
@@ -3252,7 +3207,7 @@ ticket system:
   sk: tiketovací systém, správa požiadaviek, tiket
   sl: sistem zahtevkov, upravljanje zahtevkov, zahtevek, ticket, zahtevka
   sv: ärendehanteringssystem, ärendesystem, ärenden, helpdesksystem
-  see: technical support, IT monitoring, Jira, IT service management
+  see: technical support, IT monitoring, Jira, IT service management, software bug
   see de: Störungsmeldung
   see el: σύστημα εισιτηρίων
   see fi: asiakaspalvelujärjestelmä
@@ -3312,15 +3267,7 @@ technical documentation:
   sk: technická dokumentácia, dokumentácia
   sl: tehnična dokumentacija, dokumentacija
   sv: teknisk dokumentation
-  see: technical support, user manual
-  see de: Tutorial
-  see en: tutorial
-  see es: tutorial
-  see fr: tutoriel
-  see it: tutorial
-  see nl: tutorial
-  see pt: tutorial
-  see ro: tutorial
+  see: technical support, user manual, tutorial
 
 user manual:
   bg: ръководство за потребителя, наръчник, инструкция, упътване за употреба, ръководство за употреба, упътване
@@ -3474,7 +3421,7 @@ availability:
   ga: ard-infhaighteacht, infhaighteacht seirbhíse, aga fónaimh, ?infhaighteacht
   hr: visoka dostupnost, dostupnost usluge, ?dostupnost, uptime
   hu: magas rendelkezésre állás, rendelkezésre állás, üzemidő, ?elérhetőség, uptime
-  it: alta disponibilità, disponibilità del servizio, ?disponibilità, uptime
+  it: alta disponibilità, disponibilità del servizio, ?disponibilità, uptime, affidabilità del servizio
   lt: didelis prieinamumas, paslaugos pasiekiamumas, uptime, ?pasiekiamumas
   lv: augsta pieejamība, pakalpojuma pieejamība, uptime
   mt: disponibbiltà għolja, disponibbiltà tas-servizz, ?disponibbiltà
@@ -3485,15 +3432,9 @@ availability:
   sk: vysoká dostupnosť, dostupnosť služby, ?dostupnosť, uptime
   sl: visoka razpoložljivost, razpoložljivost storitve, ?razpoložljivost, uptime
   sv: hög tillgänglighet, drifttid, tjänstetillgänglighet, upptid, ?tillgänglighet
-  see: IT monitoring, service outage, scalability
-  see bg: отказоустойчивост
-  see en: fault tolerance
-  see es: tolerancia a fallos
-  see fi: vikasietoisuus, vikasietoisuuden
-  see fr: tolérance aux pannes
+  see: IT monitoring, service outage, scalability, fault tolerance
+  see fi: vikasietoisuuden
   see hu: elérhető
-  see it: affidabilità del servizio
-  see lt: atsparumas gedimams
   see pl: niezawodność systemu, SLA 99
   see ro: redundanță
 
@@ -3552,7 +3493,7 @@ scalability:
   sk: škálovateľnosť, škálovanie, škálovateľný
   sl: razširljivost, skaliranje, skalabilen, skalabilnost
   sv: skalbarhet, skala upp, skalbar
-  see: cloud computing, availability, load balancer, autoscaling
+  see: cloud computing, availability, load balancer, autoscaling, performance test
 
 autoscaling:
   bg: автоматично мащабиране
@@ -3608,16 +3549,8 @@ IT automation:
   sl: avtomatizacija IT
   sv: it-automatisering
   see: DevOps, workflow, IT operations, infrastructure as code, Terraform, Ansible
-  see da: konfigurationsstyring
-  see de: Konfigurationsmanagement
-  see en: configuration management
-  see fi: konfiguraationhallinta
-  see fr: gestion de configuration
-  see hu: konfigurációkezelés
-  see nl: configuratiebeheer, automatisch uitrollen
-  see pl: zarządzanie konfiguracją
-  see sv: konfigurationshantering
   broader: automation
+  see nl: automatisch uitrollen
 
 infrastructure as code:
   bg: инфраструктура като код
@@ -3708,7 +3641,7 @@ booking system:
   cs: rezervační systém, online rezervace, ?rezervace, ?rezervovat
   da: bookingsystem, online booking, ?booking, ?booke, ?reservation, ?reservere
   de: Buchungssystem, Reservierungssystem, Buchungssoftware, ?Reservierung, ?reservieren, ?Buchung, Online-Buchung
-  el: σύστημα κρατήσεων, ηλεκτρονική κράτηση, ?κρατήσεις, online κρατήσεις
+  el: σύστημα κρατήσεων, ηλεκτρονική κράτηση, ?κρατήσεις, online κρατήσεις, σύστημα ραντεβού
   en: booking system, online booking, reservation system, book online, ?reservations, ?booking
   es: sistema de reservas, reserva online, ?reservar, software de reservas
   et: broneerimissüsteem, veebibroneering, ?broneering, ?broneerimine, ?broneerima, ?broneerimise
@@ -3716,25 +3649,23 @@ booking system:
   fr: système de réservation, réservation en ligne, ?réserver, logiciel de réservation
   ga: córas áirithinte, áirithint ar líne, ?áirithint, ?in áirithe, ?áirithintí
   hr: rezervacijski sustav, online rezervacija, ?rezervacija, ?rezervirati, ?booking
-  hu: foglalási rendszer, online foglalás, ?foglalás, ?foglalni
+  hu: foglalási rendszer, online foglalás, ?foglalás, ?foglalni, időpontfoglaló
   it: prenotazione online, sistema di prenotazione, ?prenotare, software prenotazioni
   lt: rezervavimo sistema, ?rezervacija, ?rezervuoti
   lv: pieraksts tiešsaistē, rezervēšanas sistēma, ?rezervācija, ?rezervēt, tiešsaistes pieraksts
   mt: prenotazzjoni onlajn, sistema ta' prenotazzjoni, ?booking, ?ibbukkja, ?prenotazzjoni
-  nl: online reserveren, reserveringssysteem, ?reserveren, boekingssysteem
+  nl: online reserveren, reserveringssysteem, ?reserveren, boekingssysteem, afsprakensysteem
   pl: rezerwacja online, system rezerwacji, ?rezerwacja, ?rezerwować, ?bookowanie
   pt: marcação online, sistema de reservas, agendamento online, ?reservar, marcações online, sistema de marcações, reservas online
   ro: sistem de rezervări, rezervare online, ?rezervări, ?rezervare, rezervări online, program de rezervări
   sk: rezervačný systém, online rezervácia, ?rezervácia, ?rezervovať, ?rezervácií
   sl: rezervacijski sistem, spletna rezervacija, ?rezervacija, ?rezervirati
   sv: bokningssystem, onlinebokning, ?bokning, ?reservation, ?reservera, ?boka
-  see: digital calendar, online form, appointment
+  see: digital calendar, online form, appointment, hotel software
   see cs: objednávkový systém
   see da: bestille online
-  see el: σύστημα ραντεβού
-  see hu: időpontfoglaló, asztalfoglalás
+  see hu: asztalfoglalás
   see lt: registracija internetu
-  see nl: afsprakensysteem
 
 system integration:
   bg: системна интеграция, интеграция на системи, ?интеграция, свързване на системи
@@ -3762,17 +3693,6 @@ system integration:
   sl: sistemska integracija, povezovanje sistemov, ?integracija, integrator, integracija sistemov
   sv: systemintegration, integrera system, integrationer, koppla ihop system
   see: interoperability, application programming interface, middleware
-  see da: integrationsplatform
-  see de: Integrationsplattform
-  see en: integration platform, iPaaS
-  see es: plataforma de integración
-  see fi: integraatioalusta
-  see fr: plateforme d'intégration
-  see it: piattaforma di integrazione
-  see lv: integrācijas platforma
-  see nl: integratieplatform
-  see pt: plataforma de integração
-  see sv: integrationsplattform
 
 interoperability:
   bg: оперативна съвместимост
@@ -3902,18 +3822,15 @@ message broker:
   lv: ziņojumu rinda, ziņojumu starpnieks
   mt: kju tal-messaġġi, message broker
   nl: berichtenwachtrij, message broker
-  pl: kolejka komunikatów, broker komunikatów
+  pl: kolejka komunikatów, broker komunikatów, system kolejkowy
   pt: fila de mensagens, intermediário de mensagens
   ro: coadă de mesaje, broker de mesaje
   sk: front správ, sprostredkovateľ správ
   sl: sporočilna vrsta, posrednik sporočil
   sv: meddelandekö, meddelandeförmedlare
   see: middleware, data streaming, Apache Kafka
-  see el: RabbitMQ
-  see en: event bus
-  see fr: RabbitMQ
-  see pl: RabbitMQ, system kolejkowy
   broader: middleware
+  see en: event bus
 
 Apache Kafka:
   bg: Apache Kafka, ?Kafka
@@ -4023,10 +3940,7 @@ distributed computing:
   sk: distribuované výpočty, distribuovaný systém
   sl: porazdeljeno računalništvo, porazdeljeni sistem
   sv: distribuerad databehandling, distribuerat system
-  see: high-performance computing, cloud federation, parallel computing
-  see de: Grid-Computing
-  see en: grid computing
-  see fr: grille de calcul, grid computing
+  see: high-performance computing, cloud federation, parallel computing, blockchain
 
 parallel computing:
   bg: паралелни изчисления
@@ -4080,10 +3994,10 @@ cloud federation:
   sk: federácia cloudov, federovaný cloud
   sl: federacija oblakov, zvezni oblak
   sv: molnfederation, federerat moln
-  see: sovereign cloud, edge computing, data space
+  see: sovereign cloud, edge computing, data space, distributed computing
+  broader: cloud computing
   see de: Cloud-Edge-Kontinuum
   see en: cloud-edge continuum
-  broader: cloud computing
 
 cloud region:
   bg: облачен регион
@@ -4110,13 +4024,8 @@ cloud region:
   sk: cloudový región
   sl: regija oblaka
   sv: molnregion
-  see: data centre, cloud provider, availability zone, data residency
-  see de: Serverstandort
-  see en: server location
-  see et: serveri asukoht
-  see fi: palvelinsijainti, palvelinsijainnin
-  see fr: localisation des serveurs
-  see nl: serverlocatie
+  see: data centre, cloud provider, availability zone, data residency, server location
+  see fi: palvelinsijainnin
 
 availability zone:
   bg: зона на наличност
@@ -4199,20 +4108,10 @@ virtual desktop:
   sl: navidezno namizje, VDI
   sv: virtuellt skrivbord, virtuell arbetsplats, VDI
   see: digital workplace, remote maintenance, virtual machine, remote desktop
-  see da: Citrix, terminalserver
-  see de: Citrix
-  see en: Citrix
-  see es: Citrix
+  see da: terminalserver
   see et: kaugarvuti
-  see fi: Citrix
-  see fr: Citrix
-  see hu: Citrix
-  see it: Citrix
-  see nl: Citrix
-  see pt: Citrix
-  see ro: Citrix
   see sl: oddaljena pomoč namizje
-  see sv: Citrix, terminalserver
+  see sv: terminalserver
 
 remote desktop:
   bg: remote desktop, RDP, отдалечен работен плот
@@ -4267,14 +4166,14 @@ remote maintenance:
   sk: vzdialená správa, vzdialená podpora
   sl: vzdrževanje na daljavo, podpora na daljavo, oddaljena pomoč
   sv: fjärrsupport, fjärrunderhåll, fjärrhjälp
-  see: virtual desktop, technical support, remote access, TeamViewer
+  see: virtual desktop, technical support, remote access, TeamViewer, remote desktop
+  broader: technical support
   see bg: AnyDesk
   see cs: AnyDesk
   see hr: AnyDesk
   see pl: AnyDesk
   see sk: AnyDesk
   see sl: AnyDesk
-  broader: technical support
 
 remote access:
   bg: отдалечен достъп
@@ -4356,7 +4255,7 @@ digital workplace:
   sk: digitálne pracovisko, digitálne pracovné prostredie
   sl: digitalno delovno mesto, digitalno delovno okolje
   sv: digital arbetsplats, digital arbetsmiljö
-  see: collaboration software, office software, virtual desktop, Microsoft 365
+  see: collaboration software, office software, virtual desktop, Microsoft 365, remote work
   see fr: espace de travail, poste de travail
   see it: postazione di lavoro
   see pl: narzędzia do pracy
@@ -4504,7 +4403,8 @@ customer relationship management:
   sk: CRM, riadenie vzťahov so zákazníkmi, správa zákazníkov, systém CRM
   sl: CRM, upravljanje odnosov s strankami, CRM sistem
   sv: CRM, kundhantering, kundrelationshantering, CRM-system, kundsystem
-  see: business software, marketing software, call centre, Salesforce
+  see: business software, marketing software, call centre, Salesforce, membership software
+  broader: business software
   see bg: база клиенти
   see cs: databáze zákazníků
   see da: kundekartotek
@@ -4514,9 +4414,7 @@ customer relationship management:
   see lv: klientu datu bāze
   see pl: baza kontaktów
   see sk: databáza zákazníkov
-  see sl: baza strank CRM
   see sv: säljstöd
-  broader: business software
 
 Salesforce:
   bg: Salesforce
@@ -4572,9 +4470,10 @@ accounting software:
   sl: računovodski program, računovodska programska oprema, računovodstvo online
   sv: bokföringsprogram, ekonomisystem, redovisningsprogram, bokföringssystem
   see: enterprise resource planning, invoicing software, accounting
+  broader: business software
   see cs: Pohoda
   see da: Dinero, e-conomic
-  see de: Finanzbuchhaltung, Fibu, DATEV, Lexware
+  see de: DATEV, Lexware
   see el: απλογραφικά βιβλία
   see fi: Procountor
   see lt: Finvalda
@@ -4582,7 +4481,6 @@ accounting software:
   see ro: Saga contabilitate
   see sl: Vasco, Pantheon
   see sv: Fortnox, Visma
-  broader: business software
 
 invoicing software:
   bg: софтуер за фактуриране, програма за фактури, онлайн фактуриране, издаване на фактури, фактури онлайн
@@ -4609,18 +4507,18 @@ invoicing software:
   sk: fakturačný softvér, fakturačný program, fakturácia online, vystavovanie faktúr
   sl: program za izdajo računov, program za fakturiranje, izdaja računov, računi online, izstavljanje računov
   sv: faktureringsprogram, fakturaprogram, fakturera, skapa faktura, faktureringssystem
-  see: accounting software, invoice
+  see: accounting software, invoice, e-invoicing
+  broader: business software
   see cs: iDoklad
   see el: myDATA
   see es: Verifactu
   see hr: Solo program, fiskalizacija
   see hu: számlázz
   see lt: i.SAF
-  see pl: KSeF, fakturowanie elektroniczne
+  see pl: KSeF
   see pt: software certificado
   see sk: SuperFaktúra
   see sl: Minimax
-  broader: business software
 
 human resources software:
   bg: софтуер за човешки ресурси, HR софтуер
@@ -4647,7 +4545,8 @@ human resources software:
   sk: personálny softvér, HR systém
   sl: kadrovski program, kadrovski sistem
   sv: HR-system, personalsystem, HR-program
-  see: business software, time tracking, payroll software, human resources, payroll
+  see: business software, time tracking, payroll software, human resources, payroll, workforce scheduling
+  broader: business software
   see es: portal del empleado
   see fr: logiciel congés
   see hr: kadrovska evidencija
@@ -4655,7 +4554,6 @@ human resources software:
   see nl: personeelsadministratie
   see ro: Revisal
   see sv: personaladministration
-  broader: business software
 
 payroll software:
   bg: програма за заплати, софтуер ТРЗ
@@ -4704,16 +4602,15 @@ time tracking:
   lv: darba laika uzskaite, darba stundu uzskaite, tabele
   mt: reġistrazzjoni tal-ħin tax-xogħol
   nl: tijdregistratie, urenregistratie, uren bijhouden, urenstaat, tijdsregistratie, urenbriefje
-  pl: rejestracja czasu pracy, ewidencja czasu pracy, RCP, lista obecności
+  pl: rejestracja czasu pracy, ewidencja czasu pracy, RCP, lista obecności, czas pracy pracowników
   pt: registo de tempos de trabalho, controlo de assiduidade, controlo de ponto, picar o ponto, registo de horas
   ro: pontaj, evidența timpului de lucru, pontaj electronic, fișă de pontaj, condică de prezență
   sk: evidencia pracovného času, dochádzkový systém, dochádzka, výkaz práce, dochádzok
   sl: evidenca delovnega časa, beleženje delovnega časa
   sv: tidrapportering, tidredovisning, tidrapport, tidrapporteringssystem, rapportera tid
-  see: human resources software, project management, time clock
+  see: human resources software, project management, time clock, workforce scheduling
   see hr: radni sati zaposlenika
   see it: badge presenze
-  see pl: czas pracy pracowników
   see sl: delovni čas zaposlenih
 
 time clock:
@@ -4769,30 +4666,23 @@ project management:
   sk: projektové riadenie, riadenie projektov
   sl: projektno vodenje, upravljanje projektov
   sv: projektledning, projekthantering, projektplanering, projektverktyg
-  see: collaboration software, time tracking, task management, Jira
-  see bg: мениджър на проекти, Trello, ръководител проект
-  see cs: projektový manažer, Trello, úkoly
-  see da: Trello, kanban
-  see de: Kanban, Trello
-  see en: kanban, Trello
-  see es: Trello, jefe de proyecto
+  see: collaboration software, time tracking, task management, Jira, kanban, agile development
+  see bg: мениджър на проекти, ръководител проект
+  see cs: projektový manažer, úkoly
+  see es: jefe de proyecto
   see et: projektijuht
-  see fi: Trello, kanban
-  see fr: Trello, chef de projet
+  see fr: chef de projet
   see ga: bainisteoir tionscadail, tascanna
-  see hr: voditelj projekta, Trello, zadaci
-  see hu: Trello, kanban
-  see it: project manager, Trello
+  see hr: voditelj projekta, zadaci
+  see it: project manager
   see lt: projektų vadovas
   see lv: projektu vadītājs
   see mt: maniġer tal-proġett
-  see nl: kanban, Trello
-  see pl: projekty i zadania, Trello, kierownik projektu
-  see pt: Trello, gestor de projetos
-  see ro: manager de proiect, Trello
-  see sk: projektový manažér, Trello
-  see sl: projektni vodja, vodja projekta, naloge, Trello
-  see sv: kanban, Trello
+  see pl: projekty i zadania, kierownik projektu
+  see pt: gestor de projetos
+  see ro: manager de proiect
+  see sk: projektový manažér
+  see sl: projektni vodja, vodja projekta, naloge
 
 task management:
   bg: управление на задачи
@@ -4846,7 +4736,7 @@ collaboration software:
   sk: softvér na spoluprácu, groupware, spolupráca online
   sl: programska oprema za sodelovanje, orodje za sodelovanje, sodelovanje online
   sv: samarbetsverktyg, samarbetsprogram, grupprogramvara, samarbetsyta, samarbetsplattform
-  see: digital workplace, video conferencing, file sharing, Microsoft Teams, Slack
+  see: digital workplace, video conferencing, file sharing, Microsoft Teams, Slack, cloud drive
   see bg: екипна работа, работа в екип
   see cs: týmová spolupráce
   see de: Teamarbeit
@@ -5228,45 +5118,34 @@ online shop:
   sl: spletna trgovina, e-trgovina, webshop
   sv: webbutik, nätbutik, webshop, webbshop
   see: e-commerce, digital marketplace, point of sale
-  see bg: онлайн пазаруване
-  see cs: nakupování online
-  see es: comprar por internet
-  see ga: siopadóireacht ar líne
-  see it: acquisti online
-  see mt: xiri onlajn
-  see pl: zakupy online
-  see pt: compras online
-  see ro: cumpărături online
-  see sk: nakupovanie online
-  see sl: spletno nakupovanje, nakup prek spleta
-  see sv: handla på nätet
   broader: e-commerce
+  see sl: nakup prek spleta
 
 e-commerce:
-  bg: e-commerce, електронна търговия
-  cs: e-commerce, elektronický obchod
+  bg: e-commerce, електронна търговия, онлайн пазаруване
+  cs: e-commerce, elektronický obchod, nakupování online
   da: e-handel
   de: E-Commerce, Onlinehandel
   el: ηλεκτρονικό εμπόριο
   en: e-commerce, ecommerce, sell online
-  es: e-commerce, ecommerce, comercio electrónico, vender online
+  es: e-commerce, ecommerce, comercio electrónico, vender online, comprar por internet
   et: e-kaubandus
   fi: sähköinen kaupankäynti
   fr: e-commerce, ecommerce, commerce électronique, vente en ligne
-  ga: ríomhthráchtáil, ríomhthrádáil, ríomhthráchtála
+  ga: ríomhthráchtáil, ríomhthrádáil, ríomhthráchtála, siopadóireacht ar líne
   hr: e-commerce
   hu: e-kereskedelem, elektronikus kereskedelem, e-kereskedelmi
-  it: e-commerce, ecommerce, commercio elettronico, vendere online
+  it: e-commerce, ecommerce, commercio elettronico, vendere online, acquisti online
   lt: elektroninė prekyba, el. prekyba
   lv: e-komercija
-  mt: e-commerce, kummerċ elettroniku
+  mt: e-commerce, kummerċ elettroniku, xiri onlajn
   nl: e-commerce
-  pl: e-commerce, ecommerce, handel elektroniczny
-  pt: e-commerce, ecommerce, comércio eletrónico, vender online
-  ro: e-commerce, ecommerce, comerț electronic, vânzări online
-  sk: e-commerce, elektronický obchod
-  sl: e-commerce, elektronsko poslovanje
-  sv: e-handel
+  pl: e-commerce, ecommerce, handel elektroniczny, zakupy online
+  pt: e-commerce, ecommerce, comércio eletrónico, vender online, compras online
+  ro: e-commerce, ecommerce, comerț electronic, vânzări online, cumpărături online
+  sk: e-commerce, elektronický obchod, nakupovanie online
+  sl: e-commerce, elektronsko poslovanje, spletno nakupovanje
+  sv: e-handel, handla på nätet
   see: online shop
 
 point of sale:
@@ -5379,14 +5258,9 @@ marketing software:
   sl: trženjska programska oprema
   sv: marknadsföringsprogram
   see: customer relationship management, newsletter, marketing, search engine optimisation, online marketing, email marketing
-  see de: Marketing-Automation
-  see en: marketing automation
-  see es: mailing
-  see fi: markkinoinnin automaatio
-  see hu: marketing automatizáció
-  see nl: marketingautomatisering
-  see pt: mailing
   broader: business software
+  see es: mailing
+  see pt: mailing
 
 search engine optimisation:
   bg: SEO, оптимизация за търсачки
@@ -5611,25 +5485,15 @@ digital calendar:
   sl: skupni koledar, digitalni koledar
   sv: delad kalender, digital kalender, planeringskalender
   see: booking system, collaboration software
+  broader: calendar
   see bg: Google календар
   see cs: kalendář Google
-  see da: Google Kalender
-  see en: Google Calendar
-  see es: Google Calendar
   see fi: Google-kalenteri
-  see fr: Google Agenda
   see hr: Google kalendar
   see hu: Google Naptár
-  see it: Google Calendar
   see lt: Google kalendorius
-  see nl: Google Calendar
-  see pl: kalendarz Google
-  see pt: Google Calendar
-  see ro: Google Calendar
   see sk: Google kalendár
   see sl: Google koledar
-  see sv: Google Kalender
-  broader: calendar
 
 online form:
   bg: онлайн формуляр, електронен формуляр, е-формуляр
@@ -5657,18 +5521,8 @@ online form:
   sl: spletni obrazec, elektronski obrazec, obrazec na spletu
   sv: webbformulär, e-formulär, onlineformulär
   see: booking system, online survey
-  see da: Google Forms
-  see de: Google Forms
-  see en: Google Forms
-  see es: Google Forms
-  see fi: Google Forms
-  see fr: Google Forms, créer un formulaire
+  see fr: créer un formulaire
   see hu: Google Űrlapok
-  see it: Google Forms
-  see nl: Google Forms
-  see pt: Google Forms
-  see ro: Google Forms
-  see sv: Google Forms
 
 online survey:
   bg: онлайн анкета, онлайн въпросник
@@ -5844,13 +5698,13 @@ digital marketplace:
   sk: digitálne trhovisko, online trhovisko, marketplace
   sl: digitalna tržnica, spletna tržnica, marketplace
   sv: digital marknadsplats, marknadsplats online, marknadsplats
-  see: online shop, digital platform, app store
+  see: online shop, digital platform, app store, cloud broker
+  broader: digital platform
   see bg: OLX
   see cs: Aukro
   see hr: Njuškalo
   see pl: Allegro
   see sl: Bolha
-  broader: digital platform
 
 app store:
   bg: магазин за приложения
@@ -5905,7 +5759,7 @@ digital platform:
   sk: digitálna platforma, online platforma, ?platforma
   sl: digitalna platforma, spletna platforma, ?platforma
   sv: digital plattform, onlineplattform
-  see: web portal, digital marketplace
+  see: web portal, digital marketplace, digital service
 
 web portal:
   bg: уеб портал, интернет портал, портал
@@ -5932,17 +5786,8 @@ web portal:
   sk: webový portál, internetový portál, portál
   sl: spletni portal, internetni portal, portal
   sv: webbportal, internetportal, portal
-  see: website, digital platform, intranet
-  see en: extranet
-  see es: extranet
-  see fi: ekstranet
-  see fr: extranet
-  see hr: ekstranet
-  see it: extranet
+  see: website, digital platform, intranet, extranet
   see lt: savitarnos svetainė
-  see pt: extranet
-  see ro: extranet
-  see sk: extranet
 
 intranet:
   bg: интранет
@@ -5996,30 +5841,18 @@ software licence:
   sk: softvérová licencia, licencia na softvér
   sl: licenca za programsko opremo, programska licenca
   sv: programvarulicens, köpa licens, programlicens
-  see: software, open source software, licence
-  see bg: лиценз за Windows, лицензен ключ
-  see cs: licence Windows, licenční klíč
-  see da: licensnøgle, licensstyring
-  see de: Lizenzverwaltung, Lizenzmanagement, Lizenzschlüssel
-  see el: κλειδί προϊόντος
-  see en: licence management, licence key, license key
-  see es: gestión de licencias, clave de licencia
-  see et: litsentsivõti, litsentsivõtme
-  see fi: lisenssinhallinta, lisenssiavain, lisenssiavaimen
-  see fr: gestion des licences, clé de licence
-  see hr: licenca za Windows, licencni ključ
-  see hu: licenckezelés, licenckulcs
-  see it: gestione delle licenze, chiave di licenza
-  see lt: licencijos raktas
-  see lv: licences atslēga
-  see nl: licentiebeheer, licentiesleutel, licentiecode
-  see pl: klucz licencyjny
-  see pt: gestão de licenças, chave de licença
-  see ro: licențe Windows
-  see sk: licencia Windows, licenčný kľúč
-  see sl: licenčni ključ, licenca za Windows
-  see sv: licenshantering, licensnyckel, licensnycklar
+  see: software, open source software, licence, licence management, licence key
   broader: licence
+  see bg: лиценз за Windows
+  see cs: licence Windows
+  see el: κλειδί προϊόντος
+  see et: litsentsivõtme
+  see fi: lisenssiavaimen
+  see hr: licenca za Windows
+  see ro: licențe Windows
+  see sk: licencia Windows
+  see sl: licenca za Windows
+  see sv: licensnycklar
 
 computer-aided design:
   bg: CAD, автоматизирано проектиране
@@ -6137,19 +5970,17 @@ graphic design:
   sk: grafický dizajn, grafik, grafici
   sl: grafično oblikovanje, grafik, grafični oblikovalec
   sv: grafisk formgivning
-  see: image processing, photo, video editing, photo editing
+  see: image processing, photo, video editing, photo editing, Photoshop
   see bg: Photoshop, дизайнер
   see cs: grafický software, Photoshop
   see de: Grafiksoftware
   see el: Photoshop
-  see en: Photoshop
   see et: Photoshop
   see ga: Photoshop
   see hr: Photoshop
   see lt: Photoshop, dizaineris
   see lv: dizainers, Photoshop
   see mt: Photoshop
-  see pl: Photoshop
   see pt: Photoshop
   see ro: Photoshop
   see sk: grafický softvér, Photoshop
@@ -6208,27 +6039,20 @@ video editing:
   sk: strih videa, program na video
   sl: urejanje videa, videomontaža, montaža videa, video montaža, program za video
   sv: videoredigering, redigera video, klippa film, videoklippning
-  see: image processing, video streaming, video production
+  see: image processing, video streaming, video production, rendering, transcoding, graphic design
   see bg: рендиране
   see cs: renderování, střihač
-  see da: rendering
-  see de: Rendering
-  see en: transcoding, rendering
-  see es: renderizado
   see et: renderdamine, renderdamise
   see fi: renderöinti
-  see fr: transcodage, rendu 3D, monteur vidéo
+  see fr: monteur vidéo
   see hr: renderiranje, montažer
   see hu: renderelés
-  see it: rendering, videomaker
+  see it: videomaker
   see lv: renderēšana
-  see nl: rendering
-  see pl: renderowanie
   see pt: renderização
   see ro: randare
   see sk: renderovanie, strihač
   see sl: upodabljanje
-  see sv: rendering
 
 video production:
   bg: видео продукция
@@ -6322,13 +6146,7 @@ blockchain:
   sk: blockchain
   sl: veriga podatkovnih blokov, blockchain, veriga blokov
   sv: blockkedja, blockchain
-  see: distributed computing, cryptocurrency, smart contract, distributed ledger
-  see en: web3
-  see es: web3
-  see fr: web3
-  see it: web3
-  see pt: web3
-  see ro: web3
+  see: distributed computing, cryptocurrency, smart contract, distributed ledger, web3
   broader: distributed ledger
 
 distributed ledger:
@@ -6410,13 +6228,11 @@ digital skills:
   sk: digitálne zručnosti, digitálna gramotnosť
   sl: digitalne spretnosti, digitalna pismenost
   sv: digital kompetens, digitala färdigheter, datorvana
-  see: e-learning, information technology, IT training
-  see de: Medienkompetenz
+  see: e-learning, information technology, IT training, media literacy
   see el: ECDL
   see fr: médiation numérique, conseiller numérique, Pix
   see it: facilitazione digitale
   see mt: ECDL
-  see nl: mediawijsheid
 
 IT training:
   bg: ИТ обучение, компютърен курс, компютърни курсове
@@ -6525,15 +6341,10 @@ legacy system:
   sk: zastaraný systém, starý systém
   sl: podedovani sistem, zastareli sistem, star sistem
   sv: äldre system, legacysystem, gamla system, föråldrat system
-  see: IT architecture, cloud migration, mainframe
+  see: IT architecture, cloud migration, mainframe, COBOL, application modernisation
   see bg: COBOL
   see cs: COBOL
-  see en: modernisation of applications, COBOL
-  see es: modernización de aplicaciones, COBOL
-  see fr: Cobol
   see hr: COBOL
-  see it: modernizzazione applicativa, COBOL
-  see pl: COBOL
   see pt: modernização de aplicações, COBOL
   see ro: COBOL
   see sk: COBOL
@@ -6661,7 +6472,7 @@ printing service:
   see hr: toner, fotokopiranje
   see lv: toneris
   see mt: fotokopji, toner
-  see pl: ksero, toner
+  see pl: toner
   see pt: fotocópias
   see sk: toner
   see sl: kopiranje, toner
@@ -6713,7 +6524,7 @@ photocopier:
   lv: kopētājs
   mt: magna tal-fotokopji
   nl: kopieerapparaat
-  pl: kserokopiarka
+  pl: kserokopiarka, ksero
   pt: fotocopiadora
   ro: copiator, xerox
   sk: kopírka
@@ -6746,7 +6557,7 @@ web browser:
   sk: webový prehliadač, internetový prehliadač, prehliadač
   sl: spletni brskalnik, brskalnik
   sv: webbläsare, browser
-  see: website, search engine, Firefox, Google Chrome
+  see: website, search engine, Firefox, Google Chrome, browser extension
 
 Firefox:
   bg: Firefox
@@ -7176,31 +6987,8 @@ software localisation:
   sl: lokalizacija programske opreme
   sv: programvarulokalisering
   see: machine translation, software development
-  see bg: преводачески софтуер
-  see cs: překladatelský software
-  see da: oversættelsessoftware
-  see de: Übersetzungssoftware, Mehrsprachigkeit
-  see el: μεταφραστικό λογισμικό
-  see en: translation software
-  see es: software de traducción
-  see et: tõlketarkvara
-  see fi: käännösohjelma
-  see fr: logiciel de traduction
-  see ga: bogearraí aistriúcháin
-  see hr: prevoditeljski softver
-  see hu: fordítószoftver
-  see it: software di traduzione
-  see lt: vertimo programa
-  see lv: tulkošanas programmatūra
-  see mt: software tat-traduzzjoni
-  see nl: vertaalsoftware
-  see pl: oprogramowanie do tłumaczeń
-  see pt: software de tradução
-  see ro: software de traducere
-  see sk: prekladateľský softvér
-  see sl: prevajalska programska oprema
-  see sv: översättningsprogram
   broader: translation
+  see de: Mehrsprachigkeit
 
 digital accessibility:
   bg: цифрова достъпност, достъпност на уебсайт, сайт за незрящи
@@ -7227,16 +7015,14 @@ digital accessibility:
   sk: digitálna prístupnosť, prístupnosť webu, web pre nevidiacich
   sl: digitalna dostopnost, dostopnost spletišč, stran za slepe
   sv: digital tillgänglighet, tillgänglig webbplats, webbtillgänglighet
-  see: user interface, website, WCAG, accessibility
-  see da: skærmlæser, tilgængelighedserklæring
-  see de: BITV, Screenreader
-  see fi: saavutettavuusseloste, ruudunlukija
-  see fr: RGAA, audit RGAA
-  see hu: képernyőolvasó
-  see it: dichiarazione di accessibilità
-  see nl: schermlezer
-  see sv: skärmläsare, webbtillgänglighetsanalys
+  see: user interface, website, WCAG, accessibility, screen reader
   broader: accessibility
+  see da: tilgængelighedserklæring
+  see de: BITV
+  see fi: saavutettavuusseloste
+  see fr: RGAA, audit RGAA
+  see it: dichiarazione di accessibilità
+  see sv: webbtillgänglighetsanalys
 
 WCAG:
   bg: WCAG
@@ -7291,13 +7077,13 @@ IT infrastructure:
   sk: IT infraštruktúra, digitálna infraštruktúra
   sl: IT infrastruktura, digitalna infrastruktura, informacijska infrastruktura
   sv: it-infrastruktur, digital infrastruktur, serverinfrastruktur
-  see: infrastructure as a service, computer network, data centre
+  see: infrastructure as a service, computer network, data centre, information system
 
 information system:
   bg: информационна система, компютърна система
   cs: informační systém, počítačový systém
   da: informationssystem, it-system, edb-system
-  de: Informationssystem, IT-System, IT-Systeme
+  de: Informationssystem, IT-System, IT-Systeme, Fachanwendung
   el: πληροφοριακό σύστημα, σύστημα πληροφορικής, ολοκληρωμένο πληροφοριακό σύστημα
   en: information system, IT system, computer system
   es: sistema de información, sistema informático
@@ -7319,7 +7105,6 @@ information system:
   sl: informacijski sistem, računalniški sistem
   sv: informationssystem, it-system, datorsystem
   see: software, database, IT infrastructure
-  see de: Fachanwendung
 
 cloud management platform:
   bg: платформа за управление на облак
@@ -7346,7 +7131,7 @@ cloud management platform:
   sk: správa cloudu, platforma na správu cloudu
   sl: upravljanje oblaka
   sv: molnhantering, plattform för molnhantering
-  see: infrastructure as a service, admin panel, multicloud, OpenStack
+  see: infrastructure as a service, admin panel, multicloud, OpenStack, cloud cost management
 
 OpenStack:
   bg: OpenStack
@@ -7428,19 +7213,7 @@ admin panel:
   sk: administračné rozhranie, ?administrácia, ?administrácií
   sl: skrbniška plošča, upravljalna plošča, administracija strani
   sv: administrationspanel
-  see: web hosting, user interface, customer portal
-  see da: Plesk, cPanel
-  see de: Plesk, cPanel
-  see en: cPanel, Plesk
-  see es: cPanel, Plesk
-  see fi: Plesk, cPanel
-  see fr: cPanel, Plesk
-  see hu: Plesk, cPanel
-  see it: cPanel, Plesk
-  see nl: Plesk, cPanel
-  see pt: cPanel, Plesk
-  see ro: cPanel, Plesk
-  see sv: Plesk, cPanel
+  see: web hosting, user interface, customer portal, cloud management platform
 
 customer portal:
   bg: клиентски портал
@@ -7545,7 +7318,7 @@ server cluster:
   es: cluster de servidores, clúster de computación, ?clúster
   et: serveriklaster, arvutusklaster
   fi: palvelinklusteri, laskentaklusteri
-  fr: grappe de serveurs, cluster de calcul, grappe de calcul, ?cluster, ?clusters
+  fr: grappe de serveurs, cluster de calcul, grappe de calcul, ?cluster, ?clusters, ferme de serveurs
   ga: braisle freastalaithe, braisle ríomhaireachta
   hr: klaster poslužitelja, računalni klaster, ?cluster
   hu: szerverfürt, számítási klaszter, szerverfürtök
@@ -7561,7 +7334,6 @@ server cluster:
   sl: gruča strežnikov, računska gruča, ?cluster, ?gruča
   sv: serverkluster, beräkningskluster
   see: high-performance computing, server, availability
-  see fr: ferme de serveurs
   broader: server
 
 performance test:
@@ -8006,7 +7778,7 @@ web scraping:
   bg: извличане на данни от уебсайтове, уеб скрейпинг, scraping
   cs: web scraping, stahování dat z webu, scraping
   da: web scraping, webhøst, scraping
-  de: Web-Scraping, Webscraping
+  de: Web-Scraping, Webscraping, Daten auslesen
   el: web scraping, άντληση δεδομένων από ιστοσελίδες
   en: web scraping, scraper, scrape websites
   es: web scraping, extracción de datos web, scraping, scraper
@@ -8028,7 +7800,6 @@ web scraping:
   sl: spletno strganje, web scraping, scraping
   sv: webbskrapning, web scraping, skrapa webben, scraping
   see: data collection, website, web crawler
-  see de: Daten auslesen
 
 web crawler:
   bg: crawler
@@ -8082,11 +7853,8 @@ code review:
   sk: revízia kódu
   sl: pregled kode
   sv: kodgranskning
-  see: software testing, source code, static code analysis, code quality
+  see: software testing, source code, static code analysis, code quality, SonarQube
   see en: linter
-  see es: SonarQube
-  see fr: SonarQube
-  see it: SonarQube
   see pt: SonarQube
 
 static code analysis:
@@ -8224,7 +7992,7 @@ service catalogue:
   sk: katalóg služieb
   sl: katalog storitev
   sv: tjänstekatalog
-  see: digital service, data catalogue
+  see: digital service, data catalogue, software catalogue
   see fr: offre de services
   see sv: tjänsteutbud
 
@@ -8253,9 +8021,7 @@ digital service:
   sk: digitálna služba, online služba, elektronická služba, digitálnych služieb, elektronických služieb
   sl: digitalna storitev, e-storitev, elektronska storitev, digitalne storitve, elektronske storitve
   sv: digital tjänst, onlinetjänst, nättjänst
-  see: digital platform, e-government
-  see lt: elektroninės paslaugos gyventojams
-  see lv: e-pakalpojumi valstī
+  see: digital platform, e-government, service catalogue
 
 public sector software:
   bg: софтуер за администрацията, софтуер за общини
@@ -8282,7 +8048,7 @@ public sector software:
   sk: softvér pre verejnú správu, softvér pre obce
   sl: programska oprema za javno upravo, programska oprema za občine
   sv: programvara för offentlig sektor, kommunala it-system, system för kommuner, kommunsystem
-  see: e-government, business software
+  see: e-government, business software, government cloud
   see hu: ASP
 
 IT strategy:
@@ -8681,7 +8447,7 @@ product information management:
   da: produktinformationsstyring, PIM
   de: Produktinformationsmanagement, PIM
   el: διαχείριση πληροφοριών προϊόντων, PIM
-  en: product information management
+  en: product information management, PIM
   es: gestión de información de productos, PIM
   et: tooteinfo haldus, PIM
   fi: tuotetiedon hallinta, PIM
@@ -8727,19 +8493,7 @@ scientific software:
   sk: vedecký softvér, výskumný softvér
   sl: znanstvena programska oprema, raziskovalna programska oprema
   sv: vetenskaplig programvara, forskningsprogramvara
-  see: high-performance computing, research, simulation
-  see en: scientific computing
-  see es: computación científica
-  see et: teadusarvutused
-  see fi: tieteellinen laskenta
-  see fr: calcul scientifique
-  see hu: tudományos számítás
-  see it: calcolo scientifico
-  see lt: moksliniai skaičiavimai
-  see lv: zinātniskā skaitļošana
-  see pl: obliczenia naukowe
-  see pt: computação científica
-  see ro: calcul științific
+  see: high-performance computing, research, simulation, scientific computing
 
 digital signage:
   bg: рекламен екран, информационен екран
@@ -8883,14 +8637,8 @@ remote work:
   sk: práca na diaľku, práca z domu, home office, homeoffice
   sl: delo na daljavo, delo od doma, home office, delo na domu, doma delo
   sv: distansarbete, hemarbete, jobba hemifrån, arbeta hemifrån, hemmakontor
-  see: digital workplace, virtual private network
-  see da: hybridarbejde
-  see fi: hybridityö
-  see fr: travail hybride
+  see: digital workplace, virtual private network, hybrid work
   see ga: mol digiteach
-  see hu: hibrid munkavégzés
-  see nl: hybride werken
-  see sv: hybridarbete
 
 software vendor:
   bg: софтуерна компания, производител на софтуер
@@ -9039,38 +8787,31 @@ refurbished computer:
 mobile app development:
   bg: разработка на мобилни приложения, изработка на приложение, създаване на приложение
   cs: vývoj mobilních aplikací, tvorba aplikace, programování mobilních aplikací
-  da: appudvikling, udvikling af mobilapps, udvikle app, få lavet app
+  da: appudvikling, udvikling af mobilapps, udvikle app, få lavet app, apputvikler
   de: App-Entwicklung, Appentwicklung, App entwickeln, App programmieren, App erstellen
   el: ανάπτυξη εφαρμογών για κινητά, κατασκευή εφαρμογής κινητού
-  en: mobile app development, app development, make an app, build an app
+  en: mobile app development, app development, make an app, build an app, app developer
   es: desarrollo de aplicaciones móviles, desarrollo de apps, crear una app, hacer una app
   et: mobiilirakenduste arendus, äpiarendus, äpi tegemine
-  fi: mobiilikehitys, mobiilisovellusten kehitys, sovelluksen teko, sovelluksen kehittäminen, mobiilikehityksen
-  fr: développement d'applications mobiles, développement mobile, créer une appli
+  fi: mobiilikehitys, mobiilisovellusten kehitys, sovelluksen teko, sovelluksen kehittäminen, mobiilikehityksen, mobiilikehittäjä
+  fr: développement d'applications mobiles, développement mobile, créer une appli, développeur mobile
   ga: forbairt aipeanna, forbairt aipeanna móibíleacha
   hr: razvoj mobilnih aplikacija, izrada mobilne aplikacije
-  hu: mobilalkalmazás-fejlesztés, appfejlesztés, app készítése, appot fejleszteni
+  hu: mobilalkalmazás-fejlesztés, appfejlesztés, app készítése, appot fejleszteni, mobilfejlesztő
   it: sviluppo app, sviluppo di applicazioni mobili, creare app, realizzazione app
   lt: mobiliųjų programėlių kūrimas, programėlių kūrimas, aplikacijų kūrimas
   lv: mobilo lietotņu izstrāde, aplikāciju izstrāde, lietotņu izstrāde, aplikāciju izstrāžu, lietotņu izstrāžu
   mt: żvilupp ta' apps, żvilupp ta' applikazzjonijiet mobbli
-  nl: app-ontwikkeling, apps ontwikkelen, app laten maken, app bouwen
+  nl: app-ontwikkeling, apps ontwikkelen, app laten maken, app bouwen, appontwikkelaar
   pl: tworzenie aplikacji mobilnych, zrobienie aplikacji, zamówić aplikację
-  pt: desenvolvimento de aplicações móveis, criar uma app, desenvolver aplicação, desenvolvimento de apps
+  pt: desenvolvimento de aplicações móveis, criar uma app, desenvolver aplicação, desenvolvimento de apps, programador de apps
   ro: dezvoltare aplicații mobile, creare aplicație, aplicații la comandă, dezvoltare aplicație mobilă
   sk: vývoj mobilných aplikácií, tvorba aplikácie
   sl: razvoj mobilnih aplikacij, izdelava mobilne aplikacije, izdelava aplikacije
-  sv: apputveckling, utveckling av mobilappar, utveckla app, bygga app
+  sv: apputveckling, utveckling av mobilappar, utveckla app, bygga app, apputvecklare
   see: mobile app, software development
-  see da: apputvikler
-  see en: app developer
-  see fi: mobiilikehittäjä
-  see fr: développeur mobile, application sur mesure
-  see hu: mobilfejlesztő
-  see nl: appontwikkelaar
-  see pt: programador de apps
-  see sv: apputvecklare
   broader: software development
+  see fr: application sur mesure
 
 cloud application:
   bg: облачно приложение, облачно базирани приложения
@@ -9130,38 +8871,33 @@ cloud native:
 computer repair:
   bg: ремонт на компютри, компютърен сервиз, ремонт на лаптопи, сервиз за лаптопи, ремонт на компютър
   cs: oprava počítačů, servis počítačů, servis notebooků, oprava notebooku, oprava PC
-  da: computerreparation, pc-reparation, reparere computer
-  de: Computerreparatur, PC-Reparatur, Laptop-Reparatur, Computer reparieren
+  da: computerreparation, pc-reparation, reparere computer, computerhjælp, pc-hjælp
+  de: Computerreparatur, PC-Reparatur, Laptop-Reparatur, Computer reparieren, Computerhilfe, PC-Hilfe
   el: επισκευή υπολογιστών, service υπολογιστών, επισκευή laptop
   en: computer repair, laptop repair, PC repair, fix computer, repair laptop
   es: reparación de ordenadores, reparar ordenador, arreglar ordenador
   et: arvutiremont, arvutite parandus, arvuti remont, sülearvuti remont, arvutiremondi
-  fi: tietokoneen korjaus, tietokonehuolto, läppärin korjaus, tietokonehuollon
+  fi: tietokoneen korjaus, tietokonehuolto, läppärin korjaus, tietokonehuollon, tietokoneapu
   fr: réparation d'ordinateur, dépannage informatique, réparateur informatique, dépanneur informatique
   ga: deisiú ríomhairí, deisiú ríomhaire, deisiúchán ríomhairí glúine
   hr: popravak računala, servis računala, servis laptopa, popravak laptopa, popravak kompjutera
-  hu: számítógép-javítás, számítógépszerviz, laptopjavítás, laptopszerviz
+  hu: számítógép-javítás, számítógépszerviz, laptopjavítás, laptopszerviz, számítógépes segítség
   it: riparazione computer, assistenza computer, riparare PC
   lt: kompiuterių remontas, kompiuterių taisymas, kompiuterių servisas, nešiojamų kompiuterių remontas
   lv: datoru remonts, datoru serviss, portatīvo datoru remonts, datoru labošana
   mt: tiswija tal-kompjuters, tiswija ta' laptop, tiswija ta' kompjuter
-  nl: computerreparatie, laptopreparatie, laptop repareren, computer repareren
+  nl: computerreparatie, laptopreparatie, laptop repareren, computer repareren, computerhulp, pc-hulp
   pl: naprawa komputerów, serwis komputerowy, naprawa laptopa, serwis laptopów
   pt: reparação de computadores, arranjar computador, reparar computador, conserto de computadores
   ro: reparații calculatoare, service calculatoare, reparații laptop, service laptop, reparații PC, depanare calculatoare
   sk: oprava počítačov, servis počítačov, servis notebookov, oprava notebooku, oprava PC
   sl: popravilo računalnikov, servis računalnikov, servis prenosnikov, popravilo prenosnika
-  sv: datorreparation, datorservice, laga dator, laga datorn
+  sv: datorreparation, datorservice, laga dator, laga datorn, datorhjälp
   see: technical support, computer, repair
-  see da: computerhjælp, pc-hjælp
-  see de: Computerhilfe, PC-Hilfe
-  see es: técnico de ordenadores
-  see fi: tietokoneapu, tietokoneavun
-  see hu: számítógépes segítség
-  see it: tecnico PC
-  see nl: computerhulp, pc-hulp
-  see sv: datorhjälp
   broader: repair
+  see es: técnico de ordenadores
+  see fi: tietokoneavun
+  see it: tecnico PC
 
 workforce scheduling:
   bg: график на смените, планиране на персонала, график на работа
@@ -9351,16 +9087,13 @@ front-end:
   see: web development, back-end, JavaScript, user interface, web design, software development, PHP
   see da: React
   see de: React
-  see el: web development
   see en: full-stack
   see es: full stack
-  see et: veebiprogrammeerimine, veebiprogrammeerimise
+  see et: veebiprogrammeerimise
   see fi: React
   see fr: fullstack
   see hu: React
   see it: full stack
-  see lt: web programavimas
-  see lv: web programmēšana
   see nl: React
   see pt: full stack
   see ro: full stack
@@ -9476,13 +9209,6 @@ instance type:
   sv: instanstyp, storlek på virtuell maskin
   see: virtual machine, infrastructure as a service
   see de: Instanz
-  see en: cloud instance
-  see fr: instance cloud
-  see it: istanza cloud
-  see nl: cloudinstance
-  see pl: instancja w chmurze
-  see pt: instância na nuvem
-  see ro: instanță cloud
 
 public computer:
   bg: компютър за обществено ползване
@@ -9491,10 +9217,10 @@ public computer:
   de: öffentlicher Computer, Internetplatz
   el: δημόσιος υπολογιστής
   en: public computer
-  es: ordenador público
+  es: ordenador público, telecentro
   et: avalik arvuti, avalik internetipunkt
   fi: asiakaskone, yleisökone
-  fr: ordinateur public, accès ordinateur
+  fr: ordinateur public, accès ordinateur, espace public numérique
   ga: ríomhaire poiblí
   hr: javno računalo
   hu: nyilvános számítógép
@@ -9510,8 +9236,7 @@ public computer:
   sl: javni računalnik, e-točka
   sv: allmän dator, publik dator, låna dator
   see: public wifi, library, digital divide, internet cafe, computer room
-  see es: telecentro
-  see fr: espace public numérique, cyber-base
+  see fr: cyber-base
   see pl: internet w bibliotece
   see pt: espaço internet
 
@@ -9568,25 +9293,10 @@ website builder:
   sl: orodje za izdelavo spletnih strani
   sv: hemsideverktyg, bygga egen hemsida
   see: web hosting, content management system, website, web development, WordPress
-  see bg: Wix
-  see cs: tvorba webu zdarma, Wix, Webnode
-  see da: Wix
-  see de: Wix, Jimdo
-  see el: Wix
-  see en: Wix, Squarespace
-  see es: Wix
-  see et: Wix
-  see fi: Wix
-  see fr: Wix, site vitrine
-  see hr: Wix
-  see hu: Wix
-  see it: Wix
-  see lt: Wix
-  see lv: Wix
-  see nl: Wix
-  see pl: Wix
-  see pt: Wix, site grátis
-  see ro: site gratuit, Wix
-  see sk: tvorba webu zdarma, Wix, Webnode
-  see sl: Wix
-  see sv: Wix
+  see cs: tvorba webu zdarma, Webnode
+  see de: Jimdo
+  see en: Squarespace
+  see fr: site vitrine
+  see pt: site grátis
+  see ro: site gratuit
+  see sk: tvorba webu zdarma, Webnode

@@ -146,7 +146,7 @@ energy consumption:
   da: energiforbrug
   de: Energieverbrauch, Energiebedarf, Endenergieverbrauch
   el: κατανάλωση ενέργειας
-  en: energy consumption, energy use, energy demand, energy usage
+  en: energy consumption, energy use, energy demand, energy usage, power use
   es: consumo energético, consumo de energía, gasto energético, gasto de energía
   et: energiatarbimine, energia tarbimine, energiakulu, energiatarbimise
   fi: energiankulutus, energian kulutus, energiankäyttö, energiankulutuksen
@@ -166,7 +166,6 @@ energy consumption:
   sl: poraba energije, raba energije
   sv: energianvändning, energiförbrukning, energiåtgång
   see: energy, energy efficiency, electricity consumption
-  see en: power use
 
 electricity generation:
   bg: производство на електроенергия
@@ -193,7 +192,7 @@ electricity generation:
   sk: výroba elektriny
   sl: proizvodnja električne energije
   sv: elproduktion, kraftproduktion, producera el, elgenerering
-  see: power plant, renewable energy, electricity, energy mix, electricity mix
+  see: power plant, renewable energy, electricity, energy mix, electricity mix, installed capacity
 
 power plant:
   bg: електроцентрала, електрическа централа
@@ -307,11 +306,7 @@ solar power:
   sk: slnečná energia, fotovoltika, soláry, FVE
   sl: sončna energija, fotovoltaika, sončna elektrarna, solarna energija, fotovoltaični
   sv: solenergi, solceller, solel, solkraft, solcellsanläggning
-  see: renewable energy, solar panel, solar park, solar potential, solar radiation
-  see el: ηλιακός συλλέκτης, φωτοβολταϊκά στη στέγη
-  see et: päikesejaam
-  see fi: aurinkokenno
-  see pl: solary
+  see: renewable energy, solar panel, solar park, solar potential, solar radiation, solar thermal energy
   broader: renewable energy
 
 solar potential:
@@ -346,7 +341,7 @@ solar thermal energy:
   cs: solární kolektory, solární ohřev vody
   da: solvarme, solfanger
   de: Solarthermie, Sonnenkollektor
-  el: ηλιακός θερμοσίφωνας, ηλιοθερμικά
+  el: ηλιακός θερμοσίφωνας, ηλιοθερμικά, ηλιακός συλλέκτης
   en: solar thermal energy, solar collector, solar water heating, solar thermal, solar heating
   es: energía solar térmica, colector solar, placas solares térmicas
   et: päikesekollektor, päikeseküte, päikesekütte
@@ -367,8 +362,8 @@ solar thermal energy:
   sl: sončni kolektorji, solarno ogrevanje
   sv: solvärme, solfångare
   see: solar power, heating, hot water
-  see es: termosolar
   broader: renewable energy
+  see es: termosolar
 
 wind power:
   bg: вятърна енергия
@@ -396,19 +391,16 @@ wind power:
   sl: vetrna energija
   sv: vindkraft, vindenergi
   see: renewable energy, wind turbine, wind farm, offshore wind, wind, windmill
-  see bg: перка, вятърна централа
-  see cs: větrník, větrných elektráren
-  see da: havvindmøllepark
+  broader: renewable energy
+  see bg: перка
+  see cs: větrník
   see es: molinos de viento
   see fi: tuulimylly
   see ga: muileann gaoithe
   see hr: vjetrenjače
   see lt: vėjo malūnai
-  see lv: vēja elektrostacijas, vējdzirnavas
-  see pt: torre eólica
-  see ro: centrală eoliană
+  see lv: vējdzirnavas
   see sk: veterník
-  broader: renewable energy
 
 hydropower:
   bg: водна енергия, хидроенергия
@@ -435,7 +427,8 @@ hydropower:
   sk: vodná energia
   sl: vodna energija
   sv: vattenkraft
-  see: renewable energy, hydroelectric plant, pumped storage, reservoir
+  see: renewable energy, hydroelectric plant, pumped storage, reservoir, power plant
+  broader: renewable energy
   see cs: malá vodní elektrárna
   see hr: mala hidroelektrana
   see it: diga idroelettrica
@@ -444,7 +437,6 @@ hydropower:
   see sk: malá vodná elektráreň
   see sl: mala hidroelektrarna
   see sv: kraftverksdamm
-  broader: renewable energy
 
 geothermal energy:
   bg: геотермална енергия, геотермален
@@ -500,13 +492,11 @@ bioenergy:
   sk: bioenergia, bioenergií
   sl: bioenergija
   sv: bioenergi
-  see: biomass, biofuel, biogas, wood pellets, renewable energy, biogas plant, upgraded biogas
-  see en: anaerobic digestion
-  see es: digestión anaerobia
+  see: biomass, biofuel, biogas, wood pellets, renewable energy, biogas plant, upgraded biogas, anaerobic digestion
+  broader: renewable energy
   see it: centrale a biomasse
   see lt: granulės, pelečių, biokuras
   see lv: granulas, briketes, šķeldas katls, brikešu
-  broader: renewable energy
 
 upgraded biogas:
   bg: биометан
@@ -561,7 +551,8 @@ nuclear energy:
   sk: jadrová energia
   sl: jedrska energija, atomska energija
   sv: kärnkraft, kärnenergi, atomkraft, nukleär, atomenergi
-  see: nuclear power plant, atomic reactor, radioactive waste, radiation, power plant
+  see: nuclear power plant, atomic reactor, radioactive waste, radiation, power plant, nuclear fusion
+  broader: energy
   see bg: Козлодуй
   see cs: Temelín, Dukovany
   see es: nucleares
@@ -574,7 +565,6 @@ nuclear energy:
   see ro: Cernavodă
   see sk: reaktor, Mochovce
   see sl: NEK, reaktor
-  broader: energy
 
 atomic reactor:
   bg: ядрен реактор
@@ -666,7 +656,7 @@ natural gas:
   da: naturgas, gas
   de: Erdgas, Gas
   el: φυσικό αέριο, αέριο
-  en: natural gas, ?gas
+  en: natural gas, ?gas, methane gas
   es: gas natural, ?gas, gas ciudad
   et: maagaas, gaas, maagaasi, gaasi
   fi: maakaasu, kaasu
@@ -686,9 +676,8 @@ natural gas:
   sl: zemeljski plin, plin
   sv: naturgas, gas
   see: gas network, gas consumption, gas supply, liquefied natural gas, energy, gas supplier
-  see bg: газификация, газификация на дома
-  see en: methane gas
   broader: fossil fuels
+  see bg: газификация, газификация на дома
 
 gas supply:
   bg: газоснабдяване
@@ -715,7 +704,7 @@ gas supply:
   sk: dodávka plynu
   sl: oskrba s plinom
   sv: gasförsörjning
-  see: natural gas, gas network, energy supplier, gas supplier, liquefied natural gas
+  see: natural gas, gas network, energy supplier, gas supplier, liquefied natural gas, gas consumption
   broader: energy supply
 
 gas network:
@@ -743,12 +732,12 @@ gas network:
   sk: plynárenská sieť
   sl: plinovodno omrežje, plinsko omrežje
   sv: gasnät
-  see: natural gas, gas pipeline, gas storage, electricity grid, gas connection
+  see: natural gas, gas pipeline, gas storage, electricity grid, gas connection, gas supply
+  broader: energy infrastructure
   see el: ΔΕΣΦΑ
   see fi: kaasunsiirto, kaasunsiirron
   see hr: LNG terminal
   see pl: gazownia
-  broader: energy infrastructure
 
 gas consumption:
   bg: потребление на газ
@@ -775,7 +764,7 @@ gas consumption:
   sk: spotreba plynu
   sl: poraba plina
   sv: gasförbrukning, gasanvändning
-  see: natural gas, energy consumption, gas meter
+  see: natural gas, energy consumption, gas meter, gas supply
   broader: energy consumption
 
 oil:
@@ -804,13 +793,13 @@ oil:
   sl: nafta, surova nafta
   sv: råolja, petroleum, ?olja, bergolja
   see: fossil fuels, heating oil, petroleum products, oil price, energy, diesel, fuel oil, oil tank
+  broader: fossil fuels
   see bg: нафта
   see de: Ölheizöl
   see et: bensiin ja diisel
   see fr: fuel, carburant fossile
   see ga: íle
-  see pl: ropa i gaz, nafta
-  broader: fossil fuels
+  see pl: nafta
 
 fossil fuels:
   bg: изкопаеми горива
@@ -838,14 +827,11 @@ fossil fuels:
   sl: fosilna goriva
   sv: fossila bränslen
   see: coal, oil, natural gas, lignite, energy, hard coal, peat
-  see bg: въглищен, мина за въглища, въглищни
-  see cs: uhelný
+  see bg: мина за въглища, въглищни
   see da: brændsel
-  see el: κάρβουνο
   see et: põlevkivi
   see hr: rudnik ugljena
   see pl: ekogroszek
-  see sk: uhoľný
   see sl: premogovnik
 
 hydrogen:
@@ -873,7 +859,7 @@ hydrogen:
   sk: vodík, vodíkový
   sl: vodik
   sv: vätgas, väte
-  see: energy, energy storage, green hydrogen, electrolyser
+  see: energy, energy storage, green hydrogen, electrolyser, hydrogen infrastructure
   see da: Power-to-X
 
 green hydrogen:
@@ -929,7 +915,8 @@ electricity grid:
   sk: elektrická sieť, elektrizačná sústava
   sl: električno omrežje, elektroenergetsko omrežje, omrežje elektrike
   sv: elnät
-  see: transmission grid, distribution grid, power line, grid operator, electricity, smart grid, grid expansion
+  see: transmission grid, distribution grid, power line, grid operator, electricity, smart grid, grid expansion, grid losses
+  broader: energy infrastructure
   see bg: ЕСО
   see cs: ČEPS
   see da: Energinet
@@ -947,7 +934,6 @@ electricity grid:
   see ro: sistem energetic, Transelectrica
   see sk: SEPS
   see sl: ELES
-  broader: energy infrastructure
 
 grid expansion:
   bg: разширяване на електрическата мрежа
@@ -1001,7 +987,7 @@ transmission grid:
   sk: prenosová sústava
   sl: prenosno omrežje
   sv: stamnät, transmissionsnät
-  see: electricity grid, grid operator, high voltage, distribution grid
+  see: electricity grid, grid operator, high voltage, distribution grid, interconnector
   broader: electricity grid
 
 distribution grid:
@@ -1114,7 +1100,7 @@ grid capacity:
   sk: kapacita siete
   sl: zmogljivost omrežja
   sv: nätkapacitet
-  see: grid congestion, electricity grid, grid connection
+  see: grid congestion, electricity grid, grid connection, grid expansion
 
 smart grid:
   bg: интелигентна мрежа
@@ -1202,11 +1188,11 @@ virtual power plant:
 power line:
   bg: електропровод
   cs: vedení vysokého napětí, elektrické vedení
-  da: højspændingsledning, elledning
+  da: højspændingsledning, elledning, højspændingskabel
   de: Hochspannungsleitung, Stromleitung, Stromtrasse, Freileitung
   el: γραμμή υψηλής τάσης
   en: power line, overhead line
-  es: línea eléctrica, línea de alta tensión
+  es: línea eléctrica, línea de alta tensión, cables de alta tensión
   et: elektriliin, kõrgepingeliin
   fi: voimajohto, sähkölinja, suurjännitelinja, voimajohdon
   fr: ligne électrique, ligne à haute tension
@@ -1224,17 +1210,11 @@ power line:
   sk: elektrické vedenie
   sl: daljnovod, električni vod
   sv: kraftledning, högspänningsledning, elledning
-  see: electricity grid, substation, pylon, high voltage, transformer station, transformer
-  see da: højspændingskabel
-  see en: power cable
-  see es: cables de alta tensión
-  see fi: sähkötolppa
-  see hu: villanyoszlop
-  see nl: stroomkabel
-  see pt: poste elétrico
-  see ro: stâlp electric, stâlpi de curent
-  see sv: elstolpe
+  see: electricity grid, substation, pylon, high voltage, transformer station, transformer, utility pole, overhead power line
   broader: electricity grid
+  see en: power cable
+  see nl: stroomkabel
+  see ro: stâlpi de curent
 
 transformer:
   bg: трансформатор
@@ -1376,7 +1356,6 @@ battery:
   sl: baterija, akumulator, akumulatorji
   sv: batteri, batterier, ackumulator
   see: energy storage, electronic waste, lithium battery
-  see en: car batteries
   see hu: szárazelem
 
 lithium battery:
@@ -1471,14 +1450,11 @@ energy efficiency:
   sl: energetska učinkovitost, energetsko varčen
   sv: energieffektivitet, energieffektivisering, energieffektiv, energisnål
   see: energy saving, energy consumption, insulation
-  see bg: пестене на ток, енергоспестяващ
+  see bg: енергоспестяващ
   see cs: úsporný
   see el: εξοικονόμηση
-  see fi: sähkön säästö
   see fr: sobriété énergétique
   see hu: energiatakarékos, takarékosság
-  see lv: elektrības taupīšana
-  see mt: tfaddal l-enerġija
   see sk: úsporný
   see sl: varčna raba
 
@@ -1594,12 +1570,11 @@ heating:
   sk: vykurovanie, kúrenie, kúriť, vykurovací
   sl: ogrevanje, ogrevati, gretje
   sv: uppvärmning, värme, värmesystem, uppvärma
-  see: district heating, heat pump, boiler, radiator, heating system
+  see: district heating, heat pump, boiler, radiator, heating system, central heating
   see en: heater
   see es: calefactor
   see et: kütteseade
   see mt: heaters, heater
-  see pl: ciepłownictwo
   see pt: aquecedor
   see sl: kurjava
   see sv: element
@@ -1623,17 +1598,17 @@ district heating:
   lv: centralizētā siltumapgāde, siltumtīkli, centrālā apkure
   mt: tisħin distrettwali
   nl: stadsverwarming, warmtenet, stadswarmte
-  pl: ciepło systemowe, sieć ciepłownicza, ogrzewanie miejskie, ciepło z sieci
+  pl: ciepło systemowe, sieć ciepłownicza, ogrzewanie miejskie, ciepło z sieci, ciepłownictwo
   pt: aquecimento urbano, rede urbana de calor
   ro: termoficare, încălzire centralizată, căldură de la oraș
   sk: diaľkové vykurovanie, centrálne zásobovanie teplom, CZT
   sl: daljinsko ogrevanje, vročevod, toplovod
   sv: fjärrvärme, fjärrvärmenät
   see: heating, cogeneration, waste heat, heating plant
+  broader: heating
   see bg: ТЕЦ
   see nl: blokverwarming
   see ro: Termoenergetica, RADET
-  broader: heating
 
 heat pump:
   bg: термопомпа
@@ -1660,14 +1635,12 @@ heat pump:
   sk: tepelné čerpadlo, tepelných čerpadiel
   sl: toplotna črpalka
   sv: värmepump
-  see: heating, geothermal energy
-  see da: luft til vand-varmepumpe, luft-luft
-  see et: õhksoojuspump, maasoojuspump, õhksoojuspumba, maasoojuspumba
-  see fi: ilmalämpöpumppu, ilmavesilämpöpumppu
-  see fr: PAC air-eau
-  see lt: oras vanduo siurblys
-  see sv: luftvärmepump
+  see: heating, geothermal energy, ground source heat
   broader: heating
+  see da: luft-luft
+  see et: maasoojuspump, õhksoojuspumba, maasoojuspumba
+  see fi: ilmavesilämpöpumppu
+  see lt: oras vanduo siurblys
 
 boiler:
   bg: котел, котли
@@ -1695,20 +1668,20 @@ boiler:
   sl: kotel, kotli
   sv: värmepanna, panna
   see: heating, gas boiler, oil heating, wood stove, natural gas, fireplace, gas heating, chimney
+  broader: heating
   see bg: пелетна камина, печка
-  see cs: kamna, kotlíková dotace, kotel na uhlí
+  see cs: kamna, kotlíková dotace
   see da: oliefyr, pillefyr
   see de: Brennwertkessel
   see el: σόμπα, λέβητας πετρελαίου
   see en: furnace
-  see es: estufa de pellets
   see et: ahi, ahjud, boiler, pottsepp
   see fi: puulämmitys, uuni
   see fr: chaudière à granulés
   see ga: sorn, sornóg, sornóige
   see hr: peć, peć na pelete
   see hu: kályha, fafűtés
-  see it: stufa a pellet, caldaia a condensazione
+  see it: caldaia a condensazione
   see lt: krosnis, pečius
   see lv: krāsns
   see mt: gejżer
@@ -1718,7 +1691,6 @@ boiler:
   see sk: kachle, piecka
   see sl: peč, peč na pelete
   see sv: vedeldning, kamin, vedpanna, pelletspanna
-  broader: heating
 
 gas boiler:
   bg: газов котел
@@ -1800,7 +1772,7 @@ hot water:
   sk: teplá voda, ohrev vody
   sl: topla voda, sanitarna voda
   sv: varmvatten
-  see: heating, water consumption, water heater
+  see: heating, water consumption, water heater, solar thermal energy
 
 water heater:
   bg: бойлер
@@ -1854,7 +1826,8 @@ air conditioning:
   sk: klimatizácia, klíma do bytu, klimatizačný
   sl: klimatizacija, klimatska naprava, klima
   sv: luftkonditionering, AC, luftkonditioneringsanläggning
-  see: cooling, ventilation, heating, indoor air, heatwave, heat recovery
+  see: cooling, ventilation, heating, indoor air, heatwave, heat recovery, district cooling
+  broader: cooling
   see bg: вентилатор
   see da: ventilator, udluftning, køleanlæg
   see es: aire frío
@@ -1863,10 +1836,8 @@ air conditioning:
   see hr: ventilator
   see hu: ventilátor
   see mt: fann
-  see nl: ventilator, luchtbehandeling
+  see nl: ventilator
   see pl: wentylator
-  see sv: fjärrkyla
-  broader: cooling
 
 cooling:
   bg: охлаждане
@@ -1980,8 +1951,8 @@ heat recovery:
 heat planning:
   bg: планиране на отоплението
   cs: územní energetická koncepce
-  da: varmeplan, varmeplanlægning
-  de: kommunale Wärmeplanung, Wärmeplan
+  da: varmeplan, varmeplanlægning, varmeatlas
+  de: kommunale Wärmeplanung, Wärmeplan, Wärmeatlas
   el: σχέδιο θέρμανσης
   en: heat planning, municipal heat plan
   es: planificación térmica
@@ -2002,11 +1973,9 @@ heat planning:
   sk: koncepcia tepelnej energetiky
   sl: načrtovanje ogrevanja
   sv: värmeplan
-  see: heating, district heating, heat demand
+  see: heating, district heating, heat demand, gas-free
   see bg: топлинна карта
   see cs: tepelná mapa
-  see da: varmeatlas
-  see de: Wärmeatlas
   see el: χάρτης θερμότητας, θερμικός χάρτης
   see es: mapa de calor de demanda
   see fi: lämpökartta
@@ -2044,7 +2013,7 @@ insulation:
   sk: zatepľovanie, tepelná izolácia, zateplenie, izolácia, zatepliť, izolácií
   sl: toplotna izolacija, izolacija, izolacija hiše
   sv: isolering, tilläggsisolering, isolera, värmeisolering
-  see: energy efficiency, energy renovation, double glazing, energy performance certificate, renovation
+  see: energy efficiency, energy renovation, double glazing, energy performance certificate, renovation, energy advice
   see bg: стиропор, саниране на блок
   see cs: polystyren
   see da: hulmursisolering, loftisolering
@@ -2054,7 +2023,7 @@ insulation:
   see es: SATE
   see et: villa
   see fr: isolation des combles
-  see hr: fasada izolacija, stiropor, toplinska fasada
+  see hr: stiropor, toplinska fasada
   see hu: szigetelőanyag, nyílászárócsere, nyílászárócserék
   see lt: vata
   see lv: vate
@@ -2123,11 +2092,9 @@ building energy:
   sk: energetická spotreba budov
   sl: raba energije v stavbah
   sv: byggnaders energianvändning
-  see: energy consumption, energy performance certificate, passive house, zero-energy building, facility management
-  see de: Gebäudeenergiegesetz, GEG
-  see nl: energieneutraal
-  see pl: budynek energooszczędny
+  see: energy consumption, energy performance certificate, passive house, zero-energy building, facility management, low-energy house
   broader: energy consumption
+  see de: Gebäudeenergiegesetz, GEG
 
 zero-energy building:
   bg: сграда с почти нулево потребление
@@ -2147,7 +2114,7 @@ zero-energy building:
   lt: beveik nulinės energijos pastatas
   lv: gandrīz nulles enerģijas ēka
   mt: NZEB
-  nl: energieneutraal gebouw
+  nl: energieneutraal gebouw, energieneutraal
   pl: budynek zeroenergetyczny
   pt: NZEB
   ro: nZEB
@@ -2182,9 +2149,9 @@ building automation:
   sk: automatizácia budov
   sl: avtomatizacija stavb
   sv: fastighetsautomation, byggnadsautomation
-  see: building energy, smart building, smart home, energy management
-  see sv: styr- och reglerteknik
+  see: building energy, smart building, smart home, energy management, thermostat
   broader: automation
+  see sv: styr- och reglerteknik
 
 energy label:
   bg: енергиен етикет
@@ -2313,7 +2280,7 @@ street lighting:
   sk: verejné osvetlenie, pouličné osvetlenie, pouličná lampa
   sl: javna razsvetljava, ulična razsvetljava, ulične svetilke, ulična luč
   sv: gatubelysning, gatlykta, gatlampor, gatljus
-  see: lighting, lamp post, light failure, light pollution, road
+  see: lighting, lamp post, light failure, light pollution, road, light fixture
   broader: lighting
 
 electricity price:
@@ -2374,7 +2341,7 @@ electricity spot price:
   sk: spotová cena elektriny
   sl: borzna cena elektrike
   sv: spotpris, timpris el, kvartspris
-  see: electricity price, electricity market
+  see: electricity price, electricity market, energy trading
   broader: electricity price
 
 energy price:
@@ -2404,14 +2371,9 @@ energy price:
   sv: energipriser, energikostnad
   see: electricity price, gas price, heating costs, fuel price, energy
   see bg: поскъпване на тока
-  see da: varmepris, varmeregning
   see de: Fernwärmepreis
-  see et: soojuse hind
-  see fi: kaukolämmön hinta
   see hu: rezsi, rezsicsökkentés
-  see lt: šilumos kaina
-  see lv: siltuma tarifs, apkures tarifs, siltumenerģijas cena
-  see sk: cena tepla
+  see lv: siltuma tarifs, apkures tarifs
 
 energy tariff:
   bg: тарифа за ток, тарифа на тока
@@ -2549,14 +2511,14 @@ balancing energy:
   sk: regulačná energia
   sl: izravnalna energija
   sv: balanskraft, reglerkraft
-  see: electricity market, electricity grid, smart grid, ancillary services, grid frequency
+  see: electricity market, electricity grid, smart grid, ancillary services, grid frequency, demand response
+  broader: ancillary services
   see cs: odchylka soustavy
   see en: frequency regulation
   see lt: papildomos paslaugos
   see nl: onbalans
   see sk: odchýlka sústavy
   see sv: frekvensreglering
-  broader: ancillary services
 
 ancillary services:
   bg: допълнителни услуги в енергетиката
@@ -2637,13 +2599,13 @@ energy forecast:
   sk: energetická prognóza
   sl: energetska napoved
   sv: elprognos
-  see: load forecast, generation forecast, weather forecast, electricity consumption, electricity generation
+  see: load forecast, generation forecast, weather forecast, electricity consumption, electricity generation, energy model
+  broader: prediction
   see da: produktionsprognose for vindkraft
   see en: wind power forecast, solar forecast
   see es: previsión eólica
   see fi: tuulivoimaennuste
   see sv: vindkraftsprognos
-  broader: prediction
 
 load forecast:
   bg: прогноза за потребление на енергия
@@ -2726,7 +2688,7 @@ guarantee of origin:
   sk: záruka pôvodu
   sl: potrdilo o izvoru
   sv: ursprungsgaranti
-  see: renewable energy, electricity market, power purchase agreement
+  see: renewable energy, electricity market, power purchase agreement, green electricity
   see de: Stromkennzeichnung
   see nl: stroometikettering
 
@@ -2948,7 +2910,7 @@ energy transition:
   sk: energetická transformácia
   sl: energetski prehod
   sv: energiomställning
-  see: renewable energy, climate neutrality, green transition, European Green Deal
+  see: renewable energy, climate neutrality, green transition, European Green Deal, energy policy
   see de: Wärmewende
 
 green transition:
@@ -3042,7 +3004,7 @@ self-consumption:
   de: Eigenverbrauch, Eigenstrom
   el: αυτοκατανάλωση, αυτοπαραγωγή
   en: self-consumption
-  es: autoconsumo
+  es: autoconsumo, placas solares autoconsumo
   et: omatarbimine, omatarbimise
   fi: oma sähköntuotanto
   fr: autoconsommation, autoproduction
@@ -3064,7 +3026,7 @@ self-consumption:
   see da: sælge overskudsstrøm
   see el: net billing
   see en: sell electricity, sell solar power
-  see es: excedentes solares, placas solares autoconsumo, compensación de excedentes, vender excedentes
+  see es: excedentes solares, compensación de excedentes, vender excedentes
   see fi: pientuotanto, ylijäämäsähkö, pientuotannon
   see fr: vendre son électricité, revente d'électricité
   see hu: háztartási méretű kiserőmű, HMKE
@@ -3155,7 +3117,8 @@ energy poverty:
   sk: energetická chudoba
   sl: energetska revščina
   sv: energifattigdom
-  see: poverty, energy price, social tariff, heating allowance
+  see: poverty, energy price, social tariff, heating allowance, prepayment meter
+  broader: poverty
   see de: Stromsperre
   see en: help with bills, energy bill support
   see es: bono social eléctrico, ayuda para luz
@@ -3163,7 +3126,6 @@ energy poverty:
   see it: bonus energia, bonus bollette, bonus sociale
   see pt: tarifa social de energia, apoio à luz, vale eficiência
   see ro: consumator vulnerabil, ajutor pentru facturi, ajutor energie
-  broader: poverty
 
 energy balance:
   bg: енергиен баланс
@@ -3246,7 +3208,7 @@ energy policy:
   sk: energetická politika, energetická koncepcia
   sl: energetska politika, energetski koncept
   sv: energipolitik, energistrategi, energiplan
-  see: energy transition, legislation
+  see: energy transition, legislation, energy security
   see da: energiaftale
   see de: Energierecht
   see el: ΕΣΕΚ
@@ -3391,7 +3353,7 @@ energy company:
   sk: energetická spoločnosť, energetický podnik
   sl: energetsko podjetje, elektropodjetje, elektropodjetij
   sv: energibolag, elbolag, elbolaget, energiföretag
-  see: energy supplier, public utilities, energy tariff, grid operator, electricity grid
+  see: energy supplier, public utilities, energy tariff, grid operator, electricity grid, energy services company
   see bg: електроразпределително дружество, ЕВН, ЧЕЗ, Електрохолд, Енерго-Про
   see cs: ČEZ, E.ON
   see da: forsyningsselskab, forsyningsvirksomhed, Ørsted
@@ -3414,7 +3376,7 @@ energy company:
   see ro: companie de utilități, Enel
   see sk: ZSE, SSE, VSE
   see sl: Gen-I, Petrol, ECE
-  see sv: kommunalt energibolag, Vattenfall
+  see sv: Vattenfall
 
 cross-border electricity:
   bg: трансграничен обмен на електроенергия
@@ -3554,7 +3516,7 @@ energy security:
   sk: energetická bezpečnosť, bezpečnosť dodávok
   sl: energetska varnost, zanesljivost oskrbe
   sv: energisäkerhet, försörjningstrygghet
-  see: energy policy, natural gas, critical infrastructure, energy crisis
+  see: energy policy, natural gas, critical infrastructure, energy crisis, energy supply, energy dependence
   see bg: газови запаси
   see cs: zásoby plynu
   see de: Gasspeicherfüllstand
@@ -3590,7 +3552,7 @@ energy data:
   bg: енергийни данни
   cs: energetická data
   da: energidata
-  de: Energiedaten
+  de: Energiedaten, Smart-Meter-Daten
   el: ενεργειακά δεδομένα
   en: energy data
   es: datos energéticos
@@ -3615,7 +3577,6 @@ energy data:
   see bg: данни за потреблението
   see cs: datové centrum elektroenergetiky
   see da: forbrugsdata
-  see de: Smart-Meter-Daten
   see el: δεδομένα μετρήσεων
   see en: energy data hub, consumption data
   see es: Datadis
@@ -3660,7 +3621,7 @@ energy data space:
 offshore wind:
   bg: офшорна вятърна енергия, вятърен парк в морето
   cs: větrné elektrárny na moři
-  da: havvind, havvindmøller
+  da: havvind, havvindmøller, havvindmøllepark
   de: Offshore-Windpark, Offshore-Wind, Windkraft auf See
   el: υπεράκτια αιολικά, θαλάσσια αιολικά πάρκα
   en: offshore wind, offshore wind farm
@@ -3683,8 +3644,8 @@ offshore wind:
   sl: vetrne elektrarne na morju
   sv: havsbaserad vindkraft, havsvind
   see: wind power, marine environment
-  see es: eólica flotante
   broader: wind power
+  see es: eólica flotante
 
 ocean energy:
   bg: морска енергия
@@ -3911,7 +3872,6 @@ firewood:
   see bg: брикети
   see cs: brikety
   see de: Holzheizung
-  see es: leña de encina
   see et: puubrikett
   see fr: bois énergie
   see hr: briketi
@@ -3977,7 +3937,6 @@ degree days:
   sl: temperaturni primanjkljaj, stopinjski dnevi
   sv: graddagar
   see: heating, temperature, energy consumption
-  see en: cooling degree days
 
 uninterruptible power supply:
   bg: UPS
@@ -4492,19 +4451,10 @@ heating cost billing:
   sk: rozpočítanie tepla
   sl: delitev stroškov ogrevanja
   sv: individuell mätning och debitering
-  see: heating, heating costs, heat meter, energy price, smart meter
-  see de: Heizkostenverteiler
-  see en: heat cost allocator
-  see es: repartidor de costes de calefacción
-  see fr: répartiteur de chauffage
-  see hr: razdjelnik topline
-  see hu: fűtési költségmegosztó
+  see: heating, heating costs, heat meter, energy price, smart meter, heat cost allocator
   see lt: daliklis
   see lv: alokators
-  see pl: podzielnik ciepła
   see pt: repartidor de custos de aquecimento
-  see ro: repartitor de căldură
-  see sl: delilnik stroškov ogrevanja
 
 heat meter:
   bg: топломер
@@ -4559,20 +4509,15 @@ liquefied petroleum gas:
   sl: utekočinjen naftni plin, UNP, avtoplin, LPG, plin v jeklenki
   sv: gasol, propan
   see: natural gas, oil, gas cylinder
+  broader: fossil fuels
   see da: campinggas
   see de: Campinggas
   see el: βουτάνιο
-  see en: butane
-  see es: butano
   see fi: retkikaasu
-  see fr: butane
-  see hr: butan
   see hu: gázpalackcsere, gázpalackcserék
-  see it: butano
-  see nl: butaan, campinggas
+  see nl: campinggas
   see pt: gás butano
   see sv: fordonsgas, campinggas
-  broader: fossil fuels
 
 gas cylinder:
   bg: газова бутилка
@@ -4657,7 +4602,7 @@ thermography:
   sk: termovízia, termografia, termovízií
   sl: termografija, toplotna slika, termovizija
   sv: termografering, termografi
-  see: insulation, aerial photo, heating
+  see: insulation, aerial photo, heating, heat map
   see bg: термокамера
   see cs: termokamera
   see fi: lämpökamera
@@ -4818,7 +4763,7 @@ solar park:
   el: φωτοβολταϊκό πάρκο
   en: solar park, solar farm, ground-mounted solar, solar plant
   es: parque solar, planta fotovoltaica, huerto solar, parques solares, huertos solares, parque fotovoltaico
-  et: päikesepark, päikeseelektrijaam, päikesepargi
+  et: päikesepark, päikeseelektrijaam, päikesepargi, päikesejaam
   fi: aurinkopuisto, aurinkovoimala
   fr: parc solaire, centrale solaire au sol, ferme solaire, parc photovoltaïque
   ga: feirm ghréine
@@ -4919,7 +4864,7 @@ power quality:
   sk: kvalita elektrickej energie
   sl: kakovost električne energije
   sv: elkvalitet, spänningskvalitet
-  see: electricity grid, power outage, voltage
+  see: electricity grid, power outage, voltage, grid frequency
   see bg: напрежение
   see cs: napětí
   see en: harmonics
@@ -4928,7 +4873,7 @@ energy infrastructure:
   bg: енергийна инфраструктура
   cs: energetická infrastruktura
   da: energiinfrastruktur, energianlæg
-  de: Energieinfrastruktur
+  de: Energieinfrastruktur, Energieleitungen
   el: ενεργειακές υποδομές
   en: energy infrastructure
   es: infraestructura energética
@@ -4950,7 +4895,6 @@ energy infrastructure:
   sl: energetska infrastruktura
   sv: energiinfrastruktur
   see: energy, electricity grid, gas network, energy atlas
-  see de: Energieleitungen
 
 energy atlas:
   bg: енергиен атлас
@@ -5004,20 +4948,17 @@ electric heating:
   sk: elektrické vykurovanie, elektrické kúrenie
   sl: električno ogrevanje, električni radiator
   sv: elvärme, eluppvärmning, direktel
-  see: heating, electricity consumption
-  see bg: инфрачервено отопление, подово отопление
+  see: heating, electricity consumption, underfloor heating
+  broader: heating
+  see bg: инфрачервено отопление
   see de: Nachtspeicherheizung, Infrarotheizung
   see el: θερμοσυσσωρευτής, θερμάστρα
   see en: storage heater, infrared heating
   see es: acumulador nocturno
-  see hr: podno grijanje
   see hu: hőtárolós kályha
   see nl: infraroodverwarming
-  see pl: ogrzewanie podłogowe
   see pt: acumulador de calor
   see ro: aeroterme
-  see sl: talno ogrevanje
-  broader: heating
 
 heat consumption:
   bg: потребление на топлинна енергия
@@ -5044,7 +4985,7 @@ heat consumption:
   sk: spotreba tepla
   sl: poraba toplote
   sv: värmeförbrukning, värmeanvändning
-  see: energy consumption, heating
+  see: energy consumption, heating, heat meter
   broader: energy consumption
 
 renewable energy auction:
@@ -5117,7 +5058,7 @@ municipal energy consumption:
   bg: енергия в обществени сгради
   cs: spotřeba energie veřejných budov
   da: energiforbrug i offentlige bygninger, kommunale bygningers energiforbrug
-  de: Energieverbrauch kommunaler Liegenschaften
+  de: Energieverbrauch kommunaler Liegenschaften, kommunales Energiemanagement
   el: κατανάλωση ενέργειας δημοσίων κτιρίων
   en: energy consumption of public buildings, municipal energy consumption
   es: consumo energético de edificios públicos, consumo energético municipal
@@ -5139,6 +5080,6 @@ municipal energy consumption:
   sl: raba energije v javnih stavbah
   sv: energianvändning i kommunala fastigheter
   see: building energy, public building, energy management
-  see de: Energiebericht, kommunales Energiemanagement
-  see hr: ISGE
   broader: energy consumption
+  see de: Energiebericht
+  see hr: ISGE

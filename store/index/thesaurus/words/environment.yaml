@@ -117,7 +117,7 @@ climate:
   sk: podnebie, klíma, klimatológia, klimatický, klimatológií
   sl: podnebje, podnebni podatki, podnebni, klima Zemlje, klimatski
   sv: klimat, klimatdata, klimatet, klimatologi
-  see: weather, climate change
+  see: weather, climate change, climate zone
 
 climate change:
   bg: изменение на климата, глобално затопляне, климатични промени, климатична криза, затопляне
@@ -200,7 +200,7 @@ climate adaptation:
   sk: adaptácia na zmenu klímy
   sl: prilagajanje podnebnim spremembam
   sv: klimatanpassning
-  see: climate change, heatwave, flood
+  see: climate change, heatwave, flood, urban heat island, green roof
   see fr: PNACC
   see it: PNACC
 
@@ -306,14 +306,13 @@ greenhouse gas:
   lv: siltumnīcefekta gāzes, SEG emisijas
   mt: gass serra
   nl: broeikasgas, broeikasgassen, broeikasgasemissies
-  pl: gazy cieplarniane
+  pl: gazy cieplarniane, emisja gazów
   pt: gases com efeito de estufa, GEE, gases de estufa
   ro: gaze cu efect de seră
   sk: skleníkové plyny, skleníkový plyn
   sl: toplogredni plini
   sv: växthusgas, växthusgaser, utsläpp av växthusgaser, klimatutsläpp
-  see: carbon dioxide, climate change, carbon footprint, emission, emissions trading
-  see pl: emisja gazów
+  see: carbon dioxide, climate change, carbon footprint, emission, emissions trading, emission inventory
 
 carbon dioxide:
   bg: въглероден диоксид, CO2, емисии на CO2
@@ -368,7 +367,7 @@ carbon footprint:
   sk: uhlíková stopa
   sl: ogljični odtis
   sv: koldioxidavtryck, klimatavtryck
-  see: greenhouse gas, sustainability, ecological footprint, life cycle assessment
+  see: greenhouse gas, sustainability, ecological footprint, life cycle assessment, sustainability reporting, emission inventory, ESG
   see da: CO2-beregner
   see de: CO2-Rechner
   see en: carbon calculator
@@ -489,7 +488,7 @@ weather:
   sk: počasie, meteorológia, meteorológií
   sl: meteorologija, vremenski podatki, ?vreme, vremenski
   sv: väder, meteorologi, väderdata, vädret, ?väderlek
-  see: weather forecast, climate, temperature, weather service, environment agency
+  see: weather forecast, climate, temperature, weather service, environment agency, precipitation, weather station
   see bg: синоптик
   see cs: meteorolog
   see hr: meteorolog, meteorolozi
@@ -560,7 +559,7 @@ weather warning:
   cs: výstraha před počasím, meteorologická výstraha, výstrahy ČHMÚ
   da: vejrvarsel, varsel om farligt vejr, stormvarsel
   de: Unwetterwarnung, Wetterwarnung, Sturmwarnung
-  el: έκτακτο δελτίο επιδείνωσης καιρού, προειδοποίηση καιρού
+  el: έκτακτο δελτίο επιδείνωσης καιρού, προειδοποίηση καιρού, έκτακτο δελτίο
   en: weather warning, severe weather alert, storm warning, weather alert
   es: aviso meteorológico, alerta meteorológica, alerta naranja, alerta roja, alerta amarilla
   et: ilmahoiatus, tormihoiatus, ilmahoiatused, tormihoiatused
@@ -580,14 +579,13 @@ weather warning:
   sk: výstraha pred počasím, meteorologická výstraha, výstrahy SHMÚ
   sl: vremensko opozorilo, alarm za neurje
   sv: vädervarning, klass 3-varning, stormvarning
-  see: weather forecast, storm, civil protection, extreme weather
+  see: weather forecast, storm, civil protection, extreme weather, avalanche warning
+  broader: public warning
   see cs: výstraha
   see da: skybrudsvarsel
-  see el: έκτακτο δελτίο
   see lt: pavojingi meteorologiniai reiškiniai
   see pl: alert RCB
   see sk: výstraha
-  broader: public warning
 
 weather station:
   bg: метеорологична станция, метеостанция
@@ -693,10 +691,10 @@ precipitation:
   de: Niederschlag, Regen, Regenmenge, regnen, Niederschlagsmenge
   el: βροχόπτωση, υετός, βροχή
   en: precipitation, rain, rainfall, rainy
-  es: precipitación, precipitaciones, lluvia, llover, pluviometría, lluvia acumulada
+  es: precipitación, precipitaciones, lluvia, llover, pluviometría, lluvia acumulada, chubascos
   et: sademed, vihm, vihmasadu, sadu
   fi: sademäärä, sade, sadanta, sataa, vesisade, sateet, vesisateen
-  fr: précipitations, pluie, pluviométrie
+  fr: précipitations, pluie, pluviométrie, averses
   ga: frasaíocht, báisteach, fearthainn, fliuchras, frasaíochta, fliuchrais
   hr: oborine, padaline, kiša, količina oborina
   hu: csapadék, eső, csapadékmennyiség, esőzés
@@ -704,20 +702,16 @@ precipitation:
   lt: krituliai, lietus, lyti
   lv: nokrišņi, lietus
   mt: preċipitazzjoni, xita
-  nl: neerslag, regen, regenval, regenen
+  nl: neerslag, regen, regenval, regenen, buien
   pl: opady, deszcz, opady deszczu, suma opadów
-  pt: precipitação, chuva, pluviosidade, chover
-  ro: precipitații, ploaie, ploi, plouă
+  pt: precipitação, chuva, pluviosidade, chover, aguaceiros
+  ro: precipitații, ploaie, ploi, plouă, averse
   sk: zrážky, dážď, pršať, prší
   sl: padavine, dež, deževje, dežja, deževno
   sv: nederbörd, regn, regnmängd
-  see: weather, flood, drought, heavy rain
-  see es: chubascos
-  see fr: averses
-  see nl: buien, neerslagtekort
-  see pt: aguaceiros
-  see ro: averse
+  see: weather, flood, drought, heavy rain, weather radar, stormwater
   broader: weather
+  see nl: neerslagtekort
 
 snow:
   bg: сняг, снежна покривка, снеговалеж, снегове
@@ -744,9 +738,9 @@ snow:
   sk: sneh, snehová pokrývka, sneženie, snehových pokrývok
   sl: sneg, snežna odeja, sneženje
   sv: snö, snöfall, snöa
-  see: weather, avalanche, snow depth
-  see mt: silġ
+  see: weather, avalanche, snow depth, frost, glacier
   broader: precipitation
+  see mt: silġ
 
 wind:
   bg: вятър, ветрове
@@ -774,13 +768,11 @@ wind:
   sl: veter, vetra
   sv: vind, blåst, blåsigt
   see: wind speed, wind direction, storm, wind power, weather, wind gust
+  broader: weather
   see el: μποφόρ
-  see en: gale
-  see es: vendaval
   see hr: bura, jugo
   see pt: ventania
   see sl: burja
-  broader: weather
 
 storm:
   bg: буря
@@ -788,8 +780,8 @@ storm:
   da: storm, uvejr
   de: Sturm, Unwetter
   el: καταιγίδα, κακοκαιρία
-  en: storm
-  es: tormenta, borrasca, tempestad
+  en: storm, gale
+  es: tormenta, borrasca, tempestad, vendaval
   et: torm
   fi: myrsky, rajuilma
   fr: tempête
@@ -808,7 +800,8 @@ storm:
   sl: neurje, vihar
   sv: storm, oväder
   see: weather warning, thunderstorm, hail, hurricane, wind, disaster, lightning strike, tornado
-  see bg: гръмотевици, гръм
+  broader: weather
+  see bg: гръм
   see da: torden
   see en: thunder
   see es: DANA, relámpago, trueno
@@ -822,7 +815,6 @@ storm:
   see nl: wervelwind
   see sk: orkán
   see sl: grom
-  broader: weather
 
 fog:
   bg: мъгла
@@ -1025,23 +1017,19 @@ frost:
   sk: mráz, mrazík
   sl: pozeba, zmrzal, mraz, slana
   sv: frost, frysa, minusgrader
-  see: weather, snow, black ice, frost day, freezing rain
-  see bg: заледяване, заледен път
+  see: weather, snow, black ice, frost day, freezing rain, cold weather
+  broader: weather
+  see bg: заледен път
   see cs: námraza
-  see da: glatføre, islag
+  see da: islag
   see el: ολισθηρότητα
   see en: icy
-  see et: libedus
-  see fi: liukkaus, jäätyminen, liukkaat kelit, liukkauksen
-  see hu: jegesedés, síkosság
-  see lt: plikšala
-  see lv: apledojums
-  see nl: gladheid, ijzelgevaar
+  see fi: jäätyminen, liukkaat kelit, liukkauksen
+  see hu: jegesedés
+  see nl: ijzelgevaar
   see pt: frio extremo
   see sk: námraza
   see sl: žled
-  see sv: halka
-  broader: weather
 
 heatwave:
   bg: гореща вълна, горещина, жега
@@ -1068,15 +1056,13 @@ heatwave:
   sk: vlna horúčav, horúčavy
   sl: vročinski val, vročina, vročinski valovi
   sv: värmebölja, hetta
-  see: temperature, urban heat island, drought, hot day, heatstroke
-  see de: Hitzeaktionsplan, heiß, Hitzeschutz
-  see fr: plan canicule
+  see: temperature, urban heat island, drought, hot day, heatstroke, heat action plan
+  broader: extreme weather
+  see de: heiß, Hitzeschutz
   see hu: hőségriadó, hőségriasztás
   see it: bollino rosso caldo
-  see nl: hitteplan
   see sk: teplo vonku
   see sv: värmevarning
-  broader: extreme weather
 
 urban heat island:
   bg: градски топлинен остров
@@ -1103,10 +1089,9 @@ urban heat island:
   sk: mestský tepelný ostrov
   sl: mestni toplotni otok
   sv: urban värmeö, värmeö
-  see: heatwave, urban climate, heat stress, cooling spot, climate adaptation
-  see de: Klimakarte
-  see en: cool places
+  see: heatwave, urban climate, heat stress, cooling spot, climate adaptation, heat map
   broader: urban climate
+  see de: Klimakarte
 
 urban climate:
   bg: градски климат
@@ -1133,7 +1118,7 @@ urban climate:
   sk: mestská klíma
   sl: mestno podnebje
   sv: stadsklimat
-  see: urban heat island, climate
+  see: urban heat island, climate, cold air corridor
   broader: climate
 
 heat stress:
@@ -1283,7 +1268,7 @@ flood mapping:
   sl: poplavna karta
   sv: översvämningskarta
   see: flood, flood risk, hazard map, flood protection, floodplain
-  broader: hazard map
+  broader: flood
 
 wildfire:
   bg: горски пожар
@@ -1346,12 +1331,12 @@ earthquake:
   sk: zemetrasenie, otrasy
   sl: potres
   sv: jordbävning, jordskalv, skalv
-  see: disaster, volcano, seismology, seismic zone
+  see: disaster, volcano, seismology, seismic zone, epicentre
+  broader: natural disaster
   see cs: zemětřesení v Česku
   see it: INGV
   see ro: INFP
   see sl: potresna varnost
-  broader: natural disaster
 
 seismology:
   bg: сеизмология
@@ -1407,7 +1392,6 @@ volcano:
   sv: vulkan
   see: earthquake, volcanic eruption, lava, disaster
   see it: Etna
-  see pl: erupcja
 
 landslide:
   bg: свлачище, свлачища
@@ -1429,16 +1413,15 @@ landslide:
   mt: żerżiq tal-art
   nl: aardverschuiving, grondverschuiving, aardverschuivingen
   pl: osuwisko, osuwiska
-  pt: deslizamento de terras, derrocada, deslizamentos, aluimento de terras
+  pt: deslizamento de terras, derrocada, deslizamentos, aluimento de terras, desabamento
   ro: alunecare de teren, alunecări de teren, surpare
   sk: zosuv pôdy, zosuv
   sl: zemeljski plaz, usad, plazovi zemlje
   sv: jordskred, ?ras, ?skred, lerskred, ras och skred
   see: disaster, avalanche, rockfall, debris flow
+  broader: natural disaster
   see de: Bergsturz
   see it: dissesto idrogeologico, vincolo idrogeologico, assetto idrogeologico, IFFI
-  see pt: desabamento
-  broader: natural disaster
 
 avalanche:
   bg: лавина
@@ -1465,7 +1448,7 @@ avalanche:
   sk: lavína
   sl: snežni plaz, plazovi, lavina, snežni plazovi
   sv: lavin, snölavin
-  see: snow, disaster, avalanche warning
+  see: snow, disaster, avalanche warning, landslide
   broader: natural disaster
 
 avalanche warning:
@@ -1497,62 +1480,34 @@ avalanche warning:
   broader: public warning
 
 air quality:
-  bg: качество на въздуха, чистота на въздуха, чист въздух
-  cs: kvalita ovzduší, stav ovzduší, čistota ovzduší
-  da: luftkvalitet, ren luft, luftmåling
-  de: Luftqualität, Luftgüte, saubere Luft, AQI, Luftwerte, Luftmesswerte
-  el: ποιότητα του αέρα, ποιότητα ατμόσφαιρας
-  en: air quality, air quality index, clean air, air quality today
-  es: calidad del aire, aire limpio, índice de calidad del aire
-  et: õhukvaliteet, õhu kvaliteet, õhuseire, õhukvaliteedi
-  fi: ilmanlaatu, puhdas ilma, ilmanlaadun
-  fr: qualité de l'air, indice ATMO
-  ga: cáilíocht an aeir
-  hr: kvaliteta zraka, čistoća zraka
-  hu: levegőminőség, légszennyezettség, tiszta levegő
-  it: qualità dell'aria, aria pulita, indice qualità aria
-  lt: oro kokybė
-  lv: gaisa kvalitāte, gaisa monitorings
-  mt: kwalità tal-arja
-  nl: luchtkwaliteit, schone lucht, luchtmeting, luchtkwaliteitsindex
-  pl: jakość powietrza, stan powietrza, jakość powietrza dziś
-  pt: qualidade do ar, ar limpo
-  ro: calitatea aerului, aer curat
-  sk: kvalita ovzdušia, čistota ovzdušia
-  sl: kakovost zraka, čist zrak
-  sv: luftkvalitet, ren luft, luftmätning
-  see: air pollution, particulate matter, air, air monitoring station
-  see fi: hengitysilma
-
-air pollution:
-  bg: замърсяване на въздуха, мръсен въздух, замърсен въздух
-  cs: znečištění ovzduší, znečištění vzduchu
-  da: luftforurening, beskidt luft
-  de: Luftverschmutzung, Luftschadstoffe, schmutzige Luft
-  el: ατμοσφαιρική ρύπανση, ρύπανση του αέρα, ατμοσφαιρικοί ρύποι
-  en: air pollution, air pollutants
-  es: contaminación atmosférica, contaminación del aire, polución, contaminación aérea, polución del aire
-  et: õhusaaste, õhureostus, saastatud õhk, saastatud õhu
-  fi: ilmansaasteet, ilman epäpuhtaudet, saastunut ilma
-  fr: pollution de l'air, pollution atmosphérique, polluants atmosphériques, pic de pollution
-  ga: truailliú aeir
-  hr: onečišćenje zraka, zagađenje zraka
-  hu: légszennyezés, szennyezett levegő
-  it: inquinamento atmosferico, inquinamento dell'aria
-  lt: oro tarša, oro užterštumas
-  lv: gaisa piesārņojums, piesārņots gaiss
-  mt: tniġġis tal-arja
-  nl: luchtverontreiniging, luchtvervuiling, vuile lucht
-  pl: zanieczyszczenie powietrza, zanieczyszczone powietrze
-  pt: poluição atmosférica, poluição do ar, ar poluído
-  ro: poluarea aerului, poluare atmosferică, aer poluat
-  sk: znečistenie ovzdušia
-  sl: onesnaženost zraka, onesnaženje zraka, onesnažen zrak
-  sv: luftförorening, luftföroreningar, smutsig luft
-  see: air quality, nitrogen dioxide, pollution, smog, exhaust gas
+  bg: качество на въздуха, чистота на въздуха, чист въздух, замърсяване на въздуха, мръсен въздух, замърсен въздух
+  cs: kvalita ovzduší, stav ovzduší, čistota ovzduší, znečištění ovzduší, znečištění vzduchu
+  da: luftkvalitet, ren luft, luftmåling, luftforurening, beskidt luft
+  de: Luftqualität, Luftgüte, saubere Luft, AQI, Luftwerte, Luftmesswerte, Luftverschmutzung, Luftschadstoffe, schmutzige Luft
+  el: ποιότητα του αέρα, ποιότητα ατμόσφαιρας, ατμοσφαιρική ρύπανση, ρύπανση του αέρα, ατμοσφαιρικοί ρύποι
+  en: air quality, air quality index, clean air, air quality today, air pollution, air pollutants
+  es: calidad del aire, aire limpio, índice de calidad del aire, contaminación atmosférica, contaminación del aire, polución, contaminación aérea, polución del aire
+  et: õhukvaliteet, õhu kvaliteet, õhuseire, õhukvaliteedi, õhusaaste, õhureostus, saastatud õhk, saastatud õhu
+  fi: ilmanlaatu, puhdas ilma, ilmanlaadun, ilmansaasteet, ilman epäpuhtaudet, saastunut ilma
+  fr: qualité de l'air, indice ATMO, pollution de l'air, pollution atmosphérique, polluants atmosphériques, pic de pollution
+  ga: cáilíocht an aeir, truailliú aeir
+  hr: kvaliteta zraka, čistoća zraka, onečišćenje zraka, zagađenje zraka
+  hu: levegőminőség, légszennyezettség, tiszta levegő, légszennyezés, szennyezett levegő
+  it: qualità dell'aria, aria pulita, indice qualità aria, inquinamento atmosferico, inquinamento dell'aria
+  lt: oro kokybė, oro tarša, oro užterštumas
+  lv: gaisa kvalitāte, gaisa monitorings, gaisa piesārņojums, piesārņots gaiss
+  mt: kwalità tal-arja, tniġġis tal-arja
+  nl: luchtkwaliteit, schone lucht, luchtmeting, luchtkwaliteitsindex, luchtverontreiniging, luchtvervuiling, vuile lucht
+  pl: jakość powietrza, stan powietrza, jakość powietrza dziś, zanieczyszczenie powietrza, zanieczyszczone powietrze
+  pt: qualidade do ar, ar limpo, poluição atmosférica, poluição do ar, ar poluído
+  ro: calitatea aerului, aer curat, poluarea aerului, poluare atmosferică, aer poluat
+  sk: kvalita ovzdušia, čistota ovzdušia, znečistenie ovzdušia
+  sl: kakovost zraka, čist zrak, onesnaženost zraka, onesnaženje zraka, onesnažen zrak
+  sv: luftkvalitet, ren luft, luftmätning, luftförorening, luftföroreningar, smutsig luft
+  see: particulate matter, air monitoring station, nitrogen dioxide, pollution, smog, exhaust gas
   see de: Feinstaubalarm
+  see fi: hengitysilma
   see it: superamento PM10
-  broader: pollution
 
 smog:
   bg: смог
@@ -1579,8 +1534,8 @@ smog:
   sk: smog
   sl: smog
   sv: smog
-  see: air pollution, particulate matter, exhaust gas
-  broader: air pollution
+  see: air quality, particulate matter, exhaust gas
+  broader: air quality
 
 particulate matter:
   bg: фини прахови частици, ФПЧ, PM10
@@ -1607,11 +1562,11 @@ particulate matter:
   sk: prachové častice, polietavý prach, PM10
   sl: trdni delci, prašni delci, PM10, delci
   sv: partiklar i luft, luftburna partiklar, PM10, partikelhalt
-  see: air quality, air pollution, PM2.5, dust
+  see: air quality, PM2.5, dust, smog
+  broader: air quality
   see cs: polétavý
   see es: PM2, 5
   see fi: katupöly
-  broader: air pollution
 
 PM2.5:
   bg: PM2.5
@@ -1666,8 +1621,8 @@ nitrogen dioxide:
   sk: oxid dusičitý, NO2
   sl: dušikov dioksid, NO2
   sv: kvävedioxid, NO2
-  see: air pollution, air quality, nitrogen oxides
-  broader: nitrogen oxides
+  see: air quality, nitrogen oxides
+  broader: air quality
 
 nitrogen oxides:
   bg: азотни оксиди
@@ -1694,8 +1649,8 @@ nitrogen oxides:
   sk: oxidy dusíka
   sl: dušikovi oksidi
   sv: kväveoxider
-  see: nitrogen dioxide, air pollution
-  broader: air pollution
+  see: nitrogen dioxide, air quality
+  broader: air quality
 
 ozone:
   bg: озон
@@ -1722,8 +1677,8 @@ ozone:
   sk: ozón
   sl: ozon
   sv: ozon, marknära ozon
-  see: air quality, air pollution, ozone layer
-  broader: air pollution
+  see: air quality, ozone layer
+  broader: air quality
 
 ozone layer:
   bg: озонов слой
@@ -1805,7 +1760,7 @@ pollution:
   sk: znečistenie, znečisťujúce látky, znečisťovanie
   sl: onesnaženje, onesnaževala, onesnaževanje, onesnažen
   sv: förorening, föroreningar, förorena, miljögifter, nedsmutsning
-  see: environment, air pollution, contaminated site
+  see: environment, air quality, contaminated site
   see hu: méreganyag
 
 industrial emissions:
@@ -1833,7 +1788,8 @@ industrial emissions:
   sk: priemyselné emisie
   sl: industrijske emisije
   sv: industriutsläpp
-  see: pollution, emission, environmental permit, pollutant release register, greenhouse gas
+  see: pollution, emission, environmental permit, pollutant release register, greenhouse gas, environmental impact assessment
+  broader: emission
   see bg: комплексно разрешително
   see cs: IPPC
   see de: Immissionsschutz, Schornsteinabgase
@@ -1843,7 +1799,6 @@ industrial emissions:
   see lt: TIPK leidimas, išmetamieji teršalai
   see lv: piesārņojošas darbības atļauja
   see sk: integrované povolenie, IPKZ
-  broader: emission
 
 pollutant release register:
   bg: регистър на замърсителите, PRTR
@@ -1959,7 +1914,7 @@ water resources:
 
 water body:
   bg: водни обекти
-  cs: vodní útvar, povrchové vody
+  cs: vodní útvar, povrchové vody, vodní plocha
   da: overfladevand
   de: Gewässer, Oberflächengewässer
   el: επιφανειακά ύδατα
@@ -1979,7 +1934,7 @@ water body:
   pl: wody powierzchniowe
   pt: massa de água, águas superficiais
   ro: corp de apă, ape de suprafață
-  sk: vodný útvar, povrchové vody
+  sk: vodný útvar, povrchové vody, vodná plocha
   sl: vodno telo, površinske vode
   sv: vattenförekomst, ytvatten
   see: water, river, lake, hydrography, pond, surface water
@@ -2010,7 +1965,7 @@ water quality:
   sk: kvalita vody
   sl: kakovost vode, kakovost voda
   sv: vattenkvalitet, rent vatten
-  see: water, drinking water, bathing water, water sample
+  see: water, drinking water, bathing water, water sample, ecological status, water pollution, eutrophication, conductivity
   see es: calidad del agua del grifo
 
 drinking water:
@@ -2070,20 +2025,16 @@ water supply:
   sk: vodovod, zásobovanie vodou, vodovodný, vodárenský
   sl: vodovod, oskrba z vodo, vodooskrba, vodovodni
   sv: vattenförsörjning
-  see: drinking water, water mains, water utility, waterworks, water, sewerage
+  see: drinking water, water mains, water utility, waterworks, water, sewerage, water outage
   see de: Wasseranschluss
   see el: ΕΥΔΑΠ
-  see es: corte de agua
   see et: Tallinna Vesi
   see fi: vesiliittymä
-  see fr: coupure d'eau
-  see hr: Vodoopskrba i odvodnja
   see lt: Vilniaus vandenys
   see lv: Rīgas ūdens
   see mt: Korporazzjoni għas-Servizzi, WSC
   see nl: wateraansluiting
-  see pt: corte de água
-  see ro: întrerupere apă, apă oprită, Apa Nova, avarie apă
+  see ro: apă oprită, Apa Nova, avarie apă
   see sl: komunala vodovod
   see sv: kommunalt VA
 
@@ -2296,8 +2247,7 @@ water level:
   sk: vodný stav, hladina vody, stav riek
   sl: vodostaj, vodostaj rek
   sv: vattenstånd, vattennivå, vattenstånden, pegel
-  see: flood, water, hydrology, river discharge
-  see bg: воден отток
+  see: flood, water, hydrology, river discharge, gauging station
   see fr: Vigicrues
   see pt: nível das barragens
   see ro: debit, nivelul Dunării
@@ -2354,20 +2304,16 @@ wastewater:
   sk: odpadová voda
   sl: odpadna voda, odplake
   sv: avloppsvatten, spillvatten
-  see: sewerage, wastewater treatment, sewage treatment plant, septic tank, water
-  see bg: пречистване на вода
-  see cs: čistírna, žumpa
+  see: sewerage, wastewater treatment, sewage treatment plant, septic tank, water, wastewater monitoring
+  see cs: žumpa
   see et: biopuhasti
-  see hr: pročišćivač
   see hu: emésztő
-  see lt: valymo įrenginiai
-  see lv: attīrīšanas iekārtas, bioloģiskās attīrīšanas iekārtas
-  see pt: estação de tratamento
-  see sk: čistička, čistiareň, žumpa
+  see lv: bioloģiskās attīrīšanas iekārtas
+  see sk: žumpa
   see sv: enskilt avlopp
 
 wastewater treatment:
-  bg: пречистване на отпадъчни води
+  bg: пречистване на отпадъчни води, пречистване на вода
   cs: čištění odpadních vod
   da: spildevandsrensning
   de: Abwasserreinigung, Abwasserbehandlung, Abwasserentsorgung
@@ -2391,7 +2337,7 @@ wastewater treatment:
   sk: čistenie odpadových vôd
   sl: čiščenje odpadnih voda
   sv: avloppsrening
-  see: wastewater, sewage treatment plant, septic tank
+  see: wastewater, sewage treatment plant, septic tank, water reuse
 
 sewerage:
   bg: канализация, канализационен, канал, канализационни
@@ -2418,18 +2364,17 @@ sewerage:
   sk: kanalizácia, stoková sieť, kanalizačný, kanalizácií
   sl: kanalizacija, kanalizacijski
   sv: avlopp, avloppsnät, avloppsledning, VA-nät, avloppsrör, kloak
-  see: wastewater, stormwater, manhole, septic tank
+  see: wastewater, stormwater, manhole, septic tank, pumping station, water supply
   see de: Entwässerung
   see en: drainage, blocked drain
   see et: kanalisatsiooniühendus, kanalisatsiooniühendused
   see ga: draenáil, draenála
   see hu: lefolyó
-  see it: allaccio fognatura
   see lt: drenažas
-  see pt: ligação ao saneamento, drenagem
+  see pt: drenagem
   see ro: racordare la canalizare
   see sl: odtok
-  see sv: vatten och avlopp, VA
+  see sv: VA
 
 stormwater:
   bg: дъждовна вода
@@ -2456,16 +2401,12 @@ stormwater:
   sk: dažďová voda, zrážková voda, dažďovka
   sl: padavinska voda, meteorna voda, deževnica
   sv: dagvatten, regnvatten
-  see: sewerage, precipitation, surface runoff, rainwater harvesting, flood, retention basin, cistern
-  see bg: дъждовна канализация
-  see cs: nádrž na dešťovku, dešťová kanalizace
+  see: sewerage, precipitation, surface runoff, rainwater harvesting, flood, retention basin, cistern, storm sewer
+  see cs: nádrž na dešťovku
   see da: LAR, faskine
-  see de: Starkregenvorsorge, Regenwasserkanal
-  see hr: kišna kanalizacija
+  see de: Starkregenvorsorge
   see hu: esővízgyűjtő
-  see lv: lietus kanalizācija
-  see nl: regenton, afkoppelen, regenwaterafvoer
-  see pl: kanalizacja deszczowa
+  see nl: regenton, afkoppelen
   see pt: aproveitamento de água
   see sk: nádrž na dažďovku
 
@@ -2667,12 +2608,8 @@ sea level:
   see: water level, sea level rise, tide, sea wave, marine environment, wave height
   see da: vandstigning, højvandsstand
   see de: Ebbe
-  see en: tide times
-  see es: tabla de mareas
-  see fr: horaires des marées
   see hu: apály, dagály
   see it: acqua alta
-  see pt: tabela de marés
 
 coastal erosion:
   bg: брегова ерозия, ерозия на брега
@@ -2701,7 +2638,6 @@ coastal erosion:
   sv: kusterosion, stranderosion
   see: sea level, marine environment, coast, coastal protection, dyke, flood protection
   see cs: eroze břehů
-  see en: sea wall
   see nl: dijkverzwaring
 
 coastal protection:
@@ -2710,7 +2646,7 @@ coastal protection:
   da: kystbeskyttelse, kystsikring
   de: Küstenschutz
   el: προστασία ακτών
-  en: coastal protection, coastal defence
+  en: coastal protection, coastal defence, sea wall
   es: protección costera
   et: rannikukaitse
   fi: rannikon suojaus
@@ -2758,7 +2694,6 @@ glacier:
   sv: glaciär, glaciärer
   see: snow, climate change, permafrost, sea ice
   see da: indlandsis, isen i Grønland
-  see de: Gletscherschmelze
   see en: melting ice
   see fr: fonte des glaces
   see it: scioglimento dei ghiacci
@@ -2792,14 +2727,11 @@ waste:
   sk: odpad, smeti, odpadky, odpadový
   sl: odpadki, smeti, odpadek
   sv: avfall, sopor, skräp, avfallet
-  see: waste management, waste collection, recycling, household waste
+  see: waste management, waste collection, recycling, household waste, landfill, waste sorting
   see da: affaldsplan
   see fi: roskien vienti
-  see hr: smetlište
   see lv: miskaste, miskasšu
   see ro: rebuturi
-  see sl: smetišče
-  see sv: sopsortering hushåll
 
 waste management:
   bg: управление на отпадъците
@@ -2872,36 +2804,33 @@ waste container:
   cs: kontejner na odpad, popelnice, odpadkový koš, koš, odpadkové koše
   da: affaldscontainer, skraldespand, affaldsspand, skraldebøtte, affaldsbeholder
   de: Mülltonne, Abfallbehälter, Mülleimer, Müllcontainer
-  el: κάδος απορριμμάτων, σκουπιδοτενεκές, ?κάδος
+  el: κάδος απορριμμάτων, σκουπιδοτενεκές, ?κάδος, κάδος ανακύκλωσης
   en: waste container, dustbin, ?bin, wheelie bin
-  es: contenedor de basura, cubo de basura
-  et: prügikast, jäätmekonteiner, prügikastid, prügikonteiner, prügiurn
+  es: contenedor de basura, cubo de basura, contenedor de reciclaje
+  et: prügikast, jäätmekonteiner, prügikastid, prügikonteiner, prügiurn, pakendikonteiner
   fi: jäteastia, roska-astia, roskakori, roskis, roskikset, jäteastiat, roska-astiat
   fr: poubelle, conteneur à déchets, bac poubelle
   ga: bosca bruscair, coimeádán dramhaíola, boscaí bruscair, araid bruscair
   hr: kontejner za otpad, kanta za smeće, kontejner za smeće, koš za smeće
   hu: hulladékgyűjtő, szemetes, kuka, kukák, szemeteskuka, hulladéktároló
-  it: cassonetto, contenitore per rifiuti, ?bidone, pattumiera
-  lt: šiukšliadėžė, atliekų konteineris, konteineriai atliekoms, konteineris šiukšlėms
-  lv: atkritumu konteiners, atkritumu urna, konteineri atkritumiem
+  it: cassonetto, contenitore per rifiuti, ?bidone, pattumiera, contenitori dei rifiuti
+  lt: šiukšliadėžė, atliekų konteineris, konteineriai atliekoms, konteineris šiukšlėms, rūšiavimo konteineriai
+  lv: atkritumu konteiners, atkritumu urna, konteineri atkritumiem, šķirošanas konteineri
   mt: kontenitur tal-iskart, landa taż-żibel, landa tal-iskart, barmil taż-żibel, skips
   nl: vuilnisbak, afvalcontainer, prullenbak, kliko
   pl: kosz na śmieci, kontener na odpady, pojemnik na odpady, śmietnik, kubeł, pojemniki na śmieci, kubła, kontenery na śmieci
-  pt: contentor do lixo, caixote do lixo
+  pt: contentor do lixo, caixote do lixo, ecoponto
   ro: container de gunoi, coș de gunoi, pubelă, tomberon, tomberoane, pubele, coșuri de gunoi
   sk: kontajner na odpad, smetný kôš, smetná nádoba, smetiak, kôš, popolnica
   sl: zabojnik za odpadke, koš za smeti, smetnjak, smeti koš, zabojniki, koš
   sv: soptunna, avfallskärl, avfallsbehållare, sopkärl
-  see: waste collection, litter bin, bottle bank, underground container, recycling, waste collection point
+  see: waste collection, litter bin, bottle bank, underground container, recycling, waste collection point, waste sorting
   see de: Restmülltonne
-  see el: κάδος ανακύκλωσης, μπλε κάδος
-  see es: contenedor de reciclaje, contenedor amarillo
-  see et: pakendikonteiner
+  see el: μπλε κάδος
+  see es: contenedor amarillo
   see fr: bac jaune
   see ga: bosca donn
-  see lt: rūšiavimo konteineriai
-  see lv: šķirošanas konteineri
-  see pt: ecoponto, contentor amarelo
+  see pt: contentor amarelo
 
 recycling:
   bg: рециклиране, рециклирам
@@ -2965,8 +2894,8 @@ waste sorting:
   ro: sortarea deșeurilor, colectare selectivă
   sk: triedenie odpadu, triedený zber, triediť odpad, triedenie
   sl: ločevanje odpadkov, ločeno zbiranje, ločevati smeti, ločevanje
-  sv: källsortering, sopsortering, sortera sopor
-  see: recycling, waste collection
+  sv: källsortering, sopsortering, sortera sopor, sopsortering hushåll
+  see: recycling, waste collection, recycling centre, waste container, bottle bank, underground container, waste collection calendar, waste
   broader: waste management
 
 recycling centre:
@@ -2981,26 +2910,25 @@ recycling centre:
   fi: jäteasema, kierrätyskeskus, sorttiasema, kierrätyskeskuksen
   fr: déchetterie, décheterie, parc à conteneurs
   ga: ionad athchúrsála, ionaid athchúrsála, lárionad athchúrsála
-  hr: reciklažno dvorište
+  hr: reciklažno dvorište, mobilno reciklažno dvorište
   hu: hulladékudvar, lomudvar
   it: centro di raccolta, isola ecologica, ecocentro, discarica comunale, piattaforma ecologica
   lt: didelių gabaritų atliekų aikštelė, atliekų surinkimo aikštelė
   lv: atkritumu šķirošanas laukums, šķirošanas laukums, EKO laukums
   mt: sit għall-iskart goff, civic amenity site
-  nl: milieustraat, recyclagepark, containerpark, afvalbrengstation, gemeentewerf, afvalpunt
+  nl: milieustraat, recyclagepark, containerpark, afvalbrengstation, gemeentewerf, afvalpunt, recyclagecentrum
   pl: PSZOK, punkt selektywnej zbiórki
   pt: ecocentro, centro de recolha de resíduos
   ro: centru de colectare, centru de reciclare, centre de colectare, centru de colectare deșeuri, centre de reciclare
   sk: zberný dvor
   sl: zbirni center, zbirni centri, smetarski center
-  sv: återvinningscentral, tippen, ÅVC
-  see: recycling, waste, bulky waste
+  sv: återvinningscentral, tippen, ÅVC, återvinningsstation
+  see: recycling, waste, bulky waste, waste sorting, waste collection point
   see da: lossepladsen
   see fr: horaires déchetterie
-  see hr: mobilno reciklažno dvorište
   see hu: gyűjtőpont, gyűjtőpontok
   see mt: bring-in sites
-  see sv: återvinningsstation, sopstation
+  see sv: sopstation
 
 hazardous waste:
   bg: опасни отпадъци
@@ -3027,7 +2955,8 @@ hazardous waste:
   sk: nebezpečný odpad
   sl: nevarni odpadki
   sv: farligt avfall, kemikalieavfall
-  see: waste, hazardous substances
+  see: waste, hazardous substances, waste medicines
+  broader: waste
   see da: miljøboks, malingrester
   see de: Schadstoffmobil
   see et: ohtlike jäätmete kogumine
@@ -3035,7 +2964,6 @@ hazardous waste:
   see hu: festékmaradék
   see it: rifiuti speciali
   see sv: miljöstation, färgrester
-  broader: waste
 
 electronic waste:
   bg: електронни отпадъци, ИУЕЕО, стари уреди, стара техника
@@ -3095,7 +3023,8 @@ plastic waste:
   sk: plastový odpad
   sl: plastični odpadki
   sv: plastavfall, plastskräp
-  see: plastic, packaging waste, microplastics, marine litter, recycling
+  see: plastic, packaging waste, microplastics, marine litter, recycling, plastic bag
+  broader: waste
   see bg: пластмаса в морето
   see cs: plasty v moři
   see da: plastik i havet
@@ -3107,7 +3036,6 @@ plastic waste:
   see sk: plasty v mori
   see sl: plastika v morju
   see sv: plast i havet
-  broader: waste
 
 packaging waste:
   bg: отпадъци от опаковки
@@ -3116,10 +3044,10 @@ packaging waste:
   de: Verpackungsmüll
   el: απορρίμματα συσκευασίας, συσκευασίες προς ανακύκλωση
   en: packaging waste
-  es: residuos de envases
+  es: residuos de envases, envases reciclables
   et: pakendijäätmed
   fi: pakkausjäte
-  fr: déchets d'emballages
+  fr: déchets d'emballages, emballages recyclables
   ga: dramhaíl phacáistíochta
   hr: ambalažni otpad
   hu: csomagolási hulladék
@@ -3134,16 +3062,16 @@ packaging waste:
   sk: obalový odpad
   sl: odpadna embalaža, embalaža odpadki
   sv: förpackningsavfall
-  see: packaging, plastic waste, recycling, bottle deposit, deposit return
+  see: packaging, plastic waste, recycling, deposit return
+  broader: waste
   see bg: пластмасови бутилки, амбалаж
   see cs: obaly, vratné lahve
   see da: pantflasker, pantautomat
   see de: Mehrweg, Pfandflaschen, Leergut
   see en: returnable bottles
-  see es: envases, envases reciclables
+  see es: envases
   see et: taara, taaraautomaat, pudelid, taaraautomaadi
   see fi: palautuspullot, pantillinen, pullonpalautuksen, pantillisen
-  see fr: emballages recyclables
   see ga: buidéil
   see hr: plastične boce
   see hu: visszaváltható palack, REpont
@@ -3157,19 +3085,18 @@ packaging waste:
   see ro: RetuRO, returnare ambalaje, returnare sticle
   see sk: obaly, PET fľaše
   see sv: pantburkar, pantflaskor, returförpackningar
-  broader: waste
 
 deposit return:
   bg: депозитна система
   cs: zálohový systém, zálohy na PET
   da: pant, flaskepant
-  de: ?Pfand, Pfandsystem
+  de: ?Pfand, Pfandsystem, Flaschenpfand, Einwegpfand
   el: σύστημα επιστροφής εγγύησης
-  en: deposit return, deposit scheme
-  es: SDDR, retorno de envases
+  en: deposit return, deposit scheme, bottle deposit
+  es: SDDR, retorno de envases, depósito de envases
   et: pandisüsteem, pant, pandi
   fi: pantti, pullopantti, pullonpalautus
-  fr: consigne
+  fr: consigne, consigne des bouteilles
   ga: scéim taisce buidéal
   hr: povratna naknada, povrat boca
   hu: betétdíj, palackvisszaváltás, DRS
@@ -3184,7 +3111,7 @@ deposit return:
   sk: zálohy na fľaše
   sl: kavcija za plastenke
   sv: pant
-  see: packaging waste, bottle deposit, recycling
+  see: packaging waste, recycling
 
 biowaste:
   bg: биоотпадъци
@@ -3192,44 +3119,37 @@ biowaste:
   da: madaffald, bioaffald
   de: Bioabfall, Biomüll
   el: βιοαπόβλητα, οργανικά απόβλητα
-  en: biowaste, organic waste
+  en: biowaste, organic waste, food scraps
   es: biorresiduos, residuo orgánico, basura orgánica
-  et: biojäätmed, biolagunevad jäätmed
-  fi: biojäte
-  fr: biodéchets
-  ga: bithdhramhaíl, bithdhramhaíola
+  et: biojäätmed, biolagunevad jäätmed, toidujäätmed
+  fi: biojäte, ruokajäte
+  fr: biodéchets, déchets alimentaires
+  ga: bithdhramhaíl, bithdhramhaíola, dramhaíl bhia
   hr: biootpad
   hu: biohulladék
   it: rifiuti organici, ?umido, rifiuto umido, ?organico
-  lt: biologinės atliekos
+  lt: biologinės atliekos, maisto atliekos
   lv: bioloģiskie atkritumi
-  mt: skart organiku
+  mt: skart organiku, skart tal-ikel
   nl: gft, groente- fruit- en tuinafval
-  pl: bioodpady, odpady bio
+  pl: bioodpady, odpady bio, odpady kuchenne
   pt: biorresíduos, resíduos orgânicos, lixo orgânico
-  ro: biodeșeuri
+  ro: biodeșeuri, resturi alimentare
   sk: bioodpad
   sl: biološki odpadki, biološke smeti
   sv: matavfall, bioavfall, biologiskt avfall
   see: waste, composting, garden waste, food waste, recycling, compost, compost bin
+  broader: waste
   see cs: hnědá popelnice
   see da: bioposer
   see de: Biotonne
   see el: καφέ κάδος
-  see en: food scraps
   see es: contenedor marrón
-  see et: toidujäätmed, komposti
-  see fi: ruokajäte
-  see fr: déchets alimentaires
-  see ga: dramhaíl bhia
-  see lt: maisto atliekos
-  see mt: skart tal-ikel, borża bajda
+  see et: komposti
+  see mt: borża bajda
   see nl: gft-bak
-  see pl: odpady kuchenne
-  see ro: resturi alimentare
   see sk: hnedá nádoba
   see sv: matavfallspåse
-  broader: waste
 
 landfill:
   bg: депо за отпадъци, сметище
@@ -3243,7 +3163,7 @@ landfill:
   fi: kaatopaikka
   fr: décharge, enfouissement des déchets, décharge publique
   ga: láithreán líonta talún
-  hr: odlagalište otpada, deponij, odlagališta
+  hr: odlagalište otpada, deponij, odlagališta, smetlište
   hu: hulladéklerakó, szeméttelep, szemétlerakó, hulladéklerakók
   it: discarica
   lt: sąvartynas
@@ -3254,15 +3174,15 @@ landfill:
   pt: aterro sanitário, lixeira, ?aterros
   ro: groapă de gunoi, depozit de deșeuri, gropi de gunoi, rampă de gunoi
   sk: skládka odpadu, skládka, skládok
-  sl: odlagališče odpadkov, deponija, odlagališče
+  sl: odlagališče odpadkov, deponija, odlagališče, smetišče
   sv: deponi, soptipp, deponera
   see: waste, contaminated site
+  broader: waste management
   see bg: депо
   see hr: Jakuševec
   see lv: poligons
   see mt: Magħtab
   see nl: afvalberg
-  broader: waste management
 
 waste incineration:
   bg: изгаряне на отпадъци, инсинератор
@@ -3517,12 +3437,10 @@ contaminated site:
   sk: environmentálna záťaž, kontaminovaná pôda
   sl: onesnažena tla
   sv: förorenad mark, förorenade områden
-  see: pollution, soil, landfill, soil remediation
-  see fr: dépollution, BASOL
-  see it: bonifiche
-  see ro: decontaminare
-  see sv: EBH
+  see: pollution, soil, landfill, soil remediation, heavy metals, brownfield
   broader: pollution
+  see fr: BASOL
+  see sv: EBH
 
 asbestos:
   bg: азбест, етернит
@@ -3550,6 +3468,7 @@ asbestos:
   sl: azbest, salonitne plošče
   sv: asbest
   see: hazardous substances, renovation, demolition, asbestos removal
+  broader: hazardous substances
   see de: Asbestdach, Asbestdächer
   see es: fibrocemento, tejados de uralita
   see fr: diagnostic amiante
@@ -3558,9 +3477,8 @@ asbestos:
   see lv: šīferis
   see nl: asbestdaken
   see pl: dachy azbestowe
-  see pt: fibrocimento, telhado de amianto
+  see pt: fibrocimento
   see sl: azbestna streha
-  broader: hazardous substances
 
 asbestos removal:
   bg: премахване на азбест
@@ -3706,7 +3624,6 @@ noise:
   see: noise map, road noise, noise measurement, noise protection, decibel, environment, pollution, noise complaint
   see cs: hlasitý
   see da: larmende naboer
-  see en: noisy neighbours
   see es: ruido de vecinos
   see fi: meluselvitys, meluaminen, äänekäs naapuri
   see hu: hangos szomszéd, csendrendelet
@@ -3826,7 +3743,7 @@ odour:
   sk: zápach, smrad, zápachu
   sl: smrad, neprijetne vonjave, smrdi, vonj
   sv: lukt, luktstörning, dålig lukt, stank
-  see: air pollution, pollution
+  see: air quality, pollution
 
 light pollution:
   bg: светлинно замърсяване
@@ -3914,15 +3831,15 @@ nature conservation:
   sk: ochrana prírody
   sl: varstvo narave, ohranjanje narave
   sv: naturvård, naturskydd
-  see: nature, protected area, biodiversity
+  see: nature, protected area, biodiversity, nature reserve
+  broader: environmental protection
   see da: Danmarks Naturfredningsforening, fredning
   see de: Landschaftspflege, NABU
   see fi: luonnonsuojeluliitto
   see fr: conservatoire d'espaces naturels
-  see hu: természetvédő, természetvédelmi őr
+  see hu: természetvédő
   see nl: Natuurmonumenten, natuurorganisatie
   see sv: naturskyddsföreningen
-  broader: environmental protection
 
 protected area:
   bg: защитена територия, защитена зона
@@ -3931,8 +3848,8 @@ protected area:
   de: Schutzgebiet
   el: προστατευόμενη περιοχή
   en: protected area
-  es: espacio protegido, área protegida
-  et: kaitseala
+  es: espacio protegido, área protegida, espacios naturales
+  et: kaitseala, hoiuala
   fi: suojelualue
   fr: aire protégée, espace protégé
   ga: limistéar cosanta, limistéir chosanta
@@ -3952,8 +3869,6 @@ protected area:
   see: nature reserve, national park, Natura 2000, nature conservation, habitat, protected landscape
   see da: §3-område
   see el: NATURA
-  see es: espacios naturales
-  see et: hoiuala
   see fr: ZNIEFF
   see mt: Natura Trust
   see pl: użytki ekologiczne
@@ -4042,19 +3957,17 @@ national park:
   sl: narodni park
   sv: nationalpark
   see: protected area, nature, nature park, biosphere reserve, protected landscape, nature reserve
+  broader: protected area
   see bg: Рила, Пирин
   see cs: KRNAP
   see fi: Metsähallitus
   see fr: PNR
   see hr: Plitvička jezera, Krka
-  see it: parchi regionali
-  see lt: regioninis parkas
   see mt: Majjistral
   see pt: Gerês
   see ro: Delta Dunării
   see sk: TANAP
-  see sl: regijski park, Triglavski narodni park, TNP
-  broader: protected area
+  see sl: Triglavski narodni park, TNP
 
 biodiversity:
   bg: биологично разнообразие, биоразнообразие
@@ -4081,7 +3994,7 @@ biodiversity:
   sk: biodiverzita, biologická rozmanitosť
   sl: biotska raznovrstnost, biodiverziteta
   sv: biologisk mångfald, biodiversitet, artrikedom
-  see: nature, species, habitat
+  see: nature, species, habitat, ecosystem, species occurrence, nature conservation, habitat map
   see da: vild natur
 
 species:
@@ -4110,8 +4023,6 @@ species:
   sl: ?vrsta, živalske vrste, rastlinske vrste
   sv: djurarter, arter
   see: biodiversity, endangered species, protected species, species occurrence, wildlife, plant, red list, species protection
-  see en: endangered animals
-  see es: peligro de extinción
   see hu: védett állatok
   see nl: flora- en faunawet
   see pt: animais em extinção
@@ -4196,7 +4107,7 @@ species occurrence:
   sk: výskyt druhov
   sl: razširjenost vrst
   sv: artobservation
-  see: species, sighting, protected species, red list, endangered species, species protection
+  see: species, sighting, protected species, red list, endangered species, species protection, biodiversity
 
 invasive species:
   bg: инвазивни видове
@@ -4285,7 +4196,7 @@ ecosystem:
   sk: ?ekosystém
   sl: ?ekosistem
   sv: ?ekosystem, ekologiskt system
-  see: habitat, nature, ecology, ecosystem services
+  see: habitat, nature, ecology, ecosystem services, biodiversity
 
 ecology:
   bg: екология
@@ -4397,15 +4308,11 @@ wetland:
   sl: mokrišče
   sv: våtmark
   see: habitat, nature, bog, marsh, peat, salt marsh
+  broader: habitat
   see da: tørvejord, kær
-  see et: soo
-  see fi: suo, suot, suon
-  see lt: pelkė
-  see lv: purvs
+  see fi: suot, suon
   see mt: għadajjar
   see ro: deltă
-  see sv: myr
-  broader: habitat
 
 wildlife:
   bg: диви животни, фауна
@@ -4461,14 +4368,14 @@ birds:
   sk: vtáky, vtáctvo, vtáčí
   sl: ptice, ptiči
   sv: fåglar, fågel, fågelarter
-  see: wildlife, ornithology, breeding bird, birdwatching, species, stork, bird migration
+  see: wildlife, ornithology, breeding bird, birdwatching, species, stork, bird migration, nest box
+  broader: wildlife
   see da: DOF
   see de: Vogelschutz
   see fi: lintuhavainnot
   see fr: LPO
   see hu: madárles
   see nl: vogelbescherming
-  broader: wildlife
 
 ornithology:
   bg: орнитология
@@ -4551,6 +4458,7 @@ mosquito:
   sl: komar, komarji
   sv: mygga, myggor, stickmyggor
   see: insects, pest control, infectious disease, tiger mosquito, dengue
+  broader: insects
   see bg: пръскане срещу комари
   see cs: postřik komárů
   see da: myggestik, mitter
@@ -4562,11 +4470,10 @@ mosquito:
   see hu: szúnyoggyérítés, szúnyogirtás
   see pl: kleszcze i komary, odkomarzanie
   see pt: picada de mosquito
-  see ro: dezinsecție țânțari, tigru asiatic
+  see ro: tigru asiatic
   see sk: postrek komárov
   see sl: piki komarjev
   see sv: knott, myggmedel
-  broader: insects
 
 wolf:
   bg: вълк, вълци
@@ -4658,14 +4565,12 @@ marine mammals:
   sl: morski sesalci
   sv: marina däggdjur
   see: marine environment, whale, dolphin, harbour seal, wildlife, pinniped, porpoise, turtle
+  broader: wildlife
   see el: θαλάσσια χελώνα
-  see es: cetáceos
   see et: vaali
   see fi: norppa
-  see it: cetacei, foca monaca
-  see pt: cetáceos
+  see it: foca monaca
   see sv: val i havet
-  broader: wildlife
 
 amphibians:
   bg: земноводни
@@ -4805,7 +4710,6 @@ tree:
   sl: drevo, drevesa
   sv: träd
   see: tree inventory, street tree, green space, forest, plant, tree planting, tree felling, urban trees
-  see bg: рязане на дървета
   see cs: pasport zeleně
   see et: raie linnas
   see lt: želdiniai
@@ -4817,7 +4721,7 @@ green space:
   de: Grünfläche, Stadtgrün, begrünt, Stadtbegrünung
   el: χώροι πρασίνου, αστικό πράσινο, πράσινο, πράσινοι χώροι
   en: green space, urban green
-  es: zona verde, zonas verdes, espacios verdes, áreas verdes, zona ajardinada
+  es: zona verde, zonas verdes, espacios verdes, áreas verdes, zona ajardinada, jardines públicos, parques y jardines
   et: haljasala, haljastus
   fi: viheralue
   fr: espaces verts, espace vert
@@ -4825,31 +4729,28 @@ green space:
   hr: zelena površina, zelene površine, zelenilo
   hu: zöldterület, zöldfelület, zöldterületek, zöldfelületek
   it: verde pubblico, verde urbano, aree verdi, spazi verdi
-  lt: žalioji zona, žaliosios erdvės, želdynai
+  lt: žalioji zona, žaliosios erdvės, želdynai, parkai ir skverai
   lv: zaļā zona, apstādījumi, apzaļumošana
   mt: żona ħadra, spazju miftuħ aħdar, żoni ħodor
-  nl: groen, openbaar groen, groenvoorziening, stadsgroen, groenzone, groenvakken, hoofdgroenstructuur, groenstructuur, groenobjecten
+  nl: groen, openbaar groen, groenvoorziening, stadsgroen, groenzone, groenvakken, hoofdgroenstructuur, groenstructuur, groenobjecten, gebruiksgroen, groenvlak
   pl: tereny zielone, zieleń miejska, zieleń
   pt: espaço verde, áreas verdes, zona verde
-  ro: spațiu verde, spații verzi, spațiul verde, zone verzi
+  ro: spațiu verde, spații verzi, spațiul verde, zone verzi, parcuri și grădini
   sk: mestská zeleň, verejná zeleň, zeleň
-  sl: zelena površina, zelene površine, zelenica
+  sl: zelena površina, zelene površine, zelenica, park in zelenice
   sv: grönområde, grönyta, grönområden, parkmark
   see: park, tree, garden, public space, lawn, mowing
   see en: open space
-  see es: jardines públicos, parques y jardines
   see fi: viherrakentaminen, viherrakentamisen
   see ga: páirc, páirce
-  see lt: parkai ir skverai
   see mt: ġonna
-  see ro: parcuri și grădini
-  see sl: trava, park in zelenice
+  see sl: trava
 
 animal shelter:
   bg: приют за животни, приют
   cs: útulek pro zvířata, psí útulek, útulek, útulku
   da: dyreinternat, internat for dyr, kattehjem
-  de: Tierheim, Tierasyl
+  de: Tierheim, Tierasyl, Tierheime, Tierauffangstation
   el: καταφύγιο ζώων
   en: animal shelter, dog pound
   es: refugio de animales, protectora de animales, perrera, protectora
@@ -4863,31 +4764,29 @@ animal shelter:
   lt: gyvūnų prieglauda, prieglauda gyvūnams
   lv: dzīvnieku patversme, patversme dzīvniekiem
   mt: santwarju tal-annimali
-  nl: dierenasiel, dierenopvang
+  nl: dierenasiel, dierenopvang, opvangcentrum voor dieren, opvangcentra voor dieren, dierenopvangcentrum
   pl: schronisko dla zwierząt, ?schronisko
   pt: canil, gatil, abrigo de animais, canis
   ro: adăpost pentru animale, adăposturi de animale
   sk: útulok pre zvieratá, útulok, útulku
   sl: zavetišče za živali, zavetišče
   sv: djurhem, katthem
-  see: pet, animal welfare, stray animals, pet adoption, stray dogs, dog adoption, stray cats
+  see: pet, animal welfare, stray animals, pet adoption, stray dogs, dog adoption, stray cats, lost pet
   see da: bortløben kat, omplacering af dyr
-  see de: Fundtiere, entlaufene Katze
+  see de: entlaufene Katze
   see el: φιλοζωική
   see en: rescue dog
-  see es: perro perdido
   see et: loomakaitseselts, loomakaitseseltsi
-  see fi: löytöeläimet, löytökissa, karannut koira
-  see fr: SPA, chien perdu
+  see fi: löytökissa, karannut koira
+  see fr: SPA
   see ga: ISPCA
   see hu: elveszett kutya, gazdikereső
-  see it: cane smarrito
   see lt: beglobis
   see nl: vermiste kat
   see pt: cão perdido
   see ro: câine pierdut
   see sk: karanténna stanica
-  see sv: hittedjur, hittekatt, bortsprungen katt
+  see sv: hittekatt, bortsprungen katt
 
 animal welfare:
   bg: хуманно отношение към животните, защита на животните, права на животните
@@ -4974,8 +4873,8 @@ animal testing:
   see: animal welfare, laboratory, animal cruelty
 
 pest control:
-  bg: борба с вредители
-  cs: hubení škůdců
+  bg: борба с вредители, дезинсекция
+  cs: hubení škůdců, dezinsekce
   da: skadedyrsbekæmpelse
   de: Schädlingsbekämpfung, Kammerjäger
   el: απεντόμωση, καταπολέμηση παρασίτων
@@ -4985,32 +4884,26 @@ pest control:
   fi: tuholaistorjunta
   fr: lutte contre les nuisibles
   ga: rialú lotnaidí
-  hr: suzbijanje štetnika
-  hu: kártevőirtás
+  hr: suzbijanje štetnika, dezinsekcija
+  hu: kártevőirtás, rovarirtás
   it: disinfestazione
-  lt: kenkėjų kontrolė
-  lv: kaitēkļu apkarošana
+  lt: kenkėjų kontrolė, dezinsekcija
+  lv: kaitēkļu apkarošana, dezinsekcija
   mt: kontroll tal-pesti, pest control
   nl: ongediertebestrijding, plaagdierbeheersing
-  pl: zwalczanie szkodników
+  pl: zwalczanie szkodników, dezynsekcja
   pt: controlo de pragas, desinfestação
-  ro: combaterea dăunătorilor
-  sk: ničenie škodcov
-  sl: zatiranje škodljivcev
+  ro: combaterea dăunătorilor, dezinsecție
+  sk: ničenie škodcov, dezinsekcia
+  sl: zatiranje škodljivcev, dezinsekcija
   sv: skadedjursbekämpning
   see: hygiene, mosquito, rodent control, vermin, rat, bedbug, cockroach, mice
-  see bg: дезинсекция, мишки у дома
-  see cs: dezinsekce
+  see bg: мишки у дома
   see da: rotteanmeldelse, rottefænger, anmeld rotter
-  see hr: dezinsekcija
-  see hu: rovarirtás, poloska, poloskák
-  see lt: dezinsekcija
-  see lv: dezinsekcija
-  see pl: dezynsekcja
+  see hu: poloska, poloskák
   see pt: ratos
-  see ro: dezinsecție, gândaci
-  see sk: dezinsekcia, myši v dome
-  see sl: dezinsekcija
+  see ro: gândaci
+  see sk: myši v dome
   see sv: Anticimex
 
 rodent control:
@@ -5093,12 +4986,11 @@ algae:
   sk: riasy
   sl: alge
   sv: alger
-  see: water quality, blue-green algae, seaweed, algal bloom, bathing water
+  see: water quality, blue-green algae, seaweed, algal bloom, bathing water, chlorophyll
   see es: sargazo
-  see fi: levätilanne, sinilevätilanne, levätilanteen, sinilevätilanteen
+  see fi: levätilanne, levätilanteen, sinilevätilanteen
   see fr: algues vertes
   see it: mucillagine
-  see pl: zakwit sinic
   see pt: sargaço
 
 algal bloom:
@@ -5120,7 +5012,7 @@ algal bloom:
   lv: ūdens ziedēšana
   mt: proliferazzjoni tal-alka
   nl: algenbloei
-  pl: zakwit glonów
+  pl: zakwit glonów, zakwit sinic
   pt: proliferação de algas
   ro: înflorire algală
   sk: vodný kvet
@@ -5159,7 +5051,7 @@ environmental monitoring:
   bg: мониторинг на околната среда
   cs: monitoring životního prostředí
   da: miljøovervågning, miljømåling
-  de: Umweltmonitoring, Umweltüberwachung, Umweltmessung
+  de: Umweltmonitoring, Umweltüberwachung, Umweltmessung, Messnetz
   el: περιβαλλοντική παρακολούθηση
   en: environmental monitoring
   es: vigilancia ambiental, control ambiental
@@ -5173,7 +5065,7 @@ environmental monitoring:
   lt: aplinkos monitoringas
   lv: vides monitorings
   mt: monitoraġġ ambjentali
-  nl: milieumonitoring, milieumeting
+  nl: milieumonitoring, milieumeting, meetnet
   pl: monitoring środowiska
   pt: monitorização ambiental, monitoramento ambiental
   ro: monitorizarea mediului
@@ -5181,9 +5073,7 @@ environmental monitoring:
   sl: monitoring okolja
   sv: miljöövervakning, miljömätning
   see: environment, air quality, monitoring station, sensor, weather station
-  see de: Messnetz
   see en: environmental sensor
-  see nl: meetnet
 
 environmental impact assessment:
   bg: оценка на въздействието върху околната среда, ОВОС
@@ -5773,14 +5663,14 @@ sustainable consumption:
   de: nachhaltiger Konsum
   el: βιώσιμη κατανάλωση
   en: sustainable consumption, green shopping, ethical consumption
-  es: consumo sostenible, consumo responsable, consumo ecológico
+  es: consumo sostenible, consumo responsable, consumo ecológico, vida sostenible
   et: säästev tarbimine
   fi: kestävä kulutus
   fr: consommation responsable, consommation durable
   ga: tomhaltas inbhuanaithe
   hr: održiva potrošnja
   hu: fenntartható fogyasztás
-  it: consumo sostenibile, consumo responsabile
+  it: consumo sostenibile, consumo responsabile, vivere sostenibile
   lt: tvarus vartojimas
   lv: ilgtspējīgs patēriņš
   mt: konsum sostenibbli
@@ -5794,8 +5684,6 @@ sustainable consumption:
   see: sustainability, eco-label, green products, eco-friendly, zero waste
   see de: Unverpackt
   see el: οικολογικός τρόπος ζωής
-  see es: vida sostenible
-  see it: vivere sostenibile
   see pt: vida sustentável
   see ro: viață sustenabilă
 

@@ -25,7 +25,7 @@ finance:
   sk: financie, finančné služby, finančný, finančných služieb
   sl: finance, finančne storitve, finančni
   sv: finans, finansiella tjänster, ekonomi och finans
-  see: bank, payment, insurance, investment, money
+  see: bank, payment, insurance, investment, money, fintech
   see da: finansiering
   see es: financiación
   see et: rahandusministeerium
@@ -86,7 +86,7 @@ bank:
   sk: banka, bankovníctvo, bankový
   sl: banka, bančništvo, bančni
   sv: bank, kreditinstitut, bankkontor
-  see: finance, bank account, loan, cash machine, savings bank
+  see: finance, bank account, loan, cash machine, savings bank, bank branch
   see hu: takarékszövetkezet, takarékszövetkezetek
 
 bank account:
@@ -114,7 +114,7 @@ bank account:
   sk: bankový účet, bežný účet, účet, založiť účet
   sl: bančni račun, transakcijski račun, TRR, račun na banki, odprtje računa, osebni račun
   sv: bankkonto, lönekonto, ?konto, konton
-  see: bank, payment, open banking, IBAN
+  see: bank, payment, open banking, IBAN, bank transfer, bank statement
   see da: NemKonto
   see de: Kontogebühren
   see sv: bankgiro
@@ -173,7 +173,6 @@ payment:
   sv: betalning, betaltjänst, betala, betalningssätt
   see: online payment, bank transfer, payment card, invoice
   see da: indbetalingskort
-  see fr: règlement par carte
 
 online payment:
   bg: онлайн плащане, електронно плащане, виртуален ПОС
@@ -201,26 +200,22 @@ online payment:
   sl: spletno plačilo, elektronsko plačilo, plačilo prek spleta
   sv: onlinebetalning, e-betalning, betala på nätet
   see: payment, payment card, mobile payment, digital wallet, online shop, PayPal
-  see bg: плащане с карта
+  broader: payment
   see da: MobilePay, Apple Pay
   see de: Apple Pay
-  see el: πληρωμές με κάρτα, IRIS
-  see en: Stripe
-  see es: Bizum, Stripe
+  see el: IRIS
+  see es: Bizum
   see fi: MobilePay, Apple Pay
-  see fr: Stripe
   see hr: KEKS Pay
   see hu: SimplePay, Apple Pay
   see it: pagoPA, Satispay
-  see lv: maksāšana ar karti
-  see mt: ħlas bil-karta, Revolut
+  see mt: Revolut
   see nl: iDEAL, Bancontact, Apple Pay
   see pl: BLIK, PayU
   see pt: MB Way, Pix
   see ro: ghiseul.ro
   see sl: Flik
   see sv: Swish, Klarna
-  broader: payment
 
 mobile payment:
   bg: мобилно плащане, плащане с телефон
@@ -279,37 +274,34 @@ PayPal:
   broader: online payment
 
 payment card:
-  bg: банкова карта, ?карта, банкови карти
-  cs: platební karta, ?karta
+  bg: банкова карта, ?карта, банкови карти, плащане с карта
+  cs: platební karta, ?karta, platba kartou
   da: betalingskort
   de: Bankkarte, Kartenzahlung
-  el: κάρτα πληρωμών
+  el: κάρτα πληρωμών, πληρωμές με κάρτα
   en: payment card, card payment, bank card
   es: pago con tarjeta, tarjeta bancaria
   et: pangakaart, maksekaart, pangakaardid, maksekaardi
   fi: maksukortti, pankkikortti
-  fr: carte bancaire, carte de paiement, carte bleue, CB
+  fr: carte bancaire, carte de paiement, carte bleue, CB, règlement par carte
   ga: cárta bainc, cártaí bainc
-  hr: bankovna kartica, ?kartica, platne kartice
+  hr: bankovna kartica, ?kartica, platne kartice, plaćanje karticom
   hu: bankkártya, kártyás fizetés
   it: carta di pagamento
   lt: mokėjimo kortelė, banko kortelė, kortelė
-  lv: maksājumu karte, bankas karte, maksājumu karšu, bankas karšu
-  mt: karta tal-bank
+  lv: maksājumu karte, bankas karte, maksājumu karšu, bankas karšu, maksāšana ar karti
+  mt: karta tal-bank, ħlas bil-karta
   nl: betaalkaart, bankpas, bankkaart
   pl: karta płatnicza, ?karta
   pt: cartão bancário
   ro: card bancar, ?carduri, carduri bancare
-  sk: platobná karta, ?karta
-  sl: plačilna kartica, bančna kartica, ?kartica
+  sk: platobná karta, ?karta, platba kartou
+  sl: plačilna kartica, bančna kartica, ?kartica, plačilo s kartico
   sv: betalkort, bankkort, kontokort
-  see: payment, online payment, cash machine, credit card, debit card
+  see: payment, online payment, cash machine, credit card, debit card, payment terminal
   see da: Visa-kort
   see el: Visa Mastercard
-  see en: prepaid card
-  see es: tarjeta prepago
   see fi: Visa-kortti
-  see it: carta prepagata
   see pt: cartão pré-pago
   see ro: card de cumpărături
   see sv: Visa-kort
@@ -395,11 +387,9 @@ bank transfer:
   sk: bankový prevod, prevod peňazí, poslať peniaze
   sl: bančno nakazilo, nakazilo, nakazati denar
   sv: banköverföring, överföring av pengar, föra över pengar, girering
-  see: payment, bank account, direct debit, instant payment, SEPA, standing order
-  see en: remittance
-  see es: remesa de dinero
-  see hr: uplatnica
+  see: payment, bank account, direct debit, instant payment, SEPA, standing order, remittances
   broader: payment
+  see hr: uplatnica
 
 standing order:
   bg: периодичен превод
@@ -537,12 +527,11 @@ open banking:
   sk: otvorené bankovníctvo
   sl: odprto bančništvo
   sv: öppen bankverksamhet
-  see: online banking, PSD2, bank account, fintech, bank
+  see: online banking, PSD2, bank account, fintech, bank, bank statement
   see de: Kontoinformationsdienst
   see en: account information service
   see et: pangalink
   see nl: bankieren
-  see pl: konto internetowe
 
 online banking:
   bg: онлайн банкиране, интернет банкиране, мобилно банкиране
@@ -563,7 +552,7 @@ online banking:
   lv: internetbanka, i-banka, interneta banka
   mt: bank elettroniku, internet banking, banking onlajn
   nl: internetbankieren, online bankieren, bankapp
-  pl: bankowość internetowa, bankowość elektroniczna
+  pl: bankowość internetowa, bankowość elektroniczna, konto internetowe
   pt: homebanking, banco online, internet banking
   ro: internet banking, online banking, mobile banking, bancă online
   sk: internetové bankovníctvo, internetbanking
@@ -624,9 +613,8 @@ cash machine:
   sk: bankomat, výber peňazí, výber hotovosti
   sl: bankomat, dvig gotovine, dvig denarja
   sv: bankomat, uttagsautomat, ta ut pengar, bankomater, kontantuttag
-  see: bank, payment, cash
+  see: bank, payment, cash, banknote, payment card
   see fi: seteli
-  see it: banconote
   see nl: pinnen
   see pl: wpłatomat
 
@@ -683,23 +671,16 @@ currency:
   sl: valuta
   sv: valuta
   see: central bank, financial market data, exchange rate, currency exchange, euro currency
-  see da: kroner, dollar, valutaomregner
-  see de: Währungsrechner, Dollar
+  see da: kroner, valutaomregner
+  see de: Währungsrechner
   see el: δολάριο
   see en: currency converter
-  see es: dólar, dólares
-  see et: dollar
   see fi: kruunu, dollari, valuuttalaskuri
-  see fr: dollar
-  see ga: dollar
   see hu: forint, dollár
-  see it: dollaro
   see lv: dolārs
   see mt: dollaru
-  see nl: dollar
-  see pt: dólar
   see ro: euro leu
-  see sv: kronor, dollar
+  see sv: kronor
 
 euro currency:
   bg: евро
@@ -864,13 +845,6 @@ cryptocurrency:
   sl: kriptovaluta, kriptosredstvo, kripto
   sv: kryptovaluta, kryptotillgång, krypto
   see: blockchain, currency, investment, Bitcoin
-  see da: Ethereum
-  see de: Ethereum
-  see en: ethereum
-  see fi: Ethereum
-  see hu: Ethereum
-  see nl: Ethereum
-  see sv: Ethereum
   broader: digital assets
 
 Bitcoin:
@@ -926,7 +900,7 @@ central bank:
   sk: centrálna banka
   sl: centralna banka
   sv: centralbank, riksbank
-  see: interest rate, currency, financial supervision, monetary policy, European Central Bank
+  see: interest rate, currency, financial supervision, monetary policy, European Central Bank, digital euro
   see bg: БНБ, Българска народна банка
   see cs: ČNB, Česká národní banka
   see de: Bundesbank
@@ -934,7 +908,6 @@ central bank:
   see es: Banco de España
   see et: Eesti Pank
   see fi: Suomen Pankki
-  see ga: Banc Ceannais Éireann
   see hr: HNB
   see hu: MNB, Magyar Nemzeti Bank
   see it: Banca d'Italia
@@ -1027,7 +1000,7 @@ interest rate:
   sk: úroková sadzba, úrok, úrokových sadzieb
   sl: obrestna mera, obresti, obresti na kredit
   sv: räntesats, ränta, räntan
-  see: central bank, loan, key interest rate, Euribor
+  see: central bank, loan, key interest rate, Euribor, savings
   see en: yield curve
   see fi: viitekorko, koron nousu
   see fr: taux immobilier
@@ -1146,6 +1119,7 @@ mortgage:
   sl: hipoteka, stanovanjski kredit, kredit za stanovanje, kredit za hišo, hipotekarni kredit
   sv: bolån, hypotekslån, huslån, bostadslån
   see: loan, housing
+  broader: loan
   see da: boliglånsrente, omlægning af lån
   see de: Hypothekenzinsen, Bauzinsen
   see fi: asuntolainan korko, lyhennys, lyhennyksen
@@ -1153,10 +1127,8 @@ mortgage:
   see hu: babaváró, hitelkalkulátor, CSOK
   see lv: ALTUM garantija
   see nl: hypotheekrente
-  see pt: crédito à habitação jovem
   see ro: Prima Casă, Noua Casă
   see sv: bolåneränta, amortering
-  broader: loan
 
 credit rating:
   bg: кредитен рейтинг, кредитоспособност, кредитна история
@@ -1183,7 +1155,7 @@ credit rating:
   sk: úverový rating, bonita, úverové hodnotenie
   sl: bonitetna ocena, kreditna sposobnost, bonitetno poročilo
   sv: kreditbetyg, kreditvärdighet, kreditupplysning, kreditprövning
-  see: loan, company, debt, financial risk, credit risk
+  see: loan, company, debt, financial risk, credit risk, consumer credit
   see bg: ЦКР
   see da: RKI
   see de: Schufa, Schufa-Auskunft, KSV
@@ -1346,18 +1318,15 @@ leasing:
   sl: lizing, finančni najem, leasing
   sv: leasing, leasa, leasingavtal
   see: loan, to rent, factoring, instalment payment
-  see bg: лизинг на кола
   see cs: leasing auta
   see de: Mietkauf, Mietkaufvertrag
-  see en: hire purchase, car leasing
+  see en: hire purchase
   see es: leasing de vehículos
   see et: autoliising
   see ga: fruilcheannach
   see hr: leasing auta
   see hu: autólízing
-  see it: leasing auto
   see pl: leasing samochodu
-  see pt: leasing automóvel
   see ro: leasing auto
   see sk: leasing auta
   see sl: lizing avtomobila
@@ -1469,14 +1438,14 @@ stock exchange:
   sk: burza cenných papierov, burza, burzový
   sl: borza, borza vrednostnih papirjev, LJSE, borzni
   sv: börs, aktiemarknad, fondbörs, börsen, aktiehandel
-  see: share, bond, financial market data
+  see: share, bond, financial market data, investment, listed company
   see bg: БФБ
   see da: C25, Københavns Fondsbørs, Nasdaq
   see de: DAX
   see el: χρηματιστήριο Αθηνών
   see es: IBEX 35, bolsa de Madrid, trading
   see et: Nasdaq Tallinn
-  see fi: Helsingin pörssi, Nasdaq
+  see fi: Nasdaq
   see fr: Bourse de Paris, CAC 40, Euronext, trading
   see hr: tržište kapitala, ZSE
   see it: Borsa Italiana, Piazza Affari, trading, FTSE MIB
@@ -1713,7 +1682,8 @@ investment fund:
   sk: investičný fond, podielový fond, fondy, podielové fondy
   sl: investicijski sklad, vzajemni sklad, skladi
   sv: investeringsfond, fond
-  see: investment, share, ETF, wealth management
+  see: investment, share, ETF, wealth management, pension fund
+  broader: investment
   see da: indeksfond
   see es: gestora de fondos
   see et: indeksfond
@@ -1725,7 +1695,6 @@ investment fund:
   see pl: TFI
   see pt: gestor de fundos
   see sv: aktiefond, indexfond
-  broader: investment
 
 ETF:
   bg: ETF
@@ -1792,7 +1761,7 @@ venture capital:
   es: capital riesgo
   et: riskikapital, riskikapitali
   fi: riskipääoma, VC
-  fr: capital risque
+  fr: capital risque, levée de fonds
   ga: caipiteal fiontair
   hr: rizični kapital, venture capital
   hu: kockázati tőke
@@ -1808,17 +1777,12 @@ venture capital:
   sl: tvegani kapital, venture capital
   sv: riskkapital, riskkapitalbolag, VC
   see: startup, investment, private equity, business angel, crowdfunding
-  see da: startkapital
-  see de: Startkapital
-  see en: seed funding
-  see es: capital semilla, ronda de inversión
+  broader: business financing
+  see es: ronda de inversión
   see fi: alkupääoma
-  see fr: levée de fonds
-  see nl: startkapitaal, participaties
+  see nl: participaties
   see pt: ronda de investimento
   see ro: investitori privați
-  see sv: startkapital
-  broader: business financing
 
 private equity:
   bg: дялов капитал
@@ -1901,7 +1865,7 @@ crowdfunding:
   sk: crowdfunding, hromadné financovanie
   sl: množično financiranje, crowdfunding
   sv: gräsrotsfinansiering, crowdfunding
-  see: venture capital, loan, donation, microfinance, microcredit
+  see: venture capital, loan, donation, microfinance
   see cs: Hithit
   see de: Startnext
   see en: peer-to-peer lending
@@ -1914,9 +1878,9 @@ microfinance:
   bg: микрофинансиране
   cs: mikrofinancování, mikropůjčka
   da: mikrofinansiering
-  de: Mikrofinanzierung
+  de: Mikrofinanzierung, Mikrokredit
   el: μικροπιστώσεις, μικροχρηματοδότηση
-  en: microfinance
+  en: microfinance, microcredit
   es: microcréditos, microcrédito
   et: mikrolaen
   fi: mikrolaina
@@ -1929,13 +1893,13 @@ microfinance:
   lv: mikrokredīts
   mt: mikrofinanzjament
   nl: microkrediet
-  pl: mikrokredyt
+  pl: mikrokredyt, mikropożyczka
   pt: microcrédito
   ro: microcredit
   sk: mikrofinancovanie
   sl: mikrokredit
   sv: mikrolån
-  see: crowdfunding, loan, microcredit
+  see: crowdfunding, loan
   broader: loan
 
 sustainable finance:
@@ -1990,7 +1954,7 @@ ESG:
   sk: ESG
   sl: ESG
   sv: ESG
-  see: sustainable finance, EU taxonomy
+  see: sustainable finance, EU taxonomy, carbon footprint
 
 EU taxonomy:
   bg: таксономия на ЕС
@@ -2080,32 +2044,26 @@ financial market data:
   da: aktiekurser, børskurser, aktiekurs
   de: Finanzmarktdaten, Börsendaten, Aktienkurse, Kursdaten, Börsenkurse, Aktienkurs
   el: χρηματιστηριακά δεδομένα, τιμές μετοχών
-  en: financial market data, stock prices
-  es: datos bursátiles, cotizaciones, cotización en bolsa
+  en: financial market data, stock prices, financial data
+  es: datos bursátiles, cotizaciones, cotización en bolsa, datos financieros
   et: finantsturu andmed, aktsiahinnad
   fi: markkinadata, osakekurssit, rahoitusmarkkinatiedot
-  fr: données boursières, cours de bourse, cours boursiers, cotations
+  fr: données boursières, cours de bourse, cours boursiers, cotations, données financières
   ga: sonraí an mhargaidh airgeadais, praghsanna scaireanna
   hr: podaci o financijskim tržištima, cijene dionica
   hu: pénzügyi piaci adatok, tőzsdei árfolyamok, részvényárfolyam, részvényárfolyamok
-  it: dati dei mercati finanziari, quotazioni di borsa, ?quotazioni, dati di borsa, quotazione titoli
+  it: dati dei mercati finanziari, quotazioni di borsa, ?quotazioni, dati di borsa, quotazione titoli, dati finanziari
   lt: finansų rinkų duomenys, akcijų kainos
   lv: finanšu tirgus dati, akciju cenas
   mt: data tas-suq finanzjarju
   nl: financiële marktdata, beurskoersen, aandelenkoersen
   pl: dane rynków finansowych, notowania giełdowe, kursy akcji, notowania
-  pt: dados do mercado financeiro, cotações, cotação, cotações de bolsa
-  ro: cotații bursiere, date despre piețele financiare
+  pt: dados do mercado financeiro, cotações, cotação, cotações de bolsa, dados financeiros
+  ro: cotații bursiere, date despre piețele financiare, date financiare
   sk: dáta finančných trhov, kurzy akcií, burzové údaje
   sl: podatki finančnih trgov, borzni tečaji, tečaji delnic
   sv: finansmarknadsdata, aktiekurser, börskurser
   see: stock exchange, currency, share
-  see en: financial data
-  see es: datos financieros
-  see fr: données financières
-  see it: dati finanziari
-  see pt: dados financeiros
-  see ro: date financiare
 
 commodity price:
   bg: цени на суровините
@@ -2132,7 +2090,7 @@ commodity price:
   sk: ceny komodít
   sl: cene surovin
   sv: råvarupriser
-  see: raw material, price, gold price, commodity exchange, oil price, gold
+  see: raw material, price, gold price, commodity exchange, oil price, gold, agricultural prices
   see cs: cena mědi
   see pl: cena miedzi
 
@@ -2361,21 +2319,19 @@ liability insurance:
   sl: zavarovanje odgovornosti
   sv: ansvarsförsäkring
   see: insurance, cyber insurance
+  broader: insurance
   see bg: професионална отговорност
   see da: erhvervsforsikring
   see de: Betriebshaftpflicht
   see el: αστική ευθύνη
-  see en: professional indemnity, business insurance
-  see es: responsabilidad civil profesional
+  see en: business insurance
   see fi: yritysvakuutus, yritysvakuutuksen
-  see fr: assurance professionnelle, assurance RC pro, responsabilité civile professionnelle, assurance pro
-  see it: assicurazione professionale, RC professionale
+  see fr: assurance professionnelle, assurance pro
+  see it: assicurazione professionale
   see nl: bedrijfsverzekering
-  see pl: OC zawodowe
   see pt: seguro profissional
   see ro: răspundere civilă profesională, malpraxis asigurare
   see sv: företagsförsäkring
-  broader: insurance
 
 cyber insurance:
   bg: киберзастраховка
@@ -2588,18 +2544,15 @@ value added tax:
   sl: DDV, davek na dodano vrednost, stopnja DDV, davek DDV
   sv: moms, mervärdesskatt, momssats
   see: tax, invoice, tax number, VAT number
-  see bg: регистрация по ДДС
+  broader: tax
   see cs: plátce DPH
   see da: momsregistrering, momsangivelse
   see en: sales tax
-  see fi: ALV-ilmoitus, ALV-ilmoituksen
-  see hr: povrat PDV-a
+  see fi: ALV-ilmoituksen
   see hu: áfabevallás
-  see nl: btw-aangifte
   see ro: plătitor de TVA
   see sk: platca DPH
   see sv: momsdeklaration
-  broader: tax
 
 income tax:
   bg: данък върху доходите, подоходен данък, ДОД
@@ -2627,6 +2580,7 @@ income tax:
   sl: dohodnina, davek od dohodkov, dohodninski
   sv: inkomstskatt
   see: tax, tax return, income, corporation tax, wage tax, tax bracket, withholding tax
+  broader: tax
   see cs: zdanění mezd
   see da: kommuneskat, topskat, bundskat
   see de: Steuerklasse
@@ -2634,12 +2588,11 @@ income tax:
   see et: tulumaksuvaba miinimum
   see fi: kunnallisveroprosentti, ansiotulot
   see ga: ÍMAT, MSU
-  see hu: kata, szja-visszatérítés
+  see hu: kata
   see it: tasse sul lavoro
   see lt: NPD
   see ro: impozit microîntreprindere
   see sv: kommunalskatt, statlig skatt
-  broader: tax
 
 corporation tax:
   bg: корпоративен данък, данък печалба
@@ -2728,7 +2681,7 @@ local tax:
   sk: miestne dane
   sl: lokalni davki
   sv: lokala skatter
-  see: property tax, tax, local charges
+  see: property tax, tax, local charges, tax surcharge, tax bylaw
   broader: tax
 
 excise duty:
@@ -2891,7 +2844,7 @@ tax evasion:
   de: Steuerhinterziehung, Steuerbetrug, Steuerflucht
   el: φοροδιαφυγή, φορολογική απάτη
   en: tax evasion, tax fraud
-  es: evasión fiscal, fraude fiscal, fraude a hacienda, evadir impuestos
+  es: evasión fiscal, fraude fiscal, fraude a hacienda, evadir impuestos, defraudar
   et: maksupettus, maksudest kõrvalehoidumine, maksupettused
   fi: veronkierto, veropetos, verovilppi, veronkierron, veropetoksen
   fr: évasion fiscale, fraude fiscale, ?évasion, fraude aux impôts, fraudeur fiscal
@@ -2910,14 +2863,13 @@ tax evasion:
   sl: davčna utaja, davčna goljufija
   sv: skatteflykt, skattefusk, skattebrott, skattesmitning
   see: tax, tax avoidance, tax haven, fraud, money laundering
+  broader: crime
   see da: sorte penge
   see de: Schwarzgeld
-  see es: defraudar
   see fi: pimeät rahat
   see hu: áfacsalás, feketepénz
   see nl: zwart geld
   see sv: svarta pengar
-  broader: crime
 
 tax avoidance:
   bg: избягване на данъци
@@ -2977,7 +2929,7 @@ accounting:
   bg: счетоводство, счетоводител, счетоводна къща, счетоводен, счетоводни
   cs: účetnictví, účetní, účetní firma, účtování
   da: regnskab, bogføring, bogholderi, bogføre, bogholder
-  de: Buchhaltung, Buchführung, Rechnungswesen, Buchhaltungsbüro
+  de: Buchhaltung, Buchführung, Rechnungswesen, Buchhaltungsbüro, Finanzbuchhaltung, Fibu
   el: λογιστική, λογιστής, λογιστικές υπηρεσίες, λογιστικό γραφείο, λογιστικά
   en: accounting, bookkeeping, accountant
   es: contabilidad, contable, llevar la contabilidad, asesoría contable
@@ -2998,7 +2950,7 @@ accounting:
   sk: účtovníctvo, účtovník, účtovníčka, účtovná firma, účtovať, účtovníci, účtovníčok
   sl: računovodstvo, knjigovodstvo, računovodja, knjigovodja, računovodski, računovodski servis
   sv: bokföring, redovisning, redovisningskonsult, bokföra, redovisningsbyrå, bokföringsbyrå
-  see: annual accounts, invoice, financial audit, business software
+  see: annual accounts, invoice, financial audit, business software, accounting software, accountant
   see da: revisor
   see it: prima nota
 
@@ -3027,9 +2979,8 @@ invoice:
   sk: faktúra, fakturácia, fakturovať, účet za služby, fakturácií
   sl: fakturiranje, ?račun, faktura, izdati račun
   sv: faktura, fakturering, fakturera kund, räkningar
-  see: e-invoicing, payment, accounting, receipt, value added tax, Peppol, XRechnung
-  see da: EAN-faktura
-  see de: ZUGFeRD, Lieferantenrechnungen
+  see: e-invoicing, payment, accounting, receipt, value added tax, Peppol, XRechnung, ZUGFeRD
+  see de: Lieferantenrechnungen
   see lv: pavadzīme
   see nl: UBL, rekeningen betalen
 
@@ -3052,13 +3003,13 @@ e-invoicing:
   lv: e-rēķins
   mt: fatturazzjoni elettronika
   nl: e-facturatie, e-factuur
-  pl: e-faktura
+  pl: e-faktura, fakturowanie elektroniczne
   pt: fatura eletrónica
   ro: e-factura, factură electronică
   sk: elektronická faktúra
   sl: e-račun
   sv: e-faktura
-  see: invoice, XRechnung, Peppol
+  see: invoice, XRechnung, Peppol, invoicing software
   broader: invoice
 
 XRechnung:
@@ -3169,7 +3120,7 @@ expense claim:
   sk: cestovné výdavky, cestovný príkaz
   sl: potni stroški, potni nalog
   sv: reseräkning, utlägg, reseersättning, utläggshantering
-  see: receipt
+  see: receipt, travel expenses
 
 annual accounts:
   bg: годишен финансов отчет
@@ -3185,7 +3136,7 @@ annual accounts:
   ga: cuntais bhliantúla
   hr: godišnji financijski izvještaj, godišnje financijsko izvješće, GFI
   hu: éves beszámoló, pénzügyi kimutatás
-  it: bilancio d'esercizio, bilancio aziendale, ?bilancio, ?bilanci
+  it: bilancio d'esercizio, bilancio aziendale, ?bilancio, ?bilanci, bilancio di esercizio
   lt: finansinė atskaitomybė
   lv: gada pārskats, finanšu pārskats
   mt: kontijiet annwali
@@ -3197,9 +3148,9 @@ annual accounts:
   sl: letni računovodski izkazi
   sv: årsredovisning, bokslut, årsbokslut
   see: accounting, financial audit, annual report, balance sheet, company register, profit and loss account
+  broader: financial reporting
   see fr: liasse fiscale
   see pt: balancete, IES
-  broader: financial reporting
 
 balance sheet:
   bg: счетоводен баланс
@@ -3227,7 +3178,6 @@ balance sheet:
   sl: bilanca stanja
   sv: balansräkning
   see: annual accounts, annual report, profit and loss account
-  see it: bilancio di esercizio
   broader: annual accounts
 
 annual report:
@@ -3283,7 +3233,7 @@ financial audit:
   sk: finančný audit, účtovný audit
   sl: finančna revizija, revizija letnih izkazov
   sv: ekonomisk revision, räkenskapsrevision
-  see: annual accounts, public audit, internal audit
+  see: annual accounts, public audit, internal audit, accounting
   broader: audit
 
 internal audit:
@@ -3346,7 +3296,6 @@ profit:
   see da: underskud
   see el: ζημίες και κέρδη
   see fi: tappio
-  see fr: marge bénéficiaire
   see hr: marža, gubitak
   see hu: veszteség
   see pt: margem de lucro
@@ -3392,7 +3341,7 @@ profitability:
   es: rentabilidad, rentable
   et: kasumlikkus
   fi: kannattavuus, kannattavuuden
-  fr: rentabilité, rentable
+  fr: rentabilité, rentable, marge bénéficiaire
   ga: brabúsacht
   hr: profitabilnost
   hu: jövedelmezőség
@@ -3461,7 +3410,7 @@ payroll:
   sk: mzdové účtovníctvo
   sl: obračun plač
   sv: löneadministration, lönehantering
-  see: accounting, employment, payslip, salary, human resources software, payroll software, human resources
+  see: accounting, employment, payslip, salary, human resources software, payroll software, human resources, personnel costs
   see de: Lohnsumme, Beamtengehälter
   see et: palgakalkulaator
   see lv: bruto neto
@@ -3520,7 +3469,7 @@ salary:
   sk: mzda, plat, výplata
   sl: plača, zaslužek, izplačilo
   sv: lön
-  see: payroll, average wage, income, employment, payslip
+  see: payroll, average wage, income, employment, payslip, personnel costs, minimum wage
   broader: income
 
 fintech:
@@ -3576,7 +3525,7 @@ financial supervision:
   sk: dohľad nad finančným trhom, bankový dohľad
   sl: finančni nadzor, bančni nadzor
   sv: finanstillsyn, finansinspektionen, banktillsyn
-  see: central bank, bank, compliance
+  see: central bank, bank, compliance, regulatory reporting
   see cs: bankovní dohled ČNB
   see it: vigilanza assicurativa
 
@@ -3605,7 +3554,7 @@ public budget:
   sk: rozpočet, rozpočtový
   sl: proračun, proračunski
   sv: budget, offentliga finanser
-  see: municipal budget, state budget, public spending, public debt, tax, municipal finances
+  see: municipal budget, state budget, public spending, public debt, tax, municipal finances, revenue, expenditure
 
 state budget:
   bg: държавен бюджет
@@ -3639,28 +3588,28 @@ municipal budget:
   bg: общински бюджет
   cs: rozpočet obce
   da: kommunebudget, kommunens budget
-  de: Stadthaushalt, Gemeindehaushalt
+  de: Stadthaushalt, Gemeindehaushalt, kommunaler Haushalt, Kommunalhaushalt, kommunale Haushaltspläne, Haushalt der Gemeinde, städtischer Haushalt
   el: προϋπολογισμός δήμου
-  en: municipal budget
-  es: presupuesto municipal
+  en: municipal budget, council budget, city budget
+  es: presupuesto municipal, presupuesto del ayuntamiento
   et: linna eelarve
   fi: kunnan talousarvio
   fr: budget communal, budget municipal
   ga: buiséad údaráis áitiúil
   hr: proračun grada
   hu: önkormányzati költségvetés
-  it: bilancio comunale
+  it: bilancio comunale, bilancio del comune
   lt: savivaldybės biudžetas
   lv: pašvaldības budžets
   mt: baġit tal-kunsill lokali
-  nl: gemeentebegroting
-  pl: budżet gminy
+  nl: gemeentebegroting, stadsbegroting
+  pl: budżet gminy, budżet miasta
   pt: orçamento municipal
   ro: buget local, bugetul primăriei
   sk: rozpočet obce
   sl: občinski proračun
   sv: kommunal budget, kommunens budget
-  see: public budget, municipal finances, public spending, state budget
+  see: public budget, municipal finances, public spending, state budget, final accounts, budget estimate, municipal spending, local government revenue
   broader: public budget
 
 public spending:
@@ -3688,7 +3637,7 @@ public spending:
   sk: verejné výdavky, výdavky obce
   sl: javni odhodki, proračunski odhodki, javna poraba
   sv: offentliga utgifter, statens utgifter
-  see: public budget, public procurement, subsidy
+  see: public budget, public procurement, subsidy, municipal spending, municipal budget, expenditure
   see de: Steuerverschwendung
   see el: Διαύγεια δαπάνες
   see ro: bani publici
@@ -3718,9 +3667,9 @@ public debt:
   sk: štátny dlh, verejný dlh
   sl: javni dolg
   sv: statsskuld, offentlig skuld
-  see: public budget, bond, debt, budget deficit
-  see el: δημοσιονομικός
+  see: public budget, bond, debt, budget deficit, debt service, government bond
   broader: debt
+  see el: δημοσιονομικός
 
 budget deficit:
   bg: бюджетен дефицит
@@ -3747,7 +3696,7 @@ budget deficit:
   sk: rozpočtový deficit
   sl: proračunski primanjkljaj
   sv: budgetunderskott
-  see: public debt
+  see: public debt, budget surplus
 
 subsidy:
   bg: субсидия, безвъзмездна помощ, финансиране на проекти, грант, безвъзмездни средства
@@ -3774,7 +3723,7 @@ subsidy:
   sk: dotácia, grant, finančná podpora, príspevok, dotácií, príspevku
   sl: subvencija, nepovratna sredstva, sofinanciranje, finančna pomoč, dotacija
   sv: bidrag, finansieringsstöd, statsbidrag, subvention, ?stöd, stöd och bidrag
-  see: state aid, EU funds, public spending, grant application, call for proposals, de minimis aid
+  see: state aid, EU funds, public spending, grant application, call for proposals, de minimis aid, grant recipient, European Social Fund
   see it: finanziamenti agevolati
   see mt: skemi
 
@@ -3792,7 +3741,7 @@ state aid:
   ga: cabhair stáit
   hr: državna potpora, državne potpore
   hu: állami támogatás
-  it: aiuti di Stato, aiuto di Stato
+  it: aiuti di Stato, aiuto di Stato, registro nazionale aiuti, RNA aiuti
   lt: valstybės pagalba
   lv: valsts atbalsts
   mt: għajnuna mill-istat
@@ -3803,9 +3752,9 @@ state aid:
   sk: štátna pomoc
   sl: državna pomoč
   sv: statligt stöd
-  see: subsidy, competition law, de minimis aid
-  see de: Beihilferecht
+  see: subsidy, competition law, de minimis aid, business grants
   broader: subsidy
+  see de: Beihilferecht
 
 de minimis aid:
   bg: помощ de minimis, де минимис
@@ -3832,7 +3781,7 @@ de minimis aid:
   sk: pomoc de minimis, de minimis
   sl: pomoč de minimis, de minimis
   sv: stöd av mindre betydelse
-  see: state aid, subsidy
+  see: state aid, subsidy, business grants
   broader: state aid
 
 EU funds:
@@ -4074,11 +4023,8 @@ sanctions:
   see da: sanktioner mod Rusland
   see de: Russland-Sanktionen
   see en: politically exposed person
-  see es: congelación de activos
   see fi: Venäjä-pakotteet
-  see fr: gel des avoirs
   see hu: Oroszország elleni szankciók
-  see it: congelamento dei beni
   see nl: sancties tegen Rusland
   see pt: congelamento de bens
   see sv: sanktioner mot Ryssland
@@ -4166,7 +4112,7 @@ beneficial owner:
   sk: konečný užívateľ výhod, KÚV
   sl: dejanski lastnik, register dejanskih lastnikov
   sv: verklig huvudman, register över verkliga huvudmän
-  see: company register, identity verification
+  see: company register, identity verification, owner, shareholder
   see sk: register partnerov verejného sektora, RPVS
 
 legal entity identifier:
@@ -4222,7 +4168,7 @@ company number:
   sk: IČO
   sl: matična številka podjetja
   sv: organisationsnummer
-  see: legal entity identifier, tax number
+  see: legal entity identifier, tax number, company register
 
 income:
   bg: доход, доходи, доходи на домакинствата
@@ -4303,15 +4249,9 @@ cost:
   sk: náklady, výdavky, výdavok, nákladový, útrata
   sl: strošek, stroški, izdatki, izdatek, odhodki
   sv: kostnad, kostnader, utgifter, omkostnad
-  see: price, profit, financial planning, cost accounting
+  see: price, profit, financial planning, cost accounting, expenditure
   see bg: анализ на разходите
-  see es: cuánto cuesta
-  see fr: combien ça coûte
-  see hu: mibe kerül
-  see it: quanto costa
-  see mt: kemm jiswa
   see nl: duurte
-  see pt: quanto custa
 
 cost accounting:
   bg: управленско счетоводство
@@ -4369,7 +4309,7 @@ financial planning:
   see: cost, cash flow, liquidity, business plan, accounting, public budget, treasury
   see bg: семеен бюджет
   see cs: rodinný rozpočet
-  see fr: trésorerie, plan de trésorerie
+  see fr: trésorerie
   see hr: kućni budžet
   see pl: budżet domowy
   see pt: tesouraria
@@ -4386,7 +4326,7 @@ cash flow:
   es: flujo de caja, cash flow
   et: rahavoog
   fi: kassavirta
-  fr: flux de trésorerie
+  fr: flux de trésorerie, plan de trésorerie
   ga: sreabhadh airgid
   hr: novčani tok, cash flow
   hu: cash flow
@@ -4482,20 +4422,10 @@ savings:
   sk: úspory, sporenie, sporiť
   sl: varčevanje, prihranki, varčevati
   sv: sparande, spara pengar, sparpengar
-  see: bank, investment, interest rate, savings account, bank deposit
-  see bg: срочен депозит
-  see cs: stavební spoření
-  see da: rente på opsparing
-  see de: Festgeld
-  see el: προθεσμιακή κατάθεση
-  see es: depósitos a plazo
-  see hr: oročena štednja
-  see hu: lekötött betét
+  see: bank, investment, interest rate, savings account, bank deposit, financial advice
   see it: salvadanaio
   see nl: spaarrente, spaarbank rente
-  see pt: depósito a prazo
-  see sk: termínovaný vklad, stavebné sporenie
-  see sv: sparande ränta
+  see sk: stavebné sporenie
 
 savings account:
   bg: спестовна сметка, депозит, влог
@@ -4661,7 +4591,7 @@ financial risk:
   sk: finančné riziko
   sl: finančno tveganje
   sv: finansiell risk
-  see: credit risk, market risk, risk management, insurance, credit rating
+  see: credit risk, market risk, risk management, insurance, credit rating, natural hazard insurance
 
 credit risk:
   bg: кредитен риск
@@ -5100,13 +5030,12 @@ tax relief:
   sk: daňová úľava, daňový bonus, odpočet dane, zľava na dani, nezdaniteľná časť
   sl: davčna olajšava, olajšava
   sv: skatteavdrag, skattelättnad, skattereduktion
-  see: tax, tax credit, tax exemption, subsidy, tax return
+  see: tax, tax credit, tax exemption, subsidy, tax return, tax deduction
   see bg: облекчение за деца
   see da: håndværkerfradrag, kørselsfradrag, befordringsfradrag
   see et: tulumaksuvabastus
   see fi: kotitalousvähennys, matkakuluvähennys, kotitalousvähennyksen
   see fr: CIR
-  see hu: családi adókedvezmény
   see lt: GPM grąžinimas
   see pt: SIFIDE
   see sv: ROT-avdrag, RUT-avdrag, jobbskatteavdrag
@@ -5810,7 +5739,6 @@ municipal finances:
   see: municipal budget, public budget, local government revenue, fiscal equalisation, municipality, tax, state budget
   see fi: valtionosuus, valtionosuuden
   see fr: dotation de l'État, dotations, DGF
-  see it: entrate tributarie comunali
 
 local government revenue:
   bg: местни приходи
@@ -5826,7 +5754,7 @@ local government revenue:
   ga: ioncam údarás áitiúil
   hr: prihodi općina
   hu: önkormányzati bevételek
-  it: entrate comunali
+  it: entrate comunali, entrate tributarie comunali
   lt: savivaldybės pajamos
   lv: pašvaldības ieņēmumi
   mt: dħul tal-kunsilli lokali
@@ -5837,5 +5765,5 @@ local government revenue:
   sk: príjmy obcí
   sl: prihodki občin
   sv: kommunala intäkter
-  see: municipal finances, revenue
+  see: municipal finances, revenue, municipal budget
   broader: municipal finances

@@ -272,7 +272,7 @@ document:
   sk: dokument, dokumenty, listina, písomnosť, doklad
   sl: dokument, dokumenti, listina, papirji
   sv: dokument, handling, handlingar
-  see: document management, reporting
+  see: document management, reporting, minutes of meeting, PDF
   see es: documental, justificante
   see fr: pièce justificative, justificatif
   see it: allegati, certificati e documenti
@@ -383,13 +383,13 @@ press release:
   lv: preses relīze, paziņojums presei
   mt: stqarrija għall-istampa, stqarrija stampa, press release
   nl: persbericht
-  pl: komunikat prasowy, informacja prasowa, ?komunikat
+  pl: komunikat prasowy, informacja prasowa, ?komunikat, dla prasy
   pt: comunicado de imprensa, nota de imprensa, ?comunicado, press release
   ro: comunicat de presă
   sk: tlačová správa, správa pre médiá
   sl: sporočilo za javnost, novinarsko sporočilo
   sv: pressmeddelande, pressrelease
-  see: news
+  see: news, press office
   see bg: за медиите
   see cs: pro novináře
   see en: announcement
@@ -397,7 +397,6 @@ press release:
   see fr: dossier de presse
   see it: cartella stampa
   see nl: persbericht versturen, nieuwsbericht
-  see pl: dla prasy
   see sl: za medije
 
 minutes of meeting:
@@ -481,7 +480,7 @@ council resolution:
   sk: uznesenie, uznesenie zastupiteľstva
   sl: sklep seje, ?sklepi
   sv: fullmäktigebeslut
-  see: minutes of meeting, city council, administrative act, local bylaw, meeting agenda
+  see: minutes of meeting, city council, administrative act, local bylaw, meeting agenda, voting record
   see es: acuerdos junta de gobierno
   see nl: collegebesluit
 
@@ -684,10 +683,9 @@ image file:
   sk: obrazový súbor
   sl: slikovna datoteka
   sv: bildfil
-  see: photo, JPEG, PNG, TIFF, vector graphics, GIF
-  see nl: plaatje
-  see pl: obrazek JPG
+  see: photo, JPEG, PNG, TIFF, vector graphics, GIF, picture
   broader: picture
+  see pl: obrazek JPG
 
 JPEG:
   bg: JPEG, JPG
@@ -993,12 +991,12 @@ animation:
   sk: animácia, animovaný film, kreslený film, animácií
   sl: animacija, animirani film, risanka, animiran
   sv: animering, animerad film, tecknad film, animationer
-  see: video, cinema, GIF
+  see: video, cinema, GIF, animated film
+  broader: video
   see de: Erklärvideo
   see en: explainer video
   see fr: motion design
   see it: motion graphics
-  broader: video
 
 e-book:
   bg: електронна книга, ebook, е-книга
@@ -1025,7 +1023,8 @@ e-book:
   sk: elektronická kniha, e-kniha, ebook
   sl: e-knjiga, elektronska knjiga, ebook
   sv: e-bok, e-böcker, ebok
-  see: book, library, EPUB, audiobook
+  see: book, library, EPUB, audiobook, electronic resources
+  broader: book
   see cs: čtečka knih
   see da: eReolen
   see de: Kindle
@@ -1039,7 +1038,6 @@ e-book:
   see sk: čítačka kníh
   see sl: bralnik knjig
   see sv: läsplatta
-  broader: book
 
 EPUB:
   bg: EPUB
@@ -1122,8 +1120,7 @@ language:
   sk: jazyk, jazyky, jazykový
   sl: jezik, jeziki, jezikovni
   sv: språk
-  see: translation, multilingual, language course, official language, linguistics
-  see bg: език на документа
+  see: translation, multilingual, language course, official language, linguistics, mother tongue
   see da: sprogbrug
 
 official language:
@@ -1681,7 +1678,7 @@ CSV:
   sk: CSV, hodnoty oddelené čiarkou
   sl: CSV, vrednosti ločene z vejico
   sv: CSV, csv-fil, kommaseparerad fil
-  see: spreadsheet, file format, TSV
+  see: spreadsheet, file format, TSV, Excel
   broader: spreadsheet
 
 TSV:
@@ -1737,7 +1734,7 @@ JSON:
   sk: JSON
   sl: JSON
   sv: JSON, json-fil
-  see: file format, application programming interface
+  see: file format, application programming interface, GeoJSON
 
 XML:
   bg: XML
@@ -1764,7 +1761,7 @@ XML:
   sk: XML
   sl: XML
   sv: XML, xml-fil
-  see: file format, XSD
+  see: file format, XSD, GML, SOAP
 
 XSD:
   bg: XSD

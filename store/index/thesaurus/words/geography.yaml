@@ -19,14 +19,13 @@ geodata:
   lv: ģeotelpiskie dati, ģeodati, telpiskie dati, ģeotelpisks, ĢIS dati
   mt: data ġeospazjali, data ġeografika, data spazjali, informazzjoni ġeografika
   nl: geodata, geo-informatie, ruimtelijke gegevens, GIS-data, geografische data, geo-data
-  pl: dane przestrzenne, geodane, dane geoprzestrzenne, informacja przestrzenna
+  pl: dane przestrzenne, geodane, dane geoprzestrzenne, informacja przestrzenna, mapy cyfrowe
   pt: dados geográficos, dados geoespaciais, informação geográfica, dados espaciais, dados SIG, dados cartográficos, geodados
   ro: date geospațiale, date geografice, date spațiale, date cartografice, date GIS
   sk: priestorové údaje, geopriestorové údaje, geodáta, GIS dáta, mapové dáta
   sl: prostorski podatki, geopodatki, geoprostorski podatki, podatki GIS
   sv: geodata, geografiska data, geografisk information, GIS-data, geografiska dataset
   see: map, geographic information system, geoportal
-  see pl: mapy cyfrowe
 
 geography:
   bg: география, географски
@@ -185,7 +184,7 @@ topographic map:
   ga: léarscáil thopagrafach
   hr: topografska karta
   hu: topográfiai térkép
-  it: carta topografica, carta tecnica regionale, CTR, mappa topografica
+  it: carta topografica, carta tecnica regionale, CTR, mappa topografica, carta tecnica
   lt: topografinis žemėlapis
   lv: topogrāfiskā karte
   mt: mappa topografika
@@ -196,7 +195,7 @@ topographic map:
   sk: topografická mapa, základná mapa
   sl: topografska karta, državna topografska karta
   sv: topografisk karta, terrängkarta
-  see: map, elevation, topography, hiking map
+  see: map, elevation, topography, hiking map, contour lines
   see da: Danmarkskort
   see el: τοπογραφικό διάγραμμα
   see fr: Géoportail IGN
@@ -228,7 +227,7 @@ topography:
   sk: topografia, topografií
   sl: topografija
   sv: topografi
-  see: topographic map, terrain, elevation, hiking map
+  see: topographic map, terrain, elevation, hiking map, landform
 
 hiking map:
   bg: туристическа карта
@@ -282,7 +281,7 @@ base map:
   sk: podkladová mapa, referenčná mapa
   sl: podlaga zemljevida, osnovna karta
   sv: bakgrundskarta, grundkarta, baskarta
-  see: map, map service
+  see: map, map service, tile service
 
 thematic map:
   bg: тематична карта
@@ -310,10 +309,6 @@ thematic map:
   sl: tematska karta
   sv: temakarta, tematisk karta
   see: map, visualisation, atlas
-  see en: choropleth map
-  see es: mapa coroplético
-  see fr: carte choroplèthe
-  see pl: kartogram
 
 atlas:
   bg: атлас
@@ -486,7 +481,7 @@ geoportal:
   de: Geoportal
   el: γεωπύλη
   en: geoportal
-  es: geoportal
+  es: geoportal, visor SIG
   et: geoportaal, geoportaali
   fi: paikkatietoikkuna, geoportaali
   fr: géoportail, portail cartographique, portail SIG
@@ -506,7 +501,6 @@ geoportal:
   sv: geodataportal
   see: geodata, interactive map, spatial data infrastructure, data portal, INSPIRE
   see el: geodata.gov.gr
-  see es: visor SIG
   see ro: geoportalul ANCPI
 
 spatial data infrastructure:
@@ -568,7 +562,7 @@ map service:
   bg: картографска услуга, WMS
   cs: mapová služba, WMS, mapových služeb
   da: korttjeneste, WMS
-  de: Kartendienst, Darstellungsdienst, WMS
+  de: Kartendienst, Darstellungsdienst, WMS, Geodienst
   el: υπηρεσία χαρτών, υπηρεσία απεικόνισης, WMS
   en: map service, web map service, ?WMS
   es: servicio de mapas, servicio de visualización, WMS
@@ -590,7 +584,6 @@ map service:
   sl: kartografska storitev, storitev pregledovanja, WMS, kartografske storitve
   sv: visningstjänst, kartvisningstjänst, WMS
   see: interactive map, feature service, base map, tile service
-  see de: Geodienst
   see et: kaardikiht
 
 tile service:
@@ -741,7 +734,7 @@ address:
   en: address, addresses, postal address, address register
   es: dirección postal, direcciones, ?domicilio
   et: aadress, aadressid, aadressiandmed
-  fi: osoite, osoitteet, osoiterekisteri, kotiosoite, osoitetiedot
+  fi: osoite, osoitteet, osoiterekisteri, kotiosoite, osoitetiedot, katuosoite
   fr: adresse, adresses, base adresse nationale, base adresse
   ga: seoladh, seoltaí, seoladh poist
   hr: adresa, adrese, registar adresa, adresni
@@ -756,8 +749,8 @@ address:
   ro: adresă, adrese, străzi și numere
   sk: adresa, adresy, register adries, adresný, adries
   sl: ?naslov, ?naslovi, register naslovov, hišni naslov
-  sv: adress, adresser, adressregister, hemadress, adresslista, adressdata
-  see: postcode, street name, geocoding, house number, street directory
+  sv: adress, adresser, adressregister, hemadress, adresslista, adressdata, gatuadress
+  see: postcode, street name, geocoding, house number, street directory, place name
   see cs: RÚIAN
   see da: bopæl
   see et: aadressiotsing kaardil
@@ -781,7 +774,7 @@ postcode:
   lt: pašto kodas, pašto indeksas
   lv: pasta indekss
   mt: kodiċi postali, postcode
-  nl: postcode, postcodes, postcodegebied, postcodelijst, postnummer
+  nl: postcode, postcodes, postcodegebied, postcodelijst, postnummer, postzone, postzones
   pl: kod pocztowy, kody pocztowe
   pt: código postal, CEP
   ro: cod poștal, coduri poștale
@@ -815,16 +808,8 @@ street name:
   sk: názov ulice, názvy ulíc
   sl: ime ulice, imena ulic
   sv: gatunamn
-  see: address, street directory, house number, road
-  see cs: ulice města, číslo popisné
-  see fi: katuosoite
-  see hr: ulice u gradu
-  see it: stradario vie
-  see pl: ulice miasta
-  see ro: număr poștal
-  see sk: súpisné číslo, ulice mesta
-  see sl: ulice v mestu
-  see sv: gatuadress, gator
+  see: address, street directory, house number, road, street name sign, street renaming
+  see sv: gator
 
 place name:
   bg: географско име, географски имена, топоним
@@ -878,9 +863,7 @@ geocoding:
   sk: geokódovanie, vyhľadávanie adries
   sl: geokodiranje, iskanje naslovov
   sv: geokodning, adressökning
-  see: address, coordinates, place
-  see en: address validation
-  see es: validación de direcciones
+  see: address, coordinates, place, address validation
   see fr: autocomplétion d'adresse
   see it: georeferenziazione
 
@@ -909,7 +892,7 @@ coordinates:
   sk: súradnice, zemepisné súradnice, GPS súradnice
   sl: koordinate, GPS koordinate
   sv: koordinater, GPS-koordinater, koordinat, longitud och latitud
-  see: coordinate reference system, place, latitude, longitude, satellite navigation
+  see: coordinate reference system, place, latitude, longitude, satellite navigation, geocoding
 
 latitude:
   bg: географска ширина
@@ -1215,7 +1198,8 @@ land parcel:
   sk: parcela, pozemok, pozemky, číslo parcely, parcelný, parciel
   sl: parcela, zemljišče, zemljiška parcela, številka parcele
   sv: tomt, markområde, markbit
-  see: cadastre, land registry, property boundary
+  see: cadastre, land registry, property boundary, cadastral map, building block, building land
+  broader: cadastre
   see da: skel
   see ga: suíomh tí, suímh
   see lv: zemes robežas
@@ -1308,10 +1292,9 @@ boundary:
   sk: ?hranica, správne hranice
   sl: ?meja, upravne meje
   sv: ?gräns, administrativa gränser, gränser
-  see: municipal boundary, administrative division, national border, region, municipality
+  see: municipal boundary, administrative division, national border, region, municipality, administrative boundary
   see cs: hranice krajů
   see da: regionsgrænser
-  see de: Landesgrenze
   see es: deslinde
   see fi: maakuntarajat
   see fr: contours
@@ -1673,7 +1656,7 @@ city district:
   sk: mestská časť, štvrť, mestské časti
   sl: mestna četrt, četrtna skupnost, soseska, krajevna skupnost, četrt, naselje v mestu
   sv: stadsdel, stadsdelar, ?kvarter, stadsområde
-  see: city, municipality, district boundary, residential area, housing estate
+  see: city, municipality, district boundary, residential area, housing estate, district
   see fi: lähiö
   see it: municipi di Roma
 
@@ -1703,14 +1686,13 @@ village:
   sl: ?vas, vasi, vaški, vasica
   sv: ?by, byar, småort, samhälle på landet, landsbygdsort
   see: rural area, hamlet, settlement, municipality, rural development, city, small town
-  see fr: villageois, villages de France
+  broader: settlement
+  see fr: villageois
   see ga: bailte fearainn
   see lv: pagasts
   see pl: sołectwo
   see pt: aldeamento
   see ro: sătean, comune
-  see sk: obce a dediny
-  broader: settlement
 
 settlement:
   bg: населено място
@@ -1765,12 +1747,9 @@ metropolitan area:
   sl: metropolitansko območje, mestno območje
   sv: storstadsområde, storstadsregion
   see: city, region, suburb, province, municipal association
-  see bg: крайградска зона
-  see cs: příměstská oblast
-  see it: hinterland, periferie
-  see lv: Pierīga, piepilsēta
-  see pt: arredores, periferia
-  see ro: periferie
+  see it: hinterland
+  see lv: Pierīga
+  see pt: arredores
 
 place:
   general: true
@@ -2013,7 +1992,7 @@ elevation:
   sk: nadmorská výška, výškopis, nadmorských výšok
   sl: nadmorska višina, višina terena
   sv: höjd över havet, höjddata, ?höjd, meter över havet
-  see: digital terrain model, terrain, topographic map, mountain, landform
+  see: digital terrain model, terrain, topographic map, mountain, landform, topography
   see da: højdepunkt
   see de: Höhenmeter
   see en: ascent
@@ -2048,7 +2027,7 @@ landform:
   sk: reliéf
   sl: relief
   sv: terräng
-  see: elevation, terrain, topography
+  see: elevation, terrain, topography, geomorphology
 
 digital terrain model:
   bg: цифров модел на терена, цифров модел на релефа
@@ -2075,7 +2054,7 @@ digital terrain model:
   sk: digitálny model reliéfu, digitálny model terénu, DMR
   sl: digitalni model višin, digitalni model reliefa, DMV
   sv: höjdmodell, terrängmodell, digital höjdmodell, markhöjdmodell
-  see: elevation, laser scanning, digital surface model
+  see: elevation, laser scanning, digital surface model, hillshade
   broader: elevation
 
 digital surface model:
@@ -2220,9 +2199,9 @@ point cloud:
   sk: 3D model mesta
   sl: 3D model mesta
   sv: 3D-stadsmodell, stadsmodell
-  see: building, digital twin, laser scanning, 3D model, CityGML
-  see el: 3D χάρτης
+  see: building, digital twin, laser scanning, 3D model, CityGML, building height
   broader: 3D model
+  see el: 3D χάρτης
 
 CityGML:
   bg: CityGML
@@ -2277,7 +2256,7 @@ CityGML:
   sk: trojrozmerný model, 3D model
   sl: trirazsežni model, 3D model
   sv: 3D-modell
-  see: 3D city model, computer-aided design, 3D modelling, AutoCAD
+  see: 3D city model, computer-aided design, 3D modelling, AutoCAD, point cloud
 
 building:
   bg: сграда, сгради, сграден фонд, ?обект, постройка
@@ -2304,9 +2283,8 @@ building:
   sk: budova, budovy
   sl: stavba, stavbe, zgradba, objekt
   sv: byggnad, byggnader, byggnadsdata, bebyggelse, byggnadsverk
-  see: house, building footprint, building register, public building, construction, apartment building
+  see: house, building footprint, building register, public building, construction, apartment building, building height, year of construction
   see et: EHR
-  see it: costruzione edificio
   see mt: blokka
   see nl: gebouwde omgeving
   see ro: blocuri
@@ -2336,11 +2314,10 @@ aerial photo:
   sk: letecká snímka, letecké fotky, leteckých snímok, leteckých fotiek
   sl: letalski posnetek, aeroposnetek, letalski posnetki, posnetki iz zraka, aeroposnetka
   sv: flygfoto, flygbild, flygbilder, flygfoton
-  see: satellite image, orthophoto, drone image, map, drone
-  see da: skråfoto
-  see de: Schrägluftbild
+  see: satellite image, orthophoto, drone image, map, drone, photogrammetry
   see es: vuelo fotogramétrico
   see fr: prises de vue
+  see it: ripresa aerea
 
 drone image:
   bg: снимки от дрон
@@ -2384,7 +2361,7 @@ orthophoto:
   ga: ortafótó
   hr: ortofoto, digitalni ortofoto
   hu: ortofotó
-  it: ortofoto, ortofoto digitale
+  it: ortofoto, ortofoto digitale, ortofotopiano, ortofotopiani
   lt: ortofotografija, ortofoto žemėlapis, ortofoto
   lv: ortofoto, ortofotokarte, ortofotokaršu
   mt: ortofoto
@@ -2553,7 +2530,7 @@ earth observation:
   sk: pozorovanie zeme
   sl: opazovanje zemlje
   sv: jordobservation
-  see: satellite image, remote sensing, Copernicus, Sentinel, environmental monitoring
+  see: satellite image, remote sensing, Copernicus, Sentinel, environmental monitoring, crop monitoring
 
 Copernicus:
   bg: Коперник, Copernicus
@@ -2636,9 +2613,9 @@ remote sensing:
   sk: diaľkový prieskum zeme, DPZ
   sl: daljinsko zaznavanje
   sv: fjärranalys
-  see: earth observation, satellite image, laser scanning, photogrammetry
-  see en: multispectral, radar imagery
+  see: earth observation, satellite image, laser scanning, photogrammetry, crop monitoring, vegetation index
   broader: earth observation
+  see en: multispectral, radar imagery
 
 satellite navigation:
   bg: сателитна навигация, GPS, GNSS
@@ -2785,7 +2762,7 @@ surveying:
   sk: geodézia, geodetické merania, zememeračstvo, geodézií
   sl: geodezija, geodetska izmera, geodetski, meritev parcele
   sv: lantmäteri, geodesi, inmätning
-  see: cadastre, coordinate reference system, land surveyor, survey marker, geodetic network
+  see: cadastre, coordinate reference system, land surveyor, survey marker, geodetic network, mapping agency
   see bg: трасиране на имот
   see cs: vytyčení pozemku
   see da: afsætning af hus
@@ -2851,7 +2828,7 @@ land cover:
   sk: krajinná pokrývka, pokrytie územia, krajinných pokrývok
   sl: pokrovnost tal
   sv: marktäcke
-  see: land use, earth observation, CORINE, soil sealing, land take
+  see: land use, earth observation, CORINE, soil sealing, land take, landscape
 
 CORINE:
   bg: CORINE
@@ -2899,7 +2876,7 @@ land use:
   lt: žemės naudojimas, žemėnauda, žemės paskirtis, žemės paskirčių
   lv: zemes izmantošana, zemes lietojums, zemes lietošanas mērķis
   mt: użu tal-art
-  nl: bodemgebruik, landgebruik, grondgebruik
+  nl: bodemgebruik, landgebruik, grondgebruik, ruimtegebruik, ruimteboekhouding
   pl: użytkowanie terenu, użytkowanie gruntów, zagospodarowanie terenu
   pt: uso do solo, utilização do solo, uso da terra, usos do solo
   ro: utilizarea terenului, folosința terenului
@@ -2915,7 +2892,7 @@ urban planning:
   de: Stadtplanung, Städtebau
   el: πολεοδομία, πολεοδομικός σχεδιασμός, αστικός σχεδιασμός, πολεοδόμηση, πολεοδομικός, χωροταξία πόλης
   en: urban planning, town planning, city planning
-  es: urbanismo, planificación urbana, planeamiento urbanístico, urbanístico
+  es: urbanismo, planificación urbana, planeamiento urbanístico, urbanístico, plan urbanístico
   et: linnaplaneerimine, linnaehitus, linna planeerimine, linnaplaneerimise, linnaehitused
   fi: kaupunkisuunnittelu, yhdyskuntasuunnittelu, kaupunkirakentaminen, kaupunkirakentamisen
   fr: urbanisme, aménagement urbain, planification urbaine, urbanistique
@@ -2933,23 +2910,15 @@ urban planning:
   sk: urbanizmus, mestské plánovanie
   sl: urbanizem, urbanistično načrtovanje, mestno načrtovanje
   sv: stadsplanering, samhällsplanering, stadsbyggnad, stadsplan
-  see: zoning plan, spatial planning, building permit, urban development, planning certificate
-  see cs: urbanista, rozvoj obce
-  see da: byplanlægger
-  see en: urban planner, town planner
-  see es: urbanista, plan urbanístico
-  see et: linnaplaneerija
-  see fi: kaupunkisuunnittelija
-  see ga: pleanálaí baile
-  see hr: urbanist
-  see mt: ippjanar
-  see nl: stadsplanner
-  see pl: architektura miasta, planista, urbanista, planiści
-  see pt: urbanista, planos urbanísticos
-  see sk: územný rozvoj, urbanista
-  see sl: urbanist
-  see sv: stadsbyggnadskontoret, stadsplanerare
+  see: zoning plan, spatial planning, building permit, urban development, planning certificate, urban planner
   broader: spatial planning
+  see cs: rozvoj obce
+  see ga: pleanálaí baile
+  see mt: ippjanar
+  see pl: architektura miasta, planista, planiści
+  see pt: planos urbanísticos
+  see sk: územný rozvoj
+  see sv: stadsbyggnadskontoret
 
 urban development:
   bg: градско развитие
@@ -3003,19 +2972,18 @@ zoning plan:
   sk: územný plán
   sl: podrobni prostorski načrt, zazidalni načrt, prostorski načrt, OPPN
   sv: detaljplan, detaljplaner
-  see: urban planning, land-use plan, land use, building permit, building regulations, building land
+  see: urban planning, land-use plan, land use, building permit, building regulations, building land, change of use
+  broader: urban planning
   see bg: виза за проектиране
   see da: kommuneplanramme, zonestatus
   see de: Baugebiet
   see el: όροι δόμησης
   see en: building regulations plan
   see fi: kaavamuutos
-  see fr: zone constructible
   see hr: lokacijska informacija
   see sk: regulatívy
   see sl: lokacijska informacija
   see sv: planändring, planbesked
-  broader: urban planning
 
 land-use plan:
   bg: общ устройствен план, ОУП
@@ -3128,10 +3096,8 @@ utility network:
   sk: inžinierske siete, technická infraštruktúra
   sl: gospodarska javna infrastruktura, komunalni vodi, kataster infrastrukture, GJI, komunalna infrastruktura
   sv: ledningsnät, ledningskarta, ledningskollen
-  see: water supply, electricity grid
-  see es: tuberías
+  see: water supply, electricity grid, pipe
   see fr: plan de récolement, DT-DICT
-  see it: tubature
   see pt: tubagens
   see ro: aviz utilități
 
@@ -3165,7 +3131,6 @@ geology:
   see fr: BRGM
   see lt: geologiniai tyrimai
   see lv: ģeoloģiskā izpēte
-  see sv: jordartskarta
 
 geologist:
   bg: геолог
@@ -3253,15 +3218,14 @@ river:
   sl: reka, reke, rečni
   sv: älv, flod, ?å
   see: watercourse, brook, catchment, water level, lake, flood, Danube, hydrography
+  broader: water body
   see bg: Марица
   see cs: Vltava
-  see da: vandløb og åer
   see hr: Sava
   see hu: Tisza
   see mt: wied, widien, fluss tal-ilma
   see pl: Odra rzeka
   see sl: Sava
-  broader: water body
 
 lake:
   bg: езеро, езера, езерен, езерни
@@ -3273,11 +3237,11 @@ lake:
   es: lago, lagos, lacustre
   et: järv, järved
   fi: järvi, järvet
-  fr: lac, lacs
+  fr: lac, lacs, plan d'eau
   ga: loch, lochanna, locha
   hr: jezero, jezera, jezerski
   hu: ?tó, tavak
-  it: lago, laghi, lacustre
+  it: lago, laghi, lacustre, specchio d'acqua
   lt: ežeras, ežerai
   lv: ezers, ezeri
   mt: lag, lagi
@@ -3288,21 +3252,17 @@ lake:
   sk: jazero, jazerá, jazier, pleso, plies
   sl: jezero, jezera, jezerski
   sv: sjö, sjöar, insjö
-  see: river, pond, water body, bathing place, water quality
-  see cs: vodní plocha
+  see: river, pond, water body, bathing place, water quality, hydrography
+  broader: water body
   see da: skovsø
   see de: Stillgewässer
   see es: laguna
-  see fr: plan d'eau
   see hu: Balaton, állóvíz
-  see it: specchio d'acqua
   see mt: għadira, għadajjar tal-ilma
   see pl: zbiornik wodny, Mazury
   see pt: espelho de água
-  see sk: vodná plocha
   see sl: Blejsko jezero
   see sv: Vänern, Mälaren
-  broader: water body
 
 sea:
   bg: море, морета, океан, морски
@@ -3422,7 +3382,6 @@ seabed:
   sl: morsko dno
   sv: havsbotten
   see: sea, bathymetry, nautical chart, elevation
-  see hu: vízmélység
 
 landscape:
   bg: ландшафт, пейзаж
@@ -3470,7 +3429,7 @@ building land:
   es: suelo edificable, ?solar, terreno urbano, ?solares, parcela urbana
   et: elamukrunt, hoonestatav maa, arendusala, elamumaa, krundid ehituseks, elamukrundi
   fi: rakennuspaikka, tonttivaranto, omakotitontti, rakennustontti
-  fr: terrain à bâtir, foncier disponible, terrain constructible, terrain viabilisé
+  fr: terrain à bâtir, foncier disponible, terrain constructible, terrain viabilisé, zone constructible
   ga: talamh tógála, láithreán tógála tí, suíomh tógála
   hr: građevinsko zemljište, građevinska čestica, građevinska parcela
   hu: építési telek, építési telkek, építkezési telek
@@ -3525,7 +3484,7 @@ urban regeneration:
   bg: градско обновяване, саниране на квартали
   cs: regenerace města, revitalizace sídlišť
   da: byfornyelse, områdefornyelse
-  de: Stadterneuerung, Stadtsanierung, Sanierungsgebiet
+  de: Stadterneuerung, Stadtsanierung, Sanierungsgebiet, Städtebauförderung
   el: αστική ανάπλαση, ανάπλαση
   en: urban regeneration, urban renewal, redevelopment
   es: regeneración urbana, rehabilitación urbana, renovación urbana, rehabilitación de barrios
@@ -3546,11 +3505,10 @@ urban regeneration:
   sk: obnova mesta, revitalizácia sídlisk
   sl: urbana prenova, prenova mesta
   sv: stadsförnyelse, områdesutveckling
-  see: urban planning, renovation, eco-district, densification
-  see de: Städtebauförderung
+  see: urban planning, renovation, eco-district, densification, deprived neighbourhood
+  broader: urban development
   see fr: politique de la ville, ANRU
   see it: riqualificare
-  broader: urban development
 
 border region:
   bg: граничен регион
@@ -3666,9 +3624,9 @@ raster data:
   sk: rastrové údaje
   sl: rastrski podatki
   sv: rasterdata
-  see: geodata, aerial photo, satellite image, GeoTIFF
-  see en: coverage
+  see: geodata, aerial photo, satellite image, GeoTIFF, vector data
   broader: geodata
+  see en: coverage
 
 GeoTIFF:
   bg: GeoTIFF
@@ -3723,7 +3681,7 @@ statistical grid:
   sk: štatistická mriežka, kilometrová sieť, štatistických mriežok
   sl: statistična mreža, hierarhična prostorska mreža
   sv: statistikrutor, rutnät, befolkningsrutor
-  see: population density, regional statistics
+  see: population density, regional statistics, population grid
 
 ground motion:
   bg: движение на земната повърхност
@@ -3750,11 +3708,11 @@ ground motion:
   sk: pohyby zemského povrchu
   sl: premiki tal
   sv: markrörelser
-  see: landslide, earthquake, earth observation, land subsidence, InSAR
+  see: landslide, earthquake, earth observation, land subsidence, InSAR, sinkhole
   see cs: poddolované území
   see fi: maannousu
   see fr: retrait-gonflement des argiles, retrait-gonflement, fissures maison, cavités souterraines
-  see it: sprofondamento, sinkhole
+  see it: sinkhole
   see pl: szkody górnicze
   see sv: landhöjning
 
@@ -3800,7 +3758,7 @@ land subsidence:
   ga: turnamh talún
   hr: slijeganje tla
   hu: talajsüllyedés
-  it: subsidenza, cedimento del terreno
+  it: subsidenza, cedimento del terreno, sprofondamento
   lt: grunto sėdimas
   lv: grunts sēšanās
   mt: subsidenza
@@ -3839,8 +3797,7 @@ emergency mapping:
   sk: krízové mapovanie
   sl: krizno kartiranje
   sv: kriskartering
-  see: civil protection, hazard map, map, flood
-  see et: üleujutusohuga alad
+  see: civil protection, hazard map, map, flood, flood risk
   see sv: räddningskarta
 
 location-based service:
@@ -3872,8 +3829,8 @@ location-based service:
   see bg: местоположение на устройство
   see el: τοποθεσία χρήστη
   see en: locate
-  see es: localización móvil, ubicación en tiempo real
-  see it: posizione GPS, localizzazione
+  see es: ubicación en tiempo real
+  see it: localizzazione
   see pt: localizar, localização em tempo real
   see ro: localizare, localizare telefon
 
@@ -3884,14 +3841,14 @@ geolocation:
   de: Geolokalisierung
   el: γεωεντοπισμός
   en: geolocation
-  es: geolocalización, geolocalizar
+  es: geolocalización, geolocalizar, localización móvil
   et: geolokatsioon
   fi: geopaikannus, geopaikannuksen
   fr: géolocalisation
   ga: geosuíomh, geosuímh, geosuíomhanna
   hr: geolokacija
   hu: geolokáció
-  it: geolocalizzazione
+  it: geolocalizzazione, posizione GPS
   lt: geolokacija
   lv: ģeolokācija
   mt: ġeolokazzjoni
@@ -4118,7 +4075,7 @@ Switzerland:
   sk: Švajčiarsko
   sl: Švica
   sv: Schweiz
-  see: country, Europe
+  see: country, Europe, Zurich, Geneva
   see fr: suisse romande
   see it: Ticino
 
@@ -4393,7 +4350,7 @@ Denmark:
   sk: Dánsko
   sl: Danska
   sv: Danmark
-  see: country, Europe
+  see: country, Europe, Copenhagen
 
 Sweden:
   bg: Швеция
@@ -4528,7 +4485,7 @@ Estonia:
   sk: Estónsko
   sl: Estonija
   sv: Estland
-  see: country, Europe
+  see: country, Europe, Tallinn
 
 Latvia:
   bg: Латвия
@@ -4555,7 +4512,7 @@ Latvia:
   sk: Lotyšsko
   sl: Latvija
   sv: Lettland
-  see: country, Europe
+  see: country, Europe, Riga
 
 Lithuania:
   bg: Литва
@@ -4582,7 +4539,7 @@ Lithuania:
   sk: Litva
   sl: Litva
   sv: Litauen
-  see: country, Europe
+  see: country, Europe, Vilnius
 
 Poland:
   bg: Полша
@@ -4665,7 +4622,7 @@ Slovakia:
   sk: Slovensko, SR, Slovenská republika
   sl: Slovaška
   sv: Slovakien
-  see: country, Europe
+  see: country, Europe, Bratislava
   see hu: Felvidék
 
 Hungary:
@@ -4693,7 +4650,7 @@ Hungary:
   sk: Maďarsko
   sl: Madžarska
   sv: Ungern
-  see: country, Europe
+  see: country, Europe, Budapest
 
 Slovenia:
   bg: Словения
@@ -4720,7 +4677,7 @@ Slovenia:
   sk: Slovinsko
   sl: Slovenija, Republika Slovenija
   sv: Slovenien
-  see: country, Europe
+  see: country, Europe, Ljubljana
 
 Croatia:
   bg: Хърватия
@@ -4747,7 +4704,7 @@ Croatia:
   sk: Chorvátsko
   sl: Hrvaška
   sv: Kroatien
-  see: country, Europe
+  see: country, Europe, Zagreb
 
 Romania:
   bg: Румъния
@@ -4774,7 +4731,7 @@ Romania:
   sk: Rumunsko
   sl: Romunija
   sv: Rumänien
-  see: country, Europe
+  see: country, Europe, Bucharest
 
 Bulgaria:
   bg: България, РБ, Република България
@@ -4801,7 +4758,7 @@ Bulgaria:
   sk: Bulharsko
   sl: Bolgarija
   sv: Bulgarien
-  see: country, Europe
+  see: country, Europe, Sofia
 
 Greece:
   bg: Гърция

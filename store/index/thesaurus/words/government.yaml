@@ -55,7 +55,7 @@ government:
   sk: vláda, vládny
   sl: vlada, vladni
   sv: regering, ministrar
-  see: public administration, ministry, parliament, head of government, regional government, decree
+  see: public administration, ministry, parliament, head of government, regional government, decree, council of ministers
   see da: statsministeriet
   see it: presidenza del consiglio
   see sv: regeringskansliet
@@ -112,7 +112,7 @@ ministry:
   sk: ministerstvo, rezort
   sl: ministrstvo, ministrski, ministrstev
   sv: departement, ministerium, departementet
-  see: government, government minister
+  see: government, government minister, state secretary
   see hu: államtitkárság
   see pt: secretaria de Estado
 
@@ -198,9 +198,8 @@ city council:
   sk: mestské zastupiteľstvo, obecné zastupiteľstvo, zastupiteľstvo
   sl: občinski svet, mestni svet
   sv: kommunfullmäktige, stadsfullmäktige, fullmäktige
-  see: municipality, mayor, councillor, council meeting, municipal executive
+  see: municipality, mayor, councillor, council meeting, municipal executive, town hall, district council, council committee
   see es: concejalía
-  see pl: urząd gminy
   see sv: nämnd
 
 councillor:
@@ -228,7 +227,7 @@ councillor:
   sk: poslanec zastupiteľstva, poslanci mesta
   sl: občinski svetnik, svetniki
   sv: kommunpolitiker
-  see: city council, council meeting, municipal executive
+  see: city council, council meeting, municipal executive, politician, elected official
 
 council meeting:
   bg: сесия на съвета
@@ -255,7 +254,7 @@ council meeting:
   sk: zasadnutie zastupiteľstva
   sl: seja občinskega sveta
   sv: fullmäktigemöte
-  see: city council, council minutes, councillor, municipal executive
+  see: city council, council minutes, councillor, municipal executive, plenary session
 
 mayor:
   bg: кмет, кметски
@@ -282,9 +281,8 @@ mayor:
   sk: starosta, primátor, starostka, starostovia
   sl: županja, župan
   sv: borgmästare, kommunalråd, kommunstyrelsens ordförande
-  see: municipality, city council
+  see: municipality, city council, alderman, town hall, village head
   see hr: župan
-  see it: vicesindaco
   see ro: viceprimar
 
 parliament:
@@ -397,7 +395,7 @@ election results:
   sk: výsledky volieb
   sl: volilni izidi
   sv: valresultat, valresultaten
-  see: election, vote count, general election, municipal election, European election, election candidate
+  see: election, vote count, general election, municipal election, European election, election candidate, polling station, vote share
   see it: risultati referendum
 
 general election:
@@ -425,7 +423,7 @@ general election:
   sk: parlamentné voľby
   sl: državnozborske volitve
   sv: riksdagsval
-  see: election, election results, municipal election, European election, election candidate
+  see: election, election results, municipal election, European election, election candidate, senate election
   broader: election
 
 municipal election:
@@ -518,25 +516,26 @@ polling station:
   de: Wahllokal, Wahlbüros
   el: εκλογικό τμήμα
   en: polling station, polling place
-  es: colegio electoral, mesa electoral
+  es: colegio electoral, mesa electoral, locales electorales
   et: valimisjaoskond, valimisjaoskonnad
   fi: äänestyspaikka
   fr: bureau de vote
   ga: stáisiún vótaíochta
   hr: biračko mjesto, gdje glasati
   hu: szavazóhelyiség, hol szavazhatok
-  it: seggio elettorale, ?seggi
+  it: seggio elettorale, ?seggi, sede di voto, sedi di voto, sede di seggio
   lt: balsavimo apylinkė
   lv: vēlēšanu iecirknis
   mt: post tal-votazzjoni
-  nl: stembureau, stemlokaal, stembureaus
-  pl: lokal wyborczy, gdzie głosować
+  nl: stembureau, stemlokaal, stembureaus, kieslokaal, kiesbureau
+  pl: lokal wyborczy, gdzie głosować, lokale wyborcze, lokali wyborczych, siedziba komisji wyborczej
   pt: assembleia de voto, mesa de voto
   ro: secție de votare, secția de vot
   sk: volebná miestnosť, kde voliť
   sl: volišče, kje volim
   sv: vallokal, röstningslokal, röstlokal
-  see: election, vote, electoral district, polling district, electoral commission, early voting
+  see: election, vote, electoral district, polling district, electoral commission, early voting, election results, ballot box
+  broader: election
   see da: stemme ved valg
 
 electoral district:
@@ -618,7 +617,7 @@ political party:
   sk: politická strana
   sl: politična stranka, stranke v parlamentu
   sv: politiskt parti, partier
-  see: election, parliament
+  see: election, parliament, parliamentary group, party financing, party members
   see de: CDU, SPD
   see en: politics
   see fi: kokoomus, kokoomuksen
@@ -679,7 +678,7 @@ public procurement:
   sk: verejné obstarávanie, verejná zákazka, obstarávanie, zákazky, verejných zákaziek
   sl: javno naročilo, javna naročila, javno naročanje
   sv: offentlig upphandling, upphandling, upphandla
-  see: call for tenders, contract award, procurement law, contracting authority
+  see: call for tenders, contract award, procurement law, contracting authority, contract register
   see bg: АОП
   see da: SKI, SKI-aftale
   see de: VgV
@@ -729,17 +728,17 @@ call for tenders:
   bg: търг, покана за оферти, тръжна процедура, тендер, тръжен
   cs: výběrové řízení, zadávací řízení, tendr, výběrová řízení, výběrko
   da: udbudsbekendtgørelse, licitation, udbudsopslag, EU-udbud
-  de: Ausschreibung, Vergabebekanntmachung, ?Submission, ?Tender
+  de: Ausschreibung, Vergabebekanntmachung, ?Submission, ?Tender, Auftragsbekanntmachung
   el: διαγωνισμός, προκήρυξη διαγωνισμού, πρόσκληση υποβολής προσφορών, προκήρυξη
-  en: call for tenders, tender, tender notice, invitation to tender, RFP, request for proposal
-  es: licitación, concurso público, licitaciones
+  en: call for tenders, tender, tender notice, invitation to tender, RFP, request for proposal, contract notice
+  es: licitación, concurso público, licitaciones, anuncio de licitación
   et: hanketeade, pakkumiskutse, hankemenetlus, hanketeated
   fi: tarjouspyyntö, tarjouskilpailu, hankintailmoitus, tarjouspyynnöt, kilpailuttaa, hankintailmoitukset
   fr: appel d'offres, avis de marché, AO, consultation des entreprises
   ga: glao ar thairiscintí, tairiscint, fógra tairisceana, tairiscintí
   hr: natječaj, poziv na nadmetanje, javno nadmetanje, tender, nadmetanje
   hu: ajánlati felhívás, tender, ajánlattételi felhívás, versenytárgyalás, EKR-hirdetmény, pályázatot kiírni
-  it: gara d'appalto, bando di gara, ?gara, gare pubbliche, ?bando, ?bandi
+  it: gara d'appalto, bando di gara, ?gara, gare pubbliche, ?bando, ?bandi, avviso di gara
   lt: ?konkursas, kvietimas teikti pasiūlymus, pirkimo skelbimas, pirkimo konkursas, viešieji konkursai
   lv: iepirkuma konkurss, iepirkuma paziņojums, konkurss
   mt: sejħa għall-offerti, offerta pubblika, tender, tenders, offerti pubbliċi
@@ -751,6 +750,7 @@ call for tenders:
   sl: javni razpis, razpis, razpisni, tender, natečaj
   sv: anbudsinfordran, anbud, upphandlingsannons, pågående upphandlingar, anbudsgivning
   see: public procurement, tender documents
+  broader: public procurement
   see da: afgive tilbud, udbudsportal
   see el: πρόσκληση ενδιαφέροντος
   see et: pakkumuse esitamine
@@ -759,36 +759,35 @@ call for tenders:
   see lv: cenu aptauja
   see nl: TenderNed, inschrijven op tender
   see sv: lämna anbud
-  broader: public procurement
 
 contract award:
   bg: възлагане на поръчка, обявление за възложена поръчка
   cs: zadání zakázky
   da: kontrakttildeling, ordretildeling
-  de: ?Zuschlag, Auftragsvergabe, vergebene Aufträge
+  de: ?Zuschlag, Auftragsvergabe, vergebene Aufträge, Vergabeergebnis
   el: ανάθεση σύμβασης, κατακύρωση, αναθέσεις
-  en: contract award, award notice, awarded contracts
-  es: adjudicación, contratos adjudicados, adjudicaciones
+  en: contract award, award notice, awarded contracts, tender results
+  es: adjudicación, contratos adjudicados, adjudicaciones, contratos formalizados
   et: hankelepingu sõlmimine, hankija otsus
   fi: hankintapäätös, jälki-ilmoitus, hankintapäätöksen, jälki-ilmoituksen
-  fr: attribution de marché, avis d'attribution, marché attribué
+  fr: attribution de marché, avis d'attribution, marché attribué, marchés attribués, marchés conclus
   ga: dámhachtain conartha, fógra dámhachtana
   hr: dodjela ugovora, odluka o odabiru
   hu: szerződés odaítélése
-  it: aggiudicazione, ?affidamento, contratti aggiudicati, ?affidamenti, appalto aggiudicato
+  it: aggiudicazione, ?affidamento, contratti aggiudicati, ?affidamenti, appalto aggiudicato, esiti di gara, aggiudicazioni
   lt: sudarytos pirkimo sutartys
   lv: līguma slēgšanas tiesību piešķiršana, iepirkuma rezultāti
   mt: għoti ta' kuntratt
-  nl: ?gunning, gegunde opdracht
-  pl: udzielenie zamówienia, wybór oferty
+  nl: ?gunning, gegunde opdracht, gegunde opdrachten, gunningen
+  pl: udzielenie zamówienia, wybór oferty, wyniki przetargów, udzielone zamówienia
   pt: adjudicação, contratos adjudicados, adjudicações
   ro: atribuirea contractului, atribuire contract, anunț de atribuire, contracte atribuite
   sk: zadanie zákazky
   sl: oddaja naročila
   sv: tilldelning av kontrakt, tilldelningsbeslut
-  see: public procurement, call for tenders, contractor, minor contract, direct award
-  see et: hanke võitja
+  see: public procurement, call for tenders, contractor, minor contract, direct award, contract value
   broader: public procurement
+  see et: hanke võitja
 
 public service:
   bg: обществена услуга, административна услуга
@@ -833,8 +832,8 @@ e-government:
   hr: e-uprava, digitalna uprava, online uprava, eUprava
   hu: e-kormányzat, elektronikus ügyintézés, online ügyintézés, e-kormányzatok
   it: amministrazione digitale, governo elettronico, servizi online, PA digitale, e-government, servizi online PA
-  lt: e. valdžia, elektroninė valdžia, elektroninės paslaugos, e. paslaugos
-  lv: e-pārvalde, e-pakalpojumi, e-valdība, e-pārvalžu
+  lt: e. valdžia, elektroninė valdžia, elektroninės paslaugos, e. paslaugos, elektroninės paslaugos gyventojams
+  lv: e-pārvalde, e-pakalpojumi, e-valdība, e-pārvalžu, e-pakalpojumi valstī
   mt: gvern elettroniku, gvern diġitali, eGov
   nl: e-overheid, digitale overheid, online overheid, digitale gemeente
   pl: e-administracja, administracja elektroniczna, e-usługi, e-urząd, urząd online, sprawy urzędowe online
@@ -843,7 +842,7 @@ e-government:
   sk: elektronická verejná správa, elektronické služby, eGovernment, online úrad, e-government
   sl: e-uprava, digitalna uprava, eUprava, spletna uprava, e-storitve države
   sv: e-förvaltning, digital förvaltning, e-tjänst, digital myndighet, digital kommun
-  see: public service, public administration
+  see: public service, public administration, administrative procedure, digital service
   see bg: електронно подаване
   see cs: portál občana
   see da: borger.dk
@@ -852,7 +851,6 @@ e-government:
   see es: carpeta ciudadana
   see et: eesti.ee, riigiportaal
   see fi: Suomi.fi
-  see fr: démarche administrative
   see ga: gov.ie, MyGovID, seirbhísí rialtais
   see hr: e-građani, eGrađani
   see hu: ügyintézés, digitális állampolgárság
@@ -873,7 +871,7 @@ citizen service office:
   de: Bürgeramt, Bürgerbüro, Bürgerservice, Bürgerbüros, Bürgerservicestelle
   el: ΚΕΠ, κέντρο εξυπηρέτησης πολιτών, δημοτικό ΚΕΠ, εξυπηρέτηση πολιτών
   en: citizen service office, service counter, one-stop shop, citizens office, council office
-  es: oficina de atención ciudadana, atención al ciudadano, OAC, ventanilla única
+  es: oficina de atención ciudadana, atención al ciudadano, OAC, ventanilla única, oficinas de atención al ciudadano
   et: teeninduspunkt, infopunkt
   fi: asiointipiste, palvelupiste, yhteispalvelupiste
   fr: accueil du public, guichet unique, france services, maison France services, ?guichet, point d'accueil
@@ -884,8 +882,8 @@ citizen service office:
   lt: vieno langelio principas, gyventojų aptarnavimas, vienas langelis, klientų aptarnavimo centras
   lv: klientu apkalpošanas centrs, vienas pieturas aģentūra, VPVKAC, apmeklētāju apkalpošana
   mt: servizz taċ-ċittadin, punt uniku ta' kuntatt, ċentru servizz
-  nl: gemeenteloket, burgerzaken, loket, ?balie, gemeentebalie, burgerloket, dienst burgerzaken
-  pl: punkt obsługi mieszkańców, wydział obsługi mieszkańców, obsługa mieszkańców
+  nl: gemeenteloket, burgerzaken, loket, ?balie, gemeentebalie, burgerloket, dienst burgerzaken, stadsloket
+  pl: punkt obsługi mieszkańców, wydział obsługi mieszkańców, obsługa mieszkańców, biuro obsługi mieszkańców, biuro obsługi klienta urzędu
   pt: loja do cidadão, balcão de atendimento, espaço cidadão, balcão único, atendimento ao munícipe
   ro: ghișeu unic, relații cu publicul, ghișeu, ghișee
   sk: klientske centrum
@@ -900,9 +898,9 @@ citizen service office:
   see ga: Intreo
   see hr: matičar ured
   see mt: servizz.gov
-  see pl: urząd miasta, sprawy urzędowe
+  see pl: sprawy urzędowe
   see ro: registratură primărie, program cu publicul primărie
-  see sk: mestský úrad, magistrát, vybavovanie na úrade, miestny úrad
+  see sk: magistrát, vybavovanie na úrade
 
 town hall:
   bg: кметство, сграда на общината
@@ -922,17 +920,17 @@ town hall:
   lt: rotušė
   lv: rātsnams, novada ēka
   mt: binja tal-muniċipju
-  nl: gemeentehuis, stadhuis, gemeentehuizen, raadhuis, stadskantoor, stadhuizen, raadhuizen
-  pl: ratusz
+  nl: gemeentehuis, stadhuis, gemeentehuizen, raadhuis, stadskantoor, stadhuizen, raadhuizen, districtshuis
+  pl: ratusz, urząd gminy, urząd miasta
   pt: paços do concelho, edifício da câmara
   ro: clădirea primăriei, sediul primăriei
-  sk: radnica
+  sk: radnica, mestský úrad, miestny úrad
   sl: mestna hiša, rotovž
   sv: stadshus, rådhus, kommunhus, stadshuset, kommunkontor, kommunhuset
-  see: municipality, mayor
+  see: municipality, mayor, city council, citizen service office
+  broader: public building
   see et: linnavalitsus
   see fr: horaires mairie
-  broader: public building
 
 application form:
   bg: формуляр, ?бланка
@@ -1031,7 +1029,7 @@ building permit:
   ga: cead pleanála, iarratas pleanála
   hr: građevinska dozvola, gradnja dozvola
   hu: építési engedély
-  it: permesso di costruire, concessione edilizia, licenza edilizia
+  it: permesso di costruire, concessione edilizia, licenza edilizia, titoli abilitativi, titoli edilizi
   lt: statybos leidimas, statybą leidžiantis dokumentas, leidimas statyti
   lv: būvatļauja
   mt: permess tal-bini, permess tal-ippjanar, permess tal-bini PA, applikazzjoni tal-ippjanar
@@ -1042,7 +1040,8 @@ building permit:
   sk: stavebné povolenie
   sl: gradbeno dovoljenje
   sv: bygglov, bygglovsansökan, söka bygglov
-  see: permit, urban planning, building, minor building works
+  see: permit, urban planning, building, minor building works, building application, zoning plan
+  broader: permit
   see bg: акт 16
   see cs: stavební úřad, ohlášení stavby
   see da: BBR-meddelelse
@@ -1061,7 +1060,6 @@ building permit:
   see sk: stavebný úrad, ohlásenie stavby
   see sl: prijava gradnje
   see sv: bygganmälan, attefallshus
-  broader: permit
 
 identity card:
   bg: лична карта, документ за самоличност, лични карти, личен документ, нова лична карта
@@ -1248,7 +1246,7 @@ citizenship:
   bg: гражданство
   cs: státní občanství
   da: statsborgerskab, indfødsret, nationalitet
-  de: Staatsangehörigkeit, Staatsbürgerschaft
+  de: Staatsangehörigkeit, Staatsbürgerschaft, Nationalität
   el: ιθαγένεια, υπηκοότητα
   en: citizenship, nationality
   es: nacionalidad, ciudadanía
@@ -1263,13 +1261,13 @@ citizenship:
   lv: pilsonība
   mt: ċittadinanza, nazzjonalità
   nl: burgerschap, nationaliteit, Nederlanderschap
-  pl: obywatelstwo
+  pl: obywatelstwo, narodowość
   pt: nacionalidade, cidadania
   ro: cetățenie, naționalitate
   sk: štátne občianstvo
   sl: državljanstvo
   sv: medborgarskap, nationalitet
-  see: citizen, naturalisation, dual citizenship, migration, civil registry
+  see: citizen, naturalisation, dual citizenship, migration, civil registry, foreign population
   see cs: občanský
   see da: dansk statsborger
   see en: become citizen
@@ -1279,7 +1277,6 @@ citizenship:
   see mt: passaport Malti
   see pl: obywatelski, obywatelskiego
   see pt: nacionalidade portuguesa
-  see ro: cetățenie română
   see sk: občiansky život
 
 citizen:
@@ -1403,7 +1400,7 @@ public consultation:
   bg: обществено обсъждане, обществени консултации
   cs: veřejná diskuse
   da: høring
-  de: öffentliche Konsultation, Konsultation
+  de: öffentliche Konsultation, Konsultation, Öffentlichkeitsbeteiligung
   el: δημόσια διαβούλευση, διαβούλευση
   en: public consultation, ?consultation
   es: consulta pública, consultas ciudadanas
@@ -1425,7 +1422,6 @@ public consultation:
   sl: javna razprava, posvet z občani
   sv: samråd
   see: citizen participation, petition, participatory budget, citizens' initiative, residents' meeting
-  see de: Öffentlichkeitsbeteiligung
   broader: citizen participation
 
 defect report:
@@ -1453,7 +1449,7 @@ defect report:
   sk: podnet občana, hlásenie porúch, nahlásiť poruchu, podnety
   sl: prijava napake, pobuda občana, prijaviti napako, javi napako
   sv: felanmälan, anmäla fel, rapportera fel
-  see: municipality, citizen participation, complaint, light failure, pothole
+  see: municipality, citizen participation, complaint, light failure, pothole, citizen suggestions
   see cs: závady
   see hr: komunalni redar
   see hu: járókelő
@@ -1487,7 +1483,7 @@ transparency:
   sk: transparentnosť, transparentný
   sl: transparentnost, pregledno
   sv: öppenhet, insyn, öppenhet och insyn, transparens
-  see: open data, public administration, open government, freedom of information, freedom of information request
+  see: open data, public administration, open government, freedom of information, freedom of information request, transparency portal
   see el: Διαύγεια
   see fr: CADA, document administratif
 
@@ -1606,7 +1602,7 @@ police:
   sk: polícia, policajný, policajti, polícií
   sl: policija, policist, policijski
   sv: polis
-  see: crime, police station, municipal police, gendarmerie, civil protection, crime report
+  see: crime, police station, municipal police, gendarmerie, civil protection, crime report, police officer
   see bg: МВР
   see da: 114
   see de: 110
@@ -1632,7 +1628,7 @@ police station:
   ga: stáisiún gardaí
   hr: policijska postaja
   hu: rendőrkapitányság
-  it: questura, commissariato, stazione di polizia
+  it: questura, commissariato, stazione di polizia, caserma dei carabinieri
   lt: policijos komisariatas
   lv: policijas iecirknis
   mt: għassa tal-pulizija, għases
@@ -1644,7 +1640,7 @@ police station:
   sl: policijska postaja
   sv: polisstation
   see: police, crime report, municipal police, gendarmerie
-  see it: caserma dei carabinieri
+  broader: police
 
 crime:
   bg: престъпност, престъпление, престъпления, криминален, криминални
@@ -1671,7 +1667,7 @@ crime:
   sk: kriminalita, trestný čin, zločin, kriminálny
   sl: kriminaliteta, kaznivo dejanje, kriminal, kriminalni, zločin
   sv: brottslighet, brott, kriminalitet, brottsstatistik, kriminell
-  see: police, offender, criminal offences
+  see: police, offender, criminal offences, crime rate, reported crime
 
 fire brigade:
   bg: пожарна, пожарникар, огнеборци, пожарна команда
@@ -1698,11 +1694,11 @@ fire brigade:
   sk: hasiči, hasičský zbor, hasičský, požiarnici, HaZZ
   sl: gasilci, gasilska brigada, gasilec, gasilski
   sv: brandkår, brandman, räddningstjänst
-  see: fire station, civil protection, volunteer fire brigade, fire protection, police, fire engine
+  see: fire station, civil protection, volunteer fire brigade, fire protection, police, fire engine, firefighter
+  broader: emergency services
   see de: 112
   see it: 115
   see mt: CPD
-  broader: emergency services
 
 fire station:
   bg: пожарна станция
@@ -1730,6 +1726,7 @@ fire station:
   sl: gasilski dom
   sv: brandstation
   see: fire brigade, volunteer fire brigade, fire engine
+  broader: fire brigade
 
 civil protection:
   bg: гражданска защита, защита при бедствия, цивилна защита
@@ -1745,7 +1742,7 @@ civil protection:
   ga: cosaint shibhialta
   hr: civilna zaštita
   hu: polgári védelem, katasztrófavédelem, katasztrófavédelmi
-  it: protezione civile
+  it: protezione civile, protezione civile regionale
   lt: civilinė sauga
   lv: civilā aizsardzība
   mt: protezzjoni ċivili
@@ -1756,7 +1753,7 @@ civil protection:
   sk: civilná ochrana
   sl: civilna zaščita
   sv: civilförsvar, krisberedskap, civilt försvar
-  see: fire brigade, police, emergency shelter, crisis management, air-raid shelter
+  see: fire brigade, police, emergency shelter, crisis management, air-raid shelter, emergency plan
   see bg: кризисен щаб
   see da: totalforsvar
   see de: THW
@@ -1767,9 +1764,8 @@ civil protection:
   see fr: réserve civile, risques majeurs
   see hr: stožer civilne zaštite
   see hu: veszélyhelyzet, veszélyhelyzetek
-  see it: protezione civile regionale
   see lv: krīze
-  see nl: veiligheidsregio, rampenplannen
+  see nl: veiligheidsregio
   see ro: situații de urgență
   see sl: krizni štab
   see sv: MSB, totalförsvar, krisberedskapsveckan
@@ -2019,31 +2015,28 @@ development aid:
   de: Entwicklungshilfe, Entwicklungszusammenarbeit
   el: αναπτυξιακή βοήθεια
   en: development aid, development cooperation, foreign aid, international aid
-  es: ayuda al desarrollo, cooperación al desarrollo
+  es: ayuda al desarrollo, cooperación al desarrollo, cooperación internacional
   et: arenguabi, arengukoostöö
   fi: kehitysapu, kehitysyhteistyö, kehitysavun
-  fr: aide au développement, coopération au développement
+  fr: aide au développement, coopération au développement, coopération internationale
   ga: cúnamh forbartha
   hr: razvojna pomoć, razvojna suradnja
   hu: fejlesztési segély, fejlesztési együttműködés
-  it: aiuti allo sviluppo, cooperazione allo sviluppo
+  it: aiuti allo sviluppo, cooperazione allo sviluppo, cooperazione internazionale
   lt: parama vystymuisi, vystomasis bendradarbiavimas
   lv: attīstības palīdzība, attīstības sadarbība
   mt: għajnuna għall-iżvilupp
   nl: ontwikkelingshulp, ontwikkelingssamenwerking
   pl: pomoc rozwojowa, współpraca rozwojowa
-  pt: ajuda ao desenvolvimento, cooperação para o desenvolvimento
-  ro: ajutor pentru dezvoltare, cooperare pentru dezvoltare
+  pt: ajuda ao desenvolvimento, cooperação para o desenvolvimento, cooperação internacional
+  ro: ajutor pentru dezvoltare, cooperare pentru dezvoltare, cooperare internațională
   sk: rozvojová pomoc, rozvojová spolupráca
   sl: razvojna pomoč, razvojno sodelovanje
   sv: utvecklingsbistånd, bistånd, u-hjälp, biståndsprojekt
   see: foreign affairs, humanitarian aid
   see da: Danida
-  see es: AECID, cooperación internacional
-  see fr: AFD, coopération internationale
-  see it: cooperazione internazionale
-  see pt: cooperação internacional
-  see ro: cooperare internațională
+  see es: AECID
+  see fr: AFD
   see sv: Sida
 
 humanitarian aid:
@@ -2099,16 +2092,13 @@ European Union:
   sl: Evropska unija, EU
   sv: Europeiska unionen, EU, unionen
   see: foreign affairs, government, European Parliament, European Commission
-  see cs: Brusel EU
-  see da: EU-institutioner
-  see en: EU institutions, European Council
-  see es: instituciones europeas, Consejo Europeo
-  see fr: institutions européennes, conseil européen
-  see it: istituzioni europee, Consiglio europeo
+  see en: European Council
+  see es: Consejo Europeo
+  see fr: conseil européen
+  see it: Consiglio europeo
   see lt: Briuselio institucijos
-  see pl: Bruksela UE
-  see pt: instituições europeias, Conselho Europeu
-  see ro: instituții europene, Consiliul European
+  see pt: Conselho Europeu
+  see ro: Consiliul European
 
 European Commission:
   bg: Европейска комисия
@@ -2162,7 +2152,7 @@ civil servant:
   sk: štátny zamestnanec, úradník, štátna služba, úradníčka, úradníci, štátnych služieb, úradníčok
   sl: javni uslužbenec, uradnik, javni uslužbenci, uradnica
   sv: tjänsteman, statstjänsteman, offentliganställd, myndighetsanställd
-  see: public administration, employment, civil service exam
+  see: public administration, employment, civil service exam, staff
   see da: sagsbehandler
   see el: ΑΣΕΠ
   see hu: ügyintéző
@@ -2194,7 +2184,7 @@ organisation chart:
   sk: organizačná štruktúra, organigram
   sl: organigram, organizacijska struktura
   sv: organisationsschema, organisationsstruktur
-  see: public administration, directory of authorities
+  see: public administration, directory of authorities, organisational unit
 
 lobbying:
   bg: лобизъм, лобистка дейност, лобист, лоби
@@ -2269,7 +2259,7 @@ street cleaning:
   lt: gatvių valymas
   lv: ielu tīrīšana, ielu uzkopšana
   mt: tindif tat-toroq
-  nl: straatreiniging, straatvegen, straten vegen
+  nl: straatreiniging, straatvegen, straten vegen, stadsreiniging
   pl: sprzątanie ulic, oczyszczanie miasta, zamiatanie ulic
   pt: limpeza urbana, limpeza de ruas, varredura, varrer ruas
   ro: curățenie stradală, curățenie pe stradă, măturat stradal, măturător
@@ -2310,8 +2300,7 @@ public toilet:
   sk: verejné toalety, verejné WC, toaleta, záchod, WC, verejných toaliet, toaliet
   sl: javno stranišče, javne sanitarije, WC, stranišče, toaleta, sanitarije
   sv: offentlig toalett, toalett, WC, dass
-  see: public space, urinal
-  see nl: plaskruis
+  see: public space, urinal, baby changing table
 
 drinking fountain:
   bg: чешма, питейна чешма
@@ -2331,7 +2320,7 @@ drinking fountain:
   lt: geriamojo vandens kolonėlė
   lv: dzeramā ūdens krāns
   mt: funtana tal-ilma
-  nl: drinkwaterfontein, watertappunt, drinkfontein, waterpunt
+  nl: drinkwaterfontein, watertappunt, drinkfontein, waterpunt, drinkwaterplek, drinkwaterplekken, drinkwaterpunt, drinkwatertappunt, waterfonteintje
   pl: zdrój uliczny, poidełko, pitnik, poidełek
   pt: bebedouro, fontanário, chafariz, fonte pública
   ro: cișmea, fântână publică, apă de băut în parc
@@ -2559,7 +2548,7 @@ public space:
   sk: verejné priestranstvo, verejný priestor
   sl: javni prostor, javna površina
   sv: offentlig plats, allmän plats, allmänna platser
-  see: urban planning, street furniture, public square, street occupation permit
+  see: urban planning, street furniture, public square, street occupation permit, public road
 
 public square:
   bg: площад
@@ -2634,14 +2623,14 @@ bench:
   lt: suoliukas
   lv: soliņš
   mt: bank tal-ġnien
-  nl: bankje, bankjes, zitbank, zitmeubilair, ?banken, rustbank, straatbank
+  nl: bankje, bankjes, zitbank, zitmeubilair, ?banken, rustbank, straatbank, parkbank, parkbanken
   pl: ławka, ławek, ławki, ławeczki
   pt: banco de jardim
   ro: bancă stradală, bancă în parc, ?bănci
   sk: lavička, lavičky v parku, lavičiek
   sl: ?klop, klopi v parku, klopca
   sv: parkbänk, sittbänk
-  see: street furniture, bus shelter
+  see: street furniture, bus shelter, picnic table
   broader: street furniture
 
 public building:
@@ -2705,7 +2694,7 @@ public enterprise:
   da: offentlig virksomhed, statsejet selskab
   de: öffentliches Unternehmen, kommunales Unternehmen
   el: δημόσια επιχείρηση, ΔΕΚΟ, δημοτική επιχείρηση, δημόσιες επιχειρήσεις
-  en: public enterprise, state-owned enterprise, municipal company, state-owned company, municipal enterprise
+  en: public enterprise, state-owned enterprise, municipal company, state-owned company, municipal enterprise, public company
   es: empresa pública, empresa municipal, sociedad municipal
   et: riigiettevõte, munitsipaalettevõte
   fi: valtionyhtiö, kunnallinen liikelaitos, julkinen yritys
@@ -2724,9 +2713,8 @@ public enterprise:
   sk: štátny podnik, mestský podnik
   sl: javno podjetje, državno podjetje
   sv: offentligt företag, statligt bolag, kommunalt bolag
-  see: public administration
+  see: public administration, municipal company, public shareholdings
   see cs: příspěvková organizace
-  see en: public company
   see lv: kapitālsabiedrība
 
 border control:
@@ -2845,7 +2833,7 @@ visa:
   see: migration, border control, work permit, residence permit, permanent residence, temporary residence
   see cs: pobyt cizinců, trvalý pobyt
   see de: Einreise
-  see el: διαβατήριο και βίζα, golden visa
+  see el: golden visa
   see es: residencia legal
   see hr: boravak stranaca
   see hu: tartózkodás
@@ -2964,7 +2952,7 @@ asylum seeker:
   sk: žiadateľ o azyl
   sl: prosilec za azil
   sv: asylsökande
-  see: asylum, refugee, migration, asylum application, refugee shelter
+  see: asylum, refugee, migration, asylum application, refugee shelter, unaccompanied minor
   broader: refugee
 
 integration of immigrants:
@@ -3057,7 +3045,6 @@ education:
   sv: utbildning, undervisning, undervisa, lära
   see: school, university, vocational training, pedagogy
   see de: Bildungseinrichtungen
-  see et: haridusasutus
 
 school:
   bg: училище, училищен, училища, учебно заведение, училищни
@@ -3067,7 +3054,7 @@ school:
   el: σχολείο, σχολικός, σχολική μονάδα
   en: school, schools, schools near me
   es: escuela, colegio, centro educativo, escolar, centros escolares, cole
-  et: kool, koolid, haridusasutused
+  et: kool, koolid, haridusasutused, haridusasutus
   fi: koulu, oppilaitos, peruskoulu, oppilaitokset
   fr: école, établissement scolaire, scolaire, scolarité
   ga: scoil, scoileanna, scoile
@@ -3084,7 +3071,7 @@ school:
   sk: škola, školský
   sl: šola, šolski
   sv: skola, skolor, skolenhet, skolan, skolregister
-  see: education, primary school, secondary school, private school, charter school
+  see: education, primary school, secondary school, private school, charter school, pupil, school site, school catchment area
   see ga: Gaelscoil, Gaelscoileanna
 
 primary school:
@@ -3093,7 +3080,7 @@ primary school:
   da: grundskole, indskoling, mellemtrin
   de: Grundschule, Volksschule, Primarschule
   el: δημοτικό σχολείο, πρωτοβάθμια εκπαίδευση, δημοτικό
-  en: primary school, elementary school, primary education
+  en: primary school, elementary school, primary education, primary pupils
   es: escuela primaria, educación primaria, CEIP, colegios de primaria, ?primaria
   et: põhikool, algkool, põhikoolid, algkooli
   fi: alakoulu, ala-aste
@@ -3105,29 +3092,28 @@ primary school:
   lt: pradinė mokykla, pradinis ugdymas
   lv: pamatskola, sākumskola
   mt: skola primarja, edukazzjoni primarja, primarja
-  nl: basisschool, basisonderwijs, lagere school, lager onderwijs
+  nl: basisschool, basisonderwijs, lagere school, lager onderwijs, basisscholen, lagere scholen
   pl: szkoła podstawowa, podstawówka, podstawówek
   pt: escola primária, escola básica, ensino básico, 1.º ciclo, ?primária, ensino fundamental
   ro: școală primară, învățământ primar, școli primare
   sk: základná škola, ZŠ, základka
   sl: osnovna šola, osnovnošolski
   sv: grundskola, lågstadium, mellanstadium, lågstadieskola
-  see: school, kindergarten, middle school
-  see en: primary pupils
+  see: school, kindergarten, middle school, school catchment area
+  broader: school
   see et: algklass
   see hr: osnovnoškolac
   see lt: progimnazija, pradinukas
   see ro: clasa pregătitoare
-  broader: school
 
 secondary school:
   bg: гимназия, средно училище, СУ, средни училища
   cs: střední škola, SŠ
   da: gymnasium, ungdomsuddannelse, gymnasier
-  de: weiterführende Schule, Oberschule
+  de: weiterführende Schule, Oberschule, Sekundarschule
   el: γυμνάσιο, λύκειο, δευτεροβάθμια εκπαίδευση, γυμνάσια
   en: secondary school, high school, secondary education
-  es: instituto de secundaria, educación secundaria, bachillerato, ?instituto, ESO, IES, ?secundaria
+  es: instituto de secundaria, educación secundaria, bachillerato, ?instituto, ESO, IES, ?secundaria, institutos de secundaria
   et: gümnaasium, keskkool, keskkoolid
   fi: lukio, yläkoulu, toisen asteen koulutus, yläaste, toinen aste
   fr: collège, lycée, enseignement secondaire
@@ -3138,14 +3124,15 @@ secondary school:
   lt: gimnazija, vidurinė mokykla, vidurinis ugdymas
   lv: vidusskola, ģimnāzija
   mt: skola sekondarja, edukazzjoni sekondarja, sekondarja
-  nl: middelbare school, voortgezet onderwijs, secundair onderwijs, middelbaar onderwijs
-  pl: szkoła średnia, liceum, szkoła ponadpodstawowa, licea
+  nl: middelbare school, voortgezet onderwijs, secundair onderwijs, middelbaar onderwijs, secundaire school, secundaire scholen, middelbare scholen
+  pl: szkoła średnia, liceum, szkoła ponadpodstawowa, licea, szkoły średnie
   pt: escola secundária, ensino secundário, liceu, ?secundário, ensino médio, liceus
   ro: liceu, colegiu național, învățământ secundar, licee, colegii naționale, liceal
   sk: stredná škola, SŠ
   sl: srednja šola, srednješolski
   sv: gymnasieskola, gymnasium, högstadium, gymnasiet, gymnasier
-  see: school, vocational training, grammar school
+  see: school, vocational training, grammar school, middle school, upper secondary
+  broader: school
   see da: HF, STX
   see de: Realschule, Hauptschule
   see el: ΕΠΑΛ
@@ -3154,7 +3141,6 @@ secondary school:
   see hu: technikum, technikumok
   see nl: havo, vmbo
   see sv: gymnasieprogram
-  broader: school
 
 pupil:
   bg: ученик, ученици, ученичка
@@ -3181,9 +3167,8 @@ pupil:
   sk: žiak, žiaci, školák, žiačka, školáci, žiačok
   sl: učenec, dijak, učenci, učenka
   sv: elev, skolelev, elever, skolbarn, elevantal
-  see: school, student, school starters
+  see: school, student, school starters, school enrolment
   see en: school enrolment
-  see es: escolarización
 
 teacher:
   bg: учител, преподавател, учителка, даскал
@@ -3210,7 +3195,7 @@ teacher:
   sk: učiteľ, pedagóg, učiteľka, učiteliek
   sl: učitelj, profesor, učiteljica, profesorica
   sv: lärare, pedagogisk personal, fröken, lärarinna
-  see: school, pupil, teacher shortage, teacher training
+  see: school, pupil, teacher shortage, teacher training, academic staff
   see da: pædagog
   see fi: oven
   see ga: léachtóir, léachtóirí, léachtóra
@@ -3376,7 +3361,7 @@ university:
   bg: университет, висше училище, висше образование, ВУЗ, висше
   cs: univerzita, vysoká škola, VŠ, vejška
   da: universitet, videregående uddannelse, universiteter, universitetsuddannelse
-  de: Universität, Hochschule, Uni
+  de: Universität, Hochschule, Uni, Hochschulstatistik
   el: πανεπιστήμιο, ανώτατη εκπαίδευση, ΑΕΙ, πανεπιστήμια, τριτοβάθμια εκπαίδευση, πανεπιστημιακός
   en: university, higher education, uni, college
   es: universidad, educación superior, universitario
@@ -3399,7 +3384,6 @@ university:
   sv: universitet, högskola, högre utbildning, lärosäte
   see: education, student, faculty, university of applied sciences, research, campus, technical university
   see da: højskole
-  see de: Hochschulstatistik
   see el: ΤΕΙ
   see et: TalTech
   see fr: grande école
@@ -3463,7 +3447,7 @@ degree programme:
   sk: študijný program, študijný odbor, štúdium, študovať, štúdia
   sl: študijski program, študij, študirati, bolonjski študij
   sv: utbildningsprogram, program på högskola, studera
-  see: university, bachelor's degree, master's degree, academic degree, exam, doctorate
+  see: university, bachelor's degree, master's degree, academic degree, exam, doctorate, curriculum, course catalogue
   see ga: CAO
   see sl: diplomska
 
@@ -3522,7 +3506,7 @@ master's degree:
   sk: magister
   sl: magisterij
   sv: masterprogram
-  see: degree programme, master's students, bachelor's degree, academic degree, doctorate
+  see: degree programme, master's students, bachelor's degree, academic degree, doctorate, postgraduate course
   broader: degree programme
 
 academic degree:
@@ -3669,7 +3653,8 @@ scholarship:
   sk: štipendium, štipendiá, štipendií
   sl: štipendija
   sv: stipendium, stipendier
-  see: student, subsidy, student loan, Erasmus, student financial aid
+  see: student, subsidy, student loan, Erasmus, student financial aid, scholarship holder
+  broader: student financial aid
   see de: Stipendienanträge
   see el: ΙΚΥ
   see es: becas MEC
@@ -3677,7 +3662,6 @@ scholarship:
   see it: dote scuola
   see nl: DUO
   see sv: CSN
-  broader: student financial aid
 
 student financial aid:
   bg: финансова помощ за студенти
@@ -3710,10 +3694,10 @@ Erasmus:
   bg: Еразъм
   cs: Erasmus
   da: Erasmus
-  de: Erasmus
+  de: Erasmus, Erasmusstudenten
   el: Erasmus
   en: Erasmus
-  es: Erasmus
+  es: Erasmus, estudiantes Erasmus
   et: Erasmus
   fi: Erasmus
   fr: Erasmus
@@ -3731,7 +3715,7 @@ Erasmus:
   sk: Erasmus
   sl: Erasmus
   sv: Erasmus
-  see: scholarship, student exchange, student loan, student financial aid
+  see: scholarship, student exchange, student loan, student financial aid, incoming students, outgoing students
   broader: student exchange
 
 learning materials:
@@ -3759,7 +3743,7 @@ learning materials:
   sk: učebné materiály
   sl: učno gradivo
   sv: läromedel
-  see: education, e-learning, schoolbook, school curriculum, worksheet, textbook, school supplies, curriculum
+  see: education, e-learning, schoolbook, school curriculum, worksheet, school supplies, curriculum
   see de: OER
   see el: ασκήσεις μαθητών
   see es: apuntes, ejercicios
@@ -3800,14 +3784,14 @@ worksheet:
   sk: pracovné listy
   sl: delovni listi
   sv: arbetsblad
-  see: learning materials, schoolbook, school curriculum, textbook, curriculum, school supplies
+  see: learning materials, schoolbook, school curriculum, curriculum, school supplies
   broader: learning materials
 
 schoolbook:
   bg: учебник, учебници
   cs: učebnice, učebnice pro školy
   da: lærebog, skolebøger
-  de: Schulbuch
+  de: Schulbuch, Lehrbuch
   el: σχολικό βιβλίο, σχολικά βιβλία
   en: textbook, school books
   es: libro de texto
@@ -3817,18 +3801,18 @@ schoolbook:
   ga: téacsleabhar, téacsleabhair
   hr: udžbenik, udžbenici
   hu: tankönyv
-  it: libro di testo, libri scolastici
+  it: libro di testo, libri scolastici, libri di testo
   lt: vadovėlis
   lv: mācību grāmata
   mt: kotba tal-iskola
   nl: schoolboek, lesboek
-  pl: podręcznik
+  pl: podręcznik, podręcznik szkolny, podręczniki
   pt: manual escolar, manuais escolares, livros escolares
   ro: manual școlar, manuale școlare, manuale digitale
   sk: učebnica, učebnice pre školy
   sl: učbenik
   sv: lärobok, läroböcker, skolböcker
-  see: learning materials, school curriculum, worksheet, textbook, curriculum, school supplies
+  see: learning materials, school curriculum, worksheet, curriculum, school supplies, textbook grant
   broader: learning materials
 
 school curriculum:
@@ -3856,7 +3840,7 @@ school curriculum:
   sk: učebné osnovy
   sl: učni načrt
   sv: läroplan
-  see: learning materials, schoolbook, worksheet, textbook, curriculum, school supplies
+  see: learning materials, schoolbook, worksheet, curriculum, school supplies
 
 e-learning:
   bg: електронно обучение, дистанционно обучение, онлайн курс, e-learning, онлайн обучение, онлайн уроци
@@ -3883,7 +3867,7 @@ e-learning:
   sk: e-learning, dištančné vzdelávanie, online kurz, online výučba, elearning, kurzy online
   sl: e-učenje, učenje na daljavo, spletni tečaj, e-izobraževanje, online tečaj
   sv: e-lärande, distansutbildning, distansundervisning, onlinekurs, e-learning
-  see: education, learning materials, learning platform, Moodle
+  see: education, learning materials, learning platform, Moodle, distance learning
 
 learning platform:
   bg: платформа за обучение
@@ -3997,22 +3981,21 @@ school holidays:
   sl: šolske počitnice, počitnice v šoli
   sv: skollov
   see: school, public holiday, school calendar
-  see bg: лятна ваканция, зимна ваканция
-  see cs: letní prázdniny, vánoční prázdniny, jarní prázdniny
-  see da: efterårsferie, vinterferie, sommerferie
+  see bg: зимна ваканция
+  see cs: vánoční prázdniny, jarní prázdniny
+  see da: efterårsferie, vinterferie
   see es: vacaciones de Navidad
   see fi: hiihtoloma, syysloma, kesäloma
   see fr: zone de vacances
-  see hr: zimski praznici, ljetni praznici
-  see hu: nyári szünet, őszi szünet, tavaszi szünet, téli szünet
+  see hr: zimski praznici
+  see hu: őszi szünet, tavaszi szünet, téli szünet
   see it: vacanze di Natale
-  see nl: herfstvakantie, zomervakantie
+  see nl: herfstvakantie
   see pl: ferie zimowe, przerwa świąteczna
   see pt: férias da Páscoa, férias de Natal
-  see ro: vacanța de vară
-  see sk: letné prázdniny, jarné prázdniny, vianočné prázdniny
-  see sl: poletne počitnice, krompirjeve počitnice
-  see sv: sportlov, höstlov, sommarlov, jullov
+  see sk: jarné prázdniny, vianočné prázdniny
+  see sl: krompirjeve počitnice
+  see sv: sportlov, höstlov, jullov
 
 school calendar:
   bg: училищен календар
@@ -4046,7 +4029,7 @@ school meals:
   bg: училищно хранене, училищен стол, обяд в училище, закуска в училище
   cs: školní jídelna, školní stravování, školní obědy, školních jídelen
   da: skolemad, skolemadsordning
-  de: Schulverpflegung, Schulessen, Schulkantine, Schulmensa
+  de: Schulverpflegung, Schulessen, Schulkantine, Schulmensa, Mensaessen
   el: σχολικά γεύματα, σχολικό κυλικείο
   en: school meals, school canteen, school lunch, school dinners
   es: comedor escolar, menú escolar, comedores escolares, comedor del colegio
@@ -4067,10 +4050,8 @@ school meals:
   sk: školská jedáleň, školské stravovanie, školské obedy
   sl: šolska prehrana, šolska kuhinja, malica, kosilo v šoli, šolska malica
   sv: skolmat, skollunch, skolmåltid, skolmatsal, bamba, skolmatsedel
-  see: school, food, canteen
+  see: school, food, canteen, university canteen, school meal grant
   see cs: obědy
-  see de: Mensaessen
-  see en: free school meals
   see hr: užina, marenda
   see hu: közétkeztetés, menza befizetés
   see it: buoni pasto scuola
@@ -4258,7 +4239,6 @@ science:
   sv: vetenskap, vetenskaplig
   see: research, university
   see da: naturvidenskab
-  see en: natural science
 
 research project:
   bg: научен проект, изследователски проект
@@ -4321,7 +4301,7 @@ research funding:
   sk: výskumný grant
   sl: financiranje raziskav
   sv: forskningsanslag, forskningsfinansiering
-  see: research project, Horizon Europe
+  see: research project, Horizon Europe, research spending
   broader: subsidy
 
 scientist:
@@ -4349,7 +4329,7 @@ scientist:
   sk: vedec, výskumník, vedci, výskumníci, bádateľ
   sl: znanstvenik, raziskovalec, raziskovalci, znanstvenica
   sv: forskare, vetenskapsman, vetenskapskvinna
-  see: research, university
+  see: research, university, academic staff
 
 scientific publication:
   bg: научна публикация, научна статия
@@ -4376,11 +4356,11 @@ scientific publication:
   sk: vedecká publikácia, vedecký článok, vedecké články
   sl: znanstvena objava, znanstveni članek
   sv: vetenskaplig publikation, vetenskaplig artikel, artikel i tidskrift
-  see: research, open science, academic journal, dissertation, thesis, doctoral thesis, doctorate, master's thesis
+  see: research, open science, academic journal, dissertation, thesis, doctorate, master's thesis
+  broader: publication
   see hu: tanulmány
   see sl: članki
   see sv: uppsats
-  broader: publication
 
 dissertation:
   bg: дисертация
@@ -4388,11 +4368,11 @@ dissertation:
   da: ph.d.-afhandling, afhandling
   de: Dissertation, Doktorarbeit
   el: διδακτορική διατριβή, διατριβή
-  en: dissertation, thesis
-  es: tesis doctoral, tesis
+  en: dissertation, doctoral thesis, PhD thesis
+  es: tesis doctoral, tesis doctorales
   et: doktoritöö, väitekiri, väitekirja
   fi: väitöskirja
-  fr: thèse
+  fr: thèse, thèse de doctorat
   ga: tráchtas, tráchtais
   hr: doktorska disertacija
   hu: doktori disszertáció
@@ -4400,15 +4380,15 @@ dissertation:
   lt: disertacija
   lv: disertācija, promocijas darbs
   mt: teżi, dissertazzjoni
-  nl: proefschrift
-  pl: rozprawa doktorska
+  nl: proefschrift, proefschriften
+  pl: rozprawa doktorska, praca doktorska
   pt: tese de doutoramento, tese
   ro: teză de doctorat
   sk: dizertačná práca
   sl: doktorska disertacija
   sv: avhandling, doktorsavhandling
-  see: scientific publication, thesis, doctoral thesis, academic journal, doctorate, master's thesis
-  broader: scientific publication
+  see: scientific publication, thesis, academic journal, doctorate, master's thesis, doctorates awarded
+  broader: thesis
 
 research data:
   bg: изследователски данни, научни данни
@@ -4435,8 +4415,7 @@ research data:
   sk: výskumné údaje, výskumné dáta, vedecké dáta
   sl: raziskovalni podatki, znanstveni podatki
   sv: forskningsdata, vetenskapliga data
-  see: research, dataset, open science, research data management
-  see de: Forschungsdatenrepositorium
+  see: research, dataset, open science, research data management, data repository
 
 research data management:
   bg: управление на изследователски данни
@@ -4491,7 +4470,7 @@ open science:
   sk: otvorená veda, otvorených vied
   sl: odprta znanost
   sv: öppen vetenskap
-  see: research data, open access, FAIR data, open data, scientific publication
+  see: research data, open access, FAIR data, open data, scientific publication, publication fees
   see fr: HAL
 
 open access:
@@ -4547,7 +4526,7 @@ laboratory:
   sk: laboratórium, laboratórny, laboratórií
   sl: laboratorij, laboratorijski
   sv: laboratorium, labb, laboratorier
-  see: research, science, scientific experiment
+  see: research, science, scientific experiment, research infrastructure
   see da: laboratorieudstyr
   see de: Laborgeräte
   see fi: koeasema
@@ -4634,15 +4613,10 @@ physics:
   sl: fizika, fizikalen
   sv: fysik
   see: science, chemistry, astronomy
+  broader: science
   see el: φυσικές επιστήμες
-  see en: particle physics
-  see es: física de partículas
-  see fr: physique des particules
-  see it: fisica delle particelle
-  see pt: física de partículas
   see ro: fizica particulelor
   see sv: partikelfysik
-  broader: science
 
 chemistry:
   bg: химия, химичен, химик, химични, химици
@@ -4697,13 +4671,8 @@ mathematics:
   sk: matematika, matematický, matika
   sl: matematika, matematičen
   sv: matematik, matematisk
-  see: science, algebra
+  see: science, algebra, geometry
   see cs: počítání
-  see en: geometry
-  see es: geometría
-  see fr: géométrie
-  see pt: geometria
-  see ro: geometrie
   see sk: počítanie
 
 algebra:
@@ -5039,7 +5008,7 @@ social services:
   sk: sociálne služby, sociálna práca, sociálka, sociálnych služieb
   sl: socialne storitve, socialno varstvo, center za socialno delo, CSD, socialna služba
   sv: socialtjänst, socialt arbete, socialkontor
-  see: social benefits, nursing care, disability, social worker
+  see: social benefits, nursing care, disability, social worker, welfare office
   see bg: АСП, социален, социални
   see fi: hyvinvointialue
   see hr: HZSR
@@ -5072,10 +5041,9 @@ social benefits:
   sk: sociálne dávky, sociálna pomoc, dávky, sociálna podpora, sociálnych dávok
   sl: socialni prejemki, socialna pomoč, socialni transferji, socialna podpora, denarna pomoč
   sv: socialbidrag, bidrag från kommunen, soc-bidrag
-  see: social services, social security, poverty, minimum income, care allowance, employment office
+  see: social services, social security, poverty, minimum income, care allowance, employment office, benefit recipients
   see cs: hmotná nouze
   see da: kontanthjælpsmodtager
-  see de: Sozialhilfeempfänger
   see el: ΟΠΕΚΑ
   see et: toimetulek
   see fi: Kela
@@ -5182,8 +5150,8 @@ pension:
   sk: dôchodok, penzia, dôchodku, starobný dôchodok
   sl: pokojnina, upokojitev, starostna pokojnina, upokojitve
   sv: pension, ålderspension, gå i pension
-  see: social security, older people, retirement age, pensioner
-  see fr: retraité, caisse de retraite
+  see: social security, older people, retirement age, pensioner, old-age pension
+  see fr: caisse de retraite
   see hr: HZMO
   see ro: casa de pensii
   see sl: ZPIZ
@@ -5198,7 +5166,7 @@ pensioner:
   es: pensionista, jubilado
   et: pensionär
   fi: eläkeläinen, eläkeläisen
-  fr: personne retraitée, retraités
+  fr: personne retraitée, retraités, retraité
   ga: pinsinéir, pinsinéirí
   hr: umirovljenik, umirovljenici
   hu: nyugdíjas
@@ -5213,7 +5181,7 @@ pensioner:
   sk: dôchodca, dôchodcovia
   sl: upokojenec, upokojenci
   sv: pensionär, pensionärer
-  see: pension, disability pension, older people, retirement age
+  see: pension, disability pension, older people, retirement age, new pensions
 
 disability:
   bg: увреждане, хора с увреждания, инвалидност, инвалид, хора с инвалидност, инвалиден
@@ -5335,9 +5303,8 @@ homelessness:
   sk: bezdomovectvo, ľudia bez domova, bezdomovec, bezdomovci
   sl: brezdomstvo, brezdomci, brezdomec
   sv: hemlöshet, hemlösa, hemlös, uteliggare, bostadslösa
-  see: poverty, social housing, homeless shelter, night shelter
+  see: poverty, social housing, homeless shelter
   see bg: кризисен център
-  see da: bolig til hjemløse
   see es: indigentes
   see fr: 115
   see pt: desalojados
@@ -5346,28 +5313,28 @@ homeless shelter:
   bg: приют за бездомни
   cs: azylový dům, noclehárna, nocleháren
   da: herberg, hjemløseherberg
-  de: Obdachlosenunterkunft, Obdachlosenheim
+  de: Obdachlosenunterkunft, Obdachlosenheim, Notschlafstelle, Notübernachtung
   el: υπνωτήριο
-  en: homeless shelter
-  es: albergue social, albergue para personas sin hogar, albergues sin techo
+  en: homeless shelter, night shelter
+  es: albergue social, albergue para personas sin hogar, albergues sin techo, albergue nocturno
   et: öömaja
   fi: ensisuoja
   fr: hébergement d'urgence, centre d'hébergement
   ga: brú do dhaoine gan dídean
   hr: prihvatilište
   hu: hajléktalanszálló
-  it: ?dormitorio, accoglienza senza dimora, strutture senza dimora
+  it: ?dormitorio, accoglienza senza dimora, strutture senza dimora, dormitorio pubblico, dormitori
   lt: nakvynės namai
   lv: patversme, naktspatversme
   mt: shelter għal persuni
-  nl: daklozenopvang, maatschappelijke opvang
+  nl: daklozenopvang, maatschappelijke opvang, nachtopvang
   pl: noclegownia, schronisko dla bezdomnych
   pt: albergue para sem-abrigo
   ro: adăpost de noapte
   sk: nocľaháreň, nocľahárne
   sl: zavetišče za brezdomce
   sv: härbärge
-  see: homelessness, night shelter
+  see: homelessness
 
 child protection:
   bg: закрила на детето
@@ -5394,7 +5361,8 @@ child protection:
   sk: ochrana detí
   sl: zaščita otrok
   sv: barnskydd
-  see: social services, foster care, child adoption, children's home, child, children in care, orphan
+  see: social services, foster care, child adoption, children's home, child, children in care, orphan, youth welfare
+  broader: social services
   see cs: OSPOD
   see da: underretning
   see et: lastekaitsespetsialist
@@ -5406,7 +5374,6 @@ child protection:
   see pt: CPCJ
   see ro: copii abandonați
   see sv: orosanmälan
-  broader: social services
 
 foster care:
   bg: приемна грижа, приемно семейство
@@ -5433,7 +5400,7 @@ foster care:
   sk: pestúnska starostlivosť, pestúni
   sl: rejništvo, rejnik
   sv: familjehem, fosterhem, fosterbarn
-  see: child protection, youth welfare, child adoption, children's home
+  see: child protection, youth welfare, child adoption, children's home, children in care
   broader: child protection
 
 child adoption:
@@ -5500,17 +5467,17 @@ association:
   bg: сдружение, асоциация, сдружения
   cs: spolek, spolky
   da: forening, frivillig organisation, foreningsliv
-  de: Verein, ?Verband, gemeinnütziger Verein
+  de: Verein, ?Verband, gemeinnütziger Verein, Vereinsregister, Vereinsverzeichnis
   el: σύλλογος, σωματείο
   en: ?association, voluntary organisation
-  es: asociación, asociaciones, entidades sociales, entidades ciudadanas
+  es: asociación, asociaciones, entidades sociales, entidades ciudadanas, registro de asociaciones
   et: mittetulundusühing, MTÜ, ühing, selts
   fi: yhdistys, järjestö, yhdistykset, ?seura
   fr: ?association, association loi 1901, loi 1901
   ga: cumann, cumainn
   hr: udruga
   hu: egyesület, egyesületek
-  it: ?associazione, associazionismo, organizzazioni di volontariato
+  it: ?associazione, associazionismo, organizzazioni di volontariato, albo associazioni
   lt: asociacija, draugija
   lv: biedrība
   mt: għaqda, assoċjazzjoni
@@ -5520,21 +5487,18 @@ association:
   ro: asociație, asociații
   sk: občianske združenie, združenie
   sl: društvo, društev
-  sv: förening, ideell organisation, ideella föreningar
+  sv: förening, ideell organisation, ideella föreningar, föreningsregister
   see: volunteering, NGO, foundation, non-profit, philanthropy
   see bg: благотворителна организация
   see da: velgørende forening
-  see de: Vereinsregister, Vereinsverzeichnis
   see el: οργάνωση
-  see es: registro de asociaciones
   see ga: carthanas, carthanais, eagraíochtaí, eagraíocht
   see hr: humanitarna organizacija
-  see it: albo associazioni, associazioni di promozione sociale
+  see it: associazioni di promozione sociale
   see mt: organizzazzjoni
   see pl: OPP, instytucja charytatywna
   see pt: IPSS
   see sl: humanitarna organizacija
-  see sv: föreningsregister
 
 NGO:
   bg: неправителствена организация, НПО
@@ -5616,14 +5580,12 @@ gender equality:
   sk: rodová rovnosť, rovnoprávnosť
   sl: enakost spolov, enakopravnost
   sv: jämställdhet
-  see: discrimination, equal opportunities, feminism, sex
+  see: discrimination, equal opportunities, feminism, sex, sexism
   see da: køn
   see de: Gender, Gleichstellungsbeauftragte, Frauenquote
-  see en: women's rights, sexism
-  see es: machismo
+  see en: women's rights
   see et: võrdne kohtlemine
   see fi: naisten asema
-  see fr: sexisme
   see hu: egyenlő bánásmód
   see nl: gender
   see pl: parytet
@@ -5710,15 +5672,11 @@ discrimination:
   sl: diskriminacija, diskriminirati
   sv: diskriminering, diskriminera
   see: gender equality, minority, racism, antisemitism, xenophobia
-  see en: homophobia
-  see es: homofobia
   see et: ahistamine, ahistamise
   see fi: yhdenvertaisuus, yhdenvertaisuuden
-  see it: omofobia
   see nl: gelijke behandeling
   see pl: nietolerancja
-  see pt: homofobia
-  see ro: CNCD, homofobie
+  see ro: CNCD
 
 racism:
   bg: расизъм, расист
@@ -5803,7 +5761,7 @@ ethnic group:
   sk: národnosť
   sl: narodnost
   sv: etnisk grupp
-  see: minority, ethnic minority, Roma people
+  see: minority, ethnic minority, Roma people, ethnicity
 
 domestic violence:
   bg: домашно насилие, насилие в семейството
@@ -6086,7 +6044,7 @@ school catchment area:
   sk: školský obvod, spádová škola
   sl: šolski okoliš
   sv: upptagningsområde för skola, skolområde
-  see: school, primary school
+  see: school, primary school, school enrolment
   see pt: agrupamento de escolas
 
 research infrastructure:
@@ -6115,31 +6073,26 @@ research infrastructure:
   sl: raziskovalna infrastruktura
   sv: forskningsinfrastruktur, forskningsanläggning
   see: research, laboratory, university, research institute
-  see el: ινστιτούτο
-  see et: instituut
-  see lt: institutas
-  see lv: institūts
-  see mt: istitut
 
 research institute:
   bg: изследователски център, научен институт
   cs: výzkumný ústav, výzkumné centrum
   da: forskningsinstitut
   de: Forschungsinstitut, Forschungseinrichtung, Forschungszentrum
-  el: ερευνητικό κέντρο, ερευνητικό ινστιτούτο
+  el: ερευνητικό κέντρο, ερευνητικό ινστιτούτο, ινστιτούτο
   en: research institute, research centre
   es: instituto de investigación, centro de investigación, institutos universitarios
-  et: teadusasutus, uurimisinstituut, teaduskeskus, teadusasutused, uurimisinstituudi
+  et: teadusasutus, uurimisinstituut, teaduskeskus, teadusasutused, uurimisinstituudi, instituut
   fi: tutkimuslaitos, tutkimuslaitoksen
   fr: institut de recherche, centre de recherche
   ga: institiúid taighde, institiúidí taighde, lárionad taighde
   hr: znanstveni institut
   hu: kutatóintézet, kutatóközpont, kutatóintézetek, kutatóközpontok
   it: istituto di ricerca, centro di ricerca, enti di ricerca
-  lt: mokslo institutas
-  lv: pētniecības institūts, zinātniskais institūts
-  mt: istitut tar-riċerka
-  nl: onderzoeksinstituut, onderzoekscentrum
+  lt: mokslo institutas, institutas
+  lv: pētniecības institūts, zinātniskais institūts, institūts
+  mt: istitut tar-riċerka, istitut
+  nl: onderzoeksinstituut, onderzoekscentrum, kennisinstelling
   pl: instytut badawczy, instytuty naukowe, ośrodek badawczy
   pt: instituto de investigação, centro de investigação
   ro: institut de cercetare, centru de cercetare, centre de cercetare
@@ -6147,7 +6100,6 @@ research institute:
   sl: raziskovalni inštitut
   sv: forskningsinstitut
   see: research infrastructure, research group
-  see nl: kennisinstelling
 
 technology transfer:
   bg: трансфер на технологии, трансфер на знания
@@ -6261,7 +6213,7 @@ counselling:
   sk: poradňa, občianska poradňa
   sl: svetovalnica, svetovanje v stiski
   sv: rådgivningscentrum
-  see: social services, crisis line, psychological support, debt counselling, mental health, helpline
+  see: social services, crisis line, psychological support, debt counselling, mental health, family centre
   see cs: linka bezpečí
   see el: στήριξη
   see es: teléfono de la esperanza
@@ -6276,7 +6228,7 @@ crisis line:
   bg: телефон на доверието
   cs: krizová linka, krizových linek
   da: krisetelefon
-  de: Telefonseelsorge
+  de: Telefonseelsorge, Hilfetelefon
   el: γραμμή βοήθειας
   en: helpline, crisis line, support line, advice line
   es: teléfono de ayuda
@@ -6297,7 +6249,7 @@ crisis line:
   sk: linka pomoci, linka dôvery
   sl: telefon za pomoč
   sv: stödlinje
-  see: counselling, psychological support, debt counselling, helpline
+  see: counselling, psychological support, debt counselling
   broader: counselling
 
 psychological support:
@@ -6325,7 +6277,7 @@ psychological support:
   sk: psychologická pomoc
   sl: psihološka svetovalnica
   sv: psykologiskt stöd
-  see: counselling, crisis line, debt counselling, helpline
+  see: counselling, crisis line, debt counselling
   broader: counselling
 
 public warning:
@@ -6447,7 +6399,7 @@ terrorism:
   sk: terorizmus, terorista, atentát, teroristický
   sl: terorizem, terorist, teroristični, atentat
   sv: terrorism
-  see: crime, armed forces, extremism, radicalisation
+  see: crime, armed forces, extremism, radicalisation, terrorist attack
   see es: yihadismo
   see fr: Vigipirate
 
@@ -6535,7 +6487,6 @@ war:
   see de: Ukrainekrieg
   see fi: Ukrainan sota
   see hu: ukrajnai háború
-  see nl: oorlog in Oekraïne
   see sv: kriget i Ukraina
 
 party financing:
@@ -6617,7 +6568,8 @@ language course:
   sk: jazykový kurz, výučba jazykov, jazykovka, jazyková škola
   sl: jezikovni tečaj, učenje jezikov, jezikovna šola
   sv: språkkurs, språkundervisning
-  see: language, course, foreign language, English course
+  see: language, course, foreign language, English course, language school, language skills
+  broader: course
   see bg: английски за възрастни
   see da: lære dansk, danskkursus, danskuddannelse
   see de: Deutschkurs, Deutsch lernen
@@ -6634,7 +6586,6 @@ language course:
   see nl: Nederlands leren
   see pt: aprender português, aulas de português
   see sv: SFI, svenskkurs, lära sig svenska, svenska för invandrare
-  broader: course
 
 English course:
   bg: курс по английски, уроци по английски
@@ -6782,7 +6733,7 @@ postal vote:
   sk: voľba poštou
   sl: glasovanje po pošti
   sv: brevröst
-  see: electronic voting, vote
+  see: electronic voting, vote, early voting
   broader: vote
 
 trade licence:
@@ -6810,7 +6761,8 @@ trade licence:
   sk: živnostenské oprávnenie, živnostenský list, živnosť, založiť živnosť
   sl: obrtno dovoljenje, obratovalno dovoljenje, obrt dovoljenje
   sv: näringstillstånd
-  see: permit, company, alcohol licence
+  see: permit, company, alcohol licence, business one-stop shop
+  broader: permit
   see bg: фирма регистрация
   see cs: živnostenský úřad
   see de: Gewerbeamt
@@ -6827,7 +6779,6 @@ trade licence:
   see sk: živnostenský úrad
   see sl: odprtje s.p
   see sv: F-skatt
-  broader: permit
 
 event permit:
   bg: разрешение за събитие
@@ -6854,7 +6805,8 @@ event permit:
   sk: povolenie podujatia
   sl: dovoljenje za prireditev
   sv: evenemangstillstånd
-  see: permit, event, public space, street occupation permit, occupation of public space
+  see: permit, event, public space, street occupation permit
+  broader: permit
   see en: demonstration permit, organise an event
   see es: licencia de terraza, organizar evento, permiso terraza
   see fr: organiser un événement
@@ -6862,7 +6814,6 @@ event permit:
   see nl: terrasvergunning
   see pt: licença de ruído, licença de esplanada
   see ro: organizare eveniment, autorizație terasă
-  broader: permit
 
 street occupation permit:
   bg: ползване на тротоар
@@ -6870,66 +6821,62 @@ street occupation permit:
   da: råden over vej
   de: Sondernutzungserlaubnis, Sondernutzung
   el: άδεια κατάληψης πεζοδρομίου
-  en: street occupation permit
+  en: street occupation permit, occupation of public space
   es: ocupación de la vía pública
   et: tänava sulgemise luba
   fi: katualueen käyttölupa
-  fr: autorisation d'occupation du domaine public, permission de voirie
+  fr: autorisation d'occupation du domaine public, permission de voirie, occupation du domaine public
   ga: cead úsáide sráide
   hr: zauzimanje javne površine
   hu: közterület-használati engedély
-  it: occupazione suolo pubblico, occupazione di suolo
+  it: occupazione suolo pubblico, occupazione di suolo, occupazione di suolo pubblico, occupazioni del suolo pubblico, concessioni suolo pubblico
   lt: leidimas naudotis viešąja vieta
   lv: ielas aizņemšanas atļauja
   mt: permess għall-użu ta' spazju pubbliku
-  nl: inname openbaar domein
+  nl: inname openbaar domein, innames openbare weg, inname van het openbaar domein
   pl: zajęcie pasa drogowego
   pt: ocupação do espaço público
   ro: ocuparea domeniului public
   sk: záber verejného priestranstva
   sl: uporaba javne površine
   sv: polistillstånd för offentlig plats
-  see: event permit, public space, occupation of public space
+  see: event permit, public space, permit, detour, road works, public space charge
   broader: permit
+  see nl: GIPOD
 
 school enrolment:
   bg: записване в първи клас, прием на ученици, кандидатстване след седми
-  cs: zápis do školy, přihláška na školu, přihláška do školy
+  cs: zápis do školy, přihláška na školu, přihláška do školy, zápis do školky
   da: skoleindskrivning, indskrivning, optagelse gymnasium
   de: Schulanmeldung, Einschulung, Schulplatz, Schule anmelden
   el: εγγραφή στο σχολείο
   en: school admission, school place, enrol at school, school application, apply for school
-  es: matrícula escolar, admisión escolar, escolarización de alumnos, matricular, preinscripción, matriculación escolar, inscripción escolar
+  es: matrícula escolar, admisión escolar, escolarización de alumnos, matricular, preinscripción, matriculación escolar, inscripción escolar, escolarización
   et: kooli vastuvõtt, sisseastumine, kooli astumine, sisseastumise
   fi: kouluun ilmoittautuminen, yhteishaku, kouluun haku, hakea kouluun, yhteishaun
   fr: inscription scolaire, inscrire son enfant, inscription à l'école
   ga: clárú scoile
-  hr: upis u školu, upisi u srednju
+  hr: upis u školu, upisi u srednju, upis u vrtić
   hu: iskolai beiratkozás, felvételi, beiskolázás, középiskolai felvételi
   it: iscrizione scolastica, iscrizioni a scuola, iscrivere a scuola
   lt: priėmimas į mokyklą, registracija į mokyklą
   lv: uzņemšana skolā, rinda skolā, pieteikšanās skolai
   mt: reġistrazzjoni fl-iskola, reġistrazzjoni skola
   nl: schoolaanmelding, inschrijven school, school aanmelden, schoolinschrijving
-  pl: rekrutacja do szkół, nabór do szkół, zapis do szkoły
+  pl: rekrutacja do szkół, nabór do szkół, zapis do szkoły, zapisy do przedszkola
   pt: matrículas escolares, matrículas, inscrever na escola, inscrição na escola
-  ro: înscriere la școală, admitere liceu, înscriere clasa pregătitoare
-  sk: zápis do školy, prihláška na školu, prihláška do školy
-  sl: vpis v šolo, vpis v srednjo
+  ro: înscriere la școală, admitere liceu, înscriere clasa pregătitoare, înscrieri grădiniță
+  sk: zápis do školy, prihláška na školu, prihláška do školy, zápis do škôlky
+  sl: vpis v šolo, vpis v srednjo, vpis v vrtec
   sv: skolval, skolplacering, gymnasieantagning, söka skola, skolansökan, gymnasieval, söka gymnasium
-  see: school, school catchment area, university, university admission
-  see cs: zápis do školky, zápis do školek
+  see: school, school catchment area, university, university admission, pupil, school capacity
+  see cs: zápis do školek
   see da: skoleskift
   see el: μηχανογραφικό
   see et: sisseastumiskatsed
   see fr: Parcoursup
-  see hr: upis u vrtić
   see hu: iskolaválasztás, pontszámítás
   see lt: LAMA BPO
-  see pl: zapisy do przedszkola
-  see ro: înscrieri grădiniță
-  see sk: zápis do škôlky
-  see sl: vpis v vrtec
 
 university admission:
   bg: прием в университет
@@ -6956,7 +6903,7 @@ university admission:
   sk: prijímanie na vysokú školu
   sl: vpis na fakulteto
   sv: antagning till högskola
-  see: school enrolment, university applicants, first-year student
+  see: school enrolment, university applicants, first-year student, study places, entry route
 
 twin town:
   bg: побратимени градове

@@ -25,7 +25,7 @@ hospital:
   sk: nemocnica, klinika, nemocničný, špitál
   sl: bolnišnica, klinika, bolnica, bolnišnični, klinični center
   sv: sjukhus, klinik, lasarett, sjukhuset
-  see: health care, patient, emergency department
+  see: health care, patient, emergency department, health facility
   see el: εφημερεύοντα νοσοκομεία
   see et: PERH
   see mt: Mater Dei
@@ -37,7 +37,7 @@ health care:
   da: sundhedsvæsen, sundhedspleje, sundhedsydelser, sundhedssektor
   de: Gesundheitswesen, Gesundheitsversorgung, medizinische Versorgung, Gesundheitssystem
   el: υγειονομική περίθαλψη, σύστημα υγείας, περίθαλψη, ?ΕΣΥ
-  en: health care, healthcare, health services, health system, medical care, healthcare system
+  en: health care, healthcare, health services, health system, medical care, healthcare system, care services
   es: atención sanitaria, asistencia sanitaria, sanidad, ?sanitario, sistema sanitario, cuidados médicos, cuidado de salud
   et: tervishoid, tervishoiuteenus, tervishoiuteenused, arstiabi, tervishoiu
   fi: terveydenhuolto, terveyspalvelut, sairaanhoito, terveydenhoito, ?hoito, terveydenhuollon
@@ -57,7 +57,6 @@ health care:
   sl: zdravstvo, zdravstvena oskrba, zdravstveno varstvo, zdravstveni, zdravstvene storitve, medicinski
   sv: hälso- och sjukvård, sjukvård, vård, hälsovård
   see: health, hospital
-  see en: care services
   see et: meditsiin
   see fi: sote
   see lt: medicina
@@ -135,7 +134,7 @@ patient:
   bg: пациент, болен, болни
   cs: pacient, nemocný, pacientka, pacientek
   da: patient
-  de: Patient, Patientin, Patientinnen
+  de: Patient, Patientin, Patientinnen, Patientenzahlen
   el: ασθενής, άρρωστος
   en: patient, sick person
   es: paciente, enfermos
@@ -156,14 +155,13 @@ patient:
   sk: pacient, pacientka, pacientok
   sl: pacient, bolnik, pacientka
   sv: patient
-  see: health care, hospital
-  see de: Patientenzahlen
+  see: health care, hospital, electronic health record
 
 doctor:
   bg: лекар, доктор, лекарски, докторка
   cs: lékař, doktor, lékařka, doktorka, lékařský, ordinace, lékařek
   da: læge, lægeklinik, doktor
-  de: Arzt, Ärztin, Ärzte, Mediziner, Arztpraxis, ?Praxis
+  de: Arzt, Ärztin, Ärzte, Mediziner, Arztpraxis, ?Praxis, Ärzteliste, Ärzteverzeichnis
   el: γιατρός, ιατρός
   en: doctor, physician, medic
   es: médico, ?doctor
@@ -184,11 +182,11 @@ doctor:
   sk: lekár, doktor, lekárka, doktorka, lekársky, lekárok, doktoriek
   sl: zdravnik, zdravnica, doktor, zdravniški
   sv: läkare, läkarmottagning, doktor
-  see: general practitioner, health professional, medical specialist
-  see de: Ärzteliste, Ärzteverzeichnis, Ärztedichte
+  see: general practitioner, health professional, medical specialist, doctor's practice
+  broader: health professional
+  see de: Ärztedichte
   see el: ιατρικός
   see ga: leighis
-  broader: health professional
 
 medical specialist:
   bg: лекар специалист
@@ -236,7 +234,7 @@ general practitioner:
   lt: šeimos gydytojas, bendrosios praktikos gydytojas, terapeutas
   lv: ģimenes ārsts, terapeits
   mt: tabib tal-familja, GP, tobba tal-familja
-  nl: huisarts, huisartsen, huisartsenpraktijk
+  nl: huisarts, huisartsen, huisartsenpraktijk, huisdokter
   pl: lekarz rodzinny, lekarz pierwszego kontaktu, lekarz POZ
   pt: médico de família, clínico geral
   ro: medic de familie, doctor de familie, medicină generală
@@ -244,14 +242,13 @@ general practitioner:
   sl: osebni zdravnik, družinski zdravnik, splošni zdravnik, izbrani zdravnik, splošna ambulanta
   sv: allmänläkare, husläkare, distriktsläkare, vårdcentralsläkare
   see: doctor, health care, primary care
-  see pl: przychodnia POZ
   broader: doctor
 
 health professional:
   bg: здравен работник, медицински персонал, медици
   cs: zdravotník, zdravotnický pracovník, zdravotníci
   da: sundhedspersonale, sundhedsfaglig
-  de: Gesundheitsberuf, medizinisches Personal, Heilberuf
+  de: Gesundheitsberuf, medizinisches Personal, Heilberuf, Krankenhauspersonal
   el: επαγγελματίας υγείας, υγειονομικό προσωπικό, υγειονομικοί
   en: health professional, health workforce, medical staff, healthcare workers, medical professionals, health workers
   es: profesional sanitario, personal sanitario
@@ -266,18 +263,16 @@ health professional:
   lv: ārstniecības persona, medicīnas personāls
   mt: professjonist tas-saħħa
   nl: zorgverlener, zorgpersoneel
-  pl: personel medyczny, pracownik medyczny, medycy
+  pl: personel medyczny, pracownik medyczny, medycy, personel szpitala
   pt: profissional de saúde, profissionais de saúde, pessoal médico
   ro: personal medical, cadru medical, cadre medicale, personal sanitar
   sk: zdravotnícky pracovník, zdravotník, zdravotníci
   sl: zdravstveni delavec, zdravstveno osebje
   sv: vårdpersonal, hälso- och sjukvårdspersonal
   see: doctor, nurse
-  see de: Krankenhauspersonal
   see es: auxiliar de clínica
   see fr: paramédical
   see it: OSS
-  see pl: personel szpitala
   see pt: auxiliar de saúde
   see ro: infirmieră
 
@@ -306,9 +301,9 @@ nurse:
   sk: zdravotná sestra, sestra, sestrička, sestričiek, ošetrovateľka
   sl: medicinska sestra, sestra, medicinski tehnik, sester
   sv: sjuksköterska, sköterska
-  see: health professional, nursing care, care assistant
-  see da: sosu
+  see: health professional, nursing care, care assistant, home care
   broader: health professional
+  see da: sosu
 
 pharmacy:
   bg: аптека, фармацевт
@@ -335,7 +330,7 @@ pharmacy:
   sk: lekáreň, lekárne, lekárnik, lekárnici
   sl: lekarna, farmacevt, lekarniški
   sv: apotek, apoteket
-  see: medicine, prescription, duty pharmacy, drugstore
+  see: medicine, prescription, duty pharmacy, drugstore, medicine shortage, parapharmacy
   see mt: POYC
 
 duty pharmacy:
@@ -624,7 +619,7 @@ epidemic:
   sk: epidémia, epidémií
   sl: epidemija
   sv: epidemi, farsot, utbrott
-  see: infectious disease, COVID-19, pandemic
+  see: infectious disease, COVID-19, pandemic, quarantine, reproduction number
 
 pandemic:
   bg: пандемия
@@ -679,19 +674,11 @@ COVID-19:
   sk: COVID-19, koronavírus, covid, korona
   sl: COVID-19, koronavirus, covid, korona
   sv: COVID-19, coronavirus, covid, corona
-  see: epidemic, vaccination, infectious disease, rapid test
-  see da: coronatest
-  see de: Corona-Test, Coronatote
-  see en: covid test
-  see es: test covid
-  see fi: koronatesti, koronarokotus
-  see hu: koronateszt, koronatesztek
-  see it: tampone covid
-  see nl: coronatest
-  see pt: teste covid
-  see ro: test covid
-  see sv: covidtest
+  see: epidemic, vaccination, infectious disease, rapid test, confirmed cases, lockdown
   broader: infectious disease
+  see de: Coronatote
+  see fi: koronarokotus
+  see hu: koronatesztek
 
 influenza:
   bg: грип, инфлуенца
@@ -803,27 +790,13 @@ diabetes:
   sk: cukrovka, diabetes, diabetik, cukroviek, diabetici
   sl: sladkorna bolezen, diabetes, sladkorna, diabetik, sladkorni bolnik
   sv: diabetes, diabetiker, sockersjuka
-  see: disease, obesity, insulin
-  see bg: кръвна захар
+  see: disease, obesity, insulin, blood sugar
+  broader: chronic disease
   see cs: diabetologie
-  see da: blodsukker
-  see de: Blutzucker
-  see en: blood sugar
-  see es: azúcar en sangre
-  see et: veresuhkur, veresuhkru
-  see fi: verensokeri
-  see fr: glycémie
-  see hr: šećer u krvi
-  see hu: vércukor
-  see it: glicemia
-  see mt: zokkor fid-demm
-  see nl: bloedsuiker
+  see et: veresuhkru
   see pl: diabetolog, diabetolodzy
-  see pt: glicemia
   see ro: glicemie
   see sk: diabetológ
-  see sv: blodsocker
-  broader: chronic disease
 
 cardiovascular disease:
   bg: сърдечно-съдови заболявания
@@ -962,13 +935,13 @@ stroke:
   sk: cievna mozgová príhoda, mozgová mŕtvica, mŕtvica, porážka mozgu
   sl: možganska kap, kap
   sv: stroke, slaganfall
-  see: cardiovascular disease, disease
+  see: cardiovascular disease, disease, neurology
+  broader: cardiovascular disease
   see da: hjerneblødning
   see hr: moždani
   see nl: hersenbloeding
   see pt: trombose
   see sv: hjärnblödning
-  broader: cardiovascular disease
 
 mental health:
   bg: психично здраве, психическо здраве
@@ -1085,7 +1058,8 @@ psychotherapy:
   sk: psychoterapia, psychoterapeut, terapeut, psychoterapií
   sl: psihoterapija, psihoterapevt, terapevt
   sv: psykoterapi, terapeut, samtalsterapi
-  see: mental health, therapy, psychology, psychologist
+  see: mental health, therapy, psychology, psychologist, depression
+  broader: therapy
   see cs: psychologická pomoc
   see da: psykologhjælp
   see et: psühholoogiline abi
@@ -1094,7 +1068,6 @@ psychotherapy:
   see it: bonus psicologo
   see pl: pomoc psychologiczna
   see sv: KBT
-  broader: therapy
 
 psychology:
   bg: психолог, психолози
@@ -1148,14 +1121,14 @@ dementia:
   sk: demencia
   sl: demenca, demenca pri starejših
   sv: demens, dement, demenssjukdom
-  see: disease, nursing care, Alzheimer's disease
+  see: disease, nursing care, Alzheimer's disease, neurology
+  broader: disease
   see en: memory loss
   see es: pérdida de memoria
   see fr: perte de mémoire
   see it: perdita di memoria
   see pt: perda de memória
   see ro: pierderi de memorie
-  broader: disease
 
 Alzheimer's disease:
   bg: алцхаймер
@@ -1210,7 +1183,8 @@ emergency medical service:
   sk: záchranná služba, sanitka, záchranka, rýchla zdravotná pomoc, záchranných služieb, sanitiek
   sl: nujna medicinska pomoč, reševalno vozilo, reševalna služba, rešilec, urgentni prevoz, rešilca
   sv: ambulans, ambulanssjukvård, ambulanser
-  see: emergency services, emergency department, paramedic, emergency number, patient transport
+  see: emergency services, emergency department, paramedic, emergency number, patient transport, rescue operation
+  broader: emergency services
   see da: akutlæge, redder
   see de: Notarzt
   see hr: spasilac
@@ -1218,7 +1192,6 @@ emergency medical service:
   see nl: spoedarts
   see ro: ambulanța privată
   see sv: ambulanspersonal
-  broader: emergency services
 
 emergency services:
   bg: служби за спешно реагиране, спасителни служби
@@ -1287,14 +1260,14 @@ emergency department:
   de: Notaufnahme, Notfallambulanz, Notfallaufnahme
   el: τμήμα επειγόντων περιστατικών, επείγοντα, ΤΕΠ, εφημερία
   en: emergency department, emergency room, accident and emergency, A&E, casualty department, hospital emergency
-  es: urgencias, servicio de urgencias, urgencias del hospital, urgencia médica
+  es: urgencias, servicio de urgencias, urgencias del hospital, urgencia médica, urgencias hospitalarias
   et: erakorralise meditsiini osakond, EMO, traumapunkt
   fi: päivystys, päivystyspoliklinikka, ensiapupoli, päivystyksen, yöpäivystys, yöpäivystyksen
   fr: service des urgences, urgences, service d'urgence, urgences hôpital
   ga: roinn éigeandála, A&E
   hr: hitni prijem, objedinjeni hitni bolnički prijam, OHBP, hitna ambulanta
   hu: sürgősségi osztály, sürgősségi ellátás, sürgősségi, SBO
-  it: pronto soccorso, attesa pronto soccorso, PS ospedale
+  it: pronto soccorso, attesa pronto soccorso, PS ospedale, accessi al pronto soccorso
   lt: skubios pagalbos skyrius, priėmimo skyrius, priimamasis
   lv: uzņemšanas nodaļa, neatliekamās palīdzības nodaļa, traumpunkts, uzņemšana slimnīcā
   mt: dipartiment tal-emerġenza, A&E
@@ -1306,6 +1279,7 @@ emergency department:
   sl: urgenca, urgentni center
   sv: akutmottagning, akuten, akutsjukhus, akutvård
   see: hospital, emergency medical service, out-of-hours doctor
+  broader: hospital
   see hu: ügyelet, ügyeleti
   see mt: emerġenza Mater Dei
 
@@ -1334,15 +1308,15 @@ intensive care:
   sk: intenzívna starostlivosť, JIS
   sl: intenzivna nega, intenzivna terapija
   sv: intensivvård, IVA, intensivvårdsplats
-  see: hospital, hospital bed
+  see: hospital, hospital bed, anaesthesia, ventilator
 
 hospital bed:
   bg: болнично легло, болнични легла
   cs: nemocniční lůžko, lůžková kapacita, nemocničních lůžek
   da: sengeplads, hospitalsseng, sengepladser, senge på hospital
-  de: Krankenhausbett, Bettenkapazität, freie Betten, Klinikbetten
+  de: Krankenhausbett, Bettenkapazität, freie Betten, Klinikbetten, Betten im Krankenhaus, Krankenhausbetten, Krankenhäuser Betten
   el: νοσοκομειακή κλίνη, κλίνες, κρεβάτια νοσοκομείου
-  en: hospital bed, bed capacity
+  en: hospital bed, bed capacity, hospital bed capacity
   es: cama hospitalaria, camas hospitalarias, camas de hospital
   et: haiglavoodi, ravivoodi
   fi: sairaalapaikka, vuodepaikka, sairaalasänky, sairaalasängyn
@@ -1350,7 +1324,7 @@ hospital bed:
   ga: leaba ospidéil
   hr: bolnički krevet, bolnička postelja
   hu: kórházi ágy, ágyszám, ágyak, ágyszámok
-  it: posto letto ospedaliero, ?posti letto, posti letto per disciplina, posti letto per struttura ospedaliera
+  it: posto letto ospedaliero, ?posti letto, posti letto per disciplina, posti letto per struttura ospedaliera, ospedali posti letto, posti letto ospedalieri
   lt: ligoninės lova, lovų skaičius
   lv: slimnīcas gulta, gultu skaits
   mt: sodda tal-isptar
@@ -1361,7 +1335,8 @@ hospital bed:
   sk: nemocničné lôžko, lôžková kapacita
   sl: bolnišnična postelja
   sv: vårdplats, vårdplatser, sjukhussäng, sängplatser
-  see: hospital, intensive care, bed occupancy
+  see: hospital, intensive care, bed occupancy, hospital stays
+  broader: hospital
 
 surgery:
   bg: хирургия, хирургическа операция, операция
@@ -1388,7 +1363,7 @@ surgery:
   sk: chirurgia, chirurgický zákrok, operácia, operovať, chirurgií, operácií
   sl: kirurgija, kirurški poseg, operacija, kirurg
   sv: kirurgi, operation, operera, kirurg
-  see: hospital, anaesthesia, operating theatre
+  see: hospital, anaesthesia, operating theatre, injury, orthopaedics
   see sv: operationskö
 
 dentist:
@@ -1416,7 +1391,8 @@ dentist:
   sk: zubný lekár, zubár, stomatológia, stomatológií
   sl: zobozdravnik, zobozdravstvo, zobar
   sv: tandläkare, tandvård, folktandvården
-  see: doctor, oral health, teeth, orthodontist, health care
+  see: doctor, oral health, teeth, orthodontist, health care, dentures
+  broader: doctor
   see cs: rovnátka, dentální hygiena
   see da: tandbøjle, tandlægevagt
   see hu: fogászati ügyelet
@@ -1424,8 +1400,7 @@ dentist:
   see pt: cheque-dentista
   see ro: aparat dentar
   see sk: strojček na zuby, dentálna hygiena
-  see sv: tandläkare akut, tandhygienist
-  broader: doctor
+  see sv: tandhygienist
 
 teeth:
   bg: зъб
@@ -1479,7 +1454,7 @@ medical device:
   sk: zdravotnícka pomôcka, zdravotnícka technika, zdravotníckych pomôcok
   sl: medicinski pripomoček, medicinska oprema
   sv: medicinteknisk produkt, medicinteknik, medicinsk utrustning
-  see: hospital, health care
+  see: hospital, health care, medical equipment, assistive device
   see en: medical supplies
 
 health insurance:
@@ -1508,19 +1483,17 @@ health insurance:
   sl: zdravstveno zavarovanje, zdravstvena zavarovalnica, ZZZS, obvezno zdravstveno
   sv: sjukförsäkring, sjukvårdsförsäkring, försäkring för sjukvård
   see: health care, health card
+  broader: insurance
   see bg: допълнително здравно осигуряване
   see cs: VZP
   see de: AOK
   see el: ιδιωτική ασφάλεια υγείας
-  see en: private health insurance
   see fr: complémentaire santé, remboursement de soins
   see ga: VHI, cárta leighis
   see hr: dopunsko osiguranje, dopunsko zdravstveno
-  see pl: prywatne ubezpieczenie zdrowotne
   see pt: ADSE
   see sk: VšZP, Dôvera poisťovňa
   see sl: dopolnilno zavarovanje
-  broader: insurance
 
 electronic health record:
   bg: електронно здравно досие, здравно досие, НЗИС, здравно досие онлайн, медицински картон
@@ -1547,18 +1520,16 @@ electronic health record:
   sk: elektronická zdravotná dokumentácia, elektronická zdravotná knižka, zdravotná karta, chorobopis
   sl: elektronski zdravstveni zapis, zdravstveni karton, karton, zVEM
   sv: patientjournal, elektronisk hälsojournal, journal, 1177 journalen, patientjournaler
-  see: health data, patient, telemedicine, eHealth
+  see: health data, patient, telemedicine, eHealth, health data hosting certification, hospital information system
+  broader: health data
   see cs: lékařská zpráva
   see da: sundhed.dk, sundhedsplatformen
   see et: terviseportaal, terviseportaali
-  see fi: potilastietojärjestelmä
   see hr: nalazi, portal zdravlja
   see hu: leletek
   see it: referti online
   see sk: lekárska správa
   see sl: izvidi
-  see sv: journalsystem
-  broader: health data
 
 health data:
   bg: здравни данни, медицински данни
@@ -1585,7 +1556,7 @@ health data:
   sk: zdravotné údaje, zdravotnícke dáta
   sl: zdravstveni podatki
   sv: hälsodata, patientdata
-  see: electronic health record, health
+  see: electronic health record, health, health data hosting certification, health data space
 
 telemedicine:
   bg: телемедицина, лекар онлайн, онлайн преглед
@@ -1611,8 +1582,8 @@ telemedicine:
   ro: telemedicină, medic online, consultație online, consultații online, doctor online
   sk: telemedicína, lekár online
   sl: telemedicina, zdravnik na daljavo, zdravnik online
-  sv: telemedicin, digital vård, nätläkare, digital läkare, vårdapp
-  see: health care, electronic health record, eHealth
+  sv: telemedicin, digital vård, nätläkare, digital läkare, vårdapp, videobesök, digitala vårdbesök
+  see: health care, electronic health record, eHealth, remote monitoring, wearable
   broader: eHealth
 
 eHealth:
@@ -1670,7 +1641,6 @@ medical imaging:
   see: diagnosis, X-ray, MRI, ultrasound scan, hospital, CT scan
   see bg: скенер на тяло, ехограф
   see da: scanning
-  see fr: scanner médical
   see mt: scan
 
 X-ray:
@@ -1705,7 +1675,7 @@ MRI:
   bg: ЯМР
   cs: magnetická rezonance
   da: MR-scanning
-  de: MRT, Kernspintomographie
+  de: MRT, Kernspintomographie, MRT Geräte
   el: μαγνητική τομογραφία
   en: MRI, magnetic resonance imaging, MRI scan
   es: resonancia magnética, ?resonancia, resonancias
@@ -1727,7 +1697,6 @@ MRI:
   sl: magnetna resonanca, MR
   sv: magnetkamera, MR
   see: medical imaging, X-ray, CT scan, ultrasound scan
-  see de: MRT Geräte
   broader: medical imaging
 
 ultrasound scan:
@@ -1841,15 +1810,12 @@ medical laboratory:
   sk: zdravotnícke laboratórium
   sl: medicinski laboratorij
   sv: medicinskt laboratorium, laboratoriemedicin, provtagning
-  see: diagnosis, hospital, blood test
+  see: diagnosis, hospital, blood test, blood collection point
+  broader: laboratory
   see de: Laborbefund
   see el: μικροβιολόγος
   see et: Synlab
-  see it: punti prelievo, centri prelievi
   see lv: E. Gulbja laboratorija
-  see nl: prikpost
-  see pl: punkty pobrań, punkt pobrań
-  broader: laboratory
 
 blood test:
   bg: кръвен тест, кръвни изследвания, изследване на кръв, кръвна картина
@@ -1962,7 +1928,8 @@ organ transplant:
   sk: transplantácia, transplantácií
   sl: presaditev organov, transplantacija, presaditev, presaditve
   sv: organtransplantation, transplantation
-  see: surgery, blood donation, organ donation, organ donor
+  see: surgery, blood donation, organ donation, organ donor, kidney disease
+  broader: surgery
   see da: donorregister, donorregistre
   see de: Organspendeausweis
   see es: ONT
@@ -1970,7 +1937,6 @@ organ transplant:
   see nl: donorregister
   see pl: dawca szpiku
   see sv: donationskort
-  broader: surgery
 
 organ donation:
   bg: донорство на органи, донор
@@ -2052,7 +2018,7 @@ medical research:
   sk: lekársky výskum, biomedicínsky výskum
   sl: medicinske raziskave, biomedicinske raziskave
   sv: medicinsk forskning, hälsoforskning
-  see: clinical trial, biobank
+  see: clinical trial, biobank, medical education, health data space
   broader: research
 
 epidemiology:
@@ -2081,10 +2047,6 @@ epidemiology:
   sl: epidemiologija
   sv: epidemiologi
   see: public health, infectious disease, disease frequency
-  see en: disease surveillance
-  see es: vigilancia epidemiológica
-  see fr: surveillance épidémiologique
-  see it: sorveglianza epidemiologica
   see pt: vigilância epidemiológica
 
 disease frequency:
@@ -2112,7 +2074,7 @@ disease frequency:
   sk: chorobnosť
   sl: obolevnost
   sv: sjukdomsförekomst
-  see: epidemiology
+  see: epidemiology, morbidity
 
 cause of death:
   bg: причина за смърт
@@ -2139,7 +2101,7 @@ cause of death:
   sk: príčina smrti, príčina úmrtia
   sl: vzrok smrti
   sv: dödsorsak
-  see: epidemiology, disease, death certificate
+  see: epidemiology, disease, death certificate, case fatality
 
 nursing care:
   bg: грижи за болни, сестрински грижи
@@ -2257,7 +2219,7 @@ nursing home:
   sk: domov dôchodcov, domov seniorov, zariadenie pre seniorov, DSS pre seniorov, starobinec, domovy dôchodcov, starobinci
   sl: dom za starejše, dom starejših občanov, dom upokojencev, domovi za starejše, dom za ostarele, DSO
   sv: äldreboende, vårdhem, särskilt boende, ålderdomshem
-  see: nursing care, home care, assisted living, senior housing
+  see: nursing care, home care, assisted living, senior housing, elderly care, care home fees
   see bg: хоспис за възрастни
   see cs: LDN
   see de: Heimbewohner
@@ -2289,9 +2251,9 @@ home care:
   sk: domáca starostlivosť, opatrovateľská služba, opatrovateľka, ADOS, opatrovateľských služieb, opatrovateliek
   sl: pomoč na domu, oskrba na domu, patronaža, negovalka, pomoč starejšim doma
   sv: hemtjänst, hemsjukvård, hemhjälp, hemvård, hemtjänstpersonal
-  see: nursing care, nurse, meals on wheels
-  see el: αποκλειστική νοσοκόμα
+  see: nursing care, nurse, meals on wheels, nursing home, informal carer
   broader: nursing care
+  see el: αποκλειστική νοσοκόμα
 
 palliative care:
   bg: палиативни грижи, хоспис
@@ -2346,7 +2308,7 @@ rehabilitation:
   sk: rehabilitácia, rehabilitačný, rehabilitácií
   sl: rehabilitacija
   sv: rehabilitering, rehab, rehabilitera
-  see: physiotherapy, disability, health resort
+  see: physiotherapy, disability, health resort, assistive device, speech therapy
   see hr: toplička rehabilitacija
   see sl: zdraviliško zdravljenje
 
@@ -2375,11 +2337,11 @@ physiotherapy:
   sk: fyzioterapia, fyzioterapeut
   sl: fizioterapija, fizioterapevt
   sv: fysioterapi, fysioterapeut, sjukgymnast, sjukgymnastik, fysio
-  see: rehabilitation, massage, occupational therapy, osteopath, therapy
+  see: rehabilitation, massage, occupational therapy, osteopath, therapy, orthopaedics
+  broader: therapy
   see da: kiropraktor
   see pl: rehabilitacja kręgosłupa
   see sv: naprapat
-  broader: therapy
 
 massage:
   bg: масаж
@@ -2433,7 +2395,7 @@ therapy:
   sk: terapia, liečba, liečenie, liečiť, terapií
   sl: terapija, zdravljenje, zdraviti
   sv: terapi, medicinsk behandling, behandling, behandla
-  see: health care, medicine
+  see: health care, medicine, pain, alternative medicine
   see de: Therapeut
   see el: θεραπευτής
   see ga: teiripeoirí
@@ -2463,13 +2425,10 @@ pregnancy:
   sk: tehotenstvo, tehotná, v tehotenstve
   sl: nosečnost, noseča, nosečnica
   sv: graviditet, gravid
-  see: childbirth, midwife, prenatal care
+  see: childbirth, midwife, prenatal care, maternal health
   see bg: женска консултация
-  see en: maternal health
-  see es: salud materna
   see et: rasedustest, rasedustesti
   see fi: äitiysneuvola, neuvola
-  see fr: santé maternelle
   see pt: saúde materna
   see sv: graviditetstest, mödravårdscentral
 
@@ -2613,9 +2572,8 @@ paediatrics:
   sk: pediatria, detský lekár, pediater, detská lekárka, pediatrií, detských lekárok
   sl: pediatrija, pediater, otroški zdravnik, pediatri, pediatrinja
   sv: pediatrik, barnläkare, barndoktor
-  see: doctor, vaccination, child health, children's hospital, baby clinic
+  see: doctor, vaccination, child health, children's hospital, baby clinic, paediatrician
   see da: børneafdeling, sundhedsplejerske
-  see sv: barnhälsovård
 
 child health:
   bg: детско здраве
@@ -2641,7 +2599,7 @@ child health:
   ro: sănătatea copilului
   sk: zdravie detí
   sl: zdravje otrok
-  sv: barnhälsa
+  sv: barnhälsa, barnhälsovård
   see: paediatrics, children's hospital
   broader: health
 
@@ -2670,16 +2628,7 @@ gynaecology:
   sk: gynekológia, gynekológ, ženský lekár, gynekológií
   sl: ginekologija, ginekolog
   sv: gynekologi, gynekolog, kvinnoklinik, gynekologmottagning, gynmottagning
-  see: pregnancy, reproductive health
-  see bg: женско здраве
-  see da: kvindesundhed
-  see de: Frauengesundheit
-  see en: women's health
-  see es: salud de la mujer
-  see fr: santé des femmes
-  see ga: sláinte na mban
-  see pt: saúde da mulher
-  see sv: kvinnohälsa
+  see: pregnancy, reproductive health, women's health, obstetrics
 
 reproductive health:
   bg: репродуктивно здраве
@@ -2828,7 +2777,7 @@ obesity:
   sk: obezita, nadváha, obézny
   sl: debelost, prekomerna telesna teža, debel
   sv: fetma, övervikt, obesitas, överviktig
-  see: nutrition, body weight, weight loss, body mass index, diabetes
+  see: nutrition, body weight, weight loss, body mass index, diabetes, physical activity
   see el: δίαιτα
   see et: dieet
   see fi: painonhallinta
@@ -3068,28 +3017,18 @@ smoking:
   sk: fajčenie, tabak, cigarety, fajčiar, fajčiť
   sl: kajenje, tobak, cigarete, kaditi, kadilec, kadilca
   sv: rökning, tobak, cigaretter, röka
-  see: addiction, cancer, e-cigarette
+  see: addiction, cancer, e-cigarette, smoking ban
   see bg: никотин
-  see cs: nikotin, odvykání kouření
-  see da: rygestop
-  see en: quit smoking
-  see es: dejar de fumar
+  see cs: nikotin
   see fi: nikotiini, tupakan polton lopettaminen
-  see fr: arrêter de fumer
   see ga: vapála
   see hr: nikotin
-  see hu: leszokás
-  see it: smettere di fumare
-  see lt: mesti rūkyti
   see lv: vapes
   see mt: pipi
-  see nl: stoppen met roken
-  see pl: nikotyna, rzucić palenie
-  see pt: deixar de fumar
-  see ro: renunțare la fumat
+  see pl: nikotyna
   see sk: nikotín
   see sl: nikotin
-  see sv: sluta röka, snus
+  see sv: snus
 
 addiction:
   bg: наркомания, ?зависимост
@@ -3116,7 +3055,7 @@ addiction:
   sk: drogová závislosť, ?závislosť, narkoman
   sl: zasvojenost, ?odvisnost, zasvojen, narkoman
   sv: missbruk, ?beroende, drogberoende
-  see: alcohol, smoking, addiction treatment, illegal drugs, mental health, drug use
+  see: alcohol, smoking, addiction treatment, illegal drugs, mental health, drug use, drug addict
   see cs: odvykačka
   see el: ΟΚΑΝΑ
   see mt: Caritas, Sedqa
@@ -3147,7 +3086,7 @@ illegal drugs:
   sk: drogy
   sl: droge, mamila
   sv: narkotika, droger, knark
-  see: addiction, drug addict, addiction treatment
+  see: addiction, drug addict, addiction treatment, cannabis
 
 suicide:
   bg: самоубийство
@@ -3175,16 +3114,9 @@ suicide:
   sl: samomor
   sv: självmord, suicid
   see: mental health, cause of death, self-harm
-  see de: Suizidprävention
-  see en: suicide prevention
-  see es: prevención del suicidio
   see fi: itsetuhoisuus, itsetuhoisuuden
-  see fr: prévention du suicide
-  see it: prevenzione suicidio
   see pl: myśli samobójcze
-  see pt: prevenção do suicídio
-  see ro: prevenirea suicidului
-  see sv: självmordstankar, suicidprevention
+  see sv: självmordstankar
 
 allergy:
   bg: алергия, алергичен, алергични
@@ -3279,23 +3211,19 @@ respiratory disease:
   sl: bolezen dihal, pljučna bolezen
   sv: luftvägssjukdom, lungsjukdom
   see: disease, asthma, COPD, lung, air quality, allergy, pneumonia, cough
+  broader: disease
   see bg: пулмолог
   see cs: plicní lékař
   see el: πνευμονολόγος
   see en: breathing problems
-  see es: neumología, neumólogo
   see et: kopsuarst, kopsuarsti
-  see fr: pneumologie, pneumologue
   see hr: pulmolog, pulmolozi
-  see it: pneumologia
   see lt: pulmonologas
   see lv: pulmonologs
-  see pl: pulmonolog, pulmonolodzy
-  see pt: pneumologia
+  see pl: pulmonolodzy
   see ro: pneumolog
   see sk: pľúcny lekár
   see sl: pulmolog
-  broader: disease
 
 asthma:
   bg: астма
@@ -3555,7 +3483,7 @@ bacteria:
   sk: baktérie
   sl: bakterije
   sv: bakterier
-  see: infectious disease, antibiotics, microbiology, legionella
+  see: infectious disease, antibiotics, microbiology, legionella, virus
   see da: resistente bakterier
   see el: μικρόβια
   see nl: ziektekiemen
@@ -3675,24 +3603,9 @@ genetics:
   sl: genetika, genetski, genski
   sv: genetik, gener, ärftlighet
   see: biobank, rare disease, genome, DNA
-  see bg: генетични изследвания
-  see cs: genetické testy
-  see da: gentest
-  see de: Gentest, DNS-Analyse
-  see en: genetic test
-  see es: prueba genética
-  see et: geenivaramu
-  see fi: geenitesti
-  see fr: test ADN
-  see hr: genetsko testiranje
-  see it: test genetico
-  see pl: badania genetyczne
-  see pt: teste genético
-  see ro: test genetic
-  see sk: genetické testy
-  see sl: genetsko testiranje
-  see sv: gentest
   broader: biology
+  see de: DNS-Analyse
+  see et: geenivaramu
 
 genome:
   bg: геном
@@ -3834,19 +3747,15 @@ screening:
   sl: presejalni program, preventivni pregled, presejanje
   sv: hälsokontroll, ?screening, hälsoundersökning
   see: cancer, diagnosis, mammography, colonoscopy
+  broader: prevention
   see da: celleprøve
   see el: τεστ ΠΑΠ
-  see en: smear test
   see fi: papakoe
   see ga: BreastCheck
-  see it: pap test
-  see nl: uitstrijkje
-  see pl: cytologia
   see pt: papanicolau
   see ro: Papanicolau, test Babeș-Papanicolau
   see sl: ZORA, SVIT
   see sv: cellprov, cellprovtagning
-  broader: prevention
 
 mammography:
   bg: мамография
@@ -3932,20 +3841,17 @@ first aid:
   sk: prvá pomoc
   sl: prva pomoč
   sv: första hjälpen
-  see: emergency services, defibrillator, resuscitation
-  see bg: аптечка, курс първа помощ
+  see: emergency services, defibrillator, resuscitation, first aid kit
+  see bg: аптечка
   see cs: lékárnička, kurz první pomoci, lékárniček
   see da: førstehjælpskursus, forbindskasse
-  see de: Erste-Hilfe-Kurs, Verbandskasten
-  see en: first aid course, first aid kit
-  see es: botiquín
+  see de: Erste-Hilfe-Kurs
   see fi: ensiapukurssi, EA-kurssi
   see fr: PSC1
   see hr: kutija prve pomoći
-  see hu: elsősegély tanfolyam
-  see it: BLS, corso primo soccorso
-  see nl: EHBO-cursus, verbanddoos, BHV
-  see pl: kurs pierwszej pomocy, apteczka, apteczek
+  see it: BLS
+  see nl: BHV
+  see pl: kurs pierwszej pomocy, apteczek
   see pt: suporte básico de vida, curso de socorrismo
   see ro: curs de prim ajutor, trusă de prim ajutor
   see sk: lekárnička, kurz prvej pomoci, lekárničiek
@@ -4005,7 +3911,7 @@ defibrillator:
   sk: defibrilátor, AED
   sl: defibrilator, AED
   sv: hjärtstartare, defibrillator
-  see: first aid, cardiovascular disease
+  see: first aid, cardiovascular disease, resuscitation
   broader: medical device
 
 poisoning:
@@ -4033,16 +3939,12 @@ poisoning:
   sk: otrava
   sl: zastrupitev, zastrupitve
   sv: förgiftning
-  see: hazardous substances, emergency department, toxicology, poison, toxic
+  see: hazardous substances, emergency department, toxicology, poison, toxic, poison centre
   see cs: toxikologické středisko, toxikologických středisek
   see da: giftlinjen
-  see de: Giftnotruf, Giftinformation
   see el: κέντρο δηλητηριάσεων
-  see en: poison centre
   see fi: myrkytystietokeskus, myrkytystietokeskuksen
-  see fr: centre antipoison
-  see it: centro antiveleni
-  see nl: antigifcentrum, antigifcentra
+  see nl: antigifcentra
   see pt: centro antivenenos, CIAV
 
 toxicology:
@@ -4124,19 +4026,13 @@ injury:
   sk: zranenie, úraz, rana
   sl: poškodba, rana
   sv: personskada, skadade, trauma, skada sig, sår
-  see: emergency department, surgery
+  see: emergency department, surgery, traumatology
   see bg: травматология
-  see cs: traumatologie
   see da: traumatologi
-  see de: Unfallchirurgie
-  see fr: traumatologie
   see hr: traumatologija, nezgoda
   see hu: baleseti sebészet, baleset
-  see it: traumatologia
   see lt: traumatologas
   see lv: traumatologs
-  see nl: traumatologie
-  see pl: traumatologia
   see sk: traumatológia, traumatológií
   see sl: travmatologija, nezgoda
   see sv: olycksfall
@@ -4166,7 +4062,7 @@ occupational health:
   sk: bezpečnosť a ochrana zdravia pri práci, BOZP, bezpečnosť práce
   sl: varnost in zdravje pri delu, varstvo pri delu, VZD
   sv: arbetsmiljö
-  see: health, labour inspection, accident at work, occupational medicine, injury
+  see: health, labour inspection, accident at work, occupational medicine, injury, working conditions
   see cs: bezpečák
   see da: Arbejdstilsynet, sikkerhedsrepræsentant, APV
   see de: Berufsgenossenschaft
@@ -4242,28 +4138,29 @@ sick leave:
   bg: болничен лист, болнични, болничен, болнични листове, отпуск по болест
   cs: pracovní neschopnost, neschopenka, nemocenská, eNeschopenka, neschopenek
   da: sygefravær, sygemelding, sygemeldt, sygedag, melde sig syg
-  de: Krankenstand, Krankschreibung, Arbeitsunfähigkeit, krankgeschrieben, Krankmeldung, AU-Bescheinigung
+  de: Krankenstand, Krankschreibung, Arbeitsunfähigkeit, krankgeschrieben, Krankmeldung, AU-Bescheinigung, Krankheitstage
   el: αναρρωτική άδεια, ασθένεια εργαζομένου
   en: sick leave, sickness absence, sick note, off sick, sick days
-  es: baja laboral, baja médica, incapacidad temporal, baja por enfermedad, parte de baja
+  es: baja laboral, baja médica, incapacidad temporal, baja por enfermedad, parte de baja, días de baja
   et: haigusleht, töövõimetusleht, haiguslehti, töövõimetuslehti
   fi: sairausloma, sairauspoissaolo, saikku, sairastodistus, sairastodistuksen
-  fr: arrêt-maladie, ?arrêt de travail, congé maladie
+  fr: arrêt-maladie, ?arrêt de travail, congé maladie, jours de maladie
   ga: saoire bhreoiteachta, breoiteacht oibre
   hr: bolovanje, doznake
   hu: táppénz, betegszabadság, keresőképtelenség, betegállomány, táppénzes, beteget jelent
-  it: congedo per malattia, assenza per malattia, malattia lavoro, certificato di malattia
+  it: congedo per malattia, assenza per malattia, malattia lavoro, certificato di malattia, giorni di malattia
   lt: nedarbingumas, nedarbingumo pažymėjimas, biuletenis
   lv: darbnespējas lapa, slimības lapa, darbnespēja
   mt: leave tal-mard, sick leave, ċertifikat mediku
-  nl: ziekteverzuim, ziekteverlof, ziekmelding, ziek melden, arbeidsongeschikt
-  pl: zwolnienie lekarskie, L4, chorobowe, e-ZLA
+  nl: ziekteverzuim, ziekteverlof, ziekmelding, ziek melden, arbeidsongeschikt, ziektedagen
+  pl: zwolnienie lekarskie, L4, chorobowe, e-ZLA, dni chorobowe
   pt: baixa médica, baixa por doença, ?baixa, certificado de incapacidade, atestado médico
   ro: concediu medical, concedii medicale, concediu de boală
   sk: práceneschopnosť, PN, dočasná pracovná neschopnosť, maródka, ePN, maródok
   sl: bolniška odsotnost, bolniška, bolniški stalež, bolniški list
   sv: sjukfrånvaro, sjukskrivning, sjukskriven, sjukanmälan
-  see: health insurance, occupational health, sickness benefit
+  see: health insurance, occupational health, sickness benefit, absenteeism
+  broader: absenteeism
   see da: raskmelding
   see et: hooldusleht, hoolduslehti
   see sv: sjuklön, VAB
@@ -4293,7 +4190,7 @@ health centre:
   sk: zdravotné stredisko, poliklinika, ambulancia, ambulancií
   sl: zdravstveni dom, ambulanta, poliklinika, zdravstveni domovi, ZD
   sv: vårdcentral, hälsocentral, ?mottagning, läkarstation
-  see: health care, general practitioner, doctor's practice
+  see: health care, general practitioner, doctor's practice, outpatient clinic, health facility, primary care
   see en: walk-in clinic
 
 prevention:
@@ -4329,7 +4226,7 @@ chronic disease:
   da: kronisk sygdom
   de: chronische Krankheit, chronische Erkrankung
   el: χρόνια νόσος, χρόνια πάθηση
-  en: chronic disease, long-term condition
+  en: chronic disease, long-term condition, non-communicable disease
   es: enfermedad crónica, enfermedades crónicas, enfermo crónico, ?crónico
   et: krooniline haigus
   fi: krooninen sairaus, pitkäaikaissairaus, pitkäaikaissairauden, pitkäaikainen sairaus
@@ -4349,7 +4246,6 @@ chronic disease:
   sl: kronična bolezen
   sv: kronisk sjukdom
   see: disease, diabetes
-  see en: non-communicable disease
   broader: disease
 
 kidney disease:
@@ -4377,24 +4273,15 @@ kidney disease:
   sk: ochorenie obličiek
   sl: ledvična bolezen
   sv: njursjukdom
-  see: disease, organ transplant, dialysis, kidney
+  see: disease, organ transplant, dialysis, kidney, nephrology
+  broader: disease
   see bg: нефролог
-  see cs: nefrologie, nefrolog
-  see de: Nephrologie
   see el: νεφρολόγος
-  see en: nephrology
-  see es: nefrología
-  see fr: néphrologie
-  see hr: nefrolog, nefrolozi
-  see it: nefrologia
+  see hr: nefrolozi
   see lt: nefrologas
   see lv: nefrologs
-  see pl: nefrolog, nefrolodzy
-  see pt: nefrologia
-  see ro: nefrologie
+  see pl: nefrolodzy
   see sk: nefrológ
-  see sl: nefrolog
-  broader: disease
 
 dialysis:
   bg: диализа
@@ -4669,7 +4556,7 @@ hearing:
   sk: porucha sluchu, nepočujúci, sluch
   sl: izguba sluha, gluhost, gluh, naglušen
   sv: hörselnedsättning, döv, hörselskadad, hörsel
-  see: assistive device, disability, hearing aid, ear nose throat
+  see: assistive device, disability, hearing aid, ear nose throat, deaf
   see bg: уши, ухо
   see cs: uši, ucho
   see da: ører
@@ -4745,7 +4632,7 @@ orthopaedics:
   see de: Gelenkersatz
   see el: πόνος στη μέση
   see en: bones
-  see es: traumatología, traumatólogo
+  see es: traumatólogo
   see et: liigesed
   see fi: tekonivel, luut
   see hr: kralježnica, kosti
@@ -4839,26 +4726,24 @@ dermatology:
   sk: dermatológia, kožný lekár, dermatológií
   sl: dermatologija, dermatolog
   sv: hudläkare, dermatologi
-  see: doctor, disease, skin disease, skin cancer
+  see: doctor, disease, skin disease, skin cancer, eczema
   see bg: кожа, екзема, акне, псориазис
   see cs: kůže, ekzém, akné
   see da: hud, eksem, psoriasis
   see de: Haut, Neurodermitis
   see el: δέρμα
-  see en: eczema, acne
-  see es: eczema, acné
+  see en: acne
+  see es: acné
   see et: nahk
   see fi: iho, ihottuma
-  see fr: eczéma
   see ga: craiceann
   see hr: ekcem, akne, psorijaza
   see hu: ekcéma
-  see it: eczema
   see lt: oda
   see lv: āda
   see mt: ġilda
-  see nl: huid, eczeem
-  see pl: łuszczyca, trądzik, egzema
+  see nl: huid
+  see pl: łuszczyca, trądzik
   see pt: eczema, acne
   see ro: acnee, eczemă
   see sk: ekzém, akné, lupienka
@@ -4922,12 +4807,8 @@ neurology:
   see da: hjerneforskning
   see de: Nerven
   see el: νευροεπιστήμη
-  see en: neuroscience
-  see es: neurociencia
   see fi: aivotutkimus, hermosto
-  see fr: neurosciences
   see hu: agykutatás
-  see it: neuroscienze
   see pt: neurociência
   see sv: nerver
 
@@ -5158,19 +5039,7 @@ sleep:
   sk: spánok, spať, spánku
   sl: spanje, spati
   sv: sömn, sova
-  see: health, mental health, sleep disorder
-  see da: søvnapnø
-  see de: Schlafapnoe
-  see en: sleep apnoea
-  see es: apnea del sueño
-  see fi: uniapnea
-  see fr: apnée du sommeil
-  see hu: alvási apnoé
-  see it: apnea notturna
-  see nl: slaapapneu
-  see pt: apneia do sono
-  see ro: apnee în somn
-  see sv: sömnapné
+  see: health, mental health, sleep disorder, sleep apnoea
 
 sleep disorder:
   bg: безсъние
@@ -5225,23 +5094,7 @@ pain:
   sl: bolečina, boli
   sv: smärta, värk, ?ont
   see: therapy, painkiller, migraine headache, headache, anaesthesia, back pain
-  see cs: léčba bolesti
-  see da: smertebehandling
-  see de: Schmerztherapie
-  see en: pain management
-  see es: tratamiento del dolor
-  see et: valuravi
-  see fi: kivunhoito, kivunhoidon
-  see hr: liječenje boli
-  see it: terapia del dolore
-  see lt: skausmo gydymas
-  see nl: pijnbestrijding
-  see pl: leczenie bólu
-  see pt: tratamento da dor
-  see ro: terapia durerii
-  see sk: liečba bolesti
-  see sl: zdravljenje bolečine
-  see sv: smärtlindring
+  see fi: kivunhoidon
 
 painkiller:
   bg: обезболяващо
@@ -5324,7 +5177,7 @@ anaesthesia:
   sk: anestézia, anestéziológia, narkóza, anestézií, anestéziológií
   sl: anestezija, anesteziologija, narkoza, anesteziolog
   sv: anestesi, narkos, bedövning
-  see: surgery, intensive care
+  see: surgery, intensive care, pain
 
 hygiene:
   bg: хигиена, хигиенен, хигиенни
@@ -5351,7 +5204,7 @@ hygiene:
   sk: hygiena, hygienický
   sl: higiena
   sv: hygien, vårdhygien
-  see: infectious disease, hospital, disinfection, hospital infection
+  see: infectious disease, hospital, disinfection, hospital infection, protective equipment
   see bg: стерилизация, миене на ръце
   see cs: sterilizace, mytí rukou
   see da: sterilisation, håndvask, håndsprit
@@ -5509,7 +5362,7 @@ side effect:
   sk: nežiaduci účinok, vedľajší účinok
   sl: neželeni učinek, stranski učinek, neželeni učinki, stranski učinki
   sv: biverkning
-  see: medicine, vaccination, pharmacovigilance
+  see: medicine, vaccination, pharmacovigilance, medicine authorisation
   see de: Impfschäden
 
 pharmacovigilance:
@@ -5743,24 +5596,22 @@ assistive device:
   sk: kompenzačná pomôcka, kompenzačných pomôcok
   sl: ortopedski pripomoček
   sv: hjälpmedel
-  see: medical device, disability, wheelchair, prosthesis, rehabilitation
+  see: medical device, disability, wheelchair, prosthesis, rehabilitation, hearing
   see bg: патерици
   see cs: vozík, berle
-  see da: rollator
-  see de: Gehhilfe, Rollator, Hilfsmittelverzeichnis
+  see de: Hilfsmittelverzeichnis
   see el: πατερίτσες
-  see en: walking frame, crutches
-  see es: ortopedia técnica, andador, muletas
+  see en: crutches
+  see es: ortopedia técnica, muletas
   see et: kepid
   see fi: rollaattori, apuvälinelainaamo
-  see fr: déambulateur, lit médicalisé
+  see fr: lit médicalisé
   see hr: štake
   see hu: járókeret, járókeretek
-  see it: deambulatore, ortopedia sanitaria
+  see it: ortopedia sanitaria
   see lt: vežimėlis, ramentai
   see lv: kruķi
-  see nl: rollator, kunstbeen
-  see pl: wózek dla niepełnosprawnych
+  see nl: kunstbeen
   see pt: andarilho, cama articulada, muletas
   see ro: cârje, cadru de mers
   see sk: vozík, barle
@@ -5927,10 +5778,10 @@ hospital information system:
   da: hospitalssystem
   de: Krankenhausinformationssystem, KIS
   el: πληροφοριακό σύστημα νοσοκομείου
-  en: hospital information system
+  en: hospital information system, clinical software
   es: sistema de información hospitalaria
   et: haigla infosüsteem
-  fi: sairaalan tietojärjestelmä, asiakas- ja potilastietojärjestelmä
+  fi: sairaalan tietojärjestelmä, asiakas- ja potilastietojärjestelmä, potilastietojärjestelmä
   fr: système d'information hospitalier, SIH
   ga: córas faisnéise ospidéil
   hr: bolnički informacijski sustav
@@ -5945,15 +5796,14 @@ hospital information system:
   ro: sistem informatic spitalicesc
   sk: nemocničný informačný systém, NIS
   sl: bolnišnični informacijski sistem
-  sv: vårdinformationssystem, vårdsystem
+  sv: vårdinformationssystem, vårdsystem, journalsystem
   see: hospital, electronic health record, FHIR, medical practice software
+  broader: eHealth
   see da: sundheds-it
-  see en: clinical software
   see es: software médico
   see fr: logiciel médical
   see it: software medico
   see pt: software médico
-  broader: eHealth
 
 FHIR:
   bg: FHIR
@@ -6286,14 +6136,13 @@ search and rescue:
   sl: iskanje in reševanje
   sv: räddningsinsats, efterforskning och räddning
   see: emergency services, mountain rescue, water rescue, coastguard, civil protection, sea rescue
+  broader: emergency services
   see el: ΕΜΑΚ
   see en: lifeboat
   see fr: SNSM, PGHM
   see hr: HGSS
-  see it: guardia costiera soccorso
   see nl: KNRM
   see pl: GOPR
-  broader: emergency services
 
 mountain rescue:
   bg: планинско спасяване
@@ -6404,7 +6253,7 @@ physical activity:
   sk: pohybová aktivita, fyzická aktivita, cvičenie, cvičiť, pohyb
   sl: telesna dejavnost, telesna vadba, gibanje za zdravje, vadba, telovadba, telovaditi
   sv: fysisk aktivitet, träning, ?motion, träna, motionera, rörelse
-  see: health, obesity, gymnastics, physical education
+  see: health, obesity, gymnastics, physical education, sedentary lifestyle
   see de: Bewegungsförderung
 
 medical education:
@@ -6432,7 +6281,7 @@ medical education:
   sk: lekárska fakulta, štúdium medicíny
   sl: medicinska fakulteta, študij medicine
   sv: läkarutbildning
-  see: doctor, medical research, university hospital
+  see: doctor, medical research, university hospital, medical students
   see de: Pflegeausbildung
 
 hospital quality:
@@ -6460,7 +6309,7 @@ hospital quality:
   sk: kvalita zdravotnej starostlivosti
   sl: kakovost zdravstvene oskrbe
   sv: vårdkvalitet
-  see: hospital, health care, patient safety
+  see: hospital, health care, patient safety, patient satisfaction
 
 patient safety:
   bg: безопасност на пациентите
@@ -6905,17 +6754,16 @@ hospital stays:
   sk: hospitalizácie, hospitalizácia, hospitalizácií
   sl: hospitalizacije, bolnišnično zdravljenje
   sv: sluten vård, vårdtillfällen, inskrivningar på sjukhus
-  see: hospital, hospital bed, diagnosis-related group, hospital discharge
+  see: hospital, hospital bed, diagnosis-related group, hospital discharge, length of stay, hospital admission
   see bg: клинични пътеки
   see fr: PMSI, GHS
-  see it: schede di dimissione ospedaliera
   see sl: SPP primeri
 
 health survey:
   bg: здравно проучване
   cs: šetření o zdraví
   da: sundhedsprofil, sundhedsundersøgelse af befolkningen
-  de: Gesundheitsbefragung, Gesundheitssurvey
+  de: Gesundheitsbefragung, Gesundheitssurvey, Gesundheitsberichterstattung
   el: έρευνα υγείας
   en: health survey
   es: encuesta de salud
@@ -6937,13 +6785,12 @@ health survey:
   sl: anketa o zdravju
   sv: folkhälsoenkät, hälsoenkät
   see: public health, survey, health status, health behaviour
-  see de: Gesundheitsberichterstattung
+  broader: survey
   see en: health indicators
   see es: indicadores de salud
   see fi: terveysindikaattorit
   see fr: indicateurs de santé
   see it: indicatori di salute
-  broader: survey
 
 health status:
   bg: здравен статус на населението

@@ -3,36 +3,30 @@
 industry:
   bg: промишленост, индустрия, индустриален, промишлен, индустриални
   cs: průmysl, průmyslový
-  da: industri, industriel
-  de: Industrie, industriell
+  da: industri, industriel, industrivirksomhed
+  de: Industrie, industriell, Industriebetrieb
   el: βιομηχανία, βιομηχανίες, βιομηχανικός
   en: industry, industrial, industrial sector
   es: industria, industrial
-  et: tööstus, tööstuslik, tööstused
-  fi: teollisuus, teollinen, teollisuuden, teollisen
+  et: tööstus, tööstuslik, tööstused, tööstusettevõte
+  fi: teollisuus, teollinen, teollisuuden, teollisen, teollisuusyritys
   fr: industrie, industriel
   ga: tionscal, tionsclaíocht, tionscail, tionsclaíoch, tionsclaíochta
   hr: industrija, industrijski
-  hu: ipar
+  hu: ipar, iparvállalat
   it: industria, industriale
   lt: pramonė, pramoninis
   lv: rūpniecība, industrija, rūpniecisks, ražošanas nozare
   mt: industrija, industrijali
-  nl: industrie, nijverheid, industrieel
+  nl: industrie, nijverheid, industrieel, industriebedrijven
   pl: przemysł
   pt: indústria, industrial, industriais
   ro: industrie, industrial
   sk: priemysel, priemyselný, priemyslu
   sl: industrija, industrijski
-  sv: industri, industriell
+  sv: industri, industriell, industriföretag
   see: manufacturing, factory, industry 4.0
-  see da: industrivirksomhed
-  see de: Industriebetrieb
-  see et: tööstusettevõte
-  see fi: teollisuusyritys
-  see hu: iparvállalat, iparvállalatok
-  see nl: industriebedrijven
-  see sv: industriföretag
+  see hu: iparvállalatok
 
 manufacturing:
   bg: производство, преработваща промишленост, произвеждам, производствен
@@ -59,12 +53,10 @@ manufacturing:
   sk: výroba, spracovateľský priemysel, vyrábať, výrobný
   sl: proizvodnja, predelovalna industrija, proizvajati, izdelava, proizvodni
   sv: tillverkning, produktion, tillverkningsindustri, producera, framställning, tillverka
-  see: industry, factory, production planning
-  see da: produktionsvirksomhed
-  see et: toodang, tootmisettevõte
-  see fi: tuotantoyritys
-  see ro: producător industrial
+  see: industry, factory, production planning, manufacturer
   broader: industry
+  see et: toodang
+  see ro: producător industrial
 
 factory:
   bg: завод, фабрика, ?цех
@@ -91,7 +83,7 @@ factory:
   sk: továreň, výrobný závod, fabrika, závod, továrne
   sl: tovarna, proizvodni obrat, tovarniški, obrat
   sv: fabrik, produktionsanläggning, bruk
-  see: manufacturing, industrial estate, machine
+  see: manufacturing, industrial estate, machine, industry
   see en: shop floor
   see pl: zakład pracy
   see sv: industrilokal
@@ -176,7 +168,7 @@ Catena-X:
   sk: Catena-X
   sl: Catena-X
   sv: Catena-X
-  see: industrial data, automotive industry, data space
+  see: industrial data, automotive industry, data space, Manufacturing-X
   broader: data space
 
 Manufacturing-X:
@@ -272,7 +264,7 @@ machine data:
   bg: машинни данни, данни от машини
   cs: strojová data, data ze strojů
   da: maskindata
-  de: Maschinendaten, MDE
+  de: Maschinendaten, MDE, Betriebsdatenerfassung, BDE
   el: δεδομένα μηχανημάτων
   en: machine data, equipment data
   es: datos de máquina
@@ -293,16 +285,9 @@ machine data:
   sk: strojové dáta, údaje zo strojov
   sl: podatki strojev, strojni podatki
   sv: maskindata
-  see: machine, condition monitoring, industrial data
-  see de: Betriebsdatenerfassung, Maschinenanbindung, BDE
-  see en: machine monitoring
-  see es: monitorización de máquinas
-  see nl: machinemonitoring
-  see pl: monitoring maszyn
-  see pt: monitorização de máquinas
-  see ro: monitorizarea utilajelor
-  see sv: maskinövervakning
+  see: machine, condition monitoring, industrial data, machine monitoring
   broader: industrial data
+  see de: Maschinenanbindung
 
 machine tool:
   bg: металорежеща машина
@@ -476,7 +461,7 @@ tool:
   sk: náradie, nástroj
   sl: orodje, orodij
   sv: ?verktyg
-  see: machine tool, machine, hand tool, power tool
+  see: machine tool, machine, hand tool, power tool, hardware store
   see bg: бормашина, чук, отвертка
   see cs: vrtačka, kladivo, šroubovák, vrtaček
   see da: boremaskine, skruemaskine
@@ -699,9 +684,6 @@ industrial robot:
   sl: industrijski robot
   sv: industrirobot
   see: robot, automation, machine, robot arm, cobot
-  see cs: kolaborativní robot
-  see es: cobots
-  see pt: cobots
   broader: robot
 
 robot arm:
@@ -734,12 +716,12 @@ robot arm:
 
 cobot:
   bg: cobot
-  cs: cobot
+  cs: cobot, kolaborativní robot
   da: cobot
   de: cobot
   el: cobot
   en: cobot
-  es: cobot
+  es: cobot, cobots
   et: cobot
   fi: cobot
   fr: cobot
@@ -752,7 +734,7 @@ cobot:
   mt: cobot
   nl: cobot
   pl: cobot
-  pt: cobot
+  pt: cobot, cobots
   ro: cobot
   sk: cobot
   sl: cobot
@@ -785,7 +767,7 @@ production planning:
   sk: plánovanie výroby, riadenie výroby
   sl: načrtovanje proizvodnje, vodenje proizvodnje
   sv: produktionsplanering, produktionsstyrning
-  see: manufacturing, business software, manufacturing execution system
+  see: manufacturing, business software, manufacturing execution system, bill of materials
   see fr: GPAO
   see it: software produzione
 
@@ -845,8 +827,7 @@ maintenance:
   see: predictive maintenance, repair, spare part
   see cs: údržbář
   see el: συντηρητής
-  see en: maintenance engineer
-  see es: mantenedor, técnico de mantenimiento, GMAO
+  see es: mantenedor, GMAO
   see fr: GMAO, mainteneur, technicien de maintenance
   see hr: serviser
   see hu: karbantartó
@@ -880,7 +861,7 @@ predictive maintenance:
   sk: prediktívna údržba
   sl: prediktivno vzdrževanje, napovedno vzdrževanje
   sv: prediktivt underhåll
-  see: maintenance, condition monitoring, anomaly detection, preventive maintenance
+  see: maintenance, condition monitoring, anomaly detection, preventive maintenance, machine failure, vibration analysis, production downtime
   broader: maintenance
 
 preventive maintenance:
@@ -936,7 +917,7 @@ condition monitoring:
   sk: monitorovanie stavu strojov
   sl: spremljanje stanja strojev, nadzor stanja
   sv: tillståndsövervakning
-  see: predictive maintenance, machine data, vibration analysis
+  see: predictive maintenance, machine data, vibration analysis, machine failure
 
 vibration analysis:
   bg: вибродиагностика
@@ -963,7 +944,7 @@ vibration analysis:
   sk: vibrodiagnostika
   sl: analiza vibracij
   sv: vibrationsanalys
-  see: condition monitoring, vibration sensor
+  see: condition monitoring, vibration sensor, predictive maintenance
   broader: condition monitoring
 
 repair:
@@ -992,7 +973,6 @@ repair:
   sl: popravilo, popraviti, serviser, servisiranje
   sv: reparation, reparera, lagning, reparatör, ?laga
   see: maintenance, spare part, car repair, repair cafe
-  see bg: майстор за ремонт
   see da: i stykker, ødelagt
   see de: kaputt
   see fi: rikki
@@ -1117,7 +1097,8 @@ quality control:
   sk: kontrola kvality
   sl: nadzor kakovosti, kontrola kakovosti
   sv: kvalitetskontroll
-  see: quality management, quality assurance, manufacturing, product safety, certification
+  see: quality management, quality assurance, manufacturing, product safety, certification, computer vision
+  broader: quality assurance
   see bg: качество
   see cs: kvalita, jakost, kvalitář
   see de: Prüfprotokoll
@@ -1134,7 +1115,6 @@ quality control:
   see pl: kontroler jakości
   see sk: kvalita, kvalitár
   see sl: kakovost, kontrolor kakovosti
-  broader: quality assurance
 
 quality management:
   bg: управление на качеството
@@ -1225,7 +1205,7 @@ product catalogue:
   bg: продуктов каталог
   cs: katalog výrobků, katalog produktů
   da: produktkatalog, varekatalog
-  de: Produktkatalog
+  de: Produktkatalog, Produktdatenbank
   el: κατάλογος προϊόντων
   en: product catalogue
   es: catálogo de productos
@@ -1246,9 +1226,7 @@ product catalogue:
   sk: katalóg výrobkov, katalóg produktov
   sl: katalog izdelkov
   sv: produktkatalog
-  see: product, barcode, online shop, product data
-  see de: Produktdatenbank
-  see en: PIM
+  see: product, barcode, online shop, product data, product information management
 
 product data:
   bg: данни за продукти
@@ -1275,7 +1253,7 @@ product data:
   sk: produktové údaje
   sl: podatki o izdelkih
   sv: produktdata, artikeldata
-  see: product catalogue, product information management
+  see: product catalogue, product information management, product lifecycle management, GTIN
 
 digital product passport:
   bg: цифров продуктов паспорт
@@ -1366,7 +1344,7 @@ supply chain:
   da: forsyningskæde, leverandørkæde, supply chain
   de: Lieferkette, Supply Chain
   el: εφοδιαστική αλυσίδα, αλυσίδα εφοδιασμού, προμηθευτική αλυσίδα, supply chain
-  en: supply chain, logistics chain
+  en: supply chain, logistics chain, SCM
   es: cadena de suministro, supply chain, cadena logística
   et: tarneahel, tarneahelad, supply chain
   fi: toimitusketju, hankintaketju, supply chain
@@ -1385,8 +1363,7 @@ supply chain:
   sk: dodávateľský reťazec
   sl: dobavna veriga, oskrbovalna veriga
   sv: leveranskedja, försörjningskedja, supply chain
-  see: supplier, logistics, traceability, supply chain due diligence, value chain
-  see en: SCM
+  see: supplier, logistics, traceability, supply chain due diligence, value chain, supply shortage
   see nl: keten
   see sv: varuförsörjning
 
@@ -1559,40 +1536,34 @@ purchase order:
 inventory:
   bg: складови наличности, стокови запаси
   cs: zásoby, skladové zásoby
-  da: varebeholdning, lagerbeholdning, lagerstatus, lager, lagerantal
+  da: varebeholdning, lagerbeholdning, lagerstatus, lager, lagerantal, lagerføring
   de: Lagerbestand, Bestand, Vorräte, auf Lager, Warenbestand, ?Lager
   el: απόθεμα, αποθέματα, αποθέματα αποθήκης, stock, στοκ
   en: inventory, stock level, ?stocks, ?stock
-  es: existencias, nivel de stock, stock, inventario
+  es: existencias, nivel de stock, stock, inventario, gestión de inventario, control de stock
   et: laoseis, laovaru, laojääk, kaubavaru, varud
   fi: varastosaldo, varastotilanne, varastotuotteet, varastotilanteen
-  fr: stock de marchandises, état des stocks, ?inventaire, stocks
+  fr: stock de marchandises, état des stocks, ?inventaire, stocks, gestion des stocks
   ga: fardal, stoc earraí
   hr: zalihe, stanje skladišta
-  hu: készlet, raktárkészlet, készletek, raktári készlet
-  it: giacenza, scorte di magazzino, inventario, scorte
+  hu: készlet, raktárkészlet, készletek, raktári készlet, raktárkészletek
+  it: giacenza, scorte di magazzino, inventario, scorte, gestione scorte
   lt: atsargos, prekių likutis, sandėlio likučiai, prekių likučio
   lv: krājumi, preču atlikumi
   mt: inventarju, stokk, ħażniet, stock
-  nl: voorraad, voorraadniveau, magazijnvoorraad, stock
+  nl: voorraad, voorraadniveau, magazijnvoorraad, stock, voorraadbeheer
   pl: stan magazynowy, zapasy
-  pt: inventário, existências, ?stock, stocks, estoque
-  ro: inventar, stocuri de marfă, ?stocuri, ?stoc
+  pt: inventário, existências, ?stock, stocks, estoque, gestão de stocks
+  ro: inventar, stocuri de marfă, ?stocuri, ?stoc, gestiune stocuri
   sk: zásoby, skladové zásoby
   sl: zaloge, stanje zalog
-  sv: lagersaldo, lagerstatus, lagerartiklar, ?lager
+  sv: lagersaldo, lagerstatus, lagerartiklar, ?lager, lagerhållning
   see: warehouse, inventory software, stocktaking, purchasing, product
   see bg: инвентар
-  see da: lagervarer, lagerføring
-  see es: gestión de inventario, control de stock
-  see fr: gestion des stocks
-  see hu: raktárkészletek
-  see it: gestione scorte, gestione magazzino scorte
+  see da: lagervarer
+  see it: gestione magazzino scorte
   see lt: inventorius
-  see nl: voorraadbeheer, inventaris
-  see pt: gestão de stocks, controlo de stocks
-  see ro: gestiune stocuri
-  see sv: lagerhållning
+  see nl: inventaris
 
 stocktaking:
   bg: инвентаризация, ревизия на склад
@@ -1787,7 +1758,7 @@ product design:
   sk: priemyselný dizajn
   sl: industrijsko oblikovanje
   sv: industridesign
-  see: product development, computer-aided design, prototype, product lifecycle management
+  see: product development, computer-aided design, prototype, product lifecycle management, registered design
   broader: product development
 
 prototype:
@@ -1869,7 +1840,7 @@ product lifecycle management:
   sk: 3D tlač, aditívna výroba
   sl: 3D tisk, aditivna proizvodnja, 3D print
   sv: 3D-utskrift, additiv tillverkning, 3D-printing
-  see: manufacturing, computer-aided design, 3D printer
+  see: manufacturing, computer-aided design, 3D printer, printing
   broader: manufacturing
 
 3D printer:
@@ -1931,8 +1902,6 @@ material:
   see de: Werkstoffdaten
   see el: ιδιότητες υλικών
   see en: material properties
-  see es: composites, materiales compuestos
-  see fr: composites, matériaux composites
   see hu: anyagjellemzők, alapanyag
   see lt: medžiagų savybės
   see nl: materiaaleigenschappen
@@ -2165,20 +2134,14 @@ steel:
   sl: jeklo, jeklen, jekel
   sv: stål
   see: metal, metalworking, iron, steel industry
+  broader: metal
   see da: jernvarer
   see el: ανοξείδωτο
-  see en: stainless steel
   see es: inoxidable
   see et: teraskonstruktsioon
   see fi: rautatuotteet
-  see fr: inox
   see hu: acélszerkezet, acélszerkezetek
-  see it: inox
-  see mt: stainless steel
-  see pt: inox
-  see ro: inox
   see sk: U.S. Steel
-  broader: metal
 
 iron:
   bg: желязо, железен
@@ -2233,7 +2196,7 @@ steel industry:
   sk: hutníctvo, hutníctvo železa
   sl: jeklarna, železarna
   sv: stålverk, stålindustri, järnverk
-  see: steel, industry, iron
+  see: steel, industry, iron, metallurgy
   broader: industry
 
 metalworking:
@@ -2360,17 +2323,12 @@ plastic:
   see bg: пластмасов, найлон, фолио
   see cs: fólie
   see da: plastindustri
-  see en: PVC
-  see es: PVC
   see et: kile
   see fi: muoviteollisuus, muoviteollisuuden
-  see fr: plasturgie, PVC
+  see fr: plasturgie
   see hr: folija
   see hu: műanyagipar
-  see it: PVC
   see pl: folia
-  see pt: PVC
-  see ro: PVC
   see sk: fólia, fólií
   see sl: folija
   see sv: plastindustri
@@ -2646,14 +2604,13 @@ glass:
   see da: glasplade
   see de: Glasindustrie
   see el: υαλουργία, τζάμι, υαλικά, πλακάκια
-  see en: window glass
   see es: cristalería
   see et: keraamiline, plaadid, keraamilise
   see fi: lasiteollisuus, lasitus, lasiteollisuuden, lasituksen
-  see fr: industrie du verre, verrerie, vitrage
+  see fr: verrerie, vitrage
   see ga: tíleanna, cré-earraí
   see hu: üvegipar, kerámiák, porcelánok
-  see it: industria del vetro, vetreria
+  see it: vetreria
   see lt: plytelės, keraminis
   see lv: flīzes
   see mt: madum, fuħħar
@@ -2729,7 +2686,7 @@ textile industry:
   sk: textilný priemysel
   sl: tekstilna industrija
   sv: textilindustri
-  see: textile, industry, wool, dressmaker
+  see: textile, industry, wool, dressmaker, fashion
   broader: industry
 
 clothing:
@@ -2758,8 +2715,8 @@ clothing:
   sl: oblačila, obleka, oblačilni
   sv: kläder, klädesplagg
   see: textile, shop, footwear, fashion, clothes shop
-  see bg: рокля, детски дрехи
-  see cs: oblečení pro děti, šaty
+  see bg: рокля
+  see cs: šaty
   see da: bukser, jakke
   see de: Hosen
   see es: ropa de trabajo, vestir
@@ -2771,7 +2728,7 @@ clothing:
   see nl: jas, broek
   see pl: sukienka
   see pt: fatos
-  see sk: šaty, oblečenie pre deti
+  see sk: šaty
   see sl: oblačila za otroke
   see sv: byxor, jackor
 
@@ -2859,13 +2816,12 @@ furniture:
   see bg: легло, шкаф, диван, маса
   see cs: vybavení interiéru, skříň, postel, sedačka, stůl
   see da: indretning, sofa, stol, bord, kontormøbler
-  see de: Möbelindustrie, Sofa, Tisch, Stühle, Büromöbel
+  see de: Möbelindustrie, Sofa, Tisch, Stühle
   see el: καναπές, έπιπλα γραφείου
-  see en: chairs, office furniture
-  see es: sillas, muebles de oficina, mesas, mesa
+  see en: chairs
+  see es: sillas, mesas, mesa
   see et: sisustus, diivan, köögimööbel, kontorimööbel
   see fi: sisustus, sohva, pöytä, tuoli, toimistokalusteet
-  see fr: bureau meuble
   see ga: cathaoir, tolg, bord cistine
   see hr: ormar, krevet, kauč, stol
   see hu: lakberendezés, asztal, szék, kanapé, irodabútor
@@ -2873,10 +2829,10 @@ furniture:
   see lt: sofa
   see lv: dīvāns
   see mt: sufan, mejda, siġġijiet
-  see nl: tafel, stoelen, kantoormeubilair, bureaustoel
+  see nl: tafel, stoelen, bureaustoel
   see pl: kanapa, szafa, biurko, biurek
   see pt: cadeiras, mesa, mesas
-  see ro: scaune, mobilă la comandă, mese, masă
+  see ro: scaune, mese, masă
   see sk: zariadenie interiéru, skriňa, posteľ, stôl, sedačka
   see sl: notranja oprema, omara, postelja, kavč, miza
   see sv: inredning, möblera, stol, soffa, kontorsmöbler
@@ -2967,11 +2923,9 @@ electronics:
   sk: elektronika, elektronický
   sl: elektronika, elektronski
   sv: elektronik, elektronisk, elektronikprodukter
-  see: semiconductor, sensor, electronic components, circuit board, component, electronics shop
+  see: semiconductor, sensor, electronic components, circuit board, component, electronics shop, electrical engineering
   see cs: elektro
-  see de: Elektrotechnik
   see hr: elektroničar
-  see nl: elektrotechniek
   see ro: circuite
   see sk: elektro
 
@@ -3141,7 +3095,7 @@ mining:
   sk: baníctvo, baňa, ťažba nerastov, ťažba
   sl: rudarstvo, rudnik
   sv: gruvdrift, gruva, gruvindustri
-  see: raw material, geology, quarry, miner, gravel pit, ore
+  see: raw material, geology, quarry, miner, gravel pit, ore, mineral deposit
   see bg: кариера
   see da: råstofgrav
   see es: áridos
@@ -3163,7 +3117,7 @@ construction:
   ga: foirgníocht, tógáil, foirgníochta
   hr: građevinarstvo, gradnja, građevinski, graditi
   hu: építőipar, építkezés, építkezni, építés
-  it: edilizia, costruzioni, costruire, edile
+  it: edilizia, costruzioni, costruire, edile, lavori edili
   lt: statyba, statybos, statyti
   lv: būvniecība, celtniecība, būvēt, būvdarbi
   mt: kostruzzjoni
@@ -3178,7 +3132,6 @@ construction:
   see cs: stavebník
   see es: albañilería
   see hr: građevina radovi
-  see it: lavori edili
 
 construction company:
   bg: строителна фирма
@@ -3357,9 +3310,6 @@ building information modelling:
   sl: BIM, informacijsko modeliranje gradenj
   sv: BIM, byggnadsinformationsmodell
   see: construction, building, digital twin
-  see en: IFC model
-  see fr: IFC
-  see it: IFC
 
 civil engineering:
   bg: строително инженерство, инженерни съоръжения
@@ -3386,14 +3336,14 @@ civil engineering:
   sk: inžinierske stavby, stavebné inžinierstvo, inžinierskych stavieb
   sl: gradbeni inženiring, nizke gradnje, inženirski objekti
   sv: anläggningsarbete, väg och vatten, samhällsbyggnadsteknik, väg- och vattenbyggnad
-  see: construction, bridge, engineering, public works
+  see: construction, bridge, engineering, public works, construction company
+  broader: engineering
   see da: kloakarbejde
   see de: Statik
   see en: structural engineering
   see nl: constructeur
   see pl: roboty ziemne
   see sv: anläggningsentreprenör, markarbete
-  broader: engineering
 
 architect:
   bg: архитект
@@ -3695,7 +3645,7 @@ craftsman:
   see en: handyman
   see et: santehnik, töömees
   see fi: remonttimies
-  see it: fabbro artigiano, tuttofare
+  see it: tuttofare
   see lt: amatai, vyras valandai
   see lv: vīrs uz stundu
   see nl: klusjesman
@@ -3708,15 +3658,15 @@ facility management:
   da: ejendomsdrift, facility management, bygningsdrift, ejendomsservice
   de: Gebäudemanagement, Facility-Management, Gebäudeverwaltung
   el: διαχείριση εγκαταστάσεων, διαχείριση κτιρίων, facility management
-  en: facility management, building management
-  es: gestión de instalaciones, gestión de edificios, facility management, servicios generales
+  en: facility management, building management, building maintenance
+  es: gestión de instalaciones, gestión de edificios, facility management, servicios generales, mantenimiento de edificios
   et: kinnisvarahooldus, hoonehaldus, majahooldus
   fi: kiinteistöhuolto, kiinteistönhoito, kiinteistönhallinta
   fr: gestion des bâtiments, services généraux, gestion d'immeubles, facility management
   ga: bainistíocht saoráidí
   hr: upravljanje zgradama, upravljanje objektima
   hu: létesítménygazdálkodás, épületüzemeltetés
-  it: facility management, gestione degli edifici, gestione immobili
+  it: facility management, gestione degli edifici, gestione immobili, manutenzione edifici
   lt: pastatų priežiūra, pastatų valdymas
   lv: ēku apsaimniekošana, ēku pārvaldība, apsaimniekošana
   mt: ġestjoni tal-faċilitajiet
@@ -3730,12 +3680,10 @@ facility management:
   see: building, cleaning service, maintenance, caretaker
   see de: Hausmeisterdienst
   see el: διαχειριστής κτιρίου
-  see en: building maintenance
-  see es: conserjería, mantenimiento de edificios
+  see es: conserjería
   see et: haldusfirma
   see fi: huoltoyhtiö, kiinteistöhuollon
   see fr: gestion technique du bâtiment
-  see it: manutenzione edifici
   see lt: pastato administratorius, pastatų ūkio priežiūra, kiemsargis
   see lv: namu pārvaldnieks, sētnieks
   see pt: manutenção de edifícios, porteiro
@@ -3811,9 +3759,7 @@ lift:
   sv: hiss
   see: accessibility, building, escalator, stairs
   see da: trappelift
-  see de: Treppenlift
   see el: συντήρηση ανελκυστήρα
-  see en: stairlift
   see es: montacargas
   see et: liftihooldus
   see fi: porrashissi
@@ -3821,7 +3767,6 @@ lift:
   see it: montacarichi
   see lt: keltuvas
   see lv: pacēlājs
-  see nl: traplift
   see pt: monta-cargas
   see sv: trapphiss
 
@@ -3829,7 +3774,7 @@ industrial estate:
   bg: индустриална зона, бизнес парк, промишлена зона
   cs: průmyslová zóna, průmyslový areál
   da: erhvervsområde, industriområde, erhvervspark, industrikvarter
-  de: Gewerbegebiet, Industriegebiet, Gewerbepark, Gewerbefläche
+  de: Gewerbegebiet, Industriegebiet, Gewerbepark, Gewerbefläche, freie Gewerbeflächen
   el: βιομηχανική περιοχή, επιχειρηματικό πάρκο, ΒΙΠΕ, βιοτεχνικό πάρκο
   en: industrial estate, business park, industrial zone, industrial park
   es: polígono industrial, parque empresarial, zona industrial, parque industrial, polígono
@@ -3844,19 +3789,18 @@ industrial estate:
   lv: industriālais parks, rūpniecības zona, industriālā zona
   mt: żona industrijali, qasam industrijali
   nl: bedrijventerrein, industrieterrein, bedrijvenpark, industriezone, bedrijvenzone, KMO-zone, werklocaties
-  pl: strefa przemysłowa, park przemysłowy
+  pl: strefa przemysłowa, park przemysłowy, teren inwestycyjny
   pt: zona industrial, parque industrial, parque empresarial, parques industriais, zonas industriais, loteamento industrial
   ro: zonă industrială, parc industrial, parcuri industriale
   sk: priemyselná zóna, priemyselný park
   sl: industrijska cona, poslovna cona, obrtna cona
   sv: industriområde, företagspark, verksamhetsområde, industrimark, industriområden, företagsområde
-  see: factory, company, land use, industrial building, brownfield, business incubator
-  see de: freie Gewerbeflächen
+  see: factory, company, land use, industrial building, brownfield, business incubator, port area, business centre
   see fi: yritystontti, teollisuustontti
   see hu: ipari telephely, telephely
   see lt: LEZ
   see nl: bedrijfsruimte
-  see pl: teren inwestycyjny, strefa ekonomiczna, SSE
+  see pl: strefa ekonomiczna, SSE
 
 packaging:
   bg: опаковка, опаковки
@@ -4036,7 +3980,6 @@ barcode:
   sv: streckkod, barcode
   see: product, QR code, RFID, GTIN, traceability, inventory
   see cs: čtečka kódů
-  see el: barcode scanner
   see et: triipkoodi lugeja
   see fi: EAN-koodi
   see hu: EAN-kód
@@ -4220,7 +4163,7 @@ trade:
   sk: obchodovanie, ?obchod, obchodovať, obchodný
   sl: trgovanje, ?trgovina, trgovinski, trgovati
   sv: handel, handla, näringshandel
-  see: foreign trade, retail, wholesale, merchant
+  see: foreign trade, retail, wholesale, merchant, chamber of commerce
   see da: handelsvirksomhed
   see de: Handelsunternehmen
   see et: kaubandusettevõte
@@ -4235,28 +4178,28 @@ foreign trade:
   de: Außenhandel
   el: εξωτερικό εμπόριο, εισαγωγή και εξαγωγή
   en: foreign trade, international trade
-  es: comercio exterior
+  es: comercio exterior, comercio internacional
   et: väliskaubandus
   fi: ulkomaankauppa
   fr: commerce extérieur, import-export
   ga: trádáil eachtrach
   hr: vanjska trgovina
   hu: külkereskedelem
-  it: commercio estero, interscambio commerciale
+  it: commercio estero, interscambio commerciale, commercio con l'estero, commercio internazionale
   lt: užsienio prekyba
   lv: ārējā tirdzniecība
   mt: kummerċ barrani
-  nl: buitenlandse handel
-  pl: handel zagraniczny
+  nl: buitenlandse handel, internationale handel
+  pl: handel zagraniczny, handel międzynarodowy
   pt: comércio externo
   ro: comerț exterior
   sk: zahraničný obchod
   sl: zunanja trgovina
   sv: utrikeshandel, utlandshandel
   see: trade, customs, exports, imports, importer, exporter
+  broader: trade
   see de: Warenverkehr
   see es: ICEX
-  broader: trade
 
 exports:
   bg: износ, експорт
@@ -4283,7 +4226,7 @@ exports:
   sk: vývoz, export, exportovať, vyvážať
   sl: izvoz, izvoziti
   sv: export, exportera
-  see: foreign trade, imports, exporter, importer
+  see: foreign trade, imports, exporter, importer, customs declaration
   broader: foreign trade
 
 imports:
@@ -4311,7 +4254,7 @@ imports:
   sk: dovoz, import
   sl: uvoz, uvoziti
   sv: import, importera
-  see: foreign trade, exports, importer, exporter
+  see: foreign trade, exports, importer, exporter, customs declaration
   broader: foreign trade
 
 customs:
@@ -4339,7 +4282,7 @@ customs:
   sk: colná správa, colný, preclenie
   sl: carina, carinski, carinjenje
   sv: tull, förtulla, tullverket
-  see: foreign trade, tax, border control, customs declaration, customs duty, commodity code
+  see: foreign trade, tax, border control, customs declaration, customs duty, commodity code, customs office
   see bg: митничар
   see cs: celník
   see et: tolliagent
@@ -4400,7 +4343,7 @@ customs duty:
   sk: clo
   sl: carinska dajatev
   sv: tulltaxa, tullavgift
-  see: customs, foreign trade, product classification, customs declaration
+  see: customs, foreign trade, product classification, customs declaration, commodity code
 
 wholesale:
   bg: търговия на едро, едро, търговец на едро
@@ -4428,28 +4371,28 @@ wholesale:
   sl: veleprodaja, trgovina na debelo, grosist, veletrgovina
   sv: partihandel, grossist, grosshandel
   see: trade, retail
-  see bg: склад на едро, дистрибутор, борса за стоки
+  broader: trade
+  see bg: дистрибутор, борса за стоки
   see cs: distributor, velkosklad
   see en: distributor, cash and carry
   see et: hulgiladu, hulgilao
   see sk: distribútor, veľkosklad
-  broader: trade
 
 retail:
   bg: търговия на дребно, дребно
   cs: maloobchod, maloobchodní prodej, maloobchodní
   da: detailhandel, detail
-  de: Einzelhandel, Einzelhändler
+  de: Einzelhandel, Einzelhändler, Einzelhandelsgeschäft
   el: λιανικό εμπόριο, λιανική πώληση, λιανική, λιανεμπόριο
   en: retail, retailer, retail trade
   es: comercio minorista, venta al por menor, minorista, retail, venta al detalle
   et: jaekaubandus, jaemüük, jaemüüja, jaemüügi
   fi: vähittäiskauppa
-  fr: commerce de détail, vente au détail, détaillant
+  fr: commerce de détail, vente au détail, détaillant, magasin de détail
   ga: miondíol, miondíoltóir, miondíoltóirí, miondíoltóra
   hr: maloprodaja, trgovina na malo, maloprodajni
   hu: kiskereskedelem, kisker, kiskereskedő, kiskereskedelmi
-  it: commercio al dettaglio, vendita al dettaglio, retail, dettagliante
+  it: commercio al dettaglio, vendita al dettaglio, retail, dettagliante, negozio al dettaglio
   lt: mažmeninė prekyba, mažmena, mažmenininkas
   lv: mazumtirdzniecība, mazumtirgotājs
   mt: bejgħ bl-imnut, imnut
@@ -4460,13 +4403,10 @@ retail:
   sk: maloobchod, maloobchodný predaj, maloobchodný
   sl: maloprodaja, trgovina na drobno, maloprodajni, trgovec, trgovca
   sv: detaljhandel, detaljhandeln
-  see: shop, trade, online shop, chain store
-  see de: Einzelhandelsgeschäft, Innenstadthandel, Einzelhandelsumsatz
-  see en: high street retail
-  see fr: magasin de détail
-  see it: negozio al dettaglio
-  see sv: återförsäljare
+  see: shop, trade, online shop, chain store, sales area, merchant
   broader: trade
+  see de: Innenstadthandel, Einzelhandelsumsatz
+  see sv: återförsäljare
 
 shop:
   bg: магазин, търговски обект, дюкян
@@ -4493,7 +4433,7 @@ shop:
   sk: predajňa, ?obchod, obchodík
   sl: prodajalna, ?trgovina
   sv: butik, affär, affärer, shop
-  see: retail, supermarket, shopping centre, opening hours
+  see: retail, supermarket, shopping centre, opening hours, convenience store
   see de: einkaufen gehen
   see el: ψώνια
   see et: ostlemine, ostlemise
@@ -4606,7 +4546,7 @@ shopping centre:
   sk: nákupné centrum, obchodné centrum, obchoďák, nákupné centrá
   sl: nakupovalno središče, trgovsko središče, nakupovalni center, trgovski center
   sv: köpcentrum, galleria, shoppingcenter, shoppingcentrum
-  see: shop, retail, shopping street, department store
+  see: shop, retail, shopping street, department store, large retail outlets
   see de: shoppen
   see en: shopping
   see es: ir de compras
@@ -4617,7 +4557,7 @@ shopping centre:
   see it: shopping
   see lt: Akropolis
   see pt: ir às compras
-  see ro: cumpărături mall, shopping
+  see ro: shopping
   see sl: BTC
   see sv: handelsområde, shopping
 
@@ -4749,18 +4689,9 @@ marketing:
   sk: marketing
   sl: trženje, marketing
   sv: marknadsföring
-  see: sales, market research, customer analysis, advertising
+  see: sales, market research, customer analysis, advertising, advertising agency
   see bg: промоциране
-  see da: reklamebureau
-  see de: Werbeagentur
-  see el: διαφημιστική εταιρεία
-  see en: advertising agency
-  see et: reklaamibüroo
-  see fi: mainostoimisto
   see hr: promocija
-  see hu: reklámügynökség
-  see nl: reclamebureau
-  see sv: reklambyrå
 
 advertising:
   bg: реклама, рекламен, рекламирам, рекламни
@@ -4787,7 +4718,7 @@ advertising:
   sk: reklama, reklamný, propagácia, inzercia, propagácií, inzercií
   sl: oglaševanje, reklama, oglas, reklamni
   sv: reklam, annonsering, annons, annonser, annonsera
-  see: marketing, outdoor advertising
+  see: marketing, outdoor advertising, advertising agency
   broader: marketing
 
 market research:
@@ -4844,7 +4775,7 @@ company:
   sk: firma, podnik, obchodná spoločnosť, ?spoločnosť, firemný
   sl: podjetje, gospodarska družba, firma, podjetij
   sv: företag, bolag, firma
-  see: company register, small business, startup, limited company, entrepreneur
+  see: company register, small business, startup, limited company, entrepreneur, active businesses
   see bg: ЕООД
   see fi: osakeyhtiö, oy
   see sv: aktiebolag, AB
@@ -4905,7 +4836,7 @@ business incubator:
   sk: podnikateľský inkubátor, inkubátor
   sl: podjetniški inkubator, inkubator
   sv: företagsinkubator
-  see: startup, innovation, business centre, industrial estate, entrepreneur, starting a business, entrepreneurship
+  see: startup, innovation, business centre, industrial estate, entrepreneur, starting a business, entrepreneurship, coworking
 
 entrepreneurship:
   bg: предприемачество
@@ -4964,13 +4895,13 @@ starting a business:
 manufacturer:
   bg: производител
   cs: výrobce, producent
-  da: producent, fabrikant
+  da: producent, fabrikant, produktionsvirksomhed
   de: Hersteller, Produzent
   el: κατασκευαστής, παραγωγός προϊόντων, κατασκευάστρια εταιρεία
   en: manufacturer, manufacturers, producer, maker
   es: fabricante, fabricantes, productor
-  et: tootja, valmistaja
-  fi: valmistaja, tuottaja
+  et: tootja, valmistaja, tootmisettevõte
+  fi: valmistaja, tuottaja, tuotantoyritys
   fr: fabricant, constructeur, producteur
   ga: déantóir, monaróir, déantóirí, déantóra, monaróirí, monaróra
   hr: proizvođač
@@ -5080,13 +5011,13 @@ automotive industry:
   sk: automobilový priemysel, automotive, autopriemysel
   sl: avtomobilska industrija
   sv: bilindustri, fordonsindustri
-  see: industry, car, manufacturing, car manufacturer
+  see: industry, car, manufacturing, car manufacturer, Catena-X
+  broader: industry
   see de: Automobilzulieferer
   see fr: Renault, équipementier automobile
   see it: Fiat
   see pt: Autoeuropa
   see ro: Dacia
-  broader: industry
 
 car manufacturer:
   bg: производител на автомобили
@@ -5141,12 +5072,12 @@ shipbuilding:
   sk: stavba lodí
   sl: ladjedelništvo
   sv: skeppsbyggeri
-  see: industry, ship, shipyard
+  see: industry, ship, shipyard, dry dock
+  broader: industry
   see da: bådebygger
   see fi: veneenrakennus, veneenrakennuksen
   see nl: jachtbouw
   see sv: båtbyggeri
-  broader: industry
 
 shipyard:
   bg: корабостроителница
@@ -5179,10 +5110,10 @@ food industry:
   bg: хранително-вкусова промишленост, производство на храни
   cs: potravinářský průmysl, potravinářství
   da: fødevareindustri, fødevareproduktion
-  de: Lebensmittelindustrie, Lebensmittelproduktion
+  de: Lebensmittelindustrie, Lebensmittelproduktion, Ernährungswirtschaft
   el: βιομηχανία τροφίμων, βιομηχανία τροφίμων και ποτών
   en: food industry, food processing, food manufacturer, food company, food producers
-  es: industria alimentaria, agroalimentario
+  es: industria alimentaria, agroalimentario, agroindustria
   et: toiduainetööstus, toidutööstus
   fi: elintarviketeollisuus, elintarviketeollisuuden
   fr: industrie agroalimentaire, agroalimentaire, agro-alimentaire, IAA, transformation alimentaire
@@ -5201,13 +5132,13 @@ food industry:
   sl: živilska industrija, živilskopredelovalna industrija
   sv: livsmedelsindustri, livsmedelsproduktion
   see: food, industry
+  broader: industry
   see de: Getränkeindustrie
   see en: beverage industry
-  see es: industria de bebidas, agroindustria
+  see es: industria de bebidas
   see fi: juomateollisuus, juomateollisuuden
   see hu: italgyártás
   see pt: indústria de bebidas
-  broader: industry
 
 defence industry:
   bg: отбранителна промишленост, военна промишленост
@@ -5234,14 +5165,14 @@ defence industry:
   sk: obranný priemysel, zbrojársky priemysel
   sl: obrambna industrija, orožarska industrija
   sv: försvarsindustri, vapenindustri
-  see: armed forces, industry
+  see: armed forces, industry, dual-use goods
+  broader: industry
   see de: Sicherheitsindustrie
   see es: armamento
   see fr: armement
   see it: armamenti
   see pt: armamento
   see ro: armament, Romarm
-  broader: industry
 
 engine:
   bg: двигател
@@ -5273,15 +5204,14 @@ engine:
   see de: Antrieb, Getriebe
   see el: μηχανή εσωτερικής καύσης
   see en: drive system
-  see es: motor de combustión, bomba hidráulica, bombas de agua
+  see es: bomba hidráulica, bombas de agua
   see et: diiselmootor
   see fi: vaihteisto
-  see fr: moteur thermique, pompe hydraulique
+  see fr: pompe hydraulique
   see hr: motor s unutarnjim izgaranjem, pogonski
   see hu: hajtómű, hajtóművek
-  see it: motore a combustione
   see mt: magna tal-kombustjoni
-  see nl: verbrandingsmotor, aandrijving
+  see nl: aandrijving
   see pl: napęd
   see pt: motor de combustão, bomba de água
   see ro: motor cu ardere
@@ -5441,8 +5371,6 @@ laser:
   sv: laser
   see: machine tool, physics, optics, photonics
   see es: corte láser
-  see fr: fibre laser
-  see it: laser industriale, incisione laser
 
 optics:
   bg: оптика
@@ -5527,21 +5455,17 @@ household appliance:
   see bg: пералня уред, съдомиялна, прахосмукачка
   see cs: myčka, vysavač
   see da: støvsuger, opvaskemaskine
-  see de: Unterhaltungselektronik, Staubsauger
+  see de: Unterhaltungselektronik
   see el: κουζίνα
-  see en: consumer electronics, dishwasher
-  see es: lavavajillas, lavaplatos
+  see en: consumer electronics
   see et: nõudepesumasin, pliidid
   see fi: kodinelektroniikka, pölynimuri
   see fr: électronique grand public
   see ga: miasniteoir
   see hr: perilica posuđa, usisavač
   see hu: szórakoztató elektronika, porszívó
-  see it: lavastoviglie
   see lt: buitinės technikos parduotuvė, indaplovė
   see lv: sadzīves tehnikas veikals, trauku mašīna
-  see nl: stofzuiger, afwasmachine, vaatwasser
-  see pl: zmywarka, odkurzacz
   see pt: máquina da loiça
   see ro: mașină de spălat vase, aragaz
   see sk: umývačka, vysávač
@@ -5573,7 +5497,7 @@ toy:
   sk: hračka, hračky, hračiek
   sl: igrača, igrače
   sv: leksak, leksaker
-  see: product safety, product, toy shop
+  see: product safety, product, toy shop, toy library
   see bg: детски стоки, лего, кукла
   see cs: stavebnice, panenka, lego, panenek
   see da: dukker, LEGO
@@ -5620,26 +5544,25 @@ cosmetics:
   see bg: парфюм, крем, грим
   see cs: parfém, krém, make-up
   see da: plejeprodukter, makeup, shampoo, parfume, creme
-  see de: Körperpflegemittel, Shampoo, Schminke, Parfüm
+  see de: Körperpflegemittel, Shampoo, Schminke
   see el: άρωμα, μακιγιάζ
-  see en: personal care products, makeup, perfume
-  see es: maquillaje, perfume
+  see en: personal care products, makeup
+  see es: maquillaje
   see et: parfüüm, meik, nahahooldus
   see fi: meikki, shampoo, hajuvesi, hajuveden
-  see fr: maquillage, parfum
+  see fr: maquillage
   see ga: smideadh, cumhrán, cumhráin
   see hr: parfem, krema, šminka
-  see hu: smink, sampon, parfüm, parfümök
-  see it: profumo
+  see hu: smink, sampon, parfümök
   see lt: kvepalai, makiažas
   see lv: smaržas, parfimērija
   see mt: makeup, fwieħa
-  see nl: make-up, shampoo, parfum
-  see pl: perfumy, makijaż
-  see pt: maquilhagem, perfume, maquiagem
-  see ro: machiaj, parfum, farduri
-  see sk: parfum, krém
-  see sl: parfum, krema, ličila
+  see nl: make-up, shampoo
+  see pl: makijaż
+  see pt: maquilhagem, maquiagem
+  see ro: machiaj, farduri
+  see sk: krém
+  see sl: krema, ličila
   see sv: hygienprodukter, smink, schampo, parfym
 
 second-hand goods:
@@ -5835,7 +5758,7 @@ business directory:
   da: virksomhedsliste, firmakatalog, firmaliste, de gule sider
   de: Branchenbuch, Firmenverzeichnis, Branchenverzeichnis, Gelbe Seiten, Firmenliste, Unternehmensverzeichnis, Firmensuche, Firmenadressen
   el: επαγγελματικός κατάλογος, κατάλογος επιχειρήσεων, χρυσός οδηγός, λίστα εταιρειών
-  en: business directory, company directory, yellow pages, list of companies
+  en: business directory, company directory, yellow pages, list of companies, local businesses
   es: directorio de empresas, guía de empresas, Páginas Amarillas, listado de empresas
   et: ettevõtete kataloog, firmakataloog, ettevõtete otsing, kollased lehed
   fi: yrityshakemisto, yritysluettelo, yrityshaku, yrityshaun, keltaiset sivut
@@ -5854,18 +5777,13 @@ business directory:
   sk: katalóg firiem, databáza firiem, zoznam firiem
   sl: poslovni imenik, seznam podjetij, seznam firm
   sv: företagskatalog, företagslista, branschregister, lista över företag, gula sidorna
-  see: company, company register
-  see bg: фирми в България
-  see da: virksomhedsregistre, krak
+  see: company, company register, active businesses
+  see da: krak
   see el: επιχειρήσεις κοντά
-  see en: local businesses
   see es: empresas por sector
   see fi: Fonecta
-  see hu: cégjegyzékek
-  see it: anagrafe delle imprese
   see lt: Rekvizitai
   see lv: firmas.lv, Lursoft
-  see nl: bedrijvenregister
   see pl: panorama firm
   see ro: firme din România
   see sl: Bizi
@@ -5896,15 +5814,11 @@ returns:
   sk: vrátenie tovaru, vrátiť tovar
   sl: vračilo blaga, vračila, vrniti blago
   sv: produktretur, retur av varor, returnera, retur, lämna tillbaka
-  see: online shop, guarantee, complaint, consumer complaint
+  see: online shop, guarantee, complaint, consumer complaint, reverse logistics
   see cs: reklamovat
   see da: bytte vare
   see de: Umtausch
-  see en: reverse logistics
-  see es: logística inversa
   see fi: vaihto-oikeus
-  see fr: logistique inverse
-  see it: logistica inversa
   see mt: refund ta' prodott
   see nl: ruilen van aankoop
   see pt: logística inversa
@@ -6026,43 +5940,31 @@ productivity:
   see: competitiveness, efficiency, labour productivity
 
 industrial internet of things:
-  bg: промишлен интернет на нещата
-  cs: průmyslový internet věcí, IIoT
-  da: industrielt IoT, IIoT
-  de: industrielles Internet der Dinge, IIoT
+  bg: промишлен интернет на нещата, свързани машини
+  cs: průmyslový internet věcí, IIoT, propojené stroje
+  da: industrielt IoT, IIoT, forbundne maskiner
+  de: industrielles Internet der Dinge, IIoT, vernetzte Maschinen
   el: βιομηχανικό διαδίκτυο των πραγμάτων, IIoT
-  en: industrial internet of things, industrial IoT, IIoT
-  es: internet industrial de las cosas, IIoT
+  en: industrial internet of things, industrial IoT, IIoT, connected machines
+  es: internet industrial de las cosas, IIoT, máquinas conectadas
   et: tööstuslik asjade internet, IIoT
-  fi: teollinen internet, IIoT
-  fr: internet industriel des objets, IIoT
+  fi: teollinen internet, IIoT, yhdistetyt koneet
+  fr: internet industriel des objets, IIoT, machines connectées
   ga: idirlíon tionsclaíoch na rudaí nithiúla, IIoT
   hr: industrijski internet stvari, IIoT
   hu: ipari IoT, dolgok ipari internete, IIoT
-  it: internet industriale delle cose, IIoT
+  it: internet industriale delle cose, IIoT, macchine connesse
   lt: pramoninis daiktų internetas, IIoT
   lv: rūpnieciskais lietu internets, IIoT
   mt: internet industrijali tal-oġġetti, IIoT
-  nl: industrieel internet der dingen, IIoT
+  nl: industrieel internet der dingen, IIoT, verbonden machines
   pl: przemysłowy internet rzeczy, IIoT
-  pt: internet industrial das coisas, IIoT
+  pt: internet industrial das coisas, IIoT, máquinas conectadas
   ro: internetul industrial al lucrurilor, IIoT
   sk: priemyselný internet vecí, IIoT
   sl: industrijski internet stvari, IIoT
-  sv: industriellt internet, IIoT
+  sv: industriellt internet, IIoT, uppkopplade maskiner
   see: Internet of Things, machine data, industry 4.0
-  see bg: свързани машини
-  see cs: propojené stroje
-  see da: forbundne maskiner
-  see de: vernetzte Maschinen
-  see en: connected machines
-  see es: máquinas conectadas
-  see fi: yhdistetyt koneet
-  see fr: machines connectées
-  see it: macchine connesse
-  see nl: verbonden machines
-  see pt: máquinas conectadas
-  see sv: uppkopplade maskiner
   broader: Internet of Things
 
 production downtime:
@@ -6091,14 +5993,13 @@ production downtime:
   sl: zastoj proizvodnje
   sv: produktionsstopp
   see: maintenance, machine failure, predictive maintenance, overall equipment effectiveness, machine data
-  see el: βλάβη παραγωγής
 
 machine failure:
   bg: авария на машина
   cs: porucha stroje
   da: maskinnedbrud
   de: Maschinenausfall
-  el: βλάβη μηχανήματος
+  el: βλάβη μηχανήματος, βλάβη παραγωγής
   en: machine failure
   es: avería de máquina
   et: masinarike, masina rike
@@ -6118,7 +6019,7 @@ machine failure:
   sk: porucha stroja
   sl: okvara stroja
   sv: maskinhaveri
-  see: production downtime, maintenance, overall equipment effectiveness
+  see: production downtime, maintenance, overall equipment effectiveness, predictive maintenance, condition monitoring
   broader: production downtime
 
 overall equipment effectiveness:
@@ -6173,7 +6074,7 @@ supply shortage:
   sk: výpadok dodávok, nedostatok materiálu
   sl: pomanjkanje materiala, motnje v dobavi
   sv: leveransstörning, materialbrist
-  see: supply chain, raw material, supplier, supply chain risk
+  see: supply chain, raw material, supplier, supply chain risk, critical raw materials
   broader: supply chain risk
 
 supply chain risk:
@@ -6229,14 +6130,8 @@ export control:
   sl: nadzor izvoza
   sv: exportkontroll
   see: foreign trade, customs, sanctions, dual-use goods
-  see de: Ausfuhrgenehmigung
-  see en: export licence
-  see es: licencia de exportación
   see fi: vientilupa, vientiluvan
-  see fr: licence d'exportation
   see hu: exportengedély
-  see it: licenza di esportazione
-  see nl: exportvergunning
 
 dual-use goods:
   bg: стоки с двойна употреба
@@ -6290,9 +6185,9 @@ product classification:
   sk: klasifikácia výrobkov
   sl: klasifikacija blaga
   sv: produktklassificering
-  see: product, customs, statistical classification, commodity code, GTIN
-  see de: ECLASS
+  see: product, customs, statistical classification, commodity code, GTIN, customs duty
   broader: statistical classification
+  see de: ECLASS
 
 commodity code:
   bg: код по комбинираната номенклатура
@@ -6433,6 +6328,7 @@ hardware store:
   sl: trgovina z gradbenim materialom, železnina
   sv: byggvaruhus, järnhandel, bygghandel, järnaffär
   see: shop, tool, building material, garden centre
+  broader: shop
   see bg: Практикер, Баумакс
   see cs: Obi, Hornbach
   see da: Silvan, trælast
@@ -6446,7 +6342,7 @@ hardware store:
   see ga: péint agus crua-earraí, DIY
   see hr: Bauhaus, Pevex
   see hu: Obi, Praktiker
-  see it: fai da te, bricolage, ferramenta online
+  see it: fai da te, bricolage
   see lt: statybinės prekės, Senukai, ūkinės prekės
   see lv: Depo
   see nl: doe-het-zelf, Gamma
@@ -6456,7 +6352,6 @@ hardware store:
   see sk: Obi, Hornbach
   see sl: Merkur, Bauhaus, OBI
   see sv: Bauhaus
-  broader: shop
 
 kiosk:
   bg: будка, павилион
@@ -6483,7 +6378,8 @@ kiosk:
   sk: stánok, trafika, stánky
   sl: kiosk, trafika
   sv: kiosk
-  see: shop, vending machine, convenience store, tobacconist, retail, night shop
+  see: shop, vending machine, convenience store, tobacconist, retail, night shop, newsstand
+  broader: shop
   see bg: кафемашина автомат
   see cs: automat na kávu
   see da: 7-Eleven
@@ -6492,12 +6388,10 @@ kiosk:
   see hr: aparat za kavu
   see lv: Narvesen
   see nl: automaat
-  see pl: automat z napojami
   see pt: papelaria e tabacaria
   see sk: automat na kávu
   see sl: avtomat za kavo
   see sv: pressbyrå, automat
-  broader: shop
 
 prefabricated building:
   bg: сглобяема къща, модулно строителство
@@ -6703,7 +6597,8 @@ electric cable:
   sk: elektrický kábel, kábel
   sl: električni kabel, kabel, kabli
   sv: elkabel, kabel, kablar, sladd
-  see: electronics, component, electrical equipment
+  see: electronics, component, electrical equipment, cable
+  broader: electrical equipment
   see bg: разклонител
   see cs: kabeláž, drát, prodlužovačka
   see da: forlængerledning
@@ -6725,7 +6620,6 @@ electric cable:
   see sk: kabeláž, drôt, predlžovačka
   see sl: napeljava, žica, podaljšek
   see sv: kablage, förlängningssladd
-  broader: electrical equipment
 
 electrical equipment:
   bg: електроматериали
@@ -6758,38 +6652,35 @@ market:
   bg: пазар, тържище, базар
   cs: tržiště, tržnice, trh
   da: torvemarked, torvedag, ?marked
-  de: Wochenmarkt, ?Markt, Wochenmärkte
-  el: λαϊκή αγορά, υπαίθρια αγορά, λαϊκή
-  en: market, street market
-  es: mercadillo, ?mercado
+  de: Wochenmarkt, ?Markt, Wochenmärkte, Straßenmarkt, Markttage
+  el: λαϊκή αγορά, υπαίθρια αγορά, λαϊκή, δημοτική αγορά
+  en: market, street market, weekly market, food market
+  es: mercadillo, ?mercado, mercado semanal, días de mercado, mercado municipal
   et: turuplats, ?turg
   fi: tori, markkinat
-  fr: marché hebdomadaire, ?marché, jour de marché
+  fr: marché hebdomadaire, ?marché, jour de marché, marché de plein air
   ga: margadh sráide, margadh, margaí, margaidh
   hr: tržnica, plac
   hu: piac
-  it: mercato rionale, mercato settimanale, ?mercato, ?mercati
-  lt: turgus, turgavietė, turgelis
+  it: mercato rionale, mercato settimanale, ?mercato, ?mercati, mercati settimanali, mercati rionali, mercati su aree pubbliche, mercati comunali
+  lt: turgus, turgavietė, turgelis, turgaviečių
   lv: tirgus laukums, tirgi
   mt: suq fit-triq, monti, suq, swieq
-  nl: weekmarkt, ?markt
-  pl: targowisko, bazar, bazarek, rynek miejski
+  nl: weekmarkt, ?markt, openbare markt, marktdagen, warenmarkt
+  pl: targowisko, bazar, bazarek, rynek miejski, dni targowe, bazarku
   pt: mercado municipal, feira semanal, mercado de rua, ?mercado
   ro: piață agroalimentară, piață volantă, ?piețe, ?piața
   sk: trhovisko, trh
   sl: tržnica
   sv: torghandel, marknad
-  see: shop, flea market, Christmas market, market hall, food, event, producers' market
+  see: shop, flea market, Christmas market, market hall, food, event, producers' market, street vendor
   see da: kræmmermarked
-  see el: δημοτική αγορά, παζάρι
-  see en: food market
-  see es: mercado municipal
+  see el: παζάρι
   see et: laat, laadad, turg Tallinnas
   see hr: plac Dolac, sajam antikviteta
   see it: mercatino
-  see lt: mugė, turgaviečių
+  see lt: mugė
   see lv: gadatirgus, tirdziņš
-  see pl: bazarku
   see pt: praça do peixe, feira da cidade
   see ro: târg, târguri
   see sk: burza vecí

@@ -30,7 +30,6 @@ data protection:
   see es: LOPD, LOPDGDD
   see et: isikuandmete töötlemine, isikuandmete töötlemise
   see fi: tietosuojalaki, tietosuojalain
-  see hu: adatvédelmi törvény
   see nl: privacywet
   see pt: LGPD
   see sv: dataskyddslagen
@@ -69,7 +68,7 @@ GDPR:
   de: DSGVO, Datenschutz-Grundverordnung, GDPR, DSGVO-konform, DS-GVO
   el: ΓΚΠΔ, Γενικός Κανονισμός για την Προστασία Δεδομένων, GDPR, κανονισμός GDPR
   en: GDPR, General Data Protection Regulation, GDPR compliance, GDPR compliant
-  es: RGPD, Reglamento General de Protección de Datos, GDPR, cumplir RGPD, adaptación RGPD
+  es: RGPD, Reglamento General de Protección de Datos, GDPR, cumplir RGPD, adaptación RGPD, reglamento europeo de datos
   et: isikuandmete kaitse üldmäärus, GDPR, IKÜM, andmekaitse määrus, andmekaitse määrused
   fi: yleinen tietosuoja-asetus, tietosuoja-asetus, GDPR, GDPR-yhteensopiva, tietosuoja-asetuksen
   fr: RGPD, Règlement général sur la protection des données, GDPR, conforme RGPD, conformité RGPD
@@ -88,11 +87,10 @@ GDPR:
   sl: GDPR, Splošna uredba o varstvu podatkov, SUVP, skladnost z GDPR
   sv: GDPR, dataskyddsförordningen, allmänna dataskyddsförordningen, GDPR-säker
   see: data protection, personal data, data processing agreement
+  broader: data protection
   see bg: регламент за данните
   see da: persondatalov
-  see es: reglamento europeo de datos
   see fr: loi informatique et libertés
-  broader: data protection
 
 personal data:
   bg: лични данни
@@ -113,7 +111,7 @@ personal data:
   lv: personas dati
   mt: data personali
   nl: persoonsgegevens, persoonlijke gegevens, persoonsdata, privégegevens
-  pl: dane osobowe
+  pl: dane osobowe, dane osobowe klientów
   pt: dados pessoais, dado pessoal, dados privados
   ro: date cu caracter personal, date personale, datele mele personale
   sk: osobné údaje
@@ -123,7 +121,6 @@ personal data:
   see el: στοιχεία ταυτότητας προσώπου
   see lt: asmens duomenų tvarkymas
   see lv: personas datu apstrāde
-  see pl: dane osobowe klientów
 
 privacy:
   bg: неприкосновеност на личния живот, поверителност на личния живот, лично пространство
@@ -374,7 +371,7 @@ data processing agreement:
   sk: zmluva o spracúvaní údajov
   sl: pogodba o obdelavi podatkov
   sv: personuppgiftsbiträdesavtal, PUB-avtal, biträdesavtal
-  see: GDPR, data controller, contract, data processor
+  see: GDPR, data controller, contract, data processor, subprocessor
   broader: contract
 
 data processor:
@@ -483,7 +480,7 @@ data protection officer:
   sk: zodpovedná osoba za ochranu údajov, DPO, zodpovedná osoba
   sl: pooblaščena oseba za varstvo podatkov, DPO, pooblaščenka za podatke
   sv: dataskyddsombud, DSO
-  see: data protection, supervisory authority
+  see: data protection, supervisory authority, data controller
 
 data protection impact assessment:
   bg: оценка на въздействието върху защитата на данните, ОВЗД
@@ -682,7 +679,7 @@ data portability:
   sk: prenosnosť údajov
   sl: prenosljivost podatkov
   sv: dataportabilitet
-  see: provider switching, vendor lock-in, Data Act
+  see: provider switching, vendor lock-in, Data Act, data subject rights
 
 supervisory authority:
   bg: надзорен орган, регулатор
@@ -709,7 +706,7 @@ supervisory authority:
   sk: dozorný orgán, regulátor
   sl: nadzorni organ, regulator
   sv: tillsynsmyndighet
-  see: data protection, inspection, data protection authority
+  see: data protection, inspection, data protection authority, data protection officer
   see fr: plainte CNIL
 
 data protection authority:
@@ -906,7 +903,7 @@ Digital Markets Act:
   sk: akt o digitálnych trhoch
   sl: akt o digitalnih trgih
   sv: förordningen om digitala marknader
-  see: Digital Services Act
+  see: Digital Services Act, competition law
   broader: EU regulation
 
 NIS2 directive:
@@ -934,7 +931,7 @@ NIS2 directive:
   sk: smernica NIS2, NIS2
   sl: direktiva NIS2, NIS2
   sv: NIS2-direktivet, NIS 2, NIS2
-  see: critical infrastructure, cybersecurity, Cyber Resilience Act, cybersecurity law
+  see: critical infrastructure, cybersecurity, Cyber Resilience Act, cybersecurity law, DORA
   broader: cybersecurity law
 
 cybersecurity law:
@@ -1046,7 +1043,7 @@ liability:
   sk: zodpovednosť za škodu
   sl: odgovornost za škodo
   sv: ansvarsskyldighet, skadeståndsansvar
-  see: damages, contract, liability insurance, consumer protection
+  see: damages, contract, liability insurance, consumer protection, legal notice
   see bg: гаранционна отговорност
   see hu: felelős
   see lv: kompensācija
@@ -1107,10 +1104,6 @@ confidentiality:
   sv: konfidentialitet, tystnadsplikt, hemlighålla
   see: trade secret, security classification, non-disclosure agreement
   see cs: mlčenlivý
-  see es: secreto profesional
-  see fr: secret professionnel
-  see it: segreto professionale
-  see nl: beroepsgeheim
   see pt: segredo profissional
   see ro: secret profesional
 
@@ -1195,7 +1188,7 @@ intellectual property:
   sk: duševné vlastníctvo
   sl: intelektualna lastnina
   sv: immateriella rättigheter, immaterialrätt
-  see: copyright, patent, trademark, industrial property
+  see: copyright, patent, trademark, industrial property, counterfeit
 
 industrial property:
   bg: индустриална собственост
@@ -1433,7 +1426,7 @@ counterfeit:
   sk: falzifikát, falšovanie, falošný tovar, napodobenina
   sl: ponaredek, ponarejanje, ponaredki, lažen izdelek
   sv: varumärkesförfalskning, förfalskning, falsk, falska varor
-  see: intellectual property, trademark, crime, copyright piracy, plagiarism
+  see: intellectual property, trademark, crime, copyright piracy, plagiarism, copy protection
   see de: Fake
   see hu: kamu
   see sv: kopia
@@ -1490,7 +1483,7 @@ law:
   sk: zákon, zákony, právo, právny, zákonný
   sl: zakon, zakoni, pravo, pravni, zakonski
   sv: lag, lagar, juridik, lagar och regler, juridisk, lagtext, rättslig
-  see: legislation, legal information, court
+  see: legislation, legal information, court, regulation, legal obligation
   see da: paragraf
   see de: Paragraf
   see et: õigused
@@ -1554,7 +1547,7 @@ draft law:
   sk: návrh zákona
   sl: predlog zakona
   sv: lagförslag
-  see: legislation
+  see: legislation, legislative amendment, legislative process
   broader: legislation
 
 regulation:
@@ -1583,11 +1576,9 @@ regulation:
   sl: uredba, pravilnik, odlok, regulacija
   sv: förordning, föreskrift, reglering, regler, regelverk
   see: legislation, law, EU law, decree
-  see de: Satzung
+  broader: legislation
   see el: υπουργική απόφαση
   see hr: odluka
-  see ro: ordonanță de urgență
-  broader: legislation
 
 decree:
   bg: указ, постановление
@@ -1765,7 +1756,6 @@ official gazette:
   see da: lovtidende A
   see de: Bekanntmachung
   see el: εθνικό τυπογραφείο
-  see en: public notice
   see es: DOGC
   see ga: fógra poiblí
   see lv: likumi.lv
@@ -1796,7 +1786,7 @@ legal information:
   sk: právne informácie, právny informačný systém
   sl: pravne informacije, pravni informacijski sistem
   sv: rättsinformation, juridisk databas
-  see: law, court decision, legislation
+  see: law, court decision, legislation, legal tech
   see bg: Апис, lex.bg
   see cs: ASPI
   see el: νομικά θέματα, Taxheaven
@@ -1954,7 +1944,7 @@ legal proceedings:
   sk: súdne konanie, žaloba, súdny spor, súdny proces, súdiť sa, žalovať
   sl: sodni postopek, tožba, tožiti, pravda, sodni spor
   sv: rättegång, domstolsprocess, stämning, tvist i domstol, stämma, stämningsansökan
-  see: court, lawyer, mediation, court hearing
+  see: court, lawyer, mediation, court hearing, lawsuit, appeal
   see el: μήνυση, δικάσιμος
   see es: poner una denuncia, denunciar
   see fr: porter plainte
@@ -1986,7 +1976,7 @@ lawyer:
   sk: advokát, právnik, advokátska kancelária, právnici, advokátka, advokátok
   sl: odvetnik, pravnik, odvetniška pisarna, advokat, odvetnica
   sv: advokat, jurist, advokatbyrå, advokater, juristbyrå, advokatfirma
-  see: legal advice, court
+  see: legal advice, court, law firm
   see fr: avocat spécialisé
   see mt: prokuratur legali
   see pt: solicitador
@@ -2076,11 +2066,10 @@ notary:
   sk: notár, notársky
   sl: notar, notarji, notarski
   sv: notarius publicus, notarie
-  see: lawyer, notarial deed, notarisation, apostille, power of attorney
+  see: lawyer, notarial deed, notarisation, apostille, power of attorney, inheritance
   see da: bekræftet kopi
   see de: beglaubigte Kopie
   see el: συμβόλαιο ακινήτου
-  see fr: frais de notaire
   see hu: hiteles másolat
   see sv: bestyrkt kopia
 
@@ -2243,21 +2232,19 @@ mediation:
   sl: mediacija, mediator
   sv: medling, medlare
   see: legal proceedings, complaint, arbitration, dispute resolution
+  broader: dispute resolution
   see bg: преговори, спогодба
   see cs: vyjednávání
   see da: tvist
-  see es: árbitro
   see fi: riita, riidat
   see hr: pregovori, nagodba, spor
   see hu: vita
-  see nl: arbiter
   see pl: negocjacje, spór, ugoda
-  see pt: julgados de paz, árbitro
+  see pt: julgados de paz
   see ro: arbitru
   see sk: vyjednávanie
   see sl: pogajanja, poravnava, spor
   see sv: tvist, förlikning
-  broader: dispute resolution
 
 arbitration:
   bg: арбитраж
@@ -2266,7 +2253,7 @@ arbitration:
   de: Schiedsverfahren, Schiedsgericht
   el: διαιτησία
   en: arbitration
-  es: arbitraje, arbitral, junta arbitral
+  es: arbitraje, arbitral, junta arbitral, árbitro
   et: vahekohus, vahekohtu
   fi: välimiesmenettely
   fr: arbitrage
@@ -2277,9 +2264,9 @@ arbitration:
   lt: arbitražas
   lv: šķīrējtiesa
   mt: arbitraġġ
-  nl: arbitrage
+  nl: arbitrage, arbiter
   pl: arbitraż, sąd polubowny
-  pt: arbitragem
+  pt: arbitragem, árbitro
   ro: arbitraj
   sk: rozhodcovské konanie
   sl: arbitraža
@@ -2342,7 +2329,6 @@ complaint:
   see: appeal, ombudsman, consumer protection, defect report, mediation, light failure, pothole
   see da: klagenævn
   see ga: an Coimisinéir Teanga
-  see pt: livro de reclamações
   see sv: JO-anmälan
 
 ombudsman:
@@ -2959,12 +2945,11 @@ criminal law:
   sk: trestné právo, trestný zákon, trestný
   sl: kazensko pravo, kazenski zakonik, kazenski
   sv: straffrätt, brottsbalken
-  see: crime, public prosecutor, criminal proceedings, punishment, court
+  see: crime, public prosecutor, criminal proceedings, punishment, court, criminal investigation
+  broader: law
   see de: Anzeige erstatten
   see es: abogado penalista
-  see pl: adwokat karny
   see sv: polisanmäla, åtala
-  broader: law
 
 public prosecutor:
   bg: прокуратура, прокурор
@@ -3075,7 +3060,7 @@ punishment:
   sk: trest
   sl: kazen, kazni
   sv: straff, bestraffning
-  see: criminal law, traffic offence, prison, monetary fine, prison sentence
+  see: criminal law, traffic offence, prison, monetary fine, prison sentence, data protection fine
   see hr: prekršajni nalog
   see mt: ċitazzjoni
   see sl: položnica za kazen
@@ -3413,7 +3398,7 @@ legal obligation:
   sk: zákonná povinnosť, právne požiadavky, právnych požiadaviek
   sl: zakonska obveznost, pravna obveznost, zakonske zahteve
   sv: rättslig förpliktelse, lagkrav, lagstadgad skyldighet
-  see: compliance, law, reporting obligation, mandatory
+  see: compliance, law, reporting obligation, mandatory, limitation period
 
 reporting obligation:
   bg: задължение за докладване, задължение за уведомяване
@@ -3475,7 +3460,7 @@ local bylaw:
   bg: общинска наредба
   cs: obecně závazná vyhláška, obecní vyhláška, obecních vyhlášek
   da: kommunal vedtægt, kommunalt regulativ
-  de: Ortsrecht, Gemeindesatzung, Satzungen, kommunale Satzung
+  de: Ortsrecht, Gemeindesatzung, Satzungen, kommunale Satzung, Satzung
   el: δημοτικός κανονισμός, κανονιστική απόφαση δήμου
   en: local bylaw, bylaws, municipal regulation, local law
   es: ordenanza municipal, normativa municipal, reglamento municipal
@@ -3497,8 +3482,8 @@ local bylaw:
   sl: občinski odlok, občinski predpisi
   sv: kommunal författningssamling, lokala ordningsföreskrifter
   see: municipality, city council, regulation, council resolution
-  see de: Gemeindeordnung
   broader: regulation
+  see de: Gemeindeordnung
 
 ownership:
   bg: право на собственост, собственост, притежавам
@@ -3525,7 +3510,7 @@ ownership:
   sk: vlastníctvo, vlastnícke právo, vlastniť
   sl: lastništvo, lastninska pravica, lastniški, posest
   sv: äganderätt, ägande, äga, ägarskap
-  see: real estate, land registry, title deed, owner
+  see: real estate, land registry, title deed, owner, expropriation
   see bg: вещни права
   see de: Sachenrecht
   see fr: nue-propriété
@@ -3556,7 +3541,7 @@ owner:
   sk: vlastník, majiteľ, vlastníci
   sl: lastnik
   sv: ägare, ägarna
-  see: ownership, title deed
+  see: ownership, title deed, beneficial owner
 
 expropriation:
   bg: отчуждаване
@@ -3585,7 +3570,6 @@ expropriation:
   sv: expropriation, tvångsinlösen
   see: ownership, property restitution
   see et: riigistamine, riigistamise
-  see ro: despăgubiri expropriere
 
 property restitution:
   bg: реституция
@@ -3617,7 +3601,7 @@ property restitution:
 company register:
   bg: търговски регистър, регистър на юридическите лица, справка за фирма, ТР
   cs: obchodní rejstřík, rejstřík firem, ARES, živnostenský rejstřík, výpis z rejstříku
-  da: virksomhedsregister, CVR, selskabsregister, selskabsregistre
+  da: virksomhedsregister, CVR, selskabsregister, selskabsregistre, virksomhedsregistre
   de: Handelsregister, Unternehmensregister, Firmenbuch, Handelsregisterauszug, Firmenregister, Gewerberegister
   el: εμπορικό μητρώο, ΓΕΜΗ, μητρώο επιχειρήσεων
   en: company register, commercial register, business register, companies house, company registry, trade register
@@ -3627,19 +3611,20 @@ company register:
   fr: registre du commerce, Kbis, registre des sociétés, RCS, extrait Kbis
   ga: clár cuideachtaí, an Oifig um Chlárú Cuideachtaí
   hr: sudski registar, poslovni registar, registar trgovačkih društava, izvadak iz registra, obrtni registar
-  hu: cégjegyzék, cégnyilvántartás
-  it: registro delle imprese, visura camerale, registro imprese, ?visura, registro aziende
+  hu: cégjegyzék, cégnyilvántartás, cégjegyzékek
+  it: registro delle imprese, visura camerale, registro imprese, ?visura, registro aziende, anagrafe delle imprese
   lt: juridinių asmenų registras, įmonių registras, JAR išrašas
   lv: uzņēmumu reģistrs, komercreģistrs, UR
   mt: reġistru tan-negozji, reġistru tal-kumpaniji, MBR
-  nl: handelsregister, KvK-register, Kruispuntbank van Ondernemingen
+  nl: handelsregister, KvK-register, Kruispuntbank van Ondernemingen, bedrijvenregister
   pl: krajowy rejestr sądowy, KRS, rejestr przedsiębiorców, CEIDG, rejestr firm, odpis KRS
   pt: registo comercial, registo de empresas, certidão permanente, registo comercial online, conservatória comercial
   ro: registrul comerțului, ONRC, registru comerțului, certificat constatator
   sk: obchodný register, register právnických osôb, orsr, živnostenský register, výpis z registra
   sl: poslovni register, sodni register, AJPES, AJPES register, izpis iz registra
   sv: företagsregister, bolagsregister, Bolagsverket
-  see: company, legal form, beneficial owner, company registration
+  see: company, legal form, beneficial owner, company registration, business directory, company number
+  broader: public register
   see cs: justice.cz
   see el: ΓΕΜΗ αριθμός, στοιχεία εταιρείας
   see es: CIF de empresa, denominación social
@@ -3647,7 +3632,6 @@ company register:
   see fr: infogreffe
   see mt: iftaħ kumpanija
   see pt: empresa na hora
-  broader: public register
 
 legal form:
   bg: правна форма
@@ -3674,15 +3658,14 @@ legal form:
   sk: právna forma
   sl: pravna oblika
   sv: företagsform
-  see: company register, company law, legal entity, limited company, company, company registration, joint-stock company
+  see: company register, company law, legal entity, limited company, company, company registration, joint-stock company, articles of association
   see bg: регистрация на ООД
   see cs: společnost s ručením
   see de: Handelsrecht, GmbH gründen
-  see en: articles of association
-  see es: autónomo o sociedad, estatutos sociales
-  see fr: SAS, statuts de société
+  see es: autónomo o sociedad
+  see fr: SAS
   see hr: društvo s ograničenom, jednostavno društvo
-  see it: ragione sociale, statuto societario
+  see it: ragione sociale
   see lt: MB, mažoji bendrija
   see lv: sabiedrība ar ierobežotu
   see pt: unipessoal, estatutos
@@ -3715,7 +3698,7 @@ company law:
   sk: obchodné právo
   sl: pravo družb
   sv: bolagsrätt
-  see: legal form, legal entity, company registration, limited company, joint-stock company
+  see: legal form, legal entity, company registration, limited company, joint-stock company, articles of association
   broader: law
 
 legal entity:
@@ -4093,12 +4076,12 @@ organised crime:
   sk: organizovaný zločin, mafia, mafií
   sl: organizirani kriminal, mafija
   sv: organiserad brottslighet
-  see: crime, money laundering, drug trafficking, human trafficking, criminal gang
+  see: crime, money laundering, drug trafficking, human trafficking, criminal gang, mafia
+  broader: crime
   see en: drug dealer
   see it: camorra
   see pt: traficante
   see ro: DIICOT
-  broader: crime
 
 drug trafficking:
   bg: трафик на наркотици
@@ -4182,22 +4165,20 @@ violent crime:
   sl: nasilna kriminaliteta
   sv: våldsbrott, ?våld
   see: crime, homicide, sexual violence, bodily harm, domestic violence, rape, sexual assault, shooting incident
+  broader: crime
   see bg: убиец, убийци
   see cs: vrah, přepadení, vrazi
   see da: overfald
   see de: Schlägerei
   see es: asesino
-  see fr: agression
   see hr: ubojica, napad nožem
   see hu: gyilkos, verekedés, késelés
-  see it: aggressione
   see pl: morderca, napad
   see pt: agressão
   see ro: agresiune
   see sk: vrah, prepadnutie
   see sl: morilec, morilca
   see sv: slagsmål
-  broader: crime
 
 homicide:
   bg: убийство
@@ -4335,7 +4316,7 @@ juvenile justice:
   sk: súdnictvo pre mladistvých
   sl: mladoletniško pravosodje
   sv: ungdomsstraffrätt
-  see: crime, young people, youth crime, juvenile court
+  see: crime, young people, youth crime, juvenile court, young offender institution
   broader: criminal law
 
 youth crime:
@@ -4925,10 +4906,10 @@ building regulations:
   sk: stavebný zákon, stavebné predpisy
   sl: gradbeni predpisi, gradbeni zakon
   sv: byggregler, byggnormer, plan- och bygglagen, BBR, Boverkets byggregler, PBL
-  see: building permit, construction, zoning plan
+  see: building permit, construction, zoning plan, illegal building
+  broader: law
   see el: πολεοδομική νομοθεσία
   see fr: droit de l'urbanisme
-  broader: law
 
 road traffic law:
   bg: закон за движението по пътищата, правила за движение, ЗДвП, правилник за движение

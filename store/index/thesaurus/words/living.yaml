@@ -111,29 +111,26 @@ apartment:
   sl: stanovanje, stanovanja
   sv: lägenhet
   see: housing, rent, house, room
-  see bg: гарсониера, двустаен, блок, двустайни
-  see cs: garsonka, panelák, garsonek
+  broader: housing
+  see bg: двустаен, блок, двустайни
+  see cs: panelák, garsonek
   see da: ejerlejlighed, andelsbolig
   see de: Wohnungssuche, Eigentumswohnung, WG-Zimmer
-  see el: γκαρσονιέρα
-  see en: studio flat
   see et: toakorter
-  see fi: asunnon etsintä, yksiö, kaksio
+  see fi: asunnon etsintä, kaksio
   see fr: studios
-  see hr: garsonijera
-  see hu: garzon, panellakás, szoba
-  see it: monolocale, bilocale, trilocale, attico
+  see hu: panellakás, szoba
+  see it: bilocale, trilocale, attico
   see lt: kambarys
   see lv: istaba
   see mt: penthouse
   see nl: woning zoeken
-  see pl: kawalerka, kawalerek
+  see pl: kawalerek
   see pt: T2, T1, kitchenette
-  see ro: garsonieră, apartament două camere
+  see ro: apartament două camere
   see sk: garsónka, panelák, garsónok
-  see sl: garsonjera, blok
+  see sl: blok
   see sv: bostadsrätt, söka lägenhet
-  broader: housing
 
 house:
   bg: къща, еднофамилна къща
@@ -168,7 +165,6 @@ house:
   see fr: villa, villas
   see ga: tithe ar díol, bungaló
   see hr: vila
-  see hu: eladó ház
   see it: villa
   see lt: kotedžas
   see mt: djar għall-bejgħ, maisonette
@@ -324,20 +320,13 @@ real estate:
   sk: nehnuteľnosť, nehnuteľnosti, ?reality, realitný
   sl: nepremičnina, nepremičnine, nepremičninski
   sv: fastighet, fastighetsmarknad
-  see: property price, cadastre, housing, real estate agency, property listing
-  see bg: имоти за продажба
-  see da: købe hus, købe bolig, huskøb
-  see de: Hauskauf
+  see: property price, cadastre, housing, real estate agency, property listing, property sales
+  see da: købe hus, købe bolig
   see el: αγορά σπιτιού
-  see en: property for sale
-  see es: pisos en venta
-  see fi: talon osto, asuntokauppa, Oikotie
+  see fi: talon osto, Oikotie
   see ga: Daft
-  see hu: házvásárlás, lakásvásárlás
-  see nl: huis kopen, huis verkopen, woning kopen
+  see nl: huis verkopen
   see pl: deweloper mieszkaniowy
-  see pt: casas à venda
-  see ro: anunțuri imobiliare
   see sv: köpa hus, köpa bostad, Hemnet
 
 real estate agency:
@@ -392,7 +381,7 @@ property price:
   sk: ceny nehnuteľností, ceny bytov, cena domu, cena pozemku
   sl: cene nepremičnin, cene stanovanj, cena hiše, cena parcele, cena na kvadrat
   sv: bostadspriser, fastighetspriser, huspriser, lägenhetspriser, villapriser
-  see: real estate, cadastral value, land value, property valuation, rent
+  see: real estate, cadastral value, land value, property valuation, rent, property sales, price per square metre
   see et: maa hindamine
   see nl: WOZ
 
@@ -449,10 +438,10 @@ student housing:
   sk: internát, študentský domov, ubytovanie pre študentov
   sl: študentski dom, študentski domovi, soba za študente
   sv: studentbostad, studentlägenhet, studentrum, studentbostäder, studentkorridor
-  see: student, housing
+  see: student, housing, student services
+  broader: housing
   see fi: HOAS
   see sl: dijaški dom
-  broader: housing
 
 smart home:
   bg: умен дом, домашна автоматизация, smart home, интелигентен дом
@@ -506,34 +495,34 @@ culture:
   sk: kultúra, kultúrny
   sl: kultura, kulturni
   sv: kultur, kulturell, kulturliv
-  see: cultural heritage, cultural event, cultural centre, cultural institution, museum, event, cultural venue, cultural calendar
+  see: cultural heritage, cultural event, cultural centre, cultural institution, museum, event, cultural calendar
 
 cultural institution:
   bg: културна институция
   cs: kulturní instituce
   da: kulturinstitution
-  de: Kultureinrichtung, Kulturstätte
+  de: Kultureinrichtung, Kulturstätte, Kulturstätten
   el: πολιτιστικός φορέας
-  en: cultural institution
-  es: equipamiento cultural
+  en: cultural institution, cultural venue
+  es: equipamiento cultural, equipamientos culturales
   et: kultuuriasutus, kultuuriasutused
   fi: kulttuurilaitos, kulttuurilaitoksen
   fr: équipement culturel
   ga: institiúid chultúrtha
   hr: ustanova u kulturi
   hu: kulturális intézmény
-  it: istituzione culturale
+  it: istituzione culturale, luoghi della cultura
   lt: kultūros įstaiga
   lv: kultūras iestāde
   mt: istituzzjoni kulturali
-  nl: culturele instelling
-  pl: instytucja kultury
+  nl: culturele instelling, cultuurlocatie
+  pl: instytucja kultury, instytucje kultury
   pt: equipamento cultural
   ro: instituție de cultură
   sk: kultúrna inštitúcia
   sl: kulturna ustanova
   sv: kulturinstitution
-  see: culture, museum, theatre, library, cultural event, cultural venue
+  see: culture, museum, theatre, library, cultural event, cultural centre
 
 cultural heritage:
   bg: културно наследство, културни ценности, недвижими културни ценности
@@ -570,30 +559,30 @@ monument:
   bg: паметник на културата, исторически паметник, паметници
   cs: památka, kulturní památka, památek, kulturních památek
   da: fredet bygning, fortidsminde, monument, fredede bygninger
-  de: Denkmal, Baudenkmal, Kulturdenkmal, denkmalgeschützt, Denkmäler, Denkmalliste
+  de: Denkmal, Baudenkmal, Kulturdenkmal, denkmalgeschützt, Denkmäler, Denkmalliste, denkmalgeschützte Gebäude
   el: μνημείο, διατηρητέο κτίριο, διατηρητέα
-  en: monument, listed building, historic building, historic monuments
-  es: monumento, bien de interés cultural, edificio histórico, monumental, monumentos históricos, bienes de interés cultural
+  en: monument, listed building, historic building, historic monuments, listed buildings
+  es: monumento, bien de interés cultural, edificio histórico, monumental, monumentos históricos, bienes de interés cultural, edificios protegidos, edificios catalogados, bienes catalogados
   et: mälestis, kultuurimälestis, mälestised, monument, monumendid, kultuurimälestised
   fi: suojeltu rakennus, muinaisjäännös, muinaisjäännöksen
-  fr: monument, monument historique, bâtiment classé
+  fr: monument, monument historique, bâtiment classé, monuments classés, immeubles protégés
   ga: séadchomhartha, foirgneamh stairiúil, déanmhas cosanta, séadchomharthaí
   hr: spomenik, spomenik kulture, spomenici, zaštićena baština
   hu: műemlék, műemlékek
-  it: monumento, edificio storico, bene vincolato, edifici storici, monumentale, beni architettonici
+  it: monumento, edificio storico, bene vincolato, edifici storici, monumentale, beni architettonici, beni vincolati, edifici vincolati, immobili vincolati, vincoli monumentali, beni tutelati
   lt: paminklas, kultūros vertybė
   lv: piemineklis, kultūras piemineklis
   mt: monument, bini storiku, binja skedata
   nl: monument, rijksmonument, beschermd gebouw, onroerend erfgoed, beschermd monument
-  pl: zabytek, rejestr zabytków, zabytki, zabytków, zabytkowy
+  pl: zabytek, rejestr zabytków, zabytki, zabytków, zabytkowy, obiekty zabytkowe
   pt: monumento, imóvel classificado, edifício histórico, monumental, monumento nacional
   ro: monument, monument istoric, clădire istorică, clădiri istorice
   sk: pamiatka, kultúrna pamiatka, pamiatok, kultúrnych pamiatok
   sl: spomenik, kulturni spomenik
   sv: byggnadsminne, kulturminne, monument, K-märkt
-  see: cultural heritage, castle, sights, memorial, heritage register, listed buildings
-  see mt: tempji
+  see: cultural heritage, castle, sights, memorial, heritage register, historic house
   broader: cultural heritage
+  see mt: tempji
 
 memorial:
   bg: паметник, монумент
@@ -833,7 +822,7 @@ sculpture:
   bg: скулптура, статуя
   cs: socha
   da: skulptur, statue
-  de: Skulptur, Statue
+  de: Skulptur, Statue, Standbild
   el: γλυπτό, άγαλμα, γλυπτική
   en: sculpture, statue
   es: escultura, estatua
@@ -855,7 +844,6 @@ sculpture:
   sl: kip, skulptura
   sv: skulptur, staty
   see: public art, mural, sculptor, street art
-  see de: Standbild
   broader: art
 
 library:
@@ -883,24 +871,9 @@ library:
   sk: knižnica, verejná knižnica
   sl: knjižnica, splošna knjižnica, knjižničen
   sv: bibliotek, folkbibliotek, biblioteket
-  see: book, archive, library loan
-  see da: bibliotekar
-  see el: βιβλιοθηκονόμος
-  see en: librarian
-  see es: bibliotecario
-  see et: raamatukoguhoidja
-  see fi: kirjastonhoitaja
-  see fr: bibliothécaire
-  see ga: leabharlannaí
-  see hu: könyvtáros
-  see it: bibliotecario
-  see lt: bibliotekininkas
-  see lv: bibliotekārs
-  see mt: librar
-  see pt: bibliotecário
-  see ro: bibliotecar
-  see sv: bibliotekarie
+  see: book, archive, library loan, librarian, public bookcase
   broader: cultural institution
+  see mt: librar
 
 book:
   bg: книга, книги, книжен, книжни
@@ -1178,7 +1151,7 @@ archive:
   sk: štátny archív, archívne dokumenty, historický archív, archív, archívny
   sl: arhivsko gradivo, zgodovinski arhiv, Arhiv Republike Slovenije, arhiv, arhivski
   sv: riksarkivet, stadsarkiv, arkivhandlingar, arkiv, landsarkiv, kommunarkiv
-  see: history, library, genealogy
+  see: history, library, genealogy, manuscript
   see el: αρχειονόμος
   see en: archivist
   see es: archivero
@@ -1341,13 +1314,13 @@ theatre:
   sk: divadlo, divadelné predstavenie, divadelný, divadiel
   sl: gledališče, gledališka predstava, gledališki
   sv: teater, teaterföreställning, teatrar, pjäs, föreställning
-  see: event, actor, performing arts, cabaret, dance, concert, stand-up comedy
+  see: event, actor, performing arts, cabaret, dance, concert, stand-up comedy, live performance
+  broader: cultural institution
   see da: revy
   see es: espectáculos
   see hu: színházjegy
   see it: commedia
   see mt: Manoel
-  broader: cultural institution
 
 performing arts:
   bg: сценични изкуства
@@ -1519,7 +1492,7 @@ concert hall:
   ga: ceoláras, ceolárais
   hr: koncertna dvorana
   hu: koncertterem, koncerttermek
-  it: sala da concerto, sala concerti
+  it: sala da concerto, sala concerti, auditorium
   lt: koncertų salė
   lv: koncertzāle
   mt: sala tal-kunċerti
@@ -1530,8 +1503,7 @@ concert hall:
   sk: koncertná sála
   sl: koncertna dvorana
   sv: konserthus
-  see: concert, music
-  see it: auditorium
+  see: concert, music, music venue
   broader: cultural institution
 
 music:
@@ -1616,7 +1588,7 @@ music school:
   lt: muzikos mokykla
   lv: mūzikas skola
   mt: skola tal-mużika
-  nl: muziekschool
+  nl: muziekschool, muziekacademie
   pl: szkoła muzyczna
   pt: escola de música, conservatório
   ro: școală de muzică
@@ -1630,7 +1602,7 @@ cinema:
   bg: кино, кинотеатър, киносалон, кинотеатри
   cs: kino
   da: biograf, film i biografen, biffen
-  de: Kino, Kinos, Kinosaal, Kinosäle
+  de: Kino, Kinos, Kinosaal, Kinosäle, Filmtheater, Lichtspielhaus
   el: κινηματογράφος, σινεμά
   en: cinema, movie theater
   es: cine, sala de cine
@@ -1644,7 +1616,7 @@ cinema:
   lt: kino teatras, kinas
   lv: kinoteātris, kino
   mt: ċinema, cinemas
-  nl: bioscoop, filmzaal
+  nl: bioscoop, filmzaal, filmtheater, filmtheaters, cinema
   pl: kino
   pt: cinema, sala de cinema
   ro: cinematograf, cinema
@@ -1685,7 +1657,7 @@ film:
   sk: film, kinematografia, filmový, kinematografií
   sl: film, filmski
   sv: film, spelfilm
-  see: cinema, video
+  see: cinema, video, feature film
 
 television:
   bg: телевизия, телевизионна програма, ТВ, телевизионен, ТВ програма
@@ -1712,7 +1684,7 @@ television:
   sk: televízia, TV, televízny
   sl: televizija, TV, televizijski
   sv: television, tv, tv-kanal
-  see: news, cinema, radio, radio and television, radio station
+  see: news, cinema, radio, radio and television, radio station, streaming service
   broader: radio and television
 
 radio:
@@ -1920,14 +1892,11 @@ social media:
   sk: sociálne siete, sociálne médiá
   sl: družbena omrežja, družbeni mediji, družabna omrežja, socialna omrežja
   sv: sociala medier, socialt nätverk
-  see: news, Facebook, Instagram, Mastodon
+  see: news, Facebook, Instagram, Mastodon, influencer
   see bg: TikTok
   see cs: TikTok
-  see en: influencer
-  see es: Twitter, influencer
-  see fr: influenceur
+  see es: Twitter
   see hr: TikTok
-  see it: influencer
   see pl: TikTok
   see pt: influenciador
   see ro: TikTok
@@ -2036,7 +2005,7 @@ religion:
   lt: religija, tikėjimas
   lv: reliģija, ticība
   mt: reliġjon
-  nl: religie, godsdienst, geloof
+  nl: religie, godsdienst, geloof, levensbeschouwing
   pl: religia, ?wiara, religijny
   pt: religião, religioso
   ro: religie
@@ -2103,10 +2072,9 @@ castle:
   sl: ?grad, gradovi, grajski
   sv: ?slott, borg, slottet, slottsruin
   see: monument, palace, manor house, fortress, sights, cultural heritage, fortification
+  broader: sights
   see it: palazzo storico
   see mt: torri
-  see pl: pałacyk
-  broader: sights
 
 fortress:
   bg: крепост
@@ -2161,7 +2129,7 @@ sights:
   sk: turistická atrakcia, pamätihodnosť, turistický cieľ, čo vidieť, atrakcie
   sl: znamenitost, turistična zanimivost, turistična atrakcija, kaj videti, atrakcije
   sv: sevärdhet, turistattraktion, besöksmål, utflyktsmål, attraktioner
-  see: tourism, monument, point of interest, excursion
+  see: tourism, monument, point of interest, excursion, historic house
   see hu: kirándulni
   see nl: uitje, dagje uit
 
@@ -2248,7 +2216,8 @@ hotel:
   sk: hotel
   sl: hotel
   sv: hotell
-  see: tourism, guest house, lodging, hostel, holiday home, camping, overnight stays, tourist accommodation
+  see: tourism, guest house, lodging, hostel, holiday home, camping, overnight stays
+  broader: lodging
   see bg: стая
   see cs: ubytovna, pokoj
   see de: Übernachtung
@@ -2260,34 +2229,34 @@ hotel:
   see pt: pousada
   see sk: ubytovňa, izba
   see sl: soba, nočitev
-  broader: lodging
 
 lodging:
   bg: място за настаняване, настаняване
   cs: ubytování, nocleh
   da: overnatningssted, overnatning
-  de: Beherbergung, Unterkunft
+  de: Beherbergung, Unterkunft, Beherbergungsbetriebe, Unterkünfte
   el: τουριστικό κατάλυμα, κατάλυμα, διαμονή
-  en: accommodation, place to stay
-  es: alojamiento turístico
+  en: accommodation, place to stay, tourist accommodation
+  es: alojamiento turístico, alojamientos
   et: majutus, majutusasutus, majutuskoht, ööbimine
   fi: majoitus, majoitusliike, majoittua
   fr: hébergement touristique
   ga: lóistín
   hr: smještaj
   hu: szálláshely, szállás
-  it: struttura ricettiva
+  it: struttura ricettiva, strutture ricettive, esercizi ricettivi, ricettività
   lt: apgyvendinimas
   lv: naktsmītne, nakšņošana
   mt: akkomodazzjoni turistika
-  nl: overnachtingsplaats, ?accommodatie, logies
-  pl: nocleg, obiekt noclegowy, zakwaterowanie
+  nl: overnachtingsplaats, ?accommodatie, logies, logiesaccommodatie, toeristische accommodatie
+  pl: nocleg, obiekt noclegowy, zakwaterowanie, obiekty noclegowe, baza noclegowa
   pt: alojamento turístico
   ro: cazare, structură de primire turistică
   sk: ubytovanie, ubytovacie zariadenie, nocľah
   sl: nastanitev, prenočišče
   sv: logi, boendeanläggning
-  see: hotel, holiday home, camping, hostel, guest house, hotel rooms, tourist accommodation, youth hostel
+  see: hotel, holiday home, camping, hostel, guest house, hotel rooms, youth hostel, non-hotel accommodation
+  see it: capacità ricettiva
 
 hostel:
   bg: ?хостел
@@ -2314,7 +2283,7 @@ hostel:
   sk: hostel
   sl: hostel
   sv: vandrarhem
-  see: hotel, lodging, guest house, hotel rooms, tourist accommodation, youth hostel
+  see: hotel, lodging, guest house, hotel rooms, youth hostel
   broader: lodging
 
 holiday home:
@@ -2342,11 +2311,11 @@ holiday home:
   sk: chata, chalupa, apartmán
   sl: počitniška hiša, počitniško stanovanje, apartma, apartmaji, vikend hiša
   sv: fritidshus, sommarstuga, stuga, sommarhus, hyra stuga
-  see: hotel, short-term rental, Airbnb, second home, tourism, rent, guest house
+  see: hotel, short-term rental, Airbnb, second home, tourism, rent, guest house, non-hotel accommodation
+  broader: lodging
   see el: βίλα
   see mt: villa
   see pt: turismo de aldeia
-  broader: lodging
 
 short-term rental:
   bg: краткосрочен наем
@@ -2506,14 +2475,8 @@ overnight stays:
   sl: prenočitve
   sv: övernattningar, gästnätter
   see: tourism, hotel occupancy, tourist arrivals, occupancy, hotel
-  see cs: návštěvnost ubytovacích zařízení
   see el: αφίξεις
-  see et: majutatud
-  see ga: líon turasóirí
-  see lv: apkalpotie viesi
   see pl: korzystający z noclegów
-  see ro: sosiri în hoteluri
-  see sv: beläggningsgrad
 
 travel agency:
   bg: туристическа агенция, турагенция
@@ -2606,7 +2569,7 @@ guided tour:
   sk: komentovaná prehliadka, prehliadky mesta, prehliadka, komentovaných prehliadok, prehliadok
   sl: vodeni ogled, ogled mesta
   sv: guidad tur, guidad visning, stadsvandring, visning
-  see: sights, tourism, audio guide, tour guide
+  see: sights, tourism, audio guide, tour guide, city walk
   see bg: гид
   see cs: průvodce
   see de: Reiseführer
@@ -2680,7 +2643,7 @@ café:
   sk: kaviareň, kaviarne
   sl: kavarna
   sv: kafé, café
-  see: restaurant, pub, pizzeria, bar, caterer
+  see: restaurant, pub, pizzeria, bar, caterer, hospitality industry, food and drink establishments
   broader: food and drink establishments
 
 bar:
@@ -2815,7 +2778,7 @@ sports facility:
   lt: sporto bazė
   lv: sporta bāze
   mt: faċilità sportiva, faċilitajiet sportivi, kumpless sportiv
-  nl: sportaccommodatie, sportinfrastructuur, sportvoorziening, sportlocatie, sportcentrum
+  nl: sportaccommodatie, sportinfrastructuur, sportvoorziening, sportlocatie, sportcentrum, sportaccommodaties
   pl: obiekt sportowy
   pt: instalação desportiva
   ro: bază sportivă
@@ -2906,10 +2869,10 @@ sports ground:
   sk: ihrisko
   sl: športno igrišče, igrišče
   sv: idrottsplats, idrottsplatser
-  see: sports facility, kickabout area, stadium, sports hall, football pitch
+  see: sports facility, kickabout area, stadium, sports hall, football pitch, playground
+  broader: sports facility
   see nl: buurtsport
   see pl: orlik
-  broader: sports facility
 
 sports club:
   bg: спортен клуб, спортно дружество, спортни клубове
@@ -2936,7 +2899,8 @@ sports club:
   sk: športový klub, športové kluby, oddiel
   sl: športni klub, športno društvo, klubi športni
   sv: idrottsförening, idrottsklubb, sportklubb
-  see: sport, association, football club, sports federation
+  see: sport, association, football club, sports federation, sports courses
+  broader: association
   see bg: отбор
   see cs: Sokol
   see et: trenn
@@ -2944,7 +2908,6 @@ sports club:
   see lt: sporto mokykla
   see lv: sporta skola
   see mt: nursery tal-futbol, tim sportiv
-  broader: association
 
 football:
   bg: футбол, футболен мач, футболен, футболни
@@ -2971,7 +2934,8 @@ football:
   sk: futbal, futbalový zápas, futbalový, futbalové zápasy
   sl: nogomet, nogometna tekma, nogometni
   sv: fotboll, fotbollsmatch
-  see: sport, sports results, football club, football pitch
+  see: sport, sports results, football club, football pitch, basketball game
+  broader: ball sports
   see bg: футболист, мач
   see cs: fotbalista
   see da: Superliga, fodboldhold
@@ -2993,7 +2957,6 @@ football:
   see sk: futbalista
   see sl: nogometaš, tekme
   see sv: fotbollslag, Allsvenskan
-  broader: ball sports
 
 sports results:
   bg: спортни резултати
@@ -3111,12 +3074,12 @@ swimming pool:
   sk: plaváreň, kúpalisko, bazén, krytá plaváreň
   sl: bazen, kopališče, pokriti bazen
   sv: simhall, badhus, utomhusbad, simbassäng
-  see: bathing place, sports facility, swimming, swimming lessons, water park
+  see: bathing place, sports facility, swimming, swimming lessons, water park, outdoor pool, indoor pool
+  broader: sports facility
   see de: Badegäste
   see et: ujumistrenn
   see fr: horaires piscine
   see mt: għawwiem
-  broader: sports facility
 
 swimming:
   bg: плуване, плувам
@@ -3215,7 +3178,7 @@ hiking:
   ga: siúlóid, cosán siúil, cnocadóireacht, siúlóidí, slí siúlóide, cosáin siúil
   hr: planinarenje, planinarska staza, pješačka staza, planinar, planinarski
   hu: túrázás, túraútvonal, turistaút, tanösvény, túra, túrázni, túrák
-  it: escursionismo, sentiero, percorso escursionistico, trekking, passeggiata, sentieri, rete escursionistica
+  it: escursionismo, sentiero, percorso escursionistico, trekking, passeggiata, sentieri, rete escursionistica, camminata
   lt: pėsčiųjų takas, žygiai pėsčiomis, pažintinis takas, žygiai
   lv: pārgājiens, dabas taka, pārgājienu maršruts, takas
   mt: mixi fil-kampanja, mogħdija tal-mixi, mixjiet, hiking, passiġġata
@@ -3232,7 +3195,6 @@ hiking:
   see da: gåtur
   see es: excursión
   see hr: izlet u prirodu, šetnja
-  see it: camminata
   see pl: spacer
   see pt: passadiços
   see sk: prechádzka, prechádzok
@@ -3265,15 +3227,14 @@ winter sports:
   sl: zimski športi
   sv: vintersport
   see: sport, skiing, ice rink, ice skating, mountain, ski slope, ski resort, snowboarding
+  broader: sport
   see bg: кънки
   see cs: brusle
   see da: skøjter, kælkebakke
   see et: suusarada, suusarajad
   see hu: korcsolya
-  see it: impianti sciistici
   see pt: Serra da Estrela
   see sk: korčule
-  broader: sport
 
 skiing:
   bg: ски
@@ -3461,45 +3422,40 @@ entertainment:
   see: leisure
 
 game:
-  bg: видеоигра, компютърна игра
-  cs: počítačová hra, videohra, počítačové hry
+  bg: видеоигра, компютърна игра, игри
+  cs: počítačová hra, videohra, počítačové hry, hry
   da: computerspil, videospil, gaming
-  de: Videospiel, Computerspiel, Gaming, Game
+  de: Videospiel, Computerspiel, Gaming, Game, Spiele
   el: βιντεοπαιχνίδι, ηλεκτρονικό παιχνίδι, gaming, παιχνίδι υπολογιστή
   en: video game, computer game, ?gaming
   es: videojuego, gaming
-  et: videomäng, arvutimäng, gaming
+  et: videomäng, arvutimäng, gaming, mängud
   fi: videopeli, tietokonepeli, pelaaminen, pelaamisen
   fr: jeu vidéo, jeux vidéo, gaming
   ga: cluiche físeáin, cluiche ríomhaire, cluichí ríomhaire, cluichí físe
   hr: videoigra, računalna igra
   hu: videojáték, számítógépes játék, gaming
   it: videogioco, videogiochi, gaming
-  lt: vaizdo žaidimas, kompiuterinis žaidimas
-  lv: videospēle, datorspēle
-  mt: logħba tal-kompjuter, video game, gaming
-  nl: videogame, computerspel, games, gamen
-  pl: gra komputerowa, gra wideo, gry komputerowe, gry wideo
+  lt: vaizdo žaidimas, kompiuterinis žaidimas, žaidimai
+  lv: videospēle, datorspēle, spēles
+  mt: logħba tal-kompjuter, video game, gaming, logħob
+  nl: videogame, computerspel, games, gamen, spelletjes
+  pl: gra komputerowa, gra wideo, gry komputerowe, gry wideo, gry
   pt: videojogo, jogo de computador, gaming, videogame
   ro: joc video, joc pe calculator, jocuri video
-  sk: počítačová hra, videohra, počítačové hry, počítačových hier
+  sk: počítačová hra, videohra, počítačové hry, počítačových hier, hry
   sl: videoigra, računalniška igra, gaming, videoiger
   sv: datorspel, tv-spel, dataspel, gaming
   see: leisure, board game
-  see bg: игри, геймър
-  see cs: hry, hra
+  see bg: геймър
+  see cs: hra
   see da: spil
-  see de: Spiele
-  see et: mängud
   see fi: peli, pelata
   see fr: jeux
   see hr: igra, igrice, igara
-  see lt: žaidimai
-  see lv: spēles
-  see mt: logħob, logħba
-  see nl: spelletjes
-  see pl: gry, gra
-  see sk: hry, hra
+  see mt: logħba
+  see pl: gra
+  see sk: hra
   see sl: igra, iger
   see sv: spel, spela spel
 
@@ -3767,9 +3723,9 @@ trade fair:
   sk: veľtrh
   sl: poslovni sejem
   sv: ?mässa
-  see: conference, convention centre
-  see pl: jarmark, jarmarki
+  see: conference, convention centre, exhibitor
   broader: event
+  see pl: jarmark, jarmarki
 
 meeting room:
   bg: зала за събрания, конферентна зала
@@ -3796,7 +3752,7 @@ meeting room:
   sk: zasadacia miestnosť, zasadačka, zasadačiek
   sl: sejna soba, konferenčna dvorana
   sv: möteslokal, mötesrum, konferensrum
-  see: conference, community centre, hall hire, function room, event venue, party venue
+  see: conference, community centre, hall hire, function room, event venue, coworking
   see bg: зала
   see cs: sál
   see de: Saal
@@ -3830,34 +3786,34 @@ hall hire:
   sk: prenájom sály, prenájom priestorov
   sl: najem dvorane, dvorana za najem, najem prostora
   sv: boka lokal, hyra lokal, hyra rum
-  see: meeting room, function room, party venue, municipal hall, event venue, community centre
+  see: meeting room, function room, municipal hall, event venue, community centre, rehearsal room, sports facility booking
 
 function room:
   bg: зала за събития
   cs: společenský sál
   da: selskabslokale, festlokale
-  de: Veranstaltungsraum
+  de: Veranstaltungsraum, Festsaal, Partyraum, Festsäle
   el: αίθουσα εκδηλώσεων
-  en: function room, event venue, venue
-  es: espacio para eventos, salón de actos, sala para eventos
+  en: function room, event venue, venue, party venue
+  es: espacio para eventos, salón de actos, sala para eventos, sala de fiestas
   et: peosaal
   fi: juhlatila
   fr: salle des fêtes, salle polyvalente
   ga: seomra feidhme
   hr: dvorana za događanja
   hu: rendezvényterem, rendezvénytermek
-  it: sala per feste
+  it: sala per feste, sala feste
   lt: pokylių salė
   lv: pasākumu telpas
   mt: sala tal-avvenimenti
-  nl: feestzaal
-  pl: sala bankietowa
+  nl: feestzaal, feestruimte, fuifruimte, fuifzaal
+  pl: sala bankietowa, sala imprezowa, sale na imprezy, sala na imprezy
   pt: salão de festas
   ro: sală evenimente, sală petreceri
   sk: kultúrna sála
   sl: prireditveni prostor
   sv: samlingslokal
-  see: hall hire, meeting room, party venue, event venue, community centre
+  see: hall hire, meeting room, event venue, community centre, event site
 
 community centre:
   bg: читалище, обществен център, читалища
@@ -3915,7 +3871,7 @@ cultural centre:
   sk: kultúrny dom, kultúrne stredisko, kulturák, osvetové stredisko
   sl: kulturni dom, kulturni center, kulturni domovi
   sv: kulturhus
-  see: community centre, cultural venue, youth centre
+  see: community centre, cultural institution, youth centre, culture
   broader: cultural institution
 
 ticket sales:
@@ -3943,7 +3899,7 @@ ticket sales:
   sk: predaj vstupeniek, vstupenka, lístky na koncert, vstupeniek
   sl: prodaja vstopnic, vstopnica, karte za koncert
   sv: biljettförsäljning, entrébiljett, inträdesbiljett, köpa biljett
-  see: event, travel ticket, admission fee
+  see: event, travel ticket, admission fee, discount card, free admission
   see et: Piletilevi
   see lt: Bilietai.lt
   see lv: Biļešu serviss, biļešu paradīze
@@ -4001,7 +3957,7 @@ visitor numbers:
   sk: návštevnosť, počet návštevníkov
   sl: število obiskovalcev, obisk, obiskovalci
   sv: besökssiffror, besökare, antal besökare
-  see: museum, event, tourism, footfall
+  see: museum, event, tourism, footfall, spectators, website visits
 
 opening hours:
   bg: работно време, часове на отваряне, отворено, до колко работи, отворено в неделя
@@ -4092,13 +4048,13 @@ job vacancy:
 job search:
   bg: търсене на работа, кандидатстване за работа, търся работа
   cs: hledání práce, hledám práci
-  da: jobsøgning, søge job, find job
+  da: jobsøgning, søge job, find job, jobansøgning
   de: Jobsuche, Arbeit suchen
   el: αναζήτηση εργασίας, εύρεση εργασίας
   en: job search, job seeker, jobseeker
   es: búsqueda de empleo, demandante de empleo
   et: tööotsing, tööotsija, töö leidmine
-  fi: työnhaku, työnhakija, etsiä töitä, hakea töitä
+  fi: työnhaku, työnhakija, etsiä töitä, hakea töitä, työhakemus
   fr: recherche d'emploi, demandeur d'emploi
   ga: cuardach poist, cuardaitheoir poist, ag lorg oibre
   hr: traženje posla, tražim posao
@@ -4107,20 +4063,16 @@ job search:
   lt: darbo paieška
   lv: darba meklēšana, darba meklētājs
   mt: tfittxija għal xogħol, min qed ifittex xogħol
-  nl: werk zoeken, werkzoekende, werk vinden
+  nl: werk zoeken, werkzoekende, werk vinden, solliciteren, sollicitatie
   pl: poszukiwanie pracy, szukam pracy, szukać pracy
   pt: procura de emprego, arranjar emprego
   ro: căutare loc de muncă, caut loc de muncă
   sk: hľadanie práce, hľadám prácu, hľadať prácu
   sl: iskanje zaposlitve, iščem delo, iskanje dela
-  sv: arbetssökande, söka jobb, söka arbete, jobbsökare
-  see: job vacancy, unemployment, employment office, curriculum vitae, job placement
-  see da: jobansøgning, ansøgning til job
+  sv: arbetssökande, söka jobb, söka arbete, jobbsökare, jobbansökan
+  see: job vacancy, unemployment, employment office, curriculum vitae, job placement, jobseeker
   see de: bewerben
-  see fi: työhakemus
   see lt: CVbankas
-  see nl: solliciteren, sollicitatie
-  see sv: jobbansökan
 
 employment office:
   bg: бюро по труда, бюро труда
@@ -4287,7 +4239,7 @@ classification of occupations:
   sk: klasifikácia zamestnaní
   sl: klasifikacija poklicev
   sv: yrkesklassificering
-  see: profession, statistical classification
+  see: profession, statistical classification, ESCO
   broader: statistical classification
 
 skills:
@@ -4397,19 +4349,14 @@ internship:
   sk: stáž, odborná prax, prax, praktikant
   sl: praksa, pripravništvo, pripravnik
   sv: praktikplats, praktikant, praktik, praktikplatser
-  see: job vacancy, student, student job, apprentice
+  see: job vacancy, student, student job, apprentice, summer job
   see cs: brigáda, brigádník, brigádníci
-  see da: fritidsjob, sommerjob
-  see en: summer job
-  see fi: kesätyö, kesätyöpaikka
-  see fr: job d'été
-  see ga: post samhraidh
+  see da: fritidsjob
+  see fi: kesätyöpaikka
   see hr: student servis
-  see hu: nyári munka
-  see nl: vakantiewerk
   see sk: brigáda, brigádnik, brigádnici
   see sl: študentski servis, delo prek študenta
-  see sv: sommarjobb, feriejobb
+  see sv: feriejobb
 
 trade union:
   bg: профсъюз, синдикат
@@ -4478,7 +4425,7 @@ collective agreement:
   bg: колективен трудов договор
   cs: kolektivní smlouva
   da: overenskomst
-  de: Tarifvertrag, Tarifverträge
+  de: Tarifvertrag, Tarifverträge, Tarifbindung
   el: συλλογική σύμβαση εργασίας, συλλογική σύμβαση
   en: collective agreement
   es: convenio colectivo
@@ -4500,7 +4447,6 @@ collective agreement:
   sl: kolektivna pogodba
   sv: kollektivavtal
   see: trade union, pay negotiations, labour law, employment contract, dismissal, strike
-  see de: Tarifbindung
 
 family:
   bg: семейство, семеен, семейни
@@ -4585,7 +4531,6 @@ child:
   sv: barn, barnen, barnet
   see: family, baby, toddler, minors, kindergarten, young people
   see el: παιδιών δραστηριότητες
-  see nl: kinderen en jongeren
 
 baby:
   bg: бебе
@@ -4640,7 +4585,7 @@ young people:
   sk: mládež, mladí ľudia, tínedžer, mladí, dospievajúci, tínedžra
   sl: mladi, mladina, mladostnik, najstnik, mladinski
   sv: ungdomar, unga, ungdom, tonåring
-  see: child, school, youth centre, youth work
+  see: child, school, youth centre, youth work, adolescents
   see da: ungdomsskole
   see el: νέων προγράμματα
   see fr: mission locale
@@ -4672,7 +4617,7 @@ youth centre:
   sk: centrum mládeže
   sl: mladinski center
   sv: fritidsgård, ungdomsgård
-  see: young people, community centre, cultural centre
+  see: young people, community centre, cultural centre, youth work
 
 kindergarten:
   bg: детска градина, забавачка
@@ -4699,7 +4644,7 @@ kindergarten:
   sk: materská škola, škôlka, MŠ, škôlok
   sl: vrtec, otroški vrtec, predšolska vzgoja, vrtci, varstvo v vrtcu
   sv: förskola, dagis, barnomsorg, förskolor, förskoleplats, daghem, barndaghem, förskoleplatser
-  see: child, primary school, crèche, family
+  see: child, primary school, crèche, family, childcare places, childminder, pre-school education
   see pt: creche feliz
 
 crèche:
@@ -4716,7 +4661,7 @@ crèche:
   ga: naíolann, crèche
   hr: jaslice, jaslički
   hu: bölcsőde, bölcsi
-  it: asilo nido, nido, asili nido, nidi d'infanzia, nidi, micronidi, servizi prima infanzia
+  it: asilo nido, nido, asili nido, nidi d'infanzia, nidi, micronidi, servizi prima infanzia, sezioni primavera
   lt: lopšelis
   lv: mazbērnu novietne
   mt: ċentru tal-childcare
@@ -4727,8 +4672,7 @@ crèche:
   sk: jasle
   sl: jasli
   sv: småbarnsavdelning
-  see: kindergarten
-  see it: sezioni primavera
+  see: kindergarten, nursery fees
   broader: kindergarten
 
 babysitting:
@@ -4958,7 +4902,7 @@ wedding:
   sk: svadba, sobáš, svadobný, svadieb
   sl: poroka, sklenitev zakonske zveze, poročiti, poročni, svatba
   sv: bröllop, vigsel, borgerlig vigsel, gifta sig
-  see: marriage, civil registry, wedding venue
+  see: marriage, civil registry, wedding venue, civil wedding
   see fr: dossier de mariage, traiteur mariage
   see it: wedding planner
   see mt: għarusa
@@ -5105,16 +5049,15 @@ dog:
   sl: pes, psi, psa, psov, kuža
   sv: hund, hundar, valp
   see: pet, dog tax, dog register, dog park, animal shelter, dog breed, dog waste
+  broader: pet
   see bg: разходка на кучета
   see da: hundetræning
-  see en: dog licence, dog walking
+  see en: dog walking
   see ga: ceadúnas madra
   see hr: škola za pse
   see it: passeggiare il cane
-  see pl: hodowla psów
   see sl: pasja šola
   see sv: hundägare
-  broader: pet
 
 dog park:
   bg: площадка за кучета
@@ -5141,7 +5084,7 @@ dog park:
   sk: výbeh pre psov
   sl: pasji park
   sv: hundrastgård
-  see: dog, park, dog register, dog breed, dog waste
+  see: dog, park, dog register, dog breed, dog waste, dog ban
 
 zoo:
   bg: зоопарк, зоологическа градина
@@ -5168,7 +5111,7 @@ zoo:
   sk: zoologická záhrada, zoo
   sl: živalski vrt, živalski vrtovi, ZOO
   sv: djurpark, zoo
-  see: sights, park, aquarium
+  see: sights, park, aquarium, wildlife park
   see fi: Korkeasaari
   see nl: Artis
   see sv: Skansen
@@ -5404,7 +5347,7 @@ amusement park:
   sk: zábavný park, lunapark
   sl: zabaviščni park, tematski park
   sv: nöjespark, temapark, tivoli
-  see: leisure, sights, circus, water park, merry-go-round, ropes course
+  see: leisure, sights, circus, water park, merry-go-round, ropes course, funfair
   see bg: приключенски парк
   see da: Legoland, Djurs Sommerland
   see en: rollercoaster
@@ -5469,8 +5412,8 @@ spa:
   sk: kúpele, wellness, termálne kúpalisko, kúpeľný, termál
   sl: toplice, zdravilišče, termalno kopališče, terme, wellness
   sv: spa, kurort, varmbad
-  see: swimming pool, tourism, sauna, massage, hot spring
-  see bg: СПА хотел, джакузи
+  see: swimming pool, tourism, sauna, massage, hot spring, health resort
+  see bg: джакузи
   see cs: vířivka, vířivek
   see et: spaahotell, spaahotelli
   see fi: kylpylähotelli
@@ -5738,7 +5681,7 @@ ball sports:
   sk: loptové športy
   sl: športi z žogo
   sv: bollsport
-  see: basketball game, football, tennis, volleyball
+  see: basketball game, football, tennis, volleyball, tennis court
   broader: sport
 
 water sports:
@@ -5857,12 +5800,12 @@ climbing:
   sl: plezanje, plezati, plezalec
   sv: klättring, bergsklättring
   see: sport, hiking, mountaineering, climbing wall, mountain, via ferrata
+  broader: sport
   see el: ορειβατικός σύλλογος
   see fi: kiipeilyhalli
-  see hr: sportsko penjalište, planinar penjač
+  see hr: sportsko penjalište
   see pl: ścianka, wspinaczek
   see sl: plezališče
-  broader: sport
 
 mountaineering:
   bg: алпинизъм, алпинист
@@ -5910,14 +5853,15 @@ skate park:
   lt: riedlenčių parkas, riedlentė, riedlenčių
   lv: skeitparks, skrituļdēlis, skeitbords
   mt: skate park, skateboard
-  nl: skatepark, skatebaan, skateboard
+  nl: skatepark, skatebaan, skateboard, skateterrein
   pl: skatepark, deskorolka, deskorolek
   pt: skate parque, skate, skatepark, pista de skate
   ro: skatepark, placă cu rotile, skate, skateboard, skateparc
   sk: skatepark, skateboard
   sl: rolkarski park, rolka
   sv: skatepark, skateboard
-  see: playground, sports facility, pump track, roller skating
+  see: playground, sports facility, pump track, roller skating, BMX
+  broader: sports facility
   see el: πατίνια
   see en: skating
   see es: pista de patinaje, patinaje, patines
@@ -5926,7 +5870,6 @@ skate park:
   see lt: paspirtukai triukams
   see pt: patins, patinagem
   see sk: korčuľovanie
-  broader: sports facility
 
 angling:
   bg: спортен риболов, рибар любител
@@ -6068,7 +6011,7 @@ tradition:
   sk: tradícia, folklór, ľudové zvyky, zvyky, ľudový
   sl: tradicija, ljudsko izročilo, folklora, običaji, ljudski
   sv: tradition, folklore, folkminnen, sed
-  see: cultural heritage, craftsman, folk costume, intangible heritage
+  see: cultural heritage, craftsman, folk costume, intangible heritage, ethnography
   see da: højtider
   see el: λαογραφικό μουσείο
   see et: rahvatants
@@ -6191,15 +6134,14 @@ arts funding:
   sk: podpora kultúry, fond na podporu umenia
   sl: financiranje kulture, sofinanciranje kulture
   sv: kulturstöd, kulturbidrag
-  see: culture, subsidy
+  see: culture, subsidy, sponsorship
+  broader: subsidy
   see en: arts council
-  see es: mecenazgo
   see fr: mécénat
   see ga: an chomhairle ealaíon
   see lt: kultūros taryba
   see mt: kunsill tal-arti
   see sv: kulturrådet
-  broader: subsidy
 
 digital collection:
   bg: цифрова колекция, дигитализация на културното наследство
@@ -6417,14 +6359,14 @@ vacant property:
   lt: tušti būstai, negyvenami būstai
   lv: neapdzīvoti mājokļi, tukšie dzīvokļi
   mt: djar vojta, proprjetajiet battala
-  nl: leegstand, leegstaande woningen, leegstaand, leegstaand pand
+  nl: leegstand, leegstaande woningen, leegstaand, leegstaand pand, leegstandsregister
   pl: pustostany, niezamieszkane mieszkania
   pt: fogos vagos, alojamentos vagos, casas devolutas, casas vazias, prédio devoluto
   ro: locuințe neocupate, locuințe goale
   sk: neobývané byty, prázdne domy
   sl: prazna stanovanja, nezasedena stanovanja
   sv: tomma bostäder, outhyrda lägenheter, tomma lokaler, tomma lägenheter, ödehus
-  see: housing, real estate, derelict building
+  see: housing, real estate, derelict building, vacant shops, brownfield
   broader: real estate
 
 discount card:
@@ -6485,11 +6427,10 @@ tutoring:
   sk: doučovanie, súkromné hodiny, doučovateľ, lekcie
   sl: inštrukcije, učna pomoč, inštruktor, pomoč pri učenju
   sv: läxhjälp, privatlektioner, privatlärare
-  see: school, pupil, homework
+  see: school, pupil, homework, homework help
   see bg: уроци по математика
   see fr: cours de maths
   see hr: instrukcije iz matematike
-  see ro: meditații matematică
 
 filming location:
   bg: място за снимки
@@ -6516,12 +6457,8 @@ filming location:
   sk: filmová lokalita
   sl: filmska lokacija
   sv: inspelningsplats, filminspelning
-  see: cinema, filming permit
-  see de: Filmkommission
-  see en: film commission
+  see: cinema, filming permit, film commission
   see fi: elokuvakomissio
-  see it: film commission
-  see pl: komisja filmowa
 
 filming permit:
   bg: разрешение за снимане
@@ -6746,7 +6683,7 @@ women:
   sk: ženy, žena, ženský, žien
   sl: ženske, ženska
   sv: kvinnor, kvinna
-  see: gender equality, population, girls
+  see: gender equality, population, girls, sex
 
 men:
   bg: мъже, мъж, мъжки
@@ -6773,7 +6710,7 @@ men:
   sk: muži, muž
   sl: moški
   sv: män, ?man, herrar
-  see: gender equality, population, boys
+  see: gender equality, population, boys, sex
   see pl: ojca
 
 housing benefit:
@@ -6830,16 +6767,12 @@ LGBTI people:
   sk: LGBT, LGBTI
   sl: LGBT, LGBTI
   sv: hbtq, hbtqi, LGBT, queer
-  see: gender equality, discrimination, homosexuality, transgender, civil partnership
+  see: gender equality, discrimination, homosexuality, transgender, civil partnership, sexual orientation
   see bg: прайд, транс
   see cs: duhový
-  see en: sexual orientation
-  see es: orientación sexual
   see et: samasooline, samasoolise
   see fi: sateenkaariperhe
-  see fr: orientation sexuelle
   see hr: istospolni
-  see it: orientamento sessuale
   see lt: tos pačios lyties
   see lv: viendzimuma, lesbiešu
   see pl: tęczowy, lesbijek
@@ -6963,16 +6896,11 @@ photography:
   sl: fotografiranje, fotograf
   sv: fotografering, fotograf, fotostudio
   see: photo, art, photo camera
-  see bg: сватбен фотограф
-  see cs: svatební fotograf
   see da: bryllupsfotograf
   see el: φωτογράφος γάμου
   see et: pulmafotograaf
   see fi: hääkuvaaja
-  see hr: fotograf za vjenčanje
   see hu: esküvői fotós
-  see sk: svadobný fotograf
-  see sl: poročni fotograf
   see sv: bröllopsfotograf
 
 photo camera:
@@ -7055,4 +6983,4 @@ gift card:
   sl: darilni bon
   sv: presentkort
   see: gift
-  broader: voucher
+  broader: coupon

@@ -80,15 +80,15 @@ public transport:
   sl: javni prevoz, javni potniški promet, mestni promet, javni promet
   sv: kollektivtrafik, lokaltrafik, buss och tåg
   see: bus, train, tram, timetable, city bus
+  broader: transport
   see bg: ЦГМ
   see cs: dopravní podnik města
-  see da: DSB, bustrafik
+  see da: DSB
   see el: ΟΑΣΑ, ΟΑΣΘ
   see es: EMT
-  see et: bussiliiklus
   see fi: HSL
   see fr: RATP
-  see ga: Bus Éireann, seirbhísí bus, TFI, cárta leap
+  see ga: Bus Éireann, TFI, cárta leap
   see hr: ZET
   see hu: BKK, MÁV
   see it: ATAC, ATM trasporti
@@ -100,7 +100,6 @@ public transport:
   see ro: STB
   see sl: LPP
   see sv: SL
-  broader: transport
 
 traffic:
   bg: трафик, пътно движение, движение по пътищата, движение, пътен трафик, трафици, движения
@@ -127,7 +126,7 @@ traffic:
   sk: cestná premávka, dopravná premávka, ?premávka, doprava v meste
   sl: promet, cestni promet, promet na cestah
   sv: trafik, vägtrafik, trafikläge, trafikläget
-  see: traffic jam, traffic count, road, traffic information, transport
+  see: traffic jam, traffic count, road, traffic information, transport, pedestrian traffic
   see hr: HAK
   see sv: trafikanter
 
@@ -156,7 +155,7 @@ traffic jam:
   sk: dopravná zápcha, kolóna, zápcha
   sl: prometni zastoj, zastoj, gneča na cesti, kolona
   sv: trafikstockning, bilkö, trängsel, ?köer
-  see: traffic, travel time, rush hour
+  see: traffic, travel time, rush hour, road works
 
 traffic count:
   bg: преброяване на трафика, интензивност на движението
@@ -183,7 +182,7 @@ traffic count:
   sk: sčítanie dopravy, intenzita dopravy
   sl: štetje prometa, prometne obremenitve
   sv: trafikräkning, trafikmängd, trafikflöde
-  see: traffic, vehicle
+  see: traffic, vehicle, counting station, average daily traffic, traffic sensor
 
 traffic accident:
   bg: пътнотранспортно произшествие, ПТП, катастрофа, пътни инциденти, произшествие на пътя, удар с кола
@@ -210,7 +209,7 @@ traffic accident:
   sk: dopravná nehoda, nehodovosť, nehoda, havária auta
   sl: prometna nesreča, nesreča na cesti, trk
   sv: trafikolycka, bilolycka, krock, olycka
-  see: road safety, traffic
+  see: road safety, traffic, road casualty, accident black spot, hit-and-run, road death
   see de: Unfallatlas
 
 road safety:
@@ -238,7 +237,7 @@ road safety:
   sk: bezpečnosť cestnej premávky
   sl: varnost v cestnem prometu, prometna varnost
   sv: trafiksäkerhet
-  see: traffic accident, speed limit, traffic
+  see: traffic accident, speed limit, traffic, guardrail, accident black spot
   see es: DGT
 
 road:
@@ -249,7 +248,7 @@ road:
   el: δρόμος, οδός, οδικός
   en: road, street
   es: carretera, calle, vial, ?camino, viario
-  et: tee, tänav
+  et: tee, tänav, maantee
   fi: tie, katu, tiet, kadut, maantie
   fr: route, rue, voirie, routier, routière
   ga: bóthar, sráid, bóithre, sráideanna, sráide, bóthair
@@ -257,7 +256,7 @@ road:
   hu: út, utca
   it: strada, ?via, stradale, vie e piazze, strade
   lt: kelias, gatvė, plentas
-  lv: ceļš, iela, šoseja
+  lv: ceļš, iela, šoseja, autoceļš
   mt: triq, toroq, roads
   nl: ?weg, straat, rijweg, wegen
   pl: droga, ulica, szosa, dróg, drogowy
@@ -267,8 +266,6 @@ road:
   sl: cesta, ulica, cestni
   sv: väg, gata, gator och vägar
   see: motorway, road network, regional road, national road, traffic, road works, avenue, carriageway
-  see hu: országút
-  see sv: landsväg
 
 motorway:
   bg: магистрала, автомагистрала, АМ
@@ -295,15 +292,13 @@ motorway:
   sk: diaľnica, rýchlostná cesta, diaľničný, rýchlostných ciest
   sl: avtocesta, hitra cesta, ?AC, avtocestni
   sv: motorväg
-  see: road, toll, ring road, slip road, bypass road
+  see: road, toll, ring road, slip road, bypass road, rest area
+  broader: road
   see bg: Тракия магистрала
   see el: Αττική Οδός
-  see et: maantee
   see hr: HAC
-  see lv: autoceļš
   see pt: IC19
   see sl: DARS
-  broader: road
 
 road works:
   bg: пътни ремонти, ремонт на пътя, ремонт на улица
@@ -330,42 +325,35 @@ road works:
   sk: práce na ceste, oprava cesty
   sl: delo na cesti
   sv: vägarbete, gatuarbete
-  see: road, road closure, detour, traffic jam
-  see cs: dopravní omezení
-  see el: κυκλοφοριακές ρυθμίσεις
-  see et: liikluspiirang
+  see: road, road closure, detour, traffic jam, construction site, street occupation permit
   see hr: regulacija prometa, prometovanje regulirano
-  see lt: eismo ribojimas
-  see lv: satiksmes ierobežojumi
-  see pt: trânsito condicionado
 
 road closure:
   bg: затворен път, затворена улица
-  cs: uzavírka, uzavírky silnic, uzavírek
+  cs: uzavírka, uzavírky silnic, uzavírek, dopravní omezení
   da: vejspærring, lukket vej
   de: Straßensperrung, ?gesperrt, ?Sperrung
-  el: κλειστός δρόμος
+  el: κλειστός δρόμος, κυκλοφοριακές ρυθμίσεις
   en: road closure, road closed, closed roads
   es: corte de calle, calle cortada, cortes de tráfico, corte de tráfico, cortes de calles, calles cortadas, carreteras cortadas
-  et: tee sulgemine
+  et: tee sulgemine, liikluspiirang
   fi: tie suljettu
   fr: rue barrée, route fermée, route barrée
   ga: dúnadh bóthair
   hr: zatvorena cesta
   hu: útlezárás, lezárt út
-  it: chiusura strada, strada chiusa, chiusura strade, strade chiuse, chiusure stradali, chiusura al traffico, interruzioni stradali
-  lt: kelio uždarymas
-  lv: ceļa slēgšana
+  it: chiusura strada, strada chiusa, chiusura strade, strade chiuse, chiusure stradali, chiusura al traffico, interruzioni stradali, modifiche alla viabilità
+  lt: kelio uždarymas, eismo ribojimas
+  lv: ceļa slēgšana, satiksmes ierobežojumi
   mt: toroq magħluqa
   nl: wegafsluiting, afgesloten weg, afgesloten straten, stremming
   pl: zamknięta ulica, zamknięcie drogi, zamknięte ulice, zamknięcia dróg, zamknięcia ulic
-  pt: rua cortada, estrada cortada, cortes de trânsito
+  pt: rua cortada, estrada cortada, cortes de trânsito, trânsito condicionado
   ro: stradă închisă, drum închis, străzi închise
   sk: uzávierka cesty
   sl: zapora ceste
   sv: avstängd väg, vägavstängning
   see: road works, detour, traffic information
-  see it: modifiche alla viabilità
 
 detour:
   bg: обходен маршрут
@@ -392,7 +380,7 @@ detour:
   sk: obchádzka, obchádzok
   sl: obvoz
   sv: omledning
-  see: road works, road closure, public transport disruption, traffic information, replacement bus
+  see: road works, road closure, public transport disruption, traffic information, replacement bus, street occupation permit
 
 parking:
   bg: паркиране, паркинг, паркомясто, паркирам, места за паркиране, паркоместа
@@ -419,38 +407,38 @@ parking:
   sk: parkovanie, parkovisko, parkovacie miesto, parkovať, parkovací
   sl: parkiranje, parkirišče, parkirno mesto, parkirati, parkirni
   sv: parkering, parkeringsplats, parkera, parkeringsplatser
-  see: traffic, car, garage, parking garage, multi-storey car park
+  see: traffic, car, garage, parking garage, parking space
   see es: plaza de garaje
   see pt: EMEL
-  see ro: parcare cu plată
 
 parking garage:
   bg: многоетажен паркинг
   cs: parkovací dům
   da: p-hus, parkeringshus
-  de: Parkhaus, Tiefgarage
+  de: Parkhaus, Tiefgarage, Parkhäuser
   el: πολυώροφο πάρκινγκ
-  en: parking garage
-  es: aparcamiento subterráneo
+  en: parking garage, multi-storey car park
+  es: aparcamiento subterráneo, edificio de aparcamiento
   et: parkimismaja
   fi: parkkihalli, pysäköintihalli
-  fr: parking couvert
+  fr: parking couvert, parking en ouvrage
   ga: carrchlós ilstórach
   hr: javna garaža
   hu: parkolóház
-  it: autosilo
+  it: autosilo, autorimessa, parcheggio multipiano, parcheggi in struttura
   lt: daugiaaukštė automobilių aikštelė
   lv: daudzstāvu autostāvvieta
   mt: parkeġġ b'diversi sulari
-  nl: parkeergarage
+  nl: parkeergarage, parkeergebouw
   pl: parking wielopoziomowy
   pt: silo automóvel
   ro: parcare supraetajată
   sk: parkovací dom
   sl: garažna hiša
   sv: p-hus, parkeringshus
-  see: parking, multi-storey car park, garage
+  see: parking, garage, underground car park, parking occupancy
   broader: parking
+  see nl: rotatieparking, buurtparking
 
 car:
   bg: кола, автомобил, лек автомобил, автомобилен, автомобилни
@@ -478,10 +466,9 @@ car:
   sl: avto, avtomobil, osebno vozilo, osebni avto
   sv: bil, personbil
   see: vehicle, car sharing, electric vehicle
-  see en: new car
+  broader: vehicle
   see it: auto nuova
   see pt: carro novo
-  broader: vehicle
 
 vehicle:
   bg: превозно средство, моторно превозно средство, МПС
@@ -535,7 +522,7 @@ vehicle registration:
   sk: evidencia vozidiel, registrácia vozidiel, prihlásenie vozidla, technický preukaz
   sl: registracija vozil, registracija avta, prometno dovoljenje, podaljšanje registracije
   sv: fordonsregister, fordonsregistrering, bilregister
-  see: vehicle, driving licence, number plate
+  see: vehicle, driving licence, number plate, vehicle owner
   see bg: КАТ
   see cs: přepis auta
   see el: μεταβίβαση οχήματος
@@ -611,15 +598,15 @@ driving licence:
 bus:
   bg: автобус, автобусен, рейс, автобусни
   cs: autobus, autobusový
-  da: bus, rutebil, bybus
+  da: bus, rutebil, bybus, bustrafik
   de: Bus, Omnibus, Linienbus, Busse, Busverbindung
   el: λεωφορείο
   en: bus, buses
   es: autobús, buses, guagua, guaguas
-  et: buss, bussid, liinibuss, liinibussi
+  et: buss, bussid, liinibuss, liinibussi, bussiliiklus
   fi: bussi, linja-auto, onnikka
   fr: bus, autobus, autobus urbain
-  ga: bus, busanna
+  ga: bus, busanna, seirbhísí bus
   hr: autobus, autobusni, bus
   hu: busz, autóbusz, buszjárat
   it: autobus, pullman, bus, ?corriera, pullmann, bus urbani
@@ -634,9 +621,9 @@ bus:
   sl: avtobus, avtobusni
   sv: buss, lokalbuss
   see: public transport, trolleybus, coach, minibus, bus stop, long-distance bus
+  broader: public transport
   see hu: Volán
   see ro: maxitaxi
-  broader: public transport
 
 tram:
   bg: трамвай, трамваи, трамваен, трамвайни
@@ -663,7 +650,7 @@ tram:
   sk: električka, električkový, električiek
   sl: tramvaj
   sv: spårvagn, spårväg
-  see: public transport, metro, tram stop
+  see: public transport, metro, tram stop, tram line
   broader: public transport
 
 metro:
@@ -768,7 +755,7 @@ railway:
   sk: železnica, železničná trať, železničný, trate
   sl: železnica, železniška proga, železniški, proge
   sv: järnväg, spårtrafik, räls, järnvägsspår, tågspår
-  see: train, railway station, railway line, rail network
+  see: train, railway station, railway line, rail network, railway accident, railway track
   see da: Banedanmark
   see de: Deutsche Bahn, ÖBB
   see el: ΟΣΕ
@@ -789,7 +776,7 @@ railway station:
   es: estación de tren, estación ferroviaria, apeadero
   et: raudteejaam, rongijaam, jaam
   fi: rautatieasema, juna-asema, päärautatieasema, ?asema
-  fr: gare, gare ferroviaire, gares
+  fr: gare, gare ferroviaire, gares, gare SNCF
   ga: stáisiún traenach, stáisiúin traenach
   hr: željeznički kolodvor, kolodvor, željeznička postaja
   hu: vasútállomás, pályaudvar, ?állomás
@@ -806,7 +793,6 @@ railway station:
   sv: järnvägsstation, tågstation, ?station, centralstation
   see: railway, train, bus stop, railway platform
   see el: σταθμός Λαρίσης
-  see fr: gare SNCF
   see ga: Stáisiún Heuston
   see ro: gara de nord
 
@@ -835,7 +821,8 @@ bus stop:
   sk: zastávka, autobusová zastávka, zastávok, autobusových zastávok
   sl: postajališče, avtobusna postaja, ?postaja
   sv: hållplats, busshållplats, busshållplatser, hållplatser
-  see: bus, public transport, bus shelter, tram stop, timetable
+  see: bus, public transport, bus shelter, tram stop, timetable, terminus
+  broader: public transport
   see fi: katos
 
 timetable:
@@ -863,7 +850,7 @@ timetable:
   sk: cestovný poriadok, cestovné poriadky, odchody
   sl: vozni red, odhodi avtobusov, odhodi
   sv: tidtabell, avgångar, avgångstider, busstider, tågtider, busstider
-  see: public transport, delay, bus stop, GTFS
+  see: public transport, delay, bus stop, GTFS, transit route, departure board, arrival
   see cs: IDOS
   see lt: stops.lt
 
@@ -947,7 +934,7 @@ travel ticket:
   sk: cestovný lístok, lístok, lístok na autobus, lístky
   sl: vozovnica, karta za avtobus, avtobusna karta
   sv: biljett, färdbiljett, bussbiljett, enkelbiljett
-  see: public transport, passenger, fare
+  see: public transport, passenger, fare, transit ticket outlet
   see da: rejsekort
   see el: ATH.ENA card
   see et: ühiskaart
@@ -978,7 +965,7 @@ fare:
   sk: cestovné
   sl: cena vozovnice
   sv: biljettpris
-  see: travel ticket
+  see: travel ticket, free public transport
 
 passenger:
   bg: пътник, пътници, пътнически
@@ -1005,7 +992,7 @@ passenger:
   sk: cestujúci, pasažier
   sl: potnik
   sv: passagerare, resenär, resenärer, passagerarantal
-  see: public transport, travel ticket
+  see: public transport, travel ticket, ridership
 
 bicycle:
   bg: велосипед, колело, велосипеден, велосипедни
@@ -1087,12 +1074,7 @@ cycle path:
   sk: cyklotrasa, cyklochodník, cyklistická trasa, cyklocesta
   sl: kolesarska steza, kolesarska pot
   sv: cykelväg, cykelbana, cykelled, cykelnät
-  see: bicycle, road, greenway, cycle highway
-  see da: cykelkort
-  see de: Fahrradkarte
-  see fi: pyöräkartta
-  see hu: kerékpáros térkép
-  see sv: cykelkarta
+  see: bicycle, road, greenway, cycle highway, cycling map, cycle route, bicycle parking, bicycle counter
 
 bike sharing:
   bg: споделени велосипеди
@@ -1100,10 +1082,10 @@ bike sharing:
   da: bycykel, delecykel, bycykler
   de: Bikesharing, Leihfahrrad, Leihräder, Stadträder
   el: κοινόχρηστα ποδήλατα, ποδήλατα πόλης
-  en: bike sharing, city bikes
-  es: bicicletas compartidas, bicicleta pública, bicis públicas, préstamo de bicicletas, préstamo de bicis
+  en: bike sharing, city bikes, bike share, public bikes
+  es: bicicletas compartidas, bicicleta pública, bicis públicas, préstamo de bicicletas, préstamo de bicis, usos de bicicletas
   et: rattaringlus
-  fi: kaupunkipyörä, lainapyörä
+  fi: kaupunkipyörä, lainapyörä, kaupunkipyörät
   fr: vélos en libre-service, vélopartage, vélo en libre-service, VLS
   ga: comhroinnt rothar
   hr: javni bicikli
@@ -1119,9 +1101,10 @@ bike sharing:
   sk: zdieľané bicykle, bikesharing
   sl: izposoja koles, souporaba koles
   sv: lånecykel, lånecyklar
-  see: bicycle, car sharing, bicycle rental
+  see: bicycle, car sharing, bicycle rental, electric scooter, shared mobility
+  broader: bicycle rental
   see cs: Rekola, nextbike
-  see es: Bicing, BiciMAD, usos de bicicletas
+  see es: Bicing, BiciMAD
   see fr: Vélib
   see hr: nextbike, bajs
   see hu: Bubi
@@ -1130,7 +1113,6 @@ bike sharing:
   see nl: OV-fiets
   see pl: Veturilo
   see sl: BicikeLJ
-  broader: bicycle rental
 
 bicycle rental:
   bg: велосипеди под наем, колело под наем, наем на велосипед
@@ -1256,10 +1238,7 @@ car rental:
   sl: najem avtomobila, najem vozil, rent a car, najem avta, izposoja avta
   sv: biluthyrning, hyrbil, hyra bil, biluthyrare
   see: car, car sharing
-  see en: van hire
-  see es: alquiler de furgonetas
-  see fr: location utilitaire
-  see it: noleggio furgone, noleggio a lungo termine
+  see it: noleggio a lungo termine
   see lt: mikroautobusų nuoma
   see lv: mikroautobusa noma
   see pt: alugar carrinha
@@ -1290,22 +1269,16 @@ electric vehicle:
   sk: elektromobil, elektromobilita, elektrické vozidlo, elektroauto, elektrické auto, elektrických vozidiel
   sl: električno vozilo, električni avto, elektromobilnost, e-vozilo, električni avtomobili
   sv: elbil, elfordon, elektriskt fordon, elektrisk bil, eldriven
-  see: charging station, car, hybrid car
+  see: charging station, car, hybrid car, plug-in hybrid, hydrogen vehicle, sustainable mobility
+  broader: vehicle
   see bg: Tesla, Тесла
   see cs: Tesla
-  see da: pluginhybrid
-  see en: plug-in hybrid
-  see es: híbrido enchufable
-  see fi: hybridi, ladattava hybridi
-  see fr: hybride rechargeable
+  see fi: hybridi
   see hr: Tesla
   see pl: Tesla
-  see pt: híbrido plug-in
-  see ro: hibrid plug-in, Rabla Plus
+  see ro: Rabla Plus
   see sk: Tesla
   see sl: Tesla
-  see sv: laddhybrid
-  broader: vehicle
 
 charging station:
   bg: зарядна станция, зарядна точка, зарядно за кола, зареждане на кола, зарядни
@@ -1333,11 +1306,7 @@ charging station:
   sl: polnilnica, polnilna postaja, polnjenje avta, polnilec, polnilca
   sv: laddstation, laddstolpe, laddpunkt, ladda elbil, laddplats
   see: electric vehicle, petrol station
-  see da: ladeboks
-  see de: Wallbox
-  see en: wallbox
   see fi: kotilatausasema
-  see sv: laddbox
 
 petrol station:
   bg: бензиностанция, зареждане с гориво
@@ -1395,12 +1364,10 @@ freight transport:
   sk: nákladná doprava, preprava tovaru, nákladný
   sl: tovorni promet, prevoz blaga, tovor, tovorni, prevoz tovora
   sv: godstransport, gods, frakt, godstrafik
-  see: logistics, truck, transport, road haulage, freight forwarding
-  see da: fragtmand, fragtmænd
-  see es: transporte pesado
-  see pt: transporte rodoviário
-  see sv: fraktbolag
+  see: logistics, truck, transport, road haulage, freight forwarding, heavy traffic
   broader: transport
+  see da: fragtmand, fragtmænd
+  see sv: fraktbolag
 
 truck:
   bg: камион, товарен автомобил, тир
@@ -1468,7 +1435,7 @@ freight forwarding:
   bg: спедитор, спедиция
   cs: zasilatelství, spedice
   da: speditør, spedition
-  de: Spedition
+  de: Spedition, Spediteur
   el: διαμεταφορά
   en: freight forwarding
   es: transitario
@@ -1489,7 +1456,7 @@ freight forwarding:
   sk: špedícia, zasielateľstvo, špedícií
   sl: špedicija, špediter
   sv: spedition, speditör
-  see: logistics, freight transport
+  see: logistics, freight transport, transport company
   broader: logistics
 
 delivery:
@@ -1518,13 +1485,10 @@ delivery:
   sl: dostava, dobava, dostaviti, dostava na dom
   sv: leverans, hemleverans, leverera, leveranser, hemkörning, utkörning
   see: parcel, logistics
-  see en: last mile, delivery driver
-  see es: última milla, repartidor
-  see fr: dernier kilomètre, livreur
-  see it: ultimo miglio
+  see es: repartidor
+  see fr: livreur
   see lt: Wolt
   see lv: Wolt
-  see pl: ostatnia mila
   see ro: livratori
 
 parcel:
@@ -1552,14 +1516,13 @@ parcel:
   sk: balík, zásielka, balíček, zásielok
   sl: paket, pošiljka, dostava paketov
   sv: paket, försändelse, skicka paket
-  see: delivery, postal service, parcel locker, courier, parcel shop
+  see: delivery, postal service, parcel locker, courier, parcel shop, shipment tracking
   see bg: Еконт, Спиди
   see cs: Zásilkovna
   see da: PostNord, GLS
   see de: DHL
-  see en: track parcel
   see fi: Matkahuolto
-  see fr: suivi de colis, Colissimo, Chronopost
+  see fr: Colissimo, Chronopost
   see nl: PostNL
   see pt: seguir encomenda
   see ro: urmărire colet, easybox
@@ -1629,14 +1592,13 @@ postal service:
   see fi: kirje, kirjeet
   see fr: La Poste
   see ga: litir, litreacha
-  see hr: pismo, Hrvatska pošta
+  see hr: pismo
   see hu: levél, levelek
   see it: Poste Italiane
   see lt: laiškas
   see lv: vēstule
   see mt: MaltaPost, ittra
   see nl: brieven
-  see pl: Poczta Polska
   see pt: CTT, carta registada
   see ro: Poșta Română, scrisoare
   see sk: Slovenská pošta, list
@@ -1695,18 +1657,17 @@ warehouse:
   sk: sklad, skladová hala, skladovanie tovaru, skladovať, skladovanie, skladový
   sl: skladišče, skladiščenje blaga, skladiščiti, skladiščni
   sv: varulager, lagerlokal, lagerhantering, magasin
-  see: logistics, inventory
+  see: logistics, inventory, self storage
   see da: lagerstyring, opmagasinering, lagerrum
-  see de: Lagerverwaltung, Selfstorage
-  see en: storage unit, self storage
-  see es: gestión de almacenes, trastero
+  see de: Lagerverwaltung
+  see es: gestión de almacenes
   see fi: varastonhallinta, varaston vuokraus
-  see fr: gestion d'entrepôt, WMS entrepôt, garde-meuble
+  see fr: gestion d'entrepôt
   see ga: aonad stórála
   see hu: raktárkezelés, raktárbérlés, csarnok
   see it: gestione magazzino
   see lv: noliktavu pārvaldība
-  see nl: magazijnbeheer, opslagruimte huren
+  see nl: magazijnbeheer
   see pl: gospodarka magazynowa
   see pt: gestão de armazéns, guarda-móveis
   see sv: hyra förråd, förråd
@@ -1764,8 +1725,7 @@ ship:
   sk: loď, plavidlo, lodný, plavidiel
   sl: ladja, plovilo, ladijski
   sv: fartyg, skepp
-  see: maritime transport, cargo ship, cruise ship, ship traffic, seaport, boat, cruise
-  see en: AIS
+  see: maritime transport, cargo ship, cruise ship, ship traffic, seaport, boat, cruise, automatic identification system
 
 boat:
   bg: лодка
@@ -1792,7 +1752,7 @@ boat:
   sk: čln, loďka, lodiek
   sl: čoln
   sv: båt, fritidsbåt
-  see: ship, yacht, motorboat, boat hire, marina, boat licence
+  see: ship, yacht, motorboat, boat hire, marina, boat licence, recreational boating
   see el: φουσκωτό
   see fi: soutuvene
   see it: gommone
@@ -1881,7 +1841,7 @@ seaport:
   sk: námorný prístav, prístav, prístavný
   sl: pristanišče, luka, luški
   sv: hamn, sjöhamn
-  see: ship, maritime transport, port authority, inland port, marina
+  see: ship, maritime transport, port authority, inland port, marina, dredging, container ship, bulk cargo
   see el: ΟΛΠ
   see lv: Rīgas brīvosta
   see mt: Freeport
@@ -1915,14 +1875,11 @@ maritime transport:
   sk: námorná doprava, lodná doprava
   sl: pomorski promet, pomorski prevoz, ladijski promet
   sv: sjöfart, sjötransport
-  see: ship, seaport, ferry, shipping company, seafarer
+  see: ship, seaport, ferry, shipping company, seafarer, automatic identification system
+  broader: transport
   see el: εφοπλιστής
-  see es: AIS
-  see fr: AIS
-  see it: AIS
   see pt: armador, AIS
   see ro: AIS
-  broader: transport
 
 inland waterway:
   bg: вътрешни водни пътища
@@ -1931,34 +1888,30 @@ inland waterway:
   de: Wasserstraße
   el: εσωτερικές πλωτές οδοί, πλωτή οδός
   en: inland waterway, waterways
-  es: vías navegables, río navegable
+  es: vías navegables, río navegable, canal navegable
   et: siseveetee
   fi: sisävesiväylä, vesiväylä
   fr: voie navigable
   ga: uiscebhealach intíre
   hr: unutarnji plovni putovi
-  hu: belvízi út, vízi út
-  it: vie navigabili, idrovia
+  hu: belvízi út, vízi út, hajózható csatorna
+  it: vie navigabili, idrovia, canale navigabile
   lt: vidaus vandenų keliai, vandens kelias
   lv: iekšzemes ūdensceļi, ūdensceļš
   mt: passaġġi fuq l-ilma interni
   nl: vaarweg, waterweg
   pl: śródlądowa droga wodna
-  pt: vias navegáveis interiores, rio navegável
-  ro: căi navigabile interioare
+  pt: vias navegáveis interiores, rio navegável, canal navegável
+  ro: căi navigabile interioare, canal navigabil
   sk: vnútrozemská vodná cesta, vodná cesta, vodných ciest
   sl: celinske plovne poti
   sv: inre vattenvägar, farled
   see: ship, inland shipping, canal lock, barge, maritime transport
   see da: kanal, sejlrende
-  see es: canal navegable
   see fi: kanava
   see fr: VNF
   see ga: canáil
-  see hu: hajózható csatorna
-  see it: canale navigabile
-  see pt: canal navegável
-  see ro: canal navigabil, Dunărea navigabilă
+  see ro: Dunărea navigabilă
   see sv: kanal
 
 inland shipping:
@@ -2013,8 +1966,8 @@ ferry:
   sk: trajekt, kompa
   sl: trajekt
   sv: färja, färjeförbindelse, bilfärja, färjelinje
-  see: ship, public transport, water bus
-  see el: ακτοπλοϊκά εισιτήρια
+  see: ship, public transport, water bus, maritime transport, ferry terminal
+  broader: ship
   see es: barco a Baleares
   see et: praamipilet, Tallink, laevapilet, praamipileti, laevapileti
   see fi: laivamatka
@@ -2025,7 +1978,6 @@ ferry:
   see mt: Gozo Channel, vapur ta' Għawdex
   see pl: prom do Szwecji
   see pt: barco para a Madeira
-  broader: ship
 
 airport:
   bg: летище, аерогара, летища, летищен, летищни
@@ -2052,7 +2004,7 @@ airport:
   sk: letisko, letiskový
   sl: letališče, letališki
   sv: flygplats, flygplatser
-  see: flight, aviation, airport terminal
+  see: flight, aviation, airport terminal, runway, airfield, air freight
   see da: Kastrup
   see el: Ελευθέριος Βενιζέλος
   see es: AENA
@@ -2089,7 +2041,7 @@ flight:
   sk: let, letecké spojenie
   sl: let, letalski let
   sv: flygning, flygresa, flyg, flygavgångar
-  see: airport, aviation, flight delay, air ticket
+  see: airport, aviation, flight delay, air ticket, passenger rights, air traffic
   see bg: евтини полети
   see cs: levné letenky, levných letenek
   see en: cheap flights
@@ -2151,7 +2103,7 @@ aviation:
   sk: letectvo, letecká doprava, letecký
   sl: letalstvo, zračni promet, letalski
   sv: luftfart, flygtrafik, flygindustri
-  see: airport, flight, aircraft, airline, airspace
+  see: airport, flight, aircraft, airline, airspace, air accident
   see bg: пилот
   see cs: pilot
   see da: SAS
@@ -2249,7 +2201,7 @@ airspace:
   sk: vzdušný priestor
   sl: zračni prostor
   sv: luftrum
-  see: aviation, drone, air traffic control, no-fly zone
+  see: aviation, drone, air traffic control, no-fly zone, flight path
 
 air traffic control:
   bg: управление на въздушното движение
@@ -2350,7 +2302,6 @@ taxi:
   see et: Bolt
   see fr: chauffeur VTC
   see hr: Bolt
-  see hu: Bolt taxi
   see lt: Bolt
   see mt: Bolt
   see pl: Bolt
@@ -2401,14 +2352,14 @@ traffic light:
   lt: šviesoforas
   lv: luksofors
   mt: dwal tat-traffiku, traffic lights
-  nl: verkeerslicht, stoplicht, verkeersregelinstallatie, VRI
+  nl: verkeerslicht, stoplicht, verkeersregelinstallatie, VRI, verkeerslichtpaal
   pl: sygnalizacja świetlna, światła drogowe, ?światła, sygnalizator, świateł drogowych
   pt: semáforo, sinal vermelho
   ro: semafor, semafoare, lumină roșie
   sk: semafor, svetelná signalizácia
   sl: semafor, semaforji, semaforizirano križišče
   sv: trafikljus, trafiksignal, rödljus
-  see: traffic sign, traffic management
+  see: traffic sign, traffic management, intersection
   see de: Fußgängerampel, Fußgängerampeln
 
 traffic sign:
@@ -2436,7 +2387,7 @@ traffic sign:
   sk: dopravná značka, dopravné značenie, dopravných značiek
   sl: prometni znak, prometna signalizacija
   sv: vägmärke, trafikskylt, skyltar, vägskylt
-  see: traffic light, speed limit, road marking, street name sign
+  see: traffic light, speed limit, road marking, street name sign, signboard
   see en: street sign
   see es: señal de stop
   see pt: sinal de stop
@@ -2466,7 +2417,7 @@ speed limit:
   sk: rýchlostný limit, obmedzenie rýchlosti, rýchlosť na ceste
   sl: omejitev hitrosti, hitrost na cesti, omejitve
   sv: hastighetsgräns, hastighetsbegränsning
-  see: road safety, traffic sign, 30 km/h zone, speed camera, driving speed
+  see: road safety, traffic sign, 30 km/h zone, speed camera, driving speed, speeding, traffic calming
   see da: fartbøde
   see fi: ylinopeussakko
   see hu: gyorshajtási bírság
@@ -2496,7 +2447,7 @@ speed camera:
   sk: rýchlostný radar, radar, meranie rýchlosti
   sl: merilnik hitrosti, radar, radarji
   sv: fartkamera, hastighetskamera, fortkörningskamera
-  see: speed limit, speed check, average speed check, 30 km/h zone
+  see: speed limit, speed check, average speed check, 30 km/h zone, red light camera
 
 toll:
   bg: пътна такса, тол такса, винетка, тол система, е-винетка
@@ -2527,11 +2478,8 @@ toll:
   see cs: mýtná brána
   see da: brobizz, Storebælt pris
   see el: e-pass
-  see es: telepeaje
-  see fr: télépéage
   see ga: M50
   see hr: ENC
-  see it: Telepass
   see pt: Via Verde, SCUT
   see sk: mýtna brána
 
@@ -2560,7 +2508,7 @@ traffic management:
   sk: riadenie dopravy
   sl: upravljanje prometa, vodenje prometa
   sv: trafikledning, trafikstyrning
-  see: traffic, traffic light, traffic count, intelligent transport systems
+  see: traffic, traffic light, traffic count, intelligent transport systems, traffic sensor
 
 intelligent transport systems:
   bg: интелигентни транспортни системи
@@ -2615,10 +2563,7 @@ travel time:
   sk: čas jazdy, cestovný čas
   sl: čas potovanja, potovalni čas
   sv: restid, körtid
-  see: route planning, traffic jam
-  see en: isochrone
-  see es: isócrona
-  see fr: isochrone
+  see: route planning, traffic jam, isochrone
 
 route planning:
   bg: планиране на маршрут, маршрут, как да стигна, планирай пътуване
@@ -2721,7 +2666,6 @@ fleet management:
   see hu: céges autó, cégautó
   see it: auto aziendali
   see nl: leaseauto's, bedrijfswagens
-  see pl: auta służbowe
   see sk: firemné autá
   see sl: službeni avti
   see sv: tjänstebilar, företagsbilar
@@ -2778,15 +2722,13 @@ vehicle tracking:
   sk: sledovanie vozidiel, poloha vozidiel, GPS sledovanie
   sl: sledenje vozil, GPS sledenje, GPS za vozila
   sv: fordonsspårning, fordonsposition, spåra bil, GPS-spårning
-  see: fleet management, navigation system
+  see: fleet management, navigation system, shipment tracking, vehicle position
   see cs: kniha jízd
   see da: kørebog
-  see de: Sendungsverfolgung
-  see en: track and trace
   see fi: ajopäiväkirja
   see hu: útnyilvántartás
   see it: antifurto satellitare
-  see nl: ritregistratie, track and trace
+  see nl: ritregistratie
   see sk: kniha jázd
   see sl: potni nalogi vozil
   see sv: körjournal
@@ -2817,7 +2759,6 @@ bridge:
   sl: most, mostovi
   sv: bro, vägbro, broar
   see: road, tunnel, viaduct, footbridge, overpass, bridge opening
-  see pt: passagem pedonal
 
 tunnel:
   bg: тунел
@@ -2844,7 +2785,7 @@ tunnel:
   sk: tunel
   sl: predor, tunel
   sv: tunnel, vägtunnel
-  see: road, bridge
+  see: road, bridge, underpass, engineering structure
 
 pedestrian:
   bg: пешеходец, пешеходци, пешеходен, пешеходни
@@ -2898,7 +2839,7 @@ pavement:
   sk: chodník
   sl: pločnik
   sv: trottoar, gångbana
-  see: pedestrian, pedestrian crossing, footpath, pedestrian zone
+  see: pedestrian, pedestrian crossing, footpath, pedestrian zone, kerb
   see de: Gehwegbreite
 
 pedestrian crossing:
@@ -2926,7 +2867,7 @@ pedestrian crossing:
   sk: priechod pre chodcov, priechod
   sl: prehod za pešce, ?zebra
   sv: övergångsställe
-  see: pedestrian, pavement, footpath, pedestrian zone
+  see: pedestrian, pavement, footpath, pedestrian zone, traffic island
 
 motorcycle:
   bg: мотоциклет, мотор
@@ -2953,7 +2894,8 @@ motorcycle:
   sk: motocykel, motorka, motoriek
   sl: motorno kolo, motocikel, ?motor
   sv: motorcykel, motorcyklar, MC
-  see: vehicle, electric scooter, moped, motor scooter
+  see: vehicle, electric scooter, moped, motor scooter, two-wheeler
+  broader: vehicle
   see bg: моторист
   see cs: motorkář
   see en: scooter, biker
@@ -2967,7 +2909,6 @@ motorcycle:
   see ro: motociclist
   see sk: motorkár
   see sl: motoristi
-  broader: vehicle
 
 moped:
   bg: мотопед
@@ -3022,11 +2963,11 @@ electric scooter:
   sk: elektrická kolobežka, kolobežka, elektrických kolobežiek, kolobežiek
   sl: električni skiro, skiro, skiroji, električni skiroji
   sv: elsparkcykel, sparkcykel, elsparkcyklar, elscooter, elskoter, sparkcyklar
-  see: bike sharing, motorcycle, micromobility, scooter sharing
+  see: bike sharing, motorcycle, micromobility, scooter sharing, shared mobility, moped sharing
+  broader: micromobility
   see de: Tretroller
   see en: kick scooter
   see fr: gyroroue
-  broader: micromobility
 
 micromobility:
   bg: микромобилност
@@ -3305,13 +3246,7 @@ transport planning:
   sl: prometno načrtovanje
   sv: trafikplanering
   see: transport, traffic, travel behaviour, mobility plan
-  see de: Verkehrsmodell
-  see en: transport model
-  see fi: liikennemalli
   see fr: PDE
-  see nl: verkeersmodel
-  see pl: model ruchu
-  see sv: trafikmodell
 
 mobility plan:
   bg: план за мобилност
@@ -3345,7 +3280,7 @@ low-emission zone:
   bg: нискоемисионна зона, зона с ниски емисии
   cs: nízkoemisní zóna
   da: miljøzone, lavemissionszone
-  de: Umweltzone
+  de: Umweltzone, Umweltzonen
   el: ζώνη χαμηλών εκπομπών
   en: low-emission zone, LEZ, clean air zone, emission zone
   es: zona de bajas emisiones, ZBE
@@ -3359,18 +3294,18 @@ low-emission zone:
   lt: mažos taršos zona
   lv: zemo emisiju zona
   mt: żona b'emissjonijiet baxxi
-  nl: milieuzone, lage-emissiezone, zero-emissiezone
-  pl: strefa czystego transportu, strefa niskiej emisji
+  nl: milieuzone, lage-emissiezone, zero-emissiezone, lage emissie zone, LEZ
+  pl: strefa czystego transportu, strefa niskiej emisji, strefa niskoemisyjna
   pt: zona de emissões reduzidas, ZER
   ro: zonă cu emisii reduse
   sk: nízkoemisná zóna
   sl: nizkoemisijsko območje, okoljska cona
   sv: miljözon, lågutsläppszon
-  see: traffic, car, restricted traffic zone, congestion charge, emissions sticker
+  see: traffic, car, restricted traffic zone, congestion charge, emissions sticker, vehicle emissions
   see de: Dieselfahrverbot
   see el: δακτύλιος κυκλοφορίας
-  see es: ZBE Madrid, Madrid Central
-  see it: ZTL varchi, blocco del traffico
+  see es: Madrid Central
+  see it: blocco del traffico
   see pt: zona sem carros
   see ro: vinieta Oxigen
 
@@ -3568,7 +3503,7 @@ road condition:
   sk: stav vozovky, zjazdnosť ciest
   sl: stanje cest, stanje vozišča
   sv: väglag, vägens skick
-  see: road, road surface, pothole, carriageway, road maintenance, asphalt
+  see: road, road surface, pothole, carriageway, road maintenance, asphalt, road damage
   see fr: routes verglacées
 
 pothole:
@@ -3624,11 +3559,11 @@ road maintenance:
   sk: údržba ciest
   sl: vzdrževanje cest
   sv: vägunderhåll
-  see: road condition, winter maintenance, snow plough, road salt, road works, gritter
+  see: road condition, winter maintenance, snow plough, road salt, road works, gritter, road authority
   see da: vintervej
   see de: Straßenmeisterei
   see lt: sniegas gatvėse
-  see ro: utilaje de deszăpezire, material antiderapant
+  see ro: material antiderapant
 
 winter maintenance:
   bg: зимно поддържане, снегопочистване, почистване на сняг, опесъчаване
@@ -3651,11 +3586,11 @@ winter maintenance:
   nl: gladheidsbestrijding, strooiroute, ?strooien, sneeuwruimen, winterdienst
   pl: zimowe utrzymanie dróg, odśnieżanie, odśnieżanie ulic, posypywanie, odśnieżanie dróg
   pt: limpeza de neve
-  ro: deszăpezire
+  ro: deszăpezire, utilaje de deszăpezire
   sk: zimná údržba, odpratávanie snehu, posyp, odhŕňanie snehu
   sl: zimska služba, pluženje snega, pluženje, posipanje, čiščenje snega
   sv: vinterväghållning, snöröjning, plogning, snöplogning, halkbekämpning, sandning
-  see: road maintenance, snow plough, gritting route
+  see: road maintenance, snow plough, gritting route, grit bin
   broader: road maintenance
 
 traffic offence:
@@ -3743,15 +3678,14 @@ parking permit:
   sl: parkirna dovolilnica, abonma za parkiranje
   sv: parkeringstillstånd, boendeparkering, boendeparkeringstillstånd, p-tillstånd, parkeringskort
   see: parking, parking meter, parking zone, residents' parking, disc parking zone, resident parking permit
+  broader: permit
   see bg: паркоматен
-  see en: parking disc
   see fi: parkkikiekko
   see ga: disc pháirceála
   see lt: m.Parking
   see nl: bezoekersparkeren
   see sk: parkovacia politika
   see sl: parkirna ura
-  broader: permit
 
 parking zone:
   bg: синя зона, зона за платено паркиране, зелена зона, платено паркиране
@@ -3778,7 +3712,7 @@ parking zone:
   sk: parkovacia zóna
   sl: modra cona, bele cone
   sv: parkeringszon, betalparkering
-  see: parking permit, parking fee, parking, disc parking zone, parking meter
+  see: parking permit, parking fee, parking, disc parking zone, parking meter, short-stay parking
   broader: parking
 
 park and ride:
@@ -3799,7 +3733,7 @@ park and ride:
   lt: statyk ir važiuok
   lv: stāvparks
   mt: ipparkja u rkeb
-  nl: transferium, P+R terrein, P+R
+  nl: transferium, P+R terrein, P+R, parkandride
   pl: parkuj i jedź, parking P+R, P+R
   pt: parque dissuasor, parque de interface, park and ride
   ro: parcare park and ride, parcare de transfer
@@ -3827,14 +3761,14 @@ bicycle parking:
   lt: dviračių stovas, dviračių saugykla
   lv: velostāvvieta, velonovietne
   mt: parkeġġ għar-roti
-  nl: fietsenstalling, fietsparkeren, fietsenrek, fietsparking, fietsbeugel, fietsnietjes
+  nl: fietsenstalling, fietsparkeren, fietsenrek, fietsparking, fietsbeugel, fietsnietjes, fietsparkeerplaats, fietsparkeerplaatsen, fietsstalling, fietsenparking
   pl: parking rowerowy, stojak rowerowy
   pt: estacionamento de bicicletas, bicicletário, suporte para bicicletas
   ro: parcare pentru biciclete, rastel de biciclete, rasteluri, parcări pentru biciclete
   sk: parkovanie bicyklov, stojan na bicykle
   sl: parkirišče za kolesa, kolesarnica, stojalo za kolesa
   sv: cykelparkering, cykelställ, cykelgarage
-  see: bicycle, parking, bicycle locker, bicycle garage
+  see: bicycle, parking, bicycle locker, bicycle garage, cycle path, bicycle rack
 
 cargo bike:
   bg: товарен велосипед, карго велосипед
@@ -3939,15 +3873,14 @@ heavy load transport:
   lt: negabaritinis krovinys, didžiagabaritis krovinys
   lv: lielgabarīta krava, smagsvara pārvadājumi
   mt: tagħbija tqila, tagħbija kbira żżejjed
-  nl: exceptioneel vervoer, zwaar transport
+  nl: exceptioneel vervoer, zwaar transport, uitzonderlijk vervoer
   pl: transport ponadgabarytowy, pojazd nienormatywny
   pt: transporte excecional
   ro: transport agabaritic
   sk: nadrozmerný náklad, nadrozmerná preprava
   sl: izredni prevoz
   sv: tungtransport, dispenstransport
-  see: truck, freight transport
-  see de: Schwerlastverkehr
+  see: truck, freight transport, heavy traffic
   broader: freight transport
 
 cold chain:
@@ -4081,7 +4014,7 @@ vehicle inspection:
   sk: technická kontrola vozidla, STK
   sl: tehnični pregled vozila, tehnični pregled
   sv: bilbesiktning, kontrollbesiktning, fordonsbesiktning, besikta bilen, besiktiga
-  see: vehicle, vehicle registration, car repair
+  see: vehicle, vehicle registration, car repair, used car
   see hu: zöldkártya
   see sv: Bilprovningen
 
@@ -4177,26 +4110,21 @@ tyre:
   sl: pnevmatika, avtoguma, gume
   sv: däck, bildäck
   see: car repair, vehicle
-  see bg: зимни гуми
-  see cs: zimní pneu
-  see da: vinterdæk, dækskifte, sommerdæk
-  see de: Winterreifen, Reifenwechsel
+  see da: dækskifte, sommerdæk
+  see de: Reifenwechsel
   see el: βουλκανιζατέρ
-  see en: winter tyres, snow chains
+  see en: snow chains
   see es: cadenas de nieve
-  see et: rehvivahetus, rehvitöökoda, talverehvid
-  see fi: talvirenkaat, rengasliike, renkaanvaihto
-  see fr: pneu hiver, pneus neige
-  see hr: zimske gume
-  see hu: téli gumi, gumicsere, gumis, gumicserék
-  see it: gomme invernali, catene da neve
-  see nl: winterbanden, bandenwissel
+  see et: rehvivahetus, rehvitöökoda
+  see fi: rengasliike, renkaanvaihto
+  see hu: gumicsere, gumis, gumicserék
+  see it: catene da neve
+  see nl: bandenwissel
   see pl: wulkanizacja, wymiana opon
   see pt: jantes
-  see ro: vulcanizare, anvelope de iarnă
-  see sk: zimné pneu
-  see sl: zimske gume, letne gume
-  see sv: vinterdäck, däckbyte, sommardäck
+  see ro: vulcanizare
+  see sl: letne gume
+  see sv: däckbyte, sommardäck
 
 driver:
   bg: шофьор, водач
@@ -4223,8 +4151,7 @@ driver:
   sk: vodič, šofér
   sl: voznik, šofer, šoferji
   sv: förare, chaufför, bilförare
-  see: driving licence, tachograph, lorry driver, bus driver, driving school, truck
-  see bg: професионален шофьор
+  see: driving licence, tachograph, lorry driver, bus driver, driving school, truck, motorist
   see de: Lenkzeiten
   see el: επαγγελματίας οδηγός
   see ro: șofer profesionist
@@ -4316,7 +4243,7 @@ bus station:
 transit route:
   bg: автобусна линия, линия на градския транспорт, маршрутна мрежа, линия
   cs: linka MHD, autobusová linka, síť linek, ?linka, autobusové linky, autobusových linek
-  da: buslinje, buslinjer, rutenet, busrute
+  da: buslinje, buslinjer, rutenet, busrute, togrute
   de: Buslinie, Liniennetz, Streckennetz, Linienverlauf, Linienverläufe, Busnetz
   el: γραμμή λεωφορείου, λεωφορειακή γραμμή, δίκτυο γραμμών
   en: bus route, transit line, transit route, bus lines
@@ -4328,21 +4255,17 @@ transit route:
   hr: autobusna linija, linije javnog prijevoza, ?linija
   hu: buszvonal, viszonylat, járathálózat, buszjáratok, viszonylatok, járathálózatok
   it: linea autobus, linee del trasporto pubblico, rete autobus, linee bus, percorsi autobus, autolinee, linee TPL, percorsi TPL, linee di superficie, linee urbane
-  lt: autobusų maršrutas, viešojo transporto maršrutai
-  lv: autobusa maršruts, sabiedriskā transporta maršruti
+  lt: autobusų maršrutas, viešojo transporto maršrutai, maršruto numeris
+  lv: autobusa maršruts, sabiedriskā transporta maršruti, maršruta numurs
   mt: rotta tal-karozza tal-linja, rotot tal-linja
   nl: buslijn, lijnennet, reisweg
-  pl: linia autobusowa, sieć linii
+  pl: linia autobusowa, sieć linii, numer linii
   pt: linha de autocarro, carreira, rede de autocarros, linhas de ônibus
   ro: linie de autobuz, trasee transport public, traseu de autobuz, trasee de autobuz
   sk: linka MHD, autobusová linka, sieť liniek, ?linka, autobusové linky, autobusových liniek
   sl: avtobusna linija, linije javnega prevoza, ?linija
   sv: busslinje, linjenät, ?linje
   see: public transport, tram line, metro line, transit map, bus, timetable
-  see da: togrute
-  see lt: maršruto numeris
-  see lv: maršruta numurs
-  see pl: numer linii
 
 transit map:
   bg: схема на градския транспорт
@@ -4398,12 +4321,7 @@ public transport disruption:
   sv: trafikstörning, inställda tåg, inställt
   see: delay, public transport, replacement bus, traffic information, road works, detour
   see el: απεργία μετρό, απεργία ΜΜΜ
-  see en: train strike, bus strike
-  see es: huelga de metro, huelga de trenes
-  see fr: grève SNCF
   see hu: mávinform
-  see it: sciopero treni, sciopero mezzi
-  see nl: treinstaking
   see pt: greve dos comboios, greve do metro
   see ro: grevă metrou, grevă STB
 
@@ -4432,7 +4350,7 @@ demand-responsive transport:
   sk: doprava na zavolanie, doprava na požiadanie
   sl: prevoz na klic, prevoz na zahtevo
   sv: anropsstyrd trafik, ringbuss
-  see: public transport, taxi
+  see: public transport, taxi, community bus
   broader: public transport
 
 school transport:
@@ -4460,7 +4378,7 @@ school transport:
   sk: školský autobus, doprava do školy
   sl: šolski prevoz, šolski avtobus
   sv: skolskjuts, skolbuss
-  see: bus, public transport, school street, route to school
+  see: bus, public transport, school street, route to school, school commuters
   see en: school run
 
 high-speed train:
@@ -4502,8 +4420,8 @@ high-speed train:
 cable car:
   bg: въжена линия, кабинков лифт, ?лифт, гондола, кабинка
   cs: lanovka, lanová dráha, lanovek
-  da: svævebane, tovbane, gondol
-  de: Seilbahn, Gondel
+  da: svævebane, tovbane, gondol, kabelbane
+  de: Seilbahn, Gondel, Bergbahn
   el: τελεφερίκ
   en: cable car, ropeway, gondola lift
   es: teleférico, telecabina
@@ -4525,8 +4443,6 @@ cable car:
   sl: žičnica, gondolska žičnica, gondola
   sv: linbana, kabinbana, gondol
   see: public transport, funicular, ski lift, chairlift
-  see da: kabelbane
-  see de: Bergbahn
   see sv: bergbana
 
 ski lift:
@@ -4641,7 +4557,7 @@ port call:
   sk: príchod lode
   sl: prihod ladje, privez ladje
   sv: hamnanlöp, fartygsanlöp
-  see: seaport, mooring, cargo handling, quay, ship
+  see: seaport, mooring, cargo handling, quay, ship, ship traffic
   see bg: пристанищна дейност
   see cs: přístavní operace
   see es: estiba
@@ -4649,12 +4565,9 @@ port call:
   see fi: laiturialue
   see fr: dockers
   see ga: beart loinge
-  see hu: kikötőhely
   see lt: krova
-  see lv: piestātne, kravu apgrozījums
-  see ro: dană
+  see lv: kravu apgrozījums
   see sk: prístavné operácie
-  see sv: kajplats
 
 transport infrastructure:
   bg: транспортна инфраструктура
@@ -4743,7 +4656,6 @@ moving company:
   see de: Umzugswagen
   see en: removal van
   see fi: muuttoauto, muuttolaatikot
-  see fr: camion de déménagement
   see hu: tehertaxi
   see lv: kravu taksi
   see nl: verhuiswagen, verhuislift
@@ -4774,21 +4686,18 @@ space industry:
   sk: kozmonautika, kozmický priemysel, vesmírny let
   sl: vesoljska industrija, vesoljski polet
   sv: rymdfart, rymdindustri
-  see: aviation, rocket
+  see: aviation, rocket, aerospace
   see bg: астронавт, космонавт
   see cs: kosmonaut, astronaut
-  see de: Luft- und Raumfahrt
   see el: αεροδιαστημική
-  see en: aerospace
-  see es: industria aeroespacial, aeroespacial, lanzadera espacial
+  see es: lanzadera espacial
   see fr: Ariane, aéronautique
   see ga: aeraspás
   see hr: astronaut
-  see it: aerospazio, ASI spazio, aerospaziale
+  see it: ASI spazio
   see mt: ajruspazju
-  see nl: lucht- en ruimtevaart
   see pl: astronauta, astronauci
-  see pt: setor aeroespacial, aeroespacial
+  see pt: setor aeroespacial
   see ro: industrie aerospațială, aerospațial
   see sk: kozmonaut, astronaut
   see sl: astronavt
@@ -4955,7 +4864,7 @@ rest area:
   sk: odpočívadlo, odpočívadiel
   sl: počivališče
   sv: rastplats, rastplatser
-  see: motorway, truck, parking, lorry parking
+  see: motorway, truck, parking, lorry parking, lay-by
   see da: vejkro, motorvejscafeteria
   see nl: wegrestaurant
   see sv: vägkrog
@@ -5013,8 +4922,8 @@ transport company:
   sk: dopravca, dopravný podnik, prepravca, dopravcovia
   sl: prevoznik, prevozno podjetje
   sv: åkeri, trafikbolag, transportföretag, trafikoperatör
-  see: transport, logistics, public transport, transport authority
-  see de: Spediteur, Busunternehmen
+  see: transport, logistics, public transport, transport authority, freight forwarding
+  see de: Busunternehmen
 
 train ticket:
   bg: железопътен билет, билет за влак
@@ -5023,10 +4932,10 @@ train ticket:
   de: Bahnticket, Zugticket
   el: εισιτήριο τρένου
   en: train ticket, rail ticket, book a train
-  es: billete de tren, comprar billete de tren
+  es: billete de tren, comprar billete de tren, billete Renfe
   et: rongipilet, rongipileti
   fi: junalippu
-  fr: billet de train, réserver un train
+  fr: billet de train, réserver un train, billet SNCF
   ga: ticéad traenach
   hr: karta za vlak, vozna karta vlak
   hu: vonatjegy
@@ -5035,36 +4944,22 @@ train ticket:
   lv: vilciena biļete
   mt: biljett tal-ferrovija
   nl: treinticket
-  pl: bilet kolejowy, bilet na pociąg
+  pl: bilet kolejowy, bilet na pociąg, bilety PKP
   pt: bilhete de comboio, comprar bilhete de comboio, passagem de trem
   ro: bilet de tren, rezervare tren
   sk: vlakový lístok, lístok na vlak
   sl: vozovnica za vlak, karta za vlak
   sv: tågbiljett
-  see: travel ticket, train
-  see bg: резервация на място
-  see cs: místenka, místenek
-  see da: pladsreservation
-  see de: Sitzplatzreservierung
-  see el: κράτηση θέσης τρένου
-  see en: seat reservation
-  see es: reserva de asiento, billete Renfe
-  see et: istekoha broneerimine
-  see fi: paikkavaraus, paikkavarauksen
-  see fr: réservation de place, billet SNCF, SNCF Connect
-  see hr: rezervacija sjedala
-  see hu: helyjegy
-  see it: prenotazione posto
-  see lt: vietos rezervavimas
-  see lv: sēdvietas rezervācija
-  see nl: zitplaatsreservering
-  see pl: miejscówka, bilety PKP, miejscówek
-  see pt: reserva de lugar
-  see ro: rezervare loc, bilete CFR
-  see sk: miestenka, miesteniek
-  see sl: rezervacija sedeža
-  see sv: platsreservation, sittplatsbiljett
+  see: travel ticket, train, seat reservation
   broader: travel ticket
+  see cs: místenek
+  see el: κράτηση θέσης τρένου
+  see fi: paikkavarauksen
+  see fr: SNCF Connect
+  see pl: miejscówek
+  see ro: bilete CFR
+  see sk: miesteniek
+  see sv: sittplatsbiljett
 
 sustainable mobility:
   bg: устойчива мобилност
@@ -5146,13 +5041,7 @@ traffic sensor:
   sk: dopravný senzor
   sl: prometni senzor
   sv: trafiksensor, trafiksensorer
-  see: traffic count, traffic management, traffic camera, induction loop
-  see cs: parkovací senzor
-  see de: Parksensor
-  see en: floating car data, parking sensor
-  see es: sensor de aparcamiento
-  see et: parkimisandur
-  see nl: parkeersensor
+  see: traffic count, traffic management, traffic camera, induction loop, parking sensor, floating car data
   broader: sensor
 
 traffic camera:
@@ -5290,24 +5179,18 @@ season ticket:
   sk: predplatný cestovný lístok, električenka, mesačník, mesačný lístok, ročný lístok, električeniek
   sl: mesečna vozovnica, terminska vozovnica, mesečna karta, letna vozovnica
   sv: periodkort, månadskort, årskort, periodbiljett
-  see: travel ticket, public transport, Deutschlandticket, fare zone
+  see: travel ticket, public transport, Deutschlandticket, fare zone, transport card
+  broader: travel ticket
   see da: ungdomskort
   see de: Klimaticket
-  see en: transport card
-  see es: tarjeta de transporte, abono joven
-  see fi: matkakortti, HSL-kortti
-  see fr: carte de transport, Navigo, pass Navigo
+  see es: abono joven
+  see fi: HSL-kortti
+  see fr: Navigo, pass Navigo
   see hu: diákbérlet, országbérlet
-  see it: tessera di trasporto
-  see lt: transporto kortelė
   see lv: e-talons
   see mt: tallinja card
-  see nl: ov-chipkaart
-  see pl: karta miejska
   see pt: passe sub23, Andante
-  see ro: card de transport
-  see sv: resekort, SL-kort
-  broader: travel ticket
+  see sv: SL-kort
 
 Deutschlandticket:
   bg: Deutschlandticket
@@ -5362,20 +5245,11 @@ passenger rights:
   sk: práva cestujúcich, odškodnenie za meškanie letu
   sl: pravice potnikov, odškodnina za zamudo
   sv: passagerarrättigheter, förseningsersättning, ersättning vid försening
-  see: passenger, delay, flight, flight delay
-  see bg: отменен полет
-  see cs: zrušený let
-  see en: cancelled flight
-  see es: vuelo cancelado, devolución de billete
-  see fr: remboursement billet, vol annulé
-  see hr: otkazan let
-  see it: volo cancellato
-  see pl: odwołany lot
-  see pt: reembolso de bilhete, voo cancelado
-  see ro: zbor anulat
-  see sk: zrušený let
-  see sl: odpovedan let
+  see: passenger, delay, flight, flight delay, cancelled flight
   broader: consumer protection
+  see es: devolución de billete
+  see fr: remboursement billet
+  see pt: reembolso de bilhete
 
 air freight:
   bg: въздушни товарни превози, авиокарго
@@ -5431,7 +5305,7 @@ vehicle emissions:
   sk: emisie vozidiel, výfuk
   sl: emisije vozil, izpuh
   sv: fordonsutsläpp, bilutsläpp
-  see: car, low-emission zone, emission standard, fuel consumption, air pollution
+  see: car, low-emission zone, emission standard, fuel consumption, air quality, exhaust gas
   see de: Euro 6
   see el: κάρτα καυσαερίων
   see es: norma Euro 6
@@ -5471,9 +5345,9 @@ parking occupancy:
   bg: свободни паркоместа, заетост на паркинги, свободни места за паркиране
   cs: volná parkovací místa, obsazenost parkovišť
   da: ledige p-pladser, parkeringsbelægning, ledige parkeringspladser
-  de: freie Parkplätze, Parkhausbelegung, freier Parkplatz
+  de: freie Parkplätze, Parkhausbelegung, freier Parkplatz, freie Plätze in Parkhäusern, Belegung Parkhäuser, Parkplatzbelegung, freie Stellplätze
   el: ελεύθερες θέσεις στάθμευσης, πληρότητα πάρκινγκ, ελεύθερο πάρκινγκ
-  en: parking occupancy, free parking spaces, parking availability, free parking spots, available parking
+  en: parking occupancy, free parking spaces, parking availability, free parking spots, available parking, car park occupancy
   es: plazas de aparcamiento libres, ocupación de aparcamientos, ?plazas libres, parking libre, aparcamiento libre, ocupación de parkings
   et: vabad parkimiskohad, parklate täituvus
   fi: vapaat pysäköintipaikat, pysäköinnin käyttöaste, vapaa parkkipaikka
@@ -5481,18 +5355,19 @@ parking occupancy:
   ga: spásanna páirceála ar fáil
   hr: slobodna parkirna mjesta, popunjenost parkirališta
   hu: szabad parkolóhelyek, parkolók telítettsége, szabad parkoló
-  it: parcheggi liberi, posti auto disponibili, occupazione parcheggi, ?posti liberi
+  it: parcheggi liberi, posti auto disponibili, occupazione parcheggi, ?posti liberi, posti auto liberi
   lt: laisvos parkavimo vietos, aikštelių užimtumas, laisvos stovėjimo vietos
   lv: brīvās stāvvietas, stāvvietu noslogojums
   mt: spazji tal-parkeġġ disponibbli, postijiet tal-parkeġġ battala
-  nl: vrije parkeerplaatsen, parkeerbezetting, vrije parkeerplekken
+  nl: vrije parkeerplaatsen, parkeerbezetting, vrije parkeerplekken, bezetting parkeergarages, bezetting parking, parkeergarage bezetting
   pl: wolne miejsca parkingowe, zajętość parkingów
   pt: lugares de estacionamento livres, ocupação de parques, lugares livres, parque livre, lugares disponíveis
   ro: locuri de parcare libere, gradul de ocupare a parcărilor, parcare liberă, locuri libere
   sk: voľné parkovacie miesta, obsadenosť parkovísk
   sl: prosta parkirna mesta, zasedenost parkirišč
   sv: lediga parkeringsplatser, parkeringsbeläggning, lediga p-platser
-  see: parking, traffic sensor, parking guidance
+  see: parking, traffic sensor, parking guidance, parking garage, real-time data
+  broader: parking
 
 abandoned vehicle:
   bg: изоставен автомобил

@@ -25,7 +25,7 @@ telecommunications:
   sk: telekomunikácie, elektronické komunikácie, telekomunikačný
   sl: telekomunikacije, elektronske komunikacije, telekom, telekomunikacijski
   sv: telekommunikation, elektronisk kommunikation, telekom, tele, telekombransch
-  see: internet, mobile network, telephone, telecom operator
+  see: internet, mobile network, telephone, telecom operator, telecom regulator, two-way radio
   see de: Telekom, Telko
   see el: επικοινωνίες
   see ga: cumarsáid
@@ -56,7 +56,7 @@ telecom operator:
   sk: telekomunikačný operátor, ?operátor
   sl: telekomunikacijski operater, ?operater, ?operaterji
   sv: teleoperatör, telekomoperatör, ?operatör, telebolag
-  see: internet provider, mobile network, telecommunications, mobile operator
+  see: internet provider, mobile network, telecommunications, mobile operator, number portability
   see bg: Виваком, Йеттел
   see cs: T-Mobile, Vodafone
   see da: TDC, Telenor
@@ -255,14 +255,10 @@ broadband coverage:
   sk: pokrytie internetom, pokrytie širokopásmovým internetom
   sl: pokritost s širokopasovnim internetom
   sv: bredbandstäckning, bredbandskarta, bredbandskartläggning
-  see: broadband, mobile coverage, fibre optic, dead zone
-  see el: διαθεσιμότητα οπτικής ίνας
-  see en: fibre availability, fibre coverage
-  see es: cobertura de fibra
-  see fr: carte fibre, éligibilité fibre, déploiement fibre
-  see it: copertura fibra, copertura ADSL
+  see: broadband, mobile coverage, fibre optic, dead zone, digital divide, network rollout
+  see fr: éligibilité fibre, déploiement fibre
+  see it: copertura ADSL
   see pt: cobertura de fibra
-  see ro: acoperire fibră
   see sl: bele lise
 
 fibre optic:
@@ -290,7 +286,7 @@ fibre optic:
   sk: optický internet, optické vlákno, optická sieť, optika do domu, optický kábel, optických vlákien
   sl: optično vlakno, optično omrežje, optični internet, optični kabel
   sv: fiber, fibernät, optisk fiber, bredband via fiber, fiberanslutning, fiberkabel, fiberbredband
-  see: broadband, telecom infrastructure
+  see: broadband, telecom infrastructure, broadband coverage
   broader: broadband
 
 DSL:
@@ -319,13 +315,10 @@ DSL:
   sl: DSL, ADSL
   sv: DSL, ADSL
   see: broadband, internet access, cable internet, cable television
-  see cs: VDSL
-  see de: VDSL
-  see el: VDSL
-  see fr: VDSL, fin du cuivre
+  broader: broadband
+  see fr: fin du cuivre
   see pl: kablówek
   see sk: kábloviek
-  broader: broadband
 
 cable internet:
   bg: кабелен интернет
@@ -530,7 +523,7 @@ bandwidth:
   sk: šírka pásma, prenosová rýchlosť, priepustnosť
   sl: pasovna širina, hitrost prenosa, prepustnost
   sv: bandbredd, dataöverföringshastighet
-  see: internet speed, internet traffic, latency
+  see: internet speed, internet traffic, latency, quality of service
   see bg: пинг
   see cs: ping
   see en: ping, Mbps
@@ -596,7 +589,7 @@ internet traffic:
   sk: internetová prevádzka, dátová prevádzka
   sl: internetni promet, podatkovni promet
   sv: internettrafik, datatrafik
-  see: bandwidth, network monitoring
+  see: bandwidth, network monitoring, network interconnection
   see de: Datenvolumen
   see en: data volume
   see et: andmemaht
@@ -631,18 +624,18 @@ mobile network:
   sl: mobilno omrežje, mobilne komunikacije, mobilna telefonija
   sv: mobilnät, mobiltelefonnät, mobilkommunikation, mobilnätet, mobiltelefoni
   see: 5G, mobile coverage, telecom operator
-  see bg: мобилен, GSM, мобилни
-  see cs: GSM, mobilní
+  broader: telecommunications
+  see bg: мобилен, мобилни
+  see cs: mobilní
   see en: phone network
   see es: red telefónica
   see fr: réseau téléphonique
-  see hr: mobilni, GSM
+  see hr: mobilni
   see lv: mobilais
-  see pl: komórkowy, GSM
+  see pl: komórkowy
   see ro: rețea de telefonie
-  see sk: GSM, mobilný
-  see sl: mobilni, GSM
-  broader: telecommunications
+  see sk: mobilný
+  see sl: mobilni
 
 5G:
   bg: 5G, мрежа от пето поколение
@@ -669,7 +662,7 @@ mobile network:
   sk: 5G, sieť 5G
   sl: 5G, omrežje 5G
   sv: 5G, 5G-nät
-  see: mobile network, 4G, private mobile network, mobile coverage
+  see: mobile network, 4G, private mobile network, mobile coverage, mobile router, network slicing
   broader: mobile network
 
 4G:
@@ -706,7 +699,7 @@ private mobile network:
   da: privat 5G-net, privat mobilnet
   de: Campusnetz, privates 5G-Netz, Campus-Netzwerk
   el: ιδιωτικό δίκτυο 5G
-  en: private mobile network, private 5G
+  en: private mobile network, private 5G, campus network
   es: red 5G privada, red privada móvil
   et: privaatne 5G võrk, erivõrk, erivõrgu
   fi: yksityisverkko, yksityinen 5G-verkko, paikallisverkko 5G
@@ -726,7 +719,6 @@ private mobile network:
   sl: zasebno omrežje 5G
   sv: privat 5G-nät, privat mobilnät
   see: 5G, industry 4.0, edge computing
-  see en: campus network
   broader: mobile network
 
 mobile coverage:
@@ -754,18 +746,10 @@ mobile coverage:
   sk: pokrytie mobilným signálom, mobilný signál, ?signál, mapa pokrytia, ?pokrytie
   sl: pokritost z mobilnim signalom, mobilni signal, ?signal, karta pokritosti, pokritost s signalom
   sv: mobiltäckning, täckningskarta, nättäckning, ?täckning
-  see: mobile network, mobile mast, broadband coverage, dead zone
+  see: mobile network, mobile mast, broadband coverage, dead zone, 5G, 4G
   see bg: няма обхват
   see da: dårlig dækning
-  see en: 5G coverage
-  see es: cobertura 5G
-  see fr: couverture 4G, couverture 5G
-  see it: copertura 5G, copertura 4G
   see lt: blogas ryšys
-  see nl: 4G-dekking
-  see pl: zasięg LTE
-  see pt: cobertura 5G
-  see ro: acoperire 5G
   see sv: dålig täckning
 
 mobile mast:
@@ -793,14 +777,9 @@ mobile mast:
   sk: základňová stanica, mobilný vysielač, BTS, ?stožiar
   sl: bazna postaja, antenski stolp, oddajnik mobilni
   sv: mobilmast, basstation, telemast, mobilmaster, mobilantenn, ?master
-  see: mobile coverage, mobile network, electromagnetic field
-  see en: 5G mast, 5G antenna
-  see es: antena 5G, repetidor
-  see fr: antenne 5G
-  see it: antenne 5G
-  see pt: antenas 5G
-  see ro: antene 5G
+  see: mobile coverage, mobile network, electromagnetic field, antenna
   broader: telecom infrastructure
+  see es: repetidor
 
 radio spectrum:
   bg: радиочестотен спектър, радиочестоти, ?честоти
@@ -827,7 +806,7 @@ radio spectrum:
   sk: rádiové spektrum, rádiové frekvencie, ?frekvencie
   sl: radijski spekter, radijske frekvence, ?frekvence
   sv: radiospektrum, radiofrekvenser
-  see: mobile network, telecom regulator
+  see: mobile network, telecom regulator, antenna
   see de: Frequenzvergabe
   see en: frequency allocation
   see fr: attribution de fréquences, ANFR
@@ -887,7 +866,7 @@ SIM card:
   sk: SIM karta, SIMka, SIM
   sl: kartica SIM, SIM, SIM kartica
   sv: SIM-kort, simkort, sim
-  see: mobile tariff, smartphone, eSIM, prepaid mobile
+  see: mobile tariff, smartphone, eSIM, prepaid mobile, machine-to-machine communication
   see it: schede telefoniche
   see pl: starter
 
@@ -944,7 +923,7 @@ mobile tariff:
   sk: mobilný paušál, dátový balík, paušál na mobil, mobilná tarifa
   sl: mobilni paket, naročnina za telefon, paket za telefon
   sv: mobilabonnemang, surfpott
-  see: mobile network, SIM card, price comparison, mobile data, prepaid mobile, mobile internet
+  see: mobile network, SIM card, price comparison, mobile data, prepaid mobile, roaming
   see bg: неограничени минути
   see cs: volání neomezeně
   see da: billigt mobilabonnement
@@ -956,29 +935,29 @@ mobile tariff:
 mobile data:
   bg: мобилни данни
   cs: mobilní data
-  da: mobildata
-  de: mobile Daten
+  da: mobildata, mobilt bredbånd
+  de: mobile Daten, mobiles Internet
   el: δεδομένα κινητής
-  en: mobile data
-  es: datos móviles
+  en: mobile data, mobile internet, mobile broadband
+  es: datos móviles, internet móvil, banda ancha móvil
   et: mobiilne andmeside, mobiilne internet
-  fi: mobiilidata
-  fr: données mobiles
+  fi: mobiilidata, mobiililaajakaista
+  fr: données mobiles, internet mobile
   ga: sonraí móibíleacha
   hr: mobilni podaci
   hu: mobilinternet, mobilinternetek
-  it: dati mobili
+  it: dati mobili, internet mobile, banda larga mobile
   lt: mobilusis internetas, mobilieji duomenys, mobilus internetas
   lv: mobilie dati, mobilais internets
   mt: data mobbli
-  nl: mobiele data
+  nl: mobiele data, mobiel internet
   pl: internet mobilny
   pt: dados móveis
   ro: date mobile
   sk: mobilné dáta
   sl: mobilni podatki
-  sv: mobildata, mobilsurf
-  see: mobile tariff, mobile network, prepaid mobile, mobile internet
+  sv: mobildata, mobilsurf, mobilt bredband
+  see: mobile tariff, mobile network, prepaid mobile, mobile router
 
 prepaid mobile:
   bg: предплатена карта
@@ -1005,7 +984,7 @@ prepaid mobile:
   sk: predplatená karta
   sl: predplačniška kartica
   sv: kontantkort
-  see: mobile tariff, SIM card, prepaid, eSIM, mobile data, mobile internet
+  see: mobile tariff, SIM card, prepaid, eSIM, mobile data
   broader: mobile tariff
 
 smartphone:
@@ -1199,7 +1178,7 @@ telephone number:
   sk: telefónne číslo, číslo telefónu, telefónny kontakt, telefónnych čísiel
   sl: telefonska številka, številka telefona
   sv: telefonnummer, telefonnumret, mobilnummer, ?nummer
-  see: telephone, telephone directory, area code, number portability
+  see: telephone, telephone directory, area code, number portability, hotline
   broader: contact details
 
 telephone directory:
@@ -1282,12 +1261,9 @@ internet telephony:
   sl: internetna telefonija, VoIP, IP-telefonija, klici prek interneta
   sv: IP-telefoni, VoIP, internettelefoni
   see: telephone system, telephone, video conferencing
-  see de: SIP
-  see en: SIP, IP phone
-  see es: SIP
-  see fr: softphone, SIP
-  see pt: SIP
   broader: telephone
+  see en: IP phone
+  see fr: softphone
 
 telephone system:
   bg: телефонна централа, облачна централа
@@ -1344,12 +1320,9 @@ text message:
   see: instant messaging, push notification
   see bg: съобщение, съобщения
   see cs: SMS brána, hromadné SMS
-  see de: SMS-Gateway
   see el: μαζικά SMS
-  see en: SMS gateway
   see hr: poruka
   see mt: messaġġ
-  see pl: bramka SMS
   see sk: hromadné SMS
 
 push notification:
@@ -1521,7 +1494,7 @@ webinar:
   es: webinar, seminario web, seminario en línea, webinars, seminario online, webinario
   et: veebiseminar, webinar
   fi: webinaari, verkkoseminaari, nettiseminaari
-  fr: webinaire, séminaire en ligne, webinar
+  fr: webinaire, séminaire en ligne, webinar, conférence en ligne
   ga: seimineár gréasáin, webinar, seimineáir ghréasáin
   hr: webinar, internetski seminar, online predavanje
   hu: webinárium, online szeminárium, webinár, webináriumok
@@ -1538,7 +1511,6 @@ webinar:
   sv: webbinarium, webbseminarium, webinar, webinarium, onlineseminarium
   see: video conferencing, course
   see en: web conference, online event
-  see fr: conférence en ligne
   see it: conferenza online
   see pl: szkolenie online
 
@@ -1567,7 +1539,7 @@ video streaming:
   sk: streamovanie videa, stream, streaming
   sl: pretakanje videa, streaming
   sv: videoströmning, streaming
-  see: content delivery network, streaming service, webcam, live stream
+  see: content delivery network, streaming service, webcam, live stream, transcoding
   see sl: prenos tekme
 
 live stream:
@@ -1623,25 +1595,20 @@ instant messaging:
   sk: okamžité správy, čet, chat, četovanie
   sl: neposredno sporočanje, klepet, klepetalnik, chat
   sv: snabbmeddelanden, chatt, meddelandeapp, chat, meddelandetjänst
-  see: video conferencing, secure messaging, text message, WhatsApp
+  see: video conferencing, secure messaging, text message, WhatsApp, online forum, unified communications
   see bg: Viber, Вайбър, Messenger
   see da: Signal, Messenger, beskeder
   see de: Nachrichten senden
   see el: μηνύματα, Viber
-  see en: Telegram
-  see es: Telegram
   see et: Messenger
   see fi: Signal
   see fr: Tchap
   see ga: teachtaireachtaí, comhrá
   see hr: Messenger, Viber
   see hu: Viber, Messenger
-  see it: Telegram
   see lt: Messenger
   see mt: Messenger
   see pl: Messenger, Signal
-  see pt: Telegram
-  see ro: Telegram
   see sk: Messenger
   see sl: Messenger, Viber
   see sv: Signal
@@ -1699,15 +1666,12 @@ online forum:
   sk: internetové fórum, diskusné fórum, fórum
   sl: spletni forum, razpravni forum, forum
   sv: nätforum, diskussionsforum, forum
-  see: social media, instant messaging
+  see: social media, instant messaging, online community
   see bg: дискусия
   see cs: diskuse
   see de: Community
-  see en: online community
-  see es: comunidad online
-  see fr: communauté en ligne
   see hr: rasprava
-  see it: comunità online, community
+  see it: community
   see pt: comunidade online
   see ro: comunitate online
   see sk: diskusia, diskusií
@@ -1740,9 +1704,7 @@ email:
   sl: e-pošta, elektronska pošta, mail, email, e-mail, mejl
   sv: e-post, mejl, elektronisk post, mail, epost, e-mail
   see: email hosting, newsletter, email security, email address
-  see en: webmail, inbox
-  see es: correo web
-  see nl: webmail
+  see en: inbox
   see pt: caixa de entrada
 
 email hosting:
@@ -1770,7 +1732,8 @@ email hosting:
   sk: mailhosting, firemný e-mail
   sl: gostovanje e-pošte, e-pošta za podjetje, službeni mail
   sv: e-posttjänst
-  see: email, web hosting, collaboration software, mail server, email account
+  see: email, web hosting, collaboration software, mail server, email account, email forwarding
+  broader: hosting
   see bg: Outlook
   see cs: Outlook
   see da: Exchange
@@ -1783,7 +1746,6 @@ email hosting:
   see sk: Outlook
   see sl: Outlook
   see sv: Exchange
-  broader: hosting
 
 mail server:
   bg: мейл сървър
@@ -1957,7 +1919,7 @@ domain name:
   sk: doména, doménové meno
   sl: domena, ime domene
   sv: domännamn, domän, domännamnet
-  see: DNS, web hosting, website, domain registration
+  see: DNS, web hosting, website, domain registration, web address
   see bg: bg домейн
   see fi: fi-tunnus
   see fr: registrar
@@ -2017,12 +1979,10 @@ DNS:
   sk: DNS, systém doménových mien
   sl: DNS, sistem domenskih imen
   sv: DNS, domännamnssystem
-  see: domain name, IP address, name server
-  see en: DNS resolver, DNS hosting
-  see es: zona DNS
-  see fr: résolveur DNS, zone DNS
+  see: domain name, IP address, name server, top-level domain
+  see en: DNS resolver
+  see fr: résolveur DNS
   see it: record DNS
-  see pt: zona DNS
   see ro: zonă DNS
 
 name server:
@@ -2078,13 +2038,9 @@ IP address:
   sk: IP adresa, IP
   sl: naslov IP, IP naslov, IP
   sv: IP-adress, IP-nummer
-  see: DNS, computer network, IPv6, IPv4
-  see en: floating IP, static IP, fixed IP
-  see es: IP fija
-  see fr: IP fixe, adresse IP fixe
-  see it: IP statico, IP pubblico
-  see pt: IP fixo
-  see ro: IP static, IP fix
+  see: DNS, computer network, IPv6, IPv4, network protocol
+  see en: floating IP
+  see it: IP pubblico
 
 IPv6:
   bg: IPv6
@@ -2197,9 +2153,9 @@ public wifi:
   sk: verejná wifi, bezplatná wifi, hotspot, free wifi, internet zadarmo
   sl: javni Wi-Fi, brezplačni Wi-Fi, dostopna točka Wi-Fi, brezplačen internet, hotspot, javni wifi
   sv: offentligt wifi, gratis wifi, trådlös surfzon, gratis internet, öppet wifi, wifi-surfzon, hotspot
-  see: wireless internet, internet access, public space, WiFi4EU
-  see de: Freifunk
+  see: wireless internet, internet access, public space, WiFi4EU, community network
   broader: wireless internet
+  see de: Freifunk
 
 WiFi4EU:
   bg: WiFi4EU
@@ -2243,7 +2199,7 @@ router:
   ga: ródaire, router, ródairí
   hr: usmjerivač, router, ruter
   hu: router, útválasztó, wifi router
-  it: router
+  it: router, modem router
   lt: maršrutizatorius, maršruto parinktuvas, routeris
   lv: maršrutētājs, rūteris
   mt: router, routers
@@ -2254,12 +2210,11 @@ router:
   sk: router, smerovač
   sl: usmerjevalnik, router, ruter
   sv: router, routrar, wifi-router, trådlös router
-  see: network equipment, wireless internet, modem, wireless access point
+  see: network equipment, wireless internet, modem, wireless access point, network gateway
+  broader: network equipment
   see de: Fritzbox
   see es: repetidor wifi
   see fr: livebox
-  see it: modem router
-  broader: network equipment
 
 modem:
   bg: модем
@@ -2342,7 +2297,7 @@ network equipment:
   sk: sieťové zariadenia
   sl: omrežna oprema
   sv: nätverksutrustning, nätverksprodukter
-  see: computer network, router, computer hardware, network switch
+  see: computer network, router, computer hardware, network switch, network cable
   see en: Cisco
   see es: Cisco
   see fr: Cisco
@@ -2464,7 +2419,7 @@ wide area network:
   sk: rozsiahla sieť, WAN
   sl: prostrano omrežje, WAN
   sv: fjärrnät, WAN
-  see: leased line, virtual private network, computer network, SD-WAN, corporate network
+  see: leased line, virtual private network, computer network, SD-WAN, corporate network, government network
   broader: computer network
 
 SD-WAN:
@@ -2492,7 +2447,7 @@ SD-WAN:
   sk: SD-WAN
   sl: SD-WAN
   sv: SD-WAN
-  see: wide area network, corporate network
+  see: wide area network, corporate network, virtual private network
   broader: wide area network
 
 corporate network:
@@ -2548,7 +2503,7 @@ virtual private network:
   sk: VPN, virtuálna privátna sieť, VPN pripojenie
   sl: VPN, navidezno zasebno omrežje, VPN povezava
   sv: VPN, virtuellt privat nätverk, VPN-tjänst, VPN-anslutning, VPN-tunnel
-  see: network security, remote work, secure connection
+  see: network security, remote work, secure connection, remote access, SD-WAN, zero trust
 
 leased line:
   bg: наета линия, директна свързаност
@@ -2631,7 +2586,7 @@ network interconnection:
   sk: prepojenie sietí, peering
   sl: medomrežna povezava, peering
   sv: samtrafik mellan nät, peering
-  see: internet traffic, data centre, backbone network, internet exchange point
+  see: internet traffic, data centre, backbone network, internet exchange point, leased line
 
 internet exchange point:
   bg: точка за обмен на интернет трафик
@@ -2741,7 +2696,7 @@ content delivery network:
   sk: sieť na doručovanie obsahu, CDN
   sl: omrežje za dostavo vsebin, CDN
   sv: innehållsleveransnätverk, CDN
-  see: cache, web hosting, video streaming, Cloudflare
+  see: cache, web hosting, video streaming, Cloudflare, edge computing
   see pl: przyspieszenie strony
 
 Cloudflare:
@@ -2825,19 +2780,6 @@ proxy server:
   sl: posredniški strežnik, proxy
   sv: proxyserver
   see: load balancer, web server
-  see cs: reverzní proxy
-  see da: reverse proxy
-  see de: Reverse Proxy
-  see en: reverse proxy
-  see es: proxy inverso
-  see fr: proxy inverse
-  see hu: fordított proxy
-  see it: reverse proxy
-  see nl: reverse proxy
-  see pt: proxy inverso
-  see ro: proxy invers
-  see sk: reverzné proxy
-  see sv: omvänd proxy
 
 network management:
   bg: управление на мрежи, мрежово администриране
@@ -2891,7 +2833,7 @@ network monitoring:
   sk: monitorovanie siete, monitoring siete
   sl: nadzor omrežja, spremljanje omrežja
   sv: nätverksövervakning
-  see: IT monitoring, network management, network outage
+  see: IT monitoring, network management, network outage, internet traffic, quality of service
   broader: IT monitoring
 
 network outage:
@@ -2947,7 +2889,7 @@ network protocol:
   sk: sieťový protokol, komunikačný protokol
   sl: omrežni protokol, komunikacijski protokol
   sv: nätverksprotokoll, kommunikationsprotokoll
-  see: computer network, IP address, TCP/IP, HTTP
+  see: computer network, IP address, TCP/IP, HTTP, MQTT, time server
 
 TCP/IP:
   bg: TCP/IP
@@ -3030,8 +2972,7 @@ software-defined networking:
   sk: softvérovo definovaná sieť, SDN
   sl: programsko določeno omrežje, SDN
   sv: programvarudefinierat nätverk, SDN
-  see: computer network, virtualization, infrastructure as a service, virtual network
-  see en: VPC
+  see: computer network, virtualization, infrastructure as a service, virtual network, virtual private cloud, network slicing
 
 virtual network:
   bg: виртуална мрежа
@@ -3086,7 +3027,7 @@ telecom infrastructure:
   sk: telekomunikačná infraštruktúra
   sl: telekomunikacijska infrastruktura
   sv: teleinfrastruktur
-  see: fibre optic, mobile mast, utility network, cable duct
+  see: fibre optic, mobile mast, utility network, cable duct, network planning
   see fi: televerkko
   see fr: génie civil télécom
   see hu: alépítmény
@@ -3230,8 +3171,6 @@ digital divide:
   sl: digitalni razkorak
   sv: digital klyfta, digitalt utanförskap
   see: internet access, digital skills, broadband coverage, digital inclusion, digital economy, internet usage, DESI
-  see bg: интернет потребители
-  see cs: uživatelé internetu
   see es: analfabetismo digital
   see fr: illectronisme
   see nl: digibeet
@@ -3289,7 +3228,8 @@ telecom regulator:
   sk: regulátor telekomunikácií
   sl: regulator telekomunikacij
   sv: telemyndighet
-  see: telecommunications, radio spectrum, net neutrality
+  see: telecommunications, radio spectrum, net neutrality, internet censorship
+  broader: supervisory authority
   see de: Telekommunikationsregulierung
   see el: ΕΕΤΤ
   see en: telecommunications regulation
@@ -3302,7 +3242,6 @@ telecom regulator:
   see mt: MCA
   see pt: ANACOM
   see ro: ANCOM
-  broader: supervisory authority
 
 net neutrality:
   bg: мрежова неутралност
@@ -3337,7 +3276,7 @@ edge computing:
   da: edge computing, databehandling ved kanten
   de: Edge-Computing, Randdatenverarbeitung
   el: υπολογιστική παρυφών, υπολογιστική στα άκρα του δικτύου, edge computing, edge, υπολογιστική αιχμής
-  en: edge computing, edge cloud, ?edge
+  en: edge computing, edge cloud, ?edge, multi-access edge computing
   es: computación en el borde, computación perimetral, edge computing, ?edge, informática perimetral
   et: servtöötlus, servaarvutus, edge computing
   fi: reunalaskenta, edge computing
@@ -3356,9 +3295,7 @@ edge computing:
   sk: edge computing, výpočty na okraji siete, hraničné výpočty, edge
   sl: računalništvo na robu, robno računalništvo, edge computing, edge
   sv: kantdatabehandling, edge computing, edge-beräkning
-  see: edge node, Internet of Things, cloud computing
-  see de: Fog-Computing
-  see en: fog computing, multi-access edge computing
+  see: edge node, Internet of Things, cloud computing, fog computing, edge data centre, IoT gateway, content delivery network
 
 edge node:
   bg: периферен възел
@@ -3366,7 +3303,7 @@ edge node:
   da: edge-server
   de: Edge-Server, Edge-Knoten
   el: κόμβος παρυφών, διακομιστής παρυφών
-  en: edge node, edge server
+  en: edge node, edge server, edge device
   es: nodo de borde, servidor perimetral
   et: servasõlm
   fi: reunapalvelin, reunasolmu, reunapalvelimen
@@ -3386,9 +3323,8 @@ edge node:
   sl: robno vozlišče, robni strežnik
   sv: kantnod, edge-server
   see: edge computing, data centre, IoT gateway, edge data centre
-  see bg: крайно устройство
-  see en: edge device
   broader: edge computing
+  see bg: крайно устройство
 
 edge data centre:
   bg: периферен център за данни
@@ -3470,7 +3406,7 @@ IoT platform:
   sk: IoT platforma, platforma internetu vecí
   sl: platforma IoT, platforma za internet stvari
   sv: IoT-plattform
-  see: Internet of Things, device management, sensor data
+  see: Internet of Things, device management, sensor data, MQTT
 
 IoT device:
   bg: IoT устройство, свързано устройство, умно устройство
@@ -3551,7 +3487,7 @@ sensor data:
   sk: údaje zo senzorov, senzorové dáta
   sl: podatki senzorjev, senzorski podatki
   sv: sensordata
-  see: sensor, real-time data, telemetry
+  see: sensor, real-time data, telemetry, IoT platform
 
 sensor network:
   bg: сензорна мрежа, мрежа от сензори
@@ -3578,7 +3514,7 @@ sensor network:
   sk: senzorová sieť, sieť senzorov
   sl: senzorsko omrežje
   sv: sensornätverk, sensornät
-  see: sensor, LoRaWAN, environmental monitoring
+  see: sensor, LoRaWAN, environmental monitoring, citizen sensing
 
 temperature sensor:
   bg: температурен датчик, температурен сензор
@@ -3729,7 +3665,7 @@ people counting:
   de: Personenzählung, Besucherzähler, Passantenfrequenz
   el: καταμέτρηση ατόμων, μετρητής επισκεπτών
   en: people counting, footfall counter, occupancy counter, people counter, visitor counter, count people
-  es: conteo de personas, contador de personas, afluencia peatonal, contar personas, aforo de personas
+  es: conteo de personas, contador de personas, afluencia peatonal, contar personas, aforo de personas, control de aforo
   et: inimeste loendamine, külastajate loendur, inimeste loendamise
   fi: henkilölaskenta, jalankulkijalaskenta
   fr: comptage de personnes, compteur de passage, comptage de piétons, compteur de visiteurs, compteurs de personnes
@@ -3747,8 +3683,7 @@ people counting:
   sk: počítanie osôb, počítadlo návštevníkov
   sl: štetje ljudi, števec obiskovalcev
   sv: personräkning, besöksräknare, fotgängarräkning
-  see: sensor, visitor numbers, traffic count
-  see es: control de aforo
+  see: sensor, visitor numbers, traffic count, footfall
 
 LoRaWAN:
   bg: LoRaWAN
@@ -3775,15 +3710,12 @@ LoRaWAN:
   sk: LoRaWAN
   sl: LoRaWAN
   sv: LoRaWAN
-  see: LPWAN, sensor network, Internet of Things, IoT gateway, NB-IoT
+  see: LPWAN, sensor network, Internet of Things, IoT gateway, NB-IoT, Sigfox
+  broader: LPWAN
   see cs: Sigfox
-  see es: Sigfox
-  see fr: Sigfox
-  see it: Sigfox
   see pt: Sigfox
   see ro: Sigfox
   see sk: Sigfox
-  broader: LPWAN
 
 NB-IoT:
   bg: NB-IoT
@@ -3865,7 +3797,7 @@ Bluetooth:
   sk: Bluetooth
   sl: Bluetooth
   sv: Bluetooth
-  see: wireless internet, NFC, Bluetooth beacon, IoT device, Zigbee
+  see: wireless internet, NFC, Bluetooth beacon, IoT device, Zigbee, RFID
 
 NFC:
   bg: NFC
@@ -3879,7 +3811,7 @@ NFC:
   fi: NFC, lähikenttäviestintä
   fr: NFC, communication en champ proche
   ga: NFC, cumarsáid neasréimse
-  hr: NFC
+  hr: NFC, komunikacija kratkog dometa
   hu: NFC, közeli kommunikáció
   it: NFC, comunicazione in prossimità
   lt: NFC, artimojo lauko ryšys
@@ -3890,15 +3822,13 @@ NFC:
   pt: NFC, comunicação de campo próximo
   ro: NFC, comunicare în câmp apropiat
   sk: NFC
-  sl: NFC
+  sl: NFC, komunikacija kratkega dosega
   sv: NFC, närfältskommunikation
-  see: RFID, Bluetooth, wireless internet, IoT device, Zigbee
+  see: RFID, Bluetooth, wireless internet, IoT device, Zigbee, Bluetooth beacon
   see bg: безконтактна комуникация
   see cs: bezkontaktní komunikace, bezdrátový, bezkontaktní
-  see hr: komunikacija kratkog dometa
   see pl: bezprzewodowy, płatność zbliżeniowa
   see sk: bezkontaktná komunikácia, bezdrôtový, bezkontaktný
-  see sl: komunikacija kratkega dosega
 
 Zigbee:
   bg: Zigbee
@@ -3980,7 +3910,7 @@ MQTT:
   sk: MQTT
   sl: MQTT
   sv: MQTT
-  see: message broker, Internet of Things, network protocol, OPC UA, IoT protocol
+  see: message broker, Internet of Things, network protocol, OPC UA, IoT protocol, IoT platform
   broader: IoT protocol
 
 OPC UA:
@@ -4091,7 +4021,7 @@ IoT gateway:
   sk: IoT brána
   sl: prehod IoT
   sv: IoT-gateway
-  see: edge node, LoRaWAN, Internet of Things, network gateway
+  see: edge node, LoRaWAN, Internet of Things, network gateway, edge computing
   broader: network gateway
 
 network gateway:
@@ -4147,18 +4077,16 @@ microcontroller:
   sk: mikrokontrolér
   sl: mikrokrmilnik
   sv: mikrokontroller
-  see: embedded system, electronics, sensor, Arduino, Raspberry Pi
+  see: embedded system, electronics, sensor, Arduino, Raspberry Pi, single-board computer
+  broader: embedded system
   see bg: ESP32
   see cs: ESP32
-  see de: Einplatinencomputer, ESP32
-  see en: single-board computer
-  see fr: nano-ordinateur
+  see de: ESP32
   see hr: ESP32
   see pl: ESP32
   see sk: ESP32
   see sl: ESP32
   see sv: enkortsdator, enkortsdatorer
-  broader: embedded system
 
 Arduino:
   bg: Arduino
@@ -4300,7 +4228,7 @@ telemetry:
   sk: telemetria, telemetrií
   sl: telemetrija
   sv: telemetri
-  see: sensor data, smart meter, condition monitoring, remote meter reading, remote monitoring
+  see: sensor data, smart meter, condition monitoring, remote meter reading, remote monitoring, data logger
   see es: telecontrol
   see pt: telegestão
 
@@ -4357,15 +4285,15 @@ remote monitoring:
   sk: diaľkové monitorovanie
   sl: daljinski nadzor
   sv: fjärrövervakning
-  see: telemetry, condition monitoring, remote meter reading
+  see: telemetry, condition monitoring, remote meter reading, telemedicine
 
 fill level sensor:
-  bg: сензор за ниво
+  bg: сензор за ниво, ниво на запълване
   cs: hladinový senzor, senzor zaplnění
-  da: niveausensor
-  de: Füllstandsensor, Füllstandsmessung
+  da: niveausensor, fyldningsgrad
+  de: Füllstandsensor, Füllstandsmessung, Füllstand
   el: αισθητήρας στάθμης, αισθητήρας πληρότητας
-  en: fill level sensor, level sensor
+  en: fill level sensor, level sensor, fill level
   es: sensor de nivel, sensor de llenado
   et: tasemeandur, täituvusandur
   fi: pinnankorkeusanturi, täyttöasteanturi
@@ -4377,21 +4305,14 @@ fill level sensor:
   lt: lygio jutiklis, užpildymo jutiklis
   lv: līmeņa sensors, piepildījuma sensors
   mt: sensur tal-livell
-  nl: niveausensor, vulgraadsensor
+  nl: niveausensor, vulgraadsensor, vulgraad
   pl: czujnik poziomu, czujnik napełnienia
   pt: sensor de nível, sensor de enchimento
-  ro: senzor de nivel
+  ro: senzor de nivel, grad de umplere
   sk: snímač hladiny, senzor naplnenia
   sl: senzor nivoja, senzor napolnjenosti
-  sv: nivågivare, nivåsensor, nivåsensorer
-  see: sensor, waste container, water level
-  see bg: ниво на запълване
-  see da: fyldningsgrad
-  see de: Füllstand
-  see en: fill level
-  see nl: vulgraad
-  see ro: grad de umplere
-  see sv: fyllnadsgrad
+  sv: nivågivare, nivåsensor, nivåsensorer, fyllnadsgrad
+  see: sensor, waste container, water level, smart waste bin
   broader: sensor
 
 CO2 sensor:
@@ -4457,7 +4378,7 @@ asset tracking:
   da: sporing af aktiver
   de: Asset-Tracking
   el: παρακολούθηση περιουσιακών στοιχείων
-  en: track equipment, asset location tracking, asset tracking
+  en: track equipment, asset location tracking, asset tracking, location tracking
   es: seguimiento de activos GPS, seguimiento de activos
   et: varade jälgimine, varade jälgimise
   fi: omaisuuden paikannus
@@ -4478,7 +4399,6 @@ asset tracking:
   sv: spårning av tillgångar
   see: vehicle tracking, RFID, satellite navigation, GPS tracker, asset management, fixed assets
   see de: Ortung
-  see en: location tracking
   see fi: GPS-seuranta
 
 GPS tracker:
@@ -4533,7 +4453,7 @@ webcam:
   sk: webkamera, živá kamera, online kamera, kamery naživo
   sl: spletna kamera, kamera v živo
   sv: webbkamera, livekamera, webcam, webbkameran
-  see: video streaming, video surveillance
+  see: video streaming, video surveillance, live stream
   see et: kaamera
   see ga: ceamaraí
   see hr: kamera
@@ -4725,50 +4645,38 @@ loudspeaker:
   broader: audiovisual equipment
 
 two-way radio:
-  bg: радиостанция
+  bg: радиостанция, радиовръзка
   cs: vysílačka, radiostanice, vysílaček
-  da: walkie-talkie
+  da: walkie-talkie, radiokommunikation
   de: Funkgerät, Walkie-Talkie
   el: ασύρματος, πομποδέκτης, ασύρματοι
   en: two-way radio, walkie-talkie
   es: walkie-talkie, radio bidireccional, walkie
-  et: raadiosaatja, käsiraadio
-  fi: radiopuhelin, walkie-talkie, radiopuhelimet
+  et: raadiosaatja, käsiraadio, raadioside
+  fi: radiopuhelin, walkie-talkie, radiopuhelimet, radioviestintä
   fr: talkie-walkie, radio professionnelle
   ga: raidió déthreo, siúlscéalaí
-  hr: radiostanica, walkie-talkie, voki toki
-  hu: adóvevő
+  hr: radiostanica, walkie-talkie, voki toki, radioveza
+  hu: adóvevő, rádiókommunikáció
   it: ricetrasmittente, radio professionale, walkie talkie, radio ricetrasmittenti
-  lt: radijo stotelė, racija
-  lv: rācija
+  lt: radijo stotelė, racija, radijo ryšys
+  lv: rācija, radiosakari
   mt: walkie-talkie
-  nl: portofoon, mobilofoon, walkietalkie
-  pl: krótkofalówka, radiotelefon, walkie-talkie, krótkofalówek
-  pt: walkie talkie, rádio portátil
-  ro: stație de emisie-recepție, stații radio, walkie talkie
+  nl: portofoon, mobilofoon, walkietalkie, radiocommunicatie
+  pl: krótkofalówka, radiotelefon, walkie-talkie, krótkofalówek, łączność radiowa
+  pt: walkie talkie, rádio portátil, radiocomunicações
+  ro: stație de emisie-recepție, stații radio, walkie talkie, radiocomunicații
   sk: vysielačka, rádiostanica, vysielačiek
-  sl: ročna radijska postaja, walkie-talkie, voki toki
-  sv: kommunikationsradio, walkie-talkie, komradio
+  sl: ročna radijska postaja, walkie-talkie, voki toki, radijske zveze
+  sv: kommunikationsradio, walkie-talkie, komradio, radiokommunikation
   see: emergency radio, telecommunications
-  see bg: радиовръзка
-  see da: radiokommunikation
   see de: Betriebsfunk
   see el: CB
   see en: professional mobile radio
-  see et: raadioside
-  see fi: radioviestintä
   see fr: radiocommunication professionnelle
-  see hr: radioveza
-  see hu: rádiókommunikáció
-  see lt: radijo ryšys
-  see lv: radiosakari
   see mt: komunikazzjoni bir-radju
-  see nl: radiocommunicatie
-  see pl: łączność radiowa, radio CB
-  see pt: radiocomunicações
-  see ro: radiocomunicații
-  see sl: radijske zveze
-  see sv: radiokommunikation, jaktradio
+  see pl: radio CB
+  see sv: jaktradio
 
 antenna:
   bg: антена
@@ -4906,7 +4814,7 @@ contact details:
   sk: kontakt, kontaktné údaje
   sl: kontakti, kontaktni podatki
   sv: kontaktuppgifter, kontakter
-  see: address book, contact form, email address
+  see: address book, contact form, email address, useful phone numbers
 
 hotline:
   bg: гореща линия, информационен телефон, безплатен телефон
@@ -4945,7 +4853,7 @@ web address:
   bg: уеб адрес, URL, адрес на сайт
   cs: webová adresa, URL, adresa stránky
   da: webadresse, URL, internetadresse
-  de: Webadresse, Internetadresse, URL
+  de: Webadresse, Internetadresse, URL, Domainadresse
   el: διεύθυνση ιστοσελίδας, URL
   en: web address, URL, internet address, website address
   es: dirección web, URL, dirección de internet
@@ -4967,7 +4875,6 @@ web address:
   sl: spletni naslov, URL, naslov strani
   sv: webbadress, URL, internetadress
   see: website, domain name, hyperlink
-  see de: Domainadresse
 
 hyperlink:
   bg: хипервръзка, линк
@@ -5257,7 +5164,7 @@ smart street lighting:
   sk: inteligentné verejné osvetlenie
   sl: pametna javna razsvetljava
   sv: smart gatubelysning
-  see: smart city, street lighting, Internet of Things, smart lighting
+  see: smart city, street lighting, Internet of Things, smart lighting, light sensor
   broader: street lighting
 
 smart lighting:
@@ -5551,15 +5458,15 @@ payment terminal:
   sk: platobný terminál
   sl: plačilni terminal, POS terminal
   sv: betalterminal, kortterminal, kortmaskin
-  see: payment, point of sale, card reader
-  see bg: терминал
-  see cs: terminál, platba kartou
-  see es: TPV virtual
-  see hr: terminal, plaćanje karticom
-  see pl: terminal, płatność kartą
-  see sk: terminál, platba kartou
-  see sl: terminal, plačilo s kartico
+  see: payment, point of sale, card reader, payment card
   broader: card reader
+  see bg: терминал
+  see cs: terminál
+  see es: TPV virtual
+  see hr: terminal
+  see pl: terminal, płatność kartą
+  see sk: terminál
+  see sl: terminal
 
 card reader:
   bg: четец на карти
@@ -5939,20 +5846,15 @@ vibration sensor:
   sk: senzor vibrácií
   sl: senzor vibracij
   sv: vibrationssensor, vibrationssensorer
-  see: sensor, condition monitoring, predictive maintenance, pressure sensor
+  see: sensor, condition monitoring, predictive maintenance, pressure sensor, accelerometer
+  broader: sensor
   see cs: akcelerometr
   see el: επιταχυνσιόμετρο
-  see en: accelerometer
-  see es: acelerómetro
   see fi: kiihtyvyysanturi
-  see fr: accéléromètre
   see hr: akcelerometar
   see hu: gyorsulásmérő
-  see it: accelerometro
-  see pl: akcelerometr
   see pt: acelerómetro
   see sv: accelerometer
-  broader: sensor
 
 pressure sensor:
   bg: сензор за налягане
@@ -6233,18 +6135,13 @@ citizen sensing:
   sk: občianske merania, senzory občanov
   sl: meritve občanov
   sv: medborgarmätningar
-  see: sensor network, citizen participation, air quality
-  see en: crowdsourced data
-  see es: datos colaborativos
+  see: sensor network, citizen participation, air quality, crowdsourced data
   see et: ühisloome andmed
   see fi: joukkoistettu data
-  see fr: données participatives
   see ga: sonraí sluafhoinsithe
   see hr: podaci iz mnoštva
   see hu: közösségi adatgyűjtés
-  see it: dati partecipativi
   see lt: sutelktiniai duomenys
-  see pl: dane społecznościowe
   see pt: dados colaborativos
   see ro: date colaborative
   see sl: množično zbrani podatki
@@ -6482,7 +6379,8 @@ mobile router:
   sk: mobilný router, mobilný hotspot
   sl: prenosni usmerjevalnik, mobilna dostopna točka
   sv: mobil router
-  see: mobile tariff, router, 5G, mobile internet
+  see: mobile tariff, router, 5G, mobile data
+  broader: router
   see de: Surfstick
   see en: tethering
   see fr: partage de connexion, clé 4G, clé 5G
@@ -6490,7 +6388,6 @@ mobile router:
   see pl: modem USB
   see pt: internet portátil, pen de internet
   see ro: stick internet, internet portabil
-  broader: router
 
 quality of service:
   bg: качество на мрежата, качество на обслужване в мрежата
@@ -6719,21 +6616,14 @@ email forwarding:
   sk: presmerovanie e-mailov
   sl: preusmerjanje e-pošte
   sv: vidarebefordran av e-post
-  see: email hosting, email
+  see: email hosting, email, email alias
   see bg: имейл псевдоним
   see cs: e-mailový alias
   see da: mailalias
-  see de: E-Mail-Alias
-  see en: email alias, out-of-office reply
-  see es: alias de correo
+  see en: out-of-office reply
   see et: e-posti alias
   see fi: sähköpostialias
-  see fr: alias d'e-mail
   see hr: alias e-pošte
-  see hu: e-mail-alias
-  see it: alias email
-  see nl: e-mailalias
-  see pl: alias e-mail
   see ro: alias de e-mail
   see sk: e-mailový alias
   see sv: e-postalias

@@ -7,25 +7,25 @@ price:
   de: Preis, Preise, Preisliste, kostet, Preisangabe, wie teuer
   el: τιμή, τιμές, τιμοκατάλογος
   en: price, prices, price list, pricing, pricelist
-  es: precio, precios, lista de precios, cuánto vale, tarifario
+  es: precio, precios, lista de precios, cuánto vale, tarifario, cuánto cuesta
   et: hind, hinnad, hinnakiri, kui palju maksab, hinnakirjad
   fi: hinta, hinnat, hinnasto, paljonko maksaa, hinnoittelu, mitä maksaa
-  fr: prix, liste de prix, tarifs, combien coûte
+  fr: prix, liste de prix, tarifs, combien coûte, combien ça coûte
   ga: praghas, praghsanna, liosta praghsanna, praghais
   hr: cijena, cijene, cjenik, koliko košta, cijena usluge, cjenici
-  hu: ár, árak, árlista, mennyibe kerül, árjegyzék
-  it: prezzo, prezzi, listino prezzi, listino, tariffario
+  hu: ár, árak, árlista, mennyibe kerül, árjegyzék, mibe kerül
+  it: prezzo, prezzi, listino prezzi, listino, tariffario, quanto costa
   lt: kaina, kainos, kainoraštis, kainininkas, kainynas, kainoraščio
   lv: cena, cenas, cenrādis, cik maksā, izcenojumi, cenrāži
-  mt: prezz, prezzijiet, lista tal-prezzijiet, kemm jiswew
+  mt: prezz, prezzijiet, lista tal-prezzijiet, kemm jiswew, kemm jiswa
   nl: prijs, prijzen, prijslijst, tarief, hoe duur, wat kost het
   pl: cena, ceny, cennik, ile kosztuje
-  pt: preço, preços, lista de preços, tabela de preços
+  pt: preço, preços, lista de preços, tabela de preços, quanto custa
   ro: preț, prețuri, listă de prețuri, ?tarif
   sk: cena, ceny, cenník, koľko stojí, cenový, cien
   sl: cena, cene, cenik, koliko stane, cenovni
   sv: pris, priser, prislista, vad kostar, prisuppgift, prissättning, ?kostar
-  see: cost, pricing model, price comparison, cheap
+  see: cost, pricing model, price comparison, cheap, price list
   see ga: costas seirbhíse
 
 free of charge:
@@ -80,7 +80,7 @@ cheap:
   sk: lacný, lacno, výhodný, najlacnejší, lacnejšie, nízka cena, nízkych cien, najlepšia cena
   sl: poceni, ugoden, cenovno dostopen, najcenejši, cenejši, nizka cena, najboljša cena
   sv: billig, prisvärd, förmånlig, lågt pris, lågpris
-  see: price, discount, free of charge, price comparison
+  see: price, discount, free of charge, price comparison, affordable
 
 discount:
   bg: отстъпка, намаление, промоция, намаления
@@ -107,7 +107,7 @@ discount:
   sk: zľava, akciová ponuka
   sl: popust, znižanje, akcijska ponudba, akcija, znižano
   sv: rabatt, specialerbjudande, nedsatt pris, rea, erbjudande
-  see: cheap, coupon, clearance sale, discount card, price, voucher
+  see: cheap, coupon, clearance sale, discount card, price, bulk order
   see el: ευκαιρία
   see et: kampaania
   see sv: kampanj
@@ -116,28 +116,28 @@ coupon:
   bg: ваучер, купон
   cs: slevový kupon, kupon
   da: rabatkode, kupon
-  de: Gutschein, Rabattcode
+  de: Gutschein, Rabattcode, Einkaufsgutschein
   el: κουπόνι, εκπτωτικό κουπόνι
   en: coupon, voucher, promo code
-  es: cupón, código descuento
+  es: cupón, código descuento, ?vale, bonos comercio, bono consumo
   et: sooduskood
   fi: alennuskoodi, kuponki
   fr: bon d'achat, code promo
   ga: dearbhán, dearbháin
   hr: kupon
   hu: kupon, kuponkód
-  it: buono sconto, codice sconto
+  it: buono sconto, codice sconto, voucher
   lt: kuponas
   lv: kupons
   mt: vawċer, vawċers
   nl: kortingscode, waardebon, kortingsbon
-  pl: kupon
+  pl: kupon, ?bon, voucher
   pt: vale de desconto, cupão, código de desconto
   ro: cupon
   sk: zľavový kupón, kupón
   sl: kupon
   sv: rabattkod, kupong
-  see: discount, clearance sale, voucher
+  see: discount, clearance sale
   broader: discount
 
 to buy:
@@ -165,7 +165,7 @@ to buy:
   sk: kúpiť, nákup, kúpa, kupovať, nakúpiť, zakúpiť, nakupovať
   sl: kupiti, nakup, kupim, kupovati, nakupovati, nakupovanje
   sv: köpa, köp, inköp, köpt, inhandla, anskaffa, införskaffa
-  see: price, online shop, purchasing, to rent
+  see: price, online shop, purchasing, to rent, to sell, auction
 
 to sell:
   bg: продавам, продажба, за продажба, продам, продава се, продаване
@@ -192,7 +192,7 @@ to sell:
   sk: predať, na predaj, predávať, predám, predáva sa
   sl: prodati, naprodaj, prodam, prodajati, na prodaj
   sv: sälja, till salu
-  see: sales, to buy, data monetisation
+  see: sales, to buy, data monetisation, for sale, auction
   see fr: revendre
   see it: rivendere
   see pt: revender
@@ -222,7 +222,7 @@ to rent:
   sk: prenajať, prenájom, požičať, požičovňa, vypožičať, prenajímať, požičanie
   sl: najeti, najem, izposoja, izposoditi, oddati v najem, najemati, izposojevalnica
   sv: uthyrning, att hyra, hyra ut, uthyres
-  see: rent, leasing, subscription
+  see: rent, leasing, subscription, to buy, sharing economy
 
 data monetisation:
   bg: продажба на данни, монетизация на данни, търговия с данни
@@ -308,7 +308,7 @@ pricing model:
   sk: cenový model, tarifa
   sl: cenovni model, tarifa
   sv: prismodell, prissättningsmodell
-  see: price, pay per use, flat rate, subscription, cloud cost management
+  see: price, pay per use, flat rate, subscription, cloud cost management, hourly rate
   see ro: tarif lunar
 
 pay per use:
@@ -396,7 +396,6 @@ fee:
   see fr: frais de dossier
   see mt: dritt tal-applikazzjoni, ħlas tal-applikazzjoni
   see pl: składka, składek
-  see ro: taxă de înscriere
   see sv: betaltjänstavgift
 
 sales commission:
@@ -494,7 +493,7 @@ quote:
   sk: cenová ponuka, nezáväzná ponuka, ?dopyt, ?ponuka, ocenenie práce, kalkulácia ceny
   sl: predračun, ponudba cene, ?povpraševanje, ?ponudba, povpraševanje za ceno
   sv: offert, prisförslag, offertförfrågan, begära offert, prisförfrågan
-  see: price, call for tenders, purchasing
+  see: price, call for tenders, purchasing, cost calculator
   see bg: количествена сметка
 
 auction:
@@ -525,11 +524,8 @@ auction:
   see: to buy, to sell
   see da: Lauritz
   see de: eBay
-  see en: auction house
-  see es: subastas judiciales
   see fi: Huuto.net
   see fr: commissaire-priseur
-  see it: asta giudiziaria, aste giudiziarie
   see pt: leilões judiciais
   see ro: licitații executări silite
   see sv: Tradera
@@ -559,7 +555,7 @@ trial version:
   sk: skúšobná verzia, bezplatná skúšobná doba, demo, vyskúšať, na skúšku, trial
   sl: preizkusna različica, brezplačni preizkus, demo, preizkus, poskusna verzija, trial, preizkusiti
   sv: provversion, gratis provperiod, demo, prova gratis, testversion, testa gratis, demoversion
-  see: free of charge, subscription
+  see: free of charge, subscription, probation period
   see el: δωρεάν έκδοση
   see lt: nemokama versija
 
@@ -812,7 +808,7 @@ commercial use:
   sk: komerčné použitie, komerčný
   sl: komercialna uporaba, komercialni
   sv: kommersiell användning
-  see: licence, open licence, re-use of information
+  see: licence, open licence, re-use of information, non-commercial use
 
 re-use of information:
   bg: повторна употреба
@@ -867,7 +863,7 @@ cancellation:
   sk: výpoveď zmluvy, storno, výpoveď, zrušiť, vypovedať, zrušenie
   sl: odpoved pogodbe, preklic, odpoved, odpovedati, preklicati
   sv: uppsägning, avbeställning, säga upp, avboka, säga upp avtal
-  see: contract, notice period, refund, right of withdrawal, returns
+  see: contract, notice period, refund, right of withdrawal, returns, contract renewal
 
 notice period:
   bg: срок на предизвестие, предизвестие
@@ -1008,7 +1004,7 @@ round-the-clock service:
   sk: nonstop, nepretržite, 24/7, 24 hodín denne, non-stop
   sl: neprekinjeno, 24/7, 24 ur, non-stop, nonstop
   sv: dygnet runt, 24/7, dygnet-runt-öppet, 24 timmar
-  see: technical support, availability, opening hours
+  see: technical support, availability, opening hours, at night, emergency
   see de: Bereitschaftsdienst
   see fr: astreinte
   see hr: dežurstvo, cijeli dan
@@ -1028,7 +1024,7 @@ real-time:
   et: reaalajas, reaalaeg, reaalajaline, live andmed, reaalajalise
   fi: reaaliaikainen, reaaliaika, reaaliaikadata, live, reaaliaikaisesti, reaaliajan
   fr: en temps réel, données en direct, ?instantané
-  ga: i bhfíor-am, sonraí beo, fíor-ama
+  ga: i bhfíor-am, sonraí beo, fíor-ama, fíor-am
   hr: u stvarnom vremenu, stvarno vrijeme, uživo podaci, real time, trenutačno
   hu: valós idejű, valós idő, élő adatok, real-time, ?élő
   it: tempo reale, in tempo reale, dati in diretta, ?live
@@ -1195,7 +1191,6 @@ weekly:
   see: update frequency, daily, monthly
 
 monthly:
-  general: true
   bg: месечно, ежемесечно, месечен
   cs: měsíční, měsíčně, každý měsíc
   da: månedlig, månedligt, hver måned, om måneden, per måned
@@ -1220,11 +1215,11 @@ monthly:
   sk: mesačný, mesačne, každý mesiac
   sl: mesečno, mesečni, vsak mesec
   sv: månadsvis, varje månad, per månad, månatligen
-  see: update frequency, weekly, annual
+  see: update frequency, weekly, annual, seasonal
   see hu: hónap
+  general: true
 
 annual:
-  general: true
   bg: годишно, ежегодно, годишен
   cs: roční, ročně, každý rok, každoroční
   da: årlig, årligt, hvert år, om året, per år
@@ -1249,10 +1244,11 @@ annual:
   sk: ročný, ročne, každý rok, každoročný
   sl: letno, letni, vsako leto
   sv: årlig, årligen, varje år, per år, årsvis
-  see: update frequency, monthly
+  see: update frequency, monthly, seasonal
   see el: έτος
   see ga: bliana
   see lt: metai
+  general: true
 
 small business:
   bg: малко предприятие, малки и средни предприятия, МСП, малка фирма, малък бизнес
@@ -1426,7 +1422,7 @@ provider:
   sk: poskytovateľ, poskytovateľ služieb
   sl: ponudnik, ponudnik storitev, izvajalec storitev, izvajalec, izvajalca
   sv: leverantör av tjänster, tjänsteleverantör, tjänsteutövare
-  see: supplier, European provider
+  see: supplier, European provider, consulting, reseller
   see el: παρέχω υπηρεσίες
   see fr: prestation
 
@@ -1455,7 +1451,7 @@ consulting:
   sk: poradenstvo, konzultácie, poradca, konzultant, konzultovať, poradiť
   sl: svetovanje, poslovno svetovanje, svetovalec, svetovalci, konzultant, posvet, svetovati
   sv: konsulttjänster, företagsrådgivning, konsult, rådgivning, konsultföretag, rådgivare
-  see: IT consulting, financial advice, provider
+  see: IT consulting, financial advice, provider, consultant, hourly rate
 
 outsourcing:
   bg: аутсорсинг, възлагане на външен изпълнител, външен изпълнител
@@ -1512,7 +1508,7 @@ access request:
   sk: žiadosť o prístup
   sl: zahteva za dostop
   sv: begäran om åtkomst, ansöka om åtkomst, begära tillgång
-  see: data sharing, licence, freely accessible, restricted access
+  see: data sharing, licence, freely accessible, restricted access, confidential
   see da: få adgang
   see et: andmetele juurdepääs
   see fi: käyttölupa, käyttöluvan
@@ -1570,7 +1566,7 @@ freely accessible:
   sk: voľný prístup, verejne dostupný, voľne dostupný
   sl: prost dostop, javno dostopno, prosto dostopen, javno dostopen
   sv: fri tillgång, allmänt tillgänglig, öppet tillgänglig, utan inloggning, fritt tillgänglig
-  see: open data, free of charge, open licence
+  see: open data, free of charge, open licence, access request
 
 registration:
   bg: регистрация, създаване на профил, записване, регистрирам се, запиша се, вписване
@@ -1598,7 +1594,6 @@ registration:
   sl: registracija, ustvarjanje računa, vpis, registrirati se, prijava, prijaviti se
   sv: registrering, skapa konto, anmälan, registrera, registrera sig, anmäla sig
   see: login, application form
-  see hr: prijava na tečaj
   see lv: pieteikšanās kursiem
   see sk: prihlásenie na kurz
 
@@ -1627,7 +1622,7 @@ online:
   sk: online, cez internet
   sl: na spletu, prek spleta, online, spletno, prek interneta
   sv: på nätet, online
-  see: digital service, internet, remotely
+  see: digital service, internet, remotely, offline, self-service
   see cs: z domova
 
 remotely:
@@ -1731,7 +1726,6 @@ national:
   see sv: i hela Sverige
 
 local:
-  general: true
   bg: местен, местно, в района, локален, локални
   cs: místní, lokální
   da: lokal, lokalt, på stedet
@@ -1756,13 +1750,14 @@ local:
   sk: miestny, lokálny
   sl: lokalni, krajevni
   sv: lokalt, lokal, på plats
-  see: region, municipality, near me, nearby
+  see: region, municipality, near me, nearby, national
   see et: lähim teenus
   see fr: communal
   see it: territoriale
   see lv: blakus
   see pt: vizinho
   see ro: municipal
+  general: true
 
 near me:
   bg: близо до мен, наблизо
@@ -2079,7 +2074,7 @@ ready to use:
   sk: pripravené na použitie, hotové riešenie, na kľúč, hotový
   sl: pripravljen za uporabo, na ključ, gotova rešitev, pripravljen, gotov izdelek, gotove rešitve
   sv: färdig att använda, nyckelfärdig, standardlösning, färdig lösning
-  see: easy to use, custom-made
+  see: easy to use, custom-made, installation
 
 custom-made:
   bg: по поръчка, индивидуално решение, персонализиран, индивидуален, специално изработен, индивидуални
@@ -2133,7 +2128,7 @@ fast:
   sk: rýchly, expresný, rýchlosť, expres
   sl: hiter, ekspresni, hitrost, hitro, ekspres
   sv: snabb, express, hastighet, snabbt, kvick
-  see: deadline
+  see: deadline, response time
   see bg: веднага
   see cs: ihned
   see el: άμεσος
@@ -2250,7 +2245,7 @@ deadline:
   sk: lehota, termín odovzdania, uzávierka, termín, dokedy, deadline, uzávierok
   sl: rok, končni rok, do kdaj, deadline, rok za oddajo
   sv: tidsfrist, sista dag, slutdatum, deadline, sista ansökningsdag
-  see: fast, call for tenders, digital calendar, delivery time
+  see: fast, call for tenders, digital calendar, delivery time, duration
   see es: fecha de entrega
   see fi: hakuaika, hakuajat
   see sv: ansökningstid
@@ -2339,8 +2334,7 @@ project:
   sk: projekt, projekty, projektový
   sl: projekt, projekti
   sv: projekt
-  see: project management, research project, subsidy, initiative
-  see fr: projet local
+  see: project management, research project, subsidy, initiative, partner, planned
   see sv: projektplan
 
 partner:
@@ -2368,7 +2362,7 @@ partner:
   sk: partner
   sl: partner, partnerji
   sv: partner, samarbetspartner, partners
-  see: project, supplier, partnership, cooperation
+  see: project, supplier, partnership, cooperation, reseller
 
 partnership:
   bg: партньорство, сътрудничество, сътруднича
@@ -2503,9 +2497,8 @@ cost of living:
   sk: životné náklady, drahota
   sl: življenjski stroški, draginja
   sv: levnadskostnader, levnadskostnad, dyrt att leva
-  see: inflation, consumer prices, household spending, shopping basket, price
+  see: inflation, consumer prices, household spending, shopping basket, price, food prices
   see da: rådighedsbeløb
-  see de: Lebensmittelkosten
   see es: precio de la compra
   see hr: život u Hrvatskoj
   see mt: COLA
@@ -2539,7 +2532,7 @@ consumer prices:
   sk: spotrebiteľské ceny, spotrebiteľských cien
   sl: cene življenjskih potrebščin
   sv: konsumentpriser
-  see: cost of living, price index, inflation, price, shopping basket
+  see: cost of living, price index, inflation, price, shopping basket, consumer price index
   broader: price
 
 consumer price index:
@@ -2574,17 +2567,17 @@ fuel price:
   bg: цена на горивата
   cs: ceny pohonných hmot, cena paliva
   da: brændstofpriser
-  de: Kraftstoffpreis, Spritpreise, Tankpreise
+  de: Kraftstoffpreis, Spritpreise, Tankpreise, Tankstellenpreise
   el: τιμές καυσίμων
   en: fuel price, cheap fuel
-  es: precio de los carburantes
+  es: precio de los carburantes, precio del combustible, precios de combustibles, gasolineras baratas
   et: kütusehind, kütusehinnad, kütuse hind, kütusehindu
   fi: polttoaineen hinta
   fr: prix des carburants
   ga: praghas breosla
   hr: cijene goriva
   hu: üzemanyagár
-  it: prezzo carburanti
+  it: prezzo carburanti, prezzi dei carburanti, prezzi carburante
   lt: degalų kainos, kuro kainos
   lv: degvielas cena
   mt: prezz tal-fjuwil
@@ -2596,10 +2589,10 @@ fuel price:
   sl: cene goriv
   sv: bränslepris, drivmedelspris
   see: petrol station, price, petrol price, diesel price, fuel, petrol, diesel, oil price
+  broader: price
   see el: fuelprices
   see pl: cena LPG
   see sl: cena nafte
-  broader: price
 
 petrol price:
   bg: цени на бензина
@@ -2808,7 +2801,7 @@ cost calculator:
   sk: kalkulačka nákladov, cenová kalkulačka, vypočítať cenu, cenových kalkulačiek
   sl: kalkulator stroškov, kalkulator cen, izračun stroškov
   sv: kostnadskalkylator, priskalkylator, räkna ut kostnad
-  see: price, quote, cloud cost management, cost estimation
+  see: price, quote, cloud cost management, cost estimation, price transparency
   see bg: калкулатор
   see cs: kalkulačka, kalkulaček
   see da: beregne, lommeregner
@@ -3226,7 +3219,7 @@ duration:
   sk: trvanie, dĺžka trvania, ako dlho
   sl: trajanje, koliko časa, kako dolgo
   sv: varaktighet, löptid, hur länge, tidslängd
-  see: deadline, time series, time period, period
+  see: deadline, time series, time period, period, temporary, long-term
   see da: gyldighedsperiode
   see sv: giltighetstid
 
@@ -3352,7 +3345,6 @@ interactive:
   sl: interaktiven, interaktivni
   sv: interaktiv
   see: visualisation, dashboard
-  see cs: interaktivní aplikace
 
 self-service:
   bg: самообслужване
@@ -3436,7 +3428,7 @@ for the public sector:
   sk: pre verejný sektor, pre obce, pre úrady
   sl: za javni sektor, za občine, za javne organe
   sv: för offentlig sektor, för kommuner, för myndigheter
-  see: public administration, municipality, public procurement
+  see: public administration, municipality, public procurement, government cloud
 
 for businesses:
   bg: за фирми, бизнес клиенти, корпоративни клиенти, за предприемачи, за бизнеса, B2B
@@ -3528,7 +3520,7 @@ price index:
   sk: cenový index
   sl: indeks cen
   sv: prisindex
-  see: price, inflation, cost of living, price trend
+  see: price, inflation, cost of living, price trend, producer prices
 
 price trend:
   bg: ценова динамика, история на цените
@@ -3822,12 +3814,12 @@ bulk order:
   sk: hromadná objednávka, veľkoodber, hromadných objednávok
   sl: količinsko naročilo, nakup na veliko
   sv: storbeställning
-  see: wholesale, order, discount, volume discount, minimum order
+  see: wholesale, order, discount, volume discount, minimum order, unit price
+  broader: order
   see bg: големи количества
   see cs: velké množství
   see pl: większa ilość
   see sk: veľké množstvo
-  broader: order
 
 volume discount:
   bg: отстъпка за количество
@@ -4076,7 +4068,7 @@ attribution:
   sk: uvedenie autora, uvedenie zdroja
   sl: navedba vira, priznanje avtorstva
   sv: källhänvisning, erkännande, källangivelse
-  see: open licence, copyright
+  see: open licence, copyright, CC BY
 
 royalty:
   bg: лицензионно възнаграждение, авторски хонорар
@@ -4109,36 +4101,32 @@ royalty:
 parking fee:
   bg: такса за паркиране, цена на паркиране
   cs: parkovné, cena parkování
-  da: parkeringstakst, pris for parkering, p-takst, parkeringspriser, betale parkering
-  de: Parkgebühren, Parktarif, Parkkosten
+  da: parkeringstakst, pris for parkering, p-takst, parkeringspriser, betale parkering, parkeringsbillet
+  de: Parkgebühren, Parktarif, Parkkosten, Parkschein, Parkticket
   el: τέλος στάθμευσης, τιμή πάρκινγκ
   en: parking fee, parking charges, parking tariff
   es: tarifa de aparcamiento, precio del parking
   et: parkimistasu, parkimise hind, parkimise hinna
-  fi: pysäköintimaksu, parkkimaksu, pysäköinnin hinta
+  fi: pysäköintimaksu, parkkimaksu, pysäköinnin hinta, parkkilippu
   fr: tarif de stationnement, prix du parking
   ga: táille pháirceála
   hr: naknada za parkiranje, cijena parkiranja
-  hu: parkolási díj
+  hu: parkolási díj, parkolójegy
   it: tariffa parcheggio, costo del parcheggio
   lt: parkavimo mokestis, parkavimo kaina, parkavimo mokesčio
   lv: stāvvietas maksa, autostāvvietas cena
   mt: tariffa tal-parkeġġ
-  nl: parkeertarief, parkeergeld, parkeerkosten, parkeertarieven, parkeerprijs, parkeerprijzen
+  nl: parkeertarief, parkeergeld, parkeerkosten, parkeertarieven, parkeerprijs, parkeerprijzen, parkeerkaartje
   pl: opłata parkingowa, opłata za parkowanie
   pt: tarifa de estacionamento, preço do estacionamento
   ro: taxă de parcare, tarif de parcare
   sk: parkovné, cena parkovania
   sl: parkirnina, cena parkiranja
-  sv: parkeringsavgift, parkeringstaxa, p-avgift, betala parkering
+  sv: parkeringsavgift, parkeringstaxa, p-avgift, betala parkering, parkeringsbiljett
   see: parking, fee, parking permit
-  see da: parkeringsbillet
-  see de: Parkschein, Parkticket, Parkeinnahmen
-  see fi: parkkilippu
-  see hu: parkolójegy, mobilparkolás
-  see nl: parkeerkaartje
-  see sv: parkeringsbiljett
   broader: fee
+  see de: Parkeinnahmen
+  see hu: mobilparkolás
 
 household bills:
   bg: битови сметки, сметки за дома, битови разходи
@@ -4252,7 +4240,7 @@ contract renewal:
   sk: predĺženie zmluvy
   sl: podaljšanje pogodbe
   sv: avtalsförlängning, förlänga avtal, förlängning
-  see: contract, minimum term, cancellation, subscription
+  see: contract, minimum term, cancellation, subscription, contract amendment
   see da: uden binding
   see de: ohne Mindestlaufzeit
   see en: no minimum contract, cancel anytime

@@ -26,11 +26,7 @@ cybersecurity:
   sl: kibernetska varnost, informacijska varnost, kibernetski, cybersecurity, IT varnost, kibervarnost
   sv: cybersäkerhet, it-säkerhet, informationssäkerhet, cybersecurity, cyberskydd, datorsäkerhet
   see: data security, network security, cyberattack, security
-  see da: it-sikkerhedsløsning
-  see el: κυβερνοασφάλεια εταιρειών
   see et: küberkaitse teenus, küberkaitse ettevõttele
-  see hu: kibervédelmi megoldás
-  see sv: it-säkerhetslösning
 
 security:
   bg: сигурност
@@ -90,17 +86,17 @@ data security:
 encryption:
   bg: криптиране, шифроване, шифър, криптирам, шифровам
   cs: šifrování, šifrovaný, šifrovat, šifra, zašifrovat
-  da: kryptering, krypteret, krypterede data
-  de: Verschlüsselung, verschlüsselt, verschlüsseln
+  da: kryptering, krypteret, krypterede data, krypteringsprogram
+  de: Verschlüsselung, verschlüsselt, verschlüsseln, Verschlüsselungssoftware
   el: κρυπτογράφηση, κρυπτογραφημένος
   en: encryption, encrypted, ?cipher
   es: cifrado, encriptación, encriptar
   et: krüpteerimine, krüptimine, krüpteerima, krüpteeritud, krüpteerimise, krüptimise
-  fi: salaus, salattu, salata, salakirjoitus, kryptaus
+  fi: salaus, salattu, salata, salakirjoitus, kryptaus, salausohjelma
   fr: chiffrement, cryptage, chiffré, crypter
   ga: criptiú, criptithe
   hr: enkripcija, šifriranje, šifrirati, enkriptirati, šifra, kriptiranje
-  hu: titkosítás, titkosított, titkosítani, titkosító
+  hu: titkosítás, titkosított, titkosítani, titkosító, titkosító program
   it: cifratura, cifrato, crittografia dati, criptare, criptato, ?crittografia
   lt: šifravimas, užšifruoti, šifruotas
   lv: šifrēšana, šifrēt
@@ -111,13 +107,8 @@ encryption:
   ro: criptare, criptat, criptare date, cifrare
   sk: šifrovanie, šifrovaný, šifrovať, šifra, zašifrovať
   sl: šifriranje, šifrirati, enkripcija, šifra, kriptiranje, šifriran
-  sv: kryptering, krypterad
+  sv: kryptering, krypterad, krypteringsprogram
   see: data security, key management, end-to-end encryption, cryptography
-  see da: krypteringsprogram
-  see de: Verschlüsselungssoftware
-  see fi: salausohjelma
-  see hu: titkosító program
-  see sv: krypteringsprogram
   broader: cryptography
 
 cryptography:
@@ -293,7 +284,7 @@ hardware security module:
   sk: hardvérový bezpečnostný modul, HSM
   sl: strojni varnostni modul, HSM
   sv: hårdvarusäkerhetsmodul, HSM
-  see: key management, encryption, trusted platform module
+  see: key management, encryption, trusted platform module, secure boot
 
 trusted platform module:
   bg: TPM, Trusted Platform Module
@@ -468,8 +459,8 @@ time stamp:
   broader: trust service
 
 digital certificate:
-  bg: цифров сертификат
-  cs: digitální certifikát
+  bg: цифров сертификат, удостоверение за електронен подпис
+  cs: digitální certifikát, certifikát pro podpis
   da: digitalt certifikat
   de: digitales Zertifikat
   el: ψηφιακό πιστοποιητικό
@@ -489,16 +480,16 @@ digital certificate:
   pl: certyfikat cyfrowy
   pt: certificado digital, certificados digitais
   ro: certificat digital
-  sk: digitálny certifikát
+  sk: digitálny certifikát, certifikát pre podpis
   sl: digitalno potrdilo, spletno potrdilo
   sv: digitalt certifikat
   see: electronic signature, TLS certificate, public key infrastructure, certificate authority, secure connection, trust service, Let's Encrypt, TLS
-  see bg: удостоверение за електронен подпис, квалифицирано удостоверение, B-Trust
-  see cs: certifikát pro podpis, kvalifikovaný certifikát
+  see bg: квалифицирано удостоверение, B-Trust
+  see cs: kvalifikovaný certifikát
   see es: FNMT, certificado FNMT
   see hr: FINA certifikat, kvalificirani certifikat
   see pl: certyfikat kwalifikowany
-  see sk: kvalifikovaný certifikát, certifikát pre podpis
+  see sk: kvalifikovaný certifikát
   see sl: SIGENCA, kvalificirano potrdilo
 
 public key infrastructure:
@@ -637,7 +628,7 @@ secure connection:
   sk: zabezpečené pripojenie, šifrované pripojenie
   sl: varna povezava, šifrirana povezava
   sv: säker anslutning, krypterad anslutning
-  see: encryption, digital certificate, TLS, HTTPS, TLS certificate
+  see: encryption, digital certificate, TLS, HTTPS, TLS certificate, web security
 
 TLS:
   bg: TLS, SSL
@@ -720,7 +711,7 @@ password:
   sk: heslo, hesiel
   sl: geslo, gesel
   sv: lösenord, kodord
-  see: authentication, two-factor authentication, password manager, passkey
+  see: authentication, two-factor authentication, password manager, passkey, login
   see bg: забравена парола
   see cs: zapomenuté heslo, zapomenutých hesel
   see da: glemt kodeord, pinkode, PIN
@@ -828,7 +819,7 @@ OAuth:
   sk: OAuth
   sl: OAuth
   sv: OAuth
-  see: authentication, single sign-on, access token, API key
+  see: authentication, single sign-on, access token, API key, OpenID Connect
   broader: authentication
 
 two-factor authentication:
@@ -856,9 +847,9 @@ two-factor authentication:
   sk: dvojfaktorové overenie, dvojfaktorová autentifikácia, viacfaktorová autentifikácia, 2FA, MFA, dvojfázové overenie, druhý faktor
   sl: dvofaktorska avtentikacija, dvostopenjsko preverjanje, večfaktorska avtentikacija, 2FA, MFA, dvofaktorska prijava, dvostopenjska prijava
   sv: tvåfaktorsautentisering, tvåstegsverifiering, multifaktorautentisering, 2FA, MFA, tvåfaktorsinloggning, tvåfaktor
-  see: authentication, security token, one-time password
-  see de: TAN
+  see: authentication, security token, one-time password, identity management, password
   broader: authentication
+  see de: TAN
 
 one-time password:
   bg: еднократна парола, OTP
@@ -942,7 +933,7 @@ smart card:
   sk: čipová karta
   sl: pametna kartica
   sv: smartkort
-  see: security token, identity card, YubiKey, passkey
+  see: security token, identity card, YubiKey, passkey, key card
 
 passkey:
   bg: passkey
@@ -1081,7 +1072,7 @@ OpenID Connect:
   sk: OpenID Connect, OIDC
   sl: OpenID Connect, OIDC
   sv: OpenID Connect, OIDC
-  see: single sign-on, OAuth
+  see: single sign-on, OAuth, SAML
   broader: single sign-on
 
 login:
@@ -1109,7 +1100,7 @@ login:
   sk: prihlásenie, prihlásiť, prihlasovanie, login
   sl: prijava v sistem, login, prijaviti v račun, prijava v račun
   sv: inloggning, logga in, login
-  see: authentication, password, user account
+  see: authentication, password, user account, single sign-on
   see da: brugernavn
   see el: είσοδος με taxisnet
   see en: username
@@ -1146,7 +1137,7 @@ user account:
   sk: používateľský účet
   sl: uporabniški račun
   sv: användarkonto
-  see: login, identity management
+  see: login, identity management, user management
 
 identity management:
   bg: управление на самоличността, IAM
@@ -1173,7 +1164,7 @@ identity management:
   sk: správa identít, IAM
   sl: upravljanje identitet, IAM
   sv: identitetshantering, IAM, identity management
-  see: access control, user management, single sign-on, directory service, Keycloak
+  see: access control, user management, single sign-on, directory service, Keycloak, two-factor authentication
 
 user management:
   bg: управление на потребители
@@ -1200,7 +1191,7 @@ user management:
   sk: správa používateľov, správa účtov
   sl: upravljanje uporabnikov, upravljanje računov
   sv: användarhantering, hantera användare
-  see: identity management, user account, access control, Keycloak
+  see: identity management, user account, access control, Keycloak, access rights
   broader: identity management
 
 Keycloak:
@@ -1319,7 +1310,7 @@ digital identity:
   bg: цифрова самоличност, електронна идентификация, eID, електронна самоличност
   cs: digitální identita, elektronická identita, elektronická identifikace, eID
   da: digital identitet, elektronisk identifikation, eID, digitalt id
-  de: digitale Identität, elektronische Identität, elektronische Identifizierung, eID, digitaler Ausweis
+  de: digitale Identität, elektronische Identität, elektronische Identifizierung, eID, digitaler Ausweis, elektronischer Ausweis
   el: ψηφιακή ταυτότητα, ηλεκτρονική ταυτοποίηση, eID
   en: digital identity, electronic identification, eID, electronic ID, digital ID, e-ID
   es: identidad digital, identificación electrónica, identidad electrónica
@@ -1344,15 +1335,15 @@ digital identity:
   see bg: е-лична карта, ПИК
   see cs: bankovní identita, eObčanka
   see da: NemID
-  see de: elektronischer Ausweis, ID Austria
+  see de: ID Austria
   see es: Cl@ve, Cl@ve PIN, Clave PIN
   see et: mobiil-ID, ID-kaardi tarkvara
   see fi: mobiilivarmenne, pankkitunnukset, mobiilivarmenteen
-  see fr: France Identité, France Connect
+  see fr: France Identité
   see ga: MyGovID cuntas
   see hr: e-osobna, NIAS
   see hu: Ügyfélkapu, DÁP, eSzemélyi, e-személyi
-  see it: identità SPID, CIE ID, accesso SPID
+  see it: CIE ID
   see lt: Mobile-ID, mobilus parašas
   see nl: eHerkenning
   see pl: profil zaufany, e-dowód, mojeID, węzeł krajowy
@@ -1456,7 +1447,7 @@ FranceConnect:
   es: FranceConnect
   et: FranceConnect
   fi: FranceConnect
-  fr: FranceConnect
+  fr: FranceConnect, France Connect
   ga: FranceConnect
   hr: FranceConnect
   hu: FranceConnect
@@ -1516,7 +1507,7 @@ SPID:
   ga: SPID
   hr: SPID
   hu: SPID
-  it: SPID
+  it: SPID, identità SPID, accesso SPID
   lt: SPID
   lv: SPID
   mt: SPID
@@ -1587,7 +1578,6 @@ digital wallet:
   see cs: eDoklady
   see el: Gov.gr Wallet
   see fr: porte-monnaie électronique
-  see it: IT Wallet
   see pl: mObywatel
   see sk: doklady v mobile
 
@@ -1671,7 +1661,7 @@ identity verification:
   sk: overenie identity
   sl: preverjanje identitete, ugotavljanje istovetnosti
   sv: identitetskontroll, identitetsverifiering, identifiera, legitimering
-  see: digital identity, money laundering, age verification, know your customer
+  see: digital identity, money laundering, age verification, know your customer, identity check
   see de: Video-Ident, PostIdent, VideoIdent
   see hu: videós azonosítás
 
@@ -1975,12 +1965,11 @@ firewall:
   sk: firewall, brána firewall
   sl: požarni zid, firewall, požarni zidovi
   sv: brandvägg, firewall
-  see: network security, web application firewall
+  see: network security, web application firewall, DDoS protection, security solution
+  broader: network security
   see cs: UTM
-  see fr: pare-feu applicatif
   see pl: UTM
   see sk: UTM
-  broader: network security
 
 web application firewall:
   bg: web application firewall, WAF
@@ -1992,7 +1981,7 @@ web application firewall:
   es: web application firewall, WAF
   et: web application firewall, WAF
   fi: web application firewall, WAF
-  fr: web application firewall, WAF
+  fr: web application firewall, WAF, pare-feu applicatif
   ga: web application firewall, WAF
   hr: web application firewall, WAF
   hu: web application firewall, WAF
@@ -2007,7 +1996,7 @@ web application firewall:
   sk: web application firewall, WAF
   sl: web application firewall, WAF
   sv: web application firewall, WAF
-  see: firewall, web security
+  see: firewall, web security, DDoS protection
   broader: firewall
 
 network security:
@@ -2063,7 +2052,7 @@ cloud security:
   sk: bezpečnosť cloudu, cloudová bezpečnosť
   sl: varnost v oblaku, varnost oblaka
   sv: molnsäkerhet
-  see: cybersecurity, cloud computing
+  see: cybersecurity, cloud computing, confidential computing
   broader: cybersecurity
 
 email security:
@@ -2175,7 +2164,7 @@ endpoint security:
   sk: ochrana koncových zariadení, zabezpečenie koncových bodov, ochrana počítača
   sl: zaščita končnih naprav, varnost končnih točk, zaščita računalnika
   sv: klientskydd, slutpunktsskydd, enhetssäkerhet
-  see: antivirus, cybersecurity, endpoint detection and response
+  see: antivirus, cybersecurity, endpoint detection and response, mobile device management
   broader: cybersecurity
 
 endpoint detection and response:
@@ -2203,7 +2192,7 @@ endpoint detection and response:
   sk: endpoint detection and response, ?EDR
   sl: endpoint detection and response, ?EDR
   sv: endpoint detection and response, ?EDR
-  see: endpoint security, intrusion detection, emergency radio
+  see: endpoint security, intrusion detection, emergency radio, security monitoring
   broader: endpoint security
 
 antivirus:
@@ -2231,15 +2220,9 @@ antivirus:
   sk: antivírus, antivírusový program, antivir
   sl: protivirusni program, protivirusna zaščita, antivirus, antivirusni program, protivirusni
   sv: antivirus, virusskydd, antivirusprogram, virusprogram, antivirusprogrammet, viruskontroll
-  see: malware, endpoint security
-  see en: free antivirus
-  see es: antivirus gratis
-  see fi: F-Secure
-  see fr: antivirus gratuit
-  see it: antivirus gratis
-  see pt: antivírus grátis
-  see ro: antivirus gratuit
+  see: malware, endpoint security, computer virus, security solution
   broader: endpoint security
+  see fi: F-Secure
 
 malware:
   bg: зловреден софтуер, злонамерен софтуер, malware
@@ -2266,11 +2249,10 @@ malware:
   sk: škodlivý softvér, malvér, malware
   sl: zlonamerna programska oprema, zlonamerna koda, malware
   sv: skadlig programvara, skadlig kod, sabotageprogram, malware
-  see: ransomware, antivirus, cyberattack, computer virus, trojan
-  see es: malware móvil
+  see: ransomware, antivirus, cyberattack, computer virus, trojan, botnet
+  broader: cyber threat
   see hu: kártevő
   see mt: softwer malizzjuż virus
-  broader: cyber threat
 
 computer virus:
   bg: компютърен вирус, вирус в компютъра
@@ -2353,7 +2335,8 @@ ransomware:
   sk: ransomvér, vydieračský softvér, ransomware
   sl: izsiljevalska programska oprema, izsiljevalski virus, ransomware
   sv: utpressningsprogram, gisslanprogram, ransomware, utpressningsvirus
-  see: malware, cyberattack
+  see: malware, cyberattack, immutable backup, backup
+  broader: malware
   see bg: заключени файлове, откуп
   see cs: výkupné, zašifrované soubory
   see da: løsesum, løsepenge
@@ -2372,7 +2355,6 @@ ransomware:
   see sk: výkupné
   see sl: odkupnina
   see sv: lösensumma
-  broader: malware
 
 phishing:
   bg: фишинг, phishing, фалшив имейл
@@ -2399,23 +2381,14 @@ phishing:
   sk: phishing, podvodný e-mail
   sl: lažno predstavljanje, phishing, ribarjenje podatkov, lažna e-pošta
   sv: nätfiske, phishing, bluffmejl, nätfiskemejl
-  see: online fraud, email security, identity theft, social engineering
-  see bg: фалшиви съобщения
-  see cs: podvodná SMS
-  see da: falske sms'er, smishing
-  see en: smishing, fake SMS
-  see es: suplantación de identidad, SMS falso, smishing
-  see fr: SMS frauduleux
-  see hr: lažni SMS
-  see it: smishing, SMS truffa
-  see mt: messaġġ falz
-  see pl: wyłudzenie, fałszywy SMS
-  see pt: SMS falso, smishing
-  see ro: mesaje false, SMS fals, SMS-uri false
-  see sk: podvodná SMS
-  see sl: lažni SMS
-  see sv: bluff-sms
+  see: online fraud, email security, identity theft, social engineering, security awareness training
   broader: social engineering
+  see bg: фалшиви съобщения
+  see da: falske sms'er
+  see es: suplantación de identidad
+  see mt: messaġġ falz
+  see pl: wyłudzenie
+  see ro: mesaje false, SMS-uri false
 
 social engineering:
   bg: социално инженерство
@@ -2469,7 +2442,7 @@ cyberattack:
   sk: kybernetický útok, kyberútok, hackerský útok, útok hackerov
   sl: kibernetski napad, hekerski napad, napad hekerjev
   sv: cyberattack, cyberangrepp, dataintrång, hackerattack, it-attack
-  see: cybersecurity, malware, denial-of-service attack, cybercrime, hacker, cyber threat
+  see: cybersecurity, malware, denial-of-service attack, cybercrime, hacker, cyber threat, security monitoring, security operations centre
   see en: hacked account
   see pl: atak, atak na firmę
   see ro: spart contul
@@ -2500,10 +2473,9 @@ hacker:
   sk: hacker, hackerský
   sl: heker, hekerji, hacker, hekerski
   sv: hackare, hacker, hackers
-  see: cyberattack, penetration test
+  see: cyberattack, penetration test, ethical hacker
   see bg: хакнат профил
   see cs: hacknutý účet
-  see en: ethical hacker
   see hr: hakiran račun
   see pl: włamanie na konto
   see ro: spărgător de coduri
@@ -2534,7 +2506,7 @@ denial-of-service attack:
   sk: útok DDoS, odmietnutie služby, DDoS, DDoS útok
   sl: napad z onemogočanjem storitve, napad DDoS, DDoS
   sv: överbelastningsattack, DDoS-attack, DDoS
-  see: cyberattack, network security, DDoS protection
+  see: cyberattack, network security, DDoS protection, botnet
   broader: cyberattack
 
 DDoS protection:
@@ -2562,7 +2534,7 @@ DDoS protection:
   sk: ochrana pred DDoS
   sl: zaščita pred DDoS
   sv: DDoS-skydd
-  see: denial-of-service attack, web application firewall
+  see: denial-of-service attack, web application firewall, firewall
   broader: network security
 
 cybercrime:
@@ -2590,9 +2562,9 @@ cybercrime:
   sk: počítačová kriminalita, kyberkriminalita, kybernetická kriminalita, kybernetický zločin
   sl: kibernetska kriminaliteta, računalniška kriminaliteta, spletni kriminal
   sv: it-brottslighet, cyberbrott, cyberbrottslighet
-  see: cyberattack, crime, online fraud
-  see el: Δίωξη Ηλεκτρονικού Εγκλήματος
+  see: cyberattack, crime, online fraud, digital forensics
   broader: crime
+  see el: Δίωξη Ηλεκτρονικού Εγκλήματος
 
 online fraud:
   bg: онлайн измама, интернет измама, измама в интернет
@@ -2619,28 +2591,21 @@ online fraud:
   sk: internetový podvod, online podvod, podvody na internete
   sl: spletna prevara, spletna goljufija
   sv: nätbedrägeri, internetbedrägeri, bedrägeri på nätet
-  see: fraud, phishing, cybercrime
-  see bg: фалшив магазин
-  see cs: podvodný e-shop, podvodné stránky, podvodných stránek
-  see da: falsk webshop
-  see de: Fake-Shop, Fakeshop
-  see en: scam, fake shop, scammers
+  see: fraud, phishing, cybercrime, social engineering
+  broader: cybercrime
+  see cs: podvodné stránky, podvodných stránek
+  see en: scam, scammers
   see et: petuskeem, petukõne
-  see fi: huijauskauppa, valeverkkokauppa
+  see fi: huijauskauppa
   see fr: arnaque
   see ga: camscéimeanna, scam, caimiléireacht
-  see hr: lažni webshop
-  see hu: kamu webshop
   see lt: telefoniniai sukčiai
   see lv: telefonkrāpnieki, krāpnieciski zvani
   see mt: scam, scams, truffa
-  see nl: nepwebshop, WhatsApp-fraude, bankhelpdeskfraude
-  see pl: fałszywy sklep
+  see nl: WhatsApp-fraude, bankhelpdeskfraude
   see pt: burla MB Way
-  see sk: falošný e-shop
   see sl: lažna trgovina
-  see sv: bluffbutik, bluffmakare, falsk webbutik
-  broader: cybercrime
+  see sv: bluffmakare, falsk webbutik
 
 fraud detection:
   bg: разкриване на измами
@@ -3014,47 +2979,30 @@ patch management:
 
 penetration test:
   bg: тест за проникване, пентест, pentest
-  cs: penetrační test, penetrační testování, pentest
-  da: penetrationstest, pentest
-  de: Penetrationstest, Pentest
+  cs: penetrační test, penetrační testování, pentest, testování bezpečnosti
+  da: penetrationstest, pentest, sikkerhedstest
+  de: Penetrationstest, Pentest, Sicherheitstest
   el: δοκιμή διείσδυσης, έλεγχος διείσδυσης, penetration test, pentest
-  en: penetration test, pentest, penetration testing, pen test
+  en: penetration test, pentest, penetration testing, pen test, security test
   es: prueba de penetración, test de intrusión, pentest, pentesting, hacking ético, test de penetración
-  et: läbistustest, läbistustestimine, pentest, penetratsioonitest, läbistustesti, läbistustestimise
-  fi: murtotestaus, tunkeutumistestaus, pentest, pentestaus, tunkeutumistesti, eettinen hakkerointi
+  et: läbistustest, läbistustestimine, pentest, penetratsioonitest, läbistustesti, läbistustestimise, turvatestimine
+  fi: murtotestaus, tunkeutumistestaus, pentest, pentestaus, tunkeutumistesti, eettinen hakkerointi, tietoturvatestaus
   fr: test d'intrusion, test de pénétration, pentest, pen test
-  ga: tástáil treáite
+  ga: tástáil treáite, tástáil slándála
   hr: penetracijsko testiranje, penetracijski test, pentest, test probojnosti
   hu: behatolásvizsgálat, behatolási teszt, pentest, etikus hackelés, behatolásvizsgálatok
-  it: test di penetrazione, penetration test, pentest, penetration testing
-  lt: įsiskverbimo testavimas, įsilaužimo testas, pentest, įsilaužimo testavimas
-  lv: ielaušanās tests, pentests, penetrācijas tests
+  it: test di penetrazione, penetration test, pentest, penetration testing, test di sicurezza
+  lt: įsiskverbimo testavimas, įsilaužimo testas, pentest, įsilaužimo testavimas, saugumo testavimas
+  lv: ielaušanās tests, pentests, penetrācijas tests, drošības testēšana
   mt: test ta' penetrazzjoni, pentest, penetration testing
-  nl: penetratietest, pentest, pentester
-  pl: test penetracyjny, testy penetracyjne, pentest
+  nl: penetratietest, pentest, pentester, beveiligingstest
+  pl: test penetracyjny, testy penetracyjne, pentest, testy bezpieczeństwa
   pt: teste de penetração, teste de intrusão, pentest, hacking ético
   ro: test de penetrare, test de penetrație, pentest, hacking etic, penetration testing
-  sk: penetračný test, penetračné testovanie, pentest
-  sl: penetracijski test, vdorni test, pentest
-  sv: penetrationstest, intrångstest, pentest, etisk hackning
-  see: vulnerability, security audit, vulnerability scan, hacker
-  see cs: testování bezpečnosti
-  see da: sikkerhedstest, etisk hacker
-  see de: Sicherheitstest
-  see en: security test
-  see et: turvatestimine
-  see fi: tietoturvatestaus
-  see fr: hacker éthique
-  see ga: tástáil slándála
-  see hu: etikus hacker
-  see it: test di sicurezza, ethical hacker
-  see lt: saugumo testavimas
-  see lv: drošības testēšana
-  see nl: beveiligingstest, ethisch hacker
-  see pl: testy bezpieczeństwa
-  see sk: testovanie bezpečnosti
-  see sl: varnostni test
-  see sv: säkerhetstest
+  sk: penetračný test, penetračné testovanie, pentest, testovanie bezpečnosti
+  sl: penetracijski test, vdorni test, pentest, varnostni test
+  sv: penetrationstest, intrångstest, pentest, etisk hackning, säkerhetstest
+  see: vulnerability, security audit, vulnerability scan, hacker, ethical hacker, bug bounty
   broader: security audit
 
 intrusion detection:
@@ -3082,12 +3030,9 @@ intrusion detection:
   sk: detekcia prienikov, detekcia narušenia, IDS
   sl: zaznavanje vdorov, odkrivanje vdorov, IDS
   sv: intrångsdetektering, attackdetektering, IDS
-  see: network security, security operations centre, anomaly detection
-  see en: intrusion prevention, threat detection
-  see es: detección de amenazas
-  see fr: détection des menaces
-  see it: rilevamento delle minacce
+  see: network security, security operations centre, anomaly detection, threat detection, security monitoring, endpoint detection and response
   broader: network security
+  see en: intrusion prevention
 
 security operations centre:
   bg: център за операции по сигурността, SOC
@@ -3114,7 +3059,8 @@ security operations centre:
   sk: bezpečnostné operačné centrum, SOC
   sl: varnostno-operativni center, varnostno operativni center, SOC
   sv: säkerhetscentral, SOC
-  see: security incident, intrusion detection, SIEM, security monitoring, threat intelligence
+  see: security incident, intrusion detection, SIEM, security monitoring, threat intelligence, cyberattack
+  broader: security monitoring
 
 SIEM:
   bg: SIEM
@@ -3169,7 +3115,7 @@ security monitoring:
   sk: bezpečnostný dohľad
   sl: varnostni nadzor
   sv: säkerhetsövervakning
-  see: security operations centre, SIEM, IT monitoring
+  see: security operations centre, SIEM, IT monitoring, intrusion detection, incident response, endpoint detection and response, cyberattack
 
 threat intelligence:
   bg: разузнаване за заплахи, информация за киберзаплахи
@@ -3196,7 +3142,7 @@ threat intelligence:
   sk: informácie o hrozbách, analýza hrozieb
   sl: obveščanje o grožnjah, analiza groženj
   sv: hotinformation, hotanalys
-  see: cyberattack, security operations centre, cyber threat
+  see: cyberattack, security operations centre, cyber threat, blocklist
   see de: Bedrohungslage
   see en: threat landscape, indicators of compromise
   see nl: dreigingsbeeld
@@ -3233,7 +3179,7 @@ security incident:
   bg: инцидент със сигурността, киберинцидент
   cs: bezpečnostní incident, kybernetický incident
   da: sikkerhedshændelse, cyberhændelse
-  de: Sicherheitsvorfall
+  de: Sicherheitsvorfall, IT-Notfall
   el: συμβάν ασφαλείας, περιστατικό ασφαλείας
   en: security incident, cyber incident
   es: incidente de seguridad, ciberincidente
@@ -3257,7 +3203,6 @@ security incident:
   see: CERT, data breach, cyberattack, incident response
   see bg: инцидент
   see cs: incident
-  see de: IT-Notfall
   see hr: incident
   see pl: incydent, zgłoszenie incydentu
   see sk: incident
@@ -3288,7 +3233,7 @@ incident response:
   sk: reakcia na incidenty
   sl: odziv na incidente
   sv: incidenthantering
-  see: security incident, CERT
+  see: security incident, CERT, security monitoring
 
 CERT:
   bg: екип за реагиране при инциденти, CERT, CSIRT
@@ -3315,7 +3260,7 @@ CERT:
   sk: jednotka pre riešenie incidentov, CERT, CSIRT
   sl: odzivni center, skupina za odzivanje na incidente, CERT, CSIRT
   sv: incidenthanteringsteam, CERT, CSIRT
-  see: security incident, cybersecurity, cybersecurity agency
+  see: security incident, cybersecurity, cybersecurity agency, incident response
   see sl: SI-CERT
 
 digital forensics:
@@ -3328,7 +3273,7 @@ digital forensics:
   es: informática forense, análisis forense digital
   et: digikriminalistika, digitaalne ekspertiis
   fi: digitaalinen forensiikka, tietotekninen rikostutkinta
-  fr: criminalistique numérique, informatique légale
+  fr: criminalistique numérique, informatique légale, forensique
   ga: fóiréinsic dhigiteach
   hr: digitalna forenzika, računalna forenzika
   hu: digitális kriminalisztika, igazságügyi informatika
@@ -3346,7 +3291,6 @@ digital forensics:
   see: security incident, cybercrime, police
   see el: ψηφιακά πειστήρια
   see en: forensics
-  see fr: forensique
 
 zero trust:
   bg: нулево доверие, zero trust
@@ -3354,7 +3298,7 @@ zero trust:
   da: zero trust, nul tillid
   de: Zero Trust, Zero-Trust-Architektur
   el: μηδενική εμπιστοσύνη, zero trust
-  en: zero trust, zero trust architecture
+  en: zero trust, zero trust architecture, ZTNA
   es: confianza cero, zero trust
   et: nullusaldus, täisumbusaldus, zero trust
   fi: nollaluottamus, zero trust, nollaluottamuksen
@@ -3373,8 +3317,7 @@ zero trust:
   sk: nulová dôvera, zero trust
   sl: ničelno zaupanje, zero trust
   sv: nolltillit, zero trust
-  see: access control, network security
-  see en: ZTNA
+  see: access control, network security, virtual private network, security architecture
   broader: cybersecurity
 
 confidential computing:
@@ -3402,7 +3345,7 @@ confidential computing:
   sk: dôverné výpočty
   sl: zaupno računalništvo
   sv: konfidentiell databehandling
-  see: encryption, privacy-enhancing technology, cloud security, trusted execution environment
+  see: encryption, privacy-enhancing technology, cloud security, trusted execution environment, secure boot
   broader: privacy-enhancing technology
 
 trusted execution environment:
@@ -3458,12 +3401,9 @@ application security:
   sk: bezpečnosť aplikácií
   sl: varnost aplikacij
   sv: applikationssäkerhet
-  see: software supply chain, vulnerability, software development, secure software development
-  see da: DevSecOps
-  see de: DevSecOps
-  see en: DevSecOps
-  see es: DevSecOps
+  see: software supply chain, vulnerability, software development, secure software development, DevSecOps, web security
   broader: cybersecurity
+  see da: DevSecOps
 
 secure software development:
   bg: сигурно програмиране
@@ -3490,7 +3430,7 @@ secure software development:
   sk: bezpečný vývoj softvéru
   sl: varen razvoj programske opreme
   sv: säker programutveckling
-  see: application security, software development
+  see: application security, software development, security by design
   broader: application security
 
 software supply chain:
@@ -3691,17 +3631,7 @@ resilience:
   sk: odolnosť, reziliencia
   sl: odpornost
   sv: motståndskraft, resiliens
-  see: critical infrastructure, business continuity, cyber resilience
-  see bg: оперативна устойчивост
-  see de: Ausfallsicherheit
-  see en: operational resilience
-  see es: resiliencia operativa
-  see fr: résilience opérationnelle
-  see hr: operativna otpornost
-  see it: resilienza operativa
-  see lt: veiklos atsparumas
-  see pl: odporność operacyjna
-  see pt: resiliência operacional
+  see: critical infrastructure, business continuity, cyber resilience, fault tolerance
 
 cyber resilience:
   bg: киберустойчивост
@@ -3811,7 +3741,7 @@ security awareness training:
   sk: školenie kybernetickej bezpečnosti, bezpečnostné povedomie
   sl: usposabljanje za kibernetsko varnost, ozaveščanje o varnosti
   sv: säkerhetsutbildning, säkerhetsmedvetenhet
-  see: phishing, cybersecurity
+  see: phishing, cybersecurity, cyber exercise
   see bg: повишаване на осведомеността
   see en: phishing simulation
   see es: concienciación
@@ -4151,10 +4081,7 @@ bot protection:
   sk: ochrana pred botmi
   sl: zaščita pred boti
   sv: botskydd
-  see: email security, authentication, CAPTCHA
-  see es: reCAPTCHA
-  see fr: reCAPTCHA
-  see it: reCAPTCHA
+  see: email security, authentication, CAPTCHA, reCAPTCHA
   see pt: reCAPTCHA
 
 CAPTCHA:
@@ -4210,7 +4137,7 @@ disinformation:
   sk: dezinformácia, falošné správy, hoax, fake news, dezinformácií
   sl: dezinformacije, lažne novice, fake news
   sv: desinformation, falska nyheter, fake news
-  see: deepfake, content moderation, fact-checking, propaganda
+  see: deepfake, content moderation, fact-checking, propaganda, cyber defence, hybrid threats
   see de: Lügen im Netz
   see en: conspiracy theories
   see sv: lögner på nätet, källkritik
@@ -4514,7 +4441,7 @@ video surveillance:
   sk: kamerový systém, kamerový dohľad, bezpečnostná kamera, ?kamery, CCTV, kamerové systémy
   sl: videonadzor, nadzorna kamera, varnostna kamera, CCTV, videonadzorni
   sv: kameraövervakning, övervakningskamera, kamerabevakning, säkerhetskamera, bevakningskamera, CCTV
-  see: building security, video analysis, face recognition
+  see: building security, video analysis, face recognition, police
   see bg: камера за дома
   see cs: kamera na dům
   see hr: kamera za kuću
@@ -4547,13 +4474,13 @@ alarm system:
   sk: poplašné zariadenie, zabezpečovací systém, ?alarm, alarm do domu, EZS
   sl: alarmni sistem, protivlomni alarm, ?alarm, alarm za hišo, alarmni
   sv: larmsystem, inbrottslarm, ?larm, hemlarm, villalarm
-  see: burglary, building security, fire alarm
+  see: burglary, building security, fire alarm, door access system
+  broader: building security
   see et: häire
   see fi: hälytys
   see fr: télésurveillance
   see hu: riasztás
   see nl: inbraakbeveiliging
-  broader: building security
 
 building security:
   bg: физическа охрана, охрана на сгради
@@ -4650,13 +4577,13 @@ burglary:
   sk: vlámanie, vlámať
   sl: vlom, vlomilec, vlomilca
   sv: inbrott, inbrottstjuv
-  see: crime, alarm system, theft, robbery, stolen
+  see: crime, alarm system, theft, robbery, stolen, domestic burglary
+  broader: crime
   see cs: lupič
   see en: stolen goods
   see fr: vols et cambriolages
   see pt: roubo
   see ro: spargeri
-  broader: crime
 
 theft:
   bg: кражба, крадец, крада, крадци
@@ -4683,14 +4610,14 @@ theft:
   sk: krádež, zlodej, kradnúť, zlodeja
   sl: tatvina, tat, ukrasti
   sv: stöld, tjuv, stulen, stjäla
-  see: burglary, robbery, crime, stolen
+  see: burglary, robbery, crime, stolen, property crime, handling stolen goods
   broader: crime
 
 public safety:
   bg: обществена безопасност
   cs: veřejná bezpečnost
   da: offentlig sikkerhed, tryghed
-  de: öffentliche Sicherheit, innere Sicherheit
+  de: öffentliche Sicherheit, innere Sicherheit, Ordnung und Sicherheit
   el: δημόσια ασφάλεια, ασφάλεια πολιτών
   en: public safety, public security
   es: seguridad pública, seguridad ciudadana, seguridad en la calle
@@ -4711,8 +4638,7 @@ public safety:
   sk: verejná bezpečnosť
   sl: javna varnost
   sv: allmän säkerhet
-  see: police, crime, civil protection, public order
-  see de: Ordnung und Sicherheit
+  see: police, crime, civil protection, public order, feeling of safety
   see en: homeland security
   see es: inseguridad
   see et: siseturvalisus
@@ -4784,18 +4710,16 @@ fire protection:
   sk: požiarna ochrana, ochrana pred požiarmi, požiarny
   sl: požarna varnost, varstvo pred požarom, požarni
   sv: brandskydd, brandsäkerhet
-  see: fire, fire alarm, fire hydrant, fire extinguisher, fire brigade
-  see da: brandtæppe, sprinkler
-  see de: Löschanlage, Brandschutzverordnung, Sprinkler
+  see: fire, fire alarm, fire hydrant, fire extinguisher, fire brigade, smoke detector
+  see da: brandtæppe
+  see de: Löschanlage, Brandschutzverordnung
   see el: πιστοποιητικό πυρασφάλειας
-  see en: sprinkler
   see et: tuleohutuse nõuded
   see fi: sammutuspeite, sprinkleri
   see fr: SSIAP
-  see hu: sprinkler
   see nl: blusdeken
   see ro: autorizație ISU
-  see sv: brandfilt, sprinkler
+  see sv: brandfilt
 
 fire extinguisher:
   bg: пожарогасител
@@ -4991,23 +4915,22 @@ emergency plan:
   ga: plean éigeandála
   hr: plan zaštite i spašavanja, krizni plan, plan za izvanredne situacije
   hu: veszélyelhárítási terv, vészhelyzeti terv
-  it: piano di emergenza, piano di protezione civile
+  it: piano di emergenza, piano di protezione civile, piano di evacuazione comunale
   lt: ekstremaliųjų situacijų planas
   lv: ārkārtas rīcības plāns, civilās aizsardzības plāns
   mt: pjan ta' emerġenza, pjan ta' kontinġenza
-  nl: noodplan, rampenplan, crisisplan
+  nl: noodplan, rampenplan, crisisplan, rampenplannen
   pl: plan awaryjny, plan zarządzania kryzysowego, plan kryzysowy
   pt: plano de emergência, plano municipal de emergência, medidas de autoproteção, plano de contingência
   ro: plan de urgență, plan de intervenție, planuri de urgență, plan de apărare
   sk: havarijný plán, krízový plán, núdzový plán
   sl: načrt zaščite in reševanja, krizni načrt
   sv: beredskapsplan, krisplan
-  see: civil protection, evacuation, emergency preparedness, business continuity
+  see: civil protection, evacuation, emergency preparedness, business continuity, crisis exercise, emergency supplies
+  broader: emergency preparedness
   see de: Einsatzplan
   see fr: ORSEC
-  see it: piano di evacuazione comunale
   see pl: plan kryzysowy firmy
-  broader: emergency preparedness
 
 emergency preparedness:
   bg: готовност при бедствия
@@ -5097,7 +5020,7 @@ emergency shelter:
   bg: бомбоубежище, скривалище, защитно съоръжение, скривалища, бомбоубежища
   cs: protiletecký kryt, úkryt, civilní kryt, kryt
   da: beskyttelsesrum, sikringsrum
-  de: Schutzraum, Luftschutzkeller
+  de: Schutzraum, Luftschutzkeller, Notunterkunft
   el: καταφύγιο, καταφύγιο πολιτικής άμυνας
   en: emergency shelter, bomb shelter, air-raid shelter, nuclear shelter, ?shelters
   es: refugio antiaéreo, refugio de emergencia, refugio nuclear
@@ -5111,22 +5034,19 @@ emergency shelter:
   lt: slėptuvė
   lv: bumbu patvertne
   mt: xelter, xelter tal-gwerra
-  nl: schuilkelder, schuilplaats
+  nl: schuilkelder, schuilplaats, noodopvang
   pl: schron, miejsce schronienia, ukrycie
   pt: abrigo antiaéreo, abrigo de emergência, abrigo nuclear
-  ro: adăpost antiaerian, adăpost de protecție civilă, adăposturi antiaeriene
+  ro: adăpost antiaerian, adăpost de protecție civilă, adăposturi antiaeriene, adăposturi
   sk: protiletecký kryt, úkryt civilnej ochrany, kryt, úkryt
   sl: zaklonišče
   sv: skyddsrummen
-  see: civil protection, evacuation, bunker
-  see de: Notunterkunft
+  see: civil protection, evacuation, bunker, air-raid shelter
   see es: punto de evacuación
   see fr: abris
   see it: aree di emergenza
   see lt: priedangos žemėlapis
-  see nl: noodopvang
   see pl: miejsce ewakuacji
-  see ro: adăposturi
 
 alert notification:
   bg: известие, известяване, аларма за събитие, известия, уведомление, предупреждение
@@ -5251,7 +5171,7 @@ weapon:
   sk: zbraň
   sl: orožje
   sv: vapen
-  see: crime, armed forces, firearm, firearms licence, ammunition
+  see: crime, armed forces, firearm, firearms licence, ammunition, arms exports
   see bg: пистолет, пушка
   see cs: pistole
   see da: pistol, gevær, jagtvåben
@@ -5318,7 +5238,7 @@ unexploded ordnance:
   ga: ordanás neamhphléasctha
   hr: neeksplodirano ubojno sredstvo
   hu: fel nem robbant lőszer
-  it: ordigno inesploso
+  it: ordigno inesploso, bonifica bellica
   lt: nesprogusi amunicija
   lv: nesprāgusi munīcija
   mt: munizzjon mhux splodut
@@ -5341,7 +5261,6 @@ unexploded ordnance:
   see ga: buama, buamaí
   see hr: bomba, mina, minski sumnjivo
   see hu: bombahatástalanítás
-  see it: bonifica bellica
   see lt: bomba
   see lv: bumba, spridzeklis
   see mt: bomba
@@ -5417,7 +5336,7 @@ missing person:
   see lv: pazudis bērns
   see nl: opsporing verzocht, vermiste kinderen
   see pl: Itaka
-  see ro: copil dispărut, copii dispăruți
+  see ro: copii dispăruți
   see sk: pátranie po osobách
   see sv: efterlysning, Missing People
 
@@ -5502,7 +5421,7 @@ espionage:
   sk: špionáž, špión
   sl: vohunjenje, vohun, vohunski
   sv: spionage, spion
-  see: cyberattack, trade secret, industrial espionage, intelligence service
+  see: cyberattack, trade secret, industrial espionage, intelligence service, spyware
   see bg: разузнаване, ДАНС
   see da: PET
   see de: Verfassungsschutz
@@ -5768,9 +5687,9 @@ web security:
   sk: bezpečnosť webu, zabezpečenie webových stránok
   sl: spletna varnost, varnost spletnih strani
   sv: webbsäkerhet, webbplatssäkerhet
-  see: application security, secure connection, web application firewall
-  see en: DNSSEC
+  see: application security, secure connection, web application firewall, HTTPS
   broader: cybersecurity
+  see en: DNSSEC
 
 security service provider:
   bg: доставчик на услуги за киберсигурност
@@ -5941,7 +5860,7 @@ security by design:
 security solution:
   bg: решение за сигурност, софтуер за сигурност
   cs: bezpečnostní software, bezpečnostní řešení
-  da: sikkerhedssoftware, sikkerhedsløsning
+  da: sikkerhedssoftware, sikkerhedsløsning, it-sikkerhedsløsning
   de: Sicherheitslösung, Sicherheitssoftware
   el: λογισμικό ασφαλείας, λύση ασφάλειας
   en: security solution, security software, security tool
@@ -5951,7 +5870,7 @@ security solution:
   fr: logiciel de sécurité, solution de sécurité
   ga: bogearraí slándála, réiteach slándála
   hr: sigurnosni softver, sigurnosno rješenje
-  hu: biztonsági szoftver, biztonsági megoldás
+  hu: biztonsági szoftver, biztonsági megoldás, kibervédelmi megoldás
   it: software di sicurezza, soluzione di sicurezza
   lt: saugumo programinė įranga, saugumo sprendimas
   lv: drošības programmatūra, drošības risinājums
@@ -5962,7 +5881,7 @@ security solution:
   ro: software de securitate, soluție de securitate
   sk: bezpečnostný softvér, bezpečnostné riešenie
   sl: varnostna programska oprema, varnostna rešitev, varnostne rešitve
-  sv: säkerhetsprogram, säkerhetslösning
+  sv: säkerhetsprogram, säkerhetslösning, it-säkerhetslösning
   see: cybersecurity, antivirus, firewall
   broader: cybersecurity
 
@@ -6147,7 +6066,7 @@ emergency exit:
   sk: núdzový východ
   sl: zasilni izhod
   sv: nödutgång
-  see: evacuation, fire protection, evacuation plan
+  see: evacuation, fire protection, evacuation plan, evacuation route
   see bg: табела за авариен изход
   see en: fire escape
 
@@ -6205,16 +6124,14 @@ emergency supplies:
   sl: zaloge za nujne primere
   sv: beredskapslager
   see: civil protection, emergency plan, strategic reserve, emergency preparedness
+  broader: emergency preparedness
   see cs: nouzové zásobování vodou
   see da: hjemmeberedskab, prepping
   see de: Trinkwassernotversorgung, Notbrunnen
-  see en: emergency water supply, emergency kit, prepper
-  see es: kit de emergencia
+  see en: emergency water supply, prepper
   see fi: 72 tuntia, prepperi
-  see fr: kit d'urgence
-  see nl: noodpakket, noodwatervoorziening
+  see nl: noodwatervoorziening
   see sv: krislåda, nödvatten, prepping, krisberedskap hemma
-  broader: emergency preparedness
 
 strategic reserve:
   bg: държавен резерв
@@ -6609,11 +6526,8 @@ crime prevention:
   sv: brottsförebyggande arbete
   see: crime, public safety, burglary, neighbourhood watch
   see da: forebyggelse af indbrud
-  see de: Einbruchschutz
-  see en: burglary prevention
   see fr: participation citoyenne sécurité
   see hu: polgárőrség
-  see nl: inbraakpreventie
 
 travel warning:
   bg: предупреждение за пътуване, съвети за пътуващи
@@ -6676,14 +6590,10 @@ cyber defence:
   sk: kybernetická obrana
   sl: kibernetska obramba
   sv: cyberförsvar
-  see: armed forces, cyberattack, disinformation, hybrid threats
+  see: armed forces, cyberattack, disinformation, hybrid threats, cyber warfare
+  broader: cybersecurity
   see bg: кибервойна
   see da: cyberkrig
-  see de: Cyberkrieg
-  see en: cyber warfare
-  see es: ciberguerra
-  see fr: cyberguerre
-  broader: cybersecurity
 
 hybrid threats:
   bg: хибридни заплахи
@@ -6713,15 +6623,15 @@ hybrid threats:
   see: cyber defence, disinformation
 
 audit trail:
-  bg: одитна следа
+  bg: одитна следа, журнал на достъпа
   cs: auditní stopa, auditní záznam
-  da: revisionsspor
+  da: revisionsspor, adgangslog
   de: Audit-Log, Prüfpfad
-  el: ίχνος ελέγχου
-  en: audit trail, audit log
+  el: ίχνος ελέγχου, αρχείο καταγραφής πρόσβασης
+  en: audit trail, audit log, access log
   es: registro de auditoría, pista de auditoría
   et: auditijälg, kontrolljälg
-  fi: kirjausketju
+  fi: kirjausketju, käyttöloki
   fr: piste d'audit, journal d'audit, traçabilité des accès
   ga: rian iniúchta, loga iniúchta
   hr: revizijski trag
@@ -6738,10 +6648,6 @@ audit trail:
   sl: revizijska sled
   sv: granskningslogg, revisionsspår, spårbarhetslogg
   see: logging, security audit
-  see bg: журнал на достъпа
-  see da: adgangslog
-  see de: Revisionssicherheit
-  see el: αρχείο καταγραφής πρόσβασης
-  see en: access log
-  see fi: lokivalvonta, käyttöloki
   broader: logging
+  see de: Revisionssicherheit
+  see fi: lokivalvonta

@@ -117,8 +117,7 @@ population:
   sk: obyvateľstvo, počet obyvateľov, obyvatelia, koľko obyvateľov, populácia, populácií
   sl: prebivalstvo, število prebivalcev, prebivalci, prebivalec, koliko prebivalcev, populacija
   sv: befolkning, folkmängd, invånare, invånarantal, befolkningsmängd
-  see: demography, census, population density
-  see bg: население на България
+  see: demography, census, population density, age structure, population change
   see mt: nies f'Malta
 
 demography:
@@ -146,7 +145,7 @@ demography:
   sk: demografia, demografický, demografií
   sl: demografija, demografski
   sv: demografi, befolkningsutveckling
-  see: population, birth, death, migration
+  see: population, birth, death, migration, population change, population density
 
 population density:
   bg: гъстота на населението
@@ -173,7 +172,7 @@ population density:
   sk: hustota zaľudnenia, hustota obyvateľstva
   sl: gostota prebivalstva, gostota poselitve
   sv: befolkningstäthet
-  see: population, demography
+  see: population, demography, population grid
   broader: population
 
 population forecast:
@@ -201,7 +200,7 @@ population forecast:
   sk: prognóza obyvateľstva, demografická prognóza
   sl: projekcije prebivalstva, demografska projekcija
   sv: befolkningsprognos, befolkningsframskrivning
-  see: population, prediction
+  see: population, prediction, household forecast
   broader: demography
 
 census:
@@ -229,7 +228,7 @@ census:
   sk: sčítanie obyvateľov, sčítanie ľudu, sčítanie, SODB
   sl: popis prebivalstva, popis
   sv: folkräkning, folk- och bostadsräkning
-  see: population, household, statistics, microcensus
+  see: population, household, statistics, microcensus, census tract
 
 microcensus:
   bg: Mikrozensus
@@ -311,7 +310,7 @@ birth:
   sk: narodenia, pôrodnosť, živonarodení, narodené deti
   sl: rojstva, rodnost, rojeni, nataliteta, rojstev
   sv: födslar, födda, nativitet, födelsetal
-  see: demography, fertility, newborn, birth certificate, childbirth, given name, date of birth
+  see: demography, fertility, newborn, birth certificate, childbirth, given name, date of birth, births outside marriage
   see da: dåbsattest
   see de: Geburtenrückgang
   see el: υπογεννητικότητα
@@ -376,10 +375,10 @@ marriage:
   bg: бракове, брак, женени
   cs: sňatky, manželství
   da: vielser, ægteskab, ?gift
-  de: Eheschließungen, Ehe, verheiratet, Ehen
+  de: Eheschließungen, Ehe, verheiratet, Ehen, Heirat, Hochzeiten, Trauungen
   el: γάμοι
   en: marriage, married
-  es: matrimonios, matrimonio, casados
+  es: matrimonios, matrimonio, casados, bodas
   et: abielud, abielu
   fi: avioliitto, vihityt, naimisissa
   fr: mariage, mariages, nombre de mariages
@@ -391,13 +390,13 @@ marriage:
   lv: laulības, laulība
   mt: żwieġ, żwiġijiet, miżżewġin
   nl: huwelijk, huwelijken, getrouwd
-  pl: małżeństwa, małżeństwo
+  pl: małżeństwa, małżeństwo, małżeństw, śluby, zawarte małżeństwa
   pt: casamentos, casamento, casados
   ro: căsătorii, căsătorie
   sk: sobáše, manželstvo
   sl: sklenitve zakonskih zvez, zakonska zveza
   sv: äktenskap, giftermål
-  see: wedding, demography, marital status, divorce, family, divorced, spouse, divorce rate
+  see: wedding, demography, marital status, family, divorced, spouse, divorce rate
   see bg: съпруг
   see cs: manžel, manželka, svatby a rozvody
   see et: perekonnaseisuandmed
@@ -431,7 +430,7 @@ divorce:
   sk: rozvod, rozvod manželstva
   sl: razveza, ločitve, razveza zakonske zveze, ločitev, ločiti se
   sv: skilsmässa
-  see: marriage, divorce rate, family law, alimony, child custody, child adoption, child maintenance, shared custody
+  see: divorce rate, family law, alimony, child custody, child adoption, child maintenance, shared custody
 
 migration:
   bg: миграция, мигранти
@@ -458,62 +457,62 @@ migration:
   sk: migrácia, migrant
   sl: migracije, migrant
   sv: migration, flyttningar, migranter
-  see: refugee, population, immigration, emigration, integration of immigrants, immigrants, emigrants
+  see: refugee, population, immigration, emigration, integration of immigrants
 
 immigration:
   bg: имиграция, имигрант
   cs: přistěhovalectví, imigrace, imigrant, přistěhovalec
   da: indvandring, indvandrere
-  de: Zuwanderung, Einwanderung, Einwanderer
+  de: Zuwanderung, Einwanderung, Einwanderer, Zuwanderer, Zugewanderte
   el: εισερχόμενη μετανάστευση
-  en: immigration
-  es: inmigración, inmigrante
-  et: sisseränne, sisserändajad, immigrant
+  en: immigration, immigrants, immigrant
+  es: inmigración, inmigrante, inmigrantes, población inmigrante
+  et: sisseränne, sisserändajad, immigrant, immigrandid
   fi: maahanmuutto, maahanmuuttajat, muuttaminen maahan
-  fr: immigration, immigrés
-  ga: inimirce
+  fr: immigration, immigrés, population immigrée
+  ga: inimirce, inimircigh
   hr: useljavanje, imigrant, doseljenici
   hu: bevándorlás, bevándorló
-  it: immigrazione, immigrati
+  it: immigrazione, immigrati, popolazione immigrata
   lt: imigracija, imigrantai
-  lv: imigrācija
+  lv: imigrācija, imigranti
   mt: immigrazzjoni, immigranti
-  nl: immigratie, immigranten, nieuwkomers
+  nl: immigratie, immigranten, nieuwkomers, inwijking
   pl: imigracja, imigranci, imigrant
-  pt: imigração, imigrantes
+  pt: imigração, imigrantes, população imigrante
   ro: imigrație, imigranți
   sk: prisťahovalectvo, imigrácia, imigrant, prisťahovalec
   sl: priseljevanje, priseljenci, priseljenec
   sv: invandring, invandrare
-  see: migration, emigration, immigrants, emigrants
+  see: migration, emigration, foreign population, migration background, net migration, change of residence
   broader: migration
 
 emigration:
   bg: емигранти, емиграция
   cs: emigrace
   da: udvandring, emigration
-  de: Auswanderung
+  de: Auswanderung, Auswanderer, Ausgewanderte
   el: αποδημία
-  en: emigration
-  es: emigración, emigrantes
+  en: emigration, emigrant
+  es: emigración, emigrantes, emigrante
   et: väljaränne
   fi: maastamuutto
-  fr: émigration
+  fr: émigration, émigré
   ga: eisimirce, eisimircigh
   hr: iseljavanje, iseljenici
   hu: kivándorlás
-  it: emigrazione
+  it: emigrazione, emigrati
   lt: emigracija, emigrantai
   lv: emigrācija, izbraukšana
   mt: emigrazzjoni
-  nl: emigratie
-  pl: emigracja
+  nl: emigratie, emigrant, uitwijking
+  pl: emigracja, emigranci
   pt: emigração, emigrantes
   ro: emigrație, emigranți
   sk: emigrácia
   sl: izseljevanje, izseljenci
   sv: utvandring, utvandrare
-  see: migration, immigration, immigrants, emigrants
+  see: migration, immigration, citizens abroad, out-migration, net migration, change of residence, population change
   broader: migration
 
 foreign population:
@@ -522,7 +521,7 @@ foreign population:
   da: udenlandske statsborgere, udlændinge
   de: Ausländer, ausländische Bevölkerung, Ausländeranteil, Ausländerin
   el: αλλοδαποί, ξένοι υπήκοοι, ξένοι
-  en: foreign population, foreign residents, foreigners, foreign nationals
+  en: foreign population, foreign residents, foreigners, foreign nationals, foreign-born
   es: población extranjera, extranjeros, residentes extranjeros, extranjero residente
   et: välisriigi kodanikud, välismaalased, välismaalane
   fi: ulkomaalaiset, ulkomaan kansalaiset, ulkomaalainen
@@ -540,16 +539,14 @@ foreign population:
   ro: străini, cetățeni străini, cetățean străin
   sk: cudzí štátni príslušníci, zahraniční obyvatelia, cudzinci, cudzinec
   sl: tujci, tuji državljani, tujec, tujka
-  sv: utländska medborgare, utlänningar, utländsk
-  see: migration, citizenship, migration background, immigration, population, immigrants
+  sv: utländska medborgare, utlänningar, utländsk, utrikes födda, utlandsfödda
+  see: migration, citizenship, migration background, immigration, population
+  broader: population
   see da: herkomst
-  see en: foreign-born
   see fi: vieraskieliset
   see nl: allochtonen
   see pl: Ukraińcy w Polsce
   see ro: imigranți în România
-  see sv: utrikes födda, utlandsfödda
-  broader: population
 
 economy:
   bg: икономика, икономически, стопанство, стопански
@@ -612,9 +609,9 @@ gross domestic product:
   sk: hrubý domáci produkt, HDP, HDP na obyvateľa
   sl: bruto domači proizvod, BDP, BDP na prebivalca
   sv: bruttonationalprodukt, BNP, BNP per capita
-  see: economy, economic growth, national accounts, value added
-  see nl: bruto nationaal product
+  see: economy, economic growth, national accounts, value added, purchasing power parity
   broader: economic indicator
+  see nl: bruto nationaal product
 
 economic growth:
   bg: икономически растеж, ръст на БВП
@@ -641,11 +638,7 @@ economic growth:
   sk: hospodársky rast, ekonomický rast, rast HDP
   sl: gospodarska rast, rast BDP
   sv: ekonomisk tillväxt, tillväxt
-  see: gross domestic product, economy, business cycle
-  see en: economic recovery
-  see es: recuperación económica
-  see fr: reprise économique
-  see it: ripresa economica
+  see: gross domestic product, economy, business cycle, economic recovery
   see pt: retoma económica
 
 business cycle:
@@ -754,7 +747,7 @@ economic indicator:
   sk: ekonomický ukazovateľ
   sl: gospodarski kazalnik
   sv: ekonomisk indikator
-  see: economy, indicator, business climate, consumer confidence
+  see: economy, indicator, business climate, consumer confidence, seasonal adjustment
 
 business climate:
   bg: бизнес климат
@@ -837,7 +830,7 @@ average wage:
   sk: priemerná mzda, priemerný plat
   sl: povprečna plača
   sv: medellön, lönestatistik, genomsnittslön, snittlön
-  see: income, employment, minimum wage, median wage, payroll
+  see: income, employment, minimum wage, median wage, payroll, salary
   broader: salary
 
 minimum wage:
@@ -865,7 +858,7 @@ minimum wage:
   sk: minimálna mzda, minimálny plat
   sl: minimalna plača, minimalna, minimalna plača neto
   sv: minimilön
-  see: average wage, median wage
+  see: average wage, median wage, salary
   broader: salary
 
 median wage:
@@ -951,7 +944,7 @@ poverty:
   sk: chudoba, riziko chudoby, chudobný, bieda
   sl: revščina, tveganje revščine, reven, revni, revež
   sv: fattigdom, ekonomisk utsatthet, fattig
-  see: income, child poverty, social exclusion, poverty line, inequality, social benefits
+  see: income, child poverty, social exclusion, poverty line, inequality, social benefits, poverty risk
   see en: deprivation
   see es: AROPE
   see fr: précarité
@@ -1075,10 +1068,10 @@ wealth:
 household spending:
   bg: потребление, разходи на домакинствата
   cs: spotřeba domácností, výdaje domácností
-  da: husholdningernes forbrug, privatforbrug
+  da: husholdningernes forbrug, privatforbrug, forbrugsundersøgelse
   de: Konsumausgaben, private Konsumausgaben
   el: δαπάνες νοικοκυριών, καταναλωτικές δαπάνες
-  en: household spending, consumer expenditure
+  en: household spending, consumer expenditure, household budget survey
   es: gasto de los hogares, consumo de los hogares
   et: leibkonna kulutused, tarbimiskulutused
   fi: kulutusmenot, kotitalouksien kulutus
@@ -1097,9 +1090,7 @@ household spending:
   sk: výdavky domácností, spotreba domácností
   sl: poraba gospodinjstev, izdatki gospodinjstev
   sv: hushållens utgifter, hushållens konsumtion
-  see: household, income
-  see da: forbrugsundersøgelse
-  see en: household budget survey
+  see: household, income, purchasing power parity
 
 labour market:
   bg: пазар на труда
@@ -1126,7 +1117,7 @@ labour market:
   sk: trh práce
   sl: trg dela
   sv: arbetsmarknad
-  see: employment, unemployment, labour force, employment rate, job vacancy
+  see: employment, unemployment, labour force, employment rate, job vacancy, undeclared work
   see es: EPA
   see fr: actifs occupés
 
@@ -1155,7 +1146,7 @@ labour force:
   sk: pracovná sila
   sl: delovna sila
   sv: arbetskraft
-  see: labour market, employment
+  see: labour market, employment, working age, activity rate, economically inactive
 
 employment:
   bg: заетост, заети лица
@@ -1182,10 +1173,10 @@ employment:
   sk: zamestnanosť, zamestnanie, zamestnať
   sl: zaposlenost, zaposlitev, delovno aktivni, zaposleni
   sv: sysselsättning, sysselsatta, anställning, arbetsplatser
-  see: labour market, unemployment, employer, employee, average wage, staff
+  see: labour market, unemployment, employer, employee, average wage, staff, employment rate
+  broader: labour market
   see bg: наемам служители
   see es: afiliados seguridad social, afiliados a la seguridad social
-  broader: labour market
 
 employee:
   bg: наети лица, служител, работник
@@ -1212,7 +1203,7 @@ employee:
   sk: zamestnanec, zamestnanci, pracovník
   sl: delavec, delavci, delojemalec
   sv: anställda, arbetstagare
-  see: employment, employer
+  see: employment, employer, staff
 
 unemployment:
   bg: безработица, безработен, безработни, без работа
@@ -1239,11 +1230,11 @@ unemployment:
   sk: nezamestnanosť, nezamestnaní, miera nezamestnanosti, bez práce
   sl: brezposelnost, brezposelni, stopnja brezposelnosti, brez dela
   sv: arbetslöshet, arbetslösa, arbetslös, arbetslöshetssiffror, utan jobb
-  see: labour market, employment, job search, unemployment benefit
+  see: labour market, employment, job search, unemployment benefit, jobseeker, short-time work
+  broader: labour market
   see da: a-kasse
   see fi: työkkäri
   see sv: a-kassa
-  broader: labour market
 
 unemployment benefit:
   bg: обезщетение за безработица
@@ -1299,7 +1290,7 @@ working time:
   sk: pracovný čas, úväzok, úväzku
   sl: delovne ure, opravljene ure
   sv: arbetstid, arbetade timmar
-  see: employment, part-time, overtime, full-time, average wage
+  see: employment, part-time, overtime, full-time, average wage, temporary work
   see el: τετραήμερη εργασία
   see fr: 35 heures, RTT
   see pl: etat pracy
@@ -1329,7 +1320,7 @@ part-time:
   sk: čiastočný úväzok, polovičný úväzok
   sl: krajši delovni čas, polovični delovni čas, polovičen delavnik
   sv: deltid, deltidsarbete
-  see: working time, overtime, full-time
+  see: working time, overtime, full-time, Minijob
   broader: employment
 
 overtime:
@@ -1385,12 +1376,12 @@ self-employment:
   sk: samostatne zárobkovo činná osoba, SZČO, živnostník, živnostníci, freelancer, na voľnej nohe
   sl: samozaposleni, samostojni podjetnik, samozaposlitev, espe, freelancer, samostojno podjetništvo, samozaposlitve
   sv: egenföretagare, frilansare, egenanställning, frilans, enskild firma
-  see: employment, company, small business
+  see: employment, company, small business, sole proprietorship, entrepreneur
+  broader: employment
   see cs: švarcsystém
   see es: cuota de autónomos
   see fr: micro-entreprise
   see it: partita IVA forfettaria
-  broader: employment
 
 labour shortage:
   bg: недостиг на работна ръка, недостиг на кадри, липса на кадри, липса на работници
@@ -1501,7 +1492,7 @@ business statistics:
   sk: podniková štatistika, počet podnikov, demografia podnikov
   sl: poslovna statistika, število podjetij, demografija podjetij
   sv: företagsstatistik, antal företag
-  see: company, statistics, economic activity, new businesses, turnover
+  see: company, statistics, economic activity, new businesses, turnover, company size, business demography
 
 economic activity:
   bg: икономическа дейност, отрасъл, бранш, отрасли
@@ -1528,7 +1519,7 @@ economic activity:
   sk: ekonomická činnosť, odvetvie
   sl: gospodarska dejavnost, panoga, ?dejavnost
   sv: näringsgren, bransch, näringsgrenar, sektorer
-  see: business statistics, company, statistical classification, NACE
+  see: business statistics, company, statistical classification, NACE, service sector
 
 NACE:
   bg: класификация на икономическите дейности, КИД, NACE
@@ -1753,13 +1744,12 @@ sample:
   sk: výberová vzorka, reprezentatívna vzorka, ?vzorka, výberových vzoriek, reprezentatívnych vzoriek
   sl: statistični vzorec, vzorčenje, ?vzorec
   sv: urval, stickprov, urvalsundersökning
-  see: survey, statistics
+  see: survey, statistics, probability
   see en: sample size
   see es: tamaño muestral
   see fr: panel représentatif
 
 indicator:
-  general: true
   bg: показател, индикатор, ключови показатели, KPI
   cs: ukazatel, indikátor, klíčový ukazatel, KPI
   da: nøgletal, indikator, indikatorer, KPI, måltal
@@ -1784,7 +1774,8 @@ indicator:
   sk: ukazovateľ, indikátor, kľúčový ukazovateľ, KPI
   sl: kazalnik, kazalec, kazalniki, KPI, kazalca
   sv: indikator, nyckeltal, mätetal, indikatorer, KPI
-  see: statistics, index, comparison
+  see: statistics, index, comparison, economic indicator, development goals
+  general: true
 
 index:
   bg: индекс, съставен индекс
@@ -1839,7 +1830,7 @@ quality of life:
   sk: kvalita života
   sl: kakovost življenja, blaginja
   sv: livskvalitet, välbefinnande
-  see: income, health, standard of living, life satisfaction, survey
+  see: income, health, standard of living, life satisfaction, survey, liveability
   see da: lykke
   see el: ευτυχία
   see en: happiness
@@ -1961,7 +1952,7 @@ microdata:
   bg: микроданни, индивидуални данни
   cs: mikrodata, individuální data
   da: mikrodata, individdata
-  de: Mikrodaten
+  de: Mikrodaten, Einzeldaten
   el: μικροδεδομένα, ατομικά δεδομένα
   en: microdata, individual-level data
   es: microdatos, datos individuales
@@ -1982,7 +1973,7 @@ microdata:
   sk: mikroúdaje, individuálne údaje
   sl: mikropodatki, individualni podatki
   sv: mikrodata, individdata
-  see: statistics, survey, anonymisation, administrative data
+  see: statistics, survey, anonymisation, administrative data, raw data
 
 data table:
   general: true
@@ -2397,13 +2388,12 @@ statistical analysis:
   sk: štatistická analýza
   sl: statistična analiza
   sv: statistisk analys
-  see: statistics, data analysis, statistical software, econometrics, correlation
-  see es: SPSS
-  see fr: logiciel R, statisticien, SPSS
-  see it: statistico analista, SPSS
+  see: statistics, data analysis, statistical software, econometrics, correlation, SPSS
+  broader: data analysis
+  see fr: logiciel R, statisticien
+  see it: statistico analista
   see pt: SPSS
   see ro: SPSS
-  broader: data analysis
 
 statistical software:
   bg: статистически софтуер
@@ -2575,8 +2565,8 @@ digital economy:
   see es: década digital
 
 internet usage:
-  bg: използване на интернет
-  cs: využívání internetu
+  bg: използване на интернет, интернет потребители
+  cs: využívání internetu, uživatelé internetu
   da: it-anvendelse, internetbrug
   de: Internetnutzung
   el: χρήση διαδικτύου
@@ -2680,9 +2670,7 @@ population ageing:
   sk: starnutie obyvateľstva
   sl: staranje prebivalstva
   sv: åldrande befolkning
-  see: demography, older people, ageing index, dependency ratio, age
-  see de: Altersquotient
-  see en: old-age dependency ratio
+  see: demography, older people, ageing index, dependency ratio, age, age structure
   broader: demography
 
 infant mortality:
@@ -2710,10 +2698,7 @@ infant mortality:
   sk: dojčenská úmrtnosť
   sl: umrljivost dojenčkov
   sv: spädbarnsdödlighet
-  see: death, birth, child
-  see de: Kindersterblichkeit
-  see en: child mortality
-  see nl: kindersterfte
+  see: death, birth, child, child mortality
   broader: death
 
 youth unemployment:
@@ -2741,7 +2726,7 @@ youth unemployment:
   sk: nezamestnanosť mladých
   sl: brezposelnost mladih
   sv: ungdomsarbetslöshet
-  see: unemployment, young people, NEET
+  see: unemployment, young people, NEET, youth employment
   broader: unemployment
 
 temporary work:
@@ -2769,7 +2754,8 @@ temporary work:
   sk: dočasná práca
   sl: začasno delo, zaposlitev za določen čas, začasna zaposlitev, začasne zaposlitve
   sv: tidsbegränsad anställning, visstidsanställning, vikariat
-  see: employment, agency work, seasonal work, Minijob, working time
+  see: employment, agency work, seasonal work, Minijob, working time, fixed-term contract
+  broader: employment
   see bg: граждански договор
   see cs: DPP, dohoda o práci
   see de: Aushilfen
@@ -2780,7 +2766,6 @@ temporary work:
   see sk: dohoda o vykonaní práce, dohodár, dohoda o brigáde
   see sl: podjemna pogodba
   see sv: timanställd
-  broader: employment
 
 seasonal work:
   bg: сезонна работа

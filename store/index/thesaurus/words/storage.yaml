@@ -14,7 +14,7 @@ data storage:
   ga: stóráil sonraí, spás stórála, stóráil, stórála
   hr: pohrana podataka, prostor za pohranu, pohrana, storage, spremiti podatke, spremište podataka
   hu: adattárolás, tárhelykapacitás, tárolókapacitás, adatokat tárolni, tárolás, adattároló, tárolni
-  it: archiviazione dati, spazio di archiviazione, storage, memorizzazione dati, conservare dati
+  it: archiviazione dati, spazio di archiviazione, storage, memorizzazione dati, conservare dati, stoccaggio dati
   lt: duomenų saugojimas, duomenų saugykla, saugojimo vieta, saugykla, duomenų laikymas, storage
   lv: datu glabāšana, datu krātuve, krātuves vieta, krātuve, datu uzglabāšana, storage
   mt: ħżin tad-data, spazju tal-ħżin, ħżin, storage
@@ -27,34 +27,33 @@ data storage:
   sv: datalagring, lagringsutrymme, lagring, lagra data, lagra, spara data
   see: object storage, backup
   see ga: stóras
-  see it: stoccaggio dati
 
 cloud drive:
   bg: облачен диск
-  cs: cloudový disk
+  cs: cloudový disk, sdílený disk, firemní disk
   da: cloud drive
-  de: Cloud-Laufwerk
+  de: Cloud-Laufwerk, Online-Festplatte, Dateiablage
   el: cloud drive
-  en: cloud drive
-  es: disco en la nube
+  en: cloud drive, shared drive
+  es: disco en la nube, unidad compartida
   et: pilveketas, pilveketta
   fi: pilvilevy
-  fr: ?drive
+  fr: ?drive, disque partagé
   ga: cloud drive
   hr: disk u oblaku
   hu: cloud drive
-  it: disco cloud
+  it: disco cloud, disco condiviso
   lt: cloud drive
   lv: cloud drive
   mt: cloud drive
-  nl: cloud drive
-  pl: dysk w chmurze, dysk internetowy
+  nl: cloud drive, gedeelde schijf
+  pl: dysk w chmurze, dysk internetowy, dysk firmowy, dysk współdzielony
   pt: cloud drive
   ro: cloud drive
   sk: cloudový disk
   sl: disk v oblaku
   sv: cloud drive
-  see: object storage, file sharing, Nextcloud, data storage, Dropbox, Google Drive, OneDrive
+  see: object storage, file sharing, Nextcloud, data storage, Dropbox, Google Drive, OneDrive, data synchronisation
   broader: data storage
 
 Dropbox:
@@ -222,10 +221,10 @@ block storage:
   sk: blokové úložisko
   sl: blokovna shramba, bločna shramba
   sv: blocklagring, blocklager
-  see: data storage, virtual machine, object storage
+  see: data storage, virtual machine, object storage, software-defined storage
+  broader: data storage
   see bg: диск за виртуална машина
   see en: virtual disk
-  broader: data storage
 
 network storage:
   bg: мрежово хранилище, NAS
@@ -253,27 +252,25 @@ network storage:
   sl: omrežna shramba, NAS
   sv: nätverkslagring, NAS, nätverksdisk
   see: data storage, file sharing, file server
+  broader: data storage
   see cs: SAN
-  see da: SAN, Synology
-  see de: Synology
+  see da: SAN
   see el: SAN
-  see en: SAN, Synology
-  see es: SAN, Synology
+  see en: SAN
+  see es: SAN
   see et: SAN
-  see fi: SAN, Synology
-  see fr: SAN, Synology
+  see fi: SAN
+  see fr: SAN
   see hr: SAN
-  see hu: SAN, Synology
-  see it: SAN, Synology
+  see hu: SAN
+  see it: SAN
   see lt: SAN
-  see nl: Synology
   see pl: SAN
-  see pt: SAN, Synology
-  see ro: SAN, Synology
+  see pt: SAN
+  see ro: SAN
   see sk: SAN
   see sl: SAN
-  see sv: SAN, Synology
-  broader: data storage
+  see sv: SAN
 
 file server:
   bg: файлов сървър
@@ -328,23 +325,10 @@ hard disk:
   sk: pevný disk, ?disk, HDD
   sl: trdi disk, ?disk, HDD
   sv: hårddisk, HDD
-  see: data storage, computer hardware, external drive, SSD, USB stick
-  see bg: дисков масив
-  see cs: diskové pole
-  see da: diskarray
-  see de: RAID
-  see el: συστοιχία δίσκων
-  see en: disk array
-  see et: kettamassiiv
-  see fr: baie de disques
-  see hu: lemeztömb
-  see lv: disku masīvs
-  see nl: RAID
-  see pl: macierz dyskowa
-  see sk: diskové pole
-  see sl: diskovno polje
-  see sv: diskarray
+  see: data storage, computer hardware, external drive, SSD, USB stick, disk array
   broader: data storage
+  see de: RAID
+  see nl: RAID
 
 SSD:
   bg: SSD
@@ -506,24 +490,6 @@ tape storage:
   sl: tračna knjižnica, magnetni trak
   sv: bandlagring, magnetband, bandbibliotek
   see: archive storage, backup
-  see cs: LTO
-  see da: LTO
-  see de: LTO
-  see el: LTO
-  see en: LTO
-  see es: LTO
-  see et: LTO
-  see fr: LTO
-  see hr: LTO
-  see it: LTO
-  see lt: LTO
-  see lv: LTO
-  see nl: LTO
-  see pl: LTO
-  see pt: LTO
-  see ro: LTO
-  see sk: LTO
-  see sl: LTO
   broader: data storage
 
 archive storage:
@@ -545,14 +511,13 @@ archive storage:
   lv: arhīva krātuve, ilgtermiņa glabāšana
   mt: ħżin fit-tul, ħżin tal-arkivju
   nl: archiefopslag, koude opslag, langdurige opslag
-  pl: pamięć archiwalna, przechowywanie długoterminowe
+  pl: pamięć archiwalna, przechowywanie długoterminowe, zimne dane
   pt: armazenamento de arquivo, armazenamento a longo prazo
   ro: stocare de arhivă, stocare pe termen lung
   sk: archívne úložisko, dlhodobé uloženie
   sl: arhivska shramba, dolgoročna hramba podatkov
   sv: arkivlagring, kall lagring, långtidslagring
-  see: data archiving, tape storage, data storage
-  see pl: zimne dane
+  see: data archiving, tape storage, data storage, backup
   broader: data storage
 
 backup:
@@ -562,7 +527,7 @@ backup:
   de: Backup, Datensicherung, Sicherungskopie, Backups, ?sichern, Daten sichern, ?Sicherung
   el: αντίγραφο ασφαλείας, αντίγραφα ασφαλείας, backup, εφεδρικά αντίγραφα, μπακάπ
   en: backup, data backup, backup copy
-  es: copia de seguridad, copias de seguridad, backup, respaldo, backups
+  es: copia de seguridad, copias de seguridad, backup, respaldo, backups, hacer copia
   et: varundus, varukoopia, varundamine, backup, tagavarakoopia, varundamise
   fi: varmuuskopio, varmuuskopiointi, ?varmistus, backup, varmuuskopioida, varmuuskopioinnin, varmistuksen
   fr: sauvegarde, sauvegarde de données, copie de sécurité, backup
@@ -580,10 +545,9 @@ backup:
   sk: záloha, záloha dát, zálohovať, backup, zálohovanie
   sl: varnostna kopija, varnostno kopiranje, rezervna kopija, backup, narediti kopijo
   sv: säkerhetskopia, säkerhetskopiering, backup, säkerhetskopiera, backa upp
-  see: cloud backup, data recovery, disaster recovery
+  see: cloud backup, data recovery, disaster recovery, ransomware, archive storage
   see el: αντίγραφο
   see en: save data
-  see es: hacer copia
   see hr: kopiranje podataka
 
 cloud backup:
@@ -611,7 +575,7 @@ cloud backup:
   sk: cloudové zálohovanie, online zálohovanie
   sl: varnostno kopiranje v oblak, varnostna kopija v oblaku
   sv: molnbackup, säkerhetskopiering i molnet
-  see: backup, object storage
+  see: backup, object storage, immutable backup, disaster recovery, backup software
   broader: backup
 
 data recovery:
@@ -687,7 +651,7 @@ disaster recovery:
   sk: obnova po havárii, havarijný plán IT, disaster recovery
   sl: okrevanje po katastrofi, obnovitev po nesreči, disaster recovery
   sv: katastrofåterställning, återställningsplan, disaster recovery
-  see: backup, availability, data recovery
+  see: backup, availability, data recovery, cloud backup, recovery and resilience plan
   broader: business continuity
 
 storage snapshot:
@@ -749,17 +713,17 @@ data archiving:
   bg: архивиране, дългосрочно архивиране, електронен архив, архивирам, архивиране на документи
   cs: archivace dat, elektronický archiv, archivace, archivovat, archivační
   da: dataarkivering, elektronisk arkiv, arkivering, arkivsystem
-  de: Archivierung, Datenarchivierung, elektronisches Archiv, archivieren, Archivsystem
+  de: Archivierung, Datenarchivierung, elektronisches Archiv, archivieren, Archivsystem, revisionssichere Archivierung
   el: αρχειοθέτηση δεδομένων, ηλεκτρονικό αρχείο, αρχειοθέτηση, αρχειοθετώ
   en: data archiving, archiving, electronic archive, archive data, archive documents
   es: archivado de datos, archivo electrónico, archivar documentos, archivado digital, archivar, archivado
   et: andmete arhiveerimine, digitaalarhiiv, arhiveerimine, arhiveerima, arhiveerimise
   fi: tietojen arkistointi, sähköinen arkisto, arkistointi, arkistoida, arkistointijärjestelmä, arkistoinnin
-  fr: archivage de données, archivage électronique, archivage, archivage numérique, archiver
+  fr: archivage de données, archivage électronique, archivage, archivage numérique, archiver, archivage légal
   ga: cartlannú sonraí, cartlannú, cartlann leictreonach, cartlannaithe
   hr: arhiviranje podataka, elektronički arhiv, arhiviranje, arhivirati
   hu: adatarchiválás, elektronikus archívum, archiválás, archiválni, archiváló rendszer
-  it: archivio elettronico, archiviazione documenti, archiviazione digitale
+  it: archivio elettronico, archiviazione documenti, archiviazione digitale, archiviazione sostitutiva, conservazione sostitutiva
   lt: duomenų archyvavimas, elektroninis archyvas, archyvavimas
   lv: datu arhivēšana, elektroniskais arhīvs, arhivēšana, arhivēt
   mt: arkivjar tad-data, arkivju elettroniku
@@ -770,10 +734,7 @@ data archiving:
   sk: archivácia dát, elektronický archív, archivácia, archivovať, archivácií
   sl: arhiviranje podatkov, elektronski arhiv, arhiviranje, arhivirati
   sv: dataarkivering, e-arkiv, arkivering, arkivera, arkivsystem
-  see: digital preservation, records management, archive storage
-  see de: revisionssichere Archivierung
-  see fr: archivage légal
-  see it: archiviazione sostitutiva, conservazione sostitutiva
+  see: digital preservation, records management, archive storage, document management
 
 digital preservation:
   bg: дигитално съхранение, дългосрочно опазване на данни
@@ -800,7 +761,7 @@ digital preservation:
   sk: digitálne uchovávanie, dlhodobá archivácia
   sl: digitalno ohranjanje, dolgoročno arhiviranje
   sv: digitalt bevarande, långsiktigt bevarande
-  see: data archiving, archive, document digitisation
+  see: data archiving, archive, document digitisation, data repository, web archive
   broader: data archiving
 
 document digitisation:
@@ -828,7 +789,7 @@ document digitisation:
   sk: digitalizácia dokumentov, skenovanie dokumentov, skenovať, naskenovať
   sl: skeniranje dokumentov, skenirati, skeniranje, digitalizacija arhiva, digitalizacija dokumentov
   sv: dokumentdigitalisering, skanning av dokument, scanna, skanna dokument, digitalisera arkiv
-  see: document management, text recognition, document scanner, document processing
+  see: document management, text recognition, document scanner, document processing, digital preservation
   see en: paperless
 
 document scanner:
@@ -883,7 +844,7 @@ document management:
   sk: správa dokumentov, systém na správu dokumentov, DMS, obeh dokumentov
   sl: upravljanje dokumentov, dokumentni sistem, DMS, dokumenti v podjetju
   sv: dokumenthantering, dokumenthanteringssystem, DMS, hantera dokument, dokumentsystem
-  see: records management, workflow, document digitisation, SharePoint
+  see: records management, workflow, document digitisation, SharePoint, data archiving
 
 SharePoint:
   bg: SharePoint
@@ -938,11 +899,11 @@ records management:
   sk: registratúra, správa registratúry
   sl: upravljanje dokumentarnega gradiva, pisarniško poslovanje
   sv: ärendehantering, diarieföring, diarium, diarieför
-  see: document management, data archiving, electronic case file
+  see: document management, data archiving, electronic case file, document destruction, filing plan
+  broader: document management
   see da: sagsbehandling
   see hu: akták
   see sv: akter
-  broader: document management
 
 electronic case file:
   bg: електронно досие
@@ -997,11 +958,9 @@ file sharing:
   sk: zdieľanie súborov, výmena súborov, zdieľať súbory
   sl: deljenje datotek, izmenjava datotek, souporaba datotek, deliti datoteke
   sv: fildelning, dela filer, dela dokument, dela filer säkert
-  see: object storage, file transfer, collaboration software, Nextcloud
+  see: object storage, file transfer, collaboration software, Nextcloud, cloud drive, data synchronisation
   see bg: споделяне
-  see cs: sdílený disk, sdílet
-  see el: αποστολή αρχείων
-  see en: shared drive
+  see cs: sdílet
   see hr: dijeliti
   see sk: zdieľať
   see sl: deliti
@@ -1011,7 +970,7 @@ file transfer:
   cs: přenos souborů, posílání velkých souborů, poslat velký soubor, poslat soubor
   da: filoverførsel, sende store filer, sende filer, overføre filer
   de: Dateiübertragung, Dateitransfer, große Dateien versenden, Dateien senden
-  el: μεταφορά αρχείων, αποστολή μεγάλων αρχείων
+  el: μεταφορά αρχείων, αποστολή μεγάλων αρχείων, αποστολή αρχείων
   en: file transfer, managed file transfer, large file transfer, send large files, send files
   es: transferencia de archivos, envío de archivos grandes, enviar archivos
   et: failiedastus, suurte failide saatmine
@@ -1032,28 +991,13 @@ file transfer:
   sl: prenos datotek, pošiljanje velikih datotek, poslati datoteko, poslati veliko datoteko
   sv: filöverföring, skicka stora filer, skicka filer, överföra filer
   see: file sharing, data transfer, FTP, SFTP
-  see bg: WeTransfer
-  see cs: Úschovna
-  see da: WeTransfer
-  see de: WeTransfer
-  see el: WeTransfer
-  see en: WeTransfer
-  see es: WeTransfer, archivos grandes
-  see et: WeTransfer
-  see fi: WeTransfer
-  see fr: WeTransfer, gros fichiers
-  see hr: WeTransfer
-  see hu: WeTransfer
-  see it: WeTransfer, file pesanti
-  see lt: WeTransfer
-  see lv: WeTransfer
-  see nl: WeTransfer
-  see pl: WeTransfer
-  see pt: WeTransfer, ficheiros grandes
-  see ro: WeTransfer, fișiere mari
-  see sl: WeTransfer
-  see sv: WeTransfer
   broader: data transfer
+  see cs: Úschovna
+  see es: archivos grandes
+  see fr: gros fichiers
+  see it: file pesanti
+  see pt: ficheiros grandes
+  see ro: fișiere mari
 
 FTP:
   bg: FTP
@@ -1136,7 +1080,7 @@ data synchronisation:
   sk: synchronizácia dát, synchronizácia súborov, synchronizovať, synchronizácia, synchronizácií
   sl: sinhronizacija podatkov, sinhronizacija datotek, sinhronizacija, sinhronizirati
   sv: datasynkronisering, filsynkronisering, synkronisera, synka, synkronisering, sync
-  see: file sharing, data replication
+  see: file sharing, data replication, cloud drive
 
 computer file:
   bg: файл
@@ -1163,7 +1107,7 @@ computer file:
   sk: súbor
   sl: datoteka
   sv: datafil, datorfil, ?fil
-  see: file sharing, data storage, file system, file folder
+  see: file sharing, data storage, file system, file folder, data compression
   see de: Ordnerstruktur
 
 file system:
@@ -1273,18 +1217,6 @@ relational database:
   sl: relacijska podatkovna baza, baza SQL
   sv: relationsdatabas
   see: database, PostgreSQL, MySQL, SQL, managed database, MariaDB
-  see bg: Oracle
-  see cs: Oracle
-  see en: SQL Server
-  see es: Oracle, SQL Server
-  see fr: Oracle, SQL Server
-  see hr: Oracle
-  see it: Oracle, SQL Server
-  see pl: Oracle
-  see pt: Oracle, SQL Server
-  see ro: Oracle, SQL Server
-  see sk: Oracle
-  see sl: Oracle
   broader: database
 
 PostgreSQL:
@@ -1312,7 +1244,7 @@ PostgreSQL:
   sk: PostgreSQL, Postgres
   sl: PostgreSQL, Postgres
   sv: PostgreSQL, Postgres
-  see: relational database, SQL, MySQL, MariaDB
+  see: relational database, SQL, MySQL, MariaDB, managed database
   broader: relational database
 
 MySQL:
@@ -1340,7 +1272,7 @@ MySQL:
   sk: MySQL
   sl: MySQL
   sv: MySQL
-  see: relational database, SQL, PostgreSQL, MariaDB
+  see: relational database, SQL, PostgreSQL, MariaDB, managed database
   broader: relational database
 
 SQL:
@@ -1509,9 +1441,7 @@ graph database:
   sk: grafová databáza
   sl: grafna podatkovna baza
   sv: grafdatabas
-  see: database, knowledge graph, SPARQL
-  see de: Triplestore
-  see en: triple store
+  see: database, knowledge graph, SPARQL, NoSQL database
   broader: database
 
 SPARQL:
@@ -1567,7 +1497,7 @@ managed database:
   sk: spravovaná databáza, databáza ako služba, DBaaS
   sl: upravljana podatkovna baza, podatkovna baza kot storitev, DBaaS
   sv: hanterad databas, databas som tjänst, DBaaS, hyra databas, databashotell
-  see: database, platform as a service
+  see: database, platform as a service, PostgreSQL, MySQL, relational database
   broader: database
 
 database administration:
@@ -1678,26 +1608,9 @@ vector database:
   sk: vektorová databáza
   sl: vektorska podatkovna baza
   sv: vektordatabas
-  see: database, semantic search
-  see bg: векторно търсене
-  see cs: vektorové vyhledávání
-  see da: vektorsøgning
-  see el: διανυσματική αναζήτηση
-  see et: vektorotsing
-  see fi: vektorihaku, vektorihaun
-  see ga: cuardach veicteora
-  see hr: vektorsko pretraživanje
-  see hu: vektoros keresés
-  see lt: vektorinė paieška
-  see lv: vektoru meklēšana
-  see nl: vectorzoeken
-  see pl: wyszukiwanie wektorowe
-  see pt: pesquisa vetorial
-  see ro: căutare vectorială
-  see sk: vektorové vyhľadávanie
-  see sl: vektorsko iskanje
-  see sv: vektorsökning
+  see: database, semantic search, vector search
   broader: database
+  see fi: vektorihaun
 
 time series database:
   bg: база данни за времеви редове
@@ -1780,10 +1693,10 @@ data warehouse:
   sk: dátový sklad, dátové sklady, DWH, data warehouse
   sl: podatkovno skladišče, skladišče podatkov, DWH, data warehouse
   sv: datalager, informationslager, data warehouse
-  see: data lake, business intelligence, database
+  see: data lake, business intelligence, database, data integration
+  broader: analytical database
   see en: data mart
   see hu: adatpiac
-  broader: analytical database
 
 data lake:
   bg: езеро от данни, data lake
@@ -1810,9 +1723,7 @@ data lake:
   sk: dátové jazero, data lake
   sl: podatkovno jezero, data lake
   sv: datasjö, data lake
-  see: data warehouse, big data, object storage
-  see de: Lakehouse
-  see en: lakehouse
+  see: data warehouse, big data, object storage, data platform
 
 dataset:
   general: true
@@ -1894,7 +1805,7 @@ data portal:
   sk: dátový portál, portál otvorených dát
   sl: podatkovni portal, portal odprtih podatkov
   sv: dataportal, portal för öppna data
-  see: open data, data catalogue, data platform
+  see: open data, data catalogue, data platform, data publication
   see bg: data.egov.bg
   see cs: data.gov.cz
   see de: GovData
@@ -1960,12 +1871,7 @@ data platform:
   sk: dátová platforma
   sl: podatkovna platforma
   sv: dataplattform
-  see: data portal, data lake, smart city
-  see bg: градска платформа за данни
-  see cs: městská datová platforma
-  see de: urbane Datenplattform
-  see en: urban data platform
-  see fr: plateforme de données urbaines
+  see: data portal, data lake, smart city, data virtualisation, data infrastructure
 
 data management:
   bg: управление на данни, data management, боравене с данни
@@ -1973,8 +1879,8 @@ data management:
   da: datahåndtering
   de: Datenverwaltung, Daten verwalten, Datenmanagement
   el: διαχείριση δεδομένων, data management, διαχειρίζομαι δεδομένα
-  en: manage data, data administration, data management
-  es: data management, administración de datos, gestión de datos
+  en: manage data, data administration, data management, information management
+  es: data management, administración de datos, gestión de datos, gestión de la información
   et: andmete haldamine, andmete haldamise
   fi: datanhallinta
   fr: gestion de données, gérer des données, data management, gestion des données
@@ -1993,8 +1899,6 @@ data management:
   sl: ravnanje s podatki, data management
   sv: informationshantering, datahantering
   see: data governance, data quality, data lifecycle, data strategy
-  see en: information management
-  see es: gestión de la información
 
 data strategy:
   bg: стратегия за данните, стратегия за данни
@@ -2021,7 +1925,7 @@ data strategy:
   sk: dátová stratégia, stratégia údajov
   sl: podatkovna strategija, strategija za podatke
   sv: datastrategi
-  see: data governance, IT strategy, data policy, data management
+  see: data governance, IT strategy, data policy, data management, data lab
 
 data policy:
   bg: политика за данните
@@ -2181,19 +2085,7 @@ master data:
   sk: kmeňové dáta, kmeňové údaje
   sl: matični podatki, glavni podatki
   sv: masterdata, grunddata
-  see: data management, base register, master data management
-  see en: reference data
-  see es: datos de referencia
-  see ga: sonraí tagartha
-  see hr: referentni podaci
-  see mt: data ta' referenza
-  see nl: referentiegegevens
-  see pl: dane referencyjne
-  see pt: dados de referência
-  see ro: date de referință
-  see sk: referenčné údaje
-  see sl: referenčni podatki
-  see sv: referensdata
+  see: data management, base register, master data management, reference data
 
 master data management:
   bg: управление на основни данни
@@ -2248,9 +2140,9 @@ base register:
   sk: základný register, referenčný register
   sl: temeljni register, osnovni register
   sv: basregister, grunddataregister
-  see: master data, database, public register
-  see de: Registermodernisierung
+  see: master data, database, public register, administrative data
   broader: public register
+  see de: Registermodernisierung
 
 public register:
   bg: публичен регистър, регистър, регистри, публични регистри
@@ -2339,12 +2231,12 @@ data pipeline:
   bg: поток за обработка на данни
   cs: datová pipeline
   da: datapipeline
-  de: Datenpipeline
+  de: Datenpipeline, Datenfluss
   el: αγωγός δεδομένων
-  en: data pipeline
+  en: data pipeline, data flow
   es: canalización de datos
-  et: andmekonveier
-  fi: dataputki
+  et: andmekonveier, andmevoog
+  fi: dataputki, tietovirta
   fr: pipeline de données
   ga: píblíne sonraí
   hr: podatkovni cjevovod
@@ -2353,28 +2245,21 @@ data pipeline:
   lt: duomenų konvejeris
   lv: datu konveijers
   mt: pipeline tad-data
-  nl: datapijplijn
-  pl: potok danych
+  nl: datapijplijn, gegevensstroom
+  pl: potok danych, przepływ danych
   pt: pipeline de dados
   ro: conductă de date
   sk: dátový tok, dátová pipeline
-  sl: podatkovni cevovod
+  sl: podatkovni cevovod, podatkovni tok
   sv: datapipeline
-  see: data integration, data processing, data streaming, data engineering
-  see de: Datenfluss
-  see en: data flow
+  see: data integration, data processing, data streaming, data engineering, ETL
   see es: flujo de datos, data engineer
-  see et: andmevoog
-  see fi: tietovirta
   see fr: data engineer
   see it: data engineer
   see lt: duomenų srautas
   see lv: datu plūsma
-  see nl: gegevensstroom
-  see pl: przepływ danych
   see pt: fluxo de dados, data engineer
   see ro: flux de date, data engineer
-  see sl: podatkovni tok
 
 data engineering:
   bg: инженеринг на данни, инженер по данни
@@ -2455,8 +2340,7 @@ real-time data:
   sk: údaje v reálnom čase, dáta v reálnom čase
   sl: podatki v realnem času, podatki v živo
   sv: realtidsdata, realtidsinformation
-  see: data streaming, sensor data
-  see ga: fíor-am
+  see: data streaming, sensor data, parking occupancy, real-time, data update
 
 raw data:
   bg: сурови данни, необработени данни
@@ -2483,8 +2367,7 @@ raw data:
   sk: surové údaje, nespracované dáta
   sl: surovi podatki, neobdelani podatki
   sv: rådata
-  see: dataset, data processing
-  see de: Einzeldaten
+  see: dataset, data processing, microdata, aggregated data
 
 data migration:
   bg: миграция на данни, прехвърляне на данни към нова система
@@ -2538,7 +2421,7 @@ data transfer:
   sk: prenos dát, prenos údajov, poslať dáta
   sl: prenos podatkov, poslati podatke, prenašati podatke
   sv: dataöverföring, datatransmission, överföra data, skicka data
-  see: data exchange, file transfer
+  see: data exchange, file transfer, data migration
   see en: data egress
 
 data exchange:
@@ -2566,7 +2449,7 @@ data exchange:
   sk: výmena údajov, výmena dát
   sl: izmenjava podatkov
   sv: datautbyte, informationsutbyte, utbyta data
-  see: data sharing, interoperability, data transfer, electronic data interchange
+  see: data sharing, interoperability, data transfer, electronic data interchange, data space connector
   see fi: palveluväylä
 
 electronic data interchange:
@@ -2649,7 +2532,7 @@ data space:
   sk: dátový priestor, dátové priestory, data space, data spaces
   sl: podatkovni prostor, podatkovni prostori, data space, data spaces
   sv: dataområde, dataområden, datarymd
-  see: data sharing, data space connector, Gaia-X
+  see: data sharing, data space connector, Gaia-X, data marketplace
 
 data space connector:
   bg: конектор за пространство на данни
@@ -2657,7 +2540,7 @@ data space connector:
   da: dataspace-connector, EDC
   de: Datenraum-Konnektor, ?Konnektor, EDC
   el: συνδετήρας χώρου δεδομένων, EDC
-  en: data space connector, dataspace connector, EDC
+  en: data space connector, dataspace connector, EDC, IDS connector
   es: conector de espacio de datos, EDC
   et: andmeruumi konnektor, EDC
   fi: data-avaruuden liitin, EDC
@@ -2677,7 +2560,6 @@ data space connector:
   sl: konektor podatkovnega prostora, EDC
   sv: dataområdesanslutning, datarymdskoppling, EDC
   see: data space, data exchange
-  see en: IDS connector
 
 data intermediary:
   bg: услуга за посредничество на данни, посредник на данни, посредник при споделяне на данни
@@ -2704,7 +2586,7 @@ data intermediary:
   sk: sprostredkovateľ údajov, sprostredkovanie údajov
   sl: podatkovni posrednik, storitev podatkovnega posredovanja, podatkovno posredovanje
   sv: dataförmedlare, dataförmedlingstjänst
-  see: data sharing, data marketplace, Data Governance Act, data altruism
+  see: data sharing, data marketplace, Data Governance Act, data altruism, personal data store
 
 data marketplace:
   bg: пазар на данни, борса за данни
@@ -2731,7 +2613,8 @@ data marketplace:
   sk: trhovisko údajov, dátové trhovisko
   sl: podatkovna tržnica, trg podatkov
   sv: datamarknadsplats, datamarknad
-  see: data product, data provider, digital marketplace
+  see: data product, data provider, digital marketplace, data space, data intermediary, data economy
+  broader: digital marketplace
   see bg: купуване на данни
   see cs: koupit data
   see de: Daten kaufen
@@ -2742,7 +2625,6 @@ data marketplace:
   see pl: kupić dane
   see sk: kúpiť dáta
   see sl: kupiti podatke
-  broader: digital marketplace
 
 data provider:
   bg: доставчик на данни
@@ -2769,7 +2651,7 @@ data provider:
   sk: poskytovateľ údajov
   sl: ponudnik podatkov
   sv: dataleverantör
-  see: data sharing, data publication, data source
+  see: data sharing, data publication, data source, data marketplace
 
 data source:
   bg: източник на данни
@@ -2823,12 +2705,8 @@ data product:
   sk: dátový produkt
   sl: podatkovni produkt
   sv: dataprodukt
-  see: data marketplace, dataset, data as a service
+  see: data marketplace, dataset, data as a service, data mesh
   see cs: data mesh
-  see de: Data Mesh
-  see en: data mesh
-  see fr: data mesh
-  see it: data mesh
 
 data as a service:
   bg: данни като услуга
@@ -2940,7 +2818,7 @@ data access:
   sk: prístup k údajom, prístup k dátam
   sl: dostop do podatkov
   sv: dataåtkomst, tillgång till data
-  see: data download, data sharing, access control, data request
+  see: data download, data sharing, access control, data request, data availability
 
 data request:
   bg: искане за данни
@@ -2994,7 +2872,7 @@ data download:
   sk: sťahovanie dát, stiahnutie údajov, stiahnuť, download, na stiahnutie, ?sťahovať
   sl: prenesi podatke, prenesi, prenesti, download
   sv: ladda ner data, datanedladdning, ladda ner, nedladdning, ladda hem, download
-  see: data access, dataset, data export
+  see: data access, dataset, data export, data import
 
 data export:
   bg: експорт на данни
@@ -3129,7 +3007,7 @@ data validation:
   sk: validácia údajov, overovanie údajov, kontrola údajov
   sl: validacija podatkov, preverjanje podatkov
   sv: datavalidering, datakontroll
-  see: data quality, data cleaning
+  see: data quality, data cleaning, data monitoring
 
 data lifecycle:
   bg: жизнен цикъл на данните
@@ -3156,7 +3034,7 @@ data lifecycle:
   sk: životný cyklus údajov
   sl: življenjski cikel podatkov
   sv: datalivscykel, datalivscyklar
-  see: data management, data erasure, data archiving, data retention period
+  see: data management, data erasure, data archiving, data retention period, data versioning
 
 data retention period:
   bg: срок на съхранение
@@ -3210,7 +3088,7 @@ data deduplication:
   sk: deduplikácia, duplicitné údaje, duplicity
   sl: deduplikacija, podvojeni podatki, dvojniki, duplikati
   sv: deduplicering, dubbletter
-  see: data cleaning, data enrichment, backup
+  see: data cleaning, data enrichment, backup, record linkage
   broader: data cleaning
 
 record linkage:
@@ -3487,7 +3365,7 @@ data repository:
   bg: хранилище за научни данни, репозиторий
   cs: repozitář dat, datový repozitář
   da: datarepositorium, forskningsdatalager
-  de: Datenrepositorium, Repositorium
+  de: Datenrepositorium, Repositorium, Forschungsdatenrepositorium
   el: αποθετήριο δεδομένων
   en: research repository, data repository
   es: repositorio de datos
@@ -3568,45 +3446,33 @@ data management plan:
 
 controlled vocabulary:
   bg: контролиран речник
-  cs: řízený slovník
+  cs: řízený slovník, číselníky
   da: kontrolleret vokabular
-  de: kontrolliertes Vokabular
-  el: ελεγχόμενο λεξιλόγιο
-  en: controlled vocabulary
+  de: kontrolliertes Vokabular, Codelisten
+  el: ελεγχόμενο λεξιλόγιο, κωδικολόγιο
+  en: controlled vocabulary, codelist
   es: vocabulario controlado
   et: kontrollitud sõnavara
-  fi: kontrolloitu sanasto
+  fi: kontrolloitu sanasto, koodiluettelo
   fr: vocabulaire contrôlé
   ga: foclóir rialaithe
-  hr: kontrolirani rječnik
-  hu: ellenőrzött szótár
+  hr: kontrolirani rječnik, popis šifri
+  hu: ellenőrzött szótár, kódjegyzék
   it: vocabolario controllato
   lt: kontroliuojamas žodynas
-  lv: kontrolētā vārdnīca
-  mt: vokabularju kkontrollat
-  nl: gecontroleerde woordenlijst
-  pl: słownik kontrolowany
+  lv: kontrolētā vārdnīca, kodu saraksts
+  mt: vokabularju kkontrollat, lista ta' kodiċijiet
+  nl: gecontroleerde woordenlijst, waardelijst
+  pl: słownik kontrolowany, lista kodów
   pt: vocabulário controlado
   ro: vocabular controlat
-  sk: riadený slovník
-  sl: nadzorovani slovar
-  sv: kontrollerad vokabulär
+  sk: riadený slovník, číselníky
+  sl: nadzorovani slovar, seznam kod
+  sv: kontrollerad vokabulär, kodverk
   see: terminology, data model, master data, statistical classification
   see bg: класификатор
-  see cs: číselníky
-  see de: Codelisten
-  see el: κωδικολόγιο
-  see en: codelist, classification codes
-  see fi: koodiluettelo
-  see hr: popis šifri
-  see hu: kódjegyzék
-  see lv: kodu saraksts
-  see mt: lista ta' kodiċijiet
-  see nl: waardelijst
-  see pl: lista kodów, klasyfikator
-  see sk: číselníky
-  see sl: seznam kod
-  see sv: kodverk
+  see en: classification codes
+  see pl: klasyfikator
 
 data standard:
   bg: стандарт за данни
@@ -3832,44 +3698,36 @@ virtual data room:
   see de: Projektraum
 
 digital asset management:
-  bg: управление на цифрови активи, DAM
-  cs: správa digitálních aktiv, DAM
-  da: digital asset management
+  bg: управление на цифрови активи, DAM, медийна библиотека
+  cs: správa digitálních aktiv, DAM, mediální knihovna
+  da: digital asset management, mediebibliotek
   de: Digital Asset Management, Medienverwaltung, DAM
-  el: διαχείριση ψηφιακών περιουσιακών στοιχείων, DAM
-  en: digital asset management
-  es: gestión de activos digitales, DAM
+  el: διαχείριση ψηφιακών περιουσιακών στοιχείων, DAM, βιβλιοθήκη πολυμέσων
+  en: digital asset management, media library
+  es: gestión de activos digitales, DAM, biblioteca de medios
   et: digivarade haldus, DAM
   fi: mediapankki, digitaalisten aineistojen hallinta, mediapankin
   fr: gestion des ressources numériques, DAM, médiathèque d'entreprise
   ga: bainistíocht sócmhainní digiteacha, DAM
   hr: upravljanje digitalnom imovinom, DAM
-  hu: digitáliseszköz-kezelés, DAM
-  it: gestione delle risorse digitali, DAM
+  hu: digitáliseszköz-kezelés, DAM, médiatár
+  it: gestione delle risorse digitali, DAM, libreria multimediale
   lt: skaitmeninio turto valdymas, DAM
   lv: digitālo aktīvu pārvaldība, DAM
   mt: ġestjoni tal-assi diġitali, DAM
-  nl: digital asset management, ?DAM
+  nl: digital asset management, ?DAM, mediabibliotheek
   pl: zarządzanie zasobami cyfrowymi, DAM
-  pt: gestão de ativos digitais, DAM
+  pt: gestão de ativos digitais, DAM, biblioteca multimédia
   ro: gestionarea activelor digitale, DAM
   sk: správa digitálnych aktív, DAM
   sl: upravljanje digitalnih sredstev, DAM
   sv: digital tillgångshantering, mediebank, ?DAM
-  see: document management, photo, content management system, image bank, photo archive
-  see bg: медийна библиотека
-  see cs: mediální knihovna, mediálních knihoven
-  see da: mediebibliotek
-  see el: βιβλιοθήκη πολυμέσων
-  see en: media library, stock photos
-  see es: biblioteca de medios
+  see: document management, photo, content management system, image bank, photo archive, photo storage
+  see cs: mediálních knihoven
+  see en: stock photos
   see fr: médiathèque en ligne
   see ga: leabharlann meán
-  see hu: médiatár
-  see it: libreria multimediale
   see mt: librerija tal-midja
-  see nl: mediabibliotheek
-  see pt: biblioteca multimédia
 
 image bank:
   bg: банка за изображения
@@ -4094,7 +3952,7 @@ immutable backup:
   sk: nemenná záloha
   sl: nespremenljiva varnostna kopija
   sv: oföränderlig säkerhetskopia
-  see: immutable storage, backup, ransomware
+  see: immutable storage, backup, ransomware, cloud backup
   broader: backup
 
 software-defined storage:
@@ -4206,19 +4064,8 @@ sample data:
   sk: ukážkové údaje
   sl: vzorčni podatki
   sv: exempeldata
-  see: synthetic data, test environment
-  see bg: тестови данни
-  see cs: testovací data
+  see: synthetic data, test environment, test data
   see da: testdata
-  see el: δοκιμαστικά δεδομένα
-  see ga: sonraí tástála
-  see hr: testni podaci
-  see lt: bandomieji duomenys
-  see lv: testa dati
-  see mt: data tal-ittestjar
-  see nl: testgegevens
-  see ro: date de test
-  see sk: testovacie údaje
 
 missing data:
   bg: липсващи данни, непълни данни
@@ -4245,23 +4092,7 @@ missing data:
   sk: chýbajúce údaje
   sl: manjkajoči podatki
   sv: saknade data, databrist, datalucka
-  see: data quality
-  see cs: úplnost dat
-  see de: Vollständigkeit der Daten
-  see el: πληρότητα δεδομένων
-  see et: andmete täielikkus
-  see fi: tietojen kattavuus
-  see fr: complétude des données
-  see hr: potpunost podataka
-  see hu: adatteljesség
-  see it: completezza dei dati
-  see lt: duomenų išsamumas
-  see lv: datu pilnīgums
-  see mt: kompletezza tad-data
-  see nl: volledigheid van gegevens
-  see pl: kompletność danych
-  see sk: úplnosť údajov
-  see sl: popolnost podatkov
+  see: data quality, data completeness
 
 data update:
   bg: актуализиране на данни
@@ -4306,7 +4137,7 @@ metadata harvesting:
   de: Metadaten-Harvesting, Harvesting, ?Harvester
   el: συγκομιδή μεταδεδομένων
   en: metadata harvesting, ?harvester
-  es: recolección de metadatos
+  es: recolección de metadatos, federación de catálogos
   et: metaandmete korjamine, metaandmete kogumine, metaandmete korjamise, metaandmete kogumise
   fi: metatietojen haravointi, haravointi, haravoinnin
   fr: moissonnage de métadonnées, moissonnage, ?moissonneur
@@ -4325,7 +4156,6 @@ metadata harvesting:
   sl: zbiranje metapodatkov, žetje metapodatkov
   sv: skördning av metadata, metadataskördning
   see: data catalogue, metadata, OAI-PMH
-  see es: federación de catálogos
 
 OAI-PMH:
   bg: OAI-PMH
@@ -4547,7 +4377,7 @@ customer data:
   sk: údaje o zákazníkoch, zákaznícke údaje
   sl: podatki o strankah, baza strank
   sv: kunddata, kunduppgifter, kundregister, kundlista, kundregistret
-  see: customer relationship management, personal data
+  see: customer relationship management, personal data, usage data
   see en: CDP
   see fr: CDP
 
@@ -4732,21 +4562,20 @@ data reuse:
   lt: pakartotinis duomenų naudojimas
   lv: datu atkalizmantošana
   mt: użu mill-ġdid tad-data
-  nl: hergebruik van gegevens
+  nl: hergebruik van gegevens, datagebruik
   pl: ponowne wykorzystanie danych
   pt: reutilizar dados
   ro: refolosirea datelor
   sk: opätovné použitie údajov
   sl: vnovična uporaba podatkov
   sv: vidareutnyttjande av data
-  see: open data, data sharing
+  see: open data, data sharing, use case
   see bg: използване на данни
   see cs: využití dat, příklady využití dat
   see da: dataanvendelse
-  see de: Anwendungsfall
   see el: χρήση δεδομένων
-  see en: data use case, use cases
-  see es: caso de uso de datos, casos de uso
+  see en: use cases
+  see es: caso de uso de datos
   see et: andmete kasutamine, andmete kasutamise
   see fi: datan hyödyntäminen
   see fr: cas d'usage des données
@@ -4757,9 +4586,8 @@ data reuse:
   see lt: duomenų panaudojimas
   see lv: datu izmantošana
   see mt: użu tad-data
-  see nl: datagebruik
   see pl: wykorzystanie danych
-  see pt: utilização de dados, casos de uso
+  see pt: utilização de dados
   see ro: utilizarea datelor, cazuri de utilizare
   see sk: využitie údajov
   see sl: uporaba podatkov
@@ -5090,7 +4918,7 @@ data import:
   sk: import údajov, nahrávanie dát
   sl: uvoz podatkov, nalaganje podatkov
   sv: dataimport, ladda upp data, ?ladda upp, ?upload, importera data
-  see: data integration, data download
+  see: data integration, data download, data export
 
 data extraction:
   bg: екстракция на данни, автоматично извличане на данни
@@ -5106,7 +4934,7 @@ data extraction:
   ga: eastóscadh sonraí
   hr: ekstrakcija podataka, izdvajanje podataka
   hu: adatkinyerés, adatkivonat, adatkivonatok
-  it: estrazione dati
+  it: estrazione dati, estrazione di informazioni
   lt: duomenų išgavimas, duomenų išrinkimas
   lv: datu izgūšana, datu izguve
   mt: estrazzjoni ta' informazzjoni mid-dokumenti
@@ -5119,7 +4947,6 @@ data extraction:
   sv: dataextraktion
   see: web scraping, document processing, data integration
   see fr: extraction d'informations
-  see it: estrazione di informazioni
   see pt: extração de informação
 
 data monitoring:

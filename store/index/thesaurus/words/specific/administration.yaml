@@ -1,14 +1,29 @@
 # Elections, administration and public safety: narrow subjects of open data portals. See ../../compile.c.
 
 voter turnout:
+  bg: избирателна активност
+  cs: volební účast
+  da: valgdeltagelse
   de: Wahlbeteiligung
+  el: συμμετοχή στις εκλογές
   en: voter turnout, ?turnout
   es: participación electoral
+  et: valimisaktiivsus
+  fi: äänestysaktiivisuus
   fr: participation électorale, taux de participation
+  hr: izlaznost birača
+  hu: választási részvétel
   it: affluenza, partecipazione elezioni, partecipazione elettorale
+  lt: rinkėjų aktyvumas
+  lv: vēlētāju aktivitāte
   nl: opkomst, verkiezingsopkomst, opkomstpercentage
   pl: frekwencja, frekwencja wyborcza
-  see: election, vote
+  pt: participação eleitoral
+  ro: prezența la vot
+  sk: volebná účasť
+  sl: volilna udeležba
+  sv: valdeltagande
+  see: election, vote, abstention
 
 electoral roll:
   de: Wählerverzeichnis
@@ -20,7 +35,7 @@ electoral roll:
   nl: kiezerslijst
   pl: spis wyborców
   pt: recenseamento eleitoral
-  see: election, eligible voters, vote, voter, ballot paper
+  see: election, eligible voters, vote, voter, ballot paper, first-time voters
 
 staff:
   da: personale
@@ -39,7 +54,7 @@ staff:
   pl: pracownicy, personel, kadra, pracowników
   sl: kadri
   sv: personal
-  see: civil servant, municipal staff, recruitment, employment, human resources, employment agency, agency work
+  see: civil servant, municipal staff, recruitment, employment, human resources, employment agency, agency work, absenteeism
 
 municipal staff:
   de: Gemeindeangestellte, Gemeindebedienstete
@@ -57,22 +72,10 @@ absenteeism:
   en: absenteeism, absence rate
   es: absentismo, absentismo del personal, absentismo laboral
   fr: absentéisme
-  it: tassi di assenza, assenteismo, assenze del personale, tasso di assenteismo, assenze dipendenti, giorni di assenza
+  it: tassi di assenza, assenteismo, assenze del personale, tasso di assenteismo, assenze dipendenti, giorni di assenza, assenze e presenze
   nl: verzuim, ?afwezigheid, absenteïsme
   pl: absencja, nieobecności, absencja pracowników
-  see: sick leave, sick days
-  see it: assenze e presenze
-
-sick days:
-  de: Krankheitstage
-  en: sick days
-  es: días de baja
-  fr: jours de maladie
-  it: giorni di malattia
-  nl: ziektedagen
-  pl: dni chorobowe
-  see: absenteeism
-  broader: absenteeism
+  see: sick leave, staff
 
 parking fine:
   bg: фиш за паркиране
@@ -108,17 +111,6 @@ highway code violation:
   it: violazioni codice della strada, infrazioni codice della strada, violazioni CdS
   see: traffic fine, parking fine, monetary fine
   broader: traffic offence
-
-security camera:
-  de: Überwachungskamera, Videoüberwachung
-  en: CCTV, surveillance camera
-  es: videovigilancia, cámara de vigilancia
-  fr: vidéosurveillance, vidéoprotection
-  it: videosorveglianza, telecamere
-  nl: bewakingscamera, cameratoezicht
-  pl: monitoring wizyjny, monitoring miejski
-  see: police
-  broader: video surveillance
 
 regional election:
   de: Landtagswahl, Regionalwahl
@@ -173,7 +165,7 @@ alderman:
   en: alderman, deputy mayor
   es: teniente de alcalde
   fr: adjoint au maire, échevin, maire adjoint
-  it: assessore, assessori
+  it: assessore, assessori, vicesindaco
   nl: wethouder, ?schepen
   pl: wiceburmistrz, zastępca prezydenta
   see: mayor, municipal executive
@@ -208,7 +200,7 @@ administrative procedure:
   en: administrative procedure
   es: procedimiento administrativo, trámites, trámite
   et: haldusmenetlus
-  fr: procédure administrative
+  fr: procédure administrative, démarche administrative
   hr: upravni postupak
   hu: közigazgatási eljárás
   it: procedimento, procedimenti, procedimenti amministrativi
@@ -216,7 +208,7 @@ administrative procedure:
   pl: postępowanie administracyjne, procedury urzędowe
   sk: správne konanie
   sl: upravni postopek
-  see: administrative law, public service, catalogue of procedures, administrative act
+  see: administrative law, public service, catalogue of procedures, administrative act, e-government, processing time
 
 catalogue of procedures:
   de: Dienstleistungskatalog
@@ -259,7 +251,7 @@ mayoral order:
 
 official notice board:
   de: amtliche Bekanntmachung, Amtstafel
-  en: official notice board
+  en: official notice board, public notice
   es: tablón de anuncios, edictos, tablón de edictos
   fr: affichage légal
   it: albo pretorio, albo online, pubblicazioni albo
@@ -281,15 +273,14 @@ mail register:
 civil service exam:
   de: Auswahlverfahren
   en: civil service exam
-  es: oposiciones, procesos selectivos
+  es: oposiciones, procesos selectivos, oferta de empleo público
   fr: concours administratif
   it: concorsi, concorso pubblico, bandi di concorso, selezioni pubbliche, procedure concorsuali, concorsi pubblici
   nl: selectieprocedure, aanwervingsexamen
   pl: nabór na stanowisko
   pt: concurso para função pública
   ro: concurs funcție publică
-  see: recruitment, civil servant
-  see es: oferta de empleo público
+  see: recruitment, civil servant, reserve list
 
 personnel costs:
   de: Personalkosten, Personalausgaben
@@ -299,9 +290,9 @@ personnel costs:
   it: costo del personale, spese di personale, spesa per il personale
   nl: personeelskosten, personeelsuitgaven
   pl: koszty osobowe, wydatki na wynagrodzenia
-  see: labour costs, staff
-  see it: conto annuale
+  see: labour costs, staff, payroll, salary, pay grade
   broader: labour costs
+  see it: conto annuale
 
 senior official:
   de: Führungskräfte, Amtsleiter
@@ -322,7 +313,7 @@ administrative staff:
   it: personale amministrativo, personale tecnico amministrativo
   nl: administratief personeel
   pl: pracownicy administracyjni, pracownicy administracji
-  see: staff
+  see: staff, non-academic staff
   broader: staff
 
 staff training:
@@ -355,7 +346,7 @@ travel expenses:
   it: spese di missione, spese di viaggio
   nl: reiskosten
   pl: koszty podróży
-  see: official travel, transport costs, receipt
+  see: official travel, transport costs, receipt, expense claim
 
 official car:
   de: Dienstwagen, Dienstfahrzeug, Fuhrpark Stadt
@@ -364,7 +355,7 @@ official car:
   fr: véhicule de service
   it: auto di servizio, auto blu, autovetture di servizio, parco auto comunale
   nl: dienstwagen, dienstvoertuig
-  pl: samochód służbowy
+  pl: samochód służbowy, auta służbowe
   see: fleet management
   broader: car
 
@@ -397,7 +388,7 @@ useful phone numbers:
   it: numeri utili
   nl: nuttige nummers
   pl: ważne telefony
-  see: public service, telephone directory
+  see: public service, telephone directory, contact details
   see de: Rufnummern
 
 website visits:
@@ -443,7 +434,7 @@ satisfaction:
   it: soddisfazione, gradimento
   nl: tevredenheid
   pl: zadowolenie, satysfakcja
-  see: customer satisfaction, survey, citizen satisfaction
+  see: customer satisfaction, survey, citizen satisfaction, resident survey
 
 citizen satisfaction:
   de: Bürgerzufriedenheit, Zufriedenheit Bürger
@@ -466,9 +457,9 @@ municipal police:
   pl: straż miejska, straży miejskiej, straż gminna, strażnicy miejscy, strażników miejskich
   pt: polícia municipal
   ro: poliția locală
-  see: police, police station, crime report, gendarmerie
-  see nl: gemeenschapswacht
+  see: police, police station, crime report, gendarmerie, municipal police operations
   broader: police
+  see nl: gemeenschapswacht
 
 administrative court:
   de: Verwaltungsgericht
@@ -536,3 +527,85 @@ Seveso site:
   sv: Sevesoanläggning
   see: hazardous substances, industrial accident
   see es: accidentes graves
+
+EU institutions:
+  da: EU-institutioner
+  de: EU-Institutionen, EU-Organe
+  en: EU institutions
+  es: instituciones europeas
+  fr: institutions européennes
+  it: istituzioni europee
+  nl: Europese instellingen
+  pl: instytucje unijne
+  pt: instituições europeias
+  ro: instituții europene
+  see: European Union
+  broader: European Union
+
+homophobia:
+  de: Homophobie
+  en: homophobia
+  es: homofobia
+  fr: homophobie
+  it: omofobia
+  nl: homofobie
+  pl: homofobia
+  pt: homofobia
+  ro: homofobie
+  see: discrimination
+  broader: discrimination
+
+sexism:
+  de: Sexismus
+  en: sexism
+  es: sexismo, machismo
+  fr: sexisme
+  it: sessismo
+  nl: seksisme
+  pl: seksizm
+  see: discrimination, gender equality
+  broader: discrimination
+
+particle physics:
+  de: Teilchenphysik
+  en: particle physics
+  es: física de partículas
+  fr: physique des particules
+  it: fisica delle particelle
+  nl: deeltjesfysica
+  pl: fizyka cząstek
+  pt: física de partículas
+  see: physics
+  broader: physics
+
+geometry:
+  de: Geometrie
+  en: geometry
+  es: geometría
+  fr: géométrie
+  it: geometria
+  nl: meetkunde
+  pl: geometria
+  pt: geometria
+  ro: geometrie
+  see: mathematics
+
+summer holidays:
+  bg: лятна ваканция
+  cs: letní prázdniny
+  da: sommerferie
+  de: Sommerferien
+  en: summer holidays
+  es: vacaciones de verano
+  fr: vacances d'été
+  hr: ljetni praznici
+  hu: nyári szünet
+  it: vacanze estive
+  nl: zomervakantie
+  pl: wakacje letnie
+  ro: vacanța de vară
+  sk: letné prázdniny
+  sl: poletne počitnice
+  sv: sommarlov
+  see: school holidays
+  broader: school holidays

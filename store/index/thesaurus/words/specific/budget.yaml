@@ -8,7 +8,7 @@ revenue:
   it: entrate, ?entrata, incassi
   nl: ontvangsten, inkomsten
   pl: wpływy, przychody, dochody budżetu
-  see: public budget, tax revenue, local government revenue
+  see: public budget, tax revenue, local government revenue, final accounts, budget execution, budget estimate, university budget
 
 expenditure:
   de: Ausgaben
@@ -18,7 +18,7 @@ expenditure:
   it: spese, spesa, ?uscite, ?uscita
   nl: uitgaven
   pl: wydatki, wydatki budżetu
-  see: public spending, public budget, municipal spending
+  see: public spending, public budget, municipal spending, final accounts, budget execution, budget estimate, university budget, cost
 
 municipal spending:
   de: Gemeindeausgaben, Ausgaben der Gemeinde
@@ -28,7 +28,7 @@ municipal spending:
   it: spese comunali
   nl: gemeentelijke uitgaven
   pl: wydatki gminy, wydatki miasta
-  see: expenditure
+  see: expenditure, municipal budget, public spending
   broader: public spending
 
 municipal property:
@@ -38,12 +38,11 @@ municipal property:
   fr: patrimoine immobilier
   it: patrimonio immobiliare, immobili comunali, immobili pubblici, immobili di proprietà, patrimonio comunale, inventario beni
   nl: stadseigendom, gemeentelijk vastgoed, stadspatrimonium, gemeentelijk eigendom, gemeentelijke eigendommen
-  pl: mienie komunalne, nieruchomości gminne, majątek gminy, majątek miasta, nieruchomości miejskie
-  see: real estate, public building, municipal buildings, municipal land, public property
+  pl: mienie komunalne, nieruchomości gminne, majątek gminy, majątek miasta, nieruchomości miejskie, mienie
+  see: real estate, public building, municipal buildings, municipal land, public property, property auction
+  broader: public property
   see it: beni immobili
   see nl: eigendommen
-  see pl: mienie
-  broader: public property
 
 municipal buildings:
   de: städtische Gebäude
@@ -54,7 +53,7 @@ municipal buildings:
   nl: stadsgebouwen
   pl: budynki gminne
   see: municipal property
-  broader: municipal property
+  broader: public building
 
 municipal land:
   de: städtische Grundstücke
@@ -86,7 +85,7 @@ final accounts:
   it: rendiconto, consuntivo, bilancio consuntivo
   nl: begrotingsrekening, jaarrekening
   pl: sprawozdanie budżetowe
-  see: public budget, annual accounts, budget execution
+  see: public budget, annual accounts, budget execution, revenue, expenditure, municipal budget
 
 budget execution:
   de: Haushaltsvollzug
@@ -96,7 +95,7 @@ budget execution:
   it: esecuzione del bilancio
   nl: begrotingsuitvoering
   pl: wykonanie budżetu
-  see: final accounts
+  see: final accounts, revenue, expenditure
 
 payment times:
   de: Zahlungsdauer, Zahlungsfristen, Zahlungsmoral
@@ -106,7 +105,7 @@ payment times:
   it: tempestività dei pagamenti, tempi di pagamento, indicatore di tempestività, tempestività pagamenti, tempi medi di pagamento
   nl: betaaltermijn
   pl: terminy płatności, terminowość płatności
-  see: late payment, payment terms, payment reminder
+  see: late payment, payment terms, payment reminder, unpaid invoices
 
 grant recipient:
   de: Begünstigte, Zuwendungsempfänger, Fördermittelempfänger, Subventionsempfänger, Fördermittel Empfänger
@@ -116,7 +115,7 @@ grant recipient:
   it: beneficiari, beneficiario
   nl: begunstigde, subsidieontvanger
   pl: beneficjent, beneficjenci
-  see: subsidy
+  see: subsidy, business grants
 
 recovery and resilience plan:
   bg: ПВУ
@@ -131,7 +130,7 @@ recovery and resilience plan:
   pt: PRR
   ro: PNRR
   sk: plán obnovy
-  see: EU funds, NextGenerationEU, structural funds, European Social Fund, ERDF, Horizon Europe
+  see: EU funds, NextGenerationEU, structural funds, European Social Fund, ERDF, Horizon Europe, disaster recovery
   broader: EU funds
 
 NextGenerationEU:
@@ -156,7 +155,7 @@ European Social Fund:
   pl: Europejski Fundusz Społeczny, EFS
   pt: fundo social europeu, FSE
   sv: ESF
-  see: EU funds, structural funds, recovery and resilience plan, ERDF, Horizon Europe
+  see: EU funds, structural funds, recovery and resilience plan, ERDF, Horizon Europe, subsidy
   broader: EU funds
 
 minor contract:
@@ -186,16 +185,20 @@ direct award:
   broader: contract award
 
 public works:
+  bg: благоустройствени дейности
+  cs: veřejné stavební práce
   de: öffentliche Bauvorhaben, öffentliche Bauarbeiten
+  el: δημόσια έργα
   en: public works
   es: obras públicas, obra pública, obras municipales
   fr: travaux publics
+  hr: javni radovi
   it: lavori pubblici, opere pubbliche
   nl: openbare werken
   pl: roboty publiczne
   pt: obras públicas, obra pública
   ro: lucrări publice
-  see: civil engineering, public procurement, public investment
+  see: civil engineering, public procurement, public investment, unfinished public works
   see it: programma triennale lavori
 
 public investment:
@@ -214,7 +217,7 @@ property auction:
   en: property auction
   es: subasta de inmuebles
   fr: vente aux enchères immobilière
-  it: aste di vendita, aste immobiliari
+  it: aste di vendita, aste immobiliari, aste di vendita immobili
   nl: openbare verkoop
   pl: licytacja nieruchomości, przetargi na nieruchomości
   see: auction, municipal property, foreclosure, land sale, sale of public property
@@ -225,7 +228,7 @@ sale of public property:
   en: sale of public property
   es: enajenación
   fr: cession immobilière publique
-  it: alienazioni
+  it: alienazioni, piano alienazioni, piano delle alienazioni
   nl: verkoop gemeentelijk vastgoed
   pl: sprzedaż nieruchomości gminnych
   see: property auction
@@ -238,7 +241,7 @@ price list:
   it: elenco prezzi, listino
   nl: prijslijst
   pl: cennik
-  see: price, construction price list
+  see: price, construction price list, construction costs
   broader: price
 
 construction price list:
@@ -259,5 +262,5 @@ wholesale price:
   it: prezzi all'ingrosso
   nl: groothandelsprijs
   pl: ceny hurtowe
-  see: price, wholesale
+  see: price, wholesale, agricultural prices
   broader: price

@@ -8,6 +8,7 @@ balcony:
   it: balcone
   nl: balkon
   pl: balkon
+  see: roof terrace
 
 basement:
   de: Keller, Untergeschoss
@@ -53,6 +54,7 @@ building height:
   it: altezza degli edifici
   nl: gebouwhoogte, bouwhoogte
   pl: wysokość budynków
+  see: building, 3D city model, high-rise building
 
 year of construction:
   de: Baujahr, Baualter, Baualtersklasse, Gebäudealter
@@ -62,6 +64,7 @@ year of construction:
   it: anno di costruzione, epoca di costruzione
   nl: bouwjaar, bouwperiode
   pl: rok budowy, wiek budynków
+  see: building, old building
 
 living space:
   de: Wohnfläche, Wohnungsgröße, Wohnungsgrößen
@@ -71,6 +74,7 @@ living space:
   it: superficie abitabile
   nl: woonoppervlakte, woonoppervlak
   pl: powierzchnia użytkowa
+  see: housing, floor space
 
 bedroom:
   de: Schlafzimmer
@@ -147,6 +151,8 @@ housing completions:
   it: abitazioni ultimate
   nl: opgeleverde woningen
   pl: mieszkania oddane do użytkowania, mieszkania oddane
+  see: new build, housing starts
+  broader: house building
 
 home ownership:
   de: Wohneigentum, Eigentümerquote
@@ -156,7 +162,7 @@ home ownership:
   it: abitazione di proprietà
   nl: eigenwoningbezit, koopwoning
   pl: własność mieszkań
-  see: detached house
+  see: detached house, housing tenure
 
 overcrowding:
   de: Überbelegung
@@ -166,6 +172,7 @@ overcrowding:
   it: sovraffollamento
   nl: overbewoning
   pl: przeludnienie
+  see: housing conditions
 
 slum:
   de: Elendsviertel
@@ -193,6 +200,7 @@ urban sprawl:
   it: dispersione urbana
   nl: stedelijke wildgroei
   pl: rozlewanie się miast
+  see: land take
 
 densification:
   de: Nachverdichtung
@@ -204,7 +212,7 @@ densification:
   nl: inbreiding
   pl: dogęszczanie zabudowy
   sv: förtätning
-  see: urban regeneration, eco-district
+  see: urban regeneration, eco-district, building density
   broader: urban development
 
 scaffolding:
@@ -276,7 +284,7 @@ office space:
   it: spazi per uffici
   nl: kantoorruimte
   pl: powierzchnia biurowa
-  see: office building
+  see: office building, coworking
 
 barracks:
   de: Kaserne
@@ -362,7 +370,7 @@ housing stock:
   it: patrimonio abitativo
   nl: woningvoorraad
   pl: zasoby mieszkaniowe
-  see: housing
+  see: housing, residential building, housing census
   broader: housing
 
 housing shortage:
@@ -377,7 +385,7 @@ housing shortage:
   nl: woningtekort, woningnood
   pl: deficyt mieszkaniowy
   sv: bostadsbrist
-  see: housing, housing policy, housing market, house building, place of residence
+  see: housing, housing policy, housing market, house building, place of residence, housing demand
 
 number of rooms:
   de: Zimmerzahl, Zahl der Räume
@@ -465,8 +473,9 @@ change of use:
   es: cambio de uso
   fr: changement de destination
   it: cambio di destinazione d'uso
-  nl: functiewijziging
+  nl: functiewijziging, bestemmingswijziging
   pl: zmiana sposobu użytkowania
+  see: zoning plan
 
 floor area ratio:
   de: Geschossflächenzahl
@@ -497,6 +506,7 @@ building collapse:
   it: crollo di edifici
   nl: instorting
   pl: zawalenie budynku
+  broader: disaster
   see pl: katastrofa budowlana
 
 Roman aqueduct:

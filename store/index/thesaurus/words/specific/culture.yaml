@@ -9,6 +9,7 @@ cathedral:
   it: cattedrale, duomo
   nl: kathedraal
   pl: kościół katedralny, ?katedra
+  see: place of worship
   broader: church
 
 basilica:
@@ -29,6 +30,7 @@ diocese:
   it: diocesi
   nl: bisdom
   pl: diecezja
+  see: parish, bishop, deanery
 
 priest:
   de: Priester, Pfarrer
@@ -60,6 +62,7 @@ Catholic:
   it: cattolico
   nl: katholiek
   pl: katolicki, katolicy
+  broader: Christianity
 
 Muslim:
   de: Muslime
@@ -121,6 +124,7 @@ religious affiliation:
   it: appartenenza religiosa
   nl: geloofsovertuiging
   pl: wyznanie religijne
+  see: religion, atheism
 
 baptism:
   de: Taufe
@@ -299,6 +303,7 @@ manuscript:
   it: manoscritto
   nl: manuscript
   pl: rękopis
+  see: archive, parchment
 
 postcard:
   de: Postkarte, Ansichtskarte
@@ -382,6 +387,7 @@ biography:
   it: biografia
   nl: biografie
   pl: biografia
+  see: famous people
   broader: book
 
 choir:
@@ -471,7 +477,7 @@ busker:
   it: artista di strada
   nl: straatartiest
   pl: artysta uliczny
-  see: street musician
+  see: street musician, street theatre
 
 street musician:
   de: Straßenmusiker
@@ -546,6 +552,7 @@ spectators:
   it: spettatori
   nl: toeschouwers
   pl: widzowie
+  see: visitor numbers
   see de: Theaterbesucher
 
 bullfighting:

@@ -42,6 +42,7 @@ bowel cancer:
   it: tumore del colon
   nl: darmkanker
   pl: rak jelita grubego
+  see: bowel cancer screening
   broader: cancer
 
 prostate cancer:
@@ -388,6 +389,7 @@ tooth decay:
   it: carie dentale
   nl: tandbederf
   pl: próchnica zębów
+  broader: oral health
 
 malnutrition:
   de: Mangelernährung, Unterernährung
@@ -437,7 +439,7 @@ heatstroke:
   it: colpo di calore
   nl: hitteberoerte
   pl: udar cieplny
-  see: heatwave
+  see: heatwave, heat deaths
 
 caesarean:
   da: kejsersnit
@@ -490,6 +492,7 @@ quarantine:
   it: quarantena
   nl: quarantaine
   pl: kwarantanna
+  see: epidemic
 
 lockdown:
   de: Lockdown
@@ -499,6 +502,7 @@ lockdown:
   it: lockdown
   nl: lockdown
   pl: lockdown
+  see: COVID-19
 
 curfew:
   de: Ausgangssperre
@@ -518,7 +522,7 @@ rapid test:
   it: tampone rapido, tamponi rapidi
   nl: sneltest
   pl: szybki test
-  see: COVID-19, antigen test
+  see: COVID-19, antigen test, testing centre
 
 antigen test:
   de: Antigentest
@@ -559,6 +563,7 @@ morbidity:
   it: morbosità
   nl: morbiditeit
   pl: zachorowalność, zachorowania, zachorowań
+  see: disease frequency
   broader: disease frequency
 
 hospital discharge:
@@ -566,10 +571,10 @@ hospital discharge:
   en: hospital discharge
   es: altas hospitalarias
   fr: sortie d'hôpital
-  it: dimissioni ospedaliere, SDO, dimessi
+  it: dimissioni ospedaliere, SDO, dimessi, schede di dimissione ospedaliera
   nl: ziekenhuisontslag
   pl: wypis ze szpitala
-  see: hospital stays
+  see: hospital stays, hospital admission, diagnosis-related group
 
 length of stay:
   de: Verweildauer, Aufenthaltsdauer
@@ -579,6 +584,7 @@ length of stay:
   it: permanenza media, degenza media
   nl: verblijfsduur
   pl: długość pobytu, długość hospitalizacji, długość pobytu w szpitalu
+  see: hospital stays
   see it: giornate di degenza
 
 operating theatre:
@@ -640,6 +646,7 @@ occupational therapy:
   it: terapia occupazionale
   nl: ergotherapie
   pl: terapia zajęciowa
+  see: physiotherapy
   broader: therapy
 
 dietitian:
@@ -678,6 +685,7 @@ autopsy:
   it: autopsia
   nl: autopsie
   pl: sekcja zwłok
+  see: forensic medicine
 
 health resort:
   de: Kurort, Heilbad
@@ -688,7 +696,7 @@ health resort:
   it: località termale
   nl: kuuroord
   pl: uzdrowisko, sanatorium, sanatoria
-  see: rehabilitation
+  see: rehabilitation, spa
 
 pacemaker:
   de: Herzschrittmacher
@@ -708,7 +716,7 @@ school health:
   it: medicina scolastica
   nl: schoolgezondheidszorg
   pl: medycyna szkolna
-  see: school doctor
+  see: school doctor, school entry examination
   broader: child health
 
 school doctor:
@@ -789,6 +797,7 @@ dyslexia:
   it: dislessia
   nl: dyslexie
   pl: dysleksja
+  see: learning difficulties
 
 diphtheria:
   de: Diphtherie
@@ -859,6 +868,7 @@ gastroenteritis:
   it: gastroenterite
   nl: buikgriep
   pl: nieżyt żołądkowo-jelitowy
+  see: norovirus
   broader: infectious disease
 
 stomach cancer:
@@ -1009,6 +1019,7 @@ day hospital:
   it: day hospital
   nl: dagziekenhuis
   pl: oddział dzienny
+  see: outpatient surgery
   broader: hospital
 
 private hospital:
@@ -1019,9 +1030,9 @@ private hospital:
   it: clinica privata, case di cura, casa di cura
   nl: privékliniek
   pl: szpital prywatny, prywatne kliniki, prywatne szpitale
-  see: hospital
-  see it: strutture private accreditate
+  see: hospital, private medical practice
   broader: hospital
+  see it: strutture private accreditate
 
 health card:
   da: sygesikringskort, gult kort, sygesikringsbevis
@@ -1103,6 +1114,7 @@ case fatality:
   it: letalità
   nl: letaliteit
   pl: śmiertelność przypadków
+  see: cause of death
 
 survival rate:
   de: Überlebensrate

@@ -102,11 +102,11 @@ street vendor:
   es: venta ambulante
   fr: commerce ambulant
   it: commercio ambulante, ambulanti, commercio su aree pubbliche, commercio su area pubblica, commercio itinerante
-  nl: straathandel, venters, ambulante handel
+  nl: straathandel, venters, ambulante handel, ventvergunning
   pl: handel obwoźny, handel uliczny
-  see: street market
-  see nl: ventvergunning, standplaatsvergunning
+  see: market, market stall
   broader: merchant
+  see nl: standplaatsvergunning
 
 business centre:
   de: Gewerbezentrum, Gewerbehof
@@ -116,18 +116,32 @@ business centre:
   it: centro affari
   nl: bedrijvencentrum, bedrijvencentra
   pl: centrum biznesu
-  see: startup, business incubator
+  see: startup, business incubator, industrial estate, coworking
 
 coworking:
-  de: Coworking
-  en: coworking
-  es: coworking
-  fr: coworking
+  bg: коуъркинг
+  cs: coworking
+  da: kontorfællesskab
+  de: Coworking, Coworking-Space
+  el: coworking
+  en: coworking, coworking space
+  es: coworking, espacios de coworking, espacio de cotrabajo
+  et: koostöötamiskeskus
+  fi: coworking
+  fr: coworking, espace de coworking
+  hr: coworking
+  hu: közösségi iroda
   it: coworking
-  nl: coworking
+  lt: bendradarbystės erdvė
+  lv: kopstrādes telpa
+  nl: coworking, flexwerkplek
   pl: coworking
-  see: meeting room
-  see nl: flexwerkplek
+  pt: coworking
+  ro: coworking
+  sk: coworking
+  sl: coworking
+  sv: coworking
+  see: meeting room, business centre, business incubator, office space
 
 new hires:
   de: Neueinstellungen
@@ -137,18 +151,33 @@ new hires:
   it: assunzioni, avviamenti al lavoro, avviamenti, attivazioni, assunti
   nl: aanwervingen
   pl: przyjęcia do pracy
-  see: recruitment, employment contract
+  see: recruitment, employment contract, job creation
   see it: comunicazioni obbligatorie
 
 employment rate:
+  bg: коефициент на заетост
+  cs: míra zaměstnanosti
+  da: beskæftigelsesfrekvens
   de: Erwerbstätigenquote, Beschäftigungsquote
+  el: ποσοστό απασχόλησης
   en: employment rate
   es: tasa de empleo, tasa de ocupación laboral
+  et: tööhõive määr
+  fi: työllisyysaste
   fr: taux d'emploi
+  hr: stopa zaposlenosti
+  hu: foglalkoztatási ráta
   it: tasso di occupazione
+  lt: užimtumo lygis
+  lv: nodarbinātības līmenis
   nl: werkzaamheidsgraad, arbeidsparticipatie
   pl: wskaźnik zatrudnienia, stopa zatrudnienia
-  see: employment
+  pt: taxa de emprego
+  ro: rata de ocupare
+  sk: miera zamestnanosti
+  sl: stopnja zaposlenosti
+  sv: sysselsättningsgrad
+  see: employment, activity rate, labour market
 
 disability pension:
   da: førtidspension
@@ -248,7 +277,7 @@ flea market:
   ro: talcioc
   sl: bolšji sejem, bolšjak
   sv: loppis, loppmarknad, loppmarknader
-  see: second-hand goods, market, street market, second-hand shop, product reuse, producers' market, Christmas market, market hall
+  see: second-hand goods, market, second-hand shop, product reuse, producers' market, Christmas market, market hall
   broader: market
 
 Christmas market:
@@ -264,7 +293,7 @@ Christmas market:
   pl: jarmark bożonarodzeniowy
   ro: târg de Crăciun
   sv: julmarknad
-  see: market, street market, producers' market, flea market, market hall
+  see: market, producers' market, flea market, market hall
   broader: market
 
 pavement café:
@@ -356,31 +385,34 @@ orchard:
   broader: agricultural land
 
 local produce:
-  cs: regionální potraviny, regionální produkt
+  bg: фермерски продукти
+  cs: regionální potraviny, regionální produkt, farmářské produkty
   da: lokale fødevarer, regionale fødevarer, lokale råvarer
   de: regionale Produkte, regionale Lebensmittel
   el: τοπικά προϊόντα
   en: local produce, typical products, regional food, local food
   es: productos típicos, productos locales, productos de proximidad, kilómetro cero, km 0
-  et: kohalik toit
+  et: kohalik toit, talutoit
   fi: lähiruoka, lähiruoan
   fr: produits du terroir, produits régionaux, produits locaux
   ga: bia áitiúil, táirgí áitiúla
+  hr: domaći proizvodi
   hu: helyi termék
   it: prodotti tipici, km zero, prodotti a km0, chilometro zero
-  lv: vietējie produkti
+  lt: ūkininkų produkcija
+  lv: vietējie produkti, zemnieku produkti
   mt: prodotti lokali
   nl: streekproducten
   pl: produkty regionalne, produkty lokalne, produkt regionalny
   pt: produtos regionais, produtos locais, km zero
   ro: produse locale
-  sk: regionálne potraviny, lokálne potraviny
+  sk: regionálne potraviny, lokálne potraviny, farmárske výrobky
   sl: lokalna hrana
   sv: närproducerad mat, lokalproducerat
   see: protected designation of origin, food, farm shop, geographical indication, producers' market, short supply chain
+  broader: food
   see de: Spezialitäten
   see it: prodotti enogastronomici
-  broader: food
 
 quarry:
   bg: каменоломна
@@ -395,11 +427,11 @@ quarry:
   ga: cairéal, cairéil
   hr: kamenolom, kamenolomi
   hu: kőfejtő
-  it: cave, cava
+  it: cave, cava, attività estrattive
   lt: karjeras
   lv: karjers
   mt: barriera
-  nl: steengroeve, groeve
+  nl: steengroeve, groeve, ontginningsgebied
   pl: kamieniołom, kamieniołomy, kamieniołomu
   pt: pedreira
   ro: carieră de piatră
@@ -407,9 +439,8 @@ quarry:
   sl: kamnolom, kamnolomi
   sv: stenbrott
   see: mining, gravel pit, miner
-  see it: attività estrattive, piano cave
-  see nl: ontginningsgebied
   broader: mining
+  see it: piano cave
 
 gravel pit:
   da: grusgrav
@@ -433,6 +464,305 @@ land value:
   it: valore dei terreni
   nl: grondprijs, grondprijzen
   pl: ceny gruntów, ceny działek
-  see: property price
-  see it: valori agricoli
+  see: property price, farmland prices
   broader: property price
+  see it: valori agricoli
+
+Ethereum:
+  da: Ethereum
+  de: Ethereum
+  en: Ethereum
+  es: Ethereum
+  fi: Ethereum
+  fr: Ethereum
+  hu: Ethereum
+  it: Ethereum
+  nl: Ethereum
+  pl: Ethereum
+  sv: Ethereum
+  see: cryptocurrency
+  broader: cryptocurrency
+
+Stripe:
+  de: Stripe
+  en: Stripe
+  es: Stripe
+  fr: Stripe
+  it: Stripe
+  nl: Stripe
+  pl: Stripe
+  see: online payment
+  broader: online payment
+
+prepaid card:
+  de: Prepaidkarte
+  en: prepaid card
+  es: tarjeta prepago
+  fr: carte bancaire prépayée
+  it: carta prepagata
+  nl: prepaidkaart
+  pl: karta przedpłacona
+  see: payment card
+  broader: payment card
+
+dollar:
+  da: dollar
+  de: Dollar
+  en: dollar
+  es: dólar, dólares
+  et: dollar
+  fr: dollar
+  ga: dollar
+  it: dollaro
+  nl: dollar
+  pl: dolar
+  pt: dólar
+  sv: dollar
+  see: currency
+  broader: currency
+
+professional indemnity:
+  de: Berufshaftpflicht
+  en: professional indemnity
+  es: responsabilidad civil profesional
+  fr: responsabilité civile professionnelle, assurance RC pro
+  it: RC professionale
+  nl: beroepsaansprakelijkheid
+  pl: OC zawodowe
+  see: liability insurance
+  broader: liability insurance
+
+seed funding:
+  da: startkapital
+  de: Startkapital
+  en: seed funding
+  es: capital semilla
+  fr: capital d'amorçage
+  it: capitale di avviamento
+  nl: startkapitaal
+  pl: kapitał zalążkowy
+  sv: startkapital
+  see: venture capital
+  broader: venture capital
+
+fixed-term deposit:
+  bg: срочен депозит
+  de: Festgeld
+  el: προθεσμιακή κατάθεση
+  en: fixed-term deposit
+  es: depósitos a plazo
+  fr: dépôt à terme
+  hr: oročena štednja
+  hu: lekötött betét
+  it: deposito vincolato
+  nl: termijndeposito
+  pl: lokata terminowa
+  pt: depósito a prazo
+  sk: termínovaný vklad
+  see: savings
+  broader: savings
+
+asset freeze:
+  de: Einfrieren von Vermögen
+  en: asset freeze
+  es: congelación de activos
+  fr: gel des avoirs
+  it: congelamento dei beni
+  nl: bevriezing van tegoeden
+  pl: zamrożenie aktywów
+  see: sanctions
+  broader: sanctions
+
+machine monitoring:
+  de: Maschinenüberwachung
+  en: machine monitoring
+  es: monitorización de máquinas
+  fr: surveillance des machines
+  it: monitoraggio dei macchinari
+  nl: machinemonitoring
+  pl: monitoring maszyn
+  pt: monitorização de máquinas
+  ro: monitorizarea utilajelor
+  sv: maskinövervakning
+  see: condition monitoring, machine data
+  broader: condition monitoring
+
+composite material:
+  de: Verbundwerkstoff
+  en: composite material
+  es: materiales compuestos, composites
+  fr: matériaux composites, composites
+  it: materiali compositi
+  nl: composietmateriaal
+  pl: kompozyty
+  see: material
+  broader: material
+
+stainless steel:
+  de: Edelstahl
+  en: stainless steel
+  es: acero inoxidable
+  fr: inox, acier inoxydable
+  it: inox, acciaio inossidabile
+  mt: stainless steel
+  nl: roestvrij staal
+  pl: stal nierdzewna
+  pt: inox
+  ro: inox
+  see: steel
+  broader: steel
+
+PVC:
+  de: PVC
+  en: PVC
+  es: PVC
+  fr: PVC
+  it: PVC
+  nl: PVC
+  pl: PVC
+  pt: PVC
+  ro: PVC
+  see: plastic
+  broader: plastic
+
+office furniture:
+  de: Büromöbel
+  en: office furniture
+  es: muebles de oficina
+  fr: mobilier de bureau
+  it: mobili per ufficio
+  nl: kantoormeubilair
+  pl: meble biurowe
+  see: furniture
+  broader: furniture
+
+electrical engineering:
+  de: Elektrotechnik
+  en: electrical engineering
+  es: ingeniería eléctrica
+  fr: génie électrique
+  it: elettrotecnica
+  nl: elektrotechniek
+  pl: elektrotechnika
+  see: engineering, electronics
+  broader: engineering
+
+IFC:
+  de: IFC
+  en: IFC, IFC model
+  es: IFC
+  fr: IFC
+  it: IFC
+  nl: IFC
+  pl: IFC
+  see: building information modelling
+  broader: building information modelling
+
+stairlift:
+  de: Treppenlift
+  en: stairlift
+  es: salvaescaleras
+  fr: monte-escalier
+  it: montascale
+  nl: traplift
+  pl: winda schodowa
+  see: lift
+  broader: lift
+
+advertising agency:
+  da: reklamebureau
+  de: Werbeagentur
+  el: διαφημιστική εταιρεία
+  en: advertising agency
+  es: agencia de publicidad
+  et: reklaamibüroo
+  fi: mainostoimisto
+  fr: agence de publicité
+  hu: reklámügynökség
+  it: agenzia pubblicitaria
+  nl: reclamebureau
+  pl: agencja reklamowa
+  sv: reklambyrå
+  see: advertising, marketing
+
+combustion engine:
+  de: Verbrennungsmotor
+  en: combustion engine
+  es: motor de combustión
+  fr: moteur thermique
+  it: motore a combustione
+  nl: verbrandingsmotor
+  pl: silnik spalinowy
+  see: engine
+  broader: engine
+
+dishwasher:
+  de: Geschirrspüler
+  en: dishwasher
+  es: lavavajillas, lavaplatos
+  fr: lave-vaisselle
+  it: lavastoviglie
+  nl: vaatwasser, afwasmachine
+  pl: zmywarka
+  see: household appliance
+  broader: household appliance
+
+vacuum cleaner:
+  de: Staubsauger
+  en: vacuum cleaner
+  es: aspiradora
+  fr: aspirateur
+  it: aspirapolvere
+  nl: stofzuiger
+  pl: odkurzacz
+  see: household appliance
+  broader: household appliance
+
+perfume:
+  de: Parfüm
+  en: perfume
+  es: perfume
+  fr: parfum
+  hu: parfüm
+  it: profumo
+  nl: parfum
+  pl: perfumy
+  pt: perfume
+  ro: parfum
+  sk: parfum
+  sl: parfum
+  see: cosmetics
+  broader: cosmetics
+
+export licence:
+  de: Ausfuhrgenehmigung
+  en: export licence
+  es: licencia de exportación
+  fr: licence d'exportation
+  it: licenza di esportazione
+  nl: exportvergunning
+  pl: pozwolenie na wywóz
+  see: export control
+  broader: export control
+
+judicial auction:
+  de: gerichtliche Versteigerung
+  en: judicial auction
+  es: subastas judiciales
+  fr: vente judiciaire
+  it: asta giudiziaria, aste giudiziarie
+  nl: executieveiling
+  pl: licytacja sądowa
+  see: auction
+  broader: auction
+
+ZUGFeRD:
+  de: ZUGFeRD
+  en: ZUGFeRD
+  es: ZUGFeRD
+  fr: ZUGFeRD
+  it: ZUGFeRD
+  nl: ZUGFeRD
+  pl: ZUGFeRD
+  see: e-invoicing, invoice
+  broader: e-invoicing

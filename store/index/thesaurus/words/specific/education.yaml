@@ -1,16 +1,30 @@
 # Schools, universities and research: narrow subjects of open data portals. See ../../compile.c.
 
 graduate:
+  bg: завършили висше образование
+  cs: absolvent
+  da: dimittend
   de: Absolvent, Absolventen, Hochschulabsolventen, Studienabschlüsse, Absolventinnen, Uniabsolventen, Absolventenzahlen, Studienabschluss
+  el: απόφοιτοι
   en: graduate
   es: graduado, egresado, titulado, egresadas, graduadas, egresos
+  et: lõpetajad
+  fi: tutkinnon suorittaneet
   fr: diplômé
+  hr: diplomirani studenti
+  hu: végzettek
   it: laureato, laureati, laureate
-  nl: afgestudeerde, gediplomeerden, afgestudeerden
-  pl: absolwent, absolwenci, absolwentki, absolwentów
+  lt: absolventai
+  lv: absolventi
+  nl: afgestudeerde, gediplomeerden, afgestudeerden, behaalde diploma's
+  pl: absolwent, absolwenci, absolwentki, absolwentów, absolwenci uczelni, absolwenci studiów, absolwenci szkół wyższych
+  pt: diplomados
+  ro: absolvenți
+  sk: absolvent
+  sl: diplomanti
+  sv: examinerade
   see: student, degree programme, school leaver
   see de: Bachelorabsolventen, Masterabsolventen
-  see nl: behaalde diploma's
 
 doctorate:
   bg: докторат
@@ -41,7 +55,7 @@ doctoral student:
   it: dottorando, dottorandi
   nl: promovendus, promovendi, doctorandi, doctoraatsstudenten
   pl: doktorant, doktoranci
-  see: doctorate, research fellowship
+  see: doctorate, research fellowship, doctorates awarded
   broader: student
 
 thesis:
@@ -59,18 +73,7 @@ thesis:
   pl: praca dyplomowa
   sk: diplomovka, diplomová práca, diplomoviek
   sl: diplomsko delo
-  see: scientific publication, doctoral thesis, final project, dissertation, academic journal, doctorate, master's thesis
-
-doctoral thesis:
-  de: Dissertation, Doktorarbeit
-  en: doctoral thesis, PhD thesis
-  es: tesis doctorales
-  fr: thèse de doctorat
-  it: tesi di dottorato
-  nl: proefschrift, proefschriften
-  pl: rozprawa doktorska, praca doktorska
-  see: thesis, doctorates awarded, scientific publication, dissertation, academic journal, doctorate, master's thesis
-  broader: thesis
+  see: scientific publication, dissertation, final project, academic journal, doctorate, master's thesis
 
 master's students:
   de: Masterstudenten, Masterstudierende
@@ -102,7 +105,7 @@ enrolment:
   it: iscritti, immatricolazioni studenti
   nl: inschrijvingen, ingeschreven, studentenaantallen
   pl: immatrykulacja, zapisy, liczba studentów
-  see: student, first-year student
+  see: student, first-year student, enrolment rate, credits taken, student origin
 
 first-year student:
   de: Studienanfänger, Erstsemester, Neueinschreibungen, Studienanfängerinnen, Neuimmatrikulierte, Erstis
@@ -111,8 +114,8 @@ first-year student:
   fr: primo-entrants
   it: matricole, immatricolati, iscritti al primo anno, avvii di carriera
   nl: eerstejaars, generatiestudenten, instroom studenten, eerstejaarsstudenten
-  pl: studenci pierwszego roku, pierwszoroczni, nowi studenci
-  see: enrolment, student
+  pl: studenci pierwszego roku, pierwszoroczni, nowi studenci, przyjęci na pierwszy rok, nowo przyjęci studenci
+  see: enrolment, student, university admission, entry route
   broader: student
 
 admission grade:
@@ -124,18 +127,18 @@ admission grade:
   nl: toelatingscijfer
   pl: próg punktowy, progi punktowe
   pt: média de entrada
-  see: student, exam
+  see: student, exam, restricted admission
 
 student exchange:
   de: Auslandssemester, Auslandsstudium, Austauschstudenten, Studierendenmobilität, Studentenaustausch, Austauschprogramm, Studentenmobilität
   en: student exchange, student mobility
-  es: movilidad internacional, programas de movilidad, estudiantado movilidad, movilidad de estudiantes, estudiantes de intercambio, movilidad estudiantil
+  es: movilidad internacional, programas de movilidad, estudiantado movilidad, movilidad de estudiantes, estudiantes de intercambio, movilidad estudiantil, programas de intercambio, movilidad del estudiantado
   fr: mobilité étudiante
   it: mobilità studentesca, mobilità internazionale, mobilità studenti
   nl: uitwisselingsstudent, studentenmobiliteit
-  pl: wymiana studencka, mobilność studentów, wymiana studentów, studia za granicą
+  pl: wymiana studencka, mobilność studentów, wymiana studentów, studia za granicą, wymiana zagraniczna studentów
   see: student, Erasmus
-  see de: Auslandsaufenthalt, Erasmusstudenten
+  see de: Auslandsaufenthalt
 
 academic staff:
   de: Dozent, Hochschullehrer, Lehrpersonal, Dozentinnen, Lehrende, Hochschuldozenten
@@ -145,7 +148,7 @@ academic staff:
   it: docenti, personale docente, corpo docente
   nl: docent, academisch personeel
   pl: wykładowca, wykładowcy, nauczyciele akademiccy, kadra akademicka, wykładowców, kadra naukowa, wykładowcy akademiccy, kadra dydaktyczna
-  see: teacher, scientist, professor
+  see: teacher, scientist, professor, staff mobility
   broader: staff
 
 professor:
@@ -174,7 +177,7 @@ faculty:
   pl: wydział
   sk: fakulta
   sv: fakultet
-  see: university, university department, university of applied sciences, campus
+  see: university, university department, university of applied sciences, campus, affiliated college
 
 dropout:
   de: Abbruchquote, Abbrecher, Abbrecherquote
@@ -198,7 +201,7 @@ school dropout:
   pl: przedwczesne kończenie nauki
   pt: abandono escolar
   ro: abandon școlar
-  see: dropout, education level, university dropout
+  see: dropout, education level, university dropout, truancy
   broader: dropout
 
 university dropout:
@@ -209,7 +212,7 @@ university dropout:
   it: abbandoni universitari
   nl: studie-uitval
   pl: rezygnacja ze studiów, porzucanie studiów, przerwane studia
-  see: dropout, school dropout
+  see: dropout, school dropout, student retention
   broader: dropout
 
 tuition fee:
@@ -221,10 +224,10 @@ tuition fee:
   nl: collegegeld, studiegeld, inschrijvingsgeld
   pl: czesne, opłaty za studia, koszt studiów
   pt: propinas
-  see: student, fee, sales commission
+  see: student, fee, sales commission, fee waiver
+  broader: fee
   see de: Semesterbeitrag, Studienkosten
   see es: precios públicos
-  broader: fee
 
 conservatory:
   de: Konservatorium, Musikhochschule
@@ -276,7 +279,7 @@ class timetable:
   it: orario delle lezioni, orario degli insegnamenti
   nl: lesrooster, lessenrooster
   pl: plan zajęć, plan lekcji, rozkład zajęć
-  see: course
+  see: course, course catalogue
 
 taught subject:
   de: Lehrveranstaltung, Studienfach, Schulfach, Unterrichtsfach, Studienfächer, Schulfächer, Unterrichtsfächer
@@ -286,7 +289,7 @@ taught subject:
   it: insegnamenti, attività formative, attività didattiche
   nl: opleidingsonderdeel, schoolvak, vakken
   pl: przedmioty nauczania, zajęcia dydaktyczne, przedmioty na studiach, przedmioty szkolne, przedmioty studiów
-  see: course, degree programme, university lecture, course catalogue
+  see: course, degree programme, university lecture, course catalogue, compulsory course
 
 university lecture:
   bg: лекция
@@ -315,7 +318,7 @@ course catalogue:
   it: catalogo degli insegnamenti
   nl: studiegids
   pl: katalog przedmiotów
-  see: taught subject, university lecture
+  see: taught subject, university lecture, degree programme, class timetable
 
 curriculum:
   de: Lehrplan, Studienplan, ?Curriculum
@@ -325,7 +328,7 @@ curriculum:
   it: curricula, piano di studi
   nl: leerplan, ?curriculum
   pl: program nauczania, program studiów, plany studiów
-  see: learning materials, degree programme, schoolbook, school curriculum, worksheet, textbook, school supplies
+  see: learning materials, degree programme, schoolbook, school curriculum, worksheet, school supplies
   see en: syllabus
   see es: guía docente
   see pl: sylabus
@@ -338,7 +341,7 @@ academic performance:
   it: rendimento accademico, successo formativo, rendimento scolastico
   nl: studierendement, studiesucces
   pl: wyniki w nauce, wyniki studentów, oceny studentów, wyniki nauczania
-  see: exam, pass rate
+  see: exam, pass rate, grade repetition
 
 pass rate:
   de: Erfolgsquote, Bestehensquote
@@ -358,7 +361,7 @@ length of studies:
   it: durata degli studi
   nl: studieduur
   pl: czas trwania studiów
-  see: graduate
+  see: graduate, long-term students, standard period of study
 
 graduation rate:
   de: Abschlussquote, Absolventenquote
@@ -368,10 +371,10 @@ graduation rate:
   it: tasso di laurea
   nl: afstudeerpercentage
   pl: odsetek absolwentów
-  see: graduate
+  see: graduate, standard period of study, study efficiency rate
 
 graduate employment:
-  de: Absolventenverbleib, Berufseinstieg
+  de: Absolventenverbleib, Berufseinstieg, Absolventenstudie, Absolventenbefragung
   en: graduate employment
   es: inserción laboral, empleabilidad, inserción de egresados, empleo de titulados
   fr: insertion professionnelle
@@ -379,7 +382,6 @@ graduate employment:
   nl: arbeidsmarktintrede
   pl: losy absolwentów, zatrudnienie absolwentów, praca po studiach
   see: graduate, employment
-  see de: Absolventenbefragung, Absolventenstudie
   see it: AlmaLaurea
 
 international student:
@@ -390,9 +392,9 @@ international student:
   it: studenti stranieri, studenti internazionali, iscritti stranieri, immatricolati stranieri
   nl: buitenlandse studenten, internationale studenten
   pl: studenci zagraniczni, cudzoziemcy na studiach, studenci cudzoziemcy, zagraniczni studenci
-  see: student, student exchange
-  see it: laureati stranieri
+  see: student, student exchange, student origin, incoming students
   broader: student
+  see it: laureati stranieri
 
 academic year:
   de: Studienjahr, akademisches Jahr
@@ -432,7 +434,7 @@ classroom:
   it: aule, spazi didattici
   nl: klaslokaal, leslokaal, klaslokalen, leslokalen
   pl: sala lekcyjna, sale lekcyjne, sale dydaktyczne
-  see: school, lecture hall
+  see: school, lecture hall, room use
 
 lecture hall:
   de: Hörsaal, Hörsäle, Vorlesungsräume
@@ -472,7 +474,7 @@ campus:
   nl: campus
   pl: kampus
   pt: campus
-  see: university, faculty, university of applied sciences
+  see: university, faculty, university of applied sciences, university building
 
 postgraduate course:
   de: Aufbaustudium, Weiterbildungsstudium
@@ -495,7 +497,7 @@ language skills:
   it: competenze linguistiche
   nl: talenkennis
   pl: znajomość języków
-  see: language course
+  see: language course, foreign language, language certificate
   broader: skills
 
 research group:
@@ -506,7 +508,7 @@ research group:
   it: gruppo di ricerca
   nl: onderzoeksgroep
   pl: zespół badawczy, grupa badawcza
-  see: research
+  see: research, research institute
 
 art school:
   de: Kunstschule, Kunsthochschule, Kunstakademie
@@ -538,7 +540,7 @@ after-school care:
   sk: školský klub detí
   sl: podaljšano bivanje
   sv: fritidshem
-  see: holiday camp, kindergarten
+  see: holiday camp, kindergarten, before-school care
 
 school street:
   de: Schulstraße
@@ -548,9 +550,9 @@ school street:
   it: strada scolastica
   nl: schoolstraat, schoolstraten
   pl: ulica szkolna
-  see: road safety, route to school
-  see nl: schoolomgeving
+  see: road safety, route to school, kiss and ride, school transport
   broader: road
+  see nl: schoolomgeving
 
 route to school:
   da: skolevej
@@ -585,14 +587,3 @@ school renovation:
   pl: remont szkół
   see: school building
   broader: renovation
-
-textbook:
-  de: Schulbuch, Lehrbuch
-  en: textbook
-  es: libro de texto
-  fr: manuel scolaire
-  it: libri di testo
-  nl: schoolboek
-  pl: podręcznik szkolny, podręczniki
-  see: learning materials, schoolbook, school curriculum, worksheet, curriculum, school supplies
-  broader: learning materials

@@ -9,12 +9,15 @@ noise map:
   en: noise map
   es: mapa de ruido, mapa acústico
   et: mürakaart, mürakaardi
+  fi: melukartta
   fr: carte de bruit
+  ga: léarscáil torainn
   hr: karta buke
   hu: zajtérkép
   it: mappatura acustica, mappa del rumore, mappa acustica
   lt: triukšmo žemėlapis
   lv: trokšņa karte
+  mt: mappa tal-istorbju
   nl: geluidskaart, geluidsbelastingskaart, geluidkaart, geluidscontouren, geluidcontouren
   pl: mapa hałasu, mapa akustyczna
   pt: mapa de ruído
@@ -22,9 +25,9 @@ noise map:
   sk: hluková mapa
   sl: karta hrupa
   sv: bullerkarta
-  see: noise, noise exposure, road noise, noise measurement, noise complaint, disturbance of the peace
-  see nl: Lden
+  see: noise, noise exposure, road noise, noise measurement, noise complaint, disturbance of the peace, quiet area
   broader: thematic map
+  see nl: Lden
 
 heat map:
   de: Hitzekarte
@@ -34,13 +37,13 @@ heat map:
   it: mappa del calore
   nl: hittekaart
   pl: mapa ciepła
-  see: urban heat island, heat stress
+  see: urban heat island, heat stress, thermography
   broader: thematic map
 
 sewage treatment plant:
   bg: пречиствателна станция
-  cs: čistírna odpadních vod, ČOV, čistička
-  da: rensningsanlæg
+  cs: čistírna odpadních vod, ČOV, čistička, čistírna
+  da: rensningsanlæg, renseanlæg
   de: Kläranlage, Klärwerk
   el: ΕΕΛ
   en: sewage treatment plant, wastewater treatment plant, sewage works
@@ -48,15 +51,16 @@ sewage treatment plant:
   et: reoveepuhasti
   fi: jätevedenpuhdistamo
   fr: station d'épuration
-  hr: pročistač otpadnih voda
-  hu: szennyvíztisztító
+  hr: pročistač otpadnih voda, pročišćivač
+  hu: szennyvíztisztító, szennyvíztisztító telep
   it: depuratore, impianto di depurazione
-  lt: nuotekų valykla
+  lt: nuotekų valykla, valymo įrenginiai
+  lv: attīrīšanas iekārtas
   nl: rwzi, waterzuiveringsinstallatie, rioolwaterzuivering, zuiveringsinstallatie
   pl: oczyszczalnia, oczyszczalnia ścieków
-  pt: ETAR
+  pt: ETAR, estação de tratamento
   ro: stație de epurare
-  sk: čistiareň odpadových vôd, ČOV
+  sk: čistiareň odpadových vôd, ČOV, čistička, čistiareň
   sl: čistilna naprava
   sv: avloppsreningsverk, reningsverk
   see: wastewater, septic tank, wastewater treatment
@@ -65,14 +69,13 @@ sewage treatment plant:
 ditch:
   de: Graben, Gräben, Wassergraben
   en: ditch
-  es: cuneta
+  es: cuneta, acequia
   et: kraav
   fr: fossé
   it: fosso, canale di scolo
   nl: sloot, sloten
   pl: rów melioracyjny
-  see: river
-  see es: acequia
+  see: river, culvert, land drainage
   see nl: gracht
 
 composting:
@@ -178,7 +181,7 @@ soil sealing:
   nl: verharding
   pl: uszczelnienie gleby
   pt: impermeabilização do solo
-  see: land use, land take, land cover, CORINE
+  see: land use, land take, land cover, CORINE, depaving
 
 land take:
   de: Flächenverbrauch
@@ -188,7 +191,8 @@ land take:
   it: consumo di suolo, consumo del suolo
   nl: ruimtebeslag
   pl: zajmowanie gruntów
-  see: soil sealing, land cover
+  see: soil sealing, land cover, urban sprawl
+  broader: land use
 
 hail:
   bg: градушка
@@ -219,54 +223,58 @@ hail:
 
 wind turbine:
   bg: вятърна турбина, ветрогенератор
-  cs: větrná elektrárna
+  cs: větrná elektrárna, větrných elektráren, větrná turbína
   da: vindmølle
   de: Windrad, Windräder, Windkraftanlage, Windenergieanlage
   el: ανεμογεννήτρια, ανεμογεννήτριες
   en: wind turbine
   es: aerogenerador
   et: tuulik, tuulegeneraator
-  fi: tuulivoimala
+  fi: tuulivoimala, tuuliturbiini
   fr: éolienne
   ga: tuirbín gaoithe, tuirbíní gaoithe
   hr: vjetroturbina
   hu: szélturbina, szélkerék, szélkerekek, szélerőmű, szélerőművek
   it: pala eolica, aerogeneratore, impianto eolico, turbine eoliche
-  lt: vėjo elektrinė, vėjo jėgainė
+  lt: vėjo elektrinė, vėjo jėgainė, vėjo turbina
   lv: vēja turbīna, vēja ģeneratori
   mt: turbina tar-riħ
   nl: windturbine, ?windmolen, windmolens, windturbines
   pl: turbina wiatrowa, elektrownia wiatrowa, ?wiatrak
-  pt: aerogerador
+  pt: aerogerador, torre eólica
   ro: turbină eoliană, turbine eoliene, eoliene
   sk: veterná elektráreň, veterná turbína
   sl: vetrna elektrarna, vetrnica, vetrna turbina
-  sv: vindkraftverk, vindsnurra
+  sv: vindkraftverk, vindsnurra, vindturbin
   see: wind power, wind farm, windmill
   broader: wind power
 
 waste collection calendar:
-  bg: график за извозване
-  cs: harmonogram svozu
-  da: tømningskalender
+  bg: график за извозване, график за сметоизвозване
+  cs: harmonogram svozu, harmonogram svozu odpadu, svozový kalendář
+  da: tømningskalender, affaldskalender, tømmekalender
   de: Abfallkalender, Abfuhrkalender, Müllkalender, Abfuhrtermine
+  el: πρόγραμμα αποκομιδής
   en: waste collection calendar, collection calendar, bin day
   es: calendario de recogida
   et: prügiveo graafik
+  fi: tyhjennyspäivät, jätekalenteri, tyhjennysaikataulu
   fr: calendrier de collecte, jour de collecte
-  hr: raspored odvoza
-  hu: hulladéknaptár, szemétszállítási naptár
+  hr: raspored odvoza, raspored odvoza otpada
+  hu: hulladéknaptár, szemétszállítási naptár, szemétszállítási rend
   it: calendario raccolta, calendario rifiuti, giorni di raccolta, ecocalendario
   lt: atliekų išvežimo grafikas
   lv: atkritumu izvešanas grafiks
   mt: skeda tal-iskart
   nl: afvalkalender, inzamelkalender, ophaalkalender, inzameldagen, ophaaldagen, afvalwijzer
   pl: harmonogram wywozu, harmonogram odbioru odpadów, harmonogram wywozu śmieci
-  ro: program ridicare gunoi
-  sk: harmonogram vývozu
-  sl: urnik odvoza
-  sv: sophämtningsschema, hämtschema
-  see: waste collection, waste collection zone, bulky waste, garbage truck
+  pt: calendário de recolha
+  ro: program ridicare gunoi, program colectare deșeuri
+  sk: harmonogram vývozu, harmonogram zberu odpadu, zberový kalendár
+  sl: urnik odvoza, koledar odvoza odpadkov
+  sv: sophämtningsschema, hämtschema, tömningsdagar, hämtningsdagar
+  see: waste collection, waste collection zone, bulky waste, garbage truck, waste sorting
+  broader: waste collection
 
 waste collection zone:
   de: Abfuhrbezirk
@@ -274,18 +282,23 @@ waste collection zone:
   es: zona de recogida
   fr: secteur de collecte
   it: zona di raccolta
-  nl: ophaalzone, inzamelgebied, ophaalroute
+  nl: ophaalzone, inzamelgebied, ophaalroute, ophaalroutes
   pl: rejon odbioru odpadów
   see: waste collection calendar
+  broader: waste collection
 
 bulky waste:
+  bg: едрогабаритни отпадъци
+  cs: objemný odpad
   da: storskrald
   de: Sperrmüll
   el: ογκώδη απορρίμματα
   en: bulky waste
   es: residuos voluminosos, recogida de enseres
+  et: suurjäätmed
+  fi: suurikokoinen jäte
   fr: encombrants
-  hr: odvoz glomaznog otpada
+  hr: odvoz glomaznog otpada, glomazni otpad
   hu: lomtalanítás
   it: ingombranti, ritiro ingombranti
   lt: didelių gabaritų atliekos
@@ -293,8 +306,11 @@ bulky waste:
   mt: bulky refuse
   nl: grofvuil, grof afval
   pl: odpady wielkogabarytowe, gabaryty
-  pt: recolha de monos, recolha de monstros
-  sv: grovsopor
+  pt: recolha de monos, recolha de monstros, resíduos volumosos
+  ro: deșeuri voluminoase
+  sk: objemný odpad
+  sl: kosovni odpadki
+  sv: grovsopor, grovavfall
   see: waste collection, recycling centre, waste collection calendar, garbage truck
   broader: waste
 
@@ -306,7 +322,7 @@ waste paper:
   it: carta e cartone
   nl: oud papier
   pl: makulatura
-  see: recycling
+  see: recycling, cardboard, paper bank
   broader: waste
 
 clothing bank:
@@ -379,7 +395,7 @@ aircraft noise:
   es: ruido de aviones, ruido aeroportuario
   fr: bruit des avions
   it: rumore aeroportuale
-  nl: vliegtuiglawaai, geluid luchthaven
+  nl: vliegtuiglawaai, geluid luchthaven, luchthavengeluid
   pl: hałas lotniczy
   see: noise
   broader: noise
@@ -390,7 +406,7 @@ railway noise:
   es: ruido ferroviario
   fr: bruit ferroviaire
   it: rumore ferroviario
-  nl: spoorlawaai, geluid spoor
+  nl: spoorlawaai, geluid spoor, geluidsbelastingskaart spoor, spoorweglawaai, geluid spoorverkeer
   pl: hałas kolejowy
   see: noise
   broader: noise
@@ -402,7 +418,7 @@ road noise:
   es: ruido del tráfico
   fr: bruit routier
   it: rumore stradale, rumore del traffico
-  nl: verkeerslawaai, geluid wegverkeer
+  nl: verkeerslawaai, geluid wegverkeer, geluidsbelastingskaart wegverkeer
   pl: hałas drogowy, hałas komunikacyjny
   sv: trafikbuller
   see: noise, noise map, noise measurement, noise complaint, disturbance of the peace
@@ -434,15 +450,17 @@ soil map:
   hr: pedološka karta
   hu: talajtérkép
   it: carta dei suoli, carta pedologica
+  lt: dirvožemio žemėlapis
   lv: augsnes karte
   mt: mappa tal-ħamrija
   nl: bodemkaart
   pl: mapa glebowa, mapa gleb
   pt: carta de solos
-  ro: hartă de soluri
+  ro: hartă de soluri, harta solurilor
   sk: pôdna mapa
   sl: pedološka karta, talna karta
-  see: soil, soil type, soil science
+  sv: jordartskarta
+  see: soil, soil type, soil science, geological map, geology, soil profile
   broader: thematic map
 
 soil type:
@@ -453,7 +471,7 @@ soil type:
   it: tipo di suolo
   nl: bodemtype
   pl: typ gleby
-  see: soil map, soil
+  see: soil map, soil, sediment
 
 soil science:
   de: Bodenkunde
@@ -463,7 +481,7 @@ soil science:
   it: pedologia
   nl: bodemkunde
   pl: gleboznawstwo
-  see: soil map
+  see: soil map, soil
 
 infiltration:
   de: Versickerung
@@ -473,7 +491,7 @@ infiltration:
   it: infiltrazione
   nl: infiltratie
   pl: infiltracja
-  see: groundwater
+  see: groundwater, permeability
 
 hydrography:
   bg: речна мрежа
@@ -563,7 +581,7 @@ dyke:
   it: argine, argini
   nl: dijk
   pl: wał przeciwpowodziowy
-  see: coastal erosion, flood, coastal protection
+  see: coastal erosion, flood, coastal protection, flood protection
 
 culvert:
   de: ?Durchlass
@@ -605,7 +623,7 @@ ecological status:
   it: stato ecologico
   nl: ecologische toestand
   pl: stan ekologiczny
-  see: water quality
+  see: water quality, Water Framework Directive
   broader: water quality
 
 coastal waters:
@@ -637,14 +655,14 @@ bathymetry:
   de: Bathymetrie, Wassertiefe, Meerestiefe
   el: βαθυμετρία
   en: bathymetry, sea depth
-  es: batimetría
+  es: batimetría, profundidad del mar
   et: batümeetria, mere sügavus
   fi: syvyystiedot, batymetria
   fr: bathymétrie, profondeur de la mer
   ga: batamáadracht
   hr: batimetrija
-  hu: batimetria, batimetriák
-  it: batimetria
+  hu: batimetria, batimetriák, vízmélység
+  it: batimetria, profondità del mare
   lt: batimetrija
   lv: batimetrija
   mt: batimetrija
@@ -676,7 +694,7 @@ cave:
   it: grotta, grotte
   nl: grot
   pl: jaskinia
-  see: geology
+  see: geology, caving
 
 hedge:
   de: Hecke
@@ -684,11 +702,10 @@ hedge:
   es: seto
   fr: haie, haies
   it: siepe, siepi
-  nl: ?hagen, heg, heggen
+  nl: ?hagen, heg, heggen, houtkant
   pl: żywopłot
   pt: ?sebes
   see: green space, agroforestry, carbon farming, regenerative agriculture, agroecology, permaculture
-  see nl: houtkant
 
 meadow:
   bg: ливади
@@ -712,7 +729,7 @@ meadow:
   sk: lúky
   sl: travnik
   sv: äng
-  see: pasture, grassland, hay, grazing
+  see: pasture, grassland, hay, grazing, permanent grassland
   broader: grassland
 
 veteran tree:
@@ -738,6 +755,7 @@ natural monument:
   broader: protected area
 
 tree felling:
+  bg: рязане на дървета
   cs: kácení stromů
   da: fælde træ, træfældning
   de: Baumfällung, gefällte Bäume
@@ -766,7 +784,7 @@ green corridor:
   it: corridoio verde
   nl: groenas, groenstructuur
   pl: zielony korytarz
-  see: green space, ecological corridor
+  see: green space, ecological corridor, green infrastructure
   broader: green space
 
 ecological corridor:
@@ -840,8 +858,7 @@ stray animals:
   nl: zwerfdieren
   pl: bezdomne zwierzęta
   sl: zapuščene živali
-  see: animal shelter, stray cats, stray dogs, dog adoption, pet adoption
-  see de: Fundtiere
+  see: animal shelter, stray cats, stray dogs, dog adoption, pet adoption, lost pet
 
 stray cats:
   de: streunende Katzen, Katzenkolonie, Straßenkatzen
@@ -973,3 +990,86 @@ transformer station:
   sv: transformatorstation
   see: substation, power line, transformer, high voltage, pylon
   broader: energy infrastructure
+
+heat action plan:
+  de: Hitzeaktionsplan, Hitzeschutzplan
+  en: heat action plan, heatwave plan
+  es: plan de calor
+  fr: plan canicule
+  it: piano caldo
+  nl: hitteplan
+  pl: plan na upały
+  see: heatwave
+
+water outage:
+  de: Wasserausfall
+  en: water outage
+  es: corte de agua
+  fr: coupure d'eau
+  it: interruzione idrica
+  nl: wateronderbreking
+  pl: przerwa w dostawie wody
+  pt: corte de água
+  ro: întrerupere apă
+  see: water supply
+
+storm sewer:
+  bg: дъждовна канализация
+  cs: dešťová kanalizace
+  de: Regenwasserkanal
+  en: storm sewer
+  es: red de pluviales
+  fr: réseau d'eaux pluviales
+  hr: kišna kanalizacija
+  it: fognatura bianca
+  lv: lietus kanalizācija
+  nl: regenwaterafvoer, regenwaterriool
+  pl: kanalizacja deszczowa
+  see: sewerage, stormwater
+  broader: sewerage
+
+glacier melt:
+  de: Gletscherschmelze
+  en: glacier melt
+  es: deshielo de glaciares
+  fr: fonte des glaciers
+  it: scioglimento dei ghiacciai
+  nl: smeltende gletsjers
+  pl: topnienie lodowców
+  see: glacier
+  broader: glacier
+
+cetacean:
+  de: Waltiere
+  en: cetacean
+  es: cetáceos
+  fr: cétacés
+  it: cetacei
+  nl: walvisachtigen
+  pl: walenie
+  pt: cetáceos
+  see: marine mammals
+  broader: marine mammals
+
+lost pet:
+  de: Fundtiere, vermisste Tiere
+  en: lost pet
+  es: animales perdidos, perro perdido
+  fi: löytöeläimet
+  fr: animal perdu, chien perdu
+  it: animali smarriti, cane smarrito
+  nl: vermiste dieren
+  pl: zaginione zwierzęta
+  sv: hittedjur
+  see: animal shelter, stray animals
+
+habitat map:
+  de: Biotopkarte, Biotopwertkarte
+  en: habitat map
+  es: mapa de hábitats
+  fr: cartographie des habitats
+  it: carta degli habitat
+  nl: biologische waarderingskaart, habitatkaart
+  pl: mapa siedlisk
+  see: habitat, biodiversity
+  broader: habitat

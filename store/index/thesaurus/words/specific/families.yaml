@@ -50,6 +50,7 @@ birth weight:
   it: peso alla nascita
   nl: geboortegewicht
   pl: masa urodzeniowa
+  see: newborn
 
 date of birth:
   da: fødselsdato
@@ -62,7 +63,7 @@ date of birth:
   nl: geboortedatum
   pl: data urodzenia
   sv: födelsedatum
-  see: year of birth, birth, newborn, fertility
+  see: year of birth, birth, newborn, fertility, birth cohort, birthday
 
 year of birth:
   de: Geburtsjahr, Geburtsjahrgang
@@ -112,7 +113,7 @@ spouse:
   nl: echtgenoot
   pl: małżonek, małżonkowie
   sl: zakonec
-  see: married couple, marriage, divorce, marital status, divorced
+  see: married couple, marriage, divorce, marital status, divorced, couple
 
 married couple:
   de: Ehepaar
@@ -154,7 +155,7 @@ same-sex marriage:
   it: matrimonio omosessuale
   nl: homohuwelijk
   pl: małżeństwo jednopłciowe
-  see: civil partnership
+  see: civil partnership, same-sex couple
   broader: marriage
 
 childless:
@@ -174,7 +175,7 @@ large family:
   it: famiglia numerosa, tre figli
   nl: kroostrijk gezin, grote gezinnen
   pl: rodzina wielodzietna, rodziny wielodzietne
-  see: household size, family, parents, mother, father, single parent
+  see: household size, family, parents, mother, father, single parent, families with children
   broader: family
 
 child maintenance:
@@ -206,7 +207,7 @@ household type:
   nl: huishoudenstype, huishoudsamenstelling
   pl: typ gospodarstwa domowego
   sv: hushållstyp
-  see: household size
+  see: household size, families with children
 
 head of household:
   de: Haushaltsvorstand
@@ -234,7 +235,7 @@ average age:
   it: età media
   nl: gemiddelde leeftijd
   pl: średni wiek, średnia wieku
-  see: age structure
+  see: age structure, age
 
 working age:
   de: erwerbsfähiges Alter, Erwerbsalter
@@ -244,6 +245,7 @@ working age:
   it: età lavorativa
   nl: beroepsactieve leeftijd
   pl: wiek produkcyjny, wieku produkcyjnym
+  see: labour force
 
 retirement age:
   bg: пенсионна възраст
@@ -298,11 +300,11 @@ depopulation:
   nl: ontvolking, bevolkingskrimp
   pl: wyludnianie, depopulacja
   pt: despovoamento
-  see: urbanisation, urban population, rural population
+  see: urbanisation, urban population, rural population, rural exodus
   broader: population change
 
 migration background:
-  de: Migrationshintergrund
+  de: Migrationshintergrund, Migrantenanteil
   en: migration background
   es: origen inmigrante
   et: välispäritolu rahvastik
@@ -312,8 +314,7 @@ migration background:
   nl: migratieachtergrond
   pl: pochodzenie migracyjne
   sv: utländsk bakgrund
-  see: foreign population, place of birth, immigrants
-  see de: Migrantenanteil
+  see: foreign population, place of birth, immigration
 
 main residence:
   de: Hauptwohnsitz, Hauptwohnung
@@ -358,6 +359,7 @@ mother tongue:
   it: lingua madre, madrelingua
   nl: moedertaal
   pl: język ojczysty
+  see: language
 
 stateless:
   de: staatenlos, Staatenlose
@@ -386,6 +388,7 @@ deportation:
   it: rimpatrio forzato
   nl: deportatie
   pl: deportacja
+  see: irregular migration, immigration detention
 
 unaccompanied minor:
   de: unbegleitete Minderjährige
@@ -468,6 +471,7 @@ birth order:
   it: ordine di nascita
   nl: rangnummer geboorte
   pl: kolejność urodzenia
+  see: first child
 
 mother's age:
   de: Alter der Mutter
@@ -477,6 +481,7 @@ mother's age:
   it: età della madre
   nl: leeftijd van de moeder
   pl: wiek matki
+  see: fertility
 
 teenage pregnancy:
   de: Teenagerschwangerschaft
@@ -568,6 +573,7 @@ sex ratio:
   it: rapporto di mascolinità
   nl: geslachtsverhouding
   pl: współczynnik feminizacji
+  see: sex
 
 social class:
   de: soziale Schicht
@@ -633,8 +639,7 @@ exhumation:
   en: exhumation
   es: exhumación
   fr: exhumation
-  it: esumazione
+  it: esumazione, estumulazioni
   nl: ontgraving
   pl: ekshumacja
   see: cemetery
-  see it: estumulazioni

@@ -356,6 +356,7 @@ lobster:
   it: astice
   nl: zeekreeft
   pl: homar
+  broader: crustacean
   see it: aragosta
 
 crayfish:
@@ -376,6 +377,7 @@ octopus:
   it: polpo
   nl: octopus
   pl: ośmiornica
+  broader: mollusc
 
 squid:
   de: Tintenfisch
@@ -385,6 +387,7 @@ squid:
   it: calamaro
   nl: pijlinktvis
   pl: kałamarnica
+  broader: mollusc
 
 bycatch:
   de: Beifang
@@ -403,6 +406,7 @@ fishing gear:
   it: attrezzi da pesca
   nl: vistuig
   pl: narzędzia połowowe
+  see: trawling
 
 fishing port:
   de: Fischereihafen
@@ -915,6 +919,7 @@ clam:
   it: vongola
   nl: venusschelp
   pl: małże jadalne
+  broader: mollusc
 
 scallop:
   de: Jakobsmuschel
@@ -924,6 +929,7 @@ scallop:
   it: capasanta
   nl: sint-jakobsschelp
   pl: przegrzebek
+  broader: mollusc
 
 overfishing:
   de: Überfischung
@@ -933,3 +939,203 @@ overfishing:
   it: sovrapesca
   nl: overbevissing
   pl: przełowienie
+
+grapefruit:
+  bg: грейпфрут
+  cs: grapefruit
+  da: grapefrugt
+  de: Grapefruit, Pampelmuse
+  el: γκρέιπφρουτ
+  en: grapefruit
+  es: pomelo
+  fi: greippi
+  fr: pamplemousse
+  hr: grejp, grejpfrut
+  hu: grépfrút
+  it: pompelmo
+  lt: greipfrutai
+  nl: grapefruit, pompelmoes
+  pl: grejpfrut
+  pt: toranja
+  sl: grenivka
+  sv: grapefrukt
+  see: citrus fruit
+  broader: citrus fruit
+
+sunflower oil:
+  bg: слънчогледово олио
+  cs: slunečnicový olej
+  da: solsikkeolie
+  de: Sonnenblumenöl
+  el: ηλιέλαιο
+  en: sunflower oil
+  es: aceite de girasol
+  fi: auringonkukkaöljy
+  fr: huile de tournesol
+  hr: suncokretovo ulje
+  hu: napraforgó olaj
+  it: olio di girasole
+  nl: zonnebloemolie
+  pl: olej słonecznikowy
+  pt: óleo de girassol
+  sk: slnečnicový olej
+  sl: sončnično olje
+  see: edible oil
+  broader: edible oil
+
+sugar factory:
+  cs: cukrovar
+  de: Zuckerfabrik
+  en: sugar factory
+  es: azucarera
+  fr: sucrerie
+  it: zuccherificio
+  nl: suikerfabriek
+  pl: cukrownia
+  sk: cukrovar
+  see: sugar
+
+craft beer:
+  de: Craft-Bier
+  en: craft beer
+  es: cerveza artesanal
+  fr: bière artisanale
+  hr: craft pivo
+  it: birra artigianale
+  nl: ambachtelijk bier
+  pl: piwo rzemieślnicze
+  ro: bere artizanală
+  see: beer
+  broader: beer
+
+drip irrigation:
+  bg: капково напояване
+  de: Tröpfchenbewässerung
+  en: drip irrigation
+  es: riego por goteo
+  fr: goutte-à-goutte
+  it: irrigazione a goccia
+  nl: druppelirrigatie
+  pl: nawadnianie kropelkowe
+  pt: rega gota-a-gota
+  see: irrigation
+  broader: irrigation
+
+Xylella:
+  de: Xylella
+  en: Xylella
+  es: Xylella
+  fr: Xylella
+  it: Xylella
+  nl: Xylella
+  pl: Xylella
+  pt: xylella
+  see: plant disease
+  broader: plant disease
+
+land degradation:
+  de: Bodendegradation
+  en: land degradation, soil degradation
+  es: degradación del suelo
+  fr: dégradation des sols
+  it: degrado del suolo
+  nl: bodemdegradatie
+  pl: degradacja gleby
+  pt: degradação do solo
+  see: soil erosion
+
+shellfish farming:
+  de: Muschelzucht
+  en: shellfish farming
+  es: cultivo de moluscos
+  fr: conchyliculture
+  it: molluschicoltura
+  nl: schelpdierkweek
+  pl: hodowla małży
+  see: aquaculture
+  broader: aquaculture
+
+field trial:
+  de: Feldversuche
+  en: field trials
+  es: ensayos de campo
+  et: põldkatsed
+  fr: essais au champ
+  it: prove in campo
+  nl: veldproeven
+  pl: doświadczenia polowe
+  sv: fältförsök
+  see: agricultural research
+  broader: agricultural research
+
+community-supported agriculture:
+  de: Solidarische Landwirtschaft, SoLaWi
+  en: community-supported agriculture
+  es: agricultura sostenida por la comunidad
+  fr: AMAP
+  it: agricoltura sostenuta dalla comunità
+  nl: gemeenschapslandbouw
+  pl: rolnictwo wspierane przez społeczność
+  see: short supply chain, farm shop
+  broader: short supply chain
+
+wheat price:
+  bg: цена на пшеницата
+  cs: cena pšenice
+  de: Weizenpreis
+  en: wheat price
+  es: precio del trigo
+  fr: prix du blé
+  hr: cijena pšenice
+  it: prezzo del grano
+  nl: tarweprijs
+  pl: cena pszenicy
+  pt: preço do trigo
+  ro: preț grâu
+  sk: cena pšenice
+  sl: cena pšenice
+  see: grain prices, agricultural prices
+  broader: grain prices
+
+dog food:
+  da: hundefoder
+  de: Hundefutter
+  en: dog food
+  es: comida para perros
+  fi: koiranruoka
+  fr: nourriture pour chiens
+  hu: kutyatáp
+  it: cibo per cani
+  nl: hondenvoer
+  pl: karma dla psów
+  sv: hundmat
+  see: pet food, animal feed
+  broader: pet food
+
+cat food:
+  da: kattemad
+  de: Katzenfutter
+  en: cat food
+  es: comida para gatos
+  fi: kissanruoka
+  fr: nourriture pour chats
+  hu: macskaeledel
+  it: cibo per gatti
+  nl: kattenvoer
+  pl: karma dla kotów
+  sv: kattmat
+  see: pet food, animal feed
+  broader: pet food
+
+cowshed:
+  bg: краварник
+  cs: kravín
+  de: Kuhstall
+  en: cowshed, cattle shed
+  es: vaqueriza
+  fr: étable à vaches
+  it: stalla per bovini
+  nl: koeienstal
+  pl: obora dla krów
+  see: animal shed, farm building
+  broader: animal shed

@@ -28,6 +28,7 @@ limestone:
   it: roccia calcarea
   nl: kalksteen
   pl: wapień
+  broader: rock
 
 sandstone:
   de: Sandstein
@@ -37,6 +38,7 @@ sandstone:
   it: arenaria
   nl: zandsteen
   pl: piaskowiec
+  broader: rock
 
 granite:
   de: Granit
@@ -46,6 +48,7 @@ granite:
   it: roccia granitica
   nl: graniet
   pl: granit
+  broader: rock
 
 marble:
   de: Marmor
@@ -55,6 +58,7 @@ marble:
   it: marmo
   nl: marmer
   pl: marmur
+  broader: rock
 
 gypsum:
   de: Gips
@@ -100,6 +104,7 @@ sediment:
   it: depositi sedimentari
   nl: sediment
   pl: osady denne
+  see: soil type
 
 bedrock:
   de: Festgestein, Grundgebirge
@@ -122,6 +127,7 @@ lithology:
   it: litologia
   nl: lithologie
   pl: litologia
+  see: rock
   broader: geology
 
 hydrogeology:
@@ -132,6 +138,7 @@ hydrogeology:
   it: idrogeologia
   nl: hydrogeologie
   pl: hydrogeologia
+  see: groundwater level
   broader: geology
 
 geomorphology:
@@ -142,6 +149,7 @@ geomorphology:
   it: geomorfologia
   nl: geomorfologie
   pl: geomorfologia
+  see: landform
 
 geological fault:
   de: tektonische Störung
@@ -161,6 +169,7 @@ geosite:
   it: geosito
   nl: aardkundig monument
   pl: geostanowisko
+  broader: geology
 
 geopark:
   de: Geopark
@@ -170,6 +179,7 @@ geopark:
   it: geoparco
   nl: geopark
   pl: geopark
+  broader: geology
 
 karst:
   de: Karst
@@ -220,6 +230,7 @@ mineral deposit:
   it: giacimento minerario
   nl: delfstoffen
   pl: złoża kopalin
+  see: mining
 
 opencast mine:
   de: Tagebau
@@ -276,6 +287,7 @@ iron ore:
   it: minerale di ferro
   nl: ijzererts
   pl: ruda żelaza
+  see: iron
   broader: raw material
 
 uranium:
@@ -334,6 +346,7 @@ peninsula:
   it: penisola
   nl: schiereiland
   pl: półwysep
+  see: island
 
 heathland:
   de: Heidefläche, Heideland
@@ -385,7 +398,7 @@ humus:
   sk: humus
   sl: humus
   sv: mull
-  see: soil analysis, soil fertility
+  see: soil analysis, soil fertility, organic matter
 
 soil compaction:
   de: Bodenverdichtung
@@ -413,6 +426,7 @@ hillshade:
   it: ombreggiatura del rilievo
   nl: reliëfschaduw
   pl: cieniowanie rzeźby
+  see: digital terrain model
 
 survey marker:
   da: fikspunkt
@@ -506,6 +520,7 @@ photogrammetry:
   it: fotogrammetria
   nl: fotogrammetrie
   pl: fotogrametria
+  see: aerial photo, remote sensing
 
 floor plan:
   bg: план на сградата
@@ -555,7 +570,7 @@ piezometer:
   it: piezometro
   nl: peilbuis, peilput
   pl: piezometr
-  see: water well
+  see: water well, groundwater level
 
 tide gauge:
   de: Küstenpegel
@@ -565,6 +580,8 @@ tide gauge:
   it: mareografo
   nl: getijmeter
   pl: mareograf
+  see: tide
+  broader: gauging station
 
 seismometer:
   de: Seismometer, Seismograph
@@ -574,6 +591,7 @@ seismometer:
   it: sismografo
   nl: seismometer
   pl: sejsmograf
+  see: seismology
   broader: measuring instrument
 
 anemometer:
@@ -605,6 +623,7 @@ basalt:
   it: basalto
   nl: basalt
   pl: bazalt
+  broader: rock
 
 slate:
   de: Dachschiefer
@@ -614,6 +633,7 @@ slate:
   it: ardesia
   nl: leisteen
   pl: łupek
+  broader: rock
 
 chalk:
   de: Kreidefels
@@ -623,6 +643,7 @@ chalk:
   it: calcare cretaceo
   nl: krijtgesteente
   pl: kreda pisząca
+  broader: rock
 
 rock salt:
   de: Steinsalz
@@ -776,8 +797,9 @@ geotechnics:
   it: geotecnica
   nl: geotechniek
   pl: geotechnika
-  see de: Baugrund
+  see: cone penetration test
   broader: civil engineering
+  see de: Baugrund
 
 meteorite:
   de: Meteorit

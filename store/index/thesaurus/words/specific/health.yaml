@@ -8,9 +8,9 @@ outpatient clinic:
   it: ambulatorio, poliambulatorio
   nl: polikliniek, polykliniek
   pl: poliklinika, ambulatorium, poradnie specjalistyczne
-  see: health centre
-  see it: ambulatoriali
+  see: health centre, medical appointment, outpatient
   broader: health centre
+  see it: ambulatoriali
 
 out-of-hours doctor:
   de: ärztlicher Bereitschaftsdienst, Bereitschaftspraxis, Notfallpraxis
@@ -48,7 +48,7 @@ respite care:
   es: estancias temporales, respiro familiar
   fr: hébergement temporaire
   it: ricovero di sollievo
-  nl: kortverblijf, respijtzorg
+  nl: kortverblijf, respijtzorg, centrum voor kortverblijf
   pl: opieka wytchnieniowa, opieka krótkoterminowa
   see: nursing care
   broader: nursing care
@@ -124,7 +124,7 @@ family centre:
   it: centro per le famiglie
   nl: Huis van het Kind, Huizen van het Kind, Centrum voor Jeugd en Gezin
   pl: centra rodziny, centrum rodziny
-  see: counselling, family, family counselling
+  see: counselling, family, family counselling, parenting support, family planning
 
 family counselling:
   da: familierådgivning
@@ -159,7 +159,7 @@ drug addict:
   it: tossicodipendenti, tossicodipendenza
   nl: drugsverslaving
   pl: narkomania, narkomani
-  see: addiction, illegal drugs, drug use
+  see: addiction, illegal drugs, drug use, heroin, methadone
   broader: addiction
 
 drug use:
@@ -240,7 +240,7 @@ avoidable mortality:
   it: mortalità evitabile
   nl: vermijdbare sterfte
   pl: zgony możliwe do uniknięcia
-  see: cause of death
+  see: cause of death, premature mortality
   broader: death
 
 visually impaired:
@@ -251,7 +251,7 @@ visually impaired:
   it: ipovedenti
   nl: slechtzienden
   pl: niedowidzący
-  see: disability, blind people
+  see: disability, blind people, tactile paving
   broader: disability
 
 blind people:
@@ -271,17 +271,303 @@ tactile paving:
   es: pavimento táctil, pavimento podotáctil
   fr: bande podotactile
   it: percorsi tattili
-  nl: blindegeleidelijn, geleidelijn
+  nl: blindegeleidelijn, geleidelijn, blindengeleiding
   pl: ścieżka dotykowa
   see: accessibility, visually impaired
   broader: accessibility
 
 cooling spot:
   de: kühle Orte
-  en: cooling spot
+  en: cooling spot, cool places
   es: refugio climático
   fr: îlot de fraîcheur
   it: rifugio climatico
   nl: koelteplek, koele plekken
   pl: miejsca ochłody
   see: heatwave, urban heat island
+
+covid test:
+  da: coronatest
+  de: Corona-Test, Coronatest
+  en: covid test
+  es: test covid
+  fi: koronatesti
+  fr: test covid
+  hu: koronateszt
+  it: tampone covid
+  nl: coronatest
+  pl: test na covid
+  pt: teste covid
+  ro: test covid
+  sv: covidtest
+  see: COVID-19
+  broader: COVID-19
+
+blood sugar:
+  bg: кръвна захар
+  da: blodsukker
+  de: Blutzucker
+  en: blood sugar
+  es: azúcar en sangre, glucemia
+  et: veresuhkur
+  fi: verensokeri
+  fr: glycémie
+  hr: šećer u krvi
+  hu: vércukor
+  it: glicemia
+  mt: zokkor fid-demm
+  nl: bloedsuiker
+  pl: poziom cukru
+  pt: glicemia
+  sv: blodsocker
+  see: diabetes
+
+private health insurance:
+  de: private Krankenversicherung
+  en: private health insurance
+  es: seguro médico privado
+  fr: assurance santé privée
+  it: assicurazione sanitaria privata
+  nl: particuliere zorgverzekering
+  pl: prywatne ubezpieczenie zdrowotne
+  see: health insurance
+  broader: health insurance
+
+blood collection point:
+  de: Blutentnahmestelle
+  en: blood collection point
+  es: punto de extracción
+  fr: centre de prélèvement
+  it: punti prelievo, centri prelievi
+  nl: prikpost
+  pl: punkt pobrań, punkty pobrań
+  see: medical laboratory
+
+disease surveillance:
+  de: epidemiologische Überwachung
+  en: disease surveillance
+  es: vigilancia epidemiológica
+  fr: surveillance épidémiologique
+  it: sorveglianza epidemiologica
+  nl: ziektesurveillance
+  pl: nadzór epidemiologiczny
+  see: epidemiology
+  broader: epidemiology
+
+maternal health:
+  de: Müttergesundheit
+  en: maternal health
+  es: salud materna
+  fr: santé maternelle
+  it: salute materna
+  nl: gezondheid van moeders
+  pl: zdrowie matek
+  see: pregnancy
+
+women's health:
+  bg: женско здраве
+  da: kvindesundhed
+  de: Frauengesundheit
+  en: women's health
+  es: salud de la mujer
+  fr: santé des femmes
+  ga: sláinte na mban
+  it: salute della donna
+  nl: vrouwengezondheid
+  pl: zdrowie kobiet
+  pt: saúde da mulher
+  sv: kvinnohälsa
+  see: gynaecology
+
+smoking cessation:
+  cs: odvykání kouření
+  da: rygestop
+  de: Rauchentwöhnung
+  en: smoking cessation, quit smoking
+  es: dejar de fumar
+  fr: arrêter de fumer, sevrage tabagique
+  hu: leszokás
+  it: smettere di fumare
+  lt: mesti rūkyti
+  nl: stoppen met roken
+  pl: rzucić palenie
+  pt: deixar de fumar
+  ro: renunțare la fumat
+  sv: sluta röka
+  see: smoking
+  broader: smoking
+
+suicide prevention:
+  de: Suizidprävention
+  en: suicide prevention
+  es: prevención del suicidio
+  fr: prévention du suicide
+  it: prevenzione suicidio
+  nl: suïcidepreventie
+  pl: zapobieganie samobójstwom
+  pt: prevenção do suicídio
+  ro: prevenirea suicidului
+  sv: suicidprevention
+  see: suicide
+  broader: suicide
+
+pulmonology:
+  de: Pneumologie
+  en: pulmonology
+  es: neumología, neumólogo
+  fr: pneumologie, pneumologue
+  it: pneumologia
+  nl: longgeneeskunde
+  pl: pulmonologia, pulmonolog
+  pt: pneumologia
+  see: respiratory disease
+
+nephrology:
+  cs: nefrologie, nefrolog
+  de: Nephrologie
+  en: nephrology
+  es: nefrología
+  fr: néphrologie
+  hr: nefrolog
+  it: nefrologia
+  nl: nefrologie
+  pl: nefrologia, nefrolog
+  pt: nefrologia
+  ro: nefrologie
+  sl: nefrolog
+  see: kidney disease
+
+traumatology:
+  cs: traumatologie
+  de: Unfallchirurgie
+  en: traumatology
+  es: traumatología
+  fr: traumatologie
+  it: traumatologia
+  nl: traumatologie
+  pl: traumatologia
+  see: injury, orthopaedics
+
+neuroscience:
+  de: Neurowissenschaft
+  en: neuroscience
+  es: neurociencia
+  fr: neurosciences
+  it: neuroscienze
+  nl: neurowetenschap
+  pl: neuronauka
+  see: neurology
+
+genetic test:
+  bg: генетични изследвания
+  cs: genetické testy
+  da: gentest
+  de: Gentest
+  en: genetic test
+  es: prueba genética
+  fi: geenitesti
+  fr: test génétique, test ADN
+  hr: genetsko testiranje
+  it: test genetico
+  nl: genetische test
+  pl: badania genetyczne
+  pt: teste genético
+  ro: test genetic
+  sk: genetické testy
+  sl: genetsko testiranje
+  sv: gentest
+  see: genetics
+  broader: genetics
+
+smear test:
+  de: Pap-Test
+  en: smear test
+  es: citología
+  fr: frottis
+  it: pap test
+  nl: uitstrijkje
+  pl: cytologia
+  see: screening
+  broader: screening
+
+first aid kit:
+  de: Verbandskasten
+  en: first aid kit
+  es: botiquín
+  fr: trousse de secours
+  it: cassetta di pronto soccorso
+  nl: verbanddoos
+  pl: apteczka
+  see: first aid
+
+poison centre:
+  de: Giftnotruf, Giftinformation
+  en: poison centre
+  es: centro de toxicología
+  fr: centre antipoison
+  it: centro antiveleni
+  nl: antigifcentrum
+  pl: ośrodek toksykologiczny
+  see: poisoning
+
+eczema:
+  de: Ekzem
+  en: eczema
+  es: eczema
+  fr: eczéma
+  it: eczema
+  nl: eczeem
+  pl: egzema
+  see: skin disease, dermatology
+  broader: skin disease
+
+sleep apnoea:
+  da: søvnapnø
+  de: Schlafapnoe
+  en: sleep apnoea
+  es: apnea del sueño
+  fi: uniapnea
+  fr: apnée du sommeil
+  hu: alvási apnoé
+  it: apnea notturna
+  nl: slaapapneu
+  pl: bezdech senny
+  pt: apneia do sono
+  ro: apnee în somn
+  sv: sömnapné
+  see: sleep disorder, sleep
+  broader: sleep disorder
+
+pain management:
+  cs: léčba bolesti
+  da: smertebehandling
+  de: Schmerztherapie
+  en: pain management
+  es: tratamiento del dolor
+  et: valuravi
+  fi: kivunhoito
+  fr: traitement de la douleur
+  hr: liječenje boli
+  it: terapia del dolore
+  lt: skausmo gydymas
+  nl: pijnbestrijding
+  pl: leczenie bólu
+  pt: tratamento da dor
+  ro: terapia durerii
+  sk: liečba bolesti
+  sl: zdravljenje bolečine
+  sv: smärtlindring
+  see: pain
+  broader: pain
+
+walking frame:
+  da: rollator
+  de: Rollator, Gehhilfe
+  en: walking frame
+  es: andador
+  fr: déambulateur
+  it: deambulatore
+  nl: rollator
+  pl: balkonik
+  see: assistive device
+  broader: assistive device

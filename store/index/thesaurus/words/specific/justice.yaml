@@ -63,6 +63,7 @@ abstention:
   fr: abstention
   it: astensione
   pl: absencja wyborcza
+  see: voter turnout
   see de: Stimmenthaltung
   see nl: stemonthouding
 
@@ -95,6 +96,7 @@ poll worker:
   it: scrutatore, scrutatori, presidenti di seggio
   nl: stembureaulid
   pl: członek komisji wyborczej, członkowie komisji wyborczych
+  see: electoral commission
 
 electoral commission:
   cs: volební komise
@@ -106,7 +108,7 @@ electoral commission:
   nl: kiesraad
   pl: komisja wyborcza
   sk: volebná komisia
-  see: polling station, electoral district, polling district, early voting
+  see: polling station, electoral district, polling district, early voting, poll worker
 
 parliamentary group:
   de: Parlamentsfraktion, Ratsfraktion, ?Fraktion, Fraktionen, Ratsfraktionen
@@ -117,6 +119,7 @@ parliamentary group:
   it: gruppo consiliare, gruppo parlamentare, gruppi consiliari
   nl: raadsfractie, kamerfractie, ?fractie
   pl: klub parlamentarny, klub radnych
+  see: political party
 
 parliamentary question:
   de: parlamentarische Anfrage, Anfragen Fraktionen, Ratsanfragen
@@ -144,6 +147,7 @@ plenary session:
   it: seduta plenaria
   nl: plenaire vergadering
   pl: posiedzenie plenarne
+  see: council meeting
 
 district council:
   de: Bezirksvertretung, Ortsbeirat, Stadtbezirksräte
@@ -153,6 +157,7 @@ district council:
   it: consiglio di quartiere
   nl: wijkraad, districtsraad
   pl: rada dzielnicy, rada osiedla
+  see: city council
 
 youth council:
   de: Jugendparlament, Jugendgemeinderat
@@ -181,6 +186,7 @@ attendance allowance:
   it: gettone di presenza, gettoni, gettoni di presenza
   nl: presentiegeld, zitpenningen
   pl: diety radnych
+  see: remuneration of officials
 
 honorary citizen:
   de: Ehrenbürger
@@ -208,6 +214,7 @@ processing time:
   it: tempi dei procedimenti
   nl: doorlooptijd
   pl: czas załatwienia sprawy
+  see: administrative procedure
 
 conscription:
   da: værnepligt
@@ -238,7 +245,7 @@ volunteer fire brigade:
   pl: ochotnicza straż pożarna, OSP
   pt: bombeiros voluntários
   sl: PGD
-  see: fire brigade, fire station, fire engine
+  see: fire brigade, fire station, fire engine, youth fire brigade
   broader: fire brigade
 
 robbery:
@@ -302,8 +309,8 @@ bodily harm:
   en: bodily harm, assault
   es: delito de lesiones
   fi: pahoinpitely
-  fr: coups et blessures
-  it: lesioni personali
+  fr: coups et blessures, agression
+  it: lesioni personali, aggressione
   nl: slagen en verwondingen, mishandeling
   pl: uszkodzenie ciała, pobicie
   sv: misshandel
@@ -340,6 +347,7 @@ sexual harassment:
   it: molestie sessuali
   nl: seksuele intimidatie
   pl: molestowanie seksualne
+  broader: sexual violence
 
 femicide:
   de: Femizid
@@ -359,6 +367,7 @@ hate crime:
   it: crimine d'odio
   nl: haatmisdrijf
   pl: przestępstwo z nienawiści
+  see: hate speech, antisemitism
   broader: crime
 
 kidnapping:
@@ -373,13 +382,12 @@ kidnapping:
 
 extortion:
   de: Erpressung
-  en: extortion
+  en: extortion, blackmail
   es: extorsión
   fr: extorsion
   it: estorsione
   nl: afpersing
   pl: szantaż
-  see en: blackmail
   broader: crime
 
 smuggling:
@@ -400,6 +408,7 @@ crime suspect:
   it: persone indagate
   nl: verdachten
   pl: podejrzani
+  see: offender
 
 convicted:
   da: dømt
@@ -448,6 +457,7 @@ clear-up rate:
   it: tasso di reati scoperti
   nl: ophelderingspercentage
   pl: wykrywalność
+  see: crime rate
 
 confiscation:
   de: Beschlagnahme, beschlagnahmte, beschlagnahmt, konfisziert, konfiszierte
@@ -457,6 +467,7 @@ confiscation:
   it: confisca, confiscati
   nl: inbeslagname
   pl: konfiskata, skonfiskowane
+  see: confiscated property
 
 lay judge:
   de: Schöffe, Geschworene
@@ -512,6 +523,7 @@ administrative offence:
   nl: bestuurlijke overtreding
   pl: wykroczenie
   ro: contravenție
+  see: administrative fine, violation
 
 feeling of safety:
   de: Sicherheitsgefühl
@@ -521,6 +533,7 @@ feeling of safety:
   it: percezione di sicurezza
   nl: veiligheidsgevoel
   pl: poczucie bezpieczeństwa
+  see: public safety
 
 eligible voters:
   de: Wahlberechtigte
@@ -561,6 +574,7 @@ roll-call vote:
   it: voto nominale
   nl: hoofdelijke stemming
   pl: głosowanie imienne
+  see: voting record
 
 citizens' initiative:
   da: borgerforslag
@@ -645,6 +659,7 @@ council committee:
   it: commissione consiliare
   nl: raadscommissie
   pl: komisja rady
+  see: city council, committee
 
 rules of procedure:
   de: Geschäftsordnung
@@ -728,7 +743,7 @@ public order:
   sk: verejný poriadok
   sl: javni red
   sv: allmän ordning
-  see: public safety
+  see: public safety, antisocial behaviour, riot
 
 police operation:
   de: Polizeieinsatz
@@ -835,3 +850,24 @@ court fees:
   it: spese di giustizia
   nl: griffierecht
   pl: koszty sądowe
+
+professional secrecy:
+  de: Berufsgeheimnis
+  en: professional secrecy
+  es: secreto profesional
+  fr: secret professionnel
+  it: segreto professionale
+  nl: beroepsgeheim
+  pl: tajemnica zawodowa
+  see: confidentiality
+  broader: confidentiality
+
+articles of association:
+  de: Gesellschaftsvertrag
+  en: articles of association
+  es: estatutos sociales
+  fr: statuts de société
+  it: statuto societario
+  nl: vennootschapsstatuten
+  pl: umowa spółki
+  see: company law, legal form

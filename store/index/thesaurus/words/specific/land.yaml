@@ -9,7 +9,7 @@ building block:
   it: ?isolato, ?isolati
   nl: bouwblok
   pl: kwartał zabudowy
-  see: building footprint
+  see: building footprint, land parcel
 
 built-up area:
   de: bebaute Fläche, Bebauung, Siedlungsfläche
@@ -19,7 +19,7 @@ built-up area:
   it: edificato, centro abitato, centri abitati
   nl: bebouwde kom, bebouwing
   pl: zabudowa, teren zabudowany
-  see: building footprint
+  see: building footprint, settlement
 
 high-rise building:
   de: Hochhaus, Hochhäuser
@@ -52,17 +52,21 @@ historic centre:
   nl: historisch centrum, historische binnenstad
   pl: stare miasto, starówka
   ro: ?centru vechi
-  see: city district
+  see: city district, city centre
 
 administrative boundary:
+  bg: административни граници
+  da: administrative grænser
   de: Verwaltungsgrenze
   en: administrative boundary
   es: límites administrativos
   fr: limites administratives
-  it: limiti amministrativi, confini amministrativi
-  nl: bestuurlijke grenzen
+  hu: közigazgatási határ
+  it: limiti amministrativi, confini amministrativi, ambiti amministrativi
+  nl: bestuurlijke grenzen, administratieve grenzen
   pl: granice administracyjne
-  see: boundary, municipal boundary
+  sk: administratívne hranice
+  see: boundary, municipal boundary, administrative division, national border, district boundary
   broader: boundary
 
 cadastral map:
@@ -70,11 +74,11 @@ cadastral map:
   cs: katastrální mapa
   da: matrikelkort
   de: Katasterkarte, Liegenschaftskarte, Katasterplan, Flurkarte
-  el: κτηματολογικό διάγραμμα
+  el: κτηματολογικό διάγραμμα, κτηματολογικός χάρτης
   en: cadastral map
   es: mapa catastral, cartografía catastral
   et: katastrikaart, katastrikaardi
-  fi: kiinteistörekisterikartta
+  fi: kiinteistörekisterikartta, kiinteistökartta
   fr: plan cadastral
   ga: léarscáil chadastrach
   hr: katastarski plan
@@ -83,13 +87,14 @@ cadastral map:
   lt: kadastro žemėlapis
   lv: kadastra karte
   mt: mappa katastali
-  nl: kadastrale kaart, kadasterkaart
+  nl: kadastrale kaart, kadasterkaart, kadasterplan
   pl: mapa katastralna, mapa ewidencyjna
-  pt: carta cadastral
-  ro: plan cadastral
+  pt: carta cadastral, planta cadastral
+  ro: plan cadastral, hartă cadastrală
   sk: katastrálna mapa
+  sl: katastrski načrt
   sv: fastighetskarta
-  see: cadastre
+  see: cadastre, land parcel, cadastral district
   broader: cadastre
 
 landscape plan:
@@ -110,7 +115,7 @@ right of first refusal:
   es: derecho de tanteo
   fr: droit de préemption
   it: diritto di prelazione
-  nl: recht van voorkoop, voorkooprecht
+  nl: recht van voorkoop, voorkooprecht, voorkoopgebied
   pl: prawo pierwokupu
   see: real estate
 
@@ -164,7 +169,7 @@ illegal building:
   it: abusi edilizi, abusivismo, abuso edilizio, opere abusive, violazioni edilizie
   nl: bouwovertreding, bouwmisdrijf, stedenbouwkundige inbreuk, illegale bouw
   pl: samowola budowlana
-  see: building regulations
+  see: building regulations, building amnesty
   see es: disciplina urbanística
 
 second home:
@@ -178,11 +183,81 @@ second home:
   see: holiday home, short-term rental, Airbnb
 
 property sales:
-  de: Immobilienverkäufe, Kauffälle, Hausverkäufe, Wohnungsverkäufe
+  da: huskøb
+  de: Immobilienverkäufe, Kauffälle, Hausverkäufe, Wohnungsverkäufe, Hauskauf
   en: property sales
   es: compraventa de viviendas
+  fi: asuntokauppa
   fr: transactions immobilières
+  hu: lakásvásárlás, házvásárlás
   it: compravendite, compravendita
-  nl: vastgoedtransacties, woningverkopen
+  nl: vastgoedtransacties, woningverkopen, huis kopen, woning kopen
   pl: transakcje nieruchomości
   see: real estate, property price
+
+choropleth map:
+  de: Choroplethenkarte
+  en: choropleth map
+  es: mapa coroplético
+  fr: carte choroplèthe
+  it: mappa coropletica
+  nl: choropleet
+  pl: kartogram
+  see: thematic map
+  broader: thematic map
+
+address validation:
+  de: Adressprüfung, Adressvalidierung
+  en: address validation
+  es: validación de direcciones
+  fr: validation d'adresse
+  it: validazione degli indirizzi
+  nl: adresvalidatie
+  pl: walidacja adresów
+  see: geocoding
+
+urban planner:
+  cs: urbanista
+  da: byplanlægger
+  de: Stadtplaner
+  en: urban planner, town planner
+  es: urbanista
+  et: linnaplaneerija
+  fi: kaupunkisuunnittelija
+  fr: urbaniste
+  hr: urbanist
+  it: urbanista
+  nl: stadsplanner, stedenbouwkundige
+  pl: urbanista
+  pt: urbanista
+  sk: urbanista
+  sl: urbanist
+  sv: stadsplanerare
+  see: urban planning
+
+cycling map:
+  da: cykelkort
+  de: Fahrradkarte, Radkarte
+  en: cycling map
+  es: mapa ciclista
+  fi: pyöräkartta
+  fr: carte cyclable
+  hu: kerékpáros térkép
+  it: mappa ciclabile
+  nl: fietskaart
+  pl: mapa rowerowa
+  sv: cykelkarta
+  see: map, cycle path
+  broader: map
+
+oblique aerial photo:
+  da: skråfoto
+  de: Schrägluftbild
+  en: oblique aerial photo
+  es: fotografía aérea oblicua
+  fr: photo aérienne oblique
+  it: foto aerea obliqua
+  nl: obliekfoto
+  pl: zdjęcie ukośne
+  see: aerial photo
+  broader: aerial photo

@@ -1,16 +1,27 @@
 # Sport, tourism and culture: narrow subjects of open data portals. See ../../compile.c.
 
 place of worship:
+  bg: молитвен дом
+  cs: modlitebna
   de: Gotteshaus, Gotteshäuser, Gebetshaus
+  el: χώρος λατρείας
   en: place of worship
   es: lugar de culto, lugares de culto, centros de culto
+  et: pühakoda
   fr: lieu de culte
+  hr: bogomolja
+  hu: imahely
   it: luogo di culto
+  lt: maldos namai
+  lv: dievnams
   nl: gebedshuis, gebedshuizen
   pl: miejsce kultu, świątynia
   pt: local de culto
   ro: lăcaș de cult
-  see: religion, church, monastery, church service, parish, mosque, religious community
+  sk: modlitebňa
+  sl: verski objekt
+  sv: gudstjänstlokal
+  see: religion, church, monastery, church service, parish, mosque, religious community, cathedral
 
 parish:
   cs: farnost
@@ -30,7 +41,7 @@ parish:
   pl: parafia
   sk: farnosť
   sl: župnija
-  see: church, religion, monastery, church service, mosque, religious community, place of worship
+  see: church, religion, monastery, church service, mosque, religious community, place of worship, diocese
 
 mosque:
   da: moské
@@ -56,21 +67,10 @@ funfair:
   it: luna park
   nl: kermis, foor
   pl: wesołe miasteczko
-  see: festival, carnival
+  see: festival, carnival, amusement park, circus, merry-go-round
+  broader: festival
   see es: casetas de feria
   see pl: jarmarki, jarmark
-  broader: festival
-
-street market:
-  de: Wochenmarkt, Wochenmärkte, Straßenmarkt, Markttage
-  en: street market, weekly market
-  es: mercadillo, mercado semanal, días de mercado
-  fr: marché hebdomadaire, marché de plein air
-  it: mercato settimanale, mercati settimanali, mercato rionale, mercati rionali, mercati su aree pubbliche, mercati comunali
-  nl: weekmarkt, openbare markt, marktdagen, warenmarkt
-  pl: targowisko, bazar, dni targowe
-  see: market, producers' market, street vendor
-  broader: market
 
 bakery:
   bg: пекарна, хлебар, хлебарница
@@ -134,7 +134,7 @@ pub:
   it: bar
   nl: café, cafés, kroeg
   pl: pub, knajpa, knajpy
-  see: restaurant, nightlife, café, nightclub, bar
+  see: restaurant, nightlife, café, nightclub, bar, hospitality industry, food and drink establishments
   broader: bar
 
 shopping street:
@@ -146,7 +146,7 @@ shopping street:
   nl: winkelstraat
   pl: ulica handlowa
   pt: rua comercial
-  see: shop, retail, shopping centre, department store
+  see: shop, retail, shopping centre, department store, footfall
 
 sandpit:
   de: Sandkasten, Sandkiste, Sandkästen
@@ -218,9 +218,9 @@ fitness trail:
   en: fitness trail
   fr: parcours de santé
   it: percorso vita
-  nl: trimpiste, fitometer
+  nl: trimpiste, fitometer, trimpistes
   pl: ścieżka zdrowia
-  see: outdoor gym, gym
+  see: outdoor gym, gym, running route
   broader: outdoor gym
 
 running route:
@@ -233,13 +233,12 @@ running route:
   fr: parcours de course
   hu: futópálya
   it: percorsi running
-  nl: loopparcours, looproute, looppiste, hardlooproute
+  nl: loopparcours, looproute, looppiste, hardlooproute, loopfaciliteiten, looppistes, Finse piste
   pl: trasa biegowa, ścieżki biegowe, trasy biegowe
   sk: bežecká trať
   sl: tekaška pot
   sv: motionsspår
-  see: running, running track, marathon, athletics, half marathon
-  see nl: loopfaciliteiten
+  see: running, running track, marathon, athletics, half marathon, fitness trail
 
 running track:
   de: Laufbahn
@@ -279,13 +278,13 @@ golf course:
   it: campo da golf
   nl: golfbaan
   pl: pole golfowe
-  see: sports facility
+  see: sports facility, golf
   broader: sports facility
 
 riding school:
   cs: jízdárna, jízdáren
   da: rideskole, ridecenter, ridecentre
-  de: Reitschule
+  de: Reitschule, Reitstall, Reiterhof
   en: riding school
   es: centro ecuestre, escuela de equitación, picadero
   fi: ratsastuskoulu
@@ -329,8 +328,8 @@ mountain hut:
   pl: schronisko górskie
   pt: refúgio de montanha
   ro: cabană montană
-  see: mountain, hiking, hill, mountain peak, Alps
-  broader: tourist accommodation
+  see: mountain, hiking, hill, mountain peak, Alps, hikers' shelter
+  broader: lodging
 
 youth hostel:
   de: Jugendherberge, Hostel
@@ -340,7 +339,7 @@ youth hostel:
   it: ostello
   nl: jeugdherberg, hostel
   pl: schronisko młodzieżowe, hostel
-  see: hotel, lodging, hostel, guest house, hotel rooms, tourist accommodation
+  see: hotel, lodging, hostel, guest house, hotel rooms
   broader: hostel
 
 guest house:
@@ -367,47 +366,36 @@ guest house:
   sk: penzión
   sl: penzion
   sv: bed and breakfast
-  see: hotel, tourist accommodation, holiday home, lodging, hostel, hotel rooms, youth hostel
-  broader: tourist accommodation
+  see: hotel, lodging, holiday home, hostel, hotel rooms, youth hostel, non-hotel accommodation
+  broader: lodging
 
 tourist arrivals:
+  bg: пристигания на туристи
+  cs: návštěvnost ubytovacích zařízení, příjezdy turistů, počet turistů
+  da: turistankomster
   de: Gästeankünfte, Touristenzahlen, Gästezahlen
   el: αφίξεις τουριστών
   en: tourist arrivals
   es: llegadas de turistas, número de turistas, viajeros alojados
+  et: majutatud
+  fi: saapuneet matkailijat
   fr: fréquentation touristique, arrivées touristiques
+  ga: líon turasóirí
   hr: dolasci turista
+  hu: turistaérkezések
   it: movimenti turistici, flussi turistici, arrivi turistici
-  lt: apgyvendinti turistai
+  lt: apgyvendinti turistai, turistų skaičius
+  lv: apkalpotie viesi
   mt: wasliet ta' turisti
   nl: toeristische aankomsten
   pl: ruch turystyczny, liczba turystów
-  ro: sosiri turiști
+  pt: chegadas de turistas
+  ro: sosiri turiști, sosiri în hoteluri
+  sk: počet turistov
   sl: prihodi turistov
-  see: overnight stays, hotel occupancy
+  sv: turistankomster
+  see: overnight stays, hotel occupancy, guests, tourism, domestic tourism, origin of tourists
   broader: tourism
-
-cultural venue:
-  de: Kulturstätten, Kultureinrichtung
-  en: cultural venue, cultural institution
-  es: equipamientos culturales
-  fr: équipement culturel
-  it: luoghi della cultura
-  nl: cultuurlocatie
-  pl: instytucje kultury
-  see: cultural centre, culture, cultural institution, cultural event
-  broader: cultural institution
-
-party venue:
-  de: Festsaal, Partyraum, Festsäle
-  en: party venue, function room
-  es: sala de fiestas
-  fr: salle des fêtes
-  it: sala feste
-  nl: feestzaal, feestruimte, fuifruimte, fuifzaal
-  pl: sala bankietowa, sala imprezowa
-  see: hall hire, meeting room, event venue, function room
-  broader: event venue
 
 event venue:
   de: Veranstaltungsort, Veranstaltungsraum, Stadthalle
@@ -417,7 +405,7 @@ event venue:
   it: luoghi per eventi
   nl: evenementenzaal, evenementenhal
   pl: miejsce wydarzeń
-  see: party venue, convention centre, meeting room, hall hire, function room, community centre
+  see: function room, convention centre, meeting room, hall hire, community centre
 
 rehearsal room:
   de: Proberaum, Proberäume
@@ -425,9 +413,9 @@ rehearsal room:
   es: sala de ensayo, local de ensayo
   fr: salle de répétition
   it: sala prove
-  nl: repetitieruimte
+  nl: repetitieruimte, repetitiezaal, repetitielokaal
   pl: sala prób
-  see: music
+  see: music, hall hire
   see nl: repetitie
 
 war memorial:
@@ -438,7 +426,7 @@ war memorial:
   it: monumento ai caduti
   nl: oorlogsmonument
   pl: pomnik poległych
-  see: monument, commemorative plaque, memorial
+  see: monument, commemorative plaque, memorial, stumbling stones
   broader: memorial
 
 commemorative plaque:
@@ -460,7 +448,7 @@ historic house:
   it: dimore storiche, edifici storici
   nl: historische huizen
   pl: zabytkowe budynki
-  see: monument, manor house
+  see: monument, manor house, sights, heritage register
   see it: ville storiche
   see nl: herenhuis, bouwkundig erfgoed
 
@@ -576,6 +564,7 @@ fireworks:
   it: fuochi d'artificio
   nl: vuurwerk
   pl: fajerwerki
+  see: fireworks ban
 
 light festival:
   de: Lichterfest, Lichtfestival
@@ -618,3 +607,84 @@ educational farm:
   pt: quinta pedagógica
   see: petting zoo, agritourism, rural tourism
   broader: farm
+
+studio flat:
+  bg: гарсониера
+  cs: garsonka
+  de: Einzimmerwohnung
+  el: γκαρσονιέρα
+  en: studio flat
+  es: apartamento estudio
+  fi: yksiö
+  fr: appartement studio
+  hr: garsonijera
+  hu: garzon
+  it: monolocale
+  nl: eenkamerappartement
+  pl: kawalerka
+  ro: garsonieră
+  sl: garsonjera
+  see: apartment
+  broader: apartment
+
+librarian:
+  da: bibliotekar
+  de: Bibliothekar
+  el: βιβλιοθηκονόμος
+  en: librarian
+  es: bibliotecario
+  et: raamatukoguhoidja
+  fi: kirjastonhoitaja
+  fr: bibliothécaire
+  ga: leabharlannaí
+  hu: könyvtáros
+  it: bibliotecario
+  lt: bibliotekininkas
+  lv: bibliotekārs
+  nl: bibliothecaris
+  pl: bibliotekarz
+  pt: bibliotecário
+  ro: bibliotecar
+  sv: bibliotekarie
+  see: library
+
+influencer:
+  de: Influencer
+  en: influencer
+  es: influencer
+  fr: influenceur
+  it: influencer
+  nl: influencer
+  pl: influencer
+  see: social media
+
+film commission:
+  de: Filmkommission
+  en: film commission
+  es: film commission
+  fr: commission du film
+  it: film commission
+  nl: filmcommissie
+  pl: komisja filmowa
+  see: filming location
+
+sexual orientation:
+  de: sexuelle Orientierung
+  en: sexual orientation
+  es: orientación sexual
+  fr: orientation sexuelle
+  it: orientamento sessuale
+  nl: seksuele geaardheid
+  pl: orientacja seksualna
+  see: LGBTI people
+
+art-house cinema:
+  de: Programmkino, Arthouse-Kino
+  en: art-house cinema
+  es: cine de arte y ensayo
+  fr: cinéma art et essai
+  it: cinema d'essai
+  nl: filmhuis
+  pl: kino studyjne
+  see: cinema
+  broader: cinema

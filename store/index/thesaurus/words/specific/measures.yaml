@@ -19,6 +19,7 @@ annual average:
   it: media annua
   nl: jaargemiddelde
   pl: średnia roczna
+  broader: average
 
 moving average:
   de: gleitender Durchschnitt
@@ -28,6 +29,7 @@ moving average:
   it: media mobile
   nl: voortschrijdend gemiddelde
   pl: średnia krocząca
+  broader: average
 
 growth rate:
   de: Wachstumsrate, Veränderungsrate
@@ -211,6 +213,7 @@ weighted average:
   it: media ponderata
   nl: gewogen gemiddelde
   pl: średnia ważona
+  broader: average
 
 monthly average:
   de: Monatsmittel
@@ -220,6 +223,7 @@ monthly average:
   it: media mensile
   nl: maandgemiddelde
   pl: średnia miesięczna
+  broader: average
 
 daily average:
   de: Tagesmittel
@@ -229,6 +233,7 @@ daily average:
   it: media giornaliera
   nl: daggemiddelde
   pl: średnia dobowa
+  broader: average
 
 maximum value:
   de: Höchstwert
@@ -302,6 +307,7 @@ income bracket:
   it: fascia di reddito
   nl: inkomensklasse
   pl: przedział dochodów
+  see: top earners
 
 household survey:
   de: Haushaltsbefragung
@@ -311,4 +317,36 @@ household survey:
   it: indagine sulle famiglie
   nl: huishoudenquête
   pl: badanie gospodarstw domowych
+  see: microcensus
   broader: survey
+
+SPSS:
+  de: SPSS
+  en: SPSS
+  es: SPSS
+  fr: SPSS
+  it: SPSS
+  nl: SPSS
+  pl: SPSS
+  see: statistical software, statistical analysis
+  broader: statistical software
+
+child mortality:
+  de: Kindersterblichkeit
+  en: child mortality
+  es: mortalidad en la niñez
+  fr: mortalité des enfants
+  it: mortalità dei bambini
+  nl: kindersterfte
+  pl: umieralność dzieci
+  see: infant mortality
+
+economic recovery:
+  de: wirtschaftliche Erholung
+  en: economic recovery
+  es: recuperación económica
+  fr: reprise économique
+  it: ripresa economica
+  nl: economisch herstel
+  pl: ożywienie gospodarcze
+  see: economic growth

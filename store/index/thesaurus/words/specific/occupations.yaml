@@ -28,6 +28,7 @@ economically inactive:
   it: popolazione inattiva
   nl: niet-beroepsbevolking, inactieven
   pl: bierni zawodowo
+  see: labour force
 
 activity rate:
   de: Erwerbsquote
@@ -37,6 +38,7 @@ activity rate:
   it: tasso di attività
   nl: activiteitsgraad
   pl: współczynnik aktywności zawodowej
+  see: labour force, employment rate
 
 underemployment:
   de: Unterbeschäftigung
@@ -69,7 +71,7 @@ shift work:
   nl: ploegenarbeid, ploegendienst
   pl: praca zmianowa
   pt: ?turnos
-  see: workforce scheduling
+  see: workforce scheduling, night work
   broader: working time
 
 annual leave:
@@ -100,6 +102,7 @@ staff turnover:
   it: turnover del personale
   nl: personeelsverloop
   pl: rotacja pracowników
+  see: staff
 
 full-time equivalent:
   de: Vollzeitäquivalent, VZÄ
@@ -109,6 +112,7 @@ full-time equivalent:
   it: equivalente a tempo pieno
   nl: voltijdequivalent, VTE, fte
   pl: ekwiwalent pełnego czasu pracy
+  see: staff
 
 staffing plan:
   de: Stellenplan
@@ -118,6 +122,7 @@ staffing plan:
   it: dotazione organica, pianta organica, fabbisogno del personale
   nl: personeelsformatie, personeelskader, formatieplaatsen
   pl: plan etatów, etaty, etaty w urzędzie
+  see: staff
 
 pay scale:
   de: Gehaltstabelle
@@ -166,6 +171,7 @@ labour inspection:
   it: ispettorato del lavoro
   nl: arbeidsinspectie
   pl: inspekcja pracy
+  see: occupational health
   broader: inspection
 
 cross-border worker:
@@ -187,6 +193,7 @@ foreign worker:
   it: lavoratori stranieri
   nl: arbeidsmigrant
   pl: pracownicy zagraniczni
+  see: labour migration
 
 domestic worker:
   de: Hausangestellte, Haushaltshilfe
@@ -196,7 +203,7 @@ domestic worker:
   it: lavoratori domestici, colf
   nl: huishoudhulp
   pl: pomoc domowa
-  see: cleaning service
+  see: cleaning service, service voucher
 
 retraining:
   bg: преквалификация
@@ -281,6 +288,7 @@ waiter:
   it: cameriere di sala
   nl: kelner
   pl: kelner
+  broader: profession
 
 dressmaker:
   de: Schneiderei
@@ -340,6 +348,7 @@ cashier:
   it: addetto alla cassa
   nl: kassamedewerker
   pl: kasjer
+  broader: profession
 
 shop assistant:
   bg: продавач
@@ -439,6 +448,7 @@ working conditions:
   mt: kundizzjonijiet tax-xogħol
   nl: arbeidsomstandigheden
   pl: warunki pracy
+  see: occupational health
 
 job satisfaction:
   de: Arbeitszufriedenheit

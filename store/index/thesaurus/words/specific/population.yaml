@@ -13,45 +13,12 @@ divorce rate:
   see: divorce, marriage
   broader: divorce
 
-marriages:
-  de: Eheschließung, Heirat, Ehe, Ehen, Hochzeiten, Trauungen
-  en: marriage
-  es: matrimonio, bodas
-  fr: mariage
-  it: matrimonio, matrimoni
-  nl: huwelijk
-  pl: małżeństwo, małżeństw, śluby, zawarte małżeństwa
-  see: wedding, marriage, marriage certificate
-  broader: marriage
-
-emigrants:
-  de: Auswanderer, Auswanderung, Ausgewanderte
-  en: emigrant, emigration
-  es: emigrante, emigración
-  fr: émigré, émigration
-  it: emigrati, emigrazione
-  nl: emigrant, emigratie, uitwijking
-  pl: emigranci, emigracja
-  see: migration, citizens abroad, out-migration, immigration, emigration, immigrants
-  broader: migration
-
 out-migration:
   de: Fortzüge, Wegzüge, Weggezogene, Fortgezogene, Abwanderung
   en: out-migration
   pl: odpływ ludności
-  see: emigrants
+  see: emigration
   broader: migration
-
-nationality:
-  de: Nationalität, Staatsangehörigkeit, Staatsbürgerschaft
-  en: nationality
-  es: nacionalidad
-  fr: nationalité
-  it: nazionalità, cittadinanza
-  nl: nationaliteit
-  pl: narodowość, obywatelstwo
-  see: citizenship, foreign population
-  broader: citizenship
 
 sex:
   de: Geschlecht
@@ -61,7 +28,7 @@ sex:
   it: sesso, ?genere
   nl: geslacht
   pl: płeć, płci
-  see: women, men, gender equality
+  see: women, men, gender equality, sex ratio
 
 marital status:
   da: civilstand
@@ -90,7 +57,7 @@ civil partnership:
   it: unione civile, unioni civili
   nl: wettelijke samenwoning, geregistreerd partnerschap
   pl: związek partnerski, związki partnerskie, związków partnerskich
-  see: marriage, cohabitation, LGBTI people
+  see: marriage, cohabitation, LGBTI people, same-sex marriage
 
 widow:
   de: Witwe, Witwer, verwitwet
@@ -103,7 +70,7 @@ widow:
   see: marriage
 
 single-person household:
-  de: Einpersonenhaushalt, Singlehaushalt, Alleinlebende, allein lebend, Einpersonenhaushalte
+  de: Einpersonenhaushalt, Singlehaushalt, Alleinlebende, allein lebend, Einpersonenhaushalte, Singles
   en: single-person household, living alone
   es: hogar unipersonal, viven solas, viven solos, vivir solo
   fr: ménage d'une personne
@@ -111,9 +78,8 @@ single-person household:
   nl: alleenwonenden, eenpersoonshuishouden, alleenstaanden
   pl: gospodarstwo jednoosobowe, mieszkające samotnie, mieszkający samotnie
   see: household
-  see de: Singles
-  see it: anziani soli
   broader: household
+  see it: anziani soli
 
 single parent:
   da: enlig forsørger
@@ -127,7 +93,7 @@ single parent:
   nl: eenoudergezin, alleenstaande ouder
   pl: samotny rodzic
   sv: ensamstående förälder
-  see: family, single mother, parents, mother, father, large family
+  see: family, single mother, parents, mother, father, large family, families with children
   broader: family
 
 single mother:
@@ -149,20 +115,25 @@ household size:
   it: numero componenti, famiglie per numero componenti, famiglie per componenti, ampiezza famiglie
   nl: huishoudgrootte, gezinsgrootte, huishoudensgrootte
   pl: wielkość gospodarstwa domowego
-  see: household, household type
+  see: household, household type, number of children, large family, household members
 
 age structure:
   de: Altersstruktur, Altersverteilung, Alterspyramide, Bevölkerungspyramide
+  el: ηλικιακή διάρθρωση
   en: age structure, population pyramid
   es: pirámide de población, estructura por edad, pirámide de edad
+  et: vanuseline koosseis
   fr: pyramide des âges
-  hu: korfa
+  hu: korfa, korösszetétel
   it: piramide delle età, struttura per età
+  lt: amžiaus struktūra
+  lv: vecuma struktūra
   nl: leeftijdsopbouw, bevolkingspiramide
   pl: struktura wieku, piramida wieku
-  pt: pirâmide etária
-  ro: piramida vârstelor
-  see: age, population, age group
+  pt: pirâmide etária, estrutura etária
+  ro: piramida vârstelor, structura pe vârste
+  sv: åldersstruktur
+  see: age, population, age group, median age, population ageing, average age
   broader: demography
 
 age group:
@@ -183,7 +154,7 @@ population change:
   it: andamento demografico, bilancio demografico, trend demografico, movimento anagrafico
   nl: bevolkingsgroei, bevolkingsevolutie, bevolkingsontwikkeling, loop van de bevolking
   pl: zmiany ludności
-  see: population, demography, natural increase
+  see: population, demography, natural increase, emigration
   broader: population
 
 centenarian:
@@ -200,13 +171,13 @@ centenarian:
 citizens abroad:
   de: Auslandsdeutsche, Bürger im Ausland, Deutsche im Ausland
   en: citizens abroad, expatriates
-  es: residentes en el extranjero, residentes en el exterior, españoles en el extranjero
+  es: residentes en el extranjero, residentes en el exterior, españoles en el extranjero, emigrantes en el extranjero
   fr: résidents à l'étranger, expatriés
   it: iscritti AIRE, italiani all'estero, residenti all'estero
   nl: Belgen in het buitenland, Nederlanders in het buitenland
   pl: mieszkający za granicą, Polacy za granicą
   ro: diasporă
-  see: emigrants
+  see: emigration
   see de: Italiener im Ausland
   see es: CERA
 
@@ -233,7 +204,7 @@ change of residence:
   it: movimento migratorio, cambi di residenza, iscrizioni e cancellazioni, iscritti e cancellati, flussi migratori
   nl: verhuisbewegingen, verhuizingen
   pl: zmiana miejsca zamieszkania
-  see: migration, net migration, new residents, deregistration of residence
+  see: migration, net migration, new residents, deregistration of residence, emigration, immigration
 
 net migration:
   de: Wanderungssaldo
@@ -243,7 +214,7 @@ net migration:
   it: saldo migratorio
   nl: migratiesaldo
   pl: saldo migracji
-  see: change of residence
+  see: change of residence, emigration, immigration
   broader: migration
 
 fertility:
@@ -256,7 +227,7 @@ fertility:
   pl: dzietność, płodność
   pt: taxa de fecundidade
   sv: fruktsamhet
-  see: birth, newborn, date of birth
+  see: birth, newborn, date of birth, mother's age, childbearing age
   broader: demography
 
 census tract:
@@ -304,7 +275,7 @@ place of birth:
   it: luogo di nascita
   nl: geboorteplaats
   pl: miejsce urodzenia
-  see: certificate of origin, nationality, country of origin, country of birth, product origin
+  see: certificate of origin, citizenship, country of origin, country of birth, product origin, migration background
 
 country of origin:
   de: Herkunftsland, ?Herkunft

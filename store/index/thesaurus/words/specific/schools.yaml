@@ -64,6 +64,7 @@ type of school:
   it: tipo di scuola
   nl: schooltype, schoolsoort
   pl: typ szkoły
+  see: school
 
 class size:
   de: Klassengröße, Klassenstärke
@@ -73,6 +74,7 @@ class size:
   it: alunni per classe
   nl: klasgrootte
   pl: liczebność klas
+  see: school class, pupil-teacher ratio
 
 head teacher:
   de: Schulleiter, Schulleitung
@@ -103,6 +105,7 @@ grade repetition:
   it: ripetenti, ripetenze
   nl: zittenblijven, zittenblijvers, schoolse vertraging, doubleren
   pl: drugoroczność, drugoroczni, powtarzanie klasy
+  see: academic performance
   see nl: schoolse achterstand
 
 truancy:
@@ -113,6 +116,7 @@ truancy:
   it: assenteismo scolastico, evasione scolastica
   nl: spijbelen, schoolverzuim, spijbelaars, problematische afwezigheden
   pl: wagary, wagarowicze
+  see: school dropout
 
 compulsory education:
   de: Schulpflicht
@@ -136,7 +140,7 @@ bullying:
   nl: pestgedrag, ?pesten
   pl: nękanie w szkole
   sv: mobbning
-  see: child protection online, parental control, cyberbullying
+  see: child protection online, parental control, cyberbullying, school violence
 
 schoolyard:
   de: Schulhof
@@ -166,7 +170,7 @@ school supplies:
   pl: przybory szkolne, wyprawka szkolna
   pt: material escolar
   ro: rechizite
-  see: learning materials, schoolbook, school curriculum, worksheet, textbook, curriculum
+  see: learning materials, schoolbook, school curriculum, worksheet, curriculum
 
 school inspection:
   de: Schulaufsicht, Schulinspektion
@@ -282,17 +286,16 @@ academic credits:
   it: crediti formativi, CFU
   nl: studiepunten
   pl: punkty ECTS, ECTS
+  see: credits earned, credit transfer, credits taken
 
 university rector:
-  de: Rektor
+  de: Rektor, Rektorat
   en: university rector, vice-chancellor
-  es: rector, rectora
+  es: rector, rectora, rectorado
   fr: président d'université
   it: rettore
   nl: rector magnificus
   pl: rektor
-  see de: Rektorat
-  see es: rectorado
 
 postdoc:
   de: Postdoktorand
@@ -320,7 +323,7 @@ technical university:
   it: politecnico
   nl: technische universiteit
   pl: politechnika
-  see: university
+  see: university, engineering school
   broader: university
 
 student union:
@@ -331,6 +334,7 @@ student union:
   it: rappresentanza studentesca, rappresentanti degli studenti
   nl: studentenraad
   pl: samorząd studencki
+  see: university election
 
 bibliometrics:
   de: Bibliometrie
@@ -434,7 +438,7 @@ middle school:
   nl: middenschool
   pl: gimnazjum
   ro: școală gimnazială, școli gimnaziale, gimnaziu
-  see: primary school
+  see: primary school, secondary school
   broader: secondary school
 
 school class:
@@ -445,6 +449,7 @@ school class:
   it: classi scolastiche
   nl: schoolklas
   pl: oddziały szkolne, klasy szkolne
+  see: class size
 
 school report:
   de: Schulzeugnis, Zeugnisse
@@ -502,6 +507,7 @@ school psychologist:
   it: psicologo scolastico
   nl: schoolpsycholoog
   pl: psycholog szkolny
+  see: school counselling
 
 extracurricular activities:
   de: außerschulische Angebote
@@ -571,6 +577,7 @@ study places:
   it: posti universitari, posti programmati
   nl: studieplaatsen
   pl: limit przyjęć, miejsca na studiach, limity przyjęć, limity miejsc
+  see: university admission, restricted admission
 
 teaching load:
   de: Lehrdeputat, Lehrstunden, Semesterwochenstunden, Lehrverpflichtung
@@ -589,6 +596,7 @@ teaching evaluation:
   it: valutazione della didattica, opinioni degli studenti
   nl: onderwijsevaluatie
   pl: ocena zajęć dydaktycznych, ocena wykładowców, ankiety studenckie
+  see: student satisfaction, teaching merit
   see es: DOCENTIA
 
 business administration:

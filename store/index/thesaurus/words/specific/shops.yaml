@@ -9,7 +9,7 @@ jeweller:
   it: gioielleria
   nl: juwelier
   pl: jubiler
-  see: jewellery
+  see: jewellery, goldsmith, gold buyer
   broader: shop
 
 jewellery:
@@ -110,6 +110,7 @@ perfumery:
   it: profumeria
   nl: parfumerie
   pl: perfumeria
+  see: cosmetics
   broader: shop
 
 stationery:
@@ -131,6 +132,7 @@ shoe shop:
   it: negozio di scarpe
   nl: schoenenwinkel
   pl: sklep obuwniczy
+  see: footwear
   broader: shop
 
 antique shop:
@@ -176,6 +178,7 @@ pawnshop:
   it: banco dei pegni
   nl: pandjeshuis
   pl: lombard
+  see: gold buyer
 
 tattoo:
   de: Tätowierung, Tattoostudio, Tätowierer
@@ -209,7 +212,7 @@ market stall:
   it: bancarella, bancarelle, posteggi
   nl: marktkraam, marktkramen, standplaatsen, marktplaatsen
   pl: stragan
-  see: street market, street vendor
+  see: market, street vendor, market trader
 
 wholesale market:
   de: Großmarkt
@@ -219,7 +222,8 @@ wholesale market:
   it: mercato all'ingrosso
   nl: groothandelsmarkt
   pl: rynek hurtowy
-  broader: market
+  see: market
+  broader: wholesale
 
 sales area:
   de: Verkaufsfläche
@@ -229,6 +233,7 @@ sales area:
   it: superficie di vendita
   nl: winkelvloeroppervlakte
   pl: powierzchnia sprzedaży, powierzchnia handlowa
+  see: retail
 
 commercial premises:
   de: Ladenlokal, Gewerberäume, Geschäftslokal, Geschäftslokale
@@ -238,9 +243,10 @@ commercial premises:
   it: locale commerciale, locali commerciali
   nl: handelspand, winkelpand, handelspanden, bedrijfspand, winkelpanden, bedrijfspanden
   pl: lokal użytkowy, lokale użytkowe
+  see: vacant shops
+  broader: commercial property
   see de: Gewerbemieten
   see es: censo de locales
-  broader: commercial property
 
 Sunday shopping:
   de: verkaufsoffener Sonntag
@@ -279,6 +285,7 @@ company size:
   it: dimensione aziendale
   nl: bedrijfsgrootte
   pl: wielkość przedsiębiorstwa
+  see: business statistics
 
 headquarters:
   de: Hauptsitz, Firmensitz
@@ -319,6 +326,7 @@ service sector:
   it: settore terziario
   nl: dienstensector
   pl: sektor usług
+  see: economic activity
   see pl: punkty usługowe, zakłady usługowe
 
 trade balance:
@@ -339,6 +347,7 @@ producer prices:
   it: prezzi alla produzione
   nl: producentenprijzen
   pl: ceny producentów
+  see: agricultural prices, price index
 
 economic development agency:
   de: Wirtschaftsförderung
@@ -526,7 +535,7 @@ vacant shops:
   it: negozi sfitti, locali sfitti
   nl: winkelleegstand, leegstaande handelspanden, leegstand winkels, leegstaande winkels, leegstand handelspanden
   pl: puste lokale użytkowe, puste lokale, wolne lokale użytkowe
-  see: commercial premises
+  see: commercial premises, vacant property
   broader: vacant property
 
 shop window:

@@ -363,7 +363,7 @@ afforestation:
   it: rimboschimento
   nl: bebossing
   pl: zalesianie
-  see: reforestation
+  see: reforestation, nature restoration
   broader: tree planting
 
 reforestation:
@@ -418,7 +418,7 @@ lawn:
   nl: gazon, grasveld
   pl: trawnik
   sk: trávnik
-  see: green space, mowing
+  see: green space, mowing, grass
   broader: green space
 
 mowing:
@@ -588,6 +588,7 @@ herbarium:
   it: erbario
   nl: herbarium
   pl: zielnik
+  see: botany
 
 mammal:
   de: Säugetier
@@ -856,6 +857,7 @@ rodent:
   it: roditore
   nl: knaagdier
   pl: gryzoń, gryzonie
+  see: rodent control
   broader: mammal
 
 donkey:
@@ -1045,6 +1047,7 @@ waterfowl:
   it: uccelli acquatici
   nl: watervogel
   pl: ptaki wodne
+  see: wader
   broader: birds
 
 seabird:
@@ -1068,7 +1071,7 @@ breeding bird:
   nl: broedvogel, broedvogels
   pl: ptaki lęgowe
   sv: häckande fåglar
-  see: birds, ornithology, stork, birdwatching
+  see: birds, ornithology, stork, birdwatching, nest
   broader: birds
 
 migratory bird:
@@ -1100,6 +1103,7 @@ nest box:
   it: cassetta nido
   nl: nestkast
   pl: budka lęgowa
+  see: birds
 
 toad:
   da: tudser
@@ -1162,7 +1166,7 @@ butterfly:
   sk: motýle
   sl: metulji
   sv: fjärilar
-  see: insects, ants, wasp, beetle, pollinator
+  see: insects, ants, wasp, beetle, pollinator, moth
   broader: insects
 
 dragonfly:
@@ -1207,7 +1211,7 @@ hornet:
   it: calabrone, calabroni
   nl: hoornaar
   pl: szerszeń
-  see: Asian hornet, insects
+  see: Asian hornet, insects, wasp
   broader: insects
 
 Asian hornet:
@@ -1542,6 +1546,7 @@ tree pit:
   it: aiuola d'albero
   nl: boomspiegel
   pl: misa drzewa
+  see: street tree, green adoption
 
 fallen leaves:
   de: Herbstlaub

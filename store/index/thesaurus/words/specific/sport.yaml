@@ -249,6 +249,7 @@ motorsport:
   it: sport motoristici
   nl: autosport
   pl: sporty motorowe
+  see: race track
   broader: sport
 
 cross-country skiing:
@@ -301,6 +302,7 @@ minigolf:
   it: minigolf
   nl: midgetgolf, minigolf
   pl: minigolf
+  broader: sports facility
 
 indoor pool:
   de: Hallenbad, Hallenbäder, Schwimmhalle
@@ -310,6 +312,7 @@ indoor pool:
   it: piscina coperta
   nl: binnenzwembad, binnenbad, overdekt zwembad
   pl: pływalnia kryta, baseny kryte
+  see: swimming pool
   broader: swimming pool
 
 paddling pool:
@@ -359,6 +362,7 @@ sporting event:
   it: manifestazione sportiva
   nl: sportevenement
   pl: impreza sportowa, zawody sportowe
+  see: tournament
   broader: event
 
 referee:
@@ -469,6 +473,8 @@ foreign tourists:
   it: turisti stranieri
   nl: buitenlandse toeristen
   pl: turyści zagraniczni
+  see: origin of tourists
+  broader: tourism
 
 tourist spending:
   de: Tourismusausgaben
@@ -478,6 +484,7 @@ tourist spending:
   it: spesa turistica
   nl: toeristische bestedingen
   pl: wydatki turystów
+  broader: tourism
 
 hotel beds:
   de: Gästebetten, Hotelbetten
@@ -487,7 +494,7 @@ hotel beds:
   it: posti letto alberghieri
   nl: hotelbedden
   pl: miejsca noclegowe
-  see: tourist accommodation
+  see: lodging, hotel rooms
 
 wine tourism:
   de: Weintourismus
@@ -529,7 +536,7 @@ holiday village:
   it: villaggio turistico
   nl: vakantiepark
   pl: ośrodek wypoczynkowy
-  broader: tourist accommodation
+  broader: lodging
 
 beer garden:
   de: Biergarten
@@ -646,6 +653,7 @@ club members:
   it: tesserati
   nl: clubleden
   pl: członkowie klubów
+  see: sports licence
   see es: abonados
 
 cruise passengers:

@@ -2,24 +2,25 @@
 
 house number:
   bg: номер на къща
-  cs: čísla domů
+  cs: čísla domů, číslo popisné
   da: husnummer, husnumre
   de: Hausnummer
   en: house number
   es: número de portal, número de policía, números de portal, portales números, numeración de calles, número de calle
   et: majanumber, majanumbri
-  fi: talonumero
+  fi: talonumero, osoitenumero
   fr: numéro de voirie, numéro de rue, numéros de rue
   ga: uimhir tí
   hr: kućni broj
   hu: házszám, házszámok
-  it: numero civico, numeri civici, ?civici, numerazione civica
+  it: numero civico, numeri civici, ?civici, numerazione civica, accessi civici
   lt: namo numeris
   lv: mājas numurs
   nl: huisnummer
   pl: numer domu, numery domów, numeracja domów
-  pt: número de porta
-  sk: číslo domu, orientačné číslo
+  pt: número de porta, número de polícia
+  ro: număr poștal
+  sk: číslo domu, orientačné číslo, súpisné číslo
   sl: hišna številka
   sv: husnummer, husnumret
   see: address, address point, street name, street directory
@@ -37,35 +38,49 @@ address point:
 
 street directory:
   bg: списък на улиците, списък улици
-  cs: seznam ulic
+  cs: seznam ulic, ulice města
   da: vejnavneliste
   de: Straßenverzeichnis, Straßenliste, Straßennamenverzeichnis
   en: street directory, street list, street index, list of streets
   es: callejero, callejero municipal
   fr: liste des rues
-  hr: popis ulica
+  hr: popis ulica, ulice u gradu
   hu: utcajegyzék, utcajegyzékek
-  it: stradario, viario, toponimi stradali, aree di circolazione, elenco vie, elenco delle vie, elenco strade, odonimi
+  it: stradario, viario, toponimi stradali, aree di circolazione, elenco vie, elenco delle vie, elenco strade, odonimi, stradario vie
   lt: gatvių sąrašas
   lv: ielu saraksts
   nl: stratenlijst, straatnamen, stratenregister, straatnamenlijst, straatnaamregister
-  pl: wykaz ulic, spis ulic, rejestr ulic
+  pl: wykaz ulic, spis ulic, rejestr ulic, ulice miasta
   ro: nomenclator stradal, nomenclator străzi
-  sk: zoznam ulíc
-  sl: seznam ulic
+  sk: zoznam ulíc, ulice mesta
+  sl: seznam ulic, ulice v mestu
   see: street name, road network, address, road centreline, house number
   broader: street name
 
 pedestrian zone:
+  bg: пешеходна зона
+  cs: pěší zóna
   da: gågade
   de: Fußgängerzone, Fußgängerbereich
+  el: πεζόδρομος
   en: pedestrian zone, pedestrian area
   es: zona peatonal, calle peatonal, área peatonal
+  et: jalakäijate ala
+  fi: kävelykatu
   fr: zone piétonne, aire piétonne
-  it: area pedonale, aree pedonali, zona pedonale, isole pedonali, zone pedonali, pedonalizzazioni
-  nl: voetgangerszone, voetgangersgebied, voetgangersstraat, wandelzone, autovrij gebied
+  hr: pješačka zona
+  hu: sétálóutca
+  it: area pedonale, aree pedonali, zona pedonale, isole pedonali, zone pedonali, pedonalizzazioni, aree di circolazione pedonale
+  lt: pėsčiųjų zona
+  lv: gājēju zona
+  mt: żona pedonali
+  nl: voetgangerszone, voetgangersgebied, voetgangersstraat, wandelzone, autovrij gebied, voetgangersstraten
   pl: strefa piesza, deptak
+  pt: zona pedonal
   ro: zonă pietonală
+  sk: pešia zóna
+  sl: območje za pešce
+  sv: gågata
   see: pedestrian, car-free, pedestrian traffic, restricted traffic zone, pedestrian crossing, pavement, footpath
 
 car-free:
@@ -118,7 +133,7 @@ one-way street:
   it: senso unico
   nl: eenrichtingsverkeer, eenrichtingsstraat
   pl: ulica jednokierunkowa
-  see: direction of travel
+  see: direction of travel, circulation plan
   broader: road
 
 restricted traffic zone:
@@ -126,21 +141,26 @@ restricted traffic zone:
   en: restricted traffic zone
   es: zona de tráfico restringido, zonas de acceso restringido, áreas de prioridad residencial
   fr: zone à trafic limité
-  it: ZTL, zona a traffico limitato, zone a traffico limitato
+  it: ZTL, zona a traffico limitato, zone a traffico limitato, ZTL varchi
   nl: autoluw, toegangsbeperking, autoluwe zone
   pl: strefa ograniczonego ruchu
-  see: low-emission zone, pedestrian zone
+  see: low-emission zone, pedestrian zone, driving ban
 
 litter bin:
-  da: papirkurv
+  bg: кошче за боклук
+  da: papirkurv, affaldskurv
   de: Papierkorb, Papierkörbe, Mülleimer, Abfalleimer, Abfallbehälter
+  el: καλάθι απορριμμάτων
   en: litter bin, trash can
   es: papelera
   fr: corbeille de rue, corbeille
+  hr: koš za otpatke
+  hu: utcai szemetes
   it: cestino, cestini, cestini portarifiuti, cestini stradali, gettacarte
   nl: papiermand, vuilnisbak, afvalbak, prullenbak, straatvuilbak, afvalkorf, afvalkorven, vuilbak
   pl: kosz na śmieci, kosze na śmieci, kosze uliczne
   pt: papeleira
+  sk: odpadkový kôš
   sv: papperskorg
   see: waste container, bottle bank
   broader: waste container
@@ -155,7 +175,7 @@ bottle bank:
   nl: glascontainer, glasbol, glasbak
   pl: pojemnik na szkło
   pt: vidrão
-  see: waste container, recycling, waste glass, litter bin
+  see: waste container, recycling, waste glass, litter bin, waste sorting
   broader: waste container
 
 waste glass:
@@ -175,10 +195,9 @@ billboard:
   es: valla publicitaria, soportes publicitarios
   fr: panneau publicitaire
   it: impianti pubblicitari, postazioni pubblicitarie, affissioni, cartelloni pubblicitari, spazi pubblicitari
-  nl: reclamebord, reclamepaneel
+  nl: reclamebord, reclamepaneel, reclameobject
   pl: billboard, tablice reklamowe
-  see: street furniture, notice board, advertising column, outdoor advertising
-  see nl: reclameobject
+  see: street furniture, notice board, advertising column, outdoor advertising, information board
   broader: outdoor advertising
 
 notice board:
@@ -241,34 +260,55 @@ mural:
   broader: public art
 
 disabled parking:
+  bg: паркоместа за инвалиди
+  cs: parkování pro invalidy
+  da: handicapparkering
   de: Behindertenparkplatz, Behindertenparkplätze, Schwerbehindertenparkplatz
+  el: θέσεις στάθμευσης ΑμεΑ
   en: disabled parking, accessible parking
   es: aparcamiento para discapacitados, plazas movilidad reducida, aparcamiento minusválidos, plazas PMR, plazas minusválidos, aparcamiento movilidad reducida
+  et: invaparkimine
+  fi: invapysäköinti
   fr: stationnement handicapé, stationnement PMR, place handicapé
+  hr: parking za invalide
+  hu: mozgáskorlátozott parkoló
   it: parcheggio disabili, sosta disabili, stalli disabili, stalli per disabili, posti auto disabili, parcheggi per disabili, stalli invalidi, parcheggi invalidi, sosta invalidi, parcheggi riservati ai disabili
-  nl: gehandicaptenparkeerplaats, mindervalideplaats, parkeerplaats voor personen met een handicap, invalidenparkeerplaats, parkeerplaatsen mindervaliden, mindervalidenparkeerplaats, andersvalidenparking, parkeerplaatsen voor gehandicapten, parkeerplaatsen handicap
+  lt: neįgaliųjų stovėjimo vietos
+  lv: invalīdu stāvvietas
+  nl: gehandicaptenparkeerplaats, mindervalideplaats, parkeerplaats voor personen met een handicap, invalidenparkeerplaats, parkeerplaatsen mindervaliden, mindervalidenparkeerplaats, andersvalidenparking, parkeerplaatsen voor gehandicapten, parkeerplaatsen handicap, mindervalideparking, mindervalideplaatsen
   pl: parking dla niepełnosprawnych, miejsca dla niepełnosprawnych, koperty dla niepełnosprawnych, miejsca parkingowe dla niepełnosprawnych
-  see: parking, accessibility
+  pt: estacionamento para deficientes
+  ro: parcare persoane cu dizabilități
+  sk: parkovanie pre ZŤP
+  sl: parkirišča za invalide
+  sv: handikapparkering
+  see: parking, accessibility, disabled parking permit
   broader: parking
 
 parking meter:
-  bg: паркометър
+  bg: паркометър, паркомат
   cs: parkovací automat
+  da: parkeringsautomat
   de: Parkscheinautomat, Parkuhr, Parkautomat
+  el: παρκόμετρο
   en: parking meter
   es: parquímetro
+  et: parkimisautomaat
+  fi: pysäköintiautomaatti
   fr: horodateur, parcmètre
-  hr: parkirni sat
-  hu: parkolóóra, parkolóórák
+  hr: parkirni sat, parkirni automat
+  hu: parkolóóra, parkolóórák, parkolóautomata
   it: parcometro, parchimetro, parcometri
   lt: parkomatas
+  lv: stāvvietas automāts
   nl: parkeerautomaat, parkeerautomaten, parkeermeter, ticketautomaat parkeren
   pl: parkomat, parkometr
   pt: parquímetro
   ro: parcometru
   sk: parkovací automat
   sl: parkomat
-  see: parking fee, parking permit, parking zone
+  sv: parkeringsautomat
+  see: parking fee, parking permit, parking zone, pay-by-phone parking
 
 parking ban:
   de: Parkverbot, Halteverbot, Parkverbotszone, Halteverbotszone
@@ -291,20 +331,28 @@ loading zone:
   see: parking, delivery
 
 taxi rank:
+  bg: таксиметрова стоянка
+  cs: stanoviště taxi
+  da: taxaholdeplads
   de: Taxistand, Taxistände
   el: πιάτσα ταξί
   en: taxi rank, taxi stand
   es: parada de taxi
   et: taksopeatus
-  fi: taksitolppa
+  fi: taksitolppa, taksiasema
   fr: station de taxi, station de taxis
   hr: taksi stajalište
   hu: taxiállomás
   it: posteggio taxi, stazi taxi, stalli taxi, aree sosta taxi, parcheggi taxi, stazionamento taxi
-  lt: taksi aikštelė
+  lt: taksi aikštelė, taksi stotelė
+  lv: taksometru stāvvieta
   nl: taxistandplaats, standplaatsen taxi, taxistandplaatsen, taxistaanplaats
   pl: postój taksówek, postoje taksówek
   pt: praça de táxis
+  ro: stație de taxi
+  sk: stanovište taxi
+  sl: taksi postajališče
+  sv: taxistation
   see: taxi, Uber, taxi driver, private hire
 
 bus shelter:
@@ -322,14 +370,24 @@ bus shelter:
   broader: street furniture
 
 bicycle counter:
+  cs: cyklosčítač
+  da: cykeltæller
   de: Fahrradzählstelle, Radzählstelle, Fahrradzähler, Radverkehrszählung
   en: bicycle counter, bike counter, cycle count
   es: aforo de bicicletas, contador de bicicletas, contadores de bicis, contadores de bicicletas
+  et: rattaloendur
+  fi: pyörälaskuri
   fr: compteur vélo, comptage vélo
+  hr: brojač biciklista
+  hu: kerékpárszámláló
   it: contabici, conteggio biciclette, passaggi biciclette, conta bici, passaggi bici
   nl: fietstelpaal, fietstelpalen, fietstelling, fietsteller
   pl: licznik rowerów, liczniki rowerowe, liczniki rowerzystów, liczniki rowerów
-  see: traffic count, bicycle, bicycle traffic
+  pt: contador de bicicletas
+  sk: cyklosčítač
+  sl: števec kolesarjev
+  sv: cykelräknare
+  see: traffic count, bicycle, bicycle traffic, cycle path
   broader: traffic count
 
 mooring:
@@ -340,15 +398,17 @@ mooring:
   fi: laituripaikka
   fr: amarrage, place de port
   hr: vez za brod, nautički vez
+  hu: kikötőhely
   it: ormeggio, posti barca, approdi, posto barca
+  lv: piestātne
   mt: ormeġġ
   nl: ligplaats, aanlegplaats, afmeerplaats, aanmeerplaats
   pl: miejsce cumowania, przystań
   pt: amarração
+  ro: dană
   sl: privez za plovila
-  sv: båtplatser, båtplats
-  see: marina, seaport, jetty, port call, quay
-  see nl: meerpaal
+  sv: båtplatser, båtplats, kajplats
+  see: marina, seaport, jetty, port call, quay, mooring bollard
 
 tram line:
   bg: трамвайна линия
@@ -365,7 +425,7 @@ tram line:
   pl: linia tramwajowa, linie tramwajowe, trasy tramwajów, trasy tramwajowe
   sk: električková linka
   sv: spårvagnslinje
-  see: transit route, tram, tram network, transit map, metro line
+  see: transit route, tram, tram network, transit map, metro line, tram track
   broader: transit route
 
 tram network:
@@ -380,7 +440,7 @@ tram network:
 
 disc parking zone:
   de: Parkscheibe, Parkscheibenzone
-  en: disc parking zone
+  en: disc parking zone, parking disc
   fr: zone bleue
   it: zona disco, disco orario
   nl: blauwe zone
@@ -409,18 +469,6 @@ resident parking permit:
   see: residents' parking, parking permit
   broader: parking permit
 
-multi-storey car park:
-  de: Parkhaus, Parkhäuser
-  en: multi-storey car park, parking garage
-  es: edificio de aparcamiento
-  fr: parking couvert, parking en ouvrage
-  it: autorimessa, parcheggio multipiano, parcheggi in struttura, autosilo
-  nl: parkeergarage, parkeergebouw
-  pl: parking wielopoziomowy
-  see: parking, underground car park, parking garage, garage
-  see nl: rotatieparking, buurtparking
-  broader: parking
-
 underground car park:
   de: Tiefgarage
   en: underground car park
@@ -429,7 +477,7 @@ underground car park:
   it: parcheggi interrati, parcheggi sotterranei
   nl: ondergrondse parking
   pl: parking podziemny
-  see: multi-storey car park
+  see: parking garage
   broader: parking garage
 
 coach parking:
@@ -438,11 +486,11 @@ coach parking:
   es: aparcamiento de autocares
   fr: parking autocars
   it: parcheggio bus turistici, sosta bus turistici, stalli bus, parcheggi pullman
-  nl: autocar parking, touringcarparking, autocarparking, touringcar parkeerplaats
+  nl: autocar parking, touringcarparking, autocarparking, touringcar parkeerplaats, busparking
   pl: parking dla autokarów
   see: parking
-  see nl: touringcarhalte
   broader: parking
+  see nl: touringcarhalte
 
 motorhome site:
   de: Wohnmobilstellplatz, Wohnmobilstellplätze
@@ -513,9 +561,9 @@ vehicle pound:
   pl: strefa tempo 30, strefa 30
   pt: zona 30
   sv: 30-zon
-  see: speed limit, speed camera
-  see it: isole ambientali
+  see: speed limit, speed camera, traffic calming
   broader: speed limit
+  see it: isole ambientali
 
 home zone:
   de: Spielstraße, verkehrsberuhigter Bereich
@@ -525,7 +573,7 @@ home zone:
   it: zona residenziale
   nl: woonerf, woonerven
   pl: strefa zamieszkania
-  see: speed limit, play street
+  see: speed limit, play street, traffic calming
 
 play street:
   de: temporäre Spielstraße
@@ -542,10 +590,9 @@ speed bump:
   es: badén, reductor de velocidad, resalto, badenes, resaltos
   fr: ralentisseur
   it: dossi, ?dosso, dossi artificiali, rallentatori
-  nl: verkeersdrempel, ?drempel, verkeerskussen
+  nl: verkeersdrempel, ?drempel, verkeerskussen, verkeersplateau
   pl: próg zwalniający, progi zwalniające
   see: road safety, traffic calming
-  see nl: verkeersplateau
   broader: traffic calming
 
 bollard:
@@ -556,7 +603,7 @@ bollard:
   it: dissuasori, paletti, dissuasori di sosta
   nl: paaltjes, antiparkeerpaal, afsluitpaal
   pl: słupek, słupki, pachołek
-  see: street furniture, mooring bollard
+  see: street furniture, mooring bollard, boom barrier
   broader: street furniture
 
 mooring bollard:
@@ -565,9 +612,9 @@ mooring bollard:
   es: noray
   fr: bitte d'amarrage
   it: bitta
-  nl: bolder
+  nl: bolder, meerpaal, meerpalen
   pl: poler
-  see: bollard
+  see: bollard, mooring
 
 gritting route:
   de: Streuroute, Streuplan, Räumplan
@@ -628,11 +675,10 @@ footpath:
   fr: chemin piéton
   hu: gyalogút, gyalogutak
   it: percorso pedonale
-  nl: voetweg, voetwegen
+  nl: voetweg, voetwegen, trage weg, trageweg, trage wegen
   pl: ciąg pieszy, ?ścieżka, ścieżka piesza
   sv: gångväg
   see: pedestrian, hiking, farm track, drove road, pedestrian crossing, pavement, pedestrian zone
-  see nl: trage weg, trageweg, trage wegen
 
 farm track:
   de: Feldweg, Wirtschaftsweg
@@ -656,11 +702,13 @@ road network:
   et: teedevõrk, teedevõrgu
   fi: tieverkko
   fr: réseau routier
+  ga: líonra bóithre
   hr: cestovna mreža
   hu: úthálózat, úthálózatok
   it: rete stradale, grafo stradale, ?viabilità, grafo viario
   lt: kelių tinklas
   lv: ceļu tīkls
+  mt: netwerk tat-toroq
   nl: wegennet, wegenregister, NWB
   pl: sieć drogowa, sieć dróg, sieć ulic
   pt: rede viária
@@ -754,10 +802,10 @@ information board:
   it: pannello informativo
   nl: infobord
   pl: tablica informacyjna
-  see: billboard, variable message sign, display case
+  see: billboard, variable message sign, display case, information kiosk
+  broader: street furniture
   see de: Anzeigetafel
   see nl: digitale borden
-  broader: street furniture
 
 display case:
   de: Schaukasten, Schaukästen
@@ -782,23 +830,19 @@ footfall:
   de: Passantenfrequenz, Passantenzählung, Fußgängerzählung, Passanten
   en: footfall, pedestrian count
   es: aforo peatonal, afluencia de peatones, conteo de peatones
+  fi: jalankulkijamäärät
   fr: comptage piétons
+  hr: brojanje pješaka
+  hu: gyalogosszámlálás
   it: flussi pedonali, conteggio pedoni, passaggi pedoni, contapersone
   nl: druktemeting, passantentelling, ?passanten, voetgangerstelling
   pl: natężenie ruchu pieszego, liczba pieszych
-  see: pedestrian, visitor numbers
+  pt: contagem de peões, fluxo pedonal
+  ro: numărare pietoni
+  sk: sčítanie chodcov
+  sl: štetje pešcev
+  see: pedestrian, visitor numbers, pedestrian traffic, shopping street, people counting
   broader: people counting
-
-occupation of public space:
-  de: Sondernutzung
-  en: occupation of public space
-  es: ocupación de la vía pública
-  fr: occupation du domaine public
-  it: occupazione suolo pubblico, occupazione di suolo pubblico, occupazioni del suolo pubblico, concessioni suolo pubblico
-  nl: inname openbaar domein, innames openbare weg, inname van het openbaar domein
-  pl: zajęcie pasa drogowego
-  see: event permit, public space, permit, street occupation permit
-  see nl: GIPOD
 
 vehicle stock:
   de: Fahrzeugbestand, Kfz-Bestand, Pkw-Bestand, Kraftfahrzeugbestand, Autobestand
@@ -809,7 +853,7 @@ vehicle stock:
   it: parco circolante, parco veicolare, parco veicoli, veicoli circolanti, autovetture circolanti, parco auto, parco autovetture
   nl: voertuigenpark, wagenpark, motorvoertuigenpark
   pl: liczba pojazdów, zarejestrowane pojazdy, liczba aut, liczba samochodów
-  see: vehicle registration, vehicle, car ownership, fleet management, vehicle fleet
+  see: vehicle registration, vehicle, car ownership, fleet management, vehicle fleet, vehicle age
 
 quay:
   de: ?Kai, Kaimauer
@@ -822,7 +866,7 @@ quay:
   pl: nabrzeże
   pt: cais
   ro: cheu
-  see: port call, seaport, harbour basin, mooring
+  see: port call, seaport, harbour basin, mooring, jetty
   see nl: kaainummer
 
 harbour basin:
@@ -843,7 +887,7 @@ jetty:
   it: pontile
   nl: aanlegsteiger, steiger
   pl: pomost, molo
-  see: mooring
+  see: mooring, quay
 
 canal lock:
   da: sluse
@@ -859,7 +903,7 @@ canal lock:
   pt: eclusa
   ro: ecluză
   sv: sluss
-  see: inland waterway, inland shipping, barge
+  see: inland waterway, inland shipping, barge, lock passage
 
 fence:
   de: Zaun, Zäune
@@ -888,12 +932,12 @@ lamp post:
   es: farola, punto de luz
   fr: lampadaire, candélabre
   hu: lámpaoszlop
-  it: lampione, pali luce, punti luce, pali illuminazione, centri luminosi
+  it: lampione, pali luce, punti luce, pali illuminazione, centri luminosi, pali dell'illuminazione
   nl: lantaarnpaal, lichtmast, lantaarnpalen, verlichtingspaal, straatlantaarn
   pl: latarnia uliczna, latarnie, słup oświetleniowy
   pt: poste de luz
   ro: stâlpi de iluminat
-  see: street lighting, light fixture, light failure
+  see: street lighting, light fixture, light failure, gas lamp
   broader: street lighting
 
 electrical cabinet:
@@ -915,7 +959,7 @@ manhole:
   it: tombino, pozzetti
   nl: rioolput, inspectieput
   pl: studzienka, studzienki kanalizacyjne
-  see: sewerage, storm drain, manhole cover
+  see: sewerage, storm drain, manhole cover, road drainage
 
 manhole cover:
   de: Kanaldeckel

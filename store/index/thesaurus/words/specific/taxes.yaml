@@ -80,7 +80,7 @@ tax rate:
   nl: belastingtarief, aanslagvoet
   pl: stawka podatku, stawki podatkowe
   sv: skattesats
-  see: tax, tax office
+  see: tax, tax office, tax burden
 
 taxpayer:
   de: Steuerzahler, Steuerpflichtige
@@ -92,7 +92,7 @@ taxpayer:
   pl: podatnik, podatnicy
   pt: contribuinte
   sl: davkoplačevalec
-  see: tax
+  see: tax, tax roll
 
 taxable income:
   de: zu versteuerndes Einkommen
@@ -139,6 +139,7 @@ tax burden:
   it: pressione fiscale
   nl: belastingdruk
   pl: obciążenia podatkowe
+  see: tax rate
 
 budget surplus:
   de: Haushaltsüberschuss
@@ -148,6 +149,7 @@ budget surplus:
   it: avanzo di amministrazione
   nl: begrotingsoverschot
   pl: nadwyżka budżetowa
+  see: budget deficit
 
 budget amendment:
   de: Nachtragshaushalt
@@ -177,6 +179,7 @@ capital expenditure:
   it: spese in conto capitale
   nl: investeringsuitgaven
   pl: wydatki majątkowe, wydatki inwestycyjne
+  see: investment programme
   broader: investment
 
 operating expenditure:
@@ -228,7 +231,7 @@ fiscal equalisation:
   nl: financiële verevening
   pl: subwencja wyrównawcza
   sv: skatteutjämning
-  see: municipal finances
+  see: municipal finances, government transfers
 
 depreciation:
   de: Abschreibung
@@ -279,26 +282,28 @@ shareholder:
   ro: acționar
   sk: akcionár
   sl: delničar
-  see: share, dividend, securities
+  see: share, dividend, securities, beneficial owner
   broader: investor
 
 remittances:
   de: Rücküberweisungen
-  en: remittances
-  es: remesas
+  en: remittances, remittance
+  es: remesas, remesa de dinero
   fr: envois de fonds
   it: rimesse degli immigrati
   nl: geldzendingen
   pl: przekazy emigrantów
+  see: bank transfer
 
 banknote:
   de: Banknote, Geldschein
   en: banknote
   es: billete de banco
   fr: billet de banque
-  it: banconota
+  it: banconota, banconote
   nl: bankbiljet
   pl: banknot
+  see: cash machine
   broader: cash
 
 disposable income:
@@ -343,7 +348,7 @@ contract register:
   it: registro dei contratti
   nl: contractenregister
   pl: rejestr umów, wykaz umów
-  see: contract management
+  see: contract management, public procurement
   broader: public register
 
 privatisation:
@@ -428,6 +433,7 @@ budget item:
   it: capitolo di bilancio
   nl: begrotingspost
   pl: pozycja budżetowa
+  see: budget estimate, functional classification, economic classification
 
 chart of accounts:
   de: Kontenplan
@@ -455,6 +461,7 @@ debt service:
   it: servizio del debito
   nl: schuldendienst
   pl: obsługa długu
+  see: public debt
 
 entertainment expenses:
   de: Repräsentationskosten
@@ -503,3 +510,4 @@ contract value:
   it: importo del contratto
   nl: opdrachtwaarde
   pl: wartość zamówienia
+  see: contract award

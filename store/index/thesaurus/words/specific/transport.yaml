@@ -8,6 +8,7 @@ kerb:
   it: cordolo
   nl: stoeprand, trottoirband
   pl: krawężnik
+  see: pavement
 
 stairs:
   bg: стълби
@@ -33,6 +34,7 @@ underpass:
   it: sottopasso, sottopassaggio
   nl: onderdoorgang
   pl: przejście podziemne
+  see: tunnel, bicycle tunnel
 
 footbridge:
   cs: lávka, lávek
@@ -43,20 +45,21 @@ footbridge:
   it: ponte pedonale, passerella pedonale
   nl: voetgangersbrug
   pl: kładka, kładek
+  pt: passagem pedonal
   sk: lávka, lávok
   sl: brv
-  see: bridge, bridge opening, viaduct, overpass
+  see: bridge, bridge opening, viaduct, overpass, bicycle bridge
   broader: bridge
 
 drawbridge:
-  de: Klappbrücke
+  de: Klappbrücke, Zugbrücke
   en: drawbridge, movable bridge
   es: puente levadizo
   fr: pont mobile, pont levant
   it: ponte mobile, ponte levatoio
   nl: ophaalbrug, beweegbare brug
   pl: most zwodzony
-  see de: Zugbrücke
+  see: bridge opening
   broader: bridge
 
 guardrail:
@@ -67,6 +70,7 @@ guardrail:
   it: guardrail, barriere stradali
   nl: vangrail, geleiderail
   pl: bariera drogowa, bariery ochronne, barierki
+  see: road safety
 
 handrail:
   de: Handlauf
@@ -115,6 +119,7 @@ traffic island:
   it: isola spartitraffico
   nl: vluchtheuvel, verkeerseiland
   pl: wysepka drogowa, azyl dla pieszych
+  see: pedestrian crossing
 
 cul-de-sac:
   de: Sackgasse
@@ -187,6 +192,8 @@ height restriction:
   it: limite di altezza
   nl: doorrijhoogte
   pl: ograniczenie wysokości
+  see: lorry ban
+  broader: traffic order
 
 weight restriction:
   de: Gewichtsbeschränkung
@@ -196,6 +203,8 @@ weight restriction:
   it: limite di peso
   nl: gewichtsbeperking
   pl: ograniczenie tonażu
+  see: lorry ban, axle load
+  broader: traffic order
 
 public clock:
   de: öffentliche Uhr
@@ -253,6 +262,7 @@ grit bin:
   it: contenitore per sale
   nl: zoutkist
   pl: skrzynia na piasek
+  see: winter maintenance
 
 parcel locker:
   bg: автомат за пратки
@@ -287,7 +297,7 @@ urinal:
   es: urinario público
   fr: urinoir
   it: orinatoio
-  nl: urinoir
+  nl: urinoir, plaskruis
   pl: pisuar
   see: public toilet
   broader: public toilet
@@ -328,14 +338,13 @@ trolleybus:
   en: trolleybus
   es: trolebús
   fr: trolleybus
-  it: filobus
+  it: filobus, filovia
   lt: troleibusas
   lv: trolejbuss
   nl: trolleybus
   pl: trolejbus
   sk: trolejbus
   see: bus, long-distance bus, coach, minibus
-  see it: filovia
   broader: bus
 
 night bus:
@@ -346,6 +355,7 @@ night bus:
   it: autobus notturno
   nl: nachtbus
   pl: autobus nocny
+  see: night service
   broader: bus
 
 shuttle bus:
@@ -381,7 +391,7 @@ commuter train:
   pl: kolej podmiejska, kolej aglomeracyjna
   pt: comboio urbano
   sv: pendeltåg
-  see: train, regional train
+  see: train, regional train, metro
   broader: train
 
 railway platform:
@@ -463,6 +473,7 @@ ticket machine:
   it: biglietteria automatica
   nl: kaartautomaat
   pl: biletomat
+  see: transit ticket outlet
 
 fare evasion:
   de: Schwarzfahren, Schwarzfahrer
@@ -472,6 +483,7 @@ fare evasion:
   it: evasione tariffaria
   nl: zwartrijden, zwartrijder
   pl: jazda bez biletu, gapowicze
+  see: ticket inspection
 
 luggage:
   de: Gepäck
@@ -490,7 +502,7 @@ mileage:
   it: chilometraggio
   nl: voertuigkilometers
   pl: przebieg pojazdu
-  see: odometer reading, distance, proximity, nearby
+  see: odometer reading, distance, proximity, nearby, distance travelled
 
 odometer reading:
   de: Kilometerstand
@@ -669,7 +681,7 @@ cycle highway:
   es: autopista ciclista
   fr: autoroute cyclable
   it: superstrada ciclabile
-  nl: fietssnelweg, snelfietsroute
+  nl: fietssnelweg, snelfietsroute, fietsostrade
   pl: velostrada
   see: cycle path
   broader: cycle path
@@ -711,6 +723,7 @@ runway:
   it: pista di atterraggio
   nl: landingsbaan, startbaan
   pl: pas startowy
+  see: airport
 
 glider:
   de: Segelflugzeug
@@ -730,6 +743,7 @@ shipwreck:
   it: naufragio
   nl: scheepswrak
   pl: wrak statku
+  see: marine accident
 
 slipway:
   de: Slipanlage
@@ -788,6 +802,7 @@ dredging:
   it: dragaggio
   nl: baggeren, baggerwerk
   pl: prace pogłębiarskie
+  see: seaport
   see de: Baggergut
 
 traffic mirror:
@@ -849,7 +864,7 @@ slip road:
   nl: afrit
   pl: zjazdy z autostrady
   sv: motorvägsavfart
-  see: motorway
+  see: motorway, motorway junction
 
 variable message sign:
   de: Wechselverkehrszeichen
@@ -957,6 +972,7 @@ public bookcase:
   it: casetta dei libri
   nl: minibieb, boekenruilkast
   pl: biblioteczka plenerowa
+  see: library
 
 bus fleet:
   de: Busflotte
@@ -1029,6 +1045,7 @@ derailment:
   it: deragliamento
   nl: ontsporing
   pl: wykolejenie
+  see: railway accident
 
 hit-and-run:
   de: Fahrerflucht, Unfallflucht
@@ -1038,6 +1055,7 @@ hit-and-run:
   it: pirata della strada
   nl: vluchtmisdrijf
   pl: ucieczka z miejsca wypadku
+  see: traffic accident
   broader: traffic offence
 
 accident black spot:
@@ -1048,6 +1066,7 @@ accident black spot:
   it: tratta ad alta incidentalità
   nl: ongevallenconcentratie
   pl: czarny punkt
+  see: traffic accident, road safety
 
 vehicle breakdown:
   de: Autopanne
@@ -1151,10 +1170,9 @@ oil tanker:
   en: oil tanker
   es: buque petrolero
   fr: navire pétrolier
-  it: petroliera
+  it: petroliera, nave cisterna
   nl: olietanker
   pl: tankowiec
-  see it: nave cisterna
   broader: ship
 
 icebreaker:
@@ -1175,6 +1193,7 @@ shipping lane:
   it: canale di navigazione
   nl: vaargeul
   pl: tor wodny
+  see: ship traffic
 
 ballast water:
   de: Ballastwasser
@@ -1184,3 +1203,213 @@ ballast water:
   it: acque di zavorra
   nl: ballastwater
   pl: wody balastowe
+
+isochrone:
+  de: Isochrone
+  en: isochrone
+  es: isócrona
+  fr: isochrone
+  it: isocrona
+  nl: isochroon
+  pl: izochrona
+  see: travel time
+
+reverse logistics:
+  de: Rückführungslogistik
+  en: reverse logistics
+  es: logística inversa
+  fr: logistique inverse
+  it: logistica inversa
+  nl: retourlogistiek
+  pl: logistyka zwrotna
+  see: logistics, returns
+  broader: logistics
+
+van hire:
+  de: Transporter mieten
+  en: van hire
+  es: alquiler de furgonetas
+  fr: location utilitaire
+  it: noleggio furgone
+  nl: bestelwagen huren
+  pl: wynajem busów
+  see: car rental
+  broader: car rental
+
+last mile:
+  de: letzte Meile
+  en: last mile
+  es: última milla
+  fr: dernier kilomètre
+  it: ultimo miglio
+  nl: last mile
+  pl: ostatnia mila
+  see: delivery
+  broader: delivery
+
+shipment tracking:
+  de: Sendungsverfolgung
+  en: shipment tracking, track parcel, parcel tracking, track and trace
+  es: seguimiento de envíos
+  fr: suivi de colis
+  it: tracciamento spedizioni
+  nl: track and trace, pakket volgen
+  pl: śledzenie przesyłek
+  see: parcel, vehicle tracking
+
+self storage:
+  de: Selfstorage
+  en: self storage, storage unit
+  es: trastero
+  fr: garde-meuble
+  it: self storage
+  nl: opslagruimte huren
+  pl: self storage
+  see: warehouse
+
+electronic toll collection:
+  de: elektronische Maut
+  en: electronic toll collection
+  es: telepeaje
+  fr: télépéage
+  it: telepedaggio, Telepass
+  nl: elektronische tolheffing
+  pl: elektroniczny pobór opłat
+  see: toll
+  broader: toll
+
+transport model:
+  de: Verkehrsmodell
+  en: transport model, traffic model
+  es: modelo de transporte
+  fi: liikennemalli
+  fr: modèle de trafic
+  it: modello di traffico
+  nl: verkeersmodel
+  pl: model ruchu
+  sv: trafikmodell
+  see: transport planning, traffic forecast
+  broader: transport planning
+
+winter tyres:
+  bg: зимни гуми
+  cs: zimní pneu
+  da: vinterdæk
+  de: Winterreifen
+  en: winter tyres
+  es: neumáticos de invierno
+  et: talverehvid
+  fi: talvirenkaat
+  fr: pneu hiver, pneus neige
+  hr: zimske gume
+  hu: téli gumi
+  it: gomme invernali
+  nl: winterbanden
+  pl: opony zimowe
+  ro: anvelope de iarnă
+  sk: zimné pneu
+  sl: zimske gume
+  sv: vinterdäck
+  see: tyre
+  broader: tyre
+
+transport strike:
+  de: Bahnstreik
+  en: train strike, bus strike
+  es: huelga de trenes, huelga de metro
+  fr: grève des transports, grève SNCF
+  it: sciopero treni, sciopero mezzi
+  nl: treinstaking
+  pl: strajk kolejarzy
+  see: public transport disruption
+  broader: public transport disruption
+
+aerospace:
+  de: Luft- und Raumfahrt
+  en: aerospace
+  es: aeroespacial, industria aeroespacial
+  fr: aérospatial
+  it: aerospazio, aerospaziale
+  nl: lucht- en ruimtevaart
+  pl: lotnictwo i kosmonautyka
+  pt: aeroespacial
+  see: space industry
+
+seat reservation:
+  bg: резервация на място
+  cs: místenka
+  da: pladsreservation
+  de: Sitzplatzreservierung
+  en: seat reservation
+  es: reserva de asiento
+  et: istekoha broneerimine
+  fi: paikkavaraus
+  fr: réservation de place
+  hr: rezervacija sjedala
+  hu: helyjegy
+  it: prenotazione posto
+  lt: vietos rezervavimas
+  lv: sēdvietas rezervācija
+  nl: zitplaatsreservering
+  pl: miejscówka
+  pt: reserva de lugar
+  ro: rezervare loc
+  sk: miestenka
+  sl: rezervacija sedeža
+  sv: platsreservation
+  see: train ticket
+
+transport card:
+  de: Nahverkehrskarte
+  en: transport card
+  es: tarjeta de transporte
+  fi: matkakortti
+  fr: carte de transport
+  it: tessera di trasporto
+  lt: transporto kortelė
+  nl: ov-chipkaart
+  pl: karta miejska
+  ro: card de transport
+  sv: resekort
+  see: travel ticket, season ticket
+  broader: travel ticket
+
+floating car data:
+  de: Floating Car Data
+  en: floating car data
+  es: datos de vehículos flotantes
+  fr: données de véhicules traceurs
+  it: floating car data
+  nl: floating car data
+  pl: dane z pojazdów sondujących
+  see: mobility data, traffic sensor
+  broader: mobility data
+
+plug-in hybrid:
+  da: pluginhybrid
+  de: Plug-in-Hybrid
+  en: plug-in hybrid
+  es: híbrido enchufable
+  fi: ladattava hybridi
+  fr: hybride rechargeable
+  it: ibrida plug-in
+  nl: plug-inhybride
+  pl: hybryda plug-in
+  pt: híbrido plug-in
+  ro: hibrid plug-in
+  sv: laddhybrid
+  see: hybrid car, electric vehicle
+  broader: hybrid car
+
+wallbox:
+  da: ladeboks
+  de: Wallbox
+  en: wallbox
+  es: wallbox
+  fr: wallbox
+  it: wallbox
+  nl: wallbox
+  pl: wallbox
+  sv: laddbox
+  see: charging station
+  broader: charging station

@@ -9,6 +9,7 @@ oil refinery:
   it: raffineria
   nl: raffinaderij
   pl: rafineria
+  broader: factory
 
 oil rig:
   de: Bohrinsel
@@ -78,6 +79,8 @@ district cooling:
   it: teleraffrescamento
   nl: koudenet
   pl: chłód sieciowy
+  sv: fjärrkyla
+  see: air conditioning
   broader: cooling
 
 fuel cell:
@@ -140,6 +143,7 @@ marine litter:
   it: rifiuti marini
   nl: zwerfvuil op zee
   pl: odpady morskie
+  see: plastic waste
   broader: waste
 
 cigarette butts:
@@ -188,17 +192,6 @@ garbage truck:
   sv: sopbil
   see: waste collection, waste collection calendar, bulky waste
 
-bottle deposit:
-  de: Flaschenpfand, Einwegpfand
-  en: bottle deposit
-  es: depósito de envases
-  fr: consigne des bouteilles
-  it: vuoto a rendere
-  nl: statiegeld
-  pl: system kaucyjny
-  see: packaging waste, deposit return
-  broader: deposit return
-
 repair cafe:
   de: Reparaturcafé, Repair-Café
   en: repair cafe
@@ -236,7 +229,7 @@ sulphur dioxide:
   it: biossido di zolfo
   nl: zwaveldioxide
   pl: dwutlenek siarki
-  broader: air pollution
+  broader: air quality
 
 carbon monoxide:
   de: Kohlenmonoxid
@@ -246,7 +239,7 @@ carbon monoxide:
   it: monossido di carbonio
   nl: koolmonoxide
   pl: tlenek węgla
-  broader: air pollution
+  broader: air quality
 
 benzene:
   de: Benzol
@@ -286,7 +279,7 @@ volatile organic compounds:
   it: composti organici volatili
   nl: vluchtige organische stoffen
   pl: lotne związki organiczne
-  broader: air pollution
+  broader: air quality
 
 nitrous oxide:
   de: Lachgas, Distickstoffoxid
@@ -334,6 +327,7 @@ quiet area:
   it: zona silenziosa
   nl: stiltegebied
   pl: obszar cichy
+  see: noise map
 
 fire engine:
   da: brandbil
@@ -424,7 +418,7 @@ coastguard:
   fr: garde-côtes
   ga: garda cósta
   hr: obalna straža
-  it: guardia costiera
+  it: guardia costiera, guardia costiera soccorso
   nl: kustwacht
   pl: straż przybrzeżna
   pt: guarda costeira
@@ -472,10 +466,15 @@ utility pole:
   de: Leitungsmast, Telefonmast
   en: utility pole
   es: poste eléctrico
+  fi: sähkötolppa
   fr: poteau électrique
+  hu: villanyoszlop
   it: palo della luce
   nl: elektriciteitspaal
   pl: słup energetyczny
+  pt: poste elétrico
+  ro: stâlp electric
+  sv: elstolpe
   see: power line
 
 light bulb:
@@ -632,3 +631,58 @@ demining:
   ro: deminare
   sl: razminiranje
   see: landmine, unexploded ordnance, explosives
+
+underfloor heating:
+  bg: подово отопление
+  de: Fußbodenheizung
+  en: underfloor heating
+  es: suelo radiante
+  fr: plancher chauffant
+  hr: podno grijanje
+  it: riscaldamento a pavimento
+  nl: vloerverwarming
+  pl: ogrzewanie podłogowe
+  sl: talno ogrevanje
+  see: heating, electric heating
+  broader: heating
+
+butane:
+  de: Butan
+  en: butane
+  es: butano
+  fr: butane
+  hr: butan
+  it: butano
+  nl: butaan
+  pl: butan
+  see: liquefied petroleum gas
+  broader: liquefied petroleum gas
+
+heat cost allocator:
+  de: Heizkostenverteiler
+  en: heat cost allocator
+  es: repartidor de costes de calefacción
+  fr: répartiteur de chauffage
+  hr: razdjelnik topline
+  hu: fűtési költségmegosztó
+  it: ripartitore di calore
+  nl: warmtekostenverdeler
+  pl: podzielnik ciepła
+  ro: repartitor de căldură
+  sl: delilnik stroškov ogrevanja
+  see: heating cost billing
+
+air-source heat pump:
+  da: luft til vand-varmepumpe
+  de: Luftwärmepumpe
+  en: air-source heat pump
+  es: bomba de calor aerotérmica
+  et: õhksoojuspump
+  fi: ilmalämpöpumppu
+  fr: PAC air-eau
+  it: pompa di calore ad aria
+  nl: luchtwarmtepomp
+  pl: powietrzna pompa ciepła
+  sv: luftvärmepump
+  see: heat pump
+  broader: heat pump

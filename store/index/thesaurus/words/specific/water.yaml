@@ -8,6 +8,7 @@ waterfall:
   it: salto d'acqua
   nl: waterval
   pl: wodospad
+  see: river
 
 weir:
   de: Stauwehr, Wehranlage
@@ -36,6 +37,7 @@ estuary:
   it: estuario
   nl: estuarium, riviermonding
   pl: estuarium, ujście rzeki
+  see: river delta
   broader: water body
 
 lagoon:
@@ -121,6 +123,7 @@ oxbow lake:
   broader: lake
 
 river discharge:
+  bg: воден отток
   cs: průtok
   da: vandføring
   de: Abflussmenge, Durchfluss, Abfluss
@@ -151,7 +154,7 @@ gauging station:
   it: stazione idrometrica
   nl: debietmeetstation
   pl: stacja wodowskazowa
-  see: river discharge
+  see: river discharge, water level
 
 low water:
   de: Niedrigwasser
@@ -237,6 +240,7 @@ dissolved oxygen:
   it: ossigeno disciolto
   nl: zuurstofgehalte
   pl: tlen rozpuszczony
+  see: oxygen
   broader: water quality
 
 eutrophication:
@@ -247,6 +251,8 @@ eutrophication:
   it: eutrofizzazione
   nl: eutrofiëring
   pl: eutrofizacja
+  see: water quality
+  broader: water pollution
 
 acidification:
   de: Versauerung
@@ -265,6 +271,7 @@ chlorophyll:
   it: clorofilla
   nl: chlorofyl
   pl: chlorofil
+  see: algae
 
 water tower:
   de: Wasserturm
@@ -274,6 +281,7 @@ water tower:
   it: torre piezometrica
   nl: watertoren
   pl: wieża ciśnień
+  broader: water supply
 
 pumping station:
   de: Pumpwerk, Schöpfwerk
@@ -283,6 +291,7 @@ pumping station:
   it: stazione di pompaggio, idrovora
   nl: gemaal, pompstation
   pl: przepompownia
+  see: sewerage
 
 retention basin:
   cs: retenční nádrž
@@ -305,7 +314,7 @@ cistern:
   it: cisterna d'acqua
   nl: regenput
   pl: zbiornik na deszczówkę
-  see: stormwater
+  see: stormwater, rainwater harvesting
 
 sewage sludge:
   de: Klärschlamm
@@ -326,6 +335,7 @@ desalination:
   it: dissalazione
   nl: ontzilting
   pl: odsalanie
+  broader: water supply
 
 water abstraction:
   de: Wasserentnahme
@@ -333,11 +343,10 @@ water abstraction:
   es: captación de agua
   fr: prélèvement d'eau
   it: prelievo idrico, derivazioni, captazioni
-  nl: wateronttrekking, onttrekking
+  nl: wateronttrekking, onttrekking, grondwaterwinning
   pl: pobór wody, ujęcia wody
   see: water consumption
   see it: concessioni idriche
-  see nl: grondwaterwinning
 
 water leak:
   de: Wasserleck
@@ -348,7 +357,7 @@ water leak:
   nl: waterlek
   pl: wyciek wody
   sv: vattenläcka
-  see: water supply, burst pipe, water loss
+  see: water supply, burst pipe, water loss, water mains
   broader: water loss
 
 water loss:
@@ -435,14 +444,14 @@ heavy rain:
   nl: wolkbreuk, hevige regen
   pl: ulewa, deszcz nawalny
   sv: skyfall
-  see: precipitation, heavy rain hazard map
+  see: precipitation, heavy rain hazard map, flash flood
   broader: precipitation
 
 heavy rain hazard map:
   de: Starkregenkarte, Starkregengefahrenkarte, Starkregengefahr
   en: heavy rain hazard map
   nl: wateroverlastkaart
-  see: heavy rain
+  see: heavy rain, flood risk
   broader: flood mapping
 
 rain gauge:
@@ -489,6 +498,7 @@ cold wave:
   it: ondata di freddo
   nl: koudegolf
   pl: fala mrozów
+  see: cold weather
   broader: weather
 
 tropical night:
@@ -499,6 +509,7 @@ tropical night:
   it: notte tropicale
   nl: tropennacht
   pl: noc tropikalna
+  see: hot day
 
 soil temperature:
   de: Bodentemperatur
@@ -560,6 +571,7 @@ cold air corridor:
   it: corridoio di ventilazione
   nl: ventilatiecorridor
   pl: korytarz przewietrzania
+  see: urban climate
 
 tsunami:
   de: Tsunami
@@ -617,6 +629,7 @@ territorial waters:
   it: acque territoriali
   nl: territoriale zee
   pl: morze terytorialne
+  see: exclusive economic zone
 
 exclusive economic zone:
   de: ausschließliche Wirtschaftszone
@@ -626,6 +639,7 @@ exclusive economic zone:
   it: zona economica esclusiva
   nl: exclusieve economische zone
   pl: wyłączna strefa ekonomiczna
+  see: territorial waters
 
 riverbed:
   de: Flussbett, Gewässersohle
@@ -654,6 +668,7 @@ groundwater recharge:
   it: ricarica della falda
   nl: grondwateraanvulling
   pl: zasilanie wód podziemnych
+  broader: groundwater
 
 water balance:
   de: Wasserbilanz, Wasserhaushalt
@@ -673,6 +688,7 @@ water reuse:
   it: riuso delle acque
   nl: waterhergebruik
   pl: ponowne wykorzystanie wody
+  see: wastewater treatment
 
 sewer overflow:
   de: Mischwasserentlastung, Regenüberlauf
@@ -682,6 +698,7 @@ sewer overflow:
   it: scolmatore
   nl: riooloverstort
   pl: przelew burzowy
+  broader: sewerage
 
 rain garden:
   de: Regengarten
@@ -706,28 +723,29 @@ hot spring:
   see: spa, sauna, massage
 
 black ice:
-  bg: поледица
+  bg: поледица, заледяване
   cs: ledovka, náledí, ledovek
-  da: isglat
+  da: isglat, glatføre
   de: Blitzeis, Glatteis, Eisglätte
   el: πάγος στο οδόστρωμα
   en: black ice
   es: placas de hielo, hielo en la calzada
-  et: jäide, kiilasjää
+  et: jäide, kiilasjää, libedus
+  fi: liukkaus
   fr: verglas
   ga: oighear dubh
   hr: poledica, led na cesti
-  hu: jeges út
+  hu: jeges út, síkosság
   it: ghiaccio nero
-  lt: plikledis, plikledžio
-  lv: apledojis ceļš
-  nl: ijzel
+  lt: plikledis, plikledžio, plikšala
+  lv: apledojis ceļš, apledojums
+  nl: ijzel, gladheid
   pl: gołoledź
   pt: gelo na estrada
   ro: polei
   sk: poľadovica
   sl: poledica
-  sv: isgata, ishalka
+  sv: isgata, ishalka, halka
   see: frost, freezing rain
 
 freezing rain:

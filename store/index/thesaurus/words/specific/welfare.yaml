@@ -12,7 +12,7 @@ care allowance:
   nl: zorgtegemoetkoming, zorgbudget
   pl: zasiłek pielęgnacyjny, świadczenie pielęgnacyjne
   sk: príspevok na opatrovanie
-  see: people needing care, social benefits
+  see: people needing care, social benefits, personal care budget
   broader: social benefits
 
 birth grant:
@@ -81,17 +81,6 @@ overindebtedness:
   see: debt counselling, debt
   broader: debt
 
-night shelter:
-  de: Notschlafstelle, Notübernachtung
-  en: night shelter
-  es: albergue nocturno
-  fr: hébergement d'urgence
-  it: dormitorio pubblico, dormitori
-  nl: nachtopvang
-  pl: noclegownia
-  see: homeless shelter, homelessness
-  broader: homeless shelter
-
 meals on wheels:
   de: Essen auf Rädern, Mahlzeitendienst
   en: meals on wheels
@@ -122,7 +111,7 @@ sheltered workshop:
   it: laboratorio protetto
   nl: beschutte werkplaats, maatwerkbedrijf
   pl: zakład pracy chronionej, zakład aktywności zawodowej
-  see: occupational centre
+  see: occupational centre, disability employment
 
 occupational centre:
   en: occupational centre
@@ -157,6 +146,7 @@ child abuse:
   it: maltrattamento di minori
   nl: kindermishandeling
   pl: krzywdzenie dzieci
+  broader: violence
   see de: Kindeswohlgefährdung
 
 severe disability:
@@ -252,7 +242,7 @@ social inclusion:
   it: inclusione sociale
   nl: sociale inclusie
   pl: włączenie społeczne
-  see: integration of immigrants
+  see: integration of immigrants, social exclusion
 
 Red Cross:
   de: Rotes Kreuz
@@ -306,8 +296,9 @@ baby changing table:
   es: cambiador de bebés
   fr: table à langer
   it: fasciatoio
-  nl: verschoontafel
+  nl: verschoontafel, luiertafel
   pl: przewijak
+  see: public toilet
 
 heating allowance:
   de: Heizkostenzuschuss
@@ -321,7 +312,7 @@ heating allowance:
   nl: verwarmingstoelage
   pl: dopłata do ogrzewania
   ro: ajutor pentru încălzire
-  see: energy subsidy, solar subsidy, heating grant, renovation grant
+  see: energy subsidy, solar subsidy, heating grant, renovation grant, energy poverty
   broader: social benefits
 
 social tariff:
@@ -376,6 +367,7 @@ care level:
   it: grado di autosufficienza
   nl: zorgzwaarte
   pl: stopień niesamodzielności
+  see: people needing care, nursing care
 
 care insurance:
   de: Pflegeversicherung
@@ -495,14 +487,14 @@ deprived neighbourhood:
   it: quartiere svantaggiato
   nl: achterstandswijk
   pl: obszar zdegradowany
+  see: urban regeneration, deprivation index
 
 nursery fees:
-  de: Kitagebühren, Elternbeiträge
+  de: Kitagebühren, Elternbeiträge, Kinderbetreuungskosten
   en: nursery fees, childcare fees
   es: cuotas de guardería
   fr: tarifs de crèche
   it: rette asilo nido, rette nidi, tariffe nidi, tariffe asili nido, rette nido
   nl: ouderbijdrage
   pl: opłaty za przedszkole, opłaty za żłobek
-  see: crèche
-  see de: Kinderbetreuungskosten
+  see: crèche, childcare subsidy

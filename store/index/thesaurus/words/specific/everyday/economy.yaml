@@ -88,17 +88,6 @@ bureau de change:
   see: currency
   broader: currency exchange
 
-microcredit:
-  de: Mikrokredit
-  en: microcredit
-  es: microcrédito
-  fr: microcrédit
-  it: microcredito
-  nl: microkrediet
-  pl: mikrokredyt, mikropożyczka
-  see: loan, crowdfunding, microfinance
-  broader: microfinance
-
 bad loans:
   de: notleidende Kredite, faule Kredite
   el: κόκκινα δάνεια
@@ -199,25 +188,16 @@ business tendency survey:
   see: business climate
   broader: survey
 
-voucher:
-  de: Gutschein, Einkaufsgutschein
-  en: voucher
-  es: ?vale, cupón, bonos comercio, bono consumo
-  fr: bon d'achat
-  it: voucher
-  nl: waardebon, cadeaubon
-  pl: ?bon, voucher
-  see: discount, coupon, clearance sale
-
 sponsorship:
   de: Sponsoring, Sponsor
   en: sponsorship, sponsor
-  es: patrocinador
+  es: patrocinador, mecenazgo
   fr: sponsoring
   it: sponsorizzazione
   nl: sponsoring
   pl: sponsoring
   ro: sponsorizare
+  see: arts funding
   see fr: mécénat
 
 accountant:
@@ -239,9 +219,9 @@ new businesses:
   nl: oprichtingen, startende ondernemingen, starters, nieuwe bedrijven, opgerichte ondernemingen
   pl: nowe firmy, nowo zarejestrowane podmioty, zakładanie firm, nowo zarejestrowane firmy
   sv: nystartade företag
-  see: startup, business demography, business closure, business statistics
-  see de: Existenzgründer
+  see: startup, business demography, business closure, business statistics, starting a business
   broader: business demography
+  see de: Existenzgründer
 
 business demography:
   de: Unternehmensdemografie
@@ -251,7 +231,7 @@ business demography:
   it: ?nati-mortalità, ?iscrizioni e cessazioni
   nl: bedrijvendemografie
   pl: demografia przedsiębiorstw
-  see: new businesses
+  see: new businesses, business statistics
   broader: business statistics
 
 active businesses:
@@ -259,13 +239,12 @@ active businesses:
   en: active businesses
   es: empresas activas, tejido empresarial
   fr: entreprises actives
-  it: imprese attive, consistenza imprese, stock imprese
+  it: imprese attive, consistenza imprese, stock imprese, imprese registrate
   nl: actieve ondernemingen, actieve bedrijven
   pl: aktywne przedsiębiorstwa
-  see: business statistics, business directory, local unit
-  see it: imprese registrate
-  see nl: btw-plichtige ondernemingen
+  see: business statistics, business directory, local unit, company
   broader: company
+  see nl: btw-plichtige ondernemingen
 
 local unit:
   de: Betriebsstätte, örtliche Einheit
@@ -438,7 +417,7 @@ vending machine:
   lv: tirdzniecības automāts
   mt: magna tal-bejgħ
   nl: verkoopautomaat
-  pl: automat sprzedający
+  pl: automat sprzedający, automat z napojami
   pt: máquina de venda automática, máquinas de venda
   ro: automat de vânzare
   sk: predajný automat
@@ -455,7 +434,7 @@ convenience store:
   fi: lähikauppa
   fr: commerce de proximité, supérette
   it: esercizi di vicinato, negozio di vicinato, esercizio di vicinato, commercio di vicinato, negozi di vicinato
-  nl: buurtwinkel, buurtwinkels, buurtsupermarkt
+  nl: buurtwinkel, buurtwinkels, buurtsupermarkt, superette
   pl: sklep osiedlowy, małe sklepy
   sv: närbutik
   see: shop, kiosk, supermarket, grocery store, hypermarket, vending machine, tobacconist
@@ -548,7 +527,7 @@ garden centre:
   pl: centrum ogrodnicze
   pt: centro de jardinagem
   sv: trädgårdscenter, trädgårdscentrum
-  see: hardware store
+  see: hardware store, plant nursery
   broader: shop
 
 pet shop:
@@ -593,6 +572,7 @@ drugstore:
   it: drogheria
   nl: drogist, drogisterij
   pl: drogeria
+  see: pharmacy
   broader: shop
 
 charity shop:
@@ -628,6 +608,7 @@ copy shop:
   it: copisteria
   nl: copyshop
   pl: punkt ksero
+  see: printing
 
 dry cleaner:
   bg: химическо чистене
@@ -774,7 +755,7 @@ hospitality industry:
   it: alloggio e ristorazione
   nl: horeca, horecazaken, horecabedrijven, horecagelegenheden
   pl: zakwaterowanie i gastronomia
-  see: restaurant, hotel, food and drink establishments
+  see: restaurant, hotel, food and drink establishments, pub, café
 
 food and drink establishments:
   de: Gastronomiebetriebe
@@ -784,7 +765,7 @@ food and drink establishments:
   it: pubblici esercizi, esercizi pubblici, somministrazione di alimenti e bevande, somministrazione alimenti, esercizi di somministrazione
   nl: eet- en drinkgelegenheden
   pl: lokale gastronomiczne
-  see: hospitality industry, restaurant
+  see: hospitality industry, restaurant, pub, café
   broader: hospitality industry
 
 menu:
@@ -844,7 +825,7 @@ producers' market:
   sk: farmárske trhy
   sl: kmečka tržnica
   sv: bondens marknad
-  see: street market, farm shop, market, local produce, short supply chain, flea market, Christmas market, market hall
+  see: market, farm shop, local produce, short supply chain, flea market, Christmas market, market hall
   broader: market
 
 market trader:
@@ -855,7 +836,7 @@ market trader:
   it: operatore mercatale
   nl: marktkramer, marktkoopman
   pl: handlarz targowy
-  see: market stall, street market, showman
+  see: market stall, market, showman
   broader: merchant
 
 showman:
@@ -884,9 +865,9 @@ clearance sale:
   pt: saldos
   sk: výpredaj
   sl: razprodaja
-  see: discount, coupon, voucher
-  see it: vendita di liquidazione
+  see: discount, coupon
   broader: discount
+  see it: vendita di liquidazione
 
 shopping basket:
   bg: потребителска кошница
@@ -905,7 +886,7 @@ shopping basket:
   pt: cabaz de compras
   ro: coș de consum
   sk: spotrebný kôš
-  see: price index, cost of living, consumer prices
+  see: price index, cost of living, consumer prices, food prices
 
 selling price:
   de: Verkaufspreis
@@ -1174,19 +1155,19 @@ jobseeker:
   it: in cerca di occupazione, disponibilità al lavoro, iscritti al collocamento
   nl: werkzoekende, werkzoekenden, NWWZ
   pl: poszukujący pracy
-  see: unemployment
+  see: unemployment, job search
 
 fixed-term contract:
   de: befristeter Vertrag
   en: fixed-term contract, temporary contract
-  es: contrato temporal
+  es: contrato temporal, contratos temporales
   fr: CDD, contrat à durée déterminée
-  it: tempo determinato, contratto a termine, non a tempo indeterminato
+  it: tempo determinato, contratto a termine, non a tempo indeterminato, lavoro a termine, lavori a termine
   nl: tijdelijk contract, tijdelijke contracten, bepaalde duur
   pl: umowa na czas określony
   see: temporary work
-  see it: lavoro flessibile
   broader: employment contract
+  see it: lavoro flessibile
 
 agency work:
   da: vikararbejde
@@ -1312,7 +1293,7 @@ social contributions:
   pl: składki ZUS
   pt: contribuições sociais
   ro: contribuții sociale
-  see: social security
+  see: social security, insured contributors
   see es: bases de cotización
 
 work permit:
@@ -1697,6 +1678,7 @@ chef:
   it: cuoco
   nl: kok
   pl: kucharz
+  broader: profession
 
 cleaner:
   bg: чистачка
@@ -2023,6 +2005,7 @@ probation period:
   it: periodo di prova
   nl: proeftijd
   pl: okres próbny
+  see: trial version
 
 unpaid leave:
   de: unbezahlter Urlaub
@@ -2348,6 +2331,7 @@ loyalty card:
   it: carta fedeltà
   nl: klantenkaart
   pl: karta lojalnościowa
+  see: discount card
 
 cheese shop:
   de: Käseladen
@@ -2472,6 +2456,7 @@ receptionist:
   it: receptionist
   nl: receptionist
   pl: recepcjonista
+  broader: profession
 
 valuer:
   de: Wertgutachter
@@ -2512,7 +2497,7 @@ service voucher:
   nl: dienstencheques
   pl: czeki usługowe
   see: domestic worker
-  broader: voucher
+  broader: coupon
 
 disability employment:
   de: Beschäftigung Schwerbehinderter
@@ -2599,9 +2584,9 @@ business grants:
   it: contributi alle imprese, incentivi alle imprese, aiuti alle imprese, agevolazioni alle imprese
   nl: bedrijfssteun, ondernemerssubsidie, steun aan ondernemingen
   pl: dotacje dla firm
-  see: state aid, subsidy
-  see nl: kmo-portefeuille
+  see: state aid, subsidy, de minimis aid, grant recipient
   broader: subsidy
+  see nl: kmo-portefeuille
 
 top earners:
   de: Spitzenverdiener, Topverdiener
@@ -2612,3 +2597,19 @@ top earners:
   nl: hoge inkomens, topinkomens
   pl: najlepiej zarabiający
   see: income bracket, remuneration of officials
+
+summer job:
+  da: sommerjob
+  de: Sommerjob
+  en: summer job
+  es: trabajo de verano
+  fi: kesätyö
+  fr: job d'été
+  ga: post samhraidh
+  hu: nyári munka
+  it: lavoro estivo
+  nl: vakantiewerk
+  pl: praca wakacyjna
+  sv: sommarjobb
+  see: student job, internship
+  broader: student job

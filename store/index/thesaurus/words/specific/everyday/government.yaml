@@ -16,11 +16,10 @@ organisational unit:
   es: unidad orgánica, unidades administrativas, concejalías, áreas municipales
   et: struktuuriüksus
   fr: unité organisationnelle
-  it: unità organizzativa, articolazione degli uffici
+  it: unità organizzativa, articolazione degli uffici, elenco uffici
   nl: organisatie-eenheid, stadsdiensten
   pl: jednostka organizacyjna, komórka organizacyjna, wydziały urzędu
   see: organisation chart
-  see it: elenco uffici
 
 public institution:
   de: öffentliche Einrichtung
@@ -62,6 +61,7 @@ county administration:
   it: amministrazione provinciale
   nl: provinciebestuur
   pl: starostwo, starostwo powiatowe
+  see: county council, county
 
 county council:
   de: Kreistag
@@ -71,6 +71,7 @@ county council:
   it: consiglio provinciale
   nl: provincieraad
   pl: rada powiatu
+  see: county administration
 
 prefecture:
   de: Präfektur, Regierungspräsidium
@@ -187,11 +188,10 @@ elected official:
   en: elected official, office holder
   es: cargos electos, cargo público, corporación municipal
   fr: élus
-  it: amministratori locali, eletti, amministratori comunali, organi di indirizzo politico
+  it: amministratori locali, eletti, amministratori comunali, organi di indirizzo politico, anagrafe degli amministratori
   nl: mandataris, mandatarissen, ambtsdrager
   pl: osoby pełniące funkcje publiczne, samorządowcy, wybrani radni
   see: councillor
-  see it: anagrafe degli amministratori
   broader: politician
 
 chairperson:
@@ -767,6 +767,7 @@ outside activities:
   it: incarichi extraistituzionali, incarichi autorizzati
   nl: nevenfuncties, nevenwerkzaamheden
   pl: dodatkowe zatrudnienie
+  see: second job
 
 anti-corruption:
   de: Korruptionsbekämpfung, Korruptionsprävention
@@ -776,7 +777,7 @@ anti-corruption:
   it: anticorruzione, prevenzione della corruzione
   nl: corruptiebestrijding
   pl: antykorupcyjny
-  see: bribery
+  see: bribery, corruption
   see es: antifraude
 
 external consultants:
@@ -784,15 +785,14 @@ external consultants:
   en: external consultants
   es: asesores externos
   fr: consultants externes
-  it: consulenti e collaboratori, incarichi di consulenza, incarichi esterni, consulenze, consulenti, incarichi di collaborazione, incarichi professionali
+  it: consulenti e collaboratori, incarichi di consulenza, incarichi esterni, consulenze, consulenti, incarichi di collaborazione, incarichi professionali, incarichi conferiti
   nl: externe inhuur, inhuur derden
   pl: doradcy zewnętrzni, zewnętrzni doradcy
   see: consulting
+  broader: consulting
   see de: Beratungsleistungen
-  see it: incarichi conferiti
   see nl: inhuur
   see pl: usługi doradcze
-  broader: consulting
 
 remuneration of officials:
   de: Amtsbezüge, Aufwandsentschädigung, Politikergehälter
@@ -834,6 +834,7 @@ performance plan:
   it: piano della performance
   nl: prestatieplan
   pl: plan działalności
+  see: staff appraisal
   see it: PIAO
 
 staff appraisal:
@@ -844,7 +845,7 @@ staff appraisal:
   it: valutazione del personale
   nl: functioneringsgesprek, personeelsevaluatie
   pl: ocena pracowników
-  see: staff
+  see: staff, performance plan
 
 activity report:
   de: Tätigkeitsbericht, Rechenschaftsbericht
@@ -883,7 +884,7 @@ municipal company:
   it: aziende municipalizzate
   nl: gemeentebedrijf
   pl: spółki komunalne, spółki miejskie
-  see: public shareholdings
+  see: public shareholdings, public enterprise
   broader: public enterprise
 
 contract staff:
@@ -1033,6 +1034,7 @@ ballot box:
   it: urna elettorale
   nl: stembus
   pl: urna wyborcza
+  see: polling station
 
 polling card:
   de: Wahlbenachrichtigung, Wahlschein
@@ -1075,7 +1077,7 @@ budget estimate:
   it: bilancio di previsione, bilancio preventivo
   nl: programmabegroting
   pl: plan budżetu, uchwała budżetowa
-  see: public budget
+  see: public budget, revenue, expenditure, municipal budget, budget item
   broader: public budget
 
 consolidated accounts:
@@ -1254,13 +1256,28 @@ rental income:
   broader: income
 
 tax revenue:
+  bg: данъчни приходи
+  cs: daňové příjmy
+  da: skatteindtægter
   de: Steueraufkommen, Steuereinnahmen
+  el: φορολογικά έσοδα
   en: tax revenue
   es: ingresos tributarios, recaudación tributaria
+  et: maksutulu
+  fi: verotulot
   fr: recettes fiscales
+  hr: porezni prihodi
+  hu: adóbevétel
   it: entrate tributarie, gettito
+  lt: mokestinės pajamos
+  lv: nodokļu ieņēmumi
   nl: belastingopbrengst, belastingontvangsten, belastinginkomsten
   pl: dochody podatkowe, wpływy podatkowe
+  pt: receita fiscal
+  ro: venituri fiscale
+  sk: daňové príjmy
+  sl: davčni prihodki
+  sv: skatteintäkter
   see: revenue, tax
   broader: revenue
 
@@ -1461,7 +1478,7 @@ public space charge:
   it: TOSAP, COSAP, canone unico
   nl: precariobelasting
   pl: opłata za zajęcie pasa
-  see: occupation of public space
+  see: street occupation permit
   broader: fee
 
 administrative fee:
@@ -1840,7 +1857,7 @@ cohesion policy:
   it: politiche di coesione
   nl: cohesiebeleid
   pl: polityka spójności
-  see: EU funds, Cohesion Fund
+  see: EU funds, Cohesion Fund, structural funds
 
 Cohesion Fund:
   de: Kohäsionsfonds
@@ -2260,7 +2277,7 @@ probation:
   it: messa alla prova, libertà vigilata
   nl: reclassering, probatie
   pl: kurator sądowy, dozór kuratora
-  see: parole
+  see: parole, suspended sentence, offender reintegration
 
 parole:
   de: bedingte Entlassung
@@ -2345,7 +2362,7 @@ reported crime:
   it: delitti denunciati
   nl: geregistreerde misdrijven
   pl: przestępstwa stwierdzone
-  see: crime report
+  see: crime report, crime
   broader: crime
 
 wanted person:
@@ -2427,6 +2444,7 @@ forgery:
   it: falso documentale
   nl: valsheid in geschrifte
   pl: fałszerstwo
+  see: document authenticity
   broader: crime
 
 stalking:
@@ -2887,7 +2905,7 @@ voting record:
   it: votazioni del consiglio
   nl: stemgedrag
   pl: głosowania radnych
-  see: roll-call vote
+  see: roll-call vote, council resolution
 
 council of ministers:
   de: Ministerrat, Bundeskabinett
@@ -3149,9 +3167,9 @@ mafia:
   it: mafia
   nl: maffia
   pl: mafia
-  see: organised crime
-  see it: antimafia
+  see: organised crime, confiscated property
   broader: organised crime
+  see it: antimafia
 
 terrorist attack:
   de: Terroranschlag
@@ -3258,7 +3276,7 @@ crime rate:
   it: tasso di delittuosità
   nl: criminaliteitscijfers, criminaliteitsgraad
   pl: wskaźnik przestępczości
-  see: crime
+  see: crime, clear-up rate
   broader: crime
 
 crime hotspot:
@@ -3381,6 +3399,7 @@ identity check:
   fr: contrôle d'identité
   it: persone controllate
   pl: legitymowanie
+  see: identity verification
   broader: police checks
 
 administrative fine:
@@ -3390,7 +3409,7 @@ administrative fine:
   fr: amende administrative
   nl: bestuurlijke boete, GAS-boete, GAS-boetes, gemeentelijke administratieve sancties
   pl: kara administracyjna, kary pieniężne, kary porządkowe
-  see: punishment
+  see: punishment, administrative offence
   broader: monetary fine
 
 life sentence:
@@ -3461,9 +3480,9 @@ lawsuit:
   it: contenzioso, controversie
   nl: rechtszaak, rechtszaken, geschil
   pl: pozew, spory sądowe, pozwy
-  see: legal proceedings
-  see es: demandas contra ayuntamiento
+  see: legal proceedings, legal costs
   broader: legal proceedings
+  see es: demandas contra ayuntamiento
 
 class action:
   de: Sammelklage
@@ -3484,17 +3503,6 @@ payment order:
   nl: betalingsbevel
   pl: nakaz zapłaty
   pt: injunção
-
-case law:
-  de: Rechtsprechung
-  en: case law
-  es: jurisprudencia
-  fr: jurisprudence
-  it: giurisprudenza
-  nl: jurisprudentie
-  pl: orzecznictwo
-  see: court decision
-  broader: court decision
 
 court registry:
   de: Gerichtskanzlei
@@ -3723,15 +3731,14 @@ municipal debt:
   de: Kommunalschulden, Schulden der Stadt, Schulden Gemeinde, Kredite Gemeinde
   en: municipal debt
   es: deuda viva, deuda municipal, préstamos ayuntamiento
-  fr: dette communale
+  fr: dette communale, encours de dette
   it: indebitamento degli enti
   nl: gemeenteschuld, gemeentelijke schuld
   pl: zadłużenie gminy, zadłużenie miasta, długi miasta, dług gminy, kredyty gminy
   see: public debt
-  see de: Schuldenstand
-  see fr: encours de dette
-  see it: debito residuo
   broader: public debt
+  see de: Schuldenstand
+  see it: debito residuo
 
 interest expenditure:
   de: Zinsausgaben
@@ -3866,6 +3873,7 @@ tax roll:
   it: ruoli tributari
   nl: kohier, belastingkohier
   pl: ewidencja podatkowa
+  see: taxpayer
 
 double taxation:
   de: Doppelbesteuerung
@@ -3951,28 +3959,6 @@ cemetery fee:
   nl: grafrechten, lijkbezorgingsrechten
   pl: opłaty cmentarne
   broader: fee
-
-contract notice:
-  de: Auftragsbekanntmachung
-  en: contract notice
-  es: anuncio de licitación
-  fr: avis de marché
-  it: avviso di gara
-  nl: aankondiging van opdracht
-  pl: ogłoszenie o zamówieniu
-  see: call for tenders
-  broader: call for tenders
-
-tender results:
-  de: Vergabeergebnis, vergebene Aufträge
-  en: tender results
-  es: contratos adjudicados, contratos formalizados
-  fr: marchés attribués, marchés conclus
-  it: esiti di gara, aggiudicazioni, affidamenti
-  nl: gegunde opdrachten, gunningen
-  pl: wyniki przetargów, udzielone zamówienia
-  see: contract award
-  broader: contract award
 
 procurement review:
   de: Vergabekammer, Nachprüfungsverfahren
@@ -4123,7 +4109,7 @@ rescue operation:
   it: interventi di soccorso, interventi 118, missioni di soccorso
   nl: reddingsacties, hulpverleningen
   pl: akcje ratownicze, działania ratownicze
-  see: emergency services, search and rescue
+  see: emergency services, search and rescue, emergency medical service
 
 legal costs:
   de: Anwaltskosten, Rechtsberatungskosten

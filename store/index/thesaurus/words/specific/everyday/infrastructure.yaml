@@ -63,10 +63,11 @@ main road:
   en: main road, major road, arterial road
   es: vía principal, carretera principal
   fr: route principale, grands axes routiers
-  hu: főút, főutak
+  hu: főút, főutak, országút
   it: strada principale
   nl: hoofdweg, invalsweg, hoofdwegennet
   pl: droga główna, główne ulice
+  sv: landsväg
   see: road
   broader: road
 
@@ -111,7 +112,7 @@ public road:
   it: strada pubblica, pubblica via
   nl: openbare weg
   pl: droga publiczna
-  see: road
+  see: road, public space
   broader: road
 
 road class:
@@ -132,6 +133,7 @@ road authority:
   it: ente proprietario della strada
   nl: wegbeheerder
   pl: zarządca drogi, zarząd dróg
+  see: road maintenance
 
 road length:
   de: Straßenlänge
@@ -302,7 +304,7 @@ engineering structure:
   it: opere d'arte stradali
   nl: civiele kunstwerken
   pl: obiekty inżynierskie
-  see: bridge, tunnel
+  see: bridge, tunnel, bridge condition
   see pl: obiekty mostowe
 
 infrastructure:
@@ -347,9 +349,9 @@ congestion charge:
   nl: stadstol, congestieheffing
   pl: opłata za wjazd
   sv: trängselskatt
-  see: toll
-  see it: Area C
+  see: toll, low-emission zone
   broader: toll
+  see it: Area C
 
 driving ban:
   de: Fahrverbot, Durchfahrtsverbot
@@ -364,12 +366,12 @@ driving ban:
 lorry ban:
   de: Lkw-Verbot, Lkw-Fahrverbot
   en: lorry ban
-  es: restricciones a camiones
+  es: restricciones a camiones, restricción de camiones
   fr: interdiction poids lourds
   it: divieto mezzi pesanti
   nl: vrachtwagenverbod
   pl: zakaz ruchu ciężarówek
-  see: driving ban
+  see: driving ban, weight restriction, height restriction, lorry route
   broader: driving ban
 
 traffic order:
@@ -419,6 +421,7 @@ turn restriction:
   it: divieto di svolta
   nl: afslagverbod
   pl: zakaz skrętu
+  broader: traffic order
 
 road bend:
   de: ?Kurve
@@ -453,14 +456,14 @@ through traffic:
   broader: traffic
 
 heavy traffic:
-  de: Schwerverkehr, Lkw-Verkehr
+  de: Schwerverkehr, Lkw-Verkehr, Schwerlastverkehr
   en: heavy traffic, lorry traffic, truck traffic
-  es: tráfico pesado
+  es: tráfico pesado, transporte pesado
   fr: trafic poids lourds
   it: traffico pesante
   nl: vrachtverkeer, zwaar verkeer
   pl: ruch ciężarowy
-  see: truck
+  see: truck, freight transport, heavy load transport, lorry route
   broader: traffic
 
 average daily traffic:
@@ -503,8 +506,9 @@ number plate camera:
   es: lector de matrículas
   fr: lecture de plaques, LAPI
   it: lettura targhe, varchi elettronici
-  nl: ANPR, kentekencamera
+  nl: ANPR, kentekencamera, ANPR-camera
   pl: rozpoznawanie tablic
+  see: number plate recognition
   broader: number plate recognition
 
 red light camera:
@@ -553,7 +557,7 @@ speeding:
   pt: excesso de velocidade
   ro: depășirea vitezei
   sv: fortkörning
-  see: traffic offence, traffic fine, parking fine, wheel clamp, penalty points
+  see: traffic offence, traffic fine, parking fine, wheel clamp, penalty points, speed limit
   broader: traffic offence
 
 traffic check:
@@ -594,7 +598,7 @@ road death:
 
 cycling accident:
   de: Fahrradunfall, Fahrradunfälle, Radunfall
-  en: cycling accident, bicycle accident, bike accident
+  en: cycling accident, bicycle accident, bike accident, collisions involving cyclists, cyclist casualties
   es: accidente de bicicleta, accidentes de bici
   fr: accident de vélo
   it: incidenti in bicicletta
@@ -622,6 +626,7 @@ railway accident:
   it: incidente ferroviario
   nl: treinongeval, spoorwegongeval
   pl: wypadek kolejowy
+  see: derailment, railway
 
 air accident:
   de: Flugunfall, Flugzeugabsturz
@@ -631,6 +636,7 @@ air accident:
   it: incidente aereo
   nl: luchtvaartongeval, vliegramp
   pl: wypadek lotniczy, katastrofa lotnicza
+  see: aviation
 
 marine accident:
   de: Seeunfall, Schiffsunfall
@@ -640,6 +646,7 @@ marine accident:
   it: sinistri marittimi
   nl: scheepsongeval
   pl: wypadek morski
+  see: shipwreck
 
 road user:
   de: Verkehrsteilnehmer
@@ -726,7 +733,7 @@ cycle route:
   it: itinerario ciclabile, percorso ciclabile, ciclovia, percorsi cicloturistici
   nl: fietsroute
   pl: trasa rowerowa, szlak rowerowy
-  see: cycle path, cycle tour
+  see: cycle path, cycle tour, cycle junction, greenway
   broader: cycle path
 
 cycle tour:
@@ -767,10 +774,9 @@ cycle lane:
   es: ciclocarril
   fr: bande cyclable
   it: corsia ciclabile
-  nl: fietsstrook, fietsstroken
+  nl: fietsstrook, fietsstroken, fietssuggestiestrook
   pl: pas rowerowy, pasy rowerowe
   see: cycle path
-  see nl: fietssuggestiestrook
   broader: cycle path
 
 contraflow cycling:
@@ -822,7 +828,7 @@ bicycle rack:
   it: rastrelliera, portabiciclette
   nl: fietsenrek, fietsrek, fietsbeugel, fietsnietje
   pl: stojak rowerowy, stojaki na rowery
-  see: bicycle parking
+  see: bicycle parking, bicycle shelter, bicycle garage
   broader: bicycle parking
 
 bicycle locker:
@@ -843,7 +849,7 @@ bicycle garage:
   it: velostazione, ciclostazione
   nl: buurtstalling, buurtfietsenstalling
   pl: garaż rowerowy
-  see: bicycle locker, bicycle parking
+  see: bicycle locker, bicycle parking, bicycle rack
   broader: bicycle parking
 
 bicycle shelter:
@@ -851,19 +857,24 @@ bicycle shelter:
   en: bicycle shelter
   fr: abri vélo
   it: pensilina per biciclette
-  nl: overdekte fietsenstalling
+  nl: overdekte fietsenstalling, fietsoverkapping, fiets overkapping
   pl: wiata rowerowa
-  see: bicycle locker
+  see: bicycle locker, bicycle rack
   broader: bicycle parking
 
 bike share station:
+  cs: stanice sdílených kol
+  da: bycykelstation
   de: Leihradstation, Fahrradverleihstation, Fahrradverleih Stationen, Leihradstationen
   en: bike share station, docking station
   es: estación de bicicletas, estaciones de bicis, estaciones de bicicletas
+  fi: kaupunkipyöräasema, kaupunkipyörien asemat
   fr: station vélo
   it: stazioni bike sharing, postazioni bike sharing, ciclostazioni, ciclopostazioni
   nl: deelfietsstation, fietsstation, velostation
   pl: stacja rowerowa, stacje rowerów miejskich
+  pt: estação de bicicletas partilhadas
+  sv: lånecykelstation
   see: bike sharing
   broader: bike sharing
 
@@ -875,6 +886,7 @@ abandoned bicycle:
   it: biciclette abbandonate
   nl: fietswrak, weesfiets
   pl: porzucony rower
+  broader: bicycle
   see nl: fietsdepot
 
 bicycle tunnel:
@@ -930,7 +942,7 @@ shared mobility:
   it: mobilità condivisa, sharing mobility
   nl: deelmobiliteit, deelvervoer
   pl: mobilność współdzielona
-  see: car sharing, bike sharing
+  see: car sharing, bike sharing, electric scooter
 
 mobility hub:
   de: Mobilitätsstation, Mobilstation, Mobilpunkt
@@ -966,7 +978,7 @@ moped sharing:
   it: scooter sharing
   nl: deelscooter
   pl: skutery na minuty
-  see: scooter sharing
+  see: scooter sharing, electric scooter
   broader: shared mobility
 
 parking space:
@@ -986,7 +998,7 @@ on-street parking:
   es: aparcamiento en superficie
   fr: stationnement sur voirie
   it: sosta su strada
-  nl: straatparkeren
+  nl: straatparkeren, straatparkeerplaatsen
   pl: parkowanie przyuliczne
   see: parking
   broader: parking
@@ -1010,6 +1022,7 @@ kiss and ride:
   it: kiss and ride
   nl: zoenzone, kiss and ride
   pl: kiss and ride
+  see: school street
   see de: Elterntaxi
 
 free parking:
@@ -1035,7 +1048,7 @@ motorcycle parking:
   broader: parking
 
 parking pressure:
-  de: Parkdruck
+  de: Parkdruck, Parkraumauslastung
   en: parking pressure, parking demand
   es: demanda de aparcamiento
   fr: pression du stationnement
@@ -1043,7 +1056,6 @@ parking pressure:
   nl: parkeerdruk
   pl: popyt na parkowanie
   see: parking occupancy
-  see de: Parkraumauslastung
   broader: parking occupancy
 
 parking standard:
@@ -1117,7 +1129,7 @@ garage:
   sk: garáž
   sl: garaža
   sv: garage
-  see: parking, parking garage, multi-storey car park
+  see: parking, parking garage
 
 van:
   cs: dodávka
@@ -1376,7 +1388,7 @@ new registrations:
   it: prime iscrizioni veicoli, immatricolazioni
   nl: nieuwe inschrijvingen voertuigen, nieuwe personenauto's
   pl: pierwsze rejestracje, nowe samochody
-  see: vehicle registration
+  see: vehicle registration, used car
   broader: vehicle registration
 
 car ownership:
@@ -1397,6 +1409,7 @@ car make:
   it: marca auto
   nl: automerk
   pl: marka samochodu, marka pojazdu
+  see: car manufacturer
 
 vehicle type:
   de: Fahrzeugart, Fahrzeugtyp, Fahrzeugklasse
@@ -1475,7 +1488,7 @@ exhaust gas:
   nl: uitlaatgas, uitlaatgassen
   pl: spaliny
   sv: avgaser
-  see: vehicle emissions, air pollution, smog
+  see: vehicle emissions, air quality, smog
   broader: emission
 
 car scrapping:
@@ -1486,7 +1499,7 @@ car scrapping:
   it: autodemolizione, rottamazione auto
   nl: autosloop
   pl: złomowanie
-  see: scrapyard, end-of-life vehicle
+  see: scrapyard, end-of-life vehicle, abandoned vehicle
 
 scrapyard:
   de: Schrottplatz
@@ -1568,7 +1581,7 @@ taxi licence:
 
 private hire:
   de: Mietwagen mit Fahrer
-  en: private hire, minicab, ride hailing
+  en: private hire, minicab, ride hailing, ride-hailing
   es: VTC, licencias VTC
   fr: VTC
   it: NCC, noleggio con conducente
@@ -1576,7 +1589,6 @@ private hire:
   pl: przewóz okazjonalny
   pt: TVDE
   see: taxi, Uber, taxi driver, taxi rank
-  see en: ride-hailing
 
 fast charger:
   de: Schnellladesäule, Schnelllader, Schnellladestation
@@ -1671,8 +1683,8 @@ terminus:
   fr: terminus
   it: capolinea
   nl: eindhalte, eindstation
-  pl: przystanek końcowy
-  see pl: pętla autobusowa
+  pl: przystanek końcowy, pętla autobusowa
+  see: bus stop
 
 transport interchange:
   cs: přestupní uzel
@@ -1706,11 +1718,11 @@ departure:
   it: partenza
   nl: ?vertrek, vertrektijd
   pl: odjazd
-  see: timetable
+  see: timetable, arrival
+  broader: timetable
   see de: Abflug, Abflüge
   see es: tiempos de espera autobús
   see pl: odlot
-  broader: timetable
 
 arrival:
   de: Ankunft, Ankünfte
@@ -1720,6 +1732,7 @@ arrival:
   it: arrivo, arrivi
   nl: aankomst, aankomsttijd
   pl: przyjazd
+  see: departure, timetable
   see pl: przylot
 
 departure board:
@@ -2164,7 +2177,7 @@ funicular:
   broader: cable car
 
 freight terminal:
-  de: Güterterminal, Güterbahnhof
+  de: Güterterminal, Güterbahnhof, Güterverkehrszentrum
   en: freight terminal, intermodal terminal
   es: terminal de mercancías, terminal intermodal
   fr: terminal de fret, plateforme multimodale
@@ -2172,7 +2185,6 @@ freight terminal:
   nl: goederenterminal, overslagterminal
   pl: terminal intermodalny, terminal towarowy
   see: logistics, rail freight
-  see de: Güterverkehrszentrum
 
 road haulage:
   de: Straßengüterverkehr, Güterkraftverkehr
@@ -2183,6 +2195,7 @@ road haulage:
   it: autotrasporto, trasporto su gomma
   nl: goederenwegvervoer, wegtransport
   pl: drogowy transport towarów
+  pt: transporte rodoviário
   sv: lastbilstransport
   see: freight transport
   broader: freight transport
@@ -2207,7 +2220,7 @@ bulk cargo:
   it: rinfuse
   nl: bulkgoederen, droge bulk, massagoed
   pl: ładunki masowe
-  see: freight transport
+  see: freight transport, seaport
   broader: freight transport
 
 container terminal:
@@ -2245,7 +2258,7 @@ container ship:
   it: portacontainer
   nl: containerschip
   pl: kontenerowiec
-  see: cargo ship
+  see: cargo ship, seaport
   broader: cargo ship
 
 cruise ship:
@@ -2376,7 +2389,7 @@ ship traffic:
   it: traffico marittimo, traffico navale
   nl: scheepsverkeer, scheepvaartverkeer, scheepsbewegingen
   pl: ruch statków
-  see: maritime transport, port call, ship, cargo ship, cruise, cruise ship
+  see: maritime transport, port call, ship, cargo ship, cruise, cruise ship, shipping lane
   broader: maritime transport
 
 shipping company:
@@ -2410,7 +2423,7 @@ port area:
   it: area portuale
   nl: havengebied
   pl: teren portowy
-  see: seaport
+  see: seaport, industrial estate
 
 port authority:
   de: Hafenbehörde
@@ -2473,7 +2486,7 @@ dry dock:
   it: bacino di carenaggio
   nl: droogdok
   pl: suchy dok
-  see: shipbuilding
+  see: shipbuilding, shipyard
 
 harbour crane:
   de: Hafenkran, Containerbrücke
@@ -2521,11 +2534,10 @@ airfield:
   en: airfield, aerodrome, airstrip
   es: aeródromo
   fr: aérodrome
-  it: aerodromo
+  it: aerodromo, aviosuperficie
   nl: vliegveld
   pl: lotnisko sportowe
   see: airport
-  see it: aviosuperficie
 
 flight path:
   de: Flugroute, Einflugschneise
@@ -2864,12 +2876,12 @@ pipeline:
 pipe:
   de: Rohr
   en: pipe
-  es: tubo
+  es: tubo, tuberías
   fr: tuyau
-  it: tubo
+  it: tubo, tubature
   nl: buis
   pl: rura
-  see: pipeline
+  see: pipeline, utility network
 
 gas pipeline:
   bg: газопровод
@@ -2920,6 +2932,7 @@ cable:
   it: cavo, cavi
   nl: kabel
   pl: kabel, kable
+  see: electric cable
 
 valve:
   de: Ventil, Absperrschieber
@@ -2983,9 +2996,9 @@ high voltage:
   pt: alta tensão
   ro: înaltă tensiune
   sk: vysoké napätie
-  see: power line, substation, transformer, transformer station, pylon
-  see de: Höchstspannung
+  see: power line, substation, transformer, transformer station, pylon, transmission grid
   broader: electricity grid
+  see de: Höchstspannung
 
 medium voltage:
   de: Mittelspannung
@@ -3006,7 +3019,7 @@ low voltage:
   it: bassa tensione
   nl: laagspanning
   pl: niskie napięcie
-  see: electricity grid
+  see: electricity grid, distribution grid
   broader: electricity grid
 
 grid operator:
@@ -3042,6 +3055,7 @@ grid losses:
   it: perdite di rete
   nl: netverlies, netverliezen
   pl: straty sieciowe
+  see: electricity grid
 
 grid feed-in:
   cs: přetoky do sítě
@@ -3077,6 +3091,7 @@ installed capacity:
   it: potenza installata
   nl: opgesteld vermogen, geïnstalleerd vermogen
   pl: moc zainstalowana
+  see: power plant, electricity generation
 
 peak load:
   de: Spitzenlast, Höchstlast
@@ -3146,7 +3161,7 @@ meter reading:
   pl: odczyt licznika
   ro: citire contor
   sv: mätarställning, mätaravläsning
-  see: smart meter, electricity meter
+  see: smart meter, electricity meter, water meter
 
 electricity meter:
   bg: електромер
@@ -3360,17 +3375,21 @@ oil price:
   broader: energy price
 
 heating costs:
+  da: varmepris, varmeregning
   de: Heizkosten
   en: heating costs, heating bill
   es: gastos de calefacción
-  et: kütmiskulud
-  fi: lämmityskustannukset
+  et: kütmiskulud, soojuse hind
+  fi: lämmityskustannukset, kaukolämmön hinta
   fr: frais de chauffage
   it: spese di riscaldamento
+  lt: šilumos kaina
+  lv: siltumenerģijas cena
   nl: stookkosten, verwarmingskosten
   pl: koszty ogrzewania
+  sk: cena tepla
   sv: uppvärmningskostnad, värmekostnad
-  see: energy price, gas price
+  see: energy price, gas price, heating cost billing
   broader: household bills
 
 energy source:
@@ -3426,7 +3445,7 @@ energy production:
   see: electricity generation
 
 energy saving:
-  bg: енергоспестяване, пестене на енергия
+  bg: енергоспестяване, пестене на енергия, пестене на ток
   cs: úspory energie, šetření energií
   da: spare strøm, energibesparelse, spare på energien
   de: Energieeinsparung, Energiesparen, Strom sparen, Energie sparen
@@ -3434,15 +3453,15 @@ energy saving:
   en: energy saving, energy savings, save energy
   es: ahorro energético, ahorrar energía
   et: energiasääst, energia säästmine, energia kokkuhoid
-  fi: energiansäästö, säästää energiaa
+  fi: energiansäästö, säästää energiaa, sähkön säästö
   fr: économies d'énergie, économiser l'énergie
   ga: coigilt fuinnimh, fuinneamh a shábháil
   hr: ušteda energije, štednja energije, štedjeti energiju
   hu: energiamegtakarítás, energiát spórolni
   it: risparmio energetico, risparmiare energia
   lt: energijos taupymas, taupyti energiją
-  lv: enerģijas taupīšana, taupīt enerģiju
-  mt: iffrankar tal-enerġija
+  lv: enerģijas taupīšana, taupīt enerģiju, elektrības taupīšana
+  mt: iffrankar tal-enerġija, tfaddal l-enerġija
   nl: energiebesparing, stroom besparen, energie besparen
   pl: oszczędność energii, oszczędzanie energii, oszczędzanie prądu
   pt: poupança de energia, poupar energia, economia de energia
@@ -3513,7 +3532,7 @@ fuel:
   pl: paliwo, paliw
   sk: pohonné hmoty
   sl: gorivo
-  see: fuel price, petrol station, petrol, petrol price, diesel price
+  see: fuel price, petrol station, petrol, petrol price, diesel price, fuel type
 
 petrol:
   da: benzin
@@ -3643,11 +3662,11 @@ compressed natural gas:
   broader: natural gas
 
 coal:
-  bg: въглища
-  cs: uhlí
+  bg: въглища, въглищен
+  cs: uhlí, uhelný
   da: kul
   de: Kohle
-  el: άνθρακας
+  el: άνθρακας, κάρβουνο
   en: coal
   es: carbón
   et: süsi
@@ -3663,10 +3682,10 @@ coal:
   pl: węgiel, węgla
   pt: carvão
   ro: cărbune
-  sk: uhlie
+  sk: uhlie, uhoľný
   sl: premog
   sv: ?kol
-  see: fossil fuels, hard coal, lignite, peat
+  see: fossil fuels, hard coal, lignite, peat, solid fuel
   broader: fossil fuels
 
 hard coal:
@@ -3725,7 +3744,7 @@ biogas:
   sk: bioplyn
   sl: bioplin
   sv: biogas
-  see: bioenergy, biogas plant, upgraded biogas, wood pellets
+  see: bioenergy, biogas plant, upgraded biogas, wood pellets, anaerobic digestion
   broader: bioenergy
 
 biogas plant:
@@ -3848,7 +3867,7 @@ gas-free:
   see: heat planning
 
 wind farm:
-  bg: вятърен парк
+  bg: вятърен парк, вятърна централа
   cs: větrný park
   da: vindmøllepark
   de: Windpark
@@ -3860,44 +3879,46 @@ wind farm:
   fr: parc éolien
   ga: feirm ghaoithe, feirmeacha gaoithe
   hr: vjetroelektrana, vjetropark
+  hu: szélfarm
   it: parco eolico
-  lt: vėjo parkas
-  lv: vēja parks
+  lt: vėjo parkas, vėjo jėgainių parkas
+  lv: vēja parks, vēja elektrostacijas
   mt: wind farm
   nl: windpark, windmolenpark
   pl: farma wiatrowa
   pt: parque eólico
-  ro: parc eolian
+  ro: parc eolian, centrală eoliană
   sk: veterný park
+  sl: vetrni park
   sv: vindkraftspark, vindkraftpark
   see: wind power, wind turbine, windmill
   broader: wind power
 
 solar panel:
   bg: соларни панели, слънчеви панели
-  cs: solární panely, fotovoltaické panely
+  cs: solární panely, fotovoltaické panely, solární panel
   da: solpanel
   de: Solaranlage, Photovoltaikanlage, PV-Anlage, Solarmodul, Solarpanel, Solardächer
-  el: ηλιακά πάνελ
+  el: ηλιακά πάνελ, φωτοβολταϊκό πάνελ
   en: solar panel, photovoltaic installation, PV system, solar panels, solar module
   es: placas solares, paneles solares, instalación fotovoltaica, paneles fotovoltaicos, instalaciones solares, placa solar, módulo fotovoltaico
   et: päikesepaneelid, päikesepaneel
-  fi: aurinkopaneelit
+  fi: aurinkopaneelit, aurinkokenno, aurinkopaneeli
   fr: panneau solaire, installation photovoltaïque, panneaux photovoltaïques, panneaux solaires, module photovoltaïque
   ga: painéil ghréine, painéal gréine, grianphainéil
-  hr: solarni paneli, solarne ploče
+  hr: solarni paneli, solarne ploče, solarni panel
   hu: napelem modul
   it: impianto fotovoltaico, pannelli solari, pannelli fotovoltaici, pannello solare, modulo fotovoltaico
-  lt: saulės baterijos, saulės panelės, saulės modulis
-  lv: saules paneļi, saules baterijas
+  lt: saulės baterijos, saulės panelės, saulės modulis, saulės moduliai
+  lv: saules paneļi, saules baterijas, saules panelis
   mt: pannelli solari, pannelli fotovoltajċi, PV panels, panel solari
   nl: zonnepanelen, zonnepaneel, PV-installatie, zonnepaneelmodule
-  pl: panele fotowoltaiczne, instalacja fotowoltaiczna, panele słoneczne
+  pl: panele fotowoltaiczne, instalacja fotowoltaiczna, panele słoneczne, solary
   pt: painéis solares, painel solar, painéis fotovoltaicos, placas solares, painel fotovoltaico, módulo fotovoltaico
   ro: panouri solare, panou solar, panouri fotovoltaice
-  sk: solárne panely, fotovoltické panely, slnečné panely
-  sl: sončni paneli, solarni paneli
-  sv: solpaneler, solcellsmodul
+  sk: solárne panely, fotovoltické panely, slnečné panely, solárny panel
+  sl: sončni paneli, solarni paneli, sončni panel
+  sv: solpaneler, solcellsmodul, solpanel
   see: solar power, inverter
   broader: solar power
 
@@ -3939,7 +3960,7 @@ hydroelectric plant:
   sk: vodná elektráreň
   sl: hidroelektrarna
   sv: vattenkraftverk, vattenkraftstation
-  see: hydropower
+  see: hydropower, power plant
   broader: hydropower
 
 nuclear power plant:
@@ -3967,7 +3988,7 @@ nuclear power plant:
   sk: jadrová elektráreň, atómová elektráreň
   sl: jedrska elektrarna, nuklearka
   sv: kärnkraftverk
-  see: nuclear energy, atomic reactor
+  see: nuclear energy, atomic reactor, power plant
   broader: nuclear energy
 
 coal power plant:
@@ -4042,7 +4063,7 @@ heating system:
   it: impianto termico, impianto di riscaldamento, impianti termici
   nl: verwarmingsinstallatie
   pl: źródło ciepła, system grzewczy
-  see: heating, boiler, central heating
+  see: heating, boiler, central heating, heating inspection
   broader: heating
 
 central heating:
@@ -4053,7 +4074,7 @@ central heating:
   it: riscaldamento centralizzato
   nl: centrale verwarming
   pl: centralne ogrzewanie
-  see: heating system
+  see: heating system, heating
   broader: heating system
 
 heat demand:
@@ -4094,7 +4115,7 @@ wood stove:
   pt: fogão a lenha
   sl: peč na drva
   sv: braskamin
-  see: boiler, fireplace, gas boiler
+  see: boiler, fireplace, gas boiler, firewood
   broader: fireplace
 
 radiator:
@@ -4165,14 +4186,14 @@ ventilation:
   lt: vėdinimas, ventiliacija
   lv: ventilācija
   mt: ventilazzjoni
-  nl: ventilatie
+  nl: ventilatie, luchtbehandeling
   pl: wentylacja
   pt: ventilação
   ro: ventilație
   sk: vetranie, ventilácia
   sl: prezračevanje, ventilacija
   sv: ventilation
-  see: air conditioning, cooling, heat recovery
+  see: air conditioning, cooling, heat recovery, indoor air
 
 power socket:
   bg: контакт за ток
@@ -4231,7 +4252,7 @@ broadcast transmitter:
   nl: omroepzender, zendstation
   pl: nadajnik, stacja nadawcza
   sv: sändarmast
-  see: antenna, television tower, radio transmitter, satellite dish
+  see: antenna, television tower, radio transmitter, satellite dish, terrestrial television
   broader: radio transmitter
 
 television tower:
@@ -4286,7 +4307,7 @@ road section:
   it: tratto stradale, tratta stradale, archi stradali, elementi stradali
   nl: wegdeel, wegvakonderdeel, wegsegment, wegvak, wegvakken
   pl: odcinek drogi
-  see: road network, road centreline
+  see: road network, road centreline, kilometre post
 
 road number:
   de: Straßennummer
@@ -4400,7 +4421,7 @@ lorry route:
   it: percorsi mezzi pesanti
   nl: vrachtroute
   pl: trasa dla ciężarówek
-  see: heavy traffic
+  see: heavy traffic, lorry ban
 
 car-free day:
   de: autofreier Tag, autofreier Sonntag
@@ -4419,7 +4440,7 @@ circulation plan:
   it: piano del traffico, PGTU
   nl: circulatieplan, verkeerscirculatieplan
   pl: plan organizacji ruchu
-  see: transport planning
+  see: transport planning, one-way street
   broader: transport planning
 
 traffic forecast:
@@ -4430,6 +4451,7 @@ traffic forecast:
   it: previsioni di traffico
   nl: verkeersprognose, verkeersverwachting
   pl: prognoza ruchu
+  see: transport model
 
 private transport:
   de: Individualverkehr, MIV, Autoverkehr
@@ -4450,7 +4472,7 @@ pedestrian traffic:
   it: traffico pedonale, mobilità pedonale, circolazione pedonale
   nl: voetgangersverkeer
   pl: ruch pieszy
-  see: pedestrian, footfall, pedestrian zone
+  see: pedestrian, footfall, pedestrian zone, traffic
   broader: traffic
 
 walking distance:
@@ -4805,6 +4827,7 @@ vehicle owner:
   it: intestatario del veicolo
   nl: kentekenhouder, voertuigeigenaar
   pl: właściciel pojazdu
+  see: vehicle registration
 
 vehicle deregistration:
   de: Außerbetriebsetzung, Kfz-Abmeldung
@@ -4893,7 +4916,7 @@ flight delay:
   sk: meškajúci let
   sl: zamuda leta
   sv: försenat flyg
-  see: delay, passenger rights, flight, air ticket
+  see: delay, passenger rights, flight, air ticket, cancelled flight
   broader: delay
 
 domestic flight:
@@ -5080,7 +5103,7 @@ boiler replacement:
   it: sostituzione caldaia
   nl: ketelvervanging
   pl: wymiana pieców, wymiana kotłów
-  see: boiler
+  see: boiler, heating grant
 
 solid fuel:
   de: Festbrennstoff
@@ -5143,7 +5166,7 @@ wind priority area:
   it: aree idonee eolico
   nl: zoekgebied windenergie
   pl: obszary energetyki wiatrowej
-  see: wind power
+  see: wind power, wind atlas
 
 voltage:
   cs: elektrické napětí
@@ -5166,20 +5189,6 @@ voltage:
   sk: elektrické napätie
   sl: električna napetost
   see: power quality
-
-mobile internet:
-  da: mobilt bredbånd
-  de: mobiles Internet, mobile Daten
-  en: mobile internet, mobile broadband, mobile data
-  es: internet móvil, banda ancha móvil
-  fi: mobiililaajakaista
-  fr: internet mobile
-  it: internet mobile, banda larga mobile
-  nl: mobiel internet
-  pl: internet mobilny
-  sv: mobilt bredband
-  see: mobile network, mobile tariff, mobile router, mobile data, prepaid mobile
-  broader: internet access
 
 digital radio:
   de: Digitalradio, DAB
@@ -5286,10 +5295,10 @@ heating inspection:
   it: ispezioni impianti termici, controlli impianti termici, controllo caldaie
   nl: ketelkeuring, keuring stookinstallaties
   pl: kontrola pieców, kontrole palenisk
-  see: heating system, boiler
+  see: heating system, boiler, chimney sweep
 
 road casualty:
-  de: Verunglückte, Verkehrsopfer
+  de: Verunglückte, Verkehrsopfer, Unfallopfer
   en: road casualties
   es: heridos en accidentes, víctimas de accidentes de tráfico, víctimas de tráfico
   fr: victimes de la route, blessés de la route
@@ -5297,9 +5306,8 @@ road casualty:
   nl: verkeersslachtoffer, verkeersgewonden, verkeersslachtoffers
   pl: ofiary wypadków, ranni w wypadkach, ofiary wypadków drogowych
   see: traffic accident, road death
-  see de: Unfallopfer
-  see nl: letselongevallen
   broader: traffic accident
+  see nl: letselongevallen
 
 traffic calming:
   de: Verkehrsberuhigung
@@ -5309,5 +5317,54 @@ traffic calming:
   it: moderazione del traffico
   nl: snelheidsremmende maatregelen, verkeersremmer, snelheidsremmer
   pl: uspokojenie ruchu
-  see: speed bump, 30 km/h zone, home zone
+  see: speed bump, 30 km/h zone, home zone, speed limit
   broader: traffic management
+
+anaerobic digestion:
+  de: Vergärung
+  en: anaerobic digestion
+  es: digestión anaerobia
+  fr: digestion anaérobie
+  it: digestione anaerobica
+  nl: vergisting
+  pl: fermentacja metanowa
+  see: biogas, bioenergy
+
+pellet stove:
+  de: Pelletofen
+  en: pellet stove
+  es: estufa de pellets
+  fr: poêle à granulés
+  it: stufa a pellet
+  nl: pelletkachel
+  pl: piec na pellet
+  see: heating system, boiler
+  broader: heating system
+
+automatic identification system:
+  de: AIS
+  en: automatic identification system, AIS
+  es: AIS
+  fr: AIS
+  it: AIS
+  nl: AIS
+  pl: AIS
+  see: ship traffic, ship, maritime transport
+  broader: ship traffic
+
+cancelled flight:
+  bg: отменен полет
+  cs: zrušený let
+  de: Flugausfall
+  en: cancelled flight
+  es: vuelo cancelado
+  fr: vol annulé
+  hr: otkazan let
+  it: volo cancellato
+  nl: geannuleerde vlucht
+  pl: odwołany lot
+  pt: voo cancelado
+  ro: zbor anulat
+  sk: zrušený let
+  sl: odpovedan let
+  see: flight delay, passenger rights

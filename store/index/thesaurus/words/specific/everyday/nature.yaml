@@ -33,7 +33,7 @@ emission:
   ro: emisii
   sk: emisie
   sl: emisije
-  see: greenhouse gas, industrial emissions, carbon dioxide
+  see: greenhouse gas, industrial emissions, carbon dioxide, emission factor
 
 dust:
   bg: прах
@@ -98,7 +98,7 @@ nitrogen:
   sk: dusík
   sl: dušik
   sv: kväve
-  see: nitrate, nitrate vulnerable zone
+  see: nitrate, nitrate vulnerable zone, nitrogen deposition
 
 phosphorus:
   de: Phosphor
@@ -290,7 +290,7 @@ herbicide:
   sk: herbicídy
   sl: herbicidi
   sv: ogräsmedel
-  see: pesticide, glyphosate, plant health, insecticide, fungicide
+  see: pesticide, glyphosate, plant health, insecticide, fungicide, weed control
   broader: pesticide
 
 insecticide:
@@ -378,7 +378,7 @@ blue-green algae:
   en: blue-green algae, cyanobacteria
   es: cianobacterias
   et: sinivetikad
-  fi: sinilevä
+  fi: sinilevä, sinilevätilanne
   fr: cyanobactéries
   hr: cijanobakterije
   hu: kékalga
@@ -420,7 +420,7 @@ monitoring station:
   sk: meracia stanica
   sl: merilna postaja
   sv: mätstation
-  see: environmental monitoring, data logger
+  see: environmental monitoring, data logger, air monitoring station
 
 water sample:
   da: vandprøve
@@ -485,7 +485,7 @@ air pressure:
   broader: weather
 
 thunderstorm:
-  bg: гръмотевична буря
+  bg: гръмотевична буря, гръмотевици
   cs: bouřka
   da: tordenvejr
   de: Gewitter
@@ -728,6 +728,7 @@ atmosphere:
   it: atmosfera
   nl: atmosfeer
   pl: atmosfera
+  see: ozone layer
 
 permafrost:
   bg: вечна замръзналост
@@ -773,11 +774,11 @@ tide:
   da: tidevand, ebbe og flod
   de: Gezeiten, Tide, Ebbe und Flut, Gezeitenkalender
   el: παλίρροια
-  en: tide, tides
-  es: marea, mareas
+  en: tide, tides, tide times
+  es: marea, mareas, tabla de mareas
   et: looded
   fi: vuorovesi, vuoroveden
-  fr: marée
+  fr: marée, horaires des marées
   ga: taoide, taoidí
   hr: plima i oseka
   hu: árapály
@@ -787,12 +788,12 @@ tide:
   mt: marea
   nl: getij, getijden, eb en vloed
   pl: pływy, pływy morskie
-  pt: maré, marés
+  pt: maré, marés, tabela de marés
   ro: maree
   sk: príliv a odliv
   sl: plimovanje
   sv: tidvatten, ebb och flod
-  see: tide gauge, sea level, wave height, sea wave, sea level rise
+  see: tide gauge, sea level, wave height, sea wave, sea level rise, tidal energy
 
 sea wave:
   de: Seegang, Wellen
@@ -807,7 +808,7 @@ sea wave:
   pl: falowanie, ?fale, falowanie morza
   pt: agitação marítima, ondas
   ro: valuri
-  see: wave height, sea level, tide, sea level rise
+  see: wave height, sea level, tide, sea level rise, wave energy
 
 wave height:
   bg: височина на вълните
@@ -1072,7 +1073,7 @@ flooded areas:
   it: aree alluvionate
   nl: overstroomde gebieden
   pl: tereny zalane
-  see: floodplain
+  see: floodplain, flood risk
   broader: flood
 
 flood protection:
@@ -1094,7 +1095,7 @@ water board:
   it: autorità di bacino
   nl: waterschap, hoogheemraadschap
   pl: spółka wodna, Wody Polskie
-  see: water
+  see: water, water management
 
 fresh water:
   da: ferskvand
@@ -1123,17 +1124,29 @@ seawater:
   broader: water
 
 groundwater level:
+  bg: ниво на подземните води
+  cs: hladina podzemní vody
   da: grundvandsstand
   de: Grundwasserstand, Grundwasserspiegel
+  el: στάθμη υπόγειων υδάτων
   en: groundwater level, water table
   es: nivel freático, nivel piezométrico
+  et: põhjavee tase
+  fi: pohjaveden pinnankorkeus
   fr: niveau piézométrique
+  hr: razina podzemne vode
   hu: talajvízszint, talajvízszintek
   it: livello di falda, soggiacenza
-  nl: grondwaterstand, grondwaterpeil
+  lt: gruntinio vandens lygis
+  lv: gruntsūdens līmenis
+  nl: grondwaterstand, grondwaterpeil, grondwaterhoogte
   pl: poziom wód gruntowych
+  pt: nível freático
+  ro: nivel freatic
+  sk: hladina podzemnej vody
+  sl: gladina podzemne vode
   sv: grundvattennivå, grundvattennivåer
-  see: groundwater, piezometer, water well, aquifer
+  see: groundwater, piezometer, water well, aquifer, hydrogeology
   broader: groundwater
 
 mud:
@@ -1206,21 +1219,21 @@ bog:
   de: Moor, Hochmoor
   en: bog, peatland
   es: turbera
-  et: turbamaa, raba
-  fi: turvemaa, räme
+  et: turbamaa, raba, soo
+  fi: turvemaa, räme, suo
   fr: tourbière
   ga: portach, portaigh, móinteach
   hu: láp
   it: torbiera
-  lt: durpynas
-  lv: kūdrājs
+  lt: durpynas, pelkė
+  lv: kūdrājs, purvs
   nl: veengebied, hoogveen, veen
   pl: torfowisko
   pt: turfeira
   ro: turbărie
   sk: rašelinisko
   sl: barje
-  sv: torvmark, mossar
+  sv: torvmark, mossar, myr
   see: peat, wetland, marsh
   broader: wetland
 
@@ -1332,7 +1345,7 @@ terrain:
   it: ?terreno
   nl: ?terrein
   pl: ?teren
-  see: elevation
+  see: elevation, topography, landform
   see nl: maaiveld
 
 sand:
@@ -1426,7 +1439,7 @@ geological map:
   sk: geologická mapa
   sl: geološka karta
   sv: geologisk karta
-  see: geology, borehole, rock, geologist
+  see: geology, borehole, rock, geologist, soil map
   broader: geology
 
 rockfall:
@@ -1508,7 +1521,7 @@ hazard map:
   sk: mapa rizík, mapa ohrozenia
   sl: karta tveganja, karta nevarnosti
   sv: riskkarta, farokarta
-  see: emergency mapping
+  see: emergency mapping, flood mapping, flood risk
 
 burnt area:
   de: Brandfläche, Waldbrandfläche
@@ -1529,7 +1542,7 @@ storm damage:
   it: danni da maltempo
   nl: stormschade
   pl: szkody burzowe
-  see: storm
+  see: storm, forest damage
 
 household waste:
   bg: битови отпадъци
@@ -1544,14 +1557,27 @@ household waste:
   broader: waste
 
 municipal waste:
+  cs: komunální odpad
+  da: kommunalt affald
   de: Siedlungsabfälle
+  el: αστικά απόβλητα
   en: municipal waste
   es: residuos urbanos, residuos municipales
   et: olmejäätmed
+  fi: yhdyskuntajäte
   fr: déchets municipaux
+  hr: komunalni otpad
+  hu: települési hulladék
   it: rifiuti urbani
+  lt: komunalinės atliekos
+  lv: sadzīves atkritumi
   nl: stedelijk afval
   pl: odpady komunalne
+  pt: resíduos urbanos
+  ro: deșeuri municipale
+  sk: komunálny odpad
+  sl: komunalni odpadki
+  sv: kommunalt avfall
   see: household waste
   broader: waste
 
@@ -1611,9 +1637,9 @@ underground container:
   es: contenedor soterrado
   fr: conteneur enterré
   it: cassonetto interrato
-  nl: ondergrondse container
+  nl: ondergrondse container, sorteerstraat, sorteerstraatje
   pl: pojemnik podziemny
-  see: waste container
+  see: waste container, waste sorting
   broader: waste container
 
 litter:
@@ -1708,7 +1734,7 @@ industrial noise:
   es: ruido industrial
   fr: bruit industriel
   it: rumore industriale
-  nl: industrielawaai
+  nl: industrielawaai, geluid industrie, industriegeluid, geluidsbelastingskaart industrie
   pl: hałas przemysłowy
   see: noise
   broader: noise
@@ -1733,13 +1759,15 @@ nature park:
   fr: parc naturel, parc naturel régional, parcs naturels
   hr: park prirode
   hu: natúrpark
-  it: parco naturale, parco regionale
+  it: parco naturale, parco regionale, parchi regionali
+  lt: regioninis parkas
   lv: dabas parks
   mt: park naturali
   nl: natuurpark, landschapspark
   pl: park krajobrazowy
   pt: parque natural, parques naturais
   ro: parc natural, parcuri naturale
+  sl: regijski park
   see: protected area, national park, protected landscape, biosphere reserve
   broader: protected area
 
@@ -1822,8 +1850,8 @@ endangered species:
   da: truede arter
   de: bedrohte Arten, gefährdete Arten
   el: απειλούμενα είδη
-  en: endangered species, threatened species
-  es: especies amenazadas
+  en: endangered species, threatened species, endangered animals
+  es: especies amenazadas, peligro de extinción
   et: ohustatud liigid
   fi: uhanalaiset lajit
   fr: espèces menacées
@@ -1999,18 +2027,26 @@ tree species:
   broader: tree
 
 tree inventory:
-  bg: кадастър на дърветата
+  bg: кадастър на дърветата, регистър на дърветата
+  cs: inventarizace stromů
+  da: træregister
   de: Baumkataster, Baumbestand, Baumstandorte
+  el: μητρώο δέντρων
   en: tree inventory, tree register
   es: inventario de arbolado
   et: puude register
   fi: puurekisteri
   fr: inventaire des arbres, patrimoine arboré
+  hr: katastar stabala
   hu: fakataszter
   it: censimento alberi, censimento arboreo, patrimonio arboreo
+  lt: medžių inventorizacija
   lv: koku inventarizācija
   nl: bomenbestand, bomeninventaris, bomenkaart
   pl: inwentaryzacja drzew
+  pt: inventário arbóreo
+  ro: registrul arborilor
+  sk: inventarizácia stromov
   sl: kataster dreves
   sv: trädinventering
   see: tree, urban trees, tree planting, tree felling, street tree, pruning
@@ -2043,7 +2079,7 @@ street tree:
   nl: straatbomen, laanbomen
   pl: drzewa przyuliczne
   sv: gatuträd
-  see: tree, urban trees, tree inventory, tree planting, tree felling, pruning
+  see: tree, urban trees, tree inventory, tree planting, tree felling, pruning, tree pit
   broader: urban trees
 
 tree trunk:
@@ -2061,7 +2097,7 @@ depaving:
   es: despavimentación
   fr: désimperméabilisation
   it: depavimentazione
-  nl: ontharding
+  nl: ontharding, ontharden
   pl: odbetonowanie
   see: soil sealing
   see nl: tegelwippen
@@ -2542,28 +2578,28 @@ crane bird:
 sheep:
   bg: овце
   cs: ovce
-  da: ?får
-  de: Schaf, Schafe
+  da: ?får, fårehold
+  de: Schaf, Schafe, Schafhaltung
   el: πρόβατα
   en: sheep
   es: oveja, ovino, ovejas
-  et: lambad, lammas
+  et: lambad, lammas, lambakasvatus
   fi: lampaat, lammas
   fr: mouton, ovin, brebis, ovins, moutons
   ga: caoirigh
   hr: ovce
-  hu: juh, birka, birkák
+  hu: juh, birka, birkák, juhászat
   it: pecora, ovini, pecore
   lt: avys
-  lv: aitas
+  lv: aitas, aitkopība
   mt: nagħaġ, nagħġa
   nl: schaap, schapen
   pl: owca, owce, owiec
   pt: ovinos, ovelhas
   ro: ovine, oi, oaie
   sk: ovce
-  sl: ovce
-  sv: ?får
+  sl: ovce, ovčereja
+  sv: ?får, fårskötsel
   see: sheep and goats, goat, lamb
   broader: sheep and goats
 
@@ -2605,7 +2641,7 @@ dairy cow:
   nl: melkkoeien, melkvee
   pl: krowy mleczne
   sv: mjölkkor
-  see: cattle, dairy farm, calf, beef, bull
+  see: cattle, dairy farm, calf, beef, bull, milk
   broader: cattle
 
 dairy farm:
@@ -2615,9 +2651,10 @@ dairy farm:
   fr: exploitation laitière
   hu: tehenészet
   it: allevamento da latte
+  lv: piena lopkopība
   nl: melkveebedrijf
   pl: gospodarstwo mleczne
-  see: dairy cow
+  see: dairy cow, cattle
   broader: farm
 
 calf:
@@ -2963,19 +3000,22 @@ horticulture:
   it: orticoltura
   nl: tuinbouw
   pl: ogrodnictwo
-  see: flowers
+  see: flowers, ornamental plants
   broader: agriculture
 
 winery:
   bg: винарна
+  da: vingård
   de: Weingut, Kellerei
-  el: οινοποιείο
+  el: οινοποιείο, οινοποιία
   en: winery
   es: bodega
   fi: viinitila
   fr: domaine viticole
   hr: vinarija
+  hu: borászat
   it: azienda vinicola, cantina
+  lt: vyninė
   lv: vīna darītava
   nl: wijnmakerij, wijndomein
   pl: winiarnia
@@ -3021,12 +3061,12 @@ brewery:
   hr: pivovara
   hu: sörfőzde, sörgyár
   it: birrificio, birrifici
-  lt: alaus darykla
+  lt: alaus darykla, darykla
   lv: alus darītava
   mt: birrerija
   nl: brouwerij
   pl: browar
-  ro: fabrică de bere
+  ro: fabrică de bere, berărie
   sk: pivovar
   sl: pivovarna
   sv: bryggeri, ölbryggeri
@@ -3083,7 +3123,7 @@ olive oil:
   sk: olivový olej
   sl: oljčno olje
   sv: olivolja
-  see: olive, olive grove, olive mill
+  see: olive, olive grove, olive mill, oil mill
   broader: edible oil
 
 wheat:
@@ -3286,8 +3326,8 @@ sugar beet:
   lv: cukurbietes, cukurbiešu
   nl: suikerbiet
   pl: burak cukrowy
-  pt: beterraba sacarina
-  ro: sfeclă de zahăr
+  pt: beterraba sacarina, beterraba
+  ro: sfeclă de zahăr, sfeclă
   sk: cukrová repa
   sl: sladkorna pesa
   sv: sockerbetor
@@ -4419,7 +4459,7 @@ fish catch:
   it: pescato
   nl: visvangst
   pl: połowy
-  see: fish landings
+  see: fish landings, fishery
   broader: fishery
 
 fish auction:
@@ -4437,10 +4477,10 @@ food additive:
   da: tilsætningsstoffer
   de: Zusatzstoff, Zusatzstoffe
   en: food additive, food additives
-  es: aditivo alimentario, aditivos alimentarios
+  es: aditivo alimentario, aditivos alimentarios, aditivos
   et: lisaained
   fi: lisäaineet
-  fr: additif alimentaire, additifs alimentaires
+  fr: additif alimentaire, additifs alimentaires, additifs
   hr: prehrambeni aditivi
   hu: adalékanyag
   it: additivi alimentari
@@ -4448,7 +4488,7 @@ food additive:
   lv: pārtikas piedevas
   nl: E-nummers, voedseladditieven
   pl: dodatki do żywności
-  pt: aditivos alimentares
+  pt: aditivos alimentares, aditivos
   ro: aditivi alimentari
   sk: prídavné látky, éčka, prídavných látok, éčok
   sv: livsmedelstillsatser
@@ -4521,7 +4561,8 @@ building footprint:
   broader: building
 
 suburb:
-  cs: předměstí
+  bg: крайградска зона
+  cs: předměstí, příměstská oblast
   da: forstad
   de: Vorort, Stadtrand, Vorstadt
   el: προάστιο, προάστια
@@ -4533,14 +4574,14 @@ suburb:
   ga: bruachbhaile
   hr: predgrađe
   hu: külváros
-  it: periferia, sobborgo
+  it: periferia, sobborgo, periferie
   lt: priemiestis, priemiesčiai
-  lv: priekšpilsēta
+  lv: priekšpilsēta, piepilsēta
   mt: subborg
   nl: voorstad, buitenwijk, stadsrand, voorsteden
   pl: przedmieście, peryferie
-  pt: subúrbio
-  ro: suburbie
+  pt: subúrbio, periferia
+  ro: suburbie, periferie
   sk: predmestie
   sl: predmestje, predmestij
   sv: förort, förstad
@@ -4609,7 +4650,7 @@ hot day:
   it: giorni caldi
   nl: tropische dagen, hittedagen
   pl: dni upalne
-  see: heatwave
+  see: heatwave, tropical night
 
 snow depth:
   da: snedybde
@@ -4634,7 +4675,7 @@ extreme weather:
   it: eventi meteo estremi
   nl: extreem weer
   pl: ekstremalne zjawiska pogodowe
-  see: storm
+  see: storm, weather warning
   broader: weather
 
 climate zone:
@@ -4645,17 +4686,17 @@ climate zone:
   it: zona climatica
   nl: klimaatzone
   pl: strefa klimatyczna
+  see: climate
 
 climate plan:
   de: Klimaschutzkonzept, Klimaplan
   en: climate plan
   es: plan climático, PACES
   fr: plan climat, PCAET
-  it: piano clima, PAESC
+  it: piano clima, PAESC, PAES
   nl: klimaatplan, klimaatactieplan
   pl: plan klimatyczny
   see: climate change
-  see it: PAES
   broader: climate action
 
 carbon:
@@ -4678,7 +4719,7 @@ carbon sink:
   pl: pochłanianie CO2
   pt: sumidouro de carbono
   sv: kolsänka
-  see: carbon capture, carbon offset
+  see: carbon capture, carbon offset, carbon farming
 
 smoke:
   de: Rauch
@@ -4729,7 +4770,7 @@ emission inventory:
   it: inventario delle emissioni, inventario emissioni
   nl: emissie-inventaris, emissieregistratie
   pl: inwentaryzacja emisji
-  see: emission
+  see: emission, carbon footprint, greenhouse gas
   broader: emission
 
 soil remediation:
@@ -4737,10 +4778,11 @@ soil remediation:
   de: Bodensanierung, Altlastensanierung
   en: soil remediation, land remediation
   es: descontaminación de suelos
-  fr: dépollution des sols
-  it: bonifica dei siti, bonifica ambientale
+  fr: dépollution des sols, dépollution
+  it: bonifica dei siti, bonifica ambientale, bonifiche
   nl: bodemsanering
   pl: remediacja, rekultywacja
+  ro: decontaminare
   sv: marksanering, sanera mark
   see: contaminated site
 
@@ -4753,7 +4795,7 @@ soil quality:
   it: qualità del suolo
   nl: bodemkwaliteit
   pl: jakość gleby, bonitacja
-  see: soil analysis
+  see: soil analysis, soil fertility
   see nl: bodemkwaliteitskaart
 
 organic matter:
@@ -4824,6 +4866,7 @@ nitrite:
   it: nitriti
   nl: nitriet
   pl: azotyny
+  see: water quality
 
 ammonium:
   de: Ammonium
@@ -4833,6 +4876,7 @@ ammonium:
   it: ammonio
   nl: ammonium
   pl: jon amonowy
+  see: water quality
 
 potassium:
   de: Kalium
@@ -4862,6 +4906,7 @@ conductivity:
   it: conducibilità
   nl: geleidbaarheid
   pl: przewodność
+  see: water quality
 
 suspended solids:
   de: Schwebstoffe
@@ -4871,6 +4916,7 @@ suspended solids:
   it: solidi sospesi
   nl: zwevende stof
   pl: zawiesina
+  see: water quality
 
 surface runoff:
   de: Oberflächenabfluss
@@ -4908,24 +4954,33 @@ flash flood:
   broader: flood
 
 flood risk:
+  bg: риск от наводнения
+  cs: povodňové riziko
   da: oversvømmelsesrisiko, oversvømmelsesrisici
   de: Hochwasserrisiko, Hochwassergefahr
-  el: πλημμυρικός κίνδυνος
+  el: πλημμυρικός κίνδυνος, κίνδυνος πλημμύρας
   en: flood risk
   es: riesgo de inundación
+  et: üleujutusohuga alad, üleujutusrisk
   fi: tulvariski
   fr: risque d'inondation
-  hu: árvízveszély
-  it: rischio idraulico, rischio alluvioni, pericolosità idraulica
+  ga: riosca tuilte
+  hr: rizik od poplava
+  hu: árvízveszély, árvízkockázat
+  it: rischio idraulico, rischio alluvioni, pericolosità idraulica, PGRA
+  lt: potvynių rizika
+  lv: plūdu risks
+  mt: riskju ta' għargħar
   nl: overstromingsrisico, overstromingsgevaar
   pl: ryzyko powodziowe, zagrożenie powodziowe
+  pt: risco de inundação
   ro: risc de inundații
-  sl: poplavna nevarnost
+  sk: povodňové riziko
+  sl: poplavna nevarnost, poplavna ogroženost
   sv: översvämningsrisk
-  see: flood, flood protection, floodplain, flood mapping
-  see it: PGRA
-  see nl: watertoets
+  see: flood, flood protection, floodplain, flood mapping, flooded areas, hazard map, heavy rain hazard map, emergency mapping
   broader: flood
+  see nl: watertoets
 
 fire danger:
   de: Waldbrandgefahr, Brandgefahr, Waldbrandgefahrenstufe
@@ -4963,7 +5018,7 @@ volcanic eruption:
   hr: erupcija vulkana
   it: eruzione, eruzione vulcanica
   nl: vulkaanuitbarsting
-  pl: erupcja wulkanu
+  pl: erupcja wulkanu, erupcja
   pt: erupção vulcânica
   ro: erupție vulcanică
   sv: vulkanutbrott
@@ -5218,7 +5273,7 @@ forest cover:
   it: superficie forestale, superficie boscata, aree boscate
   nl: bosoppervlakte, bosareaal
   pl: lesistość, powierzchnia lasów
-  see: forest
+  see: forest, forest map
   broader: forest
 
 forest type:
@@ -5351,15 +5406,13 @@ seedling:
 
 flowering:
   de: Blüte, Blütezeit
-  en: flowering
+  en: flowering, blossom
   es: floración
   fr: floraison
   it: fioritura
-  nl: bloei
+  nl: bloei, bloesem
   pl: kwitnienie
   see: plant phenology
-  see en: blossom
-  see nl: bloesem
   broader: plant phenology
 
 rose:
@@ -5551,6 +5604,7 @@ sighting:
   it: avvistamento
   nl: ?waarneming
   pl: obserwacje przyrodnicze
+  see: species occurrence
 
 bird count:
   da: fugletælling
@@ -5795,6 +5849,7 @@ predator:
   it: predatore
   nl: roofdier
   pl: drapieżnik
+  see: large carnivores
   broader: wildlife
 
 ungulates:
@@ -5831,11 +5886,10 @@ hunting season:
   en: hunting season
   es: temporada de caza
   fr: saison de chasse
-  it: stagione venatoria
+  it: stagione venatoria, calendario venatorio
   nl: jachtseizoen
   pl: sezon łowiecki
   see: hunting
-  see it: calendario venatorio
 
 closed season:
   de: Schonzeit
@@ -5863,6 +5917,7 @@ wildlife rescue centre:
   it: centro recupero animali selvatici
   nl: wildopvang, vogelopvang
   pl: ośrodek rehabilitacji zwierząt
+  see: animal shelter
 
 stranding:
   de: Strandung
@@ -6145,7 +6200,7 @@ livestock numbers:
   it: consistenza del bestiame, patrimonio zootecnico, capi allevati, capi di bestiame, consistenza allevamenti, numero capi
   nl: veestapel, dieraantallen
   pl: pogłowie
-  see: livestock
+  see: livestock, livestock unit
   broader: livestock
 
 livestock unit:
@@ -6156,6 +6211,7 @@ livestock unit:
   it: unità di bestiame adulto, UBA
   nl: grootvee-eenheid
   pl: duża jednostka przeliczeniowa, DJP
+  see: livestock numbers
 
 lamb:
   bg: агнета
@@ -6229,10 +6285,9 @@ factory farming:
   es: ganadería intensiva, macrogranja
   fr: élevage intensif
   it: allevamento intensivo
-  nl: intensieve veehouderij
+  nl: intensieve veehouderij, megastal
   pl: ferma przemysłowa
   see: livestock
-  see nl: megastal
   broader: livestock
 
 free range:
@@ -6394,6 +6449,7 @@ crop yield:
   et: saagikus
   fi: satotaso
   fr: rendement agricole, rendement des cultures
+  ga: táirgeacht barr
   hr: prinos usjeva
   hu: terméshozam, termésátlag, terméshozamok
   it: resa agricola, resa per ettaro
@@ -6405,7 +6461,7 @@ crop yield:
   ro: randament agricol
   sk: hektárový výnos
   sv: hektarskörd
-  see: harvest, crop production, grape harvest
+  see: harvest, crop production, grape harvest, yield forecast
   broader: harvest
 
 crop production:
@@ -6516,7 +6572,7 @@ food consumption:
 
 ingredient:
   da: ingredienser
-  de: Zutat, Zutaten
+  de: Zutat, Zutaten, Inhaltsstoffe
   el: συστατικά τροφίμων
   en: ingredient, ingredients
   es: ingrediente, ingredientes
@@ -6915,7 +6971,7 @@ waste treatment:
   it: trattamento rifiuti
   nl: afvalverwerking
   pl: przetwarzanie odpadów
-  see: waste
+  see: waste, waste operator
   broader: waste management
 
 recycling rate:
@@ -7137,7 +7193,7 @@ map legend:
 national border:
   bg: държавна граница
   cs: hranice státu
-  de: Staatsgrenze
+  de: Staatsgrenze, Landesgrenze
   en: national border
   es: frontera nacional
   fr: frontière nationale
@@ -7148,7 +7204,7 @@ national border:
   pl: granica państwa, granica kraju
   sk: hranice štátu
   sl: državna meja
-  see: boundary, border control, administrative division, municipal boundary, border crossing, Schengen
+  see: boundary, border control, administrative division, municipal boundary, border crossing, Schengen, administrative boundary
   broader: boundary
 
 infrared:
@@ -7335,7 +7391,7 @@ air monitoring station:
   nl: luchtmeetnet, meetstations luchtkwaliteit, meetpunten luchtkwaliteit
   pl: czujniki smogu, czujniki powietrza
   see: air quality, monitoring station
-  broader: monitoring station
+  broader: air quality
 
 green adoption:
   de: Grünpatenschaft, Beetpatenschaft

@@ -75,7 +75,7 @@ newborn:
   sk: novorodenec, novorodenci
   sl: novorojenček, novorojenčka
   sv: nyfödda
-  see: birth, date of birth, fertility
+  see: birth, date of birth, fertility, birth weight
   broader: baby
 
 toddler:
@@ -189,7 +189,7 @@ married:
   it: coniugati, sposati
   nl: gehuwd, gehuwden, getrouwd
   pl: żonaci, zamężne
-  see: marital status
+  see: marital status, marriage
   broader: marital status
 
 divorced:
@@ -216,9 +216,9 @@ civil wedding:
   it: rito civile
   nl: burgerlijk huwelijk
   pl: ślub cywilny
-  see: marriages
-  see it: matrimoni per rito
+  see: marriage, wedding, church wedding
   broader: wedding
+  see it: matrimoni per rito
 
 church wedding:
   de: kirchliche Trauung
@@ -228,7 +228,7 @@ church wedding:
   it: matrimonio religioso, rito religioso
   nl: kerkelijk huwelijk
   pl: ślub kościelny, małżeństwa wyznaniowe
-  see: marriages, civil wedding
+  see: marriage, civil wedding
   broader: wedding
 
 wedding venue:
@@ -256,8 +256,8 @@ mixed marriage:
   it: matrimoni misti
   nl: gemengd huwelijk
   pl: małżeństwa mieszane
-  see: marriages
-  broader: marriages
+  see: marriage
+  broader: marriage
 
 marriage banns:
   de: Ehe-Aufgebot
@@ -267,6 +267,7 @@ marriage banns:
   it: pubblicazioni di matrimonio
   nl: ondertrouw, huwelijksaangifte
   pl: zapowiedzi ślubne
+  see: marriage certificate
 
 age at marriage:
   de: Heiratsalter
@@ -276,6 +277,7 @@ age at marriage:
   it: età degli sposi, età al matrimonio
   nl: huwelijksleeftijd
   pl: wiek nowożeńców
+  see: marriage rate
 
 length of marriage:
   de: Ehedauer
@@ -294,7 +296,7 @@ newlyweds:
   it: sposi
   nl: huwenden, bruidspaar
   pl: nowożeńcy
-  see: marriages
+  see: marriage
 
 marriage rate:
   de: Heiratsziffer
@@ -304,8 +306,8 @@ marriage rate:
   it: nuzialità
   nl: huwelijkscijfer
   pl: współczynnik małżeństw
-  see: marriages
-  broader: marriages
+  see: marriage, age at marriage
+  broader: marriage
 
 births outside marriage:
   de: nichteheliche Geburten
@@ -315,6 +317,7 @@ births outside marriage:
   it: nati fuori dal matrimonio
   nl: buitenechtelijke geboorten
   pl: urodzenia pozamałżeńskie
+  see: birth
 
 death certificate:
   da: dødsattest
@@ -343,7 +346,7 @@ marriage certificate:
   pt: certidão de casamento
   ro: certificat de căsătorie
   sk: sobášny list
-  see: civil registry, marriages, population register, residence registration, birth certificate, residence certificate
+  see: civil registry, marriage, population register, residence registration, birth certificate, residence certificate, marriage banns
   broader: official certificate
 
 residence certificate:
@@ -367,7 +370,7 @@ deregistration of residence:
   it: cancellazioni anagrafiche, cancellati dall'anagrafe
   nl: ambtshalve schrapping
   pl: wymeldowania
-  see: emigrants, change of residence
+  see: emigration, change of residence
 
 moving house:
   bg: премествам се
@@ -393,21 +396,6 @@ moving house:
   see: change of residence, residence registration, moving company
   broader: change of residence
 
-immigrants:
-  de: Einwanderer, Zuwanderer, Zuwanderung, Einwanderung, Zugewanderte
-  en: immigrants, immigrant, immigration
-  es: inmigrantes, inmigración, población inmigrante
-  et: immigrandid
-  fr: immigrés, immigration, population immigrée
-  ga: inimircigh
-  it: immigrati, immigrazione, popolazione immigrata
-  lv: imigranti
-  nl: immigranten, immigratie, inwijking
-  pl: imigranci, imigracja
-  pt: população imigrante
-  see: migration, foreign population, immigration, emigration, emigrants, migration background
-  broader: migration
-
 dual citizenship:
   de: doppelte Staatsbürgerschaft, Doppelstaatler
   en: dual citizenship, dual nationality
@@ -419,7 +407,7 @@ dual citizenship:
   pl: podwójne obywatelstwo
   pt: dupla nacionalidade
   ro: dublă cetățenie
-  see: nationality, citizenship, citizen, naturalisation
+  see: citizenship, citizen, naturalisation
   broader: citizenship
 
 EU citizens:
@@ -445,7 +433,7 @@ third-country nationals:
   broader: foreign population
 
 asylum application:
-  de: Asylantrag, Asylanträge
+  de: Asylantrag, Asylanträge, Asylverfahren
   en: asylum application, asylum claim
   es: solicitud de asilo
   fr: demande d'asile
@@ -453,7 +441,6 @@ asylum application:
   nl: asielaanvraag, asielaanvragen, asielverzoek
   pl: wniosek o azyl, wnioski o azyl
   see: refugee, international protection, asylum, asylum seeker, refugee shelter
-  see de: Asylverfahren
   broader: asylum
 
 international protection:
@@ -486,6 +473,7 @@ irregular migration:
   mt: migranti irregolari
   nl: ongedocumenteerden, illegale migratie
   pl: nielegalna migracja
+  see: deportation
   broader: migration
 
 permanent residence:
@@ -533,7 +521,7 @@ ethnicity:
   it: etnia
   nl: etniciteit
   pl: etniczność
-  see: ethnic minority, minority
+  see: ethnic minority, minority, ethnic group
 
 Roma people:
   bg: роми
@@ -594,12 +582,12 @@ median age:
   it: età mediana
   nl: mediane leeftijd
   pl: mediana wieku
-  see: average age
+  see: average age, age structure
   broader: average age
 
 dependency ratio:
-  de: Abhängigkeitsquotient, Gesamtquotient
-  en: dependency ratio
+  de: Abhängigkeitsquotient, Gesamtquotient, Altersquotient
+  en: dependency ratio, old-age dependency ratio
   es: tasa de dependencia, índice de dependencia
   fi: huoltosuhde, huoltosuhteen
   fr: rapport de dépendance
@@ -633,6 +621,7 @@ very old people:
   it: grandi anziani, ultraottantenni
   nl: hoogbejaarden
   pl: osoby sędziwe
+  see: centenarian
   broader: older people
 
 young adults:
@@ -654,7 +643,7 @@ families with children:
   it: famiglie con figli, coppie con figli
   nl: gezinnen met kinderen, huishoudens met kinderen
   pl: rodziny z dziećmi
-  see: family
+  see: family, number of children, household type, large family, single parent
   broader: family
 
 number of children:
@@ -665,6 +654,7 @@ number of children:
   it: numero di figli
   nl: kindertal, aantal kinderen
   pl: liczba dzieci
+  see: families with children, household size
 
 paternity:
   de: Vaterschaft, Vaterschaftsanerkennung
@@ -727,7 +717,7 @@ childminder:
   fi: perhepäivähoitaja, perhepäivähoito
   fr: assistante maternelle
   it: nido familiare, tagesmutter, nidi famiglia
-  nl: onthaalouder, gastouder, gastouderopvang, gezinsopvang
+  nl: onthaalouder, gastouder, gastouderopvang, gezinsopvang, onthaalmoeder
   pl: dzienny opiekun, opiekunki dzienne, dzienni opiekunowie, opiekun dzienny
   sv: dagmamma
   see: kindergarten, babysitting
@@ -740,7 +730,7 @@ childcare places:
   it: posti nido, posti asili nido
   nl: opvangplaatsen, kindplaatsen
   pl: miejsca w żłobkach, miejsca w przedszkolach
-  see: kindergarten
+  see: kindergarten, childcare coverage
   broader: kindergarten
 
 pre-school education:
@@ -858,9 +848,9 @@ pension amount:
   it: importo delle pensioni, importo medio pensioni, pensioni importo, importo pensioni
   nl: pensioenbedrag
   pl: wysokość emerytur, przeciętna emerytura
-  see: pension
-  see it: reddito pensionistico, classi di importo
+  see: pension, pension spending
   broader: pension
+  see it: reddito pensionistico, classi di importo
 
 orphan's pension:
   de: Waisenrente
@@ -874,7 +864,7 @@ orphan's pension:
   broader: survivor's pension
 
 benefit recipients:
-  de: Leistungsempfänger, Leistungsbezieher, Leistungsberechtigte
+  de: Leistungsempfänger, Leistungsbezieher, Leistungsberechtigte, Sozialhilfeempfänger
   en: benefit recipients, claimants
   es: perceptores
   fr: allocataires
@@ -945,7 +935,7 @@ food aid:
   ro: ajutor alimentar
   sk: potravinová pomoc
   sl: pomoč v hrani
-  see: food vouchers, food bank, social grocery, soup kitchen
+  see: food vouchers, food bank, social grocery, soup kitchen, food insecurity
 
 food vouchers:
   de: Lebensmittelgutschein
@@ -1038,7 +1028,7 @@ debt counselling:
   pl: doradztwo dla zadłużonych
   sk: dlhové poradenstvo
   sv: skuldrådgivning, budget- och skuldrådgivning
-  see: overindebtedness, financial advice, counselling, financial literacy, psychological support, crisis line, helpline
+  see: overindebtedness, financial advice, counselling, financial literacy, psychological support, crisis line
   broader: counselling
 
 social worker:
@@ -1065,16 +1055,6 @@ social worker:
   sl: socialni delavec
   sv: socialsekreterare
   see: social services
-
-helpline:
-  de: Telefonseelsorge, Hilfetelefon
-  en: helpline, crisis line
-  es: teléfono de ayuda
-  fr: ligne d'écoute
-  it: telefono amico
-  pl: telefon zaufania
-  see: counselling, psychological support, crisis line, debt counselling
-  broader: counselling
 
 crisis intervention:
   de: Krisenintervention, Krisendienst
@@ -1125,7 +1105,7 @@ people needing care:
   it: non autosufficienti
   nl: zorgbehoevenden
   pl: osoby niesamodzielne
-  see: nursing care
+  see: nursing care, care level, care allowance
 
 care home places:
   de: Pflegeplätze, Heimplätze, Pflegeheimplätze
@@ -1216,7 +1196,7 @@ wheelchair:
   lv: ratiņkrēsls
   mt: siġġu tar-roti, wheelchair
   nl: rolstoel
-  pl: wózek inwalidzki, wózki inwalidzkie
+  pl: wózek inwalidzki, wózki inwalidzkie, wózek dla niepełnosprawnych
   pt: cadeira de rodas
   ro: scaun rulant, scaun cu rotile
   sk: invalidný vozík
@@ -1278,7 +1258,7 @@ hospital admission:
   it: ricoveri, ospedalizzazione
   nl: ziekenhuisopname, hospitalisatie
   pl: hospitalizacja
-  see: hospital discharge
+  see: hospital discharge, hospital stays, inpatient
   broader: hospital stays
 
 inpatient:
@@ -1360,7 +1340,7 @@ psychiatric hospital:
   it: ospedale psichiatrico
   nl: psychiatrisch ziekenhuis
   pl: szpital psychiatryczny
-  see: mental health
+  see: mental health, compulsory treatment
   broader: hospital
 
 health facility:
@@ -1383,7 +1363,7 @@ doctor's practice:
   nl: artsenpraktijk, dokterspraktijk
   pl: gabinet lekarski, praktyka lekarska
   ro: cabinet medical
-  see: doctor, general practitioner, health centre
+  see: doctor, general practitioner, health centre, doctor's visit
   broader: health facility
 
 medical specialty:
@@ -1403,6 +1383,7 @@ doctor's visit:
   it: visita medica
   nl: doktersbezoek
   pl: porada lekarska, wizyta lekarska
+  see: medical appointment, doctor's practice
   see it: visite specialistiche
   see nl: huisartsbezoek
 
@@ -1413,7 +1394,7 @@ primary care:
   fr: soins primaires
   it: cure primarie, assistenza primaria
   nl: eerstelijnszorg
-  pl: podstawowa opieka zdrowotna, POZ
+  pl: podstawowa opieka zdrowotna, POZ, przychodnia POZ
   pt: cuidados primários
   sv: primärvård
   see: general practitioner, health centre
@@ -1425,9 +1406,8 @@ doctor shortage:
   es: falta de médicos
   fr: désert médical
   it: carenza di medici
-  nl: artsentekort
+  nl: artsentekort, huisartsentekort
   pl: niedobór lekarzy
-  see nl: huisartsentekort
   broader: labour shortage
 
 junior doctor:
@@ -1438,6 +1418,7 @@ junior doctor:
   it: specializzandi
   nl: arts-assistent
   pl: lekarz rezydent
+  see: specialist training
   broader: doctor
 
 medical referral:
@@ -1478,6 +1459,7 @@ patient satisfaction:
   it: soddisfazione dei pazienti
   nl: patiënttevredenheid
   pl: satysfakcja pacjentów
+  see: hospital quality
 
 living will:
   de: Patientenverfügung
@@ -1641,7 +1623,7 @@ perinatal mortality:
   it: mortalità perinatale
   nl: perinatale sterfte
   pl: umieralność okołoporodowa
-  see: infant mortality, neonatal mortality
+  see: infant mortality, neonatal mortality, stillbirth
   broader: infant mortality
 
 neonatal mortality:
@@ -1718,7 +1700,7 @@ confirmed cases:
   it: casi positivi, contagiati
   nl: bevestigde gevallen, positief getest
   pl: potwierdzone przypadki
-  see: infectious disease
+  see: infectious disease, COVID-19
 
 recovered patients:
   de: Genesene
@@ -2299,7 +2281,7 @@ CT scan:
   es: tomografía computarizada
   et: kompuutertomograafia
   fi: tietokonetomografia
-  fr: tomodensitométrie
+  fr: tomodensitométrie, scanner médical
   hr: CT
   hu: CT
   it: tomografia computerizzata, TAC
@@ -2406,10 +2388,9 @@ oral health:
   es: salud bucodental
   fr: santé bucco-dentaire
   it: salute orale
-  nl: mondgezondheid
+  nl: mondgezondheid, mondzorg
   pl: zdrowie jamy ustnej
-  see: dentist
-  see nl: mondzorg
+  see: dentist, teeth
 
 paramedic:
   bg: парамедик
@@ -2476,7 +2457,7 @@ pharmaceutical spending:
   it: spesa farmaceutica
   nl: geneesmiddelenuitgaven
   pl: wydatki na leki
-  see: health expenditure
+  see: health expenditure, medicine prices
   broader: health expenditure
 
 reimbursed medicines:
@@ -2488,7 +2469,7 @@ reimbursed medicines:
   nl: terugbetaalde geneesmiddelen
   pl: leki refundowane, refundacja leków
   ro: medicamente compensate
-  see: medicine
+  see: medicine, medicine prices
   broader: medicine
 
 over-the-counter medicine:
@@ -2520,6 +2501,7 @@ opioid:
   it: oppioidi, oppiacei
   nl: opioïden, opiaten
   pl: opioidy
+  broader: medicine
 
 heroin:
   de: Heroin
@@ -2638,11 +2620,10 @@ school starters:
   es: alumnos de primero de primaria
   fi: ekaluokka
   fr: élèves de CP
-  it: alunni di prima elementare
+  it: alunni di prima elementare, iscritti alla prima classe
   nl: eersteklassers
   pl: pierwszoklasiści
   see: pupil
-  see it: iscritti alla prima classe
   broader: pupil
 
 year group:
@@ -2896,7 +2877,7 @@ homework help:
   it: aiuto compiti
   nl: huiswerkbegeleiding
   pl: pomoc w lekcjach
-  see: homework
+  see: homework, tutoring
   broader: tutoring
 
 grade point average:
@@ -2986,6 +2967,7 @@ enrolment rate:
   it: tasso di scolarità
   nl: onderwijsdeelname
   pl: współczynnik skolaryzacji, skolaryzacja
+  see: enrolment
 
 foreign language:
   bg: чужд език
@@ -3053,6 +3035,8 @@ distance learning:
   it: didattica a distanza
   nl: afstandsonderwijs
   pl: nauczanie zdalne, kształcenie na odległość
+  see: e-learning
+  broader: e-learning
 
 apprentice:
   de: Auszubildende, Azubi, Lehrling
@@ -3064,10 +3048,10 @@ apprentice:
   mt: apprentice
   nl: leerjongen, leercontract
   pl: praktyczna nauka zawodu
-  see: vocational training, internship, apprenticeship, vocational school, higher vocational education
+  see: vocational training, internship, apprenticeship, vocational school, higher vocational education, training place
+  broader: vocational training
   see nl: duaal leren
   see pl: młodociany pracownik
-  broader: vocational training
 
 training place:
   de: Ausbildungsplatz, Ausbildungsplätze, Lehrstelle
@@ -3322,6 +3306,7 @@ staff mobility:
   it: mobilità docenti
   nl: docentenmobiliteit
   pl: mobilność pracowników
+  see: academic staff
 
 incoming students:
   de: Gaststudierende, Gaststudenten, Incoming Studenten, Incomings
@@ -3331,7 +3316,7 @@ incoming students:
   it: studenti in entrata, mobilità in ingresso, incoming
   nl: inkomende studenten
   pl: studenci przyjeżdżający
-  see: student exchange
+  see: student exchange, international student, Erasmus
   broader: student exchange
 
 outgoing students:
@@ -3342,7 +3327,7 @@ outgoing students:
   it: studenti in uscita, mobilità in uscita, outgoing
   nl: uitgaande studenten
   pl: studenci wyjeżdżający, wyjazdy studentów
-  see: student exchange
+  see: student exchange, Erasmus
   broader: student exchange
 
 partner university:
@@ -3457,7 +3442,7 @@ master's thesis:
   lv: maģistra darbs
   nl: masterproef
   pl: praca magisterska
-  see: final project, scientific publication, academic journal, doctorate, dissertation, thesis, doctoral thesis, bachelor's thesis
+  see: final project, scientific publication, academic journal, doctorate, dissertation, thesis, bachelor's thesis
 
 thesis supervisor:
   de: Doktorvater
@@ -3576,7 +3561,7 @@ university canteen:
   it: mensa universitaria, mense universitarie
   nl: studentenrestaurant
   pl: stołówka studencka
-  see: school meals
+  see: school meals, student services
 
 student association:
   de: Studentenverein, Hochschulgruppe
@@ -3586,6 +3571,7 @@ student association:
   it: associazioni studentesche
   nl: studentenvereniging
   pl: organizacja studencka
+  broader: association
   see pl: koło naukowe
 
 student card:
@@ -3737,7 +3723,7 @@ academic journal:
   pl: czasopismo naukowe
   pt: revista científica
   ro: revistă științifică
-  see: scientific publication, doctorate, dissertation, thesis, doctoral thesis, master's thesis
+  see: scientific publication, doctorate, dissertation, thesis, master's thesis
   broader: scientific publication
 
 citations:
@@ -3896,8 +3882,8 @@ remarriage:
   it: seconde nozze
   nl: hertrouwen
   pl: małżeństwa powtórne
-  see: marriages
-  broader: marriages
+  see: marriage
+  broader: marriage
 
 forced marriage:
   de: Zwangsheirat, Zwangsehe
@@ -4087,7 +4073,7 @@ population grid:
   it: griglia di popolazione
   nl: bevolkingsraster
   pl: siatka ludności
-  see: population density
+  see: population density, statistical grid
   broader: population
 
 institutional household:
@@ -4161,7 +4147,7 @@ repatriates:
   it: rimpatriati
   nl: repatrianten
   pl: repatrianci, repatriacja
-  broader: immigrants
+  broader: immigration
 
 recognised refugees:
   de: anerkannte Flüchtlinge, Schutzberechtigte
@@ -4561,7 +4547,7 @@ winter shelter:
   it: piano freddo
   nl: winteropvang
   pl: ogrzewalnia
-  see: night shelter
+  see: homeless shelter
   broader: homeless shelter
 
 neighbourly help:
@@ -5447,6 +5433,7 @@ school fees:
   it: rette scolastiche
   nl: schoolgeld, schoolkosten
   pl: opłaty szkolne
+  broader: fee
 
 school funding:
   de: Schulfinanzierung, Schulbudget
@@ -5467,6 +5454,7 @@ school capacity:
   it: posti nelle scuole
   nl: schoolcapaciteit
   pl: miejsca w szkołach
+  see: school enrolment
 
 school choice:
   de: Schulwahl
@@ -5641,7 +5629,7 @@ student retention:
   it: prosecuzione degli studi
   nl: studievoortgang
   pl: kontynuacja studiów
-  see: dropout
+  see: dropout, university dropout
 
 office hours:
   de: Sprechstunde
@@ -5669,7 +5657,7 @@ university funding:
   it: finanziamento degli atenei, FFO, fondo di finanziamento ordinario
   nl: financiering hoger onderwijs
   pl: finanse uczelni
-  see: education spending
+  see: education spending, university budget
   broader: education spending
 
 research prize:
@@ -5823,11 +5811,10 @@ medical appointment:
   en: doctor's appointment
   es: cita médica, citas médicas
   fr: rendez-vous médical
-  it: prenotazione visite, prenotazioni CUP
+  it: prenotazione visite, prenotazioni CUP, centro unico di prenotazione, sportelli CUP
   nl: doktersafspraak
   pl: rejestracja do lekarza
-  see: waiting list
-  see it: centro unico di prenotazione, sportelli CUP
+  see: waiting list, doctor's visit, outpatient clinic
   broader: appointment
 
 bowel cancer screening:
@@ -5873,3 +5860,17 @@ care home fees:
   nl: dagprijs woonzorgcentra, dagprijzen woonzorgcentra, rusthuisfactuur
   pl: opłaty za DPS
   see: nursing home
+
+food parcel:
+  de: Lebensmittelpaket
+  en: food parcel
+  es: lote de alimentos
+  fr: colis alimentaire
+  it: pacco alimentare
+  lv: pārtikas pakas
+  nl: voedselpakket
+  pl: paczki żywnościowe
+  pt: cabaz alimentar
+  ro: pachete cu alimente
+  see: food aid, food bank
+  broader: food aid

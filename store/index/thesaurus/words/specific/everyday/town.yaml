@@ -150,7 +150,7 @@ non-residential building:
   it: fabbricati non residenziali
   nl: utiliteitsbouw, niet-residentiële gebouwen
   pl: budynek niemieszkalny
-  see: building use
+  see: building use, industrial building
   broader: building
 
 new build:
@@ -254,7 +254,7 @@ building use:
   it: destinazione d'uso
   nl: gebruiksdoel, gebouwfunctie
   pl: funkcja budynku
-  see: building type
+  see: building type, non-residential building
 
 building condition:
   de: Gebäudezustand, Bauzustand
@@ -275,18 +275,18 @@ building inspection:
   it: vigilanza edilizia
   nl: bouwtoezicht
   pl: nadzór budowlany
-  see: building permit
+  see: building permit, building condition
 
 building application:
   de: Bauantrag, Bauanträge, Baugesuch
   en: building application, planning application
   es: solicitud de licencia de obras
   fr: demande de permis de construire
-  it: pratiche edilizie, istanze edilizie
+  it: pratiche edilizie, istanze edilizie, pratica edilizia
   nl: bouwaanvraag, bouwaanvragen
   pl: wniosek o pozwolenie na budowę
-  see: building permit, minor building works
-  see it: titoli abilitativi, titoli edilizi
+  see: building permit, minor building works, development charge
+  broader: building permit
 
 building project:
   da: byggeprojekt
@@ -301,7 +301,7 @@ building project:
   pl: inwestycja budowlana
   pt: projeto de construção
   sv: byggprojekt
-  see: construction, construction site
+  see: construction, construction site, property developer
   broader: construction
 
 property developer:
@@ -312,6 +312,7 @@ property developer:
   it: promotore immobiliare
   nl: projectontwikkelaar, bouwpromotor
   pl: deweloper
+  see: building project
 
 landlord:
   bg: наемодател
@@ -385,7 +386,7 @@ housing conditions:
   it: condizioni abitative
   nl: woonsituatie, woningkwaliteit, woonkwaliteit
   pl: warunki mieszkaniowe
-  see: housing
+  see: housing, overcrowding
   broader: housing
 
 housing applicants:
@@ -416,7 +417,7 @@ housing subsidy:
   it: edilizia agevolata
   nl: woonsubsidie, woonpremie
   pl: dopłaty mieszkaniowe
-  see: social housing
+  see: social housing, renovation grant
   broader: subsidy
 
 housing tenure:
@@ -523,7 +524,7 @@ landowner:
   it: proprietario terriero
   nl: grondeigenaar
   pl: właściciel gruntu
-  see: land registry
+  see: land registry, land ownership
   see nl: grondbezit
 
 land lease:
@@ -548,7 +549,7 @@ land lease:
   sk: nájom pôdy, prenájom pôdy
   sl: zakup kmetijskih zemljišč, najem kmetijske zemlje
   sv: jordbruksarrende, arrende, arrendera
-  see: land consolidation
+  see: land consolidation, farmland prices
 
 land subdivision:
   de: Grundstücksteilung, Parzellierung
@@ -577,9 +578,9 @@ cadastral district:
   es: polígono catastral
   fr: section cadastrale
   it: foglio catastale, comune catastale
-  nl: kadastrale gemeente, kadastrale sectie, kadastrale afdeling
+  nl: kadastrale gemeente, kadastrale sectie, kadastrale afdeling, kadasterafdeling
   pl: obręb ewidencyjny, obręby
-  see: cadastre
+  see: cadastre, cadastral map
 
 undeveloped land:
   de: unbebaut, unbebaute Grundstücke
@@ -603,7 +604,7 @@ residential area:
   fi: asuinalue
   fr: zone résidentielle
   it: aree residenziali
-  nl: woongebied, woonzone
+  nl: woongebied, woonzone, woonbuurt
   pl: tereny mieszkaniowe
   sv: bostadsområde
   see: zoning plan, city district, housing estate
@@ -651,9 +652,9 @@ master plan:
   it: masterplan, piano strutturale
   nl: masterplan, structuurvisie, structuurplan
   pl: studium uwarunkowań
-  see: urban planning
-  see nl: omgevingsvisie
+  see: urban planning, land-use plan
   broader: urban planning
+  see nl: omgevingsvisie
 
 development freeze:
   de: Veränderungssperre, Bausperre
@@ -703,6 +704,7 @@ development charge:
   it: oneri di urbanizzazione
   nl: exploitatiebijdrage
   pl: opłata adiacencka
+  see: building application
 
 building density:
   de: Bebauungsdichte
@@ -712,6 +714,7 @@ building density:
   it: densità edilizia
   nl: bebouwingsdichtheid, woningdichtheid
   pl: gęstość zabudowy
+  see: densification
 
 townscape:
   de: Stadtbild, Ortsbild
@@ -867,7 +870,7 @@ liveability:
   it: vivibilità
   nl: leefbaarheid
   pl: warunki zamieszkania
-  see: living environment
+  see: living environment, quality of life
 
 living environment:
   de: Wohnumfeld
@@ -913,16 +916,16 @@ palace:
   it: reggia
   mt: palazz
   nl: paleis, paleizen
-  pl: pałac
+  pl: pałac, pałacyk
   pt: palácio
   ro: palat
   see: castle, fortress, manor house, fortification
-  see it: palazzo storico
   broader: castle
+  see it: palazzo storico
 
 manor house:
   da: herregård
-  de: Gutshaus, Rittergut, Herrenhaus
+  de: Gutshaus, Rittergut, Herrenhaus, Gutshof
   en: manor house, stately home, country estate
   es: pazo, casa señorial
   et: mõis, mõisad
@@ -938,7 +941,6 @@ manor house:
   sl: dvorec, dvorca
   sv: herrgård
   see: historic house, castle, fortress, palace, fortification
-  see de: Gutshof
   broader: historic house
 
 bunker:
@@ -973,7 +975,7 @@ air-raid shelter:
   lv: patvertne
   nl: ?schuilkelder
   pl: ?schron
-  see: bunker, civil protection, crisis management
+  see: bunker, civil protection, crisis management, emergency shelter
   broader: bunker
 
 moat:
@@ -1722,7 +1724,7 @@ reading habits:
   pl: czytelnictwo
 
 library users:
-  de: Bibliotheksnutzer
+  de: Bibliotheksnutzer, Bibliotheksbesucher
   en: library users
   es: usuarios de bibliotecas, socios biblioteca, socios de bibliotecas
   fr: usagers des bibliothèques
@@ -1730,7 +1732,6 @@ library users:
   nl: bibliotheekleden, leners
   pl: czytelnicy, czytelnicy bibliotek
   see: library
-  see de: Bibliotheksbesucher
 
 library holdings:
   de: Medienbestand, Bibliotheksbestand
@@ -1740,7 +1741,7 @@ library holdings:
   it: patrimonio librario
   nl: bibliotheekcollectie
   pl: księgozbiór
-  see: library
+  see: library, electronic resources
 
 rare books:
   de: alte Drucke
@@ -2050,7 +2051,7 @@ cultural event:
   ro: evenimente culturale
   sk: kultúrna akcia
   sl: kulturna prireditev, kulturne prireditve
-  see: event, cultural calendar, culture, cultural institution, cultural venue
+  see: event, cultural calendar, culture, cultural institution
   broader: event
 
 cultural calendar:
@@ -2135,7 +2136,7 @@ event site:
   it: area feste
   nl: evenemententerrein, evenementenlocatie
   pl: teren imprez
-  see: party venue
+  see: function room
   broader: event venue
 
 major event:
@@ -2601,7 +2602,7 @@ horse riding:
   sk: jazdectvo, jazda na koni
   sl: jahanje, jahati
   sv: ridning, rida
-  see: riding school, horse
+  see: riding school, horse, bridleway
   broader: sport
 
 bridleway:
@@ -2610,7 +2611,7 @@ bridleway:
   es: ruta ecuestre
   fr: itinéraire équestre
   it: ippovia
-  nl: ruiterpad, ruiterroute
+  nl: ruiterpad, ruiterroute, ruiterweg
   pl: szlak konny
   see: horse riding
 
@@ -2751,7 +2752,7 @@ ski resort:
   en: ski resort
   es: estación de esquí
   fr: station de ski, domaine skiable
-  it: comprensorio sciistico
+  it: comprensorio sciistico, impianti sciistici
   nl: skigebied
   pl: ośrodek narciarski
   pt: estância de esqui
@@ -3344,25 +3345,13 @@ tour guide:
   sv: turistguide
   see: guided tour, audio guide
 
-tourist accommodation:
-  de: Beherbergungsbetriebe, Beherbergung, Unterkunft, Unterkünfte
-  en: tourist accommodation
-  es: alojamiento turístico, alojamientos
-  fr: hébergement touristique
-  it: strutture ricettive, esercizi ricettivi, ricettività
-  nl: logies, logiesaccommodatie, toeristische accommodatie
-  pl: obiekty noclegowe, baza noclegowa, nocleg
-  see: hotel, guest house, non-hotel accommodation, hotel beds, lodging, hostel, hotel rooms, youth hostel
-  see it: capacità ricettiva
-  broader: lodging
-
 non-hotel accommodation:
   de: Parahotellerie
   en: non-hotel accommodation
   es: alojamientos extrahoteleros
   it: extralberghiere, extralberghieri, extra alberghiere
-  see: tourist accommodation
-  broader: tourist accommodation
+  see: lodging, holiday home, guest house
+  broader: lodging
 
 rural tourism:
   bg: селски туризъм
@@ -3396,6 +3385,7 @@ hotel occupancy:
   pl: obłożenie hoteli
   pt: taxa de ocupação hoteleira, ocupação hoteleira
   ro: grad de ocupare hoteluri
+  sv: beläggningsgrad
   see: overnight stays, tourist arrivals
 
 hotel rooms:
@@ -3409,7 +3399,7 @@ hotel rooms:
   nl: hotelkamers
   pl: pokoje hotelowe
   sv: hotellrum
-  see: hotel beds, hotel, lodging, hostel, guest house, tourist accommodation, youth hostel
+  see: hotel beds, hotel, lodging, hostel, guest house, youth hostel
   broader: hotel
 
 hotel rating:
@@ -3431,6 +3421,7 @@ guests:
   nl: gasten
   pl: goście
   pt: hóspedes
+  see: tourist arrivals
 
 domestic tourism:
   de: Inlandstourismus, inländische Gäste
@@ -3588,6 +3579,7 @@ for sale:
   it: in vendita
   nl: te koop
   pl: na sprzedaż
+  see: to sell
   general: true
 
 affordable:
@@ -3598,6 +3590,7 @@ affordable:
   it: a prezzi accessibili
   nl: betaalbaar
   pl: przystępny cenowo
+  see: cheap
   general: true
 
 under construction:
@@ -3758,8 +3751,8 @@ low-energy house:
   fr: maison basse consommation
   it: casa a basso consumo
   nl: lage-energiewoning
-  pl: dom energooszczędny
-  see: passive house
+  pl: dom energooszczędny, budynek energooszczędny
+  see: passive house, building energy
   broader: sustainable building
 
 tiny house:
@@ -3874,7 +3867,7 @@ building register:
   broader: public register
 
 housing census:
-  de: Wohnungszählung
+  de: Wohnungszählung, Gebäudezählung
   en: housing census
   es: censo de viviendas
   fr: recensement des logements
@@ -3882,7 +3875,6 @@ housing census:
   nl: woningtelling
   pl: spis mieszkań
   see: housing stock
-  see de: Gebäudezählung
   broader: census
 
 housing policy:
@@ -3972,13 +3964,16 @@ asking price:
   broader: property price
 
 property listing:
+  bg: имоти за продажба
   de: Immobilienanzeige, Wohnungsangebot
-  en: property listing
-  es: anuncios inmobiliarios
+  en: property listing, property for sale
+  es: anuncios inmobiliarios, pisos en venta
   fr: annonces immobilières
   it: annunci immobiliari
   nl: woningaanbod
   pl: oferty nieruchomości
+  pt: casas à venda
+  ro: anunțuri imobiliare
   see: real estate
   broader: real estate
 
@@ -4001,7 +3996,7 @@ land sale:
   it: vendita terreni
   nl: gronduitgifte, grondverkoop
   pl: sprzedaż gruntów, sprzedaż działek
-  see: property sales, property auction
+  see: property sales, property auction, land for sale
   broader: property sales
 
 state land:
@@ -4062,9 +4057,9 @@ district boundary:
   es: límites de barrios, límites de distritos
   fr: limites des quartiers
   it: confini dei quartieri
-  nl: wijkgrens, buurtgrens, wijkindeling, buurtgrenzen
+  nl: wijkgrens, buurtgrens, wijkindeling, buurtgrenzen, districtsgrens
   pl: granice dzielnic, granice osiedli
-  see: city district
+  see: city district, administrative boundary
   broader: administrative boundary
 
 village renewal:
@@ -4834,7 +4829,7 @@ feature film:
   it: lungometraggio
   nl: speelfilm, langspeelfilm
   pl: film fabularny
-  see: cinema
+  see: cinema, film
   broader: film
 
 animated film:
@@ -4845,6 +4840,7 @@ animated film:
   it: film d'animazione
   nl: animatiefilm, tekenfilm
   pl: film animowany
+  see: animation
   broader: film
 
 film archive:
@@ -4932,6 +4928,7 @@ storytelling:
   it: letture animate
   nl: voorlezen
   pl: głośne czytanie
+  see: speech synthesis
 
 All Saints' Day:
   de: Allerheiligen
@@ -5514,7 +5511,7 @@ hikers' shelter:
   it: bivacco
   nl: schuilhut
   pl: wiata turystyczna
-  see: mountain hut
+  see: mountain hut, barbecue area
 
 trail marking:
   de: Wegemarkierung
@@ -5660,7 +5657,7 @@ inn:
   nl: herberg
   pl: zajazd, gospoda
   see: guest house
-  broader: tourist accommodation
+  broader: lodging
 
 marquee:
   de: Festzelt
@@ -5755,7 +5752,7 @@ sports facility booking:
   it: prenotazione impianti sportivi, utilizzo impianti sportivi
   nl: bezetting sporthallen, verhuur sportaccommodaties
   pl: rezerwacja boisk
-  see: sports facility
+  see: sports facility, hall hire
   see it: assegnazione palestre
 
 heritage register:
@@ -5764,22 +5761,11 @@ heritage register:
   es: catálogo de edificios
   fr: liste des monuments historiques
   it: elenco dei beni vincolati
-  nl: monumentenlijst
+  nl: monumentenlijst, inventaris erfgoed, vastgesteld bouwkundig erfgoed
   pl: rejestr zabytków, ewidencja zabytków
-  see: monument, historic house, listed buildings
-  see nl: monumenten
+  see: monument, historic house
   broader: public register
-
-listed buildings:
-  de: denkmalgeschützte Gebäude
-  en: listed buildings
-  es: edificios protegidos, edificios catalogados, bienes catalogados
-  fr: monuments classés, immeubles protégés
-  it: beni vincolati, edifici vincolati, immobili vincolati, vincoli monumentali, beni tutelati
-  nl: rijksmonument
-  pl: obiekty zabytkowe
-  see: heritage register, monument
-  broader: monument
+  see nl: monumenten
 
 grave:
   de: Gräber, Grabstätte, Grabstätten

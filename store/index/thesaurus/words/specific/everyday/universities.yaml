@@ -237,7 +237,7 @@ doctorates awarded:
   it: dottorati conseguiti, dottori di ricerca
   nl: doctoraten, gepromoveerden
   pl: obronione doktoraty, stopień doktora, doktorzy
-  see: doctorate, thesis, doctoral thesis
+  see: doctorate, thesis, dissertation, doctoral student
   broader: doctorate
 
 affiliated college:
@@ -262,14 +262,13 @@ endowed chair:
 student origin:
   de: Herkunft der Studierenden, Herkunft Studenten, Studierende Herkunft
   en: student origin
-  es: procedencia estudiantes, procedencia alumnado, residencia familiar
+  es: procedencia estudiantes, procedencia alumnado, residencia familiar, lugar de procedencia
   fr: origine des étudiants
-  it: provenienza studenti, residenza studenti, iscritti per residenza
+  it: provenienza studenti, residenza studenti, iscritti per residenza, provenienza geografica
   nl: herkomst studenten, woonplaats studenten
   pl: pochodzenie studentów
   see: international student, enrolment
-  see es: lugar de procedencia
-  see it: provenienza geografica, fuori sede
+  see it: fuori sede
 
 domestic student exchange:
   de: Studierendenmobilität im Inland
@@ -310,7 +309,7 @@ university budget:
   it: bilancio di ateneo, bilancio unico, bilancio atenei
   nl: begroting universiteit
   pl: budżet uczelni
-  see: university funding
+  see: university funding, revenue, expenditure
 
 diploma:
   de: Diplom, Diplome, Abschlusszeugnis, Abschlussurkunde
@@ -374,7 +373,7 @@ textbook grant:
   it: cedole librarie, buono libri, fornitura libri
   nl: gratis schoolboeken, boekenfonds
   pl: darmowe podręczniki, dotacja podręcznikowa
-  see: textbook
+  see: schoolbook
 
 school meal grant:
   de: Essenszuschuss
