@@ -37,7 +37,7 @@ static void words_mean_concepts(void **state)
         {NULL, "hôpitaux", "hospital"},
         {NULL, "wo finde ich ein krankenhaus", "-|-|-|-|hospital"},
         {NULL, "qualité de l'air", "air quality|-|-|air quality"},
-        {NULL, "Sicherheit", "cybersecurity"}, /* no form of "sichern" */
+        {NULL, "Sicherheit", "security"}, /* no form of "sichern" */
         {NULL, "companies", "company"},
         {NULL, "hotel in Berlin", "hotel|-|Berlin"},
         {NULL, "lugares de culto", "place of worship|-|place of worship"},
@@ -49,7 +49,7 @@ static void words_mean_concepts(void **state)
         /* In its own language only. */
         {NULL, "Kitas in Antwerpen", "kindergarten|-|Antwerp"}, /* no Lithuanian stop word */
         {NULL, "baseny", "swimming pool"},                      /* no form of Czech "báseň" */
-        {"de", "Gift", "poisoning"},
+        {"de", "Gift", "poison"},
         {"en", "gift", "gift"},
         {"es", "datos", "?"}, /* which are dates in Lithuanian */
         {"lt", "butų kainos", "property price|property price"},
@@ -60,7 +60,7 @@ static void words_mean_concepts(void **state)
         {"en", "port", "?"},
         {"en", "bank loan", "bank|loan"},
         {"en", "cloud backup", "cloud backup|cloud backup"},
-        {"en", "port for container ships", "seaport|-|cargo ship|cargo ship"},
+        {"en", "port for container ships", "seaport|-|container ship|container ship"},
         {"de", "Cloud", "cloud computing"}, /* which is no weather there */
     };
     struct fc_stemmer *stemmer;

@@ -70,7 +70,7 @@ static void expansion_makes_no_false_matches(void **state)
     publish(world, "x:8", "it", "Matrimoni", "");
     for (int merged = 0; merged < 2; merged++) {
         expect(world, "Notaufnahme", "x:1 name:A&E/synonym;");
-        expect(world, "patenty", "x:3 name:Inventions/synonym;");
+        expect(world, "patenty", "~x:3 name:Inventions/related;");
         expect(world, "Scheidung", "x:7 name:Divorzi/synonym;");
         expect(world, "matrimonios", "x:8 name:Matrimoni/synonym;");
         struct fc_query_result *result = search(world, "traffic accidents");
@@ -95,6 +95,61 @@ static void titles_and_their_parts_come_first(void **state)
     expect(world, "Krankenhaus", "x:6 name:xyzzyziekenhuis/synonym;");
     expect(world, "zebra",
            "x:3 name:zebraCount2020/part;x:4 description:zebra/word;x:5 description:zebra/word;");
+}
+
+/* Asserts that the entry is the only full hit. */
+static void expect_alone(struct world *world, const char *text, const char *key)
+{
+    struct fc_query_result *result = search(world, text);
+    assert_true(result->hit_count > 0);
+    assert_true(fc_span_eq(result->hits[0].key, fc_span_str(key)));
+    for (uint32_t i = 0; i < result->hit_count; i++)
+        assert_int_equal(result->hits[i].partial, i > 0);
+    fc_query_result_destroy(result);
+}
+
+static void different_things_are_no_full_hits_for_each_other(void **state)
+{
+    static const char *const names[] = {"leasing",  "factoring", "bribery", "conflict of interest",
+                                        "NetCDF",   "GRIB",      "VMware",  "Proxmox",
+                                        "cemetery", "undertaker"};
+    enum { COUNT = sizeof names / sizeof names[0] };
+    struct world *world = *state;
+    char keys[COUNT][8];
+    for (unsigned i = 0; i < COUNT; i++) {
+        (void)snprintf(keys[i], sizeof keys[i], "x:%u", i);
+        publish(world, keys[i], "en", names[i], "");
+    }
+    for (unsigned i = 0; i < COUNT; i++)
+        expect_alone(world, names[i], keys[i]);
+    expect_alone(world, "Friedhof", "x:8");
+    expect_alone(world, "Bestatter", "x:9");
+}
+
+static void cloud_storage_finds_an_s3_service(void **state)
+{
+    struct world *world = *state;
+    publish(world, "x:1", "en", "S3", "");
+    expect(world, "cloud storage", "x:1 name:S3/synonym;");
+}
+
+static void a_concept_finds_its_kinds_but_not_the_reverse(void **state)
+{
+    struct world *world = *state;
+    publish(world, "x:1", "nl", "Sporthal", "");
+    publish(world, "x:2", "nl", "Sportaccommodatie", "");
+    expect(world, "Sportanlage", "x:2 name:Sportaccommodatie/synonym;x:1 name:Sporthal/narrower;");
+    expect_alone(world, "Turnhalle", "x:1");
+}
+
+/* "Ranch" is a `see en:` word of "farm". */
+static void a_related_word_gives_partial_hits_both_ways(void **state)
+{
+    struct world *world = *state;
+    publish(world, "x:1", "en", "Ranch", "");
+    expect(world, "farm", "~x:1 name:Ranch/related;");
+    publish(world, "x:1", "en", "Farm", "");
+    expect(world, "ranch", "~x:1 name:Farm/related;");
 }
 
 static void words_lead_to_filters(void **state)
@@ -126,11 +181,11 @@ static void a_related_word_counts_most_in_the_name(void **state)
 {
     struct world *world = *state;
     publish(world, "x:1", "en", "Air quality", "");
-    publish(world, "x:2", "en", "Smog", "");
-    publish(world, "x:3", "en", "Trees", "\"description\":\"They help against smog\"");
+    publish(world, "x:2", "en", "Exhaust gas", "");
+    publish(world, "x:3", "en", "Trees", "\"description\":\"They help against exhaust gas\"");
     publish(world, "x:4", "nl", "Parkeerverbod", "");
     publish(world, "x:5", "en", "Parking", "");
-    expect(world, "ilmanlaatu", "x:1 name:Air quality/synonym;~x:2 name:Smog/related;");
+    expect(world, "ilmanlaatu", "x:1 name:Air quality/synonym;~x:2 name:Exhaust gas/related;");
     expect(world, "Parkverbot", "x:4 name:Parkeerverbod/synonym;");
 }
 
@@ -158,7 +213,7 @@ static void synonyms_skip_urls_and_keep_abbreviations_whole(void **state)
     publish(world, "x:2", "it", "TARI", "");
     publish(world, "x:3", "nl", "Hittekaart", "\"description\":\"Zie https://s3-a.example/k nu\"");
     for (int merged = 0; merged < 2; merged++) {
-        expect(world, "Wasserkosten", "x:2 name:TARI/synonym;");
+        expect(world, "Müllgebühren", "x:2 name:TARI/synonym;");
         expect(world, "Objektspeicher", "");
         struct fc_query_result *result = search(world, "s3");
         assert_int_equal(result->total, 1);
@@ -273,7 +328,7 @@ static void a_common_word_does_not_follow_a_better_hit(void **state)
 static void related_titles_follow_only_if_both_are_few(void **state)
 {
     struct world *world = *state;
-    publish(world, "x:1", "en", "Smog", "");
+    publish(world, "x:1", "en", "Exhaust gas", "");
     publish_many(world, 2, 2, "Air quality");
     expect_hits(world, "ilmanlaatu", 3, "x:3");
     publish(world, "x:4", "en", "Air quality", "");
@@ -351,6 +406,13 @@ int main(void)
         cmocka_unit_test_setup_teardown(the_title_with_least_other_text_wins_a_tie, set_up,
                                         tear_down),
         cmocka_unit_test_setup_teardown(an_ambiguous_word_gives_partial_hits, set_up, tear_down),
+        cmocka_unit_test_setup_teardown(different_things_are_no_full_hits_for_each_other, set_up,
+                                        tear_down),
+        cmocka_unit_test_setup_teardown(cloud_storage_finds_an_s3_service, set_up, tear_down),
+        cmocka_unit_test_setup_teardown(a_concept_finds_its_kinds_but_not_the_reverse, set_up,
+                                        tear_down),
+        cmocka_unit_test_setup_teardown(a_related_word_gives_partial_hits_both_ways, set_up,
+                                        tear_down),
         cmocka_unit_test_setup_teardown(words_lead_to_filters, set_up, tear_down),
         cmocka_unit_test_setup_teardown(an_entry_with_too_many_words_is_reported, set_up,
                                         tear_down),

@@ -29,7 +29,7 @@ static const char turtle[] =
     "a:venom s:prefLabel 'venom'@en, 'Brut'@de; s:altLabel 'A&E'@en, 'the'@en, 'VNM'@en ."
     "a:sort s:prefLabel 'taxon'@en, 'Sippe (Botanik)'@de, '(stam)groep'@nl ."
     "a:local s:prefLabel 'Knöllchen' ."
-    "a:sign s:prefLabel 'autograph'@en, 'signature'@fr ."
+    "a:dirt s:prefLabel 'smirch'@en, 'pollution'@fr ."
     "a:clinic s:prefLabel 'lazaret'@en, 'Krankenhaus'@de ."
     "b:wrong s:prefLabel 'school'@en, 'Krankenhaus'@de, 'école'@fr ."
     "a:bench s:prefLabel 'bank'@en, 'Uferböschung'@de ."
@@ -120,8 +120,8 @@ static void the_longest_phrase_wins(void **state)
     expect("replats de sable", "sandflat/3 ");
     expect("replat sable Wattfläche", "sandflat/2 sandflat/1 ");
     expect("sable replat", "ledge/1 ");
-    expect("signature", "autograph/1 ");
-    expect("signature électronique", ""); /* a phrase of the built-in table */
+    expect("pollution", "smirch/1 ");
+    expect("pollution atmosphérique", ""); /* a phrase of the built-in table */
 }
 
 static void each_vocabulary_gives_one_meaning(void **state)
