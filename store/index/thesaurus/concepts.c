@@ -153,7 +153,7 @@ bool fc_concept_phrase_may_be(const struct fc_concept_phrase *phrase, int langua
     const uint8_t *row;
     while ((word = fc_concept_number(row = row_of(FC_CONCEPTS_STEMS, slot))) > 0) {
         if (row[3] == (uint8_t)fc_concept_mark(hash) &&
-            (row_of(FC_CONCEPTS_WORDS, word - 1)[5] & 0x3f) == (uint8_t)language)
+            (row_of(FC_CONCEPTS_WORDS, word - 1)[5] & 0x1f) == (uint8_t)language)
             return true;
         slot = slot + 1 < slots ? slot + 1 : 0;
     }

@@ -1343,6 +1343,7 @@ invention:
   sl: izum
   sv: uppfinning, uppfinna
   see: patent, inventor
+  broader: patent
 
 public domain:
   bg: обществено достояние

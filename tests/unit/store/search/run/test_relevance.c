@@ -70,7 +70,7 @@ static void expansion_makes_no_false_matches(void **state)
     publish(world, "x:8", "it", "Matrimoni", "");
     for (int merged = 0; merged < 2; merged++) {
         expect(world, "Notaufnahme", "x:1 name:A&E/synonym;");
-        expect(world, "patenty", "~x:3 name:Inventions/related;");
+        expect(world, "patenty", "x:3 name:Inventions/narrower;");
         expect(world, "Scheidung", "x:7 name:Divorzi/synonym;");
         expect(world, "matrimonios", "x:8 name:Matrimoni/synonym;");
         struct fc_query_result *result = search(world, "traffic accidents");
