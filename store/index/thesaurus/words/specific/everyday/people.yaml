@@ -605,7 +605,7 @@ ageing index:
   hr: indeks starenja
   hu: öregedési index
   it: indice di vecchiaia
-  nl: vergrijzingsgraad, grijze druk
+  nl: vergrijzingsgraad
   pl: indeks starości
   pt: índice de envelhecimento
   sk: index starnutia
