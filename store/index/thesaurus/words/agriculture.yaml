@@ -31,7 +31,7 @@ farm:
   bg: земеделско стопанство, ферма
   cs: zemědělský podnik, farma, statek
   da: gård, landbrugsbedrift, bondegård, landbrugsejendom
-  de: Bauernhof, landwirtschaftlicher Betrieb, ?Hof, Landwirtschaftsbetrieb
+  de: Bauernhof, landwirtschaftlicher Betrieb, ?Hof, Landwirtschaftsbetrieb, Bauernhöfe
   el: αγρόκτημα, αγροτική εκμετάλλευση, φάρμα, κτήμα
   en: farm, agricultural holding
   es: explotación agraria, granja, explotación agrícola, finca agrícola
@@ -41,12 +41,12 @@ farm:
   ga: feirm, feirmeacha, feirme
   hr: poljoprivredno gospodarstvo, farma, OPG, obiteljsko gospodarstvo, imanje
   hu: farm, tanya, farmok
-  it: azienda agricola, fattoria
+  it: azienda agricola, fattoria, aziende agricole
   lt: ūkininko ūkis, žemės ūkio valda
   lv: saimniecība, zemnieku saimniecība, ferma
   mt: razzett, azjenda agrikola, farm, irziezet
   nl: boerderij, landbouwbedrijf, boerenbedrijf, hoeve, landbouwbedrijven, boerenbedrijven
-  pl: gospodarstwo rolne, ?gospodarstwo, ferma
+  pl: gospodarstwo rolne, ?gospodarstwo, ferma, gospodarstwa rolne
   pt: exploração agrícola, ?quinta, herdade, fazenda, exploração agropecuária
   ro: fermă, exploatație agricolă, gospodărie agricolă
   sk: farma, poľnohospodársky podnik, gazdovstvo

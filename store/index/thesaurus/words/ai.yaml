@@ -571,7 +571,7 @@ data annotation:
   bg: анотиране на данни, етикетиране на данни
   cs: anotace dat, označování dat
   da: dataannotering, mærkning af data, annotering, annotere, mærke data
-  de: Datenannotation, Annotation, Labeling, Datenkennzeichnung, Daten annotieren
+  de: Datenannotation, Annotation, Labeling, Datenkennzeichnung, Daten annotieren, Daten labeln
   el: επισημείωση δεδομένων, σχολιασμός δεδομένων, επισημείωση, σήμανση δεδομένων, annotation
   en: data annotation, data labelling, data labeling, annotation
   es: anotación de datos, etiquetado de datos, ?etiquetado, anotar datos
@@ -591,7 +591,7 @@ data annotation:
   ro: adnotarea datelor, etichetarea datelor, ?adnotare
   sk: anotácia dát, označovanie dát
   sl: označevanje podatkov, anotacija podatkov
-  sv: dataannotering, datamärkning, annotering, annotera, märka data
+  sv: dataannotering, datamärkning, annotering, annotera, märka data, märkning av data
   see: training data, machine learning
   see ro: adnotarea imaginilor
 
@@ -626,13 +626,13 @@ fine-tuning:
   bg: дообучение, фино настройване
   cs: dolaďování modelu, fine-tuning
   da: finjustering, fine-tuning
-  de: Fine-Tuning, Feinabstimmung
+  de: Fine-Tuning, Feinabstimmung, nachtrainieren, Finetuning, feintunen
   el: λεπτομερής ρύθμιση, fine-tuning
-  en: fine-tuning, finetuning
+  en: fine-tuning, finetuning, fine-tune
   es: ajuste fino, fine-tuning
   et: peenhäälestus, fine-tuning
   fi: hienosäätö, hienosäädön
-  fr: réglage fin, fine tuning
+  fr: réglage fin, fine tuning, affinage de modèle, ajustement fin
   ga: mionchoigeartú, mionchoigeartaithe
   hr: fino podešavanje, fine-tuning
   hu: finomhangolás, fine-tuning
@@ -640,8 +640,8 @@ fine-tuning:
   lt: modelio derinimas, fine-tuning
   lv: precizēšana, fine-tuning
   mt: irfinar tal-mudell, fine-tuning
-  nl: finetuning, fine-tuning
-  pl: dostrajanie modelu, fine-tuning
+  nl: finetuning, fine-tuning, finetunen
+  pl: dostrajanie modelu, fine-tuning, douczanie modelu, dotrenowanie modelu
   pt: ajuste fino, fine-tuning
   ro: ajustare fină, fine-tuning
   sk: dolaďovanie modelu, fine-tuning
@@ -825,7 +825,7 @@ translation:
   see hu: szakfordítás
 
 speech recognition:
-  bg: разпознаване на реч, гласово разпознаване, говор в текст, диктовка, реч към текст
+  bg: разпознаване на реч, гласово разпознаване, говор в текст, диктовка, реч към текст, реч в текст
   cs: rozpoznávání řeči, rozpoznávání hlasu, převod řeči, diktování, speech to text, převod řeči na text
   da: talegenkendelse, stemmegenkendelse, tale til tekst, diktering, speech-to-text
   de: Spracherkennung, Speech-to-Text, Diktieren, Diktat, Spracheingabe, Diktiersoftware, Sprache zu Text
@@ -837,15 +837,15 @@ speech recognition:
   fr: reconnaissance vocale, reconnaissance de la parole, dictée vocale, speech to text
   ga: aithint cainte, aithint urlabhra, caint go téacs, deachtú, deachtaithe
   hr: prepoznavanje govora, prepoznavanje glasa, pretvaranje govora, diktiranje, speech to text, pretvorba govora u tekst
-  hu: beszédfelismerés, hangfelismerés, diktálás, beszédből szöveg, speech-to-text, beszéd szöveggé alakítása
-  it: riconoscimento vocale, riconoscimento del parlato, dettatura vocale, speech to text
-  lt: kalbos atpažinimas, balso atpažinimas, balso vertimas tekstu, diktavimas, kalba į tekstą
+  hu: beszédfelismerés, hangfelismerés, diktálás, beszédből szöveg, speech-to-text, beszéd szöveggé alakítása, beszédfelismerő
+  it: riconoscimento vocale, riconoscimento del parlato, dettatura vocale, speech to text, voce a testo, da voce a testo
+  lt: kalbos atpažinimas, balso atpažinimas, balso vertimas tekstu, diktavimas, kalba į tekstą, šnekos atpažinimas
   lv: runas atpazīšana, balss atpazīšana, runa tekstā, diktēšana, balss tekstā
   mt: għarfien tad-diskors, rikonoxximent tal-vuċi, vuċi għal test, speech to text, dettatura
   nl: spraakherkenning, spraak naar tekst, dicteren, speech-to-text
   pl: rozpoznawanie mowy, rozpoznawanie głosu, speech to text, dyktowanie, zamiana mowy na tekst, mowa na tekst
   pt: reconhecimento de voz, reconhecimento de fala, ditado por voz, speech to text, voz para texto, fala para texto
-  ro: recunoaștere vocală, recunoașterea vorbirii, dictare vocală, speech to text, transformare vorbire în text
+  ro: recunoaștere vocală, recunoașterea vorbirii, dictare vocală, speech to text, transformare vorbire în text, voce în text
   sk: rozpoznávanie reči, rozpoznávanie hlasu, diktovanie, speech to text, prevod reči na text
   sl: prepoznavanje govora, razpoznavanje govora, pretvorba govora, narekovanje, speech to text, pretvorba govora v besedilo
   sv: taligenkänning, röstigenkänning, tal till text, diktering, speech-to-text
@@ -856,26 +856,26 @@ speech synthesis:
   bg: синтез на реч, текст в реч, TTS, четене на текст
   cs: syntéza řeči, převod textu na řeč, předčítání, text to speech, TTS
   da: talesyntese, tekst til tale, oplæsning, læse op, oplæsningsprogram, text-to-speech
-  de: Sprachsynthese, Text-to-Speech, Sprachausgabe, Vorlesen, Vorlesefunktion
+  de: Sprachsynthese, Text-to-Speech, Sprachausgabe, Vorlesen, Vorlesefunktion, Stimmengenerator, KI-Stimme
   el: σύνθεση ομιλίας, μετατροπή κειμένου σε ομιλία, κείμενο σε ομιλία, text to speech, TTS
   en: speech synthesis, text to speech, TTS, read aloud, voice generator
-  es: síntesis de voz, texto a voz, text to speech, TTS, lector de voz
+  es: síntesis de voz, texto a voz, text to speech, TTS, lector de voz, generador de voz, voz sintética
   et: kõnesüntees, tekst kõneks, TTS
   fi: puhesynteesi, teksti puheeksi, ääneen luku, text-to-speech
-  fr: synthèse vocale, synthèse de la parole, text to speech, TTS, voix de synthèse, lecture vocale
+  fr: synthèse vocale, synthèse de la parole, text to speech, TTS, voix de synthèse, lecture vocale, générateur de voix
   ga: sintéis cainte, téacs go caint, guth sintéiseach, TTS
-  hr: sinteza govora, pretvaranje teksta u govor, text to speech, TTS, čitač teksta
+  hr: sinteza govora, pretvaranje teksta u govor, text to speech, TTS, čitač teksta, tekst u govor
   hu: beszédszintézis, szövegfelolvasás, felolvasó program, text-to-speech
-  it: sintesi vocale, text to speech, TTS, lettore vocale
+  it: sintesi vocale, text to speech, TTS, lettore vocale, voce sintetica, generatore vocale
   lt: kalbos sintezė, balso sintezė, teksto įgarsinimas, TTS, tekstas į balsą
   lv: runas sintēze, teksts runā, TTS, teksta ierunāšana
   mt: sintesi tad-diskors, test għal diskors, text to speech, TTS
-  nl: spraaksynthese, tekst naar spraak, voorleessoftware, voorlezen, text-to-speech
-  pl: synteza mowy, tekst na mowę, syntezator mowy, text to speech, TTS
+  nl: spraaksynthese, tekst naar spraak, voorleessoftware, voorlezen, text-to-speech, stemgenerator
+  pl: synteza mowy, tekst na mowę, syntezator mowy, text to speech, TTS, generator głosu, lektor AI
   pt: síntese de voz, síntese de fala, texto para voz, text to speech, TTS, leitor de voz
   ro: sinteză vocală, sinteza vorbirii, text to speech, TTS, citire text cu voce
   sk: syntéza reči, prevod textu na reč, text to speech, TTS, predčítanie
-  sl: sinteza govora, text to speech, TTS, bralnik besedila
+  sl: sinteza govora, text to speech, TTS, bralnik besedila, pretvorba besedila v govor
   sv: talsyntes, text till tal, text-to-speech, uppläsning, läsa upp text
   see: speech recognition, natural language processing, storytelling
   broader: natural language processing
@@ -885,22 +885,22 @@ text recognition:
   bg: оптично разпознаване на символи, разпознаване на текст, OCR, сканиране на текст
   cs: optické rozpoznávání znaků, rozpoznávání textu, OCR, převod na text
   da: optisk tegngenkendelse, tekstgenkendelse, OCR, aflæse tekst, OCR-scanning
-  de: Texterkennung, OCR, Zeichenerkennung, Text erkennen
+  de: Texterkennung, OCR, Zeichenerkennung, Text erkennen, Text aus Bildern
   el: οπτική αναγνώριση χαρακτήρων, αναγνώριση κειμένου, OCR, σάρωση κειμένου
-  en: text recognition, OCR, optical character recognition, scan to text, read text from images
-  es: reconocimiento óptico de caracteres, reconocimiento de texto, OCR, escaneo OCR
+  en: text recognition, OCR, optical character recognition, scan to text, read text from images, image to text
+  es: reconocimiento óptico de caracteres, reconocimiento de texto, OCR, escaneo OCR, extraer texto de imágenes
   et: tekstituvastus, optiline märgituvastus, OCR, teksti skannimine
   fi: tekstintunnistus, OCR, tekstin tunnistus, optinen lukeminen, tekstintunnistuksen
-  fr: reconnaissance optique de caractères, reconnaissance de texte, ROC, OCR, océrisation, lecture automatique, numérisation OCR
+  fr: reconnaissance optique de caractères, reconnaissance de texte, ROC, OCR, océrisation, lecture automatique, numérisation OCR, image en texte
   ga: aithint optúil carachtar, aithint téacs, OCR
   hr: optičko prepoznavanje znakova, prepoznavanje teksta, OCR, čitanje teksta
   hu: optikai karakterfelismerés, szövegfelismerés, OCR, karakterfelismerés
-  it: riconoscimento ottico dei caratteri, riconoscimento del testo, OCR, lettura OCR
+  it: riconoscimento ottico dei caratteri, riconoscimento del testo, OCR, lettura OCR, da immagine a testo
   lt: optinis simbolių atpažinimas, teksto atpažinimas, OCR, teksto skenavimas
   lv: optiskā rakstzīmju atpazīšana, teksta atpazīšana, OCR, teksta skenēšana
   mt: rikonoxximent ottiku tal-karattri, rikonoxximent tat-test, OCR
-  nl: tekstherkenning, optische tekenherkenning, OCR, tekst herkennen
-  pl: rozpoznawanie tekstu, optyczne rozpoznawanie znaków, OCR, odczyt tekstu
+  nl: tekstherkenning, optische tekenherkenning, OCR, tekst herkennen, afbeelding naar tekst
+  pl: rozpoznawanie tekstu, optyczne rozpoznawanie znaków, OCR, odczyt tekstu, obraz na tekst
   pt: reconhecimento ótico de caracteres, reconhecimento de texto, OCR, digitalização OCR
   ro: recunoaștere optică a caracterelor, recunoașterea textului, OCR, scanare OCR
   sk: optické rozpoznávanie znakov, rozpoznávanie textu, OCR, prevod na text
@@ -1579,7 +1579,7 @@ retrieval-augmented generation:
   sk: generovanie rozšírené o vyhľadávanie, RAG
   sl: generiranje z razširjenim pridobivanjem, RAG
   sv: sökförstärkt generering, RAG
-  see: language model, semantic search
+  see: language model, semantic search, document chat
 
 text embedding:
   bg: векторно представяне, вграждане на текст

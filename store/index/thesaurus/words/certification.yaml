@@ -1445,28 +1445,28 @@ data residency:
 data storage in the EU:
   bg: съхранение на данни в ЕС, сървъри в ЕС
   cs: data v EU, servery v EU
-  da: datalagring i EU, data i EU
-  de: Datenspeicherung in der EU
+  da: datalagring i EU, data i EU, hostet i EU
+  de: Datenspeicherung in der EU, gehostet in Europa, Hosting in der EU
   el: αποθήκευση δεδομένων στην ΕΕ, δεδομένα στην Ευρώπη
   en: EU data storage, data in Europe, EU hosting, hosted in Europe
-  es: datos en la UE, servidores en Europa, datos en Europa
+  es: datos en la UE, servidores en Europa, datos en Europa, alojado en la UE
   et: andmed Euroopa Liidus
   fi: tiedot EU-alueella, data EU:ssa
-  fr: hébergement en Europe, données en Europe
+  fr: hébergement en Europe, données en Europe, hébergé en UE
   ga: sonraí san Aontas
   hr: pohrana podataka u EU, serveri u EU
   hu: adattárolás az EU-ban, adatok az EU-ban
-  it: dati in Europa, server in Europa
+  it: dati in Europa, server in Europa, ospitato in Europa
   lt: duomenų laikymas ES
   lv: datu glabāšana ES
   mt: ħażna tad-data fl-UE
-  nl: dataopslag in de EU, data in Europa, opslag in Europa
-  pl: dane w UE, serwery w UE
+  nl: dataopslag in de EU, data in Europa, opslag in Europa, gehost in de EU, gehost in Europa
+  pl: dane w UE, serwery w UE, hosting w UE
   pt: dados na UE, dados na Europa, servidores na Europa
   ro: stocarea datelor în UE, date stocate în Europa, servere în Europa
   sk: údaje v EÚ, servery v EÚ
   sl: hramba podatkov v EU, strežniki v EU
-  sv: datalagring inom EU, data inom EU
+  sv: datalagring inom EU, data inom EU, lagras inom EU
   see: data residency, European provider, data sovereignty
   broader: data residency
 

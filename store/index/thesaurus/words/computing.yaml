@@ -475,7 +475,7 @@ serverless computing:
   bg: безсървърни изчисления, функция като услуга, FaaS, serverless
   cs: serverless, bezserverové výpočty, FaaS
   da: serverless, serverløs databehandling, FaaS
-  de: Serverless, serverloses Computing, FaaS
+  de: Serverless, serverloses Computing, FaaS, serverlos
   el: υπολογιστική χωρίς διακομιστή, serverless, FaaS
   en: serverless computing, serverless, functions as a service, FaaS
   es: computación sin servidor, serverless, FaaS
@@ -490,16 +490,16 @@ serverless computing:
   lv: bezservera skaitļošana, serverless, FaaS
   mt: computing mingħajr server, serverless, FaaS
   nl: serverless, serverloos, FaaS
-  pl: przetwarzanie bezserwerowe, serverless, FaaS, funkcje bezserwerowe
+  pl: przetwarzanie bezserwerowe, serverless, FaaS, funkcje bezserwerowe, bezserwerowe
   pt: computação sem servidor, serverless, FaaS
   ro: calcul fără server, serverless, FaaS
   sk: serverless, bezserverové výpočty, FaaS
   sl: brezstrežniško računalništvo, serverless, FaaS
   sv: serverlös, serverless, FaaS
   see: platform as a service, cloud computing
+  broader: cloud computing
   see de: Lambda, Cloud Functions
   see el: lambda
-  broader: cloud computing
 
 server:
   bg: сървър, сървъри, сървърен, server, сървърни
@@ -533,7 +533,7 @@ server:
 
 dedicated server:
   bg: нает сървър, самостоятелен сървър, физически сървър, dedicated server
-  cs: dedikovaný server, fyzický server, bare metal
+  cs: dedikovaný server, fyzický server, bare metal, dedikáč
   da: dedikeret server, fysisk server, bare metal
   de: dedizierter Server, Root-Server, Bare Metal, Dedicated Server
   el: αποκλειστικός διακομιστής, dedicated server, αποκλειστικός server
@@ -959,7 +959,7 @@ colocation:
   en: colocation, server housing, rack space, co-location, colo
   es: colocation, coubicación, housing, alojamiento en rack, housing de servidores
   et: serveriruumi rent, kolokatsioon
-  fi: konesalipalvelut, laitetilapalvelu, colocation, palvelimen sijoitus, räkkipaikka, palvelinhotelli
+  fi: konesalipalvelut, laitetilapalvelu, colocation, palvelimen sijoitus, räkkipaikka, palvelinhotelli, laitepaikka
   fr: colocation de serveurs, hébergement sec, colocalisation, housing informatique, location de baie, hébergement de serveurs
   ga: comhlonnú, comhshuíomh freastalaithe, comhlonnaithe
   hr: kolokacija, smještaj poslužitelja, smještaj servera, najam racka
@@ -981,14 +981,14 @@ colocation:
 on premises:
   bg: локална инсталация, на място при клиента, собствен сървър, сървър във фирмата, on-premise
   cs: on-premise, vlastní infrastruktura, vlastní server, server ve firmě
-  da: on-premises, lokal installation, on-prem, i eget hus, egne servere
-  de: On-Premises, eigene Infrastruktur, lokale Installation, On-Prem, im eigenen Haus, lokal installiert, Inhouse
+  da: on-premises, lokal installation, on-prem, i eget hus, egne servere, selvhostet
+  de: On-Premises, eigene Infrastruktur, lokale Installation, On-Prem, im eigenen Haus, lokal installiert, Inhouse, selbst gehostet, selbst hosten, eigener Server
   el: εντός εγκαταστάσεων, on-premises, τοπική εγκατάσταση, ιδιόκτητη υποδομή
   en: on premises, on-premise, self-hosted, own servers, on site installation
-  es: instalación local, on premise, en casa del cliente, instalación propia, autoalojado
+  es: instalación local, on premise, en casa del cliente, instalación propia, autoalojado, servidores propios
   et: kohapealne taristu, on-premise, oma taristu
-  fi: paikallinen asennus, oma konesali, on-premises, omat palvelimet, omissa tiloissa, on-prem
-  fr: auto-hébergé, on premise, sur site
+  fi: paikallinen asennus, oma konesali, on-premises, omat palvelimet, omissa tiloissa, on-prem, itsehostattu
+  fr: auto-hébergé, on premise, sur site, auto-hébergement
   ga: ar an láthair, féinóstáilte
   hr: lokalna infrastruktura, on-premise, vlastiti server, server u firmi
   hu: helyben telepített, on-premise, on-prem, házon belüli
@@ -996,8 +996,8 @@ on premises:
   lt: vietinė infrastruktūra, on-premise, nuosava infrastruktūra
   lv: lokālā infrastruktūra, on-premise, savos serveros, sava infrastruktūra
   mt: fuq il-post, on-premise
-  nl: on-premises, lokale installatie, eigen beheer, on-premise, on-prem, lokaal geïnstalleerd, in eigen huis
-  pl: infrastruktura lokalna, on-premise, własny serwer, serwer w firmie
+  nl: on-premises, lokale installatie, eigen beheer, on-premise, on-prem, lokaal geïnstalleerd, in eigen huis, zelf hosten, zelf gehost
+  pl: infrastruktura lokalna, on-premise, własny serwer, serwer w firmie, na własnym serwerze
   pt: instalação local, on premise, instalação própria
   ro: infrastructură locală, on-premise, server propriu
   sk: vlastná infraštruktúra, on-premise, vlastný server, server vo firme
@@ -1016,7 +1016,7 @@ high-performance computing:
   et: kõrgjõudlusega andmetöötlus, superarvuti, HPC
   fi: suurteholaskenta, supertietokone, HPC
   fr: calcul haute performance, supercalculateur, calcul intensif, HPC, superordinateur
-  ga: ríomhaireacht ardfheidhmíochta, sárríomhaire, HPC, sárríomhairí
+  ga: ríomhaireacht ardfheidhmíochta, sárríomhaire, HPC, sárríomhairí, sár-ríomhaire
   hr: računalstvo visokih performansi, superračunalo, HPC
   hu: nagy teljesítményű számítástechnika, szuperszámítógép, HPC
   it: calcolo ad alte prestazioni, supercomputer, supercalcolo, HPC, supercomputing
@@ -2850,7 +2850,7 @@ cloud migration:
   es: migración a la nube, migración cloud, migrar a la nube, pasar a la nube
   et: pilve kolimine, pilvemigratsioon, pilve üleminek, pilve viimine
   fi: pilvimigraatio, pilvisiirtymä, siirto pilveen, siirtyminen pilveen, pilveen siirtyminen
-  fr: migration vers le cloud, migration cloud, migrer vers cloud, passage au cloud, move to cloud
+  fr: migration vers le cloud, migration cloud, migrer vers cloud, passage au cloud, move to cloud, passer au cloud
   ga: imirce chuig an néal, néalimirce
   hr: migracija u oblak, prelazak u oblak, prijelaz u oblak
   hu: felhőmigráció, felhőbe költözés, felhőbe költözni, átállás felhőre
@@ -2866,6 +2866,7 @@ cloud migration:
   sl: migracija v oblak, selitev v oblak, prehod v oblak
   sv: molnmigrering, flytt till molnet, migrera till molnet, molnflytt, molnresa
   see: cloud computing, data migration, vendor lock-in
+  see en: lift and shift
 
 digital transformation:
   bg: цифрова трансформация, цифровизация, дигитализация, дигитализиране
@@ -3411,13 +3412,13 @@ availability:
   bg: висока наличност, наличност на услугата, ?наличност, uptime
   cs: dostupnost služby, vysoká dostupnost, ?dostupnost, uptime
   da: oppetid, høj tilgængelighed, driftsstabilitet, tilgængelig tjeneste, driftstid
-  de: ?Verfügbarkeit, Hochverfügbarkeit, Uptime, Betriebszeit
+  de: ?Verfügbarkeit, Hochverfügbarkeit, Uptime, Betriebszeit, hochverfügbar
   el: διαθεσιμότητα υπηρεσίας, υψηλή διαθεσιμότητα, ?διαθεσιμότητα, uptime
-  en: high availability, uptime, service availability, always available
+  en: high availability, uptime, service availability, always available, highly available
   es: alta disponibilidad, disponibilidad del servicio, ?disponibilidad, uptime
   et: kõrgkäideldavus, käideldavus, teenuse kättesaadavus, uptime
   fi: korkea käytettävyys, käytettävyysaika, ?saatavuus, uptime, käytettävyysajan
-  fr: haute disponibilité, taux de disponibilité, ?disponibilité, uptime
+  fr: haute disponibilité, taux de disponibilité, ?disponibilité, uptime, haute dispo, hautement disponible
   ga: ard-infhaighteacht, infhaighteacht seirbhíse, aga fónaimh, ?infhaighteacht
   hr: visoka dostupnost, dostupnost usluge, ?dostupnost, uptime
   hu: magas rendelkezésre állás, rendelkezésre állás, üzemidő, ?elérhetőség, uptime
@@ -3425,7 +3426,7 @@ availability:
   lt: didelis prieinamumas, paslaugos pasiekiamumas, uptime, ?pasiekiamumas
   lv: augsta pieejamība, pakalpojuma pieejamība, uptime
   mt: disponibbiltà għolja, disponibbiltà tas-servizz, ?disponibbiltà
-  nl: hoge beschikbaarheid, uptime, beschikbaarheid van dienst, ?beschikbaarheid, bedrijfszekerheid
+  nl: hoge beschikbaarheid, uptime, beschikbaarheid van dienst, ?beschikbaarheid, bedrijfszekerheid, hoog beschikbaar
   pl: wysoka dostępność, dostępność usługi, uptime
   pt: alta disponibilidade, disponibilidade do serviço, ?disponibilidade, uptime
   ro: disponibilitate ridicată, disponibilitatea serviciului, ?disponibilitate, uptime
@@ -9214,10 +9215,10 @@ public computer:
   bg: компютър за обществено ползване
   cs: veřejný počítač
   da: offentlig computer
-  de: öffentlicher Computer, Internetplatz
+  de: öffentlicher Computer, Internetplatz, öffentliche PCs
   el: δημόσιος υπολογιστής
   en: public computer
-  es: ordenador público, telecentro
+  es: ordenador público, telecentro, ordenadores de uso público
   et: avalik arvuti, avalik internetipunkt
   fi: asiakaskone, yleisökone
   fr: ordinateur public, accès ordinateur, espace public numérique
@@ -9228,7 +9229,7 @@ public computer:
   lt: viešasis kompiuteris, viešoji interneto prieiga
   lv: publiskais dators
   mt: kompjuter pubbliku
-  nl: openbare computer
+  nl: openbare computer, publieke computer
   pl: publiczny komputer
   pt: computador público
   ro: calculator public

@@ -4609,10 +4609,16 @@ thermography:
   see hr: termovizijska kamera
   see hu: hőkamera, hőkamerák
   see lv: termokamera
-  see pl: kamera termowizyjna
+  see pl: kamera termowizyjna, ucieczka ciepła
   see sk: termokamera
   see sl: termokamera
   see sv: värmekamera
+  see de: Wärmeverlust
+  see en: heat loss
+  see es: pérdida de calor
+  see fr: déperdition de chaleur
+  see it: dispersione termica
+  see nl: warmteverlies
 
 wind atlas:
   bg: ветрови атлас, вятърен потенциал

@@ -547,12 +547,12 @@ weather forecast:
   sl: vremenska napoved, vreme jutri, napoved vremena, vreme za vikend
   sv: väderprognos, väderleksrapport, väderprognoser, vädret imorgon, väderutsikter
   see: weather, weather warning
+  broader: weather
   see da: vejrapp
   see de: Wetter-App
   see hu: időkép
   see nl: weerapp
   see sv: väderapp
-  broader: weather
 
 weather warning:
   bg: предупреждение за опасно време, жълт код, оранжев код, предупреждения за времето
@@ -808,12 +808,10 @@ storm:
   see fr: cyclone
   see ga: spéirling
   see hr: grom
-  see hu: orkán
   see lt: viesulas
   see lv: viesulis, pērkons
   see mt: silġ tax-xita, riefnu
   see nl: wervelwind
-  see sk: orkán
   see sl: grom
 
 fog:
@@ -1480,34 +1478,62 @@ avalanche warning:
   broader: public warning
 
 air quality:
-  bg: качество на въздуха, чистота на въздуха, чист въздух, замърсяване на въздуха, мръсен въздух, замърсен въздух
-  cs: kvalita ovzduší, stav ovzduší, čistota ovzduší, znečištění ovzduší, znečištění vzduchu
-  da: luftkvalitet, ren luft, luftmåling, luftforurening, beskidt luft
-  de: Luftqualität, Luftgüte, saubere Luft, AQI, Luftwerte, Luftmesswerte, Luftverschmutzung, Luftschadstoffe, schmutzige Luft
-  el: ποιότητα του αέρα, ποιότητα ατμόσφαιρας, ατμοσφαιρική ρύπανση, ρύπανση του αέρα, ατμοσφαιρικοί ρύποι
-  en: air quality, air quality index, clean air, air quality today, air pollution, air pollutants
-  es: calidad del aire, aire limpio, índice de calidad del aire, contaminación atmosférica, contaminación del aire, polución, contaminación aérea, polución del aire
-  et: õhukvaliteet, õhu kvaliteet, õhuseire, õhukvaliteedi, õhusaaste, õhureostus, saastatud õhk, saastatud õhu
-  fi: ilmanlaatu, puhdas ilma, ilmanlaadun, ilmansaasteet, ilman epäpuhtaudet, saastunut ilma
-  fr: qualité de l'air, indice ATMO, pollution de l'air, pollution atmosphérique, polluants atmosphériques, pic de pollution
-  ga: cáilíocht an aeir, truailliú aeir
-  hr: kvaliteta zraka, čistoća zraka, onečišćenje zraka, zagađenje zraka
-  hu: levegőminőség, légszennyezettség, tiszta levegő, légszennyezés, szennyezett levegő
-  it: qualità dell'aria, aria pulita, indice qualità aria, inquinamento atmosferico, inquinamento dell'aria
-  lt: oro kokybė, oro tarša, oro užterštumas
-  lv: gaisa kvalitāte, gaisa monitorings, gaisa piesārņojums, piesārņots gaiss
-  mt: kwalità tal-arja, tniġġis tal-arja
-  nl: luchtkwaliteit, schone lucht, luchtmeting, luchtkwaliteitsindex, luchtverontreiniging, luchtvervuiling, vuile lucht
-  pl: jakość powietrza, stan powietrza, jakość powietrza dziś, zanieczyszczenie powietrza, zanieczyszczone powietrze
-  pt: qualidade do ar, ar limpo, poluição atmosférica, poluição do ar, ar poluído
-  ro: calitatea aerului, aer curat, poluarea aerului, poluare atmosferică, aer poluat
-  sk: kvalita ovzdušia, čistota ovzdušia, znečistenie ovzdušia
-  sl: kakovost zraka, čist zrak, onesnaženost zraka, onesnaženje zraka, onesnažen zrak
-  sv: luftkvalitet, ren luft, luftmätning, luftförorening, luftföroreningar, smutsig luft
-  see: particulate matter, air monitoring station, nitrogen dioxide, pollution, smog, exhaust gas
+  bg: качество на въздуха, чистота на въздуха, чист въздух
+  cs: kvalita ovzduší, stav ovzduší, čistota ovzduší
+  da: luftkvalitet, ren luft, luftmåling
+  de: Luftqualität, Luftgüte, saubere Luft, AQI, Luftwerte, Luftmesswerte
+  el: ποιότητα του αέρα, ποιότητα ατμόσφαιρας
+  en: air quality, air quality index, clean air, air quality today
+  es: calidad del aire, aire limpio, índice de calidad del aire
+  et: õhukvaliteet, õhu kvaliteet, õhuseire, õhukvaliteedi
+  fi: ilmanlaatu, puhdas ilma, ilmanlaadun
+  fr: qualité de l'air, indice ATMO
+  ga: cáilíocht an aeir
+  hr: kvaliteta zraka, čistoća zraka
+  hu: levegőminőség, tiszta levegő
+  it: qualità dell'aria, aria pulita, indice qualità aria
+  lt: oro kokybė
+  lv: gaisa kvalitāte, gaisa monitorings
+  mt: kwalità tal-arja
+  nl: luchtkwaliteit, schone lucht, luchtmeting, luchtkwaliteitsindex
+  pl: jakość powietrza, stan powietrza, jakość powietrza dziś
+  pt: qualidade do ar, ar limpo
+  ro: calitatea aerului, aer curat
+  sk: kvalita ovzdušia, čistota ovzdušia
+  sl: kakovost zraka, čist zrak
+  sv: luftkvalitet, ren luft, luftmätning
+  see: particulate matter, air monitoring station, nitrogen dioxide, pollution, smog, exhaust gas, air pollution
   see de: Feinstaubalarm
   see fi: hengitysilma
   see it: superamento PM10
+
+air pollution:
+  bg: замърсяване на въздуха, мръсен въздух, замърсен въздух
+  cs: znečištění ovzduší, znečištění vzduchu
+  da: luftforurening, beskidt luft
+  de: Luftverschmutzung, Luftschadstoffe, schmutzige Luft
+  el: ατμοσφαιρική ρύπανση, ρύπανση του αέρα, ατμοσφαιρικοί ρύποι
+  en: air pollution, air pollutants
+  es: contaminación atmosférica, contaminación del aire, polución, contaminación aérea, polución del aire
+  et: õhusaaste, õhureostus, saastatud õhk, saastatud õhu
+  fi: ilmansaasteet, ilman epäpuhtaudet, saastunut ilma
+  fr: pollution de l'air, pollution atmosphérique, polluants atmosphériques, pic de pollution
+  ga: truailliú aeir
+  hr: onečišćenje zraka, zagađenje zraka
+  hu: légszennyezettség, légszennyezés, szennyezett levegő
+  it: inquinamento atmosferico, inquinamento dell'aria
+  lt: oro tarša, oro užterštumas
+  lv: gaisa piesārņojums, piesārņots gaiss
+  mt: tniġġis tal-arja
+  nl: luchtverontreiniging, luchtvervuiling, vuile lucht
+  pl: zanieczyszczenie powietrza, zanieczyszczone powietrze
+  pt: poluição atmosférica, poluição do ar, ar poluído
+  ro: poluarea aerului, poluare atmosferică, aer poluat
+  sk: znečistenie ovzdušia
+  sl: onesnaženost zraka, onesnaženje zraka, onesnažen zrak
+  sv: luftförorening, luftföroreningar, smutsig luft
+  see: air quality, particulate matter, nitrogen dioxide, pollution, smog, exhaust gas, air monitoring station
+  broader: air quality
 
 smog:
   bg: смог
@@ -1967,6 +1993,7 @@ water quality:
   sv: vattenkvalitet, rent vatten
   see: water, drinking water, bathing water, water sample, ecological status, water pollution, eutrophication, conductivity
   see es: calidad del agua del grifo
+  see pl: czystość rzek
 
 drinking water:
   bg: питейна вода, чешмяна вода, вода за пиене
@@ -2877,7 +2904,7 @@ waste sorting:
   de: Mülltrennung, Abfalltrennung, Getrenntsammlung
   el: διαλογή απορριμμάτων
   en: waste sorting, sort waste, separate collection
-  es: separar residuos, recogida selectiva
+  es: separar residuos, recogida selectiva, separar la basura, separación de basura
   et: jäätmete sortimine, prügi sortimine, sorteerimine
   fi: jätteiden lajittelu, lajittelu, lajitella
   fr: tri des déchets, tri sélectif, ?trier, collecte sélective
@@ -3191,7 +3218,7 @@ waste incineration:
   de: Müllverbrennung, Müllheizkraftwerk, Abfallverbrennung, Müllverbrennungsanlage, Verbrennungsanlage
   el: αποτέφρωση απορριμμάτων, καύση απορριμμάτων
   en: waste incineration, waste-to-energy, incinerator
-  es: incineración de residuos, incineradora, valorización energética
+  es: incineración de residuos, incineradora, valorización energética, quema de basuras, incineración de basuras
   et: jäätmepõletus
   fi: jätteenpoltto, jätevoimala
   fr: incinération des déchets, incinérateur, UVE, usine d'incinération
@@ -3277,7 +3304,7 @@ illegal dumping:
   de: wilde Müllablagerung, illegale Müllentsorgung, Müll im Wald, wilder Müll, wilde Müllkippe
   el: παράνομη απόρριψη απορριμμάτων, παράνομη χωματερή
   en: illegal dumping, fly-tipping, dumped rubbish, flytipping
-  es: vertido ilegal, vertedero ilegal, vertederos incontrolados, basura abandonada, escombrera ilegal
+  es: vertido ilegal, vertedero ilegal, vertederos incontrolados, basura abandonada, escombrera ilegal, basura tirada
   et: ebaseaduslik prügi, prügi metsas
   fi: luvaton kaatopaikka
   fr: dépôt sauvage, décharge sauvage, déchets abandonnés
@@ -3848,7 +3875,7 @@ protected area:
   de: Schutzgebiet
   el: προστατευόμενη περιοχή
   en: protected area
-  es: espacio protegido, área protegida, espacios naturales
+  es: espacio protegido, área protegida, espacios naturales, parajes protegidos
   et: kaitseala, hoiuala
   fi: suojelualue
   fr: aire protégée, espace protégé
@@ -4703,7 +4730,7 @@ tree:
   lv: koks, koki
   mt: siġra, siġar
   nl: boom, bomen
-  pl: drzewo, drzewa
+  pl: drzewo, drzewa, drzewostan
   pt: árvore, árvores
   ro: arbore, arbori, copac, copaci, pom
   sk: strom, stromy
@@ -5228,7 +5255,7 @@ green roof:
   de: Dachbegrünung, Gründach
   el: πράσινη στέγη, φυτεμένο δώμα
   en: green roof
-  es: cubierta verde, tejado verde, techo verde, azotea verde
+  es: cubierta verde, tejado verde, techo verde, azotea verde, azoteas verdes
   et: haljaskatus, murukatus
   fi: viherkatto
   fr: toiture végétalisée, toit végétalisé, toits verts
@@ -5247,8 +5274,8 @@ green roof:
   sl: zelena streha
   sv: grönt tak, gröna tak
   see: green infrastructure, green wall, climate adaptation, stormwater, green space
-  see fr: végétalisation
   broader: green infrastructure
+  see fr: végétalisation
 
 green infrastructure:
   bg: зелена инфраструктура

@@ -2660,7 +2660,7 @@ local tax:
   bg: местни данъци
   cs: místní poplatky
   da: kommunale skatter
-  de: Gemeindesteuern, Gemeindesteuer, Kommunalsteuer, kommunale Steuern, Kommunalabgaben
+  de: Gemeindesteuern, Gemeindesteuer, Kommunalsteuer, kommunale Steuern, Kommunalabgaben, Gemeindeabgaben
   el: δημοτικοί φόροι
   en: local tax, municipal tax
   es: tasas municipales, impuestos municipales, impuestos locales, tributos locales
@@ -5718,7 +5718,7 @@ municipal finances:
   de: Gemeindefinanzen, Kommunalfinanzen, Stadtfinanzen
   el: οικονομικά των δήμων
   en: municipal finances
-  es: hacienda local, finanzas municipales, finanzas locales, cuentas municipales
+  es: hacienda local, finanzas municipales, finanzas locales, cuentas municipales, cuentas del ayuntamiento
   et: omavalitsuse rahandus
   fi: kuntatalous, kuntatalouden
   fr: finances locales, finances communales, comptes des communes

@@ -763,7 +763,7 @@ postcode:
   de: Postleitzahl, PLZ, Postleitzahlengebiet
   el: ταχυδρομικός κώδικας, ΤΚ
   en: postcode, postal code, zip code
-  es: código postal, códigos postales, CP
+  es: código postal, códigos postales, CP, distrito postal
   et: sihtnumber, postiindeks, postikood, sihtnumbrid, postiindeksi, postikoodi
   fi: postinumero, postinumeroalue, postinumerohaku, postinumerohaun
   fr: code postal, codes postaux
@@ -2308,7 +2308,7 @@ aerial photo:
   lv: aerofotogrāfija, aerofoto
   mt: ritratt mill-ajru
   nl: luchtfoto, luchtfoto's, luchtfoto maken, luchtopname
-  pl: zdjęcie lotnicze, zdjęcia lotnicze
+  pl: zdjęcie lotnicze, zdjęcia lotnicze, zdjęcia z lotu ptaka
   pt: fotografia aérea, foto aérea, vista aérea
   ro: fotografie aeriană, imagini aeriene, poze aeriene, vedere aeriană, fotografii aeriene
   sk: letecká snímka, letecké fotky, leteckých snímok, leteckých fotiek
@@ -3487,7 +3487,7 @@ urban regeneration:
   de: Stadterneuerung, Stadtsanierung, Sanierungsgebiet, Städtebauförderung
   el: αστική ανάπλαση, ανάπλαση
   en: urban regeneration, urban renewal, redevelopment
-  es: regeneración urbana, rehabilitación urbana, renovación urbana, rehabilitación de barrios
+  es: regeneración urbana, rehabilitación urbana, renovación urbana, rehabilitación de barrios, regeneración de barrios
   et: linnaruumi uuendamine, linnauuendus, linnauuendused
   fi: kaupunkiuudistus, lähiöiden kehittäminen, kaupunkiuudistuksen
   fr: rénovation urbaine, renouvellement urbain

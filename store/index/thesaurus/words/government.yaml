@@ -644,7 +644,7 @@ referendum:
   lv: referendums, tautas nobalsošana
   mt: referendum
   nl: referendum, volksraadpleging
-  pl: referendum, referenda
+  pl: referendum, referenda, głosowanie ludowe
   pt: referendo, referendos
   ro: referendum, referendumuri
   sk: referendum
@@ -2329,6 +2329,9 @@ drinking fountain:
   sv: dricksvattenfontän, dricksvattenpost, vattenpost
   see: public space, fountain
   see hr: zdenci
+  see de: Wasserflasche auffüllen
+  see en: refill water bottle
+  see es: rellenar botella
 
 fountain:
   bg: фонтан
@@ -2363,15 +2366,15 @@ cemetery:
   da: kirkegård
   de: Friedhof
   el: κοιμητήριο, νεκροταφείο
-  en: cemetery, graveyard
-  es: cementerio
+  en: cemetery, graveyard, burial ground
+  es: cementerio, camposanto
   et: kalmistu, surnuaed, surnuaiad
   fi: hautausmaa
   fr: cimetière
   ga: reilig, reiligí
   hr: groblje
   hu: temető
-  it: cimitero
+  it: cimitero, camposanto
   lt: kapinės
   lv: kapsēta, kapi
   mt: ċimiterju
@@ -3113,7 +3116,7 @@ secondary school:
   de: weiterführende Schule, Oberschule, Sekundarschule
   el: γυμνάσιο, λύκειο, δευτεροβάθμια εκπαίδευση, γυμνάσια
   en: secondary school, high school, secondary education
-  es: instituto de secundaria, educación secundaria, bachillerato, ?instituto, ESO, IES, ?secundaria, institutos de secundaria
+  es: instituto de secundaria, educación secundaria, bachillerato, ?instituto, ESO, IES, ?secundaria, institutos de secundaria, insti
   et: gümnaasium, keskkool, keskkoolid
   fi: lukio, yläkoulu, toisen asteen koulutus, yläaste, toinen aste
   fr: collège, lycée, enseignement secondaire
@@ -5467,17 +5470,17 @@ association:
   bg: сдружение, асоциация, сдружения
   cs: spolek, spolky
   da: forening, frivillig organisation, foreningsliv
-  de: Verein, ?Verband, gemeinnütziger Verein, Vereinsregister, Vereinsverzeichnis
+  de: Verein, ?Verband, gemeinnütziger Verein
   el: σύλλογος, σωματείο
   en: ?association, voluntary organisation
-  es: asociación, asociaciones, entidades sociales, entidades ciudadanas, registro de asociaciones
+  es: asociación, asociaciones, entidades sociales, entidades ciudadanas
   et: mittetulundusühing, MTÜ, ühing, selts
   fi: yhdistys, järjestö, yhdistykset, ?seura
   fr: ?association, association loi 1901, loi 1901
   ga: cumann, cumainn
   hr: udruga
   hu: egyesület, egyesületek
-  it: ?associazione, associazionismo, organizzazioni di volontariato, albo associazioni
+  it: ?associazione, associazionismo, organizzazioni di volontariato, associazioni di volontariato
   lt: asociacija, draugija
   lv: biedrība
   mt: għaqda, assoċjazzjoni
@@ -5487,8 +5490,8 @@ association:
   ro: asociație, asociații
   sk: občianske združenie, združenie
   sl: društvo, društev
-  sv: förening, ideell organisation, ideella föreningar, föreningsregister
-  see: volunteering, NGO, foundation, non-profit, philanthropy
+  sv: förening, ideell organisation, ideella föreningar
+  see: volunteering, NGO, foundation, non-profit, philanthropy, register of associations
   see bg: благотворителна организация
   see da: velgørende forening
   see el: οργάνωση

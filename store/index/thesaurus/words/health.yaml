@@ -949,33 +949,34 @@ mental health:
   da: mental sundhed, mentalt helbred
   de: psychische Gesundheit, seelische Gesundheit, Psyche
   el: ψυχική υγεία
-  en: mental health
-  es: salud mental
+  en: mental health, mental wellbeing
+  es: salud mental, bienestar emocional, bienestar psicológico
   et: vaimne tervis
   fi: mielenterveys, psyykkinen, mielenterveyden, psyykkisen
   fr: santé mentale
   ga: meabhairshláinte, sláinte mheabhrach, sláinte intinne
   hr: mentalno zdravlje, duševno zdravlje
   hu: mentális egészség, lelki egészség, pszichés
-  it: salute mentale
+  it: salute mentale, benessere psicologico
   lt: psichikos sveikata, psichologinė sveikata
   lv: garīgā veselība, psihiskā veselība
   mt: saħħa mentali, mental health
   nl: geestelijke gezondheid, mentale gezondheid, psychisch
-  pl: zdrowie psychiczne
+  pl: zdrowie psychiczne, samopoczucie psychiczne, kondycja psychiczna
   pt: saúde mental
   ro: sănătate mintală, sănătate mentală
   sk: duševné zdravie, psychické zdravie
   sl: duševno zdravje
   sv: psykisk hälsa
   see: health, psychotherapy, psychiatry, mental illness, psychiatrist
+  broader: health
   see el: ψυχολογική υποστήριξη
   see et: vaimse tervise abi
   see fi: mielenterveyspalvelut
   see lv: psihologa palīdzība
   see nl: GGZ
   see sv: må dåligt, BUP
-  broader: health
+  see it: stato psicologico
 
 psychiatry:
   bg: психиатрия, психиатър
@@ -1282,6 +1283,7 @@ emergency department:
   broader: hospital
   see hu: ügyelet, ügyeleti
   see mt: emerġenza Mater Dei
+  see it: accessi PS
 
 intensive care:
   bg: интензивно отделение, интензивно лечение
@@ -1370,22 +1372,22 @@ dentist:
   bg: зъболекар, стоматолог, дентална медицина, зъболекарски, стоматолози
   cs: zubní lékař, zubař, stomatologie
   da: tandlæge, tandpleje, tandklinik
-  de: Zahnarzt, Zahnärztin, Zahnmedizin, Zahnarztpraxis, Zahnarztpraxen
+  de: Zahnarzt, Zahnärztin, Zahnmedizin, Zahnarztpraxis, Zahnarztpraxen, Zahnklinik
   el: οδοντίατρος, οδοντιατρική
-  en: dentist, dental care
-  es: dentista, odontología, dental, odontólogo
+  en: dentist, dental care, dental clinic, dental practice
+  es: dentista, odontología, dental, odontólogo, clínica dental
   et: hambaarst, hambaravi, hambaarstid, stomatoloog
   fi: hammaslääkäri, hammashoito, suun terveydenhuolto, hammashoitola, hammashoidon
-  fr: dentiste, chirurgien-dentiste, soins dentaires, dentaire
+  fr: dentiste, chirurgien-dentiste, soins dentaires, dentaire, cabinet dentaire
   ga: fiaclóir, cúram fiacla, fiaclóirí, fiaclóra
   hr: stomatolog, zubar, dentalna medicina, stomatologija, stomatolozi
   hu: fogorvos, fogászat, fogászati
-  it: dentista, odontoiatria
+  it: dentista, odontoiatria, studio dentistico
   lt: odontologas, dantų gydytojas, stomatologas, odontologija, dantistas
   lv: zobārsts, zobārstniecība, stomatologs
   mt: dentist
   nl: tandarts, tandheelkunde, tandartsen, tandartspraktijk
-  pl: dentysta, stomatolog, stomatologia, dentyści, stomatolodzy
+  pl: dentysta, stomatolog, stomatologia, dentyści, stomatolodzy, gabinet stomatologiczny, gabinet dentystyczny
   pt: dentista, medicina dentária
   ro: dentist, stomatolog, stomatologie, cabinet stomatologic, medic dentist
   sk: zubný lekár, zubár, stomatológia, stomatológií
@@ -2554,7 +2556,7 @@ paediatrics:
   de: Kinderarzt, Pädiatrie, Kinderheilkunde, Kinderärztin
   el: παιδιατρική, παιδίατρος
   en: paediatrics, pediatrics, paediatrician
-  es: pediatría, pediatra
+  es: pediatría, pediatra, médico de niños
   et: pediaatria, lastearst, lastearstid
   fi: lastentaudit, lastenlääkäri, lasten lääkäri
   fr: pédiatrie, pédiatre
@@ -3648,10 +3650,10 @@ DNA:
   fr: ADN
   ga: DNA
   hr: DNK
-  hu: DNS
+  hu: ?DNS, dezoxiribonukleinsav
   it: DNA
   lt: DNR
-  lv: DNS
+  lv: ?DNS, dezoksiribonukleīnskābe
   mt: DNA
   nl: DNA
   pl: DNA

@@ -4208,7 +4208,7 @@ exports:
   de: Export, Ausfuhr, exportieren, Ausfuhren, Exporte, Warenausfuhr
   el: εξαγωγές, εξαγωγικός
   en: export, exports
-  es: exportación, exportar, exportaciones
+  es: exportación, exportar, exportaciones, ventas al exterior
   et: eksport, eksportima, väljavedu
   fi: vienti, viedä ulkomaille
   fr: exportation, exportations
@@ -4220,7 +4220,7 @@ exports:
   lv: eksports, eksportēt
   mt: esportazzjoni, esporta
   nl: export, ?uitvoer, exporteren, goederenuitvoer
-  pl: eksport, eksportować
+  pl: eksport, eksportować, wywóz towarów
   pt: exportação, exportar, exportações
   ro: export, exporturi
   sk: vývoz, export, exportovať, vyvážať

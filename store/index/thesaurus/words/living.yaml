@@ -432,7 +432,7 @@ student housing:
   lv: studentu kopmītnes, kopmītnes, dienesta viesnīca, kojas
   mt: akkomodazzjoni għall-istudenti
   nl: studentenhuisvesting, studentenkamer, kot, studentenhuis, studentenhuizen
-  pl: akademik, dom studencki, mieszkanie dla studentów
+  pl: akademik, dom studencki, mieszkanie dla studentów, stancja, stancje
   pt: residência universitária, residência de estudantes, quarto para estudantes, alojamento estudantil, república de estudantes
   ro: cămin studențesc, cazare studenți, cămine studențești, chirie pentru studenți, loc la cămin
   sk: internát, študentský domov, ubytovanie pre študentov
@@ -559,7 +559,7 @@ monument:
   bg: паметник на културата, исторически паметник, паметници
   cs: památka, kulturní památka, památek, kulturních památek
   da: fredet bygning, fortidsminde, monument, fredede bygninger
-  de: Denkmal, Baudenkmal, Kulturdenkmal, denkmalgeschützt, Denkmäler, Denkmalliste, denkmalgeschützte Gebäude
+  de: Denkmal, Baudenkmal, Kulturdenkmal, denkmalgeschützt, Denkmäler, Denkmalliste, denkmalgeschützte Gebäude, denkmalgeschützte Häuser
   el: μνημείο, διατηρητέο κτίριο, διατηρητέα
   en: monument, listed building, historic building, historic monuments, listed buildings
   es: monumento, bien de interés cultural, edificio histórico, monumental, monumentos históricos, bienes de interés cultural, edificios protegidos, edificios catalogados, bienes catalogados
@@ -1145,7 +1145,7 @@ archive:
   lv: valsts arhīvs, arhīva dokumenti, arhīvs
   mt: arkivji nazzjonali, arkivju storiku, arkivju
   nl: stadsarchief, nationaal archief, archiefstukken, archief, archieven, rijksarchief, stadsarchieven
-  pl: archiwum państwowe, archiwalia, materiały archiwalne, archiwum, archiwa, archiwalny
+  pl: archiwum państwowe, archiwalia, materiały archiwalne, archiwum, archiwa, archiwalny, akta miejskie, archiwum miejskie
   pt: arquivo histórico, arquivo municipal, documentos de arquivo, ?arquivos, arquivo distrital
   ro: arhivele naționale, arhivă istorică, documente de arhivă, arhivele statului, arhive, arhivă
   sk: štátny archív, archívne dokumenty, historický archív, archív, archívny
@@ -1505,6 +1505,10 @@ concert hall:
   sv: konserthus
   see: concert, music, music venue
   broader: cultural institution
+  see de: Livemusik
+  see en: live music
+  see es: música en directo
+  see pl: muzyka na żywo
 
 music:
   bg: музика, музикален, музикални
@@ -1761,7 +1765,7 @@ news:
   bg: новини, актуално
   cs: ?zprávy, aktuality, zpravodajství
   da: nyheder
-  de: Nachrichten, Schlagzeilen
+  de: Nachrichten, Schlagzeilen, Neuigkeiten
   el: ειδήσεις, ?νέα
   en: news, headlines
   es: noticias, ?actualidad
@@ -2123,7 +2127,7 @@ sights:
   lv: apskates objekts, tūrisma objekts, apskates vietas, ko apskatīt, ievērojamas vietas
   mt: attrazzjoni turistika, post ta' interess, x'tara, attrazzjonijiet
   nl: bezienswaardigheid, toeristische attractie, bezienswaardigheden, attractie
-  pl: atrakcja turystyczna, miejsca warte zobaczenia, atrakcje, co zobaczyć, zwiedzanie, zabytki do zwiedzania
+  pl: atrakcja turystyczna, miejsca warte zobaczenia, atrakcje, zwiedzanie, zabytki do zwiedzania, miejsca do zwiedzania
   pt: atração turística, ponto turístico, locais a visitar, atrações turísticas, sítios para visitar, locais de interesse
   ro: atracție turistică, obiectiv turistic, locuri de vizitat
   sk: turistická atrakcia, pamätihodnosť, turistický cieľ, čo vidieť, atrakcie
@@ -2132,6 +2136,7 @@ sights:
   see: tourism, monument, point of interest, excursion, historic house
   see hu: kirándulni
   see nl: uitje, dagje uit
+  see pl: zwiedzić
 
 tourism:
   bg: туризъм, турист, туристически, пътуване, пътувам, пътешествие
@@ -3053,7 +3058,7 @@ swimming pool:
   bg: плувен басейн, басейн
   cs: bazén, koupaliště, krytý bazén
   da: svømmehal, svømmebad, friluftsbad
-  de: Schwimmbad, Freibad, Hallenbad, Schwimmbäder, Bäder, Schwimmhalle
+  de: Schwimmbad, Freibad, Hallenbad, Schwimmbäder, Bäder, Schwimmhalle, Badeanstalt
   el: πισίνα, κολυμβητήριο, κολυμβητήρια
   en: swimming pool, lido, ?pools
   es: piscina, piscina municipal
@@ -3113,7 +3118,7 @@ bathing place:
   bg: къпане, къпя се, място за къпане
   cs: přírodní koupaliště, koupání, koupat se, koupací místa
   da: badestrand, badested, havnebad, bade
-  de: Badestelle, Badesee, ?Baden, Baden gehen
+  de: Badestelle, Badesee, ?Baden, Baden gehen, Strandbad
   el: ακτή κολύμβησης, μπάνιο στη θάλασσα, περιοχή κολύμβησης
   en: bathing site, bathing place, wild swimming
   es: zona de baño, piscinas naturales, bañarse
@@ -3731,9 +3736,9 @@ meeting room:
   bg: зала за събрания, конферентна зала
   cs: zasedací místnost, zasedačka, zasedaček
   da: mødelokale, konferencelokale
-  de: Besprechungsraum, Seminarraum, Konferenzraum
+  de: Besprechungsraum, Seminarraum, Konferenzraum, Tagungsraum, Sitzungsraum
   el: αίθουσα συσκέψεων, συνεδριακή αίθουσα
-  en: meeting room
+  en: meeting room, conference room
   es: sala de reuniones
   et: koosolekuruum, konverentsiruum, seminariruum
   fi: kokoustila, kokoushuone
@@ -3746,7 +3751,7 @@ meeting room:
   lv: sanāksmju telpa, konferenču zāle, sapulču telpa, semināru telpa, konferenču telpas
   mt: kamra tal-laqgħat, meeting room
   nl: vergaderzaal, vergaderruimte, vergaderlocatie
-  pl: sala konferencyjna, sala spotkań
+  pl: sala konferencyjna, sala spotkań, salka konferencyjna
   pt: sala de reuniões
   ro: sală de ședințe, sală de conferințe
   sk: zasadacia miestnosť, zasadačka, zasadačiek
@@ -4611,7 +4616,7 @@ youth centre:
   lv: jauniešu centrs
   mt: ċentru taż-żgħażagħ
   nl: jongerencentrum, jeugdhuis, jongerencentra, jeugdcentrum, jeugdhuizen, jeugdlokalen, jeugdlokaal
-  pl: klub młodzieżowy
+  pl: klub młodzieżowy, świetlica młodzieżowa, centrum młodzieżowe
   pt: centro de juventude
   ro: centru de tineret
   sk: centrum mládeže
@@ -4666,7 +4671,7 @@ crèche:
   lv: mazbērnu novietne
   mt: ċentru tal-childcare
   nl: crèche, groepsopvang
-  pl: żłobek, żłobki, klub dziecięcy
+  pl: żłobek, żłobki, klub dziecięcy, klub malucha
   pt: creche, vaga em creche
   ro: creșă, creșe, înscriere creșă
   sk: jasle
@@ -4912,10 +4917,10 @@ given name:
   bg: собствено име, популярни имена, име, имена, имена на деца
   cs: křestní jméno, jména dětí, četnost jmen, jméno
   da: fornavn, navnestatistik, babynavn, navne, populære navne, drengenavne
-  de: Vorname, Vornamen, beliebteste Vornamen, Babynamen
+  de: Vorname, Vornamen, beliebteste Vornamen, Babynamen, beliebte Vornamen
   el: μικρό όνομα, ονόματα παιδιών, όνομα
   en: given name, first name, baby names
-  es: nombre de pila, nombres de recién nacidos, nombres de niños
+  es: nombre de pila, nombres de recién nacidos, nombres de niños, nombres de bebé
   et: eesnimi, eesnimed, nimed
   fi: etunimi, etunimet, vauvan nimi, nimitilasto
   fr: prénom, prénoms, prénoms des nouveau-nés
@@ -4927,7 +4932,7 @@ given name:
   lv: personvārds, bērnu vārdi, ?vārdi
   mt: isem il-persuna, ismijiet tat-trabi, isem, ismijiet
   nl: voornaam, voornamen, babynamen
-  pl: imię, imiona nadawane dzieciom, imiona
+  pl: imię, imiona nadawane dzieciom, imiona, imiona dzieci
   pt: nome próprio, nomes de bebés
   ro: prenume, prenumele copiilor, nume de copii, nume de fete, nume de băieți
   sk: krstné meno, mená detí
@@ -5470,17 +5475,17 @@ running:
   lv: skriešana, skriet, skrējiens, skrējējs
   mt: ġiri, tiġrija, tiġrijiet
   nl: hardlopen, joggen, rennen, hardloper
-  pl: bieganie, biegać, bieg, biegacz
+  pl: bieganie, biegać, bieg, biegacz, pobiegać
   pt: corrida a pé, correr
   ro: alergare, alerg, jogging
   sk: beh, behať, bežec, jogging
   sl: ?tek, tekači, teči, jogging
   sv: löpning, löpa, springa, jogga
   see: sport, running route, marathon, athletics, hiking, half marathon
+  broader: sport
   see el: μαραθώνιος Αθήνας
   see fi: pururata
   see ga: parkrun
-  broader: sport
 
 marathon:
   bg: маратон
@@ -5878,7 +5883,7 @@ angling:
   de: Angeln, angeln gehen, Angler
   el: ερασιτεχνική αλιεία, ψάρεμα, ψαρεύω
   en: angling, recreational fishing, angler
-  es: pesca deportiva, pesca recreativa
+  es: pesca deportiva, pesca recreativa, ?pescar, sitios para pescar
   et: harrastuskalapüük, kalastamine
   fi: virkistyskalastus, onkiminen
   fr: pêche de loisir, pêche à la ligne

@@ -203,7 +203,7 @@ traffic accident:
   lv: ceļu satiksmes negadījums, autoavārija, avārija, CSNg, satiksmes negadījums
   mt: inċident tat-traffiku, inċident, ħabta
   nl: verkeersongeval, verkeersongeluk, ongeval, ongeluk, ongevallen, verkeersongevallen, aanrijding
-  pl: wypadek drogowy, kolizja drogowa, wypadek, wypadki drogowe, kolizja, wypadki, stłuczka, wypadków, zdarzenia drogowe
+  pl: wypadek drogowy, kolizja drogowa, wypadek, wypadki drogowe, kolizja, wypadki, stłuczka, wypadków, zdarzenia drogowe, kraksa
   pt: acidente de viação, acidente rodoviário, acidente de carro, ?acidente, acidente de trânsito
   ro: accident rutier, accident de circulație, accident de mașină, accident auto, accidente
   sk: dopravná nehoda, nehodovosť, nehoda, havária auta
@@ -1053,10 +1053,10 @@ cycle path:
   bg: велоалея, велосипедна алея, веломрежа
   cs: cyklostezka, cyklotrasa, cyklostezek
   da: cykelsti, cykelrute
-  de: Radweg, Fahrradweg, Radroute, Radwegenetz, Radverkehrsanlage
+  de: Radweg, Fahrradweg, Radroute, Radwegenetz, Radverkehrsanlage, Radlweg
   el: ποδηλατόδρομος, ποδηλατική διαδρομή
   en: cycle path, bike lane, cycle route, cycle lane, bike path, cycleway
-  es: carril-bici, vía ciclista, ciclovía, carril para bicis, carriles bici, vías ciclistas
+  es: carril-bici, vía ciclista, ciclovía, carril para bicis, carriles bici, vías ciclistas, bicisenda
   et: jalgrattatee, rattatee, kergliiklustee
   fi: pyörätie, pyöräreitti, pyöräilyreitti, pyöräilyväylä, pyöräteiden
   fr: piste cyclable, aménagement cyclable, bandes cyclables, cyclable, véloroute
@@ -1083,7 +1083,7 @@ bike sharing:
   de: Bikesharing, Leihfahrrad, Leihräder, Stadträder
   el: κοινόχρηστα ποδήλατα, ποδήλατα πόλης
   en: bike sharing, city bikes, bike share, public bikes
-  es: bicicletas compartidas, bicicleta pública, bicis públicas, préstamo de bicicletas, préstamo de bicis, usos de bicicletas
+  es: bicicletas compartidas, bicicleta pública, bicis públicas, préstamo de bicicletas, préstamo de bicis, usos de bicicletas, bicis de alquiler
   et: rattaringlus
   fi: kaupunkipyörä, lainapyörä, kaupunkipyörät
   fr: vélos en libre-service, vélopartage, vélo en libre-service, VLS
@@ -1145,7 +1145,7 @@ car sharing:
   bg: споделено ползване на автомобили, споделени автомобили, carsharing
   cs: sdílení aut, carsharing
   da: delebil, delebilsordning, dele bil
-  de: Carsharing, Auto teilen, Carsharing-Station
+  de: Carsharing, Auto teilen, Carsharing-Station, Gemeinschaftsauto, Teilauto
   el: κοινή χρήση αυτοκινήτων, car sharing
   en: car sharing, carshare, car club
   es: coche compartido, carsharing, car sharing
@@ -1204,7 +1204,7 @@ carpooling:
   lv: kopbraukšana
   mt: carpooling
   nl: carpoolen, meerijden, carpool
-  pl: wspólne przejazdy, carpooling
+  pl: wspólne przejazdy, carpooling, wspólne dojazdy
   pt: boleia partilhada, carona, boleia
   ro: ridesharing, carpooling
   sk: spolujazda
@@ -1612,7 +1612,7 @@ post office:
   de: Postfiliale, Postamt, Postämter
   el: ταχυδρομικό κατάστημα
   en: post office
-  es: oficina de correos
+  es: oficina de correos, estafeta de correos, estafeta
   et: postkontor, postiasutus, postiasutused
   fi: postitoimisto
   fr: bureau de poste
@@ -1948,7 +1948,7 @@ ferry:
   de: Fähre, Fährverbindung, Fähren
   el: πορθμείο, φέρι, ακτοπλοΐα, ακτοπλοϊκά, φέριμποτ, ferry
   en: ferry, car ferry, ferry crossing
-  es: transbordador, ferri, ferry, ferris, transbordadores
+  es: transbordador, ferri, ferry, ferris, transbordadores, barca de pasaje
   et: parvlaev, praam
   fi: lautta, lossi, autolautta, lautan
   fr: ferry, traversier, ?bac, ferries, car-ferry, traversée
@@ -3719,7 +3719,7 @@ park and ride:
   bg: буферен паркинг, паркирай и пътувай, P+R
   cs: záchytné parkoviště, parkoviště P+R, P+R
   da: parkér og rejs, pendlerparkering, pendlerplads
-  de: Park-and-Ride, Pendlerparkplatz, P+R, Park & Ride
+  de: Park-and-Ride, Pendlerparkplatz, P+R, Park & Ride, Umsteigeparkplatz
   el: πάρκινγκ μετεπιβίβασης, χώρος μετεπιβίβασης
   en: park and ride, P+R
   es: aparcamiento disuasorio, park and ride
@@ -3874,7 +3874,7 @@ heavy load transport:
   lv: lielgabarīta krava, smagsvara pārvadājumi
   mt: tagħbija tqila, tagħbija kbira żżejjed
   nl: exceptioneel vervoer, zwaar transport, uitzonderlijk vervoer
-  pl: transport ponadgabarytowy, pojazd nienormatywny
+  pl: transport ponadgabarytowy, pojazd nienormatywny, przejazdy ponadgabarytowe, przewóz ponadgabarytowy
   pt: transporte excecional
   ro: transport agabaritic
   sk: nadrozmerný náklad, nadrozmerná preprava

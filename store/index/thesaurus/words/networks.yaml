@@ -695,30 +695,30 @@ mobile network:
 
 private mobile network:
   bg: частна 5G мрежа, частна мобилна мрежа
-  cs: privátní síť 5G, kampusová síť
+  cs: privátní síť 5G, kampusová síť 5G
   da: privat 5G-net, privat mobilnet
-  de: Campusnetz, privates 5G-Netz, Campus-Netzwerk
+  de: privates 5G-Netz, 5G-Campusnetz, ?Campusnetz
   el: ιδιωτικό δίκτυο 5G
-  en: private mobile network, private 5G, campus network
+  en: private mobile network, private 5G, 5G campus network
   es: red 5G privada, red privada móvil
   et: privaatne 5G võrk, erivõrk, erivõrgu
   fi: yksityisverkko, yksityinen 5G-verkko, paikallisverkko 5G
   fr: réseau mobile privé, 5G privée
   ga: líonra 5G príobháideach
   hr: privatna 5G mreža, privatna mobilna mreža
-  hu: privát 5G-hálózat, campushálózat, campushálózatok
+  hu: privát 5G-hálózat, 5G campushálózat
   it: rete 5G privata, rete mobile privata
   lt: privatus 5G tinklas
   lv: privātais 5G tīkls
   mt: network 5G privat
   nl: privaat 5G-netwerk, privaat mobiel netwerk
-  pl: prywatna sieć 5G, sieć kampusowa
+  pl: prywatna sieć 5G, sieć kampusowa 5G
   pt: rede 5G privada, rede móvel privada
   ro: rețea 5G privată
-  sk: privátna 5G sieť, kampusová sieť
+  sk: privátna 5G sieť, kampusová sieť 5G
   sl: zasebno omrežje 5G
   sv: privat 5G-nät, privat mobilnät
-  see: 5G, industry 4.0, edge computing
+  see: 5G, industry 4.0, edge computing, campus network
   broader: mobile network
 
 mobile coverage:
@@ -1418,7 +1418,7 @@ video conferencing:
   it: videoconferenza, riunione online, videochiamata, videocall
   lt: vaizdo konferencija, nuotolinis susitikimas, vaizdo skambutis, video skambutis, vaizdo skambučiai, video konferencija
   lv: videokonference, tiešsaistes sanāksme, videozvans, tiešsaistes tikšanās
-  mt: vidjokonferenza, laqgħa onlajn, video call
+  mt: vidjokonferenza, laqgħa onlajn, video call, laqgħat online
   nl: videovergaderen, videoconferentie, online vergadering, videobellen, videogesprek, videocall
   pl: wideokonferencja, spotkanie online, wideorozmowa, rozmowa wideo
   pt: videoconferência, reunião online, videochamada, reuniões online
@@ -1967,10 +1967,10 @@ DNS:
   fr: DNS, système de noms de domaine
   ga: DNS, córas ainmneacha fearainn
   hr: DNS, sustav naziva domena
-  hu: tartománynévrendszer
+  hu: tartománynévrendszer, ?DNS
   it: DNS, sistema dei nomi di dominio
   lt: DNS, domenų vardų sistema
-  lv: domēnu nosaukumu sistēma
+  lv: domēnu nosaukumu sistēma, ?DNS
   mt: DNS, sistema tal-ismijiet tad-dominji
   nl: DNS, domeinnaamsysteem
   pl: DNS, system nazw domen
@@ -2132,7 +2132,7 @@ public wifi:
   bg: безплатен Wi-Fi, обществен Wi-Fi, точка за достъп до интернет, безплатен интернет, hotspot, безплатно wifi
   cs: veřejná wifi, wifi zdarma, hotspot, free wifi, internet zdarma
   da: offentligt wifi, gratis wifi, hotspot, gratis internet, åbent wifi
-  de: öffentliches WLAN, freies WLAN, Hotspot, gratis WLAN, kostenloses WLAN
+  de: öffentliches WLAN, freies WLAN, Hotspot, gratis WLAN, kostenloses WLAN, kostenlos surfen
   el: δημόσιο Wi-Fi, δωρεάν Wi-Fi, hotspot, δωρεάν ίντερνετ
   en: public wifi, free wifi, wifi hotspot, free wi-fi, public wi-fi, hotspot
   es: wifi público, wifi gratis, punto wifi, wi-fi gratis, wifi libre, wifi abierto, internet gratis
@@ -3276,14 +3276,14 @@ edge computing:
   da: edge computing, databehandling ved kanten
   de: Edge-Computing, Randdatenverarbeitung
   el: υπολογιστική παρυφών, υπολογιστική στα άκρα του δικτύου, edge computing, edge, υπολογιστική αιχμής
-  en: edge computing, edge cloud, ?edge, multi-access edge computing
+  en: edge computing, edge cloud, ?edge
   es: computación en el borde, computación perimetral, edge computing, ?edge, informática perimetral
   et: servtöötlus, servaarvutus, edge computing
   fi: reunalaskenta, edge computing
   fr: informatique en périphérie, edge computing, informatique de périphérie, edge, calcul en périphérie
   ga: ríomhaireacht imeallach, ríomhaireacht imill
-  hr: računalstvo na rubu, rubno računalstvo, edge computing, edge
-  hu: peremhálózati számítástechnika, peremszámítás, edge computing
+  hr: računalstvo na rubu, rubno računalstvo, edge computing, edge, rubno računarstvo
+  hu: peremhálózati számítástechnika, peremszámítás, edge computing, peremhálózati számítás
   it: edge computing, elaborazione ai margini della rete, ?edge
   lt: tinklo paribio kompiuterija, paribio kompiuterija, edge computing, kraštinė kompiuterija, edge
   lv: perifērdatošana, malu skaitļošana, edge computing
@@ -3295,7 +3295,7 @@ edge computing:
   sk: edge computing, výpočty na okraji siete, hraničné výpočty, edge
   sl: računalništvo na robu, robno računalništvo, edge computing, edge
   sv: kantdatabehandling, edge computing, edge-beräkning
-  see: edge node, Internet of Things, cloud computing, fog computing, edge data centre, IoT gateway, content delivery network
+  see: edge node, Internet of Things, cloud computing, fog computing, edge data centre, IoT gateway, content delivery network, edge AI
 
 edge node:
   bg: периферен възел

@@ -315,22 +315,22 @@ pay per use:
   bg: плащане според потреблението, такса според ползване
   cs: platba podle spotřeby
   da: betaling efter forbrug, pay per use
-  de: nutzungsbasierte Abrechnung, Pay per Use, Abrechnung nach Verbrauch
+  de: nutzungsbasierte Abrechnung, Pay per Use, Abrechnung nach Verbrauch, minutengenaue Abrechnung, verbrauchsabhängige Abrechnung
   el: πληρωμή ανά χρήση
-  en: pay per use, pay-as-you-go
+  en: pay per use, pay-as-you-go, usage-based pricing
   es: pago por uso, pago por consumo, pay per use
   et: kasutuspõhine tasu
   fi: käyttöperusteinen hinnoittelu, pay per use
-  fr: paiement à l'usage, paiement à l'utilisation
+  fr: paiement à l'usage, paiement à l'utilisation, facturation à l'usage
   ga: íoc de réir úsáide
   hr: plaćanje po korištenju, plati po korištenju
   hu: használatalapú díjazás, pay per use
-  it: pagamento a consumo, pay per use
+  it: pagamento a consumo, pay per use, tariffa a consumo, prezzo a consumo
   lt: mokėjimas už naudojimą
   lv: maksa par lietojumu
   mt: ħlas skont l-użu
   nl: betalen naar gebruik, pay per use
-  pl: płatność za użycie, płać za użycie
+  pl: płatność za użycie, płać za użycie, płatność za zużycie
   pt: pagamento por utilização, pagar por utilização, pay per use
   ro: plată în funcție de utilizare, plată la utilizare, plătești cât folosești
   sk: platba podľa spotreby
@@ -2846,21 +2846,21 @@ data transfer fee:
   bg: такса за изходящ трафик, такса за трансфер на данни
   cs: poplatek za přenos dat, poplatek za odchozí provoz
   da: gebyr for dataoverførsel, gebyr for udgående trafik
-  de: Egress-Gebühren, Datentransferkosten
+  de: Egress-Gebühren, Datentransferkosten, Traffic-Kosten, Egress-Kosten
   el: χρέωση μεταφοράς δεδομένων, χρεώσεις εξόδου
-  en: data transfer fee, egress fees
-  es: tarifa de transferencia de datos, costes de salida de datos
+  en: data transfer fee, egress fees, egress costs, egress charges
+  es: tarifa de transferencia de datos, costes de salida de datos, costes de egress
   et: andmeedastustasu, väljuva liikluse tasu
   fi: tiedonsiirtomaksu, siirtomaksut
   fr: frais de transfert de données, frais de sortie, frais d'egress
   ga: táille aistrithe sonraí
   hr: naknada za prijenos podataka, naknada za izlazni promet
   hu: adatátviteli díj, kimenő forgalom díja
-  it: costi di trasferimento dati, costi di uscita dei dati
+  it: costi di trasferimento dati, costi di uscita dei dati, costi di egress
   lt: duomenų perdavimo mokestis, išeinančio srauto mokestis
   lv: datu pārsūtīšanas maksa, izejošās datplūsmas maksa
   mt: tariffa għat-trasferiment tad-data
-  nl: kosten voor datatransfer, egresskosten
+  nl: kosten voor datatransfer, egresskosten, kosten dataverkeer
   pl: opłata za transfer danych, opłaty za ruch wychodzący
   pt: taxa de transferência de dados, custos de saída de dados
   ro: taxă de transfer de date, costuri de ieșire a datelor
@@ -2868,10 +2868,10 @@ data transfer fee:
   sl: stroški prenosa podatkov, nadomestilo za izhodni promet
   sv: dataöverföringsavgift, avgift för utgående trafik
   see: fee, cloud migration, vendor lock-in
+  broader: fee
   see de: Wechselgebühren
   see en: switching charges
   see nl: overstapkosten
-  broader: fee
 
 prepaid:
   bg: предплатен, авансово, предплащане
@@ -4117,7 +4117,7 @@ parking fee:
   lv: stāvvietas maksa, autostāvvietas cena
   mt: tariffa tal-parkeġġ
   nl: parkeertarief, parkeergeld, parkeerkosten, parkeertarieven, parkeerprijs, parkeerprijzen, parkeerkaartje
-  pl: opłata parkingowa, opłata za parkowanie
+  pl: opłata parkingowa, opłata za parkowanie, koszt parkowania, ceny parkowania
   pt: tarifa de estacionamento, preço do estacionamento
   ro: taxă de parcare, tarif de parcare
   sk: parkovné, cena parkovania

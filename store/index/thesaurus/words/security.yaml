@@ -197,7 +197,7 @@ key management:
   sk: správa kľúčov, KMS
   sl: upravljanje ključev, KMS
   sv: nyckelhantering, hantera nycklar, KMS
-  see: encryption, hardware security module, encryption key, secrets management
+  see: encryption, hardware security module, encryption key, secrets management, customer-managed keys
   see da: Vault
   see de: Vault
   see fi: Vault

@@ -409,7 +409,7 @@ divorce:
   bg: разводи, развод
   cs: rozvod, rozvést se, rozvod manželství
   da: skilsmisse
-  de: Scheidung, Ehescheidung
+  de: Scheidung, Ehescheidung, geschiedene Ehen
   el: διαζύγιο, διαζύγια
   en: divorce
   es: divorcio
@@ -430,7 +430,7 @@ divorce:
   sk: rozvod, rozvod manželstva
   sl: razveza, ločitve, razveza zakonske zveze, ločitev, ločiti se
   sv: skilsmässa
-  see: divorce rate, family law, alimony, child custody, child adoption, child maintenance, shared custody
+  see: divorce rate, family law, alimony, child custody, child adoption, child maintenance, shared custody, divorced
 
 migration:
   bg: миграция, мигранти
@@ -460,60 +460,114 @@ migration:
   see: refugee, population, immigration, emigration, integration of immigrants
 
 immigration:
-  bg: имиграция, имигрант
-  cs: přistěhovalectví, imigrace, imigrant, přistěhovalec
-  da: indvandring, indvandrere
-  de: Zuwanderung, Einwanderung, Einwanderer, Zuwanderer, Zugewanderte
+  bg: имиграция
+  cs: přistěhovalectví, imigrace
+  da: indvandring
+  de: Zuwanderung, Einwanderung
   el: εισερχόμενη μετανάστευση
-  en: immigration, immigrants, immigrant
-  es: inmigración, inmigrante, inmigrantes, población inmigrante
-  et: sisseränne, sisserändajad, immigrant, immigrandid
-  fi: maahanmuutto, maahanmuuttajat, muuttaminen maahan
-  fr: immigration, immigrés, population immigrée
-  ga: inimirce, inimircigh
-  hr: useljavanje, imigrant, doseljenici
-  hu: bevándorlás, bevándorló
-  it: immigrazione, immigrati, popolazione immigrata
-  lt: imigracija, imigrantai
-  lv: imigrācija, imigranti
-  mt: immigrazzjoni, immigranti
-  nl: immigratie, immigranten, nieuwkomers, inwijking
-  pl: imigracja, imigranci, imigrant
-  pt: imigração, imigrantes, população imigrante
-  ro: imigrație, imigranți
-  sk: prisťahovalectvo, imigrácia, imigrant, prisťahovalec
-  sl: priseljevanje, priseljenci, priseljenec
-  sv: invandring, invandrare
-  see: migration, emigration, foreign population, migration background, net migration, change of residence
+  en: immigration
+  es: inmigración
+  et: sisseränne
+  fi: maahanmuutto, muuttaminen maahan
+  fr: immigration
+  ga: inimirce
+  hr: useljavanje
+  hu: bevándorlás
+  it: immigrazione
+  lt: imigracija
+  lv: imigrācija
+  mt: immigrazzjoni
+  nl: immigratie, inwijking
+  pl: imigracja
+  pt: imigração
+  ro: imigrație
+  sk: prisťahovalectvo, imigrácia
+  sl: priseljevanje
+  sv: invandring
+  see: migration, emigration, foreign population, migration background, net migration, change of residence, immigrant
   broader: migration
 
+immigrant:
+  bg: имигрант
+  cs: imigrant, přistěhovalec
+  da: indvandrere
+  de: Einwanderer, Zuwanderer, Zugewanderte
+  el: εισερχόμενοι μετανάστες
+  en: immigrants, immigrant
+  es: inmigrante, inmigrantes, población inmigrante
+  et: sisserändajad, immigrant, immigrandid
+  fi: maahanmuuttajat
+  fr: immigrés, population immigrée
+  ga: inimircigh
+  hr: imigrant, doseljenici
+  hu: bevándorló
+  it: immigrati, popolazione immigrata
+  lt: imigrantai
+  lv: imigranti
+  mt: immigranti
+  nl: immigranten, nieuwkomers
+  pl: imigranci, imigrant
+  pt: imigrantes, população imigrante
+  ro: imigranți
+  sk: imigrant, prisťahovalec
+  sl: priseljenci, priseljenec
+  sv: invandrare
+  see: immigration, foreign population, migration background, integration of immigrants, migration
+
 emigration:
-  bg: емигранти, емиграция
+  bg: емиграция
   cs: emigrace
   da: udvandring, emigration
-  de: Auswanderung, Auswanderer, Ausgewanderte
+  de: Auswanderung
   el: αποδημία
-  en: emigration, emigrant
-  es: emigración, emigrantes, emigrante
+  en: emigration
+  es: emigración
   et: väljaränne
   fi: maastamuutto
-  fr: émigration, émigré
-  ga: eisimirce, eisimircigh
-  hr: iseljavanje, iseljenici
+  fr: émigration
+  ga: eisimirce
+  hr: iseljavanje
   hu: kivándorlás
-  it: emigrazione, emigrati
-  lt: emigracija, emigrantai
+  it: emigrazione
+  lt: emigracija
   lv: emigrācija, izbraukšana
   mt: emigrazzjoni
-  nl: emigratie, emigrant, uitwijking
-  pl: emigracja, emigranci
-  pt: emigração, emigrantes
-  ro: emigrație, emigranți
+  nl: emigratie, uitwijking
+  pl: emigracja
+  pt: emigração
+  ro: emigrație
   sk: emigrácia
-  sl: izseljevanje, izseljenci
-  sv: utvandring, utvandrare
-  see: migration, immigration, citizens abroad, out-migration, net migration, change of residence, population change
+  sl: izseljevanje
+  sv: utvandring
+  see: migration, immigration, citizens abroad, out-migration, net migration, change of residence, population change, emigrant
   broader: migration
+
+emigrant:
+  bg: емигранти
+  cs: emigrant, vystěhovalec
+  da: udvandrere
+  de: Auswanderer, Ausgewanderte
+  el: απόδημοι
+  en: emigrant
+  es: emigrantes, emigrante
+  et: väljarändajad
+  fi: maastamuuttajat
+  fr: émigré
+  ga: eisimircigh
+  hr: iseljenici
+  hu: kivándorló
+  it: emigrati
+  lt: emigrantai
+  lv: emigranti
+  mt: emigranti
+  nl: emigrant
+  pl: emigranci
+  pt: emigrantes
+  ro: emigranți
+  sk: emigrant, vysťahovalec
+  sl: izseljenci
+  sv: utvandrare
+  see: emigration, citizens abroad, out-migration, migration
 
 foreign population:
   bg: чужденци, чужди граждани, чужденец

@@ -532,10 +532,10 @@ backup:
   fi: varmuuskopio, varmuuskopiointi, ?varmistus, backup, varmuuskopioida, varmuuskopioinnin, varmistuksen
   fr: sauvegarde, sauvegarde de données, copie de sécurité, backup
   ga: cúltaca, cóip chúltaca, cúltacaíocht, cúltacaigh, cúltacaí, cúltacaíochta
-  hr: sigurnosna kopija, sigurnosno kopiranje, backup, bekap, rezervna kopija
+  hr: sigurnosna kopija, sigurnosno kopiranje, backup, bekap, rezervna kopija, sigurnosna pohrana
   hu: biztonsági mentés, biztonsági másolat, adatmentés, ?mentés, ?menteni, backup
   it: backup, copia di sicurezza, salvataggio dati, back up, copie di backup, salvare dati, backups
-  lt: atsarginė kopija, atsarginės kopijos, atsarginis kopijavimas, backup, kopijavimas atsarginis
+  lt: atsarginė kopija, atsarginės kopijos, atsarginis kopijavimas, backup, kopijavimas atsarginis, duomenų kopijos
   lv: rezerves kopija, rezerves kopēšana, datu dublēšana, backup, bekaps
   mt: backup, kopja ta' riżerva, backups
   nl: back-up, backup, reservekopie, back-uppen, back-ups, reservekopieën, veiligheidskopie
@@ -651,14 +651,14 @@ disaster recovery:
   sk: obnova po havárii, havarijný plán IT, disaster recovery
   sl: okrevanje po katastrofi, obnovitev po nesreči, disaster recovery
   sv: katastrofåterställning, återställningsplan, disaster recovery
-  see: backup, availability, data recovery, cloud backup, recovery and resilience plan
+  see: backup, availability, data recovery, cloud backup, recovery and resilience plan, recovery site, geo-redundancy
   broader: business continuity
 
 storage snapshot:
   bg: моментна снимка на диск, моментно копие
   cs: snapshot, snímek disku
   da: snapshot, øjebliksbillede
-  de: Snapshot, Speicherabbild, ?Momentaufnahme
+  de: Snapshot, ?Momentaufnahme, Speicher-Snapshot
   el: στιγμιότυπο δίσκου, snapshot
   en: snapshot, volume snapshot, point-in-time copy
   es: instantánea de volumen, snapshot

@@ -277,10 +277,11 @@ civil service exam:
   fr: concours administratif
   it: concorsi, concorso pubblico, bandi di concorso, selezioni pubbliche, procedure concorsuali, concorsi pubblici
   nl: selectieprocedure, aanwervingsexamen
-  pl: nabór na stanowisko
+  pl: nabór na stanowisko, nabór do urzędu
   pt: concurso para função pública
   ro: concurs funcție publică
   see: recruitment, civil servant, reserve list
+  see de: Stellen bei der Stadt
 
 personnel costs:
   de: Personalkosten, Personalausgaben
@@ -381,15 +382,44 @@ patronage:
   see: subsidy
 
 useful phone numbers:
-  de: wichtige Telefonnummern
+  bg: полезни телефони
+  cs: důležitá telefonní čísla
+  da: vigtige telefonnumre
+  de: wichtige Telefonnummern, wichtige Rufnummern
+  el: χρήσιμα τηλέφωνα
   en: useful phone numbers
   es: teléfonos de interés, teléfonos útiles
+  et: olulised telefoninumbrid
+  fi: tärkeät puhelinnumerot
   fr: numéros utiles
+  ga: uimhreacha úsáideacha
+  hr: važni telefonski brojevi
+  hu: közérdekű telefonszámok
   it: numeri utili
+  lt: svarbūs telefonai
+  lv: noderīgi tālruņi
+  mt: numri utli
   nl: nuttige nummers
   pl: ważne telefony
+  pt: telefones úteis
+  ro: telefoane utile
+  sk: dôležité telefónne čísla
+  sl: pomembne telefonske številke
+  sv: viktiga telefonnummer
   see: public service, telephone directory, contact details
   see de: Rufnummern
+
+register of associations:
+  de: Vereinsregister, Vereinsverzeichnis
+  en: register of associations
+  es: registro de asociaciones
+  fr: répertoire des associations
+  it: albo associazioni, registro delle associazioni
+  nl: verenigingenregister, lijst van verenigingen
+  pl: rejestr stowarzyszeń
+  sv: föreningsregister
+  see: association, public register
+  broader: association
 
 website visits:
   bg: посещения на сайта
@@ -508,14 +538,14 @@ lifebuoy:
 
 Seveso site:
   de: Störfallbetrieb, Seveso, Seveso-Betrieb
-  en: Seveso site
-  es: Seveso, establecimiento Seveso
+  en: Seveso site, major hazard site
+  es: Seveso, establecimiento Seveso, industrias peligrosas
   et: suurõnnetuse ohuga ettevõte
   fi: Seveso-laitos
   fr: Seveso, site Seveso
   ga: suíomh Seveso
   hu: veszélyes üzem
-  it: Seveso, stabilimento Seveso
+  it: Seveso, stabilimento Seveso, rischio di incidente rilevante
   lt: Seveso objektas
   lv: Seveso objekts
   mt: sit Seveso

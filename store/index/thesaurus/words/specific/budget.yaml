@@ -32,13 +32,20 @@ municipal spending:
   broader: public spending
 
 municipal property:
+  bg: общинска собственост
   de: Liegenschaften, städtisches Eigentum, städtische Immobilien, Gemeindeeigentum, Gemeindevermögen, Immobilienbesitz, kommunale Immobilien
+  el: δημοτική περιουσία
   en: municipal property, public property
-  es: patrimonio municipal, inmuebles municipales, inventario de bienes, bienes municipales
+  es: patrimonio municipal, inmuebles municipales, inventario de bienes, bienes municipales, propiedades del ayuntamiento, propiedades municipales
   fr: patrimoine immobilier
+  ga: maoin bhardasach
+  hr: gradska imovina
   it: patrimonio immobiliare, immobili comunali, immobili pubblici, immobili di proprietà, patrimonio comunale, inventario beni
+  mt: proprjetà tal-kunsill
   nl: stadseigendom, gemeentelijk vastgoed, stadspatrimonium, gemeentelijk eigendom, gemeentelijke eigendommen
   pl: mienie komunalne, nieruchomości gminne, majątek gminy, majątek miasta, nieruchomości miejskie, mienie
+  ro: patrimoniul municipiului
+  sk: obecný majetok
   see: real estate, public building, municipal buildings, municipal land, public property, property auction
   broader: public property
   see it: beni immobili
@@ -250,17 +257,35 @@ construction price list:
   es: base de precios
   fr: bordereau de prix
   it: prezzario, prezziario
+  nl: prijslijst bouwwerken
   pl: cennik robót budowlanych
-  see: price list
+  see: price list, construction costs
   broader: price list
 
 wholesale price:
-  de: Großhandelspreis
+  bg: цени на едро
+  cs: velkoobchodní ceny
+  da: engrospriser
+  de: Großhandelspreis, Großmarktpreise
+  el: τιμές χονδρικής
   en: wholesale price
   es: precios mayoristas, precios al por mayor
+  et: hulgihinnad
+  fi: tukkuhinnat
   fr: prix de gros
+  ga: praghsanna mórdhíola
+  hr: veleprodajne cijene
+  hu: nagykereskedelmi árak
   it: prezzi all'ingrosso
+  lt: didmeninės kainos
+  lv: vairumtirdzniecības cenas
+  mt: prezzijiet bl-ingrossa
   nl: groothandelsprijs
-  pl: ceny hurtowe
+  pl: ceny hurtowe, ceny w hurcie
+  pt: preços grossistas
+  ro: prețuri angro
+  sk: veľkoobchodné ceny
+  sl: veleprodajne cene
+  sv: grossistpriser
   see: price, wholesale, agricultural prices
   broader: price

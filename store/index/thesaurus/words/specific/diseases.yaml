@@ -185,7 +185,9 @@ malaria:
 cholera:
   de: Cholera
   en: cholera
+  es: ?cólera
   fr: choléra
+  it: colera
   nl: cholera
   pl: cholera
   broader: infectious disease
@@ -577,13 +579,13 @@ hospital discharge:
   see: hospital stays, hospital admission, diagnosis-related group
 
 length of stay:
-  de: Verweildauer, Aufenthaltsdauer
-  en: length of stay
-  es: estancia media
-  fr: durée de séjour
-  it: permanenza media, degenza media
-  nl: verblijfsduur
-  pl: długość pobytu, długość hospitalizacji, długość pobytu w szpitalu
+  de: Krankenhausverweildauer, Verweildauer im Krankenhaus, ?Verweildauer
+  en: length of hospital stay, ?length of stay
+  es: estancia media hospitalaria, ?estancia media
+  fr: durée d'hospitalisation, ?durée de séjour
+  it: degenza media, durata della degenza
+  nl: ligduur, opnameduur, ?verblijfsduur
+  pl: długość hospitalizacji, długość pobytu w szpitalu, ?długość pobytu
   see: hospital stays
   see it: giornate di degenza
 
@@ -1073,6 +1075,8 @@ co-payment exemption:
   es: exención de copago
   fr: exonération du ticket modérateur
   it: esenzioni ticket, esenzione per patologia
+  nl: vrijstelling eigen bijdrage
+  pl: zwolnienie z dopłat
   see: co-payment
 
 air ambulance:

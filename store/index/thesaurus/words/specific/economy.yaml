@@ -1,13 +1,20 @@
 # Businesses, work and farming: narrow subjects of open data portals. See ../../compile.c.
 
 short-time work:
+  cs: kurzarbeit
+  da: arbejdsfordeling
   de: Kurzarbeit, Kurzarbeitergeld
   en: short-time work, furlough
   es: ERTE
   fr: chômage partiel
+  ga: obair ghearr-ama
+  hu: csökkentett munkaidős foglalkoztatás
   it: cassa integrazione, CIG, CIGS, CIGO, integrazione salariale
   nl: tijdelijke werkloosheid, werktijdverkorting
   pl: przestój ekonomiczny, postojowe
+  ro: șomaj tehnic
+  sk: kurzarbeit
+  sv: korttidsarbete
   see: unemployment
 
 craft business:
@@ -32,6 +39,7 @@ handicrafts:
   it: artigianato artistico
   lv: amatniecība
   mt: artiġjanat
+  nl: kunstnijverheid
   pl: rękodzieło, rzemiosło artystyczne
   pt: artesanato
   see: craft business, decorative arts, craftsman, plumber, electrician, carpenter, bricklayer, joiner
@@ -55,24 +63,58 @@ entrepreneur:
   see: startup, self-employment, company, business incubator, starting a business, entrepreneurship
 
 women-owned business:
+  bg: женско предприемачество
+  cs: podnikatelky
+  da: kvindelige iværksættere
   de: Unternehmerinnen, frauengeführte Unternehmen, von Frauen geführte Unternehmen
+  el: γυναικεία επιχειρηματικότητα
   en: women-owned business
   es: mujeres empresarias, empresarias, mujeres emprendedoras
+  et: naisettevõtjad
+  fi: naisyrittäjät
   fr: entrepreneuriat féminin
+  ga: fiontraithe ban
+  hr: žensko poduzetništvo
+  hu: női vállalkozók
   it: imprese femminili, imprenditoria femminile, imprenditrici
+  lt: moterų verslas
+  lv: sievietes uzņēmējas
+  mt: intraprendituri nisa
   nl: vrouwelijke ondernemers
   pl: firmy kobiet, przedsiębiorczość kobiet
+  pt: empreendedorismo feminino
+  ro: antreprenoriat feminin
+  sk: podnikanie žien
+  sl: žensko podjetništvo
+  sv: kvinnors företagande
   see: entrepreneur
   broader: company
 
 young entrepreneurs:
+  bg: млади предприемачи
+  cs: mladí podnikatelé
+  da: unge iværksættere
   de: Jungunternehmer, junge Unternehmer
+  el: νέοι επιχειρηματίες
   en: young entrepreneurs
   es: jóvenes empresarios, jóvenes emprendedores
+  et: noored ettevõtjad
+  fi: nuoret yrittäjät
   fr: jeunes entrepreneurs
+  ga: fiontraithe óga
+  hr: mladi poduzetnici
+  hu: fiatal vállalkozók
   it: imprese giovanili, imprenditoria giovanile
+  lt: jaunieji verslininkai
+  lv: jaunie uzņēmēji
+  mt: intraprendituri żgħażagħ
   nl: jonge ondernemers
   pl: młodzi przedsiębiorcy
+  pt: jovens empresários
+  ro: tineri antreprenori
+  sk: mladí podnikatelia
+  sl: mladi podjetniki
+  sv: unga företagare
   see: startup
   broader: entrepreneur
 
@@ -150,7 +192,7 @@ new hires:
   fr: embauches
   it: assunzioni, avviamenti al lavoro, avviamenti, attivazioni, assunti
   nl: aanwervingen
-  pl: przyjęcia do pracy
+  pl: przyjęcia do pracy, nowo zatrudnieni
   see: recruitment, employment contract, job creation
   see it: comunicazioni obbligatorie
 
@@ -180,17 +222,30 @@ employment rate:
   see: employment, activity rate, labour market
 
 disability pension:
+  bg: инвалидна пенсия
+  cs: invalidní důchod
   da: førtidspension
   de: Erwerbsminderungsrente, Invalidenrente, Invaliditätsrente
+  el: σύνταξη αναπηρίας
   en: disability pension
-  es: pensión de invalidez, pensión de incapacidad, incapacidad permanente
+  es: pensión de invalidez, pensión de incapacidad, incapacidad permanente, paga por incapacidad
+  et: töövõimetuspension
+  fi: työkyvyttömyyseläke
   fr: pension d'invalidité
+  ga: pinsean easláine
   hr: invalidska mirovina
-  it: pensioni di invalidità
+  hu: rokkantsági nyugdíj
+  it: pensioni di invalidità, pensione di inabilità
+  lt: netekto darbingumo pensija
+  lv: invaliditātes pensija
+  mt: pensjoni tal-invalidità
   nl: invaliditeitsuitkering
   pl: renta inwalidzka, ?renty, renciści
+  pt: pensão de invalidez
+  ro: pensie de invaliditate
   sk: invalidný dôchodok
   sl: invalidska pokojnina
+  sv: sjukersättning
   see: pension, disability, pensioner, disability card, disability benefit
   broader: pension
 
@@ -398,7 +453,7 @@ local produce:
   ga: bia áitiúil, táirgí áitiúla
   hr: domaći proizvodi
   hu: helyi termék
-  it: prodotti tipici, km zero, prodotti a km0, chilometro zero
+  it: prodotti tipici, km zero, prodotti a km0, chilometro zero, prodotti enogastronomici
   lt: ūkininkų produkcija
   lv: vietējie produkti, zemnieku produkti
   mt: prodotti lokali
@@ -409,10 +464,29 @@ local produce:
   sk: regionálne potraviny, lokálne potraviny, farmárske výrobky
   sl: lokalna hrana
   sv: närproducerad mat, lokalproducerat
-  see: protected designation of origin, food, farm shop, geographical indication, producers' market, short supply chain
+  see: protected designation of origin, food, farm shop, geographical indication, producers' market, short supply chain, regional cuisine
   broader: food
   see de: Spezialitäten
-  see it: prodotti enogastronomici
+
+regional cuisine:
+  de: regionale Küche, regionale Spezialitäten, typische Gerichte
+  en: regional cuisine, traditional dishes, local specialities
+  es: platos típicos, cocina regional, cocina tradicional
+  fr: cuisine régionale, plats typiques, spécialités régionales
+  it: piatti tipici, cucina tipica, ricette della tradizione, ricette tradizionali
+  nl: streekgerechten, regionale keuken
+  pl: potrawy regionalne, kuchnia regionalna, tradycyjne potrawy
+  see: local produce
+
+sustainable food:
+  de: nachhaltige Ernährung, nachhaltig essen
+  en: sustainable food
+  es: alimentación sostenible, comida sostenible
+  fr: alimentation durable
+  it: alimentazione sostenibile, cibo sostenibile
+  nl: duurzame voeding, duurzaam eten
+  pl: zrównoważona żywność, zrównoważone odżywianie
+  see: local produce, organic food
 
 quarry:
   bg: каменоломна

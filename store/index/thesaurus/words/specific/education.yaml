@@ -119,35 +119,85 @@ first-year student:
   broader: student
 
 admission grade:
+  bg: приемен бал
+  cs: bodová hranice přijetí
+  da: adgangskvotient
   de: Numerus clausus, Zulassungsnote, NC, Zulassungsgrenzen, Auswahlgrenzen
+  el: βάσεις εισαγωγής
   en: admission grade, entry grade
   es: nota de corte, nota de acceso, nota de admisión
+  et: vastuvõtulävend
+  fi: pisteraja
   fr: note d'admission
+  ga: pointí iontrála
+  hr: bodovni prag
+  hu: felvételi ponthatár
   it: voto di ammissione, punteggio minimo
+  lt: stojamasis balas
+  lv: uzņemšanas punkti
+  mt: punti tad-dħul
   nl: toelatingscijfer
   pl: próg punktowy, progi punktowe
-  pt: média de entrada
+  pt: média de entrada, nota de candidatura
+  ro: medie de admitere
+  sk: bodová hranica prijatia
+  sl: vpisna omejitev
+  sv: antagningspoäng
   see: student, exam, restricted admission
 
 student exchange:
+  bg: студентски обмен
+  cs: studentská výměna
+  da: studenterudveksling
   de: Auslandssemester, Auslandsstudium, Austauschstudenten, Studierendenmobilität, Studentenaustausch, Austauschprogramm, Studentenmobilität
+  el: ανταλλαγή φοιτητών
   en: student exchange, student mobility
   es: movilidad internacional, programas de movilidad, estudiantado movilidad, movilidad de estudiantes, estudiantes de intercambio, movilidad estudiantil, programas de intercambio, movilidad del estudiantado
+  et: üliõpilasvahetus
+  fi: opiskelijavaihto
   fr: mobilité étudiante
+  ga: malartú mac léinn
+  hr: razmjena studenata
+  hu: hallgatói csereprogram
   it: mobilità studentesca, mobilità internazionale, mobilità studenti
+  lt: studentų mainai
+  lv: studentu apmaiņa
+  mt: skambju tal-istudenti
   nl: uitwisselingsstudent, studentenmobiliteit
   pl: wymiana studencka, mobilność studentów, wymiana studentów, studia za granicą, wymiana zagraniczna studentów
+  pt: intercâmbio de estudantes
+  ro: schimb de studenți
+  sk: študentská výmena
+  sl: študentska izmenjava
+  sv: studentutbyte
   see: student, Erasmus
   see de: Auslandsaufenthalt
 
 academic staff:
+  bg: академичен състав
+  cs: akademičtí pracovníci
+  da: videnskabeligt personale
   de: Dozent, Hochschullehrer, Lehrpersonal, Dozentinnen, Lehrende, Hochschuldozenten
+  el: ακαδημαϊκό προσωπικό
   en: lecturer, academic staff
   es: profesorado, PDI, personal docente, personal docente e investigador, profesores universitarios, profesoras
+  et: akadeemilised töötajad
+  fi: opetus- ja tutkimushenkilöstö
   fr: enseignant-chercheur
+  ga: foireann acadúil
+  hr: akademsko osoblje
+  hu: egyetemi oktatók
   it: docenti, personale docente, corpo docente
+  lt: akademinis personalas
+  lv: akadēmiskais personāls
+  mt: persunal akkademiku
   nl: docent, academisch personeel
   pl: wykładowca, wykładowcy, nauczyciele akademiccy, kadra akademicka, wykładowców, kadra naukowa, wykładowcy akademiccy, kadra dydaktyczna
+  pt: docentes universitários
+  ro: cadre didactice universitare
+  sk: akademickí zamestnanci
+  sl: visokošolski učitelji
+  sv: akademisk personal
   see: teacher, scientist, professor, staff mobility
   broader: staff
 
@@ -205,13 +255,30 @@ school dropout:
   broader: dropout
 
 university dropout:
+  bg: отпадане от университета
+  cs: studijní neúspěšnost
+  da: studiefrafald
   de: Studienabbruch, Studienabbrecher, Studienabbrüche
+  el: εγκατάλειψη σπουδών
   en: university dropout
-  es: abandono universitario, abandono primer año
+  es: abandono universitario, abandono primer año, dejar la carrera
+  et: õpingute katkestamine
+  fi: opintojen keskeyttäminen
   fr: abandon universitaire
+  ga: fágáil na hollscoile
+  hr: odustajanje od studija
+  hu: egyetemi lemorzsolódás
   it: abbandoni universitari
+  lt: studijų nutraukimas
+  lv: studiju pārtraukšana
+  mt: tluq mill-università
   nl: studie-uitval
-  pl: rezygnacja ze studiów, porzucanie studiów, przerwane studia
+  pl: rezygnacja ze studiów, porzucanie studiów, przerwane studia, rzucić studia
+  pt: abandono no ensino superior
+  ro: abandon universitar
+  sk: zanechanie štúdia
+  sl: opustitev študija
+  sv: studieavhopp
   see: dropout, school dropout, student retention
   broader: dropout
 
@@ -273,12 +340,29 @@ most borrowed books:
   broader: library loan
 
 class timetable:
+  bg: учебно разписание
+  cs: rozvrh hodin
+  da: skoleskema
   de: Stundenplan, Vorlesungsplan, Vorlesungszeiten
+  el: ωρολόγιο πρόγραμμα
   en: class timetable, lecture timetable
   es: horario de clases, horarios de asignaturas
+  et: tunniplaan
+  fi: lukujärjestys
+  ga: amchlár ranganna
+  hr: raspored sati
+  hu: órarend
   it: orario delle lezioni, orario degli insegnamenti
+  lt: pamokų tvarkaraštis
+  lv: stundu saraksts
+  mt: orarju tal-lezzjonijiet
   nl: lesrooster, lessenrooster
   pl: plan zajęć, plan lekcji, rozkład zajęć
+  pt: horário das aulas
+  ro: orarul cursurilor
+  sk: rozvrh hodín
+  sl: urnik predavanj
+  sv: lektionsschema
   see: course, course catalogue
 
 taught subject:
@@ -525,6 +609,7 @@ after-school care:
   bg: занималня
   de: Hort, Nachmittagsbetreuung, Ganztagsbetreuung, Horte, Hortplätze, Schulkindbetreuung, Hortplatz
   en: after-school care, after-school club
+  es: atención extraescolar
   fi: iltapäiväkerho
   fr: périscolaire, garderie périscolaire
   ga: club iarscoile

@@ -184,15 +184,32 @@ soil sealing:
   see: land use, land take, land cover, CORINE, depaving
 
 land take:
-  de: Flächenverbrauch
+  bg: усвояване на земя
+  cs: zábor půdy
+  da: arealinddragelse
+  de: Flächenverbrauch, Flächenfraß
+  el: δέσμευση γης
   en: land take
-  es: ocupación de suelo natural
+  es: ocupación de suelo natural, consumo de suelo
+  et: maahõive
   fr: artificialisation des sols, artificialisation
+  ga: glacadh talún
+  hr: prenamjena zemljišta
+  hu: területfoglalás
   it: consumo di suolo, consumo del suolo
+  lt: žemės užėmimas
+  lv: zemes aizņemšana
+  mt: teħid tal-art
   nl: ruimtebeslag
   pl: zajmowanie gruntów
+  pt: artificialização do solo
+  ro: ocuparea terenurilor
+  sk: záber pôdy
+  sl: pozidava zemljišč
+  sv: markexploatering
   see: soil sealing, land cover, urban sprawl
   broader: land use
+  see pl: betonoza
 
 hail:
   bg: градушка
@@ -201,18 +218,18 @@ hail:
   de: Hagel
   el: χαλάζι
   en: hail
-  es: granizo
+  es: granizo, pedrisco, granizada
   et: rahe
   fi: raekuuro
   fr: grêle
   ga: clocha sneachta
   hr: tuča
   hu: jégeső
-  it: grandine
+  it: grandine, grandinata
   lt: kruša
   lv: krusa
   nl: hagel
-  pl: gradobicie
+  pl: gradobicie, ?grad
   pt: granizo
   ro: grindină
   sk: krupobitie, krúpy
@@ -221,6 +238,16 @@ hail:
   see: storm, hurricane, thunderstorm, lightning strike, tornado
   broader: precipitation
 
+honey plant:
+  de: Bienenweide, Trachtpflanzen
+  en: honey plants, bee forage
+  es: plantas melíferas, flora apícola, flores para abejas
+  fr: plantes mellifères
+  it: piante mellifere, piante nettarifere, aree nettarifere
+  nl: drachtplanten, bijenplanten
+  pl: rośliny miododajne, pożytki pszczele
+  see: beekeeping
+
 wind turbine:
   bg: вятърна турбина, ветрогенератор
   cs: větrná elektrárna, větrných elektráren, větrná turbína
@@ -228,7 +255,7 @@ wind turbine:
   de: Windrad, Windräder, Windkraftanlage, Windenergieanlage
   el: ανεμογεννήτρια, ανεμογεννήτριες
   en: wind turbine
-  es: aerogenerador
+  es: aerogenerador, molinos eólicos, turbina eólica
   et: tuulik, tuulegeneraator
   fi: tuulivoimala, tuuliturbiini
   fr: éolienne
@@ -248,6 +275,7 @@ wind turbine:
   sv: vindkraftverk, vindsnurra, vindturbin
   see: wind power, wind farm, windmill
   broader: wind power
+  see es: molinos de viento
 
 waste collection calendar:
   bg: график за извозване, график за сметоизвозване
@@ -291,20 +319,20 @@ bulky waste:
   bg: едрогабаритни отпадъци
   cs: objemný odpad
   da: storskrald
-  de: Sperrmüll
+  de: Sperrmüll, Sperrgut
   el: ογκώδη απορρίμματα
   en: bulky waste
-  es: residuos voluminosos, recogida de enseres
+  es: residuos voluminosos, recogida de enseres, tirar muebles viejos, muebles viejos
   et: suurjäätmed
   fi: suurikokoinen jäte
-  fr: encombrants
+  fr: encombrants, objets encombrants
   hr: odvoz glomaznog otpada, glomazni otpad
   hu: lomtalanítás
   it: ingombranti, ritiro ingombranti
   lt: didelių gabaritų atliekos
   lv: lielgabarīta atkritumi
   mt: bulky refuse
-  nl: grofvuil, grof afval
+  nl: grofvuil, grof afval, grof huisvuil
   pl: odpady wielkogabarytowe, gabaryty
   pt: recolha de monos, recolha de monstros, resíduos volumosos
   ro: deșeuri voluminoase
@@ -390,24 +418,58 @@ dog waste bags:
   see: dog waste, dog waste bin, dog toilet
 
 aircraft noise:
+  bg: авиационен шум
+  cs: letecký hluk
+  da: flystøj
   de: Fluglärm, Flughafenlärm
-  en: aircraft noise
+  el: θόρυβος αεροσκαφών
+  en: aircraft noise, airport noise
   es: ruido de aviones, ruido aeroportuario
+  et: lennumüra
+  fi: lentomelu
   fr: bruit des avions
-  it: rumore aeroportuale
+  ga: torann aerárthaí
+  hr: buka zrakoplova
+  hu: repülési zaj
+  it: rumore aeroportuale, rumore degli aerei
+  lt: orlaivių triukšmas
+  lv: gaisa kuģu troksnis
+  mt: storbju tal-ajruplani
   nl: vliegtuiglawaai, geluid luchthaven, luchthavengeluid
-  pl: hałas lotniczy
+  pl: hałas lotniczy, hałas samolotów
+  pt: ruído de aviões
+  ro: zgomotul aeronavelor
+  sk: letecký hluk
+  sl: hrup letal
+  sv: flygbuller
   see: noise
   broader: noise
 
 railway noise:
+  bg: железопътен шум
+  cs: hluk ze železnice
+  da: togstøj
   de: Bahnlärm, Schienenlärm
+  el: σιδηροδρομικός θόρυβος
   en: railway noise
   es: ruido ferroviario
+  et: raudteemüra
+  fi: raideliikennemelu
   fr: bruit ferroviaire
+  ga: torann iarnróid
+  hr: buka željeznice
+  hu: vasúti zaj
   it: rumore ferroviario
+  lt: geležinkelių triukšmas
+  lv: dzelzceļa troksnis
+  mt: storbju tal-ferroviji
   nl: spoorlawaai, geluid spoor, geluidsbelastingskaart spoor, spoorweglawaai, geluid spoorverkeer
   pl: hałas kolejowy
+  pt: ruído ferroviário
+  ro: zgomot feroviar
+  sk: hluk zo železnice
+  sl: hrup železnice
+  sv: tågbuller
   see: noise
   broader: noise
 
@@ -469,8 +531,8 @@ soil type:
   es: tipo de suelo
   fr: type de sol
   it: tipo di suolo
-  nl: bodemtype
-  pl: typ gleby
+  nl: bodemtype, bodemsoort
+  pl: typ gleby, rodzaj gleby, rodzaje gleb
   see: soil map, soil, sediment
 
 soil science:

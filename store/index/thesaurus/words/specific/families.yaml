@@ -118,6 +118,7 @@ spouse:
 married couple:
   de: Ehepaar
   en: married couple
+  es: pareja casada
   fr: couple marié
   it: coppia sposata
   nl: echtpaar
@@ -161,6 +162,7 @@ same-sex marriage:
 childless:
   de: kinderlos, Kinderlosigkeit
   en: childless
+  es: sin hijos
   fr: couples sans enfant
   it: coppie senza figli
   nl: kinderloos, kinderloze
@@ -194,6 +196,8 @@ maintenance advance:
   en: maintenance advance
   es: anticipo de alimentos
   fr: allocation de soutien familial
+  it: anticipo assegno di mantenimento
+  nl: voorschot op alimentatie
   pl: fundusz alimentacyjny
   see: child maintenance
   broader: family benefits
@@ -608,7 +612,9 @@ columbarium:
 urn grave:
   de: Urnengräber, Urnengrab
   en: urn grave
+  es: sepultura de urnas
   fr: tombe cinéraire
+  it: tomba cineraria
   nl: urnengraf
   pl: grób urnowy
   see: columbarium

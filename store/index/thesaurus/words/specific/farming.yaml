@@ -150,6 +150,8 @@ drove road:
   es: vías pecuarias, vía pecuaria
   fr: draille
   it: tratturo
+  nl: veedrift
+  pl: droga przepędu bydła
   see: transhumance, footpath
 
 transhumance:

@@ -13,43 +13,88 @@ outpatient clinic:
   see it: ambulatoriali
 
 out-of-hours doctor:
-  de: ärztlicher Bereitschaftsdienst, Bereitschaftspraxis, Notfallpraxis
+  bg: дежурен лекар
+  cs: lékařská pohotovost
+  da: lægevagt
+  de: ärztlicher Bereitschaftsdienst, Bereitschaftspraxis, Notfallpraxis, ärztlicher Notdienst
+  el: εφημερεύων γιατρός
   en: out-of-hours doctor
   es: médico de guardia
   et: valvearst, valvearsti
+  fi: päivystävä lääkäri
   fr: médecin de garde
+  ga: dochtúir ar glao
+  hr: dežurni liječnik
+  hu: orvosi ügyelet
   it: guardia medica, continuità assistenziale
+  lt: budintis gydytojas
+  lv: dežūrārsts
+  mt: tabib tal-għassa
   nl: huisartsenwachtpost, huisartsenpost, ?wachtpost
   pl: nocna pomoc lekarska, dyżur lekarski
+  pt: médico de serviço
+  ro: medic de gardă
+  sk: lekárska pohotovosť
   sl: dežurni zdravnik
+  sv: jourläkare
   see: general practitioner, emergency department
   broader: doctor
 
 adult day care:
   bg: дневен център за възрастни
+  cs: denní stacionář
+  da: dagcenter
   de: Tagespflege
+  el: κέντρο ημερήσιας φροντίδας
   en: adult day care, day centre
   es: centro de día
+  et: eakate päevahoid
+  fi: ikäihmisten päivätoiminta
   fr: accueil de jour
-  ga: ionad lae
+  ga: ionad lae, ionad cúraim lae
+  hr: dnevni boravak za starije
+  hu: idősek nappali ellátása
   it: centro diurno, centri diurni, centro diurno anziani
+  lt: dienos socialinė globa
+  lv: dienas aprūpes centrs
+  mt: ċentru ta' matul il-jum
   nl: dagverzorging, dagverzorgingscentrum, dagopvang ouderen, dagverzorgingscentra, dagbesteding
-  pl: dzienny dom opieki, dom dziennego pobytu, dzienne domy pobytu, dzienny dom pobytu
+  pl: dzienny dom opieki, dom dziennego pobytu, dzienne domy pobytu, dzienny dom pobytu, dzienny dom seniora
   pt: centro de dia
+  ro: centru de zi
+  sk: denný stacionár
+  sl: dnevno varstvo starejših
   sv: dagverksamhet
   see: nursing care, seniors' centre
+  broader: nursing care
   see de: Tagesstätte
   see pl: środowiskowy dom samopomocy, środowiskowe domy samopomocy
-  broader: nursing care
 
 respite care:
+  bg: заместваща грижа
+  cs: odlehčovací služba
+  da: aflastningsophold
   de: Kurzzeitpflege
+  el: φροντίδα ανάπαυλας
   en: respite care
   es: estancias temporales, respiro familiar
+  et: intervallhooldus
+  fi: intervallihoito
   fr: hébergement temporaire
+  ga: cúram faoisimh
+  hr: odmor od skrbi
+  hu: átmeneti gondozás
   it: ricovero di sollievo
+  lt: laikinas atokvėpis
+  lv: atelpas brīdis
+  mt: kura ta' serħan
   nl: kortverblijf, respijtzorg, centrum voor kortverblijf
   pl: opieka wytchnieniowa, opieka krótkoterminowa
+  pt: descanso do cuidador
+  ro: centru respiro
+  sk: odľahčovacia služba
+  sl: nadomestna oskrba
+  sv: avlastningsboende
   see: nursing care
   broader: nursing care
 
@@ -69,17 +114,24 @@ assisted living:
 youth welfare:
   de: Jugendhilfe
   en: youth welfare
+  es: atención a menores
   fr: aide à la jeunesse, aide sociale à l'enfance
+  it: assistenza ai minori
   nl: jeugdzorg, jeugdhulp
   pl: pomoc dla młodzieży
   see: child protection, youth welfare office, foster care
-  see it: tutela minori
   broader: social services
+  see it: tutela minori
+  see pl: trudna młodzież
 
 youth welfare office:
   de: Jugendamt
   en: youth welfare office
+  es: servicio de protección de menores
   fr: service de l'enfance
+  it: servizio tutela minori
+  nl: bureau jeugdzorg
+  pl: urząd do spraw młodzieży
   see: youth welfare
 
 youth work:
@@ -146,6 +198,7 @@ soup kitchen:
   fr: soupe populaire
   it: mensa sociale, mense per poveri, mense sociali, mensa dei poveri
   lt: labdaros valgykla
+  nl: gaarkeuken
   pl: jadłodajnia
   ro: cantină socială
   see: food bank, food aid, social grocery
@@ -196,7 +249,10 @@ health services provided:
 specialist outpatient care:
   de: ambulante fachärztliche Versorgung
   en: specialist outpatient care
+  es: atención especializada ambulatoria
+  fr: soins spécialisés ambulatoires
   it: prestazioni specialistiche, specialistica ambulatoriale
+  nl: poliklinische zorg
   pl: ambulatoryjna opieka specjalistyczna
   see: health services provided
   broader: health care
@@ -208,10 +264,10 @@ medical equipment:
   fr: équipement médical
   it: apparecchiature sanitarie
   nl: medische apparatuur
-  pl: aparatura medyczna, sprzęt medyczny
+  pl: aparatura medyczna, sprzęt medyczny, sprzęt szpitalny
   see: medical device
-  see de: Großgeräte
   broader: medical device
+  see de: Großgeräte
 
 health authority:
   de: Gesundheitsamt, Gesundheitsbehörde
@@ -220,6 +276,7 @@ health authority:
   fr: agence régionale de santé
   it: azienda sanitaria, aziende sanitarie, ASL, AUSL, ULSS
   nl: GGD
+  pl: urząd zdrowia
   see: public health, health district
 
 sports medicine:
@@ -255,36 +312,71 @@ visually impaired:
   broader: disability
 
 blind people:
+  bg: незрящи
+  cs: nevidomí
+  da: blinde
   de: Blinde
+  el: τυφλοί
   en: blind people
   es: ciegos, invidentes
+  et: pimedad inimesed
+  fi: sokeat
   fr: aveugles
+  ga: daoine dalla
+  hr: slijepe osobe
+  hu: vakok
   it: non vedenti, ciechi
+  lt: aklieji
+  lv: neredzīgie
+  mt: persuni għomja
   nl: blinden
   pl: niewidomi, niewidomych
+  pt: cegos
+  ro: nevăzători
+  sk: nevidiaci
+  sl: slepi
+  sv: blinda
   see: visually impaired
   broader: visually impaired
 
 tactile paving:
+  bg: тактилна настилка
+  cs: hmatová dlažba
+  da: ledelinjer
   de: Blindenleitsystem, Blindenleitlinie, Leitstreifen
+  el: οδηγός όδευσης τυφλών
   en: tactile paving
   es: pavimento táctil, pavimento podotáctil
+  et: reljeefne teekate
+  fi: kohoraidat
   fr: bande podotactile
+  ga: pábháil thadhlach
+  hr: taktilna staza
+  hu: taktilis burkolat
   it: percorsi tattili
+  lt: taktilinė danga
+  lv: taktilais segums
+  mt: paviment tattili
   nl: blindegeleidelijn, geleidelijn, blindengeleiding
   pl: ścieżka dotykowa
+  pt: pavimento tátil
+  ro: pavaj tactil
+  sk: hmatová dlažba
+  sl: taktilne oznake
+  sv: taktila ledstråk
   see: accessibility, visually impaired
   broader: accessibility
 
 cooling spot:
-  de: kühle Orte
+  de: kühle Orte, Abkühlungsorte
   en: cooling spot, cool places
-  es: refugio climático
-  fr: îlot de fraîcheur
-  it: rifugio climatico
+  es: refugio climático, lugares frescos
+  fr: îlot de fraîcheur, lieux frais
+  it: rifugio climatico, luoghi freschi
   nl: koelteplek, koele plekken
   pl: miejsca ochłody
   see: heatwave, urban heat island
+  see pl: ochłodzić
 
 covid test:
   da: coronatest

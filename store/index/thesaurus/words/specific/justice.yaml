@@ -62,6 +62,7 @@ abstention:
   es: abstención
   fr: abstention
   it: astensione
+  nl: niet-stemmers
   pl: absencja wyborcza
   see: voter turnout
   see de: Stimmenthaltung
@@ -279,7 +280,9 @@ mugging:
   de: Straßenraub
   en: mugging
   es: atraco callejero
+  it: rapina in strada
   nl: straatroof
+  pl: rozbój uliczny
   see: robbery
   broader: robbery
 
@@ -778,9 +781,11 @@ restraining order:
 exclusion order:
   de: Platzverweise
   en: exclusion order
+  es: orden de expulsión del lugar
   fr: interdiction de paraître
   it: daspo
   nl: gebiedsverbod
+  pl: nakaz opuszczenia miejsca
   see: restraining order
 
 community service order:

@@ -62,7 +62,7 @@ mosque:
 funfair:
   de: Kirmes, Jahrmarkt, Rummel
   en: funfair
-  es: feria de atracciones
+  es: feria de atracciones, atracciones de feria
   fr: fête foraine
   it: luna park
   nl: kermis, foor
@@ -79,7 +79,7 @@ bakery:
   de: Bäckerei, Bäcker
   el: αρτοποιείο, φούρνος
   en: bakery, baker
-  es: panadería, panadero
+  es: panadería, panadero, tahona
   et: pagar, pagariäri
   fi: leipomo, leipuri
   fr: boulangerie, boulanger
@@ -99,14 +99,21 @@ bakery:
   sv: bageri, bagare
   see: bread, shop, flour, cake, pastry shop
   broader: shop
+  see de: Brötchen kaufen, Brot kaufen
+  see es: comprar pan
+  see pl: kupić chleb
+  see en: buy bread
+  see fr: acheter du pain
+  see it: comprare il pane
+  see nl: brood kopen
 
 butcher:
   cs: řeznictví
   da: slagter
-  de: Metzgerei, Fleischerei, Metzger
+  de: Metzgerei, Fleischerei, Metzger, Schlachterei
   el: κρεοπωλείο, χασάπικο
-  en: butcher
-  es: carnicería
+  en: butcher, butcher's shop
+  es: carnicería, carnicero
   et: lihapood, lihapoe
   fi: lihakauppa
   fr: boucherie, boucher
@@ -116,7 +123,7 @@ butcher:
   it: macelleria, macellaio
   lt: mėsinė
   mt: biċċier
-  nl: slager, slagerij
+  nl: slager, slagerij, beenhouwer, beenhouwerij
   pl: sklep mięsny, rzeźnik
   pt: talho, açougue
   ro: măcelărie
@@ -138,24 +145,52 @@ pub:
   broader: bar
 
 shopping street:
-  de: Einkaufsstraße, Geschäftsstraßen
+  bg: търговска улица
+  cs: nákupní ulice
+  da: handelsgade
+  de: Einkaufsstraße, Geschäftsstraßen, Einkaufsmeile, Shoppingmeile
+  el: εμπορικός δρόμος
   en: shopping street, high street
   es: calle comercial
+  et: ostutänav
+  fi: ostoskatu
   fr: rue commerçante
-  it: via commerciale, via dello shopping
+  ga: sráid siopadóireachta
+  hr: trgovačka ulica
+  hu: bevásárlóutca
+  it: via commerciale, via dello shopping, strada commerciale
+  lt: prekybos gatvė
+  lv: iepirkšanās iela
+  mt: triq kummerċjali
   nl: winkelstraat
-  pl: ulica handlowa
+  pl: ulica handlowa, deptak handlowy
   pt: rua comercial
+  ro: stradă comercială
+  sk: nákupná ulica
+  sl: nakupovalna ulica
+  sv: shoppinggata
   see: shop, retail, shopping centre, department store, footfall
 
 sandpit:
-  de: Sandkasten, Sandkiste, Sandkästen
+  bg: пясъчник за деца
+  cs: pískoviště
+  de: Sandkasten, Sandkiste, Sandkästen, Buddelkasten, Buddelkiste
+  el: αμμοδόχος
   en: sandpit
   es: arenero
   fr: ?bac à sable
+  ga: poll gainimh
+  hr: dječji pješčanik
+  hu: homokozó
   it: sabbiera
+  lt: smėlio dėžė
+  lv: smilšu kaste
+  mt: kaxxa tar-ramel
   nl: zandbak
   pl: ?piaskownica, piaskownice, piaskownica dla dzieci
+  pt: caixa de areia
+  ro: groapă cu nisip
+  sk: pieskovisko
   see: playground
   broader: play equipment
 
@@ -173,7 +208,11 @@ play equipment:
 kickabout area:
   de: Bolzplatz
   en: kickabout area
+  es: cancha de barrio
+  fr: city-stade
+  it: campetto
   nl: trapveld, trapveldjes
+  pl: boisko osiedlowe
   see: sports ground
   broader: sports ground
 
@@ -346,7 +385,7 @@ guest house:
   bg: къща за гости
   cs: penzion
   da: bed and breakfast
-  de: Gästezimmer, Gästehaus, Privatzimmer
+  de: Gästezimmer, Gästehaus, Privatzimmer, Fremdenzimmer
   el: ξενώνας
   en: guest house, bed and breakfast, B&B
   es: casa de huéspedes, hostal
@@ -368,6 +407,16 @@ guest house:
   sv: bed and breakfast
   see: hotel, lodging, holiday home, hostel, hotel rooms, youth hostel, non-hotel accommodation
   broader: lodging
+
+length of tourist stay:
+  de: Aufenthaltsdauer der Gäste, ?Aufenthaltsdauer
+  en: length of tourist stay, ?length of stay
+  es: estancia media de turistas, ?estancia media
+  fr: durée du séjour touristique, ?durée de séjour
+  it: permanenza media
+  nl: verblijfsduur van toeristen, ?verblijfsduur
+  pl: długość pobytu turystów, ?długość pobytu
+  see: overnight stays, tourism
 
 tourist arrivals:
   bg: пристигания на туристи
@@ -408,13 +457,28 @@ event venue:
   see: function room, convention centre, meeting room, hall hire, community centre
 
 rehearsal room:
+  bg: репетиционна зала
+  da: øvelokale
   de: Proberaum, Proberäume
+  el: αίθουσα προβών
   en: rehearsal room
   es: sala de ensayo, local de ensayo
+  et: prooviruum
+  fi: treenikämppä
   fr: salle de répétition
+  ga: seomra cleachtaidh
+  hr: prostor za probe
+  hu: próbaterem
   it: sala prove
+  lt: repeticijų salė
+  lv: mēģinājumu telpa
+  mt: kamra tal-provi
   nl: repetitieruimte, repetitiezaal, repetitielokaal
   pl: sala prób
+  pt: sala de ensaios
+  ro: sală de repetiții
+  sl: prostor za vaje
+  sv: replokal
   see: music, hall hire
   see nl: repetitie
 
@@ -567,13 +631,30 @@ fireworks:
   see: fireworks ban
 
 light festival:
+  bg: фестивал на светлината
+  cs: festival světla
+  da: lysfestival
   de: Lichterfest, Lichtfestival
+  el: φεστιβάλ φωτός
   en: light festival
   es: festival de luces
+  et: valgusfestival
+  fi: valofestivaali
   fr: fête des lumières
+  ga: féile solais
+  hr: festival svjetla
+  hu: fényfesztivál
   it: festival delle luci
+  lt: šviesų festivalis
+  lv: gaismas festivāls
+  mt: festival tad-dawl
   nl: lichtfestival
   pl: festiwal światła
+  pt: festival de luz
+  ro: festivalul luminii
+  sk: festival svetla
+  sl: festival svetlobe
+  sv: ljusfestival
   see: festival
   broader: festival
 
@@ -590,7 +671,9 @@ toy library:
 petting zoo:
   de: Streichelzoo, Kinderbauernhof
   en: petting zoo, city farm
+  es: granja de contacto
   fr: mini-ferme
+  it: zoo delle carezze
   nl: kinderboerderij
   pl: mini zoo
   see: zoo, educational farm

@@ -16,6 +16,10 @@ divorce rate:
 out-migration:
   de: Fortzüge, Wegzüge, Weggezogene, Fortgezogene, Abwanderung
   en: out-migration
+  es: bajas por emigración
+  fr: départs de population
+  it: cancellati per trasferimento
+  nl: vertrekkers
   pl: odpływ ludności
   see: emigration
   broader: migration
@@ -70,13 +74,30 @@ widow:
   see: marriage
 
 single-person household:
+  bg: едночленно домакинство
+  cs: jednočlenná domácnost
+  da: enpersonshusstand
   de: Einpersonenhaushalt, Singlehaushalt, Alleinlebende, allein lebend, Einpersonenhaushalte, Singles
+  el: μονοπρόσωπο νοικοκυριό
   en: single-person household, living alone
   es: hogar unipersonal, viven solas, viven solos, vivir solo
+  et: üheliikmeline leibkond
+  fi: yhden hengen kotitalous
   fr: ménage d'une personne
+  ga: teaghlach aon duine
+  hr: samačko kućanstvo
+  hu: egyszemélyes háztartás
   it: famiglie monocomponente, famiglie unipersonali, persone sole, monocomponente, unipersonali
+  lt: vieno asmens namų ūkis
+  lv: vienas personas mājsaimniecība
+  mt: dar b'persuna waħda
   nl: alleenwonenden, eenpersoonshuishouden, alleenstaanden
   pl: gospodarstwo jednoosobowe, mieszkające samotnie, mieszkający samotnie
+  pt: agregado unipessoal
+  ro: gospodărie de o persoană
+  sk: jednočlenná domácnosť
+  sl: enočlansko gospodinjstvo
+  sv: ensamhushåll
   see: household
   broader: household
   see it: anziani soli
@@ -158,25 +179,56 @@ population change:
   broader: population
 
 centenarian:
+  bg: столетници
+  da: hundredårige
   de: Hundertjährige
+  el: αιωνόβιοι
   en: centenarian
-  es: personas centenarias, centenarios
+  es: personas centenarias, centenarios, mayores de cien años
+  et: saja-aastased
+  fi: satavuotiaat
   fr: centenaires
+  hr: stogodišnjaci
+  hu: százévesek
   it: centenari, ultracentenari
+  lt: šimtamečiai
+  lv: simtgadnieki
+  mt: ċentenarji
   nl: honderdjarigen, eeuwelingen
   pl: stulatek, stulatkowie
+  pt: pessoas centenárias
+  ro: persoane centenare
+  sk: storoční ľudia
+  sl: stoletniki
+  sv: hundraåringar
   see: older people, very old people
   broader: older people
 
 citizens abroad:
-  de: Auslandsdeutsche, Bürger im Ausland, Deutsche im Ausland
+  bg: българи в чужбина
+  cs: Češi v zahraničí
+  da: udlandsdanskere
+  de: Auslandsdeutsche, Bürger im Ausland, Deutsche im Ausland, im Ausland lebende Bürger
+  el: Έλληνες του εξωτερικού
   en: citizens abroad, expatriates
-  es: residentes en el extranjero, residentes en el exterior, españoles en el extranjero, emigrantes en el extranjero
+  es: residentes en el extranjero, residentes en el exterior, españoles en el extranjero, emigrantes en el extranjero, expatriados
+  et: väliseestlased
+  fi: ulkosuomalaiset
   fr: résidents à l'étranger, expatriés
+  ga: saoránaigh thar lear
+  hr: Hrvati u inozemstvu
+  hu: külföldön élő magyarok
   it: iscritti AIRE, italiani all'estero, residenti all'estero
+  lt: užsienio lietuviai
+  lv: tautieši ārzemēs
+  mt: Maltin barra minn Malta
   nl: Belgen in het buitenland, Nederlanders in het buitenland
   pl: mieszkający za granicą, Polacy za granicą
-  ro: diasporă
+  pt: residentes no estrangeiro
+  ro: diasporă, români din străinătate
+  sk: Slováci v zahraničí
+  sl: Slovenci v tujini
+  sv: utlandssvenskar
   see: emigration
   see de: Italiener im Ausland
   see es: CERA
@@ -316,7 +368,7 @@ foundling:
   fr: enfant trouvé
   it: trovatelli
   nl: vondeling
-  pl: podrzutek
+  pl: podrzutek, podrzutki
   see: child protection, orphan
 
 orphan:

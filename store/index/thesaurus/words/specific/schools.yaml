@@ -487,12 +487,14 @@ parents' association:
   fr: parents d'élèves
   it: associazione genitori
   nl: oudervereniging
+  pl: stowarzyszenie rodziców
   see: parents' council
   broader: association
 
 parents' council:
   de: Elternbeirat
   en: parents' council
+  es: consejo de padres
   fr: conseil des parents
   it: comitato genitori
   nl: ouderraad, oudercomité

@@ -205,7 +205,7 @@ market hall:
   broader: market
 
 market stall:
-  de: Marktstand, Marktstände, Standplatz, Standplätze, Marktstandplätze
+  de: Marktstand, Marktstände, Standplatz, Standplätze, Marktstandplätze, Wochenmarktstände
   en: market stall
   es: puesto de mercado, puestos del mercadillo, puestos de mercado
   fr: étal de marché
@@ -456,6 +456,7 @@ health food shop:
   en: health food shop
   es: tienda de dietética
   fr: magasin diététique
+  it: negozio di alimenti naturali
   nl: natuurvoedingswinkel
   pl: sklep ze zdrową żywnością
   see: organic shop, herbalist

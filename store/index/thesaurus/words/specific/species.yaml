@@ -502,6 +502,8 @@ Posidonia:
   es: posidonia
   fr: posidonie
   it: posidonia
+  nl: Neptunusgras
+  pl: posidonia
   see: seagrass
   broader: seagrass
 
@@ -646,10 +648,11 @@ badger:
   es: tejón
   fr: blaireau
   it: tasso europeo
+  nl: ?das
   pl: borsuk
+  broader: wildlife
   see de: Dachsbau
   see nl: dassenburcht
-  broader: wildlife
 
 deer:
   da: hjorte
@@ -1819,9 +1822,10 @@ parakeet:
   fr: perruche
   it: parrocchetto
   nl: parkiet
+  pl: aleksandretta
   see: parrot
-  see de: Halsbandsittich
   broader: parrot
+  see de: Halsbandsittich
 
 parrot:
   de: Papagei

@@ -69,8 +69,11 @@ bowling:
 skittles:
   de: Kegelbahn, Kegeln
   en: skittles
+  es: bolos tradicionales
   fr: jeu de quilles
+  it: birilli
   nl: kegelbaan
+  pl: kręgle klasyczne
   see: bowling
   broader: bowling
 
@@ -271,6 +274,7 @@ cross-country ski trail:
   fr: piste de ski de fond
   it: pista di fondo
   nl: langlaufloipe
+  pl: trasa narciarstwa biegowego
   sv: skidspår
   see: cross-country skiing, winter sports, skiing, ski slope, snowboarding, ice rink, ski resort, ice skating
 

@@ -84,25 +84,45 @@ pedestrian zone:
   see: pedestrian, car-free, pedestrian traffic, restricted traffic zone, pedestrian crossing, pavement, footpath
 
 car-free:
+  da: bilfri
   de: autofrei
   en: car-free
   es: sin coches
+  et: autovaba
+  fi: autoton
   fr: sans voiture
+  hu: autómentes
   it: senza auto
   nl: autovrij
   pl: bez samochodów
+  sv: bilfri
   see: pedestrian zone
 
 road marking:
   bg: пътна маркировка
+  cs: vodorovné dopravní značení
+  da: vejafmærkning
   de: Fahrbahnmarkierung, Straßenmarkierung
+  el: διαγράμμιση οδών
   en: road marking
-  es: marcas viales, señalización horizontal
+  es: marcas viales, señalización horizontal, pintura vial
+  et: teemärgistus
+  fi: tiemerkinnät
   fr: marquage au sol
+  ga: marcálacha bóthair
+  hr: oznake na kolniku
+  hu: útburkolati jelek
   it: segnaletica orizzontale
-  nl: wegmarkering
-  pl: oznakowanie poziome
+  lt: kelių ženklinimas
+  lv: ceļa apzīmējumi
+  mt: marki tat-triq
+  nl: wegmarkering, wegbelijning
+  pl: oznakowanie poziome, pasy na jezdni, znaki poziome
+  pt: marcas rodoviárias
   ro: marcaje rutiere
+  sk: vodorovné dopravné značenie
+  sl: talne označbe
+  sv: vägmarkering
   see: traffic sign
 
 speed check:
@@ -120,6 +140,7 @@ average speed check:
   en: average speed check
   es: radar de tramo
   fr: radar tronçon
+  it: controllo velocità media
   nl: trajectcontrole
   pl: odcinkowy pomiar prędkości
   see: speed camera
@@ -215,21 +236,37 @@ advertising column:
   en: advertising column
   es: columna publicitaria
   fr: colonne Morris
+  it: colonna pubblicitaria
   nl: aanplakzuil, reclamezuil, plakzuil
   pl: słup ogłoszeniowy
   see: billboard, notice board
   broader: street furniture
 
 street art:
+  bg: улично изкуство
+  cs: street art
+  da: gadekunst
   de: Straßenkunst
+  el: τέχνη του δρόμου
   en: street art
   es: arte urbano
+  et: tänavakunst
+  fi: katutaide
   fr: art urbain, street art
+  ga: ealaín sráide
+  hr: ulična umjetnost
+  hu: utcai művészet
   it: arte urbana, street art
+  lt: gatvės menas
+  lv: ielu māksla
+  mt: arti tat-triq
   nl: straatkunst, kunst op straat
   pl: sztuka uliczna
   pt: arte urbana
-  ro: arta stradală, street art
+  ro: arta stradală, street art, artă stradală
+  sk: pouličné umenie
+  sl: ulična umetnost
+  sv: gatukonst
   see: public art, mural, graffiti, sculpture, sculptor
   broader: public art
 
@@ -263,7 +300,7 @@ disabled parking:
   bg: паркоместа за инвалиди
   cs: parkování pro invalidy
   da: handicapparkering
-  de: Behindertenparkplatz, Behindertenparkplätze, Schwerbehindertenparkplatz
+  de: Behindertenparkplatz, Behindertenparkplätze, Schwerbehindertenparkplatz, Rollstuhlparkplatz
   el: θέσεις στάθμευσης ΑμεΑ
   en: disabled parking, accessible parking
   es: aparcamiento para discapacitados, plazas movilidad reducida, aparcamiento minusválidos, plazas PMR, plazas minusválidos, aparcamiento movilidad reducida
@@ -311,13 +348,30 @@ parking meter:
   see: parking fee, parking permit, parking zone, pay-by-phone parking
 
 parking ban:
+  bg: забрана за паркиране
+  cs: zákaz stání
+  da: parkeringsforbud
   de: Parkverbot, Halteverbot, Parkverbotszone, Halteverbotszone
+  el: απαγόρευση στάθμευσης
   en: parking ban
   es: prohibido aparcar
+  et: parkimiskeeld
+  fi: pysäköintikielto
   fr: stationnement interdit
+  ga: cosc páirceála
+  hr: zabrana parkiranja
+  hu: várakozási tilalom
   it: divieto di sosta, divieti di fermata
+  lt: draudimas stovėti
+  lv: stāvēšanas aizliegums
+  mt: projbizzjoni tal-parkeġġ
   nl: parkeerverbod, stilstaanverbod, stopverbod
   pl: zakaz parkowania
+  pt: estacionamento proibido
+  ro: parcare interzisă
+  sk: zákaz státia
+  sl: prepoved parkiranja
+  sv: parkeringsförbud
   see: parking
 
 loading zone:
@@ -337,7 +391,7 @@ taxi rank:
   de: Taxistand, Taxistände
   el: πιάτσα ταξί
   en: taxi rank, taxi stand
-  es: parada de taxi
+  es: parada de taxi, parada de taxis, paradas de taxis
   et: taksopeatus
   fi: taksitolppa, taksiasema
   fr: station de taxi, station de taxis
@@ -372,17 +426,17 @@ bus shelter:
 bicycle counter:
   cs: cyklosčítač
   da: cykeltæller
-  de: Fahrradzählstelle, Radzählstelle, Fahrradzähler, Radverkehrszählung
-  en: bicycle counter, bike counter, cycle count
-  es: aforo de bicicletas, contador de bicicletas, contadores de bicis, contadores de bicicletas
+  de: Fahrradzählstelle, Radzählstelle, Fahrradzähler, Radverkehrszählung, Radfahrerzählung
+  en: bicycle counter, bike counter, cycle count, cyclist count
+  es: aforo de bicicletas, contador de bicicletas, contadores de bicis, contadores de bicicletas, conteo de ciclistas
   et: rattaloendur
   fi: pyörälaskuri
-  fr: compteur vélo, comptage vélo
+  fr: compteur vélo, comptage vélo, comptage des cyclistes
   hr: brojač biciklista
   hu: kerékpárszámláló
-  it: contabici, conteggio biciclette, passaggi biciclette, conta bici, passaggi bici
+  it: contabici, conteggio biciclette, passaggi biciclette, conta bici, passaggi bici, conteggio ciclisti
   nl: fietstelpaal, fietstelpalen, fietstelling, fietsteller
-  pl: licznik rowerów, liczniki rowerowe, liczniki rowerzystów, liczniki rowerów
+  pl: licznik rowerów, liczniki rowerowe, liczniki rowerzystów, liczniki rowerów, pomiar ruchu rowerowego
   pt: contador de bicicletas
   sk: cyklosčítač
   sl: števec kolesarjev
@@ -441,9 +495,11 @@ tram network:
 disc parking zone:
   de: Parkscheibe, Parkscheibenzone
   en: disc parking zone, parking disc
+  es: zona de disco horario
   fr: zone bleue
   it: zona disco, disco orario
   nl: blauwe zone
+  pl: zegar parkingowy
   see: parking zone, short-stay parking, parking permit
   broader: parking zone
 
@@ -459,13 +515,25 @@ residents' parking:
   broader: parking
 
 resident parking permit:
+  bg: винетен стикер за паркиране
+  cs: rezidentní parkovací karta
   de: Anwohnerparkausweis, Bewohnerparkausweis
+  el: κάρτα στάθμευσης κατοίκων
   en: resident parking permit
   es: tarjetas de residente aparcamiento
+  et: elaniku parkimisluba
   fr: carte de stationnement résident
+  ga: cead páirceála cónaitheora
+  hr: povlaštena parkirna karta
+  hu: lakossági parkolási engedély
   it: pass residenti, permessi residenti, contrassegni residenti
+  lv: iedzīvotāja stāvvietas karte
+  mt: permess tal-parkeġġ għar-residenti
   nl: bewonerskaart, bewonersvergunning
   pl: abonament mieszkańca, karty parkingowe mieszkańców
+  ro: abonament de parcare riveran
+  sk: rezidentská parkovacia karta
+  sl: parkirna dovolilnica za stanovalce
   see: residents' parking, parking permit
   broader: parking permit
 
@@ -481,25 +549,57 @@ underground car park:
   broader: parking garage
 
 coach parking:
+  bg: паркинг за автобуси
+  cs: parkoviště autobusů
+  da: busparkering
   de: Busparkplatz, Reisebusparkplatz
+  el: στάθμευση πούλμαν
   en: coach parking
   es: aparcamiento de autocares
+  et: bussiparkla
+  fi: linja-autojen pysäköinti
   fr: parking autocars
+  ga: páirceáil cóistí
+  hr: parkiralište za autobuse
+  hu: buszparkoló
   it: parcheggio bus turistici, sosta bus turistici, stalli bus, parcheggi pullman
+  lt: autobusų stovėjimo aikštelė
+  lv: autobusu stāvvieta
+  mt: parkeġġ tal-kowċis
   nl: autocar parking, touringcarparking, autocarparking, touringcar parkeerplaats, busparking
   pl: parking dla autokarów
+  pt: estacionamento de autocarros
+  ro: parcare autocare
+  sk: parkovisko autobusov
+  sl: parkirišče za avtobuse
+  sv: bussparkering
   see: parking
   broader: parking
   see nl: touringcarhalte
 
 motorhome site:
+  bg: паркинг за кемпери
+  cs: stání pro karavany
+  da: autocamperplads
   de: Wohnmobilstellplatz, Wohnmobilstellplätze
+  el: χώρος αυτοκινούμενων
   en: motorhome site
   es: área de autocaravanas, aparcamiento autocaravanas
+  et: matkaautode parkla
+  fi: matkaparkki
   fr: aire de camping-car
+  hr: odmorište za kampere
+  hu: lakóautó-parkoló
   it: aree camper, sosta camper, area sosta camper, area camper
+  lt: kemperių aikštelė
+  lv: kemperu stāvvieta
+  mt: sit għall-campers
   nl: camperplaats, kampeerautoterrein
   pl: miejsca dla kamperów
+  pt: área de autocaravanas
+  ro: parcare autorulote
+  sk: státie pre karavany
+  sl: postajališče za avtodome
   sv: ställplats
   see: camping, campervan, touring caravan
   broader: camping
@@ -507,8 +607,11 @@ motorhome site:
 carpool car park:
   de: Mitfahrparkplatz, Pendlerparkplatz
   en: carpool car park
+  es: aparcamiento para compartir coche
   fr: aire de covoiturage
+  it: parcheggio carpooling
   nl: carpoolparking, carpoolplaats
+  pl: parking carpoolingowy
   see: carpooling
   broader: parking
 
@@ -547,7 +650,9 @@ vehicle pound:
   de: Verwahrplatz
   en: vehicle pound
   es: depósito de vehículos, depósito municipal de vehículos
+  fr: fourrière automobile
   it: depositeria
+  nl: wegsleepdepot
   pl: parking depozytowy
   see: vehicle towing
 
@@ -566,13 +671,24 @@ vehicle pound:
   see it: isole ambientali
 
 home zone:
+  cs: obytná zóna
+  da: opholds- og legeområde
   de: Spielstraße, verkehrsberuhigter Bereich
+  el: δρόμος ήπιας κυκλοφορίας
   en: home zone, living street
   es: calle residencial, calles de plataforma única, plataforma única
+  et: õueala
+  fi: pihakatu
   fr: zone de rencontre
+  hr: zona smirenog prometa
+  hu: lakó-pihenő övezet
   it: zona residenziale
   nl: woonerf, woonerven
   pl: strefa zamieszkania
+  pt: zona de coexistência
+  sk: obytná zóna
+  sl: območje umirjenega prometa
+  sv: gångfartsområde
   see: speed limit, play street, traffic calming
 
 play street:
@@ -580,6 +696,7 @@ play street:
   en: play street
   es: calle de juego
   fr: rue aux enfants
+  it: strada del gioco
   nl: speelstraat
   pl: ulice do zabawy
   see: home zone
@@ -619,7 +736,9 @@ mooring bollard:
 gritting route:
   de: Streuroute, Streuplan, Räumplan
   en: gritting route
+  es: ruta de esparcido de sal
   fr: circuit de salage
+  it: percorso spargisale
   nl: strooiroute, strooiplan
   pl: trasy odśnieżania
   see: winter maintenance
@@ -669,7 +788,7 @@ footpath:
   da: gangsti
   de: Fußweg
   en: footpath, walkway
-  es: camino peatonal
+  es: camino peatonal, senda peatonal
   et: jalgtee
   fi: kävelytie
   fr: chemin piéton
@@ -679,6 +798,7 @@ footpath:
   pl: ciąg pieszy, ?ścieżka, ścieżka piesza
   sv: gångväg
   see: pedestrian, hiking, farm track, drove road, pedestrian crossing, pavement, pedestrian zone
+  see de: Trampelpfad
 
 farm track:
   de: Feldweg, Wirtschaftsweg
@@ -746,6 +866,7 @@ county road:
   es: carretera provincial
   fr: route départementale
   it: strada provinciale, strade provinciali, viabilità provinciale
+  nl: districtsweg
   pl: droga powiatowa
   see: regional road
   broader: road
@@ -784,13 +905,30 @@ kilometre post:
   see: road section
 
 signpost:
+  bg: пътепоказател
+  cs: rozcestník
+  da: vejviser
   de: Wegweiser, Beschilderung
+  el: πινακίδα κατεύθυνσης
   en: signpost
   es: señalización direccional, poste indicador
+  et: teeviit
+  fi: tienviitta
   fr: panneau directionnel
+  ga: cuaille eolais
+  hr: putokaz
+  hu: útjelző tábla
   it: segnaletica direzionale
+  lt: kelrodis
+  lv: ceļa rādītājs
+  mt: tabella tad-direzzjoni
   nl: wegwijzer, bewegwijzering
   pl: drogowskaz
+  pt: placa de direção
+  ro: indicator de direcție
+  sk: smerovník
+  sl: kažipot
+  sv: vägvisare
   see: traffic sign
   broader: traffic sign
 
@@ -812,6 +950,7 @@ display case:
   en: display case
   es: vitrina
   fr: vitrine d'affichage
+  it: vetrina espositiva
   nl: infokast
   pl: gabloty
   see: information board
@@ -829,7 +968,7 @@ direction of travel:
 footfall:
   de: Passantenfrequenz, Passantenzählung, Fußgängerzählung, Passanten
   en: footfall, pedestrian count
-  es: aforo peatonal, afluencia de peatones, conteo de peatones
+  es: aforo peatonal, afluencia de peatones, conteo de peatones, afluencia de gente
   fi: jalankulkijamäärät
   fr: comptage piétons
   hr: brojanje pješaka
@@ -843,6 +982,8 @@ footfall:
   sl: štetje pešcev
   see: pedestrian, visitor numbers, pedestrian traffic, shopping street, people counting
   broader: people counting
+  see pl: tłok
+  see de: Gedränge
 
 vehicle stock:
   de: Fahrzeugbestand, Kfz-Bestand, Pkw-Bestand, Kraftfahrzeugbestand, Autobestand
@@ -922,21 +1063,35 @@ construction fence:
   fr: clôture de chantier
   it: recinzione di cantiere
   nl: bouwhek
+  pl: ogrodzenie budowlane
   see: fence
   broader: fence
 
 lamp post:
+  bg: стълб за осветление
+  cs: stožár veřejného osvětlení
   da: lygtepæl
   de: Laternenmast, Lichtmast, Straßenlaterne
+  el: ιστός φωτισμού
   en: lamp post, streetlight
   es: farola, punto de luz
+  et: valgustuspost
+  fi: valaisinpylväs
   fr: lampadaire, candélabre
+  ga: cuaille lampa
+  hr: rasvjetni stup
   hu: lámpaoszlop
   it: lampione, pali luce, punti luce, pali illuminazione, centri luminosi, pali dell'illuminazione
+  lt: apšvietimo stulpas
+  lv: laternas stabs
+  mt: arblu tad-dawl
   nl: lantaarnpaal, lichtmast, lantaarnpalen, verlichtingspaal, straatlantaarn
   pl: latarnia uliczna, latarnie, słup oświetleniowy
-  pt: poste de luz
-  ro: stâlpi de iluminat
+  pt: poste de luz, poste de iluminação
+  ro: stâlpi de iluminat, stâlp de iluminat
+  sk: stožiar verejného osvetlenia
+  sl: drog javne razsvetljave
+  sv: lyktstolpe
   see: street lighting, light fixture, light failure, gas lamp
   broader: street lighting
 

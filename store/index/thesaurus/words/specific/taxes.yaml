@@ -270,9 +270,11 @@ shareholder:
   cs: akcionář
   de: Aktionär
   en: shareholder
+  es: accionista
   fr: actionnaire
   ga: scairshealbhóir, scairshealbhóirí, scairshealbhóra
   hr: dioničar
+  it: azionista
   lt: akcininkas
   lv: akcionārs
   mt: azzjonist

@@ -65,6 +65,7 @@ reef:
   en: reef
   es: arrecife
   fr: récif
+  it: barriera sottomarina
   nl: rif
   pl: rafa
   see: coral reef
@@ -435,14 +436,29 @@ snowmelt:
   pl: roztopy
 
 heavy rain:
+  bg: проливен дъжд
+  cs: přívalový déšť
   da: skybrud
   de: Starkregen
+  el: ισχυρή βροχόπτωση
   en: heavy rain, cloudburst
   es: lluvia torrencial
+  et: paduvihm
+  fi: rankkasade
   fr: pluie intense
+  ga: báisteach throm
+  hr: obilna kiša
+  hu: felhőszakadás
   it: nubifragio
+  lt: liūtis
+  lv: lietusgāze
+  mt: xita qalila
   nl: wolkbreuk, hevige regen
   pl: ulewa, deszcz nawalny
+  pt: chuva intensa
+  ro: ploaie torențială
+  sk: prívalový dážď
+  sl: močan naliv
   sv: skyfall
   see: precipitation, heavy rain hazard map, flash flood
   broader: precipitation
@@ -450,7 +466,11 @@ heavy rain:
 heavy rain hazard map:
   de: Starkregenkarte, Starkregengefahrenkarte, Starkregengefahr
   en: heavy rain hazard map
+  es: mapa de inundación pluvial
+  fr: carte du ruissellement pluvial
+  it: mappa allagamenti pluviali
   nl: wateroverlastkaart
+  pl: mapa zagrożenia podtopieniami
   see: heavy rain, flood risk
   broader: flood mapping
 

@@ -114,8 +114,12 @@ sheltered workshop:
   see: occupational centre, disability employment
 
 occupational centre:
+  de: Tagesförderstätte
   en: occupational centre
   es: centros ocupacionales, centro ocupacional
+  fr: foyer occupationnel
+  it: centro occupazionale
+  nl: arbeidscentrum
   pl: warsztaty terapii zajęciowej
   see: sheltered workshop
 

@@ -576,10 +576,13 @@ drugstore:
   broader: shop
 
 charity shop:
+  de: Charity-Shop
   en: charity shop
   es: tienda solidaria
   fr: boutique solidaire
   ga: siopa carthanachta
+  it: negozio solidale
+  nl: liefdadigheidswinkel
   pl: sklep charytatywny
   see: second-hand goods, second-hand shop
   broader: second-hand shop
@@ -680,8 +683,11 @@ snack bar:
 chip shop:
   de: Pommesbude
   en: chip shop
+  es: puesto de patatas fritas
   fr: friterie
+  it: friggitoria
   nl: frituur
+  pl: frytkarnia
   see: snack bar
   broader: snack bar
 
@@ -907,7 +913,7 @@ construction costs:
   it: costo di costruzione
   nl: bouwkosten
   pl: koszty budowy
-  see: price list
+  see: price list, construction price list
 
 gold:
   bg: злато
@@ -1158,16 +1164,28 @@ jobseeker:
   see: unemployment, job search
 
 fixed-term contract:
-  de: befristeter Vertrag
+  cs: smlouva na dobu určitou
+  de: befristeter Vertrag, Zeitvertrag, Zeitverträge, befristete Stelle
+  el: σύμβαση ορισμένου χρόνου
   en: fixed-term contract, temporary contract
   es: contrato temporal, contratos temporales
+  et: tähtajaline tööleping
+  fi: määräaikainen työsopimus
   fr: CDD, contrat à durée déterminée
+  ga: conradh téarma shocraithe
+  hu: határozott idejű szerződés
   it: tempo determinato, contratto a termine, non a tempo indeterminato, lavoro a termine, lavori a termine
+  lt: terminuota darbo sutartis
+  lv: terminēts darba līgums
+  mt: kuntratt definit
   nl: tijdelijk contract, tijdelijke contracten, bepaalde duur
   pl: umowa na czas określony
+  sk: zmluva na dobu určitú
+  sl: pogodba za določen čas
   see: temporary work
   broader: employment contract
   see it: lavoro flessibile
+  see pl: umowy śmieciowe
 
 agency work:
   da: vikararbejde
@@ -2277,10 +2295,13 @@ large retail outlets:
   broader: retail
 
 medium-sized retail outlets:
+  de: mittelgroße Einzelhandelsbetriebe
   en: medium-sized retail outlets
   es: medianas superficies
   fr: moyennes surfaces
   it: medie strutture di vendita, medie strutture
+  nl: middelgrote winkels
+  pl: średnie obiekty handlowe
   see: large retail outlets
   broader: retail
 

@@ -259,6 +259,7 @@ political adviser:
   fr: collaborateur de cabinet
   it: uffici di diretta collaborazione
   nl: kabinetsmedewerker
+  pl: doradca polityczny
   see pl: gabinet polityczny
 
 committee:
@@ -303,7 +304,11 @@ meeting:
 council information system:
   de: Ratsinformationssystem
   en: council information system
+  es: sistema de información del pleno
+  fr: portail du conseil municipal
+  it: portale del consiglio comunale
   nl: raadsinformatie
+  pl: system informacji rady
   see: council resolution, council papers, OParl
 
 council papers:
@@ -320,6 +325,11 @@ council papers:
 OParl:
   de: OParl
   en: OParl
+  es: OParl
+  fr: OParl
+  it: OParl
+  nl: OParl
+  pl: OParl
   see: council information system
   broader: council information system
 
@@ -696,9 +706,10 @@ citizen suggestions:
   fr: suggestions des citoyens
   it: suggerimenti, reclami e suggerimenti
   nl: suggesties
+  pl: wnioski mieszkańców
   see: complaint, defect report
-  see pl: skargi i wnioski
   broader: citizen participation
+  see pl: skargi i wnioski
 
 citizens' assembly:
   de: Bürgerrat
@@ -873,6 +884,7 @@ public shareholdings:
   fr: participations publiques
   it: società partecipate, partecipazioni societarie, enti controllati, partecipate, organismi partecipati
   nl: verbonden partijen, deelnemingen
+  pl: udziały w spółkach
   see: public enterprise, municipal company
   see it: enti vigilati
 
@@ -1098,6 +1110,7 @@ treasury:
   fr: trésor public
   it: tesoreria
   nl: schatkist, thesaurie
+  pl: kasa miejska
   see: cash balance, financial planning
   see de: Kämmerei
   see pl: skarb państwa
@@ -1297,6 +1310,7 @@ wage tax:
   de: Lohnsteuer
   en: wage tax
   es: retenciones del trabajo
+  fr: impôt sur les salaires
   hr: porez na plaću
   it: ritenute sul lavoro
   nl: loonbelasting, loonheffing, bedrijfsvoorheffing
@@ -1309,23 +1323,30 @@ payroll tax:
   en: payroll tax
   es: impuesto sobre nóminas
   fr: taxe sur les salaires
+  it: imposta sul monte salari
+  nl: loonsombelasting
+  pl: podatek od funduszu płac
   see: wage tax
   broader: tax
 
 tax surcharge:
   de: Steuerzuschlag, Einkommensteuerzuschlag
   en: tax surcharge
+  es: recargo tributario
   fr: centimes additionnels
   it: addizionale IRPEF, addizionale comunale
   nl: opcentiemen, opcenten, aanvullende personenbelasting
+  pl: dodatek do podatku
   see: local tax, solidarity surcharge
-  see es: recargo tributario
   broader: tax
 
 solidarity surcharge:
   de: Solidaritätszuschlag
   en: solidarity surcharge
+  es: recargo de solidaridad
+  fr: contribution de solidarité
   it: contributo di solidarietà
+  nl: solidariteitstoeslag
   pl: danina solidarnościowa
   see: tax surcharge
   broader: tax surcharge
@@ -1576,6 +1597,7 @@ tax-free allowance:
   en: tax-free allowance
   es: mínimo exento
   fr: abattement fiscal
+  it: franchigia fiscale
   nl: belastingvrije som
   pl: kwota wolna
   see: tax deduction
@@ -1668,14 +1690,15 @@ tender documents:
   de: Vergabeunterlagen
   en: tender documents
   es: pliegos, pliego de condiciones, ?pliego
+  fr: dossier de consultation
   it: capitolato
   nl: aanbestedingsdocumenten, ?bestek
   pl: SWZ, SIWZ
   pt: caderno de encargos
   sl: razpisna dokumentacija
   see: call for tenders
-  see de: Leistungsverzeichnis
   broader: call for tenders
+  see de: Leistungsverzeichnis
 
 award criteria:
   de: Zuschlagskriterien
@@ -1745,13 +1768,14 @@ e-procurement:
   de: E-Vergabe, Vergabeplattform
   en: e-procurement
   es: licitación electrónica
+  fr: marchés publics électroniques
   it: mercato elettronico
   nl: elektronisch aanbesteden
   pl: e-zamówienia
   see: public procurement
+  broader: public procurement
   see fr: profil d'acheteur
   see it: MEPA
-  broader: public procurement
 
 central purchasing body:
   de: zentrale Beschaffungsstelle
@@ -2136,6 +2160,7 @@ tax court:
   fr: juridiction fiscale
   it: commissione tributaria
   nl: belastingrechter
+  pl: sąd podatkowy
   see: court, tax litigation
   broader: court
 
@@ -3199,6 +3224,7 @@ coercion:
   es: coacciones
   fr: coercition
   it: violenza privata
+  nl: ?dwang
   pl: zmuszanie
   see: criminal threats
   broader: crime
@@ -3284,7 +3310,9 @@ crime hotspot:
   en: crime hotspot
   es: puntos calientes de delincuencia
   fr: points chauds de délinquance
+  it: zone ad alta criminalità
   nl: veiligheidsrisicogebied
+  pl: miejsca zagrożone przestępczością
   see: crime, crime map
   broader: crime
 
@@ -3306,6 +3334,7 @@ police report:
   fr: rapport de police
   it: rapporto di polizia
   nl: proces-verbaal, politierapport
+  pl: raport policyjny
   see: police, police news
 
 police news:
@@ -3407,6 +3436,7 @@ administrative fine:
   en: administrative fine
   es: expedientes sancionadores, sanciones ordenanzas
   fr: amende administrative
+  it: sanzione amministrativa pecuniaria
   nl: bestuurlijke boete, GAS-boete, GAS-boetes, gemeentelijke administratieve sancties
   pl: kara administracyjna, kary pieniężne, kary porządkowe
   see: punishment, administrative offence
@@ -3449,6 +3479,7 @@ offender reintegration:
   es: reinserción de presos
   fr: réinsertion des détenus
   it: reinserimento detenuti
+  nl: re-integratie van gedetineerden
   pl: resocjalizacja
   see: probation
 
@@ -3553,6 +3584,7 @@ assize court:
   fr: cour d'assises
   it: corte d'assise
   nl: hof van assisen
+  pl: sąd przysięgłych
   see: criminal court
   broader: criminal court
 
@@ -3723,6 +3755,7 @@ flood relief:
   es: ayudas por inundaciones
   fr: aide aux inondés
   it: contributi alluvione
+  nl: hulp bij watersnood
   pl: pomoc powodzianom
   see: disaster aid
   broader: disaster aid
@@ -4136,6 +4169,7 @@ citizen helpline:
   de: Bürgertelefon
   en: citizen helpline
   es: llamadas 010, atención telefónica
+  fr: allô mairie
   it: contact center
   nl: klantcontactcentrum
   pl: infolinia miejska

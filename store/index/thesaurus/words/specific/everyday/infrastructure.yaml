@@ -268,6 +268,7 @@ overpass:
   fr: passage supérieur
   hu: felüljáró
   it: cavalcavia, sovrappasso
+  nl: ongelijkvloerse kruising
   pl: estakada
   see: viaduct, bridge, footbridge, bridge opening
   broader: bridge
@@ -440,6 +441,7 @@ hairpin bend:
   fr: virage en épingle
   it: tornante
   nl: haarspeldbocht
+  pl: serpentyna
   see: road bend
   broader: road bend
 
@@ -821,11 +823,16 @@ bicycle traffic:
   broader: cycling
 
 bicycle rack:
+  bg: стойка за велосипеди
   de: Fahrradständer, Fahrradbügel, Anlehnbügel
+  el: βάση ποδηλάτων
   en: bicycle rack, bike rack, cycle stand
   es: ?aparcabicis
+  et: rattahoidja
   fr: arceau vélo, arceaux
   it: rastrelliera, portabiciclette
+  lv: velostatīvs
+  mt: xtilliera tar-roti
   nl: fietsenrek, fietsrek, fietsbeugel, fietsnietje
   pl: stojak rowerowy, stojaki na rowery
   see: bicycle parking, bicycle shelter, bicycle garage
@@ -845,6 +852,7 @@ bicycle locker:
 bicycle garage:
   de: Fahrradgarage, Fahrradparkhaus, Fahrradkeller
   en: bicycle garage, cycle parking station
+  es: garaje de bicicletas
   fr: vélostation
   it: velostazione, ciclostazione
   nl: buurtstalling, buurtfietsenstalling
@@ -855,6 +863,7 @@ bicycle garage:
 bicycle shelter:
   de: Fahrradunterstand
   en: bicycle shelter
+  es: aparcabicis cubierto
   fr: abri vélo
   it: pensilina per biciclette
   nl: overdekte fietsenstalling, fietsoverkapping, fiets overkapping
@@ -1344,8 +1353,13 @@ express bus:
   broader: bus
 
 bus rapid transit:
+  de: Schnellbussystem
   en: bus rapid transit
+  es: autobús de tránsito rápido
   fr: BHNS
+  it: autobus a transito rapido
+  nl: hoogwaardig busvervoer
+  pl: szybki transport autobusowy
   see: express bus
   broader: bus
 
@@ -1353,12 +1367,14 @@ community bus:
   de: Bürgerbus
   en: community bus
   es: autobús comunitario
+  fr: bus citoyen
+  it: autobus di comunità
   nl: buurtbus
   pl: autobus gminny
   see: demand-responsive transport
+  broader: bus
   see fr: transport solidaire
   see it: trasporto sociale
-  broader: bus
 
 disabled transport:
   de: Behindertenfahrdienst, Sonderfahrdienst
@@ -1377,6 +1393,7 @@ accessible taxi:
   fr: taxi PMR
   it: taxi per disabili
   nl: rolstoeltaxi
+  pl: taksówka dla niepełnosprawnych
   see: disabled transport
   broader: taxi
 
@@ -2301,6 +2318,7 @@ motorboat:
   da: motorbåd
   de: Motorboot
   en: motorboat, speedboat
+  es: lancha motora
   et: mootorpaat
   fi: moottorivene
   fr: bateau à moteur
@@ -2609,7 +2627,9 @@ dog waste bin:
 dog toilet:
   de: Hundetoilette
   en: dog toilet
+  es: sanitario canino
   fr: canisette
+  it: wc per cani
   nl: hondentoilet
   pl: toaleta dla psów
   see: dog waste bin, dog waste bags
@@ -2724,6 +2744,7 @@ gazebo:
 canopy shelter:
   de: Überdachung, Unterstand, Vordach
   en: canopy shelter
+  es: cubierta de protección
   fr: auvent, préau
   nl: luifel, afdak, overkapping
   pl: wiata, zadaszenie
@@ -3430,6 +3451,7 @@ electricity mix:
   fr: mix électrique
   it: mix elettrico
   nl: stroommix
+  pl: miks elektroenergetyczny
   sv: elmix
   see: energy mix, electricity generation
   broader: energy mix
@@ -4342,6 +4364,7 @@ road damage:
 paving stone:
   de: Pflasterstein
   en: paving stone
+  fr: ?pavé
   it: lastricato
   nl: straatsteen, klinkers
   see: road surface, cobblestones, paving slab
@@ -4352,6 +4375,7 @@ paving slab:
   en: paving slab
   es: baldosa, losa
   fr: dalle de trottoir
+  it: lastra di pavimentazione
   nl: stoeptegel
   pl: płyta chodnikowa
   see: paving stone
@@ -4360,6 +4384,7 @@ paving slab:
 street gutter:
   de: Rinnstein
   en: street gutter
+  es: rigola
   fr: caniveau
   it: cunetta
   nl: straatgoot
@@ -4539,7 +4564,11 @@ concessionary fare:
 social transit ticket:
   de: Sozialticket
   en: social transit ticket
+  es: abono social de transporte
   fr: tarification solidaire
+  it: abbonamento agevolato
+  nl: sociaal vervoersabonnement
+  pl: bilet socjalny
   see: concessionary fare
   broader: concessionary fare
 
@@ -5262,8 +5291,12 @@ transit ticket outlet:
   see: ticket machine, travel ticket, travel card top-up
 
 travel card top-up:
+  de: Fahrkarte aufladen
   en: travel card top-up
   es: recarga tarjeta bus, recarga tarjeta transporte
+  fr: rechargement carte de transport
+  it: ricarica tessera trasporti
+  nl: ov-kaart opladen
   pl: doładowanie karty miejskiej
   see: transit ticket outlet
 

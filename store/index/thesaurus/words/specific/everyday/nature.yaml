@@ -524,20 +524,36 @@ tornado:
 
 hurricane:
   bg: ураган
-  da: orkan
-  de: Orkan, Hurrikan
+  da: ?orkan, tropisk orkan
+  de: Hurrikan
   en: hurricane
   es: huracán
   fi: hirmumyrsky
   fr: ouragan
   it: uragano
   lt: uraganas
-  nl: orkaan
-  pl: huragan, orkan
+  nl: ?orkaan, tropische orkaan
+  pl: huragan
   pt: furacão
   ro: uragan
-  sv: orkan
-  see: storm, hail, thunderstorm, lightning strike, tornado
+  sv: ?orkan, tropisk orkan
+  see: storm, hail, thunderstorm, lightning strike, tornado, hurricane-force storm
+  broader: storm
+
+hurricane-force storm:
+  cs: orkán
+  da: ?orkan
+  de: Orkan
+  en: hurricane-force storm, hurricane-force wind
+  es: viento huracanado
+  fr: vent de force ouragan
+  hu: orkán
+  it: vento di uragano
+  nl: ?orkaan, orkaankracht
+  pl: orkan
+  sk: orkán
+  sv: ?orkan
+  see: storm, hurricane
   broader: storm
 
 wind speed:
@@ -1471,6 +1487,8 @@ seismic microzonation:
   es: microzonificación sísmica
   fr: microzonage sismique
   it: microzonazione sismica, microzonazione
+  nl: seismische microzonering
+  pl: mikrorejonizacja sejsmiczna
   see: seismic zone
   broader: seismic hazard
 
@@ -1628,6 +1646,7 @@ commercial waste:
   fr: déchets professionnels
   it: rifiuti commerciali
   nl: bedrijfsafval
+  pl: odpady z firm
   see: industrial waste
   broader: waste
 
@@ -2925,6 +2944,7 @@ manure spreading:
   fr: épandage
   it: spandimento
   nl: mest uitrijden
+  pl: nawożenie obornikiem
   see: manure
 
 straw:
@@ -4738,6 +4758,7 @@ wood smoke:
   fr: fumée de bois
   it: fumo di legna
   nl: houtrook
+  pl: dym z drewna
   see: wood burning
   broader: smoke
 
@@ -6385,6 +6406,8 @@ olive mill:
   en: olive mill
   es: almazara
   it: frantoio, frantoi
+  nl: olijfmolen
+  pl: tłocznia oliwy
   see: oil mill, olive, olive oil, olive grove
   broader: oil mill
 
@@ -7396,9 +7419,11 @@ air monitoring station:
 green adoption:
   de: Grünpatenschaft, Beetpatenschaft
   en: green space adoption
+  es: apadrinamiento de zonas verdes
   fr: permis de végétaliser
   it: adozione aree verdi, adotta un'aiuola, aree verdi in adozione
   nl: adoptiegroen, groenadoptie, zelfbeheer groen
+  pl: adopcja zieleni
   see: tree pit, tree sponsorship
 
 tree sponsorship:

@@ -203,7 +203,7 @@ divorced:
   hu: elvált
   it: divorziati
   nl: ?gescheiden, gescheiden personen
-  pl: rozwiedzeni, rozwiedziony
+  pl: rozwiedzeni, rozwiedziony, rozwodnicy
   pt: divorciados
   sv: skild
   see: divorce, marital status, marriage, spouse
@@ -547,9 +547,11 @@ Roma people:
 itinerant communities:
   de: Fahrende
   en: itinerant communities
+  es: población itinerante
   fr: gens du voyage
   it: nomadi
   nl: woonwagenbewoners
+  pl: społeczności wędrowne
   see: Roma people
 
 age at death:
@@ -837,6 +839,7 @@ social pension:
   fr: minimum vieillesse
   it: assegno sociale, pensione sociale
   nl: inkomensgarantie voor ouderen
+  pl: emerytura socjalna
   see: minimum pension
   broader: pension
 
@@ -1083,7 +1086,11 @@ women's shelter:
 anti-violence centre:
   de: Gewaltschutzzentrum
   en: anti-violence centre
+  es: centro contra la violencia
+  fr: centre contre les violences
   it: centri antiviolenza, centro antiviolenza
+  nl: centrum tegen geweld
+  pl: ośrodek dla ofiar przemocy
   see: women's shelter
   broader: victim support
 
@@ -1212,6 +1219,7 @@ wheelchair user:
   es: usuario de silla de ruedas
   fr: usager en fauteuil roulant
   hu: kerekesszékes
+  it: persona in carrozzina
   nl: rolstoelgebruiker
   pl: osoby na wózkach
   sk: vozičkár
@@ -1488,6 +1496,7 @@ healthy life years:
   de: gesunde Lebensjahre
   en: healthy life years
   es: años de vida saludable
+  fr: années de vie en santé
   it: speranza di vita in salute
   nl: gezonde levensverwachting
   pl: lata życia w zdrowiu
@@ -2323,6 +2332,7 @@ paediatrician:
   en: paediatrician, pediatrician
   es: pediatra, pediatras
   fr: pédiatre
+  ga: péidiatraí
   it: pediatra, pediatri di libera scelta
   nl: kinderarts, pediater
   pl: pediatra, pediatrzy
@@ -2545,6 +2555,10 @@ addiction treatment:
 addiction counselling:
   de: Suchtberatung, Drogenberatung
   en: addiction counselling
+  es: atención a las adicciones
+  fr: consultation en addictologie
+  it: consulenza per le dipendenze
+  nl: verslavingsadvies
   pl: poradnia uzależnień
   see: addiction treatment
   broader: counselling
@@ -2645,7 +2659,7 @@ grammar school:
   hu: gimnázium, gimnáziumok
   it: liceo, licei
   nl: vwo, atheneum, algemeen secundair onderwijs, gymnasium
-  pl: liceum, licea, liceum ogólnokształcące, licealiści, liceów
+  pl: liceum, licea, liceum ogólnokształcące, licealiści, liceów, ogólniak
   sk: gymnázium, gympel, gymnázií
   sl: gimnazija
   see: secondary school
@@ -2740,15 +2754,28 @@ Catholic school:
 
 evening school:
   bg: вечерно училище
+  cs: večerní škola
   de: Abendschule
+  el: εσπερινό σχολείο
   en: evening school, night school
   es: enseñanza nocturna
+  et: õhtukool
+  fi: iltakoulu
   fr: cours du soir
+  ga: scoil oíche
+  hr: večernja škola
   hu: esti iskola
   it: scuola serale, corsi serali
+  lt: vakarinė mokykla
+  lv: vakarskola
+  mt: skola ta' filgħaxija
   nl: avondschool, avondonderwijs
   pl: szkoła wieczorowa
   pt: ensino noturno
+  ro: școală serală
+  sk: večerná škola
+  sl: večerna šola
+  sv: kvällsskola
   see: adult education, retraining, university of the third age, adult education centre
   broader: adult education
 
@@ -2777,6 +2804,7 @@ school authority:
   en: school authority, school board
   es: titularidad del centro
   fr: pouvoir organisateur
+  it: ente gestore scolastico
   nl: schoolbestuur, inrichtende macht
   pl: organ prowadzący
   see: education office
@@ -2787,6 +2815,7 @@ education office:
   es: delegación de educación
   fr: rectorat
   it: ufficio scolastico
+  nl: onderwijsdienst
   pl: kuratorium oświaty
   see: school authority
 
@@ -2957,6 +2986,9 @@ compensatory education:
   en: compensatory education
   es: educación compensatoria
   fr: éducation prioritaire
+  it: educazione compensativa
+  nl: onderwijsachterstandenbeleid
+  pl: edukacja wyrównawcza
   see: educational disadvantage
 
 enrolment rate:
@@ -3255,6 +3287,7 @@ visiting researcher:
   fr: chercheur invité
   it: ricercatore ospite
   nl: gastonderzoeker
+  pl: naukowiec wizytujący
   see: visiting professor
   broader: scientist
 
@@ -3396,6 +3429,7 @@ university transfer:
   es: traslado de expediente
   fr: transfert universitaire
   it: trasferimento di ateneo
+  nl: overstap naar andere universiteit
   pl: zmiana uczelni
   see: change of course
 
@@ -3417,6 +3451,7 @@ final project:
   fr: mémoire de fin d'études
   it: tesi di laurea
   nl: afstudeerscriptie
+  pl: projekt dyplomowy
   see: thesis, bachelor's thesis, master's thesis
   broader: thesis
 
@@ -3529,6 +3564,7 @@ student debt:
   fr: dette étudiante
   it: debito studentesco
   nl: studieschuld
+  pl: zadłużenie studentów
   see: student loan
   broader: debt
 
@@ -3631,6 +3667,8 @@ semester break:
   en: semester break
   es: vacaciones universitarias
   fr: vacances universitaires
+  it: pausa tra semestri
+  nl: semestervakantie
   pl: przerwa semestralna
   see: academic calendar
 
@@ -4248,6 +4286,7 @@ child contact centre:
   fr: espace de rencontre
   it: spazio neutro
   nl: omgangshuis
+  pl: kontakty nadzorowane
   see: family mediation
 
 marriage counselling:
@@ -4379,6 +4418,9 @@ multigenerational centre:
   en: multigenerational centre
   es: centro intergeneracional
   fr: maison intergénérationnelle
+  it: centro intergenerazionale
+  nl: meergeneratiehuis
+  pl: centrum międzypokoleniowe
   see: intergenerational
   broader: community centre
 
@@ -5791,6 +5833,7 @@ private medical practice:
   es: consultas privadas
   fr: activité libérale à l'hôpital
   it: intramoenia, libera professione intramuraria
+  nl: privépraktijk
   pl: prywatne wizyty lekarskie
   see: private hospital, private healthcare
   broader: private healthcare

@@ -1194,6 +1194,7 @@ membership:
   en: membership
   es: membresía
   fr: adhésion
+  it: tesseramento
   nl: lidmaatschap
   pl: członkostwo
   see: member

@@ -116,6 +116,7 @@ roof shape:
 dormer:
   de: Dachgaube, Gaube
   en: dormer
+  es: ventana de buhardilla
   fr: lucarne
   it: abbaino
   nl: dakkapel
@@ -864,6 +865,7 @@ neighbourhood management:
   pl: zarządzanie dzielnicą
 
 liveability:
+  de: lebenswerte Stadt
   en: liveability, livability
   es: habitabilidad urbana
   fr: vivabilité
@@ -2245,12 +2247,17 @@ campfire:
   fr: feu de camp
   it: fuoco da campo
   nl: kampvuur
+  pl: ?ognisko
   see: bonfire
 
 Easter bonfire:
   de: Osterfeuer
   en: Easter bonfire
+  es: hoguera de Pascua
+  fr: feu de Pâques
+  it: falò di Pasqua
   nl: paasvuur
+  pl: ognisko wielkanocne
   see: bonfire
   broader: bonfire
 
@@ -2639,6 +2646,7 @@ canoe route:
   en: canoe route
   es: ruta en kayak
   fr: parcours canoë
+  it: itinerario in canoa
   nl: kanoroute
   pl: szlak kajakowy
   see: canoeing
@@ -2852,14 +2860,16 @@ swimming lessons:
   broader: swimming
 
 beach club:
-  de: Strandbad
+  de: Beachclub, Strandclub
   en: beach club
   es: club de playa
   fr: club de plage
   it: stabilimento balneare
   nl: strandclub
+  pl: klub plażowy
   see: bathing place, beach concession, beach bar, state land
   broader: bathing place
+  see de: Strandbad
 
 beach concession:
   de: Strandkonzession
@@ -2868,6 +2878,7 @@ beach concession:
   fr: concession de plage
   it: concessioni demaniali marittime, concessioni balneari
   nl: strandconcessie
+  pl: dzierżawa plaży
   see: beach club, beach bar
 
 beach bar:
@@ -3177,17 +3188,21 @@ adventure playground:
   fr: terrain d'aventure
   it: parco giochi avventura
   nl: avonturenspeeltuin
+  pl: przygodowy plac zabaw
   see: playground, nature playground
   broader: playground
 
 nature playground:
   de: Naturspielplatz, Spielwald, Spielwälder
   en: nature playground
+  es: parque de juegos natural
   fr: aire de jeux naturelle
+  it: parco giochi naturale
   nl: natuurspeeltuin, speelbos, speelbossen
   pl: naturalny plac zabaw
   see: adventure playground
   broader: playground
+  see es: bosque para jugar
 
 indoor playground:
   de: Indoorspielplatz
@@ -3349,7 +3364,10 @@ non-hotel accommodation:
   de: Parahotellerie
   en: non-hotel accommodation
   es: alojamientos extrahoteleros
+  fr: parahôtellerie
   it: extralberghiere, extralberghieri, extra alberghiere
+  nl: niet-hotelaccommodatie
+  pl: obiekty pozahotelowe
   see: lodging, holiday home, guest house
   broader: lodging
 
@@ -3788,6 +3806,7 @@ building extension:
 upward extension:
   de: Aufstockung
   en: upward extension
+  es: remonta de edificios
   fr: surélévation
   it: sopraelevazione
   nl: optoppen
@@ -4692,7 +4711,9 @@ cultural policy:
 amateur arts:
   de: Laienkunst
   en: amateur arts
+  es: arte aficionado
   fr: pratiques amateurs
+  it: arte amatoriale
   nl: amateurkunst
   pl: amatorski ruch artystyczny
   see: amateur theatre
@@ -5209,6 +5230,7 @@ whitewater:
   fr: eaux vives
   it: acque bianche
   nl: wildwater
+  pl: rwąca woda
   see: rafting
 
 climbing wall:
@@ -5784,6 +5806,7 @@ burial plot concession:
   fr: concession funéraire
   it: concessione cimiteriale
   nl: grafconcessie
+  pl: prawo do grobu
   see: grave
 
 basketball court:

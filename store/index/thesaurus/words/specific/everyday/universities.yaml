@@ -6,6 +6,7 @@ entry route:
   es: vía de acceso, forma de acceso, forma de admisión
   fr: voie d'accès
   it: modalità di accesso
+  nl: instroomroute
   pl: tryb przyjęcia
   see: first-year student, university admission, entry qualification
 
@@ -16,6 +17,7 @@ entry qualification:
   fr: diplôme d'accès
   it: titolo di accesso, diploma di provenienza, tipo di diploma
   nl: vooropleiding
+  pl: uprawnienie do podjęcia studiów
   see: entry route
   broader: qualification
 
@@ -65,7 +67,10 @@ on-time graduates:
   de: Absolventen in Regelstudienzeit
   en: on-time graduates
   es: tasa de idoneidad
+  fr: diplômés dans les délais
   it: laureati in corso
+  nl: nominaal afgestudeerden
+  pl: absolwenci w terminie
   see: standard period of study
 
 credits earned:
@@ -408,15 +413,16 @@ school counselling:
   broader: counselling
 
 community school:
+  de: offene Schule
   en: community school
   es: escuela comunitaria
   fr: école communautaire
   it: scuole aperte
   nl: brede school, brede scholen
   pl: szkoła środowiskowa
+  broader: school
   see de: Stadtteilschule
   see nl: kindcentrum
-  broader: school
 
 higher vocational education:
   de: Fachschule, Berufsakademie
@@ -546,6 +552,7 @@ rector election:
   de: Rektorwahl
   en: rector election
   es: elecciones a rector
+  fr: élection du président d'université
   it: elezione del rettore
   nl: rectorverkiezing
   pl: wybory rektora
