@@ -1,4 +1,6 @@
 /* Chooses the subject that a document is about. */
+#include <assert.h>
+
 #include "store/model/description/describer.h"
 #include "store/util/ascii.h"
 
@@ -50,6 +52,7 @@ void fc_describe_kind(struct fc_describer *d)
 {
     const struct fc_statements *statements = d->statements;
     unsigned best = UINT32_MAX;
+    assert(d->nodes);
     d->class = FC_CLASS_UNKNOWN;
     for (uint32_t i = 0; i < statements->subject_count; i++) {
         const struct fc_stmt_subject *subject = &statements->subjects[i];
@@ -125,7 +128,8 @@ static void keep_to_one_issuer(struct fc_describer *d)
          i++) {
         const struct fc_stmt_subject *subject = &statements->subjects[i];
         const bool same = subject->node == d->main->source && subject->credential &&
-                          class_of(d->main, &d->nodes[subject->credential->number]) == d->class;
+                          class_of(&d->nodes[subject->node->number],
+                                   &d->nodes[subject->credential->number]) == d->class;
         const unsigned claim = same ? claim_of(d, subject->credential) : 0;
         tried += same;
         if (claim > best) {
@@ -160,7 +164,7 @@ void fc_describe_subject(struct fc_describer *d)
     fc_describe_kind(d);
     if (d->main)
         prefer_own_subject(d);
-    if (d->credential && (statements->issuer_count > 1 || statements->presentation))
+    if (d->main && d->credential && (statements->issuer_count > 1 || statements->presentation))
         keep_to_one_issuer(d);
     d->about->node = d->main ? d->main->source : NULL;
 }

@@ -133,7 +133,7 @@ static void facts_are_told(void **state)
     (void)state;
     fc_page_key_facts(&page, &about);
     assert_text(&page.main, "<dl class=\"facts card\">\n<dt>Lizenz</dt><dd>Keine Lizenz angegeben. "
-                            "Fragen Sie vor der Nutzung den Anbieter.</dd>\n</dl>\n");
+                            "Siehe die Nutzungsbedingungen.</dd>\n</dl>\n");
     fc_page_facts(&page, &about, fc_span(NULL, 0), fc_span(NULL, 0));
     assert_text(&page.main, "<dl class=\"facts card\">\n"
                             "<dt>Land</dt><dd>Frankreich</dd>\n"
