@@ -47,7 +47,9 @@ static const struct fc_option options[] = {
      FC_TEXT(edit.url)},
     {"remove", 0, "NAME", "Also remove this file (may be repeated)",
      FC_TEXTS(removals, edit.removal_count)},
-    {"amend", 0, "FILE", "Start from the proposal in this record file, not from the rules in force",
+    {"amend", 0, "FILE",
+     "Start from the proposal in this record file, or the rule set with this hash, not from the "
+     "rules in force",
      FC_TEXT(edit.amend)},
     {"fresh", 0, NULL, "Start from an empty rule set", FC_FLAG(edit.fresh)},
     {"reason", 0, "TEXT", "Reason for the change, visible to everyone", FC_TEXT(reason)},

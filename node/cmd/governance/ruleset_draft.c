@@ -26,21 +26,22 @@ static enum fc_exit load_proposal(struct fc_cli *cli, struct fc_client *client, 
     struct fc_record_file file = {0};
     struct fc_takedown takedown;
     struct fc_error fault;
-    enum fc_exit status = FC_EXIT_OK;
-    enum fc_err err = fc_record_file_read(path, &file);
-    if (err != FC_OK)
-        return fc_governance_unread(cli, err, path);
-    const struct fc_record *record = fc_record_file_last(&file, FC_RECORD_TAKEDOWN);
-    if (!record || fc_takedown_parse(record, &takedown) != FC_OK ||
-        !fc_proposal_is_ruleset(&takedown)) {
-        fc_cli_warn(cli, "%s proposes no rule set: give a file that fedcat rules add wrote", path);
-        status = FC_EXIT_USAGE;
-    } else {
-        err = fc_client_ruleset(client, &takedown.commitment, out, &fault);
-        status = err == FC_OK ? FC_EXIT_OK : refuse(cli, err, &fault);
+    if (fc_cli_hash(path, &takedown.commitment) != FC_OK) {
+        enum fc_err unread = fc_record_file_read(path, &file);
+        if (unread != FC_OK)
+            return fc_governance_unread(cli, unread, path);
+        const struct fc_record *record = fc_record_file_last(&file, FC_RECORD_TAKEDOWN);
+        bool proposes = record && fc_takedown_parse(record, &takedown) == FC_OK &&
+                        fc_proposal_is_ruleset(&takedown);
+        fc_record_file_finish(&file);
+        if (!proposes) {
+            fc_cli_warn(cli, "%s proposes no rule set: give a file that fedcat rules add wrote",
+                        path);
+            return FC_EXIT_USAGE;
+        }
     }
-    fc_record_file_finish(&file);
-    return status;
+    enum fc_err err = fc_client_ruleset(client, &takedown.commitment, out, &fault);
+    return err == FC_OK ? FC_EXIT_OK : refuse(cli, err, &fault);
 }
 
 /* The file's own name, with "-" for each run of characters that a name cannot have. */

@@ -1,14 +1,17 @@
-/* Routes of the review page. Each runs `fedcat review --json` as a child process: the page gets
- * every check of the command, and an unlocked governor key never enters the daemon's memory. */
+/* Routes of the review page. Each runs fedcat's commands as child processes: the page gets every
+ * check of the command, and an unlocked governor key never enters the daemon's memory. */
 #include <inttypes.h>
 #include <pthread.h>
+#include <stdarg.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "node/control/cli/cli.h"
 #include "node/control/render/record_text.h"
 #include "node/http/account/passphrase_limit.h"
 #include "node/http/server/cookies.h"
+#include "node/http/v1/v1.h"
 #include "node/os/clock.h"
 #include "node/os/spawn_self.h"
 #include "node/state/home/keyfile.h"
@@ -19,30 +22,44 @@ enum {
     BODY_BYTES = 2048,
     OUTPUT_BYTES = 64 * 1024 * 1024,
     TIMEOUT_MS = 120 * 1000,
+    TRIAL_TIMEOUT_MS = 600 * 1000,
     MESSAGE_BYTES = 600,
+    ARGUMENTS_MAX = 16,
 };
 
 /* The command rewrites to-sign.fcr, and hashing a passphrase takes much memory. */
 static pthread_mutex_t one_at_a_time = PTHREAD_MUTEX_INITIALIZER; /* guards to-sign.fcr */
+static pthread_mutex_t one_trial = PTHREAD_MUTEX_INITIALIZER;     /* guards the processor's time */
 
 struct job {
-    const char *arguments[12];
-    char *key_path, hash_option[80];
-    char decline_option[FC_TEXT_BYTES_MAX + 16];
+    const struct fc_home *home;
+    char *arguments[ARGUMENTS_MAX + 1]; /* of the next command */
+    size_t argument_count;
+    char *key_path, *draft_path; /* the latter is NULL unless the first command drafts a record */
     struct fc_key key;
     bool guessed; /* an attempt is counted that has not proved wrong */
     struct fc_self_run run;
     enum fc_err err;
 };
 
+static void clear_command(struct job *job)
+{
+    while (job->argument_count > 0) {
+        free(job->arguments[--job->argument_count]);
+        job->arguments[job->argument_count] = NULL;
+    }
+    fc_buf_finish(&job->run.output);
+    fc_buf_finish(&job->run.errors);
+}
+
 static void job_destroy(void *kept)
 {
     struct job *job = kept;
     if (job->guessed)
         fc_guesses_refund(&job->key);
-    fc_buf_finish(&job->run.output);
-    fc_buf_finish(&job->run.errors);
+    clear_command(job);
     free(job->key_path);
+    free(job->draft_path);
     free(job);
 }
 
@@ -51,31 +68,55 @@ static bool is_stopping(void *call)
     return fc_http_stopping(call);
 }
 
-/* NULL: the call has been answered. Otherwise the call owns the job. */
-static struct job *job_create(struct fc_http_call *call)
+__attribute__((format(printf, 2, 3))) static void add_argument(struct job *job, const char *format,
+                                                               ...)
 {
-    struct job *job = calloc(1, sizeof *job);
-    if (!job) {
-        fc_http_fail_err(call, FC_E_NOMEM, NULL);
+    char *text = NULL;
+    va_list values;
+    va_start(values, format);
+    if (job->argument_count < ARGUMENTS_MAX && vasprintf(&text, format, values) >= 0)
+        job->arguments[job->argument_count++] = text;
+    else
+        job->err = FC_E_NOMEM;
+    va_end(values);
+}
+
+static void begin_command(struct job *job, const char *name)
+{
+    clear_command(job);
+    add_argument(job, "fedcat");
+    add_argument(job, "%s", name);
+    add_argument(job, "--json");
+    add_argument(job, "--home=%s", job->home->path);
+}
+
+static void add_key(struct job *job)
+{
+    add_argument(job, "--key=%s", job->key_path);
+    add_argument(job, "--passphrase-file=-");
+}
+
+/* NULL: the call has been answered. Otherwise the call owns the job. */
+static struct job *job_create(struct fc_http_call *call, const char *command)
+{
+    struct job *job = fc_api_keep_new(call, sizeof *job, job_destroy);
+    if (!job)
         return NULL;
-    }
-    *job = (struct job){
-        .arguments = {"fedcat", "review", "--json", "--home", fc_http_home(call)->path},
-        .run = {.arguments = job->arguments,
-                .timeout_ms = TIMEOUT_MS,
-                .bytes_max = OUTPUT_BYTES,
-                .stop = is_stopping,
-                .ctx = call}};
-    fc_http_keep(call, job, job_destroy);
+    job->home = fc_http_home(call);
+    job->run = (struct fc_self_run){.arguments = (const char *const *)job->arguments,
+                                    .timeout_ms = TIMEOUT_MS,
+                                    .bytes_max = OUTPUT_BYTES,
+                                    .stop = is_stopping,
+                                    .ctx = call};
+    begin_command(job, command);
     return job;
 }
 
-static void add_argument(struct job *job, const char *argument)
+static bool run_command(struct job *job)
 {
-    size_t count = 0;
-    while (job->arguments[count])
-        count++;
-    job->arguments[count] = argument;
+    if (job->err == FC_OK)
+        job->err = fc_run_self(&job->run);
+    return job->err == FC_OK && job->run.status == FC_EXIT_OK;
 }
 
 static bool says(const struct job *job, const char *text)
@@ -90,11 +131,31 @@ static bool is_wrong_passphrase(const struct job *job)
            says(job, ": wrong passphrase");
 }
 
+/* Passes a signed draft to `review`, which queues it for the other governors or submits it. */
+static void review_draft(struct job *job)
+{
+    struct fc_json_value *drafted = NULL;
+    struct fc_hash hash = {{0}};
+    job->err = fc_json_parse(fc_buf_span(&job->run.output), &drafted, NULL);
+    if (job->err == FC_OK)
+        job->err = fc_json_get_hex32(drafted, "hash", hash.b);
+    fc_json_free(drafted);
+    begin_command(job, "review");
+    add_key(job);
+    add_argument(job, "--hash=%s", fc_hex_of(&hash));
+    add_argument(job, "--");
+    add_argument(job, "%s", job->draft_path);
+    run_command(job);
+}
+
 static void work(void *kept)
 {
     struct job *job = kept;
     pthread_mutex_lock(&one_at_a_time);
-    job->err = fc_run_self(&job->run);
+    if (run_command(job) && job->draft_path)
+        review_draft(job);
+    if (job->draft_path)
+        unlink(job->draft_path);
     pthread_mutex_unlock(&one_at_a_time);
     if (is_wrong_passphrase(job))
         job->guessed = false;
@@ -109,7 +170,7 @@ static struct fc_span last_message(const struct job *job)
     if (end)
         text = fc_span(end + 1, text.len - (size_t)(end + 1 - text.data));
     return text.len > 0 ? fc_span(text.data, fc_utf8_fit(text, MESSAGE_BYTES))
-                        : fc_span_str("fedcat review failed.");
+                        : fc_span_str("The command failed.");
 }
 
 /* Returns false if the command succeeded and the call is still to be answered. */
@@ -117,17 +178,18 @@ static bool answer_failure(struct fc_http_call *call, const struct job *job)
 {
     struct fc_span message = last_message(job);
     int status = job->run.status;
+    bool refused =
+        status == FC_EXIT_REFUSED || status == FC_EXIT_USAGE || status == FC_EXIT_MISSING;
     if (job->err != FC_OK)
-        fc_http_fail_err(call, job->err, "fedcat review did not finish");
+        fc_http_fail_err(call, job->err, "the command did not finish");
     else if (is_wrong_passphrase(job))
         fc_http_fail(call, 403, "PASSPHRASE", "The passphrase is wrong; nothing was signed.");
     else if (status == FC_EXIT_MISSING && says(job, "no pending record has that hash"))
         fc_http_fail(call, 409, "CHANGED",
                      "No pending record has this hash any more; nothing was signed.");
     else if (status != FC_EXIT_OK)
-        fc_http_fail(call, status == FC_EXIT_REFUSED ? 409 : 500,
-                     status == FC_EXIT_REFUSED ? "REFUSED" : "REVIEW", "%.*s", (int)message.len,
-                     (const char *)message.data);
+        fc_http_fail(call, refused ? 409 : 500, refused ? "REFUSED" : "REVIEW", "%.*s",
+                     (int)message.len, (const char *)message.data);
     return job->err != FC_OK || status != FC_EXIT_OK;
 }
 
@@ -202,8 +264,39 @@ static void answer(struct fc_http_call *call)
 
 static void get_review(struct fc_http_call *call)
 {
-    if (job_create(call))
+    if (job_create(call, "review"))
         fc_http_work(call, work, answer);
+}
+
+/* A trial checks the whole catalogue, so it must keep neither signing nor other jobs waiting. */
+static void try_rules(void *kept)
+{
+    struct job *job = kept;
+    if (pthread_mutex_trylock(&one_trial) != 0) {
+        job->err = FC_E_AGAIN;
+        return;
+    }
+    run_command(job);
+    pthread_mutex_unlock(&one_trial);
+}
+
+static void answer_trial(struct fc_http_call *call)
+{
+    struct job *job = fc_http_kept(call);
+    if (!answer_failure(call, job))
+        fc_http_reply(call, 200, "application/json", &job->run.output);
+}
+
+static void get_trial(struct fc_http_call *call)
+{
+    struct fc_hash hash;
+    struct job *job = fc_http_param_hash(call, "hash", &hash) ? job_create(call, "rules") : NULL;
+    if (!job)
+        return;
+    job->run.timeout_ms = TRIAL_TIMEOUT_MS;
+    add_argument(job, "try");
+    add_argument(job, "--amend=%s", fc_hex_of(&hash));
+    fc_http_work(call, try_rules, answer_trial);
 }
 
 /* False: the call has been answered. */
@@ -231,9 +324,9 @@ static bool choose_key(struct fc_http_call *call, struct job *job)
     return false;
 }
 
-/* The body is the passphrase and, to decline, a second line with the reason. It is not JSON, so
- * that no parser leaves copies. False: the call has been answered. */
-static bool read_body(struct fc_http_call *call, bool declining, struct job *job)
+/* The body is the passphrase and, if there is a `reason_option`, a second line with the reason. It
+ * is not JSON, so that no parser leaves copies. False: the call has been answered. */
+static bool read_body(struct fc_http_call *call, const char *reason_option, struct job *job)
 {
     struct fc_span body = fc_http_body(call), reason = fc_span_str("");
     const uint8_t *end = body.len > 0 ? memchr(body.data, '\n', body.len) : NULL;
@@ -244,65 +337,147 @@ static bool read_body(struct fc_http_call *call, bool declining, struct job *job
         fc_http_fail(call, 403, "PASSPHRASE", "The first line of the body must be the passphrase.");
         return false;
     }
-    if (declining && !fc_text_valid(reason, 1, FC_TEXT_BYTES_MAX)) {
+    if (reason_option && !fc_text_valid(reason, 1, FC_TEXT_BYTES_MAX)) {
         fc_http_fail(call, 422, "REASON",
                      "The second line of the body must be a reason of 1 to %d bytes.",
                      FC_TEXT_BYTES_MAX);
         return false;
     }
-    if (declining) {
-        (void)snprintf(job->decline_option, sizeof job->decline_option, "--decline=%.*s",
-                       (int)reason.len, (const char *)reason.data);
-        add_argument(job, job->decline_option);
-    }
+    if (reason_option)
+        add_argument(job, "%s=%.*s", reason_option, (int)reason.len, (const char *)reason.data);
     return true;
 }
 
-static void decide(struct fc_http_call *call, bool declining)
+/* The job of a command that signs. NULL: the call has been answered. */
+static struct job *signing_job(struct fc_http_call *call, const char *command,
+                               const char *reason_option)
 {
-    struct fc_hash hash;
     char seconds[24];
     if (!fc_http_is_confidential(call)) {
         fc_http_fail(call, 403, "INSECURE",
                      "A passphrase is accepted only over HTTPS or from this machine.");
-        return;
+        return NULL;
     }
-    struct job *job = fc_http_param_hash(call, "hash", &hash) ? job_create(call) : NULL;
-    if (!job || !choose_key(call, job) || !read_body(call, declining, job))
-        return;
+    struct job *job = job_create(call, command);
+    if (!job || !choose_key(call, job) || !read_body(call, reason_option, job))
+        return NULL;
     uint64_t wait_s = fc_guesses_take(&job->key, fc_clock_mono_us());
     if (wait_s > 0) {
         (void)snprintf(seconds, sizeof seconds, "%" PRIu64, wait_s);
         fc_http_set(call, "Retry-After", seconds);
         fc_http_fail(call, 429, "GUESSES",
                      "Too many wrong passphrases for this key; try again in %s seconds.", seconds);
-        return;
+        return NULL;
     }
     job->guessed = true;
-    (void)snprintf(job->hash_option, sizeof job->hash_option, "--hash=%s", fc_hex_of(&hash));
-    add_argument(job, job->hash_option);
-    add_argument(job, "--key");
-    add_argument(job, job->key_path);
-    add_argument(job, "--passphrase-file=-");
+    add_key(job);
+    return job;
+}
+
+static void decide(struct fc_http_call *call, const char *reason_option)
+{
+    struct fc_hash hash;
+    struct job *job =
+        fc_http_param_hash(call, "hash", &hash) ? signing_job(call, "review", reason_option) : NULL;
+    if (!job)
+        return;
+    add_argument(job, "--hash=%s", fc_hex_of(&hash));
     fc_http_work(call, work, answer);
 }
 
 static void post_sign(struct fc_http_call *call)
 {
-    decide(call, false);
+    decide(call, NULL);
 }
 
 static void post_decline(struct fc_http_call *call)
 {
-    decide(call, true);
+    decide(call, "--decline");
 }
 
-enum { GOVERNOR = FC_HTTP_GOVERNOR | FC_HTTP_IF_REVIEW };
+/* Drafts a decision on the path's participant. `option` and `entry_key` may be empty. */
+static void draft(struct fc_http_call *call, const char *command, const char *option,
+                  struct fc_span entry_key)
+{
+    struct fc_hash participant;
+    struct job *job = fc_http_param_hash(call, "participant", &participant)
+                          ? signing_job(call, command, "--reason")
+                          : NULL;
+    if (!job)
+        return;
+    job->draft_path = fc_home_path(job->home, "review-draft.fcr");
+    if (!job->draft_path) {
+        fc_http_fail_err(call, FC_E_NOMEM, NULL);
+        return;
+    }
+    add_argument(job, "--out=%s", job->draft_path);
+    if (option[0])
+        add_argument(job, "%s", option);
+    add_argument(job, "--");
+    add_argument(job, "%s", fc_hex_of(&participant));
+    if (entry_key.len > 0)
+        add_argument(job, "%.*s", (int)entry_key.len, (const char *)entry_key.data);
+    fc_http_work(call, work, answer);
+}
+
+static void post_freeze(struct fc_http_call *call)
+{
+    char option[96] = "--freeze";
+    struct fc_span last;
+    if (fc_http_query(call, "last_valid", &last))
+        (void)snprintf(option, sizeof option, "--last-valid=%.*s", (int)last.len,
+                       (const char *)last.data);
+    draft(call, "revoke", option, fc_span_str(""));
+}
+
+static void post_remove(struct fc_http_call *call)
+{
+    draft(call, "revoke", "--remove", fc_span_str(""));
+}
+
+/* The key comes from the public replica, so a record never names a restricted offer's real key. */
+static void draft_takedown(struct fc_http_call *call, const char *option)
+{
+    struct fc_hash participant, key_hash;
+    struct fc_buf hold = {0};
+    struct fc_entry entry;
+    struct fc_replica *replica = fc_http_replica(call);
+    if (!replica || !fc_http_param_hash(call, "participant", &participant) ||
+        !fc_http_param_hash(call, "key", &key_hash))
+        return;
+    enum fc_err err = fc_replica_entry(replica, &participant, &key_hash, &hold, &entry);
+    if (err == FC_OK) {
+        fc_http_audit_hash(call, &participant, &key_hash);
+        draft(call, "takedown", option, entry.key);
+    } else {
+        fc_http_fail_err(call, err, "the entry");
+    }
+    fc_buf_finish(&hold);
+}
+
+static void post_takedown(struct fc_http_call *call)
+{
+    draft_takedown(call, "");
+}
+
+static void post_lift(struct fc_http_call *call)
+{
+    draft_takedown(call, "--lift");
+}
+
+enum { GOVERNOR = FC_HTTP_GOVERNOR | FC_HTTP_IF_REVIEW, SIGNING = GOVERNOR | FC_HTTP_SECRET_BODY };
 static const struct fc_http_route routes[] = {
     {FC_HTTP_GET, "/v1/account/review", get_review, 0, GOVERNOR},
-    {FC_HTTP_POST, "/v1/account/review/{hash}/sign", post_sign, BODY_BYTES,
-     GOVERNOR | FC_HTTP_SECRET_BODY},
-    {FC_HTTP_POST, "/v1/account/review/{hash}/decline", post_decline, BODY_BYTES,
-     GOVERNOR | FC_HTTP_SECRET_BODY},
+    {FC_HTTP_GET, "/v1/account/review/rules/{hash}", get_trial, 0, GOVERNOR},
+    {FC_HTTP_POST, "/v1/account/review/{hash}/sign", post_sign, BODY_BYTES, SIGNING},
+    {FC_HTTP_POST, "/v1/account/review/{hash}/decline", post_decline, BODY_BYTES, SIGNING},
+    {FC_HTTP_POST, "/v1/account/review/participants/{participant}/freeze", post_freeze, BODY_BYTES,
+     SIGNING},
+    {FC_HTTP_POST, "/v1/account/review/participants/{participant}/remove", post_remove, BODY_BYTES,
+     SIGNING},
+    {FC_HTTP_POST, "/v1/account/review/participants/{participant}/entries/{key}/takedown",
+     post_takedown, BODY_BYTES, SIGNING},
+    {FC_HTTP_POST, "/v1/account/review/participants/{participant}/entries/{key}/lift", post_lift,
+     BODY_BYTES, SIGNING},
 };
 const struct fc_http_group fc_api_v1_review = {"review", routes, sizeof routes / sizeof routes[0]};
