@@ -76,6 +76,12 @@ static void print_event(const struct fc_json_value *event, uint64_t status)
     printf("  by %s", text_of(event, "by"));
     if (name[0])
         printf(" %.12s \"%s\"", text_of(event, "user"), name);
+    const struct fc_json_value *access = fc_json_get(event, "access");
+    if (access)
+        printf("  for %.12s \"%s\":", text_of(access, "user"), text_of(access, "name"));
+    for (size_t i = 0; i < FC_GRANT_ROLES; i++)
+        if (fc_json_as_bool(fc_json_get(access, fc_grant_role_names[i])))
+            printf(" %s", fc_grant_role_names[i]);
     putchar('\n');
 }
 

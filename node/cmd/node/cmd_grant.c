@@ -1,10 +1,11 @@
-/* `grant`: which signed-in users may publish or read for which participants. */
+/* `grant`: which signed-in users have which roles for which participants. */
 #include <stdlib.h>
 
 #include "node/control/cli/cli.h"
 #include "node/control/cli/client.h"
 #include "node/os/clock.h"
-#include "node/state/access/grant.h"
+#include "node/state/access/audit_log.h"
+#include "node/state/home/token.h"
 #include "store/util/date.h"
 
 enum { SHORT_ID_DIGITS = 12 };
@@ -19,20 +20,18 @@ static const struct fc_option options[] = {
      "The participant (id, id prefix or name); without it, revoke removes all of the user's grants",
      FC_TEXT(participant)},
     {"role", 0, "ROLE",
-     "publisher or reader (of restricted offers); by default add grants publisher, and list and "
-     "revoke cover both",
+     "publisher, reader (of restricted offers) or admin (manages colleagues in the browser); by "
+     "default add grants publisher, and list and revoke cover all",
      FC_TEXT(role)},
-    {"read", 0, NULL, "With add: grant both roles", FC_FLAG(read)},
+    {"read", 0, NULL, "With add: also grant the role of reader", FC_FLAG(read)},
     FC_ARGUMENT(verb, NULL),
     FC_ARGUMENT(user, NULL),
     {0}};
 
-static const char *const role_names[] = {"publisher", "reader"};
-
 /* Whether --role names this role, or is not given. */
 static bool selects(const struct input *input, enum fc_grant_role role)
 {
-    return !input->role || strcmp(input->role, role_names[role]) == 0;
+    return !input->role || strcmp(input->role, fc_grant_role_names[role]) == 0;
 }
 
 static void check(struct argp_state *state)
@@ -41,11 +40,12 @@ static void check(struct argp_state *state)
     fc_cli_check_subcommand(state, input->verb,
                             (const char *const[]){"list", "add", "revoke", NULL});
     if ((strcmp(input->verb, "list") == 0) != !input->user)
-        argp_error(state, "add and revoke require a user id; list takes no argument");
+        argp_error(state, "add and revoke require a user id or token name; list takes no argument");
     if (strcmp(input->verb, "add") == 0 && !input->participant)
         argp_error(state, "add requires --participant WHO");
-    if (!selects(input, FC_GRANT_PUBLISHER) && !selects(input, FC_GRANT_READER))
-        argp_error(state, "--role must be publisher or reader");
+    if (!selects(input, FC_GRANT_PUBLISHER) && !selects(input, FC_GRANT_READER) &&
+        !selects(input, FC_GRANT_ADMIN))
+        argp_error(state, "--role must be publisher, reader or admin");
     if (input->read && strcmp(input->verb, "add") != 0)
         argp_error(state, "--read is only for add; use --role reader");
 }
@@ -57,8 +57,9 @@ static enum fc_exit show(struct fc_cli *cli, const struct fc_grant *grant)
     fc_hex(grant->participant.b, 32, participant);
     if (!cli->json) {
         printf("user %.*s  participant %.*s  %-9s  %s  %s  %s\n", SHORT_ID_DIGITS, user,
-               SHORT_ID_DIGITS, participant, role_names[grant->role],
-               fc_date_text(grant->created_ms, created), grant->name, grant->issuer);
+               SHORT_ID_DIGITS, participant, fc_grant_role_names[grant->role],
+               fc_date_text(grant->created_ms, created),
+               grant->name[0] ? grant->name : grant->subject, grant->issuer);
         return FC_EXIT_OK;
     }
     struct fc_json *json = fc_json_create();
@@ -69,7 +70,7 @@ static enum fc_exit show(struct fc_cli *cli, const struct fc_grant *grant)
     fc_json_text(json, "subject", grant->subject[0] ? grant->subject : NULL);
     fc_json_text(json, "name", grant->name[0] ? grant->name : NULL);
     fc_json_time(json, "created", grant->created_ms);
-    fc_json_text(json, "role", role_names[grant->role]);
+    fc_json_text(json, "role", fc_grant_role_names[grant->role]);
     fc_json_end(json);
     enum fc_err err = fc_cli_print_json_line(json);
     return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "cannot write the output");
@@ -87,22 +88,55 @@ static bool find_participant(struct fc_cli *cli, const char *who, struct fc_hash
     return found;
 }
 
+/* Finds the holder of the token with this name. */
+static bool find_token(const struct fc_cli *cli, const char *name, struct fc_caller *holder)
+{
+    struct fc_token token;
+    bool found = fc_token_read(&cli->home, name, &token) == FC_OK;
+    if (found)
+        fc_caller_of_token(&token, holder);
+    return found;
+}
+
+/* Administrators' own changes are in the audit log, so it also says who made them one. */
+static enum fc_err audit(const struct fc_cli *cli, const char *method, const struct fc_grant *grant)
+{
+    struct fc_audit_event event = {.time_ms = fc_clock_wall_ms(),
+                                   .method = method,
+                                   .path = "grant",
+                                   .participant = grant->participant,
+                                   .access = {.user = grant->user, .roles[FC_GRANT_ADMIN] = true},
+                                   .status = 200};
+    memcpy(event.access.name, grant->name, sizeof grant->name);
+    return grant->role == FC_GRANT_ADMIN ? fc_audit_append(&cli->home, &event) : FC_OK;
+}
+
 static enum fc_exit add(struct fc_cli *cli, const struct input *input,
                         const struct fc_hash *participant)
 {
-    struct fc_caller caller = {0};
-    if (fc_cli_hash(input->user, &caller.id) != FC_OK) {
-        fc_cli_warn(cli, "a user id has 64 hexadecimal digits; users see theirs under \"My "
-                         "account\", and fedcat audit --json lists it");
+    struct fc_caller user = {.may_apply = true};
+    struct fc_grant grant = {.participant = *participant};
+    while (!selects(input, grant.role))
+        grant.role++;
+    if (fc_cli_hash(input->user, &user.id) != FC_OK && !find_token(cli, input->user, &user)) {
+        fc_cli_warn(cli, "give a token's name, or a user id of 64 hexadecimal digits; users see "
+                         "theirs under \"My account\", and fedcat audit --json lists it");
+        return FC_EXIT_USAGE;
+    }
+    if (!user.may_apply && (grant.role != FC_GRANT_ADMIN || input->read)) {
+        fc_cli_warn(cli, "a publisher's or reader's token can only be granted --role admin; for "
+                         "other roles, make a new one with fedcat token new");
         return FC_EXIT_USAGE;
     }
     const uint64_t now_ms = fc_clock_wall_ms();
-    const bool publishes = selects(input, FC_GRANT_PUBLISHER);
-    enum fc_err err =
-        publishes ? fc_grant_add(&cli->home, &caller, participant, FC_GRANT_PUBLISHER, now_ms)
-                  : FC_OK;
-    if (err == FC_OK && (input->read || !publishes))
-        err = fc_grant_add(&cli->home, &caller, participant, FC_GRANT_READER, now_ms);
+    grant.user = user.id;
+    memcpy(grant.name, user.name, sizeof grant.name);
+    user.name[0] = 0; /* it would hide a name that the user's other grants have */
+    enum fc_err err = fc_grant_add(&cli->home, &user, participant, grant.role, now_ms);
+    if (err == FC_OK && input->read)
+        err = fc_grant_add(&cli->home, &user, participant, FC_GRANT_READER, now_ms);
+    if (err == FC_OK)
+        err = audit(cli, "POST", &grant);
     if (err != FC_E_BOUND)
         return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "cannot store the grant");
     fc_cli_warn(cli, "this user has reached the limit of %d grants", FC_CALLER_PARTICIPANTS_MAX);
@@ -113,13 +147,21 @@ static enum fc_exit revoke_grants(struct fc_cli *cli, const struct input *input,
                                   const struct fc_hash *participant, const struct fc_grant *grants,
                                   size_t count)
 {
-    size_t revoked = 0, len = strlen(input->user);
+    struct fc_caller holder;
+    char digits[65];
+    const bool by_token = find_token(cli, input->user, &holder);
+    if (by_token)
+        fc_hex(holder.id.b, sizeof holder.id.b, digits);
+    const char *user = by_token ? digits : input->user;
+    size_t revoked = 0, len = strlen(user);
     for (size_t i = 0; len >= SHORT_ID_DIGITS && i < count; i++) {
-        if (strncmp(fc_hex_of(&grants[i].user), input->user, len) != 0 ||
+        if (strncmp(fc_hex_of(&grants[i].user), user, len) != 0 ||
             !selects(input, grants[i].role) ||
             (participant && !fc_hash_eq(participant, &grants[i].participant)))
             continue;
         enum fc_err err = fc_grant_revoke(&cli->home, &grants[i]);
+        if (err == FC_OK)
+            err = audit(cli, "DELETE", &grants[i]);
         if (err != FC_OK)
             return fc_cli_fail(cli, err, "cannot revoke the grant");
         revoked++;
@@ -160,11 +202,12 @@ const struct fc_command fc_command_grant = {
     .name = "grant",
     .family = "life",
     .args = "list | add USER | revoke USER",
-    .summary = "List, add and revoke users' rights to publish and read",
-    .help = "A grant lets a signed-in user publish for a participant, or read its restricted "
-            "offers. Users who apply in the "
-            "browser get both for their own organisation. USER is the id that users see under \"My "
-            "account\". Changes take effect immediately.",
+    .summary = "List, add and revoke users' rights to publish, read and administer",
+    .help =
+        "A grant lets a signed-in user publish for a participant, read its restricted offers, or "
+        "add and remove its users in the browser. Users who apply in the browser get all three "
+        "for their own organisation. USER is a token's name, or the id that users see under "
+        "\"My account\". Changes take effect immediately.",
     .example = "fedcat grant revoke 3fa85f645717 --participant \"Nimbus Cloud\"",
     .options = options,
     .check = check,

@@ -13,6 +13,7 @@
     ROW(fc_api_v1_hosting)                                                                         \
     ROW(fc_offers_group)                                                                           \
     ROW(fc_api_v1_review)                                                                          \
+    ROW(fc_colleague_routes)                                                                       \
     ROW(fc_session_routes)                                                                         \
     ROW(fc_oidc_routes)                                                                            \
     ROW(fc_api_v1_rules)                                                                           \

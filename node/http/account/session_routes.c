@@ -6,6 +6,8 @@
 #include "node/http/server/cookies.h"
 #include "node/http/server/inside.h"
 #include "node/http/server/privacy.h"
+#include "node/http/v1/v1.h"
+#include "node/state/access/grant.h"
 #include "node/state/home/keyfile.h"
 #include "store/util/sorted.h"
 
@@ -54,6 +56,21 @@ static enum fc_err put_hosted(struct fc_json *json, const struct fc_home *home,
     return err == FC_E_MISSING ? FC_OK : err;
 }
 
+static enum fc_err put_administered(struct fc_json *json, const struct fc_home *home,
+                                    const struct fc_ledger *ledger, const struct fc_caller *caller)
+{
+    struct fc_grant *grants = NULL;
+    size_t count = 0;
+    enum fc_err err = fc_grant_list_of(home, &caller->id, &grants, &count);
+    fc_json_array(json, "administers");
+    for (size_t i = 0; i < count; i++)
+        if (grants[i].role == FC_GRANT_ADMIN)
+            put_participant(json, ledger, &grants[i].participant);
+    fc_json_end(json);
+    free(grants);
+    return err;
+}
+
 static void put_settings(struct fc_json *json, const struct fc_http_call *call)
 {
     const struct fc_config_sign_in *config = fc_http_sign_in(call);
@@ -95,14 +112,11 @@ static void get_session(struct fc_http_call *call)
     enum fc_err err =
         caller->any_participant ? put_hosted(json, fc_http_home(call), ledger) : FC_OK;
     fc_json_end(json);
+    if (err == FC_OK)
+        err = put_administered(json, fc_http_home(call), ledger, caller);
     fc_json_end(json);
     fc_http_set(call, "Cache-Control", "private, no-store");
-    if (err == FC_OK) {
-        fc_http_reply_json(call, 200, json);
-        return;
-    }
-    fc_json_destroy(json);
-    fc_http_fail_err(call, err, "the node's keys cannot be listed");
+    fc_api_reply_json(call, json, err, "the node's keys or grants cannot be listed");
 }
 
 static void sign_in(struct fc_http_call *call, const char *token)

@@ -6,6 +6,7 @@
 #include "node/http/server/inside.h"
 #include "node/http/server/privacy.h"
 #include "node/os/clock.h"
+#include "node/state/access/grant.h"
 #include "store/util/append.h"
 #include "store/util/url.h"
 
@@ -98,12 +99,26 @@ static void check_publisher(struct fc_http_call *call, const struct fc_caller *c
         refuse(call, 403, "TOKEN", "This token is for another participant's feed.");
 }
 
+/* A publisher's token is accepted over plain HTTP, but these routes hand out new tokens. */
+static void check_administrator(struct fc_http_call *call, const struct fc_caller *caller)
+{
+    struct fc_hash participant;
+    if (!fc_http_is_secure(call))
+        fc_http_refuse_identity(call, FC_IDENTITY_INSECURE);
+    else if (fc_http_param_hash(call, "participant", &participant) &&
+             !fc_grant_has(fc_http_home(call), &caller->id, &participant, FC_GRANT_ADMIN))
+        refuse(call, 403, "ROLE", "Only this participant's administrator may do this.");
+}
+
 static void check_role(struct fc_http_call *call, enum fc_http_access access,
                        const struct fc_caller *caller)
 {
     switch (access) {
     case FC_HTTP_PUBLISHER:
         check_publisher(call, caller);
+        break;
+    case FC_HTTP_ADMINISTRATOR:
+        check_administrator(call, caller);
         break;
     case FC_HTTP_GOVERNOR:
         if (!caller->governor)

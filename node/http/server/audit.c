@@ -30,6 +30,11 @@ void fc_http_audit_hash(struct fc_http_call *call, const struct fc_hash *partici
     call->audit.key = *hash;
 }
 
+void fc_http_audit_access(struct fc_http_call *call, const struct fc_audit_access *access)
+{
+    call->audit.access = *access;
+}
+
 /* A provider's request that did not succeed may have named a restricted offer. */
 static bool is_unconfirmed(const struct fc_http_call *call)
 {
@@ -135,6 +140,7 @@ void fc_http_audit_finish(struct fc_http_call *call)
                                    .participant = call->audit.participant,
                                    .key = is_unconfirmed(call) ? (struct fc_hash){{0}}
                                                                : call->audit.key,
+                                   .access = call->audit.access,
                                    .status = call->status};
     (void)read_hash(fc_http_param(call, "participant"), &event.participant);
     write_event(&call->server->setup, &event);

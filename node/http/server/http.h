@@ -27,11 +27,12 @@ enum fc_http_access {
     FC_HTTP_READER,    /* whoever may read the catalogue; the route changes nothing */
     FC_HTTP_PUBLISHER, /* of the path's {participant}; without one, of any: see fc_http_may */
     FC_HTTP_GOVERNOR,
-    FC_HTTP_APPLICANT,   /* signed in, but not with a publisher's token */
-    FC_HTTP_SIGNED_IN,   /* with any role or none */
-    FC_HTTP_SIGNED_BODY, /* anyone: the change carries its own signatures */
-    FC_HTTP_OPEN,        /* anyone, always: health checks and signing in */
-    FC_HTTP_JOINING,     /* anyone, but without fc_http_may_read only what joining needs */
+    FC_HTTP_APPLICANT,     /* signed in, but not with a publisher's token */
+    FC_HTTP_SIGNED_IN,     /* with any role or none */
+    FC_HTTP_SIGNED_BODY,   /* anyone: the change carries its own signatures */
+    FC_HTTP_OPEN,          /* anyone, always: health checks and signing in */
+    FC_HTTP_JOINING,       /* anyone, but without fc_http_may_read only what joining needs */
+    FC_HTTP_ADMINISTRATOR, /* of the path's {participant}, over a secure connection */
 };
 enum {
     FC_HTTP_ACCESS_MASK = 0xf,
@@ -125,6 +126,9 @@ void fc_http_audit(struct fc_http_call *call, const struct fc_hash *participant,
 /* The same with the hash of a key or a record. */
 void fc_http_audit_hash(struct fc_http_call *call, const struct fc_hash *participant,
                         const struct fc_hash *hash);
+/* The same with the user whose access the request changes. */
+struct fc_audit_access;
+void fc_http_audit_access(struct fc_http_call *call, const struct fc_audit_access *access);
 /* On a route that needs a sign-in: whether the caller may publish for this participant. */
 bool fc_http_may(const struct fc_http_call *call, const struct fc_hash *participant);
 

@@ -19,6 +19,7 @@
 #include "node/http/server/worker_threads.h"
 #include "node/http/server/write.h"
 #include "node/os/call_queue.h"
+#include "node/state/access/audit_log.h"
 #include "node/state/home/token.h"
 #include "node/state/restricted/views.h"
 
@@ -107,6 +108,7 @@ struct fc_http_call {
     bool awaits_keys; /* the access check is repeated once the identity provider's keys are here */
     struct {
         struct fc_hash participant, key;
+        struct fc_audit_access access;
         bool signs_in, logged;
     } audit;
     struct fc_http_tools *tools; /* while a handler runs */

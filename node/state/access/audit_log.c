@@ -31,16 +31,29 @@ static void put_hash(struct fc_json *json, const char *name, const struct fc_has
         fc_json_hash(json, name, hash);
 }
 
+static void put_access(struct fc_json *json, const struct fc_audit_access *access)
+{
+    if (!memchr(access->roles, true, sizeof access->roles))
+        return;
+    fc_json_object(json, "access");
+    put_hash(json, "user", &access->user);
+    fc_json_text(json, "name", access->name);
+    for (size_t i = 0; i < FC_GRANT_ROLES; i++)
+        fc_json_bool(json, fc_grant_role_names[i], access->roles[i]);
+    fc_json_end(json);
+}
+
 static enum fc_err format_event(const struct fc_audit_event *event, struct fc_buf *line)
 {
     static const char *const methods[] = {[FC_CALLER_ANONYMOUS] = "anonymous",
                                           [FC_CALLER_TOKEN] = "token",
                                           [FC_CALLER_OIDC] = "oidc"};
-    const struct fc_caller *caller = event->caller;
+    static const struct fc_caller nobody;
+    const struct fc_caller *caller = event->caller ? event->caller : &nobody;
     struct fc_json *json = fc_json_create();
     fc_json_object(json, NULL);
     fc_json_time(json, "time", event->time_ms); /* first: fc_audit_read merges by it */
-    fc_json_text(json, "by", methods[caller->method]);
+    fc_json_text(json, "by", event->caller ? methods[caller->method] : "operator");
     fc_json_bool(json, "session", caller->session);
     put_hash(json, "user", &caller->id);
     fc_json_text(json, "issuer", caller->issuer[0] ? caller->issuer : NULL);
@@ -51,6 +64,7 @@ static enum fc_err format_event(const struct fc_audit_event *event, struct fc_bu
     put_hash(json, "participant", &event->participant);
     put_hash(json, "key_hash", &event->key);
     fc_json_uint(json, "status", event->status);
+    put_access(json, &event->access);
     fc_json_end(json);
     enum fc_err err = fc_json_write(json, line);
     fc_json_destroy(json);
@@ -94,9 +108,9 @@ enum fc_err fc_audit_append(const struct fc_home *home, const struct fc_audit_ev
     struct fc_buf line = {0};
     enum fc_err err = format_event(event, &line);
     if (err == FC_OK) {
+        const bool anonymous = event->caller && event->caller->method == FC_CALLER_ANONYMOUS;
         pthread_mutex_lock(&mutex);
-        err = append_line(home, series_names[event->caller->method == FC_CALLER_ANONYMOUS],
-                          fc_buf_span(&line));
+        err = append_line(home, series_names[anonymous], fc_buf_span(&line));
         pthread_mutex_unlock(&mutex);
     }
     fc_buf_finish(&line);

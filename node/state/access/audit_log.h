@@ -4,17 +4,22 @@
 #ifndef FC_NODE_STATE_ACCESS_AUDIT_LOG_H
 #define FC_NODE_STATE_ACCESS_AUDIT_LOG_H
 
-#include "node/state/access/caller.h"
-#include "node/state/home/home.h"
+#include "node/state/access/grant.h"
 
 enum { FC_AUDIT_FILE_BYTES_MAX = 16 * 1024 * 1024, FC_AUDIT_FILES_KEPT = 8 };
 
+struct fc_audit_access { /* a user who gains or loses roles; without a role, there is none */
+    struct fc_hash user;
+    char name[FC_CALLER_TEXT_BYTES];
+    bool roles[FC_GRANT_ROLES];
+};
 struct fc_audit_event {
     uint64_t time_ms;
-    const struct fc_caller *caller;
+    const struct fc_caller *caller; /* NULL: the operator, with a command */
     const char *method, *path;
     struct fc_hash participant, key; /* all zero: none */
-    unsigned status;                 /* 0: the client left before the result was known */
+    struct fc_audit_access access;
+    unsigned status; /* 0: the client left before the result was known */
 };
 /* Thread-safe. FC_E_FULL, FC_E_IO, FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_audit_append(const struct fc_home *home,

@@ -12,19 +12,20 @@
 
 enum { FOLDER_BYTES = sizeof "grants/" + 64 };
 
+const char *const fc_grant_role_names[] = {"publisher", "reader", "admin"};
+
 static struct fc_hash_folder folder_of(const struct fc_hash *user, enum fc_grant_role role,
                                        char path[FOLDER_BYTES])
 {
+    static const char *const suffixes[FC_GRANT_ROLES] = {".grant", ".read", ".admin"};
     (void)snprintf(path, FOLDER_BYTES, "grants/%s", fc_hex_of(user));
-    return (struct fc_hash_folder){.path = path,
-                                   .suffix = role == FC_GRANT_READER ? ".read" : ".grant"};
+    return (struct fc_hash_folder){.path = path, .suffix = suffixes[role]};
 }
 
 static enum fc_err write_grant(const struct fc_home *home, const struct fc_hash_folder *folder,
                                const struct fc_caller *caller, const struct fc_hash *participant,
                                uint64_t now_ms)
 {
-    struct fc_buf bytes = {0};
     struct fc_json *json = fc_json_create();
     fc_json_object(json, NULL);
     fc_json_text(json, "issuer", caller->issuer);
@@ -32,12 +33,7 @@ static enum fc_err write_grant(const struct fc_home *home, const struct fc_hash_
     fc_json_text(json, "name", caller->name);
     fc_json_uint(json, "created_ms", now_ms);
     fc_json_end(json);
-    enum fc_err err = fc_json_write(json, &bytes);
-    if (err == FC_OK)
-        err = fc_hash_folder_write(home, folder, participant, fc_buf_span(&bytes));
-    fc_json_destroy(json);
-    fc_buf_finish(&bytes);
-    return err;
+    return fc_hash_folder_write_json(home, folder, participant, json);
 }
 
 enum fc_err fc_grant_add(const struct fc_home *home, const struct fc_caller *caller,
@@ -68,24 +64,12 @@ enum fc_err fc_grant_revoke(const struct fc_home *home, const struct fc_grant *g
     return err;
 }
 
-static enum fc_err apply_role(const struct fc_home *home, enum fc_grant_role role,
-                              struct fc_caller *caller)
+bool fc_grant_has(const struct fc_home *home, const struct fc_hash *user,
+                  const struct fc_hash *participant, enum fc_grant_role role)
 {
     char path[FOLDER_BYTES];
-    struct fc_hash_folder folder = folder_of(&caller->id, role, path);
-    struct fc_hash_files files = {0};
-    enum fc_err err = fc_hash_folder_list(home, &folder, &files);
-    for (size_t i = 0; err == FC_OK && i < files.count; i++)
-        err = role == FC_GRANT_READER ? fc_caller_add_reading(caller, &files.files[i].name)
-                                      : fc_caller_add_participant(caller, &files.files[i].name);
-    free(files.files);
-    return err;
-}
-
-enum fc_err fc_grant_apply(const struct fc_home *home, struct fc_caller *caller)
-{
-    enum fc_err err = apply_role(home, FC_GRANT_PUBLISHER, caller);
-    return err == FC_OK ? apply_role(home, FC_GRANT_READER, caller) : err;
+    const struct fc_hash_folder folder = folder_of(user, role, path);
+    return fc_hash_folder_has(home, &folder, participant);
 }
 
 static void read_text(const struct fc_json_value *value, const char *key,
@@ -99,20 +83,16 @@ static void read_text(const struct fc_json_value *value, const char *key,
 static void read_details(const struct fc_home *home, const struct fc_hash_folder *folder,
                          struct fc_grant *grant)
 {
-    struct fc_buf bytes = {0};
-    struct fc_json_value *value = NULL;
-    if (fc_hash_folder_read(home, folder, &grant->participant, &bytes) == FC_OK &&
-        fc_json_parse(fc_buf_span(&bytes), &value, NULL) == FC_OK &&
-        fc_json_get_uint(value, "created_ms", &grant->created_ms) == FC_OK) {
+    struct fc_json_value *value = fc_hash_folder_read_json(home, folder, &grant->participant);
+    if (fc_json_get_uint(value, "created_ms", &grant->created_ms) == FC_OK) {
         read_text(value, "issuer", grant->issuer);
         read_text(value, "subject", grant->subject);
         read_text(value, "name", grant->name);
     }
     fc_json_free(value);
-    fc_buf_finish(&bytes);
 }
 
-static enum fc_err list_user(const struct fc_home *home, const struct fc_hash *user,
+static enum fc_err list_role(const struct fc_home *home, const struct fc_hash *user,
                              enum fc_grant_role role, struct fc_grant **grants, size_t *count)
 {
     char path[FOLDER_BYTES];
@@ -132,6 +112,32 @@ static enum fc_err list_user(const struct fc_home *home, const struct fc_hash *u
     return err;
 }
 
+enum fc_err fc_grant_list_of(const struct fc_home *home, const struct fc_hash *user,
+                             struct fc_grant **grants, size_t *count)
+{
+    enum fc_err err = FC_OK;
+    for (enum fc_grant_role role = 0; role < FC_GRANT_ROLES && err == FC_OK; role++)
+        err = list_role(home, user, role, grants, count);
+    return err;
+}
+
+enum fc_err fc_grant_apply(const struct fc_home *home, struct fc_caller *caller)
+{
+    struct fc_grant *grants = NULL;
+    size_t count = 0;
+    enum fc_err err = fc_grant_list_of(home, &caller->id, &grants, &count);
+    for (size_t i = 0; i < count && err == FC_OK; i++) {
+        if (grants[i].role == FC_GRANT_PUBLISHER)
+            err = fc_caller_add_participant(caller, &grants[i].participant);
+        else if (grants[i].role == FC_GRANT_READER)
+            err = fc_caller_add_reading(caller, &grants[i].participant);
+        if (caller->method == FC_CALLER_TOKEN && grants[i].name[0])
+            memcpy(caller->name, grants[i].name, sizeof caller->name);
+    }
+    free(grants);
+    return err;
+}
+
 enum fc_err fc_grant_list(const struct fc_home *home, struct fc_grant **grants, size_t *count)
 {
     static const struct fc_hash_folder users = {.path = "grants", .suffix = ""};
@@ -139,11 +145,8 @@ enum fc_err fc_grant_list(const struct fc_home *home, struct fc_grant **grants, 
     *grants = NULL;
     *count = 0;
     enum fc_err err = fc_hash_folder_list(home, &users, &files);
-    for (size_t i = 0; err == FC_OK && i < files.count; i++) {
-        err = list_user(home, &files.files[i].name, FC_GRANT_PUBLISHER, grants, count);
-        if (err == FC_OK)
-            err = list_user(home, &files.files[i].name, FC_GRANT_READER, grants, count);
-    }
+    for (size_t i = 0; err == FC_OK && i < files.count; i++)
+        err = fc_grant_list_of(home, &files.files[i].name, grants, count);
     free(files.files);
     if (err != FC_OK) {
         free(*grants);

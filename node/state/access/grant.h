@@ -1,13 +1,16 @@
-/* Grants: a signed-in user may publish or read for a participant, whatever the identity provider's
- * claims say. One file each, HOME/grants/USER/PARTICIPANT.grant or .read, read on every request, so
- * that a change applies at once. */
+/* Grants: a signed-in user has a role for a participant, whatever the identity provider's claims
+ * say. One file each, HOME/grants/USER/PARTICIPANT.grant, .read or .admin, read on every request,
+ * so that a change applies at once. */
 #ifndef FC_NODE_STATE_ACCESS_GRANT_H
 #define FC_NODE_STATE_ACCESS_GRANT_H
 
 #include "node/state/access/caller.h"
 #include "node/state/home/home.h"
 
-enum fc_grant_role { FC_GRANT_PUBLISHER, FC_GRANT_READER };
+enum fc_grant_role { FC_GRANT_PUBLISHER, FC_GRANT_READER, FC_GRANT_ADMIN };
+#define FC_GRANT_ROLES (FC_GRANT_ADMIN + 1u)
+extern const char *const fc_grant_role_names[FC_GRANT_ROLES];
+
 struct fc_grant {
     enum fc_grant_role role;
     struct fc_hash user; /* fc_caller.id */
@@ -26,7 +29,13 @@ FC_MUST_USE enum fc_err fc_grant_revoke(const struct fc_home *home, const struct
 /* All grants, by user, role and participant. The caller frees them. FC_E_IO, FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_grant_list(const struct fc_home *home, struct fc_grant **grants,
                                       size_t *count);
-/* Adds the participants that were granted to the caller. FC_E_BOUND, FC_E_IO, FC_E_NOMEM. */
+/* Appends those of one user. The caller frees them either way. Errors as above. */
+FC_MUST_USE enum fc_err fc_grant_list_of(const struct fc_home *home, const struct fc_hash *user,
+                                         struct fc_grant **grants, size_t *count);
+bool fc_grant_has(const struct fc_home *home, const struct fc_hash *user,
+                  const struct fc_hash *participant, enum fc_grant_role role);
+/* Adds the participants that the caller may publish and read for. The holder of a token also gets
+ * the name that the grants were made out to. FC_E_BOUND, FC_E_IO, FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_grant_apply(const struct fc_home *home, struct fc_caller *caller);
 
 #endif

@@ -156,7 +156,7 @@ static enum fc_err count_one(void *ctx, const struct fc_home *home, const char *
     return FC_OK;
 }
 
-enum fc_err fc_token_new(const struct fc_home *home, const struct fc_token *token,
+enum fc_err fc_token_new(const struct fc_home *home, struct fc_token *token,
                          char text[FC_TOKEN_TEXT_BYTES])
 {
     uint8_t secret[SECRET_BYTES];
@@ -180,8 +180,8 @@ enum fc_err fc_token_new(const struct fc_home *home, const struct fc_token *toke
         fc_hex(secret, sizeof secret, text + sizeof lead - 1);
         struct fc_token made = *token;
         made.created_ms = made.created_ms ? made.created_ms : fc_clock_wall_ms();
-        struct fc_hash hash = hash_of(fc_span_str(text));
-        err = write_file(path, &made, &hash);
+        token->hash = hash_of(fc_span_str(text));
+        err = write_file(path, &made, &token->hash);
     }
     fc_wipe(secret, sizeof secret);
     free(directory);
@@ -371,6 +371,11 @@ enum fc_err fc_token_check(const struct fc_home *home, struct fc_span text, stru
     if (err == FC_OK)
         note_use(home, token);
     return err;
+}
+
+enum fc_err fc_token_read(const struct fc_home *home, const char *name, struct fc_token *token)
+{
+    return read_named(home, name, token, &token->hash);
 }
 
 enum fc_err fc_token_recheck(const struct fc_home *home, const char *name,

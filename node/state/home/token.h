@@ -17,7 +17,7 @@ struct fc_token {
     bool any;                              /* every participant hosted here */
     struct fc_hash participant;
     enum fc_token_role role; /* only a publisher's has `any` or `participant` */
-    struct fc_hash hash;     /* of its text; set when it is read */
+    struct fc_hash hash;     /* of its text; set when it is made or read */
     bool reads; /* a reader or publisher that sees the restricted offers of `participant` */
     uint64_t created_ms;
     uint64_t used_ms;  /* when it was last shown, within a minute: its file's time. 0: never */
@@ -26,7 +26,7 @@ struct fc_token {
 
 /* Draws a token, keeps its hash, and writes the text to hand out: "fedcat_" and 64 digits.
  * FC_E_KNOWN: the name is taken; FC_E_ARG: it is no name; FC_E_BOUND: there are too many. */
-FC_MUST_USE enum fc_err fc_token_new(const struct fc_home *home, const struct fc_token *token,
+FC_MUST_USE enum fc_err fc_token_new(const struct fc_home *home, struct fc_token *token,
                                      char text[FC_TOKEN_TEXT_BYTES]);
 /* FC_E_MISSING, FC_E_ARG, FC_E_IO. */
 FC_MUST_USE enum fc_err fc_token_revoke(const struct fc_home *home, const char *name);
@@ -39,6 +39,9 @@ FC_MUST_USE enum fc_err fc_token_list(const struct fc_home *home, struct fc_toke
  * when it is none; FC_E_PERMISSION, with the token's name, when others may read its file. */
 FC_MUST_USE enum fc_err fc_token_check(const struct fc_home *home, struct fc_span text,
                                        struct fc_token *token);
+/* The token with this name. Errors as for the files of fc_token_list; FC_E_MISSING, FC_E_ARG. */
+FC_MUST_USE enum fc_err fc_token_read(const struct fc_home *home, const char *name,
+                                      struct fc_token *token);
 /* Reads a token again that was checked before. FC_E_DENIED: it was revoked or replaced. */
 FC_MUST_USE enum fc_err fc_token_recheck(const struct fc_home *home, const char *name,
                                          const struct fc_hash *hash, struct fc_token *token);

@@ -56,9 +56,10 @@ static enum fc_err describe_grants(const struct fc_home *home, struct fc_json *j
     for (size_t i = 0; i < count && err == FC_OK; i++) {
         fc_json_object(json, NULL);
         fc_json_hash(json, "user", &grants[i].user);
-        fc_json_text(json, "name", grants[i].name);
+        /* The name of a token's holder may be that of an applicant's contact person. */
+        fc_json_text(json, "name", grants[i].issuer[0] ? grants[i].name : grants[i].subject);
         fc_json_hash(json, "participant", &grants[i].participant);
-        fc_json_text(json, "role", grants[i].role == FC_GRANT_READER ? "reader" : "publisher");
+        fc_json_text(json, "role", fc_grant_role_names[grants[i].role]);
         fc_json_end(json);
     }
     fc_json_end(json);

@@ -11,20 +11,32 @@
 #include <stdlib.h>
 
 #include "node/http/server/http.h"
+#include "node/state/access/grant.h"
 #include "node/state/home/token.h"
 #include "tests/support/signed_in.h"
 #include "tests/support/tempdir.h"
 
 extern const struct fc_http_group *const fc_http_groups[];
 
-enum role { ANONYMOUS, NO_ROLE, PUBLISHER_A, PUBLISHER_B, PUBLISHER_ANY, GOVERNOR, READER, ROLES };
-static const char *const role_names[ROLES] = {"anonymous", "no-role",  "a",     "b",
-                                              "any",       "governor", "reader"};
+enum role {
+    ANONYMOUS,
+    NO_ROLE,
+    PUBLISHER_A,
+    PUBLISHER_B,
+    PUBLISHER_ANY,
+    GOVERNOR,
+    READER,
+    ADMIN_A,
+    ADMIN_B,
+    ROLES
+};
+static const char *const role_names[ROLES] = {"anonymous", "no-role", "a",       "b",      "any",
+                                              "governor",  "reader",  "admin-a", "admin-b"};
 enum {
     NOBODY = 0,
     ANYONE = (1 << ROLES) - 1,
     SIGNED_IN = ANYONE & ~(1 << ANONYMOUS),
-    APPLICANTS = 1 << NO_ROLE | 1 << GOVERNOR,
+    APPLICANTS = 1 << NO_ROLE | 1 << GOVERNOR | 1 << ADMIN_A | 1 << ADMIN_B,
     GOVERNORS = 1 << GOVERNOR,
     /* Every request names participant A. */
     OF_A = 1 << PUBLISHER_A | 1 << PUBLISHER_ANY,
@@ -74,6 +86,15 @@ static const struct expectation {
     {"GET /v1/account/review", GOVERNORS},
     {"POST /v1/account/review/{hash}/decline", GOVERNORS},
     {"POST /v1/account/review/{hash}/sign", GOVERNORS},
+    {"GET /v1/account/review/rules/{hash}", GOVERNORS},
+    {"POST /v1/account/review/participants/{participant}/freeze", GOVERNORS},
+    {"POST /v1/account/review/participants/{participant}/remove", GOVERNORS},
+    {"POST /v1/account/review/participants/{participant}/entries/{key}/takedown", GOVERNORS},
+    {"POST /v1/account/review/participants/{participant}/entries/{key}/lift", GOVERNORS},
+    {"GET /v1/account/participants/{participant}/colleagues", 1 << ADMIN_A},
+    {"POST /v1/account/participants/{participant}/colleagues", 1 << ADMIN_A},
+    {"POST /v1/account/participants/{participant}/colleagues/{user}/token", 1 << ADMIN_A},
+    {"DELETE /v1/account/participants/{participant}/colleagues/{user}", 1 << ADMIN_A},
     {"GET /v1/account/application", APPLICANTS},
     {"POST /v1/account/application", APPLICANTS},
     {"DELETE /v1/session", SIGNED_IN},
@@ -315,17 +336,23 @@ static void signed_in_routes_are_off_by_default(void **state)
 
 static void create_tokens(void)
 {
-    struct fc_token made[ROLES] = {[NO_ROLE] = {.role = FC_TOKEN_APPLICANT},
-                                   [PUBLISHER_B] = {.participant = {{0xb}}},
-                                   [PUBLISHER_ANY] = {.any = true},
-                                   [GOVERNOR] = {.role = FC_TOKEN_GOVERNOR},
-                                   [READER] = {.role = FC_TOKEN_READER}};
+    struct fc_token made[ROLES] = {
+        [NO_ROLE] = {.role = FC_TOKEN_APPLICANT}, [PUBLISHER_B] = {.participant = {{0xb}}},
+        [PUBLISHER_ANY] = {.any = true},          [GOVERNOR] = {.role = FC_TOKEN_GOVERNOR},
+        [READER] = {.role = FC_TOKEN_READER},     [ADMIN_A] = {.role = FC_TOKEN_APPLICANT},
+        [ADMIN_B] = {.role = FC_TOKEN_APPLICANT}};
     struct fc_home home = {.path = tempdir_path(node.shell.dir, "node")};
     assert_int_equal(fc_unhex(node.participant, made[PUBLISHER_A].participant.b, 32), FC_OK);
     for (enum role role = NO_ROLE; role < ROLES; role++) {
         snprintf(made[role].name, sizeof made[role].name, "%s", role_names[role]);
         assert_int_equal(fc_token_new(&home, &made[role], tokens[role]), FC_OK);
         signed_in_start(&node, tokens[role], &sessions[role]);
+    }
+    for (enum role role = ADMIN_A; role <= ADMIN_B; role++) {
+        struct fc_caller holder;
+        fc_caller_of_token(&made[role], &holder);
+        const struct fc_token *of = &made[role == ADMIN_A ? PUBLISHER_A : PUBLISHER_B];
+        assert_int_equal(fc_grant_add(&home, &holder, &of->participant, FC_GRANT_ADMIN, 1), FC_OK);
     }
     fc_home_finish(&home);
 }
@@ -401,7 +428,7 @@ static void check_closed_get(const char *request)
 static void check_private_route(const struct fc_http_route *route, unsigned allowed)
 {
     /* B has a token, but is no member. */
-    static const enum role strangers[] = {ANONYMOUS, NO_ROLE, PUBLISHER_B};
+    static const enum role strangers[] = {ANONYMOUS, NO_ROLE, PUBLISHER_B, ADMIN_B};
     char request[400];
     write_request(route, request);
     for (size_t i = 0; i < sizeof strangers / sizeof strangers[0]; i++) {
@@ -414,7 +441,7 @@ static void check_private_route(const struct fc_http_route *route, unsigned allo
         return;
     if (route->method == FC_HTTP_GET)
         check_closed_get(request);
-    for (enum role role = PUBLISHER_A; role < ROLES; role++) {
+    for (enum role role = PUBLISHER_A; role <= READER; role++) {
         if (role == PUBLISHER_B || allowed != ANYONE)
             continue;
         int status = ask_as(role, request, "");

@@ -401,7 +401,8 @@ static void only_new_tokens_read_restricted_offers(void **state)
         char text[FC_TOKEN_TEXT_BYTES];
         struct fc_token found;
         struct fc_caller caller;
-        assert_int_equal(fc_token_new(home, &cases[i].token, text), FC_OK);
+        struct fc_token made = cases[i].token;
+        assert_int_equal(fc_token_new(home, &made, text), FC_OK);
         assert_int_equal(fc_token_check(home, fc_span_str(text), &found), FC_OK);
         fc_caller_of_token(&found, &caller);
         assert_int_equal(fc_caller_publishes(&caller, &own), cases[i].publishes);

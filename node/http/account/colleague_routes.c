@@ -1,0 +1,245 @@
+/* Routes with which a participant's administrator lists, adds and removes colleagues, and replaces
+ * their tokens. Nobody gets a token with a role that she does not have herself. */
+#include <pthread.h>
+#include <stdlib.h>
+
+#include "node/http/v1/v1.h"
+#include "node/state/access/audit_log.h"
+#include "node/state/access/colleagues.h"
+#include "store/util/text.h"
+
+enum { BODY_BYTES = 2048 };
+
+/* Two administrators must not remove each other at the same time. */
+static pthread_mutex_t one_at_a_time = PTHREAD_MUTEX_INITIALIZER; /* guards tokens and grants */
+
+/* A replacement both adds and removes. With neither, the job only lists. */
+struct job {
+    const struct fc_home *home;
+    struct fc_caller admin;
+    struct fc_hash participant;
+    uint64_t now_ms;
+    bool adds, removes;
+    struct fc_colleague added, removed, *all;
+    size_t count;
+    char token[FC_TOKEN_TEXT_BYTES];
+    enum fc_err err;
+};
+
+static void job_destroy(void *kept)
+{
+    struct job *job = kept;
+    fc_wipe(job->token, sizeof job->token);
+    free(job->all);
+    free(job);
+}
+
+/* NULL: the call has been answered. */
+static struct job *job_create(struct fc_http_call *call, bool adds, bool removes)
+{
+    if ((adds || removes) && fc_http_sign_in(call)->oidc.issuer) {
+        fc_http_fail(call, 403, "SIGN_IN", "Access is managed at this node's identity provider.");
+        return NULL;
+    }
+    struct job *job = fc_api_keep_new(call, sizeof *job, job_destroy);
+    if (!job || !fc_http_param_hash(call, "participant", &job->participant) ||
+        (removes && !fc_http_param_hash(call, "user", &job->removed.user)))
+        return NULL;
+    job->home = fc_http_home(call);
+    job->admin = *fc_http_caller(call);
+    job->now_ms = fc_http_now_ms(call);
+    job->adds = adds;
+    job->removes = removes;
+    return job;
+}
+
+static enum fc_err find_removed(struct job *job)
+{
+    for (size_t i = 0; i < job->count; i++) {
+        if (fc_hash_eq(&job->all[i].user, &job->removed.user)) {
+            job->added = job->removed = job->all[i];
+            return FC_OK;
+        }
+    }
+    return FC_E_MISSING;
+}
+
+static bool may_grant(const struct job *job, enum fc_grant_role role)
+{
+    switch (role) {
+    case FC_GRANT_PUBLISHER:
+        return fc_caller_publishes(&job->admin, &job->participant);
+    case FC_GRANT_READER:
+        return fc_caller_reads(&job->admin, &job->participant);
+    case FC_GRANT_ADMIN:
+        break;
+    }
+    return fc_grant_has(job->home, &job->admin.id, &job->participant, role);
+}
+
+/* The new token comes first, so that a failure locks nobody out. */
+static enum fc_err change(struct job *job)
+{
+    if (!may_grant(job, FC_GRANT_ADMIN))
+        return FC_E_DENIED; /* removed since the access check */
+    enum fc_err err = fc_colleagues_list(job->home, &job->participant, &job->all, &job->count);
+    if (err == FC_OK && job->removes)
+        err = find_removed(job);
+    if (err != FC_OK)
+        return err;
+    for (enum fc_grant_role role = 0; job->adds && role < FC_GRANT_ROLES; role++)
+        if (job->added.roles[role] && !may_grant(job, role))
+            return FC_E_DENIED;
+    if (job->adds && !job->removes && job->count >= FC_COLLEAGUES_MAX)
+        return FC_E_BOUND;
+    if (job->adds)
+        err = fc_colleague_add(job->home, &job->participant, &job->added, job->now_ms, job->token);
+    return err == FC_OK && job->removes
+               ? fc_colleague_remove(job->home, &job->participant, &job->removed)
+               : err;
+}
+
+static void work(void *kept)
+{
+    struct job *job = kept;
+    pthread_mutex_lock(&one_at_a_time);
+    job->err = change(job);
+    pthread_mutex_unlock(&one_at_a_time);
+}
+
+static void put_colleague(struct fc_json *json, const char *key, const struct fc_colleague *it)
+{
+    fc_json_object(json, key);
+    fc_json_hash(json, "user", &it->user);
+    fc_json_text(json, "name", it->name);
+    for (size_t i = 0; i < FC_GRANT_ROLES; i++)
+        fc_json_bool(json, fc_grant_role_names[i], it->roles[i]);
+    fc_json_bool(json, "shared", it->shared);
+    fc_json_time(json, "created", it->token.created_ms);
+    fc_json_time(json, "used", it->token.used_ms);
+    fc_json_end(json);
+}
+
+static void audit(struct fc_http_call *call, const struct job *job)
+{
+    const struct fc_colleague *it = job->adds ? &job->added : &job->removed;
+    struct fc_audit_access access = {.user = it->user};
+    memcpy(access.name, it->name, sizeof access.name);
+    memcpy(access.roles, it->roles, sizeof access.roles);
+    fc_http_audit_access(call, &access);
+}
+
+static void refuse(struct fc_http_call *call, enum fc_err err)
+{
+    if (err == FC_E_DENIED)
+        fc_http_fail(call, 403, "ROLE", "You cannot grant a role that you do not have yourself.");
+    else if (err == FC_E_MISSING)
+        fc_http_fail(call, 404, "MISSING", "This participant has no colleague with this user id.");
+    else if (err == FC_E_BOUND)
+        fc_http_fail(call, 409, "COLLEAGUES",
+                     "A participant has at most %d colleagues, and a node %d tokens; remove one.",
+                     FC_COLLEAGUES_MAX, FC_TOKENS_MAX);
+    else
+        fc_http_fail_err(call, err, "the tokens and grants cannot be read or written");
+}
+
+static void answer(struct fc_http_call *call)
+{
+    const struct job *job = fc_http_kept(call);
+    if (job->adds || job->removes)
+        audit(call, job);
+    if (job->err != FC_OK) {
+        refuse(call, job->err);
+        return;
+    }
+    if (job->removes && !job->adds) {
+        fc_http_reply_empty(call, 204);
+        return;
+    }
+    struct fc_json *json = fc_json_create();
+    fc_json_object(json, NULL);
+    if (job->adds) {
+        put_colleague(json, "colleague", &job->added);
+        fc_json_text(json, "token", job->token);
+    } else {
+        fc_json_array(json, "colleagues");
+        for (size_t i = 0; i < job->count; i++)
+            put_colleague(json, NULL, &job->all[i]);
+        fc_json_end(json);
+        fc_json_object(json, "may_grant");
+        for (enum fc_grant_role role = 0; role < FC_GRANT_ROLES; role++)
+            fc_json_bool(json, fc_grant_role_names[role], may_grant(job, role));
+        fc_json_end(json);
+    }
+    fc_json_end(json);
+    fc_http_reply_json(call, job->adds ? 201 : 200, json);
+}
+
+static void get_colleagues(struct fc_http_call *call)
+{
+    if (job_create(call, false, false))
+        fc_http_work(call, work, answer);
+}
+
+/* False: the call has been answered. */
+static bool read_colleague(struct fc_http_call *call, struct fc_colleague *out)
+{
+    struct fc_json_value *body = NULL;
+    bool parsed = fc_json_parse(fc_http_body(call), &body, NULL) == FC_OK, has_role = false;
+    const char *name = fc_json_get_text(body, "name");
+    bool named = name && fc_text_valid(fc_span_str(name), 1, sizeof out->name - 1) &&
+                 name[strspn(name, " ")];
+    for (size_t i = 0; i < FC_GRANT_ROLES; i++) {
+        out->roles[i] = fc_json_as_bool(fc_json_get(body, fc_grant_role_names[i]));
+        has_role = has_role || out->roles[i];
+    }
+    if (!parsed)
+        fc_http_fail(call, 400, "JSON", "The body must be JSON with a name and roles.");
+    else if (!named)
+        fc_http_fail(call, 422, "NAME", "name must be one line of 1 to %zu bytes.",
+                     sizeof out->name - 1);
+    else if (!has_role)
+        fc_http_fail(call, 422, "ROLES", "One of publisher, reader and admin must be true.");
+    else
+        fc_caller_set_text(out->name, fc_span_str(name));
+    fc_json_free(body);
+    return named && has_role;
+}
+
+static void post_colleague(struct fc_http_call *call)
+{
+    struct job *job = job_create(call, true, false);
+    if (!job || !read_colleague(call, &job->added))
+        return;
+    audit(call, job); /* in case the client leaves before the answer */
+    fc_http_work(call, work, answer);
+}
+
+static void post_token(struct fc_http_call *call)
+{
+    if (job_create(call, true, true))
+        fc_http_work(call, work, answer);
+}
+
+static void delete_colleague(struct fc_http_call *call)
+{
+    const struct job *job = job_create(call, false, true);
+    if (job && fc_hash_eq(&job->removed.user, &job->admin.id))
+        fc_http_fail(call, 409, "SELF",
+                     "Another administrator must remove you, so that one stays.");
+    else if (job)
+        fc_http_work(call, work, answer);
+}
+
+enum { ADMIN = FC_HTTP_ADMINISTRATOR | FC_HTTP_IF_SIGN_IN };
+static const struct fc_http_route routes[] = {
+    {FC_HTTP_GET, "/v1/account/participants/{participant}/colleagues", get_colleagues, 0, ADMIN},
+    {FC_HTTP_POST, "/v1/account/participants/{participant}/colleagues", post_colleague, BODY_BYTES,
+     ADMIN},
+    {FC_HTTP_POST, "/v1/account/participants/{participant}/colleagues/{user}/token", post_token, 0,
+     ADMIN},
+    {FC_HTTP_DELETE, "/v1/account/participants/{participant}/colleagues/{user}", delete_colleague,
+     0, ADMIN},
+};
+const struct fc_http_group fc_colleague_routes = {"colleagues", routes,
+                                                  sizeof routes / sizeof routes[0]};

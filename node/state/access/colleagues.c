@@ -1,0 +1,108 @@
+#include "node/state/access/colleagues.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+
+#include "store/util/list.h"
+#include "store/util/os/entropy.h"
+
+enum { TOKEN_NAME_RANDOM_BYTES = 6 };
+
+enum fc_err fc_user_token_new(const struct fc_home *home, const char *prefix, uint64_t now_ms,
+                              struct fc_token *token, char text[FC_TOKEN_TEXT_BYTES])
+{
+    uint8_t random[TOKEN_NAME_RANDOM_BYTES];
+    char digits[2 * sizeof random + 1];
+    enum fc_err err = fc_entropy_fill(random, sizeof random);
+    if (err != FC_OK)
+        return err;
+    *token = (struct fc_token){.role = FC_TOKEN_APPLICANT, .created_ms = now_ms};
+    fc_hex(random, sizeof random, digits);
+    (void)snprintf(token->name, sizeof token->name, "%s-%s", prefix, digits);
+    return fc_token_new(home, token, text);
+}
+
+static enum fc_err describe(const struct fc_home *home, const struct fc_hash *participant,
+                            const struct fc_token *token, struct fc_colleague *out)
+{
+    struct fc_caller holder;
+    struct fc_grant *grants = NULL;
+    size_t count = 0;
+    fc_caller_of_token(token, &holder);
+    *out = (struct fc_colleague){.user = holder.id, .token = *token};
+    out->roles[FC_GRANT_PUBLISHER] = !token->any && fc_caller_publishes(&holder, participant);
+    out->roles[FC_GRANT_READER] = fc_caller_reads(&holder, participant);
+    const bool only_for_participant = out->roles[FC_GRANT_PUBLISHER] || out->roles[FC_GRANT_READER];
+    enum fc_err err = fc_grant_list_of(home, &holder.id, &grants, &count);
+    bool granted_elsewhere = false;
+    for (size_t i = 0; i < count; i++) {
+        if (!fc_hash_eq(&grants[i].participant, participant))
+            granted_elsewhere = true;
+        else if (holder.may_apply || grants[i].role == FC_GRANT_ADMIN)
+            out->roles[grants[i].role] = true;
+        if (grants[i].name[0] && fc_hash_eq(&grants[i].participant, participant))
+            memcpy(holder.name, grants[i].name, sizeof holder.name);
+    }
+    /* A role that is written into a token can only be taken away with the token. */
+    out->shared = !only_for_participant && (granted_elsewhere || fc_caller_has_role(&holder));
+    memcpy(out->name, holder.name, sizeof out->name);
+    free(grants);
+    return err;
+}
+
+enum fc_err fc_colleagues_list(const struct fc_home *home, const struct fc_hash *participant,
+                               struct fc_colleague **colleagues, size_t *count)
+{
+    struct fc_token *tokens = NULL;
+    size_t token_count = 0;
+    *colleagues = NULL;
+    *count = 0;
+    enum fc_err err = fc_token_list(home, &tokens, &token_count);
+    for (size_t i = 0; i < token_count && err == FC_OK; i++) {
+        struct fc_colleague it;
+        /* One that others can read works again after a chmod, so it must be removable. */
+        if (tokens[i].fault != FC_OK && tokens[i].fault != FC_E_PERMISSION)
+            continue;
+        err = describe(home, participant, &tokens[i], &it);
+        if (!it.roles[FC_GRANT_PUBLISHER] && !it.roles[FC_GRANT_READER] &&
+            !it.roles[FC_GRANT_ADMIN])
+            continue;
+        if (fc_list_room_of(*colleagues, *count))
+            (*colleagues)[(*count)++] = it;
+        else
+            err = FC_E_NOMEM;
+    }
+    free(tokens);
+    return err;
+}
+
+/* The person's name is only in the grants: the names of tokens go into logs and backups. */
+enum fc_err fc_colleague_add(const struct fc_home *home, const struct fc_hash *participant,
+                             struct fc_colleague *it, uint64_t now_ms,
+                             char text[FC_TOKEN_TEXT_BYTES])
+{
+    struct fc_caller holder;
+    enum fc_err err = fc_user_token_new(home, "colleague", now_ms, &it->token, text);
+    if (err != FC_OK)
+        return err;
+    fc_caller_of_token(&it->token, &holder);
+    memcpy(holder.name, it->name, sizeof holder.name);
+    it->user = holder.id;
+    it->shared = false;
+    for (enum fc_grant_role role = 0; role < FC_GRANT_ROLES && err == FC_OK; role++)
+        if (it->roles[role])
+            err = fc_grant_add(home, &holder, participant, role, now_ms);
+    if (err != FC_OK)
+        (void)!fc_colleague_remove(home, participant, it);
+    return err;
+}
+
+enum fc_err fc_colleague_remove(const struct fc_home *home, const struct fc_hash *participant,
+                                const struct fc_colleague *it)
+{
+    struct fc_grant grant = {.user = it->user, .participant = *participant};
+    enum fc_err err = it->shared ? FC_OK : fc_token_revoke(home, it->token.name);
+    for (; grant.role < FC_GRANT_ROLES && (err == FC_OK || err == FC_E_MISSING); grant.role++)
+        err = fc_grant_revoke(home, &grant);
+    return err == FC_E_MISSING ? FC_OK : err;
+}
