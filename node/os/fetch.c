@@ -585,7 +585,8 @@ enum fc_err fc_fetch_ask(struct fc_fetch *fetch, const struct fc_fetch_request *
     *status = 0;
     fc_error_clear(fault);
     if (headers && put_headers(&headers, request) &&
-        put_header(&credential, "Authorization", request->authorization) &&
+        put_header(&credential, request->secret_header ? request->secret_header : "Authorization",
+                   request->authorization) &&
         !curl_easy_setopt(fetch->curl, CURLOPT_CUSTOMREQUEST, request->method) &&
         (!request->type || set_body(fetch, request->type, request->body))) {
         struct curl_slist all = {.data = credential ? credential->data : NULL, .next = headers};

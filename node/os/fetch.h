@@ -60,6 +60,7 @@ struct fc_fetch_request {
      * body. NULL: nothing is held. */
     const struct fc_fetch_head *known;
     const char *authorization; /* the value of that header, which no other host gets; NULL: none */
+    const char *secret_header; /* the name of that header, if it is not Authorization */
     const char *type;          /* of a body that is posted; NULL: there is none */
     struct fc_span body;
     const char *method; /* NULL: POST with a body, else GET */

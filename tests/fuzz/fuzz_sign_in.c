@@ -1,10 +1,13 @@
-/* What sign-in parses: the input as a JWT, a key set, claims, a Cookie header and a URL. No input
- * yields a JWT that a fixed key verifies, or a name with a line break. */
+/* What sign-in parses: the input as a JWT, a key set, claims, a Cookie header, a URL and an
+ * applicant's contact. No input yields a JWT that a fixed key verifies, or a name with a line
+ * break. */
 #include <stdlib.h>
 
 #include "node/http/auth/claims.h"
 #include "node/http/auth/jws.h"
 #include "node/http/server/cookies.h"
+#include "node/state/pending/contacts.h"
+#include "store/util/json/base64.h"
 
 static void read_claims(const struct fc_json_view *claims)
 {
@@ -43,6 +46,23 @@ static void read_jwt(struct fc_span input)
     fc_jwks_finish(&keys);
 }
 
+/* What a node accepts, it forwards unchanged, in a header that proxies let through. */
+static void read_contact(struct fc_span input)
+{
+    enum { PROXY_HEADER_BYTES = 8000 };
+    struct fc_contact contact, again;
+    struct fc_buf header = {0}, forwarded = {0};
+    fc_base64url_encode(input, &header);
+    fc_buf_append(&header, "", 1);
+    if (fc_contact_decode((const char *)header.data, &contact) &&
+        (fc_contact_encode(&contact, &forwarded) != FC_OK || forwarded.len > PROXY_HEADER_BYTES ||
+         !fc_contact_decode((const char *)forwarded.data, &again) ||
+         memcmp(&contact, &again, sizeof contact) != 0))
+        abort();
+    fc_buf_finish(&header);
+    fc_buf_finish(&forwarded);
+}
+
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
@@ -56,6 +76,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     if (!text || fc_crypto_init() != FC_OK)
         abort();
     read_jwt(input);
+    read_contact(input);
     if (fc_jwks_read(input, &keys) == FC_OK && keys.count == 0)
         abort();
     if (fc_json_view_read(&arena, input, NULL, &claims, &fault) == FC_OK)

@@ -53,6 +53,7 @@ foreach(commit ${releases})
         add_mixed_test(${name}_${script} ${mixed} ${path})
     endforeach()
 endforeach()
+add_mixed_test(release_${latest}_contacts RELEASES ${latest} COMMAND ${here}/../e2e/governance/test_contacts.sh)
 fc_add_test(release_1e6be05_state COMMAND ${here}/state NEEDS fedcat)
 add_mixed_test(release_${latest}_restore RELEASES ${latest}
                COMMAND ${here}/../e2e/operations/test_restore_machine.sh)

@@ -16,6 +16,7 @@
 #include "node/control/cli/prompt.h"
 #include "node/control/render/record_text.h"
 #include "node/os/terminal.h"
+#include "node/state/pending/contacts.h"
 #include "node/state/pending/outbox.h"
 #include "store/core/ledger/lapse.h"
 #include "store/core/ledger/preview.h"
@@ -112,6 +113,34 @@ static void show_signers(const struct fc_review_item *item, const struct fc_ledg
     putchar('\n');
 }
 
+/* The name of the member who runs the node; empty if it is no member's. */
+static struct fc_span operator_of(const struct fc_ledger *ledger, const struct fc_key *key)
+{
+    struct fc_node node;
+    struct fc_participant member;
+    return fc_ledger_node(ledger, key, &node) == FC_OK &&
+                   fc_ledger_participant(ledger, &node.participant, &member) == FC_OK
+               ? member.certificate->certificate.name
+               : fc_span_str("");
+}
+
+static void show_contact(const struct fc_cli *cli, const struct fc_ledger *ledger,
+                         const struct fc_record *record)
+{
+    struct fc_contact contact;
+    if (!fc_contact_read(&cli->home, record, &contact))
+        return;
+    const struct fc_span host = operator_of(ledger, &contact.node);
+    printf("    unverified: hosted on node %.12s of ", fc_hex_of(&contact.node));
+    fc_terminal_put_unwrapped(stdout, host.len > 0 ? host : fc_span_str("no member"));
+    for (size_t i = 0; i < FC_CONTACT_FIELDS; i++) {
+        if (contact.texts[i][0])
+            printf("\n      %s: ", fc_contact_field_names[i]);
+        fc_terminal_put_unwrapped(stdout, fc_span_str(contact.texts[i]));
+    }
+    putchar('\n');
+}
+
 static void show(const struct fc_cli *cli, const struct fc_review *review,
                  const struct fc_ledger *ledger)
 {
@@ -121,6 +150,7 @@ static void show(const struct fc_cli *cli, const struct fc_review *review,
         printf("\n%zu  %.*s  ", i + 1, ID_DIGITS, fc_hex_of(&item->stable_id));
         fc_summary_print(&item->parsed, ledger, stdout);
         fc_entry_preview_record(cli, &item->parsed, stdout);
+        show_contact(cli, ledger, &item->parsed);
         if (strcmp(item->what, "takedown") == 0)
             puts("    a new version of a blocked key: nodes of earlier releases still show it");
         if (item->readmits)
@@ -416,6 +446,13 @@ static void put_item(const struct fc_cli *cli, struct fc_json *json, const struc
     put_action(json, ledger, item);
     fc_review_declines_json(cli, ledger, item, json);
     fc_entry_preview_json(cli, &item->parsed, json);
+    struct fc_contact contact;
+    if (fc_contact_read(&cli->home, &item->parsed, &contact)) {
+        fc_json_object(json, "contact");
+        fc_contact_json(json, &contact);
+        fc_json_span(json, "operator", operator_of(ledger, &contact.node));
+        fc_json_end(json);
+    }
     fc_json_end(json);
 }
 
@@ -449,6 +486,7 @@ static enum fc_exit finish(struct fc_cli *cli, const struct input *input, const 
         status = fc_outcome_keep(cli, path, false, NULL, review, &kept);
         if (status == FC_EXIT_OK && kept == 0 && written > 0)
             unlink(path);
+        fc_contacts_prune(&cli->home, ledger);
     }
     if (status == FC_EXIT_OK && complete > 0)
         status = fc_outcome_report(cli, ledger, review, complete);

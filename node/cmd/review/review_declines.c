@@ -4,6 +4,7 @@
 #include "node/cmd/review/quorum/signing.h"
 #include "node/os/clock.h"
 #include "node/os/terminal.h"
+#include "node/state/pending/dropping.h"
 #include "node/state/pending/progress.h"
 
 static void read_declines(const struct fc_cli *cli, const struct fc_ledger *ledger,
@@ -49,7 +50,7 @@ enum fc_exit fc_review_decline(struct fc_cli *cli, const struct fc_own_keys *own
     if (status != FC_EXIT_OK)
         return status;
     fc_cli_note(cli, "%zu declined", declined);
-    enum fc_err err = fc_progress_drop_rejected(&cli->home, ledger);
+    enum fc_err err = fc_dropping_rejected(&cli->home, ledger);
     return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "cannot drop declined applications");
 }
 

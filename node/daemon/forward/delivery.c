@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "node/os/fetch.h"
+#include "node/state/pending/contacts.h"
 
 enum { TIMEOUT_MS = 30 * 1000, RESPONSE_BYTES = 256 * 1024 };
 
@@ -53,8 +54,13 @@ static void send_record(struct fc_delivery *delivery, struct fc_fetch *fetch,
     struct fc_json_value *answer = NULL;
     struct fc_error fault = {0};
     unsigned status = 0;
-    enum fc_err err = fc_fetch_post(fetch, request->url, "application/vnd.fedcat.record",
-                                    fc_buf_span(&request->body), &body, &status, &fault);
+    struct fc_fetch_head head;
+    const struct fc_fetch_request post = {.url = request->url,
+                                          .authorization = (const char *)request->contact.data,
+                                          .secret_header = FC_CONTACT_HEADER,
+                                          .type = "application/vnd.fedcat.record",
+                                          .body = fc_buf_span(&request->body)};
+    enum fc_err err = fc_fetch_ask(fetch, &post, &body, &head, &status, &fault);
     fc_error_copy_text(&fault, delivery->failure, sizeof delivery->failure);
     if (err == FC_OK) {
         bool json = fc_json_parse(fc_buf_span(&body), &answer, NULL) == FC_OK;
@@ -116,6 +122,7 @@ void fc_delivery_finish(struct fc_delivery *delivery)
     for (uint32_t i = 0; i < delivery->count; i++) {
         free(delivery->requests[i].url);
         fc_buf_finish(&delivery->requests[i].body);
+        fc_buf_finish(&delivery->requests[i].contact);
     }
     memset(delivery, 0, sizeof *delivery);
 }

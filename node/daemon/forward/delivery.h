@@ -23,10 +23,10 @@ struct fc_delivery { /* all zero: empty and idle */
      * the URL or the response. */
     bool webhook;
     struct fc_delivery_request {
-        struct fc_hash version; /* of the work item */
-        char *url;              /* owned */
-        struct fc_buf body;
-        bool finished; /* the record has all its signatures */
+        struct fc_hash version;      /* of the work item */
+        char *url;                   /* owned */
+        struct fc_buf body, contact; /* the latter is the value of FC_CONTACT_HEADER, or empty */
+        bool finished;               /* the record has all its signatures */
         enum fc_delivery_result result;
     } requests[FC_DELIVERY_REQUESTS];
     uint32_t count;

@@ -12,6 +12,7 @@
 #include "node/os/clock.h"
 #include "node/state/home/keyfile.h"
 #include "node/state/pending/hash_folder.h"
+#include "node/state/pending/intake.h"
 #include "store/util/append.h"
 #include "store/util/pack.h"
 
@@ -82,7 +83,12 @@ static enum fc_err build_record(const struct fc_forward_source *source, const ch
     }
     request->finished = item->kind == FC_WORK_FINISHED;
     fc_buf_put(&request->body, fc_buf_span(&item->bytes));
-    return fc_buf_check(&request->body);
+    struct fc_contact contact;
+    fc_intake_lock(); /* its contact may be being stored */
+    bool has_contact = !request->finished && fc_contact_read(source->home, &item->record, &contact);
+    fc_intake_unlock();
+    enum fc_err err = has_contact ? fc_contact_encode(&contact, &request->contact) : FC_OK;
+    return err == FC_OK ? fc_buf_check(&request->body) : err;
 }
 
 static void item_json(struct fc_json *json, const struct fc_work_item *item)

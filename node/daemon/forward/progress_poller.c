@@ -7,6 +7,7 @@
 #include "node/os/clock.h"
 #include "node/os/fetch.h"
 #include "node/state/access/hosting_applications.h"
+#include "node/state/pending/dropping.h"
 #include "node/state/pending/hash_folder.h"
 
 enum {
@@ -125,7 +126,7 @@ static void run_round(void *ctx)
     if (err == FC_OK && follower->waiting)
         err = ask_all(follower, fc_buf_span(&request));
     if (err == FC_OK && follower->waiting)
-        err = fc_progress_drop_rejected(home, follower->ledger);
+        err = fc_dropping_rejected(home, follower->ledger);
     err = settled == FC_OK ? err : settled;
     if (err != FC_OK && err != follower->err)
         fc_log_say(follower->log, FC_LOG_ERROR, "cannot update the applications in %s: %s",

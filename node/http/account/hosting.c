@@ -1,13 +1,14 @@
 /* Routes for applying to be hosted by this node, and for following an application. */
 #include <string.h>
 
+#include "node/http/interop/interop.h"
 #include "node/http/server/cookies.h"
+#include "node/http/v1/v1.h"
+#include "node/state/access/colleagues.h"
 #include "node/state/access/hosting_applications.h"
 #include "node/state/home/keyfile.h"
-#include "node/state/home/token.h"
-#include "store/util/os/entropy.h"
 
-enum { FORM_BYTES = 8 * 1024, PROGRESS_REQUEST_BYTES = 16 * 1024, TOKEN_NAME_RANDOM_BYTES = 6 };
+enum { FORM_BYTES = 32 * 1024, PROGRESS_REQUEST_BYTES = 16 * 1024 };
 
 /* Copies a member without the blanks around it. False: it is absent, too long or not one line. */
 static bool get_line(const struct fc_json_value *form, const char *key, char *out, size_t size)
@@ -37,10 +38,18 @@ static bool is_url_or_did(const char *text)
     return false;
 }
 
+struct form {
+    struct fc_hosting hosting;
+    struct fc_contact contact;
+    char user_name[FC_CALLER_TEXT_BYTES]; /* empty: not given */
+};
+
 /* False: the call has been answered. */
-static bool read_form(struct fc_http_call *call, struct fc_hosting *out)
+static bool read_form(struct fc_http_call *call, struct form *into)
 {
+    struct fc_hosting *out = &into->hosting;
     struct fc_json_value *form = NULL;
+    const char *wrong;
     bool valid = false;
     if (fc_json_parse(fc_http_body(call), &form, NULL) != FC_OK)
         fc_http_fail(call, 400, "JSON", "The body must be JSON with name, country and url.");
@@ -53,8 +62,19 @@ static bool read_form(struct fc_http_call *call, struct fc_hosting *out)
     else if (!get_line(form, "url", out->url, sizeof out->url) || !is_url_or_did(out->url))
         fc_http_fail(call, 422, "URL", "url must be an HTTP(S) URL or a DID of at most %d bytes.",
                      FC_TEXT_BYTES_MAX);
+    else if ((wrong = fc_contact_parse(fc_json_get(form, "contact"), &into->contact)))
+        fc_http_fail(call, 422, "CONTACT",
+                     "contact.%s is invalid. person, email and register are one line of at most %d "
+                     "bytes, email contains an @, and message has at most %d bytes.",
+                     wrong, FC_CONTACT_LINE_BYTES_MAX, FC_CONTACT_MESSAGE_BYTES_MAX);
+    else if (fc_json_get(form, "user_name") &&
+             !get_line(form, "user_name", into->user_name, sizeof into->user_name))
+        fc_http_fail(call, 422, "USER_NAME", "user_name must be one line of 1 to %zu bytes.",
+                     sizeof into->user_name - 1);
     else
         valid = true;
+    into->contact.node = *fc_interop_node_key(fc_http_interop(call));
+    out->contact = &into->contact;
     fc_json_free(form);
     return valid;
 }
@@ -146,43 +166,33 @@ static void get_application(struct fc_http_call *call)
         fc_http_fail_err(call, err, "the application cannot be read");
 }
 
+/* An identity provider names its users itself. */
+static enum fc_err apply(struct fc_http_call *call, const struct fc_ledger *ledger,
+                         struct form *form)
+{
+    struct fc_caller *user = &form->hosting.user;
+    if (user->method == FC_CALLER_TOKEN && form->user_name[0])
+        fc_caller_set_text(user->name, fc_span_str(form->user_name));
+    return fc_hosting_apply(fc_http_home(call), ledger, &form->hosting, fc_http_now_ms(call));
+}
+
 static void post_application(struct fc_http_call *call)
 {
     const struct fc_ledger *ledger;
-    struct fc_hosting it = {.user = *fc_http_caller(call)};
+    struct form form = {.hosting.user = *fc_http_caller(call)};
     const struct fc_charter *charter = charter_of(call, &ledger);
-    if (charter && read_form(call, &it) && fc_http_share(call))
-        answer_applied(call,
-                       fc_hosting_apply(fc_http_home(call), ledger, &it, fc_http_now_ms(call)),
-                       charter, &it, NULL);
+    if (charter && read_form(call, &form) && fc_http_share(call))
+        answer_applied(call, apply(call, ledger, &form), charter, &form.hosting, NULL);
 }
 
-/* The token can do nothing but follow the application, until a grant makes it a publisher's. */
-static enum fc_err make_token(struct fc_http_call *call, struct fc_caller *user,
-                              char text[FC_TOKEN_TEXT_BYTES])
-{
-    struct fc_token token = {.role = FC_TOKEN_APPLICANT, .created_ms = fc_http_now_ms(call)};
-    uint8_t random[TOKEN_NAME_RANDOM_BYTES];
-    char digits[2 * sizeof random + 1];
-    enum fc_err err = fc_entropy_fill(random, sizeof random);
-    if (err != FC_OK)
-        return err;
-    fc_hex(random, sizeof random, digits);
-    (void)snprintf(token.name, sizeof token.name, "applicant-%s", digits);
-    err = fc_token_new(fc_http_home(call), &token, text);
-    if (err == FC_OK)
-        err = fc_token_check(fc_http_home(call), fc_span_str(text), &token);
-    if (err == FC_OK)
-        fc_caller_of_token(&token, user);
-    return err;
-}
-
+/* The token can do nothing but follow the application, until it is granted roles. */
 static void post_without_account(struct fc_http_call *call)
 {
     const struct fc_home *home = fc_http_home(call);
     const struct fc_config_sign_in *config = fc_http_sign_in(call);
     const struct fc_ledger *ledger;
-    struct fc_hosting it = {.owns_token = true};
+    struct form form = {.hosting.owns_token = true};
+    struct fc_token token;
     char text[FC_TOKEN_TEXT_BYTES];
     if (config->oidc.issuer) {
         fc_http_fail(call, 403, "SIGN_IN", "Sign in, and apply at /v1/account/application.");
@@ -193,16 +203,17 @@ static void post_without_account(struct fc_http_call *call)
         return;
     }
     const struct fc_charter *charter = charter_of(call, &ledger);
-    if (!charter || !read_form(call, &it) || !fc_http_share(call))
+    if (!charter || !read_form(call, &form) || !fc_http_share(call))
         return;
-    enum fc_err err = make_token(call, &it.user, text);
+    enum fc_err err = fc_user_token_new(home, "applicant", fc_http_now_ms(call), &token, text);
     if (err == FC_OK) {
-        err = fc_hosting_apply(home, ledger, &it, fc_http_now_ms(call));
-        if (err != FC_OK && fc_token_revoke(home, it.user.subject) != FC_OK)
+        fc_caller_of_token(&token, &form.hosting.user);
+        err = apply(call, ledger, &form);
+        if (err != FC_OK && fc_token_revoke(home, token.name) != FC_OK)
             err = FC_E_IO;
     }
     fc_http_set(call, "Cache-Control", "no-store");
-    answer_applied(call, err, charter, &it, text);
+    answer_applied(call, err, charter, &form.hosting, text);
     fc_wipe(text, sizeof text);
 }
 
@@ -238,12 +249,7 @@ static void post_progress(struct fc_http_call *call)
     }
     struct fc_json *json = fc_json_create();
     enum fc_err err = fc_progress_answer(fc_http_home(call), charter, subjects, count, json);
-    if (err == FC_OK) {
-        fc_http_reply_json(call, 200, json);
-        return;
-    }
-    fc_json_destroy(json);
-    fc_http_fail_err(call, err, "the pending decisions cannot be read");
+    fc_api_reply_json(call, json, err, "the pending decisions cannot be read");
 }
 
 static const struct fc_http_route routes[] = {

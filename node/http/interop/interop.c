@@ -81,6 +81,11 @@ const char *fc_interop_contexts(const struct fc_interop *interop)
     return interop->contexts;
 }
 
+const struct fc_key *fc_interop_node_key(const struct fc_interop *interop)
+{
+    return &interop->node_key;
+}
+
 bool fc_interop_operator(const struct fc_interop *interop, const struct fc_ledger *ledger,
                          struct fc_participant *out)
 {

@@ -22,6 +22,7 @@ void fc_interop_destroy(struct fc_interop *interop);                    /* NULL 
 struct fc_span fc_interop_default_policy(const struct fc_interop *interop);
 /* The operator's folder of JSON-LD contexts; "": none. */
 const char *fc_interop_contexts(const struct fc_interop *interop);
+const struct fc_key *fc_interop_node_key(const struct fc_interop *interop);
 /* Who runs this node; false before it is admitted. */
 bool fc_interop_operator(const struct fc_interop *interop, const struct fc_ledger *ledger,
                          struct fc_participant *out);

@@ -77,21 +77,31 @@ static bool read_intake(struct fc_http_call *call, struct fc_pending_intake *int
            fc_http_query_uint(call, "generation", FC_NUMBER_MAX, &intake->receipt.generation);
 }
 
+/* A contact that cannot be read does not hold up the admission: nobody has signed it. */
+static enum fc_err keep_contact(const struct fc_http_call *call, const struct fc_record *record)
+{
+    struct fc_contact contact;
+    const char *header = fc_http_header(call, FC_CONTACT_HEADER);
+    return header && fc_contact_decode(header, &contact)
+               ? fc_contact_keep(fc_http_home(call), record, &contact)
+               : FC_OK;
+}
+
 static void take(struct fc_http_call *call, const struct fc_ledger *ledger,
                  const struct fc_pending_intake *intake, const struct fc_record *record)
 {
     const struct fc_home *home = fc_http_home(call);
-    if (fc_record_is_governed(record->type)) {
-        answer(call, fc_intake_signed(home, ledger, intake, record), &record->hash);
-        return;
+    const bool governed = fc_record_is_governed(record->type);
+    enum fc_err err = governed ? fc_intake_signed(home, ledger, intake, record)
+                               : fc_intake_check(home, ledger, intake, record);
+    if (err == FC_OK && !governed) {
+        /* The node that forwards an application has already applied the limit to its sender. */
+        if (!fc_intake_is_vouched(ledger, intake, &record->hash) && !fc_http_share(call))
+            return;
+        err = fc_intake_keep(home, ledger, intake, record);
     }
-    enum fc_err err = fc_intake_check(home, ledger, intake, record);
-    /* The node that forwards an application has already applied the limit to its sender. */
-    if (err == FC_OK && !fc_intake_is_vouched(ledger, intake, &record->hash) &&
-        !fc_http_share(call)) {
-        return;
-    }
-    answer(call, err == FC_OK ? fc_intake_keep(home, ledger, intake, record) : err, &record->hash);
+    enum fc_err kept = err == FC_OK || err == FC_E_KNOWN ? keep_contact(call, record) : FC_OK;
+    answer(call, kept == FC_OK ? err : kept, &record->hash);
 }
 
 static void post_application(struct fc_http_call *call)

@@ -119,6 +119,17 @@ struct settling {
     struct fc_pending_records records;
 };
 
+/* The holder of a token made for applying has no name of her own, unless she gave one. */
+static enum fc_err grant_all(const struct settling *at, struct fc_hosting *it)
+{
+    enum fc_err err = FC_OK;
+    if (it->owns_token && strcmp(it->user.name, it->user.subject) == 0)
+        fc_caller_set_text(it->user.name, fc_span_str(it->name));
+    for (enum fc_grant_role role = 0; role < FC_GRANT_ROLES && err == FC_OK; role++)
+        err = fc_grant_add(at->home, &it->user, &it->participant, role, at->now_ms);
+    return err;
+}
+
 /* The effect comes before the file, so that a crash in between repeats it. */
 static enum fc_err settle_one(const struct settling *at, struct fc_hosting *it)
 {
@@ -129,10 +140,7 @@ static enum fc_err settle_one(const struct settling *at, struct fc_hosting *it)
         return FC_OK;
     fc_progress_of(at->home, &held->charter, &at->records, &it->subject, &progress);
     if (fc_ledger_participant(at->ledger, &it->participant, &member) == FC_OK) {
-        enum fc_err err =
-            fc_grant_add(at->home, &it->user, &it->participant, FC_GRANT_PUBLISHER, at->now_ms);
-        if (err == FC_OK)
-            err = fc_grant_add(at->home, &it->user, &it->participant, FC_GRANT_READER, at->now_ms);
+        enum fc_err err = grant_all(at, it);
         if (err != FC_OK)
             return err;
         it->state = FC_HOSTING_ADMITTED;
@@ -151,6 +159,8 @@ static enum fc_err settle_one(const struct settling *at, struct fc_hosting *it)
     } else {
         return FC_OK;
     }
+    if (it->state != FC_HOSTING_WAITING)
+        it->user.name[0] = 0; /* personal data, which only the grants need */
     it->changed_ms = at->now_ms;
     return save(at->home, it);
 }
@@ -259,13 +269,16 @@ static enum fc_err write_keys(const struct fc_home *home, const struct fc_hostin
     return err;
 }
 
-static enum fc_err queue(const struct settling *at, const struct fc_record *application)
+static enum fc_err queue(const struct settling *at, const struct fc_record *application,
+                         const struct fc_contact *contact)
 {
     const struct fc_pending_intake intake = {.now_ms = at->now_ms};
     fc_intake_lock();
     enum fc_err err = fc_intake_check(at->home, at->ledger, &intake, application);
     if (err == FC_OK)
         err = fc_intake_keep(at->home, at->ledger, &intake, application);
+    if (err == FC_OK && (err = fc_contact_keep(at->home, application, contact)) != FC_OK)
+        fc_hash_folder_remove(at->home, &fc_folder_applications, &application->hash);
     fc_intake_unlock();
     return err;
 }
@@ -292,7 +305,7 @@ static enum fc_err create(const struct settling *at, struct fc_hosting *it)
     }
     if (err == FC_OK) {
         err = write_keys(at->home, it, seeds);
-        err = err == FC_OK ? queue(at, &record) : err;
+        err = err == FC_OK ? queue(at, &record, it->contact) : err;
         if (err != FC_OK) {
             discard_keys(at->home, it);
             fc_hash_folder_remove(at->home, &fc_folder_hosting, &it->user.id);

@@ -1,11 +1,12 @@
 /* Hosting applications: a user asks this node to keep her organisation's keys and to apply with
- * them. Each user has at most one, in HOME/hosting/USER.json. Admission makes her a publisher of
- * the participant; if the application is declined or expires, its keys are deleted. All functions
- * may be called from any thread. */
+ * them. Each user has at most one, in HOME/hosting/USER.json. Admission gives her every role
+ * for the participant; if the application is declined or expires, its keys are deleted. All
+ * functions may be called from any thread. */
 #ifndef FC_NODE_STATE_ACCESS_HOSTING_APPLICATIONS_H
 #define FC_NODE_STATE_ACCESS_HOSTING_APPLICATIONS_H
 
 #include "node/state/access/caller.h"
+#include "node/state/pending/contacts.h"
 #include "node/state/pending/progress.h"
 
 enum { FC_HOSTING_WAITING_MAX = 64 };
@@ -21,7 +22,8 @@ const char *fc_hosting_state_name(enum fc_hosting_state state);
 struct fc_hosting {
     /* What the applicant has entered. */
     char name[FC_TEXT_BYTES_MAX + 1], country[3], url[FC_TEXT_BYTES_MAX + 1];
-    struct fc_caller user; /* only its id, issuer, subject and name are stored */
+    const struct fc_contact *contact; /* stored with the pending application, not here */
+    struct fc_caller user;            /* only its id, issuer, subject and name are stored */
     bool owns_token; /* the user is a token made for applying, which ends with the application */
 
     enum fc_hosting_state state;

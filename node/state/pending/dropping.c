@@ -5,7 +5,9 @@
 #include <unistd.h>
 
 #include "node/state/home/record_file.h"
+#include "node/state/pending/contacts.h"
 #include "node/state/pending/hash_folder.h"
+#include "node/state/pending/progress.h"
 #include "node/state/pending/work.h"
 #include "store/util/append.h"
 #include "store/util/list.h"
@@ -88,8 +90,9 @@ static enum fc_err drop(const struct fc_home *home, const struct entries *all,
     return err;
 }
 
-/* Rewrites to-sign.fcr without what has been dropped. A carry list goes with the next record. */
-static enum fc_err prune_to_sign(const struct fc_home *home, const struct entries *all)
+/* Removes what has been dropped from to-sign.fcr, where a carry list goes with the next record, and
+ * deletes its contacts. */
+static enum fc_err prune(const struct fc_home *home, const struct entries *all)
 {
     const struct fc_record_file *file = &all->to_sign;
     struct fc_buf kept = {0};
@@ -103,6 +106,7 @@ static enum fc_err prune_to_sign(const struct fc_home *home, const struct entrie
         err = fc_file_write(all->to_sign_path, fc_buf_span(&kept), 0644, false);
     else if (err == FC_OK && kept.len < file->bytes.len && unlink(all->to_sign_path) != 0)
         err = FC_E_IO;
+    fc_contacts_prune(home, NULL);
     fc_buf_finish(&kept);
     return err;
 }
@@ -150,7 +154,7 @@ enum fc_err fc_dropping_by_id(const struct fc_home *home, const char *const *pre
             err = drop(home, &all, &id);
     }
     if (err == FC_OK)
-        err = prune_to_sign(home, &all);
+        err = prune(home, &all);
     finish(&all);
     return err;
 }
@@ -169,7 +173,30 @@ enum fc_err fc_dropping_by_age(const struct fc_home *home, uint64_t before_ms, u
         }
     }
     if (err == FC_OK)
-        err = prune_to_sign(home, &all);
+        err = prune(home, &all);
     finish(&all);
+    return err;
+}
+
+enum fc_err fc_dropping_rejected(const struct fc_home *home, const struct fc_ledger *ledger)
+{
+    const struct fc_held *held = fc_ledger_charter(ledger, NULL);
+    struct fc_pending_records records;
+    struct fc_decision_progress progress;
+    enum fc_err err = fc_pending_records_read(home, &records);
+    for (size_t i = 0; held && i < records.count && err == FC_OK; i++) {
+        const struct fc_pending_record *item = &records.items[i];
+        char hex[65];
+        const char *const ids[] = {hex};
+        size_t bad;
+        if (!item->admission)
+            continue;
+        fc_progress_of(home, &held->charter, &records, &item->subject, &progress);
+        fc_hex(item->record.hash.b, sizeof item->record.hash.b, hex);
+        if (fc_declines_reject(&progress.declines, &held->charter))
+            err = fc_dropping_by_id(home, ids, 1, &bad);
+        err = err == FC_E_MISSING ? FC_OK : err; /* another copy took it along */
+    }
+    fc_pending_records_finish(&records);
     return err;
 }

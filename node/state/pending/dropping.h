@@ -4,6 +4,7 @@
 #define FC_NODE_STATE_PENDING_DROPPING_H
 
 #include "node/state/home/home.h"
+#include "store/core/ledger/ledger.h"
 
 /* As fc_applications_drop, but a prefix may also name a charter draft or a record in
  * to-sign.fcr. */
@@ -12,5 +13,8 @@ FC_MUST_USE enum fc_err fc_dropping_by_id(const struct fc_home *home, const char
 /* Drops and counts what was received over HTTP before a time. */
 FC_MUST_USE enum fc_err fc_dropping_by_age(const struct fc_home *home, uint64_t before_ms,
                                            unsigned *dropped);
+/* Drops the admissions that too many governors have declined. FC_E_IO, FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_dropping_rejected(const struct fc_home *home,
+                                             const struct fc_ledger *ledger);
 
 #endif

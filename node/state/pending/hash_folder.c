@@ -17,7 +17,8 @@ const struct fc_hash_folder fc_folder_applications = {"applications", ".fcr"},
                             fc_folder_outbox = {"forwarding/outbox", ""},
                             fc_folder_destinations = {"forwarding/destinations", ".json"},
                             fc_folder_declines = {"forwarding/declines", ".json"},
-                            fc_folder_hosting = {"hosting", ".json"};
+                            fc_folder_hosting = {"hosting", ".json"},
+                            fc_folder_contacts = {"forwarding/contacts", ".json"};
 
 static bool parse_name(const char *text, const char *suffix, struct fc_hash *name)
 {

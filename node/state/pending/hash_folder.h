@@ -11,7 +11,7 @@ struct fc_hash_folder {
 };
 extern const struct fc_hash_folder fc_folder_applications, fc_folder_receipts, fc_folder_dropped,
     fc_folder_drafts, fc_folder_outbox, fc_folder_destinations, fc_folder_declines,
-    fc_folder_hosting;
+    fc_folder_hosting, fc_folder_contacts;
 
 struct fc_hash_files {
     struct fc_hash_file {

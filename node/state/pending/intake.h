@@ -2,6 +2,7 @@
 #ifndef FC_NODE_STATE_PENDING_INTAKE_H
 #define FC_NODE_STATE_PENDING_INTAKE_H
 
+#include "node/state/pending/contacts.h"
 #include "node/state/pending/receipt.h"
 
 struct fc_pending_intake {

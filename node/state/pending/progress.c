@@ -5,7 +5,6 @@
 
 #include "node/state/home/applications.h"
 #include "node/state/home/record_file.h"
-#include "node/state/pending/dropping.h"
 #include "node/state/pending/intake.h"
 #include "store/util/append.h"
 #include "store/util/list.h"
@@ -136,27 +135,4 @@ void fc_progress_keep(const struct fc_home *home, const struct fc_ledger *ledger
     for (size_t i = 0; held && i < fc_json_count(declines); i++)
         if (fc_decline_keep(home, &held->charter, fc_json_at(declines, i), now_ms) == FC_E_NOMEM)
             return;
-}
-
-enum fc_err fc_progress_drop_rejected(const struct fc_home *home, const struct fc_ledger *ledger)
-{
-    const struct fc_held *held = fc_ledger_charter(ledger, NULL);
-    struct fc_pending_records records;
-    struct fc_decision_progress progress;
-    enum fc_err err = fc_pending_records_read(home, &records);
-    for (size_t i = 0; held && i < records.count && err == FC_OK; i++) {
-        const struct fc_pending_record *item = &records.items[i];
-        char hex[65];
-        const char *const ids[] = {hex};
-        size_t bad;
-        if (!item->admission)
-            continue;
-        fc_progress_of(home, &held->charter, &records, &item->subject, &progress);
-        fc_hex(item->record.hash.b, sizeof item->record.hash.b, hex);
-        if (fc_declines_reject(&progress.declines, &held->charter))
-            err = fc_dropping_by_id(home, ids, 1, &bad);
-        err = err == FC_E_MISSING ? FC_OK : err; /* another copy took it along */
-    }
-    fc_pending_records_finish(&records);
-    return err;
 }

@@ -40,8 +40,5 @@ FC_MUST_USE enum fc_err fc_progress_answer(const struct fc_home *home,
 /* Stores what is new and valid in another node's answer, and ignores the rest. */
 void fc_progress_keep(const struct fc_home *home, const struct fc_ledger *ledger,
                       const struct fc_json_value *answer, uint64_t now_ms);
-/* Drops the admissions that too many governors have declined. FC_E_IO, FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_progress_drop_rejected(const struct fc_home *home,
-                                                  const struct fc_ledger *ledger);
 
 #endif

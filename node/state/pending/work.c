@@ -8,6 +8,7 @@
 #include "node/state/home/cosigned.h"
 #include "node/state/home/record_file.h"
 #include "node/state/pending/charter_drafts.h"
+#include "node/state/pending/contacts.h"
 #include "node/state/pending/hash_folder.h"
 #include "store/core/ledger/preview.h"
 #include "store/util/append.h"
@@ -300,6 +301,8 @@ enum fc_err fc_work_collect(const struct fc_home *home, const struct fc_ledger *
     walk(&scan, &fc_folder_receipts, visit_receipt);
     walk(&scan, &fc_folder_dropped, NULL);
     walk(&scan, &fc_folder_declines, NULL);
+    walk(&scan, &fc_folder_contacts, NULL);
+    fc_contacts_prune(home, ledger);
     if (out->count > 1)
         qsort(out->items, out->count, sizeof *out->items, by_urgency);
     return scan.err;

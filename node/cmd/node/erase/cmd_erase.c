@@ -17,6 +17,7 @@
 #include "node/state/erasure/erasure.h"
 #include "node/state/home/applications.h"
 #include "node/state/home/counter.h"
+#include "node/state/pending/contacts.h"
 #include "node/state/pending/hash_folder.h"
 #include "node/state/sources/source.h"
 #include "store/util/ascii.h"
@@ -426,6 +427,8 @@ static void erase_leftovers(struct fc_erase_pass *pass)
     erase_each(pass, fc_folder_applications.path, visit_pending);
     erase_each(pass, fc_folder_drafts.path, visit_pending);
     erase_each(pass, fc_folder_receipts.path, visit_pending);
+    erase_each(pass, fc_folder_contacts.path, visit_pending);
+    fc_contacts_prune(&pass->cli->home, NULL);
     erase_each(pass, "", visit_home);
 }
 

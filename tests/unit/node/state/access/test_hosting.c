@@ -55,6 +55,8 @@ static enum fc_err apply(struct fixture *f, uint8_t user)
 {
     f->applied = (struct fc_hosting){
         .name = "Town", .country = "PL", .url = "https://town.example", .user.id.b = {user}};
+    static const struct fc_contact contact = {.texts[FC_CONTACT_PERSON] = "Zofia"};
+    f->applied.contact = &contact;
     return fc_hosting_apply(&f->home, f->ledger, &f->applied, f->now_ms);
 }
 
