@@ -102,3 +102,23 @@ test("a connector's first request with a reader's JWT waits for the provider's k
   assert.deepEqual(await status({}), [200, 200]);
   for (const claims of [{ groups: [] }, { iss: "did:web:connector.example" }, { exp: 1 }]) assert.deepEqual(await status(claims), [404, 200], JSON.stringify(claims));
 });
+
+test("a takedown of a restricted offer names only its encrypted entry", async () => {
+  publish("Quokka", "--for", "members");
+  const governor = node.token("governor", "--role", "governor"), headers = { Authorization: `Bearer ${governor}` };
+  node.run("grant", "add", "governor", "--participant", node.name, "--role", "reader");
+  const hit = await f.eventually(async () => (await (await fetch(`${node.url}/v1/search?q=quokka`, { headers })).json()).hits[0]);
+  const byRealKey = await fetch(`${node.url}/v1/account/review/participants/${node.participant}/entries/${hit.key_hash}/takedown?key=1`, { method: "POST", headers, body: `${f.passphrase}\nwhy` });
+  assert.equal(byRealKey.status, 404);
+  const page = await f.signIn(node, governor);
+  await page.goto(`${node.url}/entry/${node.participant}/${hit.key_hash}`);
+  await page.getByRole("link", { name: "Take down this entry" }).click();
+  await page.getByText("Do not quote it in the reason.").waitFor();
+  await page.locator("input[name=reason]").fill("unlawful");
+  await page.locator("input[name=passphrase]").fill(f.passphrase);
+  await page.keyboard.press("Enter");
+  await page.locator(".review-outcome", { hasText: "The decision is complete" }).waitFor();
+  await f.eventually(async () => (await (await fetch(`${node.url}/v1/search?q=quokka`, { headers })).json()).total === 0);
+  assert.match(node.run("blocks"), /urn:fedcat:restricted:/);
+  assert.doesNotMatch(node.run("blocks", "--json") + node.run("audit", "--json") + node.log(), new RegExp(`quokka|${hit.key_hash}`, "i"));
+});

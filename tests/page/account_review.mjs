@@ -21,6 +21,7 @@ await Promise.all([alice.goto(`${first.url}/account/review`), bruno.goto(`${seco
 stopProvider = await useIdentityProvider(first);
 const provider = await f.newPage({ locale: "pl" });
 
+const contact = { person: "Zofia Łęcka", email: "zofia@laka.example", register: "PL1234567890", message: "Call <b>me</b>\nafter nine" };
 const DCT = "http://purl.org/dc/terms/";
 const shapes = `@prefix sh: <http://www.w3.org/ns/shacl#>.
 <urn:test:dataset> a sh:NodeShape; sh:targetClass <http://www.w3.org/ns/dcat#Dataset>;
@@ -55,6 +56,7 @@ async function apply(page, name, url) {
   assert.deepEqual(countries.filter((it, i) => countries.indexOf(it) !== i), []);
   await page.locator("select[name=country]").selectOption("PL");
   await page.locator("input[name=url]").fill(url);
+  for (const [field, value] of Object.entries(contact)) await page.locator(`[name=${field}]`).fill(value);
   await page.locator("input[name=consent]").check();
   await page.locator("input[name=url]").press("Enter");
   await page.locator("[data-state=waiting]").waitFor();
@@ -64,6 +66,8 @@ async function call(node, route, { token, headers, ...options } = {}) {
   const response = await fetch(node.url + route, { method: options.body ? "POST" : "GET", ...options, headers: { ...headers, ...token && { Authorization: `Bearer ${token}` } } });
   return { status: response.status, ...await response.json() };
 }
+
+const filesOf = (node) => readdirSync(node.home, { recursive: true, withFileTypes: true }).filter((it) => it.isFile() && it.name !== "data.mdb");
 
 /** Empty if the running node has removed the file since it was listed. */
 function contentOf(file) {
@@ -107,9 +111,14 @@ test("a provider applies, and two governors admit it from two nodes", async () =
 
   const item = await pendingItem(bruno, "Gmina Łąka aufnehmen", "Signiert von: Governor 1");
   await f.axe(bruno, "review-phone");
+  const card = await item.innerText(), [feedKey] = await provider.locator(".spoken-key").allInnerTexts();
+  assert.match(feedKey, /^(\w{4} ){15}\w{4}$/);
+  for (const text of [...Object.values(contact), "Operator 1", String(new Date().getFullYear()), feedKey]) assert.ok(card.includes(text), text);
+  await item.locator(".review-contact .badge.warn").waitFor();
   await sign(bruno, item, "vollständig");
   await provider.locator("[data-state=admitted]").waitFor();
   await f.axe(provider, "apply-admitted");
+  await provider.locator(".account-bar", { hasText: "Anna" }).waitFor();
 });
 
 test("they sign a rule set", async () => {
@@ -158,7 +167,7 @@ test("without an identity provider, an applicant gets a token and learns why it 
   await page.goto(`${third.url}/account/apply`);
   await apply(page, "GMINA łąka", "https://double.example");
   await f.axe(page, "apply-token");
-  const token = await page.locator(".apply-token").innerText(), form = { name: "Another", country: "PL", url: "https://another.example" };
+  const token = await page.locator(".new-token").innerText(), form = { name: "Another", country: "PL", url: "https://another.example" };
   const send = async (changes) => (await call(third, "/v1/account/application", { token, body: JSON.stringify({ ...form, ...changes }) })).code;
   assert.deepEqual([await send({}), await send({ name: "a\nb" }), await send({ country: "pl" }), await send({ url: "javascript:1" })], ["WAITING", "NAME", "COUNTRY", "URL"]);
   assert.deepEqual((await call(third, "/v1/session", { token })).participants, []);
@@ -173,6 +182,7 @@ test("without an identity provider, an applicant gets a token and learns why it 
   await f.axe(page, "apply-declined");
   assert.deepEqual(keys(), []);
   await f.eventually(async () => (await call(second, "/v1/account/review", { token: governorToken })).review.items.length === 0);
+  await f.eventually(() => f.nodes.every((node) => filesOf(node).every((it) => !contentOf(it).includes("Zofia"))), "the contacts are deleted");
 });
 
 test("signing needs the hash that was shown, a sealed key and a confidential connection", async () => {
@@ -180,10 +190,62 @@ test("signing needs the hash that was shown, a sealed key and a confidential con
   const attempt = async (key, headers) => (await call(second, `/v1/account/review/${"0".repeat(64)}/sign?key=${key}`, { token: governorToken, body: f.passphrase, headers })).code;
   assert.deepEqual([await attempt("2"), await attempt("bare"), await attempt("../node"), await attempt("2", { "X-Forwarded-For": "192.0.2.7" })], ["CHANGED", "UNSEALED", "KEY", "INSECURE"]);
   for (const node of [first, second]) {
-    const files = readdirSync(node.home, { recursive: true, withFileTypes: true }).filter((it) => it.isFile() && it.name !== "data.mdb");
-    for (const file of files) assert.ok(!contentOf(file).includes(f.passphrase), file.name);
+    for (const file of filesOf(node)) assert.ok(!contentOf(file).includes(f.passphrase), file.name);
     assert.ok(!node.log().includes(f.passphrase));
   }
+});
+
+test("the card of a rule set says how many entries would fail", async () => {
+  writeFileSync(path.join(f.scratch, "offers.ttl"), shapes.replace("minLength 20", "minLength 38"));
+  first.run("rules", "add", path.join(f.scratch, "offers.ttl"), "--out", path.join(first.home, "to-sign.fcr"));
+  const tried = JSON.parse(first.run("rules", "try", path.join(f.scratch, "offers.ttl"), "--json"));
+  assert.deepEqual([tried.violates, tried.entries], [10, 21]);
+  const item = await pendingItem(alice, "offers.ttl replaced");
+  await item.getByText("Entries that would fail these rules: 10 of 21").waitFor();
+  await item.locator(".review-trial summary").click();
+  await item.getByText("Gmina Łąka: 10 / 21").waitFor();
+  await f.axe(alice, "review-trial");
+  first.run("applications", "drop", JSON.parse(first.run("review", "--json")).items[0].id);
+});
+
+/** Proposes a decision from a public page, as the first governor. */
+async function propose(address, link, reason, look = () => {}) {
+  await alice.goto(first.url + address);
+  await alice.getByRole("link", { name: link }).click();
+  await alice.locator("input[name=reason]").fill(reason);
+  await look();
+  await alice.locator("input[name=passphrase]").fill(f.passphrase);
+  await alice.keyboard.press("Enter");
+  await alice.locator(".review-outcome", { hasText: "other governors can now add" }).waitFor();
+}
+
+test("a governor proposes a takedown on an entry's page, and later lifts it", async () => {
+  const [hit] = (await call(first, `/v1/search?q=${encodeURIComponent('"Zbiór 7"')}`)).hits, address = `/entry/${hit.participant}/${hit.key_hash}`;
+  const meta = () => call(third, `/v1/participants/${hit.participant}/entries/${hit.key_hash}/meta`);
+  await provider.goto(first.url + address);
+  await provider.locator(".governing").waitFor({ state: "attached" });
+  assert.ok(await provider.locator(".governing").isHidden());
+  await propose(address, "Take down this entry", "--court <order>", async () => {
+    await alice.getByText("Every node deletes this entry's document").waitFor();
+    await alice.locator("input[name=passphrase]").fill("not the passphrase");
+    await alice.keyboard.press("Enter");
+    await alice.getByText("The passphrase is wrong.").waitFor();
+    await f.axe(alice, "propose-takedown");
+  });
+  await alice.goto(first.url + address);
+  await alice.locator(".governing").waitFor();
+  await f.axe(alice, "entry-for-governor");
+  await alice.getByRole("link", { name: "Take down this entry" }).click();
+  await alice.getByText("This has already been proposed").waitFor();
+  assert.equal((await meta()).content, "present");
+  await sign(bruno, await pendingItem(bruno, hit.key, "--court <order>", "1 von 2"), "vollständig");
+  await f.eventually(async () => (await meta()).withheld?.reason === "--court <order>");
+  await f.eventually(() => first.run("blocks").includes(hit.key));
+
+  await propose(address, "Lift the block", "overturned");
+  await sign(bruno, await pendingItem(bruno, "overturned"), "vollständig");
+  await f.eventually(() => !third.run("blocks").includes(hit.key));
+  assert.match(first.run("audit"), new RegExp(`200 {2}POST .*/entries/${hit.key_hash.slice(0, 12)}/takedown`));
 });
 
 test("revocations, blocks and charters are shown in words, and a charter is completed", async () => {
@@ -201,4 +263,26 @@ test("revocations, blocks and charters are shown in words, and a charter is comp
   await sign(alice, await pendingItem(alice, "Adopt a new charter", "admit a participant: 1 of 2"), "other governors");
   await sign(bruno, await pendingItem(bruno, "Neue Charta beschließen"), "vollständig");
   await f.eventually(async () => (await call(third, "/v1/status")).charter_version === 2);
+});
+
+test("a governor freezes a participant at an earlier version, and then removes it", async () => {
+  const [{ participant }] = (await call(first, `/v1/search?q=${encodeURIComponent("rozkład")}`)).hits, address = `/participants/${participant}`;
+  const seen = () => call(third, `/v1${address}`), { heads } = await call(first, `/v1${address}/history`);
+  async function decide(link, look) { /* the new charter needs one signature */
+    await alice.goto(first.url + address);
+    await alice.getByRole("link", { name: link }).click();
+    await alice.locator("input[name=reason]").fill("key stolen");
+    await look();
+    await f.axe(alice, "propose-revocation");
+    await alice.locator("input[name=passphrase]").fill(f.passphrase);
+    await alice.keyboard.press("Enter");
+    await alice.locator(".review-outcome", { hasText: "The decision is complete" }).waitFor();
+  }
+  await f.eventually(async () => (await call(first, "/v1/status")).charter_version === 2);
+  await decide("Freeze this participant", () => alice.locator("select[name=last_valid]").selectOption(heads[1].version));
+  await f.eventually(async () => (await seen()).state.includes("frozen"));
+  await f.eventually(async () => (await call(third, `/v1/search?q=${encodeURIComponent("rozkład")}`)).total === 0); /* published last */
+  assert.ok((await seen()).entries >= 20);
+  await decide("Remove this participant", () => alice.getByText("Every node deletes all of the participant's entries").waitFor());
+  await f.eventually(async () => (await seen()).entries === 0);
 });

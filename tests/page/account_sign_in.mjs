@@ -74,7 +74,7 @@ test("the public page links to the sign-in, and loads none of its code", async (
 
 test("a publisher's session survives a reload, and its end loses no typed text", async () => {
   const page = await signIn("anna");
-  assert.deepEqual(await offered(page), ["Overview", "My offers", "Take part"]);
+  assert.deepEqual(await offered(page), ["Overview", "My offers", "Colleagues", "Take part"]);
   await f.axe(page, "overview");
   await node.reload();
   assert.equal(await publish(page), 200);

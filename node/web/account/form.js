@@ -1,7 +1,7 @@
 /* Parts of the forms on the signed-in pages. */
-import { h } from "../js/dom.js";
+import { h, icon, replace, say } from "../js/dom.js";
 import { t } from "../js/i18n.js";
-import { told } from "../js/states.js";
+import { notice, told } from "../js/states.js";
 
 let fieldCount = 0;
 
@@ -24,10 +24,24 @@ export function field({ label, hint, control }) {
     else control.removeAttribute("aria-describedby");
   };
   setError();
-  const element = h("div", { class: "field" }, h("label", { for: control.id }, label),
+  const element = h("div", { class: control.getAttribute("type") === "checkbox" ? "field ticked" : "field" }, h("label", { for: control.id }, label),
     hint && h("p", { class: "hint", id: hintId }, hint), control, error);
   return Object.assign(element, { setError });
 }
+
+/** A token that is shown only once. @param {string} text @param {string} token */
+export function tokenNotice(text, token) {
+  const label = h("span", {}, t("copy"));
+  const copy = () => navigator.clipboard.writeText(token).then(() => {
+    replace(label, t("copied"));
+    say(t("copied"));
+  });
+  return notice("warn", h("p", {}, h("strong", {}, text)), h("div", { class: "command" }, h("pre", { class: "code new-token" }, token),
+    navigator.clipboard && h("button", { class: "button", type: "button", on: { click: copy } }, icon("copy"), label)));
+}
+
+/** A key in groups of four digits, which two people can compare on the phone. @param {string} key */
+export const spokenKey = (key) => h("span", { class: "spoken-key" }, key.replace(/.{4}(?=.)/g, "$& "));
 
 /** @type {Record<string, string>} */
 const messageOfCode = {

@@ -20,6 +20,7 @@ import { showUser } from "../js/signed_in.js";
  * @property {boolean} governor
  * @property {boolean} may_apply
  * @property {{participant: string, name: string | null}[]} participants
+ * @property {{participant: string, name: string | null}[]} administers
  *
  * @typedef {object} RequestOptions
  * @property {unknown} [json] the body, as a value

@@ -20,6 +20,7 @@ import { signInForm, tabs } from "./sign_in.js";
  */
 const pages = {
   offers: (session) => session.pages.offers && session.participants.length > 0,
+  colleagues: (session) => session.administers.length > 0 || (session.pages.offers && session.participants.length > 0),
   review: (session) => session.pages.review && session.governor,
   apply: (session) => session.pages.apply && session.may_apply,
 };
@@ -111,7 +112,7 @@ function showOverview(place, session) {
       participants.length > 0 && [h("h2", {}, t("account.publishes")), h("ul", {}, participants.map(participantItem))],
       governor && h("p", {}, t("account.governor")),
       !session.may_read && notice("warn", h("p", {}, t("account.private_refused"))),
-      !governor && !session.reader && participants.length === 0 && h("p", {}, t("account.no_role")),
+      !governor && !session.reader && participants.length + session.administers.length === 0 && h("p", {}, t("account.no_role")),
       h("div", { class: "actions" }, session.reader && session.may_read && h("a", { class: "button", href: "/" }, t("nav.search")), offeredPages(session).map((name, i) => h("a", { class: i ? "button" : "button main", href: `/account/${name}` }, t(`account.${name}`)))),
       session.may_apply && h("p", { class: "hint" }, `${t("account.user_id")}: `, h("code", {}, session.user)))));
   return { title: t("nav.account") };
@@ -143,7 +144,7 @@ export async function open(context) {
   const { place, signal, go } = context;
   const [name = "", ...parts] = (context.parts[0] ?? "").split("/").filter(Boolean).map(decodeURIComponent);
   const switches = /** @type {Record<string, boolean>} */ (session.pages);
-  if (name && !(Object.hasOwn(pages, name) && switches[name])) throw new Problem(404, "ADDRESS", "");
+  if (name && !(Object.hasOwn(pages, name) && switches[name] !== false)) throw new Problem(404, "ADDRESS", "");
   place.classList.add("account");
   /* Without an identity provider, applying is how one gets a token. */
   const openToAll = name === "apply" && !session.oidc;

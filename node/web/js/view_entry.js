@@ -11,6 +11,7 @@ import { areaWords, copied, factList, glance, keyFacts, located, offers, provide
 import { providerSays } from "./provider_says.js";
 import { runCheck, trustedId, trustField } from "./proof_panel.js";
 import { isProvider, offeredBy } from "./same_party.js";
+import { governorCard } from "./signed_in.js";
 import { calledBy, fault, isDecrypted, kindBadge, notice, restrictedBadge, revokedNotice, stateBadges, told, whyWithheld } from "./states.js";
 import { verdictBadge, verdictSection } from "./verdict_view.js";
 
@@ -316,7 +317,8 @@ export async function open({ place, signal, go, parts: [participantId, keyHash] 
     h("div", { class: "stack" }, flags(meta, participant)),
     h("div", { class: "split" },
       h("div", { class: "stack loose" }, first),
-      h("div", { class: "beside stack loose" }, beside, provenance(meta, participant, about)),
+      h("div", { class: "beside stack loose" }, beside, provenance(meta, participant, about),
+        governorCard([meta.withheld?.by === "governors" ? "lift" : "takedown"], `${participantId}/${(meta.encrypted ?? meta).key_hash}`)),
       h("div", { class: "stack loose" }, rest, verdictSection(verdict), othersSection(about, others), h("div", { class: "stack" }, proofSection(meta, about, path, status, signal), original(meta, content))))));
   /* Browsers keep titles in their history, and put them into shared links. */
   return { title: isDecrypted(meta) ? t("restricted.offer") : title };

@@ -5,6 +5,7 @@ import { arrows, h, replace } from "./dom.js";
 import { changeOps } from "./change_text.js";
 import { inLanguage, providerLink } from "./facts_text.js";
 import { ago, bytes as size, country, date, number, t, time } from "./i18n.js";
+import { governorCard } from "./signed_in.js";
 import { endNotice, fault, notice, restrictedLabel, revokedNotice, stateBadges } from "./states.js";
 import { reportView, verdictBadge } from "./verdict_view.js";
 
@@ -63,6 +64,7 @@ export async function open({ place, signal, parts: [id] }) {
         h("section", { class: "card stack", "aria-labelledby": "history" }, h("h2", { id: "history" }, t("participant.history")), h("p", { class: "small muted" }, t("participant.history_text")),
           history.heads.length ? h("ol", { class: "lines" }, history.heads.map((each) => head(each, id))) : h("p", { class: "muted" }, t("participant.no_history"))),
         absence(it, signal)),
-      h("div", { class: "beside" }, h("section", { class: "card stack", "aria-labelledby": "certificate" }, h("h2", { id: "certificate" }, t("participant.certificate")), certificate(it))))));
+      h("div", { class: "beside stack loose" }, h("section", { class: "card stack", "aria-labelledby": "certificate" }, h("h2", { id: "certificate" }, t("participant.certificate")), certificate(it)),
+        (!it.revoked || it.state.includes("frozen")) && governorCard(it.revoked ? ["remove"] : ["freeze", "remove"], id)))));
   return { title: it.name };
 }

@@ -1,8 +1,8 @@
 /* "Take part": the form to apply to be hosted by this node, and the state of the application. */
-import { h, icon, replace, say } from "../../js/dom.js";
+import { h, replace, say } from "../../js/dom.js";
 import { base, country, current, date, rich, t } from "../../js/i18n.js";
 import { notice, typed } from "../../js/states.js";
-import { field, problemText } from "../form.js";
+import { field, problemText, spokenKey, tokenNotice } from "../form.js";
 import { currentSession, refresh, send, signInWithToken } from "../session.js";
 
 /**
@@ -22,6 +22,7 @@ import { currentSession, refresh, send, signInWithToken } from "../session.js";
 
 const PATH = "/v1/account/application";
 const TEXT_LENGTH = 170; /* UTF-16 units that always fit into the 512 bytes of a record's text */
+const LINE_LENGTH = 85, MESSAGE_LENGTH = 500; /* the same for a contact's 255 and 1,500 bytes */
 const POLL_FIRST_MS = 1000, POLL_LAST_MS = 30_000;
 const tones = { waiting: "warn", admitted: "good", declined: "bad", expired: "bad" };
 
@@ -42,6 +43,25 @@ function address(text) {
   return /^https?:\/\/[^\s/@.:]+\.[^\s/@]+(\/\S*)?$/.test(url) ? url : "";
 }
 
+const oneLine = (/** @type {HTMLInputElement} */ control) => control.value.replace(/\s+/g, " ").trim();
+
+/** The fields for the contact person. Without an identity provider, the account can take her name. */
+function contactFields() {
+  const line = (/** @type {string} */ name, /** @type {object} */ more) => h("input", { name, maxlength: LINE_LENGTH, ...more });
+  const person = line("person", { required: true, autocomplete: "name" }), email = line("email", { required: true, type: "email", autocomplete: "email" });
+  const register = line("register", { autocomplete: "off", spellcheck: "false" }), message = h("textarea", { name: "message", rows: 3, maxlength: MESSAGE_LENGTH });
+  const isMe = h("input", { name: "is_me", type: "checkbox", checked: true }), mayName = !currentSession()?.oidc;
+  const checks = [{ control: person, label: "contact.person", valid: () => oneLine(person), error: "account.required" },
+    { control: email, label: "contact.email", valid: () => /^[^\s@]+@[^\s@]+\.[^\s@]+$/.test(oneLine(email)), error: "apply.bad_email" },
+  ].map((it) => ({ ...it, code: "", box: field({ label: t(it.label), control: it.control }) }));
+  const element = h("fieldset", {}, h("legend", {}, t("contact.title")), h("p", { class: "hint" }, t("apply.contact_use")), checks[0].box,
+    mayName && field({ label: t("apply.is_me"), control: isMe }), checks[1].box,
+    field({ label: t("contact.register"), hint: t("apply.register_hint"), control: register }), field({ label: t("contact.message"), hint: t("apply.message_hint"), control: message }));
+  const values = () => ({ user_name: mayName && isMe.checked ? oneLine(person) : undefined,
+    contact: { person: oneLine(person), email: oneLine(email), register: oneLine(register), message: message.value.replace(/[^\P{Cc}\n]/gu, " ").trim() } });
+  return { element, checks, values };
+}
+
 /** @param {(response: {application: Application, token?: string}) => Promise<void>} done */
 async function applicationForm(done) {
   const name = h("input", { name: "name", required: true, maxlength: TEXT_LENGTH, autocomplete: "organization" });
@@ -49,13 +69,13 @@ async function applicationForm(done) {
     (await countries()).map(([code, text]) => h("option", { value: code }, text)));
   const url = h("input", { name: "url", required: true, maxlength: TEXT_LENGTH, inputmode: "url", autocomplete: "url", autocapitalize: "none", spellcheck: "false" });
   const consent = h("input", { name: "consent", type: "checkbox", required: true });
-  const checks = [
-    { code: "NAME", control: name, label: "apply.name", valid: () => name.value.trim(), error: "apply.required" },
-    { code: "COUNTRY", control: place, label: "apply.country", valid: () => place.value, error: "apply.required" },
+  const own = [
+    { code: "NAME", control: name, label: "apply.name", valid: () => name.value.trim(), error: "account.required" },
+    { code: "COUNTRY", control: place, label: "apply.country", valid: () => place.value, error: "account.required" },
     { code: "URL", control: url, label: "apply.url", valid: () => address(url.value.trim()), error: "apply.bad_url" },
-    { code: "", control: consent, label: "apply.consent", valid: () => consent.checked, error: "apply.required" },
+    { code: "", control: consent, label: "apply.consent", valid: () => consent.checked, error: "account.required" },
   ].map((it) => ({ ...it, box: field({ label: t(it.label), control: it.control }) }));
-  checks[3].box.classList.add("apply-consent");
+  const contact = contactFields(), checks = [...own.slice(0, 3), ...contact.checks, own[3]];
   const failure = h("p", { class: "error", role: "alert" });
   /** @param {typeof checks} wrong */
   const mark = (wrong) => {
@@ -71,7 +91,7 @@ async function applicationForm(done) {
     sending = true;
     replace(failure);
     try {
-      const json = { name: name.value.replace(/\s+/g, " "), country: place.value, url: address(url.value.trim()) };
+      const json = { name: oneLine(name), country: place.value, url: address(url.value.trim()), ...contact.values() };
       await done(await send("POST", currentSession()?.signed_in ? PATH : "/v1/hosting/applications", { json }));
     } catch (/** @type {any} */ problem) {
       if (problem.code === "WAITING") await done(await send("GET", PATH));
@@ -80,18 +100,7 @@ async function applicationForm(done) {
     sending = false;
   }
   return h("form", { class: "form card", novalidate: true, on: { submit } }, h("h2", {}, t("part.apply")), notice("info", h("p", {}, t("part.hosted.text"))),
-    checks.map((it) => it.box), h("div", { class: "actions" }, h("button", { class: "button main" }, t("apply.send")), failure));
-}
-
-/** @param {string} token */
-function tokenNotice(token) {
-  const label = h("span", {}, t("copy"));
-  const copy = () => navigator.clipboard.writeText(token).then(() => {
-    replace(label, t("copied"));
-    say(t("copied"));
-  });
-  return notice("warn", h("p", {}, h("strong", {}, t("apply.token"))), h("div", { class: "command" }, h("pre", { class: "code apply-token" }, token),
-    navigator.clipboard && h("button", { class: "button", type: "button", on: { click: copy } }, icon("copy"), label)));
+    own.slice(0, 3).map((it) => it.box), contact.element, own[3].box, h("div", { class: "actions" }, h("button", { class: "button main" }, t("apply.send")), failure));
 }
 
 /** @param {Application} it */
@@ -110,7 +119,7 @@ function applicationCard(it, applyAgain) {
     it.declines.map(({ governor, reason }) => notice(waiting ? "warn" : "bad", h("p", {}, rich("apply.declined_by", { name: governor, reason: typed(reason) })))),
     h("dl", { class: "facts" }, fact("apply.name", admitted ? h("a", { href: `/participants/${it.participant}` }, it.name) : it.name),
       fact("apply.country", country(it.country)), fact("apply.url", it.url),
-      waiting && [fact("apply.feed_key", h("span", { class: "hash" }, it.feed_key)), fact("apply.recovery_key", h("span", { class: "hash" }, it.recovery_key))]),
+      waiting && [fact("apply.feed_key", spokenKey(it.feed_key)), fact("apply.recovery_key", spokenKey(it.recovery_key))]),
     h("p", { class: "hint" }, t(waiting || admitted ? "part.hosted.text" : "apply.removed")),
     !waiting && h("div", { class: "actions" },
       admitted && currentSession()?.pages.offers && h("a", { class: "button main", href: "/account/offers" }, t("part.publish.browser")),
@@ -150,7 +159,7 @@ export async function open({ place, signal, session }) {
   /** @param {{application: Application, token?: string}} response */
   async function showApplication(response) {
     if (response.token) { /* shown first: it must not be lost if signing in fails */
-      replace(token, tokenNotice(response.token));
+      replace(token, tokenNotice(t("apply.token"), response.token));
       token.hidden = false;
       await signInWithToken(response.token).catch(() => undefined);
     }

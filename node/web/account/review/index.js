@@ -1,121 +1,128 @@
 /* "Review": the decisions that wait for governors, and signing or declining one with a passphrase. */
 import { h, replace } from "../../js/dom.js";
-import { known, rich, t } from "../../js/i18n.js";
+import { number, t } from "../../js/i18n.js";
 import { empty, notice } from "../../js/states.js";
-import { field, problemText } from "../form.js";
 import { send } from "../session.js";
+import { draftPage } from "./draft.js";
 import { describe, isReadable, progress, titleOf } from "./item.js";
+import { failureText, keysOf, obstacles, PATH, signingForm } from "./signing.js";
 
 /**
  * @typedef {import("./item.js").Item} Item
- * @typedef {{name: string, governor: string, key: string, sealed: boolean}} Key
- * @typedef {{confidential: boolean, keys: Key[], charter: Item, review: {items: Item[]}, notes: string[]}} Pending
- * @typedef {(tone: string, message: string) => Promise<void>} Done
+ * @typedef {import("./signing.js").Key} Key
+ * @typedef {import("./signing.js").Pending} Pending
+ * @typedef {(title: string, after: Pending | undefined, declined?: boolean) => Promise<void>} Done
+ * @typedef {(ruleset: string) => HTMLElement} Trial
  */
 
-const PATH = "/v1/account/review";
-const REASON_LENGTH = 170; /* UTF-16 units that always fit into the 512 bytes of a reason */
-
-const said = (/** @type {string} */ text) => rich("fault.said", { said: h("span", { lang: "en" }, text) });
-
-/** @param {any} problem */
-function failureText(problem) {
-  if (["REFUSED", "REVIEW"].includes(problem.code)) return said(problem.detail);
-  return known(`review.${problem.code}`) && problem.code !== "UNSEALED" ? t(`review.${problem.code}`) : problemText(problem);
-}
+const TRIAL_RETRY_MS = 2000, TRIAL_TRIES = 60;
 
 /**
- * The dialog that repeats the decision and asks for the passphrase.
- * @param {"sign" | "decline"} verb @param {Item} item @param {Item} charter @param {Key[]} keys @param {Done} done
+ * Counts the entries that would fail, once for each rule set: the node checks its whole catalogue, for one page at a time.
+ * @param {AbortSignal} signal
+ * @returns {Trial}
  */
-function decisionDialog(verb, item, charter, keys, done) {
-  const key = h("select", { name: "key" }, keys.map((it) => h("option", { value: it.name }, it.governor)));
-  const reason = h("input", { name: "reason", required: true, maxlength: REASON_LENGTH, autocomplete: "off" });
-  const passphrase = h("input", { name: "passphrase", type: "password", required: true, autocomplete: "off" });
-  const reasonField = field({ label: t("review.reason"), hint: t("review.reason_hint"), control: reason });
-  const passphraseField = field({ label: t("review.passphrase"), hint: keys.length === 1 ? keys[0].governor : undefined, control: passphrase });
-  const failure = h("p", { class: "error", role: "alert" }), button = h("button", { class: "button main" }, t(`review.${verb}`));
-  /** @param {Event} event */
-  async function submit(event) {
-    event.preventDefault();
-    const why = reason.value.replace(/\s+/g, " ").trim(), lacksReason = verb === "decline" && !why;
-    if (button.getAttribute("aria-disabled")) return;
-    reasonField.setError(lacksReason ? t("review.required") : "");
-    passphraseField.setError(passphrase.value ? "" : t("review.required"));
-    if (lacksReason || !passphrase.value) return (lacksReason ? reason : passphrase).focus();
-    const body = verb === "sign" ? passphrase.value : `${passphrase.value}\n${why}`;
-    passphrase.value = "";
-    button.setAttribute("aria-disabled", "true");
-    replace(failure, h("span", { class: "hint" }, t("busy")));
-    try {
-      /** @type {Pending} */
-      const after = await send("POST", `${PATH}/${item.record.hash}/${verb}`, { query: { key: key.value }, body, type: "text/plain; charset=utf-8" });
-      const complete = after.review.items.some((it) => it.record.hash === item.record.hash && it.complete);
-      dialog.close();
-      await done("good", `${titleOf(item)}: ${t(verb === "decline" ? "review.declined" : complete ? "review.complete" : "review.signed")}`);
-    } catch (/** @type {any} */ problem) {
-      button.removeAttribute("aria-disabled");
-      replace(failure, failureText(problem));
-      passphrase.focus();
-      if (problem.code !== "CHANGED") return;
-      dialog.close();
-      await done("warn", t("review.CHANGED"));
+function trials(signal) {
+  /** @type {Map<string, Promise<any>>} */
+  const asked = new Map();
+  /** @param {string} ruleset */
+  async function ask(ruleset) {
+    for (let tries = 1; ; tries++) {
+      try {
+        return await send("GET", `${PATH}/rules/${ruleset}`, { signal });
+      } catch (/** @type {any} */ problem) {
+        if (problem.code !== "AGAIN" || tries === TRIAL_TRIES) throw problem;
+      }
+      await new Promise((resolve) => { setTimeout(resolve, TRIAL_RETRY_MS); });
     }
   }
-  const dialog = h("dialog", { class: "review-dialog", "aria-labelledby": "review-decision", on: { close: () => dialog.remove() } },
-    h("form", { class: "form", method: "post", novalidate: true, on: { submit } }, h("h2", { id: "review-decision" }, titleOf(item)), verb === "sign" && describe(item, charter),
-      keys.length > 1 && field({ label: t("charter.governors"), control: key }), verb === "decline" && reasonField, passphraseField, failure,
-      h("div", { class: "actions" }, button, h("button", { class: "button", type: "button", on: { click: () => dialog.close() } }, t("account.cancel")))));
-  (verb === "decline" ? reason : passphrase).autofocus = true;
-  return dialog;
+  /** @param {Item} it */
+  const counts = (it) => ({ failing: number(it.violates), entries: number(it.entries) });
+  /** @param {Item} result */
+  const words = (result) => notice(result.violates ? "warn" : "good", h("p", {}, h("strong", {}, t("review.trial", counts(result)))),
+    result.unchecked > 0 && h("p", {}, t("review.trial_unchecked", { entries: number(result.unchecked) })),
+    result.violates > 0 && h("details", {}, h("summary", {}, t("nav.participants")), h("ul", {}, result.participants.filter((/** @type {Item} */ it) => it.violates > 0)
+      .map((/** @type {Item} */ it) => h("li", {}, h("bdi", {}, it.name), `: ${counts(it).failing} / ${counts(it).entries}`)))));
+  return (ruleset) => {
+    const place = h("div", { class: "review-trial", role: "status" }, h("p", { class: "hint" }, t("review.trial_running")));
+    if (!asked.has(ruleset)) asked.set(ruleset, ask(ruleset));
+    asked.get(ruleset)?.then((result) => replace(place, words(result)), (problem) => {
+      asked.delete(ruleset);
+      replace(place, notice("warn", h("p", {}, t("review.trial_failed")), h("p", {}, failureText(problem))));
+    });
+    return place;
+  };
 }
 
-/** The keys whose signature on the item would count and is still missing. @param {Pending} pending @param {Item} item */
-function usableKeys({ keys, charter, confidential }, { record, missing }) {
+/** @param {Pending} pending @param {Item} item @param {Trial} trial @param {Done} done */
+function itemCard(pending, item, trial, done) {
+  const { record, missing } = item, id = `item-${record.hash}`, title = titleOf(item);
   /* A readmission can have all its signatures and still wait for a governor to confirm it. */
-  const governors = [...charter.governors, ...record.governors ?? []], has = (/** @type {Item[]} */ all, /** @type {Key} */ key) => all.some((it) => it.key === key.key);
-  return confidential && isSecureContext ? keys.filter((it) => it.sealed && has(governors, it) && (missing === 0 || !has(record.signed_by, it))) : [];
-}
-
-/** @param {Pending} pending @param {Item} item @param {Done} done */
-function itemCard(pending, item, done) {
-  const keys = usableKeys(pending, item), id = `item-${item.record.hash}`;
+  const keys = keysOf(pending, [...pending.charter.governors, ...record.governors ?? []])
+    .filter((key) => missing === 0 || !record.signed_by.some((/** @type {Item} */ it) => it.key === key.key));
   const undeclined = keys.filter((key) => !item.declines.some((/** @type {Item} */ it) => it.key === key.key));
+  const details = () => [describe(item, pending.charter), item.preview?.ruleset?.state === "ready" && trial(record.commitment)];
+  /** Repeats the decision in a dialog. @param {"sign" | "decline"} verb @param {Key[]} choice */
+  function ask(verb, choice) {
+    const dialog = h("dialog", { class: "review-dialog", "aria-labelledby": "review-decision", on: { close: () => dialog.remove() } }, signingForm({
+      path: `${record.hash}/${verb}`, keys: choice, verb: t(`review.${verb}`), reasonHint: verb === "decline" ? t("review.reason_hint") : undefined,
+      above: [h("h2", { id: "review-decision" }, title), verb === "sign" && details()],
+      cancel: h("button", { class: "button", type: "button", on: { click: () => dialog.close() } }, t("account.cancel")),
+      done: (after) => {
+        dialog.close();
+        return done(title, after, verb === "decline");
+      },
+    }));
+    dialog.querySelector("input")?.setAttribute("autofocus", "");
+    card.appendChild(dialog).showModal();
+  }
   /** @param {"sign" | "decline"} verb @param {Key[]} choice @param {string} look */
-  const button = (verb, choice, look) => choice.length > 0 && h("button", { class: look, type: "button", "aria-describedby": id, "aria-haspopup": "dialog", on: { click: () => {
-    card.appendChild(decisionDialog(verb, item, pending.charter, choice, done)).showModal();
-  } } }, t(`review.${verb}`));
-  const card = h("article", { class: "card stack", "data-action": item.action }, h("h2", { id }, titleOf(item)), describe(item, pending.charter), progress(item),
+  const button = (verb, choice, look) => choice.length > 0
+    && h("button", { class: look, type: "button", "aria-describedby": id, "aria-haspopup": "dialog", on: { click: () => ask(verb, choice) } }, t(`review.${verb}`));
+  const card = h("article", { class: "card stack", "data-action": item.action }, h("h2", { id }, title), details(), progress(item),
     h("div", { class: "actions" }, isReadable(item) && button("sign", keys, undeclined.length ? "button main" : "button"), button("decline", undeclined, "button")));
   return { card, open: undeclined.length > 0 };
 }
 
-/** What keeps this reader from signing. @param {Pending} pending */
-function obstacles({ confidential, keys }) {
-  return [!(confidential && isSecureContext) && notice("bad", h("p", {}, t("review.INSECURE"))), keys.length === 0 && notice("warn", h("p", {}, t("review.KEY"))),
-    keys.filter((it) => !it.sealed).map((it) => notice("warn", h("p", {}, t("review.UNSEALED", { name: it.governor })), h("code", {}, `fedcat key seal keys/governor-${it.name}.key`)))];
+/** @param {string} title @param {Pending | undefined} after @param {boolean} [declined] */
+function outcomeNotice(title, after, declined) {
+  if (!after) return notice("warn", h("p", {}, t("review.CHANGED")));
+  const complete = after.review.items.some((it) => it.signed && it.complete);
+  return notice("good", h("p", {}, `${title}: ${t(declined ? "review.declined" : complete ? "review.complete" : "review.signed")}`));
 }
 
+/** What was just proposed, for the list that follows. @type {HTMLElement | undefined} */
+let proposed;
+
 /**
- * @param {{place: HTMLElement, signal: AbortSignal}} context
+ * @param {import("../shell.js").Context} context
  * @returns {Promise<{title: string}>}
  */
-export async function open({ place, signal }) {
-  const title = t("account.review"), outcome = h("div", { class: "review-outcome", tabindex: "-1", role: "status" }), content = h("div", { class: "stack" });
+export async function open({ place, signal, parts, go }) {
+  if (parts.length > 0) {
+    const draft = await draftPage(parts, await send("GET", PATH, { signal }), signal, async (what, after) => {
+      proposed = outcomeNotice(what, after);
+      go("/account/review", { instead: true });
+    });
+    replace(place, h("div", { class: "stack review" }, draft.content));
+    return { title: draft.title };
+  }
+  const title = t("account.review"), outcome = h("div", { class: "review-outcome", tabindex: "-1", role: "status" }, proposed), content = h("div", { class: "stack" });
+  const trial = trials(signal);
   let loading = 0;
+  proposed = undefined;
   async function load() {
     loading++;
     content.setAttribute("aria-busy", "true");
     /** @type {Pending} */
     const pending = await send("GET", PATH, { signal }).finally(() => { if (--loading === 0) content.removeAttribute("aria-busy"); });
-    const cards = pending.review.items.filter((it) => !it.complete).map((it) => itemCard(pending, it, done));
-    replace(content, obstacles(pending), pending.notes.map((it) => notice("warn", h("p", {}, said(it)))),
-      cards.sort((a, b) => Number(b.open) - Number(a.open)).map((it) => it.card), cards.length === 0 && empty("check", t("review.empty")));
+    const cards = pending.review.items.filter((it) => !it.complete).map((it) => itemCard(pending, it, trial, done));
+    replace(content, obstacles(pending), cards.sort((a, b) => Number(b.open) - Number(a.open)).map((it) => it.card), cards.length === 0 && empty("check", t("review.empty")));
   }
   const reload = () => load().catch((problem) => { if (!signal.aborted) outcome.append(notice("bad", h("p", {}, failureText(problem)))); });
   /** @type {Done} */
-  async function done(tone, message) {
-    replace(outcome, notice(tone, h("p", {}, message)));
+  async function done(...result) {
+    replace(outcome, outcomeNotice(...result));
     outcome.focus();
     await reload();
   }
@@ -125,6 +132,6 @@ export async function open({ place, signal }) {
   };
   await load();
   replace(place, h("div", { class: "stack review" }, h("div", { class: "row review-head" }, h("h1", {}, title), h("button", { class: "button", type: "button", on: { click: refresh } }, t("review.refresh"))),
-    h("p", { class: "lead" }, t("review.lead")), outcome, content));
+    h("p", { class: "lead" }, t("review.lead")), outcome, content, h("p", { class: "hint" }, t("review.how_to_propose"))));
   return { title };
 }

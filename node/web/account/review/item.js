@@ -1,7 +1,10 @@
 /* One pending decision of `fedcat review --json`, in words. */
+import { entryLink } from "../../js/api.js";
 import { escaped, h } from "../../js/dom.js";
-import { bytes, country, date, known, list, rich, t } from "../../js/i18n.js";
+import { bytes, country, date, known, list, rich, t, time } from "../../js/i18n.js";
 import { notice, typed } from "../../js/states.js";
+import { spokenKey } from "../form.js";
+import { said } from "./signing.js";
 
 /** @typedef {Record<string, any>} Item an item of the command's output; its `record` is what is signed */
 
@@ -9,8 +12,7 @@ import { notice, typed } from "../../js/states.js";
 const labelOfTrait = { name: "review.name", URL: "review.url", "feed key": "review.feed_key", "recovery key": "review.recovery_key", "node key": "review.node" };
 
 /** @param {string} label a message key @param {unknown} value nothing is shown without one */
-const fact = (label, value) => value ? [h("dt", {}, t(label)), h("dd", {}, value)] : [];
-const hash = (/** @type {string | null} */ text) => text && h("span", { class: "hash" }, text);
+export const fact = (label, value) => value ? [h("dt", {}, t(label)), h("dd", {}, value)] : [];
 const warning = (/** @type {string} */ key, tone = "warn") => notice(tone, h("p", {}, t(key)));
 const changeBadge = (/** @type {string} */ change) => h("span", { class: `badge ${change === "added" ? "good" : change === "removed" ? "bad" : "warn"}` }, t(`review.${change}`));
 const participantLink = (/** @type {string} */ id, /** @type {string} */ name) => h("a", { href: `/participants/${id}` }, name);
@@ -29,19 +31,32 @@ export const isReadable = ({ action, preview }) => action !== "section" || previ
 const changed = (next, before) => before && before !== next ? [h("del", {}, before), " → ", h("ins", {}, next)] : next;
 
 /** @param {Item} item */
-function certificateFacts({ record, member }) {
+function certificateFacts({ action, record, member }) {
   return [fact("review.name", changed(record.name, member?.name)), fact("review.country", changed(country(record.country), member && country(member.country))),
-    fact("review.url", changed(record.url, member?.url)), fact("review.feed_key", hash(record.feed_key)), fact("review.recovery_key", hash(record.recovery_key)),
-    fact("review.node", record.node_key && [hash(record.node_key), record.endpoints.map((/** @type {string} */ it) => h("div", {}, it))]),
-    fact("review.until", date(record.not_after))];
+    fact("review.url", changed(record.url, member?.url)), fact("review.feed_key", spokenKey(record.feed_key)), fact("review.recovery_key", spokenKey(record.recovery_key)),
+    fact("review.node", record.node_key && [spokenKey(record.node_key), record.endpoints.map((/** @type {string} */ it) => h("div", {}, it))]),
+    fact("review.applied", action === "admit" && time(record.not_before)), fact("review.until", date(record.not_after))];
 }
+
+/** What an applicant and its node say besides the application. Nobody has signed it. @param {Item} [contact] */
+function contactSection(contact) {
+  if (!contact) return h("p", { class: "hint" }, t("review.no_contact"));
+  const text = (/** @type {string | null} */ value) => value && h("bdi", { class: "as-typed" }, value);
+  return h("div", { class: "stack review-contact" }, h("div", { class: "row" }, h("h3", {}, t("contact.title")), h("span", { class: "badge warn" }, t("review.not_verified"))),
+    h("dl", { class: "facts" }, ["person", "email", "register", "message"].map((name) => fact(`contact.${name}`, text(contact[name]))),
+      fact("review.host", [text(contact.operator) || t("review.unknown_host"), spokenKey(contact.node.slice(0, 12))])),
+    h("p", { class: "hint" }, t("review.contact_hint")));
+}
+
+/** What the decision does once it is complete. @param {string} action */
+export const consequence = (action) => known(`review.effect.${action}`) && notice(action === "lift" ? "info" : "warn", h("p", {}, t(`review.effect.${action}`)));
 
 /** @param {Item} item @param {Item} charter the one in force */
 function charterFacts({ record }, charter) {
   /** @type {(one: Item, others: Item[]) => boolean} */
   const isAmong = (one, others) => others.some((it) => it.key === one.key);
   /** @type {(governor: Item, change?: string | false) => HTMLElement} */
-  const line = (governor, change) => h("li", {}, `${governor.name}, ${country(governor.country)} `, change && [changeBadge(change), h("div", {}, hash(governor.key))]);
+  const line = (governor, change) => h("li", {}, `${governor.name}, ${country(governor.country)} `, change && [changeBadge(change), h("div", {}, spokenKey(governor.key))]);
   const rules = (/** @type {Item} */ it) => t("charter.rules_text", { admit: it.admit, quorum: it.quorum, n: it.governors.length });
   return [fact("charter.title", t("charter.version", record)), fact("charter.rules", changed(rules(record), rules(charter))),
     fact("charter.governors", h("ul", {}, record.governors.map((/** @type {Item} */ it) => line(it, !isAmong(it, charter.governors) && "added")),
@@ -60,7 +75,8 @@ function ruleFile(file) {
 /** The facts of revocations, takedowns and rules. @param {Item} item */
 function decisionFacts({ action, record, member, preview }) {
   const ruleset = preview?.ruleset;
-  return [fact("review.name", member && participantLink(record.participant, member.name)), fact("review.entry", preview?.key),
+  return [fact("review.name", member && participantLink(record.participant, member.name)),
+    fact("review.entry", preview?.key && h("a", { href: entryLink(record.participant, record.key_hash) }, preview.key)),
     fact("review.last_valid", action === "freeze" && record.last_valid),
     fact("charter.rules", ruleset ? ruleset.files?.length > 0 && h("ul", {}, ruleset.files.map(ruleFile)) : preview?.section ?? (action === "rule" && record.rule)),
     fact("review.reason", record.reason && typed(record.reason))];
@@ -69,7 +85,7 @@ function decisionFacts({ action, record, member, preview }) {
 /** @param {Item} item */
 function warnings(item) {
   const { action, member, preview } = item, ruleset = preview?.ruleset;
-  const said = (/** @type {string} */ text) => notice("warn", h("p", {}, rich("fault.said", { said: h("span", { lang: "en" }, text) })));
+  const quoted = (/** @type {string} */ text) => notice("warn", h("p", {}, said(text)));
   const absent = ruleset ? ruleset.state === "arriving" : preview && preview.bytes === undefined && preview.private === undefined && action !== "lift" && action !== "rule";
   return [
     item.conflicts.map((/** @type {Item} */ it) => notice("warn", h("p", {}, rich("review.duplicate", {
@@ -77,7 +93,7 @@ function warnings(item) {
     item.readmission && notice("bad", h("p", {}, t("review.readmission")), member?.revoked_because && h("p", {}, rich("withheld.governors", { reason: typed(member.revoked_because) }))),
     item.what === "lapsed" && warning("review.lapsed"), item.unverified && warning("review.unverified", "bad"),
     preview?.private && warning("review.private_nodes"), preview?.other_version && warning("review.other_version"), absent && warning("review.unavailable"),
-    ruleset?.state === "unusable" && said(ruleset.problem), ruleset?.warnings?.map(said),
+    ruleset?.state === "unusable" && quoted(ruleset.problem), ruleset?.warnings?.map(quoted),
     item.declines.map((/** @type {Item} */ it) => notice("warn", h("p", {}, rich("review.declined_by", { name: it.governor, reason: typed(it.reason) })))),
   ];
 }
@@ -94,7 +110,7 @@ export function describe(item, charter) {
   const { record, preview } = item;
   const facts = record.type === "certificate" ? certificateFacts(item) : record.type === "charter" ? charterFacts(item, charter) : decisionFacts(item);
   return [warnings(item), h("dl", { class: "facts" }, facts), !preview?.ruleset && preview?.text && code(preview.text + (preview.cut ? " …" : "")),
-    ["admit", "readmit"].includes(item.action) && h("p", { class: "hint" }, t("review.verify"))];
+    consequence(item.action), item.action === "admit" && contactSection(item.contact), ["admit", "readmit"].includes(item.action) && h("p", { class: "hint" }, t("review.verify"))];
 }
 
 /** Who has signed, and every field of the record. @param {Item} item */

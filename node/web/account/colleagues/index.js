@@ -1,0 +1,109 @@
+/* "Colleagues": a participant's administrator adds and removes the people who can sign in for it, and replaces their tokens. */
+import { h, replace, say } from "../../js/dom.js";
+import { date, list, t } from "../../js/i18n.js";
+import { notice } from "../../js/states.js";
+import { field, problemText, tokenNotice } from "../form.js";
+import { currentSession, send, signInWithToken } from "../session.js";
+
+/**
+ * @typedef {"publisher" | "reader" | "admin"} Role
+ * @typedef {Record<Role, boolean> & {user: string, name: string, shared: boolean, used: string | null}} Colleague
+ * @typedef {(method: string, path: string, json?: unknown) => Promise<void>} Change
+ */
+
+/** @type {Role[]} */
+const roles = ["publisher", "reader", "admin"];
+const NAME_LENGTH = 85; /* UTF-16 units that always fit into the 255 bytes of a name */
+
+const failureText = (/** @type {any} */ problem) => problem.code === "COLLEAGUES" ? t("colleagues.too_many") : problemText(problem);
+
+/** Runs `work` on submit, once at a time, and shows its failure. @param {() => Promise<void>} work @param {unknown[]} children @param {unknown[]} buttons */
+function form(work, children, buttons) {
+  const failure = h("p", { class: "error", role: "alert" });
+  let sending = false;
+  /** @param {Event} event */
+  async function submit(event) {
+    event.preventDefault();
+    if (sending) return;
+    sending = true;
+    replace(failure);
+    await work().catch((problem) => replace(failure, failureText(problem)));
+    sending = false;
+  }
+  return h("form", { class: "form", novalidate: true, on: { submit } }, children, h("div", { class: "actions" }, buttons, failure));
+}
+
+/** @param {Colleague} it @param {Record<Role, boolean>} mine @param {Change} change */
+function colleagueItem(it, mine, change) {
+  const isMe = it.user === currentSession()?.user, id = `colleague-${it.user}`;
+  /** @param {"replace" | "remove"} verb */
+  function confirm(verb) {
+    const work = async () => {
+      await (verb === "replace" ? change("POST", `/${it.user}/token`) : change("DELETE", `/${it.user}`));
+      dialog.close();
+    };
+    const dialog = h("dialog", { "aria-labelledby": "colleague-change", on: { close: () => dialog.remove() } }, form(work,
+      [h("h2", { id: "colleague-change" }, `${t(`colleagues.${verb}`)}: `, h("bdi", {}, it.name)), h("p", {}, t(`colleagues.${verb}_text`)), it.shared && notice("warn", h("p", {}, t("colleagues.shared")))],
+      [h("button", { class: "button main" }, t(`colleagues.${verb}`)), h("button", { class: "button", type: "button", autofocus: true, on: { click: () => dialog.close() } }, t("account.cancel"))]));
+    item.appendChild(dialog).showModal();
+  }
+  const button = (/** @type {"replace" | "remove"} */ verb) => h("button",
+    { class: "button", type: "button", "aria-describedby": id, "aria-haspopup": "dialog", on: { click: () => confirm(verb) } }, t(`colleagues.${verb}`));
+  const item = h("li", { class: "colleague" }, h("div", {}, h("strong", { id }, h("bdi", {}, it.name)), isMe && [" ", h("span", { class: "badge kind" }, t("colleagues.you"))],
+    h("div", { class: "hint" }, list(roles.filter((role) => it[role]).map((role) => t(`colleagues.${role}`))), " · ", t("colleagues.used", { date: it.used ? date(it.used) : t("never") }))),
+  h("div", { class: "actions" }, roles.every((role) => mine[role] || !it[role]) && button("replace"), !isMe && button("remove")));
+  return item;
+}
+
+/** @param {Record<Role, boolean>} mine @param {Change} change */
+function addForm(mine, change) {
+  const name = h("input", { name: "name", required: true, maxlength: NAME_LENGTH, autocomplete: "off" }), nameField = field({ label: t("colleagues.name"), control: name });
+  const boxes = roles.filter((role) => mine[role]).map((role) => h("input", { type: "checkbox", name: role, checked: role === "publisher" }));
+  const roleFields = boxes.map((control) => field({ label: t(`colleagues.${control.name}`), hint: t(`colleagues.${control.name}_hint`), control }));
+  async function work() {
+    const text = name.value.replace(/\s+/g, " ").trim(), hasRole = boxes.some((it) => it.checked);
+    nameField.setError(text ? "" : t("account.required"));
+    roleFields[0].setError(hasRole ? "" : t("colleagues.no_role"));
+    if (!text || !hasRole) return (text ? boxes[0] : name).focus();
+    await change("POST", "", { name: text, ...Object.fromEntries(boxes.map((it) => [it.name, it.checked])) });
+  }
+  return form(work, [h("h3", {}, t("colleagues.add")), nameField, roleFields], [h("button", { class: "button main" }, t("colleagues.add"))]);
+}
+
+/** @param {{participant: string, name: string | null}} participant @param {AbortSignal} signal */
+async function section({ participant, name }, signal) {
+  const path = `/v1/account/participants/${participant}/colleagues`, outcome = h("div", { class: "colleagues-outcome", tabindex: "-1" }), content = h("div", { class: "stack" });
+  async function load() {
+    /** @type {{colleagues: Colleague[], may_grant: Record<Role, boolean>}} */
+    const { colleagues, may_grant: mine } = await send("GET", path, { signal });
+    replace(content, h("ul", { class: "lines" }, colleagues.sort((a, b) => a.name.localeCompare(b.name)).map((it) => colleagueItem(it, mine, change))),
+      colleagues.filter((it) => it.admin).length === 1 && notice("info", h("p", {}, t("colleagues.only_admin"))), addForm(mine, change));
+  }
+  /** @type {Change} */
+  async function change(method, below, json) {
+    const isOwn = below.startsWith(`/${currentSession()?.user}/`), response = await send(method, path + below, { json });
+    const text = response ? t("colleagues.token", { name: response.colleague.name }) : t("colleagues.removed");
+    replace(outcome, response ? tokenNotice(text, response.token) : notice("good", h("p", {}, text))); /* first: it must not be lost if the rest fails */
+    say(text);
+    try {
+      if (isOwn) await signInWithToken(response.token);
+      await load();
+    } catch (/** @type {any} */ problem) {
+      replace(content, notice("bad", h("p", {}, failureText(problem))));
+    }
+    outcome.focus();
+  }
+  await load();
+  return h("section", { class: "card stack" }, h("h2", {}, h("bdi", {}, name ?? participant.slice(0, 12))), outcome, content);
+}
+
+/**
+ * @param {{place: HTMLElement, signal: AbortSignal, session: import("../request.js").Session}} context
+ * @returns {Promise<{title: string}>}
+ */
+export async function open({ place, signal, session }) {
+  const title = t("account.colleagues"), elsewhere = session.oidc ? "colleagues.provider" : session.administers.length === 0 && "colleagues.not_admin";
+  const content = elsewhere ? notice("info", h("p", {}, t(elsewhere))) : await Promise.all(session.administers.map((it) => section(it, signal)));
+  replace(place, h("div", { class: "stack colleagues" }, h("h1", {}, title), h("p", { class: "lead" }, t("colleagues.lead")), content));
+  return { title };
+}

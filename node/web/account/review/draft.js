@@ -1,0 +1,49 @@
+/* Proposing a takedown, a lift, a freeze or a removal: /account/review/ACTION/PARTICIPANT[/ENTRY]. */
+import { entryLink, entryPath, get, Problem } from "../../js/api.js";
+import { h } from "../../js/dom.js";
+import { textFor } from "../../js/facts_text.js";
+import { number, t, time } from "../../js/i18n.js";
+import { notice } from "../../js/states.js";
+import { field } from "../form.js";
+import { consequence, fact, titleOf } from "./item.js";
+import { keysOf, obstacles, signingForm } from "./signing.js";
+
+/** @typedef {import("./signing.js").Pending} Pending */
+
+/** The actions of pending items, by their name in addresses. @type {Record<string, string>} */
+const actions = { takedown: "block", lift: "lift", freeze: "freeze", remove: "remove" };
+
+/** @param {any[]} heads newest first */
+function versionField(heads) {
+  const control = h("select", { name: "last_valid" }, heads.map((it) => h("option", { value: it.version }, `${it.version} · ${time(it.signed)}`)));
+  return { control, element: field({ label: t("review.last_valid"), hint: t("review.last_valid_hint"), control }) };
+}
+
+/**
+ * @param {string[]} parts of the address
+ * @param {Pending} pending
+ * @param {AbortSignal} signal
+ * @param {(title: string, after: Pending | undefined) => Promise<void>} done
+ * @returns {Promise<{title: string, content: unknown[]}>}
+ */
+export async function draftPage([verb, id = "", keyHash], pending, signal, done) {
+  const action = Object.hasOwn(actions, verb) && actions[verb], ofEntry = action === "block" || action === "lift";
+  if (!action || !(ofEntry ? [id, keyHash] : [id]).every((it) => /^[0-9a-f]{64}$/.test(it))) throw new Problem(404, "ADDRESS", "");
+  const [member, meta, history] = await Promise.all([get(`/v1/participants/${id}`, { signal }), ofEntry && get(`${entryPath(id, keyHash)}/meta`, { signal }),
+    action === "freeze" && get(`/v1/participants/${id}/history`, { signal })]);
+  const title = titleOf({ action, member }), back = ofEntry ? entryLink(id, keyHash) : `/participants/${id}`;
+  const version = history && history.heads.length > 0 && versionField(history.heads), keys = keysOf(pending, pending.charter.governors);
+  const facts = h("dl", { class: "facts" }, fact("review.name", member.name), meta ? fact("review.entry", [
+    h("div", {}, h("a", { href: back }, h("bdi", {}, textFor(meta.description?.titles).text || meta.key))), meta.description?.titles?.length > 0 && h("div", { class: "hash" }, meta.key)])
+    : fact("participant.entries", number(member.entries)));
+  const isProposed = pending.review.items.some((it) => it.action === action && !it.complete && it.record.participant === id && (!meta || it.preview?.key === meta.key));
+  /* A second record with another reason would split the signatures between the two. */
+  const form = isProposed ? notice("info", h("p", {}, t("review.proposed")), h("p", {}, h("a", { href: "/account/review" }, t("account.review"))))
+    : keys.length > 0 && signingForm({
+      path: `participants/${id}/${ofEntry ? `entries/${keyHash}/` : ""}${verb}`, keys, verb: t("review.propose"), reasonHint: t("review.reason_public"),
+      above: [h("p", {}, t("review.quorum", { need: pending.charter.admit })), meta?.restricted_kind && notice("warn", h("p", {}, t("review.restricted"))), version && version.element],
+      query: () => version ? { last_valid: version.control.value } : /** @type {Record<string, string>} */ ({}),
+      cancel: h("a", { class: "button", href: back }, t("account.cancel")), done: (after) => done(title, after),
+    });
+  return { title, content: [h("h1", {}, title), obstacles(pending), h("div", { class: "card stack" }, facts, consequence(action), form)] };
+}
