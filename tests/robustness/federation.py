@@ -130,12 +130,14 @@ class Node(Machine):
         return answer
 
     def token(self, role, participant=None):
-        """The role is "guest" (reads public entries), "reader", "publisher" or "owner" (both)."""
+        """The role is "guest" (reads public entries), "reader", "publisher", "owner" (both) or
+        "governor"."""
         if (role, participant) not in self.tokens:
             if self.full or self.paused:
                 raise Skip
             options = ["--participant", participant.id] if participant else []
-            options += {"publisher": [], "owner": ["--read"]}.get(role, ["--role", "reader"])
+            options += {"publisher": [], "owner": ["--read"], "guest": ["--role", "reader"]}.get(
+                role, ["--role", role])
             kill_after, self.kill_after = self.kill_after, None
             name = f"{role}-{len(self.site.transcript)}"
             made = self.run("token", "new", name, *options, "--json")

@@ -32,6 +32,26 @@ def decide(federation, step, *words):
     return answer.outcome
 
 
+def decide_on_page(federation, _, command, participant, *words):
+    """Proposes the same with the review page's request. Its one signature completes it."""
+    north, site = federation.north, federation.site
+    if not north.process or not north.is_under_test():
+        raise Skip
+    token, key = north.token("governor"), f"{north.home}/keys/governor-page.key"
+    path = words[0][2:] if command == "revoke" else \
+        f"entries/{key_hash(words[0])}/{'lift' if '--lift' in words else 'takedown'}"
+    site.shell("cp", federation.governor, key)
+    north.must("key", "seal", key, "--passphrase-file", site.write("passphrase", "secret\n"))
+    answer = north.request("POST", f"/v1/account/review/participants/{participant}/{path}?key=page",
+                           "secret\ntest", token)
+    site.shell("rm", key)
+    return answer.outcome
+
+
+def on_page(operation):
+    return lambda federation, step: operation(federation, step, decide_on_page)
+
+
 def give_reading_keys(federation):
     for participant in federation.providers():
         if not participant.saved_keys:
@@ -60,7 +80,7 @@ def expendable(federation):
             and not any(node.hub and node.operator == it.name for node in federation.nodes)]
 
 
-def revoke(federation, step):
+def revoke(federation, step, route=decide):
     governing(federation, step)
     mode = step.pick(["freeze", "remove"])
     participant = step.pick(it for it in expendable(federation) if it.signer
@@ -70,7 +90,7 @@ def revoke(federation, step):
         settle(federation, step)  # its node may have the only copy of an offline signer's change
         federation.unconfirmed.add(federation.north)
     federation.touched.add(participant)
-    outcome = decide(federation, step, "revoke", participant.id, f"--{mode}", "--reason", "test")
+    outcome = route(federation, step, "revoke", participant.id, f"--{mode}", "--reason", "test")
     if outcome == "done":
         federation.feed(participant).revoke(mode)
         participant.revoked_in_recovery |= participant in federation.unconfirmed
@@ -164,23 +184,23 @@ def take_down_locally(federation, step):
     return outcome
 
 
-def block(federation, step):
+def block(federation, step, route=decide):
     governing(federation, step)
     offers = {key: it for it in federation.participants.values()
               for key, versions in federation.feed(it).offers().items()
               if any(version and version.audience == PUBLIC for version in versions)}
     key = step.pick(offers)
     federation.touched.add(offers[key])
-    outcome = decide(federation, step, "takedown", offers[key].id, key, "--reason", "test")
+    outcome = route(federation, step, "takedown", offers[key].id, key, "--reason", "test")
     if outcome == "done":
         federation.model.blocked.add((offers[key].name, key))
     return outcome
 
 
-def lift_block(federation, step):
+def lift_block(federation, step, route=decide):
     governing(federation, step)
     name, key = step.pick(federation.model.blocked)
-    outcome = decide(federation, step, "takedown", federation.participants[name].id, key, "--lift")
+    outcome = route(federation, step, "takedown", federation.participants[name].id, key, "--lift")
     if outcome == "done":
         federation.model.lift_block(name, key)
     return outcome

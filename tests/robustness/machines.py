@@ -172,7 +172,8 @@ class Machine:
                 skipping = line.startswith("http:") or (skipping and line.startswith(" "))
                 kept += [] if skipping else [line]
         kept.append(f"http: {{listen: '{self.address}:{HTTP_PORT}', threads: {threads}, "
-                    "rate_per_second: 100000, sign_in: {offers: true, read: true}}\n")
+                    "rate_per_second: 100000, sign_in: {offers: true, read: true, "
+                    "review: true}}\n")
         self.site.write(f"{self.home}/fedcat.yaml", "\n".join(kept))
 
     def command_line(self, words):

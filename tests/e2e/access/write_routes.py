@@ -27,8 +27,20 @@ def new_token(name, *options):
 
 
 OWNER, PUBLISHER = new_token("owner", "--read"), token_of(FIRM)
+ADMIN = new_token("admin", "--read")
+assert fedcat("grant", "add", "admin", "--participant", FIRM, "--role", "admin").returncode == 0
 CALLERS = {"owner": OWNER, "publisher": PUBLISHER, "any": token_of(), "anonymous": None,
            "stranger": token_of(OTHER), "reader": new_token("reader", "--role", "reader")}
+
+
+def colleague(*roles):
+    """A token that the administrator has added."""
+    body = {"name": "Colleague", **dict.fromkeys(roles, True)}
+    return json.loads(request("POST", f"{ACCOUNT}/colleagues", body, ADMIN)[1])["token"]
+
+
+CALLERS |= {"owner colleague": colleague("publisher", "reader"), "admin": colleague("admin"),
+            "publisher colleague": colleague("publisher")}
 
 
 class Entry(NamedTuple):
@@ -98,6 +110,13 @@ SOURCES = "/v1/account/participants/{participant}/sources"
 # These take an audience or must refuse one, but change no entry in the caller's name.
 INDIRECT = {f"POST {SOURCES}", f"DELETE {SOURCES}/{{name}}", f"POST {SOURCES}/{{name}}/run",
             f"{SHEET}/preview", "POST /v1/deltas", "POST /v1/records"}
+REVIEW = "POST /v1/account/review/participants/{participant}"
+# Governors' decisions. Whoever may write to the feed cannot make them.
+DECISIONS = {f"{REVIEW}/{it}" for it in ("freeze", "remove", "entries/{entry}/takedown",
+                                         "entries/{entry}/lift")}
+COLLEAGUES = "/v1/account/participants/{participant}/colleagues"
+ACCESS = {f"POST {COLLEAGUES}", f"POST {COLLEAGUES}/{{user}}/token",
+          f"DELETE {COLLEAGUES}/{{user}}"}
 NO_ENTRY = {f"POST {it}" for it in (
     "/v1/validate", "/v1/applications", "/v1/applications/progress", "/v1/hosting/applications",
     "/v1/account/application", "/v1/account/review/{hash}/sign", "/v1/charter/drafts", "/v1/search",
@@ -111,7 +130,7 @@ NO_ENTRY = {f"POST {it}" for it in (
 
 def expected(name, caller, kind, audience):
     """The entry's new audience, "deleted" or "revoked"; None if nothing may change."""
-    route = ROUTES[name]
+    route, caller = ROUTES[name], caller.removesuffix(" colleague")
     if caller not in ("owner", "publisher", "any") or kind not in route.finds.split():
         return None
     if kind == "encrypted":
@@ -200,7 +219,21 @@ class Writes(unittest.TestCase):
         self.assertEqual({f"{method.upper()} {path}"
                           for path, methods in get("/v1/openapi.json")["paths"].items()
                           for method in methods if method in ("post", "put", "delete", "patch")},
-                         set(ROUTES) | INDIRECT | NO_ENTRY)
+                         set(ROUTES) | INDIRECT | DECISIONS | ACCESS | NO_ENTRY)
+
+    def test_publishing_gives_no_say_over_access_or_decisions(self):
+        """An administrator without other roles can neither give herself one nor take a token."""
+        entry = self.prepare("public", credential)
+        owner = json.loads(request("GET", "/v1/session", token=OWNER)[1])["user"]
+        before = version(), fedcat("grant", "list").stdout, get("/v1/status")["digest"]
+        for name, (caller, token) in itertools.product(DECISIONS | ACCESS, CALLERS.items()):
+            method, path = name.format(participant=FIRM, entry=entry.key_hash, user=owner).split()
+            body = {"name": "x", "publisher": True} if path.endswith("colleagues") else None
+            if (caller, method) != ("admin", "DELETE"):
+                self.assertEqual(request(method, path, body, token)[0], 403 if token else 401,
+                                 (name, caller))
+        self.assertEqual((version(), fedcat("grant", "list").stdout, get("/v1/status")["digest"]),
+                         before)
 
     def test_routes_callers_entries_and_audiences(self):
         """A request has the one effect that the manual gives it, or none."""

@@ -6,7 +6,7 @@ here=$(dirname "$0")/..
 
 found solo
 stop solo
-sed -i 's/^http:.*/&\n  sign_in: {offers: true, source_networks: [127.0.0.0\/8]}/' "$SCRATCH/solo/fedcat.yaml"
+sed -i 's/^http:.*/&\n  sign_in: {offers: true, review: true, source_networks: [127.0.0.0\/8]}/' "$SCRATCH/solo/fedcat.yaml"
 start solo
 printf 'name,country,url\nFirm 0,FR,https://f0.example\nFirm 1,FR,https://f1.example\n' >"$SCRATCH/firms.csv"
 fc solo host "$SCRATCH/firms.csv" -o "$SCRATCH/firms.fcr" >/dev/null
