@@ -47,7 +47,7 @@ struct fc_sheet_statement *fc_sheet_label(const struct fc_sheet_node *node)
     return found && !found->node ? found : NULL;
 }
 
-static const char *keep(struct fc_sheet_model *model, struct fc_buf *text)
+const char *fc_sheet_keep(struct fc_sheet_model *model, struct fc_buf *text)
 {
     const char *kept = fc_sheet_copy(model, fc_buf_span(text));
     if (text->failed)
@@ -60,7 +60,7 @@ static const char *normalised(struct fc_sheet_model *model, struct fc_span text)
 {
     struct fc_buf normal = {0};
     fc_cell_normalise(text, &normal);
-    return keep(model, &normal);
+    return fc_sheet_keep(model, &normal);
 }
 
 /* The name that a code list has for an IRI or a text; NULL. */
@@ -144,7 +144,7 @@ static const char *next_quoted(struct fc_sheet_model *model, struct fc_sheet_ite
     }
     items->at = at + 1 + (at[1] != '\0');
     const char *item = normalised(model, fc_buf_span(&text));
-    (void)keep(model, &text);
+    (void)fc_sheet_keep(model, &text);
     return item;
 }
 
@@ -169,8 +169,8 @@ const char *fc_sheet_next_item(struct fc_sheet_model *model, struct fc_sheet_ite
     return item && item[0] ? item : NULL;
 }
 
-static void append_item(struct fc_sheet_model *model, enum fc_sheet_field_id field,
-                        const char *item, struct fc_buf *text)
+void fc_sheet_append_item(struct fc_sheet_model *model, enum fc_sheet_field_id field,
+                          const char *item, struct fc_buf *text)
 {
     struct fc_sheet_items alone = fc_sheet_items(field, item);
     const char *first = fc_sheet_next_item(model, &alone);
@@ -199,13 +199,13 @@ const char *fc_sheet_shown(struct fc_sheet_model *model, const struct fc_sheet_n
         const char *item =
             fc_sheet_in_language(id, each, language) ? fc_sheet_shown_value(model, id, each) : "";
         if (item[0])
-            append_item(model, id, item, &text);
+            fc_sheet_append_item(model, id, item, &text);
     }
     if (text.len > FC_SHEET_SHOWN_BYTES) {
         text.len = fc_utf8_fit(fc_buf_span(&text), FC_SHEET_SHOWN_BYTES);
         fc_buf_append(&text, FC_SHEET_CUT_MARK, strlen(FC_SHEET_CUT_MARK));
     }
-    return keep(model, &text);
+    return fc_sheet_keep(model, &text);
 }
 
 struct showing {

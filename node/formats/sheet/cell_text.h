@@ -51,5 +51,9 @@ struct fc_sheet_items {
 };
 struct fc_sheet_items fc_sheet_items(enum fc_sheet_field_id field, const char *text);
 const char *fc_sheet_next_item(struct fc_sheet_model *model, struct fc_sheet_items *items);
+void fc_sheet_append_item(struct fc_sheet_model *model, enum fc_sheet_field_id field,
+                          const char *item, struct fc_buf *text);
+/* Moves the text into the model. */
+const char *fc_sheet_keep(struct fc_sheet_model *model, struct fc_buf *text);
 
 #endif

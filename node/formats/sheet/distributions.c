@@ -134,8 +134,9 @@ static void patch_file(struct fc_sheet_reading *reading, const struct file *file
     if (!file->is_new || fc_sheet_cells_of(reading, file->row, FC_COL_ACCESS_URL) ||
         fc_sheet_cells_of(reading, file->row, FC_COL_DOWNLOAD_URL))
         return;
-    fc_sheet_report(reading, &(struct fc_sheet_cell){.row = file->row->index}, "missing_value",
-                    true,
+    fc_sheet_report(reading,
+                    &(struct fc_sheet_cell){.row = file->row->index, .field = FC_COL_ACCESS_URL},
+                    "missing_value", true,
                     "the file has no download or access URL, which DCAT-AP requires: add one");
 }
 

@@ -6,12 +6,14 @@
 #include "node/formats/sheet/reading.h"
 #include "node/formats/table/writer.h"
 #include "store/util/append.h"
+#include "store/util/json/json.h"
 #include "store/util/list.h"
 
 enum { END_OF_ROW = 0xffff, END_OF_ENTRY = 0xfffe };
 
 struct fc_sheet_export {
     struct fc_sheet_model model;
+    struct fc_sheet_locale locale;
     /* The first FC_COLS slots are the fields without a language. */
     struct fc_sheet_slot slots[FC_SHEET_SLOTS_MAX];
     bool filled[FC_SHEET_SLOTS_MAX];
@@ -44,6 +46,11 @@ void fc_sheet_export_destroy(struct fc_sheet_export *export)
     free(export);
 }
 
+void fc_sheet_export_set_locale(struct fc_sheet_export *export, struct fc_sheet_locale locale)
+{
+    export->locale = locale;
+}
+
 static void put(struct fc_sheet_export *export, size_t slot, const char *text)
 {
     const uint16_t number = (uint16_t)slot;
@@ -69,7 +76,7 @@ static void put_text(struct fc_sheet_export *export, const struct fc_sheet_text 
         slots[export->slot_count++].field = cell->field;
         memcpy(slots[i].language, cell->language, strlen(cell->language) + 1);
     }
-    put(export, i, cell->text);
+    put(export, i, fc_sheet_to_local(&export->model, &export->locale, cell->field, cell->text));
 }
 
 enum fc_err fc_sheet_export_add(struct fc_sheet_export *export, const struct fc_hash *participant,
@@ -190,7 +197,7 @@ enum fc_err fc_sheet_export_write(struct fc_sheet_export *export, enum fc_sheet_
         return FC_E_ARG;
     /* Excel expects semicolons where numbers have a decimal comma. */
     if (format == FC_SHEET_CSV)
-        writer.separator = strstr("en ga mt", fc_heading_language_tag(number)) ? ',' : ';';
+        writer.separator = fc_local_has_decimal_comma(fc_heading_language_tag(number)) ? ';' : ',';
     size_t count = choose_columns(export, order);
     if (write_headings(export, order, count, number, &writer) != FC_OK)
         return FC_E_NOMEM;
@@ -212,4 +219,25 @@ enum fc_err fc_sheet_template(enum fc_sheet_format format, const char *language,
         err = fc_sheet_export_write(export, format, language, out);
     fc_sheet_export_destroy(export);
     return err;
+}
+
+void fc_sheet_columns_json(struct fc_json *json, const struct fc_sheet_locale *locale)
+{
+    const int language = fc_heading_language(locale->language);
+    char heading[FC_HEADING_BYTES];
+    fc_json_array(json, "columns");
+    for (enum fc_sheet_field_id id = 0; id < FC_COL_TOKEN; id++) {
+        const struct fc_sheet_field *field = &fc_sheet_fields[id];
+        const struct fc_sheet_property *via = fc_sheet_is_file_field(id) || id == FC_COL_LICENCE
+                                                  ? &fc_sheet_distribution
+                                                  : field->via;
+        fc_json_object(json, NULL);
+        fc_json_text(json, "heading", fc_heading_write(id, language, "", heading));
+        fc_json_text(json, "property", field->property.iri);
+        fc_json_text(json, "aliases", field->property.aliases);
+        fc_json_text(json, "via", via ? via->iri : NULL);
+        fc_json_text(json, "class", via ? via->range : NULL);
+        fc_json_end(json);
+    }
+    fc_json_end(json);
 }

@@ -14,6 +14,11 @@ bool fc_local_date(const char *text, bool month_first, const char *language,
 /* The datatype of what fc_local_date wrote. */
 const char *fc_local_date_type(const char *date);
 
+/* Whether one of the EU's languages, such as "de", writes 12,5 for 12.5. */
+static inline bool fc_local_has_decimal_comma(const char *language)
+{
+    return !strstr("en ga mt", language);
+}
 /* Writes a number of bytes. `unit`, such as "MB", applies if the text has none. */
 bool fc_local_bytes(const char *text, bool decimal_comma, const char *unit,
                     char out[FC_LOCAL_BYTES]);

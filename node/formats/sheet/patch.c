@@ -143,6 +143,10 @@ static struct value *read_item(struct patch *patch, const struct fc_sheet_cell *
 {
     struct fc_sheet_model *model = &patch->reading->model;
     struct value *value = want(patch, item);
+    /* An export's 1,125 would be ambiguous on its own. */
+    if (!value && patch->field == FC_COL_PRICE &&
+        fc_local_has_decimal_comma(fc_sheet_layout_of(patch->reading, cell->row)->language))
+        value = want(patch, fc_sheet_from_local(model, patch->field, item));
     if (value)
         return value;
     struct fc_sheet_statement *parsed = fc_sheet_alloc(model, sizeof *parsed);

@@ -47,8 +47,9 @@ struct fc_sheet_cell {                    /* not empty */
     size_t row;                           /* in the workbook's rows */
     const char *text, *link;
     enum fc_cell_kind kind;
-    uint8_t unit;          /* as in struct fc_cell */
-    const char *published; /* in a report: the entry's value, to compare with; or NULL */
+    uint8_t unit;                 /* as in struct fc_cell */
+    const char *published;        /* in a report: the entry's value, to compare with; or NULL */
+    enum fc_sheet_field_id field; /* in a report: what it is about if the column is missing */
 };
 struct fc_sheet_row {
     size_t index;
@@ -103,7 +104,7 @@ static inline struct fc_sheet_cell fc_sheet_cell_at(struct fc_sheet_reading *rea
                                                     enum fc_sheet_field_id field)
 {
     const struct fc_sheet_layout *layout = fc_sheet_layout_of(reading, row);
-    struct fc_sheet_cell place = {.row = row};
+    struct fc_sheet_cell place = {.row = row, .field = field};
     for (size_t i = 0; i < layout->column_count && !place.column; i++)
         if (layout->columns[i].used && layout->columns[i].about.field == field)
             place.column = &layout->columns[i];
@@ -160,6 +161,12 @@ void fc_sheet_note_change(struct fc_sheet_reading *reading, const char *heading)
 bool fc_sheet_parse(struct fc_sheet_reading *reading, enum fc_sheet_field_id field,
                     const struct fc_sheet_cell *cell, const char *item,
                     struct fc_sheet_statement *value);
+/* Translates the text of a cell that shows an entry, unless it would then be read differently. */
+const char *fc_sheet_to_local(struct fc_sheet_model *model, const struct fc_sheet_locale *locale,
+                              enum fc_sheet_field_id field, const char *text);
+/* The reverse, for one item in any language. */
+const char *fc_sheet_from_local(struct fc_sheet_model *model, enum fc_sheet_field_id field,
+                                const char *item);
 /* Parses a date or number in both ways; returns a bit for each that is valid. */
 unsigned fc_sheet_readings(const struct fc_heading *column, const char *language, const char *text,
                            char out[2][FC_LOCAL_BYTES]);

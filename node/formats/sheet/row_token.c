@@ -11,6 +11,7 @@
 #include "node/formats/sheet/reading.h"
 #include "store/util/append.h"
 #include "store/util/crypto.h"
+#include "store/util/json/json.h"
 #include "store/util/quick_hash.h"
 
 enum {
@@ -64,20 +65,27 @@ static void add_hash(struct digest *digest, uint16_t column, uint32_t hash)
     digest->columns[i].hash = (digest->columns[i].hash + hash) & HASH_MASK;
 }
 
+static uint32_t hash_of(const struct digest *digest, uint16_t column)
+{
+    const size_t i = index_of(digest, column);
+    return i < digest->count ? digest->columns[i].hash : 0;
+}
+
 static bool differ(const struct digest *a, const struct digest *b, uint16_t column)
 {
-    const size_t i = index_of(a, column), j = index_of(b, column);
-    return (i < a->count ? a->columns[i].hash : 0) != (j < b->count ? b->columns[j].hash : 0);
+    return hash_of(a, column) != hash_of(b, column);
 }
 
 static uint32_t hash_cell(struct fc_sheet_model *model, enum fc_sheet_field_id field,
-                          const struct fc_sheet_column *column, const char *text)
+                          const struct fc_sheet_column *column, const char *text, bool local)
 {
     struct fc_sheet_items items = fc_sheet_items(field, text);
     char normal[FC_LOCAL_BYTES];
     uint32_t sum = 0;
     for (const char *item; (item = fc_sheet_next_item(model, &items));)
-        sum += short_hash(fc_span_str(fc_sheet_normal(field, column, item, normal)));
+        sum += short_hash(fc_span_str(
+            local ? fc_sheet_normal(field, NULL, fc_sheet_from_local(model, field, item), normal)
+                  : fc_sheet_normal(field, column, item, normal)));
     return sum;
 }
 
@@ -85,7 +93,7 @@ static void digest_entry(struct fc_sheet_model *model, const struct fc_sheet_tex
                          struct digest *digest)
 {
     for (uint32_t file = 0; cell; cell = cell->next) {
-        const uint32_t hash = hash_cell(model, cell->field, NULL, cell->text);
+        const uint32_t hash = hash_cell(model, cell->field, NULL, cell->text, false);
         add_hash(digest, column_number(cell->field, cell->language), hash);
         file += fc_sheet_is_file_field(cell->field) || cell->field == FC_COL_LICENCE ? hash : 0;
         if (cell->next && cell->next->row == cell->row)
@@ -98,22 +106,25 @@ static void digest_entry(struct fc_sheet_model *model, const struct fc_sheet_tex
     }
 }
 
-/* A column that the sheet lacks counts as it was exported. */
+/* A column that the sheet lacks counts as it was exported, and so does a translation of it. */
 static void digest_rows(struct fc_sheet_reading *reading, const struct digest *exported,
                         struct digest *digest)
 {
     for (size_t i = 0; i < reading->slot_count; i++) {
         const struct fc_sheet_slot *slot = &reading->slots[i];
         const bool by_row = fc_sheet_is_file_field(slot->field) || slot->field == FC_COL_LICENCE;
-        uint32_t sum = 0;
+        const uint16_t column = column_number(slot->field, slot->language);
+        uint32_t sums[2] = {0};
         if (!reading->merged.present[i] || slot->field == FC_COL_ID || slot->field == FC_COL_TOKEN)
             continue;
         for (size_t row = 0; row < (by_row ? reading->row_count : 1); row++)
             for (const struct fc_sheet_cell *cell = by_row ? reading->rows[row].cells[i]
                                                            : reading->merged.cells[i];
                  cell; cell = cell->next)
-                sum += hash_cell(&reading->model, slot->field, cell->column, cell->text);
-        add_hash(digest, column_number(slot->field, slot->language), sum);
+                for (int local = 0; local < 2; local++)
+                    sums[local] +=
+                        hash_cell(&reading->model, slot->field, cell->column, cell->text, local);
+        add_hash(digest, column, sums[(sums[1] & HASH_MASK) == hash_of(exported, column)]);
     }
     for (size_t i = 0; i < exported->count; i++)
         if (index_of(digest, exported->columns[i].column) == digest->count)
@@ -213,20 +224,60 @@ struct comparison {
 };
 
 /* The column's cells, or with WHOLE_FILES those of all columns for files. */
-static const char *join(struct fc_sheet_model *model, const struct fc_sheet_text *cell,
-                        uint16_t column)
+static const char *join(struct fc_sheet_model *model, const struct fc_sheet_locale *locale,
+                        const struct fc_sheet_text *cell, uint16_t column)
 {
     struct fc_buf text = {0};
-    for (; cell; cell = cell->next) {
+    for (; cell && text.len <= FC_SHEET_SHOWN_BYTES; cell = cell->next) {
         if (column == WHOLE_FILES ? !fc_sheet_is_file_field(cell->field)
                                   : column_number(cell->field, cell->language) != column)
             continue;
         fc_buf_text(&text, text.len > 0 ? "; " : "");
-        fc_buf_text(&text, cell->text);
+        fc_buf_text(&text, fc_sheet_to_local(model, locale, cell->field, cell->text));
     }
-    const char *joined = fc_sheet_copy(model, fc_buf_span(&text));
-    fc_buf_finish(&text);
-    return joined;
+    return fc_sheet_keep(model, &text);
+}
+
+enum fc_err fc_sheet_differences_json(struct fc_json *json, const char *key,
+                                      const struct fc_span versions[2],
+                                      const struct fc_sheet_locale *locale)
+{
+    struct fc_sheet_model models[2] = {0};
+    const struct fc_sheet_text *texts[2];
+    struct digest digests[2] = {0}, seen = {0};
+    char heading[FC_HEADING_BYTES];
+    for (size_t i = 0; i < 2; i++) {
+        fc_sheet_model_load(&models[i], key, &versions[i]);
+        texts[i] = fc_sheet_show_entry(&models[i]);
+        digest_entry(&models[i], texts[i], &digests[i]);
+    }
+    fc_json_array(json, "differences");
+    for (size_t i = 0; i < 2; i++) {
+        for (const struct fc_sheet_text *cell = texts[i]; cell; cell = cell->next) {
+            const uint16_t column = column_number(cell->field, cell->language);
+            const size_t count = seen.count;
+            add_hash(&seen, column, 0);
+            if (seen.count == count)
+                continue;
+            const char *before = join(models, locale, texts[0], column);
+            const char *after = join(models, locale, texts[1], column);
+            /* The hashes ignore the order of a list, but also the difference of 1.1 and 1.10. */
+            if (!differ(&digests[0], &digests[1], column) && strlen(before) == strlen(after))
+                continue;
+            fc_heading_write(cell->field, fc_heading_language(locale->language), cell->language,
+                             heading);
+            fc_json_object(json, NULL);
+            fc_json_text(json, "heading", heading);
+            fc_json_text(json, "before", before);
+            fc_json_text(json, "after", after);
+            fc_json_end(json);
+        }
+    }
+    fc_json_end(json);
+    const enum fc_err err = models[0].err != FC_OK ? models[0].err : models[1].err;
+    fc_sheet_model_finish(&models[0]);
+    fc_sheet_model_finish(&models[1]);
+    return err;
 }
 
 static void report_conflict(struct fc_sheet_reading *reading, const struct comparison *comparison,
@@ -234,10 +285,11 @@ static void report_conflict(struct fc_sheet_reading *reading, const struct compa
 {
     enum { CONTEXT_BYTES = 60 };
     const struct fc_sheet_layout *layout = fc_sheet_layout_of(reading, reading->merged.index);
-    struct fc_sheet_cell place = {.row = reading->merged.index,
-                                  .text = join(&reading->model, comparison->result_texts, column),
-                                  .published =
-                                      join(&reading->model, comparison->current_texts, column)};
+    const struct fc_sheet_locale *locale = &reading->options->locale;
+    struct fc_sheet_cell place = {
+        .row = reading->merged.index,
+        .text = join(&reading->model, locale, comparison->result_texts, column),
+        .published = join(&reading->model, locale, comparison->current_texts, column)};
     for (size_t i = 0; i < layout->column_count && column != WHOLE_FILES; i++)
         if (layout->columns[i].used &&
             column_number(layout->columns[i].about.field, layout->columns[i].about.tag) == column)

@@ -9,6 +9,13 @@ struct fc_hash;
 enum fc_sheet_dates { FC_SHEET_DATES_DETECT, FC_SHEET_DAY_FIRST, FC_SHEET_MONTH_FIRST };
 enum fc_sheet_decimal { FC_SHEET_DECIMAL_DETECT, FC_SHEET_DECIMAL_POINT, FC_SHEET_DECIMAL_COMMA };
 
+/* The language in which values are shown. Exports and options may leave it zero, for English. */
+struct fc_sheet_locale {
+    const char *language; /* one of the EU's, such as "de" */
+    /* The name of a code in the group "kind", "theme", "countries" or "languages"; or NULL. */
+    const char *(*name)(const char *language, const char *group, const char *code);
+};
+
 struct fc_sheet_options {  /* all zero: detect everything */
     const char *base;      /* prefix of the keys that are made from identifiers and titles */
     const char *publisher; /* name of the publisher of new offers whose row names none */
@@ -19,6 +26,7 @@ struct fc_sheet_options {  /* all zero: detect everything */
     enum fc_sheet_decimal decimal;
     const struct fc_hash *participant; /* whose export tokens count; NULL: nobody's */
     bool force; /* import an export's rows even if their entries have changed since */
+    struct fc_sheet_locale locale; /* of the values in a conflict */
 };
 /* Writes the usual `base` for a participant, so that an upload and `fedcat import` give the same
  * keys. Returns `out`. */
@@ -72,6 +80,12 @@ FC_MUST_USE enum fc_err fc_sheet_read(struct fc_span bytes, const struct fc_shee
                                       const struct fc_sheet_sink *sink);
 /* Whether a document was created from a row, so that a sheet without that row may delete it. */
 bool fc_sheet_made(struct fc_span document);
+/* Writes "differences": the columns in which two versions of an entry differ. FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_sheet_differences_json(struct fc_json *json, const char *key,
+                                                  const struct fc_span versions[2],
+                                                  const struct fc_sheet_locale *locale);
+/* Writes "columns": the template's headings, and the properties that they stand for. */
+void fc_sheet_columns_json(struct fc_json *json, const struct fc_sheet_locale *locale);
 
 enum fc_sheet_format { FC_SHEET_CSV, FC_SHEET_XLSX };
 /* Appends an empty sheet with headings in one of the EU's 24 languages ("pl"; NULL: English).
@@ -83,6 +97,8 @@ FC_MUST_USE enum fc_err fc_sheet_template(enum fc_sheet_format format, const cha
 struct fc_sheet_export;
 FC_MUST_USE enum fc_err fc_sheet_export_create(struct fc_sheet_export **export);
 void fc_sheet_export_destroy(struct fc_sheet_export *export); /* NULL is fine */
+/* Entries that are added after this call get local names and numbers. */
+void fc_sheet_export_set_locale(struct fc_sheet_export *export, struct fc_sheet_locale locale);
 /* `version` is the entry's. FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_sheet_export_add(struct fc_sheet_export *export,
                                             const struct fc_hash *participant, const char *key,

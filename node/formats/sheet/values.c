@@ -7,12 +7,22 @@
 #include "store/model/document/country.h"
 #include "store/model/document/text.h"
 #include "store/rdf/graph/names.h"
+#include "store/util/append.h"
 #include "store/util/ascii.h"
 #include "store/util/date.h"
 #include "store/util/text/theme.h"
+#include "store/util/text/value_name.h"
 
 #define PREFERRED_LABEL "http://www.w3.org/2004/02/skos/core#prefLabel"
 #define LABEL           "http://www.w3.org/2000/01/rdf-schema#label"
+
+/* The names are between bars, and the one for exports is first. */
+static const struct {
+    const char *language, *code, *names;
+} code_names[] = {
+#include "code_names.inc"
+};
+enum { CODE_NAMES = sizeof code_names / sizeof code_names[0] };
 
 unsigned fc_sheet_readings(const struct fc_heading *column, const char *language, const char *text,
                            char out[2][FC_LOCAL_BYTES])
@@ -98,7 +108,7 @@ static const char *read_local(struct fc_sheet_reading *reading, const struct fc_
 static const char *joined(struct fc_sheet_model *model, const char *start, const char *rest)
 {
     struct fc_buf iri = {0};
-    fc_buf_append(&iri, start, strlen(start));
+    fc_buf_text(&iri, start);
     for (const uint8_t *at = (const uint8_t *)rest; *at; at++) {
         char escape[4];
         if (*at <= ' ' || *at == 0x7f || strchr("<>\"{}|\\^`", *at))
@@ -106,11 +116,7 @@ static const char *joined(struct fc_sheet_model *model, const char *start, const
         else
             fc_buf_append(&iri, at, 1);
     }
-    const char *kept = fc_sheet_copy(model, fc_buf_span(&iri));
-    if (iri.failed)
-        model->err = FC_E_NOMEM;
-    fc_buf_finish(&iri);
-    return kept;
+    return fc_sheet_keep(model, &iri);
 }
 
 /* NULL if the text is not a URL. */
@@ -154,13 +160,26 @@ static const char *read_address(struct fc_sheet_reading *reading, const struct f
     return iri;
 }
 
+static const struct fc_code *find_code(enum fc_code_list list, const char *item)
+{
+    const struct fc_code *code = fc_code_find(list, fc_span_str(item));
+    char name[FC_HEADING_BYTES];
+    if (code || list == FC_CODES_LICENSE || list == FC_CODES_FORMAT)
+        return code;
+    (void)snprintf(name, sizeof name, "|%s|", item);
+    for (size_t i = 0; i < CODE_NAMES && !code; i++)
+        if (strcasestr(code_names[i].names, name))
+            code = fc_code_find(list, fc_span_str(code_names[i].code));
+    return code;
+}
+
 /* The IRI that a list has for a name or code, or NULL. Sets `*name` if the list has it at all. */
 static const char *listed_iri(struct fc_sheet_model *model, const struct fc_sheet_field *field,
                               const char *item, const char **name)
 {
     struct fc_span text = fc_span_str(item);
     if (field->type == FC_VALUE_CODE) {
-        const struct fc_code *code = fc_code_find(field->codes, text);
+        const struct fc_code *code = find_code(field->codes, item);
         *name = code ? code->name : NULL;
         return code ? code->iri : NULL;
     }
@@ -180,6 +199,78 @@ static const char *listed_iri(struct fc_sheet_model *model, const struct fc_shee
     const char *country = is_code ? fc_country_find(text) : fc_country_named(text);
     const char *alpha3 = country ? fc_country_alpha3(country) : NULL;
     return alpha3 ? joined(model, FC_SHEET_COUNTRIES, alpha3) : NULL;
+}
+
+static const char *with_decimal_mark(struct fc_sheet_model *model, const char *item, char mark)
+{
+    char text[FC_LOCAL_BYTES];
+    double value;
+    if (!fc_local_number(item, &value, NULL) || !strpbrk(item, ".,"))
+        return item;
+    (void)snprintf(text, sizeof text, "%s", item);
+    text[strcspn(text, ".,")] = mark;
+    return fc_sheet_copy(model, fc_span_str(text));
+}
+
+const char *fc_sheet_from_local(struct fc_sheet_model *model, enum fc_sheet_field_id field,
+                                const char *item)
+{
+    const char *kind = field == FC_COL_TYPE ? fc_kind_named(fc_span_str(item)) : NULL;
+    if (kind)
+        return strcmp(kind, "dataset") == 0   ? "Dataset"
+               : strcmp(kind, "service") == 0 ? "Service"
+                                              : item;
+    if (field == FC_COL_PRICE)
+        return with_decimal_mark(model, item, '.');
+    const char *name = NULL, *iri = listed_iri(model, &fc_sheet_fields[field], item, &name);
+    name = iri && !name ? fc_country_find(fc_span_str(iri)) : name;
+    return name ? name : item;
+}
+
+/* NULL: it has no other name. */
+static const char *local_item(struct fc_sheet_model *model, const struct fc_sheet_locale *locale,
+                              enum fc_sheet_field_id id, const char *item)
+{
+    const struct fc_sheet_field *field = &fc_sheet_fields[id];
+    const char *language = locale->language, *name = NULL;
+    const char *iri = listed_iri(model, field, item, &name);
+    if (id == FC_COL_PRICE && fc_local_has_decimal_comma(language))
+        return with_decimal_mark(model, item, ',');
+    if (id == FC_COL_TYPE && strcmp(item, "API") != 0)
+        return locale->name(language, "kind", fc_kind_named(fc_span_str(item)));
+    if (iri && id == FC_COL_THEME)
+        return locale->name(language, "theme", fc_iri_local(iri));
+    if (iri && id == FC_COL_PLACE)
+        return locale->name(language, "countries", item);
+    const struct fc_code *code = name ? find_code(field->codes, name) : NULL;
+    if (code && id == FC_COL_LANGUAGE)
+        return locale->name(language, "languages", code->code);
+    for (size_t i = 0; code && i < CODE_NAMES; i++) {
+        const char *first = code_names[i].names + 1;
+        if (strcmp(code_names[i].code, code->code) == 0 &&
+            strcmp(code_names[i].language, language) == 0)
+            return fc_sheet_copy(model, fc_span(first, strcspn(first, "|")));
+    }
+    return NULL;
+}
+
+const char *fc_sheet_to_local(struct fc_sheet_model *model, const struct fc_sheet_locale *locale,
+                              enum fc_sheet_field_id field, const char *text)
+{
+    if (!locale->language || strcmp(locale->language, "en") == 0 ||
+        strlen(text) > FC_SHEET_SHOWN_BYTES / 2)
+        return text;
+    struct fc_sheet_items items = fc_sheet_items(field, text);
+    struct fc_buf local = {0};
+    bool any = false, reversible = true;
+    for (const char *item; reversible && (item = fc_sheet_next_item(model, &items));) {
+        const char *name = local_item(model, locale, field, item);
+        reversible = strcmp(fc_sheet_from_local(model, field, name ? name : item), item) == 0;
+        any = any || name;
+        fc_sheet_append_item(model, field, name ? name : item, &local);
+    }
+    const char *translated = fc_sheet_keep(model, &local);
+    return any && reversible ? translated : text;
 }
 
 static struct fc_sheet_node *read_named(struct fc_sheet_reading *reading,

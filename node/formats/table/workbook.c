@@ -110,4 +110,6 @@ void fc_sheet_problem_json(struct fc_json *json, const struct fc_sheet_problem *
     fc_json_text(json, "published", problem->published);
     fc_json_text(json, "message", problem->message);
     fc_json_uint(json, "more_rows", problem->more_rows);
+    if (problem->property)
+        fc_json_text(json, "property", problem->property);
 }

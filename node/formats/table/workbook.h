@@ -27,6 +27,7 @@ struct fc_sheet_problem { /* borrowed for the call */
     const char *published; /* the entry's value that it is compared with; or "" */
     uint32_t more_rows;    /* later rows that a warning also applies to; the message counts them */
     bool note;             /* a warning that needs no remedy, such as one about a title row */
+    const char *property;  /* the IRI of what the column holds, or would hold; may be NULL */
 };
 /* Writes the problem's members into an open object. */
 struct fc_json;

@@ -1,6 +1,7 @@
 #include "node/formats/table/writer.h"
 
 #include "node/formats/table/zip_package.h"
+#include "store/util/append.h"
 
 #define XML       "<?xml version=\"1.0\" encoding=\"UTF-8\" standalone=\"yes\"?>\n"
 #define SCHEMAS   "http://schemas.openxmlformats.org/"
@@ -43,11 +44,6 @@ static const char worksheet_start[] =
     XML "<worksheet " MAIN "><sheetViews><sheetView workbookViewId=\"0\"><pane ySplit=\"1\" "
         "topLeftCell=\"A2\" activePane=\"bottomLeft\" state=\"frozen\"/></sheetView></sheetViews>";
 
-static void put(struct fc_buf *out, const char *text)
-{
-    fc_buf_append(out, text, strlen(text));
-}
-
 void fc_table_writer_column(struct fc_table_writer *writer, unsigned width, bool text)
 {
     const uint8_t column[2] = {(uint8_t)width, text};
@@ -82,9 +78,9 @@ static void put_xml_text(struct fc_buf *out, const char *text)
         }
         if (point) {
             (void)snprintf(escape, sizeof escape, "_x%04X_", point);
-            put(out, escape);
+            fc_buf_text(out, escape);
         } else if (*at == '<' || *at == '>' || *at == '&') {
-            put(out, *at == '<' ? "&lt;" : *at == '>' ? "&gt;" : "&amp;");
+            fc_buf_text(out, *at == '<' ? "&lt;" : *at == '>' ? "&gt;" : "&amp;");
         } else {
             fc_buf_append(out, at, 1);
         }
@@ -95,34 +91,34 @@ static void put_xlsx_row(struct fc_table_writer *writer, const char *const *cell
 {
     char tag[128], name[FC_COLUMN_NAME_BYTES];
     (void)snprintf(tag, sizeof tag, "<row r=\"%zu\">", writer->rows);
-    put(&writer->body, tag);
+    fc_buf_text(&writer->body, tag);
     for (size_t i = 0; i < count; i++) {
         if (!cells[i] || !cells[i][0])
             continue;
         (void)snprintf(tag, sizeof tag, "<c r=\"%s%zu\" s=\"%d\" t=\"inlineStr\"><is><t%s>",
                        fc_column_name(i, name), writer->rows, writer->rows == 1 ? 2 : 1,
                        strchr(cells[i], '\n') ? " xml:space=\"preserve\"" : "");
-        put(&writer->body, tag);
+        fc_buf_text(&writer->body, tag);
         fc_buf_append(&writer->body, "'", cells[i][0] == '\'' && fc_cell_is_formula(cells[i]));
         put_xml_text(&writer->body, cells[i]);
-        put(&writer->body, "</t></is></c>");
+        fc_buf_text(&writer->body, "</t></is></c>");
     }
-    put(&writer->body, "</row>");
+    fc_buf_text(&writer->body, "</row>");
 }
 
 static void begin_worksheet(struct fc_table_writer *writer)
 {
     char tag[128];
-    put(&writer->body, worksheet_start);
+    fc_buf_text(&writer->body, worksheet_start);
     for (size_t i = 0; i < writer->columns.len / 2; i++) {
         (void)snprintf(
             tag, sizeof tag,
             "%s<col min=\"%zu\" max=\"%zu\" width=\"%d\" style=\"%d\" customWidth=\"1\"/>",
             i == 0 ? "<cols>" : "", i + 1, i + 1, writer->columns.data[2 * i],
             writer->columns.data[2 * i + 1]);
-        put(&writer->body, tag);
+        fc_buf_text(&writer->body, tag);
     }
-    put(&writer->body, writer->columns.len > 0 ? "</cols><sheetData>" : "<sheetData>");
+    fc_buf_text(&writer->body, writer->columns.len > 0 ? "</cols><sheetData>" : "<sheetData>");
 }
 
 void fc_table_writer_row(struct fc_table_writer *writer, const char *const *cells, size_t count)
@@ -134,18 +130,18 @@ void fc_table_writer_row(struct fc_table_writer *writer, const char *const *cell
         return;
     }
     if (writer->rows == 1)
-        put(&writer->body, "\xef\xbb\xbf"); /* Excel needs it to read UTF-8 */
+        fc_buf_text(&writer->body, "\xef\xbb\xbf"); /* Excel needs it to read UTF-8 */
     for (size_t i = 0; i < count; i++) {
         fc_buf_append(&writer->body, &writer->separator, i > 0);
         put_csv_cell(&writer->body, cells[i] ? cells[i] : "");
     }
-    put(&writer->body, "\r\n");
+    fc_buf_text(&writer->body, "\r\n");
 }
 
 enum fc_err fc_table_writer_end(struct fc_table_writer *writer, size_t columns, struct fc_buf *out)
 {
     if (!writer->separator)
-        put(&writer->body, "</sheetData></worksheet>");
+        fc_buf_text(&writer->body, "</sheetData></worksheet>");
     const struct fc_package_part parts[] = {
         {"[Content_Types].xml", fc_span_str(content_types)},
         {"_rels/.rels", fc_span_str(package_relations)},

@@ -6,6 +6,7 @@
 #include <stdlib.h>
 
 #include "store/model/codes/codes.h"
+#include "store/model/document/country.h"
 #include "store/util/text/theme.h"
 
 #define DCT     "http://purl.org/dc/terms/"
@@ -141,6 +142,17 @@ static void themes_json(struct fc_json *json)
     }
 }
 
+/* With these, the form can take a place by name. */
+static void countries_json(struct fc_json *json)
+{
+    fc_json_object(json, "countries");
+    for (char code[] = "AA"; code[0] <= 'Z'; code[0]++)
+        for (code[1] = 'A'; code[1] <= 'Z'; code[1]++)
+            if (fc_country_alpha3(code))
+                fc_json_text(json, code, fc_country_alpha3(code));
+    fc_json_end(json);
+}
+
 static bool code_list_json(struct fc_json *json, const struct fc_shacl_field *field)
 {
     enum { THEMES = -1 };
@@ -149,6 +161,7 @@ static bool code_list_json(struct fc_json *json, const struct fc_shacl_field *fi
         int list;
     } lists[] = {
         {DCT "license", "license", FC_CODES_LICENSE},
+        {"https://schema.org/license", "license", FC_CODES_LICENSE},
         {DCT "format", "format", FC_CODES_FORMAT},
         {DCT "language", "language", FC_CODES_LANGUAGE},
         {DCT "accrualPeriodicity", "frequency", FC_CODES_FREQUENCY},
@@ -183,6 +196,8 @@ bool fc_choices_json(struct fc_json *json, const struct fc_choice_source *source
         return true;
     if (field->datatype || !(field->node_kinds & FC_SHACL_KIND_IRI))
         return false;
+    if (strcmp(field->predicate, DCT "spatial") == 0)
+        countries_json(json);
     return subjects_json(json, source, SKOS "inScheme", scheme_of(source, field)) ||
            code_list_json(json, field) ||
            subjects_json(json, source, "http://www.w3.org/1999/02/22-rdf-syntax-ns#type",

@@ -28,8 +28,8 @@ struct fc_choice_source {
 };
 /* Writes "choices", "closed" and "list" into an open object. The choices come from the first of:
  * sh:in or sh:hasValue; the concept scheme that the field's sh:node requires; the property's code
- * list; the vocabulary's instances of its class. Returns false, having written nothing, if there
- * are none. */
+ * list; the vocabulary's instances of its class. Returns false if there are none. A field for
+ * places also gets "countries". */
 bool fc_choices_json(struct fc_json *json, const struct fc_choice_source *source,
                      const struct fc_shacl_field *field);
 

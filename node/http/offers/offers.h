@@ -2,6 +2,7 @@
 #ifndef FC_NODE_HTTP_OFFERS_OFFERS_H
 #define FC_NODE_HTTP_OFFERS_OFFERS_H
 
+#include "node/formats/sheet/sheet.h"
 #include "node/http/server/http.h"
 #include "store/core/record/record.h"
 
@@ -21,5 +22,7 @@ fc_http_handler fc_offers_get_sources, fc_offers_get_source, fc_offers_add_sourc
 const struct fc_certificate *fc_offers_certificate(struct fc_http_call *call);
 /* Copies a field of the query; "" if it is absent. False: it is too long, and was answered. */
 bool fc_offers_query(struct fc_http_call *call, const char *name, char *out, size_t size);
+/* The page's names for values, in the first of these languages that it has; NULL: English. */
+struct fc_sheet_locale fc_offers_locale(const char *languages);
 
 #endif

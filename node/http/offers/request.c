@@ -1,6 +1,10 @@
 /* Reading the parts of a request that several handlers need. */
 #include "node/http/offers/offers.h"
 
+#include <stdio.h>
+
+#include "node/http/i18n/messages.h"
+
 const struct fc_certificate *fc_offers_certificate(struct fc_http_call *call)
 {
     struct fc_hash id;
@@ -31,4 +35,19 @@ bool fc_offers_query(struct fc_http_call *call, const char *name, char *out, siz
     memcpy(out, value.data, value.len);
     out[value.len] = 0;
     return true;
+}
+
+static const char *local_name(const char *language, const char *group, const char *code)
+{
+    const struct fc_words *words = fc_words_choose(language);
+    const struct fc_json_value *names = fc_json_get(fc_words_names(words), group);
+    char key[32];
+    (void)snprintf(key, sizeof key, "%s.%s", group, code);
+    return names ? fc_json_get_text(names, code) : fc_word(words, key);
+}
+
+struct fc_sheet_locale fc_offers_locale(const char *languages)
+{
+    return (struct fc_sheet_locale){fc_words_language(fc_words_choose(languages ? languages : "")),
+                                    local_name};
 }

@@ -1,4 +1,5 @@
 /* Downloading the template, and a participant's offers as a sheet. */
+#include <stdio.h>
 #include <stdlib.h>
 
 #include "node/http/offers/offers.h"
@@ -50,9 +51,10 @@ static void reply(struct fc_http_call *call)
     } else if (download->err != FC_OK) {
         fc_http_fail_err(call, download->err, "the sheet cannot be written");
     } else {
-        fc_http_set(call, "Content-Disposition",
-                    csv ? "attachment; filename=\"offers.csv\""
-                        : "attachment; filename=\"offers.xlsx\"");
+        char disposition[64];
+        (void)snprintf(disposition, sizeof disposition, "attachment; filename=\"%s.%s\"",
+                       download->export ? "offers" : "template", csv ? "csv" : "xlsx");
+        fc_http_set(call, "Content-Disposition", disposition);
         fc_http_reply(call, 200,
                       csv ? "text/csv; charset=utf-8"
                           : "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet",
@@ -136,8 +138,10 @@ void fc_offers_get_sheet(struct fc_http_call *call)
     if (!download || !fc_http_param_hash(call, "participant", &download->participant))
         return;
     download->err = fc_sheet_export_create(&download->export);
-    if (download->err == FC_OK)
-        collect(call);
-    else
+    if (download->err != FC_OK) {
         reply(call);
+        return;
+    }
+    fc_sheet_export_set_locale(download->export, fc_offers_locale(download->language));
+    collect(call);
 }

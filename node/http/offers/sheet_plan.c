@@ -14,18 +14,13 @@ static const char *const change_names[] = {"added", "changed", "unchanged", "fai
 /* The copy ends with a NUL. Its data is NULL if the arena is full. */
 static struct fc_span copy(struct fc_arena *arena, struct fc_span bytes)
 {
-    uint8_t *data = fc_arena_take(arena, bytes.len + 1);
-    if (!data)
-        return (struct fc_span){0};
-    if (bytes.len > 0)
-        memcpy(data, bytes.data, bytes.len);
-    data[bytes.len] = 0;
-    return fc_span(data, bytes.len);
+    const char *data = fc_arena_copy(arena, bytes);
+    return (struct fc_span){(const uint8_t *)data, data ? bytes.len : 0};
 }
 
 static const char *copy_text(struct fc_arena *arena, const char *text)
 {
-    return (const char *)copy(arena, fc_span_str(text ? text : "")).data;
+    return fc_arena_copy(arena, fc_span_str(text ? text : ""));
 }
 
 static int by_key_hash(const void *a, const void *b)
@@ -120,9 +115,9 @@ static const char *join_fields(struct fc_arena *arena, const struct fc_sheet_off
         fc_buf_text(&text, i > 0 ? ", " : "");
         fc_buf_text(&text, offer->fields[i]);
     }
-    const uint8_t *joined = text.failed ? NULL : copy(arena, fc_buf_span(&text)).data;
+    const char *joined = text.failed ? NULL : fc_arena_copy(arena, fc_buf_span(&text));
     fc_buf_finish(&text);
-    return (const char *)joined;
+    return joined;
 }
 
 static void hash_change(struct fc_sheet_plan *plan, const struct fc_planned_offer *offer)
@@ -220,20 +215,25 @@ enum fc_err fc_sheet_plan_read(struct fc_sheet_plan *plan)
     return plan->refused ? FC_OK : err;
 }
 
-/* Appends the document of a public entry or a restricted offer, and sets the entry's flags. */
+/* Appends the document of a public entry or a restricted offer, and sets the entry's flags.
+ * FC_E_WITHHELD also if a freeze hides it, because the preview shows its values. */
 static enum fc_err read_document(const struct fc_sheet_plan *plan, const struct fc_own_feed *feed,
                                  struct fc_plan_entry *entry, struct fc_buf *content)
 {
     struct fc_buf hold = {0};
     struct fc_own_offer offer;
-    enum fc_err err =
-        fc_replica_content(feed->replica, &feed->participant, &entry->key_hash, content);
-    if (err != FC_E_MISSING) {
+    enum fc_err err = fc_replica_entry(feed->replica, &feed->participant, &entry->key_hash, &hold,
+                                       &offer.entry.entry);
+    const bool restricted = err == FC_E_MISSING;
+    if (restricted)
+        err = fc_own_feed_offer(feed, &entry->key_hash, &hold, &offer);
+    if (err == FC_OK &&
+        fc_replica_hidden(feed->replica, &feed->participant, offer.entry.entry.version))
+        err = FC_E_WITHHELD;
+    if (err == FC_OK && !restricted) {
+        err = fc_replica_content(feed->replica, &feed->participant, &entry->key_hash, content);
         entry->moves = err == FC_OK && plan->audience.group[0];
-        return err;
-    }
-    err = fc_own_feed_offer(feed, &entry->key_hash, &hold, &offer);
-    if (err == FC_OK) {
+    } else if (err == FC_OK) {
         entry->restricted = true;
         entry->moves = !fc_span_eq(offer.group, fc_span_str(plan->audience.group));
         entry->unreadable = !feed->readable;
@@ -267,7 +267,7 @@ enum fc_err fc_sheet_plan_list(struct fc_sheet_plan *plan, const struct fc_own_f
         return FC_OK;
     if (!fc_list_room(plan->listed, plan->listed_count, plan->listed_cap))
         return FC_E_NOMEM;
-    struct fc_plan_listed listed = {.key = (const char *)copy(&plan->list_arena, entry->key).data};
+    struct fc_plan_listed listed = {.key = fc_arena_copy(&plan->list_arena, entry->key)};
     enum fc_err err = read_document(plan, feed, &found, &content);
     if (err == FC_OK) {
         listed.document = copy(&plan->list_arena, fc_buf_span(&content));
@@ -281,14 +281,15 @@ enum fc_err fc_sheet_plan_list(struct fc_sheet_plan *plan, const struct fc_own_f
 }
 
 static enum fc_err verdict_json(struct fc_json *json, struct fc_judge *judge,
-                                const struct fc_planned_offer *offer, size_t *violating)
+                                const struct fc_planned_offer *offer, size_t counts[2])
 {
     struct fc_judgement judgement;
     const struct fc_judge_input input = {.content = offer->document};
     enum fc_err err = fc_judge_document(judge, &input, &judgement);
     if (err != FC_OK)
         return err;
-    if (judgement.outcome == FC_JUDGED_VIOLATES && (*violating)++ < JUDGEMENTS_LISTED)
+    const bool violates = judgement.outcome == FC_JUDGED_VIOLATES;
+    if ((violates || judgement.warnings > 0) && counts[violates]++ < JUDGEMENTS_LISTED)
         fc_judgement_json(json, &judgement);
     else
         fc_json_text(json, "verdict", fc_judged_name(judgement.outcome));
@@ -299,7 +300,7 @@ static enum fc_err offers_json(struct fc_json *json, const struct fc_sheet_plan 
                                struct fc_ruleset *rules)
 {
     struct fc_judge *judge = NULL;
-    size_t violating = 0;
+    size_t counts[2] = {0}; /* of offers with warnings only, and with violations */
     enum fc_err err = rules ? fc_judge_create(rules, &judge) : FC_OK;
     fc_json_array(json, "offers");
     for (size_t i = 0; i < plan->offer_count && err == FC_OK; i++) {
@@ -313,11 +314,21 @@ static enum fc_err offers_json(struct fc_json *json, const struct fc_sheet_plan 
         fc_json_text(json, "worksheet", offer->worksheet);
         fc_json_uint(json, "row", offer->row);
         fc_json_text(json, "fields", offer->fields);
-        err = judge ? verdict_json(json, judge, offer, &violating) : FC_OK;
+        /* add_offer has refused the sheet if the caller may not read this entry. */
+        const struct fc_plan_entry *before = find(plan, offer->key);
+        if (offer->change == FC_SHEET_CHANGED) {
+            if (before->moves)
+                fc_json_text(json, "moves_from", before->restricted ? "restricted" : "public");
+            err = fc_sheet_differences_json(json, offer->key,
+                                            (struct fc_span[]){before->document, offer->document},
+                                            &plan->options.locale);
+        }
+        if (err == FC_OK && judge)
+            err = verdict_json(json, judge, offer, counts);
         fc_json_end(json);
     }
     fc_json_end(json);
-    fc_json_uint(json, "violating", violating);
+    fc_json_uint(json, "violating", counts[1]);
     fc_judge_destroy(judge);
     return err;
 }
@@ -336,6 +347,7 @@ enum fc_err fc_sheet_plan_json(struct fc_json *json, struct fc_sheet_plan *plan,
             fc_json_uint(json, change_names[i], plan->counts[i]);
         fc_json_uint(json, "problem_count", plan->problem_count);
         fc_json_made(json, "problems", fc_buf_span(&problems));
+        fc_sheet_columns_json(json, &plan->options.locale);
         err = offers_json(json, plan, rules);
         fc_json_end(json);
     }

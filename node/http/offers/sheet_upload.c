@@ -175,11 +175,8 @@ static void write_preview(void *kept)
 static void reply_preview(struct fc_http_call *call)
 {
     struct upload *upload = fc_http_kept(call);
-    struct fc_json *json = upload->preview;
-    if (has_succeeded(call, upload->err)) {
-        upload->preview = NULL;
-        fc_http_reply_json(call, 200, json);
-    }
+    fc_api_reply_json(call, upload->preview, upload->err, "the sheet cannot be read");
+    upload->preview = NULL;
 }
 
 static void read_sheet(void *kept)
@@ -317,6 +314,7 @@ static bool read_options(struct fc_http_call *call, struct upload *upload)
         .decimal = (enum fc_sheet_decimal)decimal,
         .participant = &upload->participant,
         .force = force,
+        .locale = fc_offers_locale(fc_http_header(call, "Accept-Language")),
     };
     return true;
 }
@@ -326,23 +324,19 @@ static void start(struct fc_http_call *call, bool publishing)
     const struct fc_certificate *certificate = fc_offers_certificate(call);
     if (!certificate)
         return;
-    struct upload *upload = calloc(1, sizeof *upload);
-    char *publisher = strndup((const char *)certificate->name.data, certificate->name.len);
-    if (!upload || !publisher) {
-        free(upload);
-        free(publisher);
-        fc_http_fail_err(call, FC_E_NOMEM, NULL);
+    struct upload *upload = fc_api_keep_new(call, sizeof *upload, destroy);
+    if (!upload)
         return;
-    }
+    upload->publisher = strndup((const char *)certificate->name.data, certificate->name.len);
+    if (!has_succeeded(call, upload->publisher ? FC_OK : FC_E_NOMEM))
+        return;
     const uint32_t quota = certificate->quota_ops;
     upload->plan.bytes = fc_http_body(call);
     upload->home = fc_http_home(call);
     upload->participant = certificate->participant;
     upload->feed_key = certificate->feed_key;
     upload->batch_offers = quota > 0 && quota < BATCH_OFFERS ? quota : BATCH_OFFERS;
-    upload->publisher = publisher;
     upload->publishing = publishing;
-    fc_http_keep(call, upload, destroy);
     if (read_options(call, upload) && (publishing || fc_http_ruleset(call, &upload->rules)))
         fc_http_work(call, read_sheet, fetch_entries);
 }

@@ -10,6 +10,7 @@
 
 #include "node/formats/sheet/reading.h"
 #include "node/formats/table/zip_package.h"
+#include "node/http/offers/offers.h"
 #include "store/util/crypto.h"
 
 /* A feed of one entry, and a log of what a sheet did to it. */
@@ -329,10 +330,11 @@ static void an_export_imports_unchanged(void **state)
         put(&entry, "}]}");
         hold("urn:a", fc_buf_span(&entry));
         assert_int_equal(fc_sheet_export_create(&export), FC_OK);
+        const char *language = fc_heading_language_tag(draw(FC_HEADING_LANGUAGES));
+        fc_sheet_export_set_locale(export, fc_offers_locale(language));
         assert_int_equal(fc_sheet_export_add(export, &town, key, 1, fc_buf_span(&entry)), FC_OK);
         assert_int_equal(fc_sheet_export_write(export, round % 2 ? FC_SHEET_CSV : FC_SHEET_XLSX,
-                                               fc_heading_language_tag(draw(FC_HEADING_LANGUAGES)),
-                                               &sheet),
+                                               language, &sheet),
                          FC_OK);
         if (strcmp(read_bytes(fc_buf_span(&sheet)), "unchanged") != 0)
             fail_msg("round %d: %s", round, log_text);
@@ -343,6 +345,51 @@ static void an_export_imports_unchanged(void **state)
         fc_buf_finish(&entry);
         fc_buf_finish(&sheet);
     }
+}
+
+static void export_in(const char *language, struct fc_buf *sheet)
+{
+    struct fc_sheet_export *export;
+    fc_buf_clear(sheet);
+    assert_int_equal(fc_sheet_export_create(&export), FC_OK);
+    fc_sheet_export_set_locale(export, fc_offers_locale(language));
+    assert_int_equal(fc_sheet_export_add(export, &town, key, 1, fc_span_str(document)), FC_OK);
+    assert_int_equal(fc_sheet_export_write(export, FC_SHEET_CSV, language, sheet), FC_OK);
+    fc_sheet_export_destroy(export);
+}
+
+static void a_local_export_imports_unchanged(void **state)
+{
+    struct fc_buf sheet = {0};
+    (void)state;
+    for (int i = 1; i < FC_HEADING_LANGUAGES; i++) {
+        const char *language = fc_heading_language_tag(i);
+        IMPORTS("ID;Title;Description;Theme;Language;Place;Update frequency;Access rights;"
+                "HVD category;Price\nurn:a;A;x;AGRI, HEAL;de, hu;DE, Bonn;BIWEEKLY;NON_PUBLIC;"
+                "environment;0.125\n",
+                "added");
+        export_in(language, &sheet);
+        static const char *const english[] = {"Health",  "Hungarian",  "DE;",  "; DE",
+                                              "Every 2", "Non-public", "Earth"};
+        for (size_t k = 0; k < sizeof english / sizeof english[0]; k++)
+            if (memmem(sheet.data, sheet.len, english[k], strlen(english[k])))
+                fail_msg("%s has %s", language, english[k]);
+        assert_non_null(
+            memmem(sheet.data, sheet.len, strstr("ga mt", language) ? "0.125" : "0,125", 5));
+        assert_string_equal(read_bytes(fc_buf_span(&sheet)), "unchanged");
+        IMPORTS("ID;Version\nurn:a;2\n", "changed Version");
+        assert_string_equal(read_bytes(fc_buf_span(&sheet)), "outdated:2 skipped");
+        clear(NULL);
+        assert_string_equal(read_bytes(fc_buf_span(&sheet)), "outdated:2 skipped");
+    }
+    /* A text that looks like a translation must not be taken for one. */
+    hold("urn:a", fc_span_str("{\"@id\":\"urn:a\",\"http://www.w3.org/ns/dcat#theme\":[\"Umwelt\","
+                              "{\"@id\":\"" FC_SHEET_THEMES "ENVI\"}]}"));
+    export_in("de", &sheet);
+    assert_string_equal(read_bytes(fc_buf_span(&sheet)), "unchanged");
+    clear(NULL);
+    assert_string_equal(read_bytes(fc_buf_span(&sheet)), "outdated:2 skipped");
+    fc_buf_finish(&sheet);
 }
 
 /* Exports are kept for years, so this token must stay valid. */
@@ -408,6 +455,7 @@ int main(void)
         cmocka_unit_test_teardown(keys_survive_sorting_and_edits, clear),
         cmocka_unit_test_teardown(an_edit_keeps_what_no_column_shows, clear),
         cmocka_unit_test_teardown(an_export_imports_unchanged, clear),
+        cmocka_unit_test_teardown(a_local_export_imports_unchanged, clear),
         cmocka_unit_test_teardown(a_token_keeps_its_meaning, clear),
         cmocka_unit_test(reformatting_is_told_from_editing),
     };
