@@ -2,13 +2,12 @@
  *   argv: URL PROOF [SHOTS]     FEDCAT, SCRATCH: the program and where the nodes live */
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
-import { existsSync, readFileSync } from "node:fs";
-import { createRequire } from "node:module";
+import { existsSync } from "node:fs";
 import path from "node:path";
 import { chromium } from "playwright-core";
 import "../support/stale_connections.mjs";
+import { violationsOf } from "./axe.mjs";
 
-const axe = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
 export const [base, proofFile, shots] = process.argv.slice(2);
 export const { FEDCAT: fedcat, SCRATCH: scratch } = process.env;
 const executablePath = ["/usr/bin/chromium-headless-shell", "/usr/bin/chromium", "/usr/bin/chromium-browser", "/usr/bin/google-chrome"].find(existsSync);
@@ -54,9 +53,7 @@ export async function sound(page, name) {
   // Results that are being replaced are shown faintly: what counts is the page at rest.
   await page.locator("[aria-busy]").first().waitFor({ state: "detached" });
   await page.evaluate(() => Promise.all(document.getAnimations().map((it) => it.finished.catch(() => {})) /* one that was called off is at rest, too */));
-  await page.evaluate(axe);
-  const { violations } = await page.evaluate(() => globalThis.axe.run({ resultTypes: ["violations"] }));
-  assert.deepEqual(violations.map((it) => `${it.id}: ${it.nodes.map((node) => node.html.slice(0, 160)).join(" | ")}`), [], `${name}: axe-core`);
+  assert.deepEqual(await violationsOf(page), [], `${name}: axe-core`);
   const wide = await page.evaluate(() => document.documentElement.scrollWidth - document.documentElement.clientWidth);
   ok(wide <= 0, `${name}: ${wide} pixels wider than the screen`);
   assert.deepEqual(await cutOff(page), [], `${name}: cut off`);
