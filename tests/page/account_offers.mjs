@@ -2,12 +2,13 @@
 import assert from "node:assert/strict";
 import { webcrypto } from "node:crypto";
 import { once } from "node:events";
-import { writeFileSync } from "node:fs";
+import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import http from "node:http";
 import path from "node:path";
 import { test } from "node:test";
 import { makeCopy, newValue, readDraft } from "../../node/web/account/offers/draft.js";
 import { documentOf } from "../../node/web/account/offers/patch.js";
+import { SHEET_PROBLEMS } from "../../node/web/account/offers/sheet_problems.js";
 import { eventually, fixture, phone } from "./account_fixture.mjs";
 
 globalThis.crypto ??= webcrypto;
@@ -24,6 +25,12 @@ const loadForm = ({ class: type }) => forms.get(type) ?? forms.set(type, api("GE
 const control = (page, property) => page.locator(`[data-property="${property}"] > .values > .value > .control`).first();
 /* By key, because the button moves when the findings arrive. */
 const submit = (page) => page.locator(".editor button[type=submit]").press("Enter");
+const choose = (page, bytes) => page.locator("input[type=file]").setInputFiles({ name: "offers", mimeType: "application/octet-stream", buffer: Buffer.from(bytes) });
+async function differences(page) {
+  await page.locator(".differences").first().waitFor();
+  const texts = await page.locator(".differences :is(dt, del, ins)").allInnerTexts();
+  return texts.flatMap((_, i) => i % 3 ? [] : [texts.slice(i, i + 3)]);
+}
 
 /* The same dataset, spelled in different ways, with members that no form shows. */
 const hidden = '"unmapped":{"n":12345678901234567890.0,"s":"\\u00e9"},"https://example.org/list":{"@list":[2,1]}';
@@ -104,13 +111,20 @@ async function otherKinds(page) {
   await api("DELETE", `${entries}/${keyHash}`);
 }
 
+async function addRules(name, turtle) {
+  const rules = () => api("GET", "/v1/rules"), before = JSON.stringify(await rules()), file = path.join(f.scratch, name);
+  writeFileSync(file, `@prefix sh: <http://www.w3.org/ns/shacl#> . ${turtle}`);
+  node.run("rules", "add", file, "--key", node.governorKey, "--passphrase-file", f.passphraseFile, "--submit", "--quiet", "--out", `${file}.fcr`);
+  await eventually(async () => {
+    const now = await rules();
+    return now.state === "in_force" && JSON.stringify(now) !== before;
+  });
+}
+
 async function writeInPolish(page) {
-  writeFileSync(path.join(f.scratch, "shapes.ttl"), `@prefix sh: <http://www.w3.org/ns/shacl#> .
+  await addRules("shapes.ttl", `
     <urn:x:d> sh:targetClass <${DCAT}Dataset>; sh:property [ sh:path <${DCT}title>; sh:minLength 5 ], [ sh:path <urn:x:ward>; sh:name "Ward"; sh:in ("north" "south"); sh:minCount 1 ] .
     <urn:x:f> sh:targetClass <${DCAT}Distribution>; sh:property [ sh:path <${DCAT}accessURL>; sh:pattern "^https" ] .`);
-  node.run("rules", "add", path.join(f.scratch, "shapes.ttl"), "--key", node.governorKey, "--passphrase-file", f.passphraseFile, "--submit", "--quiet",
-    "--out", path.join(f.scratch, "rule.fcr"));
-  await eventually(async () => (await api("GET", "/v1/rules")).state === "in_force");
   await page.goto(`${node.url}/account/offers/new`);
   await page.locator(".kinds a").first().click();
   await control(page, `${DCT}title`).fill("Las");
@@ -191,10 +205,12 @@ async function uploadOldSheet(page, old) {
   assert.deepEqual([plan.added, plan.changed], [0, 1]);
   await api("POST", `${own}/sheet?plan=${plan.plan}`, fix);
   await page.goto(`${node.url}/account/offers/sheet`);
-  const choose = (buffer) => page.locator("input[type=file]").setInputFiles({ name: "offers", mimeType: "application/octet-stream", buffer });
-  await choose(Buffer.from(csv.replace("Dataset 1,Text", "Dataset 1,Mine")));
-  await page.locator("td", { hasText: /Mine.*Corrected/ }).waitFor();
-  await choose(old);
+  await choose(page, csv.replace("Dataset 1,Text", "Dataset 1,Mine"));
+  await page.locator(".conflicts tbody tr", { hasText: /Description.*Corrected.*Mine/ }).waitFor();
+  await f.axe(page, "conflict");
+  await page.locator("input[name=force]").check();
+  await page.locator(".differences", { hasText: /Opis.*Corrected.*Mine/ }).waitFor();
+  await choose(page, old);
   await page.locator("td", { hasText: /Dataset 1.*Pominięto/ }).waitFor();
   assert.equal(await page.locator(".offers button.main").count(), 0);
   await page.locator("input[name=force]").check();
@@ -276,6 +292,20 @@ async function addSources(page) {
   server.close();
 }
 
+/* The offer "Quotes" is restricted. Only `page` may read it; `token` may not. */
+async function previewRestricted(page) {
+  for (const query of ["", "for=members", "for=partners", "public=true", "public=true&force=true"]) {
+    const answer = await api("POST", `${own}/sheet/preview?${query}`, "ID;Title;Description\nq1;Other;Guess");
+    assert.equal(answer.code, "RESTRICTED", query);
+    assert.doesNotMatch(JSON.stringify(answer), /Quotes|Text/);
+  }
+  assert.doesNotMatch(JSON.stringify(await api("POST", `${own}/sheet/preview?for=members`, "ID;Title;Description\nq2;quotes;Guess")), /Quotes|q1/);
+  await page.goto(`${node.url}/account/offers/sheet`);
+  await page.getByLabel("Who can read this").selectOption("partners");
+  await choose(page, "ID;Title;Description\nq1;Quotes;Guess");
+  assert.deepEqual(await differences(page), [["Who can read this", "Restricted", "partners"], ["Description (en)", "Text", "Guess"]]);
+}
+
 /* `token` may publish but not read. */
 async function restrictOffers() {
   for (const hit of (await api("GET", "/v1/search?limit=40")).hits) await api("DELETE", `${entries}/${hit.key_hash}`);
@@ -318,7 +348,8 @@ async function restrictOffers() {
   await page.locator(".offers button.main").click();
   await page.locator(".offers .notice.good").waitFor();
   await listed("Quotes");
-  assert.equal((await api("POST", `${own}/sheet/preview?for=members`, csv)).code, "RESTRICTED");
+  await previewRestricted(page);
+  await listed("Quotes");
   await row("Quotes").getByRole("button", { name: /^Delete/ }).click();
   await page.locator("dialog button.main").click();
   await page.locator(".offers .notice.good", { hasText: "Quotes" }).waitFor();
@@ -328,8 +359,106 @@ async function restrictOffers() {
   assert.equal((await api("POST", `${own}/sources?for=partnres`, JSON.stringify({ url: node.url }))).code, "SOURCE_GROUP");
 }
 
+function everyCodeHasWords() {
+  const read = (...folders) => folders.flatMap((folder) => readdirSync(folder).filter((it) => it.endsWith(".c")).map((it) => readFileSync(`${folder}/${it}`, "utf8"))).join("");
+  const messages = JSON.parse(readFileSync("node/web/account/offers/i18n/en.json", "utf8")), routes = read("node/http/offers");
+  const sheets = read("node/formats/table", "node/formats/sheet") + routes, codes = new Set();
+  /* The code is the first text among the arguments, or one of two. */
+  for (const [call, first, second] of sheets.matchAll(/(?:(?<!void )(?:fc_sheet_report|fc_table_builder_fail)\(|\.code = (?="))[^";]*"([^"]*)"(?:\s*:\s*"([^"]*)")?/g)) {
+    if (!call.includes("book->error.code")) codes.add(first).add(second ?? first);
+  }
+  assert.deepEqual([...codes].sort(), Object.keys(SHEET_PROBLEMS));
+  const refusals = [...routes.matchAll(/\b[45]\d\d,\s+"([A-Z_]+)"/g)].map((it) => it[1]).filter((it) => !["MISSING", "QUERY"].includes(it));
+  assert.ok(refusals.includes("SOURCE_BUSY") && refusals.includes("RESTRICTED"));
+  const keys = [...Object.values(SHEET_PROBLEMS).flatMap((it) => [it.error, it.warning ?? it.error]), ...refusals.map((it) => `error.${it}`)];
+  assert.deepEqual(keys.filter((it) => !(`offers.${it}` in messages)), []);
+}
+
+async function editDownload(page) {
+  const csv = "ID;Title;Description;Theme;Language;Place;Update frequency;Access rights;Price\nf1;Fähren;Fahrplan;Transport;fr;Austria, Passau;BIWEEKLY;public;1.125 EUR";
+  await api("POST", `${own}/sheet?decimal=point&plan=${(await api("POST", `${own}/sheet/preview?decimal=point`, csv)).plan}`, csv);
+  await page.goto(`${node.url}/account/offers/sheet`);
+  await page.locator("input[type=file]").waitFor();
+  const files = {};
+  for (const link of await page.locator("a[download][href*=csv]").all()) {
+    const [download] = await Promise.all([page.waitForEvent("download"), link.click()]);
+    files[download.suggestedFilename()] = readFileSync(await download.path(), "utf8");
+  }
+  assert.deepEqual(Object.keys(files), ["template.csv", "offers.csv"]);
+  assert.match(files["offers.csv"], /;Datensatz;.*Fähren;.*Verkehr;.*Französisch;"(Österreich; Passau|Passau; Österreich)";.*alle zwei Wochen;.*öffentlich;.*"1,125";EUR/);
+  await choose(page, files["offers.csv"].replace("alle zwei Wochen", "täglich").replace('"1,125"', "2,5").replace("Fahrplan", ""));
+  assert.deepEqual(await differences(page), [["Beschreibung", "Fahrplan", "(leer)"], ["Aktualisierungsfrequenz", "alle zwei Wochen", "täglich"], ["Preis", "1,125", "2,5"]]);
+  await f.axe(page, "differences");
+  await page.setViewportSize(phone);
+  await f.axe(page, "differences-phone");
+  for (const language of readdirSync("node/web/i18n").map((it) => it.slice(0, 2))) {
+    const response = await fetch(`${node.url}${own}/sheet?language=${language}`, { headers: { Authorization: `Bearer ${token}` } });
+    const plan = await api("POST", `${own}/sheet/preview`, await response.arrayBuffer());
+    assert.deepEqual([plan.unchanged > 0, plan.offers, plan.problems], [true, [], []], language);
+  }
+}
+
+async function findingsOfSheet(page) {
+  const recommend = (type, ...paths) => `[] sh:targetClass <${type}>; sh:property ${paths.map((it) => `[ sh:path <${it}>; sh:minCount 1; sh:severity sh:Warning ]`).join()} .`;
+  await addRules("more.ttl", `[] sh:targetClass <${DCAT}Dataset>; sh:property [ sh:path <${DCT}description>; sh:minCount 1 ],
+    [ sh:path <${DCT}spatial>; sh:class <${DCT}Location> ], [ sh:path <${DCT}license>; sh:class <${DCT}LicenseDocument> ] .
+    ${recommend(`${DCAT}Dataset`, `${DCAT}keyword`, `${DCT}temporal`, `${DCT}provenance`)}
+    ${recommend(`${DCT}Location`, `${DCAT}bbox`)} ${recommend(`${DCT}LicenseDocument`, `${DCT}type`)}`);
+  await page.goto(`${node.url}/account/offers/sheet`);
+  await choose(page, Buffer.from("Titel;Ort;Lizenz;Webseite\nBrücken;Passau;CC0;\nTunnel;;;kein Link", "latin1"));
+  await page.locator(".problems").waitFor();
+  const lines = (await page.locator(".problems tbody tr").allTextContents()).join("\n");
+  assert.match(lines, /^3D \(Webseite\)kein Link.*\n(2BeschreibungEin Wert fehlt.*\n|2Datensatz › Ward.*keine Spalte.*\n){2}2Brücken: .*Zeichenkodierung wurde daher geraten.*$/);
+  assert.equal(await page.locator(".recommendations li").first().isVisible(), false);
+  await page.locator(".recommendations summary").click();
+  assert.deepEqual((await page.locator(".recommendations li").allInnerTexts()).sort(),
+    ["Schlagwörter", "Zeitraum von, Zeitraum bis"].map((it) => `${it} (Zeile 2): Diese Angabe wird empfohlen.`));
+  await f.axe(page, "findings-phone");
+}
+
+async function placeAndLicence(page) {
+  await page.goto(`${node.url}/account/offers/new/dataset`);
+  await control(page, `${DCT}license`).selectOption({ label: "CC BY 4.0" });
+  await control(page, `${DCT}title`).fill("Radwege");
+  await control(page, `${DCT}description`).fill("Alle Radwege.");
+  await control(page, "urn:x:ward").selectOption("north");
+  await page.locator(".group summary").last().click();
+  await control(page, `${DCT}spatial`).fill("österreich; Passau; Allemagne; https://sws.geonames.org/2950159/");
+  await page.locator(".preview", { hasText: "Passau" }).waitFor();
+  await page.locator(".recommendations summary").click();
+  const advice = async () => (await page.locator(".recommendations li").allInnerTexts()).map((it) => /([^\s:]+): Diese Angabe wird empfohlen/.exec(it)[1]).sort();
+  assert.deepEqual(await advice(), ["Herkunft", "Stichwörter", "Zeitraum"]);
+  await f.axe(page, "place-phone");
+  await submit(page);
+  await page.locator("tbody th", { hasText: "Radwege" }).waitFor();
+  const hit = await eventually(async () => (await api("GET", "/v1/search?q=radwege&conforms=yes")).hits[0]);
+  assert.match((await api("GET", `${own}/entries/${hit.key_hash}`)).text, /licenses\/by\/4.0.*country\/AUT.*prefLabel":\{"@value":"Passau".*country\/DEU.*"@id":"https:..sws.geonames/);
+  await page.reload();
+  await page.locator(".recommendations summary").click();
+  assert.deepEqual(await advice(), ["Herkunft", "Stichwörter", "Zeitraum"]);
+  assert.doesNotMatch(await page.locator(".violations").innerText(), /Stichwörter/);
+  await f.axe(page, "recommendations-phone");
+  await page.getByRole("link", { name: "Bearbeiten: Radwege" }).click();
+  await control(page, `${DCT}spatial`).waitFor();
+  assert.deepEqual(await page.locator(`[data-property="${DCT}spatial"] input`).evaluateAll((all) => all.map((it) => it.value)),
+    ["Österreich", "Passau", "Deutschland", "https://sws.geonames.org/2950159/"]);
+}
+
+async function previewFrozen() {
+  const csv = (title) => `ID;Title;Description\nf1;${title};Text`, [{ version }] = (await api("GET", "/v1/search?q=radwege")).hits;
+  const preview = (title) => api("POST", `${own}/sheet/preview`, csv(title));
+  await api("POST", `${own}/sheet?plan=${(await preview("Forged")).plan}`, csv("Forged"));
+  assert.match(JSON.stringify(await preview("Other")), /Forged/);
+  node.run("revoke", node.participant, "--last-valid", version, "--reason", "key stolen", "--key", node.governorKey, "--passphrase-file", f.passphraseFile,
+    "--submit", "--out", path.join(f.scratch, "freeze.fcr"));
+  const plan = await preview("Other");
+  assert.equal(plan.offers.length, 1);
+  assert.doesNotMatch(JSON.stringify(plan), /Forged/);
+}
+
 await test("My offers", async (t) => {
   try {
+    await t.test("every code of the node has a message", everyCodeHasWords);
     await t.test("random edits change only what was edited, under any context", randomEdits);
     await t.test("a document without an id is edited and copied", editWithoutId);
     const page = await f.signIn(node, token, { locale: "pl" });
@@ -342,6 +471,11 @@ await test("My offers", async (t) => {
     await t.test("an upload that stops halfway is completed by another", () => uploadInTwoParts(page));
     await t.test("sources reach only the networks that the operator allows", () => addSources(page));
     await t.test("offers are restricted, edited, opened and deleted", restrictOffers);
+    const german = await f.signIn(node, token, { locale: "de" });
+    await t.test("a download has local values, and its edits are shown beside the old ones", () => editDownload(german));
+    await t.test("errors come first with their columns, and recommendations are folded", () => findingsOfSheet(german));
+    await t.test("the form takes places by name, and has the licence from the start", () => placeAndLicence(german));
+    await t.test("a preview shows nothing that a freeze hides", previewFrozen);
   } finally {
     await f.close();
   }

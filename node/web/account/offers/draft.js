@@ -1,6 +1,7 @@
 /* A draft: the part of an entry that a form shows, as groups of slots with values. Each value
  * remembers where the document has it, so that patch.js changes nothing else. */
 import { parse, stringOf } from "./json_tree.js";
+import { placeName } from "./places.js";
 import { localName, prefixes } from "./values.js";
 /** @import { Draft, Entry, Field, Form, Group, Json, LoadForm, OutlineNode, OutlineValue, Subject, Value } from "./types.js" */
 
@@ -36,6 +37,13 @@ function ownForm({ values }) {
     ({ property, level: "recommended", input: node !== undefined ? "iri" : datatype ? "literal" : "text", datatype, tagged: Boolean(language) })) };
 }
 
+/**
+ * Whether a field takes a place by name, which it does unless the rules list the places or require more of them.
+ * @type {(from: { loadForm: LoadForm }, field: Field) => Promise<boolean>}
+ */
+export const takesName = async ({ loadForm }, field) => Boolean(field.countries) && field.input !== "choice" &&
+  (field.input !== "node" || (await loadForm(field)).fields.every((it) => it.level !== "required" || localName(it.property) === "prefLabel"));
+
 /** @typedef {{ subjects: Subject[], at: Map<number | undefined, Json>, shown: Set<Subject>, loadForm: LoadForm }} Reader */
 
 /** @type {(reader: Reader, field: Field, stored: OutlineValue) => Promise<Value>} */
@@ -45,12 +53,16 @@ async function readValue(reader, field, stored) {
   const value = (input, text, group) => ({ input, text, language, group, before: { text, language, stored } });
   const json = reader.at.get(target ? stored.at : stored.text_at);
   if (!json || !reader.at.has(stored.at)) return value("kept", stored.text ?? "");
+  const isPlace = await takesName(reader, field);
   if (!target) {
     if (stored.text === undefined || (stringOf(json) ?? json.raw) !== stored.text) return value("kept", stored.text ?? "");
-    return value(field.input === "node" ? "text" : field.input, stored.text);
+    return value(isPlace ? "place" : field.input === "node" ? "text" : field.input, stored.text);
   }
   const named = target.id && !target.id.startsWith("_:") ? target.id : undefined;
   const isLink = named && (target.values.length === 0 || field.input === "choice" || reader.shown.has(target));
+  if (isPlace && isLink) return value("place", placeName(field, named));
+  const [label, ...more] = target.values;
+  if (isPlace && !named && more.length === 0 && label?.text && localName(label.property) === "prefLabel") return value("place", label.text);
   if (isLink) return value(field.input === "choice" ? "choice" : "iri", named);
   if (reader.shown.has(target) || json.kind !== "object" && target.values.length === 0) return value("kept", "");
   const form = field.input === "node" ? await reader.loadForm(field) : ownForm(target);

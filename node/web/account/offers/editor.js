@@ -10,7 +10,7 @@ import { emptyEntry, makeCopy, newValue, readDraft } from "./draft.js";
 import { findingsOf } from "./findings.js";
 import { FormView } from "./form_view.js";
 import { classLabel } from "./labels.js";
-import { accountPath, errorText, frame, guarded, HOME, report, tellNext } from "./parts.js";
+import { accountPath, errorText, frame, guarded, HOME, recommendations, report, tellNext } from "./parts.js";
 import { documentOf } from "./patch.js";
 import { isFilled, localName } from "./values.js";
 /** @import { Audience, Draft, Entry, Finding, LoadForm, Page } from "./types.js" */
@@ -50,6 +50,7 @@ class Editor {
   saved = false;
   summary = h("div", { class: "summary" });
   state = h("p", { class: "small muted state" });
+  advice = h("div", { class: "folded" });
   preview = h("div", { class: "stack" });
 
   /**
@@ -94,7 +95,9 @@ class Editor {
     if (verdict.verdict === "unchecked") findings.push({ text: t("offers.unchecked") });
     if (turn !== this.turn) return findings;
     const count = findings.filter((it) => !it.warning).length;
-    this.view.show(findings, this.showAll);
+    this.view.show(findings.filter((it) => !it.warning), this.showAll);
+    const advice = recommendations(findings.filter((it) => it.warning).map((it) => this.view.item(it)), this.advice.querySelector("details")?.open);
+    if (advice?.textContent !== this.advice.textContent) replace(this.advice, advice);
     this.state.textContent = count > 0 ? t("offers.problems", { count }) : t("offers.fine");
     if (count === 0 && this.summary.querySelector("ul")) replace(this.summary);
     return findings;
@@ -138,7 +141,7 @@ class Editor {
   async open(title) {
     const { page } = this, fields = await this.view.group(this.draft.root, []);
     const form = h("form", { class: "stack loose", novalidate: true, on: { input: () => this.schedule(), submit: this.publish } },
-      this.summary, fields, this.draft.entry.etag && h("p", { class: "small muted" }, t("offers.kept")), this.audience.element,
+      this.summary, fields, this.advice, this.draft.entry.etag && h("p", { class: "small muted" }, t("offers.kept")), this.audience.element,
       h("div", { class: "row" }, h("button", { class: "button main", type: "submit" }, t("offers.publish")), h("a", { class: "button", href: HOME }, t("account.cancel")), this.state));
     protect(page.signal, () => !this.saved && (documentOf(this.draft) !== this.initial || this.audience.group() !== this.initialGroup));
     page.signal.addEventListener("abort", () => clearTimeout(this.timer));

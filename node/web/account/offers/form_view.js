@@ -1,7 +1,7 @@
 /* A draft as nested fieldsets, with its findings beside their fields. */
 import { h, icon, replace, say } from "../../js/dom.js";
 import { current, t } from "../../js/i18n.js";
-import { newValue } from "./draft.js";
+import { newValue, takesName } from "./draft.js";
 import { controlsFor } from "./inputs.js";
 import { labelOf } from "./labels.js";
 import { errorText } from "./parts.js";
@@ -11,6 +11,12 @@ import { isFilled, localName } from "./values.js";
 const OPEN_DEPTH = 2; /* required groups below this depth wait for "Add", as shapes may be recursive */
 /** @type {(element: Element) => void} */
 const focusIn = (element) => /** @type {HTMLElement | null} */ (element.querySelector("input, select, textarea, button"))?.focus();
+/** @type {(slot: Slot) => boolean} */
+const isLicence = ({ field }) => localName(field.property) === "license";
+/** @type {(element: Element) => void} */
+function unfold(element) {
+  for (let fold = element.closest("details"); fold; fold = fold.parentElement?.closest("details") ?? null) fold.open = true;
+}
 
 export class FormView {
   /** @type {Map<Slot, { element: HTMLElement, messages: HTMLElement, path: string, touched: boolean }>} */
@@ -32,7 +38,7 @@ export class FormView {
    */
   async group(group, path) {
     const names = (/** @type {Slot} */ { field }) => path.length === 0 && /^(name|title|description)$/.test(localName(field.property));
-    const rank = (/** @type {Slot} */ it) => it.field.level === "required" || names(it) ? 0 : it.field.level === "recommended" || it.values.some(isFilled) ? 1 : 2;
+    const rank = (/** @type {Slot} */ it) => it.field.level === "required" || names(it) ? 0 : it.field.level === "recommended" || isLicence(it) || it.values.some(isFilled) ? 1 : 2;
     const [required, usual, optional] = await Promise.all([0, 1, 2].map((level) =>
       Promise.all(group.slots.filter((it) => rank(it) === level).map((it) => this.slot(it, path)))));
     const id = !group.subject && !group.builtIn && h("label", { class: "slot" }, h("span", { class: "name" }, t("absence.key")),
@@ -59,9 +65,12 @@ export class FormView {
   async slot(slot, path) {
     const { field } = slot, label = labelOf(field), id = `slot-${++this.serial}`, required = field.level === "required";
     const rows = h("div", { class: "values" }), messages = h("div", { class: "messages", id: `${id}-messages` });
+    const named = await takesName(this.draft, field), simple = named || field.input !== "node";
+    const hasFiles = path.length === 0 && this.draft.root.slots.some((it) => localName(it.field.property) === "distribution");
+    const hint = field.description || (named ? t("offers.hint.place") : hasFiles && isLicence(slot) && t("offers.hint.license"));
     const refresh = () => {
-      add.hidden = rows.children.length >= (field.max ?? Infinity);
-      rows.classList.toggle("single", field.input !== "node" && rows.children.length === 1 && slot.values.every((it) => !it.group));
+      for (const it of [add, describe]) if (it) it.hidden = rows.children.length >= (field.max ?? Infinity);
+      rows.classList.toggle("single", simple && rows.children.length === 1 && slot.values.every((it) => !it.group));
       for (const it of rows.querySelectorAll(":scope > .value > .control:not(span)")) {
         it.setAttribute("aria-describedby", `${id}-hint ${id}-messages`);
         if (required) it.setAttribute("aria-required", "true");
@@ -73,39 +82,42 @@ export class FormView {
       (add.hidden ? element : add).focus();
       this.changed();
     };
-    const append = async () => {
-      const value = await newValue(this.draft, field, current()), row = await this.value(slot, value, path, removed);
+    const append = async (byName = named) => {
+      const value = await newValue(this.draft, byName ? { ...field, input: "place" } : field, current()), row = await this.value(slot, value, path, removed);
       slot.values.push(value);
       rows.append(row);
       refresh();
       return row;
     };
-    const click = () => append().then(focusIn, (problem) => replace(messages, h("p", { class: "wrong", role: "alert" }, errorText(problem))));
-    const add = h("button", { class: "button quiet add", type: "button", on: { click } }, h("span", { "aria-hidden": "true" }, "+"), t("offers.add", { name: label }));
+    const failed = (/** @type {unknown} */ problem) => replace(messages, h("p", { class: "wrong", role: "alert" }, errorText(problem)));
+    /** @type {(name: string, byName: boolean) => HTMLElement} */
+    const adder = (name, byName) => h("button", { class: "button quiet add", type: "button", on: { click: () => append(byName).then(focusIn, failed) } },
+      h("span", { "aria-hidden": "true" }, "+"), t("offers.add", { name }));
+    const add = adder(label, named), describe = named && field.input === "node" && adder(t("field.bbox"), false);
     const touch = (/** @type {any} */ event) => {
       if (event.target.closest("fieldset") === element) state.touched = true;
     };
     const element = h("fieldset", { class: "slot", id, tabindex: "-1", "data-property": field.property, on: { input: touch } },
       h("legend", { class: "name" }, label, required && h("span", { class: "small muted" }, ` (${t("offers.required")})`)),
-      h("p", { class: "small muted", id: `${id}-hint`, hidden: !field.description }, field.description), rows, messages, add);
+      h("p", { class: "small muted", id: `${id}-hint`, hidden: !hint }, hint), rows, messages, add, describe);
     const state = { element, messages, path: [...path, label].join(" › "), touched: false };
     this.slots.set(slot, state);
     for (const value of slot.values) if (!value.removed) rows.append(await this.value(slot, value, path, removed));
-    if (rows.children.length === 0 && (field.input !== "node" || (required && path.length < OPEN_DEPTH))) await append();
+    if (rows.children.length === 0 && (simple || (required && path.length < OPEN_DEPTH))) await append();
     refresh();
     return element;
   }
 
   /**
-   * Shows the findings of the fields that were changed, or of `all`, and announces a new one for
+   * Shows the errors of the fields that were changed, or of `all`, and announces a new one for
    * the field that has the focus.
    * @type {(findings: Finding[], all: boolean) => void}
    */
   show(findings, all) {
     for (const [slot, { element, messages, touched }] of this.slots) {
       const own = all || touched ? findings.filter((it) => it.slot === slot) : [], before = messages.textContent;
-      replace(messages, own.map((it) => h("p", { class: it.warning ? "advice" : "wrong" }, icon(it.warning ? "info" : "warn"), h("span", {}, it.text))));
-      for (const it of element.querySelectorAll(":scope > .values > .value > .control:not(span)")) it.setAttribute("aria-invalid", String(own.some((one) => !one.warning)));
+      replace(messages, own.map((it) => h("p", { class: "wrong" }, icon("warn"), h("span", {}, it.text))));
+      for (const it of element.querySelectorAll(":scope > .values > .value > .control:not(span)")) it.setAttribute("aria-invalid", String(own.length > 0));
       if (own.length > 0 && messages.textContent !== before && document.activeElement?.closest("fieldset") === element) say(messages.textContent);
     }
   }
@@ -114,14 +126,15 @@ export class FormView {
    * A finding as an item of the summary, with a link to its field.
    * @type {(finding: Finding) => HTMLElement}
    */
-  item({ slot, text }) {
+  item({ slot, text, warning }) {
     const state = slot && this.slots.get(slot);
     if (!state) return h("li", {}, text);
     const { element, path } = state;
-    for (let fold = element.closest("details"); fold; fold = fold.parentElement?.closest("details") ?? null) fold.open = true;
+    if (!warning) unfold(element);
     const click = (/** @type {Event} */ event) => {
       event.preventDefault();
       event.stopPropagation();
+      unfold(element);
       element.scrollIntoView({ block: "center" });
       focusIn(element);
     };

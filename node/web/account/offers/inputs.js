@@ -2,10 +2,12 @@
 import { h } from "../../js/dom.js";
 import { current, languages, t } from "../../js/i18n.js";
 import { choiceLabel, common } from "./labels.js";
+import { countryNames } from "./places.js";
 import { isEmail, localName, typeOf } from "./values.js";
 /** @import { Choice, Field, Value } from "./types.js" */
 
 const OTHER = "\0other";
+let lists = 0;
 /** @type {(options: string[][], chosen: string) => HTMLElement[]} */
 export const optionsOf = (options, chosen) => options.map(([value, text]) => h("option", { value, selected: value === chosen }, text));
 
@@ -54,6 +56,10 @@ function text(field, value, label) {
 export function controlsFor(field, value, label) {
   if (value.input === "kept") return [h("span", { class: "control muted" }, value.text || t("offers.kept"))];
   if (value.input === "choice") return choice(field, value, label);
+  if (value.input === "place") {
+    const list = `countries-${++lists}`;
+    return [typed(value, "input", { type: "text", list, "aria-label": label }), h("datalist", { id: list }, countryNames(field).map((it) => h("option", { value: it })))];
+  }
   if (value.input === "text") return text(field, value, label);
   if (value.input !== "literal" && isEmail(field)) return [typed(value, "input", { type: "text", inputmode: "email", "aria-label": label }, value.text.replace(/^mailto:/, ""))];
   const type = value.input === "literal" ? typeOf(field) : "url";

@@ -2,7 +2,7 @@
 import { current, known, t, tongue } from "../../js/i18n.js";
 import { isIri, localName, prefixes } from "./values.js";
 /** @import { Choice, Field } from "./types.js" */
-/** @import { Violation, ViolationReport } from "../../types.js" */
+/** @import { Violation } from "../../types.js" */
 
 /* By message: the properties that it names. Others have "offers.property.NAME", or none. */
 const shared = {
@@ -56,8 +56,6 @@ export function labelled(violation) {
   const { focus_class: type, path, label } = violation;
   return { ...violation, focus_class: type && classLabel(type), label: path && isIri(path) ? labelOf({ property: path, name: label ?? undefined }) : label };
 }
-/** @type {(report: ViolationReport) => ViolationReport} */
-export const labelledReport = (report) => ({ ...report, violations: report.violations.map((it) => ({ ...it, violation: labelled(it.violation) })) });
 
 /** @type {(field: Field, choice: Choice) => string} */
 export function choiceLabel({ list }, { value, code, label, literal }) {

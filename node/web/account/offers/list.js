@@ -4,10 +4,10 @@ import { h, icon, replace } from "../../js/dom.js";
 import { t } from "../../js/i18n.js";
 import { calledBy, fault, kindBadge, restrictedBadge, stateBadges } from "../../js/states.js";
 import { table } from "../../js/table.js";
-import { reportView, verdictBadge } from "../../js/verdict_view.js";
+import { verdictBadge } from "../../js/verdict_view.js";
 import { send } from "../session.js";
+import { reportOf } from "./findings.js";
 import { optionsOf } from "./inputs.js";
-import { labelledReport } from "./labels.js";
 import { accountPath, confirmed, frame, guarded, HOME, report } from "./parts.js";
 /** @import { Page } from "./types.js" */
 /** @typedef {{ key: string, key_hash: string, version: string, status: string, kind: string, name?: { text: string, language?: string }, conforms?: string, restricted?: boolean }} Hit */
@@ -85,7 +85,7 @@ export async function openList(page) {
       replace(results, hits.length > 0 && tableOf(page, hits, act),
         found.next && h("p", {}, h("button", { class: "button", type: "button", on: { click: () => load(found.next) } }, t("participant.more"))), download);
       const named = (/** @type {string} */ keyHash) => hits.find((it) => it.key_hash === keyHash)?.name?.text;
-      replace(problems, violations?.violations?.length > 0 && reportView(labelledReport(violations), named));
+      replace(problems, violations?.violations?.length > 0 && reportOf(violations, { nameOf: named }));
       results.querySelectorAll("tbody th a")[shown]?.focus();
     } catch (problem) {
       if (!signal.aborted && own === turn) replace(results, fault(problem, () => load()));

@@ -11,9 +11,17 @@ export const accountPath = (page, rest) => `/v1/account/participants/${page.part
 
 /** @type {(problem: any) => string} */
 export function errorText(problem) {
-  const key = `offers.error.${problem.status === 413 ? "TOO_MANY" : problem.code === "SOURCE_ADDRESS" ? "url" : problem.code}`;
-  return known(key) ? t(key) : problemText(problem);
+  const key = `offers.error.${problem.status === 413 ? "TOO_MANY" : problem.code}`;
+  if (known(key)) return t(key);
+  return problem.status === 400 || problem.status === 414 ? t("fault.400.text") : problemText(problem); /* which would blame a search */
 }
+
+/**
+ * Recommendations, folded away; nothing if there are none.
+ * @type {(items: HTMLElement[], open?: boolean) => HTMLElement | undefined}
+ */
+export const recommendations = (items, open = false) => items.length === 0 ? undefined
+  : h("details", { class: "recommendations", open }, h("summary", {}, t("offers.recommendations", { count: items.length })), h("ul", {}, items));
 
 /**
  * Shows the outcome of an action and moves the focus there, which also announces it.

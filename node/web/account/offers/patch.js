@@ -2,8 +2,10 @@
  * keywords, and with full IRIs unless the context is known to be harmless, so they mean the same
  * under any context. Everything else keeps its spelling. */
 import { append, assign, member, parse, remove, stringify, stringOf } from "./json_tree.js";
-import { isDescribed, isFilled, isUnchanged, itemsOf, stated } from "./values.js";
+import { isDescribed, isFilled, isUnchanged, itemsOf, prefixes, stated } from "./values.js";
 /** @import { Draft, Field, Group, Json, OutlineValue, Subject, Value } from "./types.js" */
+
+const PREFERRED_LABEL = "http://www.w3.org/2004/02/skos/core#prefLabel";
 
 /**
  * The prefixes of a document whose only context defines nothing else; otherwise undefined.
@@ -51,6 +53,9 @@ class Patch {
     if (value.group) return isDescribed(value.group) ? this.groupJson(value.group) : { "@id": value.group.id };
     const { text, iri, datatype, language, label } = stated(field, value);
     if (!field.property.includes(":") && !language) return text; /* plain JSON */
+    if (value.input === "place") {
+      return { "@id": iri ? text : undefined, "@type": this.short(field.class ?? `${prefixes.dct}Location`), [this.short(PREFERRED_LABEL)]: iri ? undefined : { "@value": text } };
+    }
     if (!iri) return this.prefixes && !datatype && !language ? text : { "@value": text, "@language": language, "@type": datatype && this.short(datatype) };
     const type = field.input === "node" ? undefined : field.class;
     return { "@id": text, "@type": type && this.short(type), ...(label && field.label_property ? { [this.short(field.label_property)]: { "@value": label } } : {}) };

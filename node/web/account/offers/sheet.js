@@ -1,65 +1,16 @@
 /* Uploading a spreadsheet: its problems and a preview of the changes, then publishing. */
 import { h, icon, replace } from "../../js/dom.js";
-import { current, known, languages, number, t } from "../../js/i18n.js";
+import { current, languages, number, t } from "../../js/i18n.js";
 import { busy } from "../../js/states.js";
-import { table } from "../../js/table.js";
-import { verdictBadge, violationList } from "../../js/verdict_view.js";
 import { send } from "../session.js";
 import { chooseAudience } from "./audience.js";
 import { optionsOf } from "./inputs.js";
-import { labelled } from "./labels.js";
 import { accountPath, errorText, frame, guarded, HOME, report, tellNext } from "./parts.js";
+import { previewOf, wording } from "./sheet_preview.js";
 /** @import { Page } from "./types.js" */
-/** @typedef {{ code: string, warning: boolean, worksheet: string, row: number, column: string, heading: string, value: string, published: string, message: string, more_rows: number }} CellProblem */
+/** @import { CellProblem } from "./sheet_preview.js" */
 
-const BYTES_MAX = 8 * 1024 * 1024, ROWS_SHOWN = 200;
-/** @type {Record<string, string | undefined>} */
-const messages = {
-  missing_value: "error.required", invalid_url: "error.url", invalid_email: "error.email", invalid_number: "error.number", invalid_date: "error.date",
-  too_large: "error.TOO_MANY", old_excel: "cell.unreadable", encoding: "cell.unreadable", ambiguous_date: "cell.ambiguous", ambiguous_number: "cell.ambiguous",
-  from_source: "locked.source", edit_conflict: "error.CONDITION",
-};
-/* The node's messages for these name an option of the command. */
-const FORCED = ["outdated", "edit_conflict"];
-
-/** @type {(problem: CellProblem) => unknown} */
-function wording({ code, value, published, message }) {
-  const key = `offers.${messages[code] ?? `cell.${code}`}`;
-  if (!known(key) || (current() === "en" && !FORCED.includes(code))) return h("span", { lang: "en" }, message);
-  return [value && code !== "from_source" && [h("q", {}, value), ": "], t(key, { name: value }),
-    published && [` ${t("offers.now")}: `, h("q", {}, published)]];
-}
-
-/** @type {(place: { worksheet: string, row: number }) => string} */
-const rowOf = ({ worksheet, row }) => [worksheet, row || ""].filter(Boolean).join(", ") || t("files.file");
-
-/** @type {(plan: any) => unknown} */
-function problemsOf({ problems, problem_count: count }) {
-  /** @type {{ title: string, show: (problem: CellProblem) => unknown }[]} */
-  const columns = [
-    { title: t("offers.row"), show: (it) => [rowOf(it), it.more_rows > 0 && ` (+${number(it.more_rows)})`] },
-    { title: t("offers.column"), show: ({ column, heading }) => [column, heading && ` (${heading})`] },
-    { title: t("field.description"), show: (it) => h("span", { class: it.warning ? "advice" : "wrong" }, icon(it.warning ? "info" : "warn"), h("span", {}, wording(it))) },
-  ];
-  const title = t("offers.problems", { count });
-  return count > 0 && [h("h2", {}, title), table(title, columns, problems), count > problems.length && h("p", { class: "muted" }, t("change.rest", { n: count - problems.length }))];
-}
-
-/** @type {(plan: any) => unknown} */
-function changesOf({ offers }) {
-  const violates = (/** @type {any} */ it) => Number(it.verdict === "violates");
-  const shown = [...offers].sort((a, b) => violates(b) - violates(a)).slice(0, ROWS_SHOWN);
-  /** @type {({ title: string, show: (offer: any) => unknown } | false)[]} */
-  const columns = [
-    { title: t("field.name"), show: (it) => h("bdi", {}, it.title || it.key) },
-    { title: t("offers.row"), show: rowOf },
-    { title: t("nav.changes"), show: (it) => it.change === "added" ? t("source.new") : `${t("source.changed")}: ${it.fields}` },
-    shown.some((it) => it.verdict) && { title: t("facet.name.conforms"), show: (it) =>
-      [verdictBadge(it.verdict === "conforms" ? "yes" : it.verdict === "violates" ? "no" : it.verdict), it.results && violationList(it.results.map(labelled))] },
-  ];
-  return shown.length > 0 && [h("h2", {}, t("offers.preview")), table(t("offers.preview"), columns.filter(Boolean), shown),
-    offers.length > shown.length && h("p", { class: "muted" }, t("change.rest", { n: offers.length - shown.length }))];
-}
+const BYTES_MAX = 8 * 1024 * 1024;
 
 /** @type {(plan: any) => string} */
 const countsOf = (plan) => [["source.new", plan.added], ["source.changed", plan.changed], ["offers.same", plan.unchanged], ["offers.failed", plan.failed],
@@ -106,7 +57,7 @@ export async function openSheet(page) {
     });
     if (plan.problems.some((/** @type {CellProblem} */ it) => it.code.startsWith("ambiguous"))) formats.hidden = false;
     report(outcome, plan.refused ? "bad" : plan.failed + plan.skipped + plan.violating > 0 ? "warn" : "info", h("p", {}, plan.refused ? wording(plan.problems.find((/** @type {CellProblem} */ it) => !it.warning) ?? plan.problems[0]) : countsOf(plan)));
-    replace(details, problemsOf(plan), changesOf(plan),
+    replace(details, previewOf(plan, audience.group()),
       plan.offers.length > 0 && h("p", {}, h("button", { class: "button main", type: "button", on: { click } }, t(plan.violating > 0 ? "offers.anyway" : "offers.publish"))));
   };
   /* The file is read once, so that what is published is what was previewed. */

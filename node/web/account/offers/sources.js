@@ -3,10 +3,9 @@ import { h, replace } from "../../js/dom.js";
 import { number, t, time } from "../../js/i18n.js";
 import { notice } from "../../js/states.js";
 import { table } from "../../js/table.js";
-import { reportView } from "../../js/verdict_view.js";
 import { send } from "../session.js";
 import { chooseAudience, groupName } from "./audience.js";
-import { labelledReport } from "./labels.js";
+import { reportOf } from "./findings.js";
 import { accountPath, confirmed, errorText, frame, guarded, HOME, tellNext } from "./parts.js";
 /** @import { Page } from "./types.js" */
 /** @typedef {Record<string, any>} Source as in GET /v1/sources */
@@ -76,7 +75,7 @@ const listed = (title, items, place) => items?.length > 0 && h("section", { clas
   h("ul", { lang: "en" }, items.map((/** @type {any} */ it) => h("li", {}, h("span", { class: "hash" }, it[place]), it.line ? `:${it.line}` : "", ": ", it.error))));
 
 /** @type {(source: Source, harvest: any) => unknown[]} */
-function reportOf(source, harvest) {
+function harvestOf(source, harvest) {
   const facts = [["field.endpoint", source.catalogue], ["offers.audience", source.access === "restricted" && groupName(source.group)],
     ["source.last", source.last ? time(source.last) : t("never")], ["source.next", source.next && time(source.next)],
     ["participant.entries", number(source.entries)], ["source.new", number(source.new)], ["source.changed", number(source.changed)],
@@ -105,7 +104,7 @@ async function openOne(page, name) {
     const violations = await send("GET", `${path}/violations`, { signal: page.signal }).catch(() => undefined);
     remove.hidden = !source.provider_added;
     replace(state, badge(source));
-    replace(body, reportOf(source, harvests?.harvests?.[0]), violations?.rules && reportView(labelledReport(violations)));
+    replace(body, harvestOf(source, harvests?.harvests?.[0]), violations?.rules && reportOf(violations, { all: true }));
   });
   await look();
   return frame(page, undefined, name, outcome,

@@ -10,12 +10,12 @@ export interface Page {
 export interface Audience { element: HTMLElement; group: () => string; query: () => string[][] }
 
 export interface Choice { value: string; label?: string; code?: string; literal?: boolean; datatype?: string; language?: string }
-export type Input = "text" | "literal" | "iri" | "choice" | "node" | "kept";
+export type Input = "text" | "literal" | "iri" | "choice" | "node" | "place" | "kept";
 export interface Field {
   property: string; level: "required" | "recommended" | "optional"; input: Input;
   name?: string | null; description?: string | null; max?: number; datatype?: string; tagged?: boolean;
   class?: string; shape?: number; needs_id?: boolean;
-  choices?: Choice[]; closed?: boolean; list?: string; label_property?: string;
+  choices?: Choice[]; closed?: boolean; list?: string; label_property?: string; countries?: Record<string, string>;
 }
 export interface Form { class?: string | null; built_in: boolean; fields: Field[] }
 export type LoadForm = (of: { class?: string; shape?: number }) => Promise<Form>;

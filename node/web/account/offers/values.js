@@ -1,4 +1,5 @@
 /* Single values: from what a person types to what the document states. */
+import { countryIri } from "./places.js";
 /** @import { Field, Group, Value } from "./types.js" */
 
 export const XSD = "http://www.w3.org/2001/XMLSchema#";
@@ -35,6 +36,10 @@ export function stated(field, value) {
   let text = value.text.trim();
   const choice = value.input === "choice" ? field.choices?.find((it) => it.value === value.text) : undefined;
   if (choice) return { text: choice.value, iri: !choice.literal, datatype: choice.datatype, language: choice.language, label: choice.label };
+  if (value.input === "place" && !/^(\w+:\/\/|urn:|www\.)/i.test(text)) {
+    const iri = countryIri(field, text);
+    return { text: iri ?? text, iri: Boolean(iri) };
+  }
   const error = isEmail(field) && !/^(mailto:)?[^\s@<>"]+@[^\s@<>"]+\.[^\s@<>"]+$/.test(text) ? "email" : undefined;
   if (value.input === "text") return { text, language: value.language || undefined, error };
   if (value.input !== "literal" && isEmail(field)) return { text: `mailto:${text.replace(/^mailto:/, "")}`, iri: true, error };
@@ -53,12 +58,13 @@ export function stated(field, value) {
 }
 
 /**
- * New keywords that were typed as a list, one by one. As in a spreadsheet, semicolons separate
+ * New keywords or places that were typed as a list, one by one. As in a spreadsheet, semicolons separate
  * them, or commas if there are none.
  * @type {(field: Field, value: Value) => Value[]}
  */
 export function itemsOf(field, value) {
-  if (value.before || value.input !== "text" || !/^keywords?$/.test(localName(field.property))) return [value];
+  const isList = value.input === "place" ? !stated(field, value).iri : value.input === "text" && /^keywords?$/.test(localName(field.property));
+  if (value.before || !isList) return [value];
   return value.text.split(value.text.includes(";") ? ";" : ",").map((text) => ({ ...value, text })).filter(isFilled);
 }
 

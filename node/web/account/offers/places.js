@@ -1,0 +1,40 @@
+/* Places by name, as a spreadsheet takes them: a country gets the EU's IRI. */
+import { country, current, languages } from "../../js/i18n.js";
+/** @import { Field } from "./types.js" */
+
+const COUNTRIES = "http://publications.europa.eu/resource/authority/country/";
+/** @type {(text: string) => string} */
+const folded = (text) => text.normalize("NFD").replace(/[^\p{L}]/gu, "").toLowerCase();
+
+/** @type {Map<string, string> | undefined} */
+let codeOfName;
+/** @type {(codes: string[]) => Map<string, string>} */
+function namesOf(codes) {
+  const all = Object.keys(languages).map((tag) => new Intl.DisplayNames(tag, { type: "region" }));
+  /** @type {((code: string) => string | undefined)[]} */
+  const namers = [...all.map((it) => it.of.bind(it)), country]; /* the reader's language wins */
+  return new Map(namers.flatMap((nameOf) => codes.map((code) => /** @type {[string, string]} */ ([folded(nameOf(code) ?? code), code]))));
+}
+
+/**
+ * The IRI for a country's code, or for its name in one of the EU's languages. "Bra" is a town.
+ * @type {(field: Field, text: string) => string | undefined}
+ */
+export function countryIri({ countries = {} }, text) {
+  codeOfName ??= namesOf(Object.keys(countries));
+  const code = /^[a-z]{2}$/i.test(text) ? text.toUpperCase() : /\d/.test(text) ? "" : codeOfName.get(folded(text)) ?? "";
+  const alpha3 = countries[code] ?? Object.values(countries).find((it) => it === text);
+  return alpha3 && COUNTRIES + alpha3;
+}
+
+/**
+ * The name of the country that has this IRI; any other IRI as it is.
+ * @type {(field: Field, iri: string) => string}
+ */
+export function placeName({ countries = {} }, iri) {
+  const code = Object.keys(countries).find((it) => COUNTRIES + countries[it] === iri);
+  return code ? country(code) : iri;
+}
+
+/** @type {(field: Field) => string[]} */
+export const countryNames = ({ countries = {} }) => Object.keys(countries).map(country).sort((a, b) => a.localeCompare(b, current()));

@@ -1,0 +1,163 @@
+/* The preview of an upload: conflicts, problems, recommendations, and old and new values. */
+import { h, icon } from "../../js/dom.js";
+import { current, number, t } from "../../js/i18n.js";
+import { table } from "../../js/table.js";
+import { verdictBadge } from "../../js/verdict_view.js";
+import { groupName } from "./audience.js";
+import { adviceOf, isError, subjectOf } from "./findings.js";
+import { labelOf } from "./labels.js";
+import { recommendations } from "./parts.js";
+import { SHEET_PROBLEMS } from "./sheet_problems.js";
+import { localName } from "./values.js";
+/** @import { Violation } from "./types.js" */
+/** @typedef {{ code: string, warning: boolean, worksheet: string, row: number, column: string, heading: string, value: string, published: string, message: string, more_rows: number, property?: string }} CellProblem */
+/** @typedef {{ heading: string, property: string, aliases: string | null, via: string | null, class: string | null }} Column */
+/** @typedef {{ rows: string, column: string, text: unknown, warning: boolean }} Line */
+
+const ROWS_SHOWN = 200, ROWS_NAMED = 10, SHORT_TEXT = 200, CONTEXT = 40;
+
+/** @type {(place: { worksheet: string, row: number }) => string} */
+const rowOf = ({ worksheet, row }) => [worksheet, row || ""].filter(Boolean).join(", ") || t("files.file");
+/** @type {(count: number) => unknown} */
+const rest = (count) => count > 0 && h("p", { class: "muted" }, t("change.rest", { n: count }));
+
+/** @type {(problem: CellProblem) => unknown} */
+export function wording({ code, warning, value, published, message, property = "" }) {
+  const words = SHEET_PROBLEMS[code], english = h("span", { lang: "en" }, message);
+  const suitsPage = !/ --[a-z]/.test(message); /* or it names an option of the command */
+  if (!words || (current() === "en" && suitsPage)) return english;
+  if (code === "from_source") return t(`offers.${words.error}`, { name: value });
+  const examples = code === "unknown_value" && { type: `${t("kind.dataset")}, API, ${t("kind.service")}`, priceCurrency: "EUR, CHF, PLN, …" }[localName(property)];
+  const text = examples ? t("remedy.in", { rule: examples }) : t(`offers.${(warning && words.warning) || words.error}`);
+  return [value && [h("q", {}, value), ": "], text, code === "reformatted" && published ? [` ${t("offers.cell.kept")}: `, h("q", {}, published)]
+    : published && [` ${t("offers.now")}: `, h("q", {}, published)], words.several && suitsPage && h("span", { class: "small muted detail" }, english)];
+}
+
+/**
+ * The headings of the columns in which a violation can be corrected.
+ * @type {(columns: Column[], key: string, violation: Violation) => string}
+ */
+function headingsOf(columns, key, { focus, focus_class: type, path }) {
+  const holds = (/** @type {Column} */ it) => it.property === path || Boolean(path && it.aliases?.includes(` ${localName(path)} `));
+  const found = focus !== key ? columns.filter((it) => it.class && localName(it.class) === localName(type ?? "") && holds(it))
+    : columns.filter((it) => (it.via === path && !/license$/.test(it.property)) || (holds(it) && (!it.via || /(license|format)$/.test(it.property))));
+  return found.slice(0, 2).map((it) => it.heading).join(", ");
+}
+
+/**
+ * What the rules find, each with its column and its rows. Recommendations that no column can follow
+ * are left out.
+ * @type {(plan: any) => Line[]}
+ */
+function violationsOf({ offers, columns }) {
+  /** @type {Map<string, Omit<Line, "rows"> & { places: Set<string> }>} */
+  const lines = new Map();
+  for (const offer of offers) {
+    for (const violation of offer.results ?? []) {
+      const headings = headingsOf(columns, offer.key, violation), warning = !isError(violation);
+      if (warning && !headings) continue;
+      const column = headings || subjectOf(violation), text = adviceOf(violation) + (headings ? "" : ` ${t("offers.cell.no_column")}`), id = `${column} ${text}`;
+      const line = lines.get(id) ?? { column, text, warning, places: new Set() };
+      line.places.add(rowOf(offer));
+      lines.set(id, line);
+    }
+  }
+  return [...lines.values()].map(({ places, ...line }) =>
+    ({ ...line, rows: (line.warning && places.size > ROWS_NAMED ? [...[...places].slice(0, ROWS_NAMED), "…"] : [...places]).join("; ") }));
+}
+
+/** @type {(plan: any, problem: CellProblem) => Line} */
+function lineOf({ columns }, problem) {
+  const { column, heading, property, more_rows: more, warning } = problem;
+  const missing = property && (columns.find((/** @type {Column} */ it) => it.property === property)?.heading ?? labelOf({ property }));
+  return { rows: rowOf(problem) + (more > 0 ? ` (+${number(more)})` : ""), column: column ? column + (heading && ` (${heading})`) : missing ?? "", text: wording(problem), warning };
+}
+
+/** @type {(problem: CellProblem) => boolean} */
+const isConflict = ({ code, column, published }) => code === "edit_conflict" && Boolean(column || published);
+
+/**
+ * Whether the rules report the same missing value as an error.
+ * @type {(plan: any, problem: CellProblem) => boolean}
+ */
+const isRepeated = ({ offers }, { code, worksheet, row, property }) => code === "missing_value" && offers.some((/** @type {any} */ offer) =>
+  offer.row === row && offer.worksheet === worksheet && offer.results?.some((/** @type {Violation} */ it) => isError(it) && it.path === property));
+
+/** @type {(plan: any) => unknown} */
+function problemsOf(plan) {
+  /** @type {CellProblem[]} */
+  const problems = plan.problems.filter((/** @type {CellProblem} */ it) => !isConflict(it) && !isRepeated(plan, it));
+  const violations = violationsOf(plan), unlisted = plan.problem_count - plan.problems.length;
+  const lines = [...problems.map((it) => lineOf(plan, it)), ...violations.filter((it) => !it.warning)].sort((a, b) => Number(a.warning) - Number(b.warning));
+  /** @type {{ title: string, show: (line: Line) => unknown }[]} */
+  const columns = [
+    { title: t("offers.row"), show: (it) => it.rows },
+    { title: t("offers.column"), show: (it) => it.column },
+    { title: t("field.description"), show: (it) => h("span", { class: it.warning ? "advice" : "wrong" }, icon(it.warning ? "info" : "warn"), h("span", {}, it.text)) },
+  ];
+  const title = t("offers.problems", { count: lines.length + unlisted });
+  return [lines.length > 0 && h("section", { class: "stack problems" }, h("h2", {}, title), table(title, columns, lines)), rest(unlisted),
+    recommendations(violations.filter((it) => it.warning).map((it) => h("li", {}, h("strong", {}, it.column), ` (${t("offers.row")} ${it.rows}): `, it.text)))];
+}
+
+/** @type {(text: string) => unknown} */
+const valueOf = (text) => text ? h("bdi", {}, text) : h("span", { class: "muted" }, t("offers.empty"));
+
+/** @type {(plan: any) => unknown} */
+function conflictsOf({ problems }) {
+  const conflicts = problems.filter(isConflict), title = t("offers.conflicts", { count: conflicts.length });
+  /** @type {{ title: string, show: (problem: CellProblem) => unknown }[]} */
+  const columns = [
+    { title: t("offers.row"), show: rowOf },
+    { title: t("offers.column"), show: ({ column, heading }) => column ? `${column} (${heading})` : t("files.title") },
+    { title: t("offers.now"), show: (it) => valueOf(it.published) },
+    { title: t("offers.yours"), show: (it) => valueOf(it.value) },
+  ];
+  return conflicts.length > 0 && h("section", { class: "stack conflicts" }, h("h2", {}, title), h("p", {}, t("offers.conflicts_lead")), table(title, columns, conflicts));
+}
+
+/**
+ * Long texts without most of the beginning and the end that they share.
+ * @type {(before: string, after: string) => string[]}
+ */
+function excerpts(before, after) {
+  const texts = [[...before], [...after]], [a, b] = texts, shorter = Math.min(a.length, b.length);
+  if (Math.max(a.length, b.length) <= SHORT_TEXT) return [before, after];
+  let start = 0, end = 0;
+  while (start < shorter && a[start] === b[start]) start++;
+  while (end < shorter - start && a.at(-1 - end) === b.at(-1 - end)) end++;
+  [start, end] = [start, end].map((it) => Math.max(0, it - CONTEXT));
+  return texts.map((it) => `${start > 0 ? "…" : ""}${it.slice(start, it.length - end).join("")}${end > 0 ? "…" : ""}`);
+}
+
+/** @type {(offer: any, group: string) => unknown} */
+function differencesOf({ differences, moves_from: from, fields }, group) {
+  const everyone = t("offers.audience.everyone");
+  const all = [...from ? [{ heading: t("offers.audience"), before: from === "public" ? everyone : t("state.restricted"), after: group ? groupName(group) : everyone }] : [], ...differences];
+  if (all.length === 0) return `${t("source.changed")}: ${fields}`;
+  return h("dl", { class: "differences" }, all.map(({ heading, before, after }) => {
+    const [old, now] = excerpts(before, after);
+    return [h("dt", {}, heading), h("dd", {}, h("span", { class: "unseen" }, `${t("offers.now")}: `), h("del", {}, valueOf(old))),
+      h("dd", {}, h("span", { class: "unseen" }, `${t("offers.yours")}: `), h("ins", {}, valueOf(now)))];
+  }));
+}
+
+/** @type {(plan: any, group: string) => unknown} */
+function changesOf({ offers }, group) {
+  const rank = (/** @type {any} */ it) => 2 * Number(it.verdict === "violates") + Number(it.change === "changed");
+  const shown = [...offers].sort((a, b) => rank(b) - rank(a)).slice(0, ROWS_SHOWN);
+  /** @type {({ title: string, show: (offer: any) => unknown } | false)[]} */
+  const columns = [
+    { title: t("field.name"), show: (it) => h("bdi", {}, it.title || it.key) },
+    { title: t("offers.row"), show: rowOf },
+    { title: t("nav.changes"), show: (it) => it.change === "added" ? t("source.new") : differencesOf(it, group) },
+    shown.some((it) => it.verdict) && { title: t("facet.name.conforms"), show: (it) => verdictBadge(it.verdict === "conforms" ? "yes" : it.verdict === "violates" ? "no" : it.verdict) },
+  ];
+  return shown.length > 0 && [h("h2", {}, t("offers.preview")), table(t("offers.preview"), columns.filter(Boolean), shown), rest(offers.length - shown.length)];
+}
+
+/**
+ * `group` is the chosen audience, or "" for everyone.
+ * @type {(plan: any, group: string) => unknown}
+ */
+export const previewOf = (plan, group) => [conflictsOf(plan), problemsOf(plan), changesOf(plan, group)];

@@ -1,0 +1,38 @@
+/* The page's messages for the problems in a spreadsheet. tests/page/account_offers.mjs compares
+ * the codes with those in the C sources. */
+
+/**
+ * For each code, the message as an error and, if it differs, as a warning.
+ * `several`: the code has several causes, so the node's own message is added in English.
+ * @type {Record<string, { error: string, warning?: string, several?: boolean } | undefined>}
+ */
+export const SHEET_PROBLEMS = {
+  ambiguous_date: { error: "cell.ambiguous" },
+  ambiguous_number: { error: "cell.ambiguous" },
+  cell_error: { error: "cell.cell_error" },
+  conflict: { error: "cell.conflict", several: true },
+  damaged_token: { error: "cell.damaged_token" },
+  duplicate_column: { error: "cell.duplicate_column" },
+  edit_conflict: { error: "cell.gone" }, /* one with a published value is shown as a conflict */
+  encoding: { error: "cell.unreadable", warning: "cell.encoding", several: true },
+  from_source: { error: "locked.source" },
+  invalid_date: { error: "error.date" },
+  invalid_email: { error: "error.email" },
+  invalid_number: { error: "error.number" },
+  invalid_offer: { error: "cell.invalid_offer", several: true },
+  invalid_url: { error: "error.url" },
+  missing_value: { error: "error.required" },
+  no_headings: { error: "cell.no_headings", warning: "cell.skipped_worksheet" },
+  not_editable: { error: "cell.not_editable", several: true },
+  old_excel: { error: "cell.unreadable" },
+  outdated: { error: "cell.outdated" },
+  reformatted: { error: "cell.reformatted" },
+  rows_above: { error: "cell.rows_above" },
+  similar_offer: { error: "cell.similar_offer" },
+  skipped_row: { error: "cell.skipped_row" },
+  title_replaced: { error: "cell.title_replaced" },
+  too_large: { error: "cell.too_large", several: true },
+  unknown_column: { error: "cell.unknown_column" },
+  unknown_value: { error: "cell.unknown_value" },
+  unreadable: { error: "cell.unreadable", several: true },
+};
