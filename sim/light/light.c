@@ -300,7 +300,6 @@ static enum fc_err create_network(struct fc_light *light)
     config.soon = soon;
     config.needs_verifying = needs_verifying;
     config.accepts = fc_light_accepts;
-    config.delivered = NULL;
     return fc_network_create(&config, &light->network);
 }
 

@@ -27,8 +27,6 @@ enum fc_light_class {
     FC_LIGHT_VIEW,    /* what views say to each other */
     FC_LIGHT_CLASSES,
 };
-/* Bytes of a light node's own on top of what a module says in a message. */
-enum { FC_LIGHT_FRAME_BYTES = 1 };
 struct fc_light_delta {
     uint32_t feed;
     uint64_t version; /* of the feed, from 1 */

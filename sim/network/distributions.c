@@ -1,4 +1,5 @@
 #include "sim/network/distributions.h"
+#include "store/util/splitmix.h"
 
 #include <math.h>
 
@@ -87,20 +88,12 @@ uint64_t fc_sample_scale(double variate, uint64_t mean, uint64_t max)
     return value < 1 ? 0 : value >= (double)max ? max : (uint64_t)value;
 }
 
-/* The output function of SplitMix64 (Steele, Lea and Flood, OOPSLA 2014). */
-static uint64_t mix(uint64_t x)
-{
-    x += UINT64_C(0x9e3779b97f4a7c15);
-    x = (x ^ x >> 30) * UINT64_C(0xbf58476d1ce4e5b9);
-    x = (x ^ x >> 27) * UINT64_C(0x94d049bb133111eb);
-    return x ^ x >> 31;
-}
-
 uint64_t fc_sample_keyed(uint64_t seed, uint64_t key, uint64_t min, uint64_t max)
 {
     if (max <= min)
         return min;
-    uint64_t bits = mix(mix(seed) ^ key), width = max - min + 1;
+    uint64_t state = fc_splitmix_next(&seed) ^ key;
+    uint64_t bits = fc_splitmix_next(&state), width = max - min + 1;
     return width == 0 ? bits : min + bits % width;
 }
 

@@ -254,22 +254,17 @@ static int end_of(const struct fc_network *network, uint32_t node, uint32_t numb
     return -1;
 }
 
-static void give_up(struct fc_network *network, uint32_t index, uint64_t after_us)
-{
-    network->stats.dropped++;
-    fc_network_lose_link(network, index, after_us);
-}
-
 /* On its way as a stream's next message. */
-static bool stream(struct fc_network *network, struct fc_happening *message, int end,
-                   uint64_t bytes)
+static bool stream(struct fc_network *network, struct fc_happening *message, int end)
 {
     struct fc_network_link *link = link_at(network, message->link);
     struct fc_network_end *to = &link->end[end];
     uint64_t delay_us;
-    uint64_t at_us = departure_us(network, message->link, end, bytes) + way_us(network, link, end);
+    uint64_t at_us =
+        departure_us(network, message->link, end, message->size) + way_us(network, link, end);
     if (!resend(network, link, &delay_us)) {
-        give_up(network, message->link, delay_us);
+        network->stats.dropped++;
+        fc_network_lose_link(network, message->link, delay_us);
         return false;
     }
     if (chance(network, network->config.reorder_ppm)) {
@@ -284,20 +279,6 @@ static bool stream(struct fc_network *network, struct fc_happening *message, int
     return true;
 }
 
-static void put_datagram(struct fc_network *network, struct fc_happening *message, int end,
-                         uint64_t departure)
-{
-    struct fc_network_link *link = link_at(network, message->link);
-    uint64_t at_us = departure + way_us(network, link, end);
-    if (chance(network, network->config.reorder_ppm)) {
-        network->stats.reordered++;
-        at_us += draw(network, (uint64_t)link->end[end].latency_us + 1);
-    }
-    assert(link->end[end].queued < FC_NETWORK_QUEUED_MAX);
-    link->end[end].queued++;
-    fc_network_schedule(network, message, at_us, link->end[end].last_us);
-}
-
 static void copy_bytes(struct fc_happening *message, struct fc_span bytes)
 {
     size_t prefix = message->flags & FC_HAPPENS_PREFIXED ? 4 : 0;
@@ -308,26 +289,6 @@ static void copy_bytes(struct fc_happening *message, struct fc_span bytes)
     if (bytes.len)
         memcpy(data + prefix, bytes.data, bytes.len);
     message->data = data;
-}
-
-static bool datagram(struct fc_network *network, struct fc_happening *message, int end,
-                     uint64_t bytes)
-{
-    struct fc_network_link *link = link_at(network, message->link);
-    uint64_t departure = departure_us(network, message->link, end, bytes);
-    struct fc_happening again = *message;
-    if (chance(network, loss_ppm(network, link))) {
-        network->stats.lost++;
-        return false;
-    }
-    put_datagram(network, message, end, departure);
-    if (chance(network, network->config.duplicate_ppm)) {
-        network->stats.duplicated++;
-        if (again.kind == FC_HAPPENS_MESSAGE)
-            copy_bytes(&again, fc_network_bytes_of(message));
-        put_datagram(network, &again, end, departure);
-    }
-    return true;
 }
 
 static enum fc_err may_send(struct fc_network *network, uint32_t from, uint32_t number, int *out)
@@ -353,10 +314,8 @@ static void transmit(struct fc_network *network, struct fc_happening *message, i
     message->node = network->links[message->link].end[end].node;
     if (network->links[message->link].end[0].cut)
         network->stats.dropped++;
-    else if (network->config.datagrams)
-        sent = datagram(network, message, end, message->size);
     else
-        sent = stream(network, message, end, message->size);
+        sent = stream(network, message, end);
     if (!sent)
         fc_network_forget(message);
 }
@@ -549,8 +508,6 @@ static void deliver(struct fc_network *network, const struct fc_happening *at, i
         memmove(at->data, held.data, held.len);
     bytes = (struct fc_buf){.data = at->data, .len = held.len, .cap = held.len + 1};
     news.bytes = &bytes;
-    if (network->config.delivered)
-        network->config.delivered(network->config.ctx, news.peer, news.node, fc_buf_span(&bytes));
     fc_network_tell(network, &news);
     fc_buf_finish(&bytes);
 }

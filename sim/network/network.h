@@ -70,7 +70,6 @@ struct fc_network_config {
     uint64_t access_bps;        /* of each node's own line out; 0: any */
     uint32_t loss_ppm, duplicate_ppm, reorder_ppm; /* of messages */
     uint32_t queue_max; /* messages under way on a link, each way, before it is blocked; 0: any */
-    bool datagrams;     /* no order, loss is loss, duplicates arrive: for bare messages */
     void (*happen)(void *ctx, const struct fc_network_news *news);
     /* News of the node comes soon, perhaps: what it will touch may be fetched into the cache, in
      * steps 0, 1 and 2, each for what the one before has led to. NULL: of no interest. */
@@ -80,8 +79,6 @@ struct fc_network_config {
     /* Whether a message takes the node's verification time, asked when its turn has come. A posted
      * message has a tag and no bytes. NULL: every message does. */
     bool (*needs_verifying)(void *ctx, uint32_t node, uint64_t tag, struct fc_span bytes);
-    /* Each message with bytes as it arrives, before `happen`, for traces; NULL: none. */
-    void (*delivered)(void *ctx, uint32_t from, uint32_t to, struct fc_span bytes);
 };
 struct fc_network;
 

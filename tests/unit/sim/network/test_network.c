@@ -22,7 +22,6 @@ struct scene {
     struct heard news[NEWS_MAX];
     uint32_t count;
     bool refuses;
-    uint32_t delivered;
 };
 
 static void happen(void *ctx, const struct fc_network_news *news)
@@ -49,18 +48,11 @@ static bool accepts(void *ctx, uint32_t from, uint32_t to)
     return !((struct scene *)ctx)->refuses;
 }
 
-static void delivered(void *ctx, uint32_t from, uint32_t to, struct fc_span bytes)
-{
-    (void)from, (void)to, (void)bytes;
-    ((struct scene *)ctx)->delivered++;
-}
-
 static void begin(struct fc_network_config config, struct scene *scene)
 {
     config.ctx = scene;
     config.happen = happen;
     config.accepts = accepts;
-    config.delivered = delivered;
     config.node_count = config.node_count ? config.node_count : 4;
     *scene = (struct scene){0};
     assert_int_equal(fc_network_create(&config, &scene->network), FC_OK);
@@ -193,7 +185,6 @@ static void messages_keep_their_order(void **state)
     assert_int_equal(scene.count, 100);
     for (uint8_t i = 0; i < 100; i++)
         assert_int_equal(scene.news[i].tag, i);
-    assert_int_equal(scene.delivered, 100);
     struct fc_network_stats stats;
     fc_network_get_stats(scene.network, &stats);
     assert_true(stats.reordered > 10);
@@ -204,7 +195,7 @@ static void what_the_dialled_end_says_at_once_comes_after_up(void **state)
 {
     (void)state;
     struct scene scene;
-    begin((struct fc_network_config){.seed = 3, .jitter_us = 20 * MS, .datagrams = true}, &scene);
+    begin((struct fc_network_config){.seed = 3, .jitter_us = 20 * MS}, &scene);
     for (int i = 0; i < 50; i++) {
         fc_network_dial(scene.network, 0, 1);
         scene.count = 0;
@@ -429,46 +420,6 @@ static void loss_is_delay_and_holds_up_what_follows(void **state)
     fc_network_destroy(scene.network);
 }
 
-static void datagrams_are_lost_doubled_and_overtake(void **state)
-{
-    (void)state;
-    struct scene scene;
-    uint32_t seen[1000] = {0}, lost = 0, twice = 0, overtaken = 0;
-    begin((struct fc_network_config){.seed = 2,
-                                     .datagrams = true,
-                                     .jitter_us = MS,
-                                     .duplicate_ppm = 100000,
-                                     .reorder_ppm = 100000},
-          &scene);
-    uint32_t link = connect_to(&scene, 1);
-    fc_network_lose(scene.network, 0, 100000);
-    for (uint32_t i = 0; i < 1000; i++) {
-        assert_int_equal(fc_network_post(scene.network, 0, link, i, 10), FC_OK);
-        scene.count = 0;
-    }
-    const uint8_t bytes = 5;
-    for (int i = 0; i < 100; i++)
-        assert_int_equal(fc_network_send(scene.network, 1, link, fc_span(&bytes, 1)), FC_OK);
-    run(&scene, 1000 * MS);
-    uint64_t before = 0;
-    for (uint32_t i = 0; i < scene.count; i++) {
-        if (scene.news[i].node != 1)
-            continue;
-        overtaken += scene.news[i].tag < before;
-        before = scene.news[i].tag;
-        seen[before]++;
-    }
-    for (uint32_t i = 0; i < 1000; i++) {
-        lost += seen[i] == 0;
-        twice += seen[i] == 2;
-        assert_true(seen[i] <= 2);
-    }
-    assert_in_range(lost, 60, 150);
-    assert_in_range(twice, 55, 140);
-    assert_true(overtaken > 100);
-    fc_network_destroy(scene.network);
-}
-
 static void a_slow_node_is_slow_both_ways(void **state)
 {
     (void)state;
@@ -626,7 +577,6 @@ int main(void)
         cmocka_unit_test(a_full_link_is_blocked_until_half_is_through),
         cmocka_unit_test(a_line_carries_so_much),
         cmocka_unit_test(loss_is_delay_and_holds_up_what_follows),
-        cmocka_unit_test(datagrams_are_lost_doubled_and_overtake),
         cmocka_unit_test(a_slow_node_is_slow_both_ways),
         cmocka_unit_test(a_node_has_one_timer),
         cmocka_unit_test(records_of_links_are_used_again),
