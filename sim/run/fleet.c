@@ -64,12 +64,6 @@ void fc_fleet_apply_class(struct fc_fleet *fleet, uint32_t node)
     fc_fleet_set_protocol(fleet, node, &protocol);
 }
 
-static uint64_t latency(void *ctx, uint32_t from, uint32_t to)
-{
-    const struct fc_fleet *fleet = ctx;
-    return fc_underlay_latency_us(fleet->config.underlay, from, to);
-}
-
 static bool connected(void *ctx, uint32_t a, uint32_t b)
 {
     return fc_underlay_connected(ctx, a, b);
@@ -95,11 +89,10 @@ static bool has_static_view(const struct fc_fleet *fleet)
     return strcmp(fleet->config.scenario->federation.view, fc_view_static.name) == 0;
 }
 
-static struct fc_network_config network_of(const struct fc_scenario *scenario)
+static struct fc_network_config network_of(const struct fc_fleet_config *config)
 {
-    const struct fc_links_spec *links = &scenario->links;
-    return (struct fc_network_config){.seed = scenario->seed,
-                                      .latency_us = latency,
+    const struct fc_links_spec *links = &config->scenario->links;
+    return (struct fc_network_config){.latency_us = config->latency_us,
                                       .jitter_us = links->jitter_us,
                                       .jitter_kind = links->jitter_kind,
                                       .jitter_shape_milli = links->jitter_shape_milli,
@@ -112,59 +105,22 @@ static struct fc_network_config network_of(const struct fc_scenario *scenario)
                                       .queue_max = links->queue_max};
 }
 
-static void light_arrived(void *ctx, const struct fc_light_arrival *arrival)
-{
-    const struct fc_fleet *fleet = ctx;
-    fleet->config.arrived(fleet->config.ctx, arrival);
-}
-
-static void light_sent(void *ctx, uint32_t from, uint32_t to, enum fc_light_class class,
-                       uint32_t bytes)
-{
-    const struct fc_fleet *fleet = ctx;
-    fleet->config.light_sent(fleet->config.ctx, from, to, class, bytes);
-}
-
-static void light_heard(void *ctx, const struct fc_light_message *message)
-{
-    const struct fc_fleet *fleet = ctx;
-    fleet->config.light_heard(fleet->config.ctx, message);
-}
-
-static void light_limit(void *ctx, const char *code, uint64_t value)
-{
-    const struct fc_fleet *fleet = ctx;
-    fleet->config.observer.limit(fleet->config.observer.ctx, code, value);
-}
-
-static bool light_tamper(void *ctx, struct fc_light_sending *message)
-{
-    const struct fc_fleet *fleet = ctx;
-    return fleet->config.light_tamper(fleet->config.ctx, message);
-}
-
-static void light_alarm(void *ctx, uint32_t node, uint64_t tag)
-{
-    const struct fc_fleet *fleet = ctx;
-    fleet->config.light_alarm(fleet->config.ctx, node, tag);
-}
-
 static enum fc_err make_light(const struct fc_fleet_config *config, struct fc_fleet *fleet)
 {
     struct fc_light_config light = {.seed = config->scenario->seed,
                                     .nodes = fleet->nodes + config->newcomers,
                                     .later = config->newcomers,
                                     .feeds = fleet->feeds,
-                                    .links = network_of(config->scenario),
+                                    .links = network_of(config),
                                     .edges = (const uint32_t(*)[2])fleet->static_links,
                                     .edge_count = fleet->static_link_count,
-                                    .ctx = fleet,
-                                    .arrived = light_arrived,
-                                    .alarm = light_alarm,
-                                    .tamper = config->light_tamper ? light_tamper : NULL,
-                                    .limit = config->observer.limit ? light_limit : NULL,
-                                    .heard = config->light_heard ? light_heard : NULL,
-                                    .sent = light_sent};
+                                    .ctx = config->ctx,
+                                    .arrived = config->arrived,
+                                    .alarm = config->light_alarm,
+                                    .tamper = config->light_tamper,
+                                    .limit = config->observer.limit,
+                                    .heard = config->light_heard,
+                                    .sent = config->light_sent};
     return fc_light_create(&light, &fleet->light);
 }
 
@@ -298,16 +254,7 @@ static enum fc_err make_world(const struct fc_fleet_config *config, struct fc_fl
     const struct fc_scenario *scenario = config->scenario;
     const struct fc_federation_spec *spec = &scenario->federation;
     struct fc_world_config world = {.seed = scenario->seed,
-                                    .jitter_us = scenario->links.jitter_us,
-                                    .jitter_kind = scenario->links.jitter_kind,
-                                    .jitter_shape_milli = scenario->links.jitter_shape_milli,
-                                    .bandwidth_bps_max = scenario->links.bandwidth_bps_max,
-                                    .bandwidth_bps = scenario->links.bandwidth_bps,
-                                    .access_bps = scenario->links.access_bps,
-                                    .loss_ppm = scenario->links.loss_ppm,
-                                    .duplicate_ppm = scenario->links.duplicate_ppm,
-                                    .reorder_ppm = scenario->links.reorder_ppm,
-                                    .queue_max = scenario->links.queue_max,
+                                    .links = network_of(config),
                                     .governors = spec->governors,
                                     .pace = spec->pace,
                                     .peers_active_max = spec->active,
@@ -317,8 +264,6 @@ static enum fc_err make_world(const struct fc_fleet_config *config, struct fc_fl
                                     .lmdb_dir = config->lmdb_dir,
                                     .ctx = config->ctx,
                                     .line = config->line,
-                                    .latency_ctx = fleet,
-                                    .latency = latency,
                                     .tamper = config->tamper,
                                     .observer = config->observer,
                                     .counters = true,
@@ -367,11 +312,8 @@ void fc_fleet_finish(struct fc_fleet *fleet)
     fc_world_destroy(fleet->world);
     fc_light_destroy(fleet->light);
     free(fleet->static_links);
-    fleet->static_links = NULL;
     free(fleet->outside);
-    fleet->outside = NULL;
-    fleet->world = NULL;
-    fleet->light = NULL;
+    *fleet = (struct fc_fleet){0};
 }
 
 /* -- nodes ------------------------------------------------------------------------------------ */

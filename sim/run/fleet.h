@@ -24,6 +24,7 @@ struct fc_fleet_config {
     const struct fc_run_modules *modules;
     const char *lmdb_dir;
     struct fc_world_observer observer;
+    uint64_t (*latency_us)(void *ctx, uint32_t from, uint32_t to);
     bool (*tamper)(void *ctx, uint32_t from, uint32_t to, struct fc_buf *message); /* or NULL */
     void (*arrived)(void *ctx, const struct fc_light_arrival *arrival); /* at light nodes */
     void (*light_sent)(void *ctx, uint32_t from, uint32_t to, enum fc_light_class class,
@@ -31,7 +32,7 @@ struct fc_fleet_config {
     void (*light_heard)(void *ctx, const struct fc_light_message *message); /* or NULL */
     bool (*light_tamper)(void *ctx, struct fc_light_sending *message);      /* or NULL */
     void (*light_alarm)(void *ctx, uint32_t node, uint64_t tag);
-    void *ctx; /* of all but the observer */
+    void *ctx; /* of all callbacks: the same as observer.ctx */
     void (*line)(void *ctx, const char *text);
     bool log;
 };
@@ -102,9 +103,5 @@ uint32_t fc_fleet_neighbours(const struct fc_fleet *fleet, uint32_t node, uint32
                              uint32_t max);
 uint64_t fc_fleet_events(const struct fc_fleet *fleet);
 void fc_fleet_alarm(struct fc_fleet *fleet, uint64_t at_us, uint64_t tag);
-static inline uint64_t fc_fleet_now_us(const struct fc_fleet *fleet)
-{
-    return fc_network_now_us(fc_fleet_network(fleet));
-}
 
 #endif

@@ -119,7 +119,7 @@ struct fc_run {
 
 static inline uint64_t fc_run_now_us(const struct fc_run *run)
 {
-    return fc_fleet_now_us(&run->fleet);
+    return fc_network_now_us(fc_fleet_network(&run->fleet));
 }
 static inline void fc_run_alarm(struct fc_run *run, uint64_t at_us, enum fc_action action,
                                 uint32_t number)

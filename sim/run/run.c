@@ -240,6 +240,12 @@ static enum fc_err make_topology(struct fc_run *run)
     return err == FC_OK ? fc_run_count_nodes(run) : err;
 }
 
+static uint64_t latency_us(void *ctx, uint32_t from, uint32_t to)
+{
+    const struct fc_run *run = ctx;
+    return fc_underlay_latency_us(run->underlay, from, to);
+}
+
 static enum fc_err make_fleet(struct fc_run *run)
 {
     struct fc_fleet_config config = {
@@ -259,6 +265,7 @@ static enum fc_err make_fleet(struct fc_run *run)
                      .life = on_life,
                      .limit = fc_run_limit,
                      .alarm = on_alarm},
+        .latency_us = latency_us,
         .tamper = run->scenario->dishonest_count ? tamper : NULL,
         .arrived = on_light_arrived,
         .light_sent = on_light_sent,

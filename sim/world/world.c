@@ -15,8 +15,7 @@ static void happen(void *ctx, const struct fc_network_news *news);
 static uint64_t latency(void *ctx, uint32_t from, uint32_t to)
 {
     const struct fc_world *world = ctx;
-    void *own = world->config.latency_ctx ? world->config.latency_ctx : world->config.ctx;
-    return world->config.latency(own, from, to);
+    return world->config.links.latency_us(world->config.ctx, from, to);
 }
 
 static bool accepts(void *ctx, uint32_t from, uint32_t to)
@@ -54,26 +53,18 @@ static bool world_needs_verifying(void *ctx, uint32_t node, uint64_t tag, struct
 
 static enum fc_err make_network(struct fc_world *world)
 {
-    const struct fc_world_config *from = &world->config;
+    struct fc_network_config config = world->config.links;
     uint8_t seed[32];
     fc_world_derive(world, "network", 0, 0, seed);
-    struct fc_network_config config = {.seed = fc_get_be64(seed),
-                                       .ctx = world,
-                                       .latency_us = from->latency ? latency : NULL,
-                                       .latency_same_us = from->latency_us,
-                                       .jitter_us = from->jitter_us,
-                                       .jitter_kind = from->jitter_kind,
-                                       .jitter_shape_milli = from->jitter_shape_milli,
-                                       .bandwidth_bps_max = from->bandwidth_bps_max,
-                                       .bandwidth_bps = from->bandwidth_bps,
-                                       .access_bps = from->access_bps,
-                                       .loss_ppm = from->loss_ppm,
-                                       .duplicate_ppm = from->duplicate_ppm,
-                                       .reorder_ppm = from->reorder_ppm,
-                                       .queue_max = from->queue_max,
-                                       .happen = happen,
-                                       .needs_verifying = world_needs_verifying,
-                                       .accepts = accepts};
+    config.seed = fc_get_be64(seed);
+    config.node_count = 0;
+    config.ctx = world;
+    if (config.latency_us)
+        config.latency_us = latency;
+    config.happen = happen;
+    config.soon = NULL;
+    config.needs_verifying = world_needs_verifying;
+    config.accepts = accepts;
     return fc_network_create(&config, &world->network);
 }
 

@@ -35,14 +35,9 @@ struct fc_world_observer {
 
 struct fc_world_config {
     uint64_t seed;
-    uint64_t latency_us;                           /* one way; 0: 10 ms */
-    uint64_t jitter_us;                            /* at most so much more */
-    uint64_t bandwidth_bps, access_bps;            /* see sim/network/network.h; 0: any */
-    uint64_t bandwidth_bps_max;                    /* the same */
-    enum fc_jitter_kind jitter_kind;               /* the same */
-    uint32_t jitter_shape_milli;                   /* the same */
-    uint32_t loss_ppm, duplicate_ppm, reorder_ppm; /* see sim/network/network.h */
-    uint32_t queue_max; /* messages under way on a link, each way, before it is blocked; 0: any */
+    /* Latency, bandwidth, loss and so on; seed, node_count, ctx and the callbacks but latency_us
+     * are not read. latency_us gets this ctx. */
+    struct fc_network_config links;
     uint32_t governors; /* 0: 3 */
     uint32_t pace;      /* of the wall clock beside the virtual one; 0: 1 */
     uint32_t quota_nodes;
@@ -55,9 +50,6 @@ struct fc_world_config {
     void *ctx;
     /* Called for each line of the trace; NULL: none is made. */
     void (*line)(void *ctx, const char *text);
-    /* One way between two nodes, before jitter; NULL: latency_us for all. */
-    uint64_t (*latency)(void *ctx, uint32_t from, uint32_t to);
-    void *latency_ctx; /* NULL: ctx */
     /* May change a message on its way, or drop it (false); NULL: honest. */
     bool (*tamper)(void *ctx, uint32_t from, uint32_t to, struct fc_buf *message);
     struct fc_world_observer observer;

@@ -65,7 +65,8 @@ static void fault(struct fc_world *world, uint64_t *rng)
 static bool run(uint64_t seed, uint32_t queue_max, struct fc_hash *trace)
 {
     struct fc_network_stats stats;
-    struct fc_world_config config = {.seed = seed, .jitter_us = 30000, .queue_max = queue_max};
+    struct fc_world_config config = {
+        .seed = seed, .links.jitter_us = 30000, .links.queue_max = queue_max};
     struct fc_world *world;
     uint64_t rng = seed;
     assert_int_equal(fc_world_create(&config, &world), FC_OK);

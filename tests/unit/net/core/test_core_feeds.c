@@ -58,7 +58,7 @@ static struct fc_world *begin(struct seen *seen, uint64_t seed)
 {
     struct fc_world *world;
     const struct fc_world_config config = {
-        .seed = seed, .ctx = seen, .tamper = watch, .bandwidth_bps = 40000000};
+        .seed = seed, .ctx = seen, .tamper = watch, .links.bandwidth_bps = 40000000};
     assert_int_equal(fc_world_create(&config, &world), FC_OK);
     fc_world_admit(world, fc_world_add(world, "paris", FC_WORLD_NONE, false), PARIS);
     return world;

@@ -326,8 +326,8 @@ static void the_host_keeps_its_word(void **state)
     for (uint64_t seed = 1; seed <= 8; seed++) {
         uint64_t rng = seed;
         struct fc_world_config config = {.seed = seed,
-                                         .jitter_us = 30000,
-                                         .queue_max = seed % 2 ? 2 : 0,
+                                         .links.jitter_us = 30000,
+                                         .links.queue_max = seed % 2 ? 2 : 0,
                                          .view = &strict_view,
                                          .spread = &strict_spread};
         struct fc_world *world = begin(&config, NODES);

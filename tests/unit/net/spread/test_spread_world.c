@@ -26,8 +26,8 @@ static struct fc_world *make(struct fc_world_config config)
 {
     struct fc_world *world;
     config.view = &fc_view_registry;
-    if (config.jitter_us == 0)
-        config.jitter_us = 4000;
+    if (config.links.jitter_us == 0)
+        config.links.jitter_us = 4000;
     assert_int_equal(fc_world_create(&config, &world), FC_OK);
     return world;
 }
@@ -123,8 +123,10 @@ static void a_source_that_goes_is_given_up(void **state)
 {
     (void)state;
     enum { SOURCES = 30, GONE = 12, FOR_S = 20, EACH_MAX = 100 };
-    struct fc_world *world = make((struct fc_world_config){
-        .seed = 4, .spread = &fc_spread_plumtree, .loss_ppm = 10000, .jitter_us = 20000});
+    struct fc_world *world = make((struct fc_world_config){.seed = 4,
+                                                           .spread = &fc_spread_plumtree,
+                                                           .links.loss_ppm = 10000,
+                                                           .links.jitter_us = 20000});
     fc_overlay_grow(world, NODES, SECOND_US / 5);
     fc_world_run(world, 60 * (uint64_t)SECOND_US);
     for (uint32_t i = 0; i < 3 * SOURCES; i++) {
@@ -213,8 +215,10 @@ static void trees_are_mended_before_there_is_news(void **state)
     struct fc_rng rng;
     uint8_t seed[32] = {9};
     uint32_t ids[SOURCES], lost = 0;
-    struct fc_world *world = make((struct fc_world_config){
-        .seed = 6, .spread = &fc_spread_plumtree, .latency = apart, .jitter_us = 1000});
+    struct fc_world *world = make((struct fc_world_config){.seed = 6,
+                                                           .spread = &fc_spread_plumtree,
+                                                           .links.latency_us = apart,
+                                                           .links.jitter_us = 1000});
     fc_rng_init(&rng, seed);
     fc_overlay_grow(world, nodes, SECOND_US / 5);
     fc_world_run(world, 60 * (uint64_t)SECOND_US);
@@ -251,7 +255,7 @@ static void suffer(const struct fc_spread_ops *ops, uint64_t seed, uint32_t node
     enum { MESSAGES_MAX = 100000 };
     struct fc_network_stats stats;
     struct fc_world *world =
-        make((struct fc_world_config){.seed = seed, .spread = ops, .queue_max = queue_max});
+        make((struct fc_world_config){.seed = seed, .spread = ops, .links.queue_max = queue_max});
     uint8_t bytes[32] = {(uint8_t)seed, 1};
     struct fc_rng rng;
     fc_rng_init(&rng, bytes);

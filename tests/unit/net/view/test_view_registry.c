@@ -19,7 +19,8 @@ enum { SECOND_US = 1000000, NODES = 80, ACTIVE = FC_REGISTRY_ACTIVE };
 
 static struct fc_world *make(uint64_t seed)
 {
-    struct fc_world_config config = {.seed = seed, .jitter_us = 4000, .view = &fc_view_registry};
+    struct fc_world_config config = {
+        .seed = seed, .links.jitter_us = 4000, .view = &fc_view_registry};
     struct fc_world *world;
     assert_int_equal(fc_world_create(&config, &world), FC_OK);
     return world;
@@ -277,7 +278,8 @@ static double share_near(const struct fc_world *world)
 static void near_links_are_found(void **state)
 {
     (void)state;
-    struct fc_world_config config = {.seed = 8, .latency = continents, .view = &fc_view_registry};
+    struct fc_world_config config = {
+        .seed = 8, .links.latency_us = continents, .view = &fc_view_registry};
     struct fc_world *world;
     assert_int_equal(fc_world_create(&config, &world), FC_OK);
     fc_overlay_grow(world, 40, SECOND_US / 5);

@@ -17,7 +17,8 @@ enum { SECOND_US = 1000000, NODES = 80, ACTIVE = FC_HYPARVIEW_ACTIVE };
 
 static struct fc_world *make(uint64_t seed)
 {
-    struct fc_world_config config = {.seed = seed, .jitter_us = 4000, .view = &fc_view_hyparview};
+    struct fc_world_config config = {
+        .seed = seed, .links.jitter_us = 4000, .view = &fc_view_hyparview};
     struct fc_world *world;
     assert_int_equal(fc_world_create(&config, &world), FC_OK);
     return world;
