@@ -1,6 +1,5 @@
 #include "sim/scenario/classes.h"
 
-#include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -67,25 +66,6 @@ bool fc_scenario_class_sizes(const struct fc_scenario *scenario, uint32_t *sizes
 
 /* -- validation ------------------------------------------------------------------------------- */
 
-struct place { /* the list item being checked */
-    const struct fc_scenario *scenario;
-    struct fc_scenario_clash *clash;
-    const char *list;
-    uint32_t index;
-};
-
-static bool __attribute__((format(printf, 3, 4))) refuse(const struct place *at, const char *key,
-                                                         const char *format, ...)
-{
-    va_list args;
-    va_start(args, format);
-    vsnprintf(at->clash->text, sizeof at->clash->text, format, args);
-    va_end(args);
-    snprintf(at->clash->key, sizeof at->clash->key, "%s.%u%s%s", at->list, at->index,
-             key[0] ? "." : "", key);
-    return false;
-}
-
 /* Both lists are ascending. Returns UINT32_MAX if they have no node in common. */
 static uint32_t common_node(const struct fc_pick *a, const struct fc_pick *b)
 {
@@ -102,24 +82,26 @@ static uint32_t common_node(const struct fc_pick *a, const struct fc_pick *b)
     return UINT32_MAX;
 }
 
-static bool is_distinct(const struct place *at)
+static bool is_distinct(const struct fc_scenario_item *at)
 {
     const struct fc_class_spec *class = &at->scenario->classes[at->index];
     if (strcmp(class->name, FC_CLASS_OTHER) == 0 && class->pick.kind != FC_PICK_ALL)
-        return refuse(at, "name", "is '%s', which is reserved for the remaining nodes; rename it",
-                      class->name);
+        return fc_clash_in(at, "name",
+                           "is '%s', which is reserved for the remaining nodes; rename it",
+                           class->name);
     for (uint32_t i = 0; i < at->index; i++) {
         const struct fc_class_spec *earlier = &at->scenario->classes[i];
         uint32_t node = common_node(&earlier->pick, &class->pick);
         if (strcmp(earlier->name, class->name) == 0)
-            return refuse(at, "name", "is '%s', as in classes.%u; rename one", class->name, i);
+            return fc_clash_in(at, "name", "is '%s', as in classes.%u; rename one", class->name, i);
         if (earlier->pick.kind == FC_PICK_ALL && class->pick.kind == FC_PICK_ALL &&
             earlier->place.each == 0 && class->place.each == 0)
-            return refuse(at, "", "needs count, share or nodes: class %s already takes the rest",
-                          earlier->name);
+            return fc_clash_in(at, "",
+                               "needs count, share or nodes: class %s already takes the rest",
+                               earlier->name);
         if (node != UINT32_MAX)
-            return refuse(at, "nodes", "names node %u, which is already in class %s", node,
-                          earlier->name);
+            return fc_clash_in(at, "nodes", "names node %u, which is already in class %s", node,
+                               earlier->name);
     }
     return true;
 }
@@ -132,36 +114,36 @@ static bool is_shipped_view(const char *name)
 
 /* Each shipped view has a handshake of its own, but `static` accepts the links that `all` dials.
  * Other combinations get a warning when they run. */
-static bool protocol_fits(const struct place *at)
+static bool protocol_fits(const struct fc_scenario_item *at)
 {
     const char *own = at->scenario->classes[at->index].view,
                *common = at->scenario->federation.view;
     if (!is_shipped_view(own) || !is_shipped_view(common) || strcmp(own, common) == 0 ||
         (strcmp(own, "all") == 0 && strcmp(common, "static") == 0))
         return true;
-    return refuse(
+    return fc_clash_in(
         at, "view",
         "is %s, which cannot form links with federation.view %s; remove it or change "
         "federation.view (the only shipped mix is a class with 'all' in a 'static' federation)",
         own, common);
 }
 
-static bool class_fits(const struct place *at)
+static bool class_fits(const struct fc_scenario_item *at)
 {
     const struct fc_class_spec *class = &at->scenario->classes[at->index];
     const struct fc_pick *pick = &class->pick;
     uint32_t nodes = at->scenario->federation.nodes;
     if (at->index == FC_SCENARIO_CLASSES_MAX)
-        return refuse(at, "", "exceeds the limit of %d classes", FC_SCENARIO_CLASSES_MAX);
+        return fc_clash_in(at, "", "exceeds the limit of %d classes", FC_SCENARIO_CLASSES_MAX);
     if (!is_distinct(at))
         return false;
     if (nodes != 0 && pick->kind == FC_PICK_LIST && pick->list[pick->count - 1] >= nodes)
-        return refuse(at, "nodes", "names node %u, but the last node is %u",
-                      pick->list[pick->count - 1], nodes - 1);
+        return fc_clash_in(at, "nodes", "names node %u, but the last node is %u",
+                           pick->list[pick->count - 1], nodes - 1);
     if (class->view[0] && !fc_module_view(class->view))
-        return refuse(at, "view",
-                      "is '%s', which is unknown; 'fedcat-sim list --keys' lists the views",
-                      class->view);
+        return fc_clash_in(at, "view",
+                           "is '%s', which is unknown; 'fedcat-sim list --keys' lists the views",
+                           class->view);
     return protocol_fits(at);
 }
 
@@ -172,8 +154,8 @@ static const char *class_at(const void *ctx, uint32_t index)
 }
 
 /* `sizes` is NULL while the number of nodes is unknown. `needed`: the nodes the class must have. */
-static bool reference_fits(const struct place *at, const char *name, const uint32_t *sizes,
-                           uint32_t needed)
+static bool reference_fits(const struct fc_scenario_item *at, const char *name,
+                           const uint32_t *sizes, uint32_t needed)
 {
     const struct fc_scenario *scenario = at->scenario;
     uint32_t index = 0;
@@ -183,29 +165,32 @@ static bool reference_fits(const struct place *at, const char *name, const uint3
         index++;
     if (index == scenario->class_count && strcmp(name, FC_CLASS_OTHER) != 0) {
         const char *near = fc_nearest(name, class_at, scenario);
-        return near ? refuse(at, "class", "is '%s', which is not in classes; did you mean '%s'?",
-                             name, near)
-                    : refuse(at, "class", "is '%s', which is not in classes; add it there", name);
+        return near
+                   ? fc_clash_in(at, "class",
+                                 "is '%s', which is not in classes; did you mean '%s'?", name, near)
+                   : fc_clash_in(at, "class", "is '%s', which is not in classes; add it there",
+                                 name);
     }
     if (index == scenario->class_count && needed == 0)
         needed = 1; /* FC_CLASS_OTHER exists only if it has nodes */
     if (sizes && sizes[index] < needed)
-        return refuse(at, "class", "is '%s', which has %u nodes, but needs at least %u", name,
-                      sizes[index], needed);
+        return fc_clash_in(at, "class", "is '%s', which has %u nodes, but needs at least %u", name,
+                           sizes[index], needed);
     if (strcmp(at->list, "workload") == 0 && !fc_scenario_class(scenario, index).publishes)
-        return refuse(at, "class", "is '%s', which has publishes: no", name);
+        return fc_clash_in(at, "class", "is '%s', which has publishes: no", name);
     return true;
 }
 
-static bool pick_fits(const struct place *at, const struct fc_pick *pick, const uint32_t *sizes)
+static bool pick_fits(const struct fc_scenario_item *at, const struct fc_pick *pick,
+                      const uint32_t *sizes)
 {
     if (pick->class_name[0] && pick->kind == FC_PICK_LIST)
-        return refuse(at, "class", "cannot be combined with nodes; remove one of them");
+        return fc_clash_in(at, "class", "cannot be combined with nodes; remove one of them");
     return reference_fits(at, pick->class_name, sizes,
                           pick->kind == FC_PICK_COUNT ? pick->count : 1);
 }
 
-static bool references_fit(struct place at, const uint32_t *sizes)
+static bool references_fit(struct fc_scenario_item at, const uint32_t *sizes)
 {
     const struct fc_scenario *scenario = at.scenario;
     bool fits = true;
@@ -226,19 +211,20 @@ static bool references_fit(struct place at, const uint32_t *sizes)
 
 bool fc_scenario_classes_fit(const struct fc_scenario *scenario, struct fc_scenario_clash *clash)
 {
-    struct place at = {scenario, clash, "classes", 0};
+    struct fc_scenario_item at = {scenario, clash, "classes", 0};
     uint32_t sizes[FC_SCENARIO_CLASSES_MAX + 1];
-    uint32_t nodes = fc_scenario_knows_sizes(scenario) ? scenario->federation.nodes : 0;
-    for (; at.index < scenario->class_count; at.index++)
+    uint32_t nodes = scenario->federation.nodes;
+    for (; at.index < scenario->class_count; at.index++) {
         if (!class_fits(&at))
             return false;
-    if (nodes != 0 && !fc_scenario_class_sizes(scenario, sizes)) {
-        snprintf(clash->key, sizeof clash->key, "classes");
-        snprintf(clash->text, sizeof clash->text,
-                 "add up to more than the %u nodes of the federation; lower a count or share, or "
-                 "omit it from one class, which then takes the remaining nodes",
-                 nodes);
-        return false;
+        if (scenario->classes[at.index].place.each != 0)
+            nodes = 0; /* the sizes depend on the topology */
     }
+    if (nodes != 0 && !fc_scenario_class_sizes(scenario, sizes))
+        return fc_clash(
+            clash, "classes",
+            "add up to more than the %u nodes of the federation; lower a count or share, or "
+            "omit it from one class, which then takes the remaining nodes",
+            nodes);
     return references_fit(at, nodes != 0 ? sizes : NULL);
 }

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "sim/scenario/fields.h"
+#include "store/util/ascii.h"
 #include "store/util/field_table.h"
 #include "store/util/sorted.h"
 
@@ -61,10 +62,34 @@ enum fc_err fc_scenario_fail(const struct fc_scenario_source *source, enum fc_er
     return fc_error_set(error, err, "%.200s: %s", source->name, error->text);
 }
 
-enum fc_err fc_scenario_fail_field(const struct fc_scenario_source *source, enum fc_err err,
-                                   const struct fc_field_fault *fault)
+bool fc_clash(struct fc_scenario_clash *clash, const char *key, const char *format, ...)
 {
-    return fc_scenario_fail(source, err, fault->at, "%s", fault->text);
+    va_list args;
+    va_start(args, format);
+    vsnprintf(clash->text, sizeof clash->text, format, args);
+    va_end(args);
+    snprintf(clash->key, sizeof clash->key, "%s", key);
+    return false;
+}
+
+bool fc_clash_in(const struct fc_scenario_item *at, const char *key, const char *format, ...)
+{
+    va_list args;
+    va_start(args, format);
+    vsnprintf(at->clash->text, sizeof at->clash->text, format, args);
+    va_end(args);
+    snprintf(at->clash->key, sizeof at->clash->key, "%s.%u%s%s", at->list, at->index,
+             key[0] ? "." : "", key);
+    return false;
+}
+
+enum fc_err fc_scenario_read_field(const struct fc_scenario_source *source,
+                                   const struct fc_field *field, const struct fc_yaml_node *node,
+                                   void *base)
+{
+    struct fc_field_fault fault;
+    enum fc_err err = fc_field_read(field, node, base, &fault);
+    return err == FC_OK ? FC_OK : fc_scenario_fail(source, err, fault.at, "%s", fault.text);
 }
 
 /* -- numbers ------------------------------------------------------------------------------------
@@ -179,9 +204,7 @@ static enum fc_err read_word(const struct fc_field *field, const struct fc_yaml_
     enum fc_err err = need_scalar(field, node, fault);
     if (err != FC_OK)
         return err;
-    uint32_t index = 0;
-    while (field->words[index] && strcmp(field->words[index], node->text) != 0)
-        index++;
+    int index = fc_span_index(fc_span_str(node->text), field->words);
     char module[FC_MODULE_NAME_BYTES];
     if (field->or_module && fc_module_name_of(node->text, module)) {
         memcpy((uint8_t *)base + field->offset, module, sizeof module);
@@ -192,10 +215,10 @@ static enum fc_err read_word(const struct fc_field *field, const struct fc_yaml_
             fault, FC_E_FORMAT, node,
             "%s must be a name of 1 to %d letters, digits, '_' or '-', or a path to NAME.so",
             field->name, FC_MODULE_NAME_BYTES - 1);
-    if (!field->words[index])
+    if (index < 0)
         return fail_word(field, fault, node);
     if (field->kind == FC_FIELD_WORD) {
-        store(field, base, index);
+        store(field, base, (uint64_t)index);
     } else {
         assert(strlen(node->text) < field->bytes);
         memset((uint8_t *)base + field->offset, 0, field->bytes);
@@ -207,13 +230,11 @@ static enum fc_err read_word(const struct fc_field *field, const struct fc_yaml_
 static enum fc_err read_label(const struct fc_field *field, const struct fc_yaml_node *node,
                               void *base, struct fc_field_fault *fault)
 {
-    static const char allowed[] =
-        "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-";
     enum fc_err err = need_scalar(field, node, fault);
     if (err != FC_OK)
         return err;
     size_t len = strlen(node->text);
-    if (len == 0 || len >= field->bytes || strspn(node->text, allowed) != len ||
+    if (len == 0 || len >= field->bytes || strspn(node->text, FC_ASCII_ALNUM "_-") != len ||
         node->text[0] == '-') {
         char shown[48];
         fc_yaml_show(node->text, shown, sizeof shown);
@@ -277,6 +298,8 @@ static enum fc_err need_list(const struct fc_field *field, const struct fc_yaml_
     if (node->count > max)
         return fail(fault, FC_E_BOUND, node, "%s has %u items; the limit is %u", field->name,
                     node->count, max);
+    if (node->count == 0 && field->kind != FC_FIELD_TEXTS)
+        return fail(fault, FC_E_FORMAT, node, "%s is an empty list", field->name);
     return FC_OK;
 }
 
@@ -315,8 +338,6 @@ static enum fc_err read_nodes(const struct fc_field *field, const struct fc_yaml
                               struct fc_pick *pick, struct fc_field_fault *fault)
 {
     enum fc_err err = need_list(field, node, FC_SCENARIO_PICK_MAX, fault);
-    if (err == FC_OK && node->count == 0)
-        err = fail(fault, FC_E_FORMAT, node, "%s is an empty list", field->name);
     if (err != FC_OK)
         return err;
     *pick = (struct fc_pick){.kind = FC_PICK_LIST, .count = node->count};
@@ -350,8 +371,6 @@ static enum fc_err read_countries(const struct fc_field *field, const struct fc_
         return err;
     }
     enum fc_err err = need_list(field, node, FC_SCENARIO_PICK_MAX, fault);
-    if (err == FC_OK && node->count == 0)
-        err = fail(fault, FC_E_FORMAT, node, "%s is an empty list", field->name);
     if (err != FC_OK)
         return err;
     pick->count = node->count;
@@ -412,13 +431,6 @@ static enum fc_err read_pick(const struct fc_field *field, const struct fc_yaml_
     return FC_OK;
 }
 
-static void write_number(struct fc_buf *out, enum fc_quantity_kind quantity, uint64_t value)
-{
-    char text[FC_QUANTITY_TEXT_MAX];
-    fc_quantity_write(quantity, value, text);
-    fc_buf_text(out, text);
-}
-
 static bool write_pick(const struct fc_field *field, const struct fc_pick *pick, struct fc_buf *out)
 {
     static const enum fc_pick_kind kinds[] = {
@@ -435,14 +447,14 @@ static bool write_pick(const struct fc_field *field, const struct fc_pick *pick,
     bool share =
         field->kind == FC_FIELD_SHARE_OF || (field->kind == FC_FIELD_COUNTRIES && pick->count == 0);
     if (share || field->kind == FC_FIELD_COUNT_OF) {
-        write_number(out, share ? FC_QUANTITY_SHARE : FC_QUANTITY_COUNT,
-                     share ? pick->share_ppm : pick->count);
+        fc_buf_quantity(out, share ? FC_QUANTITY_SHARE : FC_QUANTITY_COUNT,
+                        share ? pick->share_ppm : pick->count);
         return true;
     }
     for (uint32_t i = 0; i < pick->count; i++) {
         fc_buf_text(out, i == 0 ? "[" : ", ");
         if (field->kind == FC_FIELD_NODES)
-            write_number(out, FC_QUANTITY_COUNT, pick->list[i]);
+            fc_buf_quantity(out, FC_QUANTITY_COUNT, pick->list[i]);
         else
             fc_buf_quoted(out, pick->countries[i]); /* NO is Norway, not a refusal */
     }
@@ -501,7 +513,7 @@ static void write_quantity(const struct fc_field *field, const void *base, struc
     if (field->word && value == field->word_value)
         fc_buf_text(out, field->word);
     else
-        write_number(out, field->quantity, value);
+        fc_buf_quantity(out, field->quantity, value);
 }
 
 /* Where the field's word is not 0, 0 means that the range is not set. */
@@ -511,10 +523,10 @@ static bool write_range(const struct fc_field *field, const uint64_t range[2], s
         fc_buf_text(out, range[0] == field->word_value ? field->word : "");
         return range[0] == field->word_value;
     }
-    write_number(out, field->quantity, range[0]);
+    fc_buf_quantity(out, field->quantity, range[0]);
     if (range[1] > range[0]) {
         fc_buf_text(out, "..");
-        write_number(out, field->quantity, range[1]);
+        fc_buf_quantity(out, field->quantity, range[1]);
     }
     return true;
 }

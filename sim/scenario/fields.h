@@ -113,8 +113,10 @@ struct fc_scenario_source {
 enum fc_err fc_scenario_fail(const struct fc_scenario_source *source, enum fc_err err,
                              const struct fc_yaml_node *at, const char *format, ...)
     __attribute__((format(printf, 4, 5)));
-enum fc_err fc_scenario_fail_field(const struct fc_scenario_source *source, enum fc_err err,
-                                   const struct fc_field_fault *fault);
+/* fc_field_read, with its fault reported in that way. */
+FC_MUST_USE enum fc_err fc_scenario_read_field(const struct fc_scenario_source *source,
+                                               const struct fc_field *field,
+                                               const struct fc_yaml_node *node, void *base);
 
 /* Into a scenario that has been initialised; what is not given stays as it is. */
 FC_MUST_USE enum fc_err fc_scenario_read(const struct fc_scenario_source *source,
@@ -133,6 +135,7 @@ FC_MUST_USE enum fc_err fc_scenario_read_item(const struct fc_scenario_source *s
                                               const struct fc_section *section,
                                               const struct fc_yaml_node *node, void *item);
 void fc_item_finish(const struct fc_section *section, void *item);
+void fc_section_finish(const struct fc_section *section, struct fc_scenario *scenario);
 unsigned fc_item_word(const struct fc_section *section, const void *item); /* 0: not worded */
 void *fc_section_item(const struct fc_section *section, const struct fc_scenario *scenario,
                       uint32_t index); /* NULL past the last */
@@ -154,11 +157,18 @@ struct fc_scenario_clash {
 FC_MUST_USE enum fc_err fc_scenario_find_clash(const struct fc_scenario *scenario,
                                                struct fc_scenario_clash *clash);
 
-/* sim/scenario/placement.c. Returns false and fills `clash` on an error. */
-bool fc_scenario_placement_fits(const struct fc_scenario *scenario,
-                                struct fc_scenario_clash *clash);
-/* False if the number of nodes, or the size of a class, depends on the topology. */
-bool fc_scenario_knows_sizes(const struct fc_scenario *scenario);
+struct fc_scenario_item { /* what is being checked */
+    const struct fc_scenario *scenario;
+    struct fc_scenario_clash *clash;
+    const char *list; /* NULL: the scenario as a whole */
+    uint32_t index;
+};
+/* Both fill in the clash and return false. The second takes a key of the item, or "" for all of it.
+ */
+bool fc_clash(struct fc_scenario_clash *clash, const char *key, const char *format, ...)
+    __attribute__((format(printf, 3, 4)));
+bool fc_clash_in(const struct fc_scenario_item *at, const char *key, const char *format, ...)
+    __attribute__((format(printf, 3, 4)));
 
 /* One item of a list as {key: value, ...}, with this word in place of its own: the keys that go
  * with both. */

@@ -49,10 +49,9 @@ static enum fc_err read_text(const struct fc_scenario_source *source, const char
     char *text = NULL;
     const struct fc_field field = {
         .name = key, .kind = FC_FIELD_TEXT, .bytes = sizeof text, .min = 1, .max = out_bytes - 1};
-    struct fc_field_fault fault;
-    enum fc_err err = fc_field_read(&field, value, (void *)&text, &fault);
+    enum fc_err err = fc_scenario_read_field(source, &field, value, (void *)&text);
     if (err != FC_OK)
-        return fc_scenario_fail_field(source, err, &fault);
+        return err;
     snprintf(out, out_bytes, "%s", text);
     fc_field_finish(&field, (void *)&text);
     return FC_OK;

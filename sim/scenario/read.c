@@ -39,6 +39,20 @@ void *fc_section_item(const struct fc_section *section, const struct fc_scenario
                                                        : NULL;
 }
 
+void fc_section_finish(const struct fc_section *section, struct fc_scenario *scenario)
+{
+    uint8_t *base = (uint8_t *)scenario + section->offset;
+    void *items;
+    if (section->item_bytes == 0) {
+        fc_item_finish(section, base);
+        return;
+    }
+    for (uint32_t i = 0; i < fc_section_count(section, scenario); i++)
+        fc_item_finish(section, fc_section_item(section, scenario, i));
+    memcpy(&items, base, sizeof items);
+    free(items);
+}
+
 struct names {
     const struct fc_section *section;
     unsigned word;
@@ -133,7 +147,6 @@ static enum fc_err read_keys(const struct fc_scenario_source *source,
     const struct fc_field *picked[2] = {NULL, NULL}; /* a class has two selections */
     for (uint32_t i = 0; i < node->count; i++) {
         const struct fc_field *field = fc_section_field(section, node->keys[i].text, word);
-        struct fc_field_fault fault;
         if (!field)
             return fail_unknown(source, section, word, &node->keys[i]);
         const struct fc_field **rival = &picked[picked[0] && picked[0]->offset != field->offset];
@@ -143,9 +156,9 @@ static enum fc_err read_keys(const struct fc_scenario_source *source,
                                     (*rival)->name, field->name);
         if (is_pick(field))
             *rival = field;
-        enum fc_err err = fc_field_read(field, &node->nodes[i], base, &fault);
+        enum fc_err err = fc_scenario_read_field(source, field, &node->nodes[i], base);
         if (err != FC_OK)
-            return fc_scenario_fail_field(source, err, &fault);
+            return err;
     }
     return FC_OK;
 }
@@ -154,7 +167,6 @@ enum fc_err fc_scenario_read_item(const struct fc_scenario_source *source,
                                   const struct fc_section *section, const struct fc_yaml_node *node,
                                   void *item)
 {
-    struct fc_field_fault fault;
     enum fc_err err = FC_OK;
     memset(item, 0, section->item_bytes);
     if (node->kind != FC_YAML_MAP)
@@ -166,9 +178,9 @@ enum fc_err fc_scenario_read_item(const struct fc_scenario_source *source,
         const struct fc_yaml_node *word = fc_yaml_find(node, section->fields[0].name);
         if (!word)
             return find_missing(source, section, 0, node);
-        err = fc_field_read(&section->fields[0], word, item, &fault);
+        err = fc_scenario_read_field(source, &section->fields[0], word, item);
         if (err != FC_OK)
-            return fc_scenario_fail_field(source, err, &fault);
+            return err;
     }
     unsigned word = fc_item_word(section, item);
     for (uint32_t i = section->worded ? 1 : 0; err == FC_OK && i < section->field_count; i++)
@@ -219,11 +231,7 @@ static enum fc_err read_list(const struct fc_scenario_source *source,
         free(items);
         return err;
     }
-    void *held;
-    memcpy(&held, (uint8_t *)out + section->offset, sizeof held);
-    for (uint32_t i = 0; i < fc_section_count(section, out); i++)
-        fc_item_finish(section, fc_section_item(section, out, i));
-    free(held);
+    fc_section_finish(section, out);
     memcpy((uint8_t *)out + section->offset, &items, sizeof items);
     memcpy((uint8_t *)out + section->count_offset, &count, sizeof count);
     return FC_OK;
@@ -266,13 +274,10 @@ static enum fc_err read_top(const struct fc_scenario_source *source, const struc
     const struct fc_section *section = fc_section_find(key->text);
     const struct fc_field *field = fc_section_field(&fc_sections[FC_SECTION_FILE], key->text, 0);
     char shown[48], near[64] = "";
-    struct fc_field_fault fault;
     if (section)
         return fc_section_read(source, section, value, out);
-    if (field) {
-        enum fc_err err = fc_field_read(field, value, out, &fault);
-        return err == FC_OK ? FC_OK : fc_scenario_fail_field(source, err, &fault);
-    }
+    if (field)
+        return fc_scenario_read_field(source, field, value, out);
     fc_yaml_show(key->text, shown, sizeof shown);
     const char *known = fc_nearest(key->text, top_at, NULL);
     const char *home = known ? NULL : home_of(key->text);

@@ -30,24 +30,10 @@ enum fc_err fc_scenario_init(struct fc_scenario *scenario, const char *name)
     return err;
 }
 
-static void finish_section(const struct fc_section *section, struct fc_scenario *scenario)
-{
-    void *items;
-    if (section->item_bytes == 0) {
-        for (uint32_t i = 0; i < section->field_count; i++)
-            fc_field_finish(&section->fields[i], (uint8_t *)scenario + section->offset);
-        return;
-    }
-    for (uint32_t i = 0; i < fc_section_count(section, scenario); i++)
-        fc_item_finish(section, fc_section_item(section, scenario, i));
-    memcpy(&items, (const uint8_t *)scenario + section->offset, sizeof items);
-    free(items);
-}
-
 void fc_scenario_finish(struct fc_scenario *scenario)
 {
     for (uint32_t i = 0; i < FC_SECTIONS; i++)
-        finish_section(&fc_sections[i], scenario);
+        fc_section_finish(&fc_sections[i], scenario);
     free(scenario->topology_file);
     memset(scenario, 0, sizeof *scenario);
 }

@@ -1,4 +1,3 @@
-#include <ctype.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -26,15 +25,6 @@ static bool split(const char *key, size_t len, struct path *path)
             return true;
     }
     return false;
-}
-
-static bool read_index(const char *text, uint32_t *index)
-{
-    char *end;
-    if (!isdigit((unsigned char)*text) || strlen(text) > 4)
-        return false;
-    *index = (uint32_t)strtoul(text, &end, 10);
-    return *end == 0;
 }
 
 /* Makes room for one more item and moves it in. */
@@ -89,13 +79,10 @@ static enum fc_err set_word(const struct fc_scenario_source *source,
     struct fc_buf text = {0};
     struct fc_yaml_node root = {0};
     struct fc_yaml_fault fault;
-    struct fc_field_fault field_fault = {.text = "out of memory"};
-    enum fc_err err =
-        scratch ? fc_field_read(&section->fields[0], value, scratch, &field_fault) : FC_E_NOMEM;
-    if (err != FC_OK) {
-        fc_scenario_fail_field(source, err, &field_fault);
+    enum fc_err err = scratch ? fc_scenario_read_field(source, &section->fields[0], value, scratch)
+                              : fc_scenario_fail(source, FC_E_NOMEM, NULL, "out of memory");
+    if (err != FC_OK)
         goto out;
-    }
     fc_scenario_write_item(section, item, fc_item_word(section, scratch), &text);
     err = fc_buf_check(&text);
     if (err == FC_OK)
@@ -144,10 +131,12 @@ static enum fc_err set_in_list(const struct fc_scenario_source *source,
                                const struct fc_section *section, const struct path *path,
                                const struct fc_yaml_node *value, struct fc_scenario *scenario)
 {
-    uint32_t index, count = fc_section_count(section, scenario);
-    struct fc_field_fault fault;
-    if (!read_index(path->part[1], &index) || index > count ||
-        (index == count && path->count == 3) || index >= FC_SCENARIO_LIST_MAX)
+    uint64_t number = 0;
+    bool numbered =
+        strlen(path->part[1]) <= 4 && fc_span_uint(fc_span_str(path->part[1]), UINT32_MAX, &number);
+    uint32_t index = (uint32_t)number, count = fc_section_count(section, scenario);
+    if (!numbered || index > count || (index == count && path->count == 3) ||
+        index >= FC_SCENARIO_LIST_MAX)
         return fc_scenario_fail(source, FC_E_FORMAT, NULL,
                                 "%s has %u items; specify one, such as %s.0 (%s.%u={...} adds one)",
                                 section->name, count, section->name, section->name, count);
@@ -168,8 +157,7 @@ static enum fc_err set_in_list(const struct fc_scenario_source *source,
         return fc_scenario_fail(source, FC_E_FORMAT, NULL, "%s.%u has no key '%s'; it has %s",
                                 section->name, index, path->part[2], known);
     }
-    enum fc_err err = fc_field_read(field, value, item, &fault);
-    return err == FC_OK ? FC_OK : fc_scenario_fail_field(source, err, &fault);
+    return fc_scenario_read_field(source, field, value, item);
 }
 
 static enum fc_err set_node(const struct fc_scenario_source *source, struct path *path,
@@ -178,11 +166,8 @@ static enum fc_err set_node(const struct fc_scenario_source *source, struct path
     const struct fc_section *section = fc_section_find(path->part[0]);
     const struct fc_field *field =
         fc_section_field(&fc_sections[FC_SECTION_FILE], path->part[0], 0);
-    struct fc_field_fault fault;
-    if (field && path->count == 1) {
-        enum fc_err err = fc_field_read(field, value, scenario, &fault);
-        return err == FC_OK ? FC_OK : fc_scenario_fail_field(source, err, &fault);
-    }
+    if (field && path->count == 1)
+        return fc_scenario_read_field(source, field, value, scenario);
     if (!section)
         return fail_key(source, path->part[0]);
     if (path->count == 1)

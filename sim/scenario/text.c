@@ -16,6 +16,13 @@ void fc_buf_quoted(struct fc_buf *out, const char *text)
     fc_buf_text(out, "\"");
 }
 
+void fc_buf_quantity(struct fc_buf *out, enum fc_quantity_kind kind, uint64_t value)
+{
+    char text[FC_QUANTITY_TEXT_MAX];
+    fc_quantity_write(kind, value, text);
+    fc_buf_text(out, text);
+}
+
 /* Edit distance, up to `max`. */
 static unsigned distance(const char *a, const char *b, unsigned max)
 {

@@ -3,9 +3,11 @@
 #define FC_SIM_TEXT_H
 
 #include "store/util/append.h"
+#include "store/util/config/quantity.h"
 
 /* Appends text as a double-quoted YAML scalar. */
 void fc_buf_quoted(struct fc_buf *out, const char *text);
+void fc_buf_quantity(struct fc_buf *out, enum fc_quantity_kind kind, uint64_t value);
 
 /* The closest known name; NULL: none is close. */
 const char *fc_nearest(const char *name, const char *(*known)(const void *ctx, uint32_t index),

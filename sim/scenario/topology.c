@@ -71,11 +71,10 @@ static enum fc_err set_file(const struct fc_scenario_source *source,
 {
     static const struct fc_field field = {
         .name = "file", .kind = FC_FIELD_TEXT, .min = 1, .max = FC_SCENARIO_TEXT_MAX - 1};
-    struct fc_field_fault fault;
     char *file = NULL;
-    enum fc_err err = fc_field_read(&field, value, &file, &fault);
+    enum fc_err err = fc_scenario_read_field(source, &field, value, &file);
     if (err != FC_OK)
-        return fc_scenario_fail_field(source, err, &fault);
+        return err;
     fc_topology_spec_init(&out->topology, FC_TOPOLOGY_WHOLE);
     free(out->topology_file);
     out->topology_sites = 0;
@@ -91,9 +90,7 @@ static enum fc_err set_sites(const struct fc_scenario_source *source,
                                           .bytes = sizeof out->topology_sites,
                                           .min = 1,
                                           .max = FC_TOPOLOGY_NODES_MAX};
-    struct fc_field_fault fault;
-    enum fc_err err = fc_field_read(&field, value, &out->topology_sites, &fault);
-    return err == FC_OK ? FC_OK : fc_scenario_fail_field(source, err, &fault);
+    return fc_scenario_read_field(source, &field, value, &out->topology_sites);
 }
 
 /* A value as the command line of `topology` has it: "10 ms" without blanks, lists with commas. */
