@@ -1,8 +1,6 @@
 #include "sim/run/check.h"
 
 #include <inttypes.h>
-#include <stdio.h>
-#include <stdlib.h>
 
 #include "net/wire/rng.h"
 #include "store/util/config/quantity.h"
@@ -46,73 +44,74 @@ static struct shape draw_shape(struct fc_rng *rng)
     return shape;
 }
 
-static void write_federation(struct fc_rng *rng, const struct shape *shape, FILE *out)
+static void write_federation(struct fc_rng *rng, const struct shape *shape, struct fc_buf *out)
 {
     uint64_t active = between(rng, 3, 5), feeds = shape->nodes;
     if (shape->crowded)
         feeds = between(rng, 4, 12);
     else if (shape->seeded && chance(rng, 40))
         feeds *= 2;
-    fprintf(out,
-            "federation: {nodes: %" PRIu64 ", feeds: %" PRIu64 ", start: %s, active: %" PRIu64
-            "}\n",
-            shape->nodes, feeds, shape->seeded ? "seeded" : "join", active);
+    fc_buf_format(out,
+                  "federation: {nodes: %" PRIu64 ", feeds: %" PRIu64 ", start: %s, active: %" PRIu64
+                  "}\n",
+                  shape->nodes, feeds, shape->seeded ? "seeded" : "join", active);
     if (shape->hubs == 0)
         return;
-    fprintf(out, "classes:\n  - {name: hub, nodes: [0");
+    fc_buf_format(out, "classes:\n  - {name: hub, nodes: [0");
     for (uint64_t i = 1; i < shape->hubs; i++)
-        fprintf(out, ", %" PRIu64, i);
-    fprintf(out, "]}\n  - {name: provider, dials_only: yes}\n");
+        fc_buf_format(out, ", %" PRIu64, i);
+    fc_buf_format(out, "]}\n  - {name: provider, dials_only: yes}\n");
 }
 
 /* Hashing and copying contents is most of a run's cost, so only some runs have large ones. */
-static void write_workload(struct fc_rng *rng, const struct shape *shape, FILE *out)
+static void write_workload(struct fc_rng *rng, const struct shape *shape, struct fc_buf *out)
 {
     bool large = !shape->crowded && chance(rng, 12);
     uint64_t rate = between(rng, 1, shape->crowded ? 2 : chance(rng, 30) ? 8 : 4);
     uint64_t least = between(rng, 50, 500);
     uint64_t most = between(rng, 500, large ? 20000 : 1000);
     uint64_t ops = between(rng, 1, large || chance(rng, 20) ? 12 : 4);
-    fprintf(out,
-            "workload:\n  - {rate: %" PRIu64 "/s, content: %" PRIu64 "..%" PRIu64 ", ops: %" PRIu64
-            ", updates: 30 %%, deletes: 15 %%, from: 3 s, for: 20 s}\n",
-            rate, least, most, ops);
+    fc_buf_format(out,
+                  "workload:\n  - {rate: %" PRIu64 "/s, content: %" PRIu64 "..%" PRIu64
+                  ", ops: %" PRIu64 ", updates: 30 %%, deletes: 15 %%, from: 3 s, for: 20 s}\n",
+                  rate, least, most, ops);
 }
 
 /* Some hubs are down for a time, and all but one may die for good. */
-static void write_dying_hubs(struct fc_rng *rng, const struct shape *shape, FILE *out)
+static void write_dying_hubs(struct fc_rng *rng, const struct shape *shape, struct fc_buf *out)
 {
     if (chance(rng, 50)) {
         uint64_t at = between(rng, 4, 22), count = between(rng, 1, shape->hubs);
-        fprintf(out,
-                "  - {at: %" PRIu64 " s, what: crash, class: hub, count: %" PRIu64 ", for: %" PRIu64
-                " s}\n",
-                at, count, between(rng, 1, 15));
+        fc_buf_format(out,
+                      "  - {at: %" PRIu64 " s, what: crash, class: hub, count: %" PRIu64
+                      ", for: %" PRIu64 " s}\n",
+                      at, count, between(rng, 1, 15));
     }
     if (shape->hubs > 1 && chance(rng, 50)) {
         uint64_t at = between(rng, 4, 28);
-        fprintf(out, "  - {at: %" PRIu64 " s, what: crash, class: hub, count: %" PRIu64 "}\n", at,
-                between(rng, 1, shape->hubs - 1));
+        fc_buf_format(out, "  - {at: %" PRIu64 " s, what: crash, class: hub, count: %" PRIu64 "}\n",
+                      at, between(rng, 1, shape->hubs - 1));
     }
 }
 
-static void write_faults(struct fc_rng *rng, const struct shape *shape, FILE *out)
+static void write_faults(struct fc_rng *rng, const struct shape *shape, struct fc_buf *out)
 {
-    fprintf(out, "faults:\n  - {at: 4 s, what: random, rate: %" PRIu64 "/min, for: 20 s}\n",
-            between(rng, 5, 60));
+    fc_buf_format(out, "faults:\n  - {at: 4 s, what: random, rate: %" PRIu64 "/min, for: 20 s}\n",
+                  between(rng, 5, 60));
     if (chance(rng, 60))
-        fprintf(out, "  - {at: 4 s, what: govern, rate: %" PRIu64 "/min, for: 20 s}\n",
-                between(rng, 5, 30));
+        fc_buf_format(out, "  - {at: 4 s, what: govern, rate: %" PRIu64 "/min, for: 20 s}\n",
+                      between(rng, 5, 30));
     if (shape->hubs != 0)
         write_dying_hubs(rng, shape, out);
     if (shape->lists) {
         uint64_t at = between(rng, 4, 20);
-        fprintf(out, "  - {at: %" PRIu64 " s, what: join, count: %" PRIu64 "}\n", at,
-                between(rng, 1, 3));
+        fc_buf_format(out, "  - {at: %" PRIu64 " s, what: join, count: %" PRIu64 "}\n", at,
+                      between(rng, 1, 3));
     }
     if (!shape->seeded && shape->hubs != 1 && chance(rng, 30)) { /* the others' bootstrap peer */
         const char *what = chance(rng, 50) ? "revoke" : "remove";
-        fprintf(out, "  - {at: %" PRIu64 " s, what: %s, nodes: [0]}\n", between(rng, 12, 24), what);
+        fc_buf_format(out, "  - {at: %" PRIu64 " s, what: %s, nodes: [0]}\n", between(rng, 12, 24),
+                      what);
     }
 }
 
@@ -124,25 +123,26 @@ static const char *pick_behaviour(struct fc_rng *rng)
 }
 
 /* Each list has one honest peer. Only reachable nodes can be on a list. */
-static void write_dishonest_lists(struct fc_rng *rng, const struct shape *shape, FILE *out)
+static void write_dishonest_lists(struct fc_rng *rng, const struct shape *shape, struct fc_buf *out)
 {
     const char *kind = chance(rng, 70) ? "eclipse" : pick_behaviour(rng);
     uint64_t count = between(rng, 1, shape->hubs ? shape->hubs - 1 : shape->nodes / 2);
-    fprintf(out, "dishonest: [{what: %s, count: %" PRIu64 ", from: 3 s%s}]\n", kind, count,
-            shape->hubs ? ", class: hub" : "");
-    fprintf(out, "bootstrap: {peers: %" PRIu64 ", honest: 1, eclipsed_after: 10 s}\n", count + 1);
+    fc_buf_format(out, "dishonest: [{what: %s, count: %" PRIu64 ", from: 3 s%s}]\n", kind, count,
+                  shape->hubs ? ", class: hub" : "");
+    fc_buf_format(out, "bootstrap: {peers: %" PRIu64 ", honest: 1, eclipsed_after: 10 s}\n",
+                  count + 1);
 }
 
-static void write_dishonest(struct fc_rng *rng, FILE *out)
+static void write_dishonest(struct fc_rng *rng, struct fc_buf *out)
 {
     const char *kind = pick_behaviour(rng);
-    fprintf(out, "dishonest: [{what: %s, share: %" PRIu64 " %%, from: 3 s}]\n", kind,
-            between(rng, 10, 25));
+    fc_buf_format(out, "dishonest: [{what: %s, share: %" PRIu64 " %%, from: 3 s}]\n", kind,
+                  between(rng, 10, 25));
 }
 
 /* Tails are common, and most runs mix several things. Each number is drawn in a statement of its
  * own: compilers differ in the order of arguments, and a seed is to give one scenario. */
-static void write_network(struct fc_rng *rng, FILE *out)
+static void write_network(struct fc_rng *rng, struct fc_buf *out)
 {
     static const char *const topologies[] = {"map", "map", "map", "whole", "whole"};
     const char *topology = PICK(rng, topologies);
@@ -150,18 +150,19 @@ static void write_network(struct fc_rng *rng, FILE *out)
     bool loses = chance(rng, 40);
     double loss = loses ? (double)between(rng, 1, 500) / 100 : 0;
     uint64_t mbit = between(rng, 1, 100);
-    fprintf(out, "topology: {kind: %s}\n", topology);
-    fprintf(out, "links: {jitter: %" PRIu64 " us, loss: %.2f %%, bandwidth: %" PRIu64 " Mbit/s",
-            jitter_us, loss, mbit);
+    fc_buf_format(out, "topology: {kind: %s}\n", topology);
+    fc_buf_format(out,
+                  "links: {jitter: %" PRIu64 " us, loss: %.2f %%, bandwidth: %" PRIu64 " Mbit/s",
+                  jitter_us, loss, mbit);
     if (chance(rng, 30))
-        fprintf(out, ", queue: %" PRIu64, between(rng, 4, 64));
-    fprintf(out, "}\n");
+        fc_buf_format(out, ", queue: %" PRIu64, between(rng, 4, 64));
+    fc_buf_format(out, "}\n");
 }
 
-static void write_scenario(struct fc_rng *rng, uint64_t seed, FILE *out)
+static void write_scenario(struct fc_rng *rng, uint64_t seed, struct fc_buf *out)
 {
     struct shape shape = draw_shape(rng);
-    fprintf(out, "about: Random federation %" PRIu64 "\nseed: %" PRIu64 "\n", seed, seed);
+    fc_buf_format(out, "about: Random federation %" PRIu64 "\nseed: %" PRIu64 "\n", seed, seed);
     write_federation(rng, &shape, out);
     write_network(rng, out);
     write_workload(rng, &shape, out);
@@ -170,7 +171,7 @@ static void write_scenario(struct fc_rng *rng, uint64_t seed, FILE *out)
         write_dishonest_lists(rng, &shape, out);
     else if (chance(rng, 22))
         write_dishonest(rng, out);
-    fprintf(out, "run: {for: 30 s, settle: 5 min, probe: yes}\n");
+    fc_buf_format(out, "run: {for: 30 s, settle: 5 min, probe: yes}\n");
 }
 
 enum fc_err fc_check_scenario(const char *text, struct fc_scenario *out, struct fc_error *error)
@@ -178,21 +179,15 @@ enum fc_err fc_check_scenario(const char *text, struct fc_scenario *out, struct 
     uint64_t seed = 1;
     uint8_t bytes[32] = {'c', 'h', 'e', 'c', 'k'};
     struct fc_rng rng;
-    char *yaml = NULL;
-    size_t len = 0;
+    struct fc_buf yaml = {0};
     if (text && fc_quantity_parse(FC_QUANTITY_COUNT, text, &seed, error) != FC_OK)
         return fc_error_set(error, FC_E_FORMAT, "seed: %s", error->text);
     fc_put_be64(bytes + 8, seed);
     fc_rng_init(&rng, bytes);
-    FILE *file = open_memstream(&yaml, &len);
-    if (!file)
-        return FC_E_NOMEM;
-    write_scenario(&rng, seed, file);
-    if (fclose(file) != 0) {
-        free(yaml);
-        return FC_E_NOMEM;
-    }
-    enum fc_err err = fc_scenario_parse("check", fc_span(yaml, len), out, error);
-    free(yaml);
+    write_scenario(&rng, seed, &yaml);
+    enum fc_err err = fc_buf_check(&yaml);
+    if (err == FC_OK)
+        err = fc_scenario_parse("check", fc_buf_span(&yaml), out, error);
+    fc_buf_finish(&yaml);
     return err;
 }

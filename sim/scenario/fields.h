@@ -144,10 +144,8 @@ uint32_t fc_section_count(const struct fc_section *section, const struct fc_scen
 FC_MUST_USE enum fc_err fc_scenario_topology_read(const struct fc_scenario_source *source,
                                                   const struct fc_yaml_node *map,
                                                   struct fc_scenario *out);
-/* The key at this place, from 0, that this scenario has, and its value; false past the last. */
 enum { FC_TOPOLOGY_KEY_MAX = 48 };
-bool fc_scenario_topology_key(const struct fc_scenario *scenario, uint32_t index,
-                              char name[FC_TOPOLOGY_KEY_MAX], struct fc_buf *value);
+void fc_scenario_topology_write(const struct fc_scenario *scenario, struct fc_buf *out);
 
 /* What does not go together: the key it is said of ("faults.2.countries") and why. */
 struct fc_scenario_clash {

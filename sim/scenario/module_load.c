@@ -160,8 +160,7 @@ void fc_module_write_param(const struct fc_module *module, uint32_t index, struc
     const struct fedcat_param *param = &module->protocol->params[index];
     const struct fc_field field = field_of(param);
     bool flag = module->param[index] != 0;
-    fc_buf_text(out, param->name);
-    fc_buf_text(out, ": ");
+    fc_buf_format(out, "%s: ", param->name);
     fc_field_write(&field, param->unit == FEDCAT_FLAG ? (const void *)&flag : &module->param[index],
                    out);
 }
@@ -270,9 +269,7 @@ static void write_module(const struct fc_scenario *scenario, const char *name, s
     char path[FC_MODULE_PATH_BYTES];
     struct fc_module module = {0};
     struct fc_scenario_clash clash;
-    fc_buf_text(out, "  ");
-    fc_buf_text(out, name);
-    fc_buf_text(out, ":\n    file: ");
+    fc_buf_format(out, "  %s:\n    file: ", name);
     fc_buf_quoted(out, find_file(scenario, name, path) ? path : origin_of(scenario, name));
     bool loaded = fc_scenario_module(scenario, name, &module, &clash) == FC_OK;
     for (uint32_t i = 0; loaded && i < module.param_count; i++) {
@@ -280,9 +277,7 @@ static void write_module(const struct fc_scenario *scenario, const char *name, s
         fc_module_write_param(&module, i, out);
     }
     for (uint32_t i = 0; !loaded && spec && i < spec->setting_count; i++) {
-        fc_buf_text(out, "\n    ");
-        fc_buf_text(out, spec->settings[i].key);
-        fc_buf_text(out, ": ");
+        fc_buf_format(out, "\n    %s: ", spec->settings[i].key);
         fc_buf_quoted(out, spec->settings[i].value);
     }
     fc_buf_text(out, "\n");
@@ -309,16 +304,11 @@ static void describe(const struct fc_module *module, struct fc_buf *out)
         do
             fc_buf_text(out, " ");
         while (!out->failed && out->len - start < 30);
-        fc_buf_text(out, protocol->params[i].help ? protocol->params[i].help : "");
-        fc_buf_text(out, "\n");
+        fc_buf_format(out, "%s\n", protocol->params[i].help ? protocol->params[i].help : "");
     }
-    for (uint32_t i = 0; i < module->counter_count; i++) {
-        fc_buf_text(out, i == 0 ? "\nMeasures:\n  " : "  ");
-        fc_buf_text(out, module->name);
-        fc_buf_text(out, ".");
-        fc_buf_text(out, protocol->counters[i]);
-        fc_buf_text(out, "\n");
-    }
+    for (uint32_t i = 0; i < module->counter_count; i++)
+        fc_buf_format(out, "%s  %s.%s\n", i == 0 ? "\nMeasures:\n" : "", module->name,
+                      protocol->counters[i]);
 }
 
 enum fc_err fc_module_describe(const char *origin, struct fc_buf *out, struct fc_error *error)

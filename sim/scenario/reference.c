@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "sim/scenario/fields.h"
+#include "sim/scenario/text.h"
 
 static void put_words(const char *const *words, struct fc_buf *out)
 {
@@ -15,20 +16,15 @@ static void put_words(const char *const *words, struct fc_buf *out)
 static void put_range(const struct fc_field *field, const char *name,
                       enum fc_quantity_kind quantity, struct fc_buf *out)
 {
-    char text[FC_QUANTITY_TEXT_MAX];
     fc_buf_text(out, name);
     if (field->max != UINT64_MAX) {
-        fc_quantity_write(quantity, field->min, text);
         fc_buf_text(out, ", ");
-        fc_buf_text(out, text);
+        fc_buf_quantity(out, quantity, field->min);
         fc_buf_text(out, " to ");
-        fc_quantity_write(quantity, field->max, text);
-        fc_buf_text(out, text);
+        fc_buf_quantity(out, quantity, field->max);
     }
-    if (field->word) {
-        fc_buf_text(out, ", or ");
-        fc_buf_text(out, field->word);
-    }
+    if (field->word)
+        fc_buf_format(out, ", or %s", field->word);
 }
 
 static void put_value(const struct fc_field *field, struct fc_buf *out)
@@ -128,40 +124,28 @@ static const char *kind_word(uint32_t index)
     return fc_topology_kind_name((enum fc_topology_kind)index);
 }
 
+static void put_cell(struct fc_span text, struct fc_buf *out)
+{
+    fc_buf_text(out, " | ");
+    for (size_t i = 0; i < text.len; i++)
+        fc_buf_format(out, "%s%c", text.data[i] == '|' ? "\\" : "", text.data[i]);
+}
+
 static void put_row(bool markdown, const char *key, struct fc_span value, struct fc_span preset,
                     struct fc_span help, struct fc_buf *out)
 {
-    fc_buf_text(out, markdown ? "| `" : "  ");
-    fc_buf_text(out, key);
-    if (!markdown) {
-        for (size_t i = strlen(key); i < 16; i++)
-            fc_buf_text(out, " ");
-        fc_buf_append(out, value.data, value.len);
-        if (preset.len) {
-            fc_buf_text(out, " (");
-            fc_buf_append(out, preset.data, preset.len);
-            fc_buf_text(out, ")");
-        }
-        fc_buf_text(out, "\n                  ");
-        fc_buf_append(out, help.data, help.len);
-        fc_buf_text(out, "\n");
+    if (markdown) {
+        fc_buf_format(out, "| `%s`", key);
+        put_cell(value, out);
+        put_cell(preset, out);
+        put_cell(help, out);
+        fc_buf_text(out, " |\n");
         return;
     }
-    fc_buf_text(out, "` | ");
-    for (size_t i = 0; i < value.len; i++) {
-        if (value.data[i] == '|')
-            fc_buf_text(out, "\\");
-        fc_buf_append(out, value.data + i, 1);
-    }
-    fc_buf_text(out, " | ");
-    fc_buf_append(out, preset.data, preset.len);
-    fc_buf_text(out, " | ");
-    for (size_t i = 0; i < help.len; i++) {
-        if (help.data[i] == '|')
-            fc_buf_text(out, "\\");
-        fc_buf_append(out, help.data + i, 1);
-    }
-    fc_buf_text(out, " |\n");
+    fc_buf_format(out, "  %-16s%.*s", key, (int)value.len, (const char *)value.data);
+    if (preset.len)
+        fc_buf_format(out, " (%.*s)", (int)preset.len, (const char *)preset.data);
+    fc_buf_format(out, "\n%18s%.*s\n", "", (int)help.len, (const char *)help.data);
 }
 
 static void put_fields(bool markdown, const struct fc_section *section, struct fc_buf *out)
@@ -231,20 +215,12 @@ static void put_modules(bool markdown, struct fc_buf *out)
 
 static void put_meanings_head(bool markdown, const char *key, struct fc_buf *out)
 {
-    fc_buf_text(out, markdown ? "\n| `" : "\n  ");
-    fc_buf_text(out, key);
-    fc_buf_text(out, markdown ? "` | description |\n| --- | --- |\n" : ":\n");
+    fc_buf_format(out, markdown ? "\n| `%s` | description |\n| --- | --- |\n" : "\n  %s:\n", key);
 }
 
 static void put_meaning(bool markdown, const char *word, const char *meaning, struct fc_buf *out)
 {
-    fc_buf_text(out, markdown ? "| `" : "    ");
-    fc_buf_text(out, word);
-    fc_buf_text(out, markdown ? "` | " : " ");
-    for (size_t i = strlen(word); !markdown && i < 15; i++)
-        fc_buf_text(out, " ");
-    fc_buf_text(out, meaning);
-    fc_buf_text(out, markdown ? " |\n" : "\n");
+    fc_buf_format(out, markdown ? "| `%s` | %s |\n" : "    %-15s %s\n", word, meaning);
 }
 
 static void put_meanings(bool markdown, const struct fc_section *section, struct fc_buf *out)
@@ -269,17 +245,14 @@ void fc_scenario_reference(bool markdown, struct fc_buf *out)
 {
     for (uint32_t i = 0; i < FC_SECTIONS; i++) {
         const struct fc_section *section = &fc_sections[i];
-        const char *name = section->name[0] ? section->name : "(top)";
+        const char *unnamed = markdown ? "(top)" : "Top-level keys";
         if (i > 0)
             fc_buf_text(out, "\n");
-        fc_buf_text(out, markdown ? "### `" : "");
-        fc_buf_text(out, section->name[0] || markdown ? name : "Top-level keys");
-        fc_buf_text(out, markdown ? "`\n\n" : ": ");
-        fc_buf_text(out, section->help);
-        fc_buf_text(
-            out, markdown
-                     ? ".\n\n| key | value | default | description |\n| --- | --- | --- | --- |\n"
-                     : "\n");
+        fc_buf_format(out, markdown ? "### `%s`\n\n%s.\n\n" : "%s: %s\n",
+                      section->name[0] ? section->name : unnamed, section->help);
+        if (markdown)
+            fc_buf_text(out,
+                        "| key | value | default | description |\n| --- | --- | --- | --- |\n");
         if (i == FC_SECTION_TOPOLOGY)
             put_topology(markdown, out);
         else if (i == FC_SECTION_MODULES)

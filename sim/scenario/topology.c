@@ -230,18 +230,6 @@ static void write_latency(const struct fc_latency *latency, struct fc_buf *out)
     }
 }
 
-static void write_uint(uint64_t value, struct fc_buf *out)
-{
-    fc_buf_format(out, "%" PRIu64, value);
-}
-
-static void write_factor(uint32_t permille, struct fc_buf *out)
-{
-    char text[FC_QUANTITY_TEXT_MAX];
-    fc_quantity_write(FC_QUANTITY_FACTOR, permille, text);
-    fc_buf_text(out, text);
-}
-
 static void write_double(double value, struct fc_buf *out)
 {
     char text[48];
@@ -264,12 +252,6 @@ static void write_countries(const char *countries, struct fc_buf *out)
     fc_buf_text(out, "]");
 }
 
-static void write_count(uint64_t value, uint64_t min, struct fc_buf *out)
-{
-    if (value >= min)
-        write_uint(value, out);
-}
-
 /* False: it is as the kind has it, and no value says so. */
 static bool write_param(const struct fc_topology_param *param, const struct fc_topology_spec *spec,
                         struct fc_buf *out)
@@ -278,10 +260,12 @@ static bool write_param(const struct fc_topology_param *param, const struct fc_t
     size_t before = out->len;
     switch (param->type) {
     case FC_TOPOLOGY_COUNT:
-        write_count(*(const uint32_t *)at, param->min, out);
+        if (*(const uint32_t *)at >= param->min)
+            fc_buf_format(out, "%" PRIu32, *(const uint32_t *)at);
         break;
     case FC_TOPOLOGY_WIDE:
-        write_count(*(const uint64_t *)at, param->min, out);
+        if (*(const uint64_t *)at >= param->min)
+            fc_buf_format(out, "%" PRIu64, *(const uint64_t *)at);
         break;
     case FC_TOPOLOGY_TIME:
         write_time(*(const uint32_t *)at, out);
@@ -290,7 +274,7 @@ static bool write_param(const struct fc_topology_param *param, const struct fc_t
         write_latency(at, out);
         break;
     case FC_TOPOLOGY_FACTOR:
-        write_factor(*(const uint32_t *)at, out);
+        fc_buf_quantity(out, FC_QUANTITY_FACTOR, *(const uint32_t *)at);
         break;
     case FC_TOPOLOGY_SHARE:
         if (*(const double *)at >= 0)
@@ -307,41 +291,37 @@ static bool write_param(const struct fc_topology_param *param, const struct fc_t
     return out->len > before;
 }
 
-bool fc_scenario_topology_key(const struct fc_scenario *scenario, uint32_t index,
-                              char name[FC_TOPOLOGY_KEY_MAX], struct fc_buf *value)
+static void write_quoted(const char *key, const char *value, struct fc_buf *out)
+{
+    fc_buf_format(out, "  %s: ", key);
+    fc_buf_quoted(out, value);
+    fc_buf_text(out, "\n");
+}
+
+void fc_scenario_topology_write(const struct fc_scenario *scenario, struct fc_buf *out)
 {
     const struct fc_topology_spec *spec = &scenario->topology;
-    const struct fc_topology_param *param = fc_topology_params;
-    fc_buf_clear(value);
-    if (index == 0) {
-        snprintf(name, FC_TOPOLOGY_KEY_MAX, "%s", scenario->topology_file ? "file" : "kind");
-        if (scenario->topology_file)
-            fc_buf_quoted(value, scenario->topology_file);
-        else
-            fc_buf_text(value, fc_topology_kind_name(spec->kind));
-        return true;
-    }
-    if (scenario->topology_sites != 0 && --index == 0) {
-        snprintf(name, FC_TOPOLOGY_KEY_MAX, "sites");
-        write_uint(scenario->topology_sites, value);
-        return true;
-    }
+    fc_buf_text(out, "topology:\n");
+    if (scenario->topology_file)
+        write_quoted("file", scenario->topology_file, out);
+    else
+        fc_buf_format(out, "  kind: %s\n", fc_topology_kind_name(spec->kind));
+    if (scenario->topology_sites != 0)
+        fc_buf_format(out, "  sites: %" PRIu32 "\n", scenario->topology_sites);
     for (int i = 0; scenario->topology_file && i < FC_IMPORT_OPTIONS; i++)
-        if (scenario->topology_import.values[i][0] && --index == 0) {
-            snprintf(name, FC_TOPOLOGY_KEY_MAX, "%s", fc_import_params[i].key);
-            fc_buf_quoted(value, scenario->topology_import.values[i]);
-            return true;
-        }
-    for (; !scenario->topology_file && param->name; param++) {
-        if (!is_param(param) || !(param->kinds >> spec->kind & 1) ||
-            !write_param(param, spec, value))
+        if (scenario->topology_import.values[i][0])
+            write_quoted(fc_import_params[i].key, scenario->topology_import.values[i], out);
+    for (const struct fc_topology_param *param = fc_topology_params; param->name; param++) {
+        char name[FC_TOPOLOGY_KEY_MAX];
+        size_t before = out->len;
+        if (scenario->topology_file || !is_param(param) || !(param->kinds >> spec->kind & 1))
             continue;
-        if (--index == 0) {
-            snprintf(name, FC_TOPOLOGY_KEY_MAX, "%s", param->name);
-            swap(name, '-', '_');
-            return true;
-        }
-        fc_buf_clear(value);
+        snprintf(name, sizeof name, "%s", param->name);
+        swap(name, '-', '_');
+        fc_buf_format(out, "  %s: ", name);
+        if (write_param(param, spec, out))
+            fc_buf_text(out, "\n");
+        else
+            out->len = before;
     }
-    return false;
 }
