@@ -244,24 +244,11 @@ static void node_of(const void *ctx, const struct fc_key *key, char name[FC_TRAC
         snprintf(name, FC_TRACE_NAME_MAX, "%s", world->nodes[node]->name);
 }
 
-static void print_fields(const struct fc_world *world, const struct fc_wire *m, struct fc_buf *out)
+/* Messages by which a node catches up. */
+static void print_sync_fields(const struct fc_world *world, const struct fc_wire *m,
+                              struct fc_buf *out)
 {
-    const struct fc_trace_names names = {.ctx = world, .owner = owner_of, .node = node_of};
-    switch (m->kind) {
-    case FC_WIRE_HELLO:
-        print_hello(&m->hello, out);
-        break;
-    case FC_WIRE_GOODBYE:
-        fc_buf_format(out, "%.*s", (int)m->goodbye.text.len, (const char *)m->goodbye.text.data);
-        break;
-    case FC_WIRE_CHARTERS:
-        print_records(world, &m->charters.records, out);
-        fc_buf_format(out, "%s", m->charters.last ? ", last" : "");
-        break;
-    case FC_WIRE_PING:
-    case FC_WIRE_PONG:
-        print_mark(&m->ping.mark, out);
-        break;
+    switch ((int)m->kind) {
     case FC_WIRE_SYNC:
         fc_buf_format(out, "after %llu", (unsigned long long)m->sync.after);
         break;
@@ -275,14 +262,6 @@ static void print_fields(const struct fc_world *world, const struct fc_wire *m, 
         break;
     case FC_WIRE_RECORDS:
         print_records(world, &m->records.records, out);
-        break;
-    case FC_WIRE_RECORD:
-        print_mark(&m->record.mark, out);
-        fc_buf_format(out, " ");
-        print_record(world, m->record.record, out);
-        break;
-    case FC_WIRE_DELTA:
-        print_delta(world, &m->delta, out);
         break;
     case FC_WIRE_FEED:
         print_feed(world, &m->feed, out);
@@ -303,6 +282,43 @@ static void print_fields(const struct fc_world *world, const struct fc_wire *m, 
     case FC_WIRE_NODES:
         fc_buf_format(out, "%u places", m->nodes.places.count);
         break;
+    case FC_WIRE_COMPARE:
+        print_compare(&m->compare, out);
+        break;
+    case FC_WIRE_SKETCH:
+        print_sketch(&m->sketch, out);
+        break;
+    default:
+        break;
+    }
+}
+
+static void print_fields(const struct fc_world *world, const struct fc_wire *m, struct fc_buf *out)
+{
+    const struct fc_trace_names names = {.ctx = world, .owner = owner_of, .node = node_of};
+    switch (m->kind) {
+    case FC_WIRE_HELLO:
+        print_hello(&m->hello, out);
+        break;
+    case FC_WIRE_GOODBYE:
+        fc_buf_format(out, "%.*s", (int)m->goodbye.text.len, (const char *)m->goodbye.text.data);
+        break;
+    case FC_WIRE_CHARTERS:
+        print_records(world, &m->charters.records, out);
+        fc_buf_format(out, "%s", m->charters.last ? ", last" : "");
+        break;
+    case FC_WIRE_PING:
+    case FC_WIRE_PONG:
+        print_mark(&m->ping.mark, out);
+        break;
+    case FC_WIRE_RECORD:
+        print_mark(&m->record.mark, out);
+        fc_buf_format(out, " ");
+        print_record(world, m->record.record, out);
+        break;
+    case FC_WIRE_DELTA:
+        print_delta(world, &m->delta, out);
+        break;
     case FC_WIRE_WANT:
         fc_buf_format(out, "%u", m->want.wants.count);
         break;
@@ -320,11 +336,19 @@ static void print_fields(const struct fc_world *world, const struct fc_wire *m, 
         print_mark(&m->announce.mark, out);
         fc_trace_news(&names, m->announce.bytes, out);
         break;
+    case FC_WIRE_SYNC:
+    case FC_WIRE_PAGE:
+    case FC_WIRE_FETCH:
+    case FC_WIRE_RECORDS:
+    case FC_WIRE_FEED:
+    case FC_WIRE_REST:
+    case FC_WIRE_MORE:
+    case FC_WIRE_BLOCK:
+    case FC_WIRE_WALK:
+    case FC_WIRE_NODES:
     case FC_WIRE_COMPARE:
-        print_compare(&m->compare, out);
-        break;
     case FC_WIRE_SKETCH:
-        print_sketch(&m->sketch, out);
+        print_sync_fields(world, m, out);
         break;
     }
 }
