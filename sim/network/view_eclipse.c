@@ -3,6 +3,7 @@
 #include <stdlib.h>
 
 #include "net/view/message.h"
+#include "net/view/output.h"
 #include "store/util/list.h"
 
 enum {
@@ -170,15 +171,6 @@ static struct victim *victim_of(struct fc_view *view, const struct fc_key *key)
     return &view->victims[view->count++];
 }
 
-static void send(struct fc_view *view, struct fc_key key, const struct fc_view_message *message)
-{
-    struct fc_buf bytes = {0};
-    fc_view_encode(message, &bytes);
-    if (!bytes.failed)
-        view->host.send(view->host.ctx, &key, fc_buf_span(&bytes));
-    fc_buf_finish(&bytes);
-}
-
 /* Claims to have no neighbours, so that the victim evicts another peer to make room. */
 static void ask_if_due(struct fc_view *view, struct victim *victim, uint64_t now_us)
 {
@@ -187,7 +179,8 @@ static void ask_if_due(struct fc_view *view, struct victim *victim, uint64_t now
         now_us >= victim->until_us)
         return;
     victim->ask_at_us = now_us + ASK_AGAIN_US;
-    send(view, victim->key, &ask);
+    const struct fc_key key = victim->key;
+    fc_view_send(&view->host, &key, ask);
 }
 
 static void answer(struct fc_view *view, const struct fc_key *key, struct fc_span bytes)
@@ -200,12 +193,12 @@ static void answer(struct fc_view *view, const struct fc_key *key, struct fc_spa
         victim_of(view, key)->neighbour = message.kind == FC_VIEW_REPLY && message.accepted;
     if (message.kind == FC_VIEW_NEIGHBOR || message.kind == FC_VIEW_JOIN) {
         victim_of(view, key)->neighbour = true;
-        send(view, *key, &yes);
+        fc_view_send(&view->host, key, yes);
     }
     if (message.kind == FC_VIEW_JOIN || message.kind == FC_VIEW_SHUFFLE) {
         struct fc_view_message reply = {.kind = FC_VIEW_SHUFFLE_REPLY};
         reply.count = view->config.accomplices(view->config.ctx, reply.keys, RECOMMENDED);
-        send(view, *key, &reply);
+        fc_view_send(&view->host, key, reply);
     }
 }
 

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 
 #include "net/view/message.h"
+#include "net/view/output.h"
 #include "net/view/pick.h"
 #include "store/util/list.h"
 
@@ -130,16 +131,6 @@ static uint32_t active_count(const struct fc_view *view)
     return count;
 }
 
-static void send(struct fc_view *view, const struct fc_key *key,
-                 const struct fc_view_message *message)
-{
-    struct fc_buf bytes = {0};
-    fc_view_encode(message, &bytes);
-    if (!bytes.failed)
-        view->host.send(view->host.ctx, key, fc_buf_span(&bytes));
-    fc_buf_finish(&bytes);
-}
-
 /* -- the passive view ------------------------------------------------------------------------- */
 
 static uint32_t place_of(const struct keys *keys, const struct fc_key *key)
@@ -241,7 +232,7 @@ static void drop_random(struct fc_view *view)
     const struct fc_view_message message = {.kind = FC_VIEW_DISCONNECT};
     struct keys keys = active_keys(view);
     struct fc_key key = keys.list[view->host.random(view->host.ctx, keys.count)];
-    send(view, &key, &message); /* nothing, where it is lost */
+    fc_view_send(&view->host, &key, message); /* nothing, where it is lost */
     bool was_lost = find(view, &key)->state == LOST;
     leave(view, find(view, &key));
     if (!was_lost)
@@ -299,7 +290,7 @@ static void on_open_for(struct fc_view *view, struct place *place)
         break;
     }
     struct fc_key key = place->key;
-    send(view, &key, &message);
+    fc_view_send(&view->host, &key, message);
 }
 
 /* Begins a link for a purpose, or uses the one that is there. NULL: it cannot. */
@@ -375,14 +366,14 @@ static void on_join(struct fc_view *view, const struct fc_key *key)
     struct fc_view_message walk = {
         .kind = FC_VIEW_FORWARD_JOIN, .node = *key, .walk = FC_HYPARVIEW_ARWL};
     add_active(view, key);
-    send(view, key, &reply);
+    fc_view_send(&view->host, key, reply);
     struct keys keys = active_keys(view);
     for (uint32_t i = 0; i < keys.count; i++) {
         struct place *place = find(view, &keys.list[i]);
         if (place && place->state == LOST)
             found_out(view, place);
         else if (!fc_key_eq(&keys.list[i], key))
-            send(view, &keys.list[i], &walk);
+            fc_view_send(&view->host, &keys.list[i], walk);
     }
 }
 
@@ -402,7 +393,7 @@ static void on_forward_join(struct fc_view *view, const struct fc_key *from,
         return;
     }
     message->walk--;
-    send(view, &next, message);
+    fc_view_send(&view->host, &next, *message);
 }
 
 static void on_neighbor(struct fc_view *view, const struct fc_key *key,
@@ -416,7 +407,7 @@ static void on_neighbor(struct fc_view *view, const struct fc_key *key,
     struct fc_view_message reply = {.kind = FC_VIEW_REPLY,
                                     .accepted = room || priority == FC_VIEW_HIGH ||
                                                 is_active(find(view, key))};
-    send(view, key, &reply);
+    fc_view_send(&view->host, key, reply);
     if (reply.accepted)
         add_active(view, key);
 }
@@ -432,7 +423,7 @@ static void on_reply(struct fc_view *view, const struct fc_key *key, bool accept
         turn(view, place, CONTACT, view->now_us + CONTACT_US);
     } else if (accepted) { /* it took too long */
         const struct fc_view_message message = {.kind = FC_VIEW_DISCONNECT};
-        send(view, key, &message);
+        fc_view_send(&view->host, key, message);
         place = find(view, key); /* sending may close */
         if (place)
             leave(view, place);
@@ -468,7 +459,7 @@ static void shuffle(struct fc_view *view)
     view->sent.count = 0;
     for (uint32_t i = 0; i < message.count; i++)
         view->sent.list[view->sent.count++] = message.keys[i];
-    send(view, &to, &message);
+    fc_view_send(&view->host, &to, message);
 }
 
 /* The answer goes to whoever began it, over a link of its own. */
@@ -483,7 +474,7 @@ static void answer(struct fc_view *view, struct fc_view_message *message)
     if (place && place->state == ACTIVE) {
         struct fc_view_message reply = {0};
         take_answer(place, &reply);
-        send(view, &message->node, &reply);
+        fc_view_send(&view->host, &message->node, reply);
     } else if (place && place->state == CONTACT) {
         on_open_for(view, place);
     }
@@ -500,7 +491,7 @@ static void on_shuffle(struct fc_view *view, const struct fc_key *from,
     message->walk -= message->walk != 0;
     if (message->walk != 0 && active_count(view) > 1 &&
         pick_active(view, from, &message->node, &next))
-        send(view, &next, message);
+        fc_view_send(&view->host, &next, *message);
     else
         answer(view, message);
 }

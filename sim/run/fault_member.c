@@ -87,9 +87,7 @@ uint32_t fc_run_newcomers(const struct fc_scenario *scenario)
 
 /* Each joins through a randomly chosen node. */
 static void govern(struct fc_run *run, const struct fc_active_fault *fault,
-                   void (*act)(struct fc_run *run, uint32_t owner, uint32_t at,
-                               fc_version last_valid),
-                   bool of_revoked)
+                   void (*act)(struct fc_run *run, uint32_t owner, uint32_t at), bool of_revoked)
 {
     struct fc_world *world = run->fleet.world;
     for (uint32_t i = 0; i < fault->count; i++) {
@@ -98,14 +96,11 @@ static void govern(struct fc_run *run, const struct fc_active_fault *fault,
             continue;
         struct fc_hash id = fc_world_participant(world, owner);
         struct fc_participant party;
-        struct fc_feed feed = {0};
         if (fc_ledger_participant(fc_replica_ledger(fc_world_replica(world, at)), &id, &party) !=
                 FC_OK ||
             (party.revocation && !of_revoked))
             continue;
-        if (fc_replica_feed(fc_world_replica(world, at), &id, &feed) != FC_OK)
-            feed.version = 0;
-        act(run, owner, at, feed.version);
+        act(run, owner, at);
     }
     someone_up(run); /* one extra draw, so that existing seeds give the same runs */
 }
@@ -118,10 +113,14 @@ static void leave(struct fc_run *run, uint32_t owner)
     fc_results_leave(run->results, fc_run_now_us(run), owner);
 }
 
-static void revoke(struct fc_run *run, uint32_t owner, uint32_t at, fc_version last_valid)
+static void revoke(struct fc_run *run, uint32_t owner, uint32_t at)
 {
+    struct fc_hash id = fc_world_participant(run->fleet.world, owner);
+    struct fc_feed feed;
+    if (fc_replica_feed(fc_world_replica(run->fleet.world, at), &id, &feed) != FC_OK)
+        feed.version = 0;
     leave(run, owner);
-    fc_world_revoke(run->fleet.world, owner, at, last_valid, FC_REVOKE_FREEZE);
+    fc_world_revoke(run->fleet.world, owner, at, feed.version, FC_REVOKE_FREEZE);
 }
 
 void fc_fault_revoke(struct fc_run *run, struct fc_active_fault *fault, enum fc_phase phase)
@@ -130,9 +129,8 @@ void fc_fault_revoke(struct fc_run *run, struct fc_active_fault *fault, enum fc_
     govern(run, fault, revoke, false);
 }
 
-static void remove_feed(struct fc_run *run, uint32_t owner, uint32_t at, fc_version last_valid)
+static void remove_feed(struct fc_run *run, uint32_t owner, uint32_t at)
 {
-    (void)last_valid;
     leave(run, owner);
     fc_world_revoke(run->fleet.world, owner, at, 0, FC_REVOKE_REMOVE);
 }
@@ -154,15 +152,14 @@ void fc_fault_leave(struct fc_run *run, struct fc_active_fault *fault, enum fc_p
         uint32_t at = someone_up(run);
         if (run->left[i] || !may_govern(run, at))
             continue;
-        remove_feed(run, i, at, 0);
+        remove_feed(run, i, at);
         fc_run_take_down(run, i);
         left++;
     }
 }
 
-static void admit(struct fc_run *run, uint32_t owner, uint32_t at, fc_version last_valid)
+static void admit(struct fc_run *run, uint32_t owner, uint32_t at)
 {
-    (void)last_valid;
     fc_world_admit(run->fleet.world, owner, at);
 }
 
@@ -191,9 +188,8 @@ void fc_fault_renew(struct fc_run *run, struct fc_active_fault *fault, enum fc_p
 }
 
 /* Uses a very short-lived certificate. */
-static void let_end(struct fc_run *run, uint32_t owner, uint32_t at, fc_version last_valid)
+static void let_end(struct fc_run *run, uint32_t owner, uint32_t at)
 {
-    (void)last_valid;
     fc_world_admit_for(run->fleet.world, owner, at, 1);
 }
 
@@ -202,9 +198,8 @@ void fc_fault_expire(struct fc_run *run, struct fc_active_fault *fault, enum fc_
     govern(run, fault, phase == FC_PHASE_END ? admit : let_end, false);
 }
 
-static void take_down(struct fc_run *run, uint32_t owner, uint32_t at, fc_version last_valid)
+static void take_down(struct fc_run *run, uint32_t owner, uint32_t at)
 {
-    (void)last_valid;
     fc_world_takedown(run->fleet.world, owner, at);
 }
 
@@ -229,10 +224,9 @@ void fc_fault_rivals(struct fc_run *run, struct fc_active_fault *fault, enum fc_
 }
 
 /* Like the command: a new certificate, then immediately the head that opens its incarnation. */
-static void recover(struct fc_run *run, uint32_t owner, uint32_t at, fc_version last_valid)
+static void recover(struct fc_run *run, uint32_t owner, uint32_t at)
 {
     struct fc_world *world = run->fleet.world;
-    (void)last_valid;
     enum fc_err err = fc_world_recover(world, owner, at);
     if (err == FC_OK)
         err = fc_world_publish(world, at, owner, NULL, 0);

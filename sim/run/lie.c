@@ -208,23 +208,17 @@ bool fc_lie_tamper(void *ctx, uint32_t from, uint32_t to, struct fc_buf *message
 
 /* -- what is said without being asked --------------------------------------------------------- */
 
-/* Returns how many neighbours it wrote. */
-static uint32_t neighbours_of(struct fc_run *run, uint32_t node, uint32_t peers[NEIGHBOURS_MAX])
+/* To every `stride`th neighbour. */
+static void say(struct fc_run *run, uint32_t node, uint32_t stride, const struct fc_wire *message)
 {
+    uint32_t peers[NEIGHBOURS_MAX];
+    struct fc_buf bytes = {0};
     uint32_t count = fc_fleet_neighbours(&run->fleet, node, peers, NEIGHBOURS_MAX);
     fc_warn(&run->warnings, "attack-link-limit", count > NEIGHBOURS_MAX,
             "a dishonest node sends its own messages to at most %d of its neighbours",
             NEIGHBOURS_MAX);
-    return count < NEIGHBOURS_MAX ? count : NEIGHBOURS_MAX;
-}
-
-static void say_to_all(struct fc_run *run, uint32_t node, const struct fc_wire *message)
-{
-    uint32_t peers[NEIGHBOURS_MAX];
-    struct fc_buf bytes = {0};
-    uint32_t count = neighbours_of(run, node, peers);
     if (fc_wire_encode(message, &bytes) == FC_OK)
-        for (uint32_t i = 0; i < count; i++)
+        for (uint32_t i = 0; i < count && i < NEIGHBOURS_MAX; i += stride)
             if (peers[i] != FC_WORLD_NONE)
                 fc_world_inject(run->fleet.world, node, peers[i], fc_buf_span(&bytes));
     fc_buf_finish(&bytes);
@@ -243,7 +237,7 @@ static void flood(struct fc_run *run, uint32_t node)
         message.ping.mark = next_mark(run, node);
         if (i % 10 == 0)
             message = (struct fc_wire){.kind = FC_WIRE_SYNC, .sync = {.epoch = 1}};
-        say_to_all(run, node, &message);
+        say(run, node, 1, &message);
     }
 }
 
@@ -258,7 +252,7 @@ static void claim_false_root(struct fc_run *run, uint32_t node)
     fc_world_false_head(run->fleet.world, node, node, &head);
     struct fc_wire message = {.kind = FC_WIRE_RECORD,
                               .record = {next_mark(run, node), 1, fc_buf_span(&head)}};
-    say_to_all(run, node, &message);
+    say(run, node, 1, &message);
     fc_buf_finish(&head);
 }
 
@@ -277,7 +271,7 @@ static void announce_nothing(struct fc_run *run, uint32_t node)
     fc_spread_encode_news(&all, &bytes);
     struct fc_wire message = {.kind = FC_WIRE_ANNOUNCE,
                               .announce = {next_mark(run, node), fc_buf_span(&bytes)}};
-    say_to_all(run, node, &message);
+    say(run, node, 1, &message);
     fc_buf_finish(&list);
     fc_buf_finish(&bytes);
 }
@@ -321,24 +315,18 @@ void fc_lie_publishing(struct fc_run *run, uint32_t node)
 static void tell_other(struct fc_run *run, uint32_t node, struct fc_replica *other)
 {
     struct fc_hash own = fc_world_participant(run->fleet.world, node);
-    struct fc_buf record = {0}, ops = {0}, delta = {0}, bytes = {0};
-    uint32_t peers[NEIGHBOURS_MAX];
+    struct fc_buf record = {0}, ops = {0}, delta = {0};
     bool has_ops;
     if (fc_replica_head(other, &own, &record, &ops, &has_ops) == FC_OK && has_ops &&
         fc_delta_write(fc_buf_span(&record), fc_buf_span(&ops), &delta) == FC_OK) {
         struct fc_wire message = {
             .kind = FC_WIRE_DELTA,
             .delta = {.mark = next_mark(run, node), .tag = 1, .delta = fc_buf_span(&delta)}};
-        uint32_t count = neighbours_of(run, node, peers);
-        if (fc_wire_encode(&message, &bytes) == FC_OK)
-            for (uint32_t i = 0; i < count; i += 2)
-                if (peers[i] != FC_WORLD_NONE)
-                    fc_world_inject(run->fleet.world, node, peers[i], fc_buf_span(&bytes));
+        say(run, node, 2, &message);
     }
     fc_buf_finish(&record);
     fc_buf_finish(&ops);
     fc_buf_finish(&delta);
-    fc_buf_finish(&bytes);
 }
 
 void fc_lie_published(struct fc_run *run, uint32_t node, uint32_t feed)

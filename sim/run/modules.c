@@ -97,9 +97,3 @@ void fc_run_modules_conclude(struct fc_run *run, struct fc_summary *summary)
         }
     }
 }
-
-void fc_run_modules_finish(struct fc_run_modules *modules)
-{
-    free(modules->hosts);
-    *modules = (struct fc_run_modules){0};
-}

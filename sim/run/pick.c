@@ -14,14 +14,6 @@ uint64_t fc_run_wait_us(struct fc_run *run, uint64_t mean_us)
     return (uint64_t)(-log(even) * (double)mean_us);
 }
 
-static bool is_named(const char (*countries)[3], uint32_t count, const char *country)
-{
-    for (uint32_t i = 0; i < count; i++)
-        if (strncmp(countries[i], country, 2) == 0)
-            return true;
-    return false;
-}
-
 /* `count` of `from`, chosen at random, to its front. */
 static void draw(struct fc_run *run, uint32_t *from, uint32_t total, uint32_t count)
 {
@@ -67,8 +59,8 @@ static uint32_t pick_countries(struct fc_run *run, const struct fc_pick *pick, c
             chosen[order[i]] = 1;
     } else {
         for (uint32_t i = 0; i < regions; i++)
-            chosen[i] =
-                is_named((const char(*)[3])pick->countries, pick->count, topology->regions[i]);
+            for (uint32_t j = 0; j < pick->count; j++)
+                chosen[i] |= strncmp(pick->countries[j], topology->regions[i], 2) == 0;
     }
     for (uint32_t i = 0; i < run->fleet.nodes; i++)
         if (in_region(run, i, chosen) && is_candidate(run, pick, may, i))

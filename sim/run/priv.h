@@ -76,10 +76,10 @@ struct fc_run {
     struct fc_run_modules modules;
     struct fc_fleet fleet;
     struct fc_results *results;
-    struct fc_results *events;  /* the same, where a raw trace is asked for; else NULL */
-    struct fc_rng rng;          /* of everything the run itself chooses */
-    struct fc_hasher trace;     /* of light nodes; a world has its own */
-    uint32_t total, feed_total; /* nodes and feeds, those that join later too */
+    struct fc_results *events; /* the same, where a raw trace is asked for; else NULL */
+    struct fc_rng rng;         /* of everything the run itself chooses */
+    struct fc_hasher trace;    /* of light nodes; a world has its own */
+    uint32_t total;            /* nodes and feeds, those that join later too */
 
     struct fc_feed_work *feeds;
     double *popularity; /* cumulative, of feeds, for the workload it was made for */
@@ -256,8 +256,8 @@ unsigned fc_lie_light_reveals(void *ctx, uint32_t from, uint32_t to, unsigned kn
 /* sim/run/promise.c: what a federation promises */
 void fc_promise_signed(struct fc_run *run, uint32_t owner, fc_version version,
                        const struct fc_hash *hash);
-void fc_promise_accepted(struct fc_run *run, uint32_t node, uint32_t owner,
-                         const struct fc_arrival *head);
+void fc_promise_accepted(struct fc_run *run, uint32_t node, uint32_t owner, fc_version version,
+                         const struct fc_hash *hash);
 void fc_promise_started(struct fc_run *run, uint32_t node);
 /* All honest nodes that are up and reach each other hold the same. */
 bool fc_promise_is_converged(struct fc_run *run);
@@ -285,8 +285,6 @@ void fc_run_warn_if_idle(struct fc_run *run, const struct fc_summary *summary);
 FC_MUST_USE enum fc_err fc_run_modules_begin(struct fc_run *run);
 /* Adds the modules' counters to the summary, as NAME.COUNTER. */
 void fc_run_modules_conclude(struct fc_run *run, struct fc_summary *summary);
-/* After the nodes have been destroyed. All zero is fine. */
-void fc_run_modules_finish(struct fc_run_modules *modules);
 
 /* sim/run/node_names.c: nodes have the names of nodes.csv in all output */
 /* Renames the sites n1, n2, ... of a generated topology to n0, n1, ..., as nodes are numbered. */

@@ -120,7 +120,7 @@ static void hub_links_await(struct fc_run *run)
 {
     uint32_t node = find_short_of_links(run);
     for (int s = 0; node != FC_WORLD_NONE && s < LINKED_WITHIN_S; s++) {
-        fc_network_run(fc_fleet_network(&run->fleet), fc_run_now_us(run) + SECOND_US);
+        run_for(run, SECOND_US);
         node = find_short_of_links(run);
     }
     if (node != FC_WORLD_NONE)

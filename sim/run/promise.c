@@ -10,6 +10,11 @@
 
 enum { VERIFIED_MAX = 16 }; /* replicas that are recomputed whole at the end */
 
+static const struct fc_ledger *ledger_of(const struct fc_run *run, uint32_t node)
+{
+    return fc_replica_ledger(fc_world_replica(run->fleet.world, node));
+}
+
 void fc_promise_broken(struct fc_run *run, const char *format, ...)
 {
     va_list args;
@@ -62,7 +67,7 @@ void fc_promise_signed(struct fc_run *run, uint32_t owner, fc_version version,
                           (unsigned long long)fc_version_seq(version));
 }
 
-static void check_signed(struct fc_run *run, uint32_t node, uint32_t owner, fc_version version,
+void fc_promise_accepted(struct fc_run *run, uint32_t node, uint32_t owner, fc_version version,
                          const struct fc_hash *hash)
 {
     uint32_t at = fc_numbers_get(&run->head_index, hash->b);
@@ -72,12 +77,6 @@ static void check_signed(struct fc_run *run, uint32_t node, uint32_t owner, fc_v
                           owner == FC_WORLD_NONE ? "nobody" : fc_fleet_name(&run->fleet, owner),
                           fc_version_incarnation(version),
                           (unsigned long long)fc_version_seq(version));
-}
-
-void fc_promise_accepted(struct fc_run *run, uint32_t node, uint32_t owner,
-                         const struct fc_arrival *head)
-{
-    check_signed(run, node, owner, head->version, &head->hash);
 }
 
 /* -- what was acknowledged is never lost ------------------------------------------------------ */
@@ -91,8 +90,7 @@ void fc_promise_started(struct fc_run *run, uint32_t node)
         fc_version acknowledged = run->feeds[feed].acknowledged;
         struct fc_freeze freeze;
         if ((feed < run->total && run->left[feed]) ||
-            fc_frozen_by(fc_replica_ledger(fc_world_replica(run->fleet.world, node)), &owner,
-                         acknowledged, &freeze))
+            fc_frozen_by(ledger_of(run, node), &owner, acknowledged, &freeze))
             continue; /* governors took it back, or its owner did with a new key */
         /* A later head that a recovery rolled back is hidden, but its entries are still stored. */
         enum fc_err err =
@@ -237,7 +235,7 @@ static const struct fc_ledger *present_ledger(struct fc_run *run)
         if (!run->honest[i] || run->left[i] || !fc_world_is_up(world, i) ||
             fc_eclipse_is_cut_off(run, i))
             continue; /* who was revoked may never hear of it */
-        const struct fc_ledger *ledger = fc_replica_ledger(fc_world_replica(world, i));
+        const struct fc_ledger *ledger = ledger_of(run, i);
         if (fc_world_can_govern(world, i))
             return ledger;
         if (!newest || charter_version(ledger) > charter_version(newest))
@@ -254,11 +252,6 @@ static bool reach_is_member(const struct fc_run *run, const struct fc_ledger *le
     struct fc_key key = fc_world_node_key(run->fleet.world, node);
     struct fc_node known;
     return fc_ledger_node(ledger, &key, &known) == FC_OK;
-}
-
-static const struct fc_ledger *ledger_of(const struct fc_run *run, uint32_t node)
-{
-    return fc_replica_ledger(fc_world_replica(run->fleet.world, node));
 }
 
 /* The peer is a running honest member that the node knows of, and one of them can be dialled. */
@@ -340,8 +333,7 @@ bool fc_promise_is_member(struct fc_run *run, uint32_t node)
 
 bool fc_promise_counts(struct fc_run *run, uint32_t node)
 {
-    const struct fc_ledger *present = present_ledger(run);
-    return present && counts(run, present, node);
+    return counts(run, present_ledger(run), node);
 }
 
 /* Two that count; else there is nobody to get anything from, or to differ with. */
@@ -458,9 +450,9 @@ static struct fc_hash shown_of(const struct fc_run *run, uint32_t node, const st
 static void compare_readers(struct fc_run *run, uint32_t a, uint32_t b)
 {
     struct fc_world *world = run->fleet.world;
-    const struct fc_ledger *ledger = fc_replica_ledger(fc_world_replica(world, a));
+    const struct fc_ledger *ledger = ledger_of(run, a);
     size_t count = fc_ledger_participant_count(ledger);
-    if (fc_ledger_participant_count(fc_replica_ledger(fc_world_replica(world, b))) != count)
+    if (fc_ledger_participant_count(ledger_of(run, b)) != count)
         fc_promise_broken(run, "%s and %s do not know the same participants",
                           fc_world_name(world, a), fc_world_name(world, b));
     for (size_t i = 0; i < count && run->failure[0] == 0; i++) {
@@ -522,8 +514,8 @@ static enum fc_err check_shown(void *ctx, const struct fc_feed *feed)
     struct fc_world *world = shown->run->fleet.world;
     if (feed->version == 0)
         return FC_OK;
-    check_signed(shown->run, shown->node, fc_world_owner_of(world, &feed->participant),
-                 feed->version, &feed->head_hash);
+    fc_promise_accepted(shown->run, shown->node, fc_world_owner_of(world, &feed->participant),
+                        feed->version, &feed->head_hash);
     check_signature(shown->run, shown->node, feed);
     return FC_OK;
 }
@@ -603,9 +595,8 @@ static enum fc_err find_difference(void *ctx, const struct fc_feed *feed)
 /* The first record that one holds and the other does not. False: there is none. */
 static bool find_record(struct difference *found)
 {
-    struct fc_world *world = found->run->fleet.world;
-    const struct fc_ledger *ledger = fc_replica_ledger(fc_world_replica(world, found->a));
-    const struct fc_ledger *other = fc_replica_ledger(fc_world_replica(world, found->b));
+    const struct fc_ledger *ledger = ledger_of(found->run, found->a);
+    const struct fc_ledger *other = ledger_of(found->run, found->b);
     for (size_t i = 0; i < fc_ledger_record_count(ledger); i++) {
         const struct fc_record *record = &fc_ledger_record_at(ledger, i)->record;
         if (record->type == FC_RECORD_CHECKPOINT || fc_ledger_find(other, &record->hash))
@@ -620,14 +611,10 @@ static bool find_record(struct difference *found)
 /* Two nodes, and the first feed or record that they do not hold alike. */
 static void tell_apart(struct fc_run *run)
 {
-    struct difference found = {.run = run, .a = run->apart[0], .b = run->apart[1]};
-    enum fc_err err =
-        fc_replica_feeds(fc_world_replica(run->fleet.world, found.a), find_difference, &found);
-    if (err == FC_OK && find_record(&found))
-        err = FC_E_AGAIN;
-    if (err == FC_OK) {
-        struct difference back = {.run = run, .a = found.b, .b = found.a};
-        found = back;
+    struct difference found;
+    enum fc_err err = FC_OK;
+    for (int side = 0; side < 2 && err == FC_OK; side++) {
+        found = (struct difference){.run = run, .a = run->apart[side], .b = run->apart[1 - side]};
         err =
             fc_replica_feeds(fc_world_replica(run->fleet.world, found.a), find_difference, &found);
         if (err == FC_OK && find_record(&found))

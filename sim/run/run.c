@@ -71,7 +71,7 @@ static void on_accepted(void *ctx, uint32_t node, uint32_t from, uint32_t owner,
         fc_results_deliver(run->results, fc_run_now_us(run), node, from, owner, head->version);
     }
     fc_eclipse_accepted(run, node, owner, head->version);
-    fc_promise_accepted(run, node, owner, head);
+    fc_promise_accepted(run, node, owner, head->version, &head->hash);
 }
 
 static void on_signed(void *ctx, uint32_t owner, fc_version version, const struct fc_hash *hash)
@@ -205,12 +205,6 @@ static void on_light_arrived(void *ctx, const struct fc_light_arrival *arrival)
 
 /* -- beginning -------------------------------------------------------------------------------- */
 
-static enum fc_err take_scenario(struct fc_run *run)
-{
-    run->scenario = &run->own;
-    return fc_scenario_copy(run->config.scenario, &run->own);
-}
-
 static void warn_of_notes(struct fc_run *run)
 {
     for (uint32_t i = 0; i < run->topology.note_count; i++) {
@@ -282,7 +276,7 @@ static enum fc_err make_results(struct fc_run *run)
 {
     const struct fc_scenario *scenario = run->scenario;
     struct fc_results_config config = {.nodes = run->total,
-                                       .feeds = run->feed_total,
+                                       .feeds = run->total,
                                        .run_us = scenario->run_us,
                                        .measure_us = scenario->measure_us,
                                        .no_catch_up = scenario->federation.kind == FC_NODE_LIGHT,
@@ -328,7 +322,6 @@ static enum fc_err allocate(struct fc_run *run)
     const struct fc_federation_spec *spec = &run->scenario->federation;
     uint32_t feeds = spec->feeds ? spec->feeds : spec->nodes;
     run->total = (feeds > spec->nodes ? feeds : spec->nodes) + fc_run_newcomers(run->scenario);
-    run->feed_total = run->total;
     run->honest = malloc(run->total);
     run->left = calloc(run->total, 1);
     run->faulty = calloc(run->total, 1);
@@ -342,7 +335,8 @@ static enum fc_err allocate(struct fc_run *run)
 static enum fc_err begin(struct fc_run *run)
 {
     uint8_t seed[32] = {0};
-    enum fc_err err = take_scenario(run);
+    enum fc_err err = fc_scenario_copy(run->config.scenario, &run->own);
+    run->scenario = &run->own;
     fc_put_be64(seed, run->scenario->seed);
     fc_rng_init(&run->rng, seed);
     fc_hasher_init(&run->trace, "fedcat.light.1");
@@ -523,7 +517,7 @@ static void finish(struct fc_run *run)
     fc_lie_finish(run);
     fc_fleet_finish(&run->fleet);
     fc_bootstrap_finish(run);
-    fc_run_modules_finish(&run->modules);
+    free(run->modules.hosts); /* after the nodes, which use them */
     fc_promise_finish(run);
     fc_classes_finish(&run->classes);
     fc_run_unplace(run);
