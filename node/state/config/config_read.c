@@ -6,7 +6,7 @@
 
 #include "node/os/outbound_proxy.h"
 #include "node/state/config/bootfile.h"
-#include "node/state/config/config_priv.h"
+#include "node/state/config/config.h"
 #include "node/state/config/config_validators.h"
 #include "store/util/config/quantity.h"
 #include "store/util/config/yaml.h"
@@ -35,7 +35,8 @@ struct field {
     size_t offset;       /* in struct fc_config */
     size_t count_offset; /* of a LIST: the offset of its item count */
     const char *const *words;
-    const char *takes; /* the same words, for a message */
+    const char *takes;  /* the same words, for a message */
+    const char *preset; /* of a TEXT that is never NULL */
     enum kind kind;
     uint32_t min, max; /* bytes of a string, items of a list, or the value of a number */
     bool unset_at_0;   /* of a number: 0 is the default */
@@ -53,17 +54,18 @@ static const struct field fields[] = {
     [HTTP_LISTEN] = {"http.listen", RELOAD, AS(TEXT, http.listen), .max = ITEM_BYTES_MAX,
                      .form = &fc_config_form_address},
     [HTTP_CERTIFICATE] = {"http.tls_certificate", RELOAD, AS(TEXT, http.tls_certificate),
-                          .max = PATH_BYTES_MAX},
-    [HTTP_KEY] = {"http.tls_key", RELOAD, AS(TEXT, http.tls_key), .max = PATH_BYTES_MAX},
+                          .preset = "", .max = PATH_BYTES_MAX},
+    [HTTP_KEY] = {"http.tls_key", RELOAD, AS(TEXT, http.tls_key), .preset = "",
+                  .max = PATH_BYTES_MAX},
     [OTHERS] = {"listen", RESTART, LIST_IN(listen), .max = FC_ENDPOINTS_MAX,
                 .form = &fc_config_form_listen},
     {"announce", RELOAD, LIST_IN(announce), .max = FC_ENDPOINTS_MAX,
      .form = &fc_config_form_announce},
-    {"region", RELOAD, AS(TEXT, region), .max = 64, .form = &fc_config_form_region},
-    {"operator", RELOAD, AS(TEXT, operator_name), .min = 1, .max = FC_HOME_NAME_BYTES_MAX,
-     .form = &fc_config_form_key},
-    {"contexts", RESTART, AS(TEXT, contexts), .max = PATH_BYTES_MAX},
-    {"credential_roots", RELOAD, AS(TEXT, credential_roots), .max = PATH_BYTES_MAX},
+    {"region", RELOAD, AS(TEXT, region), .preset = "", .max = 64, .form = &fc_config_form_region},
+    {"operator", RELOAD, AS(TEXT, operator_name), .preset = "operator", .min = 1,
+     .max = FC_HOME_NAME_BYTES_MAX, .form = &fc_config_form_key},
+    {"contexts", RESTART, AS(TEXT, contexts), .preset = "", .max = PATH_BYTES_MAX},
+    {"credential_roots", RELOAD, AS(TEXT, credential_roots), .preset = "", .max = PATH_BYTES_MAX},
     {"outbound_proxy", RELOAD, AS(TEXT, outbound_proxy), .max = FC_OUTBOUND_SETTING_BYTES},
     {"no_proxy", RELOAD, AS(TEXT, no_proxy), .max = FC_OUTBOUND_SETTING_BYTES},
     {"thesauri", RELOAD, LIST_IN(thesauri), .max = THESAURI_MAX, .form = &fc_config_form_thesaurus},
@@ -109,9 +111,9 @@ static const struct field fields[] = {
     {"log.level", RELOAD, AS(WORD, log.level), .words = fc_config_levels,
      .takes = "error, warning, info or debug"},
     {"http", .kind = SECTION},
-    {"http.public_url", RELOAD, AS(TEXT, http.public_url), .max = URL_BYTES_MAX,
+    {"http.public_url", RELOAD, AS(TEXT, http.public_url), .preset = "", .max = URL_BYTES_MAX,
      .form = &fc_config_form_url},
-    {"http.catalogue_url", RELOAD, AS(TEXT, http.catalogue_url), .max = URL_BYTES_MAX,
+    {"http.catalogue_url", RELOAD, AS(TEXT, http.catalogue_url), .preset = "", .max = URL_BYTES_MAX,
      .form = &fc_config_form_url},
     {"http.logo", RELOAD, AS(TEXT, http.site.logo), .max = PATH_BYTES_MAX},
     {"http.admin_email", RELOAD, AS(TEXT, http.site.admin_email), .max = URL_BYTES_MAX,
@@ -124,7 +126,8 @@ static const struct field fields[] = {
      .form = &fc_config_form_link},
     {"http.accessibility_url", RELOAD, AS(TEXT, http.site.accessibility_url), .max = PATH_BYTES_MAX,
      .form = &fc_config_form_link},
-    {"http.dsp_default_policy", RELOAD, AS(TEXT, http.dsp_default_policy), .max = PATH_BYTES_MAX},
+    {"http.dsp_default_policy", RELOAD, AS(TEXT, http.dsp_default_policy), .preset = "",
+     .max = PATH_BYTES_MAX},
     {"http.private", RELOAD, AS(WORD, http.privacy), .words = fc_config_privacy_words,
      .takes = "rule, true or false"},
     {"http.sign_in", RELOAD, AS(SIGN_IN, http.sign_in)},
@@ -149,6 +152,73 @@ _Static_assert(THESAURI_MAX <= HTTP_CORS_MAX, "read_list has room for the thesau
 _Static_assert(BOOTSTRAP_PEERS_MAX <= HTTP_CORS_MAX &&
                    (int)FC_BOOTFILE_SEEDS_MAX <= (int)HTTP_CORS_MAX,
                "read_list has room for the bootstrap lists");
+
+/* A deep copy; NULL when out of memory. */
+static char **list_copy(const char *const *list, uint32_t count)
+{
+    char **copy = calloc(count ? count : 1, sizeof *copy);
+    for (uint32_t i = 0; copy && i < count; i++) {
+        copy[i] = strdup(list[i]);
+        if (!copy[i]) {
+            fc_home_names_free(copy, i);
+            return NULL;
+        }
+    }
+    return copy;
+}
+
+enum fc_err fc_config_default(struct fc_config **out)
+{
+    static const char *const everyone[] = {"*"};
+    static const char *const beside[] = {"127.0.0.0/8", "::1"};
+    struct fc_config *config = *out = calloc(1, sizeof *config);
+    if (!config)
+        return FC_E_NOMEM;
+    config->log = (struct fc_config_log){FC_LOG_TEXT, FC_LOG_INFO};
+    config->checkpoint_seconds = 600;
+    config->erase_within_seconds = FC_CONFIG_ERASE_WITHIN_SECONDS;
+    config->notify.heartbeat_seconds = FC_NOTIFY_HEARTBEAT_SECONDS;
+    config->http.threads = 2;
+    config->http.connections_max = 1024;
+    config->http.request_seconds = 30;
+    config->listen = list_copy(NULL, 0);
+    config->announce = list_copy(NULL, 0);
+    config->http.cors = list_copy(everyone, 1);
+    config->http.cors_count = config->http.cors ? 1 : 0;
+    config->http.proxies = list_copy(beside, 2);
+    config->http.proxies_count = config->http.proxies ? 2 : 0;
+    const char *listen = getenv("FEDCAT_HTTP_LISTEN"); /* for containers */
+    config->http.listen = strdup(listen && listen[0] ? listen : "127.0.0.1:7480");
+    bool whole = config->listen && config->announce && config->http.cors && config->http.proxies &&
+                 config->http.listen;
+    for (size_t i = 0; whole && i < FIELDS; i++) {
+        if (!fields[i].preset)
+            continue;
+        char **text = (void *)((uint8_t *)config + fields[i].offset);
+        *text = strdup(fields[i].preset);
+        whole = *text != NULL;
+    }
+    if (whole)
+        return FC_OK;
+    fc_config_free(config);
+    *out = NULL;
+    return FC_E_NOMEM;
+}
+
+void fc_config_free(struct fc_config *config)
+{
+    for (size_t i = 0; config && i < FIELDS; i++) {
+        void *at = (uint8_t *)config + fields[i].offset;
+        const void *count = (uint8_t *)config + fields[i].count_offset;
+        if (fields[i].kind == TEXT)
+            free(*(char **)at);
+        else if (fields[i].kind == LIST)
+            fc_home_names_free(*(char ***)at, *(const uint32_t *)count);
+        else if (fields[i].kind == SIGN_IN)
+            fc_config_sign_in_finish(at);
+    }
+    free(config);
+}
 
 struct reader {
     struct fc_config *config;
@@ -246,14 +316,12 @@ static enum fc_err read_number(struct reader *reader, const struct fc_yaml_node 
 static enum fc_err read_word(struct reader *reader, const struct fc_yaml_node *node,
                              const struct field *field, unsigned *out)
 {
-    for (unsigned i = 0; field->words[i]; i++) {
-        if (strcmp(node->text, field->words[i]) == 0) {
-            *out = i;
-            return FC_OK;
-        }
-    }
-    return fail(reader, node->line, "%s must be %s, not '%s'", field->name, field->takes,
-                show(node).text);
+    int index = fc_span_index(fc_span_str(node->text), field->words);
+    if (index < 0)
+        return fail(reader, node->line, "%s must be %s, not '%s'", field->name, field->takes,
+                    show(node).text);
+    *out = (unsigned)index;
+    return FC_OK;
 }
 
 static enum fc_err read_list(struct reader *reader, const struct fc_yaml_node *node,
@@ -277,7 +345,7 @@ static enum fc_err read_list(struct reader *reader, const struct fc_yaml_node *n
             return err;
         items[i] = node->nodes[i].text;
     }
-    char **copy = fc_config_list_copy(items, node->count);
+    char **copy = list_copy(items, node->count);
     if (!copy)
         return FC_E_NOMEM;
     fc_home_names_free(*list, *count);

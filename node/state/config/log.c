@@ -11,20 +11,10 @@
 #include "store/util/json/json.h"
 
 /* sd-daemon(3)'s priorities. */
-static const char *level_prefix(enum fc_log_level level)
-{
-    switch (level) {
-    case FC_LOG_ERROR:
-        return "<3>";
-    case FC_LOG_WARNING:
-        return "<4>";
-    case FC_LOG_INFO:
-        return "<6>";
-    case FC_LOG_DEBUG:
-        return "<7>";
-    }
-    return "";
-}
+static const char *const level_prefix[] = {[FC_LOG_ERROR] = "<3>",
+                                           [FC_LOG_WARNING] = "<4>",
+                                           [FC_LOG_INFO] = "<6>",
+                                           [FC_LOG_DEBUG] = "<7>"};
 
 void fc_log_init(struct fc_log *log, const struct fc_config_log *config)
 {
@@ -69,7 +59,7 @@ void fc_log_say(const struct fc_log *log, enum fc_log_level level, const char *f
         return;
     }
     if (log->journal) {
-        fputs(level_prefix(level), stderr);
+        fputs(level_prefix[level], stderr);
     } else {
         fprintf(stderr, "%s %-7s ", fc_date_text(fc_clock_wall_ms(), time),
                 fc_config_levels[level]);

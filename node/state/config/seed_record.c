@@ -3,7 +3,6 @@
 #include <string.h>
 
 #include "node/state/config/config.h"
-#include "store/util/append.h"
 #include "store/util/text.h"
 
 static const char version[] = "v=fedcat1", blanks[] = " \t\r\n";
@@ -50,20 +49,9 @@ enum fc_err fc_seed_record_parse(const char *text, struct fc_seed_record *out)
 
 void fc_seed_record_write(const struct fc_seed_record *record, struct fc_buf *out)
 {
-    char federation[65], key[65];
-    fc_hex(record->federation.b, 32, federation);
-    fc_hex(record->node.key.b, 32, key);
-    const char *const parts[] = {version,
-                                 " federation=",
-                                 federation,
-                                 " key=",
-                                 key,
-                                 " endpoint=",
-                                 record->node.endpoint,
-                                 record->url[0] ? " url=" : "",
-                                 record->url};
-    for (size_t i = 0; i < sizeof parts / sizeof parts[0]; i++)
-        fc_buf_text(out, parts[i]);
+    fc_buf_format(out, "%s federation=%s key=%s endpoint=%s%s%s", version,
+                  fc_hex_of(&record->federation), fc_hex_of(&record->node.key),
+                  record->node.endpoint, record->url[0] ? " url=" : "", record->url);
 }
 
 static void add_record(struct fc_seed_listing *listing, const char *text)
