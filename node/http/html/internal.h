@@ -20,7 +20,7 @@ enum {
  * `result` has the counts; NULL: there are none. */
 void fc_page_filter_form(struct fc_html_page *page, const struct fc_query_result *result);
 
-/* -- search_params.c --------------------------------------------------------------------------- */
+/* -- search.c ---------------------------------------------------------------------------------- */
 
 /* Adds the text and the filters to `query`, as fc_search_filters_read does for the filters. */
 bool fc_search_params_read(const struct fc_http_call *call, struct fc_query *query,

@@ -140,6 +140,29 @@ static void put_head(struct fc_buf *out, const struct fc_html_page *page)
 
 /* -- the document ------------------------------------------------------------------------------ */
 
+static void put_brand(struct fc_buf *out, const struct fc_html_page *page)
+{
+    struct fc_span name = fc_site_name(page->call);
+    if (fc_site_logo(page->call)->media_type)
+        fc_markup(out, NULL, "<img src=\"%s/logo\" height=\"32\" alt=\"\">", page->root);
+    fc_markup(out, NULL, "<bdi>%.*s</bdi>", (int)name.len, (const char *)name.data);
+}
+
+static void put_site_links(struct fc_buf *out, const struct fc_html_page *page)
+{
+    const struct fc_config_site *site = fc_site_config(page->call);
+    const struct {
+        const char *message, *url;
+    } links[] = {{"site.about", site->about_url},
+                 {"site.imprint", site->imprint_url},
+                 {"site.privacy", site->privacy_url},
+                 {"site.accessibility", site->accessibility_url}};
+    for (size_t i = 0; i < sizeof links / sizeof links[0]; i++)
+        if (links[i].url && links[i].url[0])
+            fc_markup(out, NULL, "<a href=\"%s\" data-message=\"%s\">%s</a> ", links[i].url,
+                      links[i].message, fc_word(page->words, links[i].message));
+}
+
 static void put_account_link(struct fc_buf *out, const struct fc_html_page *page)
 {
     const struct fc_caller *caller = fc_http_caller(page->call);
@@ -163,9 +186,9 @@ static void put_part(struct fc_buf *out, const struct fc_html_page *page, struct
     } else if (strcmp(name, "head") == 0) {
         put_head(out, page);
     } else if (strcmp(name, "brand") == 0) {
-        fc_page_brand(out, page);
+        put_brand(out, page);
     } else if (strcmp(name, "site_links") == 0) {
-        fc_page_site_links(out, page);
+        put_site_links(out, page);
     } else if (strcmp(name, "account_link") == 0) {
         if (fc_http_offers_sign_in(page->call))
             put_account_link(out, page);
@@ -216,29 +239,6 @@ void fc_page_reply(struct fc_html_page *page, unsigned status)
 }
 
 /* -- branding ---------------------------------------------------------------------------------- */
-
-void fc_page_brand(struct fc_buf *out, const struct fc_html_page *page)
-{
-    struct fc_span name = fc_site_name(page->call);
-    if (fc_site_logo(page->call)->media_type)
-        fc_markup(out, NULL, "<img src=\"%s/logo\" height=\"32\" alt=\"\">", page->root);
-    fc_markup(out, NULL, "<bdi>%.*s</bdi>", (int)name.len, (const char *)name.data);
-}
-
-void fc_page_site_links(struct fc_buf *out, const struct fc_html_page *page)
-{
-    const struct fc_config_site *site = fc_site_config(page->call);
-    const struct {
-        const char *message, *url;
-    } links[] = {{"site.about", site->about_url},
-                 {"site.imprint", site->imprint_url},
-                 {"site.privacy", site->privacy_url},
-                 {"site.accessibility", site->accessibility_url}};
-    for (size_t i = 0; i < sizeof links / sizeof links[0]; i++)
-        if (links[i].url && links[i].url[0])
-            fc_markup(out, NULL, "<a href=\"%s\" data-message=\"%s\">%s</a> ", links[i].url,
-                      links[i].message, fc_word(page->words, links[i].message));
-}
 
 void fc_page_logo(struct fc_http_call *call)
 {

@@ -33,10 +33,6 @@ void fc_page_reply(struct fc_html_page *page, unsigned status);
 void fc_page_view(struct fc_html_page *page, const char *path, const char *title, const char *lead);
 void fc_page_finish(struct fc_html_page *page); /* frees without responding */
 
-/* The operator's part of every page: the logo, the federation's name and the footer's links. */
-
-void fc_page_brand(struct fc_buf *out, const struct fc_html_page *page);
-void fc_page_site_links(struct fc_buf *out, const struct fc_html_page *page);
 fc_http_handler fc_page_logo; /* GET /logo */
 
 #endif

@@ -70,8 +70,7 @@ static void put_facts(struct fc_html_page *page, struct fc_replica *replica)
     const struct fc_ledger *ledger = fc_replica_ledger(replica);
     const struct fc_held *held = fc_ledger_charter(ledger, NULL);
     struct fc_hash federation = fc_replica_federation(replica);
-    char id[65], count[24];
-    fc_hex(federation.b, 32, id);
+    char count[24];
     snprintf(count, sizeof count, "%zu", fc_ledger_participant_count(ledger));
     fc_markup(&page->main, page->words, "<dl class=\"facts\">\n");
     if (held) {
@@ -82,7 +81,7 @@ static void put_facts(struct fc_html_page *page, struct fc_replica *replica)
     fc_markup(&page->main, page->words,
               "<dt>{nav.participants}</dt><dd><a href=\"%s/participants\">%s</a></dd>\n"
               "<dt>{charter.id}</dt><dd class=\"hash\">%s</dd>\n</dl>\n",
-              page->root, count, id);
+              page->root, count, fc_hex_of(&federation));
 }
 
 static void page_federation(struct fc_http_call *call)

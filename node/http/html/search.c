@@ -353,6 +353,21 @@ static void run(struct fc_html_page *page, const struct fc_readable *readable,
     fc_query_result_destroy(result);
 }
 
+bool fc_search_params_read(const struct fc_http_call *call, struct fc_query *query,
+                           struct fc_search_filters *filters)
+{
+    struct fc_span text;
+    struct fc_query_fault fault;
+    if (fc_http_query(call, "q", &text) && text.len > 0) {
+        fc_search_address_add(filters->address, "q", text);
+        if (fc_query_parse(query, text, &fault) != FC_OK) {
+            snprintf(filters->fault, sizeof filters->fault, "\"q\": %s.", fault.text);
+            return false;
+        }
+    }
+    return fc_search_filters_read(call, query, filters);
+}
+
 void fc_page_search(struct fc_http_call *call)
 {
     struct fc_html_page page;

@@ -25,7 +25,6 @@ enum {
 struct feed {
     struct fc_http_call *call;
     struct fc_replica *replica;
-    const struct fc_words *words;
     char base[FC_HTTP_BASE_BYTES], id[192];
     const char *path;    /* of this format */
     struct fc_buf query; /* "q=storage&country=FR" */
@@ -69,12 +68,10 @@ static void name_feed(struct feed *feed)
 
 static void put_address(struct feed *feed, struct fc_buf *out, struct fc_span cursor)
 {
-    fc_buf_append(out, feed->base, strlen(feed->base));
-    fc_buf_append(out, feed->path, strlen(feed->path));
+    fc_buf_format(out, "%s%s", feed->base, feed->path);
     const char *mark = "?";
     if (feed->query.len > 0) {
-        fc_buf_append(out, "?", 1);
-        fc_buf_append(out, feed->query.data, feed->query.len);
+        fc_buf_format(out, "?%.*s", TEXT(feed->query));
         mark = "&";
     }
     if (feed->limit != ITEMS_DEFAULT) {
@@ -82,8 +79,7 @@ static void put_address(struct feed *feed, struct fc_buf *out, struct fc_span cu
         mark = "&";
     }
     if (cursor.len > 0) {
-        fc_buf_append(out, mark, 1);
-        fc_buf_append(out, "cursor=", 7);
+        fc_buf_format(out, "%scursor=", mark);
         fc_percent_encode(cursor, out);
     }
 }

@@ -41,13 +41,8 @@ void fc_page_sources(struct fc_http_call *call)
         return;
     }
     fc_page_begin(call, &page);
-    fc_buf_text(&page.path, "/sources");
-    fc_buf_text(&page.title, fc_word(page.words, "sources.title"));
-    fc_buf_text(&page.about, fc_word(page.words, "sources.lead"));
-    page.own_words = true;
+    fc_page_view(&page, "/sources", "sources.title", "sources.lead");
     page.unlisted = true;
-    fc_markup(&page.main, page.words,
-              "<h1>{sources.title}</h1>\n<p class=\"lead\">{sources.lead}</p>\n");
     fc_markup(&page.main, page.words, count ? "<ul class=\"lines\">\n" : "<p>{sources.none}</p>\n");
     for (size_t i = 0; i < count; i++)
         fc_markup(&page.main, page.words,
