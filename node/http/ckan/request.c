@@ -197,11 +197,10 @@ bool fc_ckan_flag(struct fc_ckan_request *request, const char *name, bool *out)
 bool fc_ckan_number(struct fc_ckan_request *request, const char *name, uint64_t max, uint64_t *out)
 {
     const char *text = fc_ckan_text(request, name, 0);
-    if (text && (text[strspn(text, "0123456789")] || strtoull(text, NULL, 10) > max)) {
+    if (text && !fc_span_uint(fc_span_str(text), max, out)) {
         fc_ckan_refuse(request, FC_CKAN_VALIDATION, name,
                        "Must be an integer from 0 to %" PRIu64 ".", max);
         return false;
     }
-    *out = text ? strtoull(text, NULL, 10) : *out;
     return true;
 }

@@ -8,6 +8,7 @@
 #include "node/os/clock.h"
 #include "store/util/ascii.h"
 #include "store/util/list.h"
+#include "store/util/sorted.h"
 
 #define SEPARATORS ", \t"
 
@@ -247,22 +248,9 @@ static enum fc_err show(struct fc_ckan_request *request, struct page *page)
 }
 
 /* A resource's id is a hash, so the scanner builds an index of them when one is first asked for. */
-struct indexing {
-    struct fc_scanner_task task;
-    struct fc_name_index *index;
-};
-
-static enum fc_err index_resources(struct fc_scanner_task *task, struct fc_replica *replica,
-                                   struct fc_scanner_cache *cache, uint64_t until_us)
+static enum fc_err index_resources(void *index, struct fc_replica *replica, uint64_t until_us)
 {
-    (void)cache;
-    return fc_name_index_update(((struct indexing *)task)->index, replica, until_us,
-                                fc_ckan_resource_names, NULL);
-}
-
-static void destroy_indexing(struct fc_scanner_task *task)
-{
-    free(task);
+    return fc_name_index_update(index, replica, until_us, fc_ckan_resource_names, NULL);
 }
 
 /* FC_E_MISSING: no entry has had this resource; FC_E_AGAIN: that is not known yet. */
@@ -275,12 +263,8 @@ static enum fc_err locate_resource(struct fc_ckan_request *request, struct fc_ck
         return err;
     if (request->indexing)
         return FC_E_MISSING;
-    struct indexing *indexing = malloc(sizeof *indexing);
-    if (!indexing)
-        return FC_E_NOMEM;
-    *indexing = (struct indexing){{.step = index_resources, .destroy = destroy_indexing}, index};
-    err = fc_scanner_add(fc_http_scanner(request->call), &indexing->task);
-    request->indexing = err == FC_OK ? &indexing->task : NULL;
+    err = fc_scanner_start(fc_http_scanner(request->call), index_resources, index,
+                           &request->indexing);
     return err == FC_OK ? FC_E_AGAIN : err;
 }
 
@@ -447,15 +431,10 @@ void fc_ckan_long_list(void *kept)
 {
     struct fc_ckan_request *request = kept;
     char name[FC_CKAN_ID_BYTES];
-    qsort(request->ids, request->id_count, sizeof *request->ids, compare_ids);
+    size_t count =
+        fc_sort_unique(request->ids, request->id_count, sizeof *request->ids, compare_ids);
     fc_json_array(request->json, "result");
-    uint64_t rank = 0;
-    for (size_t i = 0; i < request->id_count; i++) {
-        if (i > 0 && compare_ids(&request->ids[i - 1], &request->ids[i]) == 0)
-            continue;
-        if (rank >= request->offset && rank - request->offset < request->limit)
-            fc_json_text(request->json, NULL, fc_ckan_id_text(request->ids[i], name));
-        rank++;
-    }
+    for (size_t i = request->offset; i < count && i - request->offset < request->limit; i++)
+        fc_json_text(request->json, NULL, fc_ckan_id_text(request->ids[i], name));
     fc_json_end(request->json);
 }

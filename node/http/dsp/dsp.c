@@ -97,8 +97,8 @@ static void destroy_locating(struct fc_scanner_task *task)
     free(task);
 }
 
-/* Both start a task, which the caller releases, and return the errors of fc_scanner_add. */
-/* Locates the rest of a scan's page. */
+/* Starts a task that locates the rest of a scan's page. The caller releases it. Errors as
+ * fc_scanner_add. */
 static enum fc_err dsp_locate_start(struct fc_scanner *scanner, const struct fc_dsp_scan *scan,
                                     struct fc_scanner_task **task)
 {
@@ -117,45 +117,13 @@ static enum fc_err dsp_locate_start(struct fc_scanner *scanner, const struct fc_
     return err;
 }
 
-/* The result of a finished fc_dsp_locate_start. It lives as long as the task. */
-static const struct fc_dsp_scan *dsp_located(const struct fc_scanner_task *task)
-{
-    return &((const struct locating *)task)->scan;
-}
-
 /* -- indexing policy ids ----------------------------------------------------------------------- */
 
-struct indexing {
-    struct fc_scanner_task task;
-    struct fc_name_index *index;
-};
-
-static enum fc_err index_policies(struct fc_scanner_task *task, struct fc_replica *replica,
-                                  struct fc_scanner_cache *cache, uint64_t until_us)
-{
-    struct fc_dsp_sharing sharing = {
-        .index = ((struct indexing *)task)->index, .replica = replica, .until_us = until_us};
-    (void)cache;
-    return fc_dsp_sharing_update(&sharing);
-}
-
-static void destroy_indexing(struct fc_scanner_task *task)
-{
-    free(task);
-}
-
 /* Brings the index of policy ids up to date (node/http/dsp/shared_policy_ids.h). */
-static enum fc_err dsp_indexing_start(struct fc_scanner *scanner, struct fc_name_index *index,
-                                      struct fc_scanner_task **task)
+static enum fc_err index_policies(void *index, struct fc_replica *replica, uint64_t until_us)
 {
-    struct indexing *indexing = malloc(sizeof *indexing);
-    *task = NULL;
-    if (!indexing)
-        return FC_E_NOMEM;
-    *indexing = (struct indexing){{.step = index_policies, .destroy = destroy_indexing}, index};
-    enum fc_err err = fc_scanner_add(scanner, &indexing->task);
-    *task = err == FC_OK ? &indexing->task : NULL;
-    return err;
+    struct fc_dsp_sharing sharing = {.index = index, .replica = replica, .until_us = until_us};
+    return fc_dsp_sharing_update(&sharing);
 }
 
 /* Continues after a slice. If that ended because the index of policy ids is far behind, the scanner
@@ -166,7 +134,7 @@ static void pause_for_policies(struct fc_http_call *call, struct fc_dsp_sharing 
     if (sharing->err == FC_E_AGAIN && !sharing->read && !is_running(*indexing)) {
         struct fc_scanner *scanner = fc_http_scanner(call);
         fc_scanner_release(*indexing);
-        if (dsp_indexing_start(scanner, sharing->index, indexing) != FC_OK)
+        if (fc_scanner_start(scanner, index_policies, sharing->index, indexing) != FC_OK)
             *indexing = NULL; /* the next slice tries again */
     }
     fc_http_pause(call, then);
@@ -195,14 +163,10 @@ static void asking_destroy(void *kept)
 static void add_link(struct fc_buf *links, const char *base, const struct fc_dsp_token *token,
                      const char *rel)
 {
-    struct fc_buf made = {0};
-    fc_dsp_token_write(token, &made);
     fc_buf_format(links, "%s<%s%s/catalog/request?continuationToken=", links->len > 0 ? ", " : "",
                   base, base_path);
-    fc_buf_append(links, made.data, made.len);
+    fc_dsp_token_write(token, links);
     fc_buf_format(links, ">; rel=\"%s\"", rel);
-    links->failed = links->failed || made.failed;
-    fc_buf_finish(&made);
 }
 
 static void set_links(struct fc_http_call *call, const struct asking *asking)
@@ -365,7 +329,7 @@ static void await_page(struct fc_http_call *call)
         return;
     enum fc_err err = fc_scanner_result(asking->locating);
     if (err == FC_OK) {
-        asking->scan.located = dsp_located(asking->locating);
+        asking->scan.located = &((const struct locating *)asking->locating)->scan;
         go_on(call);
     } else if (err != FC_E_AGAIN) {
         fc_dsp_refuse_err(call, err);
@@ -546,21 +510,14 @@ static void post_request(struct fc_http_call *call)
 
 /* -- a dataset --------------------------------------------------------------------------------- */
 
-static const char *why_not(enum fc_dsp_outcome outcome)
-{
-    switch (outcome) {
-    case FC_DSP_DATASET:
-    case FC_DSP_OTHER:
-        return "there is no offer with that id";
-    case FC_DSP_NO_POLICY:
-        return "the entry with that id has no policy, and this node has no default policy";
-    case FC_DSP_FOREIGN:
-        return "the entry with that id cannot be expressed in this protocol";
-    case FC_DSP_NO_ENDPOINT:
-        return "the entry with that id has no endpoint";
-    }
-    return "";
-}
+static const char *const why_not[FC_DSP_OUTCOMES] = {
+    [FC_DSP_DATASET] = "there is no offer with that id",
+    [FC_DSP_OTHER] = "there is no offer with that id",
+    [FC_DSP_NO_POLICY] =
+        "the entry with that id has no policy, and this node has no default policy",
+    [FC_DSP_FOREIGN] = "the entry with that id cannot be expressed in this protocol",
+    [FC_DSP_NO_ENDPOINT] = "the entry with that id has no endpoint",
+};
 
 struct finding {
     struct fc_dsp_sharing sharing;
@@ -605,9 +562,9 @@ static void find_dataset(struct fc_http_call *call)
     } else if (err == FC_E_MISSING && outcome == FC_DSP_OTHER && lack[0]) {
         fc_dsp_refuse(call, 404, "MISSING", "%s.", lack);
     } else if (err == FC_E_MISSING && outcome == FC_DSP_FOREIGN && lack[0]) {
-        fc_dsp_refuse(call, 404, "MISSING", "No dataset: %s: %s.", why_not(outcome), lack);
+        fc_dsp_refuse(call, 404, "MISSING", "No dataset: %s: %s.", why_not[outcome], lack);
     } else if (err == FC_E_MISSING) {
-        fc_dsp_refuse(call, 404, "MISSING", "No dataset: %s.", why_not(outcome));
+        fc_dsp_refuse(call, 404, "MISSING", "No dataset: %s.", why_not[outcome]);
     } else {
         fc_dsp_refuse_err(call, err);
     }

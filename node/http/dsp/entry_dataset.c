@@ -2,16 +2,8 @@
 
 #include <string.h>
 
+#include "node/http/interop/dcat_lookup.h"
 #include "store/core/record/restricted.h"
-
-/* Whether an entry is on offer: not hidden, not ended, and its content is stored here. */
-static bool is_on_offer(struct fc_replica *replica, const struct fc_hash *participant,
-                        const struct fc_entry *entry)
-{
-    return entry->state == FC_CONTENT_PRESENT && !fc_restricted_is(entry->key) &&
-           (entry->status == FC_STATUS_ACTIVE || entry->status == FC_STATUS_DEPRECATED) &&
-           !fc_replica_hidden(replica, participant, entry->version);
-}
 
 /* -- other entries ----------------------------------------------------------------------------- */
 
@@ -36,7 +28,7 @@ static enum fc_err find_content(void *ctx, const char *id, struct fc_buf *conten
     enum fc_err err =
         fc_readable_entry(readable, around->participant, &key_hash, &hold, &entry, &replica);
     if (err == FC_OK) {
-        err = is_on_offer(replica, around->participant, &entry)
+        err = fc_dcat_http_shows(replica, around->participant, &entry)
                   ? fc_replica_content(replica, around->participant, &key_hash, content)
                   : FC_E_MISSING;
     }
@@ -103,7 +95,7 @@ enum fc_err fc_dsp_look_at(const struct fc_dsp_look *look, const struct fc_hash 
 {
     *outcome = FC_DSP_OTHER;
     fc_buf_clear(content);
-    if (!is_on_offer(look->replica, participant, entry))
+    if (!fc_dcat_http_shows(look->replica, participant, entry))
         return FC_OK;
     enum fc_err err = fc_replica_content(look->replica, participant, &entry->key_hash, content);
     if (err == FC_E_MISSING || err == FC_E_WITHHELD || err == FC_E_CORRUPT)

@@ -273,9 +273,7 @@ static bool value_holds(const struct matching *m, const struct fc_dsp_value *val
 
 static bool participant_holds(const struct matching *m, const struct fc_hash *participant)
 {
-    char digits[65], *value = digits;
-    fc_hex(participant->b, 32, digits);
-    return any_holds(m, &value, 1);
+    return holds(m, fc_hex_of(participant), false);
 }
 
 static bool id_holds(const struct matching *m, const struct fc_dsp_offer *offer)
@@ -299,18 +297,15 @@ static bool license_holds(const struct matching *m, const struct fc_document *do
 static bool field_holds(const struct matching *m, const struct fc_dsp_offer *offer)
 {
     const struct fc_document *document = &offer->document;
-    char *value = NULL;
     switch (m->criterion->field) {
     case FC_DSP_NO_FIELD:
         break;
     case FC_DSP_ID:
         return id_holds(m, offer);
     case FC_DSP_NAME:
-        value = document->name;
-        break;
+        return any_holds(m, &document->name, 1);
     case FC_DSP_DESCRIPTION:
-        value = document->description;
-        break;
+        return any_holds(m, &document->description, 1);
     case FC_DSP_KEYWORD:
         return any_holds(m, document->keywords, document->keyword_count);
     case FC_DSP_THEME:
@@ -321,30 +316,23 @@ static bool field_holds(const struct matching *m, const struct fc_dsp_offer *off
         return participant_holds(m, &offer->participant);
     case FC_DSP_KIND:
     case FC_DSP_TYPE:
-        value = document->kind;
-        break;
+        return any_holds(m, &document->kind, 1);
     case FC_DSP_CONTENT_TYPE:
-        value = document->media_type;
-        break;
+        return any_holds(m, &document->media_type, 1);
     case FC_DSP_COUNTRY:
-        value = document->country;
-        break;
+        return any_holds(m, &document->country, 1);
     case FC_DSP_LICENSE:
         return license_holds(m, document);
     case FC_DSP_LANGUAGE:
-        value = document->language;
-        break;
+        return any_holds(m, &document->language, 1);
     case FC_DSP_ENDPOINT:
-        value = document->endpoint;
-        break;
+        return any_holds(m, &document->endpoint, 1);
     case FC_DSP_ISSUER:
-        value = document->issuer;
-        break;
+        return any_holds(m, &document->issuer, 1);
     case FC_DSP_VALID_UNTIL:
-        value = document->valid_until;
-        break;
+        return any_holds(m, &document->valid_until, 1);
     }
-    return any_holds(m, &value, 1);
+    return false;
 }
 
 /* -- both -------------------------------------------------------------------------------------- */

@@ -24,11 +24,6 @@ enum {
     BODY_BYTES_MAX = 2 * FC_CONTENT_BYTES_MAX,
 };
 
-static void refuse(struct fc_http_call *call, unsigned status, const char *code, const char *text)
-{
-    fc_http_fail(call, status, code, "%s", text);
-}
-
 /* -- a page ------------------------------------------------------------------------------------ */
 
 struct page {
@@ -141,9 +136,9 @@ static bool read_page(struct fc_http_call *call, struct page *page)
     }
     page->skip = number * page->max;
     if (page->max == 0 || page->skip > SKIP_MAX) {
-        refuse(call, 400, "QUERY",
-               "\"size\" must be at least 1, and \"page\" times \"size\" at most 100000. Use "
-               "lastReceivedID to read further.");
+        fc_http_fail(call, 400, "QUERY",
+                     "\"size\" must be at least 1, and \"page\" times \"size\" at most 100000. Use "
+                     "lastReceivedID to read further.");
         return false;
     }
     fc_http_query(call, "type", &page->type);
@@ -151,14 +146,15 @@ static bool read_page(struct fc_http_call *call, struct page *page)
         return true;
     }
     if (fc_ces_id_read(text, &id) != FC_OK) {
-        refuse(call, 400, "LAST_RECEIVED",
-               "\"lastReceivedID\" is not the id of an event on this node.");
+        fc_http_fail(call, 400, "LAST_RECEIVED",
+                     "\"lastReceivedID\" is not the id of an event on this node.");
         return false;
     }
     if (id.epoch != page->epoch) {
-        refuse(call, 400, "EPOCH",
-               "\"lastReceivedID\" dates from before this node was restored or repaired. Start "
-               "again without it.");
+        fc_http_fail(
+            call, 400, "EPOCH",
+            "\"lastReceivedID\" dates from before this node was restored or repaired. Start "
+            "again without it.");
         return false;
     }
     page->after = id.mark;
@@ -277,9 +273,8 @@ static struct fc_news_mark mark_before(struct fc_news_mark mark)
 
 struct visit {
     struct fc_news_mark wanted;
-    enum fc_err (*each)(void *ctx, const struct fc_news *news);
-    void *ctx;
-    enum fc_err err; /* of `each` */
+    struct page *page;
+    enum fc_err err; /* of each_news */
 };
 
 static enum fc_err visit_first(void *ctx, const struct fc_news *news)
@@ -288,17 +283,16 @@ static enum fc_err visit_first(void *ctx, const struct fc_news *news)
     bool wanted = news->index == visit->wanted.index &&
                   news->entry.version == visit->wanted.version &&
                   fc_hash_eq(&news->entry.key_hash, &visit->wanted.key_hash);
-    visit->err = wanted ? visit->each(visit->ctx, news) : FC_OK;
+    visit->err = wanted ? each_news(visit->page, news) : FC_OK;
     return FC_E_CLOSED;
 }
 
-/* Like fc_replica_news, for the entry at one mark, if there is one. */
-static enum fc_err news_at(struct fc_replica *replica, const struct fc_news_mark *mark,
-                           enum fc_err (*each)(void *ctx, const struct fc_news *news), void *ctx)
+/* Writes the event at one mark, if there is one. */
+static enum fc_err news_at(struct page *page, const struct fc_news_mark *mark)
 {
-    struct visit visit = {*mark, each, ctx, FC_OK};
+    struct visit visit = {*mark, page, FC_OK};
     const struct fc_news_mark before = mark_before(*mark);
-    enum fc_err err = fc_replica_news(replica, &before, visit_first, &visit);
+    enum fc_err err = fc_replica_news(page->replica, &before, visit_first, &visit);
     return err == FC_E_CLOSED ? visit.err : err;
 }
 
@@ -317,7 +311,7 @@ static enum fc_err add_events(struct page *page)
     page->skip = 0;
     page->until_us = UINT64_MAX;
     for (size_t i = 0; i < count; i++) {
-        enum fc_err err = news_at(page->replica, &marks[i], each_news, page);
+        enum fc_err err = news_at(page, &marks[i]);
         if (err != FC_OK) {
             return err;
         }
@@ -413,7 +407,7 @@ static void get(struct fc_http_call *call, enum fc_ces_form form)
         fc_http_reply_json(call, 200, page.json);
         page.json = NULL;
     } else if (err == FC_OK || err == FC_E_MISSING || err == FC_E_FORMAT) {
-        refuse(call, 404, "MISSING", "The event does not exist, or no longer exists.");
+        fc_http_fail(call, 404, "MISSING", "The event does not exist, or no longer exists.");
     } else {
         fc_http_fail_err(call, err, "the event cannot be read");
     }
@@ -441,7 +435,7 @@ struct posting {
 
 static void refuse_known(struct fc_http_call *call)
 {
-    refuse(call, 409, "KNOWN", "The feed already contains this exact document.");
+    fc_http_fail(call, 409, "KNOWN", "The feed already contains this exact document.");
 }
 
 static void posted(struct fc_http_call *call, enum fc_err code, struct fc_span text,
@@ -527,12 +521,12 @@ static bool authorize(struct fc_http_call *call, struct fc_replica *replica,
     }
     if (err == FC_E_DENIED) {
         fc_http_set(call, "WWW-Authenticate", "Bearer realm=\"fedcat\"");
-        refuse(call, 401, "TOKEN", "A valid bearer token is required.");
+        fc_http_fail(call, 401, "TOKEN", "A valid bearer token is required.");
     } else if (err == FC_E_PERMISSION) {
-        refuse(call, 403, "TOKEN",
-               "The token is not valid for the feed that \"participant\" specifies.");
+        fc_http_fail(call, 403, "TOKEN",
+                     "The token is not valid for the feed that \"participant\" specifies.");
     } else {
-        refuse(call, 400, "QUERY", "\"participant\" must be 64 hexadecimal digits.");
+        fc_http_fail(call, 400, "QUERY", "\"participant\" must be 64 hexadecimal digits.");
     }
     return false;
 }
@@ -568,7 +562,7 @@ static void post(struct fc_http_call *call)
     } else if (fc_ces_event_read(value, &event, &fault) != FC_OK) {
         fc_http_fail(call, 400, "EVENT", "%s.", fault.text[0] ? fault.text : "out of memory");
     } else if (event.content.len == 0) {
-        refuse(
+        fc_http_fail(
             call, 400, "POINTER",
             "The event only references a credential. Send the credential itself in data_base64.");
     } else {

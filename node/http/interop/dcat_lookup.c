@@ -44,11 +44,10 @@ static enum fc_err choose(void *ctx, const struct fc_hash *participant,
     const struct fc_dcat_members *members = &choosing->others->members;
     if (fc_dcat_http_shows(choosing->others->replica, participant, entry) &&
         (!choosing->any ||
-         fc_dcat_members_before(members, choosing->key, participant, choosing->best)))
+         fc_dcat_members_before(members, choosing->key, participant, choosing->best))) {
         *choosing->best = *participant;
-    else
-        return FC_OK;
-    choosing->any = true;
+        choosing->any = true;
+    }
     return FC_OK;
 }
 

@@ -154,6 +154,38 @@ enum fc_err fc_scanner_add(struct fc_scanner *scanner, struct fc_scanner_task *t
     return slot ? FC_OK : started ? FC_E_AGAIN : FC_E_NOMEM;
 }
 
+struct plain_task {
+    struct fc_scanner_task task;
+    fc_scanner_step *step;
+    void *ctx;
+};
+
+static enum fc_err step_plain(struct fc_scanner_task *task, struct fc_replica *replica,
+                              struct fc_scanner_cache *cache, uint64_t until_us)
+{
+    const struct plain_task *plain = (struct plain_task *)task;
+    (void)cache;
+    return plain->step(plain->ctx, replica, until_us);
+}
+
+static void destroy_plain(struct fc_scanner_task *task)
+{
+    free(task);
+}
+
+enum fc_err fc_scanner_start(struct fc_scanner *scanner, fc_scanner_step *step, void *ctx,
+                             struct fc_scanner_task **task)
+{
+    struct plain_task *plain = malloc(sizeof *plain);
+    *task = NULL;
+    if (!plain)
+        return FC_E_NOMEM;
+    *plain = (struct plain_task){{.step = step_plain, .destroy = destroy_plain}, step, ctx};
+    enum fc_err err = fc_scanner_add(scanner, &plain->task);
+    *task = err == FC_OK ? &plain->task : NULL;
+    return err;
+}
+
 enum fc_err fc_scanner_result(struct fc_scanner_task *task)
 {
     pthread_mutex_lock(&task->scanner->mutex);

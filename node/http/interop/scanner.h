@@ -31,6 +31,10 @@ void fc_scanner_destroy(struct fc_scanner *scanner); /* NULL is fine; release al
 
 /* Tasks take turns. On an error the task is destroyed. FC_E_AGAIN: too many; FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_scanner_add(struct fc_scanner *scanner, struct fc_scanner_task *task);
+/* The same for a task that needs no cache and owns nothing. `*task` is NULL on an error. */
+typedef enum fc_err fc_scanner_step(void *ctx, struct fc_replica *replica, uint64_t until_us);
+FC_MUST_USE enum fc_err fc_scanner_start(struct fc_scanner *scanner, fc_scanner_step *step,
+                                         void *ctx, struct fc_scanner_task **task);
 /* FC_E_AGAIN: not finished. Anything else is its result, and the caller may read the task. */
 FC_MUST_USE enum fc_err fc_scanner_result(struct fc_scanner_task *task);
 /* Destroys a finished task. An unfinished one goes on filling the cache for a retry, while nobody

@@ -14,6 +14,8 @@ void fc_xfsc_refuse(struct fc_http_call *call, unsigned status, const char *code
 void fc_xfsc_refuse_err(struct fc_http_call *call, enum fc_err err, const char *what);
 /* What the daemon answered, `text` if it said more than the code. */
 void fc_xfsc_refuse_answer(struct fc_http_call *call, enum fc_err code, struct fc_span text);
+/* As fc_api_keep_new, with an error in XFSC's form. */
+void *fc_xfsc_keep_new(struct fc_http_call *call, size_t size, void (*destroy)(void *kept));
 /* What the server itself refuses, for struct fc_http_group. */
 void fc_xfsc_fault(struct fc_json *json, const char *detail);
 /* The body as a document: `content` has its bytes, which `hold` may back. False: refused.
@@ -76,7 +78,6 @@ bool fc_xfsc_query_bool(struct fc_http_call *call, const char *name, bool *out);
 
 /* Handlers, by file. */
 fc_http_handler fc_xfsc_list;                                /* node/http/xfsc/xfsc_list.c */
-fc_http_handler fc_xfsc_get;                                 /* node/http/xfsc/xfsc.c */
 fc_http_handler fc_xfsc_versions, fc_xfsc_provenance;        /* node/http/xfsc/xfsc_versions.c */
 fc_http_handler fc_xfsc_revoke_version;                      /* the same */
 fc_http_handler fc_xfsc_add, fc_xfsc_update, fc_xfsc_delete; /* node/http/xfsc/xfsc_write.c */

@@ -2,10 +2,10 @@
 
 #include <stdlib.h>
 #include <string.h>
-#include <strings.h>
 
 #include "store/model/description/document.h"
 #include "store/model/document/text.h"
+#include "store/util/ascii.h"
 #include "store/util/date.h"
 
 static const struct {
@@ -36,8 +36,7 @@ const char *fc_xfsc_status_name(enum fc_status status)
 bool fc_xfsc_status_read(struct fc_span text, enum fc_status *status)
 {
     for (size_t i = 0; i < STATUSES; i++) {
-        const char *name = statuses[i].name;
-        if (text.len == strlen(name) && strncasecmp((const char *)text.data, name, text.len) == 0) {
+        if (fc_ascii_eq(text, statuses[i].name)) {
             *status = statuses[i].status;
             return true;
         }
@@ -57,17 +56,13 @@ bool fc_xfsc_next(struct fc_span *list, struct fc_span *value)
 /* A time of RFC 3339, or milliseconds, which the catalogue's own client puts for an end. */
 static bool read_time(struct fc_span text, uint64_t *ms)
 {
-    char copy[64], *end;
+    char copy[64];
     if (text.len >= sizeof copy) {
         return false;
     }
     memcpy(copy, text.data, text.len);
     copy[text.len] = 0;
-    if (text.len == MS_DIGITS && strspn(copy, "0123456789") == MS_DIGITS) {
-        *ms = strtoull(copy, &end, 10);
-        return true;
-    }
-    return fc_time_read(copy, ms);
+    return (text.len == MS_DIGITS && fc_span_uint(text, UINT64_MAX, ms)) || fc_time_read(copy, ms);
 }
 
 bool fc_xfsc_range_read(struct fc_span text, uint64_t *from_ms, uint64_t *to_ms)

@@ -129,14 +129,6 @@ static void write_member(struct fc_json *json, struct fc_replica *replica,
     self_finish(&self);
 }
 
-static void reply_member(struct fc_http_call *call, struct fc_replica *replica,
-                         const struct fc_participant *participant)
-{
-    struct fc_json *json = fc_json_create();
-    write_member(json, replica, participant);
-    fc_http_reply_json(call, 200, json);
-}
-
 static bool is_member(const struct fc_participant *participant)
 {
     return !participant->revocation || participant->revocation->revocation.mode != FC_REVOKE_REMOVE;
@@ -242,7 +234,9 @@ void fc_xfsc_member(struct fc_http_call *call)
     struct fc_participant participant;
     if (replica && fc_xfsc_ready(call, replica, fc_xfsc_member) &&
         find_member(call, replica, &participant)) {
-        reply_member(call, replica, &participant);
+        struct fc_json *json = fc_json_create();
+        write_member(json, replica, &participant);
+        fc_http_reply_json(call, 200, json);
     }
 }
 

@@ -1,6 +1,7 @@
 /* Request parsing and error responses shared by the XFSC routes. */
 #include <stdarg.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 
@@ -40,6 +41,16 @@ void fc_xfsc_refuse_answer(struct fc_http_call *call, enum fc_err code, struct f
     struct fc_span said = text.len > 0 ? text : fc_span_str(plain);
     fc_xfsc_refuse(call, fc_http_status_of(code), fc_err_name(code), "%.*s.", (int)said.len,
                    (const char *)said.data);
+}
+
+void *fc_xfsc_keep_new(struct fc_http_call *call, size_t size, void (*destroy)(void *kept))
+{
+    void *kept = calloc(1, size);
+    if (kept)
+        fc_http_keep(call, kept, destroy);
+    else
+        fc_xfsc_refuse_err(call, FC_E_NOMEM, "The request cannot be processed");
+    return kept;
 }
 
 void fc_xfsc_fault(struct fc_json *json, const char *detail)

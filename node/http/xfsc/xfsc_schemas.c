@@ -139,12 +139,9 @@ static enum schema_type asked_type(struct fc_http_call *call)
 /* Like XFSC, it ignores `term`. */
 void fc_xfsc_schema_latest(struct fc_http_call *call)
 {
-    struct composite *composite = calloc(1, sizeof *composite);
-    if (!composite) {
-        fc_xfsc_refuse_err(call, FC_E_NOMEM, "The request cannot be processed");
+    struct composite *composite = fc_xfsc_keep_new(call, sizeof *composite, destroy_composite);
+    if (!composite)
         return;
-    }
-    fc_http_keep(call, composite, destroy_composite);
     composite->type = asked_type(call);
     if (composite->type == TYPES)
         fc_xfsc_refuse(call, 400, "client_error",

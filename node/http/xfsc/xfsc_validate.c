@@ -247,12 +247,9 @@ static bool read_request(struct fc_http_call *call, struct request *request)
 
 void fc_xfsc_validate(struct fc_http_call *call)
 {
-    struct request *request = calloc(1, sizeof *request);
-    if (!request) {
-        fc_xfsc_refuse_err(call, FC_E_NOMEM, "The request cannot be processed");
+    struct request *request = fc_xfsc_keep_new(call, sizeof *request, destroy_request);
+    if (!request)
         return;
-    }
-    fc_http_keep(call, request, destroy_request);
     request->violations = fc_json_create();
     fc_json_array(request->violations, NULL);
     if (read_request(call, request))

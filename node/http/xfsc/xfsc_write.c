@@ -34,17 +34,13 @@ static fc_http_handler update, delete_by_id;
 
 static struct writing *begin(struct fc_http_call *call, enum what what, struct fc_replica **replica)
 {
-    struct writing *writing = calloc(1, sizeof *writing);
     *replica = fc_http_replica(call);
-    if (!*replica || !writing) {
-        free(writing);
-        if (*replica)
-            fc_xfsc_refuse_err(call, FC_E_NOMEM, "The request cannot be processed");
+    struct writing *writing =
+        *replica ? fc_xfsc_keep_new(call, sizeof *writing, writing_destroy) : NULL;
+    if (!writing)
         return NULL;
-    }
     writing->what = what;
     writing->otherwise = FC_AUDIENCE_PUBLIC_IF_NEW;
-    fc_http_keep(call, writing, writing_destroy);
     return fc_xfsc_authorize(call, *replica, &writing->participant) ? writing : NULL;
 }
 
