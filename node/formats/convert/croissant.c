@@ -3,11 +3,10 @@
 
 static bool is(struct fc_span text)
 {
-    static const char vocabulary[] = "mlcommons.org/croissant";
     const struct fc_span context = fc_json_skim_member(text, "@context");
     const struct fc_span type = context.len > 0 ? fc_json_skim_member(text, "@type") : context;
-    return type.len > 0 && memmem(context.data, context.len, vocabulary, strlen(vocabulary)) &&
-           !memmem(type.data, type.len, "dcat", 4);
+    return type.len > 0 && fc_span_contains(context, "mlcommons.org/croissant") &&
+           !fc_span_contains(type, "dcat");
 }
 
 /* Names such as "train.csv" get a base of their own, so that two datasets share no node. */

@@ -13,11 +13,9 @@
 
 static bool names_standard(struct fc_span value)
 {
-    static const char *const hosts[] = {"project-open-data.cio.gov", "resources.data.gov"};
-    bool string = value.len > 0 && value.data[0] == '"';
-    return string && (memmem(value.data, value.len, hosts[0], strlen(hosts[0])) ||
-                      (memmem(value.data, value.len, hosts[1], strlen(hosts[1])) &&
-                       memmem(value.data, value.len, "v1.1", 4)));
+    return fc_span_has_at(value, 0, "\"") &&
+           (fc_span_contains(value, "project-open-data.cio.gov") ||
+            (fc_span_contains(value, "resources.data.gov") && fc_span_contains(value, "v1.1")));
 }
 
 static bool has(struct fc_span object, const char *name)

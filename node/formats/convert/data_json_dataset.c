@@ -52,12 +52,11 @@ static const char *text_of(struct fc_json_map *map, const struct fc_json_view *v
 
 static const char *without_html(struct fc_json_map *map, const char *text)
 {
-    size_t len = strlen(text);
-    char *copy = fc_html_may_be(fc_span(text, len)) ? fc_arena_take(&map->arena, len + 1) : NULL;
+    const struct fc_span html = fc_span_str(text);
+    char *copy = fc_html_may_be(html) ? fc_arena_copy(&map->arena, html) : NULL;
     if (!copy)
         return text;
-    memcpy(copy, text, len + 1);
-    copy[fc_html_read(copy, len)] = 0;
+    copy[fc_html_read(copy, html.len)] = 0;
     return copy;
 }
 

@@ -8,6 +8,7 @@
 #include "store/rdf/graph/names.h"
 #include "store/util/ascii.h"
 #include "store/util/os/spill.h"
+#include "store/util/sorted.h"
 
 enum { LISTED = 32, CITED = 64, CANDIDATE = 128 }; /* marks, after the bits of the shapes */
 enum { CREDIT_BYTES_MAX = 1024 };
@@ -58,17 +59,10 @@ bool fc_schema_org_is_dataset(const struct fc_rdf *rdf, const struct fc_rdf_trip
 
 static struct run statements_of(const struct converting *c, fc_rdf_id node)
 {
-    size_t low = 0, high = c->count;
-    while (low < high) {
-        size_t middle = low + ((high - low) / 2);
-        if (c->all[middle].triple.s < node)
-            low = middle + 1;
-        else
-            high = middle;
-    }
-    for (high = low; high < c->count && c->all[high].triple.s == node;)
-        high++;
-    return (struct run){c->all + low, c->all + high};
+    size_t first = fc_lower_bound(i, c->count, c->all[i].triple.s < node), end = first;
+    while (end < c->count && c->all[end].triple.s == node)
+        end++;
+    return (struct run){c->all + first, c->all + end};
 }
 
 /* The statement of the preferred property with a meaning; NULL: there is none. */

@@ -49,9 +49,7 @@ static bool has_datasets(struct fc_span script)
 static bool is(struct fc_span text)
 {
     enum { HEAD_BYTES = 4096 };
-    struct fc_span head = fc_span(text.data, text.len < HEAD_BYTES ? text.len : HEAD_BYTES), script;
-    while (head.len > 0 && fc_ascii_space(head.data[0]))
-        head = fc_span(head.data + 1, head.len - 1);
+    struct fc_span head = fc_ascii_strip(fc_span_head(text, HEAD_BYTES)), script;
     bool html = fc_ascii_begins(head, "<!doctype html") || fc_ascii_begins(head, "<html") ||
                 fc_ascii_begins(head, "<head>") || fc_ascii_begins(head, "<script") ||
                 ((fc_ascii_begins(head, "<!--") || fc_ascii_begins(head, "<?xml")) &&

@@ -67,8 +67,7 @@ static enum fc_err work_out(struct fc_analyser *analyser, struct batch *batch, s
     job->words_len = analyser->words.len;
     job->languages = analyser->languages;
     fc_buf_append(&batch->out, analyser->terms.data, analyser->terms.len);
-    if (analyser->words.len > 0)
-        fc_buf_append(&batch->out, analyser->words.data, analyser->words.len);
+    fc_buf_append(&batch->out, analyser->words.data, analyser->words.len);
     return fc_buf_check(&batch->out);
 }
 
@@ -181,7 +180,7 @@ enum fc_err fc_team_put(struct fc_team *team, const struct fc_team_entry *entry)
     fc_buf_append(&batch->in, entry->row.data, entry->row.len);
     if (entry->plain.len > 0)
         fc_block_keep(entry->plain, &batch->in);
-    else if (entry->frame.len > 0)
+    else
         fc_buf_append(&batch->in, entry->frame.data, entry->frame.len);
     if (fc_buf_check(&batch->in) != FC_OK)
         return FC_E_NOMEM;

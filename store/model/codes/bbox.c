@@ -88,11 +88,6 @@ static bool seek(struct fc_span *text, const char *word)
     return at != NULL;
 }
 
-static bool contains(struct fc_span text, const char *word)
-{
-    return seek(&text, word);
-}
-
 static bool is_one_of(uint8_t c, const char *characters)
 {
     return c && strchr(characters, c);
@@ -238,14 +233,15 @@ static void add_positions(struct scan *scan, struct fc_span text, const char *ot
  * the latitude first; their datums differ from WGS 84 by less than a catalogue needs. */
 static enum axes axes_of(struct fc_span name)
 {
-    if (contains(name, "CRS84") || contains(name, "CRS:84"))
+    if (fc_span_contains(name, "CRS84") || fc_span_contains(name, "CRS:84"))
         return LONGITUDE_FIRST;
     size_t start = name.len;
     while (start > 0 && fc_ascii_digit(name.data[start - 1]))
         start--;
     if (name.len - start != 4 || name.data[start] != '4')
         return NOT_DEGREES;
-    return contains(name, "epsg.xml#") ? LONGITUDE_FIRST : LATITUDE_FIRST; /* GML 2's form */
+    return fc_span_contains(name, "epsg.xml#") ? LONGITUDE_FIRST
+                                               : LATITUDE_FIRST; /* GML 2's form */
 }
 
 /* GeoSPARQL's wktLiteral and PostGIS's EWKT. */
@@ -291,8 +287,8 @@ static void scan_geojson(struct scan *scan, struct fc_span text)
         scan->axes = NOT_DEGREES;
     const struct scan empty = *scan;
     scan->nested = true;
-    scan->points =
-        contains(text, "MultiPoint") && !contains(text, "Polygon") && !contains(text, "LineString");
+    scan->points = fc_span_contains(text, "MultiPoint") && !fc_span_contains(text, "Polygon") &&
+                   !fc_span_contains(text, "LineString");
     for (rest = text; seek(&rest, "coordinates");) {
         if (seek(&rest, ":")) {
             struct fc_span numbers = until(rest, "\"'}");
@@ -322,7 +318,7 @@ static void scan_gml(struct scan *scan, struct fc_span text)
     rest = text;
     bool heights = seek(&rest, "srsDimension=") && rest.len > 1 && rest.data[1] == '3';
     scan->dimensions = heights ? 3 : 2;
-    scan->corners = contains(text, "lowerCorner");
+    scan->corners = fc_span_contains(text, "lowerCorner");
     for (rest = text; seek(&rest, "<");) {
         struct fc_span name = until(rest, " \t\r\n>");
         (void)seek(&name, ":");

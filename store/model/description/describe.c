@@ -238,12 +238,9 @@ static const char *own_language(struct fc_describer *d)
 
 static bool ends_with_any(const char *key, struct fc_desc_strings texts)
 {
-    size_t len = strlen(key);
-    for (uint32_t i = 0; i < texts.count; i++) {
-        size_t tail = strlen(texts.items[i]);
-        if (tail <= len && strcmp(key + len - tail, texts.items[i]) == 0)
+    for (uint32_t i = 0; i < texts.count; i++)
+        if (fc_span_ends(fc_span_str(key), texts.items[i]))
             return true;
-    }
     return false;
 }
 

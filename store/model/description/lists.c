@@ -4,6 +4,7 @@
 #include <stdlib.h>
 
 #include "store/model/description/describer.h"
+#include "store/util/sorted.h"
 
 void *fc_desc_take(struct fc_describer *d, size_t bytes)
 {
@@ -14,11 +15,8 @@ void *fc_desc_take(struct fc_describer *d, size_t bytes)
 
 char *fc_desc_copy(struct fc_describer *d, const char *text, size_t len)
 {
-    char *copy = fc_desc_take(d, len + 1);
-    if (copy) {
-        memcpy(copy, text, len);
-        copy[len] = '\0';
-    }
+    char *copy = fc_arena_copy(d->arena, fc_span(text, len));
+    d->failed = d->failed || !copy;
     return copy;
 }
 
@@ -135,11 +133,6 @@ int fc_desc_compare(const char *a, const char *b)
     return a && b ? strcmp(a, b) : (a == NULL) - (b == NULL);
 }
 
-static int compare_strings(const void *a, const void *b)
-{
-    return fc_desc_compare(*(const char *const *)a, *(const char *const *)b);
-}
-
 int fc_desc_compare_texts(const void *a, const void *b)
 {
     const struct fc_desc_text *left = a;
@@ -163,7 +156,7 @@ static int compare_values(const void *a, const void *b)
 
 struct fc_desc_strings fc_desc_strings_of(struct fc_describer *d, struct fc_desc_list *list)
 {
-    fc_desc_unique(d, list, sizeof(const char *), compare_strings);
+    fc_desc_unique(d, list, sizeof(const char *), fc_compare_strings);
     return (struct fc_desc_strings){(const char *const *)list->items, list->count};
 }
 

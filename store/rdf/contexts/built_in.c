@@ -24,14 +24,12 @@ struct rows {
 
 static struct fc_span line_of(struct fc_span table)
 {
-    const uint8_t *end = table.len ? memchr(table.data, '\n', table.len) : NULL;
-    return fc_span(table.data, end ? (size_t)(end - table.data) : table.len);
+    return fc_span_take(&table, '\n');
 }
 
 static void step(struct fc_span *table)
 {
-    size_t len = line_of(*table).len + 1;
-    *table = len < table->len ? fc_span(table->data + len, table->len - len) : fc_span("", 0);
+    (void)fc_span_take(table, '\n');
 }
 
 static size_t depth_of(struct fc_span line)

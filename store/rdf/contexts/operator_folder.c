@@ -115,8 +115,7 @@ static uint32_t fingerprint_of(const struct snapshot *snapshot)
         parts[2] = fc_sha256(fc_buf_span(&snapshot->files[i].text));
         parts[0] = fc_sha256(fc_span(parts, sizeof parts));
     }
-    const uint8_t *b = parts[0].b;
-    return (uint32_t)b[0] << 24 | (uint32_t)b[1] << 16 | (uint32_t)b[2] << 8 | b[3];
+    return fc_get_be32(parts[0].b);
 }
 
 enum fc_err fc_contexts_snapshot_take(const char *folder)

@@ -39,14 +39,12 @@ static char *shown(struct fc_span text)
             fc_buf_append(&out, "…", strlen("…"));
             break;
         }
-        char escaped[5];
         if (c == '\t' || c == '\n' || c == '\r')
-            fc_rdf_format(escaped, sizeof escaped, "\\%c", c == '\t' ? 't' : c == '\n' ? 'n' : 'r');
+            fc_buf_format(&out, "\\%c", c == '\t' ? 't' : c == '\n' ? 'n' : 'r');
         else if (c < ' ' || c == 0x7f)
-            fc_rdf_format(escaped, sizeof escaped, "\\x%02x", c);
+            fc_buf_format(&out, "\\x%02x", c);
         else
-            fc_rdf_format(escaped, sizeof escaped, "%c", c);
-        fc_buf_append(&out, escaped, strlen(escaped));
+            fc_buf_append(&out, &c, 1);
     }
     fc_buf_append(&out, "", 1);
     if (!out.failed)

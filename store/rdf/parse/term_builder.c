@@ -102,7 +102,7 @@ enum fc_err fc_rdf_make_iri(struct fc_rdf_reader *reader, struct fc_span text, s
     }
     if (reader->odds)
         fc_iri_mend(text, &mended);
-    else if (text.len > 0)
+    else
         fc_buf_append(&mended, text.data, text.len);
     enum fc_err err = fc_buf_check(&mended);
     struct fc_span is = fc_buf_span(&mended);
@@ -167,11 +167,9 @@ static bool is_word(struct fc_span text)
 static bool wants_type(const struct fc_rdf_reader *reader, fc_rdf_id property)
 {
     static const char *const names[] = {FC_DCT "format", FC_DCAT "mediaType",
-                                        FC_DCAT "compressFormat", FC_DCAT "packageFormat"};
-    for (size_t i = 0; property != FC_RDF_NONE && i < sizeof names / sizeof names[0]; i++)
-        if (fc_span_eq(fc_rdf_term(reader->rdf, property).text, fc_span_str(names[i])))
-            return true;
-    return false;
+                                        FC_DCAT "compressFormat", FC_DCAT "packageFormat", NULL};
+    return property != FC_RDF_NONE &&
+           fc_span_is_one_of(fc_rdf_term(reader->rdf, property).text, names);
 }
 
 enum fc_err fc_rdf_take_object(struct fc_rdf_reader *reader, fc_rdf_id property, struct fc_span iri,
@@ -198,8 +196,7 @@ enum fc_err fc_rdf_take_nameless(struct fc_rdf_reader *reader, struct fc_span la
 {
     struct fc_buf marked = {0};
     fc_buf_append(&marked, NAMELESS, strlen(NAMELESS));
-    if (label.len > 0)
-        fc_buf_append(&marked, label.data, label.len);
+    fc_buf_append(&marked, label.data, label.len);
     enum fc_err err = fc_buf_check(&marked);
     if (err == FC_OK)
         err = fc_rdf_take_blank(reader, fc_buf_span(&marked), id);

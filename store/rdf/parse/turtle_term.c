@@ -6,6 +6,7 @@
 #include "store/rdf/graph/iri.h"
 #include "store/rdf/graph/names.h"
 #include "store/util/list.h"
+#include "store/util/sorted.h"
 
 enum {
     PREFIXES_MAX = 16384,
@@ -40,18 +41,10 @@ enum fc_err fc_turtle_only(struct fc_turtle *r)
 
 static size_t place_of(const struct fc_turtle *r, struct fc_span name, bool *there)
 {
-    size_t low = 0, high = r->prefix_count;
-    *there = false;
-    while (low < high && !*there) {
-        size_t mid = low + (high - low) / 2;
-        int order = fc_span_cmp(fc_span_str(r->prefixes[mid].name), name);
-        *there = order == 0;
-        if (order < 0)
-            low = mid + 1;
-        else
-            high = mid;
-    }
-    return high;
+    size_t at =
+        fc_lower_bound(i, r->prefix_count, fc_span_cmp(fc_span_str(r->prefixes[i].name), name) < 0);
+    *there = at < r->prefix_count && fc_span_eq(fc_span_str(r->prefixes[at].name), name);
+    return at;
 }
 
 static enum fc_err declare(struct fc_turtle *r, struct fc_span name, struct fc_span iri)
@@ -79,7 +72,7 @@ static enum fc_err declare(struct fc_turtle *r, struct fc_span name, struct fc_s
     fc_buf_clear(&prefix->ns);
     if (r->reader->base.len > 0)
         fc_iri_resolve(r->reader->base, iri, &prefix->ns);
-    else if (iri.len > 0)
+    else
         fc_buf_append(&prefix->ns, iri.data, iri.len);
     return fc_buf_check(&prefix->ns);
 }
@@ -145,10 +138,8 @@ static enum fc_err spell_out(struct fc_turtle *r, struct fc_span prefix, struct 
             written, usual ? ns : fc_span("", 0));
     }
     fc_buf_clear(&r->full);
-    if (ns.len > 0)
-        fc_buf_append(&r->full, ns.data, ns.len);
-    if (local.len > 0)
-        fc_buf_append(&r->full, local.data, local.len);
+    fc_buf_append(&r->full, ns.data, ns.len);
+    fc_buf_append(&r->full, local.data, local.len);
     return err == FC_OK ? fc_buf_check(&r->full) : err;
 }
 

@@ -37,12 +37,9 @@ bool fc_xml_is_rdf(const char *ns, struct fc_span local, const char *word)
 bool fc_xml_is_grammar(const char *ns, struct fc_span local)
 {
     static const char *const words[] = {
-        "RDF",      "ID",     "about",    "bagID",     "parseType",
-        "resource", "nodeID", "datatype", "aboutEach", "aboutEachPrefix"};
-    for (size_t i = 0; i < sizeof words / sizeof words[0]; i++)
-        if (fc_xml_is_rdf(ns, local, words[i]))
-            return true;
-    return false;
+        "RDF",    "ID",       "about",     "bagID",           "parseType", "resource",
+        "nodeID", "datatype", "aboutEach", "aboutEachPrefix", NULL};
+    return strcmp(ns, FC_RDF_NS) == 0 && fc_span_is_one_of(local, words);
 }
 
 static enum fc_err keep_attribute(struct fc_xml_attributes *a, const char *ns, struct fc_span local,

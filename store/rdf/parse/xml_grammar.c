@@ -346,9 +346,7 @@ static enum fc_err read_frame(struct fc_xml_grammar *r, struct element *element,
             element->language = strdup(value);
             err = element->language ? FC_OK : FC_E_NOMEM;
         } else if (strcmp(name, "xml:base") == 0) {
-            struct fc_span base = fc_span_str(value);
-            const uint8_t *mark = memchr(base.data, '#', base.len);
-            base.len = mark ? (size_t)(mark - base.data) : base.len;
+            const struct fc_span base = fc_span(value, strcspn(value, "#"));
             fc_iri_resolve(r->reader->base, base, &element->base);
             err = fc_buf_check(&element->base);
             if (fc_iri_is_absolute(fc_buf_span(&element->base)))

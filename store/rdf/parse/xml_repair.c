@@ -120,7 +120,7 @@ static bool is_allowed_reference(struct fc_span name)
 /* An "&" either starts a reference or is a literal ampersand. */
 static enum fc_err look_at_reference(struct mending *m)
 {
-    static const char *const xml[] = {"amp", "lt", "gt", "quot", "apos"};
+    static const char *const xml[] = {"amp", "lt", "gt", "quot", "apos", NULL};
     struct fc_span rest = rest_of(m);
     size_t len = 1;
     bool number = rest.len > 1 && rest.data[1] == '#';
@@ -129,13 +129,10 @@ static enum fc_err look_at_reference(struct mending *m)
         len++;
     struct fc_span name = fc_span(rest.data + 1, len - 1), whole = fc_span(rest.data, len + 1);
     bool ends = name.len > 0 && len < rest.len && rest.data[len] == ';';
-    for (size_t i = 0; i < sizeof xml / sizeof xml[0]; i++)
-        if (ends && fc_span_eq(name, fc_span_str(xml[i])))
-            return (void)m->at++, FC_OK;
     unsigned code = ends ? named_character(name) : 0;
     if (ends && number && !is_allowed_reference(name))
         return replace(m, whole.len, " ", whole, forbidden);
-    if (ends && (number || m->declares)) {
+    if (ends && (number || m->declares || fc_span_is_one_of(name, xml))) {
         m->at++;
         return FC_OK;
     }

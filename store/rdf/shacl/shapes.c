@@ -22,8 +22,7 @@ const char *fc_shacl_component_iri(enum fc_shacl_component component)
 
 static struct fc_span primary_subtag(struct fc_span tag)
 {
-    const uint8_t *dash = tag.len > 0 ? memchr(tag.data, '-', tag.len) : NULL;
-    return dash ? fc_span(tag.data, (size_t)(dash - tag.data)) : tag;
+    return fc_span_take(&tag, '-');
 }
 
 static unsigned preference(struct fc_span tag, const char *language)

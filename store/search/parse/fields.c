@@ -328,10 +328,7 @@ bool fc_query_has_word(struct fc_span value)
 
 bool fc_query_is_id(struct fc_span text)
 {
-    for (size_t i = 0; i < text.len; i++)
-        if (!memchr("0123456789abcdefABCDEF", text.data[i], 22))
-            return false;
-    return text.len >= 8 && text.len <= 64;
+    return text.len >= 8 && text.len <= 64 && fc_span_is_made_of(text, "0123456789abcdefABCDEF");
 }
 
 enum fc_query_match fc_query_match_of(enum fc_query_field field, struct fc_span value)

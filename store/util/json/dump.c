@@ -2,23 +2,19 @@
  * 19.989999999999998, although both are the same double. */
 #include <string.h>
 
+#include "store/util/append.h"
 #include "store/util/json/inside.h"
 #include "store/util/json/jcs.h"
 #include "store/util/json/view.h"
 
 enum { FLAT = -1, INDENT = 2 };
 
-static void put(const char *text, struct fc_buf *out)
-{
-    fc_buf_append(out, text, strlen(text));
-}
-
 static void new_line(int depth, struct fc_buf *out)
 {
     if (depth != FLAT) {
-        put("\n", out);
+        fc_buf_text(out, "\n");
         for (int i = 0; i < depth * INDENT; i++)
-            put(" ", out);
+            fc_buf_text(out, " ");
     }
 }
 
@@ -27,7 +23,7 @@ static void put_shortest(const struct fc_json_view *number, struct fc_buf *out)
 {
     char text[FC_JCS_NUMBER_BYTES];
     if (number->kind == FC_JSON_REAL || fc_span_eq(number->text, fc_span_str("-0")))
-        put(fc_jcs_number(fc_json_view_real(number), text), out);
+        fc_buf_text(out, fc_jcs_number(fc_json_view_real(number), text));
     else
         fc_buf_append(out, number->text.data, number->text.len);
 }
@@ -46,13 +42,13 @@ static void dump(const struct fc_json_view *value, int depth, bool shortest, str
         else
             fc_buf_append(out, value->text.data, value->text.len);
     } else if (value->kind == FC_JSON_BOOL) {
-        put(value->truth ? "true" : "false", out);
+        fc_buf_text(out, value->truth ? "true" : "false");
     } else if (value->kind != FC_JSON_ARRAY && !object) {
-        put("null", out);
+        fc_buf_text(out, "null");
     } else {
-        put(object ? "{" : "[", out);
+        fc_buf_text(out, object ? "{" : "[");
         for (const struct fc_json_view *item = value->first; item; item = item->next) {
-            put(item == value->first ? "" : ",", out);
+            fc_buf_text(out, item == value->first ? "" : ",");
             new_line(within, out);
             if (object) {
                 fc_json_quote(item->name, out);
@@ -61,7 +57,7 @@ static void dump(const struct fc_json_view *value, int depth, bool shortest, str
             dump(item, within, shortest, out);
         }
         new_line(value->first ? depth : FLAT, out);
-        put(object ? "}" : "]", out);
+        fc_buf_text(out, object ? "}" : "]");
     }
 }
 
@@ -75,7 +71,7 @@ enum fc_err fc_json_dump(const struct fc_json_value *value, struct fc_buf *out)
     if (value)
         dump(fc_json_value_view(value), FLAT, true, out);
     else
-        put("null", out);
+        fc_buf_text(out, "null");
     return fc_buf_check(out);
 }
 

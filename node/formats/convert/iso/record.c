@@ -14,9 +14,8 @@ static bool is_dublin_core(const char *name)
 /* Profiles add a prefix, as in CHE_MD_Metadata. */
 bool fc_iso_is_record(const char *name)
 {
-    size_t len = strlen(name), tail = strlen("MD_Metadata");
-    return len >= tail && (strcmp(name + len - tail, "MD_Metadata") == 0 ||
-                           strcmp(name + len - tail, "MI_Metadata") == 0);
+    const struct fc_span text = fc_span_str(name);
+    return fc_span_ends(text, "MD_Metadata") || fc_span_ends(text, "MI_Metadata");
 }
 
 static const char *class_of(const struct fc_iso_record *record, bool dublin_core)

@@ -41,8 +41,7 @@ static size_t value_len(struct fc_span text)
 
 static struct fc_span first_line(struct fc_span text)
 {
-    const uint8_t *end = text.len ? memchr(text.data, '\n', text.len) : NULL;
-    return end ? fc_span(text.data, (size_t)(end - text.data)) : text;
+    return fc_span_take(&text, '\n');
 }
 
 enum fc_err fc_json_sequence_convert(

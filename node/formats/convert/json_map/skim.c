@@ -96,18 +96,9 @@ bool fc_json_skim_is_whole(struct fc_span text)
 
 bool fc_json_skim_count(struct fc_span value, uint64_t *count)
 {
-    uint64_t number = 0;
     if (value.len > 2 && value.data[0] == '"')
         value = fc_span(value.data + 1, value.len - 2);
-    if (value.len == 0 || value.len > 18)
-        return false;
-    for (size_t i = 0; i < value.len; i++) {
-        if (!fc_ascii_digit(value.data[i]))
-            return false;
-        number = number * 10 + (uint64_t)(value.data[i] - '0');
-    }
-    *count = number;
-    return true;
+    return value.len <= 18 && fc_span_uint(value, UINT64_MAX, count);
 }
 
 void fc_json_skim_text(struct fc_span value, char *out, size_t size)

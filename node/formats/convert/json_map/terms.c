@@ -216,10 +216,9 @@ void fc_json_map_add(struct fc_json_map *map, fc_rdf_id subject, const char *pro
     const struct slot slot = {map, subject, property};
     if (!text || map->err != FC_OK)
         return;
-    text += strspn(text, " \t\r\n");
-    size_t len = strlen(text);
-    while (len > 0 && fc_ascii_space((uint8_t)text[len - 1]))
-        len--;
+    const struct fc_span stripped = fc_ascii_strip(fc_span_str(text));
+    const size_t len = stripped.len;
+    text = (const char *)stripped.data;
     if (len > 0)
         add_form(&slot, form, text[len] ? fc_json_map_format(map, "%.*s", (int)len, text) : text);
 }

@@ -29,14 +29,7 @@ static const char *local_name(const char *name)
 static const char *copy_trimmed(struct reading *r, struct fc_span text)
 {
     text = fc_ascii_strip(text);
-    if (text.len == 0)
-        return "";
-    char *copy = fc_arena_take(&r->arena, text.len + 1);
-    if (copy) {
-        memcpy(copy, text.data, text.len);
-        copy[text.len] = 0;
-    }
-    return copy;
+    return text.len > 0 ? fc_arena_copy(&r->arena, text) : "";
 }
 
 static struct fc_xml_node *new_node(struct reading *r, const char *name, const char *text,
