@@ -1,18 +1,14 @@
-/* Result memory: blocks that are freed with the result. */
+/* Result memory: an arena that is freed with the result. */
 #include <stdlib.h>
 #include <string.h>
 
 #include "store/search/read/search_run.h"
+#include "store/util/arena.h"
 
-struct block {
-    struct block *next;
-    size_t used, size;
-};
 struct owned { /* the actual allocation behind a result */
     struct fc_query_result result;
-    struct block *blocks;
+    struct fc_arena arena;
 };
-enum { BLOCK_BYTES = 16 * 1024 };
 
 struct fc_query_result *fc_run_result(void)
 {
@@ -22,22 +18,9 @@ struct fc_query_result *fc_run_result(void)
 
 void *fc_run_take(struct fc_search_run *run, size_t size)
 {
-    struct owned *owned = (struct owned *)run->result;
-    struct block *block = owned->blocks;
-    size = (size + 15) / 16 * 16;
-    if (!block || block->size - block->used < size) {
-        size_t head = (sizeof *block + 15) / 16 * 16;
-        size_t room = head + size > BLOCK_BYTES ? head + size : (size_t)BLOCK_BYTES;
-        block = malloc(room);
-        if (!block) {
-            run->err = FC_E_NOMEM;
-            return NULL;
-        }
-        *block = (struct block){.next = owned->blocks, .used = head, .size = room};
-        owned->blocks = block;
-    }
-    void *taken = (uint8_t *)block + block->used;
-    block->used += size;
+    void *taken = fc_arena_take(&((struct owned *)run->result)->arena, size);
+    if (!taken)
+        run->err = FC_E_NOMEM;
     return taken;
 }
 
@@ -73,26 +56,17 @@ void fc_query_result_destroy(struct fc_query_result *result)
     struct owned *owned = (struct owned *)result;
     if (!owned)
         return;
-    for (struct block *block = owned->blocks, *next; block; block = next) {
-        next = block->next;
-        free(block);
-    }
+    fc_arena_finish(&owned->arena);
     free(owned);
 }
 
 const char *fc_query_source_name(enum fc_query_source source)
 {
-    switch (source) {
-    case FC_SAID_NOWHERE:
-        return NULL;
-    case FC_SAID_DOCUMENT:
-        return "document";
-    case FC_SAID_PROVIDER:
-        return "provider";
-    case FC_SAID_MEMBER:
-        return "certificate";
-    }
-    return NULL;
+    static const char *const names[] = {[FC_SAID_NOWHERE] = NULL,
+                                        [FC_SAID_DOCUMENT] = "document",
+                                        [FC_SAID_PROVIDER] = "provider",
+                                        [FC_SAID_MEMBER] = "certificate"};
+    return names[source];
 }
 
 const char *fc_query_via_name(enum fc_query_via via)
