@@ -163,7 +163,7 @@ static const struct fc_json_rule resource_rules[] = {
     FC_JSON_RULE("availability", DCATAP "availability", RESOURCE, ONE),
     FC_JSON_RULE("applicable_legislation", DCATAP "applicableLegislation", IRI, ENCODED),
     FC_JSON_END};
-static const struct fc_json_shape resource_shape = {FC_DCAT "Distribution", resource_rules, NULL};
+static const struct fc_json_shape resource_shape = {FC_DCAT "Distribution", resource_rules};
 
 static void add_resource(struct fc_json_map *map, fc_rdf_id subject, const char *property,
                          const struct fc_json_view *resource)
@@ -354,7 +354,7 @@ static const struct fc_json_rule package_rules[] = {
     FC_JSON_CUSTOM("", FC_DCT "spatial", add_sides, 0),
     FC_JSON_CUSTOM("resources", FC_DCAT "distribution", add_resource, 0),
     FC_JSON_END};
-static const struct fc_json_shape package_shape = {FC_DCAT "Dataset", package_rules, NULL};
+static const struct fc_json_shape package_shape = {FC_DCAT "Dataset", package_rules};
 
 /* DKAN lists only published datasets, and writes whether they are published into "private". */
 static bool is_public_dataset(const struct fc_json_view *package)

@@ -215,7 +215,7 @@ static const struct fc_json_rule publisher_rules[] = {
     FC_JSON_NODE("subOrganizationOf", FC_ORG "subOrganizationOf", &publisher, ONE),
     FC_JSON_END,
 };
-static const struct fc_json_shape publisher = {FC_FOAF "Agent", publisher_rules, NULL};
+static const struct fc_json_shape publisher = {FC_FOAF "Agent", publisher_rules};
 
 FC_JSON_SHAPE(contact, FC_VCARD "Kind",
               FC_JSON_CUSTOM("fn|organization-name", FC_VCARD "fn", add_name, ONE),
@@ -264,22 +264,11 @@ static void add_distribution(struct fc_json_map *map, fc_rdf_id subject, const c
 }
 
 /* Version 1.0 has a single file, and an API, in the record itself. */
-static const struct fc_json_rule own_file_rules[] = {
-    FC_JSON_RULE("accessURL", FC_DCAT "accessURL", IRI, FC_JSON_RULE_REQUIRED),
-    FC_JSON_RULE("format", FC_DCT "format", FORMAT, ONE),
-    FC_JSON_END,
-};
-static const struct fc_json_shape own_file = {FC_DCAT "Distribution", own_file_rules, NULL};
-static const struct fc_json_rule api_rules[] = {
-    FC_JSON_RULE("", FC_DCAT "accessURL", IRI, 0),
-    FC_JSON_END,
-};
-static const struct fc_json_shape api = {FC_DCAT "Distribution", api_rules, NULL};
-static const struct fc_json_rule undistributed_rules[] = {
-    FC_JSON_NODE("", FC_DCAT "distribution", &own_file, 0),
-    FC_JSON_END,
-};
-static const struct fc_json_shape undistributed = {NULL, undistributed_rules, NULL};
+FC_JSON_SHAPE(own_file, FC_DCAT "Distribution",
+              FC_JSON_RULE("accessURL", FC_DCAT "accessURL", IRI, FC_JSON_RULE_REQUIRED),
+              FC_JSON_RULE("format", FC_DCT "format", FORMAT, ONE));
+FC_JSON_SHAPE(api, FC_DCAT "Distribution", FC_JSON_RULE("", FC_DCAT "accessURL", IRI, 0));
+FC_JSON_SHAPE(undistributed, NULL, FC_JSON_NODE("", FC_DCAT "distribution", &own_file, 0));
 
 static const struct fc_json_rule dataset_rules[] = {
     FC_JSON_RULE("title", FC_DCT "title", TEXT, 0),
@@ -337,8 +326,7 @@ void fc_data_json_describe(struct fc_json_map *map, fc_rdf_id node,
 {
     const struct fc_json_view *fields = record->fields;
     map->ctx = (void *)(uintptr_t)record;
-    fc_json_map_describe(map, node, &(struct fc_json_shape){record->type, dataset_rules, NULL},
-                         fields);
+    fc_json_map_describe(map, node, &(struct fc_json_shape){record->type, dataset_rules}, fields);
     if (fc_json_map_find(map, fields, "contactPoint.hasEmail|contactPoint.organization-name"))
         fc_json_map_describe(map, node, &contacts, fields);
     else

@@ -244,7 +244,7 @@ void fc_ogc_record_add(struct fc_json_map *map, struct fc_span items,
         return;
     }
     const struct fc_json_shape shape = {class_of(fc_json_map_text(map, fields, "properties.type")),
-                                        rules, NULL};
+                                        rules};
     struct record record = {.fields = fields,
                             .service = strcmp(shape.type, FC_DCAT "DataService") == 0};
     map->record = id;

@@ -55,8 +55,7 @@ struct fc_iso_link {
 void fc_iso_add_link(struct fc_xml_map *map, struct fc_xml_subject *subject,
                      const struct fc_iso_link *link);
 
-fc_xml_call fc_iso_parties, fc_iso_keywords, fc_iso_topic, fc_iso_rights, fc_iso_online,
-    fc_iso_format, fc_iso_operation, fc_iso_coupled;
+fc_xml_call fc_iso_rights, fc_iso_online, fc_iso_format, fc_iso_operation, fc_iso_coupled;
 extern const struct fc_xml_rule fc_iso_rules[], fc_iso_extent_rules[], fc_iso_dublin_core_rules[];
 
 #endif

@@ -12,7 +12,8 @@ static bool is_dublin_core(const char *name)
 }
 
 /* Profiles add a prefix, as in CHE_MD_Metadata. */
-bool fc_iso_is_record(const char *name)
+/* Whether an element is the root of an ISO record; `name` has no prefix. */
+static bool is_iso_record(const char *name)
 {
     const struct fc_span text = fc_span_str(name);
     return fc_span_ends(text, "MD_Metadata") || fc_span_ends(text, "MI_Metadata");
@@ -87,7 +88,7 @@ enum fc_err fc_iso_add(struct fc_catalogue *catalogue, const struct fc_xml_node 
     bool dublin_core = is_dublin_core(record->name);
     const char *id = identifier_of(record, dublin_core), *problem = NULL;
     const char *key = origin->key ? origin->key : fc_iso_key(&map, id);
-    if (!dublin_core && !fc_iso_is_record(record->name))
+    if (!dublin_core && !is_iso_record(record->name))
         problem = "skipped: it is neither an ISO 19115 record nor a Dublin Core record";
     else if (!dublin_core && !context.resource)
         problem = "skipped: the record has no identificationInfo";
@@ -122,7 +123,7 @@ static bool is_record(void *ctx, const char *name, const char **attributes, unsi
         reading->results_depth = 0;
     if (strcmp(name, "SearchResults") == 0)
         reading->results_depth = depth + 1;
-    return (depth > 0 && depth == reading->results_depth) || fc_iso_is_record(name) ||
+    return (depth > 0 && depth == reading->results_depth) || is_iso_record(name) ||
            is_dublin_core(name);
 }
 
@@ -158,7 +159,7 @@ static bool is_iso(struct fc_span text)
         return false;
     }
     while (fc_xml_next_name(&rest, name)) {
-        if (fc_iso_is_record(name) || (csw && is_dublin_core(name)))
+        if (is_iso_record(name) || (csw && is_dublin_core(name)))
             return true;
         if (strcmp(name, "RDF") == 0 || strcmp(name, "html") == 0)
             break;

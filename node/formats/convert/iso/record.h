@@ -17,8 +17,6 @@ struct fc_iso_origin {   /* each may be NULL */
     const char *key;     /* instead of the key made from its identifier */
 };
 
-/* Whether an element is the root of an ISO record; `name` has no prefix. */
-bool fc_iso_is_record(const char *name);
 /* Adds a record to `catalogue->rdf`, which exists. Records that describe no resource are skipped
  * and reported; of two with one key, the first stays. With a service, the record is also added to
  * the inventory. FC_E_BOUND, FC_E_NOMEM. */

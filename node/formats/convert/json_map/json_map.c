@@ -61,15 +61,13 @@ static void add_node(const struct walk *walk, const struct fc_json_view *value)
         if (rule->flags & FC_JSON_RULE_REQUIRED && !fc_json_map_find(map, value, rule->path))
             return;
     const struct fc_json_shape untyped = {.rules = shape->rules};
-    fc_rdf_id node =
-        fc_json_map_node(map, shape->iri ? fc_json_map_text(map, value, shape->iri) : NULL);
+    fc_rdf_id node = fc_json_map_node(map, NULL);
     uint64_t before = map->statements;
     fc_json_map_describe(map, node, &untyped, value);
-    bool described = map->statements > before;
-    if (described)
+    if (map->statements > before) {
         fc_json_map_add(map, node, FC_RDF_TYPE, FC_JSON_AS_IRI, shape->type);
-    if (map->err == FC_OK && (described || fc_rdf_kind(map->catalogue->rdf, node) == FC_RDF_IRI))
         fc_json_map_link(map, walk->subject, walk->rule->property, node);
+    }
 }
 
 static void add_text(const struct walk *walk, const char *text)

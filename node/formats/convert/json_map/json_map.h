@@ -73,13 +73,12 @@ struct fc_json_rule {
 struct fc_json_shape {
     const char *type; /* a full IRI; may be NULL */
     const struct fc_json_rule *rules;
-    const char *iri; /* path of the node's IRI; NULL, or no IRI there: a blank node */
 };
 
 /* Defines the shape of a blank node from its rules. */
 #define FC_JSON_SHAPE(name, type, ...)                                                             \
     static const struct fc_json_rule name##_rules[] = {__VA_ARGS__, FC_JSON_END};                  \
-    static const struct fc_json_shape name = {type, name##_rules, NULL}
+    static const struct fc_json_shape name = {type, name##_rules}
 
 /* Set `catalogue` and any of the options; the rest starts as zero. The first error sticks, and
  * later calls do nothing. A bad value is no error: it is reported in the catalogue's diagnostics.

@@ -307,8 +307,6 @@ static void apply(struct fc_xml_map *map, struct fc_xml_subject *subject,
         fc_xml_add_date(map, subject, rule->property, text);
         break;
     case FC_XML_IRI:
-        if (rule->type && text[0] && !fc_ascii_begins(fc_span_str(text), rule->type))
-            text = fc_xml_format(map, "%s%s", rule->type, text);
         fc_xml_add_iri(map, subject, rule->property, text);
         break;
     case FC_XML_AGENT:

@@ -29,7 +29,7 @@ enum fc_xml_form {
     FC_XML_TEXT,  /* a literal in the language of xml:lang, else in that of the map */
     FC_XML_PLAIN, /* a literal without a language; `type` is its datatype, if any */
     FC_XML_DATE,  /* a literal with the datatype that fits its precision */
-    FC_XML_IRI,   /* an IRI, after the prefix `type` if any; other values are skipped */
+    FC_XML_IRI,   /* an IRI; other values are skipped */
     FC_XML_LINK,  /* an IRI if the value is a URL, else as FC_XML_TEXT */
     FC_XML_AGENT, /* a foaf:Agent with this name */
     FC_XML_NODE,  /* a blank node of class `type` with `rules`; no property: the same subject */
