@@ -63,8 +63,8 @@ static void add_rights(struct fc_xml_map *map, struct fc_xml_subject *subject,
     const char *name = fc_xml_text(node, "@rightsIdentifier,.");
     const struct fc_code *access = fc_code_find(FC_CODES_ACCESS, fc_span_str(url[0] ? url : name));
     const struct fc_code *license = fc_oai_license_in(name);
-    struct fc_xml_subject statement = {
-        .type = FC_DCT "RightsStatement", .parent = subject, .property = rule->property};
+    struct fc_xml_subject statement =
+        fc_xml_child(subject, rule->property, FC_DCT "RightsStatement");
     if (access) {
         if (!fc_xml_has(subject, FC_DCT "accessRights"))
             fc_xml_add_iri(map, subject, FC_DCT "accessRights", access->iri);
@@ -86,8 +86,7 @@ static void add_rights(struct fc_xml_map *map, struct fc_xml_subject *subject,
 static void add_period(struct fc_xml_map *map, struct fc_xml_subject *subject,
                        const struct fc_xml_node *node, const struct fc_xml_rule *rule)
 {
-    struct fc_xml_subject period = {
-        .type = FC_DCT "PeriodOfTime", .parent = subject, .property = rule->property};
+    struct fc_xml_subject period = fc_xml_child(subject, rule->property, FC_DCT "PeriodOfTime");
     const char *text = node->text;
     size_t len = strcspn(text, "/");
     fc_xml_add_date(map, &period, FC_DCAT "startDate", fc_xml_format(map, "%.*s", (int)len, text));
@@ -128,8 +127,7 @@ static void add_box(struct fc_xml_map *map, struct fc_xml_subject *subject,
 static void add_polygon(struct fc_xml_map *map, struct fc_xml_subject *subject,
                         const struct fc_xml_node *node, const struct fc_xml_rule *rule)
 {
-    struct fc_xml_subject place = {
-        .type = FC_DCT "Location", .parent = subject, .property = rule->property};
+    struct fc_xml_subject place = fc_xml_child(subject, rule->property, FC_DCT "Location");
     struct fc_buf ring = {0};
     const char *first = NULL, *last = NULL;
     for (const struct fc_xml_node *const *at = fc_xml_select(map, node, "polygonPoint"); *at;
@@ -157,8 +155,8 @@ static void add_distribution(struct fc_xml_map *map, struct fc_xml_subject *subj
 {
     const struct fc_xml_node *record = node->parent->parent;
     const char *page = resolve(map, fc_xml_first(record, "identifier"));
-    struct fc_xml_subject distribution = {
-        .type = FC_DCAT "Distribution", .parent = subject, .property = FC_DCAT "distribution"};
+    struct fc_xml_subject distribution =
+        fc_xml_child(subject, FC_DCAT "distribution", FC_DCAT "Distribution");
     const struct fc_xml_node *earlier = node->parent->children;
     while (earlier != node && strcmp(earlier->text, node->text) != 0)
         earlier = earlier->next;

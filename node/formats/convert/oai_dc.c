@@ -146,8 +146,7 @@ static const char *page_of(struct fc_xml_map *map, const struct fc_xml_node *rec
 static void add_file(struct fc_xml_map *map, struct fc_xml_subject *subject,
                      const struct fc_xml_node *node, const struct fc_xml_rule *rule)
 {
-    struct fc_xml_subject file = {
-        .type = FC_DCAT "Distribution", .parent = subject, .property = rule->property};
+    struct fc_xml_subject file = fc_xml_child(subject, rule->property, FC_DCAT "Distribution");
     const char *url = node->text;
     const char *format =
         fc_xml_is_url(url) && !strstr(url, "doi.org/") ? fc_xml_file_format(url) : NULL;
@@ -179,8 +178,7 @@ static bool is_bare_numbers(const struct fc_xml_node *node)
 static void add_coverage(struct fc_xml_map *map, struct fc_xml_subject *subject,
                          const struct fc_xml_node *node, const struct fc_xml_rule *rule)
 {
-    struct fc_xml_subject place = {
-        .type = FC_DCT "Location", .parent = subject, .property = FC_DCT "spatial"};
+    struct fc_xml_subject place = fc_xml_child(subject, FC_DCT "spatial", FC_DCT "Location");
     const char *west = side_of(map, node->text, "west"), *south = side_of(map, node->text, "south");
     const char *east = side_of(map, node->text, "east"), *north = side_of(map, node->text, "north");
     if (east[0] && north[0])
@@ -232,8 +230,7 @@ static void describe(struct fc_xml_map *map, const char *key, const struct fc_xm
     /* DCAT-AP allows only one publisher. */
     at = fc_xml_select(map, record, "**/publisher");
     for (bool first = true; *at; first = first && !(*at)->text[0], at++) {
-        struct fc_xml_subject agent = {
-            .type = FC_FOAF "Agent", .parent = &subject, .property = FC_DCT "contributor"};
+        struct fc_xml_subject agent = fc_xml_child(&subject, FC_DCT "contributor", FC_FOAF "Agent");
         fc_xml_add_text(map, &agent, FC_FOAF "name", first ? "" : (*at)->text, NULL);
     }
 }

@@ -8,8 +8,8 @@ static void add_rights(struct fc_xml_map *map, struct fc_xml_subject *subject,
                        const struct fc_xml_node *node, const struct fc_xml_rule *rule)
 {
     struct fc_iso_record *record = map->ctx;
-    struct fc_xml_subject statement = {
-        .type = FC_DCT "RightsStatement", .parent = subject, .property = rule->property};
+    struct fc_xml_subject statement =
+        fc_xml_child(subject, rule->property, FC_DCT "RightsStatement");
     if (!record->license) {
         bool linked = strcmp(node->name, "license") == 0 && fc_xml_is_url(node->text);
         record->license = linked ? node->text : fc_iso_license_in(node->text);

@@ -4,8 +4,7 @@
 void fc_iso_add_box(struct fc_xml_map *map, struct fc_xml_subject *subject,
                     const char *const sides[4])
 {
-    struct fc_xml_subject place = {
-        .type = FC_DCT "Location", .parent = subject, .property = FC_DCT "spatial"};
+    struct fc_xml_subject place = fc_xml_child(subject, FC_DCT "spatial", FC_DCT "Location");
     const char *numbers[4];
     for (size_t i = 0; i < 4; i++) { /* some have a decimal comma */
         const char *text = sides[i], *comma = strchr(text, ',');
@@ -19,8 +18,7 @@ void fc_iso_add_box(struct fc_xml_map *map, struct fc_xml_subject *subject,
 static void add_polygon(struct fc_xml_map *map, struct fc_xml_subject *subject,
                         const struct fc_xml_node *node, const struct fc_xml_rule *rule)
 {
-    struct fc_xml_subject place = {
-        .type = FC_DCT "Location", .parent = subject, .property = rule->property};
+    struct fc_xml_subject place = fc_xml_child(subject, rule->property, FC_DCT "Location");
     const char *system = "", *dimensions = "", *positions = node->text;
     struct fc_bbox box;
     for (const struct fc_xml_node *at = node; at; at = at->parent) {
@@ -52,8 +50,7 @@ static void add_box(struct fc_xml_map *map, struct fc_xml_subject *subject,
 static void add_place(struct fc_xml_map *map, struct fc_xml_subject *subject,
                       const struct fc_xml_node *node, const struct fc_xml_rule *rule)
 {
-    struct fc_xml_subject place = {
-        .type = FC_DCT "Location", .parent = subject, .property = rule->property};
+    struct fc_xml_subject place = fc_xml_child(subject, rule->property, FC_DCT "Location");
     if (fc_xml_is_url(fc_iso_value(node))) {
         fc_xml_add_iri(map, subject, rule->property, fc_iso_value(node));
         return;

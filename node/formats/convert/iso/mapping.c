@@ -36,8 +36,7 @@ static void add_identifier(struct fc_xml_map *map, struct fc_xml_subject *subjec
 static void add_frequency(struct fc_xml_map *map, struct fc_xml_subject *subject,
                           const struct fc_xml_node *node, const struct fc_xml_rule *rule)
 {
-    struct fc_xml_subject other = {
-        .type = FC_DCT "Frequency", .parent = subject, .property = rule->property};
+    struct fc_xml_subject other = fc_xml_child(subject, rule->property, FC_DCT "Frequency");
     if (!fc_iso_add_code(map, subject, rule->property, FC_CODES_FREQUENCY, fc_iso_value(node)))
         fc_xml_add_text(map, &other, FC_ISO_LABEL, fc_xml_text(node, "*,*/@codeListValue"), NULL);
 }
@@ -61,8 +60,7 @@ static void add_status(struct fc_xml_map *map, struct fc_xml_subject *subject,
 static void add_system(struct fc_xml_map *map, struct fc_xml_subject *subject,
                        const struct fc_xml_node *node, const struct fc_xml_rule *rule)
 {
-    struct fc_xml_subject named = {
-        .type = FC_DCT "Standard", .parent = subject, .property = rule->property};
+    struct fc_xml_subject named = fc_xml_child(subject, rule->property, FC_DCT "Standard");
     const char *code = fc_iso_value_at(node, "code"),
                *href = fc_iso_href(fc_xml_first(node, "code"));
     const char *number = strrchr(code, ':') ? strrchr(code, ':') + 1 : code;
@@ -82,8 +80,7 @@ static void add_system(struct fc_xml_map *map, struct fc_xml_subject *subject,
 static void add_standard(struct fc_xml_map *map, struct fc_xml_subject *subject,
                          const struct fc_xml_node *node, const struct fc_xml_rule *rule)
 {
-    struct fc_xml_subject standard = {
-        .type = FC_DCT "Standard", .parent = subject, .property = rule->property};
+    struct fc_xml_subject standard = fc_xml_child(subject, rule->property, FC_DCT "Standard");
     const char *href = fc_xml_text(node, "*/title/Anchor/@href,@href");
     if (fc_xml_is_url(href))
         fc_xml_add_iri(map, subject, rule->property, href);
@@ -322,7 +319,7 @@ static const struct fc_xml_rule contact[] = {
 static void add_agent(struct fc_xml_map *map, struct fc_xml_subject *subject, const char *property,
                       const struct fc_xml_node *party)
 {
-    struct fc_xml_subject node = {.type = FC_FOAF "Agent", .parent = subject, .property = property};
+    struct fc_xml_subject node = fc_xml_child(subject, property, FC_FOAF "Agent");
     fc_iso_add_texts(map, &node, FC_FOAF "name", name_of(party));
     if (node.added)
         fc_xml_map(map, &node, party, agent);
@@ -331,8 +328,7 @@ static void add_agent(struct fc_xml_map *map, struct fc_xml_subject *subject, co
 static void add_contact(struct fc_xml_map *map, struct fc_xml_subject *subject,
                         const struct fc_xml_node *party)
 {
-    struct fc_xml_subject node = {
-        .type = FC_VCARD "Kind", .parent = subject, .property = FC_DCAT "contactPoint"};
+    struct fc_xml_subject node = fc_xml_child(subject, FC_DCAT "contactPoint", FC_VCARD "Kind");
     fc_iso_add_texts(map, &node, FC_VCARD "fn", name_of(party));
     fc_xml_map(map, &node, party, contact);
 }

@@ -28,8 +28,8 @@ static const char *service_format(const char *protocol)
 
 static void add_format(struct fc_xml_map *map, struct fc_xml_subject *subject, const char *name)
 {
-    struct fc_xml_subject other = {
-        .type = FC_DCT "MediaTypeOrExtent", .parent = subject, .property = FC_DCT "format"};
+    struct fc_xml_subject other =
+        fc_xml_child(subject, FC_DCT "format", FC_DCT "MediaTypeOrExtent");
     if (!fc_iso_add_code(map, subject, FC_DCT "format", FC_CODES_FORMAT, name))
         fc_xml_add_text(map, &other, FC_ISO_LABEL, name, NULL);
 }
@@ -163,8 +163,8 @@ void fc_iso_add_link(struct fc_xml_map *map, struct fc_xml_subject *subject,
     } else if (record->is_service || !(service || code || is_download(link, file, name))) {
         add_page(map, subject, url, file);
     } else {
-        struct fc_xml_subject node = {
-            .type = FC_DCAT "Distribution", .parent = subject, .property = FC_DCAT "distribution"};
+        struct fc_xml_subject node =
+            fc_xml_child(subject, FC_DCAT "distribution", FC_DCAT "Distribution");
         fc_xml_add_iri(map, &node, FC_DCAT "accessURL", url);
         fc_xml_add_iri(map, &node, FC_DCAT "downloadURL", file && !service ? url : NULL);
         fc_iso_add_texts(map, &node, FC_DCT "title", link->title);

@@ -103,8 +103,8 @@ void fc_iso_rights(struct fc_xml_map *map, struct fc_xml_subject *subject,
     add_licenses(map, subject, node);
     (void)fc_iso_add_code(map, subject, ACCESS, FC_CODES_ACCESS, find_access(map, node));
     for (const struct fc_xml_node *const *at = fc_xml_select(map, node, STATEMENTS); *at; at++) {
-        struct fc_xml_subject statement = {
-            .type = FC_DCT "RightsStatement", .parent = subject, .property = FC_DCT "rights"};
+        struct fc_xml_subject statement =
+            fc_xml_child(subject, FC_DCT "rights", FC_DCT "RightsStatement");
         fc_iso_add_texts(map, &statement, FC_ISO_LABEL, *at);
         fc_xml_add_iri(map, &statement, FC_FOAF "page", fc_iso_href(*at));
     }

@@ -105,8 +105,7 @@ const char *fc_iso_key(struct fc_xml_map *map, const char *id)
 void fc_iso_texts(struct fc_xml_map *map, struct fc_xml_subject *subject,
                   const struct fc_xml_node *node, const struct fc_xml_rule *rule)
 {
-    struct fc_xml_subject inner = {
-        .type = rule->type, .parent = subject, .property = rule->property};
+    struct fc_xml_subject inner = fc_xml_child(subject, rule->property, rule->type);
     if (rule->type)
         fc_iso_add_texts(map, &inner, FC_ISO_LABEL, node);
     else

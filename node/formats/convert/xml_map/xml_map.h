@@ -19,6 +19,12 @@ struct fc_xml_subject {
     fc_rdf_id id;
     struct fc_xml_used *used;
 };
+/* A blank node of class `type` that is the parent's value of `property`. */
+static inline struct fc_xml_subject fc_xml_child(struct fc_xml_subject *parent,
+                                                 const char *property, const char *type)
+{
+    return (struct fc_xml_subject){.type = type, .parent = parent, .property = property};
+}
 
 struct fc_xml_map;
 struct fc_xml_rule;
