@@ -3,7 +3,7 @@
 #include <stdio.h>
 
 #include "net/spread/recent.h"
-#include "store/rdf/graph/terms.h"
+#include "store/rdf/graph/internal.h"
 #include "store/util/hash_table.h"
 #include "tests/bench/bench.h"
 
@@ -88,27 +88,28 @@ static void recent_common(void)
 static void compare_terms(struct bench *bench)
 {
     static const char name[] = "table_terms_bytes";
-    struct fc_rdf_terms terms;
+    struct fc_rdf *rdf;
     struct fc_hash_table table = {0};
     double special_bytes = 0, common_bytes = 0;
     if (!bench_wants(bench, (const char *const[]){name, NULL}))
         return;
-    bench_check(fc_rdf_terms_init(&terms), "creating a term table");
+    bench_check(fc_rdf_create(&rdf), "creating a graph");
+    const struct fc_rdf_terms *terms = &rdf->terms;
     for (unsigned count = 1; count <= ADDS; count++) {
         char iri[NAME_BYTES];
         int len = snprintf(iri, sizeof iri, "https://example.org/dataset/%u", count);
         struct fc_rdf_term term = {.kind = FC_RDF_IRI, .text = fc_span(iri, (size_t)len)};
         fc_rdf_id id = 0;
-        bench_check(fc_rdf_terms_intern(&terms, &term, &id), "adding a term");
+        bench_check(fc_rdf_intern(rdf, &term, &id), "adding a term");
         require(fc_hash_table_reserve(&table, 1) == FC_OK);
-        fc_hash_table_add(&table, terms.list[id]->hash, id);
+        fc_hash_table_add(&table, terms->list[id]->hash, id);
         special_bytes +=
-            (double)(terms.slot_cap * (sizeof *terms.marks + sizeof *terms.slots)) / count;
+            (double)(terms->slot_cap * (sizeof *terms->marks + sizeof *terms->slots)) / count;
         common_bytes += (double)(table.cap * sizeof *table.slots) / count;
     }
     bench_figure(bench, name, special_bytes / ADDS, "B", BENCH_LOWER, common_bytes / ADDS, common);
     fc_hash_table_finish(&table);
-    fc_rdf_terms_finish(&terms);
+    fc_rdf_destroy(rdf);
 }
 
 void bench_tables(struct bench *bench)

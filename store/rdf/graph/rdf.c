@@ -15,16 +15,21 @@ struct fc_rdf_term fc_rdf_blank(const char *label)
     return (struct fc_rdf_term){.kind = FC_RDF_BLANK, .text = fc_span_str(label)};
 }
 
-enum fc_err fc_rdf_create(struct fc_rdf **out)
+enum fc_err fc_rdf_create_part(const struct fc_rdf *whole, struct fc_rdf **part)
 {
-    struct fc_rdf *rdf = calloc(1, sizeof *rdf);
-    *out = rdf;
-    enum fc_err err = rdf ? fc_rdf_terms_init(&rdf->terms) : FC_E_NOMEM;
+    *part = calloc(1, sizeof **part);
+    enum fc_err err =
+        *part ? fc_rdf_terms_init(&(*part)->terms, whole ? &whole->terms : NULL) : FC_E_NOMEM;
     if (err != FC_OK) {
-        fc_rdf_destroy(rdf);
-        *out = NULL;
+        fc_rdf_destroy(*part);
+        *part = NULL;
     }
     return err;
+}
+
+enum fc_err fc_rdf_create(struct fc_rdf **out)
+{
+    return fc_rdf_create_part(NULL, out);
 }
 
 void fc_rdf_destroy(struct fc_rdf *rdf)
@@ -36,17 +41,6 @@ void fc_rdf_destroy(struct fc_rdf *rdf)
     fc_spill_free(rdf->named, rdf->named_cap * sizeof *rdf->named);
     fc_spill_free(rdf->starts, rdf->start_count * sizeof *rdf->starts);
     free(rdf);
-}
-
-enum fc_err fc_rdf_create_part(const struct fc_rdf *whole, struct fc_rdf **part)
-{
-    *part = calloc(1, sizeof **part);
-    enum fc_err err = *part ? fc_rdf_terms_init_part(&(*part)->terms, &whole->terms) : FC_E_NOMEM;
-    if (err != FC_OK) {
-        fc_rdf_destroy(*part);
-        *part = NULL;
-    }
-    return err;
 }
 
 enum fc_err fc_rdf_empty(struct fc_rdf *part)
@@ -102,35 +96,10 @@ uint32_t fc_rdf_next_document(struct fc_rdf *rdf)
     return rdf->documents++;
 }
 
-bool fc_rdf_recall(struct fc_rdf *rdf, struct fc_span iri, fc_rdf_id *id)
-{
-    return fc_rdf_terms_recall(&rdf->terms, iri, id);
-}
-
-bool fc_rdf_again(struct fc_rdf *rdf, fc_rdf_id id)
-{
-    return fc_rdf_terms_again(&rdf->terms, id);
-}
-
-enum fc_err fc_rdf_intern(struct fc_rdf *rdf, const struct fc_rdf_term *term, fc_rdf_id *id)
-{
-    return fc_rdf_terms_intern(&rdf->terms, term, id);
-}
-
-void fc_rdf_foresee(const struct fc_rdf *rdf, const struct fc_rdf_term *term)
-{
-    fc_rdf_terms_foresee(&rdf->terms, term);
-}
-
 enum fc_err fc_rdf_intern_iri(struct fc_rdf *rdf, const char *iri, fc_rdf_id *id)
 {
     struct fc_rdf_term term = fc_rdf_iri(iri);
     return fc_rdf_intern(rdf, &term, id);
-}
-
-fc_rdf_id fc_rdf_find(const struct fc_rdf *rdf, const struct fc_rdf_term *term)
-{
-    return fc_rdf_terms_find(&rdf->terms, term);
 }
 
 fc_rdf_id fc_rdf_find_iri(const struct fc_rdf *rdf, const char *iri)

@@ -1,9 +1,10 @@
-#include "store/rdf/graph/terms.h"
+/* Term dictionary: interns the terms of a graph and numbers them. */
 
 #include <stdalign.h>
 #include <string.h>
 
 #include "store/rdf/graph/characters.h"
+#include "store/rdf/graph/internal.h"
 #include "store/rdf/graph/names.h"
 #include "store/util/os/entropy.h"
 #include "store/util/os/spill.h"
@@ -226,19 +227,13 @@ static enum fc_err add(struct fc_rdf_terms *terms, const struct sought *sought, 
 
 /* -- public interface -------------------------------------------------------------------------- */
 
-enum fc_err fc_rdf_terms_init(struct fc_rdf_terms *terms)
+enum fc_err fc_rdf_terms_init(struct fc_rdf_terms *terms, const struct fc_rdf_terms *whole)
 {
     *terms = (struct fc_rdf_terms){.texts.source = &fc_spill_source, .text_left = UINT64_MAX};
+    if (whole)
+        memcpy(terms->key, whole->key, sizeof terms->key);
     enum fc_err err = make_slots(terms, SLOTS_MIN);
-    return err == FC_OK ? fc_entropy_fill(terms->key, sizeof terms->key) : err;
-}
-
-enum fc_err fc_rdf_terms_init_part(struct fc_rdf_terms *terms, const struct fc_rdf_terms *whole)
-{
-    *terms = (struct fc_rdf_terms){.texts.source = &fc_spill_source,
-                                   .text_left = UINT64_MAX,
-                                   .key = {whole->key[0], whole->key[1]}};
-    return make_slots(terms, SLOTS_MIN);
+    return err == FC_OK && !whole ? fc_entropy_fill(terms->key, sizeof terms->key) : err;
 }
 
 /* Otherwise each part after a large one would pay for clearing a large table. */
@@ -298,8 +293,18 @@ static struct fc_rdf_recent *recent_of(struct fc_rdf_terms *terms, struct fc_spa
 }
 _Static_assert(FC_RDF_RECENT == 1 << 8, "eight bits are left");
 
-bool fc_rdf_terms_recall(struct fc_rdf_terms *terms, struct fc_span iri, fc_rdf_id *id)
+bool fc_rdf_again(struct fc_rdf *rdf, fc_rdf_id id)
 {
+    uint32_t len = rdf->terms.list[id]->text_len;
+    if (len > rdf->terms.text_left)
+        return false;
+    rdf->terms.text_left -= len;
+    return true;
+}
+
+bool fc_rdf_recall(struct fc_rdf *rdf, struct fc_span iri, fc_rdf_id *id)
+{
+    struct fc_rdf_terms *terms = &rdf->terms;
     const struct fc_rdf_recent *recent = recent_of(terms, iri);
     if (recent->len != iri.len || recent->end != end_of(iri) || iri.len == 0 ||
         iri.len > terms->text_left ||
@@ -310,9 +315,9 @@ bool fc_rdf_terms_recall(struct fc_rdf_terms *terms, struct fc_span iri, fc_rdf_
     return true;
 }
 
-enum fc_err fc_rdf_terms_intern(struct fc_rdf_terms *terms, const struct fc_rdf_term *term,
-                                fc_rdf_id *id)
+enum fc_err fc_rdf_intern(struct fc_rdf *rdf, const struct fc_rdf_term *term, fc_rdf_id *id)
 {
+    struct fc_rdf_terms *terms = &rdf->terms;
     const struct sought sought = seek(terms, term);
     size_t len = term->text.len + sought.extra.len;
     if (len > terms->text_left)
@@ -369,15 +374,17 @@ enum fc_err fc_rdf_terms_borrow(struct fc_rdf_terms *terms, struct fc_rdf_held *
     return enter(terms, at, held->hash, *id);
 }
 
-void fc_rdf_terms_foresee(const struct fc_rdf_terms *terms, const struct fc_rdf_term *term)
+void fc_rdf_foresee(const struct fc_rdf *rdf, const struct fc_rdf_term *term)
 {
+    const struct fc_rdf_terms *terms = &rdf->terms;
     size_t at = seek(terms, term).hash & (terms->slot_cap - 1);
     __builtin_prefetch(&terms->marks[at], 1);
     __builtin_prefetch(&terms->slots[at], 1);
 }
 
-fc_rdf_id fc_rdf_terms_find(const struct fc_rdf_terms *terms, const struct fc_rdf_term *term)
+fc_rdf_id fc_rdf_find(const struct fc_rdf *rdf, const struct fc_rdf_term *term)
 {
+    const struct fc_rdf_terms *terms = &rdf->terms;
     const struct sought sought = seek(terms, term);
     size_t at = slot_of(terms, &sought);
     return terms->marks[at] ? terms->slots[at] : FC_RDF_NONE;
