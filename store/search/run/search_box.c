@@ -266,21 +266,6 @@ static enum fc_err read_words(struct typed *typed)
 
 /* -- where it is ------------------------------------------------------------------------------- */
 
-/* Ranked below the typed word itself. */
-static void put_behind(struct fc_unit *unit)
-{
-    for (unsigned tier = 0; tier < FC_TIERS; tier++) {
-        struct fc_docs **behind = &unit->tiers[FC_TIERS + tier];
-        if (!*behind) {
-            *behind = unit->tiers[tier];
-        } else {
-            fc_docs_or(*behind, unit->tiers[tier]);
-            fc_docs_destroy(unit->tiers[tier]);
-        }
-        unit->tiers[tier] = NULL;
-    }
-}
-
 static enum fc_err copy_behind(const struct fc_unit *from, struct fc_unit *to)
 {
     for (unsigned place = FC_TIERS; place < FC_PLACE_NEAR; place++)
@@ -326,7 +311,7 @@ static enum fc_err find_word(struct typed *typed, size_t i, struct fc_unit *unit
                           how->part || how->respelled ? folded(word) : how->text, unit);
     run->word_languages = 0;
     if (err == FC_OK && (how->part || how->respelled))
-        put_behind(unit);
+        fc_tiers_merge(unit->tiers + FC_TIERS, unit->tiers); /* below the typed word itself */
     run->origin = (struct fc_origin){.group = run->origin.group, .language = -1};
     if (err == FC_OK && how->part)
         err = fc_run_word(run, FC_QUERY_WORD, &how->whole, how->text, unit);

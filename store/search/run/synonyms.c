@@ -6,45 +6,6 @@
 #include "store/search/run/priv.h"
 #include "store/util/ascii.h"
 
-void fc_tiers_finish(struct fc_docs *tiers[FC_TIERS])
-{
-    for (unsigned tier = 0; tier < FC_TIERS; tier++) {
-        fc_docs_destroy(tiers[tier]);
-        tiers[tier] = NULL;
-    }
-}
-
-static void move(struct fc_docs **to, struct fc_docs **from)
-{
-    if (*to) {
-        fc_docs_or(*to, *from);
-        fc_docs_destroy(*from);
-    } else {
-        *to = *from;
-    }
-    *from = NULL;
-}
-
-void fc_tiers_merge(struct fc_docs *to[FC_TIERS], struct fc_docs *from[FC_TIERS])
-{
-    for (unsigned tier = 0; tier < FC_TIERS; tier++)
-        move(&to[tier], &from[tier]);
-}
-
-void fc_tiers_demote(struct fc_docs *tiers[FC_TIERS])
-{
-    move(&tiers[FC_TIER_TEXT], &tiers[FC_TIER_KEYWORD]);
-    move(&tiers[FC_TIER_KEYWORD], &tiers[FC_TIER_NAME]);
-}
-
-bool fc_tiers_empty(struct fc_docs *const tiers[FC_TIERS])
-{
-    for (unsigned tier = 0; tier < FC_TIERS; tier++)
-        if (fc_docs_count(tiers[tier]) > 0)
-            return false;
-    return true;
-}
-
 /* Adds a term's postings in the first `count` tiers to `tiers`, allocating them as needed. */
 static enum fc_err term_docs(struct fc_search_run *run, struct fc_span term, unsigned count,
                              struct fc_docs *tiers[FC_TIERS])

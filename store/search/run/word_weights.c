@@ -16,6 +16,45 @@ const uint8_t fc_places_by_weight[FC_PLACES] = {
     FC_PLACE_FAR,
 };
 
+void fc_tiers_finish(struct fc_docs *tiers[FC_TIERS])
+{
+    for (unsigned tier = 0; tier < FC_TIERS; tier++) {
+        fc_docs_destroy(tiers[tier]);
+        tiers[tier] = NULL;
+    }
+}
+
+static void move(struct fc_docs **to, struct fc_docs **from)
+{
+    if (*to) {
+        fc_docs_or(*to, *from);
+        fc_docs_destroy(*from);
+    } else {
+        *to = *from;
+    }
+    *from = NULL;
+}
+
+void fc_tiers_merge(struct fc_docs *to[FC_TIERS], struct fc_docs *from[FC_TIERS])
+{
+    for (unsigned tier = 0; tier < FC_TIERS; tier++)
+        move(&to[tier], &from[tier]);
+}
+
+void fc_tiers_demote(struct fc_docs *tiers[FC_TIERS])
+{
+    move(&tiers[FC_TIER_TEXT], &tiers[FC_TIER_KEYWORD]);
+    move(&tiers[FC_TIER_KEYWORD], &tiers[FC_TIER_NAME]);
+}
+
+bool fc_tiers_empty(struct fc_docs *const tiers[FC_TIERS])
+{
+    for (unsigned tier = 0; tier < FC_TIERS; tier++)
+        if (fc_docs_count(tiers[tier]) > 0)
+            return false;
+    return true;
+}
+
 unsigned fc_unit_place(const struct fc_unit *unit, uint32_t doc)
 {
     for (unsigned order = 0; order < FC_PLACES; order++)
@@ -26,15 +65,8 @@ unsigned fc_unit_place(const struct fc_unit *unit, uint32_t doc)
 
 void fc_unit_merge(struct fc_unit *unit, struct fc_unit *more)
 {
-    for (unsigned tier = 0; tier < FC_PLACES; tier++) {
-        if (!unit->tiers[tier]) {
-            unit->tiers[tier] = more->tiers[tier];
-        } else {
-            fc_docs_or(unit->tiers[tier], more->tiers[tier]);
-            fc_docs_destroy(more->tiers[tier]);
-        }
-        more->tiers[tier] = NULL;
-    }
+    for (unsigned place = 0; place < FC_PLACES; place++)
+        move(&unit->tiers[place], &more->tiers[place]);
 }
 
 /* 16 times the binary logarithm, rounded down. */
@@ -71,8 +103,7 @@ static void take_place(struct fc_search_run *run, struct fc_unit *unit)
                 place = i;
         if (run->units[place].weight >= unit->weight)
             return;
-        for (unsigned tier = 0; tier < FC_PLACES; tier++)
-            fc_docs_destroy(run->units[place].tiers[tier]);
+        fc_unit_finish(&run->units[place]);
     } else {
         run->unit_count++;
     }
