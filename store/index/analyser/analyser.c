@@ -2,12 +2,10 @@
 #include <string.h>
 
 #include "store/index/analyser/analyser.h"
-#include "store/index/analyser/filter_terms.h"
 #include "store/index/analyser/identifier_terms.h"
 #include "store/index/thesaurus/concepts.h"
 #include "store/model/description/document.h"
 #include "store/util/ascii.h"
-#include "store/util/quick_hash.h"
 #include "store/util/text.h"
 
 enum { MORE_MAX = 512 };    /* items beside terms of text: the provider and the key's words */
@@ -44,17 +42,6 @@ void fc_analyser_destroy(struct fc_analyser *analyser)
 }
 
 /* -- terms of one document --------------------------------------------------------------------- */
-
-static void append(struct fc_buf *out, uint8_t tag, struct fc_span bytes)
-{
-    uint8_t *to = fc_buf_extend(out, 2 + bytes.len);
-    if (!to)
-        return;
-    to[0] = tag;
-    to[1] = (uint8_t)bytes.len;
-    if (bytes.len > 0)
-        memcpy(to + 2, bytes.data, bytes.len);
-}
 
 /* Of a word or another term: tier, language, length, bytes. */
 static void hand_on(struct fc_analyser *analyser, enum fc_document_tier tier, int language,
@@ -98,29 +85,13 @@ static bool are_too_many(const struct fc_analyser *analyser)
            FC_INDEX_TERMS_MAX;
 }
 
-/* Appends an item unless the document has it. */
+/* Adds a term that counts towards the document's limit. */
 static void add_item(struct fc_analyser *analyser, uint8_t tag, struct fc_span bytes)
 {
-    struct fc_buf *terms = &analyser->terms;
-    if (tag < FC_TIERS && analyser->apart) {
+    if (tag < FC_TIERS && analyser->apart)
         hand_on(analyser, (enum fc_document_tier)tag, -1, bytes);
-        return;
-    }
-    if (bytes.len == 0 || analyser->term_count >= FC_INDEX_TERMS_MAX + MORE_MAX)
-        return;
-    uint32_t hash = (uint32_t)fc_quick_hash(tag, bytes), offset = (uint32_t)terms->len;
-    struct fc_hash_probe probe = fc_hash_table_probe(&analyser->table, hash);
-    while (fc_hash_probe_next(&probe)) {
-        const uint8_t *there = terms->data + probe.value;
-        if (there[0] == tag && there[1] == bytes.len &&
-            memcmp(there + 2, bytes.data, bytes.len) == 0)
-            return;
-    }
-    analyser->term_count++;
-    terms->failed |= fc_hash_table_reserve(&analyser->table, 1) != FC_OK;
-    append(terms, tag, bytes);
-    if (!terms->failed)
-        fc_hash_table_add(&analyser->table, hash, offset);
+    else if (analyser->term_count < FC_INDEX_TERMS_MAX + MORE_MAX)
+        analyser->term_count += fc_analyser_add_once(analyser, tag, bytes);
 }
 
 /* A word that is too long to be known. */
@@ -416,7 +387,7 @@ static void add_provider(struct fc_analyser *analyser, const struct fc_document 
         if (value.len < strlen(both[i]))
             add_equal(analyser, value); /* what the facet offers to filter by */
         if (!counted)
-            append(&analyser->terms, FC_TAG_PROVIDER, value);
+            fc_terms_add_item(&analyser->terms, FC_TAG_PROVIDER, value.data, value.len);
         counted = true;
     }
     if (!counted && fc_document_is_offer(fc_span_str(document->kind)))
@@ -489,10 +460,11 @@ static void add_name(struct fc_analyser *analyser, struct fc_span name)
     bool plain = name.len <= FC_INDEX_NAME_BYTES;
     for (size_t i = 0; i < name.len && plain; i++)
         plain = name.data[i] < 0x80;
-    append(&analyser->terms, FC_TAG_NAME, fc_span(text, fc_fold(name, text, FC_INDEX_NAME_BYTES)));
+    fc_terms_add_item(&analyser->terms, FC_TAG_NAME, text,
+                      fc_fold(name, text, FC_INDEX_NAME_BYTES));
     size_t len = plain ? 0 : copy_line(name, text, sizeof text);
     if (len > 0)
-        append(&analyser->terms, FC_TAG_WRITTEN_NAME, fc_span(text, len));
+        fc_terms_add_item(&analyser->terms, FC_TAG_WRITTEN_NAME, text, len);
 }
 
 static void add_document(struct fc_analyser *analyser, const struct fc_document *document,
@@ -548,7 +520,7 @@ enum fc_err fc_analyse(struct fc_analyser *analyser, uint32_t generation,
         add_places(analyser, &document, entry->key);
         fc_document_finish(&document);
     } else
-        append(&analyser->terms, FC_TAG_NAME, (struct fc_span){0}); /* sorted by, all the same */
+        fc_terms_add_item(&analyser->terms, FC_TAG_NAME, NULL, 0); /* sorted by, all the same */
     if (err == FC_E_NOMEM || analyser->terms.failed || analyser->unsaid.failed)
         return FC_E_NOMEM;
     add_key(analyser, entry->key);

@@ -113,4 +113,9 @@ size_t fc_facet_values_get(struct fc_facet_values *values, enum fc_facet facet, 
 /* Days since 1970-01-01 of an RFC 3339 date or time; false: invalid. */
 bool fc_index_day(struct fc_span text, int32_t *day);
 
+/* These two append to analyser->terms, which records a failed allocation. Their items do not count
+ * towards the limit on a document's words. The first returns false if the document has the item. */
+bool fc_analyser_add_once(struct fc_analyser *analyser, uint8_t tag, struct fc_span bytes);
+void fc_filter_terms_add(struct fc_analyser *analyser, const struct fc_document *document);
+
 #endif

@@ -1,8 +1,9 @@
-#include "store/index/analyser/filter_terms.h"
+/* Filter terms: the facet values, dates and numbers that an entry is counted and filtered by. */
 
 #include <stdlib.h>
 #include <string.h>
 
+#include "store/index/analyser/analyser.h"
 #include "store/index/analyser/filter_values.h"
 #include "store/model/codes/gazetteer.h"
 #include "store/model/description/description.h"
@@ -11,40 +12,18 @@
 #include "store/util/ascii.h"
 #include "store/util/date.h"
 #include "store/util/pack.h"
-#include "store/util/quick_hash.h"
 #include "store/util/url.h"
-
-/* Appends an item unless the document has it. Returns whether it was new. */
-static bool add_once(struct fc_analyser *analyser, uint8_t tag, struct fc_span bytes)
-{
-    struct fc_buf *terms = &analyser->terms;
-    const uint8_t head[2] = {tag, (uint8_t)bytes.len};
-    if (bytes.len == 0 || terms->failed)
-        return false;
-    uint32_t hash = (uint32_t)fc_quick_hash(tag, bytes), offset = (uint32_t)terms->len;
-    struct fc_hash_probe probe = fc_hash_table_probe(&analyser->table, hash);
-    while (fc_hash_probe_next(&probe)) {
-        const uint8_t *there = terms->data + probe.value;
-        if (memcmp(there, head, 2) == 0 && memcmp(there + 2, bytes.data, bytes.len) == 0)
-            return false;
-    }
-    terms->failed |= fc_hash_table_reserve(&analyser->table, 1) != FC_OK;
-    fc_buf_append(terms, head, sizeof head);
-    fc_buf_append(terms, bytes.data, bytes.len);
-    if (!terms->failed)
-        fc_hash_table_add(&analyser->table, hash, offset);
-    return true;
-}
 
 static bool add_value(struct fc_analyser *analyser, enum fc_facet facet, struct fc_span value)
 {
-    return add_once(analyser, (uint8_t)(FC_TAG_FACET + facet), value);
+    return fc_analyser_add_once(analyser, (uint8_t)(FC_TAG_FACET + facet), value);
 }
 
 static bool add_filter(struct fc_analyser *analyser, unsigned kind, struct fc_span value)
 {
     struct fc_filter_item item = fc_filter_item(kind, value);
-    return value.len > 0 && add_once(analyser, FC_TAG_FILTER, fc_span(item.bytes, item.len));
+    return value.len > 0 &&
+           fc_analyser_add_once(analyser, FC_TAG_FILTER, fc_span(item.bytes, item.len));
 }
 
 /* Another name that the entry is found by, but not counted under. Returns whether it was new. */

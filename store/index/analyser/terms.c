@@ -2,6 +2,9 @@
 
 #include <string.h>
 
+#include "store/index/analyser/analyser.h"
+#include "store/util/quick_hash.h"
+
 void fc_terms_head(uint8_t out[FC_TERMS_HEAD], const struct fc_terms *terms)
 {
     fc_put_be32(out, terms->generation);
@@ -24,11 +27,24 @@ enum fc_err fc_terms_parse(struct fc_span row, struct fc_terms *out)
     return FC_OK;
 }
 
-void fc_terms_add_item(struct fc_buf *terms, uint8_t tag, const uint8_t *bytes, size_t len)
+bool fc_analyser_add_once(struct fc_analyser *analyser, uint8_t tag, struct fc_span bytes)
 {
-    const uint8_t head[2] = {tag, (uint8_t)len};
-    fc_buf_append(terms, head, sizeof head);
-    fc_buf_append(terms, bytes, len);
+    struct fc_buf *terms = &analyser->terms;
+    if (bytes.len == 0 || terms->failed)
+        return false;
+    uint32_t hash = (uint32_t)fc_quick_hash(tag, bytes), offset = (uint32_t)terms->len;
+    struct fc_hash_probe probe = fc_hash_table_probe(&analyser->table, hash);
+    while (fc_hash_probe_next(&probe)) {
+        const uint8_t *there = terms->data + probe.value;
+        if (there[0] == tag && there[1] == bytes.len &&
+            memcmp(there + 2, bytes.data, bytes.len) == 0)
+            return false;
+    }
+    terms->failed |= fc_hash_table_reserve(&analyser->table, 1) != FC_OK;
+    fc_terms_add_item(terms, tag, bytes.data, bytes.len);
+    if (!terms->failed)
+        fc_hash_table_add(&analyser->table, hash, offset);
+    return true;
 }
 
 void fc_terms_add_number(struct fc_buf *terms, enum fc_column column, uint32_t value)

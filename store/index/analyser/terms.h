@@ -67,7 +67,17 @@ FC_MUST_USE enum fc_err fc_terms_parse(struct fc_span row, struct fc_terms *out)
 void fc_terms_head(uint8_t out[FC_TERMS_HEAD], const struct fc_terms *terms);
 void fc_terms_columns(const struct fc_terms *terms, uint32_t values[FC_COLUMNS]);
 /* These append an item. */
-void fc_terms_add_item(struct fc_buf *terms, uint8_t tag, const uint8_t *bytes, size_t len);
+static inline void fc_terms_add_item(struct fc_buf *terms, uint8_t tag, const void *bytes,
+                                     size_t len)
+{
+    uint8_t *to = fc_buf_extend(terms, 2 + len);
+    if (!to)
+        return;
+    to[0] = tag;
+    to[1] = (uint8_t)len;
+    if (len > 0)
+        memcpy(to + 2, bytes, len);
+}
 void fc_terms_add_number(struct fc_buf *terms, enum fc_column column, uint32_t value);
 /* Sets the value that an FC_TAG_NUMBER item has. */
 void fc_terms_number(struct fc_span bytes, uint32_t values[FC_COLUMNS]);
