@@ -20,28 +20,14 @@ static const struct fc_member fields[] = {FIELD(FC_MEMBER_UINT, time_us, UINT64_
 
 static struct fc_activity_key row_key(const struct fc_activity *activity)
 {
-    uint8_t both[64];
-    memcpy(both, activity->key_hash.b, 32);
-    memcpy(both + 32, activity->participant.b, 32);
-    return fc_activity_key('D', fc_span(both, sizeof both));
+    return fc_activity_pair_key('D', &activity->key_hash, &activity->participant);
 }
 
 /* Fills in an activity whose participant and key hash are set. FC_E_MISSING, also if damaged. */
 static enum fc_err get(struct fc_txn *txn, struct fc_buf *hold, struct fc_activity *activity)
 {
-    const struct fc_activity_key key = row_key(activity);
-    struct fc_span row;
-    struct fc_unpack in;
-    enum fc_err err = fc_kv_get(txn, FC_TABLE_LOCAL, fc_activity_key_span(&key), &row);
-    if (err != FC_OK)
-        return err;
-    fc_buf_clear(hold);
-    fc_buf_append(hold, row.data, row.len);
-    if (hold->failed)
-        return FC_E_NOMEM;
-    fc_unpack_init(&in, fc_buf_span(hold));
-    fc_fields_unpack(&in, fields, activity);
-    return fc_unpack_end(&in) == FC_OK ? FC_OK : FC_E_MISSING;
+    enum fc_err err = fc_activity_row_read(txn, row_key(activity), fields, hold, activity);
+    return err == FC_E_CORRUPT ? FC_E_MISSING : err;
 }
 
 /* The time row of the activity that this one replaces stays until it expires; readers skip it. */
@@ -50,11 +36,7 @@ enum fc_err fc_duplicate_keep(struct fc_activity_log *log, const struct fc_activ
     const struct fc_activity_key key = row_key(activity);
     const struct fc_activity_key time = fc_activity_time_key('T', activity->time_us);
     struct fc_txn *txn = log->replica->txn;
-    fc_buf_clear(&log->row);
-    fc_fields_pack(&log->row, fields, activity);
-    enum fc_err err = fc_buf_check(&log->row);
-    if (err == FC_OK)
-        err = fc_kv_put(txn, FC_TABLE_LOCAL, fc_activity_key_span(&key), fc_buf_span(&log->row));
+    enum fc_err err = fc_activity_row_write(log, key, fields, activity);
     if (err == FC_OK)
         err = fc_kv_put(txn, FC_TABLE_LOCAL, fc_activity_key_span(&time), fc_span(key.b + 2, 64));
     return err;

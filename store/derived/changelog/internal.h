@@ -16,6 +16,7 @@
 
 #include "store/core/replica/priv.h"
 #include "store/derived/changelog/log.h"
+#include "store/util/field_table.h"
 
 struct fc_activity_key {
     uint8_t b[66];
@@ -24,10 +25,16 @@ struct fc_activity_key {
 struct fc_activity_key fc_activity_key(char kind, struct fc_span rest);
 struct fc_activity_key fc_activity_time_key(char kind, uint64_t time);
 struct fc_activity_key fc_activity_feed_key(const struct fc_hash *participant, uint64_t time);
+struct fc_activity_key fc_activity_pair_key(char kind, const struct fc_hash *first,
+                                            const struct fc_hash *second);
 static inline struct fc_span fc_activity_key_span(const struct fc_activity_key *key)
 {
     return fc_span(key->b, key->len);
 }
+/* Unpacks a row into `object`, whose spans `hold` backs. FC_E_MISSING, FC_E_CORRUPT. */
+FC_MUST_USE enum fc_err fc_activity_row_read(struct fc_txn *txn, struct fc_activity_key key,
+                                             const struct fc_member *members, struct fc_buf *hold,
+                                             void *object);
 
 struct fc_activity_mark {
     uint64_t epoch, arrival; /* how far the arrival log has been read */
@@ -49,6 +56,9 @@ struct fc_activity_log {
     uint64_t now_us;
     struct fc_buf row;
 };
+FC_MUST_USE enum fc_err fc_activity_row_write(struct fc_activity_log *log,
+                                              struct fc_activity_key key,
+                                              const struct fc_member *members, const void *object);
 FC_MUST_USE enum fc_err fc_activity_mark_read(struct fc_txn *txn, struct fc_activity_mark *mark);
 /* Writes nothing if nothing changed. */
 FC_MUST_USE enum fc_err fc_activity_mark_write(struct fc_activity_log *log);

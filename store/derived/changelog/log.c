@@ -38,6 +38,13 @@ struct fc_activity_key fc_activity_feed_key(const struct fc_hash *participant, u
     return fc_activity_key('s', fc_span(bytes, sizeof bytes));
 }
 
+struct fc_activity_key fc_activity_pair_key(char kind, const struct fc_hash *first,
+                                            const struct fc_hash *second)
+{
+    const struct fc_hash both[2] = {*first, *second};
+    return fc_activity_key(kind, fc_span(both, sizeof both));
+}
+
 #define MARK(member, max) FC_MEMBER_OF(FC_MEMBER_UINT, struct fc_activity_mark, member, max)
 static const struct fc_member mark_members[] = {MARK(epoch, UINT64_MAX),
                                                 MARK(arrival, UINT64_MAX),
@@ -74,8 +81,8 @@ static enum fc_err del(struct fc_activity_log *log, struct fc_activity_key key)
     return err == FC_E_MISSING ? FC_OK : err;
 }
 
-static enum fc_err put_members(struct fc_activity_log *log, struct fc_activity_key key,
-                               const struct fc_member *members, const void *object)
+enum fc_err fc_activity_row_write(struct fc_activity_log *log, struct fc_activity_key key,
+                                  const struct fc_member *members, const void *object)
 {
     fc_buf_clear(&log->row);
     fc_fields_pack(&log->row, members, object);
@@ -111,13 +118,20 @@ enum fc_err fc_activity_mark_write(struct fc_activity_log *log)
     return err == FC_OK || err == FC_E_MISSING ? put(log, key, fc_buf_span(&log->row)) : err;
 }
 
-static enum fc_err last_parse(const struct fc_hash *key_hash, struct fc_span row,
-                              struct fc_activity_last *last)
+enum fc_err fc_activity_row_read(struct fc_txn *txn, struct fc_activity_key key,
+                                 const struct fc_member *members, struct fc_buf *hold, void *object)
 {
+    struct fc_span row;
     struct fc_unpack in;
-    *last = (struct fc_activity_last){.activity.key_hash = *key_hash};
-    fc_unpack_init(&in, row);
-    fc_fields_unpack(&in, last_members, last);
+    enum fc_err err = fc_kv_get(txn, FC_TABLE_LOCAL, fc_activity_key_span(&key), &row);
+    if (err != FC_OK)
+        return err;
+    fc_buf_clear(hold);
+    fc_buf_append(hold, row.data, row.len);
+    if (hold->failed)
+        return FC_E_NOMEM;
+    fc_unpack_init(&in, fc_buf_span(hold));
+    fc_fields_unpack(&in, members, object);
     return fc_unpack_end(&in) == FC_OK ? FC_OK : FC_E_CORRUPT;
 }
 
@@ -125,21 +139,15 @@ enum fc_err fc_activity_last(struct fc_txn *txn, const struct fc_hash *key_hash,
                              struct fc_buf *hold, struct fc_activity_last *last)
 {
     struct fc_activity_key key = fc_activity_key('k', fc_span(key_hash->b, sizeof key_hash->b));
-    struct fc_span row;
-    enum fc_err err = fc_kv_get(txn, FC_TABLE_LOCAL, fc_activity_key_span(&key), &row);
-    if (err != FC_OK)
-        return err;
-    fc_buf_clear(hold);
-    fc_buf_append(hold, row.data, row.len);
-    err = fc_buf_check(hold);
-    return err == FC_OK ? last_parse(key_hash, fc_buf_span(hold), last) : err;
+    *last = (struct fc_activity_last){.activity.key_hash = *key_hash};
+    return fc_activity_row_read(txn, key, last_members, hold, last);
 }
 
 static enum fc_err last_put(struct fc_activity_log *log, const struct fc_activity_last *last)
 {
     const struct fc_hash *key_hash = &last->activity.key_hash;
-    return put_members(log, fc_activity_key('k', fc_span(key_hash->b, sizeof key_hash->b)),
-                       last_members, last);
+    return fc_activity_row_write(
+        log, fc_activity_key('k', fc_span(key_hash->b, sizeof key_hash->b)), last_members, last);
 }
 
 /* -- reporting --------------------------------------------------------------------------------- */

@@ -47,15 +47,6 @@ static enum sight sight(const struct following *f, const struct fc_hash *partici
                                                 : WITHHELD;
 }
 
-static struct fc_activity_key awaited_key(const struct fc_hash *participant,
-                                          const struct fc_hash *key_hash)
-{
-    uint8_t both[64];
-    memcpy(both, participant->b, 32);
-    memcpy(both + 32, key_hash->b, 32);
-    return fc_activity_key('w', fc_span(both, sizeof both));
-}
-
 struct heir {
     struct following *f;
     struct fc_hash but; /* whose entry was removed */
@@ -114,7 +105,7 @@ static enum fc_err tell_shown(struct following *f, const struct fc_hash *partici
 static enum fc_err await(const struct following *f, const struct fc_hash *participant,
                          const struct fc_hash *key_hash)
 {
-    struct fc_activity_key key = awaited_key(participant, key_hash);
+    struct fc_activity_key key = fc_activity_pair_key('w', participant, key_hash);
     return fc_kv_put(txn(f), FC_TABLE_LOCAL, fc_activity_key_span(&key), fc_span("", 0));
 }
 
@@ -158,7 +149,7 @@ static enum fc_err look_at_part(struct following *f, const struct fc_hash *parti
     enum sight seen = sight(f, participant, part);
     if (seen != WITHHELD)
         return seen == COMING ? await(f, participant, &part->key_hash) : FC_OK;
-    struct fc_activity_key key = awaited_key(participant, &part->key_hash);
+    struct fc_activity_key key = fc_activity_pair_key('w', participant, &part->key_hash);
     struct fc_span logged;
     enum fc_err err = fc_kv_get(txn(f), FC_TABLE_LOCAL, fc_activity_key_span(&key), &logged);
     if (err == FC_OK ? logged.len > 0 : err != FC_E_MISSING)
@@ -552,7 +543,7 @@ static enum fc_err look_for_awaited(struct following *f)
 {
     struct fc_hash *at = f->place->awaited;
     for (uint32_t i = 0; i < AWAITED_MAX; i++) {
-        struct fc_activity_key after = awaited_key(&at[0], &at[1]), next;
+        struct fc_activity_key after = fc_activity_pair_key('w', &at[0], &at[1]), next;
         struct fc_entry entry;
         bool some;
         enum fc_err err = next_row(f, &after, &next, &some);
