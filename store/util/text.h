@@ -12,6 +12,16 @@ bool fc_text_valid(struct fc_span text, size_t len_min, size_t len_max);
 size_t fc_utf8_length(struct fc_span text);
 /* The length of the longest prefix of at most `bytes_max` bytes that splits no character. */
 size_t fc_utf8_fit(struct fc_span text, size_t bytes_max);
+/* Writes a code point as UTF-8, and returns its length of 1 to 4 bytes. */
+static inline size_t fc_utf8_put(uint8_t *out, uint32_t code)
+{
+    static const uint8_t leads[] = {0, 0, 0xc0, 0xe0, 0xf0};
+    unsigned len = 1 + (code >= 0x80) + (code >= 0x800) + (code >= 0x10000);
+    for (unsigned i = len; i-- > 1; code >>= 6)
+        out[i] = (uint8_t)(0x80 | (code & 0x3f));
+    out[0] = (uint8_t)(leads[len] | code);
+    return len;
+}
 /* Whether `text` begins with a control that changes the direction of writing: U+202A to U+202E, or
  * U+2066 to U+2069. Each takes three bytes. */
 static inline bool fc_utf8_begins_bidi_control(struct fc_span text)

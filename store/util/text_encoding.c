@@ -1,5 +1,7 @@
 #include "store/util/text_encoding.h"
 
+#include "store/util/text.h"
+
 enum { NEVER_UTF8 = 0xff };
 
 enum fc_encoding fc_encoding_of(struct fc_span head, size_t *mark)
@@ -43,21 +45,6 @@ static bool is_low(uint32_t unit)
     return unit >= 0xdc00 && unit < 0xe000;
 }
 
-static size_t put_point(uint32_t point, uint8_t out[4])
-{
-    if (point < 0x80) {
-        out[0] = (uint8_t)point;
-        return 1;
-    }
-    size_t size = point < 0x800 ? 2 : point < 0x10000 ? 3 : 4;
-    for (size_t i = size - 1; i > 0; i--) {
-        out[i] = (uint8_t)(0x80 | (point & 0x3f));
-        point >>= 6;
-    }
-    out[0] = (uint8_t)((0xf00u >> size & 0xf0) | point);
-    return size;
-}
-
 void fc_decode_utf16(enum fc_encoding encoding, struct fc_span bytes, struct fc_buf *out)
 {
     size_t at = 0;
@@ -76,7 +63,7 @@ void fc_decode_utf16(enum fc_encoding encoding, struct fc_span bytes, struct fc_
         if (is_high(unit) || is_low(unit))
             to[len++] = NEVER_UTF8;
         else
-            len += put_point(unit, to + len);
+            len += fc_utf8_put(to + len, unit);
     }
     if (at < bytes.len && bytes.data[at] != '\0' && bytes.data[at] != FC_CTRL_Z)
         to[len++] = NEVER_UTF8;

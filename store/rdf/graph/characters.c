@@ -1,5 +1,7 @@
 #include "store/rdf/graph/characters.h"
 
+#include "store/util/text.h"
+
 #define ADDRESS (FC_BYTE_IRI | FC_BYTE_PLAIN)
 #define NAME    (FC_BYTE_NAME | ADDRESS)
 const uint8_t fc_byte_class[256] = {['!'] = ADDRESS,
@@ -36,12 +38,8 @@ uint32_t fc_rdf_code(struct fc_span text, unsigned *len)
 
 void fc_rdf_put_code(struct fc_buf *out, uint32_t code)
 {
-    static const uint8_t lead[] = {0, 0, 0xc0, 0xe0, 0xf0};
-    uint8_t bytes[4] = {(uint8_t)code};
-    size_t len = code < 0x80 ? 1 : code < 0x800 ? 2 : code < 0x10000 ? 3 : 4;
-    for (size_t i = len; len > 1 && i-- > 0; code >>= 6)
-        bytes[i] = (uint8_t)(i > 0 ? 0x80 | (code & 0x3f) : lead[len] | code);
-    fc_buf_append(out, bytes, len);
+    uint8_t bytes[4];
+    fc_buf_append(out, bytes, fc_utf8_put(bytes, code));
 }
 
 bool fc_rdf_begins_name(uint32_t code)

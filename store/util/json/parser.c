@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "store/util/ascii.h"
+#include "store/util/text.h"
 
 static const uint32_t invalid = UINT32_MAX; /* in place of a code point */
 
@@ -65,16 +66,6 @@ static uint32_t read_code_point(struct fc_json_parser *parser, const uint8_t **a
     return parser->lenient || code == 0 ? code : invalid;
 }
 
-static uint8_t *put_utf8(uint8_t *out, uint32_t code)
-{
-    static const uint8_t leads[] = {0, 0, 0xc0, 0xe0, 0xf0};
-    unsigned len = 1 + (code >= 0x80) + (code >= 0x800) + (code >= 0x10000);
-    for (unsigned i = len; i-- > 1; code >>= 6)
-        out[i] = (uint8_t)(0x80 | (code & 0x3f));
-    out[0] = (uint8_t)(leads[len] | code);
-    return out + len;
-}
-
 /* The first pass validates the string and finds its end; the second decodes it. After an error,
  * `at` is at the end of the input only if all that is wrong is the missing closing quote. */
 bool fc_json_parser_unescape(struct fc_json_parser *parser, struct fc_span *text)
@@ -100,7 +91,7 @@ bool fc_json_parser_unescape(struct fc_json_parser *parser, struct fc_span *text
         uint32_t code = read_code_point(parser, &at, end);
         if (code == invalid)
             return fc_json_parser_fail(parser);
-        out = put_utf8(out, code);
+        out += fc_utf8_put(out, code);
     }
     text->len = (size_t)(out - text->data);
     parser->at++;
