@@ -7,7 +7,7 @@
 #include "store/rdf/graph/names.h"
 #include "store/util/append.h"
 #include "store/util/ascii.h"
-#include "store/util/os/page_out.h"
+#include "store/util/os/memory_budget.h"
 
 /* -- recognising ------------------------------------------------------------------------------- */
 

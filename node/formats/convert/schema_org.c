@@ -40,7 +40,8 @@ static const char *text_of(const struct fc_rdf *rdf, fc_rdf_id id)
 static const char *const namespaces[] = {"http://schema.org/", "https://schema.org/",
                                          "http://www.schema.org/", "https://www.schema.org/"};
 
-const char *fc_schema_org_name(const struct fc_rdf *rdf, fc_rdf_id id)
+/* The local name of a term in any spelling of schema.org's namespace; else NULL. */
+static const char *schema_name(const struct fc_rdf *rdf, fc_rdf_id id)
 {
     const struct fc_rdf_term term = fc_rdf_term(rdf, id);
     for (size_t i = 0; term.kind == FC_RDF_IRI && i < sizeof namespaces / sizeof *namespaces; i++)
@@ -51,8 +52,7 @@ const char *fc_schema_org_name(const struct fc_rdf *rdf, fc_rdf_id id)
 
 bool fc_schema_org_is_dataset(const struct fc_rdf *rdf, const struct fc_rdf_triple *triple)
 {
-    const char *name =
-        fc_rdf_is(rdf, triple->p, FC_RDF_TYPE) ? fc_schema_org_name(rdf, triple->o) : NULL;
+    const char *name = fc_rdf_is(rdf, triple->p, FC_RDF_TYPE) ? schema_name(rdf, triple->o) : NULL;
     return name && fc_vocabulary_class(&(struct fc_stmt_name){text_of(rdf, triple->o), name}) ==
                        FC_CLASS_DATASET;
 }
@@ -361,7 +361,7 @@ static bool is_listing(const struct fc_rdf *rdf, fc_rdf_id property)
 {
     static const char *const names[] = {"dataset", "itemListElement", "item", "mainEntity",
                                         "hasPart", "dataFeedElement", NULL};
-    return fc_is_one_of(fc_schema_org_name(rdf, property), names) ||
+    return fc_is_one_of(schema_name(rdf, property), names) ||
            fc_rdf_is(rdf, property, FC_DCAT "dataset");
 }
 
@@ -369,7 +369,7 @@ static void read_statements(struct converting *c)
 {
     const struct fc_rdf_triple *all = fc_rdf_all(c->rdf, &c->count);
     for (size_t i = 0; i < c->count; i++) {
-        const char *name = fc_schema_org_name(c->rdf, all[i].p);
+        const char *name = schema_name(c->rdf, all[i].p);
         struct fc_property_meaning meaning = {.property = FC_PROP_OTHER};
         if (name) {
             meaning =
@@ -402,7 +402,7 @@ static bool is_entry(const struct converting *c, fc_rdf_id node, struct run run)
 static void convert_listing(struct converting *c, struct statement *at)
 {
     const struct fc_rdf_triple triple = at->triple;
-    const char *name = fc_schema_org_name(c->rdf, triple.p);
+    const char *name = schema_name(c->rdf, triple.p);
     bool entry = c->marks[triple.o] & schema_dataset.bit;
     bool blank = fc_rdf_kind(c->rdf, triple.o) == FC_RDF_BLANK;
     if (name && strcmp(name, "dataset") == 0 && (entry || !blank)) {

@@ -8,8 +8,6 @@
 
 /* Call after the last page, before fc_catalogue_close. FC_E_BOUND, FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_schema_org_to_dcat(struct fc_catalogue *catalogue);
-/* The local name of a term in any spelling of schema.org's namespace; else NULL. */
-const char *fc_schema_org_name(const struct fc_rdf *rdf, fc_rdf_id id);
 /* Whether a statement makes its subject a schema.org dataset. */
 bool fc_schema_org_is_dataset(const struct fc_rdf *rdf, const struct fc_rdf_triple *triple);
 

@@ -209,7 +209,9 @@ static inline uint32_t languages_of(enum fc_concepts_part part, uint64_t hash)
     return 0;
 }
 
-uint64_t fc_known_word_ask(struct fc_span word)
+/* For many words: the table exceeds the CPU caches, so all slots are prefetched before the first is
+ * read. Returns the hash. */
+static uint64_t prefetch_word(struct fc_span word)
 {
     uint64_t hash = fc_concept_hash(word);
     __builtin_prefetch(
@@ -219,7 +221,7 @@ uint64_t fc_known_word_ask(struct fc_span word)
     return hash;
 }
 
-struct fc_known_word fc_known_word_take(uint64_t asked)
+static struct fc_known_word known_by_hash(uint64_t asked)
 {
     return (struct fc_known_word){languages_of(FC_CONCEPTS_FORMS, asked),
                                   languages_of(FC_CONCEPTS_SMALL, asked)};
@@ -227,7 +229,7 @@ struct fc_known_word fc_known_word_take(uint64_t asked)
 
 struct fc_known_word fc_known_word(struct fc_span word)
 {
-    return fc_known_word_take(fc_concept_hash(word));
+    return known_by_hash(fc_concept_hash(word));
 }
 
 uint32_t fc_small_word(struct fc_span word)
@@ -287,9 +289,9 @@ void fc_language_guess_add(struct fc_language_guess *guess, struct fc_span text)
     uint64_t asked[WORDS_READ_MAX];
     size_t words = 0;
     for (; guess->words < WORDS_READ_MAX && fc_word_next(&reader, &word); guess->words++)
-        asked[words++] = fc_known_word_ask(fc_span(word.text, word.len));
+        asked[words++] = prefetch_word(fc_span(word.text, word.len));
     for (size_t i = 0; i < words; i++) {
-        struct fc_known_word known = fc_known_word_take(asked[i]);
+        struct fc_known_word known = known_by_hash(asked[i]);
         fc_language_guess_count(guess, known.small | known.languages);
     }
 }

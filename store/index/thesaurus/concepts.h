@@ -72,10 +72,6 @@ struct fc_known_word {
 };
 struct fc_known_word fc_known_word(struct fc_span word);
 uint32_t fc_small_word(struct fc_span word); /* only the latter */
-/* The same in two steps, for many words: the table exceeds the CPU caches, so all slots are
- * prefetched before the first is read. */
-uint64_t fc_known_word_ask(struct fc_span word);
-struct fc_known_word fc_known_word_take(uint64_t asked);
 /* The same language sets for its prefixes of `from` to `to` bytes, by length. */
 void fc_known_beginnings(struct fc_span word, size_t from, size_t to, uint32_t languages[]);
 /* Fast filter: whether a text may name a country, theme, language or kind

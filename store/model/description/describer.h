@@ -156,9 +156,8 @@ struct fc_desc_values fc_desc_read_values(struct fc_describer *d, const struct f
 struct fc_desc_values fc_desc_licenses(struct fc_describer *d, const struct fc_desc_node *node);
 struct fc_desc_values fc_desc_formats(struct fc_describer *d, const struct fc_desc_node *node);
 
-/* dates.c. As ISO 8601; NULL if the text is not a date. */
-const char *fc_desc_date(struct fc_describer *d, const char *text);
-/* The earliest or the latest date of the preferred property. Warns of what is not a date. */
+/* dates.c. The earliest or the latest date of the preferred property. Warns of what is not a date.
+ */
 const char *fc_desc_read_date(struct fc_describer *d, const struct fc_desc_node *node,
                               enum fc_property property, bool latest);
 

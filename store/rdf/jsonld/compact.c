@@ -18,9 +18,6 @@ struct fc_ld_compact_under {
 static enum fc_err compact_item(struct fc_ld *ld, struct fc_ld_context *context,
                                 const struct fc_ld_compact_under *under, struct fc_ld_item *item,
                                 struct fc_ld_out **out);
-static enum fc_err compact_node(struct fc_ld *ld, struct fc_ld_context *context,
-                                const struct fc_ld_compact_under *under,
-                                const struct fc_ld_item *node, struct fc_ld_out **out);
 
 /* Value Compaction (API, 6.3), and the placement of values in containers and nests. */
 

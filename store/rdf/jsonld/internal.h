@@ -227,10 +227,6 @@ const struct fc_ld_term *fc_ld_term_find(struct fc_ld *ld, const struct fc_ld_co
 FC_MUST_USE enum fc_err fc_ld_expand_name(struct fc_ld *ld, struct fc_ld_context *context,
                                           struct fc_span name, uint32_t hash, struct fc_ld_iri *iri,
                                           bool *relative);
-/* The general case of the next function. */
-FC_MUST_USE enum fc_err fc_ld_expand_new_key(struct fc_ld *ld, struct fc_ld_context *context,
-                                             struct fc_span name, uint32_t hash,
-                                             struct fc_ld_word **word);
 /* The word for a member's key, with its expansion. */
 FC_MUST_USE enum fc_err fc_ld_expand_key(struct fc_ld *ld, struct fc_ld_context *context,
                                          struct fc_span name, uint32_t hash,

@@ -101,8 +101,9 @@ enum fc_err fc_ld_expand_name(struct fc_ld *ld, struct fc_ld_context *context, s
     return err;
 }
 
-enum fc_err fc_ld_expand_new_key(struct fc_ld *ld, struct fc_ld_context *context,
-                                 struct fc_span name, uint32_t hash, struct fc_ld_word **out)
+/* The general case of fc_ld_expand_key. */
+static enum fc_err expand_new_key(struct fc_ld *ld, struct fc_ld_context *context,
+                                  struct fc_span name, uint32_t hash, struct fc_ld_word **out)
 {
     enum fc_err err = fc_ld_word(ld, context, name, hash, out);
     struct fc_ld_word *word = *out;
@@ -187,5 +188,5 @@ enum fc_err fc_ld_expand_key(struct fc_ld *ld, struct fc_ld_context *context, st
         if ((*word)->expanded && fc_span_eq((*word)->name, name))
             return fc_ld_spend(ld, steps);
     }
-    return fc_ld_expand_new_key(ld, context, name, hash, word);
+    return expand_new_key(ld, context, name, hash, word);
 }

@@ -144,3 +144,14 @@ void fc_resident_budget_stop(void)
         close(statm);
     statm = -1;
 }
+
+void fc_page_out(const uint8_t **from, const uint8_t *to)
+{
+    enum { STEP_BYTES = 8 * 1024 * 1024 };
+    if (to - *from < STEP_BYTES)
+        return;
+    const uintptr_t page = (uintptr_t)sysconf(_SC_PAGESIZE);
+    const uintptr_t first = ((uintptr_t)*from + page - 1) / page * page;
+    (void)madvise((void *)first, ((uintptr_t)to - first) / page * page, MADV_PAGEOUT);
+    *from = to;
+}

@@ -6,6 +6,7 @@
 
 #include <stdbool.h>
 #include <stddef.h>
+#include <stdint.h>
 
 /* Registers a MAP_SHARED mapping of a file; any other memory would lose its content. Any thread. */
 void fc_resident_add(void *mapping, size_t bytes);
@@ -21,5 +22,10 @@ bool fc_resident_is_tight(void);
 /* Call for each item in loops that jump around in mappings: they can add pages faster than that
  * thread is scheduled. Cheap; does nothing without a budget. Any thread. */
 void fc_resident_step(void);
+
+/* For large inputs that are read once, with or without a budget: lets the bytes from `*from` up to
+ * `to` leave the resident set once they are several megabytes, and then moves `*from`. Their
+ * content stays readable. */
+void fc_page_out(const uint8_t **from, const uint8_t *to);
 
 #endif
