@@ -57,6 +57,14 @@ enum fc_query_field fc_facet_field(enum fc_facet facet)
     return facets[facet];
 }
 
+enum fc_facet fc_field_facet(enum fc_query_field field)
+{
+    unsigned facet = 0;
+    while (facet < FC_FACETS && facets[facet] != field)
+        facet++;
+    return (enum fc_facet)facet;
+}
+
 static uint8_t plain(uint8_t c)
 {
     if (c == '_' || c == ' ')

@@ -91,8 +91,9 @@ enum fc_query_sort {
 bool fc_query_sort_find(struct fc_span name, enum fc_query_sort *sort); /* false: no such order */
 
 const char *fc_facet_name(enum fc_facet facet);
-enum fc_query_field fc_facet_field(
-    enum fc_facet facet); /* the field that filters by it, with EQUAL */
+/* The field that filters by a facet, with EQUAL, and the reverse; FC_FACETS: the field has none. */
+enum fc_query_field fc_facet_field(enum fc_facet facet);
+enum fc_facet fc_field_facet(enum fc_query_field field);
 
 /* Caller-allocated; nothing to free. */
 struct fc_query {

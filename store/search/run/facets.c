@@ -72,18 +72,14 @@ static enum fc_err count_code(struct columns *columns, unsigned facet, uint32_t 
 
 static enum fc_err turn_to(struct columns *columns, uint32_t doc)
 {
-    struct fc_span found;
     if (columns->ahead.len > 0 && columns->page == doc / FC_FACET_COLUMNS_DOCS)
         return FC_OK;
     struct fc_index_key key = fc_facet_columns_key(doc);
-    enum fc_err err =
-        fc_kv_seek(columns->run->cursor, fc_index_span(&key), &found, &columns->ahead);
+    enum fc_err err = fc_run_get(columns->run, &key, &columns->ahead);
     if (err != FC_OK)
         return err == FC_E_MISSING ? FC_E_CORRUPT : err;
     columns->page = doc / FC_FACET_COLUMNS_DOCS;
-    return fc_span_eq(found, fc_index_span(&key)) && fc_facet_columns_valid(columns->ahead)
-               ? FC_OK
-               : FC_E_CORRUPT;
+    return fc_facet_columns_valid(columns->ahead) ? FC_OK : FC_E_CORRUPT;
 }
 
 static enum fc_err count_doc(struct columns *columns, const uint8_t *doc, const unsigned *facets,
@@ -284,9 +280,8 @@ static enum fc_err count_documents(struct columns *columns, const struct fc_docs
 
 /* -- values in bitmaps ------------------------------------------------------------------------- */
 
-/* A text that does not outlast the next row. */
-static enum fc_err tally_key(struct fc_search_run *run, struct fc_tally *tally, struct fc_span text,
-                             uint64_t count)
+enum fc_err fc_run_tally(struct fc_search_run *run, struct fc_tally *tally, struct fc_span text,
+                         uint64_t count)
 {
     uint32_t before = tally->count;
     enum fc_err err = fc_tally_text(tally, text, count);
@@ -306,7 +301,7 @@ static enum fc_err count_chunk(struct fc_search_run *run, enum fc_facet facet, u
         struct fc_span text = fc_span(scan.key.data + from.len, scan.key.len - from.len);
         scan.err = fc_docs_common(bits, scan.value, &count);
         if (scan.err == FC_OK)
-            scan.err = tally_key(run, tally, text, count);
+            scan.err = fc_run_tally(run, tally, text, count);
     }
     return fc_kv_scan_end(&scan);
 }

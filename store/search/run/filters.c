@@ -260,13 +260,12 @@ enum fc_err fc_run_filter(struct fc_search_run *run, const struct fc_query_term 
 {
     struct fc_span value = fc_run_value(run, term);
     struct fc_price_range range;
-    unsigned facet = 0;
-    while (facet < FC_FACETS && fc_facet_field((enum fc_facet)facet) != term->field)
-        facet++;
-    if (facet == FC_FACETS || (facet == FC_FACET_PRICE && fc_range_price_read(value, &range)))
+    enum fc_facet facet = fc_field_facet(term->field);
+    if ((unsigned)facet == FC_FACETS ||
+        (facet == FC_FACET_PRICE && fc_range_price_read(value, &range)))
         return narrowed_docs(run, term, docs);
     bool words =
         (facet == FC_FACET_PLACE || facet == FC_FACET_HOSTING) && term->match == FC_QUERY_WORD;
-    enum fc_err err = fc_run_filter_value(run, (enum fc_facet)facet, value, docs);
+    enum fc_err err = fc_run_filter_value(run, facet, value, docs);
     return err == FC_OK && words ? narrowed_docs(run, term, docs) : err;
 }

@@ -3,6 +3,7 @@
 #define FC_STORE_SEARCH_RUN_PRIV_H
 
 #include "store/search/parse/fields.h"
+#include "store/search/read/facet_tally.h"
 #include "store/search/read/joint_search.h"
 #include "store/search/read/search_run.h"
 #include "store/search/run/query.h"
@@ -22,6 +23,9 @@ FC_MUST_USE enum fc_err fc_run_word(struct fc_search_run *run, enum fc_query_mat
 /* The same of those that a name which was typed puts them under: a country, a theme. */
 FC_MUST_USE enum fc_err fc_run_named(struct fc_search_run *run, struct fc_span typed,
                                      uint16_t concept, struct fc_unit *unit);
+/* As fc_tally_text, for a text that does not outlast the next row. */
+FC_MUST_USE enum fc_err fc_run_tally(struct fc_search_run *run, struct fc_tally *tally,
+                                     struct fc_span text, uint64_t count);
 /* Documents with a value of a field that is a facet. */
 FC_MUST_USE enum fc_err fc_run_facet(struct fc_search_run *run, enum fc_query_field field,
                                      struct fc_span value, struct fc_docs *docs);

@@ -99,20 +99,12 @@ static enum fc_err clause_docs(struct fc_search_run *run, const struct fc_query_
     return err == FC_OK && !*docs ? FC_E_NOMEM : err;
 }
 
-static enum fc_facet facet_of(const struct fc_search_run *run, const struct fc_query_clause *clause)
-{
-    unsigned facet = 0;
-    enum fc_query_field field = run->query->terms[clause->first].field;
-    while (facet < FC_FACETS - 1 && fc_facet_field((enum fc_facet)facet) != field)
-        facet++;
-    return (enum fc_facet)facet;
-}
-
 /* What was chosen from a facet's values narrows down all but the counts of that facet. */
 static enum fc_err apply_choice(struct fc_search_run *run, const struct fc_query_clause *clause)
 {
     struct fc_unit unit = {0};
-    struct fc_docs **chosen = &run->chosen[facet_of(run, clause)], *docs = NULL;
+    enum fc_facet facet = fc_field_facet(run->query->terms[clause->first].field);
+    struct fc_docs **chosen = &run->chosen[facet], *docs = NULL;
     enum fc_err err = clause_docs(run, clause, &unit, &docs);
     if (err == FC_OK && !run->open && !(run->open = fc_docs_copy(run->found)))
         err = FC_E_NOMEM;
@@ -200,10 +192,8 @@ static enum fc_err find(struct fc_search_run *run, const struct fc_docs *within)
 /* Values of one facet, and not negated. */
 static bool is_choice(const struct fc_query *query, const struct fc_query_clause *clause)
 {
-    bool good = false;
     enum fc_query_field field = query->terms[clause->first].field;
-    for (unsigned facet = 0; facet < FC_FACETS; facet++)
-        good = good || fc_facet_field((enum fc_facet)facet) == field;
+    bool good = (unsigned)fc_field_facet(field) < FC_FACETS;
     for (uint16_t i = 0; i < clause->count; i++) {
         const struct fc_query_term *term = &query->terms[clause->first + i];
         good = good && term->field == field &&

@@ -2,7 +2,7 @@
 
 #include "store/index/analyser/filter_values.h"
 #include "store/search/read/facet_tally.h"
-#include "store/search/read/search_run.h"
+#include "store/search/run/priv.h"
 
 struct term {
     uint8_t tag;
@@ -49,16 +49,6 @@ struct counting {
     struct fc_tally tally;
 };
 
-static enum fc_err add_count(struct counting *counting, struct fc_span text, uint64_t count)
-{
-    struct fc_tally *tally = &counting->tally;
-    uint32_t before = tally->count;
-    enum fc_err err = count > 0 ? fc_tally_text(tally, text, count) : FC_OK;
-    if (err == FC_OK && tally->count > before)
-        tally->list[before].text = fc_run_keep(counting->run, text);
-    return err == FC_OK ? counting->run->err : err;
-}
-
 static enum fc_err count_feed(void *ctx, const struct fc_replica_row *row)
 {
     struct counting *counting = ctx;
@@ -66,8 +56,9 @@ static enum fc_err count_feed(void *ctx, const struct fc_replica_row *row)
     enum fc_err err =
         own ? fc_run_generation(counting->run, row->feed.generation, own) : FC_E_NOMEM;
     if (err == FC_OK)
-        err = add_count(counting, fc_span(row->feed.participant.b, sizeof row->feed.participant),
-                        fc_docs_count_and(own, counting->docs));
+        err = fc_run_tally(counting->run, &counting->tally,
+                           fc_span(row->feed.participant.b, sizeof row->feed.participant),
+                           fc_docs_count_and(own, counting->docs));
     fc_docs_destroy(own);
     return err;
 }
@@ -83,8 +74,9 @@ static enum fc_err count_chunk(struct counting *counting, const struct term *ter
     while (fc_kv_scan_next(&scan)) {
         scan.err = fc_docs_common(&bits, scan.value, &count);
         if (scan.err == FC_OK)
-            scan.err = add_count(counting,
-                                 fc_span(scan.key.data + from.len, scan.key.len - from.len), count);
+            scan.err =
+                fc_run_tally(counting->run, &counting->tally,
+                             fc_span(scan.key.data + from.len, scan.key.len - from.len), count);
     }
     return fc_kv_scan_end(&scan);
 }
@@ -104,8 +96,8 @@ static enum fc_err count_values(struct counting *counting, unsigned facet)
             continue;
         while (err == FC_OK && fc_terms_next(&items, &tag, &bytes))
             if (tag == term.tag && fc_span_begins(bytes, fc_span(term.item.bytes, term.skip)))
-                err =
-                    add_count(counting, fc_span(bytes.data + term.skip, bytes.len - term.skip), 1);
+                err = fc_run_tally(counting->run, &counting->tally,
+                                   fc_span(bytes.data + term.skip, bytes.len - term.skip), 1);
     }
     return err;
 }

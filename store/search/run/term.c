@@ -141,11 +141,8 @@ static enum fc_err facet_value_docs(struct fc_search_run *run, const void *ctx,
 enum fc_err fc_run_facet(struct fc_search_run *run, enum fc_query_field field, struct fc_span value,
                          struct fc_docs *docs)
 {
-    unsigned facet = 0;
-    while (facet < FC_FACETS - 1 && fc_facet_field((enum fc_facet)facet) != field)
-        facet++;
-    return fc_run_gather(run, facet_value_docs, &(struct facet_value){(enum fc_facet)facet, value},
-                         docs);
+    const struct facet_value wanted = {fc_field_facet(field), value};
+    return fc_run_gather(run, facet_value_docs, &wanted, docs);
 }
 
 static enum fc_err restricted_docs(const struct fc_search_run *run, struct fc_span value,
