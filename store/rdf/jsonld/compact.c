@@ -38,13 +38,11 @@ static struct fc_ld_compact_under ld_under(struct fc_ld *ld, const struct fc_ld_
 
 /* -- values ------------------------------------------------------------------------------------ */
 
-/* Adds a member for a keyword. */
-static enum fc_err ld_put_text(struct fc_ld *ld, struct fc_ld_context *context,
-                               struct fc_ld_out *to, enum fc_ld_keyword keyword,
-                               struct fc_span text)
+/* Adds a member for a keyword. `value` NULL: it could not be allocated. */
+static enum fc_err ld_put(struct fc_ld *ld, struct fc_ld_context *context, struct fc_ld_out *to,
+                          enum fc_ld_keyword keyword, struct fc_ld_out *value)
 {
     struct fc_span alias;
-    struct fc_ld_out *value = fc_ld_out_text(ld, text);
     enum fc_err err = value ? fc_ld_alias(ld, context, keyword, &alias) : fc_ld_no_memory(ld);
     if (err == FC_OK)
         fc_ld_out_set(to, alias, value);
@@ -89,7 +87,7 @@ static enum fc_err ld_brief_value(struct fc_ld *ld, struct fc_ld_context *contex
                                   const struct fc_ld_item *item, struct fc_ld_out **out)
 {
     struct fc_ld_out *value = fc_ld_out_new(ld, FC_LD_OUT_VIEW), *object;
-    struct fc_span alias, type;
+    struct fc_span type;
     enum fc_err err = FC_OK;
     if (!value)
         return fc_ld_no_memory(ld);
@@ -103,20 +101,16 @@ static enum fc_err ld_brief_value(struct fc_ld *ld, struct fc_ld_context *contex
     if (item->type.data) {
         err = fc_ld_shorten(ld, context, item->type, NULL, FC_LD_AS_WORD, &type);
         if (err == FC_OK)
-            err = ld_put_text(ld, context, object, FC_LD_AT_TYPE, type);
+            err = ld_put(ld, context, object, FC_LD_AT_TYPE, fc_ld_out_text(ld, type));
     }
     if (err == FC_OK && item->language.data)
-        err = ld_put_text(ld, context, object, FC_LD_AT_LANGUAGE, item->language);
+        err = ld_put(ld, context, object, FC_LD_AT_LANGUAGE, fc_ld_out_text(ld, item->language));
     if (err == FC_OK && item->direction)
-        err = ld_put_text(ld, context, object, FC_LD_AT_DIRECTION,
-                          fc_span_str(item->direction == FC_LD_LTR ? "ltr" : "rtl"));
+        err = ld_put(ld, context, object, FC_LD_AT_DIRECTION,
+                     fc_ld_out_text(ld, fc_span_str(item->direction == FC_LD_LTR ? "ltr" : "rtl")));
     if (err == FC_OK && item->index.data && !(ld_container(under) & BIT(INDEX)))
-        err = ld_put_text(ld, context, object, FC_LD_AT_INDEX, item->index);
-    if (err == FC_OK)
-        err = fc_ld_alias(ld, context, FC_LD_AT_VALUE, &alias);
-    if (err == FC_OK)
-        fc_ld_out_set(object, alias, value);
-    return err;
+        err = ld_put(ld, context, object, FC_LD_AT_INDEX, fc_ld_out_text(ld, item->index));
+    return err == FC_OK ? ld_put(ld, context, object, FC_LD_AT_VALUE, value) : err;
 }
 
 /* A node reference as a string, if the term coerces strings to ids; else `*out` is NULL. */
@@ -139,8 +133,6 @@ static enum fc_err ld_brief_reference(struct fc_ld *ld, struct fc_ld_context *co
 
 /* -- places
  * ---------------------------------------------------------------------------------------- */
-
-/* Removes and returns the first value of a member; `*key` is NULL if there is none. */
 
 /* Removes and returns the first value of a member; `*key` is NULL if there is none. */
 static void ld_take_first(struct fc_ld_out *object, struct fc_span name, struct fc_span *key)
@@ -188,17 +180,12 @@ static enum fc_err ld_add_to_map(struct fc_ld *ld, struct fc_ld_context *context
 static enum fc_err ld_wrap(struct fc_ld *ld, struct fc_ld_context *context,
                            enum fc_ld_keyword keyword, struct fc_ld_out **value)
 {
-    struct fc_span alias;
-    struct fc_ld_out *object = fc_ld_out_new(ld, FC_LD_OUT_OBJECT);
-    enum fc_err err = object ? fc_ld_alias(ld, context, keyword, &alias) : fc_ld_no_memory(ld);
-    if (err == FC_OK)
-        fc_ld_out_set(object, alias, *value);
-    *value = object;
-    return err;
+    struct fc_ld_out *inner = *value;
+    *value = fc_ld_out_new(ld, FC_LD_OUT_OBJECT);
+    return *value ? ld_put(ld, context, *value, keyword, inner) : fc_ld_no_memory(ld);
 }
 
-/* The object that receives a term's values: the node itself or its @nest object. The object that
- * receives a term's values: the node itself or its @nest object. */
+/* The object that receives a term's values: the node itself or its @nest object. */
 static enum fc_err ld_nest(struct fc_ld *ld, struct fc_ld_context *context, struct fc_ld_out *node,
                            const struct fc_ld_compact_under *under, struct fc_ld_out **to)
 {
@@ -296,7 +283,7 @@ static enum fc_err add_list(struct fc_ld *ld, struct fc_ld_context *context, str
     }
     err = ld_wrap(ld, context, FC_LD_AT_LIST, &value);
     if (err == FC_OK && list->index.data)
-        err = ld_put_text(ld, context, value, FC_LD_AT_INDEX, list->index);
+        err = ld_put(ld, context, value, FC_LD_AT_INDEX, fc_ld_out_text(ld, list->index));
     return err == FC_OK ? fc_ld_out_add(ld, to, under->name, value, ld_container(under) & BIT(SET))
                         : err;
 }
@@ -328,10 +315,10 @@ static enum fc_err add_graph(struct fc_ld *ld, struct fc_ld_context *context, st
     if (err == FC_OK && id.data) {
         err = fc_ld_shorten(ld, context, id, NULL, 0, &key);
         if (err == FC_OK)
-            err = ld_put_text(ld, context, value, FC_LD_AT_ID, key);
+            err = ld_put(ld, context, value, FC_LD_AT_ID, fc_ld_out_text(ld, key));
     }
     if (err == FC_OK && graph->index.data)
-        err = ld_put_text(ld, context, value, FC_LD_AT_INDEX, graph->index);
+        err = ld_put(ld, context, value, FC_LD_AT_INDEX, fc_ld_out_text(ld, graph->index));
     return err == FC_OK ? fc_ld_out_add(ld, to, under->name, value, set) : err;
 }
 
@@ -395,7 +382,6 @@ static enum fc_err add_reverse(struct fc_ld *ld, struct fc_ld_context *context,
 {
     struct fc_ld_out *rest = fc_ld_out_new(ld, FC_LD_OUT_OBJECT);
     struct fc_ld_out *all = fc_ld_out_new(ld, FC_LD_OUT_OBJECT);
-    struct fc_span alias;
     if (!rest || !all)
         return fc_ld_no_memory(ld);
     enum fc_err err = add_properties(ld, context, all, FC_LD_FOR_REVERSE, reverse);
@@ -410,10 +396,7 @@ static enum fc_err add_reverse(struct fc_ld *ld, struct fc_ld_context *context,
     }
     if (err != FC_OK || rest->count == 0)
         return err;
-    err = fc_ld_alias(ld, context, FC_LD_AT_REVERSE, &alias);
-    if (err == FC_OK)
-        fc_ld_out_set(node, alias, rest);
-    return err;
+    return ld_put(ld, context, node, FC_LD_AT_REVERSE, rest);
 }
 
 /* -- nodes ------------------------------------------------------------------------------------- */
@@ -470,10 +453,10 @@ static enum fc_err compact_node(struct fc_ld *ld, struct fc_ld_context *context,
     if (err == FC_OK && node->id.data && node->has_id) {
         err = fc_ld_shorten(ld, context, node->id, NULL, 0, &id);
         if (err == FC_OK)
-            err = ld_put_text(ld, context, object, FC_LD_AT_ID, id);
+            err = ld_put(ld, context, object, FC_LD_AT_ID, fc_ld_out_text(ld, id));
     }
     if (err == FC_OK && node->index.data && !(ld_container(under) & BIT(INDEX)))
-        err = ld_put_text(ld, context, object, FC_LD_AT_INDEX, node->index);
+        err = ld_put(ld, context, object, FC_LD_AT_INDEX, fc_ld_out_text(ld, node->index));
     if (err == FC_OK)
         err = add_properties(ld, context, object, 0, &node->properties);
     if (err == FC_OK && node->reverse)

@@ -34,6 +34,16 @@ static enum fc_err derive(struct fc_ld *ld, struct fc_ld_context *from, struct f
     return fc_ld_spend(ld, 4);
 }
 
+/* A reference resolved against `base`, in the current arena. */
+static enum fc_err resolve(struct fc_ld *ld, struct fc_span base, struct fc_span text,
+                           struct fc_span *out)
+{
+    fc_buf_clear(&ld->buf);
+    fc_iri_resolve(base, text, &ld->buf);
+    enum fc_err err = fc_buf_check(&ld->buf);
+    return err == FC_OK ? fc_ld_join(ld, fc_buf_span(&ld->buf), fc_span("", 0), out) : err;
+}
+
 /* -- remote contexts --------------------------------------------------------------------------- */
 
 /* The shared context that `active` equals, if any. Applying a remote context to it gives a result
@@ -123,11 +133,7 @@ static enum fc_err apply_remote(struct fc_ld *ld, struct fc_ld_context *active,
     if (nowhere)
         return fc_ld_refuse(ld, FC_LD_LOADING_DOCUMENT, local->text, local->at,
                             "the context URL is relative: specify --base");
-    fc_buf_clear(&ld->buf);
-    fc_iri_resolve(taking->base_url, local->text, &ld->buf);
-    enum fc_err err = fc_buf_check(&ld->buf);
-    if (err == FC_OK)
-        err = fc_ld_join(ld, fc_buf_span(&ld->buf), fc_span("", 0), &here.address);
+    enum fc_err err = resolve(ld, taking->base_url, local->text, &here.address);
     *result = active;
     for (const struct remote *r = taking->remote; r && err == FC_OK; r = r->before) {
         bool again = fc_span_eq(r->address, here.address);
@@ -193,12 +199,8 @@ static enum fc_err import(struct fc_ld *ld, struct fc_ld_context *context,
     struct fc_ld_document *document;
     if (at->kind != FC_JSON_TEXT)
         return fc_ld_odd(ld, FC_LD_IMPORT_VALUE, at->name, at->at, "not a URL: ignored");
-    fc_buf_clear(&ld->buf);
-    fc_iri_resolve(taking->base_url, at->text, &ld->buf);
     struct fc_span address;
-    enum fc_err err = fc_buf_check(&ld->buf);
-    if (err == FC_OK)
-        err = fc_ld_join(ld, fc_buf_span(&ld->buf), fc_span("", 0), &address);
+    enum fc_err err = resolve(ld, taking->base_url, at->text, &address);
     if (err == FC_OK)
         err = fc_ld_load(ld, address, at, &document);
     if (err != FC_OK || document->missing)
@@ -263,11 +265,7 @@ static enum fc_err set_base(struct fc_ld *ld, struct fc_ld_context *context,
         return fc_ld_odd(ld, FC_LD_BASE_IRI, base->name, base->at,
                          text ? "relative, and there is no base IRI: ignored"
                               : "expected an IRI or null: ignored");
-    fc_buf_clear(&ld->buf);
-    fc_iri_resolve(context->base, base->text, &ld->buf);
-    enum fc_err err = fc_buf_check(&ld->buf);
-    return err == FC_OK ? fc_ld_join(ld, fc_buf_span(&ld->buf), fc_span("", 0), &context->base)
-                        : err;
+    return resolve(ld, context->base, base->text, &context->base);
 }
 
 static enum fc_err set_vocab(struct fc_ld *ld, struct fc_ld_context *context,
