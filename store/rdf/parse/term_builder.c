@@ -223,6 +223,13 @@ enum fc_err fc_rdf_take_blank(struct fc_rdf_reader *reader, struct fc_span label
     return err;
 }
 
+enum fc_err fc_rdf_take_unlabelled(struct fc_rdf_reader *reader, fc_rdf_id *id)
+{
+    char label[16];
+    fc_rdf_format(label, sizeof label, ":%u", reader->unlabelled++);
+    return fc_rdf_take_blank(reader, fc_span_str(label), id);
+}
+
 /* Repairs a language tag; the most common mistake is "de_DE". */
 static enum fc_err mend_language(struct fc_rdf_reader *reader, struct fc_span given,
                                  struct fc_buf *language)

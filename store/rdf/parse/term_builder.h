@@ -18,6 +18,7 @@ struct fc_rdf_reader {
     uint32_t document;            /* keeps the blank nodes of different documents apart */
     fc_rdf_id graph;              /* the target graph; FC_RDF_NONE: the default graph */
     bool nameless;                /* some relative IRIs became blank nodes */
+    uint32_t unlabelled;          /* counts the blank nodes without a label */
     void *ctx;
     /* The line of a value that was just read; 0: unknown. */
     unsigned (*line_of)(void *ctx, struct fc_span text);
@@ -55,6 +56,8 @@ FC_MUST_USE enum fc_err fc_rdf_take_nameless(struct fc_rdf_reader *reader, struc
                                              fc_rdf_id *id);
 FC_MUST_USE enum fc_err fc_rdf_take_blank(struct fc_rdf_reader *reader, struct fc_span label,
                                           fc_rdf_id *id);
+/* A new blank node without a label; a document's own labels have no colon. */
+FC_MUST_USE enum fc_err fc_rdf_take_unlabelled(struct fc_rdf_reader *reader, fc_rdf_id *id);
 /* An invalid datatype or language is dropped, and the string is kept. */
 FC_MUST_USE enum fc_err fc_rdf_take_literal(struct fc_rdf_reader *reader, struct fc_span text,
                                             struct fc_span datatype, struct fc_span language,

@@ -33,7 +33,7 @@ static enum fc_err read_nested(struct fc_turtle *r, fc_rdf_id *id, bool *empty)
     enum fc_err err = deeper(r);
     r->text.at++;
     if (err == FC_OK)
-        err = fc_turtle_nameless(r, id);
+        err = fc_rdf_take_unlabelled(r->reader, id);
     if (err == FC_OK)
         fc_rdf_take_start(r->reader, *id, line);
     *empty = fc_turtle_next(&r->text) == ']';
@@ -54,7 +54,7 @@ static enum fc_err read_list(struct fc_turtle *r, fc_rdf_id *id)
     *id = r->nil;
     while (err == FC_OK && !fc_turtle_take(&r->text, ')')) {
         r->reader->line = next_line(r);
-        err = fc_turtle_nameless(r, &next);
+        err = fc_rdf_take_unlabelled(r->reader, &next);
         if (err == FC_OK && cell == FC_RDF_NONE)
             *id = next;
         else if (err == FC_OK)

@@ -9,13 +9,6 @@
 
 /* Positions. */
 
-void fc_turtle_start(struct fc_turtle_text *text, struct fc_span bytes)
-{
-    text->begin = text->at = text->word = text->counted = bytes.data;
-    text->end = bytes.len > 0 ? bytes.data + bytes.len : bytes.data;
-    text->line = 1;
-}
-
 unsigned fc_turtle_line(struct fc_turtle_text *text, const uint8_t *at)
 {
     for (; text->counted < at; text->counted++)

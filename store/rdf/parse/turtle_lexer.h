@@ -14,7 +14,6 @@ struct fc_turtle_text {
     const uint8_t *counted; /* lines up to here */
     unsigned line;
 };
-void fc_turtle_start(struct fc_turtle_text *text, struct fc_span bytes);
 unsigned fc_turtle_line(struct fc_turtle_text *text, const uint8_t *at); /* 1-based */
 /* Returns FC_E_FORMAT and reports the position `at`. */
 enum fc_err fc_turtle_fault(struct fc_turtle_text *text, const uint8_t *at, const char *what);

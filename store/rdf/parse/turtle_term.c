@@ -218,14 +218,6 @@ enum fc_err fc_turtle_label(struct fc_turtle *r, fc_rdf_id *id)
     return err == FC_OK ? fc_rdf_take_blank(r->reader, label, id) : err;
 }
 
-/* An unlabelled blank node; the document's own labels have no colon. */
-enum fc_err fc_turtle_nameless(struct fc_turtle *r, fc_rdf_id *id)
-{
-    char label[16];
-    fc_rdf_format(label, sizeof label, ":%u", r->nameless++);
-    return fc_rdf_take_blank(r->reader, fc_span_str(label), id);
-}
-
 static enum fc_err read_datatype(struct fc_turtle *r, struct fc_span *iri)
 {
     bool known;
@@ -298,8 +290,9 @@ enum fc_err fc_turtle_create(struct fc_turtle *r, struct fc_rdf_reader *reader,
                              enum fc_rdf_syntax syntax, struct fc_span bytes)
 {
     *r = (struct fc_turtle){.reader = reader, .syntax = syntax};
-    r->text = (struct fc_turtle_text){.strict = !reader->odds, .fault = reader->fault};
-    fc_turtle_start(&r->text, bytes);
+    r->text = (struct fc_turtle_text){.strict = !reader->odds, .fault = reader->fault, .line = 1};
+    r->text.begin = r->text.at = r->text.word = r->text.counted = bytes.data;
+    r->text.end = bytes.len > 0 ? bytes.data + bytes.len : bytes.data;
     reader->ctx = r;
     reader->line_of = line_of;
     if (is_long(r))

@@ -23,7 +23,6 @@ struct fc_turtle {
     struct fc_buf word, string, full; /* scratch buffers */
     fc_rdf_id property;               /* whose value is being read */
     fc_rdf_id type, first, rest, nil; /* RDF terms that have abbreviations */
-    uint32_t nameless;
     unsigned depth;
     bool any;    /* statements since the prefixes */
     bool braced; /* inside the { } of a graph */
@@ -45,7 +44,5 @@ FC_MUST_USE enum fc_err fc_turtle_label(struct fc_turtle *r, fc_rdf_id *id);
 FC_MUST_USE enum fc_err fc_turtle_literal(struct fc_turtle *r, fc_rdf_id *id);
 /* A number, true or false; an IRI when it is none of them. */
 FC_MUST_USE enum fc_err fc_turtle_plain(struct fc_turtle *r, fc_rdf_id *id);
-/* A new blank node. */
-FC_MUST_USE enum fc_err fc_turtle_nameless(struct fc_turtle *r, fc_rdf_id *id);
 
 #endif

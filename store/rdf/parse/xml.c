@@ -44,15 +44,20 @@ static unsigned line_now(const struct reading *r)
     return r->lines_before + (unsigned)XML_GetCurrentLineNumber64(r->parser);
 }
 
+static struct fc_span tag_now(const struct reading *r)
+{
+    int64_t at = XML_GetCurrentByteIndex64(r->parser);
+    int len = (int)XML_GetCurrentByteCount64(r->parser);
+    bool is = at >= 0 && len >= 0 && (size_t)at + (size_t)len <= r->bytes.len;
+    return is ? fc_span(r->bytes.data + at, (size_t)len) : fc_span(NULL, 0);
+}
+
 static void on_start(void *ctx, const char *name, const char **attributes)
 {
     struct reading *r = ctx;
-    int64_t at = XML_GetCurrentByteIndex64(r->parser);
-    int len = (int)XML_GetCurrentByteCount64(r->parser);
     if (r->err != FC_OK)
         return;
-    if (at >= 0 && len > 0 && (size_t)at + (size_t)len <= r->bytes.len)
-        r->tag = fc_span(r->bytes.data + at, (size_t)len);
+    r->tag = tag_now(r);
     stop(r, fc_xml_grammar_start(r->grammar, line_now(r), name, attributes));
     r->tag = fc_span(NULL, 0);
 }
@@ -274,14 +279,6 @@ enum fc_err fc_rdf_read_xml(struct fc_rdf_reader *reader, struct fc_span bytes)
 }
 
 /* Any XML. */
-
-static struct fc_span tag_now(const struct reading *r)
-{
-    int64_t at = XML_GetCurrentByteIndex64(r->parser);
-    int len = (int)XML_GetCurrentByteCount64(r->parser);
-    bool is = at >= 0 && len >= 0 && (size_t)at + (size_t)len <= r->bytes.len;
-    return is ? fc_span(r->bytes.data + at, (size_t)len) : fc_span(NULL, 0);
-}
 
 static void give_start(void *ctx, const char *name, const char **attributes)
 {

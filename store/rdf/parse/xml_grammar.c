@@ -45,7 +45,6 @@ struct fc_xml_grammar {
     uint8_t *ids; /* a bit for each term that an rdf:ID made */
     size_t ids_len;
     fc_rdf_id type;
-    uint32_t nameless;
     unsigned line;
 };
 
@@ -119,13 +118,6 @@ static enum fc_err say_attributes(struct fc_xml_grammar *r, fc_rdf_id node,
 
 /* Nodes. */
 
-static enum fc_err make_nameless(struct fc_xml_grammar *r, fc_rdf_id *id)
-{
-    char label[16];
-    fc_rdf_format(label, sizeof label, ":%u", r->nameless++);
-    return fc_rdf_take_blank(r->reader, fc_span_str(label), id);
-}
-
 /* "#name" in the document; in strict mode it must be unique. */
 static enum fc_err take_id(struct fc_xml_grammar *r, const char *name, fc_rdf_id *id)
 {
@@ -162,7 +154,8 @@ static enum fc_err take_node_id(struct fc_xml_grammar *r, const char *name, fc_r
 {
     if (!is_id(name) && !r->reader->odds)
         return odd(r, name, "rdf:nodeID must be a name without a colon or slash");
-    return *name ? fc_rdf_take_blank(r->reader, fc_span_str(name), id) : make_nameless(r, id);
+    return *name ? fc_rdf_take_blank(r->reader, fc_span_str(name), id)
+                 : fc_rdf_take_unlabelled(r->reader, id);
 }
 
 static enum fc_err name_node(struct fc_xml_grammar *r, const struct fc_xml_attributes *a,
@@ -174,7 +167,7 @@ static enum fc_err name_node(struct fc_xml_grammar *r, const struct fc_xml_attri
         return fc_rdf_take_node(r->reader, fc_span_str(a->about), id);
     if (a->id)
         return take_id(r, a->id, id);
-    return a->node_id ? take_node_id(r, a->node_id, id) : make_nameless(r, id);
+    return a->node_id ? take_node_id(r, a->node_id, id) : fc_rdf_take_unlabelled(r->reader, id);
 }
 
 /* The element becomes a node; *id is FC_RDF_NONE when it is left out. */
@@ -263,7 +256,7 @@ static enum fc_err start_typed(struct fc_xml_grammar *r, struct element *element
     if ((a->resource || a->node_id || a->datatype || a->count > 0) && !r->reader->odds)
         return odd(r, "rdf:parseType", "can only be combined with rdf:ID");
     if (strcmp(a->parse_type, "Resource") == 0) {
-        err = make_nameless(r, &node);
+        err = fc_rdf_take_unlabelled(r->reader, &node);
         if (err == FC_OK) {
             fc_rdf_take_start(r->reader, node, r->line);
             err = say(r, element, node);
@@ -291,7 +284,7 @@ static enum fc_err start_said(struct fc_xml_grammar *r, struct element *element,
     err = a->resource
               ? fc_rdf_take_object(r->reader, element->property, fc_span_str(a->resource), &object)
           : a->node_id ? take_node_id(r, a->node_id, &object)
-                       : make_nameless(r, &object);
+                       : fc_rdf_take_unlabelled(r->reader, &object);
     if (err == FC_OK)
         err = say(r, element, object);
     return err == FC_OK ? say_attributes(r, object, a) : err;
@@ -363,7 +356,7 @@ static enum fc_err read_frame(struct fc_xml_grammar *r, struct element *element,
 static enum fc_err add_to_list(struct fc_xml_grammar *r, struct element *list, fc_rdf_id item)
 {
     fc_rdf_id cell;
-    enum fc_err err = make_nameless(r, &cell);
+    enum fc_err err = fc_rdf_take_unlabelled(r->reader, &cell);
     if (err == FC_OK)
         err = list->cell == FC_RDF_NONE ? say(r, list, cell)
                                         : say_rdf(r, list->cell, FC_RDF_NS "rest", cell);
@@ -402,7 +395,7 @@ static enum fc_err open_envelope(struct fc_xml_grammar *r, const char **given)
     for (size_t i = 0; given[i] && err == FC_OK; i += 2) {
         if (strcmp(given[i], "numberOfRecordsMatched") != 0)
             continue;
-        err = make_nameless(r, &node);
+        err = fc_rdf_take_unlabelled(r->reader, &node);
         if (err == FC_OK)
             err = fc_rdf_take_node(r->reader, fc_span_str(FC_HYDRA "Collection"), &class);
         if (err == FC_OK)
