@@ -9,9 +9,9 @@
 enum { FORMAT = 1, FILE_FIELDS = 6, WORD_BYTES = 64 };
 
 /* In byte order, which is also their order in the encoding. */
-static const char *const kinds[FC_RULESET_KINDS] = {"compliance",  "credential", "data service",
-                                                    "dataset",     "did",        "other",
-                                                    "participant", "resource",   "service"};
+static const char *const kinds[FC_RULESET_KINDS + 1] = {
+    "compliance", "credential",  "data service", "dataset", "did",
+    "other",      "participant", "resource",     "service", NULL};
 
 const char *fc_ruleset_role_name(enum fc_ruleset_role role)
 {
@@ -29,10 +29,7 @@ int fc_ruleset_kind_index(struct fc_span name)
 {
     if (fc_span_eq(name, fc_span_str("data-service")))
         name = fc_span_str("data service");
-    for (int i = 0; i < FC_RULESET_KINDS; i++)
-        if (fc_span_eq(name, fc_span_str(kinds[i])))
-            return i;
-    return -1;
+    return fc_span_index(name, kinds);
 }
 
 bool fc_ruleset_name_ok(struct fc_span name)

@@ -107,8 +107,7 @@ static void put_kinds(struct fc_buf *out, unsigned kinds)
     }
     for (unsigned kind = 0; kind < FC_RULESET_KINDS; kind++) {
         if (kinds >> kind & 1) {
-            fc_buf_text(out, separator);
-            fc_buf_text(out, fc_ruleset_kind_name(kind));
+            fc_buf_format(out, "%s%s", separator, fc_ruleset_kind_name(kind));
             separator = ", ";
         }
     }

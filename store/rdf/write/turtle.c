@@ -6,6 +6,7 @@
 #include "store/rdf/graph/names.h"
 #include "store/rdf/write/write.h"
 #include "store/util/append.h"
+#include "store/util/ascii.h"
 
 struct fc_rdf_turtle {
     FILE *out;
@@ -30,8 +31,7 @@ struct writing {
 static bool is_word(struct fc_span text)
 {
     size_t i = 0;
-    while (i < text.len && ((text.data[i] >= '0' && text.data[i] <= '9') ||
-                            ((text.data[i] | 0x20) >= 'a' && (text.data[i] | 0x20) <= 'z')))
+    while (i < text.len && fc_ascii_alnum(text.data[i]))
         i++;
     return i == text.len;
 }
@@ -367,13 +367,8 @@ enum fc_err fc_rdf_turtle_create(FILE *out, struct fc_rdf_turtle **turtle)
     if (!*turtle)
         return FC_E_NOMEM;
     (*turtle)->out = out;
-    for (const struct fc_rdf_prefix *prefix = fc_rdf_prefixes(); prefix->prefix; prefix++) {
-        fc_buf_text(&(*turtle)->text, "@prefix ");
-        fc_buf_text(&(*turtle)->text, prefix->prefix);
-        fc_buf_text(&(*turtle)->text, ": <");
-        fc_buf_text(&(*turtle)->text, prefix->ns);
-        fc_buf_text(&(*turtle)->text, "> .\n");
-    }
+    for (const struct fc_rdf_prefix *prefix = fc_rdf_prefixes(); prefix->prefix; prefix++)
+        fc_buf_format(&(*turtle)->text, "@prefix %s: <%s> .\n", prefix->prefix, prefix->ns);
     return FC_OK;
 }
 

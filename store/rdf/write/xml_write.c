@@ -82,13 +82,10 @@ static bool is_text(struct fc_span text)
 
 static void leave_out(struct writing *w, struct fc_span what, const char *why)
 {
-    if (!w->piece) {
+    if (w->piece)
+        fc_buf_format(w->text, "    <!-- %s -->\n", why);
+    else
         (void)fc_rdf_diagnostics_add(w->odds, FC_RDF_DIAGNOSTIC_PLACE, what, fc_span_str(why));
-        return;
-    }
-    put(w, "    <!-- ");
-    put(w, why);
-    put(w, " -->\n");
 }
 
 /* ` rdf:about="https://..."`, or ` rdf:nodeID="b7"`. */
@@ -179,16 +176,10 @@ static size_t put_subject(struct writing *w, const struct fc_rdf_triple *all, si
 
 enum fc_err fc_rdf_xml_open(struct fc_buf *text)
 {
-    struct writing w = {.text = text};
-    put(&w, "<rdf:RDF");
-    for (const struct fc_rdf_prefix *prefix = fc_rdf_prefixes(); prefix->prefix; prefix++) {
-        put(&w, "\n    xmlns:");
-        put(&w, prefix->prefix);
-        put(&w, "=\"");
-        put(&w, prefix->ns);
-        put(&w, "\"");
-    }
-    put(&w, ">\n");
+    fc_buf_text(text, "<rdf:RDF");
+    for (const struct fc_rdf_prefix *prefix = fc_rdf_prefixes(); prefix->prefix; prefix++)
+        fc_buf_format(text, "\n    xmlns:%s=\"%s\"", prefix->prefix, prefix->ns);
+    fc_buf_text(text, ">\n");
     return fc_buf_check(text);
 }
 

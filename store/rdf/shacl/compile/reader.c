@@ -51,10 +51,7 @@ bool fc_shacl_reader_reject(struct fc_shacl_reader *reader, int word, const char
     struct fc_buf *out = &reader->problem;
     if (out->len > 0)
         return false;
-    fc_buf_text(out, "sh:");
-    fc_buf_text(out, word_iris[word] + strlen(FC_SHACL_NS));
-    fc_buf_text(out, " ");
-    fc_buf_text(out, problem);
+    fc_buf_format(out, "sh:%s %s", word_iris[word] + strlen(FC_SHACL_NS), problem);
     if (value != FC_RDF_NONE) {
         struct fc_rdf_term term = fc_rdf_term(reader->graph.rdf, value);
         fc_buf_text(out, term.kind == FC_RDF_BLANK ? ", not a blank node" : ", not ");

@@ -89,19 +89,16 @@ static void put_escape(struct translation *t)
     }
     t->at++;
     const char *members = letter ? escape_members(c) : NULL;
-    if (members) {
-        fc_buf_text(t->out, fc_ascii_upper((uint8_t)c) ? "[^" : "[");
-        fc_buf_text(t->out, members);
-        fc_buf_text(t->out, "]");
-    } else if (c == 'p' || c == 'P') {
+    if (members)
+        fc_buf_format(t->out, "[%s%s]", fc_ascii_upper((uint8_t)c) ? "^" : "", members);
+    else if (c == 'p' || c == 'P')
         put_property(t, c == 'P');
-    } else if (strchr("nrtfbBAzZux123456789", c)) {
+    else if (strchr("nrtfbBAzZux123456789", c))
         fc_buf_append(t->out, t->at - 2, 2);
-    } else if (letter || c == '0') {
+    else if (letter || c == '0')
         t->problem = "it has an unknown escape";
-    } else {
+    else
         put_literal(t->out, c);
-    }
 }
 
 /* Translates the members of a class, up to its "]" or the "-[" of a subtraction. */

@@ -71,9 +71,7 @@ void fc_phrase_add(struct fc_violation_phrase *phrase, const char *text)
 
 void fc_phrase_number(struct fc_violation_phrase *phrase, uint64_t number)
 {
-    char digits[24];
-    fc_rdf_format(digits, sizeof digits, "%llu", (unsigned long long)number);
-    fc_phrase_add(phrase, digits);
+    fc_buf_format(&phrase->text, "%llu", (unsigned long long)number);
 }
 
 void fc_phrase_plain(struct fc_violation_phrase *phrase, struct fc_span text, size_t bytes)

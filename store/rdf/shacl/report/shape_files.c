@@ -147,7 +147,7 @@ static struct fc_span without_extension(struct fc_span name)
                                              ".n3",  ".json", ".jsonld", ".trig"};
     for (size_t i = 0; i < sizeof extensions / sizeof extensions[0]; i++) {
         const size_t len = strlen(extensions[i]);
-        if (name.len > len && memcmp(name.data + name.len - len, extensions[i], len) == 0)
+        if (name.len > len && fc_span_ends(name, extensions[i]))
             return fc_span(name.data, name.len - len);
     }
     return name;
