@@ -248,11 +248,6 @@ static struct fc_index_key value_key(uint8_t kind, unsigned facet, const void *d
     return key;
 }
 
-static struct fc_index_key key_of_value(unsigned facet, struct fc_span value)
-{
-    return value_key(FC_INDEX_VALUE, facet, value.data, value.len);
-}
-
 struct fc_index_key fc_value_key_number(unsigned facet, uint32_t number)
 {
     uint8_t bytes[4];
@@ -291,7 +286,7 @@ enum fc_err fc_value_note(struct fc_index *index, unsigned facet, struct fc_span
                           bool has, uint32_t *number)
 {
     struct fc_txn *txn = index->txn;
-    struct fc_index_key key = key_of_value(facet, value);
+    struct fc_index_key key = value_key(FC_INDEX_VALUE, facet, value.data, value.len);
     struct fc_span row;
     uint8_t out[8];
     uint32_t rows = 0;

@@ -64,8 +64,6 @@ uint32_t fc_index_version(const struct fc_index *index)
  * entries are analysed on other cores while the caller writes its own tables, and each index row is
  * written once, at the end. */
 
-struct fc_changes;
-
 /* Documents of one generation: those in `gone` after the previous run, up to `end`. */
 struct run {
     uint32_t generation;
@@ -107,6 +105,7 @@ static void changes_destroy(struct fc_changes *changes)
     free(changes);
 }
 
+/* All of these may write. An entry is added once, removed once, or removed and then added. */
 static enum fc_err gather(struct fc_changes *changes, const struct fc_entry *entry,
                           struct fc_team_entry given)
 {
@@ -118,16 +117,6 @@ static enum fc_err gather(struct fc_changes *changes, const struct fc_entry *ent
     if (err == FC_OK)
         err = fc_bulk_put(changes->bulk, given);
     return err == FC_OK && fc_bulk_full(changes->bulk) ? fc_bulk_write(changes->bulk) : err;
-}
-
-/* All of these may write. An entry is added once, removed once, or removed and then added. */
-static enum fc_err changes_add(struct fc_changes *changes, uint32_t generation,
-                               const struct fc_entry *entry,
-                               const struct fc_observed_content *content)
-{
-    return gather(changes, entry,
-                  (struct fc_team_entry){
-                      .generation = generation, .frame = content->frame, .plain = content->plain});
 }
 
 /* `merged`: the document is in the postings. Its content is still in the store. */
@@ -395,7 +384,9 @@ enum fc_err fc_index_put(struct fc_index *index, uint32_t generation, const stru
     enum fc_err err = FC_OK;
     if (index->changes) { /* the next document's row ENTRY takes the place of this one's */
         err = old ? take_out(index, generation, old, &had) : FC_OK;
-        return err == FC_OK ? changes_add(index->changes, generation, entry, &content) : err;
+        const struct fc_team_entry added = {
+            .generation = generation, .frame = content.frame, .plain = content.plain};
+        return err == FC_OK ? gather(index->changes, entry, added) : err;
     }
     err = old ? fc_index_remove(index, generation, old) : FC_OK;
     return err == FC_OK ? add_document(index, generation, entry, content.frame) : err;

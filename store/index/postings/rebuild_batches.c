@@ -298,18 +298,14 @@ static enum fc_err begin_prefixes(struct fc_index *index, struct filler *filler)
                         : err;
 }
 
-static enum fc_err write_words(struct filler *filler, uint32_t entries, bool *more)
-{
-    enum fc_err err = fc_bulk_words_write(filler->bulk, entries * WORDS_PER_ENTRY, more);
-    filler->doing = *more ? WORDS : NAMES;
-    return err;
-}
-
 static enum fc_err write_slice(struct fc_index *index, struct filler *filler, uint32_t entries)
 {
     bool more = true;
-    if (filler->doing == WORDS)
-        return write_words(filler, entries, &more);
+    if (filler->doing == WORDS) {
+        enum fc_err err = fc_bulk_words_write(filler->bulk, entries * WORDS_PER_ENTRY, &more);
+        filler->doing = more ? WORDS : NAMES;
+        return err;
+    }
     if (filler->doing == NAMES) {
         enum fc_err err =
             fc_held_names_write(&filler->names, index, entries * NAMES_PER_ENTRY, &more);

@@ -32,7 +32,7 @@ struct fc_index_key fc_word_prefixes_key_from(uint32_t chunk, uint8_t tier, stru
 
 static struct fc_span prefix_of(struct fc_span term)
 {
-    return fc_span(term.data, term.len < FC_WORD_PREFIX_BYTES ? term.len : FC_WORD_PREFIX_BYTES);
+    return fc_span_head(term, FC_WORD_PREFIX_BYTES);
 }
 
 /* -- state ------------------------------------------------------------------------------------- */

@@ -4,11 +4,6 @@
 #include "store/model/description/describer.h"
 #include "store/model/document/text.h"
 
-static const char *local_name(const char *text)
-{
-    return text && fc_iri_ok(text) ? fc_iri_local(text) : text;
-}
-
 static void fill(const char **member, const char *text)
 {
     *member = *member ? *member : text;
@@ -107,7 +102,8 @@ void fc_describe_price(struct fc_describer *d)
                      FC_PROP_ACTION);
         fc_desc_search(d, d->main, &(struct fc_desc_search){via, find_payment, price, 6, false});
     }
-    price->currency = local_name(price->currency);
+    if (price->currency && fc_iri_ok(price->currency))
+        price->currency = fc_iri_local(price->currency);
     if (price->currency &&
         (strcasecmp(price->currency, "Euro") == 0 || strcmp(price->currency, "\u20ac") == 0)) {
         price->currency = "EUR";

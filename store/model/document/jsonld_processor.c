@@ -49,7 +49,7 @@ static enum fc_err load(void *contexts, struct fc_span url, struct fc_buf *text)
     return err == FC_E_MISSING ? guess_gaia_x(url, text) : err;
 }
 
-static enum fc_err ignore(void *ctx, const struct fc_ld_odd *warning)
+enum fc_err fc_processor_ignore(void *ctx, const struct fc_ld_odd *warning)
 {
     (void)ctx;
     (void)warning;
@@ -59,7 +59,7 @@ static enum fc_err ignore(void *ctx, const struct fc_ld_odd *warning)
 enum fc_err fc_processor_create(const struct fc_contexts *contexts, struct fc_ld **ld)
 {
     const struct fc_ld_options options = {
-        .ctx = (void *)(uintptr_t)contexts, .load = load, .odd = ignore};
+        .ctx = (void *)(uintptr_t)contexts, .load = load, .odd = fc_processor_ignore};
     return fc_ld_create(&options, ld);
 }
 

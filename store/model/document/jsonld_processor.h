@@ -6,6 +6,9 @@
 #include "store/rdf/contexts/contexts.h"
 #include "store/rdf/jsonld/lossless.h"
 
+/* The `odd` callback of a lenient processor that reports nothing. */
+FC_MUST_USE enum fc_err fc_processor_ignore(void *ctx, const struct fc_ld_odd *warning);
+
 /* A new processor that also knows `contexts`, which may be NULL and must outlive it. FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_processor_create(const struct fc_contexts *contexts, struct fc_ld **ld);
 

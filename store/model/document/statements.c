@@ -269,19 +269,12 @@ enum fc_err fc_statements_read(struct fc_span document, const struct fc_statemen
     return err;
 }
 
-static enum fc_err ignore_warning(void *ctx, const struct fc_ld_odd *warning)
-{
-    (void)ctx;
-    (void)warning;
-    return FC_OK;
-}
-
 /* Only a processor that has finished a trial within its share is kept. */
 static enum fc_err build_isolated(const struct reading *r, struct fc_isolated_reader *reader,
                                   bool trial)
 {
     const struct fc_ld_options options = {
-        .ctx = reader->ctx, .load = reader->load, .odd = ignore_warning};
+        .ctx = reader->ctx, .load = reader->load, .odd = fc_processor_ignore};
     enum fc_err err = reader->cached ? FC_OK : fc_ld_create(&options, &reader->cached);
     if (err == FC_OK)
         err = build(r, reader->cached, (struct fc_ld_lossless){.trial = trial});

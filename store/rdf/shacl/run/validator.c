@@ -97,11 +97,6 @@ static int by_task(const void *a, const void *b)
     return (x->shape > y->shape) - (x->shape < y->shape);
 }
 
-static void sort_tasks(struct fc_shacl_tasks *tasks)
-{
-    tasks->count = fc_sort_unique(tasks->at, tasks->count, sizeof *tasks->at, by_task);
-}
-
 /* Replaces `tasks` with each pair of a focus node and a shape that targets it, sorted. */
 static void shacl_find_tasks(struct fc_shacl_run *run, struct fc_shacl_tasks *tasks)
 {
@@ -122,7 +117,7 @@ static void shacl_find_tasks(struct fc_shacl_run *run, struct fc_shacl_tasks *ta
             first = i + 1;
         }
     }
-    sort_tasks(tasks);
+    tasks->count = fc_sort_unique(tasks->at, tasks->count, sizeof *tasks->at, by_task);
 }
 
 struct fc_shacl_validator {
