@@ -52,12 +52,11 @@ static const char *text_of(struct fc_json_map *map, const struct fc_json_view *v
 
 static const char *without_html(struct fc_json_map *map, const char *text)
 {
-    size_t len = strlen(text);
-    char *copy = fc_html_may_be(fc_span(text, len)) ? fc_arena_take(&map->arena, len + 1) : NULL;
+    const struct fc_span html = fc_span_str(text);
+    char *copy = fc_html_may_be(html) ? fc_arena_copy(&map->arena, html) : NULL;
     if (!copy)
         return text;
-    memcpy(copy, text, len + 1);
-    copy[fc_html_read(copy, len)] = 0;
+    copy[fc_html_read(copy, html.len)] = 0;
     return copy;
 }
 
@@ -216,7 +215,7 @@ static const struct fc_json_rule publisher_rules[] = {
     FC_JSON_NODE("subOrganizationOf", FC_ORG "subOrganizationOf", &publisher, ONE),
     FC_JSON_END,
 };
-static const struct fc_json_shape publisher = {FC_FOAF "Agent", publisher_rules, NULL};
+static const struct fc_json_shape publisher = {FC_FOAF "Agent", publisher_rules};
 
 FC_JSON_SHAPE(contact, FC_VCARD "Kind",
               FC_JSON_CUSTOM("fn|organization-name", FC_VCARD "fn", add_name, ONE),
@@ -265,22 +264,11 @@ static void add_distribution(struct fc_json_map *map, fc_rdf_id subject, const c
 }
 
 /* Version 1.0 has a single file, and an API, in the record itself. */
-static const struct fc_json_rule own_file_rules[] = {
-    FC_JSON_RULE("accessURL", FC_DCAT "accessURL", IRI, FC_JSON_RULE_REQUIRED),
-    FC_JSON_RULE("format", FC_DCT "format", FORMAT, ONE),
-    FC_JSON_END,
-};
-static const struct fc_json_shape own_file = {FC_DCAT "Distribution", own_file_rules, NULL};
-static const struct fc_json_rule api_rules[] = {
-    FC_JSON_RULE("", FC_DCAT "accessURL", IRI, 0),
-    FC_JSON_END,
-};
-static const struct fc_json_shape api = {FC_DCAT "Distribution", api_rules, NULL};
-static const struct fc_json_rule undistributed_rules[] = {
-    FC_JSON_NODE("", FC_DCAT "distribution", &own_file, 0),
-    FC_JSON_END,
-};
-static const struct fc_json_shape undistributed = {NULL, undistributed_rules, NULL};
+FC_JSON_SHAPE(own_file, FC_DCAT "Distribution",
+              FC_JSON_RULE("accessURL", FC_DCAT "accessURL", IRI, FC_JSON_RULE_REQUIRED),
+              FC_JSON_RULE("format", FC_DCT "format", FORMAT, ONE));
+FC_JSON_SHAPE(api, FC_DCAT "Distribution", FC_JSON_RULE("", FC_DCAT "accessURL", IRI, 0));
+FC_JSON_SHAPE(undistributed, NULL, FC_JSON_NODE("", FC_DCAT "distribution", &own_file, 0));
 
 static const struct fc_json_rule dataset_rules[] = {
     FC_JSON_RULE("title", FC_DCT "title", TEXT, 0),
@@ -338,8 +326,7 @@ void fc_data_json_describe(struct fc_json_map *map, fc_rdf_id node,
 {
     const struct fc_json_view *fields = record->fields;
     map->ctx = (void *)(uintptr_t)record;
-    fc_json_map_describe(map, node, &(struct fc_json_shape){record->type, dataset_rules, NULL},
-                         fields);
+    fc_json_map_describe(map, node, &(struct fc_json_shape){record->type, dataset_rules}, fields);
     if (fc_json_map_find(map, fields, "contactPoint.hasEmail|contactPoint.organization-name"))
         fc_json_map_describe(map, node, &contacts, fields);
     else

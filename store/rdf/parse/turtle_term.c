@@ -6,6 +6,7 @@
 #include "store/rdf/graph/iri.h"
 #include "store/rdf/graph/names.h"
 #include "store/util/list.h"
+#include "store/util/sorted.h"
 
 enum {
     PREFIXES_MAX = 16384,
@@ -40,18 +41,10 @@ enum fc_err fc_turtle_only(struct fc_turtle *r)
 
 static size_t place_of(const struct fc_turtle *r, struct fc_span name, bool *there)
 {
-    size_t low = 0, high = r->prefix_count;
-    *there = false;
-    while (low < high && !*there) {
-        size_t mid = low + (high - low) / 2;
-        int order = fc_span_cmp(fc_span_str(r->prefixes[mid].name), name);
-        *there = order == 0;
-        if (order < 0)
-            low = mid + 1;
-        else
-            high = mid;
-    }
-    return high;
+    size_t at =
+        fc_lower_bound(i, r->prefix_count, fc_span_cmp(fc_span_str(r->prefixes[i].name), name) < 0);
+    *there = at < r->prefix_count && fc_span_eq(fc_span_str(r->prefixes[at].name), name);
+    return at;
 }
 
 static enum fc_err declare(struct fc_turtle *r, struct fc_span name, struct fc_span iri)
@@ -79,7 +72,7 @@ static enum fc_err declare(struct fc_turtle *r, struct fc_span name, struct fc_s
     fc_buf_clear(&prefix->ns);
     if (r->reader->base.len > 0)
         fc_iri_resolve(r->reader->base, iri, &prefix->ns);
-    else if (iri.len > 0)
+    else
         fc_buf_append(&prefix->ns, iri.data, iri.len);
     return fc_buf_check(&prefix->ns);
 }
@@ -145,10 +138,8 @@ static enum fc_err spell_out(struct fc_turtle *r, struct fc_span prefix, struct 
             written, usual ? ns : fc_span("", 0));
     }
     fc_buf_clear(&r->full);
-    if (ns.len > 0)
-        fc_buf_append(&r->full, ns.data, ns.len);
-    if (local.len > 0)
-        fc_buf_append(&r->full, local.data, local.len);
+    fc_buf_append(&r->full, ns.data, ns.len);
+    fc_buf_append(&r->full, local.data, local.len);
     return err == FC_OK ? fc_buf_check(&r->full) : err;
 }
 
@@ -227,14 +218,6 @@ enum fc_err fc_turtle_label(struct fc_turtle *r, fc_rdf_id *id)
     return err == FC_OK ? fc_rdf_take_blank(r->reader, label, id) : err;
 }
 
-/* An unlabelled blank node; the document's own labels have no colon. */
-enum fc_err fc_turtle_nameless(struct fc_turtle *r, fc_rdf_id *id)
-{
-    char label[16];
-    fc_rdf_format(label, sizeof label, ":%u", r->nameless++);
-    return fc_rdf_take_blank(r->reader, fc_span_str(label), id);
-}
-
 static enum fc_err read_datatype(struct fc_turtle *r, struct fc_span *iri)
 {
     bool known;
@@ -307,8 +290,9 @@ enum fc_err fc_turtle_create(struct fc_turtle *r, struct fc_rdf_reader *reader,
                              enum fc_rdf_syntax syntax, struct fc_span bytes)
 {
     *r = (struct fc_turtle){.reader = reader, .syntax = syntax};
-    r->text = (struct fc_turtle_text){.strict = !reader->odds, .fault = reader->fault};
-    fc_turtle_start(&r->text, bytes);
+    r->text = (struct fc_turtle_text){.strict = !reader->odds, .fault = reader->fault, .line = 1};
+    r->text.begin = r->text.at = r->text.word = r->text.counted = bytes.data;
+    r->text.end = bytes.len > 0 ? bytes.data + bytes.len : bytes.data;
     reader->ctx = r;
     reader->line_of = line_of;
     if (is_long(r))
