@@ -184,7 +184,7 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
         return cli->status;
     const struct fc_hash *participant = input.participant ? &id : NULL;
     if (strcmp(input.verb, "add") == 0)
-        return add(cli, &input, participant);
+        return add(cli, &input, &id);
     enum fc_err err = fc_grant_list(&cli->home, &grants, &count);
     if (err != FC_OK)
         return fc_cli_fail(cli, err, "%s/grants", cli->home.path);

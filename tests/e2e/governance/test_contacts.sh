@@ -17,7 +17,8 @@ apply() { # NAME CONTACT
 contact='{"person": "Zofia Łęcka", "email": "Zofia@example.org", "register": "PL Zofia 1",
           "message": "Ask for \"Zofia\".\r\nThank you \u202e!", "node": "'$(printf '%064d' 0)'"}'
 
-PROGRAM[old]=${RELEASED:-$FEDCAT}
+# shellcheck disable=SC2034 # lib.sh reads it
+PROGRAM["old"]=${RELEASED:-$FEDCAT}
 found host one two old
 stop host
 sed -i 's/^http:.*/&\n  sign_in: {apply: true}/' "$SCRATCH/host/fedcat.yaml"
