@@ -58,6 +58,19 @@ lacks a erased
 dead=$(node_key a)
 lose a
 restore=(fc a restore "$SCRATCH/backup" --recovery "$SCRATCH/safe-a/recovery-operator.key")
+# First it is killed at its first message, which a full pipe holds up, just after the store is in place.
+python3 - "$SCRATCH/a/store/data.mdb" "$FEDCAT" "${restore[@]:2}" --home "$SCRATCH/a" <<'END'
+import fcntl, os, subprocess, sys, time
+_, full = os.pipe()
+os.write(full, bytes(fcntl.fcntl(full, fcntl.F_GETPIPE_SZ)))
+command = subprocess.Popen(sys.argv[2:], stderr=full)
+deadline = time.monotonic() + 60
+while not os.path.exists(sys.argv[1]) and time.monotonic() < deadline:
+    time.sleep(0.02)
+command.kill()
+command.wait()
+sys.exit(not os.path.exists(sys.argv[1]))
+END
 expect 1 "${restore[@]}" --wait 200ms 2>"$SCRATCH/said"
 grep -q "fedcat submit new-node.fcr" "$SCRATCH/said"
 fc hub backup "$SCRATCH/another"

@@ -103,9 +103,17 @@ static enum fc_exit use_backup(struct fc_cli *cli, const struct input *input)
     } else if (fc_client_node_runs(cli)) {
         return refuse_running(cli);
     } else {
-        err = input->force ? fc_restoring_end(&cli->home) : FC_OK;
+        /* A first store must never be there without the mark, or the command cannot be repeated. */
+        const bool first = !fc_home_has(&cli->home, "store/data.mdb");
+        err = first          ? fc_home_create(&cli->home)
+              : input->force ? fc_restoring_end(&cli->home)
+                             : FC_OK;
+        if (err == FC_OK && first)
+            err = fc_restoring_begin(&cli->home, &id, guided);
         if (err == FC_OK)
             status = fc_backup_install(cli, input->path, input->force, guided || input->caught_up);
+        if (status != FC_EXIT_OK && !fc_home_has(&cli->home, "store/data.mdb"))
+            err = fc_restoring_end(&cli->home);
     }
     if (status == FC_EXIT_OK && err == FC_OK)
         err = fc_restoring_begin(&cli->home, &id, guided);
