@@ -46,7 +46,7 @@ test("after admission the applicant is shown by name, and is the administrator",
   await anna.getByText("Signed in as Anna Müller").waitFor();
   await anna.locator(".account-bar").getByRole("link", { name: "Colleagues" }).click();
   await anna.locator(".colleague", { hasText: /Anna Müller.*Publisher, Reader and Administrator/s }).waitFor();
-  await anna.getByText("You are the only administrator").waitFor();
+  await anna.getByText("Nobody else can replace your token").waitFor();
   assert.equal(await anna.getByRole("button", { name: "Remove" }).count(), 0);
   ({ participant } = objects("participants").flat().find((it) => it.name === "Stadt Beispiel"));
 });
@@ -67,6 +67,7 @@ test("she adds a colleague, replaces his lost token and her own, and removes him
   await anna.locator(".colleague", { hasText: "Jörg" }).getByRole("button", { name: "Replace token" }).click();
   await f.axe(anna, "colleagues-dialog");
   await anna.locator("dialog .button.main").click();
+  await anna.locator("dialog").waitFor({ state: "detached" });
   const second = await shownToken(anna, first);
   assert.deepEqual([(await sessionOf(first)).signed_in, (await sessionOf(second)).participants], [false, [{ participant, name: "Stadt Beispiel" }]]);
   await joerg.reload();
@@ -113,6 +114,11 @@ test("the operator appoints an administrator, who can grant only the roles that 
   assert.deepEqual(await Promise.all(refused.map(async (it) => (await call(...it, clerk)).code)), ["ROLE", "SELF", "MISSING", "MISSING", "ROLE"]);
   assert.ok((await sessionOf(buyer)).reader);
   assert.ok(objects("audit").some((it) => it.status === 403 && it.access?.reader));
+
+  /* An administrator with fewer roles cannot remove her, which would leave nobody to grant them. */
+  const { token: deputy } = await call("POST", own, clerk, { json: { name: "Deputy", admin: true } });
+  assert.equal((await call("DELETE", `${own}/${me}`, deputy)).code, "ROLE");
+  assert.equal((await call("DELETE", `${own}/${reader}`, deputy)).status, 204);
 
   /* A governor who also publishes stays a governor, and the new token does not become one. */
   const governor = node.token("governor", "--role", "governor");

@@ -87,7 +87,9 @@ static enum fc_err change(struct job *job)
         err = find_removed(job);
     if (err != FC_OK)
         return err;
-    for (enum fc_grant_role role = 0; job->adds && role < FC_GRANT_ROLES; role++)
+    /* Removing an administrator must not leave a role that nobody can grant any more. */
+    const bool needs_roles = job->adds || job->removed.roles[FC_GRANT_ADMIN];
+    for (enum fc_grant_role role = 0; needs_roles && role < FC_GRANT_ROLES; role++)
         if (job->added.roles[role] && !may_grant(job, role))
             return FC_E_DENIED;
     if (job->adds && !job->removes && job->count >= FC_COLLEAGUES_MAX)
@@ -132,7 +134,7 @@ static void audit(struct fc_http_call *call, const struct job *job)
 static void refuse(struct fc_http_call *call, enum fc_err err)
 {
     if (err == FC_E_DENIED)
-        fc_http_fail(call, 403, "ROLE", "You cannot grant a role that you do not have yourself.");
+        fc_http_fail(call, 403, "ROLE", "This needs a role that you do not have yourself.");
     else if (err == FC_E_MISSING)
         fc_http_fail(call, 404, "MISSING", "This participant has no colleague with this user id.");
     else if (err == FC_E_BOUND)

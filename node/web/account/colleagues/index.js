@@ -35,7 +35,7 @@ function form(work, children, buttons) {
 
 /** @param {Colleague} it @param {Record<Role, boolean>} mine @param {Change} change */
 function colleagueItem(it, mine, change) {
-  const isMe = it.user === currentSession()?.user, id = `colleague-${it.user}`;
+  const isMe = it.user === currentSession()?.user, id = `colleague-${it.user}`, isWithinMine = roles.every((role) => mine[role] || !it[role]);
   /** @param {"replace" | "remove"} verb */
   function confirm(verb) {
     const work = async () => {
@@ -50,8 +50,9 @@ function colleagueItem(it, mine, change) {
   const button = (/** @type {"replace" | "remove"} */ verb) => h("button",
     { class: "button", type: "button", "aria-describedby": id, "aria-haspopup": "dialog", on: { click: () => confirm(verb) } }, t(`colleagues.${verb}`));
   const item = h("li", { class: "colleague" }, h("div", {}, h("strong", { id }, h("bdi", {}, it.name)), isMe && [" ", h("span", { class: "badge kind" }, t("colleagues.you"))],
-    h("div", { class: "hint" }, list(roles.filter((role) => it[role]).map((role) => t(`colleagues.${role}`))), " · ", t("colleagues.used", { date: it.used ? date(it.used) : t("never") }))),
-  h("div", { class: "actions" }, roles.every((role) => mine[role] || !it[role]) && button("replace"), !isMe && button("remove")));
+    h("div", { class: "hint" }, list(roles.filter((role) => it[role]).map((role) => t(`colleagues.${role}`))), " · ", t("colleagues.used", { date: it.used ? date(it.used) : t("never") })),
+    !isWithinMine && h("div", { class: "hint" }, t("colleagues.beyond"))),
+  h("div", { class: "actions" }, isWithinMine && button("replace"), !isMe && (isWithinMine || !it.admin) && button("remove")));
   return item;
 }
 
@@ -77,7 +78,8 @@ async function section({ participant, name }, signal) {
     /** @type {{colleagues: Colleague[], may_grant: Record<Role, boolean>}} */
     const { colleagues, may_grant: mine } = await send("GET", path, { signal });
     replace(content, h("ul", { class: "lines" }, colleagues.sort((a, b) => a.name.localeCompare(b.name)).map((it) => colleagueItem(it, mine, change))),
-      colleagues.filter((it) => it.admin).length === 1 && notice("info", h("p", {}, t("colleagues.only_admin"))), addForm(mine, change));
+      !colleagues.some((it) => it.user !== currentSession()?.user && roles.every((role) => it[role] || !mine[role]))
+      && notice("info", h("p", {}, t("colleagues.only_admin"))), addForm(mine, change));
   }
   /** @type {Change} */
   async function change(method, below, json) {
