@@ -202,7 +202,8 @@ test("the card of a rule set says how many entries would fail", async () => {
   assert.deepEqual([tried.violates, tried.entries], [10, 21]);
   const item = await pendingItem(alice, "offers.ttl replaced");
   await item.getByText("Entries that would fail these rules: 10 of 21").waitFor();
-  await item.locator(".review-trial summary").click();
+  for (const name of ["Participants", "Most frequent causes"]) await item.locator(".review-trial summary", { hasText: name }).click();
+  await item.getByText(`10 × ${tried.causes[0].text}`).waitFor();
   await item.getByText("Gmina Łąka: 10 / 21").waitFor();
   await f.axe(alice, "review-trial");
   first.run("applications", "drop", JSON.parse(first.run("review", "--json")).items[0].id);
@@ -238,7 +239,7 @@ test("a governor proposes a takedown on an entry's page, and later lifts it", as
   await alice.getByRole("link", { name: "Take down this entry" }).click();
   await alice.getByText("This has already been proposed").waitFor();
   assert.equal((await meta()).content, "present");
-  await sign(bruno, await pendingItem(bruno, hit.key, "--court <order>", "1 von 2"), "vollständig");
+  await sign(bruno, await pendingItem(bruno, "Zbiór 7", hit.key, "--court <order>", "1 von 2"), "vollständig");
   await f.eventually(async () => (await meta()).withheld?.reason === "--court <order>");
   await f.eventually(() => first.run("blocks").includes(hit.key));
 

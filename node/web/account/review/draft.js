@@ -1,11 +1,10 @@
 /* Proposing a takedown, a lift, a freeze or a removal: /account/review/ACTION/PARTICIPANT[/ENTRY]. */
 import { entryLink, entryPath, get, Problem } from "../../js/api.js";
 import { h } from "../../js/dom.js";
-import { textFor } from "../../js/facts_text.js";
 import { number, t, time } from "../../js/i18n.js";
 import { notice } from "../../js/states.js";
 import { field } from "../form.js";
-import { consequence, fact, titleOf } from "./item.js";
+import { consequence, entryName, fact, titleOf } from "./item.js";
 import { keysOf, obstacles, signingForm } from "./signing.js";
 
 /** @typedef {import("./signing.js").Pending} Pending */
@@ -33,9 +32,8 @@ export async function draftPage([verb, id = "", keyHash], pending, signal, done)
     action === "freeze" && get(`/v1/participants/${id}/history`, { signal })]);
   const title = titleOf({ action, member }), back = ofEntry ? entryLink(id, keyHash) : `/participants/${id}`;
   const version = history && history.heads.length > 0 && versionField(history.heads), keys = keysOf(pending, pending.charter.governors);
-  const facts = h("dl", { class: "facts" }, fact("review.name", member.name), meta ? fact("review.entry", [
-    h("div", {}, h("a", { href: back }, h("bdi", {}, textFor(meta.description?.titles).text || meta.key))), meta.description?.titles?.length > 0 && h("div", { class: "hash" }, meta.key)])
-    : fact("participant.entries", number(member.entries)));
+  const facts = h("dl", { class: "facts" }, fact("review.name", member.name),
+    meta ? fact("review.entry", entryName(meta, meta.key)) : fact("participant.entries", number(member.entries)));
   const isProposed = pending.review.items.some((it) => it.action === action && !it.complete && it.record.participant === id && (!meta || it.preview?.key === meta.key));
   /* A second record with another reason would split the signatures between the two. */
   const form = isProposed ? notice("info", h("p", {}, t("review.proposed")), h("p", {}, h("a", { href: "/account/review" }, t("account.review"))))

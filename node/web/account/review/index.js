@@ -15,7 +15,7 @@ import { failureText, keysOf, obstacles, PATH, signingForm } from "./signing.js"
  * @typedef {(ruleset: string) => HTMLElement} Trial
  */
 
-const TRIAL_RETRY_MS = 2000, TRIAL_TRIES = 60;
+const TRIAL_RETRY_MS = 2000, TRIAL_TRIES = 60, CAUSES_SHOWN = 10;
 
 /**
  * Counts the entries that would fail, once for each rule set: the node checks its whole catalogue, for one page at a time.
@@ -42,7 +42,9 @@ function trials(signal) {
   const words = (result) => notice(result.violates ? "warn" : "good", h("p", {}, h("strong", {}, t("review.trial", counts(result)))),
     result.unchecked > 0 && h("p", {}, t("review.trial_unchecked", { entries: number(result.unchecked) })),
     result.violates > 0 && h("details", {}, h("summary", {}, t("nav.participants")), h("ul", {}, result.participants.filter((/** @type {Item} */ it) => it.violates > 0)
-      .map((/** @type {Item} */ it) => h("li", {}, h("bdi", {}, it.name), `: ${counts(it).failing} / ${counts(it).entries}`)))));
+      .map((/** @type {Item} */ it) => h("li", {}, h("bdi", {}, it.name), `: ${counts(it).failing} / ${counts(it).entries}`)))),
+    result.causes.length > 0 && h("details", {}, h("summary", {}, t("review.trial_causes")), h("ul", {}, result.causes.slice(0, CAUSES_SHOWN)
+      .map((/** @type {Item} */ it) => h("li", {}, `${number(it.entries)} × `, h("span", { lang: "en" }, it.text), h("div", { class: "hash" }, it.example))))));
   return (ruleset) => {
     const place = h("div", { class: "review-trial", role: "status" }, h("p", { class: "hint" }, t("review.trial_running")));
     if (!asked.has(ruleset)) asked.set(ruleset, ask(ruleset));

@@ -1,6 +1,7 @@
 /* One pending decision of `fedcat review --json`, in words. */
-import { entryLink } from "../../js/api.js";
-import { escaped, h } from "../../js/dom.js";
+import { entryLink, entryPath, get } from "../../js/api.js";
+import { escaped, h, plain } from "../../js/dom.js";
+import { textFor } from "../../js/facts_text.js";
 import { bytes, country, date, known, list, rich, t, time } from "../../js/i18n.js";
 import { notice, typed } from "../../js/states.js";
 import { spokenKey } from "../form.js";
@@ -49,7 +50,8 @@ function contactSection(contact) {
 }
 
 /** What the decision does once it is complete. @param {string} action */
-export const consequence = (action) => known(`review.effect.${action}`) && notice(action === "lift" ? "info" : "warn", h("p", {}, t(`review.effect.${action}`)));
+export const consequence = (action) => known(`review.effect.${action}`) && notice(action === "lift" ? "info" : "warn", h("p", {}, t(`review.effect.${action}`)),
+  action === "freeze" && h("p", {}, t("review.rollback")));
 
 /** @param {Item} item @param {Item} charter the one in force */
 function charterFacts({ record }, charter) {
@@ -72,11 +74,18 @@ function ruleFile(file) {
       " · ", rich("review.applies", { kinds: h("span", {}, changed(kindNames(file.kinds), replaced ? kindNames(file.kinds_before) : undefined)) })]));
 }
 
+/** An entry's key, and its title once that has arrived. @param {Item} record @param {string} key */
+export function entryName({ participant, key_hash: hash }, key) {
+  const title = h("bdi", {});
+  get(`${entryPath(participant, hash)}/meta`).then((meta) => { title.textContent = plain(textFor(meta.description?.titles).text ?? ""); }, () => {});
+  return h("a", { href: entryLink(participant, hash) }, h("div", {}, title), h("div", { class: "hash" }, key));
+}
+
 /** The facts of revocations, takedowns and rules. @param {Item} item */
 function decisionFacts({ action, record, member, preview }) {
   const ruleset = preview?.ruleset;
   return [fact("review.name", member && participantLink(record.participant, member.name)),
-    fact("review.entry", preview?.key && h("a", { href: entryLink(record.participant, record.key_hash) }, preview.key)),
+    fact("review.entry", preview?.key && entryName(record, preview.key)),
     fact("review.last_valid", action === "freeze" && record.last_valid),
     fact("charter.rules", ruleset ? ruleset.files?.length > 0 && h("ul", {}, ruleset.files.map(ruleFile)) : preview?.section ?? (action === "rule" && record.rule)),
     fact("review.reason", record.reason && typed(record.reason))];
@@ -109,7 +118,8 @@ const code = (text) => h("pre", { class: "code" }, escaped(text));
 export function describe(item, charter) {
   const { record, preview } = item;
   const facts = record.type === "certificate" ? certificateFacts(item) : record.type === "charter" ? charterFacts(item, charter) : decisionFacts(item);
-  return [warnings(item), h("dl", { class: "facts" }, facts), !preview?.ruleset && preview?.text && code(preview.text + (preview.cut ? " …" : "")),
+  const text = !preview?.ruleset && preview?.text && code(preview.text + (preview.cut ? " …" : ""));
+  return [warnings(item), h("dl", { class: "facts" }, facts), text && preview.key ? h("details", {}, h("summary", {}, t("document.title")), text) : text,
     consequence(item.action), item.action === "admit" && contactSection(item.contact), ["admit", "readmit"].includes(item.action) && h("p", { class: "hint" }, t("review.verify"))];
 }
 
