@@ -266,9 +266,15 @@ bool fc_local_price(const char *text, bool decimal_comma, char out[FC_LOCAL_BYTE
                     char currency[4])
 {
     struct number number;
+    const char *dash = strchr(text, '-');
     currency[0] = '\0';
-    if (is_one_of(free_of_charge, fc_span_str(text)))
+    if (is_one_of(free_of_charge, fc_span_str(text))) {
         text = "0";
+    } else if (dash && !strpbrk(text, digits) && !fc_local_is_nothing(text)) {
+        /* Excel's accounting format writes zero as "-   €". */
+        (void)snprintf(out, FC_LOCAL_BYTES, "%.*s0%s", (int)(dash - text), text, dash + 1);
+        text = out;
+    }
     if (!read_number(text, decimal_comma, &number) ||
         (number.unit.len > 0 && !fc_local_currency(number.unit, currency)))
         return false;

@@ -177,6 +177,11 @@ static void prices_and_gaps_may_be_words(void **state)
     IMPORTS("Title;Description;Price\nA;x;kostenlos\nB;x;Bezpłatnie\nC;x;Δωρεάν\n",
             "added added added");
     HAS("\"0\"");
+    IMPORTS("Title;Description;Price\nD;x; -   € \nE;x;€ -\nF;x; $-   \n", "added added added");
+    HAS("\"0\"");
+    HAS("USD");
+    IMPORTS("Title;Description;Price\nG;x;-\n", "added");
+    assert_null(strstr(document, "price"));
     IMPORTS("Title;Description;Price;Modified\nA;x;10 ευρώ;2024\n", "added");
     HAS("EUR");
     IMPORTS("Title;Description;Modified;Email\nA;x;k. A.;-\n", "changed Modified");
