@@ -15,10 +15,49 @@ static struct fc_search_counts *counts_of(struct fc_replica *replica)
     return fc_search_counts_create(replica, &counts) == FC_OK ? counts : NULL;
 }
 
+enum fc_rule_kind fc_api_block_of(struct fc_replica *replica, const struct fc_hash *participant,
+                                  const struct fc_hash *key_hash)
+{
+    const struct fc_ledger *ledger = fc_replica_ledger(replica);
+    struct fc_rule rule = fc_ledger_ruling(ledger, participant, key_hash).rule;
+    struct fc_buf hold = {0};
+    struct fc_entry entry;
+    if (rule.kind != FC_RULE_LIFT)
+        return rule.kind == FC_RULE_BLOCK ? FC_RULE_BLOCK : 0;
+    const enum fc_err err = fc_replica_entry(replica, participant, key_hash, &hold, &entry);
+    fc_buf_finish(&hold);
+    if (err != FC_OK || entry.state != FC_CONTENT_REFUSED)
+        return err == FC_OK && entry.state == FC_CONTENT_MISSING ? FC_RULE_LIFT : 0;
+    /* A lift does not end a takedown that is independent of the block. */
+    const struct fc_held *by = fc_ledger_takedown(ledger, participant, key_hash, &entry.commitment);
+    const struct fc_span why = by ? by->takedown.reason : fc_span_str("");
+    const bool of_block = fc_rule_read(why, &rule) || memmem(why.data, why.len, "[under block", 12);
+    return of_block ? FC_RULE_LIFT : 0;
+}
+
+struct blocks {
+    struct fc_json *json;
+    struct fc_replica *replica;
+};
+
+static enum fc_err block_json(void *ctx, const struct fc_ruling *ruling)
+{
+    const struct blocks *blocks = ctx;
+    const struct fc_takedown *of = &ruling->held->takedown;
+    const enum fc_rule_kind kind = fc_api_block_of(blocks->replica, &of->participant, &of->key);
+    const char *word = kind == FC_RULE_LIFT ? "lifted" : "blocked";
+    if (kind)
+        fc_json_text(blocks->json, fc_hex_of(&of->key), word);
+    return FC_OK;
+}
+
+/* With a replica, it adds what the governors have decided. */
 static void participant_json(struct fc_json *json, const struct fc_message_participant *message,
-                             const struct fc_search_counts *counts)
+                             const struct fc_search_counts *counts, struct fc_replica *replica)
 {
     struct fc_show_participant participant;
+    struct fc_participant known;
+    const struct fc_ledger *ledger = replica ? fc_replica_ledger(replica) : NULL;
     fc_show_participant_read(message, &participant);
     fc_json_object(json, NULL);
     fc_show_participant_json(json, &participant);
@@ -27,6 +66,13 @@ static void participant_json(struct fc_json *json, const struct fc_message_parti
         fc_json_uint(json, "public_entries", count);
     } else {
         fc_json_null(json, "public_entries");
+    }
+    if (ledger && fc_ledger_participant(ledger, &message->id, &known) == FC_OK) {
+        if (known.revocation)
+            fc_json_span(json, "revoked_because", known.revocation->revocation.reason);
+        fc_json_object(json, "blocks");
+        (void)!fc_ledger_rulings(ledger, &known.id, block_json, &(struct blocks){json, replica});
+        fc_json_end(json);
     }
     fc_json_end(json);
 }
@@ -57,7 +103,7 @@ static void get_participants(struct fc_http_call *call)
             left--;
             last = participant.id;
             good = fc_message_participant_of(replica, &participant, &message) == FC_OK;
-            participant_json(json, &message, counts);
+            participant_json(json, &message, counts, NULL);
         }
     }
     fc_search_counts_destroy(counts);
@@ -75,7 +121,7 @@ static void get_participant(struct fc_http_call *call)
     if (replica && fc_api_participant(call, replica, &id, &participant)) {
         struct fc_json *json = fc_json_create();
         struct fc_search_counts *counts = counts_of(replica);
-        participant_json(json, &participant, counts);
+        participant_json(json, &participant, counts, replica);
         fc_search_counts_destroy(counts);
         fc_http_reply_json(call, 200, json);
     }

@@ -4,6 +4,7 @@
 
 #include "node/control/rpc/message.h"
 #include "node/http/server/http.h"
+#include "store/core/ledger/rules.h"
 #include "node/http/server/readable.h"
 
 enum { FC_API_PAGE_DEFAULT = 100, FC_API_PAGE_MAX = 1000 };
@@ -57,5 +58,10 @@ void *fc_api_keep_new(struct fc_http_call *call, size_t size, void (*destroy)(vo
 /* Replies with `json`, or with `err` and `what` failed; destroys `json` either way. */
 void fc_api_reply_json(struct fc_http_call *call, struct fc_json *json, enum fc_err err,
                        const char *what);
+
+/* FC_RULE_BLOCK: the key is blocked. FC_RULE_LIFT: it was, and its entry has had no document since.
+ * Otherwise 0. */
+enum fc_rule_kind fc_api_block_of(struct fc_replica *replica, const struct fc_hash *participant,
+                                  const struct fc_hash *key_hash);
 
 #endif
