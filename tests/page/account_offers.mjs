@@ -413,6 +413,7 @@ async function findingsOfSheet(page) {
   await page.locator(".recommendations summary").click();
   assert.deepEqual((await page.locator(".recommendations li").allInnerTexts()).sort(),
     ["Schlagwörter", "Zeitraum von, Zeitraum bis"].map((it) => `${it} (Zeile 2): Diese Angabe wird empfohlen.`));
+  assert.match(await page.locator(".problems .rows").first().evaluate((it) => globalThis.getComputedStyle(it, "::before").content), /Zeile/);
   await f.axe(page, "findings-phone");
 }
 
@@ -444,13 +445,116 @@ async function placeAndLicence(page) {
     ["Österreich", "Passau", "Deutschland", "https://sws.geonames.org/2950159/"]);
 }
 
-async function previewFrozen() {
+const govern = (...args) => node.run(...args, "--key", node.governorKey, "--passphrase-file", f.passphraseFile, "--submit", "--out", path.join(f.scratch, `${webcrypto.randomUUID()}.fcr`));
+const publishSheet = async (csv) => api("POST", `${own}/sheet?plan=${(await api("POST", `${own}/sheet/preview`, csv)).plan}`, csv);
+const hitOf = (words) => eventually(async () => (await api("GET", `/v1/search?q=${words}`)).hits[0]);
+async function mainText(page, address, ready = "main h1") {
+  await page.goto(node.url + address);
+  await page.locator(ready).first().waitFor();
+  return page.locator("main").innerText();
+}
+
+async function licenceOfFile(page) {
+  await publishSheet("ID;Title;Description;Download URL;Licence\nl1;Lamps;Text;https://town.example/lamps.csv;CC0\nl2;Wells;Text;;\nl3;Parks;Text;;");
+  const { key_hash: keyHash } = await hitOf("lamps");
+  await page.goto(`${node.url}/account/offers/edit/${node.participant}/${keyHash}`);
+  await page.locator(".own-licences .info", { hasText: "CC0" }).waitFor();
+  await control(page, `${DCT}license`).selectOption({ label: "CC BY 4.0" });
+  await page.locator(".own-licences .warn", { hasText: "CC0" }).waitFor();
+  await f.axe(page, "licences");
+  await page.getByRole("button", { name: "Use this licence for all files" }).click();
+  await page.locator(".own-licences .notice").waitFor({ state: "detached" });
+  await submit(page);
+  await page.getByRole("button", { name: "Publish anyway" }).press("Enter");
+  await page.locator(".offers .notice.good").waitFor();
+  assert.deepEqual((await api("GET", `${own}/entries/${keyHash}`)).text.match(/licenses\/by|zero/g), ["licenses/by", "licenses/by"]);
+}
+
+async function publicRecommendations(page) {
+  const { page: entry } = await hitOf("radwege");
+  for (const address of [entry, `/participants/${node.participant}`]) {
+    assert.doesNotMatch(await mainText(page, address, ".recommendations"), /Keywords|dcat:keyword|dct:/);
+    await page.locator(".recommendations summary").click();
+    assert.match(await page.locator(".recommendations").innerText(), /Licence › Kind: Filling this in is recommended/);
+    await f.axe(page, `public-${address.split("/")[1]}`);
+    const html = await (await fetch(node.url + address)).text();
+    assert.match(html, /<details><summary>Recommendations<[^]*dcat:keyword<.bdi><.strong><.p><p>Recommendation: /);
+  }
+}
+
+async function takedownAndLift(page) {
+  const download = await (await fetch(`${node.url}${own}/sheet?format=csv`, { headers: { Authorization: `Bearer ${token}` } })).text();
+  const [wells, parks] = [await hitOf("wells"), await hitOf("parks")], edit = (hit) => `/account/offers/edit/${node.participant}/${hit.key_hash}`;
+  const governorsLink = async (hit) => (await page.locator(".governing a").getAttribute("href")).replace(`/${node.participant}/${hit.key_hash}`, "");
+  govern("takedown", node.participant, wells.key, "--reason", "court order");
+  await publishSheet("ID;Title;Description\nl1;Lamps;Newer");
+  assert.match(await mainText(page, "/account/offers", ".offers"), /Taken down.*l2\s+.*reason: court order\s+This offer is blocked/);
+  assert.doesNotMatch(await page.locator("tbody tr", { hasText: wells.key }).innerText(), /Active|checked/);
+  await f.axe(page, "blocked");
+  assert.match(await mainText(page, edit(wells), ".offers"), /court order/);
+  await page.goto(`${node.url}/account/offers/sheet`);
+  await choose(page, "ID;Title;Description\nl2;Wells;Other");
+  await page.locator(".problems td", { hasText: "this offer is blocked" }).waitFor();
+  assert.equal(await page.locator(".offers button.main").count(), 0);
+
+  govern("takedown", node.participant, wells.key, "--lift");
+  assert.doesNotMatch(await mainText(page, wells.page, ".entry .notice"), /Taken down|court order|fetched from peers/);
+  assert.equal(await governorsLink(wells), "/account/review/takedown");
+  await f.axe(page, "lifted-entry");
+  assert.match(await mainText(page, "/account/offers", ".offers"), /Block lifted.*l2\s+You can publish this offer again/);
+  await f.axe(page, "lifted");
+  await page.locator(".notice").getByRole("link", { name: "Spreadsheet" }).click();
+  await choose(page, download);
+  await page.locator(".offers .notice", { hasText: /New: 1 · Changed: 0.*Skipped: 1/ }).waitFor();
+  await page.locator(".offers button.main").click();
+  await page.locator("tbody th", { hasText: "Wells" }).waitFor();
+  assert.equal((await hitOf("wells")).key, wells.key);
+  assert.equal(await page.locator(".decided").count(), 0);
+
+  govern("takedown", node.participant, wells.key, "--this-version", "--reason", "wrong address");
+  await mainText(page, wells.page, ".entry .notice");
+  assert.equal(await governorsLink(wells), "/account/review/takedown");
+  assert.deepEqual((await api("POST", `${own}/sheet/preview`, "ID;Title;Description\nl2;Wells;Text")).problems.map((it) => [it.code, it.warning]), [["taken_down", true]]);
+  assert.match(await mainText(page, edit(wells), ".offers"), /wrong address\s+This offer was taken down/);
+  await page.getByRole("link", { name: "Enter it again" }).click();
+  await page.locator(".kinds a", { hasText: /^Service$/ }).click();
+  await control(page, `${SCHEMA}name`).fill("Fountains");
+  await control(page, `${SCHEMA}description`).fill("Corrected.");
+  await submit(page);
+  await page.locator("tbody th", { hasText: "Fountains" }).waitFor();
+  assert.equal((await hitOf("fountains")).key, wells.key);
+
+  govern("takedown", node.participant, parks.key);
+  await api("PUT", `${entries}/${parks.key_hash}`, (await api("GET", `${own}/entries/${wells.key_hash}`)).text);
+  govern("takedown", node.participant, parks.key, "--lift");
+  assert.match(await mainText(page, parks.page, ".entry .notice"), /Block lifted\s+The provider can publish/);
+  assert.doesNotMatch(await page.locator("main").innerText(), /fetched from peers/);
+}
+
+/* The upload was previewed before the freeze. */
+async function frozenAndRemoved(page) {
+  await page.locator(".offers button.main").click();
+  await page.locator(".offers .notice.bad", { hasText: /^The governors have frozen or removed your organisation. You cannot .*governors.$/ }).waitFor();
+  for (const address of ["", "/offers", "/offers/new", "/offers/sheet", "/offers/sources"]) {
+    assert.match(await mainText(page, `/account${address}`, ".account .notice.bad"), /froze the feed[^]*reason: key stolen\s+You cannot publish/, address);
+    assert.equal(await page.locator(".kinds, .row-actions, .offers input:not([type=search])").count(), 0, address);
+  }
+  govern("revoke", node.participant, "--remove", "--reason", "left");
+  assert.doesNotMatch(await mainText(page, "/account/offers", ".offers .notice.bad"), /no offers yet/);
+  await f.axe(page, "removed");
+  assert.doesNotMatch(await mainText(page, `/participants/${node.participant}`, ".notice.bad q"), /is a member/);
+  assert.equal(await page.locator(".notice.bad q").innerText(), "left");
+}
+
+async function previewFrozen(page) {
   const csv = (title) => `ID;Title;Description\nf1;${title};Text`, [{ version }] = (await api("GET", "/v1/search?q=radwege")).hits;
   const preview = (title) => api("POST", `${own}/sheet/preview`, csv(title));
   await api("POST", `${own}/sheet?plan=${(await preview("Forged")).plan}`, csv("Forged"));
   assert.match(JSON.stringify(await preview("Other")), /Forged/);
-  node.run("revoke", node.participant, "--last-valid", version, "--reason", "key stolen", "--key", node.governorKey, "--passphrase-file", f.passphraseFile,
-    "--submit", "--out", path.join(f.scratch, "freeze.fcr"));
+  await page.goto(`${node.url}/account/offers/sheet`);
+  await choose(page, "ID;Title;Description\nz1;Zoos;Text");
+  await page.locator(".offers button.main").waitFor();
+  govern("revoke", node.participant, "--last-valid", version, "--reason", "key stolen");
   const plan = await preview("Other");
   assert.equal(plan.offers.length, 1);
   assert.doesNotMatch(JSON.stringify(plan), /Forged/);
@@ -475,7 +579,12 @@ await test("My offers", async (t) => {
     await t.test("a download has local values, and its edits are shown beside the old ones", () => editDownload(german));
     await t.test("errors come first with their columns, and recommendations are folded", () => findingsOfSheet(german));
     await t.test("the form takes places by name, and has the licence from the start", () => placeAndLicence(german));
-    await t.test("a preview shows nothing that a freeze hides", previewFrozen);
+    const english = await f.signIn(node, token);
+    await t.test("the form names the licences of files, and replaces them on request", () => licenceOfFile(english));
+    await t.test("public pages fold recommendations away", () => publicRecommendations(english));
+    await t.test("takedowns and lifts are explained, and the offer is restored", () => takedownAndLift(english));
+    await t.test("a preview shows nothing that a freeze hides", () => previewFrozen(english));
+    await t.test("a frozen or removed provider is told why", () => frozenAndRemoved(english));
   } finally {
     await f.close();
   }

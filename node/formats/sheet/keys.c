@@ -122,9 +122,9 @@ static bool exists(struct grouping *grouping, const char *key)
 {
     const struct fc_sheet_sink *sink = grouping->reading->sink;
     enum fc_err err = sink->current ? sink->current(sink->ctx, key, NULL) : FC_E_MISSING;
-    if (err != FC_OK && err != FC_E_MISSING)
+    if (err != FC_OK && err != FC_E_MISSING && err != FC_E_WITHHELD)
         grouping->err = err;
-    return err == FC_OK;
+    return err == FC_OK || err == FC_E_WITHHELD;
 }
 
 /* "doi:10.1/x" is a key only if an entry has it, for "DS:7" looks the same. */

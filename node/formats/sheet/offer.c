@@ -455,10 +455,11 @@ static enum fc_err load(struct fc_sheet_reading *reading, const char *key)
         sink->current && key[0] ? sink->current(sink->ctx, key, &reading->current) : FC_E_MISSING;
     const struct fc_span current = fc_buf_span(&reading->current);
     reading->is_new = err != FC_OK;
+    reading->withheld = err == FC_E_WITHHELD;
     reading->failed = reading->skipped = false;
     reading->change_count = 0;
     fc_sheet_model_load(&reading->model, key, reading->is_new ? NULL : &current);
-    return err == FC_OK || err == FC_E_MISSING ? reading->model.err : err;
+    return err == FC_OK || err == FC_E_MISSING || reading->withheld ? reading->model.err : err;
 }
 
 static bool try_rows(struct fc_sheet_reading *reading)

@@ -79,7 +79,7 @@ struct fc_sheet_reading {
     struct fc_sheet_model model;
     struct fc_sheet_row *rows, merged;
     size_t row_count;
-    bool is_new, failed, skipped;
+    bool is_new, withheld, failed, skipped;
     bool silent;       /* the rows are only being tried out: report nothing */
     uint64_t exported; /* as in struct fc_sheet_offer */
     const char *changes[FC_SHEET_SLOTS_MAX + 1];

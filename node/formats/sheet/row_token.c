@@ -413,7 +413,7 @@ bool fc_sheet_check_token(struct fc_sheet_reading *reading, fc_sheet_trial *try_
     if (token == TOKEN_NONE || reading->options->force)
         return false;
     if (token == TOKEN_VALID)
-        return compare(reading, &comparison, try_rows);
+        return !reading->withheld && compare(reading, &comparison, try_rows);
     if (token == TOKEN_OF_ANOTHER_KEY) { /* a copy of a row, which is another offer */
         if (reading->is_new && !fc_sheet_cell_at(reading, place.row, FC_COL_ID).column)
             fc_sheet_report(reading, &place, "invalid_offer", false,

@@ -54,7 +54,8 @@ struct fc_sheet_offer { /* borrowed for the call */
 struct fc_sheet_sink {
     void *ctx;
     /* Appends the document that is published under the key, unless `document` is NULL, or returns
-     * FC_E_MISSING. NULL: all offers are new. */
+     * FC_E_MISSING. FC_E_WITHHELD: a block deleted the document, so the rows of an earlier export
+     * count as new. NULL: all offers are new. */
     enum fc_err (*current)(void *ctx, const char *key, struct fc_buf *document);
     /* Called once per offer, in the order of their first rows. */
     enum fc_err (*offer)(void *ctx, const struct fc_sheet_offer *offer);

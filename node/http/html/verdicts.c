@@ -10,6 +10,7 @@
 #include "store/derived/rules/cache.h"
 
 #define TEXT(span) (int)(span).len, (const char *)(span).data
+#define FOLD       "<details><summary>{verdict.advice}</summary>"
 
 static const char section[] = "<section class=\"card stack\" aria-labelledby=\"verdict\"><h2 "
                               "id=\"verdict\">{facet.name.conforms}</h2>\n";
@@ -60,22 +61,62 @@ static int64_t number_of(const struct fc_json_value *object, const char *member)
     return fc_json_as_int(fc_json_get(object, member));
 }
 
-static void put_violation(struct fc_html_page *page, const struct fc_json_value *violation)
+static void put_violation(struct fc_html_page *page, const struct fc_json_value *violation,
+                          bool advice)
 {
-    const char *severity = fc_json_get_text(violation, "severity");
     const char *message = fc_json_get_text(violation, "message");
     struct fc_violation_words text;
     fc_violation_words(page->words, violation, &text);
-    fc_markup(&page->main, NULL, "<p><strong><bdi>%.*s</bdi></strong> ", TEXT(text.subject));
-    if (severity && strcmp(severity, "violation") != 0)
-        fc_markup(&page->main, page->words, "<span class=\"badge warn\">{verdict.warning}</span>");
-    fc_markup(&page->main, NULL, "</p><p>%.*s %.*s", TEXT(text.problem), TEXT(text.fix));
+    fc_markup(&page->main, NULL, "<li><p><strong><bdi>%.*s</bdi></strong></p>", TEXT(text.subject));
+    if (advice)
+        fc_markup(&page->main, page->words, "<p>{verdict.warning}: %.*s", TEXT(text.fix));
+    else
+        fc_markup(&page->main, NULL, "<p>%.*s %.*s", TEXT(text.problem), TEXT(text.fix));
     if (text.detail)
         fc_markup(&page->main, NULL, " <span lang=\"en\">%s</span>", text.detail);
     fc_markup(&page->main, NULL, "</p>");
     if (message && message[0])
         fc_markup(&page->main, NULL, "<p class=\"small muted\"><q>%s</q></p>", message);
     fc_violation_words_finish(&text);
+}
+
+static void put_examples(struct fc_html_page *page, const char *participant,
+                         const struct fc_json_value *row)
+{
+    const struct fc_json_value *examples = fc_json_get(row, "examples");
+    put_counted(page, "verdict.affected", number_of(row, "count"));
+    fc_markup(&page->main, page->words, "<p class=\"small muted\">{verdict.examples}: ");
+    for (size_t i = 0; i < fc_json_count(examples); i++) {
+        const struct fc_json_value *example = fc_json_at(examples, i);
+        const char *key = fc_json_get_text(example, "key");
+        fc_markup(&page->main, NULL, "%s<a href=\"%s/entry/%s/%s\"><bdi>%s</bdi></a>",
+                  i > 0 ? ", " : "", page->root, participant, fc_json_get_text(example, "key_hash"),
+                  key ? key : "");
+    }
+    fc_markup(&page->main, NULL, "</p>");
+}
+
+/* An entry's violations or a participant's rows. Recommendations come last, and are folded away. */
+static void put_list(struct fc_html_page *page, const struct fc_json_value *rows,
+                     const char *participant)
+{
+    bool folded = false;
+    for (size_t i = 0; i < fc_json_count(rows); i++) {
+        const struct fc_json_value *row = fc_json_at(rows, i);
+        const struct fc_json_value *violation = participant ? fc_json_get(row, "violation") : row;
+        const char *severity = fc_json_get_text(violation, "severity");
+        const bool folds = !folded && severity && strcmp(severity, "violation") != 0;
+        if (folds)
+            fc_markup(&page->main, page->words, i > 0 ? "</ul>" FOLD : FOLD);
+        folded = folded || folds;
+        fc_markup(&page->main, NULL, i == 0 || folds ? "<ul class=\"lines violations\">\n" : "\n");
+        put_violation(page, violation, folded);
+        if (participant)
+            put_examples(page, participant, row);
+        fc_markup(&page->main, NULL, i + 1 < fc_json_count(rows) ? "</li>" : "</li></ul>\n");
+    }
+    if (folded)
+        fc_markup(&page->main, NULL, "</details>\n");
 }
 
 /* Frees the text. NULL: it could not be made, or there are no rules. */
@@ -107,13 +148,7 @@ void fc_page_entry_verdict(struct fc_html_page *page, struct fc_replica *replica
     fc_page_verdict_badge(page, fc_verdict_find(fc_span_str(fc_json_get_text(answer, "conforms"))));
     if (detail)
         fc_markup(&page->main, NULL, "<p lang=\"en\">%s</p>\n", detail);
-    for (size_t i = 0; i < fc_json_count(results); i++) {
-        if (i == 0)
-            fc_markup(&page->main, NULL, "<ul class=\"lines violations\">\n");
-        fc_markup(&page->main, NULL, "<li>");
-        put_violation(page, fc_json_at(results, i));
-        fc_markup(&page->main, NULL, i + 1 < fc_json_count(results) ? "</li>\n" : "</li></ul>\n");
-    }
+    put_list(page, results, NULL);
     put_counted(page, "verdict.more",
                 number_of(answer, "violations") + number_of(answer, "warnings") -
                     (int64_t)fc_json_count(results));
@@ -122,29 +157,10 @@ void fc_page_entry_verdict(struct fc_html_page *page, struct fc_replica *replica
     fc_json_free(answer);
 }
 
-static void put_row(struct fc_html_page *page, const char *participant,
-                    const struct fc_json_value *row)
-{
-    const struct fc_json_value *examples = fc_json_get(row, "examples");
-    fc_markup(&page->main, NULL, "<li>");
-    put_violation(page, fc_json_get(row, "violation"));
-    put_counted(page, "verdict.affected", number_of(row, "count"));
-    fc_markup(&page->main, page->words, "<p class=\"small muted\">{verdict.examples}: ");
-    for (size_t i = 0; i < fc_json_count(examples); i++) {
-        const struct fc_json_value *example = fc_json_at(examples, i);
-        const char *key = fc_json_get_text(example, "key");
-        fc_markup(&page->main, NULL, "%s<a href=\"%s/entry/%s/%s\"><bdi>%s</bdi></a>",
-                  i > 0 ? ", " : "", page->root, participant, fc_json_get_text(example, "key_hash"),
-                  key ? key : "");
-    }
-    fc_markup(&page->main, NULL, "</p></li>\n");
-}
-
 static void put_report(struct fc_html_page *page, struct fc_json_value *report)
 {
     if (!report)
         return;
-    const struct fc_json_value *rows = fc_json_get(report, "violations");
     const struct fc_json_value *entries = fc_json_get(report, "entries");
     fc_markup(&page->main, page->words, section);
     fc_markup(&page->main, NULL, "<p class=\"row\">");
@@ -158,12 +174,7 @@ static void put_report(struct fc_html_page *page, struct fc_json_value *report)
     }
     fc_markup(&page->main, NULL, "</p>\n");
     put_counted(page, "verdict.incomplete", number_of(entries, "pending"));
-    if (fc_json_count(rows) > 0) {
-        fc_markup(&page->main, NULL, "<ol class=\"lines violations\">\n");
-        for (size_t i = 0; i < fc_json_count(rows); i++)
-            put_row(page, fc_json_get_text(report, "participant"), fc_json_at(rows, i));
-        fc_markup(&page->main, NULL, "</ol>\n");
-    }
+    put_list(page, fc_json_get(report, "violations"), fc_json_get_text(report, "participant"));
     put_counted(page, "verdict.more", number_of(report, "others"));
     fc_markup(&page->main, NULL, "</section>\n");
     fc_json_free(report);

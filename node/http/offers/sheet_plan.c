@@ -2,6 +2,7 @@
 
 #include <stdlib.h>
 
+#include "node/control/rpc/withheld.h"
 #include "store/util/append.h"
 #include "store/util/list.h"
 #include "store/util/sorted.h"
@@ -46,7 +47,7 @@ static enum fc_err current(void *ctx, const char *key, struct fc_buf *document)
         return fc_buf_check(document);
     }
     if (entry)
-        return entry->document.len > 0 ? FC_OK : FC_E_MISSING;
+        return entry->document.len > 0 ? FC_OK : entry->ruling ? FC_E_WITHHELD : FC_E_MISSING;
     if (!fc_list_room(plan->entries, plan->entry_count, plan->entry_cap))
         return FC_E_NOMEM;
     plan->entries[plan->entry_count++] =
@@ -86,26 +87,37 @@ static void add_problem(void *ctx, const struct fc_sheet_problem *problem)
     fc_json_end(json);
 }
 
-/* The next harvest would undo a change to a source's entry. */
+/* Leaves out what would stay withheld, and what the next harvest would undo. */
 static enum fc_sheet_change change_of(struct fc_sheet_plan *plan,
                                       const struct fc_sheet_offer *offer)
 {
-    if (offer->change != FC_SHEET_CHANGED)
+    const bool publishes = offer->change == FC_SHEET_ADDED || offer->change == FC_SHEET_CHANGED;
+    const struct fc_plan_entry *before = publishes ? find(plan, offer->key) : NULL;
+    if (!before || !(offer->change == FC_SHEET_CHANGED || before->ruling || before->taken_down))
         return offer->change;
-    const struct fc_hash key_hash = fc_key_hash(fc_span_str(offer->key));
-    const struct fc_source *source = fc_feed_sources_owner(plan->sources, &key_hash);
-    if (!source)
+    const struct fc_source *source = fc_feed_sources_owner(plan->sources, &before->key_hash);
+    struct fc_sheet_problem problem = {.worksheet = offer->worksheet,
+                                       .row = offer->row,
+                                       .column = "",
+                                       .heading = "",
+                                       .value = offer->title,
+                                       .published = ""};
+    if (before->ruling == FC_RULE_BLOCK) {
+        problem.code = "blocked";
+        problem.message = "this offer is blocked: it cannot be published until the block is lifted";
+    } else if (source) {
+        problem.code = "from_source";
+        problem.value = source->name;
+        problem.message = "this offer is harvested from a source: change it there";
+    } else if (before->taken_down && !before->ruling) {
+        problem.code = "taken_down";
+        problem.warning = true;
+        problem.message = "this offer was taken down: only a corrected version will be shown";
+    } else {
         return offer->change;
-    add_problem(plan, &(struct fc_sheet_problem){
-                          .code = "from_source",
-                          .worksheet = offer->worksheet,
-                          .row = offer->row,
-                          .column = "",
-                          .heading = "",
-                          .value = source->name,
-                          .published = "",
-                          .message = "this offer is harvested from a source: change it there"});
-    return FC_SHEET_FAILED;
+    }
+    add_problem(plan, &problem);
+    return problem.warning ? offer->change : FC_SHEET_FAILED;
 }
 
 static const char *join_fields(struct fc_arena *arena, const struct fc_sheet_offer *offer)
@@ -222,6 +234,7 @@ static enum fc_err read_document(const struct fc_sheet_plan *plan, const struct 
 {
     struct fc_buf hold = {0};
     struct fc_own_offer offer;
+    struct fc_withheld withheld = {0};
     enum fc_err err = fc_replica_entry(feed->replica, &feed->participant, &entry->key_hash, &hold,
                                        &offer.entry.entry);
     const bool restricted = err == FC_E_MISSING;
@@ -233,6 +246,11 @@ static enum fc_err read_document(const struct fc_sheet_plan *plan, const struct 
     if (err == FC_OK && !restricted) {
         err = fc_replica_content(feed->replica, &feed->participant, &entry->key_hash, content);
         entry->moves = err == FC_OK && plan->audience.group[0];
+        entry->taken_down = err == FC_E_WITHHELD;
+        if (entry->taken_down)
+            fc_withheld_read(feed->replica, &feed->participant, &offer.entry.entry, &withheld);
+        if (withheld.known && fc_hash_is_zero(&withheld.record))
+            entry->ruling = FC_RULE_BLOCK;
     } else if (err == FC_OK) {
         entry->restricted = true;
         entry->moves = !fc_span_eq(offer.group, fc_span_str(plan->audience.group));
@@ -248,11 +266,12 @@ enum fc_err fc_sheet_plan_fetch(struct fc_sheet_plan *plan, const struct fc_own_
 {
     struct fc_plan_entry *entry = &plan->entries[plan->fetched++];
     struct fc_buf content = {0};
+    entry->ruling = fc_api_block_of(feed->replica, &feed->participant, &entry->key_hash);
     enum fc_err err = read_document(plan, feed, entry, &content);
+    plan->stale |= err == FC_OK || entry->ruling || entry->taken_down;
     if (err == FC_OK) {
         entry->document = copy(&plan->entry_arena, fc_buf_span(&content));
         err = entry->document.data ? FC_OK : fc_arena_fault(&plan->entry_arena);
-        plan->stale = true;
     }
     fc_buf_finish(&content);
     return err == FC_E_MISSING || err == FC_E_WITHHELD ? FC_OK : err;

@@ -5,6 +5,7 @@
 
 #include "node/formats/sheet/sheet.h"
 #include "node/http/v1/own_offers.h"
+#include "node/http/v1/v1.h"
 #include "node/state/sources/feed_sources.h"
 #include "store/core/replica/replica.h"
 #include "store/derived/rules/validate_document.h"
@@ -24,7 +25,9 @@ struct fc_planned_offer { /* in the plan's arena */
 };
 struct fc_plan_entry {
     struct fc_hash key_hash;
-    struct fc_span document; /* empty: the feed has none */
+    struct fc_span document;  /* empty: the feed has none */
+    enum fc_rule_kind ruling; /* see fc_api_block_of; this node's takedown counts as a block */
+    bool taken_down;
     bool restricted;
     bool moves;      /* to another audience, if it is published */
     bool unreadable; /* it is restricted, and the caller may not read it */

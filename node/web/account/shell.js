@@ -1,9 +1,9 @@
 /* The frame of the pages below /account: sign-in, navigation by role, and loading of each page's
  * folder (index.js, style.css, i18n/). */
-import { Problem } from "../js/api.js";
+import { get, Problem } from "../js/api.js";
 import { h, kept, move, replace, rooted, say, unrooted } from "../js/dom.js";
 import { addMessages, t } from "../js/i18n.js";
-import { notice } from "../js/states.js";
+import { notice, standingNotice } from "../js/states.js";
 import { problemText } from "./form.js";
 import { currentSession, refresh, request, sessionEvents } from "./request.js";
 import "./session.js";
@@ -102,12 +102,14 @@ function navigation(section, signal) {
   return bar;
 }
 
-/** @param {HTMLElement} place @param {Session} session */
-function showOverview(place, session) {
+/** @param {HTMLElement} place @param {Session} session @param {AbortSignal} signal */
+async function showOverview(place, session, signal) {
   const { participants, governor } = session;
+  const ids = new Set([...participants, ...session.administers].filter((it) => it.name).map((it) => it.participant));
+  const notices = await Promise.all([...ids].map((id) => get(`/v1/participants/${id}`, { signal }).then(standingNotice, () => undefined)));
   const participantItem = (/** @type {Session["participants"][0]} */ { participant, name }) => h("li", {},
     name ? h("a", { href: `/participants/${participant}` }, name) : [h("code", {}, participant.slice(0, 12)), ` (${t("account.not_admitted")})`]);
-  replace(place, h("div", { class: "stack" }, h("h1", {}, t("nav.account")),
+  replace(place, h("div", { class: "stack" }, h("h1", {}, t("nav.account")), notices,
     h("div", { class: "card stack account-card" },
       participants.length > 0 && [h("h2", {}, t("account.publishes")), h("ul", {}, participants.map(participantItem))],
       governor && h("p", {}, t("account.governor")),
@@ -163,7 +165,7 @@ export async function open(context) {
   }
   const content = h("div", {});
   replace(place, navigation(name, signal), content);
-  if (!name) return showOverview(content, session);
+  if (!name) return showOverview(content, session, signal);
   if (session.signed_in && !pages[name](session)) {
     replace(content, h("div", { class: "stack" }, h("h1", {}, t(`account.${name}`)), notice("warn", h("p", {}, t("account.error.role")))));
     return { title: t(`account.${name}`) };

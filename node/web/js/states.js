@@ -54,7 +54,35 @@ export const endNotice = (name, until) => Date.parse(until) < Date.now() + SOON_
   Date.parse(until) > Date.now() ? t("flag.ending", { name, date: date(until) }) : t("flag.expired", { name })));
 
 /* What governors did to a participant: a freeze keeps what was there, a removal does not. */
-export const revokedNotice = ({ state, name }) => notice("bad", h("p", {}, t(state.includes("frozen") ? "flag.frozen" : "flag.member_revoked", { name })));
+export const revokedNotice = ({ state, name, revoked_because: reason = "" }, ...more) => notice("bad",
+  h("p", {}, t(state.includes("frozen") ? "flag.frozen" : "flag.member_revoked", { name })), reason ? h("p", {}, whyWithheld({ by: "governors", reason })) : undefined, more);
+
+export const contestedNotice = ({ name }, ...more) => notice("bad", h("strong", {}, t("flag.contested")), h("p", {}, t("flag.contested_text", { name })), more);
+
+/* Whether the node refuses to sign this participant's changes. An expired certificate does not stop them. */
+export const isHalted = ({ state }) => /revoked|frozen|contested|unsettled/.test(state);
+
+/* What a participant's own people need to know of its standing; nothing if all is well. */
+export function standingNotice(participant) {
+  const halted = h("p", {}, h("strong", {}, t("flag.halted")));
+  if (!isHalted(participant)) return endNotice(participant.name, participant.not_after);
+  if (participant.revoked) return revokedNotice(participant, halted);
+  if (participant.contested) return contestedNotice(participant, halted);
+  return notice("bad", h("p", {}, h("bdi", {}, participant.name), " ", stateBadges(participant.state)), halted);
+}
+
+/**
+ * Why an entry has no document, if someone decided so. "taken_down" covers one version; "blocked" covers later ones too.
+ * @param {{ key_hash: string, content: string, withheld?: { by: string } | null }} entry
+ * @param {{ blocks?: Record<string, string> }} [participant]
+ * @returns {string | undefined} one of those, or "lifted"
+ */
+export function decisionOn({ key_hash: keyHash, content, withheld }, participant) {
+  if (withheld?.by === "node") return "blocked";
+  return participant?.blocks?.[keyHash] ?? (content === "refused" ? "taken_down" : undefined);
+}
+
+export const decisionBadge = (decision) => h("span", { class: `badge ${decision === "lifted" ? "warn" : "bad"}` }, t(decision === "lifted" ? "withheld.lifted" : "withheld.title"));
 
 export const busy = (key = "busy") => h("p", { class: "busy" }, t(key));
 

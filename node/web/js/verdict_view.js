@@ -2,6 +2,7 @@
 import { entryLink } from "./api.js";
 import { h } from "./dom.js";
 import { number, t } from "./i18n.js";
+import { labelled } from "./labels.js";
 import { violationText } from "./violation_text.js";
 /** @import { Content, EntryVerdict, SearchPage, Violation, ViolationReport } from "../types.js" */
 
@@ -29,18 +30,41 @@ export const verdictBadge = (state) => state && state !== "no_rule" ? badge(stat
  */
 export const verdictNote = ({ pending_verdicts: pending }) => pending === null ? h("p", { class: "small" }, t("verdict.no_rules")) : counted("verdict.incomplete", pending ?? 0);
 
+/** @type {(violation: Violation) => boolean} */
+export const isError = ({ severity }) => severity === "violation";
+/** @type {(violation: Violation) => string} */
+export const subjectOf = (violation) => violationText(labelled(violation)).subject;
+
+/**
+ * What is wrong and how to correct it, or what is recommended.
+ * @type {(violation: Violation) => string}
+ */
+export function adviceOf(violation) {
+  const { problem, fix, detail } = violationText(violation), { code, limit, value } = violation;
+  if (!isError(violation) && code === "min_count" && limit === "1") return t("verdict.recommended");
+  return [isError(violation) ? problem : `${t("verdict.warning")}${value ? ` (${value})` : ""}:`, fix, detail].filter(Boolean).join(" ");
+}
+
+/**
+ * Recommendations, folded away; nothing if there are none.
+ * @type {(items: HTMLElement[], open?: boolean) => HTMLElement | undefined}
+ */
+export const recommendations = (items, open = false) => items.length === 0 ? undefined
+  : h("details", { class: "recommendations", open }, h("summary", {}, t("verdict.recommendations", { count: items.length })), h("ul", {}, items));
+
+/** @type {(violation: Violation, count?: number) => HTMLElement} */
+const recommended = (violation, count) => h("li", {}, h("strong", {}, h("bdi", {}, subjectOf(violation))), `: ${adviceOf(violation)}`,
+  count !== undefined && [" ", h("span", { class: "muted" }, t("verdict.affected", { count }))]);
+
 /** @type {(violation: Violation) => Content} */
 function described(violation) {
-  const { subject, problem, fix, detail } = violationText(violation);
+  const { subject, problem, fix, detail } = violationText(labelled(violation));
   return [
-    h("p", {}, h("strong", {}, h("bdi", {}, subject)), " ", violation.severity !== "violation" && h("span", { class: "badge warn" }, t("verdict.warning"))),
+    h("p", {}, h("strong", {}, h("bdi", {}, subject))),
     h("p", {}, problem, " ", fix, detail && [" ", h("span", { lang: "en" }, detail)]),
     violation.message && h("p", { class: "small muted" }, h("q", {}, violation.message)),
   ];
 }
-
-/** @type {(violations: Violation[]) => HTMLElement} */
-export const violationList = (violations) => h("ul", { class: "lines violations" }, violations.map((it) => h("li", {}, described(it))));
 
 /**
  * The section of an entry's page; nothing if there is nothing to fix.
@@ -49,8 +73,13 @@ export const violationList = (violations) => h("ul", { class: "lines violations"
  */
 export function verdictSection(verdict) {
   if (!verdict || (verdict.results.length === 0 && !verdict.detail)) return undefined;
-  const { results, detail, violations = 0, warnings = 0 } = verdict;
-  return section(detail && h("p", { lang: "en" }, detail), results.length > 0 && violationList(results), counted("verdict.more", violations + warnings - results.length));
+  const { results, detail, violations = 0, warnings = 0 } = verdict, errors = results.filter(isError);
+  const advice = results.filter((it) => !isError(it)).map((it) => recommended(it));
+  const fold = recommendations([...new Map(advice.map((it) => [it.textContent, it])).values()]);
+  const unlisted = warnings - advice.length;
+  if (unlisted > 0) fold?.append(h("p", { class: "small" }, t("change.rest", { n: unlisted })));
+  return section(detail && h("p", { lang: "en" }, detail), errors.length > 0 && h("ul", { class: "lines violations" }, errors.map((it) => h("li", {}, described(it)))),
+    counted("verdict.more", violations - errors.length), fold);
 }
 
 /**
@@ -61,7 +90,8 @@ export function verdictSection(verdict) {
  */
 export function reportView(report, nameOf) {
   if (!report?.rules) return undefined;
-  const { participant, entries, violations, others } = report;
+  const { participant, entries, others } = report, violations = report.violations.filter((it) => isError(it.violation));
+  const fold = recommendations(report.violations.filter((it) => !isError(it.violation)).map((it) => recommended(it.violation, it.count)));
   const counts = Object.entries(entries).filter(([state, count]) => state === "yes" || (count > 0 && state !== "pending"));
   return section(
     h("p", { class: "row" }, counts.map(([state, count]) => badge(state, `: ${number(count)}`))),
@@ -70,5 +100,5 @@ export function reportView(report, nameOf) {
       described(violation), counted("verdict.affected", count),
       h("p", { class: "small muted" }, t("verdict.examples"), ": ",
         examples.map((it, i) => [i > 0 && ", ", h("a", { href: entryLink(participant, it.key_hash) }, h("bdi", {}, nameOf?.(it.key_hash) ?? it.key))]))))),
-    counted("verdict.more", others));
+    fold ?? counted("verdict.more", others)); /* errors come first, so after a recommendation only others are left */
 }

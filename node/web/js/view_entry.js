@@ -12,7 +12,7 @@ import { providerSays } from "./provider_says.js";
 import { runCheck, trustedId, trustField } from "./proof_panel.js";
 import { isProvider, offeredBy } from "./same_party.js";
 import { governorCard } from "./signed_in.js";
-import { calledBy, fault, isDecrypted, kindBadge, notice, restrictedBadge, revokedNotice, stateBadges, told, whyWithheld } from "./states.js";
+import { calledBy, contestedNotice, decisionOn, fault, isDecrypted, kindBadge, notice, restrictedBadge, revokedNotice, stateBadges, told, whyWithheld } from "./states.js";
 import { verdictBadge, verdictSection } from "./verdict_view.js";
 
 /* -- flags --------------------------------------------------------------------------------------- */
@@ -20,9 +20,10 @@ import { verdictBadge, verdictSection } from "./verdict_view.js";
 function flags(meta, participant) {
   const list = [];
   if (isDecrypted(meta) || meta.restricted_kind === "offer") list.push(notice("info", h("p", {}, t("restricted.notice", { name: participant.name }))));
-  if (meta.content === "refused") list.push(notice("warn", h("strong", {}, t("withheld.title")), h("p", {}, t("withheld.text")), meta.withheld && h("p", {}, whyWithheld(meta.withheld))));
+  if (decisionOn(meta, participant) === "lifted") list.push(notice("info", h("strong", {}, t("withheld.lifted")), h("p", {}, t("withheld.lifted_text"))));
+  else if (meta.content === "refused") list.push(notice("warn", h("strong", {}, t("withheld.title")), h("p", {}, t("withheld.text")), meta.withheld && h("p", {}, whyWithheld(meta.withheld))));
   if (meta.status !== "active") list.push(notice(meta.status === "revoked" ? "bad" : "warn", h("p", {}, t(`flag.${meta.status}`, { name: participant.name }))));
-  if (participant.contested) list.push(notice("bad", h("strong", {}, t("flag.contested")), h("p", {}, t("flag.contested_text", { name: participant.name }))));
+  if (participant.contested) list.push(contestedNotice(participant));
   if (participant.revoked) list.push(revokedNotice(participant));
   if (participant.state.includes("expired")) list.push(notice("warn", h("p", {}, t("flag.expired", { name: participant.name }))));
   if (participant.state.includes("silent")) list.push(notice("warn", h("p", {}, t("flag.silent", { name: participant.name, ago: ago(participant.signed) }))));
@@ -305,11 +306,12 @@ export async function open({ place, signal, go, parts: [participantId, keyHash] 
   const [content, about, verdict] = await Promise.all([contentOf(path, meta, signal), aboutOf(meta, signal), judged]);
   const description = meta.description ?? { files: [] }, others = await othersOf(about, meta, signal);
   const { text, language } = textFor(description.titles, description.language), title = text || calledBy(about.kind, providerName(about) ?? ((about.provider || offers.includes(about.kind)) && participant.name), meta.key);
+  const decision = decisionOn(meta, participant), signed = meta.encrypted ?? meta;
   const offered = offers.includes(about.kind), [first, beside, rest] = blocks(meta, description, about, participant, signal);
   replace(place, h("article", { class: "entry" },
     h("header", { class: "stack" },
-      h("div", { class: "row" }, kindBadge(about.kind), restrictedBadge(meta), stateBadges([meta.status, participant.contested && "contested", meta.hidden ? "hidden" : meta.content !== "present" && meta.content].filter(Boolean), { all: true }),
-        validity(meta), verdictBadge(verdict?.conforms ?? meta.conforms), offered && compareButton(meta, title)),
+      h("div", { class: "row" }, kindBadge(about.kind), restrictedBadge(meta), stateBadges([!(decision && meta.status === "active") && meta.status, participant.contested && "contested", meta.hidden ? "hidden" : decision !== "lifted" && meta.content !== "present" && meta.content].filter(Boolean), { all: true }),
+        validity(meta), !decision && verdictBadge(verdict?.conforms ?? meta.conforms), offered && compareButton(meta, title)),
       h("h1", { lang: language }, h("bdi", {}, title)),
       h("p", { class: "lead" }, providerName(about) && !publishesItself(about, participant) ? rich("entry.offered", { provider: providerOf(about, participant, description), participant: h("a", { href: `/participants/${participantId}` }, h("bdi", {}, participant.name)) })
         : rich("entry.published", { participant: h("a", { href: `/participants/${participantId}` }, h("bdi", {}, participant.name)), country: country(participant.country) })),
@@ -318,8 +320,8 @@ export async function open({ place, signal, go, parts: [participantId, keyHash] 
     h("div", { class: "split" },
       h("div", { class: "stack loose" }, first),
       h("div", { class: "beside stack loose" }, beside, provenance(meta, participant, about),
-        governorCard([meta.withheld?.by === "governors" ? "lift" : "takedown"], `${participantId}/${(meta.encrypted ?? meta).key_hash}`)),
-      h("div", { class: "stack loose" }, rest, verdictSection(verdict), othersSection(about, others), h("div", { class: "stack" }, proofSection(meta, about, path, status, signal), original(meta, content))))));
+        governorCard([participant.blocks?.[signed.key_hash] === "blocked" ? "lift" : "takedown"], `${participantId}/${signed.key_hash}`)),
+      h("div", { class: "stack loose" }, rest, !decision && verdictSection(verdict), othersSection(about, others), h("div", { class: "stack" }, proofSection(meta, about, path, status, signal), !decision && original(meta, content))))));
   /* Browsers keep titles in their history, and put them into shared links. */
   return { title: isDecrypted(meta) ? t("restricted.offer") : title };
 }

@@ -6,7 +6,7 @@ import { changeOps } from "./change_text.js";
 import { inLanguage, providerLink } from "./facts_text.js";
 import { ago, bytes as size, country, date, number, t, time } from "./i18n.js";
 import { governorCard } from "./signed_in.js";
-import { endNotice, fault, notice, restrictedLabel, revokedNotice, stateBadges } from "./states.js";
+import { contestedNotice, decisionBadge, endNotice, fault, notice, restrictedLabel, revokedNotice, stateBadges } from "./states.js";
 import { reportView, verdictBadge } from "./verdict_view.js";
 
 function certificate(it) {
@@ -25,13 +25,13 @@ function named(it) {
   return h("a", { href: entryLink(it.participant, it.key_hash), lang: language }, h("bdi", {}, text || restrictedLabel(it.key) || it.key));
 }
 
-function entries(path, signal) {
+function entries(path, { blocks }, signal) {
   const list = h("ul", { class: "lines" }), foot = h("div");
   const add = async (after) => {
     try {
       const page = await get(`${path}/entries`, { signal, query: [["limit", "50"], ["about", "1"], ...(after ? [["after", after]] : [])] });
       const before = list.children.length;
-      list.append(...page.entries.map((it) => h("li", {}, named(it), " ", stateBadges([it.status, it.hidden ? "hidden" : it.content]), it.conforms === "no" && verdictBadge(it.conforms))));
+      list.append(...page.entries.map((it) => h("li", {}, named(it), " ", blocks?.[it.key_hash] === "lifted" ? decisionBadge("lifted") : stateBadges([it.status, it.hidden ? "hidden" : it.content]), it.conforms === "no" && verdictBadge(it.conforms))));
       if (after) list.children[before]?.querySelector("a").focus();
       if (list.children.length === 0) replace(foot, h("p", { class: "muted" }, t("participant.no_entries")));
       else replace(foot, page.next && h("button", { class: "button", type: "button", on: { click: () => add(page.next) } }, t("participant.more")));
@@ -49,14 +49,14 @@ const head = (it, participant) => h("li", {}, h("div", { class: "row" }, h("stro
 export async function open({ place, signal, parts: [id] }) {
   const path = `/v1/participants/${id}`;
   const [it, history, report] = await Promise.all([get(path, { signal }), get(`${path}/history`, { signal }), get(`${path}/violations`, { signal }).catch(() => undefined)]);
-  const listed = entries(path, signal);
+  const listed = entries(path, it, signal);
   await listed.ready;
   replace(place, h("div", { class: "stack loose" },
-    h("header", { class: "stack" }, h("div", { class: "row" }, stateBadges(it.state, { all: true })), h("h1", {}, it.name), h("p", { class: "lead" }, t("participant.lead", { name: it.name, country: country(it.country) })),
+    h("header", { class: "stack" }, h("div", { class: "row" }, stateBadges(it.state, { all: true })), h("h1", {}, it.name), h("p", { class: "lead" }, it.revoked ? country(it.country) : t("participant.lead", { name: it.name, country: country(it.country) })),
       it.url && h("p", {}, h("a", { href: providerLink(it.url) }, t("provider.see_offers")))),
-    it.contested && notice("bad", h("strong", {}, t("flag.contested")), h("p", {}, t("flag.contested_text", { name: it.name }))),
+    it.contested && contestedNotice(it),
     it.revoked ? revokedNotice(it) : endNotice(it.name, it.not_after),
-    it.missing > 0 && notice("info", h("p", {}, t("participant.missing", { n: it.missing }))),
+    it.missing > Object.values(it.blocks ?? {}).filter((block) => block === "lifted").length && notice("info", h("p", {}, t("participant.missing", { n: it.missing }))),
     h("div", { class: "split" },
       h("div", { class: "stack loose" },
         h("section", { class: "card stack", "aria-labelledby": "entries" }, h("h2", { id: "entries" }, t("participant.entries")), listed.element),

@@ -75,7 +75,7 @@ function certified(participant, own) {
   const rows = [["participant", h("a", { href: `/participants/${participant.participant}` }, participant.name)], ["country", country(participant.country)],
     ["url", participant.url], ["valid", t("provider.period", { from: date(participant.not_before), to: date(participant.not_after) })]];
   return h("section", { class: "card stack", "aria-labelledby": "certificate" }, h("div", { class: "row" }, h("h2", { id: "certificate" }, t(own ? "provider.certificate" : "provider.published_by")), stateBadges(participant.state, { all: true })),
-    h("p", { class: "small muted" }, t(own ? "provider.certificate_text" : "provider.published_text", { name: participant.name })),
+    (own || !participant.revoked) && h("p", { class: "small muted" }, t(own ? "provider.certificate_text" : "provider.published_text", { name: participant.name })),
     h("dl", { class: "facts tight" }, rows.map(([name, value]) => [h("dt", {}, t(name === "participant" ? "participant.name" : `participant.${name}`)), h("dd", {}, value)])));
 }
 

@@ -95,10 +95,10 @@ export async function readDraft(entry, loadForm) {
 
 /**
  * An entry that states only its id and its class.
- * @type {(type: string) => Entry}
+ * @type {(type: string, key?: string) => Entry}
  */
-export function emptyEntry(type) {
-  const key = newId(), isDcat = type.startsWith(prefixes.dcat);
+export function emptyEntry(type, key = newId()) {
+  const isDcat = type.startsWith(prefixes.dcat);
   const context = Object.entries(prefixes).filter(([name]) => name === "xsd" || (name === "schema") !== isDcat);
   const [prefix, namespace] = context.find(([, iri]) => type.startsWith(iri)) ?? [];
   const text = JSON.stringify({ "@context": Object.fromEntries(context), "@id": key, "@type": namespace ? `${prefix}:${type.slice(namespace.length)}` : type });

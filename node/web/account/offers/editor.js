@@ -1,16 +1,17 @@
 /* The pages that create, edit and copy an offer. */
-import { entryLink, entryPath, get } from "../../js/api.js";
+import { entryLink, entryPath } from "../../js/api.js";
 import { h, replace } from "../../js/dom.js";
 import { current, t } from "../../js/i18n.js";
+import { classLabel } from "../../js/labels.js";
 import { notice } from "../../js/states.js";
+import { recommendations } from "../../js/verdict_view.js";
 import { previewOf } from "../../js/view_entry.js";
 import { send } from "../session.js";
 import { chooseAudience } from "./audience.js";
 import { emptyEntry, makeCopy, newValue, readDraft } from "./draft.js";
 import { findingsOf } from "./findings.js";
 import { FormView } from "./form_view.js";
-import { classLabel } from "./labels.js";
-import { accountPath, errorText, frame, guarded, HOME, recommendations, report, tellNext } from "./parts.js";
+import { accountPath, decided, decisionNotice, errorText, frame, guarded, HOME, report, tellNext } from "./parts.js";
 import { documentOf } from "./patch.js";
 import { isFilled, localName } from "./values.js";
 /** @import { Audience, Draft, Entry, Finding, LoadForm, Page } from "./types.js" */
@@ -68,11 +69,11 @@ class Editor {
     this.showAll = Boolean(keyHash);
     this.initial = documentOf(draft);
     this.view = new FormView(draft, () => this.schedule());
-    this.publisher = get(`/v1/participants/${page.participant.participant}`, { signal: page.signal }).catch(() => page.participant);
     this.publish = guarded(this.summary, (_, anyway) => this.submit(anyway));
   }
 
   schedule() {
+    this.view.showLicences();
     clearTimeout(this.timer);
     this.timer = window.setTimeout(() => this.check(), PAUSE_MS);
   }
@@ -81,8 +82,7 @@ class Editor {
   async showPreview(body) {
     const { turn, page } = this;
     const described = await send("POST", accountPath(page, "preview"), { body, type: JSON_LD, signal: page.signal }).catch(() => undefined);
-    const publisher = await this.publisher;
-    if (turn === this.turn && described?.description) replace(this.preview, previewOf(described, publisher, page.signal));
+    if (turn === this.turn && described?.description) replace(this.preview, previewOf(described, page.standing ?? page.participant, page.signal));
   }
 
   /* Returns the findings; the page shows only those of the latest check. */
@@ -121,7 +121,7 @@ class Editor {
     try {
       const written = keyHash
         ? await send("PUT", entryPath(id, keyHash), { body, query, type: entry.media_type, headers: { "If-Match": `"${entry.etag}"` } })
-        : await send("POST", `/v1/participants/${id}/entries`, { body, query, type: JSON_LD, headers: { "If-None-Match": "*" } });
+        : await send("POST", `/v1/participants/${id}/entries`, { body, query, type: JSON_LD, headers: entry.restores ? { "If-Match": `"${entry.restores}"` } : { "If-None-Match": "*" } });
       this.leave(t("offers.published"), " ", h("a", { href: entryLink(id, written.key_hash) }, t("files.open")));
     } catch (problem) {
       if (!keyHash || /** @type {any} */ (problem).status !== 412) throw problem;
@@ -145,6 +145,7 @@ class Editor {
       h("div", { class: "row" }, h("button", { class: "button main", type: "submit" }, t("offers.publish")), h("a", { class: "button", href: HOME }, t("account.cancel")), this.state));
     protect(page.signal, () => !this.saved && (documentOf(this.draft) !== this.initial || this.audience.group() !== this.initialGroup));
     page.signal.addEventListener("abort", () => clearTimeout(this.timer));
+    this.view.showLicences();
     this.check();
     return frame(page, undefined, title, h("div", { class: "editor" }, form,
       h("section", { class: "preview stack", "aria-labelledby": "preview" }, h("h2", { id: "preview", class: "muted" }, t("offers.preview")), this.preview)));
@@ -157,6 +158,8 @@ export async function openEntry(page, keyHash, copy) {
   const entry = await send("GET", accountPath(page, `entries/${encodeURIComponent(keyHash)}`), { signal: page.signal });
   const title = `${t(copy ? "copy" : "offers.edit")}: ${entry.name ?? entry.key}`;
   const locked = entry.outline?.length === 0 || (copy && entry.has_parts) ? "unreadable" : copy && entry.locked === "source" ? undefined : entry.locked;
+  const decision = entry.locked === "unreadable" && await decided(page, keyHash);
+  if (decision || page.halted) return frame(page, undefined, title, decision ? decisionNotice(page, decision) : undefined);
   if (locked) {
     return frame(page, undefined, title, notice("info", h("p", {}, t(`offers.locked.${locked}`, { name: entry.source })),
       h("p", {}, h("a", { href: entryLink(page.participant.participant, keyHash) }, t("files.open")))));
@@ -179,18 +182,28 @@ async function namePublisher(draft, name) {
 /** @type {(form: Kind) => string} */
 const nameOf = (form) => !form.built_in ? classLabel(form.class) : `${t(`kind.${form.kind.replace(" ", "_")}`)}${form.kind === "data service" ? " (API)" : ""}`;
 
-/** @type {(page: Page, kind: string | undefined, type: string | null) => Promise<{ title: string }>} */
-export async function openNew(page, kind, type) {
+/**
+ * `query` may name the "class", and the hash of a key to "restore" after a takedown.
+ * @type {(page: Page, kind: string | undefined, query: URLSearchParams) => Promise<{ title: string }>}
+ */
+export async function openNew(page, kind, query) {
+  if (page.halted) return frame(page, "/new", t("offers.new"));
+  const type = query.get("class"), restore = query.get("restore"), heading = t(restore ? "offers.restore" : "offers.new");
+  /** @type {Entry | undefined} */
+  const old = restore ? await send("GET", accountPath(page, `entries/${encodeURIComponent(restore)}`), { signal: page.signal }) : undefined;
+  if (restore && !await decided(page, encodeURIComponent(restore))) return openEntry(page, restore, false); /* someone has restored it */
+  if (old?.source) return frame(page, undefined, heading, notice("info", h("p", {}, t("offers.locked.source", { name: old.source }))));
   /** @type {{ forms: Kind[] }} */
   const { forms } = await send("GET", "/v1/account/forms", { signal: page.signal });
   const slug = (/** @type {Kind} */ it) => it.kind.replace(" ", "-");
   forms.sort((a, b) => Number(b.built_in) - Number(a.built_in));
   const form = forms.find((it) => slug(it) === kind && (!type || it.class === type));
   if (!form) {
-    const link = (/** @type {Kind} */ it) => h("li", {}, h("a", { class: "card", href: `${HOME}/new/${slug(it)}${it.built_in ? "" : `?class=${encodeURIComponent(it.class)}`}` }, nameOf(it)));
-    return frame(page, "/new", t("offers.new"), h("h2", {}, t("offers.choose")), h("ul", { class: "kinds" }, forms.map(link)));
+    const search = (/** @type {Kind} */ it) => String(new URLSearchParams({ ...!it.built_in && { class: it.class }, ...restore && { restore } })).replace(/^./, "?$&");
+    const link = (/** @type {Kind} */ it) => h("li", {}, h("a", { class: "card", href: `${HOME}/new/${slug(it)}${search(it)}` }, nameOf(it)));
+    return frame(page, restore ? undefined : "/new", heading, h("h2", {}, t("offers.choose")), h("ul", { class: "kinds" }, forms.map(link)));
   }
-  const draft = await readDraft(emptyEntry(form.class), formLoader(page, form.kind));
+  const draft = await readDraft({ ...emptyEntry(form.class, old?.key), restores: old?.etag }, formLoader(page, form.kind));
   await namePublisher(draft, page.participant.name);
-  return new Editor(page, draft, await chooseAudience(page)).open(`${t("offers.new")}: ${nameOf(form)}`);
+  return new Editor(page, draft, await chooseAudience(page)).open(`${heading}: ${nameOf(form)}`);
 }

@@ -1,10 +1,6 @@
 /* Errors and recommendations: the page's own checks of a draft, and the violations of the rules. */
-import { h } from "../../js/dom.js";
 import { t } from "../../js/i18n.js";
-import { reportView } from "../../js/verdict_view.js";
-import { violationText } from "../../js/violation_text.js";
-import { labelled } from "./labels.js";
-import { recommendations } from "./parts.js";
+import { adviceOf, isError, reportView, subjectOf } from "../../js/verdict_view.js";
 import { isDescribed, isFilled, isIri, isUnchanged, itemsOf, localName, stated } from "./values.js";
 /** @import { Draft, Finding, Group, Slot, Violation } from "./types.js" */
 /** @import { ViolationReport } from "../../types.js" */
@@ -13,38 +9,15 @@ import { isDescribed, isFilled, isIri, isUnchanged, itemsOf, localName, stated }
 const CHOSEN = /^(Concept|ConceptScheme|Document|Frequency|LegalResource|LicenseDocument|LinguisticSystem|Location|MediaType|MediaTypeOrExtent|RightsStatement|Standard)$/;
 
 /** @type {(violation: Violation) => boolean} */
-export const isError = ({ severity }) => severity === "violation";
-/** @type {(violation: Violation) => boolean} */
 const hasField = ({ focus_class: type, path }) => isIri(path ?? "") && !CHOSEN.test(localName(type ?? ""));
-/** @type {(violation: Violation) => string} */
-export const subjectOf = (violation) => violationText(labelled(violation)).subject;
 
 /**
- * What is wrong and how to correct it, or what is recommended.
- * @type {(violation: Violation) => string}
+ * The report on a participant's offers, without recommendations that no field can follow; nothing if none is left.
+ * @type {(report: ViolationReport, nameOf: (keyHash: string) => string | undefined) => unknown}
  */
-export function adviceOf(violation) {
-  const { problem, fix, detail } = violationText(violation), { code, limit, value } = violation;
-  if (!isError(violation) && code === "min_count" && limit === "1") return t("offers.recommended");
-  return [isError(violation) ? problem : `${t("verdict.warning")}${value ? ` (${value})` : ""}:`, fix, detail].filter(Boolean).join(" ");
-}
-
-/**
- * The report on a participant's offers or on a source, with its recommendations folded away.
- * @param {ViolationReport} report
- * @param {{ nameOf?: (keyHash: string) => string | undefined, all?: boolean }} how `all`: also those that no field can follow
- * @returns {HTMLElement | undefined}
- */
-export function reportOf(report, { nameOf, all }) {
-  const errors = report.violations.filter((it) => isError(it.violation)), advice = report.violations.filter((it) => !isError(it.violation));
-  const fold = recommendations(advice.filter((it) => all || hasField(it.violation)).map(({ violation, count }) =>
-    h("li", {}, h("strong", {}, subjectOf(violation)), `: ${adviceOf(violation)} `, h("span", { class: "muted" }, t("verdict.affected", { count })))));
-  if (!all && errors.length === 0 && !fold) return undefined;
-  /* Errors come first, so after a recommendation only others are left. */
-  const shown = { ...report, violations: errors.map((it) => ({ ...it, violation: labelled(it.violation) })), others: advice.length > 0 ? 0 : report.others };
-  const section = /** @type {HTMLElement | undefined} */ (reportView(shown, nameOf));
-  if (fold) section?.append(fold);
-  return section;
+export function reportOf(report, nameOf) {
+  const violations = report.violations.filter((it) => isError(it.violation) || hasField(it.violation));
+  return violations.length > 0 && reportView({ ...report, violations, others: violations.length < report.violations.length ? 0 : report.others }, nameOf);
 }
 
 /**

@@ -1,9 +1,10 @@
 /* A draft as nested fieldsets, with its findings beside their fields. */
 import { h, icon, replace, say } from "../../js/dom.js";
-import { current, t } from "../../js/i18n.js";
+import { current, list, t } from "../../js/i18n.js";
+import { labelOf } from "../../js/labels.js";
+import { notice } from "../../js/states.js";
 import { newValue, takesName } from "./draft.js";
-import { controlsFor } from "./inputs.js";
-import { labelOf } from "./labels.js";
+import { controlsFor, valueLabel } from "./inputs.js";
 import { errorText } from "./parts.js";
 import { isFilled, localName } from "./values.js";
 /** @import { Draft, Finding, Group, Slot, Value } from "./types.js" */
@@ -13,15 +14,18 @@ const OPEN_DEPTH = 2; /* required groups below this depth wait for "Add", as sha
 const focusIn = (element) => /** @type {HTMLElement | null} */ (element.querySelector("input, select, textarea, button"))?.focus();
 /** @type {(slot: Slot) => boolean} */
 const isLicence = ({ field }) => localName(field.property) === "license";
+/** @type {(value: Value) => string} */
+const idOf = (value) => value.group?.id ?? value.text;
 /** @type {(element: Element) => void} */
 function unfold(element) {
   for (let fold = element.closest("details"); fold; fold = fold.parentElement?.closest("details") ?? null) fold.open = true;
 }
 
 export class FormView {
-  /** @type {Map<Slot, { element: HTMLElement, messages: HTMLElement, path: string, touched: boolean }>} */
+  /** @type {Map<Slot, { element: HTMLElement, messages: HTMLElement, path: string[], touched: boolean }>} */
   slots = new Map();
   serial = 0;
+  ownLicences = h("div", { class: "own-licences", "aria-live": "polite" });
 
   /**
    * @param {Draft} draft
@@ -99,13 +103,38 @@ export class FormView {
     };
     const element = h("fieldset", { class: "slot", id, tabindex: "-1", "data-property": field.property, on: { input: touch } },
       h("legend", { class: "name" }, label, required && h("span", { class: "small muted" }, ` (${t("offers.required")})`)),
-      h("p", { class: "small muted", id: `${id}-hint`, hidden: !hint }, hint), rows, messages, add, describe);
-    const state = { element, messages, path: [...path, label].join(" › "), touched: false };
+      h("p", { class: "small muted", id: `${id}-hint`, hidden: !hint }, hint), rows, hasFiles && isLicence(slot) && this.ownLicences, messages, add, describe);
+    const state = { element, messages, path: [...path, label], touched: false };
     this.slots.set(slot, state);
     for (const value of slot.values) if (!value.removed) rows.append(await this.value(slot, value, path, removed));
     if (rows.children.length === 0 && (simple || (required && path.length < OPEN_DEPTH))) await append();
     refresh();
     return element;
+  }
+
+  /* The offer's licence does not replace those of its files, so the form names those that differ. */
+  showLicences() {
+    const { slots } = this.draft.root, main = slots.find(isLicence)?.values.filter(isFilled) ?? [];
+    const files = slots.filter((it) => localName(it.field.property) === "distribution").flatMap((it) => it.values.filter(isFilled));
+    const differing = (/** @type {Slot} */ slot) => slot.values.filter((it) => isFilled(it) && !main.some((one) => idOf(one) === idOf(it)));
+    const own = files.flatMap((it) => it.group?.slots.filter(isLicence) ?? []).filter((it) => differing(it).length > 0);
+    const names = new Set(own.flatMap((slot) => differing(slot).map((it) => valueLabel(slot.field, it))));
+    const click = async () => {
+      for (const slot of own) {
+        const old = this.slots.get(slot);
+        for (const value of slot.values) value.removed = true;
+        slot.values.push(...main.map(({ input, text, language }) => ({ input, text, language })));
+        old?.element.replaceWith(await this.slot(slot, old.path.slice(0, -1)));
+      }
+      focusIn(/** @type {HTMLElement} */ (this.ownLicences.parentElement));
+      this.showLicences();
+      this.changed();
+    };
+    const button = main.length > 0 && main.every((it) => !it.group && it.input !== "kept") && h("p", {}, h("button", { class: "button", type: "button", on: { click } }, t("offers.license_all")));
+    const state = JSON.stringify([[...names], own.length, main.map(idOf)]);
+    if (state === this.ownLicences.dataset.state) return; /* or the button would lose the focus */
+    this.ownLicences.dataset.state = state;
+    replace(this.ownLicences, names.size > 0 && notice(main.length > 0 ? "warn" : "info", h("p", {}, t("offers.license_own", { names: list([...names]) })), button));
   }
 
   /**
@@ -138,6 +167,6 @@ export class FormView {
       element.scrollIntoView({ block: "center" });
       focusIn(element);
     };
-    return h("li", {}, h("a", { href: `#${element.id}`, on: { click } }, path), `: ${text}`);
+    return h("li", {}, h("a", { href: `#${element.id}`, on: { click } }, path.join(" › ")), `: ${text}`);
   }
 }

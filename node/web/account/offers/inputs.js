@@ -1,7 +1,7 @@
 /* The control for one value. Each writes to the value only when the person changes it. */
 import { h } from "../../js/dom.js";
-import { current, languages, t } from "../../js/i18n.js";
-import { choiceLabel, common } from "./labels.js";
+import { current, known, languages, t, tongue } from "../../js/i18n.js";
+import { capitalised } from "../../js/labels.js";
 import { countryNames } from "./places.js";
 import { isEmail, localName, typeOf } from "./values.js";
 /** @import { Choice, Field, Value } from "./types.js" */
@@ -10,6 +10,26 @@ const OTHER = "\0other";
 let lists = 0;
 /** @type {(options: string[][], chosen: string) => HTMLElement[]} */
 export const optionsOf = (options, chosen) => options.map(([value, text]) => h("option", { value, selected: value === chosen }, text));
+
+/** @type {(field: Field, choice: Choice) => string} */
+function choiceLabel({ list }, { value, code, label, literal }) {
+  if (list === "language" && code && tongue(code) !== code) return capitalised(tongue(code));
+  const key = `${list}.${code}`;
+  return code && known(key) ? capitalised(t(key)) : label ?? (literal ? value : localName(value));
+}
+
+/** @type {(field: Field, value: Value) => string} */
+export function valueLabel(field, value) {
+  const text = value.group?.id ?? value.text, chosen = field.choices?.find((it) => it.value === text);
+  return chosen ? choiceLabel(field, chosen) : text || "…";
+}
+
+/* What most providers choose from the long lists. */
+/** @type {Record<string, string[] | undefined>} */
+const common = {
+  license: ["CC0-1.0", "CC-BY-4.0", "CC-BY-SA-4.0", "ODbL-1.0"],
+  format: ["CSV", "XLSX", "JSON", "XML", "GEOJSON", "PDF"],
+};
 
 /** @type {(value: Value, tag: string, attributes: object, text?: string) => HTMLInputElement} */
 function typed(value, tag, attributes, text = value.text) {

@@ -2,17 +2,17 @@
 import { entryLink, entryPath, get, Problem } from "../../js/api.js";
 import { h, icon, replace } from "../../js/dom.js";
 import { t } from "../../js/i18n.js";
-import { calledBy, fault, kindBadge, restrictedBadge, stateBadges } from "../../js/states.js";
+import { calledBy, decisionBadge, decisionOn, fault, kindBadge, restrictedBadge, stateBadges } from "../../js/states.js";
 import { table } from "../../js/table.js";
 import { verdictBadge } from "../../js/verdict_view.js";
 import { send } from "../session.js";
 import { reportOf } from "./findings.js";
 import { optionsOf } from "./inputs.js";
-import { accountPath, confirmed, frame, guarded, HOME, report } from "./parts.js";
+import { accountPath, confirmed, decided, decisionNotice, frame, guarded, HOME, report } from "./parts.js";
 /** @import { Page } from "./types.js" */
-/** @typedef {{ key: string, key_hash: string, version: string, status: string, kind: string, name?: { text: string, language?: string }, conforms?: string, restricted?: boolean }} Hit */
+/** @typedef {{ key: string, key_hash: string, version: string, status: string, content: string, kind: string, name?: { text: string, language?: string }, conforms?: string, restricted?: boolean }} Hit */
 
-const PAGE_SIZE = 20, PAUSE_MS = 300;
+const PAGE_SIZE = 20, PAUSE_MS = 300, NOTICES_MAX = 10;
 /** @type {(hit: Hit) => string} */
 const nameOf = (hit) => hit.name?.text || calledBy(hit.kind, undefined, hit.key);
 
@@ -37,15 +37,16 @@ function tableOf(page, hits, act) {
   /** @type {(hit: Hit, key: string, how: object) => HTMLElement} */
   const action = (hit, key, how) => h("href" in how ? "a" : "button", { class: "button quiet", "aria-label": `${t(key)}: ${nameOf(hit)}`, ...how }, t(key));
   const click = (/** @type {Hit} */ hit, /** @type {string | undefined} */ status) => ({ type: "button", on: { click: () => act(hit, status) } });
+  const decision = (/** @type {Hit} */ hit) => decisionOn(hit, page.standing);
   /** @type {({ title: string, show: (hit: Hit) => unknown } | false)[]} */
   const columns = [
     { title: t("field.name"), show: (hit) => h("a", { href: entryLink(id, hit.key_hash), lang: hit.name?.language }, h("bdi", {}, nameOf(hit))) },
     { title: t("field.kind"), show: (hit) => kindBadge(hit.kind) },
-    { title: t("facet.name.state"), show: (hit) => [stateBadges([hit.status], { all: true }), restrictedBadge(hit)] },
-    hits.some((it) => it.conforms) && { title: t("facet.name.conforms"), show: (hit) => verdictBadge(hit.conforms) },
-    { title: t("offers.actions"), show: (hit) => h("span", { class: "row-actions" },
-      action(hit, "offers.edit", { href: `${HOME}/edit/${id}/${hit.key_hash}` }), action(hit, "copy", { href: `${HOME}/copy/${id}/${hit.key_hash}` }),
-      hit.status === "active" ? action(hit, "offers.deprecate", click(hit, "deprecated")) : action(hit, "offers.activate", click(hit, "active")),
+    { title: t("facet.name.state"), show: (hit) => [decision(hit) ? decisionBadge(decision(hit)) : stateBadges([hit.status], { all: true }), restrictedBadge(hit)] },
+    hits.some((it) => it.conforms) && { title: t("facet.name.conforms"), show: (hit) => !decision(hit) && verdictBadge(hit.conforms) },
+    !page.halted && { title: t("offers.actions"), show: (hit) => h("span", { class: "row-actions" },
+      action(hit, "offers.edit", { href: `${HOME}/edit/${id}/${hit.key_hash}` }), !decision(hit) && [action(hit, "copy", { href: `${HOME}/copy/${id}/${hit.key_hash}` }),
+        hit.status === "active" ? action(hit, "offers.deprecate", click(hit, "deprecated")) : action(hit, "offers.activate", click(hit, "active"))],
       action(hit, "offers.delete", click(hit, undefined))) },
   ];
   return table(t("account.offers"), columns.filter(Boolean), hits);
@@ -61,13 +62,24 @@ function downloadLink(page) {
     .then(() => h("p", {}, h("a", { class: "button", href, download: true }, icon("down"), t("offers.download_restricted"))), () => undefined);
 }
 
+/**
+ * Notices of lifted blocks, then of the listed offers that were taken down, then of other blocks.
+ * @type {(page: Page, hits: Hit[]) => Promise<unknown[]>}
+ */
+async function decisionNotices(page, hits) {
+  const { blocks = {} } = page.standing ?? {}, keys = Object.keys(blocks);
+  const keyHashes = new Set([...keys.filter((it) => blocks[it] === "lifted"), ...hits.filter((it) => decisionOn(it, page.standing)).map((it) => it.key_hash), ...keys]);
+  const entries = await Promise.all([...keyHashes].slice(0, NOTICES_MAX).map((it) => decided(page, it)));
+  return entries.map((it) => it && decisionNotice(page, it));
+}
+
 /** @type {(page: Page) => Promise<{ title: string }>} */
 export async function openList(page) {
   const { signal } = page, id = page.participant.participant;
   const outcome = h("div"), count = h("p", { class: "muted", role: "status" }), results = h("div", { class: "stack" });
   const getViolations = () => get(`/v1/participants/${id}/violations`, { signal }).catch(() => undefined), problems = h("div");
   let [violations, download] = await Promise.all([getViolations(), downloadLink(page)]);
-  const words = h("input", { type: "search", name: "q" });
+  const decisions = h("div", { class: "stack" }), words = h("input", { type: "search", name: "q" });
   const states = h("select", { name: "state" }, optionsOf([["", t("offers.all")], ...["active", "deprecated", "ended", "revoked"].map((it) => [it, t(`state.${it}`)])], ""));
   const verdicts = h("select", { name: "conforms" }, optionsOf([["", t("offers.all")], ...["yes", "no"].map((it) => [it, verdictBadge(it)?.textContent ?? it])], ""));
   let /** @type {Hit[]} */ hits = [], turn = 0, timer = 0;
@@ -78,14 +90,16 @@ export async function openList(page) {
     const query = [...filters, ["participant", id], ["limit", String(PAGE_SIZE)], ["sort", words.value.trim() ? "best" : "newest"], ...cursor ? [["cursor", cursor]] : []];
     try {
       const found = await get("/v1/search", { query, signal });
+      /* Not with each search, so that the field does not move while someone types. */
+      if (filters.length === 0 && !cursor) replace(decisions, await decisionNotices(page, found.hits));
       if (own !== turn) return;
       const shown = cursor ? hits.length : -1;
       hits = [...cursor ? hits : [], ...found.hits];
-      count.textContent = hits.length > 0 ? t("search.found", { n: Math.max(found.total, hits.length) }) : t(filters.length > 0 ? "search.none" : "offers.none");
+      count.textContent = hits.length > 0 ? t("search.found", { n: Math.max(found.total, hits.length) }) : filters.length > 0 ? t("search.none") : page.standing?.revoked ? "" : t("offers.none");
       replace(results, hits.length > 0 && tableOf(page, hits, act),
         found.next && h("p", {}, h("button", { class: "button", type: "button", on: { click: () => load(found.next) } }, t("participant.more"))), download);
       const named = (/** @type {string} */ keyHash) => hits.find((it) => it.key_hash === keyHash)?.name?.text;
-      replace(problems, violations?.violations?.length > 0 && reportOf(violations, { nameOf: named }));
+      replace(problems, violations?.violations?.length > 0 && reportOf(violations, named));
       results.querySelectorAll("tbody th a")[shown]?.focus();
     } catch (problem) {
       if (!signal.aborted && own === turn) replace(results, fault(problem, () => load()));
@@ -107,7 +121,7 @@ export async function openList(page) {
     timer = window.setTimeout(load, PAUSE_MS);
   };
   await load();
-  return frame(page, "", t("account.offers"), outcome,
+  return frame(page, "", t("account.offers"), outcome, decisions,
     h("form", { class: "filters", role: "search", on: { input: later, submit: later } },
       h("label", {}, t("nav.search"), words), h("label", {}, t("facet.name.state"), states), violations?.rules && h("label", {}, t("facet.name.conforms"), verdicts)),
     h("div", { class: "stack" }, count, results), problems);

@@ -1,27 +1,52 @@
 /* What the pages of "My offers" share. */
+import { entryPath, get } from "../../js/api.js";
 import { h, kept, replace, say } from "../../js/dom.js";
 import { known, t } from "../../js/i18n.js";
-import { notice } from "../../js/states.js";
+import { decisionBadge, decisionOn, notice, restrictedLabel, standingNotice, whyWithheld } from "../../js/states.js";
 import { problemText } from "../form.js";
-/** @import { Page } from "./types.js" */
+/** @import { Decided, Page } from "./types.js" */
 
 export const HOME = "/account/offers";
 /** @type {(page: Page, rest: string) => string} */
 export const accountPath = (page, rest) => `/v1/account/participants/${page.participant.participant}/${rest}`;
 
+/** @type {Record<string, string | undefined>} */
+const HALTS = { REVOKED: "offers.error.REVOKED", FROZEN: "offers.error.REVOKED", CONTESTED: "flag.contested", DISPUTED: "charter.disputed" };
+/**
+ * Whether a change was refused for a cause that only the governors can remove.
+ * @type {(problem: any) => boolean}
+ */
+export const isHalt = (problem) => Object.hasOwn(HALTS, problem.code);
+
 /** @type {(problem: any) => string} */
 export function errorText(problem) {
+  if (isHalt(problem)) return `${t(HALTS[problem.code])}. ${t("flag.halted")}`;
   const key = `offers.error.${problem.status === 413 ? "TOO_MANY" : problem.code}`;
   if (known(key)) return t(key);
   return problem.status === 400 || problem.status === 414 ? t("fault.400.text") : problemText(problem); /* which would blame a search */
 }
 
 /**
- * Recommendations, folded away; nothing if there are none.
- * @type {(items: HTMLElement[], open?: boolean) => HTMLElement | undefined}
+ * An entry that has no document because of a takedown, with the `decision`; otherwise undefined.
+ * @type {(page: Page, keyHash: string) => Promise<Decided | undefined>}
  */
-export const recommendations = (items, open = false) => items.length === 0 ? undefined
-  : h("details", { class: "recommendations", open }, h("summary", {}, t("offers.recommendations", { count: items.length })), h("ul", {}, items));
+export async function decided(page, keyHash) {
+  const meta = await get(`${entryPath(page.participant.participant, keyHash)}/meta`, { signal: page.signal }).catch(() => undefined);
+  const decision = meta && decisionOn(meta, page.standing);
+  return decision ? { ...meta, decision } : undefined;
+}
+
+/**
+ * What was decided and why, and what the provider can do.
+ * @type {(page: Page, entry: Decided) => HTMLElement}
+ */
+export function decisionNotice(page, { key, key_hash: keyHash, decision, withheld }) {
+  const lifted = decision === "lifted", mayRestore = decision !== "blocked" && !page.halted && !restrictedLabel(key);
+  return notice(lifted ? "info" : "warn", h("p", { class: "decided" }, decisionBadge(decision), " ", h("bdi", {}, restrictedLabel(key) ?? key)),
+    !lifted && withheld?.reason ? h("p", {}, whyWithheld(withheld)) : undefined, h("p", {}, t(`offers.${decision}`)),
+    mayRestore && h("p", { class: "row" }, lifted && h("a", { class: "button", href: `${HOME}/sheet` }, t("offers.sheet")),
+      h("a", { class: "button", href: `${HOME}/new?restore=${keyHash}` }, t("offers.restore"))));
+}
 
 /**
  * Shows the outcome of an action and moves the focus there, which also announces it.
@@ -91,7 +116,7 @@ export function frame(page, section, title, ...body) {
   replace(page.place, h("div", { class: "offers stack loose" },
     h("header", { class: "stack" }, h("h1", {}, h("bdi", {}, title)), chooser || h("p", { class: "lead" }, page.participant.name),
       h("nav", { class: "tabs", "aria-label": t("account.offers") }, sections.map(([path, key]) => h("a", { href: HOME + path, "aria-current": path === section && "page" }, t(key))))),
-    told, body));
+    page.standing && standingNotice(page.standing), told, body));
   if (told) say(told.textContent);
   return { title };
 }

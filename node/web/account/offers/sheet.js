@@ -5,7 +5,7 @@ import { busy } from "../../js/states.js";
 import { send } from "../session.js";
 import { chooseAudience } from "./audience.js";
 import { optionsOf } from "./inputs.js";
-import { accountPath, errorText, frame, guarded, HOME, report, tellNext } from "./parts.js";
+import { accountPath, errorText, frame, guarded, HOME, isHalt, report, tellNext } from "./parts.js";
 import { previewOf, wording } from "./sheet_preview.js";
 /** @import { Page } from "./types.js" */
 /** @import { CellProblem } from "./sheet_preview.js" */
@@ -38,7 +38,7 @@ export async function openSheet(page) {
     const n = problem.body?.published;
     if (n === undefined && problem.status !== 0 && !(problem.status >= 500)) throw problem;
     replace(details);
-    report(outcome, "bad", n !== undefined && h("p", {}, h("strong", {}, t("change.put", { n }))), h("p", {}, errorText(problem)), h("p", {}, t("offers.stopped")));
+    report(outcome, "bad", (isHalt(problem) ? n > 0 : n !== undefined) && h("p", {}, h("strong", {}, t("change.put", { n }))), h("p", {}, errorText(problem)), !isHalt(problem) && h("p", {}, t("offers.stopped")));
   };
   const preview = async () => {
     const own = ++turn, query = [...[language, dates, decimal].map((it) => [it.name, it.value]), ["force", String(force.checked)], ...audience.query()];
@@ -73,9 +73,9 @@ export async function openSheet(page) {
     if (body) await preview();
   })();
   file.addEventListener("click", () => { file.value = ""; }); /* the corrected file has the same name */
-  return frame(page, "/sheet", t("offers.sheet"), h("p", { class: "lead" }, t("offers.sheet_lead")),
+  return frame(page, "/sheet", t("offers.sheet"), !page.halted && h("p", { class: "lead" }, t("offers.sheet_lead")),
     h("div", { class: "card stack" }, downloads(t("offers.template"), "/v1/account/template"), downloads(t("account.offers"), accountPath(page, "sheet"))),
-    h("div", { class: "card stack", on: { change } }, h("div", { class: "filters" }, h("label", {}, t("check.choose"), file), h("label", {}, t("offers.text_language"), language)), formats,
+    !page.halted && h("div", { class: "card stack", on: { change } }, h("div", { class: "filters" }, h("label", {}, t("check.choose"), file), h("label", {}, t("offers.text_language"), language)), formats,
       h("label", { class: "tick" }, force, t("offers.force")), audience.element),
     outcome, details);
 }

@@ -1,12 +1,10 @@
 /* The preview of an upload: conflicts, problems, recommendations, and old and new values. */
 import { h, icon } from "../../js/dom.js";
 import { current, number, t } from "../../js/i18n.js";
+import { labelOf } from "../../js/labels.js";
 import { table } from "../../js/table.js";
-import { verdictBadge } from "../../js/verdict_view.js";
+import { adviceOf, isError, recommendations, subjectOf, verdictBadge } from "../../js/verdict_view.js";
 import { groupName } from "./audience.js";
-import { adviceOf, isError, subjectOf } from "./findings.js";
-import { labelOf } from "./labels.js";
-import { recommendations } from "./parts.js";
 import { SHEET_PROBLEMS } from "./sheet_problems.js";
 import { localName } from "./values.js";
 /** @import { Violation } from "./types.js" */
@@ -18,6 +16,11 @@ const ROWS_SHOWN = 200, ROWS_NAMED = 10, SHORT_TEXT = 200, CONTEXT = 40;
 
 /** @type {(place: { worksheet: string, row: number }) => string} */
 const rowOf = ({ worksheet, row }) => [worksheet, row || ""].filter(Boolean).join(", ") || t("files.file");
+/**
+ * On a narrow screen, rows are cards without the table's headings.
+ * @type {(rows: string) => unknown}
+ */
+const cardTitle = (rows) => rows === t("files.file") ? rows : h("span", { class: "rows", "data-label": t("offers.row") }, rows);
 /** @type {(count: number) => unknown} */
 const rest = (count) => count > 0 && h("p", { class: "muted" }, t("change.rest", { n: count }));
 
@@ -91,7 +94,7 @@ function problemsOf(plan) {
   const lines = [...problems.map((it) => lineOf(plan, it)), ...violations.filter((it) => !it.warning)].sort((a, b) => Number(a.warning) - Number(b.warning));
   /** @type {{ title: string, show: (line: Line) => unknown }[]} */
   const columns = [
-    { title: t("offers.row"), show: (it) => it.rows },
+    { title: t("offers.row"), show: (it) => cardTitle(it.rows) },
     { title: t("offers.column"), show: (it) => it.column },
     { title: t("field.description"), show: (it) => h("span", { class: it.warning ? "advice" : "wrong" }, icon(it.warning ? "info" : "warn"), h("span", {}, it.text)) },
   ];
@@ -108,7 +111,7 @@ function conflictsOf({ problems }) {
   const conflicts = problems.filter(isConflict), title = t("offers.conflicts", { count: conflicts.length });
   /** @type {{ title: string, show: (problem: CellProblem) => unknown }[]} */
   const columns = [
-    { title: t("offers.row"), show: rowOf },
+    { title: t("offers.row"), show: (it) => cardTitle(rowOf(it)) },
     { title: t("offers.column"), show: ({ column, heading }) => column ? `${column} (${heading})` : t("files.title") },
     { title: t("offers.now"), show: (it) => valueOf(it.published) },
     { title: t("offers.yours"), show: (it) => valueOf(it.value) },

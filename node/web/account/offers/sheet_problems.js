@@ -9,6 +9,7 @@
 export const SHEET_PROBLEMS = {
   ambiguous_date: { error: "cell.ambiguous" },
   ambiguous_number: { error: "cell.ambiguous" },
+  blocked: { error: "blocked" },
   cell_error: { error: "cell.cell_error" },
   conflict: { error: "cell.conflict", several: true },
   damaged_token: { error: "cell.damaged_token" },
@@ -30,6 +31,7 @@ export const SHEET_PROBLEMS = {
   rows_above: { error: "cell.rows_above" },
   similar_offer: { error: "cell.similar_offer" },
   skipped_row: { error: "cell.skipped_row" },
+  taken_down: { error: "taken_down" },
   title_replaced: { error: "cell.title_replaced" },
   too_large: { error: "cell.too_large", several: true },
   unknown_column: { error: "cell.unknown_column" },

@@ -3,9 +3,9 @@ import { h, replace } from "../../js/dom.js";
 import { number, t, time } from "../../js/i18n.js";
 import { notice } from "../../js/states.js";
 import { table } from "../../js/table.js";
+import { reportView } from "../../js/verdict_view.js";
 import { send } from "../session.js";
 import { chooseAudience, groupName } from "./audience.js";
-import { reportOf } from "./findings.js";
 import { accountPath, confirmed, errorText, frame, guarded, HOME, tellNext } from "./parts.js";
 /** @import { Page } from "./types.js" */
 /** @typedef {Record<string, any>} Source as in GET /v1/sources */
@@ -66,7 +66,7 @@ async function openAll(page) {
   };
   await watcher(page, path, ({ sources }) => replace(list, sources.length > 0 && table(t("sources.title"), columns, sources)))();
   return frame(page, "/sources", t("sources.title"), h("p", { class: "lead" }, t("offers.sources_lead")), list,
-    h("form", { class: "card stack", on: { submit } }, h("div", { class: "filters" }, h("label", {}, t("offers.source_url"), url)), error, audience.element,
+    !page.halted && h("form", { class: "card stack", on: { submit } }, h("div", { class: "filters" }, h("label", {}, t("offers.source_url"), url)), error, audience.element,
       h("div", { class: "row" }, h("button", { class: "button main", type: "submit" }, t("offers.source_add")))));
 }
 
@@ -104,11 +104,11 @@ async function openOne(page, name) {
     const violations = await send("GET", `${path}/violations`, { signal: page.signal }).catch(() => undefined);
     remove.hidden = !source.provider_added;
     replace(state, badge(source));
-    replace(body, harvestOf(source, harvests?.harvests?.[0]), violations?.rules && reportOf(violations, { all: true }));
+    replace(body, harvestOf(source, harvests?.harvests?.[0]), reportView(violations));
   });
   await look();
   return frame(page, undefined, name, outcome,
-    h("div", { class: "row" }, state, h("button", { class: "button", type: "button", on: { click: run } }, t("offers.source_run")), remove), body);
+    h("div", { class: "row" }, state, !page.halted && h("button", { class: "button", type: "button", on: { click: run } }, t("offers.source_run")), remove), body);
 }
 
 /** @type {(page: Page, name?: string) => Promise<{ title: string }>} */

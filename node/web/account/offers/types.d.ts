@@ -4,7 +4,11 @@ export interface Participant { participant: string; name: string }
 export interface Page {
   place: HTMLElement; signal: AbortSignal; go: (path: string) => void;
   participant: Participant; participants: Participant[];
+  standing?: import("../../types.js").Participant; /* unless the user may not read it */
+  halted: boolean; /* the node refuses every change */
 }
+
+export interface Decided { key: string; key_hash: string; decision: string; withheld?: { by: string; reason: string } | null }
 
 /* The choice of who can read; `group` is empty for everyone. */
 export interface Audience { element: HTMLElement; group: () => string; query: () => string[][] }
@@ -24,6 +28,7 @@ export interface OutlineValue { property: string; at?: number; node?: number; te
 export interface OutlineNode { at?: number; id?: string; types: string[]; values: OutlineValue[] }
 export interface Entry {
   key: string; text: string; outline: OutlineNode[]; subject?: string | null; kind?: string; name?: string | null;
+  restores?: string; /* the tag of the entry without a document that this one replaces */
   etag?: string; media_type?: string; locked?: string | null; source?: string | null; has_parts?: boolean; group?: string;
 }
 

@@ -1,15 +1,10 @@
 /* Single values: from what a person types to what the document states. */
+import { isIri, localName, prefixes, XSD } from "../../js/labels.js";
 import { countryIri } from "./places.js";
 /** @import { Field, Group, Value } from "./types.js" */
 
-export const XSD = "http://www.w3.org/2001/XMLSchema#";
-export const prefixes = {
-  dcat: "http://www.w3.org/ns/dcat#", dct: "http://purl.org/dc/terms/", dcatap: "http://data.europa.eu/r5r/",
-  foaf: "http://xmlns.com/foaf/0.1/", vcard: "http://www.w3.org/2006/vcard/ns#", schema: "https://schema.org/", xsd: XSD,
-};
+export { isIri, localName, prefixes };
 
-/** @type {(iri: string) => string} */
-export const localName = (iri) => iri.split(/[/#:]/).filter(Boolean).at(-1) ?? iri;
 /** @type {(field: Field) => boolean} */
 export const isEmail = (field) => /^(hasEmail|mbox|email)$/.test(localName(field.property));
 
@@ -23,8 +18,6 @@ export function typeOf({ datatype = "" }) {
 
 /** @type {[RegExp, string][]} */
 const dates = [[/^\d{4}-\d\d-\d\d$/, "date"], [/^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\S*$/, "dateTime"], [/^\d{4}-\d\d$/, "gYearMonth"], [/^\d{4}$/, "gYear"]];
-/** @type {(text: string) => boolean} */
-export const isIri = (text) => /^[a-z][a-z0-9+.-]*:[^\s<>"{}|\\^`]+$/i.test(text);
 
 /**
  * What a value states: `iri` or a literal. `error` names the message if it is not valid.
