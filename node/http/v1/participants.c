@@ -6,6 +6,7 @@
 #include "node/http/server/privacy.h"
 #include "node/http/server/text.h"
 #include "node/http/v1/v1.h"
+#include "store/core/ledger/preview.h"
 #include "store/search/read/entry_counts.h"
 
 /* NULL if the index cannot tell at the moment. */
@@ -31,8 +32,7 @@ enum fc_rule_kind fc_api_block_of(struct fc_replica *replica, const struct fc_ha
     /* A lift does not end a takedown that is independent of the block. */
     const struct fc_held *by = fc_ledger_takedown(ledger, participant, key_hash, &entry.commitment);
     const struct fc_span why = by ? by->takedown.reason : fc_span_str("");
-    const bool of_block = fc_rule_read(why, &rule) || memmem(why.data, why.len, "[under block", 12);
-    return of_block ? FC_RULE_LIFT : 0;
+    return fc_rule_read(why, &rule) || fc_span_contains(why, FC_UNDER_BLOCK_START) ? FC_RULE_LIFT : 0;
 }
 
 struct blocks {

@@ -16,6 +16,7 @@ enum fc_decision_effect fc_ledger_effect(const struct fc_ledger *ledger,
                                          const struct fc_record *record);
 
 /* Ends the reason of an ordinary takedown that only serves a block; takes the block's serial. */
-#define FC_UNDER_BLOCK "[under block %" PRIu64 "]"
+#define FC_UNDER_BLOCK_START "[under block "
+#define FC_UNDER_BLOCK       FC_UNDER_BLOCK_START "%" PRIu64 "]"
 
 #endif
