@@ -11,7 +11,6 @@
 
 #include "store/util/limits.h"
 #include "store/util/pack.h"
-#include "store/util/sha384.h"
 
 _Static_assert(sizeof(struct fc_hash) == crypto_generichash_blake2b_BYTES, "BLAKE2b-256");
 _Static_assert(sizeof(struct fc_key) == crypto_sign_PUBLICKEYBYTES, "Ed25519 public key");

@@ -38,6 +38,8 @@ struct fc_hash fc_hasher_end(struct fc_hasher *hasher);
 
 /* SHA-256 (FIPS 180-4): for those who name documents so; nothing of ours is signed over it. */
 struct fc_hash fc_sha256(struct fc_span bytes);
+/* SHA-384, which some Data Integrity proofs use. */
+void fc_sha384(struct fc_span bytes, uint8_t out[48]);
 
 /* SipHash-2-4 (Aumasson, Bernstein, 2012), its bytes read as little-endian numbers: for tables and
  * sketches under a key that others cannot foresee, never for what is signed. */

@@ -7,7 +7,7 @@
 #include "node/control/cli/verdict_text.h"
 #include "node/control/render/description.h"
 #include "node/control/render/show.h"
-#include "store/util/config/option_once.h"
+#include "store/util/config/option.h"
 
 struct input {
     const char *key, *participant, *out, *reader;

@@ -9,7 +9,7 @@
 #include "node/os/terminal.h"
 #include "store/core/record/part.h"
 #include "store/core/record/restricted.h"
-#include "store/util/config/option_once.h"
+#include "store/util/config/option.h"
 
 struct input {
     const char *participant, *prefix, *status_name, *reader;

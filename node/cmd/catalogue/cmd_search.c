@@ -16,7 +16,7 @@
 #include "node/os/terminal.h"
 #include "store/model/document/stem.h"
 #include "store/search/read/result.h"
-#include "store/util/config/option_once.h"
+#include "store/util/config/option.h"
 
 struct input {
     char **words;

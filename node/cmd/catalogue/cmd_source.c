@@ -13,7 +13,7 @@
 #include "node/state/config/outbound.h"
 #include "node/state/sources/missing_entries.h"
 #include "store/util/ascii.h"
-#include "store/util/config/option_once.h"
+#include "store/util/config/option.h"
 #include "store/util/config/quantity.h"
 #include "store/util/date.h"
 

@@ -4,7 +4,7 @@
 
 #include "store/util/date.h"
 #include "store/util/sorted.h"
-#include "store/util/text/compose.h"
+#include "store/util/text/words.h"
 
 void fc_workbook_finish(struct fc_workbook *book)
 {

@@ -3,7 +3,6 @@
 #include "store/util/crypto.h"
 #include "store/util/json/jcs.h"
 #include "store/util/json/view.h"
-#include "store/util/sha384.h"
 
 enum { GRAPH_STEPS_MAX = 100 * 1000 }; /* for all proofs of a document; readers wait */
 

@@ -2,6 +2,7 @@
 
 #include <inttypes.h>
 #include <stdlib.h>
+#include <string.h>
 
 #include "store/util/config/quantity.h"
 
@@ -170,4 +171,12 @@ error_t fc_options_read(struct fc_options *options, int argc, char **argv)
     error_t error = argp_parse(&argp, argc, argv, 0, NULL, options);
     free(list);
     return error;
+}
+
+void fc_option_once(const struct fc_option *option, const char *arg, struct argp_state *state)
+{
+    const char **value = (void *)((char *)state->input + option->place);
+    if (*value && strcmp(*value, arg) != 0)
+        argp_error(state, "--%s can be given only once", option->name);
+    *value = arg;
 }

@@ -43,6 +43,9 @@ struct fc_option {
 #define FC_SIZE(member, max)   FC_OPTION_SIZE, FC_PLACE(uint64_t, member), 0, max
 #define FC_DURATION(member)    FC_OPTION_DURATION, FC_PLACE(uint64_t, member), 0, FC_NUMBER_MAX
 #define FC_CALL(function)      FC_OPTION_CALL, .call = function
+/* Like FC_TEXT, for a member that starts as NULL. A second, different value is a usage error. */
+#define FC_TEXT_ONCE(member) FC_OPTION_CALL, FC_PLACE(const char *, member), .call = fc_option_once
+void fc_option_once(const struct fc_option *option, const char *arg, struct argp_state *state);
 /* An array of strings and its count. */
 #define FC_TEXTS(member, count)                                                                    \
     FC_OPTION_TEXTS, offsetof(struct input, member), FC_PLACE(uint32_t, count),                    \

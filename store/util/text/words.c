@@ -1,5 +1,4 @@
 #include "store/util/text/words.h"
-#include "store/util/text/compose.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -49,4 +49,8 @@ size_t fc_fold(struct fc_span text, char *out, size_t max);
 /* Identifies the library and the version of Unicode by which words are split and folded. */
 uint32_t fc_words_fingerprint(void);
 
+/* Converts the UTF-8 in `text`, from the byte `from` on, to NFC if it has combining accents, as
+ * text from macOS often does. Invalid text stays as it is. */
+void fc_text_compose(struct fc_buf *text, size_t from);
+
 #endif

@@ -4,7 +4,7 @@
 #define FC_NODE_CMD_CATALOGUE_INGEST_PUBLISHER_SETUP_H
 
 #include "node/ingest/publish/publisher.h"
-#include "store/util/config/option_once.h"
+#include "store/util/config/option.h"
 
 /* Prints to standard error, as fc_cli_warn, fc_cli_note and fc_progress_show do. */
 struct fc_reporter fc_cli_reporter(struct fc_cli *cli);
