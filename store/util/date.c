@@ -146,17 +146,24 @@ bool fc_date_parse(struct fc_span text, enum fc_date_syntax syntax, struct fc_da
     return (!has_time || parse_time(&text, syntax, date)) && parse_zone(text, syntax, date);
 }
 
+int64_t fc_date_ms(const struct fc_date *date)
+{
+    int64_t days = fc_date_days((int32_t)date->year, date->month ? (int32_t)date->month : 1,
+                                date->day ? (int32_t)date->day : 1);
+    int64_t east =
+        ((int64_t)date->zone_hours * 60 + date->zone_minutes) * (date->zone == '-' ? -1 : 1);
+    int64_t ms = (((days * 24 + date->hour) * 60 + date->minute - east) * 60 + date->second) * 1000;
+    for (int64_t i = 1, weight = 100; i < (int64_t)date->fraction.len; i++, weight /= 10)
+        ms += weight * (date->fraction.data[i] - '0');
+    return ms;
+}
+
 bool fc_time_read(const char *text, uint64_t *out_ms)
 {
     struct fc_date date;
     if (!fc_date_parse(fc_span_str(text), FC_DATE_RFC3339, &date) || date.year < 1970)
         return false;
-    int64_t days = fc_date_days((int32_t)date.year, (int32_t)date.month, (int32_t)date.day);
-    int64_t east =
-        ((int64_t)date.zone_hours * 60 + date.zone_minutes) * (date.zone == '-' ? -1 : 1);
-    int64_t ms = (((days * 24 + date.hour) * 60 + date.minute - east) * 60 + date.second) * 1000;
-    for (int64_t i = 1, weight = 100; i < (int64_t)date.fraction.len; i++, weight /= 10)
-        ms += weight * (date.fraction.data[i] - '0');
+    int64_t ms = fc_date_ms(&date);
     if (ms >= 0)
         *out_ms = (uint64_t)ms;
     return ms >= 0;

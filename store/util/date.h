@@ -26,6 +26,8 @@ struct fc_date {
 };
 /* False if `text` is not a valid date in that syntax. `date->fraction` points into `text`. */
 bool fc_date_parse(struct fc_span text, enum fc_date_syntax syntax, struct fc_date *date);
+/* When a date begins, in Unix milliseconds (UTC if it has no zone); negative before 1970. */
+int64_t fc_date_ms(const struct fc_date *date);
 
 /* Parses FC_DATE_RFC3339 (UTC if it has no zone) to Unix milliseconds. False before 1970. */
 bool fc_time_read(const char *text, uint64_t *out_ms);

@@ -180,10 +180,8 @@ static uint64_t issued_time(const struct fc_description *about)
     }
     if (fc_time_read(about->issued, &time_ms))
         return time_ms;
-    int32_t days =
-        fc_date_days((int32_t)date.year, date.precision >= FC_DATE_MONTH ? (int32_t)date.month : 1,
-                     date.precision >= FC_DATE_DAY ? (int32_t)date.day : 1);
-    return (uint64_t)days * 86400000;
+    const struct fc_date day = {.year = date.year, .month = date.month, .day = date.day};
+    return (uint64_t)fc_date_ms(&day);
 }
 
 static void ignore_text(void *ctx, const struct fc_document_text *text)

@@ -252,13 +252,7 @@ static bool read_instant(struct fc_span text, int64_t *time_ms)
     struct fc_date date;
     if (!fc_date_parse(text, FC_DATE_RFC3339, &date) || date.precision != FC_DATE_TIME)
         return false;
-    int64_t zone = 60 * (int64_t)date.zone_hours + date.zone_minutes;
-    *time_ms =
-        fc_date_days((int32_t)date.year, (int32_t)date.month, (int32_t)date.day) * unit_ms[DAY] +
-        date.hour * unit_ms[HOUR] + date.second * unit_ms[SECOND] +
-        (date.minute + (date.zone == '+' ? -zone : zone)) * unit_ms[MINUTE];
-    for (size_t i = 1, weight = 100; i < date.fraction.len && weight > 0; i++, weight /= 10)
-        *time_ms += (date.fraction.data[i] - '0') * (int64_t)weight;
+    *time_ms = fc_date_ms(&date);
     return true;
 }
 

@@ -78,20 +78,6 @@ static bool read_filter(struct fc_http_call *call, const char *name, struct fc_s
     return true;
 }
 
-/* Unix milliseconds; 0 for any time before 1970. */
-static uint64_t time_of(const struct fc_date *date)
-{
-    int32_t days = fc_date_days((int32_t)date->year, date->month ? (int32_t)date->month : 1,
-                                date->day ? (int32_t)date->day : 1);
-    int64_t zone = (int64_t)date->zone_hours * 60 + date->zone_minutes;
-    int64_t minutes = ((int64_t)days * 24 + date->hour) * 60 + date->minute;
-    int64_t ms = ((minutes + (date->zone == '-' ? zone : -zone)) * 60 + date->second) * 1000;
-    int64_t unit = 100;
-    for (size_t i = 1; i < date->fraction.len && unit > 0; i++, unit /= 10)
-        ms += (date->fraction.data[i] - '0') * unit;
-    return ms > 0 ? (uint64_t)ms : 0;
-}
-
 static bool read_time(struct fc_dcat_request *request, struct fc_http_call *call)
 {
     struct fc_span value;
@@ -109,8 +95,9 @@ static bool read_time(struct fc_dcat_request *request, struct fc_http_call *call
     if (!fc_date_parse(fc_span(text, len), FC_DATE_ISO8601, &date))
         return refuse(call, "\"modified_since\" must be a date or time in ISO 8601, such as "
                             "2026-03-31 or 2026-03-31T10:00:00Z.");
+    const int64_t since_ms = fc_date_ms(&date);
     request->selection.by_time = true;
-    request->selection.since_ms = time_of(&date);
+    request->selection.since_ms = since_ms > 0 ? (uint64_t)since_ms : 0;
     keep(request, "modified_since", fc_span(text, len));
     return true;
 }

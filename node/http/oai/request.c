@@ -266,10 +266,7 @@ static int64_t read_date(struct fc_pmh_request *request, enum fc_pmh_argument wh
                             names[which]);
         return absent;
     }
-    int64_t days = fc_date_days((int32_t)date.year, (int32_t)date.month, (int32_t)date.day);
-    if (day)
-        return days * DAY_SECONDS + (which == FC_PMH_UNTIL ? DAY_SECONDS - 1 : 0);
-    return days * DAY_SECONDS + (int64_t)date.hour * 3600 + (int64_t)date.minute * 60 + date.second;
+    return fc_date_ms(&date) / 1000 + (day && which == FC_PMH_UNTIL ? DAY_SECONDS - 1 : 0);
 }
 
 static uint64_t clamp(int64_t seconds)
