@@ -41,7 +41,7 @@ static struct job *job_create(struct fc_http_call *call, bool adds, bool removes
         fc_http_fail(call, 403, "SIGN_IN", "Access is managed at this node's identity provider.");
         return NULL;
     }
-    struct job *job = fc_api_keep_new(call, sizeof *job, job_destroy);
+    struct job *job = fc_http_keep_new(call, sizeof *job, job_destroy);
     if (!job || !fc_http_param_hash(call, "participant", &job->participant) ||
         (removes && !fc_http_param_hash(call, "user", &job->removed.user)))
         return NULL;

@@ -131,12 +131,9 @@ static void get_callback(struct fc_http_call *call)
     struct fc_span state, issuer;
     if (!is_available(call))
         return;
-    struct attempt *attempt = calloc(1, sizeof *attempt);
-    if (!attempt) {
-        fc_http_fail_err(call, FC_E_NOMEM, NULL);
+    struct attempt *attempt = fc_http_keep_new(call, sizeof *attempt, free);
+    if (!attempt)
         return;
-    }
-    fc_http_keep(call, attempt, free);
     bool has_cookie = fc_cookie_get(call, FC_COOKIE_LOGIN, &cookie);
     prepare(call, &cookie, attempt);
     if (!has_cookie || !fc_http_query(call, "state", &state) ||

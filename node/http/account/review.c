@@ -99,7 +99,7 @@ static void add_key(struct job *job)
 /* NULL: the call has been answered. Otherwise the call owns the job. */
 static struct job *job_create(struct fc_http_call *call, const char *command)
 {
-    struct job *job = fc_api_keep_new(call, sizeof *job, job_destroy);
+    struct job *job = fc_http_keep_new(call, sizeof *job, job_destroy);
     if (!job)
         return NULL;
     job->home = fc_http_home(call);

@@ -217,12 +217,9 @@ static void request_destroy(void *kept)
 
 static void call_action(struct fc_http_call *call)
 {
-    struct fc_ckan_request *request = calloc(1, sizeof *request);
-    if (!request) {
-        fc_http_fail_err(call, FC_E_NOMEM, NULL);
+    struct fc_ckan_request *request = fc_http_keep_new(call, sizeof *request, request_destroy);
+    if (!request)
         return;
-    }
-    fc_http_keep(call, request, request_destroy);
     request->call = call;
     for (size_t i = 0; i < sizeof actions / sizeof actions[0]; i++)
         if (fc_span_eq(fc_http_param(call, "action"), fc_span_str(actions[i].name)))

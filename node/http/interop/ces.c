@@ -347,15 +347,10 @@ static void go_on(struct fc_http_call *call)
 static void list(struct fc_http_call *call, enum fc_ces_form form)
 {
     struct fc_replica *replica = fc_http_replica(call);
-    struct page *page = calloc(1, sizeof *page);
-    if (!replica || !page) {
-        free(page);
-        if (replica) {
-            fc_http_fail_err(call, FC_E_NOMEM, NULL);
-        }
+    struct page *page = replica ? fc_http_keep_new(call, sizeof *page, page_destroy) : NULL;
+    if (!page) {
         return;
     }
-    fc_http_keep(call, page, page_destroy);
     page->form = form;
     page->epoch = fc_replica_arrival_mark(replica).epoch;
     page->json = fc_json_create();
@@ -536,18 +531,13 @@ static void post(struct fc_http_call *call)
     struct fc_json_value *value = NULL;
     struct fc_error at = {0};
     struct fc_ces_event event = {.id = NULL};
-    struct posting *posting = calloc(1, sizeof *posting);
     struct fc_replica *replica = fc_http_replica(call);
+    struct posting *posting = replica ? fc_http_keep_new(call, sizeof *posting, free) : NULL;
     struct fc_error fault;
-    if (!posting || !replica) {
-        free(posting);
-        if (replica) {
-            fc_http_fail_err(call, FC_E_NOMEM, NULL);
-        }
+    if (!posting) {
         return;
     }
     struct fc_span path = fc_http_path(call);
-    fc_http_keep(call, posting, free);
     posting->v2 = path.len > 3 && memcmp(path.data, "/v2", 3) == 0;
     if (!authorize(call, replica, &posting->participant)) {
         return;

@@ -533,12 +533,9 @@ static void await_index(struct fc_http_call *call)
 
 static void give(struct fc_http_call *call, struct format format)
 {
-    struct page *page = calloc(1, sizeof *page);
-    if (!page) {
-        fc_http_fail_err(call, FC_E_NOMEM, NULL);
+    struct page *page = fc_http_keep_new(call, sizeof *page, page_destroy);
+    if (!page)
         return;
-    }
-    fc_http_keep(call, page, page_destroy);
     page->format = format;
     struct fc_replica *replica =
         dcat_request_read(&page->request, call) ? fc_http_replica(call) : NULL;

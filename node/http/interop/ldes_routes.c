@@ -212,13 +212,12 @@ static bool is_held(struct page *page)
 static struct page *page_create(struct fc_http_call *call, enum form form)
 {
     struct fc_replica *replica = fc_http_replica(call);
-    struct page *page = replica ? calloc(1, sizeof *page) : NULL;
-    enum fc_err err = page ? fc_rdf_create(&page->stream.rdf) : FC_E_NOMEM;
-    if (page)
-        fc_http_keep(call, page, page_destroy);
+    struct page *page = replica ? fc_http_keep_new(call, sizeof *page, page_destroy) : NULL;
+    if (!page)
+        return NULL;
+    enum fc_err err = fc_rdf_create(&page->stream.rdf);
     if (err != FC_OK) {
-        if (replica)
-            fc_http_fail_err(call, err, NULL);
+        fc_http_fail_err(call, err, NULL);
         return NULL;
     }
     page->call = call;

@@ -299,7 +299,7 @@ void fc_offers_get_entry(struct fc_http_call *call)
     const struct fc_certificate *certificate = fc_offers_certificate(call);
     if (!certificate)
         return;
-    struct job *job = fc_api_keep_new(call, sizeof *job, destroy);
+    struct job *job = fc_http_keep_new(call, sizeof *job, destroy);
     if (!job)
         return;
     job->home = fc_http_home(call);

@@ -80,7 +80,7 @@ static void reply(struct fc_http_call *call)
 
 static void start(struct fc_http_call *call, void (*work)(void *kept))
 {
-    struct job *job = fc_api_keep_new(call, sizeof *job, destroy);
+    struct job *job = fc_http_keep_new(call, sizeof *job, destroy);
     if (!job)
         return;
     job->shape = UINT64_MAX;

@@ -44,7 +44,7 @@ void fc_offers_get_restricted(struct fc_http_call *call)
                      "node's operator for it.");
         return;
     }
-    struct download *download = fc_api_keep_new(call, sizeof *download, destroy);
+    struct download *download = fc_http_keep_new(call, sizeof *download, destroy);
     if (!download)
         return;
     download->export.participant = feed.participant;

@@ -111,7 +111,7 @@ static void collect(struct fc_http_call *call)
 static struct download *start(struct fc_http_call *call)
 {
     char format[8];
-    struct download *download = fc_api_keep_new(call, sizeof *download, destroy);
+    struct download *download = fc_http_keep_new(call, sizeof *download, destroy);
     if (!download)
         return NULL;
     if (!fc_offers_query(call, "format", format, sizeof format) ||

@@ -324,7 +324,7 @@ static void start(struct fc_http_call *call, bool publishing)
     const struct fc_certificate *certificate = fc_offers_certificate(call);
     if (!certificate)
         return;
-    struct upload *upload = fc_api_keep_new(call, sizeof *upload, destroy);
+    struct upload *upload = fc_http_keep_new(call, sizeof *upload, destroy);
     if (!upload)
         return;
     upload->publisher = strndup((const char *)certificate->name.data, certificate->name.len);

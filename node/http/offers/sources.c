@@ -320,7 +320,7 @@ static void start(struct fc_http_call *call, void (*act)(struct job *job), bool 
     const struct fc_certificate *certificate = fc_offers_certificate(call);
     if (!certificate)
         return;
-    struct job *job = fc_api_keep_new(call, sizeof *job, destroy);
+    struct job *job = fc_http_keep_new(call, sizeof *job, destroy);
     if (!job)
         return;
     job->act = act;

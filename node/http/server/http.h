@@ -212,6 +212,8 @@ bool fc_http_stopping(const struct fc_http_call *call);
 /* Something of a handler's own that lives as long as the call; freed with `destroy`, if not NULL.
  */
 void fc_http_keep(struct fc_http_call *call, void *kept, void (*destroy)(void *kept));
+/* Zeroed memory that fc_http_keep holds. NULL: there is none, and the call is answered. */
+void *fc_http_keep_new(struct fc_http_call *call, size_t size, void (*destroy)(void *kept));
 void *fc_http_kept(const struct fc_http_call *call);
 
 /* -- the answer -------------------------------------------------------------------------------- */

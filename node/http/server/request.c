@@ -1,5 +1,6 @@
 /* Handler interface: request parameters, node state, and calls to the daemon. */
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 
@@ -287,6 +288,16 @@ void fc_http_keep(struct fc_http_call *call, void *kept, void (*destroy)(void *k
         call->kept_destroy(call->kept);
     call->kept = kept;
     call->kept_destroy = destroy;
+}
+
+void *fc_http_keep_new(struct fc_http_call *call, size_t size, void (*destroy)(void *kept))
+{
+    void *kept = calloc(1, size);
+    if (kept)
+        fc_http_keep(call, kept, destroy);
+    else
+        fc_http_fail_err(call, FC_E_NOMEM, NULL);
+    return kept;
 }
 
 void *fc_http_kept(const struct fc_http_call *call)

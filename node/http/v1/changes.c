@@ -305,7 +305,7 @@ static bool accepts_stream(struct fc_http_call *call)
 static void get_changes(struct fc_http_call *call)
 {
     uint64_t wait_s = 0;
-    struct following *following = fc_api_keep_new(call, sizeof *following, free);
+    struct following *following = fc_http_keep_new(call, sizeof *following, free);
     if (!following) {
         return;
     }

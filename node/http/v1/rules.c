@@ -145,7 +145,7 @@ static void reply_validated(struct fc_http_call *call)
 
 static void post_validate(struct fc_http_call *call)
 {
-    struct validation *job = fc_api_keep_new(call, sizeof *job, destroy_validation);
+    struct validation *job = fc_http_keep_new(call, sizeof *job, destroy_validation);
     if (!job)
         return;
     job->body = fc_http_body(call);

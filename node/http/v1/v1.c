@@ -59,16 +59,6 @@ void fc_api_href_json(struct fc_json *json, const struct fc_http_call *call, con
     fc_json_text(json, "href", href);
 }
 
-void *fc_api_keep_new(struct fc_http_call *call, size_t size, void (*destroy)(void *kept))
-{
-    void *kept = calloc(1, size);
-    if (kept)
-        fc_http_keep(call, kept, destroy);
-    else
-        fc_http_fail_err(call, FC_E_NOMEM, NULL);
-    return kept;
-}
-
 void fc_api_reply_json(struct fc_http_call *call, struct fc_json *json, enum fc_err err,
                        const char *what)
 {

@@ -53,8 +53,6 @@ bool fc_api_participant(struct fc_http_call *call, struct fc_replica *replica, s
 /* Answers with an error of the service, in its words if it gave some. */
 void fc_api_refuse(struct fc_http_call *call, enum fc_err code, struct fc_span text,
                    const char *what);
-/* Zeroed memory that fc_http_keep holds. NULL: there is none, and the call is answered. */
-void *fc_api_keep_new(struct fc_http_call *call, size_t size, void (*destroy)(void *kept));
 /* Replies with `json`, or with `err` and `what` failed; destroys `json` either way. */
 void fc_api_reply_json(struct fc_http_call *call, struct fc_json *json, enum fc_err err,
                        const char *what);

@@ -125,7 +125,7 @@ struct target {
 static void author(struct fc_http_call *call, const struct target *target, const struct fc_op *op,
                    const struct fc_content *content)
 {
-    struct writing *writing = fc_api_keep_new(call, sizeof *writing, free);
+    struct writing *writing = fc_http_keep_new(call, sizeof *writing, free);
     if (!writing) {
         return;
     }

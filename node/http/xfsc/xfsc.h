@@ -14,7 +14,7 @@ void fc_xfsc_refuse(struct fc_http_call *call, unsigned status, const char *code
 void fc_xfsc_refuse_err(struct fc_http_call *call, enum fc_err err, const char *what);
 /* What the daemon answered, `text` if it said more than the code. */
 void fc_xfsc_refuse_answer(struct fc_http_call *call, enum fc_err code, struct fc_span text);
-/* As fc_api_keep_new, with an error in XFSC's form. */
+/* As fc_http_keep_new, with an error in XFSC's form. */
 void *fc_xfsc_keep_new(struct fc_http_call *call, size_t size, void (*destroy)(void *kept));
 /* What the server itself refuses, for struct fc_http_group. */
 void fc_xfsc_fault(struct fc_json *json, const char *detail);
