@@ -18,6 +18,15 @@ struct fc_precedence fc_precedence_of(const struct fc_ledger *ledger,
 /* Negative if `a` comes first; 0 only for the same participant. */
 int fc_precedence_compare(const struct fc_precedence *a, const struct fc_precedence *b);
 
+struct fc_holders {
+    const struct fc_ledger *ledger;
+    struct fc_precedence *list; /* in order of precedence; the caller frees it */
+    size_t count, cap;
+};
+/* Adds the participants that have this key in `replica`. FC_E_NOMEM, store errors. */
+FC_MUST_USE enum fc_err fc_holders_add(struct fc_holders *holders, struct fc_replica *replica,
+                                       const struct fc_hash *key_hash);
+
 /* Like fc_replica_holders, but in order of precedence. FC_E_NOMEM, store errors, and the first
  * error that `each` returns. */
 FC_MUST_USE enum fc_err fc_precedence_holders(

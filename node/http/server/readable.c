@@ -4,7 +4,6 @@
 
 #include "node/control/rpc/precedence.h"
 #include "node/state/restricted/links.h"
-#include "store/util/list.h"
 
 /* A view lags behind the replica, so the encrypted entry decides whether an offer still exists. */
 enum fc_err fc_readable_entry(const struct fc_readable *readable, const struct fc_hash *participant,
@@ -24,39 +23,14 @@ enum fc_err fc_readable_entry(const struct fc_readable *readable, const struct f
     return err;
 }
 
-/* -- holders of a key -------------------------------------------------------------------------- */
-
-struct holders {
-    const struct fc_ledger *ledger;
-    struct fc_precedence *list;
-    size_t count, cap;
-};
-
-static enum fc_err add_holder(void *ctx, const struct fc_hash *participant,
-                              const struct fc_entry *entry)
-{
-    struct holders *holders = ctx;
-    if (!fc_list_room(holders->list, holders->count, holders->cap))
-        return FC_E_NOMEM;
-    holders->list[holders->count++] = fc_precedence_of(holders->ledger, participant, entry->key);
-    return FC_OK;
-}
-
-static int by_precedence(const void *a, const void *b)
-{
-    return fc_precedence_compare(a, b);
-}
-
 enum fc_err fc_readable_holders(const struct fc_readable *readable, const struct fc_hash *key_hash,
                                 fc_readable_holder *each, void *ctx)
 {
-    struct holders holders = {.ledger = fc_replica_ledger(readable->replica)};
+    struct fc_holders holders = {.ledger = fc_replica_ledger(readable->replica)};
     struct fc_buf hold = {0};
-    enum fc_err err = fc_replica_holders(readable->replica, key_hash, add_holder, &holders);
+    enum fc_err err = fc_holders_add(&holders, readable->replica, key_hash);
     for (size_t i = 0; i < readable->view_count && err == FC_OK; i++)
-        err = fc_replica_holders(readable->views[i], key_hash, add_holder, &holders);
-    if (holders.count > 1)
-        qsort(holders.list, holders.count, sizeof *holders.list, by_precedence);
+        err = fc_holders_add(&holders, readable->views[i], key_hash);
     for (size_t i = 0; i < holders.count && err == FC_OK; i++) {
         const struct fc_hash *participant = &holders.list[i].participant;
         struct fc_replica *from;
