@@ -3,7 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "node/state/pending/hash_folder.h"
+#include "node/state/home/hash_folder.h"
 #include "store/util/list.h"
 
 enum { RETRY_FIRST_MS = 1000, RETRY_LONGEST_MS = 5 * 60 * 1000, RETRY_DOUBLINGS = 16 };

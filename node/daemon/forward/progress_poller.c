@@ -7,8 +7,8 @@
 #include "node/os/clock.h"
 #include "node/os/fetch.h"
 #include "node/state/access/hosting_applications.h"
+#include "node/state/home/hash_folder.h"
 #include "node/state/pending/dropping.h"
-#include "node/state/pending/hash_folder.h"
 
 enum {
     PAUSE_FIRST_US = 1000 * 1000,

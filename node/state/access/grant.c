@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-#include "node/state/pending/hash_folder.h"
+#include "node/state/home/hash_folder.h"
 #include "store/util/json/json.h"
 #include "store/util/list.h"
 #include "store/util/os/file.h"

@@ -6,9 +6,9 @@
 
 #include "node/state/access/grant.h"
 #include "node/state/home/applications.h"
+#include "node/state/home/hash_folder.h"
 #include "node/state/home/keyfile.h"
 #include "node/state/home/token.h"
-#include "node/state/pending/hash_folder.h"
 #include "node/state/pending/intake.h"
 #include "store/util/os/entropy.h"
 

@@ -1,15 +1,13 @@
 #include "node/state/home/applications.h"
 
 #include <errno.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "node/state/home/hash_folder.h"
 #include "store/util/os/file.h"
-
-static const char suffix[] = ".fcr";
 
 /* The files that are named after a hash. */
 static enum fc_err list_files(const struct fc_home *home, struct fc_directory *out)
@@ -47,38 +45,15 @@ static enum fc_err judge(const struct fc_hash *federation, struct fc_span bytes,
     return err;
 }
 
-static enum fc_err write_one(const struct fc_home *home, struct fc_span bytes,
-                             const struct fc_hash *hash)
-{
-    char digits[65], *path = NULL;
-    char *directory = fc_home_path(home, "applications");
-    fc_hex(hash->b, 32, digits);
-    if (!directory || asprintf(&path, "%s/%s%s", directory, digits, suffix) < 0) {
-        free(directory);
-        return FC_E_NOMEM;
-    }
-    enum fc_err err = FC_OK;
-    if (mkdir(directory, 0700) != 0 && errno != EEXIST) {
-        err = fc_file_error(errno);
-    }
-    if (err == FC_OK) {
-        err = fc_file_write(path, bytes, 0600, false);
-    }
-    free(directory);
-    free(path);
-    return err;
-}
-
 enum fc_err fc_applications_check(const struct fc_home *home, const struct fc_hash *federation,
                                   struct fc_span bytes, struct fc_hash *hash)
 {
-    char digits[65], *path = NULL;
     enum fc_err err = judge(federation, bytes, hash);
     if (err != FC_OK) {
         return err;
     }
-    fc_hex(hash->b, 32, digits);
-    if (asprintf(&path, "%s/applications/%s%s", home->path, digits, suffix) < 0) {
+    char *path = fc_hash_folder_path(home, &fc_folder_applications, hash);
+    if (!path) {
         return FC_E_NOMEM;
     }
     if (access(path, F_OK) == 0) {
@@ -178,7 +153,7 @@ enum fc_err fc_applications_keep(const struct fc_home *home, struct fc_span byte
         err = err == FC_E_MISSING ? FC_OK : err;
     }
     fc_directory_finish(&files);
-    return err == FC_OK ? write_one(home, bytes, hash) : err;
+    return err == FC_OK ? fc_hash_folder_write(home, &fc_folder_applications, hash, bytes) : err;
 }
 
 /* -- looking at them --------------------------------------------------------------------------- */

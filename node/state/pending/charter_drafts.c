@@ -3,8 +3,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "node/state/home/hash_folder.h"
 #include "node/state/home/record_file.h"
-#include "node/state/pending/hash_folder.h"
 #include "store/util/append.h"
 #include "store/util/merkle.h"
 

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "node/state/home/cosigned.h"
-#include "node/state/pending/hash_folder.h"
+#include "node/state/home/hash_folder.h"
 #include "node/state/pending/progress.h"
 #include "store/util/json/base64.h"
 #include "store/util/text.h"

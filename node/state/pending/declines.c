@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "node/state/home/applications.h"
-#include "node/state/pending/hash_folder.h"
+#include "node/state/home/hash_folder.h"
 #include "store/core/proof/proof.h"
 
 static const uint64_t lifetime_ms = FC_APPLICATION_DAYS * 24ULL * 3600000;

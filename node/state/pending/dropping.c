@@ -4,9 +4,9 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "node/state/home/hash_folder.h"
 #include "node/state/home/record_file.h"
 #include "node/state/pending/contacts.h"
-#include "node/state/pending/hash_folder.h"
 #include "node/state/pending/progress.h"
 #include "node/state/pending/work.h"
 #include "store/util/append.h"

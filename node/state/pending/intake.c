@@ -4,7 +4,7 @@
 
 #include "node/state/home/applications.h"
 #include "node/state/home/cosigned.h"
-#include "node/state/pending/hash_folder.h"
+#include "node/state/home/hash_folder.h"
 
 static const uint64_t skew_ms = 5ull * 60 * 1000,
                       lifetime_ms = FC_APPLICATION_DAYS * 24ull * 3600 * 1000;

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "node/state/config/config.h"
-#include "node/state/pending/hash_folder.h"
+#include "node/state/home/hash_folder.h"
 #include "store/util/os/file.h"
 
 static const char sponsor_file[] = "forwarding/applied-at";

@@ -3,7 +3,7 @@
 #include <inttypes.h>
 #include <stdlib.h>
 
-#include "node/state/pending/hash_folder.h"
+#include "node/state/home/hash_folder.h"
 #include "store/core/ledger/feed_restart.h"
 #include "store/util/json/json.h"
 

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "node/os/metrics.h"
-#include "node/state/pending/hash_folder.h"
+#include "node/state/home/hash_folder.h"
 #include "store/util/append.h"
 #include "store/util/os/file.h"
 

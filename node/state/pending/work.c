@@ -6,10 +6,10 @@
 
 #include "node/state/home/applications.h"
 #include "node/state/home/cosigned.h"
+#include "node/state/home/hash_folder.h"
 #include "node/state/home/record_file.h"
 #include "node/state/pending/charter_drafts.h"
 #include "node/state/pending/contacts.h"
-#include "node/state/pending/hash_folder.h"
 #include "store/core/ledger/preview.h"
 #include "store/util/append.h"
 #include "store/util/list.h"

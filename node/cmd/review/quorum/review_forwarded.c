@@ -1,9 +1,8 @@
 /* The parts of `review` that deal with work forwarded from other nodes. */
 #include "node/cmd/review/quorum/review_queue.h"
+#include "node/state/home/hash_folder.h"
 
 #include <stdlib.h>
-
-#include "node/state/pending/hash_folder.h"
 
 enum fc_exit fc_review_drafts(struct fc_cli *cli, const struct fc_ledger *ledger,
                               struct fc_review *review)

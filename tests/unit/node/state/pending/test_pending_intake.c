@@ -11,7 +11,7 @@
 
 #include "node/os/clock.h"
 #include "node/state/home/applications.h"
-#include "node/state/pending/hash_folder.h"
+#include "node/state/home/hash_folder.h"
 #include "node/state/pending/intake.h"
 #include "node/state/pending/work.h"
 #include "tests/support/keys.h"

@@ -1,4 +1,4 @@
-#include "node/state/pending/hash_folder.h"
+#include "node/state/home/hash_folder.h"
 
 #include <errno.h>
 #include <stdlib.h>
@@ -7,6 +7,7 @@
 #include <unistd.h>
 
 #include "node/state/home/record_file.h"
+#include "node/state/home/state_file.h"
 #include "store/util/list.h"
 #include "store/util/os/file.h"
 
@@ -103,12 +104,9 @@ struct fc_json_value *fc_hash_folder_read_json(const struct fc_home *home,
                                                const struct fc_hash_folder *folder,
                                                const struct fc_hash *name)
 {
-    struct fc_buf bytes = {0};
-    struct fc_json_value *value = NULL;
-    bool read = fc_hash_folder_read(home, folder, name, &bytes) == FC_OK &&
-                fc_json_parse(fc_buf_span(&bytes), &value, NULL) == FC_OK;
-    fc_buf_finish(&bytes);
-    return read ? value : NULL;
+    struct fc_json_value *value;
+    char *path = fc_hash_folder_path(home, folder, name);
+    return fc_state_file_load(path, FC_RECORD_FILE_BYTES_MAX, &value) == FC_OK ? value : NULL;
 }
 
 enum fc_err fc_hash_folder_write_json(const struct fc_home *home,

@@ -1,6 +1,6 @@
 /* Folders of the home whose files are named by a hash: HOME/<folder>/<64 digits><suffix>. */
-#ifndef FC_NODE_STATE_PENDING_HASH_FOLDER_H
-#define FC_NODE_STATE_PENDING_HASH_FOLDER_H
+#ifndef FC_NODE_STATE_HOME_HASH_FOLDER_H
+#define FC_NODE_STATE_HOME_HASH_FOLDER_H
 
 #include "node/state/home/home.h"
 #include "store/util/crypto.h"
