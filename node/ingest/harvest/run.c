@@ -23,7 +23,7 @@
 #include "node/ingest/import/unnamed_keys.h"
 #include "node/os/clock.h"
 #include "node/state/home/restored.h"
-#include "node/state/sources/harvest_lock.h"
+#include "node/state/sources/source.h"
 #include "store/util/os/memory_budget.h"
 
 enum { FAULTS_REPORTED = 500, PASSES = 3, DAY_MS = 24 * 60 * 60 * 1000 };

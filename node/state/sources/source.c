@@ -1,6 +1,7 @@
 #include "node/state/sources/source.h"
 
 #include <errno.h>
+#include <fcntl.h>
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
@@ -8,7 +9,6 @@
 #include <unistd.h>
 
 #include "node/state/home/state_file.h"
-#include "node/state/sources/harvest_lock.h"
 #include "store/util/list.h"
 #include "store/util/os/file.h"
 #include "store/util/url.h"
@@ -245,6 +245,25 @@ static enum fc_err read_state(const struct fc_home *home, struct fc_source *sour
     return err == FC_E_FORMAT ? FC_OK : err; /* a damaged state only causes a full harvest */
 }
 
+/* The harvest's flock() cannot be tested without taking it; an open file description lock can. */
+void fc_source_reading_mark(int fd)
+{
+    struct flock mark = {.l_type = F_WRLCK, .l_whence = SEEK_SET};
+    (void)fcntl(fd, F_OFD_SETLK, &mark); /* without it, the harvest shows as interrupted */
+}
+
+/* Takes no lock, so it never keeps a harvest from starting. */
+static bool is_being_read(const char *path)
+{
+    struct flock mark = {.l_type = F_RDLCK, .l_whence = SEEK_SET};
+    int fd = open(path, O_RDONLY | O_CLOEXEC);
+    if (fd < 0)
+        return false;
+    bool marked = fcntl(fd, F_OFD_GETLK, &mark) == 0 && mark.l_type != F_UNLCK;
+    close(fd);
+    return marked;
+}
+
 /* A harvest is stored as failed until it ends, in case it crashes. While it runs, it is not. */
 static enum fc_err read_current_state(const struct fc_home *home, struct fc_source *source)
 {
@@ -254,7 +273,7 @@ static enum fc_err read_current_state(const struct fc_home *home, struct fc_sour
     char *path = fc_source_path(home, source->name, "lock");
     if (!path)
         return FC_E_NOMEM;
-    source->reading = fc_source_reading_is_marked(path);
+    source->reading = is_being_read(path);
     free(path);
     if (!source->reading)
         return read_state(home, source); /* it may have ended a moment ago */

@@ -160,4 +160,8 @@ FC_MUST_USE enum fc_err fc_source_report(const struct fc_home *home, const char 
 FC_MUST_USE enum fc_err fc_source_load_report(const struct fc_home *home, const char *name,
                                               struct fc_json_value **report);
 
+/* Marks the source whose lock file is open for writing as being harvested. The kernel removes the
+ * mark when the file is closed, however the process ends. */
+void fc_source_reading_mark(int fd);
+
 #endif
