@@ -117,10 +117,8 @@ static void put_missing(struct fc_html_page *page, const struct fc_json_value *h
 
 static void put_report(struct fc_html_page *page, const struct fc_source *source)
 {
-    struct fc_buf text = {0};
     struct fc_json_value *report = NULL;
-    enum fc_err err = fc_source_report(fc_http_home(page->call), source->name, &text);
-    if (err == FC_OK && fc_json_parse(fc_buf_span(&text), &report, NULL) == FC_OK) {
+    if (fc_source_load_report(fc_http_home(page->call), source->name, &report) == FC_OK) {
         const struct fc_json_value *last = fc_json_at(fc_json_get(report, "harvests"), 0);
         const struct fc_json_value *failed = fc_json_get(last, "failed");
         const struct fc_json_value *values = fc_json_get(last, "values");
@@ -132,7 +130,6 @@ static void put_report(struct fc_html_page *page, const struct fc_source *source
             fc_markup(&page->main, page->words, "<p>{source.well}</p>\n");
     }
     fc_json_free(report);
-    fc_buf_finish(&text);
 }
 
 void fc_page_source(struct fc_http_call *call)

@@ -55,7 +55,6 @@ bool fc_api_source(struct fc_http_call *call, struct fc_source *source)
 static void get_source(struct fc_http_call *call)
 {
     struct fc_source source;
-    struct fc_buf report = {0};
     struct fc_json_value *value = NULL;
     if (!fc_api_source(call, &source)) {
         fc_http_fail(call, 404, "MISSING",
@@ -66,8 +65,7 @@ static void get_source(struct fc_http_call *call)
     fc_json_object(json, NULL);
     fc_source_json(json, "source", &source);
     fc_json_array(json, "harvests");
-    if (fc_source_report(fc_http_home(call), source.name, &report) == FC_OK &&
-        fc_json_parse(fc_buf_span(&report), &value, NULL) == FC_OK) {
+    if (fc_source_load_report(fc_http_home(call), source.name, &value) == FC_OK) {
         const struct fc_json_value *harvests = fc_json_get(value, "harvests");
         for (size_t i = 0; i < fc_json_count(harvests); i++) {
             struct fc_buf text = {0};
@@ -79,63 +77,45 @@ static void get_source(struct fc_http_call *call)
     fc_json_end(json);
     fc_json_end(json);
     fc_json_free(value);
-    fc_buf_finish(&report);
     fc_http_set(call, "Cache-Control", "no-store");
     fc_http_reply_json(call, 200, json);
 }
 
 /* -- metrics ----------------------------------------------------------------------------------- */
 
-static void put_family(struct fc_buf *out, const char *name, const char *help,
-                       const struct fc_source *list, size_t count,
-                       uint64_t (*value)(const struct fc_source *source))
-{
-    fc_metric_family(out, name, "gauge", help);
-    for (size_t i = 0; i < count; i++)
-        fc_buf_format(out, "%s{source=\"%s\"} %" PRIu64 "\n", name, list[i].name, value(&list[i]));
-}
-
-static uint64_t entries_of(const struct fc_source *source)
-{
-    return source->counts.entries;
-}
-
-static uint64_t failures_of(const struct fc_source *source)
-{
-    return source->failures;
-}
-
-static uint64_t paused_of(const struct fc_source *source)
-{
-    return source->paused;
-}
-
-static uint64_t left_out_of(const struct fc_source *source)
-{
-    return source->counts.failed + source->counts.values;
-}
-
-static uint64_t good_of(const struct fc_source *source)
-{
-    return source->good_ms / 1000;
-}
-
 void fc_api_source_metrics(const struct fc_home *home, struct fc_buf *out)
 {
+    enum { ENTRIES, LEFT_OUT, FAILURES, PAUSED, GOOD, METRICS };
+    static const struct {
+        const char *name, *help;
+    } metrics[METRICS] = {
+        [ENTRIES] = {"fedcat_source_entries", "Entries that a source holds."},
+        [LEFT_OUT] = {"fedcat_source_left_out",
+                      "Entries and values of a source that were skipped or repaired."},
+        [FAILURES] = {"fedcat_source_failures", "Consecutive failed harvests of a source."},
+        [PAUSED] = {"fedcat_source_paused", "1 while a source is paused."},
+        [GOOD] = {"fedcat_source_good_timestamp_seconds",
+                  "When a source was last harvested; 0 if never."},
+    };
     struct fc_source *list;
     size_t count;
     if (fc_source_list(home, &list, &count) != FC_OK)
         return;
-    put_family(out, "fedcat_source_entries", "Entries that a source holds.", list, count,
-               entries_of);
-    put_family(out, "fedcat_source_left_out",
-               "Entries and values of a source that were skipped or repaired.", list, count,
-               left_out_of);
-    put_family(out, "fedcat_source_failures", "Consecutive failed harvests of a source.", list,
-               count, failures_of);
-    put_family(out, "fedcat_source_paused", "1 while a source is paused.", list, count, paused_of);
-    put_family(out, "fedcat_source_good_timestamp_seconds",
-               "When a source was last harvested; 0 if never.", list, count, good_of);
+    for (size_t metric = 0; metric < METRICS; metric++) {
+        fc_metric_family(out, metrics[metric].name, "gauge", metrics[metric].help);
+        for (size_t i = 0; i < count; i++) {
+            const struct fc_source *source = &list[i];
+            const uint64_t values[METRICS] = {
+                [ENTRIES] = source->counts.entries,
+                [LEFT_OUT] = source->counts.failed + source->counts.values,
+                [FAILURES] = source->failures,
+                [PAUSED] = source->paused,
+                [GOOD] = source->good_ms / 1000,
+            };
+            fc_buf_format(out, "%s{source=\"%s\"} %" PRIu64 "\n", metrics[metric].name,
+                          source->name, values[metric]);
+        }
+    }
     free(list);
 }
 
