@@ -149,8 +149,6 @@ static void put_state(struct shown *shown, bool hidden)
 
 /* The list of files on an entry's page. */
 
-#define TEXT(span) (int)(span).len, (const char *)(span).data
-
 enum { FILES_PER_PAGE = 100, ABSTRACT_BYTES = 300 };
 
 /* The last segment of the URL's path, else its host. */

@@ -9,8 +9,6 @@
 #include "node/http/i18n/price.h"
 #include "store/util/url.h"
 
-#define TEXT(span) (int)(span).len, (const char *)(span).data
-
 struct list {
     struct fc_html_page *page;
     const struct fc_description *about;

@@ -55,8 +55,6 @@ void fc_page_finish(struct fc_html_page *page)
 
 /* -- the head ---------------------------------------------------------------------------------- */
 
-#define TEXT(buf) (int)(buf).len, (const char *)(buf).data
-
 /* Links to the page in each language, which has its own URL. */
 static void put_languages(struct fc_buf *out, const struct fc_html_page *page)
 {

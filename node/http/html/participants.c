@@ -7,11 +7,8 @@
 #include "node/http/html/title.h"
 #include "node/http/i18n/locale.h"
 #include "store/model/description/document.h"
-#include "store/util/append.h"
 
 enum { PAGE_PARTICIPANTS = 500, PAGE_ENTRIES = 100 };
-#define TEXT(span) (int)(span).len, (const char *)(span).data
-
 /* Reads the cursor "?after=<64 digits>". False: start from the beginning. */
 static bool read_after(const struct fc_http_call *call, struct fc_hash *after)
 {
@@ -38,14 +35,10 @@ void fc_page_participants(struct fc_http_call *call)
     fc_page_begin(call, &page);
     bool resumed = read_after(call, &after);
     const struct fc_ledger *ledger = fc_replica_ledger(replica);
-    fc_buf_text(&page.path, "/participants");
-    fc_buf_text(&page.title, fc_word(page.words, "participants.title"));
-    fc_buf_text(&page.about, fc_word(page.words, "participants.lead"));
+    fc_page_view(&page, "/participants", "participants.title", "participants.lead");
     page.own_words = !resumed;
     page.unlisted = resumed;
-    fc_markup(&page.main, page.words,
-              "<h1>{participants.title}</h1>\n<p class=\"lead\">{participants.lead}</p>\n"
-              "<ul class=\"lines\">\n");
+    fc_markup(&page.main, NULL, "<ul class=\"lines\">\n");
     for (size_t i = 0; i < fc_ledger_participant_count(ledger); i++) {
         fc_ledger_participant_at(ledger, i, &it);
         if (resumed && fc_hash_cmp(&it.id, &after) <= 0)

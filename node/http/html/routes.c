@@ -52,8 +52,6 @@ static void get_account(struct fc_http_call *call)
 
 /* Federation page: its governors, id and participants. */
 
-#define TEXT(span) (int)(span).len, (const char *)(span).data
-
 static void put_governors(struct fc_html_page *page, const struct fc_charter *charter)
 {
     fc_markup(&page->main, page->words, "<dt>{charter.governors}</dt><dd>");

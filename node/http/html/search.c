@@ -21,8 +21,6 @@
 
 /* Why a hit matched, on a card of the server-rendered search page. */
 
-#define TEXT(span) (int)(span).len, (const char *)(span).data
-
 static bool is_field(const struct fc_query_reason *reason, const char *field)
 {
     return fc_span_eq(reason->field, fc_span_str(field));

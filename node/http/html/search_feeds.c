@@ -20,8 +20,6 @@ enum {
     SETTLED_MS = 2000, /* after this, nothing more arrives within a date's second */
     ADDRESS_BYTES = FC_HTTP_BASE_BYTES + 64,
 };
-#define TEXT(span) (int)(span).len, (const char *)(span).data
-
 struct feed {
     struct fc_http_call *call;
     struct fc_replica *replica;

@@ -8,8 +8,6 @@
 #include "node/http/html/values.h"
 #include "node/http/v1/search_filters.h"
 
-#define TEXT(span) (int)(span).len, (const char *)(span).data
-
 static struct fc_span given(const struct fc_html_page *page, const char *name)
 {
     struct fc_span value;

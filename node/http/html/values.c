@@ -5,11 +5,10 @@
 #include <string.h>
 
 #include "node/control/render/dataset_files.h"
+#include "node/http/html/layout.h"
 #include "node/http/i18n/locale.h"
 #include "store/model/document/text.h"
 #include "store/util/ascii.h"
-
-#define TEXT(span) (int)(span).len, (const char *)(span).data
 
 void fc_html_link(struct fc_buf *out, const char *url, const char *text)
 {

@@ -9,8 +9,7 @@
 #include "node/http/i18n/violation.h"
 #include "store/derived/rules/cache.h"
 
-#define TEXT(span) (int)(span).len, (const char *)(span).data
-#define FOLD       "<details><summary>{verdict.advice}</summary>"
+#define FOLD "<details><summary>{verdict.advice}</summary>"
 
 static const char section[] = "<section class=\"card stack\" aria-labelledby=\"verdict\"><h2 "
                               "id=\"verdict\">{facet.name.conforms}</h2>\n";
