@@ -192,58 +192,27 @@ enum fc_err fc_applications_each(const struct fc_home *home, void *ctx,
     return err;
 }
 
-/* The path of the one file whose name begins so. */
-static enum fc_err find(const struct fc_home *home, const char *prefix, char **file)
+enum fc_err fc_applications_read(const struct fc_home *home, const char *prefix, struct fc_buf *out)
 {
     struct fc_directory files;
+    const char *path = NULL;
     size_t found = 0, len = strlen(prefix);
-    *file = NULL;
     if (len == 0 || len > 64 || strspn(prefix, "0123456789abcdef") != len) {
         return FC_E_ARG;
     }
     enum fc_err err = list_files(home, &files);
-    for (size_t i = 0; i < files.count && err == FC_OK; i++) {
+    for (size_t i = 0; i < files.count; i++) {
         if (strncmp(files.entries[i].name, prefix, len) == 0 && found++ == 0) {
-            *file = strdup(files.entries[i].path);
-            err = *file ? FC_OK : FC_E_NOMEM;
+            path = files.entries[i].path;
         }
     }
-    fc_directory_finish(&files);
     if (err == FC_OK && found != 1) {
-        free(*file);
-        *file = NULL;
         err = found ? FC_E_ARG : FC_E_MISSING;
     }
-    return err;
-}
-
-enum fc_err fc_applications_drop(const struct fc_home *home, const char *const *prefixes,
-                                 size_t count, size_t *bad)
-{
-    char **files = calloc(count + 1, sizeof *files);
-    enum fc_err err = files ? FC_OK : FC_E_NOMEM;
-    *bad = 0;
-    for (size_t i = 0; i < count && err == FC_OK; i++) {
-        *bad = i;
-        err = find(home, prefixes[i], &files[i]);
-    }
-    for (size_t i = 0; i < count && err == FC_OK; i++) {
-        *bad = i;
-        err = remove_one(files[i]);
-        err = err == FC_E_MISSING ? FC_OK : err; /* named twice */
-    }
-    fc_home_names_free(files, files ? count : 0);
-    return err;
-}
-
-enum fc_err fc_applications_read(const struct fc_home *home, const char *prefix, struct fc_buf *out)
-{
-    char *file = NULL;
-    enum fc_err err = find(home, prefix, &file);
     if (err == FC_OK) {
-        err = fc_file_read(file, FC_APPLICATION_BYTES_MAX, out);
+        err = fc_file_read(path, FC_APPLICATION_BYTES_MAX, out);
     }
-    free(file);
+    fc_directory_finish(&files);
     return err;
 }
 

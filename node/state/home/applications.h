@@ -36,12 +36,8 @@ FC_MUST_USE enum fc_err fc_applications_each(const struct fc_home *home, void *c
                                              enum fc_err (*each)(void *ctx,
                                                                  const struct fc_record *record,
                                                                  uint64_t came_ms));
-/* Removes those whose hashes begin with these digits, all or none: of what is no one's, or of
- * several, `*bad` is the index, under FC_E_MISSING, or FC_E_ARG (also for what are no digits). */
-FC_MUST_USE enum fc_err fc_applications_drop(const struct fc_home *home,
-                                             const char *const *prefixes, size_t count,
-                                             size_t *bad);
-/* Appends that one's record. As above. */
+/* Appends the record whose hash begins with these digits. FC_E_MISSING: there is none; FC_E_ARG:
+ * there are several, or `prefix` is not hexadecimal. */
 FC_MUST_USE enum fc_err fc_applications_read(const struct fc_home *home, const char *prefix,
                                              struct fc_buf *out);
 

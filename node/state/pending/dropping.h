@@ -6,8 +6,9 @@
 #include "node/state/home/home.h"
 #include "store/core/ledger/ledger.h"
 
-/* As fc_applications_drop, but a prefix may also name a charter draft or a record in
- * to-sign.fcr. */
+/* Drops the applications, charter drafts and records in to-sign.fcr whose ids have these prefixes,
+ * all or none. FC_E_MISSING: prefix `*bad` matches nothing; FC_E_ARG: it is ambiguous or not
+ * hexadecimal. */
 FC_MUST_USE enum fc_err fc_dropping_by_id(const struct fc_home *home, const char *const *prefixes,
                                           size_t count, size_t *bad);
 /* Drops and counts what was received over HTTP before a time. */

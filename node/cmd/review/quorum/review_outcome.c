@@ -6,7 +6,6 @@
 #include "node/cmd/review/quorum/member_client.h"
 #include "node/cmd/review/quorum/rotation_guard.h"
 #include "node/control/cli/output_files.h"
-#include "node/state/home/applications.h"
 #include "node/state/home/hash_folder.h"
 #include "node/state/home/keyfile.h"
 #include "node/state/pending/outbox.h"
@@ -88,19 +87,14 @@ void fc_outcome_drop(const struct fc_cli *cli, const struct fc_review *review)
 {
     for (size_t i = 0; i < review->count; i++) {
         const struct fc_review_item *item = &review->items[i];
-        char hex[65];
-        const char *const prefixes[] = {hex};
-        size_t bad;
-        fc_hex(item->id.b, 32, hex);
         if (item->chosen)
             fc_hash_folder_remove(&cli->home, &fc_folder_dropped, &item->parsed.hash);
         if (!fc_tally_complete(&item->tally) && has_newer_copy(cli, item))
             continue;
         /* A signed item is now a certificate or in the output file. An item that came from a
-         * file is not in applications/, so ignore that error. */
-        if ((item->chosen || fc_tally_complete(&item->tally)) &&
-            fc_applications_drop(&cli->home, prefixes, 1, &bad) == FC_E_NOMEM)
-            fc_cli_note(cli, "cannot remove %s from the list of applications", hex);
+         * file is not in applications/. */
+        if (item->chosen || fc_tally_complete(&item->tally))
+            fc_hash_folder_remove(&cli->home, &fc_folder_applications, &item->id);
     }
 }
 

@@ -17,6 +17,7 @@
 #include "node/state/access/caller.h"
 #include "node/state/home/applications.h"
 #include "node/state/home/token.h"
+#include "node/state/pending/dropping.h"
 #include "store/util/os/file.h"
 #include "tests/support/keys.h"
 #include "tests/support/tempdir.h"
@@ -298,7 +299,7 @@ static void came(const struct fc_home *home, struct waiting *waiting, unsigned n
 static enum fc_err drop(const struct fc_home *home, const char *prefix)
 {
     size_t bad;
-    return fc_applications_drop(home, &prefix, 1, &bad);
+    return fc_dropping_by_id(home, &prefix, 1, &bad);
 }
 
 static void what_is_no_application_does_not_wait(void **state)
@@ -371,11 +372,11 @@ static void applications_are_dropped(void **state)
     assert_int_equal(drop(home, "zz"), FC_E_ARG);
     assert_int_equal(drop(home, ""), FC_E_ARG);
     const char *const some[] = {digits[0], digits[1], "0123456789"};
-    assert_int_equal(fc_applications_drop(home, some, 3, &bad), FC_E_MISSING);
+    assert_int_equal(fc_dropping_by_id(home, some, 3, &bad), FC_E_MISSING);
     assert_int_equal(bad, 2);
     assert_int_equal(how_many(home), 4);
     const char *const twice[] = {digits[0], digits[1], digits[0]};
-    assert_int_equal(fc_applications_drop(home, twice, 3, &bad), FC_OK);
+    assert_int_equal(fc_dropping_by_id(home, twice, 3, &bad), FC_OK);
     assert_int_equal(how_many(home), 2);
     assert_int_equal(drop(home, digits[0]), FC_E_MISSING);
     fc_buf_finish(&again);
