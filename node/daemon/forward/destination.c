@@ -79,8 +79,6 @@ static void restore(struct fc_destination *destination, const struct fc_json_val
 struct fc_destination *fc_destination_create(const struct fc_home *home,
                                              enum fc_destination_role role, const char *url)
 {
-    struct fc_buf bytes = {0};
-    struct fc_json_value *value = NULL;
     struct fc_destination *destination = calloc(1, sizeof *destination);
     char *copy = strdup(url);
     if (!destination || !copy) {
@@ -92,11 +90,11 @@ struct fc_destination *fc_destination_create(const struct fc_home *home,
     destination->role = role;
     destination->url = copy;
     destination->name = fc_hash2("fedcat.dest.1", fc_span(&tag, 1), fc_span_str(url));
-    if (fc_hash_folder_read(home, &fc_folder_destinations, &destination->name, &bytes) == FC_OK &&
-        fc_json_parse(fc_buf_span(&bytes), &value, NULL) == FC_OK)
+    struct fc_json_value *value =
+        fc_hash_folder_read_json(home, &fc_folder_destinations, &destination->name);
+    if (value)
         restore(destination, value);
     fc_json_free(value);
-    fc_buf_finish(&bytes);
     return destination;
 }
 
@@ -115,7 +113,6 @@ enum fc_err fc_destination_save(struct fc_destination *destination, const struct
 {
     if (!destination->unsaved)
         return FC_OK;
-    struct fc_buf bytes = {0};
     struct fc_json *json = fc_json_create();
     fc_json_object(json, NULL);
     write_retry(json, &destination->retry);
@@ -131,12 +128,8 @@ enum fc_err fc_destination_save(struct fc_destination *destination, const struct
     }
     fc_json_end(json);
     fc_json_end(json);
-    enum fc_err err = fc_json_write(json, &bytes);
-    fc_json_destroy(json);
-    if (err == FC_OK)
-        err = fc_hash_folder_write(home, &fc_folder_destinations, &destination->name,
-                                   fc_buf_span(&bytes));
-    fc_buf_finish(&bytes);
+    enum fc_err err =
+        fc_hash_folder_write_json(home, &fc_folder_destinations, &destination->name, json);
     destination->unsaved = err != FC_OK;
     return err;
 }

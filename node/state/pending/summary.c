@@ -1,13 +1,12 @@
 #include "node/state/pending/summary.h"
 
 #include <inttypes.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "node/os/metrics.h"
 #include "node/state/home/hash_folder.h"
+#include "node/state/home/state_file.h"
 #include "store/util/append.h"
-#include "store/util/os/file.h"
 
 enum { SUMMARY_BYTES = 64 * 1024 };
 static const char summary_file[] = "forwarding/summary.json";
@@ -30,18 +29,13 @@ static void read_destinations(const struct fc_json_value *list, struct fc_pendin
 
 void fc_pending_summary_read(const struct fc_home *home, struct fc_pending_summary *out)
 {
-    struct fc_buf bytes = {0};
-    struct fc_json_value *value = NULL;
-    char *path = fc_home_path(home, summary_file);
+    struct fc_json_value *value;
     memset(out, 0, sizeof *out);
-    if (path && fc_file_read(path, SUMMARY_BYTES, &bytes) == FC_OK &&
-        fc_json_parse(fc_buf_span(&bytes), &value, NULL) == FC_OK &&
+    if (fc_state_file_load(fc_home_path(home, summary_file), SUMMARY_BYTES, &value) == FC_OK &&
         fc_json_get_uint(value, "decisions", &out->decisions) == FC_OK &&
         fc_json_get_uint(value, "oldest_ms", &out->oldest_ms) == FC_OK)
         read_destinations(fc_json_get(value, "destinations"), out);
     fc_json_free(value);
-    fc_buf_finish(&bytes);
-    free(path);
 }
 
 enum fc_err fc_pending_summary_write(const struct fc_home *home,
