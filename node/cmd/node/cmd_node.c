@@ -74,10 +74,8 @@ static bool find_listed(const struct fc_cli *cli, const struct fc_ledger *ledger
 {
     struct fc_keyfile key;
     const struct fc_certificate *standing = NULL;
-    char *path = fc_home_path(&cli->home, "keys/node.key");
-    bool found = !as && path && fc_keyfile_read(path, &key) == FC_OK &&
+    bool found = !as && fc_home_key_read(&cli->home, "node", "", &key) == FC_OK &&
                  fc_node_operator(ledger, &key.public_key, out) && !out->revocation;
-    free(path);
     if (!found && fc_keyfile_read(feed_path, &key) == FC_OK)
         standing = fc_ledger_replaced_key(ledger, &key.public_key);
     return found ||
@@ -170,9 +168,8 @@ static enum fc_exit check_other(struct fc_cli *cli, const struct fc_ledger *ledg
                                 const struct fc_key *key)
 {
     struct fc_keyfile own;
-    char *path = fc_home_path(&cli->home, "keys/node.key");
-    bool self = path && fc_keyfile_read(path, &own) == FC_OK && fc_key_eq(&own.public_key, key);
-    free(path);
+    bool self =
+        fc_home_key_read(&cli->home, "node", "", &own) == FC_OK && fc_key_eq(&own.public_key, key);
     if (!self || fc_ledger_node_count(ledger) <= 1)
         return FC_EXIT_OK;
     fc_cli_warn(cli, "that is this node's own key, and peers refuse this node until they hear "

@@ -126,17 +126,14 @@ static void describe_self(struct fc_cli *cli, struct fc_client *client)
     struct fc_service *service = &client->service;
     struct fc_keyfile key;
     struct fc_node node;
-    char *path = NULL;
     *service = (struct fc_service){
         .replica = client->replica, .home = &cli->home, .private_views = client->views};
     service->group_checks = &client->group_checks;
-    if (fc_home_key_path(&cli->home, "node", "", &path) == FC_OK &&
-        fc_keyfile_read(path, &key) == FC_OK) {
+    if (fc_home_key_read(&cli->home, "node", "", &key) == FC_OK) {
         service->node_key = key.public_key;
         if (fc_ledger_node(fc_replica_ledger(client->replica), &key.public_key, &node) == FC_OK)
             service->operator_id = node.participant;
     }
-    free(path);
 }
 
 /* What a command can do all the same for who has no node: governors and providers need none. */

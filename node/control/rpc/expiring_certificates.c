@@ -15,11 +15,8 @@ struct fc_key *fc_service_feed_keys(const struct fc_home *home, size_t *count)
     struct fc_key *keys = calloc(name_count + 1, sizeof *keys);
     for (size_t i = 0; i < name_count && keys; i++) {
         struct fc_keyfile key;
-        char *path = NULL;
-        if (fc_home_key_path(home, "feed", names[i], &path) == FC_OK &&
-            fc_keyfile_read(path, &key) == FC_OK)
+        if (fc_home_key_read(home, "feed", names[i], &key) == FC_OK)
             keys[(*count)++] = key.public_key;
-        free(path);
     }
     fc_home_names_free(names, name_count);
     return keys;

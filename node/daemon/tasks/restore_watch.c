@@ -52,12 +52,9 @@ static void check_key(const struct fc_restore_watch *watch, const char *name)
 {
     const struct fc_certificate *standing = NULL;
     struct fc_keyfile key;
-    char *path = NULL;
-    if (fc_home_key_path(watch->service->home, "feed", name, &path) == FC_OK &&
-        fc_keyfile_read(path, &key) == FC_OK)
+    if (fc_home_key_read(watch->service->home, "feed", name, &key) == FC_OK)
         standing =
             fc_ledger_replaced_key(fc_replica_ledger(watch->service->replica), &key.public_key);
-    free(path);
     if (standing)
         fc_log_say(watch->log, FC_LOG_WARNING,
                    "stopped signing with keys/feed-%s.key: %.*s replaced it with the recovery key "

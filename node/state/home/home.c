@@ -10,6 +10,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "node/state/home/keyfile.h"
 #include "store/util/list.h"
 #include "store/util/os/file.h"
 #include "store/util/os/path.h"
@@ -243,6 +244,18 @@ enum fc_err fc_home_key_path(const struct fc_home *home, const char *kind, const
         return FC_E_ARG;
     }
     return asprintf(path, "%s/keys/%s-%s.key", home->path, kind, name) < 0 ? FC_E_NOMEM : FC_OK;
+}
+
+enum fc_err fc_home_key_read(const struct fc_home *home, const char *kind, const char *name,
+                             struct fc_keyfile *out)
+{
+    char *path = NULL;
+    enum fc_err err = fc_home_key_path(home, kind, name, &path);
+    if (err == FC_OK) {
+        err = fc_keyfile_read(path, out);
+        free(path);
+    }
+    return err;
 }
 
 enum fc_err fc_home_keys(const struct fc_home *home, const char *kind, char ***names, size_t *count)

@@ -68,6 +68,10 @@ FC_MUST_USE enum fc_err fc_home_list(const struct fc_home *home, const char *fol
  * letters, digits, '-', '_' and '.', starts with none of the last and is short. */
 FC_MUST_USE enum fc_err fc_home_key_path(const struct fc_home *home, const char *kind,
                                          const char *name, char **path);
+/* fc_keyfile_read of that path, with the errors of both. */
+struct fc_keyfile;
+FC_MUST_USE enum fc_err fc_home_key_read(const struct fc_home *home, const char *kind,
+                                         const char *name, struct fc_keyfile *out);
 enum { FC_HOME_NAME_BYTES_MAX = 64 };
 bool fc_home_name_fits(const char *name);
 /* Names of the keys of a kind in keys/, sorted. */

@@ -34,18 +34,6 @@ enum fc_err fc_source_restricted_keys(const struct fc_home *home, const char *na
     return read_hashes(home, name, "restricted_keys", hashes);
 }
 
-static bool read_key(const struct fc_home *home, const char *name, struct fc_key *key)
-{
-    struct fc_keyfile file;
-    char *path = NULL;
-    bool found = fc_home_key_path(home, "feed", name, &path) == FC_OK &&
-                 fc_keyfile_read(path, &file) == FC_OK;
-    if (found)
-        *key = file.public_key;
-    free(path);
-    return found;
-}
-
 static bool is_named(const struct fc_participant *who, const char *name)
 {
     return (strlen(name) >= ID_PREFIX_DIGITS &&
@@ -58,11 +46,11 @@ static enum fc_err find(const struct fc_home *home, const char *name,
                         const struct fc_ledger *ledger, struct fc_hash *id)
 {
     struct fc_participant who;
-    struct fc_key key;
-    bool has_key = read_key(home, name, &key);
+    struct fc_keyfile key;
+    bool has_key = fc_home_key_read(home, "feed", name, &key) == FC_OK;
     for (size_t i = 0; i < fc_ledger_participant_count(ledger); i++) {
         fc_ledger_participant_at(ledger, i, &who);
-        if (has_key ? fc_key_eq(&who.certificate->certificate.feed_key, &key)
+        if (has_key ? fc_key_eq(&who.certificate->certificate.feed_key, &key.public_key)
                     : is_named(&who, name)) {
             *id = who.id;
             return FC_OK;

@@ -8,10 +8,7 @@
 struct fc_key fc_identity_key(const struct fc_home *home, const char *kind, const char *name)
 {
     struct fc_keyfile file;
-    char *path = NULL;
-    bool readable =
-        fc_home_key_path(home, kind, name, &path) == FC_OK && fc_keyfile_read(path, &file) == FC_OK;
-    free(path);
+    bool readable = fc_home_key_read(home, kind, name, &file) == FC_OK;
     return readable ? file.public_key : (struct fc_key){{0}};
 }
 

@@ -170,11 +170,8 @@ static bool is_member(const struct fc_cli *cli, const struct fc_ledger *ledger)
 {
     struct fc_keyfile key;
     struct fc_node node;
-    char *path = NULL;
-    bool outside = fc_home_key_path(&cli->home, "node", "", &path) == FC_OK &&
-                   fc_keyfile_read(path, &key) == FC_OK &&
+    bool outside = fc_home_key_read(&cli->home, "node", "", &key) == FC_OK &&
                    fc_ledger_node(ledger, &key.public_key, &node) != FC_OK;
-    free(path);
     return !outside;
 }
 
