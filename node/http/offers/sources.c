@@ -118,12 +118,10 @@ static bool read_url(struct fc_span body, char url[FC_SOURCE_URL_BYTES_MAX + 1])
     struct fc_json_value *value = NULL;
     const char *text =
         fc_json_parse(body, &value, NULL) == FC_OK ? fc_json_get_text(value, "url") : NULL;
-    text = text ? text + strspn(text, " \t\r\n") : "";
-    size_t len = strlen(text);
-    while (len > 0 && fc_ascii_space((uint8_t)text[len - 1]))
-        len--;
+    const struct fc_span typed = fc_ascii_strip(fc_span_str(text ? text : ""));
     const int written = snprintf(url, FC_SOURCE_URL_BYTES_MAX + 1, "%s%.*s",
-                                 strstr(text, "://") ? "" : "https://", (int)len, text);
+                                 fc_span_contains(typed, "://") ? "" : "https://", (int)typed.len,
+                                 (const char *)typed.data);
     fc_json_free(value);
     for (const char *at = url; *at; at++)
         if ((uint8_t)*at <= ' ' || *at == '\\')

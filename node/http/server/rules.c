@@ -94,7 +94,7 @@ static void refuse(struct fc_http_call *call, const struct fc_http_judged *judge
     fc_buf_finish(&body);
 }
 
-bool fc_http_conforms(struct fc_http_call *call, struct fc_span document)
+static bool conforms(struct fc_http_call *call, struct fc_span document)
 {
     struct fc_http_judged judged = {0};
     bool passes = fc_http_judge(call, &(struct fc_judge_input){.content = document}, &judged);
@@ -109,6 +109,5 @@ bool fc_http_conforms(struct fc_http_call *call, struct fc_span document)
 bool fc_http_conforms_if_strict(struct fc_http_call *call, struct fc_span document)
 {
     bool strict = false;
-    return fc_http_query_bool(call, "strict", &strict) &&
-           (!strict || fc_http_conforms(call, document));
+    return fc_http_query_bool(call, "strict", &strict) && (!strict || conforms(call, document));
 }

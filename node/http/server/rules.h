@@ -28,10 +28,8 @@ enum { FC_HTTP_JUDGED_TEXT_BYTES = 500 };
 char *fc_http_judged_text(const struct fc_judgement *judgement,
                           char out[FC_HTTP_JUDGED_TEXT_BYTES]);
 
-/* False: the document violates the rules or cannot be checked, and the call has been answered 422
- * with the judgement; or it has been answered otherwise. */
-bool fc_http_conforms(struct fc_http_call *call, struct fc_span document);
-/* The same if the query has strict=true. */
+/* Checks the document if the query has strict=true. False: it violates the rules or cannot be
+ * checked, and the call has been answered 422 with the judgement; or it was answered otherwise. */
 bool fc_http_conforms_if_strict(struct fc_http_call *call, struct fc_span document);
 
 #endif
