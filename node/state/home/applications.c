@@ -1,15 +1,13 @@
 #include "node/state/home/applications.h"
 
 #include <errno.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "node/state/home/hash_folder.h"
 #include "store/util/os/file.h"
-
-static const char suffix[] = ".fcr";
 
 /* The files that are named after a hash. */
 static enum fc_err list_files(const struct fc_home *home, struct fc_directory *out)
@@ -47,38 +45,15 @@ static enum fc_err judge(const struct fc_hash *federation, struct fc_span bytes,
     return err;
 }
 
-static enum fc_err write_one(const struct fc_home *home, struct fc_span bytes,
-                             const struct fc_hash *hash)
-{
-    char digits[65], *path = NULL;
-    char *directory = fc_home_path(home, "applications");
-    fc_hex(hash->b, 32, digits);
-    if (!directory || asprintf(&path, "%s/%s%s", directory, digits, suffix) < 0) {
-        free(directory);
-        return FC_E_NOMEM;
-    }
-    enum fc_err err = FC_OK;
-    if (mkdir(directory, 0700) != 0 && errno != EEXIST) {
-        err = fc_file_error(errno);
-    }
-    if (err == FC_OK) {
-        err = fc_file_write(path, bytes, 0600, false);
-    }
-    free(directory);
-    free(path);
-    return err;
-}
-
 enum fc_err fc_applications_check(const struct fc_home *home, const struct fc_hash *federation,
                                   struct fc_span bytes, struct fc_hash *hash)
 {
-    char digits[65], *path = NULL;
     enum fc_err err = judge(federation, bytes, hash);
     if (err != FC_OK) {
         return err;
     }
-    fc_hex(hash->b, 32, digits);
-    if (asprintf(&path, "%s/applications/%s%s", home->path, digits, suffix) < 0) {
+    char *path = fc_hash_folder_path(home, &fc_folder_applications, hash);
+    if (!path) {
         return FC_E_NOMEM;
     }
     if (access(path, F_OK) == 0) {
@@ -178,7 +153,7 @@ enum fc_err fc_applications_keep(const struct fc_home *home, struct fc_span byte
         err = err == FC_E_MISSING ? FC_OK : err;
     }
     fc_directory_finish(&files);
-    return err == FC_OK ? write_one(home, bytes, hash) : err;
+    return err == FC_OK ? fc_hash_folder_write(home, &fc_folder_applications, hash, bytes) : err;
 }
 
 /* -- looking at them --------------------------------------------------------------------------- */
@@ -217,58 +192,27 @@ enum fc_err fc_applications_each(const struct fc_home *home, void *ctx,
     return err;
 }
 
-/* The path of the one file whose name begins so. */
-static enum fc_err find(const struct fc_home *home, const char *prefix, char **file)
+enum fc_err fc_applications_read(const struct fc_home *home, const char *prefix, struct fc_buf *out)
 {
     struct fc_directory files;
+    const char *path = NULL;
     size_t found = 0, len = strlen(prefix);
-    *file = NULL;
     if (len == 0 || len > 64 || strspn(prefix, "0123456789abcdef") != len) {
         return FC_E_ARG;
     }
     enum fc_err err = list_files(home, &files);
-    for (size_t i = 0; i < files.count && err == FC_OK; i++) {
+    for (size_t i = 0; i < files.count; i++) {
         if (strncmp(files.entries[i].name, prefix, len) == 0 && found++ == 0) {
-            *file = strdup(files.entries[i].path);
-            err = *file ? FC_OK : FC_E_NOMEM;
+            path = files.entries[i].path;
         }
     }
-    fc_directory_finish(&files);
     if (err == FC_OK && found != 1) {
-        free(*file);
-        *file = NULL;
         err = found ? FC_E_ARG : FC_E_MISSING;
     }
-    return err;
-}
-
-enum fc_err fc_applications_drop(const struct fc_home *home, const char *const *prefixes,
-                                 size_t count, size_t *bad)
-{
-    char **files = calloc(count + 1, sizeof *files);
-    enum fc_err err = files ? FC_OK : FC_E_NOMEM;
-    *bad = 0;
-    for (size_t i = 0; i < count && err == FC_OK; i++) {
-        *bad = i;
-        err = find(home, prefixes[i], &files[i]);
-    }
-    for (size_t i = 0; i < count && err == FC_OK; i++) {
-        *bad = i;
-        err = remove_one(files[i]);
-        err = err == FC_E_MISSING ? FC_OK : err; /* named twice */
-    }
-    fc_home_names_free(files, files ? count : 0);
-    return err;
-}
-
-enum fc_err fc_applications_read(const struct fc_home *home, const char *prefix, struct fc_buf *out)
-{
-    char *file = NULL;
-    enum fc_err err = find(home, prefix, &file);
     if (err == FC_OK) {
-        err = fc_file_read(file, FC_APPLICATION_BYTES_MAX, out);
+        err = fc_file_read(path, FC_APPLICATION_BYTES_MAX, out);
     }
-    free(file);
+    fc_directory_finish(&files);
     return err;
 }
 
