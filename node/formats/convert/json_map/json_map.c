@@ -14,6 +14,8 @@ struct walk {
 
 static bool is_blank(const struct fc_json_view *value)
 {
+    if (!value)
+        return true;
     const char *text = fc_json_view_text(value);
     if (fc_json_view_is_array(value) || fc_json_view_is_object(value)) {
         const struct fc_json_view *item = value->first;
@@ -21,7 +23,7 @@ static bool is_blank(const struct fc_json_view *value)
             item = item->next;
         return !item;
     }
-    return !value || value->kind == FC_JSON_NULL || (text && !text[strspn(text, " \t\r\n")]);
+    return value->kind == FC_JSON_NULL || (text && !text[strspn(text, " \t\r\n")]);
 }
 
 static const char *scalar_text(struct fc_json_map *map, const struct fc_json_view *value)
@@ -164,7 +166,7 @@ static void follow(struct walk *walk, const struct fc_json_view *value, struct f
     if (walk->map->err != FC_OK || (walk->first && (!rule || rule->flags & FC_JSON_RULE_ONE)))
         return;
     value = rule && rule->flags & FC_JSON_RULE_ENCODED ? decoded(walk->map, value) : value;
-    if (fc_json_view_is_array(value)) {
+    if (value && fc_json_view_is_array(value)) {
         for (const struct fc_json_view *item = value->first; item; item = item->next)
             follow(walk, item, filter, path);
     } else if (is_blank(value) || !passes(value, filter)) {
