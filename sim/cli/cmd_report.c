@@ -37,11 +37,10 @@ static const struct fc_option table[] = {
 
 static bool add_csv_row(void *ctx, const struct fc_run_row *row)
 {
-    struct fc_summary *summary = calloc(1, sizeof *summary);
-    enum fc_err err = summary ? fc_summary_parse(row->text, summary) : FC_E_NOMEM;
+    struct fc_summary summary;
+    enum fc_err err = fc_summary_parse(row->text, &summary);
     if (err == FC_OK)
-        fc_summary_write_csv(summary, ctx);
-    free(summary);
+        fc_summary_write_csv(&summary, ctx);
     return err == FC_OK || fc_fail_file(row->path, err);
 }
 

@@ -10,60 +10,27 @@
 
 /* -- Student's t ------------------------------------------------------------------------------ */
 
-/* The continued fraction of the incomplete beta function, by Lentz's method (Abramowitz and Stegun,
- * Handbook of Mathematical Functions, 26.5.8). */
-static double beta_fraction(double x, double a, double b)
+/* P(|T| <= t), where tan(angle) = t / sqrt(freedom): Abramowitz and Stegun, Handbook of
+ * Mathematical Functions, 26.7.3 and 26.7.4. */
+static double probability_within(double angle, uint32_t freedom)
 {
-    enum { TERMS = 400 };
-    const double tiny = 1e-300;
-    double c = 1, d = 1 - (a + b) * x / (a + 1);
-    d = 1 / (fabs(d) < tiny ? tiny : d);
-    double fraction = d;
-    for (int m = 1; m < TERMS; m++) {
-        double even = m * (b - m) * x / ((a + 2 * m - 1) * (a + 2 * m));
-        double odd = -(a + m) * (a + b + m) * x / ((a + 2 * m) * (a + 2 * m + 1));
-        double terms[2] = {even, odd}, step = 1;
-        for (int i = 0; i < 2; i++) {
-            d = 1 + terms[i] * d;
-            c = 1 + terms[i] / c;
-            d = 1 / (fabs(d) < tiny ? tiny : d);
-            c = fabs(c) < tiny ? tiny : c;
-            step = c * d;
-            fraction *= step;
-        }
-        if (fabs(step - 1) < 1e-15)
-            break;
+    bool odd = freedom % 2 == 1;
+    double cosine = cos(angle), term = odd ? cosine : 1, sum = 0;
+    for (uint32_t power = odd; power + 2 <= freedom && term > 1e-20; power += 2) {
+        sum += term;
+        term *= cosine * cosine * (power + 1) / (power + 2);
     }
-    return fraction;
-}
-
-/* The regularized incomplete beta function. */
-static double beta_share(double x, double a, double b)
-{
-    if (x <= 0 || x >= 1)
-        return x <= 0 ? 0 : 1;
-    double front = exp(lgamma(a + b) - lgamma(a) - lgamma(b) + a * log(x) + b * log(1 - x));
-    if (x < (a + 1) / (a + b + 2))
-        return front * beta_fraction(x, a, b) / a;
-    return 1 - front * beta_fraction(1 - x, b, a) / b;
+    return odd ? (angle + sin(angle) * sum) / M_PI_2 : sin(angle) * sum;
 }
 
 double fc_student_t(double confidence, uint32_t freedom)
 {
-    double low = 0, high = 1;
-    double outside = 1 - confidence;
-    /* P(|T| > t) = I(n / (n + t^2); n / 2, 1 / 2); it falls with t */
-    while (beta_share(freedom / (freedom + high * high), freedom / 2.0, 0.5) > outside &&
-           high < 1e12)
-        high *= 2;
-    for (int i = 0; i < 200 && high - low > 1e-12 * high; i++) {
-        double t = low + (high - low) / 2;
-        if (beta_share(freedom / (freedom + t * t), freedom / 2.0, 0.5) > outside)
-            low = t;
-        else
-            high = t;
+    double low = 0, high = M_PI_2;
+    for (int i = 0; i < 52; i++) {
+        double angle = (low + high) / 2;
+        *(probability_within(angle, freedom) < confidence ? &low : &high) = angle;
     }
-    return low + (high - low) / 2;
+    return sqrt(freedom) * tan(high);
 }
 
 struct fc_figure fc_figure_of(const double *values, uint32_t count)

@@ -11,6 +11,7 @@
 #include "sim/report/labels.h"
 #include "sim/results/results.h"
 #include "store/util/append.h"
+#include "store/util/os/file.h"
 
 /* What a file may take up in the page. Tables of more have every nth row shown; a list of changes
  * would say something else then, and is left out. */
@@ -31,37 +32,34 @@ static const struct part parts[] = {
 /* Within a JSON string that stands in a script element: nothing in it can end the element. */
 static void add_escaped(struct fc_buf *out, struct fc_span text)
 {
-    char code[8];
-    for (size_t i = 0; i < text.len; i++) {
-        uint8_t byte = text.data[i];
-        if (byte >= 0x20 && byte != '"' && byte != '\\' && byte != '<' && byte != '>' &&
-            byte != '&') {
-            fc_buf_append(out, &byte, 1);
-            continue;
-        }
-        fc_buf_append(out, code, (size_t)snprintf(code, sizeof code, "\\u%04x", byte));
-    }
+    for (size_t i = 0; i < text.len; i++)
+        if (text.data[i] < ' ' || strchr("\"\\<>&", text.data[i]))
+            fc_buf_format(out, "\\u%04x", text.data[i]);
+        else
+            fc_buf_append(out, &text.data[i], 1);
 }
 
-static void add_string(struct fc_buf *out, const char *text)
+/* Appends `before` as it is, then `text` as a JSON string. */
+static void add_span(struct fc_buf *out, const char *before, struct fc_span text)
 {
+    fc_buf_format(out, "%s\"", before);
+    add_escaped(out, text);
     fc_buf_text(out, "\"");
-    add_escaped(out, fc_span_str(text));
-    fc_buf_text(out, "\"");
+}
+
+static void add_string(struct fc_buf *out, const char *before, const char *text)
+{
+    add_span(out, before, fc_span_str(text));
 }
 
 static void add_measure(struct fc_buf *out, const char *name, const struct fc_measure_info *info)
 {
     struct fc_measure_label label = fc_label_of_measure(name);
     bool share = strcmp(label.unit, "share") == 0;
-    fc_buf_text(out, "{\"name\":");
-    add_string(out, name);
-    fc_buf_text(out, ",\"unit\":");
-    add_string(out, share ? "1" : label.unit);
-    fc_buf_text(out, ",\"label\":");
-    add_string(out, label.text);
-    fc_buf_text(out, ",\"text\":");
-    add_string(out, info ? info->text : label.text);
+    add_string(out, "{\"name\":", name);
+    add_string(out, ",\"unit\":", share ? "1" : label.unit);
+    add_string(out, ",\"label\":", label.text);
+    add_string(out, ",\"text\":", info ? info->text : label.text);
     fc_buf_text(out, share ? ",\"share\":true}" : "}");
 }
 
@@ -112,10 +110,8 @@ static void add_key_labels(const struct fc_join *join, struct fc_buf *out)
             if (!is_new(&seen, key))
                 continue;
             struct fc_measure_label label = fc_label_of_key(key);
-            fc_buf_text(out, ",");
-            add_string(out, key);
-            fc_buf_text(out, ":");
-            add_string(out, label.text);
+            add_string(out, ",", key);
+            add_string(out, ":", label.text);
         }
     }
     fc_buf_text(out, "}");
@@ -201,8 +197,7 @@ static enum fc_err add_part(const char *dir, const struct part *part, struct fc_
     }
     uint64_t step = (uint64_t)about.st_size / PART_BYTES_MAX + 1;
     bool whole = step == 1, shown = whole || part->thins;
-    fc_buf_text(out, ",");
-    add_string(out, part->name);
+    add_string(out, ",", part->name);
     fc_buf_format(out, ":{\"step\":%lu,", shown ? (unsigned long)step : 0ul);
     fc_buf_text(out, "\"text\":\"");
     if (shown)
@@ -217,28 +212,12 @@ out:
 
 static enum fc_err read_lines(const char *path, struct fc_buf *out, struct fc_error *error)
 {
-    FILE *file = fopen(path, "re");
-    if (!file)
-        return fc_error_set(error, errno == ENOENT ? FC_E_MISSING : FC_E_IO, "%s: %s", path,
-                            strerror(errno));
-    enum fc_err err = FC_OK;
-    size_t got = 1;
-    while (err == FC_OK && got > 0) {
-        uint8_t *room = fc_buf_extend(out, 1 << 16);
-        if (!room) {
-            err = fc_error_set(error, FC_E_NOMEM, "out of memory");
-            break;
-        }
-        got = fread(room, 1, 1 << 16, file);
-        out->len -= (1 << 16) - got;
-        if (out->len > LINES_BYTES_MAX)
-            err = fc_error_set(error, FC_E_BOUND, "%s: larger than %d MiB", path,
-                               LINES_BYTES_MAX >> 20);
-    }
-    if (err == FC_OK && ferror(file))
-        err = fc_error_set(error, FC_E_IO, "%s: %s", path, strerror(errno));
-    (void)fclose(file);
-    return err;
+    enum fc_err err = fc_file_read(path, LINES_BYTES_MAX, out);
+    if (err == FC_OK)
+        return FC_OK;
+    bool system = err == FC_E_IO || err == FC_E_MISSING;
+    return fc_error_set(error, err, "%s: %s", path,
+                        system ? strerror(errno) : fc_file_err_text(err));
 }
 
 /* What a sweep varies, of the line that has it. */
@@ -279,31 +258,20 @@ static enum fc_err add_summaries(const char *path, bool is_dir, struct fc_join *
 
 /* -- the whole page --------------------------------------------------------------------------- */
 
-static void add_runs(const struct fc_join *join, struct fc_buf *out)
+static void add_runs(struct fc_join *join, bool with_means, struct fc_buf *out)
 {
-    struct fc_buf text = {0};
-    fc_buf_text(out, "\"runs\":\"");
-    for (uint32_t i = 0; i < join->run_count; i++) {
-        fc_buf_clear(&text);
-        fc_summary_write_json(&join->runs[i], &text);
-        add_escaped(out, fc_buf_span(&text));
+    struct fc_buf runs = {0}, means = {0};
+    for (uint32_t i = 0; i < join->run_count; i++)
+        fc_summary_write_json(&join->runs[i], &runs);
+    add_span(out, ",\"runs\":", fc_buf_span(&runs));
+    if (with_means) {
+        means.failed = fc_join_finish_groups(join) != FC_OK;
+        fc_join_write_csv(join, &means);
+        add_span(out, ",\"joined\":", fc_buf_span(&means));
     }
-    fc_buf_text(out, "\"");
-    out->failed = out->failed || text.failed;
-    fc_buf_finish(&text);
-}
-
-static void add_joined(struct fc_join *join, struct fc_buf *out)
-{
-    struct fc_buf text = {0};
-    if (fc_join_finish_groups(join) != FC_OK)
-        out->failed = true;
-    fc_join_write_csv(join, &text);
-    fc_buf_text(out, ",\"joined\":\"");
-    add_escaped(out, fc_buf_span(&text));
-    fc_buf_text(out, "\"");
-    out->failed = out->failed || text.failed;
-    fc_buf_finish(&text);
+    out->failed = out->failed || runs.failed || means.failed;
+    fc_buf_finish(&runs);
+    fc_buf_finish(&means);
 }
 
 static enum fc_err add_data(const char *const *paths, uint32_t count, struct fc_buf *out,
@@ -322,20 +290,13 @@ static enum fc_err add_data(const char *const *paths, uint32_t count, struct fc_
     if (err == FC_OK && join.run_count == 0)
         err = fc_error_set(error, FC_E_MISSING, "%s: contains no runs", paths[0]);
     if (err == FC_OK) {
-        fc_buf_text(out, "{\"version\":");
-        add_string(out, FEDCAT_VERSION);
+        add_string(out, "{\"version\":", FEDCAT_VERSION);
         fc_buf_text(out, one ? ",\"kind\":\"run\"," : ",\"kind\":\"sweep\",");
         add_measures(&join, !one, out);
         add_key_labels(&join, out);
-        fc_buf_text(out, ",");
-        add_runs(&join, out);
-        if (!one)
-            add_joined(&join, out);
-        if (!one && scenario.len > 0) {
-            fc_buf_text(out, ",\"scenario\":\"");
-            add_escaped(out, fc_buf_span(&scenario));
-            fc_buf_text(out, "\"");
-        }
+        add_runs(&join, !one, out);
+        if (!one && scenario.len > 0)
+            add_span(out, ",\"scenario\":", fc_buf_span(&scenario));
         fc_buf_text(out, ",\"files\":{\"\":0");
         for (size_t i = 0; one && err == FC_OK && i < sizeof parts / sizeof parts[0]; i++)
             err = add_part(paths[0], &parts[i], out, error);
