@@ -136,7 +136,7 @@ static void on_words(struct fc_light_node *node, const struct fc_network_news *n
     enum fc_light_kind kind = (enum fc_light_kind)news->bytes->data[0];
     enum fc_light_class class = fc_light_class_of(kind);
     node->counts.received[class]++;
-    node->counts.received_bytes[class] += news->bytes->len;
+    node->counts.received_bytes[class] += news->size;
     if (kind == FC_LIGHT_SAYS_KNOWLEDGE)
         fc_light_learn(node->light, fc_light_index(node), bytes.data[0]);
     else if (kind == FC_LIGHT_SAYS_VIEW)

@@ -167,6 +167,9 @@ bool fc_light_passes(const struct fc_light_node *node, uint32_t to, struct fc_li
     return !config->tamper || config->tamper(config->ctx, &message);
 }
 
+/* What net/wire/wire.c adds to a module's bytes. The size of a mark varies with its counters. */
+enum { ENVELOPE_BYTES = 4, MARK_BYTES = 12 };
+
 static bool say(struct fc_light_node *node, const struct fc_key *key, enum fc_light_kind kind,
                 struct fc_span bytes)
 {
@@ -186,9 +189,10 @@ static bool say(struct fc_light_node *node, const struct fc_key *key, enum fc_li
                                              .len = bytes.len};
     if (kind != FC_LIGHT_SAYS_KNOWLEDGE && !fc_light_passes(node, peer->node, sending))
         return true;
-    enum fc_err err = fc_network_send(light->network, fc_light_index(node),
-                                      peer->link[peer->current], fc_buf_span(&light->message));
-    return count(node, peer, fc_light_class_of(kind), light->message.len, err);
+    uint32_t size = (uint32_t)bytes.len + ENVELOPE_BYTES + (sending.announces ? MARK_BYTES : 0);
+    enum fc_err err = fc_network_send_as(light->network, fc_light_index(node),
+                                         peer->link[peer->current], fc_buf_span(&light->message), size);
+    return count(node, peer, fc_light_class_of(kind), size, err);
 }
 
 void fc_light_send_knowledge(struct fc_light_node *node, uint32_t peer, uint8_t knowledge)
