@@ -75,6 +75,8 @@ Report.figureOf = (name, value) => Report.shares.has(name) ? Report.share(value)
 Report.named = (name) => Report.measure[name].label;
 /** @type {(key: string) => string} the readable name of a scenario key */
 Report.keyName = (key) => Report.data.keys[key] ?? key;
+/** To append to a sentence about traffic; empty unless some run has light nodes. */
+Report.trafficNote = Report.data.traffic_note ? ` ${Report.data.traffic_note}` : "";
 Report.share = (value) => value === null || value === undefined ? "none"
   : value === 1 ? "100 %" : `${(Math.floor(value * 1e6) / 1e4).toLocaleString("en", { maximumFractionDigits: 4 })} %`;
 /* A time within the run: minutes and seconds. */

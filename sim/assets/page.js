@@ -186,15 +186,36 @@
   function facts(list) {
     return make("ul", { class: "facts" }, ...list.filter((it) => it[1] !== "" && it[1] !== undefined).map(([name, value]) => make("li", {}, `${name} `, make("b", {}, String(value)))));
   }
+  /** @type {(key: string) => string} "classes.hub.count" for "classes.0.count" */
+  const keyText = (key) => key.replace(/^classes\.[0-9]+/, () => `classes.${Report.keyName(key).split(" ").at(-1)}`);
+  const trafficNote = () => Report.trafficNote ? make("p", { class: "count" }, Report.data.traffic_note) : null;
+  /**
+   * A table of a sweep, whose first column has the settings. Settings and columns that are the same
+   * in all of several rows are given once, below it.
+   * @param {string} caption
+   * @param {string[]} head
+   * @param {[Object<string, string>, ...unknown[]][]} rows
+   */
+  function sweepTable(caption, head, rows) {
+    const same = (of) => rows.length > 1 && rows.every((row) => of(row) === of(rows[0]));
+    const fixed = Object.keys(rows[0][0]).filter((key) => same((row) => row[0][key]));
+    const say = (sets, wanted) => Object.entries(sets).filter(([key]) => fixed.includes(key) === wanted).map(([key, it]) => `${keyText(key)} ${it}`).join(", ");
+    const cells = rows.map(([sets, ...rest]) => [say(sets, false), ...rest]);
+    const constant = head.map((_, i) => cells.length > 1 && cells.every((row) => row[i] === cells[0][i]));
+    const once = [say(rows[0][0], true), ...head.map((name, i) => i > 0 && constant[i] ? `${name}: ${cells[0][i] === "" ? "none" : cells[0][i]}` : "")].filter((it) => it);
+    const shown = (row) => row.filter((_, i) => !constant[i]);
+    return make("div", {}, Report.tableOf(caption, shown(head), cells.map(shown), 500),
+      once.length > 0 ? make("p", { class: "count" }, `In every row: ${once.join("; ")}.`) : null);
+  }
   function runPage() {
     const m = first.measures;
     document.title = `${first.name}, seed ${first.seed}: fedcat-sim report`;
     main.append(make("h1", {}, first.name), make("p", { class: "about" }, first.about || ""),
-      facts([["Nodes", m.nodes.toLocaleString("en")], ["Deltas", m.deltas.toLocaleString("en")], ["Virtual time", say(m.run_us, "us")], ["Seed", first.seed], ...Object.entries(first.set ?? {})]));
+      facts([["Nodes", m.nodes.toLocaleString("en")], ["Deltas", m.deltas.toLocaleString("en")], ["Virtual time", say(m.run_us, "us")], ["Seed", first.seed], ...Object.entries(first.set ?? {}).map(([key, it]) => [keyText(key), it])]));
     if (first.failure) main.append(broken(first, "A protocol invariant was violated at "));
     main.append(...warnings([first]));
     const map = Report.mapPlot();
-    main.append(section("Summary", tiles()), ...[expectations(), repeat()].filter((it) => it),
+    main.append(section("Summary", tiles(), trafficNote()), ...[expectations(), repeat()].filter((it) => it),
       section("What happened", make("div", { class: "plots" }, ...[map, ...Report.runPlots()].filter((it) => it).map(Report.figure))),
       ...[classes(), faults(), nodeTable(), measures()].filter((it) => it));
   }
@@ -203,7 +224,7 @@
     document.title = `${names.join(", ")}: fedcat-sim sweep`;
     main.append(make("h1", {}, names.join(", ")), make("p", { class: "about" }, names.length === 1 ? first.about || "" : ""),
       facts([["Runs", Report.runs.length], ["Settings", all.length], ["Runs that violated an invariant", failed.length]]));
-    const settings = (it) => Object.entries(it.set ?? {}).map((set) => set.join(" ")).join(", ");
+    const settings = (it) => Object.entries(it.set ?? {}).map(([key, value]) => `${keyText(key)} ${value}`).join(", ");
     if (failed.length > 0) {
       main.append(broken(failed[0], `Seed ${failed[0].seed}${settings(failed[0]) ? `, ${settings(failed[0])}` : ""}: an invariant was violated at `));
       if (failed.length > 1) main.append(section("Failed runs", Report.tableOf("Every run that violated an invariant, with the command to replay it", ["seed", "settings", "violation", "command"],
@@ -214,11 +235,11 @@
     plot.element = Report.figure(plot);
     const names2 = ["delivery", "latency_p50_us", "last_p99_us", "rmr", "bytes_ratio", "events_per_s"];
     main.append(section("Results by setting", make("div", { class: "plots" }, plot.element)),
-      section("Settings", Report.tableOf("Means, with half the width of their 95 % confidence interval", ["setting", "runs", ...names2.map(Report.named)],
-        all.map((group) => [Object.entries(group.sets).filter(([key]) => key !== "scenario" || names.length > 1).map(([key, it]) => `${key} ${it}`).join(", ") || group.name, Math.max(...Object.values(group.measures).map((it) => it.runs)),
-          ...names2.map((name) => { const it = group.measures[name], said = (number) => Report.figureOf(name, number); return !it ? "" : `${said(it.mean)}${it.ci95_low === null ? "" : ` ± ${said(it.mean - it.ci95_low)}`}`; })]), 500)),
-      section("Runs", Report.tableOf("Every run, with the command to repeat it", ["seed", "settings", "delivery", "to the last node, 99 %", "redundancy", "command"],
-        Report.runs.map((it) => [it.seed, settings(it), share(it.measures.delivery), say(it.measures.last_p99_us, "us"), it.measures.rmr === null ? "" : digits(it.measures.rmr), it.command]), 500)),
+      section("Settings", sweepTable("Means, with half the width of their 95 % confidence interval", ["setting", "runs", ...names2.map(Report.named)],
+        all.map((group) => [group.sets, Math.max(...Object.values(group.measures).map((it) => it.runs)),
+          ...names2.map((name) => { const it = group.measures[name], said = (number) => Report.figureOf(name, number); return !it ? "" : `${said(it.mean)}${it.ci95_low === null ? "" : ` ± ${said(it.mean - it.ci95_low)}`}`; })])), trafficNote()),
+      section("Runs", sweepTable("Every run, with the command to repeat it", ["settings", "seed", "delivery", "to the last node, 99 %", "redundancy", "command"],
+        Report.runs.map((it) => [{ scenario: it.name, ...it.set }, it.seed, share(it.measures.delivery), say(it.measures.last_p99_us, "us"), it.measures.rmr === null ? "" : digits(it.measures.rmr), it.command]))),
       Report.data.scenario ? section("How to repeat it", make("p", { class: "count" }, "The scenario shared by all runs. Each run's command applies its settings and repeats it."), scenario(Report.data.scenario)) : "");
   }
 

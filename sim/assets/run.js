@@ -98,7 +98,7 @@
     const classes = ["payload", "control", "membership", "sync", "other"].filter((name) => series.some((it) => it[`bytes_${name}`] > 0));
     const names = { payload: "payload", control: "control", membership: "membership", sync: "catch-up", other: "other" };
     return classes.length === 0 ? null : {
-      title: "Bytes sent, by class of message", note: "Per second of virtual time, summed over all links and stacked.",
+      title: "Bytes sent, by class of message", note: `Per second of virtual time, summed over all links and stacked.${Report.trafficNote}`,
       label: `Bytes per second by class of message over time: ${classes.map((name) => names[name]).join(", ")}`,
       columns: ["time_us", "bytes_per_second"],
       head: ["virtual time (min:s)", ...classes.map((name) => `${names[name]} per second`)],

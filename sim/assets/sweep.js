@@ -32,8 +32,13 @@
     { "bit/s": 1, "kbit/s": 1e3, "Mbit/s": 1e6, "Gbit/s": 1e9 },
     { "/d": 1, "/h": 24, "/min": 1440, "/s": 86400 }, { "%/h": 1, "%/min": 60, "%/s": 3600 },
   ];
+  /** @type {(values: number[]) => number} the lower median of those that are not zero */
+  function median(values) {
+    const sorted = values.filter((it) => it).sort((a, b) => a - b);
+    return sorted[(sorted.length - 1) >> 1] ?? 0;
+  }
   /**
-   * Reads values such as "500 ms" and "2s" as numbers in the smallest of their units.
+   * Reads values such as "500 ms" and "2s" as numbers in the unit that suits their median.
    * @param {string[]} texts
    * @returns {?{unit: string, of: (text: string) => number}} null if they are not all numbers
    */
@@ -43,8 +48,10 @@
     const units = texts.map(split).filter((it) => it[2] || Number(it[1]) !== 0).map((it) => it[2]);
     const family = families.find((it) => units.every((unit) => Object.hasOwn(it, unit)));
     if (!family) return null;
-    const unit = Object.keys(family).find((it) => it && units.includes(it)) ?? "";
-    return { unit, of: (text) => Number(split(text)[1]) * (family[split(text)[2]] ?? 0) / family[unit] };
+    const size = (text) => Number(split(text)[1]) * (family[split(text)[2]] ?? 0), typical = median(texts.map((it) => Math.abs(size(it))));
+    const used = Object.keys(family).filter((it) => it && units.includes(it));
+    const unit = used.findLast((it) => family[it] <= typical) ?? used[0] ?? "";
+    return { unit, of: (text) => size(text) / family[unit] };
   }
 
   Report.sweepPlot = function () {
@@ -53,11 +60,11 @@
     const measures = Report.data.measures.filter((it) => all.some((group) => group.measures[it.name]));
     const view = { measure: ["eclipsed_share", "last_p99_us", "latency_p50_us", "delivery", "events_per_s"].find((name) => measures.some((it) => it.name === name)) ?? measures[0]?.name, over: varied.find((key) => quantities(all.map((it) => it.sets[key]))) ?? varied[0] ?? "scenario", zero: true };
     const info = () => Report.measure[view.measure];
-    /* Of times the unit that suits the greatest. */
+    /* The largest unit that the median point reaches, so that an outlier changes nothing. */
     const scale = () => {
-      const most = Math.max(...all.map((it) => it.measures[view.measure]?.max ?? 0));
-      if (Report.shares.has(view.measure)) return [0.01, "%"];
-      return info().unit !== "us" ? [1, info().unit === "B" ? "bytes" : ""] : most >= 1e6 ? [1e6, "s"] : most >= 1e3 ? [1e3, "ms"] : [1, "µs"];
+      const typical = median(all.map((it) => Math.abs(it.measures[view.measure]?.mean ?? 0)));
+      const units = { us: [[3.6e9, "h"], [1e6, "s"], [1e3, "ms"], [1, "µs"]], B: [[1e9, "GB"], [1e6, "MB"], [1e3, "kB"], [1, "bytes"]] }[info().unit] ?? [[1, ""]];
+      return Report.shares.has(view.measure) ? [0.01, "%"] : units.find(([size]) => typical >= size) ?? units.at(-1);
     };
     const value = (it) => it / scale()[0], unit = () => scale()[1], said = (it) => Report.figureOf(view.measure, it);
     const low = (row) => signed.has(view.measure) ? row.ci95_low : Math.max(0, row.ci95_low), most = Report.shares.has(view.measure) ? 1 : Infinity;
@@ -111,7 +118,7 @@
         return Report.base(colours, {
           xAxis: numeric ? { type: wide ? "log" : "value", name: xName, scale: true, min: wide ? number(xs[0]) * 0.9 : undefined, max: wide ? number(xs.at(-1)) * 1.1 : undefined, axisLabel: { color: colours.muted, formatter: (v) => Report.digits(v, 4) } }
             : { type: "category", name: xName, data: xs },
-          yAxis: { type: "value", name: unit() ? `${Report.named(view.measure)} (${unit()})` : Report.named(view.measure), min: view.zero ? (Math.min(...lows) < 0 ? undefined : 0) : Math.min(...lows), max: view.zero ? undefined : Math.max(...highs), scale: !view.zero, axisLabel: { color: colours.muted, formatter: (v) => unit() === "bytes" ? Report.say(v, "B") : Report.digits(v, 4) }, nameGap: 58 },
+          yAxis: { type: "value", name: unit() ? `${Report.named(view.measure)} (${unit()})` : Report.named(view.measure), min: view.zero ? (Math.min(...lows) < 0 ? undefined : 0) : Math.min(...lows), max: view.zero ? undefined : Math.max(...highs), scale: !view.zero, axisLabel: { color: colours.muted, formatter: (v) => Report.digits(v, 4) }, nameGap: 58 },
           grid: { ...Report.base(colours, {}).grid, left: 80 },
           legend: { ...Report.base(colours, {}).legend, show: found.size > 1, type: "scroll" },
           tooltip: { ...Report.base(colours, {}).tooltip, trigger: "item", formatter: (it) => {
@@ -124,7 +131,7 @@
     };
     const heading = () => {
       plot.title = Report.named(view.measure);
-      plot.note = `${info().text.charAt(0).toUpperCase()}${info().text.slice(1)}. Means of the runs with 95 % confidence bands (Student's t)${signed.has(view.measure) ? "" : ", clipped to the possible range"}.`;
+      plot.note = `${info().text.charAt(0).toUpperCase()}${info().text.slice(1)}. Means of the runs with 95 % confidence bands (Student's t)${signed.has(view.measure) ? "" : ", clipped to the possible range"}.${info().traffic ? Report.trafficNote : ""}`;
       plot.label = `${plot.title}, over ${Report.keyName(view.over)}: ${[...curves().found].map(([name, list]) => `${name}: ${list.map((it) => `${it.x}: ${said(it.row.mean)}`).join("; ")}`).join(". ")}`;
     };
     const update = () => {

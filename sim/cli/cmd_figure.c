@@ -32,18 +32,17 @@ static const struct fc_option table[] = {
 
 static bool add_measures(void *ctx, const struct fc_run_row *row)
 {
-    struct fc_summary *summary = calloc(1, sizeof *summary);
-    enum fc_err err = summary ? fc_summary_parse(row->text, summary) : FC_E_NOMEM;
+    struct fc_summary summary;
+    enum fc_err err = fc_summary_parse(row->text, &summary);
     char name[FC_SUMMARY_NAME_MAX];
     double value;
     for (int i = 0; err == FC_OK && i < FC_MEASURE_COUNT; i++)
-        if (!isnan(summary->value[i]) &&
+        if (!isnan(summary.value[i]) &&
             fc_strings_add(ctx, fc_measure_info((enum fc_measure)i)->name) == UINT32_MAX)
             err = FC_E_NOMEM;
-    for (uint32_t i = 0; err == FC_OK && fc_summary_extra(summary, i, name, &value); i++)
+    for (uint32_t i = 0; err == FC_OK && fc_summary_extra(&summary, i, name, &value); i++)
         if (!isnan(value) && fc_strings_add(ctx, name) == UINT32_MAX)
             err = FC_E_NOMEM;
-    free(summary);
     return err == FC_OK || fc_fail_file(row->path, err);
 }
 

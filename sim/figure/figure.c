@@ -27,12 +27,14 @@ struct figure {
     struct fc_samples samples;
     const char *x_key;
     struct fc_strings x_texts, lines;
+    uint32_t styles[FC_FIGURE_LINES_MAX];
     double *x_values; /* of `x_texts` */
     bool numeric;
     struct fc_axis_unit x_unit, y_unit;
     struct entry *entries;
     uint32_t entry_count;
     char x_label[TEXT_SIZE], y_label[TEXT_SIZE];
+    char measure_names[FC_FIGURE_OPTIONS_MAX][TEXT_SIZE]; /* empty if there is only one */
 };
 
 static void append(char text[TEXT_SIZE], const char *separator, const char *more)
@@ -177,42 +179,49 @@ static bool check_roles(const struct figure *figure)
 
 /* -- points ----------------------------------------------------------------------------------- */
 
-/* Several measures share an axis named by what their names have in common: "Latency". */
-static struct fc_measure_label common_label(const struct fc_figure_spec *spec)
+/* Moves ": hub" from the label to `class` if all measures of the panel belong to that class. */
+static struct fc_measure_label label_without_class(const struct fc_figure_spec *spec, uint32_t at,
+                                                   char class[FC_LABEL_SIZE])
 {
-    struct fc_measure_label label = fc_label_of_measure(spec->measures[0]);
-    for (uint32_t i = 1; i < spec->measure_count; i++) {
-        struct fc_measure_label other = fc_label_of_measure(spec->measures[i]);
-        size_t len = strlen(label.text);
-        while (len > 0 && (strncmp(label.text, other.text, len) != 0 ||
-                           !strchr(",:", label.text[len]) || !strchr(",:", other.text[len])))
-            len--;
-        label.text[len] = 0;
-    }
-    if (label.text[0] == 0)
-        snprintf(label.text, sizeof label.text, "%s",
-                 strcmp(label.unit, "us") == 0      ? "Time"
-                 : strcmp(label.unit, "B") == 0     ? "Data"
-                 : strcmp(label.unit, "share") == 0 ? "Share"
-                                                    : "Value");
+    struct fc_measure_label label = fc_label_of_measure(spec->measures[at]);
+    const char *name = spec->measures[at], *own = strrchr(name, '.');
+    bool shared = strncmp(name, "classes.", strlen("classes.")) == 0;
+    for (uint32_t i = 0; shared && i < spec->measure_count; i++)
+        shared = strncmp(spec->measures[i], name, (size_t)(own + 1 - name)) == 0;
+    char *suffix = shared ? strrchr(label.text, ':') : NULL;
+    snprintf(class, FC_LABEL_SIZE, "%s", suffix ? suffix : "");
+    if (suffix)
+        *suffix = 0;
     return label;
 }
 
-static void name_line(const struct figure *figure, const struct fc_sample *sample, uint32_t measure,
-                      char out[TEXT_SIZE])
+/* Several measures share an axis named by what their names have in common: "Latency: hub". Their
+ * lines are named by the rest: "median". */
+static void name_measures(struct figure *figure, char axis[TEXT_SIZE])
 {
-    const struct fc_strings *keys = &figure->samples.keys;
-    struct fc_measure_label label = fc_label_of_measure(figure->spec.measures[measure]);
-    out[0] = 0;
-    for (uint32_t i = 0; i < keys->count; i++)
-        if (strcmp(keys->list[i], figure->x_key) != 0)
-            append(out, "; ", fc_sample_value(sample, keys->list[i]));
-    struct fc_measure_label common = common_label(&figure->spec);
-    size_t len = strlen(common.text); /* the axis says "Latency", so the line says "median" */
-    bool shortens = strncmp(label.text, common.text, len) == 0 && label.text[len] != 0 &&
-                    strchr(",:", label.text[len]) && label.text[len + 1] == ' ';
-    if (figure->spec.measure_count > 1)
-        append(out, "; ", label.text + (shortens ? len + 2 : 0));
+    char class[FC_LABEL_SIZE];
+    const struct fc_figure_spec *spec = &figure->spec;
+    struct fc_measure_label first = label_without_class(spec, 0, class);
+    size_t len = strlen(first.text);
+    for (uint32_t i = 1; i < spec->measure_count; i++) {
+        struct fc_measure_label other = label_without_class(spec, i, class);
+        while (len > 0 && (strncmp(first.text, other.text, len) != 0 ||
+                           !strchr(",:", first.text[len]) || !strchr(",:", other.text[len])))
+            len--;
+    }
+    for (uint32_t i = 0; spec->measure_count > 1 && i < spec->measure_count; i++) {
+        struct fc_measure_label label = label_without_class(spec, i, class);
+        const char *rest = label.text + len;
+        append(figure->measure_names[i], "", len == 0 ? rest : *rest ? rest + 2 : "all nodes");
+    }
+    first.text[len] = 0;
+    append(axis, "",
+           len > 0                            ? first.text
+           : strcmp(first.unit, "us") == 0    ? "Time"
+           : strcmp(first.unit, "B") == 0     ? "Data"
+           : strcmp(first.unit, "share") == 0 ? "Share"
+                                              : "Value");
+    append(axis, "", class);
 }
 
 static int by_line_and_x(const void *a, const void *b)
@@ -225,13 +234,18 @@ static int by_line_and_x(const void *a, const void *b)
 
 static bool add_entry(struct figure *figure, const struct fc_sample *sample, uint32_t measure)
 {
-    char name[TEXT_SIZE];
+    const struct fc_strings *keys = &figure->samples.keys;
+    char name[TEXT_SIZE] = "";
     const char *x = fc_sample_value(sample, figure->x_key);
     struct entry entry = {.measure = measure,
                           .x = figure->x_values[fc_strings_find(&figure->x_texts, x)],
                           .sample = sample,
                           .figure = fc_figure_of(sample->values[measure], sample->runs)};
-    name_line(figure, sample, measure, name);
+    for (uint32_t i = 0; i < keys->count; i++)
+        if (strcmp(keys->list[i], figure->x_key) != 0)
+            append(name, "; ", fc_sample_value(sample, keys->list[i]));
+    if (figure->spec.measure_count > 1)
+        append(name, "; ", figure->measure_names[measure]);
     if (entry.figure.count == 0)
         return true;
     entry.line = fc_strings_add(&figure->lines, name);
@@ -281,6 +295,8 @@ static void warn_of_gaps(const struct figure *figure, uint32_t measure)
 
 static bool collect(struct figure *figure)
 {
+    char y_name[TEXT_SIZE] = "";
+    name_measures(figure, y_name);
     for (uint32_t measure = 0; measure < figure->spec.measure_count; measure++)
         warn_of_gaps(figure, measure);
     for (uint32_t i = 0; i < figure->samples.count; i++)
@@ -290,27 +306,34 @@ static bool collect(struct figure *figure)
     if (figure->entry_count == 0)
         return fc_fail("no run has a value for %s", figure->spec.measures[0]);
     qsort(figure->entries, figure->entry_count, sizeof *figure->entries, by_line_and_x);
-    double largest = 0;
+    double *means = calloc(figure->entry_count, sizeof *means);
+    if (!means)
+        return fc_fail_memory();
     for (uint32_t i = 0; i < figure->entry_count; i++)
-        largest = fmax(largest, fabs(figure->entries[i].figure.mean));
-    struct fc_measure_label x = fc_label_of_key(figure->x_key), y = common_label(&figure->spec);
-    figure->y_unit = fc_unit_of_measure(y.unit, largest);
+        means[i] = figure->entries[i].figure.mean;
+    const char *base = fc_label_of_measure(figure->spec.measures[0]).unit;
+    figure->y_unit = fc_unit_of_measure(base, means, figure->entry_count);
+    free(means);
+    struct fc_measure_label x = fc_label_of_key(figure->x_key, &figure->samples.classes);
     label_axis(figure->x_label, figure->spec.x_label, x.text,
                figure->numeric ? figure->x_unit.name : "");
-    label_axis(figure->y_label, figure->spec.y_label, y.text, figure->y_unit.name);
+    label_axis(figure->y_label, figure->spec.y_label, y_name, figure->y_unit.name);
     return true;
 }
 
-/* Replaces the names of the lines by those of --line-label. */
-static bool label_lines(struct figure *figure)
+/* Replaces the names of the lines by those of --line-label, which follow the order of the legend
+ * (`all`), or else that of each panel. */
+static bool label_lines(struct figure *figure, const struct fc_strings *all)
 {
     const struct fc_figure_spec *spec = &figure->spec;
-    if (spec->line_label_count != 0 && spec->line_label_count != figure->lines.count)
+    bool whole = spec->line_label_count == all->count;
+    if (spec->line_label_count != 0 && !whole && spec->line_label_count != figure->lines.count)
         return fc_fail("the figure has %u lines; give --line-label once for each, not %u times",
-                       figure->lines.count, spec->line_label_count);
-    for (uint32_t i = 0; i < spec->line_label_count; i++) {
+                       all->count, spec->line_label_count);
+    for (uint32_t i = 0; spec->line_label_count != 0 && i < figure->lines.count; i++) {
         char text[TEXT_SIZE] = "";
-        append(text, "", spec->line_labels[i]);
+        append(text, "",
+               spec->line_labels[whole ? fc_strings_find(all, figure->lines.list[i]) : i]);
         char *copy = strdup(text);
         if (!copy)
             return fc_fail_memory();
@@ -344,10 +367,12 @@ static bool choose_scales(const struct figure *figure, struct fc_plot *plot)
         y_min = fmin(y_min, plot->points[i].y);
         y_max = fmax(y_max, plot->points[i].y);
     }
-    double step = (x_max - x_min) / (figure->x_texts.count > 1 ? figure->x_texts.count - 1 : 1);
-    bool even = figure->x_texts.count > 2; /* 10, 20, ..., 200 suits a linear axis */
-    for (uint32_t i = 0; i < figure->x_texts.count; i++)
-        even = even && fabs(remainder(figure->x_values[i] - x_min, step)) <= step / 4;
+    uint32_t count = figure->x_texts.count;
+    double mean = 0;
+    for (uint32_t i = 0; i < count; i++)
+        mean += figure->x_values[i] / count;
+    /* 10, 20, ..., 200 suits a linear axis; 1, 2, 3, 200 does not. */
+    bool even = count > 2 && fabs(mean - (x_min + x_max) / 2) <= (x_max - x_min) / 20;
     bool wide = x_min > 0 && x_max >= LOG_X_RATIO * x_min && !even;
     plot->x_scale = wide ? FC_PLOT_LOG : FC_PLOT_FIT;
     plot->y_scale = y_min > 0 && y_max >= LOG_Y_RATIO * y_min ? FC_PLOT_LOG : FC_PLOT_LINEAR;
@@ -360,36 +385,41 @@ static bool choose_scales(const struct figure *figure, struct fc_plot *plot)
     return true;
 }
 
+/* Adds the panel's lines to a legend, so that a name has one style in all panels. */
+static bool add_lines(struct figure *figure, struct fc_strings *legend)
+{
+    for (uint32_t i = 0; i < figure->lines.count; i++) {
+        figure->styles[i] = fc_strings_add(legend, figure->lines.list[i]);
+        if (figure->styles[i] == UINT32_MAX)
+            return fc_fail_memory();
+    }
+    return true;
+}
+
 static bool draw(const struct figure *figure, struct fc_plot_sheet *sheet)
 {
-    char legend[TEXT_SIZE] = "", about[TEXT_SIZE] = "", title[TEXT_SIZE] = "";
+    char about[TEXT_SIZE] = "";
     struct fc_plot_point *points = calloc(figure->entry_count, sizeof *points);
     if (!points)
         return fc_fail_memory();
     for (uint32_t i = 0; i < figure->entry_count; i++)
         points[i] = point_of(figure, &figure->entries[i]);
-    for (uint32_t i = 0; i < figure->samples.keys.count; i++) {
-        struct fc_measure_label label = fc_label_of_key(figure->samples.keys.list[i]);
-        if (strcmp(figure->samples.keys.list[i], figure->x_key) != 0)
-            append(legend, "; ", label.text);
-    }
-    append(legend, "", legend[0] ? ":" : "");
-    append(title, "", figure->spec.title ? figure->spec.title : "");
+    for (uint32_t i = 0; i < figure->spec.measure_count; i++)
+        if (fc_label_of_measure(figure->spec.measures[i]).traffic)
+            sheet->note = figure->samples.traffic_note;
     append(about, "", figure->y_label);
     append(about, " by ", figure->x_label);
     append(about, ": ", "means over seeds with 95 % confidence intervals (Student's t)");
-    struct fc_plot plot = {
-        .title = title[0] ? title : NULL,
-        .legend_title = legend[0] && figure->spec.line_label_count == 0 ? legend : NULL,
-        .description = about,
-        .x_label = figure->x_label,
-        .y_label = figure->y_label,
-        .categories = figure->numeric ? NULL : (const char *const *)figure->x_texts.list,
-        .category_count = figure->numeric ? 0 : figure->x_texts.count,
-        .lines = (const char *const *)figure->lines.list,
-        .line_count = figure->lines.count,
-        .points = points,
-        .point_count = figure->entry_count};
+    struct fc_plot plot = {.description = about,
+                           .x_label = figure->x_label,
+                           .y_label = figure->y_label,
+                           .categories =
+                               figure->numeric ? NULL : (const char *const *)figure->x_texts.list,
+                           .category_count = figure->numeric ? 0 : figure->x_texts.count,
+                           .styles = figure->styles,
+                           .line_count = figure->lines.count,
+                           .points = points,
+                           .point_count = figure->entry_count};
     bool ok = choose_scales(figure, &plot);
     if (ok)
         fc_plot_add(sheet, &plot);
@@ -493,37 +523,62 @@ static struct fc_figure_spec panel_of(const struct fc_figure_spec *spec, uint32_
     return panel;
 }
 
-static bool add_panel(const struct fc_figure_spec *spec, const char *const *paths, uint32_t count,
-                      struct fc_plot_sheet *sheet, struct fc_buf *csv)
+static bool write_panels(const struct fc_figure_spec *spec, struct figure *panels, uint32_t count)
 {
-    struct figure figure = {.spec = *spec};
-    bool ok = fc_samples_read(&figure.spec, paths, count, &figure.samples) && choose_x(&figure) &&
-              check_roles(&figure) && collect(&figure) && label_lines(&figure) &&
-              draw(&figure, sheet);
-    if (ok)
-        tabulate(&figure, csv);
-    free(figure.entries);
-    free(figure.x_values);
-    fc_strings_finish(&figure.x_texts);
-    fc_strings_finish(&figure.lines);
-    fc_samples_finish(&figure.samples);
+    char keys[TEXT_SIZE] = "", title[TEXT_SIZE] = "";
+    struct fc_strings lines = {0}, legend = {0};
+    struct fc_plot_sheet sheet = {0};
+    struct fc_buf csv = {0};
+    bool ok = true;
+    for (uint32_t i = 0; ok && i < count; i++)
+        ok = add_lines(&panels[i], &lines);
+    for (uint32_t i = 0; ok && i < count; i++) {
+        ok = label_lines(&panels[i], &lines) && add_lines(&panels[i], &legend) &&
+             draw(&panels[i], &sheet);
+        tabulate(&panels[i], &csv);
+    }
+    const struct fc_samples *samples = &panels[0].samples;
+    for (uint32_t i = 0; i < samples->keys.count; i++) {
+        struct fc_measure_label label = fc_label_of_key(samples->keys.list[i], &samples->classes);
+        if (strcmp(samples->keys.list[i], panels[0].x_key) != 0)
+            append(keys, "; ", label.text);
+    }
+    append(keys, "", keys[0] ? ":" : "");
+    append(title, "", spec->title ? spec->title : "");
+    sheet.title = title[0] ? title : NULL;
+    sheet.legend_title = keys[0] && spec->line_label_count == 0 ? keys : NULL;
+    sheet.legend = (const char *const *)legend.list;
+    sheet.legend_count = legend.count;
+    ok = ok && save_both(spec->path, &sheet, &csv);
+    fc_strings_finish(&lines);
+    fc_strings_finish(&legend);
+    fc_plot_sheet_finish(&sheet);
+    fc_buf_finish(&csv);
     return ok;
 }
 
 bool fc_figure_write(const struct fc_figure_spec *spec, const char *const *paths, uint32_t count)
 {
     struct fc_figure_spec whole = *spec;
-    struct fc_plot_sheet sheet = {0};
-    struct fc_buf csv = {0};
+    struct figure panels[FC_FIGURE_OPTIONS_MAX], *end = panels;
     bool ok = true;
     if (whole.measure_count == 0)
         whole.measures[whole.measure_count++] = "last_p99_us";
     for (uint32_t i = 0; ok && i < whole.measure_count; i++) {
-        struct fc_figure_spec panel = panel_of(&whole, i);
-        ok = panel.measure_count == 0 || add_panel(&panel, paths, count, &sheet, &csv);
+        *end = (struct figure){.spec = panel_of(&whole, i)};
+        if (end->spec.measure_count == 0)
+            continue;
+        struct figure *panel = end++;
+        ok = fc_samples_read(&panel->spec, paths, count, &panel->samples) && choose_x(panel) &&
+             check_roles(panel) && collect(panel);
     }
-    ok = ok && save_both(spec->path, &sheet, &csv);
-    fc_plot_sheet_finish(&sheet);
-    fc_buf_finish(&csv);
+    ok = ok && write_panels(spec, panels, (uint32_t)(end - panels));
+    for (struct figure *panel = panels; panel < end; panel++) {
+        free(panel->entries);
+        free(panel->x_values);
+        fc_strings_finish(&panel->x_texts);
+        fc_strings_finish(&panel->lines);
+        fc_samples_finish(&panel->samples);
+    }
     return ok;
 }

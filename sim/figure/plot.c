@@ -134,42 +134,57 @@ static void end_line(struct fc_buf *out, uint32_t line)
                   STYLE(colours, line), STYLE(dashes, line));
 }
 
-/* Draws the title and the legend in rows above the plot area, and moves that area below them. */
-static void draw_heading(struct canvas *canvas)
+/* Draws the title and the legend in rows, and returns their height. Widens the sheet if needed. */
+static double draw_heading(const struct fc_plot_sheet *sheet, double *width, struct fc_buf *out)
 {
-    const struct fc_plot *plot = canvas->plot;
     double x = MARGIN, y = 0;
-    if (plot->title) {
-        y += ROW;
-        canvas->width = fmax(canvas->width, text_width(plot->title) + 2 * MARGIN);
-        put_text(canvas->out, canvas->width / 2, y, "middle", 0, plot->title);
+    if (sheet->title) {
+        *width = fmax(*width, text_width(sheet->title) + 2 * MARGIN);
+        put_text(out, *width / 2, y += ROW, "middle", 0, sheet->title);
     }
-    y += plot->line_count > 1 ? ROW : 0;
-    if (plot->line_count > 1 && plot->legend_title) {
-        put_text(canvas->out, x, y, "start", 0, plot->legend_title);
-        x += text_width(plot->legend_title) + MARGIN;
-        canvas->width = fmax(canvas->width, x);
+    if (sheet->legend_count < 2)
+        return y;
+    y += ROW;
+    if (sheet->legend_title) {
+        put_text(out, x, y, "start", 0, sheet->legend_title);
+        x += text_width(sheet->legend_title) + MARGIN;
+        *width = fmax(*width, x);
     }
     double all = x;
-    for (uint32_t i = 0; i < plot->line_count; i++)
-        all += SAMPLE + 4 + text_width(plot->lines[i]) + MARGIN;
-    for (uint32_t i = 0; plot->line_count > 1 && i < plot->line_count; i++) {
-        double width = SAMPLE + 4 + text_width(plot->lines[i]) + MARGIN;
-        if (x > MARGIN && (i == 0 ? all : x + width) > WIDTH) {
+    for (uint32_t i = 0; i < sheet->legend_count; i++)
+        all += SAMPLE + 4 + text_width(sheet->legend[i]) + MARGIN;
+    for (uint32_t i = 0; i < sheet->legend_count; i++) {
+        double item = SAMPLE + 4 + text_width(sheet->legend[i]) + MARGIN;
+        if (sheet->legend[i][0] == 0)
+            continue;
+        if (x > MARGIN && (i == 0 ? all : x + item) > *width) {
             x = MARGIN;
             y += ROW;
         }
-        if (!plot->categories) {
-            fc_buf_format(canvas->out, "<path d=\"M%.1f %.1fh%d", x, y - 4, SAMPLE);
-            end_line(canvas->out, i);
+        if (sheet->joined) {
+            fc_buf_format(out, "<path d=\"M%.1f %.1fh%d", x, y - 4, SAMPLE);
+            end_line(out, i);
         }
-        put_marker(canvas->out, i, x + SAMPLE / 2.0, y - 4);
-        put_text(canvas->out, x + SAMPLE + 4, y, "start", 0, plot->lines[i]);
-        x += width;
-        canvas->width = fmax(canvas->width, x);
+        put_marker(out, i, x + SAMPLE / 2.0, y - 4);
+        put_text(out, x + SAMPLE + 4, y, "start", 0, sheet->legend[i]);
+        x += item;
+        *width = fmax(*width, x);
     }
-    canvas->top = y + 14;
-    canvas->bottom = canvas->top + fmax(PLOT_HEIGHT, text_width(plot->y_label) - 20);
+    return y;
+}
+
+/* Wraps the note at spaces into rows below `y`, and returns the new height. */
+static double draw_note(const char *note, double width, double y, struct fc_buf *out)
+{
+    while (note && *note) {
+        char row[256];
+        snprintf(row, sizeof row, "%s", note);
+        while (text_width(row) > width - 2 * MARGIN && strchr(row, ' '))
+            *strrchr(row, ' ') = 0;
+        put_text(out, MARGIN, (y += ROW) - MARGIN, "start", 0, row);
+        note += strlen(row) + (note[strlen(row)] == ' ');
+    }
+    return y;
 }
 
 static void draw_y_axis(struct canvas *canvas)
@@ -223,10 +238,10 @@ static void draw_line(const struct canvas *canvas, const struct fc_plot_point *p
                       uint32_t count)
 {
     const struct fc_plot *plot = canvas->plot;
-    uint32_t line = points[0].line;
+    uint32_t line = plot->styles[points[0].line];
     double shift = 0;
     if (plot->categories) {
-        shift = 0.6 * ((line + 0.5) / plot->line_count - 0.5);
+        shift = 0.6 * ((points[0].line + 0.5) / plot->line_count - 0.5);
     } else {
         fc_buf_text(canvas->out, "<path d=\"");
         for (uint32_t i = 0; i < count; i++)
@@ -250,10 +265,11 @@ static void draw_line(const struct canvas *canvas, const struct fc_plot_point *p
 
 void fc_plot_add(struct fc_plot_sheet *sheet, const struct fc_plot *plot)
 {
-    struct canvas canvas = {.plot = plot, .out = &sheet->body, .width = WIDTH};
+    struct canvas canvas = {.plot = plot, .out = &sheet->body, .top = 14};
+    canvas.width = fmax(WIDTH, text_width(plot->x_label) + 5 * ROW);
+    canvas.bottom = canvas.top + fmax(PLOT_HEIGHT, text_width(plot->y_label) - 20);
     fc_buf_format(&sheet->body, "<g transform=\"translate(%.0f)\">\n", sheet->width);
     choose_axes(&canvas);
-    draw_heading(&canvas);
     canvas.right = canvas.width - 2 * MARGIN;
     draw_y_axis(&canvas);
     draw_x_axis(&canvas);
@@ -265,23 +281,30 @@ void fc_plot_add(struct fc_plot_sheet *sheet, const struct fc_plot *plot)
     fc_buf_text(&sheet->body, "</g>\n");
     fc_buf_text(&sheet->description, sheet->width > 0 ? ". " : "");
     put_escaped(&sheet->description, plot->description);
+    sheet->joined = !plot->categories;
     sheet->width += canvas.width;
     sheet->height = fmax(sheet->height, canvas.height);
 }
 
 void fc_plot_write_svg(const struct fc_plot_sheet *sheet, struct fc_buf *out)
 {
+    struct fc_buf texts = {0};
+    double width = sheet->width, top = draw_heading(sheet, &width, &texts);
+    double height = draw_note(sheet->note, width, top + sheet->height, &texts);
     fc_buf_format(
         out,
         "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"%.0f\" height=\"%.0f\" viewBox=\"0 0 "
         "%.0f %.0f\" role=\"img\" font-family=\"Helvetica, Arial, sans-serif\" "
         "font-size=\"%d\">\n<title>",
-        sheet->width, sheet->height, sheet->width, sheet->height, FONT);
+        width, height, width, height, FONT);
     fc_buf_put(out, fc_buf_span(&sheet->description));
     fc_buf_text(out, "</title>\n<rect width=\"100%\" height=\"100%\" fill=\"#ffffff\"/>\n");
+    fc_buf_put(out, fc_buf_span(&texts));
+    fc_buf_format(out, "<g transform=\"translate(0 %.0f)\">\n", top);
     fc_buf_put(out, fc_buf_span(&sheet->body));
-    fc_buf_text(out, "</svg>\n");
-    out->failed = out->failed || sheet->body.failed || sheet->description.failed;
+    fc_buf_text(out, "</g>\n</svg>\n");
+    out->failed = out->failed || texts.failed || sheet->body.failed || sheet->description.failed;
+    fc_buf_finish(&texts);
 }
 
 void fc_plot_sheet_finish(struct fc_plot_sheet *sheet)

@@ -14,17 +14,20 @@ struct fc_plot_point {
     double x, y, low, high; /* low and high are NAN without an interval */
 };
 struct fc_plot {
-    const char *title, *legend_title; /* may be NULL */
     const char *description, *x_label, *y_label;
     enum fc_plot_scale x_scale, y_scale;
     const char *const *categories; /* if not NULL, x is an index into these */
     uint32_t category_count;
-    const char *const *lines; /* their names; a single line has no legend */
+    const uint32_t *styles; /* of each line: its place in the legend */
     uint32_t line_count;
     const struct fc_plot_point *points; /* at least one; ordered by line, then by x */
     uint32_t point_count;
 };
-struct fc_plot_sheet { /* plots side by side; begins as all zero */
+struct fc_plot_sheet { /* plots side by side, under one title and one legend; zero it first */
+    const char *title, *legend_title, *note; /* may be NULL */
+    const char *const *legend;               /* empty names are left out, and so is a single one */
+    uint32_t legend_count;
+    bool joined; /* the points of a line are joined */
     struct fc_buf body, description;
     double width, height;
 };

@@ -3,7 +3,6 @@
 #include <math.h>
 
 #include "sim/figure/units.h"
-#include "sim/results/summary.h"
 #include "sim/sweep/errors.h"
 #include "sim/sweep/rows.h"
 #include "store/util/append.h"
@@ -103,17 +102,17 @@ static struct fc_sample *find_sample(struct reader *reader, const struct fc_run_
     return ok && at < samples->count ? &samples->list[at] : NULL;
 }
 
-static void note_problems(struct reader *reader, const struct fc_run_row *row)
+static void read_context(struct reader *reader, const struct fc_run_row *row)
 {
-    const struct fc_json_value *warnings = fc_json_get(row->json, "warnings");
-    const char *failure = fc_json_get_text(row->json, "failure");
-    reader->failures += failure && failure[0] != 0;
-    for (size_t i = 0; i < fc_json_count(warnings); i++) {
-        const char *code = fc_json_get_text(fc_json_at(warnings, i), "code");
-        const char *text = fc_json_get_text(fc_json_at(warnings, i), "text");
-        if (code && text)
-            fc_warn(&reader->warnings, code, 1, "%s", text);
-    }
+    struct fc_summary run;
+    if (fc_summary_parse(row->text, &run) != FC_OK)
+        return; /* the measures are enough for a figure */
+    reader->failures += run.failure[0] != 0;
+    for (uint32_t i = 0; i < run.warnings.count; i++)
+        fc_warn(&reader->warnings, run.warnings.list[i].code, 1, "%s", run.warnings.list[i].text);
+    fc_class_names_add(&reader->samples->classes, &run);
+    if (!reader->samples->traffic_note)
+        reader->samples->traffic_note = fc_label_traffic_note(&run);
 }
 
 static bool add_row(void *ctx, const struct fc_run_row *row)
@@ -141,7 +140,7 @@ static bool add_row(void *ctx, const struct fc_run_row *row)
         reader->known[i] = reader->known[i] || !isnan(number) || kind == FC_JSON_NULL;
     }
     sample->runs++;
-    note_problems(reader, row);
+    read_context(reader, row);
     return true;
 }
 

@@ -3,6 +3,7 @@
 #define FC_SIM_STUDY_SAMPLES_H
 
 #include "sim/figure/figure.h"
+#include "sim/report/labels.h"
 
 struct fc_strings { /* distinct strings in the order of their first use; owned */
     char **list;
@@ -24,6 +25,8 @@ struct fc_samples {
     struct fc_sample *list; /* by `order` */
     uint32_t count;
     struct fc_strings keys; /* those with more than one value; "scenario" is one of them */
+    struct fc_class_names classes;
+    const char *traffic_note; /* NULL: no run needs one */
 };
 /* Reads the runs that match `spec->where`, and prints their warnings. False: with a message. */
 bool fc_samples_read(const struct fc_figure_spec *spec, const char *const *paths, uint32_t count,

@@ -28,20 +28,26 @@ static const struct {
     {FC_QUANTITY_BANDWIDTH, speeds},
 };
 
-/* The largest unit of which the value has at least two. */
-static struct fc_axis_unit unit_for(const struct fc_axis_unit *units, double largest)
+/* The largest unit that most values reach, zeros aside. An outlier thus changes nothing. */
+static struct fc_axis_unit unit_for(const struct fc_axis_unit *units, const double *values,
+                                    uint32_t count)
 {
-    while (units[1].name && largest < 2 * units->size)
-        units++;
+    for (; units[1].name; units++) {
+        int64_t majority = 0;
+        for (uint32_t i = 0; i < count; i++)
+            majority += fabs(values[i]) >= units->size ? 1 : -(values[i] != 0);
+        if (majority > 0)
+            break;
+    }
     return *units;
 }
 
-struct fc_axis_unit fc_unit_of_measure(const char *base, double largest)
+struct fc_axis_unit fc_unit_of_measure(const char *base, const double *values, uint32_t count)
 {
     if (strcmp(base, "us") == 0)
-        return unit_for(times, largest);
+        return unit_for(times, values, count);
     if (strcmp(base, "B") == 0)
-        return unit_for(sizes, largest);
+        return unit_for(sizes, values, count);
     return strcmp(base, "share") == 0 ? (struct fc_axis_unit){0.01, "%"}
                                       : (struct fc_axis_unit){1, ""};
 }
@@ -73,17 +79,15 @@ static bool read_plain(const char *const *texts, uint32_t count, double *out)
 static bool read_kind(size_t at, const char *const *texts, uint32_t count, double *out,
                       struct fc_axis_unit *unit)
 {
-    double largest = 0;
     bool binary = kinds[at].kind == FC_QUANTITY_SIZE;
     for (uint32_t i = 0; i < count; i++) {
         uint64_t value;
         if (fc_quantity_parse(kinds[at].kind, texts[i], &value, NULL) != FC_OK)
             return false;
         out[i] = kinds[at].kind == FC_QUANTITY_OFFSET ? (double)(int64_t)value : (double)value;
-        largest = fmax(largest, fabs(out[i]));
         binary = binary && value % 1024 == 0;
     }
-    *unit = unit_for(binary ? binary_sizes : kinds[at].units, largest);
+    *unit = unit_for(binary ? binary_sizes : kinds[at].units, out, count);
     for (uint32_t i = 0; i < count; i++)
         out[i] /= unit->size;
     return true;

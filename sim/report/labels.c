@@ -1,9 +1,9 @@
 #include "sim/report/labels.h"
 
 #include <fnmatch.h>
+#include <math.h>
 #include <stdio.h>
-
-#include "sim/results/summary.h"
+#include <stdlib.h>
 
 struct name {
     const char *pattern, *text;
@@ -37,6 +37,9 @@ static const struct name measures[] = {
     {"bytes_membership_per_node", "Membership traffic per node"},
     {"bytes_sync_per_node", "Catch-up traffic per node"},
     {"bytes_other_per_node", "Other traffic per node"},
+    {"bytes_up_per_node", "Traffic sent per node"},
+    {"bytes_down_per_node", "Traffic received per node"},
+    {"published", "Published deltas"},
     {"bytes_floor", "Minimum possible traffic"},
     {"bytes_ratio", "Traffic / minimum possible"},
     {"degree_mean", "Links per node, mean"},
@@ -72,10 +75,10 @@ static const struct name keys[] = {{"federation.nodes", "Number of nodes"},
                                    {"federation.kind", "Kind of node"},
                                    {"federation.join_over", "Joining period"},
                                    {"federation.feeds", "Number of feeds"},
-                                   {"federation.view", "Membership protocol"},
-                                   {"federation.active", "Active view size"},
-                                   {"federation.spread", "Broadcast protocol"},
-                                   {"federation.dials_only", "Dial-only nodes"},
+                                   {"*.view", "Membership protocol"},
+                                   {"*.active", "Active view size"},
+                                   {"*.spread", "Broadcast protocol"},
+                                   {"*.dials_only", "Dial-only nodes"},
                                    {"topology", "Topology"},
                                    {"topology.kind", "Topology"},
                                    {"topology.file", "Topology"},
@@ -111,15 +114,16 @@ static const struct name keys[] = {{"federation.nodes", "Number of nodes"},
                                    {"bootstrap.peers", "Peers in the bootstrap list"},
                                    {"bootstrap.honest", "Honest peers in the bootstrap list"},
                                    {"bootstrap.dishonest", "Dishonest peers in the bootstrap list"},
-                                   {"classes.*.up", "Uplink bandwidth of the class"},
-                                   {"classes.*.down", "Downlink bandwidth of the class"},
-                                   {"classes.*.verify", "Verification time of the class"},
-                                   {"classes.*.count", "Nodes in the class"},
-                                   {"classes.*.share", "Nodes in the class"},
-                                   {"classes.*.spread", "Broadcast protocol of the class"},
                                    {"links.downlink", "Downlink bandwidth"},
                                    {"run.for", "Simulated time"},
                                    {"measure.from", "Warm-up time"},
+                                   {"classes.*.up", "Uplink bandwidth"},
+                                   {"classes.*.down", "Downlink bandwidth"},
+                                   {"classes.*.verify", "Verification time"},
+                                   {"classes.*.count", "Nodes"},
+                                   {"classes.*.each", "Nodes per site or country"},
+                                   {"classes.*.place", "Placement"},
+                                   {"classes.*.publishes", "Publishing"},
                                    {0}};
 
 static const char *look_up(const struct name *table, const char *name)
@@ -171,6 +175,8 @@ struct fc_measure_label fc_label_of_measure(const char *name)
         bool share = strncmp(info->text, "share of", 8) == 0 || fnmatch("delivery*", own, 0) == 0;
         snprintf(label.text, sizeof label.text, "%s", text ? text : info->text);
         label.unit = share ? "share" : info->unit;
+        label.traffic =
+            fnmatch("@(bytes*|catch_up_bytes|heal_*|cross_*|edge_*)", own, FNM_EXTMATCH) == 0;
     } else { /* a module's counter */
         bool time = fnmatch("*_us", own, 0) == 0;
         const char *dot = strchr(own, '.'), *counter = dot ? dot + 1 : own;
@@ -179,26 +185,61 @@ struct fc_measure_label fc_label_of_measure(const char *name)
         append_words(&label, counter, strlen(counter) - (time ? 3 : 0));
         label.unit = time ? "us" : strstr(own, "bytes") ? "B" : "1";
     }
-    if (of_class) {
-        const char *class = strchr(name, '.') + 1;
-        append_words(&label, ": ", 2);
-        append_words(&label, class, (size_t)(own - 1 - class));
-    }
+    const char *class = name + (of_class ? strlen("classes.") : 0);
+    size_t len = strlen(label.text);
+    if (of_class)
+        snprintf(label.text + len, sizeof label.text - len, ": %.*s", (int)(own - 1 - class),
+                 class);
     capitalise(&label);
     return label;
 }
 
-struct fc_measure_label fc_label_of_key(const char *key)
+void fc_class_names_add(struct fc_class_names *names, const struct fc_summary *run)
+{
+    for (uint32_t i = 0; i < run->class_count; i++)
+        if (names->list[i][0] == 0)
+            memcpy(names->list[i], run->classes[i].name, sizeof names->list[i]);
+        else if (strcmp(names->list[i], run->classes[i].name) != 0)
+            snprintf(names->list[i], sizeof names->list[i], "%u", i);
+}
+
+void fc_label_name_class(const char *key, const struct fc_class_names *names,
+                         char out[FC_LABEL_SIZE])
+{
+    char *rest = NULL;
+    unsigned long index = fnmatch("classes.[0-9]*", key, 0) == 0
+                              ? strtoul(strchr(key, '.') + 1, &rest, 10)
+                              : FC_SUMMARY_CLASSES_MAX;
+    if (index < FC_SUMMARY_CLASSES_MAX && names->list[index][0] != 0)
+        snprintf(out, FC_LABEL_SIZE, "classes.%s%s", names->list[index], rest);
+    else
+        snprintf(out, FC_LABEL_SIZE, "%s", key);
+}
+
+struct fc_measure_label fc_label_of_key(const char *key, const struct fc_class_names *names)
 {
     struct fc_measure_label label = {.unit = ""};
-    const char *text = look_up(keys, key);
-    if (fnmatch("federation.*", key, 0) == 0 || fnmatch("links.*", key, 0) == 0 ||
-        fnmatch("modules.*", key, 0) == 0)
+    char named[FC_LABEL_SIZE], class[FC_SUMMARY_CLASS_NAME_SIZE], field[64] = "settings";
+    fc_label_name_class(key, names, named);
+    bool of_class = sscanf(named, "classes.%31[^.].%63s", class, field) >= 1;
+    const char *text = fnmatch("modules.*", key, 0) == 0 ? NULL : look_up(keys, key);
+    if (fnmatch("@(federation|links|modules).*", key, FNM_EXTMATCH) == 0)
         key = strchr(key, '.') + 1;
-    if (text)
+    if (of_class)
+        snprintf(label.text, sizeof label.text, "%s of class %s", text ? text : field, class);
+    else if (text)
         snprintf(label.text, sizeof label.text, "%s", text);
     else
         append_words(&label, key, strlen(key));
     capitalise(&label);
     return label;
+}
+
+/* A summary does not name the kind of its nodes, but only full nodes have replicas to sync. */
+const char *fc_label_traffic_note(const struct fc_summary *run)
+{
+    bool light = isnan(run->value[FC_MEASURE_ROWS]) && run->value[FC_MEASURE_BYTES_SYNC] == 0;
+    return light ? "Light nodes omit the signatures, handshakes, pings and catch-up traffic of "
+                   "full nodes."
+                 : NULL;
 }

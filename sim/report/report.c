@@ -60,6 +60,7 @@ static void add_measure(struct fc_buf *out, const char *name, const struct fc_me
     add_string(out, ",\"unit\":", share ? "1" : label.unit);
     add_string(out, ",\"label\":", label.text);
     add_string(out, ",\"text\":", info ? info->text : label.text);
+    fc_buf_text(out, label.traffic ? ",\"traffic\":true" : "");
     fc_buf_text(out, share ? ",\"share\":true}" : "}");
 }
 
@@ -103,13 +104,20 @@ static void add_measures(const struct fc_join *join, bool with_classes, struct f
 static void add_key_labels(const struct fc_join *join, struct fc_buf *out)
 {
     struct fc_buf seen = {0};
+    struct fc_class_names classes = {0};
+    const char *note = NULL;
+    for (uint32_t at = 0; at < join->run_count; at++) {
+        fc_class_names_add(&classes, &join->runs[at]);
+        note = note ? note : fc_label_traffic_note(&join->runs[at]);
+    }
+    add_string(out, ",\"traffic_note\":", note ? note : "");
     fc_buf_text(out, ",\"keys\":{\"scenario\":\"Scenario\"");
     for (uint32_t at = 0; at < join->run_count; at++) {
         for (uint32_t i = 0; i < join->runs[at].set_count; i++) {
             const char *key = join->runs[at].sets[i].key;
             if (!is_new(&seen, key))
                 continue;
-            struct fc_measure_label label = fc_label_of_key(key);
+            struct fc_measure_label label = fc_label_of_key(key, &classes);
             add_string(out, ",", key);
             add_string(out, ":", label.text);
         }

@@ -3,6 +3,7 @@
 #include <math.h>
 #include <stdlib.h>
 
+#include "sim/report/labels.h"
 #include "store/util/list.h"
 
 static const struct column {
@@ -17,17 +18,21 @@ static const struct column {
     {"bytes ratio", FC_MEASURE_BYTES_RATIO, 1},
     {"eclipsed %", FC_MEASURE_ECLIPSED_SHARE, 100}, /* only where newcomers were judged */
 };
-enum { COLUMNS = sizeof columns / sizeof columns[0] };
+enum {
+    COLUMNS = sizeof columns / sizeof columns[0],
+    CELL_SIZE = FC_LABEL_SIZE + FC_SUMMARY_SET_MAX
+};
 
 struct setting {
-    struct fc_buf name;
+    struct fc_buf sets; /* "key=value" of each, with its NUL */
     uint32_t runs;
     double *values[COLUMNS];
 };
 struct fc_means {
     struct setting *settings;
-    uint32_t setting_count, seeds, runs;
+    uint32_t setting_count, seeds, runs, set_count;
     bool has_eclipses;
+    const char *traffic_note;
     struct fc_warnings warnings; /* `count` is a number of runs */
 };
 
@@ -50,7 +55,7 @@ void fc_means_destroy(struct fc_means *table)
     if (!table)
         return;
     for (uint32_t i = 0; i < table->setting_count; i++) {
-        fc_buf_finish(&table->settings[i].name);
+        fc_buf_finish(&table->settings[i].sets);
         for (int column = 0; column < COLUMNS; column++)
             free(table->settings[i].values[column]);
     }
@@ -61,10 +66,17 @@ void fc_means_destroy(struct fc_means *table)
 bool fc_means_add(struct fc_means *table, uint32_t number, const struct fc_summary *summary)
 {
     struct setting *setting = &table->settings[(number - 1) / table->seeds];
-    if (setting->runs == 0) {
-        fc_summary_sets(summary->sets, summary->set_count, " ", &setting->name);
-        fc_buf_append(&setting->name, "-", summary->set_count == 0);
+    struct fc_class_names classes = {0};
+    fc_class_names_add(&classes, summary);
+    for (uint32_t i = 0; setting->runs == 0 && i < summary->set_count; i++) {
+        char key[FC_LABEL_SIZE];
+        fc_label_name_class(summary->sets[i].key, &classes, key);
+        fc_buf_format(&setting->sets, "%s=%s", key, summary->sets[i].value);
+        fc_buf_append(&setting->sets, "", 1);
     }
+    table->set_count = summary->set_count;
+    if (!table->traffic_note)
+        table->traffic_note = fc_label_traffic_note(summary);
     for (int i = 0; i < COLUMNS; i++) {
         if (!fc_list_room_of(setting->values[i], setting->runs))
             return false;
@@ -77,7 +89,7 @@ bool fc_means_add(struct fc_means *table, uint32_t number, const struct fc_summa
         const struct fc_warning *warning = &summary->warnings.list[i];
         fc_warn(&table->warnings, warning->code, 1, "%s", warning->text);
     }
-    return !setting->name.failed;
+    return !setting->sets.failed;
 }
 
 /* Decimals that show so many significant digits of a value. */
@@ -108,30 +120,84 @@ void fc_means_cell(const struct fc_figure *figure, char out[FC_MEANS_CELL_SIZE])
     }
 }
 
+/* The columns are the settings, the number of runs and the measures. Returns the column's title,
+ * which a setting has in its cells instead. */
+static const char *cell_of(const struct fc_means *table, const struct setting *setting,
+                           uint32_t column, char out[CELL_SIZE])
+{
+    if (column < table->set_count) {
+        struct fc_span rest = fc_buf_span(&setting->sets), set = rest;
+        for (uint32_t i = 0; i <= column; i++)
+            set = fc_span_take(&rest, 0);
+        snprintf(out, CELL_SIZE, "%.*s", (int)set.len, set.len ? (const char *)set.data : "");
+        return "";
+    }
+    snprintf(out, CELL_SIZE, "%u", setting->runs);
+    if (column == table->set_count)
+        return "runs";
+    column -= table->set_count + 1;
+    struct fc_figure figure = fc_figure_of(setting->values[column], setting->runs);
+    fc_means_cell(&figure, out);
+    return columns[column].title;
+}
+
+/* The width of a column; 0 if there are several rows and all have the same text in it. */
+static int width_of(const struct fc_means *table, const struct setting *first, uint32_t column)
+{
+    char same[CELL_SIZE], cell[CELL_SIZE];
+    size_t width = strlen(cell_of(table, first, column, same));
+    bool shown = first->runs == table->runs;
+    for (const struct setting *at = first; at < table->settings + table->setting_count; at++) {
+        if (at->runs == 0)
+            continue;
+        cell_of(table, at, column, cell);
+        shown = shown || strcmp(cell, same) != 0;
+        width = strlen(cell) > width ? strlen(cell) : width;
+    }
+    return shown ? (int)width + 2 : 0;
+}
+
+static void print_row(const struct fc_means *table, const struct setting *setting,
+                      const int *widths, bool titles, FILE *out)
+{
+    char cell[CELL_SIZE];
+    int padding = 0;
+    for (uint32_t i = 0; i < table->set_count + COLUMNS + table->has_eclipses; i++) {
+        if (widths[i] == 0)
+            continue;
+        const char *title = cell_of(table, setting, i, cell);
+        const char *text = !titles ? cell : !title[0] && padding == 0 ? "values" : title;
+        fprintf(out, "%*s%s", padding, "", text);
+        padding = widths[i] - (int)strlen(text);
+    }
+    fputc('\n', out);
+}
+
 void fc_means_print(const struct fc_means *table, FILE *out)
 {
-    int width = 6, shown = table->has_eclipses ? COLUMNS : COLUMNS - 1;
-    for (uint32_t i = 0; i < table->setting_count; i++)
-        if ((int)table->settings[i].name.len > width)
-            width = (int)table->settings[i].name.len;
-    fprintf(out, "%-*s %-5s", width, "values", "runs");
-    for (int i = 0; i < shown; i++)
-        fprintf(out, " %-*s", i + 1 < shown ? 18 : 0, columns[i].title);
-    fputc('\n', out);
-    for (uint32_t at = 0; at < table->setting_count; at++) {
-        const struct setting *setting = &table->settings[at];
-        if (setting->runs == 0)
-            continue;
-        fprintf(out, "%-*.*s %-5u", width, (int)setting->name.len, (const char *)setting->name.data,
-                setting->runs);
-        for (int i = 0; i < shown; i++) {
-            char cell[FC_MEANS_CELL_SIZE];
-            struct fc_figure figure = fc_figure_of(setting->values[i], setting->runs);
-            fc_means_cell(&figure, cell);
-            fprintf(out, " %-*s", i + 1 < shown ? 18 : 0, cell);
-        }
-        fputc('\n', out);
+    const struct setting *first = table->settings, *end = first + table->setting_count;
+    int widths[FC_SUMMARY_SETS_MAX + 1 + COLUMNS] = {0}, constants = 0;
+    uint32_t count = table->set_count + COLUMNS + table->has_eclipses;
+    if (table->runs == 0)
+        return;
+    while (first->runs == 0)
+        first++;
+    for (uint32_t i = 0; i < count; i++)
+        widths[i] = width_of(table, first, i);
+    print_row(table, first, widths, true, out);
+    for (const struct setting *at = first; at < end; at++)
+        if (at->runs > 0)
+            print_row(table, at, widths, false, out);
+    for (uint32_t i = 0; i < count; i++) {
+        char cell[CELL_SIZE];
+        const char *title = cell_of(table, first, i, cell);
+        if (widths[i] == 0)
+            fprintf(out, "%s%s%s%s", constants++ ? ", " : "In every row: ", title,
+                    title[0] ? " = " : "", cell);
     }
+    fputs(constants > 0 ? "\n" : "", out);
+    if (table->traffic_note)
+        fprintf(out, "%s\n", table->traffic_note);
 }
 
 void fc_means_print_warnings(const struct fc_means *table, FILE *out)

@@ -10,6 +10,7 @@ struct fc_means *fc_means_create(uint32_t settings, uint32_t seeds); /* NULL: ou
 void fc_means_destroy(struct fc_means *table);
 /* Adds run `number`, counted from 1. False: out of memory. */
 bool fc_means_add(struct fc_means *table, uint32_t number, const struct fc_summary *summary);
+/* A column that is the same in all of several rows is given once, below the table. */
 void fc_means_print(const struct fc_means *table, FILE *out);
 /* Each kind of warning once, with the number of runs that had it. */
 void fc_means_print_warnings(const struct fc_means *table, FILE *out);

@@ -94,9 +94,8 @@ async function sweepPage(page) {
   assert.equal(rows.length, 4);
   assert.match(rows[0], /^Number of nodes: 205/); /* of 20 nodes, five runs */
   const head = await page.locator("section[aria-labelledby=settings] thead th").allTextContents();
-  assert.deepEqual(head.slice(2, 5), ["Delivery ratio", "Latency, median", "Time to last node, 99th percentile"]);
-  const cells = await page.locator("section[aria-labelledby=settings] tbody tr").first().locator("td").allTextContents();
-  assert.match(cells[2], /^100 % ± 0 %$/);
+  assert.deepEqual(head.slice(0, 3), ["setting", "Latency, median", "Time to last node, 99th percentile"]);
+  assert.match(await page.locator("section[aria-labelledby=settings]").textContent(), /In every row: .*runs: 5; Delivery ratio: 100 % ± 0 %/);
   await page.getByLabel("Measure").selectOption("last_p99_us");
   const least = await lowest(page);
   assert.ok(least >= 0, `the axis of a time goes down to ${least}`);

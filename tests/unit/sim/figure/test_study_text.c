@@ -81,8 +81,8 @@ static void values_share_one_unit(void **state)
     assert_true(numbers[0] == 1 && numbers[1] == 20);
     assert_true(
         fc_unit_read_values("modules.a.b", (const char *[]){"512KiB", "2 MiB"}, 2, numbers, &unit));
-    assert_string_equal(unit.name, "MiB");
-    assert_true(numbers[0] == 0.5 && numbers[1] == 2);
+    assert_string_equal(unit.name, "KiB");
+    assert_true(numbers[0] == 512 && numbers[1] == 2048);
     assert_false(
         fc_unit_read_values("links.queue", (const char *[]){"5", "any"}, 2, numbers, &unit));
 }
