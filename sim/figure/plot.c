@@ -3,6 +3,7 @@
 #include <math.h>
 #include <stdio.h>
 
+#include "sim/results/wording.h"
 #include "store/util/append.h"
 
 /* Pixels. Scaled to one column of a paper (85 mm), the text is about 7.5 points. */
@@ -375,19 +376,6 @@ double fc_axis_place(const struct fc_axis *axis, double value)
 
 void fc_axis_number(double value, char out[FC_AXIS_TEXT_SIZE])
 {
-    char plain[32];
-    int decimals = value != 0 ? 8 - (int)floor(log10(fabs(value))) : 0;
-    decimals = decimals < 0 ? 0 : decimals > 12 ? 12 : decimals;
-    snprintf(plain, sizeof plain, "%.*f", decimals, fabs(value));
-    size_t len = strlen(plain), whole = strcspn(plain, "."), end = 0;
-    while (len > whole && (plain[len - 1] == '0' || plain[len - 1] == '.'))
-        len--;
-    if (value < 0)
-        out[end++] = '-';
-    for (size_t i = 0; i < len; i++) {
-        if (i > 0 && i < whole && (whole - i) % 3 == 0)
-            out[end++] = ',';
-        out[end++] = plain[i];
-    }
-    out[end] = 0;
+    _Static_assert((int)FC_AXIS_TEXT_SIZE >= (int)FC_WORDING_MAX, "a number fits");
+    fc_wording_digits(value != 0 ? value : 0, 9, out); /* never "-0" */
 }

@@ -1,10 +1,11 @@
 #include "sim/report/assets.h"
 
 /* The build names the directory, so that the build directory may be anywhere. */
-#define ASSET(name, file)                                                                          \
+#define PART(file) ".incbin \"" FC_ASSETS "/" file "\"\n"
+#define ASSET(name, parts)                                                                         \
     __asm__(".pushsection .rodata\n"                                                               \
             "fc_asset_" #name "_first:\n"                                                          \
-            ".incbin \"" FC_ASSETS "/" file "\"\n"                                                 \
+            parts                                                                                  \
             "fc_asset_" #name "_last:\n"                                                           \
             ".byte 0\n"                                                                            \
             ".popsection\n"                                                                        \
@@ -18,13 +19,9 @@
                        (size_t)(fc_asset_##name##_last - fc_asset_##name##_first));                \
     }
 
-ASSET(page_css, "page.css")
-ASSET(page_html, "page.html")
-ASSET(echarts, "echarts.min.js")
-ASSET(europe, "europe.json")
-ASSET(data_js, "data.js")
-ASSET(plots_js, "plots.js")
-ASSET(run_js, "run.js")
-ASSET(map_js, "map.js")
-ASSET(sweep_js, "sweep.js")
-ASSET(page_js, "page.js")
+ASSET(page_css, PART("page.css"))
+ASSET(page_html, PART("page.html"))
+ASSET(echarts, PART("echarts.min.js"))
+ASSET(europe, PART("europe.json"))
+ASSET(scripts, PART("data.js") PART("plots.js") PART("run.js") PART("map.js") PART("sweep.js")
+                   PART("page.js"))

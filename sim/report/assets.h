@@ -8,12 +8,6 @@ struct fc_span fc_asset_page_css(void);
 struct fc_span fc_asset_page_html(void); /* within <body> */
 struct fc_span fc_asset_echarts(void);   /* Apache ECharts, minified */
 struct fc_span fc_asset_europe(void);    /* outlines of countries, GeoJSON */
-/* The page's scripts, in the order in which they run. */
-struct fc_span fc_asset_data_js(void);
-struct fc_span fc_asset_plots_js(void);
-struct fc_span fc_asset_run_js(void);
-struct fc_span fc_asset_map_js(void);
-struct fc_span fc_asset_sweep_js(void);
-struct fc_span fc_asset_page_js(void);
+struct fc_span fc_asset_scripts(void);   /* the page's own, in the order in which they run */
 
 #endif

@@ -338,12 +338,7 @@ static bool put_page(FILE *file, struct fc_span data)
         fc_span_str("</script>\n<script>"),
         fc_asset_echarts(),
         fc_span_str("</script>\n<script>\n"),
-        fc_asset_data_js(),
-        fc_asset_plots_js(),
-        fc_asset_run_js(),
-        fc_asset_map_js(),
-        fc_asset_sweep_js(),
-        fc_asset_page_js(),
+        fc_asset_scripts(),
         fc_span_str("</script>\n</body>\n</html>\n"),
     };
     for (size_t i = 0; i < sizeof pieces / sizeof pieces[0]; i++)

@@ -21,8 +21,7 @@ static void part_thousands(char *text, size_t room)
     }
 }
 
-/* "1,234.5": so many digits count at least, none that say nothing after the point. */
-static void write_digits(double value, int most, char out[FC_WORDING_MAX])
+void fc_wording_digits(double value, int most, char out[FC_WORDING_MAX])
 {
     int size = value != 0 ? (int)floor(log10(fabs(value))) : 0;
     int decimals = most - 1 - size;
@@ -43,7 +42,7 @@ static void write_scaled(double value, const struct step *steps, char out[FC_WOR
     char digits[FC_WORDING_MAX];
     while (steps->size > 1 && fabs(value) < steps->size)
         steps++;
-    write_digits(value / steps->size, 3, digits);
+    fc_wording_digits(value / steps->size, 3, digits);
     snprintf(out, FC_WORDING_MAX, "%.36s %s", digits, steps->name);
 }
 
@@ -51,7 +50,7 @@ static void write_scaled(double value, const struct step *steps, char out[FC_WOR
 static void write_share(double value, char out[FC_WORDING_MAX])
 {
     char digits[FC_WORDING_MAX];
-    write_digits(floor(value * 1e6 + 1e-6) / 1e4, 7, digits);
+    fc_wording_digits(floor(value * 1e6 + 1e-6) / 1e4, 7, digits);
     snprintf(out, FC_WORDING_MAX, "%.36s %%", digits);
 }
 
@@ -70,7 +69,7 @@ void fc_wording_value(const char *unit, double value, char out[FC_WORDING_MAX])
     else if (strcmp(unit, "share") == 0)
         write_share(value, out);
     else
-        write_digits(unit[0] == 0 ? round(value) : value, 3, out);
+        fc_wording_digits(unit[0] == 0 ? round(value) : value, 3, out);
 }
 
 void fc_wording_expect(const struct fc_summary *summary, const struct fc_summary_expect *expect,

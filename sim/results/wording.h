@@ -12,5 +12,7 @@ void fc_wording_value(const char *unit, double value, char out[FC_WORDING_MAX]);
 /* What was measured of an expectation; where there is nothing, why: "nothing was published". */
 void fc_wording_expect(const struct fc_summary *summary, const struct fc_summary_expect *expect,
                        char out[FC_WORDING_MAX]);
+/* "1,234.5": rounds the decimals to `most` significant digits, and drops trailing zeros. */
+void fc_wording_digits(double value, int most, char out[FC_WORDING_MAX]);
 
 #endif

@@ -178,9 +178,7 @@ static void faults_are_said_in_a_line(void **state)
 /* They stand in the page as they are. */
 static void no_asset_ends_its_element(void **state)
 {
-    const struct fc_span assets[] = {fc_asset_echarts(),  fc_asset_europe(), fc_asset_data_js(),
-                                     fc_asset_plots_js(), fc_asset_run_js(), fc_asset_map_js(),
-                                     fc_asset_sweep_js(), fc_asset_page_js()};
+    const struct fc_span assets[] = {fc_asset_echarts(), fc_asset_europe(), fc_asset_scripts()};
     (void)state;
     for (size_t i = 0; i < sizeof assets / sizeof assets[0]; i++) {
         assert_true(assets[i].len > 500);
