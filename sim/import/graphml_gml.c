@@ -9,6 +9,12 @@
 #include "store/util/ascii.h"
 #include "store/util/text_encoding.h"
 
+struct reading {
+    struct fc_builder *builder;
+    uint16_t attribute; /* of the current value */
+    struct fc_buf decoded;
+};
+
 /* GML writes characters outside ASCII as "&#233;", which igraph leaves as they are. */
 static struct fc_span decode_references(const char *text, struct fc_buf *out)
 {
@@ -28,53 +34,49 @@ static struct fc_span decode_references(const char *text, struct fc_buf *out)
     return fc_buf_span(out);
 }
 
-static void read_column(struct fc_builder *builder, const struct fc_graph_document *document,
-                        enum fc_graph_element element, struct fc_graph_column column)
+static void add_nodes(void *ctx, uint64_t count, bool directed)
 {
-    uint16_t attribute = fc_builder_attribute(builder, element, fc_span_str(column.name));
-    uint64_t count = fc_graph_count(document, element);
-    struct fc_buf decoded = {0};
-    for (uint32_t i = 0; i < count && builder->err == FC_OK; i++) {
-        if (column.type == FC_GRAPH_NUMBER) {
-            fc_builder_number(builder, attribute, i, fc_graph_number(document, element, column, i));
-        } else if (column.type == FC_GRAPH_TEXT) {
-            const char *text = fc_graph_text(document, element, column, i);
-            bool encoded = builder->format == FC_FORMAT_GML && strstr(text, "&#");
-            fc_builder_text(builder, attribute, i,
-                            encoded ? decode_references(text, &decoded) : fc_span_str(text));
-            fc_builder_allocated(builder, fc_buf_check(&decoded) == FC_OK);
-        } else {
-            builder->attributes[attribute].role = FC_ROLE_UNUSED;
-            builder->attributes[attribute].count++;
-        }
-    }
-    fc_buf_finish(&decoded);
+    struct fc_builder *builder = ((struct reading *)ctx)->builder;
+    builder->directed = directed ? FC_YES : FC_NO;
+    for (; count > 0 && builder->err == FC_OK; count--)
+        fc_builder_add_node(builder);
 }
 
-static void read_own(struct fc_builder *builder, const struct fc_graph_document *document,
-                     struct fc_graph_column column)
+static void add_edge(void *ctx, uint32_t from, uint32_t to)
 {
-    char text[32];
-    double number = fc_graph_number(document, FC_GRAPH_ITSELF, column, 0);
-    snprintf(text, sizeof text, "%.15g", number);
-    if (column.type == FC_GRAPH_TEXT)
-        fc_builder_graph_text(builder, column.name,
-                              fc_graph_text(document, FC_GRAPH_ITSELF, column, 0));
-    else if (!isnan(number))
-        fc_builder_graph_text(builder, column.name, text);
+    fc_builder_edge(((struct reading *)ctx)->builder, from, to);
 }
 
-static void read_attributes(struct fc_builder *builder, const struct fc_graph_document *document,
-                            enum fc_graph_element element)
+static void set_own_value(struct fc_builder *builder, const struct fc_graph_value *value)
 {
-    for (size_t i = 0; builder->err == FC_OK; i++) {
-        struct fc_graph_column column = fc_graph_column(document, element, i);
-        if (!column.name)
-            return;
-        if (element == FC_GRAPH_ITSELF)
-            read_own(builder, document, column);
-        else
-            read_column(builder, document, element, column);
+    char number[32];
+    snprintf(number, sizeof number, "%.15g", value->number);
+    if (value->text || !isnan(value->number))
+        fc_builder_graph_text(builder, value->name, value->text ? value->text : number);
+}
+
+static void set_value(void *ctx, const struct fc_graph_value *value)
+{
+    struct reading *reading = ctx;
+    struct fc_builder *builder = reading->builder;
+    if (value->element != FC_GRAPH_ITSELF && value->index == 0)
+        reading->attribute =
+            fc_builder_attribute(builder, value->element, fc_span_str(value->name));
+    if (builder->err != FC_OK)
+        return;
+    if (value->element == FC_GRAPH_ITSELF) {
+        set_own_value(builder, value);
+    } else if (value->unsupported) {
+        builder->attributes[reading->attribute].role = FC_ROLE_UNUSED;
+        builder->attributes[reading->attribute].count++;
+    } else if (value->text) {
+        bool encoded = builder->format == FC_FORMAT_GML && strstr(value->text, "&#");
+        fc_builder_text(builder, reading->attribute, value->index,
+                        encoded ? decode_references(value->text, &reading->decoded)
+                                : fc_span_str(value->text));
+        fc_builder_allocated(builder, fc_buf_check(&reading->decoded) == FC_OK);
+    } else {
+        fc_builder_number(builder, reading->attribute, value->index, value->number);
     }
 }
 
@@ -98,13 +100,15 @@ static struct fc_span correct_types(struct fc_span text, struct fc_buf *hold)
 
 void fc_read_graph(struct fc_builder *builder, struct fc_span text)
 {
-    struct fc_graph_document *document;
+    struct reading reading = {builder};
+    const struct fc_graph_reader reader = {&reading, add_nodes, add_edge, set_value};
     struct fc_topology_fault fault = {{0}};
     struct fc_buf hold = {0};
     text = correct_types(text, &hold);
     enum fc_err err = fc_buf_check(&hold);
     if (err == FC_OK)
-        err = fc_graph_read(text, builder->format == FC_FORMAT_GML, &document, &fault);
+        err = fc_graph_read(text, builder->format == FC_FORMAT_GML, &reader, &fault);
+    fc_buf_finish(&reading.decoded);
     fc_buf_finish(&hold);
     if (err != FC_OK) {
         char *rest = fault.text; /* broken XML gives "Line 5: problem" */
@@ -113,19 +117,5 @@ void fc_read_graph(struct fc_builder *builder, struct fc_span text)
             rest += strspn(rest, ": ");
         }
         fc_builder_fail(builder, err, "%s", *rest ? rest : fc_err_text(err));
-        return;
     }
-    builder->directed = fc_graph_directed(document) ? FC_YES : FC_NO;
-    for (uint64_t i = fc_graph_count(document, FC_GRAPH_NODES); i > 0 && builder->err == FC_OK; i--)
-        fc_builder_add_node(builder);
-    for (uint64_t i = 0; i < fc_graph_count(document, FC_GRAPH_EDGES) && builder->err == FC_OK;
-         i++) {
-        uint32_t from, to;
-        fc_graph_ends(document, i, &from, &to);
-        fc_builder_edge(builder, from, to);
-    }
-    read_attributes(builder, document, FC_GRAPH_ITSELF);
-    read_attributes(builder, document, FC_GRAPH_NODES);
-    read_attributes(builder, document, FC_GRAPH_EDGES);
-    fc_graph_close(document);
 }

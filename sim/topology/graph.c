@@ -1,6 +1,7 @@
 #include "sim/topology/graph.h"
 
 #include <igraph.h>
+#include <inttypes.h>
 #include <math.h>
 #include <pthread.h>
 #include <stdio.h>
@@ -24,31 +25,6 @@ static void note_error(const char *reason, const char *file, int line, igraph_er
     IGRAPH_FINALLY_FREE();
 }
 
-struct session {
-    igraph_error_handler_t *errors;
-    igraph_warning_handler_t *warnings;
-    igraph_attribute_table_t *attributes;
-    igraph_rng_t *generator, own;
-};
-
-static igraph_error_t rng_init(void **state)
-{
-    *state = calloc(1, sizeof(struct fc_rng));
-    return *state ? IGRAPH_SUCCESS : IGRAPH_ENOMEM;
-}
-
-static void rng_destroy(void *state)
-{
-    free(state);
-}
-
-static igraph_error_t rng_seed(void *state, igraph_uint_t seed)
-{
-    (void)state;
-    (void)seed;
-    return IGRAPH_SUCCESS; /* its state is copied in and out by begin and end */
-}
-
 static igraph_uint_t rng_get(void *state)
 {
     return fc_rng_next(state);
@@ -70,80 +46,65 @@ static igraph_real_t rng_get_geom(void *state, igraph_real_t p)
     return value;
 }
 
+/* begin() supplies the state, so igraph never creates, seeds or destroys one. */
 static const igraph_rng_type_t rng_type = {
     .name = "fedcat",
     .bits = 64,
-    .init = rng_init,
-    .destroy = rng_destroy,
-    .seed = rng_seed,
     .get = rng_get,
     .get_geom = rng_get_geom,
 };
 
+struct session {
+    igraph_error_handler_t *errors;
+    igraph_warning_handler_t *warnings;
+    igraph_attribute_table_t *attributes;
+    igraph_rng_t *generator, own;
+    struct fc_rng unused;
+};
+
 /* `rng` may be NULL where nothing is drawn. */
-static enum fc_err begin(struct session *session, const struct fc_rng *rng)
+static void begin(struct session *session, struct fc_rng *rng)
 {
     pthread_mutex_lock(&lock);
     first_reason[0] = 0;
-    session->errors = igraph_set_error_handler(note_error);
-    session->warnings = igraph_set_warning_handler(igraph_warning_handler_ignore);
-    session->attributes = igraph_set_attribute_table(&igraph_cattribute_table);
-    session->generator = igraph_rng_default();
-    if (igraph_rng_init(&session->own, &rng_type) != IGRAPH_SUCCESS) {
-        session->own.state = NULL;
-        return FC_E_NOMEM;
-    }
-    session->own.is_seeded = true;
-    if (rng)
-        *(struct fc_rng *)session->own.state = *rng;
+    *session = (struct session){
+        .errors = igraph_set_error_handler(note_error),
+        .warnings = igraph_set_warning_handler(igraph_warning_handler_ignore),
+        .attributes = igraph_set_attribute_table(&igraph_cattribute_table),
+        .generator = igraph_rng_default(),
+        .own = {.type = &rng_type, .state = rng ? rng : &session->unused, .is_seeded = true}};
     igraph_rng_set_default(&session->own);
-    return FC_OK;
 }
 
-static void end(struct session *session, struct fc_rng *rng)
+/* Returns igraph's outcome as ours, with its first words for it. */
+static enum fc_err end(struct session *session, igraph_error_t code,
+                       struct fc_topology_fault *fault)
 {
+    enum fc_err err = FC_OK;
+    size_t len = strlen(first_reason);
+    if (len > 0 && first_reason[len - 1] == '.')
+        first_reason[len - 1] = 0;
+    if (code != IGRAPH_SUCCESS)
+        err = fc_topology_fail(fault, code == IGRAPH_ENOMEM ? FC_E_NOMEM : FC_E_ARG, "%s",
+                               first_reason[0] ? first_reason : "igraph failed");
     igraph_rng_set_default(session->generator);
-    if (rng && session->own.state)
-        *rng = *(const struct fc_rng *)session->own.state;
-    if (session->own.state)
-        igraph_rng_destroy(&session->own);
     igraph_set_attribute_table(session->attributes);
     igraph_set_warning_handler(session->warnings);
     igraph_set_error_handler(session->errors);
     pthread_mutex_unlock(&lock);
-}
-
-/* igraph's outcome as ours, with its first words for it. Before end(). */
-static enum fc_err outcome(igraph_error_t code, struct fc_topology_fault *fault)
-{
-    if (code == IGRAPH_SUCCESS)
-        return FC_OK;
-    size_t len = strlen(first_reason);
-    if (len > 0 && first_reason[len - 1] == '.')
-        first_reason[len - 1] = 0;
-    return fc_topology_fail(fault, code == IGRAPH_ENOMEM ? FC_E_NOMEM : FC_E_ARG, "%s",
-                            first_reason[0] ? first_reason : "igraph failed");
+    return err;
 }
 
 /* -- generators ------------------------------------------------------------------------------- */
 
 static igraph_error_t make_torus(const struct fc_topology_spec *spec, igraph_t *graph)
 {
-    igraph_vector_int_t sides;
-    igraph_vector_bool_t closed;
-    igraph_error_t code = igraph_vector_int_init(&sides, 2);
-    if (code != IGRAPH_SUCCESS)
-        return code;
-    code = igraph_vector_bool_init(&closed, 2);
-    if (code == IGRAPH_SUCCESS) {
-        VECTOR(sides)[0] = spec->nodes / spec->rows; /* nodes go row by row */
-        VECTOR(sides)[1] = spec->rows;
-        VECTOR(closed)[0] = VECTOR(closed)[1] = true;
-        code = igraph_square_lattice(graph, &sides, 1, false, false, &closed);
-        igraph_vector_bool_destroy(&closed);
-    }
-    igraph_vector_int_destroy(&sides);
-    return code;
+    const igraph_integer_t lengths[] = {spec->nodes / spec->rows, spec->rows}; /* row by row */
+    const igraph_bool_t wraps[] = {true, true};
+    igraph_vector_int_t sides = {0};
+    igraph_vector_bool_t closed = {0};
+    return igraph_square_lattice(graph, igraph_vector_int_view(&sides, lengths, 2), 1, false, false,
+                                 igraph_vector_bool_view(&closed, wraps, 2));
 }
 
 /* Grows from a clique of edges_per_node + 1, so that nobody begins without a link. */
@@ -188,12 +149,12 @@ static igraph_error_t make(const struct fc_topology_spec *spec, igraph_t *graph)
 }
 
 /* Loops and second edges, as a ring of two has them, are left out. */
-static enum fc_err take_edges(const igraph_t *graph, struct fc_graph *out)
+static igraph_error_t take_edges(const igraph_t *graph, struct fc_graph *out)
 {
     uint64_t count = (uint64_t)igraph_ecount(graph), kept = 0;
     struct fc_edge *edges = malloc((count + 1) * sizeof *edges);
     if (!edges)
-        return FC_E_NOMEM;
+        return IGRAPH_ENOMEM;
     for (uint64_t i = 0; i < count; i++) {
         uint32_t from = (uint32_t)IGRAPH_FROM(graph, (igraph_integer_t)i);
         uint32_t to = (uint32_t)IGRAPH_TO(graph, (igraph_integer_t)i);
@@ -205,7 +166,7 @@ static enum fc_err take_edges(const igraph_t *graph, struct fc_graph *out)
             (kept == 0 || fc_edge_cmp(&edges[kept - 1], &edges[i]) != 0))
             edges[kept++] = edges[i];
     *out = (struct fc_graph){(uint32_t)igraph_vcount(graph), kept, edges};
-    return FC_OK;
+    return IGRAPH_SUCCESS;
 }
 
 enum fc_err fc_graph_make(const struct fc_topology_spec *spec, struct fc_rng *rng,
@@ -214,15 +175,13 @@ enum fc_err fc_graph_make(const struct fc_topology_spec *spec, struct fc_rng *rn
     struct session session;
     igraph_t graph;
     *out = (struct fc_graph){0};
-    enum fc_err err = begin(&session, rng);
-    if (err == FC_OK)
-        err = outcome(make(spec, &graph), fault);
-    if (err == FC_OK) {
-        err = take_edges(&graph, out);
+    begin(&session, rng);
+    igraph_error_t code = make(spec, &graph);
+    if (code == IGRAPH_SUCCESS) {
+        code = take_edges(&graph, out);
         igraph_destroy(&graph);
     }
-    end(&session, rng);
-    return err;
+    return end(&session, code, fault);
 }
 
 /* -- measures --------------------------------------------------------------------------------- */
@@ -278,14 +237,13 @@ enum fc_err fc_graph_parts(uint32_t node_count, const struct fc_edge *edges, uin
     *in_largest = NULL;
     if (!flags)
         return FC_E_NOMEM;
-    enum fc_err err = begin(&session, NULL);
-    if (err == FC_OK)
-        err = outcome(build(&graph, node_count, edges, edge_count), NULL);
-    if (err == FC_OK) {
-        err = outcome(find_parts(&graph, parts, flags, largest), NULL);
+    begin(&session, NULL);
+    igraph_error_t code = build(&graph, node_count, edges, edge_count);
+    if (code == IGRAPH_SUCCESS) {
+        code = find_parts(&graph, parts, flags, largest);
         igraph_destroy(&graph);
     }
-    end(&session, NULL);
+    enum fc_err err = end(&session, code, NULL);
     if (err == FC_OK)
         *in_largest = flags;
     else
@@ -374,73 +332,77 @@ enum fc_err fc_graph_measure(const struct fc_topology *topology, uint32_t source
     struct session session;
     igraph_t graph;
     shape->sources = sources_max < topology->node_count ? sources_max : topology->node_count;
-    enum fc_err err = begin(&session, NULL);
-    if (err == FC_OK)
-        err = outcome(build(&graph, topology->node_count, topology->edges, topology->edge_count),
-                      NULL);
-    if (err == FC_OK) {
-        err = outcome(measure(&graph, topology, shape), NULL);
+    begin(&session, NULL);
+    igraph_error_t code =
+        build(&graph, topology->node_count, topology->edges, topology->edge_count);
+    if (code == IGRAPH_SUCCESS) {
+        code = measure(&graph, topology, shape);
         igraph_destroy(&graph);
     }
-    end(&session, NULL);
-    return err;
+    return end(&session, code, NULL);
 }
 
-/* -- documents -------------------------------------------------------------------------------- */
+/* -- reading GraphML and GML ------------------------------------------------------------------ */
 
-struct fc_graph_document {
-    struct session session;
-    igraph_t graph;
-    bool has_graph;
-    igraph_strvector_t names[3]; /* attributes of the graph itself, its nodes, its edges */
-    igraph_vector_int_t types[3];
-    int names_made, types_made; /* so many of them are to be destroyed */
-};
-
-static igraph_error_t list_attributes(struct fc_graph_document *document)
+/* igraph's getters do not check types, so each is only called for an attribute of its own. */
+static void read_values(const igraph_t *graph, enum fc_graph_element element, const char *name,
+                        igraph_integer_t type, const struct fc_graph_reader *reader)
 {
-    igraph_strvector_t *names = document->names;
-    igraph_vector_int_t *types = document->types;
-    igraph_error_t code = IGRAPH_SUCCESS;
-    for (int i = 0; i < 3 && code == IGRAPH_SUCCESS; i++) {
-        code = igraph_strvector_init(&names[i], 0);
-        document->names_made += code == IGRAPH_SUCCESS;
-        if (code == IGRAPH_SUCCESS)
-            code = igraph_vector_int_init(&types[i], 0);
-        document->types_made += code == IGRAPH_SUCCESS;
+    bool own = element == FC_GRAPH_ITSELF, nodes = element == FC_GRAPH_NODES;
+    igraph_integer_t count = own ? 1 : nodes ? igraph_vcount(graph) : igraph_ecount(graph);
+    for (igraph_integer_t i = 0; i < count; i++) {
+        struct fc_graph_value value = {element, name, (uint32_t)i, .number = NAN};
+        if (type == IGRAPH_ATTRIBUTE_STRING)
+            value.text = own ? GAS(graph, name) : nodes ? VAS(graph, name, i) : EAS(graph, name, i);
+        else if (type == IGRAPH_ATTRIBUTE_NUMERIC)
+            value.number =
+                own ? GAN(graph, name) : nodes ? VAN(graph, name, i) : EAN(graph, name, i);
+        else if (type == IGRAPH_ATTRIBUTE_BOOLEAN && own)
+            value.number = GAB(graph, name);
+        else
+            value.unsupported = true;
+        reader->value(reader->ctx, &value);
     }
-    if (code == IGRAPH_SUCCESS)
-        code = igraph_cattribute_list(&document->graph, &names[0], &types[0], &names[1], &types[1],
-                                      &names[2], &types[2]);
+}
+
+static igraph_error_t read_attributes(const igraph_t *graph, enum fc_graph_element element,
+                                      const struct fc_graph_reader *reader)
+{
+    igraph_strvector_t names, *names_of[3] = {0};
+    igraph_vector_int_t types, *types_of[3] = {0};
+    igraph_error_t code = igraph_strvector_init(&names, 0);
+    if (code != IGRAPH_SUCCESS)
+        return code;
+    code = igraph_vector_int_init(&types, 0);
+    if (code == IGRAPH_SUCCESS) {
+        names_of[element] = &names;
+        types_of[element] = &types;
+        code = igraph_cattribute_list(graph, names_of[0], types_of[0], names_of[1], types_of[1],
+                                      names_of[2], types_of[2]);
+        for (int i = 0; code == IGRAPH_SUCCESS && i < igraph_strvector_size(&names); i++)
+            read_values(graph, element, igraph_strvector_get(&names, i), VECTOR(types)[i], reader);
+        igraph_vector_int_destroy(&types);
+    }
+    igraph_strvector_destroy(&names);
     return code;
 }
 
-void fc_graph_close(struct fc_graph_document *document)
+static igraph_error_t read_graph(const igraph_t *graph, const struct fc_graph_reader *reader)
 {
-    if (!document)
-        return;
-    for (int i = 0; i < document->names_made; i++)
-        igraph_strvector_destroy(&document->names[i]);
-    for (int i = 0; i < document->types_made; i++)
-        igraph_vector_int_destroy(&document->types[i]);
-    if (document->has_graph)
-        igraph_destroy(&document->graph);
-    end(&document->session, NULL);
-    free(document);
+    igraph_error_t code = IGRAPH_SUCCESS;
+    reader->nodes(reader->ctx, (uint64_t)igraph_vcount(graph), igraph_is_directed(graph));
+    for (igraph_integer_t i = 0; i < igraph_ecount(graph); i++)
+        reader->edge(reader->ctx, (uint32_t)IGRAPH_FROM(graph, i), (uint32_t)IGRAPH_TO(graph, i));
+    for (enum fc_graph_element i = 0; i <= FC_GRAPH_EDGES && code == IGRAPH_SUCCESS; i++)
+        code = read_attributes(graph, i, reader);
+    return code;
 }
 
-static enum fc_err start(struct fc_graph_document **document, struct fc_topology_fault *fault)
+enum fc_err fc_graph_read(struct fc_span text, bool gml, const struct fc_graph_reader *reader,
+                          struct fc_topology_fault *fault)
 {
-    *document = calloc(1, sizeof **document);
-    if (!*document)
-        return fc_topology_fail(fault, FC_E_NOMEM, "out of memory");
-    enum fc_err err = begin(&(*document)->session, NULL);
-    return err == FC_OK ? FC_OK : fc_topology_fail(fault, err, "%s", fc_err_text(err));
-}
-
-static enum fc_err parse(struct fc_span text, bool gml, struct fc_graph_document *document,
-                         struct fc_topology_fault *fault)
-{
+    struct session session;
+    igraph_t graph;
     union {
         const uint8_t *read;
         void *write;
@@ -448,55 +410,97 @@ static enum fc_err parse(struct fc_span text, bool gml, struct fc_graph_document
     FILE *file = fmemopen(bytes.write, text.len, "r");
     if (!file)
         return fc_topology_fail(fault, FC_E_NOMEM, "out of memory");
-    igraph_error_t code = gml ? igraph_read_graph_gml(&document->graph, file)
-                              : igraph_read_graph_graphml(&document->graph, file, 0);
+    begin(&session, NULL);
+    igraph_error_t code =
+        gml ? igraph_read_graph_gml(&graph, file) : igraph_read_graph_graphml(&graph, file, 0);
     fclose(file);
-    document->has_graph = code == IGRAPH_SUCCESS;
+    if (code == IGRAPH_SUCCESS) {
+        code = read_graph(&graph, reader);
+        igraph_destroy(&graph);
+    }
+    enum fc_err err = end(&session, code, fault);
     if (code == IGRAPH_EINVAL && !gml)
         return fc_topology_fail(fault, FC_E_FORMAT, "the file contains no GraphML graph");
-    enum fc_err err = outcome(code, fault);
-    if (err == FC_OK)
-        err = outcome(list_attributes(document), fault);
     return err == FC_E_ARG ? FC_E_FORMAT : err;
 }
 
-enum fc_err fc_graph_read(struct fc_span text, bool gml, struct fc_graph_document **out,
-                          struct fc_topology_fault *fault)
+/* -- writing GraphML, the format that keeps everything about a topology ----------------------- */
+
+static igraph_error_t set_site(igraph_t *graph, const struct fc_site *sites, uint32_t node)
 {
-    enum fc_err err = start(out, fault);
-    if (err == FC_OK)
-        err = parse(text, gml, *out, fault);
-    if (err != FC_OK) {
-        fc_graph_close(*out);
-        *out = NULL;
-    }
-    return err;
+    const struct fc_site *site = &sites[node];
+    igraph_error_t code = SETVAS(graph, "name", node, site->name);
+    if (code == IGRAPH_SUCCESS && site->country[0])
+        code = SETVAS(graph, "country", node, site->country);
+    if (code == IGRAPH_SUCCESS && site->placed)
+        code = SETVAN(graph, "lat", node, (double)site->latitude_udeg / FC_UDEG);
+    if (code == IGRAPH_SUCCESS && site->placed)
+        code = SETVAN(graph, "lon", node, (double)site->longitude_udeg / FC_UDEG);
+    if (code == IGRAPH_SUCCESS && site->hub != FC_TOPOLOGY_NONE)
+        code = SETVAS(graph, "hub", node, sites[site->hub].name);
+    return code;
 }
 
-enum fc_err fc_graph_open(uint32_t node_count, const struct fc_edge *edges, uint64_t edge_count,
-                          struct fc_graph_document **out, struct fc_topology_fault *fault)
+static igraph_error_t set_edge(igraph_t *graph, const struct fc_edge *edges, uint32_t edge)
 {
-    enum fc_err err = start(out, fault);
-    if (err == FC_OK)
-        err = outcome(build(&(*out)->graph, node_count, edges, edge_count), fault);
-    if (err == FC_OK) {
-        (*out)->has_graph = true;
-    } else {
-        fc_graph_close(*out);
-        *out = NULL;
-    }
-    return err;
+    igraph_error_t code = SETEAN(graph, "latency_us", edge, edges[edge].latency_us);
+    if (code == IGRAPH_SUCCESS && edges[edge].bandwidth_bps > 0)
+        code = SETEAN(graph, "bandwidth_bps", edge, (double)edges[edge].bandwidth_bps);
+    return code;
 }
 
-enum fc_err fc_graph_write(struct fc_graph_document *document, struct fc_buf *out,
-                           struct fc_topology_fault *fault)
+/* With its notes, the copy in a results folder gives the same warnings as the original. */
+static igraph_error_t set_note(igraph_t *graph, const struct fc_topology_note *note)
 {
+    char name[sizeof note->kind + 8], text[sizeof note->text + 24];
+    snprintf(name, sizeof name, "note_%s", note->kind);
+    snprintf(text, sizeof text, "%" PRIu64 " %s", note->count, note->text);
+    return SETGAS(graph, name, text);
+}
+
+static igraph_error_t set_whole(igraph_t *graph, const struct fc_latency *latency)
+{
+    igraph_error_t code = SETGAB(graph, "whole", true);
+    if (code != IGRAPH_SUCCESS)
+        return code;
+    if (latency->kind != FC_LATENCY_MAP)
+        return SETGAN(graph, "latency_us", latency->min_us);
+    code = SETGAN(graph, "inflation_permille", latency->inflation_permille);
+    return code == IGRAPH_SUCCESS ? SETGAN(graph, "hop_us", latency->hop_us) : code;
+}
+
+static igraph_error_t write_graph(const struct fc_topology *topology, FILE *file)
+{
+    igraph_t graph;
+    igraph_error_t code =
+        build(&graph, topology->node_count, topology->edges, topology->edge_count);
+    if (code != IGRAPH_SUCCESS)
+        return code;
+    for (uint32_t i = 0; i < topology->node_count && code == IGRAPH_SUCCESS; i++)
+        code = set_site(&graph, topology->sites, i);
+    for (uint32_t i = 0; i < topology->edge_count && code == IGRAPH_SUCCESS; i++)
+        code = set_edge(&graph, topology->edges, i);
+    for (uint32_t i = 0; i < topology->note_count && code == IGRAPH_SUCCESS; i++)
+        code = set_note(&graph, &topology->notes[i]);
+    if (code == IGRAPH_SUCCESS && topology->whole)
+        code = set_whole(&graph, &topology->latency);
+    if (code == IGRAPH_SUCCESS)
+        code = igraph_write_graph_graphml(&graph, file, true);
+    igraph_destroy(&graph);
+    return code;
+}
+
+enum fc_err fc_graphml_write(const struct fc_topology *topology, struct fc_buf *out,
+                             struct fc_topology_fault *fault)
+{
+    struct session session;
     char *text = NULL;
     size_t len = 0;
     FILE *file = open_memstream(&text, &len);
     if (!file)
         return fc_topology_fail(fault, FC_E_NOMEM, "out of memory");
-    enum fc_err err = outcome(igraph_write_graph_graphml(&document->graph, file, true), fault);
+    begin(&session, NULL);
+    enum fc_err err = end(&session, write_graph(topology, file), fault);
     if (fclose(file) != 0 && err == FC_OK)
         err = fc_topology_fail(fault, FC_E_NOMEM, "out of memory");
     if (err == FC_OK) {
@@ -505,113 +509,4 @@ enum fc_err fc_graph_write(struct fc_graph_document *document, struct fc_buf *ou
     }
     free(text);
     return err;
-}
-
-uint64_t fc_graph_count(const struct fc_graph_document *document, enum fc_graph_element element)
-{
-    if (element == FC_GRAPH_ITSELF)
-        return 1;
-    return (uint64_t)(element == FC_GRAPH_NODES ? igraph_vcount(&document->graph)
-                                                : igraph_ecount(&document->graph));
-}
-
-void fc_graph_ends(const struct fc_graph_document *document, uint64_t edge, uint32_t *a,
-                   uint32_t *b)
-{
-    *a = (uint32_t)IGRAPH_FROM(&document->graph, (igraph_integer_t)edge);
-    *b = (uint32_t)IGRAPH_TO(&document->graph, (igraph_integer_t)edge);
-}
-
-static enum fc_graph_type type_of(igraph_integer_t type)
-{
-    return type == IGRAPH_ATTRIBUTE_NUMERIC   ? FC_GRAPH_NUMBER
-           : type == IGRAPH_ATTRIBUTE_BOOLEAN ? FC_GRAPH_BOOLEAN
-           : type == IGRAPH_ATTRIBUTE_STRING  ? FC_GRAPH_TEXT
-                                              : FC_GRAPH_ABSENT;
-}
-
-bool fc_graph_directed(const struct fc_graph_document *document)
-{
-    return igraph_is_directed(&document->graph);
-}
-
-struct fc_graph_column fc_graph_column(const struct fc_graph_document *document,
-                                       enum fc_graph_element element, size_t index)
-{
-    const igraph_strvector_t *names = &document->names[element];
-    igraph_integer_t at = (igraph_integer_t)index;
-    if (at >= igraph_strvector_size(names))
-        return (struct fc_graph_column){0};
-    return (struct fc_graph_column){igraph_strvector_get(names, at),
-                                    type_of(VECTOR(document->types[element])[at])};
-}
-
-/* igraph's getters do not look at types: a column that is not of the type is never asked for. */
-double fc_graph_number(const struct fc_graph_document *document, enum fc_graph_element element,
-                       struct fc_graph_column column, uint64_t index)
-{
-    const igraph_t *graph = &document->graph;
-    igraph_integer_t at = (igraph_integer_t)index;
-    if (column.type == FC_GRAPH_BOOLEAN && element == FC_GRAPH_ITSELF)
-        return GAB(graph, column.name);
-    if (column.type != FC_GRAPH_NUMBER)
-        return NAN;
-    switch (element) {
-    case FC_GRAPH_ITSELF:
-        return GAN(graph, column.name);
-    case FC_GRAPH_NODES:
-        return VAN(graph, column.name, at);
-    case FC_GRAPH_EDGES:
-        return EAN(graph, column.name, at);
-    }
-    return NAN;
-}
-
-const char *fc_graph_text(const struct fc_graph_document *document, enum fc_graph_element element,
-                          struct fc_graph_column column, uint64_t index)
-{
-    if (column.type != FC_GRAPH_TEXT)
-        return "";
-    switch (element) {
-    case FC_GRAPH_ITSELF:
-        return GAS(&document->graph, column.name);
-    case FC_GRAPH_NODES:
-        return VAS(&document->graph, column.name, (igraph_integer_t)index);
-    case FC_GRAPH_EDGES:
-        return EAS(&document->graph, column.name, (igraph_integer_t)index);
-    }
-    return "";
-}
-
-enum fc_err fc_graph_set(struct fc_graph_document *document, enum fc_graph_element element,
-                         const char *name, uint64_t index, double value)
-{
-    igraph_t *graph = &document->graph;
-    igraph_integer_t at = (igraph_integer_t)index;
-    switch (element) {
-    case FC_GRAPH_ITSELF:
-        return outcome(igraph_cattribute_GAN_set(graph, name, value), NULL);
-    case FC_GRAPH_NODES:
-        return outcome(igraph_cattribute_VAN_set(graph, name, at, value), NULL);
-    case FC_GRAPH_EDGES:
-        return outcome(igraph_cattribute_EAN_set(graph, name, at, value), NULL);
-    }
-    return FC_E_ARG;
-}
-
-enum fc_err fc_graph_set_text(struct fc_graph_document *document, const char *name, uint32_t node,
-                              const char *text)
-{
-    return outcome(igraph_cattribute_VAS_set(&document->graph, name, node, text), NULL);
-}
-
-enum fc_err fc_graph_set_own_text(struct fc_graph_document *document, const char *name,
-                                  const char *text)
-{
-    return outcome(igraph_cattribute_GAS_set(&document->graph, name, text), NULL);
-}
-
-enum fc_err fc_graph_set_true(struct fc_graph_document *document, const char *name)
-{
-    return outcome(igraph_cattribute_GAB_set(&document->graph, name, true), NULL);
 }
