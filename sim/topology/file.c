@@ -1,4 +1,5 @@
 #include <errno.h>
+#include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
 #include <sys/stat.h>
@@ -26,22 +27,62 @@ enum fc_topology_format fc_topology_format_of(const char *path, enum fc_topology
     return strcmp(path, "-") == 0 ? FC_TOPOLOGY_GRAPHML : FC_TOPOLOGY_BY_NAME;
 }
 
-/* RFC 4180: a field in quotes, with quotes in it doubled. An apostrophe keeps spreadsheets from
- * taking a name for a formula. */
+/* RFC 4180: a field in quotes, with quotes in it doubled. */
+static void print_quoted(struct fc_buf *out, const char *prefix, const char *text)
+{
+    fc_buf_format(out, "\"%s", prefix);
+    for (; *text; text++)
+        fc_buf_append(out, *text == '"' ? "\"\"" : text, *text == '"' ? 2 : 1);
+    fc_buf_text(out, "\"");
+}
+
+/* In an edge list. */
+static void print_name(struct fc_buf *out, const char *name)
+{
+    if (strchr("#%\"{<[?*", name[0]) || strchr(name, ' '))
+        print_quoted(out, "", name);
+    else
+        fc_buf_text(out, name);
+}
+
+/* In CSV. An apostrophe keeps spreadsheets from taking a name for a formula. */
 static void print_field(struct fc_buf *out, const char *text)
 {
     bool formula = *text && strchr("=+-@'", *text) && text[1 + strspn(text + 1, "0123456789")];
-    if (!formula && !strpbrk(text, "\",#%{|;")) {
+    if (formula || strpbrk(text, "\",#%{|;"))
+        print_quoted(out, formula ? "'" : "", text);
+    else
         fc_buf_text(out, text);
-        return;
+}
+
+/* First each node's name, which fixes their order, then the edges. */
+enum fc_err fc_edge_list_write(const struct fc_topology *topology, struct fc_buf *out,
+                               struct fc_topology_fault *fault)
+{
+    bool speeds = false;
+    if (topology->whole)
+        return fc_topology_fail(
+            fault, FC_E_ARG,
+            "a whole topology has no edges to list: write GraphML or a latency matrix");
+    for (uint64_t i = 0; i < topology->edge_count; i++)
+        speeds |= topology->edges[i].bandwidth_bps > 0;
+    fc_buf_text(out, FC_EDGE_LIST_START ", then the edges: a b latency_us");
+    fc_buf_text(out, speeds ? " bandwidth_bps\n" : "\n");
+    for (uint32_t i = 0; i < topology->node_count; i++) {
+        print_name(out, topology->sites[i].name);
+        fc_buf_text(out, "\n");
     }
-    fc_buf_text(out, formula ? "\"'" : "\"");
-    for (; *text; text++) {
-        if (*text == '"')
-            fc_buf_text(out, "\"");
-        fc_buf_append(out, text, 1);
+    for (uint64_t i = 0; i < topology->edge_count; i++) {
+        const struct fc_edge *edge = &topology->edges[i];
+        print_name(out, topology->sites[edge->a].name);
+        fc_buf_text(out, " ");
+        print_name(out, topology->sites[edge->b].name);
+        fc_buf_format(out, " %u", edge->latency_us);
+        if (edge->bandwidth_bps > 0)
+            fc_buf_format(out, " %" PRIu64, edge->bandwidth_bps);
+        fc_buf_text(out, "\n");
     }
-    fc_buf_text(out, "\"");
+    return fc_buf_check(out);
 }
 
 static void print_degrees(struct fc_buf *out, int32_t udeg)

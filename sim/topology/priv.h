@@ -31,7 +31,7 @@ FC_MUST_USE enum fc_err fc_topology_time(struct fc_topology *topology,
 /* By this comment, a reader knows an edge list that this program wrote. */
 #define FC_EDGE_LIST_START "# The nodes in their order"
 
-/* The writers of edge_list.c and graphml.c. FC_E_ARG: the format cannot hold it; FC_E_NOMEM. */
+/* The writers, in file.c and graph.c. FC_E_ARG: the format cannot hold it; FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_edge_list_write(const struct fc_topology *topology, struct fc_buf *out,
                                            struct fc_topology_fault *fault);
 FC_MUST_USE enum fc_err fc_graphml_write(const struct fc_topology *topology, struct fc_buf *out,
