@@ -30,16 +30,12 @@ static int fail(const struct fc_topology_fault *fault)
 static void set_format(const struct fc_option *option, const char *arg, struct argp_state *state)
 {
     struct input *options = state->input;
-    static const char *const names[] = {[FC_TOPOLOGY_GRAPHML] = "graphml",
-                                        [FC_TOPOLOGY_EDGES] = "edges",
-                                        [FC_TOPOLOGY_SITES] = "sites",
-                                        [FC_TOPOLOGY_MATRIX] = "matrix"};
-    for (enum fc_topology_format i = FC_TOPOLOGY_GRAPHML; i <= FC_TOPOLOGY_MATRIX; i++)
-        if (strcmp(names[i], arg) == 0) {
-            options->format = i;
-            return;
-        }
-    argp_error(state, "--%s must be graphml, edges, sites or matrix, not '%s'", option->name, arg);
+    static const char *const names[] = {"graphml", "edges", "sites", "matrix", NULL};
+    int index = fc_span_index(fc_span_str(arg), names); /* in the order of the enum */
+    if (index < 0)
+        argp_error(state, "--%s must be graphml, edges, sites or matrix, not '%s'", option->name,
+                   arg);
+    options->format = (enum fc_topology_format)(FC_TOPOLOGY_GRAPHML + index);
 }
 
 /* Settings are applied later, when the kind of topology is known. */

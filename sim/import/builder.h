@@ -24,7 +24,7 @@ enum fc_format {
     FC_FORMAT_MATRIX,
     FC_FORMATS
 };
-extern const char *const fc_format_names[FC_FORMATS];
+extern const char *const fc_format_names[FC_FORMATS + 1]; /* ends with NULL */
 
 /* What an attribute means. */
 enum fc_role {

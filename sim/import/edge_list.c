@@ -228,27 +228,25 @@ static void add_unnamed_column(struct fc_builder *builder, struct columns *colum
         third->role = FC_ROLE_UNUSED;
 }
 
-static struct fc_span strip(const uint8_t *from, const uint8_t *to)
+static struct fc_span strip(struct fc_span text)
 {
-    while (from < to && strchr(" '\"{", *from))
-        from++;
-    while (to > from && strchr(" '\"}", to[-1]))
-        to--;
-    return fc_span(from, (size_t)(to - from));
+    while (text.len > 0 && strchr(" '\"{", text.data[0]))
+        text = fc_span_from(text, 1);
+    while (text.len > 0 && strchr(" '\"}", text.data[text.len - 1]))
+        text.len--;
+    return text;
 }
 
 /* As NetworkX writes attributes: {'weight': 3, 'delay': '5 ms'}. */
 static void read_dictionary(struct fc_builder *builder, uint32_t edge, struct fc_span text)
 {
-    const uint8_t *end = text.data + text.len;
-    for (const uint8_t *at = text.data; at < end;) {
-        const uint8_t *comma = memchr(at, ',', (size_t)(end - at)), *stop = comma ? comma : end;
-        const uint8_t *colon = memchr(at, ':', (size_t)(stop - at));
-        if (colon)
-            fc_builder_text(builder,
-                            fc_builder_attribute(builder, FC_GRAPH_EDGES, strip(at, colon)), edge,
-                            strip(colon + 1, stop));
-        at = comma ? comma + 1 : end;
+    while (text.len > 0) {
+        struct fc_span item = fc_span_take(&text, ',');
+        if (!fc_span_contains(item, ":"))
+            continue;
+        struct fc_span name = strip(fc_span_take(&item, ':'));
+        fc_builder_text(builder, fc_builder_attribute(builder, FC_GRAPH_EDGES, name), edge,
+                        strip(item));
     }
 }
 

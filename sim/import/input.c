@@ -1,31 +1,27 @@
 #include <archive.h>
 #include <errno.h>
-#include <fcntl.h>
 #include <iconv.h>
 #include <string.h>
-#include <unistd.h>
 
 #include "sim/import/builder.h"
 #include "sim/topology/priv.h"
 #include "store/util/ascii.h"
+#include "store/util/os/file.h"
 #include "store/util/pack.h"
 #include "store/util/text_encoding.h"
 
 enum { CHUNK = 1 << 16 };
 
-/* From `archive`, or from `fd` if that is NULL. */
-static enum fc_err read_all(int fd, struct archive *archive, struct fc_buf *out)
+static enum fc_err read_all(struct archive *archive, struct fc_buf *out)
 {
     while (out->len <= FC_TOPOLOGY_FILE_BYTES_MAX) {
         uint8_t *space = fc_buf_extend(out, CHUNK);
         if (!space)
             return FC_E_NOMEM;
-        ssize_t got = archive ? archive_read_data(archive, space, CHUNK) : read(fd, space, CHUNK);
+        ssize_t got = archive_read_data(archive, space, CHUNK);
         out->len -= (size_t)(CHUNK - (got > 0 ? got : 0));
-        if (got == 0)
-            return FC_OK;
-        if (got < 0 && (archive || errno != EINTR))
-            return archive ? FC_E_FORMAT : FC_E_IO;
+        if (got <= 0)
+            return got == 0 ? FC_OK : FC_E_FORMAT;
     }
     return FC_E_BOUND;
 }
@@ -53,7 +49,7 @@ static enum fc_err decompress(struct fc_buf *bytes)
     archive_read_support_format_raw(archive);
     if (archive_read_open_memory(archive, bytes->data, bytes->len) == ARCHIVE_OK &&
         archive_read_next_header(archive, &entry) == ARCHIVE_OK)
-        err = read_all(-1, archive, &plain);
+        err = read_all(archive, &plain);
     archive_read_free(archive);
     fc_buf_finish(bytes);
     *bytes = plain;
@@ -62,12 +58,8 @@ static enum fc_err decompress(struct fc_buf *bytes)
 
 enum fc_err fc_input_read(const char *path, struct fc_buf *out, struct fc_topology_fault *fault)
 {
-    bool is_stdin = strcmp(path, "-") == 0;
-    int fd = is_stdin ? STDIN_FILENO : open(path, O_RDONLY | O_CLOEXEC);
-    enum fc_err err = fd >= 0 ? read_all(fd, NULL, out) : errno == ENOENT ? FC_E_MISSING : FC_E_IO;
+    enum fc_err err = fc_file_read(path, FC_TOPOLOGY_FILE_BYTES_MAX, out);
     int error = errno;
-    if (fd >= 0 && !is_stdin)
-        close(fd);
     if (err == FC_OK && is_compressed(fc_buf_span(out)))
         err = decompress(out);
     if (err == FC_E_BOUND)

@@ -5,9 +5,9 @@
 #include "sim/import/builder.h"
 #include "sim/topology/priv.h"
 
-const char *const fc_format_names[FC_FORMATS] = {"auto",   "graphml", "gml",   "json",
-                                                 "sndlib", "caida",   "snap",  "rocketfuel",
-                                                 "shadow", "edges",   "matrix"};
+const char *const fc_format_names[FC_FORMATS + 1] = {"auto",   "graphml", "gml",   "json",
+                                                     "sndlib", "caida",   "snap",  "rocketfuel",
+                                                     "shadow", "edges",   "matrix"};
 #define FORMATS "graphml, gml, json, sndlib, caida, snap, rocketfuel, shadow, edges or matrix"
 
 const struct fc_import_param fc_import_params[FC_IMPORT_OPTIONS] = {
@@ -41,16 +41,6 @@ const struct fc_import_param fc_import_params[FC_IMPORT_OPTIONS] = {
                        "Delay added to each estimated latency (default: 1ms)"},
 };
 
-static bool parse_format(const char *value, enum fc_format *out)
-{
-    for (int i = 0; i < FC_FORMATS; i++)
-        if (strcmp(value, fc_format_names[i]) == 0) {
-            *out = (enum fc_format)i;
-            return true;
-        }
-    return false;
-}
-
 static const char *parse_separator(const char *value)
 {
     if (strcmp(value, "tab") == 0 || strcmp(value, "\\t") == 0)
@@ -62,8 +52,11 @@ static const char *parse_separator(const char *value)
 static const char *parse(enum fc_import_option option, const char *value,
                          struct fc_import_settings *out)
 {
-    if (option == FC_IMPORT_FORMAT)
-        return parse_format(value, &out->format) ? NULL : FORMATS;
+    if (option == FC_IMPORT_FORMAT) {
+        int index = fc_span_index(fc_span_str(value), fc_format_names);
+        out->format = index < 0 ? FC_FORMAT_AUTO : (enum fc_format)index;
+        return index < 0 ? FORMATS : NULL;
+    }
     if (option == FC_IMPORT_LATENCY_UNIT) {
         out->unit[FC_ROLE_LATENCY] = fc_parse_unit(FC_ROLE_LATENCY, value);
         return out->unit[FC_ROLE_LATENCY] > 0 ? NULL : "ns, us, ms or s";
