@@ -14,6 +14,7 @@
 #include "sim/run/check.h"
 #include "sim/scenario/text.h"
 #include "store/util/append.h"
+#include "store/util/ascii.h"
 #include "store/util/list.h"
 
 int fc_cli_dispatch(const char *program, const char *about, const char *examples,
@@ -150,8 +151,7 @@ uint32_t fc_cli_sets(const struct fc_cli_choice *choice,
 /* In single quotes where a shell would see more in it. */
 static void append_word(struct fc_buf *out, const char *word)
 {
-    bool plain = word[0] != 0 && word[strspn(word, "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTU"
-                                                   "VWXYZ0123456789_-./=:,%+")] == 0;
+    bool plain = word[0] != 0 && word[strspn(word, FC_ASCII_ALNUM "_-./=:,%+")] == 0;
     fc_buf_text(out, plain ? " " : " '");
     for (const char *at = word; *at; at++)
         if (*at == '\'')
@@ -182,22 +182,20 @@ void fc_cli_command(const char *verb, const struct fc_cli_choice *choice,
     fc_buf_append(out, "", 1);
 }
 
-/* -- progress --------------------------------------------------------------------------------- */
+/* -- running ---------------------------------------------------------------------------------- */
 
-void fc_cli_meter_start(struct fc_cli_meter *meter, bool quiet)
-{
-    *meter =
-        (struct fc_cli_meter){.on = !quiet && isatty(STDERR_FILENO), .started_s = fc_batch_now_s()};
-}
+/* A line on stderr that is written over as the run goes on. */
+struct meter {
+    double started_s, shown_s; /* 0: not shown yet */
+};
 
-void fc_cli_meter_show(void *ctx, const struct fc_run_progress *progress)
+static void show_meter(void *ctx, const struct fc_run_progress *progress)
 {
-    struct fc_cli_meter *meter = ctx;
+    struct meter *meter = ctx;
     double at_s = fc_batch_now_s();
-    if (!meter->on || at_s - meter->started_s < 2 || at_s - meter->shown_s < 0.2)
+    if (at_s - meter->started_s < 2 || at_s - meter->shown_s < 0.2)
         return;
     meter->shown_s = at_s;
-    meter->shown = true;
     double done = progress->end_us ? (double)progress->now_us / (double)progress->end_us : 1;
     double left_s = done > 0 ? (at_s - meter->started_s) * (1 - done) / done : 0;
     fprintf(stderr,
@@ -208,10 +206,32 @@ void fc_cli_meter_show(void *ctx, const struct fc_run_progress *progress)
     fflush(stderr);
 }
 
-void fc_cli_meter_end(struct fc_cli_meter *meter)
+struct fc_summary *fc_cli_play(struct fc_run_config config, bool show_progress, int *status)
 {
-    if (meter->shown)
+    struct fc_error error;
+    struct fc_scratch scratch;
+    struct fc_summary *summary = calloc(1, sizeof *summary);
+    *status = FC_EXIT_FAILED;
+    if (!summary || !fc_cli_make_scratch(config.scenario, &scratch)) {
+        free(summary);
+        return NULL;
+    }
+    struct meter meter = {.started_s = fc_batch_now_s()};
+    if (show_progress && isatty(STDERR_FILENO)) {
+        config.progress = show_meter;
+        config.ctx = &meter;
+    }
+    config.lmdb_dir = scratch.path;
+    enum fc_err err = fc_run(&config, summary, &error);
+    fc_scratch_destroy(&scratch);
+    if (meter.shown_s > 0)
         fprintf(stderr, "\r\033[K");
+    if (err == FC_OK)
+        return summary;
+    fprintf(stderr, "fedcat-sim: %s\n", error.text);
+    *status = fc_cli_status(err);
+    free(summary);
+    return NULL;
 }
 
 /* -- results ---------------------------------------------------------------------------------- */

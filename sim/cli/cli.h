@@ -44,15 +44,10 @@ uint32_t fc_cli_sets(const struct fc_cli_choice *choice,
 void fc_cli_command(const char *verb, const struct fc_cli_choice *choice,
                     const struct fc_scenario *scenario, struct fc_buf *out);
 
-/* A line on stderr that is written over as the run goes on, where stderr is a terminal. */
-struct fc_cli_meter {
-    bool on;
-    double started_s, shown_s;
-    bool shown;
-};
-void fc_cli_meter_start(struct fc_cli_meter *meter, bool quiet);
-void fc_cli_meter_show(void *meter, const struct fc_run_progress *progress);
-void fc_cli_meter_end(struct fc_cli_meter *meter);
+/* Plays a run, and returns its summary for the caller to free; NULL, with a message, if it cannot
+ * be played. `*status` is the exit status unless the run passed. `show_progress` uses `config.ctx`,
+ * and has no effect unless stderr is a terminal. */
+struct fc_summary *fc_cli_play(struct fc_run_config config, bool show_progress, int *status);
 
 /* The result for people. */
 void fc_cli_print_summary(const struct fc_summary *summary, const struct fc_scenario *scenario);

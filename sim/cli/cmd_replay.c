@@ -49,21 +49,14 @@ static void print_line(void *ctx, const char *text)
     options->lines++;
 }
 
-static bool is_fine(const struct input *options)
+static int play(struct input *options, const struct fc_scenario *scenario)
 {
+    int status;
     if (options->until_s > 0 && options->from_s >= options->until_s) {
         fprintf(stderr, "fedcat-sim: --from %g is not before --until %g\n", options->from_s,
                 options->until_s);
-        return false;
+        return FC_EXIT_USAGE;
     }
-    return true;
-}
-
-static int play(struct input *options, const struct fc_scenario *scenario)
-{
-    struct fc_error error;
-    struct fc_summary *summary = calloc(1, sizeof *summary);
-    struct fc_scratch scratch = {0};
     double end_s = options->until_s > 0 ? options->until_s : (double)scenario->run_us / 1e6;
     if (options->from_s < 0)
         options->from_s = end_s > 2 ? end_s - 2 : 0;
@@ -73,23 +66,17 @@ static int play(struct input *options, const struct fc_scenario *scenario)
                                    .node = options->node,
                                    .line = print_line,
                                    .ctx = options};
-    if (!summary || !fc_cli_make_scratch(scenario, &scratch)) {
-        free(summary);
-        return FC_EXIT_FAILED;
-    }
-    config.lmdb_dir = scratch.path;
-    enum fc_err err = fc_run(&config, summary, &error);
-    if (err != FC_OK)
-        fprintf(stderr, "fedcat-sim: %s\n", error.text);
-    else if (summary->failure[0] != 0)
+    struct fc_summary *summary = fc_cli_play(config, false, &status);
+    if (!summary)
+        return status;
+    if (summary->failure[0] != 0)
         fprintf(stderr, "BROKEN at %s\n", summary->failure);
     else if (options->lines == 0)
         fprintf(stderr, "fedcat-sim: nothing happened from %g s on%s%s\n", options->from_s,
                 options->node ? " that mentions " : "", options->node ? options->node : "");
-    bool passed = err == FC_OK && summary->failure[0] == 0;
-    fc_scratch_destroy(&scratch);
+    status = summary->failure[0] == 0 ? EXIT_SUCCESS : FC_EXIT_FAILED;
     free(summary);
-    return passed ? EXIT_SUCCESS : err != FC_OK ? fc_cli_status(err) : FC_EXIT_FAILED;
+    return status;
 }
 
 int fc_cmd_replay(int argc, char **argv)
@@ -101,7 +88,7 @@ int fc_cmd_replay(int argc, char **argv)
         return FC_EXIT_USAGE;
     int status = fc_cli_open(&options.choice, &scenario);
     if (status == 0) {
-        status = is_fine(&options) ? play(&options, &scenario) : FC_EXIT_USAGE;
+        status = play(&options, &scenario);
         fc_scenario_finish(&scenario);
     }
     fc_cli_choice_finish(&options.choice);

@@ -52,44 +52,29 @@ static bool can_write(const struct input *options)
 
 static int play(const struct input *options, const struct fc_scenario *scenario)
 {
-    struct fc_cli_meter meter;
-    struct fc_error error;
     struct fc_summary_set sets[FC_SUMMARY_SETS_MAX];
     struct fc_buf command = {0}, json = {0};
-    struct fc_summary *summary = calloc(1, sizeof *summary);
-    struct fc_scratch scratch = {0};
-    if (!summary || !fc_cli_make_scratch(scenario, &scratch)) {
-        free(summary);
-        return FC_EXIT_FAILED;
-    }
+    int status;
     fc_cli_command("run", &options->choice, scenario, &command);
-    fc_cli_meter_start(&meter, options->quiet || options->trace);
     struct fc_run_config config = {.scenario = scenario,
                                    .out_dir = options->out,
                                    .events_path = options->events,
                                    .command = (const char *)command.data,
-                                   .lmdb_dir = scratch.path,
                                    .log = options->trace,
                                    .line = options->trace ? print_line : NULL,
-                                   .ctx = &meter,
-                                   .progress = fc_cli_meter_show,
                                    .sets = sets,
                                    .set_count = fc_cli_sets(&options->choice, sets)};
-    enum fc_err err = fc_run(&config, summary, &error);
-    fc_cli_meter_end(&meter);
-    int status = err == FC_OK && fc_run_passed(summary) ? EXIT_SUCCESS : FC_EXIT_FAILED;
-    if (err != FC_OK) {
-        fprintf(stderr, "fedcat-sim: %s\n", error.text);
-        status = fc_cli_status(err);
-    } else if (options->json) {
-        fc_summary_write_json(summary, &json);
-        fwrite(json.data, 1, json.len, stdout);
-    } else {
-        fc_cli_print_summary(summary, scenario);
-    }
-    if (err == FC_OK)
+    struct fc_summary *summary = fc_cli_play(config, !options->quiet && !options->trace, &status);
+    if (summary) {
+        if (options->json) {
+            fc_summary_write_json(summary, &json);
+            fwrite(json.data, 1, json.len, stdout);
+        } else {
+            fc_cli_print_summary(summary, scenario);
+        }
         fc_cli_print_failure(summary);
-    fc_scratch_destroy(&scratch);
+        status = fc_run_passed(summary) ? EXIT_SUCCESS : FC_EXIT_FAILED;
+    }
     fc_buf_finish(&command);
     fc_buf_finish(&json);
     free(summary);
