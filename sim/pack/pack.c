@@ -23,22 +23,35 @@ struct kept_row {
     char *path, *text;
 };
 
-/* Stores a run's scenario in an archive, with copies of the files that it reads. */
-
-struct fc_packed_inputs {                      /* zero it first */
-    struct fc_strings files, modules, sources; /* their names in the archive */
-};
-
-struct packer {
+struct pack {
+    const struct fc_pack_spec *spec;
+    bool is_folder;
+    struct kept_row *rows;
+    uint32_t row_count, scenario_count;
+    struct fc_sweep_coverage coverage;
+    char **bases; /* the base scenario of each sweep; NULL until it is found */
+    uint32_t base_count;
     struct fc_archive *archive;
-    const struct fc_run_row *row;
-    struct fc_packed_inputs *packed;
+    struct fc_json *manifest;
+    struct fc_strings builds;
+    struct fc_strings files, modules, sources, results, extras; /* their names in the archive */
+    const struct fc_run_row *row;                               /* whose scenario is being packed */
 };
+
+/* -- a run's scenario, with copies of the files that it reads --------------------------------- */
 
 static const char *base_name(const char *path)
 {
     const char *slash = strrchr(path, '/');
     return slash ? slash + 1 : path;
+}
+
+static bool add_buffer(struct pack *pack, const char *name, struct fc_buf *bytes)
+{
+    bool ok =
+        bytes->failed ? fc_fail_memory() : fc_archive_add(pack->archive, name, fc_buf_span(bytes));
+    fc_buf_finish(bytes);
+    return ok;
 }
 
 /* Copies a file into a folder of the archive, and adds its name there to `names`. */
@@ -72,7 +85,7 @@ static const char *recorded_checksum(const struct fc_run_row *row, const char *p
 /* Finds the file that the run read, which may have moved together with the results. */
 static bool locate(void *ctx, struct fc_input *input)
 {
-    const struct fc_run_row *row = ((const struct packer *)ctx)->row;
+    const struct fc_run_row *row = ((const struct pack *)ctx)->row;
     const char *wanted = recorded_checksum(row, input->path);
     int folder_len = (int)(base_name(row->path) - row->path);
     char places[3][PATH_MAX];
@@ -101,9 +114,8 @@ static bool locate(void *ctx, struct fc_input *input)
 
 static bool copy_input(void *ctx, struct fc_input *input)
 {
-    const struct packer *packer = ctx;
-    struct fc_packed_inputs *packed = packer->packed;
-    struct fc_strings *names = input->module ? &packed->modules : &packed->files;
+    struct pack *pack = ctx;
+    struct fc_strings *names = input->module ? &pack->modules : &pack->files;
     struct fc_checksum sum;
     char folder[32];
     uint32_t index, unused;
@@ -112,10 +124,9 @@ static bool copy_input(void *ctx, struct fc_input *input)
         return fc_fail_file(input->path, err);
     snprintf(folder, sizeof folder, "%s/%.12s", input->module ? "modules" : "inputs", sum.hex);
     uint32_t known = names->count;
-    if (!pack_file(packer->archive, folder, input->path, names, &index))
+    if (!pack_file(pack->archive, folder, input->path, names, &index))
         return false;
-    if (input->source &&
-        !pack_file(packer->archive, folder, input->source, &packed->sources, &unused))
+    if (input->source && !pack_file(pack->archive, folder, input->source, &pack->sources, &unused))
         return false;
     if (input->module && !input->source && index == known)
         (void)fc_fail("warning: found no source beside %s; include it with --add", input->path);
@@ -152,10 +163,9 @@ static bool apply_sweep(const struct fc_run_row *row, struct fc_scenario *scenar
 
 /* `yaml` is the scenario before the values of the row's sweep are applied. Its files are looked for
  * near `row->path` and in the working directory. False: with a message. */
-static bool pack_scenario(struct fc_archive *archive, const char *name, struct fc_span yaml,
-                          const struct fc_run_row *row, struct fc_packed_inputs *packed)
+static bool pack_scenario(struct pack *pack, const char *name, struct fc_span yaml,
+                          const struct fc_run_row *row)
 {
-    struct packer packer = {archive, row, packed};
     struct fc_error error = {.text = "out of memory"};
     struct fc_scenario_source source = {row->path, false, &error};
     struct fc_scenario scenario;
@@ -164,30 +174,16 @@ static bool pack_scenario(struct fc_archive *archive, const char *name, struct f
     bool ok = fc_scenario_read_text(&source, "packed", yaml, &root, &scenario) == FC_OK ||
               fc_fail("%s", error.text);
     fc_yaml_finish(&root);
-    ok = ok && apply_sweep(row, &scenario) && fc_inputs_each(&scenario, locate, &packer) &&
-         fc_inputs_each(&scenario, copy_input, &packer);
-    if (ok) {
+    pack->row = row;
+    ok = ok && apply_sweep(row, &scenario) && fc_inputs_each(&scenario, locate, pack) &&
+         fc_inputs_each(&scenario, copy_input, pack);
+    if (ok)
         fc_scenario_write(&scenario, &text);
-        ok = text.failed ? fc_fail_memory() : fc_archive_add(archive, name, fc_buf_span(&text));
-    }
-    fc_buf_finish(&text);
+    ok = ok && add_buffer(pack, name, &text);
+    pack->row = NULL;
     fc_scenario_finish(&scenario);
     return ok;
 }
-
-struct pack {
-    const struct fc_pack_spec *spec;
-    bool is_folder;
-    struct kept_row *rows;
-    uint32_t row_count, scenario_count;
-    struct fc_sweep_coverage coverage;
-    char **bases; /* the base scenario of each sweep; NULL until it is found */
-    uint32_t base_count;
-    struct fc_archive *archive;
-    struct fc_json *manifest;
-    struct fc_packed_inputs inputs;
-    struct fc_strings builds, results, extras;
-};
 
 /* -- reading the results ---------------------------------------------------------------------- */
 
@@ -281,14 +277,6 @@ static bool read_results(struct pack *pack)
 
 /* -- writing the archive ---------------------------------------------------------------------- */
 
-static bool add_buffer(struct pack *pack, const char *name, struct fc_buf *bytes)
-{
-    bool ok =
-        bytes->failed ? fc_fail_memory() : fc_archive_add(pack->archive, name, fc_buf_span(bytes));
-    fc_buf_finish(bytes);
-    return ok;
-}
-
 /* Runs that differ only in their seed follow each other, and share a scenario file. `setting`
  * identifies that of the previous run. */
 static bool add_run(struct pack *pack, const struct kept_row *kept, struct fc_buf *setting)
@@ -309,8 +297,7 @@ static bool add_run(struct pack *pack, const struct kept_row *kept, struct fc_bu
     snprintf(name, sizeof name, "scenarios/%u.yaml", pack->scenario_count);
     fc_json_text(pack->manifest, NULL, name);
     if (is_new)
-        ok = pack_scenario(pack->archive, name, fc_span_str(pack->bases[kept->sweep]), &row,
-                           &pack->inputs);
+        ok = pack_scenario(pack, name, fc_span_str(pack->bases[kept->sweep]), &row);
     fc_buf_finish(setting);
     *setting = own;
     fc_json_free(json);
@@ -324,8 +311,7 @@ static bool add_runs(struct pack *pack)
     fc_json_array(pack->manifest, "scenarios");
     for (uint32_t i = 0; ok && i < pack->row_count; i++) {
         ok = add_run(pack, &pack->rows[i], &setting);
-        fc_buf_text(&lines, pack->rows[i].text);
-        fc_buf_text(&lines, "\n");
+        fc_buf_format(&lines, "%s\n", pack->rows[i].text);
     }
     fc_json_end(pack->manifest);
     ok = ok && add_buffer(pack, "runs.jsonl", &lines);
@@ -373,20 +359,19 @@ static bool add_readme(struct pack *pack)
     list_names(&text, "\nThey were made with fedcat's simulator:\n\n", &pack->builds);
     fc_buf_text(&text, "\nTo repeat all runs and compare the results, run this here:\n\n"
                        "    fedcat-sim reproduce .");
-    fc_buf_text(&text, pack->inputs.modules.count > 0 ? " --run-modules\n" : "\n");
+    fc_buf_text(&text, pack->modules.count > 0 ? " --run-modules\n" : "\n");
     fc_buf_text(&text,
                 "\n| file | content |\n|---|---|\n"
                 "| `runs.jsonl` | a line for each run: settings, seed, trace hash and measures |\n"
                 "| `scenarios/` | the complete scenario of each setting |\n"
                 "| `manifest.json` | the scenario file for each line of `runs.jsonl` |\n"
                 "| `SHA256SUMS` | checksums, for `sha256sum -c SHA256SUMS` |\n");
-    list_names(&text, "\n## Input files\n\n", &pack->inputs.files);
+    list_names(&text, "\n## Input files\n\n", &pack->files);
     list_names(&text,
                "\n## Modules\n\nThese are native code, and run with your privileges. Use "
                "`--run-modules` only if you trust them.\n\n",
-               &pack->inputs.modules);
-    list_names(&text, "\nTheir sources, as they were at the time of packing:\n\n",
-               &pack->inputs.sources);
+               &pack->modules);
+    list_names(&text, "\nTheir sources, as they were at the time of packing:\n\n", &pack->sources);
     list_names(&text, "\n## Result files\n\n", &pack->results);
     list_names(&text, "\n## Other files\n\n", &pack->extras);
     return add_buffer(pack, "README.md", &text);
@@ -412,7 +397,7 @@ static bool fill(struct pack *pack)
     for (uint32_t i = 0; i < pack->spec->extra_count; i++)
         if (!pack_file(pack->archive, "extra", pack->spec->extras[i], &pack->extras, &index))
             return false;
-    put_names(pack->manifest, "modules", &pack->inputs.modules);
+    put_names(pack->manifest, "modules", &pack->modules);
     put_names(pack->manifest, "results", &pack->results);
     fc_json_end(pack->manifest);
     if (fc_json_write(pack->manifest, &text) != FC_OK)
@@ -424,7 +409,7 @@ static bool fill(struct pack *pack)
 static void print_outcome(const struct pack *pack)
 {
     printf("%s: runs: %u, input files: %u, modules: %u\n", pack->spec->output, pack->row_count,
-           pack->inputs.files.count, pack->inputs.modules.count);
+           pack->files.count, pack->modules.count);
     for (uint32_t i = 0; i < pack->builds.count; i++)
         if (strstr(pack->builds.list[i], "-dirty") || strstr(pack->builds.list[i], "unknown"))
             (void)fc_fail("warning: others cannot rebuild the program that made these results (%s);"
@@ -436,8 +421,8 @@ static void print_outcome(const struct pack *pack)
 
 static void finish(struct pack *pack)
 {
-    struct fc_strings *lists[] = {&pack->inputs.files, &pack->inputs.modules, &pack->inputs.sources,
-                                  &pack->builds,       &pack->results,        &pack->extras};
+    struct fc_strings *lists[] = {&pack->files,  &pack->modules, &pack->sources,
+                                  &pack->builds, &pack->results, &pack->extras};
     for (size_t i = 0; i < sizeof lists / sizeof lists[0]; i++)
         fc_strings_finish(lists[i]);
     for (uint32_t i = 0; i < pack->row_count; i++) {
