@@ -443,7 +443,7 @@ static enum fc_err open_recovered(struct lmdb *lmdb)
 
 static enum fc_err open_data(struct lmdb *lmdb, struct fc_lmdb_damage *damage)
 {
-    enum fc_err err = lmdb->dir_unsynced ? fc_lmdb_sync_dir(lmdb->dir) : FC_OK;
+    enum fc_err err = lmdb->dir_unsynced ? fc_lmdb_sync(lmdb->dir) : FC_OK;
     lmdb->dir_unsynced = err != FC_OK;
     if (!err)
         err = recover(lmdb, damage);

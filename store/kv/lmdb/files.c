@@ -31,7 +31,7 @@ enum fc_err fc_lmdb_errno(int number)
     }
 }
 
-static enum fc_err sync_path(const char *path)
+enum fc_err fc_lmdb_sync(const char *path)
 {
     int fd = open(path, O_RDONLY | O_CLOEXEC);
     if (fd < 0)
@@ -41,11 +41,6 @@ static enum fc_err sync_path(const char *path)
     return err;
 }
 
-enum fc_err fc_lmdb_sync_dir(const char *dir)
-{
-    return sync_path(dir);
-}
-
 enum fc_err fc_lmdb_make_dir(const char *path)
 {
     if (mkdir(path, 0700))
@@ -53,7 +48,7 @@ enum fc_err fc_lmdb_make_dir(const char *path)
     char *parent = fc_path_join(path, "..");
     if (!parent)
         return FC_E_NOMEM;
-    enum fc_err err = sync_path(parent);
+    enum fc_err err = fc_lmdb_sync(parent);
     free(parent);
     return err;
 }
@@ -115,10 +110,10 @@ enum fc_err fc_lmdb_flag_set(const char *dir, const char *name, bool set)
     enum fc_err err = rc < 0 ? fc_lmdb_errno(errno) : FC_OK;
     if (set && !err) {
         close(rc);
-        err = sync_path(path);
+        err = fc_lmdb_sync(path);
     }
     free(path);
-    return err ? err : sync_path(dir);
+    return err ? err : fc_lmdb_sync(dir);
 }
 
 enum fc_err fc_lmdb_flag_get(const char *dir, const char *name, bool *set)
@@ -135,11 +130,11 @@ enum fc_err fc_lmdb_publish(const char *dir)
 {
     char *draft = fc_path_join(dir, FC_LMDB_DRAFT);
     char *data = fc_path_join(dir, FC_LMDB_DATA);
-    enum fc_err err = draft && data ? sync_path(draft) : FC_E_NOMEM;
+    enum fc_err err = draft && data ? fc_lmdb_sync(draft) : FC_E_NOMEM;
     if (!err && rename(draft, data))
         err = fc_lmdb_errno(errno);
     if (!err)
-        err = sync_path(dir);
+        err = fc_lmdb_sync(dir);
     free(draft);
     free(data);
     return err;

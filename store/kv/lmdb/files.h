@@ -14,7 +14,7 @@
 
 /* What an errno of ours or of the library says: FC_E_FULL, FC_E_NOMEM, FC_E_MISSING or FC_E_IO. */
 enum fc_err fc_lmdb_errno(int number);
-FC_MUST_USE enum fc_err fc_lmdb_sync_dir(const char *dir);
+FC_MUST_USE enum fc_err fc_lmdb_sync(const char *path); /* a file or a directory */
 /* Makes the directory, 0700, and syncs its parent; an existing one is FC_E_KNOWN. */
 FC_MUST_USE enum fc_err fc_lmdb_make_dir(const char *path);
 /* FC_E_LOCKED when someone holds it. The lock ends with close(*fd). */
