@@ -3,6 +3,7 @@
 #include <assert.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/queue.h>
 
 #include "store/kv/core/btree.h"
 #include "store/kv/core/internal.h"
@@ -22,7 +23,7 @@ struct mem_txn {
     struct fc_txn base;
     struct mem *mem;
     bool write;
-    struct mem_cursor *cursors;
+    LIST_HEAD(, mem_cursor) cursors;
     uint64_t changes; /* how many writes there were, for cursors to notice */
     struct fc_btree_log *log;
     uint32_t changed; /* a bit for each table whose tree is in `trees` as it was */
@@ -34,28 +35,20 @@ struct mem_txn {
 _Static_assert(FC_TABLE_COUNT <= 32, "a bit for each");
 
 #define ALL ((1u << FC_TABLE_COUNT) - 1)
-enum place { PLACE_START, PLACE_KEY };
 
 struct mem_cursor {
     struct fc_kv_cursor base;
     struct mem_txn *txn;
-    struct mem_cursor *prev, *next;
+    LIST_ENTRY(mem_cursor) link;
     enum fc_table table;
-    enum place place;
     bool on_path;     /* the path leads to the key... */
     uint64_t changes; /* ...as long as the transaction's count is this */
     struct fc_btree_path path;
-    size_t key_len;
+    size_t key_len; /* 0: it is before the first row */
     uint8_t key[FC_KV_KEY_BYTES_MAX];
 };
 
 static const struct fc_kv_ops mem_ops;
-
-static void copy_trees(struct fc_btree *to, const struct fc_btree *from)
-{
-    for (unsigned i = 0; i < FC_TABLE_COUNT; i++)
-        to[i] = fc_btree_copy(&from[i]);
-}
 
 static void finish_trees(struct fc_btree *trees, uint32_t which)
 {
@@ -196,7 +189,7 @@ static enum fc_err mem_begin(struct fc_kv *kv, bool write, struct fc_txn **txn)
     made->base.ops = &mem_ops;
     made->mem = mem;
     made->write = write;
-    made->cursors = NULL;
+    LIST_INIT(&made->cursors);
     made->log = NULL;
     made->marked = false;
     made->changes = 0;
@@ -216,19 +209,14 @@ static enum fc_err mem_begin(struct fc_kv *kv, bool write, struct fc_txn **txn)
 static void mem_cursor_close(struct fc_kv_cursor *base)
 {
     struct mem_cursor *cursor = (struct mem_cursor *)base;
-    if (cursor->prev)
-        cursor->prev->next = cursor->next;
-    else
-        cursor->txn->cursors = cursor->next;
-    if (cursor->next)
-        cursor->next->prev = cursor->prev;
+    LIST_REMOVE(cursor, link);
     free(cursor);
 }
 
 static void end(struct mem_txn *txn)
 {
-    while (txn->cursors)
-        mem_cursor_close(&txn->cursors->base);
+    while (!LIST_EMPTY(&txn->cursors))
+        mem_cursor_close(&LIST_FIRST(&txn->cursors)->base);
     if (txn->write) {
         txn->mem->writer = NULL;
     } else {
@@ -290,24 +278,18 @@ static enum fc_err mem_cursor_open(struct fc_txn *base, enum fc_table table,
     made->base.ops = &mem_ops;
     made->txn = txn;
     made->table = table;
-    made->place = PLACE_START;
+    made->key_len = 0;
     made->on_path = false;
-    made->prev = NULL;
-    made->next = txn->cursors;
-    if (made->next)
-        made->next->prev = made;
-    txn->cursors = made;
+    LIST_INSERT_HEAD(&txn->cursors, made, link);
     *cursor = &made->base;
     return FC_OK;
 }
 
 static void stand_at(struct mem_cursor *cursor, struct fc_span key)
 {
-    cursor->place = PLACE_KEY;
     cursor->on_path = false;
     cursor->key_len = key.len;
-    if (key.len)
-        memcpy(cursor->key, key.data, key.len);
+    fc_row_copy(cursor->key, key);
 }
 
 static enum fc_err stand_on_path(struct mem_cursor *cursor, struct fc_span *found,
@@ -335,9 +317,7 @@ static enum fc_err mem_next(struct fc_kv_cursor *base, struct fc_span *found, st
     struct mem_cursor *cursor = (struct mem_cursor *)base;
     const struct fc_btree *tree = tree_of(cursor->txn, cursor->table);
     bool there;
-    if (cursor->place == PLACE_START)
-        there = fc_btree_seek(tree, fc_span(NULL, 0), &cursor->path);
-    else if (cursor->on_path && cursor->changes == cursor->txn->changes)
+    if (cursor->on_path && cursor->changes == cursor->txn->changes)
         there = fc_btree_next(tree, &cursor->path);
     else
         there = fc_btree_seek_after(tree, fc_span(cursor->key, cursor->key_len), &cursor->path);
@@ -353,7 +333,7 @@ static enum fc_err mem_seek_before(struct fc_kv_cursor *base, struct fc_span key
     struct mem_cursor *cursor = (struct mem_cursor *)base;
     if (fc_btree_seek_before(tree_of(cursor->txn, cursor->table), key, &cursor->path))
         return stand_on_path(cursor, found, value);
-    cursor->place = PLACE_START;
+    stand_at(cursor, fc_span(NULL, 0));
     return FC_E_MISSING;
 }
 
@@ -449,6 +429,7 @@ enum fc_err fc_kv_mem_clone(struct fc_kv *from, struct fc_kv **kv)
     *kv = mem ? &mem->base : NULL;
     if (!mem)
         return FC_E_NOMEM;
-    copy_trees(mem->trees, source->trees);
+    for (unsigned i = 0; i < FC_TABLE_COUNT; i++)
+        mem->trees[i] = fc_btree_copy(&source->trees[i]);
     return FC_OK;
 }

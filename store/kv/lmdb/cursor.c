@@ -13,12 +13,7 @@ static void end_pass(struct lmdb_cursor *cursor)
 void fc_lmdb_cursor_close(struct fc_kv_cursor *base)
 {
     struct lmdb_cursor *cursor = (struct lmdb_cursor *)base;
-    if (cursor->prev)
-        cursor->prev->next = cursor->next;
-    else
-        cursor->txn->cursors = cursor->next;
-    if (cursor->next)
-        cursor->next->prev = cursor->prev;
+    LIST_REMOVE(cursor, link);
     end_pass(cursor);
     mdb_cursor_close(cursor->cursor);
     free(cursor);
@@ -26,8 +21,8 @@ void fc_lmdb_cursor_close(struct fc_kv_cursor *base)
 
 void fc_lmdb_close_cursors(struct lmdb_txn *txn)
 {
-    for (struct lmdb_cursor *cursor = txn->cursors, *next; cursor; cursor = next) {
-        next = cursor->next;
+    for (struct lmdb_cursor *cursor = LIST_FIRST(&txn->cursors), *next; cursor; cursor = next) {
+        next = LIST_NEXT(cursor, link);
         fc_lmdb_cursor_close(&cursor->base);
     }
 }
@@ -47,21 +42,16 @@ enum fc_err fc_lmdb_cursor_open(struct fc_txn *base, enum fc_table table,
     made->base.ops = base->ops;
     made->txn = txn;
     made->table = table;
-    made->place = PLACE_START;
+    made->key_len = 0;
     made->on_row = false;
     made->steps = 0;
-    made->prev = NULL;
-    made->next = txn->cursors;
-    if (made->next)
-        made->next->prev = made;
-    txn->cursors = made;
+    LIST_INSERT_HEAD(&txn->cursors, made, link);
     *cursor = &made->base;
     return FC_OK;
 }
 
 static void stand_at(struct lmdb_cursor *cursor, struct fc_span key)
 {
-    cursor->place = PLACE_KEY;
     cursor->on_row = false;
     cursor->key_len = key.len;
     if (key.len)
@@ -153,10 +143,7 @@ enum fc_err fc_lmdb_next(struct fc_kv_cursor *base, struct fc_span *found, struc
     int rc;
     if (cursor->steps < PASS_STEPS && ++cursor->steps == PASS_STEPS)
         fc_lmdb_advice_pass(&cursor->txn->lmdb->advice, true);
-    if (cursor->place == PLACE_START) {
-        look_ahead(cursor, fc_span("", 0), false);
-        rc = mdb_cursor_get(cursor->cursor, &k, &v, MDB_FIRST);
-    } else if (cursor->on_row && cursor->changes == cursor->txn->changes) {
+    if (cursor->on_row && cursor->changes == cursor->txn->changes) {
         rc = mdb_cursor_get(cursor->cursor, &k, &v, MDB_NEXT);
     } else {
         look_ahead(cursor, at, true);
@@ -195,7 +182,6 @@ enum fc_err fc_lmdb_seek_before(struct fc_kv_cursor *base, struct fc_span key,
         look_ahead(cursor, span(k), true);
         return stand_on(cursor, k, v, found, value);
     }
-    cursor->place = PLACE_START;
-    cursor->on_row = false;
+    stand_at(cursor, fc_span(NULL, 0));
     return fc_lmdb_translate(rc);
 }

@@ -464,7 +464,8 @@ static enum fc_err open_data(struct lmdb *lmdb, struct fc_lmdb_damage *damage)
 void fc_lmdb_suspend(struct lmdb *lmdb)
 {
     shut(lmdb);
-    for (struct lmdb_reader *reader = lmdb->readers; reader; reader = reader->next) {
+    for (struct lmdb_reader *reader = LIST_FIRST(&lmdb->readers); reader;
+         reader = LIST_NEXT(reader, link)) {
         mdb_txn_abort(reader->at.txn);
         reader->at.txn = NULL;
     }

@@ -5,6 +5,7 @@
 #include <lmdb.h>
 #include <stdatomic.h>
 #include <string.h>
+#include <sys/queue.h>
 
 #include "store/kv/journal/journal.h"
 #include "store/kv/lmdb/deferred.h"
@@ -59,7 +60,7 @@ struct lmdb {
     /* Held while the list changes, or its transactions end, or the map moves under them; never
      * for as long as somebody reads: a reader comes and goes while a copy leaves. */
     pthread_mutex_t readers_mutex; /* guards `readers` */
-    struct lmdb_reader *readers;
+    LIST_HEAD(, lmdb_reader) readers;
     void (*written)(void *ctx, enum fc_table table,
                     struct fc_span key); /* while there is a spare */
     void *written_ctx;
@@ -79,7 +80,7 @@ struct lmdb_txn {
     MDB_txn *txn;
     bool write;
     enum fc_err failed;
-    struct lmdb_cursor *cursors;
+    LIST_HEAD(, lmdb_cursor) cursors;
     uint64_t changes; /* how many writes there were, for cursors to notice */
     uint64_t bytes;   /* of the rows that were written */
     atomic_bool cut;  /* a reader's: nothing more is to be read */
@@ -93,23 +94,20 @@ struct lmdb_txn {
 struct lmdb_reader {
     struct fc_kv_reader base;
     struct lmdb_txn at; /* its transaction is kept from one begin to the next; NULL: none */
-    struct lmdb_reader *prev, *next;
+    LIST_ENTRY(lmdb_reader) link;
 };
-
-enum place { PLACE_START, PLACE_KEY };
 
 struct lmdb_cursor {
     struct fc_kv_cursor base;
     struct lmdb_txn *txn;
-    struct lmdb_cursor *prev, *next;
+    LIST_ENTRY(lmdb_cursor) link;
     MDB_cursor *cursor;
     enum fc_table table;
     struct fc_overlay_row ahead; /* while `on_row`: the first deferred row after the key */
-    enum place place;
-    bool on_row;      /* the library's cursor stands on the key... */
-    uint64_t changes; /* ...as long as the transaction's count is this */
-    uint32_t steps;   /* from row to row, up to PASS_STEPS */
-    size_t key_len;
+    bool on_row;                 /* the library's cursor stands on the key... */
+    uint64_t changes;            /* ...as long as the transaction's count is this */
+    uint32_t steps;              /* from row to row, up to PASS_STEPS */
+    size_t key_len;              /* 0: it is before the first row */
     uint8_t key[FC_KV_KEY_BYTES_MAX];
 };
 

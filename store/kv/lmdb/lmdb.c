@@ -24,10 +24,7 @@ static enum fc_err lmdb_reader_open(struct fc_kv *kv, struct fc_kv_reader **out)
     reader->base.ops = reader->at.base.ops = lmdb->base.ops;
     reader->at.lmdb = lmdb;
     pthread_mutex_lock(&lmdb->readers_mutex);
-    reader->next = lmdb->readers;
-    if (reader->next)
-        reader->next->prev = reader;
-    lmdb->readers = reader;
+    LIST_INSERT_HEAD(&lmdb->readers, reader, link);
     pthread_mutex_unlock(&lmdb->readers_mutex);
     *out = &reader->base;
     return FC_OK;
@@ -38,12 +35,7 @@ static void lmdb_reader_close(struct fc_kv_reader *base)
     struct lmdb_reader *reader = (struct lmdb_reader *)base;
     struct lmdb *lmdb = reader->at.lmdb;
     pthread_mutex_lock(&lmdb->readers_mutex);
-    if (reader->prev)
-        reader->prev->next = reader->next;
-    else
-        lmdb->readers = reader->next;
-    if (reader->next)
-        reader->next->prev = reader->prev;
+    LIST_REMOVE(reader, link);
     mdb_txn_abort(reader->at.txn);
     pthread_mutex_unlock(&lmdb->readers_mutex);
     free(reader);
@@ -224,7 +216,7 @@ static bool lmdb_has_space(struct fc_kv *kv)
 static void lmdb_close(struct fc_kv *kv)
 {
     struct lmdb *lmdb = (struct lmdb *)kv;
-    assert(!lmdb->open && !lmdb->readers);
+    assert(!lmdb->open && LIST_EMPTY(&lmdb->readers));
     fc_lmdb_gate_finish(&lmdb->gate);
     fc_lmdb_advice_finish(&lmdb->advice);
     pthread_mutex_destroy(&lmdb->readers_mutex);

@@ -118,7 +118,8 @@ static enum fc_err stop_deferring(struct lmdb_txn *txn)
     if (rc)
         return fail(txn, rc);
     rc = fc_lmdb_apply(lmdb, direct, fc_buf_span(&lmdb->changes));
-    for (struct lmdb_cursor *cursor = txn->cursors; cursor; cursor = cursor->next) {
+    for (struct lmdb_cursor *cursor = LIST_FIRST(&txn->cursors); cursor;
+         cursor = LIST_NEXT(cursor, link)) {
         mdb_cursor_close(cursor->cursor);
         cursor->cursor = NULL; /* which the library refuses to work on */
         cursor->on_row = false;
@@ -312,7 +313,7 @@ enum fc_err fc_lmdb_clear(struct fc_txn *base, enum fc_table table)
 bool fc_lmdb_mark(struct fc_txn *base)
 {
     const struct lmdb_txn *txn = (const struct lmdb_txn *)base;
-    return txn->changes == 0 && !txn->cursors;
+    return txn->changes == 0 && LIST_EMPTY(&txn->cursors);
 }
 
 enum fc_err fc_lmdb_unmark(struct fc_txn *base, bool undo)
@@ -320,7 +321,7 @@ enum fc_err fc_lmdb_unmark(struct fc_txn *base, bool undo)
     struct lmdb_txn *txn = (struct lmdb_txn *)base;
     if (!undo || txn->failed || txn->changes == 0)
         return txn->failed;
-    assert(!txn->cursors);
+    assert(LIST_EMPTY(&txn->cursors));
     if (txn->changes >= PASS_CHANGES)
         fc_lmdb_advice_pass(&txn->lmdb->advice, false);
     txn->changes = 0;
