@@ -80,8 +80,7 @@ static void make_room(struct fc_conns *conns)
 void fc_conns_opened(struct fc_conns *conns, int fd, uint32_t watched)
 {
     /* One that is closed again already has no far end; the event that says so is on its way. */
-    struct fc_conn conn = {
-        .fd = fd, .far = fc_far_end_of(fd), .serial = ++conns->serial, .watched = watched};
+    struct fc_conn conn = {.fd = fd, .far = fc_far_end_of(fd), .watched = watched};
     if ((conns->intake && conn.watched == 0) ||
         !fc_list_room(conns->list, conns->count, conns->cap)) {
         fc_intake_leave(conns->intake, conn.watched);

@@ -14,7 +14,6 @@ enum {
 struct fc_conn {
     int fd;
     struct fc_far_end far;
-    uint64_t serial;  /* order of arrival */
     uint64_t seen_ms; /* when fc_conns_shut_silent saw it first; 0: not yet */
     uint32_t link;    /* 0: none */
     uint8_t route[FC_ROUTE_BYTES];
@@ -28,7 +27,6 @@ struct fc_conns {
     size_t count, cap;
     size_t pending; /* neither named, shut nor gone */
     size_t pending_max;
-    uint64_t serial;
     uint64_t evicted;         /* pending ones ended to make room */
     struct fc_intake *intake; /* that watches them, or NULL */
     bool any_gone;

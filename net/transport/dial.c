@@ -67,12 +67,6 @@ bool fc_dial_named(struct fc_transport *t, struct fc_transport_link *link)
     return true;
 }
 
-void fc_dial_done(struct fc_transport_link *link)
-{
-    free(link->dial);
-    link->dial = NULL;
-}
-
 static struct fc_dial *dial_create(struct fc_span endpoint, uint64_t now_ms)
 {
     struct fc_endpoint_parts parts;

@@ -6,7 +6,7 @@
 #include <pthread.h>
 #include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
+#include <sys/eventfd.h>
 
 #include "store/util/thread.h"
 
@@ -126,14 +126,13 @@ static void *look_up(void *arg)
     struct name *name;
     pthread_mutex_lock(&names->lock);
     while ((name = next_waiting(names)) != NULL) {
-        const uint64_t one = 1;
         name->stage = UNDER_WAY; /* the entry does not move, and its host does not change */
         pthread_mutex_unlock(&names->lock);
         size_t count = names->lookup.find(names->lookup.ctx, name->host, found, FOUND_MAX);
         pthread_mutex_lock(&names->lock);
         settle(names, name, found, count);
-        if (names->wake_fd >= 0 && write(names->wake_fd, &one, sizeof one) < 0)
-            continue; /* a full counter: the reader has been woken already */
+        if (names->wake_fd >= 0)
+            (void)eventfd_write(names->wake_fd, 1); /* a full counter is readable too */
     }
     names->threads--;
     leave(names);
@@ -163,8 +162,7 @@ static struct name **make_room(struct fc_names *names)
         return &names->list[names->count];
     for (uint32_t i = 0; i < names->count; i++) {
         struct name **place = &names->list[i];
-        bool busy = (*place)->stage == WAITS || (*place)->stage == UNDER_WAY;
-        if (!busy && (!oldest || (*place)->used_ms < (*oldest)->used_ms))
+        if ((*place)->stage == RESTS && (!oldest || (*place)->used_ms < (*oldest)->used_ms))
             oldest = place;
     }
     return oldest;

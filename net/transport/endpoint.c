@@ -2,6 +2,8 @@
 
 #include <string.h>
 
+#include "store/util/ascii.h"
+
 static const char scheme[] = "tcp://";
 
 bool fc_endpoint_split(struct fc_span endpoint, struct fc_endpoint_parts *out)
@@ -31,28 +33,14 @@ static bool is_star(struct fc_span text)
 
 static bool host_ok(const struct fc_endpoint_parts *parts)
 {
-    for (size_t i = 0; i < parts->host.len; i++) {
-        uint8_t c = parts->host.data[i];
-        bool hex = (c >= '0' && c <= '9') || (c >= 'a' && c <= 'f') || (c >= 'A' && c <= 'F');
-        bool letter = (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z');
-        if (parts->bracketed ? !(hex || c == ':' || c == '.' || c == '%' || letter)
-                             : !(hex || letter || c == '.' || c == '-' || c == '_'))
-            return false;
-    }
-    return true;
+    return fc_span_is_made_of(parts->host,
+                              parts->bracketed ? FC_ASCII_ALNUM ":.%" : FC_ASCII_ALNUM ".-_");
 }
 
 static bool port_ok(struct fc_span port)
 {
-    unsigned value = 0;
-    if (port.len == 0 || port.len > 5)
-        return false;
-    for (size_t i = 0; i < port.len; i++) {
-        if (port.data[i] < '0' || port.data[i] > '9')
-            return false;
-        value = value * 10 + (unsigned)(port.data[i] - '0');
-    }
-    return value > 0 && value <= 65535;
+    uint64_t value;
+    return port.len <= 5 && fc_span_uint(port, 65535, &value) && value > 0;
 }
 
 bool fc_endpoint_bindable(struct fc_span endpoint)
@@ -65,10 +53,6 @@ bool fc_endpoint_bindable(struct fc_span endpoint)
 
 bool fc_endpoint_by_name(const struct fc_endpoint_parts *parts)
 {
-    if (parts->bracketed || is_star(parts->host))
-        return false;
-    for (size_t i = 0; i < parts->host.len; i++)
-        if (parts->host.data[i] != '.' && (parts->host.data[i] < '0' || parts->host.data[i] > '9'))
-            return true;
-    return false;
+    return !parts->bracketed && !is_star(parts->host) &&
+           !fc_span_is_made_of(parts->host, "0123456789.");
 }

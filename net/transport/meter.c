@@ -2,7 +2,7 @@
 
 #include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
+#include <sys/eventfd.h>
 
 struct fc_meter *fc_meter_create(int wake_fd)
 {
@@ -41,12 +41,8 @@ void fc_packet_free(void *bytes, void *arg)
     struct fc_meter *meter = packet->meter;
     (void)bytes;
     atomic_fetch_sub(&meter->bytes, packet->len);
-    if (atomic_exchange(&meter->waiting, false)) {
-        uint64_t one = 1;
-        /* A full counter means that the reader has been woken already. */
-        ssize_t written = write(meter->wake_fd, &one, sizeof one);
-        (void)written;
-    }
+    if (atomic_exchange(&meter->waiting, false))
+        (void)eventfd_write(meter->wake_fd, 1); /* a full counter is readable too */
     fc_meter_release(meter);
     free(packet);
 }

@@ -95,7 +95,6 @@ bool fc_transport_tick(struct fc_transport *t);
 bool fc_dial_named(struct fc_transport *t, struct fc_transport_link *link);
 /* The present address does not answer: on to the next. The same. */
 void fc_dial_next(struct fc_transport *t, struct fc_transport_link *link);
-void fc_dial_done(struct fc_transport_link *link);
 
 /* net/transport/link.c */
 struct fc_transport_socket_options fc_transport_options(const struct fc_transport *t);

@@ -1,5 +1,6 @@
+#include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
+#include <sys/eventfd.h>
 
 #include "net/transport/priv.h"
 
@@ -168,7 +169,8 @@ static enum served serve_dial_monitor(struct fc_transport *t, struct fc_transpor
         link->watched = fc_intake_watch(t->intake, (int)value);
     } else if (event == FC_MONITOR_READY) {
         link->up = true;
-        fc_dial_done(link);
+        free(link->dial);
+        link->dial = NULL;
         fc_transport_push(t, FC_EVENT_LINK_UP, link);
     } else if (link->up) {
         link->gone = true;
@@ -222,9 +224,8 @@ static enum served serve(struct fc_transport *t, uint32_t source, struct fc_even
         return link->dealer || link->dial ? serve_dial(t, link, event) : SERVED_NOTHING;
     }
     if (source == 0) {
-        uint64_t count;
-        ssize_t got = read(t->wake_fd, &count, sizeof count);
-        (void)got;
+        eventfd_t count;
+        (void)eventfd_read(t->wake_fd, &count);
         if (fc_transport_tick(t)) {
             fc_links_leave(t);
             fc_conns_shut_silent(&t->conns, t->now_ms, SILENT_TIMES * t->handshake_ms);
