@@ -97,9 +97,7 @@ enum fc_err fc_http_queue_put(struct fc_http_queue *queue, struct fc_buf *reques
         free(item);
         return err;
     }
-    uint64_t one = 1;
-    ssize_t written = write(queue->fd, &one, sizeof one);
-    (void)written; /* fails only on counter overflow, when the daemon is awake anyway */
+    (void)eventfd_write(queue->fd, 1); /* fails only on overflow, when the daemon is awake anyway */
     return FC_OK;
 }
 
@@ -134,8 +132,7 @@ enum fc_err fc_http_queue_take(struct fc_http_queue *queue, struct fc_http_queue
 void fc_http_queue_drop(struct fc_http_queue *queue, struct fc_http_queued *item)
 {
     struct fc_buf response = {0};
-    enum fc_err err = fc_http_queue_take(queue, item, &response);
-    (void)err; /* the outcome is irrelevant */
+    (void)!fc_http_queue_take(queue, item, &response); /* the outcome is irrelevant */
     fc_buf_finish(&response);
 }
 
@@ -198,17 +195,13 @@ static bool serve_one(struct fc_http_queue *queue, void *ctx,
 bool fc_http_queue_serve(struct fc_http_queue *queue, unsigned max, void *ctx,
                          void (*answer)(void *ctx, struct fc_span request, struct fc_buf *response))
 {
-    uint64_t count;
+    eventfd_t count;
     unsigned served = 0;
-    ssize_t got = read(queue->fd, &count, sizeof count);
-    (void)got;
+    (void)eventfd_read(queue->fd, &count);
     while (served < max && serve_one(queue, ctx, answer))
         served++;
-    if (served == max) { /* there may be more: poll again */
-        uint64_t one = 1;
-        got = write(queue->fd, &one, sizeof one);
-        (void)got;
-    }
+    if (served == max) /* there may be more: poll again */
+        (void)eventfd_write(queue->fd, 1);
     return served > 0;
 }
 
@@ -234,10 +227,8 @@ static void *give_up_one(struct fc_http_queue *queue, uint64_t now_us, bool all)
 
 void fc_http_queue_expire(struct fc_http_queue *queue, uint64_t now_us)
 {
-    for (void *link = give_up_one(queue, now_us, false); link;
-         link = give_up_one(queue, now_us, false)) {
+    for (void *link; (link = give_up_one(queue, now_us, false));)
         queue->answered(link);
-    }
 }
 
 void fc_http_queue_close(struct fc_http_queue *queue)
@@ -245,6 +236,6 @@ void fc_http_queue_close(struct fc_http_queue *queue)
     pthread_mutex_lock(&queue->mutex);
     queue->closed = true;
     pthread_mutex_unlock(&queue->mutex);
-    for (void *link = give_up_one(queue, 0, true); link; link = give_up_one(queue, 0, true))
+    for (void *link; (link = give_up_one(queue, 0, true));)
         queue->answered(link);
 }

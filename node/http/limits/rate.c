@@ -21,10 +21,7 @@ enum fc_err fc_http_rate_create(const struct fc_http_rate_setup *setup, struct f
 {
     struct fc_http_rate *rate = calloc(1, sizeof *rate);
     *out = NULL;
-    if (!rate) {
-        return FC_E_NOMEM;
-    }
-    if (pthread_mutex_init(&rate->mutex, NULL) != 0) {
+    if (!rate || pthread_mutex_init(&rate->mutex, NULL) != 0) {
         free(rate);
         return FC_E_NOMEM;
     }

@@ -3,11 +3,12 @@
 #include <pthread.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/queue.h>
 #include <sys/socket.h>
 
 struct fc_watches {
     pthread_mutex_t mutex; /* guards the list and what is in it */
-    struct fc_watch *first;
+    LIST_HEAD(, fc_watch) list;
 };
 
 struct fc_watch {
@@ -17,7 +18,7 @@ struct fc_watch {
                           answered */
     bool begun;        /* a first line has come */
     bool spoke;        /* on this connection, ever */
-    struct fc_watch *prev, *next;
+    LIST_ENTRY(fc_watch) link;
 };
 
 enum fc_err fc_watches_create(struct fc_watches **out)
@@ -51,11 +52,7 @@ struct fc_watch *fc_watch_begin(struct fc_watches *watches, int fd,
     watch->from = *from;
     watch->since_us = now_us;
     pthread_mutex_lock(&watches->mutex);
-    watch->next = watches->first;
-    if (watch->next) {
-        watch->next->prev = watch;
-    }
-    watches->first = watch;
+    LIST_INSERT_HEAD(&watches->list, watch, link);
     pthread_mutex_unlock(&watches->mutex);
     return watch;
 }
@@ -66,14 +63,7 @@ void fc_watch_end(struct fc_watches *watches, struct fc_watch *watch)
         return;
     }
     pthread_mutex_lock(&watches->mutex);
-    if (watch->prev) {
-        watch->prev->next = watch->next;
-    } else {
-        watches->first = watch->next;
-    }
-    if (watch->next) {
-        watch->next->prev = watch->prev;
-    }
+    LIST_REMOVE(watch, link);
     pthread_mutex_unlock(&watches->mutex);
     free(watch);
 }
@@ -119,7 +109,7 @@ uint32_t fc_watch_count_older(struct fc_watches *watches, const struct fc_watch 
 {
     uint32_t count = 0;
     pthread_mutex_lock(&watches->mutex);
-    for (const struct fc_watch *at = watch->next; at; at = at->next) {
+    for (const struct fc_watch *at = LIST_NEXT(watch, link); at; at = LIST_NEXT(at, link)) {
         count += same(&at->from, &watch->from);
     }
     pthread_mutex_unlock(&watches->mutex);
@@ -133,7 +123,7 @@ unsigned fc_watches_sweep(struct fc_watches *watches, uint64_t now_us, uint64_t 
                                "Content-Length: 0\r\n\r\n";
     unsigned told = 0;
     pthread_mutex_lock(&watches->mutex);
-    for (struct fc_watch *at = watches->first; at; at = at->next) {
+    for (struct fc_watch *at = LIST_FIRST(&watches->list); at; at = LIST_NEXT(at, link)) {
         uint64_t allowed_us = at->begun ? patience_us : 2 * patience_us;
         if (at->since_us == 0 || now_us < at->since_us + allowed_us) {
             continue;
