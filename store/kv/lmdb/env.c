@@ -443,7 +443,7 @@ static enum fc_err open_recovered(struct lmdb *lmdb)
 
 static enum fc_err open_data(struct lmdb *lmdb, struct fc_lmdb_damage *damage)
 {
-    enum fc_err err = lmdb->dir_unsynced ? fc_lmdb_sync_dir(lmdb->dir) : FC_OK;
+    enum fc_err err = lmdb->dir_unsynced ? fc_lmdb_sync(lmdb->dir) : FC_OK;
     lmdb->dir_unsynced = err != FC_OK;
     if (!err)
         err = recover(lmdb, damage);
@@ -464,7 +464,8 @@ static enum fc_err open_data(struct lmdb *lmdb, struct fc_lmdb_damage *damage)
 void fc_lmdb_suspend(struct lmdb *lmdb)
 {
     shut(lmdb);
-    for (struct lmdb_reader *reader = lmdb->readers; reader; reader = reader->next) {
+    for (struct lmdb_reader *reader = LIST_FIRST(&lmdb->readers); reader;
+         reader = LIST_NEXT(reader, link)) {
         mdb_txn_abort(reader->at.txn);
         reader->at.txn = NULL;
     }
