@@ -202,6 +202,10 @@ fc_add_test(package COMMAND ${here}/package/run ${PROJECT_BINARY_DIR} LABELS all
             NEEDS fedcat fedcat-sim fedcat-manuals PACKAGES package history TIMEOUT 2400 COST 500)
 fc_add_test(million_entries COMMAND ${here}/bench/large --offers 1000000 LABELS nightly
             NEEDS fedcat TIMEOUT 3600)
+add_executable(add_members tools/add_members.c bench/offers.c)
+target_link_libraries(add_members PRIVATE fc_test_support)
+fc_add_test(bench_members COMMAND ${here}/bench/members --members 100 LABELS nightly
+            NEEDS fedcat add_members ENVIRONMENT FEDCAT_BUILD=${PROJECT_BINARY_DIR})
 fc_add_test(debian_13 COMMAND ${here}/tools/fresh_debian trixie
             LABELS nightly PACKAGES package TIMEOUT 7200)
 
