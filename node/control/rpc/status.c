@@ -120,7 +120,7 @@ static enum fc_err describe(struct fc_call *call, const struct fc_snapshot *now)
     describe_federation(service, &status);
     describe_certificates(service, call->now_ms, &status);
     enum fc_err err = describe_store(call->replica, &status);
-    if (err == FC_OK)
+    if (err == FC_OK && fc_held_back_until(status.newest_ms, call->now_ms) != 0)
         err = fc_held_back(call->replica, call->now_ms, &status.held_back);
     describe_network(fc_replica_ledger(call->replica), now, &status);
     fc_message_put_status(&call->body, &status);
