@@ -163,8 +163,7 @@ static void report_node(struct fc_alerts *alerts, const struct fc_node *node,
 static void check_new_nodes(struct fc_alerts *alerts)
 {
     const struct fc_ledger *ledger = fc_replica_ledger(alerts->service->replica);
-    const uint64_t index = fc_replica_arrival_mark(alerts->service->replica).index;
-    if (index == alerts->nodes_index)
+    if (!fc_members_changed(ledger, &alerts->seen))
         return;
     const bool reports = was_member(alerts, &alerts->service->node_key);
     struct fc_key_set feed_keys = {0};
@@ -177,11 +176,12 @@ static void check_new_nodes(struct fc_alerts *alerts)
             report_node(alerts, &node, &feed_keys);
     }
     free(feed_keys.list);
-    if (now.failed)
+    if (now.failed) {
         fc_buf_finish(&now);
+        alerts->seen = (struct fc_ledger_id){{0}};
+    }
     fc_buf_finish(&alerts->nodes);
     alerts->nodes = now;
-    alerts->nodes_index = index;
 }
 
 void fc_alerts_finish(struct fc_alerts *alerts)

@@ -6,15 +6,16 @@
 
 #include "node/control/rpc/service.h"
 #include "node/state/config/log.h"
+#include "node/state/home/node_operator.h"
 
 struct fc_alerts {
     struct fc_service *service; /* this module updates `store_fault` and `new_nodes` */
     const struct fc_log *log;
     uint64_t free_bytes; /* on the store's disk, when it was full */
     uint64_t next_us, behind_next_us;
-    uint64_t lapsed;      /* as last logged */
-    struct fc_buf nodes;  /* the keys of all members' nodes at the last look, ascending */
-    uint64_t nodes_index; /* the last arrival then */
+    uint64_t lapsed;          /* as last logged */
+    struct fc_buf nodes;      /* the keys of all members' nodes at the last look, ascending */
+    struct fc_ledger_id seen; /* the ledger then */
     uint32_t revoked_hubs;
     bool nameless, behind, revoked;
 };

@@ -63,6 +63,7 @@ static enum fc_err keep_provider(struct fc_group_keeper *keeper, struct fc_group
     enum fc_err code = FC_OK,
                 err = send_request(keeper, &check->participant, &refresh, now_ms, &code);
     const char *id = fc_hex_of(&check->participant);
+    keeper->waits = keeper->waits || code == FC_E_AGAIN;
     if (err == FC_OK && version_of(replica, &check->participant) != check->version) {
         ++*deltas;
         fc_log_say(keeper->log, FC_LOG_INFO, "updated the groups of participant %.12s", id);
@@ -121,11 +122,20 @@ static enum fc_err make_reading_key(const struct fc_group_keeper *keeper,
     return err;
 }
 
-static enum fc_err equip_readers(const struct fc_group_keeper *keeper, uint64_t now_ms)
+/* Also true when the clock was set back. */
+static bool has_passed(uint64_t since_ms, uint64_t wait_ms, uint64_t now_ms)
+{
+    return now_ms - since_ms >= wait_ms;
+}
+
+static enum fc_err equip_readers(struct fc_group_keeper *keeper, uint64_t now_ms)
 {
     struct fc_grant *grants = NULL;
     size_t count = 0;
     enum fc_err err = FC_OK;
+    if (!keeper->has_providers || !has_passed(keeper->granted_ms, QUIET_MS, now_ms))
+        return FC_OK;
+    keeper->granted_ms = now_ms;
     if (fc_grant_list(keeper->service->home, &grants, &count) != FC_OK)
         return FC_OK;
     for (size_t i = 0, made = 0; i < count && made < DELTAS_PER_RUN && err == FC_OK; i++) {
@@ -147,21 +157,17 @@ static enum fc_err add_provider(void *ctx, const struct fc_hash *participant,
     return fc_buf_check(ctx);
 }
 
-/* Also true when the clock was set back. */
-static bool has_passed(uint64_t since_ms, uint64_t wait_ms, uint64_t now_ms)
-{
-    return now_ms - since_ms >= wait_ms;
-}
-
-enum fc_err fc_group_keeper_run(struct fc_group_keeper *keeper, uint64_t now_ms)
+enum fc_err fc_group_keeper_run(struct fc_group_keeper *keeper, uint64_t changes, uint64_t pause_ms,
+                                uint64_t now_ms)
 {
     struct fc_replica *replica = keeper->service->replica;
-    uint64_t arrival = fc_replica_arrival_mark(replica).index;
-    if (arrival == keeper->arrival &&
-        (!keeper->has_providers || !has_passed(keeper->looked_ms, QUIET_MS, now_ms))) {
-        return FC_OK;
+    const uint64_t quiet_ms = keeper->waits || pause_ms < QUIET_MS ? QUIET_MS : pause_ms;
+    if (changes == keeper->changes &&
+        (!keeper->has_providers || !has_passed(keeper->looked_ms, quiet_ms, now_ms))) {
+        return equip_readers(keeper, now_ms);
     }
-    keeper->arrival = arrival;
+    keeper->changes = changes;
+    keeper->waits = false;
     keeper->looked_ms = now_ms;
     if (has_passed(keeper->cleared_ms, RETRY_MS, now_ms)) {
         fc_group_checks_finish(&keeper->refused);
@@ -171,19 +177,18 @@ enum fc_err fc_group_keeper_run(struct fc_group_keeper *keeper, uint64_t now_ms)
     struct fc_group_check check = {0};
     enum fc_err err = fc_group_indexes(replica, add_provider, &providers);
     keeper->has_providers = providers.len > 0;
-    if (err == FC_OK && keeper->has_providers && has_passed(keeper->granted_ms, QUIET_MS, now_ms)) {
-        keeper->granted_ms = now_ms;
+    if (err == FC_OK)
         err = equip_readers(keeper, now_ms);
-    }
     if (err == FC_OK && keeper->has_providers)
         err = fc_roster_fingerprint(replica, now_ms, &check.roster);
-    /* A delta is an arrival, so the next run continues where this one stops. */
     unsigned deltas = 0;
     for (size_t at = 0; at < providers.len && deltas < DELTAS_PER_RUN && err == FC_OK;
          at += sizeof check.participant) {
         memcpy(&check.participant, providers.data + at, sizeof check.participant);
         err = keep_provider(keeper, &check, now_ms, &deltas);
     }
+    if (deltas > 0) /* the next run continues where this one stops */
+        keeper->changes = 0;
     fc_buf_finish(&providers);
     return err;
 }

@@ -14,11 +14,14 @@ struct fc_group_keeper {
     const struct fc_log *log;
     struct fc_group_checks checks;  /* the service's */
     struct fc_group_checks refused; /* attempts that failed; cleared now and then */
-    uint64_t arrival, looked_ms, cleared_ms, granted_ms;
+    uint64_t changes, looked_ms, cleared_ms, granted_ms;
     bool has_providers; /* some feed had groups at the last look */
+    bool waits;         /* for a document, at the last look */
 };
 void fc_group_keeper_finish(struct fc_group_keeper *keeper);
-/* Call it about once a second. Errors of the store. */
-FC_MUST_USE enum fc_err fc_group_keeper_run(struct fc_group_keeper *keeper, uint64_t now_ms);
+/* Call it about once a second. It scans all feeds when `changes` has grown, and while any feed has
+ * groups, also every few seconds or every `pause_ms`, whichever is longer. Errors of the store. */
+FC_MUST_USE enum fc_err fc_group_keeper_run(struct fc_group_keeper *keeper, uint64_t changes,
+                                            uint64_t pause_ms, uint64_t now_ms);
 
 #endif

@@ -5,6 +5,7 @@
 
 #include "node/control/rpc/service.h"
 #include "node/state/config/log.h"
+#include "node/state/home/node_operator.h"
 
 enum { FC_HEARTBEATS_KEYS = 16 }; /* per run */
 
@@ -13,6 +14,7 @@ struct fc_heartbeats {
     const struct fc_log *log;
     char **names; /* key names at the start of this round */
     size_t count, next;
+    struct fc_feed_owners owners;
 };
 void fc_heartbeats_finish(struct fc_heartbeats *beating);
 /* Signs the heartbeats that are due, each in its own transaction. Errors: the store's. */

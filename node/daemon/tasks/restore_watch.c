@@ -79,6 +79,9 @@ uint64_t fc_restore_watch_recoveries(const struct fc_ledger *ledger)
 static void check_keys(struct fc_restore_watch *watch)
 {
     const struct fc_ledger *ledger = fc_replica_ledger(watch->service->replica);
+    struct fc_ledger_id seen = watch->seen;
+    if (!fc_members_changed(ledger, &seen))
+        return;
     const uint64_t incarnations = fc_restore_watch_recoveries(ledger);
     char **names = NULL;
     size_t count = 0;
@@ -88,6 +91,8 @@ static void check_keys(struct fc_restore_watch *watch)
         for (size_t i = 0; i < count; i++)
             check_key(watch, names[i]);
     }
+    if (incarnations == watch->incarnations)
+        watch->seen = seen;
     fc_home_names_free(names, count);
 }
 

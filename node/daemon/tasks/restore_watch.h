@@ -5,6 +5,7 @@
 
 #include "node/control/rpc/service.h"
 #include "node/state/config/log.h"
+#include "node/state/home/node_operator.h"
 
 struct fc_restore_watch {
     const struct fc_service *service;
@@ -14,6 +15,7 @@ struct fc_restore_watch {
     uint64_t serve_at_us; /* even if most nodes stay silent */
     uint64_t keys_next_us;
     uint64_t incarnations; /* the sum over all participants when the keys were last checked */
+    struct fc_ledger_id seen;
 };
 
 /* Call it before the core's first step. */

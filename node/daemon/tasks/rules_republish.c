@@ -85,13 +85,14 @@ static enum fc_err check_piece(const struct run *run, const struct fc_hash *hash
 }
 
 enum fc_err fc_rules_carrier_run(struct fc_rules_carrier *carrier, struct fc_service *service,
-                                 const struct fc_log *log, bool may_publish, uint64_t now_ms)
+                                 const struct fc_log *log, bool may_publish, uint64_t changes,
+                                 uint64_t now_ms)
 {
     struct run run = {carrier, service, log, may_publish, now_ms};
     struct fc_buf hashes = {0};
     struct fc_hash hash;
     if (carrier->next == 0) {
-        carrier->round_mark = fc_replica_arrival_mark(service->replica).index;
+        carrier->round_mark = changes;
         if (carrier->round_mark == carrier->idle_mark)
             return FC_OK;
     }

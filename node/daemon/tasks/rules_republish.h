@@ -11,14 +11,15 @@ struct fc_rules_carrier {
     uint32_t waited;     /* runs in which that piece had no carrier */
     bool carrying;       /* this node published a piece in this round, and need not wait again */
     bool unsettled;      /* this round found something to do */
-    uint64_t round_mark; /* arrival index at the start of this round */
+    uint64_t round_mark; /* `changes` at the start of this round */
     uint64_t idle_mark;  /* the same of the last round that found nothing to do */
     bool warned;
 };
 
-/* Call about once a second. `may_publish`: the node has caught up. Errors: the store's. */
+/* Call about once a second. `may_publish`: the node has caught up. A new round starts when
+ * `changes` has grown. Errors: the store's. */
 FC_MUST_USE enum fc_err fc_rules_carrier_run(struct fc_rules_carrier *carrier,
                                              struct fc_service *service, const struct fc_log *log,
-                                             bool may_publish, uint64_t now_ms);
+                                             bool may_publish, uint64_t changes, uint64_t now_ms);
 
 #endif

@@ -11,10 +11,12 @@
 #include "node/state/home/certificate_expiry.h"
 #include "node/state/home/keyfile.h"
 #include "store/core/record/node_tag.h"
+#include "store/core/record/restricted.h"
 #include "store/core/replica/checkpoint.h"
 
 enum {
     CHECK_MS = 1000,
+    SCAN_MS_PER_MEMBER = 10, /* between scans of all feeds that nothing urgent asks for */
     DESCRIPTOR_RETRY_MS = 60 * 1000,
     CALM_US = 500 * 1000,            /* a state others are likely to be in as well */
     CALM_WAIT_MS = 10 * 1000,        /* for one; then any will do */
@@ -48,7 +50,7 @@ static bool store_failed(enum fc_err err)
 }
 
 /* The operator's key, open, and its participant, when it is a member in good standing. */
-static bool find_operator(const struct fc_upkeep *upkeep, struct fc_keyfile *key,
+static bool find_operator(struct fc_upkeep *upkeep, struct fc_keyfile *key,
                           struct fc_participant *owner)
 {
     const struct fc_ledger *ledger = fc_replica_ledger(upkeep->service->replica);
@@ -57,11 +59,8 @@ static bool find_operator(const struct fc_upkeep *upkeep, struct fc_keyfile *key
     if (fc_home_key_path(upkeep->service->home, "feed", upkeep->config->operator_name, &path) ==
             FC_OK &&
         fc_keyfile_open(path, fc_span(NULL, 0), key) == FC_OK) {
-        for (size_t i = 0; i < fc_ledger_participant_count(ledger) && !found; i++) {
-            fc_ledger_participant_at(ledger, i, owner);
-            found = fc_key_eq(&owner->certificate->certificate.feed_key, &key->public_key) &&
-                    !owner->revocation;
-        }
+        struct fc_feed_owners *owners = &upkeep->beating.owners;
+        found = fc_feed_owners_find(owners, ledger, &key->public_key, 0, owner) == FC_OK;
         if (!found) {
             fc_keyfile_wipe(key);
         }
@@ -251,8 +250,60 @@ static void tell_endings(struct fc_upkeep *upkeep, uint64_t now_ms)
     upkeep->ending_next_ms = now_ms + (total > 0 ? ENDING_MS : ENDING_MS / 24);
 }
 
+struct inspection {
+    struct fc_replica *replica;
+    uint64_t after, heads; /* the last arrival that was read; heads left to read of a feed */
+    bool urgent;
+};
+
+/* A head is urgent if it changes a group, a reading key or a piece of the rules, or if it came
+ * without its operations. */
+static enum fc_err inspect_head(void *ctx, struct fc_span head, struct fc_span packed)
+{
+    struct inspection *inspection = ctx;
+    struct fc_ops ops;
+    struct fc_op op;
+    (void)head;
+    inspection->urgent = fc_ops_init(&ops, packed) != FC_OK;
+    while (!inspection->urgent && fc_ops_next(&ops, &op))
+        inspection->urgent = fc_restricted_kind(op.key) == FC_RESTRICTED_GROUP ||
+                             fc_restricted_kind(op.key) == FC_RESTRICTED_READING_KEY ||
+                             fc_span_has_at(op.key, 0, "urn:fedcat:rules:");
+    return !inspection->urgent && --inspection->heads > 0 ? FC_OK : FC_E_AGAIN;
+}
+
+static enum fc_err inspect_arrival(void *ctx, const struct fc_arrival *arrival)
+{
+    struct inspection *inspection = ctx;
+    inspection->heads = arrival->index - inspection->after; /* a feed is listed only once */
+    if (arrival->type == FC_RECORD_HEAD)
+        (void)!fc_replica_history(inspection->replica, &arrival->subject, 0, inspect_head, ctx);
+    return inspection->urgent ? FC_E_AGAIN : FC_OK;
+}
+
+/* Counts a change of the ledger, an urgent head or a burst too long to inspect at once, and other
+ * arrivals after `pause_ms`. */
+static void count_changes(struct fc_upkeep *upkeep, uint64_t pause_ms, uint64_t now_ms)
+{
+    struct fc_replica *replica = upkeep->service->replica;
+    struct inspection inspection = {.replica = replica, .after = upkeep->inspected};
+    upkeep->inspected = fc_replica_arrival_mark(replica).index;
+    if (fc_members_changed(fc_replica_ledger(replica), &upkeep->seen) ||
+        (upkeep->inspected != upkeep->counted && now_ms - upkeep->changed_ms >= pause_ms) ||
+        upkeep->inspected - inspection.after > FC_HEADS_KEPT ||
+        (upkeep->inspected != inspection.after &&
+         fc_replica_arrivals(replica, inspection.after, inspect_arrival, &inspection) != FC_OK)) {
+        upkeep->changes++;
+        upkeep->changed_ms = now_ms;
+        upkeep->counted = upkeep->inspected;
+    }
+}
+
 enum fc_err fc_upkeep_run(struct fc_upkeep *upkeep, uint64_t now_ms, bool settled)
 {
+    const struct fc_ledger *ledger = fc_replica_ledger(upkeep->service->replica);
+    const uint64_t pause_ms = SCAN_MS_PER_MEMBER * fc_ledger_participant_count(ledger);
+    count_changes(upkeep, pause_ms, now_ms); /* in every turn, so that there are few to read */
     if (now_ms + CHECK_MS < upkeep->next_ms) { /* the clock was ahead, and was set */
         upkeep->next_ms = upkeep->descriptor_next_ms = upkeep->checkpoint_due_ms = 0;
         upkeep->start_ms = now_ms;
@@ -264,13 +315,13 @@ enum fc_err fc_upkeep_run(struct fc_upkeep *upkeep, uint64_t now_ms, bool settle
     tell_endings(upkeep, now_ms);
     enum fc_err err = keep_descriptor(upkeep, now_ms);
     if (err == FC_OK && settled && upkeep->service->clock.view != FC_CLOCK_AHEAD) {
-        err = fc_group_keeper_run(&upkeep->groups, now_ms);
+        err = fc_group_keeper_run(&upkeep->groups, upkeep->changes, pause_ms, now_ms);
         err = err == FC_OK ? fc_heartbeats_run(&upkeep->beating, now_ms) : err;
     }
     if (err == FC_OK) {
         bool may_publish = settled && upkeep->service->clock.view != FC_CLOCK_AHEAD;
-        err =
-            fc_rules_carrier_run(&upkeep->rules, upkeep->service, upkeep->log, may_publish, now_ms);
+        err = fc_rules_carrier_run(&upkeep->rules, upkeep->service, upkeep->log, may_publish,
+                                   upkeep->changes, now_ms);
     }
     if (err == FC_OK && settled &&
         fc_timekeeping_may_witness(upkeep->service, fc_clock_mono_us())) {

@@ -19,6 +19,10 @@ struct fc_upkeep {
     uint64_t start_ms, next_ms, descriptor_next_ms;
     uint64_t checkpoint_due_ms; /* 0: to be worked out */
     uint64_t ending_next_ms;    /* when certificates that end are told again */
+    /* Groups and rules are checked by a scan of all feeds, whenever `changes` has grown. */
+    uint64_t changes, changed_ms;
+    uint64_t counted, inspected; /* the last arrival that `changes` covers, and that was read */
+    struct fc_ledger_id seen;
 };
 void fc_upkeep_init(struct fc_upkeep *upkeep, struct fc_service *service,
                     const struct fc_config *config, const struct fc_log *log, uint64_t now_ms);

@@ -1,4 +1,4 @@
-/* Heartbeats of a node that hosts many. */
+/* Periodic signing on a node that hosts many, and in a large federation. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -8,8 +8,11 @@
 
 #include <cmocka.h>
 
-#include "node/daemon/tasks/heartbeat.h"
+#include "node/daemon/tasks/upkeep.h"
+#include "store/core/record/restricted.h"
+#include "store/core/rules/section.h"
 #include "tests/support/home.h"
+#include "tests/support/replica.h"
 
 enum { RUNS = 3, HOUR_MS = 3600 * 1000 }; /* of a round; the certificate's interval */
 
@@ -59,8 +62,92 @@ static void each_key_has_its_turn_in_a_round(void **state)
     fc_test_home_finish(&home);
 }
 
+static void admit_members(struct fc_test_home *home, unsigned count)
+{
+    for (unsigned i = 0; i < count; i++) {
+        struct fc_test_party party;
+        char label[16];
+        (void)snprintf(label, sizeof label, "m%u", i);
+        fc_test_party_init(&party, &home->fed, label);
+        fc_test_admit(&(struct fc_test_node){.replica = home->replica}, &home->fed, &party);
+        fc_test_party_finish(&party);
+    }
+}
+
+/* Admissions move the participant to another place in the ledger. */
+static void heartbeats_go_on_after_admissions(void **state)
+{
+    (void)state;
+    struct fc_test_home home;
+    const struct fc_log log = {0};
+    fc_test_home_init(&home, false);
+    struct fc_heartbeats beating = {.service = &home.service, .log = &log};
+    assert_int_equal(heads_after_run(&home, &beating, home.now_ms), 1);
+    admit_members(&home, 50);
+    assert_int_equal(heads_after_run(&home, &beating, home.now_ms + HOUR_MS), 2);
+    fc_heartbeats_finish(&beating);
+    fc_test_home_finish(&home);
+}
+
+/* Runs a second later. Returns whether the feeds were searched for groups. */
+static bool scans(struct fc_test_home *home, struct fc_upkeep *upkeep)
+{
+    home->now_ms += 1000;
+    assert_int_equal(fc_upkeep_run(upkeep, home->now_ms, true), FC_OK);
+    return upkeep->groups.looked_ms == home->now_ms;
+}
+
+static void only_changes_of_keys_and_rules_start_a_scan_at_once(void **state)
+{
+    (void)state;
+    enum { MEMBERS = 398 }; /* and two more: four seconds between scans */
+    struct fc_test_home home;
+    struct fc_test_party other;
+    struct fc_test_batch batch = {0};
+    struct fc_upkeep upkeep;
+    struct fc_config *config;
+    const struct fc_log log = {0};
+    char piece[FC_CARRIER_KEY_BYTES];
+    fc_test_home_init(&home, false);
+    struct fc_test_node node = {.replica = home.replica};
+    fc_test_party_init(&other, &home.fed, "other");
+    admit_members(&home, MEMBERS);
+    assert_int_equal(fc_config_default(&config), FC_OK);
+    config->checkpoint_seconds = 0;
+    fc_upkeep_init(&upkeep, &home.service, config, &log, home.now_ms);
+    assert_true(scans(&home, &upkeep));
+    fc_test_admit(&node, &home.fed, &other);
+    assert_true(scans(&home, &upkeep));
+
+    fc_test_publish_one(&node, &other, "offer", "{}");
+    for (int i = 0; i < 3; i++)
+        assert_false(scans(&home, &upkeep));
+    assert_true(scans(&home, &upkeep));
+
+    fc_carrier_key(&other.id, piece);
+    const char *const keys[] = {FC_READING_KEY_ENTRY, piece,
+                                FC_RESTRICTED_GROUP_PREFIX "AAAAAAAAAAAAAAAAAAAAAA"};
+    for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++) {
+        fc_test_publish_one(&node, &other, keys[i], "{}");
+        fc_test_publish_one(&node, &other, "offer", keys[i]); /* the latest head is ordinary */
+        assert_true(scans(&home, &upkeep));
+        assert_false(scans(&home, &upkeep));
+        fc_test_batch_delete(&batch, keys[i]);
+        assert_int_equal(fc_test_publish(&node, &other, &batch, NULL), FC_OK);
+        assert_true(scans(&home, &upkeep));
+    }
+    fc_test_batch_finish(&batch);
+    fc_upkeep_finish(&upkeep);
+    fc_config_free(config);
+    fc_test_party_finish(&other);
+    fc_test_home_finish(&home);
+}
+
 int main(void)
 {
-    const struct CMUnitTest tests[] = {cmocka_unit_test(each_key_has_its_turn_in_a_round)};
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(each_key_has_its_turn_in_a_round),
+        cmocka_unit_test(heartbeats_go_on_after_admissions),
+        cmocka_unit_test(only_changes_of_keys_and_rules_start_a_scan_at_once)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
