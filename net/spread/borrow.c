@@ -89,7 +89,13 @@ bool fc_tree_carries_borrowed(const struct fc_spread *spread, const struct fc_gr
                               uint16_t link, uint32_t tag)
 {
     const struct fc_tree_link *to = &spread->links[link];
-    if (fc_tree_wide_of(tag) != 0 && spread->open_count <= 2 * USUAL_LINKS)
+    if (spread->open_count <= 2 * USUAL_LINKS &&
+        (fc_tree_wide_of(tag) != 0 ||
+         (extra_nodes(spread) != 0 &&
+          spread->host.random(spread->host.ctx, FC_TREE_SHORTCUT_ODDS) == 0)))
+        return true;
+    /* While the tree moves, the way to its source may still lead over the old links. */
+    if (to->leaving || (lender && link == lender->before))
         return true;
     return to->bypass_until_us > spread->now_us ||
            (lender ? fc_group_is_eager(lender, link) : to->rest || link == spread->root);

@@ -17,8 +17,10 @@ enum {
     FC_TREE_ASK_US = 200000,        /* an answer to a graft; doubled each time */
     FC_TREE_ASKS_MAX = 6,
     FC_TREE_REPAIRS_MAX = 5,
-    FC_TREE_USUAL_SHIFT = 5,     /* the usual distance is kept in units 2^5 times as large */
-    FC_TREE_DETOUR_US = 50000,   /* beyond twice the usual distance: so far, and no farther */
+    FC_TREE_USUAL_SHIFT = 5,   /* the usual distance is kept in units 2^5 times as large */
+    FC_TREE_DETOUR_US = 50000, /* beyond twice the usual distance: so far, and no farther */
+    FC_TREE_DETOUR_HOPS =
+        4, /* and so many average hops: a near source may be far without its link */
     FC_TREE_SETTLE_US = 20000,   /* so long neighbours may take to tell */
     FC_TREE_OVERLAP_US = 300000, /* a former parent pushes on so long, and twice as long at most */
     FC_TREE_QUICKER_US = 1000,   /* what is not worth another parent */
@@ -30,9 +32,10 @@ enum {
     FC_TREE_LENDERS_LEAST = 8,   /* with fewer trees to borrow, a feed builds its own */
     FC_TREE_LENDERS_ENOUGH = 64, /* with fewer, one update in so many does: */
     FC_TREE_NEW_LENDER_ODDS = 32,
-    FC_TREE_BORROWS = 16,  /* a feed builds its own tree after this many updates */
-    FC_TREE_WIDE_HOPS = 3, /* a borrowed update goes over all links for so many hops at most */
-    FC_TREE_LEND_S = 3600, /* after its last update a tree is lent for this long */
+    FC_TREE_BORROWS = 16,       /* a feed builds its own tree after this many updates */
+    FC_TREE_WIDE_HOPS = 3,      /* a borrowed update goes over all links for so many hops at most */
+    FC_TREE_SHORTCUT_ODDS = 25, /* and over one in so many other links, in a large federation */
+    FC_TREE_LEND_S = 3600,      /* after its last update a tree is lent for this long */
     FC_TREE_BYPASS_US = 120000000, /* a graft brings all borrowed updates for this long */
     FC_TREE_FEW_LINKS = 32,        /* so many are searched in turn and have their own timers */
     FC_TREE_TAG_FLOOD = 0x100,     /* the group has no tree yet where this comes from */

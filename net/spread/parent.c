@@ -168,11 +168,12 @@ static void follow(struct fc_spread *spread, struct fc_group *group, uint16_t li
         spread->prune_at_us = spread->now_us + FC_TREE_OVERLAP_US;
 }
 
-/* Neighbours are told of a much shorter route at once, so that a tree that was built while the
- * overlay was still forming does not wait for updates to become short. */
+/* Neighbours are told of a much shorter or longer route at once. A tree that was built while the
+ * overlay was still forming then becomes short without waiting for updates, and a loop counts up
+ * until one of its nodes leaves it. */
 static void set_far(struct fc_spread *spread, struct fc_group *group, uint16_t far)
 {
-    if (far < group->far - group->far / 4) {
+    if (far < group->far - group->far / 4 || far > group->far + group->far / 4) {
         group->changed = true;
         if (spread->repair_at_us > spread->now_us + FC_TREE_SETTLE_US)
             spread->repair_at_us = spread->now_us + FC_TREE_SETTLE_US;
@@ -291,6 +292,7 @@ static struct fc_group *learn(struct fc_spread *spread, uint32_t id)
 
 void fc_tree_hear_all(struct fc_spread *spread, uint16_t link, struct fc_span distances)
 {
+    bool look = !is_measured(spread, link); /* at all groups, which takes a pass over them */
     if (spread->shared)
         return;
     for (size_t i = 0; i < distances.len / FC_SPREAD_FAR_BYTES; i++) {
@@ -302,9 +304,13 @@ void fc_tree_hear_all(struct fc_spread *spread, uint16_t link, struct fc_span di
             id != 0 ? fc_groups_find(&spread->groups, id, spread->now_us) : NULL;
         if (!group && id != 0 && far != FC_SPREAD_FAR_UNKNOWN)
             group = learn(spread, id);
-        if (group)
-            hear(spread, group, link, far);
+        if (!group)
+            continue;
+        hear(spread, group, link, far);
+        look = look || is_closer(spread, group, link);
     }
+    if (!look)
+        return;
     spread->links[link].fresh = true;
     spread->look_at_us = spread->now_us;
 }
@@ -370,10 +376,11 @@ void fc_tree_note_usual(struct fc_group *group)
 /* What is told after a withdrawal may be of nodes that are behind this one and have not heard of
  * it. Where the source itself has gone they all are, and would lead one another around and count
  * farther and farther; but no way there is is so much longer than the usual one. */
-static uint32_t farthest(const struct fc_group *group)
+static uint32_t farthest(struct fc_spread *spread, const struct fc_group *group)
 {
+    uint64_t detour_us = FC_TREE_DETOUR_US + FC_TREE_DETOUR_HOPS * fc_tree_hop_us(spread);
     uint32_t usual = (uint32_t)group->usual << FC_TREE_USUAL_SHIFT;
-    return usual ? 2 * usual + FC_TREE_DETOUR_US / FC_SPREAD_FAR_US : FC_SPREAD_FAR_UNKNOWN;
+    return usual ? 2 * usual + (uint32_t)(detour_us / FC_SPREAD_FAR_US) : FC_SPREAD_FAR_UNKNOWN;
 }
 
 /* The candidate over which the source is closest, as told since the last news. */
@@ -386,7 +393,7 @@ static uint16_t closest(struct fc_spread *spread, const struct fc_group *group)
         if (!is_candidate(spread, group, i) || group->offers[at].far >= group->low)
             continue;
         uint16_t far = over(spread, group, i);
-        if (far >= best_far || far > farthest(group))
+        if (far >= best_far || far > farthest(spread, group))
             continue;
         best = i;
         best_far = far;
