@@ -51,13 +51,17 @@ static void listen(struct fc_core *core, uint64_t least_ms, uint64_t wall_ms, st
     struct fc_node self = {0};
     if (fc_ledger_node(ledger, &core->config.node_key, &self) != FC_OK)
         self.participant = (struct fc_hash){{0}};
-    for (size_t i = 0; i < fc_ledger_record_count(ledger) && !said->now; i++) {
-        const struct fc_held *held = fc_ledger_record_at(ledger, i);
-        const struct fc_checkpoint *checkpoint = &held->checkpoint;
+    for (uint32_t i = 0; i < core->session_count && !said->now; i++) {
+        const struct fc_session *session = core->sessions[i];
+        struct fc_node node;
         struct fc_feed feed;
-        if (held->record.type != FC_RECORD_CHECKPOINT ||
-            fc_hash_eq(&checkpoint->participant, &self.participant) ||
-            !fc_session_of(core, &checkpoint->node_key))
+        if (fc_session_of(core, &session->key) != session ||
+            fc_ledger_node(ledger, &session->key, &node) != FC_OK ||
+            fc_hash_eq(&node.participant, &self.participant))
+            continue;
+        const struct fc_checkpoint *checkpoint =
+            fc_ledger_checkpoint_of(ledger, &node.participant, &node.key);
+        if (!checkpoint)
             continue;
         uint64_t time_ms = checkpoint->time_ms;
         if (fc_replica_feed(core->config.replica, &checkpoint->participant, &feed) == FC_OK &&

@@ -30,6 +30,11 @@ static void host_node_at(void *ctx, size_t index, struct fc_view_node *out)
     fc_view_ledger_at(ledger_of(ctx), index, out);
 }
 
+static const uint32_t *host_reachable(void *ctx, size_t *count)
+{
+    return fc_ledger_reachable(ledger_of(ctx), count);
+}
+
 static bool host_draw_node(void *ctx, struct fc_view_node *out)
 {
     return fc_view_ledger_draw(ledger_of(ctx), fc_host_random, ctx, out);
@@ -140,6 +145,7 @@ struct fc_view_host fc_host_view(struct fc_core *core)
                                  .find_node = host_find_node,
                                  .node_count = host_node_count,
                                  .node_at = host_node_at,
+                                 .reachable = host_reachable,
                                  .draw_node = host_draw_node,
                                  .dial = host_dial,
                                  .drop = host_drop,

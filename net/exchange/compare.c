@@ -20,6 +20,7 @@ struct fc_compare {
     uint32_t rounds, lists;
     bool audit;   /* the cursor said in sync */
     bool listing; /* items are asked for, from above `after` on */
+    bool looked;  /* `own` has been made */
     bool more;
     bool is_current; /* see struct fc_sync */
     struct fc_riblt_item after;
@@ -102,6 +103,7 @@ static void send_ask(struct fc_core *core, struct fc_session *session, bool tall
 static bool look(struct fc_core *core, struct fc_compare *compare)
 {
     fc_holding_finish(&compare->own);
+    compare->looked = true;
     enum fc_err err = fc_holding_make(core->config.replica, &compare->key, &compare->own);
     return !fc_core_store_failed(core, err) && err == FC_OK;
 }
@@ -118,7 +120,7 @@ void fc_compare_ask(struct fc_core *core, struct fc_session *session)
     sync->compare->audit = sync->auditing;
     sync->compare->freezes = core->freezes;
     sync->compare->key = sync->compare->riblt.key = draw_key(core);
-    if (!look(core, sync->compare))
+    if (!sync->auditing && !look(core, sync->compare)) /* an audit's digests mostly settle it */
         return;
     sync->needed = false;
     sync->again = false;
@@ -350,6 +352,8 @@ void fc_compare_sketch(struct fc_core *core, struct fc_session *session,
         sync->auditing = false;
         fc_cursor_mark(core, session,
                        &(struct fc_wire_mark){.epoch = sketch->epoch, .index = sketch->index});
+    } else if (!sync->compare->looked && !look(core, sync->compare)) {
+        return;
     } else if (sketch->symbols.len != 0 && !sync->compare->listing) {
         take_symbols(core, session, sketch);
     } else {

@@ -27,16 +27,13 @@ bool fc_view_ledger_draw(const struct fc_ledger *ledger,
                          uint64_t (*below)(void *ctx, uint64_t bound), void *ctx,
                          struct fc_view_node *out)
 {
-    struct fc_participant operator;
-    struct fc_node node;
-    size_t count = fc_ledger_participant_count(ledger);
+    size_t count, nodes;
+    const uint32_t *reachable = fc_ledger_reachable(ledger, &count);
     if (count == 0)
         return false;
-    fc_ledger_participant_at(ledger, below(ctx, count), &operator);
-    size_t nodes = fc_ledger_participant_node_count(ledger, &operator.id);
-    if (nodes == 0)
-        return false;
-    fc_ledger_participant_node_at(ledger, &operator.id, below(ctx, nodes), &node);
-    describe(&node, out);
+    do {
+        fc_view_ledger_at(ledger, reachable[below(ctx, count)], out);
+        nodes = fc_ledger_participant_node_count(ledger, &out->participant);
+    } while (nodes > 1 && below(ctx, nodes) != 0);
     return true;
 }

@@ -15,21 +15,15 @@ static bool fits(const struct wish *wish, const struct fc_key *key)
     return !fc_key_eq(key, &wish->host->self) && wish->usable(wish->ctx, key);
 }
 
-/* Draws of dial-only nodes do not count as tries, up to the size of the registry. */
 static bool draw(const struct wish *wish, struct fc_key *out)
 {
-    size_t spare = wish->host->node_count(wish->host->ctx);
-    for (int tries = 0; tries < TRIES;) {
+    for (int tries = 0; tries < TRIES; tries++) {
         struct fc_view_node node;
-        bool drawn = wish->host->draw_node(wish->host->ctx, &node);
-        if (drawn && node.can_dial && fits(wish, &node.key)) {
+        if (wish->host->draw_node(wish->host->ctx, &node) && node.can_dial &&
+            fits(wish, &node.key)) {
             *out = node.key;
             return true;
         }
-        if (drawn && !node.can_dial && spare > 0)
-            spare--;
-        else
-            tries++;
     }
     return false;
 }
@@ -37,14 +31,12 @@ static bool draw(const struct wish *wish, struct fc_key *out)
 /* Where few are left that fit. */
 static bool scan(const struct wish *wish, struct fc_key *out)
 {
-    size_t count = wish->host->node_count(wish->host->ctx);
-    size_t start = (size_t)wish->host->random(wish->host->ctx, count);
-    for (size_t i = 0, reachable = 0; i < count && reachable < SCANNED_MAX; i++) {
-        struct fc_view_node node;
-        wish->host->node_at(wish->host->ctx, (start + i) % count, &node);
+    const struct fc_view_host *host = wish->host;
+    struct fc_view_walk walk = fc_view_walk_begin(host, host->random(host->ctx, INT64_MAX));
+    struct fc_view_node node;
+    for (size_t i = 0; i < SCANNED_MAX && fc_view_walk_next(&walk, &node); i++) {
         *out = node.key;
-        reachable += node.can_dial;
-        if (node.can_dial && fits(wish, &node.key))
+        if (fits(wish, &node.key))
             return true;
     }
     return false;

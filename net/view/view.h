@@ -37,8 +37,8 @@ struct fc_view_host {
      * the view. It saves scanning a large registry. May be NULL, or return NULL: there is no index.
      */
     const uint32_t *(*reachable)(void *ctx, size_t *count);
-    /* A random operator first, then one of its nodes, so that one with many nodes gets no more
-     * weight. False: that operator has none; there may be others. */
+    /* A random node with an endpoint. One whose operator has n nodes gets 1/n of the weight, so that
+     * running many gains nothing. False, or a node without an endpoint: this draw failed. */
     bool (*draw_node)(void *ctx, struct fc_view_node *out);
     /* Wants a link to a node; the core dials with backoff and jitter and reports back. */
     void (*dial)(void *ctx, const struct fc_key *key);

@@ -34,6 +34,7 @@ void fc_ledger_destroy(struct fc_ledger *ledger)
     for (size_t i = 0; i < ledger->checkpoint_count; i++)
         fc_fact_release(ledger->checkpoints[i]);
     free(ledger->checkpoints);
+    free(ledger->by_operator);
     free(ledger);
 }
 
@@ -78,46 +79,66 @@ static size_t checkpoint_place(const struct fc_ledger *ledger, const struct fc_h
     return at;
 }
 
-/* The one of the same node, or one that a node of this operator's left behind that is one no more.
- * FC_E_STALE when the former is later. */
-static enum fc_err find_displaced(const struct fc_ledger *ledger, const struct fact *fact,
-                                  size_t *at)
+/* The first place in `by_operator` that is not below this participant. */
+static size_t operator_place(const struct fc_ledger *ledger, const struct fc_hash *participant)
 {
-    const struct fc_checkpoint *checkpoint = &fact->held.checkpoint;
-    *at = ledger->checkpoint_count;
-    for (size_t i = 0; i < ledger->checkpoint_count; i++) {
-        const struct fact *other = ledger->checkpoints[i];
-        const struct fc_checkpoint *before = &other->held.checkpoint;
-        if (!fc_hash_eq(&before->participant, &checkpoint->participant))
-            continue;
-        if (fc_key_eq(&before->node_key, &checkpoint->node_key)) {
-            *at = i;
-            bool later = checkpoint->time_ms != before->time_ms
-                             ? checkpoint->time_ms > before->time_ms
-                             : fc_hash_cmp(&fact->held.record.hash, &other->held.record.hash) < 0;
-            return later ? FC_OK : FC_E_STALE;
-        }
-        if (!fc_roll_is_node_of(ledger->roll, &before->participant, &before->node_key))
-            *at = i;
-    }
-    return FC_OK;
+    struct fact *const *list = ledger->by_operator;
+    return fc_lower_bound(i, ledger->checkpoint_count,
+                          fc_hash_cmp(&list[i]->held.checkpoint.participant, participant) < 0);
 }
 
-static void checkpoint_take_out(struct fc_ledger *ledger, size_t at)
+/* The place in `by_operator` of the node's checkpoint, or else of one that a former node of this
+ * operator left behind, the one with the highest hash. `checkpoint_count`: neither is held. */
+static size_t find_displaced(const struct fc_ledger *ledger, const struct fc_hash *participant,
+                             const struct fc_key *node_key)
 {
-    struct fact **place = ledger->checkpoints + at;
-    fc_fact_release(*place);
-    ledger->checkpoint_count--;
-    memmove(place, place + 1, (ledger->checkpoint_count - at) * sizeof *place);
+    struct fact *const *list = ledger->by_operator;
+    size_t count = ledger->checkpoint_count, found = count;
+    for (size_t i = operator_place(ledger, participant);
+         i < count && fc_hash_eq(&list[i]->held.checkpoint.participant, participant); i++) {
+        const struct fc_held *held = &list[i]->held;
+        if (fc_key_eq(&held->checkpoint.node_key, node_key))
+            return i;
+        if (!fc_roll_is_node_of(ledger->roll, participant, &held->checkpoint.node_key) &&
+            (found == count || fc_hash_cmp(&held->record.hash, &list[found]->held.record.hash) > 0))
+            found = i;
+    }
+    return found;
+}
+
+static bool is_stale(const struct fc_held *held, const struct fc_held *before)
+{
+    if (!fc_key_eq(&held->checkpoint.node_key, &before->checkpoint.node_key))
+        return false;
+    return held->checkpoint.time_ms != before->checkpoint.time_ms
+               ? held->checkpoint.time_ms < before->checkpoint.time_ms
+               : fc_hash_cmp(&held->record.hash, &before->record.hash) >= 0;
+}
+
+static void checkpoint_take_out(struct fc_ledger *ledger, size_t displaced)
+{
+    bool found;
+    struct fact **place = ledger->by_operator + displaced, *fact = *place;
+    size_t at = checkpoint_place(ledger, &fact->held.record.hash, &found);
+    size_t count = --ledger->checkpoint_count;
+    memmove(place, place + 1, (count - displaced) * sizeof *place);
+    memmove(ledger->checkpoints + at, ledger->checkpoints + at + 1, (count - at) * sizeof *place);
+    fc_fact_release(fact);
+}
+
+static void insert(struct fact **list, size_t count, size_t at, struct fact *fact)
+{
+    memmove(list + at + 1, list + at, (count - at) * sizeof *list);
+    list[at] = fact;
 }
 
 static void checkpoint_put_in(struct fc_ledger *ledger, struct fact *fact)
 {
     bool found;
-    size_t at = checkpoint_place(ledger, &fact->held.record.hash, &found);
-    struct fact **place = ledger->checkpoints + at;
-    memmove(place + 1, place, (ledger->checkpoint_count - at) * sizeof *place);
-    *place = fact;
+    insert(ledger->checkpoints, ledger->checkpoint_count,
+           checkpoint_place(ledger, &fact->held.record.hash, &found), fact);
+    insert(ledger->by_operator, ledger->checkpoint_count,
+           operator_place(ledger, &fact->held.checkpoint.participant), fact);
     ledger->checkpoint_count++;
 }
 
@@ -134,15 +155,18 @@ static enum fc_err add_checkpoint(struct fc_ledger *ledger, const struct fc_reco
 {
     struct fact *fact = NULL;
     bool held;
-    size_t displaced;
+    size_t count = ledger->checkpoint_count, displaced = count;
     (void)checkpoint_place(ledger, &record->hash, &held);
     enum fc_err err = held ? FC_E_KNOWN : make_checkpoint(ledger, record, &fact);
     if (err == FC_OK)
         err = fc_roll_check_checkpoint(ledger->roll, fact);
     if (err == FC_OK)
-        err = find_displaced(ledger, fact, &displaced);
-    if (err == FC_OK &&
-        !fc_list_room(ledger->checkpoints, ledger->checkpoint_count, ledger->checkpoint_cap))
+        displaced = find_displaced(ledger, &fact->held.checkpoint.participant,
+                                   &fact->held.checkpoint.node_key);
+    if (displaced < count && is_stale(&fact->held, &ledger->by_operator[displaced]->held))
+        err = FC_E_STALE;
+    if (err == FC_OK && (!fc_list_room(ledger->checkpoints, count, ledger->checkpoint_cap) ||
+                         !fc_list_room(ledger->by_operator, count, ledger->by_operator_cap)))
         err = FC_E_NOMEM;
     if (err != FC_OK) {
         fc_fact_release(fact);
@@ -151,7 +175,7 @@ static enum fc_err add_checkpoint(struct fc_ledger *ledger, const struct fc_reco
     fc_fact_name(fact, change);
     if (displaced < ledger->checkpoint_count) {
         change->displaced[change->displaced_count++] =
-            ledger->checkpoints[displaced]->held.record.hash;
+            ledger->by_operator[displaced]->held.record.hash;
         checkpoint_take_out(ledger, displaced);
     }
     checkpoint_put_in(ledger, fact);
@@ -262,6 +286,16 @@ size_t fc_ledger_checkpoint_count(const struct fc_ledger *ledger)
 const struct fc_held *fc_ledger_checkpoint_at(const struct fc_ledger *ledger, size_t index)
 {
     return &ledger->checkpoints[index]->held;
+}
+
+const struct fc_checkpoint *fc_ledger_checkpoint_of(const struct fc_ledger *ledger,
+                                                    const struct fc_hash *participant,
+                                                    const struct fc_key *node_key)
+{
+    size_t at = find_displaced(ledger, participant, node_key);
+    const struct fc_checkpoint *found =
+        at < ledger->checkpoint_count ? &ledger->by_operator[at]->held.checkpoint : NULL;
+    return found && fc_key_eq(&found->node_key, node_key) ? found : NULL;
 }
 
 size_t fc_ledger_record_count(const struct fc_ledger *ledger)

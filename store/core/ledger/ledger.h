@@ -146,6 +146,9 @@ FC_MUST_USE enum fc_err fc_ledger_claimed_nodes(const struct fc_ledger *ledger,
                                                 void *ctx);
 size_t fc_ledger_node_count(const struct fc_ledger *ledger);
 void fc_ledger_node_at(const struct fc_ledger *ledger, size_t index, struct fc_node *out);
+/* The indexes of the nodes with an endpoint, valid until the ledger changes; NULL: no memory. Not
+ * for a ledger from fc_ledger_share. */
+const uint32_t *fc_ledger_reachable(const struct fc_ledger *ledger, size_t *count);
 /* FC_E_MISSING when `key` is no member's node, or its operator is revoked. */
 FC_MUST_USE enum fc_err fc_ledger_node(const struct fc_ledger *ledger, const struct fc_key *key,
                                        struct fc_node *out);
@@ -170,6 +173,9 @@ FC_MUST_USE enum fc_err fc_ledger_digest(const struct fc_ledger *ledger, struct 
 /* In ascending order of hash, index < count. */
 size_t fc_ledger_checkpoint_count(const struct fc_ledger *ledger);
 const struct fc_held *fc_ledger_checkpoint_at(const struct fc_ledger *ledger, size_t index);
+/* NULL: the node has none. Not for a ledger from fc_ledger_share. */
+const struct fc_checkpoint *fc_ledger_checkpoint_of(const struct fc_ledger *ledger,
+ const struct fc_hash *participant, const struct fc_key *node_key);
 
 /* Every record held, in no particular order; index < count. */
 size_t fc_ledger_record_count(const struct fc_ledger *ledger);

@@ -382,6 +382,24 @@ void fc_ledger_node_at(const struct fc_ledger *ledger, size_t index, struct fc_n
     describe_node(roll->nodes.list[index], out);
 }
 
+const uint32_t *fc_ledger_reachable(const struct fc_ledger *ledger, size_t *count)
+{
+    struct roll *roll = ledger->roll;
+    assert(!ledger->still);
+    if (!roll->reachable) {
+        roll->reachable = malloc((roll->nodes.count + 1) * sizeof *roll->reachable);
+        roll->reachable_count = 0;
+        for (uint32_t i = 0; roll->reachable && i < roll->nodes.count; i++) {
+            struct fc_node node;
+            describe_node(roll->nodes.list[i], &node);
+            if (node.endpoint_count != 0)
+                roll->reachable[roll->reachable_count++] = i;
+        }
+    }
+    *count = roll->reachable_count;
+    return roll->reachable;
+}
+
 enum fc_err fc_ledger_node(const struct fc_ledger *ledger, const struct fc_key *key,
                            struct fc_node *out)
 {

@@ -116,6 +116,8 @@ struct roll {
     size_t certified_count; /* parties that hold a certificate; they are what others see */
     struct party **certified;
     struct claims nodes;  /* ascending by key, one for each */
+    uint32_t *reachable;  /* places in `nodes` of those with an endpoint; NULL: not worked out */
+    size_t reachable_count;
     struct claims rivals; /* claims to keys that are somebody else's */
 };
 
@@ -124,7 +126,8 @@ struct fc_ledger {
     struct fc_ledger_pool *pool; /* NULL: not one of a pool's */
     bool still;                  /* others read it meanwhile: nothing is noted in the roll */
     struct fact **checkpoints;   /* ascending by hash */
-    size_t checkpoint_count, checkpoint_cap;
+    struct fact **by_operator; /* the same, ascending by participant; NULL if `still` */
+    size_t checkpoint_count, checkpoint_cap, by_operator_cap;
 };
 
 /* store/core/ledger/fact.c */

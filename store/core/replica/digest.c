@@ -1,12 +1,20 @@
+#include <assert.h>
 #include <string.h>
 
 #include "store/core/replica/priv.h"
+#include "store/util/sorted.h"
 
-static void hash_add(struct fc_hasher *hasher, const struct fc_feed *feed)
+/* What the digest hashes of each feed. A replica keeps them in `head_list`, ascending, so that the
+ * digest after a change reads no row. Replicas that share remember each other's digests instead. */
+struct listed_head {
+    struct fc_head_key key; /* begins with the participant */
+    struct fc_hash hash;
+};
+_Static_assert(sizeof(struct listed_head) == 72, "the list is hashed as it is");
+
+static struct listed_head listed(const struct fc_feed *feed)
 {
-    struct fc_head_key key = fc_head_key(&feed->participant, feed->version);
-    fc_hasher_add(hasher, fc_span(key.b, sizeof key.b));
-    fc_hasher_add(hasher, fc_span(feed->head_hash.b, sizeof feed->head_hash.b));
+    return (struct listed_head){fc_head_key(&feed->participant, feed->version), feed->head_hash};
 }
 
 /* A damaged feed's entries are not what its head says, and one that is set aside nobody gets any
@@ -41,46 +49,52 @@ static void count_out(struct fc_replica *replica, const struct fc_feed *feed)
 static enum fc_err go_over_rows(struct fc_replica *replica, struct fc_txn *txn)
 {
     struct fc_kv_cursor *cursor = NULL;
-    struct fc_hasher hasher;
     struct fc_replica_row row;
     replica->heads = (struct fc_heads_sum){{0}};
     replica->digest = (struct fc_digest){0};
     replica->missing = 0;
-    fc_hasher_init(&hasher, "fedcat.digest.1");
+    fc_buf_finish(&replica->head_list);
     enum fc_err err = fc_kv_cursor_open(txn, FC_TABLE_FEED, &cursor);
     if (err != FC_OK)
         return err;
     while ((err = fc_replica_row_next(cursor, (struct fc_span){0}, &row)) == FC_OK) {
+        const struct listed_head head = listed(&row.feed);
         count_in(replica, &row.feed);
         if (counts(&row.feed))
-            hash_add(&hasher, &row.feed);
+            fc_buf_append(&replica->head_list, &head, sizeof head);
     }
     fc_kv_cursor_close(cursor);
-    replica->digest.hash = fc_hasher_end(&hasher);
-    return err == FC_E_MISSING ? FC_OK : err;
+    return err == FC_E_MISSING ? fc_buf_check(&replica->head_list) : err;
 }
 
-static bool is_remembered(struct fc_replica *replica)
-{
-    return replica->heads_known && replica->shared &&
-           fc_digest_memo_find(replica->shared->digests, &replica->heads, &replica->digest.hash);
-}
-
-static enum fc_err find_digest(struct fc_replica *replica)
+static enum fc_err read_heads(struct fc_replica *replica)
 {
     struct fc_replica_read read;
-    if (is_remembered(replica))
-        return FC_OK;
-    replica->heads_known = false;
+    replica->heads_known = replica->digest_known = false;
     enum fc_err err = fc_replica_read_begin(replica, &read);
     if (err != FC_OK)
         return err;
     err = go_over_rows(replica, read.txn);
     fc_replica_read_end(&read);
     replica->heads_known = err == FC_OK;
-    if (err == FC_OK && replica->shared)
-        fc_digest_memo_note(replica->shared->digests, &replica->heads, &replica->digest.hash);
     return err;
+}
+
+static enum fc_err find_digest(struct fc_replica *replica)
+{
+    struct fc_digest_memo *memo = replica->shared ? replica->shared->digests : NULL;
+    if (memo && replica->heads_known &&
+        fc_digest_memo_find(memo, &replica->heads, &replica->digest.hash))
+        return FC_OK;
+    enum fc_err err = replica->heads_known && !memo ? FC_OK : read_heads(replica);
+    if (err != FC_OK)
+        return err;
+    replica->digest.hash = fc_hash("fedcat.digest.1", fc_buf_span(&replica->head_list));
+    if (memo) {
+        fc_digest_memo_note(memo, &replica->heads, &replica->digest.hash);
+        fc_buf_finish(&replica->head_list);
+    }
+    return FC_OK;
 }
 
 enum fc_err fc_replica_digest(struct fc_replica *replica, struct fc_digest *out)
@@ -102,6 +116,41 @@ enum fc_err fc_replica_missing(struct fc_replica *replica, uint64_t *count)
     return err;
 }
 
+void fc_replica_copy_digest(struct fc_replica *replica, const struct fc_replica *twin)
+{
+    assert(replica->shared && twin->shared == replica->shared);
+    replica->heads_known = twin->heads_known;
+    replica->digest_known = twin->digest_known;
+    replica->heads = twin->heads;
+    replica->digest = twin->digest;
+    replica->missing = twin->missing;
+}
+
+/* Replaces a participant's place in the list; `feed` is NULL if it has none any more. */
+static void list_head(struct fc_replica *replica, const struct fc_hash *participant,
+                      const struct fc_feed *feed)
+{
+    struct fc_buf *list = &replica->head_list;
+    const size_t size = sizeof(struct listed_head), id = sizeof participant->b;
+    size_t count = list->len / size;
+    size_t at = size * fc_lower_bound(i, count, memcmp(list->data + i * size, participant, id) < 0);
+    bool held = at < list->len && memcmp(list->data + at, participant, id) == 0;
+    if (held && !feed) {
+        list->len -= size;
+        memmove(list->data + at, list->data + at + size, list->len - at);
+    }
+    if (!feed)
+        return;
+    const struct listed_head head = listed(feed);
+    if (!held)
+        fc_buf_append(list, &head, size);
+    replica->heads_known = !list->failed;
+    if (!held && !list->failed)
+        memmove(list->data + at + size, list->data + at, list->len - size - at);
+    if (!list->failed)
+        memcpy(list->data + at, &head, size);
+}
+
 enum fc_err fc_replica_digest_follow(struct fc_replica *replica, const struct fc_hash *participant,
                                      const struct fc_replica_row *row)
 {
@@ -116,6 +165,8 @@ enum fc_err fc_replica_digest_follow(struct fc_replica *replica, const struct fc
         return err;
     if (row)
         count_in(replica, &row->feed);
+    if (!replica->shared)
+        list_head(replica, participant, row && counts(&row->feed) ? &row->feed : NULL);
     if (memcmp(&before, &replica->heads, sizeof before) != 0)
         replica->digest_known = false;
     return FC_OK;

@@ -52,6 +52,7 @@ struct fc_replica {
     bool heads_known;                                  /* `heads`, `missing`, the digest's counts */
     bool digest_known;
     struct fc_heads_sum heads;
+    struct fc_buf head_list; /* store/core/replica/digest.c */
     struct fc_digest digest;
     uint64_t missing; /* contents, of all feeds */
     uint64_t takedowns_local;

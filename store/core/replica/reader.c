@@ -33,6 +33,7 @@ struct fc_reader {
     struct fc_readers *readers;
     struct fc_kv_reader *kv;
     struct view *view; /* between begin and end */
+    uint64_t number;   /* of the commit that it read last */
     struct fc_replica replica;
 };
 
@@ -219,6 +220,7 @@ void fc_reader_close(struct fc_reader *reader)
     fc_replica_guest_destroy(&reader->replica.kept);
     if (reader->replica.observer)
         reader->replica.observer->close(&reader->replica);
+    fc_buf_finish(&reader->replica.head_list);
     fc_buf_finish(&reader->replica.row);
     fc_buf_finish(&reader->replica.old);
     fc_buf_finish(&reader->replica.plain);
@@ -261,7 +263,9 @@ enum fc_err fc_reader_begin(struct fc_reader *reader, struct fc_replica **out)
     replica->ledger = reader->view->still->ledger;
     replica->state = reader->view->state;
     replica->takedowns_local = reader->view->takedowns_local;
-    replica->row_known = replica->digest_known = false;
+    replica->row_known = false;
+    replica->heads_known = replica->heads_known && reader->number == reader->view->number;
+    reader->number = reader->view->number;
     err = FC_OBSERVE(replica, load, txn);
     if (err != FC_OK) {
         fc_reader_end(reader);

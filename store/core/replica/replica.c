@@ -251,6 +251,7 @@ void fc_replica_close(struct fc_replica *replica)
     if (replica->observer)
         replica->observer->close(replica);
     fc_kv_close(replica->kv);
+    fc_buf_finish(&replica->head_list);
     fc_buf_finish(&replica->row);
     fc_buf_finish(&replica->old);
     fc_buf_finish(&replica->plain);

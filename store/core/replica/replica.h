@@ -104,6 +104,8 @@ struct fc_digest {
     uint64_t feeds, entries, bytes;
 };
 FC_MUST_USE enum fc_err fc_replica_digest(struct fc_replica *replica, struct fc_digest *out);
+/* For two replicas that share and hold the same feeds: spares the first reading them. */
+void fc_replica_copy_digest(struct fc_replica *replica, const struct fc_replica *twin);
 /* Contents that are still wanted, of all feeds that are not set aside. Kept up as feeds change. */
 FC_MUST_USE enum fc_err fc_replica_missing(struct fc_replica *replica, uint64_t *count);
 
