@@ -4,6 +4,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "net/core/hub_failure_detector.h"
+#include "net/core/ping.h"
 #include "sim/light/internal.h"
 #include "sim/light/light_join.h"
 #include "sim/light/light_packet.h"
@@ -273,6 +275,19 @@ static bool needs_verifying(void *ctx, uint32_t node, uint64_t tag, struct fc_sp
     return bytes.len == 0 && !fc_light_holds(&light->nodes[node], (uint32_t)tag);
 }
 
+/* When a daemon's pings would give up: net/core/ping.c and hub_failure_detector.c. */
+static uint64_t timeout_us(void *ctx, const struct fc_network_silence *silence)
+{
+    struct fc_light *light = ctx;
+    if (!silence->inbound && fc_network_dials_only(light->network, silence->node))
+        return FC_PROBE_QUIET_US - silence->quiet_us % FC_PROBE_QUIET_US +
+               FC_PROBE_WAITS * (FC_PROBE_WAIT_US + silence->round_trip_us);
+    uint64_t wait_us = fc_rng_below(&light->rng, FC_PING_US);
+    for (int i = 0; i < FC_PINGS_LOST_MAX; i++)
+        wait_us += fc_rng_jitter(&light->rng, FC_PING_US);
+    return wait_us;
+}
+
 /* Every node begins with the config's protocol, the first in the list. */
 static enum fc_err take_protocol(struct fc_light *light)
 {
@@ -298,6 +313,7 @@ static enum fc_err create_network(struct fc_light *light)
         config.latency_us = latency_us;
     config.happen = happen;
     config.soon = soon;
+    config.timeout_us = timeout_us;
     config.needs_verifying = needs_verifying;
     config.accepts = fc_light_accepts;
     return fc_network_create(&config, &light->network);

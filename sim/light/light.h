@@ -9,7 +9,8 @@
  * What is not modelled: signatures, stores, catching up by cursor on connect and audits. What the
  * dissemination module does not deliver is not delivered, so that its own reliability shows. For
  * the same reason a later version does not stand for an earlier one. Pings cost nothing: a round
- * trip is known at once. A message that a full link refuses is lost, and counted. */
+ * trip is known at once, and a silent link is closed when a daemon's pings would give up.
+ * A message that a full link refuses is lost, and counted. */
 #ifndef FC_SIM_LIGHT_H
 #define FC_SIM_LIGHT_H
 

@@ -67,11 +67,23 @@ static const uint32_t *host_reachable(void *ctx, size_t *count)
 
 static bool host_draw_node(void *ctx, struct fc_view_node *out)
 {
-    const struct fc_light_node *node = ctx;
-    uint32_t count = fc_light_registry_count(node);
+    size_t count = fc_light_registry_count(ctx);
+    const uint32_t *reachable = host_reachable(ctx, &count);
+    size_t at = count != 0 ? (size_t)host_random(ctx, count) : 0;
     if (count != 0)
-        host_node_at(ctx, (size_t)host_random(ctx, count), out);
+        host_node_at(ctx, reachable ? reachable[at] : at, out);
     return count != 0;
+}
+
+static uint32_t host_named(void *ctx, struct fc_key keys[FC_VIEW_NAMED_MAX])
+{
+    const struct fc_node_protocol *protocol = fc_light_protocol(ctx);
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < protocol->hub_count; i++)
+        if (protocol->hubs[i] != fc_light_index(ctx) &&
+            fc_light_registry_has(ctx, protocol->hubs[i]))
+            keys[count++] = fc_light_key(protocol->hubs[i]);
+    return count;
 }
 
 /* -- links ------------------------------------------------------------------------------------ */
@@ -295,6 +307,7 @@ struct fc_view_host fc_light_view_host(struct fc_light_node *node)
         .node_at = host_node_at,
         .reachable = host_reachable,
         .draw_node = host_draw_node,
+        .named = host_named,
         .dial = host_dial,
         .drop = host_drop,
         .send = host_send_view,
@@ -305,6 +318,7 @@ struct fc_view_host fc_light_view_host(struct fc_light_node *node)
         .random = host_random,
         .limit = host_limit,
         .self = fc_light_key(fc_light_index(node)),
+        .dial_only_max = protocol->dial_only_max,
         .active_max = protocol->active_max ? protocol->active_max : protocol->view->active_default};
 }
 

@@ -12,12 +12,17 @@ static struct fc_network_link *link_at(struct fc_network *network, uint32_t inde
     return &network->links[index];
 }
 
-bool fc_network_reaches(const struct fc_network *network, uint32_t a, uint32_t b)
+bool fc_network_has_route(const struct fc_network *network, uint32_t a, uint32_t b)
 {
-    return network->nodes[a].up && network->nodes[b].up &&
-           network->nodes[a].group == network->nodes[b].group &&
+    return network->nodes[a].group == network->nodes[b].group &&
            (!network->underlay.connected ||
             network->underlay.connected(network->underlay.ctx, a, b));
+}
+
+bool fc_network_reaches(const struct fc_network *network, uint32_t a, uint32_t b)
+{
+    return network->nodes[a].up && network->nodes[b].up && !network->nodes[b].frozen &&
+           fc_network_has_route(network, a, b);
 }
 
 /* -- link records ----------------------------------------------------------------------------- */
@@ -95,6 +100,7 @@ static void release(struct fc_network *network, uint32_t index)
         link->end[0].node == FC_NONE)
         return;
     link->end[0].node = link->end[1].node = FC_NONE;
+    link->end[0].silent = false;
     link->end[0].next = FC_NONE;
     if (network->free_last != FC_NONE)
         network->links[network->free_last].end[0].next = index;
@@ -126,19 +132,6 @@ void fc_network_lose_link(struct fc_network *network, uint32_t index, uint64_t n
                 put(network, FC_HAPPENS_DOWN, index, end, network->now_us + noticed_us);
     }
     release(network, index);
-}
-
-void fc_network_lose_links(struct fc_network *network, uint32_t node, bool unreached_only)
-{
-    for (uint32_t at = network->nodes[node].first, next; at != FC_NONE; at = next) {
-        const struct fc_network_link *link = link_at(network, at / 2);
-        const struct fc_network_end *far = &link->end[1 - at % 2];
-        next = link->end[at % 2].next;
-        if (!unreached_only)
-            fc_network_lose_link(network, at / 2, far->latency_us);
-        else if (!fc_network_reaches(network, node, far->node))
-            fc_network_lose_link(network, at / 2, network->config.silence_us);
-    }
 }
 
 /* -- on the wire ------------------------------------------------------------------------------ */
@@ -200,29 +193,28 @@ static uint64_t loss_ppm(const struct fc_network *network, const struct fc_netwo
            network->nodes[link->end[1].node].loss_ppm;
 }
 
-/* What its losses delay something by; false: it was given up after that. */
-static bool resend(struct fc_network *network, const struct fc_network_link *link,
-                   uint64_t *delay_us)
+uint64_t fc_network_resend_us(const struct fc_network *network, uint32_t index, uint32_t losses)
 {
-    uint64_t ppm = loss_ppm(network, link);
-    uint64_t timeout_us = 2 * ((uint64_t)link->end[0].latency_us + link->end[1].latency_us);
+    const struct fc_network_end *ends = network->links[index].end;
+    uint64_t us = 2 * ((uint64_t)ends[0].latency_us + ends[1].latency_us);
+    us = (us > FC_NETWORK_RESEND_MIN_US ? us : FC_NETWORK_RESEND_MIN_US) << losses;
+    return losses == 0 || us < FC_NETWORK_RESEND_MAX_US ? us : FC_NETWORK_RESEND_MAX_US;
+}
+
+/* What its losses delay something by; false: it was given up after that. */
+static bool resend(struct fc_network *network, uint32_t index, uint64_t *delay_us)
+{
+    uint64_t ppm = loss_ppm(network, link_at(network, index));
     *delay_us = 0;
-    if (ppm == 0)
-        return true;
-    if (timeout_us < FC_NETWORK_RESEND_MIN_US)
-        timeout_us = FC_NETWORK_RESEND_MIN_US;
-    for (int losses = 0; chance(network, ppm); losses++) {
+    for (uint32_t losses = 0; chance(network, ppm); losses++) {
         if (losses == FC_NETWORK_RESENDS_MAX) {
             network->stats.given_up++;
             return false;
         }
         network->stats.lost++;
-        *delay_us += timeout_us;
+        *delay_us += fc_network_resend_us(network, index, losses);
         if (network->stats.resent_until_us < network->now_us + *delay_us)
             network->stats.resent_until_us = network->now_us + *delay_us;
-        timeout_us *= 2;
-        if (timeout_us > FC_NETWORK_RESEND_MAX_US)
-            timeout_us = FC_NETWORK_RESEND_MAX_US;
     }
     return true;
 }
@@ -262,7 +254,7 @@ static bool stream(struct fc_network *network, struct fc_happening *message, int
     uint64_t delay_us;
     uint64_t at_us =
         departure_us(network, message->link, end, message->size) + way_us(network, link, end);
-    if (!resend(network, link, &delay_us)) {
+    if (!resend(network, message->link, &delay_us)) {
         network->stats.dropped++;
         fc_network_lose_link(network, message->link, delay_us);
         return false;
@@ -365,6 +357,15 @@ static void fail_dial(struct fc_network *network, uint32_t from, uint32_t to, ui
                                                    .size = network->nodes[from].life});
 }
 
+/* The machine of a crashed node refuses a dial; any other failure takes a timeout. */
+static uint64_t unanswered_us(struct fc_network *network, uint32_t from, uint32_t to)
+{
+    if (network->config.silence_us != 0 || to >= network->node_count || network->nodes[to].up ||
+        network->nodes[to].dials_only || !fc_network_has_route(network, from, to))
+        return fc_network_dial_us(network);
+    return latency(network, from, to) + latency(network, to, from);
+}
+
 void fc_network_dial(struct fc_network *network, uint32_t from, uint32_t to)
 {
     uint64_t delay_us;
@@ -372,7 +373,7 @@ void fc_network_dial(struct fc_network *network, uint32_t from, uint32_t to)
         return;
     if (from == to || to >= network->node_count || network->nodes[to].dials_only ||
         !fc_network_reaches(network, from, to)) {
-        fail_dial(network, from, to, network->config.silence_us);
+        fail_dial(network, from, to, unanswered_us(network, from, to));
         return;
     }
     uint32_t index = new_link(network);
@@ -385,7 +386,7 @@ void fc_network_dial(struct fc_network *network, uint32_t from, uint32_t to)
         network->wires[index] = (struct fc_network_wire){.bps = bandwidth_bps(network, from, to)};
     uint64_t there_us = network->now_us + way_us(network, link, 1);
     uint64_t back_us = there_us + way_us(network, link, 0);
-    if (!resend(network, link, &delay_us)) {
+    if (!resend(network, index, &delay_us)) {
         fc_network_leave_link(network, index, 0);
         fc_network_leave_link(network, index, 1);
         release(network, index);
@@ -427,7 +428,10 @@ void fc_network_cut(struct fc_network *network, uint32_t a, uint32_t b)
 
 void fc_network_cut_all(struct fc_network *network, uint32_t node)
 {
-    fc_network_lose_links(network, node, false);
+    for (uint32_t at = network->nodes[node].first, next; at != FC_NONE; at = next) {
+        next = network->links[at / 2].end[at % 2].next;
+        fc_network_lose_link(network, at / 2, network->links[at / 2].end[1 - at % 2].latency_us);
+    }
 }
 
 uint32_t fc_network_link(const struct fc_network *network, uint32_t node, uint32_t peer)
@@ -485,6 +489,18 @@ static void tell(struct fc_network *network, enum fc_news_kind kind, uint32_t in
                                                        .mark = link->end[end].mark});
 }
 
+void fc_network_time_out(struct fc_network *network, uint32_t index, int end)
+{
+    struct fc_network_end *own = &network->links[index].end[end];
+    if (!own->open)
+        return;
+    own->pending++; /* keeps the record until the node has heard */
+    fc_network_close(network, own->node, index + 1);
+    tell(network, FC_NEWS_DOWN, index, end);
+    network->links[index].end[end].pending--;
+    release(network, index);
+}
+
 static void deliver(struct fc_network *network, const struct fc_happening *at, int end)
 {
     const struct fc_network_link *link = &network->links[at->link];
@@ -539,7 +555,7 @@ static void on_dialled(struct fc_network *network, uint32_t index)
     uint64_t back_us = link->end[0].last_us;
     bool taken = !link->end[0].cut;
     if (link->end[0].cut)
-        back_us += network->config.silence_us;
+        back_us += fc_network_dial_us(network);
     else if (config->accepts)
         taken = config->accepts(config->ctx, link->end[0].node, link->end[1].node);
     link = link_at(network, index);

@@ -32,8 +32,6 @@ enum fc_err fc_network_create(const struct fc_network_config *config, struct fc_
     network->config = *config;
     if (network->config.latency_same_us == 0)
         network->config.latency_same_us = 10000;
-    if (network->config.silence_us == 0)
-        network->config.silence_us = FC_NETWORK_SILENCE_US;
     fc_put_be64(seed + 8, config->seed);
     fc_rng_init(&network->rng, seed);
     network->free_first = network->free_last = FC_NONE;
@@ -54,6 +52,7 @@ void fc_network_destroy(struct fc_network *network)
     while (fc_queue_take(&network->queue, UINT64_MAX, &at))
         fc_network_forget(&at);
     fc_queue_finish(&network->queue);
+    fc_network_free_backlogs(network);
     free(network->timers);
     free(network->links);
     free(network->wires);
@@ -87,6 +86,7 @@ void fc_network_down(struct fc_network *network, uint32_t index)
     struct fc_network_node *node = &network->nodes[index];
     if (!node->up)
         return;
+    fc_network_freeze(network, index, false);
     node->up = false;
     node->life++;
     node->line_free_ns = 0;
@@ -106,7 +106,7 @@ static void put_into(struct fc_network *network, uint32_t node, uint32_t group)
     if (network->nodes[node].group == group)
         return;
     network->nodes[node].group = group;
-    fc_network_lose_links(network, node, true);
+    fc_network_review(network, node, false);
 }
 
 void fc_network_group(struct fc_network *network, uint32_t node, uint32_t group)
@@ -120,11 +120,12 @@ void fc_network_isolate(struct fc_network *network, uint32_t node)
     put_into(network, node, ALONE | node);
 }
 
-/* No link leads across any more: they were lost with the parting. */
 void fc_network_heal(struct fc_network *network)
 {
     for (uint32_t i = 0; i < network->node_count; i++)
         network->nodes[i].group = 0;
+    for (uint32_t i = 0; i < network->node_count; i++)
+        fc_network_review(network, i, false);
 }
 
 void fc_network_slow(struct fc_network *network, uint32_t node, uint32_t factor_milli)
@@ -231,8 +232,26 @@ static void network_receive(struct fc_network *network, struct fc_happening mess
     }
 }
 
-static void happen(struct fc_network *network, const struct fc_happening *at)
+/* Few events reach a frozen node other than over a silent link. They try again later. */
+static bool must_wait(struct fc_network *network, const struct fc_happening *at)
 {
+    if (at->kind <= FC_HAPPENS_DOWN && network->links[at->link].end[0].silent) {
+        fc_network_hold(network, at);
+        return true;
+    }
+    if (network->frozen_count == 0 || at->kind >= FC_HAPPENS_ALARM || at->kind == FC_HAPPENS_DIALLED ||
+        !network->nodes[at->node].frozen)
+        return false;
+    struct fc_happening later = *at;
+    later.at_us = network->now_us + FC_NETWORK_RESEND_MIN_US;
+    fc_network_put(network, &later);
+    return true;
+}
+
+void fc_network_happen(struct fc_network *network, const struct fc_happening *at)
+{
+    if (must_wait(network, at))
+        return;
     switch ((enum fc_network_kind)at->kind) {
     case FC_HAPPENS_MESSAGE:
     case FC_HAPPENS_POSTED:
@@ -251,6 +270,10 @@ static void happen(struct fc_network *network, const struct fc_happening *at)
         break;
     case FC_HAPPENS_VERIFIED:
         network_on_verified(network, at->node);
+        break;
+    case FC_HAPPENS_RESEND:
+    case FC_HAPPENS_TIMEOUT:
+        fc_network_on_silence(network, at);
         break;
     case FC_HAPPENS_ALARM:
         fc_network_tell(network, &(struct fc_network_news){
@@ -288,7 +311,7 @@ bool fc_network_step(struct fc_network *network, uint64_t until_us)
         network->now_us = at.at_us;
         network->stats.events++;
         look_ahead(network);
-        happen(network, &at);
+        fc_network_happen(network, &at);
         return true;
     }
     if (limit_us > network->now_us)
@@ -297,7 +320,8 @@ bool fc_network_step(struct fc_network *network, uint64_t until_us)
         return false;
     uint32_t node = fc_network_timer_take(network);
     network->stats.events++;
-    fc_network_tell(network, &(struct fc_network_news){.kind = FC_NEWS_TIMER, .node = node});
+    if (!network->nodes[node].frozen)
+        fc_network_tell(network, &(struct fc_network_news){.kind = FC_NEWS_TIMER, .node = node});
     return true;
 }
 

@@ -10,8 +10,11 @@
  * link, each first come first served. The receiver's downlink, which its links share too, is
  * taken for bytes / bandwidth from the arrival of the first bit, first come first served; the
  * message is complete when both the sender and the downlink are done with it. A node with a
- * verification time verifies one message at a time, and its other messages wait. Where two ends no
- * longer reach each other their links are lost at once, and both notice after a silence.
+ * verification time verifies one message at a time, and its other messages wait.
+ *
+ * Where two ends no longer reach each other, or one is frozen, their link goes silent: it stays
+ * open until a node closes it or the retransmissions give up. What is sent meanwhile, a close or a
+ * reset included, arrives with the first retransmission after the path is back.
  *
  * What is not. Congestion control, slow start, acknowledgements, packets (loss is of a whole
  * message whatever its size), fast retransmission, the line time of what goes again. Dials go again
@@ -27,7 +30,7 @@ enum {
     FC_NETWORK_GROUP_MAX = 0x7fffffff,
     FC_NETWORK_RESENDS_MAX = 15,
 };
-#define FC_NETWORK_SILENCE_US    1000000u /* a link that leads nowhere is noticed after this */
+#define FC_NETWORK_DIAL_US       5000000u /* an unanswered dial fails, as in net/transport */
 #define FC_NETWORK_RESEND_MIN_US 200000u
 #define FC_NETWORK_RESEND_MAX_US 60000000u
 
@@ -37,7 +40,7 @@ enum fc_news_kind {
                             the dialler after a whole one */
     FC_NEWS_DOWN,        /* link, peer; after all that was sent before it was closed. Nothing more
                             comes of this link, and its number may be another's soon */
-    FC_NEWS_DIAL_FAILED, /* peer: refused, after a round trip; or out of reach, after a silence */
+    FC_NEWS_DIAL_FAILED, /* peer: refused, after a round trip; or out of reach, after a timeout */
     FC_NEWS_WRITABLE,    /* link, peer: takes messages again after FC_E_AGAIN */
     FC_NEWS_TIMER,       /* the node's fc_network_timer */
     FC_NEWS_ALARM,       /* an fc_network_alarm; tag */
@@ -54,6 +57,12 @@ struct fc_network_news { /* what happens to a node, at fc_network_now_us() */
     struct fc_buf *bytes; /* of a message, NULL when it was posted; may be taken over, else freed
                              after the call */
 };
+struct fc_network_silence { /* a link that has just gone silent, as one end sees it */
+    uint32_t node;
+    bool inbound;
+    uint64_t quiet_us; /* since the last message arrived */
+    uint64_t round_trip_us;
+};
 struct fc_network_config {
     uint64_t seed;
     uint32_t node_count; /* at the start; all down */
@@ -61,7 +70,9 @@ struct fc_network_config {
     /* One way, asked for when a link is made and kept with it; NULL: latency_same_us. */
     uint64_t (*latency_us)(void *ctx, uint32_t from, uint32_t to);
     uint64_t latency_same_us; /* 0: 10 ms */
-    uint64_t silence_us;      /* a link or dial that leads nowhere is noticed after this; 0: 1 s */
+    /* A perfect failure detector: a silent link is lost at once, and its ends learn so after this
+     * long, as do unanswered dials. 0: there is none. */
+    uint64_t silence_us;
     uint64_t jitter_us;       /* these three: see struct fc_jitter */
     enum fc_jitter_kind jitter_kind;
     uint32_t jitter_shape_milli;
@@ -74,6 +85,9 @@ struct fc_network_config {
     /* News of the node comes soon, perhaps: what it will touch may be fetched into the cache, in
      * steps 0, 1 and 2, each for what the one before has led to. NULL: of no interest. */
     void (*soon)(void *ctx, uint32_t node, uint64_t tag, int step);
+    /* For nodes that send no pings: how long until this end closes a link that stays silent. The
+     * node then gets FC_NEWS_DOWN. NULL: nodes find out by themselves. */
+    uint64_t (*timeout_us)(void *ctx, const struct fc_network_silence *silence);
     /* Whether a dial is taken, asked when it arrives; NULL: always. */
     bool (*accepts)(void *ctx, uint32_t from, uint32_t to);
     /* Whether a message takes the node's verification time, asked when its turn has come. A posted
@@ -95,7 +109,7 @@ uint32_t fc_network_add(struct fc_network *network);
 struct fc_network_access {
     uint64_t up_bps, down_bps; /* 0: unlimited */
     uint64_t verify_us;        /* per message that needs verifying */
-    bool dials_only;           /* dials to it fail after a silence, as behind a firewall */
+    bool dials_only;           /* dials to it time out, as behind a firewall */
 };
 /* Replaces the config's access_bps for one node, before it has links. */
 void fc_network_set_access(struct fc_network *network, uint32_t node,
@@ -105,9 +119,13 @@ void fc_network_up(struct fc_network *network, uint32_t node);
 /* It hears of nothing any more, dials of its own included, until it is up again; the other ends of
  * its links notice after one latency. Its timer is gone; alarms stay. */
 void fc_network_down(struct fc_network *network, uint32_t node);
+/* A frozen node is up, but gets no news and answers no dial. Once thawed it gets what has waited,
+ * and a timer event. Going down thaws it. */
+void fc_network_freeze(struct fc_network *network, uint32_t node, bool frozen);
+bool fc_network_is_frozen(const struct fc_network *network, uint32_t node);
 
 /* Nodes of different groups do not reach each other; all begin in group 0. Links that lead across
- * are lost. */
+ * go silent. */
 void fc_network_group(struct fc_network *network, uint32_t node, uint32_t group);
 /* On its own: reaches nobody. */
 void fc_network_isolate(struct fc_network *network, uint32_t node);
@@ -131,7 +149,7 @@ struct fc_network_underlay {
 /* Requires config.latency_us. */
 void fc_network_set_underlay(struct fc_network *network,
                              const struct fc_network_underlay *underlay);
-/* Routes have changed. Links without a route are lost, and the others take their new latency.
+/* Routes have changed. Links without a route go silent, and the others take their new latency.
  * Messages under way keep their time of arrival. */
 void fc_network_reroute(struct fc_network *network);
 

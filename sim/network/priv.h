@@ -18,14 +18,15 @@ struct fc_network_end {
     uint32_t next, prev;  /* of the node's ends: 2 * link index + end, or FC_NONE */
     uint32_t latency_us;  /* towards it */
     uint32_t mark;        /* the node's own */
-    uint32_t queued : 24; /* messages under way */
+    uint32_t queued : 23; /* messages under way */
     uint32_t pending : 4; /* other happenings under way */
     uint32_t listed : 1;  /* among the node's: from the dial until it is closed, lost or dead */
     uint32_t open : 1;    /* the node knows of the link */
     uint32_t blocked : 1; /* the other end was refused */
     uint32_t cut : 1;     /* of the first end, for both: what is under way is lost */
+    uint32_t silent : 1;  /* of the first end, for both: what arrives is held back */
 };
-enum { FC_NETWORK_QUEUED_MAX = 0xffffff, FC_NETWORK_PENDING_MAX = 15 };
+enum { FC_NETWORK_QUEUED_MAX = 0x7fffff, FC_NETWORK_PENDING_MAX = 15 };
 struct fc_network_link {
     struct fc_network_end end[2]; /* of who dialled, of who was dialled */
 };
@@ -48,7 +49,7 @@ struct fc_network_node {
     uint32_t group, life;
     uint32_t factor_milli, loss_ppm;
     uint32_t timer; /* place in the heap, or FC_NONE */
-    bool up, dials_only;
+    bool up, dials_only, frozen;
 };
 struct fc_network_timer {
     uint64_t at_us, order;
@@ -67,9 +68,12 @@ struct fc_network {
     struct fc_queue queue;
     struct fc_network_node *nodes;
     uint32_t node_count, node_cap;
-    bool uneven;                   /* some node was made slow or lossy */
-    struct fc_network_link *links; /* on a cache line each */
-    struct fc_network_wire *wires; /* one per link; NULL: no link has a bandwidth */
+    bool uneven;                         /* some node was made slow or lossy */
+    struct fc_network_link *links;       /* on a cache line each */
+    struct fc_network_wire *wires;       /* one per link; NULL: no link has a bandwidth */
+    struct fc_network_backlog *backlogs; /* one per link, up to the last that has gone silent */
+    uint32_t backlog_count, frozen_count;
+    uint64_t silences; /* so far */
     bool has_receivers;
     uint32_t link_count, link_cap;
     uint32_t free_first, free_last;  /* links no longer used, by end[0].next; the oldest first */
@@ -88,8 +92,10 @@ enum fc_network_kind { /* of happenings */
                        FC_HAPPENS_ANSWERED, /* what came of it is back */
                        FC_HAPPENS_DOWN,
                        FC_HAPPENS_UNREACHED, /* link: the peer; size: the dialler's life */
-                       FC_HAPPENS_ALARM,
-                       FC_HAPPENS_VERIFIED, /* the first message in the node's inbox */
+                       FC_HAPPENS_VERIFIED,  /* the first message in the node's inbox */
+                       FC_HAPPENS_ALARM,     /* this and the next happen to frozen nodes too */
+                       FC_HAPPENS_RESEND,    /* over a silent link */
+                       FC_HAPPENS_TIMEOUT,   /* an end gives a silent link up */
 };
 enum {                           /* flags */
        FC_HAPPENS_AT_END = 1,    /* which end */
@@ -126,11 +132,29 @@ static inline void fc_network_forget(struct fc_happening *happening)
 
 /* Both ends of the link notice so much later, where they know of it. */
 void fc_network_lose_link(struct fc_network *network, uint32_t link, uint64_t noticed_us);
-/* The same for all links of a node. */
-void fc_network_lose_links(struct fc_network *network, uint32_t node, bool unreached_only);
+/* The node closes its end, and hears of it as if the other had. */
+void fc_network_time_out(struct fc_network *network, uint32_t link, int end);
 /* The node's end is no longer its own. */
 void fc_network_leave_link(struct fc_network *network, uint32_t link, int end);
 void fc_network_on_link(struct fc_network *network, const struct fc_happening *at);
+
+/* Whether groups and the underlay let two nodes talk, up or not. */
+bool fc_network_has_route(const struct fc_network *network, uint32_t a, uint32_t b);
+/* The retransmission timeout after so many earlier losses. */
+uint64_t fc_network_resend_us(const struct fc_network *network, uint32_t link, uint32_t losses);
+static inline uint64_t fc_network_dial_us(const struct fc_network *network)
+{
+    return network->config.silence_us ? network->config.silence_us : FC_NETWORK_DIAL_US;
+}
+void fc_network_happen(struct fc_network *network, const struct fc_happening *at);
+
+/* sim/network/silence.c */
+/* Makes the node's links silent, or no longer so. `at_once`: without a retransmission timeout. */
+void fc_network_review(struct fc_network *network, uint32_t node, bool at_once);
+/* Keeps what is due on a silent link for later. */
+void fc_network_hold(struct fc_network *network, const struct fc_happening *at);
+void fc_network_on_silence(struct fc_network *network, const struct fc_happening *at);
+void fc_network_free_backlogs(struct fc_network *network);
 
 /* The end of a message's way: it is delivered to its node, or else dropped. */
 void fc_network_hand_over(struct fc_network *network, struct fc_happening message, bool delivered);

@@ -2,6 +2,7 @@
 
 #include <inttypes.h>
 
+#include "net/view/registry.h"
 #include "net/wire/rng.h"
 #include "store/util/config/quantity.h"
 
@@ -25,9 +26,11 @@ static const char *pick(struct fc_rng *rng, const char *const *list, uint64_t co
 struct shape {
     uint64_t nodes;
     uint64_t hubs; /* the first nodes; all others only dial out. 0: all can be dialled */
-    bool crowded;  /* more than 32 dial-only nodes at each hub */
+    bool crowded;  /* many nodes, few feeds */
     bool seeded;
-    bool lists; /* newcomers have bootstrap lists with dishonest peers */
+    bool lists;    /* newcomers have bootstrap lists with dishonest peers */
+    bool full_hub; /* one more hub, which serves only a few nodes */
+    bool silence;  /* some links stay silent for longer than any ping timeout */
 };
 
 static struct shape draw_shape(struct fc_rng *rng)
@@ -37,16 +40,23 @@ static struct shape draw_shape(struct fc_rng *rng)
     if (chance(rng, 40)) {
         shape.crowded = chance(rng, 8);
         shape.hubs = between(rng, 1, shape.crowded ? 2 : (shape.nodes + 2) / 3);
+        shape.full_hub = chance(rng, 30);
     }
-    if (shape.crowded)
+    if (shape.crowded) { /* more than 32 dial-only nodes at each hub */
         shape.nodes = between(rng, 36, 44);
+    } else if (chance(rng, 2)) {
+        shape.crowded = true;
+        shape.nodes = between(rng, 45, 130);
+    }
     shape.lists = shape.seeded && shape.hubs != 1 && chance(rng, 25);
+    shape.silence = chance(rng, 25);
     return shape;
 }
 
 static void write_federation(struct fc_rng *rng, const struct shape *shape, struct fc_buf *out)
 {
-    uint64_t active = between(rng, 3, 5), feeds = shape->nodes;
+    uint64_t active = chance(rng, 40) ? FC_REGISTRY_ACTIVE : between(rng, 3, 5);
+    uint64_t feeds = shape->nodes;
     if (shape->crowded)
         feeds = between(rng, 4, 12);
     else if (shape->seeded && chance(rng, 40))
@@ -60,7 +70,12 @@ static void write_federation(struct fc_rng *rng, const struct shape *shape, stru
     fc_buf_format(out, "classes:\n  - {name: hub, nodes: [0");
     for (uint64_t i = 1; i < shape->hubs; i++)
         fc_buf_format(out, ", %" PRIu64, i);
-    fc_buf_format(out, "]}\n  - {name: provider, dials_only: yes}\n");
+    fc_buf_format(out, "]}\n");
+    if (shape->full_hub)
+        fc_buf_format(out, "  - {name: small-hub, count: 1, dial_only_max: %" PRIu64 "}\n",
+                      between(rng, 1, 3));
+    fc_buf_format(out, "  - {name: provider, dials_only: yes%s}\n",
+                  chance(rng, 20) ? ", hubs: hub" : "");
 }
 
 /* Hashing and copying contents is most of a run's cost, so only some runs have large ones. */
@@ -103,6 +118,14 @@ static void write_faults(struct fc_rng *rng, const struct shape *shape, struct f
                       between(rng, 5, 30));
     if (shape->hubs != 0)
         write_dying_hubs(rng, shape, out);
+    if (shape->silence) {
+        static const char *const kinds[] = {"freeze", "isolate", "partition"};
+        uint64_t at = between(rng, 4, 20), count = between(rng, 1, 1 + shape->nodes / 4);
+        const char *what = PICK(rng, kinds);
+        fc_buf_format(out,
+                      "  - {at: %" PRIu64 " s, what: %s, count: %" PRIu64 ", for: %" PRIu64 " s}\n",
+                      at, what, count, between(rng, 25, 55));
+    }
     if (shape->lists) {
         uint64_t at = between(rng, 4, 20);
         fc_buf_format(out, "  - {at: %" PRIu64 " s, what: join, count: %" PRIu64 "}\n", at,
@@ -171,7 +194,7 @@ static void write_scenario(struct fc_rng *rng, uint64_t seed, struct fc_buf *out
         write_dishonest_lists(rng, &shape, out);
     else if (chance(rng, 22))
         write_dishonest(rng, out);
-    fc_buf_format(out, "run: {for: 30 s, settle: 5 min, probe: yes}\n");
+    fc_buf_format(out, "run: {for: %d s, settle: 5 min, probe: yes}\n", shape.silence ? 75 : 30);
 }
 
 enum fc_err fc_check_scenario(const char *text, struct fc_scenario *out, struct fc_error *error)

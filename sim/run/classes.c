@@ -83,6 +83,9 @@ static bool assign(struct fc_classes *classes, const struct fc_scenario *scenari
     if (feeds < classes->nodes)
         assign_below(classes, left, feeds, true);
     assign_below(classes, left, classes->nodes, false);
+    for (uint32_t node = 0; node < classes->nodes; node++) /* `left` is all zero by now */
+        if (left[classes->of[node]] < FC_VIEW_NAMED_MAX)
+            classes->list[classes->of[node]].first[left[classes->of[node]]++] = node;
     return true;
 }
 
@@ -104,7 +107,8 @@ enum fc_err fc_classes_init(struct fc_classes *classes, const struct fc_scenario
     if (fits && sizes[classes->count] > 0)
         classes->count++;
     for (uint32_t i = 0; fits && i < classes->count; i++)
-        classes->list[i] = (struct fc_class){fc_scenario_class(scenario, i), sizes[i]};
+        classes->list[i] =
+            (struct fc_class){.spec = fc_scenario_class(scenario, i), .size = sizes[i]};
     if (fits && (classes->nodes == 0 || assign(classes, scenario)))
         return FC_OK;
     return fc_error_set(

@@ -6,6 +6,7 @@
 #ifndef FC_SIM_CLASSES_H
 #define FC_SIM_CLASSES_H
 
+#include "net/view/view.h"
 #include "sim/run/run.h"
 
 enum { FC_CLASS_NONE = 0xffff };
@@ -13,6 +14,7 @@ enum { FC_CLASS_NONE = 0xffff };
 struct fc_class {
     struct fc_class_spec spec; /* with inherited values filled in; a bandwidth of 0 is unlimited */
     uint32_t size;             /* initial nodes */
+    uint32_t first[FC_VIEW_NAMED_MAX]; /* of them, for classes that name these as hubs */
 };
 struct fc_classes {
     struct fc_class *list;

@@ -10,7 +10,7 @@ static uint32_t someone_up(struct fc_run *run)
 {
     for (uint32_t i = 0; i < 64; i++) {
         uint32_t node = (uint32_t)fc_rng_below(&run->rng, run->fleet.nodes);
-        if (fc_fleet_is_up(&run->fleet, node) && run->honest[node] && !run->left[node] &&
+        if (fc_fleet_is_awake(&run->fleet, node) && run->honest[node] && !run->left[node] &&
             !fc_eclipse_is_cut_off(run, node))
             return node;
     }
@@ -102,7 +102,6 @@ static void govern(struct fc_run *run, const struct fc_active_fault *fault,
             continue;
         act(run, owner, at);
     }
-    someone_up(run); /* one extra draw, so that existing seeds give the same runs */
 }
 
 static void leave(struct fc_run *run, uint32_t owner)
@@ -244,10 +243,8 @@ void fc_fault_recover(struct fc_run *run, struct fc_active_fault *fault, enum fc
 
 void fc_fault_rotate(struct fc_run *run, struct fc_active_fault *fault, enum fc_phase phase)
 {
-    uint32_t at = FC_WORLD_NONE;
-    (void)phase;
-    for (uint32_t i = 0; i <= fault->count; i++) /* for the same reason */
-        at = someone_up(run);
+    uint32_t at = someone_up(run);
+    (void)fault, (void)phase;
     if (may_govern(run, at))
         fc_world_rotate(run->fleet.world, at);
 }

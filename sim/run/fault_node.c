@@ -30,6 +30,12 @@ void fc_fault_restart(struct fc_run *run, struct fc_active_fault *fault, enum fc
     }
 }
 
+void fc_fault_freeze(struct fc_run *run, struct fc_active_fault *fault, enum fc_phase phase)
+{
+    for (uint32_t i = 0; i < fault->count; i++)
+        fc_network_freeze(fc_fleet_network(&run->fleet), fault->nodes[i], phase == FC_PHASE_BEGIN);
+}
+
 void fc_fault_disk_full(struct fc_run *run, struct fc_active_fault *fault, enum fc_phase phase)
 {
     for (uint32_t i = 0; i < fault->count; i++)

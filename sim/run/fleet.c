@@ -24,11 +24,19 @@ static const struct fc_spread_ops *spread_named(const struct fc_run_modules *mod
 
 struct fc_node_protocol fc_fleet_protocol(const struct fc_fleet *fleet, uint32_t class)
 {
-    const struct fc_class_spec *spec = &fleet->config.classes->list[class].spec;
-    return (struct fc_node_protocol){.view = fc_module_view(spec->view),
-                                     .spread = spread_named(fleet->config.modules, spec->spread),
-                                     .active_max = spec->active,
-                                     .fanout = spec->fanout};
+    const struct fc_classes *classes = fleet->config.classes;
+    const struct fc_class_spec *spec = &classes->list[class].spec;
+    struct fc_node_protocol protocol = {.view = fc_module_view(spec->view),
+                                        .spread = spread_named(fleet->config.modules, spec->spread),
+                                        .active_max = spec->active,
+                                        .fanout = spec->fanout,
+ .dial_only_max = spec->dial_only_max};
+    uint32_t hubs = fc_classes_find(classes, spec->hubs);
+    if (hubs != FC_CLASS_NONE) {
+        protocol.hub_count = classes->list[hubs].size;
+        memcpy(protocol.hubs, classes->list[hubs].first, sizeof protocol.hubs);
+    }
+    return protocol;
 }
 
 /* federation.dials_only takes its share from the end of the initial nodes, whatever their class. */
@@ -102,7 +110,8 @@ static struct fc_network_config network_of(const struct fc_fleet_config *config)
                                       .loss_ppm = links->loss_ppm,
                                       .duplicate_ppm = links->duplicate_ppm,
                                       .reorder_ppm = links->reorder_ppm,
-                                      .queue_max = links->queue_max};
+                                      .queue_max = links->queue_max,
+ .silence_us = links->silence_us};
 }
 
 static enum fc_err make_light(const struct fc_fleet_config *config, struct fc_fleet *fleet)
@@ -257,6 +266,7 @@ static enum fc_err make_world(const struct fc_fleet_config *config, struct fc_fl
                                     .links = network_of(config),
                                     .governors = spec->governors,
                                     .pace = spec->pace,
+ .feeds = spec->feeds ? spec->feeds : UINT32_MAX,
                                     .peers_active_max = spec->active,
                                     .view = fc_module_view(spec->view),
                                     .spread = spread_named(fleet->config.modules, spec->spread),
@@ -348,6 +358,7 @@ bool fc_fleet_can_start(const struct fc_fleet *fleet, uint32_t node)
 }
 
 enum { OUTSIDE_WITH_LIST = 2 }; /* a value of fc_fleet.outside */
+enum { HEARTBEAT_BYTES = 340 };
 
 void fc_fleet_bootstrap(struct fc_fleet *fleet, uint32_t node, const uint32_t *peers,
                         uint32_t count)
@@ -375,11 +386,23 @@ static void join(struct fc_fleet *fleet, uint32_t node)
         fc_world_introduce(fleet->world, node, at);
 }
 
+/* A daemon signs a heartbeat when it joins, and that builds its feed's tree. */
+static void open_light_feed(struct fc_fleet *fleet, uint32_t node)
+{
+    struct fc_light_counts counts;
+    fc_light_node_counts(fleet->light, node, &counts);
+    if (fleet->config.scenario->federation.start == FC_START_JOIN && node < fleet->feeds &&
+        counts.deltas == 0 &&
+        strcmp(fc_classes_spec(fleet->config.classes, node)->spread, "plumtree") == 0)
+        fc_light_publish(fleet->light, node, node, HEARTBEAT_BYTES);
+}
+
 void fc_fleet_start(struct fc_fleet *fleet, uint32_t node)
 {
     if (fleet->light) {
         fleet->config.observer.life(fleet->config.observer.ctx, node, true);
         fc_light_start(fleet->light, node, node == 0 || has_static_view(fleet) ? FC_LIGHT_NONE : 0);
+        open_light_feed(fleet, node);
     } else if (is_outside(fleet, node)) {
         join(fleet, node);
     } else {
@@ -402,6 +425,11 @@ bool fc_fleet_is_up(const struct fc_fleet *fleet, uint32_t node)
     if (fleet->light)
         return fc_light_is_up(fleet->light, node);
     return node < fc_world_count(fleet->world) && fc_world_is_up(fleet->world, node);
+}
+
+bool fc_fleet_is_awake(const struct fc_fleet *fleet, uint32_t node)
+{
+    return fc_fleet_is_up(fleet, node) && !fc_network_is_frozen(fc_fleet_network(fleet), node);
 }
 
 uint32_t fc_fleet_neighbours(const struct fc_fleet *fleet, uint32_t node, uint32_t *out,

@@ -90,6 +90,7 @@ void fc_fleet_bootstrap(struct fc_fleet *fleet, uint32_t node, const uint32_t *p
 void fc_fleet_start(struct fc_fleet *fleet, uint32_t node);
 void fc_fleet_crash(struct fc_fleet *fleet, uint32_t node);
 bool fc_fleet_is_up(const struct fc_fleet *fleet, uint32_t node);
+bool fc_fleet_is_awake(const struct fc_fleet *fleet, uint32_t node); /* up, and not frozen */
 /* Which node publishes a feed. */
 static inline uint32_t fc_fleet_host(const struct fc_fleet *fleet, uint32_t feed)
 {

@@ -284,7 +284,7 @@ void fc_lie_alarm(struct fc_run *run, uint32_t group)
     if (!again || fc_run_now_us(run) > run->scenario->run_us)
         return;
     for (uint32_t i = 0; i < run->fleet.nodes; i++) {
-        if (!fc_lies_now(run, i) || run->liars[i].kind != kind || !fc_fleet_is_up(&run->fleet, i))
+        if (!fc_lies_now(run, i) || run->liars[i].kind != kind || !fc_fleet_is_awake(&run->fleet, i))
             continue;
         if (kind == FC_DISHONEST_FLOOD)
             flood(run, i);

@@ -65,8 +65,9 @@ enum {
     NEIGHBOURS = 2 * FC_PEERS_ACTIVE_MAX, /* more than a dial-only node can have */
 };
 
-struct census { /* of the nodes to which the invariants apply */
-    uint32_t hubs, last_hub, dial_only;
+struct census {              /* of the nodes to which the invariants apply */
+    uint32_t hubs, last_hub; /* without those that a class limits, which may be full */
+    uint32_t dial_only;
 };
 
 static struct census take_census(struct fc_run *run)
@@ -77,7 +78,7 @@ static struct census take_census(struct fc_run *run)
             continue;
         if (fc_fleet_dials_only(&run->fleet, i)) {
             census.dial_only++;
-        } else {
+        } else if (fc_classes_spec(&run->classes, i)->dial_only_max == 0) {
             census.hubs++;
             census.last_hub = i;
         }

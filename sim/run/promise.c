@@ -5,6 +5,7 @@
 
 #include "sim/run/bootstrap.h"
 #include "sim/run/priv.h"
+#include "store/core/ledger/pool.h"
 #include "store/core/ledger/frozen.h"
 #include "store/util/list.h"
 
@@ -299,6 +300,8 @@ static bool reach_has_peer(const struct fc_run *run, const struct fc_ledger *pre
     return false;
 }
 
+enum { READ_WHOLE = 128 }; /* nodes: see is_like */
+
 /* Honest, up, a member's, and not kept from the others by dishonest bootstrap peers. */
 static bool takes_part(struct fc_run *run, const struct fc_ledger *present, uint32_t node)
 {
@@ -345,6 +348,25 @@ static bool has_company(struct fc_run *run, const struct fc_ledger *present)
     return found == 2;
 }
 
+/* Reading every feed of every node takes quadratic time. So beyond the first nodes, one is not read
+ * if it lacks no document and has the digests and the ledger of one that was. */
+static bool is_like(struct fc_run *run, uint32_t node, uint32_t read)
+{
+    const uint32_t nodes[2] = {node, read};
+    struct fc_digest digests[2];
+    struct fc_ledger_id ids[2];
+    for (int i = 0; i < 2; i++) {
+        struct fc_replica *replica = fc_world_replica(run->fleet.world, nodes[i]);
+        uint64_t missing;
+        if (node < READ_WHOLE || fc_replica_digest(replica, &digests[i]) != FC_OK ||
+            fc_replica_missing(replica, &missing) != FC_OK || missing != 0)
+            return false;
+        ids[i] = fc_ledger_id(fc_replica_ledger(replica));
+    }
+    return fc_hash_eq(&digests[0].hash, &digests[1].hash) &&
+           memcmp(&ids[0], &ids[1], sizeof ids[0]) == 0;
+}
+
 static bool is_world_converged(struct fc_run *run)
 {
     struct fc_hash first[2], other[2];
@@ -354,7 +376,7 @@ static bool is_world_converged(struct fc_run *run)
     if (!has_company(run, present))
         return true;
     for (uint32_t i = 0; i < fc_world_count(run->fleet.world); i++) {
-        if (!counts(run, present, i))
+        if (!counts(run, present, i) || (any && is_like(run, i, before)))
             continue;
         bool whole = look(run, i, other);
         bool same = !any || (fc_hash_eq(&first[0], &other[0]) && fc_hash_eq(&first[1], &other[1]));
@@ -552,7 +574,8 @@ static void check_all(struct fc_run *run)
         struct fc_replica *replica = fc_world_replica(run->fleet.world, i);
         if (!counts(run, present, i))
             continue;
-        if (fc_replica_feeds(replica, check_shown, &shown) != FC_OK)
+        if ((before == FC_WORLD_NONE || !is_like(run, i, before)) &&
+ fc_replica_feeds(replica, check_shown, &shown) != FC_OK)
             fc_promise_broken(run, "%s cannot read its feeds", fc_fleet_name(&run->fleet, i));
         if (i % stride != 0 || verified++ >= VERIFIED_MAX)
             continue;

@@ -106,7 +106,7 @@ static uint32_t choose_feed(struct fc_run *run, const struct fc_workload_spec *w
     for (int i = 0; i < HOST_TRIES; i++) {
         uint32_t rank = draw_rank(run, work, publishers->count);
         uint32_t feed = publishers->feeds ? publishers->feeds[rank] : rank;
-        if (fc_fleet_is_up(&run->fleet, fc_fleet_host(&run->fleet, feed)))
+        if (fc_fleet_is_awake(&run->fleet, fc_fleet_host(&run->fleet, feed)))
             return feed;
     }
     return FC_NUMBERS_NONE;

@@ -158,6 +158,8 @@ static bool reference_fits(const struct fc_scenario_item *at, const char *name,
                            const uint32_t *sizes, uint32_t needed)
 {
     const struct fc_scenario *scenario = at->scenario;
+    bool hubs = strcmp(at->list, "classes") == 0;
+    const char *key = hubs ? "hubs" : "class";
     uint32_t index = 0;
     if (name[0] == 0)
         return true;
@@ -165,19 +167,24 @@ static bool reference_fits(const struct fc_scenario_item *at, const char *name,
         index++;
     if (index == scenario->class_count && strcmp(name, FC_CLASS_OTHER) != 0) {
         const char *near = fc_nearest(name, class_at, scenario);
-        return near
-                   ? fc_clash_in(at, "class",
-                                 "is '%s', which is not in classes; did you mean '%s'?", name, near)
-                   : fc_clash_in(at, "class", "is '%s', which is not in classes; add it there",
-                                 name);
+        return near ? fc_clash_in(at, key, "is '%s', which is not in classes; did you mean '%s'?",
+                                  name, near)
+                    : fc_clash_in(at, key, "is '%s', which is not in classes; add it there", name);
     }
     if (index == scenario->class_count && needed == 0)
         needed = 1; /* FC_CLASS_OTHER exists only if it has nodes */
     if (sizes && sizes[index] < needed)
-        return fc_clash_in(at, "class", "is '%s', which has %u nodes, but needs at least %u", name,
+        return fc_clash_in(at, key, "is '%s', which has %u nodes, but needs at least %u", name,
                            sizes[index], needed);
+    if (hubs && sizes && sizes[index] > FC_VIEW_NAMED_MAX)
+        return fc_clash_in(at, key, "is '%s', which has %u nodes; name a class of at most %d", name,
+                           sizes[index], FC_VIEW_NAMED_MAX);
+    if (hubs && fc_scenario_class(scenario, index).dials_only)
+        return fc_clash_in(at, key, "is '%s', which has dials_only: yes; name another", name);
+    if (hubs && strcmp(fc_scenario_class(scenario, at->index).view, "registry") != 0)
+        return fc_clash_in(at, key, "needs view: registry; the other views ignore named hubs");
     if (strcmp(at->list, "workload") == 0 && !fc_scenario_class(scenario, index).publishes)
-        return fc_clash_in(at, "class", "is '%s', which has publishes: no", name);
+        return fc_clash_in(at, key, "is '%s', which has publishes: no", name);
     return true;
 }
 
@@ -194,6 +201,8 @@ static bool references_fit(struct fc_scenario_item at, const uint32_t *sizes)
 {
     const struct fc_scenario *scenario = at.scenario;
     bool fits = true;
+    for (at.index = 0; fits && at.index < scenario->class_count; at.index++)
+        fits = reference_fits(&at, scenario->classes[at.index].hubs, sizes, 1);
     at.list = "workload";
     for (at.index = 0; fits && at.index < scenario->workload_count; at.index++)
         fits = reference_fits(&at, scenario->workload[at.index].class_name, sizes, 1);

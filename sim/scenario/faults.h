@@ -35,6 +35,8 @@ enum fc_fault_trait {
     X(with, HEAL, heal, "heal", 0, "Partitions, isolation and outages of sites and edges end")     \
     X(with, ISOLATE, isolate, "isolate", FC_WITH_FOR | FC_WITH_PICK | FC_FAULT_MENDED,             \
       "Each of the nodes is cut off from all others")                                              \
+    X(with, FREEZE, freeze, "freeze", FC_WITH_FOR | FC_WITH_PICK | FC_FAULT_MENDED,                \
+      "The nodes hang with their connections open, and continue where they were after `for`")      \
     X(with, CUT, cut, "cut", FC_WITH_PICK,                                                         \
       "The nodes' links are reset once, losing messages in flight")                                \
     X(with, SITE_DOWN, site_down, "site-down",                                                     \

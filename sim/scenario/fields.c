@@ -272,6 +272,14 @@ static const struct fc_field links_fields[] = {
      .max = 1000000,
      ANY,
      .help = "Messages in flight before a link blocks"},
+    {.name = "silence",
+     TIME(LINKS, silence_us),
+     .min = 1,
+     .max = YEAR_US,
+     .word = "pings",
+     .word_value = 0,
+     .help = "A perfect failure detector closes a silent link after this long; 'pings': nodes find "
+             "out as real ones do"},
 };
 
 #define CLASS fc_class_spec
@@ -353,6 +361,16 @@ static const struct fc_field class_fields[] = {
      AT(CLASS, dials_only),
      .kind = FC_FIELD_FLAG,
      .help = "The nodes connect out but accept no connections"},
+    {.name = "dial_only_max",
+     COUNT(CLASS, dial_only_max),
+     .min = 1,
+     .max = FC_SCENARIO_NODES_MAX,
+     .word = "view",
+     .word_value = 0,
+     .help = "Dial-only nodes that each node serves before it is full; 'view': the default"},
+    {.name = "hubs",
+     LABEL(CLASS, hubs),
+     .help = "A class of up to 16 nodes to which these stay linked, like a daemon's `hubs`"},
     {.name = "publishes",
      AT(CLASS, publishes),
      .kind = FC_FIELD_FLAG,

@@ -76,6 +76,7 @@ struct fc_links_spec {
     uint32_t duplicate_ppm; /* ordered links drop the copy */
     uint32_t reorder_ppm;   /* ordered links wait for what was overtaken, as TCP does */
     uint32_t queue_max;     /* messages under way before a link is blocked; 0: any */
+    uint64_t silence_us;    /* see struct fc_network_config */
 };
 
 /* Nodes a fault or a behaviour is for. Chosen once, by the run's seed. */
@@ -125,6 +126,8 @@ struct fc_class_spec {
     uint64_t verify_us[2];           /* a range */
     char view[FC_SCENARIO_LABEL_MAX], spread[FC_SCENARIO_LABEL_MAX]; /* empty: inherited */
     uint32_t active, fanout;                                         /* 0: inherited */
+    uint32_t dial_only_max; /* 0: the view's default */
+    char hubs[FC_SCENARIO_LABEL_MAX]; /* the class of the hubs that its nodes name; may be empty */
     struct fc_place_spec place;
     bool dials_only, publishes;
     uint32_t line; /* in the scenario file; 0: from elsewhere */

@@ -466,4 +466,6 @@ void fc_world_describe(struct fc_world *world, uint32_t index)
     fc_world_descriptor(world, node, &record);
     must_hand_in(world, index, &record);
     fc_buf_finish(&record);
+    if (index < world->config.feeds && node->counter == 0)
+        fc_world_publish(world, index, index, NULL, 0); /* refused if it is revoked already */
 }

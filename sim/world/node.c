@@ -156,6 +156,17 @@ static enum fc_err open_replica(struct fc_world *world, struct fc_world_node *no
     return fc_replica_open(&config, &node->replica);
 }
 
+static enum fc_err name_hubs(const struct fc_world *world, struct fc_world_node *node)
+{
+    char keys[FC_VIEW_NAMED_MAX][2 * sizeof node->node_key + 1];
+    const char *names[FC_VIEW_NAMED_MAX];
+    for (uint32_t i = 0; i < node->protocol.hub_count; i++) {
+        fc_hex(world->nodes[node->protocol.hubs[i]]->node_key.b, sizeof node->node_key, keys[i]);
+        names[i] = keys[i];
+    }
+    return fc_core_set_hubs(node->core, names, node->protocol.hub_count);
+}
+
 static enum fc_err start_core(struct fc_world *world, struct fc_world_node *node)
 {
     const struct fc_world_observer *observer = &world->config.observer;
@@ -178,6 +189,7 @@ static enum fc_err start_core(struct fc_world *world, struct fc_world_node *node
         .spread = node->protocol.spread,
         .spread_fanout = node->protocol.fanout,
         .peers_active_max = node->protocol.active_max,
+        .dial_only_max = node->protocol.dial_only_max,
         .observer = {.ctx = node,
                      .limit = observer->limit ? observe_limit : NULL,
                      .pushed = observer->pushed ? observe_pushed : NULL,
@@ -185,7 +197,7 @@ static enum fc_err start_core(struct fc_world *world, struct fc_world_node *node
     fc_world_derive(world, "core", node->index, node->life, config.seed);
     enum fc_err err = fc_core_create(&config, &node->core);
     free(bootstrap);
-    return err;
+    return err == FC_OK && node->protocol.hub_count != 0 ? name_hubs(world, node) : err;
 }
 
 static enum fc_err take_charter(struct fc_world *world, struct fc_world_node *node)
@@ -204,6 +216,8 @@ void fc_world_start(struct fc_world *world, uint32_t index)
     if (node->up)
         return;
     enum fc_err err = open_replica(world, node);
+    if (err == FC_OK && node->life == 0 && index < world->seeded_count)
+        fc_replica_copy_digest(node->replica, world->seeded);
     if (err == FC_OK && node->life == 0 && node->founder)
         err = take_charter(world, node);
     if (err == FC_OK)
@@ -345,11 +359,14 @@ void fc_world_seed(struct fc_world *world, const struct fc_world_member *members
         err = fc_replica_open(&config, &replica);
     if (err == FC_OK)
         err = fill(world, replica, feeds);
+    if (err == FC_OK)
+        err = fc_replica_digest(replica, &(struct fc_digest){0});
     for (uint32_t i = 0; i < count && err == FC_OK; i++)
         err = give_store(world, world->nodes[i], config.kv);
     assert(err == FC_OK);
     world->seeding = false;
-    fc_replica_close(replica);
+    world->seeded = replica;
+    world->seeded_count = count;
 }
 
 enum fc_err fc_world_open_aside(struct fc_world *world, struct fc_kv *kv,
@@ -419,6 +436,7 @@ bool fc_world_can_govern(const struct fc_world *world, uint32_t index)
     const struct fc_held *charter =
         node->up ? fc_ledger_charter(fc_replica_ledger(node->replica), &disputed) : NULL;
     return charter && !disputed && !node->disk_full &&
+           !fc_network_is_frozen(world->network, index) &&
            fc_hash_eq(&charter->record.hash, &world->charter_hash) &&
            fc_ledger_node(fc_replica_ledger(node->replica), &node->node_key, &known) == FC_OK;
 }

@@ -36,6 +36,11 @@ struct fc_world_node {
     enum fc_err fail_commit;
 };
 
+struct fc_world_lost_dial {
+    struct fc_key key;
+    uint32_t life; /* of the node that dialled */
+};
+
 struct fc_world {
     struct fc_world_config config;
     struct fc_network *network;
@@ -43,14 +48,15 @@ struct fc_world {
     struct fc_world_node **nodes;
     uint32_t node_count, node_cap;
     struct fc_hash_map by_key, by_participant;
-    struct fc_key *lost_dials; /* of keys nobody has, by the number of their alarm */
-    uint32_t *lost_dialler, *lost_life;
-    uint64_t lost_count, lost_cap;
+    struct fc_world_lost_dial *lost_dials; /* of keys nobody has, by the number of their alarm */
+    uint32_t lost_count;
     struct fc_memo memo;
     struct fc_shared *shared; /* between all replicas */
     struct fc_kv *blank;      /* stores in memory begin as clones of it, and share what is alike */
     struct fc_hasher trace;
     bool seeding; /* the stores that all start with are being made */
+    struct fc_replica *seeded; /* what the first `seeded_count` nodes start with; or NULL */
+    uint32_t seeded_count;
 
     struct fc_sign_key governors[FC_GOVERNORS_MAX]; /* ascending by public key */
     uint32_t governor_count;

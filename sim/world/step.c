@@ -3,6 +3,7 @@
 #include <stdlib.h>
 
 #include "sim/world/priv.h"
+#include "store/util/list.h"
 
 static void schedule_tick(struct fc_world *world, struct fc_world_node *node)
 {
@@ -86,18 +87,12 @@ enum fc_err fc_world_local(struct fc_world *world, uint32_t at,
 static void dial_nobody(struct fc_world *world, const struct fc_world_node *node,
                         const struct fc_key *key)
 {
-    if (world->lost_count == world->lost_cap) {
-        world->lost_cap = world->lost_cap ? 2 * world->lost_cap : 64;
-        world->lost_dials = realloc(world->lost_dials, world->lost_cap * sizeof *world->lost_dials);
-        world->lost_dialler =
-            realloc(world->lost_dialler, world->lost_cap * sizeof *world->lost_dialler);
-        world->lost_life = realloc(world->lost_life, world->lost_cap * sizeof *world->lost_life);
-        assert(world->lost_dials && world->lost_dialler && world->lost_life);
-    }
-    world->lost_dials[world->lost_count] = *key;
-    world->lost_dialler[world->lost_count] = node->index;
-    world->lost_life[world->lost_count] = node->life;
-    fc_network_alarm(world->network, fc_world_now_us(world) + FC_NETWORK_SILENCE_US, node->index,
+    uint64_t silence_us = world->config.links.silence_us;
+    uint64_t wait_us = silence_us ? silence_us : FC_NETWORK_DIAL_US;
+    if (!fc_list_room_of(world->lost_dials, world->lost_count))
+        abort();
+    world->lost_dials[world->lost_count] = (struct fc_world_lost_dial){*key, node->life};
+    fc_network_alarm(world->network, fc_world_now_us(world) + wait_us, node->index,
                      FC_WORLD_LOST_DIAL | world->lost_count++);
 }
 

@@ -102,6 +102,7 @@ void fc_world_destroy(struct fc_world *world)
         return;
     for (uint32_t i = 0; i < world->node_count; i++)
         fc_world_node_destroy(world->nodes[i]);
+    fc_replica_close(world->seeded);
     fc_kv_close(world->blank);
     fc_shared_destroy(world->shared);
     fc_network_destroy(world->network);
@@ -111,8 +112,6 @@ void fc_world_destroy(struct fc_world *world)
     fc_hash_map_finish(&world->by_participant);
     fc_buf_finish(&world->charter_record);
     free(world->lost_dials);
-    free(world->lost_dialler);
-    free(world->lost_life);
     free(world->nodes);
     free(world);
 }
@@ -148,11 +147,10 @@ static void on_alarm(struct fc_world *world, const struct fc_network_news *news)
             world->config.observer.alarm(world->config.observer.ctx, news->tag);
         return;
     }
-    const struct fc_world_node *node = world->nodes[world->lost_dialler[number]];
-    if (node->up && node->life == world->lost_life[number])
-        fc_world_step(
-            world, node->index,
-            (struct fc_event){.kind = FC_EVENT_DIAL_FAILED, .key = world->lost_dials[number]});
+    const struct fc_world_lost_dial dial = world->lost_dials[number];
+    if (world->nodes[news->node]->life == dial.life)
+        fc_world_step(world, news->node,
+                      (struct fc_event){.kind = FC_EVENT_DIAL_FAILED, .key = dial.key});
 }
 
 static void happen(void *ctx, const struct fc_network_news *news)

@@ -41,6 +41,7 @@ struct fc_world_config {
     uint32_t governors; /* 0: 3 */
     uint32_t pace;      /* of the wall clock beside the virtual one; 0: 1 */
     uint32_t quota_nodes;
+    uint32_t feeds; /* nodes below this number sign a heartbeat once admitted, as daemons do */
     uint32_t peers_active_max;          /* of each node; 0: the view's own */
     const struct fc_view_ops *view;     /* of each node; NULL: the core's own choice */
     const struct fc_spread_ops *spread; /* the same */

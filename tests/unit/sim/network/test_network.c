@@ -128,10 +128,11 @@ static void a_dial_fails_after_a_round_trip_or_a_silence(void **state)
     fc_network_dial(scene.network, 0, 2);
     fc_network_dial(scene.network, 0, 0);
     fc_network_dial(scene.network, 0, 1000);
-    run(&scene, 2000 * MS);
+    run(&scene, 6000 * MS);
     assert_int_equal(scene.count, 3);
-    for (uint32_t i = 0; i < 3; i++)
-        assert_heard(&scene, i, FC_NEWS_DIAL_FAILED, 0, 1100 * MS);
+    assert_heard(&scene, 0, FC_NEWS_DIAL_FAILED, 0, 120 * MS); /* its machine refuses */
+    for (uint32_t i = 1; i < 3; i++)
+        assert_heard(&scene, i, FC_NEWS_DIAL_FAILED, 0, 5100 * MS);
     struct fc_network_stats stats;
     fc_network_get_stats(scene.network, &stats);
     assert_int_equal(stats.links, 0);
@@ -561,11 +562,104 @@ static void the_same_seed_gives_the_same_run(void **state)
     assert_memory_not_equal(scene[0].news, scene[2].news, 306 * sizeof scene[0].news[0]);
 }
 
+static void a_silent_link_stays_open_and_delivers_later(void **state)
+{
+    (void)state;
+    struct scene scene;
+    begin((struct fc_network_config){0}, &scene);
+    uint32_t link = connect_to(&scene, 1);
+    fc_network_isolate(scene.network, 1);
+    send(&scene, 0, link, 1);
+    run(&scene, 1000 * MS);
+    send(&scene, 0, link, 2);
+    fc_network_close(scene.network, 0, link);
+    run(&scene, 9000 * MS);
+    assert_int_equal(scene.count, 0);
+    fc_network_heal(scene.network);
+    run(&scene, 10000 * MS);
+    assert_int_equal(scene.count, 3);
+    /* The first retransmission after the heal: 0.2 s, doubled six times, in all. */
+    assert_heard(&scene, 0, FC_NEWS_MESSAGE, 1, (110 + 12600) * MS);
+    assert_int_equal(scene.news[0].tag, 1);
+    assert_int_equal(scene.news[1].tag, 2);
+    assert_heard(&scene, 2, FC_NEWS_DOWN, 1, (110 + 12600) * MS);
+    fc_network_destroy(scene.network);
+}
+
+static void a_crash_behind_a_silent_link_sends_no_reset(void **state)
+{
+    (void)state;
+    struct scene scene;
+    struct fc_network_stats stats;
+    begin((struct fc_network_config){0}, &scene);
+    uint32_t link = connect_to(&scene, 1);
+    fc_network_isolate(scene.network, 1);
+    send(&scene, 0, link, 1);
+    fc_network_down(scene.network, 1);
+    run(&scene, 300000 * MS);
+    assert_int_equal(scene.count, 0);
+    run(&scene, 600000 * MS); /* until the retransmissions give up */
+    assert_int_equal(scene.count, 1);
+    assert_int_equal(scene.news[0].kind, FC_NEWS_DOWN);
+    fc_network_get_stats(scene.network, &stats);
+    assert_int_equal(stats.links, 0);
+    fc_network_destroy(scene.network);
+}
+
+static void a_frozen_node_gets_everything_when_it_thaws(void **state)
+{
+    (void)state;
+    struct scene scene;
+    begin((struct fc_network_config){0}, &scene);
+    uint32_t link = connect_to(&scene, 1);
+    fc_network_timer(scene.network, 1, 500 * MS);
+    fc_network_freeze(scene.network, 1, true);
+    send(&scene, 0, link, 7);
+    fc_network_dial(scene.network, 2, 1);
+    run(&scene, 20000 * MS);
+    assert_int_equal(scene.count, 1);
+    assert_heard(&scene, 0, FC_NEWS_DIAL_FAILED, 2, 5100 * MS);
+    fc_network_freeze(scene.network, 1, false);
+    run(&scene, 100 * MS);
+    assert_int_equal(scene.count, 2);
+    assert_heard(&scene, 0, FC_NEWS_MESSAGE, 1, 20100 * MS);
+    assert_heard(&scene, 1, FC_NEWS_TIMER, 1, 20100 * MS);
+    fc_network_destroy(scene.network);
+}
+
+static uint64_t timeout_us(void *ctx, const struct fc_network_silence *silence)
+{
+    (void)ctx;
+    return silence->inbound ? 30000 * MS : 6000 * MS;
+}
+
+static void each_end_times_out_only_while_the_silence_lasts(void **state)
+{
+    (void)state;
+    struct scene scene;
+    begin((struct fc_network_config){.timeout_us = timeout_us}, &scene);
+    connect_to(&scene, 1);
+    fc_network_isolate(scene.network, 1);
+    run(&scene, 2000 * MS);
+    fc_network_heal(scene.network);
+    run(&scene, 2000 * MS);
+    fc_network_isolate(scene.network, 1);
+    run(&scene, 60000 * MS);
+    assert_int_equal(scene.count, 2);
+    assert_heard(&scene, 0, FC_NEWS_DOWN, 0, 10100 * MS);
+    assert_heard(&scene, 1, FC_NEWS_DOWN, 1, 34100 * MS);
+    fc_network_destroy(scene.network);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(the_dialled_end_is_up_first),
         cmocka_unit_test(a_dial_fails_after_a_round_trip_or_a_silence),
+        cmocka_unit_test(a_silent_link_stays_open_and_delivers_later),
+        cmocka_unit_test(a_crash_behind_a_silent_link_sends_no_reset),
+        cmocka_unit_test(a_frozen_node_gets_everything_when_it_thaws),
+        cmocka_unit_test(each_end_times_out_only_while_the_silence_lasts),
         cmocka_unit_test(a_dial_is_lost_with_its_end),
         cmocka_unit_test(messages_keep_their_order),
         cmocka_unit_test(what_the_dialled_end_says_at_once_comes_after_up),

@@ -13,6 +13,7 @@
 
 enum { NODES = 12, LINKS_MAX = 4000, EVENTS_MAX = 20000, NEWS_MAX = 20000, QUEUE_MAX = 5 };
 #define NEVER         UINT64_MAX
+#define SILENCE_US    1000000u
 #define BANDWIDTH_BPS 80000000u
 
 enum what { MESSAGE, DIALLED, ANSWERED, DOWN, UNREACHED };
@@ -110,7 +111,7 @@ static void dial(struct model *model, uint32_t from, uint32_t to)
     if (!model->up[from])
         return;
     if (from == to || !reaches(model, from, to)) {
-        later(model, model->now_us + FC_NETWORK_SILENCE_US, UNREACHED, from, model->life[from], to);
+        later(model, model->now_us + SILENCE_US, UNREACHED, from, model->life[from], to);
         return;
     }
     assert_true(model->link_count < LINKS_MAX);
@@ -179,7 +180,7 @@ static void group(struct model *model, uint32_t node, uint32_t number)
         for (uint32_t end = 0; end < 2; end++)
             if (model->links[i].node[end] == node && model->links[i].mine[end] &&
                 !reaches(model, node, model->links[i].node[1 - end]))
-                lose(model, i, FC_NETWORK_SILENCE_US);
+                lose(model, i, SILENCE_US);
 }
 
 static void happens(struct model *model, struct event at)
@@ -199,7 +200,7 @@ static void happens(struct model *model, struct event at)
         break;
     case DIALLED:
         if (l->mine[0])
-            later(model, l->last_us[0] + (l->cut ? FC_NETWORK_SILENCE_US : 0), ANSWERED, at.link, 0,
+            later(model, l->last_us[0] + (l->cut ? SILENCE_US : 0), ANSWERED, at.link, 0,
                   0);
         l->open[1] = !l->cut;
         l->mine[1] = !l->cut;
@@ -346,6 +347,7 @@ static void random_histories_are_those_of_the_model(void **state)
         memset(&model, 0, sizeof model);
         struct fc_network_config config = {.node_count = NODES,
                                            .ctx = &real,
+ .silence_us = SILENCE_US,
                                            .latency_us = latency_us,
                                            .bandwidth_bps = BANDWIDTH_BPS,
                                            .queue_max = QUEUE_MAX,

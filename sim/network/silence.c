@@ -1,0 +1,176 @@
+/* Links that go silent: their ends no longer reach each other, or one of them is frozen. Nothing
+ * tells the nodes. What is sent waits in the link's backlog until a retransmission gets through. */
+#include "sim/network/priv.h"
+
+#include "store/util/list.h"
+
+struct fc_network_backlog {
+    struct fc_happening *held; /* in the order in which they were due */
+    uint32_t count, cap;
+    uint32_t resends;
+    uint64_t serial; /* of this silence; timers of an earlier one are ignored */
+};
+
+static bool is_passable(const struct fc_network *network, uint32_t index)
+{
+    const struct fc_network_end *end = network->links[index].end;
+    return fc_network_has_route(network, end[0].node, end[1].node) &&
+           !network->nodes[end[0].node].frozen && !network->nodes[end[1].node].frozen;
+}
+
+static void set_timer(struct fc_network *network, enum fc_network_kind kind, uint32_t index,
+                      int end, uint64_t after_us)
+{
+    fc_network_put(network, &(struct fc_happening){.at_us = network->now_us + after_us,
+                                                   .kind = (uint16_t)kind,
+                                                   .flags = (uint16_t)end,
+                                                   .node = network->links[index].end[end].node,
+                                                   .link = index,
+                                                   .number = network->backlogs[index].serial});
+}
+
+static void begin_silence(struct fc_network *network, uint32_t index)
+{
+    const struct fc_network_config *config = &network->config;
+    struct fc_network_end *ends = network->links[index].end;
+    while (network->backlog_count <= index) {
+        if (!fc_list_room_of(network->backlogs, network->backlog_count))
+            abort();
+        network->backlogs[network->backlog_count++] = (struct fc_network_backlog){0};
+    }
+    ends[0].silent = true;
+    network->backlogs[index].serial = ++network->silences;
+    for (int end = 0; end < 2 && config->timeout_us; end++) {
+        if (!ends[end].open)
+            continue;
+        uint64_t heard_us = ends[end].last_us;
+        const struct fc_network_silence silence = {
+            .node = ends[end].node,
+            .inbound = end == 1,
+            .quiet_us = network->now_us > heard_us ? network->now_us - heard_us : 0,
+            .round_trip_us = (uint64_t)ends[0].latency_us + ends[1].latency_us};
+        set_timer(network, FC_HAPPENS_TIMEOUT, index, end,
+                  config->timeout_us(config->ctx, &silence));
+    }
+}
+
+/* What was held happens now, or is dropped if the link has been lost. */
+static void end_silence(struct fc_network *network, uint32_t index)
+{
+    struct fc_network_backlog backlog = network->backlogs[index];
+    network->backlogs[index] = (struct fc_network_backlog){0};
+    network->links[index].end[0].silent = false;
+    for (uint32_t i = 0; i < backlog.count; i++)
+        fc_network_happen(network, &backlog.held[i]);
+    free(backlog.held);
+}
+
+static void resend_later(struct fc_network *network, uint32_t index)
+{
+    uint64_t wait_us = fc_network_resend_us(network, index, network->backlogs[index].resends++);
+    set_timer(network, FC_HAPPENS_RESEND, index, 0, wait_us);
+}
+
+void fc_network_hold(struct fc_network *network, const struct fc_happening *at)
+{
+    struct fc_network_backlog *backlog = &network->backlogs[at->link];
+    if (!fc_list_room(backlog->held, backlog->count, backlog->cap))
+        abort();
+    backlog->held[backlog->count++] = *at;
+    if (backlog->count == 1)
+        resend_later(network, at->link);
+}
+
+void fc_network_on_silence(struct fc_network *network, const struct fc_happening *at)
+{
+    const struct fc_network_end *ends = network->links[at->link].end;
+    const struct fc_network_backlog *backlog = &network->backlogs[at->link];
+    if (!ends[0].silent || backlog->serial != at->number)
+        return;
+    if (at->kind == FC_HAPPENS_TIMEOUT) {
+        if (!network->nodes[at->node].frozen)
+            fc_network_time_out(network, at->link, at->flags & FC_HAPPENS_AT_END);
+    } else if (is_passable(network, at->link) || (!ends[0].listed && !ends[1].listed)) {
+        end_silence(network, at->link);
+    } else if (backlog->resends > FC_NETWORK_RESENDS_MAX) {
+        fc_network_lose_link(network, at->link, 0);
+        end_silence(network, at->link);
+    } else {
+        resend_later(network, at->link);
+    }
+}
+
+/* `at_once`: the backlog has reached the machine, and only had to be read. */
+static void review_link(struct fc_network *network, uint32_t index, bool at_once)
+{
+    const struct fc_network_end *ends = network->links[index].end;
+    bool passable = is_passable(network, index), dialling = ends[0].listed && !ends[0].open;
+    if (passable && ends[0].silent) {
+        if (network->backlogs[index].count == 0)
+            end_silence(network, index);
+        else if (at_once)
+            set_timer(network, FC_HAPPENS_RESEND, index, 0, 0);
+    } else if (!passable && !ends[0].silent && !ends[0].cut) {
+        if (network->config.silence_us != 0 || dialling)
+            fc_network_lose_link(network, index, fc_network_dial_us(network));
+        else
+            begin_silence(network, index);
+    }
+}
+
+void fc_network_review(struct fc_network *network, uint32_t node, bool at_once)
+{
+    for (uint32_t at = network->nodes[node].first, next; at != FC_NONE; at = next) {
+        next = network->links[at / 2].end[at % 2].next;
+        review_link(network, at / 2, at_once);
+    }
+}
+
+void fc_network_free_backlogs(struct fc_network *network)
+{
+    for (uint32_t i = 0; i < network->backlog_count; i++) {
+        for (uint32_t j = 0; j < network->backlogs[i].count; j++)
+            fc_network_forget(&network->backlogs[i].held[j]);
+        free(network->backlogs[i].held);
+    }
+    free(network->backlogs);
+}
+
+/* -- causes ----------------------------------------------------------------------------------- */
+
+void fc_network_freeze(struct fc_network *network, uint32_t index, bool frozen)
+{
+    struct fc_network_node *node = &network->nodes[index];
+    if (!node->up || node->frozen == frozen)
+        return;
+    node->frozen = frozen;
+    network->frozen_count += frozen ? 1 : UINT32_MAX;
+    fc_network_review(network, index, true);
+    if (!frozen)
+        fc_network_timer(network, index, network->now_us);
+}
+
+bool fc_network_is_frozen(const struct fc_network *network, uint32_t node)
+{
+    return network->nodes[node].frozen;
+}
+
+void fc_network_set_underlay(struct fc_network *network, const struct fc_network_underlay *underlay)
+{
+    network->underlay = *underlay;
+}
+
+void fc_network_reroute(struct fc_network *network)
+{
+    const struct fc_network_config *config = &network->config;
+    for (uint32_t i = 0; i < network->link_count; i++) {
+        struct fc_network_end *end = network->links[i].end;
+        if (end[0].node == FC_NONE || end[0].cut)
+            continue;
+        if (network->underlay.connected(network->underlay.ctx, end[0].node, end[1].node)) {
+            end[0].latency_us = (uint32_t)config->latency_us(config->ctx, end[1].node, end[0].node);
+            end[1].latency_us = (uint32_t)config->latency_us(config->ctx, end[0].node, end[1].node);
+        }
+        review_link(network, i, false);
+    }
+}
