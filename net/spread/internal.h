@@ -17,10 +17,9 @@ enum {
     FC_TREE_ASK_US = 200000,        /* an answer to a graft; doubled each time */
     FC_TREE_ASKS_MAX = 6,
     FC_TREE_REPAIRS_MAX = 5,
-    FC_TREE_USUAL_SHIFT = 5,   /* the usual distance is kept in units 2^5 times as large */
-    FC_TREE_DETOUR_US = 50000, /* beyond twice the usual distance: so far, and no farther */
-    FC_TREE_DETOUR_HOPS =
-        4, /* and so many average hops: a near source may be far without its link */
+    FC_TREE_USUAL_SHIFT = 5,     /* the usual distance is kept in units 2^5 times as large */
+    FC_TREE_DETOUR_US = 50000,   /* beyond twice the usual distance: so far, and no farther */
+    FC_TREE_DETOUR_HOPS = 4,     /* and so many average hops, in the last attempts */
     FC_TREE_SETTLE_US = 20000,   /* so long neighbours may take to tell */
     FC_TREE_OVERLAP_US = 300000, /* a former parent pushes on so long, and twice as long at most */
     FC_TREE_QUICKER_US = 1000,   /* what is not worth another parent */

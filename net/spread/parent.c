@@ -173,7 +173,7 @@ static void follow(struct fc_spread *spread, struct fc_group *group, uint16_t li
  * until one of its nodes leaves it. */
 static void set_far(struct fc_spread *spread, struct fc_group *group, uint16_t far)
 {
-    if (far < group->far - group->far / 4 || far > group->far + group->far / 4) {
+    if (far < group->far - group->far / 4 || far > group->far + group->far / 10) {
         group->changed = true;
         if (spread->repair_at_us > spread->now_us + FC_TREE_SETTLE_US)
             spread->repair_at_us = spread->now_us + FC_TREE_SETTLE_US;
@@ -375,10 +375,13 @@ void fc_tree_note_usual(struct fc_group *group)
 
 /* What is told after a withdrawal may be of nodes that are behind this one and have not heard of
  * it. Where the source itself has gone they all are, and would lead one another around and count
- * farther and farther; but no way there is is so much longer than the usual one. */
+ * farther and farther; but no way there is is so much longer than the usual one. The last
+ * attempts allow more: all have heard by then, and a source next door may be far without its link. */
 static uint32_t farthest(struct fc_spread *spread, const struct fc_group *group)
 {
-    uint64_t detour_us = FC_TREE_DETOUR_US + FC_TREE_DETOUR_HOPS * fc_tree_hop_us(spread);
+    uint64_t detour_us = FC_TREE_DETOUR_US;
+    if (group->repairs + 1 >= FC_TREE_REPAIRS_MAX)
+        detour_us += FC_TREE_DETOUR_HOPS * fc_tree_hop_us(spread);
     uint32_t usual = (uint32_t)group->usual << FC_TREE_USUAL_SHIFT;
     return usual ? 2 * usual + (uint32_t)(detour_us / FC_SPREAD_FAR_US) : FC_SPREAD_FAR_UNKNOWN;
 }

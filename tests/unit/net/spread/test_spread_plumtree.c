@@ -550,6 +550,28 @@ static void trees_move_off_a_link_that_leaves(void **state)
     assert_in_range(duplicates, 0, broadcasts);
 }
 
+/* A ring of slow links, in which the source's neighbour loses the one quick link. */
+static void a_source_next_door_is_found_the_long_way_round(void **state)
+{
+    (void)state;
+    struct net net;
+    begin(&net, &fc_spread_plumtree, 6, 1);
+    for (uint32_t i = 0; i < net.count; i++)
+        join(&net, i, (i + 1) % net.count, i == 0 ? MS : 20 * MS);
+    for (int i = 0; i < 3; i++) {
+        run(&net, SECOND_US);
+        publish(&net, 0, 0);
+    }
+    run(&net, SECOND_US);
+    cut(&net, 0, 1);
+    run(&net, 10 * (uint64_t)SECOND_US);
+    publish(&net, 0, 0);
+    run(&net, 2 * (uint64_t)SECOND_US);
+    all_have(&net, 0, net.nodes[0].held[0]);
+    assert_int_equal(late_nodes(&net, 110 * MS), 0);
+    end(&net);
+}
+
 static void a_quicker_link_is_taken(void **state)
 {
     (void)state;
@@ -747,6 +769,7 @@ int main(void)
         cmocka_unit_test(what_is_lost_is_grafted),
         cmocka_unit_test(lost_parents_are_replaced),
         cmocka_unit_test(trees_move_off_a_link_that_leaves),
+        cmocka_unit_test(a_source_next_door_is_found_the_long_way_round),
         cmocka_unit_test(a_quicker_link_is_taken),
         cmocka_unit_test(a_prune_crosses_news),
         cmocka_unit_test(a_newcomer_is_brought_everything),

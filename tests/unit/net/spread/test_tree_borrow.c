@@ -127,7 +127,17 @@ static void a_flood_passes_a_group_without_a_tree_once(void **state)
     assert_pushes(0, 1, 2);
 }
 
-static void a_much_shorter_route_is_passed_on(void **state)
+static void a_link_that_leaves_carries_borrowed_updates(void **state)
+{
+    (void)state;
+    const struct fc_key key = tree_key(1);
+    grow_trees(1);
+    tree_ops->on_leaving(tree.spread, &key, tree.now_us);
+    tree_pushed_by(2, FEED, 1, fc_tree_borrowed_tag(4, short_id(NEAREST), 0));
+    assert_pushes(1, 1, 0);
+}
+
+static void a_much_shorter_or_longer_route_is_passed_on(void **state)
 {
     (void)state;
     tree_pushed_by(0, FEED, 1, fc_tree_tag(1, 1000, FC_TREE_TAG_FLOOD));
@@ -139,6 +149,9 @@ static void a_much_shorter_route_is_passed_on(void **state)
     tree_hear_far(0, FEED, 300);
     tree_tick(SECOND_US);
     assert_int_equal(tree.peers[2].distances, 1);
+    tree_hear_far(0, FEED, 600);
+    tree_tick(SECOND_US);
+    assert_int_equal(tree.peers[2].distances, 2);
 }
 
 /* The tree is older than the links, and the closest offer comes over the last of them. */
@@ -173,7 +186,8 @@ int main(void)
         TEST(an_unknown_lender_causes_no_flood),
         TEST(a_graft_bypasses_a_broken_lender_for_a_while),
         TEST(a_flood_passes_a_group_without_a_tree_once),
-        TEST(a_much_shorter_route_is_passed_on),
+        TEST(a_link_that_leaves_carries_borrowed_updates),
+        TEST(a_much_shorter_or_longer_route_is_passed_on),
         TEST(a_hub_takes_any_link_as_its_parent),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
