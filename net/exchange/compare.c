@@ -81,8 +81,7 @@ static void send_ask(struct fc_core *core, struct fc_session *session, bool tall
     struct fc_compare *compare = sync->compare;
     struct fc_wire message = {.kind = FC_WIRE_COMPARE,
                               .compare = {.key = compare->key,
-                                          .tally = {.count = compare->own.count},
-                                          .tallied = tallied,
+                                                                                    .tallied = tallied,
                                           .index = compare->index,
                                           .from = compare->riblt.cell_count}};
     if (tallied) {

@@ -101,7 +101,10 @@ static struct scene *begin(void **state, bool old, bool loses)
     struct scene *scene = *state = calloc(1, sizeof *scene);
     assert_non_null(scene);
     const struct fc_world_config config = {
-        .seed = 1, .ctx = scene, .tamper = watch, .links.bandwidth_bps = 40000000};
+        .seed = 1,
+        .ctx = scene,
+        .tamper = watch,
+        .links = {.bandwidth_bps = 40000000, .silence_us = FC_SECOND_US}};
     *scene = (struct scene){.rng = 1, .old = old, .loses = loses};
     assert_int_equal(fc_world_create(&config, &scene->world), FC_OK);
     fc_world_admit(scene->world, fc_world_add(scene->world, "paris", FC_WORLD_NONE, false), PARIS);

@@ -259,6 +259,7 @@ static void hubs_of_different_operators_are_preferred(void **state)
 {
     (void)state;
     start((struct scene){.nodes = 609, .hubs = 9, .per_operator = 3});
+    run(40ULL * SECOND); /* a hub that was being audited at first is taken at the next audit */
     for (uint32_t i = scene.hubs; i < scene.nodes; i++)
         for (uint32_t first = 0; first < scene.hubs; first += 3)
             assert_int_equal(links_to(i, first, first + 3), 1);

@@ -86,7 +86,15 @@ static void many_nodes_give_an_operator_no_more_weight(void **state)
     struct fc_rng rng;
     struct fc_view_node node;
     uint32_t of_poor = 0;
+    struct fc_buf record = {0};
     fc_rng_init(&rng, seed);
+    for (int i = 0; i < 100; i++) {
+        assert_true(fc_view_ledger_draw(ledger(), below, &rng, &node));
+        assert_true(node.can_dial);
+    }
+    fc_test_descriptor(&poor, &poor.node, "tcp://192.0.2.2:1", 1, &record);
+    assert_int_equal(fc_test_add(&store, &record), FC_OK);
+    fc_buf_finish(&record);
     for (int i = 0; i < 2000; i++) {
         assert_true(fc_view_ledger_draw(ledger(), below, &rng, &node));
         of_poor += fc_hash_eq(&node.participant, &poor.id);

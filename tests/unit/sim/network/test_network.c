@@ -143,7 +143,7 @@ static void a_dial_is_lost_with_its_end(void **state)
 {
     (void)state;
     struct scene scene;
-    begin((struct fc_network_config){0}, &scene);
+    begin((struct fc_network_config){.silence_us = 1000 * MS}, &scene);
     fc_network_dial(scene.network, 0, 1); /* the dialled one dies before it arrives */
     fc_network_down(scene.network, 1);
     fc_network_dial(scene.network, 2, 3); /* the dialler dies, and is back before the answer */
@@ -306,7 +306,7 @@ static void parts_do_not_reach_each_other(void **state)
 {
     (void)state;
     struct scene scene;
-    begin((struct fc_network_config){0}, &scene);
+    begin((struct fc_network_config){.silence_us = 1000 * MS}, &scene);
     connect_to(&scene, 1);
     connect_to(&scene, 2);
     fc_network_group(scene.network, 0, 5);

@@ -261,7 +261,7 @@ static void wrong_files_are_told(void **state)
         {"faults:\n  - {what: skew}\n", "t:2:5: 'skew' is missing for skew (Clock offset"},
         {"faults:\n  - {what: heal, share: 5 %}\n",
          "t:2:18: 'share' does not apply to heal; it applies to crash, restart, partition, "
-         "isolate, cut, site-down, edge-down, "
+         "isolate, freeze, cut, site-down, edge-down, "
          "disk-full, skew, slow, loss, churn, revoke, remove, readmit, renew, expire, takedown, "
          "recover"},
         {"faults:\n  - {what: crash, rate: 5/h}\n",

@@ -655,6 +655,9 @@ static void test_feeds_come_in_order_and_make_the_digest(void **state)
         assert_ok(fc_test_add(&test->b, &party.certificate_record));
         fc_test_publish_one(&test->a, &party, key, "{}");
         assert_ok(fc_test_pass_delta(&test->a, &test->b, &party.id, true));
+        fc_test_expect_equal(&test->a, &test->b); /* from here on, both keep their digests up */
+        fc_test_publish_one(&test->a, &party, key, "[]");
+        assert_ok(fc_test_pass_delta(&test->a, &test->b, &party.id, true));
         fc_test_party_finish(&party);
     }
     fc_test_expect_equal(&test->a, &test->b);
