@@ -248,7 +248,7 @@ static bool must_wait(struct fc_network *network, const struct fc_happening *at)
     return true;
 }
 
-void fc_network_happen(struct fc_network *network, const struct fc_happening *at)
+static void happen(struct fc_network *network, const struct fc_happening *at)
 {
     if (must_wait(network, at))
         return;
@@ -273,8 +273,13 @@ void fc_network_happen(struct fc_network *network, const struct fc_happening *at
         break;
     case FC_HAPPENS_RESEND:
     case FC_HAPPENS_TIMEOUT:
-        fc_network_on_silence(network, at);
+{
+        struct fc_network_backlog backlog = fc_network_on_silence(network, at);
+        for (uint32_t i = 0; i < backlog.count; i++)
+            happen(network, &backlog.held[i]);
+        free(backlog.held);
         break;
+}
     case FC_HAPPENS_ALARM:
         fc_network_tell(network, &(struct fc_network_news){
                                      .kind = FC_NEWS_ALARM, .node = at->node, .tag = at->number});
@@ -311,7 +316,7 @@ bool fc_network_step(struct fc_network *network, uint64_t until_us)
         network->now_us = at.at_us;
         network->stats.events++;
         look_ahead(network);
-        fc_network_happen(network, &at);
+        happen(network, &at);
         return true;
     }
     if (limit_us > network->now_us)

@@ -51,6 +51,12 @@ struct fc_network_node {
     uint32_t timer; /* place in the heap, or FC_NONE */
     bool up, dials_only, frozen;
 };
+struct fc_network_backlog {    /* of a silent link */
+    struct fc_happening *held; /* in the order in which they were due */
+    uint32_t count, cap;
+    uint32_t resends;
+    uint64_t serial; /* of this silence; timers of an earlier one are ignored */
+};
 struct fc_network_timer {
     uint64_t at_us, order;
     uint32_t node;
@@ -146,14 +152,15 @@ static inline uint64_t fc_network_dial_us(const struct fc_network *network)
 {
     return network->config.silence_us ? network->config.silence_us : FC_NETWORK_DIAL_US;
 }
-void fc_network_happen(struct fc_network *network, const struct fc_happening *at);
 
 /* sim/network/silence.c */
 /* Makes the node's links silent, or no longer so. `at_once`: without a retransmission timeout. */
 void fc_network_review(struct fc_network *network, uint32_t node, bool at_once);
 /* Keeps what is due on a silent link for later. */
 void fc_network_hold(struct fc_network *network, const struct fc_happening *at);
-void fc_network_on_silence(struct fc_network *network, const struct fc_happening *at);
+/* A timer of a silent link. If that ends the silence, the caller takes over what was held. */
+struct fc_network_backlog fc_network_on_silence(struct fc_network *network,
+                                                const struct fc_happening *at);
 void fc_network_free_backlogs(struct fc_network *network);
 
 /* The end of a message's way: it is delivered to its node, or else dropped. */

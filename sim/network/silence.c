@@ -4,13 +4,6 @@
 
 #include "store/util/list.h"
 
-struct fc_network_backlog {
-    struct fc_happening *held; /* in the order in which they were due */
-    uint32_t count, cap;
-    uint32_t resends;
-    uint64_t serial; /* of this silence; timers of an earlier one are ignored */
-};
-
 static bool is_passable(const struct fc_network *network, uint32_t index)
 {
     const struct fc_network_end *end = network->links[index].end;
@@ -54,15 +47,12 @@ static void begin_silence(struct fc_network *network, uint32_t index)
     }
 }
 
-/* What was held happens now, or is dropped if the link has been lost. */
-static void end_silence(struct fc_network *network, uint32_t index)
+static struct fc_network_backlog end_silence(struct fc_network *network, uint32_t index)
 {
     struct fc_network_backlog backlog = network->backlogs[index];
     network->backlogs[index] = (struct fc_network_backlog){0};
     network->links[index].end[0].silent = false;
-    for (uint32_t i = 0; i < backlog.count; i++)
-        fc_network_happen(network, &backlog.held[i]);
-    free(backlog.held);
+    return backlog;
 }
 
 static void resend_later(struct fc_network *network, uint32_t index)
@@ -81,23 +71,26 @@ void fc_network_hold(struct fc_network *network, const struct fc_happening *at)
         resend_later(network, at->link);
 }
 
-void fc_network_on_silence(struct fc_network *network, const struct fc_happening *at)
+struct fc_network_backlog fc_network_on_silence(struct fc_network *network,
+                                                const struct fc_happening *at)
 {
     const struct fc_network_end *ends = network->links[at->link].end;
-    const struct fc_network_backlog *backlog = &network->backlogs[at->link];
+    const struct fc_network_backlog *backlog = &network->backlogs[at->link], none = {0};
     if (!ends[0].silent || backlog->serial != at->number)
-        return;
+        return none;
     if (at->kind == FC_HAPPENS_TIMEOUT) {
         if (!network->nodes[at->node].frozen)
             fc_network_time_out(network, at->link, at->flags & FC_HAPPENS_AT_END);
-    } else if (is_passable(network, at->link) || (!ends[0].listed && !ends[1].listed)) {
-        end_silence(network, at->link);
-    } else if (backlog->resends > FC_NETWORK_RESENDS_MAX) {
-        fc_network_lose_link(network, at->link, 0);
-        end_silence(network, at->link);
-    } else {
-        resend_later(network, at->link);
+        return none;
     }
+    if (!is_passable(network, at->link) && (ends[0].listed || ends[1].listed)) {
+        if (backlog->resends <= FC_NETWORK_RESENDS_MAX) {
+            resend_later(network, at->link);
+            return none;
+        }
+        fc_network_lose_link(network, at->link, 0);
+    }
+    return end_silence(network, at->link);
 }
 
 /* `at_once`: the backlog has reached the machine, and only had to be read. */
