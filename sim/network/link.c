@@ -14,7 +14,7 @@ static struct fc_network_link *link_at(struct fc_network *network, uint32_t inde
 
 bool fc_network_has_route(const struct fc_network *network, uint32_t a, uint32_t b)
 {
-    return network->nodes[a].group == network->nodes[b].group &&
+    return network->nodes[a].group == network->nodes[b].group && !network->nodes[a].isolated && !network->nodes[b].isolated &&
            (!network->underlay.connected ||
             network->underlay.connected(network->underlay.ctx, a, b));
 }

@@ -8,7 +8,6 @@
 #include "store/util/list.h"
 
 enum { AHEAD = 18 };
-#define ALONE 0x80000000u /* a group of one's own */
 
 static void grow(struct fc_network *network, uint32_t count)
 {
@@ -101,29 +100,24 @@ void fc_network_down(struct fc_network *network, uint32_t index)
     }
 }
 
-static void put_into(struct fc_network *network, uint32_t node, uint32_t group)
+void fc_network_group(struct fc_network *network, uint32_t node, uint32_t group)
 {
-    if (network->nodes[node].group == group)
-        return;
     network->nodes[node].group = group;
     fc_network_review(network, node, false);
 }
 
-void fc_network_group(struct fc_network *network, uint32_t node, uint32_t group)
+void fc_network_isolate(struct fc_network *network, uint32_t node, bool isolated)
 {
-    assert(group <= FC_NETWORK_GROUP_MAX);
-    put_into(network, node, group);
+    network->nodes[node].isolated = isolated;
+    fc_network_review(network, node, false);
 }
 
-void fc_network_isolate(struct fc_network *network, uint32_t node)
+void fc_network_heal(struct fc_network *network, bool isolation_too)
 {
-    put_into(network, node, ALONE | node);
-}
-
-void fc_network_heal(struct fc_network *network)
-{
-    for (uint32_t i = 0; i < network->node_count; i++)
+    for (uint32_t i = 0; i < network->node_count; i++) {
         network->nodes[i].group = 0;
+        network->nodes[i].isolated &= !isolation_too;
+    }
     for (uint32_t i = 0; i < network->node_count; i++)
         fc_network_review(network, i, false);
 }

@@ -27,7 +27,6 @@
 
 enum {
     FC_NETWORK_NODES_MAX = 0x7fffffff,
-    FC_NETWORK_GROUP_MAX = 0x7fffffff,
     FC_NETWORK_RESENDS_MAX = 15,
 };
 #define FC_NETWORK_DIAL_US       5000000u /* an unanswered dial fails, as in net/transport */
@@ -128,8 +127,8 @@ bool fc_network_is_frozen(const struct fc_network *network, uint32_t node);
  * go silent. */
 void fc_network_group(struct fc_network *network, uint32_t node, uint32_t group);
 /* On its own: reaches nobody. */
-void fc_network_isolate(struct fc_network *network, uint32_t node);
-void fc_network_heal(struct fc_network *network); /* all into group 0 */
+void fc_network_isolate(struct fc_network *network, uint32_t node, bool isolated);
+void fc_network_heal(struct fc_network *network, bool isolation_too); /* all into group 0 */
 bool fc_network_reaches(const struct fc_network *network, uint32_t a, uint32_t b);
 
 /* Latency and jitter of its links times `factor_milli` / 1000; of both ends the larger counts. */

@@ -49,7 +49,7 @@ struct fc_network_node {
     uint32_t group, life;
     uint32_t factor_milli, loss_ppm;
     uint32_t timer; /* place in the heap, or FC_NONE */
-    bool up, dials_only, frozen;
+    bool up, dials_only, frozen, isolated;
 };
 struct fc_network_backlog {    /* of a silent link */
     struct fc_happening *held; /* in the order in which they were due */

@@ -4,6 +4,7 @@
 
 #include "sim/run/priv.h"
 #include "store/util/list.h"
+#include "store/util/sorted.h"
 
 enum { RANDOM_LIVE_MAX = 1024 };
 
@@ -101,13 +102,40 @@ static void begin(struct fc_run *run, struct fc_active_fault *fault)
     }
 }
 
+static bool is_held_by_another(const struct fc_run *run, enum fc_fault_kind kind, uint32_t node)
+{
+    for (uint32_t i = 0; i < run->fault_count; i++) {
+        const struct fc_active_fault *other = run->faults[i];
+        if (other->spec.kind != kind || !other->begun || other->ended)
+            continue;
+        uint32_t at = (uint32_t)fc_lower_bound(j, other->count, other->nodes[j] < node);
+        if (at < other->count && other->nodes[at] == node)
+            return true;
+    }
+    return false;
+}
+
+/* Where faults of one kind overlap, a node stays affected until the last of them ends. */
+static void undo(struct fc_run *run, struct fc_active_fault *fault)
+{
+    enum fc_fault_kind kind = fault->spec.kind;
+    fault->ended = true;
+    if (!fc_fault_has(kind, FC_FAULT_NESTS)) {
+        plays[kind](run, fault, FC_PHASE_END);
+        return;
+    }
+    for (uint32_t i = 0; i < fault->count; i++)
+        if (!is_held_by_another(run, kind, fault->nodes[i]))
+            plays[kind](run, &(struct fc_active_fault){.nodes = &fault->nodes[i], .count = 1},
+                        FC_PHASE_END);
+}
+
 static void end(struct fc_run *run, struct fc_active_fault *fault)
 {
     if (fault->ended)
         return;
-    fault->ended = true;
     fc_run_say(run, "%s of %u nodes ends", fc_fault_name(fault->spec.kind), fault->count);
-    plays[fault->spec.kind](run, fault, FC_PHASE_END);
+    undo(run, fault);
     tell_end(run, fault);
 }
 
@@ -145,7 +173,7 @@ void fc_fault_end_all(struct fc_run *run)
     for (uint32_t i = 0; i < run->fault_count; i++) {
         struct fc_active_fault *fault = run->faults[i];
         if (fault->begun && !fault->ended && fc_fault_has(fault->spec.kind, FC_FAULT_MENDED))
-            plays[fault->spec.kind](run, fault, FC_PHASE_END);
+            undo(run, fault);
     }
 }
 

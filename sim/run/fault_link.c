@@ -7,7 +7,7 @@ void fc_fault_partition(struct fc_run *run, struct fc_active_fault *fault, enum 
     uint32_t parts = fault->spec.parts;
     fc_fault_warn_of_transit(run, fault);
     if (phase == FC_PHASE_END) {
-        fc_network_heal(network);
+        fc_network_heal(network, false);
         return;
     }
     for (uint32_t i = 0; parts > 1 && i < run->fleet.nodes; i++)
@@ -19,19 +19,16 @@ void fc_fault_partition(struct fc_run *run, struct fc_active_fault *fault, enum 
 void fc_fault_heal(struct fc_run *run, struct fc_active_fault *fault, enum fc_phase phase)
 {
     (void)fault, (void)phase;
-    fc_network_heal(fc_fleet_network(&run->fleet));
+    fc_network_heal(fc_fleet_network(&run->fleet), true);
     fc_fault_end_outages(run);
 }
 
 void fc_fault_isolate(struct fc_run *run, struct fc_active_fault *fault, enum fc_phase phase)
 {
-    struct fc_network *network = fc_fleet_network(&run->fleet);
-    fc_fault_warn_of_transit(run, fault);
+    if (phase == FC_PHASE_BEGIN)
+        fc_fault_warn_of_transit(run, fault);
     for (uint32_t i = 0; i < fault->count; i++)
-        if (phase == FC_PHASE_BEGIN)
-            fc_network_isolate(network, fault->nodes[i]);
-        else
-            fc_network_group(network, fault->nodes[i], 0);
+        fc_network_isolate(fc_fleet_network(&run->fleet), fault->nodes[i], phase == FC_PHASE_BEGIN);
 }
 
 void fc_fault_cut(struct fc_run *run, struct fc_active_fault *fault, enum fc_phase phase)

@@ -21,6 +21,7 @@ enum fc_fault_trait {
     FC_FAULT_OF_FULL = 1 << 12,     /* not supported by light nodes */
     FC_FAULT_MENDED = 1 << 13,      /* ends with the run, even if permanent */
     FC_FAULT_OF_UNDERLAY = 1 << 14, /* it selects sites or edges, not nodes */
+    FC_FAULT_NESTS = 1 << 15,       /* it sets a state of each node, which its end resets */
 };
 
 /* X(with, id, name, word, traits, description): `with` is passed through. fc_fault_NAME, in one of
@@ -33,10 +34,12 @@ enum fc_fault_trait {
       FC_WITH_FOR | FC_WITH_PICK | FC_WITH_PARTS | FC_FAULT_OF_SOME | FC_FAULT_MENDED,             \
       "The nodes are cut off from the rest, or the network splits into `parts` random parts")      \
     X(with, HEAL, heal, "heal", 0, "Partitions, isolation and outages of sites and edges end")     \
-    X(with, ISOLATE, isolate, "isolate", FC_WITH_FOR | FC_WITH_PICK | FC_FAULT_MENDED,             \
+    X(with, ISOLATE, isolate, "isolate",                                                           \
+      FC_WITH_FOR | FC_WITH_PICK | FC_FAULT_MENDED | FC_FAULT_NESTS,                               \
       "Each of the nodes is cut off from all others")                                              \
-    X(with, FREEZE, freeze, "freeze", FC_WITH_FOR | FC_WITH_PICK | FC_FAULT_MENDED,                \
-      "The nodes hang with their connections open, and continue where they were after `for`")      \
+    X(with, FREEZE, freeze, "freeze",                                                              \
+      FC_WITH_FOR | FC_WITH_PICK | FC_FAULT_MENDED | FC_FAULT_NESTS,                               \
+      "Running nodes hang with their connections open, and continue where they were after `for`")  \
     X(with, CUT, cut, "cut", FC_WITH_PICK,                                                         \
       "The nodes' links are reset once, losing messages in flight")                                \
     X(with, SITE_DOWN, site_down, "site-down",                                                     \
@@ -49,12 +52,16 @@ enum fc_fault_trait {
       "Edges leave the topology and routes are recomputed: `edges`, a `share` or `count` of all "  \
       "edges, or those that join `sites`, `countries` or the sites of `nodes` to the rest")        \
     X(with, DISK_FULL, disk_full, "disk-full",                                                     \
-      FC_WITH_FOR | FC_WITH_PICK | FC_FAULT_OF_FULL | FC_FAULT_MENDED, "The nodes' commits fail")  \
-    X(with, SKEW, skew, "skew", FC_WITH_FOR | FC_WITH_PICK | FC_WITH_SKEW | FC_FAULT_OF_FULL,      \
+      FC_WITH_FOR | FC_WITH_PICK | FC_FAULT_OF_FULL | FC_FAULT_MENDED | FC_FAULT_NESTS,            \
+      "The nodes' commits fail")                                                                   \
+    X(with, SKEW, skew, "skew",                                                                    \
+      FC_WITH_FOR | FC_WITH_PICK | FC_WITH_SKEW | FC_FAULT_OF_FULL | FC_FAULT_NESTS,               \
       "The nodes' clocks are off by `skew`")                                                       \
-    X(with, SLOW, slow, "slow", FC_WITH_FOR | FC_WITH_PICK | FC_WITH_FACTOR | FC_FAULT_MENDED,     \
+    X(with, SLOW, slow, "slow",                                                                    \
+      FC_WITH_FOR | FC_WITH_PICK | FC_WITH_FACTOR | FC_FAULT_MENDED | FC_FAULT_NESTS,              \
       "Messages to and from the nodes take `factor` times as long")                                \
-    X(with, LOSS, loss, "loss", FC_WITH_FOR | FC_WITH_PICK | FC_WITH_LOSS | FC_FAULT_MENDED,       \
+    X(with, LOSS, loss, "loss",                                                                    \
+      FC_WITH_FOR | FC_WITH_PICK | FC_WITH_LOSS | FC_FAULT_MENDED | FC_FAULT_NESTS,                \
       "The nodes' links lose a share `loss` of messages, overriding the links' own loss")          \
     X(with, CHURN, churn, "churn", FC_WITH_FOR | FC_WITH_PICK | FC_WITH_TURNOVER | FC_WITH_DOWN,   \
       "The nodes crash at a `rate` or after each `session`, and restart after `down`")             \

@@ -135,6 +135,10 @@ static enum fc_err set_in_list(const struct fc_scenario_source *source,
     bool numbered =
         strlen(path->part[1]) <= 4 && fc_span_uint(fc_span_str(path->part[1]), UINT32_MAX, &number);
     uint32_t index = (uint32_t)number, count = fc_section_count(section, scenario);
+    for (uint32_t i = 0; !numbered && section == &fc_sections[FC_SECTION_CLASSES] && i < count; i++) {
+        numbered = strcmp(scenario->classes[i].name, path->part[1]) == 0;
+        index = i;
+    }
     if (!numbered || index > count || (index == count && path->count == 3) ||
         index >= FC_SCENARIO_LIST_MAX)
         return fc_scenario_fail(source, FC_E_FORMAT, NULL,

@@ -28,7 +28,7 @@ static inline void fc_world_group(struct fc_world *world, uint32_t node, uint32_
 static inline void fc_world_heal(struct fc_world *world)
 {
     fc_world_say(world, "the parts are joined");
-    fc_network_heal(fc_world_network(world));
+    fc_network_heal(fc_world_network(world), true);
 }
 
 /* Cuts the links between two nodes; they dial again when they see fit. */

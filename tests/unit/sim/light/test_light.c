@@ -163,7 +163,7 @@ static void parts_and_lossy_links(void **state)
     delta = fc_light_publish(scene.light, 0, 0, SIZE);
     run(&scene, 20 * SECOND);
     assert_int_equal(fc_light_delta(scene.light, delta)->delivered, 10);
-    fc_network_heal(network);
+    fc_network_heal(network, true);
     run(&scene, 120 * SECOND);
     delta = fc_light_publish(scene.light, 0, 0, SIZE);
     run(&scene, 20 * SECOND);

@@ -318,12 +318,12 @@ static void parts_do_not_reach_each_other(void **state)
     assert_true(fc_network_reaches(scene.network, 0, 1));
     assert_false(fc_network_reaches(scene.network, 0, 2));
     connect_to(&scene, 1);
-    fc_network_isolate(scene.network, 1);
-    fc_network_isolate(scene.network, 2);
+    fc_network_isolate(scene.network, 1, true);
+    fc_network_isolate(scene.network, 2, true);
     assert_false(fc_network_reaches(scene.network, 1, 2));
     run(&scene, 2000 * MS);
     assert_int_equal(scene.count, 2);
-    fc_network_heal(scene.network);
+    fc_network_heal(scene.network, true);
     connect_to(&scene, 2);
     fc_network_destroy(scene.network);
 }
@@ -568,14 +568,14 @@ static void a_silent_link_stays_open_and_delivers_later(void **state)
     struct scene scene;
     begin((struct fc_network_config){0}, &scene);
     uint32_t link = connect_to(&scene, 1);
-    fc_network_isolate(scene.network, 1);
+    fc_network_isolate(scene.network, 1, true);
     send(&scene, 0, link, 1);
     run(&scene, 1000 * MS);
     send(&scene, 0, link, 2);
     fc_network_close(scene.network, 0, link);
     run(&scene, 9000 * MS);
     assert_int_equal(scene.count, 0);
-    fc_network_heal(scene.network);
+    fc_network_heal(scene.network, true);
     run(&scene, 10000 * MS);
     assert_int_equal(scene.count, 3);
     /* The first retransmission after the heal: 0.2 s, doubled six times, in all. */
@@ -593,7 +593,7 @@ static void a_crash_behind_a_silent_link_sends_no_reset(void **state)
     struct fc_network_stats stats;
     begin((struct fc_network_config){0}, &scene);
     uint32_t link = connect_to(&scene, 1);
-    fc_network_isolate(scene.network, 1);
+    fc_network_isolate(scene.network, 1, true);
     send(&scene, 0, link, 1);
     fc_network_down(scene.network, 1);
     run(&scene, 300000 * MS);
@@ -639,11 +639,11 @@ static void each_end_times_out_only_while_the_silence_lasts(void **state)
     struct scene scene;
     begin((struct fc_network_config){.timeout_us = timeout_us}, &scene);
     connect_to(&scene, 1);
-    fc_network_isolate(scene.network, 1);
+    fc_network_isolate(scene.network, 1, true);
     run(&scene, 2000 * MS);
-    fc_network_heal(scene.network);
+    fc_network_heal(scene.network, true);
     run(&scene, 2000 * MS);
-    fc_network_isolate(scene.network, 1);
+    fc_network_isolate(scene.network, 1, true);
     run(&scene, 60000 * MS);
     assert_int_equal(scene.count, 2);
     assert_heard(&scene, 0, FC_NEWS_DOWN, 0, 10100 * MS);

@@ -326,7 +326,7 @@ static void do_something(struct model *model, struct real *real, uint64_t *rng, 
         if (model->group[node] != (other % 3 == 0))
             group(model, node, other % 3 == 0);
     } else if (what < 90) {
-        fc_network_heal(real->network);
+        fc_network_heal(real->network, true);
         memset(model->group, 0, sizeof model->group);
     } else {
         fc_network_timer(real->network, node, at_us);
