@@ -9,6 +9,7 @@
 #include "net/session/deadline_index.h"
 #include "net/session/effects.h"
 #include "net/session/history.h"
+#include "net/wire/deadline.h"
 #include "net/wire/rng.h"
 #include "net/wire/wire.h"
 
@@ -120,11 +121,6 @@ struct fc_core {
     uint32_t refusing_count;
     uint64_t deltas_in, deltas_duplicate, deltas_refused, rollbacks;
 };
-
-static inline uint64_t fc_earlier(uint64_t a, uint64_t b)
-{
-    return a < b ? a : b;
-}
 
 /* Tells the observer that a limit was reached; `ctx` is the core. */
 static inline void fc_core_limit(void *ctx, const char *code, uint64_t value)

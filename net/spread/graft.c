@@ -1,10 +1,5 @@
 #include "net/spread/internal.h"
 
-static uint64_t earlier(uint64_t a, uint64_t b)
-{
-    return a < b ? a : b;
-}
-
 /* -- what is missing -------------------------------------------------------------------------- */
 
 /* As long as a push may take over so many hops as measured here, or twice as long as the last one
@@ -20,7 +15,7 @@ static uint64_t patience_us(struct fc_spread *spread, uint64_t id)
         wait_us = 2 * (uint64_t)group->far * FC_SPREAD_FAR_US;
     if (wait_us < FC_TREE_GRAFT_MIN_US)
         wait_us = FC_TREE_GRAFT_MIN_US;
-    wait_us = earlier(wait_us, FC_TREE_GRAFT_MAX_US);
+    wait_us = fc_earlier(wait_us, FC_TREE_GRAFT_MAX_US);
     return wait_us + spread->host.random(spread->host.ctx, wait_us / 4);
 }
 
@@ -52,11 +47,11 @@ void fc_tree_want(struct fc_spread *spread, const struct fc_spread_news *news, u
     if (news->hops == 0) {
         recent->no_tree = true;
         uint64_t soon_us = spread->now_us + spread->host.random(spread->host.ctx, FC_TREE_BATCH_US);
-        recent->due_us = earlier(recent->due_us, soon_us);
+        recent->due_us = fc_earlier(recent->due_us, soon_us);
     } else if (recent->heard == FC_GROUP_NONE) {
         recent->heard = link;
     }
-    spread->wanted_at_us = earlier(spread->wanted_at_us, recent->due_us);
+    spread->wanted_at_us = fc_earlier(spread->wanted_at_us, recent->due_us);
 }
 
 void fc_tree_came(struct fc_spread *spread, struct fc_recent *recent, uint16_t link)
@@ -183,7 +178,7 @@ void fc_tree_ask(struct fc_spread *spread)
         if (recent->due_us <= spread->now_us)
             ask_for(spread, recent);
         if (recent->is_wanted)
-            spread->wanted_at_us = earlier(spread->wanted_at_us, recent->due_us);
+            spread->wanted_at_us = fc_earlier(spread->wanted_at_us, recent->due_us);
         asking += recent->asking;
     }
     recent = NULL;

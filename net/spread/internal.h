@@ -6,6 +6,7 @@
 #include "net/spread/message.h"
 #include "net/spread/plumtree.h"
 #include "net/spread/recent.h"
+#include "net/wire/deadline.h"
 #include "store/util/hash_table.h"
 
 #define FC_TREE_NEVER UINT64_MAX

@@ -175,8 +175,7 @@ static void set_far(struct fc_spread *spread, struct fc_group *group, uint16_t f
 {
     if (far < group->far - group->far / 4 || far > group->far + group->far / 10) {
         group->changed = true;
-        if (spread->repair_at_us > spread->now_us + FC_TREE_SETTLE_US)
-            spread->repair_at_us = spread->now_us + FC_TREE_SETTLE_US;
+        spread->repair_at_us = fc_earlier(spread->repair_at_us, spread->now_us + FC_TREE_SETTLE_US);
     }
     group->far = far;
 }
@@ -240,11 +239,6 @@ void fc_tree_prune_former(struct fc_spread *spread)
     free(touched.list);
 }
 
-static uint64_t earlier(uint64_t a, uint64_t b)
-{
-    return a < b ? a : b;
-}
-
 static uint64_t settle_us(struct fc_spread *spread)
 {
     return 2 * fc_tree_hop_us(spread) + FC_TREE_SETTLE_US;
@@ -267,7 +261,7 @@ static void hear(struct fc_spread *spread, struct fc_group *group, uint16_t link
     if (!known && group->far != FC_SPREAD_FAR_UNKNOWN && group->parent != FC_GROUP_NONE) {
         group->links[fc_link_word(link)].asks |= fc_link_bit(link);
         spread->links[link].asks = true;
-        spread->answer_at_us = earlier(spread->answer_at_us, spread->now_us + settle_us(spread));
+        spread->answer_at_us = fc_earlier(spread->answer_at_us, spread->now_us + settle_us(spread));
     }
     if (known && group->parent == FC_GROUP_NONE && !group->orphan) {
         group->orphan = true;
@@ -414,7 +408,7 @@ static void withdraw(struct fc_spread *spread, struct fc_group *group)
         group->withdrawn = true;
     }
     group->repairs++;
-    spread->repair_at_us = earlier(spread->repair_at_us, spread->now_us + wait_us);
+    spread->repair_at_us = fc_earlier(spread->repair_at_us, spread->now_us + wait_us);
 }
 
 /* Links that are pushed to lead away from the source, but those that told otherwise since this node

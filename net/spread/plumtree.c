@@ -430,16 +430,11 @@ static void on_tick(struct fc_spread *spread, uint64_t now_us)
 
 static uint64_t deadline_us(const struct fc_spread *spread)
 {
-    uint64_t at_us =
-        spread->repair_at_us < spread->wanted_at_us ? spread->repair_at_us : spread->wanted_at_us;
-    if (spread->look_at_us < at_us)
-        at_us = spread->look_at_us;
-    if (spread->answer_at_us < at_us)
-        at_us = spread->answer_at_us;
-    if (spread->prune_at_us < at_us)
-        at_us = spread->prune_at_us;
-    if (spread->flush_many_at_us < at_us)
-        at_us = spread->flush_many_at_us;
+    uint64_t at_us = fc_earlier(spread->repair_at_us, spread->wanted_at_us);
+    at_us = fc_earlier(at_us, spread->look_at_us);
+    at_us = fc_earlier(at_us, spread->answer_at_us);
+    at_us = fc_earlier(at_us, spread->prune_at_us);
+    at_us = fc_earlier(at_us, spread->flush_many_at_us);
     for (uint32_t i = 0; i < fc_tree_few_links(spread); i++)
         if (spread->links[i].open && spread->links[i].flush_at_us < at_us)
             at_us = spread->links[i].flush_at_us;

@@ -36,8 +36,7 @@ bool fc_served_has(const struct fc_served_nodes *served, const struct fc_key *ke
 static void close_at(struct fc_served_nodes *served, struct fc_served_peer *peer, uint64_t at_us)
 {
     peer->close_us = (at_us + SECOND_US - 1) / SECOND_US * SECOND_US;
-    if (peer->close_us < served->deadline_us)
-        served->deadline_us = peer->close_us;
+    served->deadline_us = fc_earlier(served->deadline_us, peer->close_us);
 }
 
 bool fc_served_add(struct fc_served_nodes *served, const struct fc_key *key,
@@ -162,7 +161,7 @@ void fc_served_on_tick(struct fc_served_nodes *served, uint64_t now_us)
         const struct fc_served_peer *peer = &served->peers[i];
         if (peer->close_us <= now_us)
             drop(served, peer->key);
-        else if (peer->close_us < served->deadline_us)
-            served->deadline_us = peer->close_us;
+        else
+            served->deadline_us = fc_earlier(served->deadline_us, peer->close_us);
     }
 }

@@ -639,18 +639,13 @@ static void on_tick(struct fc_view *view, uint64_t now_us)
 
 static uint64_t deadline_us(const struct fc_view *view)
 {
-    uint64_t at_us = view->seek_at_us < view->audit_at_us ? view->seek_at_us : view->audit_at_us;
-    if (fc_redraw_deadline_us(view) < at_us)
-        at_us = fc_redraw_deadline_us(view);
-    if (view->visits.due_us < at_us)
-        at_us = view->visits.due_us;
-    if (view->named_at_us < at_us)
-        at_us = view->named_at_us;
-    if (view->served.deadline_us < at_us)
-        at_us = view->served.deadline_us;
+    uint64_t at_us = fc_earlier(view->seek_at_us, view->audit_at_us);
+    at_us = fc_earlier(at_us, fc_redraw_deadline_us(view));
+    at_us = fc_earlier(at_us, view->visits.due_us);
+    at_us = fc_earlier(at_us, view->named_at_us);
+    at_us = fc_earlier(at_us, view->served.deadline_us);
     for (uint32_t i = 0; i < view->count; i++)
-        if (view->places[i].due_us < at_us)
-            at_us = view->places[i].due_us;
+        at_us = fc_earlier(at_us, view->places[i].due_us);
     return at_us;
 }
 

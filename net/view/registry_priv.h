@@ -9,6 +9,7 @@
 #include "net/view/pick.h"
 #include "net/view/redraw.h"
 #include "net/view/registry.h"
+#include "net/wire/deadline.h"
 
 #define NEVER UINT64_MAX
 enum {
