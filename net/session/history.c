@@ -1,7 +1,6 @@
 #include "net/session/history.h"
 
-#include <stdlib.h>
-#include <string.h>
+#include "store/util/reserve.h"
 
 void fc_history_finish(struct fc_history *history)
 {
@@ -21,13 +20,9 @@ static enum fc_err grow(struct fc_history *history)
 {
     if (history->count < history->cap || history->cap == FC_HISTORY_MAX)
         return FC_OK;
-    uint32_t cap = history->cap ? 2 * history->cap : 8;
-    struct fc_moment *ring = realloc(history->ring, cap * sizeof *ring);
-    if (!ring)
+    if (!fc_reserve(history->ring, history->cap, history->count + 1, 8))
         return FC_E_NOMEM;
-    history->ring = ring; /* full and never wrapped: it is in order from 0 on */
-    history->cap = cap;
-    history->next = history->count;
+    history->next = history->count; /* full and never wrapped: it is in order from 0 on */
     return FC_OK;
 }
 

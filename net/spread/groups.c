@@ -1,7 +1,8 @@
 #include "net/spread/groups.h"
 
 #include <assert.h>
-#include <stdlib.h>
+
+#include "store/util/list.h"
 
 enum { SHORT_SHIFT = 12, SET_SHIFT = 16 }; /* bits of a hash that are left out */
 enum { SMALL_PLACES = 4096 };              /* a smaller table grows whenever a set is full */
@@ -26,15 +27,9 @@ static struct fc_group *row(const struct fc_groups *groups, uint32_t at)
 
 static bool reserve_row(struct fc_groups *groups)
 {
-    if (groups->count < groups->room)
-        return true;
-    uint32_t room = groups->room ? 2 * groups->room : 4;
-    uint8_t *rows = realloc(groups->rows, room * row_bytes(groups->last_word));
-    if (!rows)
-        return false;
-    groups->rows = rows;
-    groups->room = room;
-    return true;
+    if (groups->count == groups->room)
+        groups->room = fc_list_double(&groups->rows, row_bytes(groups->last_word), groups->room);
+    return groups->count < groups->room;
 }
 
 bool fc_groups_widen(struct fc_groups *groups, uint32_t link)

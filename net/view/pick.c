@@ -1,6 +1,6 @@
 #include "net/view/pick.h"
 
-#include <stdlib.h>
+#include "store/util/list.h"
 
 enum { TRIES = 24, SCANNED_MAX = 256, COUNTED = 64 };
 
@@ -128,24 +128,11 @@ static uint32_t place_of(const struct fc_view_notes *notes, const struct fc_key 
     return at;
 }
 
-static bool notes_room(struct fc_view_notes *notes)
-{
-    if (notes->count < notes->cap)
-        return true;
-    uint32_t cap = notes->cap ? 2 * notes->cap : 4;
-    struct fc_view_note *list =
-        cap <= FC_VIEW_NOTES_MAX ? realloc(notes->list, cap * sizeof *list) : NULL;
-    if (!list)
-        return false;
-    notes->list = list;
-    notes->cap = cap;
-    return true;
-}
-
 void fc_view_note(struct fc_view_notes *notes, const struct fc_key *key, uint64_t until_us)
 {
     uint32_t at = place_of(notes, key);
-    if (at == notes->count && notes_room(notes)) {
+    if (at == notes->count && notes->count < FC_VIEW_NOTES_MAX &&
+        fc_list_room(notes->list, notes->count, notes->cap)) {
         notes->count++;
     } else if (at == notes->count) {
         if (notes->count == 0)

@@ -1,5 +1,6 @@
 #include "net/wire/rng.h"
 
+#include "store/util/bytes.h"
 #include "store/util/splitmix.h"
 
 /* SplitMix64 between the seed and the state, so that a seed of zeros is as good as any. */
@@ -7,10 +8,7 @@ void fc_rng_init(struct fc_rng *rng, const uint8_t seed[32])
 {
     uint64_t state = 0;
     for (int i = 0; i < 4; i++) {
-        uint64_t word = 0;
-        for (int j = 0; j < 8; j++)
-            word = word << 8 | seed[8 * i + j];
-        state ^= word;
+        state ^= fc_get_be64(seed + 8 * i);
         rng->s[i] = fc_splitmix_next(&state);
     }
 }
