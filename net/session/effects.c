@@ -7,64 +7,45 @@
 
 #include "store/util/list.h"
 
-static struct fc_effect *add(struct fc_effects *effects, enum fc_effect_kind kind)
+static void add(struct fc_effects *effects, struct fc_effect effect)
 {
-    if (!fc_list_room(effects->list, effects->count, effects->cap)) {
+    if (fc_list_room(effects->list, effects->count, effects->cap))
+        effects->list[effects->count++] = effect;
+    else
         effects->failed = true;
-        return NULL;
-    }
-    struct fc_effect *effect = &effects->list[effects->count++];
-    memset(effect, 0, sizeof *effect);
-    effect->kind = kind;
-    return effect;
 }
 
 /* Each run of bytes has a block of its own, so that none moves when another is added. */
-static bool own(struct fc_effects *effects, struct fc_buf *bytes, struct fc_span *out)
+static void add_with_bytes(struct fc_effects *effects, struct fc_effect effect,
+                           struct fc_buf *bytes)
 {
     if (bytes->failed || !fc_list_room(effects->blocks, effects->block_count, effects->block_cap)) {
         effects->failed = true;
         fc_buf_finish(bytes);
-        return false;
+        return;
     }
     effects->blocks[effects->block_count++] = *bytes;
     effects->bytes += bytes->len;
-    *out = fc_buf_span(bytes);
+    effect.bytes = fc_buf_span(bytes);
     *bytes = (struct fc_buf){0};
-    return true;
+    add(effects, effect);
 }
 
 void fc_effects_send(struct fc_effects *effects, fc_link link, struct fc_buf *message)
 {
-    struct fc_span bytes;
-    if (!own(effects, message, &bytes))
-        return;
-    struct fc_effect *effect = add(effects, FC_EFFECT_SEND);
-    if (effect) {
-        effect->link = link;
-        effect->bytes = bytes;
-    }
+    add_with_bytes(effects, (struct fc_effect){.kind = FC_EFFECT_SEND, .link = link}, message);
 }
 
 void fc_effects_dial(struct fc_effects *effects, const struct fc_key *key, struct fc_span endpoint)
 {
     struct fc_buf copy = {0};
-    struct fc_span bytes;
     fc_buf_append(&copy, endpoint.data, endpoint.len);
-    if (!own(effects, &copy, &bytes))
-        return;
-    struct fc_effect *effect = add(effects, FC_EFFECT_DIAL);
-    if (effect) {
-        effect->key = *key;
-        effect->bytes = bytes;
-    }
+    add_with_bytes(effects, (struct fc_effect){.kind = FC_EFFECT_DIAL, .key = *key}, &copy);
 }
 
 void fc_effects_close(struct fc_effects *effects, fc_link link)
 {
-    struct fc_effect *effect = add(effects, FC_EFFECT_CLOSE);
-    if (effect)
-        effect->link = link;
+    add(effects, (struct fc_effect){.kind = FC_EFFECT_CLOSE, .link = link});
 }
 
 void fc_effects_log(struct fc_effects *effects, enum fc_log_level level, const char *format, ...)
@@ -84,15 +65,8 @@ void fc_effects_log(struct fc_effects *effects, enum fc_log_level level, const c
             *at = '?';
     }
     struct fc_buf copy = {0};
-    struct fc_span bytes;
     fc_buf_append(&copy, text, (size_t)len < sizeof text ? (size_t)len : sizeof text - 1);
-    if (!own(effects, &copy, &bytes))
-        return;
-    struct fc_effect *effect = add(effects, FC_EFFECT_LOG);
-    if (effect) {
-        effect->level = level;
-        effect->bytes = bytes;
-    }
+    add_with_bytes(effects, (struct fc_effect){.kind = FC_EFFECT_LOG, .level = level}, &copy);
 }
 
 void fc_effects_clear(struct fc_effects *effects)
