@@ -156,6 +156,9 @@ uint64_t fc_tree_hop_us(struct fc_spread *spread); /* one way over a link, in th
 /* One way over this link, in units of distance. */
 uint32_t fc_tree_way(struct fc_spread *spread, uint16_t link);
 void fc_tree_send(struct fc_spread *spread, uint16_t link, const struct fc_spread_message *message);
+/* Sends a GRAFT or PRUNE of one group. */
+void fc_tree_send_group(struct fc_spread *spread, enum fc_spread_kind kind, uint16_t link,
+                        uint32_t id);
 
 /* net/spread/announce.c: what is still to be announced over lazy links */
 /* The entry of an id, made when there is none; NULL: no memory. Others may go for it. */

@@ -118,3 +118,14 @@ void fc_tree_send(struct fc_spread *spread, uint16_t link, const struct fc_sprea
         spread->host.send(spread->host.ctx, &spread->links[link].key, fc_buf_span(&bytes));
     fc_buf_finish(&bytes);
 }
+
+void fc_tree_send_group(struct fc_spread *spread, enum fc_spread_kind kind, uint16_t link,
+                        uint32_t id)
+{
+    struct fc_buf groups = {0};
+    fc_spread_put_group(&groups, id);
+    struct fc_spread_message message = {.kind = kind, .groups = {1, fc_buf_span(&groups)}};
+    if (!groups.failed)
+        fc_tree_send(spread, link, &message);
+    fc_buf_finish(&groups);
+}

@@ -139,16 +139,6 @@ static void send_changes(struct fc_spread *spread)
     free(touched.list);
 }
 
-static void send_one(struct fc_spread *spread, enum fc_spread_kind kind, uint16_t link, uint32_t id)
-{
-    struct fc_buf groups = {0};
-    fc_spread_put_group(&groups, id);
-    struct fc_spread_message message = {.kind = kind, .groups = {1, fc_buf_span(&groups)}};
-    if (!groups.failed)
-        fc_tree_send(spread, link, &message);
-    fc_buf_finish(&groups);
-}
-
 /* -- closer parents --------------------------------------------------------------------------- */
 
 /* That pushes here still; but not one that took this node for its parent meanwhile. */
@@ -183,7 +173,7 @@ static void set_far(struct fc_spread *spread, struct fc_group *group, uint16_t f
 static void change(struct fc_spread *spread, struct fc_group *group, uint16_t link)
 {
     if (group->before != link && is_former(spread, group))
-        send_one(spread, FC_SPREAD_PRUNE, group->before, group->id);
+        fc_tree_send_group(spread, FC_SPREAD_PRUNE, group->before, group->id);
     group->before = group->parent;
     follow(spread, group, link);
     fc_group_set_eager(group, link);
@@ -202,7 +192,7 @@ void fc_tree_hear_far(struct fc_spread *spread, struct fc_group *group, uint16_t
         return;
     uint32_t id = group->id;
     change(spread, group, link);
-    send_one(spread, FC_SPREAD_GRAFT, link, id);
+    fc_tree_send_group(spread, FC_SPREAD_GRAFT, link, id);
 }
 
 void fc_tree_prune_former(struct fc_spread *spread)

@@ -306,20 +306,6 @@ static void on_accepted(struct fc_spread *spread, const struct fc_arrival *arriv
         fc_tree_hear_far(spread, group, link, fc_tree_far_of(tag));
 }
 
-static void prune(struct fc_spread *spread, struct fc_group *group, uint16_t link)
-{
-    struct fc_buf groups = {0};
-    uint32_t id = group->id;
-    fc_group_set_lazy(group, link);
-    if (group->before == link)
-        group->before = FC_GROUP_NONE;
-    fc_spread_put_group(&groups, id);
-    fc_tree_send(
-        spread, link,
-        &(struct fc_spread_message){.kind = FC_SPREAD_PRUNE, .groups = {1, fc_buf_span(&groups)}});
-    fc_buf_finish(&groups);
-}
-
 static void on_duplicate(struct fc_spread *spread, const struct fc_arrival *arrival,
                          const struct fc_key *from_key, uint32_t tag, uint64_t now_us)
 {
@@ -357,7 +343,10 @@ static void on_duplicate(struct fc_spread *spread, const struct fc_arrival *arri
         return; /* that one was quicker, once more */
     if (group->parent == link)
         group->parent = recent->from;
-    prune(spread, group, link);
+    fc_group_set_lazy(group, link);
+    if (group->before == link)
+        group->before = FC_GROUP_NONE;
+    fc_tree_send_group(spread, FC_SPREAD_PRUNE, link, group->id);
     fc_tree_hear_far(spread, group, link, fc_tree_far_of(tag));
 }
 
