@@ -127,6 +127,27 @@ static inline bool fc_light_holds(const struct fc_light_node *node, uint32_t del
     return delta / 64 < node->had_words && (node->had[delta / 64] >> delta % 64 & 1);
 }
 
+/* Counts a message that the network took, or refused with `err`. Returns whether it was taken. */
+static inline bool fc_light_count_sent(struct fc_light_node *node, uint32_t to,
+                                       enum fc_light_class class, uint32_t size, enum fc_err err)
+{
+    const struct fc_light_config *config = &node->light->config;
+    if (err != FC_OK) {
+        node->counts.refused++;
+        return false;
+    }
+    if (class == FC_LIGHT_PAYLOAD) {
+        node->sent++;
+        node->sent_bytes += size;
+    } else {
+        node->counts.sent[class]++;
+        node->counts.sent_bytes[class] += size;
+    }
+    if (config->sent)
+        config->sent(config->ctx, fc_light_index(node), to, class, size);
+    return true;
+}
+
 /* A delta as modules see it. */
 struct fc_arrival fc_light_arrival(uint32_t delta, uint32_t feed, uint64_t version);
 /* FC_LIGHT_NONE: there is no such delta. */

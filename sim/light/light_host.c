@@ -156,21 +156,6 @@ static uint64_t host_round_trip_us(void *ctx, const struct fc_key *key)
 
 /* -- sending ---------------------------------------------------------------------------------- */
 
-static bool count(struct fc_light_node *node, const struct fc_light_peer *peer,
-                  enum fc_light_class class, size_t bytes, enum fc_err err)
-{
-    const struct fc_light_config *config = &node->light->config;
-    if (err != FC_OK) {
-        node->counts.refused++;
-        return false;
-    }
-    node->counts.sent[class]++;
-    node->counts.sent_bytes[class] += bytes;
-    if (config->sent)
-        config->sent(config->ctx, fc_light_index(node), peer->node, class, (uint32_t)bytes);
-    return true;
-}
-
 bool fc_light_passes(const struct fc_light_node *node, uint32_t to, struct fc_light_sending message)
 {
     const struct fc_light_config *config = &node->light->config;
@@ -204,7 +189,7 @@ static bool say(struct fc_light_node *node, const struct fc_key *key, enum fc_li
     uint32_t size = (uint32_t)bytes.len + ENVELOPE_BYTES + (sending.announces ? MARK_BYTES : 0);
     enum fc_err err = fc_network_send_as(light->network, fc_light_index(node),
                                          peer->link[peer->current], fc_buf_span(&light->message), size);
-    return count(node, peer, fc_light_class_of(kind), size, err);
+    return fc_light_count_sent(node, peer->node, fc_light_class_of(kind), size, err);
 }
 
 void fc_light_send_knowledge(struct fc_light_node *node, uint32_t peer, uint8_t knowledge)
@@ -240,16 +225,7 @@ static bool push(struct fc_light_node *node, const struct fc_key *key, uint32_t 
     uint32_t size = light->deltas[delta].size;
     enum fc_err err = fc_network_post(light->network, fc_light_index(node),
                                       peer->link[peer->current], (uint64_t)tag << 32 | delta, size);
-    if (err != FC_OK) {
-        node->counts.refused++;
-        return false;
-    }
-    node->sent++;
-    node->sent_bytes += size;
-    if (light->config.sent)
-        light->config.sent(light->config.ctx, fc_light_index(node), peer->node, FC_LIGHT_PAYLOAD,
-                           size);
-    return true;
+    return fc_light_count_sent(node, peer->node, FC_LIGHT_PAYLOAD, size, err);
 }
 
 static bool host_push(void *ctx, const struct fc_key *key, const struct fc_arrival *arrival,

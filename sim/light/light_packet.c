@@ -20,21 +20,9 @@ bool fc_light_send_packet(struct fc_light_node *node, uint32_t peer,
     uint32_t delta = class == FC_LIGHT_PAYLOAD ? header->message : FC_LIGHT_NONE;
     if (!fc_light_passes(node, peer, (struct fc_light_sending){.delta = delta}))
         return true;
-    if (fc_network_send_as(light->network, from, link, fc_buf_span(&light->message),
-                           header->size) != FC_OK) {
-        node->counts.refused++;
-        return false;
-    }
-    if (class == FC_LIGHT_PAYLOAD) {
-        node->sent++;
-        node->sent_bytes += header->size;
-    } else {
-        node->counts.sent[class]++;
-        node->counts.sent_bytes[class] += header->size;
-    }
-    if (light->config.sent)
-        light->config.sent(light->config.ctx, from, peer, class, header->size);
-    return true;
+    enum fc_err err =
+        fc_network_send_as(light->network, from, link, fc_buf_span(&light->message), header->size);
+    return fc_light_count_sent(node, peer, class, header->size, err);
 }
 
 void fc_light_receive_packet(struct fc_light_node *node, const struct fc_network_news *news)
