@@ -103,7 +103,8 @@ static void dispatch_open(struct fc_core *core, struct fc_session *session,
         core->view_ops->on_message(core->view, &session->key, message->opaque.bytes, core->now_us);
         break;
     case FC_WIRE_SPREAD:
-        if (session->active) /* otherwise the broadcast module does not know this peer */
+        /* The broadcast module knows only active peers. */
+        if (session->active && core->spread_ops->on_message)
             core->spread_ops->on_message(core->spread, &session->key, message->opaque.bytes,
                                          core->now_us);
         break;

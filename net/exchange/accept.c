@@ -25,7 +25,7 @@ static bool is_invalid(enum fc_err err)
 static void tell_duplicate(struct fc_core *core, const struct fc_pending_source *from,
                            const struct fc_arrival *arrival)
 {
-    if (from->pushed)
+    if (from->pushed && core->spread_ops->on_duplicate)
         core->spread_ops->on_duplicate(core->spread, arrival, &from->session->key, from->tag,
                                        core->now_us);
 }

@@ -59,11 +59,12 @@ void fc_news_announce(struct fc_core *core, struct fc_session *session,
 {
     session->no_room = false;
     session->news_index = message->mark.prev + 1;
-    if (session->active)
-        core->spread_ops->on_announce(core->spread, &session->key, message->bytes, core->now_us);
-    else /* the peer takes this link for active, we do not: nobody here read the announcement, so
-            what it names is asked for by cursor */
+    /* If only the peer takes this link for active, nobody here reads the announcement, so what it
+     * names is asked for by cursor. */
+    if (!session->active)
         session->no_room = session->sync.needed = true;
+    else if (core->spread_ops->on_announce)
+        core->spread_ops->on_announce(core->spread, &session->key, message->bytes, core->now_us);
     if (session->state != FC_SESSION_CLOSED && !session->no_room)
         fc_cursor_mark(core, session, &message->mark);
 }

@@ -66,18 +66,6 @@ static void on_accepted(struct fc_spread *spread, const struct fc_arrival *arriv
                               hops < FC_SPREAD_HOPS ? hops + 1 : hops);
 }
 
-static void on_duplicate(struct fc_spread *spread, const struct fc_arrival *arrival,
-                         const struct fc_key *from, uint32_t tag, uint64_t now_us)
-{
-    (void)spread, (void)arrival, (void)from, (void)tag, (void)now_us;
-}
-
-static void on_bytes(struct fc_spread *spread, const struct fc_key *key, struct fc_span bytes,
-                     uint64_t now_us)
-{
-    (void)spread, (void)key, (void)bytes, (void)now_us; /* flooding has nothing to say */
-}
-
 static void on_tick(struct fc_spread *spread, uint64_t now_us)
 {
     (void)spread, (void)now_us;
@@ -96,9 +84,6 @@ const struct fc_spread_ops fc_spread_flood = {
     .on_open = on_open,
     .on_closed = on_closed,
     .on_accepted = on_accepted,
-    .on_duplicate = on_duplicate,
-    .on_announce = on_bytes,
-    .on_message = on_bytes,
     .on_tick = on_tick,
     .deadline_us = deadline_us,
 };

@@ -113,10 +113,10 @@ struct fc_spread_ops {
     void (*on_accepted)(struct fc_spread *spread, const struct fc_arrival *arrival,
                         enum fc_spread_way way, const struct fc_key *from, uint32_t tag,
                         uint64_t now_us);
-    /* A push of what was held already, or of something older. */
+    /* A push of what was held already, or of something older. NULL: of no interest. */
     void (*on_duplicate)(struct fc_spread *spread, const struct fc_arrival *arrival,
                          const struct fc_key *from, uint32_t tag, uint64_t now_us);
-    /* Bytes of a peer, which may be anything. */
+    /* Bytes of a peer, which may be anything. NULL: they are ignored. */
     void (*on_announce)(struct fc_spread *spread, const struct fc_key *key, struct fc_span bytes,
                         uint64_t now_us);
     void (*on_message)(struct fc_spread *spread, const struct fc_key *key, struct fc_span bytes,

@@ -76,7 +76,7 @@ static void on_delta(struct fc_light_node *node, const struct fc_network_news *n
     }
     node->duplicates++;
     tell(node, delta, news->peer, fc_spread_hops(tag), true);
-    if (!news->mark) /* not active */
+    if (!news->mark /* not active */ || !fc_light_protocol(node)->spread->on_duplicate)
         return;
     const struct fc_key key = fc_light_key(news->peer);
     fc_light_protocol(node)->spread->on_duplicate(fc_light_spread(node), &light->arrivals[delta],
@@ -137,16 +137,17 @@ static void on_words(struct fc_light_node *node, const struct fc_network_news *n
     uint64_t now_us = fc_light_now_us(node);
     enum fc_light_kind kind = (enum fc_light_kind)news->bytes->data[0];
     enum fc_light_class class = fc_light_class_of(kind);
+    const struct fc_spread_ops *spread = fc_light_protocol(node)->spread;
     node->counts.received[class]++;
     node->counts.received_bytes[class] += news->size;
     if (kind == FC_LIGHT_SAYS_KNOWLEDGE)
         fc_light_learn(node->light, fc_light_index(node), bytes.data[0]);
     else if (kind == FC_LIGHT_SAYS_VIEW)
         fc_light_protocol(node)->view->on_message(fc_light_view(node), &key, bytes, now_us);
-    else if (news->mark && kind == FC_LIGHT_SAYS_SPREAD)
-        fc_light_protocol(node)->spread->on_message(fc_light_spread(node), &key, bytes, now_us);
-    else if (news->mark)
-        fc_light_protocol(node)->spread->on_announce(fc_light_spread(node), &key, bytes, now_us);
+    else if (news->mark && kind == FC_LIGHT_SAYS_SPREAD && spread->on_message)
+        spread->on_message(fc_light_spread(node), &key, bytes, now_us);
+    else if (news->mark && kind == FC_LIGHT_SAYS_ANNOUNCE && spread->on_announce)
+        spread->on_announce(fc_light_spread(node), &key, bytes, now_us);
 }
 
 static void tell_heard(const struct fc_light_node *node, const struct fc_network_news *news)

@@ -109,18 +109,6 @@ static void on_accepted(struct fc_spread *spread, const struct fc_arrival *arriv
     }
 }
 
-static void on_duplicate(struct fc_spread *spread, const struct fc_arrival *arrival,
-                         const struct fc_key *from, uint32_t tag, uint64_t now_us)
-{
-    (void)spread, (void)arrival, (void)from, (void)tag, (void)now_us;
-}
-
-static void on_bytes(struct fc_spread *spread, const struct fc_key *key, struct fc_span bytes,
-                     uint64_t now_us)
-{
-    (void)spread, (void)key, (void)bytes, (void)now_us;
-}
-
 static void on_tick(struct fc_spread *spread, uint64_t now_us)
 {
     if (spread->settle_at_us > now_us)
@@ -147,9 +135,6 @@ const struct fc_spread_ops fc_spread_eager = {
     .on_open = on_open,
     .on_closed = on_closed,
     .on_accepted = on_accepted,
-    .on_duplicate = on_duplicate,
-    .on_announce = on_bytes,
-    .on_message = on_bytes,
     .on_tick = on_tick,
     .deadline_us = deadline_us,
 };
