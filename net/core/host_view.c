@@ -68,17 +68,14 @@ static void host_drop(void *ctx, const struct fc_key *key)
     peer->attempts = 0;
 }
 
-static void host_activate(void *ctx, const struct fc_key *key, bool active)
+static void host_activate(void *ctx, const struct fc_key *key)
 {
     struct fc_core *core = ctx;
     struct fc_session *session = fc_session_of(core, key);
-    if (!session || session->active == active)
+    if (!session || session->active)
         return;
-    session->active = active;
-    if (active)
-        core->spread_ops->on_open(core->spread, key, core->now_us);
-    else
-        core->spread_ops->on_closed(core->spread, key, core->now_us);
+    session->active = true;
+    core->spread_ops->on_open(core->spread, key, core->now_us);
 }
 
 static void host_retire(void *ctx, const struct fc_key *key)

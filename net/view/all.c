@@ -136,7 +136,7 @@ static void on_open(struct fc_view *view, const struct fc_key *key, bool inbound
 {
     (void)inbound, (void)now_us;
     struct place *place = get(view, key);
-    view->host.activate(view->host.ctx, key, true);
+    view->host.activate(view->host.ctx, key);
     if (!place)
         return;
     place->open = true;

@@ -132,7 +132,7 @@ static void on_neighbor(struct fc_served_nodes *served, const struct fc_key *key
         peer->state = FC_SERVED_ACTIVE;
         peer->close_us = NEVER;
         served->active++;
-        host->activate(host->ctx, key, true);
+        host->activate(host->ctx, key);
     }
 }
 

@@ -318,7 +318,7 @@ static void activate(struct fc_view *view, struct fc_registry_place *place)
     place->due_us = NEVER;
     struct fc_key key = place->key;
     fc_view_unnote(&view->missed, &key);
-    view->host.activate(view->host.ctx, &key, true);
+    view->host.activate(view->host.ctx, &key);
 }
 
 static void on_neighbor(struct fc_view *view, const struct fc_key *key,

@@ -45,9 +45,9 @@ struct fc_view_host {
     void (*drop)(void *ctx, const struct fc_key *key);
     /* Sends a view message to an open peer; it arrives at on_message there. */
     void (*send)(void *ctx, const struct fc_key *key, struct fc_span bytes);
-    /* Whether news goes over the link to an open peer. Until told so a link is only there to be
+    /* News goes over the link to an open peer from now on. Until then a link is only there to be
      * asked over: both ends catch up by cursor. A link that closes is active no more. */
-    void (*activate)(void *ctx, const struct fc_key *key, bool active);
+    void (*activate)(void *ctx, const struct fc_key *key);
     /* An active link will be dropped before long: news still goes over it, but what rests on it
      * should come to rest on others. */
     void (*retire)(void *ctx, const struct fc_key *key);

@@ -118,19 +118,16 @@ static void host_punish(void *ctx, const struct fc_key *key, const char *why)
     host_drop(ctx, key);
 }
 
-static void host_activate(void *ctx, const struct fc_key *key, bool active)
+static void host_activate(void *ctx, const struct fc_key *key)
 {
     struct fc_light_node *node = ctx;
     const struct fc_spread_ops *spread = fc_light_protocol(node)->spread;
     struct fc_light_peer *peer = open_peer(node, key);
-    if (!peer || peer->active == active)
+    if (!peer || peer->active)
         return;
-    peer->active = active;
+    peer->active = true;
     fc_light_peer_mark(node, peer);
-    if (active)
-        spread->on_open(fc_light_spread(node), key, fc_light_now_us(node));
-    else
-        spread->on_closed(fc_light_spread(node), key, fc_light_now_us(node));
+    spread->on_open(fc_light_spread(node), key, fc_light_now_us(node));
 }
 
 static void host_retire(void *ctx, const struct fc_key *key)

@@ -80,10 +80,10 @@ static void host_send(void *ctx, const struct fc_key *key, struct fc_span bytes)
     view->host.send(view->host.ctx, key, bytes);
 }
 
-static void host_activate(void *ctx, const struct fc_key *key, bool active)
+static void host_activate(void *ctx, const struct fc_key *key)
 {
     const struct fc_view *view = ctx;
-    view->host.activate(view->host.ctx, key, active);
+    view->host.activate(view->host.ctx, key);
 }
 
 static void host_retire(void *ctx, const struct fc_key *key)

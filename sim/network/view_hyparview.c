@@ -248,7 +248,7 @@ static void add_active(struct fc_view *view, const struct fc_key *key)
         drop_random(view);
     turn(view, find(view, key), ACTIVE, NEVER);
     take_out(&view->passive, key);
-    view->host.activate(view->host.ctx, key, true);
+    view->host.activate(view->host.ctx, key);
 }
 
 static void keep_answer(struct place *place, const struct keys *keys)

@@ -33,7 +33,7 @@ static void on_membership(struct fc_view *view, uint64_t now_us)
 static void on_open(struct fc_view *view, const struct fc_key *key, bool inbound, uint64_t now_us)
 {
     (void)inbound, (void)now_us;
-    view->host.activate(view->host.ctx, key, true);
+    view->host.activate(view->host.ctx, key);
 }
 
 static void on_closed(struct fc_view *view, const struct fc_key *key, uint64_t now_us)

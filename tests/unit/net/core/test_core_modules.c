@@ -255,9 +255,9 @@ static const struct fc_view_ops strict_view = {
 
 /* -- a view that never lets news go over a link ----------------------------------------------- */
 
-static void keep_quiet(void *ctx, const struct fc_key *key, bool active)
+static void keep_quiet(void *ctx, const struct fc_key *key)
 {
-    (void)ctx, (void)key, (void)active;
+    (void)ctx, (void)key;
 }
 
 static enum fc_err quiet_create(const struct fc_view_host *host, struct fc_view **out)

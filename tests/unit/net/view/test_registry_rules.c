@@ -90,10 +90,10 @@ static void send(void *ctx, const struct fc_key *key, struct fc_span bytes)
     assert_int_equal(fc_view_decode(bytes, &node_of(key)->said), FC_OK);
     node_of(key)->messages++;
 }
-static void activate(void *ctx, const struct fc_key *key, bool active)
+static void activate(void *ctx, const struct fc_key *key)
 {
     (void)ctx;
-    node_of(key)->active = active;
+    node_of(key)->active = true;
 }
 static void retire(void *ctx, const struct fc_key *key)
 {

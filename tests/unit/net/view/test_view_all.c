@@ -54,9 +54,9 @@ static void drop(void *ctx, const struct fc_key *key)
     ((struct host *)ctx)->wanted[number_of(key)] = false;
 }
 
-static void activate(void *ctx, const struct fc_key *key, bool active)
+static void activate(void *ctx, const struct fc_key *key)
 {
-    ((struct host *)ctx)->active[number_of(key)] = active;
+    ((struct host *)ctx)->active[number_of(key)] = true;
 }
 
 static uint64_t random_below(void *ctx, uint64_t below)
