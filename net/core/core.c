@@ -148,7 +148,7 @@ void fc_core_destroy(struct fc_core *core)
         core->view_ops->destroy(core->view);
     if (core->spread)
         core->spread_ops->destroy(core->spread);
-    fc_named_hubs_destroy(core);
+    fc_named_hubs_destroy(core->named_hubs);
     fc_history_finish(&core->history);
     free(core->survey);
     free(core->witness.list);

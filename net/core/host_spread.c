@@ -4,12 +4,6 @@
 #include "net/exchange/best_head.h"
 #include "net/session/pending.h"
 
-static bool host_push(void *ctx, const struct fc_key *key, const struct fc_arrival *arrival,
-                      uint32_t tag)
-{
-    return fc_push_one(ctx, key, arrival, tag);
-}
-
 /* Notes that the peer will come to know of the arrival which on_accepted is about. Of any other the
  * core takes it that the peer has missed it. */
 static void host_defer(void *ctx, const struct fc_key *key)
@@ -193,7 +187,7 @@ static void host_drop(void *ctx, const struct fc_key *key, const char *why)
         fc_session_close(ctx, session, FC_GOODBYE_SILENT, why);
 }
 
-static void host_punish(void *ctx, const struct fc_key *key, const char *why)
+void fc_host_punish(void *ctx, const struct fc_key *key, const char *why)
 {
     struct fc_session *session = fc_session_of(ctx, key);
     if (session)
@@ -206,7 +200,7 @@ uint64_t fc_host_random(void *ctx, uint64_t below)
     return fc_rng_below(&core->rng, below);
 }
 
-static size_t host_node_count(void *ctx)
+size_t fc_host_node_count(void *ctx)
 {
     const struct fc_core *core = ctx;
     return fc_ledger_node_count(fc_replica_ledger(core->config.replica));
@@ -215,7 +209,7 @@ static size_t host_node_count(void *ctx)
 struct fc_spread_host fc_host_spread(struct fc_core *core)
 {
     return (struct fc_spread_host){.ctx = core,
-                                   .push = host_push,
+                                   .push = fc_push_one,
                                    .defer = host_defer,
                                    .skip = host_skip,
                                    .push_item = host_push_item,
@@ -227,9 +221,9 @@ struct fc_spread_host fc_host_spread(struct fc_core *core)
                                    .ignored = host_ignored,
                                    .round_trip_us = fc_host_round_trip_us,
                                    .drop = host_drop,
-                                   .punish = host_punish,
+                                   .punish = fc_host_punish,
                                    .random = fc_host_random,
-                                   .node_count = host_node_count,
+                                   .node_count = fc_host_node_count,
                                    .limit = fc_core_limit,
                                    .ops = core->spread_ops,
                                    .fanout = core->config.spread_fanout};

@@ -20,11 +20,6 @@ static bool host_find_node(void *ctx, const struct fc_key *key, struct fc_view_n
     return fc_view_ledger_find(ledger_of(ctx), key, out);
 }
 
-static size_t host_node_count(void *ctx)
-{
-    return fc_ledger_node_count(ledger_of(ctx));
-}
-
 static void host_node_at(void *ctx, size_t index, struct fc_view_node *out)
 {
     fc_view_ledger_at(ledger_of(ctx), index, out);
@@ -89,14 +84,6 @@ static void host_retire(void *ctx, const struct fc_key *key)
         core->spread_ops->on_leaving(core->spread, key, core->now_us);
 }
 
-static void host_punish(void *ctx, const struct fc_key *key, const char *why)
-{
-    struct fc_core *core = ctx;
-    struct fc_session *session = fc_session_of(core, key);
-    if (session)
-        fc_session_punish(core, session, why);
-}
-
 static bool host_has_synced(void *ctx, const struct fc_key *key)
 {
     const struct fc_session *session = fc_session_of(ctx, key);
@@ -140,7 +127,7 @@ struct fc_view_host fc_host_view(struct fc_core *core)
 {
     return (struct fc_view_host){.ctx = core,
                                  .find_node = host_find_node,
-                                 .node_count = host_node_count,
+                                 .node_count = fc_host_node_count,
                                  .node_at = host_node_at,
                                  .reachable = host_reachable,
                                  .draw_node = host_draw_node,
@@ -150,7 +137,7 @@ struct fc_view_host fc_host_view(struct fc_core *core)
                                  .activate = host_activate,
                                  .retire = host_retire,
                                  .round_trip_us = fc_host_round_trip_us,
-                                 .punish = host_punish,
+                                 .punish = fc_host_punish,
                                  .has_synced = host_has_synced,
                                  .random = fc_host_random,
                                  .limit = host_limit,

@@ -15,7 +15,7 @@ void fc_dispatch_postponed(struct fc_core *core, struct fc_session *session);
 
 /* The view host's `named`; `ctx` is the core. Logs the names that cannot be used. */
 uint32_t fc_named_hubs_resolve(void *ctx, struct fc_key keys[FC_VIEW_NAMED_MAX]);
-void fc_named_hubs_destroy(struct fc_core *core);
+void fc_named_hubs_destroy(struct fc_named_hubs *hubs); /* NULL is fine */
 
 /* -- refusals.c -------------------------------------------------------------------------------- */
 

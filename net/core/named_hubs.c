@@ -46,17 +46,11 @@ const char *fc_named_hub_text(enum fc_named_hub_state state)
     return states[state].text;
 }
 
-static void destroy(struct fc_named_hubs *hubs)
+void fc_named_hubs_destroy(struct fc_named_hubs *hubs)
 {
     for (uint32_t i = 0; hubs && i < hubs->name_count; i++)
         free(hubs->names[i]);
     free(hubs);
-}
-
-void fc_named_hubs_destroy(struct fc_core *core)
-{
-    destroy(core->named_hubs);
-    core->named_hubs = NULL;
 }
 
 enum fc_err fc_core_set_hubs(struct fc_core *core, const char *const *names, uint32_t count)
@@ -67,13 +61,13 @@ enum fc_err fc_core_set_hubs(struct fc_core *core, const char *const *names, uin
     for (uint32_t i = 0; hubs && i < count; i++) {
         hubs->names[hubs->name_count++] = strdup(names[i]);
         if (!hubs->names[i]) {
-            destroy(hubs);
+            fc_named_hubs_destroy(hubs);
             hubs = NULL;
         }
     }
     if (!hubs)
         return FC_E_NOMEM;
-    destroy(core->named_hubs);
+    fc_named_hubs_destroy(core->named_hubs);
     core->named_hubs = hubs;
     core->membership_changed = true;
     core->deadline_us = core->now_us;

@@ -99,9 +99,10 @@ static void send(struct fc_core *core, struct fc_session *session, const struct 
     fc_session_send_bytes(core, session, &message);
 }
 
-bool fc_push_one(struct fc_core *core, const struct fc_key *key, const struct fc_arrival *arrival,
+bool fc_push_one(void *ctx, const struct fc_key *key, const struct fc_arrival *arrival,
                  uint32_t tag)
 {
+    struct fc_core *core = ctx;
     struct fc_session *session = fc_session_of(core, key);
     if (!may_push(core, session) || session->pushed >= arrival->index || !encode(core, arrival))
         return false;

@@ -42,13 +42,16 @@ static bool scan(const struct wish *wish, struct fc_key *out)
     return false;
 }
 
-static bool pick_bootstrap(const struct wish *wish, struct fc_key *out)
+bool fc_view_pick_bootstrap(const struct fc_view_host *host,
+                            bool (*usable)(void *ctx, const struct fc_key *), void *ctx,
+                            struct fc_key *out)
 {
-    uint32_t count = wish->host->bootstrap_count;
-    uint32_t start = (uint32_t)wish->host->random(wish->host->ctx, count);
+    struct wish wish = {host, usable, ctx};
+    uint32_t count = host->bootstrap_count;
+    uint32_t start = (uint32_t)host->random(host->ctx, count);
     for (uint32_t i = 0; i < count; i++) {
-        *out = wish->host->bootstrap[(start + i) % count].key;
-        if (fits(wish, out))
+        *out = host->bootstrap[(start + i) % count].key;
+        if (fits(&wish, out))
             return true;
     }
     return false;
@@ -58,14 +61,7 @@ bool fc_view_pick(const struct fc_view_host *host, bool (*usable)(void *ctx, con
                   void *ctx, struct fc_key *out)
 {
     struct wish wish = {host, usable, ctx};
-    return draw(&wish, out) || scan(&wish, out) || pick_bootstrap(&wish, out);
-}
-
-bool fc_view_pick_bootstrap(const struct fc_view_host *host,
-                            bool (*usable)(void *ctx, const struct fc_key *), void *ctx,
-                            struct fc_key *out)
-{
-    return pick_bootstrap(&(struct wish){host, usable, ctx}, out);
+    return draw(&wish, out) || scan(&wish, out) || fc_view_pick_bootstrap(host, usable, ctx, out);
 }
 
 static size_t gcd(size_t a, size_t b)
