@@ -313,13 +313,7 @@ static void take_items(struct fc_core *core, struct fc_session *session,
 {
     struct fc_compare *compare = session->sync.compare;
     uint32_t count = (uint32_t)(sketch->items.len / FC_RIBLT_ITEM_BYTES);
-    struct fc_riblt_item *items = calloc(count ? count : 1, sizeof *items);
-    if (!items) {
-        core->err = FC_E_NOMEM;
-        return;
-    }
-    if (count != 0)
-        memcpy(items, sketch->items.data, sketch->items.len);
+    const struct fc_riblt_item *items = (const void *)sketch->items.data;
     if (!compare->listing || compare->lists == 0) {
         compare->listing = true;
         compare->after = (struct fc_riblt_item){{0}};
@@ -333,7 +327,6 @@ static void take_items(struct fc_core *core, struct fc_session *session,
             compare->after = items[count - 1];
         fetch(core, session, items, count);
     }
-    free(items);
 }
 
 void fc_compare_sketch(struct fc_core *core, struct fc_session *session,

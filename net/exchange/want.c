@@ -87,15 +87,21 @@ void fc_want_finish(struct fc_core *core)
     core->wants = NULL;
 }
 
+static bool was_asked(const struct fc_want_request *request, const struct fc_hash *participant,
+                      const struct fc_hash *key_hash)
+{
+    for (uint32_t i = 0; i < request->count; i++)
+        if (fc_hash_eq(&request->wants[i].key_hash, key_hash) &&
+            fc_hash_eq(&request->wants[i].participant, participant))
+            return true;
+    return false;
+}
+
 static bool is_asked(const struct fc_core *core, const struct fc_want *want)
 {
-    for (int i = 0; i < FC_WANTS_MAX; i++) {
-        const struct fc_want_request *request = &core->wants[i];
-        for (uint32_t j = 0; request->used && j < request->count; j++)
-            if (fc_hash_eq(&request->wants[j].key_hash, &want->key_hash) &&
-                fc_hash_eq(&request->wants[j].participant, &want->participant))
-                return true;
-    }
+    for (int i = 0; i < FC_WANTS_MAX; i++)
+        if (core->wants[i].used && was_asked(&core->wants[i], &want->participant, &want->key_hash))
+            return true;
     return false;
 }
 
@@ -189,16 +195,6 @@ void fc_want_closed(struct fc_core *core, const struct fc_session *session)
         if (session->state == FC_SESSION_CLOSED)
             core->want_at_us = core->now_us; /* of others, and not only when no answer has come */
     }
-}
-
-static bool was_asked(const struct fc_want_request *request, const struct fc_hash *participant,
-                      const struct fc_hash *key_hash)
-{
-    for (uint32_t i = 0; i < request->count; i++)
-        if (fc_hash_eq(&request->wants[i].key_hash, key_hash) &&
-            fc_hash_eq(&request->wants[i].participant, participant))
-            return true;
-    return false;
 }
 
 /* False: the peer lost its link, or the store failed. */

@@ -67,11 +67,8 @@ struct fc_peer *fc_peer_get(struct fc_core *core, const struct fc_key *key)
         return peer;
     if (core->peer_count >= FC_PEERS_KEPT)
         evict(core);
-    if (core->peer_count == core->peer_cap && !grow(core)) {
-        core->err = FC_E_NOMEM;
-        return NULL;
-    }
-    peer = calloc(1, sizeof *peer);
+    if (core->peer_count < core->peer_cap || grow(core))
+        peer = calloc(1, sizeof *peer);
     if (!peer) {
         core->err = FC_E_NOMEM;
         return NULL;

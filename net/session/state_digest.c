@@ -3,19 +3,16 @@
 void fc_state_digests(struct fc_core *core, struct fc_hash *heads, struct fc_hash *records)
 {
     uint64_t index = fc_replica_arrival_mark(core->config.replica).index;
+    *heads = *records = (struct fc_hash){{0}}; /* if the store fails */
     if (!core->digest_known || core->digest_index != index) {
         struct fc_digest digest;
         enum fc_err err = fc_replica_digest(core->config.replica, &digest);
-        if (fc_core_store_failed(core, err) || err != FC_OK) {
-            *heads = *records = (struct fc_hash){{0}};
+        if (fc_core_store_failed(core, err) || err != FC_OK)
             return;
-        }
         core->digest_heads = digest.hash;
         err = fc_ledger_digest(fc_replica_ledger(core->config.replica), &core->digest_records);
-        if (fc_core_store_failed(core, err)) {
-            *heads = *records = (struct fc_hash){{0}};
+        if (fc_core_store_failed(core, err))
             return;
-        }
         core->digest_index = index;
         core->digest_known = true;
     }

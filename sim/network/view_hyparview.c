@@ -23,20 +23,16 @@ _Static_assert(FC_HYPARVIEW_ARWL <= (int)FC_VIEW_WALK_MAX, "a walk fits its fiel
 
 enum state { DIALLING, CONTACT, ASKED, ACTIVE, LOST };
 enum purpose { FILL, JOIN, FORWARDED, ANSWER };
-struct answer { /* to a shuffle */
+struct keys {
     uint32_t count;
-    struct fc_key keys[SHUFFLED + 1];
+    struct fc_key list[FC_HYPARVIEW_PASSIVE];
 };
 struct place {
     struct fc_key key;
     enum state state; /* LOST: the link is gone, and this node has not found it out */
     enum purpose purpose;
     uint64_t due_us;
-    struct answer *answer; /* to be sent once the link is open; or NULL */
-};
-struct keys {
-    uint32_t count;
-    struct fc_key list[FC_HYPARVIEW_PASSIVE];
+    struct keys *answer; /* to a shuffle, to be sent once the link is open; or NULL */
 };
 struct fc_view {
     /* First what is looked at with all news, of which there is much. */
@@ -255,9 +251,7 @@ static void keep_answer(struct place *place, const struct keys *keys)
 {
     if (!place->answer && !(place->answer = malloc(sizeof *place->answer)))
         return; /* an empty one is sent */
-    place->answer->count = keys->count;
-    for (uint32_t i = 0; i < keys->count; i++)
-        place->answer->keys[i] = keys->list[i];
+    *place->answer = *keys;
 }
 
 static void take_answer(struct place *place, struct fc_view_message *message)
@@ -265,7 +259,7 @@ static void take_answer(struct place *place, struct fc_view_message *message)
     message->kind = FC_VIEW_SHUFFLE_REPLY;
     message->count = place->answer ? place->answer->count : 0;
     for (uint32_t i = 0; i < message->count; i++)
-        message->keys[i] = place->answer->keys[i];
+        message->keys[i] = place->answer->list[i];
     free(place->answer);
     place->answer = NULL;
 }
