@@ -3,8 +3,6 @@
 #include <assert.h>
 #include <stdlib.h>
 
-#include "net/core/greet.h"
-#include "net/core/host.h"
 #include "net/core/hub_failure_detector.h"
 #include "net/core/internal.h"
 #include "net/core/ping.h"

@@ -1,7 +1,6 @@
 /* Message dispatcher. */
 #include "net/core/internal.h"
 
-#include "net/core/greet.h"
 #include "net/core/ping.h"
 #include "net/exchange/catchup.h"
 #include "net/exchange/compare.h"

@@ -1,8 +1,6 @@
-#include "net/core/greet.h"
-
-#include "net/core/core.h"
-#include "net/core/hub_failure_detector.h"
 #include "net/core/internal.h"
+
+#include "net/core/hub_failure_detector.h"
 #include "net/exchange/accept.h"
 #include "net/exchange/sync.h"
 #include "net/session/bootstrap_peers.h"

@@ -1,6 +1,5 @@
-#include "net/core/host.h"
+#include "net/core/internal.h"
 
-#include "net/core/push.h"
 #include "net/exchange/best_head.h"
 #include "net/session/pending.h"
 

@@ -1,9 +1,8 @@
-#include "net/core/host.h"
+#include "net/core/internal.h"
 
 #include <inttypes.h>
 #include <string.h>
 
-#include "net/core/internal.h"
 #include "net/session/peer.h"
 #include "net/session/session.h"
 #include "net/view/ledger.h"

@@ -3,7 +3,7 @@
 #define FC_NET_CORE_INTERNAL_H
 
 #include "net/core/core.h"
-#include "net/session/inside.h"
+#include "net/session/session.h"
 
 /* -- dispatch.c -------------------------------------------------------------------------------- */
 
@@ -11,11 +11,52 @@ void fc_dispatch_message(struct fc_core *core, const struct fc_event *event);
 /* Answers the request that a peer sent while it was unproven. */
 void fc_dispatch_postponed(struct fc_core *core, struct fc_session *session);
 
+/* -- greet.c ----------------------------------------------------------------------------------- */
+
+/* Session handshake: hellos, then charters if the two ends know different ones. */
+void fc_greet_link_up(struct fc_core *core, const struct fc_event *event);
+void fc_greet_hello(struct fc_core *core, struct fc_session *session,
+                    const struct fc_wire_hello *hello);
+void fc_greet_charters(struct fc_core *core, struct fc_session *session,
+                       const struct fc_wire_charters *charters);
+void fc_greet_goodbye(struct fc_core *core, struct fc_session *session,
+                      const struct fc_wire_goodbye *goodbye);
+
+bool fc_greet_is_member(const struct fc_core *core, const struct fc_key *key);
+/* Whether a peer that is not a member may be read from: see net/core/core.c. */
+bool fc_greet_may_prove(const struct fc_core *core, const struct fc_session *session);
+/* Hands an open session with a member to the view. */
+void fc_greet_member(struct fc_core *core, struct fc_session *session);
+
+/* -- host_view.c, host_spread.c ---------------------------------------------------------------- */
+
+/* Host interface: the core's services for membership (view) and broadcast (spread) modules. */
+struct fc_view_host fc_host_view(struct fc_core *core);
+struct fc_spread_host fc_host_spread(struct fc_core *core);
+
+/* Callbacks that both hosts use. `ctx` is the core. */
+uint64_t fc_host_random(void *ctx, uint64_t below);
+uint64_t fc_host_round_trip_us(void *ctx, const struct fc_key *key);
+size_t fc_host_node_count(void *ctx);
+void fc_host_punish(void *ctx, const struct fc_key *key, const char *why);
+
 /* -- named_hubs.c ------------------------------------------------------------------------------ */
 
 /* The view host's `named`; `ctx` is the core. Logs the names that cannot be used. */
 uint32_t fc_named_hubs_resolve(void *ctx, struct fc_key keys[FC_VIEW_NAMED_MAX]);
 void fc_named_hubs_destroy(struct fc_named_hubs *hubs); /* NULL is fine */
+
+/* -- push.c ------------------------------------------------------------------------------------ */
+
+enum { FC_EFFECTS_BYTES_MAX = 32 * 1024 * 1024 }; /* limit on the pushes of one step */
+
+/* The spread host's `push`. False: not sent, because the link is closed or blocked, or the record
+ * is not held. */
+bool fc_push_one(void *ctx, const struct fc_key *key, const struct fc_arrival *arrival,
+                 uint32_t tag);
+/* Sends out of order, on a peer's request: the mark does not move. */
+bool fc_push_again(struct fc_core *core, struct fc_session *session,
+                   const struct fc_arrival *arrival, uint32_t tag);
 
 /* -- refusals.c -------------------------------------------------------------------------------- */
 

@@ -1,4 +1,5 @@
-#include "net/core/push.h"
+/* Push: sends one new record to one peer. */
+#include "net/core/internal.h"
 
 static enum fc_err add_contents(struct fc_core *core, const struct fc_hash *participant,
                                 struct fc_span ops_bytes, struct fc_buf *list, uint32_t *count)

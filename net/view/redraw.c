@@ -1,5 +1,7 @@
-#include "net/view/redraw.h"
-
+/* Redrawing a newcomer's neighbours. Those that it chose before it had the whole registry may all
+ * be colluders, who can also have filled its other slots. So when one of several bootstrap peers
+ * makes the registry much larger, the node chooses some neighbours anew. These functions only
+ * decide; registry.c acts. */
 #include "net/view/registry_priv.h"
 
 enum { ATTEMPTS = 16, SPACING_US = 2 * SECOND_US };

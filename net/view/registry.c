@@ -6,7 +6,6 @@
 #include "net/view/output.h"
 #include "net/view/pick.h"
 #include "net/view/registry_priv.h"
-#include "net/view/roles.h"
 
 static bool is_in_use(void *ctx, const struct fc_key *key)
 {

@@ -7,7 +7,6 @@
 #include "net/view/hub_selection.h"
 #include "net/view/message.h"
 #include "net/view/pick.h"
-#include "net/view/redraw.h"
 #include "net/view/registry.h"
 #include "net/wire/deadline.h"
 
@@ -44,10 +43,15 @@ struct fc_registry_place {
     enum fc_registry_state state;
     enum fc_registry_purpose purpose;
     bool ours;  /* this node chose it */
-    bool early; /* from a much smaller registry: net/view/redraw.h */
+    bool early; /* from a much smaller registry: net/view/redraw.c */
     bool near;  /* for its round trip; all others count as random */
     bool named; /* by the operator: never given up, and not counted towards the bound */
     uint64_t due_us;
+};
+struct fc_redraw {     /* all zero at first */
+    uint64_t nodes;    /* reachable ones in the registry, when it last grew by a quarter */
+    uint32_t attempts; /* that are left */
+    uint64_t at_us;    /* of the next */
 };
 struct fc_view {
     struct fc_view_host host;
@@ -85,5 +89,22 @@ void fc_registry_retire(struct fc_view *view, struct fc_registry_place *place, u
 bool fc_registry_is_named(const struct fc_view *view, const struct fc_key *key);
 /* Whether a node may be asked to become a neighbour now. `ctx` is the view. */
 bool fc_registry_may_seek(void *ctx, const struct fc_key *key);
+
+/* The functions of redraw.c. */
+
+/* How many of the random links that a node chose itself are never evicted. */
+uint32_t fc_redraw_protected(const struct fc_view *view);
+void fc_redraw_on_membership(struct fc_view *view);
+/* A node to ask with swap now. False: none is due. */
+bool fc_redraw_pick(struct fc_view *view, bool (*usable)(void *view, const struct fc_key *key),
+                    struct fc_key *out);
+uint64_t fc_redraw_deadline_us(const struct fc_view *view);
+
+/* The functions of roles.c. */
+
+/* A bootstrap peer is not dial-only, whatever the registry says. */
+bool fc_roles_is_dial_only(struct fc_view *view, const struct fc_key *key);
+/* Reads the roles of this node and its peers again. The view may exceed its bound afterwards. */
+void fc_roles_update(struct fc_view *view);
 
 #endif

@@ -1,5 +1,5 @@
-#include "net/view/roles.h"
-
+/* Roles in the registry view: which nodes are dial-only, and which are named hubs. They follow the
+ * registry and the configuration, also while a link is open. */
 #include <stdlib.h>
 #include <string.h>
 

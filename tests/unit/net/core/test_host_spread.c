@@ -6,7 +6,7 @@
 
 #include <cmocka.h>
 
-#include "net/core/push.h"
+#include "net/core/internal.h"
 #include "net/session/pending.h"
 #include "tests/support/peers_case.h"
 
