@@ -12,7 +12,6 @@
 #include "net/session/bootstrap_info.h"
 #include "net/session/config.h"
 #include "net/session/effects.h"
-#include "net/session/named_hub.h"
 #include "net/wire/event.h"
 
 struct fc_core;
@@ -40,6 +39,26 @@ FC_MUST_USE enum fc_err fc_core_set_bootstrap(struct fc_core *core,
 /* One per key, in the order of the list. */
 size_t fc_core_bootstrap_count(const struct fc_core *core);
 void fc_core_bootstrap_at(const struct fc_core *core, size_t index, struct fc_bootstrap_info *out);
+
+/* A hub that the operator named in the configuration, as `status` shows it. The states are sent to
+ * the command line as numbers: add new ones at the end. */
+enum fc_named_hub_state {
+    FC_NAMED_HUB_LINKED,
+    FC_NAMED_HUB_CONNECTING,
+    FC_NAMED_HUB_SELF,
+    FC_NAMED_HUB_UNKNOWN,
+    FC_NAMED_HUB_AMBIGUOUS,
+    FC_NAMED_HUB_NO_ENDPOINT,
+    FC_NAMED_HUB_TOO_MANY,
+};
+struct fc_named_hub {
+    const char *name;  /* as configured; valid until the list is replaced */
+    struct fc_key key; /* of the node, up to FC_NAMED_HUB_SELF */
+    enum fc_named_hub_state state;
+};
+/* A short name for programs, and an explanation for people. */
+const char *fc_named_hub_code(enum fc_named_hub_state state);
+const char *fc_named_hub_text(enum fc_named_hub_state state);
 
 /* Replaces the hubs that the registry view stays linked to, between steps. A name is a node key or
  * a member's id, each whole or at least its first 8 hexadecimal digits, or a member's legal name.
