@@ -3,8 +3,6 @@
 #include <assert.h>
 #include <stdlib.h>
 
-#include "net/core/greet.h"
-#include "net/core/host.h"
 #include "net/core/hub_failure_detector.h"
 #include "net/core/internal.h"
 #include "net/core/ping.h"
@@ -148,7 +146,7 @@ void fc_core_destroy(struct fc_core *core)
         core->view_ops->destroy(core->view);
     if (core->spread)
         core->spread_ops->destroy(core->spread);
-    fc_named_hubs_destroy(core);
+    fc_named_hubs_destroy(core->named_hubs);
     fc_history_finish(&core->history);
     free(core->survey);
     free(core->witness.list);
@@ -371,6 +369,30 @@ enum fc_err fc_core_step(struct fc_core *core, const struct fc_event *event,
     core->deadline_us = find_deadline_us(core);
     core->effects = NULL;
     return core->err;
+}
+
+enum fc_err fc_core_set_bootstrap(struct fc_core *core, const struct fc_bootstrap *entries,
+                                  uint32_t count)
+{
+    if (!core->view_ops->on_bootstrap)
+        return FC_E_ARG;
+    enum fc_err err = fc_listed_replace(core, entries, count);
+    if (err != FC_OK)
+        return err;
+    core->view_ops->on_bootstrap(core->view, core->bootstrap, core->config.bootstrap_count);
+    core->membership_changed = true;
+    core->deadline_us = core->now_us;
+    return FC_OK;
+}
+
+size_t fc_core_bootstrap_count(const struct fc_core *core)
+{
+    return core->config.bootstrap_count;
+}
+
+void fc_core_bootstrap_at(const struct fc_core *core, size_t index, struct fc_bootstrap_info *out)
+{
+    *out = core->listed[index].info;
 }
 
 void fc_core_withhold(struct fc_core *core, uint64_t accepted_ms)

@@ -1,7 +1,6 @@
 /* Message dispatcher. */
 #include "net/core/internal.h"
 
-#include "net/core/greet.h"
 #include "net/core/ping.h"
 #include "net/exchange/catchup.h"
 #include "net/exchange/compare.h"
@@ -103,7 +102,8 @@ static void dispatch_open(struct fc_core *core, struct fc_session *session,
         core->view_ops->on_message(core->view, &session->key, message->opaque.bytes, core->now_us);
         break;
     case FC_WIRE_SPREAD:
-        if (session->active) /* otherwise the broadcast module does not know this peer */
+        /* The broadcast module knows only active peers. */
+        if (session->active && core->spread_ops->on_message)
             core->spread_ops->on_message(core->spread, &session->key, message->opaque.bytes,
                                          core->now_us);
         break;

@@ -139,16 +139,6 @@ static void send_changes(struct fc_spread *spread)
     free(touched.list);
 }
 
-static void send_one(struct fc_spread *spread, enum fc_spread_kind kind, uint16_t link, uint32_t id)
-{
-    struct fc_buf groups = {0};
-    fc_spread_put_group(&groups, id);
-    struct fc_spread_message message = {.kind = kind, .groups = {1, fc_buf_span(&groups)}};
-    if (!groups.failed)
-        fc_tree_send(spread, link, &message);
-    fc_buf_finish(&groups);
-}
-
 /* -- closer parents --------------------------------------------------------------------------- */
 
 /* That pushes here still; but not one that took this node for its parent meanwhile. */
@@ -175,8 +165,7 @@ static void set_far(struct fc_spread *spread, struct fc_group *group, uint16_t f
 {
     if (far < group->far - group->far / 4 || far > group->far + group->far / 10) {
         group->changed = true;
-        if (spread->repair_at_us > spread->now_us + FC_TREE_SETTLE_US)
-            spread->repair_at_us = spread->now_us + FC_TREE_SETTLE_US;
+        spread->repair_at_us = fc_earlier(spread->repair_at_us, spread->now_us + FC_TREE_SETTLE_US);
     }
     group->far = far;
 }
@@ -184,7 +173,7 @@ static void set_far(struct fc_spread *spread, struct fc_group *group, uint16_t f
 static void change(struct fc_spread *spread, struct fc_group *group, uint16_t link)
 {
     if (group->before != link && is_former(spread, group))
-        send_one(spread, FC_SPREAD_PRUNE, group->before, group->id);
+        fc_tree_send_group(spread, FC_SPREAD_PRUNE, group->before, group->id);
     group->before = group->parent;
     follow(spread, group, link);
     fc_group_set_eager(group, link);
@@ -203,7 +192,7 @@ void fc_tree_hear_far(struct fc_spread *spread, struct fc_group *group, uint16_t
         return;
     uint32_t id = group->id;
     change(spread, group, link);
-    send_one(spread, FC_SPREAD_GRAFT, link, id);
+    fc_tree_send_group(spread, FC_SPREAD_GRAFT, link, id);
 }
 
 void fc_tree_prune_former(struct fc_spread *spread)
@@ -240,11 +229,6 @@ void fc_tree_prune_former(struct fc_spread *spread)
     free(touched.list);
 }
 
-static uint64_t earlier(uint64_t a, uint64_t b)
-{
-    return a < b ? a : b;
-}
-
 static uint64_t settle_us(struct fc_spread *spread)
 {
     return 2 * fc_tree_hop_us(spread) + FC_TREE_SETTLE_US;
@@ -267,7 +251,7 @@ static void hear(struct fc_spread *spread, struct fc_group *group, uint16_t link
     if (!known && group->far != FC_SPREAD_FAR_UNKNOWN && group->parent != FC_GROUP_NONE) {
         group->links[fc_link_word(link)].asks |= fc_link_bit(link);
         spread->links[link].asks = true;
-        spread->answer_at_us = earlier(spread->answer_at_us, spread->now_us + settle_us(spread));
+        spread->answer_at_us = fc_earlier(spread->answer_at_us, spread->now_us + settle_us(spread));
     }
     if (known && group->parent == FC_GROUP_NONE && !group->orphan) {
         group->orphan = true;
@@ -414,7 +398,7 @@ static void withdraw(struct fc_spread *spread, struct fc_group *group)
         group->withdrawn = true;
     }
     group->repairs++;
-    spread->repair_at_us = earlier(spread->repair_at_us, spread->now_us + wait_us);
+    spread->repair_at_us = fc_earlier(spread->repair_at_us, spread->now_us + wait_us);
 }
 
 /* Links that are pushed to lead away from the source, but those that told otherwise since this node

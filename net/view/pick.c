@@ -1,6 +1,6 @@
 #include "net/view/pick.h"
 
-#include <stdlib.h>
+#include "store/util/list.h"
 
 enum { TRIES = 24, SCANNED_MAX = 256, COUNTED = 64 };
 
@@ -42,13 +42,16 @@ static bool scan(const struct wish *wish, struct fc_key *out)
     return false;
 }
 
-static bool pick_bootstrap(const struct wish *wish, struct fc_key *out)
+bool fc_view_pick_bootstrap(const struct fc_view_host *host,
+                            bool (*usable)(void *ctx, const struct fc_key *), void *ctx,
+                            struct fc_key *out)
 {
-    uint32_t count = wish->host->bootstrap_count;
-    uint32_t start = (uint32_t)wish->host->random(wish->host->ctx, count);
+    struct wish wish = {host, usable, ctx};
+    uint32_t count = host->bootstrap_count;
+    uint32_t start = (uint32_t)host->random(host->ctx, count);
     for (uint32_t i = 0; i < count; i++) {
-        *out = wish->host->bootstrap[(start + i) % count].key;
-        if (fits(wish, out))
+        *out = host->bootstrap[(start + i) % count].key;
+        if (fits(&wish, out))
             return true;
     }
     return false;
@@ -58,14 +61,7 @@ bool fc_view_pick(const struct fc_view_host *host, bool (*usable)(void *ctx, con
                   void *ctx, struct fc_key *out)
 {
     struct wish wish = {host, usable, ctx};
-    return draw(&wish, out) || scan(&wish, out) || pick_bootstrap(&wish, out);
-}
-
-bool fc_view_pick_bootstrap(const struct fc_view_host *host,
-                            bool (*usable)(void *ctx, const struct fc_key *), void *ctx,
-                            struct fc_key *out)
-{
-    return pick_bootstrap(&(struct wish){host, usable, ctx}, out);
+    return draw(&wish, out) || scan(&wish, out) || fc_view_pick_bootstrap(host, usable, ctx, out);
 }
 
 static size_t gcd(size_t a, size_t b)
@@ -128,24 +124,11 @@ static uint32_t place_of(const struct fc_view_notes *notes, const struct fc_key 
     return at;
 }
 
-static bool notes_room(struct fc_view_notes *notes)
-{
-    if (notes->count < notes->cap)
-        return true;
-    uint32_t cap = notes->cap ? 2 * notes->cap : 4;
-    struct fc_view_note *list =
-        cap <= FC_VIEW_NOTES_MAX ? realloc(notes->list, cap * sizeof *list) : NULL;
-    if (!list)
-        return false;
-    notes->list = list;
-    notes->cap = cap;
-    return true;
-}
-
 void fc_view_note(struct fc_view_notes *notes, const struct fc_key *key, uint64_t until_us)
 {
     uint32_t at = place_of(notes, key);
-    if (at == notes->count && notes_room(notes)) {
+    if (at == notes->count && notes->count < FC_VIEW_NOTES_MAX &&
+        fc_list_room(notes->list, notes->count, notes->cap)) {
         notes->count++;
     } else if (at == notes->count) {
         if (notes->count == 0)

@@ -6,7 +6,6 @@
 #include "net/view/output.h"
 #include "net/view/pick.h"
 #include "net/view/registry_priv.h"
-#include "net/view/roles.h"
 
 static bool is_in_use(void *ctx, const struct fc_key *key)
 {
@@ -318,7 +317,7 @@ static void activate(struct fc_view *view, struct fc_registry_place *place)
     place->due_us = NEVER;
     struct fc_key key = place->key;
     fc_view_unnote(&view->missed, &key);
-    view->host.activate(view->host.ctx, &key, true);
+    view->host.activate(view->host.ctx, &key);
 }
 
 static void on_neighbor(struct fc_view *view, const struct fc_key *key,
@@ -639,18 +638,13 @@ static void on_tick(struct fc_view *view, uint64_t now_us)
 
 static uint64_t deadline_us(const struct fc_view *view)
 {
-    uint64_t at_us = view->seek_at_us < view->audit_at_us ? view->seek_at_us : view->audit_at_us;
-    if (fc_redraw_deadline_us(view) < at_us)
-        at_us = fc_redraw_deadline_us(view);
-    if (view->visits.due_us < at_us)
-        at_us = view->visits.due_us;
-    if (view->named_at_us < at_us)
-        at_us = view->named_at_us;
-    if (view->served.deadline_us < at_us)
-        at_us = view->served.deadline_us;
+    uint64_t at_us = fc_earlier(view->seek_at_us, view->audit_at_us);
+    at_us = fc_earlier(at_us, fc_redraw_deadline_us(view));
+    at_us = fc_earlier(at_us, view->visits.due_us);
+    at_us = fc_earlier(at_us, view->named_at_us);
+    at_us = fc_earlier(at_us, view->served.deadline_us);
     for (uint32_t i = 0; i < view->count; i++)
-        if (view->places[i].due_us < at_us)
-            at_us = view->places[i].due_us;
+        at_us = fc_earlier(at_us, view->places[i].due_us);
     return at_us;
 }
 
