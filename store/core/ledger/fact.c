@@ -69,48 +69,18 @@ void fc_slot_destroy(struct slot *slot)
 
 /* -- what it is about -------------------------------------------------------------------------- */
 
-static struct fc_hash about_subject(const struct about *about)
-{
-    uint8_t bytes[1 + 3 * 32 + 8] = {(uint8_t)about->type};
-    uint8_t *at = bytes + 1;
-    if (about->type == FC_RECORD_CHARTER) {
-        memcpy(at, about->previous.b, 32);
-    } else if (about->type == FC_RECORD_CERTIFICATE) {
-        memcpy(at, about->certificate.charter.b, 32);
-        memcpy(at + 32, about->certificate.recovery_key.b, 32);
-        fc_put_be64(at + 64, about->certificate.g);
-        fc_put_be64(at + 96, about->certificate.r);
-    } else {
-        memcpy(at, about->certificates[0].b, 32);
-        memcpy(at + 32, about->certificates[1].b, 32);
-        fc_put_be64(at + 96, about->incarnation);
-    }
-    return fc_hash2("fedcat.subject.1", fc_span(about->participant.b, 32),
-                    fc_span(bytes, sizeof bytes));
-}
-
-static struct fc_hash pair_hash(const struct fc_hash *participant, const struct fc_key *key)
-{
-    return fc_hash2("fedcat.subject.1", fc_span(participant->b, 32), fc_span(key->b, 32));
-}
-
 void fc_fact_name(const struct fact *fact, struct fc_ledger_change *change)
 {
     const struct fc_held *held = &fact->held;
-    struct fc_hash hash = held->record.hash;
     switch (held->record.type) {
     case FC_RECORD_DESCRIPTOR:
         change->participant = held->descriptor.participant;
-        hash = pair_hash(&change->participant, &held->descriptor.node_key);
-        hash = fc_hash2("fedcat.subject.1", fc_span(hash.b, 32), fc_span(fact->signer.b, 32));
         break;
     case FC_RECORD_CHECKPOINT:
         change->participant = held->checkpoint.participant;
-        hash = pair_hash(&change->participant, &held->checkpoint.node_key);
         break;
     case FC_RECORD_EVIDENCE:
         change->participant = fact->about->participant;
-        hash = about_subject(fact->about);
         break;
     case FC_RECORD_CERTIFICATE:
         change->participant = held->certificate.participant;
@@ -124,6 +94,4 @@ void fc_fact_name(const struct fact *fact, struct fc_ledger_change *change)
     case FC_RECORD_APPLICATION:
         break;
     }
-    change->subject.b[0] = (uint8_t)held->record.type;
-    memcpy(change->subject.b + 1, hash.b, sizeof hash.b);
 }

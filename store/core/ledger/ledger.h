@@ -21,17 +21,10 @@ FC_MUST_USE enum fc_err fc_ledger_share(const struct fc_ledger *ledger, struct f
 /* Another verifier from here on. Not for a ledger of a pool, which has its own. */
 void fc_ledger_verify_with(struct fc_ledger *ledger, struct fc_verifier verifier);
 
-/* What a record is about; of records with one subject a ledger keeps the one that stands (both,
- * where two together are evidence). 33 bytes: type and a hash. */
-struct fc_subject {
-    uint8_t b[33];
-};
-
 struct fc_ledger_change {
-    struct fc_subject subject;
     uint32_t displaced_count; /* records this one supersedes: the replica drops them */
     struct fc_hash displaced[2];
-    bool charter, membership, feeds; /* what callers should look at again */
+    bool charter;                    /* what is in force may have changed for everyone */
     struct fc_hash participant;      /* zero when the change is not about one */
     struct fc_buf evidence;          /* a new evidence record this addition revealed, or empty;
                                         add it too. The caller frees it */

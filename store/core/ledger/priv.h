@@ -135,7 +135,7 @@ struct fc_hash fc_fact_id(struct fc_span record);
 /* Reads a record into memory of its own. FC_E_ARG for a head or an application. */
 enum fc_err fc_fact_make(const struct fc_record *record, struct fact **out);
 void fc_fact_release(struct fact *fact); /* NULL is fine */
-/* Whom a record is about, and as what. */
+/* Whom a record is about. */
 void fc_fact_name(const struct fact *fact, struct fc_ledger_change *change);
 /* Takes the fact over, also when it fails: NULL then. */
 struct slot *fc_slot_create(struct fact *fact);

@@ -80,7 +80,7 @@ static enum fc_err file_governance(struct roll *roll, struct slot *slot, struct 
     if (err != FC_OK)
         return err;
     fc_ledger_match(roll, slot);
-    change->charter = change->membership = change->feeds = true;
+    change->charter = true;
     return decide_all(roll);
 }
 
@@ -123,9 +123,6 @@ static enum fc_err file_for_party(struct roll *roll, struct slot *slot, struct s
         fc_governed_count(roll, slot);
     if (err == FC_OK && type != FC_RECORD_TAKEDOWN)
         err = fc_party_decide(roll, party);
-    change->membership = type == FC_RECORD_CERTIFICATE || type == FC_RECORD_REVOCATION ||
-                         type == FC_RECORD_DESCRIPTOR;
-    change->feeds = type != FC_RECORD_DESCRIPTOR;
     return err;
 }
 

@@ -112,9 +112,9 @@ static void what_was_worked_out_is_found(void **state)
     assert_int_equal(fc_ledger_add(scene->one, &record, &first), FC_OK);
     assert_int_equal(fc_ledger_add(scene->two, &record, &second), FC_OK);
     assert_int_equal(stat_of(scene).worked, worked + 1);
-    assert_memory_equal(&first.subject, &second.subject, sizeof first.subject);
+    assert_memory_equal(&first.participant, &second.participant, sizeof first.participant);
     assert_true(fc_hash_eq(&second.participant, &scene->bolt.id));
-    assert_true(second.membership && second.feeds && !second.charter);
+    assert_false(second.charter);
     expect_add(scene->two, &scene->bolt.certificate_record, FC_E_KNOWN);
 }
 
