@@ -7,7 +7,7 @@
 
 static void *copy_of(const void *from, size_t count, size_t size, bool *failed)
 {
-    if (count == 0)
+    if (*failed || count == 0)
         return NULL;
     void *copy = malloc(count * size);
     if (copy)
@@ -44,16 +44,9 @@ static struct slot *twin(const struct roll *to, const struct slot *slot)
 static void copy_slots(const struct roll *to, struct slots *list, const struct slots *from,
                        bool *failed)
 {
-    *list = (struct slots){0};
-    if (*failed || from->count == 0)
-        return;
-    list->list = malloc(from->count * sizeof(struct slot *));
-    if (!list->list) {
-        *failed = true;
-        return;
-    }
-    list->count = list->cap = from->count;
-    for (size_t i = 0; i < from->count; i++)
+    list->list = copy_of(from->list, from->count, sizeof(struct slot *), failed);
+    list->count = list->cap = list->list ? from->count : 0;
+    for (size_t i = 0; i < list->count; i++)
         list->list[i] = twin(to, from->list[i]);
 }
 
@@ -70,15 +63,9 @@ static void copy_claims(const struct roll *to, struct party *party, const struct
                         bool *failed)
 {
     party->claims = (struct claims){0};
-    if (*failed || from->claims.count == 0)
-        return;
-    party->claims.list = malloc(from->claims.count * sizeof(struct claim *));
-    if (!party->claims.list) {
-        *failed = true;
-        return;
-    }
-    party->claims.cap = from->claims.count;
-    for (size_t i = 0; i < from->claims.count; i++) {
+    party->claims.list = copy_of(from->claims.list, from->claims.count, sizeof(void *), failed);
+    party->claims.cap = party->claims.list ? from->claims.count : 0;
+    for (size_t i = 0; i < party->claims.cap; i++) {
         struct claim *claim = copy_of(from->claims.list[i], 1, sizeof *claim, failed);
         if (!claim)
             return;
@@ -112,7 +99,7 @@ static void copy_parties(struct roll *to, const struct roll *from, bool *failed)
         *failed = true;
         return;
     }
-    to->party_cap = from->party_count + 1;
+    to->party_cap = to->certified_cap = from->party_count + 1;
     for (size_t i = 0; i < from->party_count && !*failed; i++) {
         to->parties[i] = copy_party(to, from->parties[i], failed);
         to->party_count += to->parties[i] != NULL;
@@ -135,18 +122,11 @@ static struct claim *claim_twin(const struct roll *to, const struct claim *claim
 static void copy_registry(const struct roll *to, struct claims *list, const struct claims *from,
                           bool *failed)
 {
-    if (*failed || from->count == 0)
-        return;
-    list->list = malloc(from->count * sizeof(struct claim *));
-    if (!list->list) {
-        *failed = true;
-        return;
-    }
-    list->cap = from->count;
-    for (size_t i = 0; i < from->count; i++) {
-        struct claim *claim = claim_twin(to, from->list[i]);
-        assert(claim);
-        list->list[list->count++] = claim;
+    list->list = copy_of(from->list, from->count, sizeof(struct claim *), failed);
+    list->count = list->cap = list->list ? from->count : 0;
+    for (size_t i = 0; i < list->count; i++) {
+        list->list[i] = claim_twin(to, from->list[i]);
+        assert(list->list[i]);
     }
 }
 
@@ -167,8 +147,7 @@ struct roll *fc_roll_clone(const struct roll *from)
     copy_slots(to, &to->carries, &from->carries, &failed);
     copy_slots(to, &to->disputes, &from->disputes, &failed);
     copy_slots(to, &to->chain, &from->chain, &failed);
-    if (!failed)
-        to->pins = copy_of(from->pins, from->pin_count, sizeof *to->pins, &failed);
+    to->pins = copy_of(from->pins, from->pin_count, sizeof *to->pins, &failed);
     to->pin_count = to->pins ? from->pin_count : 0;
     if (!failed)
         copy_parties(to, from, &failed);

@@ -196,18 +196,9 @@ enum fc_err fc_roll_party(struct roll *roll, const struct fc_hash *id, struct pa
     *out = fc_ledger_party(roll, id);
     if (*out)
         return FC_OK;
-    if (roll->party_count == roll->party_cap) {
-        size_t cap = roll->party_cap ? roll->party_cap * 2 : 16;
-        struct party **list = realloc(roll->parties, cap * sizeof *list);
-        if (!list)
-            return FC_E_NOMEM;
-        roll->parties = list;
-        struct party **certified = realloc(roll->certified, cap * sizeof *certified);
-        if (!certified)
-            return FC_E_NOMEM;
-        roll->certified = certified;
-        roll->party_cap = cap;
-    }
+    if (!fc_list_room(roll->parties, roll->party_count, roll->party_cap) ||
+        !fc_list_room(roll->certified, roll->party_count, roll->certified_cap))
+        return FC_E_NOMEM;
     struct party *party = calloc(1, sizeof *party);
     if (!party)
         return FC_E_NOMEM;

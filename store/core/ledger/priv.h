@@ -114,6 +114,7 @@ struct roll {
     struct party **parties; /* ascending by id */
     size_t party_count, party_cap;
     size_t certified_count; /* parties that hold a certificate; they are what others see */
+    size_t certified_cap;
     struct party **certified;
     struct claims nodes;  /* ascending by key, one for each */
     uint32_t *reachable;  /* places in `nodes` of those with an endpoint; NULL: not worked out */
