@@ -166,7 +166,7 @@ enum fc_err fc_replica_content_check(struct fc_replica *replica, const struct fc
 {
     struct fc_hash actual;
     struct fc_codec *codec;
-    struct fc_content_memo *memo = replica->shared ? replica->shared->contents : NULL;
+    struct fc_shared *memo = replica->shared;
     bool known = memo && fc_content_memo_knows(memo, content, size, commitment);
     enum fc_err err = known ? FC_OK : fc_replica_content_commit(replica, content, size, &actual);
     if (err == FC_OK && !known && !fc_hash_eq(&actual, commitment))

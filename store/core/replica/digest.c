@@ -29,7 +29,8 @@ static void count_in(struct fc_replica *replica, const struct fc_feed *feed)
     replica->missing += feed->aside ? 0 : feed->missing;
     if (!counts(feed))
         return;
-    fc_heads_add(&replica->heads, &feed->head_hash);
+    for (int i = 0; i < 4; i++)
+        replica->heads.words[i] += fc_get_be64(feed->head_hash.b + 8 * i);
     replica->digest.feeds++;
     replica->digest.entries += feed->entries;
     replica->digest.bytes += feed->bytes;
@@ -40,7 +41,8 @@ static void count_out(struct fc_replica *replica, const struct fc_feed *feed)
     replica->missing -= feed->aside ? 0 : feed->missing;
     if (!counts(feed))
         return;
-    fc_heads_take(&replica->heads, &feed->head_hash);
+    for (int i = 0; i < 4; i++)
+        replica->heads.words[i] -= fc_get_be64(feed->head_hash.b + 8 * i);
     replica->digest.feeds--;
     replica->digest.entries -= feed->entries;
     replica->digest.bytes -= feed->bytes;
@@ -82,7 +84,7 @@ static enum fc_err read_heads(struct fc_replica *replica)
 
 static enum fc_err find_digest(struct fc_replica *replica)
 {
-    struct fc_digest_memo *memo = replica->shared ? replica->shared->digests : NULL;
+    struct fc_shared *memo = replica->shared;
     if (memo && replica->heads_known &&
         fc_digest_memo_find(memo, &replica->heads, &replica->digest.hash))
         return FC_OK;
