@@ -195,8 +195,7 @@ static enum fc_err pass_open(struct pass *pass, struct fc_txn *txn, uint32_t gen
 
 static void pass_close(struct pass *pass)
 {
-    if (pass->rows)
-        fc_kv_cursor_close(pass->rows);
+    fc_kv_cursor_close(pass->rows);
     fc_buf_finish(&pass->bytes);
 }
 

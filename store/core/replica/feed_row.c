@@ -113,8 +113,7 @@ enum fc_err fc_replica_rows_each(struct fc_replica *replica,
         err = fc_kv_cursor_open(read.txn, FC_TABLE_FEED, &cursor);
         if (err == FC_OK)
             err = fc_replica_row_next(cursor, fc_span(from, len), &row);
-        if (cursor)
-            fc_kv_cursor_close(cursor);
+        fc_kv_cursor_close(cursor);
         fc_replica_read_end(&read);
         if (err != FC_OK)
             return err == FC_E_MISSING ? FC_OK : err;

@@ -104,18 +104,13 @@ enum fc_err fc_replica_generation_dropped(struct fc_replica *replica, uint32_t a
                                           uint32_t *generation)
 {
     struct mark_key key = mark_key(mark_drop, after + 1);
-    struct fc_kv_cursor *cursor = NULL;
-    struct fc_span found, value;
-    enum fc_err err = fc_kv_cursor_open(replica->txn, FC_TABLE_META, &cursor);
-    if (err != FC_OK)
-        return err;
-    err = fc_kv_seek(cursor, fc_span(key.b, sizeof key.b), &found, &value);
-    if (err == FC_OK && (found.len != sizeof key.b || memcmp(found.data, key.b, 5) != 0))
-        err = FC_E_MISSING;
-    if (err == FC_OK)
-        *generation = fc_get_be32(found.data + 5);
-    fc_kv_cursor_close(cursor);
-    return err;
+    struct fc_kv_scan scan =
+        fc_kv_scan_from(replica->txn, FC_TABLE_META, fc_span(key.b, sizeof key.b), 5);
+    if (fc_kv_scan_next(&scan))
+        *generation = fc_get_be32(scan.key.data + 5);
+    else if (scan.err == FC_OK)
+        scan.err = FC_E_MISSING;
+    return fc_kv_scan_end(&scan);
 }
 
 enum fc_err fc_replica_generation_forget(struct fc_replica *replica, uint32_t generation)

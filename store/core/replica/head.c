@@ -130,8 +130,7 @@ enum fc_err fc_replica_highest_head(struct fc_replica *replica, const struct fc_
         *version = fc_get_be64(key.data + sizeof participant->b);
         *hash = record.hash;
     }
-    if (cursor)
-        fc_kv_cursor_close(cursor);
+    fc_kv_cursor_close(cursor);
     fc_replica_read_end(&read);
     return err;
 }
@@ -165,8 +164,7 @@ enum fc_err fc_replica_history(
         if (err == FC_OK)
             err = each(ctx, record, ops);
     }
-    if (cursor)
-        fc_kv_cursor_close(cursor);
+    fc_kv_cursor_close(cursor);
     fc_replica_read_end(&read);
     return err;
 }

@@ -58,24 +58,18 @@ static enum fc_err list_arrived(struct fc_txn *txn, enum fc_record_type type, st
     return err == FC_OK ? fc_buf_check(hashes) : err;
 }
 
-/* Calls back for each key of LOCAL that begins with `kind`. */
-static enum fc_err each_local(struct fc_txn *txn, uint8_t kind,
-                              void (*each)(void *ctx, struct fc_span key), void *ctx)
+static enum fc_err pin_again(struct fc_ledger *ledger, struct fc_txn *txn)
 {
-    struct fc_kv_scan scan = fc_kv_scan(txn, FC_TABLE_LOCAL, fc_span(&kind, 1));
-    while (fc_kv_scan_next(&scan))
-        each(ctx, scan.key);
+    struct fc_kv_scan scan = fc_kv_scan(txn, FC_TABLE_LOCAL, fc_span_str("P"));
+    while (fc_kv_scan_next(&scan)) {
+        struct fc_hash charter;
+        if (scan.key.len != 33)
+            continue;
+        memcpy(charter.b, scan.key.data + 1, sizeof charter.b);
+        /* A pin of a missing charter takes effect when the charter arrives. */
+        (void)!fc_ledger_pin(ledger, &charter);
+    }
     return fc_kv_scan_end(&scan);
-}
-
-static void pin_again(void *ctx, struct fc_span key)
-{
-    struct fc_hash charter;
-    if (key.len != 33)
-        return;
-    memcpy(charter.b, key.data + 1, sizeof charter.b);
-    /* A pin of a missing charter takes effect when the charter arrives. */
-    (void)!fc_ledger_pin(ctx, &charter);
 }
 
 enum fc_err fc_replica_ledger_load(struct fc_replica *replica, struct fc_txn *txn,
@@ -92,7 +86,7 @@ enum fc_err fc_replica_ledger_load(struct fc_replica *replica, struct fc_txn *tx
         if (err == FC_OK)
             err = refill_pass(ledger, txn, &hashes);
         if (err == FC_OK)
-            err = each_local(txn, 'P', pin_again, ledger);
+            err = pin_again(ledger, txn);
     } while (err == FC_OK && hashes.len > 0 && hashes.len < before);
     fc_buf_finish(&hashes);
     if (err != FC_OK) {
@@ -114,16 +108,13 @@ static enum fc_err load_checkpoints(struct fc_txn *txn, struct fc_ledger *ledger
     return err;
 }
 
-static void count_takedown(void *ctx, struct fc_span key)
-{
-    (void)key;
-    (*(uint64_t *)ctx)++;
-}
-
 enum fc_err fc_replica_local_load(struct fc_replica *replica, struct fc_txn *txn)
 {
     replica->takedowns_local = 0;
-    return each_local(txn, 'T', count_takedown, &replica->takedowns_local);
+    struct fc_kv_scan scan = fc_kv_scan(txn, FC_TABLE_LOCAL, fc_span_str("T"));
+    while (fc_kv_scan_next(&scan))
+        replica->takedowns_local++;
+    return fc_kv_scan_end(&scan);
 }
 
 /* -- which ledger the store holds, for replicas that share them: its id and how many checkpoints */

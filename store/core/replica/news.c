@@ -226,30 +226,25 @@ enum fc_err fc_replica_news(struct fc_replica *replica, const struct fc_news_mar
 enum fc_err fc_replica_news_arrival(struct fc_replica *replica, const struct fc_hash *participant,
                                     fc_version version, struct fc_news *out)
 {
-    struct step_key key = step_key(participant, 0);
-    struct fc_kv_cursor *cursor = NULL;
+    struct step_key from = step_key(participant, 0);
     struct fc_replica_read read;
-    struct fc_span found, value;
-    fc_version there = 0;
+    bool found = false;
     *out = (struct fc_news){.participant = *participant};
     enum fc_err err = fc_replica_read_begin(replica, &read);
     if (err != FC_OK)
         return err;
-    err = fc_kv_cursor_open(read.txn, FC_TABLE_STEP, &cursor);
-    if (err == FC_OK)
-        err = fc_kv_seek(cursor, fc_span(key.b, sizeof key.b), &found, &value);
-    while (err == FC_OK) {
-        err = is_of(found, &key) ? parse_step(value, out, &there) : FC_E_MISSING;
-        if (err == FC_OK && there >= version) {
-            out->index = fc_get_be64(found.data + 33);
-            break;
-        }
-        if (err == FC_OK)
-            err = fc_kv_next(cursor, &found, &value);
+    struct fc_kv_scan scan =
+        fc_kv_scan_from(read.txn, FC_TABLE_STEP, fc_span(from.b, sizeof from.b), 33);
+    while (!found && fc_kv_scan_next(&scan)) {
+        fc_version there = 0;
+        scan.err = parse_step(scan.value, out, &there);
+        found = scan.err == FC_OK && there >= version;
     }
-    fc_kv_cursor_close(cursor);
+    if (found)
+        out->index = fc_get_be64(scan.key.data + 33);
+    err = fc_kv_scan_end(&scan);
     fc_replica_read_end(&read);
-    return err;
+    return err == FC_OK && !found ? FC_E_MISSING : err;
 }
 
 enum fc_err fc_replica_news_steps(struct fc_replica *replica, const struct fc_hash *participant,
