@@ -40,10 +40,11 @@ static bool op_valid(const struct fc_op *op)
            ((put || op->kind == FC_OP_STATUS) && fc_status_name(op->status));
 }
 
+static const uint32_t widths[] = {[FC_OP_PUT] = 6, [FC_OP_STATUS] = 3, [FC_OP_DELETE] = 2};
+
 /* All but the hash of its key. */
 static void read_fields(struct fc_unpack *in, struct fc_op *op)
 {
-    static const uint32_t widths[] = {[FC_OP_PUT] = 6, [FC_OP_STATUS] = 3, [FC_OP_DELETE] = 2};
     *op = (struct fc_op){0};
     uint32_t width = fc_unpack_array(in, 2, 6);
     op->kind = (enum fc_op_kind)fc_unpack_uint(in, FC_OP_DELETE);
@@ -73,28 +74,17 @@ static void read_op(struct fc_unpack *in, struct fc_op *op)
 
 static void write_op(struct fc_buf *out, const struct fc_op *op)
 {
-    switch (op->kind) {
-    case FC_OP_PUT:
-        fc_pack_array(out, 6);
-        fc_pack_uint(out, op->kind);
-        fc_pack_str(out, op->key);
+    fc_pack_array(out, widths[op->kind]);
+    fc_pack_uint(out, op->kind);
+    fc_pack_str(out, op->key);
+    if (op->kind == FC_OP_PUT) {
         fc_pack_str(out, op->media_type);
         fc_pack_uint(out, op->size);
-        fc_pack_uint(out, op->status);
-        fc_pack_bin(out, fc_span(op->commitment.b, sizeof op->commitment.b));
-        break;
-    case FC_OP_STATUS:
-        fc_pack_array(out, 3);
-        fc_pack_uint(out, op->kind);
-        fc_pack_str(out, op->key);
-        fc_pack_uint(out, op->status);
-        break;
-    case FC_OP_DELETE:
-        fc_pack_array(out, 2);
-        fc_pack_uint(out, op->kind);
-        fc_pack_str(out, op->key);
-        break;
     }
+    if (op->kind != FC_OP_DELETE)
+        fc_pack_uint(out, op->status);
+    if (op->kind == FC_OP_PUT)
+        fc_pack_bin(out, fc_span(op->commitment.b, sizeof op->commitment.b));
 }
 
 static int compare_ops(const void *a, const void *b)

@@ -10,11 +10,6 @@ static const char *const statements[] = {[FC_RULE_BLOCK] = "block this key",
                                          [FC_RULE_LIFT] = "lift the block",
                                          [FC_RULE_SECTION] = "section "};
 
-static struct fc_span after(struct fc_span text, size_t count)
-{
-    return fc_span(text.data + count, text.len - count);
-}
-
 /* Returns the number of digits; 0 if they are no serial number. */
 static size_t read_serial(struct fc_span text, uint64_t *serial)
 {
@@ -39,7 +34,7 @@ static void read_statement(struct fc_span text, struct fc_rule *rule)
         rule->kind = FC_RULE_LIFT;
     } else if (text.len > section.len && fc_span_begins(text, section)) {
         rule->kind = FC_RULE_SECTION;
-        rule->section = after(text, section.len);
+        rule->section = fc_span_from(text, section.len);
     }
 }
 
@@ -56,12 +51,12 @@ bool fc_rule_read(struct fc_span text, struct fc_rule *out)
         (start > 0 && (start == 1 || text.data[start - 1] != ' ')))
         return false;
     uint64_t serial;
-    tag = after(tag, sizeof opening - 1);
+    tag = fc_span_from(tag, sizeof opening - 1);
     size_t digits = read_serial(tag, &serial);
-    if (digits == 0 || !fc_span_begins(after(tag, digits), fc_span_str(": ")))
+    if (digits == 0 || !fc_span_begins(fc_span_from(tag, digits), fc_span_str(": ")))
         return false;
     *out = (struct fc_rule){.serial = serial, .reason = fc_span(text.data, start ? start - 1 : 0)};
-    read_statement(after(tag, digits + 2), out);
+    read_statement(fc_span_from(tag, digits + 2), out);
     return true;
 }
 
@@ -80,7 +75,7 @@ enum fc_err fc_rule_write(const struct fc_rule *rule, struct fc_buf *out)
     fc_buf_append(out, "]", 1);
     if (out->failed)
         return FC_E_NOMEM;
-    struct fc_span text = after(fc_buf_span(out), start);
+    struct fc_span text = fc_span_from(fc_buf_span(out), start);
     if (text.len > FC_TEXT_BYTES_MAX)
         return FC_E_BOUND;
     bool same = fc_rule_read(text, &read) && read.kind == rule->kind &&

@@ -113,10 +113,8 @@ enum fc_err fc_replica_arrival_record(struct fc_txn *txn, struct fc_arrival *arr
     if (arrival->type != FC_RECORD_HEAD)
         return fc_kv_get(txn, FC_TABLE_RECORD, fc_span(arrival->hash.b, sizeof arrival->hash.b),
                          &arrival->record);
-    struct fc_head_key key = fc_head_key(&arrival->subject, arrival->version);
-    struct fc_span value, ops;
-    enum fc_err err = fc_kv_get(txn, FC_TABLE_HEAD, fc_span(key.b, sizeof key.b), &value);
-    return err == FC_OK ? fc_replica_head_parse(value, &arrival->record, &ops) : err;
+    struct fc_span ops;
+    return fc_replica_head_get(txn, &arrival->subject, arrival->version, &arrival->record, &ops);
 }
 
 enum fc_err fc_replica_arrivals(struct fc_replica *replica, uint64_t after,

@@ -287,23 +287,6 @@ enum fc_err fc_replica_put_content(struct fc_replica *replica, const struct fc_h
     return err;
 }
 
-/* Drops a content because it is withheld, or lets it be pulled again. */
-static enum fc_err reset_content(struct fc_replica *replica, struct fc_replica_row *row,
-                                 const struct fc_hash *key_hash, enum fc_content_state state)
-{
-    assert(state != FC_CONTENT_PRESENT);
-    struct fc_buf hold = {0};
-    struct fc_entry entry;
-    enum fc_err err = fc_entry_get(replica->txn, row->feed.generation, key_hash, &hold, &entry);
-    if (err == FC_OK && entry.state != state) {
-        entry.state = state;
-        memset(entry.salt, 0, sizeof entry.salt);
-        err = fc_replica_entry_put(replica, row, &entry, (struct fc_span){0}, false);
-    }
-    fc_buf_finish(&hold);
-    return err;
-}
-
 enum fc_err fc_replica_content_settle(struct fc_replica *replica, struct fc_replica_row *row,
                                       const struct fc_hash *key_hash)
 {
@@ -313,9 +296,12 @@ enum fc_err fc_replica_content_settle(struct fc_replica *replica, struct fc_repl
     enum fc_err err = fc_entry_get(replica->txn, row->feed.generation, key_hash, &hold, &entry);
     if (err == FC_OK)
         err = fc_replica_withheld(replica, replica->txn, &row->feed.participant, &entry, &withheld);
-    if (err == FC_OK && withheld != (entry.state == FC_CONTENT_REFUSED))
-        err = reset_content(replica, row, key_hash,
-                            withheld ? FC_CONTENT_REFUSED : FC_CONTENT_MISSING);
+    if (err == FC_OK && withheld != (entry.state == FC_CONTENT_REFUSED)) {
+        /* Drops the content because it is withheld, or lets it be pulled again. */
+        entry.state = withheld ? FC_CONTENT_REFUSED : FC_CONTENT_MISSING;
+        memset(entry.salt, 0, sizeof entry.salt);
+        err = fc_replica_entry_put(replica, row, &entry, (struct fc_span){0}, false);
+    }
     fc_buf_finish(&hold);
     return err == FC_E_MISSING ? FC_OK : err;
 }

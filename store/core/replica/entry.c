@@ -77,27 +77,14 @@ static enum fc_err replaced(struct fc_replica *replica, struct fc_replica_row *r
     return err;
 }
 
-static enum fc_err row_put(struct fc_replica *replica, const struct fc_replica_row *row,
-                           const struct fc_entry *entry, bool fresh)
+/* A row of ENTRY or CONTENT. */
+static enum fc_err keyed_put(struct fc_replica *replica, enum fc_table table, uint32_t generation,
+                             const struct fc_entry_put *put, struct fc_span value)
 {
-    fc_buf_clear(&replica->row);
-    enum fc_err err = fc_entry_write(entry, &replica->row);
-    if (err != FC_OK)
-        return err;
-    struct fc_entry_key key = fc_entry_key(row->feed.generation, &entry->key_hash);
+    struct fc_entry_key key = fc_entry_key(generation, &put->entry->key_hash);
     struct fc_span key_span = fc_span(key.b, sizeof key.b);
-    struct fc_span value = fc_buf_span(&replica->row);
-    return fresh ? fc_kv_append(replica->txn, FC_TABLE_ENTRY, key_span, value)
-                 : fc_kv_put(replica->txn, FC_TABLE_ENTRY, key_span, value);
-}
-
-static enum fc_err content_put(struct fc_replica *replica, const struct fc_replica_row *row,
-                               const struct fc_hash *key_hash, struct fc_span frame, bool fresh)
-{
-    struct fc_entry_key key = fc_entry_key(row->feed.generation, key_hash);
-    struct fc_span key_span = fc_span(key.b, sizeof key.b);
-    return fresh ? fc_kv_append(replica->txn, FC_TABLE_CONTENT, key_span, frame)
-                 : fc_kv_put(replica->txn, FC_TABLE_CONTENT, key_span, frame);
+    return put->fresh ? fc_kv_append(replica->txn, table, key_span, value)
+                      : fc_kv_put(replica->txn, table, key_span, value);
 }
 
 enum fc_err fc_replica_entry_write(struct fc_replica *replica, struct fc_replica_row *row,
@@ -114,12 +101,15 @@ enum fc_err fc_replica_entry_write(struct fc_replica *replica, struct fc_replica
                                  (struct fc_observed_content){put->frame, put->plain, keeps});
     if (err == FC_OK && old)
         err = replaced(replica, row, old, entry, keeps);
+    fc_buf_clear(&replica->row);
     if (err == FC_OK)
-        err = row_put(replica, row, entry, put->fresh);
+        err = fc_entry_write(entry, &replica->row);
+    if (err == FC_OK)
+        err = keyed_put(replica, FC_TABLE_ENTRY, generation, put, fc_buf_span(&replica->row));
     if (err == FC_OK && (!old || old->version != entry->version))
         err = version_put(replica, generation, entry);
     if (err == FC_OK && comes)
-        err = content_put(replica, row, &entry->key_hash, put->frame, put->fresh);
+        err = keyed_put(replica, FC_TABLE_CONTENT, generation, put, put->frame);
     if (err == FC_OK && entry->state == FC_CONTENT_MISSING) {
         row->feed.missing++;
         err = fc_missing_put(replica->txn, row, entry);

@@ -73,6 +73,8 @@ struct fc_replica {
     bool index_forget; /* the store may have one that this replica does not keep up */
     struct fc_buf row, old, plain, frame; /* scratch, each used by one function at a time */
 };
+/* Frees what both the writer's replica and a reader's own. */
+void fc_replica_finish(struct fc_replica *replica);
 
 /* A transaction to read from: the open one, or one of its own until the end. */
 struct fc_replica_read {

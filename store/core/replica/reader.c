@@ -215,16 +215,7 @@ void fc_reader_close(struct fc_reader *reader)
     pthread_mutex_lock(&reader->readers->mutex);
     reader->readers->open--;
     pthread_mutex_unlock(&reader->readers->mutex);
-    fc_codec_destroy(reader->replica.codec);
-    fc_replica_guest_destroy(&reader->replica.searches);
-    fc_replica_guest_destroy(&reader->replica.kept);
-    if (reader->replica.observer)
-        reader->replica.observer->close(&reader->replica);
-    fc_buf_finish(&reader->replica.head_list);
-    fc_buf_finish(&reader->replica.row);
-    fc_buf_finish(&reader->replica.old);
-    fc_buf_finish(&reader->replica.plain);
-    fc_buf_finish(&reader->replica.frame);
+    fc_replica_finish(&reader->replica);
     free(reader);
 }
 

@@ -244,18 +244,8 @@ void fc_replica_close(struct fc_replica *replica)
     fc_load_forget_all(replica);
     if (!replica->derived)
         fc_ledger_destroy(replica->ledger);
-    fc_codec_destroy(replica->codec);
-    fc_replica_guest_destroy(&replica->searches);
-    fc_replica_guest_destroy(&replica->kept);
-    fc_replica_guest_destroy(&replica->helpers);
-    if (replica->observer)
-        replica->observer->close(replica);
+    fc_replica_finish(replica);
     fc_kv_close(replica->kv);
-    fc_buf_finish(&replica->head_list);
-    fc_buf_finish(&replica->row);
-    fc_buf_finish(&replica->old);
-    fc_buf_finish(&replica->plain);
-    fc_buf_finish(&replica->frame);
     fc_wipe(replica->seed, sizeof replica->seed);
     free(replica);
 }

@@ -83,6 +83,21 @@ void fc_replica_guest_destroy(struct fc_replica_guest *guest)
     *guest = (struct fc_replica_guest){0};
 }
 
+void fc_replica_finish(struct fc_replica *replica)
+{
+    fc_codec_destroy(replica->codec);
+    fc_replica_guest_destroy(&replica->searches);
+    fc_replica_guest_destroy(&replica->kept);
+    fc_replica_guest_destroy(&replica->helpers);
+    if (replica->observer)
+        replica->observer->close(replica);
+    fc_buf_finish(&replica->head_list);
+    fc_buf_finish(&replica->row);
+    fc_buf_finish(&replica->old);
+    fc_buf_finish(&replica->plain);
+    fc_buf_finish(&replica->frame);
+}
+
 uint64_t fc_replica_commit_number(const struct fc_replica *replica)
 {
     return replica->at_commit ? fc_kv_txn_number(replica->txn) : 0;
