@@ -142,14 +142,6 @@ static void checkpoint_put_in(struct fc_ledger *ledger, struct fact *fact)
     ledger->checkpoint_count++;
 }
 
-static enum fc_err make_checkpoint(const struct fc_ledger *ledger, const struct fc_record *record,
-                                   struct fact **out)
-{
-    if (ledger->pool)
-        return fc_ledger_pool_fact(ledger->pool, record, out);
-    return fc_fact_make(record, out);
-}
-
 static enum fc_err add_checkpoint(struct fc_ledger *ledger, const struct fc_record *record,
                                   struct fc_ledger_change *change)
 {
@@ -157,7 +149,10 @@ static enum fc_err add_checkpoint(struct fc_ledger *ledger, const struct fc_reco
     bool held;
     size_t count = ledger->checkpoint_count, displaced = count;
     (void)checkpoint_place(ledger, &record->hash, &held);
-    enum fc_err err = held ? FC_E_KNOWN : make_checkpoint(ledger, record, &fact);
+    if (held)
+        return FC_E_KNOWN;
+    enum fc_err err = ledger->pool ? fc_ledger_pool_fact(ledger->pool, record, &fact)
+                                   : fc_fact_make(record, &fact);
     if (err == FC_OK)
         err = fc_roll_check_checkpoint(ledger->roll, fact);
     if (err == FC_OK)
@@ -218,12 +213,6 @@ static enum fc_err add_alone(struct fc_ledger *ledger, const struct fc_record *r
     return err;
 }
 
-static enum fc_err pin_alone(struct fc_ledger *ledger, const struct fc_hash *charter)
-{
-    enum fc_err err = own_roll(ledger);
-    return err == FC_OK ? fc_roll_pin(ledger->roll, charter) : err;
-}
-
 enum fc_err fc_ledger_add(struct fc_ledger *ledger, const struct fc_record *record,
                           struct fc_ledger_change *change)
 {
@@ -243,7 +232,10 @@ enum fc_err fc_ledger_add(struct fc_ledger *ledger, const struct fc_record *reco
 
 enum fc_err fc_ledger_pin(struct fc_ledger *ledger, const struct fc_hash *charter)
 {
-    return ledger->pool ? fc_ledger_pool_pin(ledger, charter) : pin_alone(ledger, charter);
+    if (ledger->pool)
+        return fc_ledger_pool_pin(ledger, charter);
+    enum fc_err err = own_roll(ledger);
+    return err == FC_OK ? fc_roll_pin(ledger->roll, charter) : err;
 }
 
 /* -- what others ask --------------------------------------------------------------------------- */

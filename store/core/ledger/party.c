@@ -181,12 +181,6 @@ void fc_governed_count(struct roll *roll, struct slot *slot)
     fc_ledger_count(roll, slot, fc_ledger_counts(roll, charter, &slot->fact->held.record.hash));
 }
 
-static void count_revocations(struct roll *roll, struct party *party)
-{
-    for (size_t i = 0; i < party->revocations.count; i++)
-        fc_governed_count(roll, party->revocations.list[i]);
-}
-
 /* The lowest r at which two recoveries of one line contradict each other. */
 static uint64_t line_conflict(const struct party *party, const struct fc_certificate *line)
 {
@@ -393,7 +387,8 @@ static void list_certified(struct roll *roll, struct party *party)
 enum fc_err fc_party_decide(struct roll *roll, struct party *party)
 {
     count_certificates(roll, party);
-    count_revocations(roll, party);
+    for (size_t i = 0; i < party->revocations.count; i++)
+        fc_governed_count(roll, party->revocations.list[i]);
     mark_conflicts(party);
     struct slot *base = standing_base(party);
     line_recoveries(party);

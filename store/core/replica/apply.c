@@ -94,30 +94,21 @@ static enum fc_err apply_status(struct fc_change *change, const struct fc_op *op
     return fc_replica_entry_write(change->replica, change->row, &put);
 }
 
-/* What is there; `*old` is NULL where nothing is. */
-static enum fc_err look_up(struct fc_change *change, const struct fc_hash *key_hash,
-                           struct fc_entry *held, const struct fc_entry **old)
-{
-    fc_buf_clear(&change->hold);
-    enum fc_err err = fc_entry_get(change->replica->txn, change->row->feed.generation, key_hash,
-                                   &change->hold, held);
-    *old = err == FC_OK ? held : NULL;
-    return err == FC_E_MISSING ? FC_OK : err;
-}
-
 static enum fc_err apply_op(struct fc_change *change, const struct fc_op *op)
 {
     struct fc_entry held;
-    const struct fc_entry *old;
     const struct fc_content *content =
         op->kind == FC_OP_PUT
             ? fc_contents_find(change->contents, change->content_count, &op->key_hash)
             : NULL;
     const struct fc_precheck_content *ahead =
         content && change->ahead ? fc_precheck_take(change->ahead) : NULL;
-    enum fc_err err = look_up(change, &op->key_hash, &held, &old);
-    if (err != FC_OK)
+    fc_buf_clear(&change->hold);
+    enum fc_err err = fc_entry_get(change->replica->txn, change->row->feed.generation,
+                                   &op->key_hash, &change->hold, &held);
+    if (err != FC_OK && err != FC_E_MISSING)
         return err;
+    const struct fc_entry *old = err == FC_OK ? &held : NULL;
     if (!old && op->kind != FC_OP_PUT)
         return FC_E_FORMAT;
     switch (op->kind) {

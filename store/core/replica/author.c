@@ -116,13 +116,6 @@ static void packing_run(struct fc_packing *packings, uint32_t count)
             packings[i].err = err;
 }
 
-/* frees the members */
-static void packing_finish(struct fc_packing *packings, uint32_t count)
-{
-    for (uint32_t i = 0; i < count; i++)
-        fc_buf_finish(&packings[i].frame);
-}
-
 /* One delta in the making. */
 struct work {
     struct fc_replica *replica;
@@ -141,8 +134,8 @@ struct work {
 
 static void work_finish(struct work *work)
 {
-    if (work->packings)
-        packing_finish(work->packings, work->put_count);
+    for (uint32_t i = 0; i < work->put_count; i++)
+        fc_buf_finish(&work->packings[i].frame);
     free(work->packings);
     free(work->packed);
     free(work->given);

@@ -48,36 +48,30 @@ static void count_out(struct fc_replica *replica, const struct fc_feed *feed)
     replica->digest.bytes -= feed->bytes;
 }
 
-static enum fc_err go_over_rows(struct fc_replica *replica, struct fc_txn *txn)
+static enum fc_err read_heads(struct fc_replica *replica)
 {
+    struct fc_replica_read read;
     struct fc_kv_cursor *cursor = NULL;
     struct fc_replica_row row;
+    replica->heads_known = replica->digest_known = false;
+    enum fc_err err = fc_replica_read_begin(replica, &read);
+    if (err != FC_OK)
+        return err;
     replica->heads = (struct fc_heads_sum){{0}};
     replica->digest = (struct fc_digest){0};
     replica->missing = 0;
     fc_buf_finish(&replica->head_list);
-    enum fc_err err = fc_kv_cursor_open(txn, FC_TABLE_FEED, &cursor);
-    if (err != FC_OK)
-        return err;
-    while ((err = fc_replica_row_next(cursor, (struct fc_span){0}, &row)) == FC_OK) {
+    err = fc_kv_cursor_open(read.txn, FC_TABLE_FEED, &cursor);
+    while (err == FC_OK && (err = fc_replica_row_next(cursor, fc_span(NULL, 0), &row)) == FC_OK) {
         const struct listed_head head = listed(&row.feed);
         count_in(replica, &row.feed);
         if (counts(&row.feed))
             fc_buf_append(&replica->head_list, &head, sizeof head);
     }
     fc_kv_cursor_close(cursor);
-    return err == FC_E_MISSING ? fc_buf_check(&replica->head_list) : err;
-}
-
-static enum fc_err read_heads(struct fc_replica *replica)
-{
-    struct fc_replica_read read;
-    replica->heads_known = replica->digest_known = false;
-    enum fc_err err = fc_replica_read_begin(replica, &read);
-    if (err != FC_OK)
-        return err;
-    err = go_over_rows(replica, read.txn);
     fc_replica_read_end(&read);
+    if (err == FC_E_MISSING)
+        err = fc_buf_check(&replica->head_list);
     replica->heads_known = err == FC_OK;
     return err;
 }

@@ -24,7 +24,6 @@ enum fc_err fc_replica_head_parse(struct fc_span value, struct fc_span *record, 
     return fc_unpack_end(&in) == FC_OK ? FC_OK : FC_E_CORRUPT;
 }
 
-/* The record of a kept head, in the store. */
 enum fc_err fc_replica_head_get(struct fc_txn *txn, const struct fc_hash *participant,
                                 fc_version version, struct fc_span *record, struct fc_span *ops)
 {

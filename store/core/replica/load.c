@@ -121,19 +121,13 @@ void fc_load_forget_gathered(struct fc_load *load)
     fc_buf_clear(&load->queue);
 }
 
-static enum fc_err gather_room(struct fc_load *load, size_t bytes)
-{
-    size_t held = load->bytes.len + (load->item_count + 1) * sizeof load->items[0];
-    if (held + bytes > FC_LOAD_GATHER_BYTES_MAX)
-        return FC_E_BOUND;
-    return fc_list_room(load->items, load->item_count, load->item_cap) ? FC_OK : FC_E_NOMEM;
-}
-
 enum fc_err fc_load_gather(struct fc_load *load, const struct fc_item *item, struct fc_span frame)
 {
-    enum fc_err err = gather_room(load, item->key.len + item->media_type.len + frame.len);
-    if (err != FC_OK)
-        return err;
+    size_t held = load->bytes.len + (load->item_count + 1) * sizeof load->items[0];
+    if (held + item->key.len + item->media_type.len + frame.len > FC_LOAD_GATHER_BYTES_MAX)
+        return FC_E_BOUND;
+    if (!fc_list_room(load->items, load->item_count, load->item_cap))
+        return FC_E_NOMEM;
     struct fc_load_item *kept = &load->items[load->item_count];
     *kept = (struct fc_load_item){.key_hash = item->key_hash,
                                   .version = item->version,
@@ -372,13 +366,6 @@ static enum fc_err flip(struct fc_load *load, struct fc_replica_row *row)
     return err == FC_OK ? fc_replica_generation_keep(load->replica, row->feed.generation) : err;
 }
 
-static enum fc_err settle_deletes(struct fc_load *load, struct fc_replica_row *row,
-                                  bool keep_deletes, fc_version version)
-{
-    return keep_deletes ? fc_replica_deletes_trim(load->replica, row)
-                        : fc_replica_deletes_reset(load->replica, row, version);
-}
-
 enum fc_err fc_load_apply(struct fc_load *load, struct fc_replica_row *row,
                           const struct fc_record *record, const struct fc_head *head,
                           uint64_t now_ms)
@@ -392,7 +379,8 @@ enum fc_err fc_load_apply(struct fc_load *load, struct fc_replica_row *row,
                          row->feed.entries != head->entries || row->feed.bytes != head->bytes))
         err = FC_E_ROOT;
     if (err == FC_OK)
-        err = settle_deletes(load, row, keep_deletes, head->version);
+        err = keep_deletes ? fc_replica_deletes_trim(load->replica, row)
+                           : fc_replica_deletes_reset(load->replica, row, head->version);
     if (err == FC_OK && load->staged)
         err = flip(load, row);
     if (err == FC_OK)

@@ -18,12 +18,6 @@ static enum fc_err ask(struct walk *walk, const struct fc_prefix *prefix)
     return fc_buf_check(queue);
 }
 
-static enum fc_err gather_delete(struct walk *walk, const struct fc_hash *key_hash)
-{
-    const struct fc_item item = {.deleted = true, .key_hash = *key_hash};
-    return fc_load_gather(walk->load, &item, (struct fc_span){0});
-}
-
 /* -- a bucket against what is held below its prefix -------------------------------------------- */
 
 struct bucket {
@@ -54,7 +48,8 @@ static enum fc_err match_held(struct walk *walk, struct bucket *bucket,
                           (entry.state == FC_CONTENT_PRESENT || !item->has_content);
         return FC_OK;
     }
-    return gather_delete(walk, key_hash);
+    const struct fc_item deleted = {.deleted = true, .key_hash = *key_hash};
+    return fc_load_gather(walk->load, &deleted, (struct fc_span){0});
 }
 
 static enum fc_err match_below(struct walk *walk, const struct fc_prefix *prefix,

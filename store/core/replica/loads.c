@@ -44,14 +44,6 @@ bool fc_load_uses_generation(const struct fc_replica *replica, uint32_t generati
     return false;
 }
 
-void fc_load_forget_all(struct fc_replica *replica)
-{
-    for (struct fc_load *load = replica->loads, *next; load; load = next) {
-        next = load->next;
-        fc_load_abort(load);
-    }
-}
-
 enum fc_err fc_load_settle_takedown(struct fc_replica *replica, const struct fc_hash *participant,
                                     const struct fc_hash *key_hash)
 {

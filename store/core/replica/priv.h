@@ -321,7 +321,6 @@ FC_MUST_USE enum fc_err fc_replica_row_start(struct fc_replica *replica,
 /* Loads whose rows were staged in a transaction that was lost cannot go on. */
 void fc_load_transaction_ended(struct fc_replica *replica, bool committed);
 bool fc_load_uses_generation(const struct fc_replica *replica, uint32_t generation);
-void fc_load_forget_all(struct fc_replica *replica);
 /* What is staged heeds a takedown that comes, or is lifted, meanwhile. NULL: all keys. */
 FC_MUST_USE enum fc_err fc_load_settle_takedown(struct fc_replica *replica,
                                                 const struct fc_hash *participant,

@@ -300,9 +300,8 @@ enum fc_err fc_proof_write(struct fc_replica *replica, const struct fc_hash *par
 {
     struct fc_buf bytes = {0};
     struct fc_record record;
-    bool has_ops;
     size_t start = out->len;
-    enum fc_err err = fc_replica_head(replica, participant, &bytes, NULL, &has_ops);
+    enum fc_err err = fc_replica_head(replica, participant, &bytes, NULL, NULL);
     if (err == FC_OK)
         err = fc_record_parse(fc_buf_span(&bytes), &record);
     if (err == FC_OK)

@@ -2,7 +2,6 @@
 #include <assert.h>
 
 #include "store/core/replica/priv.h"
-#include "store/core/replica/workers.h"
 
 /* Deletes rows whose keys begin with `prefix`; *left goes down by one for each. */
 static enum fc_err delete_range(struct fc_txn *txn, enum fc_table table, struct fc_span prefix,
@@ -47,7 +46,7 @@ enum fc_err fc_replica_tidy(struct fc_replica *replica, uint32_t rows_max, bool 
 {
     assert(replica->txn);
     uint32_t left = rows_max, generation = 0;
-    fc_workers_dismiss(replica);
+    fc_replica_guest_destroy(&replica->helpers); /* stops the worker threads */
     enum fc_err err = next_dropped(replica, 0, &generation);
     while (err == FC_OK && left > 0) {
         err = tidy_generation(replica, generation, &left);

@@ -48,8 +48,6 @@ static enum fc_err reload(struct fc_replica *replica)
     return err;
 }
 
-/* -- which ledger the store holds, for replicas that share them: its id and how many checkpoints */
-
 static bool stale(const struct fc_replica *replica)
 {
     return replica->state_changed || replica->ledger_changed || replica->local_changed ||
@@ -80,7 +78,7 @@ static void ended(struct fc_replica *replica, bool committed)
         replica->side_changes += replica->ledger_changed || replica->local_changed;
         replica->state_changed = replica->ledger_changed = replica->local_changed = false;
         replica->index_forget = false;
-        fc_removals_committed(&replica->removals);
+        replica->removals.marked = fc_removals_none(&replica->removals);
         return;
     }
     replica->heads_known = replica->row_known = false;
@@ -241,7 +239,8 @@ void fc_replica_close(struct fc_replica *replica)
     assert(!replica->readers);
     fc_kv_abort(replica->txn);
     replica->txn = NULL;
-    fc_load_forget_all(replica);
+    while (replica->loads)
+        fc_load_abort(replica->loads);
     if (!replica->derived)
         fc_ledger_destroy(replica->ledger);
     fc_replica_finish(replica);

@@ -49,8 +49,3 @@ enum fc_err fc_removals_write(struct fc_replica *replica)
     enum fc_err err = fc_kv_del(replica->txn, FC_TABLE_META, fc_span_str(key_scrubbed));
     return err == FC_E_MISSING ? FC_OK : err;
 }
-
-void fc_removals_committed(struct fc_removals *removals)
-{
-    removals->marked = fc_removals_none(removals);
-}

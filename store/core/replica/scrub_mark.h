@@ -24,7 +24,6 @@ static inline bool fc_removals_none(const struct fc_removals *removals)
 FC_MUST_USE enum fc_err fc_removals_load(struct fc_replica *replica);
 /* [w] Before each commit: updates or deletes the row. */
 FC_MUST_USE enum fc_err fc_removals_write(struct fc_replica *replica);
-void fc_removals_committed(struct fc_removals *removals);
 /* [w] Writes the row. Set `marked` and `scrubbed` once that is committed. */
 FC_MUST_USE enum fc_err fc_removals_mark(struct fc_replica *replica);
 

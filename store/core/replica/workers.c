@@ -38,8 +38,3 @@ struct fc_thread_pool *fc_workers_call(struct fc_replica *replica, size_t jobs)
         replica->helpers = (struct fc_replica_guest){crew, destroy};
     return crew;
 }
-
-void fc_workers_dismiss(struct fc_replica *replica)
-{
-    fc_replica_guest_destroy(&replica->helpers);
-}

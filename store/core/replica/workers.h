@@ -19,6 +19,5 @@ struct fc_workers_job {
  * them sequentially, because they are few, memory is short, or this replica is one of many in a
  * simulation. */
 struct fc_thread_pool *fc_workers_call(struct fc_replica *replica, size_t jobs);
-void fc_workers_dismiss(struct fc_replica *replica);
 
 #endif
