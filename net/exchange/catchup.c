@@ -10,7 +10,6 @@
 #include "net/exchange/want.h"
 #include "net/session/peer.h"
 #include "store/core/replica/load_saved.h"
-#include "store/core/replica/load_together.h"
 
 enum { RESTARTS_MAX = 4 }; /* of a walk, when the feed moves on meanwhile */
 

@@ -4,7 +4,6 @@
 
 #include "node/formats/dcat_export/entry.h"
 #include "store/core/record/part.h"
-#include "store/core/replica/taken_down.h"
 #include "store/rdf/graph/iri.h"
 #include "store/rdf/graph/names.h"
 #include "store/rdf/graph/nquads.h"

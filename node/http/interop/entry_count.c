@@ -4,7 +4,6 @@
 #include <string.h>
 
 #include "store/core/record/restricted.h"
-#include "store/core/replica/taken_down.h"
 #include "store/search/run/query.h"
 #include "store/util/sorted.h"
 

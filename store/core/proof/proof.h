@@ -35,5 +35,8 @@ FC_MUST_USE enum fc_err fc_proof_check(struct fc_span proof, const struct fc_has
                                        struct fc_verifier verifier, struct fc_proof *out);
 /* Whether the charter, which may be NULL, lists `key` as a governor. */
 bool fc_proof_governs(const struct fc_charter *charter, const struct fc_key *key);
+/* A recovery certificate may differ from the one it rests on in r, feed key, incarnation (by as
+ * much as r) and floor. */
+bool fc_proof_extends(const struct fc_certificate *recovery, const struct fc_certificate *base);
 
 #endif

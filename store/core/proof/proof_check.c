@@ -2,7 +2,6 @@
 
 #include <string.h>
 
-#include "store/core/proof/proof_priv.h"
 #include "store/core/proof/tree.h"
 #include "store/util/merkle.h"
 #include "store/util/pack.h"

@@ -1,5 +1,4 @@
-#include "store/core/replica/load_together.h"
-
+/* Finishes several catch-ups at once. */
 #include <assert.h>
 
 #include "store/core/replica/load_priv.h"

@@ -1,7 +1,6 @@
 #include <string.h>
 
 #include "store/core/proof/proof.h"
-#include "store/core/proof/proof_priv.h"
 #include "store/core/replica/replica.h"
 #include "store/util/merkle.h"
 #include "store/util/pack.h"

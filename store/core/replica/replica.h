@@ -231,6 +231,12 @@ FC_MUST_USE enum fc_err fc_replica_takedown_reason(struct fc_replica *replica,
                                                    const struct fc_hash *participant,
                                                    const struct fc_entry *entry,
                                                    struct fc_buf *reason, struct fc_hash *record);
+/* Calls back for each withheld entry that a takedown names, of governors or of this node; once per
+ * takedown. The callback may write; a return other than FC_OK stops and is returned. */
+FC_MUST_USE enum fc_err fc_replica_taken_down(
+    struct fc_replica *replica,
+    enum fc_err (*each)(void *ctx, const struct fc_hash *participant, const struct fc_entry *entry),
+    void *ctx);
 /* A content as kept, to hand on; the frame is appended to `hold`. */
 FC_MUST_USE enum fc_err fc_replica_content_frame(struct fc_replica *replica,
                                                  const struct fc_hash *participant,
@@ -353,6 +359,16 @@ FC_MUST_USE enum fc_err fc_load_walk(struct fc_load *load, const struct fc_prefi
  * when the feed has moved on meanwhile. FC_OK ends it. */
 FC_MUST_USE enum fc_err fc_load_finish(struct fc_load *load, const struct fc_record *head,
                                        uint64_t now_ms);
+/* To finish several loads at once, so that their changes are analysed on all cores and each index
+ * row is written once. */
+struct fc_load_end {
+    struct fc_load *load; /* of changes to a held feed */
+    struct fc_record head;
+};
+/* [w] As fc_load_finish for each of them, all or none. FC_E_AGAIN: none, because one of them cannot
+ * be finished; they are unchanged, to be finished one by one. Other errors are the store's. */
+FC_MUST_USE enum fc_err fc_load_finish_together(const struct fc_load_end *ends, size_t count,
+                                                uint64_t now_ms);
 /* Where a load stands: what to give fc_replica_read_changes on another peer to go on. */
 struct fc_resume fc_load_at(const struct fc_load *load);
 /* Nothing will be added for a while: it lets go of what memory it can. */

@@ -1,5 +1,4 @@
-#include "store/core/replica/taken_down.h"
-
+/* The entries that takedowns name, found without a scan of the feeds. */
 #include <string.h>
 
 #include "store/core/replica/priv.h"

@@ -5,7 +5,6 @@
 
 #include "store/core/record/part.h"
 #include "store/core/record/restricted.h"
-#include "store/core/replica/taken_down.h"
 #include "store/derived/changelog/internal.h"
 
 enum {

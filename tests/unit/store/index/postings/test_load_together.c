@@ -2,7 +2,6 @@
 
 #include <stdio.h>
 
-#include "store/core/replica/load_together.h"
 #include "store/search/run/query.h"
 
 enum { ENTRIES = 200 }; /* in each of two feeds: only together are they indexed as a batch */
