@@ -4,15 +4,10 @@
 #include "node/os/clock.h"
 #include "store/util/list.h"
 
-static void stamp(struct fc_event *event)
+enum fc_err fc_daemon_step(struct fc_daemon *d, struct fc_event *event)
 {
     event->now_us = fc_clock_mono_us();
     event->wall_ms = fc_clock_wall_ms();
-}
-
-enum fc_err fc_daemon_step(struct fc_daemon *d, struct fc_event *event)
-{
-    stamp(event);
     return fc_core_step(d->core, event, &d->effects);
 }
 

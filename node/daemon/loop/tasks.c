@@ -17,17 +17,6 @@ enum {
     RETRY_US = 30 * 1000 * 1000,
 };
 
-static enum fc_err tidy(struct fc_daemon *d)
-{
-    bool more = false;
-    enum fc_err err = fc_service_begin(d->replica, FC_DAEMON_WRITE_BYTES);
-    if (err != FC_OK)
-        return err;
-    err = fc_service_end(d->replica, fc_replica_tidy(d->replica, TIDY_ROWS, &more));
-    d->untidy = err == FC_OK && more;
-    return err;
-}
-
 /* What has come leaves rows behind that searches read one by one, until they are merged: at some
  * commit while more comes, here when nothing does. */
 static void plan_tidying(struct fc_daemon *d)
@@ -174,7 +163,15 @@ static uint64_t purge_due_us(const struct fc_daemon *d)
 static enum fc_err purge(struct fc_daemon *d, uint64_t now_us)
 {
     plan_tidying(d);
-    return d->idle && now_us >= purge_due_us(d) ? tidy(d) : FC_OK;
+    if (!d->idle || now_us < purge_due_us(d))
+        return FC_OK;
+    bool more = false;
+    enum fc_err err = fc_service_begin(d->replica, FC_DAEMON_WRITE_BYTES);
+    if (err != FC_OK)
+        return err;
+    err = fc_service_end(d->replica, fc_replica_tidy(d->replica, TIDY_ROWS, &more));
+    d->untidy = err == FC_OK && more;
+    return err;
 }
 
 static enum fc_err flush_store(struct fc_daemon *d, uint64_t now_us)

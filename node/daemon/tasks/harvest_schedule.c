@@ -51,13 +51,6 @@ struct fc_harvests {
 
 /* -- processes --------------------------------------------------------------------------------- */
 
-static pid_t start(const struct fc_harvests *harvests, const char *name)
-{
-    const char *const arguments[] = {
-        "fedcat", "source", "run", name, "--home", harvests->home->path, "--quiet", NULL};
-    return fc_spawn_self(arguments); /* its output is in the report */
-}
-
 static void warn_of_access(const struct fc_harvests *harvests, const struct fc_source *source)
 {
     char text[FC_SOURCE_TEXT_BYTES];
@@ -143,6 +136,8 @@ static bool must_wait(const struct fc_harvests *harvests, const struct due *sour
 
 static void run(struct fc_harvests *harvests, const struct due *source)
 {
+    const char *const arguments[] = {
+        "fedcat", "source", "run", source->name, "--home", harvests->home->path, "--quiet", NULL};
     for (size_t i = 0; i < FC_HARVESTS_MAX; i++) {
         struct running *running = &harvests->running[i];
         if (running->pid > 0)
@@ -150,7 +145,7 @@ static void run(struct fc_harvests *harvests, const struct due *source)
         memcpy(running->name, source->name, sizeof running->name);
         running->host = source->host;
         running->started_us = fc_clock_mono_us();
-        running->pid = start(harvests, source->name);
+        running->pid = fc_spawn_self(arguments); /* its output is in the report */
         if (running->pid == 0)
             fc_log_say(harvests->log, FC_LOG_WARNING, "source %s: cannot start the harvest: %m",
                        source->name);

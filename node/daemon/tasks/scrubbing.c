@@ -140,10 +140,3 @@ void fc_scrubbing_run(struct fc_scrubbing *scrubbing, uint64_t now_us, bool long
         end_pass(scrubbing, err);
     scrubbing->next_us = fc_clock_mono_us() + pause_us;
 }
-
-enum fc_err fc_scrubbing_answer(void *scrubbing, uint64_t *ticket)
-{
-    if (*ticket == 0)
-        *ticket = fc_scrubbing_request(scrubbing);
-    return fc_scrubbing_result(scrubbing, *ticket);
-}

@@ -28,8 +28,6 @@ uint64_t fc_scrubbing_request(struct fc_scrubbing *scrubbing);
 /* FC_E_AGAIN: not done yet. FC_OK: erased. Otherwise the pass failed, which was logged, and is not
  * repeated without a new request (fc_scrub_error_text). FC_E_MISSING: no such ticket. */
 FC_MUST_USE enum fc_err fc_scrubbing_result(const struct fc_scrubbing *scrubbing, uint64_t ticket);
-/* Both, for the control socket (`scrub` in struct fc_service). */
-FC_MUST_USE enum fc_err fc_scrubbing_answer(void *scrubbing, uint64_t *ticket);
 /* The store refused a write: fails all open requests, and frees the disk space of their copy. */
 void fc_scrubbing_fail(struct fc_scrubbing *scrubbing, enum fc_err err);
 

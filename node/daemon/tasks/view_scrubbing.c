@@ -19,7 +19,9 @@ void fc_view_scrubbing_finish(struct fc_view_scrubbing *scrubbing)
 enum fc_err fc_view_scrubbing_answer(void *ctx, uint64_t *ticket)
 {
     struct fc_view_scrubbing *scrubbing = ctx;
-    enum fc_err err = fc_scrubbing_answer(scrubbing->store, ticket);
+    if (*ticket == 0)
+        *ticket = fc_scrubbing_request(scrubbing->store);
+    enum fc_err err = fc_scrubbing_result(scrubbing->store, *ticket);
     if (err != FC_OK || *ticket <= scrubbing->succeeded)
         return err;
     if (*ticket <= scrubbing->finished)

@@ -18,7 +18,8 @@ struct fc_view_scrubbing { /* set the first two members, and zero the others */
 };
 void fc_view_scrubbing_finish(struct fc_view_scrubbing *scrubbing);
 
-/* As fc_scrubbing_answer, but done only when the views are. */
+/* `scrub` in struct fc_service: as fc_scrubbing_result, but done only when the views are. A ticket
+ * of 0 makes a new request. */
 FC_MUST_USE enum fc_err fc_view_scrubbing_answer(void *scrubbing, uint64_t *ticket);
 /* UINT64_MAX: there is nothing to do. */
 uint64_t fc_view_scrubbing_due_us(const struct fc_view_scrubbing *scrubbing);
