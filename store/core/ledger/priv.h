@@ -114,6 +114,7 @@ struct roll {
     struct party **parties; /* ascending by id */
     size_t party_count, party_cap;
     size_t certified_count; /* parties that hold a certificate; they are what others see */
+    size_t certified_cap;
     struct party **certified;
     struct claims nodes;  /* ascending by key, one for each */
     uint32_t *reachable;  /* places in `nodes` of those with an endpoint; NULL: not worked out */
@@ -135,7 +136,7 @@ struct fc_hash fc_fact_id(struct fc_span record);
 /* Reads a record into memory of its own. FC_E_ARG for a head or an application. */
 enum fc_err fc_fact_make(const struct fc_record *record, struct fact **out);
 void fc_fact_release(struct fact *fact); /* NULL is fine */
-/* Whom a record is about, and as what. */
+/* Whom a record is about. */
 void fc_fact_name(const struct fact *fact, struct fc_ledger_change *change);
 /* Takes the fact over, also when it fails: NULL then. */
 struct slot *fc_slot_create(struct fact *fact);

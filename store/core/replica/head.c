@@ -24,7 +24,6 @@ enum fc_err fc_replica_head_parse(struct fc_span value, struct fc_span *record, 
     return fc_unpack_end(&in) == FC_OK ? FC_OK : FC_E_CORRUPT;
 }
 
-/* The record of a kept head, in the store. */
 enum fc_err fc_replica_head_get(struct fc_txn *txn, const struct fc_hash *participant,
                                 fc_version version, struct fc_span *record, struct fc_span *ops)
 {
@@ -130,8 +129,7 @@ enum fc_err fc_replica_highest_head(struct fc_replica *replica, const struct fc_
         *version = fc_get_be64(key.data + sizeof participant->b);
         *hash = record.hash;
     }
-    if (cursor)
-        fc_kv_cursor_close(cursor);
+    fc_kv_cursor_close(cursor);
     fc_replica_read_end(&read);
     return err;
 }
@@ -165,8 +163,7 @@ enum fc_err fc_replica_history(
         if (err == FC_OK)
             err = each(ctx, record, ops);
     }
-    if (cursor)
-        fc_kv_cursor_close(cursor);
+    fc_kv_cursor_close(cursor);
     fc_replica_read_end(&read);
     return err;
 }

@@ -73,6 +73,8 @@ struct fc_replica {
     bool index_forget; /* the store may have one that this replica does not keep up */
     struct fc_buf row, old, plain, frame; /* scratch, each used by one function at a time */
 };
+/* Frees what both the writer's replica and a reader's own. */
+void fc_replica_finish(struct fc_replica *replica);
 
 /* A transaction to read from: the open one, or one of its own until the end. */
 struct fc_replica_read {
@@ -319,7 +321,6 @@ FC_MUST_USE enum fc_err fc_replica_row_start(struct fc_replica *replica,
 /* Loads whose rows were staged in a transaction that was lost cannot go on. */
 void fc_load_transaction_ended(struct fc_replica *replica, bool committed);
 bool fc_load_uses_generation(const struct fc_replica *replica, uint32_t generation);
-void fc_load_forget_all(struct fc_replica *replica);
 /* What is staged heeds a takedown that comes, or is lifted, meanwhile. NULL: all keys. */
 FC_MUST_USE enum fc_err fc_load_settle_takedown(struct fc_replica *replica,
                                                 const struct fc_hash *participant,
