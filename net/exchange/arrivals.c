@@ -103,9 +103,9 @@ static void tell(struct fc_core *core, const struct fc_pending_source *from,
     if (relayed && core->view_ops->on_news)
         core->view_ops->on_news(core->view, core->now_us);
     struct fc_spread_item item = fc_spread_item_of(arrival);
-    enum fc_spread_way way = !is_theirs ? FC_SPREAD_OWN
-                             : pushed   ? FC_SPREAD_PUSHED
-                                        : FC_SPREAD_FETCHED;
+    /* Feeds that were fetched together arrive at once; this node is the source of none of them. */
+    bool own = !is_theirs && (!from || arrival->type != FC_RECORD_HEAD);
+    enum fc_spread_way way = own ? FC_SPREAD_OWN : pushed ? FC_SPREAD_PUSHED : FC_SPREAD_FETCHED;
     core->telling = arrival->index;
     if (relayed)
         core->spread_ops->on_accepted(core->spread, arrival, way, key, pushed ? from->tag : 0,

@@ -12,8 +12,8 @@ enum {
     FC_RELAYED_KEPT = 1024,
 };
 
-/* Reports everything that arrived since the last call. `hash`: the record from that peer; all
- * others originate at this node. Both NULL: all of them do. */
+/* Reports everything that arrived since the last call. `hash`: the record from that peer. Other
+ * heads were fetched with it, and other records originate here. Both NULL: all originate here. */
 void fc_arrivals_tell(struct fc_core *core, const struct fc_pending_source *from,
                       const struct fc_hash *hash);
 

@@ -11,21 +11,21 @@
 #include "tests/support/peers_case.h"
 #include "tests/support/rng.h"
 
-/* What peer 0 would serve of its own feed. */
+/* What a peer would serve of its own feed. */
 struct served {
     struct fc_buf head, items, frames, packed_items, packed_frames;
 };
 
-static void serve(struct served *served)
+static void serve_from(uint32_t peer, struct served *served)
 {
-    struct fc_replica *replica = core_peers_store(&all, 0)->replica;
+    struct fc_replica *replica = core_peers_store(&all, peer)->replica;
     struct fc_resume at = {0};
     struct fc_codec *codec;
     bool done;
     *served = (struct served){0};
     assert_int_equal(fc_replica_codec(replica, &codec), FC_OK);
-    fc_test_head_of(&all.stores[0], &all.peers[0].id, &served->head);
-    assert_int_equal(fc_replica_read_changes(replica, &all.peers[0].id, 0, &at, SIZE_MAX / 2,
+    fc_test_head_of(&all.stores[peer], &all.peers[peer].id, &served->head);
+    assert_int_equal(fc_replica_read_changes(replica, &all.peers[peer].id, 0, &at, SIZE_MAX / 2,
                                              &served->items, &served->frames, &done),
                      FC_OK);
     assert_true(done);
@@ -33,6 +33,11 @@ static void serve(struct served *served)
                      FC_OK);
     assert_int_equal(fc_block_pack(codec, fc_buf_span(&served->frames), &served->packed_frames),
                      FC_OK);
+}
+
+static void serve(struct served *served)
+{
+    serve_from(0, served);
 }
 
 static void served_finish(struct served *served)
@@ -228,10 +233,10 @@ static void rows_that_were_lost_here_are_no_fault_of_the_peer(void **state)
 }
 
 /* Peer 0 tells of the feed of peer 1 as well. */
-static struct fc_wire tell_second(struct fc_buf *head)
+static struct fc_wire tell_second(const char *key, struct fc_buf *head)
 {
     struct fc_wire question;
-    fc_test_publish_one(core_peers_store(&all, 1), &all.peers[1], "urn:2", "{}");
+    fc_test_publish_one(core_peers_store(&all, 1), &all.peers[1], key, "{}");
     fc_test_head_of(&all.stores[1], &all.peers[1].id, head);
     struct fc_wire record = {.kind = FC_WIRE_RECORD,
                              .record = {.mark = {2, 0, 0}, .record = fc_buf_span(head)}};
@@ -245,7 +250,7 @@ static void a_load_waits_while_its_peer_sends_another(void **state)
     (void)state;
     struct served served;
     struct fc_buf head = {0};
-    struct fc_wire first = tell(FC_WIRE_FEED), second = tell_second(&head);
+    struct fc_wire first = tell(FC_WIRE_FEED), second = tell_second("urn:2", &head);
     struct fc_wire part = {
         .kind = FC_WIRE_BLOCK,
         .block = {.id = second.feed.id, .mode = FC_MODE_WHOLE, .head = fc_buf_span(&head)}};
@@ -261,6 +266,48 @@ static void a_load_waits_while_its_peer_sends_another(void **state)
     fc_buf_finish(&head);
 }
 
+static uint32_t fetched;
+
+static void count_fetched(struct fc_spread *spread, const struct fc_arrival *arrival,
+                          enum fc_spread_way way, const struct fc_key *from, uint32_t tag,
+                          uint64_t now_us)
+{
+    (void)spread, (void)arrival, (void)from, (void)tag, (void)now_us;
+    fetched += way == FC_SPREAD_FETCHED;
+}
+
+static void fetch_two_feeds(const char *key)
+{
+    struct fc_buf head = {0};
+    publish(key);
+    const uint64_t first = tell(FC_WIRE_FEED).feed.id;
+    const uint64_t second = tell_second(key, &head).feed.id;
+    for (uint32_t peer = 0; peer < 2; peer++) {
+        struct served served;
+        serve_from(peer, &served);
+        struct fc_wire block = block_of(peer == 0 ? first : second, &served);
+        block.block.mode = FC_MODE_CHANGES;
+        core_peers_hear(&all, 0, &block);
+        served_finish(&served);
+    }
+    core_node_tick(&all.node);
+    fc_buf_finish(&head);
+}
+
+/* A node that took one for its own would pose as the root of that feed's tree. */
+static void feeds_that_are_applied_together_all_count_as_fetched(void **state)
+{
+    (void)state;
+    static struct fc_spread_ops counting;
+    all.node.core->config.batches = true;
+    fetch_two_feeds("urn:2"); /* new feeds are applied one by one */
+    counting = *all.node.core->spread_ops;
+    counting.on_accepted = count_fetched;
+    all.node.core->spread_ops = &counting;
+    fetch_two_feeds("urn:3");
+    assert_int_equal(fetched, 2);
+}
+
 /* Eight wide loads from one peer would be more than may wait on its link. */
 static void one_load_of_a_peer_is_wide_at_a_time(void **state)
 {
@@ -270,7 +317,7 @@ static void one_load_of_a_peer_is_wide_at_a_time(void **state)
     all.node.core->config.batches = true;
     struct fc_wire first = tell(FC_WIRE_FEED);
     assert_int_equal(first.feed.credit, FC_CREDIT_BATCHES);
-    struct fc_wire second = tell_second(&head), more;
+    struct fc_wire second = tell_second("urn:2", &head), more;
     assert_int_equal(second.feed.credit, FC_CREDIT);
 
     struct fc_wire part = {
@@ -544,6 +591,7 @@ int main(void)
         cmocka_unit_test(more_than_the_quota_is_no_fault_of_the_peer),
         TEST(rows_that_were_lost_here_are_no_fault_of_the_peer),
         TEST(a_load_waits_while_its_peer_sends_another),
+        TEST(feeds_that_are_applied_together_all_count_as_fetched),
         TEST(one_load_of_a_peer_is_wide_at_a_time),
         TEST(the_window_grows_to_its_limit_on_a_fast_link),
         TEST(the_window_holds_at_most_a_second_of_blocks),
