@@ -384,7 +384,9 @@ void fc_network_dial(struct fc_network *network, uint32_t from, uint32_t to)
     link->end[1].latency_us = (uint32_t)latency(network, from, to);
     if (network->wires)
         network->wires[index] = (struct fc_network_wire){.bps = bandwidth_bps(network, from, to)};
-    uint64_t there_us = network->now_us + way_us(network, link, 1);
+    uint64_t there_us = network->now_us + way_us(network, link, 1) +
+                        network->config.handshake_trips *
+                            ((uint64_t)link->end[0].latency_us + link->end[1].latency_us);
     uint64_t back_us = there_us + way_us(network, link, 0);
     if (!resend(network, index, &delay_us)) {
         fc_network_leave_link(network, index, 0);

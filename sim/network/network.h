@@ -72,6 +72,7 @@ struct fc_network_config {
     /* A perfect failure detector: a silent link is lost at once, and its ends learn so after this
      * long, as do unanswered dials. 0: there is none. */
     uint64_t silence_us;
+    uint32_t handshake_trips; /* round trips that a dial takes beyond TCP's own */
     uint64_t jitter_us;       /* these three: see struct fc_jitter */
     enum fc_jitter_kind jitter_kind;
     uint32_t jitter_shape_milli;

@@ -278,6 +278,7 @@ static enum fc_err make_world(const struct fc_fleet_config *config, struct fc_fl
                                     .observer = config->observer,
                                     .counters = true,
                                     .log = config->log};
+    world.links.handshake_trips = 4; /* two for ZeroMQ's greeting, two for CURVE */
     enum fc_err err = fc_world_create(&world, &fleet->world);
     if (err != FC_OK)
         return err;
