@@ -2,6 +2,7 @@
  * HyParView with an active view of 5, one tree for all sources. Stable: messages of one broadcast.
  * Then 50 nodes fail in each cycle, a membership step and a broadcast. */
 #include <stdio.h>
+#include <stdlib.h>
 
 #include "net/spread/plumtree.h"
 #include "sim/network/view_hyparview.h"
@@ -54,6 +55,10 @@ void published_plumtree(const struct published *options)
 {
     struct overlay overlay;
     double lowest;
+    if (options->nodes <= FAILURES * options->cycles) {
+        fputs("50 nodes fail in each cycle, so none would be left; lower --cycles\n", stderr);
+        exit(2);
+    }
     printf("Plumtree, one tree, over HyParView: N = %u, seed %llu\n", options->nodes,
            (unsigned long long)options->seed);
     overlay_grow(&overlay, options, &fc_spread_plumtree_shared, STEPS);
