@@ -1,4 +1,4 @@
-# Give the map with --set topology.file=Geant2012.graphml; docs/figures.md has the command.
+# docs/figures.md has the command, which also gives the map and the number of nodes.
 about: 400 reachable nodes on GEANT, one 2 KB delta a second, no faults
 federation: {kind: light, nodes: 400}
 placement: {by: site, site_latency: 1 ms}
