@@ -334,7 +334,9 @@ static void on_duplicate(struct fc_spread *spread, const struct fc_arrival *arri
     }
     if (group->parent == link && !fc_tree_is_open(spread, recent->from))
         return; /* the only way there is */
-    if (group->parent == FC_GROUP_NONE && recent->from != FC_GROUP_SELF) {
+    /* Only from nearer the source, or two nodes without a parent could take each other. */
+    bool nearer = group->low == FC_SPREAD_FAR_UNKNOWN || fc_tree_far_of(tag) < group->low;
+    if (group->parent == FC_GROUP_NONE && recent->from != FC_GROUP_SELF && nearer) {
         note_parent(spread, group, link,
                     far_of(spread, fc_tree_group_of(spread, &item), link, tag));
         return;

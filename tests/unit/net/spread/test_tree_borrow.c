@@ -137,6 +137,18 @@ static void a_link_that_leaves_carries_borrowed_updates(void **state)
     assert_pushes(1, 1, 0);
 }
 
+static void a_node_without_a_parent_takes_none_from_farther_away(void **state)
+{
+    (void)state;
+    const struct fc_key key = tree_key(0);
+    tree_ops->on_leaving(tree.spread, &key, tree.now_us);
+    tree_pushed_by(0, FEED, 1, fc_tree_tag(1, 100, FC_TREE_TAG_FLOOD));
+    tree_pushed_by(1, FEED, 1, fc_tree_tag(1, 5000, FC_TREE_TAG_FLOOD));
+    tree_pushed_by(2, FEED, 1, fc_tree_tag(1, 90, FC_TREE_TAG_FLOOD));
+    assert_int_equal(tree.peers[1].prunes, 1);
+    assert_int_equal(tree.peers[2].prunes, 0);
+}
+
 static void a_much_shorter_or_longer_route_is_passed_on(void **state)
 {
     (void)state;
@@ -187,6 +199,7 @@ int main(void)
         TEST(a_graft_bypasses_a_broken_lender_for_a_while),
         TEST(a_flood_passes_a_group_without_a_tree_once),
         TEST(a_link_that_leaves_carries_borrowed_updates),
+        TEST(a_node_without_a_parent_takes_none_from_farther_away),
         TEST(a_much_shorter_or_longer_route_is_passed_on),
         TEST(a_hub_takes_any_link_as_its_parent),
     };
