@@ -30,7 +30,7 @@ struct shape {
     bool seeded;
     bool lists;    /* newcomers have bootstrap lists with dishonest peers */
     bool full_hub; /* one more hub, which serves only a few nodes */
-    bool silence;  /* some links stay silent for longer than any ping timeout */
+    bool silence;  /* some links go silent, mostly for longer than a ping timeout */
 };
 
 static struct shape draw_shape(struct fc_rng *rng)
@@ -122,9 +122,9 @@ static void write_faults(struct fc_rng *rng, const struct shape *shape, struct f
         static const char *const kinds[] = {"freeze", "isolate", "partition"};
         uint64_t at = between(rng, 4, 20), count = between(rng, 1, 1 + shape->nodes / 4);
         const char *what = PICK(rng, kinds);
-        fc_buf_format(out,
-                      "  - {at: %" PRIu64 " s, what: %s, count: %" PRIu64 ", for: %" PRIu64 " s}\n",
-                      at, what, count, between(rng, 25, 55));
+        fc_buf_format(
+            out, "  - {at: %" PRIu64 " s, what: %s, count: %" PRIu64 ", for: %" PRIu64 " s}\n", at,
+            what, count, chance(rng, 30) ? between(rng, 1, 24) : between(rng, 25, 55));
     }
     if (shape->lists) {
         uint64_t at = between(rng, 4, 20);

@@ -222,10 +222,10 @@ static void at_random(struct fc_run *run, struct fc_active_fault *fault, enum fc
 void fc_fault_random(struct fc_run *run, struct fc_active_fault *fault, enum fc_phase phase)
 {
     static const enum fc_fault_kind kinds[] = {
-        FC_FAULT_CRASH, FC_FAULT_CRASH, FC_FAULT_PARTITION, FC_FAULT_ISOLATE, FC_FAULT_CUT,
-        FC_FAULT_CUT,   FC_FAULT_LOSS,  FC_FAULT_SLOW,      FC_FAULT_FREEZE,  FC_FAULT_DISK_FULL,
-        FC_FAULT_SKEW,  FC_FAULT_JOIN,  FC_FAULT_RECOVER,   FC_FAULT_ROTATE};
-    at_random(run, fault, phase, kinds, run->fleet.light ? 9 : sizeof kinds / sizeof kinds[0]);
+        FC_FAULT_CRASH, FC_FAULT_CRASH,   FC_FAULT_PARTITION, FC_FAULT_ISOLATE,   FC_FAULT_CUT,
+        FC_FAULT_CUT,   FC_FAULT_LOSS,    FC_FAULT_SLOW,      FC_FAULT_DISK_FULL, FC_FAULT_SKEW,
+        FC_FAULT_JOIN,  FC_FAULT_RECOVER, FC_FAULT_ROTATE};
+    at_random(run, fault, phase, kinds, run->fleet.light ? 8 : sizeof kinds / sizeof kinds[0]);
 }
 
 void fc_fault_govern(struct fc_run *run, struct fc_active_fault *fault, enum fc_phase phase)

@@ -102,6 +102,7 @@ static void govern(struct fc_run *run, const struct fc_active_fault *fault,
             continue;
         act(run, owner, at);
     }
+    someone_up(run); /* one extra draw, so that existing seeds give the same runs */
 }
 
 static void leave(struct fc_run *run, uint32_t owner)
@@ -243,8 +244,10 @@ void fc_fault_recover(struct fc_run *run, struct fc_active_fault *fault, enum fc
 
 void fc_fault_rotate(struct fc_run *run, struct fc_active_fault *fault, enum fc_phase phase)
 {
-    uint32_t at = someone_up(run);
-    (void)fault, (void)phase;
+    uint32_t at = FC_WORLD_NONE;
+    (void)phase;
+    for (uint32_t i = 0; i <= fault->count; i++) /* for the same reason */
+        at = someone_up(run);
     if (may_govern(run, at))
         fc_world_rotate(run->fleet.world, at);
 }

@@ -92,7 +92,7 @@ enum fc_fault_trait {
     X(with, GOVERN, govern, "govern", FC_WITH_FOR | FC_WITH_RATE | FC_FAULT_OF_FULL,               \
       "A random governance action from those above, for one operator, at a `rate`")                \
     X(with, RANDOM, random, "random", FC_WITH_FOR | FC_WITH_RATE,                                  \
-      "A random transient fault from those above, on a few nodes, at a `rate`")
+      "A random transient fault from those above but `freeze`, on a few nodes, at a `rate`")
 
 enum fc_fault_kind {
 #define FC_FAULT_ENUM(with, id, name, word, traits, text) FC_FAULT_##id,

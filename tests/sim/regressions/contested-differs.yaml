@@ -2,7 +2,7 @@ about: Nodes disagreed on what is contested
 seed: 201815
 federation: {nodes: 18, feeds: 18, start: join, active: 4}
 topology: {kind: map}
-links: {jitter: 18492 us, loss: 0.00 %, bandwidth: 93 Mbit/s}
+links: {jitter: 18492 us, loss: 0.00 %, bandwidth: 93 Mbit/s, silence: 1 s}
 workload:
   - {rate: 8/s, content: 439..16224, ops: 10, updates: 30 %, deletes: 15 %, from: 3 s, for: 20 s}
 faults:

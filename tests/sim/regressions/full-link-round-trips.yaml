@@ -2,7 +2,7 @@ about: Round trips of a full link delayed updates for seconds
 seed: 5300201
 federation: {nodes: 17, feeds: 17, start: seeded, active: 3}
 topology: {kind: map}
-links: {jitter: 10233 us, loss: 0.00 %, bandwidth: 1 Mbit/s}
+links: {jitter: 10233 us, loss: 0.00 %, bandwidth: 1 Mbit/s, silence: 1 s}
 workload:
   - {rate: 6/s, content: 384..17586, ops: 10, updates: 30 %, deletes: 15 %, from: 3 s, for: 20 s}
 faults:

@@ -2,7 +2,7 @@ about: A feed frozen after readmission was shown by nodes with an older head
 seed: 5421702
 federation: {nodes: 9, feeds: 18, start: seeded, active: 4}
 topology: {kind: map}
-links: {jitter: 13283 us, loss: 0.00 %, bandwidth: 30 Mbit/s}
+links: {jitter: 13283 us, loss: 0.00 %, bandwidth: 30 Mbit/s, silence: 1 s}
 workload:
   - {rate: 1/s, content: 329..19019, ops: 8, updates: 30 %, deletes: 15 %, from: 3 s, for: 20 s}
 faults:

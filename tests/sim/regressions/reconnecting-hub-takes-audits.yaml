@@ -28,6 +28,7 @@ placement:
   largest_part: no
   site_latency: default
 links:
+  silence: 1 s
   jitter: 16606 us
   jitter_kind: uniform
   jitter_shape: default

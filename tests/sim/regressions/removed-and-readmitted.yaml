@@ -2,7 +2,7 @@ about: A removed feed was still shown where its readmission arrived at once
 seed: 5420513
 federation: {nodes: 4, feeds: 8, start: seeded, active: 5}
 topology: {kind: whole}
-links: {jitter: 15381 us, loss: 0.00 %, bandwidth: 35 Mbit/s}
+links: {jitter: 15381 us, loss: 0.00 %, bandwidth: 35 Mbit/s, silence: 1 s}
 workload:
   - {rate: 2/s, content: 81..11327, ops: 12, updates: 30 %, deletes: 15 %, from: 3 s, for: 20 s}
 faults:

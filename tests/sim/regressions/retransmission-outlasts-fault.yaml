@@ -29,6 +29,7 @@ placement:
   largest_part: no
   site_latency: default
 links:
+  silence: 1 s
   jitter: 8263 us
   jitter_kind: uniform
   jitter_shape: default

@@ -2,7 +2,7 @@ about: A head that a revocation names was held back where its feed was contested
 seed: 5610052
 federation: {nodes: 4, feeds: 8, start: seeded, active: 3}
 topology: {kind: whole}
-links: {jitter: 1021 us, loss: 4.87 %, bandwidth: 30 Mbit/s, queue: 46}
+links: {jitter: 1021 us, loss: 4.87 %, bandwidth: 30 Mbit/s, queue: 46, silence: 1 s}
 workload:
   - {rate: 8/s, content: 462..14821, ops: 1, updates: 30 %, deletes: 15 %, from: 3 s, for: 20 s}
 faults:

@@ -2,7 +2,7 @@ about: What a recovery takes back counted as lost
 seed: 5000147
 federation: {nodes: 4, feeds: 4, start: seeded, active: 4}
 topology: {kind: map}
-links: {jitter: 14912 us, loss: 3.59 %, bandwidth: 6 Mbit/s}
+links: {jitter: 14912 us, loss: 3.59 %, bandwidth: 6 Mbit/s, silence: 1 s}
 workload:
   - {rate: 6/s, content: 228..16435, ops: 9, updates: 30 %, deletes: 15 %, from: 3 s, for: 20 s}
 faults:
