@@ -134,7 +134,7 @@ set(wrap_taken_back -Wl,--wrap=fc_frozen_by)
 set(wrap_aside -Wl,--wrap=fc_frozen_out)
 # Random seeds rarely have the circumstances that these two need.
 set(find_taken_back run ${here}/sim/regressions/recovery-not-carried.yaml)
-set(find_aside run ${here}/sim/regressions/incarnation-not-carried.yaml)
+set(find_aside run ${here}/sim/regressions/readmitted-and-frozen.yaml)
 # These must violate one invariant in particular, in a scenario of their own.
 set(wrap_links -Wl,--wrap=fc_hubs_wanted)
 set(wrap_visits -Wl,--wrap=fc_visits_tick)
