@@ -119,11 +119,11 @@ static bool is_held_by_another(const struct fc_run *run, enum fc_fault_kind kind
 static void undo(struct fc_run *run, struct fc_active_fault *fault)
 {
     enum fc_fault_kind kind = fault->spec.kind;
-    fault->ended = true;
     if (!fc_fault_has(kind, FC_FAULT_NESTS)) {
         plays[kind](run, fault, FC_PHASE_END);
         return;
     }
+    fault->ended = true;
     for (uint32_t i = 0; i < fault->count; i++)
         if (!is_held_by_another(run, kind, fault->nodes[i]))
             plays[kind](run, &(struct fc_active_fault){.nodes = &fault->nodes[i], .count = 1},
@@ -134,6 +134,7 @@ static void end(struct fc_run *run, struct fc_active_fault *fault)
 {
     if (fault->ended)
         return;
+    fault->ended = true;
     fc_run_say(run, "%s of %u nodes ends", fc_fault_name(fault->spec.kind), fault->count);
     undo(run, fault);
     tell_end(run, fault);
