@@ -18,7 +18,8 @@ void fc_story_begin(struct fc_story *story, uint64_t seed)
 {
     *story = (struct fc_story){.liar = FC_WORLD_NONE};
     story->config = (struct fc_world_config){
-        .seed = seed, .links = {.jitter_us = 4000, .silence_us = 1000000}, .ctx = story, .line = keep_line, .log = true};
+        .seed = seed, .links = {.jitter_us = 4000, .silence_us = 1000000},
+        .ctx = story, .line = keep_line, .log = true};
     enum fc_err err = fc_world_create(&story->config, &story->world);
     assert(err == FC_OK);
 }

@@ -90,24 +90,25 @@ static void a_participant_cannot_flood_the_others(void **state)
     struct fc_spread *spread = all.node.core->spread;
     const struct fc_pending_source from = {.session = core_peers_session(&all, 0), .pushed = true};
     struct fc_core *core = core_peers_begin(&all);
-    const uint32_t before = spread->told[FC_SPREAD_OWN];
+    const uint32_t before = spread->told[FC_SPREAD_FETCHED];
     for (uint32_t i = 0; i < FC_RELAYED_BURST + 5; i++) {
         batch.heartbeat = true;
         assert_int_equal(fc_test_author(&all.node.store, &all.peers[0], &batch), FC_OK);
         fc_arrivals_tell(core, &from, NULL);
     }
-    assert_int_equal(spread->told[FC_SPREAD_OWN] - before, FC_RELAYED_BURST);
+    assert_int_equal(spread->told[FC_SPREAD_FETCHED] - before, FC_RELAYED_BURST);
     batch.heartbeat = true;
     assert_int_equal(fc_test_author(&all.node.store, &all.peers[1], &batch), FC_OK);
     fc_arrivals_tell(core, &from, NULL); /* another's are */
-    assert_int_equal(spread->told[FC_SPREAD_OWN] - before, FC_RELAYED_BURST + 1);
+    assert_int_equal(spread->told[FC_SPREAD_FETCHED] - before, FC_RELAYED_BURST + 1);
     core->now_us += FC_SECOND_US;
     for (uint32_t i = 0; i < 2 * FC_RELAYED_PER_S; i++) {
         batch.heartbeat = true;
         assert_int_equal(fc_test_author(&all.node.store, &all.peers[0], &batch), FC_OK);
         fc_arrivals_tell(core, &from, NULL);
     }
-    assert_int_equal(spread->told[FC_SPREAD_OWN] - before, FC_RELAYED_BURST + 1 + FC_RELAYED_PER_S);
+    assert_int_equal(spread->told[FC_SPREAD_FETCHED] - before,
+                     FC_RELAYED_BURST + 1 + FC_RELAYED_PER_S);
     core_peers_end(&all);
 }
 
