@@ -90,11 +90,12 @@ class Knot(Pair):
         self.ports = {side: place.free_port() for side in ("source", "replica")}
         self.folders = {side: place.folder(f"knot-{side}") for side in self.ports}
         self.clients = {}
+        _, self.program = place.package("knot", "knotd")
         self.secret = base64.b64encode(os.urandom(32)).decode()
 
     def version(self):
         """As its program says."""
-        return self.place.run("knotd", "--version").split()[-1]
+        return self.place.run(self.program, "--version").split()[-1]
 
     def configure(self, side, size):
         """Writes the configuration of one server."""
@@ -141,7 +142,7 @@ zone:
 
     def serve(self, side):
         """One server."""
-        process = self.place.start("knotd", "-c", self.folders[side] / "knot.conf")
+        process = self.place.start(self.program, "-c", self.folders[side] / "knot.conf")
         self.clients[side] = Client(self.ports[side])
         return process
 

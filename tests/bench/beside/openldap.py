@@ -2,6 +2,7 @@
 
 import json
 import re
+import subprocess
 
 from beside.place import connect, sync
 from beside.work import Pair, key
@@ -10,7 +11,6 @@ SUFFIX = "o=offers"
 ADMIN = f"cn=admin,{SUFFIX}"
 PASSWORD = "of this run only"
 SCHEMA = """
-include /etc/ldap/schema/core.schema
 attributetype ( 1.3.6.1.4.1.32473.1.1 NAME 'offerText'
     SYNTAX 1.3.6.1.4.1.1466.115.121.1.40 SINGLE-VALUE )
 attributetype ( 1.3.6.1.4.1.32473.1.2 NAME 'offerKeyword' EQUALITY caseIgnoreMatch
@@ -98,10 +98,13 @@ class OpenLdap(Pair):
         self.folders = {name: place.folder(f"openldap-{name}") for name in self.ports}
         self.clients = {}
         self.size = 0
+        self.root, self.program = place.package("slapd", "slapd")
 
     def version(self):
-        """As its package says: slapd -V ends with a status of its own."""
-        return self.place.run("dpkg-query", "-W", "-f", "${Version}", "slapd").split("+")[0]
+        """As its program says."""
+        said = subprocess.run([self.program, "-VV"], capture_output=True, text=True, check=True,
+                              env=self.place.environment)
+        return re.search(r"slapd ([0-9.]+)", said.stderr)[1]
 
     def configure(self, name, synced=False):
         """Writes the configuration of one server; where."""
@@ -114,8 +117,8 @@ overlay syncprov
 syncprov-sessionlog 10000
 """
         path = self.folders[name] / "slapd.conf"
-        path.write_text(f"""{SCHEMA}
-modulepath /usr/lib/ldap
+        path.write_text(f"""include {self.root / "etc/ldap/schema/core.schema"}{SCHEMA}
+modulepath {self.root / "usr/lib/ldap"}
 moduleload back_mdb
 moduleload syncprov
 sizelimit unlimited
@@ -132,7 +135,7 @@ index objectClass,entryUUID,entryCSN,offerKeyword eq
 
     def serve(self, name, synced=False):
         """One server."""
-        process = self.place.start("slapd", "-d", "0", "-f", self.configure(name, synced),
+        process = self.place.start(self.program, "-d", "0", "-f", self.configure(name, synced),
                                    "-h", f"ldap://127.0.0.1:{self.ports[name]}")
         self.clients[name] = Client(self.ports[name])
         return process
@@ -147,7 +150,8 @@ index objectClass,entryUUID,entryCSN,offerKeyword eq
                           % (key(offer), SUFFIX.encode(), offer))
                 out.writelines(b"offerKeyword: %s\n" % word.encode() for word in keywords(offer))
                 out.write(b"\n")
-        self.place.run("slapadd", "-q", "-w", "-f", self.configure("source"), "-l", ldif)
+        self.place.run(self.program, "-T", "add", "-q", "-w", "-f", self.configure("source"),
+                       "-l", ldif)
         ldif.unlink()
         self.source = self.serve("source")
 

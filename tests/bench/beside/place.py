@@ -10,6 +10,8 @@ import tempfile
 import time
 from pathlib import Path
 
+from beside.tools import ROOT
+
 PATIENCE_S = 600
 
 
@@ -94,6 +96,7 @@ class Place:
     def __init__(self):
         self.path = Path(tempfile.mkdtemp(prefix="fedcat-peers-", dir="/var/tmp"))
         self.running = []
+        self.environment = dict(os.environ)
         self.rights = {}
         if os.geteuid() == 0:
             self.rights = {"user": "nobody", "group": "nogroup", "extra_groups": []}
@@ -121,6 +124,16 @@ class Place:
             shutil.chown(path, "nobody", "nogroup")
         return path
 
+    def package(self, name, program):
+        """The folder with that Debian package's usr/ and etc/, and the path of its `program`.
+
+        An unpacked package is copied here, because servers may not be allowed into the clone."""
+        if installed := shutil.which(program):
+            return Path("/"), Path(installed)
+        root = shutil.copytree(ROOT / "build-tools" / name, self.path / name, symlinks=True)
+        self.environment["LD_LIBRARY_PATH"] = ":".join(map(str, root.glob("usr/lib/*-linux-*")))
+        return root, root / "usr/sbin" / program
+
     def free_port(self):
         """One that nobody listens at."""
         with socket.socket() as one:
@@ -134,7 +147,8 @@ class Place:
             if not talks:
                 how = {"stdin": subprocess.DEVNULL, "stdout": log, "stderr": log, **self.rights}
             process = subprocess.Popen(  # pylint: disable=consider-using-with
-                [str(word) for word in command], start_new_session=True, cwd=self.path, **how)
+                [str(word) for word in command], start_new_session=True, cwd=self.path,
+                env=self.environment, **how)
         self.running.append(process)
         return process
 
@@ -149,7 +163,7 @@ class Place:
     def run(self, *command):
         """A command of the servers' packages, which has to succeed."""
         done = subprocess.run([str(word) for word in command], capture_output=True, text=True,
-                              cwd=self.path, check=False, **self.rights)
+                              cwd=self.path, env=self.environment, check=False, **self.rights)
         if done.returncode != 0:
             raise RuntimeError(f"{command[0]}: status {done.returncode}: {done.stderr.strip()}")
         return done.stdout

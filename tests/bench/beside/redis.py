@@ -1,5 +1,6 @@
 """Redis: each offer is a string under its identifier."""
 
+import shutil
 from itertools import islice
 
 from beside.place import connect, until
@@ -50,7 +51,7 @@ class Redis(Pair):
     """Replicas keep the file that they are sent. Commands are logged where disks are waited for."""
 
     title = "Redis"
-    packages = {"redis-server": "redis-server"}
+    packages = {"redis-check-rdb": "redis"}
     settings = ("repl-diskless-sync-delay 0 and repl-backlog-size 256mb; appendonly yes and "
                 "appendfsync always where disks are waited for. A replica that was away has its "
                 "changes in memory only, and looks for its source once a second")
@@ -63,15 +64,18 @@ class Redis(Pair):
         self.ports = {name: place.free_port() for name in ("source", "replica")}
         self.folders = {name: place.folder(f"redis-{name}") for name in self.ports}
         self.clients = {}
+        # One program is both; its name decides what it does.
+        self.program = place.path / "redis-server"
+        self.program.symlink_to(shutil.which("redis-check-rdb"))
 
     def version(self):
         """As its program says."""
-        return self.place.run("redis-server", "--version").split("v=")[1].split()[0]
+        return self.place.run(self.program, "--version").split("v=")[1].split()[0]
 
     def serve(self, name, *more):
         """One server."""
         process = self.place.start(
-            "redis-server", "--bind", "127.0.0.1", "--port", self.ports[name],
+            self.program, "--bind", "127.0.0.1", "--port", self.ports[name],
             "--dir", self.folders[name], "--save", "", "--repl-diskless-sync-delay", 0,
             "--repl-backlog-size", "256mb", *more)
         self.clients[name] = Client(self.ports[name])
