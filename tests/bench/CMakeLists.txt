@@ -22,6 +22,6 @@ target_link_libraries(fedcat-pair PRIVATE fc_test_support)
 add_executable(fedcat-floor beside/floor.c bench.c)
 target_link_libraries(fedcat-floor PRIVATE fc_test_support PkgConfig::ZMQ PkgConfig::SODIUM)
 if(FEDCAT_TESTS AND NOT FEDCAT_SANITIZE)
-    fc_add_test(bench_peers COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/peers --offers 200 --only floor LABELS all
-                NEEDS fedcat fedcat-pair fedcat-floor fedcat-bench fedcat-published fedcat-answers)
+    fc_add_test(bench_peers COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/peers --offers 200 --rounds 2 --only floor,sqlite
+                LABELS all NEEDS fedcat fedcat-pair fedcat-floor fedcat-bench fedcat-published fedcat-answers)
 endif()

@@ -42,6 +42,17 @@ def removal(offer):
     return name(label(offer)) + struct.pack("!HHIH", ANY, ANY, 0, 0)
 
 
+def write_zone(offers, path):
+    """The zone file with all offers."""
+    with path.open("wb") as out:
+        out.write(f"$ORIGIN {ZONE}\n$TTL 3600\n@ SOA ns admin 1 3600 600 86400 3600\n@ NS ns\n"
+                  "ns A 127.0.0.1\n".encode())
+        for offer in offers.all():
+            texts = (b'"%s"' % piece.replace(b"\\", b"\\\\").replace(b'"', b'\\"')
+                     for piece in pieces(offer))
+            out.write(b"%s TXT %s\n" % (label(offer), b" ".join(texts)))
+
+
 class Client:
     """Speaks DNS: queries over UDP, updates over TCP."""
 
@@ -80,7 +91,8 @@ class Knot(Pair):
     title = "Knot DNS"
     packages = {"knotd": "knot"}
     settings = ("zonefile-sync -1, at the secondary also journal-content all and zonefile-load "
-                "none; AXFR and IXFR with TSIG. A primary tells of changes once a second")
+                "none; AXFR and IXFR with TSIG. A primary tells of changes once a second, so a "
+                "round has only about five publishes, and the 99th percentile is their slowest")
     missing = {
         "fresh_searchable_s": "finds offers by their name only",
         "unsynced": "its journal waits for the disk"}
@@ -149,13 +161,8 @@ zone:
     def fill(self, offers):
         for side in self.ports:
             self.configure(side, offers.count)
-        with (self.folders["source"] / "offers.zone").open("wb") as out:
-            out.write(f"$ORIGIN {ZONE}\n$TTL 3600\n@ SOA ns admin 1 3600 600 86400 3600\n@ NS ns\n"
-                      "ns A 127.0.0.1\n".encode())
-            for offer in offers.all():
-                texts = (b'"%s"' % piece.replace(b"\\", b"\\\\").replace(b'"', b'\\"')
-                         for piece in pieces(offer))
-                out.write(b"%s TXT %s\n" % (label(offer), b" ".join(texts)))
+        kept = offers.prepared("knot", lambda folder: write_zone(offers, folder / "offers.zone"))
+        (self.folders["source"] / "offers.zone").symlink_to(kept / "offers.zone")
         self.source = self.serve("source")
         while self.clients["source"].serial() is None:
             pass

@@ -140,8 +140,8 @@ index objectClass,entryUUID,entryCSN,offerKeyword eq
         self.clients[name] = Client(self.ports[name])
         return process
 
-    def fill(self, offers):
-        self.size = offers.count
+    def load(self, offers, folder):
+        """Makes the provider's database, in that folder."""
         ldif = self.place.path / "offers.ldif"
         with ldif.open("wb") as out:
             out.write(b"dn: %s\nobjectClass: organization\n\n" % SUFFIX.encode())
@@ -153,6 +153,12 @@ index objectClass,entryUUID,entryCSN,offerKeyword eq
         self.place.run(self.program, "-T", "add", "-q", "-w", "-f", self.configure("source"),
                        "-l", ldif)
         ldif.unlink()
+        (self.folders["source"] / "data.mdb").rename(folder / "data.mdb")
+
+    def fill(self, offers):
+        self.size = offers.count
+        kept = offers.prepared("openldap", lambda folder: self.load(offers, folder))
+        self.place.run("cp", "--reflink=never", kept / "data.mdb", self.folders["source"])
         self.source = self.serve("source")
 
     def replicate(self):

@@ -6,7 +6,7 @@ import time
 from beside.place import Spent, until
 
 WARM = 5  # published before those that count
-PUBLISHING_S = 40  # at most, however many are left
+PUBLISHING_S = 6  # no publish starts later, once there are two
 
 
 def key(offer):
@@ -17,11 +17,18 @@ def key(offer):
 class Offers:
     """So many offers; some of the first tenth change, and more are published one at a time."""
 
-    def __init__(self, pair, count):
+    def __init__(self, pair, count, shelf=None):
+        self.shelf = shelf  # a Place that outlasts the rounds
         self.pair = pair
         self.count = count
         self.changes = min(1000, count // 20)
-        self.published = min(200, count // 20)
+        self.published = min(100, count // 20)
+
+    def prepared(self, name, make):
+        """A folder with a program's input, which `make(folder)` fills in the first round."""
+        if not (self.shelf.path / name).exists():
+            make(self.shelf.folder(name))
+        return self.shelf.path / name
 
     def lines(self, first, count, step, revision):
         """Offers as fedcat-pair makes them, one after the other."""
@@ -117,14 +124,14 @@ class Pair:
         begun = time.monotonic()
         for offer in offers:
             start = time.monotonic()
-            if start - begun > PUBLISHING_S:
+            if start - begun > PUBLISHING_S and len(times) > 1:
                 break
             self.publish(offer)
             until(lambda shown=offer: self.visible(shown), "visible", busily=True)
             times.append((time.monotonic() - start) * 1e3)
             time.sleep(0.02)
         each = spent.so_far(self.pids())[1] * 1e3 / len(times)
-        times = sorted(times[WARM:])
+        times = sorted(times[WARM if len(times) > 2 * WARM else 1:])
         return times[len(times) // 2], times[len(times) * 99 // 100], each
 
     def measure(self, offers):
