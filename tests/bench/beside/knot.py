@@ -42,6 +42,17 @@ def removal(offer):
     return name(label(offer)) + struct.pack("!HHIH", ANY, ANY, 0, 0)
 
 
+def write_zone(offers, path):
+    """The zone file with all offers."""
+    with path.open("wb") as out:
+        out.write(f"$ORIGIN {ZONE}\n$TTL 3600\n@ SOA ns admin 1 3600 600 86400 3600\n@ NS ns\n"
+                  "ns A 127.0.0.1\n".encode())
+        for offer in offers.all():
+            texts = (b'"%s"' % piece.replace(b"\\", b"\\\\").replace(b'"', b'\\"')
+                     for piece in pieces(offer))
+            out.write(b"%s TXT %s\n" % (label(offer), b" ".join(texts)))
+
+
 class Client:
     """Speaks DNS: queries over UDP, updates over TCP."""
 
@@ -80,7 +91,8 @@ class Knot(Pair):
     title = "Knot DNS"
     packages = {"knotd": "knot"}
     settings = ("zonefile-sync -1, at the secondary also journal-content all and zonefile-load "
-                "none; AXFR and IXFR with TSIG. A primary tells of changes once a second")
+                "none; AXFR and IXFR with TSIG. A primary tells of changes once a second, so a "
+                "round has only about five publishes, and the 99th percentile is their slowest")
     missing = {
         "fresh_searchable_s": "finds offers by their name only",
         "unsynced": "its journal waits for the disk"}
@@ -90,11 +102,12 @@ class Knot(Pair):
         self.ports = {side: place.free_port() for side in ("source", "replica")}
         self.folders = {side: place.folder(f"knot-{side}") for side in self.ports}
         self.clients = {}
+        _, self.program = place.package("knot", "knotd")
         self.secret = base64.b64encode(os.urandom(32)).decode()
 
     def version(self):
         """As its program says."""
-        return self.place.run("knotd", "--version").split()[-1]
+        return self.place.run(self.program, "--version").split()[-1]
 
     def configure(self, side, size):
         """Writes the configuration of one server."""
@@ -141,20 +154,15 @@ zone:
 
     def serve(self, side):
         """One server."""
-        process = self.place.start("knotd", "-c", self.folders[side] / "knot.conf")
+        process = self.place.start(self.program, "-c", self.folders[side] / "knot.conf")
         self.clients[side] = Client(self.ports[side])
         return process
 
     def fill(self, offers):
         for side in self.ports:
             self.configure(side, offers.count)
-        with (self.folders["source"] / "offers.zone").open("wb") as out:
-            out.write(f"$ORIGIN {ZONE}\n$TTL 3600\n@ SOA ns admin 1 3600 600 86400 3600\n@ NS ns\n"
-                      "ns A 127.0.0.1\n".encode())
-            for offer in offers.all():
-                texts = (b'"%s"' % piece.replace(b"\\", b"\\\\").replace(b'"', b'\\"')
-                         for piece in pieces(offer))
-                out.write(b"%s TXT %s\n" % (label(offer), b" ".join(texts)))
+        kept = offers.prepared("knot", lambda folder: write_zone(offers, folder / "offers.zone"))
+        (self.folders["source"] / "offers.zone").symlink_to(kept / "offers.zone")
         self.source = self.serve("source")
         while self.clients["source"].serial() is None:
             pass
