@@ -348,7 +348,12 @@ static enum fc_err sign_head(struct work *work, struct fc_record *record)
         return err;
     if (record->type != FC_RECORD_HEAD || !fc_span_eq(record->body, fc_buf_span(&work->body)))
         return FC_E_FORMAT;
-    return fc_record_signed_by(record, &work->certificate->feed_key) ? FC_OK : FC_E_SIGNATURE;
+    if (record->signature_count == 0)
+        return FC_E_SIGNATURE;
+    /* The signer has verified its signature, before making it durable. */
+    struct fc_signature signature;
+    fc_record_signature(record, 0, &signature);
+    return fc_key_eq(&signature.signer, &work->certificate->feed_key) ? FC_OK : FC_E_SIGNATURE;
 }
 
 static enum fc_err author_marked(struct work *work, struct fc_change *change)

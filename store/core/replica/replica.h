@@ -181,8 +181,8 @@ struct fc_author {
     const struct fc_hash *salt_secret;
     uint64_t now_ms;
     void *ctx;
-    /* Appends the signed head record. `delta_ops` and `contents` (packed, salted) are what must be
-     * kept beside the counter until the replica has committed. */
+    /* Appends the signed head record, whose signature is not verified again. `delta_ops` and
+     * `contents` (packed, salted) must be kept beside the counter until the replica commits. */
     enum fc_err (*sign)(void *ctx, struct fc_span head_body, struct fc_span delta_ops,
                         const struct fc_content *contents, uint32_t count, struct fc_buf *record);
 };
