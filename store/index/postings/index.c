@@ -218,7 +218,7 @@ enum fc_err fc_index_reset(struct fc_index *index, uint64_t epoch, bool complete
 /* -- documents --------------------------------------------------------------------------------- */
 
 static enum fc_err add_document(struct fc_index *index, uint32_t generation,
-                                const struct fc_entry *entry, struct fc_span frame)
+                                const struct fc_entry *entry, struct fc_observed_content content)
 {
     struct fc_analyser *analyser = index->analyser;
     struct fc_doc_pages pages = {.open = false};
@@ -231,7 +231,8 @@ static enum fc_err add_document(struct fc_index *index, uint32_t generation,
         return FC_OK;
     }
     if (err == FC_OK)
-        err = fc_analyse_frame(analyser, generation, entry, frame);
+        err = content.plain.len > 0 ? fc_analyse(analyser, generation, entry, content.plain)
+                                    : fc_analyse_frame(analyser, generation, entry, content.frame);
     if (err != FC_OK)
         return err == FC_E_MISSING ? FC_E_CORRUPT : err;
     if (index->next_doc == UINT32_MAX)
@@ -389,7 +390,7 @@ enum fc_err fc_index_put(struct fc_index *index, uint32_t generation, const stru
         return err == FC_OK ? gather(index->changes, entry, added) : err;
     }
     err = old ? fc_index_remove(index, generation, old) : FC_OK;
-    return err == FC_OK ? add_document(index, generation, entry, content.frame) : err;
+    return err == FC_OK ? add_document(index, generation, entry, content) : err;
 }
 
 /* -- many at once ------------------------------------------------------------------------------ */
