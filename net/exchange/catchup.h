@@ -16,7 +16,7 @@ enum {
                             to this many feeds, bytes, or time */
     FC_THROUGH_BYTES = 8 * 1024 * 1024,
     FC_THROUGH_US = FC_SECOND_US / 4,
-    FC_THROUGH_CHANGES_US = FC_SECOND_US / 50, /* the time, for changes to a held feed */
+    FC_THROUGH_CHANGES_US = FC_SECOND_US / 10, /* the time, for changes to a held feed */
     FC_SLOW_US =
         60 * FC_SECOND_US, /* after that a transfer must reach this many bytes per second */
     FC_SLOW_BYTES_PER_S = 32 * 1024,
