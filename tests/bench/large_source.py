@@ -16,7 +16,7 @@ import sys
 import time
 import urllib.request
 import xml.parsers.expat
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from http.server import BaseHTTPRequestHandler, HTTPServer
 from pathlib import Path
 from typing import Any, NamedTuple
@@ -43,6 +43,16 @@ class Record(NamedTuple):
     files: list[tuple[str, str, str]]  # URL, title, format
 
 
+def date(number: int) -> str:
+    """When a record last changed."""
+    return f"20{10 + number % 15}-0{1 + number % 9}-1{number % 10}"
+
+
+def now() -> str:
+    """Servers stamp their responses, so no two harvests get the same bytes."""
+    return time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime())
+
+
 def record(number: int) -> Record:
     """The same for the same number; identifiers ascend."""
     def words(salt: int, count: int) -> str:
@@ -52,7 +62,7 @@ def record(number: int) -> Record:
     name = f"{number:08x}-5e0e-4d0e-9c39-{number * 2654435761 % 2**48:012x}"
     return Record(name, f"{words(0, 7)} {number}", f"{words(1, 80)} {number}",
                   [f"{words(i, 1)} {(number * i) % 97}" for i in range(2, 8)], number % 300,
-                  f"20{10 + number % 15}-0{1 + number % 9}-1{number % 10}",
+                  date(number),
                   [(f"{SITE}/files/{name}/data.{form.lower()}", words(8 + i, 5), form)
                    for i, form in enumerate(["CSV", "JSON", "XLSX"])])
 
@@ -100,13 +110,16 @@ def package(one: Record) -> dict[str, Any]:
 
 
 def ckan(_: str, query: dict[str, str], total: int) -> str:
-    """package_search, continued after an identifier."""
+    """package_search, continued after an identifier, and limited to the changes since a day."""
     after = re.search(r'id:[{\[]"([0-9a-f]{8})', query.get("fq", ""))
-    first = int(after[1], 16) + 1 if after else 0
-    start = first + int(query.get("start", 0))
-    found = range(start, min(start + int(query.get("rows", 10)), total))
+    since = re.search(r"metadata_modified:\[([0-9-]{10})", query.get("fq", ""))
+    matches: Sequence[int] = range(int(after[1], 16) + 1 if after else 0, total)
+    if since:
+        matches = [i for i in matches if date(i) >= since[1]]
+    start = int(query.get("start", 0))
+    found = matches[start:start + int(query.get("rows", 10))]
     return json.dumps({"success": True, "result": {
-        "count": total - first, "results": [package(record(i)) for i in found]}})
+        "count": len(matches), "results": [package(record(i)) for i in found]}})
 
 
 def datajson(_: str, __: dict[str, str], total: int) -> str:
@@ -153,7 +166,7 @@ def oai(base: str, query: dict[str, str], total: int) -> str:
         body = (f"<baseURL>{base}</baseURL><protocolVersion>2.0</protocolVersion>"
                 "<deletedRecord>no</deletedRecord><granularity>YYYY-MM-DD</granularity>")
     return ('<?xml version="1.0"?><OAI-PMH xmlns="http://www.openarchives.org/OAI/2.0/">'
-            f'<responseDate>2026-01-01T00:00:00Z</responseDate><request verb="{verb}">{base}'
+            f'<responseDate>{now()}</responseDate><request verb="{verb}">{base}'
             f"</request><{verb}>{body}</{verb}></OAI-PMH>")
 
 
@@ -194,9 +207,12 @@ def csw(_: str, query: dict[str, str], total: int) -> str:
                 'ows"><ows:OperationsMetadata><ows:Operation name="GetRecords"><ows:Parameter name='
                 '"outputSchema"><ows:Value>http://www.isotc211.org/2005/gmd</ows:Value>'
                 "</ows:Parameter></ows:Operation></ows:OperationsMetadata></csw:Capabilities>")
+    if "constraint" in query:  # the changes since yesterday
+        total = 0
     start = int(query.get("startposition", 1)) - 1
     end = min(start + min(int(query.get("maxrecords", 10)), PAGE), total)
-    return (f'<?xml version="1.0"?><csw:GetRecordsResponse {head}><csw:SearchResults'
+    return (f'<?xml version="1.0"?><csw:GetRecordsResponse {head}>'
+            f'<csw:SearchStatus timestamp="{now()}"/><csw:SearchResults'
             f' numberOfRecordsMatched="{total}" numberOfRecordsReturned="{end - start}"'
             f' nextRecord="{end + 1 if end < total else 0}">'
             + "".join(iso(record(i)) for i in range(start, end))
@@ -282,23 +298,39 @@ def own_megabytes(pid: int) -> float:
     return sum(int(kb) for kb in re.findall(r"Rss(?:Anon|Shmem):\s*(\d+)", status)) * 1024 / 1e6
 
 
-def measure(kind: str, total: int, port: int, command: list[str]) -> None:
-    """Runs the harvest, then the floor, and prints a line."""
-    get(port, "/requested")
+def harvest(command: list[str]) -> tuple[dict[str, Any], float, str]:
+    """Runs a harvest. Returns its report, its CPU seconds, and its other costs as text."""
     start, own = time.monotonic(), 0.0
-    with subprocess.Popen(command, stdout=subprocess.PIPE) as harvest:
-        while not os.waitid(os.P_PID, harvest.pid, os.WEXITED | os.WNOHANG | os.WNOWAIT):
-            own = max(own, own_megabytes(harvest.pid))
+    with subprocess.Popen(command, stdout=subprocess.PIPE) as process:
+        while not os.waitid(os.P_PID, process.pid, os.WEXITED | os.WNOHANG | os.WNOWAIT):
+            own = max(own, own_megabytes(process.pid))
             time.sleep(0.02)
-        usage = os.wait4(harvest.pid, 0)[2]
-        report = harvest.communicate()[0]
-    took = time.monotonic() - start
-    if not report or json.loads(report)["new"] != total:
-        sys.exit(f"{kind}: not all records came in: {report.decode()}")
-    least, size = floor(kind, port, command[0])
-    print(f"{kind:8} {total:7} records {size / 1e6:5.0f} MB: took {took:5.1f} s,"
-          f" CPU {usage.ru_utime + usage.ru_stime:5.1f} s (floor {least:4.1f} s),"
-          f" memory {own:4.0f} MB, resident {usage.ru_maxrss * 1024 / 1e6:4.0f} MB", flush=True)
+        usage = os.wait4(process.pid, 0)[2]
+        report = process.communicate()[0]
+    return (json.loads(report or "{}"), usage.ru_utime + usage.ru_stime,
+            f"took {time.monotonic() - start:5.1f} s, memory {own:3.0f} MB,"
+            f" resident {usage.ru_maxrss * 1024 / 1e6:3.0f} MB")
+
+
+def measure(kind: str, total: int, port: int, command: list[str]) -> None:
+    """Harvests the source, then again without any change, and prints a line for each harvest.
+
+    CKAN and CSW are asked only for their changes the second time. Their complete harvest, which
+    is due once a day, is forced with --anew. All lines have the floor of the whole source.
+    """
+    runs = [("first", "new", []), ("unchanged", "unchanged", [])]
+    if kind in ("ckan", "csw"):
+        runs[1:] = [("changes", "unchanged", []), ("unchanged", "unchanged", ["--anew"])]
+    least, size = 0.0, 0
+    for name, count, options in runs:
+        get(port, "/requested")
+        report, cpu, costs = harvest(command + options)
+        if report.get(count) != total:
+            sys.exit(f"{kind}: not all records are {count}: {report}")
+        if name != "changes":
+            least, size = floor(kind, port, command[0])
+        print(f"{kind:8} {total:6} records {size / 1e6:3.0f} MB, {name + ':':10} CPU {cpu:5.2f} s,"
+              f" {cpu / least:4.1f} times the floor of {least:4.2f} s; {costs}", flush=True)
 
 
 if __name__ == "__main__":
