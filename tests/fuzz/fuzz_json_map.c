@@ -28,13 +28,16 @@ static void harvest(const struct fc_harvester *kind, const char *url, struct fc_
 {
     struct fc_error fault = {0};
     struct fc_catalogue catalogue = {0};
-    const struct fc_source_page page = {
-        .url = url, .from = url, .type = "", .next = "", .body = bytes};
+    const struct fc_source_leads leads = {.add = check_link};
+    struct fc_source_page page = {.url = url, .from = url, .type = "", .next = "", .body = bytes};
     (void)kind->is(&page);
     enum fc_err err = kind->read(&catalogue, &page, &fault);
     assert(err == FC_OK || err == FC_E_NOMEM || (err == FC_E_FORMAT && fault.text[0]));
-    if (err == FC_OK)
-        kind->next(&catalogue, &page, &(struct fc_source_leads){.add = check_link});
+    page.leads = &leads;
+    if (err == FC_OK && kind->next)
+        kind->next(&catalogue, &page, &leads);
+    else if (err == FC_OK)
+        (void)kind->read(&catalogue, &page, &fault);
     fc_catalogue_finish(&catalogue);
 }
 

@@ -126,7 +126,8 @@ static enum fc_err knock(struct looking *looking, const struct fc_source_page *p
     struct fc_fetch_head *head = calloc(1, sizeof *head);
     unsigned status = 0;
     enum fc_err err = head ? FC_OK : FC_E_NOMEM;
-    find->kind->next(NULL, page, &leads);
+    if (find->kind->next)
+        find->kind->next(NULL, page, &leads);
     if (err == FC_OK && first[0])
         err = find->kind->ask(first, &body);
     const struct fc_fetch_request request = {

@@ -103,9 +103,9 @@ static void note_entries(struct tally *tally, const struct fc_rdf *rdf)
         note(tally, hash_of_unnamed(rdf));
 }
 
-/* Sets `page->waste`. `rdf` has only this page's statements, and may be NULL. FC_E_NOMEM. */
+/* Sets `page->waste`. The catalogue has only this page. FC_E_NOMEM. */
 static enum fc_err novelty_judge(struct fc_novelty *novelty, const struct fc_harvester *kind,
-                                 const struct fc_rdf *rdf, struct fc_span body,
+                                 const struct fc_catalogue *catalogue, struct fc_span body,
                                  struct fc_crawl_page *page)
 {
     enum { FULL = FC_CRAWL_EMPTY_PAGES_MAX / FC_CRAWL_IDLE_PAGES_MAX };
@@ -113,8 +113,10 @@ static enum fc_err novelty_judge(struct fc_novelty *novelty, const struct fc_har
     page->waste = 0;
     if (page->link_count == 0 || kind->documents)
         return FC_OK;
-    if (rdf)
-        note_entries(&tally, rdf);
+    if (catalogue->rdf)
+        note_entries(&tally, catalogue->rdf);
+    for (size_t i = 0; !kind->next && i < catalogue->inventory.records.count; i++)
+        note(&tally, fc_get_be64(catalogue->inventory.records.list[i].id.b));
     if (tally.entries == 0 && kind != &fc_dcat_harvester) {
         note(&tally, fc_quick_hash(BODY, body));
         /* Retention empties many pages of a stream, and a small page may list a few deletions. */
@@ -152,20 +154,20 @@ static enum fc_err look(void *ctx, const struct fc_fetch_head *head, struct fc_s
                         struct fc_crawl_page *page, struct fc_error *fault)
 {
     struct fc_download *gather = ((struct work *)ctx)->gather;
-    bool first = !gather->catalogue.rdf && strcmp(page->url, gather->url) == 0;
+    const bool first = !gather->catalogue.rdf && strcmp(page->url, gather->url) == 0;
     struct fc_catalogue other = {.contexts = gather->catalogue.contexts},
-                        *to = first ? &gather->catalogue : &other;
+                        *to = first && gather->kind->next ? &gather->catalogue : &other;
     struct leading leading = {gather->kind->ask != NULL, page, fc_crawl_page_base(page), FC_OK};
     const struct fc_source_leads leads = {&leading, lead_on};
-    const struct fc_source_page answer = {page->url, fc_crawl_page_base(page), head->type,
-                                          head->next, body};
+    const struct fc_source_page answer = {
+        page->url, fc_crawl_page_base(page), head->type, head->next, body, &leads};
     enum fc_err err = gather->kind->read(to, &answer, fault);
     if (err == FC_E_FORMAT && fc_cause_bot_check(body))
         fc_error_set(fault, err, "%s", fc_cause_bot_check(body));
-    if (err == FC_OK)
+    if (err == FC_OK && gather->kind->next)
         gather->kind->next(to, &answer, &leads);
     if (err == FC_OK)
-        err = novelty_judge(&((struct work *)ctx)->novelty, gather->kind, to->rdf, body, page);
+        err = novelty_judge(&((struct work *)ctx)->novelty, gather->kind, to, body, page);
     gather->first_read = gather->first_read || (first && err == FC_OK);
     fc_catalogue_finish(&other);
     return err == FC_OK ? leading.err : err;
@@ -245,7 +247,7 @@ static enum fc_err put_together(struct fc_download *gather, struct fc_error *fau
             tell_failed(gather, page);
         else if (page->lost)
             tell_lost(gather, page);
-        if (page->file == 0 || (i == 0 && gather->first_read))
+        if (page->file == 0 || (i == 0 && gather->first_read && gather->kind->next))
             continue;
         err = fc_crawl_body(&gather->visit, page, &body);
         const struct fc_source_page answer = {page->url, fc_crawl_page_base(page), page->type, "",

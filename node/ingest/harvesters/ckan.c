@@ -134,7 +134,7 @@ static bool is_foreign(struct fc_json_map *map, const struct request *request,
            strcmp(quote, fc_json_map_format(map, "\"%s\"", name)) != 0;
 }
 
-static enum fc_err add_packages(struct fc_catalogue *catalogue, const char *url,
+static enum fc_err add_packages(struct fc_catalogue *catalogue, const struct fc_source_page *page,
                                 const struct request *request, struct fc_span packages,
                                 struct fc_error *fault)
 {
@@ -154,37 +154,17 @@ static enum fc_err add_packages(struct fc_catalogue *catalogue, const char *url,
                              "the portal ignores the filter %.100s and lists other organisations' "
                              "datasets: specify its front page if you want all of them",
                              request->filter);
+        } else if (package && page->leads) {
+            const char *id = fc_json_map_text(&map, package, "id|name");
+            if (id)
+                fc_inventory_record(&catalogue->inventory, id, NULL);
         } else if (package) {
-            fc_ckan_package_add(&map, fc_ckan_site(url), package);
+            fc_ckan_package_add(&map, fc_ckan_site(page->url), package);
         }
         if (modified && fc_time_read(modified, &modified_ms))
             fc_inventory_time(&catalogue->inventory, modified_ms);
     }
     return fc_json_map_finish(&map);
-}
-
-static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_source_page *page,
-                             struct fc_error *fault)
-{
-    struct request request;
-    struct listing listing = {.count = 0};
-    request_read(page->url, &request);
-    if (!fc_json_skim_is_whole(page->body) ||
-        !(request.role == START ? is(page) : listing_read(page->body, &request, &listing))) {
-        return fc_error_set(fault, FC_E_FORMAT,
-                            "it is not a complete result of CKAN's package_search");
-    }
-    if (request.role == LIST && listing.count == 0 && listing.matches > request.offset) {
-        return fc_error_set(fault, FC_E_FORMAT,
-                            "the portal counts %" PRIu64 " datasets but lists none",
-                            listing.matches - request.offset);
-    }
-    if (request.role == SIZE)
-        fc_inventory_size(&catalogue->inventory, listing.matches);
-    else if (request.role == LIST && !request.after[0]) /* later pages count only the rest */
-        fc_inventory_total(&catalogue->inventory, listing.matches);
-    return add_packages(catalogue, page->url, &request,
-                        request.role == LIST ? listing.packages : fc_span(NULL, 0), fault);
 }
 
 /* Turns a request for a list into the one that follows; false if there is none. */
@@ -208,22 +188,43 @@ static bool advance(struct request *request, const struct listing *listing)
     return true;
 }
 
-static void next(const struct fc_catalogue *catalogue, const struct fc_source_page *page,
-                 const struct fc_source_leads *leads)
+static void report_next(const struct fc_source_page *page, struct request request,
+                        const struct listing *listing)
 {
     char url[FC_FETCH_URL_BYTES];
-    struct request request;
-    struct listing listing;
-    (void)catalogue;
-    request_read(page->url, &request);
-    if (request.role == START) {
+    if (request.role == START)
         request.role = LIST;
-    } else if (request.role == SIZE || !listing_read(page->body, &request, &listing) ||
-               !advance(&request, &listing)) {
+    else if (request.role == SIZE || !advance(&request, listing))
         return;
-    }
     if (request_write(page->url, &request, url))
-        leads->add(leads->ctx, url);
+        page->leads->add(page->leads->ctx, url);
+}
+
+static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_source_page *page,
+                             struct fc_error *fault)
+{
+    struct request request;
+    struct listing listing = {.count = 0};
+    request_read(page->url, &request);
+    if (!fc_json_skim_is_whole(page->body) ||
+        !(request.role == START ? is(page) : listing_read(page->body, &request, &listing))) {
+        return fc_error_set(fault, FC_E_FORMAT,
+                            "it is not a complete result of CKAN's package_search");
+    }
+    if (request.role == LIST && listing.count == 0 && listing.matches > request.offset) {
+        return fc_error_set(fault, FC_E_FORMAT,
+                            "the portal counts %" PRIu64 " datasets but lists none",
+                            listing.matches - request.offset);
+    }
+    if (request.role == SIZE)
+        fc_inventory_size(&catalogue->inventory, listing.matches);
+    else if (request.role == LIST && !request.after[0]) /* later pages count only the rest */
+        fc_inventory_total(&catalogue->inventory, listing.matches);
+    const struct fc_span packages = request.role == LIST ? listing.packages : fc_span(NULL, 0);
+    enum fc_err err = add_packages(catalogue, page, &request, packages, fault);
+    if (err == FC_OK && page->leads)
+        report_next(page, request, &listing);
+    return err;
 }
 
 static bool changes(const char *url, uint64_t since_ms, char out[FC_FETCH_URL_BYTES])
@@ -275,7 +276,6 @@ const struct fc_harvester fc_ckan_harvester = {.name = "ckan",
                                                .places = places,
                                                .is = is,
                                                .read = read_page,
-                                               .next = next,
                                                .changes = changes,
                                                .address = address,
                                                .is_live = is_live,

@@ -61,6 +61,15 @@ static enum fc_err add_record(void *ctx, const struct fc_xml_node *record)
     return err;
 }
 
+static enum fc_err list_record(void *ctx, const struct fc_xml_node *record)
+{
+    const struct reading *reading = ctx;
+    const char *id = fc_iso_identifier(record);
+    if (id[0])
+        fc_inventory_record(&reading->catalogue->inventory, id, NULL);
+    return FC_OK;
+}
+
 static enum fc_err read_records(struct fc_catalogue *catalogue, const struct fc_source_page *page,
                                 struct fc_csw_response *response)
 {
@@ -72,7 +81,8 @@ static enum fc_err read_records(struct fc_catalogue *catalogue, const struct fc_
                               request.step == FC_CSW_FALLBACK};
     bool listed = request.step >= FC_CSW_PAGE;
     fc_rdf_format(service, sizeof service, "%.*s", (int)strcspn(page->url, "?#"), page->url);
-    response->record = listed && schema != FC_CSW_DCAT ? add_record : NULL;
+    if (listed && schema != FC_CSW_DCAT)
+        response->record = page->leads ? list_record : add_record;
     response->ctx = &reading;
     catalogue->odds.file = "GetRecords"; /* the URLs are long, and diagnostics name the record */
     enum fc_err err = fc_csw_response_read(page->body, response, listed ? &catalogue->odds : NULL);
@@ -259,6 +269,8 @@ static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_sou
         return fc_error_set(fault, FC_E_FORMAT,
                             "the URL is too long for a request: shorten its constraint");
     }
+    if (move.outcome == FC_CSW_GO_ON && page->leads)
+        page->leads->add(page->leads->ctx, text);
     if (move.skips) {
         fc_rdf_format(text, sizeof text, "record %u of the list", request.start);
         (void)fc_rdf_diagnostics_add(&catalogue->odds, FC_RDF_DIAGNOSTIC_PLACE, fc_span_str(text),
@@ -268,19 +280,6 @@ static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_sou
     bool dcat = request.step == FC_CSW_PAGE && request.schema == FC_CSW_DCAT;
     return dcat && response.count > 0 && !response.problem[0] ? add_dcat(catalogue, page, fault)
                                                               : FC_OK;
-}
-
-static void next(const struct fc_catalogue *catalogue, const struct fc_source_page *page,
-                 const struct fc_source_leads *leads)
-{
-    struct fc_csw_response response = {0};
-    char url[FC_FETCH_URL_BYTES];
-    (void)catalogue;
-    if (fc_csw_response_read(page->body, &response, NULL) != FC_OK)
-        return;
-    const struct fc_csw_move move = csw_move_after(page->url, &response);
-    if (move.outcome == FC_CSW_GO_ON && fc_csw_request_url(page->url, &move.next, url))
-        leads->add(leads->ctx, url);
 }
 
 /* A request has only one constraint, and the operator's is not rewritten. The day before is
@@ -352,7 +351,6 @@ const struct fc_harvester fc_csw_harvester = {.name = "csw",
                                               .places = places,
                                               .is = is,
                                               .read = read_page,
-                                              .next = next,
                                               .ask = ask,
                                               .reads_errors = true,
                                               .without = without,

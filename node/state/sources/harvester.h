@@ -9,6 +9,11 @@
 
 struct fc_catalogue; /* node/formats/dcat_import/catalogue.h */
 
+/* Receives the URLs of the next pages, absolute or as written in the page. */
+struct fc_source_leads {
+    void *ctx;
+    void (*add)(void *ctx, const char *address);
+};
 /* An HTTP response. */
 struct fc_source_page {
     const char *url;  /* the requested URL */
@@ -16,11 +21,7 @@ struct fc_source_page {
     const char *type; /* media type, lower case, without parameters; "": none */
     const char *next; /* target of the Link header; "": none */
     struct fc_span body;
-};
-/* Receives the URLs of the next pages, absolute or as written in the page. */
-struct fc_source_leads {
-    void *ctx;
-    void (*add)(void *ctx, const char *address);
+    const struct fc_source_leads *leads; /* set during the crawl; see the harvester's `next` */
 };
 
 enum fc_source_lack {
@@ -48,7 +49,9 @@ struct fc_harvester {
      * everything again; those of fc_catalogue_add. */
     enum fc_err (*read)(struct fc_catalogue *catalogue, const struct fc_source_page *page,
                         struct fc_error *fault);
-    /* Reports the next pages. `catalogue` contains only this page's statements. */
+    /* Reports the next pages. `catalogue` contains only this page's statements. NULL: `read`
+     * reports them if the page has `leads`. It then only validates the page and lists its records
+     * in the inventory, and is called again after the crawl to convert them. */
     void (*next)(const struct fc_catalogue *catalogue, const struct fc_source_page *page,
                  const struct fc_source_leads *leads);
     /* For pages that form a history: reduces them to the current state, after all were read and

@@ -73,10 +73,11 @@ static void describe(struct fc_xml_map *map, const char *key, const char *id, bo
     add_original(map, &subject, id);
 }
 
-static const char *identifier_of(const struct fc_xml_node *root, bool dublin_core)
+const char *fc_iso_identifier(const struct fc_xml_node *record)
 {
-    return fc_xml_text(root, dublin_core ? "identifier"
-                                         : "fileIdentifier/*,metadataIdentifier/*/code/*,@uuid");
+    return fc_xml_text(record, is_dublin_core(record->name)
+                                   ? "identifier"
+                                   : "fileIdentifier/*,metadataIdentifier/*/code/*,@uuid");
 }
 
 enum fc_err fc_iso_add(struct fc_catalogue *catalogue, const struct fc_xml_node *record,
@@ -86,7 +87,7 @@ enum fc_err fc_iso_add(struct fc_catalogue *catalogue, const struct fc_xml_node 
         .root = record, .resource = fc_xml_first(record, "identificationInfo/*"), .origin = origin};
     struct fc_xml_map map = {.rdf = catalogue->rdf, .odds = &catalogue->odds, .ctx = &context};
     bool dublin_core = is_dublin_core(record->name);
-    const char *id = identifier_of(record, dublin_core), *problem = NULL;
+    const char *id = fc_iso_identifier(record), *problem = NULL;
     const char *key = origin->key ? origin->key : fc_iso_key(&map, id);
     if (!dublin_core && !is_iso_record(record->name))
         problem = "skipped: it is neither an ISO 19115 record nor a Dublin Core record";

@@ -17,6 +17,7 @@ struct fc_iso_origin {   /* each may be NULL */
     const char *key;     /* instead of the key made from its identifier */
 };
 
+const char *fc_iso_identifier(const struct fc_xml_node *record); /* "": it has none */
 /* Adds a record to `catalogue->rdf`, which exists. Records that describe no resource are skipped
  * and reported; of two with one key, the first stays. With a service, the record is also added to
  * the inventory. FC_E_BOUND, FC_E_NOMEM. */

@@ -39,17 +39,15 @@ static enum fc_source_lack without(const char *url)
     return FC_SOURCE_LACKS_ALL; /* a missing page breaks the token chain */
 }
 
-static void next(const struct fc_catalogue *catalogue, const struct fc_source_page *page,
-                 const struct fc_source_leads *leads)
+static enum fc_err report_next(const struct fc_source_page *page, struct fc_error *fault)
 {
     struct fc_oai_step step;
-    (void)catalogue;
-    if (fc_oai_step(page, &step, NULL) != FC_OK)
-        return;
-    if (step.sets[0])
-        leads->add(leads->ctx, step.sets);
-    if (step.next[0])
-        leads->add(leads->ctx, step.next);
+    enum fc_err err = fc_oai_step(page, &step, fault);
+    if (err == FC_OK && step.sets[0])
+        page->leads->add(page->leads->ctx, step.sets);
+    if (err == FC_OK && step.next[0])
+        page->leads->add(page->leads->ctx, step.next);
+    return err;
 }
 
 static bool is_finished(const struct fc_source_page *page)
@@ -252,12 +250,19 @@ static enum fc_err keep(void *ctx, const struct fc_oai_record *record)
 static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_source_page *page,
                              struct fc_error *fault)
 {
-    struct fc_oai_step step;
+    if (page->leads)
+        return report_next(page, fault);
+    struct fc_oai_step step = {.counts = true};
     struct reading reading = {catalogue, &step.request, 0};
     struct fc_oai_response answer = {.ctx = &reading, .record = keep};
     struct fc_error found = {0};
     enum fc_err err = catalogue->rdf ? FC_OK : fc_rdf_create(&catalogue->rdf);
-    err = err == FC_OK ? fc_oai_step(page, &step, fault) : err;
+    fc_oai_request_read(page->url, &step.request);
+    const bool continued = fc_oai_parameter(page->url, "resumptionToken").len > 0;
+    /* The crawl has validated the page, so one that only continues the list is parsed once. */
+    if (err == FC_OK && (!continued || step.request.first || step.request.spares[0] ||
+                         !fc_oai_request_is(&step.request, "ListRecords")))
+        err = fc_oai_step(page, &step, fault);
     if (err != FC_OK)
         return err;
     catalogue->odds.file = page->url;
@@ -268,13 +273,13 @@ static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_sou
     }
     if (!step.counts)
         return FC_OK;
-    if (step.answer.error[0] && !step.request.from[0] &&
-        fc_oai_parameter(page->url, "resumptionToken").len > 0) {
-        catalogue->inventory.broke_off = true;
-    }
-    if (step.answer.total > 0 && !step.request.from[0])
-        fc_inventory_total(&catalogue->inventory, step.answer.total);
-    return fc_oai_response_read(page->body, &answer, &catalogue->odds, &found);
+    err = fc_oai_response_read(page->body, &answer, &catalogue->odds, &found);
+    if (step.request.from[0] || strcmp(answer.error, "badArgument") == 0) /* asked again */
+        return err;
+    catalogue->inventory.broke_off |= answer.error[0] && continued;
+    if (answer.total > 0)
+        fc_inventory_total(&catalogue->inventory, answer.total);
+    return err;
 }
 
 static enum fc_err note_deleted(void *ctx, const struct fc_oai_record *record)
@@ -317,7 +322,6 @@ const struct fc_harvester fc_oai_harvester = {.name = "oai-pmh",
                                               .places = places,
                                               .is = is,
                                               .read = read_page,
-                                              .next = next,
                                               .settle = oai_history_settle,
                                               .keeps_pages = true,
                                               .reads_errors = true,

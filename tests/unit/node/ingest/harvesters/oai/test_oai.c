@@ -183,10 +183,10 @@ static void lists_go_on(void **state)
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         char all[1000] = "";
         const struct fc_source_leads leads = {all, add};
-        const struct fc_source_page page = {cases[i].url, cases[i].url, "text/xml", "",
-                                            fc_span_str(cases[i].body)};
+        const struct fc_source_page page = {
+            cases[i].url, cases[i].url, "text/xml", "", fc_span_str(cases[i].body), &leads};
         assert_ptr_equal(fc_harvester_of(&page), &fc_oai_harvester);
-        fc_oai_harvester.next(NULL, &page, &leads);
+        (void)fc_oai_harvester.read(NULL, &page, NULL);
         assert_string_equal(all, cases[i].next);
         assert_int_equal(fc_oai_harvester.is_finished(&page), cases[i].finished);
     }
