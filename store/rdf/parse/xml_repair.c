@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "store/rdf/graph/characters.h"
+#include "store/util/simd.h"
 
 struct mending {
     struct fc_rdf_reader *reader;
@@ -146,6 +147,18 @@ static enum fc_err look_at_reference(struct mending *m)
                    "starts with an unescaped \"&\": read as &amp;");
 }
 
+/* Skips text that needs no closer look, sixteen bytes at a time. */
+static size_t skip_plain(struct fc_span text, size_t at)
+{
+    for (unsigned plain = 16; plain == 16 && text.len - at > 17; at += plain) {
+        const fc_simd c = fc_simd_at(text.data + at), next = fc_simd_at(text.data + at + 1);
+        plain = fc_simd_first((fc_simd)((c == '&') | (c == 0xef) |
+                                        ((c < ' ') & (c != '\t') & (c != '\n') & (c != '\r')) |
+                                        ((c == '<') & ((next == '!') | (next == '?')))));
+    }
+    return at;
+}
+
 enum fc_err fc_xml_text_mend(struct fc_rdf_reader *reader, struct fc_span text,
                              struct fc_spill_text *out)
 {
@@ -154,6 +167,7 @@ enum fc_err fc_xml_text_mend(struct fc_rdf_reader *reader, struct fc_span text,
     reader->ctx = &m;
     reader->line_of = line_of;
     while (m.at < text.len && err == FC_OK) {
+        m.at = skip_plain(text, m.at);
         uint8_t c = text.data[m.at];
         if (c == '&')
             err = look_at_reference(&m);

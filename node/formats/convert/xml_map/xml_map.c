@@ -57,35 +57,32 @@ const char *fc_xml_escape(struct fc_xml_map *map, const char *text, bool all)
 }
 
 struct selection {
-    const struct fc_xml_node **nodes; /* NULL: only count */
+    struct fc_xml_map *map;
+    const struct fc_xml_node **nodes;
     size_t count;
 };
 
 static bool collect(void *ctx, const struct fc_xml_node *node)
 {
     struct selection *selection = ctx;
-    if (selection->nodes)
-        selection->nodes[selection->count] = node;
-    selection->count++;
+    const size_t count = selection->count;
+    if ((count & (count + 1)) == 0) { /* full, with the NULL at its end */
+        void *larger = allocate(selection->map, 2 * (count + 1) * sizeof(void *));
+        if (!larger)
+            return false;
+        selection->nodes = memcpy(larger, (const void *)selection->nodes, count * sizeof(void *));
+    }
+    selection->nodes[selection->count++] = node;
+    selection->nodes[selection->count] = NULL;
     return true;
 }
 
 const struct fc_xml_node *const *fc_xml_select(struct fc_xml_map *map,
                                                const struct fc_xml_node *node, const char *path)
 {
-    static const struct fc_xml_node *const none[] = {NULL};
-    struct selection selection = {NULL, 0};
-    (void)fc_xml_each(node, path, collect, &selection);
-    if (selection.count > 0) {
-        selection.nodes =
-            (const struct fc_xml_node **)allocate(map, (selection.count + 1) * sizeof(void *));
-    }
-    if (!selection.nodes)
-        return none;
-    selection.count = 0;
-    (void)fc_xml_each(node, path, collect, &selection);
-    selection.nodes[selection.count] = NULL;
-    return selection.nodes;
+    static const struct fc_xml_node *none[] = {NULL};
+    struct selection selection = {map, none, 0};
+    return fc_xml_each(node, path, collect, &selection) ? selection.nodes : none;
 }
 
 bool fc_xml_has(const struct fc_xml_subject *subject, const char *property)
@@ -132,11 +129,12 @@ static bool add_subject(struct fc_xml_map *map, struct fc_xml_subject *subject)
 static void add_id(struct fc_xml_map *map, struct fc_xml_subject *subject, const char *property,
                    fc_rdf_id object)
 {
-    const struct fc_rdf_term term = fc_rdf_iri(property);
     fc_rdf_id predicate;
-    if ((!subject->added && !add_subject(map, subject)) || !intern(map, &term, &predicate))
+    if ((!subject->added && !add_subject(map, subject)) || map->err != FC_OK)
         return;
-    map->err = fc_rdf_add_ids(map->rdf, subject->id, predicate, object);
+    map->err = fc_rdf_intern_iri(map->rdf, property, &predicate);
+    if (map->err == FC_OK)
+        map->err = fc_rdf_add_ids(map->rdf, subject->id, predicate, object);
     struct fc_xml_used *used = fc_xml_has(subject, property) ? NULL : allocate(map, sizeof *used);
     if (used) {
         *used = (struct fc_xml_used){property, subject->used};

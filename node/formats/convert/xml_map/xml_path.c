@@ -7,92 +7,88 @@ struct visitor {
     void *ctx;
 };
 
-/* Removes the text up to the first `mark` outside brackets, and the mark. Returns that text. */
-static struct fc_span cut(struct fc_span *text, uint8_t mark)
+/* The first of the marks outside brackets, or the end of the text. `marks` includes "[". */
+static const char *skip_to(const char *text, const char *marks)
 {
-    size_t len = 0;
-    for (int open = 0; len < text->len && (open > 0 || text->data[len] != mark); len++)
-        open += (text->data[len] == '[') - (text->data[len] == ']');
-    struct fc_span head = fc_span(text->data, len);
-    len += len < text->len;
-    *text = fc_span(text->data + len, text->len - len);
-    return head;
+    while (*(text += strcspn(text, marks)) == '[')
+        text = strchr(text, ']') + 1;
+    return text;
 }
 
-static bool is_among(const char *word, struct fc_span words, bool any_case)
+/* Compares a name with those at the start of a path. Returns their end, or NULL if it is none. */
+static const char *match(const char *name, const char *names)
 {
-    while (words.len > 0) {
-        struct fc_span one = cut(&words, '|');
-        if (any_case ? fc_ascii_eq(one, word) : fc_span_eq(one, fc_span_str(word)))
-            return true;
+    static const bool ends[256] = {[0] = true,   ['|'] = true, ['/'] = true, [','] = true,
+                                   ['['] = true, [']'] = true, ['='] = true};
+    for (bool found = false;; names++) {
+        const char *rest = name;
+        for (; *rest && *rest == *names; rest++)
+            names++;
+        found = found || (!*rest && ends[(uint8_t)*names]);
+        while (!ends[(uint8_t)*names])
+            names++;
+        if (*names != '|')
+            return found ? names : NULL;
     }
-    return false;
 }
 
-static bool walk(const struct fc_xml_node *node, struct fc_span path, const struct visitor *to);
+static bool walk(const struct fc_xml_node *node, const char *path, const struct visitor *to);
 
 static bool differs(void *ctx, const struct fc_xml_node *node)
 {
-    const struct fc_span *values = ctx;
-    return values->len > 0 && !is_among(node->text, *values, true);
+    struct fc_span values = *(const struct fc_span *)ctx;
+    bool same = values.len == 0;
+    while (!same && values.len > 0)
+        same = fc_ascii_eq(fc_span_take(&values, '|'), node->text);
+    return !same;
 }
 
-static bool holds(const struct fc_xml_node *node, struct fc_span condition)
+static bool holds(const struct fc_xml_node *node, const char *condition)
 {
-    bool negated = condition.len > 0 && condition.data[0] == '!';
-    struct fc_span values = fc_span(condition.data + negated, condition.len - negated);
-    struct fc_span operand = cut(&values, '=');
-    bool found = false;
-    if (memchr(operand.data, '/', operand.len))
-        found = !walk(node, operand, &(struct visitor){differs, &values});
+    const bool negated = *condition == '!';
+    condition += negated;
+    struct fc_span values = fc_span(condition, strcspn(condition, "]"));
+    const struct fc_span operand = fc_span_take(&values, '=');
+    bool found = memchr(operand.data, '/', operand.len) &&
+                 !walk(node, condition, &(struct visitor){differs, &values});
     for (const struct fc_xml_node *at = node->attributes; at && !found; at = at->next)
-        found = is_among(at->name, operand, false) && !differs(&values, at);
+        found = match(at->name, condition) && !differs(&values, at);
     return found != negated;
 }
 
-/* `conditions` starts after the first "[". */
-static bool all_hold(const struct fc_xml_node *node, struct fc_span conditions)
+/* Goes on from a node whose name fits a step; `rest` is the path after the step's names. */
+static bool follow(const struct fc_xml_node *node, const char *rest, const struct visitor *to)
 {
-    while (conditions.len > 0) {
-        if (!holds(node, cut(&conditions, ']')))
-            return false;
-        (void)cut(&conditions, '[');
-    }
-    return true;
+    for (; *rest == '['; rest = strchr(rest, ']') + 1)
+        if (!holds(node, rest + 1))
+            return true;
+    return *rest == '/' ? walk(node, rest + 1, to) : to->visit(to->ctx, node);
 }
 
-static bool walk(const struct fc_xml_node *node, struct fc_span path, const struct visitor *to)
+static bool walk(const struct fc_xml_node *node, const char *path, const struct visitor *to)
 {
-    if (path.len == 0)
-        return to->visit(to->ctx, node);
-    struct fc_span rest = path, conditions = cut(&rest, '/'), names = cut(&conditions, '[');
-    bool deep = fc_ascii_eq(names, "**"), any = fc_ascii_eq(names, "*");
-    if (deep || fc_ascii_eq(names, ".")) {
-        bool going = !all_hold(node, conditions) || walk(node, rest, to);
-        for (const struct fc_xml_node *at = node->children; deep && going && at; at = at->next)
-            going = walk(at, path, to);
-        return going;
+    if (path[0] == '.')
+        return follow(node, path + 1, to);
+    const bool any = path[0] == '*', deep = any && path[1] == '*', attribute = path[0] == '@';
+    bool going = !deep || follow(node, path + 2, to);
+    for (const struct fc_xml_node *at = attribute ? node->attributes : node->children; at && going;
+         at = at->next) {
+        const char *rest = any ? path + 1 : match(at->name, path + attribute);
+        going = deep ? walk(at, path, to) : !rest || follow(at, rest, to);
     }
-    bool attribute = names.len > 0 && names.data[0] == '@';
-    names = fc_span(names.data + attribute, names.len - attribute);
-    const struct fc_xml_node *at = attribute ? node->attributes : node->children;
-    for (; at; at = at->next) {
-        if ((any || is_among(at->name, names, false)) && all_hold(at, conditions) &&
-            !walk(at, rest, to)) {
-            return false;
-        }
-    }
-    return true;
+    return going;
 }
 
 bool fc_xml_each(const struct fc_xml_node *node, const char *path,
                  bool (*visit)(void *ctx, const struct fc_xml_node *match), void *ctx)
 {
     const struct visitor to = {visit, ctx};
-    bool going = true;
-    for (struct fc_span paths = fc_span_str(path); node && going && paths.len > 0;)
-        going = walk(node, cut(&paths, ','), &to);
-    return going;
+    for (; node && *path; path += *path == ',') {
+        if (!walk(node, path, &to))
+            return false;
+        path = skip_to(path, ",[");
+    }
+    return true;
 }
 
 static bool keep_node(void *ctx, const struct fc_xml_node *node)
