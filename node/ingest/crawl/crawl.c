@@ -1,7 +1,6 @@
 #include "node/ingest/crawl/crawl.h"
 
 #include <errno.h>
-#include <search.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -12,6 +11,7 @@
 #include "node/ingest/crawl/fetch_retry.h"
 #include "node/ingest/crawl/page_files.h"
 #include "node/ingest/crawl/page_list.h"
+#include "store/util/hash_map.h"
 
 enum {
     TIMEOUT_MS = 6 * 60 * 60 * 1000, /* a national catalogue over a slow link */
@@ -29,7 +29,7 @@ struct walk {
     struct fc_fetch *fetch;
     struct fc_page_list before; /* pages of the last harvest */
     struct fc_page_list got;    /* pages of an interrupted harvest */
-    void *known;                /* URLs of this crawl's pages (search.h) */
+    struct fc_hash_map known;   /* digests of the URLs of this crawl's pages */
     unsigned files;             /* number of stored bodies */
     size_t documents;           /* number of listed documents among the pages */
     uint64_t took_ms;           /* duration of the last response */
@@ -122,22 +122,15 @@ static enum fc_err get(struct walk *walk, struct fc_crawl_page *page,
     return err;
 }
 
-static int by_text(const void *a, const void *b)
-{
-    return strcmp(a, b);
-}
-
 static bool is_listed(const struct fc_harvester *kind, const char *url)
 {
     return kind->without && kind->without(url) == FC_SOURCE_LACKS_LISTED;
 }
 
-/* Adds each URL only once, since pages also link backwards. */
 static enum fc_err add(struct walk *walk, const char *url)
 {
     struct fc_crawl *visit = walk->visit;
-    if (tfind(url, &walk->known, by_text))
-        return FC_OK;
+    const struct fc_hash digest = fc_hash("fedcat.seen.1", fc_span_str(url));
     bool listed = is_listed(walk->setup->kind, url);
     if ((listed ? walk->documents : visit->count - walk->documents) >= FC_CRAWL_PAGES_MAX) {
         return fc_error_set(walk->fault, FC_E_BOUND, "it has more than %d %s", FC_CRAWL_PAGES_MAX,
@@ -146,9 +139,8 @@ static enum fc_err add(struct walk *walk, const char *url)
     walk->documents += listed;
     visit->keeps = visit->keeps || listed;
     enum fc_err err = fc_page_list_add(&visit->pages, &visit->count, &visit->cap, url);
-    if (err == FC_OK && !tsearch(visit->pages[visit->count - 1].url, &walk->known, by_text))
-        err = FC_E_NOMEM;
-    return err;
+    return err == FC_OK ? fc_hash_map_add(&walk->known, fc_span(&digest, sizeof digest), NULL, 0)
+                        : err;
 }
 
 /* Queues the pages that follow one, unless it ends a long chain without new entries. */
@@ -158,7 +150,9 @@ static enum fc_err add_links(struct walk *walk, const struct fc_crawl_page *page
     unsigned wasted = page->waste > 0 ? page->wasted + page->waste : 0;
     enum fc_err err = FC_OK;
     for (size_t i = 0; i < page->link_count && err == FC_OK; i++) {
-        if (tfind(page->links[i], &walk->known, by_text))
+        const struct fc_hash digest = fc_hash("fedcat.seen.1", fc_span_str(page->links[i]));
+        if (fc_hash_map_get(&walk->known,
+                            fc_span(&digest, sizeof digest))) /* pages also link back */
             continue;
         if (wasted < FC_CRAWL_EMPTY_PAGES_MAX) {
             err = add(walk, page->links[i]);
@@ -348,11 +342,6 @@ static enum fc_err forget_got(const char *folder)
     return err;
 }
 
-static void leave(void *url)
-{
-    (void)url; /* owned by the pages */
-}
-
 enum fc_err fc_crawl_run(const struct fc_crawl_setup *setup, struct fc_crawl *visit,
                          struct fc_error *fault)
 {
@@ -378,7 +367,7 @@ enum fc_err fc_crawl_run(const struct fc_crawl_setup *setup, struct fc_crawl *vi
     if (err == FC_OK)
         err = forget_got(setup->folder);
     fc_fetch_destroy(walk.fetch);
-    tdestroy(walk.known, leave);
+    fc_hash_map_finish(&walk.known);
     fc_page_list_finish(&walk.before);
     fc_page_list_finish(&walk.got);
     return err;

@@ -14,6 +14,7 @@
 #include "node/os/clock.h"
 #include "store/core/record/part.h"
 #include "store/util/list.h"
+#include "store/util/sorted.h"
 
 enum {
     ABSENCES_NEEDED = 2,
@@ -418,11 +419,6 @@ static enum fc_err probe(struct judging *judging)
 
 /* -- deleting ---------------------------------------------------------------------------------- */
 
-static int by_key(const void *a, const void *b)
-{
-    return fc_hash_cmp(&((const struct fc_absence *)a)->key, &((const struct fc_absence *)b)->key);
-}
-
 /* Divides the missing entries; those that stay become the harvest state's absences. */
 static enum fc_err divide(struct judging *judging, bool may_delete, struct fc_harvest_names *gone,
                           struct fc_harvest_keys *gone_keys, struct fc_harvest_names *kept)
@@ -439,7 +435,7 @@ static enum fc_err divide(struct judging *judging, bool may_delete, struct fc_ha
             absences->list[absences->count++] = absences->list[i];
     }
     if (absences->count > 1)
-        qsort(absences->list, absences->count, sizeof *absences->list, by_key);
+        qsort(absences->list, absences->count, sizeof *absences->list, fc_compare_hashes);
     const struct fc_absences earlier = judging->rule->state->absences;
     judging->rule->state->absences = *absences;
     *absences = earlier;

@@ -28,13 +28,6 @@ struct reading {
     bool in_results;
 };
 
-static const char *attribute(const char **attributes, const char *name)
-{
-    while (attributes[0] && strcmp(attributes[0], name) != 0)
-        attributes += 2;
-    return attributes[0] ? attributes[1] : "";
-}
-
 static unsigned number(const char *text)
 {
     enum { LARGEST = 1000000000 }; /* sums of two fit */
@@ -52,14 +45,14 @@ static bool is_record(void *ctx, const char *name, const char **attributes, unsi
     if (depth == 1)
         reading->in_results = strcmp(name, "SearchResults") == 0;
     if (depth == 1 && reading->in_results) {
-        const char *total = attribute(attributes, "numberOfRecordsMatched");
+        const char *total = fc_xml_attribute_of(attributes, "numberOfRecordsMatched", "");
         response->has_results = true;
         response->has_total = fc_ascii_digit((uint8_t)total[0]);
         response->total = number(total);
-        response->returned = number(attribute(attributes, "numberOfRecordsReturned"));
-        response->next = number(attribute(attributes, "nextRecord"));
+        response->returned = number(fc_xml_attribute_of(attributes, "numberOfRecordsReturned", ""));
+        response->next = number(fc_xml_attribute_of(attributes, "nextRecord", ""));
     } else if (depth == 1 && strcmp(name, "SearchStatus") == 0) {
-        (void)fc_time_read(attribute(attributes, "timestamp"), &response->time_ms);
+        (void)fc_time_read(fc_xml_attribute_of(attributes, "timestamp", ""), &response->time_ms);
     }
     bool record = by_id ? depth == 1 : depth == 2 && reading->in_results;
     response->count += record;

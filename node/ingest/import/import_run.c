@@ -69,14 +69,6 @@ static void forget(void *made)
     free(reading);
 }
 
-/* Copies a string into the storage of the document's metadata. */
-static char *keep(struct fc_document *about, const char *text)
-{
-    size_t size = strlen(text) + 1;
-    char *kept = fc_arena_take(&about->arena, size);
-    return kept ? memcpy(kept, text, size) : NULL;
-}
-
 /* Of a larger catalogue, only a sample is parsed for the sake of warnings. */
 enum { CHECKED_ENTRIES = 10000, SAMPLE_ONE_IN = 32 };
 
@@ -93,8 +85,9 @@ static void read_document(const struct fc_harvesting *run, struct reading *readi
             reading->err = FC_E_NOMEM;
         return;
     }
-    reading->about.key = keep(&reading->about, iri);
-    reading->about.media_type = keep(&reading->about, FC_DCAT_DOCUMENT_TYPE);
+    reading->about.key = fc_arena_copy(&reading->about.arena, fc_span_str(iri));
+    reading->about.media_type =
+        fc_arena_copy(&reading->about.arena, fc_span_str(FC_DCAT_DOCUMENT_TYPE));
     reading->err = reading->about.key && reading->about.media_type ? FC_OK : FC_E_NOMEM;
 }
 

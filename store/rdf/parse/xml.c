@@ -280,6 +280,19 @@ enum fc_err fc_rdf_read_xml(struct fc_rdf_reader *reader, struct fc_span bytes)
 
 /* Any XML. */
 
+const char *fc_xml_local_name(const char *name)
+{
+    const char *colon = strchr(name, ':');
+    return colon ? colon + 1 : name;
+}
+
+const char *fc_xml_attribute_of(const char **attributes, const char *name, const char *otherwise)
+{
+    while (attributes[0] && strcmp(attributes[0], name) != 0)
+        attributes += 2;
+    return attributes[0] ? attributes[1] : otherwise;
+}
+
 static void give_start(void *ctx, const char *name, const char **attributes)
 {
     struct reading *r = ctx;
@@ -314,11 +327,12 @@ enum fc_err fc_xml_events_read(struct fc_span bytes, const struct fc_xml_events 
     skip_to_start(&r);
     if (err == FC_OK)
         err = begin(&r);
-    if (err == FC_OK) {
+    if (err == FC_OK && events) {
         XML_SetElementHandler(r.parser, give_start, give_end);
         XML_SetCharacterDataHandler(r.parser, give_text);
-        err = parse(&r, &used);
     }
+    if (err == FC_OK)
+        err = parse(&r, &used);
     if (r.parser)
         XML_ParserFree(r.parser);
     fc_spill_text_finish(&r.own);

@@ -14,9 +14,11 @@ struct fc_xml_events {
     enum fc_err (*end)(void *ctx, const char *name, struct fc_span tag); /* of <a/>: empty */
     enum fc_err (*text)(void *ctx, struct fc_span text);                 /* a piece of it */
 };
-/* Recoverable problems are repaired and reported in `odds`. FC_E_FORMAT with the fault: the XML is
- * malformed or truncated, or fc_rdf_xml_prolog refuses it; FC_E_NOMEM. */
+/* Recoverable problems are repaired and reported in `odds`. `events` may be NULL. FC_E_FORMAT with
+ * the fault: the XML is malformed or truncated, or fc_rdf_xml_prolog refuses it; FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_xml_events_read(struct fc_span bytes, const struct fc_xml_events *events,
                                            struct fc_rdf_diagnostics *odds, struct fc_error *fault);
+const char *fc_xml_local_name(const char *name);
+const char *fc_xml_attribute_of(const char **attributes, const char *name, const char *otherwise);
 
 #endif

@@ -20,12 +20,6 @@ struct reading {
     } open[TREE_DEPTH];
 };
 
-static const char *local_name(const char *name)
-{
-    const char *colon = strchr(name, ':');
-    return colon ? colon + 1 : name;
-}
-
 static const char *copy_trimmed(struct reading *r, struct fc_span text)
 {
     text = fc_ascii_strip(text);
@@ -39,7 +33,7 @@ static struct fc_xml_node *new_node(struct reading *r, const char *name, const c
     if (!node)
         return NULL;
     *node = (struct fc_xml_node){.parent = parent};
-    node->name = copy_trimmed(r, fc_span_str(local_name(name)));
+    node->name = copy_trimmed(r, fc_span_str(fc_xml_local_name(name)));
     node->text = copy_trimmed(r, fc_span_str(text));
     return node->name && node->text ? node : NULL;
 }
@@ -82,7 +76,7 @@ static enum fc_err on_start(void *ctx, const char *name, const char **attributes
     const struct fc_xml_records *records = r->records;
     (void)tag;
     if (r->depth == 0 && records->is_record &&
-        !records->is_record(records->ctx, local_name(name), attributes, r->outside)) {
+        !records->is_record(records->ctx, fc_xml_local_name(name), attributes, r->outside)) {
         r->outside++;
         return FC_OK;
     }

@@ -37,20 +37,6 @@ struct reading {
     const uint8_t *document_rest; /* just after the root's start tag */
 };
 
-static const char *local(const char *name)
-{
-    const char *colon = strchr(name, ':');
-    return colon ? colon + 1 : name;
-}
-
-static const char *attribute(const char **attributes, const char *name)
-{
-    for (; attributes[0] && attributes[1]; attributes += 2)
-        if (strcmp(attributes[0], name) == 0)
-            return attributes[1];
-    return NULL;
-}
-
 static void copy(char *out, size_t size, struct fc_span text)
 {
     text = fc_ascii_strip(text);
@@ -126,7 +112,7 @@ static enum fc_err end_document(struct reading *r, struct fc_span tag)
 static enum fc_err start(void *ctx, const char *name, const char **attributes, struct fc_span tag)
 {
     struct reading *r = ctx;
-    const char *word = local(name);
+    const char *word = fc_xml_local_name(name);
     r->depth++;
     /* pycsw leaves the headers of ISO records empty. */
     if (r->document_depth > 0 && r->depth == r->document_depth + 1 && !r->id[0]) {
@@ -142,21 +128,20 @@ static enum fc_err start(void *ctx, const char *name, const char **attributes, s
         r->id[0] = 0;
         r->deleted = false;
         r->roots = 0;
-        const char *malformed = attribute(attributes, "malformed");
-        copy(r->malformed, sizeof r->malformed, fc_span_str(malformed ? malformed : ""));
+        const char *malformed = fc_xml_attribute_of(attributes, "malformed", "");
+        copy(r->malformed, sizeof r->malformed, fc_span_str(malformed));
         fc_buf_clear(&r->document);
     } else if (r->depth == 4 && strcmp(word, "header") == 0) {
-        const char *status = attribute(attributes, "status");
         r->header = true;
-        r->deleted = status && strcmp(status, "deleted") == 0;
+        r->deleted = strcmp(fc_xml_attribute_of(attributes, "status", ""), "deleted") == 0;
     } else if (strcmp(word, "resumptionToken") == 0) {
-        const char *total = attribute(attributes, "completeListSize");
-        r->answer->total = total && total[0] != '-' ? strtoull(total, NULL, 10) : 0;
+        const char *total = fc_xml_attribute_of(attributes, "completeListSize", "");
+        r->answer->total = total[0] != '-' ? strtoull(total, NULL, 10) : 0;
     } else if (r->depth == 2 && word[0] >= 'A' && word[0] <= 'Z') {
         copy(r->answer->verb, sizeof r->answer->verb, fc_span_str(word));
     } else if (r->depth == 2 && strcmp(word, "error") == 0) {
-        const char *code = attribute(attributes, "code");
-        copy(r->answer->error, sizeof r->answer->error, fc_span_str(code ? code : "unknown"));
+        const char *code = fc_xml_attribute_of(attributes, "code", "unknown");
+        copy(r->answer->error, sizeof r->answer->error, fc_span_str(code));
     }
     r->metadata = r->depth == 4 && strcmp(word, "metadata") == 0;
     return declare(r, attributes);
@@ -263,7 +248,7 @@ static enum fc_err end_item(struct reading *r, const char *word)
 static enum fc_err end(void *ctx, const char *name, struct fc_span tag)
 {
     struct reading *r = ctx;
-    const char *word = local(name);
+    const char *word = fc_xml_local_name(name);
     enum fc_err err = FC_OK;
     if (r->document_depth > 0) {
         if (r->naming && r->depth == r->document_depth + 1) {
@@ -367,28 +352,10 @@ static const uint8_t *find_record(const uint8_t *at, const uint8_t *end)
     return at;
 }
 
-static enum fc_err skip_start(void *ctx, const char *name, const char **attributes,
-                              struct fc_span tag)
-{
-    (void)ctx, (void)name, (void)attributes, (void)tag;
-    return FC_OK;
-}
-
-static enum fc_err skip_end(void *ctx, const char *name, struct fc_span tag)
-{
-    return skip_start(ctx, name, NULL, tag);
-}
-
-static enum fc_err skip_text(void *ctx, struct fc_span text)
-{
-    return skip_start(ctx, NULL, NULL, text);
-}
-
 static bool is_well_formed(struct fc_span element, struct fc_error *fault)
 {
-    const struct fc_xml_events events = {NULL, skip_start, skip_end, skip_text};
     struct fc_rdf_diagnostics odds = {0};
-    enum fc_err err = fc_xml_events_read(element, &events, &odds, fault);
+    enum fc_err err = fc_xml_events_read(element, NULL, &odds, fault);
     fc_rdf_diagnostics_finish(&odds);
     return err == FC_OK;
 }
