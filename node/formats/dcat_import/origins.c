@@ -20,9 +20,9 @@ char *fc_dcat_origin(const struct fc_hash *federation, char out[FC_DCAT_ORIGIN_B
 
 bool fc_dcat_is_origin(const struct fc_rdf *rdf, const struct fc_rdf_triple *triple)
 {
-    struct fc_rdf_term o = fc_rdf_term(rdf, triple->o);
-    return fc_rdf_is(rdf, triple->p, FC_PROV "wasInfluencedBy") && o.kind == FC_RDF_IRI &&
-           fc_span_begins(o.text, fc_span_str(urn));
+    return fc_rdf_is(rdf, triple->p, FC_PROV "wasInfluencedBy") &&
+           fc_rdf_kind(rdf, triple->o) == FC_RDF_IRI &&
+           fc_span_begins(fc_rdf_term(rdf, triple->o).text, fc_span_str(urn));
 }
 
 /* Whether a node may state an entry's origin: a dcat:CatalogRecord, or an untyped record that the
@@ -44,8 +44,9 @@ static enum fc_err take_from_records(struct fc_rdf *rdf)
     size_t count, found = 0;
     const struct fc_rdf_triple *all = fc_rdf_all(rdf, &count);
     enum fc_err err = FC_OK;
+    const fc_rdf_id influence = fc_rdf_find_iri(rdf, FC_PROV "wasInfluencedBy");
     for (size_t i = 0; i < count && err == FC_OK; i++) {
-        if (!fc_dcat_is_origin(rdf, &all[i]))
+        if (all[i].p != influence || !fc_dcat_is_origin(rdf, &all[i]))
             continue;
         fc_rdf_id entry = fc_rdf_object(rdf, all[i].s, FC_FOAF "primaryTopic");
         if (entry == FC_RDF_NONE || fc_rdf_term(rdf, entry).kind != FC_RDF_IRI ||
@@ -114,11 +115,9 @@ bool fc_dcat_origins_agree(const struct fc_rdf *rdf, struct fc_span entry, struc
     struct fc_rdf_term term = {.kind = FC_RDF_IRI, .text = entry};
     fc_rdf_id id = fc_rdf_find(rdf, &term);
     const struct fc_rdf_triple *of = id == FC_RDF_NONE ? NULL : fc_rdf_of(rdf, id, &count);
-    for (size_t i = 0; of && i < count; i++) {
-        struct fc_span origin = fc_rdf_term(rdf, of[i].o).text;
+    for (size_t i = 0; of && i < count; i++)
         if (fc_dcat_is_origin(rdf, &of[i]) &&
-            (held.len == 0 || !memmem(held.data, held.len, origin.data, origin.len)))
+            !fc_span_contains(held, (const char *)fc_rdf_term(rdf, of[i].o).text.data))
             return false;
-    }
     return true;
 }

@@ -394,8 +394,10 @@ bool fc_dcat_is_subject(const struct fc_rdf *rdf, fc_rdf_id entry)
     size_t count;
     const struct fc_rdf_triple *all = fc_rdf_all(rdf, &count);
     bool offer = false;
-    if (!fc_span_begins(iri, fc_span_str("http")) || !memmem(iri.data, iri.len, "://", 3) ||
-        iri.len > FC_KEY_BYTES_MAX)
+    /* Other schemes may be read as a prefix of the context, or as a DID. */
+    const bool is_key = fc_span_has_at(iri, 0, "urn:") || fc_span_has_at(iri, 0, "oai:") ||
+                        (fc_span_has_at(iri, 0, "http") && fc_span_contains(iri, "://"));
+    if (!is_key || iri.len > FC_KEY_BYTES_MAX)
         return false;
     for (size_t i = 0; i < count; before = all[i++].p) {
         struct fc_span class = fc_rdf_term(rdf, all[i].o).text;

@@ -94,6 +94,7 @@ static enum fc_err try(struct fc_answer *answer, const struct fc_fetch_request *
     enum fc_err err = fc_page_file_open(folder, answer->file, &draft);
     if (err != FC_OK)
         return fc_error_set(fault, err, "%s: %s", folder, fc_err_text(err));
+    (void)setvbuf(draft.stream, NULL, _IONBF, 0); /* a buffer would split each piece in two */
     request.file = draft.stream;
     request.bytes_max = room < most ? room : most;
     err = fc_credential_fetch(answer->setup->credential, answer->setup->url, answer->fetch,

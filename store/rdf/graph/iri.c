@@ -114,15 +114,16 @@ void fc_iri_mend(struct fc_span text, struct fc_buf *out)
 {
     text = unwrap(text);
     for (size_t i = 0; i < text.len; i++) {
-        uint8_t c = text.data[i];
-        bool percent = c == '%' && hex_at(text, i + 1) < 0;
-        if (c > ' ' && c != 0x7f && !strchr("<>\"{}|\\^`", c) && !percent) {
-            fc_buf_append(out, &c, 1);
-            continue;
-        }
+        const size_t plain = fc_bytes_of(FC_BYTE_PLAIN, fc_span_from(text, i));
+        fc_buf_append(out, text.data + i, plain);
+        if ((i += plain) == text.len)
+            break;
         /* XML turns all white space in an attribute into spaces, so do the same in every syntax. */
-        c = is_space(c) ? ' ' : c;
-        fc_percent_encode(fc_span(&c, 1), out);
+        const uint8_t c = is_space(text.data[i]) ? ' ' : text.data[i];
+        if (c == '%' && hex_at(text, i + 1) >= 0)
+            fc_buf_append(out, &c, 1);
+        else
+            fc_percent_encode(fc_span(&c, 1), out);
     }
 }
 

@@ -99,7 +99,7 @@ uint32_t fc_rdf_next_document(struct fc_rdf *rdf)
 enum fc_err fc_rdf_intern_iri(struct fc_rdf *rdf, const char *iri, fc_rdf_id *id)
 {
     struct fc_rdf_term term = fc_rdf_iri(iri);
-    return fc_rdf_intern(rdf, &term, id);
+    return fc_rdf_recall(rdf, term.text, id) ? FC_OK : fc_rdf_intern(rdf, &term, id);
 }
 
 fc_rdf_id fc_rdf_find_iri(const struct fc_rdf *rdf, const char *iri)

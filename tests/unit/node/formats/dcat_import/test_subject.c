@@ -86,6 +86,7 @@ static void each_class_beside_each_offer(void **state)
         "a:Identifier",
         "p:Attribution",
     };
+    static const char *const keys[] = {"https://e/1", "urn:uuid:1", "oai:e:1"};
     (void)state;
     for (size_t i = 0; i < 2 * sizeof offers / sizeof offers[0]; i++)
         for (size_t k = 0; k < sizeof details / sizeof details[0]; k++) {
@@ -94,7 +95,7 @@ static void each_class_beside_each_offer(void **state)
             fc_rdf_format(
                 rest, sizeof rest, "a %s, %s ; d:x <http://a/1>, [ a %s ] . <http://a/1> a %s .",
                 offers[i / 2], i % 2 ? details[k] : offers[i / 2], details[k], details[k]);
-            bool is = is_subject("https://e/1", rest, &reads);
+            bool is = is_subject(keys[k % 3], rest, &reads);
             if (!is || !reads)
                 fail_msg("%s: %d, %d", rest, is, reads);
         }
@@ -103,7 +104,8 @@ static void each_class_beside_each_offer(void **state)
 static void what_has_to_be_read(void **state)
 {
     static const char *const cases[][2] = {
-        {"urn:1", "a c:Dataset ."},
+        {"dct:1", "a c:Dataset ."},
+        {"did:web:e", "a c:Dataset ."},
         {"https://e/1", "a c:Resource ."},
         {"https://e/1", "d:title 'a' ."},
         {"https://e/1", "a c:Dataset ; d:x [ a c:Catalog ] ."},
