@@ -14,6 +14,17 @@ static bool begins_like_a_document(struct fc_span text)
     return text.len == 0 || (text.data[0] != 0 && strchr("{[<@", text.data[0]));
 }
 
+/* Turtle may also begin with comments, or with PREFIX or BASE. A heading may be "#" or "Prefix". */
+static bool begins_like_turtle(struct fc_span text)
+{
+    struct fc_span line = {0};
+    while (text.len > 0 && (line.len == 0 || line.data[0] == '#'))
+        line = fc_ascii_strip(fc_span_take(&text, '\n'));
+    return fc_span_contains(line, "<http") &&
+           (strchr("<@", line.data[0]) || fc_ascii_begins(line, "prefix ") ||
+            fc_ascii_begins(line, "base "));
+}
+
 bool fc_sheet_is(struct fc_span bytes)
 {
     struct fc_workbook book;
@@ -23,7 +34,8 @@ bool fc_sheet_is(struct fc_span bytes)
         return true;
     if (bytes.len > SAMPLE_BYTES)
         bytes.len = SAMPLE_BYTES;
-    if (begins_like_a_document(bytes)) /* looking for headings is slow */
+    if (begins_like_a_document(bytes) ||
+        begins_like_turtle(bytes)) /* looking for headings is slow */
         return false;
     /* The rows before an error count, for the sample may end anywhere. */
     enum fc_err err =

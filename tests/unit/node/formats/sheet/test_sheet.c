@@ -448,6 +448,16 @@ static void reformatting_is_told_from_editing(void **state)
             fail_msg("%s as %s", cases[i].original, cases[i].text);
 }
 
+static void turtle_is_not_searched_for_headings(void **state)
+{
+#define HEADINGS "#,Title,Description\n"
+    (void)state;
+    assert_false(fc_sheet_is(fc_span_str(HEADINGS "\n@prefix a: <http://a/> .\n")));
+    assert_false(fc_sheet_is(fc_span_str("PREFIX a: <http://a/>\n" HEADINGS "a:b a a:c .\n")));
+    assert_true(fc_sheet_is(fc_span_str(HEADINGS "1,Trees,See <http://a/>\n")));
+    assert_true(fc_sheet_is(fc_span_str("Prefix ,Title,Description\n1,Trees,All\n")));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -463,6 +473,7 @@ int main(void)
         cmocka_unit_test_teardown(a_local_export_imports_unchanged, clear),
         cmocka_unit_test_teardown(a_token_keeps_its_meaning, clear),
         cmocka_unit_test(reformatting_is_told_from_editing),
+        cmocka_unit_test(turtle_is_not_searched_for_headings),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
