@@ -135,7 +135,8 @@ static enum fc_err download_changes(struct fc_coverage *coverage, struct fc_harv
     *download = unused;
     coverage->changes = false;
     state->complete_ms = 0; /* so that the complete harvest is resumed if it is interrupted */
-    return err == FC_OK ? fc_harvest_state_write(download->folder, state) : err;
+    return err == FC_OK ? fc_harvest_state_write(download->folder, FC_HARVEST_STATE_FILE, state)
+                        : err;
 }
 
 static bool awaits_confirmation(const struct fc_harvest_state *state)
@@ -156,8 +157,10 @@ enum fc_err fc_coverage_download(struct fc_coverage *coverage, struct fc_harvest
     if (err != FC_OK || coverage->changes)
         return err;
     download->reread = awaits_confirmation(state) || state->mapping != current_mapping();
+    if (state->feed && !download->reread && state->complete_ms > 0 && state->absences.count == 0)
+        download->known = state->pages;
     err = fc_download_run(download, fault);
-    if (err != FC_OK || download->visit.unchanged)
+    if (err != FC_OK || download->visit.unchanged || download->repeated)
         return err;
     state->rereads = download->was_reread ? state->rereads + 1 : 0;
     assess(coverage, state, download);

@@ -1,7 +1,6 @@
 #include "node/ingest/harvest/download.h"
 
 #include <ftw.h>
-#include <search.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -16,51 +15,36 @@
 #include "node/ingest/harvesters/listed_documents.h"
 #include "store/rdf/graph/names.h"
 #include "store/rdf/graph/rdf.h"
+#include "store/util/hash_map.h"
 #include "store/util/quick_hash.h"
 
 /* Whether a page brings new entries. Some portals name a next page for ever, and the crawl ends a
  * chain of pages that bring none (node/ingest/crawl/crawl.h). */
-
-struct fc_novelty { /* all zero is empty */
-    void *seen;     /* hashes of the entries and pages so far (search.h) */
-};
 
 /* A larger response without entries may have records that are deleted or are not datasets. */
 enum { BARE_PAGE_BYTES = 2048 };
 enum seed { DESCRIBED = 1, LISTED, BODY };
 
 struct tally {
-    struct fc_novelty *novelty;
+    struct fc_hash_map *seen; /* digests of the entries and pages so far */
     size_t entries, fresh;
     enum fc_err err;
 };
 
-static int by_value(const void *a, const void *b)
-{
-    uint64_t left = *(const uint64_t *)a, right = *(const uint64_t *)b;
-    return (left > right) - (left < right);
-}
-
 static void note(struct tally *tally, uint64_t hash)
 {
+    const struct fc_hash digest = fc_hash("fedcat.seen.1", fc_span(&hash, sizeof hash));
+    const struct fc_span key = fc_span(digest.b, sizeof hash);
+    const bool fresh = !fc_hash_map_get(tally->seen, key);
     tally->entries++;
-    if (tfind(&hash, &tally->novelty->seen, by_value))
-        return;
-    uint64_t *kept = malloc(sizeof *kept);
-    if (kept)
-        *kept = hash;
-    if (!kept || !tsearch(kept, &tally->novelty->seen, by_value)) {
-        free(kept);
-        tally->err = FC_E_NOMEM;
-    }
-    tally->fresh++;
+    tally->fresh += fresh;
+    if (fresh && tally->err == FC_OK)
+        tally->err = fc_hash_map_add(tally->seen, key, NULL, 0);
 }
 
 static bool is_one_of(const struct fc_rdf *rdf, fc_rdf_id id, const char *const *iris)
 {
-    while (*iris && !fc_rdf_is(rdf, id, *iris))
-        iris++;
-    return *iris != NULL;
+    return fc_rdf_kind(rdf, id) == FC_RDF_IRI && fc_span_is_one_of(fc_rdf_term(rdf, id).text, iris);
 }
 
 /* Entries without an IRI are told apart by what the page says about its blank nodes. */
@@ -104,12 +88,12 @@ static void note_entries(struct tally *tally, const struct fc_rdf *rdf)
 }
 
 /* Sets `page->waste`. The catalogue has only this page. FC_E_NOMEM. */
-static enum fc_err novelty_judge(struct fc_novelty *novelty, const struct fc_harvester *kind,
+static enum fc_err novelty_judge(struct fc_hash_map *seen, const struct fc_harvester *kind,
                                  const struct fc_catalogue *catalogue, struct fc_span body,
                                  struct fc_crawl_page *page)
 {
     enum { FULL = FC_CRAWL_EMPTY_PAGES_MAX / FC_CRAWL_IDLE_PAGES_MAX };
-    struct tally tally = {.novelty = novelty};
+    struct tally tally = {.seen = seen};
     page->waste = 0;
     if (page->link_count == 0 || kind->documents)
         return FC_OK;
@@ -130,7 +114,7 @@ static enum fc_err novelty_judge(struct fc_novelty *novelty, const struct fc_har
 
 struct work {
     struct fc_download *gather;
-    struct fc_novelty novelty;
+    struct fc_hash_map seen;
 };
 
 struct leading { /* collects the links to following pages */
@@ -149,6 +133,29 @@ static void lead_on(void *ctx, const char *address)
                              : fc_links_add(leading->page, leading->from, address);
 }
 
+/* Extends a digest by a page, without its time stamp. The crawl may copy that into the fragments of
+ * later URLs, so they are left out with it. */
+static uint64_t digest_page(uint64_t digest, const char *stamp, const struct fc_source_page *page)
+{
+    const struct fc_span body = page->body;
+    const char *end = stamp ? "#" : "";
+    const uint8_t *at =
+        stamp && body.len > 0 ? memmem(body.data, body.len, stamp, strlen(stamp)) : NULL;
+    const size_t time = at ? (size_t)(at - body.data) + strlen(stamp) : body.len;
+    size_t rest = time;
+    while (rest < body.len && body.data[rest] && strchr("0123456789-:.+TZ", body.data[rest]))
+        rest++;
+    struct fc_hasher hasher;
+    fc_hasher_init(&hasher, "fedcat.pages.1");
+    fc_hasher_add(&hasher, fc_span(&digest, sizeof digest));
+    fc_hasher_add(&hasher, fc_span(page->url, strcspn(page->url, end)));
+    fc_hasher_add(&hasher, fc_span(page->from, strcspn(page->from, end)));
+    fc_hasher_add(&hasher, fc_span(page->type, strlen(page->type) + 1));
+    fc_hasher_add(&hasher, fc_span_head(body, time));
+    fc_hasher_add(&hasher, fc_span_from(body, rest));
+    return fc_get_be64(fc_hasher_end(&hasher).b);
+}
+
 /* The first page is usually the only one, and large, so it is parsed only once. */
 static enum fc_err look(void *ctx, const struct fc_fetch_head *head, struct fc_span body,
                         struct fc_crawl_page *page, struct fc_error *fault)
@@ -161,13 +168,16 @@ static enum fc_err look(void *ctx, const struct fc_fetch_head *head, struct fc_s
     const struct fc_source_leads leads = {&leading, lead_on};
     const struct fc_source_page answer = {
         page->url, fc_crawl_page_base(page), head->type, head->next, body, &leads};
+    if (first && gather->known && !head->next[0] &&
+        digest_page(gather->seed, gather->kind->stamp, &answer) == gather->known)
+        return FC_OK; /* it was the whole catalogue, so it has no next page */
     enum fc_err err = gather->kind->read(to, &answer, fault);
     if (err == FC_E_FORMAT && fc_cause_bot_check(body))
         fc_error_set(fault, err, "%s", fc_cause_bot_check(body));
     if (err == FC_OK && gather->kind->next)
         gather->kind->next(to, &answer, &leads);
     if (err == FC_OK)
-        err = novelty_judge(&((struct work *)ctx)->novelty, gather->kind, to, body, page);
+        err = novelty_judge(&((struct work *)ctx)->seen, gather->kind, to, body, page);
     gather->first_read = gather->first_read || (first && err == FC_OK);
     fc_catalogue_finish(&other);
     return err == FC_OK ? leading.err : err;
@@ -268,6 +278,26 @@ static enum fc_err put_together(struct fc_download *gather, struct fc_error *fau
     return err == FC_OK ? fc_catalogue_close(&gather->catalogue) : err;
 }
 
+/* A crawl in which anything failed has no digest. */
+static enum fc_err recognise(struct fc_download *gather)
+{
+    const struct fc_crawl *visit = &gather->visit;
+    uint64_t digest = visit->missing[0] ? 0 : gather->seed;
+    for (size_t i = 0; i < visit->count && digest; i++) {
+        const struct fc_crawl_page *page = &visit->pages[i];
+        struct fc_spill_text body = {0};
+        const bool has =
+            !page->lost && !page->problem && fc_crawl_body(visit, page, &body) == FC_OK;
+        const struct fc_source_page answer = {page->url, fc_crawl_page_base(page), page->type, "",
+                                              fc_spill_text_span(&body)};
+        digest = has ? digest_page(digest, gather->kind->stamp, &answer) : 0;
+        fc_spill_text_finish(&body);
+    }
+    gather->digest = digest;
+    gather->repeated = digest && digest == gather->known;
+    return gather->repeated ? gather->confirm(gather->ctx, &gather->repeated) : FC_OK;
+}
+
 enum fc_err fc_download_reject(struct fc_download *gather, enum fc_err err)
 {
     enum fc_err dropped = fc_crawl_drop(&gather->visit);
@@ -309,8 +339,10 @@ enum fc_err fc_download_run(struct fc_download *gather, struct fc_error *fault)
     if (err == FC_OK && gather->visit.unchanged && gather->reread)
         err = reread(gather, setup, fault);
     fc_report_end(gather->reporter);
-    tdestroy(work.novelty.seen, free);
-    if (err != FC_OK || gather->visit.unchanged)
+    fc_hash_map_finish(&work.seen);
+    if (err == FC_OK && !gather->visit.unchanged)
+        err = recognise(gather);
+    if (err != FC_OK || gather->visit.unchanged || gather->repeated)
         return err;
     err = put_together(gather, fault);
     return err == FC_E_FORMAT ? fc_download_reject(gather, err) : err;

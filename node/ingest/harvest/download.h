@@ -18,12 +18,18 @@ struct fc_download {
     const struct fc_reporter *reporter;
     const char *contexts; /* context folder (store/rdf/contexts/contexts.h), or NULL */
     bool reread;          /* read the catalogue even if no page has changed */
+    /* Pages with the digest `known` are not converted if `confirm` leaves `repeated` true. */
+    uint64_t seed, known; /* `seed` begins the digest; 0: there is none */
+    enum fc_err (*confirm)(void *ctx, bool *repeated);
+    void *ctx;
     /* Results. */
+    uint64_t digest;
+    bool repeated;
     bool was_reread;
     struct fc_crawl visit;
     struct fc_source_contexts fetched;
-    struct fc_catalogue catalogue; /* empty if nothing changed */
-    bool first_read;               /* it already has the first page */
+    struct fc_catalogue catalogue; /* empty if nothing changed, or if it is repeated */
+    bool first_read;               /* the first page was read and is valid */
 };
 /* Errors and `fault` as for fc_crawl_run. */
 FC_MUST_USE enum fc_err fc_download_run(struct fc_download *gather, struct fc_error *fault);

@@ -33,7 +33,7 @@ enum fc_err fc_restricted_pass_init(struct fc_restricted_pass *pass, const struc
     *pass = (struct fc_restricted_pass){.source = source, .folder = folder};
     enum fc_err err = fc_harvested_add(home, source->name, true, &pass->mine);
     fc_harvest_keys_sort(&pass->mine);
-    return err == FC_OK ? fc_harvest_state_read_file(folder, state_file, &pass->crawl.state) : err;
+    return err == FC_OK ? fc_harvest_state_read(folder, state_file, &pass->crawl.state) : err;
 }
 
 void fc_restricted_pass_finish(struct fc_restricted_pass *pass)
@@ -141,7 +141,7 @@ static enum fc_err publish(struct fc_restricted_pass *pass, const struct fc_harv
     if (err != FC_OK || plan->dry_run)
         return err;
     fc_coverage_advance(&crawl->coverage, &crawl->state, &catalogue->inventory, fc_clock_wall_ms());
-    return fc_harvest_state_write_file(pass->folder, state_file, &crawl->state);
+    return fc_harvest_state_write(pass->folder, state_file, &crawl->state);
 }
 
 static enum fc_err note_selected(void *ctx, const struct fc_message_entry *entry)

@@ -20,11 +20,14 @@
 #include "node/ingest/harvesters/signed_documents.h"
 #include "node/ingest/import/deletions.h"
 #include "node/ingest/import/import.h"
+#include "node/ingest/import/import_cache.h"
 #include "node/ingest/import/unnamed_keys.h"
 #include "node/os/clock.h"
 #include "node/state/home/restored.h"
 #include "node/state/sources/source.h"
+#include "store/rdf/contexts/operator_folder.h"
 #include "store/util/os/memory_budget.h"
+#include "store/util/quick_hash.h"
 
 enum { FAULTS_REPORTED = 500, PASSES = 3, DAY_MS = 24 * 60 * 60 * 1000 };
 /* Leaves room below 200 MB for the pages that are touched between two checks. */
@@ -47,6 +50,7 @@ struct work {
     struct fc_restricted_pass restricted;
     bool nothing_public;        /* only the credential sees entries */
     bool complete;              /* what the anonymous crawl lacks is certainly not public */
+    size_t own;                 /* entries that came from this federation */
     uint64_t withdrawn;         /* entries that were published and are now held back */
     uint64_t unowned;           /* entries that seem to be from before its key list was lost */
     struct fc_error uncompared; /* why the crawl with the credential failed */
@@ -131,13 +135,12 @@ static enum fc_err harvest(struct work *work)
 static enum fc_err settle_origins(struct work *work)
 {
     struct fc_message_status status;
-    size_t own = 0;
     enum fc_err err = fc_client_status(work->publisher.client, &status);
     if (err == FC_OK)
-        err = fc_dcat_origins_settle(work->gather.catalogue.rdf, &status.federation, &own);
-    if (own > 0)
+        err = fc_dcat_origins_settle(work->gather.catalogue.rdf, &status.federation, &work->own);
+    if (work->own > 0)
         fc_report_note(&work->order->reporter, "%s: skipped %zu %s that came from this federation",
-                       work->source->name, own, own == 1 ? "entry" : "entries");
+                       work->source->name, work->own, work->own == 1 ? "entry" : "entries");
     return err;
 }
 
@@ -186,21 +189,30 @@ static enum fc_err withdraw(struct work *work)
     return err;
 }
 
-static enum fc_err bring_in(struct work *work)
+/* Connects to the node, unless that is done, and finds the keys that belong to others. */
+static enum fc_err prepare(struct work *work)
 {
     const char *as = work->source->as[0] ? work->source->as : NULL;
-    if (!work->nothing_public && !work->gather.kind->documents && work->mine.count == 0 &&
-        fc_dcat_count(work->gather.catalogue.rdf) == 0) {
-        fc_cause_no_entries(&work->gather.catalogue, work->fault.text, sizeof work->fault.text);
-        return FC_E_FORMAT;
-    }
+    if (work->report.publisher)
+        return FC_OK;
     enum fc_err err = work->order->connect(work->order->ctx, as, &work->publisher);
     if (err != FC_OK)
         return err;
     work->report.publisher = &work->publisher;
     err = add_all(&work->not_restricted, &work->others);
-    if (err == FC_OK)
-        err = fc_restricted_pass_prepare(&work->restricted, &work->publisher, &work->others);
+    return err == FC_OK
+               ? fc_restricted_pass_prepare(&work->restricted, &work->publisher, &work->others)
+               : err;
+}
+
+static enum fc_err bring_in(struct work *work)
+{
+    if (!work->nothing_public && !work->gather.kind->documents && work->mine.count == 0 &&
+        fc_dcat_count(work->gather.catalogue.rdf) == 0) {
+        fc_cause_no_entries(&work->gather.catalogue, work->fault.text, sizeof work->fault.text);
+        return FC_E_FORMAT;
+    }
+    enum fc_err err = prepare(work);
     if (err == FC_OK && work->source->access == FC_SOURCE_RESTRICTED) {
         err = add_all(&work->restricted.closed, &work->mine);
         work->mine.count = 0;
@@ -211,10 +223,13 @@ static enum fc_err bring_in(struct work *work)
     if (err != FC_OK)
         return err;
     err = work->complete ? withdraw(work) : FC_OK;
-    if (err == FC_OK && !work->nothing_public)
+    if (err == FC_OK && work->gather.repeated) {
+        work->report.counts.unchanged = work->mine.count;
+        err = add_all(&work->now, &work->mine);
+    } else if (err == FC_OK && !work->nothing_public) {
         err = settle_origins(work);
-    if (err == FC_OK && !work->nothing_public)
-        err = harvest(work);
+        err = err == FC_OK ? harvest(work) : err;
+    }
     work->report.counts.deleted += work->withdrawn;
     if (err != FC_OK)
         fc_error_set(&work->fault, err, "%s%s",
@@ -458,6 +473,28 @@ static enum fc_err compare(struct work *work, enum fc_err crawled)
     return FC_OK;
 }
 
+/* The pages are those of the last complete harvest: does the feed still hold what it published? */
+static enum fc_err confirm_repeat(void *ctx, bool *repeated)
+{
+    struct work *work = ctx;
+    enum fc_err err = prepare(work);
+    *repeated = err == FC_OK && fc_harvest_memory_digest(&work->publisher, &work->mine,
+                                                         &work->others) == work->state.feed;
+    return err;
+}
+
+/* Identifies what the entries depend on besides the pages and the mapping. 0: the pages must always
+ * be converted, as when a second crawl is compared with them. */
+static uint64_t seed_of(const struct work *work)
+{
+    const struct fc_source *source = work->source;
+    if (source->access == FC_SOURCE_FILTERED || work->gather.kind->recall ||
+        fc_contexts_snapshot_take(work->gather.contexts) != FC_OK)
+        return 0;
+    const uint64_t seed = fc_fnv(fc_contexts_snapshot_fingerprint(), fc_span_str(source->kind));
+    return fc_fnv(seed, fc_span_str(source->catalogue));
+}
+
 static enum fc_err crawl(struct work *work)
 {
     const struct fc_source *source = work->source;
@@ -481,6 +518,7 @@ static enum fc_err crawl(struct work *work)
     /* Restricted records may change while the public pages do not. */
     work->gather.anew =
         work->gather.anew || fc_source_group(source) || work->restricted.mine.count > 0;
+    work->gather.seed = seed_of(work);
     work->gather.credential = filtered ? NULL : work->credential;
     err = fc_coverage_download(&work->coverage, &work->state, &work->gather,
                                !filtered && work->mine.count > 0, &work->fault);
@@ -500,6 +538,19 @@ static enum fc_err publish_nothing(struct work *work)
     return err;
 }
 
+/* A harvest may be skipped next time only if it had nothing to report but its counts. */
+static void note_digests(struct work *work)
+{
+    const struct fc_download *gather = &work->gather;
+    const struct fc_harvest_counts *counts = &work->report.counts;
+    const bool plain = gather->digest && !gather->fetched.asked &&
+                       !fc_rdf_diagnostics_any(&gather->catalogue.odds) &&
+                       counts->failed + counts->elsewhere + work->own == 0 &&
+                       work->state.entries == work->now.count;
+    work->state.feed = plain ? fc_harvest_memory_digest(&work->publisher, &work->now, NULL) : 0;
+    work->state.pages = gather->digest;
+}
+
 /* What could not be published must be delivered again, so the next harvest does not skip it. */
 static enum fc_err write_state(struct work *work)
 {
@@ -507,14 +558,18 @@ static enum fc_err write_state(struct work *work)
     const struct fc_harvest_counts *counts = &work->report.counts;
     /* A resumed harvest has pages from earlier attempts. */
     uint64_t started_ms = work->source->started_ms - (work->source->failures > 0 ? DAY_MS : 0);
-    if (!work->coverage.changes || counts->failed == 0)
+    if (work->gather.repeated)
+        state->complete_ms = started_ms;
+    else if (!work->coverage.changes || counts->failed == 0)
         fc_coverage_advance(&work->coverage, state, &work->gather.catalogue.inventory, started_ms);
     if (work->publisher.full[0] || work->unowned > 0)
         state->complete_ms = 0;
     state->entries =
         counts->fresh + counts->changed + counts->unchanged + counts->elsewhere + counts->failed;
     state->filtered = work->source->access == FC_SOURCE_FILTERED;
-    return fc_harvest_state_write(work->gather.folder, state);
+    if (!work->gather.repeated && !work->coverage.changes)
+        note_digests(work);
+    return fc_harvest_state_write(work->gather.folder, FC_HARVEST_STATE_FILE, state);
 }
 
 static enum fc_err harvest_public(struct work *work)
@@ -527,7 +582,7 @@ static enum fc_err harvest_public(struct work *work)
     }
     enum fc_err err = fc_harvested_read(home, work->source, &work->mine, &work->others);
     if (err == FC_OK)
-        err = fc_harvest_state_read(work->gather.folder, &work->state);
+        err = fc_harvest_state_read(work->gather.folder, FC_HARVEST_STATE_FILE, &work->state);
     if (err == FC_OK)
         err = fc_restricted_pass_init(&work->restricted, home, work->source, work->gather.folder);
     if (err == FC_OK)
@@ -679,7 +734,9 @@ enum fc_err fc_source_run_open(const struct fc_home *home, struct fc_source *sou
                                         .folder = folder,
                                         .any_address = source->any_address,
                                         .anew = order->anew || order->dry_run,
-                                        .reporter = &order->reporter};
+                                        .reporter = &order->reporter,
+                                        .confirm = confirm_repeat,
+                                        .ctx = work};
     *out = run;
     return FC_OK;
 }

@@ -93,6 +93,7 @@ enum fc_err fc_source_contexts_get(void *ctx, const struct fc_hash *publisher, s
     struct fc_source_contexts *contexts = ctx;
     char name[(2 * NAME_BYTES) + 1], *path;
     (void)publisher;
+    contexts->asked = true;
     if (!fc_url_is_web(url))
         return FC_E_MISSING;
     const struct fc_hash hash = fc_hash("fedcat.context.1", url);

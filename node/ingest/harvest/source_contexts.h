@@ -18,6 +18,7 @@ struct fc_source_contexts { /* set the first two; the rest starts as zero */
         char problem[160]; /* why it is unavailable; "": it is available */
     } tried[FC_SOURCE_CONTEXTS_MAX];
     size_t count;
+    bool asked; /* for any context, even one with a fresh copy */
 };
 /* Callback for store/rdf/contexts/contexts.h, with a struct fc_source_contexts. A copy is used for
  * a day without asking again, and after that whenever the download fails. */

@@ -19,16 +19,20 @@ enum field {
     FILTERED,
     UNIDENTIFIED,
     MAPPING, /* format 1 ends before it */
+    PAGES,   /* and format 2 before this */
+    FEED,
     FIELDS
 };
-enum { THIS_FORMAT = 2, FIELD_BYTES = 8, HEADER_BYTES = FIELDS * FIELD_BYTES };
+enum { THIS_FORMAT = 3, FIELD_BYTES = 8, HEADER_BYTES = FIELDS * FIELD_BYTES };
 _Static_assert(sizeof(struct fc_absence) == sizeof(struct fc_hash) + 3, "stored without padding");
 
 static enum fc_err decode(struct fc_span file, struct fc_harvest_state *state)
 {
     uint64_t fields[FIELDS] = {0};
     const uint64_t format = file.len >= FIELD_BYTES ? fc_get_be64(file.data) : 0;
-    const size_t header_bytes = format == 1 ? (size_t)MAPPING * FIELD_BYTES : HEADER_BYTES;
+    const size_t header_bytes = (size_t)FIELD_BYTES * (format == 1   ? MAPPING
+                                                       : format == 2 ? PAGES
+                                                                     : FIELDS);
     if (format < 1 || format > THIS_FORMAT || file.len < header_bytes)
         return FC_OK;
     for (size_t i = 0; i < header_bytes / FIELD_BYTES; i++)
@@ -48,6 +52,8 @@ static enum fc_err decode(struct fc_span file, struct fc_harvest_state *state)
                                        .rereads = fields[REREADS],
                                        .unidentified = fields[UNIDENTIFIED],
                                        .mapping = fields[MAPPING],
+                                       .pages = fields[PAGES],
+                                       .feed = fields[FEED],
                                        .server_clock = fields[SERVER_CLOCK] != 0,
                                        .had_total = fields[HAD_TOTAL] != 0,
                                        .filtered = fields[FILTERED] != 0};
@@ -60,18 +66,8 @@ static enum fc_err decode(struct fc_span file, struct fc_harvest_state *state)
     return FC_OK;
 }
 
-enum fc_err fc_harvest_state_read(const char *folder, struct fc_harvest_state *state)
-{
-    return fc_harvest_state_read_file(folder, "ledger", state);
-}
-
-enum fc_err fc_harvest_state_write(const char *folder, const struct fc_harvest_state *state)
-{
-    return fc_harvest_state_write_file(folder, "ledger", state);
-}
-
-enum fc_err fc_harvest_state_read_file(const char *folder, const char *name,
-                                       struct fc_harvest_state *state)
+enum fc_err fc_harvest_state_read(const char *folder, const char *name,
+                                  struct fc_harvest_state *state)
 {
     struct fc_buf file = {0};
     char *path = fc_path_join(folder, name);
@@ -84,8 +80,8 @@ enum fc_err fc_harvest_state_read_file(const char *folder, const char *name,
     return err == FC_E_MISSING || err == FC_E_BOUND ? FC_OK : err;
 }
 
-enum fc_err fc_harvest_state_write_file(const char *folder, const char *name,
-                                        const struct fc_harvest_state *state)
+enum fc_err fc_harvest_state_write(const char *folder, const char *name,
+                                   const struct fc_harvest_state *state)
 {
     const uint64_t fields[FIELDS] = {[FORMAT] = THIS_FORMAT,
                                      [RECORDS] = state->records.count,
@@ -98,7 +94,9 @@ enum fc_err fc_harvest_state_write_file(const char *folder, const char *name,
                                      [HAD_TOTAL] = state->had_total,
                                      [FILTERED] = state->filtered,
                                      [UNIDENTIFIED] = state->unidentified,
-                                     [MAPPING] = state->mapping};
+                                     [MAPPING] = state->mapping,
+                                     [PAGES] = state->pages,
+                                     [FEED] = state->feed};
     uint8_t header[HEADER_BYTES];
     struct fc_buf file = {0};
     for (size_t i = 0; i < FIELDS; i++)

@@ -7,6 +7,8 @@
 #include "node/formats/dcat_import/inventory.h"
 #include "node/ingest/import/key_list.h"
 
+#define FC_HARVEST_STATE_FILE "ledger"
+
 /* An entry that is missing from the source, but still in the feed. */
 struct fc_absence {
     struct fc_hash key;
@@ -28,20 +30,17 @@ struct fc_harvest_state {                /* all zero is empty */
     uint64_t rereads;      /* of unchanged pages, since they last changed */
     uint64_t unidentified; /* records without an identifier that cost no entry */
     uint64_t mapping;      /* identifies the conversion that the last complete harvest used */
+    uint64_t pages, feed;  /* digests of its pages and entries; `feed` 0: convert it again */
     bool server_clock;     /* `since_ms` is by the server's clock */
     bool had_total;        /* the last complete harvest announced a total */
     bool filtered;         /* the last harvest was that of an FC_SOURCE_FILTERED source */
 };
 
 /* A missing or damaged file reads as empty. File errors. */
-FC_MUST_USE enum fc_err fc_harvest_state_read(const char *folder, struct fc_harvest_state *state);
-FC_MUST_USE enum fc_err fc_harvest_state_write(const char *folder,
+FC_MUST_USE enum fc_err fc_harvest_state_read(const char *folder, const char *name,
+                                              struct fc_harvest_state *state);
+FC_MUST_USE enum fc_err fc_harvest_state_write(const char *folder, const char *name,
                                                const struct fc_harvest_state *state);
-/* The same with another file name. */
-FC_MUST_USE enum fc_err fc_harvest_state_read_file(const char *folder, const char *name,
-                                                   struct fc_harvest_state *state);
-FC_MUST_USE enum fc_err fc_harvest_state_write_file(const char *folder, const char *name,
-                                                    const struct fc_harvest_state *state);
 void fc_harvest_state_finish(struct fc_harvest_state *state);
 /* NULL if the entry was not missing. */
 const struct fc_absence *fc_harvest_state_absence(const struct fc_harvest_state *state,

@@ -41,6 +41,7 @@ struct reading {
     struct fc_catalogue *catalogue;
     struct fc_iso_origin origin;
     bool fallback; /* Dublin Core in place of ISO; records that came as ISO are ignored */
+    struct fc_csw_response *response;
 };
 
 static enum fc_err add_record(void *ctx, const struct fc_xml_node *record)
@@ -61,12 +62,16 @@ static enum fc_err add_record(void *ctx, const struct fc_xml_node *record)
     return err;
 }
 
+/* Its first records show the crawl whether a page repeats another; the rest are only counted. */
 static enum fc_err list_record(void *ctx, const struct fc_xml_node *record)
 {
+    enum { LISTED = 4 };
     const struct reading *reading = ctx;
     const char *id = fc_iso_identifier(record);
     if (id[0])
         fc_inventory_record(&reading->catalogue->inventory, id, NULL);
+    if (reading->catalogue->inventory.records.count == LISTED)
+        reading->response->record = NULL;
     return FC_OK;
 }
 
@@ -78,7 +83,8 @@ static enum fc_err read_records(struct fc_catalogue *catalogue, const struct fc_
     char service[FC_FETCH_URL_BYTES];
     struct reading reading = {catalogue,
                               {.service = service, .schema = fc_csw_schema_iri(schema)},
-                              request.step == FC_CSW_FALLBACK};
+                              request.step == FC_CSW_FALLBACK,
+                              response};
     bool listed = request.step >= FC_CSW_PAGE;
     fc_rdf_format(service, sizeof service, "%.*s", (int)strcspn(page->url, "?#"), page->url);
     if (listed && schema != FC_CSW_DCAT)
@@ -353,6 +359,7 @@ const struct fc_harvester fc_csw_harvester = {.name = "csw",
                                               .read = read_page,
                                               .ask = ask,
                                               .reads_errors = true,
+                                              .stamp = "SearchStatus timestamp=\"",
                                               .without = without,
                                               .changes = changes,
                                               .address = address,

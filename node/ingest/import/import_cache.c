@@ -5,6 +5,7 @@
 #include <string.h>
 #include <sys/stat.h>
 
+#include "node/ingest/publish/existing_entries.h"
 #include "store/util/os/file.h"
 #include "store/util/os/spill.h"
 
@@ -117,11 +118,10 @@ void fc_harvest_memory_close(struct fc_harvest_memory *memory)
     free(memory);
 }
 
-static bool write_row(FILE *out, const struct row *row)
+static bool is_known(const struct row *row)
 {
     static const struct name unknown;
-    return row->version == 0 || memcmp(&row->statements, &unknown, sizeof unknown) == 0 ||
-           fwrite(row, sizeof *row, 1, out) == 1;
+    return row && row->version != 0 && memcmp(&row->statements, &unknown, sizeof unknown) != 0;
 }
 
 /* Merges both sorted lists; new rows replace old ones. */
@@ -134,7 +134,8 @@ static bool write_rows(const struct fc_harvest_memory *memory, FILE *out)
                     : j == put->count ? -1
                                       : by_key(&there->list[i], &put->list[j]);
         bool stays = order < 0 || (order == 0 && put->list[j].version == 0);
-        fine = write_row(out, stays ? &there->list[i] : &put->list[j]);
+        const struct row *row = stays ? &there->list[i] : &put->list[j];
+        fine = !is_known(row) || fwrite(row, sizeof *row, 1, out) == 1;
         i += order <= 0;
         j += order >= 0;
     }
@@ -168,9 +169,9 @@ void fc_harvest_memory_save(struct fc_harvest_memory *memory)
 
 /* -- the feed's entries ------------------------------------------------------------------------ */
 
-enum fc_err fc_harvest_memory_see(struct fc_harvest_memory *memory,
-                                  const struct fc_message_entry *entry)
+enum fc_err fc_harvest_memory_see(void *ctx, const struct fc_message_entry *entry)
 {
+    struct fc_harvest_memory *memory = ctx;
     bool whole = entry->entry.state == FC_CONTENT_PRESENT && !entry->hidden;
     const struct row row = {.key = name_of(&entry->entry.key_hash),
                             .version = whole ? entry->entry.version : 0};
@@ -234,4 +235,27 @@ enum fc_err fc_harvest_memory_signed(struct fc_harvest_memory *memory,
 {
     const struct row row = {.key = name_of(key_hash), .version = version};
     return add(&memory->signed_as, &row);
+}
+
+uint64_t fc_harvest_memory_digest(const struct fc_publisher *publisher,
+                                  const struct fc_harvest_keys *keys,
+                                  const struct fc_harvest_keys *others)
+{
+    struct fc_harvest_memory *memory = NULL;
+    struct fc_hasher hasher;
+    bool known =
+        keys->count > 0 &&
+        fc_harvest_memory_open(publisher->home, &publisher->participant, &memory) == FC_OK &&
+        fc_held_entries(publisher, fc_harvest_memory_see, memory) == FC_OK;
+    if (known)
+        fc_harvest_memory_seen(memory);
+    fc_hasher_init(&hasher, "fedcat.imports.1");
+    for (size_t i = 0; i < keys->count && known; i++) {
+        const struct row *row = find(&memory->there, &keys->list[i]);
+        known = is_known(row) && !fc_harvest_keys_have(others, &keys->list[i]);
+        if (known)
+            fc_hasher_add(&hasher, fc_span(&row->statements, sizeof row->statements));
+    }
+    fc_harvest_memory_close(memory);
+    return known ? fc_get_be64(fc_hasher_end(&hasher).b) : 0;
 }

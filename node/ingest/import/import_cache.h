@@ -5,8 +5,9 @@
 #ifndef FC_NODE_INGEST_IMPORT_IMPORT_CACHE_H
 #define FC_NODE_INGEST_IMPORT_IMPORT_CACHE_H
 
-#include "node/control/cli/client.h"
 #include "node/formats/dcat_import/split.h"
+#include "node/ingest/import/key_list.h"
+#include "node/ingest/publish/publisher.h"
 
 struct fc_harvest_memory;
 /* Loads the cache of the last import into a participant's feed; empty if there is none. FC_E_NOMEM.
@@ -17,8 +18,7 @@ FC_MUST_USE enum fc_err fc_harvest_memory_open(const struct fc_home *home,
 void fc_harvest_memory_close(struct fc_harvest_memory *memory); /* NULL is fine */
 
 /* Call `see` for every entry of the feed, then `seen`. FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_harvest_memory_see(struct fc_harvest_memory *memory,
-                                              const struct fc_message_entry *entry);
+FC_MUST_USE enum fc_err fc_harvest_memory_see(void *memory, const struct fc_message_entry *entry);
 void fc_harvest_memory_seen(struct fc_harvest_memory *memory);
 
 /* Whether the feed has exactly the document that these statements produce; if so, its work is
@@ -39,5 +39,11 @@ FC_MUST_USE enum fc_err fc_harvest_memory_signed(struct fc_harvest_memory *memor
                                                  fc_version version);
 /* Saves the cache if it has changed. A failure only makes the next import slower. */
 void fc_harvest_memory_save(struct fc_harvest_memory *memory);
+
+/* A digest of the statements that the feed's entries with these keys were built from. 0: that is
+ * not known for all of them, or one belongs to `others`. */
+uint64_t fc_harvest_memory_digest(const struct fc_publisher *publisher,
+                                  const struct fc_harvest_keys *keys,
+                                  const struct fc_harvest_keys *others);
 
 #endif

@@ -50,7 +50,7 @@ struct fc_harvester {
     enum fc_err (*read)(struct fc_catalogue *catalogue, const struct fc_source_page *page,
                         struct fc_error *fault);
     /* Reports the next pages. `catalogue` contains only this page's statements. NULL: `read`
-     * reports them if the page has `leads`. It then only validates the page and lists its records
+     * reports them if the page has `leads`. It then only validates the page, may list records
      * in the inventory, and is called again after the crawl to convert them. */
     void (*next)(const struct fc_catalogue *catalogue, const struct fc_source_page *page,
                  const struct fc_source_leads *leads);
@@ -69,6 +69,8 @@ struct fc_harvester {
     /* A response with status 400, 404 or 422 that `is` recognises is a page, and names its error.
      */
     bool reads_errors;
+    /* The text before a response's time, which differs each time and changes no entry. */
+    const char *stamp;
     /* Whether a page is immutable even though its server does not mark it so. */
     bool (*is_finished)(const struct fc_source_page *page);
     /* The source has documents to publish unchanged (node/ingest/harvesters/signed_documents.h),
