@@ -41,6 +41,7 @@ struct reading {
     struct fc_catalogue *catalogue;
     struct fc_iso_origin origin;
     bool fallback; /* Dublin Core in place of ISO; records that came as ISO are ignored */
+    struct fc_csw_response *response;
 };
 
 static enum fc_err add_record(void *ctx, const struct fc_xml_node *record)
@@ -61,6 +62,19 @@ static enum fc_err add_record(void *ctx, const struct fc_xml_node *record)
     return err;
 }
 
+/* Its first records show the crawl whether a page repeats another; the rest are only counted. */
+static enum fc_err list_record(void *ctx, const struct fc_xml_node *record)
+{
+    enum { LISTED = 4 };
+    const struct reading *reading = ctx;
+    const char *id = fc_iso_identifier(record);
+    if (id[0])
+        fc_inventory_record(&reading->catalogue->inventory, id, NULL);
+    if (reading->catalogue->inventory.records.count == LISTED)
+        reading->response->record = NULL;
+    return FC_OK;
+}
+
 static enum fc_err read_records(struct fc_catalogue *catalogue, const struct fc_source_page *page,
                                 struct fc_csw_response *response)
 {
@@ -69,10 +83,12 @@ static enum fc_err read_records(struct fc_catalogue *catalogue, const struct fc_
     char service[FC_FETCH_URL_BYTES];
     struct reading reading = {catalogue,
                               {.service = service, .schema = fc_csw_schema_iri(schema)},
-                              request.step == FC_CSW_FALLBACK};
+                              request.step == FC_CSW_FALLBACK,
+                              response};
     bool listed = request.step >= FC_CSW_PAGE;
     fc_rdf_format(service, sizeof service, "%.*s", (int)strcspn(page->url, "?#"), page->url);
-    response->record = listed && schema != FC_CSW_DCAT ? add_record : NULL;
+    if (listed && schema != FC_CSW_DCAT)
+        response->record = page->leads ? list_record : add_record;
     response->ctx = &reading;
     catalogue->odds.file = "GetRecords"; /* the URLs are long, and diagnostics name the record */
     enum fc_err err = fc_csw_response_read(page->body, response, listed ? &catalogue->odds : NULL);
@@ -259,6 +275,8 @@ static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_sou
         return fc_error_set(fault, FC_E_FORMAT,
                             "the URL is too long for a request: shorten its constraint");
     }
+    if (move.outcome == FC_CSW_GO_ON && page->leads)
+        page->leads->add(page->leads->ctx, text);
     if (move.skips) {
         fc_rdf_format(text, sizeof text, "record %u of the list", request.start);
         (void)fc_rdf_diagnostics_add(&catalogue->odds, FC_RDF_DIAGNOSTIC_PLACE, fc_span_str(text),
@@ -268,19 +286,6 @@ static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_sou
     bool dcat = request.step == FC_CSW_PAGE && request.schema == FC_CSW_DCAT;
     return dcat && response.count > 0 && !response.problem[0] ? add_dcat(catalogue, page, fault)
                                                               : FC_OK;
-}
-
-static void next(const struct fc_catalogue *catalogue, const struct fc_source_page *page,
-                 const struct fc_source_leads *leads)
-{
-    struct fc_csw_response response = {0};
-    char url[FC_FETCH_URL_BYTES];
-    (void)catalogue;
-    if (fc_csw_response_read(page->body, &response, NULL) != FC_OK)
-        return;
-    const struct fc_csw_move move = csw_move_after(page->url, &response);
-    if (move.outcome == FC_CSW_GO_ON && fc_csw_request_url(page->url, &move.next, url))
-        leads->add(leads->ctx, url);
 }
 
 /* A request has only one constraint, and the operator's is not rewritten. The day before is
@@ -352,9 +357,9 @@ const struct fc_harvester fc_csw_harvester = {.name = "csw",
                                               .places = places,
                                               .is = is,
                                               .read = read_page,
-                                              .next = next,
                                               .ask = ask,
                                               .reads_errors = true,
+                                              .stamp = "SearchStatus timestamp=\"",
                                               .without = without,
                                               .changes = changes,
                                               .address = address,

@@ -9,6 +9,11 @@
 
 struct fc_catalogue; /* node/formats/dcat_import/catalogue.h */
 
+/* Receives the URLs of the next pages, absolute or as written in the page. */
+struct fc_source_leads {
+    void *ctx;
+    void (*add)(void *ctx, const char *address);
+};
 /* An HTTP response. */
 struct fc_source_page {
     const char *url;  /* the requested URL */
@@ -16,11 +21,7 @@ struct fc_source_page {
     const char *type; /* media type, lower case, without parameters; "": none */
     const char *next; /* target of the Link header; "": none */
     struct fc_span body;
-};
-/* Receives the URLs of the next pages, absolute or as written in the page. */
-struct fc_source_leads {
-    void *ctx;
-    void (*add)(void *ctx, const char *address);
+    const struct fc_source_leads *leads; /* set during the crawl; see the harvester's `next` */
 };
 
 enum fc_source_lack {
@@ -48,7 +49,9 @@ struct fc_harvester {
      * everything again; those of fc_catalogue_add. */
     enum fc_err (*read)(struct fc_catalogue *catalogue, const struct fc_source_page *page,
                         struct fc_error *fault);
-    /* Reports the next pages. `catalogue` contains only this page's statements. */
+    /* Reports the next pages. `catalogue` contains only this page's statements. NULL: `read`
+     * reports them if the page has `leads`. It then only validates the page, may list records
+     * in the inventory, and is called again after the crawl to convert them. */
     void (*next)(const struct fc_catalogue *catalogue, const struct fc_source_page *page,
                  const struct fc_source_leads *leads);
     /* For pages that form a history: reduces them to the current state, after all were read and
@@ -66,6 +69,8 @@ struct fc_harvester {
     /* A response with status 400, 404 or 422 that `is` recognises is a page, and names its error.
      */
     bool reads_errors;
+    /* The text before a response's time, which differs each time and changes no entry. */
+    const char *stamp;
     /* Whether a page is immutable even though its server does not mark it so. */
     bool (*is_finished)(const struct fc_source_page *page);
     /* The source has documents to publish unchanged (node/ingest/harvesters/signed_documents.h),
