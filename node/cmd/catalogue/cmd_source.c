@@ -156,7 +156,7 @@ struct input {
     const char *verb, *what, *as, *name, *limit, *group;
     struct fc_token_options token;
     uint64_t every_ms;
-    bool any_address, anew, dry_run, public, not_public;
+    bool any_address, anew, scheduled, dry_run, public, not_public;
     char trimmed[FC_FETCH_URL_BYTES]; /* `what` without surrounding blanks */
 };
 
@@ -183,6 +183,8 @@ static const struct fc_option options[] = {
      "entries, but never all)",
      FC_TEXT(limit)},
     {"anew", 0, NULL, "run: fetch everything, even if it has not changed", FC_FLAG(anew)},
+    {"scheduled", 0, NULL, "run: do not repeat the warnings of an unchanged source",
+     FC_FLAG(scheduled)},
     {"dry-run", 0, NULL, "run: only show what would be done", FC_FLAG(dry_run)},
     FC_ARGUMENT(verb, NULL),
     FC_ARGUMENT(what, NULL),
@@ -482,6 +484,7 @@ static enum fc_exit run_one(struct fc_cli *cli, const struct input *input, struc
 {
     struct fc_harvest_order order = {.dry_run = input->dry_run,
                                      .anew = input->anew || input->limit,
+                                     .scheduled = input->scheduled,
                                      .limited = input->limit != NULL};
     if (input->limit &&
         fc_number_share(input->limit, &order.deletes_max, &order.percent) != FC_OK) {

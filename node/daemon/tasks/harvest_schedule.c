@@ -136,8 +136,9 @@ static bool must_wait(const struct fc_harvests *harvests, const struct due *sour
 
 static void run(struct fc_harvests *harvests, const struct due *source)
 {
-    const char *const arguments[] = {
-        "fedcat", "source", "run", source->name, "--home", harvests->home->path, "--quiet", NULL};
+    const char *const arguments[] = {"fedcat",     "source",      "run",
+                                     source->name, "--home",      harvests->home->path,
+                                     "--quiet",    "--scheduled", NULL};
     for (size_t i = 0; i < FC_HARVESTS_MAX; i++) {
         struct running *running = &harvests->running[i];
         if (running->pid > 0)

@@ -477,9 +477,13 @@ static enum fc_err compare(struct work *work, enum fc_err crawled)
 static enum fc_err confirm_repeat(void *ctx, bool *repeated)
 {
     struct work *work = ctx;
+    /* Warnings are not stored, except in the last report. */
+    const bool keeps_report =
+        work->order->scheduled && !work->gather.anew && work->source->failures == 0;
     enum fc_err err = prepare(work);
-    *repeated = err == FC_OK && fc_harvest_memory_digest(&work->publisher, &work->mine,
-                                                         &work->others) == work->state.feed;
+    *repeated =
+        err == FC_OK && (!work->state.warned || keeps_report) &&
+        fc_harvest_memory_digest(&work->publisher, &work->mine, &work->others) == work->state.feed;
     return err;
 }
 
@@ -538,17 +542,17 @@ static enum fc_err publish_nothing(struct work *work)
     return err;
 }
 
-/* A harvest may be skipped next time only if it had nothing to report but its counts. */
+/* A harvest may be skipped next time only if all of its entries were published. */
 static void note_digests(struct work *work)
 {
     const struct fc_download *gather = &work->gather;
     const struct fc_harvest_counts *counts = &work->report.counts;
     const bool plain = gather->digest && !gather->fetched.asked &&
-                       !fc_rdf_diagnostics_any(&gather->catalogue.odds) &&
                        counts->failed + counts->elsewhere + work->own == 0 &&
                        work->state.entries == work->now.count;
     work->state.feed = plain ? fc_harvest_memory_digest(&work->publisher, &work->now, NULL) : 0;
     work->state.pages = gather->digest;
+    work->state.warned = fc_rdf_diagnostics_any(&gather->catalogue.odds);
 }
 
 /* What could not be published must be delivered again, so the next harvest does not skip it. */
@@ -754,6 +758,7 @@ enum fc_err fc_source_run_harvest(struct fc_source_run *run, const char *context
     source->started_ms = fc_clock_wall_ms();
     enum fc_err err = dry_run ? FC_OK : write_begun(work->home, source);
     err = err == FC_OK ? do_within_limits(work) : err;
+    work->gather.visit.unchanged |= err == FC_OK && work->gather.repeated && work->state.warned;
     if (!work->gather.visit.unchanged)
         count(work);
     else

@@ -8,6 +8,7 @@
 struct fc_harvest_order {
     bool dry_run;          /* only report what would be done */
     bool anew;             /* download everything, even if unchanged */
+    bool scheduled;        /* nobody waits for the warnings, so the last report may stand */
     bool limited, percent; /* as in struct fc_harvest */
     uint64_t deletes_max;
     struct fc_reporter reporter;

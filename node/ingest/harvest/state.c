@@ -21,6 +21,7 @@ enum field {
     MAPPING, /* format 1 ends before it */
     PAGES,   /* and format 2 before this */
     FEED,
+    WARNED,
     FIELDS
 };
 enum { THIS_FORMAT = 3, FIELD_BYTES = 8, HEADER_BYTES = FIELDS * FIELD_BYTES };
@@ -54,6 +55,7 @@ static enum fc_err decode(struct fc_span file, struct fc_harvest_state *state)
                                        .mapping = fields[MAPPING],
                                        .pages = fields[PAGES],
                                        .feed = fields[FEED],
+                                       .warned = fields[WARNED] != 0,
                                        .server_clock = fields[SERVER_CLOCK] != 0,
                                        .had_total = fields[HAD_TOTAL] != 0,
                                        .filtered = fields[FILTERED] != 0};
@@ -96,7 +98,8 @@ enum fc_err fc_harvest_state_write(const char *folder, const char *name,
                                      [UNIDENTIFIED] = state->unidentified,
                                      [MAPPING] = state->mapping,
                                      [PAGES] = state->pages,
-                                     [FEED] = state->feed};
+                                     [FEED] = state->feed,
+                                     [WARNED] = state->warned};
     uint8_t header[HEADER_BYTES];
     struct fc_buf file = {0};
     for (size_t i = 0; i < FIELDS; i++)

@@ -208,6 +208,23 @@ class Repeat(unittest.TestCase):
             self.assertTrue(self.converts())
             self.assertIn(warning, self.output)
 
+    def test_a_scheduled_harvest_keeps_the_warnings(self):
+        """The last report stays, as if the server had said that nothing has changed."""
+        self.begin(Hydra, '<urn:a> dct:title "A"@en_GB .')
+        rewrite = self.portal.disturb
+        self.portal.disturb = lambda *it: rewrite(*it)._replace(headers=[("ETag", '"useless"')])
+        self.node.harvest("--anew")
+        report = self.node.report()
+        self.assertEqual(report["result"], "partly")
+        self.patch(REREADS, 7)
+        self.assertIn("it: unchanged", self.node.harvest("--scheduled").stdout)
+        self.assertEqual((self.number(REREADS), self.node.report()), (7, report))
+        self.assertIn('"partly"', self.command("source", "list", "--json"))
+        self.assertIn("en_GB", self.node.harvest().stdout)
+        self.portal.edit(self.portal.newest_first()[0])
+        self.assertIn("1 changed", self.node.harvest("--scheduled").stdout)
+        self.assertIn("en_GB", json.dumps(self.node.report()))
+
     def test_always_converted(self):
         """A connector has its own state, and what a token sees is compared with the pages."""
         self.begin(Connector)

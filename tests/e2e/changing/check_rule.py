@@ -168,7 +168,7 @@ class Rule(unittest.TestCase):
             self.begin(kind)
             ledger = self.node.home / "sources/it/ledger"
             saved = ledger.read_bytes()
-            ledger.write_bytes((1).to_bytes(8, "big") + saved[8:88] + saved[112:])
+            ledger.write_bytes((1).to_bytes(8, "big") + saved[8:88] + saved[120:])
             for anew in (True, False):
                 self.portal.requests.clear()
                 self.assertEqual(self.node.harvest().returncode, 0)
