@@ -292,24 +292,26 @@ def floor(kind: str, port: int, fedcat: str) -> tuple[float, int]:
     return sum(os.times()[:4]) - before, size
 
 
-def own_megabytes(pid: int) -> float:
-    """Memory of a process that no file backs."""
+def megabytes(pid: int, fields: str) -> float:
+    """The sum of the sizes in a process's status whose names match."""
     status = Path(f"/proc/{pid}/status").read_text(encoding="utf-8")
-    return sum(int(kb) for kb in re.findall(r"Rss(?:Anon|Shmem):\s*(\d+)", status)) * 1024 / 1e6
+    return sum(int(kb) for kb in re.findall(rf"(?:{fields}):\s*(\d+)", status)) * 1024 / 1e6
 
 
 def harvest(command: list[str]) -> tuple[dict[str, Any], float, str]:
     """Runs a harvest. Returns its report, its CPU seconds, and its other costs as text."""
-    start, own = time.monotonic(), 0.0
+    start, own, resident = time.monotonic(), 0.0, 0.0
     with subprocess.Popen(command, stdout=subprocess.PIPE) as process:
         while not os.waitid(os.P_PID, process.pid, os.WEXITED | os.WNOHANG | os.WNOWAIT):
-            own = max(own, own_megabytes(process.pid))
+            own = max(own, megabytes(process.pid, "RssAnon|RssShmem"))
+            # Not ru_maxrss, which starts at the size of this process.
+            resident = max(resident, megabytes(process.pid, "VmHWM"))
             time.sleep(0.02)
         usage = os.wait4(process.pid, 0)[2]
         report = process.communicate()[0]
     return (json.loads(report or "{}"), usage.ru_utime + usage.ru_stime,
             f"took {time.monotonic() - start:5.1f} s, memory {own:3.0f} MB,"
-            f" resident {usage.ru_maxrss * 1024 / 1e6:3.0f} MB")
+            f" resident {resident:3.0f} MB")
 
 
 def measure(kind: str, total: int, port: int, command: list[str]) -> None:
