@@ -295,6 +295,16 @@ static void count(struct work *work)
         .reduced = work->held_back.reduced.count};
 }
 
+/* The last counts stand. If the result stays "partly", only they can say that nothing changed. */
+static void count_again(struct fc_source *source, struct fc_source_counts counts)
+{
+    if (source->end == FC_SOURCE_PARTLY) {
+        counts.unchanged += counts.fresh + counts.changed;
+        counts.fresh = counts.changed = counts.deleted = 0;
+    }
+    source->counts = counts;
+}
+
 /* A report counts what its harvest delivered; the source also holds the entries that were kept. */
 static void count_held(struct work *work, enum fc_err err)
 {
@@ -762,7 +772,7 @@ enum fc_err fc_source_run_harvest(struct fc_source_run *run, const char *context
     if (!work->gather.visit.unchanged)
         count(work);
     else
-        source->counts = before;
+        count_again(source, before);
     conclude(work, err);
     enum fc_err saved = FC_OK;
     if (!dry_run && (err != FC_OK || !work->gather.visit.unchanged))
@@ -771,7 +781,8 @@ enum fc_err fc_source_run_harvest(struct fc_source_run *run, const char *context
     if (saved == FC_OK && !dry_run)
         saved = fc_source_write_state(work->home, source);
     *result = (struct fc_harvest_result){.problem = work->fault.text,
-                                         .unchanged = work->gather.visit.unchanged,
+                                         .unchanged =
+                                             work->gather.visit.unchanged && !work->gather.repeated,
                                          .report = &work->report,
                                          .reduced = work->held_back.reduced,
                                          .kept_reason = work->deletion.reason,

@@ -217,13 +217,15 @@ class Repeat(unittest.TestCase):
         report = self.node.report()
         self.assertEqual(report["result"], "partly")
         self.patch(REREADS, 7)
-        self.assertIn("it: unchanged", self.node.harvest("--scheduled").stdout)
+        self.assertIn("0 changed, 6 unchanged", self.node.harvest("--scheduled").stdout)
         self.assertEqual((self.number(REREADS), self.node.report()), (7, report))
         self.assertIn('"partly"', self.command("source", "list", "--json"))
         self.assertIn("en_GB", self.node.harvest().stdout)
         self.portal.edit(self.portal.newest_first()[0])
         self.assertIn("1 changed", self.node.harvest("--scheduled").stdout)
         self.assertIn("en_GB", json.dumps(self.node.report()))
+        self.node.harvest("--scheduled")
+        self.assertRegex(self.command("source", "list", "--json"), '"changed":0,"unchanged":6')
 
     def test_always_converted(self):
         """A connector has its own state, and what a token sees is compared with the pages."""
