@@ -1,4 +1,4 @@
-# fc_core decides what is authentic (docs/threat-model.md): the protocol as a step function, and
+# fc_core decides what is authentic (threat-model.md): the protocol as a step function, and
 # the replica. It links no parser of documents, no database and no network library.
 file(GLOB sources CONFIGURE_DEPENDS */*.c)
 list(FILTER sources EXCLUDE REGEX "/transport/")

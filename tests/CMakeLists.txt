@@ -1,4 +1,4 @@
-# docs/testing.md describes the kinds of tests; add_test.cmake how they are registered.
+# docs/develop/testing.md describes the kinds of tests; add_test.cmake how they are registered.
 include(add_test.cmake)
 pkg_check_modules(CMOCKA REQUIRED IMPORTED_TARGET cmocka)
 

@@ -1,6 +1,6 @@
 /* Failure detector for hubs. A dial-only node depends on its few outbound links, and a hub that
  * loses power or freezes sends no TCP reset. So the node pings a link that has been quiet for a few
- * seconds, and closes it if nothing at all arrives. See docs/protocol.md, "Pings". */
+ * seconds, and closes it if nothing at all arrives. See docs/reference/protocol.md, "Pings". */
 #ifndef FC_NET_CORE_HUB_FAILURE_DETECTOR_H
 #define FC_NET_CORE_HUB_FAILURE_DETECTOR_H
 

@@ -1,5 +1,5 @@
 /* The survey: asks other nodes whether they hold anything newer, before a step that silence must
- * not decide, such as serving a backup's entries or replacing a feed key (docs/protocol.md,
+ * not decide, such as serving a backup's entries or replacing a feed key (protocol.md,
  * "Surveys"). It uses ordinary dials and comparisons, so nodes of every release answer. */
 #ifndef FC_NET_CORE_SURVEY_H
 #define FC_NET_CORE_SURVEY_H

@@ -1,6 +1,6 @@
 /* Bootstrap peers that are not known to be members. Being listed entitles a peer to nothing: this
  * node reads from it for a while, since what it holds may show that it is a member, and serves it
- * nothing until then. See docs/protocol.md, "Bootstrap peers". */
+ * nothing until then. See docs/reference/protocol.md, "Bootstrap peers". */
 #include "net/core/internal.h"
 #include "net/session/bootstrap_peers.h"
 #include "net/session/cursor.h"

@@ -1,5 +1,5 @@
 /* What a node holds, as the items two nodes compare: one of 16 bytes for each head and each other
- * record, under a key of that comparison alone (docs/protocol.md).
+ * record, under a key of that comparison alone (docs/reference/protocol.md).
  *
  * A record's item is SipHash-128 of its hash. A head's is 6 bytes of SipHash-128 of its
  * participant, the tag; then its version, big-endian; then two bytes of the same SipHash added

@@ -1,4 +1,4 @@
-/* What nodes with trees say to each other: bytes to structure and back. docs/protocol.md has the
+/* What nodes with trees say to each other: bytes to structure and back. protocol.md has the
  * fields. All is canonical; what is taken is written back byte for byte. */
 #ifndef FC_NET_SPREAD_MESSAGE_H
 #define FC_NET_SPREAD_MESSAGE_H

@@ -1,6 +1,6 @@
 /* Visits to the bootstrap peers, against eclipse attacks. A node cannot tell which of its bootstrap
  * peers is honest, so it syncs with every one: at its start, again until that has succeeded, and
- * then less and less often. A visit only opens a link; it makes no neighbour. See docs/protocol.md,
+ * then less and less often. A visit only opens a link; it makes no neighbour. See protocol.md,
  * "Bootstrap peers". */
 #ifndef FC_NET_VIEW_BOOTSTRAP_SYNC_H
 #define FC_NET_VIEW_BOOTSTRAP_SYNC_H

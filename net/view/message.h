@@ -1,5 +1,5 @@
 /* Messages between two views: bytes to structure and back. Each is one canonical array
- * [kind, fields...]; what is taken is written back byte for byte. docs/protocol.md has the fields.
+ * [kind, fields...]; what is taken is written back byte for byte. protocol.md has the fields.
  */
 #ifndef FC_NET_VIEW_MESSAGE_H
 #define FC_NET_VIEW_MESSAGE_H

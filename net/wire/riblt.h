@@ -5,7 +5,7 @@
  * One side sends coded symbols 0, 1, 2, ... of its set; the other takes its own set out of them and
  * peels what is left, until every symbol is empty: about 1.35 to 1.75 symbols for each item that
  * only one side has. Which symbols an item is in follows from the key and the item alone, in
- * integer arithmetic (docs/protocol.md), so all machines agree. A fresh key for each comparison
+ * integer arithmetic (protocol.md), so all machines agree. A fresh key for each comparison
  * keeps others from making items that stand in each other's way. */
 #ifndef FC_NET_RIBLT_H
 #define FC_NET_RIBLT_H

@@ -1,4 +1,4 @@
-/* Messages between two nodes: bytes to structure and back. docs/protocol.md has every field.
+/* Messages between two nodes: bytes to structure and back. protocol.md has every field.
  *
  * A message is one frame that holds one canonical array [kind, fields...]; what fc_wire_decode
  * accepts, fc_wire_encode writes back byte for byte. Spans point into what was decoded. */
@@ -99,7 +99,7 @@ struct fc_wire_hello {
     struct fc_key node_key;
     struct fc_span certificate, descriptor; /* records; empty when not held */
     uint64_t epoch, index;                  /* arrival mark */
-    struct fc_hash heads, records;          /* digests, see docs/protocol.md */
+    struct fc_hash heads, records;          /* digests, see docs/reference/protocol.md */
 };
 struct fc_wire_goodbye {
     uint64_t code; /* enum fc_goodbye; others are taken as they come */

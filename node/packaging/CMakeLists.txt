@@ -3,7 +3,7 @@
 set(made ${CMAKE_CURRENT_BINARY_DIR})
 set(FEDCAT_CONTACT "" CACHE STRING
     "Who maintains these packages and takes security reports: Name <address>. Empty: nobody")
-set(security_page ${PROJECT_SOURCE_DIR}/docs/SECURITY.md)
+set(security_page ${PROJECT_SOURCE_DIR}/docs/develop/contributing.md)
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${security_page})
 include(${CMAKE_CURRENT_SOURCE_DIR}/contact.cmake)
 install(FILES fedcat.service DESTINATION lib/systemd/system COMPONENT node)
@@ -38,14 +38,18 @@ install(FILES ${made}/fedcat.bash DESTINATION share/bash-completion/completions 
         COMPONENT node)
 install(FILES ${made}/fedcat-sim.1.gz DESTINATION ${CMAKE_INSTALL_MANDIR}/man1 COMPONENT sim)
 
-file(GLOB guides ${PROJECT_SOURCE_DIR}/docs/*.md)
-set(sim_guides ${guides})
-list(FILTER guides EXCLUDE REGEX "/(simulating[^/]*|SECURITY\\.md)$")
-list(FILTER sim_guides INCLUDE REGEX "/simulating[^/]*$")
-install(FILES copyright ${guides} ${made}/SECURITY.md DESTINATION share/doc/fedcat COMPONENT node)
+# Both packages install into one manual, so that its links work.
+set(manual ${PROJECT_SOURCE_DIR}/docs)
+install(DIRECTORY ${manual}/ DESTINATION share/doc/fedcat COMPONENT node
+        PATTERN simulate EXCLUDE PATTERN images EXCLUDE PATTERN contributing.md EXCLUDE)
+install(DIRECTORY ${manual}/simulate DESTINATION share/doc/fedcat COMPONENT sim)
+install(FILES ${made}/contributing.md DESTINATION share/doc/fedcat/develop COMPONENT node)
+# Operators' copies of the alert rules of release 0.3 link to this name.
+file(CREATE_LINK operate/troubleshooting.md ${made}/runbooks-alerts.md SYMBOLIC)
+install(FILES copyright ${made}/runbooks-alerts.md DESTINATION share/doc/fedcat COMPONENT node)
 install(DIRECTORY monitoring container notifications DESTINATION share/doc/fedcat/examples
         USE_SOURCE_PERMISSIONS COMPONENT node)
-install(FILES copyright ${sim_guides} DESTINATION share/doc/fedcat-sim COMPONENT sim)
+install(FILES copyright DESTINATION share/doc/fedcat-sim COMPONENT sim)
 
 set(CPACK_GENERATOR DEB)
 set(CPACK_PACKAGE_NAME fedcat)

@@ -1,4 +1,4 @@
-# From FEDCAT_CONTACT: `maintainer` for the packages, and ${made}/SECURITY.md, which is
+# From FEDCAT_CONTACT: `maintainer` for the packages, and ${made}/contributing.md, which is
 # ${security_page} with the contact in place of the paragraph that says there is none.
 file(READ ${security_page} page)
 if(FEDCAT_CONTACT STREQUAL "")
@@ -16,4 +16,4 @@ elseif(FEDCAT_CONTACT MATCHES "^[^<>@;\\\"\n]+ <[^<>@;\\\" \n]+@[^<>@;\\\" \n]+>
 else()
     message(FATAL_ERROR "FEDCAT_CONTACT is \"${FEDCAT_CONTACT}\": write it as Name <user@host>")
 endif()
-file(WRITE ${made}/SECURITY.md "${page}")
+file(WRITE ${made}/contributing.md "${page}")

@@ -1,5 +1,5 @@
 /* Reads topology files. The format is detected from the content, and everything that is guessed,
- * defaulted or dropped on the way becomes a note of the topology. docs/simulating-topologies.md
+ * defaulted or dropped on the way becomes a note of the topology. docs/simulate/topologies.md
  * describes the formats. */
 #ifndef FC_SIM_IMPORT_H
 #define FC_SIM_IMPORT_H

@@ -1,4 +1,4 @@
-/* Packs results with all that is needed to reproduce them. docs/simulating-sweeps.md describes the
+/* Packs results with all that is needed to reproduce them. docs/simulate/results.md describes the
  * archive. */
 #ifndef FC_SIM_STUDY_PACK_H
 #define FC_SIM_STUDY_PACK_H

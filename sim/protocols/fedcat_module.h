@@ -8,7 +8,7 @@
  *
  * Peers are node numbers, from 0. Messages are numbered from 0 in the order of publication; they
  * have a size but no content. A call with invalid arguments ends the run with an error that names
- * it. The manual is simulating-own-protocols.md. */
+ * it. The manual is own-protocols.md. */
 #ifndef FEDCAT_MODULE_H
 #define FEDCAT_MODULE_H
 

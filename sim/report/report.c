@@ -140,7 +140,7 @@ static enum fc_err check_header(const char *path, const char *line, const struct
         return FC_OK;
     return fc_error_set(
         error, FC_E_FORMAT,
-        "%s: the columns differ from those that fedcat-sim writes (docs/simulating-results.md)",
+        "%s: the columns differ from those that fedcat-sim writes (docs/simulate/results.md)",
         path);
 }
 

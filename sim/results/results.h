@@ -161,7 +161,7 @@ bool fc_results_is_converged(const struct fc_results *results);
 /* Makes the directory when it is not there, and tries whether files can be written in it: said
  * before a run is better than after it. FC_E_IO (errno says more), FC_E_FULL, FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_results_prepare(const char *dir);
-/* Writes the files of docs/simulating-results.md into a directory, which is made when it is not
+/* Writes the files of docs/simulate/results.md into a directory, which is made when it is not
  * there. FC_E_IO (errno says more), FC_E_FULL, FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_results_write(const struct fc_results *results,
                                          const struct fc_summary *summary,

@@ -1,5 +1,5 @@
 /* What a whole run comes to: one value for each measure, and what the run was. A summary is one
- * line of JSON, so runs join by concatenation; docs/simulating-results.md has the schema. */
+ * line of JSON, so runs join by concatenation; docs/simulate/results.md has the schema. */
 #ifndef FC_SIM_SUMMARY_H
 #define FC_SIM_SUMMARY_H
 

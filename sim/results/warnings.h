@@ -1,5 +1,5 @@
 /* Warnings of a run: whatever it guessed, defaulted, dropped or capped. They are printed on the
- * terminal, kept in summary.json and shown in the report. docs/simulating-results.md lists the
+ * terminal, kept in summary.json and shown in the report. docs/simulate/results.md lists the
  * codes.
  *
  *     fc_warn(&run->warnings, "queue-limit", dropped, "messages were dropped because ...");

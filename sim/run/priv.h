@@ -166,7 +166,7 @@ void fc_run_bring_back(struct fc_run *run, uint32_t node);
 void fc_run_say(struct fc_run *run, const char *format, ...) __attribute__((format(printf, 2, 3)));
 /* The same, as it is, of light nodes, whose trace hash is over arrivals alone. */
 void fc_run_tell(const struct fc_run *run, const char *text);
-/* Into the raw trace, where there is one. Kinds are those of docs/simulating-results.md. */
+/* Into the raw trace, where there is one. Kinds are those of docs/simulate/results.md. */
 void fc_event_message(struct fc_run *run, const char *kind, uint32_t node, uint32_t peer,
                       enum fc_traffic traffic, uint64_t bytes);
 void fc_event_accepted(struct fc_run *run, uint32_t node, uint32_t from, uint32_t feed,

@@ -1,5 +1,5 @@
 /* Fault table: one row for each fault that a run can inject. It drives scenario parsing and
- * validation, `fedcat-sim list --keys`, docs/simulating-scenarios.md and execution. */
+ * validation, `fedcat-sim list --keys`, docs/simulate/scenarios.md and execution. */
 #ifndef FC_SIM_FAULTS_H
 #define FC_SIM_FAULTS_H
 

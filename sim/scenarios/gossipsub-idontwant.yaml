@@ -1,5 +1,5 @@
 # After "Libp2p GossipSub IDONTWANT Message Performance Impact" (Vac, 28 October 2024), which finds
-# 18 to 21 % less traffic with IDONTWANT for 500 KB messages. simulating-own-protocols.md compares:
+# 18 to 21 % less traffic with IDONTWANT for 500 KB messages. own-protocols.md compares:
 #   fedcat-sim sweep gossipsub-idontwant --vary modules.gossipsub.idontwant=no,yes --seeds 1..5
 # The post gives all values but degree, d_lazy and prune_backoff, which are from Vac's test node.
 # As in the post, the links are fixed instead of chosen by the daemon's view.

@@ -1,4 +1,4 @@
-# Compares broadcast protocols as the share of dial-only nodes grows: see simulating-studies.md.
+# Compares broadcast protocols as the share of dial-only nodes grows: see simulate/guide.md.
 # The second workload is a warm-up, in which each feed publishes once, as it would have on joining.
 # The nodes are light because GossipSub runs only on those.
 about: A thousand nodes on the European map, one 2 KB delta a second, most nodes behind NAT

@@ -1,5 +1,5 @@
 # The eclipse scenario with light nodes, so that a thousand newcomers can be judged in each run:
-# see simulating-studies.md. Vary bootstrap.peers and dishonest.0.share.
+# see simulate/guide.md. Vary bootstrap.peers and dishonest.0.share.
 about: A thousand newcomers join a thousand nodes, of which some collude to eclipse them
 federation: {kind: light, nodes: 1000}
 topology: {kind: map}

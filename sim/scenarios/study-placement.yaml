@@ -1,6 +1,6 @@
 # Each country has one hub; all further nodes belong to providers. With as many nodes as countries,
 # the hubs host all feeds; with as many nodes as feeds, each provider runs its own node. Set
-# topology.file to use a real network: see simulating-studies.md.
+# topology.file to use a real network: see simulate/guide.md.
 about: The feeds of 370 providers, on one node per country or on a node each
 federation: {nodes: 370, feeds: 370}
 topology: {kind: map}

@@ -1,5 +1,5 @@
 /* Reader for files with one run summary per line ("row"), as sweeps write them. A sweep's rows have
- * a member `sweep` that places them in it; see docs/simulating-sweeps.md. */
+ * a member `sweep` that places them in it; see docs/simulate/results.md. */
 #ifndef FC_SIM_STUDY_ROWS_H
 #define FC_SIM_STUDY_ROWS_H
 

@@ -1,6 +1,6 @@
 /* Underlay: the physical network under the nodes of a run. It knows the site of each node and the
  * route between two nodes, applies outages and the speeds of edges, and counts the traffic on each
- * edge and border. docs/simulating-topologies.md describes the model.
+ * edge and border. docs/simulate/topologies.md describes the model.
  *
  * Routes are cached per pair of sites, together with the traffic sent over them. That traffic is
  * added to the edges of the route only before routes change and at the end, so a message costs one

@@ -94,7 +94,7 @@ static void print_node(const struct fc_trace_names *names, const struct fc_key *
     fc_buf_format(out, " %s", name);
 }
 
-/* By the names of docs/protocol.md. */
+/* By the names of docs/reference/protocol.md. */
 void fc_trace_view(const struct fc_trace_names *names, struct fc_span bytes, struct fc_buf *out)
 {
     static const char *const priorities[] = {

@@ -1,4 +1,4 @@
-/* The one way to start a thread. docs/architecture.md lists the threads and their roles. */
+/* The one way to start a thread. docs/develop/architecture.md lists the threads and their roles. */
 #ifndef FC_STORE_UTIL_THREAD_H
 #define FC_STORE_UTIL_THREAD_H
 

@@ -1,4 +1,4 @@
-# docs/figures.md has the command, which also gives the map and the number of nodes.
+# docs/reference/figures.md has the command, which also gives the map and the number of nodes.
 about: 400 reachable nodes on GEANT, one 2 KB delta a second, no faults
 federation: {kind: light, nodes: 400}
 placement: {by: site, site_latency: 1 ms}

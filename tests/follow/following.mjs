@@ -1,4 +1,4 @@
-/* Follows a whole federation through one of its nodes, as docs/api.md shows it: the same in a browser
+/* Follows a whole federation through one of its nodes, as api.md shows it: the same in a browser
  * and in Node. */
 
 const json = async (url) => (await fetch(url)).json();

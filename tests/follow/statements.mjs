@@ -1,4 +1,4 @@
-/* Small federations to follow, signed here: what docs/protocol.md says, written a second time. */
+/* Small federations to follow, signed here: what protocol.md says, written a second time. */
 import { createPrivateKey, createPublicKey, sign } from "node:crypto";
 import { compare } from "../../node/web/js/proof/bytes.js";
 import { hash } from "../../node/web/js/proof/crypto.js";

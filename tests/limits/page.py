@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Checks docs/limits.md against the code; with FEDCAT_GOLDEN_WRITE=1, writes it.
+"""Checks docs/reference/limits.md against the code; with FEDCAT_GOLDEN_WRITE=1, writes it.
 
 The page is limits.md.in with each {NAME} replaced by the value of that C constant. Write
 {file.c:NAME} where several files have the name, {NAME - 1} for arithmetic, and {NAME|bytes} where
@@ -14,7 +14,7 @@ from pathlib import Path
 
 HERE = Path(__file__).resolve().parent
 ROOT = HERE.parent.parent
-PAGE = ROOT / "docs/limits.md"
+PAGE = ROOT / "docs/reference/limits.md"
 FOLDERS = ("store", "net", "node", "sim")
 NAME = r"\b[A-Z][A-Z0-9_]*\b"
 LIKE_A_LIMIT = re.compile(r"(^|_)(MAX|MAXIMUM|MOST|KEPT|LIMIT)(_|$)")
@@ -109,9 +109,9 @@ def main():
         PAGE.write_text(page, encoding="utf-8")
     held = PAGE.read_text(encoding="utf-8")
     if held != page:
-        faults += difflib.unified_diff(held.splitlines(), page.splitlines(), "docs/limits.md",
+        faults += difflib.unified_diff(held.splitlines(), page.splitlines(), PAGE.name,
                                        "the code", n=0, lineterm="")
-        faults.append("docs/limits.md is stale: FEDCAT_GOLDEN_WRITE=1 tests/limits/page.py")
+        faults.append(f"{PAGE.name} is stale: FEDCAT_GOLDEN_WRITE=1 tests/limits/page.py")
     sys.exit("\n".join(faults) or None)
 
 

@@ -1,4 +1,4 @@
-# Compatibility with the releases, each named by its commit. docs/testing.md says how to add one.
+# Compatibility with the releases, each named by its commit. testing.md says how to add one.
 set(before_groups dc251d5 3f56db3) # 0.1.0, 0.2.0
 set(releases ${before_groups} 1e6be05) # 0.3.0
 list(GET releases -1 latest)

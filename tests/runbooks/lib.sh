@@ -3,23 +3,23 @@
 # is a home and a working directory. A test fails if it leaves a block of its runbook out.
 # shellcheck source=tests/e2e/lib.sh
 . "$(dirname "${BASH_SOURCE[0]}")/../e2e/lib.sh"
-docs=$(cd "$(dirname "${BASH_SOURCE[0]}")/../../docs" && pwd)
+page=$(realpath "$(dirname "${BASH_SOURCE[0]}")/../../docs/operate/troubleshooting.md")
 blocks=() heading='' machine=''
 declare -A EXAMPLE=(["/srv/backup"]=$SCRATCH/backups) # text in the page, and what the test types instead
 mkdir "$SCRATCH/backups"
 export FEDCAT_PASSPHRASE_FILE=$SCRATCH/passphrase
 (umask 077 && echo "correct horse" >"$FEDCAT_PASSPHRASE_FILE")
 
-# runbook PAGE HEADING: loads the blocks of that section
+# runbook HEADING: loads the blocks of that section
 runbook() {
     [ ${#blocks[@]} = 0 ] || fail "a block of \"$heading\" was not run: ${blocks[0]}"
-    heading=$2
-    mapfile -d '' blocks < <(awk -v heading="## $2" '
-        /^## / { inside = $0 == heading }
+    heading=$1
+    mapfile -d '' blocks < <(awk -v heading="### $1" '
+        /^#/ { inside = $0 == heading }
         inside && /^    / { print substr($0, 5); open = 1; next }
         open { printf "%c", 0; open = 0 }
-        END { if (open) printf "%c", 0 }' "$docs/$1")
-    [ ${#blocks[@]} -gt 0 ] || fail "$1 has no commands under \"$2\""
+        END { if (open) printf "%c", 0 }' "$page")
+    [ ${#blocks[@]} -gt 0 ] || fail "$page has no commands under \"$1\""
 }
 
 at_end() {

@@ -4,7 +4,7 @@ The last line is "N passed, N failed, N skipped". A test that fails is not run a
 Where CI is set, warnings are errors, and a run without NAME is one with --all.
 
 Tests first run as in a plain clone, without the public data. Those that ask for it
-then run again with it, if FEDCAT_TEST_DATA or ../shared/data has it (docs/testing.md).
+then run again with it, if FEDCAT_TEST_DATA or ../shared/data has it (docs/develop/testing.md).
 """
 
 import argparse

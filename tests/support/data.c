@@ -55,8 +55,8 @@ const char *data_path(const char *format, ...)
     if (named ? *named == 0 : access(folder, F_OK) != 0) {
         (void)snprintf(
             reason, sizeof reason,
-            "needs the public data %s, from %s (see FEDCAT_TEST_DATA in docs/testing.md)", line,
-            source);
+            "needs the public data %s, from %s (see FEDCAT_TEST_DATA in docs/develop/testing.md)",
+            line, source);
         skip_because(reason);
     }
     (void)snprintf(path, sizeof path, "%s/%s", folder, name);

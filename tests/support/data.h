@@ -1,4 +1,4 @@
-/* Skipping tests, and test data from outside the project (docs/testing.md). */
+/* Skipping tests, and test data from outside the project (docs/develop/testing.md). */
 #ifndef FC_TESTS_SUPPORT_DATA_H
 #define FC_TESTS_SUPPORT_DATA_H
 

@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Test data from outside the project, for scripts (docs/testing.md; data.h is the same for C).
+# Test data from outside the project, for scripts (testing.md; data.h is the same for C).
 data_support=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 data_folder=${FEDCAT_TEST_DATA-$data_support/../../../shared/data}
 if [ -d "$data_folder" ]; then
@@ -45,7 +45,7 @@ have_data() {
         first=${first:-$source}
     done
     [ -z "$DATA" ] || return 0
-    skip_part "needs the public data $first (see FEDCAT_TEST_DATA in docs/testing.md)"
+    skip_part "needs the public data $first (see FEDCAT_TEST_DATA in docs/develop/testing.md)"
     return 1
 }
 
@@ -57,6 +57,6 @@ have_released() {
         return 0
     fi
     skip_part "needs the files that the releases wrote, in released/ beside the folder that" \
-        "FEDCAT_TEST_DATA names (docs/testing.md)"
+        "FEDCAT_TEST_DATA names (docs/develop/testing.md)"
     return 1
 }

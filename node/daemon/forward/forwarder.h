@@ -1,4 +1,4 @@
-/* Forwarder: the event loop's side of forwarding pending work (docs/forwarding.md). It schedules
+/* Forwarder: the event loop's side of forwarding pending work (governing.md). It schedules
  * rounds on a background thread, and submits the records that they find complete. */
 #ifndef FC_NODE_DAEMON_FORWARD_FORWARDER_H
 #define FC_NODE_DAEMON_FORWARD_FORWARDER_H

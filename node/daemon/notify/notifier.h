@@ -1,4 +1,4 @@
-/* Notifier: announces changed entries on a ZeroMQ socket (docs/notifications.md). A thread of its
+/* Notifier: announces changed entries on a ZeroMQ socket (docs/use/api.md). A thread of its
  * own follows the changelog through snapshots, so the event loop waits for no subscriber. */
 #ifndef FC_NODE_DAEMON_NOTIFY_NOTIFIER_H
 #define FC_NODE_DAEMON_NOTIFY_NOTIFIER_H

@@ -1,4 +1,4 @@
-/* The stream of notifications (docs/notifications.md): reads the changelog in batches, and makes
+/* The stream of notifications (docs/use/api.md): reads the changelog in batches, and makes
  * numbered messages and heartbeats. It holds one batch and a counter per participant. */
 #ifndef FC_NODE_DAEMON_NOTIFY_STREAM_H
 #define FC_NODE_DAEMON_NOTIFY_STREAM_H

@@ -1,4 +1,4 @@
-/* Triple store mirror (docs/sparql.md): the event loop's side, which starts and stops the worker
+/* Triple store mirror: the event loop's side, which starts and stops the worker
  * as the configuration says. */
 #ifndef FC_NODE_DAEMON_SPARQL_MIRROR_H
 #define FC_NODE_DAEMON_SPARQL_MIRROR_H

@@ -54,7 +54,7 @@ const struct fc_bootfile *fc_bootstrapper_source(const struct fc_bootstrapper *b
                                                  const char **name);
 void fc_bootstrapper_finish(struct fc_bootstrapper *boot);
 
-/* Writes the object that docs/monitoring.md describes. `ctx` is a struct fc_bootstrapper. */
+/* Writes the object that monitoring.md describes. `ctx` is a struct fc_bootstrapper. */
 void fc_bootstrap_report_json(const void *ctx, struct fc_json *json);
 /* Logs a new problem, and changes to it at most once a minute. */
 void fc_bootstrap_report_log(struct fc_bootstrapper *boot, uint64_t now_us);

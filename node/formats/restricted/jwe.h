@@ -1,4 +1,4 @@
-/* JSON Web Encryption (RFC 7516) in general JSON form, as docs/protocol.md narrows it: A256GCM,
+/* JSON Web Encryption (RFC 7516) in general JSON form, as protocol.md narrows it: A256GCM,
  * unnamed recipients, no unprotected headers, and an `id`. GCM does not commit to its key, so the
  * protected header holds the content key's hash: all recipients get the same plaintext. */
 #ifndef FC_NODE_FORMATS_RESTRICTED_JWE_H

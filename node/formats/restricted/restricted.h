@@ -1,4 +1,4 @@
-/* Types and limits that restricted offers and groups share (docs/protocol.md, "Restricted offers").
+/* Types and limits that restricted offers and groups share (protocol.md, "Restricted offers").
  *
  * All functions of this folder are pure and thread-safe. Those that encrypt take a seed of fresh,
  * secret random bytes, and append to `out` only on success. Those that open an entry return:

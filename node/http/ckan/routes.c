@@ -1,4 +1,4 @@
-/* CKAN's read API (docs/ckan.md): the routes, the table of actions and the response envelope. */
+/* CKAN's read API: the routes, the table of actions and the response envelope. */
 #include <stdlib.h>
 
 #include "node/http/ckan/actions.h"

@@ -1,4 +1,4 @@
-/* Parser for the part of Solr's query syntax that CKAN clients use (docs/ckan.md). It knows no
+/* Parser for the part of Solr's query syntax that CKAN clients use. It knows no
  * field names. Anything whose meaning is unclear or not implemented is an error. */
 #ifndef FC_NODE_HTTP_CKAN_SOLR_H
 #define FC_NODE_HTTP_CKAN_SOLR_H

@@ -1,5 +1,5 @@
 /* A search as a program writes it: the structured form of store/search/run/query.h in JSON
- * (docs/api.md). */
+ * (docs/use/api.md). */
 #ifndef FC_NODE_HTTP_V1_SEARCH_BODY_H
 #define FC_NODE_HTTP_V1_SEARCH_BODY_H
 

@@ -11,7 +11,7 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} is not responding"
           description: "The node is stopped or cannot be reached: journalctl --unit fedcat"
-          runbook_url: file:///usr/share/doc/fedcat/runbooks-alerts.md#fedcatdown
+          runbook_url: file:///usr/share/doc/fedcat/operate/troubleshooting.md#fedcatdown
       - alert: FedcatAlone
         expr: fedcat_open_peers == 0 and fedcat_participants > 1
         for: 15m
@@ -19,7 +19,7 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} has no connection to any peer"
           description: "It can neither receive nor send updates. Check the network and the node's port: fedcat peers"
-          runbook_url: file:///usr/share/doc/fedcat/runbooks-alerts.md#fedcatalone
+          runbook_url: file:///usr/share/doc/fedcat/operate/troubleshooting.md#fedcatalone
       - alert: FedcatBehind
         expr: fedcat_open_peers > 0 and time() - fedcat_synced_timestamp_seconds > 3600
         for: 15m
@@ -27,14 +27,14 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} has not been in sync with any peer for an hour"
           description: "Its disk may be full, or its clock wrong: journalctl --unit fedcat"
-          runbook_url: file:///usr/share/doc/fedcat/runbooks-alerts.md#fedcatbehind
+          runbook_url: file:///usr/share/doc/fedcat/operate/troubleshooting.md#fedcatbehind
       - alert: FedcatDiskFull
         expr: fedcat_store_failing == 1
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.instance }} cannot write to its database"
           description: "Usually its disk is full. It still serves reads, and resumes writing when there is space: fedcat status"
-          runbook_url: file:///usr/share/doc/fedcat/runbooks-alerts.md#fedcatdiskfull
+          runbook_url: file:///usr/share/doc/fedcat/operate/troubleshooting.md#fedcatdiskfull
       - alert: FedcatNoNames
         expr: fedcat_unanswered_hosts > 0
         for: 10m
@@ -42,7 +42,7 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} cannot resolve its peers' host names"
           description: "No name server responds. Existing connections continue, but new ones fail: check /etc/resolv.conf"
-          runbook_url: file:///usr/share/doc/fedcat/runbooks-alerts.md#fedcatnonames
+          runbook_url: file:///usr/share/doc/fedcat/operate/troubleshooting.md#fedcatnonames
       - alert: FedcatClock
         expr: fedcat_clock_doubtful == 1
         for: 5m
@@ -50,7 +50,7 @@ groups:
         annotations:
           summary: "The clock of {{ $labels.instance }} disagrees with its peers"
           description: "It signs nothing while its clock is ahead. Set the clock, and signing resumes: fedcat status"
-          runbook_url: file:///usr/share/doc/fedcat/runbooks-alerts.md#fedcatclock
+          runbook_url: file:///usr/share/doc/fedcat/operate/troubleshooting.md#fedcatclock
       - alert: FedcatContentsMissing
         expr: fedcat_missing_contents > 0
         for: 6h
@@ -58,21 +58,21 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} is waiting for {{ $value }} documents"
           description: "No reachable peer has them: the provider's own node may be down"
-          runbook_url: file:///usr/share/doc/fedcat/runbooks-alerts.md#fedcatcontentsmissing
+          runbook_url: file:///usr/share/doc/fedcat/operate/troubleshooting.md#fedcatcontentsmissing
       - alert: FedcatGovernanceHalted
         expr: fedcat_disputed == 1
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.instance }} has two rival charters"
           description: "Nobody can be admitted or removed until governors agree and operators pin one: fedcat log --type evidence --full"
-          runbook_url: file:///usr/share/doc/fedcat/runbooks-alerts.md#fedcatgovernancehalted
+          runbook_url: file:///usr/share/doc/fedcat/operate/troubleshooting.md#fedcatgovernancehalted
       - alert: FedcatFeedContested
         expr: fedcat_contested_feeds > min_over_time(fedcat_contested_feeds[1h])
         labels: {severity: warning}
         annotations:
           summary: "A participant's key signed two versions with the same number"
           description: "The key may have been stolen or copied with a disk. Its owner must replace it: fedcat recover"
-          runbook_url: file:///usr/share/doc/fedcat/runbooks-alerts.md#fedcatfeedcontested
+          runbook_url: file:///usr/share/doc/fedcat/operate/troubleshooting.md#fedcatfeedcontested
       - alert: FedcatErrors
         expr: rate(fedcat_http_responses_total{class="5xx"}[10m]) > 0.1
         for: 10m
@@ -80,7 +80,7 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} is returning server errors"
           description: "It may be overloaded, or its disk may be failing: journalctl --unit fedcat"
-          runbook_url: file:///usr/share/doc/fedcat/runbooks-alerts.md#fedcaterrors
+          runbook_url: file:///usr/share/doc/fedcat/operate/troubleshooting.md#fedcaterrors
       - alert: FedcatNotReady
         expr: fedcat_ready == 0 unless (fedcat_operator_revoked == 1 or fedcat_refused_by_peers == 1 or fedcat_restored_catching_up == 1)
         for: 1h
@@ -88,7 +88,7 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} has not been ready for an hour"
           description: "It is not admitted, has reached no peer, or is still catching up: fedcat status"
-          runbook_url: file:///usr/share/doc/fedcat/runbooks-alerts.md#fedcatnotready
+          runbook_url: file:///usr/share/doc/fedcat/operate/troubleshooting.md#fedcatnotready
       - alert: FedcatOperatorRevoked
         expr: fedcat_operator_revoked == 1 or fedcat_refused_by_peers == 1
         for: 5m
@@ -96,7 +96,7 @@ groups:
         annotations:
           summary: "The operator of {{ $labels.instance }} is revoked, or peers refuse its certificate"
           description: "Its catalogue is no longer updated: fedcat status"
-          runbook_url: file:///usr/share/doc/fedcat/runbooks-alerts.md#fedcatoperatorrevoked
+          runbook_url: file:///usr/share/doc/fedcat/operate/troubleshooting.md#fedcatoperatorrevoked
       - alert: FedcatCertificateEnding
         expr: fedcat_ending_certificates > 0
         for: 1h
@@ -104,14 +104,14 @@ groups:
         annotations:
           summary: "A participant's certificate on {{ $labels.instance }} expires within 30 days, or has expired"
           description: "Ask the governors to renew it: fedcat status"
-          runbook_url: file:///usr/share/doc/fedcat/runbooks-alerts.md#fedcatcertificateending
+          runbook_url: file:///usr/share/doc/fedcat/operate/troubleshooting.md#fedcatcertificateending
       - alert: FedcatOperatorCertificateEnding
         expr: (fedcat_certificate_end_timestamp_seconds > 0) - time() < 7 * 86400
         labels: {severity: critical}
         annotations:
           summary: "The operator's certificate of {{ $labels.instance }} expires within 7 days, or has expired"
           description: "After that, its entries are marked as expired and it cannot publish: fedcat status"
-          runbook_url: file:///usr/share/doc/fedcat/runbooks-alerts.md#fedcatoperatorcertificateending
+          runbook_url: file:///usr/share/doc/fedcat/operate/troubleshooting.md#fedcatoperatorcertificateending
       - alert: FedcatTlsCertificateEnding
         expr: (fedcat_tls_certificate_end_timestamp_seconds > 0) - time() < 14 * 86400
         for: 1h
@@ -119,7 +119,7 @@ groups:
         annotations:
           summary: "The TLS certificate of {{ $labels.instance }} expires within 14 days, or has expired"
           description: "Renew it, and reload the node so that it uses the new one"
-          runbook_url: file:///usr/share/doc/fedcat/runbooks-alerts.md#fedcattlscertificateending
+          runbook_url: file:///usr/share/doc/fedcat/operate/troubleshooting.md#fedcattlscertificateending
       - alert: FedcatKeyCannotSign
         expr: fedcat_unusable_keys{reason!="sealed"} > 0
         for: 15m
@@ -127,7 +127,7 @@ groups:
         annotations:
           summary: "A feed key on {{ $labels.instance }} cannot sign: {{ $labels.reason }}"
           description: "Its participant can neither publish nor delete entries: fedcat status"
-          runbook_url: file:///usr/share/doc/fedcat/runbooks-alerts.md#fedcatkeycannotsign
+          runbook_url: file:///usr/share/doc/fedcat/operate/troubleshooting.md#fedcatkeycannotsign
       - alert: FedcatFeedHeldBack
         expr: fedcat_held_back_feeds > 0
         for: 15m
@@ -135,7 +135,7 @@ groups:
         annotations:
           summary: "Other nodes hold back a feed of {{ $labels.instance }}"
           description: "A version is dated in the future, so later changes do not spread: fedcat status"
-          runbook_url: file:///usr/share/doc/fedcat/runbooks-alerts.md#fedcatfeedheldback
+          runbook_url: file:///usr/share/doc/fedcat/operate/troubleshooting.md#fedcatfeedheldback
       - alert: FedcatCheckpointsDiffer
         expr: fedcat_differing_checkpoints > 0
         for: 1h
@@ -143,14 +143,14 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} holds a different catalogue than other nodes"
           description: "Either this node or the others are cut off from updates: fedcat status"
-          runbook_url: file:///usr/share/doc/fedcat/runbooks-alerts.md#fedcatcheckpointsdiffer
+          runbook_url: file:///usr/share/doc/fedcat/operate/troubleshooting.md#fedcatcheckpointsdiffer
       - alert: FedcatDecisionsPending
         expr: time() - (fedcat_pending_oldest_timestamp_seconds > 0) > 3 * 86400
         labels: {severity: warning}
         annotations:
           summary: "An application or a decision on {{ $labels.instance }} has waited for 3 days"
           description: "A governor must sign or drop it: fedcat review"
-          runbook_url: file:///usr/share/doc/fedcat/runbooks-alerts.md#fedcatdecisionspending
+          runbook_url: file:///usr/share/doc/fedcat/operate/troubleshooting.md#fedcatdecisionspending
       - alert: FedcatForwardingFailing
         expr: fedcat_forwarding_failing > 0
         for: 1h
@@ -158,7 +158,7 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} cannot forward pending decisions, or call its webhook"
           description: "Governors may not learn of them: fedcat status"
-          runbook_url: file:///usr/share/doc/fedcat/runbooks-alerts.md#fedcatforwardingfailing
+          runbook_url: file:///usr/share/doc/fedcat/operate/troubleshooting.md#fedcatforwardingfailing
       - alert: FedcatSourceFailing
         expr: fedcat_source_failures >= 3 unless fedcat_source_paused == 1
         for: 6h
@@ -166,7 +166,7 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} keeps failing to harvest the source {{ $labels.source }}"
           description: "Its entries stay, but are not updated: fedcat source list"
-          runbook_url: file:///usr/share/doc/fedcat/runbooks-alerts.md#fedcatsourcefailing
+          runbook_url: file:///usr/share/doc/fedcat/operate/troubleshooting.md#fedcatsourcefailing
       - alert: FedcatDecisionsLapsed
         expr: fedcat_lapsed_decisions > 0
         for: 1h
@@ -174,14 +174,14 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} knows of decisions that lapsed when the governors changed"
           description: "A removed participant may be active again, or an admitted one missing: fedcat review"
-          runbook_url: file:///usr/share/doc/fedcat/runbooks-alerts.md#fedcatdecisionslapsed
+          runbook_url: file:///usr/share/doc/fedcat/operate/troubleshooting.md#fedcatdecisionslapsed
       - alert: FedcatEntriesBlocked
         expr: fedcat_blocked_entries > 0
         labels: {severity: info}
         annotations:
           summary: "The governors have blocked entries of a participant on {{ $labels.instance }}"
           description: "No node serves them until the block is lifted: fedcat status"
-          runbook_url: file:///usr/share/doc/fedcat/runbooks-alerts.md#fedcatentriesblocked
+          runbook_url: file:///usr/share/doc/fedcat/operate/troubleshooting.md#fedcatentriesblocked
       - alert: FedcatErasureOverdue
         expr: fedcat_erasure_overdue == 1
         for: 15m
@@ -189,7 +189,7 @@ groups:
         annotations:
           summary: "Deleted text may still be in the files of {{ $labels.instance }}"
           description: "Erasure has not succeeded within erase_within: fedcat erase"
-          runbook_url: file:///usr/share/doc/fedcat/runbooks-alerts.md#fedcaterasureoverdue
+          runbook_url: file:///usr/share/doc/fedcat/operate/troubleshooting.md#fedcaterasureoverdue
       - alert: FedcatRestoreIncomplete
         expr: fedcat_restored_catching_up == 1
         for: 1h
@@ -197,18 +197,18 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} was restored and has not caught up"
           description: "It may hold entries that were deleted since the backup, and is not ready: fedcat status"
-          runbook_url: file:///usr/share/doc/fedcat/runbooks-alerts.md#fedcatrestoreincomplete
+          runbook_url: file:///usr/share/doc/fedcat/operate/troubleshooting.md#fedcatrestoreincomplete
       - alert: FedcatFeedRolledBack
         expr: increase(fedcat_feed_rollbacks_total[1h]) > 0 or (fedcat_feed_rollbacks_total > 0 and time() - process_start_time_seconds < 3600)
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} gave up versions of a feed"
           description: "A key replacement or a freeze discarded changes that this node held: journalctl --unit fedcat"
-          runbook_url: file:///usr/share/doc/fedcat/runbooks-alerts.md#fedcatfeedrolledback
+          runbook_url: file:///usr/share/doc/fedcat/operate/troubleshooting.md#fedcatfeedrolledback
       - alert: FedcatNewOwnNode
         expr: increase(fedcat_new_own_nodes_total[1h]) > 0 or (fedcat_new_own_nodes_total > 0 and time() - process_start_time_seconds < 3600)
         labels: {severity: warning}
         annotations:
           summary: "A node was added in the name of a participant on {{ $labels.instance }}"
           description: "If its owner did not add it, the feed key was stolen: fedcat node"
-          runbook_url: file:///usr/share/doc/fedcat/runbooks-alerts.md#fedcatnewownnode
+          runbook_url: file:///usr/share/doc/fedcat/operate/troubleshooting.md#fedcatnewownnode

@@ -1,5 +1,4 @@
-/* fedcat.yaml: the node's one configuration file. docs/reference.md and fedcat.yaml(5) explain it.
- */
+/* fedcat.yaml: the node's one configuration file. fedcat.yaml(5) explains it. */
 #ifndef FC_NODE_STATE_CONFIG_CONFIG_H
 #define FC_NODE_STATE_CONFIG_CONFIG_H
 

@@ -1,4 +1,4 @@
-/* The section `notify` of fedcat.yaml (docs/notifications.md). */
+/* The section `notify` of fedcat.yaml (docs/use/api.md). */
 #ifndef FC_NODE_STATE_CONFIG_CONFIG_NOTIFY_H
 #define FC_NODE_STATE_CONFIG_CONFIG_NOTIFY_H
 

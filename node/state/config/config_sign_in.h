@@ -1,4 +1,4 @@
-/* The section http.sign_in of fedcat.yaml; docs/sign-in.md explains it. */
+/* The section http.sign_in of fedcat.yaml; docs/operate/http.md explains it. */
 #ifndef FC_NODE_STATE_CONFIG_CONFIG_SIGN_IN_H
 #define FC_NODE_STATE_CONFIG_CONFIG_SIGN_IN_H
 

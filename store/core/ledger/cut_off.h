@@ -1,5 +1,5 @@
 /* The cut-off: a descriptor with which a feed key ends the power of the keys that it replaced
- * (docs/protocol.md, 11.7.8). It retires a node that cannot exist, so earlier releases hold and
+ * (protocol.md, 11.7.8). It retires a node that cannot exist, so earlier releases hold and
  * forward it without effect, and no later descriptor replaces it by accident. */
 #ifndef FC_STORE_CORE_LEDGER_CUT_OFF_H
 #define FC_STORE_CORE_LEDGER_CUT_OFF_H

@@ -3,7 +3,7 @@
  *
  * When a freeze arrives, nodes hold different heads, and none can compute an older state from a
  * newer one. So heads are ranked by the records alone, and each node switches to the best head it
- * learns of (docs/protocol.md, section 11.6). A stolen key can keep signing later versions: above
+ * learns of (protocol.md, section 11.6). A stolen key can keep signing later versions: above
  * the last valid version, the later ones rank worst. */
 #ifndef FC_STORE_CORE_LEDGER_FROZEN_H
 #define FC_STORE_CORE_LEDGER_FROZEN_H

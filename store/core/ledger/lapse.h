@@ -1,5 +1,5 @@
 /* Lapsed decisions: certificates, revocations and takedowns that a charter rotation left out, or
- * would leave out (docs/protocol.md, section 11.4). */
+ * would leave out (docs/reference/protocol.md, section 11.4). */
 #ifndef FC_STORE_CORE_LEDGER_LAPSE_H
 #define FC_STORE_CORE_LEDGER_LAPSE_H
 

@@ -1,6 +1,6 @@
 /* The ledger: who may speak. Holds charters, carry lists, certificates, revocations, takedowns,
  * descriptors, evidence and checkpoints, and decides from the set of them alone: never from their
- * order of arrival, never from a clock (docs/protocol.md, section 11).
+ * order of arrival, never from a clock (docs/reference/protocol.md, section 11).
  *
  * In memory; the replica keeps the records and fills a ledger when it opens. */
 #ifndef FC_STORE_CORE_LEDGER_LEDGER_H

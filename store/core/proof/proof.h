@@ -1,7 +1,7 @@
 /* A proof that stands alone: what someone without a node checks against a federation id they trust.
  *
  * Canonical array: [format, charters, certificates, carry proofs, head record, state proof,
- * participant, key, salt or nil, content or nil, checkpoints]. docs/protocol.md, "Proofs". */
+ * participant, key, salt or nil, content or nil, checkpoints]. protocol.md, "Proofs". */
 #ifndef FC_STORE_CORE_PROOF_PROOF_H
 #define FC_STORE_CORE_PROOF_PROOF_H
 

@@ -1,5 +1,5 @@
 /* What a node announces about its program: a tag at the end of its descriptor's region,
- * "[fedcat RELEASE; private: SETTING]" (docs/protocol.md, "Private federations"). The first
+ * "[fedcat RELEASE; private: SETTING]" (protocol.md, "Private federations"). The first
  * releases take it for part of the region, and drop it when they sign their own descriptor again.
  */
 #ifndef FC_STORE_CORE_RECORD_NODE_TAG_H

@@ -5,7 +5,7 @@
  * `body` is binary that holds a canonical array beginning [format, federation, ...]; a record's
  * hash is BLAKE2b-256 of the body's exact bytes, with a personal string by type ("fedcat.head.1"),
  * and each signature is Ed25519 over those 32 bytes. Signers ascend strictly, so the hash names the
- * statement and not who happened to sign it. docs/protocol.md has every field; tests/vectors
+ * statement and not who happened to sign it. protocol.md has every field; tests/vectors
  * freezes the bytes. */
 #ifndef FC_STORE_CORE_RECORD_RECORD_H
 #define FC_STORE_CORE_RECORD_RECORD_H
@@ -15,7 +15,7 @@
 #include "store/util/text.h"
 
 /* X(ID, number, name, personal string of its hash, most signatures, most bytes, whose signatures).
- * A row gives a type its FC_RECORD_ID, what docs/protocol.md and openapi.json list, and the
+ * A row gives a type its FC_RECORD_ID, what protocol.md and openapi.json list, and the
  * functions fc_NAME_parse and fc_NAME_body over a struct fc_NAME; its fields are fc_NAME_layout,
  * see store/core/record/body.h.
  *

@@ -1,4 +1,4 @@
-/* The keys of restricted offers, groups and reading keys (docs/protocol.md, "Restricted offers").
+/* The keys of restricted offers, groups and reading keys (protocol.md, "Restricted offers").
  * They are ordinary entries to the store; the key alone tells them from all others. */
 #ifndef FC_STORE_CORE_RECORD_RESTRICTED_H
 #define FC_STORE_CORE_RECORD_RESTRICTED_H

@@ -1,4 +1,4 @@
-/* Rules of the federation (docs/protocol.md, section 11.10). A rule is a takedown record whose
+/* Rules of the federation (protocol.md, section 11.10). A rule is a takedown record whose
  * reason ends in a tag, "[rule SERIAL: STATEMENT]". Releases that know no rules therefore sign,
  * forward and carry it over like any other takedown. Its subject is the record's participant and
  * H(key); each subject has its own serial numbers. */

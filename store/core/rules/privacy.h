@@ -1,4 +1,4 @@
-/* The rule that makes a federation private (docs/protocol.md, "Private federations"). Its section
+/* The rule that makes a federation private (protocol.md, "Private federations"). Its section
  * has two values, which their manifests' hashes tell apart, so the ledger alone decides and no node
  * waits for the data. */
 #ifndef FC_STORE_CORE_RULES_PRIVACY_H

@@ -1,4 +1,4 @@
-/* Data of a section of the rules (docs/protocol.md, section 11.10). It is cut into pieces, which a
+/* Data of a section of the rules (protocol.md, section 11.10). It is cut into pieces, which a
  * manifest lists by hash; the governors sign the manifest's hash. The manifest and each piece
  * travel as an entry of any feed, whose key follows from the hash. */
 #ifndef FC_STORE_CORE_RULES_SECTION_H

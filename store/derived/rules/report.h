@@ -1,4 +1,4 @@
-/* What is wrong with one entry, and with a participant's entries, as JSON (docs/validation.md).
+/* What is wrong with one entry, and with a participant's entries, as JSON (docs/govern/rules.md).
  * The store holds no text about violations: they are worded by judging an entry again. */
 #ifndef FC_STORE_DERIVED_RULES_REPORT_H
 #define FC_STORE_DERIVED_RULES_REPORT_H

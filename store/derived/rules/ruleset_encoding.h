@@ -1,4 +1,4 @@
-/* The encoding of a rule set (docs/protocol.md, section 11.11): the data of the section
+/* The encoding of a rule set (docs/reference/protocol.md, section 11.11): the data of the section
  * "validation" of the federation's rules. It is a list of files, ordered by name. */
 #ifndef FC_STORE_DERIVED_RULES_RULESET_ENCODING_H
 #define FC_STORE_DERIVED_RULES_RULESET_ENCODING_H

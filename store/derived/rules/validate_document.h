@@ -1,4 +1,4 @@
-/* Judges one document under a rule set (docs/protocol.md, section 11.11). The judgement depends
+/* Judges one document under a rule set (protocol.md, section 11.11). The judgement depends
  * only on the document and the rules: not on the operator's contexts, other entries, a clock, or
  * what the judge has seen before. */
 #ifndef FC_STORE_DERIVED_RULES_VALIDATE_DOCUMENT_H

@@ -5,7 +5,7 @@
 #ifndef FC_STORE_INDEX_ANALYSER_FACETS_H
 #define FC_STORE_INDEX_ANALYSER_FACETS_H
 
-/* X(id, name, alias, values for docs/searching.md). The values of these facets come from the
+/* X(id, name, alias, values for docs/use/searching.md). The values of these facets come from the
  * document's summary, and are counted in folded form. */
 #define FC_FACET_DOCUMENT_TABLE(X)                                                                 \
     X(KIND, "kind", "type",                                                                        \
@@ -53,10 +53,10 @@
       "an ID, a prefix of at least eight digits, or words of the legal name")                      \
     FC_FACET_DESCRIPTION_TABLE(X)                                                                  \
     X(CONFORMS, "conforms", "",                                                                    \
-      "the verdict under the [federation's rules](validation.md#verdicts): `yes`, `no`, "          \
+      "the verdict under the federation's rules: `yes`, `no`, "                                    \
       "`no_rule`, `unchecked` or `pending`")                                                       \
     X(RESTRICTED, "restricted", "",                                                                \
-      "`yes` for the [restricted offers](restricted.md) that you are signed in to read, `no` for " \
+      "`yes` for the restricted offers that you are signed in to read, `no` for "                  \
       "public entries")
 
 /* Filters that are not counted. */

@@ -1,4 +1,4 @@
-/* What people type or paste. What has a meaning in a query has it (docs/searching.md); all else is
+/* What people type or paste. What has a meaning in a query has it (searching.md); all else is
  * text, so that a title copied from anywhere is no error. */
 #include <stdarg.h>
 #include <stdio.h>

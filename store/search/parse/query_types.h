@@ -1,5 +1,5 @@
 /* Search queries: the structured form, which programs build directly, and the parser for the text
- * syntax (docs/searching.md).
+ * syntax (docs/use/searching.md).
  *
  * A query is a list of clauses that must all match. A clause is a list of terms of which one must
  * match or, if negated, none may. A query with only negated clauses starts from the whole

@@ -1,4 +1,4 @@
-// The example of docs/api.md with fetch, as its reader writes it; it follows changes as a stream.
+// The example of api.md with fetch, as its reader writes it; it follows changes as a stream.
 //   client.mjs ADDRESS TOKEN
 import { deepEqual, equal, ok } from "node:assert/strict";
 

@@ -1,4 +1,4 @@
-"""The example of docs/api.md with Python's standard library, as its reader writes it.
+"""The example of docs/use/api.md with Python's standard library, as its reader writes it.
 
     client.py ADDRESS TOKEN
 """

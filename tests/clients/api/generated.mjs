@@ -1,5 +1,5 @@
 // Generates types from the description that a node serves, compiles generated.mts and the
-// TypeScript example of docs/api.md with them in strict mode, and runs both.
+// TypeScript example of docs/use/api.md with them in strict mode, and runs both.
 //   generated.mjs URL TOKEN FOLDER
 import { deepEqual, equal, ok } from "node:assert/strict";
 import { execFileSync } from "node:child_process";
@@ -36,9 +36,9 @@ const useless = readFileSync(`${folder}/fedcat.d.ts`, "utf8").split("\n").filter
   /Record<string, never>|"[\w*]+\/[^"]+": never/.test(line) && !/^export type (webhooks|\$defs) /.test(line));
 deepEqual(useless, [], 'no value has these types: give objects "properties" or "additionalProperties"');
 
-const page = readFileSync(`${here}../../../docs/api.md`, "utf8");
+const page = readFileSync(`${here}../../../docs/use/api.md`, "utf8");
 const example = page.match(/^ {4}import createClient.*\n(?: {4}.*\n|\n)+/m)?.[0];
-ok(example, "docs/api.md has no example in TypeScript");
+ok(example, "docs/use/api.md has no example in TypeScript");
 writeFileSync(`${folder}/example.mts`, example.replace("http://127.0.0.1:7480", url).replace("TOKEN", token));
 copyFileSync(`${here}generated.mts`, `${folder}/generated.mts`);
 writeFileSync(`${folder}/package.json`, '{"type": "module"}');

@@ -1,5 +1,5 @@
 // A client with types that openapi-typescript generates from a node's description. It continues
-// the example of docs/api.md, and has no casts, `any` or non-null assertions.
+// the example of docs/use/api.md, and has no casts, `any` or non-null assertions.
 import createClient from "openapi-fetch";
 import type { paths } from "./fedcat.js";
 

@@ -1,4 +1,4 @@
-// A second implementation of "Restricted offers" in docs/protocol.md, on npm's jose.
+// A second implementation of "Restricted offers" in docs/reference/protocol.md, on npm's jose.
 import assert from "node:assert/strict";
 import { createCipheriv, createDecipheriv, createHash, createPrivateKey, webcrypto } from "node:crypto";
 

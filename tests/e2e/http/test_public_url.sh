@@ -1,10 +1,10 @@
 #!/bin/bash
-# A node below a path of a proxy: nginx, set up as in docs/serving-http.md. Every link that the node
+# A node below a path of a proxy: nginx, set up as in docs/operate/http.md. Every link that the node
 # writes is followed through the proxy.
 . "$(dirname "$0")/../lib.sh"
 require nginx
 PATH=$PATH:/usr/sbin
-manual=$(cd "$(dirname "$0")/../../../docs" && pwd)/serving-http.md
+manual=$(cd "$(dirname "$0")/../../../docs" && pwd)/operate/http.md
 
 at_end() {
     [ ! -e "$SCRATCH/nginx.pid" ] || kill "$(cat "$SCRATCH/nginx.pid")"

@@ -65,7 +65,7 @@ reload '"text": *"configuration reloaded'
 root=$(dirname "$0")/../../..
 keys=$(grep -v 'RELOAD\|kind = SECTION' "$root/node/state/config/config_read.c" |
     sed -n '/^static const struct field fields/,/^};/s/.*{"\([a-z_.]*\)",.*/\1/p' | xargs)
-for page in docs/reference.md node/packaging/fedcat.yaml.5; do
+for page in docs/reference/commands-and-settings.md node/packaging/fedcat.yaml.5; do
     listed=$(sed -n '/which need a restart:$/{n;s/^.BR//;p}' "$root/$page" | grep -o '[a-z][a-z_.]*' | xargs)
     [ "$listed" = "$keys" ] || fail "$page lists \"$listed\" as needing a restart, not \"$keys\""
 done

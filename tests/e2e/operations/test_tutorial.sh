@@ -1,9 +1,9 @@
 #!/bin/bash
-# Types the commands of docs/tutorial.md, with this test's own ports. Each "# " line below a command
+# Types the commands of tutorial.md, with this test's own ports. Each "# " line below a command
 # must match a line of its output; "..." matches anything.
 # shellcheck source=tests/e2e/lib.sh
 . "$(dirname "$0")/../lib.sh"
-tutorial=$(cd "$(dirname "$0")/../../../docs" && pwd)/tutorial.md
+tutorial=$(cd "$(dirname "$0")/../../../docs" && pwd)/start/tutorial.md
 cd "$SCRATCH" || exit
 mkdir bin
 ln -s "$FEDCAT" bin/fedcat

@@ -11,12 +11,12 @@
 #include "store/core/ledger/feed_restart.h"
 #include "store/util/os/file.h"
 
-enum { RECOVERIES_PER_CERTIFICATE = 64 }; /* docs/protocol.md, 11.5.3 */
+enum { RECOVERIES_PER_CERTIFICATE = 64 }; /* docs/reference/protocol.md, 11.5.3 */
 
 static const char *const key_parts[] = {"", ".count0", ".count1"};
 
 /* A recovery made from an old backup extends an old certificate and so displaces later renewals
- * (docs/protocol.md, 11.5.5). Extending the newest one puts that back in force. */
+ * (docs/reference/protocol.md, 11.5.5). Extending the newest one puts that back in force. */
 static const struct fc_certificate *newest_line(const struct fc_ledger *ledger,
                                                 const struct fc_certificate *standing)
 {

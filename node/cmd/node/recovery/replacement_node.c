@@ -17,7 +17,7 @@
 #include "store/util/append.h"
 
 /* Without current records, recoveries made after the backup are unknown. Reusing one's number would
- * freeze the participant (docs/protocol.md, 11.5.6), so this many are skipped. */
+ * freeze the participant (docs/reference/protocol.md, 11.5.6), so this many are skipped. */
 enum { UNKNOWN_RECOVERIES = 12 };
 
 struct plan {

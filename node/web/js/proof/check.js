@@ -1,4 +1,4 @@
-/* Checks a proof that stands alone (docs/protocol.md, section 9), in the order and with the verdicts
+/* Checks a proof that stands alone (protocol.md, section 9), in the order and with the verdicts
  * of the program's own `check-proof`. */
 import { equal, Fault, idOf, refuse } from "./bytes.js";
 import { hash, verify as verifyPlain } from "./crypto.js";

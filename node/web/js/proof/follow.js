@@ -2,7 +2,7 @@
  * `GET /v1/changes?signed=1` go in, verdicts come out. A head signs its operations and names the head
  * before it, so the last head of a feed is enough to know that the next change is genuine and that none
  * is missing between. It asks nobody: a feed's first head and a new certificate need a proof, which is
- * handed in. docs/api.md shows how it is used. */
+ * handed in. docs/use/api.md shows how it is used. */
 import { equal, Fault, idOf, isZero, refuse, toHex } from "./bytes.js";
 import { check } from "./check.js";
 import { verify as verifyPlain } from "./crypto.js";

@@ -33,7 +33,7 @@ export const newFeed = (participant) => ({ participant, certificate: zero(), key
 const inOrder = (feeds) => [...feeds].sort(([a], [b]) => a < b ? -1 : 1).map(([, feed]) => feed);
 
 /**
- * The digest that nodes compare (docs/protocol.md, section 12).
+ * The digest that nodes compare (docs/reference/protocol.md, section 12).
  * @param {HeldState["feeds"]} feeds
  * @returns {string}
  */

@@ -1,4 +1,4 @@
-/* The operations of a delta (docs/protocol.md, section 5), as the API's JSON names them. */
+/* The operations of a delta (protocol.md, section 5), as the API's JSON names them. */
 import { compare, Fault, refuse, toHex } from "./bytes.js";
 import { hash } from "./crypto.js";
 import { Reader } from "./pack.js";

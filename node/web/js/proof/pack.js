@@ -1,4 +1,4 @@
-/* Reads canonical MessagePack (docs/protocol.md, section 1) and refuses whatever a writer that
+/* Reads canonical MessagePack (protocol.md, section 1) and refuses whatever a writer that
  * follows it would not write. Every fault throws FORMAT. */
 import { refuse } from "./bytes.js";
 

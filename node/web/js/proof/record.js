@@ -1,4 +1,4 @@
-/* Records and the bodies that a proof or a follower reads (docs/protocol.md, sections 3 and 4). */
+/* Records and the bodies that a proof or a follower reads (protocol.md, sections 3 and 4). */
 import { compare, equal, isZero, refuse } from "./bytes.js";
 import { hash } from "./crypto.js";
 import { Reader } from "./pack.js";

@@ -1,4 +1,4 @@
-/* The state tree's proof of one key, and the paths of carry lists (docs/protocol.md, sections 6 to
+/* The state tree's proof of one key, and the paths of carry lists (protocol.md, sections 6 to
  * 8). */
 import { compare, equal, isZero, refuse, zero } from "./bytes.js";
 import { hash } from "./crypto.js";

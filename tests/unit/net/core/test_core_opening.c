@@ -1,4 +1,4 @@
-/* How a session opens, or does not: docs/protocol.md, section 12. */
+/* How a session opens, or does not: docs/reference/protocol.md, section 12. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>

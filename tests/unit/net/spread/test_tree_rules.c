@@ -1,4 +1,4 @@
-/* The rules of docs/protocol.md, "Spreading", one by one: a node whose peers the test plays. What
+/* The rules of protocol.md, "Spreading", one by one: a node whose peers the test plays. What
  * comes of them among many is in test_spread_plumtree.c. */
 #include <setjmp.h>
 #include <stdarg.h>

@@ -351,7 +351,7 @@ static void the_schema_page_is_true(void **state)
                                         "nodes.csv",  "links.csv",  "faults.csv",
                                         "states.csv", "spread.csv", "classes.csv"};
     char *dir = tempdir_create(), heading[64], cell[80];
-    char *page = text_of(FEDCAT_SOURCE_DIR "/docs", "simulating-results.md");
+    char *page = text_of(FEDCAT_SOURCE_DIR "/docs/simulate", "results.md");
     struct fc_summary summary;
     struct fc_results *results = start(3, NULL);
     (void)state;
@@ -372,7 +372,7 @@ static void the_schema_page_is_true(void **state)
             snprintf(cell, sizeof cell, "\n| `%s` |", column);
             const char *found = strstr(section, cell);
             if (!found || (end && found > end))
-                fail_msg("docs/simulating-results.md: %s has no %s", names[i], column);
+                fail_msg("docs/simulate/results.md: %s has no %s", names[i], column);
             columns++;
         }
         assert_int_equal(rows, columns);
@@ -383,7 +383,7 @@ static void the_schema_page_is_true(void **state)
         char row[512];
         snprintf(row, sizeof row, "\n| `%s` | %s | %s |\n", info->name, info->unit, info->text);
         if (!strstr(page, row))
-            fail_msg("docs/simulating-results.md lacks:%s", row);
+            fail_msg("docs/simulate/results.md lacks:%s", row);
     }
     fc_results_destroy(results);
     tempdir_destroy(dir);

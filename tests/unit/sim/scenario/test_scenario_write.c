@@ -509,7 +509,7 @@ static void the_page_has_every_key(void **state)
 {
     (void)state;
     struct fc_buf want = {0}, page = {0};
-    FILE *file = fopen(FEDCAT_SOURCE_DIR "/docs/simulating-scenarios.md", "r");
+    FILE *file = fopen(FEDCAT_SOURCE_DIR "/docs/simulate/scenarios.md", "r");
     char chunk[4096];
     size_t got;
     assert_non_null(file);
@@ -528,7 +528,7 @@ static void the_page_has_every_key(void **state)
 static void the_page_shows_what_works(void **state)
 {
     (void)state;
-    FILE *file = fopen(FEDCAT_SOURCE_DIR "/docs/simulating-scenarios.md", "r");
+    FILE *file = fopen(FEDCAT_SOURCE_DIR "/docs/simulate/scenarios.md", "r");
     char line[1000];
     struct fc_buf example = {0};
     bool within = false;

@@ -55,11 +55,11 @@ static const struct {
     {"node/http/v1/openapi.json",
      "                  \"provider\",\n                  \"description\",\n",
      FC_FACET_DOCUMENT_TABLE(FIELD), "                  \"state\",\n"},
-    {"docs/api.md", "as plain text or ignored |\n| ", &FC_FACET_TABLE(IN_TEXT)[2],
+    {"docs/use/api.md", "as plain text or ignored |\n| ", &FC_FACET_TABLE(IN_TEXT)[2],
      " | one of the values given"},
-    {"docs/searching.md", "| field | alias | values |\n|---|---|---|\n", FC_FACET_TABLE(ROW),
+    {"docs/use/searching.md", "| field | alias | values |\n|---|---|---|\n", FC_FACET_TABLE(ROW),
      "\n**Licences.**"},
-    {"docs/searching.md", "| field | alias | matches |\n|---|---|---|\n", FC_FILTER_TABLE(ROW),
+    {"docs/use/searching.md", "| field | alias | matches |\n|---|---|---|\n", FC_FILTER_TABLE(ROW),
      "\nA date is"},
 };
 

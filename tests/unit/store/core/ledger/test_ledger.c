@@ -445,7 +445,7 @@ static void later_certificates_follow_the_first_keys(void **state)
     fc_test_party_finish(&late);
 }
 
-/* The participant signs nothing here; docs/threat-model.md warns of this. */
+/* The participant signs nothing here; docs/develop/threat-model.md warns of this. */
 static void governors_can_replace_both_keys(void **state)
 {
     (void)state;
@@ -1187,7 +1187,7 @@ static void rivals_halt_governance_until_a_pin(void **state)
 }
 
 /* A dispute puts the rivals' predecessor back in force, however many charters followed it, and
- * with it whatever its governors sign now; docs/threat-model.md warns of this. */
+ * with it whatever its governors sign now; docs/develop/threat-model.md warns of this. */
 static void retired_quorum_rules_again_until_a_pin(void **state)
 {
     (void)state;

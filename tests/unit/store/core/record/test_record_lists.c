@@ -34,10 +34,10 @@ static void the_protocol_lists_them(void **state)
     for (int type = 1; type <= FC_RECORD_TYPES; type++)
         add(rows, sizeof rows, "| %d | %s | %s |\n", type,
             fc_record_type_name((enum fc_record_type)type), signers[type]);
-    assert_true(fc_golden_between("docs/protocol.md",
+    assert_true(fc_golden_between("docs/reference/protocol.md",
                                   "| number | type | signatures |\n|---|---|---|\n", rows,
                                   "\nA record that still"));
-    assert_true(fc_golden_between("docs/protocol.md", "body of a certificate |\n",
+    assert_true(fc_golden_between("docs/reference/protocol.md", "body of a certificate |\n",
                                   FC_GOVERNED_TABLE(HASHED), "| `fedcat.descr.1`"));
 }
 

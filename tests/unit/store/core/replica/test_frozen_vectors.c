@@ -1,5 +1,5 @@
 /* tests/vectors/frozen.json: which head of a feed stands after a freeze or a recovery (section 11.6
- * of docs/protocol.md), as nodes that hold different ones decide it. FEDCAT_GOLDEN_WRITE=1 writes
+ * of protocol.md), as nodes that hold different ones decide it. FEDCAT_GOLDEN_WRITE=1 writes
  * it. */
 #include <setjmp.h>
 #include <stdarg.h>

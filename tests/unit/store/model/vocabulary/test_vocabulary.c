@@ -1,4 +1,4 @@
-/* The lookup of names, and the tables of docs/vocabularies.md. */
+/* The lookup of names, and the tables of docs/reference/vocabularies.md. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -120,7 +120,8 @@ static void append_plain_names(struct fc_buf *out, int meaning)
 static void check_section(struct fc_buf *text, const char *before, const char *after)
 {
     fc_buf_append(text, "", 1);
-    bool same = fc_golden_between("docs/vocabularies.md", before, (const char *)text->data, after);
+    bool same = fc_golden_between("docs/reference/vocabularies.md", before,
+                                  (const char *)text->data, after);
     fc_buf_finish(text);
     assert_true(same);
 }

@@ -183,8 +183,8 @@ static void test_docs_list_the_table(void **state)
                                            "| URL | copied from |\n|---|---|\n"};
     for (size_t i = 0; i < 2; i++) {
         fc_buf_append(&rows[i], "", 1);
-        assert_true(
-            fc_golden_between("docs/contexts.md", headings[i], (char *)rows[i].data, "\n## "));
+        assert_true(fc_golden_between("docs/reference/vocabularies.md", headings[i],
+                                      (char *)rows[i].data, "\n#"));
         fc_buf_finish(&rows[i]);
     }
     fc_buf_finish(&text);
