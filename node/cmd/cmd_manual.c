@@ -63,14 +63,6 @@ static void print_command(const struct fc_command *command)
     fputs("\n.fi\n.RE\n", stdout);
 }
 
-static void print_family(const struct fc_cli *cli, const char *family, const char *title)
-{
-    printf(".SH %s\n", title);
-    for (const struct fc_command *const *at = cli->commands; *at; at++)
-        if (strcmp((*at)->family, family) == 0)
-            print_command(*at);
-}
-
 static enum fc_exit manual(struct fc_cli *cli, int argc, char **argv)
 {
     enum fc_exit status = fc_cli_parse(cli, argc, argv, NULL);
@@ -83,9 +75,11 @@ static enum fc_exit manual(struct fc_cli *cli, int argc, char **argv)
          "A node holds a complete replica of the catalogue, publishes the entries of the\n"
          "participants it hosts as signed deltas, gossips them to its peers, and answers from its\n"
          "own disk. Commands work whether or not the node is running.");
-    print_family(cli, "life", "RUNNING A NODE");
-    print_family(cli, "catalogue", "THE CATALOGUE");
-    print_family(cli, "governance", "GOVERNANCE");
+    for (const struct fc_command_entry *at = cli->commands; at->command; at++) {
+        if (at == cli->commands || strcmp(at->task, at[-1].task) != 0)
+            printf(".SH COMMANDS: %s\n", at->task);
+        print_command(at->command);
+    }
     puts(".SH COMMON OPTIONS");
     print_options(fc_cli_common_options());
     puts(".SH EXIT STATUS");
@@ -99,7 +93,6 @@ static enum fc_exit manual(struct fc_cli *cli, int argc, char **argv)
 
 const struct fc_command fc_command_manual = {
     .name = "manual",
-    .family = "life",
     .summary = "Print the manual page",
     .help = "The output is in man(7) format. Packages install it as fedcat(1).",
     .example = "fedcat manual | man -l -",
@@ -123,12 +116,12 @@ static enum fc_exit completion(struct fc_cli *cli, int argc, char **argv)
           "    COMPREPLY=()\n"
           "    if [ \"$COMP_CWORD\" -eq 1 ]; then\n        COMPREPLY=($(compgen -W \"",
           stdout);
-    for (const struct fc_command *const *at = cli->commands; *at; at++)
-        printf("%s%s", at == cli->commands ? "" : " ", (*at)->name);
+    for (const struct fc_command_entry *at = cli->commands; at->command; at++)
+        printf("%s%s", at == cli->commands ? "" : " ", at->command->name);
     fputs("\" -- \"$word\"))\n        return\n    fi\n    case ${COMP_WORDS[1]} in\n", stdout);
-    for (const struct fc_command *const *at = cli->commands; *at; at++) {
-        printf("    %s) options=\"", (*at)->name);
-        print_words((*at)->options);
+    for (const struct fc_command_entry *at = cli->commands; at->command; at++) {
+        printf("    %s) options=\"", at->command->name);
+        print_words(at->command->options);
         puts("\" ;;");
     }
     fputs("    esac\n    options=\"$options", stdout);
@@ -144,7 +137,6 @@ static enum fc_exit completion(struct fc_cli *cli, int argc, char **argv)
 
 const struct fc_command fc_command_completion = {
     .name = "completion",
-    .family = "life",
     .summary = "Print the bash completion script",
     .help = "Packages install it where bash finds it.",
     .example = "fedcat completion > ~/.local/share/bash-completion/completions/fedcat",

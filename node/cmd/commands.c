@@ -1,73 +1,79 @@
 #include "node/cmd/commands.h"
 
-#define FC_COMMANDS(ROW)                                                                           \
-    ROW(setup)                                                                                     \
-    ROW(init)                                                                                      \
-    ROW(join)                                                                                      \
-    ROW(leave)                                                                                     \
-    ROW(run)                                                                                       \
-    ROW(status)                                                                                    \
-    ROW(peers)                                                                                     \
-    ROW(node)                                                                                      \
-    ROW(nodes)                                                                                     \
-    ROW(bootstrap)                                                                                 \
-    ROW(key)                                                                                       \
-    ROW(reading_key)                                                                               \
-    ROW(token)                                                                                     \
-    ROW(notify)                                                                                    \
-    ROW(grant)                                                                                     \
-    ROW(audit)                                                                                     \
-    ROW(manual)                                                                                    \
-    ROW(completion)                                                                                \
-                                                                                                   \
-    ROW(publish)                                                                                   \
-    ROW(group)                                                                                     \
-    ROW(source)                                                                                    \
-    ROW(follow)                                                                                    \
-    ROW(delete)                                                                                    \
-    ROW(set_status)                                                                                \
-    ROW(get)                                                                                       \
-    ROW(list)                                                                                      \
-    ROW(search)                                                                                    \
-    ROW(violations)                                                                                \
-    ROW(history)                                                                                   \
-    ROW(participants)                                                                              \
-    ROW(digest)                                                                                    \
-    ROW(prove)                                                                                     \
-    ROW(check_proof)                                                                               \
-    ROW(export)                                                                                    \
-    ROW(import)                                                                                    \
-    ROW(convert)                                                                                   \
-    ROW(validate)                                                                                  \
-    ROW(verify)                                                                                    \
-    ROW(reindex)                                                                                   \
-    ROW(erase)                                                                                     \
-    ROW(backup)                                                                                    \
-    ROW(restore)                                                                                   \
-    ROW(takeover)                                                                                  \
-    ROW(prepare)                                                                                   \
-    ROW(sign)                                                                                      \
-                                                                                                   \
-    ROW(federation)                                                                                \
-    ROW(charter)                                                                                   \
-    ROW(apply)                                                                                     \
-    ROW(review)                                                                                    \
-    ROW(records)                                                                                   \
-    ROW(applications)                                                                              \
-    ROW(host)                                                                                      \
-    ROW(admit)                                                                                     \
-    ROW(cosign)                                                                                    \
-    ROW(submit)                                                                                    \
-    ROW(revoke)                                                                                    \
-    ROW(rules)                                                                                     \
-    ROW(blocks)                                                                                    \
-    ROW(takedown)                                                                                  \
-    ROW(recover)                                                                                   \
-    ROW(log)                                                                                       \
-    ROW(show)
+#define RUN      "Run a node"
+#define PUBLISH  "Publish"
+#define FIND     "Find"
+#define GOVERN   "Govern"
+#define RECOVER  "Recover"
+#define PLUMBING "Plumbing for scripts; review does each of these jobs"
 
-#define DECLARE(name) extern const struct fc_command fc_command_##name;
+/* The command, its task, and whether fedcat --help shows it. */
+#define FC_COMMANDS(ROW)                                                                           \
+    ROW(setup, RUN, true)                                                                          \
+    ROW(join, RUN, true)                                                                           \
+    ROW(run, RUN, true)                                                                            \
+    ROW(status, RUN, true)                                                                         \
+    ROW(init, RUN, false)                                                                          \
+    ROW(leave, RUN, false)                                                                         \
+    ROW(peers, RUN, false)                                                                         \
+    ROW(node, RUN, false)                                                                          \
+    ROW(nodes, RUN, false)                                                                         \
+    ROW(bootstrap, RUN, false)                                                                     \
+    ROW(key, RUN, false)                                                                           \
+    ROW(token, RUN, false)                                                                         \
+    ROW(grant, RUN, false)                                                                         \
+    ROW(audit, RUN, false)                                                                         \
+    ROW(notify, RUN, false)                                                                        \
+    ROW(erase, RUN, false)                                                                         \
+    ROW(manual, RUN, false)                                                                        \
+    ROW(completion, RUN, false)                                                                    \
+    ROW(publish, PUBLISH, true)                                                                    \
+    ROW(import, PUBLISH, true)                                                                     \
+    ROW(source, PUBLISH, true)                                                                     \
+    ROW(delete, PUBLISH, true)                                                                     \
+    ROW(group, PUBLISH, true)                                                                      \
+    ROW(set_status, PUBLISH, false)                                                                \
+    ROW(reading_key, PUBLISH, false)                                                               \
+    ROW(host, PUBLISH, false)                                                                      \
+    ROW(follow, PUBLISH, false)                                                                    \
+    ROW(validate, PUBLISH, false)                                                                  \
+    ROW(violations, PUBLISH, false)                                                                \
+    ROW(convert, PUBLISH, false)                                                                   \
+    ROW(prepare, PUBLISH, false)                                                                   \
+    ROW(sign, PUBLISH, false)                                                                      \
+    ROW(search, FIND, true)                                                                        \
+    ROW(get, FIND, true)                                                                           \
+    ROW(participants, FIND, true)                                                                  \
+    ROW(export, FIND, true)                                                                        \
+    ROW(list, FIND, false)                                                                         \
+    ROW(history, FIND, false)                                                                      \
+    ROW(digest, FIND, false)                                                                       \
+    ROW(prove, FIND, false)                                                                        \
+    ROW(check_proof, FIND, false)                                                                  \
+    ROW(review, GOVERN, true)                                                                      \
+    ROW(revoke, GOVERN, true)                                                                      \
+    ROW(takedown, GOVERN, true)                                                                    \
+    ROW(charter, GOVERN, true)                                                                     \
+    ROW(federation, GOVERN, false)                                                                 \
+    ROW(apply, GOVERN, false)                                                                      \
+    ROW(rules, GOVERN, false)                                                                      \
+    ROW(blocks, GOVERN, false)                                                                     \
+    ROW(log, GOVERN, false)                                                                        \
+    ROW(show, GOVERN, false)                                                                       \
+    ROW(records, GOVERN, false)                                                                    \
+    ROW(backup, RECOVER, true)                                                                     \
+    ROW(restore, RECOVER, true)                                                                    \
+    ROW(takeover, RECOVER, true)                                                                   \
+    ROW(recover, RECOVER, true)                                                                    \
+    ROW(verify, RECOVER, false)                                                                    \
+    ROW(reindex, RECOVER, false)                                                                   \
+    ROW(applications, PLUMBING, false)                                                             \
+    ROW(admit, PLUMBING, false)                                                                    \
+    ROW(cosign, PLUMBING, false)                                                                   \
+    ROW(submit, PLUMBING, false)
+
+#define DECLARE(name, ...) extern const struct fc_command fc_command_##name;
 FC_COMMANDS(DECLARE)
 
-#define POINT(name) &fc_command_##name,
-const struct fc_command *const fc_commands[] = {FC_COMMANDS(POINT) NULL};
+#define ENTRY(name, task, common) {&fc_command_##name, task, common},
+const struct fc_command_entry fc_commands[] = {FC_COMMANDS(ENTRY){0}};

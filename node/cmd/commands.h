@@ -5,7 +5,6 @@
 
 #include "node/control/cli/cli.h"
 
-/* NULL-terminated, in the order of --help. */
-extern const struct fc_command *const fc_commands[];
+extern const struct fc_command_entry fc_commands[];
 
 #endif

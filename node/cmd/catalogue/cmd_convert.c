@@ -348,9 +348,8 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
 
 const struct fc_command fc_command_convert = {
     .name = "convert",
-    .family = "catalogue",
     .args = "FILE|-",
-    .summary = "Convert RDF between Turtle, JSON-LD, RDF/XML, N-Quads and more",
+    .summary = "Convert between Turtle, JSON-LD, RDF/XML and other formats",
     .help = "Reads the same formats as import, just as leniently, and needs no node. ISO 19139, "
             "data.json and other catalogue formats that are not RDF become DCAT. Input that "
             "cannot be parsed is skipped and reported, and the exit status is then 3; --strict "

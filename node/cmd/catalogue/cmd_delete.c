@@ -188,9 +188,8 @@ static enum fc_exit change(struct fc_cli *cli, struct fc_client *client, void *f
 
 const struct fc_command fc_command_delete = {
     .name = "delete",
-    .family = "catalogue",
     .args = "KEY...",
-    .summary = "Delete entries from a feed, everywhere",
+    .summary = "Delete your entries on every node",
     .help = "The deletion is signed and replicated like any other change. The content cannot be "
             "guessed from what nodes keep of a deleted entry.",
     .example = "fedcat delete https://offers.cloud.example/compute-1",
@@ -202,7 +201,6 @@ const struct fc_command fc_command_delete = {
 
 const struct fc_command fc_command_set_status = {
     .name = "set-status",
-    .family = "catalogue",
     .args = "STATUS KEY...",
     .summary = "Mark entries as active, deprecated, ended or revoked",
     .help = "A status persists until it is set again; publishing does not change it. Only active "

@@ -315,9 +315,8 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
 
 const struct fc_command fc_command_follow = {
     .name = "follow",
-    .family = "catalogue",
     .args = "URL",
-    .summary = "Publish the events of a Credentials Events Service to a feed",
+    .summary = "Publish the events of a Credentials Events Service",
     .help = "Reads the events of a Credentials Events Service (v1 or v2) page by page, in order, "
             "and publishes their documents as entries of a feed. The position is saved in follow/ "
             "in the node's directory, and the next run resumes from it. If the URL's path does not "

@@ -218,7 +218,6 @@ static enum fc_exit get(struct fc_cli *cli, struct fc_client *client, void *from
 
 const struct fc_command fc_command_get = {
     .name = "get",
-    .family = "catalogue",
     .args = "KEY",
     .summary = "Print an entry's document, byte for byte",
     .help = "--json prints the entry's metadata, when its feed was last signed, the description "

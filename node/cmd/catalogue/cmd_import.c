@@ -391,9 +391,8 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
 
 const struct fc_command fc_command_import = {
     .name = "import",
-    .family = "catalogue",
     .args = "FILE|-...",
-    .summary = "Import a catalogue or a spreadsheet, signing only the changes",
+    .summary = "Publish a spreadsheet or a catalogue file, such as DCAT",
     .help = "Reads Turtle, TriG, N-Triples, N-Quads, RDF/XML and JSON-LD, as written by CKAN and "
             "piveau. Converts ISO 19139 and 19115-3 (also in saved CSW responses), OGC API - "
             "Records, CKAN's JSON, data.json, DataCite, and schema.org datasets (also Croissant "

@@ -153,8 +153,7 @@ static enum fc_exit list(struct fc_cli *cli, struct fc_client *client, void *fro
 
 const struct fc_command fc_command_list = {
     .name = "list",
-    .family = "catalogue",
-    .summary = "List entries by feed, with the time since each feed was signed",
+    .summary = "List entries by feed, with the age of each feed",
     .help = "--json prints one object per line.",
     .example = "fedcat list --participant \"Nordlicht Cloud\" --status active",
     .options = options,

@@ -49,8 +49,7 @@ static enum fc_exit list(struct fc_cli *cli, struct fc_client *client, void *inp
 
 const struct fc_command fc_command_participants = {
     .name = "participants",
-    .family = "catalogue",
-    .summary = "List participants, with the state and freshness of each feed",
+    .summary = "List the participants and the state of their feeds",
     .help = "States: ok; contested (its owner signed two different heads with the same version); "
             "frozen; revoked; expired; silent (no heartbeat for three intervals). --json prints "
             "one object per line.",

@@ -179,7 +179,6 @@ static enum fc_exit prepare_all(struct fc_cli *cli, struct fc_client *client, vo
 
 const struct fc_command fc_command_prepare = {
     .name = "prepare",
-    .family = "catalogue",
     .args = "[FILE|DIR|-...]",
     .summary = "Prepare a delta for a provider who signs elsewhere",
     .help = "The file contains the head to sign, its operations and the documents.",
@@ -327,7 +326,6 @@ static enum fc_exit run_sign(struct fc_cli *cli, int argc, char **argv)
 
 const struct fc_command fc_command_sign = {
     .name = "sign",
-    .family = "catalogue",
     .args = "FILE",
     .summary = "Sign a prepared delta with a local feed key",
     .help = "Needs no node or network. The key's counter is advanced before the signature is "

@@ -97,7 +97,6 @@ static enum fc_exit prove(struct fc_cli *cli, struct fc_client *client, void *fr
 
 const struct fc_command fc_command_prove = {
     .name = "prove",
-    .family = "catalogue",
     .args = "KEY",
     .summary = "Write a proof that an entry is, or is not, in the catalogue",
     .help = "The proof contains the whole chain from the federation's first charter to the "
@@ -245,9 +244,8 @@ static enum fc_exit run_check(struct fc_cli *cli, int argc, char **argv)
 
 const struct fc_command fc_command_check_proof = {
     .name = "check-proof",
-    .family = "catalogue",
     .args = "FILE",
-    .summary = "Verify a proof offline, trusting only a federation id",
+    .summary = "Check a proof file from prove, offline (documents: validate)",
     .help = "Needs no node: the file contains the governors' signatures, the participant's "
             "signature and the path to the entry. The exit status is 5 if the proof is invalid.",
     .example = "fedcat check-proof compute-1.proof --federation bootstrap.json",

@@ -268,9 +268,8 @@ static enum fc_exit work_on(struct fc_cli *cli, struct fc_client *client, void *
 
 const struct fc_command fc_command_publish = {
     .name = "publish",
-    .family = "catalogue",
     .args = "FILE|DIR|-...",
-    .summary = "Publish documents as signed entries of a feed",
+    .summary = "Publish JSON documents and credentials",
     .help = "Accepts JSON, JSON-LD, VC-JWT and presentations, singly, in an array or as NDJSON "
             "(.ndjson, .jsonl or --ndjson), and stores them unchanged. A document's key is its "
             "credential's id, or else its subject's. Publishing the same bytes again changes "

@@ -623,7 +623,6 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
 
 const struct fc_command fc_command_search = {
     .name = "search",
-    .family = "catalogue",
     .args = "[WORD|FIELD:VALUE|-WORD]...",
     .summary = "Search the entries by their content",
     .help = "Words match in all languages and inflections, with or without accents; entries that "

@@ -619,10 +619,9 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
 
 const struct fc_command fc_command_source = {
     .name = "source",
-    .family = "catalogue",
     .args = "add URL | list | check URL | run [SOURCE] | report SOURCE | pause SOURCE | resume "
             "SOURCE | remove SOURCE",
-    .summary = "Harvest external catalogues into a feed on a schedule",
+    .summary = "Keep importing a portal's catalogue on a schedule",
     .help =
         "A source is the URL of a DCAT catalogue, of a portal's front page (CKAN, udata, piveau, "
         "ArcGIS Hub), of CKAN's API, of a geodata catalogue (CSW with ISO 19139 or 19115-3, OGC "

@@ -123,9 +123,8 @@ static enum fc_exit report(struct fc_cli *cli, struct fc_client *client, void *f
 
 const struct fc_command fc_command_violations = {
     .name = "violations",
-    .family = "catalogue",
     .args = "[PARTICIPANT]",
-    .summary = "Show which of the federation's rules entries break, and how to fix them",
+    .summary = "Show which of the federation's rules entries break",
     .help =
         "Reports on a participant (id, id prefix or name; default: this node's operator) or on "
         "a source. The most frequent violations come first, then warnings, each with the number "

@@ -95,7 +95,6 @@ static enum fc_exit list(struct fc_cli *cli, struct fc_client *client, void *inp
 
 const struct fc_command fc_command_blocks = {
     .name = "blocks",
-    .family = "governance",
     .summary = "List the keys that the governors have blocked",
     .help = "Every version of a blocked key is withheld. fedcat takedown blocks a key, and fedcat "
             "takedown --lift ends the block.",

@@ -92,7 +92,6 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
 
 const struct fc_command fc_command_admit = {
     .name = "admit",
-    .family = "governance",
     .args = "APPLICATION",
     .summary = "Turn an application into a certificate",
     .help = "Shows the application first, or a summary of each if the file contains several. "

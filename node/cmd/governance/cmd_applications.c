@@ -125,7 +125,6 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
 
 const struct fc_command fc_command_applications = {
     .name = "applications",
-    .family = "governance",
     .args = "[list | save ID | drop ID... | drop --all | drop --older-than TIME]",
     .summary = "List, save and drop applications received over HTTP",
     .help = "Up to 256 applications are kept in applications/ for 30 days. When it is full, a new "

@@ -391,9 +391,8 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
 
 const struct fc_command fc_command_charter = {
     .name = "charter",
-    .family = "governance",
     .args = "sign FILE | show [FILE] | rotate | refresh [FILE] | pin HASH",
-    .summary = "Sign, show and replace the charter; resolve rival charters",
+    .summary = "Show the charter, or propose to change the governors",
     .help = "rotate writes the next charter and the list of records that it carries over; it needs "
             "a quorum of both the old and the new governors. refresh rewrites a draft so that it "
             "also carries over the decisions made since. pin chooses which of two rival "

@@ -18,9 +18,8 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
 
 const struct fc_command fc_command_cosign = {
     .name = "cosign",
-    .family = "governance",
     .args = "FILE",
-    .summary = "Add a governor's signature to a charter, certificate, revocation or takedown",
+    .summary = "Add a governor's signature to a file of records",
     .help = "Shows the file's records, signs them and writes the file back (or to --out). Pass the "
             "file on until it has enough signatures, then run fedcat submit FILE.",
     .example = "fedcat cosign nimbus.fcr --key keys/governor-bruno.key",

@@ -73,9 +73,8 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
 
 const struct fc_command fc_command_federation = {
     .name = "federation",
-    .family = "governance",
     .args = "new",
-    .summary = "Found a federation: write its first charter",
+    .summary = "Write a federation's first charter without a node (or: setup)",
     .help = "Governors sign the file in turn with \"fedcat charter sign\". The hash of the first "
             "charter is the federation's id, which is all that anyone needs to verify the "
             "federation's data.",

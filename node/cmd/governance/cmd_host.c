@@ -198,7 +198,6 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
 
 const struct fc_command fc_command_host = {
     .name = "host",
-    .family = "governance",
     .args = "TABLE",
     .summary = "Host many participants on this node, from a spreadsheet",
     .help =

@@ -223,9 +223,8 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
 
 const struct fc_command fc_command_revoke = {
     .name = "revoke",
-    .family = "governance",
     .args = "PARTICIPANT",
-    .summary = "Freeze or remove a participant's feed",
+    .summary = "Propose to freeze or remove a participant",
     .help = "Freezing keeps the entries up to the last valid version and hides later ones; "
             "removing drops them all. Admitting the participant again lifts the revocation.",
     .example = "fedcat revoke \"Nimbus Cloud SAS\" --freeze --reason \"key stolen\" "

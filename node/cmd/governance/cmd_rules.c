@@ -434,7 +434,6 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
 
 const struct fc_command fc_command_rules = {
     .name = "rules",
-    .family = "governance",
     .args = "add FILE... | remove NAME... | try [FILE...] | list | export FOLDER | private on|off "
             "| restricted forbid|allow | set SECTION FILE | get SECTION",
     .summary = "Propose, try or print the federation's signed rules",

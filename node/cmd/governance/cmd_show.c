@@ -72,7 +72,6 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
 
 const struct fc_command fc_command_show = {
     .name = "show",
-    .family = "governance",
     .args = "FILE",
     .summary = "Show the contents and signers of a record file or a delta",
     .help = "Reads any file that fedcat writes for governors: applications, charters, "

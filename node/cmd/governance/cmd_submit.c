@@ -159,9 +159,8 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
 
 const struct fc_command fc_command_submit = {
     .name = "submit",
-    .family = "governance",
     .args = "FILE...",
-    .summary = "Submit signed records or a signed delta for this node to broadcast",
+    .summary = "Submit signed records or a signed delta to this node",
     .help = "Accepts charters, certificates, revocations and takedowns that have all required "
             "signatures, and deltas written by fedcat sign.",
     .example = "fedcat submit nimbus-certificate.fcr",

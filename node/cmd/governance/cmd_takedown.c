@@ -173,9 +173,8 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
 
 const struct fc_command fc_command_takedown = {
     .name = "takedown",
-    .family = "governance",
     .args = "PARTICIPANT KEY",
-    .summary = "Withhold an entry's content, everywhere or on this node only",
+    .summary = "Propose to take an entry down, or hide it on this node",
     .help =
         "The content is deleted and not accepted again; the entry remains, so that the feed's "
         "proofs stay valid. Without --local, this writes a record for governors to sign, "

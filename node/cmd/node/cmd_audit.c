@@ -119,8 +119,7 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
 
 const struct fc_command fc_command_audit = {
     .name = "audit",
-    .family = "life",
-    .summary = "Show who changed what over HTTP",
+    .summary = "List what users did over HTTP on this node (decisions: log)",
     .help = "Lists sign-ins, changes, and changes that a signed-in user was refused, oldest first, "
             "each with its HTTP status. The log is in audit/ and names entries by the hash of "
             "their key.",

@@ -200,9 +200,8 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
 
 const struct fc_command fc_command_grant = {
     .name = "grant",
-    .family = "life",
     .args = "list | add USER | revoke USER",
-    .summary = "List, add and revoke users' rights to publish, read and administer",
+    .summary = "Manage users' rights to publish, read and administer",
     .help =
         "A grant lets a signed-in user publish for a participant, read its restricted offers, or "
         "add and remove its users in the browser. Users who apply in the browser get all three "

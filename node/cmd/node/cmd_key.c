@@ -146,7 +146,6 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
 
 const struct fc_command fc_command_key = {
     .name = "key",
-    .family = "life",
     .args = "new KIND [NAME] | show FILE | seal FILE | list | export DIR",
     .summary = "Create, show, passphrase-protect, list and export keys",
     .help = "Kinds: governor (signs charters and certificates), feed (signs a participant's "

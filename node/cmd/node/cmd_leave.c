@@ -556,8 +556,7 @@ static enum fc_exit work(struct fc_cli *cli, struct fc_client *client, void *ctx
 
 const struct fc_command fc_command_leave = {
     .name = "leave",
-    .family = "life",
-    .summary = "Leave the federation: delete all entries and retire the nodes",
+    .summary = "Leave the federation: delete your entries, retire your nodes",
     .help =
         "After confirmation, pauses the participant's sources, deletes its entries, waits until "
         "a peer has the deletion, retires its nodes and writes a removal for the governors to "

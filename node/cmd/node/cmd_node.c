@@ -249,9 +249,8 @@ static enum fc_exit work(struct fc_cli *cli, struct fc_client *client, void *ctx
 
 const struct fc_command fc_command_node = {
     .name = "node",
-    .family = "life",
     .args = "[list | add NODE-KEY | drop NODE-KEY]",
-    .summary = "List, add and drop this operator's nodes",
+    .summary = "Add, drop and list your own nodes (everyone's: see nodes)",
     .help = "Create a second node with fedcat init and fedcat join FILE, then add it on the node "
             "that has the operator's feed key. Add it again when its endpoint changes.",
     .example = "fedcat node add 5c1f... --endpoint tcp://second.nimbus.example:7400",

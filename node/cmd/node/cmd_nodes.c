@@ -48,8 +48,7 @@ static enum fc_exit list(struct fc_cli *cli, struct fc_client *client, void *ctx
 
 const struct fc_command fc_command_nodes = {
     .name = "nodes",
-    .family = "life",
-    .summary = "List the federation's nodes and their releases",
+    .summary = "List all nodes of the federation (your own: see node)",
     .help = "Shows what each node has announced: its release, and whether it follows the rule that "
             "makes a federation private. The first releases announce nothing, nor does a node that "
             "cannot sign with its operator's feed key.",

@@ -187,7 +187,6 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
 
 const struct fc_command fc_command_notify = {
     .name = "notify",
-    .family = "life",
     .args = "key | new FILE | allow NAME FILE | list | remove NAME",
     .summary = "Manage the CURVE certificates for ZeroMQ notifications",
     .help = "\"key\" prints the node's public certificate, which subscribers need. \"new\" writes "

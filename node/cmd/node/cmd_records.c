@@ -199,7 +199,6 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
 
 const struct fc_command fc_command_records = {
     .name = "records",
-    .family = "governance",
     .args = "[URL]",
     .summary = "Write the records file for governors who have no node",
     .help = "Writes the charters, certificates, revocations and takedowns that this node holds, or "

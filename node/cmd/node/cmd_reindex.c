@@ -125,7 +125,6 @@ static enum fc_exit reindex(struct fc_cli *cli, struct fc_client *client, void *
 
 const struct fc_command fc_command_reindex = {
     .name = "reindex",
-    .family = "catalogue",
     .summary = "Rebuild the search index from the entries",
     .help = "The index is updated automatically with every change, and an index in an older format "
             "is rebuilt when the node starts or at the next search. A running node keeps working "

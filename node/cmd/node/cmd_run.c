@@ -114,8 +114,7 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
 
 const struct fc_command fc_command_run = {
     .name = "run",
-    .family = "life",
-    .summary = "Run the node in the foreground until SIGTERM",
+    .summary = "Run the node in the foreground",
     .help = "Logs to standard error. Under systemd, the node reports its readiness and status. "
             "SIGHUP reloads the configuration.",
     .example = "fedcat run --log-format json",

@@ -597,8 +597,7 @@ static enum fc_exit run_status(struct fc_cli *cli, int argc, char **argv)
 
 const struct fc_command fc_command_status = {
     .name = "status",
-    .family = "life",
-    .summary = "Show whether the node is in sync and how recent its data is",
+    .summary = "Show whether the node is in sync, and what needs attention",
     .example = "fedcat status",
     .options = status_options,
     .run = run_status,
@@ -673,8 +672,7 @@ static enum fc_exit run_peers(struct fc_cli *cli, int argc, char **argv)
 
 const struct fc_command fc_command_peers = {
     .name = "peers",
-    .family = "life",
-    .summary = "List the running node's peers and their state",
+    .summary = "List this node's live connections (all nodes: see nodes)",
     .example = "fedcat peers --json",
     .run = run_peers,
 };
@@ -709,8 +707,7 @@ static enum fc_exit digest(struct fc_cli *cli, struct fc_client *client, void *i
 
 const struct fc_command fc_command_digest = {
     .name = "digest",
-    .family = "catalogue",
-    .summary = "Print one hash over all feeds: equal digests mean equal catalogues",
+    .summary = "Print a hash that is equal on nodes with equal catalogues",
     .example = "fedcat digest",
     .work = digest,
     .run = fc_client_run_command,

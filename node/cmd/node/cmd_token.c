@@ -198,9 +198,8 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
 
 const struct fc_command fc_command_token = {
     .name = "token",
-    .family = "life",
     .args = "new NAME | list | revoke NAME",
-    .summary = "Create, list and revoke tokens for the API and for signing in",
+    .summary = "Create, list and revoke tokens for the API and for sign-in",
     .help =
         "A token is printed only once; the node stores its hash in tokens/ with mode 0600. "
         "Clients send it as \"Authorization: Bearer TOKEN\". Revoking a token takes effect "

@@ -702,9 +702,8 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
 
 const struct fc_command fc_command_review = {
     .name = "review",
-    .family = "governance",
     .args = "[FILE...]",
-    .summary = "Review and sign pending applications and records",
+    .summary = "Review and sign applications and decisions",
     .help = "Shows applications received over HTTP, records that lack signatures, decisions that "
             "lapsed in a charter rotation and certificates "
             "that expire within 30 days, and signs all of them or those you choose. Records that "

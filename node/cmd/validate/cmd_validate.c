@@ -424,9 +424,8 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
 
 const struct fc_command fc_command_validate = {
     .name = "validate",
-    .family = "catalogue",
     .args = "FILE|DIR|-...",
-    .summary = "Check files against SHACL shapes or the federation's rules",
+    .summary = "Check catalogue files against rules (the database: see verify)",
     .help = "Reads everything that publish and import read. For each violation it names the entry, "
             "the line, what is wrong, what is allowed and how to fix it. Credentials are also "
             "checked against the W3C data model. With --shapes it needs no node, and owl:imports "

@@ -109,68 +109,25 @@ enum fc_exit fc_cli_parse(struct fc_cli *cli, int argc, char **argv, void *input
     return check_outputs(cli, input);
 }
 
-static void print_family(FILE *out, const struct fc_command *const *commands, const char *family,
-                         const char *title)
+static void print_help(FILE *out, const struct fc_command_entry *commands, bool all)
 {
-    fprintf(out, "\n%s\n", title);
-    for (const struct fc_command *const *at = commands; *at; at++) {
-        if (strcmp((*at)->family, family) == 0) {
-            fprintf(out, "  %-16s %s\n", (*at)->name, (*at)->summary);
-        }
-    }
-}
-
-static void print_help(FILE *out, const struct fc_command *const *commands)
-{
+    const char *task = "";
     fputs("Usage: fedcat COMMAND [OPTION...]\nA peer-to-peer node of a federated catalogue with no "
           "central operator.\n",
           out);
-    print_family(out, commands, "life", "Running a node");
-    print_family(out, commands, "catalogue", "The catalogue");
-    print_family(out, commands, "governance", "Governance");
-    fputs("\nRun fedcat COMMAND --help for details and an example.\n", out);
+    for (const struct fc_command_entry *at = commands; at->command; at++) {
+        if (!all && !at->common)
+            continue;
+        if (strcmp(task, at->task) != 0)
+            fprintf(out, "\n%s\n", task = at->task);
+        fprintf(out, "  %-13s %s\n", at->command->name, at->command->summary);
+    }
+    fprintf(out, "\nfedcat help COMMAND shows a command's options and an example.\n%s",
+            all ? "" : "fedcat help --all lists every command.\n");
 }
 
-/* A command's name is one or two words; the longer match counts. `*words` is how many were used. */
-static const struct fc_command *find(const struct fc_command *const *commands, int argc,
-                                     char **argv, int *words)
-{
-    const struct fc_command *found = NULL;
-    *words = 0;
-    for (const struct fc_command *const *at = commands; *at; at++) {
-        const char *name = (*at)->name, *space = strchr(name, ' ');
-        if (!space && *words == 0 && strcmp(name, argv[1]) == 0) {
-            found = *at;
-            *words = 1;
-        }
-        if (space && argc > 2 && strlen(argv[1]) == (size_t)(space - name) &&
-            strncmp(name, argv[1], (size_t)(space - name)) == 0 &&
-            strcmp(space + 1, argv[2]) == 0) {
-            found = *at;
-            *words = 2;
-        }
-    }
-    return found;
-}
-
-static int say_unknown(const struct fc_command *const *commands, char **argv)
-{
-    bool first_word = false;
-    size_t len = strlen(argv[1]);
-    for (const struct fc_command *const *at = commands; *at; at++) {
-        if (strncmp((*at)->name, argv[1], len) == 0 && (*at)->name[len] == ' ') {
-            fprintf(stderr, "%s fedcat %s\n", first_word ? "      " : "Usage:", (*at)->name);
-            first_word = true;
-        }
-    }
-    if (!first_word) {
-        fprintf(stderr, "fedcat: unknown command \"%s\"; see fedcat --help\n", argv[1]);
-    }
-    return FC_EXIT_USAGE;
-}
-
-static int run(const struct fc_command *const *commands, const struct fc_command *command,
-               int words, int argc, char **argv)
+static int run(const struct fc_command_entry *commands, const struct fc_command *command, int argc,
+               char **argv)
 {
     struct fc_cli cli = {
         .commands = commands,
@@ -183,9 +140,9 @@ static int run(const struct fc_command *const *commands, const struct fc_command
     if (fc_crypto_init() != FC_OK || asprintf(&name, "fedcat %s", command->name) < 0) {
         fputs("fedcat: cannot start\n", stderr);
     } else {
-        argv[words] = name;
+        argv[1] = name;
         argp_err_exit_status = FC_EXIT_USAGE;
-        status = command->run(&cli, argc - words, argv + words);
+        status = command->run(&cli, argc - 1, argv + 1);
     }
     if (cli.cut_off_untold && status != FC_EXIT_OK) {
         fc_cli_warn(&cli, "%s", cli.cut_off);
@@ -215,47 +172,34 @@ static int leading_options(int argc, char **argv)
     return 1 + count < argc ? count : 0;
 }
 
-/* Moves them behind the command's words, where argp takes them. */
-static void move_options(char **argv, int count, int words)
+int fc_cli_main(int argc, char **argv, const struct fc_command_entry *commands)
 {
-    char *moved[16];
-    for (int i = 0; i < count; i++) {
-        moved[i] = argv[1 + i];
-    }
-    for (int i = 0; i < words; i++) {
-        argv[1 + i] = argv[1 + count + i];
-    }
-    for (int i = 0; i < count; i++) {
-        argv[1 + words + i] = moved[i];
-    }
-}
-
-int fc_cli_main(int argc, char **argv, const struct fc_command *const *commands)
-{
+    static char help[] = "--help";
     if (argc < 2) {
-        print_help(stderr, commands);
+        print_help(stderr, commands, false);
         return FC_EXIT_USAGE;
     }
     if (fc_is_one_of(argv[1], (const char *const[]){"--help", "-h", "help", NULL})) {
-        print_help(stdout, commands);
-        return FC_EXIT_OK;
+        if (argc == 2 || argv[2][0] == '-') {
+            print_help(stdout, commands, argc > 2 && strcmp(argv[2], "--all") == 0);
+            return FC_EXIT_OK;
+        }
+        argv[1] = argv[2];
+        argv[2] = help;
     }
     if (strcmp(argv[1], "--version") == 0) {
         puts("fedcat " FEDCAT_VERSION);
         return FC_EXIT_OK;
     }
-    int words;
     int options = leading_options(argc, argv);
-    if (options > 16) {
-        print_help(stderr, commands);
-        return FC_EXIT_USAGE;
+    char *name = argv[1 + options];
+    memmove(argv + 2, argv + 1, (size_t)options * sizeof *argv); /* argp wants them after it */
+    for (const struct fc_command_entry *at = commands; at->command; at++) {
+        if (strcmp(at->command->name, name) == 0)
+            return run(commands, at->command, argc, argv);
     }
-    const struct fc_command *command = find(commands, argc - options, argv + options, &words);
-    if (!command) {
-        return say_unknown(commands, argv + options);
-    }
-    move_options(argv, options, words);
-    return run(commands, command, words, argc, argv);
+    fprintf(stderr, "fedcat: unknown command \"%s\"; see fedcat help --all\n", name);
+    return FC_EXIT_USAGE;
 }
 
 enum fc_exit fc_cli_exit(enum fc_err err)

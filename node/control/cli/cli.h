@@ -26,7 +26,7 @@ enum fc_exit {
 enum fc_exit fc_cli_exit(enum fc_err err);
 
 struct fc_cli {
-    const struct fc_command *const *commands; /* all there are; ends with NULL */
+    const struct fc_command_entry *commands;
     const struct fc_command *command;
     const char *directory; /* option; or NULL */
     struct fc_home home;
@@ -42,8 +42,7 @@ struct fc_cli {
 
 struct fc_client;
 struct fc_command {
-    const char *name;                /* "publish", "charter sign" */
-    const char *family;              /* "life", "catalogue" or "governance" */
+    const char *name;                /* "publish" */
     const char *args;                /* "FILE|DIR...", or NULL */
     const char *summary;             /* one line, no full stop */
     const char *help;                /* more, after the options; or NULL */
@@ -59,9 +58,14 @@ struct fc_command {
     enum fc_exit (*work)(struct fc_cli *cli, struct fc_client *client, void *input);
 };
 
-/* main() of the program with these commands, which end with NULL and are in the order --help shows
- * them. */
-int fc_cli_main(int argc, char **argv, const struct fc_command *const *commands);
+/* A row of the table of commands, which is ordered by task and ends with {0}. */
+struct fc_command_entry {
+    const struct fc_command *command;
+    const char *task; /* its heading in the help */
+    bool common;      /* shown without --all */
+};
+/* main() of the program with these commands. */
+int fc_cli_main(int argc, char **argv, const struct fc_command_entry *commands);
 
 /* Parses the command's own and the common options (--home, --json, --quiet, --passphrase-file).
  * Usage faults and --help end the process, as argp does. FC_EXIT_OK, else the status to return. */

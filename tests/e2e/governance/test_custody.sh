@@ -94,7 +94,7 @@ expect 1 fc one cosign "$SCRATCH/sealed.fcr" --key "$SCRATCH/sealed.key" \
     --passphrase-file "$SCRATCH/pass" >/dev/null 2>&1
 
 # every command explains itself, with an example
-for command in $("$FEDCAT" --help | sed -n 's/^  \([a-z][a-z-]*\) .*/\1/p'); do
+for command in $("$FEDCAT" help --all | sed -n 's/^  \([a-z][a-z-]*\) .*/\1/p'); do
     "$FEDCAT" "$command" --help | grep "Example:" >/dev/null || fail "$command --help has no example"
 done
 stop one

@@ -81,7 +81,7 @@ grep -q "unknown record type" "$SCRATCH/err"
 "$FEDCAT" manual >"$SCRATCH/manual"
 
 # help: an example of each, which begins with the command itself
-for command in $("$FEDCAT" --help | sed -n 's/^  \([a-z][a-z-]*\) .*/\1/p'); do
+for command in $("$FEDCAT" help --all | sed -n 's/^  \([a-z][a-z-]*\) .*/\1/p'); do
     "$FEDCAT" "$command" --help >"$SCRATCH/help" || fail "$command --help failed"
     grep -A 1 "^Example:" "$SCRATCH/help" | grep -q "fedcat.* $command" ||
         fail "$command --help shows no example of it"

@@ -81,7 +81,7 @@ done
 expect 2 "$FEDCAT" nonsense 2>/dev/null
 expect 2 "$FEDCAT" publish 2>/dev/null
 expect 4 "$FEDCAT" list --home "$SCRATCH/none" 2>/dev/null
-for command in $("$FEDCAT" --help | sed -n 's/^  \([a-z-]*\) .*/\1/p'); do
+for command in $("$FEDCAT" help --all | sed -n 's/^  \([a-z-]*\) .*/\1/p'); do
     "$FEDCAT" $command --help | grep "Example:" >/dev/null || fail "$command --help has no example"
 done
 printf 'listen: ["tcp://127.0.0.1:*"]\nfoo: 1\n' >"$SCRATCH/solo/fedcat.yaml"

@@ -318,8 +318,7 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
 
 const struct fc_command fc_command_export = {
     .name = "export",
-    .family = "catalogue",
-    .summary = "Export the catalogue as NDJSON, files, DCAT-AP or a spreadsheet",
+    .summary = "Export entries as NDJSON, files, DCAT-AP or a spreadsheet",
     .help = "DCAT-AP is the format that CKAN, piveau and data.europa.eu harvest. The export lists "
             "all active and deprecated entries, each with a record of who signed it and when. "
             "Entries keep all their statements unless --profile omits those that DCAT-AP 3.0.1 "

@@ -182,7 +182,6 @@ static enum fc_exit work(struct fc_cli *cli, struct fc_client *client, void *ctx
 
 const struct fc_command fc_command_group = {
     .name = "group",
-    .family = "catalogue",
     .args =
         "new NAME [MEMBER...] | add NAME MEMBER... | remove NAME MEMBER... | list | show NAME | "
         "delete NAME | refresh | confirm",

@@ -195,7 +195,6 @@ static enum fc_exit work(struct fc_cli *cli, struct fc_client *client, void *ctx
 
 const struct fc_command fc_command_reading_key = {
     .name = "reading-key",
-    .family = "life",
     .args = "new | list | export FILE | import FILE|DIR | delete KEY",
     .summary = "Manage the keys that open restricted offers",
     .help =

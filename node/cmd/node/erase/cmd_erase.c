@@ -581,7 +581,6 @@ static enum fc_exit erase(struct fc_cli *cli, struct fc_client *client, void *ct
 
 const struct fc_command fc_command_erase = {
     .name = "erase",
-    .family = "catalogue",
     .summary = "Erase deleted and taken-down text from the node's files now",
     .help = "Erases it from the database, the search index, the journal and the signing counters, "
             "and deletes set-aside stores, harvested pages that may hold such text, the details of "

@@ -148,9 +148,8 @@ static const struct fc_option backup_options[] = {
 
 const struct fc_command fc_command_backup = {
     .name = "backup",
-    .family = "catalogue",
     .args = "DIR",
-    .summary = "Write a consistent, compacted copy of the store to a new directory",
+    .summary = "Copy the database and the configuration to a new directory",
     .help = "Works while the node is running. Keys, signing counters and tokens are not copied: "
             "save keys with fedcat key export, and never copy a counter.",
     .example = "fedcat backup /srv/backup/fedcat-monday",

@@ -485,9 +485,8 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
 
 const struct fc_command fc_command_recover = {
     .name = "recover",
-    .family = "governance",
     .args = "PARTICIPANT",
-    .summary = "Open a new incarnation of a feed with the recovery key",
+    .summary = "Feed key lost or stolen: replace it on this node",
     .help = "Use this when a feed key was lost, stolen or restored without its counter, or has "
             "signed two heads with the same version. The new key replaces the old one in keys/. "
             "Entries and nodes are kept, and the old key can add no more. Unless another "

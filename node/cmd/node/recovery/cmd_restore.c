@@ -349,9 +349,8 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
 
 const struct fc_command fc_command_restore = {
     .name = "restore",
-    .family = "catalogue",
     .args = "[DIR | URL]",
-    .summary = "Restore the store from a backup, or replace a dead machine",
+    .summary = "Machine or database lost: restore it from a backup or a peer",
     .help = "With --recovery, it creates a node key, announces the node, retires the dead one, "
             "asks the other nodes for newer versions, and replaces the feed keys. It goes on only "
             "if more than half of them answer, and can be interrupted and repeated. Without a "

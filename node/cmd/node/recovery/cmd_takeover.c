@@ -58,8 +58,7 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
 
 const struct fc_command fc_command_takeover = {
     .name = "takeover",
-    .family = "life",
-    .summary = "Take over publishing from another node, with the recovery keys",
+    .summary = "Publishing node lost: move its feeds to this standby node",
     .help = "Asks the other nodes for newer versions, gives each participant a new feed key on "
             "this node, and reports the last version that is kept. The old node stops signing when "
             "it learns of this. Never copy a feed key or its counter instead. The command can be "

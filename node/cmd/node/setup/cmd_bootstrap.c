@@ -209,7 +209,6 @@ static enum fc_exit bootstrap(struct fc_cli *cli, struct fc_client *client, void
 
 const struct fc_command fc_command_bootstrap = {
     .name = "bootstrap",
-    .family = "life",
     .summary = "Write a bootstrap file for new nodes to join with",
     .help = "The file contains the federation's id and first charter, the endpoints and keys of "
             "this node and some others, and the DNS seeds that this node knows. With --txt, the "

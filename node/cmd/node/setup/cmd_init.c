@@ -120,7 +120,6 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
 
 const struct fc_command fc_command_init = {
     .name = "init",
-    .family = "life",
     .summary = "Create a node's directory, keys and configuration",
     .help = "Creates the node's transport key and its operator's feed and recovery keys. Existing "
             "files are not changed.",

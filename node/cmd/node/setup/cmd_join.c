@@ -371,9 +371,8 @@ static enum fc_exit run_join(struct fc_cli *cli, int argc, char **argv)
 
 const struct fc_command fc_command_join = {
     .name = "join",
-    .family = "life",
     .args = "ADDRESS...",
-    .summary = "Join a federation: create this node and apply for admission",
+    .summary = "Create this node and apply to join a federation",
     .help =
         "An ADDRESS is a member's URL, a bootstrap file (see fedcat bootstrap), a DNS seed "
         "(dns:NAME or dns://SERVER-IP:PORT/NAME), the federation's first charter, or "

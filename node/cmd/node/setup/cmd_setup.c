@@ -440,9 +440,8 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
 
 const struct fc_command fc_command_setup = {
     .name = "setup",
-    .family = "life",
     .args = "[FILE]",
-    .summary = "Found a federation with this node as its first",
+    .summary = "Found a federation, with this node as its first",
     .help = "Prompts for missing options, then creates the keys, configuration, charter and "
             "certificate. Existing files are kept, so running it again resumes an unfinished "
             "setup. With several governors, it writes a file for the others to sign; pass the "

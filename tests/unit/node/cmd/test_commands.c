@@ -27,9 +27,9 @@ static int setup_founded(void **state)
 
 static void each_command_helps(void **state)
 {
-    for (const struct fc_command *const *at = fc_commands; *at; at++) {
+    for (const struct fc_command_entry *at = fc_commands; at->command; at++) {
         char line[64];
-        snprintf(line, sizeof line, "%s --help", (*at)->name);
+        snprintf(line, sizeof line, "%s --help", at->command->name);
         const struct command_case one = {line, 0, "\nExample:\n", NULL};
         assert_true(command_cases(*state, &one, 1));
     }
@@ -41,6 +41,9 @@ static void help_is_given_however_it_is_asked_for(void **state)
         {"", FC_EXIT_USAGE, NULL, "Usage: fedcat COMMAND"},
         {"help", 0, "Usage: fedcat COMMAND", NULL},
         {"-h", 0, "Usage: fedcat COMMAND", NULL},
+        {"help status", 0, "Usage: fedcat status", NULL},
+        {"help --all", 0, "\n  cosign ", NULL},
+        {"help pubish", FC_EXIT_USAGE, NULL, "unknown command \"pubish\""},
         {"status -h", 0, "Usage: fedcat status", NULL},
         {"--version", 0, "fedcat ", NULL},
         {"pubish offer.json", FC_EXIT_USAGE, NULL, "unknown command \"pubish\""},

@@ -15,7 +15,7 @@
 static enum fc_exit count_words(struct fc_cli *cli, int argc, char **argv)
 {
     assert_string_equal(argv[0], cli->command->summary);
-    assert_ptr_equal(cli->commands[0]->run, count_words);
+    assert_ptr_equal(cli->commands[0].command->run, count_words);
     return (enum fc_exit)(10 + argc);
 }
 
@@ -24,21 +24,20 @@ static int run(const char *first, const char *second, const char *third)
     static const struct fc_command one = {
         .name = "one", .summary = "fedcat one", .run = count_words};
     static const struct fc_command more = {
-        .name = "one more", .summary = "fedcat one more", .run = count_words};
-    static const struct fc_command *const commands[] = {&one, &more, NULL};
+        .name = "more", .summary = "fedcat more", .run = count_words};
+    static const struct fc_command_entry commands[] = {{.command = &one}, {.command = &more}, {0}};
     char *argv[] = {(char *)(uintptr_t)"fedcat", (char *)(uintptr_t)first,
                     (char *)(uintptr_t)second, (char *)(uintptr_t)third, NULL};
     return fc_cli_main(4, argv, commands);
 }
 
-/* Of the commands that are handed in, the one whose name takes the most words. */
 static void commands_are_found(void **state)
 {
     (void)state;
     assert_int_equal(run("one", "and", "two"), 13);
-    assert_int_equal(run("one", "more", "two"), 12);
-    assert_int_equal(run("--quiet", "one", "more"), 12);
-    assert_int_equal(run("more", "one", "two"), FC_EXIT_USAGE);
+    assert_int_equal(run("more", "one", "two"), 13);
+    assert_int_equal(run("--home", "one", "more"), 13);
+    assert_int_equal(run("two", "one", "more"), FC_EXIT_USAGE);
 }
 
 struct input {
@@ -81,7 +80,7 @@ static void each_value_takes_its_place(void **state)
                                            .options = options,
                                            .check = note_input,
                                            .run = read_options};
-    static const struct fc_command *const commands[] = {&take, NULL};
+    static const struct fc_command_entry commands[] = {{.command = &take}, {0}};
     static const char *const words[] = {"new", "list", NULL};
     char line[] =
         "fedcat take new --size 2KB -n one x -a --out=file --number 10 --time 2s -n two y";
