@@ -101,6 +101,12 @@ refused() {
     grep -q -- "$words" "$SCRATCH/err" || fail "no word of \"$words\": $(cat "$SCRATCH/err")"
 }
 
+# answering ANSWER COMMAND...: runs it on a terminal, and types the answer
+answering() {
+    python3 -c 'import os, pty, sys; sys.exit(os.waitstatus_to_exitcode(pty.spawn(sys.argv[1:])))' \
+        "${@:2}" <<<"$1"
+}
+
 # eventually SECONDS COMMAND...: waits until it succeeds. The time only ends a test that fails.
 eventually() {
     local until=$((SECONDS + $1))

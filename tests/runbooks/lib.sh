@@ -14,8 +14,8 @@ export FEDCAT_PASSPHRASE_FILE=$SCRATCH/passphrase
 runbook() {
     [ ${#blocks[@]} = 0 ] || fail "a block of \"$heading\" was not run: ${blocks[0]}"
     heading=$1
-    mapfile -d '' blocks < <(awk -v heading="### $1" '
-        /^#/ { inside = $0 == heading }
+    mapfile -d '' blocks < <(awk -v heading="$1" '
+        /^#/ { sub(/^#+ /, ""); inside = $0 == heading }
         inside && /^    / { print substr($0, 5); open = 1; next }
         open { printf "%c", 0; open = 0 }
         END { if (open) printf "%c", 0 }' "$page")
@@ -71,7 +71,11 @@ send() {
 
 # -- the programs that runbooks call ----------------------------------------------------------------
 
-fedcat() { FEDCAT_HOME=$SCRATCH/$machine "${PROGRAM[$machine]:-$FEDCAT}" "$@"; }
+# The governor chooses item 1 of a review, which is the one in the file.
+fedcat() {
+    local command=(env FEDCAT_HOME="$SCRATCH/$machine" "${PROGRAM[$machine]:-$FEDCAT}" "$@")
+    if [ "$1" = review ]; then answering 1 "${command[@]}"; else "${command[@]}"; fi
+}
 journalctl() { tail "$SCRATCH/$machine.log"; }
 
 systemctl() {

@@ -172,7 +172,7 @@ static enum fc_exit prepare_all(struct fc_cli *cli, struct fc_client *client, vo
         return work.faults ? FC_EXIT_USAGE : FC_EXIT_OK;
     }
     fc_cli_note(cli,
-                "%s: sign it on the machine with the key (fedcat sign), then run fedcat submit",
+                "%s: sign it on the machine with the key (fedcat sign), then run fedcat review FILE",
                 input->out);
     return work.faults ? FC_EXIT_PARTLY : FC_EXIT_OK;
 }
@@ -297,7 +297,7 @@ static enum fc_exit sign_file(struct fc_cli *cli, const struct input *input, con
     } else if (err != FC_OK) {
         status = fc_cli_fail(cli, err, "%s", input->file);
     } else if (prepared.is_signed) {
-        fc_cli_warn(cli, "%s is already signed: run fedcat submit %s", input->file, input->file);
+        fc_cli_warn(cli, "%s is already signed: run fedcat review %s", input->file, input->file);
         status = FC_EXIT_USAGE;
     } else if (fc_passphrase_open_key(cli, key_path, &key.key, &status) == FC_OK) {
         status = sign_with(cli, input, key_path, &key, &prepared);

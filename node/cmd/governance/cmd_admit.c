@@ -6,41 +6,15 @@
 /* `admit`: a governor turns applications into certificates. */
 struct input {
     struct fc_governance_input common;
-    const char *path, *spent;
+    const char *path;
     struct fc_admission terms;
 };
 
 static const struct fc_option options[] = {
-    {"quota-entries", 0, "N",
-     "Maximum number of entries (default: unchanged, or the charter's for a new participant)",
-     FC_NUMBER(terms.entries, FC_NUMBER_MAX)},
-    {"quota-bytes", 0, "N",
-     "Maximum total size of documents in bytes (default: unchanged, or the charter's)",
-     FC_SIZE(terms.bytes, FC_NUMBER_MAX)},
-    {"quota-ops", 0, "N", "Maximum operations per delta (default: unchanged, or the charter's)",
-     FC_NUMBER(terms.ops, FC_OPS_MAX)},
-    {"quota-nodes", 0, "N", "Maximum number of nodes (default: unchanged, or the charter's)",
-     FC_NUMBER(terms.nodes, UINT32_MAX)},
-    {"days", 0, "N", "Validity of the certificate in days (default: 1095)",
-     FC_NUMBER(terms.days, FC_ADMISSION_DAYS_MAX)},
-    {"restart-after", 0, "VERSION",
-     "Restart the feed after this version, such as 1.57. Use it when other nodes hold back "
-     "versions that were signed with a clock that was ahead; fedcat status on the feed's own node "
-     "shows the version",
-     FC_TEXT(spent)},
+    FC_ADMISSION_OPTIONS,
     FC_GOVERNANCE_OPTIONS,
     FC_ARGUMENT(path, "missing argument: the application file"),
     {0}};
-
-static void check(struct argp_state *state)
-{
-    struct input *input = state->input;
-    if (input->terms.days == 0)
-        argp_error(state, "the validity must be from 1 to %d days", FC_ADMISSION_DAYS_MAX);
-    if (input->spent && fc_governance_version(input->spent, &input->terms.spent) != FC_OK)
-        argp_error(state, "invalid --restart-after %s: expected a version such as 1.57",
-                   input->spent);
-}
 
 /* All of them, or none: who admits a file can hand on a file. */
 static enum fc_exit admit_all(struct fc_cli *cli, const struct input *input,
@@ -95,12 +69,11 @@ const struct fc_command fc_command_admit = {
     .args = "APPLICATION",
     .summary = "Turn an application into a certificate",
     .help = "Shows the application first, or a summary of each if the file contains several. "
-            "Governors then sign the certificate in turn with fedcat cosign until it has the "
+            "Governors then sign the certificate in turn with fedcat review until it has the "
             "signatures that the charter requires. Admitting a participant again renews its "
             "certificate and lifts a revocation.",
     .example = "fedcat admit nimbus.fcr --records charter.fcr --key keys/governor-alice.key "
                "-o nimbus-certificate.fcr",
     .options = options,
-    .check = check,
     .run = run,
 };

@@ -109,7 +109,7 @@ static enum fc_exit show(struct fc_cli *cli, const struct input *input)
         status = show_record(cli, &held->record, ledger);
     } else {
         fc_cli_warn(cli, "no charter is in force on this node yet: have the governors sign it with "
-                         "fedcat charter sign, or wait for the first peer to send it");
+                         "fedcat review, or wait for the first peer to send it");
         status = FC_EXIT_MISSING;
     }
     if (disputed)
@@ -315,7 +315,7 @@ static enum fc_exit refresh(struct fc_cli *cli, const struct input *input,
     } else if (fc_next_charter_complete(record, ledger)) {
         fc_cli_warn(cli,
                     "the charter is already complete, and a second one would be its rival: run "
-                    "fedcat submit %s, then sign what lapses with fedcat review",
+                    "fedcat review %s, which also offers what lapses",
                     path);
     } else {
         bool alone = input->target && file.count == (draft.carry.len > 0 ? 2u : 1u);

@@ -21,7 +21,7 @@ const struct fc_command fc_command_cosign = {
     .args = "FILE",
     .summary = "Add a governor's signature to a file of records",
     .help = "Shows the file's records, signs them and writes the file back (or to --out). Pass the "
-            "file on until it has enough signatures, then run fedcat submit FILE.",
+            "file on until it has enough signatures, then run fedcat review FILE on a node.",
     .example = "fedcat cosign nimbus.fcr --key keys/governor-bruno.key",
     .options = options,
     .run = run,

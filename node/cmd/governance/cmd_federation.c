@@ -75,7 +75,7 @@ const struct fc_command fc_command_federation = {
     .name = "federation",
     .args = "new",
     .summary = "Write a federation's first charter without a node (or: setup)",
-    .help = "Governors sign the file in turn with \"fedcat charter sign\". The hash of the first "
+    .help = "Governors sign the file in turn with \"fedcat review\". The hash of the first "
             "charter is the federation's id, which is all that anyone needs to verify the "
             "federation's data.",
     .example =

@@ -158,7 +158,7 @@ static enum fc_exit check_room(struct fc_cli *cli, const struct fc_ledger *ledge
         return FC_EXIT_OK;
     fc_cli_warn(cli,
                 "the certificate's limit of %u nodes is reached: drop one, or ask the governors "
-                "for more (fedcat admit --quota-nodes)",
+                "for more (fedcat review --quota-nodes)",
                 most);
     return FC_EXIT_REFUSED;
 }

@@ -24,14 +24,13 @@
 #include "store/core/record/rule.h"
 
 enum { ONLY_MAX = 256, ID_DIGITS = 8, MEMBERS_MAX = 32 };
+static const struct fc_admission default_terms = FC_ADMISSION_DEFAULT;
 
 struct input {
-    const char *keys[FC_GOVERNANCE_KEYS_MAX], *only[ONLY_MAX];
-    uint32_t key_count, only_count;
-    const char *records, *out, *members[MEMBERS_MAX];
-    uint32_t member_count;
-    const char *dismiss[ONLY_MAX];
-    uint32_t dismiss_count;
+    struct fc_governance_input common; /* its keys, records and output file */
+    struct fc_admission terms;
+    const char *only[ONLY_MAX], *dismiss[ONLY_MAX], *drop[ONLY_MAX], *members[MEMBERS_MAX];
+    uint32_t only_count, dismiss_count, drop_count, member_count;
     const char *hash, *decline;
     bool yes;
     char **paths;
@@ -42,7 +41,7 @@ static const struct fc_option options[] = {
     {"key", 'k', "KEY",
      "Sign with this key: a file, or a name in keys/ (may be repeated; default: the governor key "
      "in keys/)",
-     FC_TEXTS(keys, key_count)},
+     FC_TEXTS(common.keys, common.key_count)},
     {"yes", 'y', NULL,
      "Sign everything pending without prompting, not only FILE; skips readmissions and possible "
      "duplicates",
@@ -56,21 +55,24 @@ static const struct fc_option options[] = {
      "Decline the items of --only or --hash instead; the applicant and the other governors can "
      "read the reason",
      FC_TEXT(decline)},
+    {"drop", 0, "ID", "Discard this item on this node only, and sign nothing (may be repeated)",
+     FC_TEXTS(drop, drop_count)},
     {"dismiss", 0, "ID",
      "Stop offering the lapsed decision with this id prefix, or with \"unverified\" all that no "
      "current governor signed (may be repeated)",
      FC_TEXTS(dismiss, dismiss_count)},
     {"records", 0, "FILE",
      "Validate against the records in FILE (charters first) instead of this node's",
-     FC_TEXT(records)},
+     FC_TEXT(common.records)},
     {"out", 'o', "FILE",
      "Output file for records that need more signatures (default: to-sign.fcr in the node's "
      "directory)",
-     FC_TEXT(out)},
+     FC_TEXT(common.out)},
     {"send", 's', "URL",
      "Send the signed records to the node at this URL now; its governors find those that need more "
      "signatures with fedcat review (may be repeated, or several URLs)",
      FC_TEXTS(members, member_count)},
+    FC_ADMISSION_OPTIONS,
     FC_ARGUMENTS(paths, path_count, NULL),
     {0}};
 
@@ -88,11 +90,15 @@ static void check(struct argp_state *state)
     input->path_count = files;
     if (input->hash && (input->only_count > 0 || input->yes))
         argp_error(state, "--hash cannot be combined with --only or --yes");
-    if (input->decline && (input->records || (!input->hash && input->only_count == 0)))
+    if (input->decline && (input->common.records || (!input->hash && input->only_count == 0)))
         argp_error(state, "--decline requires a node, and --only ID or --hash HASH");
     if (input->decline && !fc_text_valid(fc_span_str(input->decline), 1, FC_TEXT_BYTES_MAX))
         argp_error(state, "--decline takes one line of at most %d bytes", FC_TEXT_BYTES_MAX);
-    if (input->records && (!input->out || input->path_count == 0))
+    if (input->terms.spent && files == 0)
+        argp_error(state, "--restart-after requires FILE, the participant's application");
+    if (input->drop_count > 0 && (files > 0 || input->yes || input->only_count > 0 || input->hash))
+        argp_error(state, "--drop cannot be combined with FILE, --yes, --only or --hash");
+    if (input->common.records && (!input->common.out || input->path_count == 0))
         argp_error(state, "--records requires FILE and --out, because no node is consulted");
 }
 
@@ -243,7 +249,7 @@ static void review_skip_readmissions(const struct fc_cli *cli, struct fc_review 
         const char *hex = fc_hex_of(&item->stable_id);
         fc_cli_warn(cli,
                     "%.8s was skipped: it is a readmission, which lifts a revocation. To readmit, "
-                    "use --only %.8s; otherwise run fedcat applications drop %.8s",
+                    "use --only %.8s; otherwise run fedcat review --drop %.8s",
                     hex, hex, hex);
     }
 }
@@ -477,11 +483,11 @@ static enum fc_exit finish(struct fc_cli *cli, const struct input *input, const 
     size_t kept = 0, complete = 0, written = 0;
     /* Write the file first, so that no signature is lost if the node rejects a record. */
     enum fc_exit status =
-        fc_outcome_keep(cli, path, true, input->records ? ledger : NULL, review, &written);
+        fc_outcome_keep(cli, path, true, input->common.records ? ledger : NULL, review, &written);
     kept = written;
-    if (status == FC_EXIT_OK && !input->records)
+    if (status == FC_EXIT_OK && !input->common.records)
         status = fc_outcome_hand_in(cli, review, &complete);
-    if (status == FC_EXIT_OK && !input->records) {
+    if (status == FC_EXIT_OK && !input->common.records) {
         fc_outcome_drop(cli, review);
         status = fc_outcome_keep(cli, path, false, NULL, review, &kept);
         if (status == FC_EXIT_OK && kept == 0 && written > 0)
@@ -492,7 +498,7 @@ static enum fc_exit finish(struct fc_cli *cli, const struct input *input, const 
         status = fc_outcome_report(cli, ledger, review, complete);
     bool saved = status == FC_EXIT_OK;
     for (uint32_t i = 0; i < input->member_count && saved; i++) {
-        enum fc_exit sent = fc_outcome_send(cli, input->members[i], !input->records, review);
+        enum fc_exit sent = fc_outcome_send(cli, input->members[i], !input->common.records, review);
         status = status == FC_EXIT_OK ? sent : status;
     }
     if (cli->json)
@@ -500,9 +506,9 @@ static enum fc_exit finish(struct fc_cli *cli, const struct input *input, const 
                                     : status;
     if (status != FC_EXIT_OK || kept == 0 || input->member_count > 0)
         return status;
-    if (input->records)
+    if (input->common.records)
         printf("%zu written to %s: send it back, to be passed to fedcat review\n", kept, path);
-    else if (!input->out && fc_outbox_forwards(&cli->home))
+    else if (!input->common.out && fc_outbox_forwards(&cli->home))
         printf("%zu need more signatures: the running node forwards them to the other governors; "
                "see fedcat status\n",
                kept);
@@ -518,15 +524,17 @@ static enum fc_exit gather(struct fc_cli *cli, const struct input *input, const 
 {
     enum fc_exit status = FC_EXIT_OK;
     review->naming = true;
+    review->terms = input->terms;
     for (int i = 0; i < input->path_count && status == FC_EXIT_OK; i++) {
         status = fc_review_file(cli, input->paths[i], ledger, review);
         if (status == FC_EXIT_MISSING)
             fc_cli_fail(cli, FC_E_MISSING, "%s", input->paths[i]);
     }
     review->naming = false;
+    review->terms = input->path_count > 0 ? default_terms : input->terms;
     for (size_t i = 0; i < review->count; i++)
         review->items[i].named = true;
-    if (status != FC_EXIT_OK || input->records)
+    if (status != FC_EXIT_OK || input->common.records)
         return status;
     size_t named = review->count;
     status = fc_review_file(cli, path, ledger, review);
@@ -566,6 +574,26 @@ static enum fc_exit choose(struct fc_cli *cli, const struct input *input,
         return ask_which(cli, review);
     else if (lacks_some(review) && !cli->json)
         fc_cli_note(cli, "\nTo sign, specify your governor key with --key");
+    return FC_EXIT_OK;
+}
+
+/* Refuses a choice that includes an item to which the given terms were not applied. */
+static enum fc_exit check_terms(const struct fc_cli *cli, const struct input *input,
+                                const struct fc_review *review)
+{
+    const bool given = memcmp(&input->terms, &default_terms, sizeof default_terms) != 0;
+    for (size_t i = 0; given && i < review->count; i++) {
+        const struct fc_review_item *item = &review->items[i];
+        bool drafted = fc_is_one_of(item->what, (const char *[]){"application", "renewal", NULL});
+        if (!item->chosen || (drafted && (item->named || input->path_count == 0)))
+            continue;
+        fc_cli_warn(
+            cli,
+            "nothing was signed: --days, --quota-* and --restart-after do not apply to %.8s, "
+            "which is %s. Choose the application by its number or with --only ID",
+            fc_hex_of(&item->stable_id), drafted ? "not in FILE" : "already written");
+        return FC_EXIT_USAGE;
+    }
     return FC_EXIT_OK;
 }
 
@@ -624,14 +652,15 @@ static enum fc_exit look_through(struct fc_cli *cli, const struct input *input, 
 {
     struct fc_review review = {0};
     bool any = false, ready = false; /* a returned file may already be fully signed */
-    bool queued = input->yes && input->path_count > 0 && !input->records; /* to be forwarded */
+    bool queued =
+        input->yes && input->path_count > 0 && !input->common.records; /* to be forwarded */
     bool refused = false;
-    struct fc_rotation_guard guard = {.ledger = ledger, .from_file = input->records != NULL};
-    if (!input->records)
+    struct fc_rotation_guard guard = {.ledger = ledger, .from_file = input->common.records != NULL};
+    if (!input->common.records)
         fc_review_warn_unsubmitted(cli, ledger);
     enum fc_exit status = gather(cli, input, path, ledger, &review);
     if (status == FC_EXIT_OK)
-        status = fc_review_lapsed(cli, ledger, !input->records, &review);
+        status = fc_review_lapsed(cli, ledger, !input->common.records, &review);
     fc_review_assign_ids(&review);
     if (status == FC_EXIT_OK)
         status = fc_review_dismiss(cli, input->dismiss, input->dismiss_count, &review);
@@ -639,7 +668,7 @@ static enum fc_exit look_through(struct fc_cli *cli, const struct input *input, 
     if (status == FC_EXIT_OK)
         status = fc_review_check_charters(cli, &guard, input->yes, &review, &refused);
     if (status == FC_EXIT_OK)
-        status = fc_review_find_duplicates(cli, ledger, input->records, &review);
+        status = fc_review_find_duplicates(cli, ledger, input->common.records, &review);
     fc_review_count(&review, ledger, own->keys, own->count);
     fc_review_keep_one_certificate(&review);
     fc_review_assign_ids(&review); /* fewer items may share an id now */
@@ -648,6 +677,8 @@ static enum fc_exit look_through(struct fc_cli *cli, const struct input *input, 
         show(cli, &review, ledger);
     if (status == FC_EXIT_OK)
         status = choose(cli, input, own, &review);
+    if (status == FC_EXIT_OK)
+        status = check_terms(cli, input, &review);
     if (status == FC_EXIT_OK && (skip_uncounted(cli, own, ledger, &review) || review.named_void))
         refused = true;
     if (status == FC_EXIT_OK && input->decline)
@@ -672,31 +703,49 @@ static enum fc_exit look_through(struct fc_cli *cli, const struct input *input, 
     return status == FC_EXIT_OK && refused ? FC_EXIT_REFUSED : status;
 }
 
-static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
+static enum fc_exit review_all(struct fc_cli *cli, struct input *input)
 {
-    struct input input = {0};
+    const struct fc_governance_input *common = &input->common;
     struct fc_ledger *ledger = NULL;
     struct fc_own_keys own = {0};
+    const int files = input->path_count;
+    /* This may switch to the system-wide node. */
+    enum fc_exit status = fc_governance_open(cli, common->records, &ledger);
+    if (status == FC_EXIT_MISSING && files > 0 && !common->records)
+        fc_cli_warn(cli, "to sign without a node, add --records records.fcr --out signed.fcr");
+    char *path = common->out ? strdup(common->out) : fc_home_path(&cli->home, "to-sign.fcr");
+    if (status == FC_EXIT_OK && !path)
+        status = fc_cli_fail(cli, FC_E_NOMEM, "cannot start");
+    if (status == FC_EXIT_OK && !common->records)
+        status = fc_review_pass_on(cli, ledger, input->paths, &input->path_count);
+    bool done = files > 0 && input->path_count == 0 && !cli->json && !input->yes &&
+                input->only_count + input->member_count + input->dismiss_count == 0 && !input->hash;
+    const struct fc_held *charter =
+        status == FC_EXIT_OK && !done ? fc_governance_charter(cli, ledger, &status) : NULL;
+    if (charter)
+        status = fc_own_keys_find(cli, common->keys, common->key_count, &charter->charter, &own);
+    if (charter && status == FC_EXIT_OK)
+        status = look_through(cli, input, path, ledger, &own);
+    fc_own_keys_finish(&own);
+    free(path);
+    fc_ledger_destroy(ledger);
+    return status;
+}
+
+static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
+{
+    struct input input = {.terms = default_terms};
     struct fc_buf passphrase = {0};
     enum fc_exit status = fc_cli_parse(cli, argc, argv, &input);
     if (status != FC_EXIT_OK)
         return status;
+    if (input.drop_count > 0)
+        return fc_applications_drop(cli, input.drop, input.drop_count);
+    if (input.path_count == 1 && fc_review_is_founding(input.paths[0]))
+        return fc_review_founding(cli, &input.common, input.paths[0], input.yes);
     fc_passphrase_keep(cli, &passphrase);
-    status =
-        fc_governance_open(cli, input.records, &ledger); /* may switch to the system-wide node */
-    char *path = input.out ? strdup(input.out) : fc_home_path(&cli->home, "to-sign.fcr");
-    if (status == FC_EXIT_OK && !path)
-        status = fc_cli_fail(cli, FC_E_NOMEM, "cannot start");
-    const struct fc_held *charter =
-        status == FC_EXIT_OK ? fc_governance_charter(cli, ledger, &status) : NULL;
-    if (charter)
-        status = fc_own_keys_find(cli, input.keys, input.key_count, &charter->charter, &own);
-    if (status == FC_EXIT_OK)
-        status = look_through(cli, &input, path, ledger, &own);
+    status = review_all(cli, &input);
     fc_passphrase_forget(cli);
-    fc_own_keys_finish(&own);
-    free(path);
-    fc_ledger_destroy(ledger);
     return status;
 }
 
@@ -710,7 +759,9 @@ const struct fc_command fc_command_review = {
             "then have enough signatures are submitted. The rest are collected in to-sign.fcr for "
             "another governor to review, and forwarded to the nodes in governance.forward_to or "
             "--send. FILE adds "
-            "applications, certificates, revocations, takedowns or charters that someone sent you.",
+            "applications, certificates, revocations, takedowns or charters that someone sent you. "
+            "A file that needs no governor's signature, such as a signed delta, is submitted at "
+            "once. A founding file is signed in place, without a node.",
     .example = "fedcat review --key alice.key",
     .options = options,
     .check = check,

@@ -6,6 +6,25 @@
 #include "node/cmd/review/quorum/review_queue.h"
 #include "node/cmd/review/quorum/rotation_guard.h"
 
+/* -- cmd_applications.c, cmd_submit.c ---------------------------------------------------------- */
+
+/* Discards the pending items with these id prefixes on this node. Prints the outcome. */
+enum fc_exit fc_applications_drop(struct fc_cli *cli, const char *const *ids, size_t count);
+/* Hands a file of signed records, or a signed delta, to this node. Prints the outcome. */
+enum fc_exit fc_submit_file(struct fc_cli *cli, const char *path, bool allow_rival);
+
+/* -- review_files.c ---------------------------------------------------------------------------- */
+
+/* Whether the file founds a federation, and still needs signatures. */
+bool fc_review_is_founding(const char *path);
+/* Shows such a file, asks unless `yes`, and signs it. It needs no node. */
+enum fc_exit fc_review_founding(struct fc_cli *cli, const struct fc_governance_input *input,
+                                const char *path, bool yes);
+/* Submits the files that hold nothing for governors to sign, such as a signed delta, a recovery or
+ * a node's announcement, and removes them from `paths`. */
+enum fc_exit fc_review_pass_on(struct fc_cli *cli, const struct fc_ledger *ledger, char **paths,
+                               int *count);
+
 /* -- review_charters.c ------------------------------------------------------------------------- */
 
 /* Removes the drafts that are rivals, or that omit decisions in force or complete in this review.

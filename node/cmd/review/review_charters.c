@@ -137,7 +137,7 @@ void fc_review_warn_unsubmitted(struct fc_cli *cli, const struct fc_ledger *ledg
         if (fc_next_charter_read(&file.records[i], (struct fc_span){0}, &draft) &&
             !fc_ledger_successor(ledger, &draft.charter.previous) &&
             fc_next_charter_complete(draft.record, ledger))
-            fc_cli_warn(cli, "charter %" PRIu64 " is complete but not submitted: fedcat submit %s",
+            fc_cli_warn(cli, "charter %" PRIu64 " is complete but not submitted: fedcat review %s",
                         draft.charter.version, path);
     }
     fc_record_file_finish(&file);

@@ -156,7 +156,7 @@ enum fc_err fc_service_submit_record(struct fc_call *call)
         fc_call_say(call, "a head cannot be submitted without its operations: submit the delta");
         err = FC_E_ARG;
     } else if (err == FC_OK && record.type == FC_RECORD_APPLICATION) {
-        fc_call_say(call, "an application must go to a governor, who runs fedcat admit");
+        fc_call_say(call, "an application must go to a governor, who runs fedcat review");
         err = FC_E_ARG;
     }
     if (err == FC_OK) {

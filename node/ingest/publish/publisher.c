@@ -229,7 +229,7 @@ static void look_at_quota(struct fc_publisher *publisher, uint64_t size)
     else
         snprintf(amount, sizeof amount, "%" PRIu64 " entries", about.quota_entries);
     snprintf(publisher->full, sizeof publisher->full,
-             "the participant's quota of %s is full; governors can raise it with fedcat admit "
+             "the participant's quota of %s is full; governors can raise it with fedcat review "
              "--quota-%s",
              amount, bytes ? "bytes" : "entries");
 }

@@ -27,7 +27,7 @@ start two
 expect 1 fc one review --yes --key "$SCRATCH/alice.key" \
     --send "http://127.0.0.1:$(new_port)" "$(page_of two)" >/dev/null 2>&1 # the first is down
 sign two bruno
-grep -q "fedcat submit .*/finished.fcr" "$SCRATCH/out" || fail "$(cat "$SCRATCH/out")"
+grep -q "fedcat review .*/finished.fcr" "$SCRATCH/out" || fail "$(cat "$SCRATCH/out")"
 eventually 60 admitted one two
 stop two # which skips the pause before it dials again
 start two

@@ -19,9 +19,9 @@ rm "$SCRATCH/hub/keys/feed-loot.key"
 # The node has not heard of it: it runs, but no peer confirms the recovery.
 start a
 expect 3 fc a recover "Operator of a" --wait 1s 2>"$SCRATCH/said"
-grep -q "fedcat submit recovery.fcr" "$SCRATCH/said"
+grep -q "fedcat review recovery.fcr" "$SCRATCH/said"
 knows hub "$(node_key a)" && fail "the hub has the recovery"
-fc hub submit "$SCRATCH/a/recovery.fcr"
+fc hub review "$SCRATCH/a/recovery.fcr"
 knows hub "$(node_key a)"
 stop a
 # The daemon may have renewed its descriptor since, and the next retirement has to replace that one.

@@ -72,10 +72,10 @@ command.wait()
 sys.exit(not os.path.exists(sys.argv[1]))
 END
 expect 1 "${restore[@]}" --wait 200ms 2>"$SCRATCH/said"
-grep -q "fedcat submit new-node.fcr" "$SCRATCH/said"
+grep -q "fedcat review new-node.fcr" "$SCRATCH/said"
 fc hub backup "$SCRATCH/another"
 refused 1 "add --force" fc a restore "$SCRATCH/another" --recovery "$SCRATCH/safe-a"
-fc hub submit "$SCRATCH/a/new-node.fcr"
+fc hub review "$SCRATCH/a/new-node.fcr"
 "${restore[@]}" 2>"$SCRATCH/said" || fail "$(cat "$SCRATCH/said")"
 grep -q "also had the feed key tenant.example" "$SCRATCH/said"
 holds a new

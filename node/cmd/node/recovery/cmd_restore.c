@@ -137,7 +137,8 @@ static void explain_file(const struct fc_cli *cli)
 {
     fc_cli_warn(cli,
                 "peers refuse this node until they know it. Give %s/new-node.fcr to the operator "
-                "of a running hub, who runs: fedcat submit new-node.fcr. If this node was the only "
+                "of a running hub, who runs: fedcat review new-node.fcr (before release 0.4: "
+                "fedcat submit new-node.fcr). If this node was the only "
                 "hub, give it to every member. Or add --via URL, a member's page",
                 cli->home.path);
 }

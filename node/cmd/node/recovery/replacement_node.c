@@ -186,7 +186,7 @@ static enum fc_exit add_records(struct plan *plan)
                       standing->quota_nodes) {
         fc_cli_warn(plan->cli,
                     "the certificate allows %u nodes: name one to retire with --replaces, or ask "
-                    "the governors for more (fedcat admit --quota-nodes)",
+                    "the governors for more (fedcat review --quota-nodes)",
                     standing->quota_nodes);
         return FC_EXIT_REFUSED;
     }

@@ -57,7 +57,7 @@ static enum fc_exit make_store(struct fc_cli *cli, const char *source,
     if (err == FC_E_QUORUM) {
         fc_cli_warn(cli,
                     "%s: not enough valid signatures from governors: have more of them sign it "
-                    "with fedcat charter sign",
+                    "with fedcat review",
                     source);
         return FC_EXIT_REFUSED;
     }

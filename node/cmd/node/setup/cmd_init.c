@@ -93,7 +93,7 @@ static enum fc_exit report(struct fc_cli *cli, const struct fc_new_node_keys *ke
     }
     fc_cli_note(cli, "\nNext:\n  fedcat join FILE            the federation's bootstrap or charter "
                      "file\n  fedcat apply --help         ask its governors for admission\n  "
-                     "fedcat submit CERTIFICATE   when they have signed\n  fedcat run\nOnce you "
+                     "fedcat review CERTIFICATE   when they have signed\n  fedcat run\nOnce you "
                      "are admitted, move keys/recovery-*.key off this machine.");
     return FC_EXIT_OK;
 }

@@ -124,7 +124,7 @@ static void print_destination(const struct fc_join_request *join, const char *pa
         if (join->url[0])
             printf("To submit the application online, run: fedcat join %s\nOr use the file. ",
                    join->url);
-        printf("Send %s to a governor, who runs fedcat admit on it:\n", path);
+        printf("Send %s to a governor, who runs fedcat review on it:\n", path);
         return;
     }
     for (size_t i = 0; i < join->count; i++) {

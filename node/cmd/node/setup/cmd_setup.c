@@ -344,7 +344,7 @@ static void report_waiting(const char *path, const struct fc_draft *draft)
         if (!fc_record_signed_by(draft->charter, &terms->governors[i].key))
             printf("\n  %.*s", (int)terms->governors[i].name.len,
                    (const char *)terms->governors[i].name.data);
-    printf("\n\nSend them %s. Each reviews and signs it:\n  fedcat cosign %s --key KEY\nWhen you "
+    printf("\n\nSend them %s. Each reviews and signs it:\n  fedcat review %s --key KEY\nWhen you "
            "have it back, run:\n  fedcat setup %s\n",
            path, name, name);
 }

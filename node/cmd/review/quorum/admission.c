@@ -212,3 +212,10 @@ enum fc_exit fc_admission_first(struct fc_cli *cli, const struct fc_record *appl
     free(under);
     return status;
 }
+
+void fc_admission_read_version(const struct fc_option *option, const char *arg,
+                               struct argp_state *state)
+{
+    if (fc_governance_version(arg, (void *)((char *)state->input + option->place)) != FC_OK)
+        argp_error(state, "invalid --%s %s: expected a version such as 1.57", option->name, arg);
+}

@@ -235,7 +235,7 @@ const struct fc_held *fc_governance_charter(struct fc_cli *cli, const struct fc_
     else if (!held) {
         fc_cli_warn(
             cli,
-            "no charter is in force: it needs more governor signatures (fedcat charter sign FILE)");
+            "no charter is in force: it needs more governor signatures (fedcat review FILE)");
         *status = FC_EXIT_REFUSED;
     } else if (disputed)
         fc_cli_warn(cli, "governance is halted by two rival charters: anything signed now is valid "

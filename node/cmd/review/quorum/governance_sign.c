@@ -152,19 +152,19 @@ static void report_next(const char *path, const struct batch *batch,
         unknown = unknown || !tally->known || (tally->after && !tally->before_known);
     }
     uint32_t more = fc_tally_missing(&tallies[at]);
-    const char *verb = charters ? "charter sign" : "cosign";
     if (ready && founding && charters)
         printf("  complete      nodes can join with it: fedcat join %s\n", path);
     else if (ready && founding)
         printf("  complete      return it to the founder, who runs: fedcat setup %s\n", path);
     else if (ready)
-        printf("  complete      submit it to any node: fedcat submit %s\n", path);
+        printf("  complete      submit it on any node: fedcat review %s\n", path);
     else if (unknown && more == 0)
-        printf("  next          more may be needed (check with --records CHARTER): fedcat %s %s "
-               "--key KEY\n",
-               verb, path);
+        printf(
+            "  next          more may be needed (check with --records CHARTER): fedcat review %s "
+            "--key KEY\n",
+            path);
     else
-        printf("  next          %u more: fedcat %s %s --key KEY\n", more, verb, path);
+        printf("  next          %u more: fedcat review %s --key KEY\n", more, path);
 }
 
 static enum fc_exit tell(struct fc_cli *cli, const struct fc_governance_input *input,
@@ -430,8 +430,7 @@ enum fc_exit fc_governance_cosign(struct fc_cli *cli, const struct fc_governance
     enum fc_exit status = FC_EXIT_USAGE;
     const struct fc_record *found = to_sign(&batch.file, type);
     if (!found && fc_record_file_last(&batch.file, FC_RECORD_APPLICATION)) {
-        fc_cli_warn(cli, "%s is an application; turn it into a certificate with fedcat admit %s",
-                    path, path);
+        fc_cli_warn(cli, "%s is an application; sign it with fedcat review %s", path, path);
     } else if (!found || fc_record_check_body(found) != FC_OK) {
         fc_cli_warn(cli, "%s contains no %s to sign", path,
                     type != 0 ? fc_record_type_name(type)
@@ -472,7 +471,7 @@ enum fc_exit fc_governance_lacks(struct fc_cli *cli, const char *path,
     if (fc_tally_complete(&tally) ||
         (tally.have >= tally.need && tally.after && !tally.before_known))
         return FC_EXIT_OK;
-    fc_cli_warn(cli, "%s needs more governor signatures: add them with fedcat charter sign %s",
-                path, path);
+    fc_cli_warn(cli, "%s needs more governor signatures: add them with fedcat review %s", path,
+                path);
     return FC_EXIT_REFUSED;
 }

@@ -6,8 +6,8 @@ static const char revoke_again[] =
     "the participant was renewed or readmitted after it was written; if it is still wanted, write "
     "and sign a new one with fedcat revoke";
 static const char admit_again[] =
-    "the participant was removed after it was written; to readmit it, write and sign a new one "
-    "with fedcat admit";
+    "the participant was removed after it was written; to readmit it, sign its application again "
+    "with fedcat review";
 
 bool fc_no_effect_pending(const struct fc_cli *cli, const struct fc_ledger *ledger,
                           const struct fc_record *record)

@@ -1,5 +1,6 @@
 #include "node/cmd/review/quorum/record_summary.h"
 
+#include <inttypes.h>
 #include <stdlib.h>
 
 #include "node/control/render/record_text.h"
@@ -67,21 +68,43 @@ static void put_reason(FILE *out, struct fc_span reason)
     fputc('\n', out);
 }
 
+/* Shows the terms that differ from the participant's current ones, or else from the charter's. */
+static void put_terms(FILE *out, const struct fc_certificate *new, const struct fc_certificate *old,
+                      const struct fc_charter *charter)
+{
+#define QUOTA(member, unit) {new->member, old ? old->member : charter->member, unit}
+    const struct {
+        uint64_t now, before;
+        const char *unit;
+    } quotas[] = {QUOTA(quota_entries, "entries"), QUOTA(quota_bytes, "bytes"),
+                  QUOTA(quota_ops, "operations per delta"), QUOTA(quota_nodes, "nodes")};
+    for (size_t i = 0; i < sizeof quotas / sizeof quotas[0]; i++)
+        if (quotas[i].now != quotas[i].before)
+            fprintf(out, "    quota: %" PRIu64 " %s instead of %" PRIu64 "\n", quotas[i].now,
+                    quotas[i].unit, quotas[i].before);
+    if (old && new->incarnation > old->incarnation)
+        fputs("    the feed restarts with a new incarnation\n", out);
+}
+
 /* Anyone can resubmit the old application of a participant that was revoked. */
 static void put_certificate(FILE *out, const struct fc_certificate *certificate,
                             const struct fc_ledger *ledger)
 {
     struct fc_participant known;
     char until[FC_DATE_TEXT_BYTES];
-    bool lifts = ledger &&
-                 fc_ledger_participant(ledger, &certificate->participant, &known) == FC_OK &&
-                 known.revocation && known.revocation->revocation.g < certificate->g;
+    const struct fc_held *charter = ledger ? fc_ledger_charter(ledger, NULL) : NULL;
+    bool member =
+        ledger && fc_ledger_participant(ledger, &certificate->participant, &known) == FC_OK;
+    bool lifts = member && known.revocation && known.revocation->revocation.g < certificate->g;
     fprintf(out, "%s until %.10s: ",
             lifts                ? "readmit"
             : certificate->g > 1 ? "renew"
                                  : "admit",
             fc_date_text(certificate->not_after_ms, until));
     put_applicant(out, certificate);
+    if (charter)
+        put_terms(out, certificate, member ? &known.certificate->certificate : NULL,
+                  &charter->charter);
     if (!lifts)
         return;
     fputs("    WARNING: this participant is revoked, and signing lifts the revocation", out);

@@ -212,12 +212,12 @@ enum fc_exit fc_outcome_report(struct fc_cli *cli, const struct fc_ledger *ledge
     else if (fc_outbox_sponsor(&cli->home, sponsor))
         fc_cli_warn(cli,
                     "no peer accepts this node yet, so the running node sends them to %s; if that "
-                    "fails (see fedcat status), run on a member's node: fedcat submit %s",
+                    "fails (see fedcat status), run on a member's node: fedcat review %s",
                     sponsor, path);
     else
         fc_cli_warn(cli,
                     "no peer accepts this node yet, so it cannot broadcast them; unless "
-                    "governance.forward_to names a member's node, run there: fedcat submit %s",
+                    "governance.forward_to names a member's node, run there: fedcat review %s",
                     path);
     free(path);
     return status;

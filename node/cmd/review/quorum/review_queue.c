@@ -4,7 +4,6 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "node/cmd/review/quorum/admission.h"
 #include "node/cmd/review/quorum/governance.h"
 #include "node/cmd/review/quorum/no_effect.h"
 #include "node/cmd/review/quorum/takedowns.h"
@@ -14,8 +13,6 @@
 #include "node/state/home/cosigned.h"
 #include "node/state/pending/work.h"
 #include "store/util/list.h"
-
-static const struct fc_admission terms = FC_ADMISSION_DEFAULT;
 
 static void item_finish(struct fc_review_item *item)
 {
@@ -124,8 +121,10 @@ static enum fc_exit add_application(struct fc_cli *cli, const struct fc_ledger *
             return FC_EXIT_OK;
     snprintf(name, sizeof name, "application %.12s", fc_hex_of(&record->hash));
     /* Skip an application that fails and continue with the others. */
-    if (fc_admission_certificate(cli, name, record, ledger, &terms, &item.record) != FC_EXIT_OK ||
-        fc_record_parse(fc_buf_span(&item.record), &item.parsed) != FC_OK ||
+    bool failed = fc_admission_certificate(cli, name, record, ledger, &review->terms,
+                                           &item.record) != FC_EXIT_OK;
+    review->named_void = review->named_void || (failed && review->naming);
+    if (failed || fc_record_parse(fc_buf_span(&item.record), &item.parsed) != FC_OK ||
         is_answered_by_others(review, &item.parsed)) {
         item_finish(&item);
         return FC_EXIT_OK;
@@ -178,7 +177,7 @@ static bool is_open(const struct fc_cli *cli, const struct fc_ledger *ledger,
     if ((review->naming || outranked) && fc_no_effect_pending(cli, ledger, record))
         review->named_void = review->named_void || review->naming;
     if (outranked && !review->naming)
-        fc_cli_note(cli, "Discard the old one with fedcat applications drop %.8s",
+        fc_cli_note(cli, "Discard the old one with fedcat review --drop %.8s",
                     fc_hex_of(&record->hash));
     return !outranked && !fc_cosigned_over(ledger, record);
 }
@@ -279,7 +278,7 @@ enum fc_exit fc_review_ending(struct fc_cli *cli, const struct fc_ledger *ledger
         if (one.revocation || is_there(review, &one.id, false) ||
             !fc_expiry_soon(one.certificate->certificate.not_after_ms, now_ms))
             continue;
-        status = fc_admission_renewal(cli, &one, ledger, &terms, &item.record);
+        status = fc_admission_renewal(cli, &one, ledger, &review->terms, &item.record);
         if (status == FC_EXIT_OK)
             status = add(cli, review, &item);
         else

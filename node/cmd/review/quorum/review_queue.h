@@ -2,6 +2,7 @@
 #ifndef FC_NODE_CMD_REVIEW_QUORUM_REVIEW_QUEUE_H
 #define FC_NODE_CMD_REVIEW_QUORUM_REVIEW_QUEUE_H
 
+#include "node/cmd/review/quorum/admission.h"
 #include "node/cmd/review/quorum/signature_count.h"
 #include "node/control/cli/cli.h"
 
@@ -30,9 +31,10 @@ struct fc_review_item {
 struct fc_review {
     struct fc_review_item *items;
     size_t count;
-    bool skipped;    /* "all" left some out */
-    bool naming;     /* the files being read are from the command line */
-    bool named_void; /* one of their records cannot take effect */
+    struct fc_admission terms; /* of the certificates that are added from now on */
+    bool skipped;              /* "all" left some out */
+    bool naming;               /* the files being read are from the command line */
+    bool named_void;           /* one of their records cannot take effect */
 };
 void fc_review_finish(struct fc_review *review);
 /* Frees one item; the later ones move up. */

@@ -153,7 +153,7 @@ static enum fc_exit check_earlier(struct fc_cli *cli, const struct fc_rotation_g
     if (fc_next_charter_complete(old->record, guard->ledger)) {
         fc_cli_warn(cli,
                     "another charter %" PRIu64 " (%.*s) is already complete, and a rival would "
-                    "halt governance: submit that one first (fedcat submit %s), then rotate again",
+                    "halt governance: submit that one first (fedcat review %s), then rotate again",
                     old->charter.version, DIGITS, hex, path);
         return FC_EXIT_REFUSED;
     }

@@ -1,7 +1,7 @@
 /* `applications`: requests for admission that came over HTTP. */
 #include <string.h>
 
-#include "node/control/cli/cli.h"
+#include "node/cmd/review/internal.h"
 #include "node/control/cli/output_files.h"
 #include "node/control/render/record_text.h"
 #include "node/os/clock.h"
@@ -66,7 +66,7 @@ static enum fc_exit fail(struct fc_cli *cli, enum fc_err err, const char *which)
 {
     switch ((int)err) {
     case FC_E_ARG:
-        fc_cli_warn(cli, "%s: invalid or ambiguous application id; see fedcat applications", which);
+        fc_cli_warn(cli, "%s: invalid or ambiguous application id; see fedcat review", which);
         return FC_EXIT_USAGE;
     case FC_E_MISSING:
         fc_cli_warn(cli, "%s: no pending application has this id", which);
@@ -89,18 +89,23 @@ static enum fc_exit save(struct fc_cli *cli, const struct input *input)
     return status;
 }
 
-static enum fc_err drop(struct fc_cli *cli, const struct input *input, size_t *bad)
+enum fc_exit fc_applications_drop(struct fc_cli *cli, const char *const *ids, size_t count)
+{
+    size_t bad = 0;
+    enum fc_err err = fc_dropping_by_id(&cli->home, ids, count, &bad);
+    if (err != FC_OK)
+        return fail(cli, err, ids[bad]);
+    fc_cli_note(cli, "%zu dropped", count);
+    return FC_EXIT_OK;
+}
+
+static enum fc_err drop_by_age(struct fc_cli *cli, const struct input *input)
 {
     uint64_t now_ms = fc_clock_wall_ms();
-    unsigned dropped = (unsigned)input->count;
-    enum fc_err err;
-    if (input->count > 0) {
-        err = fc_dropping_by_id(&cli->home, (const char *const *)input->which, (size_t)input->count,
-                                bad);
-    } else {
-        uint64_t older_ms = input->older_ms < now_ms ? input->older_ms : now_ms;
-        err = fc_dropping_by_age(&cli->home, input->all ? UINT64_MAX : now_ms - older_ms, &dropped);
-    }
+    uint64_t older_ms = input->older_ms < now_ms ? input->older_ms : now_ms;
+    unsigned dropped = 0;
+    enum fc_err err =
+        fc_dropping_by_age(&cli->home, input->all ? UINT64_MAX : now_ms - older_ms, &dropped);
     if (err == FC_OK)
         fc_cli_note(cli, "%u dropped", dropped);
     return err;
@@ -109,18 +114,16 @@ static enum fc_err drop(struct fc_cli *cli, const struct input *input, size_t *b
 static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
 {
     struct input input = {.older_ms = NOT_GIVEN};
-    size_t bad = 0;
     enum fc_exit status = fc_cli_parse(cli, argc, argv, &input);
     if (status != FC_EXIT_OK)
         return status;
-    enum fc_err err;
     if (strcmp(input.verb, "save") == 0)
         return save(cli, &input);
-    if (strcmp(input.verb, "drop") == 0)
-        err = drop(cli, &input, &bad);
-    else
-        err = fc_applications_each(&cli->home, cli, show);
-    return err == FC_OK ? FC_EXIT_OK : fail(cli, err, input.count ? input.which[bad] : NULL);
+    if (input.count > 0)
+        return fc_applications_drop(cli, (const char *const *)input.which, (size_t)input.count);
+    enum fc_err err = strcmp(input.verb, "drop") == 0 ? drop_by_age(cli, &input)
+                                                      : fc_applications_each(&cli->home, cli, show);
+    return err == FC_OK ? FC_EXIT_OK : fail(cli, err, NULL);
 }
 
 const struct fc_command fc_command_applications = {
@@ -128,8 +131,8 @@ const struct fc_command fc_command_applications = {
     .args = "[list | save ID | drop ID... | drop --all | drop --older-than TIME]",
     .summary = "List, save and drop applications received over HTTP",
     .help = "Up to 256 applications are kept in applications/ for 30 days. When it is full, a new "
-            "one replaces the oldest, provided that is at least a day old. A governor saves an "
-            "application, inspects it (fedcat show), and then signs it (fedcat admit) or drops it.",
+            "one replaces the oldest, provided that is at least a day old. Governors sign them "
+            "with fedcat review.",
     .example = "fedcat applications save 3fa9 -o acme.app",
     .options = options,
     .check = check,

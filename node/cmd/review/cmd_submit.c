@@ -1,5 +1,6 @@
 #include <stdlib.h>
 
+#include "node/cmd/review/internal.h"
 #include "node/cmd/review/quorum/record_summary.h"
 #include "node/cmd/review/quorum/rotation_guard.h"
 #include "node/control/cli/bundle.h"
@@ -125,7 +126,7 @@ static enum fc_exit submit_records(struct fc_cli *cli, const char *path, struct 
     if (err != FC_OK)
         status = fc_governance_unread(cli, err, path);
     else if (fc_record_file_last(&file, FC_RECORD_APPLICATION))
-        fc_cli_warn(cli, "%s is an application: send it to a governor, who runs fedcat admit",
+        fc_cli_warn(cli, "%s is an application: send it to a governor, who runs fedcat review",
                     path);
     else
         status = submit_all(cli, path, &file, allow_rival);
@@ -133,7 +134,7 @@ static enum fc_exit submit_records(struct fc_cli *cli, const char *path, struct 
     return status;
 }
 
-static enum fc_exit submit_file(struct fc_cli *cli, const char *path, bool allow_rival)
+enum fc_exit fc_submit_file(struct fc_cli *cli, const char *path, bool allow_rival)
 {
     struct fc_buf bytes = {0};
     enum fc_err err = fc_file_read(path, FC_RECORD_FILE_BYTES_MAX, &bytes);
@@ -153,7 +154,7 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
     struct input input = {0};
     enum fc_exit status = fc_cli_parse(cli, argc, argv, &input);
     for (int i = 0; i < input.count && status == FC_EXIT_OK; i++)
-        status = submit_file(cli, input.paths[i], input.allow_rival);
+        status = fc_submit_file(cli, input.paths[i], input.allow_rival);
     return status;
 }
 

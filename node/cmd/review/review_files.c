@@ -1,0 +1,98 @@
+/* Files that `review` handles as a whole, not as items of its list. */
+#include "node/cmd/review/internal.h"
+
+#include <sys/stat.h>
+
+#include "node/control/cli/bundle.h"
+#include "node/control/cli/prompt.h"
+#include "store/util/os/file.h"
+
+/* A pipe is left to the review's list, because it can be read only once. */
+static bool is_regular(const char *path)
+{
+    struct stat info;
+    return stat(path, &info) == 0 && S_ISREG(info.st_mode);
+}
+
+bool fc_review_is_founding(const char *path)
+{
+    struct fc_record_file file = {0};
+    struct fc_charter charter;
+    bool lacking = false;
+    /* The first charter, alone or with the founder's certificate. */
+    bool first = is_regular(path) && fc_record_file_read(path, &file) == FC_OK && file.count <= 2 &&
+                 file.records[0].type == FC_RECORD_CHARTER &&
+                 fc_charter_parse(&file.records[0], &charter) == FC_OK && charter.version == 1;
+    for (size_t i = 0; first && i < file.count; i++) {
+        struct fc_signature_tally tally = fc_tally_of(&file.records[i], NULL, &file);
+        lacking = lacking || (tally.known && !fc_tally_complete(&tally));
+    }
+    fc_record_file_finish(&file);
+    return lacking;
+}
+
+enum fc_exit fc_review_founding(struct fc_cli *cli, const struct fc_governance_input *input,
+                                const char *path, bool yes)
+{
+    struct fc_record_file file = {0};
+    struct fc_ask ask;
+    if (!yes && !cli->json && fc_record_file_read(path, &file) == FC_OK)
+        for (size_t i = 0; i < file.count; i++)
+            fc_record_print(&file.records[i], NULL, stdout);
+    fc_record_file_finish(&file);
+    fflush(stdout);
+    fc_ask_begin(&ask, cli);
+    yes = yes || (input->key_count > 0 && fc_ask_yes(&ask, "\nFound this federation?", false));
+    enum fc_exit status = ask.status;
+    fc_ask_finish(&ask);
+    if (!yes)
+        fc_cli_warn(cli, "%s was not signed: give your --key, and answer yes or add --yes", path);
+    return yes ? fc_governance_cosign(cli, input, path, 0) : status;
+}
+
+static bool is_recovery(const struct fc_record *record)
+{
+    struct fc_certificate certificate;
+    return record->type == FC_RECORD_CERTIFICATE &&
+           fc_certificate_parse(record, &certificate) == FC_OK && certificate.r > 0;
+}
+
+static bool needs_no_governor(const char *path, const struct fc_ledger *ledger)
+{
+    struct fc_record_file file = {0};
+    bool readable = fc_file_read(path, FC_RECORD_FILE_BYTES_MAX, &file.bytes) == FC_OK;
+    bool other = readable && fc_bundle_is(fc_buf_span(&file.bytes)), open = false;
+    readable = readable && !other && fc_record_file_split(&file) == FC_OK;
+    for (size_t i = 0; readable && i < file.count; i++) {
+        const struct fc_record *record = &file.records[i];
+        if (record->type == FC_RECORD_DESCRIPTOR || is_recovery(record)) {
+            other = true;
+        } else if (record->type == FC_RECORD_APPLICATION) {
+            open = true;
+        } else if (fc_ledger_charter_of(ledger, record) == fc_ledger_charter(ledger, NULL)) {
+            struct fc_signature_tally tally = fc_tally_of(record, ledger, NULL);
+            open = open || !fc_tally_complete(&tally);
+        }
+    }
+    fc_record_file_finish(&file);
+    return other && !open;
+}
+
+enum fc_exit fc_review_pass_on(struct fc_cli *cli, const struct fc_ledger *ledger, char **paths,
+                               int *count)
+{
+    const bool json = cli->json, quiet = cli->quiet;
+    enum fc_exit status = FC_EXIT_OK;
+    int kept = 0;
+    cli->json = false; /* the review's list is the only JSON output */
+    cli->quiet = quiet || json;
+    for (int i = 0; i < *count && status == FC_EXIT_OK; i++)
+        if (is_regular(paths[i]) && needs_no_governor(paths[i], ledger))
+            status = fc_submit_file(cli, paths[i], false);
+        else
+            paths[kept++] = paths[i];
+    cli->json = json;
+    cli->quiet = quiet;
+    *count = kept;
+    return status;
+}
