@@ -172,14 +172,13 @@ static enum fc_exit prepare_all(struct fc_cli *cli, struct fc_client *client, vo
         return work.faults ? FC_EXIT_USAGE : FC_EXIT_OK;
     }
     fc_cli_note(cli,
-                "%s: sign it on the machine with the key (fedcat sign), then run fedcat submit",
+                "%s: sign it on the machine with the key (fedcat sign), then run fedcat review FILE",
                 input->out);
     return work.faults ? FC_EXIT_PARTLY : FC_EXIT_OK;
 }
 
 const struct fc_command fc_command_prepare = {
     .name = "prepare",
-    .family = "catalogue",
     .args = "[FILE|DIR|-...]",
     .summary = "Prepare a delta for a provider who signs elsewhere",
     .help = "The file contains the head to sign, its operations and the documents.",
@@ -298,7 +297,7 @@ static enum fc_exit sign_file(struct fc_cli *cli, const struct input *input, con
     } else if (err != FC_OK) {
         status = fc_cli_fail(cli, err, "%s", input->file);
     } else if (prepared.is_signed) {
-        fc_cli_warn(cli, "%s is already signed: run fedcat submit %s", input->file, input->file);
+        fc_cli_warn(cli, "%s is already signed: run fedcat review %s", input->file, input->file);
         status = FC_EXIT_USAGE;
     } else if (fc_passphrase_open_key(cli, key_path, &key.key, &status) == FC_OK) {
         status = sign_with(cli, input, key_path, &key, &prepared);
@@ -327,7 +326,6 @@ static enum fc_exit run_sign(struct fc_cli *cli, int argc, char **argv)
 
 const struct fc_command fc_command_sign = {
     .name = "sign",
-    .family = "catalogue",
     .args = "FILE",
     .summary = "Sign a prepared delta with a local feed key",
     .help = "Needs no node or network. The key's counter is advanced before the signature is "

@@ -109,7 +109,7 @@ static enum fc_exit show(struct fc_cli *cli, const struct input *input)
         status = show_record(cli, &held->record, ledger);
     } else {
         fc_cli_warn(cli, "no charter is in force on this node yet: have the governors sign it with "
-                         "fedcat charter sign, or wait for the first peer to send it");
+                         "fedcat review, or wait for the first peer to send it");
         status = FC_EXIT_MISSING;
     }
     if (disputed)
@@ -315,7 +315,7 @@ static enum fc_exit refresh(struct fc_cli *cli, const struct input *input,
     } else if (fc_next_charter_complete(record, ledger)) {
         fc_cli_warn(cli,
                     "the charter is already complete, and a second one would be its rival: run "
-                    "fedcat submit %s, then sign what lapses with fedcat review",
+                    "fedcat review %s, which also offers what lapses",
                     path);
     } else {
         bool alone = input->target && file.count == (draft.carry.len > 0 ? 2u : 1u);
@@ -391,9 +391,8 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
 
 const struct fc_command fc_command_charter = {
     .name = "charter",
-    .family = "governance",
     .args = "sign FILE | show [FILE] | rotate | refresh [FILE] | pin HASH",
-    .summary = "Sign, show and replace the charter; resolve rival charters",
+    .summary = "Show the charter, or propose to change the governors",
     .help = "rotate writes the next charter and the list of records that it carries over; it needs "
             "a quorum of both the old and the new governors. refresh rewrites a draft so that it "
             "also carries over the decisions made since. pin chooses which of two rival "

@@ -137,7 +137,8 @@ static void explain_file(const struct fc_cli *cli)
 {
     fc_cli_warn(cli,
                 "peers refuse this node until they know it. Give %s/new-node.fcr to the operator "
-                "of a running hub, who runs: fedcat submit new-node.fcr. If this node was the only "
+                "of a running hub, who runs: fedcat review new-node.fcr (before release 0.4: "
+                "fedcat submit new-node.fcr). If this node was the only "
                 "hub, give it to every member. Or add --via URL, a member's page",
                 cli->home.path);
 }
@@ -349,9 +350,8 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
 
 const struct fc_command fc_command_restore = {
     .name = "restore",
-    .family = "catalogue",
     .args = "[DIR | URL]",
-    .summary = "Restore the store from a backup, or replace a dead machine",
+    .summary = "Machine or database lost: restore it from a backup or a peer",
     .help = "With --recovery, it creates a node key, announces the node, retires the dead one, "
             "asks the other nodes for newer versions, and replaces the feed keys. It goes on only "
             "if more than half of them answer, and can be interrupted and repeated. Without a "

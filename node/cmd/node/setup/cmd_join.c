@@ -124,7 +124,7 @@ static void print_destination(const struct fc_join_request *join, const char *pa
         if (join->url[0])
             printf("To submit the application online, run: fedcat join %s\nOr use the file. ",
                    join->url);
-        printf("Send %s to a governor, who runs fedcat admit on it:\n", path);
+        printf("Send %s to a governor, who runs fedcat review on it:\n", path);
         return;
     }
     for (size_t i = 0; i < join->count; i++) {
@@ -371,9 +371,8 @@ static enum fc_exit run_join(struct fc_cli *cli, int argc, char **argv)
 
 const struct fc_command fc_command_join = {
     .name = "join",
-    .family = "life",
     .args = "ADDRESS...",
-    .summary = "Join a federation: create this node and apply for admission",
+    .summary = "Create this node and apply to join a federation",
     .help =
         "An ADDRESS is a member's URL, a bootstrap file (see fedcat bootstrap), a DNS seed "
         "(dns:NAME or dns://SERVER-IP:PORT/NAME), the federation's first charter, or "

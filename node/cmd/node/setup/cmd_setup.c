@@ -344,7 +344,7 @@ static void report_waiting(const char *path, const struct fc_draft *draft)
         if (!fc_record_signed_by(draft->charter, &terms->governors[i].key))
             printf("\n  %.*s", (int)terms->governors[i].name.len,
                    (const char *)terms->governors[i].name.data);
-    printf("\n\nSend them %s. Each reviews and signs it:\n  fedcat cosign %s --key KEY\nWhen you "
+    printf("\n\nSend them %s. Each reviews and signs it:\n  fedcat review %s --key KEY\nWhen you "
            "have it back, run:\n  fedcat setup %s\n",
            path, name, name);
 }
@@ -440,9 +440,8 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
 
 const struct fc_command fc_command_setup = {
     .name = "setup",
-    .family = "life",
     .args = "[FILE]",
-    .summary = "Found a federation with this node as its first",
+    .summary = "Found a federation, with this node as its first",
     .help = "Prompts for missing options, then creates the keys, configuration, charter and "
             "certificate. Existing files are kept, so running it again resumes an unfinished "
             "setup. With several governors, it writes a file for the others to sign; pass the "
