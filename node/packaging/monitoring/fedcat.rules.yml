@@ -110,7 +110,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "The operator's certificate of {{ $labels.instance }} expires within 7 days, or has expired"
-          description: "After that, its entries are marked as expired and it cannot publish: fedcat status"
+          description: "After that, its entries are marked as expired: fedcat status"
           runbook_url: file:///usr/share/doc/fedcat/operate/troubleshooting.md#fedcatoperatorcertificateending
       - alert: FedcatTlsCertificateEnding
         expr: (fedcat_tls_certificate_end_timestamp_seconds > 0) - time() < 14 * 86400
