@@ -2,7 +2,8 @@
 # linked into one program for each group, because linking hundreds takes longer than running them.
 file(GLOB_RECURSE units CONFIGURE_DEPENDS test_*.c)
 # These replace functions of a library, or take arguments, and so are programs of their own.
-set(alone "_(powercut|nomem|czmq)$|^test_(index_version|kv_mem|route_access|vectors|rdf_w3c)$")
+string(CONCAT alone "_(powercut|nomem|czmq)$|"
+       "^test_(index_version|kv_mem|route_access|settings_reference|vectors|rdf_w3c)$")
 set(concurrent test_call_queue test_index_readers test_reader test_thread_pool)
 # Federations of a hundred nodes take ten times as long under sanitizers, and smaller tests cover the
 # same lines.

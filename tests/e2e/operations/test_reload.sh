@@ -61,14 +61,10 @@ sed -i 's/^  format: text/  format: json/' "$config"
 certificate fourth
 reload '"text": *"configuration reloaded'
 
-# The table of keys, the reference, the manual page and the log agree on what needs a restart.
+# The table of keys and the log agree on what needs a restart.
 root=$(dirname "$0")/../../..
 keys=$(grep -v 'RELOAD\|kind = SECTION' "$root/node/state/config/config_read.c" |
     sed -n '/^static const struct field fields/,/^};/s/.*{"\([a-z_.]*\)",.*/\1/p' | xargs)
-for page in docs/reference/commands-and-settings.md node/packaging/fedcat.yaml.5; do
-    listed=$(sed -n '/which need a restart:$/{n;s/^.BR//;p}' "$root/$page" | grep -o '[a-z][a-z_.]*' | xargs)
-    [ "$listed" = "$keys" ] || fail "$page lists \"$listed\" as needing a restart, not \"$keys\""
-done
 waiting() { sed -n 's/.*changes to \(.*\) take effect after a restart.*/\1/p' "$SCRATCH/solo.log" | xargs; }
 cp "$config" "$SCRATCH/good"
 sed -i "s|^listen:.*|&\n    - 'tcp://127.0.0.1:*'|; s/^peers_max:.*/peers_max: 5/" "$config"
