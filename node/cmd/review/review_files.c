@@ -5,6 +5,7 @@
 
 #include "node/control/cli/bundle.h"
 #include "node/control/cli/prompt.h"
+#include "store/core/ledger/lapse.h"
 #include "store/util/os/file.h"
 
 /* A pipe is left to the review's list, because it can be read only once. */

@@ -43,12 +43,12 @@ expect 2 fc hub review alpha.fcr --yes --key bruno.key --quota-entries 7 >out 2>
 shows "1 dropped" fc hub review --drop "$(item)"
 [ "$(pending)" = 0 ] || fail "the dropped item is still pending"
 refused 4 "no pending" fc hub review --drop 0123abcd
-shows "1 need more" fc hub review alpha.fcr --yes --quota-entries 7 --days 10
+shows "1 need more" fc hub review alpha.fcr --yes --quota-entries 7 --days 100
 expect 4 fc bruno review hub/to-sign.fcr --key bruno.key 2>err
 grep -q -- "add --records" err || fail "$(cat err)"
 shows "quota: 7 entries instead of 2500000" \
     fc bruno review hub/to-sign.fcr --records records.fcr --key bruno.key -o signed.fcr --yes
-grep -qE "until ($(date -u -d '9 days' +%F)|$(date -u -d '10 days' +%F))" out || fail "$(cat out)"
+grep -qE "until ($(date -u -d '99 days' +%F)|$(date -u -d '100 days' +%F))" out || fail "$(cat out)"
 shows "1 complete and submitted" fc hub review <(cat signed.fcr) </dev/null
 fc hub log --type certificate --json | jq -se 'any(.. | .quota_entries? == 7)' >/dev/null
 
@@ -77,3 +77,12 @@ eventually 60 fc hub status --check
 fc hub records -o records.fcr >/dev/null
 cat records.fcr removal.fcr >both.fcr
 shows "1 complete and submitted" fc hub review both.fcr --key bruno.key --yes
+
+# A next charter that was completed without being submitted is submitted as the hint says.
+fc dora key new governor -o dora.key --quiet >/dev/null
+shows "fedcat review next.fcr" fc hub charter rotate --add "Dora,ES,$SCRATCH/dora.key" \
+    --key operator --key bruno.key -o next.fcr
+shows "complete but not submitted" fc hub review
+shows "1 complete and submitted" fc hub review "$(sed -n 's/.*submitted: fedcat review //p' out)"
+fc hub status --json | jq -e '.charter_version == 2' >/dev/null
+fc hub participants --json | jq -se 'any(.name == "Hub" and .state == "ok")' >/dev/null
