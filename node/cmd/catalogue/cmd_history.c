@@ -124,7 +124,7 @@ static enum fc_exit history(struct fc_cli *cli, struct fc_client *client, void *
 const struct fc_command fc_command_history = {
     .name = "history",
     .args = "PARTICIPANT",
-    .summary = "List the changes to a participant's entries (decisions: log)",
+    .summary = "List the changes to a participant's entries (records: log)",
     .help = "A node keeps the last 64 heads of each feed. A head received by catch-up has no list "
             "of operations. --json prints one object per line.",
     .example = "fedcat history \"Nordlicht Cloud\" --count 5",

@@ -116,7 +116,7 @@ static enum fc_exit show(struct fc_cli *cli, struct fc_client *client, void *inp
 const struct fc_command fc_command_log = {
     .name = "log",
     .args = NULL,
-    .summary = "List the governors' decisions (changes to entries: history)",
+    .summary = "List signed records, such as certificates (entries: history)",
     .help = "Records are listed in the order in which this node received them. The date shown is "
             "the record's own, if it has one.",
     .example = "fedcat log --type certificate --full",

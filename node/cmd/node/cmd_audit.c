@@ -119,7 +119,7 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
 
 const struct fc_command fc_command_audit = {
     .name = "audit",
-    .summary = "List what users did over HTTP on this node (decisions: log)",
+    .summary = "List what users did over HTTP on this node (records: log)",
     .help = "Lists sign-ins, changes, and changes that a signed-in user was refused, oldest first, "
             "each with its HTTP status. The log is in audit/ and names entries by the hash of "
             "their key.",

@@ -507,7 +507,8 @@ static enum fc_exit finish(struct fc_cli *cli, const struct input *input, const 
     if (status != FC_EXIT_OK || kept == 0 || input->member_count > 0)
         return status;
     if (input->common.records)
-        printf("%zu written to %s: send it back, to be passed to fedcat review\n", kept, path);
+        printf("%zu written to %s: send it to a node's operator, who runs fedcat review on it\n",
+               kept, path);
     else if (!input->common.out && fc_outbox_forwards(&cli->home))
         printf("%zu need more signatures: the running node forwards them to the other governors; "
                "see fedcat status\n",
@@ -582,6 +583,9 @@ static enum fc_exit check_terms(const struct fc_cli *cli, const struct input *in
                                 const struct fc_review *review)
 {
     const bool given = memcmp(&input->terms, &default_terms, sizeof default_terms) != 0;
+    if (given && review->count == 0 && input->path_count == 0)
+        fc_cli_warn(cli,
+                    "new terms need an application: the member sends one with fedcat join URL");
     for (size_t i = 0; given && i < review->count; i++) {
         const struct fc_review_item *item = &review->items[i];
         bool drafted = fc_is_one_of(item->what, (const char *[]){"application", "renewal", NULL});
@@ -712,7 +716,7 @@ static enum fc_exit review_all(struct fc_cli *cli, struct input *input)
     /* This may switch to the system-wide node. */
     enum fc_exit status = fc_governance_open(cli, common->records, &ledger);
     if (status == FC_EXIT_MISSING && files > 0 && !common->records)
-        fc_cli_warn(cli, "to sign without a node, add --records records.fcr --out signed.fcr");
+        fc_cli_warn(cli, "without a node, add --records FILE (from fedcat records URL) and --out");
     char *path = common->out ? strdup(common->out) : fc_home_path(&cli->home, "to-sign.fcr");
     if (status == FC_EXIT_OK && !path)
         status = fc_cli_fail(cli, FC_E_NOMEM, "cannot start");

@@ -43,7 +43,7 @@ enum fc_exit fc_review_founding(struct fc_cli *cli, const struct fc_governance_i
     fc_record_file_finish(&file);
     fflush(stdout);
     fc_ask_begin(&ask, cli);
-    yes = yes || (input->key_count > 0 && fc_ask_yes(&ask, "\nFound this federation?", false));
+    yes = yes || (input->key_count > 0 && fc_ask_yes(&ask, "\nSign the founding charter?", false));
     enum fc_exit status = ask.status;
     fc_ask_finish(&ask);
     if (!yes)

@@ -112,6 +112,8 @@ static enum fc_err from_terminal(struct fc_cli *cli, const char *prompt, bool co
     }
     struct fc_buf again = {0};
     enum fc_err err = ask(tty, prompt, out);
+    for (int tries = 0; err == FC_OK && confirm && out->len == 0 && tries < 2; tries++)
+        err = ask(tty, "It must not be empty. Passphrase: ", out);
     if (err == FC_OK && confirm && out->len > 0)
         err = ask(tty, "Repeat the passphrase: ", &again);
     if (err != FC_OK)

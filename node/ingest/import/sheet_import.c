@@ -211,6 +211,7 @@ static enum fc_err on_offer(void *ctx, const struct fc_sheet_offer *offer)
         (void)snprintf(run->result->restricted, sizeof run->result->restricted, "%s", offer->key);
         return FC_E_DENIED;
     }
+    run->result->moved += offer->change != FC_SHEET_FAILED && offer->change != FC_SHEET_SKIPPED;
     if (offer->change != FC_SHEET_UNCHANGED)
         return put_offer(run, offer);
     struct fc_buf document = {0};

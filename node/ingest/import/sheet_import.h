@@ -37,6 +37,7 @@ struct fc_sheet_result {
     bool dry;     /* nothing was signed, for that reason or in a dry run */
     struct fc_harvest_counts counts;
     uint64_t skipped;
+    uint64_t moved;               /* offers that had another audience */
     uint64_t problem_counts[3];   /* errors, warnings, notes */
     struct fc_harvest_names gone; /* the first `counts.deleted` were deleted; finish it */
     char restricted[FC_KEY_BYTES_MAX + 1];

@@ -113,7 +113,7 @@ static enum fc_exit change(struct fc_cli *cli, struct fc_publisher *publisher,
         status = fc_provider_send(cli, publisher, &audience, &has_signed);
     free(ids);
     if (status == FC_EXIT_OK && !had_key && input->verb != DELETE) {
-        fc_cli_note(cli, "made a reading key. Backups leave it out, and your groups are "
+        fc_cli_note(cli, "made a reading key. It is not included in backups, and your groups are "
                          "lost without it: save it with fedcat reading-key export FILE");
     }
     return status == FC_EXIT_OK ? report(cli, publisher, input) : status;

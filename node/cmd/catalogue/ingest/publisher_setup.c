@@ -365,7 +365,7 @@ enum fc_exit fc_audience_refuse_unspecified(struct fc_cli *cli, const char *key)
 {
     fc_cli_warn(cli,
                 "%s is a restricted offer, so nothing was imported: add --for GROUP, or --public "
-                "to publish all of this input to everyone",
+                "to publish all of this input to everyone. Give each audience its own file",
                 key);
     return FC_EXIT_REFUSED;
 }

@@ -114,6 +114,21 @@ static enum fc_exit print_json(struct run *run, const char *version)
     return fc_cli_print_json(run->cli, json);
 }
 
+static void report_audience(const struct run *run)
+{
+    const char *group = run->publisher->audience.group;
+    if (run->result.dry && group)
+        fc_cli_note(run->cli, "audience: the group \"%s\"", group);
+    else if (run->result.dry)
+        fc_cli_note(
+            run->cli,
+            "audience: everyone. Only --for GROUP restricts offers; no column or worksheet does");
+    if (run->result.moved > 0)
+        fc_cli_note(run->cli, "%s: %" PRIu64,
+                    group ? "offers moved from another audience" : "restricted offers made PUBLIC",
+                    run->result.moved);
+}
+
 static enum fc_exit report(struct run *run)
 {
     const struct fc_harvest_counts *counts = &run->result.counts;
@@ -130,6 +145,7 @@ static enum fc_exit report(struct run *run)
                counts->changed, counts->unchanged, counts->deleted, counts->failed, skipped,
                version ? "; version " : "", version ? version : "");
     (void)fflush(stdout);
+    report_audience(run);
     if (!run->cli->json && !run->result.dry)
         fc_import_keys_print(run->cli, "deleted", run->result.gone.list, (size_t)counts->deleted);
     if (!run->cli->json &&
@@ -139,9 +155,11 @@ static enum fc_exit report(struct run *run)
                     run->result.problem_counts[0], run->result.problem_counts[1], PRINTED);
     if (counts->gone > counts->deleted && !run->plan->keep)
         fc_cli_note(run->cli,
-                    "%" PRIu64 " entries from earlier sheets are not in this input and were kept. "
-                    "If it has all your offers, %sdelete them with --max-delete %" PRIu64,
-                    counts->gone, counts->failed ? "correct its errors and " : "", counts->gone);
+                    "kept %" PRIu64 " %s from earlier sheets that this input lacks. If it is "
+                                    "complete for its audience, %sadd --max-delete %" PRIu64
+                    "; --dry-run lists what that deletes",
+                    counts->gone, fc_cli_entries(counts->gone),
+                    counts->failed ? "correct its errors and " : "", counts->gone);
     if (status != FC_EXIT_OK || counts->failed == 0)
         return status;
     return counts->fresh + counts->changed + counts->unchanged + run->result.skipped > 0

@@ -39,7 +39,7 @@ static const struct fc_option options[] = {
     {"federation", 0, "ID", "Without a backup: the expected federation id", FC_TEXT(federation)},
     {"address", 0, "HOST[:PORT]", "The node's new public address, or none (default: as before)",
      FC_TEXT(address)},
-    {"listen", 0, "ENDPOINT", "Listen on this endpoint if it differs from the public one",
+    {"listen", 0, "ENDPOINT", "Listen here (default with --address: its port on all interfaces)",
      FC_TEXT(listen)},
     {"replaces", 0, "NODE-KEY", "The dead node, or none, if the command cannot tell",
      FC_TEXT(replaces)},

@@ -365,7 +365,7 @@ static void report_founded(struct fc_cli *cli, const struct fc_draft *draft, boo
     if (draft->terms->governor_count > 1)
         puts("\nOnce other governors run nodes, list their URLs under governance.forward_to in\n"
              "fedcat.yaml, and have them list this one: pending decisions then reach all of you.");
-    fc_cli_note(cli, "\nStore keys/governor-*.key and keys/recovery-*.key off this machine: you "
+    fc_cli_note(cli, "\nMove the governor and recovery keys off this machine (key export): you "
                      "need them to admit participants and to replace a lost or stolen feed key.");
 }
 
@@ -402,10 +402,9 @@ static enum fc_exit set_up(struct fc_cli *cli, struct input *input, const char *
         return FC_EXIT_REFUSED;
     }
     if (!begun && input->copy) {
-        fc_cli_warn(
-            cli,
-            "%s: no federation is being founded in %s; run fedcat setup without a file to start",
-            input->copy, cli->home.path);
+        fc_cli_warn(cli,
+                    "%s: no federation is being founded in %s; name the founder's home with --home",
+                    input->copy, cli->home.path);
         return FC_EXIT_MISSING;
     }
     enum fc_exit status = FC_EXIT_OK;

@@ -237,7 +237,7 @@ enum fc_exit fc_join_confirm(const struct fc_join_request *join, struct fc_ask *
         return FC_EXIT_USAGE;
     }
     fputs("Compare this id with one obtained through another channel, such as by phone.\n", stderr);
-    if (fc_ask_yes(ask, "Do they match", false))
+    if (fc_ask_yes(ask, "Do they match?", false))
         return FC_EXIT_OK;
     if (ask->status == FC_EXIT_OK)
         fc_cli_warn(cli, "cancelled: nothing was created");

@@ -11,7 +11,7 @@ void fc_next_line(const char *command, const char *what)
 void fc_next_start(const struct fc_cli *cli, bool runs)
 {
     if (cli->directory)
-        printf("\nNext, each with --home %s:\n", cli->directory);
+        printf("\nNext steps (add --home %s to each):\n", cli->directory);
     else
         puts("\nNext:");
     if (runs)

@@ -22,7 +22,8 @@ struct fc_operator {
          "Public address of the node (default port: 7400), or none for outgoing connections only", \
          FC_TEXT(operator.address)},                                                               \
         {"listen", 0, "ENDPOINT",                                                                  \
-         "Listen on this endpoint if it differs from the public one, such as tcp://0.0.0.0:7400",  \
+         "Listen here, such as tcp://10.0.0.5:7400 (default: the address's port on all "           \
+         "interfaces)",                                                                            \
          FC_TEXT(operator.listen)},                                                                \
         {"region", 0, "TEXT", "The node's location, such as DE or eu-central",                     \
          FC_TEXT(operator.region)},                                                                \

@@ -338,18 +338,19 @@ enum fc_exit fc_governance_governor(struct fc_cli *cli, char *text, struct fc_go
     }
     *middle = 0;
     out->name = fc_span_str(text);
-    out->country = fc_span_str(middle + 1);
+    const char *country = middle + 1 + strspn(middle + 1, " "), *given = last + 1 + strspn(last + 1, " ");
+    out->country = fc_span_str(country);
     enum fc_exit status = fc_governance_text(cli, "a governor's name", text);
     if (status == FC_EXIT_OK)
-        status = fc_governance_country(cli, middle + 1);
-    if (status != FC_EXIT_OK || fc_cli_key(last + 1, &out->key) == FC_OK)
+        status = fc_governance_country(cli, country);
+    if (status != FC_EXIT_OK || fc_cli_key(given, &out->key) == FC_OK)
         return status;
     struct fc_keyfile key;
-    enum fc_err err = fc_keyfile_read(last + 1, &key);
+    enum fc_err err = fc_keyfile_read(given, &key);
     if (err != FC_OK)
-        return fc_cli_fail(cli, err, "governor %s: key %s", text, last + 1);
+        return fc_cli_fail(cli, err, "governor %s: key %s", text, given);
     if (key.kind != FC_KEY_GOVERNOR) {
-        fc_cli_warn(cli, "governor %s: %s is a %s key, not a governor key", text, last + 1,
+        fc_cli_warn(cli, "governor %s: %s is a %s key, not a governor key", text, given,
                     fc_key_kind_name(key.kind));
         return FC_EXIT_USAGE;
     }

@@ -24,7 +24,8 @@ static void typed_at_a_terminal(void **state)
     struct command_shell *shell = *state;
     static const char *const twice[] = {"secret\n", "secret\n", NULL};
     static const char *const other[] = {"secret\n", "secert\n", NULL};
-    static const char *const empty[] = {"\n", "\n", NULL};
+    static const char *const empty[] = {"\n", "\n", "\n", NULL};
+    static const char *const late[] = {"\n", "secret\n", "secret\n", NULL};
     static const struct command_case cases[] = {
         {"key show a.key", 0, "sealed", NULL},
         {"key show b.key", FC_EXIT_MISSING, NULL, "not found"},
@@ -32,6 +33,7 @@ static void typed_at_a_terminal(void **state)
         {USE "wrong.txt", FC_EXIT_FAILED, NULL, "a.key: wrong passphrase in wrong.txt"},
     };
     assert_int_equal(command_typed(shell, MAKE "a.key", twice), 0);
+    assert_int_equal(command_typed(shell, MAKE "late.key", late), 0);
     assert_null(strstr(shell->out, "secret")); /* nobody sees it */
     assert_int_equal(command_typed(shell, MAKE "b.key", other), FC_EXIT_FAILED);
     assert_non_null(strstr(shell->out, "the passphrases do not match"));
@@ -47,13 +49,13 @@ static void sealed_anew(void **state)
 {
     struct command_shell *shell = *state;
     static const struct {
-        const char *typed[4];
+        const char *typed[5];
         int status;
         const char *says;
     } cases[] = {
         {{"secert\n"}, FC_EXIT_FAILED, "a.key: wrong passphrase"},
         {{"secret\n", "next\n", "nxet\n"}, FC_EXIT_FAILED, "do not match"},
-        {{"secret\n", "\n"}, FC_EXIT_FAILED, "must not be empty"},
+        {{"secret\n", "\n", "\n", "\n"}, FC_EXIT_FAILED, "must not be empty"},
         {{"secret\n", "next\n", "next\n"}, 0, NULL},
         {{"secret\n"}, FC_EXIT_FAILED, "a.key: wrong passphrase"},
     };
