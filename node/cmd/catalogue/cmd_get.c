@@ -49,7 +49,8 @@ static enum fc_err keep(void *ctx, const struct fc_message_entry *entry)
 static enum fc_err name_feed(void *ctx, const struct fc_message_entry *entry)
 {
     const struct found *found = ctx;
-    fc_cli_warn(found->cli, "  --participant %s", fc_hex_of(&entry->participant));
+    fc_cli_warn(found->cli, "  --participant %s%s", fc_hex_of(&entry->participant),
+                fc_client_name(found->client, &entry->participant).text);
     return FC_OK;
 }
 

@@ -19,14 +19,13 @@ static enum fc_err show(void *ctx, const struct fc_message_participant *message)
         fc_json_end(json);
         return fc_cli_print_json_line(json);
     }
-    char id[65], version[FC_VERSION_TEXT_BYTES], age[FC_CLOCK_TEXT_BYTES] = "-";
+    char version[FC_VERSION_TEXT_BYTES], age[FC_CLOCK_TEXT_BYTES] = "-";
     char state[FC_SHOW_STATE_BYTES];
     uint64_t now_ms = fc_clock_wall_ms(), signed_ms = message->feed.time_ms;
-    fc_hex(message->id.b, 32, id);
     if (signed_ms) {
         fc_clock_age(now_ms > signed_ms ? now_ms - signed_ms : 0, age);
     }
-    printf("%.12s  ", id);
+    printf("%.12s  ", fc_hex_of(&message->id));
     fc_terminal_put(stdout, participant.certificate.name, 32, true);
     fputs("  ", stdout);
     fc_terminal_put(stdout, participant.certificate.country, 2, true);

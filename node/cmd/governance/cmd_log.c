@@ -86,7 +86,11 @@ static enum fc_err each(void *ctx, uint64_t index, const struct fc_record *recor
         fc_record_signer(walk->ledger, &signature.signer, name, sizeof name);
         printf("%s%s", i == 0 ? "  signed by " : ", ", name);
     }
-    putchar('\n');
+    const struct fc_held *held = fc_ledger_find(walk->ledger, &record->hash);
+    struct fc_span whose = {0};
+    if (held && (record->type == FC_RECORD_REVOCATION || record->type == FC_RECORD_TAKEDOWN))
+        whose = fc_record_name(walk->ledger, &held->governed.participant);
+    printf("%s%s\n", whose.len > 0 ? "  participant" : "", fc_name_suffix(whose).text);
     return FC_OK;
 }
 

@@ -1,5 +1,6 @@
 #include "node/cmd/governance/privacy_report.h"
 
+#include "node/control/render/record_text.h"
 #include "node/os/terminal.h"
 #include "node/state/access/privacy_state.h"
 
@@ -59,11 +60,9 @@ static const char *conduct_of(const struct fc_node *node)
 
 void fc_privacy_node_print(const struct fc_ledger *ledger, const struct fc_node *node, FILE *out)
 {
-    struct fc_participant owner;
-    const bool known = fc_ledger_participant(ledger, &node->participant, &owner) == FC_OK;
+    const struct fc_span name = fc_record_name(ledger, &node->participant);
     (void)fprintf(out, "%.12s  ", fc_hex_of(&node->key));
-    fc_terminal_put(out, known ? owner.certificate->certificate.name : fc_span_str("-"),
-                    NAME_COLUMNS, true);
+    fc_terminal_put(out, name.len > 0 ? name : fc_span_str("-"), NAME_COLUMNS, true);
     (void)fputs("  ", out);
     fc_terminal_put(out, node->release.len > 0 ? node->release : fc_span_str("unknown"),
                     RELEASE_COLUMNS, true);

@@ -1,5 +1,5 @@
 /* `audit`: who changed what over HTTP. */
-#include "node/control/cli/cli.h"
+#include "node/control/cli/client.h"
 #include "node/state/access/audit_log.h"
 #include "store/util/date.h"
 
@@ -9,6 +9,7 @@ struct input {
 
 struct listing {
     struct fc_cli *cli;
+    struct fc_client *client;
     struct input input;
     size_t damaged;
 };
@@ -63,7 +64,8 @@ static void print_path(const char *path)
     }
 }
 
-static void print_event(const struct fc_json_value *event, uint64_t status)
+static void print_event(struct fc_client *client, const struct fc_json_value *event,
+                        uint64_t status)
 {
     const char *name = text_of(event, "name"), *path = text_of(event, "path");
     const char *participant = text_of(event, "participant"), *key = text_of(event, "key_hash");
@@ -82,7 +84,8 @@ static void print_event(const struct fc_json_value *event, uint64_t status)
     for (size_t i = 0; i < FC_GRANT_ROLES; i++)
         if (fc_json_as_bool(fc_json_get(access, fc_grant_role_names[i])))
             printf(" %s", fc_grant_role_names[i]);
-    putchar('\n');
+    struct fc_hash id;
+    puts(fc_cli_hash(participant, &id) == FC_OK ? fc_client_name(client, &id).text : "");
 }
 
 static void show(void *ctx, struct fc_span line)
@@ -97,7 +100,7 @@ static void show(void *ctx, struct fc_span line)
         if (listing->cli->json)
             printf("%.*s\n", (int)line.len, (const char *)line.data);
         else
-            print_event(event, status);
+            print_event(listing->client, event, status);
     }
     fc_json_free(event);
 }
@@ -108,7 +111,9 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
     enum fc_exit status = fc_cli_parse(cli, argc, argv, &listing.input);
     if (status != FC_EXIT_OK)
         return status;
+    listing.client = fc_client_try(cli);
     enum fc_err err = fc_audit_read(&cli->home, show, &listing);
+    fc_client_close(listing.client);
     if (err != FC_OK)
         return fc_cli_fail(cli, err, "%s/audit", cli->home.path);
     if (listing.damaged == 0)

@@ -50,16 +50,16 @@ static void check(struct argp_state *state)
         argp_error(state, "--read is only for add; use --role reader");
 }
 
-static enum fc_exit show(struct fc_cli *cli, const struct fc_grant *grant)
+static enum fc_exit show(struct fc_cli *cli, struct fc_client *client, const struct fc_grant *grant)
 {
-    char user[65], participant[65], created[FC_DATE_TEXT_BYTES];
-    fc_hex(grant->user.b, 32, user);
-    fc_hex(grant->participant.b, 32, participant);
+    const char *user = fc_hex_of(&grant->user), *participant = fc_hex_of(&grant->participant);
+    char created[FC_DATE_TEXT_BYTES];
     if (!cli->json) {
-        printf("user %.*s  participant %.*s  %-9s  %s  %s  %s\n", SHORT_ID_DIGITS, user,
+        printf("user %.*s  participant %.*s  %-9s  %s  %s  %s%s\n", SHORT_ID_DIGITS, user,
                SHORT_ID_DIGITS, participant, fc_grant_role_names[grant->role],
                fc_date_text(grant->created_ms, created),
-               grant->name[0] ? grant->name : grant->subject, grant->issuer);
+               grant->name[0] ? grant->name : grant->subject, grant->issuer,
+               fc_client_name(client, &grant->participant).text);
         return FC_EXIT_OK;
     }
     struct fc_json *json = fc_json_create();
@@ -190,10 +190,12 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
         return fc_cli_fail(cli, err, "%s/grants", cli->home.path);
     if (input.user)
         status = revoke_grants(cli, &input, participant, grants, count);
+    struct fc_client *client = input.user ? NULL : fc_client_try(cli);
     for (size_t i = 0; !input.user && i < count && status == FC_EXIT_OK; i++)
         if (selects(&input, grants[i].role) &&
             (!participant || fc_hash_eq(participant, &grants[i].participant)))
-            status = show(cli, &grants[i]);
+            status = show(cli, client, &grants[i]);
+    fc_client_close(client);
     free(grants);
     return status;
 }

@@ -7,13 +7,11 @@
 static enum fc_exit print_json(struct fc_cli *cli, const struct fc_ledger *ledger,
                                const struct fc_node *node)
 {
-    struct fc_participant owner;
-    const bool known = fc_ledger_participant(ledger, &node->participant, &owner) == FC_OK;
     struct fc_json *json = fc_json_create();
     fc_json_object(json, NULL);
     fc_json_key(json, "key", &node->key);
     fc_json_hash(json, "participant", &node->participant);
-    fc_json_span(json, "name", known ? owner.certificate->certificate.name : fc_span_str(""));
+    fc_json_span(json, "name", fc_record_name(ledger, &node->participant));
     fc_json_span(json, "region", node->region);
     fc_show_span_json(json, "release", node->release);
     fc_show_span_json(json, "private", node->privacy);

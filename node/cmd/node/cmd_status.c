@@ -118,7 +118,7 @@ static void endings_text(const struct fc_cli *cli, const struct fc_message_statu
 }
 
 /* What is signed ahead of others' clocks is not news to them. */
-static void clock_text(const struct fc_message_status *status)
+static void clock_text(struct fc_client *client, const struct fc_message_status *status)
 {
     const struct fc_held_back *held = &status->held_back;
     char text[FC_DATE_TEXT_BYTES], version[FC_VERSION_TEXT_BYTES];
@@ -131,9 +131,10 @@ static void clock_text(const struct fc_message_status *status)
                    : "");
     }
     if (held->feeds > 0) {
-        printf("held back   by other nodes until %s: feed %.8s, whose version %s is dated in the "
-               "future",
+        printf("held back   by other nodes until %s: feed %.8s%s, whose version %s is dated in "
+               "the future",
                fc_date_text(held->until_ms, text), fc_hex_of(&held->participant),
+               fc_client_name(client, &held->participant).text,
                fc_version_text(held->version, version));
         printf(held->feeds > 1 ? ", and %u more\n" : "\n", held->feeds - 1);
     }
@@ -239,13 +240,13 @@ static void restore_text(const struct fc_home *home, const struct fc_message_sta
              "restore command");
 }
 
-static void status_text(struct fc_cli *cli, const struct fc_message_status *status,
+static void status_text(struct fc_cli *cli, struct fc_client *client,
+                        const struct fc_message_status *status,
                         const struct fc_core_transfer *transfer,
                         const struct fc_status_bootstrap *bootstrap)
 {
-    char operator_id[65], text[FC_CLOCK_TEXT_BYTES];
+    char text[FC_CLOCK_TEXT_BYTES];
     const char *word = fc_show_sync(status);
-    fc_hex(status->operator_id.b, 32, operator_id);
     if (!status->health.left)
         fc_status_revocation_print(bootstrap);
     printf("%s%s%s", strcmp(word, "in sync") == 0 ? fc_cli_green(cli) : fc_cli_bold(cli), word,
@@ -266,7 +267,7 @@ static void status_text(struct fc_cli *cli, const struct fc_message_status *stat
     transfer_text(transfer);
     restore_text(&cli->home, status);
     refusals_text(status);
-    clock_text(status);
+    clock_text(client, status);
     troubles_text(status);
     const char *no_operator = membership_text(status, bootstrap);
     printf("federation  ");
@@ -280,7 +281,9 @@ static void status_text(struct fc_cli *cli, const struct fc_message_status *stat
         printf("lapsed      %" PRIu64
                " decision%s left out by a charter rotation: governors run fedcat review\n",
                status->health.lapsed, status->health.lapsed == 1 ? "" : "s");
-    printf("operator    %s\n", no_operator ? no_operator : operator_id);
+    printf("operator    %s\n", no_operator ? no_operator : fc_hex_of(&status->operator_id));
+    if (!no_operator) /* scripts take all that follows "operator" for the id */
+        printf("           %s\n", fc_client_name(client, &status->operator_id).text);
     endings_text(cli, status);
     printf("catalogue   %" PRIu64 " %s of %" PRIu64 " feed%s, %" PRIu64 " bytes",
            status->digest.entries, fc_cli_entries(status->digest.entries), status->digest.feeds,
@@ -562,7 +565,7 @@ static enum fc_exit print_status(struct fc_cli *cli, struct fc_client *client,
         fc_json_end(json);
         return fc_cli_print_json(cli, json);
     }
-    status_text(cli, &status, &transfer, bootstrap);
+    status_text(cli, client, &status, &transfer, bootstrap);
     fc_key_report_print(fc_buf_span(&input->keys));
     fc_status_privacy_print(&cli->home);
     status_hubs_print(&hubs);

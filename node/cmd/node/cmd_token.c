@@ -131,7 +131,7 @@ static enum fc_exit run_new(struct fc_cli *cli, const struct input *input)
     return FC_EXIT_OK;
 }
 
-static void show(struct fc_cli *cli, const struct fc_token *token)
+static void show(struct fc_cli *cli, struct fc_client *client, const struct fc_token *token)
 {
     char scope[65], created[FC_DATE_TEXT_BYTES], used[FC_DATE_TEXT_BYTES];
     bool publisher = token->role == FC_TOKEN_PUBLISHER;
@@ -139,11 +139,11 @@ static void show(struct fc_cli *cli, const struct fc_token *token)
     const char *reading = publisher ? "  publisher and reader" : "  reader";
     fc_hex(token->participant.b, 32, scope);
     if (!cli->json) {
-        printf("%-24s  %-24s  %s  %s%s%s\n", token->name, publisher || token->reads ? feeds : role,
-               fc_date_text(token->created_ms, created),
+        printf("%-24s  %-24s  %s  %s%s%s%s\n", token->name,
+               publisher || token->reads ? feeds : role, fc_date_text(token->created_ms, created),
                token->used_ms ? "last used " : "not used yet",
                token->used_ms ? fc_date_text(token->used_ms, used) : "",
-               token->reads ? reading : "");
+               token->reads ? reading : "", fc_client_name(client, &token->participant).text);
         return;
     }
     struct fc_json *json = fc_json_create();
@@ -168,9 +168,10 @@ static enum fc_exit run_list(struct fc_cli *cli)
     enum fc_err err = fc_token_list(&cli->home, &tokens, &count);
     if (err != FC_OK)
         return fc_cli_fail(cli, err, "tokens");
+    struct fc_client *client = fc_client_try(cli);
     for (size_t i = 0; i < count; i++) {
         if (tokens[i].fault == FC_OK) {
-            show(cli, &tokens[i]);
+            show(cli, client, &tokens[i]);
             continue;
         }
         status = FC_EXIT_PARTLY;
@@ -178,6 +179,7 @@ static enum fc_exit run_list(struct fc_cli *cli)
                     tokens[i].name, fc_err_text(tokens[i].fault),
                     tokens[i].fault == FC_E_PERMISSION ? "chmod 600, or revoke it" : "revoke it");
     }
+    fc_client_close(client);
     free(tokens);
     return status;
 }

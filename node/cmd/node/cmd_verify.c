@@ -191,19 +191,19 @@ static void damage_json(struct fc_json *json, const struct damage *damage)
     fc_json_end(json);
 }
 
-static void damage_text(const struct damage *damage)
+static void damage_text(struct fc_client *client, const struct damage *damage)
 {
-    char feed[65] = "", key[65] = "";
-    if (!fc_hash_is_zero(&damage->participant))
-        fc_hex(damage->participant.b, 32, feed);
-    if (!fc_hash_is_zero(&damage->key_hash))
-        fc_hex(damage->key_hash.b, 32, key);
     fc_terminal_put(stdout, damage->text, 200, false);
-    printf("%s%.12s%s%.12s%s\n", feed[0] ? "  feed " : "", feed, key[0] ? "  entry " : "", key,
-           damage->repaired ? "  (rebuilt)" : "");
+    if (!fc_hash_is_zero(&damage->participant))
+        printf("  feed %.12s", fc_hex_of(&damage->participant));
+    if (!fc_hash_is_zero(&damage->key_hash))
+        printf("  entry %.12s", fc_hex_of(&damage->key_hash));
+    printf("%s%s\n", damage->repaired ? "  (rebuilt)" : "",
+           fc_client_name(client, &damage->participant).text);
 }
 
-static enum fc_exit report(struct fc_cli *cli, struct fc_unpack *in, bool repair)
+static enum fc_exit report(struct fc_cli *cli, struct fc_client *client, struct fc_unpack *in,
+                           bool repair)
 {
     uint64_t open = 0;
     struct fc_json *json = cli->json ? fc_json_create() : NULL;
@@ -217,7 +217,7 @@ static enum fc_exit report(struct fc_cli *cli, struct fc_unpack *in, bool repair
         if (json)
             damage_json(json, &damage);
         else
-            damage_text(&damage);
+            damage_text(client, &damage);
     }
     uint64_t count = fc_unpack_uint(in, UINT64_MAX);
     enum fc_err err = fc_unpack_end(in);
@@ -409,7 +409,7 @@ static enum fc_exit verify(struct fc_cli *cli, struct fc_client *client, struct 
         plan(input, in);
     if (asks_first && input->damaged)
         return FC_EXIT_OK;
-    enum fc_exit status = report(cli, &in, input->repair);
+    enum fc_exit status = report(cli, client, &in, input->repair);
     fc_buf_finish(&merged);
     uint64_t entries;
     err = repair ? fc_reindex(cli, client, &entries) : FC_OK;

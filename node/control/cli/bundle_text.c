@@ -1,7 +1,7 @@
 #include <inttypes.h>
 
 #include "node/control/cli/bundle.h"
-#include "node/control/render/record_text.h"
+#include "node/control/cli/client.h"
 #include "node/control/render/show.h"
 #include "node/os/terminal.h"
 #include "store/util/date.h"
@@ -89,16 +89,18 @@ static enum fc_exit print_json(struct fc_cli *cli, const struct shown *shown, st
     return fc_cli_print_json(cli, json);
 }
 
-static void print_text(const struct shown *shown, struct fc_ops *ops)
+static void print_text(struct fc_cli *cli, const struct shown *shown, struct fc_ops *ops)
 {
-    char version[FC_VERSION_TEXT_BYTES], time[FC_DATE_TEXT_BYTES], hex[65];
+    char version[FC_VERSION_TEXT_BYTES], time[FC_DATE_TEXT_BYTES];
     struct fc_op op;
-    fc_hex(shown->head.participant.b, 32, hex);
-    printf("%s of participant %.16s\n  version       %s, %s\n  entries       %" PRIu64
+    struct fc_client *client = fc_client_try(cli);
+    printf("%s of participant %.16s%s\n  version       %s, %s\n  entries       %" PRIu64
            " after this delta\n",
-           shown->is_signed ? "delta" : "prepared delta", hex,
+           shown->is_signed ? "delta" : "prepared delta", fc_hex_of(&shown->head.participant),
+           fc_client_name(client, &shown->head.participant).text,
            fc_version_text(shown->head.version, version), fc_date_text(shown->head.time_ms, time),
            shown->head.entries);
+    fc_client_close(client);
     while (fc_ops_next(ops, &op)) {
         printf("  %-13s ", fc_show_op(op.kind));
         fc_terminal_put(stdout, op.key, FC_KEY_BYTES_MAX, false);
@@ -108,9 +110,9 @@ static void print_text(const struct shown *shown, struct fc_ops *ops)
             printf("  %s", fc_status_name(op.status));
         putchar('\n');
     }
-    fc_hex(shown->signer.b, 32, hex);
     if (shown->is_signed)
-        printf("  signed by     %s %s\n", hex, shown->valid ? "valid" : "INVALID");
+        printf("  signed by     %s %s\n", fc_hex_of(&shown->signer),
+               shown->valid ? "valid" : "INVALID");
 }
 
 enum fc_exit fc_bundle_print(struct fc_cli *cli, const char *path, const struct fc_bundle *bundle)
@@ -125,6 +127,6 @@ enum fc_exit fc_bundle_print(struct fc_cli *cli, const char *path, const struct 
         return fc_cli_fail(cli, err, "%s", path);
     if (cli->json)
         return print_json(cli, &shown, &ops);
-    print_text(&shown, &ops);
+    print_text(cli, &shown, &ops);
     return FC_EXIT_OK;
 }

@@ -183,7 +183,8 @@ static enum fc_err read_contexts(const struct fc_cli *cli)
 static enum fc_err reach(struct fc_cli *cli, struct fc_lmdb_damage *damage,
                          struct fc_client *client)
 {
-    uint64_t started_us = fc_clock_mono_us();
+    uint64_t wait_ms = client->timeout_s ? client->timeout_s * 1000ull : LOCK_WAIT_MS;
+    uint64_t until_us = fc_clock_mono_us() + wait_ms * 1000;
     if (read_contexts(cli) != FC_OK)
         return FC_E_NOMEM;
     for (;;) {
@@ -197,7 +198,7 @@ static enum fc_err reach(struct fc_cli *cli, struct fc_lmdb_damage *damage,
         err = open_store(cli, damage, client);
         if (err == FC_OK)
             describe_self(cli, client);
-        if (err != FC_E_LOCKED || fc_clock_mono_us() - started_us > LOCK_WAIT_MS * 1000ull)
+        if (err != FC_E_LOCKED || fc_clock_mono_us() > until_us)
             return err;
         usleep(LOCK_PAUSE_MS * 1000);
     }
@@ -226,9 +227,7 @@ static enum fc_err open_client(struct fc_cli *cli, struct fc_lmdb_damage *damage
     struct fc_client *client = calloc(1, sizeof *client);
     enum fc_err err = FC_E_NOMEM;
     if (client) {
-        client->fd = -1;
-        client->cli = cli;
-        client->timeout_s = timeout_s;
+        *client = (struct fc_client){.cli = cli, .fd = -1, .timeout_s = timeout_s};
         err = reach(cli, damage, client);
     }
     if (err == FC_E_MISSING && fc_home_turn_to_system(&cli->home))
@@ -250,6 +249,18 @@ enum fc_err fc_client_open_damaged(struct fc_cli *cli, struct fc_lmdb_damage *da
                                    struct fc_client **out)
 {
     return open_client(cli, damage, 0, out);
+}
+
+struct fc_client *fc_client_try(struct fc_cli *cli)
+{
+    struct fc_client *client = cli->json ? NULL : malloc(sizeof *client);
+    if (!client)
+        return NULL;
+    *client = (struct fc_client){.cli = cli, .fd = -1, .timeout_s = 1};
+    if (reach(cli, &(struct fc_lmdb_damage){.repair = false}, client) == FC_OK)
+        return client;
+    fc_client_close(client);
+    return NULL;
 }
 
 void fc_client_close(struct fc_client *client)
@@ -444,6 +455,22 @@ enum fc_err fc_client_call(struct fc_client *client, enum fc_verb verb, struct f
     if (arguments)
         fc_buf_finish(arguments);
     return err == FC_OK ? code : err;
+}
+
+struct fc_name_suffix fc_client_name(struct fc_client *client, const struct fc_hash *id)
+{
+    struct fc_message_participant participant;
+    struct fc_certificate certificate;
+    if (!client)
+        return (struct fc_name_suffix){""};
+    const struct fc_buf previous = client->response;
+    client->response = (struct fc_buf){0};
+    bool known = fc_client_participant(client, id, &participant) == FC_OK &&
+                 fc_message_certificate(&participant, &certificate) == FC_OK;
+    struct fc_name_suffix suffix = fc_name_suffix(known ? certificate.name : fc_span_str(""));
+    fc_buf_finish(&client->response);
+    client->response = previous;
+    return suffix;
 }
 
 /* -- many questions ---------------------------------------------------------------------------- */

@@ -4,6 +4,7 @@
 #define FC_NODE_CONTROL_CLI_CLIENT_H
 
 #include "node/control/cli/cli.h"
+#include "node/control/render/record_text.h"
 #include "node/control/rpc/message.h"
 #include "node/control/rpc/service.h"
 #include "store/kv/lmdb/recovery.h"
@@ -29,6 +30,8 @@ FC_MUST_USE enum fc_exit fc_client_probe(struct fc_cli *cli, int argc, char **ar
                                          enum fc_exit (*work)(struct fc_cli *cli,
                                                               struct fc_client *client,
                                                               void *input));
+/* Only for fc_client_name. NULL, silently, with --json or if the node cannot be had in a second. */
+struct fc_client *fc_client_try(struct fc_cli *cli);
 void fc_client_close(struct fc_client *client); /* NULL is fine */
 bool fc_client_running(const struct fc_client *client);
 /* An opened store's service, to set its progress callback; NULL for a running node. */
@@ -85,6 +88,8 @@ FC_MUST_USE enum fc_err fc_client_participant(struct fc_client *client, const st
                                               struct fc_message_participant *out);
 FC_MUST_USE enum fc_err fc_client_by_feed_key(struct fc_client *client, const struct fc_key *key,
                                               struct fc_message_participant *out);
+/* Empty after any failure, or if `client` is NULL. The previous answer stays valid. */
+struct fc_name_suffix fc_client_name(struct fc_client *client, const struct fc_hash *id);
 /* A participant as people name it: 64 hexadecimal digits, at least 8 first ones, or the legal name
  * in full; only one may fit. Prints what is wrong and sets cli->status. */
 FC_MUST_USE enum fc_err fc_client_find_participant(struct fc_cli *cli, struct fc_client *client,

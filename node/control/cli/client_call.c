@@ -383,8 +383,7 @@ static enum fc_err compare(void *ctx, const struct fc_message_participant *parti
 {
     struct search *search = ctx;
     struct fc_certificate certificate;
-    char hex[65];
-    fc_hex(participant->id.b, 32, hex);
+    const char *hex = fc_hex_of(&participant->id);
     bool fits = search->hex && strncasecmp(hex, search->text, search->len) == 0;
     if (!fits && fc_message_certificate(participant, &certificate) == FC_OK) {
         fits = certificate.name.len == search->len &&

@@ -22,6 +22,26 @@ struct shown {
     const struct fc_ledger *ledger;
 };
 
+struct fc_span fc_record_name(const struct fc_ledger *ledger, const struct fc_hash *id)
+{
+    struct fc_participant participant;
+    bool known = ledger && fc_ledger_participant(ledger, id, &participant) == FC_OK;
+    return known ? participant.certificate->certificate.name : fc_span_str("");
+}
+
+struct fc_name_suffix fc_name_suffix(struct fc_span name)
+{
+    struct fc_name_suffix suffix = {""};
+    FILE *out = name.len > 0 ? fmemopen(suffix.text, sizeof suffix.text, "w") : NULL;
+    if (out) {
+        fputs(" (", out);
+        fc_terminal_put(out, name, 60, false); /* of at most four bytes each */
+        fputc(')', out);
+        (void)fclose(out);
+    }
+    return suffix;
+}
+
 static void label(const struct shown *at, const char *name)
 {
     fprintf(at->out, "  %-13s ", name);
@@ -59,9 +79,8 @@ static void show_hash(const struct shown *at, const char *name, const uint8_t by
         else
             fc_json_hex(at->json, name, bytes, 32);
     } else if (!none) {
-        fc_hex(bytes, 32, hex);
         label(at, name);
-        fprintf(at->out, "%s\n", hex);
+        fprintf(at->out, "%s\n", fc_hex_32(bytes, hex));
     }
 }
 
@@ -132,10 +151,8 @@ static void show_charter(const struct shown *at, const struct fc_charter *charte
             fc_json_key(at->json, "key", &governor->key);
             fc_json_end(at->json);
         } else {
-            char hex[65];
-            fc_hex(governor->key.b, 32, hex);
             label(at, "governor");
-            fprintf(at->out, "%s ", hex);
+            fprintf(at->out, "%s ", fc_hex_of(&governor->key));
             fc_terminal_put(at->out, governor->country, 2, false);
             fputc(' ', at->out);
             fc_terminal_put(at->out, governor->name, 60, false);
@@ -191,6 +208,8 @@ static void show_field(const struct shown *at, const struct fc_body_field *field
         show_version(at, field->name, number);
     } else if (field->kind == FC_FIELD_HASH) {
         show_hash(at, field->name, (const uint8_t *)span);
+        if (!at->json && strcmp(field->name, "participant") == 0)
+            show_text(at, "name", fc_record_name(at->ledger, (const void *)span));
     } else if (field->kind == FC_FIELD_TEXT || field->kind == FC_FIELD_COUNTRY) {
         show_text(at, field->name, *span);
     } else {
@@ -357,10 +376,8 @@ static void show_signer(const struct shown *at, const struct fc_signature *signa
             fc_json_span(at->json, governs ? "governor" : "participant", name);
         fc_json_end(at->json);
     } else {
-        char hex[65];
-        fc_hex(signature->signer.b, 32, hex);
         label(at, "signed by");
-        fprintf(at->out, "%s %s ", hex, valid ? "valid" : "INVALID");
+        fprintf(at->out, "%s %s ", fc_hex_of(&signature->signer), valid ? "valid" : "INVALID");
         fc_terminal_put(at->out, name, 60, false);
         fputc('\n', at->out);
     }
@@ -484,9 +501,8 @@ static void body_line(char out[FC_RECORD_LINE_BYTES], enum fc_record_type type,
         evidence_line(out, &body->evidence);
         return;
     case FC_RECORD_HEAD:
-        fc_hex(body->head.participant.b, 8, hex);
-        snprintf(out, FC_RECORD_LINE_BYTES, "head %s of %s",
-                 fc_version_text(body->head.version, version), hex);
+        snprintf(out, FC_RECORD_LINE_BYTES, "head %s of %.16s",
+                 fc_version_text(body->head.version, version), fc_hex_of(&body->head.participant));
         return;
         FC_GOVERNED_TABLE(FC_GOVERNED_CASE)
         governed_line(out, type, body);

@@ -5,6 +5,14 @@
 #include "store/core/ledger/ledger.h"
 #include "store/util/json/json.h"
 
+/* A participant's legal name; empty if it is unknown or `ledger` is NULL. */
+struct fc_span fc_record_name(const struct fc_ledger *ledger, const struct fc_hash *id);
+/* What follows a participant's id in text: " (Nimbus Cloud)", safe for a terminal; or nothing. */
+struct fc_name_suffix {
+    char text[256];
+};
+struct fc_name_suffix fc_name_suffix(struct fc_span name);
+
 /* Prints a record's fields and signers. If `ledger` is not NULL, governors' names are shown beside
  * their keys. */
 void fc_record_print(const struct fc_record *record, const struct fc_ledger *ledger, FILE *out);

@@ -41,11 +41,10 @@ static enum fc_err check_known(struct fc_group_rewrite *rewrite)
     const struct fc_audience *audience = &rewrite->request->audience;
     for (uint32_t i = 0; i < audience->member_count; i++) {
         struct fc_participant member;
-        char id[2 * sizeof member.id.b + 1];
         if (fc_ledger_participant(fc_replica_ledger(rewrite->roster.replica), &audience->members[i],
                                   &member) != FC_OK) {
-            fc_hex(audience->members[i].b, sizeof member.id.b, id);
-            return fc_group_owner_fail(&rewrite->owner, FC_E_ARG, "there is no participant %s", id);
+            return fc_group_owner_fail(&rewrite->owner, FC_E_ARG, "there is no participant %s",
+                                       fc_hex_of(&audience->members[i]));
         }
     }
     return FC_OK;
@@ -99,15 +98,14 @@ static enum fc_err remove_members(struct fc_group_rewrite *rewrite, const char *
     for (uint32_t i = 0; i < audience->member_count && err == FC_OK; i++) {
         struct fc_restricted_group *group = &draft->group;
         struct fc_restricted_member *member = fc_roster_member(group, &audience->members[i]);
-        char id[2 * sizeof member->participant.b + 1];
         if (fc_hash_eq(&audience->members[i], &rewrite->owner.participant)) {
             return fc_group_owner_fail(&rewrite->owner, FC_E_ARG,
                                        "a provider is always a member of its own groups");
         }
         if (!member) {
-            fc_hex(audience->members[i].b, sizeof member->participant.b, id);
             return fc_group_owner_fail(&rewrite->owner, FC_E_ARG,
-                                       "participant %.16s is not in the group \"%s\"", id, name);
+                                       "participant %.16s is not in the group \"%s\"",
+                                       fc_hex_of(&audience->members[i]), name);
         }
         group->member_count--;
         memmove(member, member + 1,

@@ -2,6 +2,7 @@
 
 #include <stdlib.h>
 
+#include "node/control/render/record_text.h"
 #include "node/formats/dcat_export/entry.h"
 #include "store/core/record/part.h"
 #include "store/rdf/graph/iri.h"
@@ -16,14 +17,6 @@ static bool is_public(const struct fc_replica *replica, const struct fc_hash *pa
     return (entry->status == FC_STATUS_ACTIVE || entry->status == FC_STATUS_DEPRECATED) &&
            entry->state == FC_CONTENT_PRESENT &&
            !fc_replica_hidden(replica, participant, entry->version);
-}
-
-static struct fc_span name_of(const struct fc_replica *replica, const struct fc_hash *participant)
-{
-    struct fc_participant who;
-    return fc_ledger_participant(fc_replica_ledger(replica), participant, &who) == FC_OK
-               ? who.certificate->certificate.name
-               : fc_span_str("");
 }
 
 static enum fc_err list_takedown(void *ctx, const struct fc_hash *participant,
@@ -111,7 +104,7 @@ static enum fc_err list_feed(void *ctx, const struct fc_feed *feed)
     memset(before.b, 0xff, sizeof before.b);
     before.b[0] = (uint8_t)(listing->shard - 1);
     listing->participant = feed->participant;
-    listing->name = name_of(listing->replica, &feed->participant);
+    listing->name = fc_record_name(fc_replica_ledger(listing->replica), &feed->participant);
     enum fc_err err = fc_replica_entries(listing->replica, &feed->participant,
                                          listing->shard > 0 ? &before : NULL, list_entry, listing);
     /* A damaged feed is fetched again, and must not hold up the others until then. */
@@ -241,13 +234,13 @@ enum fc_err fc_sparql_render(struct fc_replica *replica, struct fc_span takedown
     if (err == FC_OK)
         err = fc_replica_content(replica, &item->participant, &item->key_hash, &content);
     if (err == FC_OK) {
-        const struct fc_dcat_entry entry = {.key = held.key,
-                                            .content = fc_buf_span(&content),
-                                            .key_hash = item->key_hash,
-                                            .participant = item->participant,
-                                            .participant_name =
-                                                name_of(replica, &item->participant),
-                                            .version = held.version};
+        const struct fc_dcat_entry entry = {
+            .key = held.key,
+            .content = fc_buf_span(&content),
+            .key_hash = item->key_hash,
+            .participant = item->participant,
+            .participant_name = fc_record_name(fc_replica_ledger(replica), &item->participant),
+            .version = held.version};
         struct fc_sparql_item now =
             item_of(takedowns, &item->participant, entry.participant_name, &held);
         out->provisional = memcmp(now.stamp, item->stamp, sizeof now.stamp) != 0;

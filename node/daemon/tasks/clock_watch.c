@@ -44,11 +44,13 @@ static void say_clock(const struct fc_timekeeping *keeping)
 static void say_held(const struct fc_timekeeping *keeping, const struct fc_held_back *held)
 {
     char until[FC_DATE_TEXT_BYTES], version[FC_VERSION_TEXT_BYTES];
+    const struct fc_ledger *ledger = fc_replica_ledger(keeping->service->replica);
     fc_log_say(keeping->log, FC_LOG_WARNING,
-               "other nodes hold back the feed of participant %.8s until %s: version %s was signed "
-               "while the clock was ahead; governors can restart the feed",
-               fc_hex_of(&held->participant), fc_date_text(held->until_ms, until),
-               fc_version_text(held->version, version));
+               "other nodes hold back the feed of participant %.8s%s until %s: version %s was "
+               "signed while the clock was ahead; governors can restart the feed",
+               fc_hex_of(&held->participant),
+               fc_name_suffix(fc_record_name(ledger, &held->participant)).text,
+               fc_date_text(held->until_ms, until), fc_version_text(held->version, version));
 }
 
 void fc_timekeeping_run(struct fc_timekeeping *keeping, uint64_t now_us)

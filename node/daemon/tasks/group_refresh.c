@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <unistd.h>
 
+#include "node/control/render/record_text.h"
 #include "node/control/restricted/eligible_readers.h"
 #include "node/control/restricted/owner.h"
 #include "node/control/rpc/write_request.h"
@@ -63,15 +64,19 @@ static enum fc_err keep_provider(struct fc_group_keeper *keeper, struct fc_group
     enum fc_err code = FC_OK,
                 err = send_request(keeper, &check->participant, &refresh, now_ms, &code);
     const char *id = fc_hex_of(&check->participant);
+    const struct fc_name_suffix name =
+        fc_name_suffix(fc_record_name(fc_replica_ledger(replica), &check->participant));
     keeper->waits = keeper->waits || code == FC_E_AGAIN;
     if (err == FC_OK && version_of(replica, &check->participant) != check->version) {
         ++*deltas;
-        fc_log_say(keeper->log, FC_LOG_INFO, "updated the groups of participant %.12s", id);
+        fc_log_say(keeper->log, FC_LOG_INFO, "updated the groups of participant %.12s%s", id,
+                   name.text);
     } else if (err == FC_OK && code != FC_OK && code != FC_E_AGAIN) {
         bool is_expected = code == FC_E_NO_KEY || code == FC_E_PASSPHRASE;
         fc_group_checks_add(&keeper->refused, &attempt);
         fc_log_say(keeper->log, is_expected ? FC_LOG_DEBUG : FC_LOG_WARNING,
-                   "cannot update the groups of participant %.12s: %s", id, fc_err_text(code));
+                   "cannot update the groups of participant %.12s%s: %s", id, name.text,
+                   fc_err_text(code));
     }
     return err;
 }
@@ -112,7 +117,9 @@ static enum fc_err make_reading_key(const struct fc_group_keeper *keeper,
         is_saved ? send_request(keeper, participant, &audience, now_ms, &code) : FC_OK;
     const char *id = fc_hex_of(participant);
     if (err == FC_OK && code == FC_OK) {
-        fc_log_say(keeper->log, FC_LOG_INFO, "made a reading key for participant %.12s", id);
+        const struct fc_ledger *ledger = fc_replica_ledger(keeper->service->replica);
+        fc_log_say(keeper->log, FC_LOG_INFO, "made a reading key for participant %.12s%s", id,
+                   fc_name_suffix(fc_record_name(ledger, participant)).text);
     } else if (err == FC_OK) {
         if (is_saved)
             (void)!fc_reading_key_remove(home, participant, &audience.reading_key);

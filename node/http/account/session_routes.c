@@ -1,6 +1,7 @@
 /* /v1/session: who is signed in, signing in with a token, and signing out. */
 #include <stdlib.h>
 
+#include "node/control/render/record_text.h"
 #include "node/control/render/show.h"
 #include "node/http/server/access.h"
 #include "node/http/server/cookies.h"
@@ -14,13 +15,9 @@
 static void put_participant(struct fc_json *json, const struct fc_ledger *ledger,
                             const struct fc_hash *id)
 {
-    struct fc_participant participant;
     fc_json_object(json, NULL);
     fc_json_hash(json, "participant", id);
-    if (fc_ledger_participant(ledger, id, &participant) == FC_OK)
-        fc_json_span(json, "name", participant.certificate->certificate.name);
-    else
-        fc_json_null(json, "name"); /* not admitted yet */
+    fc_show_span_json(json, "name", fc_record_name(ledger, id)); /* null: not admitted yet */
     fc_json_end(json);
 }
 

@@ -103,9 +103,9 @@ enum fc_exit fc_groups_resume(struct fc_cli *cli, struct fc_client *client,
         return status;
     if (fc_group_report_members(cli, client, participant) != FC_OK) {
         fc_cli_warn(cli,
-                    "check who is in the groups of participant %.12s: they are listed when its "
-                    "reading key is imported",
-                    id);
+                    "check who is in the groups of participant %.12s%s: they are listed when "
+                    "its reading key is imported",
+                    id, fc_client_name(client, participant).text);
         return FC_EXIT_OK;
     }
     fc_cli_warn(cli,

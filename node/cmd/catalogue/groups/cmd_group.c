@@ -133,15 +133,16 @@ static enum fc_exit confirm(struct fc_cli *cli, struct fc_client *client,
                             const struct fc_hash *provider)
 {
     const char *id = fc_hex_of(provider);
+    const struct fc_name_suffix name = fc_client_name(client, provider);
     enum fc_err err = fc_group_report_members(cli, client, provider);
     if (err != FC_OK) {
-        fc_cli_warn(cli, "participant %.12s: %s", id, fc_client_explain(client, err));
+        fc_cli_warn(cli, "participant %.12s%s: %s", id, name.text, fc_client_explain(client, err));
         return fc_cli_exit(err);
     }
     err = fc_mark_clear(&cli->home, FC_MARK_UNCONFIRMED, provider->b);
     if (err != FC_OK)
         return fc_cli_fail(cli, err, "%s/marks", cli->home.path);
-    fc_cli_note(cli, "participant %.12s can publish to its groups", id);
+    fc_cli_note(cli, "participant %.12s%s can publish to its groups", id, name.text);
     return FC_EXIT_OK;
 }
 

@@ -59,12 +59,13 @@ static bool is_current(struct fc_client *client, const struct fc_hash *participa
            fc_key_eq(&published, key);
 }
 
-static enum fc_exit print_key(struct fc_cli *cli, const struct fc_hash *participant,
-                              const struct fc_key *key, bool current)
+static enum fc_exit print_key(struct fc_cli *cli, struct fc_client *client,
+                              const struct fc_hash *participant, const struct fc_key *key,
+                              bool current)
 {
     if (!cli->json) {
-        printf("%s  participant %.12s  %s\n", fc_hex_of(key), fc_hex_of(participant),
-               current ? "current" : "not current");
+        printf("%s  participant %.12s  %s%s\n", fc_hex_of(key), fc_hex_of(participant),
+               current ? "current" : "not current", fc_client_name(client, participant).text);
         return FC_EXIT_OK;
     }
     struct fc_json *json = fc_json_create();
@@ -89,7 +90,7 @@ static enum fc_exit publish_new(struct fc_cli *cli, struct fc_publisher *publish
         fc_cli_note(cli, "providers encrypt to the new key once their nodes have seen it. The old "
                          "key still opens everything that was encrypted to it");
     }
-    return print_key(cli, &publisher->participant, &key, true);
+    return print_key(cli, publisher->client, &publisher->participant, &key, true);
 }
 
 static enum fc_exit run_new(struct fc_cli *cli, struct fc_client *client, const struct input *input)
@@ -155,7 +156,7 @@ static enum fc_exit run_list(struct fc_cli *cli, struct fc_client *client,
     enum fc_exit status = FC_EXIT_OK;
     for (size_t i = 0; i < keys->count && status == FC_EXIT_OK; i++) {
         const struct fc_reading_key *key = &keys->list[i];
-        status = print_key(cli, &key->participant, &key->public_key,
+        status = print_key(cli, client, &key->participant, &key->public_key,
                            is_current(client, &key->participant, &key->public_key));
     }
     if (keys->unusable > 0) {

@@ -180,7 +180,8 @@ bool fc_reading_key_identify(const char *file, struct fc_hash *participant)
 }
 
 /* Leaves only the participant and the public key in `key`. */
-static enum fc_exit install(struct fc_cli *cli, const char *file, struct exported *key)
+static enum fc_exit install(struct fc_cli *cli, struct fc_client *client, const char *file,
+                            struct exported *key)
 {
     char *path = NULL;
     enum fc_err err = read_export(file, key);
@@ -197,8 +198,8 @@ static enum fc_exit install(struct fc_cli *cli, const char *file, struct exporte
     else if (err != FC_OK)
         status = fc_cli_fail(cli, err, "%s", path ? path : file);
     else
-        fc_cli_note(cli, "imported the reading key of participant %.12s",
-                    fc_hex_of(&key->participant));
+        fc_cli_note(cli, "imported the reading key of participant %.12s%s",
+                    fc_hex_of(&key->participant), fc_client_name(client, &key->participant).text);
     free(path);
     return status;
 }
@@ -206,7 +207,7 @@ static enum fc_exit install(struct fc_cli *cli, const char *file, struct exporte
 enum fc_exit fc_reading_key_install(struct fc_cli *cli, const char *file)
 {
     struct exported key;
-    return install(cli, file, &key);
+    return install(cli, NULL, file, &key);
 }
 
 /* A participant may have several keys, so all are installed before any is used. */
@@ -217,14 +218,14 @@ static enum fc_exit import_folder(struct fc_cli *cli, struct fc_client *client, 
     size_t count = files.count, found = 0;
     enum fc_exit status = err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "%s", folder);
     for (size_t i = 0; i < 2 * count; i++) {
-        struct fc_hash participant;
+        struct exported key;
         const struct fc_directory_entry *entry = &files.entries[i < count ? i : i - count];
         const char *name = entry->name, *file = entry->path;
         enum fc_exit one = FC_EXIT_OK;
-        if (fc_reading_key_identify(file, &participant)) {
+        if (fc_reading_key_identify(file, &key.participant)) {
             found++;
-            one = i < count ? fc_reading_key_install(cli, file)
-                            : fc_groups_resume(cli, client, &participant, NULL);
+            one = i < count ? install(cli, client, file, &key)
+                            : fc_groups_resume(cli, client, &key.participant, NULL);
         } else if (i < count && fc_span_begins(fc_span_str(name), fc_span_str("reading-"))) {
             one = fc_reading_key_install(cli, file); /* says why not */
         }
@@ -244,7 +245,7 @@ enum fc_exit fc_reading_key_import(struct fc_cli *cli, struct fc_client *client,
     struct stat about;
     if (stat(path, &about) == 0 && S_ISDIR(about.st_mode))
         return import_folder(cli, client, path);
-    enum fc_exit status = install(cli, path, &key);
+    enum fc_exit status = install(cli, client, path, &key);
     if (status != FC_EXIT_OK)
         return status;
     if (fc_mark_find(&cli->home, FC_MARK_STOLEN, key.participant.b) != FC_OK &&

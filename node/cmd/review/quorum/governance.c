@@ -302,10 +302,8 @@ enum fc_exit fc_governance_participant(struct fc_cli *cli, const struct fc_ledge
     size_t len = strlen(name);
     for (size_t i = 0; i < fc_ledger_participant_count(ledger); i++) {
         struct fc_participant participant;
-        char hex[65];
         fc_ledger_participant_at(ledger, i, &participant);
-        fc_hex(participant.id.b, 32, hex);
-        bool by_id = len >= 4 && len <= 64 && strncmp(hex, name, len) == 0;
+        bool by_id = len >= 4 && len <= 64 && strncmp(fc_hex_of(&participant.id), name, len) == 0;
         bool by_name = participant.certificate &&
                        fc_span_eq(participant.certificate->certificate.name, fc_span_str(name));
         if (by_id || by_name) {

@@ -54,9 +54,9 @@ static void put_charter(FILE *out, const struct fc_charter *charter)
 
 static void put_participant(FILE *out, const struct fc_ledger *ledger, const struct fc_hash *id)
 {
-    struct fc_participant known;
-    if (ledger && fc_ledger_participant(ledger, id, &known) == FC_OK)
-        put(out, known.certificate->certificate.name);
+    const struct fc_span name = fc_record_name(ledger, id);
+    if (name.len > 0)
+        put(out, name);
     else
         fprintf(out, "participant %.*s", KEY_DIGITS, fc_hex_of(id));
 }
