@@ -256,7 +256,7 @@ struct fc_client *fc_client_try(struct fc_cli *cli)
     struct fc_client *client = cli->json ? NULL : malloc(sizeof *client);
     if (!client)
         return NULL;
-    *client = (struct fc_client){.cli = cli, .fd = -1, .timeout_s = 1};
+    *client = (struct fc_client){.cli = cli, .fd = -1, .timeout_s = 3};
     if (reach(cli, &(struct fc_lmdb_damage){.repair = false}, client) == FC_OK)
         return client;
     fc_client_close(client);

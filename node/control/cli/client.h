@@ -30,7 +30,7 @@ FC_MUST_USE enum fc_exit fc_client_probe(struct fc_cli *cli, int argc, char **ar
                                          enum fc_exit (*work)(struct fc_cli *cli,
                                                               struct fc_client *client,
                                                               void *input));
-/* Only for fc_client_name. NULL, silently, with --json or if the node cannot be had in a second. */
+/* Only for fc_client_name. NULL, silently, with --json or if the node is silent for 3 seconds. */
 struct fc_client *fc_client_try(struct fc_cli *cli);
 void fc_client_close(struct fc_client *client); /* NULL is fine */
 bool fc_client_running(const struct fc_client *client);

@@ -88,9 +88,8 @@ static void read_about(struct shown *shown)
 static struct fc_span provider_of(struct shown *shown)
 {
     struct fc_query query;
-    char digits[65];
     fc_query_init(&query);
-    fc_hex(shown->key_hash.b, 32, digits);
+    const char *digits = fc_hex_of(&shown->key_hash);
     enum fc_err err = fc_query_clause(&query, false);
     if (err == FC_OK)
         err = fc_query_term(&query, FC_QUERY_KEY, FC_QUERY_EQUAL, fc_span_str(digits));

@@ -110,7 +110,6 @@ void fc_page_participant(struct fc_http_call *call)
     struct fc_participant it;
     struct fc_html_page page;
     struct fc_hash after;
-    char id[65];
     if (!replica)
         return;
     if (!find(call, fc_replica_ledger(replica), &it)) {
@@ -121,7 +120,7 @@ void fc_page_participant(struct fc_http_call *call)
     struct list list = {&page, replica, &it.id, {{0}}, PAGE_ENTRIES};
     fc_page_begin(call, &page);
     bool resumed = read_after(call, &after);
-    fc_hex(it.id.b, 32, id);
+    const char *id = fc_hex_of(&it.id);
     fc_markup(&page.path, NULL, "/participants/%s", id);
     fc_buf_append(&page.title, certificate->name.data, certificate->name.len);
     fc_markup(&page.main, page.words,

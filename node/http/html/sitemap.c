@@ -50,8 +50,7 @@ static enum fc_err put_feed(void *ctx, const struct fc_feed *feed)
 {
     struct list *list = ctx;
     unsigned bits = bits_of(feed->entries);
-    char id[65];
-    fc_hex(feed->participant.b, 32, id);
+    const char *id = fc_hex_of(&feed->participant);
     for (uint32_t part = 0; feed->entries > 0 && part < 1u << bits; part++) {
         char name[96];
         if (list->count++ == ADDRESSES_MAX)

@@ -216,7 +216,6 @@ static void reply_record(struct fc_http_call *call, struct fc_span record)
 static void get_record(struct fc_http_call *call)
 {
     struct fc_hash hash;
-    char tag[65];
     struct fc_replica *replica;
     if (!fc_http_param_hash(call, "hash", &hash) || !(replica = fc_http_replica(call))) {
         return;
@@ -242,7 +241,7 @@ static void get_record(struct fc_http_call *call)
         fc_http_reply_json(call, 200, json);
         return;
     }
-    fc_hex(hash.b, 32, tag);
+    const char *tag = fc_hex_of(&hash);
     fc_http_etag(call, tag);
     reply_record(call, held->record.bytes);
 }

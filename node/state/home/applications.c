@@ -123,8 +123,7 @@ static enum fc_err sweep(const struct fc_directory *files, struct sweeping *swee
 
 static bool is_listed(const struct fc_directory *files, const struct fc_hash *hash)
 {
-    char digits[65];
-    fc_hex(hash->b, 32, digits);
+    const char *digits = fc_hex_of(hash);
     for (size_t i = 0; i < files->count; i++) {
         if (strncmp(files->entries[i].name, digits, 64) == 0) {
             return true;

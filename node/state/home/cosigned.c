@@ -88,13 +88,12 @@ static enum fc_err write_valid(const struct fc_ledger *ledger, const struct fc_r
 static enum fc_err add_waiting(const struct fc_home *home, struct fc_span signed_here,
                                struct fc_buf *out)
 {
-    char digits[65];
     struct fc_buf waiting = {0};
     struct fc_record there, record;
     enum fc_err err = fc_record_parse(signed_here, &record);
     if (err != FC_OK)
         return err;
-    fc_hex(record.hash.b, 32, digits);
+    const char *digits = fc_hex_of(&record.hash);
     err = fc_applications_read(home, digits, &waiting);
     if (err == FC_E_MISSING) {
         fc_buf_append(out, signed_here.data, signed_here.len);

@@ -186,13 +186,11 @@ enum fc_err fc_dropping_rejected(const struct fc_home *home, const struct fc_led
     enum fc_err err = fc_pending_records_read(home, &records);
     for (size_t i = 0; held && i < records.count && err == FC_OK; i++) {
         const struct fc_pending_record *item = &records.items[i];
-        char hex[65];
-        const char *const ids[] = {hex};
+        const char *const ids[] = {fc_hex_of(&item->record.hash)};
         size_t bad;
         if (!item->admission)
             continue;
         fc_progress_of(home, &held->charter, &records, &item->subject, &progress);
-        fc_hex(item->record.hash.b, sizeof item->record.hash.b, hex);
         if (fc_declines_reject(&progress.declines, &held->charter))
             err = fc_dropping_by_id(home, ids, 1, &bad);
         err = err == FC_E_MISSING ? FC_OK : err; /* another copy took it along */

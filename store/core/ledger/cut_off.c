@@ -12,8 +12,7 @@ static const struct fc_key no_node = {.b[sizeof no_node.b - 1] = 1};
 struct fc_descriptor fc_cut_off_make(const struct fc_key *signer, uint64_t signed_count,
                                      char region[FC_TEXT_BYTES_MAX])
 {
-    char hex[65];
-    fc_hex(signer->b, sizeof signer->b, hex);
+    const char *hex = fc_hex_of(signer);
     (void)snprintf(region, FC_TEXT_BYTES_MAX, TAG "%s]", hex);
     return (struct fc_descriptor){.node_key = no_node,
                                   .region = fc_span_str(region),

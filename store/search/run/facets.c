@@ -516,9 +516,8 @@ static void name_participant(struct fc_search_run *run, struct fc_span text,
 {
     struct fc_hash participant;
     struct fc_participant who;
-    char id[65];
     memcpy(participant.b, text.data, sizeof participant.b);
-    fc_hex(participant.b, sizeof participant.b, id);
+    const char *id = fc_hex_of(&participant);
     out->value = out->name = fc_run_keep(run, fc_span(id, 64));
     if (fc_ledger_participant(run->replica->ledger, &participant, &who) == FC_OK)
         out->name = fc_run_keep(run, who.certificate->certificate.name);

@@ -176,12 +176,11 @@ void fc_catch_up_name_unheard(const struct fc_cli *cli, const struct fc_catch_up
 {
     for (uint32_t i = 0, named = 0; i < run->count; i++) {
         const char *why = why_unheard(run, &run->nodes[i]);
-        char key[65];
         if (!why)
             continue;
         if (named++ == 0)
             fc_cli_warn(cli, "%s:", heading);
-        fc_hex(run->nodes[i].key.b, sizeof run->nodes[i].key.b, key);
+        const char *key = fc_hex_of(&run->nodes[i].key);
         (void)fputs("  ", stderr);
         fc_terminal_put(stderr, fc_span_str(run->names[i]), FC_TEXT_BYTES_MAX, false);
         (void)fprintf(stderr, " (node %.12s) %s\n", key, why);

@@ -214,8 +214,7 @@ static void offer_present(const struct naming *naming)
 /* The name that a feed key had, or NULL. `inventory` may be NULL. */
 static const char *key_name_in(const struct fc_json_value *inventory, const struct fc_key *key)
 {
-    char hex[65];
-    fc_hex(key->b, sizeof key->b, hex);
+    const char *hex = fc_hex_of(key);
     const char *name = fc_json_get_text(fc_json_get(inventory, "feed_keys"), hex);
     return name && fc_home_name_fits(name) ? name : NULL;
 }

@@ -42,9 +42,8 @@ static void list_nodes(const struct plan *plan)
 {
     for (size_t i = 0; i < fc_ledger_node_count(plan->ledger); i++) {
         struct fc_node node;
-        char hex[65];
         fc_ledger_node_at(plan->ledger, i, &node);
-        fc_hex(node.key.b, 32, hex);
+        const char *hex = fc_hex_of(&node.key);
         struct fc_span place =
             node.endpoint_count ? node.endpoints[0] : fc_span_str("outgoing only");
         if (owner_of(plan, &node.key))
