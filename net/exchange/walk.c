@@ -3,7 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "store/util/reserve.h"
+#include "store/util/list.h"
 
 enum { CHILDREN_MAX = 256 };
 

@@ -1,6 +1,6 @@
 #include "net/session/history.h"
 
-#include "store/util/reserve.h"
+#include "store/util/list.h"
 
 void fc_history_finish(struct fc_history *history)
 {

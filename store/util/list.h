@@ -15,12 +15,22 @@
 #define fc_list_room_of(list, count)                                                               \
     (((count) & ((count) - 1)) != 0 || fc_list_double(&(list), sizeof *(list), (count)) > (count))
 
-/* `list` points to the pointer to the items. Returns the new capacity, or `cap` when out of memory.
- */
-static inline size_t fc_list_double(void *list, size_t item_bytes, size_t cap)
+/* Reserves space for `needed` items: the capacity doubles, starting at `first`. */
+#define fc_reserve(list, cap, needed, first)                                                       \
+    ((needed) <= (cap) ||                                                                          \
+     ((cap) = fc_list_grow(&(list), sizeof *(list), (cap), (needed), (first))) >= (needed))
+
+#define fc_list_double(list, item_bytes, cap)                                                      \
+    fc_list_grow(list, item_bytes, cap, (size_t)(cap) + 1, 4)
+
+/* `list` points to the pointer to the items. Returns the new capacity, or `cap` on failure. */
+static inline size_t fc_list_grow(void *list, size_t item_bytes, size_t cap, size_t needed,
+                                  size_t first)
 {
     void *items;
-    size_t larger = cap ? 2 * cap : 4;
+    size_t larger = cap ? cap : first;
+    while (larger < needed)
+        larger *= 2;
     memcpy(&items, list, sizeof items);
     items = realloc(items, larger * item_bytes);
     if (!items)

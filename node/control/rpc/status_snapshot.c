@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "store/util/reserve.h"
+#include "store/util/list.h"
 
 struct fc_snapshots {
     pthread_mutex_t mutex;      /* guards `last`, `service` and `left_us` */

@@ -7,7 +7,6 @@
 #include "node/formats/dcat_ap/values.h"
 #include "store/rdf/graph/names.h"
 #include "store/util/list.h"
-#include "store/util/reserve.h"
 
 /* A property or a class as the rules write it, "dct:title", and of which statements it is. */
 struct name {

@@ -6,7 +6,7 @@
 #include "node/http/ckan/filter.h"
 #include "store/index/analyser/filter_values.h"
 #include "store/util/ascii.h"
-#include "store/util/reserve.h"
+#include "store/util/list.h"
 #include "store/util/text/words.h"
 
 struct fc_ckan_value {

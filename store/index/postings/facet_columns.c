@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "store/index/postings/merge_priv.h"
-#include "store/util/reserve.h"
+#include "store/util/list.h"
 
 enum { UNIT = 8, SCALES = 20 };
 _Static_assert(FC_FACET_COLUMNS_DOCS *FC_FACETS_INDEXED <= FC_FACET_COLUMNS_FAR,

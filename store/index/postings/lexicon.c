@@ -8,7 +8,7 @@
 #include "store/index/postings/docs.h"
 #include "store/util/hash_table.h"
 #include "store/util/quick_hash.h"
-#include "store/util/reserve.h"
+#include "store/util/list.h"
 #include "store/util/thread_pool.h"
 #include "store/util/wide.h"
 

@@ -7,7 +7,7 @@
 #include "store/index/postings/tails.h"
 #include "store/index/postings/word_prefixes.h"
 #include "store/util/quick_hash.h"
-#include "store/util/reserve.h"
+#include "store/util/list.h"
 #include "store/util/wide.h"
 
 enum {

@@ -1,7 +1,7 @@
 #include <assert.h>
 
 #include "store/kv/core/internal.h"
-#include "store/util/reserve.h"
+#include "store/util/list.h"
 
 enum { SPARE_NOTES_MAX = 1024, SPARE_SLOTS_MAX = 64 * 1024 };
 

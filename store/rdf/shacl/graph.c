@@ -1,7 +1,7 @@
 #include "store/rdf/shacl/graph.h"
 
 #include "store/rdf/graph/names.h"
-#include "store/util/reserve.h"
+#include "store/util/list.h"
 #include "store/util/sorted.h"
 
 enum { SCANNED = 64 }; /* up to this many statements, a scan beats comparing predicates by text */

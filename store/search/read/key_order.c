@@ -5,7 +5,7 @@
 #include "store/core/replica/news.h"
 #include "store/search/read/name_order.h"
 #include "store/search/read/search_run.h"
-#include "store/util/reserve.h"
+#include "store/util/list.h"
 #include "store/util/sorted.h"
 
 enum {

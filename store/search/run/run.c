@@ -17,7 +17,7 @@
 #include "store/search/run/subset.h"
 #include "store/search/thesaurus/slot.h"
 #include "store/search/views/duplicate_offers.h"
-#include "store/util/reserve.h"
+#include "store/util/list.h"
 
 static enum fc_err add_pending(struct fc_search_run *run, uint32_t doc, struct fc_span row)
 {

@@ -4,7 +4,7 @@
 #include <unicode/ustring.h>
 
 #include "store/rdf/shacl/literal/regex_syntax.h"
-#include "store/util/reserve.h"
+#include "store/util/list.h"
 
 enum {
     CALLBACK_STEPS = 10000, /* backtracking points between two callbacks */
