@@ -23,7 +23,7 @@ pending() { fc hub review --json | jq '.items | length'; }
 # Founding: Bruno has no node, and signs only when he says so.
 fc bruno key new governor -o bruno.key --quiet >/dev/null
 shows "fedcat review founding.fcr" fc hub setup --federation Test --name Hub --country FR \
-    --url https://hub.example --address none --governor "Bruno,IT,$SCRATCH/bruno.key" </dev/null
+    --url https://hub.example --address none --governor "Bruno, IT, $SCRATCH/bruno.key" </dev/null
 cp hub/founding.fcr .
 review_founding=("$FEDCAT" review founding.fcr --key bruno.key --home bruno)
 shows "was not signed" "${review_founding[@]}" </dev/null
@@ -34,6 +34,7 @@ fc hub setup founding.fcr >/dev/null 2>&1 </dev/null
 fc hub records -o records.fcr >/dev/null
 
 # Terms apply to the named application only, and the next governor sees them.
+shows "need an application" fc hub review --quota-entries 7
 apply alpha
 apply beta
 shows "1 need more" fc hub review beta.fcr --yes

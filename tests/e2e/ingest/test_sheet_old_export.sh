@@ -83,10 +83,15 @@ fc solo get urn:b | grep -q 'All trees'
 # An offer that was restricted after the export stays so.
 fc solo reading-key new >out 2>err
 sed -n '1p; /^urn:b,/p' edited.csv >trees.csv
+imports 0 '1 changed' --dry-run --for members trees.csv
+warns 'audience: the group "members"'
 imports 0 '1 changed' --for members trees.csv
 expect 5 fc solo import edited.csv >out 2>err
 imports 0 '1 skipped' --public edited.csv
 warns '"Trees" was skipped, because it was restricted'
+imports 0 '1 changed' --dry-run --public --force edited.csv
+warns 'audience: everyone'
+warns 'restricted offers made PUBLIC: 1'
 imports 0 '1 changed' --public --force edited.csv
 
 # A token counts only for its participant. Every skipped offer is named, in any language.

@@ -99,7 +99,7 @@ static void signatures_gather_in_a_file(void **state)
         {"submit one.fcr", FC_EXIT_REFUSED, NULL, "not enough valid signatures"},
         {"cosign one.fcr --key alice.key", 0, "1 of 2", ""},
         {"cosign one.fcr --key bruno.key", 0, "2 of 2", ""},
-        {"cosign app.fcr --key bruno.key", FC_EXIT_USAGE, NULL, "fedcat admit app.fcr"},
+        {"cosign app.fcr --key bruno.key", FC_EXIT_USAGE, NULL, "fedcat review app.fcr"},
         {"cosign offer.json --key bruno.key", FC_EXIT_USAGE, NULL, "not a fedcat record file"},
         {"submit app.fcr", FC_EXIT_USAGE, NULL, "send it to a governor"},
         {"submit none.fcr", FC_EXIT_MISSING, NULL, "none.fcr"},
