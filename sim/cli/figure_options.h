@@ -17,9 +17,9 @@
      FC_TEXTS(figure.where, figure.where_count)},                                                  \
     {"x-scale", 0, "SCALE", "linear (from zero), fit (linear, over the values) or log",            \
      FC_TEXT(figure.x_scale)},                                                                     \
-    {"y-scale", 0, "SCALE", "The same for the y axis", FC_TEXT(figure.y_scale)},                   \
+    {"y-scale", 0, "SCALE", "As --x-scale, for the y axis", FC_TEXT(figure.y_scale)},                   \
     {"x-label", 0, "TEXT", "Name of the x axis; the unit is added", FC_TEXT(figure.x_label)},      \
-    {"y-label", 0, "TEXT", "The same for the y axis", FC_TEXT(figure.y_label)},                    \
+    {"y-label", 0, "TEXT", "The label of the y axis", FC_TEXT(figure.y_label)},                    \
     {"line-label", 0, "TEXT", "Name of a line in the legend; repeat it for each line, in order",   \
      FC_TEXTS(figure.line_labels, figure.line_label_count)},                                       \
     {"title", 0, "TEXT", "Title above the figure (default: none)", FC_TEXT(figure.title)}

@@ -3,6 +3,7 @@
 #ifndef FC_STORE_UTIL_LIST_H
 #define FC_STORE_UTIL_LIST_H
 
+#include <stdint.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -32,7 +33,7 @@ static inline size_t fc_list_grow(void *list, size_t item_bytes, size_t cap, siz
     while (larger < needed)
         larger *= 2;
     memcpy(&items, list, sizeof items);
-    items = realloc(items, larger * item_bytes);
+    items = larger <= PTRDIFF_MAX / item_bytes ? realloc(items, larger * item_bytes) : NULL;
     if (!items)
         return cap;
     memcpy(list, &items, sizeof items);

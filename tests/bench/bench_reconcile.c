@@ -213,9 +213,9 @@ static void measure(struct bench *bench, const struct federation *all, struct fc
     snprintf(name, sizeof name, "reconcile_%u_of_%u", changed, all->count);
     double floor = symbols.records ? (double)symbols.records : 1;
     bench_figure(bench, name, (double)(symbols.asked + symbols.records), "bytes", BENCH_LOWER,
-                 changed ? floor : 0, "the records that differ, alone");
+                 changed ? floor : 0, "the differing records");
     bench_note(bench,
-               "to find them: %zu bytes in %u rounds, %.1f ms for both; by all items %zu in %u, "
+               "to find them: %zu bytes in %u rounds, %.1f ms on both nodes; listing everything %zu in %u, "
                "%.1f ms; their records %zu",
                symbols.asked, symbols.rounds, symbols.seconds * 1e3, items.asked, items.rounds,
                items.seconds * 1e3, symbols.records);
