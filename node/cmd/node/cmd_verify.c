@@ -409,7 +409,11 @@ static enum fc_exit verify(struct fc_cli *cli, struct fc_client *client, struct 
         plan(input, in);
     if (asks_first && input->damaged)
         return FC_EXIT_OK;
-    enum fc_exit status = report(cli, client, &in, input->repair);
+    /* A running node may have closed the connection after this long request. */
+    struct fc_client *fresh = fc_client_running(client) ? fc_client_try(cli) : NULL;
+    enum fc_exit status =
+        report(cli, fc_client_running(client) ? fresh : client, &in, input->repair);
+    fc_client_close(fresh);
     fc_buf_finish(&merged);
     uint64_t entries;
     err = repair ? fc_reindex(cli, client, &entries) : FC_OK;

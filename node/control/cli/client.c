@@ -457,20 +457,11 @@ enum fc_err fc_client_call(struct fc_client *client, enum fc_verb verb, struct f
     return err == FC_OK ? code : err;
 }
 
-struct fc_name_suffix fc_client_name(struct fc_client *client, const struct fc_hash *id)
+struct fc_buf fc_client_swap_answer(struct fc_client *client, struct fc_buf other)
 {
-    struct fc_message_participant participant;
-    struct fc_certificate certificate;
-    if (!client)
-        return (struct fc_name_suffix){""};
-    const struct fc_buf previous = client->response;
-    client->response = (struct fc_buf){0};
-    bool known = fc_client_participant(client, id, &participant) == FC_OK &&
-                 fc_message_certificate(&participant, &certificate) == FC_OK;
-    struct fc_name_suffix suffix = fc_name_suffix(known ? certificate.name : fc_span_str(""));
-    fc_buf_finish(&client->response);
-    client->response = previous;
-    return suffix;
+    const struct fc_buf last = client->response;
+    client->response = other;
+    return last;
 }
 
 /* -- many questions ---------------------------------------------------------------------------- */

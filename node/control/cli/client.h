@@ -88,6 +88,8 @@ FC_MUST_USE enum fc_err fc_client_participant(struct fc_client *client, const st
                                               struct fc_message_participant *out);
 FC_MUST_USE enum fc_err fc_client_by_feed_key(struct fc_client *client, const struct fc_key *key,
                                               struct fc_message_participant *out);
+/* Replaces the buffer of the last answer, so that it outlives further calls, and returns it. */
+struct fc_buf fc_client_swap_answer(struct fc_client *client, struct fc_buf other);
 /* Empty after any failure, or if `client` is NULL. The previous answer stays valid. */
 struct fc_name_suffix fc_client_name(struct fc_client *client, const struct fc_hash *id);
 /* A participant as people name it: 64 hexadecimal digits, at least 8 first ones, or the legal name

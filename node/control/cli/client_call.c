@@ -86,6 +86,21 @@ enum fc_err fc_client_participant(struct fc_client *client, const struct fc_hash
     return get_participant(client, FC_VERB_PARTICIPANT, id->b, out);
 }
 
+struct fc_name_suffix fc_client_name(struct fc_client *client, const struct fc_hash *id)
+{
+    struct fc_message_participant participant;
+    struct fc_certificate certificate;
+    if (!client)
+        return (struct fc_name_suffix){""};
+    struct fc_buf answer = fc_client_swap_answer(client, (struct fc_buf){0});
+    bool known = fc_client_participant(client, id, &participant) == FC_OK &&
+                 fc_message_certificate(&participant, &certificate) == FC_OK;
+    struct fc_name_suffix suffix = fc_name_suffix(known ? certificate.name : fc_span_str(""));
+    answer = fc_client_swap_answer(client, answer);
+    fc_buf_finish(&answer);
+    return suffix;
+}
+
 enum fc_err fc_client_by_feed_key(struct fc_client *client, const struct fc_key *key,
                                   struct fc_message_participant *out)
 {

@@ -72,7 +72,7 @@ static void who_has_no_node_signs_a_file(void **state)
         {"--home away review half.fcr --records charter.fcr --key bruno.key --yes", FC_EXIT_USAGE,
          "", "requires FILE and --out"},
         {"--home away review half.fcr --records charter.fcr --key bruno.key --yes --out back.fcr",
-         0, "1 written to back.fcr: send it back", "charter.fcr is out of date"},
+         0, "1 written to back.fcr: send it to", "charter.fcr is out of date"},
         {"review back.fcr", 0, "1 complete and submitted", NULL},
     };
     COMMANDS_HOLD(*state, cases);
