@@ -17,7 +17,7 @@
      FC_TEXTS(figure.where, figure.where_count)},                                                  \
     {"x-scale", 0, "SCALE", "linear (from zero), fit (linear, over the values) or log",            \
      FC_TEXT(figure.x_scale)},                                                                     \
-    {"y-scale", 0, "SCALE", "As --x-scale, for the y axis", FC_TEXT(figure.y_scale)},                   \
+    {"y-scale", 0, "SCALE", "As --x-scale, for the y axis", FC_TEXT(figure.y_scale)},              \
     {"x-label", 0, "TEXT", "Name of the x axis; the unit is added", FC_TEXT(figure.x_label)},      \
     {"y-label", 0, "TEXT", "The label of the y axis", FC_TEXT(figure.y_label)},                    \
     {"line-label", 0, "TEXT", "Name of a line in the legend; repeat it for each line, in order",   \

@@ -215,7 +215,8 @@ static void measure(struct bench *bench, const struct federation *all, struct fc
     bench_figure(bench, name, (double)(symbols.asked + symbols.records), "bytes", BENCH_LOWER,
                  changed ? floor : 0, "the differing records");
     bench_note(bench,
-               "to find them: %zu bytes in %u rounds, %.1f ms on both nodes; listing everything %zu in %u, "
+               "to find them: %zu bytes in %u rounds, %.1f ms on both nodes; "
+               "listing everything %zu in %u, "
                "%.1f ms; their records %zu",
                symbols.asked, symbols.rounds, symbols.seconds * 1e3, items.asked, items.rounds,
                items.seconds * 1e3, symbols.records);

@@ -172,7 +172,7 @@ static enum fc_exit prepare_all(struct fc_cli *cli, struct fc_client *client, vo
         return work.faults ? FC_EXIT_USAGE : FC_EXIT_OK;
     }
     fc_cli_note(cli,
-                "%s: sign it on the machine with the key (fedcat sign), then run fedcat review FILE",
+                "%s: sign it on the machine with the key (fedcat sign), then run fedcat review",
                 input->out);
     return work.faults ? FC_EXIT_PARTLY : FC_EXIT_OK;
 }

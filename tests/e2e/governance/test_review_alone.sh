@@ -17,7 +17,7 @@ apply() { # NAME
     fc "$1" apply --name "$1" --country NL --url "https://$1.example" --feed "$1-feed.key" \
         --recovery "$1-recovery.key" --node-key none --federation records.fcr -o "$1.fcr" >/dev/null
 }
-item() { fc hub review --json "$@" | jq -r '.items[0].stable_id'; }
+item() { fc hub review --json | jq -r '.items[0].stable_id'; }
 pending() { fc hub review --json | jq '.items | length'; }
 
 # Founding: Bruno has no node, and signs only when he says so.

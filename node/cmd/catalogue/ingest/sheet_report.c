@@ -156,7 +156,7 @@ static enum fc_exit report(struct run *run)
     if (counts->gone > counts->deleted && !run->plan->keep)
         fc_cli_note(run->cli,
                     "kept %" PRIu64 " %s from earlier sheets that this input lacks. If it is "
-                                    "complete for its audience, %sadd --max-delete %" PRIu64
+                    "complete for its audience, %sadd --max-delete %" PRIu64
                     "; --dry-run lists what that deletes",
                     counts->gone, fc_cli_entries(counts->gone),
                     counts->failed ? "correct its errors and " : "", counts->gone);

@@ -336,7 +336,8 @@ enum fc_exit fc_governance_governor(struct fc_cli *cli, char *text, struct fc_go
     }
     *middle = 0;
     out->name = fc_span_str(text);
-    const char *country = middle + 1 + strspn(middle + 1, " "), *given = last + 1 + strspn(last + 1, " ");
+    const char *country = middle + 1 + strspn(middle + 1, " ");
+    const char *given = last + 1 + strspn(last + 1, " ");
     out->country = fc_span_str(country);
     enum fc_exit status = fc_governance_text(cli, "a governor's name", text);
     if (status == FC_EXIT_OK)
