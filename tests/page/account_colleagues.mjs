@@ -83,7 +83,7 @@ test("she adds a colleague, replaces his lost token and her own, and removes him
   const changes = objects("audit").filter((it) => it.access).map((it) => [it.name, it.method, it.status, it.access.name, it.access.publisher, it.access.admin].join());
   assert.deepEqual(changes, ["Anna Müller,POST,201,Jörg <b>Weiß</b>,true,false", "Anna Müller,POST,201,Jörg <b>Weiß</b>,true,false",
     "Anna Müller,POST,201,Anna Müller,true,true", "Anna Müller,DELETE,204,Jörg <b>Weiß</b>,true,false"]);
-  assert.match(node.run("audit"), /DELETE .*"Anna Müller" {2}for \w{12} "Jörg <b>Weiß<\/b>": publisher\n/);
+  assert.match(node.run("audit"), /DELETE .*"Anna Müller" {2}for \w{12} "Jörg <b>Weiß<\/b>": publisher {2}participant \(Stadt Beispiel\)\n/);
 });
 
 test("a backup lists the roles, but not the name of a contact person", () => {
@@ -98,7 +98,7 @@ test("the operator appoints an administrator, who can grant only the roles that 
   assert.equal((await call("GET", own, clerk)).code, "ROLE");
   assert.throws(() => node.run("grant", "add", "clerk", "--participant", node.name, "--role", "reader"), /can only be granted --role admin/);
   node.run("grant", "add", "clerk", "--participant", node.name, "--role", "admin");
-  assert.match(node.run("audit"), /by operator {2}for \w{12} "clerk": admin\n/);
+  assert.match(node.run("audit"), /by operator {2}for \w{12} "clerk": admin {2}participant \(/);
   const page = await f.signIn(node, clerk, { locale: "de" });
   await page.goto(`${node.url}/account/colleagues`);
   await page.locator(".colleague", { hasText: "buyer" }).waitFor();

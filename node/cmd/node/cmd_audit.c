@@ -85,7 +85,9 @@ static void print_event(struct fc_client *client, const struct fc_json_value *ev
         if (fc_json_as_bool(fc_json_get(access, fc_grant_role_names[i])))
             printf(" %s", fc_grant_role_names[i]);
     struct fc_hash id;
-    puts(fc_cli_hash(participant, &id) == FC_OK ? fc_client_name(client, &id).text : "");
+    const struct fc_name_suffix whose =
+        fc_client_name(fc_cli_hash(participant, &id) == FC_OK ? client : NULL, &id);
+    printf("%s%s\n", whose.text[0] ? "  participant" : "", whose.text);
 }
 
 static void show(void *ctx, struct fc_span line)

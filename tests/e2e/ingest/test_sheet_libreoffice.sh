@@ -28,7 +28,8 @@ END
 imports() { # SUMMARY FILE
     fc solo import --dry-run "$2" >out 2>err || fail "$2: $(cat out err)"
     grep -q -- "$1" out || fail "$2: $(cat out err), not $1"
-    grep -v 'was kept, because\|was skipped, because\|from earlier sheets' err && fail "$2 had problems"
+    grep -v 'was kept, because\|was skipped, because\|from earlier sheets\|^audience: ' err &&
+        fail "$2 had problems"
     return 0
 }
 

@@ -39,7 +39,7 @@ shows "[0-9a-f]{64}  participant ${tenant:0:12}  current \(Tenant\)" fc one read
 offer "$SCRATCH/docs" d1
 curl -sf -o /dev/null -H "Authorization: Bearer $token" -H "Content-Type: application/ld+json" \
     --data-binary "@$SCRATCH/docs/d1.json" "$(page one)/v1/participants/$id/entries"
-shows "$date  20.  POST /v1/participants/${id:0:12}/entries .*\"shop\" $name" fc one audit
+shows "$date  20.  POST /v1/participants/${id:0:12}/entries .*\"shop\"  participant $name" fc one audit
 
 # Messages
 fc one publish -q --as Tenant "$SCRATCH/docs"
