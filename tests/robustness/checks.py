@@ -283,7 +283,9 @@ def settle(federation, step, last=False):
     federation.end_step()
     heal(federation)
     for node in federation.members():  # it may know no hub that still exists
-        if len(federation.replaced_hubs) > 1 and not node.status().get("peers_open"):
+        status = node.status() if federation.replaced_hubs else {}
+        stale = len(federation.replaced_hubs) > 1 or status.get("restored")
+        if stale and not status.get("peers_open"):
             federation.bootstrap(node)
     federation.site.note("# wait until all nodes agree")
     eventually(CONVERGE_SECONDS, check_convergence, federation)

@@ -87,6 +87,8 @@ def run_recovery(federation, step, node, words):
             return report
         if "Address already in use" in answer.text:  # the backup's http.listen
             node.configure()
+        for charter in federation.pins if "fedcat charter pin" in answer.text else ():
+            node.run("charter", "pin", charter)
     raise Violation(f"6 {words[0]} failed", answer.text)
 
 

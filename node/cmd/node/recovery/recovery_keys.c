@@ -101,17 +101,19 @@ enum fc_exit fc_owners_open(struct fc_cli *cli, const char *const *places, uint3
 static const char *identify(const struct fc_ledger *ledger, struct fc_owner *owner)
 {
     owner->id = (struct fc_hash){{0}};
+    bool disputed = false; /* a pin may void a revocation, and a new machine has no pins */
+    (void)fc_ledger_charter(ledger, &disputed);
     const char *problem = "no participant that this node knows has this recovery key";
     for (size_t i = 0; i < fc_ledger_participant_count(ledger); i++) {
         struct fc_participant found;
         fc_ledger_participant_at(ledger, i, &found);
         if (!fc_key_eq(&found.certificate->certificate.recovery_key, &owner->recovery.public_key))
             continue;
-        if (found.revocation) {
+        if (found.revocation && !disputed) {
             problem = "the governors have revoked its participant, and only they can readmit it";
         } else if (found.recovery_frozen) {
             problem = "two of its recoveries conflict: ask the governors to renew the certificate";
-        } else if (found.unsettled) {
+        } else if (found.unsettled || found.revocation) {
             problem = "its certificate depends on a disputed charter: see fedcat charter pin";
         } else {
             owner->id = found.id;
