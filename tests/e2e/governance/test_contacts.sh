@@ -1,6 +1,6 @@
 #!/bin/bash
 # An applicant's contact reaches the governors' nodes and nothing else, and goes with the pending
-# item. RELEASED: the program of a third governor's node, which must take the application without it.
+# item. RELEASED: the program of a third governor's node. Before 0.4, it takes only the application.
 . "$(dirname "$0")/../lib.sh"
 
 page_of() { sed -n "s|^  listen: '\(.*\)'|http://\1|p" "$SCRATCH/$1/fedcat.yaml"; }
@@ -48,7 +48,11 @@ eventually 60 shows one '.items[0].contact | .person == "Zofia Łęcka" and .ope
     and .message == "Ask for \"Zofia\".\r\nThank you \u202e!"'
 fc one review | grep -x '      message: Ask for "Zofia". Thank you !' >/dev/null
 eventually 60 shows old '.items[0].record.name == "Laka"'
-[ -z "${RELEASED:-}" ] || forgot old
+if released_before 0.4; then
+    forgot old
+else
+    eventually 60 shows old '.items[0].contact.person == "Zofia Łęcka"'
+fi
 
 # Whoever sends the application again cannot replace its contact.
 fc one applications save "$(fc one applications | cut -c1-12)" -o "$SCRATCH/laka.app"
