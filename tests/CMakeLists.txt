@@ -188,6 +188,8 @@ fc_add_test(robustness COMMAND ${here}/robustness/run 1,2,4,5 --jobs 4 --shrink 
 fc_add_test(robustness_more COMMAND ${here}/robustness/run 7-60 NEEDS fedcat LABELS nightly
             TIMEOUT 3600 COST 500)
 
+add_subdirectory(release)
+
 # The project itself: source rules, lint, the demo, build folders and packages.
 fc_add_test(source_check COMMAND ${here}/check-source)
 fc_add_test(runner COMMAND python3 -B ${here}/runner/test_results.py)
@@ -198,8 +200,13 @@ fc_add_test(demo COMMAND ${PROJECT_SOURCE_DIR}/node/demo --once NEEDS fedcat
 fc_add_test(build_folder COMMAND ${here}/tools/build_folder LABELS all PACKAGES bench)
 fc_add_test(package_built_in COMMAND ${here}/package/built_in ${PROJECT_BINARY_DIR} LABELS all
             NEEDS fedcat fedcat-sim fedcat-manuals)
-fc_add_test(package COMMAND ${here}/package/run ${PROJECT_BINARY_DIR} LABELS all
-            NEEDS fedcat fedcat-sim fedcat-manuals PACKAGES package history TIMEOUT 2400 COST 500)
+# Each also upgrades a machine from a release, and both pack in the build folder.
+set(package NEEDS fedcat fedcat-sim fedcat-manuals TIMEOUT 2400 COST 500 PACKAGES package)
+fc_add_test(package COMMAND ${here}/package/run ${PROJECT_BINARY_DIR} ${latest_release}
+            LABELS all ${package})
+fc_add_test(package_first_release COMMAND ${here}/package/run ${PROJECT_BINARY_DIR} dc251d5
+            LABELS nightly history ${package} history)
+set_tests_properties(package package_first_release PROPERTIES RESOURCE_LOCK cpack)
 fc_add_test(million_entries COMMAND ${here}/bench/large --offers 1000000 LABELS nightly
             NEEDS fedcat TIMEOUT 3600)
 add_executable(add_members tools/add_members.c bench/offers.c)
@@ -208,5 +215,3 @@ fc_add_test(bench_members COMMAND ${here}/bench/members --members 100 LABELS nig
             NEEDS fedcat add_members ENVIRONMENT FEDCAT_BUILD=${PROJECT_BINARY_DIR})
 fc_add_test(debian_13 COMMAND ${here}/tools/fresh_debian trixie
             LABELS nightly PACKAGES package TIMEOUT 7200)
-
-add_subdirectory(release)

@@ -1,14 +1,26 @@
 # Compatibility with the releases, each named by its commit. testing.md says how to add one.
-set(before_groups dc251d5 3f56db3) # 0.1.0, 0.2.0
-set(releases ${before_groups} 1e6be05) # 0.3.0
+set(releases dc251d5 3f56db3 1e6be05 0946ab1)
+set(versions 0.1 0.2 0.3 0.4)
 list(GET releases -1 latest)
+set(latest_release ${latest} PARENT_SCOPE)
 set(here ${CMAKE_CURRENT_SOURCE_DIR})
+set(e2e ${here}/../e2e)
 set(programs ${PROJECT_BINARY_DIR}/released)
+
+# Sets `labels` for a test that needs the programs of these commits. CI builds only the latest
+# release, so a test that needs any other runs nightly.
+function(choose_labels commits)
+    if(commits STREQUAL latest)
+        set(labels all history PARENT_SCOPE)
+    else()
+        set(labels all history nightly PARENT_SCOPE)
+    endif()
+endfunction()
 
 # add_mixed_test(NAME RELEASES commit... COMMAND script [argument...]) registers a script that runs
 # today's program beside those of releases, which it finds in RELEASED, RELEASED_2 and so on.
 function(add_mixed_test name)
-    cmake_parse_arguments(PARSE_ARGV 1 test "" "" "RELEASES;COMMAND;LABELS")
+    cmake_parse_arguments(PARSE_ARGV 1 test "" "" "RELEASES;COMMAND")
     set(variable RELEASED)
     set(number 1)
     foreach(commit ${test_RELEASES})
@@ -16,52 +28,67 @@ function(add_mixed_test name)
         math(EXPR number "${number} + 1")
         set(variable RELEASED_${number})
     endforeach()
-    fc_add_test(${name} COMMAND bash ${test_COMMAND} LABELS all history ${test_LABELS}
-                NEEDS fedcat skew PACKAGES history ENVIRONMENT ${variables} SKEW=$<TARGET_FILE:skew>)
+    choose_labels("${test_RELEASES}")
+    fc_add_test(${name} COMMAND bash ${test_COMMAND} LABELS ${labels} NEEDS fedcat skew
+                ENVIRONMENT ${variables} SKEW=$<TARGET_FILE:skew>)
     set_tests_properties(${name} PROPERTIES FIXTURES_REQUIRED "${test_RELEASES}")
 endfunction()
 
-foreach(commit ${releases})
+# These need only the files that a release wrote.
+foreach(commit version IN ZIP_LISTS releases versions)
     set(name release_${commit})
     fc_add_test(${name}_stored COMMAND ${here}/stored ${commit} NEEDS fedcat)
     fc_add_test(${name}_interface COMMAND ${here}/interface ${commit} NEEDS fedcat fedcat-sim)
+    if(version VERSION_GREATER_EQUAL 0.3)
+        fc_add_test(${name}_state COMMAND ${here}/state ${commit} NEEDS fedcat)
+    endif()
+endforeach()
 
+# These need its program.
+foreach(commit version IN ZIP_LISTS releases versions)
+    set(name release_${commit})
+    set(packages "")
+    if(version VERSION_LESS 0.3)
+        set(packages history)
+    endif()
+    choose_labels(${commit})
     fc_add_test(${name}_build COMMAND ${here}/build ${commit} ${programs}/${commit}/fedcat
-                LABELS all history PACKAGES history COST 100)
+                LABELS ${labels} PACKAGES ${packages} COST 100)
     set_tests_properties(${name}_build PROPERTIES FIXTURES_SETUP ${commit} PROCESSORS 2)
-    if(commit IN_LIST before_groups) # they only carry restricted offers
-        add_mixed_test(${name}_restricted RELEASES ${commit} COMMAND ${here}/restricted)
-    else()
-        add_mixed_test(${name}_restricted RELEASES ${commit} COMMAND ${here}/groups)
-    endif()
-    foreach(script answers rollback)
-        add_mixed_test(${name}_${script} RELEASES ${commit} COMMAND ${here}/${script})
-    endforeach()
-    # release_federation_life has every release in one federation. These take one at a time.
-    set(labels nightly)
-    if(commit STREQUAL latest)
-        set(labels "")
-    endif()
-    set(mixed RELEASES ${commit} LABELS ${labels} COMMAND)
+
+    set(mixed RELEASES ${commit} COMMAND)
+    add_mixed_test(${name}_answers ${mixed} ${here}/answers)
+    add_mixed_test(${name}_rollback ${mixed} ${here}/rollback)
     add_mixed_test(${name}_founds ${mixed} ${here}/together old)
     add_mixed_test(${name}_joins ${mixed} ${here}/together new)
     add_mixed_test(${name}_hub ${mixed} ${here}/hubs old)
     add_mixed_test(${name}_providers ${mixed} ${here}/hubs new)
     add_mixed_test(${name}_runbook ${mixed} ${here}/../runbooks/rollback)
     foreach(script private blocks blocks_lasting ruleset clock verdicts erase)
-        file(GLOB path ${here}/../e2e/*/test_${script}.sh)
+        file(GLOB path ${e2e}/*/test_${script}.sh)
         add_mixed_test(${name}_${script} ${mixed} ${path})
     endforeach()
+    if(version VERSION_LESS 0.3) # these only carry restricted offers
+        add_mixed_test(${name}_restricted ${mixed} ${here}/restricted)
+    else()
+        add_mixed_test(${name}_restricted ${mixed} ${here}/groups)
+        add_mixed_test(${name}_contacts ${mixed} ${e2e}/governance/test_contacts.sh)
+        add_mixed_test(${name}_restore ${mixed} ${e2e}/operations/test_restore_machine.sh)
+        add_mixed_test(${name}_takeover ${mixed} ${e2e}/operations/test_takeover.sh)
+        add_mixed_test(${name}_robustness ${mixed} ${here}/../robustness/mixed)
+    endif()
+    if(version VERSION_GREATER_EQUAL 0.4) # stored data that the release's files lack
+        foreach(script administrators contacts harvests replaced_key)
+            add_mixed_test(${name}_upgrade_${script} ${mixed} ${here}/upgrade/${script})
+        endforeach()
+        add_mixed_test(${name}_upgrade_sheet ${mixed} ${e2e}/ingest/test_sheet_old_export.sh)
+    endif()
 endforeach()
-add_mixed_test(release_${latest}_contacts RELEASES ${latest} COMMAND ${here}/../e2e/governance/test_contacts.sh)
-fc_add_test(release_1e6be05_state COMMAND ${here}/state NEEDS fedcat)
-add_mixed_test(release_${latest}_restore RELEASES ${latest}
-               COMMAND ${here}/../e2e/operations/test_restore_machine.sh)
-add_mixed_test(release_${latest}_takeover RELEASES ${latest} COMMAND ${here}/../e2e/operations/test_takeover.sh)
-add_mixed_test(release_three_versions RELEASES ${before_groups} COMMAND ${here}/together new)
-add_mixed_test(release_federation_life RELEASES ${before_groups} ${latest}
-               COMMAND ${here}/../e2e/sync/test_federation_life.sh)
-set_tests_properties(release_federation_life PROPERTIES COST 200)
-add_mixed_test(release_${latest}_robustness RELEASES ${latest} COMMAND ${here}/../robustness/mixed)
+
+set(life ${e2e}/sync/test_federation_life.sh)
+add_mixed_test(release_${latest}_federation_life RELEASES ${latest} COMMAND ${life})
+add_mixed_test(release_federation_life RELEASES ${releases} COMMAND ${life})
+set_tests_properties(release_${latest}_federation_life release_federation_life PROPERTIES COST 200)
+add_mixed_test(release_three_versions RELEASES dc251d5 3f56db3 COMMAND ${here}/together new)
 add_mixed_test(release_1e6be05_robustness_fails RELEASES 1e6be05
                COMMAND ${here}/../robustness/finds_faults)

@@ -4,6 +4,7 @@
     answers.py PROGRAM ADDRESS compare FILE    says what of that is missing now, and ends with 1
 
 It asks what the release in RELEASED can answer.
+Requests under /v1/account carry the token in GOVERNOR_TOKEN or ADMIN_TOKEN.
 """
 
 import json
@@ -122,6 +123,24 @@ $ rules list
 $ violations
 $ search --reader PARTICIPANT restricted:yes
 $ get --reader PARTICIPANT https://offers.example/four
+""", (0, 4): """
+/api/3/action/resource_show?id=RESOURCE
+/api/3/action/organization_show?id=ORGANISATION&include_datasets=true
+/v1/account/review
+/v1/account/review/rules/RULES
+/v1/account/participants/PARTICIPANT/colleagues
+/v1/account/participants/PARTICIPANT/groups
+/v1/account/participants/PARTICIPANT/restricted
+DELETE /v1/account/participants/PARTICIPANT/colleagues/NONE
+POST /v1/account/participants/PARTICIPANT/colleagues {"name": "Colleague", "publisher": true}
+POST /v1/account/participants/PARTICIPANT/colleagues/NONE/token
+POST /v1/account/review/participants/PARTICIPANT/freeze {"reason": "No key is given"}
+POST /v1/account/review/participants/PARTICIPANT/remove {"reason": "No key is given"}
+POST /v1/account/review/participants/PARTICIPANT/entries/ENTRY/takedown {"reason": "No key"}
+POST /v1/account/review/participants/PARTICIPANT/entries/ENTRY/lift {"reason": "No key"}
+$ review
+$ grant list
+$ blocks
 """}
 
 
@@ -136,11 +155,15 @@ def run(program, line):
 def ask(address, line):
     """Status, media type and body of an answer; JSON as what it is."""
     method, path, body = re.fullmatch(r"(?:([A-Z]+) )?(\S+)(?: (.*))?", line).groups()
+    headers = {"Content-Type": "application/json", "Accept": "*/*"}
+    if path.startswith("/v1/account/"):
+        variable = "GOVERNOR_TOKEN" if path.startswith("/v1/account/review") else "ADMIN_TOKEN"
+        headers["Authorization"] = f"Bearer {os.environ[variable]}"
     request = urllib.request.Request(
         address + path,
         data=body.encode() if body else None,
         method=method or "GET",
-        headers={"Content-Type": "application/json", "Accept": "*/*"},
+        headers=headers,
     )
     try:
         answer = urllib.request.urlopen(request)
@@ -152,12 +175,12 @@ def ask(address, line):
     return answer.status, kind, body
 
 
-def ids(address):
+def ids(address, release):
     """What stands for the words in capitals."""
     def get(path):
         return ask(address, path)[2]
 
-    return {
+    known = {
         "PARTICIPANT": get("/v1/status")["operator"],
         "ENTRY": get(f"/v1/entries?list=1&key={KEY}")["entries"][0]["key_hash"],
         "RECORD": get("/v1/charter")["hash"],
@@ -166,6 +189,12 @@ def ids(address):
         "NONE": NONE,
         "KEY": KEY,
     }
+    if release >= (0, 4):
+        dataset = get("/api/3/action/package_search?q=beds")["result"]["results"][0]
+        known["ORGANISATION"] = dataset["organization"]["id"]
+        known["RESOURCE"] = dataset["resources"][0]["id"]
+        known["RULES"] = get("/v1/rules")["hash"]
+    return known
 
 
 def places(value, place=""):
@@ -201,9 +230,9 @@ def metrics(text):
 def main():
     program, address, command, path = sys.argv[1:]
     version = subprocess.check_output([os.environ["RELEASED"], "--version"], text=True).split()[1]
-    asked = "".join(text for since, text in ASKED.items()
-                    if since <= tuple(int(part) for part in version.split(".")))
-    known = ids(address)
+    release = tuple(int(part) for part in version.split("."))
+    asked = "".join(text for since, text in ASKED.items() if since <= release)
+    known = ids(address, release)
     lines = [re.sub("|".join(known), lambda word: known[word[0]], line)
              for line in asked.split("\n") if line]
     answers = {line: run(program, line) if line.startswith("$") else ask(address, line)

@@ -46,10 +46,10 @@ def read_options() -> argparse.Namespace:
                         help="only the tests that have this name or, if none has, contain it")
     parser.add_argument("--all", action="store_true",
                         help="also browsers, other servers, sanitizers, lint, packages, booted "
-                        "machines and earlier releases")
+                        "machines and the latest release")
     parser.add_argument("--nightly", action="store_true",
-                        help="--all with each script in both builds and against each release, more "
-                        "simulator seeds, a million entries, and Debian 13")
+                        help="--all with each script in both builds, the programs of all releases, "
+                        "more simulator seeds, a million entries, and Debian 13")
     parser.add_argument("--sanitize", dest="build", action="store_const", const=ADDRESSES,
                         help="only the build with AddressSanitizer and UndefinedBehaviorSanitizer")
     parser.add_argument("--threads", dest="build", action="store_const", const=THREADS,
@@ -112,7 +112,7 @@ def select(tests: Tests, options: argparse.Namespace, everything: bool) -> Tests
     for name in options.names:
         found = {name} if name in tests else {test for test in tests if name in test}
         if not found:
-            sys.exit(f"tests/run: no test has '{name}' in its name; see tests/run --all --list")
+            sys.exit(f"tests/run: no test has '{name}' in its name; see tests/run --nightly --list")
         names |= found
     if not options.names:
         unwanted |= set() if everything else {"all"}

@@ -3,10 +3,13 @@
 # governor in the middle of other decisions, restore a machine, erase, leave.
 #
 # Each organisation has its own home, and its own safe for sealed keys and their passphrase. The
-# nodes old1 to old3 run the releases RELEASED, RELEASED_2 and RELEASED_3, or else today's program.
+# nodes old1 to old4 run the releases RELEASED and RELEASED_2 to RELEASED_4. Where one is not set,
+# its node runs RELEASED, or else today's program.
 . "$(dirname "$0")/../lib.sh"
 here=$(cd "$(dirname "$0")/.." && pwd)
-PROGRAM=([old1]=${RELEASED:-$FEDCAT} [old2]=${RELEASED_2:-$FEDCAT} [old3]=${RELEASED_3:-$FEDCAT})
+other=${RELEASED:-$FEDCAT}
+PROGRAM=([old1]=$other [old2]=${RELEASED_2:-$other} [old3]=${RELEASED_3:-$other}
+    [old4]=${RELEASED_4:-$other})
 for program in "${PROGRAM[@]}"; do
     [ -x "$program" ] || skip "there is no $program; tests/release/build makes it"
 done
@@ -94,7 +97,7 @@ everywhere() { # CHECK ARGUMENT...
     local node
     for node in "${!PID[@]}"; do eventually 60 "$1" "$node" "${@:2}"; done
 }
-is_released() { [ "${PROGRAM[$1]:-$FEDCAT}" != "$FEDCAT" ]; }
+is_before_0_4() { RELEASED=${PROGRAM[$1]:-} released_before 0.4; } # NODE
 has_members() { # NODE NAMES: exactly these are in good standing, each once
     fc "$1" participants --json |
         jq -es --arg names "$2" 'map(select(.revoked | not).name) | sort | join(" ") == $names'
@@ -107,9 +110,9 @@ withholds() {
     [[ $(fc "$1" get "$o/$2" 2>&1) = *"taken down"* ]] && entry "$1" "$2" -o served &&
         ! grep "Offer $2" served
 }
-blocks() { is_released "$1" || fc "$1" blocks --json | jq -e --arg key "$o/$2" 'map(.key) == [$key]'; }
+blocks() { is_before_0_4 "$1" || fc "$1" blocks --json | jq -e --arg key "$o/$2" 'map(.key) == [$key]'; }
 is_settled() { # NODE: ready, with no decision that waits or has lapsed
-    is_released "$1" || fc "$1" status --json | jq -e '.ready and .lapsed == 0 and .pending.count == 0'
+    is_before_0_4 "$1" || fc "$1" status --json | jq -e '.ready and .lapsed == 0 and .pending.count == 0'
 }
 has_forwarded() { # NODE COUNT
     fc "$1" status --json | jq -e ".pending | .count == $2 and all(.destinations[]; .undelivered == 0)"
@@ -156,25 +159,25 @@ step "admit"
 join shop alice
 join fraud alice
 quietly fc alice bootstrap -o bootstrap.json
-for node in old1 old2 old3; do # step by step, which every release can do
+for node in old1 old2 old3 old4; do # step by step, which every release can do
     quietly fc $node init --listen "tcp://127.0.0.1:*"
     quietly fc $node join bootstrap.json
     # shellcheck disable=SC2046 # a list of options
     quietly fc $node apply $(details $node) -o $node.fcr
     quietly curl -fsS --data-binary @$node.fcr "$(page alice)/v1/applications"
 done
-for node in shop fraud old1 old2 old3; do eventually 60 offered bruno $node.example 0; done
+for node in shop fraud old1 old2 old3 old4; do eventually 60 offered bruno $node.example 0; done
 quietly governor bruno review --yes
-for node in shop fraud old1 old2 old3; do eventually 60 offered carla $node.example 1; done
+for node in shop fraud old1 old2 old3 old4; do eventually 60 offered carla $node.example 1; done
 quietly governor carla review --yes
-members="alice bruno carla fraud old1 old2 old3 shop"
+members="alice bruno carla fraud old1 old2 old3 old4 shop"
 everywhere has_members "$members"
-for node in shop fraud old1 old2 old3; do start $node; done
+for node in shop fraud old1 old2 old3 old4; do start $node; done
 everywhere has_members "$members"
-for node in shop fraud old1 old2 old3; do publish $node $node; done
+for node in shop fraud old1 old2 old3 old4; do publish $node $node; done
 publish shop libel Libelmann
 publish carla person Privatmann
-agree "$members" 10
+agree "$members" 11
 everywhere serves libel Libelmann
 quietly fc carla backup backup
 
@@ -185,7 +188,7 @@ decide carla bruno shop.example
 is_renewed() { [ "$(member "$1" shop .participant,.g | xargs)" = "$shop_id 2" ]; } # its generation
 everywhere is_renewed
 publish shop shop "after the renewal"
-agree "$members" 10
+agree "$members" 11
 
 step "lose the founder, with an application that was sent only to her"
 join late alice
@@ -194,10 +197,10 @@ lose alice
 rm -r safe/alice
 decide bruno carla late.example
 start late
-members="alice bruno carla fraud late old1 old2 old3 shop"
+members="alice bruno carla fraud late old1 old2 old3 old4 shop"
 everywhere has_members "$members"
 publish late late
-agree "$members" 11
+agree "$members" 12
 everywhere serves alice
 
 step "replace her, while an admission, a removal and a block are decided"
@@ -212,7 +215,7 @@ propose carla revoke fraud --remove --reason "false offers"
 sign bruno "false offers" 1
 propose bruno takedown shop $o/libel --reason "court order"
 sign carla "court order" 1
-members="alice bruno carla dora late old1 old2 old3 shop"
+members="alice bruno carla dora late old1 old2 old3 old4 shop"
 eventually 60 has_members bruno "$members"
 eventually 60 has_members carla "$members"
 eventually 60 blocks bruno libel
@@ -230,7 +233,7 @@ forward bruno carla dora
 forward carla bruno dora
 forward dora bruno carla
 publish dora dora
-agree "$members" 11
+agree "$members" 12
 everywhere lacks fraud
 everywhere blocks libel
 everywhere withholds libel
@@ -241,7 +244,7 @@ said "court order"
 eventually 60 same_digest "${!PID[@]}"
 decide dora carla "court order"
 everywhere withholds libel
-agree "$members" 11
+agree "$members" 12
 
 step "restore a governor's machine from a backup older than all that"
 publish carla recent
@@ -256,8 +259,8 @@ start carla
 forward carla bruno dora # the backup's configuration still names the founder
 publish carla restored
 sign carla dissolved 1 # it died with the machine, and is forwarded again
-members="bruno carla dora late old1 old2 old3 shop"
-agree "$members" 11
+members="bruno carla dora late old1 old2 old3 old4 shop"
+agree "$members" 12
 for name in recent restored; do everywhere serves $name; done
 for name in person fraud alice; do everywhere lacks $name; done
 everywhere has_charter 2
@@ -267,7 +270,7 @@ everywhere withholds libel
 step "erase"
 [ -n "$(traces backup Privatmann)" ] || fail "the search for traces finds nothing"
 for node in "${!PID[@]}"; do
-    is_released "$node" && continue
+    is_before_0_4 "$node" && continue
     quietly fc "$node" erase
     for word in Privatmann Libelmann; do
         [ -z "$(traces "$node" $word)" ] || fail "$word is still in $node: $(traces "$node" $word)"
@@ -275,7 +278,7 @@ for node in "${!PID[@]}"; do
 done
 publish shop shop "after the erasure"
 everywhere serves shop "after the erasure"
-agree "$members" 11
+agree "$members" 12
 
 step "leave"
 quietly fc shop leave --yes --reason "closing down"
@@ -283,9 +286,9 @@ stop shop
 everywhere lacks shop
 quietly governor dora review shop/removal-*.fcr --yes
 sign carla "closing down" 1
-for node in old1 old2 old3; do publish $node $node "the last word"; done
-agree "bruno carla dora late old1 old2 old3" 9
-for name in old1 old2 old3; do everywhere serves $name "the last word"; done
+for node in old1 old2 old3 old4; do publish $node $node "the last word"; done
+agree "bruno carla dora late old1 old2 old3 old4" 10
+for name in old1 old2 old3 old4; do everywhere serves $name "the last word"; done
 
 for node in "${!PID[@]}"; do
     stop "$node"
