@@ -1,0 +1,22 @@
+# Runs .ci/run on every push to main and every pull request.
+name: CI
+on:
+  push:
+    branches: [main]
+  pull_request:
+permissions:
+  contents: read
+jobs:
+  test:
+    runs-on: ubuntu-latest
+    timeout-minutes: 90
+    container:
+      image: buildpack-deps:bookworm-scm # Debian 12 with git
+      options: --privileged --init # the tests mount disks and boot machines
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          fetch-depth: 0 # releases are built from the history
+          path: fedcat # git refuses the workspace itself, which another user owns
+          persist-credentials: false
+      - run: fedcat/.ci/run
