@@ -72,11 +72,8 @@ static bool repeated(const struct work *work, const struct fc_hash *key_hash)
 
 static enum fc_err flush(struct work *work)
 {
-    uint32_t changed = 0;
     enum fc_err err =
-        work->count ? fc_publisher_send(&work->publisher, work->ops, work->count, NULL, 0, &changed)
-                    : FC_OK;
-    work->changed += changed < work->count ? changed : work->count; /* without parts */
+        fc_publisher_send_all(&work->publisher, work->ops, work->count, &work->changed);
     work->count = 0;
     return err;
 }

@@ -309,9 +309,7 @@ static enum fc_err delete_keys(struct fc_publisher *publisher, const struct keys
             (struct fc_op){.kind = FC_OP_DELETE, .key = key, .key_hash = fc_key_hash(key)};
         if (count < DELETES_PER_DELTA && count < publisher->ops_max && i + 1 < keys->count)
             continue;
-        uint32_t changed = 0;
-        err = fc_publisher_send(publisher, ops, count, NULL, 0, &changed);
-        *deleted += changed;
+        err = fc_publisher_send_all(publisher, ops, count, deleted);
         count = 0;
     }
     free(ops);

@@ -29,6 +29,15 @@ static bool own(struct fc_encrypted_batch *out, void *memory)
     return true;
 }
 
+enum fc_err fc_rewrite_retain(struct fc_group_rewrite *rewrite, struct fc_span *bytes)
+{
+    uint8_t *copy = fc_span_dup(*bytes);
+    if (!own(rewrite->out, copy))
+        return FC_E_NOMEM;
+    bytes->data = copy;
+    return FC_OK;
+}
+
 static bool set_key(struct fc_encrypted_batch *out, struct fc_span key, struct fc_op *op)
 {
     uint8_t *copy = fc_span_dup(key);

@@ -1,49 +1,15 @@
 /* Rewrites operations on real keys into operations on public and encrypted entries. */
+#include <stdlib.h>
+
+#include "node/control/restricted/dataset_parts.h"
 #include "node/control/restricted/group_check_cache.h"
 #include "node/control/restricted/rewrite.h"
 #include "node/state/home/marks.h"
-#include "store/core/record/part.h"
 #include "store/util/os/entropy.h"
-
-/* An operation of the request, and what the feed has under its key now. */
-struct target {
-    const struct fc_op *op;
-    const struct fc_content *content;
-    bool is_public, is_restricted;
-    enum fc_status status; /* of the entry; 0 if there is none, or it cannot be opened */
-    struct fc_restricted_id id;
-    struct fc_restricted_opened opened;
-    const char *group; /* NULL unless it was opened */
-};
 
 static enum fc_err refuse(const struct fc_group_rewrite *rewrite, enum fc_err err, const char *why)
 {
     return fc_group_owner_fail(&rewrite->owner, err, "%s", why);
-}
-
-static enum fc_err look_up(struct fc_group_rewrite *rewrite, struct target *target)
-{
-    struct fc_group_owner *owner = &rewrite->owner;
-    struct fc_entry entry;
-    enum fc_err err = fc_group_owner_entry(owner, &target->op->key_hash, &entry);
-    target->is_public = err == FC_OK;
-    target->status = target->is_public ? entry.status : 0;
-    if ((err != FC_OK && err != FC_E_MISSING) || !owner->has_index || owner->locked != FC_OK)
-        return err == FC_E_MISSING ? FC_OK : err;
-    if (fc_restricted_kind(target->op->key) == FC_RESTRICTED_OFFER && !rewrite->forces) {
-        target->is_public = false; /* it is named by the key of its encrypted entry */
-        memcpy(target->id.text, target->op->key.data, target->op->key.len);
-    } else {
-        target->id = fc_group_owner_offer_id(owner, &target->op->key_hash);
-    }
-    struct fc_hash stored = fc_key_hash(fc_span_str(target->id.text));
-    err = fc_group_owner_open_offer(owner, &stored, &target->opened, &target->group);
-    target->is_restricted = err != FC_E_MISSING;
-    if (err == FC_OK)
-        target->status = target->opened.offer.status;
-    if (err == FC_E_AGAIN && !fc_restricted_is(target->op->key))
-        return refuse(rewrite, err, "the restricted offer has not arrived from peers yet");
-    return fc_group_error_is_fatal(err) ? err : FC_OK;
 }
 
 static enum fc_err check_confirmed(const struct fc_group_rewrite *rewrite)
@@ -57,7 +23,7 @@ static enum fc_err check_confirmed(const struct fc_group_rewrite *rewrite)
                   "the node's operator must check them, and then run fedcat group confirm");
 }
 
-static enum fc_err seal(struct fc_group_rewrite *rewrite, const struct target *target,
+static enum fc_err seal(struct fc_group_rewrite *rewrite, const struct fc_rewrite_target *target,
                         const struct fc_restricted_offer *offer, const struct fc_group_draft *draft)
 {
     struct fc_restricted_place place = {rewrite->owner.participant, fc_span_str(target->id.text)};
@@ -72,56 +38,26 @@ static enum fc_err seal(struct fc_group_rewrite *rewrite, const struct target *t
     err = err == FC_OK ? fc_rewrite_put(rewrite, place.key, FC_RESTRICTED_MEDIA_TYPE, &document)
                        : refuse(rewrite, err, fault.text);
     if (err == FC_OK && rewrite->bytes > FC_REWRITE_BYTES) {
-        err = refuse(
-            rewrite, FC_E_BOUND,
-            "the encrypted documents exceed the limit of 6 MiB per delta: send fewer at once");
+        err = refuse(rewrite, FC_E_BOUND,
+                     target->follows_dataset ? FC_DATASET_TOO_LARGE_TO_MOVE
+                                             : "the encrypted documents exceed the limit of 6 MiB "
+                                               "per delta: send fewer at once");
     }
     fc_wipe(&seed, sizeof seed);
     fc_buf_finish(&document);
     return err;
 }
 
-/* Deletes a part of a restricted offer, unless the request or the delta deals with it already. */
-static enum fc_err delete_part(void *ctx, struct fc_span key)
-{
-    struct fc_group_rewrite *rewrite = ctx;
-    const struct fc_author *author = rewrite->request->author;
-    struct fc_hash real = fc_key_hash(key);
-    struct fc_restricted_id id = fc_group_owner_offer_id(&rewrite->owner, &real);
-    struct fc_hash stored = fc_key_hash(fc_span_str(id.text));
-    struct fc_entry entry;
-    bool skips = rewrite->out->op_count + author->op_count >= rewrite->ops_max;
-    for (uint32_t i = 0; i < author->op_count && !skips; i++) {
-        skips = fc_hash_eq(&author->ops[i].key_hash, &real) ||
-                fc_hash_eq(&author->ops[i].key_hash, &stored);
-    }
-    for (uint32_t i = 0; i < rewrite->out->op_count && !skips; i++)
-        skips = fc_hash_eq(&rewrite->out->ops[i].key_hash, &stored);
-    enum fc_err err = skips ? FC_E_MISSING : fc_group_owner_entry(&rewrite->owner, &stored, &entry);
-    if (err != FC_OK)
-        return err == FC_E_MISSING ? FC_OK : err;
-    rewrite->out->extra_count++;
-    return fc_rewrite_delete(rewrite, fc_span_str(id.text));
-}
-
-static enum fc_err delete_restricted(struct fc_group_rewrite *rewrite, const struct target *target)
-{
-    enum fc_err err = fc_rewrite_delete(rewrite, fc_span_str(target->id.text));
-    const struct fc_restricted_offer *offer = &target->opened.offer;
-    if (err == FC_OK && target->group && !fc_part_is(offer->key))
-        err = fc_part_named(offer->key, offer->document, delete_part, rewrite);
-    return err;
-}
-
 /* An entry keeps its status when it is published again, also when it moves. */
 static enum fc_status status_of_put(const struct fc_group_rewrite *rewrite,
-                                    const struct target *target)
+                                    const struct fc_rewrite_target *target)
 {
     bool keeps = target->status != 0 && !rewrite->request->author->puts_set_status;
     return keeps ? target->status : target->op->status;
 }
 
-static enum fc_err put_restricted(struct fc_group_rewrite *rewrite, const struct target *target,
+static enum fc_err put_restricted(struct fc_group_rewrite *rewrite,
+                                  const struct fc_rewrite_target *target,
                                   const struct fc_group_draft *draft)
 {
     const struct fc_op *op = target->op;
@@ -140,7 +76,8 @@ static enum fc_err put_restricted(struct fc_group_rewrite *rewrite, const struct
     return err;
 }
 
-static enum fc_err put_public(struct fc_group_rewrite *rewrite, const struct target *target)
+static enum fc_err put_public(struct fc_group_rewrite *rewrite,
+                              const struct fc_rewrite_target *target)
 {
     struct fc_op op = *target->op;
     bool is_meant = rewrite->request->audience.is_public;
@@ -155,18 +92,16 @@ static enum fc_err put_public(struct fc_group_rewrite *rewrite, const struct tar
     }
     if (!target->is_restricted)
         return fc_rewrite_keep(rewrite, &op, target->content);
-    if (!is_meant) {
-        return refuse(rewrite, FC_E_DENIED,
-                      "the offer is restricted now: name its group with --for, or say --public to "
-                      "show it to everybody (over HTTP, for=GROUP or public=true)");
-    }
+    if (!is_meant)
+        return refuse(rewrite, FC_E_DENIED, FC_OFFER_NEEDS_AUDIENCE);
     op.status = status_of_put(rewrite, target);
     rewrite->out->extra_count++;
     enum fc_err err = fc_rewrite_keep(rewrite, &op, target->content);
-    return err == FC_OK ? delete_restricted(rewrite, target) : err;
+    return err == FC_OK ? fc_rewrite_delete(rewrite, fc_span_str(target->id.text)) : err;
 }
 
-static enum fc_err set_status(struct fc_group_rewrite *rewrite, const struct target *target)
+static enum fc_err set_status(struct fc_group_rewrite *rewrite,
+                              const struct fc_rewrite_target *target)
 {
     struct fc_restricted_offer offer = target->opened.offer;
     struct fc_group_draft *draft;
@@ -183,13 +118,13 @@ static enum fc_err set_status(struct fc_group_rewrite *rewrite, const struct tar
 }
 
 static enum fc_err delete_or_set_status(struct fc_group_rewrite *rewrite,
-                                        const struct target *target)
+                                        const struct fc_rewrite_target *target)
 {
     const struct fc_op *op = target->op;
     enum fc_err err = target->is_public ? fc_rewrite_keep(rewrite, op, NULL) : FC_OK;
     if (err != FC_OK || !target->is_restricted)
         return err;
-    return op->kind == FC_OP_DELETE ? delete_restricted(rewrite, target)
+    return op->kind == FC_OP_DELETE ? fc_rewrite_delete(rewrite, fc_span_str(target->id.text))
                                     : set_status(rewrite, target);
 }
 
@@ -233,13 +168,15 @@ static enum fc_err open_group(struct fc_group_rewrite *rewrite, const char *name
 }
 
 /* `draft` is the group that the request names, or NULL. */
-static enum fc_err change(struct fc_group_rewrite *rewrite, struct target *target,
-                          struct fc_group_draft *draft)
+static enum fc_err change_entry(struct fc_group_rewrite *rewrite, struct fc_rewrite_target *target,
+                                struct fc_group_draft *draft)
 {
     const struct fc_publish_request *request = rewrite->request;
     const bool is_put = target->op->kind == FC_OP_PUT;
-    const bool needs_entry = !is_put || request->audience.otherwise == FC_AUDIENCE_UNCHANGED;
-    const bool may_read = request->asker >= FC_ASKER_OWNER;
+    const bool needs_entry = !is_put || (request->audience.otherwise == FC_AUDIENCE_UNCHANGED &&
+                                         !target->follows_dataset);
+    /* Whoever may replace a dataset may also delete the parts that it no longer has. */
+    const bool may_read = request->asker >= FC_ASKER_OWNER || (target->follows_dataset && !is_put);
     if (!may_read && !is_put)
         target->is_restricted = false;
     if (needs_entry && !target->is_public && !(target->is_restricted && may_read)) {
@@ -262,6 +199,53 @@ static enum fc_err change(struct fc_group_rewrite *rewrite, struct target *targe
     return draft ? put_restricted(rewrite, target, draft) : put_public(rewrite, target);
 }
 
+/* Sealing a part again may not fit, and need not: readers go by the status of the dataset. */
+static bool skips_status(const struct fc_group_rewrite *rewrite,
+                         const struct fc_rewrite_target *part)
+{
+    const size_t sealed_bytes_max = 2 * (size_t)FC_RESTRICTED_DOCUMENT_BYTES_MAX;
+    return part->op->kind == FC_OP_STATUS && part->is_restricted &&
+           (!part->group || rewrite->bytes + sealed_bytes_max > FC_REWRITE_BYTES);
+}
+
+static enum fc_err change_parts(struct fc_group_rewrite *rewrite, const struct fc_part_plan *plan,
+                                struct fc_group_draft *draft)
+{
+    struct fc_encrypted_batch *out = rewrite->out;
+    const uint32_t requested = out->op_count - out->extra_count;
+    enum fc_err err = FC_OK;
+    for (size_t i = 0; i < plan->count && err == FC_OK; i++) {
+        struct fc_rewrite_target part = {
+            .op = &plan->parts[i].op, .content = &plan->parts[i].content, .follows_dataset = true};
+        err = fc_rewrite_look_up(rewrite, &part);
+        if (err == FC_OK && !skips_status(rewrite, &part))
+            err = change_entry(rewrite, &part, draft);
+        fc_restricted_opened_finish(&part.opened);
+    }
+    out->extra_count = out->op_count - requested;
+    return err;
+}
+
+static enum fc_err change_with_parts(struct fc_group_rewrite *rewrite,
+                                     struct fc_rewrite_target *target, struct fc_group_draft *draft)
+{
+    struct fc_part_plan plan = {0};
+    enum fc_err err = fc_rewrite_look_up(rewrite, target);
+    if (err == FC_OK)
+        err = fc_part_plan_make(rewrite, target, &plan);
+    if (err == FC_OK && !plan.is_done) {
+        struct fc_rewrite_target planned = *target;
+        planned.op = &plan.entry.op;
+        planned.content = target->content ? &plan.entry.content : NULL;
+        err = change_entry(rewrite, &planned, draft);
+    }
+    if (err == FC_OK && plan.count > 0)
+        err = change_parts(rewrite, &plan, draft);
+    free(plan.parts);
+    fc_restricted_opened_finish(&target->opened);
+    return err;
+}
+
 enum fc_err fc_rewrite_offers(struct fc_group_rewrite *rewrite)
 {
     const struct fc_author *author = rewrite->request->author;
@@ -270,10 +254,8 @@ enum fc_err fc_rewrite_offers(struct fc_group_rewrite *rewrite)
     enum fc_err err = group ? open_group(rewrite, group, &draft) : FC_OK;
     for (uint32_t i = 0, next = 0; i < author->op_count && err == FC_OK; i++) {
         const struct fc_op *op = &author->ops[i];
-        struct target target = {.op = op, .content = find_content(author, op, &next)};
-        err = look_up(rewrite, &target);
-        err = err == FC_OK ? change(rewrite, &target, draft) : err;
-        fc_restricted_opened_finish(&target.opened);
+        struct fc_rewrite_target target = {.op = op, .content = find_content(author, op, &next)};
+        err = change_with_parts(rewrite, &target, draft);
     }
     return err;
 }

@@ -5,6 +5,7 @@
 #include "node/control/restricted/eligible_readers.h"
 #include "node/control/restricted/owner.h"
 #include "node/control/restricted/write_decision.h"
+#include "store/util/hash_map.h"
 
 enum {
     FC_PROVIDER_GROUPS_MAX =
@@ -30,7 +31,28 @@ struct fc_group_rewrite {
     size_t bytes; /* of the documents in `out` */
     struct fc_group_draft *drafts;
     bool index_is_changed;
+    struct fc_hash_map requested_keys; /* H(key) of the request's operations; filled when needed */
 };
+
+#define FC_OFFER_NEEDS_AUDIENCE                                                                    \
+    "the offer is restricted now: name its group with --for, or say --public to show it to "       \
+    "everybody (over HTTP, for=GROUP or public=true)"
+
+/* An operation, and what the feed has under its key now. */
+struct fc_rewrite_target {
+    const struct fc_op *op;
+    const struct fc_content *content;
+    bool follows_dataset; /* it is on a part, and was added for an operation on its dataset */
+    bool is_public, is_restricted;
+    enum fc_status status; /* of the entry; 0 if there is none, or it cannot be opened */
+    struct fc_restricted_id id;
+    struct fc_restricted_opened opened;
+    const char *group; /* NULL unless it was opened */
+};
+/* Fills in the members from `is_public` on (target.c). Finish `opened` in any case. FC_E_AGAIN,
+ * with a text; errors of the store. */
+FC_MUST_USE enum fc_err fc_rewrite_look_up(struct fc_group_rewrite *rewrite,
+                                           struct fc_rewrite_target *target);
 
 /* The operations of the delta (delta_ops.c). All return FC_OK or FC_E_NOMEM. */
 /* Adds an operation of the request as it is; `content` may be NULL. */
@@ -39,6 +61,8 @@ FC_MUST_USE enum fc_err fc_rewrite_keep(struct fc_group_rewrite *rewrite, const 
 /* Takes over `document`, also when it fails. */
 FC_MUST_USE enum fc_err fc_rewrite_put(struct fc_group_rewrite *rewrite, struct fc_span key,
                                        const char *media_type, struct fc_buf *document);
+/* Replaces `*bytes` with a copy that lasts as long as the batch. */
+FC_MUST_USE enum fc_err fc_rewrite_retain(struct fc_group_rewrite *rewrite, struct fc_span *bytes);
 FC_MUST_USE enum fc_err fc_rewrite_delete(struct fc_group_rewrite *rewrite, struct fc_span key);
 
 /* Groups (group_updates.c). */

@@ -117,7 +117,7 @@ static enum fc_err rewrite_request(struct fc_group_rewrite *rewrite)
         action == FC_GROUP_PUBLISH && audience->group && rewrite->request->author->op_count == 0;
     enum fc_err err =
         action == FC_GROUP_PUBLISH ? fc_rewrite_offers(rewrite) : fc_rewrite_action(rewrite);
-    if (err != FC_OK || only_checks || action == FC_GROUP_DISCARD)
+    if (err != FC_OK || only_checks || action == FC_GROUP_DISCARD || !rewrite->out->uses_groups)
         return err;
     /* A change of one group writes that group alone. */
     bool changes_one = action >= FC_GROUP_NEW && action <= FC_GROUP_DELETE;
@@ -151,10 +151,10 @@ enum fc_err fc_write_decide(const struct fc_group_context *context,
         err = check_request(&rewrite);
     if (err == FC_OK && !rewrite.owner.has_index)
         err = lock_if_index_is_lost(&rewrite);
-    out->is_rewritten = rewrite.owner.has_index || rewrite.owner.locked != FC_OK ||
-                        fc_audience_is_set(&request->audience) ||
-                        request->audience.otherwise == FC_AUDIENCE_UNCHANGED;
-    if (err == FC_OK && out->is_rewritten)
+    out->uses_groups = rewrite.owner.has_index || rewrite.owner.locked != FC_OK ||
+                       fc_audience_is_set(&request->audience) ||
+                       request->audience.otherwise == FC_AUDIENCE_UNCHANGED;
+    if (err == FC_OK)
         err = rewrite_request(&rewrite);
     while (rewrite.drafts) {
         struct fc_group_draft *draft = rewrite.drafts;
@@ -162,6 +162,7 @@ enum fc_err fc_write_decide(const struct fc_group_context *context,
         fc_restricted_group_finish(&draft->group);
         free(draft);
     }
+    fc_hash_map_finish(&rewrite.requested_keys);
     fc_roster_finish(&rewrite.roster);
     fc_group_owner_finish(&rewrite.owner);
     return err;

@@ -1,6 +1,7 @@
 /* Decides on every request to sign or prepare a delta: whether the asker may make the change, which
  * entries are protected, and who can read the result. It encrypts documents, maps real keys to the
- * keys of encrypted entries, and adds the groups that need a new key or have new readers. */
+ * keys of encrypted entries, takes a dataset's parts along, and adds the groups that need a new key
+ * or have new readers. */
 #ifndef FC_NODE_CONTROL_RESTRICTED_WRITE_DECISION_H
 #define FC_NODE_CONTROL_RESTRICTED_WRITE_DECISION_H
 
@@ -16,7 +17,7 @@ struct fc_publish_request {
 
 /* All zero is empty. */
 struct fc_encrypted_batch {
-    bool is_rewritten; /* false: the request is to be signed as it is */
+    bool uses_groups;  /* false: neither the feed nor the request has to do with groups */
     struct fc_op *ops; /* from malloc; may borrow keys from the request, as `contents` may bytes */
     uint32_t op_count;
     struct fc_content *contents;

@@ -11,11 +11,9 @@
 #include "node/state/home/author.h"
 #include "node/state/home/certificate_expiry.h"
 #include "node/state/pending/outbox.h"
-#include "store/core/record/part.h"
 #include "store/core/record/restricted.h"
 #include "store/core/replica/replica.h"
 #include "store/util/date.h"
-#include "store/util/list.h"
 
 __attribute__((format(printf, 2, 3))) static void say_also(struct fc_call *call, const char *format,
                                                            ...)
@@ -174,93 +172,11 @@ enum fc_err fc_service_submit_record(struct fc_call *call)
     return err;
 }
 
-/* Cascading deletes: deleting a multi-part entry (store/core/record/part.h) also deletes its parts.
- */
-
-struct fc_service_parts {
-    struct fc_op *ops; /* owned, keys too: the requested ones, then those added */
-    uint32_t count;
-    char **keys;
-    size_t key_count;
-};
-
-struct adding {
-    struct fc_replica *replica;
-    const struct fc_hash *participant;
-    uint32_t ops_max;
-    struct fc_service_parts *parts;
-};
-
-static bool is_asked_for(const struct fc_service_parts *parts, const struct fc_hash *key_hash)
-{
-    for (uint32_t i = 0; i < parts->count; i++)
-        if (fc_hash_eq(&parts->ops[i].key_hash, key_hash))
-            return true;
-    return false;
-}
-
-static enum fc_err add(void *ctx, struct fc_span key)
-{
-    struct adding *adding = ctx;
-    struct fc_service_parts *parts = adding->parts;
-    struct fc_op op = {.kind = FC_OP_DELETE, .key_hash = fc_key_hash(key)};
-    struct fc_buf hold = {0};
-    struct fc_entry entry;
-    if (parts->count >= adding->ops_max || is_asked_for(parts, &op.key_hash))
-        return FC_OK;
-    enum fc_err err =
-        fc_replica_entry(adding->replica, adding->participant, &op.key_hash, &hold, &entry);
-    fc_buf_finish(&hold);
-    if (err != FC_OK)
-        return err == FC_E_MISSING ? FC_OK : err;
-    struct fc_op *ops = realloc(parts->ops, (parts->count + 1) * sizeof *ops);
-    if (ops)
-        parts->ops = ops;
-    char *copy = (char *)fc_span_dup(key);
-    if (!ops || !copy || !fc_list_room_of(parts->keys, parts->key_count)) {
-        free(copy);
-        return FC_E_NOMEM;
-    }
-    parts->keys[parts->key_count++] = copy;
-    op.key = fc_span(copy, key.len);
-    parts->ops[parts->count++] = op;
-    return FC_OK;
-}
-
-/* Takes ownership of a list of operations and adds a deletion for each part of a deleted entry, up
- * to `ops_max` operations. A leftover part is never shown, and the next import deletes it. Errors:
- * the store's, FC_E_NOMEM. */
-static enum fc_err service_parts_add(struct fc_replica *replica, const struct fc_hash *participant,
-                                     uint32_t ops_max, struct fc_service_parts *parts)
-{
-    struct adding adding = {replica, participant, ops_max, parts};
-    struct fc_buf content = {0};
-    enum fc_err err = FC_OK;
-    for (uint32_t i = 0, asked = parts->count; i < asked && err == FC_OK; i++) {
-        const struct fc_op op = parts->ops[i];
-        if (op.kind != FC_OP_DELETE || fc_part_is(op.key))
-            continue;
-        fc_buf_clear(&content);
-        if (fc_replica_content(replica, participant, &op.key_hash, &content) == FC_OK)
-            err = fc_part_named(op.key, fc_buf_span(&content), add, &adding);
-    }
-    fc_buf_finish(&content);
-    return err;
-}
-
-static void service_parts_finish(struct fc_service_parts *parts)
-{
-    for (size_t i = 0; i < parts->key_count; i++)
-        free(parts->keys[i]);
-    free(parts->keys);
-    free(parts->ops);
-}
-
 struct batch {
     struct fc_author author;
     struct fc_message_condition condition;
     bool conditional;
-    struct fc_service_parts ops;
+    struct fc_op *ops;
     struct fc_content *contents;
     struct fc_write write; /* only its asker, audience and options */
     char group[FC_TEXT_BYTES_MAX + 1];
@@ -269,7 +185,7 @@ struct batch {
 
 static void batch_finish(struct batch *batch)
 {
-    service_parts_finish(&batch->ops);
+    free(batch->ops);
     free(batch->contents);
     fc_encrypted_batch_finish(&batch->encrypted);
 }
@@ -301,28 +217,10 @@ static enum fc_err check_condition(struct fc_call *call, const struct batch *bat
     return err;
 }
 
-static enum fc_err add_parts(struct fc_call *call, struct batch *batch)
-{
-    const struct fc_hash *id = &batch->author.participant;
-    struct fc_participant owner;
-    enum fc_err err = fc_ledger_participant(fc_replica_ledger(call->replica), id, &owner);
-    if (err == FC_OK)
-        err = service_parts_add(call->replica, id, owner.certificate->certificate.quota_ops,
-                                &batch->ops);
-    batch->author.ops = batch->ops.ops;
-    batch->author.op_count = batch->ops.count;
-    return err == FC_E_MISSING || err == FC_E_UNKNOWN ? FC_OK : err;
-}
-
-/* Turns the request into the operations to sign: encrypts, and deletes parts with their entries. */
+/* Turns the request into the operations to sign. */
 static enum fc_err complete_batch(struct fc_call *call, struct batch *batch)
 {
     struct fc_encrypted_batch *encrypted = &batch->encrypted;
-    bool deletes = false;
-    for (uint32_t i = 0; i < batch->ops.count; i++)
-        deletes = deletes || batch->ops.ops[i].kind == FC_OP_DELETE;
-    batch->author.ops = batch->ops.ops;
-    batch->author.op_count = batch->ops.count;
     struct fc_publish_request request = {&batch->author, batch->write.asker, batch->write.audience};
     enum fc_err err = check_condition(call, batch);
     if (err == FC_OK)
@@ -331,20 +229,11 @@ static enum fc_err complete_batch(struct fc_call *call, struct batch *batch)
         fc_encrypted_batch_abandon(encrypted, call->service->home, &batch->author.participant);
         return err;
     }
-    if (encrypted->is_rewritten) {
-        batch->ops.count = encrypted->op_count;
-        batch->author.contents = encrypted->contents;
-        batch->author.content_count = encrypted->content_count;
-    }
-    if (encrypted->ops) {
-        free(batch->ops.ops);
-        batch->ops.ops = encrypted->ops;
-        encrypted->ops = NULL;
-    }
-    uint32_t before = batch->ops.count;
-    err = add_parts(call, batch);
-    encrypted->extra_count += deletes ? 0 : batch->ops.count - before;
-    return err;
+    batch->author.ops = encrypted->ops;
+    batch->author.op_count = encrypted->op_count;
+    batch->author.contents = encrypted->contents;
+    batch->author.content_count = encrypted->content_count;
+    return FC_OK;
 }
 
 static enum fc_err read_batch(struct fc_call *call, bool has_audience, struct batch *batch)
@@ -352,12 +241,12 @@ static enum fc_err read_batch(struct fc_call *call, bool has_audience, struct ba
     *batch = (struct batch){0};
     batch->author.participant = fc_message_get_hash(&call->in);
     batch->author.now_ms = call->now_ms;
-    batch->ops.count = fc_unpack_array(&call->in, 0, FC_OPS_MAX);
-    batch->ops.ops = calloc(batch->ops.count + 1, sizeof *batch->ops.ops);
-    if (!batch->ops.ops)
+    batch->author.op_count = fc_unpack_array(&call->in, 0, FC_OPS_MAX);
+    batch->ops = calloc(batch->author.op_count + 1, sizeof *batch->ops);
+    if (!batch->ops)
         return FC_E_NOMEM;
-    for (uint32_t i = 0; i < batch->ops.count && call->in.err == FC_OK; i++)
-        fc_message_get_op(&call->in, &batch->ops.ops[i]);
+    for (uint32_t i = 0; i < batch->author.op_count && call->in.err == FC_OK; i++)
+        fc_message_get_op(&call->in, &batch->ops[i]);
     enum fc_err err =
         fc_message_get_contents(&call->in, &batch->contents, &batch->author.content_count);
     if (err == FC_OK && call->arguments > 3 && !fc_unpack_nil(&call->in)) {
@@ -368,8 +257,9 @@ static enum fc_err read_batch(struct fc_call *call, bool has_audience, struct ba
     batch->author.puts_set_status = batch->write.puts_set_status;
     if (err == FC_OK && has_audience)
         fc_audience_get(&call->in, batch->group, &batch->write.audience);
+    batch->author.ops = batch->ops;
     batch->author.contents = batch->contents;
-    batch->author.heartbeat = batch->ops.count == 0 && !has_audience;
+    batch->author.heartbeat = batch->author.op_count == 0 && !has_audience;
     return err == FC_OK ? fc_call_ready(call) : err;
 }
 
@@ -502,7 +392,7 @@ static enum fc_err prepare(struct fc_call *call, bool has_audience)
     enum fc_err err = read_batch(call, has_audience, &batch);
     if (err == FC_OK)
         err = complete_batch(call, &batch);
-    if (err == FC_OK && batch.encrypted.is_checked && !batch.encrypted.is_rewritten)
+    if (err == FC_OK && batch.encrypted.is_checked && !batch.encrypted.uses_groups)
         fc_group_checks_add(call->service->group_checks, &batch.encrypted.check);
     if (err == FC_OK) {
         struct capturing capturing = {&call->body, batch.encrypted.extra_count};

@@ -60,6 +60,12 @@ static bool is_said(void *ctx, const struct fc_rdf_triple *triple)
              fc_part_is(fc_rdf_term(rdf, triple->o).text));
 }
 
+void fc_dcat_entry_drop_part_references(struct fc_rdf *rdf)
+{
+    fc_rdf_filter(rdf, is_said, rdf);
+    fc_rdf_sort(rdf);
+}
+
 /* Replaces the references to parts in `rdf`, the sorted graph of an entry, with the parts'
  * statements. Parts are looked up like the contexts that the entry's publisher has published; a
  * missing part is skipped. FC_E_NOMEM. */
@@ -78,10 +84,8 @@ static enum fc_err read_whole(struct fc_rdf *rdf, const struct fc_dcat_entry *en
         if (found == FC_OK && bytes <= FC_DCAT_WHOLE_BYTES_MAX)
             err = read_part(rdf, fc_buf_span(&content));
     }
-    if (err == FC_OK && keys.count > 0) {
-        fc_rdf_filter(rdf, is_said, rdf);
-        fc_rdf_sort(rdf);
-    }
+    if (err == FC_OK && keys.count > 0)
+        fc_dcat_entry_drop_part_references(rdf);
     for (size_t i = 0; i < keys.count; i++)
         free(keys.list[i]);
     free(keys.list);

@@ -14,6 +14,9 @@ FC_MUST_USE enum fc_err fc_dcat_entry_describe(struct fc_rdf *rdf,
                                                const struct fc_dcat_entry *entry,
                                                const struct fc_contexts *contexts);
 
+/* Removes the statements that mention a part (store/core/record/part.h), and sorts the graph. */
+void fc_dcat_entry_drop_part_references(struct fc_rdf *rdf);
+
 /* The catalogue's property that lists a node of the graph: "dcat:dataset" and so on, in full; NULL
  * for one that no property lists. *record: whether the node may have a dcat:CatalogRecord. */
 const char *fc_dcat_entry_listed(const struct fc_rdf *rdf, fc_rdf_id node, bool *record);

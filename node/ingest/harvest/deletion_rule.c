@@ -231,7 +231,6 @@ struct judging {
     struct fc_harvest_state_keys keys;
     struct fc_harvest_keys suspects; /* sorted: entries that may be missing */
     struct fc_harvest_names missing; /* those of them that are in the feed */
-    struct fc_harvest_names parts;   /* and their parts */
     struct fc_absences absences;     /* in the order of `missing` */
     uint64_t held;                   /* the source's entries in the feed before this harvest */
     struct fc_probes *probes;
@@ -297,15 +296,12 @@ static enum fc_err note_missing(void *ctx, const struct fc_message_entry *messag
     struct fc_harvest_names *missing = &judging->missing;
     struct fc_absences *absences = &judging->absences;
     const struct fc_span key = message->entry.key;
-    const struct fc_hash hash =
-        fc_part_is(key) ? fc_key_hash(fc_part_whole(key)) : message->entry.key_hash;
-    if (!fc_harvest_keys_have(rule->harvest->mine, &hash))
+    const struct fc_hash hash = message->entry.key_hash;
+    if (fc_part_is(key) || !fc_harvest_keys_have(rule->harvest->mine, &hash))
         return FC_OK;
-    judging->held += !fc_part_is(key);
+    judging->held++;
     if (!fc_harvest_keys_have(&judging->suspects, &hash))
         return FC_OK;
-    if (fc_part_is(key))
-        return fc_harvest_names_add(&judging->parts, key);
     if (!fc_list_room(absences->list, absences->count, absences->cap) ||
         fc_harvest_names_add(missing, key) != FC_OK)
         return FC_E_NOMEM;
@@ -443,25 +439,6 @@ static enum fc_err divide(struct judging *judging, bool may_delete, struct fc_ha
     return err;
 }
 
-/* The node deletes an entry's parts with it, but only as many as fit into one version. */
-static enum fc_err delete_parts(const struct judging *judging,
-                                const struct fc_harvest_keys *gone_keys)
-{
-    struct fc_harvest_names parts = {0};
-    uint64_t uncounted = 0;
-    enum fc_err err = FC_OK;
-    for (size_t i = 0; i < judging->parts.count && err == FC_OK; i++) {
-        const struct fc_span part = fc_span_str(judging->parts.list[i]);
-        const struct fc_hash whole = fc_key_hash(fc_part_whole(part));
-        if (fc_harvest_keys_have(gone_keys, &whole))
-            err = fc_harvest_names_add(&parts, part);
-    }
-    if (err == FC_OK && parts.count > 0)
-        err = fc_harvest_delete(judging->rule->harvest->publisher, &parts, &uncounted);
-    fc_harvest_names_finish(&parts);
-    return err;
-}
-
 static enum fc_err carry_out(struct judging *judging, bool may_delete,
                              struct fc_deletion_result *result)
 {
@@ -474,8 +451,6 @@ static enum fc_err carry_out(struct judging *judging, bool may_delete,
         result->deleted = gone.count;
     else if (err == FC_OK && gone.count > 0)
         err = fc_harvest_delete(harvest->publisher, &gone, &result->deleted);
-    if (err == FC_OK && !harvest->dry_run)
-        err = delete_parts(judging, &gone_keys);
     for (size_t i = 0; i < harvest->now->count; i++)
         if (!fc_harvest_keys_have(&gone_keys, &harvest->now->list[i]))
             harvest->now->list[count++] = harvest->now->list[i];
@@ -526,7 +501,6 @@ enum fc_err fc_deletion_rule_apply(const struct fc_deletion_rule *rule,
     probes_destroy(judging.probes);
     fc_harvest_state_keys_finish(&judging.keys);
     fc_harvest_names_finish(&judging.missing);
-    fc_harvest_names_finish(&judging.parts);
     free(judging.suspects.list);
     free(judging.absences.list);
     return err;

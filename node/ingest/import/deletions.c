@@ -33,7 +33,7 @@ enum fc_err fc_harvest_delete(struct fc_publisher *publisher, const struct fc_ha
     enum fc_err err = ops ? FC_OK : FC_E_NOMEM;
     size_t at = 0;
     while (err == FC_OK && at < keys->count) {
-        uint32_t count = 0, changed = 0;
+        uint32_t count = 0;
         size_t bytes = 0;
         while (count < publisher->ops_max && at < keys->count && bytes < FC_OPS_BYTES_MAX / 2) {
             struct fc_span key = fc_span_str(keys->list[at++]);
@@ -41,9 +41,7 @@ enum fc_err fc_harvest_delete(struct fc_publisher *publisher, const struct fc_ha
                 (struct fc_op){.kind = FC_OP_DELETE, .key = key, .key_hash = fc_key_hash(key)};
             bytes += key.len + 64;
         }
-        err = fc_publisher_send(publisher, ops, count, NULL, 0, &changed);
-        if (err == FC_OK)
-            *deleted += changed < count ? changed : count; /* parts are not counted */
+        err = fc_publisher_send_all(publisher, ops, count, deleted);
     }
     free(ops);
     return err;

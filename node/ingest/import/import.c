@@ -71,7 +71,7 @@ static bool is_left_over(const struct fc_harvesting *run, const char *part,
     struct fc_span whole = fc_part_whole(fc_span_str(part));
     struct fc_hash part_hash = fc_key_hash(fc_span_str(part)), whole_hash = fc_key_hash(whole);
     return !fc_harvest_keys_have(&run->given, &part_hash) &&
-           (fc_harvest_keys_have(&run->given, &whole_hash) ||
+           ((fc_harvest_keys_have(&run->given, &whole_hash) && run->counts->failed == 0) ||
             (!run->harvest->keep && (fc_harvest_keys_have(gone, &whole_hash) ||
                                      !fc_harvest_keys_have(&run->there, &whole_hash))));
 }
@@ -176,12 +176,12 @@ enum fc_err fc_harvest_run(const struct fc_harvest *harvest, const struct fc_rdf
     /* The cache would reveal the keys of restricted offers to anyone who can guess them. */
     if (err == FC_OK && run.memory && !harvest->dry_run && !publisher->audience.group)
         fc_harvest_memory_save(run.memory);
-    if (err == FC_OK)
-        err = delete_parts(&run);
     if (err == FC_OK && !keep && harvest->dry_run)
         counts->deleted = counts->gone;
     else if (err == FC_OK && !keep)
         err = fc_harvest_delete(publisher, &run.gone, &counts->deleted);
+    if (err == FC_OK) /* the node has deleted those that a document named */
+        err = delete_parts(&run);
     if (err == FC_OK)
         err = note_kept(&run, keep);
     fc_harvest_memory_close(run.memory);

@@ -267,6 +267,25 @@ enum fc_err fc_publisher_send(struct fc_publisher *publisher, const struct fc_op
     return err;
 }
 
+enum fc_err fc_publisher_send_all(struct fc_publisher *publisher, const struct fc_op *ops,
+                                  uint32_t count, uint64_t *changed)
+{
+    enum fc_err err = FC_OK;
+    for (uint32_t at = 0, step = count; at < count && err == FC_OK;) {
+        uint32_t made = 0;
+        step = step < count - at ? step : count - at;
+        err = fc_publisher_send(publisher, ops + at, step, NULL, 0, &made);
+        if (err == FC_E_BOUND && step > 1) {
+            step /= 2;
+            err = FC_OK;
+            continue;
+        }
+        *changed += made < step ? made : step; /* a node of an earlier release counts parts */
+        at += step;
+    }
+    return err;
+}
+
 enum fc_err fc_audience_choose(struct fc_publisher *publisher, const struct fc_audience *audience)
 {
     publisher->audience = *audience;

@@ -45,6 +45,12 @@ FC_MUST_USE enum fc_err fc_publisher_send(struct fc_publisher *publisher, const 
                                           uint32_t op_count, const struct fc_content *contents,
                                           uint32_t content_count, uint32_t *changed);
 
+/* Sends deletions or changes of status. With the parts of datasets they may exceed a delta, and
+ * then take several. Adds the number of changed entries to `*changed`. */
+FC_MUST_USE enum fc_err fc_publisher_send_all(struct fc_publisher *publisher,
+                                              const struct fc_op *ops, uint32_t count,
+                                              uint64_t *changed);
+
 /* Sets the publisher's audience, which is borrowed, after the node has accepted its group. Nothing
  * is published. On error fc_publisher_explain gives the reason. */
 FC_MUST_USE enum fc_err fc_audience_choose(struct fc_publisher *publisher,

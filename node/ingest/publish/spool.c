@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "store/core/record/part.h"
 #include "store/util/list.h"
 #include "store/util/os/memory_budget.h"
 #include "store/util/os/spill.h"
@@ -13,7 +14,7 @@ enum { BLOCK_BYTES = 8 * 1024 * 1024, BLOCKS_SMALL = 1, BLOCK_BYTES_LARGE = 2 * 
 
 /* Locates a document: a `struct head`, its three strings, then its bytes. */
 struct row {
-    uint64_t order; /* prefix of its key's hash */
+    uint64_t order; /* prefix of its key's hash; the maximum for a dataset with parts */
     uint32_t block, at;
 };
 struct head {
@@ -96,8 +97,10 @@ enum fc_err fc_spool_add(struct fc_spool *spool, const struct fc_spooled *docume
     struct block *block = find_room(spool, len);
     if (!block || !fc_spill_room(spool->rows, spool->count, spool->cap))
         return FC_E_NOMEM;
-    spool->rows[spool->count++] = (struct row){
-        fc_get_be64(document->key_hash.b), (uint32_t)(block - spool->blocks), (uint32_t)block->len};
+    const bool has_parts = fc_part_has(fc_span_str(document->key), document->bytes);
+    spool->rows[spool->count++] =
+        (struct row){has_parts ? UINT64_MAX : fc_get_be64(document->key_hash.b),
+                     (uint32_t)(block - spool->blocks), (uint32_t)block->len};
     add(block, &head, sizeof head);
     for (size_t i = 0; i < 3; i++)
         add(block, texts[i], lens[i]);

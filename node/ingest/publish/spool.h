@@ -1,5 +1,6 @@
 /* Spool: buffers a window of documents for publication and returns them in the store's key order,
- * so that the store writes each page once instead of once per delta. */
+ * so that the store writes each page once instead of once per delta. Datasets with parts come last,
+ * because the node moves any part that has not reached its dataset's audience by then. */
 #ifndef FC_NODE_INGEST_PUBLISH_SPOOL_H
 #define FC_NODE_INGEST_PUBLISH_SPOOL_H
 

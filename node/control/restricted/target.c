@@ -1,0 +1,28 @@
+/* Finds what a feed has under the key of an operation: a public entry or a restricted offer. */
+#include "node/control/restricted/rewrite.h"
+
+enum fc_err fc_rewrite_look_up(struct fc_group_rewrite *rewrite, struct fc_rewrite_target *target)
+{
+    struct fc_group_owner *owner = &rewrite->owner;
+    struct fc_entry entry;
+    enum fc_err err = fc_group_owner_entry(owner, &target->op->key_hash, &entry);
+    target->is_public = err == FC_OK;
+    target->status = target->is_public ? entry.status : 0;
+    if ((err != FC_OK && err != FC_E_MISSING) || !owner->has_index || owner->locked != FC_OK)
+        return err == FC_E_MISSING ? FC_OK : err;
+    if (fc_restricted_kind(target->op->key) == FC_RESTRICTED_OFFER && !rewrite->forces) {
+        target->is_public = false; /* it is named by the key of its encrypted entry */
+        memcpy(target->id.text, target->op->key.data, target->op->key.len);
+    } else {
+        target->id = fc_group_owner_offer_id(owner, &target->op->key_hash);
+    }
+    struct fc_hash stored = fc_key_hash(fc_span_str(target->id.text));
+    err = fc_group_owner_open_offer(owner, &stored, &target->opened, &target->group);
+    target->is_restricted = err != FC_E_MISSING;
+    if (err == FC_OK)
+        target->status = target->opened.offer.status;
+    if (err == FC_E_AGAIN && !fc_restricted_is(target->op->key))
+        return fc_group_owner_fail(owner, err,
+                                   "the restricted offer has not arrived from peers yet");
+    return fc_group_error_is_fatal(err) ? err : FC_OK;
+}
