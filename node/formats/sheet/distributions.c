@@ -194,13 +194,10 @@ static void patch_licences(struct fc_sheet_reading *reading, const struct files 
     }
 }
 
-void fc_sheet_patch_files(struct fc_sheet_reading *reading)
+static void patch_listed_files(struct fc_sheet_reading *reading, struct files files)
 {
     struct fc_sheet_model *model = &reading->model;
-    struct files files = {0};
     size_t pairs = 0;
-    if (!list_files(reading, &files))
-        return;
     for (size_t signature = 0; signature < SIGNATURES; signature++)
         pairs += pair(&files, signature);
     if (files.old_count == files.row_count && pairs < files.row_count)
@@ -223,4 +220,31 @@ void fc_sheet_patch_files(struct fc_sheet_reading *reading)
     int licence = fc_sheet_slot_of(reading, FC_COL_LICENCE);
     if (licence >= 0 && reading->merged.present[licence])
         patch_licences(reading, &files, licence);
+}
+
+/* A sheet never has all files of a dataset with parts, so it may not change any. Exports of earlier
+ * releases list some of them, and are accepted while those rows are unchanged. */
+static void patch_dataset_with_parts(struct fc_sheet_reading *reading, struct files files)
+{
+    const size_t changes = reading->change_count;
+    if (files.row_count == 0)
+        files.old_count = 0;
+    patch_listed_files(reading, files);
+    if (files.row_count == 0 || reading->change_count == changes)
+        return;
+    fc_sheet_report(reading, &(struct fc_sheet_cell){.row = files.rows->row->index}, "not_editable",
+                    false,
+                    "the dataset has too many files to edit them in a sheet: leave the files' "
+                    "cells empty, or import its catalogue again");
+}
+
+void fc_sheet_patch_files(struct fc_sheet_reading *reading)
+{
+    struct files files = {0};
+    if (!list_files(reading, &files))
+        return;
+    if (reading->model.has_parts)
+        patch_dataset_with_parts(reading, files);
+    else
+        patch_listed_files(reading, files);
 }

@@ -5,6 +5,7 @@
 
 #include "node/formats/sheet/reading.h"
 #include "node/formats/table/writer.h"
+#include "store/core/record/part.h"
 #include "store/util/append.h"
 #include "store/util/json/json.h"
 #include "store/util/list.h"
@@ -83,6 +84,8 @@ enum fc_err fc_sheet_export_add(struct fc_sheet_export *export, const struct fc_
                                 const char *key, uint64_t version, struct fc_span document)
 {
     struct fc_sheet_model *model = &export->model;
+    if (fc_part_is(fc_span_str(key)))
+        return FC_OK;
     fc_sheet_model_load(model, key, &document);
     if (model->err != FC_OK ||
         !fc_list_room(export->entries, export->entry_count, export->entry_cap))
@@ -97,11 +100,19 @@ enum fc_err fc_sheet_export_add(struct fc_sheet_export *export, const struct fc_
     put(export, FC_COL_ID, key);
     put(export, FC_COL_TOKEN, export->token.failed ? "" : (const char *)export->token.data);
     for (const struct fc_sheet_text *cell = texts; cell; cell = cell->next) {
+        const bool is_of_file =
+            fc_sheet_is_file_field(cell->field) || cell->field == FC_COL_LICENCE;
+        if (model->has_parts && is_of_file)
+            continue;
         if (cell->row > row && cell->text[0]) {
             put(export, END_OF_ROW, "");
             row = cell->row;
         }
         put_text(export, cell);
+    }
+    if (model->has_parts) {
+        const char *licence = fc_sheet_shown(model, model->subject, FC_COL_LICENCE, "");
+        put_text(export, &(struct fc_sheet_text){NULL, FC_COL_LICENCE, "", licence, 0});
     }
     put(export, END_OF_ROW, "");
     put(export, END_OF_ENTRY, "");

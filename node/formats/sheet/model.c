@@ -4,6 +4,7 @@
 #include "node/formats/dcat_export/fast_path.h"
 #include "node/formats/dcat_import/split.h"
 #include "node/formats/sheet/sheet.h"
+#include "store/core/record/part.h"
 #include "store/model/document/text.h"
 #include "store/rdf/graph/diagnostics.h"
 #include "store/rdf/graph/names.h"
@@ -232,6 +233,7 @@ void fc_sheet_model_load(struct fc_sheet_model *model, const char *key,
     model->nodes = NULL;
     model->node_count = 0;
     model->origin = FC_ORIGIN_SHEET;
+    model->has_parts = document && fc_part_has(fc_span_str(key), *document);
     model->subject = new_node(model, key);
     if (document && model->err == FC_OK)
         read_statements(model, key, *document);

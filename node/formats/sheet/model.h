@@ -33,6 +33,7 @@ struct fc_sheet_model { /* all zero is empty */
     struct fc_sheet_node *subject, *nodes, spare;
     uint32_t node_count;
     enum fc_sheet_origin origin;
+    bool has_parts; /* then the graph has only some of its files */
     enum fc_err err;
 };
 void fc_sheet_model_finish(struct fc_sheet_model *model);

@@ -2,6 +2,7 @@
 #include <strings.h>
 
 #include "node/formats/sheet/reading.h"
+#include "store/core/record/part.h"
 #include "store/model/description/document.h"
 #include "store/model/document/text.h"
 #include "store/rdf/graph/names.h"
@@ -477,7 +478,11 @@ static enum fc_err apply_rows(struct fc_sheet_reading *reading, const struct fc_
 {
     enum fc_err err = load(reading, key);
     reading->exported = 0;
-    if (err == FC_OK && group->count > FC_SHEET_OFFER_ROWS_MAX)
+    if (err == FC_OK && fc_part_is(fc_span_str(key)))
+        fc_sheet_report(
+            reading, &(struct fc_sheet_cell){.row = group->first}, "not_editable", false,
+            "this is a part of a large dataset, and follows that dataset: remove its rows");
+    else if (err == FC_OK && group->count > FC_SHEET_OFFER_ROWS_MAX)
         fc_sheet_report(reading, &(struct fc_sheet_cell){.row = group->first}, "too_large", false,
                         "the offer has more than the limit of %d rows: split it",
                         FC_SHEET_OFFER_ROWS_MAX);

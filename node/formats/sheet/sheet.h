@@ -100,7 +100,8 @@ FC_MUST_USE enum fc_err fc_sheet_export_create(struct fc_sheet_export **export);
 void fc_sheet_export_destroy(struct fc_sheet_export *export); /* NULL is fine */
 /* Entries that are added after this call get local names and numbers. */
 void fc_sheet_export_set_locale(struct fc_sheet_export *export, struct fc_sheet_locale locale);
-/* `version` is the entry's. FC_E_NOMEM. */
+/* `version` is the entry's. A dataset with parts gets one row without its files, and a part gets
+ * none. FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_sheet_export_add(struct fc_sheet_export *export,
                                             const struct fc_hash *participant, const char *key,
                                             uint64_t version, struct fc_span document);

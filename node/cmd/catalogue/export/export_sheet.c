@@ -13,7 +13,7 @@
 struct work {
     struct fc_sheet_export *sheet;
     struct fc_export_absent absent;
-    uint64_t written, others;
+    uint64_t written, others, without_files;
 };
 
 bool fc_export_sheet_format(const char *name, enum fc_sheet_format *format)
@@ -48,6 +48,7 @@ static enum fc_err add_entry(void *ctx, const struct fc_message_entry *entry, en
     ++*(is_offer ? &work->written : &work->others);
     if (!is_offer)
         return FC_OK;
+    work->without_files += fc_part_has(entry->entry.key, content);
     char *key = (char *)fc_span_dup(entry->entry.key);
     enum fc_err err = key ? fc_sheet_export_add(work->sheet, &entry->participant, key,
                                                 entry->entry.version, content)
@@ -100,6 +101,12 @@ enum fc_exit fc_export_sheet(struct fc_cli *cli, struct fc_client *client, const
         fc_export_note(cli, work.written == 1 ? "offer" : "offers", work.written, &work.absent);
     if (err == FC_OK && work.others > 0)
         fc_cli_note(cli, "%" PRIu64 " entries are not offers and were left out", work.others);
+    if (err == FC_OK && work.without_files > 0) {
+        fc_cli_note(cli,
+                    "%" PRIu64 " of them had too many files for a sheet: their rows list none, "
+                    "and an import keeps them all",
+                    work.without_files);
+    }
     if (err == FC_OK && fc_client_own_offers(client, &id, stop_at_first, NULL) == FC_E_KNOWN)
         fc_cli_note(cli, "restricted offers were left out: use fedcat export --restricted");
     fc_sheet_export_destroy(work.sheet);
