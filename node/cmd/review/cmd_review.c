@@ -150,12 +150,15 @@ static void show_contact(const struct fc_cli *cli, const struct fc_ledger *ledge
 static void show(const struct fc_cli *cli, const struct fc_review *review,
                  const struct fc_ledger *ledger)
 {
-    printf("%zu to review\n", review->count);
-    for (size_t i = 0; i < review->count; i++) {
+    const size_t count = review->count - review->part_count;
+    printf("%zu to review\n", count);
+    for (size_t i = 0; i < count; i++) {
         const struct fc_review_item *item = &review->items[i];
         printf("\n%zu  %.*s  ", i + 1, ID_DIGITS, fc_hex_of(&item->stable_id));
         fc_summary_print(&item->parsed, ledger, stdout);
         fc_entry_preview_record(cli, &item->parsed, stdout);
+        if (item->part_count > 0)
+            printf("    with the %u parts in which the dataset continues\n", item->part_count);
         show_contact(cli, ledger, &item->parsed);
         if (strcmp(item->what, "takedown") == 0)
             puts("    a new version of a blocked key: nodes of earlier releases still show it");
@@ -275,7 +278,7 @@ static bool choose_numbers(const struct fc_cli *cli, struct fc_review *review, c
     while (*text) {
         char *end = NULL;
         unsigned long number = strtoul(text, &end, 10);
-        if (end == text || number == 0 || number > review->count)
+        if (end == text || number == 0 || number > review->count - review->part_count)
             return false;
         review->items[number - 1].chosen = true;
         text = end + strspn(end, " ,");
@@ -440,6 +443,8 @@ static void put_item(const struct fc_cli *cli, struct fc_json *json, const struc
     fc_json_bool(json, "complete", fc_tally_complete(&item->tally));
     fc_json_bool(json, "unverified", item->unverified);
     fc_json_bool(json, "readmission", item->readmits);
+    if (item->part_count > 0)
+        fc_json_uint(json, "parts", item->part_count);
     fc_review_duplicates_json(json, item);
     fc_record_json(json, "record", &item->parsed, ledger);
     fc_json_uint(json, "missing", fc_tally_missing(&item->tally));
@@ -469,7 +474,7 @@ static enum fc_exit review_print_json(struct fc_cli *cli, const struct fc_review
     struct fc_json *json = fc_json_create();
     fc_json_object(json, NULL);
     fc_json_array(json, "items");
-    for (size_t i = 0; i < review->count; i++)
+    for (size_t i = 0; i < review->count - review->part_count; i++)
         put_item(cli, json, ledger, &review->items[i]);
     fc_json_end(json);
     fc_json_text(json, "file", file);
@@ -677,10 +682,12 @@ static enum fc_exit look_through(struct fc_cli *cli, const struct input *input, 
     fc_review_keep_one_certificate(&review);
     fc_review_assign_ids(&review); /* fewer items may share an id now */
     fc_review_find_declined(cli, own, ledger, &review);
+    fc_review_find_parts(cli, &review);
     if (status == FC_EXIT_OK && !cli->json)
         show(cli, &review, ledger);
     if (status == FC_EXIT_OK)
         status = choose(cli, input, own, &review);
+    fc_review_choose_parts(&review);
     if (status == FC_EXIT_OK)
         status = check_terms(cli, input, &review);
     if (status == FC_EXIT_OK && (skip_uncounted(cli, own, ledger, &review) || review.named_void))
@@ -744,7 +751,7 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
     if (status != FC_EXIT_OK)
         return status;
     if (input.drop_count > 0)
-        return fc_applications_drop(cli, input.drop, input.drop_count);
+        return fc_review_drop(cli, input.drop, input.drop_count);
     if (input.path_count == 1 && fc_review_is_founding(input.paths[0]))
         return fc_review_founding(cli, &input.common, input.paths[0], input.yes);
     fc_passphrase_keep(cli, &passphrase);

@@ -68,6 +68,16 @@ void fc_review_lapsed_print(const struct fc_review_item *item, const struct fc_l
 enum fc_exit fc_review_dismiss(struct fc_cli *cli, const char *const *ids, uint32_t count,
                                struct fc_review *review);
 
+/* -- review_parts.c ---------------------------------------------------------------------------- */
+
+/* Finds the takedowns of parts that belong to a dataset's takedown, and moves them to the end of
+ * the list. Only a node that has the entries can tell. Remove no item afterwards. */
+void fc_review_find_parts(const struct fc_cli *cli, struct fc_review *review);
+/* Applies the choice of each dataset's takedown to those of its parts. */
+void fc_review_choose_parts(struct fc_review *review);
+/* fc_applications_drop, which also drops the takedowns of a dataset's parts. */
+enum fc_exit fc_review_drop(struct fc_cli *cli, const char *const *ids, size_t count);
+
 /* -- review_warnings.c ------------------------------------------------------------------------- */
 
 /* Fills in each item's `duplicates`. `records` is the file that `ledger` is from, or NULL. */

@@ -252,16 +252,30 @@ static enum fc_err take_application(void *ctx, const struct fc_record *record, u
     return at->status == FC_EXIT_OK ? FC_OK : FC_E_NOMEM;
 }
 
+static enum fc_exit add_received(struct gathering *at,
+                                 enum fc_err (*take)(void *ctx, const struct fc_record *record,
+                                                     uint64_t came_ms))
+{
+    enum fc_err err = fc_applications_each(&at->cli->home, at, take);
+    if (at->status != FC_EXIT_OK || err == FC_OK)
+        return at->status;
+    return fc_cli_fail(at->cli, err, "applications");
+}
+
+enum fc_exit fc_review_signed_records(struct fc_cli *cli, const struct fc_ledger *ledger,
+                                      struct fc_review *review)
+{
+    return add_received(&(struct gathering){cli, ledger, review, FC_EXIT_OK}, take_record);
+}
+
 enum fc_exit fc_review_applications(struct fc_cli *cli, const struct fc_ledger *ledger,
                                     struct fc_review *review)
 {
-    struct gathering at = {cli, ledger, review, FC_EXIT_OK};
-    enum fc_err err = fc_applications_each(&cli->home, &at, take_record);
-    if (err == FC_OK) /* only applications that no governor has answered */
-        err = fc_applications_each(&cli->home, &at, take_application);
-    if (at.status != FC_EXIT_OK || err == FC_OK)
-        return at.status;
-    return fc_cli_fail(cli, err, "applications");
+    enum fc_exit status = fc_review_signed_records(cli, ledger, review);
+    if (status != FC_EXIT_OK)
+        return status;
+    /* This adds only the applications that no governor has answered. */
+    return add_received(&(struct gathering){cli, ledger, review, FC_EXIT_OK}, take_application);
 }
 
 /* -- expiring certificates --------------------------------------------------------------------- */

@@ -27,10 +27,13 @@ struct fc_review_item {
     bool readmits;            /* it lifts a revocation */
     struct fc_buf lapsed; /* the record under an earlier charter that this one repeats; or empty */
     bool unverified;      /* no current governor signed `lapsed` */
+    struct fc_hash shown_with; /* of the takedown of a part: the `id` of its dataset's; else zero */
+    uint32_t part_count;       /* items that are shown with this one */
 };
 struct fc_review {
     struct fc_review_item *items;
     size_t count;
+    size_t part_count;         /* the last items, which are shown with others */
     struct fc_admission terms; /* of the certificates that are added from now on */
     bool skipped;              /* "all" left some out */
     bool naming;               /* the files being read are from the command line */
@@ -40,11 +43,14 @@ void fc_review_finish(struct fc_review *review);
 /* Frees one item; the later ones move up. */
 void fc_review_remove(struct fc_review *review, size_t index);
 
-/* The next three functions add to `review`. They report and skip invalid items. */
+/* The next functions add to `review`. They report and skip invalid items. */
 
 /* Items received over HTTP: applications without a certificate, and partly signed records. */
 enum fc_exit fc_review_applications(struct fc_cli *cli, const struct fc_ledger *ledger,
                                     struct fc_review *review);
+/* Only the latter. */
+enum fc_exit fc_review_signed_records(struct fc_cli *cli, const struct fc_ledger *ledger,
+                                      struct fc_review *review);
 /* Applications and records from a file. Skips records that the ledger has and merges copies.
  * Returns FC_EXIT_MISSING silently if the file does not exist. */
 enum fc_exit fc_review_file(struct fc_cli *cli, const char *path, const struct fc_ledger *ledger,

@@ -1,0 +1,155 @@
+/* A large dataset is taken down with one record for each of its parts, because earlier releases
+ * need them. Governors see and sign them as one decision. */
+#include <stdlib.h>
+
+#include "node/cmd/review/internal.h"
+#include "node/cmd/review/quorum/governance.h"
+#include "node/control/cli/rules_client.h"
+#include "store/core/record/part.h"
+#include "store/core/record/rule.h"
+
+/* False for a lift, and for rules that are not about an entry. */
+static bool read_takedown(const struct fc_review_item *item, struct fc_takedown *takedown,
+                          struct fc_rule *rule)
+{
+    if (item->parsed.type != FC_RECORD_TAKEDOWN || item->lapsed.len > 0 ||
+        fc_takedown_parse(&item->parsed, takedown) != FC_OK)
+        return false;
+    return !fc_rule_read(takedown->reason, rule) || rule->kind == FC_RULE_BLOCK;
+}
+
+static enum fc_err note_dataset(void *ctx, const struct fc_message_entry *entry)
+{
+    struct fc_hash *dataset = ctx;
+    if (fc_part_is(entry->entry.key))
+        *dataset = fc_key_hash(fc_part_whole(entry->entry.key));
+    return FC_OK;
+}
+
+/* A record is hidden only behind one for the same participant, charter and reason. */
+static struct fc_review_item *find_dataset_item(struct fc_review *review,
+                                                const struct fc_takedown *part,
+                                                const struct fc_hash *dataset)
+{
+    for (size_t i = 0; i < review->count; i++) {
+        struct fc_takedown other;
+        struct fc_rule rule;
+        if (read_takedown(&review->items[i], &other, &rule) && fc_hash_eq(&other.key, dataset) &&
+            fc_hash_eq(&other.participant, &part->participant) &&
+            fc_hash_eq(&other.charter, &part->charter) &&
+            (fc_span_eq(other.reason, part->reason) || fc_span_eq(rule.reason, part->reason)))
+            return &review->items[i];
+    }
+    return NULL;
+}
+
+static void mark_if_part(struct fc_client *client, struct fc_review *review,
+                         struct fc_review_item *item)
+{
+    struct fc_takedown takedown;
+    struct fc_rule rule;
+    struct fc_hash dataset = {{0}};
+    if (!read_takedown(item, &takedown, &rule) || rule.kind == FC_RULE_BLOCK ||
+        fc_client_covered(client, &takedown.participant, &takedown.key, FC_COVERED_ENTRY,
+                          note_dataset, &dataset) != FC_OK ||
+        fc_hash_is_zero(&dataset))
+        return;
+    struct fc_review_item *shown = find_dataset_item(review, &takedown, &dataset);
+    if (!shown)
+        return;
+    item->shown_with = shown->id;
+    shown->part_count++;
+    review->part_count++;
+}
+
+/* Keeps the order of the other items. */
+static void move_parts_last(struct fc_review *review)
+{
+    size_t shown = 0;
+    for (size_t i = 0; i < review->count; i++) {
+        const struct fc_review_item item = review->items[i];
+        if (fc_hash_is_zero(&item.shown_with)) {
+            review->items[i] = review->items[shown];
+            review->items[shown++] = item;
+        }
+    }
+}
+
+void fc_review_find_parts(const struct fc_cli *cli, struct fc_review *review)
+{
+    struct fc_cli own = *cli; /* a node that cannot be asked does not fail the command */
+    struct fc_client *client = NULL;
+    size_t takedowns = 0;
+    for (size_t i = 0; i < review->count; i++)
+        takedowns += review->items[i].parsed.type == FC_RECORD_TAKEDOWN;
+    if (takedowns < 2 || !fc_home_has(&own.home, "store/data.mdb") ||
+        fc_client_open(&own, &client) != FC_OK)
+        return;
+    for (size_t i = 0; i < review->count; i++)
+        mark_if_part(client, review, &review->items[i]);
+    fc_client_close(client);
+    move_parts_last(review);
+}
+
+static const struct fc_review_item *shown_item_of(const struct fc_review *review,
+                                                  const struct fc_review_item *part)
+{
+    const struct fc_review_item *item = review->items;
+    while (!fc_hash_eq(&item->id, &part->shown_with))
+        item++;
+    return item;
+}
+
+void fc_review_choose_parts(struct fc_review *review)
+{
+    for (size_t i = review->count - review->part_count; i < review->count; i++) {
+        struct fc_review_item *part = &review->items[i];
+        const struct fc_review_item *shown = shown_item_of(review, part);
+        if (shown->chosen || shown->declined_here)
+            part->chosen = shown->chosen;
+    }
+}
+
+static bool is_named(const struct fc_review_item *item, const char *const *ids, size_t count)
+{
+    for (size_t i = 0; i < count; i++)
+        if (fc_review_has_id(item, ids[i]))
+            return true;
+    return false;
+}
+
+static enum fc_exit list_pending(struct fc_cli *cli, struct fc_review *review)
+{
+    struct fc_ledger *ledger = NULL;
+    char *path = fc_home_path(&cli->home, "to-sign.fcr");
+    enum fc_exit status = path ? fc_governance_open(cli, NULL, &ledger)
+                               : fc_cli_fail(cli, FC_E_NOMEM, "cannot start");
+    if (status == FC_EXIT_OK)
+        status = fc_review_file(cli, path, ledger, review);
+    if (status == FC_EXIT_OK || status == FC_EXIT_MISSING)
+        status = fc_review_signed_records(cli, ledger, review);
+    fc_review_assign_ids(review);
+    fc_review_find_parts(cli, review);
+    fc_ledger_destroy(ledger);
+    free(path);
+    return status;
+}
+
+enum fc_exit fc_review_drop(struct fc_cli *cli, const char *const *ids, size_t count)
+{
+    struct fc_review review = {0};
+    struct fc_cli quiet = *cli;
+    quiet.quiet = true;
+    /* A damaged item can be dropped even if it cannot be listed. */
+    if (fc_home_has(&cli->home, "store/data.mdb"))
+        (void)list_pending(&quiet, &review);
+    enum fc_exit status = fc_applications_drop(cli, ids, count);
+    for (size_t i = review.count - review.part_count; i < review.count; i++) {
+        const struct fc_review_item *part = &review.items[i];
+        if (status == FC_EXIT_OK && is_named(shown_item_of(&review, part), ids, count) &&
+            !is_named(part, ids, count))
+            status = fc_applications_drop(&quiet, &(const char *){fc_hex_of(&part->id)}, 1);
+    }
+    fc_review_finish(&review);
+    return status;
+}
