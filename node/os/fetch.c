@@ -527,6 +527,25 @@ static void read_links(const char *value, struct fc_fetch_head *head)
     }
 }
 
+static bool is_throttled(CURL *curl)
+{
+    static const char *const remaining[] = {"X-RateLimit-Remaining", "X-Rate-Limit-Remaining",
+                                            "RateLimit-Remaining"};
+    static const char *const signs[] = {"Retry-After", "cf-mitigated", "x-amzn-waf-action"};
+    char value[64];
+    for (size_t i = 0; i < sizeof remaining / sizeof remaining[0]; i++) {
+        read_header(curl, remaining[i], value, sizeof value);
+        if (strcmp(value, "0") == 0)
+            return true;
+    }
+    for (size_t i = 0; i < sizeof signs / sizeof signs[0]; i++) {
+        read_header(curl, signs[i], value, sizeof value);
+        if (value[0])
+            return true;
+    }
+    return false;
+}
+
 static void read_head(CURL *curl, struct fc_fetch_head *head)
 {
     const char *url = NULL, *type = NULL;
@@ -545,6 +564,7 @@ static void read_head(CURL *curl, struct fc_fetch_head *head)
     read_header(curl, "Last-Modified", head->modified, sizeof head->modified);
     read_header(curl, "Cache-Control", caching, sizeof caching);
     head->final = strcasestr(caching, "immutable") != NULL;
+    head->throttled = is_throttled(curl);
     head->retry_ms = retry_s > 0 ? (uint64_t)retry_s * 1000 : 0;
     for (size_t i = 0;
          !head->next[0] && curl_easy_header(curl, "Link", i, CURLH_HEADER, -1, &link) == CURLHE_OK;

@@ -156,7 +156,7 @@ struct input {
     const char *verb, *what, *as, *name, *limit, *group;
     struct fc_token_options token;
     uint64_t every_ms;
-    bool any_address, anew, scheduled, dry_run, public, not_public;
+    bool any_address, anew, scheduled, dry_run, public, not_public, take_over;
     char trimmed[FC_FETCH_URL_BYTES]; /* `what` without surrounding blanks */
 };
 
@@ -183,6 +183,9 @@ static const struct fc_option options[] = {
      "entries, but never all)",
      FC_TEXT(limit)},
     {"anew", 0, NULL, "run: fetch everything, even if it has not changed", FC_FLAG(anew)},
+    {"take-over", 0, NULL,
+     "run: replace entries that were published by hand under the source's keys",
+     FC_FLAG(take_over)},
     {"scheduled", 0, NULL, "run: do not repeat the warnings of an unchanged source",
      FC_FLAG(scheduled)},
     {"dry-run", 0, NULL, "run: only show what would be done", FC_FLAG(dry_run)},
@@ -206,6 +209,7 @@ static void show(struct fc_cli *cli, const struct fc_source *source)
 {
     char last[FC_DATE_TEXT_BYTES], next[FC_DATE_TEXT_BYTES];
     char url[FC_SOURCE_URL_BYTES_MAX + 1], text[FC_SOURCE_TEXT_BYTES];
+    char paused[FC_SOURCE_PAUSE_TEXT_BYTES];
     if (cli->json) {
         struct fc_json *json = fc_json_create();
         fc_source_json_own(json, NULL, source);
@@ -226,6 +230,8 @@ static void show(struct fc_cli *cli, const struct fc_source *source)
         printf("  being read since %s\n", fc_date_text(source->started_ms, last));
     if (fc_source_warning(source, text))
         printf("  %swarning: %s%s\n", fc_cli_red(cli), text, fc_cli_plain(cli));
+    if (fc_source_pause_text(source, paused))
+        printf("  %s%s%s\n", fc_cli_red(cli), paused, fc_cli_plain(cli));
     if (source->access == FC_SOURCE_PUBLIC)
         printf("  --public: everything that its credential can see is published\n");
     if (fc_source_group(source))
@@ -233,7 +239,7 @@ static void show(struct fc_cli *cli, const struct fc_source *source)
                source->group);
     if (fc_source_held_back(source, text))
         printf("  %s\n", text);
-    if (source->text[0])
+    if (source->text[0] && (!source->restored.pause_reason[0] || source->restored.resumes_itself))
         printf("  %s%s%s\n", fc_cli_red(cli), source->text, fc_cli_plain(cli));
     fc_source_missing_print(&cli->home, source, "  ", stdout);
     if (source->paused || source->reading || source->failures == 0)
@@ -402,6 +408,8 @@ static enum fc_exit change_access(struct fc_cli *cli, const struct input *input,
     fc_credential_destroy(credential);
     if (status != FC_EXIT_OK)
         return status;
+    if (input->public || input->not_public || input->group)
+        fc_source_confirm_audience(source, input->public);
     source->next_ms = 0;
     source->text[0] = 0; /* it described a harvest with the previous access */
     enum fc_err err = fc_source_write(&cli->home, source, false);
@@ -485,6 +493,7 @@ static enum fc_exit run_one(struct fc_cli *cli, const struct input *input, struc
     struct fc_harvest_order order = {.dry_run = input->dry_run,
                                      .anew = input->anew || input->limit,
                                      .scheduled = input->scheduled,
+                                     .takes_over = input->take_over,
                                      .limited = input->limit != NULL};
     if (input->limit &&
         fc_number_share(input->limit, &order.deletes_max, &order.percent) != FC_OK) {
@@ -504,7 +513,8 @@ static enum fc_exit run_all(struct fc_cli *cli, const struct input *input)
     if (err != FC_OK)
         return fc_cli_fail(cli, err, "sources");
     for (size_t i = 0; i < count; i++) {
-        enum fc_exit status = list[i].paused ? FC_EXIT_OK : run_one(cli, input, &list[i]);
+        const bool skips = list[i].paused && !list[i].restored.resumes_itself;
+        enum fc_exit status = skips ? FC_EXIT_OK : run_one(cli, input, &list[i]);
         worst = status != FC_EXIT_OK ? FC_EXIT_PARTLY : worst;
     }
     free(list);
@@ -513,8 +523,17 @@ static enum fc_exit run_all(struct fc_cli *cli, const struct input *input)
 
 static enum fc_exit set_paused(struct fc_cli *cli, struct fc_source *source, bool paused)
 {
-    source->paused = paused;
+    const bool was_held = source->restored.pause_reason[0];
+    if (paused)
+        fc_source_pause(source);
+    else
+        fc_source_resume(source);
     enum fc_err err = fc_source_write(&cli->home, source, false);
+    if (err == FC_OK && was_held && !paused) { /* the harvest that paused it counts as failed */
+        source->next_ms = 0;
+        source->text[0] = 0;
+        err = fc_source_write_state(&cli->home, source);
+    }
     return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "%s", source->name);
 }
 
@@ -575,6 +594,8 @@ static void check(struct argp_state *state)
         argp_error(state, "--public and --no-public are mutually exclusive");
     if ((input->public || input->not_public) && strcmp(input->verb, "add") != 0)
         argp_error(state, "--public and --no-public are options of \"source add\"");
+    if (input->take_over && (!free || !input->what))
+        argp_error(state, "--take-over is an option of \"source run SOURCE\"");
     if (input->group && strcmp(input->verb, "add") != 0)
         argp_error(state, "--for is an option of \"source add\"");
     fc_audience_check_options(

@@ -244,7 +244,7 @@ static enum fc_exit withdraw_sources(struct fc_cli *cli, const struct fc_publish
         if (!publishes_to(cli, publisher, source))
             continue;
         *paused += !source->paused;
-        source->paused = true;
+        fc_source_pause(source);
         err = fc_source_write(&cli->home, source, false);
         if (err != FC_OK) {
             status = fc_cli_fail(cli, err, "cannot pause the source %s", source->name);

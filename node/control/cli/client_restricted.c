@@ -62,3 +62,29 @@ enum fc_err fc_client_own_offer(struct fc_client *client, const struct fc_hash *
     err = fc_unpack_end(&in);
     return err == FC_OK ? each(ctx, &offer) : err;
 }
+
+enum fc_err fc_client_encrypted_keys(struct fc_client *client, const struct fc_hash *participant,
+                                     const struct fc_hash *key_hashes, size_t count,
+                                     struct fc_buf *out)
+{
+    enum fc_err err = FC_OK;
+    size_t at = 0;
+    do {
+        const size_t step = count - at < FC_OPS_MAX ? count - at : FC_OPS_MAX;
+        struct fc_buf arguments = {0};
+        struct fc_unpack in;
+        fc_pack_array(&arguments, 2);
+        fc_message_put_hash(&arguments, participant);
+        fc_pack_bin(&arguments,
+                    fc_span(step > 0 ? &key_hashes[at] : NULL, step * sizeof *key_hashes));
+        err = fc_client_call(client, FC_VERB_ENCRYPTED_KEYS, &arguments, &in);
+        if (err != FC_OK)
+            return err;
+        fc_unpack_array(&in, 1, 1);
+        const struct fc_span hashes = fc_unpack_bin(&in, step * sizeof *key_hashes);
+        fc_buf_append(out, hashes.data, hashes.len);
+        err = fc_unpack_end(&in);
+        at += step;
+    } while (err == FC_OK && at < count);
+    return err == FC_OK ? fc_buf_check(out) : err;
+}

@@ -15,5 +15,11 @@ FC_MUST_USE enum fc_err fc_client_own_offer(struct fc_client *client,
                                             const struct fc_hash *participant,
                                             const struct fc_hash *key_hash,
                                             fc_own_offer_visit *each, void *ctx);
+/* Appends to `out` the H(key) that the encrypted entry of each H(real key) has or would have;
+ * nothing if the participant has no groups. FC_E_DENIED. */
+FC_MUST_USE enum fc_err fc_client_encrypted_keys(struct fc_client *client,
+                                                 const struct fc_hash *participant,
+                                                 const struct fc_hash *key_hashes, size_t count,
+                                                 struct fc_buf *out);
 
 #endif

@@ -197,6 +197,30 @@ enum fc_err fc_service_own_offer(struct fc_call *call)
     return err;
 }
 
+enum fc_err fc_service_encrypted_keys(struct fc_call *call)
+{
+    struct fc_group_owner owner;
+    struct fc_hash participant = fc_message_get_hash(&call->in), key_hash;
+    const struct fc_span keys = fc_unpack_bin(&call->in, FC_OPS_MAX * sizeof key_hash);
+    struct fc_buf encrypted = {0};
+    enum fc_err err = begin(call, &participant, &owner);
+    for (size_t at = 0; err == FC_OK && owner.has_index && at + sizeof key_hash <= keys.len;
+         at += sizeof key_hash) {
+        memcpy(key_hash.b, keys.data + at, sizeof key_hash);
+        const struct fc_restricted_id id = fc_group_owner_offer_id(&owner, &key_hash);
+        key_hash = fc_key_hash(fc_span_str(id.text));
+        fc_buf_append(&encrypted, key_hash.b, sizeof key_hash);
+    }
+    err = err == FC_OK ? fc_buf_check(&encrypted) : err;
+    if (err == FC_OK) {
+        fc_pack_array(&call->body, 1);
+        fc_pack_bin(&call->body, fc_buf_span(&encrypted));
+    }
+    fc_buf_finish(&encrypted);
+    fc_group_owner_finish(&owner);
+    return err;
+}
+
 static int by_name(const void *a, const void *b)
 {
     return strcmp(a, b);

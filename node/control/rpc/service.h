@@ -122,6 +122,8 @@ enum {
     X(VIEWS, views, 91, false)                  /* [] -> [[[key name, participant, its name,       \
                                                    entries, damaged, waiting, backlog, ready,      \
                                                    failure]...], 0] */                             \
+    X(ENCRYPTED_KEYS, encrypted_keys, 92, false) /* [participant, H(real key)...] -> [the H(key)   \
+                                                   that each has as a restricted offer...] */      \
     X(RULESET, ruleset, 64, false)              /* [] -> [hash of the rule set, or zero] */        \
     X(HUBS, hubs, 30, false)                    /* [] -> [[name, key, state, revoked]...] */
 /* clang-format on */

@@ -11,7 +11,7 @@ enum fc_err fc_source_violations(struct fc_replica *replica, const struct fc_hom
                                  struct fc_buf *out)
 {
     struct fc_buf hashes = {0};
-    enum fc_err err = fc_source_keys(home, source->name, &hashes);
+    enum fc_err err = fc_source_keys_read(home, source->name, FC_SOURCE_KEYS, &hashes);
     const struct fc_span keys = fc_buf_span(&hashes);
     struct fc_verdict_scope scope = {.keys = &keys, .rows = rows};
     if (err == FC_OK)

@@ -158,7 +158,7 @@ static void run(struct fc_harvests *harvests, const struct due *source)
 static bool is_due(const struct fc_source *source)
 {
     uint64_t now_ms = fc_clock_wall_ms();
-    return !source->paused && !source->reading &&
+    return (!source->paused || source->restored.resumes_itself) && !source->reading &&
            (source->next_ms <= now_ms || source->ended_ms > now_ms);
 }
 

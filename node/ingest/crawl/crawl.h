@@ -43,11 +43,18 @@ static inline const char *fc_crawl_page_base(const struct fc_crawl_page *page)
 {
     return page->from ? page->from : page->url;
 }
+/* What the last response says about access, if the crawl has ended with FC_E_DENIED. */
+enum fc_crawl_refusal {
+    FC_REFUSAL_LOGIN,     /* the catalogue needs a credential */
+    FC_REFUSAL_FORBIDDEN, /* it may, but a firewall answers in the same way */
+    FC_REFUSAL_PASSING,   /* nothing: a rate limiter, a bot protection or a later page refused */
+};
 struct fc_crawl { /* all zero is empty */
     struct fc_crawl_page *pages;
     size_t count, cap;
     bool keeps;     /* keep bodies for the next crawl (node/state/sources/harvester.h) */
     bool unchanged; /* no page changed: there are no bodies to read */
+    enum fc_crawl_refusal refusal;
     uint64_t bytes;
     uint64_t retry_ms;  /* the server's Retry-After; 0: none */
     char missing[300];  /* an unavailable later page, and why; "": none */

@@ -2,6 +2,7 @@
 
 #include <errno.h>
 #include <inttypes.h>
+#include <string.h>
 #include <time.h>
 
 #include "node/formats/input/diagnostics.h"
@@ -11,6 +12,7 @@
 
 enum {
     TRIES = 3,
+    ERROR_TEXT_BYTES = 2048,
     PATIENCE_MS = 60 * 1000, /* wait for a busy server before other sources get a turn */
     MESSAGE_BYTES_MAX = 512 * 1024 * 1024, /* for harvesters that read responses in memory */
 };
@@ -32,8 +34,11 @@ static enum fc_err judge(const struct fc_answer *answer, struct fc_error *fault)
 {
     unsigned status = answer->status;
     const struct fc_crawl_credential *credential = answer->setup->credential;
-    const char *refusal =
-        answer->bot_check ? answer->bot_check : fc_credential_refusal(credential, status);
+    const char *refusal = fc_credential_refusal(credential, status);
+    if (answer->bot_check)
+        refusal = answer->bot_check;
+    else if (status == 403 && answer->head.throttled)
+        refusal = "the server is limiting this node's requests";
     const char *why = refusal                          ? refusal
                       : status == 404 || status == 410 ? "nothing was found at this URL"
                       : may_pass(FC_OK, status)        ? "the server is temporarily unavailable"
@@ -66,6 +71,19 @@ static bool may_name_error(const struct fc_answer *answer)
     return answer->setup->kind->reads_errors && (status == 400 || status == 404 || status == 422);
 }
 
+static bool mentions_rate_limit(struct fc_span body)
+{
+    static const char *const phrases[] = {"rate limit", "ratelimit",         "rate-limit",
+                                          "rate_limit", "too many requests", "quota exceeded"};
+    char start[ERROR_TEXT_BYTES];
+    (void)snprintf(start, sizeof start, "%.*s", (int)fc_span_head(body, sizeof start).len,
+                   body.len > 0 ? (const char *)body.data : "");
+    for (size_t i = 0; i < sizeof phrases / sizeof phrases[0]; i++)
+        if (strcasestr(start, phrases[i]))
+            return true;
+    return false;
+}
+
 /* Lets an error in the harvester's own format count as a page, and discards any other. */
 static void read_error(struct fc_answer *answer)
 {
@@ -75,6 +93,7 @@ static void read_error(struct fc_answer *answer)
     const struct fc_source_page page = {answer->url, head->url, head->type, head->next,
                                         fc_spill_text_span(&body)};
     answer->bot_check = saved ? fc_cause_bot_check(page.body) : NULL;
+    answer->head.throttled |= mentions_rate_limit(page.body);
     if (saved && body.len > 0 && may_name_error(answer) && answer->setup->kind->is(&page))
         answer->status = 200;
     else

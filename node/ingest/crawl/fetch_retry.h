@@ -15,7 +15,7 @@ struct fc_answer {
     struct fc_fetch_head head;
     unsigned status;       /* 200, or 304 without a body */
     uint64_t took_ms;      /* duration of the last attempt */
-    const char *bot_check; /* private: explains an error page, if it is a firewall's */
+    const char *bot_check; /* explains an error page, if it is a firewall's */
 };
 /* Errors and `fault` as for fc_crawl_run; also FC_E_FULL. */
 FC_MUST_USE enum fc_err fc_answer_get(struct fc_answer *answer, struct fc_error *fault);

@@ -248,3 +248,14 @@ enum fc_err fc_newest_each(const struct fc_rdf *rdf, void *ctx,
     }
     return err;
 }
+
+bool fc_newest_has(const struct fc_rdf *rdf, const char *name, struct fc_span bytes)
+{
+    size_t count = 0;
+    const fc_rdf_id id = fc_rdf_find_iri(rdf, name);
+    const struct fc_rdf_triple *of = id == FC_RDF_NONE ? NULL : fc_rdf_of(rdf, id, &count);
+    for (size_t i = 0; i < count; i++)
+        if (fc_span_eq(fc_rdf_term(rdf, of[i].o).text, bytes))
+            return true;
+    return false;
+}

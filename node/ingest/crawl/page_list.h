@@ -42,5 +42,7 @@ FC_MUST_USE enum fc_err fc_newest_put(struct fc_rdf *rdf, const char *name, stru
 FC_MUST_USE enum fc_err fc_newest_each(const struct fc_rdf *rdf, void *ctx,
                                        enum fc_err (*each)(void *ctx, const char *name,
                                                            struct fc_span bytes));
+/* Whether these bytes are a document of that name, the newest or an earlier one. */
+bool fc_newest_has(const struct fc_rdf *rdf, const char *name, struct fc_span bytes);
 
 #endif

@@ -93,9 +93,9 @@ static bool are_changes_due(struct fc_coverage *coverage, const struct fc_harves
                             const struct fc_download *download)
 {
     uint64_t now_ms = fc_clock_wall_ms();
-    return download->kind->changes && !download->anew && state->mapping == current_mapping() &&
-           state->absences.count == 0 && state->since_ms > FC_COVERAGE_OVERLAP_MS &&
-           state->complete_ms <= now_ms &&
+    return download->kind->changes && !download->anew && !download->reread &&
+           state->mapping == current_mapping() && state->absences.count == 0 &&
+           state->since_ms > FC_COVERAGE_OVERLAP_MS && state->complete_ms <= now_ms &&
            now_ms - state->complete_ms < FC_COVERAGE_COMPLETE_EVERY_MS &&
            download->kind->changes(download->url, state->since_ms - FC_COVERAGE_OVERLAP_MS,
                                    coverage->url);
@@ -156,7 +156,8 @@ enum fc_err fc_coverage_download(struct fc_coverage *coverage, struct fc_harvest
         err = download_changes(coverage, state, download, fault);
     if (err != FC_OK || coverage->changes)
         return err;
-    download->reread = awaits_confirmation(state) || state->mapping != current_mapping();
+    download->reread =
+        download->reread || awaits_confirmation(state) || state->mapping != current_mapping();
     if (state->feed && !download->reread && state->complete_ms > 0 && state->absences.count == 0)
         download->known = state->pages;
     err = fc_download_run(download, fault);

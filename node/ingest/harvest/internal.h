@@ -5,7 +5,7 @@
 #include "node/ingest/crawl/credential.h"
 #include "node/ingest/import/import.h"
 #include "node/os/outbound_limits.h"
-#include "node/state/sources/source.h"
+#include "node/state/sources/published.h"
 
 /* -- kind_upgrade.c ---------------------------------------------------------------------------- */
 
@@ -46,23 +46,26 @@ FC_MUST_USE enum fc_err fc_harvested_read(const struct fc_home *home,
                                           const struct fc_source *source,
                                           struct fc_harvest_keys *mine,
                                           struct fc_harvest_keys *others);
-/* Appends the keys of the public or the restricted entries of one source, with the same errors. */
+/* Appends the keys in one of a source's files (node/state/sources/published.h), with the same
+ * errors. */
 FC_MUST_USE enum fc_err fc_harvested_add(const struct fc_home *home, const char *name,
-                                         bool restricted, struct fc_harvest_keys *keys);
+                                         const char *file, struct fc_harvest_keys *keys);
 FC_MUST_USE enum fc_err fc_harvested_write(const struct fc_home *home, const char *name,
-                                           bool restricted, const struct fc_harvest_keys *keys);
+                                           const char *file, const struct fc_harvest_keys *keys);
 
 /* -- unowned.c --------------------------------------------------------------------------------- */
 
 struct fc_unowned {
-    const struct fc_harvest *harvest; /* which has just run */
-    const char *source;               /* its name */
-    bool first;                       /* the source had no keys before */
-    bool documents;                   /* it brings signed documents, not DCAT */
+    const struct fc_publisher *publisher;       /* without a group */
+    const struct fc_source *source;             /* which has just been harvested */
+    const struct fc_harvest_keys *own, *others; /* sorted; public and restricted */
+    bool part;                                  /* some of its records could not be read */
+    bool first;                                 /* the source had no keys before */
+    bool documents;                             /* it brings signed documents, not DCAT */
 };
 
-/* Lists the imported entries that no source owns and that share a host with the source's entries.
- * File errors, and those of calls to the node. */
+/* Lists the imported entries, public or in the source's group, that no source owns and that share
+ * a host with the source's entries. * File errors, and those of calls to the node. */
 FC_MUST_USE enum fc_err fc_unowned_list(const struct fc_unowned *search, uint64_t *count);
 
 #endif

@@ -210,7 +210,7 @@ bool fc_removed_text_in_pages(const struct fc_home *home, struct fc_client *clie
     struct fc_source source;
     enum fc_err err = fc_source_find(home, name, &source);
     if (err == FC_OK)
-        err = fc_harvested_add(home, name, false, &keys);
+        err = fc_harvested_add(home, name, FC_SOURCE_KEYS, &keys);
     if (err == FC_OK)
         err = update(&review, &keys, false);
     free(keys.list);

@@ -3,7 +3,6 @@
 #include <inttypes.h>
 #include <stdlib.h>
 
-#include "node/formats/dcat_import/origins.h"
 #include "node/ingest/harvest/internal.h"
 #include "node/ingest/harvesters/offer_ids.h"
 #include "node/ingest/harvesters/signed_documents.h"
@@ -11,6 +10,7 @@
 #include "node/ingest/import/unnamed_keys.h"
 #include "node/ingest/publish/existing_entries.h"
 #include "node/os/clock.h"
+#include "store/core/record/part.h"
 
 enum { NAMES_REPORTED = 20 };
 
@@ -31,7 +31,7 @@ enum fc_err fc_restricted_pass_init(struct fc_restricted_pass *pass, const struc
                                     const struct fc_source *source, const char *folder)
 {
     *pass = (struct fc_restricted_pass){.source = source, .folder = folder};
-    enum fc_err err = fc_harvested_add(home, source->name, true, &pass->mine);
+    enum fc_err err = fc_harvested_add(home, source->name, FC_SOURCE_RESTRICTED_KEYS, &pass->mine);
     fc_harvest_keys_sort(&pass->mine);
     return err == FC_OK ? fc_harvest_state_read(folder, state_file, &pass->crawl.state) : err;
 }
@@ -99,12 +99,8 @@ static enum fc_err prepare_catalogue(struct fc_restricted_pass *pass,
 {
     struct fc_download *download = &pass->crawl.download;
     struct fc_rdf *rdf = download->catalogue.rdf;
-    struct fc_message_status status;
-    size_t own = 0;
-    enum fc_err err = fc_client_status(harvest->publisher->client, &status);
-    if (err == FC_OK)
-        err = fc_dcat_origins_settle(rdf, &status.federation, &own);
-    if (err == FC_OK && download->kind->remember)
+    enum fc_err err = FC_OK;
+    if (download->kind->remember)
         err = fc_offer_ids_keep_hashed(rdf, pass->folder, !harvest->dry_run);
     return err == FC_OK ? fc_unnamed_keys_keep(harvest, &download->catalogue,
                                                !harvest->part && !pass->crawl.coverage.doubt[0])
@@ -147,7 +143,8 @@ static enum fc_err publish(struct fc_restricted_pass *pass, const struct fc_harv
 static enum fc_err note_selected(void *ctx, const struct fc_message_entry *entry)
 {
     struct selection *selection = ctx;
-    return fc_harvest_keys_have(selection->keys, &entry->entry.key_hash)
+    return fc_harvest_keys_have(selection->keys, &entry->entry.key_hash) &&
+                   !fc_part_is(entry->entry.key)
                ? fc_harvest_names_add(&selection->names, entry->entry.key)
                : FC_OK;
 }
@@ -188,8 +185,10 @@ enum fc_err fc_restricted_pass_run(struct fc_restricted_pass *pass, const struct
     fc_harvest_keys_sort(&now);
     enum fc_err saved = FC_OK;
     if (!plan->dry_run && err != FC_E_NOMEM && now.count + pass->mine.count > 0)
-        saved = fc_harvested_write(publisher->home, pass->source->name, true, &now);
-    free(now.list);
+        saved = fc_harvested_write(publisher->home, pass->source->name, FC_SOURCE_RESTRICTED_KEYS,
+                                   &now);
+    free(pass->mine.list);
+    pass->mine = now;
     /* After an error too: what the source has closed must not stay public. */
     publisher->audience = (struct fc_audience){.group = NULL};
     fc_harvest_keys_sort(&pass->closed);

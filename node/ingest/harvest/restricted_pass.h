@@ -16,7 +16,7 @@
 struct fc_restricted_pass { /* all zero is empty */
     const struct fc_source *source;
     const char *folder;            /* of the source */
-    struct fc_harvest_keys mine;   /* the restricted entries of its earlier harvests */
+    struct fc_harvest_keys mine;   /* its restricted entries; the run updates them */
     struct fc_harvest_keys closed; /* its public entries that must not stay public */
     struct fc_private_crawl crawl;
     bool crawled;  /* `crawl` has records to publish */

@@ -16,6 +16,7 @@
 #include "node/ingest/harvest/internal.h"
 #include "node/ingest/harvest/private_entries.h"
 #include "node/ingest/harvest/removed_text.h"
+#include "node/ingest/harvest/restored_source.h"
 #include "node/ingest/harvest/restricted_pass.h"
 #include "node/ingest/harvesters/signed_documents.h"
 #include "node/ingest/import/deletions.h"
@@ -25,6 +26,7 @@
 #include "node/os/clock.h"
 #include "node/state/home/restored.h"
 #include "node/state/sources/source.h"
+#include "store/core/record/part.h"
 #include "store/rdf/contexts/operator_folder.h"
 #include "store/util/os/memory_budget.h"
 #include "store/util/quick_hash.h"
@@ -41,13 +43,17 @@ struct work {
     struct fc_crawl_credential *credential; /* NULL: none */
     struct fc_publisher publisher;
     struct fc_import_report report;
-    struct fc_harvest_keys mine, others, now, absent;
+    struct fc_harvest_keys mine, now, absent, other_sources;
+    struct fc_harvest_keys others;         /* that the public pass leaves alone */
     struct fc_harvest_keys not_restricted; /* that the restricted pass leaves alone */
     struct fc_harvest_state state;
     struct fc_coverage coverage;
     struct fc_deletion_result deletion;
     struct fc_private_entries held_back;
     struct fc_restricted_pass restricted;
+    struct fc_ownership ownership;
+    bool had_no_keys;
+    bool is_restore_checked;    /* a restored source was compared with all of the feed */
     bool nothing_public;        /* only the credential sees entries */
     bool complete;              /* what the anonymous crawl lacks is certainly not public */
     size_t own;                 /* entries that came from this federation */
@@ -60,6 +66,13 @@ struct work {
 static bool is_part(const struct work *work)
 {
     return work->gather.visit.missing[0] || work->gather.catalogue.pages.part;
+}
+
+/* Whether a page or a record could not be read, with or without the credential. */
+static bool is_incomplete(const struct work *work)
+{
+    return is_part(work) || work->uncompared.text[0] || work->restricted.unusable ||
+           (work->restricted.crawled && work->restricted.crawl.coverage.partial);
 }
 
 static enum fc_err remember(const struct work *work, bool whole)
@@ -123,12 +136,31 @@ static enum fc_err harvest(struct work *work)
     fc_report_end(&order->reporter);
     if (err == FC_OK)
         err = delete_gone(work, &harvest);
-    const struct fc_unowned search = {.harvest = &harvest,
-                                      .source = work->source->name,
-                                      .first = work->mine.count == 0,
-                                      .documents = kind->documents};
-    bool lists = !order->dry_run && !work->coverage.changes;
-    return err == FC_OK && lists ? fc_unowned_list(&search, &work->unowned) : err;
+    return err;
+}
+
+/* Call it once the source's last pass has published. */
+static enum fc_err list_unowned(struct work *work)
+{
+    if (work->order->dry_run || work->coverage.changes || work->gather.repeated)
+        return FC_OK;
+    struct fc_harvest_keys own = {0};
+    const struct fc_unowned search = {.publisher = &work->publisher,
+                                      .source = work->source,
+                                      .own = &own,
+                                      .others = &work->other_sources,
+                                      .part = is_incomplete(work),
+                                      .first = work->had_no_keys,
+                                      .documents = work->gather.kind->documents};
+    enum fc_err err = fc_harvest_keys_merge(&own, work->nothing_public ? &work->mine : &work->now);
+    if (err == FC_OK)
+        err = fc_harvest_keys_merge(&own, &work->restricted.mine);
+    if (err == FC_OK)
+        err = fc_harvest_keys_merge(&own, &work->ownership.foreign);
+    if (err == FC_OK)
+        err = fc_unowned_list(&search, &work->unowned);
+    free(own.list);
+    return err;
 }
 
 /* Drops the entries that originated in this federation. */
@@ -136,20 +168,16 @@ static enum fc_err settle_origins(struct work *work)
 {
     struct fc_message_status status;
     enum fc_err err = fc_client_status(work->publisher.client, &status);
-    if (err == FC_OK)
+    size_t own_restricted = 0;
+    if (err == FC_OK && !work->nothing_public)
         err = fc_dcat_origins_settle(work->gather.catalogue.rdf, &status.federation, &work->own);
+    if (err == FC_OK && work->restricted.crawled) {
+        err = fc_dcat_origins_settle(work->restricted.crawl.download.catalogue.rdf,
+                                     &status.federation, &own_restricted);
+    }
     if (work->own > 0)
         fc_report_note(&work->order->reporter, "%s: skipped %zu %s that came from this federation",
                        work->source->name, work->own, work->own == 1 ? "entry" : "entries");
-    return err;
-}
-
-static enum fc_err add_all(struct fc_harvest_keys *to, const struct fc_harvest_keys *from)
-{
-    enum fc_err err = FC_OK;
-    for (size_t i = 0; i < from->count && err == FC_OK; i++)
-        err = fc_harvest_keys_add(to, &from->list[i]);
-    fc_harvest_keys_sort(to);
     return err;
 }
 
@@ -168,12 +196,12 @@ static enum fc_err withdraw(struct work *work)
         struct fc_hash key_hash = fc_key_hash(key);
         if (fc_harvest_keys_have(&work->mine, &key_hash) &&
             (certain || fc_harvest_state_absence(&work->state, &key_hash))) {
-            err = fc_harvest_names_add(&names, key);
+            err = fc_part_is(key) ? FC_OK : fc_harvest_names_add(&names, key);
             err = err == FC_OK ? fc_harvest_keys_add(&keys, &key_hash) : err;
         }
     }
     if (fc_source_group(work->source)) /* they move there */
-        err = err == FC_OK ? add_all(&work->restricted.closed, &keys) : err;
+        err = err == FC_OK ? fc_harvest_keys_merge(&work->restricted.closed, &keys) : err;
     else if (work->order->dry_run)
         work->withdrawn = names.count;
     else if (err == FC_OK && names.count > 0)
@@ -189,17 +217,61 @@ static enum fc_err withdraw(struct work *work)
     return err;
 }
 
-/* Connects to the node, unless that is done, and finds the keys that belong to others. */
-static enum fc_err prepare(struct work *work)
+static enum fc_err connect_to_node(const struct work *work, struct fc_publisher *publisher)
 {
     const char *as = work->source->as[0] ? work->source->as : NULL;
+    return work->order->connect(work->order->ctx, as, publisher);
+}
+
+static enum fc_err open_publisher(struct work *work)
+{
     if (work->report.publisher)
         return FC_OK;
-    enum fc_err err = work->order->connect(work->order->ctx, as, &work->publisher);
-    if (err != FC_OK)
+    enum fc_err err = connect_to_node(work, &work->publisher);
+    if (err == FC_OK)
+        work->report.publisher = &work->publisher;
+    return err;
+}
+
+static enum fc_err decide_ownership(struct work *work)
+{
+    struct fc_restricted_pass *pass = &work->restricted;
+    const struct fc_ownership_request request = {
+        .publisher = &work->publisher,
+        .source = work->source,
+        .public_records = work->nothing_public ? NULL : work->gather.catalogue.rdf,
+        .group_records = pass->crawled ? pass->crawl.download.catalogue.rdf : NULL,
+        .hidden = &work->held_back.hidden,
+        .other_sources = &work->other_sources,
+        .has_documents = work->gather.kind->documents,
+        .is_first = work->state.mapping == 0 && pass->crawl.state.mapping == 0,
+        .takes_over = work->order->takes_over,
+        .own_public = &work->mine,
+        .own_restricted = &pass->mine};
+    enum fc_err err = settle_origins(work);
+    if (err == FC_OK)
+        err = fc_ownership_decide(&request, &work->ownership);
+    if (err != FC_OK || work->order->dry_run)
         return err;
-    work->report.publisher = &work->publisher;
-    err = add_all(&work->not_restricted, &work->others);
+    if (work->source->restored.needs_check) {
+        err = fc_restored_source_check(&work->publisher, work->source, &work->ownership,
+                                       &work->is_restore_checked, &work->fault);
+    }
+    return err == FC_OK ? fc_ownership_save(work->home, work->source->name, &work->ownership) : err;
+}
+
+/* Connects to the node, and finds the keys that each pass must leave alone. */
+static enum fc_err prepare(struct work *work)
+{
+    enum fc_err err = open_publisher(work);
+    if (err == FC_OK && !work->gather.repeated)
+        err = decide_ownership(work);
+    if (err == FC_OK)
+        err = fc_harvest_keys_merge(&work->others, &work->other_sources);
+    if (err == FC_OK)
+        err = fc_harvest_keys_merge(&work->others, &work->ownership.foreign);
+    if (err == FC_OK)
+        err = fc_harvest_keys_merge(&work->not_restricted, &work->others);
     return err == FC_OK
                ? fc_restricted_pass_prepare(&work->restricted, &work->publisher, &work->others)
                : err;
@@ -214,7 +286,7 @@ static enum fc_err bring_in(struct work *work)
     }
     enum fc_err err = prepare(work);
     if (err == FC_OK && work->source->access == FC_SOURCE_RESTRICTED) {
-        err = add_all(&work->restricted.closed, &work->mine);
+        err = fc_harvest_keys_merge(&work->restricted.closed, &work->mine);
         work->mine.count = 0;
     }
     if (err == FC_OK && !work->order->dry_run && !work->nothing_public)
@@ -225,11 +297,12 @@ static enum fc_err bring_in(struct work *work)
     err = work->complete ? withdraw(work) : FC_OK;
     if (err == FC_OK && work->gather.repeated) {
         work->report.counts.unchanged = work->mine.count;
-        err = add_all(&work->now, &work->mine);
+        err = fc_harvest_keys_merge(&work->now, &work->mine);
     } else if (err == FC_OK && !work->nothing_public) {
-        err = settle_origins(work);
-        err = err == FC_OK ? harvest(work) : err;
+        err = harvest(work);
     }
+    if (err == FC_OK && !fc_source_group(work->source))
+        err = list_unowned(work);
     work->report.counts.deleted += work->withdrawn;
     if (err != FC_OK)
         fc_error_set(&work->fault, err, "%s%s",
@@ -250,11 +323,14 @@ static enum fc_err harvest_restricted(struct work *work)
                                     .limited = work->order->limited,
                                     .percent = work->order->percent,
                                     .deletes_max = work->order->deletes_max};
-    enum fc_err err = add_all(&work->not_restricted, &work->held_back.shown);
+    enum fc_err err = fc_harvest_keys_merge(&work->not_restricted, &work->held_back.shown);
     if (err == FC_OK)
-        err = add_all(&work->not_restricted, work->nothing_public ? &work->mine : &work->now);
+        err = fc_harvest_keys_merge(&work->not_restricted,
+                                    work->nothing_public ? &work->mine : &work->now);
     if (err == FC_OK)
         err = fc_restricted_pass_run(&work->restricted, &plan);
+    if (err == FC_OK && fc_source_group(work->source))
+        err = list_unowned(work);
     to->fresh += from->fresh;
     to->changed += from->changed;
     to->unchanged += from->unchanged;
@@ -326,6 +402,21 @@ static void explain_unowned(struct work *work)
         as ? "\"" : "", work->home->path, source->name);
 }
 
+static void explain_by_hand(struct work *work)
+{
+    const struct fc_harvest_names *names = &work->ownership.by_hand_public;
+    char example[200] = "";
+    if (names->count > 0) {
+        const struct fc_span key = fc_span_str(names->list[0]);
+        (void)snprintf(example, sizeof example, ", such as %.*s", (int)fc_utf8_fit(key, 160),
+                       names->list[0]);
+    }
+    fc_error_set(&work->fault, FC_OK,
+                 "it skipped %" PRIu64 " of its records, because entries with their keys were "
+                 "published by hand%s. To replace those, run: fedcat source run %s --take-over",
+                 work->ownership.by_hand, example, work->source->name);
+}
+
 /* Reports the most important problem that the operator may need to fix. */
 static void explain(struct work *work)
 {
@@ -358,6 +449,8 @@ static void explain(struct work *work)
                      work->coverage.doubt);
     else if (work->unowned > 0)
         explain_unowned(work);
+    else if (work->ownership.by_hand > 0)
+        explain_by_hand(work);
     else if (work->uncompared.text[0])
         fc_error_set(
             &work->fault, FC_OK,
@@ -428,6 +521,10 @@ static enum fc_err write_report(struct work *work)
     fc_json_bool(json, "changes_only", work->coverage.changes);
     fc_source_missing_json(json, work->deletion.kept.list, work->deletion.kept.count,
                            work->deletion.reason);
+    fc_json_array(json, "published_by_hand");
+    for (size_t i = 0; i < work->ownership.by_hand_public.count && i < FAULTS_REPORTED; i++)
+        fc_json_text(json, NULL, work->ownership.by_hand_public.list[i]);
+    fc_json_end(json);
     fc_import_report_json(json, &work->report);
     fc_json_end(json);
     enum fc_err err = fc_json_write(json, &text);
@@ -453,17 +550,54 @@ static int lock(const struct fc_home *home, const char *name)
     return fd;
 }
 
+/* Whether the refusal of the anonymous crawl shows that the source has nothing public. A bare 403
+ * does only if it is repeated, or if the operator has just stopped publishing everything. */
+static bool is_refusal_certain(const struct work *work)
+{
+    const enum fc_crawl_refusal refusal = work->gather.visit.refusal;
+    const bool was_public = !work->state.filtered && work->mine.count > 0;
+    return refusal == FC_REFUSAL_LOGIN ||
+           (refusal == FC_REFUSAL_FORBIDDEN && (work->state.refused || was_public));
+}
+
+static enum fc_err explain_refusal(struct work *work)
+{
+    if (work->gather.visit.refusal == FC_REFUSAL_PASSING) {
+        return fc_error_set(&work->fault, FC_E_AGAIN, "without the token or password, %s",
+                            work->fault.text);
+    }
+    return fc_error_set(&work->fault, FC_E_AGAIN,
+                        "the server now refuses requests without the token or password. If it does "
+                        "so in the next harvest too, the source's entries stop being public");
+}
+
+static enum fc_err remember_refusal(struct work *work, enum fc_err crawled)
+{
+    const bool refused =
+        crawled == FC_E_DENIED && work->gather.visit.refusal == FC_REFUSAL_FORBIDDEN;
+    if (refused == work->state.refused || work->order->dry_run)
+        return FC_OK;
+    work->state.refused = refused;
+    return fc_harvest_state_write(work->gather.folder, FC_HARVEST_STATE_FILE, &work->state);
+}
+
 /* Finds out what the anonymous crawl, which ended with `crawled`, did not get. A source that
  * refuses it (401, 403, 404, a login page) but answers the credential has nothing public. */
 static enum fc_err compare(struct work *work, enum fc_err crawled)
 {
     struct fc_download *gather = &work->gather;
     bool refused = crawled == FC_E_DENIED || crawled == FC_E_MISSING || crawled == FC_E_FORMAT;
+    const bool is_closed = crawled == FC_E_DENIED && is_refusal_certain(work);
+    enum fc_err err = remember_refusal(work, crawled);
+    if (err != FC_OK)
+        return err;
+    if (crawled == FC_E_DENIED && !is_closed && work->mine.count > 0)
+        return explain_refusal(work);
     if (!refused && (crawled != FC_OK || gather->visit.unchanged))
         return crawled;
     struct fc_error fault = {0};
-    enum fc_err err = fc_private_entries_find(gather, !refused, work->credential,
-                                              &work->restricted.crawl, &work->held_back, &fault);
+    err = fc_private_entries_find(gather, !refused, work->credential, &work->restricted.crawl,
+                                  &work->held_back, &fault);
     if (!fc_source_group(work->source))
         fc_private_crawl_finish(&work->restricted.crawl);
     else if (err != FC_OK)
@@ -478,8 +612,8 @@ static enum fc_err compare(struct work *work, enum fc_err crawled)
     }
     work->nothing_public =
         refused || (work->held_back.public_entries == 0 && work->held_back.entries > 0);
-    work->complete = refused ? crawled == FC_E_DENIED
-                             : !is_part(work) && !fc_catalogue_has_gaps(&gather->catalogue);
+    work->complete =
+        refused ? is_closed : !is_part(work) && !fc_catalogue_has_gaps(&gather->catalogue);
     return FC_OK;
 }
 
@@ -490,10 +624,10 @@ static enum fc_err confirm_repeat(void *ctx, bool *repeated)
     /* Warnings are not stored, except in the last report. */
     const bool keeps_report =
         work->order->scheduled && !work->gather.anew && work->source->failures == 0;
-    enum fc_err err = prepare(work);
-    *repeated =
-        err == FC_OK && (!work->state.warned || keeps_report) &&
-        fc_harvest_memory_digest(&work->publisher, &work->mine, &work->others) == work->state.feed;
+    enum fc_err err = open_publisher(work);
+    *repeated = err == FC_OK && (!work->state.warned || keeps_report) &&
+                fc_harvest_memory_digest(&work->publisher, &work->mine, &work->other_sources) ==
+                    work->state.feed;
     return err;
 }
 
@@ -507,6 +641,24 @@ static uint64_t seed_of(const struct work *work)
         return 0;
     const uint64_t seed = fc_fnv(fc_contexts_snapshot_fingerprint(), fc_span_str(source->kind));
     return fc_fnv(seed, fc_span_str(source->catalogue));
+}
+
+/* If the source's entries were changed in the feed, all its records are needed to repair them, also
+ * where the server would answer that nothing is new. */
+static enum fc_err check_entries(struct work *work)
+{
+    struct fc_publisher publisher;
+    uint64_t digest = 0;
+    if (work->state.owned == 0 || work->gather.anew)
+        return FC_OK;
+    enum fc_err err = connect_to_node(work, &publisher);
+    if (err != FC_OK)
+        return err;
+    err = fc_ownership_digest(&publisher, work->source->name, &work->mine, &work->other_sources,
+                              &digest);
+    fc_publisher_disconnect(&publisher);
+    work->gather.reread |= digest != work->state.owned;
+    return err;
 }
 
 static enum fc_err crawl(struct work *work)
@@ -532,6 +684,9 @@ static enum fc_err crawl(struct work *work)
     /* Restricted records may change while the public pages do not. */
     work->gather.anew =
         work->gather.anew || fc_source_group(source) || work->restricted.mine.count > 0;
+    err = check_entries(work);
+    if (err != FC_OK)
+        return err;
     work->gather.seed = seed_of(work);
     work->gather.credential = filtered ? NULL : work->credential;
     err = fc_coverage_download(&work->coverage, &work->state, &work->gather,
@@ -548,7 +703,7 @@ static enum fc_err publish_nothing(struct work *work)
     if (err == FC_OK)
         err = bring_in(work);
     if (err == FC_OK && !work->order->dry_run)
-        err = fc_harvested_write(work->home, work->source->name, false, &work->mine);
+        err = fc_harvested_write(work->home, work->source->name, FC_SOURCE_KEYS, &work->mine);
     return err;
 }
 
@@ -583,7 +738,10 @@ static enum fc_err write_state(struct work *work)
     state->filtered = work->source->access == FC_SOURCE_FILTERED;
     if (!work->gather.repeated && !work->coverage.changes)
         note_digests(work);
-    return fc_harvest_state_write(work->gather.folder, FC_HARVEST_STATE_FILE, state);
+    enum fc_err err = fc_ownership_digest(&work->publisher, work->source->name, &work->now,
+                                          &work->other_sources, &state->owned);
+    return err == FC_OK ? fc_harvest_state_write(work->gather.folder, FC_HARVEST_STATE_FILE, state)
+                        : err;
 }
 
 static enum fc_err harvest_public(struct work *work)
@@ -594,11 +752,12 @@ static enum fc_err harvest_public(struct work *work)
                             "this version does not support sources of kind \"%s\"",
                             work->source->kind);
     }
-    enum fc_err err = fc_harvested_read(home, work->source, &work->mine, &work->others);
+    enum fc_err err = fc_harvested_read(home, work->source, &work->mine, &work->other_sources);
     if (err == FC_OK)
         err = fc_harvest_state_read(work->gather.folder, FC_HARVEST_STATE_FILE, &work->state);
     if (err == FC_OK)
         err = fc_restricted_pass_init(&work->restricted, home, work->source, work->gather.folder);
+    work->had_no_keys = work->mine.count + work->restricted.mine.count == 0;
     if (err == FC_OK)
         err = crawl(work);
     if (err != FC_OK || work->gather.visit.unchanged)
@@ -609,14 +768,14 @@ static enum fc_err harvest_public(struct work *work)
         err = remember(work, false);
     if (err == FC_OK)
         err = bring_in(work);
-    if (err == FC_E_FORMAT)
+    if (err == FC_E_FORMAT || (err == FC_E_DENIED && work->source->restored.pause_reason[0]))
         return fc_download_reject(&work->gather, err);
     if (work->order->dry_run)
         return err == FC_OK ? fc_crawl_drop(&work->gather.visit) : err;
     if (err == FC_OK && work->deletion.kept.count == 0 && !is_part(work) && !work->coverage.changes)
         err = remember(work, true);
     if (err == FC_OK)
-        err = fc_harvested_write(home, work->source->name, false, &work->now);
+        err = fc_harvested_write(home, work->source->name, FC_SOURCE_KEYS, &work->now);
     if (err == FC_OK)
         err = write_state(work);
     /* After these, the next harvest must not count as unchanged. */
@@ -637,7 +796,11 @@ static enum fc_err harvest_public(struct work *work)
 static enum fc_err do_it(struct work *work)
 {
     enum fc_err err = harvest_public(work);
-    return err == FC_OK && work->report.publisher ? harvest_restricted(work) : err;
+    if (err == FC_OK && work->report.publisher)
+        err = harvest_restricted(work);
+    if (err == FC_OK && work->is_restore_checked && !is_incomplete(work))
+        err = fc_restored_source_end(work->home, work->source);
+    return err;
 }
 
 static void finish(struct work *work)
@@ -650,6 +813,8 @@ static void finish(struct work *work)
     fc_credential_destroy(work->credential);
     free(work->mine.list);
     free(work->others.list);
+    free(work->other_sources.list);
+    fc_ownership_finish(&work->ownership);
     fc_restricted_pass_finish(&work->restricted);
     free(work->not_restricted.list);
     free(work->now.list);
@@ -737,6 +902,14 @@ enum fc_err fc_source_run_open(const struct fc_home *home, struct fc_source *sou
     struct fc_source stored;
     if (fc_source_find(home, source->name, &stored) == FC_OK)
         *source = stored;
+    if (order->dry_run) { /* it shows what the source would do if it were resumed */
+        source->restored.accepted = FC_RISKS_ALL;
+    } else if (source->restored.pause_reason[0] && !source->restored.resumes_itself) {
+        close(fd);
+        free(folder);
+        free(run);
+        return FC_E_PROTECTED;
+    }
     struct work *work = &run->work;
     *run = (struct fc_source_run){{.home = home, .source = source, .order = order}, folder, fd};
     work->report = (struct fc_import_report){.catalogue = &work->gather.catalogue,
@@ -748,6 +921,7 @@ enum fc_err fc_source_run_open(const struct fc_home *home, struct fc_source *sou
                                         .folder = folder,
                                         .any_address = source->any_address,
                                         .anew = order->anew || order->dry_run,
+                                        .reread = order->takes_over,
                                         .reporter = &order->reporter,
                                         .confirm = confirm_repeat,
                                         .ctx = work};
@@ -785,6 +959,7 @@ enum fc_err fc_source_run_harvest(struct fc_source_run *run, const char *context
                                              work->gather.visit.unchanged && !work->gather.repeated,
                                          .report = &work->report,
                                          .reduced = work->held_back.reduced,
+                                         .by_hand = work->ownership.by_hand_public,
                                          .kept_reason = work->deletion.reason,
                                          .saved = saved};
     if (!work->restricted.crawled) /* else they are in the group */

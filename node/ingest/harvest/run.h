@@ -9,6 +9,7 @@ struct fc_harvest_order {
     bool dry_run;          /* only report what would be done */
     bool anew;             /* download everything, even if unchanged */
     bool scheduled;        /* nobody waits for the warnings, so the last report may stand */
+    bool takes_over;       /* also the entries that were published by hand */
     bool limited, percent; /* as in struct fc_harvest */
     uint64_t deletes_max;
     struct fc_reporter reporter;
@@ -23,13 +24,15 @@ struct fc_harvest_result { /* borrowed from the run */
     const struct fc_import_report *report;
     /* Entries that are held back wholly or partly. Unlike the report, these keys are private. */
     struct fc_harvest_names hidden, reduced;
-    const char *kept_reason; /* why missing entries were not deleted */
-    enum fc_err saved;       /* of writing the report and the source's state */
+    struct fc_harvest_names by_hand; /* public entries that it leaves alone */
+    const char *kept_reason;         /* why missing entries were not deleted */
+    enum fc_err saved;               /* of writing the report and the source's state */
 };
 
 struct fc_source_run;
 /* Locks the source and reads it again. The arguments are borrowed. FC_E_DENIED: the node was
- * restored and must catch up first; FC_E_LOCKED: another process is harvesting it; FC_E_NOMEM. */
+ * restored and must catch up first; FC_E_PROTECTED: the restore has paused the source; FC_E_LOCKED:
+ * another process is harvesting it; FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_source_run_open(const struct fc_home *home, struct fc_source *source,
                                            const struct fc_harvest_order *order,
                                            struct fc_source_run **run);

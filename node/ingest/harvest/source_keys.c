@@ -6,13 +6,12 @@
 #include <string.h>
 
 #include "node/state/sources/published.h"
-#include "store/util/os/file.h"
 
-enum fc_err fc_harvested_add(const struct fc_home *home, const char *name, bool restricted,
+enum fc_err fc_harvested_add(const struct fc_home *home, const char *name, const char *file,
                              struct fc_harvest_keys *keys)
 {
     struct fc_buf bytes = {0};
-    enum fc_err err = (restricted ? fc_source_restricted_keys : fc_source_keys)(home, name, &bytes);
+    enum fc_err err = fc_source_keys_read(home, name, file, &bytes);
     size_t more = bytes.len / sizeof *keys->list;
     if (err == FC_OK && more > 0) {
         struct fc_hash *list = realloc(keys->list, (keys->count + more) * sizeof *list);
@@ -32,15 +31,17 @@ enum fc_err fc_harvested_read(const struct fc_home *home, const struct fc_source
     struct fc_source *list;
     size_t count;
     *mine = *others = (struct fc_harvest_keys){.count = 0};
-    enum fc_err err = fc_harvested_add(home, source->name, false, mine);
+    enum fc_err err = fc_harvested_add(home, source->name, FC_SOURCE_KEYS, mine);
     if (err == FC_OK)
         err = fc_source_list(home, &list, &count);
     if (err != FC_OK)
         return err;
     for (size_t i = 0; i < count && err == FC_OK; i++)
         if (strcmp(list[i].name, source->name) != 0 && strcmp(list[i].as, source->as) == 0) {
-            err = fc_harvested_add(home, list[i].name, false, others);
-            err = err == FC_OK ? fc_harvested_add(home, list[i].name, true, others) : err;
+            err = fc_harvested_add(home, list[i].name, FC_SOURCE_KEYS, others);
+            err = err == FC_OK
+                      ? fc_harvested_add(home, list[i].name, FC_SOURCE_RESTRICTED_KEYS, others)
+                      : err;
         }
     fc_harvest_keys_sort(mine);
     fc_harvest_keys_sort(others);
@@ -48,14 +49,9 @@ enum fc_err fc_harvested_read(const struct fc_home *home, const struct fc_source
     return err;
 }
 
-enum fc_err fc_harvested_write(const struct fc_home *home, const char *name, bool restricted,
+enum fc_err fc_harvested_write(const struct fc_home *home, const char *name, const char *file,
                                const struct fc_harvest_keys *keys)
 {
-    char *path = fc_source_path(home, name, restricted ? "restricted_keys" : "keys");
-    enum fc_err err =
-        path ? fc_file_write(path, fc_span(keys->list, keys->count * sizeof *keys->list), 0600,
-                             false)
-             : FC_E_NOMEM;
-    free(path);
-    return err;
+    return fc_source_keys_write(home, name, file,
+                                fc_span(keys->list, keys->count * sizeof *keys->list));
 }

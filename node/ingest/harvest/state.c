@@ -22,19 +22,20 @@ enum field {
     PAGES,   /* and format 2 before this */
     FEED,
     WARNED,
+    OWNED, /* and format 3 before this */
+    REFUSED,
     FIELDS
 };
-enum { THIS_FORMAT = 3, FIELD_BYTES = 8, HEADER_BYTES = FIELDS * FIELD_BYTES };
+enum { THIS_FORMAT = 4, FIELD_BYTES = 8, HEADER_BYTES = FIELDS * FIELD_BYTES };
 _Static_assert(sizeof(struct fc_absence) == sizeof(struct fc_hash) + 3, "stored without padding");
 
 static enum fc_err decode(struct fc_span file, struct fc_harvest_state *state)
 {
     uint64_t fields[FIELDS] = {0};
     const uint64_t format = file.len >= FIELD_BYTES ? fc_get_be64(file.data) : 0;
-    const size_t header_bytes = (size_t)FIELD_BYTES * (format == 1   ? MAPPING
-                                                       : format == 2 ? PAGES
-                                                                     : FIELDS);
-    if (format < 1 || format > THIS_FORMAT || file.len < header_bytes)
+    static const size_t field_counts[THIS_FORMAT + 1] = {0, MAPPING, PAGES, OWNED, FIELDS};
+    const size_t header_bytes = format <= THIS_FORMAT ? FIELD_BYTES * field_counts[format] : 0;
+    if (header_bytes == 0 || file.len < header_bytes)
         return FC_OK;
     for (size_t i = 0; i < header_bytes / FIELD_BYTES; i++)
         fields[i] = fc_get_be64(file.data + (i * FIELD_BYTES));
@@ -55,6 +56,8 @@ static enum fc_err decode(struct fc_span file, struct fc_harvest_state *state)
                                        .mapping = fields[MAPPING],
                                        .pages = fields[PAGES],
                                        .feed = fields[FEED],
+                                       .owned = fields[OWNED],
+                                       .refused = fields[REFUSED] != 0,
                                        .warned = fields[WARNED] != 0,
                                        .server_clock = fields[SERVER_CLOCK] != 0,
                                        .had_total = fields[HAD_TOTAL] != 0,
@@ -99,7 +102,9 @@ enum fc_err fc_harvest_state_write(const char *folder, const char *name,
                                      [MAPPING] = state->mapping,
                                      [PAGES] = state->pages,
                                      [FEED] = state->feed,
-                                     [WARNED] = state->warned};
+                                     [WARNED] = state->warned,
+                                     [OWNED] = state->owned,
+                                     [REFUSED] = state->refused};
     uint8_t header[HEADER_BYTES];
     struct fc_buf file = {0};
     for (size_t i = 0; i < FIELDS; i++)

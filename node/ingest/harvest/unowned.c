@@ -40,7 +40,7 @@ static enum fc_err note_host(void *ctx, const struct fc_message_entry *entry)
     struct finding *finding = ctx;
     struct fc_harvest_keys *hosts = &finding->hosts;
     struct fc_hash host;
-    if (!fc_harvest_keys_have(finding->search->harvest->now, &entry->entry.key_hash))
+    if (!fc_harvest_keys_have(finding->search->own, &entry->entry.key_hash))
         return FC_OK;
     enum fc_err err = hash_host(entry->entry.key, &host);
     if (err != FC_OK || (hosts->count > 0 && fc_hash_eq(&hosts->list[hosts->count - 1], &host)))
@@ -51,12 +51,12 @@ static enum fc_err note_host(void *ctx, const struct fc_message_entry *entry)
 static enum fc_err note_unowned(void *ctx, const struct fc_message_entry *entry)
 {
     struct finding *finding = ctx;
-    const struct fc_harvest *harvest = finding->search->harvest;
+    const struct fc_unowned *search = finding->search;
     const struct fc_hash *key_hash = &entry->entry.key_hash;
     struct fc_buf content = {0}, key = {0};
     struct fc_hash host;
-    if (fc_harvest_keys_have(harvest->now, key_hash) ||
-        fc_harvest_keys_have(harvest->others, key_hash) || fc_part_is(entry->entry.key))
+    if (fc_harvest_keys_have(search->own, key_hash) ||
+        fc_harvest_keys_have(search->others, key_hash) || fc_part_is(entry->entry.key))
         return FC_OK;
     enum fc_err err = hash_host(entry->entry.key, &host);
     if (err != FC_OK || !fc_harvest_keys_have(&finding->hosts, &host))
@@ -64,8 +64,8 @@ static enum fc_err note_unowned(void *ctx, const struct fc_message_entry *entry)
     fc_buf_put(&key, entry->entry.key); /* the next call invalidates it */
     err = fc_buf_check(&key);
     if (err == FC_OK)
-        err = fc_held_content(harvest->publisher, key_hash, &content);
-    if (err == FC_OK && fc_dcat_is_split(fc_buf_span(&content)) != finding->search->documents) {
+        err = fc_held_content_anywhere(search->publisher, key_hash, &content);
+    if (err == FC_OK && fc_dcat_is_split(fc_buf_span(&content)) != search->documents) {
         fc_buf_put(&finding->lines, fc_buf_span(&key));
         fc_buf_text(&finding->lines, "\n");
         finding->count++;
@@ -75,28 +75,39 @@ static enum fc_err note_unowned(void *ctx, const struct fc_message_entry *entry)
     return err == FC_E_MISSING || err == FC_E_WITHHELD ? FC_OK : err;
 }
 
+/* Calls back for the public entries, and for those of the source's group. */
+static enum fc_err visit_entries(struct finding *finding,
+                                 enum fc_err (*each)(void *ctx,
+                                                     const struct fc_message_entry *entry))
+{
+    struct fc_publisher in_group = *finding->search->publisher;
+    in_group.audience.group = fc_source_group(finding->search->source);
+    enum fc_err err = fc_held_entries(finding->search->publisher, each, finding);
+    if (err == FC_OK && in_group.audience.group)
+        err = fc_held_entries(&in_group, each, finding);
+    return err == FC_E_MISSING || err == FC_E_DENIED ? FC_OK : err;
+}
+
 static enum fc_err find(struct finding *finding)
 {
-    const struct fc_publisher *publisher = finding->search->harvest->publisher;
-    enum fc_err err = fc_held_entries(publisher, note_host, finding);
+    enum fc_err err = visit_entries(finding, note_host);
     fc_harvest_keys_sort(&finding->hosts);
     if (err == FC_OK)
-        err = fc_held_entries(publisher, note_unowned, finding);
-    return err == FC_OK || err == FC_E_MISSING ? fc_buf_check(&finding->lines) : err;
+        err = visit_entries(finding, note_unowned);
+    return err == FC_OK ? fc_buf_check(&finding->lines) : err;
 }
 
 enum fc_err fc_unowned_list(const struct fc_unowned *search, uint64_t *count)
 {
-    const struct fc_harvest *harvest = search->harvest;
     struct finding finding = {.search = search};
-    char *path = fc_source_path(harvest->publisher->home, search->source, "unowned");
+    char *path = fc_source_path(search->publisher->home, search->source->name, "unowned");
     *count = 0;
     if (!path)
         return FC_E_NOMEM;
-    bool due = search->first ? harvest->publisher->held_bytes > 0 : access(path, F_OK) == 0;
+    bool due = search->first ? search->publisher->held_bytes > 0 : access(path, F_OK) == 0;
     /* A partial harvest cannot tell: it leaves an empty list for the next one to fill. */
-    enum fc_err err = due && !harvest->part ? find(&finding) : FC_OK;
-    if (err == FC_OK && due && (finding.count > 0 || harvest->part))
+    enum fc_err err = due && !search->part ? find(&finding) : FC_OK;
+    if (err == FC_OK && due && (finding.count > 0 || search->part))
         err = fc_file_write(path, fc_buf_span(&finding.lines), 0600, false);
     else if (err == FC_OK && due && unlink(path) != 0 && errno != ENOENT)
         err = fc_file_error(errno);

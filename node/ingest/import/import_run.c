@@ -4,7 +4,6 @@
 #include <string.h>
 
 #include "node/formats/dcat_import/listed.h"
-#include "node/formats/dcat_import/origins.h"
 #include "node/formats/dcat_import/split.h"
 #include "node/formats/restricted/restricted.h"
 #include "node/ingest/publish/existing_entries.h"
@@ -181,30 +180,12 @@ static enum fc_err send(void *ctx, const struct fc_op *ops, uint32_t op_count,
     return err;
 }
 
-/* Whether a source's key collides with an entry that was published in another way. Such an entry
- * must not be replaced or deleted by harvested content. */
-static bool is_anothers(struct fc_harvesting *run, struct fc_span key)
-{
-    const struct fc_publisher *publisher = run->harvest->publisher;
-    struct fc_hash key_hash = fc_key_hash(key);
-    struct fc_buf held = {0};
-    if (!run->harvest->mine || fc_harvest_keys_have(run->harvest->mine, &key_hash) ||
-        fc_dcat_origins_agree(run->rdf, key, fc_span("", 0))) /* it has no origins */
-        return false;
-    run->err = await_sent(run);
-    bool is = run->err == FC_OK && fc_held_content(publisher, &key_hash, &held) == FC_OK &&
-              !fc_dcat_origins_agree(run->rdf, key, fc_buf_span(&held));
-    fc_buf_finish(&held);
-    return is;
-}
-
 /* Whether this catalogue may publish the document. */
 static bool is_ours(struct fc_harvesting *run, const char *iri)
 {
     struct fc_span key = fc_span_str(iri), whole = fc_part_whole(key);
     struct fc_hash whole_hash = fc_key_hash(whole.len > 0 ? whole : key);
-    if (fc_harvest_keys_have(run->harvest->others, &whole_hash) ||
-        is_anothers(run, whole.len > 0 ? whole : key)) {
+    if (fc_harvest_keys_have(run->harvest->others, &whole_hash)) {
         run->counts->elsewhere += whole.len == 0;
         return false;
     }

@@ -10,6 +10,15 @@ void fc_harvest_keys_sort(struct fc_harvest_keys *keys)
     keys->count = fc_sort_unique(keys->list, keys->count, sizeof *keys->list, fc_compare_hashes);
 }
 
+enum fc_err fc_harvest_keys_merge(struct fc_harvest_keys *keys, const struct fc_harvest_keys *from)
+{
+    enum fc_err err = FC_OK;
+    for (size_t i = 0; i < from->count && err == FC_OK; i++)
+        err = fc_harvest_keys_add(keys, &from->list[i]);
+    fc_harvest_keys_sort(keys);
+    return err;
+}
+
 bool fc_harvest_keys_have(const struct fc_harvest_keys *keys, const struct fc_hash *key_hash)
 {
     return keys && keys->count > 0 &&

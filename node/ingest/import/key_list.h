@@ -11,6 +11,9 @@ struct fc_harvest_keys {
 };
 FC_MUST_USE enum fc_err fc_harvest_keys_add(struct fc_harvest_keys *keys,
                                             const struct fc_hash *key_hash); /* FC_E_NOMEM */
+/* Adds all of `from`, and sorts. FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_harvest_keys_merge(struct fc_harvest_keys *keys,
+                                              const struct fc_harvest_keys *from);
 void fc_harvest_keys_sort(struct fc_harvest_keys *keys); /* also removes duplicates */
 /* The list must be sorted; NULL counts as empty. */
 bool fc_harvest_keys_have(const struct fc_harvest_keys *keys, const struct fc_hash *key_hash);

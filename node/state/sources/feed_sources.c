@@ -51,9 +51,9 @@ static enum fc_err read_keys(const struct fc_home *home, struct fc_feed_sources 
     enum fc_err err = sources->keys ? FC_OK : FC_E_NOMEM;
     for (size_t i = 0; i < sources->count && err == FC_OK; i++) {
         struct fc_buf *keys = &sources->keys[i];
-        err = fc_source_keys(home, sources->list[i].name, keys);
+        err = fc_source_keys_read(home, sources->list[i].name, FC_SOURCE_KEYS, keys);
         if (err == FC_OK)
-            err = fc_source_restricted_keys(home, sources->list[i].name, keys);
+            err = fc_source_keys_read(home, sources->list[i].name, FC_SOURCE_RESTRICTED_KEYS, keys);
         if (err == FC_OK && keys->len > 0)
             qsort(keys->data, keys->len / sizeof(struct fc_hash), sizeof(struct fc_hash),
                   fc_compare_hashes);

@@ -10,8 +10,8 @@
 
 enum { ENTRIES_MAX = 10 * 1000 * 1000, ID_PREFIX_DIGITS = 8 };
 
-static enum fc_err read_hashes(const struct fc_home *home, const char *name, const char *file,
-                               struct fc_buf *hashes)
+enum fc_err fc_source_keys_read(const struct fc_home *home, const char *name, const char *file,
+                                struct fc_buf *hashes)
 {
     char *path = fc_source_path(home, name, file);
     enum fc_err err = path
@@ -23,15 +23,21 @@ static enum fc_err read_hashes(const struct fc_home *home, const char *name, con
     return err == FC_E_MISSING ? FC_OK : err;
 }
 
-enum fc_err fc_source_keys(const struct fc_home *home, const char *name, struct fc_buf *hashes)
+enum fc_err fc_source_keys_write(const struct fc_home *home, const char *name, const char *file,
+                                 struct fc_span hashes)
 {
-    return read_hashes(home, name, "keys", hashes);
+    char *path = fc_source_path(home, name, file);
+    enum fc_err err = path ? fc_file_write(path, hashes, 0600, false) : FC_E_NOMEM;
+    free(path);
+    return err;
 }
 
-enum fc_err fc_source_restricted_keys(const struct fc_home *home, const char *name,
-                                      struct fc_buf *hashes)
+enum fc_err fc_source_keys_remove(const struct fc_home *home, const char *name, const char *file)
 {
-    return read_hashes(home, name, "restricted_keys", hashes);
+    char *path = fc_source_path(home, name, file);
+    enum fc_err err = path ? fc_file_remove(path) : FC_E_NOMEM;
+    free(path);
+    return err == FC_E_MISSING ? FC_OK : err;
 }
 
 static bool is_named(const struct fc_participant *who, const char *name)

@@ -1,17 +1,29 @@
-/* What a source has published: the feed, and the keys of its entries (sources/NAME/keys). */
+/* What a source has published: the feed, and the keys of its entries. */
 #ifndef FC_NODE_STATE_SOURCES_PUBLISHED_H
 #define FC_NODE_STATE_SOURCES_PUBLISHED_H
 
 #include "node/state/sources/source.h"
 #include "store/core/ledger/ledger.h"
 
-/* Appends H(key) of each entry; nothing before the first harvest. FC_E_IO, FC_E_NOMEM;
- * FC_E_FORMAT: the file is damaged. */
-FC_MUST_USE enum fc_err fc_source_keys(const struct fc_home *home, const char *name,
-                                       struct fc_buf *hashes);
-/* The same for the entries that it published to a group (sources/NAME/restricted_keys). */
-FC_MUST_USE enum fc_err fc_source_restricted_keys(const struct fc_home *home, const char *name,
-                                                  struct fc_buf *hashes);
+/* Files in a source's folder that list H(key) of entries. */
+#define FC_SOURCE_KEYS            "keys"            /* those that it published to everyone */
+#define FC_SOURCE_RESTRICTED_KEYS "restricted_keys" /* those that it published to its group */
+#define FC_SOURCE_CLAIMED_KEYS    "claimed_keys"    /* see node/ingest/harvest/ownership.h */
+#define FC_SOURCE_FOREIGN_KEYS    "foreign_keys"    /* likewise */
+#define FC_SOURCE_BACKUP_KEYS                                                                      \
+    "backup_keys" /* those that it may have had at the time of a backup                            \
+                   */
+
+/* Appends the hashes; nothing if there is no such file. FC_E_IO, FC_E_NOMEM; FC_E_FORMAT: the file
+ * is damaged. */
+FC_MUST_USE enum fc_err fc_source_keys_read(const struct fc_home *home, const char *name,
+                                            const char *file, struct fc_buf *hashes);
+/* Errors of fc_file_write. */
+FC_MUST_USE enum fc_err fc_source_keys_write(const struct fc_home *home, const char *name,
+                                             const char *file, struct fc_span hashes);
+/* A missing file is no error. Errors of fc_file_remove. */
+FC_MUST_USE enum fc_err fc_source_keys_remove(const struct fc_home *home, const char *name,
+                                              const char *file);
 /* FC_E_MISSING: no participant has the source's key, id or name. Errors of the configuration. */
 FC_MUST_USE enum fc_err fc_source_participant(const struct fc_home *home,
                                               const struct fc_source *source,

@@ -130,6 +130,58 @@ bool fc_source_is_listed(const struct fc_source *source)
     return !source->provider_added && source->access != FC_SOURCE_RESTRICTED;
 }
 
+static void write_restored(struct fc_json *json, const struct fc_source_restored *restored)
+{
+    if (!restored->needs_check)
+        return;
+    fc_json_object(json, "restored");
+    fc_json_bool(json, "resumes_itself", restored->resumes_itself);
+    fc_json_uint(json, "accepted", restored->accepted);
+    fc_json_uint(json, "version", restored->version);
+    fc_json_text(json, "pause_reason", restored->pause_reason);
+    fc_json_end(json);
+}
+
+static void read_restored(const struct fc_json_value *value, struct fc_source_restored *restored)
+{
+    restored->needs_check = value != NULL;
+    restored->resumes_itself = fc_json_as_bool(fc_json_get(value, "resumes_itself"));
+    restored->accepted = (unsigned)(fc_state_file_number(value, "accepted") & FC_RISKS_ALL);
+    restored->version = fc_state_file_number(value, "version");
+    (void)get_text(value, "pause_reason", restored->pause_reason, sizeof restored->pause_reason);
+}
+
+void fc_source_pause(struct fc_source *source)
+{
+    if (source->restored.resumes_itself)
+        source->restored.pause_reason[0] = '\0';
+    source->restored.resumes_itself = false;
+    source->paused = true;
+}
+
+static void end_restore_pause(struct fc_source *source)
+{
+    source->paused = source->restored.resumes_itself = false;
+    source->restored.pause_reason[0] = '\0';
+}
+
+void fc_source_resume(struct fc_source *source)
+{
+    if (source->restored.pause_reason[0])
+        source->restored.accepted = FC_RISKS_ALL;
+    end_restore_pause(source);
+}
+
+void fc_source_confirm_audience(struct fc_source *source, bool is_public)
+{
+    if (!source->restored.needs_check)
+        return;
+    source->restored.accepted &= FC_RISK_DELETED;
+    source->restored.accepted |= is_public ? FC_RISK_DISCLOSURE : FC_RISK_OTHER_GROUP;
+    if (source->restored.pause_reason[0])
+        end_restore_pause(source);
+}
+
 enum fc_err fc_source_write(const struct fc_home *home, const struct fc_source *source, bool fresh)
 {
     size_t count = 0;
@@ -158,6 +210,7 @@ enum fc_err fc_source_write(const struct fc_home *home, const struct fc_source *
     fc_json_text(json, "login", source->login);
     fc_token_supply_write(json, &source->token);
     fc_json_bool(json, "public", source->access == FC_SOURCE_PUBLIC);
+    write_restored(json, &source->restored);
     fc_json_end(json);
     return fc_state_file_save(fc_source_path(home, source->name, "source.json"), json, 0600);
 }
@@ -196,6 +249,7 @@ static enum fc_err read_source(const struct fc_home *home, struct fc_source *sou
     (void)get_text(value, "kind", source->kind, sizeof source->kind);
     read_credential(value, source);
     read_group(value, source);
+    read_restored(fc_json_get(value, "restored"), &source->restored);
     (void)get_text(value, "as", source->as, sizeof source->as);
     source->every_ms = fc_state_file_number(value, "every_ms");
     source->paused = fc_json_as_bool(fc_json_get(value, "paused"));
@@ -436,6 +490,25 @@ const char *fc_source_warning(const struct fc_source *source, char out[FC_SOURCE
     return source->access == FC_SOURCE_UNCONFIRMED ? out : NULL;
 }
 
+const char *fc_source_pause_text(const struct fc_source *source,
+                                 char out[FC_SOURCE_PAUSE_TEXT_BYTES])
+{
+    const struct fc_source_restored *restored = &source->restored;
+    if (!restored->pause_reason[0])
+        return NULL;
+    snprintf(
+        out, FC_SOURCE_PAUSE_TEXT_BYTES,
+        "paused after the restore, because %s. %s \"fedcat source add %s --for GROUP\", remove "
+        "it, or run it as it is with \"fedcat source resume %s\"",
+        restored->pause_reason,
+        restored->resumes_itself
+            ? "Its next harvest resumes it if it would undo none of that. Otherwise restrict "
+              "it with"
+            : "Restrict it with",
+        source->name, source->name);
+    return out;
+}
+
 const char *fc_source_held_back(const struct fc_source *source, char out[FC_SOURCE_TEXT_BYTES])
 {
     const struct fc_source_counts *counts = &source->counts;
@@ -490,5 +563,7 @@ void fc_source_json_own(struct fc_json *json, const char *key, const struct fc_s
     put_members(json, source);
     if (fc_source_group(source))
         fc_json_text(json, "group", source->group);
+    if (source->restored.pause_reason[0])
+        fc_json_text(json, "pause_reason", source->restored.pause_reason);
     fc_json_end(json);
 }

@@ -70,6 +70,21 @@ enum fc_source_access {
 #undef FC_SOURCE_ACCESS_ENUM
 };
 
+/* What a source may do against its operator's wishes if its settings are from a backup. */
+enum fc_restore_risk {
+    FC_RISK_DISCLOSURE = 1,  /* publish in the clear what is restricted now */
+    FC_RISK_OTHER_GROUP = 2, /* publish to its old group what has another one now */
+    FC_RISK_DELETED = 4,     /* bring back deleted entries */
+    FC_RISKS_ALL = 7,
+};
+struct fc_source_restored { /* all zero: the settings are not from a backup, or have been checked */
+    bool needs_check;
+    bool resumes_itself; /* it is paused only until a harvest has found no risk */
+    unsigned accepted;   /* the risks that the operator has accepted */
+    uint64_t version;    /* of its feed in the backup */
+    char pause_reason[FC_SOURCE_TEXT_BYTES]; /* empty: the restore has not paused it */
+};
+
 struct fc_source {
     char name[FC_HOME_NAME_BYTES_MAX + 1];
     /* Configuration. */
@@ -88,6 +103,7 @@ struct fc_source {
     struct fc_token_supply token; /* used in place of both */
     enum fc_source_access access;
     char group[FC_RESTRICTED_NAME_BYTES_MAX + 1]; /* see fc_source_group */
+    struct fc_source_restored restored;
     /* Harvest state. */
     uint64_t started_ms, ended_ms; /* the last harvest; 0: none */
     uint64_t good_ms;              /* the last complete harvest */
@@ -98,6 +114,13 @@ struct fc_source {
     char text[FC_SOURCE_TEXT_BYTES]; /* last error and remedy; empty: none */
     struct fc_source_counts counts;
 };
+
+/* These three change only the struct. An operator's pause lasts until the source is resumed. */
+void fc_source_pause(struct fc_source *source);
+/* If a restore has paused the source, this accepts all its risks. */
+void fc_source_resume(struct fc_source *source);
+/* Call it when the operator has stated the audience of a restored source again. */
+void fc_source_confirm_audience(struct fc_source *source, bool is_public);
 
 bool fc_source_has_credential(const struct fc_source *source);
 /* The group that gets its records that are not public; NULL: there are none, or they are withheld.
@@ -139,6 +162,10 @@ uint64_t fc_source_next_ms(const struct fc_source *source, uint64_t now_ms, uint
 const char *fc_source_url(const char *url, char out[FC_SOURCE_URL_BYTES_MAX + 1]);
 /* The warning for the operator of an FC_SOURCE_UNCONFIRMED source; NULL for others. */
 const char *fc_source_warning(const struct fc_source *source, char out[FC_SOURCE_TEXT_BYTES]);
+/* Why a restore has paused the source, and what to do; NULL if it has not. */
+enum { FC_SOURCE_PAUSE_TEXT_BYTES = 2 * FC_SOURCE_TEXT_BYTES };
+const char *fc_source_pause_text(const struct fc_source *source,
+                                 char out[FC_SOURCE_PAUSE_TEXT_BYTES]);
 /* A sentence about what its last harvest held back; NULL if nothing. */
 const char *fc_source_held_back(const struct fc_source *source, char out[FC_SOURCE_TEXT_BYTES]);
 

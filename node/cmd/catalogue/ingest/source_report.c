@@ -8,6 +8,7 @@
 #include "node/cmd/catalogue/ingest/import_report.h"
 #include "node/cmd/catalogue/ingest/publisher_setup.h"
 #include "node/control/cli/faults.h"
+#include "node/control/cli/passphrase.h"
 #include "node/formats/dcat_import/listed.h"
 #include "node/formats/dcat_import/split.h"
 #include "node/ingest/crawl/page_list.h"
@@ -175,16 +176,26 @@ static void print_names(const struct fc_harvest_names *names, const char *label,
         fc_cli_note(cli, "  %s: %zu more", label, count - NAMED_MAX);
 }
 
+static enum fc_exit refuse_paused(struct fc_cli *cli, const struct fc_source *source)
+{
+    char text[FC_SOURCE_PAUSE_TEXT_BYTES];
+    fc_cli_warn(cli, "%s: %s", source->name, fc_source_pause_text(source, text));
+    return FC_EXIT_REFUSED;
+}
+
 static enum fc_exit print_harvest(struct fc_cli *cli, const struct fc_source *source,
                                   const struct fc_harvest_result *result, enum fc_err err)
 {
     char url[FC_SOURCE_URL_BYTES_MAX + 1], text[FC_SOURCE_TEXT_BYTES];
+    if (err == FC_E_DENIED && !source->restored.resumes_itself && source->restored.pause_reason[0])
+        return refuse_paused(cli, source);
     if (err != FC_OK)
         return fc_source_refuse(cli, fc_source_url(source->catalogue, url), err, result->problem);
     if (fc_source_warning(source, text) || fc_source_held_back(source, text))
         fc_cli_warn(cli, "%s: %s", source->name, text);
     print_names(&result->hidden, "held back", cli);
     print_names(&result->reduced, "partly held back", cli);
+    print_names(&result->by_hand, "published by hand, and kept", cli);
     if (result->unchanged) {
         fc_cli_note(cli, "%s: unchanged", source->name);
         return FC_EXIT_OK;
@@ -215,6 +226,8 @@ enum fc_exit fc_source_harvest(struct fc_cli *cli, struct fc_source *source,
     order.ctx = cli;
     order.connect = connect_as;
     enum fc_err err = fc_source_run_open(&cli->home, source, &order, &run);
+    if (err == FC_E_PROTECTED)
+        return refuse_paused(cli, source);
     if (err == FC_E_DENIED)
         fc_cli_warn(cli, "%s: not harvested, because this node was " FC_RESTORED_TEXT,
                     source->name);
@@ -225,7 +238,10 @@ enum fc_exit fc_source_harvest(struct fc_cli *cli, struct fc_source *source,
     if (err != FC_OK)
         return fc_cli_exit(err);
     (void)!fc_context_folder(cli, &contexts); /* the harvest can do without */
+    struct fc_buf passphrase = {0};           /* a harvest may open the feed key more than once */
+    fc_passphrase_keep(cli, &passphrase);
     err = fc_source_run_harvest(run, contexts, &result);
+    fc_passphrase_forget(cli);
     enum fc_exit status = print_harvest(cli, source, &result, err);
     fc_source_run_close(run);
     free(contexts);

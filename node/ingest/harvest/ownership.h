@@ -1,0 +1,56 @@
+/* Decides which of the keys that a source lists it may write. Whoever edits a portal chooses those
+ * keys, so a source never gets an entry that somebody published in another way.
+ *
+ * Besides the keys of its earlier harvests, a source owns:
+ *
+ *   - keys that are not in the feed. It claims them before it publishes, so that they are still its
+ *     own after an interruption. It also claims those of other sources, in case they are removed;
+ *   - until its first complete harvest, entries that an import or a harvest made of the same
+ *     catalogue, as before a restore or a takeover;
+ *   - those that the operator tells it to take over.
+ *
+ * The keys that it leaves alone are stored too, so that it notices when they become free. */
+#ifndef FC_NODE_INGEST_HARVEST_OWNERSHIP_H
+#define FC_NODE_INGEST_HARVEST_OWNERSHIP_H
+
+#include "node/ingest/import/key_list.h"
+#include "node/ingest/publish/publisher.h"
+#include "node/state/sources/source.h"
+#include "store/rdf/graph/rdf.h"
+
+struct fc_ownership_request {             /* all borrowed; lists of keys are sorted */
+    const struct fc_publisher *publisher; /* without a group */
+    const struct fc_source *source;
+    const struct fc_rdf *public_records, *group_records; /* NULL: none will be published */
+    const struct fc_harvest_names *hidden; /* the keys that only its credential sees */
+    const struct fc_harvest_keys *other_sources;
+    bool has_documents; /* the graphs hold signed documents, not DCAT */
+    bool is_first, takes_over;
+    struct fc_harvest_keys *own_public, *own_restricted; /* get the entries that it adopts */
+};
+
+struct fc_ownership { /* all zero is empty; lists of keys are sorted */
+    struct fc_harvest_keys foreign, claimed;
+    struct fc_harvest_keys absent;          /* it would publish them, and the feed lacks them */
+    uint64_t by_hand;                       /* foreign entries that it could be told to take over */
+    struct fc_harvest_names by_hand_public; /* those of them that anybody sees in the source */
+    /* Of a restored source: its records that are restricted now, and would get another audience. */
+    uint64_t disclosed, regrouped;
+};
+void fc_ownership_finish(struct fc_ownership *ownership);
+
+/* Changes nothing on disk. File errors, and those of calls to the node. */
+FC_MUST_USE enum fc_err fc_ownership_decide(const struct fc_ownership_request *request,
+                                            struct fc_ownership *out);
+/* Call it before anything is published. File errors. */
+FC_MUST_USE enum fc_err fc_ownership_save(const struct fc_home *home, const char *source,
+                                          const struct fc_ownership *ownership);
+
+/* A digest of the public entries that the source owns or leaves alone. While it stays the same, a
+ * harvest of unchanged records has nothing to do. Never 0. Errors as of fc_ownership_decide. */
+FC_MUST_USE enum fc_err fc_ownership_digest(const struct fc_publisher *publisher,
+                                            const char *source, const struct fc_harvest_keys *own,
+                                            const struct fc_harvest_keys *other_sources,
+                                            uint64_t *digest);
+
+#endif
