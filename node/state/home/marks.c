@@ -8,12 +8,20 @@
 
 #include "store/util/os/file.h"
 
-static char *path_of(const struct fc_home *home, enum fc_mark mark, const uint8_t id[32])
+const char *fc_mark_name(enum fc_mark mark, const uint8_t id[32], char out[FC_MARK_NAME_BYTES])
 {
     static const char *const names[] = {"exported", "stolen", "unlisted", "unconfirmed"};
-    char hex[65], *path = NULL;
+    char hex[65];
     fc_hex(id, 32, hex);
-    return asprintf(&path, "%s/marks/%s-%s", home->path, names[mark], hex) < 0 ? NULL : path;
+    (void)snprintf(out, FC_MARK_NAME_BYTES, "%s-%s", names[mark], hex);
+    return out;
+}
+
+static char *path_of(const struct fc_home *home, enum fc_mark mark, const uint8_t id[32])
+{
+    char name[FC_MARK_NAME_BYTES], *path = NULL;
+    return asprintf(&path, "%s/marks/%s", home->path, fc_mark_name(mark, id, name)) < 0 ? NULL
+                                                                                        : path;
 }
 
 enum fc_err fc_mark_set(const struct fc_home *home, enum fc_mark mark, const uint8_t id[32])

@@ -13,6 +13,10 @@ enum fc_mark {
     FC_MARK_UNCONFIRMED, /* its groups may be rolled back, so restricted publishing waits */
 };
 
+/* The name of a mark's file. */
+enum { FC_MARK_NAME_BYTES = 16 + 65 };
+const char *fc_mark_name(enum fc_mark mark, const uint8_t id[32], char out[FC_MARK_NAME_BYTES]);
+
 /* Both are durable when they return. Errors of writing files. */
 FC_MUST_USE enum fc_err fc_mark_set(const struct fc_home *home, enum fc_mark mark,
                                     const uint8_t id[32]);

@@ -7,7 +7,10 @@
 
 #include "node/cmd/catalogue/groups/after_recovery.h"
 #include "node/cmd/catalogue/groups/provider.h"
+#include "node/cmd/review/quorum/governance.h"
+#include "node/state/config/config.h"
 #include "node/state/home/marks.h"
+#include "node/state/home/node_operator.h"
 #include "node/state/restricted/reading_keys.h"
 #include "store/util/os/directory.h"
 #include "store/util/os/file.h"
@@ -41,6 +44,13 @@ static enum fc_exit export_key(struct fc_cli *cli, const char *from, const struc
     if (err == FC_E_KNOWN && has_text(to, fc_buf_span(&text)))
         err = FC_OK;
     fc_keyfile_wipe_buf(&text);
+    if (err == FC_E_KNOWN) {
+        fc_cli_warn(cli,
+                    "%s already exists and differs from this node's key. Do not delete it: it may "
+                    "be the only copy of another key. Export to another place",
+                    to);
+        return cli->status = fc_cli_exit(err);
+    }
     if (err != FC_OK)
         return fc_cli_fail(cli, err, "%s", place ? place : "a key");
     if (fc_mark_set(&cli->home, FC_MARK_EXPORTED, key.public_key.b) != FC_OK)
@@ -83,6 +93,68 @@ static bool is_exported(const char *name, struct fc_hash *reader, bool *is_readi
             fc_span_begins(fc_span_str(name), fc_span_str("governor-")));
 }
 
+/* The participant that a key name stands for on this node. The feed key that `init` made on a
+ * second node is nobody's either, so the operator's name is found by the node's key. */
+static bool find_holder(const struct fc_home *home, const struct fc_ledger *ledger,
+                        const char *name, struct fc_participant *holder)
+{
+    struct fc_keyfile key;
+    struct fc_config *config = NULL;
+    const bool has_feed_key = fc_home_key_read(home, "feed", name, &key) == FC_OK;
+    for (size_t i = 0; has_feed_key && i < fc_ledger_participant_count(ledger); i++) {
+        fc_ledger_participant_at(ledger, i, holder);
+        if (fc_key_eq(&holder->certificate->certificate.feed_key, &key.public_key))
+            return true;
+    }
+    const bool is_operator =
+        fc_config_load(home, &config, NULL) == FC_OK && strcmp(config->operator_name, name) == 0;
+    fc_config_free(config);
+    return is_operator && fc_home_key_read(home, "node", "", &key) == FC_OK &&
+           fc_node_operator(ledger, &key.public_key, holder);
+}
+
+/* Whether the file is a recovery key that bears a participant's name but is not its key. One that
+ * is nobody's so far may be an applicant's, and has to be saved. */
+static bool is_unused_recovery_key(const struct fc_cli *cli, const struct fc_ledger *ledger,
+                                   const char *file)
+{
+    char name[FC_HOME_NAME_BYTES_MAX + 1];
+    struct fc_participant member;
+    struct fc_keyfile key;
+    const size_t start = strlen("recovery-");
+    if (!ledger || !fc_span_begins(fc_span_str(file), fc_span_str("recovery-")))
+        return false;
+    (void)snprintf(name, sizeof name, "%.*s", (int)(strlen(file) - start - strlen(".key")),
+                   file + start);
+    if (fc_home_key_read(&cli->home, "recovery", name, &key) != FC_OK)
+        return false;
+    for (size_t i = 0; i < fc_ledger_participant_count(ledger); i++) {
+        fc_ledger_participant_at(ledger, i, &member);
+        if (fc_key_eq(&member.certificate->certificate.recovery_key, &key.public_key))
+            return false;
+    }
+    if (!find_holder(&cli->home, ledger, name, &member))
+        return false;
+    fc_cli_warn(cli,
+                "keys/%s belongs to no participant and is not saved. The recovery key of "
+                "participant %.12s is not on this node: keep your copy of it with the saved keys",
+                file, fc_hex_of(&member.id));
+    return true;
+}
+
+/* NULL if the node has not joined a federation. Keys can be saved also if its store is damaged. */
+static struct fc_ledger *open_ledger(const struct fc_cli *cli)
+{
+    struct fc_cli own = *cli;
+    struct fc_ledger *ledger = NULL;
+    if (fc_home_has(&cli->home, "store/data.mdb") &&
+        fc_governance_open(&own, NULL, &ledger) != FC_EXIT_OK) {
+        fc_ledger_destroy(ledger);
+        return NULL;
+    }
+    return ledger;
+}
+
 enum fc_exit fc_keys_export(struct fc_cli *cli, const char *folder)
 {
     struct fc_directory keys = {0};
@@ -95,16 +167,19 @@ enum fc_exit fc_keys_export(struct fc_cli *cli, const char *folder)
         err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "%s/keys", cli->home.path);
     if (status == FC_EXIT_OK && mkdir(folder, 0700) != 0 && errno != EEXIST)
         status = fc_cli_fail(cli, fc_file_error(errno), "cannot create the folder %s", folder);
+    struct fc_ledger *ledger = status == FC_EXIT_OK ? open_ledger(cli) : NULL;
     for (size_t i = 0; i < keys.count && status == FC_EXIT_OK; i++) {
         struct fc_hash reader;
         bool is_reading;
-        if (!is_exported(keys.entries[i].name, &reader, &is_reading))
+        if (!is_exported(keys.entries[i].name, &reader, &is_reading) ||
+            is_unused_recovery_key(cli, ledger, keys.entries[i].name))
             continue;
         char *from = keys.entries[i].path, *to = fc_path_join(folder, keys.entries[i].name);
         ++*(export_key(cli, from, is_reading ? &reader : NULL, to) == FC_EXIT_OK ? &saved
                                                                                  : &failed);
         free(to);
     }
+    fc_ledger_destroy(ledger);
     fc_directory_finish(&keys);
     if (status == FC_EXIT_OK)
         fc_cli_note(cli,
@@ -170,11 +245,13 @@ static enum fc_err read_export(const char *file, struct exported *out)
                : FC_E_FORMAT;
 }
 
-bool fc_reading_key_identify(const char *file, struct fc_hash *participant)
+bool fc_reading_key_identify(const char *file, struct fc_hash *participant,
+                             struct fc_key *public_key)
 {
     struct exported key;
     bool is_export = read_export(file, &key) == FC_OK;
     *participant = key.participant;
+    *public_key = key.public_key;
     fc_keyfile_wipe_buf(&key.text);
     return is_export;
 }
@@ -222,7 +299,7 @@ static enum fc_exit import_folder(struct fc_cli *cli, struct fc_client *client, 
         const struct fc_directory_entry *entry = &files.entries[i < count ? i : i - count];
         const char *name = entry->name, *file = entry->path;
         enum fc_exit one = FC_EXIT_OK;
-        if (fc_reading_key_identify(file, &key.participant)) {
+        if (fc_reading_key_identify(file, &key.participant, &key.public_key)) {
             found++;
             one = i < count ? install(cli, client, file, &key)
                             : fc_groups_resume(cli, client, &key.participant, NULL);

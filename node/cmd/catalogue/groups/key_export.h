@@ -13,7 +13,8 @@ FC_MUST_USE enum fc_exit fc_reading_key_export(struct fc_cli *cli, struct fc_cli
 FC_MUST_USE enum fc_exit fc_keys_export(struct fc_cli *cli, const char *folder);
 
 /* Whether the file is an exported reading key, and whose. */
-bool fc_reading_key_identify(const char *file, struct fc_hash *participant);
+bool fc_reading_key_identify(const char *file, struct fc_hash *participant,
+                             struct fc_key *public_key);
 /* Copies such a file into the home. */
 FC_MUST_USE enum fc_exit fc_reading_key_install(struct fc_cli *cli, const char *file);
 /* The same for a file or all in a folder; then finishes what a recovery has left to do. */

@@ -7,15 +7,16 @@
 #include "node/cmd/node/recovery/internal.h"
 
 #include <stdlib.h>
-#include <unistd.h>
 
+#include "node/os/clock.h"
 #include "node/state/access/grant.h"
 #include "node/state/home/keyfile.h"
+#include "node/state/home/marks.h"
+#include "node/state/home/state_file.h"
 #include "node/state/home/token.h"
 #include "node/state/restricted/reading_keys.h"
-#include "node/state/sources/source.h"
-#include "node/state/sources/url_credentials.h"
 #include "store/util/append.h"
+#include "store/util/date.h"
 #include "store/util/os/file.h"
 #include "store/util/os/path.h"
 
@@ -67,6 +68,18 @@ static enum fc_err describe_grants(const struct fc_home *home, struct fc_json *j
     return err;
 }
 
+static enum fc_err describe_marks(const struct fc_home *home, struct fc_json *json)
+{
+    struct fc_directory marks;
+    enum fc_err err = fc_home_list(home, "marks", "*", &marks);
+    fc_json_object(json, "marks");
+    for (size_t i = 0; i < marks.count; i++)
+        fc_json_bool(json, marks.entries[i].name, true);
+    fc_json_end(json);
+    fc_directory_finish(&marks);
+    return err;
+}
+
 static enum fc_err describe(const struct fc_home *home, struct fc_buf *out)
 {
     struct fc_token *tokens = NULL;
@@ -78,6 +91,7 @@ static enum fc_err describe(const struct fc_home *home, struct fc_buf *out)
     struct fc_json *json = fc_json_create();
     fc_json_object(json, NULL);
     fc_json_text(json, "node_key", public_key(home, "node", "", hex) ? hex : NULL);
+    fc_json_uint(json, "time_ms", fc_clock_wall_ms());
     fc_json_object(json, "feed_keys");
     for (size_t i = 0; i < name_count; i++)
         if (public_key(home, "feed", names[i], hex))
@@ -87,6 +101,8 @@ static enum fc_err describe(const struct fc_home *home, struct fc_buf *out)
         err = describe_reading_keys(home, json);
     if (err == FC_OK)
         err = describe_grants(home, json);
+    if (err == FC_OK)
+        err = describe_marks(home, json);
     fc_json_array(json, "tokens");
     for (size_t i = 0; i < token_count; i++)
         fc_json_text(json, NULL, tokens[i].name);
@@ -97,27 +113,6 @@ static enum fc_err describe(const struct fc_home *home, struct fc_buf *out)
     fc_json_destroy(json);
     fc_home_names_free(names, name_count);
     free(tokens);
-    return err;
-}
-
-/* A password is a secret, so its source is copied without it and paused. So is one with a token
- * command: its arguments may be secret, and a backup must not make a node run a program. */
-static enum fc_err copy_sources(const struct fc_home *from, const struct fc_home *to)
-{
-    struct fc_source *sources = NULL;
-    size_t count = 0;
-    enum fc_err err = fc_source_list(from, &sources, &count);
-    for (size_t i = 0; i < count && err == FC_OK; i++) {
-        struct fc_source *source = &sources[i];
-        source->paused = source->paused || source->login[0] || source->token.command[0];
-        source->token.command[0] = 0;
-        source->login[0] = 0;
-        fc_login_remove(source->url);
-        fc_login_remove(source->catalogue);
-        err = fc_source_write(to, source, true);
-        err = err == FC_E_KNOWN ? FC_OK : err;
-    }
-    free(sources);
     return err;
 }
 
@@ -132,7 +127,7 @@ enum fc_exit fc_inventory_back_up(struct fc_cli *cli, const char *backup)
     if (err == FC_OK)
         err = fc_file_write(path, fc_buf_span(&text), 0600, false);
     if (err == FC_OK)
-        err = copy_sources(&cli->home, &copy);
+        err = fc_backup_sources_save(&cli->home, &copy);
     fc_home_finish(&copy);
     fc_buf_finish(&text);
     free(path);
@@ -140,27 +135,87 @@ enum fc_exit fc_inventory_back_up(struct fc_cli *cli, const char *backup)
                         : fc_cli_fail(cli, err, "cannot back up the key names and sources");
 }
 
-enum fc_err fc_inventory_restore(const struct fc_home *home, const char *backup)
+static bool has_mark(const struct fc_json_value *inventory, enum fc_mark mark, const uint8_t id[32])
 {
+    char name[FC_MARK_NAME_BYTES];
+    return fc_json_get(fc_json_get(inventory, "marks"), fc_mark_name(mark, id, name)) != NULL;
+}
+
+/* What an earlier recovery had left to do must not be skipped by restoring a backup. */
+static enum fc_err restore_marks(const struct fc_home *home, const struct fc_json_value *inventory,
+                                 const struct fc_ledger *ledger)
+{
+    static const enum fc_mark marks[] = {FC_MARK_STOLEN, FC_MARK_UNCONFIRMED};
+    enum fc_err err = FC_OK;
+    for (size_t i = 0; i < fc_ledger_participant_count(ledger); i++) {
+        struct fc_participant member;
+        fc_ledger_participant_at(ledger, i, &member);
+        for (size_t k = 0; k < sizeof marks / sizeof marks[0] && err == FC_OK; k++)
+            if (has_mark(inventory, marks[k], member.id.b))
+                err = fc_mark_set(home, marks[k], member.id.b);
+    }
+    return err;
+}
+
+/* Whether the home is the one that was backed up, or has replaced it. Its own sources and marks are
+ * then newer than the backup's. */
+static bool is_same_home(const struct fc_home *home, const struct fc_json_value *inventory)
+{
+    char hex[65];
+    const char *backed_up = fc_json_get_text(inventory, "node_key");
+    struct fc_json_value *earlier = fc_inventory_load(home);
+    const char *replaced = fc_json_get_text(earlier, "node_key");
+    const bool is_same =
+        backed_up && ((public_key(home, "node", "", hex) && strcmp(hex, backed_up) == 0) ||
+                      (replaced && strcmp(replaced, backed_up) == 0));
+    fc_json_free(earlier);
+    return is_same;
+}
+
+enum fc_err fc_inventory_restore(const struct fc_cli *cli, const char *backup,
+                                 struct fc_replica *replica)
+{
+    const struct fc_home *home = &cli->home;
+    struct fc_json_value *inventory = NULL;
     struct fc_home copy = {0};
     struct fc_buf text = {0};
-    char *from = fc_path_join(backup, in_backup), *to = fc_home_path(home, in_home);
-    enum fc_err err = from && to ? fc_file_read(from, INVENTORY_BYTES, &text) : FC_E_NOMEM;
+    char *from = fc_path_join(backup, in_backup);
+    enum fc_err err = from ? fc_file_read(from, INVENTORY_BYTES, &text) : FC_E_NOMEM;
     if (err == FC_E_MISSING) {
         fc_buf_text(&text, "{}");
         err = fc_buf_check(&text);
     }
+    if (err == FC_OK && fc_json_parse(fc_buf_span(&text), &inventory, NULL) != FC_OK)
+        inventory = NULL;
     if (err == FC_OK)
         err = fc_home_init(&copy, backup);
+    if (err == FC_OK && is_same_home(home, inventory)) {
+        fc_backup_sources_name_removed(cli, &copy);
+    } else if (err == FC_OK) {
+        err = fc_backup_sources_restore(home, &copy, inventory, replica);
+        err = err == FC_OK ? restore_marks(home, inventory, fc_replica_ledger(replica)) : err;
+    }
     if (err == FC_OK)
-        err = copy_sources(&copy, home);
-    if (err == FC_OK)
-        err = fc_file_write(to, fc_buf_span(&text), 0600, false);
+        err = fc_home_write(home, in_home, fc_buf_span(&text), 0600);
+    fc_json_free(inventory);
     fc_home_finish(&copy);
     fc_buf_finish(&text);
     free(from);
-    free(to);
     return err;
+}
+
+bool fc_inventory_had_reading_key(const struct fc_json_value *inventory,
+                                  const struct fc_hash *participant, const struct fc_key *key)
+{
+    const struct fc_json_value *names = fc_json_get(inventory, "reading_keys");
+    char name[FC_READING_KEY_NAME_BYTES];
+    (void)snprintf(name, sizeof name, "%s-%.16s", fc_hex_of(participant), fc_hex_of(key));
+    for (size_t i = 0; i < fc_json_count(names); i++) {
+        const char *listed = fc_json_as_text(fc_json_at(names, i));
+        if (listed && strcmp(listed, name) == 0)
+            return true;
+    }
+    return has_mark(inventory, FC_MARK_EXPORTED, key->b);
 }
 
 struct fc_json_value *fc_inventory_load(const struct fc_home *home)
@@ -182,30 +237,6 @@ static bool has_file(const struct fc_home *home, const char *before, const char 
     char relative[2 * FC_HOME_NAME_BYTES_MAX];
     (void)snprintf(relative, sizeof relative, "%s%.96s%s", before, name, after);
     return fc_home_has(home, relative);
-}
-
-static void report_sources(const struct fc_cli *cli, bool listed)
-{
-    struct fc_source *sources = NULL;
-    size_t count = 0;
-    if (fc_source_list(&cli->home, &sources, &count) != FC_OK)
-        count = 0;
-    for (size_t i = 0; i < count; i++) {
-        const struct fc_source *source = &sources[i];
-        if (source->token_file[0] && access(source->token_file, R_OK) != 0)
-            fc_cli_warn(cli, "source %s: put its access token back in %s", source->name,
-                        source->token_file);
-        else if (source->token.url[0] && access(source->token.client_secret_file, R_OK) != 0)
-            fc_cli_warn(cli, "source %s: put its client secret back in %s", source->name,
-                        source->token.client_secret_file);
-        else if (source->paused)
-            fc_cli_warn(
-                cli, "source %s is paused; if it needs a password or a token command, add it again",
-                source->name);
-    }
-    if (!listed && count == 0)
-        fc_cli_warn(cli, "if the old node harvested sources, add them here: fedcat source add");
-    free(sources);
 }
 
 /* Other participants may have lent their keys to the old node. */
@@ -232,6 +263,20 @@ static void report_lent_keys(const struct fc_cli *cli, const struct fc_json_valu
     }
 }
 
+/* No other node has these, so nothing can tell whether they have changed. */
+static void report_settings(const struct fc_cli *cli, const struct fc_json_value *inventory)
+{
+    char date[FC_DATE_TEXT_BYTES];
+    const uint64_t time_ms = fc_state_file_number(inventory, "time_ms");
+    if (!inventory)
+        return;
+    fc_cli_warn(cli,
+                "fedcat.yaml and local takedowns are as they were at the backup%s%s. Before the "
+                "node starts, repeat any later change, above all to who may read, sign in or "
+                "receive entries",
+                time_ms ? " of " : "", time_ms ? fc_date_text(time_ms, date) : "");
+}
+
 void fc_inventory_report(const struct fc_cli *cli, const struct fc_json_value *inventory,
                          const struct fc_owners *owners, bool stolen)
 {
@@ -250,7 +295,8 @@ void fc_inventory_report(const struct fc_cli *cli, const struct fc_json_value *i
                     "users' grants are not restored, because some may have been revoked since the "
                     "backup; %s/%s lists them for fedcat grant add",
                     cli->home.path, in_home);
-    report_sources(cli, tokens != NULL);
+    fc_backup_sources_report(cli, tokens != NULL);
+    report_settings(cli, inventory);
     report_lent_keys(cli, fc_json_get(inventory, "reading_keys"), owners, stolen);
     for (void *cursor = NULL; keys && fc_json_next(keys, &cursor, &value);) {
         const char *name = fc_json_as_text(value);

@@ -246,6 +246,18 @@ static enum fc_err renew(const char *path, struct fc_digest *digest)
     return err;
 }
 
+static enum fc_err restore_inventory(const struct fc_cli *cli, const char *backup,
+                                     const char *store)
+{
+    struct fc_replica *replica = NULL;
+    enum fc_err err = open_copy(store, &replica);
+    if (err == FC_OK) {
+        err = fc_inventory_restore(cli, backup, replica);
+    }
+    fc_replica_close(replica);
+    return err;
+}
+
 /* Puts the new store in the old one's place; the old one stays beside it under another name. */
 static enum fc_err exchange(struct fc_cli *cli, const char *fresh, const char *store)
 {
@@ -306,7 +318,7 @@ enum fc_exit fc_backup_install(struct fc_cli *cli, const char *path, bool force,
         err = copy_plain(path, cli->home.path, plain_files[i], true);
     }
     if (err == FC_OK) {
-        err = fc_inventory_restore(&cli->home, path);
+        err = restore_inventory(cli, path, fresh);
     }
     if (err == FC_OK) {
         err = fc_restored_mark(&cli->home);

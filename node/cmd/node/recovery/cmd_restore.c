@@ -315,6 +315,8 @@ static enum fc_exit restore(struct fc_cli *cli, const struct input *input, struc
         status = fc_members_open(members, cli, input->via, input->via_count, input->federation);
     if (status != FC_EXIT_OK)
         return status;
+    if (input->caught_up && fc_backup_sources_pause_unheard(cli) != FC_EXIT_OK)
+        return FC_EXIT_FAILED;
     enum fc_err err = fc_home_create(&cli->home);
     if (err == FC_OK && input->caught_up)
         err = fc_restored_accept(&cli->home);
@@ -326,9 +328,11 @@ static enum fc_exit restore(struct fc_cli *cli, const struct input *input, struc
         return status;
     if (owners->count > 0)
         return replace_machine(cli, input, owners, members);
-    if (input->caught_up)
+    if (input->caught_up) {
+        fc_backup_sources_report(cli, true);
         fc_cli_note(cli, "the node serves its entries again; repeat any deletions and takedowns "
                          "that were made after the backup");
+    }
     return FC_EXIT_OK;
 }
 

@@ -1,5 +1,6 @@
 /* `takeover`: a standby node takes over publishing. */
 #include "node/cmd/node/recovery/catch_up.h"
+#include "node/cmd/node/recovery/internal.h"
 #include "node/cmd/node/recovery/takeover.h"
 #include "node/state/home/restored.h"
 
@@ -40,6 +41,8 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
                                    .caught_up = input.caught_up,
                                    .stolen = input.stolen};
     status = fc_owners_open(cli, input.recovery, input.recovery_count, &owners);
+    if (status == FC_EXIT_OK && input.caught_up)
+        status = fc_backup_sources_pause_unheard(cli);
     enum fc_err err =
         status == FC_EXIT_OK && input.caught_up ? fc_restored_accept(&cli->home) : FC_OK;
     if (err != FC_OK)

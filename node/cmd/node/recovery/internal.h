@@ -10,6 +10,7 @@
 #include "node/state/home/home.h"
 #include "node/state/home/keyfile.h"
 #include "store/core/ledger/cut_off.h"
+#include "store/core/replica/replica.h"
 #include "store/util/crypto.h"
 
 /* -- replacement_node.c ------------------------------------------------------------------------ */
@@ -53,13 +54,38 @@ enum fc_exit fc_recovery_key_install(struct fc_cli *cli, const char *name, uint1
 
 /* Prints its errors. */
 enum fc_exit fc_inventory_back_up(struct fc_cli *cli, const char *backup);
-/* Sources that the home already has are kept. Errors of reading and writing files. */
-FC_MUST_USE enum fc_err fc_inventory_restore(const struct fc_home *home, const char *backup);
+/* `replica` is the backup's store. A home that has outlived the backup keeps its own sources.
+ * Errors of reading and writing files. */
+FC_MUST_USE enum fc_err fc_inventory_restore(const struct fc_cli *cli, const char *backup,
+                                             struct fc_replica *replica);
+/* Whether the backed-up node had the key, or had exported it earlier. */
+bool fc_inventory_had_reading_key(const struct fc_json_value *inventory,
+                                  const struct fc_hash *participant, const struct fc_key *key);
 /* The inventory of the backup that this home was restored from, or NULL. Free it. */
 struct fc_json_value *fc_inventory_load(const struct fc_home *home);
 /* Lists what the operator must still replace: tokens, grants, sources and others' keys. */
 void fc_inventory_report(const struct fc_cli *cli, const struct fc_json_value *inventory,
                          const struct fc_owners *owners, bool stolen);
+
+/* -- backup_sources.c -------------------------------------------------------------------------- */
+
+/* These two return the errors of reading and writing files. */
+FC_MUST_USE enum fc_err fc_backup_sources_save(const struct fc_home *home,
+                                               const struct fc_home *backup);
+/* Sources that the home already has are kept. `replica` is the backup's store. */
+FC_MUST_USE enum fc_err fc_backup_sources_restore(const struct fc_home *home,
+                                                  const struct fc_home *backup,
+                                                  const struct fc_json_value *inventory,
+                                                  struct fc_replica *replica);
+/* Warns of each source of the backup that the home lacks. */
+void fc_backup_sources_name_removed(const struct fc_cli *cli, const struct fc_home *backup);
+/* Call it before the node goes on without having heard a peer. Prints its errors. */
+enum fc_exit fc_backup_sources_pause_unheard(struct fc_cli *cli);
+/* Pauses the restored sources whose entries have changed since the backup. Prints its errors. */
+enum fc_exit fc_backup_sources_compare(struct fc_cli *cli, struct fc_client *client,
+                                       const struct fc_ledger *ledger);
+/* Warns of the sources that are paused or need the operator. */
+void fc_backup_sources_report(const struct fc_cli *cli, bool are_in_backup);
 
 /* -- kept_nodes.c ------------------------------------------------------------------------------ */
 

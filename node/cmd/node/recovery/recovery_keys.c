@@ -22,19 +22,19 @@ void fc_owners_finish(struct fc_owners *owners)
         free(owners->list[i].path);
     }
     free(owners->list);
-    fc_home_names_free(owners->reading, owners->reading_count);
+    for (size_t i = 0; i < owners->reading_count; i++)
+        free(owners->reading[i].path);
+    free(owners->reading);
     *owners = (struct fc_owners){0};
 }
 
 enum fc_exit fc_owners_import_reading_keys(struct fc_cli *cli, const struct fc_owners *owners)
 {
     enum fc_exit status = FC_EXIT_OK;
-    for (size_t i = 0; i < owners->reading_count; i++) {
-        struct fc_hash id;
-        if (fc_reading_key_identify(owners->reading[i], &id) && fc_owners_find(owners, &id) &&
-            fc_reading_key_install(cli, owners->reading[i]) != FC_EXIT_OK)
+    for (size_t i = 0; i < owners->reading_count; i++)
+        if (fc_owners_find(owners, &owners->reading[i].participant) &&
+            fc_reading_key_install(cli, owners->reading[i].path) != FC_EXIT_OK)
             status = FC_EXIT_PARTLY;
-    }
     return status;
 }
 
@@ -60,11 +60,11 @@ static enum fc_exit add_folder(struct fc_cli *cli, const char *folder, struct fc
         return fc_cli_fail(cli, err, "%s", folder);
     for (size_t i = 0; i < files.count; i++) {
         struct fc_keyfile key;
-        struct fc_hash reader;
         char *path = strdup(files.entries[i].path);
-        if (path && fc_reading_key_identify(path, &reader) &&
+        struct fc_saved_reading_key saved = {.path = path};
+        if (path && fc_reading_key_identify(path, &saved.participant, &saved.public_key) &&
             fc_list_room_of(owners->reading, owners->reading_count))
-            owners->reading[owners->reading_count++] = path;
+            owners->reading[owners->reading_count++] = saved;
         else if (status != FC_EXIT_OK ||
                  (path && fc_keyfile_read(path, &key) == FC_OK && key.kind != FC_KEY_RECOVERY))
             free(path);
@@ -147,6 +147,26 @@ enum fc_exit fc_owners_identify(struct fc_cli *cli, const struct fc_ledger *ledg
     }
     owners->count = kept;
     return usable > 0 ? FC_EXIT_OK : FC_EXIT_REFUSED;
+}
+
+void fc_owners_leave_out(const struct fc_cli *cli, struct fc_owners *owners,
+                         bool (*test)(void *ctx, const struct fc_owner *owner), void *ctx,
+                         const char *why)
+{
+    size_t kept = 0;
+    for (size_t i = 0; i < owners->count; i++) {
+        struct fc_owner *owner = &owners->list[i];
+        if (test(ctx, owner)) {
+            fc_cli_warn(cli, "%s was left out: %s", owner->path, why);
+            free(owner->path);
+            owners->left_out++;
+        } else {
+            owners->list[kept++] = *owner;
+        }
+        if (kept <= i)
+            fc_keyfile_wipe(&owner->recovery);
+    }
+    owners->count = kept;
 }
 
 /* The participant whose certificates, old or new, name this feed key; NULL if there is none. */

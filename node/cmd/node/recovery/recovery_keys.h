@@ -15,10 +15,16 @@ struct fc_owner {
     struct fc_hash id;
     char name[FC_HOME_NAME_BYTES_MAX + 1]; /* of its feed key in keys/ */
 };
+struct fc_saved_reading_key {
+    char *path;
+    struct fc_hash participant;
+    struct fc_key public_key;
+};
 struct fc_owners {
     struct fc_owner *list;
     size_t count, cap, left_out;
-    char **reading; /* exported reading keys that lie beside the recovery keys */
+    struct fc_saved_reading_key
+        *reading; /* exported reading keys that lie beside the recovery keys */
     size_t reading_count;
 };
 
@@ -29,6 +35,10 @@ enum fc_exit fc_owners_open(struct fc_cli *cli, const char *const *places, uint3
  * `is_final`, and otherwise get a zero id. Fails if it can help none. */
 enum fc_exit fc_owners_identify(struct fc_cli *cli, const struct fc_ledger *ledger, bool is_final,
                                 struct fc_owners *owners);
+/* Leaves out the owners for which `test` is true, and says `why`. */
+void fc_owners_leave_out(const struct fc_cli *cli, struct fc_owners *owners,
+                         bool (*test)(void *ctx, const struct fc_owner *owner), void *ctx,
+                         const char *why);
 /* Chooses the names of their new feed keys, keeping those of the old node where they are known.
  * `operator_id` runs this node; `inventory` may be NULL. */
 enum fc_exit fc_owners_name(struct fc_cli *cli, const struct fc_ledger *ledger,

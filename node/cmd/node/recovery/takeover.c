@@ -7,6 +7,7 @@
 
 #include "node/cmd/catalogue/groups/after_recovery.h"
 #include "node/cmd/catalogue/groups/missing_keys.h"
+#include "node/cmd/catalogue/groups/provider.h"
 #include "node/cmd/node/peer_wait.h"
 #include "node/cmd/node/recovery/catch_up.h"
 #include "node/cmd/node/recovery/internal.h"
@@ -153,6 +154,21 @@ static enum fc_exit take_feed(struct session *session, const struct fc_owner *ow
     return status;
 }
 
+/* Whether a hosted participant's feed key was replaced by one that the backed-up node did not have.
+ * Nothing tells on which machine, so the participant may have moved to another host. */
+static bool may_have_moved(void *ctx, const struct fc_owner *owner)
+{
+    const struct session *session = ctx;
+    const struct fc_json_value *feed_keys = fc_json_get(session->takeover->inventory, "feed_keys");
+    struct fc_participant standing;
+    if (!feed_keys || fc_hash_eq(&owner->id, &session->operator_id) ||
+        fc_ledger_participant(session->ledger, &owner->id, &standing) != FC_OK)
+        return false;
+    const struct fc_certificate *certificate = &standing.certificate->certificate;
+    return certificate->incarnation > 1 && !is_listed(session, &certificate->feed_key) &&
+           !fc_json_get(feed_keys, fc_hex_of(&certificate->feed_key));
+}
+
 static enum fc_exit open_session(struct session *session)
 {
     const struct fc_takeover *takeover = session->takeover;
@@ -183,6 +199,9 @@ static enum fc_exit open_session(struct session *session)
     }
     fc_key_report_fetch(session->client, &session->key_report);
     session->operator_id = self.participant;
+    fc_owners_leave_out(cli, takeover->owners, may_have_moved, session,
+                        "its participant has a feed key that the old node did not have at the time "
+                        "of the backup, so it may publish from another node now");
     return fc_owners_name(cli, session->ledger, &self.participant, takeover->inventory,
                           takeover->owners);
 }
@@ -238,9 +257,36 @@ static enum fc_exit finish_feeds(struct session *session)
              fc_groups_resume(cli, session->client, &owner->id, &key) != FC_EXIT_OK))
             status = FC_EXIT_PARTLY;
     }
+    if (fc_backup_sources_compare(cli, session->client, session->ledger) != FC_EXIT_OK)
+        status = FC_EXIT_PARTLY;
     fc_config_free(config);
     fc_gap_report_warn(cli, session->client, FC_GAP_READING_KEY_MISSING, FC_GAP_GROUPS_UNCONFIRMED);
     return status;
+}
+
+/* Whether the saved keys show that the published reading key was replaced after the backup, in a
+ * version that is lost. It may have been stolen, so nothing more is encrypted to it. */
+static bool is_reading_key_outdated(const struct session *session, const struct fc_owner *owner)
+{
+    const struct fc_json_value *inventory = session->takeover->inventory;
+    const struct fc_owners *owners = session->takeover->owners;
+    struct fc_key published;
+    if (owners->reading_count == 0 ||
+        fc_provider_reading_key(session->client, &owner->id, &published) != FC_OK ||
+        !fc_inventory_had_reading_key(inventory, &owner->id, &published))
+        return false;
+    for (size_t i = 0; i < owners->reading_count; i++) {
+        const struct fc_saved_reading_key *saved = &owners->reading[i];
+        if (fc_hash_eq(&saved->participant, &owner->id) &&
+            !fc_inventory_had_reading_key(inventory, &owner->id, &saved->public_key)) {
+            fc_cli_warn(session->cli,
+                        "%s is newer than the backup: the reading key that it replaced may have "
+                        "been stolen, and is replaced again",
+                        saved->path);
+            return true;
+        }
+    }
+    return false;
 }
 
 static enum fc_exit take_feeds(struct session *session)
@@ -254,7 +300,7 @@ static enum fc_exit take_feeds(struct session *session)
         const struct fc_publisher_options key = {.as = owner->name};
         enum fc_exit one = take_feed(session, owner);
         taken += one == FC_EXIT_OK;
-        if (one == FC_EXIT_OK && takeover->stolen)
+        if (one == FC_EXIT_OK && (takeover->stolen || is_reading_key_outdated(session, owner)))
             one = fc_groups_withdraw_key(session->cli, session->client, &owner->id, &key);
         status = status == FC_EXIT_OK ? one : status;
     }
@@ -348,8 +394,8 @@ enum fc_exit fc_takeover_run(struct fc_cli *cli, struct fc_takeover *takeover)
                                   : "no peer has confirmed this",
                     fc_client_node_runs(cli) ? "Take" : "Start the node now, and take");
     if (status == FC_EXIT_OK && takeover->owners->left_out > 0) {
-        fc_cli_warn(cli,
-                    "run fedcat takeover for the keys that were left out, once they can be used");
+        fc_cli_warn(cli, "if a participant whose key was left out should publish from this node, "
+                         "run fedcat takeover with that key");
         status = FC_EXIT_PARTLY;
     }
     if (taken && cli->json)

@@ -1,0 +1,233 @@
+/* Sources in a backup: their settings, without secrets, and the keys of their public entries. A
+ * restored source is compared with the feed before it runs (node/ingest/harvest/restored_source.h).
+ */
+#include "node/cmd/node/recovery/internal.h"
+
+#include <stdlib.h>
+#include <unistd.h>
+
+#include "node/ingest/harvest/restored_source.h"
+#include "node/state/sources/published.h"
+#include "store/core/record/restricted.h"
+
+/* A password is a secret, so its source is copied without it and paused. So is one with a token
+ * command: its arguments may be secret, and a backup must not make a node run a program. */
+static void remove_secrets(struct fc_source *source)
+{
+    if (source->login[0] || source->token.command[0])
+        fc_source_pause(source);
+    source->token.command[0] = 0;
+    source->login[0] = 0;
+    fc_login_remove(source->url);
+    fc_login_remove(source->catalogue);
+}
+
+/* The hashes of restricted offers' keys stay out, because they would confirm a guess. */
+static enum fc_err save_keys(const struct fc_home *home, const struct fc_home *backup,
+                             const char *name)
+{
+    struct fc_buf keys = {0};
+    enum fc_err err = fc_source_keys_read(home, name, FC_SOURCE_KEYS, &keys);
+    if (err == FC_OK)
+        err = fc_source_keys_read(home, name, FC_SOURCE_BACKUP_KEYS, &keys);
+    if (err == FC_OK)
+        err = fc_source_keys_write(backup, name, FC_SOURCE_BACKUP_KEYS, fc_buf_span(&keys));
+    fc_buf_finish(&keys);
+    return err == FC_E_FORMAT ? FC_OK : err; /* a restore can do without a damaged list */
+}
+
+enum fc_err fc_backup_sources_save(const struct fc_home *home, const struct fc_home *backup)
+{
+    struct fc_source *sources = NULL;
+    size_t count = 0;
+    enum fc_err err = fc_source_list(home, &sources, &count);
+    for (size_t i = 0; i < count && err == FC_OK; i++) {
+        remove_secrets(&sources[i]);
+        err = fc_source_write(backup, &sources[i], false);
+        if (err == FC_OK)
+            err = save_keys(home, backup, sources[i].name);
+    }
+    free(sources);
+    return err;
+}
+
+/* -- restoring --------------------------------------------------------------------------------- */
+
+struct restoring {
+    const struct fc_home *home, *backup;
+    const struct fc_json_value *inventory;
+    struct fc_replica *replica; /* the backup's */
+    const char *operator_name;  /* of the operator's feed key */
+};
+
+/* The home has no feed keys yet, but the inventory has their names. */
+static bool find_participant(const struct restoring *restoring, const struct fc_source *source,
+                             struct fc_hash *id)
+{
+    const struct fc_ledger *ledger = fc_replica_ledger(restoring->replica);
+    const struct fc_json_value *names = fc_json_get(restoring->inventory, "feed_keys");
+    const char *wanted = source->as[0] ? source->as : restoring->operator_name;
+    for (size_t i = 0; i < fc_ledger_participant_count(ledger); i++) {
+        struct fc_participant member;
+        fc_ledger_participant_at(ledger, i, &member);
+        const char *name =
+            fc_json_get_text(names, fc_hex_of(&member.certificate->certificate.feed_key));
+        if (name && strcmp(name, wanted) == 0) {
+            *id = member.id;
+            return true;
+        }
+    }
+    return fc_source_participant(restoring->backup, source, ledger, id) == FC_OK;
+}
+
+struct key_listing {
+    bool wants_public, wants_restricted;
+    struct fc_buf keys;
+};
+
+static enum fc_err list_key(void *ctx, const struct fc_entry *entry)
+{
+    struct key_listing *listing = ctx;
+    const enum fc_restricted_kind kind = fc_restricted_kind(entry->key);
+    if ((kind == FC_RESTRICTED_NONE && listing->wants_public) ||
+        (kind == FC_RESTRICTED_OFFER && listing->wants_restricted))
+        fc_buf_append(&listing->keys, entry->key_hash.b, sizeof entry->key_hash.b);
+    return fc_buf_check(&listing->keys);
+}
+
+/* What the backup does not list counts as the source's: every restricted offer of its feed and,
+ * in a backup of release 0.4 or earlier, every public entry. */
+static enum fc_err restore_keys(const struct restoring *restoring, const struct fc_source *source,
+                                const struct fc_hash *participant)
+{
+    char *path = fc_source_path(restoring->backup, source->name, FC_SOURCE_BACKUP_KEYS);
+    struct key_listing listing = {.wants_public = !path || access(path, F_OK) != 0,
+                                  .wants_restricted = fc_source_group(source) != NULL};
+    enum fc_err err =
+        fc_source_keys_read(restoring->backup, source->name, FC_SOURCE_BACKUP_KEYS, &listing.keys);
+    if (err == FC_OK && participant && (listing.wants_public || listing.wants_restricted))
+        err = fc_replica_entries_all(restoring->replica, participant, NULL, list_key, &listing);
+    if (err == FC_OK || err == FC_E_MISSING) {
+        err = fc_source_keys_write(restoring->home, source->name, FC_SOURCE_BACKUP_KEYS,
+                                   fc_buf_span(&listing.keys));
+    }
+    fc_buf_finish(&listing.keys);
+    free(path);
+    return err;
+}
+
+static enum fc_err restore_source(const struct restoring *restoring, struct fc_source *source)
+{
+    struct fc_source present;
+    struct fc_hash participant;
+    struct fc_feed feed = {0};
+    const bool is_present = fc_source_find(restoring->home, source->name, &present) == FC_OK;
+    if (is_present && !present.restored.needs_check)
+        return FC_OK;
+    const bool has_feed = find_participant(restoring, source, &participant) &&
+                          fc_replica_feed_kept(restoring->replica, &participant, &feed) == FC_OK;
+    remove_secrets(source);
+    if (!source->restored.needs_check) /* else the backup was made soon after another restore */
+        source->restored =
+            (struct fc_source_restored){.needs_check = true, .version = feed.version};
+    source->restored.accepted = 0;
+    enum fc_err err = is_present ? FC_OK : fc_source_write(restoring->home, source, false);
+    return err == FC_OK ? restore_keys(restoring, source, has_feed ? &participant : NULL) : err;
+}
+
+enum fc_err fc_backup_sources_restore(const struct fc_home *home, const struct fc_home *backup,
+                                      const struct fc_json_value *inventory,
+                                      struct fc_replica *replica)
+{
+    struct fc_source *sources = NULL;
+    struct fc_config *config = NULL;
+    size_t count = 0;
+    enum fc_err err = fc_source_list(backup, &sources, &count);
+    const bool has_config = count > 0 && fc_config_load(backup, &config, NULL) == FC_OK;
+    const struct restoring restoring = {home, backup, inventory, replica,
+                                        has_config ? config->operator_name : "operator"};
+    for (size_t i = 0; i < count && err == FC_OK; i++)
+        err = restore_source(&restoring, &sources[i]);
+    fc_config_free(config);
+    free(sources);
+    return err;
+}
+
+void fc_backup_sources_name_removed(const struct fc_cli *cli, const struct fc_home *backup)
+{
+    struct fc_source *sources = NULL, present;
+    size_t count = 0;
+    if (fc_source_list(backup, &sources, &count) != FC_OK)
+        return;
+    for (size_t i = 0; i < count; i++)
+        if (fc_source_find(&cli->home, sources[i].name, &present) == FC_E_MISSING)
+            fc_cli_warn(cli, "source %s was removed after the backup, and is not added again",
+                        sources[i].name);
+    free(sources);
+}
+
+/* -- after the restore ------------------------------------------------------------------------- */
+
+enum fc_exit fc_backup_sources_pause_unheard(struct fc_cli *cli)
+{
+    struct fc_source *sources = NULL;
+    size_t count = 0;
+    enum fc_err err = fc_source_list(&cli->home, &sources, &count);
+    for (size_t i = 0; i < count && err == FC_OK; i++)
+        err = fc_restored_source_pause_unheard(&cli->home, &sources[i]);
+    free(sources);
+    return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "%s/sources", cli->home.path);
+}
+
+enum fc_exit fc_backup_sources_compare(struct fc_cli *cli, struct fc_client *client,
+                                       const struct fc_ledger *ledger)
+{
+    struct fc_source *sources = NULL;
+    size_t count = 0;
+    enum fc_err err = fc_source_list(&cli->home, &sources, &count);
+    for (size_t i = 0; i < count && err == FC_OK; i++) {
+        struct fc_hash participant;
+        if (sources[i].restored.needs_check &&
+            fc_source_participant(&cli->home, &sources[i], ledger, &participant) == FC_OK)
+            err = fc_restored_source_compare(&cli->home, client, &participant, &sources[i]);
+    }
+    free(sources);
+    return err == FC_OK
+               ? FC_EXIT_OK
+               : fc_client_fail(cli, client, err, "cannot compare the sources with the feed");
+}
+
+static void report_source(const struct fc_cli *cli, const struct fc_source *source)
+{
+    char text[FC_SOURCE_PAUSE_TEXT_BYTES];
+    if (source->token_file[0] && access(source->token_file, R_OK) != 0)
+        fc_cli_warn(cli, "source %s: put its access token back in %s", source->name,
+                    source->token_file);
+    else if (source->token.url[0] && access(source->token.client_secret_file, R_OK) != 0)
+        fc_cli_warn(cli, "source %s: put its client secret back in %s", source->name,
+                    source->token.client_secret_file);
+    if (fc_source_pause_text(source, text))
+        fc_cli_warn(cli, "source %s is %s", source->name, text);
+    else if (source->paused)
+        fc_cli_warn(cli,
+                    "source %s is paused; if it needs a password or a token command, add it again",
+                    source->name);
+    else if (source->restored.needs_check && fc_restored_source_shares_credential(source))
+        fc_cli_warn(cli,
+                    "source %s publishes all that its token sees, as at the time of the backup. If "
+                    "that has changed, run fedcat source add %s --for GROUP before the node starts",
+                    source->name, source->name);
+}
+
+void fc_backup_sources_report(const struct fc_cli *cli, bool are_in_backup)
+{
+    struct fc_source *sources = NULL;
+    size_t count = 0;
+    if (fc_source_list(&cli->home, &sources, &count) != FC_OK)
+        count = 0;
+    for (size_t i = 0; i < count; i++)
+        report_source(cli, &sources[i]);
+    if (!are_in_backup && count == 0)
+        fc_cli_warn(cli, "if the old node harvested sources, add them here: fedcat source add");
+    free(sources);
+}
