@@ -1,0 +1,121 @@
+#include "store/util/text/audience_words.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "store/util/text/name_list.h"
+
+/* The classes of audience_words.txt. */
+enum {
+    AUDIENCE = 1 << 0,
+    PUBLIC = 1 << 1,
+    SECRET = 1 << 2,
+    EVERYONE = 1 << 3,
+    FEW = 1 << 4,
+    YES = 1 << 5,
+    NO = 1 << 6,
+    VAGUE = 1 << 7,
+    FILLER = 1 << 8,
+};
+static const char *const class_names[] = {"audience", "public", "secret", "everyone", "few",
+                                          "yes",      "no",     "vague",  "filler"};
+
+static const struct {
+    const char *language_and_class, *names;
+} rows[] = {
+#include "audience_words.inc"
+};
+
+/* `name` is in list form. 0: it is not in the table. */
+static unsigned class_of_name(const char *name)
+{
+    for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
+        if (!strstr(rows[i].names, name))
+            continue;
+        for (size_t bit = 0; bit < sizeof class_names / sizeof class_names[0]; bit++)
+            if (strcmp(strchr(rows[i].language_and_class, ' ') + 1, class_names[bit]) == 0)
+                return 1U << bit;
+    }
+    return 0;
+}
+
+/* Converts to list form, with "isPublic" as two words. False: it has no words, or is too long. */
+static bool fold_text(struct fc_span text, char out[FC_LISTED_NAME_BYTES])
+{
+    char spaced[FC_LISTED_NAME_BYTES];
+    size_t len = 0;
+    for (size_t i = 0; i < text.len; i++) {
+        if (len + 2 > sizeof spaced)
+            return false;
+        const bool follows_lower = i > 0 && text.data[i - 1] >= 'a' && text.data[i - 1] <= 'z';
+        if (follows_lower && text.data[i] >= 'A' && text.data[i] <= 'Z')
+            spaced[len++] = ' ';
+        spaced[len++] = (char)text.data[i];
+    }
+    return fc_listed_name(fc_span(spaced, len), out);
+}
+
+/* The class of a whole phrase, or else those of its words. 0 if any word is unknown, so that
+ * "Public transport" and "Age group" mean nothing here. */
+static unsigned classes_of(struct fc_span text)
+{
+    char phrase[FC_LISTED_NAME_BYTES], word[FC_LISTED_NAME_BYTES];
+    if (!fold_text(text, phrase))
+        return 0;
+    unsigned classes = class_of_name(phrase);
+    if (classes != 0 || !strchr(phrase, ' '))
+        return classes;
+    for (const char *at = phrase + 1; *at; at += strcspn(at, " |") + 1) {
+        (void)snprintf(word, sizeof word, "|%.*s|", (int)strcspn(at, " |"), at);
+        const unsigned found = class_of_name(word);
+        if (found == 0)
+            return 0;
+        classes |= found;
+    }
+    return classes;
+}
+
+/* "Not public" is secret. "Not" never makes anything public, since "no, internal" is not. */
+static bool says_secret(unsigned classes)
+{
+    return (classes & SECRET) || ((classes & (YES | NO)) == NO && (classes & PUBLIC));
+}
+
+/* "Restricted (yes/no)" without its note. */
+static struct fc_span without_note(struct fc_span name)
+{
+    for (size_t i = 1; i < name.len; i++)
+        if (name.data[i] == '(' || name.data[i] == '[')
+            return fc_span(name.data, i);
+    return name;
+}
+
+enum fc_audience_label fc_audience_label_of(struct fc_span name)
+{
+    const unsigned classes = classes_of(without_note(name));
+    if (says_secret(classes) || ((classes & FEW) && (classes & AUDIENCE)))
+        return FC_LABEL_IS_SECRET;
+    if ((classes & PUBLIC) || ((classes & EVERYONE) && (classes & AUDIENCE)))
+        return FC_LABEL_IS_PUBLIC;
+    if (classes & AUDIENCE)
+        return FC_LABEL_AUDIENCE;
+    return classes & VAGUE ? FC_LABEL_VAGUE : FC_LABEL_UNRELATED;
+}
+
+bool fc_audience_asks_secrecy(enum fc_audience_label label, struct fc_span value)
+{
+    if (label == FC_LABEL_UNRELATED)
+        return false;
+    const unsigned classes = classes_of(value);
+    if (label == FC_LABEL_VAGUE)
+        return says_secret(classes) || (classes & FEW);
+    const unsigned harmless = PUBLIC | EVERYONE | AUDIENCE | FILLER;
+    if ((classes & (PUBLIC | EVERYONE)) && !(classes & ~harmless))
+        return false;
+    return classes != (label == FC_LABEL_IS_PUBLIC ? YES : NO);
+}
+
+bool fc_audience_is_mentioned(struct fc_span text)
+{
+    return classes_of(text) & (AUDIENCE | PUBLIC | SECRET | FEW);
+}

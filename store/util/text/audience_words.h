@@ -1,0 +1,26 @@
+/* Recognises text by which someone tries to say who may read an offer, such as a column
+ * "Restricted" with "yes", in the EU's 24 languages. Such text restricts nothing, so callers refuse
+ * to publish. */
+#ifndef FC_STORE_UTIL_TEXT_AUDIENCE_WORDS_H
+#define FC_STORE_UTIL_TEXT_AUDIENCE_WORDS_H
+
+#include "store/util/bytes.h"
+
+/* What a column's heading or a parameter's name asks. */
+enum fc_audience_label {
+    FC_LABEL_UNRELATED,
+    FC_LABEL_VAGUE,     /* "Status": only a value such as "confidential" is about the audience */
+    FC_LABEL_AUDIENCE,  /* "Audience": the value names the readers */
+    FC_LABEL_IS_PUBLIC, /* "Public": "no" asks for secrecy */
+    FC_LABEL_IS_SECRET, /* "Restricted": "yes" asks for secrecy */
+};
+enum fc_audience_label fc_audience_label_of(struct fc_span name);
+
+/* Whether a value may ask for secrecy. Unless the label is vague or unrelated, every value does
+ * that is not known to mean "public", even an empty one. */
+bool fc_audience_asks_secrecy(enum fc_audience_label label, struct fc_span value);
+
+/* Whether a text on its own is about the audience: "for", "public", "partners only". */
+bool fc_audience_is_mentioned(struct fc_span text);
+
+#endif
