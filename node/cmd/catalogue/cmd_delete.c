@@ -5,6 +5,7 @@
 #include "node/cmd/catalogue/ingest/publisher_setup.h"
 #include "node/control/cli/cli.h"
 #include "node/control/cli/client_restricted.h"
+#include "node/control/cli/mistyped_option.h"
 #include "node/control/render/record_text.h"
 #include "node/control/render/show.h"
 
@@ -78,6 +79,20 @@ static enum fc_err flush(struct work *work)
     return err;
 }
 
+/* The status of a public entry or a restricted offer. */
+static enum fc_err find_status(const struct fc_publisher *publisher, struct fc_span key,
+                               enum fc_status *status)
+{
+    const struct fc_hash key_hash = fc_key_hash(key);
+    enum fc_err err =
+        fc_client_find(publisher->client, &publisher->participant, key, ignore, status);
+    if (err == FC_E_MISSING && fc_client_own_offer(publisher->client, &publisher->participant,
+                                                   &key_hash, note_restricted, status) == FC_OK) {
+        err = FC_OK;
+    }
+    return err;
+}
+
 static enum fc_err add(struct work *work, const struct input *input, const char *text)
 {
     struct fc_span key = fc_span_str(text);
@@ -86,13 +101,7 @@ static enum fc_err add(struct work *work, const struct input *input, const char 
                        .key_hash = fc_key_hash(key),
                        .status = input->status};
     enum fc_status held = 0;
-    enum fc_err err =
-        fc_client_find(work->publisher.client, &work->publisher.participant, key, ignore, &held);
-    if (err == FC_E_MISSING &&
-        fc_client_own_offer(work->publisher.client, &work->publisher.participant, &op.key_hash,
-                            note_restricted, &held) == FC_OK) {
-        err = FC_OK;
-    }
+    enum fc_err err = find_status(&work->publisher, key, &held);
     if (err == FC_E_MISSING) {
         work->missing++;
         if (work->json) {
@@ -149,6 +158,13 @@ static enum fc_exit report(struct work *work, const struct input *input, enum fc
 static enum fc_exit work_on(struct work *work, const struct input *input)
 {
     struct fc_cli *cli = work->cli;
+    for (int i = 0; i < input->key_count; i++) {
+        enum fc_status held;
+        if (fc_mistyped_option_is(cli, input->keys[i]) &&
+            find_status(&work->publisher, fc_span_str(input->keys[i]), &held) == FC_E_MISSING) {
+            return fc_mistyped_option_refuse(cli, input->keys[i], "entry");
+        }
+    }
     work->ops = calloc(work->publisher.ops_max, sizeof *work->ops);
     if (!work->ops) {
         return fc_cli_fail(cli, FC_E_NOMEM, "cannot start");

@@ -8,6 +8,7 @@
 #include "node/cmd/catalogue/ingest/publisher_setup.h"
 #include "node/cmd/catalogue/ingest/rules_check.h"
 #include "node/control/cli/cli.h"
+#include "node/control/cli/mistyped_option.h"
 #include "node/formats/convert/schema_org.h"
 #include "node/formats/dcat_import/split.h"
 #include "node/formats/input/catalogue_file.h"
@@ -210,7 +211,7 @@ static enum fc_exit keep_sheet(struct work *work, const struct input *input, con
 static enum fc_exit read_catalogue(struct work *work, const struct input *input)
 {
     struct fc_cli *cli = work->cli;
-    enum fc_exit status = FC_EXIT_OK;
+    enum fc_exit status = fc_mistyped_option_check_paths(cli, input->paths, input->path_count);
     for (int i = 0; i < input->path_count && status == FC_EXIT_OK; i++) {
         struct fc_spill_text text = {0};
         enum fc_err err = fc_spill_text_load(&text, input->paths[i]);

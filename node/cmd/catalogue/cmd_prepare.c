@@ -6,6 +6,7 @@
 #include "node/cmd/catalogue/ingest/publisher_setup.h"
 #include "node/control/cli/bundle.h"
 #include "node/control/cli/cli.h"
+#include "node/control/cli/mistyped_option.h"
 #include "node/control/cli/output_files.h"
 #include "node/control/cli/passphrase.h"
 #include "node/control/render/show.h"
@@ -149,6 +150,9 @@ static enum fc_exit prepare_all(struct fc_cli *cli, struct fc_client *client, vo
         .ops_max = FC_OPS_MAX, .ctx = &work, .send = prepare, .explain = explain, .fault = fault};
     struct fc_documents documents = {
         .ndjson = input->ndjson, .ctx = &work, .each = add, .fault = fault};
+    if (fc_mistyped_option_check_paths(cli, input->paths, input->path_count) != FC_EXIT_OK) {
+        return FC_EXIT_USAGE;
+    }
     if (fc_client_find_participant(cli, client, input->participant, &work.participant) != FC_OK) {
         return cli->status;
     }

@@ -6,6 +6,7 @@
 #include "node/cmd/catalogue/ingest/unknown_contexts.h"
 #include "node/control/cli/cli.h"
 #include "node/control/cli/faults.h"
+#include "node/control/cli/mistyped_option.h"
 #include "node/control/render/record_text.h"
 #include "node/formats/input/documents.h"
 #include "node/formats/restricted/exported.h"
@@ -254,6 +255,8 @@ static enum fc_exit work_on(struct fc_cli *cli, struct fc_client *client, void *
 {
     const struct input *input = from;
     struct work work = {.cli = cli};
+    if (fc_mistyped_option_check_paths(cli, input->paths, input->path_count) != FC_EXIT_OK)
+        return FC_EXIT_USAGE;
     if (fc_publisher_open(cli, client, &input->key, &work.publisher) != FC_OK)
         return cli->status;
     enum fc_exit status = fc_audience_apply(cli, &work.publisher, &input->audience);

@@ -12,6 +12,7 @@
 #include "node/cmd/review/quorum/review_queue.h"
 #include "node/cmd/review/quorum/signed_decisions.h"
 #include "node/cmd/review/quorum/signing.h"
+#include "node/control/cli/mistyped_option.h"
 #include "node/control/cli/passphrase.h"
 #include "node/control/cli/prompt.h"
 #include "node/control/render/record_text.h"
@@ -748,6 +749,8 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
     struct input input = {.terms = default_terms};
     struct fc_buf passphrase = {0};
     enum fc_exit status = fc_cli_parse(cli, argc, argv, &input);
+    if (status == FC_EXIT_OK)
+        status = fc_mistyped_option_check_paths(cli, input.paths, input.path_count);
     if (status != FC_EXIT_OK)
         return status;
     if (input.drop_count > 0)

@@ -6,6 +6,7 @@
 #include "node/control/cli/bundle.h"
 #include "node/control/cli/cli.h"
 #include "node/control/cli/client.h"
+#include "node/control/cli/mistyped_option.h"
 #include "store/util/os/file.h"
 
 /* `submit FILE...`: hands records and signed deltas to this node, which passes them on. */
@@ -153,6 +154,8 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
 {
     struct input input = {0};
     enum fc_exit status = fc_cli_parse(cli, argc, argv, &input);
+    if (status == FC_EXIT_OK)
+        status = fc_mistyped_option_check_paths(cli, input.paths, input.count);
     for (int i = 0; i < input.count && status == FC_EXIT_OK; i++)
         status = fc_submit_file(cli, input.paths[i], input.allow_rival);
     return status;
