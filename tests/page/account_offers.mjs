@@ -359,6 +359,19 @@ async function restrictOffers() {
   assert.equal((await api("POST", `${own}/sources?for=partnres`, JSON.stringify({ url: node.url }))).code, "SOURCE_GROUP");
 }
 
+async function confirmMarkedRows(page) {
+  const csv = "ID;Title;Description;Vertraulich\nm1;Marked;Text;ja", confirm = page.locator("input[name=public]");
+  await page.goto(`${node.url}/account/offers/sheet`);
+  await choose(page, csv);
+  await page.getByText("no column restricts an offer").waitFor();
+  assert.equal(await page.locator(".offers button.main").count(), 0);
+  await confirm.check();
+  await page.locator(".offers button.main").waitFor();
+  await choose(page, csv);
+  await page.getByText("no column restricts an offer").waitFor();
+  assert.equal(await confirm.isChecked(), false, "the confirmation is for one file");
+}
+
 function everyCodeHasWords() {
   const read = (...folders) => folders.flatMap((folder) => readdirSync(folder).filter((it) => it.endsWith(".c")).map((it) => readFileSync(`${folder}/${it}`, "utf8"))).join("");
   const messages = JSON.parse(readFileSync("node/web/account/offers/i18n/en.json", "utf8")), routes = read("node/http/offers");
@@ -580,6 +593,7 @@ await test("My offers", async (t) => {
     await t.test("errors come first with their columns, and recommendations are folded", () => findingsOfSheet(german));
     await t.test("the form takes places by name, and has the licence from the start", () => placeAndLicence(german));
     const english = await f.signIn(node, token);
+    await t.test("rows that are marked as restricted need a confirmation", () => confirmMarkedRows(english));
     await t.test("the form names the licences of files, and replaces them on request", () => licenceOfFile(english));
     await t.test("public pages fold recommendations away", () => publicRecommendations(english));
     await t.test("takedowns and lifts are explained, and the offer is restored", () => takedownAndLift(english));

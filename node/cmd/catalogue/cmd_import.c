@@ -362,6 +362,7 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
         status = cli->status;
     work.catalogue.contexts.folder = folder;
     work.catalogue.strict = input.strict;
+    work.catalogue.audience_stated = fc_audience_is_set(&input.audience);
     if (status == FC_EXIT_OK)
         status = read_catalogue(&work, &input);
     if (status == FC_EXIT_OK && fc_client_open(cli, &client) != FC_OK)

@@ -72,6 +72,7 @@ enum fc_err fc_validate_data_add(struct fc_validate_data *data,
 {
     data->catalogue.contexts = reading->contexts;
     data->catalogue.lines = &data->lines;
+    data->catalogue.audience_stated = true; /* nothing is published, so check every row */
     fc_error_clear(&data->fault);
     data->file = keep_name(data, unit->file, 0);
     data->name = data->name ? data->name : keep_name(data, unit->file, unit->line);

@@ -14,6 +14,7 @@
 struct fc_catalogue {            /* all zero is empty */
     struct fc_contexts contexts; /* set before the first page is added */
     bool strict;                 /* likewise; reject a page that needs repairs or omissions */
+    bool audience_stated;        /* likewise; as in struct fc_sheet_options */
     struct fc_rdf_lines *lines;  /* likewise; receives where statements are from; may be NULL */
     struct fc_rdf *rdf;
     struct fc_rdf_diagnostics odds; /* values that were repaired or skipped */

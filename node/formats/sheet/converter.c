@@ -42,7 +42,8 @@ static enum fc_err convert(struct fc_catalogue *catalogue, const struct fc_catal
     const char *url = file->base ? file->base : "";
     const struct fc_hash origin = fc_hash("fedcat.sheet", fc_span(url, strcspn(url, "?#")));
     char base[FC_SHEET_BASE_BYTES];
-    const struct fc_sheet_options options = {.base = fc_sheet_base(&origin, base)};
+    const struct fc_sheet_options options = {.base = fc_sheet_base(&origin, base),
+                                             .audience_stated = catalogue->audience_stated};
     enum fc_err err = fc_sheet_read(file->bytes, &options, &sink);
     fc_rdf_lines_mark(catalogue->lines, catalogue->rdf, 0);
     if (err != FC_OK && err != FC_E_NOMEM && !fault->text[0])

@@ -103,6 +103,7 @@ static enum fc_err read_headings(struct fc_sheet_reading *reading, struct fc_she
         column->heading = fc_workbook_text(book, book->cells[i].text);
         column->used = fc_heading_find(column->heading, &column->about);
         if (!column->used) {
+            column->label = fc_audience_label_of(fc_span_str(column->heading));
             fc_sheet_report(reading, &place, "unknown_column", true,
                             "unknown heading, so this column is not imported: use a heading of the "
                             "template");

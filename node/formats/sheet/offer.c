@@ -21,6 +21,23 @@ static void append_cell(struct fc_sheet_model *model, struct fc_sheet_cell **lis
         **list = cell;
 }
 
+/* Fails an offer whose author seems to believe that this cell restricts it. Under "Public", a dash
+ * may mean "no". */
+static void check_audience(struct fc_sheet_reading *reading, const struct fc_sheet_cell *cell)
+{
+    const enum fc_audience_label label = cell->column->label;
+    if (reading->options->audience_stated || reading->failed ||
+        !fc_audience_asks_secrecy(label, fc_span_str(cell->text)))
+        return;
+    if (label != FC_LABEL_IS_PUBLIC && fc_local_is_nothing(cell->text) && cell->text[0] != '?')
+        return;
+    fc_sheet_report(reading, cell, "audience", false,
+                    "\"%.60s\" suggests that this offer is not public, but no column restricts an "
+                    "offer: import such rows separately with --for GROUP. To publish them to "
+                    "everyone, clear the cell or import with --public",
+                    cell->text);
+}
+
 static void gather_row(struct fc_sheet_reading *reading, struct fc_sheet_row *row)
 {
     const struct fc_workbook *book = &reading->book;
@@ -41,6 +58,7 @@ static void gather_row(struct fc_sheet_reading *reading, struct fc_sheet_row *ro
                             "contains the separator in quotation marks");
             return;
         }
+        check_audience(reading, &cell);
         if (column->used)
             append_cell(&reading->model, &row->cells[column->slot], cell);
         if (column->used && !fc_sheet_is_file_field(column->about.field))

@@ -10,6 +10,7 @@
 #include "node/formats/sheet/local.h"
 #include "node/formats/sheet/sheet.h"
 #include "node/formats/table/workbook.h"
+#include "store/util/text/audience_words.h"
 
 enum {
     FC_SHEET_SLOTS_MAX = 512,       /* different fields and languages in a workbook */
@@ -28,6 +29,7 @@ enum { FC_FIRST_READING = 1, FC_SECOND_READING = 2 };
 struct fc_sheet_column {
     const char *heading; /* NULL: it has none */
     bool used, reported;
+    enum fc_audience_label label; /* of an unknown heading */
     uint16_t slot;
     struct fc_heading about;
     uint8_t evidence; /* a bit for each reading that is the only one for some cell */

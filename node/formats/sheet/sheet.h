@@ -26,6 +26,8 @@ struct fc_sheet_options {  /* all zero: detect everything */
     enum fc_sheet_decimal decimal;
     const struct fc_hash *participant; /* whose export tokens count; NULL: nobody's */
     bool force; /* import an export's rows even if their entries have changed since */
+    /* The user chose a group, or everyone. If not, rows that are marked as restricted fail. */
+    bool audience_stated;
     struct fc_sheet_locale locale; /* of the values in a conflict */
 };
 /* Writes the usual `base` for a participant, so that an upload and `fedcat import` give the same

@@ -302,7 +302,8 @@ static bool read_options(struct fc_http_call *call, struct upload *upload)
         fc_http_fail(call, 400, "QUERY", "\"language\" must be a language tag, such as pl.");
         return false;
     }
-    if (upload->plan.audience.group[0] || upload->plan.audience.is_public) {
+    const bool audience_stated = upload->plan.audience.group[0] || upload->plan.audience.is_public;
+    if (audience_stated) {
         /* A move is two operations, and the group may need two more. */
         upload->batch_offers = upload->batch_offers > 6 ? upload->batch_offers / 2 - 2 : 1;
     }
@@ -314,6 +315,7 @@ static bool read_options(struct fc_http_call *call, struct upload *upload)
         .decimal = (enum fc_sheet_decimal)decimal,
         .participant = &upload->participant,
         .force = force,
+        .audience_stated = audience_stated,
         .locale = fc_offers_locale(fc_http_header(call, "Accept-Language")),
     };
     return true;

@@ -237,6 +237,7 @@ static enum fc_err read_files(struct run *run)
                                            .ctx = run,
                                            .fault = on_refused};
     options.base = options.base ? options.base : fc_sheet_base(&run->publisher->participant, base);
+    options.audience_stated = fc_audience_is_set(&run->publisher->audience);
     options.publisher = run->publisher->name;
     options.participant = &run->publisher->participant;
     enum fc_err err = list_feed(run);

@@ -258,6 +258,18 @@ class Writes(unittest.TestCase):
                         self.assertEqual(status < 300, changed, text)
                 entry = None if changed else entry
 
+    def test_upload_with_marked_rows(self):
+        """Neither the preview nor the upload accepts them until the request names the audience."""
+        path, sheet = f"{ACCOUNT}/sheet", f"ID,Title,Description,Poufne\n{KEY},after,Text,tak\n"
+        for query, outcome in (("", "deleted"), ("for=partners", "partners"),
+                               ("public=true", "public")):
+            self.prepare("new", dataset)
+            plan = json.loads(request("POST", f"{path}/preview?{query}", sheet, OWNER)[1])
+            refused = [(it["row"], it["column"]) for it in plan["problems"] if not it["warning"]]
+            self.assertEqual(refused, [] if query else [(2, "D")])
+            request("POST", f"{path}?{query}&plan={plan['plan']}", sheet, OWNER)
+            self.assertEqual(self.outcome(), outcome)
+
     def test_mistakes_for_the_audience(self):
         """Publishing cannot be recalled, so they are refused before anything else happens."""
         entry, before = self.prepare("public", credential), version()

@@ -29,6 +29,9 @@ export async function openSheet(page) {
   const decimal = h("select", { name: "decimal" }, optionsOf([["", "–"], ["point", "1,234.5"], ["comma", "1.234,5"]], ""));
   const formats = h("div", { class: "filters", hidden: true }, h("label", {}, t("offers.dates"), dates), h("label", {}, t("offers.numbers"), decimal));
   const force = h("input", { name: "force", type: "checkbox" });
+  /* Offered only after a preview has refused such rows, since it would also open restricted offers. */
+  const confirmPublic = h("input", { name: "public", type: "checkbox" });
+  const markedRows = h("label", { class: "tick", hidden: true }, confirmPublic, t("offers.publish_marked"));
   let /** @type {ArrayBuffer | undefined} */ body, turn = 0;
 
   /** @type {(path: string, query: string[][]) => Promise<any>} */
@@ -41,7 +44,10 @@ export async function openSheet(page) {
     report(outcome, "bad", (isHalt(problem) ? n > 0 : n !== undefined) && h("p", {}, h("strong", {}, t("change.put", { n }))), h("p", {}, errorText(problem)), !isHalt(problem) && h("p", {}, t("offers.stopped")));
   };
   const preview = async () => {
+    if (audience.group()) confirmPublic.checked = false;
     const own = ++turn, query = [...[language, dates, decimal].map((it) => [it.name, it.value]), ["force", String(force.checked)], ...audience.query()];
+    if (confirmPublic.checked) query.push(["public", "true"]);
+    markedRows.hidden = !confirmPublic.checked;
     replace(outcome, busy());
     replace(details);
     const plan = await upload("sheet/preview", query);
@@ -56,6 +62,7 @@ export async function openSheet(page) {
       }
     });
     if (plan.problems.some((/** @type {CellProblem} */ it) => it.code.startsWith("ambiguous"))) formats.hidden = false;
+    if (plan.problems.some((/** @type {CellProblem} */ it) => it.code === "audience")) markedRows.hidden = false;
     report(outcome, plan.refused ? "bad" : plan.failed + plan.skipped + plan.violating > 0 ? "warn" : "info", h("p", {}, plan.refused ? wording(plan.problems.find((/** @type {CellProblem} */ it) => !it.warning) ?? plan.problems[0]) : countsOf(plan)));
     replace(details, previewOf(plan, audience.group()),
       plan.offers.length > 0 && h("p", {}, h("button", { class: "button main", type: "button", on: { click } }, t(plan.violating > 0 ? "offers.anyway" : "offers.publish"))));
@@ -67,6 +74,7 @@ export async function openSheet(page) {
       replace(details);
       body = undefined;
       force.checked = false;
+      confirmPublic.checked = false;
       if (chosen?.size > BYTES_MAX) throw Object.assign(new Error(), { status: 413 });
       body = await chosen?.arrayBuffer();
     }
@@ -76,6 +84,6 @@ export async function openSheet(page) {
   return frame(page, "/sheet", t("offers.sheet"), !page.halted && h("p", { class: "lead" }, t("offers.sheet_lead")),
     h("div", { class: "card stack" }, downloads(t("offers.template"), "/v1/account/template"), downloads(t("account.offers"), accountPath(page, "sheet"))),
     !page.halted && h("div", { class: "card stack", on: { change } }, h("div", { class: "filters" }, h("label", {}, t("check.choose"), file), h("label", {}, t("offers.text_language"), language)), formats,
-      h("label", { class: "tick" }, force, t("offers.force")), audience.element),
+      h("label", { class: "tick" }, force, t("offers.force")), audience.element, markedRows),
     outcome, details);
 }

@@ -9,6 +9,7 @@
 export const SHEET_PROBLEMS = {
   ambiguous_date: { error: "cell.ambiguous" },
   ambiguous_number: { error: "cell.ambiguous" },
+  audience: { error: "cell.audience" },
   blocked: { error: "blocked" },
   cell_error: { error: "cell.cell_error" },
   conflict: { error: "cell.conflict", several: true },
