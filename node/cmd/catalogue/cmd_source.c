@@ -370,6 +370,7 @@ static void choose_access(const struct input *input, struct fc_source *source)
         source->group[0] = 0;
     else if (credential && source->access == FC_SOURCE_ANONYMOUS && !source->group[0])
         snprintf(source->group, sizeof source->group, "%s", FC_GROUP_OF_MEMBERS);
+    source->publishes_marked_rows = input->public;
     source->access = whole && !input->public ? FC_SOURCE_RESTRICTED
                      : !credential           ? FC_SOURCE_ANONYMOUS
                      : input->public         ? FC_SOURCE_PUBLIC

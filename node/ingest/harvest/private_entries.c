@@ -144,7 +144,8 @@ enum fc_err fc_private_entries_find(const struct fc_download *anonymous, bool sh
                                  .any_address = anonymous->any_address,
                                  .anew = true,
                                  .reporter = anonymous->reporter,
-                                 .contexts = anonymous->contexts};
+                                 .contexts = anonymous->contexts,
+                                 .catalogue.audience_stated = true}; /* it is never public */
     enum fc_err err = fc_download_folder_create(folder);
     if (err != FC_OK) {
         return fc_error_set(fault, err, "cannot create %s: set TMPDIR to a writable folder",

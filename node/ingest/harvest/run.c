@@ -640,7 +640,7 @@ static uint64_t seed_of(const struct work *work)
         fc_contexts_snapshot_take(work->gather.contexts) != FC_OK)
         return 0;
     const uint64_t seed = fc_fnv(fc_contexts_snapshot_fingerprint(), fc_span_str(source->kind));
-    return fc_fnv(seed, fc_span_str(source->catalogue));
+    return fc_fnv(seed + source->publishes_marked_rows, fc_span_str(source->catalogue));
 }
 
 /* If the source's entries were changed in the feed, all its records are needed to repair them, also
@@ -689,6 +689,8 @@ static enum fc_err crawl(struct work *work)
         return err;
     work->gather.seed = seed_of(work);
     work->gather.credential = filtered ? NULL : work->credential;
+    work->gather.catalogue.audience_stated =
+        source->publishes_marked_rows || source->access == FC_SOURCE_PUBLIC;
     err = fc_coverage_download(&work->coverage, &work->state, &work->gather,
                                !filtered && work->mine.count > 0, &work->fault);
     if (err == FC_E_STALE && fc_crawl_forget(&work->gather.visit) != FC_OK)

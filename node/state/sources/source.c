@@ -204,6 +204,7 @@ enum fc_err fc_source_write(const struct fc_home *home, const struct fc_source *
     fc_json_bool(json, "paused", source->paused);
     fc_json_bool(json, "any_address", source->any_address);
     fc_json_bool(json, "provider_added", source->provider_added);
+    fc_json_bool(json, "publishes_marked_rows", source->publishes_marked_rows);
     /* Earlier releases publish all that "token_file" gives access to: they must not find it. */
     bool filtered = source->access == FC_SOURCE_FILTERED || source->access == FC_SOURCE_RESTRICTED;
     fc_json_text(json, filtered ? "private_token_file" : "token_file", source->token_file);
@@ -254,6 +255,7 @@ static enum fc_err read_source(const struct fc_home *home, struct fc_source *sou
     source->every_ms = fc_state_file_number(value, "every_ms");
     source->paused = fc_json_as_bool(fc_json_get(value, "paused"));
     source->any_address = fc_json_as_bool(fc_json_get(value, "any_address"));
+    source->publishes_marked_rows = fc_json_as_bool(fc_json_get(value, "publishes_marked_rows"));
     source->provider_added = fc_json_as_bool(fc_json_get(value, "provider_added"));
     if (source->every_ms < FC_SOURCE_EVERY_MS_MIN)
         source->every_ms = FC_SOURCE_EVERY_MS;

@@ -102,6 +102,7 @@ struct fc_source {
     char login[FC_LOGIN_BYTES];   /* from its URL, as a header; used without a token file */
     struct fc_token_supply token; /* used in place of both */
     enum fc_source_access access;
+    bool publishes_marked_rows; /* --public: also a sheet's rows that are marked as restricted */
     char group[FC_RESTRICTED_NAME_BYTES_MAX + 1]; /* see fc_source_group */
     struct fc_source_restored restored;
     /* Harvest state. */

@@ -233,6 +233,24 @@ class Groups(unittest.TestCase):
         self.assertIn("1 deleted", self.harvest("both", "--max-delete", "1"))
         self.assertNotIn("partners", request("GET", "/v1/sources/both")[1])
 
+    def test_source_with_marked_rows(self):
+        """They are left out until the source has a group, or --public."""
+        sheet = ("ID,Title,Description,Audience\nurn:set:plain,Plain,Text,public\n"
+                 "urn:set:flagged,Flagged,Text,partners\n")
+        server = serve(self, lambda _: (200, {"Content-Type": "text/csv"}, sheet))
+        add = ["source", "add", server.url + "/offers.csv", "--any-address", "--name", "rows"]
+        self.addCleanup(fedcat, "source", "remove", "rows")
+        self.run_as(*add)
+        self.assertIn("--for GROUP", self.harvest("rows", "--anew"))
+        self.assertEqual((self.is_public("plain"), self.is_public("flagged")), (True, False))
+        self.run_as(*add, "--public")
+        self.harvest("rows")
+        self.assertTrue(self.is_public("flagged"))
+        self.run_as(*add, "--for", "partners")
+        self.harvest("rows")
+        self.assertFalse(self.is_public("flagged"))
+        self.assertIn("2 unchanged", self.harvest("rows", "--anew"))
+
     def test_whole_source(self):
         """It is not listed, earlier releases do not know its kind, and only --public opens it."""
         server = serve(self, lambda _: (200, {"Content-Type": "text/turtle"}, catalogue("whole")))
