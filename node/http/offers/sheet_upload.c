@@ -291,7 +291,8 @@ static bool read_options(struct fc_http_call *call, struct upload *upload)
     int dates = 0, decimal = 0;
     bool force = false;
     upload->plan.audience = *fc_http_audience(call);
-    if (!fc_offers_query(call, "language", upload->language, sizeof upload->language) ||
+    if (fc_http_refuse_public_false(call) ||
+        !fc_offers_query(call, "language", upload->language, sizeof upload->language) ||
         !fc_offers_query(call, "plan", upload->confirmed, sizeof upload->confirmed) ||
         !query_either(call, "dates", "day-first", "month-first", &dates) ||
         !query_either(call, "decimal", "point", "comma", &decimal) ||

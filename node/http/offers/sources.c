@@ -280,6 +280,28 @@ static void match_group(void *ctx, struct fc_span name)
         (void)snprintf(search->source->group, sizeof search->source->group, "%s", search->wanted);
 }
 
+/* A member of the body as the text that a query would have; "" if there is none. */
+static const char *parameter_text(const struct fc_json_value *value)
+{
+    if (fc_json_kind(value) == FC_JSON_BOOL)
+        return fc_json_as_bool(value) ? "true" : "false";
+    if (fc_json_kind(value) == FC_JSON_INT)
+        return fc_json_as_int(value) != 0 ? "1" : "0";
+    return fc_json_kind(value) == FC_JSON_TEXT ? fc_json_as_text(value) : "";
+}
+
+/* For a source without a group. True: answered. */
+static bool refuse_secrecy(struct fc_http_call *call, const struct fc_json_value *body)
+{
+    const struct fc_json_value *value;
+    const char *name;
+    for (void *at = NULL; (name = fc_json_next(body, &at, &value));)
+        if (fc_http_refuse_mistake_for_group(call, fc_span_str(name),
+                                             fc_span_str(parameter_text(value))))
+            return true;
+    return fc_http_refuse_public_false(call);
+}
+
 /* Sets the group of a new source from "for" in the body or the query. False: answered. */
 static bool read_group(struct fc_http_call *call, const struct fc_hash *participant,
                        struct job *job)
@@ -291,14 +313,9 @@ static bool read_group(struct fc_http_call *call, const struct fc_hash *particip
         return false;
     job->err = fc_json_parse(job->body, &body, NULL) == FC_E_NOMEM ? FC_E_NOMEM : FC_OK;
     const struct fc_json_value *named = fc_json_get(body, "for");
-    const struct fc_json_value *value;
-    const char *name;
-    for (void *at = NULL;
-         !named && !audience->group[0] && (name = fc_json_next(body, &at, &value));) {
-        if (fc_http_refuse_mistake_for_group(call, fc_span_str(name))) {
-            fc_json_free(body);
-            return false;
-        }
+    if (!named && !audience->group[0] && refuse_secrecy(call, body)) {
+        fc_json_free(body);
+        return false;
     }
     struct group_search search = {named ? fc_json_as_text(named) : audience->group, &job->added};
     if (job->err == FC_OK && (named || audience->group[0])) {

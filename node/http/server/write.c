@@ -4,6 +4,7 @@
 
 #include "node/http/server/inside.h"
 #include "store/util/ascii.h"
+#include "store/util/text/audience_words.h"
 #include "store/util/text/words.h"
 
 static bool has_access(const struct fc_http_call *call, enum fc_http_access access)
@@ -11,11 +12,11 @@ static bool has_access(const struct fc_http_call *call, enum fc_http_access acce
     return call->method != FC_HTTP_GET && (call->route->flags & FC_HTTP_ACCESS_MASK) == access;
 }
 
-/* Letters alone count, so that "for[]" and an "&amp;for" from HTML are recognised too. */
+/* Its value would name a group, even if that is "public". Letters alone count, so that "for[]" and
+ * an "&amp;for" from HTML are recognised too. */
 static bool resembles_for(struct fc_span name)
 {
-    static const char *const words[] = {"audience",   "group",  "groups", "private",
-                                        "restricted", "ampfor", NULL};
+    static const char *const words[] = {"group", "groups", "forgroup", "groupname", "ampfor", NULL};
     char letters[FC_HTTP_QUOTED_NAME_BYTES] = "";
     size_t len = 0;
     for (size_t i = 0; i < name.len && len + 1 < sizeof letters; i++)
@@ -25,15 +26,31 @@ static bool resembles_for(struct fc_span name)
            fc_word_edits(fc_span(letters, len), fc_span_str("for"), 1) <= 1;
 }
 
-bool fc_http_refuse_mistake_for_group(struct fc_http_call *call, struct fc_span name)
+static void refuse_secrecy(struct fc_http_call *call, struct fc_span name)
 {
-    if (fc_span_eq(name, fc_span_str("for")) || !resembles_for(name))
-        return false;
     fc_http_fail(call, 400, "QUERY",
-                 "Unknown parameter \"%.*s\"; nothing was changed. To publish to a group, use "
-                 "\"for\".",
+                 "\"%.*s\" does not restrict an offer; nothing was changed. To publish to a group, "
+                 "use \"for=GROUP\"; to publish to everyone, omit it.",
                  (int)fc_utf8_fit(name, FC_HTTP_QUOTED_NAME_BYTES), (const char *)name.data);
+}
+
+bool fc_http_refuse_mistake_for_group(struct fc_http_call *call, struct fc_span name,
+                                      struct fc_span value)
+{
+    if (fc_span_eq(name, fc_span_str("for")) ||
+        !(resembles_for(name) || fc_audience_asks_secrecy(fc_audience_label_of(name), value)))
+        return false;
+    refuse_secrecy(call, name);
     return true;
+}
+
+bool fc_http_refuse_public_false(struct fc_http_call *call)
+{
+    struct fc_span value;
+    for (size_t i = 0; !call->audience.group[0] && fc_http_query_at(call, "public", i, &value); i++)
+        if (fc_http_refuse_mistake_for_group(call, fc_span_str("public"), value))
+            return true;
+    return false;
 }
 
 /* Returns what is wrong, or NULL. */
@@ -53,21 +70,39 @@ static const char *read_group(struct fc_http_call *call, struct fc_api_audience 
     return out->is_public ? "\"public\" cannot be combined with a group." : NULL;
 }
 
+/* A valid "public=false" is left to fc_http_refuse_public_false: it is right for a deletion, and
+ * for an edit of a restricted offer. */
+static bool refuse_mistakes(struct fc_http_call *call)
+{
+    for (size_t i = 0; i < call->field_count; i++) {
+        const struct fc_span name = call->fields[i].name, value = call->fields[i].value;
+        bool is_public;
+        const bool is_valid = fc_span_eq(name, fc_span_str("public")) &&
+                              fc_http_parse_bool(value, &is_public) &&
+                              has_access(call, FC_HTTP_PUBLISHER) && !call->audience.is_public;
+        if (!is_valid && fc_http_refuse_mistake_for_group(call, name, value))
+            return true;
+    }
+    return false;
+}
+
 void fc_http_check_write_query(struct fc_http_call *call)
 {
     struct fc_api_audience *audience = &call->audience;
+    struct fc_span value;
     if ((!has_access(call, FC_HTTP_PUBLISHER) && !has_access(call, FC_HTTP_SIGNED_BODY)) ||
-        call->outcome != FC_HTTP_NOTHING ||
-        !fc_http_query_bool(call, "public", &audience->is_public))
+        call->outcome != FC_HTTP_NOTHING)
         return;
+    if (fc_http_query(call, "public", &value))
+        (void)fc_http_parse_bool(value, &audience->is_public); /* an error is reported below */
     const char *problem = read_group(call, audience);
     if (problem) {
         fc_http_fail(call, 400, "QUERY", "%s", problem);
         return;
     }
-    for (size_t i = 0; i < call->field_count && !audience->group[0]; i++)
-        if (fc_http_refuse_mistake_for_group(call, call->fields[i].name))
-            return;
+    if ((!audience->group[0] && refuse_mistakes(call)) ||
+        !fc_http_query_bool(call, "public", &audience->is_public))
+        return;
     call->is_read = call->field_marks; /* "for" has an effect only if the handler asks for it */
 }
 
@@ -88,6 +123,19 @@ void fc_http_resulting_group(struct fc_http_call *call, struct fc_span former,
     (void)snprintf(out, sizeof named->group, "%.*s", (int)group.len, (const char *)group.data);
 }
 
+static enum fc_err find_public_entry(struct fc_http_call *call, const struct fc_write *write)
+{
+    const struct fc_hash key_hash = fc_key_hash(write->ops[0].key);
+    struct fc_replica *replica = fc_http_replica_if_readable(call);
+    struct fc_buf hold = {0};
+    struct fc_entry entry;
+    if (!replica)
+        return FC_E_AGAIN;
+    enum fc_err err = fc_replica_entry(replica, &write->participant, &key_hash, &hold, &entry);
+    fc_buf_finish(&hold);
+    return err;
+}
+
 /* The hash of a restricted offer's real key would confirm a guess, so only public entries are
  * named. */
 static void audit(struct fc_http_call *call, const struct fc_write *write)
@@ -96,15 +144,16 @@ static void audit(struct fc_http_call *call, const struct fc_write *write)
     if (write->op_count == 0 || write->content_count > 1 || write->audience.group)
         return;
     const struct fc_hash key_hash = fc_key_hash(write->ops[0].key);
-    struct fc_replica *replica = fc_http_replica_if_readable(call);
-    struct fc_buf hold = {0};
-    struct fc_entry entry;
     if ((write->content_count > 0 &&
          (write->audience.is_public || write->audience.otherwise != FC_AUDIENCE_UNCHANGED)) ||
-        (replica &&
-         fc_replica_entry(replica, &write->participant, &key_hash, &hold, &entry) == FC_OK))
+        find_public_entry(call, write) == FC_OK)
         fc_http_audit_hash(call, &write->participant, &key_hash);
-    fc_buf_finish(&hold);
+}
+
+static bool edits_restricted_offer(struct fc_http_call *call, const struct fc_write *write)
+{
+    return write->audience.otherwise == FC_AUDIENCE_UNCHANGED &&
+           find_public_entry(call, write) == FC_E_MISSING;
 }
 
 void fc_http_write(struct fc_http_call *call, struct fc_write write, fc_http_then *then)
@@ -119,6 +168,8 @@ void fc_http_write(struct fc_http_call *call, struct fc_write write, fc_http_the
         const struct fc_api_audience *named = fc_http_audience(call);
         write.audience.group = named->group[0] ? named->group : NULL;
         write.audience.is_public = named->is_public;
+        if (!edits_restricted_offer(call, &write) && fc_http_refuse_public_false(call))
+            return;
     }
     audit(call, &write);
     const enum fc_verb verb = fc_write_pack(&write, &arguments);

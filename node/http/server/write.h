@@ -18,8 +18,12 @@ const struct fc_api_audience *fc_http_audience(struct fc_http_call *call);
 /* The group that a document goes to, or "", if the entry that it edits is in `former` or none. */
 void fc_http_resulting_group(struct fc_http_call *call, struct fc_span former,
                              char out[FC_RESTRICTED_NAME_BYTES_MAX + 1]);
-/* Answers 400 and returns true if a client that sends this name probably meant "for". */
-bool fc_http_refuse_mistake_for_group(struct fc_http_call *call, struct fc_span name);
+/* Answers 400 and returns true if a client that sends this parameter probably meant "for". */
+bool fc_http_refuse_mistake_for_group(struct fc_http_call *call, struct fc_span name,
+                                      struct fc_span value);
+/* Answers 400 and returns true if the request says "public=false" and names no group. For routes
+ * that preview or schedule a publication; fc_http_write calls it for the others. */
+bool fc_http_refuse_public_false(struct fc_http_call *call);
 
 /* Asks the daemon for the change in the caller's name and for the request's audience; `then` as in
  * fc_http_ask. Of the audience, the handler states only `otherwise`. */

@@ -17,7 +17,10 @@ KEY = "https://offers.example/it"
 FEED, ACCOUNT = f"/v1/participants/{FIRM}", f"/v1/account/participants/{FIRM}"
 PROTECTED = ("group", "reading-key")
 MISTAKES = ("For", "FOR", "fro", "fo", "forr", "four", "for[]", "amp;for", "audience", "group",
-            "Group", "restricted", "private")
+            "Group", "restricted", "private", "visibility", "for_group", "forGroup")
+SECRECY = ("public=false", "public=0", "public=no", "Public=FALSE", "public=true&public=false",
+           "is_public=0", "visibility=private", "visibility=", "private", "private=true",
+           "restricted=1", "confidential=yes", "access=internal", "group=", "group=public")
 
 
 def new_token(name, *options):
@@ -292,6 +295,32 @@ class Writes(unittest.TestCase):
         with self.assertRaisesRegex(urllib.error.HTTPError, "400"):
             urllib.request.build_opener(urllib.request.ProxyHandler({})).open(asked)
         self.assertEqual(version(), before)
+
+    def test_values_that_ask_for_secrecy(self):
+        """No route publishes in the clear for them, and harmless values stop nothing."""
+        putting = [it for it in ROUTES if ROUTES[it].effect == "put" and "{group}" not in it]
+        for name in putting:
+            entry = self.prepare("public", dataset if name == SHEET else credential)
+            before = version()
+            for query in SECRECY:
+                status, text = self.send(name, entry, query, OWNER)
+                self.assertEqual((status, "for=GROUP" in text), (400, True), (name, query))
+            self.assertEqual(version(), before)
+            status, text = self.send(name, entry, "visibility=public&private=false", OWNER)
+            self.assertLess(status, 300, (name, text))
+        url = {"url": "http://127.0.0.1:1/"}
+        for query, more in (("public=false", {}), ("", {"public": False}), ("", {"private": 1}),
+                            ("", {"visibility": "private"})):
+            status, text = request("POST", f"{ACCOUNT}/sources?{query}", url | more, OWNER)
+            self.assertEqual((status, "for=GROUP" in text), (400, True), (query, more))
+
+    def test_public_false_where_nothing_becomes_public(self):
+        """With a group, in an edit of a restricted offer, and in a deletion."""
+        entry, path = self.prepare("new", credential), f"{FEED}/entries/{self.key_hash}"
+        for method, target in (("POST", f"{FEED}/entries?for=partners&"), ("PUT", f"{path}?")):
+            self.assertEqual(request(method, f"{target}public=0", entry.document, OWNER)[0], 200)
+            self.assertEqual(self.outcome(), "partners")
+        self.assertEqual(request("DELETE", f"{path}?public=false", token=OWNER)[0], 200)
 
     def test_xfsc_does_not_open_a_renewal(self):
         """A restricted credential cannot be found by its subject."""
