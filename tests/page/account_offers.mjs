@@ -372,6 +372,17 @@ async function confirmMarkedRows(page) {
   assert.equal(await confirm.isChecked(), false, "the confirmation is for one file");
 }
 
+async function warnOfKeylessMembers(page) {
+  await page.route("**/groups", (route) => route.fulfill({ json: { groups: ["members", "partners"], members_without_reading_key: [0, 2] } }), { times: 1 });
+  await page.goto(`${node.url}/account/offers/sheet`);
+  const warning = page.getByText("because they have no reading key");
+  await page.getByLabel("Who can read this").selectOption("partners");
+  assert.match(await warning.innerText(), /: 2$/);
+  await f.axe(page, "keyless-members");
+  await page.getByLabel("Who can read this").selectOption("members");
+  await warning.waitFor({ state: "hidden" });
+}
+
 function everyCodeHasWords() {
   const read = (...folders) => folders.flatMap((folder) => readdirSync(folder).filter((it) => it.endsWith(".c")).map((it) => readFileSync(`${folder}/${it}`, "utf8"))).join("");
   const messages = JSON.parse(readFileSync("node/web/account/offers/i18n/en.json", "utf8")), routes = read("node/http/offers");
@@ -594,6 +605,7 @@ await test("My offers", async (t) => {
     await t.test("the form takes places by name, and has the licence from the start", () => placeAndLicence(german));
     const english = await f.signIn(node, token);
     await t.test("rows that are marked as restricted need a confirmation", () => confirmMarkedRows(english));
+    await t.test("choosing a group says how many members have no reading key", () => warnOfKeylessMembers(english));
     await t.test("the form names the licences of files, and replaces them on request", () => licenceOfFile(english));
     await t.test("public pages fold recommendations away", () => publicRecommendations(english));
     await t.test("takedowns and lifts are explained, and the offer is restored", () => takedownAndLift(english));

@@ -8,6 +8,7 @@
 #include "node/control/cli/faults.h"
 #include "node/control/cli/mistyped_option.h"
 #include "node/control/render/record_text.h"
+#include "node/control/rpc/group_members.h"
 #include "node/formats/input/documents.h"
 #include "node/formats/restricted/exported.h"
 #include "node/ingest/publish/batch.h"
@@ -137,6 +138,7 @@ static void print_json(struct work *work, struct fc_json *json)
     fc_json_uint(json, "unchanged", counts.unchanged);
     fc_json_uint(json, "not_active", work->publisher.not_active);
     fc_json_time(json, "held_back_until", fc_publisher_held_until(&work->publisher));
+    fc_group_members_keyless_json(json, work->publisher.keyless_members);
     fc_faults_json(json, &work->faults, "place");
     fc_json_end(json);
 }

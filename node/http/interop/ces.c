@@ -6,6 +6,7 @@
 #include "node/formats/input/ces_event.h"
 #include "node/formats/input/documents.h"
 #include "node/http/interop/interop_publish.h"
+#include "node/http/server/keyless_members.h"
 #include "node/http/server/rules.h"
 #include "node/os/clock.h"
 #include "store/core/record/part.h"
@@ -469,6 +470,7 @@ static void posted(struct fc_http_call *call, enum fc_err code, struct fc_span t
         fc_http_set(call, "Location", location);
     }
     fc_buf_finish(&hold);
+    (void)fc_http_warn_of_keyless(call, &posting->participant, fc_http_audience(call)->group);
     fc_http_reply(call, 201, "application/json", &none);
 }
 

@@ -4,6 +4,7 @@
 #include "node/control/render/record_text.h"
 #include "node/control/render/show.h"
 #include "node/http/offers/offers.h"
+#include "node/http/server/keyless_members.h"
 #include "node/http/server/rules.h"
 #include "node/http/v1/own_offers.h"
 #include "node/http/v1/v1.h"
@@ -314,6 +315,18 @@ static void add_group(void *json, struct fc_span name)
     fc_json_span(json, NULL, name);
 }
 
+struct keyless_counts {
+    struct fc_http_call *call;
+    const struct fc_hash *provider;
+    struct fc_json *json;
+};
+
+static void add_keyless_count(void *ctx, struct fc_span name)
+{
+    const struct keyless_counts *counts = ctx;
+    fc_json_uint(counts->json, NULL, fc_http_count_keyless(counts->call, counts->provider, name));
+}
+
 void fc_offers_get_groups(struct fc_http_call *call)
 {
     struct fc_own_feed feed;
@@ -324,6 +337,11 @@ void fc_offers_get_groups(struct fc_http_call *call)
     fc_json_object(json, NULL);
     fc_json_array(json, "groups");
     enum fc_err err = fc_own_feed_groups(&feed, add_group, json);
+    fc_json_end(json);
+    fc_json_array(json, FC_GROUP_KEYLESS_FIELD);
+    if (err == FC_OK)
+        err = fc_own_feed_groups(&feed, add_keyless_count,
+                                 &(struct keyless_counts){call, &feed.participant, json});
     fc_json_end(json);
     fc_json_end(json);
     fc_api_reply_json(call, json, err, "the groups cannot be read");

@@ -5,6 +5,7 @@
 
 #include "node/http/offers/offers.h"
 #include "node/http/offers/sheet_plan.h"
+#include "node/http/server/keyless_members.h"
 #include "node/http/server/rules.h"
 #include "node/http/v1/v1.h"
 #include "node/os/clock.h"
@@ -149,6 +150,8 @@ static void after_batch(struct fc_http_call *call, enum fc_err code, struct fc_s
         struct fc_json *json = fc_json_create();
         fc_json_object(json, NULL);
         fc_json_uint(json, "published", upload->published);
+        fc_group_members_keyless_json(
+            json, fc_http_warn_of_keyless(call, &upload->participant, upload->plan.audience.group));
         fc_json_end(json);
         fc_http_reply_json(call, 200, json);
     }

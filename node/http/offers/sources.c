@@ -7,6 +7,7 @@
 
 #include "node/control/rpc/verdicts.h"
 #include "node/http/offers/offers.h"
+#include "node/http/server/keyless_members.h"
 #include "node/http/v1/own_offers.h"
 #include "node/http/v1/v1.h"
 #include "node/os/outbound_limits.h"
@@ -45,6 +46,7 @@ static const struct refusal busy = {
 struct job {
     void (*act)(struct job *job);
     const struct fc_home *home;
+    struct fc_hash participant;
     struct fc_key feed_key;
     uint64_t now_ms;
     bool may_read; /* the participant's restricted offers */
@@ -238,6 +240,7 @@ static void reply(struct fc_http_call *call)
     } else {
         if (job->added.name[0] && !job->added.group[0])
             fc_http_audit(call, NULL, fc_span_str(job->added.url));
+        (void)fc_http_warn_of_keyless(call, &job->participant, job->added.group);
         job->json = NULL;
         fc_http_reply_json(call, 200, json);
     }
@@ -340,6 +343,7 @@ static void start(struct fc_http_call *call, void (*act)(struct job *job), bool 
         return;
     job->act = act;
     job->home = fc_http_home(call);
+    job->participant = certificate->participant;
     job->feed_key = certificate->feed_key;
     job->now_ms = fc_http_now_ms(call);
     job->may_read = fc_caller_reads(fc_http_caller(call), &certificate->participant);

@@ -235,4 +235,7 @@ void fc_http_reply_finish(struct fc_http_call *call);
 /* Sets call->replica as fc_http_replica does, but does not answer the call on an error. */
 FC_MUST_USE enum fc_err fc_http_begin_reading(struct fc_http_call *call);
 
+/* Puts a text in front of what the header Fedcat-Note already says. */
+void fc_http_prepend_note(struct fc_http_call *call, struct fc_span text);
+
 #endif

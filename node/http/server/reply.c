@@ -403,6 +403,22 @@ bool fc_http_spared(struct fc_http_call *call)
     return true;
 }
 
+void fc_http_prepend_note(struct fc_http_call *call, struct fc_span text)
+{
+    struct fc_buf note = {0};
+    fc_buf_put(&note, text);
+    for (size_t i = 0; i < call->header_count; i++) {
+        if (strcmp(call->headers[i].name, "Fedcat-Note") == 0) {
+            fc_buf_text(&note, "; ");
+            fc_buf_text(&note, call->headers[i].value);
+        }
+    }
+    fc_buf_append(&note, "", 1);
+    if (!note.failed)
+        fc_http_set(call, "Fedcat-Note", (const char *)note.data);
+    fc_buf_finish(&note);
+}
+
 /* Names the parameters that had no effect on a change. */
 static void note_ignored(struct fc_http_call *call)
 {
@@ -417,15 +433,8 @@ static void note_ignored(struct fc_http_call *call)
                               &note);
         }
     }
-    for (size_t i = 0; i < call->header_count && note.len > 0; i++) {
-        if (strcmp(call->headers[i].name, "Fedcat-Note") == 0) {
-            fc_buf_text(&note, "; ");
-            fc_buf_text(&note, call->headers[i].value);
-        }
-    }
-    fc_buf_append(&note, "", 1);
-    if (note.len > 1 && !note.failed)
-        fc_http_set(call, "Fedcat-Note", (const char *)note.data);
+    if (note.len > 0 && !note.failed)
+        fc_http_prepend_note(call, fc_buf_span(&note));
     fc_buf_finish(&note);
 }
 

@@ -10,6 +10,7 @@
 #include "node/control/render/record_text.h"
 #include "node/control/render/show.h"
 #include "node/formats/input/documents.h"
+#include "node/http/server/keyless_members.h"
 #include "node/http/server/rules.h"
 #include "node/http/server/text.h"
 #include "node/http/v1/own_offers.h"
@@ -106,6 +107,8 @@ static void then_authored(struct fc_http_call *call, enum fc_err code, struct fc
     fc_api_href_json(json, call, path);
     if (writing->group[0]) {
         fc_json_text(json, "group", writing->group);
+        fc_group_members_keyless_json(
+            json, fc_http_warn_of_keyless(call, &writing->participant, writing->group));
     }
     if (text.len > 0) {
         fc_json_span(json, "note", text);

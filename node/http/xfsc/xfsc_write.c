@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "node/http/interop/interop_publish.h"
+#include "node/http/server/keyless_members.h"
 #include "node/http/server/views.h"
 #include "node/http/v1/own_offers.h"
 #include "node/http/xfsc/xfsc.h"
@@ -113,6 +114,7 @@ static void reply_restricted(struct fc_http_call *call, struct fc_replica *repli
     const struct fc_span content = fc_unpack_bin(&in, FC_CONTENT_BYTES_MAX);
     entry.size = content.len;
     fc_http_mark_decrypted(call);
+    (void)fc_http_warn_of_keyless(call, &writing->participant, writing->group);
     reply_asset(call, replica, writing, &entry, content);
 }
 

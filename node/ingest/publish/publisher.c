@@ -5,6 +5,7 @@
 #include <stdlib.h>
 
 #include "node/control/cli/rules_client.h"
+#include "node/control/rpc/group_members.h"
 #include "node/os/clock.h"
 #include "store/util/date.h"
 
@@ -286,6 +287,21 @@ enum fc_err fc_publisher_send_all(struct fc_publisher *publisher, const struct f
     return err;
 }
 
+static void note_keyless_members(struct fc_publisher *publisher, const char *group)
+{
+    char text[FC_GROUP_KEYLESS_TEXT_BYTES];
+    struct fc_buf arguments = {0};
+    struct fc_unpack in;
+    fc_group_members_pack_request(&publisher->participant, fc_span_str(group), &arguments);
+    if (fc_client_call(publisher->client, FC_VERB_GROUP, &arguments, &in) != FC_OK)
+        return;
+    publisher->keyless_members = fc_group_members_count_keyless(&in);
+    if (publisher->keyless_members > 0) {
+        fc_report_note(&publisher->reporter, "%s; see fedcat group show %s",
+                       fc_group_members_keyless_text(publisher->keyless_members, text), group);
+    }
+}
+
 enum fc_err fc_audience_choose(struct fc_publisher *publisher, const struct fc_audience *audience)
 {
     publisher->audience = *audience;
@@ -297,5 +313,7 @@ enum fc_err fc_audience_choose(struct fc_publisher *publisher, const struct fc_a
     uint32_t changed;
     enum fc_err err = fc_publisher_send(publisher, NULL, 0, NULL, 0, &changed);
     publisher->version = before;
+    if (err == FC_OK)
+        note_keyless_members(publisher, audience->group);
     return err;
 }

@@ -28,6 +28,7 @@ struct fc_publisher {
     bool unconfirmed;         /* the own key has signed a delta that the node may not have */
     bool refused;             /* peers did not accept this node when it was opened */
     struct fc_audience audience; /* who may read what is sent; set it after opening */
+    uint32_t keyless_members;    /* of the chosen group: those without a reading key */
     bool forces;                 /* may delete groups and the reading key */
     char full[200];              /* which quota an entry did not fit into, and what helps; "" */
 };
@@ -52,7 +53,8 @@ FC_MUST_USE enum fc_err fc_publisher_send_all(struct fc_publisher *publisher,
                                               uint64_t *changed);
 
 /* Sets the publisher's audience, which is borrowed, after the node has accepted its group. Nothing
- * is published. On error fc_publisher_explain gives the reason. */
+ * is published. A note says how many of the group's members have no reading key. On error
+ * fc_publisher_explain gives the reason. */
 FC_MUST_USE enum fc_err fc_audience_choose(struct fc_publisher *publisher,
                                            const struct fc_audience *audience);
 

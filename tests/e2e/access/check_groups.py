@@ -250,6 +250,8 @@ class Groups(unittest.TestCase):
         self.harvest("rows")
         self.assertFalse(self.is_public("flagged"))
         self.assertIn("2 unchanged", self.harvest("rows", "--anew"))
+        self.run_as(*add, "--for", "members")
+        self.assertIn("members of the group cannot read", self.harvest("rows"))
 
     def test_whole_source(self):
         """It is not listed, earlier releases do not know its kind, and only --public opens it."""

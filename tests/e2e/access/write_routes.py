@@ -10,7 +10,7 @@ import urllib.request
 from typing import NamedTuple
 from urllib.parse import quote
 
-from support import CONTEXT, NODE, fedcat, firms, get, request, serve, token_of
+from support import CONTEXT, NODE, SCRATCH, fedcat, firms, get, request, serve, token_of
 
 (FIRM, URL), (OTHER, _) = firms()
 KEY = "https://offers.example/it"
@@ -321,6 +321,36 @@ class Writes(unittest.TestCase):
             self.assertEqual(request(method, f"{target}public=0", entry.document, OWNER)[0], 200)
             self.assertEqual(self.outcome(), "partners")
         self.assertEqual(request("DELETE", f"{path}?public=false", token=OWNER)[0], 200)
+
+    def test_members_without_a_reading_key_are_counted(self):
+        """Commands and routes tell the provider, until the member has a key."""
+        field, said = "members_without_reading_key", "1 member of the group cannot read"
+        self.assertEqual(fedcat("group", "new", "slow", OTHER, "--as", FIRM).returncode, 0)
+        self.addCleanup(fedcat, "group", "delete", "slow", "--as", FIRM)
+        self.addCleanup(self.prepare, "new", dataset)
+        (SCRATCH / "it.json").write_text(json.dumps(dataset(KEY, "first")))
+        (SCRATCH / "it.csv").write_text(f"ID,Title,Description\n{KEY},Title,Text\n")
+        for command, name in (("publish", "it.json"), ("import", "it.json"), ("import", "it.csv")):
+            words = (command, SCRATCH / name, "--for", "slow", "--as", FIRM)
+            self.assertIn(said, fedcat(*words).stdout, words)
+            self.assertIn(f'"{field}":1', fedcat(*words, "--json").stdout, words)
+        for name in (f"POST {FEED.replace(FIRM, '{participant}')}/entries", SHEET):
+            text = self.send(name, self.prepare("new", dataset), "for=slow", OWNER)[1]
+            self.assertEqual(json.loads(text)[field], 1, name)
+        for path in (f"{FEED}/entries", "/xfsc/assets", "/credentials-events"):
+            entry = self.prepare("new", credential)
+            body = event(entry) if "events" in path else entry.document
+            asked = urllib.request.Request(
+                f"{NODE.geturl().rstrip('/')}{path}?for=slow", json.dumps(body).encode(),
+                {"Authorization": f"Bearer {OWNER}", "Content-Type": "application/json"})
+            with urllib.request.build_opener(urllib.request.ProxyHandler({})).open(asked) as reply:
+                self.assertIn(said, reply.headers["Fedcat-Note"], path)
+        groups = json.loads(request("GET", f"{ACCOUNT}/groups", token=OWNER)[1])
+        self.assertEqual(dict(zip(groups["groups"], groups[field])),
+                         {"members": 2, "partners": 0, "slow": 1})
+        self.assertEqual(fedcat("reading-key", "new", "--as", OTHER).returncode, 0)
+        text = request("POST", f"{FEED}/entries?for=slow", dataset(KEY, "last"), OWNER)[1]
+        self.assertNotIn(field, json.loads(text))
 
     def test_xfsc_does_not_open_a_renewal(self):
         """A restricted credential cannot be found by its subject."""

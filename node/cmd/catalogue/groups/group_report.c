@@ -4,16 +4,10 @@
 
 #include "node/cmd/catalogue/groups/provider.h"
 #include "node/control/cli/client_restricted.h"
-#include "node/control/restricted/eligible_readers.h"
+#include "node/control/rpc/group_members.h"
 #include "node/control/rpc/stale_groups.h"
 #include "node/os/terminal.h"
 #include "store/core/record/part.h"
-
-struct member {
-    struct fc_hash id;
-    struct fc_span name;
-    enum fc_reader_state state;
-};
 
 /* What is read next from `in` are `*count` members. */
 static enum fc_err ask_group(struct fc_client *client, const struct fc_hash *provider,
@@ -21,29 +15,15 @@ static enum fc_err ask_group(struct fc_client *client, const struct fc_hash *pro
                              uint32_t *count)
 {
     struct fc_buf arguments = {0};
-    fc_pack_array(&arguments, 2);
-    fc_message_put_hash(&arguments, provider);
-    fc_pack_str(&arguments, name);
+    fc_group_members_pack_request(provider, name, &arguments);
     enum fc_err err = fc_client_call(client, FC_VERB_GROUP, &arguments, in);
     if (err != FC_OK)
         return err;
-    fc_unpack_array(in, 2, 2);
-    *keys = fc_unpack_uint(in, UINT32_MAX);
-    *count = fc_unpack_array(in, 0, UINT32_MAX);
+    *count = fc_group_members_begin(in, keys);
     return in->err;
 }
 
-static struct member read_member(struct fc_unpack *in)
-{
-    struct member member;
-    fc_unpack_array(in, 3, 3);
-    member.id = fc_message_get_hash(in);
-    member.name = fc_unpack_str(in, FC_TEXT_BYTES_MAX);
-    member.state = (enum fc_reader_state)fc_unpack_uint(in, FC_READER_PENDING);
-    return member;
-}
-
-static void show_member(const struct member *member, struct fc_json *json)
+static void show_member(const struct fc_group_member *member, struct fc_json *json)
 {
     static const char *const texts[] = {
         [FC_READER_READS] = "can read",
@@ -111,7 +91,7 @@ enum fc_exit fc_group_report_show(struct fc_cli *cli, struct fc_client *client,
     fc_json_uint(offers.json, "keys", keys);
     fc_json_array(offers.json, "members");
     for (uint32_t i = 0; i < count && err == FC_OK; i++) {
-        struct member member = read_member(&in);
+        struct fc_group_member member = fc_group_members_next(&in);
         show_member(&member, offers.json);
     }
     fc_json_end(offers.json);
@@ -138,7 +118,7 @@ static enum fc_err list_group(struct fc_cli *cli, struct fc_client *client,
     if (err != FC_OK)
         return err;
     for (uint32_t i = 0; i < count; i++)
-        readers += read_member(&in).state == FC_READER_READS;
+        readers += fc_group_members_next(&in).state == FC_READER_READS;
     if (!cli->json) {
         fc_terminal_put(stdout, name, FC_TEXT_BYTES_MAX, false);
         printf(": %" PRIu32 " %s, %" PRIu32 " can read\n", count, count == 1 ? "member" : "members",
@@ -208,7 +188,7 @@ static enum fc_err list_members(struct fc_cli *cli, struct fc_client *client,
     err = ask_group(client, provider, name, &in, &keys, &count);
     puts(err == FC_OK && count == 0 ? ": no members" : "");
     for (uint32_t i = 0; i < count && err == FC_OK; i++) {
-        struct member member = read_member(&in);
+        struct fc_group_member member = fc_group_members_next(&in);
         show_member(&member, NULL);
     }
     (void)fflush(stdout); /* a message about them follows */

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "node/control/render/record_text.h"
+#include "node/control/rpc/group_members.h"
 #include "store/rdf/graph/parse_error.h"
 
 enum {
@@ -37,6 +38,7 @@ static enum fc_exit print_json(struct fc_cli *cli, const struct fc_import_report
     fc_json_text(json, "name", report->publisher->name);
     fc_json_text(json, "version", signed_version ? fc_version_text(signed_version, version) : NULL);
     fc_json_bool(json, "dry_run", report->dry_run);
+    fc_group_members_keyless_json(json, report->publisher->keyless_members);
     fc_import_report_json(json, report);
     fc_import_keys_json(json, "deleted_keys", report->deleted.list, count_deleted(report));
     fc_import_keys_json(json, "kept_keys", report->unattributed.list, report->unattributed.count);

@@ -4,6 +4,7 @@
 #include "node/cmd/catalogue/ingest/import_report.h"
 #include "node/cmd/catalogue/ingest/publisher_setup.h"
 #include "node/control/render/record_text.h"
+#include "node/control/rpc/group_members.h"
 
 enum {
     PRINTED = 100, /* errors; also warnings */
@@ -97,6 +98,7 @@ static enum fc_exit print_json(struct run *run, const char *version)
     fc_json_text(json, "name", run->publisher->name);
     fc_json_text(json, "version", version);
     fc_json_bool(json, "dry_run", run->result.dry);
+    fc_group_members_keyless_json(json, run->publisher->keyless_members);
     fc_json_uint(json, "new", run->result.counts.fresh);
     fc_json_uint(json, "changed", run->result.counts.changed);
     fc_json_uint(json, "unchanged", run->result.counts.unchanged);

@@ -1,6 +1,7 @@
 /* "Who can read this": the choice between everyone and the participant's groups. */
-import { h } from "../../js/dom.js";
-import { t } from "../../js/i18n.js";
+import { h, replace } from "../../js/dom.js";
+import { number, t } from "../../js/i18n.js";
+import { notice } from "../../js/states.js";
 import { send } from "../session.js";
 import { optionsOf } from "./inputs.js";
 import { accountPath } from "./parts.js";
@@ -14,14 +15,22 @@ export const groupName = (group) => group === "members" ? t("offers.audience.mem
  * @type {(page: Page, group?: string) => Promise<Audience>}
  */
 export async function chooseAudience(page, group = "") {
-  /** @type {{ groups: string[] }} */
-  const { groups } = await send("GET", accountPath(page, "groups"), { signal: page.signal });
+  /** @type {{ groups: string[], members_without_reading_key: number[] }} */
+  const { groups, members_without_reading_key: keyless } = await send("GET", accountPath(page, "groups"), { signal: page.signal });
   const names = [...new Set([...groups, group])].filter(Boolean);
-  const note = h("p", { class: "small muted", id: "audience-note", hidden: !group }, t("offers.audience.note"));
-  const select = h("select", { name: "for", "aria-describedby": "audience-note", on: { change: () => { note.hidden = !select.value; } } },
+  const note = h("p", { class: "small muted", id: "audience-note" }, t("offers.audience.note"));
+  const warning = h("div", { role: "alert" });
+  const showNotes = () => {
+    const count = keyless[groups.indexOf(select.value)] ?? 0;
+    note.hidden = !select.value;
+    warning.hidden = count === 0;
+    replace(warning, notice("warn", h("p", {}, t("offers.audience.keyless", { count: number(count) }))));
+  };
+  const select = h("select", { name: "for", "aria-describedby": "audience-note", on: { change: showNotes } },
     optionsOf([["", t("offers.audience.everyone")], ...names.map((it) => [it, groupName(it)])], group));
+  showNotes();
   return {
-    element: h("div", { class: "stack" }, h("div", { class: "filters" }, h("label", {}, t("offers.audience"), select)), note),
+    element: h("div", { class: "stack" }, h("div", { class: "filters" }, h("label", {}, t("offers.audience"), select)), note, warning),
     group: () => select.value,
     query: () => select.value ? [["for", select.value]] : [],
   };

@@ -1,0 +1,32 @@
+/* The request GROUP, which lists the members of a provider's group and whether each can read. */
+#ifndef FC_NODE_CONTROL_RPC_GROUP_MEMBERS_H
+#define FC_NODE_CONTROL_RPC_GROUP_MEMBERS_H
+
+#include "node/control/restricted/eligible_readers.h"
+#include "node/control/rpc/message.h"
+
+/* The name in JSON of the number of members that have no reading key. */
+#define FC_GROUP_KEYLESS_FIELD "members_without_reading_key"
+
+struct fc_group_member {
+    struct fc_hash id;
+    struct fc_span name; /* borrowed from the response */
+    enum fc_reader_state state;
+};
+
+void fc_group_members_pack_request(const struct fc_hash *provider, struct fc_span group,
+                                   struct fc_buf *arguments);
+/* Reads the start of the response, and returns how many members follow. Errors stick to `in`. */
+uint32_t fc_group_members_begin(struct fc_unpack *in, uint64_t *key_count);
+struct fc_group_member fc_group_members_next(struct fc_unpack *in);
+/* Reads a whole response, and counts the members that have no reading key. */
+uint32_t fc_group_members_count_keyless(struct fc_unpack *in);
+
+/* Writes the warning about that many members, in ASCII and without the group's name. */
+enum { FC_GROUP_KEYLESS_TEXT_BYTES = 128 };
+char *fc_group_members_keyless_text(uint32_t count, char out[FC_GROUP_KEYLESS_TEXT_BYTES]);
+/* Adds the count to the open object, unless it is 0. */
+struct fc_json;
+void fc_group_members_keyless_json(struct fc_json *json, uint32_t count);
+
+#endif

@@ -1,0 +1,41 @@
+#include "node/http/server/keyless_members.h"
+
+#include "node/control/rpc/service.h"
+#include "node/http/server/inside.h"
+
+uint32_t fc_http_count_keyless(struct fc_http_call *call, const struct fc_hash *provider,
+                               struct fc_span group)
+{
+    if (group.len == 0)
+        return 0;
+    struct fc_service service = {.replica = fc_http_replica_if_readable(call),
+                                 .home = fc_http_home(call)};
+    struct fc_buf arguments = {0}, request = {0}, response = {0};
+    struct fc_span text, body;
+    struct fc_unpack in;
+    enum fc_err code = FC_OK;
+    uint32_t count = 0;
+    fc_group_members_pack_request(provider, group, &arguments);
+    fc_service_request(FC_VERB_GROUP, fc_buf_span(&arguments), &request);
+    if (service.replica && service.home && !arguments.failed && !request.failed &&
+        fc_service_look(&service, fc_buf_span(&request), fc_http_now_ms(call), &response) ==
+            FC_OK &&
+        fc_service_read(fc_buf_span(&response), &code, &text, &body) == FC_OK && code == FC_OK) {
+        fc_unpack_init(&in, body);
+        count = fc_group_members_count_keyless(&in);
+    }
+    fc_buf_finish(&arguments);
+    fc_buf_finish(&request);
+    fc_buf_finish(&response);
+    return count;
+}
+
+uint32_t fc_http_warn_of_keyless(struct fc_http_call *call, const struct fc_hash *provider,
+                                 const char *group)
+{
+    char text[FC_GROUP_KEYLESS_TEXT_BYTES];
+    const uint32_t count = fc_http_count_keyless(call, provider, fc_span_str(group));
+    if (count > 0)
+        fc_http_prepend_note(call, fc_span_str(fc_group_members_keyless_text(count, text)));
+    return count;
+}
