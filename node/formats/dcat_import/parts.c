@@ -460,6 +460,9 @@ static size_t count_own(const struct parting *parting)
     while (count > 0 &&
            __builtin_clzll(parting->items[count - 1].place | 1) <= __builtin_clzll(place | 1))
         count--;
+    /* Connectors see only the entry, and leave out a dataset that has no file. */
+    if (count == 0 && parting->items[0].bytes <= scaled(parting->split, OWN_BYTES_MAX))
+        return 1;
     return count;
 }
 

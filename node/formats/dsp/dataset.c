@@ -6,6 +6,7 @@
 #include "node/formats/dsp/compaction.h"
 #include "node/formats/dsp/upstream_ids.h"
 #include "node/formats/dsp/writing.h"
+#include "store/core/record/part.h"
 #include "store/model/document/text.h"
 #include "store/rdf/graph/names.h"
 #include "store/rdf/write/write.h"
@@ -32,6 +33,7 @@ enum fc_err fc_dsp_offer_read(struct fc_span key, const struct fc_hash *particip
                               enum fc_dsp_outcome *outcome)
 {
     *out = (struct fc_dsp_offer){.key = key, .participant = *participant};
+    out->has_parts = fc_part_has(key, content);
     enum fc_err err = fc_document_read(content, &out->document, NULL);
     *outcome = err == FC_OK && is_offered(out->document.kind) ? FC_DSP_DATASET : FC_DSP_OTHER;
     if (*outcome == FC_DSP_DATASET)

@@ -35,6 +35,7 @@ struct fc_dsp_offer {
     struct fc_span key; /* the entry's; borrowed */
     struct fc_hash participant;
     struct fc_document document;
+    bool has_parts; /* which are not read */
     const char
         *id; /* what the dataset is called; NULL: as its key (node/formats/dsp/upstream_ids.h) */
     /* set by who wants them, after reading */

@@ -312,6 +312,8 @@ bool fc_dsp_write_distributions(struct fc_dsp_writing *w)
             fc_dsp_leave_out(w, FC_DCAT "distribution", one->unknown);
         else if (one->source && !fc_dsp_is_reference(one) && count_distribution(w, &count))
             had = write_distribution(w, one, description_of(&document->about, one->source)) || had;
+    if (w->offer->has_parts)
+        fc_dsp_leave_out(w, FC_DCAT "distribution", "those in the dataset's further parts");
     if (count == 0)
         had = write_described(w, &count);
     if (!had && url_of(document->endpoint)) {
