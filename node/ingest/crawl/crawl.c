@@ -115,7 +115,7 @@ static enum fc_err get(struct walk *walk, struct fc_crawl_page *page,
     walk->status = answer->status;
     walk->visit->retry_ms = answer->head.retry_ms;
     walk->visit->refusal = answer->status == 401 ? FC_REFUSAL_LOGIN : FC_REFUSAL_FORBIDDEN;
-    if (answer->head.throttled || answer->bot_check || page != walk->visit->pages)
+    if (answer->head.throttled || answer->bot_check || strcmp(page->url, walk->setup->url) != 0)
         walk->visit->refusal = FC_REFUSAL_PASSING;
     if (err == FC_OK && answer->status == 200)
         err = take_new(walk, page, answer);

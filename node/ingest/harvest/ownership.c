@@ -50,6 +50,7 @@ void fc_ownership_finish(struct fc_ownership *ownership)
     free(ownership->claimed.list);
     free(ownership->absent.list);
     fc_harvest_names_finish(&ownership->by_hand_public);
+    fc_harvest_names_finish(&ownership->by_hand_private);
     *ownership = (struct fc_ownership){0};
 }
 
@@ -344,10 +345,9 @@ static enum fc_err apply_verdict(struct deciding *deciding, const struct candida
     enum fc_err err = fc_harvest_keys_add(&out->foreign, key_hash);
     if (err != FC_OK || candidate->verdict == LEFT_SILENTLY || !records_of(deciding, candidate))
         return err;
-    out->by_hand++;
-    if (!fc_harvest_keys_have(&deciding->public_keys, key_hash))
-        return FC_OK;
-    return fc_harvest_names_add(&out->by_hand_public, fc_span_str(candidate->key));
+    const bool is_public = fc_harvest_keys_have(&deciding->public_keys, key_hash);
+    return fc_harvest_names_add(is_public ? &out->by_hand_public : &out->by_hand_private,
+                                fc_span_str(candidate->key));
 }
 
 static enum fc_err apply_verdicts(struct deciding *deciding)
@@ -366,6 +366,7 @@ static enum fc_err apply_verdicts(struct deciding *deciding)
     fc_harvest_keys_sort(request->own_restricted);
     fc_harvest_keys_sort(&out->foreign);
     fc_harvest_names_sort(&out->by_hand_public);
+    fc_harvest_names_sort(&out->by_hand_private);
     return err == FC_OK ? fc_harvest_keys_merge(&out->claimed, &out->absent) : err;
 }
 

@@ -31,9 +31,9 @@ struct fc_ownership_request {             /* all borrowed; lists of keys are sor
 
 struct fc_ownership { /* all zero is empty; lists of keys are sorted */
     struct fc_harvest_keys foreign, claimed;
-    struct fc_harvest_keys absent;          /* it would publish them, and the feed lacks them */
-    uint64_t by_hand;                       /* foreign entries that it could be told to take over */
-    struct fc_harvest_names by_hand_public; /* those of them that anybody sees in the source */
+    struct fc_harvest_keys absent; /* it would publish them, and the feed lacks them */
+    /* The foreign entries that it could be told to take over, by who sees their records. */
+    struct fc_harvest_names by_hand_public, by_hand_private;
     /* Of a restored source: its records that are restricted now, and would get another audience. */
     uint64_t disclosed, regrouped;
 };

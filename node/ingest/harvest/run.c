@@ -412,9 +412,9 @@ static void explain_by_hand(struct work *work)
                        names->list[0]);
     }
     fc_error_set(&work->fault, FC_OK,
-                 "it skipped %" PRIu64 " of its records, because entries with their keys were "
+                 "it skipped %zu of its records, because entries with their keys were "
                  "published by hand%s. To replace those, run: fedcat source run %s --take-over",
-                 work->ownership.by_hand, example, work->source->name);
+                 names->count + work->ownership.by_hand_private.count, example, work->source->name);
 }
 
 /* Reports the most important problem that the operator may need to fix. */
@@ -449,7 +449,7 @@ static void explain(struct work *work)
                      work->coverage.doubt);
     else if (work->unowned > 0)
         explain_unowned(work);
-    else if (work->ownership.by_hand > 0)
+    else if (work->ownership.by_hand_public.count + work->ownership.by_hand_private.count > 0)
         explain_by_hand(work);
     else if (work->uncompared.text[0])
         fc_error_set(
@@ -961,7 +961,8 @@ enum fc_err fc_source_run_harvest(struct fc_source_run *run, const char *context
                                              work->gather.visit.unchanged && !work->gather.repeated,
                                          .report = &work->report,
                                          .reduced = work->held_back.reduced,
-                                         .by_hand = work->ownership.by_hand_public,
+                                         .by_hand_public = work->ownership.by_hand_public,
+                                         .by_hand_private = work->ownership.by_hand_private,
                                          .kept_reason = work->deletion.reason,
                                          .saved = saved};
     if (!work->restricted.crawled) /* else they are in the group */

@@ -24,9 +24,9 @@ struct fc_harvest_result { /* borrowed from the run */
     const struct fc_import_report *report;
     /* Entries that are held back wholly or partly. Unlike the report, these keys are private. */
     struct fc_harvest_names hidden, reduced;
-    struct fc_harvest_names by_hand; /* public entries that it leaves alone */
-    const char *kept_reason;         /* why missing entries were not deleted */
-    enum fc_err saved;               /* of writing the report and the source's state */
+    struct fc_harvest_names by_hand_public, by_hand_private; /* as in struct fc_ownership */
+    const char *kept_reason; /* why missing entries were not deleted */
+    enum fc_err saved;       /* of writing the report and the source's state */
 };
 
 struct fc_source_run;

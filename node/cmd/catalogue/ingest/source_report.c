@@ -195,7 +195,8 @@ static enum fc_exit print_harvest(struct fc_cli *cli, const struct fc_source *so
         fc_cli_warn(cli, "%s: %s", source->name, text);
     print_names(&result->hidden, "held back", cli);
     print_names(&result->reduced, "partly held back", cli);
-    print_names(&result->by_hand, "published by hand, and kept", cli);
+    print_names(&result->by_hand_public, "published by hand, and kept", cli);
+    print_names(&result->by_hand_private, "published by hand, and kept", cli);
     if (result->unchanged) {
         fc_cli_note(cli, "%s: unchanged", source->name);
         return FC_EXIT_OK;
