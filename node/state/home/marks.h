@@ -11,6 +11,7 @@ enum fc_mark {
     FC_MARK_STOLEN,      /* its reading key was withdrawn, and is to be replaced */
     FC_MARK_UNLISTED,    /* its groups' members have not been shown yet */
     FC_MARK_UNCONFIRMED, /* its groups may be rolled back, so restricted publishing waits */
+    FC_MARK_MOVED,       /* the restored backup shows that it had moved to another node */
 };
 
 /* The name of a mark's file. */

@@ -15,6 +15,7 @@
 #include "node/state/home/state_file.h"
 #include "node/state/home/token.h"
 #include "node/state/restricted/reading_keys.h"
+#include "store/core/ledger/feed_restart.h"
 #include "store/util/append.h"
 #include "store/util/date.h"
 #include "store/util/os/file.h"
@@ -157,6 +158,24 @@ static enum fc_err restore_marks(const struct fc_home *home, const struct fc_jso
     return err;
 }
 
+/* Marks the participants whose keys on the backed-up node had all been replaced. */
+static enum fc_err mark_moved(const struct fc_home *home, const struct fc_json_value *inventory,
+                              const struct fc_ledger *ledger)
+{
+    const struct fc_json_value *feed_keys = fc_json_get(inventory, "feed_keys"), *name;
+    const char *hex;
+    enum fc_err err = FC_OK;
+    for (void *at = NULL;
+         feed_keys && err == FC_OK && (hex = fc_json_next(feed_keys, &at, &name));) {
+        struct fc_key key;
+        const struct fc_certificate *standing =
+            fc_cli_key(hex, &key) == FC_OK ? fc_ledger_replaced_key(ledger, &key) : NULL;
+        if (standing && !fc_json_get(feed_keys, fc_hex_of(&standing->feed_key)))
+            err = fc_mark_set(home, FC_MARK_MOVED, standing->participant.b);
+    }
+    return err;
+}
+
 /* Whether the home is the one that was backed up, or has replaced it. Its own sources and marks are
  * then newer than the backup's. */
 static bool is_same_home(const struct fc_home *home, const struct fc_json_value *inventory)
@@ -195,6 +214,8 @@ enum fc_err fc_inventory_restore(const struct fc_cli *cli, const char *backup,
         err = fc_backup_sources_restore(home, &copy, inventory, replica);
         err = err == FC_OK ? restore_marks(home, inventory, fc_replica_ledger(replica)) : err;
     }
+    if (err == FC_OK)
+        err = mark_moved(home, inventory, fc_replica_ledger(replica));
     if (err == FC_OK)
         err = fc_home_write(home, in_home, fc_buf_span(&text), 0600);
     fc_json_free(inventory);
@@ -271,9 +292,9 @@ static void report_settings(const struct fc_cli *cli, const struct fc_json_value
     if (!inventory)
         return;
     fc_cli_warn(cli,
-                "fedcat.yaml and local takedowns are as they were at the backup%s%s. Before the "
-                "node starts, repeat any later change, above all to who may read, sign in or "
-                "receive entries",
+                "fedcat.yaml, the sources and local takedowns are as they were at the backup%s%s. "
+                "Before the node starts, repeat any later change, above all to who may read, sign "
+                "in or receive entries",
                 time_ms ? " of " : "", time_ms ? fc_date_text(time_ms, date) : "");
 }
 

@@ -4,6 +4,7 @@
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "node/cmd/catalogue/groups/after_recovery.h"
 #include "node/cmd/catalogue/groups/missing_keys.h"
@@ -14,7 +15,9 @@
 #include "node/cmd/review/quorum/governance.h"
 #include "node/control/cli/key_report.h"
 #include "node/os/terminal.h"
+#include "node/state/home/marks.h"
 #include "node/state/home/restored.h"
+#include "node/state/restricted/reading_keys.h"
 #include "store/util/append.h"
 #include "store/util/date.h"
 #include "store/util/os/file.h"
@@ -155,7 +158,8 @@ static enum fc_exit take_feed(struct session *session, const struct fc_owner *ow
 }
 
 /* Whether a hosted participant's feed key was replaced by one that the backed-up node did not have.
- * Nothing tells on which machine, so the participant may have moved to another host. */
+ * Nothing tells on which machine, so the participant may have moved to another host. A thief may
+ * have that key, though, so after a theft only the backup's own evidence counts. */
 static bool may_have_moved(void *ctx, const struct fc_owner *owner)
 {
     const struct session *session = ctx;
@@ -163,6 +167,9 @@ static bool may_have_moved(void *ctx, const struct fc_owner *owner)
     struct fc_participant standing;
     if (!feed_keys || fc_hash_eq(&owner->id, &session->operator_id) ||
         fc_ledger_participant(session->ledger, &owner->id, &standing) != FC_OK)
+        return false;
+    if (session->takeover->stolen &&
+        fc_mark_find(&session->cli->home, FC_MARK_MOVED, owner->id.b) != FC_OK)
         return false;
     const struct fc_certificate *certificate = &standing.certificate->certificate;
     return certificate->incarnation > 1 && !is_listed(session, &certificate->feed_key) &&
@@ -264,7 +271,20 @@ static enum fc_exit finish_feeds(struct session *session)
     return status;
 }
 
-/* Whether the saved keys show that the published reading key was replaced after the backup, in a
+/* Whether the key was already the published one when the backup was made. Without peers it was,
+ * unless an earlier attempt of this restore has made it. */
+static bool is_from_backup(const struct session *session, const struct fc_hash *participant,
+                           const struct fc_key *key)
+{
+    const struct fc_takeover *takeover = session->takeover;
+    char *path = fc_reading_key_path(&session->cli->home, participant, key);
+    const bool is_here = path && access(path, F_OK) == 0;
+    free(path);
+    return fc_inventory_had_reading_key(takeover->inventory, participant, key) ||
+           (takeover->inventory && takeover->caught_up && !is_here);
+}
+
+/* Whether the saved keys suggest that the published reading key was replaced after the backup, in a
  * version that is lost. It may have been stolen, so nothing more is encrypted to it. */
 static bool is_reading_key_outdated(const struct session *session, const struct fc_owner *owner)
 {
@@ -273,15 +293,16 @@ static bool is_reading_key_outdated(const struct session *session, const struct 
     struct fc_key published;
     if (owners->reading_count == 0 ||
         fc_provider_reading_key(session->client, &owner->id, &published) != FC_OK ||
-        !fc_inventory_had_reading_key(inventory, &owner->id, &published))
+        !is_from_backup(session, &owner->id, &published))
         return false;
     for (size_t i = 0; i < owners->reading_count; i++) {
         const struct fc_saved_reading_key *saved = &owners->reading[i];
         if (fc_hash_eq(&saved->participant, &owner->id) &&
+            !fc_key_eq(&saved->public_key, &published) &&
             !fc_inventory_had_reading_key(inventory, &owner->id, &saved->public_key)) {
             fc_cli_warn(session->cli,
-                        "%s is newer than the backup: the reading key that it replaced may have "
-                        "been stolen, and is replaced again",
+                        "the backup does not know %s, so the published reading key may have been "
+                        "stolen and replaced since. It is replaced again",
                         saved->path);
             return true;
         }
