@@ -8,6 +8,7 @@
 #include "node/cmd/catalogue/ingest/publisher_setup.h"
 #include "node/cmd/catalogue/ingest/rules_check.h"
 #include "node/control/cli/cli.h"
+#include "node/control/cli/key_report.h"
 #include "node/control/cli/mistyped_option.h"
 #include "node/formats/convert/schema_org.h"
 #include "node/formats/dcat_import/split.h"
@@ -17,6 +18,7 @@
 #include "node/formats/table/workbook.h"
 #include "node/ingest/import/unnamed_keys.h"
 #include "node/ingest/publish/existing_entries.h"
+#include "node/state/home/restored.h"
 #include "store/model/document/text.h"
 #include "store/util/config/quantity.h"
 #include "store/util/os/spill.h"
@@ -349,6 +351,23 @@ static enum fc_exit bring_in(struct work *work, const struct input *input)
     return fc_dcat_count(work->catalogue.rdf) > 0 ? status : explain_nothing(work, input, status);
 }
 
+/* An import that began on a restored node's old entries could sign once the newer ones have arrived,
+ * and undo them. */
+static enum fc_exit check_feed_is_current(const struct work *work)
+{
+    struct fc_buf report = {0};
+    if (fc_restored_pending(&work->cli->home))
+        fc_key_report_fetch(work->publisher.client, &report);
+    const bool is_behind = fc_key_report_has(fc_buf_span(&report), &work->publisher.participant,
+                                             FC_KEY_REASON_FEED_BEHIND);
+    fc_buf_finish(&report);
+    if (!is_behind)
+        return FC_EXIT_OK;
+    fc_cli_warn(work->cli, "nothing was imported: %s",
+                fc_key_reason_text(FC_KEY_REASON_FEED_BEHIND));
+    return FC_EXIT_REFUSED;
+}
+
 static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
 {
     struct input input = {0};
@@ -371,7 +390,8 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
         status = fc_import_check_conformity(cli, client, work.catalogue.rdf, input.strict);
     if (status == FC_EXIT_OK) {
         if (fc_publisher_open(cli, client, &input.key, &work.publisher) == FC_OK) {
-            status = set_audience(&work, &input);
+            status = input.dry_run ? FC_EXIT_OK : check_feed_is_current(&work);
+            status = status == FC_EXIT_OK ? set_audience(&work, &input) : status;
             status = status == FC_EXIT_OK ? bring_in(&work, &input) : status;
             if (input.audience.group && work.publisher.sent_puts)
                 fc_audience_print_limits(cli, input.audience.group);

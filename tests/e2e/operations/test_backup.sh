@@ -29,6 +29,9 @@ stop two
 offer "$SCRATCH/other" e1
 fc one publish "$SCRATCH/other" >"$SCRATCH/out" 2>&1 && status=0 || status=$?
 [ $status = 5 ] || fail "a restored node signed: $(cat "$SCRATCH/out")"
+# An import does not even begin, because the feed could catch up before it signs.
+echo '<https://offers.example/d> a <http://www.w3.org/ns/dcat#Dataset> .' >"$SCRATCH/d.ttl"
+refused 5 "nothing was imported" fc one import "$SCRATCH/d.ttl"
 
 # caught up, it goes on where it was
 start two
