@@ -147,7 +147,7 @@ class Sources(unittest.TestCase):
         self.assertNotIn("s3cret", request("GET", "/v1/sources")[1] + fedcat("export").stdout)
 
     def test_reach(self):
-        """It can replace an entry of its feed, but neither another feed's nor the reading key."""
+        """It can take over an entry of its feed, but neither another feed's nor the reading key."""
         own, other, key = firms()[7][0], firms()[8][0], "urn:reach:1"
         reading_key = "urn:fedcat:reading-key"
 
@@ -166,6 +166,8 @@ class Sources(unittest.TestCase):
         pages = [dataset(key, "harvested")]
         url = serve(self, lambda _: (200, {"Content-Type": "text/turtle"}, "".join(pages))).url
         self.add(url + "/catalog.ttl", "--as", own)
+        self.assertIn("genuine", stored(key, own))
+        self.harvest("--take-over")
         self.assertIn("harvested", stored(key, own))
         self.assertIn("genuine", stored(key, other))
         pages.append(dataset(reading_key, "harvested"))

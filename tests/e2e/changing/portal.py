@@ -14,7 +14,7 @@ from http.server import BaseHTTPRequestHandler, HTTPServer
 from pathlib import Path
 from urllib.parse import parse_qsl, urlsplit
 
-Request = namedtuple("Request", "path query body")
+Request = namedtuple("Request", "path query body has_token", defaults=[False])
 Answer = namedtuple("Answer", "status type body headers", defaults=[()])
 NOT_FOUND = Answer(404, "text/plain", "Not found")
 BUSY = Answer(503, "text/plain", "Busy", [("Retry-After", "120")])  # too long to wait for
@@ -106,7 +106,8 @@ class Handler(BaseHTTPRequestHandler):
         """Answers any request."""
         portal, url = self.server.portal, urlsplit(self.path)
         sent = self.rfile.read(int(self.headers.get("Content-Length", 0))).decode()
-        request = Request(url.path, dict(parse_qsl(url.query)), sent)
+        request = Request(url.path, dict(parse_qsl(url.query)), sent,
+                          "Authorization" in self.headers)
         answer = portal.disturb(request, lambda: portal.answer(request))
         body, status = answer.body.encode(), answer.status
         etag = f'"{hashlib.sha256(body + repr(answer.headers).encode()).hexdigest()}"'
