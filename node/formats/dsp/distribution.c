@@ -306,14 +306,14 @@ bool fc_dsp_write_distributions(struct fc_dsp_writing *w)
     const struct fc_dsp_value *one = fc_dsp_values(w->node, "distribution");
     size_t count = 0;
     bool had = false;
+    if (w->offer->has_parts)
+        fc_dsp_leave_out(w, FC_DCAT "distribution", "those in the dataset's further parts");
     fc_json_array(w->json, "distribution");
     for (; one; one = one->next)
         if (one->unknown == fc_dsp_too_large) /* its policy may be among what is missing */
             fc_dsp_leave_out(w, FC_DCAT "distribution", one->unknown);
         else if (one->source && !fc_dsp_is_reference(one) && count_distribution(w, &count))
             had = write_distribution(w, one, description_of(&document->about, one->source)) || had;
-    if (w->offer->has_parts)
-        fc_dsp_leave_out(w, FC_DCAT "distribution", "those in the dataset's further parts");
     if (count == 0)
         had = write_described(w, &count);
     if (!had && url_of(document->endpoint)) {
