@@ -141,7 +141,7 @@ class Refusals(OneSource):
 
     def count_after(self, refusal):
         """The public entries after such a harvest."""
-        self.portal.disturb = lambda it, answer: answer() if it.has_token or not refusal else refusal
+        self.portal.disturb = lambda it, answer: (not it.has_token and refusal) or answer()
         self.status = self.node.harvest().returncode
         return len(self.node.names())
 

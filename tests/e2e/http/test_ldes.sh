@@ -75,16 +75,16 @@ expect 22 curl -fsS "$site/ldes/parts/first.trig" 2>/dev/null
 node "$here/clients/ldes/follow.mjs" "$site/ldes" follow >"$SCRATCH/followed" 2>"$SCRATCH/client.log" &
 PID["client"]=$!
 # On a busy machine the client's polls overlap, and it emits a member twice.
-members() { awk '!seen[$0]++' "$SCRATCH/followed"; }
+followed_once() { awk '!seen[$0]++' "$SCRATCH/followed"; }
 followed() { # NUMBER
-    [ "$(members | wc -l)" -ge "$1" ]
+    [ "$(followed_once | wc -l)" -ge "$1" ]
 }
 eventually 60 followed 250
 write 249 Table >"$SCRATCH/fewer.ttl"
 sed -i 's/"Table 7"/"Another table"/' "$SCRATCH/fewer.ttl"
 fc solo import "$SCRATCH/fewer.ttl" >/dev/null
 eventually 60 followed 252
-members | tail -n +251 | jq -r '.kind + " " + .object' | sort >"$SCRATCH/news"
+followed_once | tail -n +251 | jq -r '.kind + " " + .object' | sort >"$SCRATCH/news"
 diff "$SCRATCH/news" - <<END_NEWS || fail "other news"
 Delete https://data.example/249
 Update https://data.example/7

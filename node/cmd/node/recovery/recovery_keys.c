@@ -49,6 +49,16 @@ static enum fc_exit add_path(struct fc_cli *cli, char *path, struct fc_owners *o
     return FC_EXIT_OK;
 }
 
+/* Takes over `path`. The list has space for it. */
+static void add_reading_key(struct fc_owners *owners, char *path, const struct fc_hash *reader,
+                            const struct fc_key *public_key)
+{
+    struct fc_saved_reading_key *saved = &owners->reading[owners->reading_count++];
+    saved->path = path;
+    saved->participant = *reader;
+    saved->public_key = *public_key;
+}
+
 /* Keys of other kinds are skipped; an unreadable one is kept, so that opening it says why. */
 static enum fc_exit add_folder(struct fc_cli *cli, const char *folder, struct fc_owners *owners)
 {
@@ -61,10 +71,11 @@ static enum fc_exit add_folder(struct fc_cli *cli, const char *folder, struct fc
     for (size_t i = 0; i < files.count; i++) {
         struct fc_keyfile key;
         char *path = strdup(files.entries[i].path);
-        struct fc_saved_reading_key saved = {.path = path};
-        if (path && fc_reading_key_identify(path, &saved.participant, &saved.public_key) &&
+        struct fc_hash reader;
+        struct fc_key public_key;
+        if (path && fc_reading_key_identify(path, &reader, &public_key) &&
             fc_list_room_of(owners->reading, owners->reading_count))
-            owners->reading[owners->reading_count++] = saved;
+            add_reading_key(owners, path, &reader, &public_key);
         else if (status != FC_EXIT_OK ||
                  (path && fc_keyfile_read(path, &key) == FC_OK && key.kind != FC_KEY_RECOVERY))
             free(path);
