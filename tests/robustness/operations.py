@@ -4,8 +4,13 @@ An operation takes the federation and the step's random choices. It acts as the 
 the model what it did, and returns "done", "refused" or "unknown". It may raise Skip before that.
 """
 
+import charters
 import governance
+import readers
 import recovery
+import sheets
+import sources
+import tokens
 import writes
 from checks import check_strangers, settle
 from federation import Skip
@@ -78,18 +83,18 @@ OPERATIONS = {
     "set-status": (4, writes.set_status),
     "import": (6, writes.import_catalogue),
     "burst": (0.7, writes.burst),
-    "import-sheet": (3, writes.import_sheet),
-    "export-sheet": (3, writes.export_sheet),
-    "import-export": (4, writes.import_export),
-    "harvest": (4, writes.harvest),
+    "import-sheet": (3, sheets.import_sheet),
+    "export-sheet": (3, sheets.export_sheet),
+    "import-export": (4, sheets.import_export),
+    "harvest": (4, sources.harvest),
     "sign-offline": (2, writes.sign_offline),
-    "group": (7, writes.change_group),
-    "replace-reading-key": (2, writes.replace_reading_key),
-    "lend-reading-key": (3, writes.lend_reading_key),
-    "revoke-token": (1, writes.revoke_token),
-    "add-colleague": (1.5, writes.add_colleague),
-    "replace-token": (1.5, lambda *both: writes.change_colleague(*both, replaces=True)),
-    "remove-colleague": (1, lambda *both: writes.change_colleague(*both, replaces=False)),
+    "group": (7, readers.change_group),
+    "replace-reading-key": (2, readers.replace_reading_key),
+    "lend-reading-key": (3, readers.lend_reading_key),
+    "revoke-token": (1, tokens.revoke_token),
+    "add-colleague": (1.5, tokens.add_colleague),
+    "replace-token": (1.5, lambda *both: tokens.change_colleague(*both, replaces=True)),
+    "remove-colleague": (1, lambda *both: tokens.change_colleague(*both, replaces=False)),
     "admit": (1, governance.admit),
     "revoke": (1.5, governance.revoke),
     "readmit": (2, governance.readmit),
@@ -103,11 +108,11 @@ OPERATIONS = {
     "lift-on-page": (1, governance.on_page(governance.lift_block)),
     "private": (1.5, governance.switch_privacy),
     "rules": (1.5, governance.change_rules),
-    "rotate": (1.5, governance.rotate),
-    "rotate-late": (1, governance.rotate_late),
-    "dispute": (1, governance.dispute),
-    "pin": (3, governance.pin),
-    "retired-governor": (3, governance.sign_as_retired_governor),
+    "rotate": (1.5, charters.rotate),
+    "rotate-late": (1, charters.rotate_late),
+    "dispute": (1, charters.dispute),
+    "pin": (3, charters.pin),
+    "retired-governor": (3, charters.sign_as_retired_governor),
     "backup": (2, recovery.back_up),
     "restore-store": (2, recovery.restore_store),
     "replace-machine": (2, recovery.replace_machine),

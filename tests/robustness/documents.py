@@ -1,0 +1,36 @@
+"""The documents that participants publish. Each has a marker as its title."""
+
+DCAT, DCT, ODRL = \
+    "http://www.w3.org/ns/dcat#", "http://purl.org/dc/terms/", "http://www.w3.org/ns/odrl/2/"
+CONTEXT = {"dcat": DCAT, "dct": DCT, "odrl": ODRL}
+FILE = "https://files.example/data.csv"
+
+
+def dataset(key, marker):
+    """It has a policy and a file, so that every interface lists it."""
+    return {"@id": key, "@type": "dcat:Dataset", "dct:title": marker,
+            "odrl:hasPolicy": {"@type": "odrl:Offer",
+                               "odrl:permission": {"odrl:action": {"@id": "odrl:use"}}},
+            "dcat:distribution": {"@type": "dcat:Distribution", "dcat:accessURL": {"@id": FILE}}}
+
+
+def document(key, marker):
+    return {"@context": CONTEXT, **dataset(key, marker)}
+
+
+def credential(key, marker):
+    return {"@context": ["https://www.w3.org/ns/credentials/v2", CONTEXT], "id": key,
+            "type": ["VerifiableCredential"], "issuer": key.rsplit("/", 2)[0],
+            "credentialSubject": dataset(key + "#subject", marker)}
+
+
+def catalogue(markers):
+    return f"@prefix dcat: <{DCAT}> . @prefix dct: <{DCT}> . @prefix odrl: <{ODRL}> .\n" + "".join(
+        f'<{key}> a dcat:Dataset; dct:title "{marker}"; odrl:hasPolicy [a odrl:Offer; '
+        f"odrl:permission [odrl:action odrl:use]]; dcat:distribution [a dcat:Distribution; "
+        f"dcat:accessURL <{FILE}>] .\n" for key, marker in markers.items())
+
+
+def event(key, marker):
+    return {"specversion": "1.0", "type": "eu.gaia-x.credential", "source": "/shop", "id": "1",
+            "time": "2026-01-01T00:00:00Z", "data": credential(key, marker)}
