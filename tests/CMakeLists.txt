@@ -183,10 +183,24 @@ fc_add_test(page_report COST 80 NEEDS fedcat-sim make_sample PACKAGES node chrom
             COMMAND ${here}/page/run $<TARGET_FILE:fedcat-sim> $<TARGET_FILE:make_sample>)
 
 # Random operations and faults on real nodes. A seed waits more than it computes.
-fc_add_test(robustness COMMAND ${here}/robustness/run 1,2,4,5 --jobs 4 --shrink 0 NEEDS fedcat
-            COST 100)
-fc_add_test(robustness_more COMMAND ${here}/robustness/run 7-60 NEEDS fedcat LABELS nightly
+set(robustness NEEDS fedcat skew ENVIRONMENT SKEW=$<TARGET_FILE:skew>)
+fc_add_test(robustness COMMAND ${here}/robustness/run 1-4 --every-operation --jobs 4 --shrink 0
+            ${robustness} COST 100)
+fc_add_test(robustness_more COMMAND ${here}/robustness/run 5-60 ${robustness} LABELS nightly
             TIMEOUT 3600 COST 500)
+fc_add_test(robustness_broken COMMAND ${here}/robustness/self_test broken ${robustness}
+            LABELS nightly COST 100)
+set(released ${PROJECT_BINARY_DIR}/released/0946ab1/fedcat)
+fc_add_test(robustness_0946ab1_fails COMMAND ${here}/robustness/self_test 0946ab1
+            ${robustness} RELEASED=${released} LABELS nightly history COST 100)
+fc_add_test(robustness_0946ab1_passes ${robustness} LABELS nightly history COST 100
+            COMMAND ${here}/robustness/run 1-4 --fedcat ${released} --known-faults 0.4 --shrink 0)
+set_tests_properties(robustness_0946ab1_fails robustness_0946ab1_passes
+                     PROPERTIES FIXTURES_REQUIRED 0946ab1)
+set(released ${PROJECT_BINARY_DIR}/released/1e6be05/fedcat)
+fc_add_test(robustness_1e6be05_passes ${robustness} LABELS nightly history COST 100
+            COMMAND ${here}/robustness/run 1-4 --fedcat ${released} --known-faults 0.3 --shrink 0)
+set_tests_properties(robustness_1e6be05_passes PROPERTIES FIXTURES_REQUIRED 1e6be05)
 
 add_subdirectory(release)
 

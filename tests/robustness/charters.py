@@ -4,18 +4,22 @@ import contextlib
 
 from checks import settle
 from federation import Skip
-from governance import (block, governing, lift_block, revoke, settled_offer, switch_privacy,
-                        take_down_version)
+from governance import (block, check_incomplete, governing, lift_block, renew_all, revoke,
+                        settled_offer, switch_privacy, take_down_version)
+
+
+def copied_keys(federation):
+    """Options to sign with copies of the governors' keys, which remember no drafts."""
+    return [word for key in filter(None, [federation.governor, federation.cosigner])
+            for word in ("--key", federation.copy(key, federation.new_name("copy{}.key")))]
 
 
 def draft(federation, *more):
     """A complete charter that replaces the governor. Returns its file and the new governor."""
     old, new = federation.governor, federation.new_governor()
     name = federation.new_name("charter{}.fcr")
-    # A key remembers its drafts, so it signs a rival only as a copy.
-    copy = federation.copy(old, federation.new_name("copy{}.key"))
     federation.north.must("charter", "rotate", "--add", f"{new},FR,{new}", "--drop", old,
-                          "--key", copy, "--key", new, "-o", name, *more)
+                          *copied_keys(federation), "--key", new, "-o", name, *more)
     return name, new
 
 
@@ -23,7 +27,7 @@ def retire_governor(federation):
     """The old governor keeps the key, and the records as they were."""
     records = federation.new_name("records{}.fcr")
     federation.north.must("records", "-o", records)
-    federation.retired_governors.append((federation.governor, records, federation.model.time))
+    federation.retired_governors.append((copied_keys(federation), records, federation.model.time))
     federation.charter_version += 1
 
 
@@ -36,11 +40,31 @@ def rotate(federation, step):
     return "done"
 
 
+def change_quorum(federation, step):
+    """A second governor comes or goes. While there are two, one signature decides nothing."""
+    north = governing(federation, step)
+    cosigner = None if federation.cosigner else federation.new_governor()
+    change = ["--add", f"{cosigner},FR,{cosigner}", "--key", cosigner] if cosigner else \
+        ["--drop", federation.cosigner]
+    quorum = "2" if cosigner else "1"
+    name, governor = draft(federation, *change, "--quorum", quorum, "--admit", quorum)
+    retire_governor(federation)
+    north.must("submit", name)
+    federation.governor, federation.cosigner = governor, cosigner
+    if cosigner:
+        name = federation.new_name("decision{}.fcr")
+        north.must("rules", "private", "off" if federation.model.private else "on",
+                   *copied_keys(federation)[:2], "-o", name)
+        check_incomplete(federation, name)
+    return "done"
+
+
 def rotate_late(federation, step):
     """A decision is made after the draft, lapses, and is signed again."""
     north = governing(federation, step)
     if federation.backdated:  # the review would offer those decisions too
         raise Skip
+    renew_all(federation, step)
     name, governor = draft(federation)
     with contextlib.suppress(Skip):
         decisions = revoke, block, lift_block, take_down_version, switch_privacy
@@ -51,7 +75,7 @@ def rotate_late(federation, step):
     north.must("submit", name)
     federation.governor = governor
     for item in north.must("review", "--json", "--key", governor).objects()[0]["items"]:
-        north.must("review", "--only", item["id"], "--key", governor)
+        north.must("review", "--only", item["id"], *federation.governor_options())
     federation.unconfirmed.add(north)
     settle(federation, step)
     return "done"
@@ -63,6 +87,7 @@ def dispute(federation, step):
     if north in federation.unconfirmed:
         settle(federation, step)
     retire_governor(federation)
+    federation.model.disputed = True
     drafts = [draft(federation, "--allow-rival") for _ in range(2)]
     for node, (name, governor) in zip([north, step.pick(federation.usable())], drafts):
         node.must("submit", name, "--allow-rival")
@@ -80,6 +105,7 @@ def pin(federation, step):
     federation.pins.append(hashes[governor])
     federation.governor = governor
     federation.rivals = {}
+    federation.model.disputed, federation.model.rules_at = False, federation.model.time
     settle(federation, step)
     return "done"
 
@@ -87,8 +113,8 @@ def pin(federation, step):
 def sign_as_retired_governor(federation, step):
     """A decision that is backdated to the old charter, and must change nothing."""
     model = federation.model
-    key, records, _ = step.pick(it for it in federation.retired_governors
-                                if it[2] < model.settled_at)
+    keys, records, _ = step.pick(it for it in federation.retired_governors
+                                 if it[2] < model.settled_at)
     # A restored node may not know of the rotation, and earlier releases suspend no rule.
     if any(node.restored_at >= model.settled_at or (federation.rivals and not node.is_under_test())
            for node in federation.nodes):
@@ -98,7 +124,7 @@ def sign_as_retired_governor(federation, step):
     words = step.pick([("takedown", participant.id, entry), ("rules", "private", "off"),
                        ("revoke", participant.id, "--remove")][:2 if federation.rivals else 3])
     name = federation.new_name("backdated{}.fcr")
-    answer = node.run(*words, "--reason", "test", "--records", records, "--key", key, "-o", name)
+    answer = node.run(*words, "--reason", "test", "--records", records, *keys, "-o", name)
     if answer.outcome == "done":
         federation.backdated = True
         node.run("submit", name)

@@ -1,12 +1,16 @@
 """Lets the federation settle, and compares what its nodes show and store with the model."""
 
 import contextlib
+import json
 import re
 import time
 
+import reading_keys
+from documents import LARGE_FILES
 from federation import MARKER, key_hash
-from interfaces import FEEDS, INTERFACES, SEARCH, Refused
+from interfaces import FEEDS, INTERFACES, LIST, SEARCH, Refused
 from machines import Violation
+from model import NO, YES
 
 # A node retries a lost peer at least once a minute, and compares records every two. A task
 # that failed on a full disk is retried after half a minute.
@@ -26,12 +30,25 @@ def eventually(seconds, check, *arguments):
         pause = min(pause * 1.5, 1)
 
 
+def token_of(federation, node, reader):
+    return node.token("reader", reader) if reader else \
+        federation.model.private and node.token("guest")
+
+
+def readers_at(federation, node):
+    """The participants that the node can read for, and None for anybody else."""
+    return [None, *(federation.participants[name]
+                    for name in sorted({key.participant for key in node.reading_keys})
+                    if not federation.model.feeds[name].revoked)]
+
+
 def check_list(federation, node, interface, reader):
     """Compares one list with the model. Returns its markers."""
     model = federation.model
-    token = node.token("reader", reader) if reader else model.private and node.token("guest")
+    token = interface.is_http() and token_of(federation, node, reader)
     keys = node.keys_of(reader.name) if reader and interface.restricted else set()
-    seen = set(MARKER.findall(interface.read(node, token, reader and reader.name)))
+    seen = set(MARKER.findall(interface.read(node, token, reader and reader.name))) \
+        - model.file_markers
     expected = model.expects(node, keys, interface.lists)
     where = f"{interface.name} at {node}" + (f", for {reader}" if reader else "")
     kind = "1 change lost or undone" if interface is SEARCH else f"5 wrong list in {interface.name}"
@@ -40,10 +57,60 @@ def check_list(federation, node, interface, reader):
         raise Violation(kind, f"{where} shows {marker} for {key}; the model has "
                         f"{model.feeds[model.births[marker][1]].offers().get(key)}")
     for (provider, key), allowed in expected.items():
+        if interface.needs_policy and "/large/" in key and "connector-parts" in federation.without:
+            continue
         if interface.complete and None not in allowed and not allowed & seen:
             raise Violation(kind, f"{where} lacks {key}; the model has "
                             f"{model.feeds[provider].offers()[key]}")
     return seen
+
+
+def check_parts(federation, node, provider, reader):
+    """A dataset's parts have its audience and status, and go when it goes."""
+    model, key = federation.model, provider.large_key
+    keys = node.keys_of(reader.name) if reader else set()
+    token, where = token_of(federation, node, reader), f"{key} at {node}, for {reader or 'anybody'}"
+    versions = federation.feed(provider).cells["offer", key]
+    shown = {it: model.shows(provider.name, key, it, node, keys) for it in versions
+             if it and it.files}
+    answers = (node.request("GET", f"/v1/participants/{provider.id}/entries/"
+                            f"{key_hash(f'{key}#fedcat-part-{digits}')}/meta", token=token,
+                            quiet=True) for digits in ("0", "1", "00", "01", "10", "11"))
+    parts = [json.loads(it.text) for it in answers if it.status == 200]
+    if parts and all(shown[it] == NO and model.has_all_parts(provider.name, key, it)
+                     for it in shown):
+        raise Violation("1 part was left behind", f"{where}: {parts[0]}")
+    for version in shown if len(versions) == 1 else ():
+        if shown[version] != YES or not model.has_all_parts(provider.name, key, version):
+            continue
+        text = node.run("get", "--urls", key, *(["--reader", reader.name] if reader else []),
+                        quiet=True).text
+        if text.count(version.files) != LARGE_FILES:
+            raise Violation("1 dataset lost its parts",
+                            f"{where} has {text.count(version.files)} of {LARGE_FILES} files")
+        if {it["status"] for it in parts} - {version.status}:
+            raise Violation("1 part has another status", f"{where} is {version.status}: {parts}")
+
+
+def check_large_datasets(federation, node, providers):
+    for provider in providers:
+        feed = federation.feed(provider)
+        if feed.was_revoked or feed.since(0, ("offer", provider.large_key)) == {None}:
+            continue
+        for reader in readers_at(federation, node):
+            if not reader or not federation.feed(reader).expired_at:
+                check_parts(federation, node, provider, reader)
+
+
+def listed_sources(node):
+    return {it["name"]: it for it in node.run("source", "list", "--json", quiet=True).objects()}
+
+
+def check_sources(node):
+    found, wanted = set(listed_sources(node)), {it.host for it in node.sources}
+    if found != wanted:
+        raise Violation("1 wrong sources", f"{node} has {found or 'none'}, "
+                        f"and the model {wanted or 'none'}")
 
 
 def check_spelling(federation, node, marker):
@@ -75,7 +142,7 @@ def check_files(federation, node):
     """Only a reader's private view may hold restricted text."""
     folder = federation.site.folder
     for marker, file in markers_in(folder / node.home, node.log,
-                                   *(folder / backup for backup, _ in node.backups)):
+                                   *(folder / it.folder for it in node.backups)):
         keys = {key for key in node.reading_keys if key.public[:16] in file.parent.name}
         kind = federation.model.forbids(marker, keys)
         # A failed transaction may leave what it was given in the store's free pages.
@@ -122,6 +189,13 @@ def check_convergence(federation):
             for node in digests))
 
 
+def check_expiry(federation, node):
+    for it in node.get("/v1/participants?limit=100")["participants"]:
+        feed = federation.model.feeds[it["name"]]
+        if not feed.revoked and (it["state"] == "expired") != bool(feed.expired_at):
+            raise Violation("5 certificate has the wrong state", f"{node} has {it}")
+
+
 def check_blocks(federation):
     for node in federation.members():
         found = {it["key_hash"] for it in node.must("blocks", "--json", quiet=True).objects()}
@@ -134,13 +208,19 @@ def check_answers(federation, thoroughly):
     """Every node's search, and all interfaces of those in `thoroughly`. Returns the markers."""
     seen = set()
     for node in federation.members():
-        readers = sorted({key.participant for key in node.reading_keys})
+        check_expiry(federation, node)
         for interface in [FEEDS] if not node.is_under_test() else \
                 INTERFACES if node in thoroughly else [SEARCH]:
-            for reader in [None, *(federation.participants[name] for name in readers)]:
-                if reader is None or not federation.feed(reader).revoked and (
-                        interface.restricted or not interface.name.startswith("fedcat")):
+            for reader in readers_at(federation, node):
+                if reader is None or (not federation.feed(reader).expired_at
+                                      if interface.is_http() else interface.restricted):
                     seen |= check_list(federation, node, interface, reader)
+        for reader in filter(None, readers_at(federation, node)):
+            if federation.feed(reader).expired_at and node.is_under_test():  # it has no tokens
+                seen |= check_list(federation, node, LIST, reader)
+        if node.is_under_test() and "parts" not in federation.without:
+            check_large_datasets(federation, node, [it for it in federation.providers()
+                                                    if node in (*thoroughly, it.signer)])
     return seen
 
 
@@ -181,6 +261,7 @@ def replace_stranded_keys(federation):
             continue
         node = participant.signer
         answer = node.must("recover", participant.id, "--recovery", participant.recovery_key)
+        participant.recovered_at = federation.model.time
         federation.check_groups(participant, answer.text)
         eventually(CONVERGE_SECONDS, check_convergence, federation)
 
@@ -204,6 +285,7 @@ def settle(federation, step, last=False):
     federation.end_step()
     thoroughly = step.shuffled(federation.members())[:3 if last else 1]
     seen = eventually(ANSWER_SECONDS, check_answers, federation, thoroughly)
+    reading_keys.check_published(federation, thoroughly[0])
     model.settle(seen)
     federation.settle_times.append(model.settled_at)
     federation.unconfirmed.clear()
@@ -215,10 +297,13 @@ def settle(federation, step, last=False):
     for node in federation.members() if last else thoroughly:
         if node.is_under_test():
             node.must("verify", quiet=True)
+    reading_keys.try_replaced_keys(federation, step, 3 if last else 1)
     for node in thoroughly:
+        if node.is_under_test():
+            check_sources(node)
         for interface in INTERFACES if model.private else ():
-            if not interface.name.startswith("fedcat"):
+            if interface.is_http():
                 with contextlib.suppress(Refused):
                     interface.read(node, None, None)
-        for marker in step.shuffled(set(model.births) - public)[:5]:
+        for marker in step.shuffled(set(model.births) - public - model.file_markers)[:5]:
             check_spelling(federation, node, marker)

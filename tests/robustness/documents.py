@@ -4,6 +4,7 @@ DCAT, DCT, ODRL = \
     "http://www.w3.org/ns/dcat#", "http://purl.org/dc/terms/", "http://www.w3.org/ns/odrl/2/"
 CONTEXT = {"dcat": DCAT, "dct": DCT, "odrl": ODRL}
 FILE = "https://files.example/data.csv"
+LARGE_FILES = 12
 
 
 def dataset(key, marker):
@@ -34,3 +35,11 @@ def catalogue(markers):
 def event(key, marker):
     return {"specversion": "1.0", "type": "eu.gaia-x.credential", "source": "/shop", "id": "1",
             "time": "2026-01-01T00:00:00Z", "data": credential(key, marker)}
+
+
+def large_dataset(key, marker, files):
+    """It needs parts, whether public or restricted. Each file has the marker `files` in its URL."""
+    return catalogue({key: marker}) + "".join(
+        f"<{key}> dcat:distribution <{key}/{number}> . <{key}/{number}> a dcat:Distribution; "
+        f"dcat:accessURL <https://files.example/{files}/{number}>; "
+        f'<https://files.example/padding> "{"-" * 90000}" .\n' for number in range(LARGE_FILES))

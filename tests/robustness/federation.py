@@ -8,8 +8,8 @@ import shutil
 import subprocess
 from typing import NamedTuple
 
-from machines import Machine, Violation, serve_portal
-from model import READING_KEY, Model, ReadingKey
+from machines import Machine, Page, Violation, serve_portal
+from model import Model
 
 MARKER = re.compile("zq[b-x]{10}")
 PORTAL_TOKEN = "portal.token"
@@ -28,6 +28,13 @@ class Program(NamedTuple):
         """Whether the command's help has this word."""
         return word in subprocess.run([self.path, command, "--help"], capture_output=True,
                                       text=True).stdout
+
+
+class Backup(NamedTuple):
+    folder: str
+    time: int  # it holds all that happened before
+    sources: dict  # as in Node
+    hosted: set  # the participants whose feed key the node had then, or earlier
 
 
 class Step:
@@ -63,16 +70,24 @@ class Participant:
         self.id = None
         self.signer = signer  # the node that has its feed key; None if it signs offline
         self.former_signers = []  # they have a key that was replaced
+        self.recovered_at = -2  # when its feed key was last replaced
         self.safe = f"safe/{name.lower()}"  # its saved recovery key and reading keys
         self.recovery_key = f"{self.safe}/recovery-{key_name}.key"
         self.saved_keys = set()
         self.sheets = []  # its exports
-        self.portal = {}  # key: the Version that its portal serves
+        self.portal = None
+        self.large_key = f"https://{self.host}/large/0"
         self.removed_members = set()  # (group, member) that a recovery may have brought back
         self.revoked_in_recovery, self.left = False, False
 
     def __repr__(self):
         return self.name
+
+    def forget_harvests(self, nodes):
+        """Its feed may have been rolled back, so no source is sure to own an entry."""
+        for node in nodes:
+            if self in node.sources:
+                node.sources[self].forget_entries()
 
     def saved(self, reading_key):
         return f"{self.safe}/reading-{reading_key.public[:8]}.key"
@@ -89,7 +104,8 @@ class Node(Machine):
         self.tokens = {}  # (role, participant): token
         self.callers = {}  # token: the participant that it reads for, or None
         self.revoked_tokens = []
-        self.backups = []  # (folder, time)
+        self.backups = []  # the first and the last
+        self.sources = {}  # participant: Source
         self.pins = set()
         self.given = set()  # markers that it was asked to publish in the clear
         self.dropped_at = None
@@ -167,8 +183,9 @@ class Node(Machine):
 
 
 class Federation:
-    def __init__(self, site, program, without):
+    def __init__(self, site, program, without, skew):
         self.site, self.program, self.model = site, program, Model()
+        self.skew = skew  # the library that gives a command a wrong clock, if there is one
         self.without = without  # operations and checks to leave out
         self.nodes, self.participants = [], {}
         self.touched = set()  # the nodes that the current step has used
@@ -176,29 +193,30 @@ class Federation:
         self.unconfirmed = set()  # nodes and participants with records that others may not have
         self.stranded = set()  # participants whose key may have signed what no node has
         self.governor, self.retired_governors = None, []
+        self.cosigner = None  # a second governor, who makes the quorum two
         self.charter_version, self.backdated = 1, False
         self.rivals, self.pins = {}, []  # charter hash: its governor; the hashes agreed on
         self.intruders = set()  # node keys that only a replaced feed key has added
         self.dead = set()  # Model.dead() when the federation last settled
         self.busy = set()  # the participants that write most
-        self.source_kinds = {}
         self.kill_after = None  # for the next writer's node
         self.replaced_hubs = set()
         self.settle_times, self.names = [], 0
         self.portal_url = serve_portal(site, self.portal_page)
-        self.pages = {}  # (path, whether it needs the token): text
+        self.portals, self.pages = {}, {}  # path: a Portal; path: any other text
         site.write(PORTAL_TOKEN, "secret")
 
     def portal_page(self, path, has_token):
         if "lastReceivedID" in path:
-            return "[]"
+            return Page("[]")
         path = path.partition("?")[0]
-        return has_token and self.pages.get((path, True)) or self.pages.get((path, False), "")
+        if path in self.portals:
+            return self.portals[path].page(has_token)
+        return Page(self.pages[path]) if path in self.pages else Page("", 404)
 
-    def serve(self, path, text, needs_token=False):
-        self.pages[path, needs_token] = text
-        self.site.note(f"# {self.portal_url}{path} now serves{' to a token' * needs_token}: "
-                       + " ".join(text.split()))
+    def serve(self, path, text):
+        self.pages[path] = text
+        self.site.note(f"# {self.portal_url}{path} now serves: {text}")
 
     def hand_over_kill(self, node, slower=1):
         """If a kill is due, it cuts off this node's next command or request."""
@@ -257,6 +275,9 @@ class Federation:
                 raise Violation(kind, f"{marker}, the title of {key}, is in: {what}")
 
     def end_step(self):
+        for node in self.nodes:
+            for participant, source in node.sources.items():
+                source.anticipate(self.feed(participant), node is participant.signer)
         self.model.grant()
         while self.unchecked:
             self.witness(*self.unchecked.pop())
@@ -285,7 +306,7 @@ class Federation:
         return name
 
     def governor_options(self):
-        return ["--key", self.governor]
+        return ["--key", self.governor, *(["--key", self.cosigner] if self.cosigner else [])]
 
     def enrol(self, participant, node):
         """Notes a new participant, and saves its recovery key."""
@@ -339,21 +360,6 @@ class Federation:
         node.key = node.status()["node_key"]
         return node
 
-    def save_reading_key(self, participant, node, outcome="done"):
-        """Tells the model of the participant's newest reading key, and saves a copy."""
-        for it in node.must("reading-key", "list", "--json", quiet=True).objects():
-            key = ReadingKey(participant.name, it["key"])
-            if it["participant"] != participant.id or key in node.reading_keys:
-                continue
-            node.reading_keys.add(key)
-            if it["current"]:  # else a command that made it was cut off
-                node.must("reading-key", "export", participant.saved(key),
-                          "--as", participant.key_name)
-                participant.saved_keys.add(key)
-                self.feed(participant).change(READING_KEY, outcome, lambda _: key)
-            else:
-                self.feed(participant).history.append((self.model.time, READING_KEY, {key}))
-
     def check_groups(self, participant, report):
         """After a recovery, the operator corrects the groups that its report lists."""
         for group, name in sorted(participant.removed_members):
@@ -367,6 +373,7 @@ class Federation:
         """A recovery may undo the changes from `time` on, but not readmit a reader unnoticed."""
         feed = self.feed(participant)
         feed.roll_back(time, ("offer", "reading key"))
+        participant.forget_harvests(self.nodes)
         for cell in [it for it in feed.cells if it[0] == "group"]:
             members = frozenset().union(*filter(None, feed.cells[cell]))
             earlier = feed.since(time, cell)

@@ -1,11 +1,16 @@
 """Operations of the governors, who all work on the node `north`."""
 
 import json
+import time
 
+import reading_keys
 from checks import settle
 from documents import DCAT, DCT
 from federation import Skip, identity, key_hash
+from machines import Violation
 from model import PUBLIC, READING_KEY
+
+DAY_SECONDS = 86400
 
 
 def governing(federation, step):
@@ -19,9 +24,27 @@ def governing(federation, step):
     return north
 
 
+def check_incomplete(federation, name):
+    if federation.north.run("submit", name).outcome != "refused":
+        raise Violation("4 one signature was enough for a quorum of two", name)
+
+
+def cosign(federation, *files):
+    """The second governor signs what the first has signed: a file, or on the page."""
+    north, key = federation.north, federation.cosigner
+    for name in files:
+        check_incomplete(federation, name)
+    items = north.must("review", *files, "--json", "--key", key).objects()[0]["items"]
+    item = next(it for it in items if it["signatures"] == 1)
+    return north.run("review", *files, "--hash", item["record"]["hash"], "--key", key).outcome
+
+
 def decide(federation, step, *words):
     """Signs a record, and submits it in one of three ways."""
     north, name = federation.north, federation.new_name("decision{}.fcr")
+    if federation.cosigner and step.one_in(2):
+        answer = north.run(*words, "--key", federation.governor, "-o", name)
+        return cosign(federation, name) if answer.outcome == "done" else answer.outcome
     way = step.pick(["at once", "submit", "post"])
     answer = north.run(*words, *federation.governor_options(), "-o", name,
                        *(["--submit"] if way == "at once" else []))
@@ -32,7 +55,7 @@ def decide(federation, step, *words):
 
 
 def decide_on_page(federation, _, command, participant, *words):
-    """Proposes the same with the review page's request. Its one signature completes it."""
+    """Proposes the same with the review page's request, which gives it one signature."""
     north, site = federation.north, federation.site
     if not north.process or not north.is_under_test():
         raise Skip
@@ -44,7 +67,8 @@ def decide_on_page(federation, _, command, participant, *words):
     answer = north.request("POST", f"/v1/account/review/participants/{participant}/{path}?key=page",
                            "secret\ntest", token)
     site.shell("rm", key)
-    return answer.outcome
+    return cosign(federation) if federation.cosigner and answer.outcome == "done" \
+        else answer.outcome
 
 
 def on_page(operation):
@@ -55,13 +79,14 @@ def give_reading_keys(federation):
     for participant in federation.providers():
         if not participant.saved_keys:
             participant.signer.must("reading-key", "new", "--as", participant.key_name)
-            federation.save_reading_key(participant, participant.signer)
+            reading_keys.save(federation, participant, participant.signer)
 
 
 def admit(federation, step):
     """A provider with a node of its own, or a hosted one."""
     if not governing(federation, step).process or len(federation.participants) > 8:
         raise Skip
+    renew_all(federation, step)
     name = federation.new_name("Newcomer{}")
     if step.one_in(2):
         federation.join(name, federation.program)
@@ -83,7 +108,8 @@ def revoke(federation, step, route=decide):
     governing(federation, step)
     mode = step.pick(["freeze", "remove"])
     participant = step.pick(it for it in expendable(federation) if it.signer
-                            and federation.feed(it).revoked not in (mode, "remove"))
+                            and federation.feed(it).revoked not in (mode, "remove")
+                            and not federation.feed(it).expired_at)
     far = federation.model.feeds["Far"]
     if far.history and far.history[-1][0] >= federation.model.settled_at:
         settle(federation, step)  # its node may have the only copy of an offline signer's change
@@ -96,19 +122,64 @@ def revoke(federation, step, route=decide):
     return outcome
 
 
-def readmit(federation, step):
-    north = governing(federation, step)
-    participant = step.pick(it for it in expendable(federation) if federation.feed(it).revoked
-                            and it.signer in federation.usable(federation.nodes))
+def apply(federation, participant):
+    """A member's application for a new certificate."""
     node = participant.signer
     federation.touched.add(participant)
     node.must("apply", "--keys", participant.key_name, *identity(participant.name),
               "--participant", participant.id, "--recovery", participant.recovery_key,
               *(["--node-key", "none"] if node.operator != participant.name else []),
               "-o", "application.fcr")
-    north.must("admit", "application.fcr", *federation.governor_options(), "--submit",
+    return "application.fcr"
+
+
+def expire(federation, step):
+    """A certificate for one day is signed with a clock that is almost a day behind."""
+    north = governing(federation, step)
+    participant = step.pick(it for it in expendable(federation) if it.signer and federation.skew
+                            and not federation.feed(it).revoked
+                            and not federation.feed(it).expired_at)
+    settle(federation, step)
+    application, name = apply(federation, participant), federation.new_name("decision{}.fcr")
+    with north.clock_behind(DAY_SECONDS - 1, federation.skew):
+        north.must("admit", application, "--days", "1", *federation.governor_options(), "-o", name)
+    north.must("submit", name)
+    time.sleep(1)
+    federation.feed(participant).expired_at = federation.model.time
+    federation.unconfirmed |= {north, participant}
+    return "done"
+
+
+def renew(federation, step):
+    governing(federation, step)
+    if not renew_all(federation, step):
+        raise Skip
+    return "done"
+
+
+def renew_all(federation, step):
+    """Every review offers these renewals, so they come before one that signs all items."""
+    expired = [it for it in federation.providers() if federation.feed(it).expired_at]
+    if federation.unconfirmed.intersection(expired):
+        settle(federation, step)
+    for participant in expired:
+        federation.north.must("review", "--only", participant.id, *federation.governor_options())
+        federation.feed(participant).expired_at = None
+        federation.touched.add(participant)
+    if expired:
+        settle(federation, step)
+        federation.unconfirmed.add(federation.north)
+    return expired
+
+
+def readmit(federation, step):
+    north = governing(federation, step)
+    participant = step.pick(it for it in expendable(federation) if federation.feed(it).revoked
+                            and it.signer in federation.usable(federation.nodes))
+    north.must("admit", apply(federation, participant), *federation.governor_options(), "--submit",
                "-o", federation.new_name("decision{}.fcr"))
     federation.feed(participant).readmit()
+    participant.forget_harvests(federation.nodes)
     if participant.revoked_in_recovery:  # a freeze may have undone all that its new key signed
         participant.revoked_in_recovery = False
         federation.stranded.add(participant)
@@ -120,7 +191,8 @@ def leave(federation, step):
     north = governing(federation, step)
     participant = step.pick(it for it in expendable(federation)
                             if it.signer and not federation.feed(it).revoked)
-    settle(federation, step)
+    if not renew_all(federation, step):
+        settle(federation, step)
     federation.touched.add(participant)
     participant.signer.must("leave", "--yes", "--as", participant.key_name, "-o", "removal.fcr")
     north.must("review", "removal.fcr", "--yes", *federation.governor_options())
@@ -162,6 +234,7 @@ def take_down_version(federation, step):
                      "--this-version")
     if outcome == "done":
         federation.model.withheld.add(version.marker)
+        federation.model.doubtful |= version.markers() - {version.marker}
         if version.origin == "source":  # the next harvest signs it again
             federation.model.rewritten(version.marker)
     return outcome
@@ -214,11 +287,20 @@ def switch_privacy(federation, step):
     return outcome
 
 
-def change_rules(federation, step):
-    """Rules judge entries or refuse new ones, and must not change what is listed."""
+def switch_restricted(federation, step):
+    """Forbids new groups and restricted offers, or allows them again."""
     governing(federation, step)
-    if step.one_in(2):
-        return decide(federation, step, "rules", "restricted", step.pick(["forbid", "allow"]))
+    model = federation.model
+    outcome = decide(federation, step, "rules", "restricted",
+                     "allow" if model.forbidden else "forbid")
+    if outcome == "done":
+        model.forbidden, model.rules_at = not model.forbidden, model.time
+    return outcome
+
+
+def change_rules(federation, step):
+    """Shapes judge entries, and must not change what is listed."""
+    governing(federation, step)
     shapes = federation.site.write("shapes.ttl", (
         f"@prefix sh: <http://www.w3.org/ns/shacl#> .\n<urn:shape> a sh:NodeShape; sh:targetClass "
         f"<{DCAT}Dataset>; sh:property [sh:path <{DCT}{step.marker()[2:]}>; sh:minCount 1] .\n"))

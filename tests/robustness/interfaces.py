@@ -10,6 +10,7 @@ from machines import Violation
 from model import PUBLIC
 
 ALL, OFFERED = ("active", "deprecated", "ended", "revoked"), ("active", "deprecated")
+NEXT_PAGE = re.compile(r'hydra[:/#a-z]*next(?:Page)?>? ["<](?:http://[^/]*)?([^">]*)')
 CATALOG_REQUEST = {"@context": ["https://w3id.org/dspace/2025/1/context.jsonld"],
                    "@type": "CatalogRequestMessage", "filter": [{"offset": 0, "limit": 500}]}
 MCP_SEARCH = {"jsonrpc": "2.0", "id": 1, "method": "tools/call",
@@ -45,6 +46,13 @@ def events(node, token, _):
     return "".join(base64.b64decode(it["data_base64"]).decode() for it in listed)
 
 
+def dcat_pages(node, token, _):
+    pages = [over_http("/dcat/catalog.ttl")(node, token, None)]
+    while more := NEXT_PAGE.search(pages[-1]):
+        pages.append(over_http(more[1])(node, token, None))
+    return "".join(pages)
+
+
 def oai_records(node, token, _):
     pages = [over_http("/oai?verb=ListRecords&metadataPrefix=oai_dc")(node, token, None)]
     while more := re.search(">([^<]+)</resumptionToken>", pages[-1]):
@@ -71,6 +79,9 @@ class Interface(NamedTuple):
     complete: bool = True  # else it need not show everything
     needs_policy: bool = False  # which an offer made by a sheet lacks
 
+    def is_http(self):
+        return not self.name.startswith("fedcat")
+
     def lists(self, version):
         return version.status in self.statuses and (self.restricted or version.audience == PUBLIC) \
             and not (self.needs_policy and version.origin == "sheet")
@@ -78,14 +89,15 @@ class Interface(NamedTuple):
 
 SEARCH = Interface("/v1/search", over_http("/v1/search?limit=200"), restricted=True)
 FEEDS = Interface("/v1/participants", feeds)
+LIST = Interface("fedcat list", by_command("list", "--long"), restricted=True)
 INTERFACES = (
     SEARCH,
     FEEDS,
     Interface("LDES", event_stream, OFFERED),
-    Interface("fedcat list", by_command("list", "--long"), restricted=True),
+    LIST,
     Interface("fedcat search", by_command("search", "--limit", "200", "--json"), restricted=True),
     Interface("fedcat export", lambda node, *_: node.must("export", quiet=True).text),
-    Interface("DCAT", over_http("/dcat/catalog.ttl"), OFFERED),
+    Interface("DCAT", dcat_pages, OFFERED),
     Interface("OAI-PMH", oai_records, OFFERED),
     Interface("CKAN", over_http("/api/3/action/package_search?rows=1000"), OFFERED),
     Interface("Dataspace Protocol", over_http("/dsp/2025-1/catalog/request", CATALOG_REQUEST),

@@ -4,6 +4,7 @@ import contextlib
 import http.client
 import json
 import os
+import re
 import shlex
 import signal
 import socket
@@ -41,6 +42,13 @@ class Answer(NamedTuple):
                 for it in json.loads(line if line[0] == "[" else f"[{line}]")]
 
 
+class Page(NamedTuple):
+    """An answer of the portal. It is JSON or Turtle."""
+    text: str
+    status: int = 200
+    headers: tuple = ()
+
+
 class Site:
     """What the machines of one run share: a folder, addresses, links and the transcript."""
 
@@ -56,7 +64,7 @@ class Site:
                 break
 
     def note(self, line):
-        self.transcript.append(line)
+        self.transcript.append(re.sub("-{1000,}", lambda it: f"[{len(it[0])} dashes]", line))
 
     def script(self):
         return "\n".join(self.transcript)
@@ -144,7 +152,8 @@ class Machine:
         self.url = f"http://{self.address}:{HTTP_PORT}"
         self.home = f"{name}/home"
         self.log = site.folder / f"{name}.log"
-        self.process, self.paused, self.full, self.was_full = None, False, False, False
+        self.process, self.paused, self.full = None, False, False
+        self.environment = ENVIRONMENT
         self.kill_after = None  # seconds after which the next change is cut off by kill -9
         (site.folder / name).mkdir()
         site.note(f"mkdir {name}")
@@ -180,8 +189,18 @@ class Machine:
         return f"{self.program.name} {shlex.join(words)} --home {self.home}"
 
     def spawn(self, words, **streams):
-        return subprocess.Popen([self.program.path, *words, "--home", self.home], env=ENVIRONMENT,
-                                cwd=self.site.folder, stdin=subprocess.DEVNULL, **streams)
+        return subprocess.Popen([self.program.path, *words, "--home", self.home],
+                                env=self.environment, cwd=self.site.folder,
+                                stdin=subprocess.DEVNULL, **streams)
+
+    @contextlib.contextmanager
+    def clock_behind(self, seconds, library):
+        """The commands in the body have a wrong clock. The library is tests/tools/skew.c."""
+        self.site.note(f"# the clock of the next command is {seconds} s behind")
+        (self.site.folder / "skew").write_text(str(-seconds))
+        self.environment = {**ENVIRONMENT, "LD_PRELOAD": library, "SKEW_FILE": "skew"}
+        yield
+        self.environment = ENVIRONMENT
 
     def start(self):
         self.site.note(f"{self.command_line(['run'])} 2>>{self}.log & {self}=$!")
@@ -227,7 +246,6 @@ class Machine:
     def fill_disk(self, spare_bytes):
         """Shrinks the disk to what is in use and `spare_bytes`; None gives it its size back."""
         self.full = spare_bytes is not None
-        self.was_full = True
         for _ in range(100):
             disk = os.statvfs(self.site.folder / self.name)
             used = (disk.f_blocks - disk.f_bfree) * disk.f_frsize
@@ -270,8 +288,10 @@ class Machine:
         killed = killing and status == -signal.SIGKILL
         if status not in range(7) and not killed:
             raise Violation("6 crash", f"status {status}: {self.command_line(words)}\n{text}")
+        if "unrecognized option" in text:
+            raise ValueError(f"the test uses an option that the program lacks:\n{text}")
         # These commands also have status 1 if others do not answer, or if they are refused.
-        if status == 1 and not (quiet or killing or self.was_full) \
+        if status == 1 and not (quiet or killing or self.full) \
                 and words[0] not in ("restore", "takeover", "source", "follow"):
             raise Violation(f"6 {words[0]} failed", f"{self.command_line(words)}\n{text}")
         unknown = killed or status in (3, 6) or "outcome is unknown" in text
@@ -311,18 +331,23 @@ class Machine:
 
 
 def serve_portal(site, page):
-    """Serves `page(path, has_token)` as Turtle or JSON, and returns the URL."""
+    """Serves the Page that `page(path, has_token)` returns. Returns the URL."""
 
     class Handler(BaseHTTPRequestHandler):
         def log_message(self, *_):
             pass
 
         def do_GET(self):
-            body = page(self.path, "Authorization" in self.headers).encode()
+            text, status, headers = page(self.path, "Authorization" in self.headers)
+            if ("ETag", self.headers["If-None-Match"]) in headers:
+                text, status = "", 304
+            body = text.encode()
             with contextlib.suppress(OSError):  # the harvester may be killed
-                self.send_response(200 if body else 404)
+                self.send_response(status)
+                for header in headers:
+                    self.send_header(*header)
                 self.send_header("Content-Type",
-                                 "application/json" if body[:1] == b"[" else "text/turtle")
+                                 "application/json" if body[:1] in b"[{" else "text/turtle")
                 self.send_header("Content-Length", len(body))
                 self.end_headers()
                 self.wfile.write(body)

@@ -22,6 +22,10 @@ class Version(NamedTuple):
     audience: str  # PUBLIC or a group
     status: str
     origin: str  # "publish", "import", "source", "sheet", or "edited" by a sheet
+    files: str | None = None  # if it has parts: a second marker, in the URL of each file
+
+    def markers(self):
+        return {self.marker, self.files} - {None}
 
 
 class ReadingKey(NamedTuple):
@@ -36,6 +40,8 @@ class Feed:
         self.pending = defaultdict(set)  # values that a cell may still take by itself
         self.history = []  # (time, cell, the values that it may have had until then)
         self.revoked, self.revoked_at = None, None  # "freeze" or "remove"
+        self.was_revoked = False
+        self.expired_at = None  # until its certificate is renewed
 
     def offers(self):
         return {name[1]: values for name, values in self.cells.items() if name[0] == "offer"}
@@ -44,6 +50,16 @@ class Feed:
         """Every value that the cell may have had from `time` on."""
         return self.cells[cell].union(
             *(values for until, name, values in self.history if name == cell and until >= time))
+
+    def has_keys(self):
+        """Whether its node certainly can open its groups and restricted offers."""
+        return not self.was_revoked and None not in self.cells[READING_KEY]
+
+    def can_restrict(self, audience):
+        """Whether its node certainly can write to this audience, also over a restricted offer."""
+        exists = audience in (PUBLIC, MEMBERS) or None not in self.cells["group", audience]
+        return exists and self.has_keys() and (
+            audience == PUBLIC or self.model.forbids_restricted() == NO)
 
     def assign(self, cell, values):
         self.history.append((self.model.time, cell, self.cells[cell]))
@@ -81,7 +97,7 @@ class Feed:
         self.roll_back(self.model.settled_at, or_lose=True)
         if not self.revoked:
             self.revoked_at = self.model.time
-        self.revoked = mode
+        self.revoked, self.was_revoked = mode, True
 
     def readmit(self):
         """The feed continues with whatever its own node has kept."""
@@ -103,17 +119,31 @@ class Model:
         self.withheld = set()  # markers of versions that the governors took down
         self.hidden_at = {}  # (participant, key): the nodes that took it down for themselves
         self.doubtful = set()  # markers whose document any node may lack
+        self.file_markers = set()
         self.private, self.private_at = False, -1
+        self.forbidden = False  # by the rule on restricted offers
+        self.disputed, self.rules_at = False, -2  # when that rule or the dispute last changed
 
     def admit(self, participant):
         self.feeds[participant] = Feed(self)
 
     def expose(self, versions):
         for version in versions:
+            self.reveal(version, self.keys_of(self.feeds, 0))
+
+    def reveal(self, version, keys):
+        """These reading keys may open the version. Anyone may, if it is public."""
+        for marker in version.markers():
             if version.audience == PUBLIC:
-                self.exposed.add(version.marker)
+                self.exposed.add(marker)
             else:
-                self.readers[version.marker] |= self.keys_of(self.feeds, 0)
+                self.readers[marker] |= keys
+
+    def forbids_restricted(self):
+        """Whether every node refuses new groups and restricted offers."""
+        if self.disputed or self.rules_at >= self.settled_at:
+            return MAYBE
+        return YES if self.forbidden else NO
 
     def rewritten(self, marker):
         """A takedown names one signed version, and may not cover the same text signed again."""
@@ -135,18 +165,16 @@ class Model:
         lists = [set(self.feeds)] if group == MEMBERS else \
             [set(it or ()) for it in self.feeds[provider].cells["group", group]]
         listed = set.intersection(*lists) if certainly else set.union(*lists)
-        return {provider} | {name for name in listed if not self.feeds[name].revoked or (
-            not certainly and self.feeds[name].revoked_at >= self.settled_at)}
+        return {provider} | {name for name in listed if all(
+            excluded_at is None or not certainly and excluded_at >= self.settled_at
+            for excluded_at in (self.feeds[name].revoked_at, self.feeds[name].expired_at))}
 
     def grant(self):
         """Lets each audience know the current versions. Nobody is made to forget."""
         for provider, feed in self.feeds.items():
             for version in filter(None, set().union(*feed.offers().values())):
-                if version.audience == PUBLIC:
-                    self.exposed.add(version.marker)
-                else:
-                    self.readers[version.marker] |= self.keys_of(
-                        self.members(provider, version.audience, False), self.settled_at)
+                self.reveal(version, version.audience != PUBLIC and self.keys_of(
+                    self.members(provider, version.audience, False), self.settled_at))
 
     def forbids(self, marker, keys):
         """Why the holder of these reading keys may never learn the marker, if so."""
@@ -154,10 +182,16 @@ class Model:
             return None
         return "3 restricted text leaked" if self.readers[marker] else "2 refused write appeared"
 
-    def may_be_withheld(self, provider, key, version):
+    def may_be_blocked(self, provider, key):
         """A node that hides a key does not pass its documents on, so any node may lack them."""
-        return version.marker in self.withheld | self.doubtful \
-            or (provider, key) in self.blocked | self.lifted | self.hidden_at.keys()
+        return (provider, key) in self.blocked | self.lifted | self.hidden_at.keys()
+
+    def may_be_withheld(self, provider, key, version):
+        return version.marker in self.withheld | self.doubtful or self.may_be_blocked(provider, key)
+
+    def has_all_parts(self, provider, key, version):
+        return not (self.may_be_withheld(provider, key, version) or version.files in self.doubtful
+                    or self.feeds[provider].was_revoked)
 
     def shows(self, provider, key, version, node, keys):
         """Whether a settled node shows this version to a caller with these reading keys."""
@@ -197,7 +231,7 @@ class Model:
                 versions = feed.since(feed.revoked_at or self.time + 1, ("offer", key))
                 for it in filter(None, versions):
                     if it.marker not in self.withheld and (provider, key) not in self.blocked:
-                        alive.add(it.marker)
+                        alive |= it.markers()
         return set(self.births) - alive
 
     def settle(self, seen):

@@ -6,6 +6,9 @@ the model what it did, and returns "done", "refused" or "unknown". It may raise 
 
 import charters
 import governance
+import maintenance
+import old_backups
+import parts
 import readers
 import recovery
 import sheets
@@ -86,7 +89,19 @@ OPERATIONS = {
     "import-sheet": (3, sheets.import_sheet),
     "export-sheet": (3, sheets.export_sheet),
     "import-export": (4, sheets.import_export),
-    "harvest": (4, sources.harvest),
+    "import-large": (1, parts.import_dataset),
+    "move-large-by-sheet": (1, parts.on_large(parts.move_by_sheet)),
+    "move-large-by-put": (1, parts.on_large(parts.move_by_put)),
+    "set-large-status": (0.5, parts.on_large(writes.set_status_of)),
+    "delete-large": (0.5, parts.on_large(writes.delete_key)),
+    "harvest": (4, sources.on_source(sources.harvest)),
+    "withdraw": (1, sources.on_source(sources.withdraw)),
+    "max-delete": (1, sources.on_source(lambda *both: sources.withdraw(*both, unlimited=True))),
+    "change-source": (2, sources.on_source(sources.change_source)),
+    "remove-source": (0.7, sources.on_source(sources.remove_source)),
+    "damage-harvested": (1, sources.on_source(sources.damage_harvested)),
+    "harvest-own-key": (0.7, sources.on_source(sources.harvest_own_key)),
+    "limit-rate": (0.7, sources.on_source(sources.limit_rate)),
     "sign-offline": (2, writes.sign_offline),
     "group": (7, readers.change_group),
     "replace-reading-key": (2, readers.replace_reading_key),
@@ -98,6 +113,8 @@ OPERATIONS = {
     "admit": (1, governance.admit),
     "revoke": (1.5, governance.revoke),
     "readmit": (2, governance.readmit),
+    "expire": (0.7, governance.expire),
+    "renew": (1, governance.renew),
     "leave": (0.4, governance.leave),
     "takedown": (2, governance.take_down_version),
     "local-takedown": (1.5, governance.take_down_locally),
@@ -107,7 +124,9 @@ OPERATIONS = {
     "block-on-page": (1, governance.on_page(governance.block)),
     "lift-on-page": (1, governance.on_page(governance.lift_block)),
     "private": (1.5, governance.switch_privacy),
-    "rules": (1.5, governance.change_rules),
+    "rules": (0.7, governance.change_rules),
+    "restricted-rule": (1, governance.switch_restricted),
+    "quorum": (1, charters.change_quorum),
     "rotate": (1.5, charters.rotate),
     "rotate-late": (1, charters.rotate_late),
     "dispute": (1, charters.dispute),
@@ -116,15 +135,17 @@ OPERATIONS = {
     "backup": (2, recovery.back_up),
     "restore-store": (2, recovery.restore_store),
     "replace-machine": (2, recovery.replace_machine),
+    "restore-old-backup": (1, old_backups.restore_old_backup),
+    "export-keys": (1.5, maintenance.export_keys),
     "takeover": (2, recovery.take_over),
     "recover": (1.5, recovery.recover_key),
     "add-node": (1.5, recovery.add_node),
     "drop-node": (0.7, recovery.drop_node),
-    "erase": (2, recovery.erase),
-    "reindex": (1, recovery.reindex),
-    "repair": (0.7, recovery.repair),
-    "reload": (1, recovery.reload),
-    "upgrade": (1, recovery.upgrade),
+    "erase": (2, maintenance.erase),
+    "reindex": (1, maintenance.reindex),
+    "repair": (0.7, maintenance.repair),
+    "reload": (1, maintenance.reload),
+    "upgrade": (1, maintenance.upgrade),
     "kill": (2, kill),
     "kill-in-flight": (3, kill_in_flight),
     "stop": (1, stop),
@@ -135,4 +156,17 @@ OPERATIONS = {
     "fill-disk": (2, fill_disk),
     "read": (2, read),
     "settle": (4, let_settle),
+}
+
+# An operation that is rarely possible, and the steps that make it so.
+PREPARED_BY = {
+    "readmit": ["revoke"],
+    "renew": ["expire"],
+    "lift-block": ["pin", "settle", "block"],
+    "lift-on-page": ["pin", "settle", "block"],
+    "revoke-on-page": ["pin", "settle"],
+    "move-large-by-put": ["settle"],
+    "pin": ["dispute"],
+    "retired-governor": ["rotate", "settle"],
+    "start": ["stop"],
 }

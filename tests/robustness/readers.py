@@ -1,7 +1,8 @@
 """Operations that change who can read: groups and reading keys."""
 
+import reading_keys
 from federation import Skip
-from model import READING_KEY
+from model import MEMBERS, READING_KEY
 from writer import GROUPS, Writer
 
 
@@ -17,7 +18,13 @@ def change_group(federation, step):
     else:
         verb = "remove" if members and not step.one_in(3) else "add"
         names = [step.pick(members if verb == "remove" else others)]
-    outcome = writer.run("group", verb, group, *names).outcome
+    answer = writer.run("group", verb, group, *names)
+    outcome = answer.outcome
+    if verb == "new":
+        writer.check_rules(outcome, f"the group {group}")
+    writer.check_accepted(answer, verb != "delete" and writer.feed.can_restrict(MEMBERS)
+                          and len(writer.feed.cells["group", group]) == 1
+                          and not any(federation.model.feeds[it].was_revoked for it in names))
     writer.change(("group", group), outcome, lambda old: {
         "new": frozenset(names), "delete": None, "add": (old or frozenset()).union(names),
         "remove": (old or frozenset()).difference(names)}[verb])
@@ -26,14 +33,21 @@ def change_group(federation, step):
 
 
 def replace_reading_key(federation, step):
-    writer = Writer.pick(federation, step, may_be_replaced=False, any_release=True)
+    return replace_key(Writer.pick(federation, step, may_be_replaced=False, any_release=True), step)
+
+
+def replace_key(writer, _):
     if writer.feed.revoked or writer.node.full:
         raise Skip
-    outcome = writer.run("reading-key", "new", "--replace").outcome
-    if outcome == "unknown":
-        outcome = writer.run("reading-key", "new", "--replace").outcome
-    federation.save_reading_key(writer.participant, writer.node, outcome)
-    return outcome
+    answer = writer.run("reading-key", "new", "--replace")
+    if answer.outcome == "unknown":
+        answer = writer.run("reading-key", "new", "--replace")
+    writer.check_accepted(answer, writer.feed.has_keys())
+    if answer.outcome == "done":
+        reading_keys.expect_new(writer.federation, writer.participant, writer.node, "replaced")
+    else:
+        reading_keys.save(writer.federation, writer.participant, writer.node, answer.outcome)
+    return answer.outcome
 
 
 def lend_reading_key(federation, step):

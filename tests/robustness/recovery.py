@@ -1,10 +1,10 @@
-"""Operations on nodes and feed keys: backups, restores, takeovers and maintenance."""
+"""Operations on nodes and feed keys: backups, restores and takeovers."""
 
-import signal
-
-from checks import heal, markers_in, settle
-from federation import Node, Skip
+import reading_keys
+from checks import check_sources, heal, listed_sources, settle
+from federation import Backup, Node, Skip
 from machines import Violation
+from model import READING_KEY
 
 
 def back_up(federation, step, node=None):
@@ -12,7 +12,10 @@ def back_up(federation, step, node=None):
     folder = federation.new_name(f"{node}-backup{{}}")
     outcome = node.run("backup", folder).outcome
     if outcome == "done" and node.restored_at < federation.model.settled_at:
-        node.backups = [*node.backups[-1:], (folder, federation.model.settled_at)]
+        node.backups = [*node.backups[:1], Backup(
+            folder, federation.model.settled_at,
+            {participant: it.backed_up() for participant, it in node.sources.items()},
+            {it for it in federation.providers() if node in (it.signer, *it.former_signers)})]
     return outcome
 
 
@@ -52,10 +55,14 @@ def forget(federation, node):
         nodes.discard(node)
 
 
-def restore_store(federation, step):
-    """The node keeps its keys, and gets an old database."""
-    node = step.pick(it for it in federation.usable() if it.backups)
-    folder, _ = step.pick(node.backups)
+def pick_backup(step, node):
+    return node.backups[step.pick(range(len(node.backups)))]
+
+
+def restore_store(federation, step, node=None, backup=None):
+    """The node keeps its keys and sources, and gets an old database."""
+    node = node or step.pick(it for it in federation.usable() if it.backups)
+    folder = (backup or pick_backup(step, node)).folder
     prepare_loss(federation, step, node, signed_at(federation, node))
     node.stop()
     for participant in signed_at(federation, node):
@@ -64,6 +71,11 @@ def restore_store(federation, step):
             federation.stranded.add(participant)
     node.must("restore", folder, "--force")
     forget(federation, node)
+    for source in node.sources.values():
+        source.forget_entries()
+        source.restored = True
+    if node.is_under_test():
+        check_sources(node)
     node.start()
     return "done"
 
@@ -74,7 +86,7 @@ def recovery_options(node, participants):
         "--recovery", it.safe if node.program.knows("key", "export") else it.recovery_key)]
 
 
-def run_recovery(federation, step, node, words):
+def run_recovery(federation, step, node, words, left_out=()):
     """Repeats a command that was cut off, or that stopped because too few nodes answered."""
     report = ""
     node.kill_after = step.pick(range(1, 40)) ** 2 / 1000 if step.one_in(3) else None
@@ -83,7 +95,8 @@ def run_recovery(federation, step, node, words):
             heal(federation, but=node)
         answer = node.run(*words, *(["--wait", "3s"] if attempt < 2 else []))
         report += answer.text
-        if answer.status == 0:
+        if answer.status == 0 or answer.status == 3 and any(
+                it.name in answer.text or it.host in answer.text for it in left_out):
             return report
         if "Address already in use" in answer.text:  # the backup's http.listen
             node.configure()
@@ -92,17 +105,22 @@ def run_recovery(federation, step, node, words):
     raise Violation(f"6 {words[0]} failed", answer.text)
 
 
-def moved(federation, participant, node, report):
+def moved(federation, participant, node, report, was_stolen):
     """The participant now publishes from this node, with a new feed key."""
+    if node is not participant.signer:
+        participant.forget_harvests(federation.nodes)
     participant.former_signers = [it for it in [*participant.former_signers, participant.signer]
                                   if it is not node]
-    participant.signer = node
+    participant.signer, participant.recovered_at = node, federation.model.time
     federation.unconfirmed |= {participant, node}
     federation.stranded.discard(participant)
     for key in sorted(participant.saved_keys) if not node.program.knows("key", "export") else ():
         report += node.run("reading-key", "import", participant.saved(key)).text
     node.reading_keys |= participant.saved_keys
-    federation.save_reading_key(participant, node)
+    if was_stolen:
+        reading_keys.expect_new(federation, participant, node, "stolen")
+    else:
+        reading_keys.expect_kept(federation, participant, node)
     federation.check_groups(participant, report)
 
 
@@ -115,11 +133,11 @@ def warned(report):
     return "only these nodes hold is lost" in report
 
 
-def replace_machine(federation, step):
+def replace_machine(federation, step, old=None, backup=None):
     """A new machine gets the saved keys, and mostly a backup. The old one is dead or stolen."""
     model = federation.model
-    old = step.pick(it for it in federation.usable() if it.backups and it.is_under_test())
-    folder, backed_up_at = step.pick(old.backups)
+    old = old or step.pick(it for it in federation.usable() if it.backups and it.is_under_test())
+    backup = backup or pick_backup(step, old)
     via = step.pick(it for it in federation.usable() if it is not old and it.process and it.hub)
     participants = sorted({federation.participants[old.operator], *signed_at(federation, old)},
                           key=str)
@@ -128,24 +146,78 @@ def replace_machine(federation, step):
     prepare_loss(federation, step, old, participants)
     hasty = step.one_in(4) and not model.private
     safe = [it for it in participants if has_left_its_node(federation, it, old)]
+    has_backup = hasty or not step.one_in(4)
+    theft = stolen(step, old)  # then a participant's new feed key may be the thief's
+    gone = moved_away(federation, old, backup) if has_backup and not (hasty or theft) else []
     old_key, node = old.key, successor(federation, step, old)
-    source = [folder, "--via", via.url] if hasty or not step.one_in(4) else \
+    source = [backup.folder, "--via", via.url] if has_backup else \
         [via.url, "--federation", federation.id]
-    words = ["restore", *source, *recovery_options(node, participants), "--replaces", old_key,
-             *node.address_options(), *stolen(step, node), *(["--caught-up"] if hasty else [])]
+    words = ["restore", *source, *recovery_options(node, participants + gone), *theft,
+             "--replaces", old_key, *node.address_options(), *(["--caught-up"] if hasty else [])]
     if model.private or model.private_at >= model.settled_at:
         words += ["--token-file", federation.site.write("via.token", via.token("guest"))]
-    report = run_recovery(federation, step, node, words)
+    recovered = [it for it in participants
+                 if it.key_name != "operator" and it.recovered_at >= backup.time]
+    report = run_recovery(federation, step, node, words, gone + recovered)
+    check_left_out(node, gone, report)
+    for participant in recovered:  # the restore cannot know who replaced its key
+        if not has_feed_key(node, participant):
+            report += run_recovery(federation, step, node, [
+                "takeover", *recovery_options(node, [participant]), *theft])
     federation.intruders.add(old_key)
     for participant in participants:
+        feed = federation.feed(participant)
+        saved = feed.cells[READING_KEY]
         if hasty or warned(report) or participant not in safe:
-            federation.may_lose(participant, backed_up_at if hasty else model.settled_at)
-        moved(federation, participant, node, report)
+            federation.may_lose(participant, backup.time if hasty else model.settled_at)
+        if "replaced-keys" not in federation.without:  # the folder has the newest key
+            feed.assign(READING_KEY, saved)
+        moved(federation, participant, node, report, theft)
     if node is not old:
         old.dropped_at = model.time
         federation.nodes.append(node)
+    if has_backup:
+        restore_sources(federation, node, backup, report, heard_peers=not hasty)
     node.launch()
     return "done"
+
+
+def moved_away(federation, node, backup):
+    """The hosted participants that are elsewhere now. The operator still has their saved keys."""
+    return sorted((it for it in backup.hosted if it.key_name != "operator" and not it.left
+                   and it.signer is not node and it not in federation.unconfirmed
+                   and not federation.feed(it).revoked
+                   and "moved-participants" not in federation.without), key=str)
+
+
+def has_feed_key(node, participant):
+    return (node.site.folder / node.home / f"keys/feed-{participant.key_name}.key").exists()
+
+
+def check_left_out(node, participants, report):
+    for it in participants:
+        if has_feed_key(node, it):
+            raise Violation("4 restore took back a moved participant", f"{it} at {node}")
+        if it.name not in report and it.host not in report:
+            raise Violation("4 restore did not name a moved participant", f"{it}:\n{report}")
+        node.reading_keys |= reading_keys.listed_keys(it, node)[0]
+
+
+def restore_sources(federation, node, backup, report, heard_peers):
+    """The backup's sources return. Those whose settings are out of date must be paused."""
+    node.sources = {participant: it.backed_up() for participant, it in backup.sources.items()}
+    check_sources(node)
+    listed = listed_sources(node)
+    for participant, source in node.sources.items():
+        name, feed = participant.host, federation.feed(participant)
+        source.restored = True
+        reason = participant.signer is node and "restored-sources" not in federation.without \
+            and source.restore(feed, heard_peers)
+        if reason and not listed[name]["paused"]:
+            raise Violation("3 restored source is not paused", f"{name} at {node}: {reason}")
+        if reason and not (name in report and name in node.run("status", quiet=True).text):
+            raise Violation("3 paused source is not named", f"{name} at {node}:\n{report}")
+        source.forget_entries()
 
 
 def successor(federation, step, old):
@@ -157,7 +229,7 @@ def successor(federation, step, old):
     else:
         old.kill()
         federation.site.shell("rm", "-r", old.home)
-        old.reading_keys, old.backups = set(), []
+        old.reading_keys, old.backups, old.sources = set(), [], {}
         for participant in federation.providers():
             participant.former_signers = [it for it in participant.former_signers if it is not old]
     federation.replaced_hubs |= {old.operator} if old.hub else set()
@@ -166,21 +238,22 @@ def successor(federation, step, old):
     return node
 
 
-def take_over(federation, step):
+def take_over(federation, step, among=None):
     """On another of the operator's nodes, or for a hosted participant on the other hub."""
     participant, node = step.pick(
-        (it, node) for it in federation.providers() for node in federation.usable()
+        (it, node) for it in among or federation.providers() for node in federation.usable()
         if node is not it.signer and not federation.feed(it).revoked
         and (node.operator == it.name if it.key_name == "operator" else node.hub))
     prepare_loss(federation, step, None, [participant])
     if node.restored_at >= federation.model.settled_at or node in federation.unconfirmed:
         settle(federation, step)
     safe = has_left_its_node(federation, participant)
+    theft = stolen(step, node)
     report = run_recovery(federation, step, node, [
-        "takeover", *recovery_options(node, [participant]), *stolen(step, node)])
+        "takeover", *recovery_options(node, [participant]), *theft])
     if warned(report) or not safe:
         federation.may_lose(participant, federation.model.settled_at)
-    moved(federation, participant, node, report)
+    moved(federation, participant, node, report, theft)
     return "done"
 
 
@@ -192,14 +265,15 @@ def recover_key(federation, step):
     prepare_loss(federation, step, None, [participant])
     if node.restored_at >= federation.model.settled_at:
         raise Skip
-    words = "recover", participant.id, *stolen(step, node), "--recovery", participant.recovery_key
+    theft = stolen(step, node)
+    words = "recover", participant.id, *theft, "--recovery", participant.recovery_key
     federation.hand_over_kill(node, slower=3)
     answer = node.run(*words)
     if answer.outcome == "unknown":  # status 3 remains if no peer confirms the new key
         answer = node.run(*words)
     if answer.outcome == "refused":
         raise Violation("6 recover failed", answer.text)
-    moved(federation, participant, node, answer.text)
+    moved(federation, participant, node, answer.text, theft)
     return "done"
 
 
@@ -235,48 +309,3 @@ def drop_node(federation, step):
         node.dropped_at = federation.model.time
         federation.unconfirmed |= {signer, participant}
     return outcome
-
-
-def interruptible(federation, step):
-    node = step.pick(it for it in federation.members() if not it.paused)
-    federation.hand_over_kill(node, slower=10)
-    return node
-
-
-def erase(federation, step):
-    """No file may keep what was deleted, replaced or taken down when the nodes last agreed."""
-    model, node = federation.model, interruptible(federation, step)
-    dead = federation.dead & model.dead()
-    outcome = node.run("erase").outcome
-    if outcome == "done" and node.restored_at < model.settled_at:
-        for marker, file in markers_in(federation.site.folder / node.home):
-            if marker in dead and "/portal/" not in model.births[marker][2]:
-                raise Violation("1 erased text is still stored", f"{marker}, a former title of "
-                                f"{model.births[marker][2]}, is in {file}")
-    return outcome
-
-
-def reindex(federation, step):
-    return interruptible(federation, step).run("reindex").outcome
-
-
-def repair(federation, step):
-    return interruptible(federation, step).run("verify", "--repair").outcome
-
-
-def reload(federation, step):
-    node = step.pick(it for it in federation.usable() if it.process)
-    node.configure(threads=step.pick([1, 2, 3]))
-    node.signal(signal.SIGHUP)
-    federation.touched.add(node)
-    return "done"
-
-
-def upgrade(federation, step):
-    """After a clean stop, or a crash."""
-    node = step.pick(it for it in federation.usable() if not it.is_under_test())
-    node.kill() if step.one_in(2) else node.stop()
-    node.program = federation.program
-    node.start()
-    federation.touched.add(node)
-    return "done"

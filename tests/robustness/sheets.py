@@ -13,7 +13,7 @@ from writes import keys_in
 
 
 def send_sheet(writer, step, text, audience):
-    """Returns the outcome for the sheet's one changed row."""
+    """The answer's outcome is that of the sheet's one changed row."""
     name = writer.node.site.write("offers.csv", text)
     if step.one_in(2):
         answer = writer.run("import", name, *options(audience), "--json")
@@ -22,22 +22,24 @@ def send_sheet(writer, step, text, audience):
         answer = writer.request(copy.copy(step), "POST", "/v1/account/{feed}/sheet/preview",
                                 "@" + name, query(audience))
         if answer.outcome != "done":
-            return "refused"
+            return answer._replace(outcome="refused")
         writer.node.kill_after = kill_after
         answer = writer.request(step, "POST", "/v1/account/{feed}/sheet", "@" + name,
                                 f"{query(audience)}&plan={json.loads(answer.text).get('plan')}")
     if answer.outcome == "done" and '"published":0' in answer.text:
-        return "refused"
-    return answer.outcome
+        return answer._replace(outcome="refused")
+    return answer
 
 
 def import_sheet(federation, step):
     writer = Writer.pick(federation, step)
     key = step.pick(keys_in(writer.participant, step.pick(["trees", "roads"])))
     marker, audience = federation.new_marker(step, writer.participant, key), writer.audience(step)
-    outcome = send_sheet(writer, step, f"ID,Title,Access URL\n{key},{marker},{FILE}\n", audience)
-    writer.put(key, marker, audience, outcome, "sheet")
-    return outcome
+    answer = send_sheet(writer, step, f"ID,Title,Access URL\n{key},{marker},{FILE}\n", audience)
+    writer.check_accepted(answer, writer.can_put(key, audience) and all(  # not a credential
+        not it or it.origin != "publish" for it in writer.feed.cells["offer", key]))
+    writer.put(key, marker, audience, answer.outcome, "sheet")
+    return answer.outcome
 
 
 def export_sheet(federation, step):
@@ -57,9 +59,10 @@ def import_export(federation, step):
     writer = Writer.pick(federation, step)
     text = (federation.site.folder / step.pick(writer.participant.sheets)).read_text("utf-8-sig")
     rows = list(csv.reader(io.StringIO(text)))
-    row = rows[step.pick(n for n, it in enumerate(rows) if n and "/portal/" not in it[0])]
+    row = rows[step.pick(n for n, it in enumerate(rows) if n and "/portal/" not in it[0]
+                         and it[0] != rows[n - 1][0])]
     marker = row[rows[0].index("Title")] = federation.new_marker(step, writer.participant, row[0])
     csv.writer(edited := io.StringIO()).writerows(rows)
-    outcome = send_sheet(writer, step, edited.getvalue(), None)
+    outcome = send_sheet(writer, step, edited.getvalue(), None).outcome
     writer.put(row[0], marker, None, outcome, "sheet")
     return outcome

@@ -35,6 +35,8 @@ def putting(route, any_release=False, edits=False, takes_audience=True, status=N
             federation.new_marker(step, writer.participant, key)
         audience = writer.audience(step) if takes_audience else None
         answer = route(writer, step, key, marker, audience)
+        writer.check_accepted(answer, writer.can_put(key, audience) and (
+            writer.has(key) or not edits) and not (old and old.marker == marker))
         writer.put(key, marker, audience, answer.outcome, status=status)
         return answer.outcome
     return operation
@@ -89,11 +91,17 @@ def existing_key(writer, step):
 
 def delete(federation, step):
     writer = Writer.pick(federation, step)
-    key, route = existing_key(writer, step), step.pick(["command", "v1", "xfsc"])
+    return delete_key(writer, step, existing_key(writer, step))
+
+
+def delete_key(writer, step, key):
+    route = step.pick(["command", "v1", "xfsc"])
     answer = writer.run("delete", key) if route == "command" else writer.request(
         step, "DELETE", f"/v1/{{feed}}/entries/{key_hash(key)}" if route == "v1" else
         f"/xfsc/assets/by-id/{quote(key, safe='')}")
     before = writer.feed.cells["offer", key]
+    writer.check_accepted(answer, writer.has(key) and (
+        route != "xfsc" or all(it.audience == PUBLIC for it in before)))
     writer.change(("offer", key), answer.outcome, lambda _: None)
     writer.check_gone(key, before, answer.outcome)
     return answer.outcome
@@ -101,16 +109,23 @@ def delete(federation, step):
 
 def set_status(federation, step):
     writer = Writer.pick(federation, step)
-    key, status = existing_key(writer, step), step.pick(ALL)
+    return set_status_of(writer, step, existing_key(writer, step))
+
+
+def set_status_of(writer, step, key):
+    status, is_valid = step.pick(ALL), writer.has(key)
     if step.one_in(2):
         answer = writer.run("set-status", status, key)
     elif status != "revoked":
         answer = writer.request(step, "PUT", f"/v1/{{feed}}/entries/{key_hash(key)}/status",
                                 {"status": status})
     else:
+        is_valid &= all(it and (it.audience, it.status) == (PUBLIC, "active")
+                        for it in writer.feed.cells["offer", key])
         text = writer.node.run("get", key, "--participant", writer.participant.id, quiet=True).text
         answer = writer.request(
             step, "POST", f"/xfsc/assets/{hashlib.sha256(text.encode()).hexdigest()}/revoke")
+    writer.check_accepted(answer, is_valid)
     writer.change(("offer", key), answer.outcome, lambda old: old and old._replace(status=status))
     return answer.outcome
 
@@ -122,9 +137,14 @@ def import_catalogue(federation, step):
     listed = step.pick([1, 2, 2, 3])
     markers = {key: federation.new_marker(step, writer.participant, key) for key in keys[:listed]}
     audience = writer.audience(step)
-    outcome = writer.run("import", federation.site.write("catalogue.ttl", catalogue(markers)),
-                         *options(audience)).outcome
-    for key in keys[listed:]:
+    limit = step.pick([None, None, "0", "100%"])
+    answer = writer.run("import", federation.site.write("catalogue.ttl", catalogue(markers)),
+                        *options(audience),
+                        *(["--max-delete", limit, "--prefix", keys[0][:-1]] if limit else []))
+    outcome = answer.outcome
+    writer.check_accepted(answer, all(writer.can_put(key, audience) for key in keys) and (
+        limit == "100%" or all(writer.feed.cells["offer", key] == {None} for key in keys[listed:])))
+    for key in keys[listed:] if limit != "0" else ():
         def without(*origins):
             return lambda old: None if old and old.origin in origins \
                 and old.audience == (audience or PUBLIC) else old
@@ -142,7 +162,7 @@ def burst(federation, step):
     """More changes than a delta is indexed with one by one, or more versions than nodes keep."""
     writer = Writer.pick(federation, step, may_be_replaced=False)
     participant, node = writer.participant, writer.node
-    if node.full or not node.process or writer.feed.revoked:
+    if node.full or not node.process or writer.feed.revoked or writer.feed.expired_at:
         raise Skip
     node.kill_after, audience = None, step.pick([PUBLIC, MEMBERS])
     key = step.pick(keys_in(participant, "trees"))
@@ -150,7 +170,9 @@ def burst(federation, step):
     fillers = [f"https://{participant.host}/filler/{number}" for number in range(300)]
     lines = [document(key, marker), *({"id": it, "name": "Filler"} for it in fillers)]
     name = federation.site.write("burst.ndjson", "\n".join(map(json.dumps, lines)))
-    outcome = writer.run("publish", name, *options(audience)).outcome
+    answer = writer.run("publish", name, *options(audience))
+    outcome = answer.outcome
+    writer.check_accepted(answer, writer.can_put(key, audience))
     writer.put(key, marker, audience, outcome)
     if outcome == "done":
         token = node.token("owner", participant)
@@ -181,9 +203,15 @@ def sign_offline(federation, step):
 
 
 def publish_last(federation, step, participant):
-    """A write that must succeed."""
+    """A write that must succeed, and others that no former reader may open."""
     writer, key = Writer(federation, participant, participant.signer), f"urn:last:{participant}"
     marker = federation.new_marker(step, participant, key)
     name = federation.site.write("offer.json", json.dumps(document(key, marker)))
     writer.node.must("publish", name, "--public", "--as", participant.key_name)
     writer.put(key, marker, PUBLIC, "done")
+    for audience in [MEMBERS, *writer.groups()]:
+        key = f"urn:last:{participant}:{audience}"
+        marker = federation.new_marker(step, participant, key)
+        answer = publish(writer, step, key, marker, audience)
+        writer.check_accepted(answer, writer.can_put(key, audience))
+        writer.put(key, marker, audience, answer.outcome)
