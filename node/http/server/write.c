@@ -16,7 +16,8 @@ static bool has_access(const struct fc_http_call *call, enum fc_http_access acce
  * an "&amp;for" from HTML are recognised too. */
 static bool resembles_for(struct fc_span name)
 {
-    static const char *const words[] = {"group", "groups", "forgroup", "groupname", "ampfor", NULL};
+    static const char *const words[] = {"group",  "groups", "forgroup", "groupname",
+                                        "ampfor", "to",     NULL};
     char letters[FC_HTTP_QUOTED_NAME_BYTES] = "";
     size_t len = 0;
     for (size_t i = 0; i < name.len && len + 1 < sizeof letters; i++)
