@@ -242,7 +242,7 @@ static void show(struct fc_cli *cli, const struct fc_source *source)
     if (source->text[0] && (!source->restored.pause_reason[0] || source->restored.resumes_itself))
         printf("  %s%s%s\n", fc_cli_red(cli), source->text, fc_cli_plain(cli));
     fc_source_missing_print(&cli->home, source, "  ", stdout);
-    if (source->paused || source->reading || source->failures == 0)
+    if (source->paused || source->reading || source->failures == 0 || source->next_ms == 0)
         return;
     if (source->started_ms > source->ended_ms)
         printf("  the harvest of %s was interrupted, next attempt %s\n",
@@ -420,6 +420,8 @@ static enum fc_exit change_access(struct fc_cli *cli, const struct input *input,
         return fc_cli_fail(cli, err, "%s", source->name);
     show(cli, source);
     note_access(cli, source);
+    fc_cli_note(cli, "its entries keep their audience until the next harvest: fedcat source run %s",
+                source->name);
     return FC_EXIT_OK;
 }
 

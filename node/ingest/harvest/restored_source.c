@@ -11,11 +11,6 @@
 
 enum { HEADS_PER_CALL = 64 };
 
-bool fc_restored_source_shares_credential(const struct fc_source *source)
-{
-    return source->access == FC_SOURCE_PUBLIC || source->access == FC_SOURCE_UNCONFIRMED;
-}
-
 /* The operator may have changed or paused the source while it was downloaded. */
 static enum fc_err store_restored(const struct fc_home *home, struct fc_source *source)
 {
@@ -43,7 +38,7 @@ __attribute__((format(printf, 2, 3))) static void set_pause_reason(struct fc_sou
 
 enum fc_err fc_restored_source_pause_unheard(const struct fc_home *home, struct fc_source *source)
 {
-    if (!source->restored.needs_check || !fc_restored_source_shares_credential(source) ||
+    if (!source->restored.needs_check || !fc_source_publishes_all(source) ||
         (source->restored.accepted & FC_RISK_DISCLOSURE))
         return FC_OK;
     set_pause_reason(source, "it publishes all that its token or password sees, and no other node "
@@ -76,7 +71,7 @@ static enum fc_err count_restricted(void *ctx, const struct fc_own_offer *offer)
     const bool is_new = offer->entry.entry.version > comparison->source->restored.version;
     if (!is_new || (group && fc_span_eq(offer->group, fc_span_str(group))))
         return FC_OK;
-    comparison->newly_restricted += fc_restored_source_shares_credential(comparison->source) ||
+    comparison->newly_restricted += fc_source_publishes_all(comparison->source) ||
                                     fc_harvest_keys_have(&comparison->backed_up, &offer->stored);
     return FC_OK;
 }

@@ -11,10 +11,8 @@
 
 #include "node/ingest/harvest/ownership.h"
 
-/* Whether all that a credential sees would be published to everyone. */
-bool fc_restored_source_shares_credential(const struct fc_source *source);
-
-/* For a restore that no peer has confirmed: pauses such a source, and stores that. */
+/* For a restore that no peer has confirmed: pauses the source if it publishes all that its
+ * credential sees, and stores that. */
 FC_MUST_USE enum fc_err fc_restored_source_pause_unheard(const struct fc_home *home,
                                                          struct fc_source *source);
 /* The comparison at the end of a restore. Stores the source if it pauses it. */

@@ -555,9 +555,8 @@ static int lock(const struct fc_home *home, const char *name)
 static bool is_refusal_certain(const struct work *work)
 {
     const enum fc_crawl_refusal refusal = work->gather.visit.refusal;
-    const bool was_public = !work->state.filtered && work->mine.count > 0;
     return refusal == FC_REFUSAL_LOGIN ||
-           (refusal == FC_REFUSAL_FORBIDDEN && (work->state.refused || was_public));
+           (refusal == FC_REFUSAL_FORBIDDEN && (work->state.refused || work->state.published_all));
 }
 
 static enum fc_err explain_refusal(struct work *work)
@@ -738,6 +737,7 @@ static enum fc_err write_state(struct work *work)
     state->entries =
         counts->fresh + counts->changed + counts->unchanged + counts->elsewhere + counts->failed;
     state->filtered = work->source->access == FC_SOURCE_FILTERED;
+    state->published_all = fc_source_publishes_all(work->source);
     if (!work->gather.repeated && !work->coverage.changes)
         note_digests(work);
     enum fc_err err = fc_ownership_digest(&work->publisher, work->source->name, &work->now,

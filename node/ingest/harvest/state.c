@@ -24,6 +24,7 @@ enum field {
     WARNED,
     OWNED, /* and format 3 before this */
     REFUSED,
+    PUBLISHED_ALL,
     FIELDS
 };
 enum { THIS_FORMAT = 4, FIELD_BYTES = 8, HEADER_BYTES = FIELDS * FIELD_BYTES };
@@ -58,6 +59,7 @@ static enum fc_err decode(struct fc_span file, struct fc_harvest_state *state)
                                        .feed = fields[FEED],
                                        .owned = fields[OWNED],
                                        .refused = fields[REFUSED] != 0,
+                                       .published_all = fields[PUBLISHED_ALL] != 0,
                                        .warned = fields[WARNED] != 0,
                                        .server_clock = fields[SERVER_CLOCK] != 0,
                                        .had_total = fields[HAD_TOTAL] != 0,
@@ -104,7 +106,8 @@ enum fc_err fc_harvest_state_write(const char *folder, const char *name,
                                      [FEED] = state->feed,
                                      [WARNED] = state->warned,
                                      [OWNED] = state->owned,
-                                     [REFUSED] = state->refused};
+                                     [REFUSED] = state->refused,
+                                     [PUBLISHED_ALL] = state->published_all};
     uint8_t header[HEADER_BYTES];
     struct fc_buf file = {0};
     for (size_t i = 0; i < FIELDS; i++)

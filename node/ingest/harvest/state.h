@@ -33,6 +33,7 @@ struct fc_harvest_state {                /* all zero is empty */
     uint64_t pages, feed;  /* digests of its pages and entries; `feed` 0: convert it again */
     uint64_t owned;        /* fc_ownership_digest after the last harvest; 0: unknown */
     bool refused;          /* the last anonymous crawl was refused without a reason */
+    bool published_all;    /* the last harvest published all that a credential sees */
     bool warned;           /* converting those pages gave warnings */
     bool server_clock;     /* `since_ms` is by the server's clock */
     bool had_total;        /* the last complete harvest announced a total */

@@ -125,6 +125,11 @@ const char *fc_source_group(const struct fc_source *source)
     return uses && source->group[0] ? source->group : NULL;
 }
 
+bool fc_source_publishes_all(const struct fc_source *source)
+{
+    return source->access == FC_SOURCE_PUBLIC || source->access == FC_SOURCE_UNCONFIRMED;
+}
+
 bool fc_source_is_listed(const struct fc_source *source)
 {
     return !source->provider_added && source->access != FC_SOURCE_RESTRICTED;

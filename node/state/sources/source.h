@@ -124,6 +124,8 @@ void fc_source_resume(struct fc_source *source);
 void fc_source_confirm_audience(struct fc_source *source, bool is_public);
 
 bool fc_source_has_credential(const struct fc_source *source);
+/* Whether all that a credential sees would be published to everyone. */
+bool fc_source_publishes_all(const struct fc_source *source);
 /* The group that gets its records that are not public; NULL: there are none, or they are withheld.
  */
 const char *fc_source_group(const struct fc_source *source);

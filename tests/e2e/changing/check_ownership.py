@@ -163,6 +163,15 @@ class Refusals(OneSource):
         counts = [self.count_after(it) for it in (forbidden, None, forbidden, forbidden)]
         self.assertEqual(counts, [6, 6, 6, 0])
 
+    def test_a_new_token_is_no_evidence(self):
+        """The source was public without one."""
+        self.begin(DataJson)
+        token = self.node.home / "token"
+        token.write_text("secret")
+        token.chmod(0o600)
+        self.command("source", "add", "it", "--token-file", token, "--no-public")
+        self.assertEqual(self.count_after(Answer(403, "text/plain", "Forbidden")), 6)
+
     def test_401_is_evidence(self):
         """The portal asks for a login."""
         self.assertEqual(self.count_after(Answer(401, "text/plain", "Sign in")), 0)

@@ -202,6 +202,12 @@ static enum fc_exit print_harvest(struct fc_cli *cli, const struct fc_source *so
         return FC_EXIT_OK;
     }
     enum fc_exit status = fc_import_report_print(cli, result->report);
+    if (source->counts.elsewhere > 0 && !result->problem[0]) {
+        fc_cli_note(cli,
+                    "%s: skipped %" PRIu64 " of its records, whose keys belong to restricted "
+                    "offers or to entries from elsewhere",
+                    source->name, source->counts.elsewhere);
+    }
     if (result->problem[0])
         fc_cli_warn(cli, "%s: %s", source->name, result->problem);
     if (!cli->quiet && !cli->json && !result->report->dry_run)

@@ -212,7 +212,7 @@ static void report_source(const struct fc_cli *cli, const struct fc_source *sour
         fc_cli_warn(cli,
                     "source %s is paused; if it needs a password or a token command, add it again",
                     source->name);
-    else if (source->restored.needs_check && fc_restored_source_shares_credential(source))
+    else if (source->restored.needs_check && fc_source_publishes_all(source))
         fc_cli_warn(cli,
                     "source %s publishes all that its token sees, as at the time of the backup. If "
                     "that has changed, run fedcat source add %s --for GROUP before the node starts",
