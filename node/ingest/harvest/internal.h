@@ -65,7 +65,7 @@ struct fc_unowned {
 };
 
 /* Lists the imported entries, public or in the source's group, that no source owns and that share
- * a host with the source's entries. * File errors, and those of calls to the node. */
+ * a host with the source's entries. File errors, and those of calls to the node. */
 FC_MUST_USE enum fc_err fc_unowned_list(const struct fc_unowned *search, uint64_t *count);
 
 #endif

@@ -51,30 +51,32 @@ void fc_ownership_finish(struct fc_ownership *ownership)
     free(ownership->absent.list);
     fc_harvest_names_finish(&ownership->by_hand_public);
     fc_harvest_names_finish(&ownership->by_hand_private);
+    fc_harvest_names_finish(&ownership->disclosed);
+    fc_harvest_names_finish(&ownership->regrouped);
     *ownership = (struct fc_ownership){0};
 }
 
 /* -- what the source lists --------------------------------------------------------------------- */
 
-static enum fc_err add_key(struct fc_harvest_keys *keys, struct fc_span key)
-{
-    const struct fc_hash key_hash = fc_key_hash(key);
-    return fc_harvest_keys_add(keys, &key_hash);
-}
+struct key_visitor {
+    enum fc_err (*visit)(void *ctx, struct fc_span key);
+    void *ctx;
+};
 
-static enum fc_err add_document_key(void *ctx, const char *key, struct fc_span document)
+static enum fc_err visit_document_key(void *ctx, const char *key, struct fc_span document)
 {
+    const struct key_visitor *visitor = ctx;
     (void)document;
-    return add_key(ctx, fc_span_str(key));
+    return visitor->visit(visitor->ctx, fc_span_str(key));
 }
 
-static enum fc_err add_record_keys(const struct fc_rdf *records, bool has_documents,
-                                   struct fc_harvest_keys *keys)
+static enum fc_err visit_record_keys(const struct fc_rdf *records, bool has_documents,
+                                     struct key_visitor visitor)
 {
     if (!records)
         return FC_OK;
     if (has_documents)
-        return fc_newest_each(records, keys, add_document_key);
+        return fc_newest_each(records, &visitor, visit_document_key);
     struct fc_dcat_names names;
     size_t count, run;
     const struct fc_rdf_triple *all = fc_rdf_all(records, &count);
@@ -85,8 +87,47 @@ static enum fc_err add_record_keys(const struct fc_rdf *records, bool has_docume
             run++;
         if (fc_rdf_kind(records, all[i].s) == FC_RDF_IRI &&
             (fc_dcat_kind_of(records, &names, &all[i], run) & FC_DCAT_IS_ENTRY))
-            err = add_key(keys, fc_rdf_term(records, all[i].s).text);
+            err = visitor.visit(visitor.ctx, fc_rdf_term(records, all[i].s).text);
     }
+    return err;
+}
+
+static enum fc_err add_key(void *keys, struct fc_span key)
+{
+    const struct fc_hash key_hash = fc_key_hash(key);
+    return fc_harvest_keys_add(keys, &key_hash);
+}
+
+static enum fc_err add_record_keys(const struct fc_rdf *records, bool has_documents,
+                                   struct fc_harvest_keys *keys)
+{
+    return visit_record_keys(records, has_documents, (struct key_visitor){add_key, keys});
+}
+
+struct naming {
+    const struct fc_harvest_keys *wanted;
+    struct fc_harvest_names *names;
+};
+
+static enum fc_err add_name_if_wanted(void *ctx, struct fc_span key)
+{
+    const struct naming *naming = ctx;
+    const struct fc_hash key_hash = fc_key_hash(key);
+    if (!fc_harvest_keys_have(naming->wanted, &key_hash))
+        return FC_OK;
+    return fc_harvest_names_add(naming->names, key);
+}
+
+enum fc_err fc_ownership_name_records(const struct fc_ownership_request *request,
+                                      const struct fc_harvest_keys *keys,
+                                      struct fc_harvest_names *names)
+{
+    struct naming naming = {keys, names};
+    const struct key_visitor visitor = {add_name_if_wanted, &naming};
+    enum fc_err err = visit_record_keys(request->public_records, request->has_documents, visitor);
+    if (err == FC_OK)
+        err = visit_record_keys(request->group_records, request->has_documents, visitor);
+    fc_harvest_names_sort(names);
     return err;
 }
 
@@ -279,19 +320,22 @@ static enum fc_err decide_first(struct deciding *deciding, struct candidate *can
 
 /* A restricted offer gets another audience only if a restored source would give it one, and the
  * operator has accepted that. */
-static enum verdict decide_other_audience(struct deciding *deciding,
-                                          const struct candidate *candidate,
-                                          struct fc_span document)
+static enum fc_err decide_other_audience(struct deciding *deciding, struct candidate *candidate,
+                                         struct fc_span document)
 {
     const struct fc_source_restored *restored = &deciding->request->source->restored;
     const bool goes_public = fc_harvest_keys_have(&deciding->public_keys, &candidate->key_hash);
     const bool was_foreign = candidate->version <= restored->version && !candidate->is_in_group;
+    candidate->verdict = LEFT_SILENTLY;
     if (!restored->needs_check || was_foreign || !records_of(deciding, candidate))
-        return LEFT_SILENTLY;
-    if (restored->accepted & (goes_public ? FC_RISK_DISCLOSURE : FC_RISK_OTHER_GROUP))
-        return looks_harvested(deciding, document) ? ADOPTED : LEFT_SILENTLY;
-    ++*(goes_public ? &deciding->out->disclosed : &deciding->out->regrouped);
-    return LEFT_SILENTLY;
+        return FC_OK;
+    if (restored->accepted & (goes_public ? FC_RISK_DISCLOSURE : FC_RISK_OTHER_GROUP)) {
+        if (!looks_harvested(deciding, document))
+            return FC_OK;
+        candidate->verdict = ADOPTED;
+    }
+    return fc_harvest_names_add(goes_public ? &deciding->out->disclosed : &deciding->out->regrouped,
+                                fc_span_str(candidate->key));
 }
 
 static enum fc_err decide_on_document(struct deciding *deciding, struct candidate *candidate,
@@ -303,8 +347,8 @@ static enum fc_err decide_on_document(struct deciding *deciding, struct candidat
                              !fc_harvest_keys_have(&deciding->public_keys, &candidate->key_hash);
     candidate->verdict = BY_HAND;
     if (candidate->is_restricted && !keeps_group)
-        candidate->verdict = decide_other_audience(deciding, candidate, document);
-    else if (!has_same_origins(deciding, candidate, document))
+        return decide_other_audience(deciding, candidate, document);
+    if (!has_same_origins(deciding, candidate, document))
         candidate->verdict = LEFT_SILENTLY;
     else if ((request->takes_over && records_of(deciding, candidate)) ||
              (is_claimed && looks_harvested(deciding, document)))
@@ -367,6 +411,8 @@ static enum fc_err apply_verdicts(struct deciding *deciding)
     fc_harvest_keys_sort(&out->foreign);
     fc_harvest_names_sort(&out->by_hand_public);
     fc_harvest_names_sort(&out->by_hand_private);
+    fc_harvest_names_sort(&out->disclosed);
+    fc_harvest_names_sort(&out->regrouped);
     return err == FC_OK ? fc_harvest_keys_merge(&out->claimed, &out->absent) : err;
 }
 

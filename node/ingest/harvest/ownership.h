@@ -35,13 +35,18 @@ struct fc_ownership { /* all zero is empty; lists of keys are sorted */
     /* The foreign entries that it could be told to take over, by who sees their records. */
     struct fc_harvest_names by_hand_public, by_hand_private;
     /* Of a restored source: its records that are restricted now, and would get another audience. */
-    uint64_t disclosed, regrouped;
+    struct fc_harvest_names disclosed, regrouped;
 };
 void fc_ownership_finish(struct fc_ownership *ownership);
 
 /* Changes nothing on disk. File errors, and those of calls to the node. */
 FC_MUST_USE enum fc_err fc_ownership_decide(const struct fc_ownership_request *request,
                                             struct fc_ownership *out);
+/* Adds to `names` the keys of the source's records whose hashes are in `keys`, which is sorted.
+ * FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_ownership_name_records(const struct fc_ownership_request *request,
+                                                  const struct fc_harvest_keys *keys,
+                                                  struct fc_harvest_names *names);
 /* Call it before anything is published. File errors. */
 FC_MUST_USE enum fc_err fc_ownership_save(const struct fc_home *home, const char *source,
                                           const struct fc_ownership *ownership);

@@ -1,15 +1,17 @@
 #include "node/ingest/harvest/restored_source.h"
 
-#include <inttypes.h>
-#include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 
 #include "node/control/cli/client_restricted.h"
 #include "node/ingest/harvest/internal.h"
 #include "store/util/append.h"
 
 enum { HEADS_PER_CALL = 64 };
+/* To a node that cannot open them, restricted entries look deleted. */
+#define UNCERTAIN                                                                                  \
+    "deleted or restricted since the backup; without the reading key, this node cannot tell which"
 
 /* The operator may have changed or paused the source while it was downloaded. */
 static enum fc_err store_restored(const struct fc_home *home, struct fc_source *source)
@@ -25,15 +27,12 @@ static enum fc_err store_restored(const struct fc_home *home, struct fc_source *
     return fc_source_write(home, &stored, false);
 }
 
-__attribute__((format(printf, 2, 3))) static void set_pause_reason(struct fc_source *source,
-                                                                   const char *format, ...)
+static void set_pause_reason(struct fc_source *source, unsigned risks, const char *reason)
 {
-    va_list arguments;
-    va_start(arguments, format);
-    (void)vsnprintf(source->restored.pause_reason, sizeof source->restored.pause_reason, format,
-                    arguments);
-    va_end(arguments);
-    source->restored.resumes_itself = false;
+    struct fc_source_restored *restored = &source->restored;
+    (void)snprintf(restored->pause_reason, sizeof restored->pause_reason, "%s", reason);
+    restored->named = risks;
+    restored->resumes_itself = false;
 }
 
 enum fc_err fc_restored_source_pause_unheard(const struct fc_home *home, struct fc_source *source)
@@ -41,8 +40,9 @@ enum fc_err fc_restored_source_pause_unheard(const struct fc_home *home, struct 
     if (!source->restored.needs_check || !fc_source_publishes_all(source) ||
         (source->restored.accepted & FC_RISK_DISCLOSURE))
         return FC_OK;
-    set_pause_reason(source, "it publishes all that its token or password sees, and no other node "
-                             "could confirm that this has not changed since the backup");
+    set_pause_reason(source, FC_RISK_DISCLOSURE,
+                     "it publishes all that its token or password sees, and no other node "
+                     "could confirm that this has not changed since the backup");
     return store_restored(home, source);
 }
 
@@ -96,8 +96,14 @@ enum fc_err fc_restored_source_compare(const struct fc_home *home, struct fc_cli
         return err;
     if (!has_changed)
         return FC_OK;
-    set_pause_reason(source, "entries that may be its own were deleted or restricted since the "
-                             "backup");
+    if (comparison.newly_restricted > 0)
+        set_pause_reason(source, FC_RISKS_ALL,
+                         "entries that may be its own were deleted or restricted since the backup");
+    else if (err == FC_E_DENIED)
+        set_pause_reason(source, FC_RISK_DELETED, "entries that may be its own were " UNCERTAIN);
+    else
+        set_pause_reason(source, FC_RISK_DELETED,
+                         "entries that may be its own were deleted since the backup");
     source->restored.resumes_itself = true;
     return store_restored(home, source);
 }
@@ -148,12 +154,13 @@ static enum fc_err add_deleted_since(const struct fc_publisher *publisher, fc_ve
     return err;
 }
 
-/* Counts the absent keys that the feed has had, in public or as restricted offers. */
-static enum fc_err count_deleted(const struct fc_publisher *publisher,
-                                 const struct fc_source *source,
-                                 const struct fc_harvest_keys *absent, uint64_t *count,
-                                 bool *is_certain)
+/* Finds the absent keys that the feed has had, in public or as restricted offers. */
+static enum fc_err find_deleted(const struct fc_ownership_request *request,
+                                const struct fc_harvest_keys *absent,
+                                struct fc_harvest_keys *deleted, bool *is_certain)
 {
+    const struct fc_publisher *publisher = request->publisher;
+    const struct fc_source *source = request->source;
     struct fc_harvest_keys known = {0};
     struct fc_buf encrypted = {0};
     enum fc_err err = fc_client_encrypted_keys(publisher->client, &publisher->participant,
@@ -165,46 +172,76 @@ static enum fc_err count_deleted(const struct fc_publisher *publisher,
         err = add_deleted_since(publisher, source->restored.version, &known);
     fc_harvest_keys_sort(&known);
     const struct fc_hash *encrypted_keys = (const void *)encrypted.data;
-    for (size_t i = 0; i < absent->count; i++) {
-        *count += fc_harvest_keys_have(&known, &absent->list[i]) ||
-                  (i < encrypted.len / sizeof *encrypted_keys &&
-                   fc_harvest_keys_have(&known, &encrypted_keys[i]));
+    for (size_t i = 0; i < absent->count && err == FC_OK; i++) {
+        const bool was_restricted = i < encrypted.len / sizeof *encrypted_keys &&
+                                    fc_harvest_keys_have(&known, &encrypted_keys[i]);
+        if (was_restricted || fc_harvest_keys_have(&known, &absent->list[i]))
+            err = fc_harvest_keys_add(deleted, &absent->list[i]);
     }
+    fc_harvest_keys_sort(deleted);
     free(known.list);
     fc_buf_finish(&encrypted);
     return err;
 }
 
-static void add_risk(struct fc_buf *text, uint64_t count, const char *verb, const char *state)
+enum fc_err fc_restore_risks_find(const struct fc_ownership_request *request,
+                                  const struct fc_ownership *ownership,
+                                  struct fc_restore_risks *risks)
 {
-    if (count > 0) {
-        fc_buf_format(text, "%s%s %" PRIu64 " %s %s", text->len > 0 ? ", and " : "it would ", verb,
-                      count, count == 1 ? "entry" : "entries", state);
-    }
+    struct fc_harvest_keys deleted = {0};
+    enum fc_err err = find_deleted(request, &ownership->absent, &deleted, &risks->is_certain);
+    if (err == FC_OK && deleted.count > 0)
+        err = fc_ownership_name_records(request, &deleted, &risks->deleted);
+    free(deleted.list);
+    return err;
 }
 
-enum fc_err fc_restored_source_check(const struct fc_publisher *publisher, struct fc_source *source,
-                                     const struct fc_ownership *ownership, bool *is_certain,
-                                     struct fc_error *error)
+void fc_restore_risks_finish(struct fc_restore_risks *risks)
 {
-    struct fc_buf risks = {0};
-    uint64_t deleted = 0;
-    enum fc_err err = count_deleted(publisher, source, &ownership->absent, &deleted, is_certain);
-    if (err != FC_OK)
-        return err;
-    add_risk(&risks, ownership->disclosed, "publish to everyone", "now restricted");
-    add_risk(&risks, ownership->regrouped, "give its old group", "now restricted to another");
-    if (!(source->restored.accepted & FC_RISK_DELETED))
-        add_risk(&risks, deleted, "bring back", "deleted since the backup");
-    set_pause_reason(source, "%.*s", (int)risks.len, risks.len ? (const char *)risks.data : "");
-    err = fc_buf_check(&risks);
-    fc_buf_finish(&risks);
-    if (err == FC_OK)
-        err = store_restored(publisher->home, source);
-    if (err != FC_OK || !source->restored.pause_reason[0])
-        return err;
-    return fc_error_set(error, FC_E_DENIED,
-                        "it was paused after a restore; see fedcat source list");
+    fc_harvest_names_finish(&risks->deleted);
+    *risks = (struct fc_restore_risks){0};
+}
+
+unsigned fc_restore_risks_describe(const struct fc_restore_risks *risks,
+                                   const struct fc_ownership *ownership, unsigned ignored,
+                                   char out[FC_SOURCE_TEXT_BYTES])
+{
+    const struct {
+        enum fc_restore_risk risk;
+        size_t count;
+        const char *verb, *state;
+    } clauses[] = {
+        {FC_RISK_DISCLOSURE, ownership->disclosed.count, "publish to everyone", "now restricted"},
+        {FC_RISK_OTHER_GROUP, ownership->regrouped.count, "give its old group",
+         "now restricted to another"},
+        {FC_RISK_DELETED, risks->deleted.count, "bring back",
+         risks->is_certain ? "deleted since the backup" : UNCERTAIN},
+    };
+    unsigned named = 0;
+    out[0] = '\0';
+    for (size_t i = 0; i < sizeof clauses / sizeof clauses[0]; i++) {
+        const size_t len = strlen(out), count = clauses[i].count;
+        if (count == 0 || (ignored & clauses[i].risk))
+            continue;
+        (void)snprintf(out + len, FC_SOURCE_TEXT_BYTES - len, "%s%s %zu %s %s",
+                       named ? ", and " : "it would ", clauses[i].verb, count,
+                       count == 1 ? "entry" : "entries", clauses[i].state);
+        named |= clauses[i].risk;
+    }
+    return named;
+}
+
+enum fc_err fc_restored_source_decide(const struct fc_home *home, struct fc_source *source,
+                                      const struct fc_restore_risks *risks,
+                                      const struct fc_ownership *ownership)
+{
+    char reason[FC_SOURCE_TEXT_BYTES];
+    const unsigned named =
+        fc_restore_risks_describe(risks, ownership, source->restored.accepted, reason);
+    set_pause_reason(source, named, reason);
+    /* Once the key is there, the next harvest gives the real reason. */
+    source->restored.resumes_itself = named != 0 && !risks->is_certain;
+    return store_restored(home, source);
 }
 
 enum fc_err fc_restored_source_end(const struct fc_home *home, struct fc_source *source)

@@ -21,12 +21,26 @@ FC_MUST_USE enum fc_err fc_restored_source_compare(const struct fc_home *home,
                                                    const struct fc_hash *participant,
                                                    struct fc_source *source);
 
-/* The comparison in a harvest. FC_E_DENIED with `error`: the source is paused now. `*is_certain`:
- * the node could open the participant's restricted offers. */
-FC_MUST_USE enum fc_err fc_restored_source_check(const struct fc_publisher *publisher,
-                                                 struct fc_source *source,
-                                                 const struct fc_ownership *ownership,
-                                                 bool *is_certain, struct fc_error *error);
+struct fc_restore_risks {            /* all zero: none */
+    bool is_certain;                 /* the node could open the participant's restricted offers */
+    struct fc_harvest_names deleted; /* the keys of deleted entries that it would bring back */
+};
+void fc_restore_risks_finish(struct fc_restore_risks *risks);
+/* The comparison in a harvest. `ownership` has the other two risks. Changes nothing on disk. */
+FC_MUST_USE enum fc_err fc_restore_risks_find(const struct fc_ownership_request *request,
+                                              const struct fc_ownership *ownership,
+                                              struct fc_restore_risks *risks);
+/* Writes a clause such as "it would bring back 1 entry deleted since the backup", or "". Returns
+ * the risks that it names, which are none of `ignored`. */
+unsigned fc_restore_risks_describe(const struct fc_restore_risks *risks,
+                                   const struct fc_ownership *ownership, unsigned ignored,
+                                   char out[FC_SOURCE_TEXT_BYTES]);
+/* Pauses the source if the operator has not accepted all of the risks, or else resumes it, and
+ * stores that. */
+FC_MUST_USE enum fc_err fc_restored_source_decide(const struct fc_home *home,
+                                                  struct fc_source *source,
+                                                  const struct fc_restore_risks *risks,
+                                                  const struct fc_ownership *ownership);
 /* Call it after a complete harvest that was certain: the source is an ordinary one from now on. */
 FC_MUST_USE enum fc_err fc_restored_source_end(const struct fc_home *home,
                                                struct fc_source *source);

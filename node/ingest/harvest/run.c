@@ -52,8 +52,9 @@ struct work {
     struct fc_private_entries held_back;
     struct fc_restricted_pass restricted;
     struct fc_ownership ownership;
+    struct fc_restore_risks risks;
+    bool was_paused; /* by this harvest, because of `risks` */
     bool had_no_keys;
-    bool is_restore_checked;    /* a restored source was compared with all of the feed */
     bool nothing_public;        /* only the credential sees entries */
     bool complete;              /* what the anonymous crawl lacks is certainly not public */
     size_t own;                 /* entries that came from this federation */
@@ -233,6 +234,19 @@ static enum fc_err open_publisher(struct work *work)
     return err;
 }
 
+static enum fc_err check_restored(struct work *work, const struct fc_ownership_request *request)
+{
+    enum fc_err err = fc_restore_risks_find(request, &work->ownership, &work->risks);
+    if (err != FC_OK || work->order->dry_run)
+        return err;
+    err = fc_restored_source_decide(work->home, work->source, &work->risks, &work->ownership);
+    work->was_paused = err == FC_OK && work->source->restored.pause_reason[0];
+    if (!work->was_paused)
+        return err;
+    return fc_error_set(&work->fault, FC_E_DENIED,
+                        "it was paused after a restore; see fedcat source list");
+}
+
 static enum fc_err decide_ownership(struct work *work)
 {
     struct fc_restricted_pass *pass = &work->restricted;
@@ -251,12 +265,10 @@ static enum fc_err decide_ownership(struct work *work)
     enum fc_err err = settle_origins(work);
     if (err == FC_OK)
         err = fc_ownership_decide(&request, &work->ownership);
-    if (err != FC_OK || work->order->dry_run)
+    if (err == FC_OK && work->source->restored.needs_check)
+        err = check_restored(work, &request);
+    if (work->order->dry_run)
         return err;
-    if (work->source->restored.needs_check) {
-        err = fc_restored_source_check(&work->publisher, work->source, &work->ownership,
-                                       &work->is_restore_checked, &work->fault);
-    }
     return err == FC_OK ? fc_ownership_save(work->home, work->source->name, &work->ownership) : err;
 }
 
@@ -396,8 +408,9 @@ static void explain_unowned(struct work *work)
     fc_error_set(
         &work->fault, FC_OK,
         "%" PRIu64
-        " imported %s of the feed may have left this source, but no source owns them. Check the "
-        "list, then delete them: xargs -rd '\\n' fedcat delete%s%s%s < %s/sources/%s/unowned",
+        " imported %s of the feed may have left this source, but no source owns them. Once all "
+        "your sources are harvested, check the list, then delete them: xargs -rd '\\n' fedcat "
+        "delete%s%s%s < %s/sources/%s/unowned",
         work->unowned, work->unowned == 1 ? "entry" : "entries", as ? " --as \"" : "", source->as,
         as ? "\"" : "", work->home->path, source->name);
 }
@@ -800,7 +813,7 @@ static enum fc_err do_it(struct work *work)
     enum fc_err err = harvest_public(work);
     if (err == FC_OK && work->report.publisher)
         err = harvest_restricted(work);
-    if (err == FC_OK && work->is_restore_checked && !is_incomplete(work))
+    if (err == FC_OK && work->risks.is_certain && !work->order->dry_run && !is_incomplete(work))
         err = fc_restored_source_end(work->home, work->source);
     return err;
 }
@@ -817,6 +830,7 @@ static void finish(struct work *work)
     free(work->others.list);
     free(work->other_sources.list);
     fc_ownership_finish(&work->ownership);
+    fc_restore_risks_finish(&work->risks);
     fc_restricted_pass_finish(&work->restricted);
     free(work->not_restricted.list);
     free(work->now.list);
@@ -961,8 +975,9 @@ enum fc_err fc_source_run_harvest(struct fc_source_run *run, const char *context
                                              work->gather.visit.unchanged && !work->gather.repeated,
                                          .report = &work->report,
                                          .reduced = work->held_back.reduced,
-                                         .by_hand_public = work->ownership.by_hand_public,
-                                         .by_hand_private = work->ownership.by_hand_private,
+                                         .was_paused = work->was_paused,
+                                         .ownership = &work->ownership,
+                                         .risks = &work->risks,
                                          .kept_reason = work->deletion.reason,
                                          .saved = saved};
     if (!work->restricted.crawled) /* else they are in the group */

@@ -2,6 +2,7 @@
 #ifndef FC_NODE_INGEST_HARVEST_RUN_H
 #define FC_NODE_INGEST_HARVEST_RUN_H
 
+#include "node/ingest/harvest/restored_source.h"
 #include "node/ingest/import/import.h"
 #include "node/state/sources/source.h"
 
@@ -24,9 +25,11 @@ struct fc_harvest_result { /* borrowed from the run */
     const struct fc_import_report *report;
     /* Entries that are held back wholly or partly. Unlike the report, these keys are private. */
     struct fc_harvest_names hidden, reduced;
-    struct fc_harvest_names by_hand_public, by_hand_private; /* as in struct fc_ownership */
-    const char *kept_reason; /* why missing entries were not deleted */
-    enum fc_err saved;       /* of writing the report and the source's state */
+    const struct fc_ownership *ownership;
+    const struct fc_restore_risks *risks; /* of a restored source */
+    bool was_paused;                      /* because of those */
+    const char *kept_reason;              /* why missing entries were not deleted */
+    enum fc_err saved;                    /* of writing the report and the source's state */
 };
 
 struct fc_source_run;

@@ -3,16 +3,19 @@
  * for ever. Such entries cannot be told from those of `fedcat import`, so they are only reported.
  *
  * sources/NAME/unowned lists their keys, one per line. A first harvest creates the file, and later
- * ones refresh it until none is left or the operator removes it. */
+ * ones refresh it until none is left or the operator removes it. Entries that may belong to another
+ * restored source are left out until that one has been harvested. */
 #include "node/ingest/harvest/internal.h"
 
 #include <errno.h>
 #include <stdlib.h>
+#include <string.h>
 #include <unistd.h>
 
 #include "node/formats/dcat_import/split.h"
 #include "node/ingest/import/deletions.h"
 #include "node/ingest/publish/existing_entries.h"
+#include "node/state/sources/published.h"
 #include "node/state/sources/source.h"
 #include "store/core/record/part.h"
 #include "store/util/append.h"
@@ -20,9 +23,11 @@
 
 struct finding {
     const struct fc_unowned *search;
-    struct fc_harvest_keys hosts; /* hashes of the hosts of the source's keys */
+    struct fc_harvest_keys hosts;     /* hashes of the hosts of the source's keys */
+    struct fc_harvest_keys undecided; /* what other restored sources had at the backup */
     struct fc_buf lines;
     uint64_t count;
+    bool has_undecided; /* an entry was left out for that reason */
 };
 
 static enum fc_err hash_host(struct fc_span key, struct fc_hash *out)
@@ -61,6 +66,10 @@ static enum fc_err note_unowned(void *ctx, const struct fc_message_entry *entry)
     enum fc_err err = hash_host(entry->entry.key, &host);
     if (err != FC_OK || !fc_harvest_keys_have(&finding->hosts, &host))
         return err;
+    if (fc_harvest_keys_have(&finding->undecided, key_hash)) {
+        finding->has_undecided = true;
+        return FC_OK;
+    }
     fc_buf_put(&key, entry->entry.key); /* the next call invalidates it */
     err = fc_buf_check(&key);
     if (err == FC_OK)
@@ -88,9 +97,29 @@ static enum fc_err visit_entries(struct finding *finding,
     return err == FC_E_MISSING || err == FC_E_DENIED ? FC_OK : err;
 }
 
+static enum fc_err read_undecided(struct finding *finding)
+{
+    const struct fc_home *home = finding->search->publisher->home;
+    const struct fc_source *source = finding->search->source;
+    struct fc_source *sources = NULL;
+    size_t count = 0;
+    enum fc_err err = fc_source_list(home, &sources, &count);
+    for (size_t i = 0; i < count && err == FC_OK; i++) {
+        const struct fc_source *other = &sources[i];
+        if (other->restored.needs_check && strcmp(other->name, source->name) != 0 &&
+            strcmp(other->as, source->as) == 0)
+            err = fc_harvested_add(home, other->name, FC_SOURCE_BACKUP_KEYS, &finding->undecided);
+    }
+    fc_harvest_keys_sort(&finding->undecided);
+    free(sources);
+    return err;
+}
+
 static enum fc_err find(struct finding *finding)
 {
-    enum fc_err err = visit_entries(finding, note_host);
+    enum fc_err err = read_undecided(finding);
+    if (err == FC_OK)
+        err = visit_entries(finding, note_host);
     fc_harvest_keys_sort(&finding->hosts);
     if (err == FC_OK)
         err = visit_entries(finding, note_unowned);
@@ -107,13 +136,14 @@ enum fc_err fc_unowned_list(const struct fc_unowned *search, uint64_t *count)
     bool due = search->first ? search->publisher->held_bytes > 0 : access(path, F_OK) == 0;
     /* A partial harvest cannot tell: it leaves an empty list for the next one to fill. */
     enum fc_err err = due && !search->part ? find(&finding) : FC_OK;
-    if (err == FC_OK && due && (finding.count > 0 || search->part))
+    if (err == FC_OK && due && (finding.count > 0 || finding.has_undecided || search->part))
         err = fc_file_write(path, fc_buf_span(&finding.lines), 0600, false);
     else if (err == FC_OK && due && unlink(path) != 0 && errno != ENOENT)
         err = fc_file_error(errno);
     *count = finding.count;
     fc_buf_finish(&finding.lines);
     free(finding.hosts.list);
+    free(finding.undecided.list);
     free(path);
     return err;
 }

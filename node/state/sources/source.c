@@ -141,6 +141,7 @@ static void write_restored(struct fc_json *json, const struct fc_source_restored
         return;
     fc_json_object(json, "restored");
     fc_json_bool(json, "resumes_itself", restored->resumes_itself);
+    fc_json_uint(json, "named", restored->named);
     fc_json_uint(json, "accepted", restored->accepted);
     fc_json_uint(json, "version", restored->version);
     fc_json_text(json, "pause_reason", restored->pause_reason);
@@ -151,6 +152,7 @@ static void read_restored(const struct fc_json_value *value, struct fc_source_re
 {
     restored->needs_check = value != NULL;
     restored->resumes_itself = fc_json_as_bool(fc_json_get(value, "resumes_itself"));
+    restored->named = (unsigned)(fc_state_file_number(value, "named") & FC_RISKS_ALL);
     restored->accepted = (unsigned)(fc_state_file_number(value, "accepted") & FC_RISKS_ALL);
     restored->version = fc_state_file_number(value, "version");
     (void)get_text(value, "pause_reason", restored->pause_reason, sizeof restored->pause_reason);
@@ -173,7 +175,7 @@ static void end_restore_pause(struct fc_source *source)
 void fc_source_resume(struct fc_source *source)
 {
     if (source->restored.pause_reason[0])
-        source->restored.accepted = FC_RISKS_ALL;
+        source->restored.accepted |= source->restored.named;
     end_restore_pause(source);
 }
 
@@ -497,22 +499,26 @@ const char *fc_source_warning(const struct fc_source *source, char out[FC_SOURCE
     return source->access == FC_SOURCE_UNCONFIRMED ? out : NULL;
 }
 
+static const char *audience_text(const struct fc_source *source)
+{
+    if (source->access == FC_SOURCE_RESTRICTED)
+        return "its old group";
+    return fc_source_group(source) ? "everyone and to its old group" : "everyone";
+}
+
 const char *fc_source_pause_text(const struct fc_source *source,
                                  char out[FC_SOURCE_PAUSE_TEXT_BYTES])
 {
     const struct fc_source_restored *restored = &source->restored;
     if (!restored->pause_reason[0])
         return NULL;
-    snprintf(
-        out, FC_SOURCE_PAUSE_TEXT_BYTES,
-        "paused after the restore, because %s. %s \"fedcat source add %s --for GROUP\", remove "
-        "it, or run it as it is with \"fedcat source resume %s\"",
-        restored->pause_reason,
-        restored->resumes_itself
-            ? "Its next harvest resumes it if it would undo none of that. Otherwise restrict "
-              "it with"
-            : "Restrict it with",
-        source->name, source->name);
+    snprintf(out, FC_SOURCE_PAUSE_TEXT_BYTES,
+             "paused after the restore, because %s. %sSee what it would do with \"fedcat source "
+             "run %s --dry-run\". Then restrict it with \"source add %s --for GROUP\", remove it, "
+             "or let it publish to %s with \"source resume %s\"",
+             restored->pause_reason,
+             restored->resumes_itself ? "A harvest that would undo none of that resumes it. " : "",
+             source->name, source->name, audience_text(source), source->name);
     return out;
 }
 

@@ -80,6 +80,7 @@ enum fc_restore_risk {
 struct fc_source_restored { /* all zero: the settings are not from a backup, or have been checked */
     bool needs_check;
     bool resumes_itself; /* it is paused only until a harvest has found no risk */
+    unsigned named;      /* the risks that `pause_reason` names */
     unsigned accepted;   /* the risks that the operator has accepted */
     uint64_t version;    /* of its feed in the backup */
     char pause_reason[FC_SOURCE_TEXT_BYTES]; /* empty: the restore has not paused it */
@@ -118,7 +119,7 @@ struct fc_source {
 
 /* These three change only the struct. An operator's pause lasts until the source is resumed. */
 void fc_source_pause(struct fc_source *source);
-/* If a restore has paused the source, this accepts all its risks. */
+/* If a restore has paused the source, this accepts the risks that were given as the reason. */
 void fc_source_resume(struct fc_source *source);
 /* Call it when the operator has stated the audience of a restored source again. */
 void fc_source_confirm_audience(struct fc_source *source, bool is_public);
@@ -166,7 +167,7 @@ const char *fc_source_url(const char *url, char out[FC_SOURCE_URL_BYTES_MAX + 1]
 /* The warning for the operator of an FC_SOURCE_UNCONFIRMED source; NULL for others. */
 const char *fc_source_warning(const struct fc_source *source, char out[FC_SOURCE_TEXT_BYTES]);
 /* Why a restore has paused the source, and what to do; NULL if it has not. */
-enum { FC_SOURCE_PAUSE_TEXT_BYTES = 2 * FC_SOURCE_TEXT_BYTES };
+enum { FC_SOURCE_PAUSE_TEXT_BYTES = 3 * FC_SOURCE_TEXT_BYTES };
 const char *fc_source_pause_text(const struct fc_source *source,
                                  char out[FC_SOURCE_PAUSE_TEXT_BYTES]);
 /* A sentence about what its last harvest held back; NULL if nothing. */

@@ -37,8 +37,8 @@ add_source() {
     fc a source add "http://127.0.0.1:$(cat port)/$1" --name "$1" --any-address "${@:3}" >/dev/null
     fc a source run "$1"
 }
-# harvest NAME: after the restore, entries of the paused sources belong to none, which is reported
-harvest() { fc a source run "$1" 2>err || grep -q 'no source owns them' err; }
+# harvest NAME [OPTION...]: a record that left the portal since the backup is reported
+harvest() { fc a source run "$@" 2>err || grep -q 'no source owns them' err; }
 paused() { fc "$1" status --json | jq -r '[.paused_sources[].name] | join(" ")'; }
 restricted() { fc a export --restricted 2>/dev/null | jq -r .key | sed 's|.*/||' | sort | xargs; }
 
@@ -94,10 +94,14 @@ eventually 60 holds hub steady-2
 refused 5 "publish to everyone 1 entry now restricted" fc a source run reopened
 refused 5 "bring back 1 entry" fc a source run removed
 refused 5 "bring back 1 entry" fc a source run hidden
+fc a source run reopened --dry-run 2>err
+grep -q 'it would publish to everyone 1 entry now restricted' err
+grep -q 'restricted now: https://offers.example/closed-1' err
+fc a source run removed --dry-run 2>&1 | grep 'deleted.*: https://offers.example/removed-1'
 harvest shrunk
 harvest grouped
-grep -qx https://offers.example/closed-3 a/sources/grouped/unowned
-expect 1 grep -q closed-2 a/sources/grouped/unowned
+# The entries of the paused sources are on the same host, and are not offered for deletion.
+expect 1 grep -E 'removed-2|open-1' a/sources/*/unowned
 [ "$(paused a)" = "hidden removed reopened" ] || fail "paused: $(paused a)"
 fc a status | grep 'reopened is paused'
 for name in closed-1 closed-4 removed-1; do lacks a $name; done
@@ -110,13 +114,29 @@ fc a source resume removed
 harvest removed
 holds a removed-1
 [ "$(paused a)" = hidden ] || fail "paused: $(paused a)"
+fc a source remove hidden
+harvest grouped --anew
+[ "$(cat a/sources/grouped/unowned)" = https://offers.example/closed-3 ]
+
+# Without the reading key, a restricted entry looks deleted. Resuming accepts only a deletion.
+cp -a safe outdated
+rm outdated/recovery-tenant.example.key
+fc a reading-key new --replace >/dev/null
+refused 1 "already exists and differs" fc a reading-key export stolen.key
+fc a key export safe
+eventually 60 same_digest hub a
+stop a
+fc keyless restore backup --recovery outdated --via "$(page hub)" --replaces none
+refused 5 "without the reading key" fc keyless source run reopened
+fc keyless source resume reopened
+fc keyless reading-key import safe
+refused 5 "publish to everyone 2 entries now restricted" fc keyless source run reopened
+for name in closed-1 closed-4; do lacks keyless $name; done
 
 # Without a peer, only the saved keys can show that the reading key was replaced.
-fc a reading-key new --replace >/dev/null
-fc a key export safe
-stop a
 expect 0 fc alone restore backup --recovery safe --caught-up 2>err
 [ "$(paused alone)" = reopened ] || fail "paused: $(paused alone)"
+grep -q 'source steady publishes to everyone' err
 refused 5 "no other node" fc alone source run reopened
 fc alone group confirm --all
 put alone secret --for partners

@@ -49,7 +49,7 @@ static enum fc_exit export_key(struct fc_cli *cli, const char *from, const struc
                     "%s already exists and differs from this node's key. Do not delete it: it may "
                     "be the only copy of another key. Export to another place",
                     to);
-        return cli->status = fc_cli_exit(err);
+        return cli->status = FC_EXIT_FAILED;
     }
     if (err != FC_OK)
         return fc_cli_fail(cli, err, "%s", place ? place : "a key");
@@ -133,8 +133,13 @@ static bool is_unused_recovery_key(const struct fc_cli *cli, const struct fc_led
         if (fc_key_eq(&member.certificate->certificate.recovery_key, &key.public_key))
             return false;
     }
-    if (!find_holder(&cli->home, ledger, name, &member))
+    if (!find_holder(&cli->home, ledger, name, &member)) {
+        fc_cli_warn(cli,
+                    "keys/%s belongs to no participant yet, and is saved for when it is admitted. "
+                    "If this is a member's second node, that is not the member's recovery key",
+                    file);
         return false;
+    }
     fc_cli_warn(cli,
                 "keys/%s belongs to no participant and is not saved. The recovery key of "
                 "participant %.12s is not on this node: keep your copy of it with the saved keys",
@@ -181,7 +186,9 @@ enum fc_exit fc_keys_export(struct fc_cli *cli, const char *folder)
     }
     fc_ledger_destroy(ledger);
     fc_directory_finish(&keys);
-    if (status == FC_EXIT_OK)
+    if (status == FC_EXIT_OK && saved == 0)
+        fc_cli_note(cli, "%s: no key was saved", folder);
+    else if (status == FC_EXIT_OK)
         fc_cli_note(cli,
                     "%s: saved %zu key%s. Keep the folder off this machine and secret, and give it "
                     "to fedcat restore --recovery",
@@ -213,9 +220,8 @@ static bool parse(struct fc_span text, struct fc_hash *participant, struct fc_ke
     struct fc_keyfile key;
     char id[ID_DIGITS + 1] = "";
     if (text.len <= LINE_BYTES || !fc_span_begins(text, fc_span_str(HEADING)) ||
-        text.data[LINE_BYTES - 1] != '\n') {
+        text.data[LINE_BYTES - 1] != '\n')
         return false;
-    }
     memcpy(id, text.data + sizeof HEADING - 1, ID_DIGITS);
     *key_file = fc_span(text.data + LINE_BYTES, text.len - LINE_BYTES);
     bool is_valid = fc_keyfile_parse(*key_file, true, fc_span(NULL, 0), &key) == FC_OK &&

@@ -183,11 +183,24 @@ static enum fc_exit refuse_paused(struct fc_cli *cli, const struct fc_source *so
     return FC_EXIT_REFUSED;
 }
 
+static void print_risks(struct fc_cli *cli, const struct fc_source *source,
+                        const struct fc_harvest_result *result)
+{
+    char text[FC_SOURCE_TEXT_BYTES];
+    if (fc_restore_risks_describe(result->risks, result->ownership, 0, text) == 0)
+        return;
+    fc_cli_warn(cli, "%s: %s", source->name, text);
+    print_names(&result->ownership->disclosed, "restricted now", cli);
+    print_names(&result->ownership->regrouped, "in another group now", cli);
+    print_names(&result->risks->deleted,
+                result->risks->is_certain ? "deleted" : "deleted or restricted", cli);
+}
+
 static enum fc_exit print_harvest(struct fc_cli *cli, const struct fc_source *source,
                                   const struct fc_harvest_result *result, enum fc_err err)
 {
     char url[FC_SOURCE_URL_BYTES_MAX + 1], text[FC_SOURCE_TEXT_BYTES];
-    if (err == FC_E_DENIED && !source->restored.resumes_itself && source->restored.pause_reason[0])
+    if (result->was_paused)
         return refuse_paused(cli, source);
     if (err != FC_OK)
         return fc_source_refuse(cli, fc_source_url(source->catalogue, url), err, result->problem);
@@ -195,8 +208,10 @@ static enum fc_exit print_harvest(struct fc_cli *cli, const struct fc_source *so
         fc_cli_warn(cli, "%s: %s", source->name, text);
     print_names(&result->hidden, "held back", cli);
     print_names(&result->reduced, "partly held back", cli);
-    print_names(&result->by_hand_public, "published by hand, and kept", cli);
-    print_names(&result->by_hand_private, "published by hand, and kept", cli);
+    print_names(&result->ownership->by_hand_public, "published by hand, and kept", cli);
+    print_names(&result->ownership->by_hand_private, "published by hand, and kept", cli);
+    if (result->report->dry_run)
+        print_risks(cli, source, result);
     if (result->unchanged) {
         fc_cli_note(cli, "%s: unchanged", source->name);
         return FC_EXIT_OK;

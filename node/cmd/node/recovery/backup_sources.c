@@ -173,8 +173,18 @@ enum fc_exit fc_backup_sources_pause_unheard(struct fc_cli *cli)
     struct fc_source *sources = NULL;
     size_t count = 0;
     enum fc_err err = fc_source_list(&cli->home, &sources, &count);
-    for (size_t i = 0; i < count && err == FC_OK; i++)
-        err = fc_restored_source_pause_unheard(&cli->home, &sources[i]);
+    for (size_t i = 0; i < count && err == FC_OK; i++) {
+        struct fc_source *source = &sources[i];
+        err = fc_restored_source_pause_unheard(&cli->home, source);
+        if (source->restored.needs_check && !source->paused &&
+            source->access != FC_SOURCE_RESTRICTED) {
+            fc_cli_warn(cli,
+                        "source %s publishes to everyone, as at the time of the backup, and no "
+                        "other node could confirm that. If you have restricted, paused or removed "
+                        "it since, do so again before the node starts",
+                        source->name);
+        }
+    }
     free(sources);
     return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "%s/sources", cli->home.path);
 }

@@ -311,10 +311,14 @@ static enum fc_exit restore(struct fc_cli *cli, const struct input *input, struc
     enum fc_exit status = fc_owners_open(cli, input->recovery, input->recovery_count, owners);
     if (status == FC_EXIT_OK)
         status = install(cli, input);
-    if (status == FC_EXIT_OK)
-        status = fc_members_open(members, cli, input->via, input->via_count, input->federation);
     if (status != FC_EXIT_OK)
         return status;
+    status = fc_members_open(members, cli, input->via, input->via_count, input->federation);
+    if (status != FC_EXIT_OK) {
+        fc_cli_warn(cli, "the restore is not finished: run it again when that node answers, or "
+                         "name another member's node");
+        return status;
+    }
     if (input->caught_up && fc_backup_sources_pause_unheard(cli) != FC_EXIT_OK)
         return FC_EXIT_FAILED;
     enum fc_err err = fc_home_create(&cli->home);
