@@ -153,6 +153,7 @@ class Machine:
         self.home = f"{name}/home"
         self.log = site.folder / f"{name}.log"
         self.process, self.paused, self.full = None, False, False
+        self.answered_at = 0  # for the first time since it was last started
         self.environment = ENVIRONMENT
         self.kill_after = None  # seconds after which the next change is cut off by kill -9
         (site.folder / name).mkdir()
@@ -211,6 +212,7 @@ class Machine:
             if time.monotonic() > deadline:
                 raise Violation("6 hang", f"{self} does not start")
             time.sleep(0.03)
+        self.answered_at = time.monotonic()
 
     def signal(self, number):
         self.site.note(f"kill -{number.name[3:]} ${self}")

@@ -1,5 +1,7 @@
 """Operations on nodes and feed keys: backups, restores and takeovers."""
 
+import re
+
 import reading_keys
 from checks import check_sources, heal, listed_sources, settle
 from federation import Backup, Node, Skip
@@ -95,9 +97,13 @@ def run_recovery(federation, step, node, words, left_out=()):
             heal(federation, but=node)
         answer = node.run(*words, *(["--wait", "3s"] if attempt < 2 else []))
         report += answer.text
-        if answer.status == 0 or answer.status == 3 and any(
+        disputed = re.findall(r"(\S+)/\S+ was left out: .*fedcat charter pin", answer.text)
+        if answer.status == 0 or answer.status == 3 and not disputed and any(
                 it.name in answer.text or it.host in answer.text for it in left_out):
             return report
+        if answer.status == 3 and disputed:  # the restore itself is finished
+            words = ["takeover", *(word for it in disputed for word in ("--recovery", it)),
+                     *{"--stolen"}.intersection(words)]
         if "Address already in use" in answer.text:  # the backup's http.listen
             node.configure()
         for charter in federation.pins if "fedcat charter pin" in answer.text else ():

@@ -1,5 +1,7 @@
 """A participant that writes to its feed: it tells the model, and knows what must succeed."""
 
+import time
+
 import reading_keys
 from checks import check_spelling
 from federation import Skip
@@ -7,6 +9,7 @@ from machines import Violation
 from model import MEMBERS, PUBLIC, READING_KEY, YES, Version
 
 GROUPS = ("partners", "auditors")
+SETTLE_SECONDS = 10  # a node that hears no peer refuses writes for 3 seconds after its start
 
 
 class Writer:
@@ -97,7 +100,9 @@ class Writer:
             and self.feed.can_restrict(audience or PUBLIC)
 
     def check_accepted(self, answer, is_valid):
-        if is_valid and answer.outcome != "done" and self.is_unhindered():
+        is_starting = answer.status == 503 and "has just started" in answer.text \
+            and time.monotonic() < self.node.answered_at + SETTLE_SECONDS
+        if is_valid and answer.outcome != "done" and self.is_unhindered() and not is_starting:
             raise Violation("6 valid write was refused", f"status {answer.status} for "
                             f"{self.participant} at {self.node}:\n{answer.text}")
 
