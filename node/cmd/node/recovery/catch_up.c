@@ -109,10 +109,10 @@ static enum fc_err ask(struct fc_client *client, const struct fc_owners *owners,
     return err == FC_OK ? fc_unpack_end(&in) : err;
 }
 
-static bool has_node_ahead(const struct fc_catch_up *run)
+static bool has_node(const struct fc_catch_up *run, enum fc_survey_state state)
 {
     for (uint32_t i = 0; i < run->count; i++)
-        if (run->nodes[i].state == FC_SURVEY_AHEAD)
+        if (run->nodes[i].state == state)
             return true;
     return false;
 }
@@ -132,7 +132,7 @@ enum fc_exit fc_catch_up_wait(struct fc_cli *cli, struct fc_catch_up *run,
         uint64_t now_us = fc_clock_mono_us();
         if (now.core.loading == 0 || now.bytes_in != bytes_in)
             transfer_us = now_us;
-        if (now.bytes_in != bytes_in && now.core.loading > 0 && has_node_ahead(run))
+        if (now.bytes_in != bytes_in && now.core.loading > 0 && has_node(run, FC_SURVEY_AHEAD))
             progress_us = now_us;
         bytes_in = now.bytes_in;
         if (now.core.loading > 0
@@ -148,6 +148,7 @@ enum fc_exit fc_catch_up_wait(struct fc_cli *cli, struct fc_catch_up *run,
     }
     if (now.core.loading > 0 && run->result > FC_SURVEY_TOO_FEW)
         run->result = FC_SURVEY_TOO_FEW;
+    run->needs_pin = now.disputed && has_node(run, FC_SURVEY_BEHIND);
     enum fc_exit status = FC_EXIT_OK;
     if (err != FC_OK)
         status = fc_client_fail(cli, client, err,

@@ -18,6 +18,9 @@ struct fc_catch_up {
     char names[FC_SURVEY_NODES_MAX][FC_TEXT_BYTES_MAX + 1]; /* of their operators */
     uint32_t count;
     uint32_t peers; /* those that are current */
+    /* A node seems to hold less while this one has rival charters. It may have pinned one of them,
+     * and so have applied a revocation that does not count here. */
+    bool needs_pin;
 };
 
 /* Starts the node unless it runs. It logs to HOME/catch-up.log and ends with this process. */

@@ -356,10 +356,16 @@ static enum fc_exit hear_peers(struct fc_cli *cli, struct fc_takeover *takeover,
         status = fc_catch_up_wait(cli, run, takeover->owners, takeover->wait_ms);
     if (status != FC_EXIT_OK)
         return status;
-    takeover->no_peer = run->result == FC_SURVEY_NOTHING;
-    takeover->too_few = run->result == FC_SURVEY_TOO_FEW;
     if (run->result < FC_SURVEY_MAJORITY) {
         fc_catch_up_name_unheard(cli, run, "cannot go on safely without these nodes");
+        if (run->needs_pin) {
+            fc_cli_warn(cli, "this node has two rival charters, and the others may have settled on "
+                             "one. Choose the same with fedcat charter pin HASH (see fedcat log "
+                             "--type charter --full), then run this command again");
+        } else {
+            takeover->no_peer = run->result == FC_SURVEY_NOTHING;
+            takeover->too_few = run->result == FC_SURVEY_TOO_FEW;
+        }
         return FC_EXIT_FAILED;
     }
     enum fc_err err = fc_restored_clear(&cli->home);
