@@ -191,6 +191,38 @@ static enum fc_err add_name(void *ctx, struct fc_span key)
     return FC_OK;
 }
 
+/* Adds the name of the part with these digits, if the feed has it. */
+static enum fc_err add_if_held(struct planning *planning, uint64_t place, unsigned digits)
+{
+    char *text = fc_part_key(planning->key, place, digits);
+    if (!text)
+        return FC_E_NOMEM;
+    struct fc_span key = fc_span_str(text);
+    struct related part;
+    enum fc_err err = related_open(planning, key, &part);
+    const bool is_held = err == FC_OK && entry_exists(&part.found);
+    related_finish(&part);
+    if (is_held)
+        err = fc_rewrite_retain(planning->rewrite, &key);
+    if (is_held && err == FC_OK)
+        err = add_name(planning, key);
+    free(text);
+    return err;
+}
+
+/* Finds the parts of a dataset whose document was erased. The store has no index by prefix, and the
+ * keys of restricted parts are hidden, so this tries the short keys: an even split of the largest
+ * dataset uses no others. */
+static enum fc_err find_names(struct planning *planning)
+{
+    enum { DIGITS_MAX = 10 };
+    enum fc_err err = FC_OK;
+    for (unsigned digits = 1; digits <= DIGITS_MAX; digits++)
+        for (uint64_t number = 0; number >> digits == 0 && err == FC_OK; number++)
+            err = add_if_held(planning, number << (64 - digits), digits);
+    return err;
+}
+
 static enum fc_err add_op(struct planning *planning, enum fc_op_kind kind, struct fc_span key)
 {
     struct fc_part_plan *plan = planning->plan;
@@ -393,7 +425,9 @@ static enum fc_err plan_dataset(struct planning *planning)
     struct fc_buf hold = {0};
     struct fc_span old;
     enum fc_err err = read_document(planning, target, &hold, &old);
-    if (err == FC_OK)
+    if (err == FC_OK && target->is_withheld)
+        err = find_names(planning);
+    else if (err == FC_OK)
         err = fc_part_named(planning->key, old, add_name, planning);
     if (err == FC_OK && is_put)
         err = fc_part_named(planning->key, target->content->bytes, add_name, planning);

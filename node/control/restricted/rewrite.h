@@ -44,6 +44,7 @@ struct fc_rewrite_target {
     const struct fc_content *content;
     bool follows_dataset; /* it is on a part, and was added for an operation on its dataset */
     bool is_public, is_restricted;
+    bool is_withheld;      /* a takedown has erased its document */
     enum fc_status status; /* of the entry; 0 if there is none, or it cannot be opened */
     struct fc_restricted_id id;
     struct fc_restricted_opened opened;

@@ -8,6 +8,7 @@ enum fc_err fc_rewrite_look_up(struct fc_group_rewrite *rewrite, struct fc_rewri
     enum fc_err err = fc_group_owner_entry(owner, &target->op->key_hash, &entry);
     target->is_public = err == FC_OK;
     target->status = target->is_public ? entry.status : 0;
+    target->is_withheld = target->is_public && entry.state == FC_CONTENT_REFUSED;
     if ((err != FC_OK && err != FC_E_MISSING) || !owner->has_index || owner->locked != FC_OK)
         return err == FC_E_MISSING ? FC_OK : err;
     if (fc_restricted_kind(target->op->key) == FC_RESTRICTED_OFFER && !rewrite->forces) {
@@ -19,6 +20,7 @@ enum fc_err fc_rewrite_look_up(struct fc_group_rewrite *rewrite, struct fc_rewri
     struct fc_hash stored = fc_key_hash(fc_span_str(target->id.text));
     err = fc_group_owner_open_offer(owner, &stored, &target->opened, &target->group);
     target->is_restricted = err != FC_E_MISSING;
+    target->is_withheld |= err == FC_E_WITHHELD;
     if (err == FC_OK)
         target->status = target->opened.offer.status;
     if (err == FC_E_AGAIN && !fc_restricted_is(target->op->key))

@@ -132,3 +132,23 @@ fc hub review --json | jq -e '.items == []'
 propose
 fc hub review --key bruno.key --hash "$(jq -r '.items[0].record.hash' pending.json)"
 fc hub review --json | jq -e '.items == []'
+
+# A takedown has erased the document that named the parts. They still go with the dataset.
+entries() { fc hub participants --json | jq --arg name "$owner" 'select(.name == $name).entries'; }
+has_entries() { [ "$(entries)" = "$1" ] || fail "$(entries) entries, not $1"; }
+eventually 60 lacks hub tiles
+without=$(($(entries) - 1 - ${#public_parts[@]}))
+fc hub delete "$key" | grep '1 deleted'
+has_entries $without
+
+# The same for a restricted one, which is replaced.
+key=https://offers.example/maps
+catalogue 1500 >maps.ttl
+fc hub import maps.ttl --for own --max-delete 0
+printf 'ID,Version\n%s,2\n' "$key" >edit.csv
+version=$(fc hub import edit.csv --for own | grep -o 'version [0-9.]*') # which has the main entry alone
+encrypted=$(fc hub list --json | jq -r --arg version "${version#* }" 'select(.version == $version).key')
+fc hub takedown "$owner" "$encrypted" --this-version --reason test --key alice.key --key bruno.key --submit --out takedown2.fcr >/dev/null
+expect 4 fc hub get "$encrypted"
+put hub maps --for own
+has_entries $((without + 1))
