@@ -152,13 +152,20 @@ def check_files(federation, node):
                             f"is in {file.relative_to(folder)}")
 
 
-def check_convergence(federation):
-    model, digests = federation.model, {}
-    for node in federation.members():
+def repeat_pins(federation):
+    """A new machine has no pins, and until then it may refuse members that the others accept."""
+    for node in federation.members() if federation.pins else ():
         status = node.get("/v1/status")
         for charter in federation.pins if status and status["disputed"] else ():
             if charter not in node.pins and node.run("charter", "pin", charter).status == 0:
                 node.pins.add(charter)
+
+
+def check_convergence(federation):
+    model, digests = federation.model, {}
+    repeat_pins(federation)
+    for node in federation.members():
+        status = node.get("/v1/status")
         if not status or not status["ready"] or status["sync"] != "in sync":
             raise Violation("5 no convergence", f"{node} is not in sync: {status}")
         digests[node] = status["digest"]

@@ -128,6 +128,12 @@ class Writer:
                 it and model.may_be_withheld(self.participant.name, key, it) for it in before):
             self.change(("offer", key), "unknown", lambda it: it._replace(
                 origin="sheet", files=None) if it and it.marker == marker else it)
+        # A takedown erases a restricted offer's status together with its document.
+        if not status and outcome != "refused" and any(
+                it and it.audience != PUBLIC and it.status != "active"
+                and model.may_be_withheld(self.participant.name, key, it) for it in before):
+            self.change(("offer", key), "unknown", lambda it: it._replace(status="active")
+                        if it and it.marker == marker else it)
         self.check_gone(key, before, outcome)
 
     def end(self):
