@@ -54,7 +54,9 @@ static enum fc_err look_at(void *ctx, const struct fc_message_entry *entry)
         return fc_harvesting_note(run, &entry->entry.key_hash);
     }
     enum fc_err err = fc_held_content(run->harvest->publisher, &entry->entry.key_hash, &content);
-    if (err == FC_OK && fc_dcat_is_split(fc_buf_span(&content))) {
+    /* A source knows its own keys, so it does not need a document that a takedown has erased. */
+    if (err == FC_OK ? fc_dcat_is_split(fc_buf_span(&content))
+                     : err == FC_E_WITHHELD && run->harvest->mine) {
         run->counts->held++;
         run->counts->gone++;
         err = fc_harvest_names_add(&run->gone, entry->entry.key);

@@ -36,6 +36,15 @@ class Ownership(OneSource):
         self.node.harvest("--max-delete", "100%")
         self.assertIn("By hand", self.command("get", key))
 
+    def test_an_entry_that_this_node_has_taken_down(self):
+        """Other nodes still show it, so it must be deleted when the portal withdraws it."""
+        self.begin(DataJson)
+        participant = json.loads(self.command("list", "--json").splitlines()[0])["participant"]
+        self.command("takedown", "--local", "--reason=test", participant, FIRST)
+        self.portal.withdraw(FIRST[-6:])
+        self.node.harvest("--max-delete", "100%")
+        self.assertNotIn(FIRST, self.command("list"))
+
     def test_an_entry_from_before_the_source(self):
         """However it was published."""
         for command, options in ("publish", ()), ("import", ("--keep",)):
