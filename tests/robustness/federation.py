@@ -319,11 +319,21 @@ class Federation:
             self.site.shell("mv", f"{node.home}/keys/recovery-{participant.key_name}.key",
                             participant.safe)
 
+    def approve(self, *files):
+        """Signs what is pending. A backdated decision is offered too if one of its signers is still
+        a governor, so it is dismissed first."""
+        if self.backdated:
+            pending = self.north.must("review", "--json", "--key", self.governor).objects()[0]
+            for item in pending["items"]:
+                if item["record"]["type"] != "certificate" and not item["unverified"]:
+                    self.north.must("review", "--dismiss", item["id"])
+        self.north.must("review", *files, "--yes", *self.governor_options())
+
     def join(self, name, program, hub=False):
         node = Node(self, name.lower(), name, program, hub)
         node.must("join", self.north.url, "--federation", self.id, *identity(name),
                   *node.address_options())
-        self.north.must("review", "--yes", *self.governor_options())
+        self.approve()
         self.enrol(Participant(name, "operator", node), node)
         self.nodes.append(node)
         node.launch()
@@ -333,7 +343,7 @@ class Federation:
         participant = Participant(name, f"{name.lower()}.example", node)
         self.site.write("hosted.csv", f"name,country,url\n{name},FR,https://{participant.host}\n")
         node.must("host", "hosted.csv", "-o", f"{name}.fcr")
-        self.north.must("review", f"{name}.fcr", "--yes", *self.governor_options())
+        self.approve(f"{name}.fcr")
         self.enrol(participant, node)
 
     def admit_offline(self, name):
@@ -341,7 +351,7 @@ class Federation:
             self.north.must("key", "new", kind, "-o", f"{name}-{kind}.key")
         self.north.must("apply", *identity(name), "--feed", f"{name}-feed.key", "--recovery",
                         f"{name}-recovery.key", "--node-key", "none", "-o", f"{name}.fcr")
-        self.north.must("review", f"{name}.fcr", "--yes", *self.governor_options())
+        self.approve(f"{name}.fcr")
         self.enrol(Participant(name, None, None), None)
 
     def bootstrap(self, node):

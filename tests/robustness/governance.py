@@ -195,7 +195,7 @@ def leave(federation, step):
         settle(federation, step)
     federation.touched.add(participant)
     participant.signer.must("leave", "--yes", "--as", participant.key_name, "-o", "removal.fcr")
-    north.must("review", "removal.fcr", "--yes", *federation.governor_options())
+    federation.approve("removal.fcr")
     federation.unconfirmed.add(north)
     federation.feed(participant).revoke("remove")
     participant.left = True

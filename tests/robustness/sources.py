@@ -101,6 +101,10 @@ def source_of(writer, step, choices=NEW_SETTINGS):
 def must_complete(writer, source, unlimited):
     """Whether the manual gives no reason for this harvest to fail, or to end partly."""
     feed = writer.feed
+    if source.settings.has_token and all(it.closed for it in source.portal.records.values() if it) \
+            and any(it and it.audience == PUBLIC
+                    for key in source.absences for it in feed.cells["offer", key]):
+        return False  # an empty public list is no evidence
     return source.settings.audience and feed.can_restrict(source.settings.audience) \
         and not source.portal.limits_rate and all(
             writer.is_untouched(key) and source.results(feed, key, old) == {source.served(key)}
