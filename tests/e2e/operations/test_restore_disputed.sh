@@ -34,3 +34,21 @@ fc a charter pin "$left"
 "${restore[@]}"
 holds a later
 lacks a hosted
+
+# Since the backup, the certificate was renewed under the pinned charter and its feed key replaced.
+# A recovery of the old certificate would displace that key, and all nodes would drop the feed.
+start a
+fc hub admit "$SCRATCH/a.app" "${governors[@]}" --out "$SCRATCH/renewed.cert" --submit
+renewed() { [ "$(fc a log --type certificate --json | grep -o '"g":2' | wc -l)" -gt 0 ]; }
+eventually 60 renewed
+fc a recover "Operator of a" --recovery "$SCRATCH/safe-a/recovery-operator.key"
+put a last
+eventually 60 holds hub last
+restore+=(--replaces "$(node_key a)")
+lose a
+expect 5 "${restore[@]}" --wait 3s 2>"$SCRATCH/said"
+grep -q "fedcat charter pin" "$SCRATCH/said"
+holds hub last
+fc a charter pin "$left"
+"${restore[@]}"
+holds a last

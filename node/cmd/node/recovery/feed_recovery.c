@@ -37,6 +37,23 @@ static const struct fc_certificate *newest_line(const struct fc_ledger *ledger,
     return best ? &best->certificate : standing;
 }
 
+/* Whether a later feed key waits for a dispute to be settled. It counts on nodes that have pinned
+ * its charter, and they would drop all that it signed if an older certificate displaced it. */
+static bool has_unsettled_key(const struct fc_ledger *ledger, const struct fc_certificate *line,
+                              uint16_t incarnation)
+{
+    bool disputed = false;
+    (void)fc_ledger_charter(ledger, &disputed);
+    for (size_t i = 0; disputed && i < fc_ledger_record_count(ledger); i++) {
+        const struct fc_held *held = fc_ledger_record_at(ledger, i);
+        const struct fc_certificate *other = &held->certificate;
+        if (held->record.type == FC_RECORD_CERTIFICATE && other->g > line->g &&
+            other->incarnation > incarnation && fc_hash_eq(&other->participant, &line->participant))
+            return true;
+    }
+    return false;
+}
+
 enum fc_exit fc_recovery_draft(struct fc_cli *cli, const struct fc_ledger *ledger,
                                const struct fc_hash *participant, fc_version held, uint16_t skip,
                                struct fc_certificate *out)
@@ -47,6 +64,13 @@ enum fc_exit fc_recovery_draft(struct fc_cli *cli, const struct fc_ledger *ledge
         return fc_cli_fail(cli, err, "cannot find the participant");
     const struct fc_certificate *standing = &owner.certificate->certificate;
     *out = *newest_line(ledger, standing);
+    if (has_unsettled_key(ledger, out, standing->incarnation)) {
+        fc_cli_warn(cli,
+                    "%.*s has a newer feed key that depends on a disputed charter. Choose the "
+                    "charter with fedcat charter pin HASH, then run this command again",
+                    (int)out->name.len, (const char *)out->name.data);
+        return FC_EXIT_REFUSED;
+    }
     out->feed_key = standing->feed_key;
     out->floor = standing->floor == FC_PROVISIONAL_FLOOR ? 0 : standing->floor;
     if (fc_certificate_recover(ledger, held, out) != FC_OK || out->r > RECOVERIES_PER_CERTIFICATE) {
