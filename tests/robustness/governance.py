@@ -230,6 +230,9 @@ def settled_offer(federation, step, node):
 
 def take_down_version(federation, step):
     participant, key, version = settled_offer(federation, step, governing(federation, step))
+    model = federation.model
+    if federation.cosigner and version.marker in model.withheld | model.doubtful:
+        raise Skip  # the same takedown may already have both signatures
     outcome = decide(federation, step, "takedown", participant.id, key, "--reason", "test",
                      "--this-version")
     if outcome == "done":
