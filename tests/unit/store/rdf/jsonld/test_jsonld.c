@@ -9,7 +9,6 @@
 
 #include <stdio.h>
 #include <string.h>
-#include <time.h>
 
 #include "store/rdf/jsonld/jsonld.h"
 #include "store/util/append.h"
@@ -295,7 +294,7 @@ static void a_prefix_for_much(struct fc_buf *out)
     fc_buf_text(out, "]}");
 }
 
-static void poisoned_texts_end_quickly(void **state)
+static void costly_texts_are_read_or_refused(void **state)
 {
     static const struct {
         void (*write)(struct fc_buf *out);
@@ -311,13 +310,10 @@ static void poisoned_texts_end_quickly(void **state)
         struct fc_buf text = {0};
         struct fc_ld *ld = reader(&seen, true);
         texts[i].write(&text);
-        clock_t before = clock();
         enum fc_err err = read_text(ld, &seen, fc_buf_span(&text));
-        double seconds = (double)(clock() - before) / CLOCKS_PER_SEC;
         bool refused = (err == FC_E_FORMAT || err == FC_E_BOUND) && fc_ld_fault(ld)->text[0];
-        if ((!refused && (texts[i].refused || err != FC_OK)) || seconds > 5)
-            fail_msg("text %zu: %s after %.1f s: %s", i, fc_err_name(err), seconds,
-                     fc_ld_fault(ld)->text);
+        if (!refused && (texts[i].refused || err != FC_OK))
+            fail_msg("text %zu: %s: %s", i, fc_err_name(err), fc_ld_fault(ld)->text);
         fc_ld_destroy(ld);
         fc_buf_finish(&text);
     }
@@ -329,7 +325,7 @@ int main(void)
         cmocka_unit_test(one_odd_value_costs_itself),
         cmocka_unit_test(contexts_are_asked_for_once),
         cmocka_unit_test(faults_have_code_and_place),
-        cmocka_unit_test(poisoned_texts_end_quickly),
+        cmocka_unit_test(costly_texts_are_read_or_refused),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

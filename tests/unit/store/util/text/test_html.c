@@ -4,7 +4,6 @@
 #include <stddef.h>
 #include <stdlib.h>
 #include <string.h>
-#include <time.h>
 
 #include <cmocka.h>
 
@@ -45,11 +44,11 @@ static void html_is_read_as_text(void **state)
     }
 }
 
-/* Tags that never end are no reason to look through all of a text for each. */
-static void odd_texts_take_no_time(void **state)
+/* The text is so long that searching all of it for the end of each tag would time the test out. */
+static void unclosed_tags_are_read_in_one_pass(void **state)
 {
     static const char *const parts[] = {"<a ", "<a x=\"", "<!--", "<script>", "&#", "<a x=\">"};
-    enum { BYTES = 1024 * 1024 };
+    enum { BYTES = 16 * 1024 * 1024 };
     char *text = malloc(BYTES);
     (void)state;
     assert_non_null(text);
@@ -57,9 +56,7 @@ static void odd_texts_take_no_time(void **state)
         size_t len = strlen(parts[i]);
         for (size_t at = 0; at < BYTES; at++)
             text[at] = parts[i][at % len];
-        clock_t start = clock();
         assert_in_range(fc_html_read(text, BYTES), 0, BYTES);
-        assert_true(clock() - start < 2 * CLOCKS_PER_SEC);
     }
     free(text);
 }
@@ -68,7 +65,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(html_is_read_as_text),
-        cmocka_unit_test(odd_texts_take_no_time),
+        cmocka_unit_test(unclosed_tags_are_read_in_one_pass),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
