@@ -1,0 +1,82 @@
+/* The state of one harvest run, and the steps that run.c takes with it. Private to this folder. */
+#ifndef FC_NODE_INGEST_HARVEST_WORK_H
+#define FC_NODE_INGEST_HARVEST_WORK_H
+
+#include "node/ingest/crawl/credential.h"
+#include "node/ingest/harvest/deletion_rule.h"
+#include "node/ingest/harvest/private_entries.h"
+#include "node/ingest/harvest/restricted_pass.h"
+#include "node/ingest/harvest/run.h"
+
+enum { FC_FAULTS_REPORTED = 500 };
+
+struct fc_harvest_work {
+    const struct fc_home *home;
+    struct fc_source *source;
+    const struct fc_harvest_order *order;
+    struct fc_download gather;
+    struct fc_crawl_credential *credential; /* NULL: none */
+    struct fc_publisher publisher;
+    struct fc_import_report report;
+    struct fc_harvest_keys mine, now, absent, other_sources;
+    struct fc_harvest_keys others;         /* that the public pass leaves alone */
+    struct fc_harvest_keys not_restricted; /* that the restricted pass leaves alone */
+    struct fc_harvest_state state;
+    struct fc_coverage coverage;
+    struct fc_deletion_result deletion;
+    struct fc_private_entries held_back;
+    struct fc_restricted_pass restricted;
+    struct fc_ownership ownership;
+    struct fc_restore_risks risks;
+    bool was_paused; /* by this harvest, because of `risks` */
+    bool had_no_keys;
+    bool nothing_public;        /* only the credential sees entries */
+    bool complete;              /* what the anonymous crawl lacks is certainly not public */
+    size_t own;                 /* entries that came from this federation */
+    uint64_t withdrawn;         /* entries that were published and are now held back */
+    uint64_t unowned;           /* entries that seem to be from before its key list was lost */
+    struct fc_error uncompared; /* why the crawl with the credential failed */
+    struct fc_error fault;
+};
+
+/* Whether a page of the public crawl is missing. */
+static inline bool fc_work_is_partial(const struct fc_harvest_work *work)
+{
+    return work->gather.visit.missing[0] || work->gather.catalogue.pages.part;
+}
+
+/* Whether a page or a record could not be read, with or without the credential. */
+static inline bool fc_work_is_incomplete(const struct fc_harvest_work *work)
+{
+    return fc_work_is_partial(work) || work->uncompared.text[0] || work->restricted.unusable ||
+           (work->restricted.crawled && work->restricted.crawl.coverage.partial);
+}
+
+/* -- work_crawl.c ------------------------------------------------------------------------------ */
+
+/* Downloads the source, also with its credential if that shows more. Errors come with `fault`. */
+FC_MUST_USE enum fc_err fc_work_crawl(struct fc_harvest_work *work);
+/* The `confirm` of struct fc_download: the pages are those of the last complete harvest, but does
+ * the feed still hold what that harvest published? */
+FC_MUST_USE enum fc_err fc_work_confirm_repeat(void *ctx, bool *repeated);
+
+/* -- work_publish.c ---------------------------------------------------------------------------- */
+
+/* Opens another connection as the source's participant. The caller disconnects it. */
+FC_MUST_USE enum fc_err fc_work_connect(const struct fc_harvest_work *work,
+                                        struct fc_publisher *publisher);
+/* Connects `work->publisher`, unless it is connected. */
+FC_MUST_USE enum fc_err fc_work_open_publisher(struct fc_harvest_work *work);
+/* Publishes the public records, and deletes the entries that are gone or no longer public. */
+FC_MUST_USE enum fc_err fc_work_publish(struct fc_harvest_work *work);
+/* Publishes the other records to the source's group, and adds them to the counts. */
+FC_MUST_USE enum fc_err fc_work_publish_restricted(struct fc_harvest_work *work);
+
+/* -- work_report.c ----------------------------------------------------------------------------- */
+
+/* Sets the source's counts, result and next harvest, given its counts `before` the harvest that
+ * ended with `err`. Stores them and the report, except in a dry run. File errors. */
+FC_MUST_USE enum fc_err fc_work_report(struct fc_harvest_work *work, struct fc_source_counts before,
+                                       enum fc_err err);
+
+#endif

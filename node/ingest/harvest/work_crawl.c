@@ -1,0 +1,155 @@
+/* The first step of a harvest: download the source, and find out which of its records are public.
+ */
+#include "node/ingest/harvest/work.h"
+
+#include "node/ingest/harvest/internal.h"
+#include "node/ingest/import/import_cache.h"
+#include "store/rdf/contexts/operator_folder.h"
+#include "store/util/quick_hash.h"
+
+/* Whether the refusal of the anonymous crawl shows that the source has nothing public. A bare 403
+ * does only if it is repeated, or if the operator has just stopped publishing everything. */
+static bool is_refusal_certain(const struct fc_harvest_work *work)
+{
+    const enum fc_crawl_refusal refusal = work->gather.visit.refusal;
+    return refusal == FC_REFUSAL_LOGIN ||
+           (refusal == FC_REFUSAL_FORBIDDEN && (work->state.refused || work->state.published_all));
+}
+
+static enum fc_err explain_refusal(struct fc_harvest_work *work)
+{
+    if (work->gather.visit.refusal == FC_REFUSAL_PASSING) {
+        return fc_error_set(&work->fault, FC_E_AGAIN, "without the token or password, %s",
+                            work->fault.text);
+    }
+    return fc_error_set(&work->fault, FC_E_AGAIN,
+                        "the server now refuses requests without the token or password. If it does "
+                        "so in the next harvest too, the source's entries stop being public");
+}
+
+static enum fc_err remember_refusal(struct fc_harvest_work *work, enum fc_err crawled)
+{
+    const bool refused =
+        crawled == FC_E_DENIED && work->gather.visit.refusal == FC_REFUSAL_FORBIDDEN;
+    if (refused == work->state.refused || work->order->dry_run)
+        return FC_OK;
+    work->state.refused = refused;
+    return fc_harvest_state_write(work->gather.folder, FC_HARVEST_STATE_FILE, &work->state);
+}
+
+/* Finds out what the anonymous crawl, which ended with `crawled`, did not get. A source that
+ * refuses it (401, 403, 404, a login page) but answers the credential has nothing public. */
+static enum fc_err compare(struct fc_harvest_work *work, enum fc_err crawled)
+{
+    struct fc_download *gather = &work->gather;
+    bool refused = crawled == FC_E_DENIED || crawled == FC_E_MISSING || crawled == FC_E_FORMAT;
+    const bool is_closed = crawled == FC_E_DENIED && is_refusal_certain(work);
+    enum fc_err err = remember_refusal(work, crawled);
+    if (err != FC_OK)
+        return err;
+    if (crawled == FC_E_DENIED && !is_closed && work->mine.count > 0)
+        return explain_refusal(work);
+    if (!refused && (crawled != FC_OK || gather->visit.unchanged))
+        return crawled;
+    struct fc_error fault = {0};
+    err = fc_private_entries_find(gather, !refused, work->credential, &work->restricted.crawl,
+                                  &work->held_back, &fault);
+    if (!fc_source_group(work->source))
+        fc_private_crawl_finish(&work->restricted.crawl);
+    else if (err != FC_OK)
+        fc_restricted_pass_conceal(&work->restricted, &work->order->reporter, err, &fault);
+    else
+        work->restricted.crawled = work->restricted.crawl.download.catalogue.rdf != NULL;
+    if (err != FC_OK) {
+        fc_private_entries_finish(&work->held_back);
+        fc_error_set(refused ? &work->fault : &work->uncompared, err, "%s",
+                     fault.text[0] ? fault.text : fc_err_text(err));
+        return refused ? err : FC_OK;
+    }
+    work->nothing_public =
+        refused || (work->held_back.public_entries == 0 && work->held_back.entries > 0);
+    work->complete = refused
+                         ? is_closed
+                         : !fc_work_is_partial(work) && !fc_catalogue_has_gaps(&gather->catalogue);
+    return FC_OK;
+}
+
+enum fc_err fc_work_confirm_repeat(void *ctx, bool *repeated)
+{
+    struct fc_harvest_work *work = ctx;
+    /* Warnings are not stored, except in the last report. */
+    const bool keeps_report =
+        work->order->scheduled && !work->gather.anew && work->source->failures == 0;
+    enum fc_err err = fc_work_open_publisher(work);
+    *repeated = err == FC_OK && (!work->state.warned || keeps_report) &&
+                fc_harvest_memory_digest(&work->publisher, &work->mine, &work->other_sources) ==
+                    work->state.feed;
+    return err;
+}
+
+/* Identifies what the entries depend on besides the pages and the mapping. 0: the pages must always
+ * be converted, as when a second crawl is compared with them. */
+static uint64_t seed_of(const struct fc_harvest_work *work)
+{
+    const struct fc_source *source = work->source;
+    if (source->access == FC_SOURCE_FILTERED || work->gather.kind->recall ||
+        fc_contexts_snapshot_take(work->gather.contexts) != FC_OK)
+        return 0;
+    const uint64_t seed = fc_fnv(fc_contexts_snapshot_fingerprint(), fc_span_str(source->kind));
+    return fc_fnv(seed + source->publishes_marked_rows, fc_span_str(source->catalogue));
+}
+
+/* If the source's entries were changed in the feed, all its records are needed to repair them, also
+ * where the server would answer that nothing is new. */
+static enum fc_err check_entries(struct fc_harvest_work *work)
+{
+    struct fc_publisher publisher;
+    uint64_t digest = 0;
+    if (work->state.owned == 0 || work->gather.anew)
+        return FC_OK;
+    enum fc_err err = fc_work_connect(work, &publisher);
+    if (err != FC_OK)
+        return err;
+    err = fc_ownership_digest(&publisher, work->source->name, &work->mine, &work->other_sources,
+                              &digest);
+    fc_publisher_disconnect(&publisher);
+    work->gather.reread |= digest != work->state.owned;
+    return err;
+}
+
+enum fc_err fc_work_crawl(struct fc_harvest_work *work)
+{
+    const struct fc_source *source = work->source;
+    bool filtered = source->access == FC_SOURCE_FILTERED;
+    enum fc_err err = fc_credential_create(source, &work->credential, &work->fault);
+    if (err == FC_OK)
+        err = fc_provider_source_discover(work->home, work->source, work->order->dry_run,
+                                          &work->fault);
+    if (err == FC_OK)
+        err = fc_source_upgrade_kind(work->home, work->source, work->credential,
+                                     work->order->dry_run);
+    if (err == FC_OK)
+        err = fc_private_entries_check_cache(work->gather.folder, filtered);
+    if (err != FC_OK)
+        return err;
+    work->gather.kind = fc_harvester(source->kind);
+    if (source->access == FC_SOURCE_RESTRICTED) { /* as if it refused anonymous requests */
+        work->gather.visit.folder = work->gather.folder;
+        return compare(work, FC_E_DENIED);
+    }
+    /* Restricted records may change while the public pages do not. */
+    work->gather.anew =
+        work->gather.anew || fc_source_group(source) || work->restricted.mine.count > 0;
+    err = check_entries(work);
+    if (err != FC_OK)
+        return err;
+    work->gather.seed = seed_of(work);
+    work->gather.credential = filtered ? NULL : work->credential;
+    work->gather.catalogue.audience_stated =
+        source->publishes_marked_rows || source->access == FC_SOURCE_PUBLIC;
+    err = fc_coverage_download(&work->coverage, &work->state, &work->gather,
+                               !filtered && work->mine.count > 0, &work->fault);
+    if (err == FC_E_STALE && fc_crawl_forget(&work->gather.visit) != FC_OK)
+        fc_error_set(&work->fault, err, "cannot remove the cached pages from its folder");
+    return filtered ? compare(work, err) : err;
+}

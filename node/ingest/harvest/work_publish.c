@@ -1,0 +1,287 @@
+/* The second step of a harvest: change the feed to match what was downloaded. */
+#include "node/ingest/harvest/work.h"
+
+#include <stdlib.h>
+
+#include "node/formats/dcat_import/origins.h"
+#include "node/formats/dcat_import/split.h"
+#include "node/formats/input/diagnostics.h"
+#include "node/ingest/harvest/internal.h"
+#include "node/ingest/harvest/removed_text.h"
+#include "node/ingest/harvesters/signed_documents.h"
+#include "node/ingest/import/deletions.h"
+#include "node/ingest/import/unnamed_keys.h"
+#include "store/core/record/part.h"
+
+static void keep_fault(void *ctx, const char *place, const char *text)
+{
+    struct fc_harvest_work *work = ctx;
+    struct fc_faults *faults = &work->report.faults;
+    if (faults->count < FC_FAULTS_REPORTED && !fc_faults_add(faults, place, text))
+        fc_report_warning(&work->order->reporter, "%s: %s", place, text);
+}
+
+static enum fc_err delete_gone(struct fc_harvest_work *work, const struct fc_harvest *harvest)
+{
+    struct fc_harvest_counts *counts = &work->report.counts;
+    const struct fc_deletion_rule rule = {harvest, &work->gather, &work->coverage, &work->state};
+    enum fc_err err = fc_deletion_rule_apply(&rule, &work->deletion);
+    counts->deleted = work->deletion.deleted;
+    counts->gone = counts->deleted + work->deletion.kept.count;
+    uint64_t affected = counts->changed + counts->gone + counts->elsewhere + counts->failed;
+    if (work->coverage.changes && work->state.entries > affected) /* most were not delivered */
+        counts->unchanged = work->state.entries - affected;
+    return err;
+}
+
+static enum fc_err harvest(struct fc_harvest_work *work)
+{
+    const struct fc_harvester *kind = work->gather.kind;
+    enum fc_err (*const bring)(const struct fc_harvest *, const struct fc_rdf *,
+                               struct fc_harvest_counts *) =
+        kind->documents ? fc_signed_run : fc_harvest_run;
+    const struct fc_harvest_order *order = work->order;
+    struct fc_harvest harvest = {
+        .publisher = &work->publisher,
+        .mine = &work->mine,
+        .others = &work->others,
+        .now = &work->now,
+        .absent = &work->absent,
+        .keep = true, /* only the deletion rule deletes */
+        .part = fc_work_is_partial(work) || work->coverage.changes,
+        .dry_run = order->dry_run,
+        .limited = order->limited,
+        .percent = order->percent,
+        .deletes_max = order->deletes_max,
+        .ctx = work,
+        .fault = keep_fault,
+    };
+    fc_report_begin(&order->reporter, "entries:");
+    enum fc_err err = fc_unnamed_keys_keep(&harvest, &work->gather.catalogue,
+                                           !harvest.part && !work->coverage.doubt[0]);
+    if (err == FC_OK)
+        err = bring(&harvest, work->gather.catalogue.rdf, &work->report.counts);
+    fc_report_end(&order->reporter);
+    if (err == FC_OK)
+        err = delete_gone(work, &harvest);
+    return err;
+}
+
+/* Call it once the source's last pass has published. */
+static enum fc_err list_unowned(struct fc_harvest_work *work)
+{
+    if (work->order->dry_run || work->coverage.changes || work->gather.repeated)
+        return FC_OK;
+    struct fc_harvest_keys own = {0};
+    const struct fc_unowned search = {.publisher = &work->publisher,
+                                      .source = work->source,
+                                      .own = &own,
+                                      .others = &work->other_sources,
+                                      .part = fc_work_is_incomplete(work),
+                                      .first = work->had_no_keys,
+                                      .documents = work->gather.kind->documents};
+    enum fc_err err = fc_harvest_keys_merge(&own, work->nothing_public ? &work->mine : &work->now);
+    if (err == FC_OK)
+        err = fc_harvest_keys_merge(&own, &work->restricted.mine);
+    if (err == FC_OK)
+        err = fc_harvest_keys_merge(&own, &work->ownership.foreign);
+    if (err == FC_OK)
+        err = fc_unowned_list(&search, &work->unowned);
+    free(own.list);
+    return err;
+}
+
+/* Drops the entries that originated in this federation. */
+static enum fc_err settle_origins(struct fc_harvest_work *work)
+{
+    struct fc_message_status status;
+    enum fc_err err = fc_client_status(work->publisher.client, &status);
+    size_t own_restricted = 0;
+    if (err == FC_OK && !work->nothing_public)
+        err = fc_dcat_origins_settle(work->gather.catalogue.rdf, &status.federation, &work->own);
+    if (err == FC_OK && work->restricted.crawled) {
+        err = fc_dcat_origins_settle(work->restricted.crawl.download.catalogue.rdf,
+                                     &status.federation, &own_restricted);
+    }
+    if (work->own > 0)
+        fc_report_note(&work->order->reporter, "%s: skipped %zu %s that came from this federation",
+                       work->source->name, work->own, work->own == 1 ? "entry" : "entries");
+    return err;
+}
+
+/* Deletes the entries that this source published and now shows only to the credential. The limit on
+ * deletions does not apply: it guards against a broken catalogue, and this one was just read. */
+static enum fc_err withdraw(struct fc_harvest_work *work)
+{
+    const struct fc_harvest_names *hidden = &work->held_back.hidden;
+    /* A shifted list can hide a public entry from the anonymous crawl, but hardly twice. */
+    bool certain = !work->coverage.doubt[0] || !work->state.filtered;
+    struct fc_harvest_names names = {0};
+    struct fc_harvest_keys keys = {0};
+    enum fc_err err = FC_OK;
+    for (size_t i = 0; i < hidden->count && err == FC_OK; i++) {
+        struct fc_span key = fc_span_str(hidden->list[i]);
+        struct fc_hash key_hash = fc_key_hash(key);
+        if (fc_harvest_keys_have(&work->mine, &key_hash) &&
+            (certain || fc_harvest_state_absence(&work->state, &key_hash))) {
+            err = fc_part_is(key) ? FC_OK : fc_harvest_names_add(&names, key);
+            err = err == FC_OK ? fc_harvest_keys_add(&keys, &key_hash) : err;
+        }
+    }
+    if (fc_source_group(work->source)) /* they move there */
+        err = err == FC_OK ? fc_harvest_keys_merge(&work->restricted.closed, &keys) : err;
+    else if (work->order->dry_run)
+        work->withdrawn = names.count;
+    else if (err == FC_OK && names.count > 0)
+        err = fc_harvest_delete(&work->publisher, &names, &work->withdrawn);
+    size_t kept = 0;
+    fc_harvest_keys_sort(&keys);
+    for (size_t i = 0; i < work->mine.count; i++)
+        if (!fc_harvest_keys_have(&keys, &work->mine.list[i]))
+            work->mine.list[kept++] = work->mine.list[i];
+    work->mine.count = kept;
+    fc_harvest_names_finish(&names);
+    free(keys.list);
+    return err;
+}
+
+enum fc_err fc_work_connect(const struct fc_harvest_work *work, struct fc_publisher *publisher)
+{
+    const char *as = work->source->as[0] ? work->source->as : NULL;
+    return work->order->connect(work->order->ctx, as, publisher);
+}
+
+enum fc_err fc_work_open_publisher(struct fc_harvest_work *work)
+{
+    if (work->report.publisher)
+        return FC_OK;
+    enum fc_err err = fc_work_connect(work, &work->publisher);
+    if (err == FC_OK)
+        work->report.publisher = &work->publisher;
+    return err;
+}
+
+static enum fc_err check_restored(struct fc_harvest_work *work,
+                                  const struct fc_ownership_request *request)
+{
+    enum fc_err err = fc_restore_risks_find(request, &work->ownership, &work->risks);
+    if (err != FC_OK || work->order->dry_run)
+        return err;
+    err = fc_restored_source_decide(work->home, work->source, &work->risks, &work->ownership);
+    work->was_paused = err == FC_OK && work->source->restored.pause_reason[0];
+    if (!work->was_paused)
+        return err;
+    return fc_error_set(&work->fault, FC_E_DENIED,
+                        "it was paused after a restore; see fedcat source list");
+}
+
+static enum fc_err decide_ownership(struct fc_harvest_work *work)
+{
+    struct fc_restricted_pass *pass = &work->restricted;
+    const struct fc_ownership_request request = {
+        .publisher = &work->publisher,
+        .source = work->source,
+        .public_records = work->nothing_public ? NULL : work->gather.catalogue.rdf,
+        .group_records = pass->crawled ? pass->crawl.download.catalogue.rdf : NULL,
+        .hidden = &work->held_back.hidden,
+        .other_sources = &work->other_sources,
+        .has_documents = work->gather.kind->documents,
+        .is_first = work->state.mapping == 0 && pass->crawl.state.mapping == 0,
+        .takes_over = work->order->takes_over,
+        .own_public = &work->mine,
+        .own_restricted = &pass->mine};
+    enum fc_err err = settle_origins(work);
+    if (err == FC_OK)
+        err = fc_ownership_decide(&request, &work->ownership);
+    if (err == FC_OK && work->source->restored.needs_check)
+        err = check_restored(work, &request);
+    if (work->order->dry_run)
+        return err;
+    return err == FC_OK ? fc_ownership_save(work->home, work->source->name, &work->ownership) : err;
+}
+
+/* Connects to the node, and finds the keys that each pass must leave alone. */
+static enum fc_err prepare(struct fc_harvest_work *work)
+{
+    enum fc_err err = fc_work_open_publisher(work);
+    if (err == FC_OK && !work->gather.repeated)
+        err = decide_ownership(work);
+    if (err == FC_OK)
+        err = fc_harvest_keys_merge(&work->others, &work->other_sources);
+    if (err == FC_OK)
+        err = fc_harvest_keys_merge(&work->others, &work->ownership.foreign);
+    if (err == FC_OK)
+        err = fc_harvest_keys_merge(&work->not_restricted, &work->others);
+    return err == FC_OK
+               ? fc_restricted_pass_prepare(&work->restricted, &work->publisher, &work->others)
+               : err;
+}
+
+enum fc_err fc_work_publish(struct fc_harvest_work *work)
+{
+    if (!work->nothing_public && !work->gather.kind->documents && work->mine.count == 0 &&
+        fc_dcat_count(work->gather.catalogue.rdf) == 0) {
+        fc_cause_no_entries(&work->gather.catalogue, work->fault.text, sizeof work->fault.text);
+        return FC_E_FORMAT;
+    }
+    enum fc_err err = prepare(work);
+    if (err == FC_OK && work->source->access == FC_SOURCE_RESTRICTED) {
+        err = fc_harvest_keys_merge(&work->restricted.closed, &work->mine);
+        work->mine.count = 0;
+    }
+    if (err == FC_OK && !work->order->dry_run && !work->nothing_public)
+        err = fc_removed_text_begin(&work->publisher, work->source->name, &work->mine,
+                                    work->gather.visit.keeps);
+    if (err != FC_OK)
+        return err;
+    err = work->complete ? withdraw(work) : FC_OK;
+    if (err == FC_OK && work->gather.repeated) {
+        work->report.counts.unchanged = work->mine.count;
+        err = fc_harvest_keys_merge(&work->now, &work->mine);
+    } else if (err == FC_OK && !work->nothing_public) {
+        err = harvest(work);
+    }
+    if (err == FC_OK && !fc_source_group(work->source))
+        err = list_unowned(work);
+    work->report.counts.deleted += work->withdrawn;
+    if (err != FC_OK)
+        fc_error_set(&work->fault, err, "%s%s",
+                     err == FC_E_CLOSED ? "" : "the node rejected the changes: ",
+                     fc_client_explain(work->publisher.client, err));
+    return err;
+}
+
+enum fc_err fc_work_publish_restricted(struct fc_harvest_work *work)
+{
+    const struct fc_harvest_counts *from = &work->restricted.counts;
+    struct fc_harvest_counts *to = &work->report.counts;
+    const struct fc_harvest plan = {.publisher = &work->publisher,
+                                    .others = &work->not_restricted,
+                                    .part = fc_work_is_partial(work) || work->coverage.changes,
+                                    .dry_run = work->order->dry_run,
+                                    .limited = work->order->limited,
+                                    .percent = work->order->percent,
+                                    .deletes_max = work->order->deletes_max};
+    enum fc_err err = fc_harvest_keys_merge(&work->not_restricted, &work->held_back.shown);
+    if (err == FC_OK)
+        err = fc_harvest_keys_merge(&work->not_restricted,
+                                    work->nothing_public ? &work->mine : &work->now);
+    if (err == FC_OK)
+        err = fc_restricted_pass_run(&work->restricted, &plan);
+    if (err == FC_OK && fc_source_group(work->source))
+        err = list_unowned(work);
+    to->fresh += from->fresh;
+    to->changed += from->changed;
+    to->unchanged += from->unchanged;
+    to->deleted += from->deleted;
+    to->gone += from->deleted;
+    to->failed += from->failed;
+    if (err != FC_OK) {
+        fc_report_note(&work->order->reporter, "%s: %s", work->source->name,
+                       fc_client_explain(work->publisher.client, err));
+        fc_error_set(&work->fault, err, "its restricted records could not be published: %s",
+                     err == FC_E_CLOSED ? fc_client_explain(work->publisher.client, err)
+                                        : fc_err_text(err));
+    }
+    return err;
+}

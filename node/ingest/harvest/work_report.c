@@ -1,0 +1,216 @@
+/* The last step of a harvest: count what it did, explain what went wrong, and store the report. */
+#include "node/ingest/harvest/work.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "node/formats/input/diagnostics.h"
+#include "node/os/clock.h"
+
+static void count(struct fc_harvest_work *work)
+{
+    struct fc_source_counts *to = &work->source->counts;
+    const struct fc_harvest_counts *from = &work->report.counts;
+    const struct fc_restricted_pass *pass = &work->restricted;
+    *to = (struct fc_source_counts){
+        .entries = from->fresh + from->changed + from->unchanged + from->elsewhere + from->failed,
+        .fresh = from->fresh,
+        .changed = from->changed,
+        .unchanged = from->unchanged,
+        .deleted = from->deleted,
+        .kept = work->deletion.too_many ? work->deletion.kept.count : 0,
+        .missing = work->deletion.kept.count,
+        .elsewhere = from->elsewhere,
+        .failed = from->failed,
+        .values = fc_rdf_diagnostics_values(&work->gather.catalogue.odds) + pass->values,
+        .held_back = pass->crawled ? 0 : work->held_back.entries,
+        .restricted = pass->counts.fresh + pass->counts.changed + pass->counts.unchanged +
+                      pass->deletion.kept.count,
+        .reduced = work->held_back.reduced.count};
+}
+
+/* The last counts stand. If the result stays "partly", only they can say that nothing changed. */
+static void count_again(struct fc_source *source, struct fc_source_counts counts)
+{
+    if (source->end == FC_SOURCE_PARTLY) {
+        counts.unchanged += counts.fresh + counts.changed;
+        counts.fresh = counts.changed = counts.deleted = 0;
+    }
+    source->counts = counts;
+}
+
+/* A report counts what its harvest delivered; the source also holds the entries that were kept. */
+static void count_held(struct fc_harvest_work *work, enum fc_err err)
+{
+    size_t held = err != FC_OK || work->nothing_public ? work->mine.count : work->now.count;
+    if (held > work->source->counts.entries)
+        work->source->counts.entries = held;
+}
+
+static void explain_unowned(struct fc_harvest_work *work)
+{
+    const struct fc_source *source = work->source;
+    bool as = source->as[0] != 0;
+    fc_error_set(
+        &work->fault, FC_OK,
+        "%" PRIu64
+        " imported %s of the feed may have left this source, but no source owns them. Once all "
+        "your sources are harvested, check the list, then delete them: xargs -rd '\\n' fedcat "
+        "delete%s%s%s < %s/sources/%s/unowned",
+        work->unowned, work->unowned == 1 ? "entry" : "entries", as ? " --as \"" : "", source->as,
+        as ? "\"" : "", work->home->path, source->name);
+}
+
+static void explain_by_hand(struct fc_harvest_work *work)
+{
+    const struct fc_harvest_names *names = &work->ownership.by_hand_public;
+    char example[200] = "";
+    if (names->count > 0) {
+        const struct fc_span key = fc_span_str(names->list[0]);
+        (void)snprintf(example, sizeof example, ", such as %.*s", (int)fc_utf8_fit(key, 160),
+                       names->list[0]);
+    }
+    fc_error_set(&work->fault, FC_OK,
+                 "it skipped %zu of its records, because entries with their keys were "
+                 "published by hand%s. To replace those, run: fedcat source run %s --take-over",
+                 names->count + work->ownership.by_hand_private.count, example, work->source->name);
+}
+
+/* Reports the most important problem that the operator may need to fix. */
+static void explain(struct fc_harvest_work *work)
+{
+    const struct fc_source_counts *counts = &work->source->counts;
+    if (work->restricted.unusable)
+        (void)fc_restricted_pass_problem(&work->restricted, &work->fault);
+    else if (work->nothing_public && (!work->restricted.crawled || work->mine.count > 0))
+        fc_error_set(
+            &work->fault, FC_OK,
+            "it lists no entries without the token or password, so nothing is published%s%s",
+            work->restricted.crawled ? " to everyone" : "",
+            work->mine.count > 0
+                ? "; entries of earlier harvests stay until fedcat delete removes them"
+                : "");
+    else if (work->gather.visit.missing[0])
+        fc_error_set(&work->fault, FC_OK, "a page is missing, so nothing was deleted: %s",
+                     work->gather.visit.missing);
+    else if (work->gather.catalogue.pages.part)
+        fc_error_set(&work->fault, FC_OK, "pages are missing, so nothing was deleted");
+    else if (counts->kept > 0)
+        fc_error_set(
+            &work->fault, FC_OK,
+            "%" PRIu64
+            " entries are no longer in the source, too many to delete automatically, so they were "
+            "kept. To delete them, run: fedcat source run %s --max-delete 100%%",
+            counts->kept, work->source->name);
+    else if (work->coverage.doubt[0] && !work->coverage.partial &&
+             (counts->missing > 0 || work->gather.catalogue.inventory.has_total))
+        fc_error_set(&work->fault, FC_OK, "the harvest may have skipped records: %s",
+                     work->coverage.doubt);
+    else if (work->unowned > 0)
+        explain_unowned(work);
+    else if (work->ownership.by_hand_public.count + work->ownership.by_hand_private.count > 0)
+        explain_by_hand(work);
+    else if (work->uncompared.text[0])
+        fc_error_set(
+            &work->fault, FC_OK,
+            "its public entries are published, but it is unknown which entries are held back: %s",
+            work->uncompared.text);
+    else if (!fc_restricted_pass_problem(&work->restricted, &work->fault))
+        fc_error_clear(&work->fault);
+}
+
+static void conclude(struct fc_harvest_work *work, enum fc_err err)
+{
+    struct fc_source *source = work->source;
+    bool whole = source->counts.failed + source->counts.values + source->counts.kept == 0;
+    source->ended_ms = fc_clock_wall_ms();
+    if (err == FC_OK && !work->gather.visit.unchanged) {
+        explain(work);
+        source->end = whole && !work->fault.text[0] ? FC_SOURCE_GOOD : FC_SOURCE_PARTLY;
+    } else if (err == FC_OK) {
+        source->end = source->end == FC_SOURCE_PARTLY ? FC_SOURCE_PARTLY : FC_SOURCE_UNCHANGED;
+    } else {
+        source->end = FC_SOURCE_FAILED;
+        if (!work->fault.text[0])
+            fc_error_set(&work->fault, err, "%s",
+                         err == FC_E_CLOSED ? "the node stopped during the harvest"
+                                            : fc_err_text(err));
+    }
+    source->failures = err == FC_OK ? 0 : source->failures + 1;
+    if (err == FC_OK)
+        source->good_ms = source->ended_ms;
+    if (err != FC_OK || !work->gather.visit.unchanged) /* else the last report still applies */
+        fc_error_copy_text(&work->fault, source->text, sizeof source->text);
+    source->next_ms = fc_source_next_ms(source, source->ended_ms, work->gather.visit.retry_ms);
+}
+
+/* The report is public, and the query of a redirect's target may be a signature. */
+static void put_addresses(struct fc_json *json, const struct fc_harvest_work *work)
+{
+    char url[FC_SOURCE_URL_BYTES_MAX + 1];
+    const struct fc_crawl *visit = &work->gather.visit;
+    fc_json_text(json, "catalogue", fc_source_url(work->source->catalogue, url));
+    const char *target = visit->count > 0 ? visit->pages[0].from : NULL;
+    size_t len = strcspn(url, "?#");
+    char reached[FC_SOURCE_URL_BYTES_MAX + 1];
+    reached[strcspn(fc_source_url(target ? target : "", reached), "?#")] = 0;
+    url[len] = 0;
+    fc_json_text(json, "redirected_to", target && strcmp(url, reached) != 0 ? reached : NULL);
+}
+
+static enum fc_err write_report(struct fc_harvest_work *work)
+{
+    const struct fc_source *source = work->source;
+    struct fc_buf text = {0};
+    struct fc_json *json = fc_json_create();
+    fc_json_object(json, NULL);
+    fc_json_time(json, "started", source->started_ms);
+    put_addresses(json, work);
+    fc_json_time(json, "ended", source->ended_ms);
+    fc_json_text(json, "result", fc_source_end_name(source->end));
+    fc_json_text(json, "problem", source->text[0] ? source->text : NULL);
+    fc_json_uint(json, "bytes", work->gather.visit.bytes);
+    fc_json_uint(json, "pages_read", work->gather.visit.count);
+    fc_json_uint(json, "entries", source->counts.entries);
+    fc_json_uint(json, "kept", source->counts.kept);
+    fc_json_uint(json, "elsewhere", source->counts.elsewhere);
+    fc_json_uint(json, "held_back", source->counts.held_back);
+    fc_json_uint(json, "reduced", source->counts.reduced);
+    fc_json_uint(json, "restricted", source->counts.restricted);
+    fc_json_bool(json, "changes_only", work->coverage.changes);
+    fc_source_missing_json(json, work->deletion.kept.list, work->deletion.kept.count,
+                           work->deletion.reason);
+    fc_json_array(json, "published_by_hand");
+    for (size_t i = 0; i < work->ownership.by_hand_public.count && i < FC_FAULTS_REPORTED; i++)
+        fc_json_text(json, NULL, work->ownership.by_hand_public.list[i]);
+    fc_json_end(json);
+    fc_import_report_json(json, &work->report);
+    fc_json_end(json);
+    enum fc_err err = fc_json_write(json, &text);
+    if (err == FC_OK)
+        err = fc_source_add_report(work->home, source->name, fc_buf_span(&text));
+    fc_json_destroy(json);
+    fc_buf_finish(&text);
+    return err;
+}
+
+enum fc_err fc_work_report(struct fc_harvest_work *work, struct fc_source_counts before,
+                           enum fc_err err)
+{
+    struct fc_source *source = work->source;
+    const bool dry_run = work->order->dry_run;
+    work->gather.visit.unchanged |= err == FC_OK && work->gather.repeated && work->state.warned;
+    if (!work->gather.visit.unchanged)
+        count(work);
+    else
+        count_again(source, before);
+    conclude(work, err);
+    enum fc_err saved = FC_OK;
+    if (!dry_run && (err != FC_OK || !work->gather.visit.unchanged))
+        saved = write_report(work);
+    count_held(work, err);
+    if (saved == FC_OK && !dry_run)
+        saved = fc_source_write_state(work->home, source);
+    return saved;
+}
