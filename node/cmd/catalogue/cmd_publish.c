@@ -8,7 +8,7 @@
 #include "node/control/cli/faults.h"
 #include "node/control/cli/mistyped_option.h"
 #include "node/control/render/record_text.h"
-#include "node/control/rpc/group_members.h"
+#include "node/control/rpc/groups/group_members.h"
 #include "node/formats/input/documents.h"
 #include "node/formats/restricted/exported.h"
 #include "node/ingest/publish/batch.h"

@@ -3,7 +3,7 @@
 #define FC_NODE_CONTROL_CLI_CLIENT_RESTRICTED_H
 
 #include "node/control/cli/client.h"
-#include "node/control/rpc/own_offer.h"
+#include "node/control/rpc/groups/own_offer.h"
 
 /* Calls back for each offer, without its document. `each` may make calls. A participant without
  * groups has none. FC_E_DENIED: it has groups, and the node lacks its reading key. */

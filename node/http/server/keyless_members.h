@@ -2,7 +2,7 @@
 #ifndef FC_NODE_HTTP_SERVER_KEYLESS_MEMBERS_H
 #define FC_NODE_HTTP_SERVER_KEYLESS_MEMBERS_H
 
-#include "node/control/rpc/group_members.h"
+#include "node/control/rpc/groups/group_members.h"
 #include "node/http/server/http.h"
 
 /* 0 also if `group` is empty, or cannot be read: a change that was made must not fail for this. */

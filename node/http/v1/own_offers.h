@@ -3,7 +3,7 @@
 #ifndef FC_NODE_HTTP_V1_OWN_OFFERS_H
 #define FC_NODE_HTTP_V1_OWN_OFFERS_H
 
-#include "node/control/rpc/own_offer.h"
+#include "node/control/rpc/groups/own_offer.h"
 #include "node/http/server/write.h"
 
 struct fc_own_feed { /* valid during one handler */

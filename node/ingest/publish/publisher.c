@@ -5,7 +5,7 @@
 #include <stdlib.h>
 
 #include "node/control/cli/rules_client.h"
-#include "node/control/rpc/group_members.h"
+#include "node/control/rpc/groups/group_members.h"
 #include "node/os/clock.h"
 #include "store/util/date.h"
 

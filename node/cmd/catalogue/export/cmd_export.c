@@ -13,7 +13,7 @@
 #include "node/control/cli/client.h"
 #include "node/control/cli/output_files.h"
 #include "node/control/render/show.h"
-#include "node/control/rpc/own_offer.h"
+#include "node/control/rpc/groups/own_offer.h"
 #include "store/util/os/file.h"
 
 struct input {

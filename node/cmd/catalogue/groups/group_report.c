@@ -4,8 +4,8 @@
 
 #include "node/cmd/catalogue/groups/provider.h"
 #include "node/control/cli/client_restricted.h"
-#include "node/control/rpc/group_members.h"
-#include "node/control/rpc/stale_groups.h"
+#include "node/control/rpc/groups/group_members.h"
+#include "node/control/rpc/groups/stale_groups.h"
 #include "node/os/terminal.h"
 #include "store/core/record/part.h"
 

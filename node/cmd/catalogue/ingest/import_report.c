@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "node/control/render/record_text.h"
-#include "node/control/rpc/group_members.h"
+#include "node/control/rpc/groups/group_members.h"
 #include "store/rdf/graph/parse_error.h"
 
 enum {

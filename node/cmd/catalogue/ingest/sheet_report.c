@@ -4,7 +4,7 @@
 #include "node/cmd/catalogue/ingest/import_report.h"
 #include "node/cmd/catalogue/ingest/publisher_setup.h"
 #include "node/control/render/record_text.h"
-#include "node/control/rpc/group_members.h"
+#include "node/control/rpc/groups/group_members.h"
 
 enum {
     PRINTED = 100, /* errors; also warnings */

@@ -12,7 +12,7 @@
 
 #include "node/control/restricted/eligible_readers.h"
 #include "node/control/restricted/owner.h"
-#include "node/control/rpc/own_offer.h"
+#include "node/control/rpc/groups/own_offer.h"
 #include "node/control/rpc/write_request.h"
 #include "node/state/home/keyfile.h"
 #include "tests/support/home.h"

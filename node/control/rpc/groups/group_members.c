@@ -1,4 +1,4 @@
-#include "node/control/rpc/group_members.h"
+#include "node/control/rpc/groups/group_members.h"
 
 #include <inttypes.h>
 #include <stdio.h>

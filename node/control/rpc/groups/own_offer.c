@@ -1,4 +1,4 @@
-#include "node/control/rpc/own_offer.h"
+#include "node/control/rpc/groups/own_offer.h"
 
 enum { FIELDS = 4 };
 

@@ -1,4 +1,4 @@
-#include "node/control/rpc/stale_groups.h"
+#include "node/control/rpc/groups/stale_groups.h"
 
 #include <stdlib.h>
 

@@ -2,7 +2,7 @@
 #include "node/control/restricted/eligible_readers.h"
 #include "node/control/restricted/owner.h"
 #include "node/control/rpc/call.h"
-#include "node/control/rpc/own_offer.h"
+#include "node/control/rpc/groups/own_offer.h"
 #include "node/control/rpc/write_request.h"
 #include "node/formats/restricted/exported.h"
 #include "store/util/list.h"

@@ -1,7 +1,7 @@
 /* A participant's own restricted offer, decrypted, as the verbs OWN_OFFERS and OWN_OFFER return it.
  */
-#ifndef FC_NODE_CONTROL_RPC_OWN_OFFER_H
-#define FC_NODE_CONTROL_RPC_OWN_OFFER_H
+#ifndef FC_NODE_CONTROL_RPC_GROUPS_OWN_OFFER_H
+#define FC_NODE_CONTROL_RPC_GROUPS_OWN_OFFER_H
 
 #include "node/control/rpc/message.h"
 

@@ -1,6 +1,6 @@
 /* The request GROUP, which lists the members of a provider's group and whether each can read. */
-#ifndef FC_NODE_CONTROL_RPC_GROUP_MEMBERS_H
-#define FC_NODE_CONTROL_RPC_GROUP_MEMBERS_H
+#ifndef FC_NODE_CONTROL_RPC_GROUPS_GROUP_MEMBERS_H
+#define FC_NODE_CONTROL_RPC_GROUPS_GROUP_MEMBERS_H
 
 #include "node/control/restricted/eligible_readers.h"
 #include "node/control/rpc/message.h"
