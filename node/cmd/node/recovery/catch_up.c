@@ -148,6 +148,7 @@ enum fc_exit fc_catch_up_wait(struct fc_cli *cli, struct fc_catch_up *run,
     }
     if (now.core.loading > 0 && run->result > FC_SURVEY_TOO_FEW)
         run->result = FC_SURVEY_TOO_FEW;
+    run->disputed = now.disputed;
     run->needs_pin = now.disputed && has_node(run, FC_SURVEY_BEHIND);
     enum fc_exit status = FC_EXIT_OK;
     if (err != FC_OK)

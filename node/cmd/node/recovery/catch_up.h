@@ -18,6 +18,7 @@ struct fc_catch_up {
     char names[FC_SURVEY_NODES_MAX][FC_TEXT_BYTES_MAX + 1]; /* of their operators */
     uint32_t count;
     uint32_t peers; /* those that are current */
+    bool disputed;  /* this node has rival charters, and no pin */
     /* A node seems to hold less while this one has rival charters. It may have pinned one of them,
      * and so have applied a revocation that does not count here. */
     bool needs_pin;

@@ -332,6 +332,13 @@ static enum fc_exit take_feeds(struct session *session)
     return finish_feeds(session) == FC_EXIT_OK && status == FC_EXIT_OK ? status : FC_EXIT_PARTLY;
 }
 
+static void advise_pin(struct fc_cli *cli)
+{
+    fc_cli_warn(cli, "this node has two rival charters, and the others may have settled on one. "
+                     "Choose the same with fedcat charter pin HASH (see fedcat log --type charter "
+                     "--full), then run this command again");
+}
+
 /* Keeps the node up until a peer has the new keys. The operator's other nodes may be a thief's. */
 static enum fc_exit hand_over(const struct session *session, const struct fc_catch_up *run)
 {
@@ -342,8 +349,10 @@ static enum fc_exit hand_over(const struct session *session, const struct fc_cat
             wait.except = session->operator_id;
     if (fc_peer_wait_replicated(&wait) == FC_OK)
         return FC_EXIT_OK;
-    fc_cli_warn(session->cli, "no peer has confirmed that it has the new keys; run this command "
-                              "again when one is back");
+    fc_cli_warn(session->cli, "no peer has confirmed that it has the new keys%s",
+                run->disputed ? "" : "; run this command again when one is back");
+    if (run->disputed) /* it may keep a feed under a key that the peers have replaced */
+        advise_pin(session->cli);
     return FC_EXIT_PARTLY;
 }
 
@@ -359,9 +368,7 @@ static enum fc_exit hear_peers(struct fc_cli *cli, struct fc_takeover *takeover,
     if (run->result < FC_SURVEY_MAJORITY) {
         fc_catch_up_name_unheard(cli, run, "cannot go on safely without these nodes");
         if (run->needs_pin) {
-            fc_cli_warn(cli, "this node has two rival charters, and the others may have settled on "
-                             "one. Choose the same with fedcat charter pin HASH (see fedcat log "
-                             "--type charter --full), then run this command again");
+            advise_pin(cli);
         } else {
             takeover->no_peer = run->result == FC_SURVEY_NOTHING;
             takeover->too_few = run->result == FC_SURVEY_TOO_FEW;
