@@ -325,7 +325,8 @@ class Federation:
         if self.backdated:
             pending = self.north.must("review", "--json", "--key", self.governor).objects()[0]
             for item in pending["items"]:
-                if item["record"]["type"] != "certificate" and not item["unverified"]:
+                if item["what"] == "lapsed" and item["record"]["type"] != "certificate" \
+                        and not item["unverified"]:
                     self.north.must("review", "--dismiss", item["id"])
         self.north.must("review", *files, "--yes", *self.governor_options())
 
