@@ -25,7 +25,7 @@ finish() {
     wait 2>/dev/null || true
     if [ $status -ne 0 ] && [ $status -ne 77 ]; then
         echo "--- failed with $status; last lines of the nodes' logs" >&2
-        tail -n 15 "$SCRATCH"/*.log >&2 2>/dev/null || true
+        tail -n 15 "$SCRATCH"/*.log "$SCRATCH"/*/*.log >&2 2>/dev/null || true
     fi
     at_end
     rm -rf "$SCRATCH"
@@ -107,9 +107,10 @@ answering() {
         "${@:2}" <<<"$1"
 }
 
-# eventually SECONDS COMMAND...: waits until it succeeds. The time only ends a test that fails.
+# eventually SECONDS COMMAND...: waits until it succeeds. The time only ends a test that fails. A
+# sanitized program gets five times as long, because it is that much slower on a busy machine.
 eventually() {
-    local until=$((SECONDS + $1))
+    local until=$((SECONDS + $1 * ${FEDCAT_SANITIZED:+5 *} 1))
     shift
     until "$@" >/dev/null 2>&1; do
         [ $SECONDS -lt $until ] || fail "did not come true in time: $*"
