@@ -109,6 +109,11 @@ static bool read_phrases(enum fc_code_list list, const struct fc_code_key *key, 
 {
     for (size_t pos = 0; pos < key->len;) {
         const struct fc_code_row *row = next_phrase(list, key, &pos);
+        const bool is_digit = !row && key->ends[pos] && fc_ascii_digit(key->text[pos]);
+        if (is_digit && list == FC_CODES_SCHEME && out->code) { /* of an unlisted edition */
+            pos++;
+            continue;
+        }
         if (!row || !add_phrase(out, row))
             return false;
     }
@@ -156,6 +161,17 @@ static const struct fc_code *license_of(const struct reading *reading)
     if (code && !code->family)
         code = find_variant(code, reading->version);
     return code && code->family ? find_variant(code, reading->port) : code;
+}
+
+/* A scheme, or its edition if the list has that. */
+static const struct fc_code *scheme_of(const struct reading *reading)
+{
+    char name[64];
+    if (!reading->code || !reading->version)
+        return reading->code;
+    (void)snprintf(name, sizeof name, "%s:%s", reading->code->code, reading->version);
+    const struct fc_code *edition = find_exact(FC_CODES_SCHEME, fc_span_str(name));
+    return edition ? edition : reading->code;
 }
 
 /* The language of a tag with a script or region: "pt-BR", "de_AT.UTF-8", "sr-Latn", "es-419". */
@@ -209,7 +225,19 @@ const struct fc_code *fc_code_find(enum fc_code_list list, struct fc_span text)
     code = find_key(list, &key);
     if (code || !read_phrases(list, &key, &reading))
         return code;
+    if (list == FC_CODES_SCHEME)
+        return scheme_of(&reading);
     return list == FC_CODES_LICENSE ? license_of(&reading) : reading.code;
+}
+
+const struct fc_code *fc_code_broader(enum fc_code_list list, const struct fc_code *code)
+{
+    return code->family ? find_exact(list, fc_span_str(code->family)) : NULL;
+}
+
+const struct fc_code *fc_code_without_edition(const struct fc_code *scheme)
+{
+    return strchr(scheme->code, ':') ? fc_code_broader(FC_CODES_SCHEME, scheme) : scheme;
 }
 
 /* Licences in sentences. */
@@ -355,6 +383,16 @@ const struct fc_code *fc_code_next(enum fc_code_list list, size_t *position)
     while (*position < sizeof rows / sizeof rows[0]) {
         const struct fc_code *code = &rows[(*position)++].code;
         if (code->iri && fc_code_find(list, fc_span_str(code->iri)) == code)
+            return code;
+    }
+    return NULL;
+}
+
+const struct fc_code *fc_code_each(enum fc_code_list list, size_t *position)
+{
+    while (*position < sizeof rows / sizeof rows[0]) {
+        const struct fc_code *code = &rows[(*position)++].code;
+        if (code->code && find_exact(list, fc_span_str(code->code)) == code)
             return code;
     }
     return NULL;

@@ -14,6 +14,10 @@ enum fc_code_list {
     FC_CODES_LEGISLATION,  /* EU acts by year and number: "2023/138" */
     FC_CODES_HVD_CATEGORY, /* high-value datasets: "geospatial", "mobility", ... */
     FC_CODES_LICENSE_WORD, /* for fc_licenses_in */
+    FC_CODES_SCHEME,       /* certification schemes, and their editions: "iso-27001:2022" */
+    FC_CODES_CATEGORY,     /* of services: "object-storage" */
+    FC_CODES_LIFECYCLE,    /* of what is no longer current: "withdrawn" */
+    FC_CODES_PRICE_TERM,   /* periods, units and types of prices: "month", "GB", "once" */
 };
 
 struct fc_code { /* static */
@@ -38,6 +42,12 @@ struct fc_license_mentions {
 void fc_licenses_in(struct fc_span text, struct fc_license_mentions *found);
 /* Whether `code` is a version of the family `broader`. */
 bool fc_code_narrows(const struct fc_code *code, const struct fc_code *broader);
+/* The code of its family; NULL: it has none. */
+const struct fc_code *fc_code_broader(enum fc_code_list list, const struct fc_code *code);
+/* The scheme that a code of FC_CODES_SCHEME is an edition of, else the code itself. */
+const struct fc_code *fc_code_without_edition(const struct fc_code *scheme);
+/* Iterates over all codes of a list, in the order of its file. `*position` starts at 0. */
+const struct fc_code *fc_code_each(enum fc_code_list list, size_t *position);
 /* Iterates over the codes of a list that have an IRI. `*position` starts at 0; NULL ends it. */
 const struct fc_code *fc_code_next(enum fc_code_list list, size_t *position);
 /* Changes whenever a result of fc_code_find may; part of the index version. */

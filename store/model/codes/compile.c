@@ -10,10 +10,12 @@
 #include "store/util/text/value_name.h"
 
 static const char *const files[] = {
-    [FC_CODES_LICENSE] = "licenses",   [FC_CODES_FORMAT] = "formats",
-    [FC_CODES_LANGUAGE] = "languages", [FC_CODES_FREQUENCY] = "frequencies",
-    [FC_CODES_ACCESS] = "access",      [FC_CODES_LEGISLATION] = "legislation",
-    [FC_CODES_HVD_CATEGORY] = "hvd",   [FC_CODES_LICENSE_WORD] = "license_words"};
+    [FC_CODES_LICENSE] = "licenses",    [FC_CODES_FORMAT] = "formats",
+    [FC_CODES_LANGUAGE] = "languages",  [FC_CODES_FREQUENCY] = "frequencies",
+    [FC_CODES_ACCESS] = "access",       [FC_CODES_LEGISLATION] = "legislation",
+    [FC_CODES_HVD_CATEGORY] = "hvd",    [FC_CODES_LICENSE_WORD] = "license_words",
+    [FC_CODES_SCHEME] = "schemes",      [FC_CODES_CATEGORY] = "categories",
+    [FC_CODES_LIFECYCLE] = "lifecycle", [FC_CODES_PRICE_TERM] = "price_terms"};
 
 enum { LINE_BYTES = 512 };
 enum column { CODE, NAME, IRI, FAMILY, OPEN, COLUMNS };

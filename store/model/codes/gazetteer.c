@@ -1,5 +1,6 @@
 #include "store/model/codes/gazetteer.h"
 
+#include <pthread.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -7,11 +8,14 @@
 #include "store/model/document/country.h"
 #include "store/model/document/text.h"
 #include "store/util/ascii.h"
+#include "store/util/quick_hash.h"
+#include "store/util/text/words.h"
 
 struct named {
     uint32_t id;
     char country[3];
     const char *name; /* NULL: the country itself */
+    const char *nuts; /* a city's regions of level 2, separated by a blank; may be NULL */
 };
 /* GeoNames numbered its first places country by country. */
 struct block {
@@ -35,11 +39,48 @@ static int compare_region(const void *code, const void *row)
     return strcmp(code, *(const char *const *)row);
 }
 
+enum { CITIES = sizeof named / sizeof named[0], REGIONS = sizeof regions / sizeof regions[0] };
+enum { NUTS_1_LEN = 3, NUTS_2_LEN = 4, STATE_KEY_LEN = 2 };
+
+static const char *const *find_region(const char *code)
+{
+    return bsearch(code, regions, REGIONS, sizeof regions[0], compare_region);
+}
+
 static const char *region_name(const char *code)
 {
-    const char *const *row = bsearch(code, regions, sizeof regions / sizeof regions[0],
-                                     sizeof regions[0], compare_region);
+    const char *const *row = find_region(code);
     return row ? row[1] : NULL;
+}
+
+/* Adds the region whose code is the first `len` characters of `code`. */
+static void add_region(struct fc_gazetteer_place *place, const char *code, size_t len)
+{
+    char prefix[NUTS_2_LEN + 1] = "";
+    memcpy(prefix, code, strnlen(code, len));
+    const char *const *row = find_region(prefix);
+    if (row && place->region_count < FC_GAZETTEER_REGIONS)
+        place->regions[place->region_count++] = (struct fc_gazetteer_region){row[0], row[1]};
+}
+
+/* A NUTS code begins with those of the regions around it. */
+static void add_regions_around(struct fc_gazetteer_place *place, const char *code)
+{
+    for (size_t len = NUTS_2_LEN; len >= NUTS_1_LEN; len--)
+        if (strlen(code) > len)
+            add_region(place, code, len);
+}
+
+static struct fc_gazetteer_place city_of(const struct named *row)
+{
+    struct fc_gazetteer_place place = {
+        .country = row->country, .name = row->name, .is_country = !row->name};
+    for (const char *code = row->nuts; code && *code;
+         code += NUTS_2_LEN + (code[NUTS_2_LEN] == ' ')) {
+        add_region(&place, code, NUTS_2_LEN);
+        add_region(&place, code, NUTS_1_LEN);
+    }
+    return place;
 }
 
 static int compare_named(const void *id, const void *row)
@@ -55,7 +96,7 @@ static struct fc_gazetteer_place find_geoname(const char *path)
     const struct named *row =
         bsearch(&id, named, sizeof named / sizeof named[0], sizeof named[0], compare_named);
     if (row)
-        return (struct fc_gazetteer_place){row->country, row->name, !row->name};
+        return city_of(row);
     for (size_t i = 0; i < sizeof blocks / sizeof blocks[0]; i++)
         if (id >= blocks[i].first && id <= blocks[i].last)
             return (struct fc_gazetteer_place){.country = blocks[i].country};
@@ -87,7 +128,87 @@ struct fc_gazetteer_place fc_gazetteer_find(const char *iri)
         const char *country = registers[i].country;
         if (!country && fc_ascii_upper(code[0]) && fc_ascii_upper(code[1]))
             country = fc_country_find(fc_span(code, strnlen(code, registers[i].letters)));
-        return (struct fc_gazetteer_place){.country = country, .name = region_name(code)};
+        struct fc_gazetteer_place place = {.country = country, .name = region_name(code)};
+        if (strstr(iri, "/nuts/"))
+            add_regions_around(&place, code);
+        else if (strstr(iri, "politicalGeocoding/") && strlen(code) > STATE_KEY_LEN &&
+                 fc_ascii_digit(code[0]))
+            add_region(&place, code, STATE_KEY_LEN);
+        return place;
     }
     return (struct fc_gazetteer_place){0};
+}
+
+/* -- by name ----------------------------------------------------------------------------------- */
+
+bool fc_gazetteer_next_name(const char **names, struct fc_span *name)
+{
+    static const char separator[] = " / ";
+    if (!*names)
+        return false;
+    const char *end = strstr(*names, separator);
+    *name = end ? fc_span(*names, (size_t)(end - *names)) : fc_span_str(*names);
+    *names = end ? end + strlen(separator) : NULL;
+    return true;
+}
+
+static uint64_t hash_of_name(struct fc_span name)
+{
+    char folded[128];
+    return fc_fnv(FC_FNV_BASIS, fc_span(folded, fc_fold(name, folded, sizeof folded)));
+}
+
+/* The hashes of the folded names, computed on first use and constant afterwards. */
+static pthread_once_t hashed = PTHREAD_ONCE_INIT;
+static uint64_t city_hashes[CITIES], region_hashes[REGIONS][2];
+
+static void hash_names(void)
+{
+    for (size_t i = 0; i < CITIES; i++)
+        city_hashes[i] = named[i].name ? hash_of_name(fc_span_str(named[i].name)) : 0;
+    for (size_t i = 0; i < REGIONS; i++) {
+        const char *names = regions[i][1];
+        struct fc_span name;
+        for (size_t k = 0; k < 2 && fc_gazetteer_next_name(&names, &name); k++)
+            region_hashes[i][k] = hash_of_name(name);
+    }
+}
+
+static bool is_nuts_code(const char *code)
+{
+    const size_t len = strlen(code);
+    return len >= NUTS_1_LEN && len <= NUTS_2_LEN && fc_ascii_upper(code[0]) &&
+           fc_ascii_upper(code[1]);
+}
+
+void fc_gazetteer_each_meant(struct fc_span text,
+                             void (*each)(void *ctx, const struct fc_gazetteer_place *place),
+                             void *ctx)
+{
+    char iri[256];
+    (void)snprintf(iri, sizeof iri, "%.*s", (int)text.len, (const char *)text.data);
+    if (fc_iri_ok(iri)) {
+        const struct fc_gazetteer_place place = fc_gazetteer_find(iri);
+        each(ctx, &place);
+        return;
+    }
+    const uint64_t hash = hash_of_name(text);
+    pthread_once(&hashed, hash_names);
+    for (size_t i = 0; i < CITIES; i++) {
+        if (city_hashes[i] == hash) {
+            const struct fc_gazetteer_place place = city_of(&named[i]);
+            each(ctx, &place);
+        }
+    }
+    for (size_t i = 0; i < REGIONS; i++) {
+        const char *code = regions[i][0];
+        const bool is_meant =
+            region_hashes[i][0] == hash || region_hashes[i][1] == hash || strcmp(code, iri) == 0;
+        if (is_meant && is_nuts_code(code)) {
+            struct fc_gazetteer_place place = {.country = fc_country_find(fc_span(code, 2)),
+                                               .name = regions[i][1]};
+            add_regions_around(&place, code);
+            each(ctx, &place);
+        }
+    }
 }

@@ -5,12 +5,26 @@
 
 #include "store/util/bytes.h"
 
-struct fc_gazetteer_place { /* static strings; NULL: unknown */
-    const char *country;    /* ISO 3166-1 alpha-2 */
-    const char *name;       /* of a city, region or continent */
-    bool is_country;        /* it is the whole of `country` */
+struct fc_gazetteer_region {
+    const char *code, *name;
+};
+enum { FC_GAZETTEER_REGIONS = 4 }; /* two levels, in two editions of NUTS */
+struct fc_gazetteer_place {        /* static strings; NULL: unknown */
+    const char *country;           /* ISO 3166-1 alpha-2 */
+    const char *name;              /* of a city, region or continent */
+    bool is_country;               /* it is the whole of `country` */
+    struct fc_gazetteer_region regions[FC_GAZETTEER_REGIONS]; /* that it lies in */
+    size_t region_count;
 };
 
 struct fc_gazetteer_place fc_gazetteer_find(const char *iri);
+/* Calls `each` for the place that a text is the IRI or the NUTS code of, or for all cities and
+ * regions with that name. */
+void fc_gazetteer_each_meant(struct fc_span text,
+                             void (*each)(void *ctx, const struct fc_gazetteer_place *place),
+                             void *ctx);
+/* A name may be several: "Attiki / Αττική". Takes the next from `*names`, which may be NULL; false
+ * after the last. */
+bool fc_gazetteer_next_name(const char **names, struct fc_span *name);
 
 #endif

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "store/model/document/text.h"
+#include "store/util/ascii.h"
 #include "store/util/quick_hash.h"
 #include "store/util/text/words.h"
 
@@ -22,21 +23,6 @@ enum { COUNTRIES = sizeof countries / sizeof countries[0], NAME_BYTES_MAX = 120 
 static const char *const others[][2] = {{"EL", "GR"},  {"UK", "GB"}, {"ROM", "RO"}, {"KOS", "XK"},
                                         {"FXX", "FR"}, {"FX", "FR"}, {"XKX", "XK"}};
 
-static const char *by_code(const char *code)
-{
-    size_t len = strlen(code);
-    for (size_t i = 0; i < sizeof others / sizeof others[0]; i++)
-        if (strcmp(others[i][0], code) == 0)
-            return others[i][1];
-    for (size_t i = 0; i < COUNTRIES && len == 2; i++) /* the common case */
-        if (countries[i].alpha2[0] == code[0] && countries[i].alpha2[1] == code[1])
-            return countries[i].alpha2;
-    for (size_t i = 0; i < COUNTRIES && len == 3; i++)
-        if (strcmp(countries[i].alpha3, code) == 0)
-            return countries[i].alpha2;
-    return NULL;
-}
-
 const char *fc_country_alpha3(const char *alpha2)
 {
     for (size_t i = 0; i < COUNTRIES; i++)
@@ -50,12 +36,14 @@ const char *fc_country_names(size_t number)
     return number < COUNTRIES ? countries[number].names : NULL;
 }
 
-/* A hash table of all names, filled on first use and constant afterwards. */
+/* A hash table of all names, and the countries by their two letters. Both are filled on first use
+ * and constant afterwards. */
 enum { SLOTS = 16384 };
 static pthread_once_t once = PTHREAD_ONCE_INIT;
 static struct slot {
     uint16_t country, offset; /* of the name in its names; 0: the slot is free */
 } slots[SLOTS];
+static const char *by_letters[26][26];
 
 /* The slot that has this name, given with its closing bar, else the free one for it. */
 static struct slot *slot_of(const char *name, size_t len)
@@ -70,13 +58,35 @@ static struct slot *slot_of(const char *name, size_t len)
 static void fill_slots(void)
 {
     for (size_t i = 0; i < COUNTRIES; i++) {
-        const char *names = countries[i].names, *bar;
+        const char *names = countries[i].names, *alpha2 = countries[i].alpha2, *bar;
+        by_letters[alpha2[0] - 'A'][alpha2[1] - 'A'] = alpha2;
         for (const char *name = names + 1; (bar = strchr(name, '|')); name = bar + 1) {
             struct slot *slot = slot_of(name, (size_t)(bar - name) + 1);
             if (!slot->offset)
                 *slot = (struct slot){(uint16_t)i, (uint16_t)(name - names)};
         }
     }
+}
+
+/* The common case: two capitals. */
+static const char *by_alpha2(struct fc_span text)
+{
+    if (text.len != 2 || !fc_ascii_upper(text.data[0]) || !fc_ascii_upper(text.data[1]))
+        return NULL;
+    pthread_once(&once, fill_slots);
+    return by_letters[text.data[0] - 'A'][text.data[1] - 'A'];
+}
+
+static const char *by_code(const char *code)
+{
+    size_t len = strlen(code);
+    for (size_t i = 0; i < sizeof others / sizeof others[0]; i++)
+        if (strcmp(others[i][0], code) == 0)
+            return others[i][1];
+    for (size_t i = 0; i < COUNTRIES && len == 3; i++)
+        if (strcmp(countries[i].alpha3, code) == 0)
+            return countries[i].alpha2;
+    return by_alpha2(fc_span(code, len));
 }
 
 const char *fc_country_named(struct fc_span text)
@@ -99,6 +109,8 @@ static bool is_blank(uint8_t c)
 const char *fc_country_find(struct fc_span text)
 {
     char said[256], code[4];
+    if (by_alpha2(text))
+        return by_alpha2(text);
     while (text.len > 0 && is_blank(text.data[0]))
         text = fc_span(text.data + 1, text.len - 1);
     while (text.len > 0 && is_blank(text.data[text.len - 1]))
@@ -111,4 +123,37 @@ const char *fc_country_find(struct fc_span text)
     if (coded)
         return coded; /* otherwise it may still be a name, like the Estonian "Tai" */
     return fc_country_named(fc_span_str(fc_iri_ok(said) ? fc_iri_local(said) : said));
+}
+
+static bool is_one_of(struct fc_span text, const char *const *words)
+{
+    for (; *words; words++)
+        if (fc_ascii_eq(text, *words))
+            return true;
+    return false;
+}
+
+const char *fc_country_of_site(struct fc_span text)
+{
+    static const char *const area[] = {
+        "EEA", "EEE", "EWR", "EU/EEA", "European Economic Area", "European Economic Area (EEA)",
+        NULL};
+    static const char *const continent[] = {"Europe", "Europa", NULL};
+    text = fc_ascii_trim(text);
+    if (by_alpha2(text))
+        return by_alpha2(text);
+    if (is_one_of(text, area))
+        return "EEA";
+    if (is_one_of(text, continent) || fc_span_ends(text, "/EUROPE") ||
+        fc_span_ends(text, "/Europe"))
+        return NULL;
+    if (fc_ascii_eq(text, "USA"))
+        return "US";
+    /* Sites are named after airports and towns, so only a code in capitals is a subdivision. */
+    const bool has_suffix = text.len > 3 && text.data[2] == '-';
+    const bool is_subdivision =
+        has_suffix && fc_ascii_upper(text.data[0]) && text.len <= 6 && !fc_ascii_begins(text, "EU");
+    if (text.len == 3 || (has_suffix && !is_subdivision))
+        return fc_country_named(text);
+    return fc_country_find(text);
 }

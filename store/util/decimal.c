@@ -1,0 +1,41 @@
+#include "store/util/decimal.h"
+
+/* Appends the digits at `*at` to `*value`; returns how many there were. */
+static int read_digits(struct fc_span text, size_t *at, double *value)
+{
+    enum { DIGITS = 40 };
+    int count = 0;
+    for (; *at < text.len && count < DIGITS && text.data[*at] >= '0' && text.data[*at] <= '9';
+         count++)
+        *value = 10 * *value + (text.data[(*at)++] - '0');
+    return count;
+}
+
+static bool skip(struct fc_span text, size_t *at, char c)
+{
+    bool there = *at < text.len && text.data[*at] == (uint8_t)c;
+    *at += there;
+    return there;
+}
+
+bool fc_decimal_read(struct fc_span text, double *out)
+{
+    enum { EXPONENT = 40 };
+    size_t at = 0;
+    double value = 0, exponent = 0, scale = 1;
+    bool negative = skip(text, &at, '-');
+    int digits = read_digits(text, &at, &value);
+    int decimals = skip(text, &at, '.') ? read_digits(text, &at, &value) : 0;
+    if (skip(text, &at, 'e') || skip(text, &at, 'E')) {
+        bool small = !skip(text, &at, '+') && skip(text, &at, '-');
+        if (read_digits(text, &at, &exponent) == 0 || exponent > EXPONENT)
+            return false;
+        exponent = small ? -exponent : exponent;
+    }
+    int shift = (int)exponent - decimals;
+    for (int i = 0; i < shift || i < -shift; i++)
+        scale *= 10;
+    value = shift < 0 ? value / scale : value * scale;
+    *out = negative ? -value : value;
+    return digits + decimals > 0 && at == text.len;
+}
