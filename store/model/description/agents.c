@@ -10,30 +10,49 @@ static const char *country_named(const char *text)
     return text ? fc_country_find(fc_span_str(text)) : NULL;
 }
 
+enum { ADDRESS_LEVELS = 2 };
+
+static const char *country_within(struct fc_describer *d, const struct fc_desc_node *node,
+                                  unsigned levels);
+
+/* NOLINTNEXTLINE(misc-no-recursion): bounded by the levels */
+static const char *country_of(struct fc_describer *d, struct fc_desc_object *object,
+                              unsigned levels)
+{
+    const struct fc_desc_node *inner = levels > 0 ? fc_desc_node_of(d, object) : NULL;
+    const char *country = inner ? country_within(d, inner, levels - 1) : NULL;
+    if (!country &&
+        (object->property == FC_PROP_COUNTRY || object->property == FC_PROP_JURISDICTION))
+        country = country_named(fc_desc_first(d, inner, FC_PROP_TITLE));
+    if (!country)
+        country = country_named(fc_desc_scalar(d, object));
+    object->taken = country != NULL;
+    return country;
+}
+
 /* NOLINTNEXTLINE(misc-no-recursion): bounded by the levels */
 static const char *country_within(struct fc_describer *d, const struct fc_desc_node *node,
                                   unsigned levels)
 {
     const char *country = NULL;
-    for (const enum fc_property *p = FC_PROPS(FC_PROP_ADDRESS, FC_PROP_COUNTRY, FC_PROP_LOCATION);
+    for (const enum fc_property *p =
+             FC_PROPS(FC_PROP_ADDRESS, FC_PROP_COUNTRY, FC_PROP_HEADQUARTERS, FC_PROP_LOCATION);
          *p; p++) {
         struct fc_desc_objects objects = fc_desc_all(d, node, *p);
-        for (uint32_t i = 0; !country && i < objects.count; i++) {
-            struct fc_desc_object *object = &objects.items[i];
-            const struct fc_desc_node *inner = levels > 0 ? fc_desc_node_of(d, object) : NULL;
-            country = inner ? country_within(d, inner, levels - 1) : NULL;
-            if (!country && inner && *p == FC_PROP_COUNTRY)
-                country = country_named(fc_desc_first(d, inner, FC_PROP_TITLE));
-            country = country ? country : country_named(fc_desc_scalar(d, object));
-            object->taken = country != NULL;
-        }
+        for (uint32_t i = 0; !country && i < objects.count; i++)
+            country = country_of(d, &objects.items[i], levels);
     }
     return country;
 }
 
 const char *fc_desc_country(struct fc_describer *d, const struct fc_desc_node *node)
 {
-    return country_within(d, node, 2);
+    return country_within(d, node, ADDRESS_LEVELS);
+}
+
+const char *fc_desc_country_of(struct fc_describer *d, struct fc_desc_object *object)
+{
+    return country_of(d, object, ADDRESS_LEVELS);
 }
 
 static const char *checked(struct fc_describer *d, const char *text,
@@ -130,6 +149,7 @@ static struct fc_desc_agent read_agent(struct fc_describer *d, struct fc_desc_ob
 {
     struct fc_desc_agent agent = {.iri = fc_desc_iri(d, object)};
     const struct fc_desc_node *node = agent_node(d, object);
+    agent.node = node ? node->source : NULL;
     if (node == d->main && d->class != FC_CLASS_PARTICIPANT)
         read_shared_node(d, &agent);
     else if (node)
@@ -272,6 +292,8 @@ static const char *address_part(struct fc_describer *d, enum fc_property propert
 {
     struct fc_desc_objects addresses = fc_desc_all(d, d->main, FC_PROP_ADDRESS);
     const char *text = NULL;
+    if (addresses.count == 0)
+        addresses = fc_desc_all(d, d->main, FC_PROP_HEADQUARTERS);
     for (uint32_t i = 0; !text && i < addresses.count; i++)
         text = fc_desc_first(d, fc_desc_node_of(d, &addresses.items[i]), property);
     return text;
@@ -294,6 +316,19 @@ static void describe_participant(struct fc_describer *d)
     about->registration_numbers = fc_desc_strings_of(d, &numbers);
 }
 
+/* A service without a contact is reached through its provider. */
+static void use_provider_as_contact(struct fc_describer *d)
+{
+    const struct fc_desc_agent *provider = &d->about->provider;
+    if (d->about->contacts.count > 0 || !(provider->email || provider->phone))
+        return;
+    struct fc_desc_agent *contact = fc_desc_take(d, sizeof *contact);
+    if (contact) {
+        *contact = (struct fc_desc_agent){.email = provider->email, .phone = provider->phone};
+        d->about->contacts = (struct fc_desc_agents){contact, 1};
+    }
+}
+
 void fc_describe_agents(struct fc_describer *d)
 {
     struct fc_description *about = d->about;
@@ -311,6 +346,8 @@ void fc_describe_agents(struct fc_describer *d)
         about->providers = about->creators;
     if (about->providers.count > 0)
         choose_provider(d, about->providers);
+    if (strcmp(about->kind, "service") == 0)
+        use_provider_as_contact(d);
     about->country = fc_desc_country(d, d->main);
     if (!fc_document_is_offer(fc_span_str(about->kind)))
         describe_participant(d);

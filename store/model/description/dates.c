@@ -48,8 +48,7 @@ static const char *from_unix_time(struct fc_describer *d, const char *text, size
     return fc_desc_copy(d, out, strlen(out));
 }
 
-/* As ISO 8601; NULL if the text is not a date. */
-static const char *iso_date(struct fc_describer *d, const char *text)
+const char *fc_desc_iso_date(struct fc_describer *d, const char *text)
 {
     size_t len = text ? strnlen(text, DATE_BYTES) : 0;
     struct fc_date date;
@@ -88,7 +87,7 @@ const char *fc_desc_read_date(struct fc_describer *d, const struct fc_desc_node 
     for (uint32_t i = 0;
          i < objects.count && !(best && objects.items[i].rank != objects.items[i - 1].rank); i++) {
         const char *text = date_text(d, &objects.items[i]);
-        const char *date = iso_date(d, text);
+        const char *date = fc_desc_iso_date(d, text);
         if (text && !date && !d->failed)
             warn_no_date(d, text);
         if (date && (!best || (strcmp(date, best) > 0) == latest))
@@ -100,7 +99,7 @@ const char *fc_desc_read_date(struct fc_describer *d, const struct fc_desc_node 
 /* "2019/2021-06", "2019/..", "2019-2021", "2019 - 2021", or one date. */
 static struct fc_desc_period parse_period(struct fc_describer *d, const char *text)
 {
-    const char *date = iso_date(d, text);
+    const char *date = fc_desc_iso_date(d, text);
     if (!text || date)
         return (struct fc_desc_period){date, date};
     const char *split = strstr(text, " - ");
@@ -110,8 +109,9 @@ static struct fc_desc_period parse_period(struct fc_describer *d, const char *te
         split = text + 4;
     if (!split || split - text >= DATE_BYTES)
         return (struct fc_desc_period){0};
-    return (struct fc_desc_period){iso_date(d, fc_desc_copy(d, text, (size_t)(split - text))),
-                                   iso_date(d, split + gap)};
+    return (struct fc_desc_period){
+        fc_desc_iso_date(d, fc_desc_copy(d, text, (size_t)(split - text))),
+        fc_desc_iso_date(d, split + gap)};
 }
 
 static struct fc_desc_period period_of_node(struct fc_describer *d, const struct fc_desc_node *node)

@@ -164,7 +164,7 @@ static void describe_values(struct fc_describer *d)
     about->hvd_categories =
         fc_desc_read_values(d, node, FC_PROP_HVD_CATEGORY, FC_CODES_HVD_CATEGORY);
     about->frequencies = fc_desc_read_values(d, node, FC_PROP_FREQUENCY, FC_CODES_FREQUENCY);
-    about->certifications = fc_desc_read_values(d, node, FC_PROP_CERTIFICATION, FC_DESC_NO_CODES);
+    about->lifecycle = fc_desc_lifecycle(d, node);
     about->standards = fc_desc_read_values(d, node, FC_PROP_STANDARD, FC_DESC_NO_CODES);
     about->audiences = fc_desc_read_values(d, node, FC_PROP_AUDIENCE, FC_DESC_NO_CODES);
     about->data_protection =
@@ -348,7 +348,9 @@ static void hide(struct fc_desc_node *node, unsigned levels)
 static bool is_searched(enum fc_property property)
 {
     return property != FC_PROP_IGNORED && property != FC_PROP_STATUS &&
-           property != FC_PROP_GEOMETRY && property != FC_PROP_CENTROID && property != FC_PROP_ROLE;
+           property != FC_PROP_GEOMETRY && property != FC_PROP_CENTROID &&
+           property != FC_PROP_ROLE && property != FC_PROP_EXPORT_REQUEST &&
+           property != FC_PROP_EXPORT_FORMAT;
 }
 
 static void add_prose(struct fc_describer *d, struct fc_desc_list *texts, const char *text)
@@ -369,6 +371,8 @@ static void add_free_texts(struct fc_describer *d, struct fc_desc_list *texts)
         const char *place = about->hosting.items[i];
         add_prose(d, texts, strlen(place) > 2 ? place : NULL);
     }
+    for (uint32_t i = 0; i < about->site_codes.count; i++)
+        add_prose(d, texts, about->site_codes.items[i]);
     for (size_t i = 0; i < sizeof lists / sizeof lists[0]; i++) {
         for (uint32_t k = 0; k < lists[i].count; k++) {
             const struct fc_desc_value *value = &lists[i].items[k];
@@ -418,10 +422,15 @@ void fc_describe(struct fc_describer *d)
         describe_texts(d);
         fc_describe_dates(d);
         fc_describe_places(d);
+        fc_describe_hosting(d);
+        fc_describe_certificates(d);
+        fc_describe_jurisdictions(d);
+        fc_describe_exit_terms(d);
         fc_describe_policy(d);
         fc_describe_price(d);
         fc_describe_distributions(d);
         describe_values(d);
+        fc_describe_categories(d);
         d->about->language = source ? source : own_language(d);
     }
     describe_other_texts(d);

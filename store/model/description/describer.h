@@ -26,11 +26,11 @@ struct fc_desc_objects {
     uint32_t count;
 };
 
-enum { FC_DESC_FINGERPRINT_LEVELS = 4 };
+enum { FC_DESC_FINGERPRINT_LEVELS = 4, FC_DESC_PROPERTY_WORDS = (FC_PROP_COUNT + 63) / 64 };
 struct fc_desc_node {
     const struct fc_stmt_node *source;
     struct fc_desc_objects objects; /* by property, then by rank, then in canonical order */
-    uint64_t properties[2];         /* a bit for each enum fc_property that it has */
+    uint64_t properties[FC_DESC_PROPERTY_WORDS]; /* a bit for each enum fc_property that it has */
     uint64_t fingerprints[FC_DESC_FINGERPRINT_LEVELS]; /* 0: not computed yet */
     enum fc_term_class class;
     uint32_t visit;               /* the last search that reached it */
@@ -40,7 +40,7 @@ struct fc_desc_node {
     const struct fc_stmt_value *owner;   /* that has a map's or wrapper's values in its place */
     const struct fc_desc_value *value;   /* what it was last read as, with its code list */
     int value_list;
-    const struct fc_desc_strings *conditions; /* if it has been read as a policy */
+    const struct fc_desc_policy *policy; /* if it has been read as one */
 };
 
 struct fc_describer {
@@ -161,10 +161,28 @@ struct fc_desc_values fc_desc_formats(struct fc_describer *d, const struct fc_de
 const char *fc_desc_read_date(struct fc_describer *d, const struct fc_desc_node *node,
                               enum fc_property property, bool latest);
 
-/* policy.c: the rules of the node's policies. */
-struct fc_desc_strings fc_desc_conditions(struct fc_describer *d, const struct fc_desc_node *node);
-/* agents.c: the country of the node's address. */
+/* As ISO 8601; NULL if the text is not a date. */
+const char *fc_desc_iso_date(struct fc_describer *d, const char *text);
+
+/* policy.c */
+struct fc_desc_policies fc_desc_read_policies(struct fc_describer *d,
+                                              const struct fc_desc_node *node);
+/* The rules of all the policies, as one list of short texts. */
+struct fc_desc_strings fc_desc_conditions(struct fc_describer *d, struct fc_desc_policies policies);
+
+/* agents.c: the country of the node's address, and that of an address or a country's name. */
 const char *fc_desc_country(struct fc_describer *d, const struct fc_desc_node *node);
+const char *fc_desc_country_of(struct fc_describer *d, struct fc_desc_object *object);
+
+/* categories.c: what the node says about being no longer current; NULL: nothing. */
+const struct fc_code *fc_desc_lifecycle(struct fc_describer *d, const struct fc_desc_node *node);
+
+/* charge.c. The price that the node itself states. Its amount may be missing. */
+struct fc_desc_charge fc_desc_read_charge(struct fc_describer *d, const struct fc_desc_node *node);
+/* Gives a charge the currency, unit and type of another, where it has none. */
+void fc_desc_charge_inherit(struct fc_desc_charge *charge, const struct fc_desc_charge *from);
+/* Reads the amount as a number, and derives what the document leaves implicit. */
+void fc_desc_charge_complete(struct fc_describer *d, struct fc_desc_charge *charge);
 
 /* The parts of the description, each in the file of its name. */
 /* The kind by which signed rules validate an entry, with the subject that has it (subject.c). All
@@ -174,6 +192,11 @@ void fc_describe_subject(struct fc_describer *d); /* chooses the main subject an
 void fc_describe_agents(struct fc_describer *d);
 void fc_describe_distributions(struct fc_describer *d);
 void fc_describe_places(struct fc_describer *d);
+void fc_describe_hosting(struct fc_describer *d);
+void fc_describe_certificates(struct fc_describer *d);
+void fc_describe_jurisdictions(struct fc_describer *d); /* after the agents */
+void fc_describe_exit_terms(struct fc_describer *d);
+void fc_describe_categories(struct fc_describer *d); /* after the themes */
 void fc_describe_dates(struct fc_describer *d);
 void fc_describe_policy(struct fc_describer *d);
 void fc_describe_price(struct fc_describer *d);

@@ -7,38 +7,15 @@
 #ifndef FC_STORE_MODEL_DESCRIPTION_DESCRIPTION_H
 #define FC_STORE_MODEL_DESCRIPTION_DESCRIPTION_H
 
-#include "store/model/codes/codes.h"
+#include "store/model/description/offer_terms.h"
 #include "store/model/document/statements.h"
-
-struct fc_desc_text {
-    const char *text;
-    const char *language; /* a normalised tag, such as "de" or "pt-BR"; NULL: untagged */
-};
-struct fc_desc_texts {
-    const struct fc_desc_text *items;
-    uint32_t count;
-};
-struct fc_desc_strings {
-    const char *const *items;
-    uint32_t count;
-};
-
-/* A licence, format, theme, place or the like. At least one member is set. */
-struct fc_desc_value {
-    const struct fc_code *code;  /* its entry in the code list, if there is one */
-    const char *iri;             /* as the document gives it */
-    struct fc_desc_texts labels; /* as the document gives them */
-};
-struct fc_desc_values {
-    const struct fc_desc_value *items;
-    uint32_t count;
-};
 
 struct fc_desc_agent { /* an organisation, a person or a contact point */
     const char *iri;
     struct fc_desc_texts names;
     const char *country;             /* ISO 3166-1 alpha-2 */
     const char *email, *phone, *url; /* safe to link to (store/model/document/contact.h) */
+    const struct fc_stmt_node *node; /* its statements; NULL: it is only named */
 };
 struct fc_desc_agents {
     const struct fc_desc_agent *items;
@@ -55,7 +32,9 @@ struct fc_desc_distribution { /* a file, or a service that gives access to the d
     struct fc_desc_strings documentation;
     struct fc_desc_values formats;
     struct fc_desc_values licenses;    /* its own, without those of the dataset */
-    struct fc_desc_strings conditions; /* the rules of its own policy */
+    struct fc_desc_policies policies;  /* its own */
+    struct fc_desc_strings conditions; /* their rules, as in the description */
+    const struct fc_code *lifecycle;   /* as in the description */
     uint64_t bytes;                    /* 0: unknown */
     const char *modified;
     const struct fc_stmt_node *node; /* its statements */
@@ -65,7 +44,7 @@ struct fc_desc_period { /* either end may be open */
     const char *start, *end;
 };
 
-struct fc_desc_price {
+struct fc_desc_price {    /* one price that stands for all the plans */
     const char *amount;   /* a decimal number, or free text */
     const char *currency; /* ISO 4217 */
     const char *unit;     /* a UN/CEFACT code, or free text */
@@ -100,21 +79,32 @@ struct fc_description {
     struct fc_desc_values formats;      /* likewise */
     struct fc_desc_values own_licenses; /* without those of its distributions */
     struct fc_desc_values access_rights;
-    struct fc_desc_values rights;      /* other statements about rights */
-    struct fc_desc_strings terms;      /* terms and conditions: URLs or text */
-    struct fc_desc_strings conditions; /* the rules of its policy: "prohibition sell" */
-    const char *offer_id;              /* of that policy */
+    struct fc_desc_values rights; /* other statements about rights */
+    struct fc_desc_strings terms; /* terms and conditions: URLs or text */
+    struct fc_desc_policies policies;
+    struct fc_desc_strings conditions; /* the rules of all of them: "prohibition sell" */
+    const char *offer_id;              /* of the first policy */
+    struct fc_desc_plans plans;
+    const struct fc_desc_charge *main_charge; /* the one in `price`; may be NULL */
     struct fc_desc_price price;
     enum fc_desc_flag free, personal_data;
 
     struct fc_desc_values languages, themes, legislation, hvd_categories, frequencies;
     struct fc_desc_values certifications, standards, audiences, data_protection;
+    struct fc_desc_certificates certificates; /* the certifications in detail */
+    struct fc_desc_values categories;         /* of a service; each has a code */
+    struct fc_desc_jurisdictions jurisdictions;
+    struct fc_desc_strings exit_terms[FC_EXIT_TERMS];
+    const struct fc_code *lifecycle; /* NULL unless it calls itself withdrawn or the like */
 
     struct fc_desc_values places; /* that it covers; a country has its code as the first label */
     const struct fc_bbox *areas;  /* a box for each polygon, line or point that it covers */
     uint32_t area_count;
-    const struct fc_bbox *bbox;     /* around all of them */
-    struct fc_desc_strings hosting; /* where the data is stored: country codes or place names */
+    const struct fc_bbox *bbox; /* around all of them */
+    struct fc_desc_strings
+        hosting; /* where the data is stored: country codes, EEA or place names */
+    struct fc_desc_strings site_codes;    /* of sites whose place is not stated: "fsn1" */
+    bool hosting_incomplete;              /* the country of one of its sites is unknown */
     const struct fc_desc_period *periods; /* the time that it covers */
     uint32_t period_count;
     const char *issued, *modified, *version;
@@ -144,6 +134,8 @@ const char *fc_desc_value_name(const struct fc_desc_value *value, const char *re
 /* The EU data theme that a theme's IRI or label names, as "envi" for ".../sector/medio-ambiente";
  * else NULL. */
 const char *fc_desc_data_theme(const struct fc_desc_value *theme);
+/* Whether it states any of the terms for leaving. */
+bool fc_desc_has_exit_terms(const struct fc_description *about);
 /* Where to get a distribution: its download URL, else its access URL, else its own IRI if that is
  * a web address. May be NULL. */
 const char *fc_desc_distribution_url(const struct fc_desc_distribution *distribution);

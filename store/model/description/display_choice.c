@@ -63,6 +63,14 @@ const char *fc_desc_data_theme(const struct fc_desc_value *theme)
     return code || !label ? code : fc_theme_find(fc_span_str(label->text));
 }
 
+bool fc_desc_has_exit_terms(const struct fc_description *about)
+{
+    for (size_t i = 0; i < FC_EXIT_TERMS; i++)
+        if (about->exit_terms[i].count > 0)
+            return true;
+    return false;
+}
+
 const char *fc_desc_distribution_url(const struct fc_desc_distribution *distribution)
 {
     const char *iri = distribution->iri;

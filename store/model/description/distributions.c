@@ -65,7 +65,9 @@ static struct fc_desc_distribution read_distribution(struct fc_describer *d,
         out.formats = fc_desc_values_of(d, &protocols);
     }
     out.licenses = fc_desc_licenses(d, node);
-    out.conditions = fc_desc_conditions(d, node);
+    out.policies = fc_desc_read_policies(d, node);
+    out.conditions = fc_desc_conditions(d, out.policies);
+    out.lifecycle = fc_desc_lifecycle(d, node);
     out.bytes = parse_size(fc_desc_first(d, node, FC_PROP_SIZE));
     out.modified = fc_desc_read_date(d, node, FC_PROP_MODIFIED, true);
     return out;
@@ -339,8 +341,8 @@ static void qualify_open(struct fc_describer *d, struct fc_desc_list *licenses)
             return;
     if (count > 0 && d->class != FC_CLASS_CATALOG) {
         fc_desc_search(d, d->main,
-                       &(struct fc_desc_search){FC_PROPS(FC_PROP_PART, FC_PROP_OFFER), add_closed,
-                                                licenses, 2, true});
+                       &(struct fc_desc_search){FC_PROPS(FC_PROP_PART, FC_PROP_PLAN, FC_PROP_OFFER),
+                                                add_closed, licenses, 2, true});
     }
     for (uint32_t i = 0; count > 0 && i < d->statements->node_count; i++) {
         const char *id =
@@ -369,9 +371,10 @@ void fc_describe_distributions(struct fc_describer *d)
         add_values(d, &formats, about->distributions[i].formats);
     }
     if (licenses.count == 0 &&
-        !fc_desc_search(d, d->main,
-                        &(struct fc_desc_search){FC_PROPS(FC_PROP_PART, FC_PROP_OFFER),
-                                                 add_licenses, &licenses, 2, true})) {
+        !fc_desc_search(
+            d, d->main,
+            &(struct fc_desc_search){FC_PROPS(FC_PROP_PART, FC_PROP_PLAN, FC_PROP_OFFER),
+                                     add_licenses, &licenses, 2, true})) {
         add_licenses(d, d->credential, &licenses);
     }
     qualify_open(d, &licenses);

@@ -116,6 +116,29 @@ static void emit_agents(struct sink *sink, const struct fc_description *about)
         emit_agent(sink, &about->creators.items[i]);
 }
 
+static void emit_prose(struct sink *sink, const char *text)
+{
+    if (text && !fc_iri_ok(text))
+        emit(sink, FC_TIER_DETAIL, text, NULL);
+}
+
+static void emit_offer_terms(struct sink *sink, const struct fc_description *about)
+{
+    for (uint32_t i = 0; i < about->certificates.count; i++)
+        emit_prose(sink, about->certificates.items[i].auditor);
+    for (uint32_t i = 0; i < about->jurisdictions.count; i++)
+        emit_prose(sink, about->jurisdictions.items[i].party);
+    for (size_t term = 0; term < FC_EXIT_TERMS; term++)
+        for (uint32_t i = 0; i < about->exit_terms[term].count; i++)
+            emit_prose(sink, about->exit_terms[term].items[i]);
+    for (uint32_t i = 0; i < about->plans.count; i++) {
+        const struct fc_desc_plan *plan = &about->plans.items[i];
+        emit_prose(sink, plan->name);
+        for (uint32_t k = 0; k < plan->count; k++)
+            emit_prose(sink, plan->charges[k].name);
+    }
+}
+
 static void emit_details(struct sink *sink, const struct fc_description *about)
 {
     const struct fc_desc_values values[] = {
@@ -129,11 +152,10 @@ static void emit_details(struct sink *sink, const struct fc_description *about)
         emit_values(sink, FC_TIER_DETAIL, values[i]);
     emit_acts(sink, about->legislation);
     for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++)
-        emit(sink, FC_TIER_DETAIL, texts[i] && !fc_iri_ok(texts[i]) ? texts[i] : NULL, NULL);
-    for (uint32_t i = 0; i < about->terms.count; i++) {
-        emit(sink, FC_TIER_DETAIL, fc_iri_ok(about->terms.items[i]) ? NULL : about->terms.items[i],
-             NULL);
-    }
+        emit_prose(sink, texts[i]);
+    for (uint32_t i = 0; i < about->terms.count; i++)
+        emit_prose(sink, about->terms.items[i]);
+    emit_offer_terms(sink, about);
     for (uint32_t i = 0; i < about->contacts.count; i++)
         emit_texts(sink, FC_TIER_DETAIL, about->contacts.items[i].names);
     for (uint32_t i = 0; i < about->distribution_count; i++) {
@@ -155,6 +177,8 @@ static void search_texts(const struct fc_description *about,
     emit_values(&sink, FC_TIER_KEYWORD, about->hvd_categories);
     emit_values(&sink, FC_TIER_KEYWORD, about->certifications);
     emit_values(&sink, FC_TIER_KEYWORD, about->standards);
+    for (uint32_t i = 0; i < about->categories.count; i++)
+        emit(&sink, FC_TIER_KEYWORD, about->categories.items[i].code->name, "en");
     emit_texts(&sink, FC_TIER_TEXT, about->descriptions);
     emit_details(&sink, about);
     emit_texts(&sink, FC_TIER_DETAIL, about->other_texts);

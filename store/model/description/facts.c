@@ -125,6 +125,14 @@ static void add_contact(struct facts *facts)
     add(facts, FC_FACT_CONTACT_URL, first.url ? first.url : page);
 }
 
+static void add_jurisdictions(struct facts *facts, struct fc_desc_jurisdictions all)
+{
+    struct fc_desc_list countries = {0};
+    for (uint32_t i = 0; i < all.count; i++)
+        fc_desc_add_string(facts->d, &countries, all.items[i].country);
+    add_strings(facts, FC_FACT_JURISDICTIONS, fc_desc_strings_of(facts->d, &countries));
+}
+
 /* In the order of FC_FACT_TABLE. */
 static void add_table(struct facts *facts, const struct fc_description *about)
 {
@@ -137,6 +145,9 @@ static void add_table(struct facts *facts, const struct fc_description *about)
     add(facts, FC_FACT_PRICING, about->price.details);
     add_flag(facts, FC_FACT_FREE, about->free);
     add_values(facts, FC_FACT_CERTIFIED, about->certifications);
+    add_values(facts, FC_FACT_CATEGORIES, about->categories);
+    add_jurisdictions(facts, about->jurisdictions);
+    add_flag(facts, FC_FACT_EXIT, fc_desc_has_exit_terms(about) ? FC_DESC_YES : FC_DESC_UNKNOWN);
     add_values(facts, FC_FACT_CONFORMS, about->standards);
     add_strings(facts, FC_FACT_CONDITIONS, about->conditions);
     add_strings(facts, FC_FACT_LOCATIONS, about->hosting);

@@ -17,6 +17,11 @@
     X(PRICING, "pricing", TEXT, false, "Pricing information: a URL or free text.")                 \
     X(FREE, "free", FLAG, true, "Whether it is free of charge.")                                   \
     X(CERTIFIED, "labels", LIST, true, "The labels and certifications that it claims.")            \
+    X(CATEGORIES, "categories", LIST, true,                                                        \
+      "The categories of a service, such as object-storage.")                                      \
+    X(JURISDICTIONS, "jurisdictions", LIST, true,                                                  \
+      "The countries whose law it is stated to be under, in any role.")                            \
+    X(EXIT, "exit_stated", FLAG, true, "Whether it states terms for leaving. Only given if true.") \
     X(CONFORMS, "standards", LIST, false, "The standards that it claims to conform to.")           \
     X(CONDITIONS, "conditions", LIST, false,                                                       \
       "Rules of its policy (ODRL): prohibition sell, permission use spatial isPartOf EU.")         \

@@ -8,7 +8,7 @@
 #include "store/util/sorted.h"
 #include "store/util/text/iso639.h"
 
-_Static_assert(FC_PROP_COUNT <= 128, "a node has a bit for each property");
+_Static_assert(FC_PROP_COUNT <= UINT8_MAX, "an object has one byte for its property");
 
 enum {
     BUDGET_BASE = 100000,
@@ -106,6 +106,15 @@ static void sort_objects(struct fc_describer *d, struct fc_desc_objects objects)
 
 /* -- mapping ----------------------------------------------------------------------------------- */
 
+/* "or" is the language Odia, but also ODRL's operator, whose values are constraints. */
+static bool is_logical_or(const struct fc_stmt_property *property)
+{
+    const struct fc_stmt_value *value = property->values;
+    if (value && value->kind == FC_STMT_LIST)
+        value = value->items;
+    return strcmp(property->name.local, "or") == 0 && value && value->kind == FC_STMT_NODE;
+}
+
 /* Whether a blank node is plain JSON such as {"en": "Rivers", "de": "Flüsse"}. */
 static bool is_language_map(const struct fc_stmt_node *node)
 {
@@ -118,6 +127,7 @@ static bool is_language_map(const struct fc_stmt_node *node)
                                            (name[2] == '\0' || name[2] == '-' ||
                                             fc_iso639_alpha2(name) || strcmp(name, "und") == 0) &&
                                            strcmp(name, "tel") != 0 && strcmp(name, "lat") != 0);
+        is_map = is_map && !is_logical_or(p);
     }
     return is_map;
 }
@@ -269,8 +279,8 @@ static void move_objects(struct fc_describer *d, struct fc_desc_list *list, stru
         fc_desc_append(d, list, &object, sizeof object);
         from->objects.items[i].taken = true;
     }
-    to->properties[0] |= from->properties[0];
-    to->properties[1] |= from->properties[1];
+    for (size_t i = 0; i < FC_DESC_PROPERTY_WORDS; i++)
+        to->properties[i] |= from->properties[i];
     from->visit = d->visit;
 }
 

@@ -1,4 +1,4 @@
-/* The places that an entry covers, their bounding boxes, and where its data is stored. */
+/* The places that an entry covers, and their bounding boxes. */
 #include "store/model/codes/gazetteer.h"
 #include "store/model/description/describer.h"
 #include "store/model/document/country.h"
@@ -153,28 +153,41 @@ static void add_country(struct fc_describer *d, struct fc_desc_value *place)
     }
 }
 
-static void describe_coverage(struct fc_describer *d)
+static void add_place(struct fc_describer *d, struct fc_desc_object *object,
+                      struct fc_desc_list *places, struct fc_desc_list *areas)
 {
-    struct fc_desc_objects objects = fc_desc_all(d, d->main, FC_PROP_PLACE);
+    const struct fc_desc_node *node = fc_desc_node_of(d, object);
+    struct fc_desc_value place;
+    if (!node && (extend_by_corners(d, areas, object->text) || extend(d, areas, object->text))) {
+        object->taken = true;
+        return;
+    }
+    bool drawn = node && extend_by_node(d, areas, node, 2);
+    if (!fc_desc_value(d, object, FC_DESC_NO_CODES, &place))
+        return;
+    add_country(d, &place);
+    /* The IRI that a portal gives to a mere geometry names no place. */
+    if (place.labels.count > 0 || !drawn)
+        fc_desc_append(d, places, &place, sizeof place);
+}
+
+/* Gaia-X's scope is an address, or prose that only sometimes is a country's name. */
+static bool scope_is_place(const struct fc_desc_object *scope)
+{
+    return scope->node || (scope->text && fc_country_of_site(fc_span_str(scope->text)));
+}
+
+void fc_describe_places(struct fc_describer *d)
+{
+    const struct fc_desc_objects objects = fc_desc_all(d, d->main, FC_PROP_PLACE);
+    const struct fc_desc_objects scopes = fc_desc_all(d, d->main, FC_PROP_SCOPE);
     struct fc_desc_list places = {0};
     struct fc_desc_list areas = {0};
-    for (uint32_t i = 0; i < objects.count && d->budget > 0; i++) {
-        struct fc_desc_object *object = &objects.items[i];
-        const struct fc_desc_node *node = fc_desc_node_of(d, object);
-        struct fc_desc_value place;
-        if (!node &&
-            (extend_by_corners(d, &areas, object->text) || extend(d, &areas, object->text))) {
-            object->taken = true;
-            continue;
-        }
-        bool drawn = node && extend_by_node(d, &areas, node, 2);
-        if (!fc_desc_value(d, object, FC_DESC_NO_CODES, &place))
-            continue;
-        add_country(d, &place);
-        /* The IRI that a portal gives to a mere geometry names no place. */
-        if (place.labels.count > 0 || !drawn)
-            fc_desc_append(d, &places, &place, sizeof place);
-    }
+    for (uint32_t i = 0; i < objects.count && d->budget > 0; i++)
+        add_place(d, &objects.items[i], &places, &areas);
+    for (uint32_t i = 0; i < scopes.count && d->budget > 0; i++)
+        if (scope_is_place(&scopes.items[i]))
+            add_place(d, &scopes.items[i], &places, &areas);
     if (areas.count == 0)
         extend_by_node(d, &areas, d->main, 2);
     fc_desc_unique(d, &areas, sizeof(struct fc_bbox), compare_areas);
@@ -185,43 +198,4 @@ static void describe_coverage(struct fc_describer *d)
     d->about->area_count = areas.count;
     d->about->bbox = box;
     d->about->places = fc_desc_values_of(d, &places);
-}
-
-static const char *location_of(struct fc_describer *d, struct fc_desc_object *object)
-{
-    const struct fc_desc_node *node = fc_desc_node_of(d, object);
-    const char *text = node ? fc_desc_country(d, node) : fc_desc_scalar(d, object);
-    for (const enum fc_property *p = FC_PROPS(FC_PROP_COUNTRY, FC_PROP_LOCALITY, FC_PROP_TITLE);
-         !text && *p; p++) {
-        text = fc_desc_first(d, node, *p);
-    }
-    const char *code = text ? fc_country_find(fc_span_str(text)) : NULL;
-    if (code || (!node && object->node))
-        return code; /* a reference that names no country says nothing */
-    return text;
-}
-
-static bool add_locations(struct fc_describer *d, struct fc_desc_node *node, void *ctx)
-{
-    struct fc_desc_list *list = ctx;
-    uint32_t before = list->count;
-    for (const enum fc_property *p = FC_PROPS(FC_PROP_HOSTING, FC_PROP_LOCATION, FC_PROP_COUNTRY);
-         *p && list->count == before; p++) {
-        struct fc_desc_objects objects = fc_desc_all(d, node, *p);
-        for (uint32_t i = 0; i < objects.count; i++)
-            fc_desc_add_string(d, list, location_of(d, &objects.items[i]));
-    }
-    return list->count > before;
-}
-
-void fc_describe_places(struct fc_describer *d)
-{
-    struct fc_desc_list hosting = {0};
-    describe_coverage(d);
-    if (fc_document_is_offer(fc_span_str(d->about->kind))) {
-        fc_desc_search_resources(
-            d, &(struct fc_desc_search){FC_PROPS(FC_PROP_HOSTED_ON, FC_PROP_PART, FC_PROP_SERVICE),
-                                        add_locations, &hosting, 3, true});
-        d->about->hosting = fc_desc_strings_of(d, &hosting);
-    }
 }

@@ -1,9 +1,9 @@
-/* Terms, and policies in ODRL 2.2 (w3.org/TR/odrl-model) as short rules: "prohibition sell",
- * "permission use spatial isPartOf EU". */
+/* Terms, and policies in ODRL 2.2 (w3.org/TR/odrl-model). Each rule also has a form as short texts:
+ * "prohibition sell", "permission use spatial isPartOf EU". */
 #include "store/model/description/describer.h"
 #include "store/model/document/text.h"
 
-enum { NESTED_LEVELS = 4 }; /* of duties within duties, and of logical constraints */
+enum { NESTED_LEVELS_MAX = 4 }; /* of duties within duties, and of logical constraints */
 
 /* The Dataspace Protocol's examples write the operand "EU" as "_:EU". Generated labels of blank
  * nodes have digits. */
@@ -36,90 +36,172 @@ static const char *first_name(struct fc_describer *d, const struct fc_desc_node 
     return objects.count > 0 ? name_of(d, objects.items) : NULL;
 }
 
-static const char *right_operand(struct fc_describer *d, const struct fc_desc_node *constraint)
+/* -- constraints ------------------------------------------------------------------------------- */
+
+static struct fc_desc_strings right_operand(struct fc_describer *d,
+                                            const struct fc_desc_node *constraint)
 {
     struct fc_desc_objects objects = fc_desc_all(d, constraint, FC_PROP_RIGHT_OPERAND);
     struct fc_desc_list names = {0};
     for (uint32_t i = 0; i < objects.count; i++)
         fc_desc_add_string(d, &names, name_of(d, &objects.items[i]));
-    return fc_desc_join(d, fc_desc_strings_of(d, &names), ",");
+    return fc_desc_strings_of(d, &names);
 }
 
-struct rule {
-    const char *kind, *action;
-    struct fc_desc_list *texts;
-};
+/* A group inside one of the same logic, and a group of one, add only their operands. */
+static void add_operand(struct fc_describer *d, struct fc_desc_list *operands,
+                        enum fc_constraint_logic logic, const struct fc_desc_constraint *one)
+{
+    const bool is_group = one->logic != FC_CONSTRAINT_SIMPLE;
+    if (is_group && (one->count <= 1 || (one->logic == logic && logic != FC_CONSTRAINT_XONE)))
+        for (uint32_t i = 0; i < one->count; i++)
+            fc_desc_append(d, operands, &one->operands[i], sizeof *one);
+    else
+        fc_desc_append(d, operands, one, sizeof *one);
+}
+
+static struct fc_desc_constraint read_constraint(struct fc_describer *d,
+                                                 const struct fc_desc_node *node, unsigned levels);
 
 /* NOLINTNEXTLINE(misc-no-recursion): bounded by the levels */
-static void add_constraints(struct fc_describer *d, const struct rule *rule,
+static struct fc_desc_constraint read_group(struct fc_describer *d, struct fc_desc_objects members,
+                                            enum fc_constraint_logic logic, unsigned levels)
+{
+    struct fc_desc_list operands = {0};
+    for (uint32_t i = 0; i < members.count && d->budget > 0; i++) {
+        const struct fc_desc_constraint one =
+            read_constraint(d, fc_desc_node_of(d, &members.items[i]), levels);
+        add_operand(d, &operands, logic, &one);
+    }
+    return (struct fc_desc_constraint){
+        .logic = logic, .operands = operands.items, .count = operands.count};
+}
+
+/* Adds the constraints that a rule, an action or a logical constraint has. All of them must hold.
+ */
+/* NOLINTNEXTLINE(misc-no-recursion): bounded by the levels */
+static void add_constraints(struct fc_describer *d, struct fc_desc_list *operands,
                             const struct fc_desc_node *node, unsigned levels)
 {
-    struct fc_desc_objects constraints = fc_desc_all(d, node, FC_PROP_CONSTRAINT);
-    for (uint32_t i = 0; i < constraints.count && d->budget > 0; i++) {
-        const struct fc_desc_node *constraint = constraints.items[i].node;
-        const char *left = first_name(d, constraint, FC_PROP_LEFT_OPERAND);
-        const char *relation = first_name(d, constraint, FC_PROP_OPERATOR);
-        const char *right = right_operand(d, constraint);
-        if (left) { /* a rule must not look unconditional because its operand cannot be named */
-            const char *const words[] = {rule->kind, rule->action, left, relation ? relation : "eq",
-                                         right ? right : "?"};
-            fc_desc_add_string(d, rule->texts,
-                               fc_desc_join(d, (struct fc_desc_strings){words, 5}, " "));
-        } else if (levels > 0) {
-            add_constraints(d, rule, constraint, levels - 1);
-        }
+    static const struct {
+        enum fc_property property;
+        enum fc_constraint_logic logic;
+    } groups[] = {{FC_PROP_CONSTRAINT, FC_CONSTRAINT_AND},
+                  {FC_PROP_ANY_OF, FC_CONSTRAINT_OR},
+                  {FC_PROP_ONE_OF, FC_CONSTRAINT_XONE}};
+    for (size_t i = 0; i < sizeof groups / sizeof groups[0]; i++) {
+        const struct fc_desc_constraint group =
+            read_group(d, fc_desc_all(d, node, groups[i].property), groups[i].logic, levels);
+        add_operand(d, operands, FC_CONSTRAINT_AND, &group);
     }
 }
 
 /* NOLINTNEXTLINE(misc-no-recursion): bounded by the levels */
-static void add_rules(struct fc_describer *d, struct fc_desc_list *texts, const char *kind,
+static struct fc_desc_constraint read_constraint(struct fc_describer *d,
+                                                 const struct fc_desc_node *node, unsigned levels)
+{
+    struct fc_desc_list operands = {0};
+    const char *left = first_name(d, node, FC_PROP_LEFT_OPERAND);
+    if (left) {
+        const char *relation = first_name(d, node, FC_PROP_OPERATOR);
+        return (struct fc_desc_constraint){
+            .left = left, .relation = relation ? relation : "eq", .right = right_operand(d, node)};
+    }
+    if (levels == 0) /* a rule must not look unconditional because it is nested too deep */
+        return (struct fc_desc_constraint){.left = "?", .relation = "eq"};
+    add_constraints(d, &operands, node, levels - 1);
+    return (struct fc_desc_constraint){
+        .logic = FC_CONSTRAINT_AND, .operands = operands.items, .count = operands.count};
+}
+
+/* "purpose eq research", or "purpose eq research or (a eq b and c eq d)". */
+/* NOLINTNEXTLINE(misc-no-recursion): bounded by the levels of reading */
+static const char *constraint_text(struct fc_describer *d, const struct fc_desc_constraint *one,
+                                   bool nested)
+{
+    static const char *const separators[] = {[FC_CONSTRAINT_AND] = " and ",
+                                             [FC_CONSTRAINT_OR] = " or ",
+                                             [FC_CONSTRAINT_XONE] = " xone "};
+    if (one->logic == FC_CONSTRAINT_SIMPLE) {
+        /* A rule must not look unconditional because its operand cannot be named. */
+        const char *right = fc_desc_join(d, one->right, ",");
+        const char *const words[] = {one->left, one->relation, right ? right : "?"};
+        return fc_desc_join(d, (struct fc_desc_strings){words, 3}, " ");
+    }
+    struct fc_desc_list parts = {0};
+    for (uint32_t i = 0; i < one->count; i++)
+        fc_desc_add_string(d, &parts, constraint_text(d, &one->operands[i], true));
+    const char *text =
+        fc_desc_join(d, (struct fc_desc_strings){parts.items, parts.count}, separators[one->logic]);
+    return text && nested ? fc_desc_printf(d, "(%s)", text) : text;
+}
+
+/* -- rules ------------------------------------------------------------------------------------- */
+
+static struct fc_desc_strings rule_texts(struct fc_describer *d, const struct fc_desc_rule *rule)
+{
+    struct fc_desc_list texts = {0};
+    const char *words[] = {rule->kind, rule->action, NULL};
+    if (rule->constraint.count == 0)
+        fc_desc_add_string(d, &texts, fc_desc_join(d, (struct fc_desc_strings){words, 2}, " "));
+    for (uint32_t i = 0; i < rule->constraint.count; i++) {
+        words[2] = constraint_text(d, &rule->constraint.operands[i], false);
+        if (words[2])
+            fc_desc_add_string(d, &texts, fc_desc_join(d, (struct fc_desc_strings){words, 3}, " "));
+    }
+    return fc_desc_strings_of(d, &texts);
+}
+
+/* NOLINTNEXTLINE(misc-no-recursion): bounded by the levels */
+static void add_rules(struct fc_describer *d, struct fc_desc_list *list, const char *kind,
                       struct fc_desc_objects rules, unsigned levels)
 {
     for (uint32_t i = 0; i < rules.count; i++) {
         const struct fc_desc_node *node = rules.items[i].node;
         struct fc_desc_objects actions = fc_desc_all(d, node, FC_PROP_ACTION);
         for (uint32_t k = 0; k < actions.count && d->budget > 0; k++) {
-            struct rule rule = {kind, name_of(d, &actions.items[k]), texts};
-            uint32_t before = texts->count;
+            struct fc_desc_rule rule = {.kind = kind, .action = name_of(d, &actions.items[k])};
+            struct fc_desc_list operands = {0};
             if (!rule.action)
                 continue;
-            add_constraints(d, &rule, node, NESTED_LEVELS);
-            add_constraints(d, &rule, actions.items[k].node, NESTED_LEVELS);
-            if (texts->count == before) {
-                const char *const words[] = {kind, rule.action};
-                fc_desc_add_string(d, texts,
-                                   fc_desc_join(d, (struct fc_desc_strings){words, 2}, " "));
-            }
+            add_constraints(d, &operands, node, NESTED_LEVELS_MAX);
+            add_constraints(d, &operands, actions.items[k].node, NESTED_LEVELS_MAX);
+            rule.constraint = (struct fc_desc_constraint){
+                .logic = FC_CONSTRAINT_AND, .operands = operands.items, .count = operands.count};
+            rule.texts = rule_texts(d, &rule);
+            fc_desc_append(d, list, &rule, sizeof rule);
         }
         if (levels > 0)
-            add_rules(d, texts, "obligation", fc_desc_all(d, node, FC_PROP_OBLIGATION), levels - 1);
+            add_rules(d, list, "obligation", fc_desc_all(d, node, FC_PROP_OBLIGATION), levels - 1);
     }
 }
 
-static struct fc_desc_strings rules_of(struct fc_describer *d, struct fc_desc_node *policy)
+static struct fc_desc_policy policy_of(struct fc_describer *d, struct fc_desc_node *node)
 {
-    struct fc_desc_list texts = {0};
-    if (policy->conditions)
-        return *policy->conditions;
-    add_rules(d, &texts, "permission", fc_desc_all(d, policy, FC_PROP_PERMISSION), NESTED_LEVELS);
-    add_rules(d, &texts, "prohibition", fc_desc_all(d, policy, FC_PROP_PROHIBITION), NESTED_LEVELS);
-    add_rules(d, &texts, "obligation", fc_desc_all(d, policy, FC_PROP_OBLIGATION), NESTED_LEVELS);
-    struct fc_desc_strings *rules = fc_desc_take(d, sizeof *rules);
-    if (!rules)
-        return (struct fc_desc_strings){0};
-    *rules = fc_desc_strings_of(d, &texts);
-    policy->conditions = rules;
-    return *rules;
+    struct fc_desc_list rules = {0};
+    if (node->policy)
+        return *node->policy;
+    add_rules(d, &rules, "permission", fc_desc_all(d, node, FC_PROP_PERMISSION), NESTED_LEVELS_MAX);
+    add_rules(d, &rules, "prohibition", fc_desc_all(d, node, FC_PROP_PROHIBITION),
+              NESTED_LEVELS_MAX);
+    add_rules(d, &rules, "obligation", fc_desc_all(d, node, FC_PROP_OBLIGATION), NESTED_LEVELS_MAX);
+    const struct fc_desc_policy policy = {.rules = rules.items, .count = rules.count};
+    struct fc_desc_policy *kept = fc_desc_take(d, sizeof *kept);
+    if (kept) {
+        *kept = policy;
+        node->policy = kept;
+    }
+    return policy;
 }
 
 /* Gaia-X and Simpl also write a policy as JSON within a string. */
-static struct fc_desc_strings rules_in_text(struct fc_describer *d, const char *text)
+static struct fc_desc_policy policy_in_text(struct fc_describer *d, const char *text)
 {
     struct fc_statements statements;
     struct fc_describer inner = {.arena = d->arena, .statements = &statements};
-    struct fc_desc_list texts = {0};
+    struct fc_desc_list rules = {0};
     if (!text || (text[0] != '{' && text[0] != '['))
-        return (struct fc_desc_strings){0};
+        return (struct fc_desc_policy){0};
     d->budget -= (int64_t)strlen(text) / 4;
     enum fc_err err = fc_statements_read(fc_span_str(text), &(struct fc_statements_options){0},
                                          d->arena, &statements, NULL);
@@ -129,33 +211,62 @@ static struct fc_desc_strings rules_in_text(struct fc_describer *d, const char *
     }
     int64_t budget = inner.budget;
     for (uint32_t i = 0; err == FC_OK && !inner.failed && i < statements.subject_count; i++) {
-        struct fc_desc_strings rules =
-            rules_of(&inner, &inner.nodes[statements.subjects[i].node->number]);
-        for (uint32_t k = 0; k < rules.count && inner.budget-- > 0; k++)
-            fc_desc_add_string(d, &texts, rules.items[k]);
+        const struct fc_desc_policy part =
+            policy_of(&inner, &inner.nodes[statements.subjects[i].node->number]);
+        for (uint32_t k = 0; k < part.count && inner.budget-- > 0; k++)
+            fc_desc_append(d, &rules, &part.rules[k], sizeof *part.rules);
     }
     d->budget -= budget - inner.budget;
     d->failed = d->failed || inner.failed || err == FC_E_NOMEM;
-    return fc_desc_strings_of(d, &texts);
+    return (struct fc_desc_policy){.rules = rules.items, .count = rules.count};
 }
 
-struct fc_desc_strings fc_desc_conditions(struct fc_describer *d, const struct fc_desc_node *node)
+/* The offers of an asset are alternatives. Gaia-X and Simpl list policies that all apply. */
+static bool is_offer(const struct fc_desc_node *asset, const struct fc_desc_node *policy)
 {
-    struct fc_desc_objects policies = fc_desc_all(d, node, FC_PROP_POLICY);
+    if (!policy)
+        return false;
+    return fc_stmt_has_type_named(policy->source, "Offer") ||
+           (policy->source->type_count == 0 && fc_stmt_values_named(asset->source, "hasPolicy"));
+}
+
+struct fc_desc_policies fc_desc_read_policies(struct fc_describer *d,
+                                              const struct fc_desc_node *node)
+{
+    struct fc_desc_objects objects = fc_desc_all(d, node, FC_PROP_POLICY);
+    struct fc_desc_list list = {0};
+    uint32_t offers = 0;
+    for (uint32_t i = 0; i < objects.count && d->budget > 0; i++) {
+        struct fc_desc_node *inner = fc_desc_node_of(d, &objects.items[i]);
+        struct fc_desc_policy policy =
+            inner ? policy_of(d, inner) : policy_in_text(d, objects.items[i].text);
+        policy.alternative = is_offer(node, inner);
+        offers += policy.alternative;
+        if (policy.count > 0 || policy.alternative)
+            fc_desc_append(d, &list, &policy, sizeof policy);
+    }
+    struct fc_desc_policy *items = list.items;
+    for (uint32_t i = 0; offers == 1 && i < list.count; i++)
+        items[i].alternative = false;
+    return (struct fc_desc_policies){items, list.count};
+}
+
+struct fc_desc_strings fc_desc_conditions(struct fc_describer *d, struct fc_desc_policies policies)
+{
     struct fc_desc_list texts = {0};
-    for (uint32_t i = 0; i < policies.count && d->budget > 0; i++) {
-        struct fc_desc_node *policy = fc_desc_node_of(d, &policies.items[i]);
-        struct fc_desc_strings rules =
-            policy ? rules_of(d, policy) : rules_in_text(d, policies.items[i].text);
-        if (policies.count == 1)
-            return rules;
-        for (uint32_t k = 0; k < rules.count; k++) {
-            fc_desc_add_string(d, &texts, rules.items[k]);
-            d->budget -= 1 + ((int64_t)strlen(rules.items[k]) / 32);
+    for (uint32_t i = 0; i < policies.count; i++) {
+        for (uint32_t k = 0; k < policies.items[i].count && d->budget > 0; k++) {
+            const struct fc_desc_strings more = policies.items[i].rules[k].texts;
+            for (uint32_t n = 0; n < more.count; n++) {
+                fc_desc_add_string(d, &texts, more.items[n]);
+                d->budget -= 1 + ((int64_t)strlen(more.items[n]) / 32);
+            }
         }
     }
     return fc_desc_strings_of(d, &texts);
 }
+
+/* -- terms ------------------------------------------------------------------------------------- */
 
 static const char *offer_id(struct fc_describer *d)
 {
@@ -198,6 +309,7 @@ void fc_describe_policy(struct fc_describer *d)
 {
     struct fc_description *about = d->about;
     about->terms = terms_of(d, fc_desc_has(d->main, FC_PROP_TERMS) ? d->main : d->credential);
-    about->conditions = fc_desc_conditions(d, d->main);
+    about->policies = fc_desc_read_policies(d, d->main);
+    about->conditions = fc_desc_conditions(d, about->policies);
     about->offer_id = offer_id(d);
 }

@@ -1,78 +1,302 @@
-/* The price: of the subject, of one of its offers, or of a duty to pay in its policy. */
+/* An offer's price plans: its own price, those of its offers, or a duty to pay in its policy. Plans
+ * are alternatives, and all the charges of one plan are due. */
+#include <stdlib.h>
 #include <strings.h>
 
 #include "store/model/description/describer.h"
 #include "store/model/document/text.h"
 
-static void fill(const char **member, const char *text)
-{
-    *member = *member ? *member : text;
-}
+enum { PRICE_LEVELS_MAX = 4 }; /* of offers within offers */
 
-/* An amount, its currency and its unit come from one offer, never from two. */
-/* NOLINTNEXTLINE(misc-no-recursion): bounded by the levels */
-static bool read_price(struct fc_describer *d, const struct fc_desc_node *node, unsigned levels,
-                       struct fc_desc_price *out)
+struct prices {
+    struct fc_desc_list plans;
+    struct fc_desc_list loose; /* charges that are not part of a plan yet */
+};
+
+static void add_plan(struct fc_describer *d, struct fc_desc_list *plans, const char *name,
+                     struct fc_desc_list charges)
 {
-    struct fc_desc_objects amounts = fc_desc_all(d, node, FC_PROP_PRICE);
-    const enum fc_property *via = FC_PROPS(FC_PROP_PRICE, FC_PROP_OFFER, FC_PROP_PRICING);
-    struct fc_desc_price price = {0};
-    for (uint32_t i = 0; !price.amount && i < amounts.count; i++) {
-        const struct fc_desc_node *money = amounts.items[i].node; /* {"value": 5, "unit": "EUR"} */
-        price.amount =
-            money ? fc_desc_first(d, money, FC_PROP_VALUE) : fc_desc_text(d, &amounts.items[i]);
-        price.currency = fc_desc_first(
-            d, money, fc_desc_has(money, FC_PROP_CURRENCY) ? FC_PROP_CURRENCY : FC_PROP_UNIT);
-    }
-    bool complete = price.amount && fc_desc_has(node, FC_PROP_PRICE_UNIT);
-    for (; levels > 0 && !complete && *via; via++) {
-        struct fc_desc_objects offers = fc_desc_all(d, node, *via);
-        for (uint32_t i = 0; !complete && i < offers.count; i++) {
-            struct fc_desc_price inner = {0};
-            const struct fc_desc_node *offer = fc_desc_node_of(d, &offers.items[i]);
-            if (offer && read_price(d, offer, levels - 1, &inner) &&
-                (!price.amount || !inner.amount || strcmp(price.amount, inner.amount) == 0)) {
-                price = inner.amount && !price.amount
-                            ? (struct fc_desc_price){.amount = inner.amount}
-                            : price;
-                fill(&price.currency, inner.currency);
-                fill(&price.unit, inner.unit);
-                complete = inner.amount != NULL;
-            }
+    const struct fc_desc_plan plan = {name, charges.items, charges.count};
+    d->budget -= charges.count;
+    for (uint32_t i = 0; i < plan.count; i++) {
+        if (plan.charges[i].amount) {
+            fc_desc_append(d, plans, &plan, sizeof plan);
+            return;
         }
     }
-    const char *currency = fc_desc_first(d, node, FC_PROP_CURRENCY);
-    const char *unit = fc_desc_first(d, node, FC_PROP_PRICE_UNIT);
-    fill(&price.currency, currency);
-    fill(&price.unit, unit);
-    *out = price;
-    return price.amount || price.currency || price.unit;
+}
+
+/* -- plans from loose charges ------------------------------------------------------------------ */
+
+/* Charges of one type for the same thing are alternatives. */
+static int compare_kinds(const struct fc_desc_charge *a, const struct fc_desc_charge *b)
+{
+    if (!a->amount != !b->amount)
+        return a->amount ? -1 : 1;
+    if (a->type != b->type)
+        return (int)a->type - (int)b->type;
+    return fc_desc_compare(a->unit, b->unit);
+}
+
+/* By kind, and the cheapest first. */
+static int compare_charges(const void *a, const void *b)
+{
+    const struct fc_desc_charge *left = a, *right = b;
+    const char *const pairs[][2] = {{left->amount, right->amount},
+                                    {left->currency, right->currency},
+                                    {left->written_unit, right->written_unit},
+                                    {left->name, right->name}};
+    int order = compare_kinds(left, right);
+    if (order == 0)
+        order = (int)right->is_number - (int)left->is_number;
+    if (order == 0)
+        order = (left->value > right->value) - (left->value < right->value);
+    for (size_t i = 0; order == 0 && i < sizeof pairs / sizeof pairs[0]; i++)
+        order = fc_desc_compare(pairs[i][0], pairs[i][1]);
+    return order;
+}
+
+/* The first plan has the cheapest charge of each kind. Every other charge makes one more plan, in
+ * which it replaces the charge of its kind: listing all combinations could take for ever. */
+static void plan_loose_charges(struct fc_describer *d, struct fc_desc_list *loose, const char *name,
+                               struct fc_desc_list *plans)
+{
+    struct fc_desc_list cheapest = {0};
+    if (loose->count > 1)
+        qsort(loose->items, loose->count, sizeof(struct fc_desc_charge), compare_charges);
+    fc_desc_unique(d, loose, sizeof(struct fc_desc_charge), compare_charges);
+    const struct fc_desc_charge *all = loose->items;
+    for (uint32_t i = 0; i < loose->count; i++)
+        if (i == 0 || compare_kinds(&all[i - 1], &all[i]) != 0)
+            fc_desc_append(d, &cheapest, &all[i], sizeof *all);
+    add_plan(d, plans, name, cheapest);
+    for (uint32_t i = 1, kind = 0; i < loose->count && d->budget > 0 && !d->failed; i++) {
+        if (compare_kinds(&all[i - 1], &all[i]) != 0) {
+            kind++;
+            continue;
+        }
+        struct fc_desc_charge *charges =
+            all[i].amount ? fc_desc_take(d, cheapest.count * sizeof *charges) : NULL;
+        if (charges) {
+            memcpy(charges, cheapest.items, cheapest.count * sizeof *charges);
+            charges[kind] = all[i];
+            add_plan(d, plans, name,
+                     (struct fc_desc_list){.items = charges, .count = cheapest.count});
+        }
+    }
+}
+
+/* -- reading ----------------------------------------------------------------------------------- */
+
+static void add_charge(struct fc_describer *d, struct fc_desc_list *charges,
+                       struct fc_desc_charge charge)
+{
+    fc_desc_charge_complete(d, &charge);
+    fc_desc_append(d, charges, &charge, sizeof charge);
+    d->budget -= 4;
+}
+
+/* A monthly price is no repetition of a set-up fee of the same amount. */
+static bool has_amount(const struct fc_desc_charge *charges, uint32_t count,
+                       const struct fc_desc_charge *wanted)
+{
+    for (uint32_t i = 0; i < count; i++) {
+        const struct fc_desc_charge *charge = &charges[i];
+        const bool same_kind = wanted->type == FC_CHARGE_UNSTATED ||
+                               (charge->type == wanted->type && charge->per == wanted->per);
+        if (charge->is_number && charge->value == wanted->value && same_kind)
+            return true;
+    }
+    return false;
+}
+
+/* An offer's own price often repeats one of its detailed prices. */
+static bool is_repeated(struct fc_describer *d, const struct prices *inner,
+                        struct fc_desc_charge own)
+{
+    const struct fc_desc_plan *plans = inner->plans.items;
+    fc_desc_charge_complete(d, &own);
+    bool repeated = own.is_number && has_amount(inner->loose.items, inner->loose.count, &own);
+    for (uint32_t i = 0; own.is_number && !repeated && i < inner->plans.count; i++)
+        repeated = has_amount(plans[i].charges, plans[i].count, &own);
+    return repeated;
+}
+
+static void read_prices(struct fc_describer *d, const struct fc_desc_node *node,
+                        const struct fc_desc_charge *outer, unsigned levels, struct prices *out);
+
+/* Reads the nodes that a property leads to. Those without an amount complete `own`, or else are
+ * charges whose amount is in another document. */
+/* NOLINTNEXTLINE(misc-no-recursion): bounded by the levels */
+static void read_linked(struct fc_describer *d, struct fc_desc_objects links,
+                        struct fc_desc_charge *own, unsigned levels, struct prices *out)
+{
+    for (uint32_t i = 0; i < links.count && d->budget > 0; i++) {
+        const enum fc_property property = links.items[i].property;
+        const struct fc_desc_node *node = fc_desc_node_of(d, &links.items[i]);
+        const uint32_t before = out->plans.count + out->loose.count;
+        if (node == d->main || fc_desc_lifecycle(d, node))
+            continue;
+        if (node && levels > 0 && property == FC_PROP_PLAN) {
+            struct prices offer = {.plans = out->plans};
+            read_prices(d, node, own, levels - 1, &offer);
+            if (offer.loose.count > 0)
+                plan_loose_charges(d, &offer.loose, fc_desc_first(d, node, FC_PROP_TITLE),
+                                   &offer.plans);
+            out->plans = offer.plans;
+        } else if (node && levels > 0) {
+            read_prices(d, node, own, levels - 1, out);
+        }
+        if (out->plans.count + out->loose.count > before)
+            continue;
+        if (own->amount && node) {
+            const struct fc_desc_charge details = fc_desc_read_charge(d, node);
+            fc_desc_charge_inherit(own, &details);
+        } else if (!own->amount &&
+                   (property == FC_PROP_OFFER || property == FC_PROP_PRICE_COMPONENT)) {
+            add_charge(d, &out->loose, (struct fc_desc_charge){0});
+        }
+    }
+}
+
+static void append_all(struct fc_describer *d, struct fc_desc_list *to, const void *items,
+                       uint32_t count, size_t bytes)
+{
+    for (uint32_t i = 0; i < count; i++)
+        fc_desc_append(d, to, (const char *)items + (i * bytes), bytes);
+}
+
+/* NOLINTNEXTLINE(misc-no-recursion): bounded by the levels */
+static void read_prices(struct fc_describer *d, const struct fc_desc_node *node,
+                        const struct fc_desc_charge *outer, unsigned levels, struct prices *out)
+{
+    struct fc_desc_charge own = fc_desc_read_charge(d, node);
+    struct prices inner = {0}, bundle = {0};
+    const struct fc_desc_charge currency = {.currency = outer->currency};
+    const bool repeats_outer = !outer->amount || fc_desc_compare(outer->amount, own.amount) == 0;
+    fc_desc_charge_inherit(&own, repeats_outer ? outer : &currency);
+    read_linked(d, fc_desc_all(d, node, FC_PROP_PRICE_COMPONENT), &own, levels, &bundle);
+    const struct fc_desc_plan *nested = bundle.plans.items;
+    for (uint32_t i = 0; i < bundle.plans.count; i++)
+        append_all(d, &bundle.loose, nested[i].charges, nested[i].count, sizeof own);
+    if (bundle.loose.count > 0)
+        add_plan(d, &inner.plans, fc_desc_first(d, node, FC_PROP_TITLE), bundle.loose);
+    const bool is_bundle = inner.plans.count > 0; /* its own price is a total at best */
+    for (const enum fc_property *p = FC_PROPS(FC_PROP_PLAN, FC_PROP_OFFER, FC_PROP_PRICING); *p;
+         p++)
+        read_linked(d, fc_desc_all(d, node, *p), &own, levels, &inner);
+    if (own.amount && !is_bundle && !is_repeated(d, &inner, own))
+        add_charge(d, &inner.loose, own);
+    append_all(d, &out->plans, inner.plans.items, inner.plans.count, sizeof *nested);
+    append_all(d, &out->loose, inner.loose.items, inner.loose.count, sizeof own);
 }
 
 /* "payAmount" of a duty to pay (ODRL 2.2, section 3.3), with its unit. */
 static bool find_payment(struct fc_describer *d, struct fc_desc_node *node, void *ctx)
 {
-    struct fc_desc_price *price = ctx;
     const char *left = fc_desc_first(d, node, FC_PROP_LEFT_OPERAND);
     if (!left || strcmp(fc_iri_local(left), "payAmount") != 0)
         return false;
-    price->amount = fc_desc_first(d, node, FC_PROP_RIGHT_OPERAND);
-    fill(&price->currency, fc_desc_first(d, node, FC_PROP_UNIT));
-    return price->amount != NULL;
+    struct fc_desc_charge charge = {.amount = fc_desc_first(d, node, FC_PROP_RIGHT_OPERAND),
+                                    .currency = fc_desc_first(d, d->main, FC_PROP_CURRENCY)};
+    if (!charge.currency)
+        charge.currency = fc_desc_first(d, node, FC_PROP_UNIT);
+    if (charge.amount)
+        add_charge(d, ctx, charge);
+    return charge.amount != NULL;
+}
+
+static struct fc_desc_list read_plans(struct fc_describer *d)
+{
+    struct prices prices = {0};
+    read_prices(d, d->main, &(struct fc_desc_charge){0}, PRICE_LEVELS_MAX, &prices);
+    if (prices.plans.count + prices.loose.count == 0 && fc_desc_has(d->main, FC_PROP_POLICY)) {
+        const enum fc_property *via =
+            FC_PROPS(FC_PROP_POLICY, FC_PROP_PERMISSION, FC_PROP_OBLIGATION, FC_PROP_CONSTRAINT,
+                     FC_PROP_ACTION);
+        fc_desc_search(d, d->main,
+                       &(struct fc_desc_search){via, find_payment, &prices.loose, 6, true});
+    }
+    if (prices.loose.count > 0)
+        plan_loose_charges(d, &prices.loose, NULL, &prices.plans);
+    return prices.plans;
+}
+
+/* -- the price that stands for all ------------------------------------------------------------- */
+
+/* Lower is better: what has to be paid before what is unknown, and that before what is free. */
+static unsigned rank_of(const struct fc_desc_charge *charge, bool in_known_plan)
+{
+    static const unsigned by_type[] = {[FC_CHARGE_RECURRING] = 1,
+                                       [FC_CHARGE_USAGE] = 2,
+                                       [FC_CHARGE_UNSTATED] = 3,
+                                       [FC_CHARGE_ONCE] = 4};
+    enum { INCOMPLETE = 16, TEXT = 32, ZERO = 48 };
+    if (!charge->is_number)
+        return TEXT;
+    const unsigned type = charge->per == FC_PER_MONTH ? 0 : by_type[charge->type];
+    const unsigned rank = (2 * type) + (fc_desc_compare(charge->currency, "EUR") != 0);
+    if (charge->value == 0)
+        return ZERO + rank;
+    return in_known_plan ? rank : INCOMPLETE + rank;
+}
+
+static const struct fc_desc_charge *main_charge_of(struct fc_desc_plans plans)
+{
+    const struct fc_desc_charge *best = NULL;
+    unsigned best_rank = 0;
+    for (uint32_t i = 0; i < plans.count; i++) {
+        const bool is_known = fc_desc_plan_is_known(&plans.items[i]);
+        for (uint32_t k = 0; k < plans.items[i].count; k++) {
+            const struct fc_desc_charge *charge = &plans.items[i].charges[k];
+            const unsigned rank = rank_of(charge, is_known);
+            if (!charge->amount || (charge->is_number && charge->value == 0 && !is_known))
+                continue;
+            if (!best || rank < best_rank || (rank == best_rank && charge->value < best->value)) {
+                best = charge;
+                best_rank = rank;
+            }
+        }
+    }
+    return best;
+}
+
+/* Free plans first, then by their main charges: the lowest monthly price leads. */
+static int compare_plans(const void *a, const void *b)
+{
+    const struct fc_desc_plan *left = a, *right = b;
+    const struct fc_desc_charge *first = main_charge_of((struct fc_desc_plans){left, 1});
+    const struct fc_desc_charge *second = main_charge_of((struct fc_desc_plans){right, 1});
+    int order = (int)fc_desc_plan_is_free(right) - (int)fc_desc_plan_is_free(left);
+    if (order != 0 || !first || !second)
+        return order != 0 ? order : (first == NULL) - (second == NULL);
+    order = (int)rank_of(first, fc_desc_plan_is_known(left)) -
+            (int)rank_of(second, fc_desc_plan_is_known(right));
+    order = order != 0 ? order : compare_charges(first, second);
+    return order != 0 ? order : fc_desc_compare(left->name, right->name);
+}
+
+static struct fc_desc_plans in_order(struct fc_desc_list plans)
+{
+    if (plans.count > 1)
+        qsort(plans.items, plans.count, sizeof(struct fc_desc_plan), compare_plans);
+    return (struct fc_desc_plans){plans.items, plans.count};
 }
 
 static bool find_free(struct fc_describer *d, struct fc_desc_node *node, void *ctx)
 {
+    struct fc_description *about = d->about;
     enum fc_desc_flag *flag = ctx;
     const char *type = fc_desc_first(d, node, FC_PROP_PRICE_TYPE);
-    const char *amount = d->about->price.amount;
+    const char *amount = about->main_charge ? about->main_charge->amount : NULL;
     bool costs = amount && strpbrk(amount, "123456789");
     bool is_free = type && strcasecmp(type, "free") == 0;
     if (is_free && costs && node == d->main) { /* Simpl's form requires an amount in any case */
         fc_desc_add_string(
             d, &d->warnings,
             fc_desc_printf(d, "the price type is \"free\", so the price %s is ignored", amount));
-        d->about->price = (struct fc_desc_price){.details = d->about->price.details};
+        about->plans = (struct fc_desc_plans){0};
+        about->main_charge = NULL;
         costs = false;
     }
     *flag = is_free && !costs ? FC_DESC_YES : fc_desc_flag(fc_desc_first(d, node, FC_PROP_FREE));
@@ -92,24 +316,30 @@ static const char *details_of(struct fc_describer *d)
     return objects.count > 0 ? fc_desc_first(d, objects.items[0].node, FC_PROP_DESCRIPTION) : NULL;
 }
 
+static bool mentions_price(const struct fc_desc_node *node)
+{
+    for (const enum fc_property *p =
+             FC_PROPS(FC_PROP_PRICE, FC_PROP_PRICE_TYPE, FC_PROP_PRICE_COMPONENT, FC_PROP_PLAN,
+                      FC_PROP_OFFER, FC_PROP_PRICING, FC_PROP_FREE, FC_PROP_POLICY);
+         *p; p++)
+        if (fc_desc_has(node, *p))
+            return true;
+    return false;
+}
+
 void fc_describe_price(struct fc_describer *d)
 {
-    struct fc_desc_price *price = &d->about->price;
-    read_price(d, d->main, 3, price);
-    if (!price->amount) {
-        const enum fc_property *via =
-            FC_PROPS(FC_PROP_POLICY, FC_PROP_PERMISSION, FC_PROP_OBLIGATION, FC_PROP_CONSTRAINT,
-                     FC_PROP_ACTION);
-        fc_desc_search(d, d->main, &(struct fc_desc_search){via, find_payment, price, 6, false});
-    }
-    if (price->currency && fc_iri_ok(price->currency))
-        price->currency = fc_iri_local(price->currency);
-    if (price->currency &&
-        (strcasecmp(price->currency, "Euro") == 0 || strcmp(price->currency, "\u20ac") == 0)) {
-        price->currency = "EUR";
-    }
-    price->details = details_of(d);
-    fc_desc_search(
-        d, d->main,
-        &(struct fc_desc_search){FC_PROPS(FC_PROP_OFFER), find_free, &d->about->free, 2, false});
+    struct fc_description *about = d->about;
+    if (!mentions_price(d->main))
+        return;
+    about->plans = in_order(read_plans(d));
+    about->main_charge = main_charge_of(about->plans);
+    fc_desc_search(d, d->main,
+                   &(struct fc_desc_search){FC_PROPS(FC_PROP_PLAN, FC_PROP_OFFER), find_free,
+                                            &about->free, 2, false});
+    const struct fc_desc_charge *charge = about->main_charge;
+    if (charge)
+        about->price =
+            (struct fc_desc_price){charge->amount, charge->currency, charge->written_unit, NULL};
+    about->price.details = details_of(d);
 }

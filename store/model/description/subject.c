@@ -158,12 +158,24 @@ static void keep_to_one_issuer(struct fc_describer *d)
     d->credential = d->failed ? NULL : &d->nodes[credential];
 }
 
+/* The listings of the UK's G-Cloud have no class. */
+static void recognise_listing(struct fc_describer *d)
+{
+    if (d->class == FC_CLASS_UNKNOWN && !d->credential && !d->statements->did &&
+        fc_stmt_values_named(d->main->source, "serviceName")) {
+        d->class = FC_CLASS_SERVICE;
+        d->about->kind = classes[d->class].kind;
+    }
+}
+
 void fc_describe_subject(struct fc_describer *d)
 {
     const struct fc_statements *statements = d->statements;
     fc_describe_kind(d);
-    if (d->main)
+    if (d->main) {
         prefer_own_subject(d);
+        recognise_listing(d);
+    }
     if (d->main && d->credential && (statements->issuer_count > 1 || statements->presentation))
         keep_to_one_issuer(d);
     d->about->node = d->main ? d->main->source : NULL;

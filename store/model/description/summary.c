@@ -80,6 +80,8 @@ static bool find_address(struct fc_describer *d, struct fc_desc_node *node, void
     const enum fc_property *p =
         FC_PROPS(FC_PROP_ENDPOINT, FC_PROP_API_DESCRIPTION, FC_PROP_ACCESS_URL,
                  FC_PROP_DOWNLOAD_URL, FC_PROP_LANDING_PAGE);
+    if (node != d->main && fc_desc_lifecycle(d, node)) /* a file that is no longer current */
+        return false;
     for (; *p && list->count == 0; p++)
         fc_desc_add_addresses(d, list, node, FC_PROPS(*p), false);
     return list->count > 0;

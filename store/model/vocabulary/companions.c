@@ -66,6 +66,7 @@ const struct fc_vocabulary fc_vocabulary_rdf = {
 static const struct fc_vocabulary_row adms_properties[] = {
     {FC_PROP_IDENTIFIER, "identifier"},
     {FC_PROP_CONTACT, "contactPoint"},
+    {FC_PROP_LIFECYCLE, "status"},
     {0},
 };
 const struct fc_vocabulary fc_vocabulary_adms = {

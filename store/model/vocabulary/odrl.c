@@ -9,6 +9,8 @@ static const struct fc_vocabulary_row odrl_properties[] = {
     {FC_PROP_OBLIGATION, "obligation duty"},
     {FC_PROP_ACTION, "action"},
     {FC_PROP_CONSTRAINT, "constraint refinement and andSequence"},
+    {FC_PROP_ANY_OF, "or"},
+    {FC_PROP_ONE_OF, "xone"},
     {FC_PROP_LEFT_OPERAND, "leftOperand"},
     {FC_PROP_OPERATOR, "operator"},
     {FC_PROP_RIGHT_OPERAND, "rightOperand rightOperandReference"},

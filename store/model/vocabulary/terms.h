@@ -17,6 +17,8 @@
     X(KEYWORD_LIST, "keywords, as a list or separated by commas")                                  \
     X(THEME, "theme")                                                                              \
     X(HVD_CATEGORY, "high-value category")                                                         \
+    X(CATEGORY, "service category")                                                                \
+    X(LIFECYCLE, "lifecycle status")                                                               \
     X(IDENTIFIER, "identifier")                                                                    \
     X(SOURCE, "source")                                                                            \
     X(VERSION, "version")                                                                          \
@@ -34,6 +36,12 @@
     X(EMAIL, "email address")                                                                      \
     X(PHONE, "phone number")                                                                       \
     X(ADDRESS, "postal address")                                                                   \
+    X(HEADQUARTERS, "headquarters")                                                                \
+    X(PARENT, "parent company")                                                                    \
+    X(SUBCONTRACTOR, "subcontractor")                                                              \
+    X(TRANSFER, "transfer of data")                                                                \
+    X(LEGAL_DOCUMENT, "legal document")                                                            \
+    X(JURISDICTION, "country whose law applies")                                                   \
     X(COUNTRY, "country")                                                                          \
     X(STREET, "street")                                                                            \
     X(POSTCODE, "postcode")                                                                        \
@@ -61,14 +69,34 @@
     X(TERMS, "terms and conditions")                                                               \
     X(LEGISLATION, "legislation")                                                                  \
     X(CERTIFICATION, "certification")                                                              \
+    X(CERTIFIED_FLAG, "whether it has one scheme's certificate")                                   \
+    X(LABEL_LEVEL, "Gaia-X label level")                                                           \
+    X(AUDITOR, "auditor of a certificate")                                                         \
+    X(CERTIFICATE_STATUS, "status of a certificate")                                               \
+    X(CHARACTERISTIC, "characteristic, which may be a certificate")                                \
+    X(CHARACTERISTIC_VALUE, "value of a characteristic")                                           \
     X(STANDARD, "standard")                                                                        \
     X(AUDIENCE, "audience")                                                                        \
     X(DATA_PROTECTION, "data protection law")                                                      \
     X(PERSONAL_DATA, "contains personal data")                                                     \
+    X(PORTABILITY, "terms for leaving")                                                            \
+    X(EXPORT_MEANS, "how data is exported")                                                        \
+    X(EXPORT_REQUEST, "how an export is requested")                                                \
+    X(EXPORT_FORMAT, "format of an export")                                                        \
+    X(NOTICE_PERIOD, "notice period")                                                              \
+    X(TRANSITION_PERIOD, "transition period")                                                      \
+    X(RETRIEVAL_PERIOD, "retrieval period")                                                        \
+    X(DELETION_TIME, "time until deletion")                                                        \
+    X(DELETION_METHOD, "method of deletion")                                                       \
+    X(PLAN, "price plan")                                                                          \
     X(OFFER, "object with a price")                                                                \
+    X(PRICE_COMPONENT, "price within a bundle")                                                    \
     X(PRICE, "price")                                                                              \
     X(CURRENCY, "currency")                                                                        \
     X(PRICE_UNIT, "unit of the price")                                                             \
+    X(PRICE_PERIOD, "period of the price")                                                         \
+    X(PRICE_PERIODS, "number of such periods")                                                     \
+    X(PRICE_QUANTITY, "quantity that the price is for")                                            \
     X(PRICE_TYPE, "price type")                                                                    \
     X(PRICING, "pricing information")                                                              \
     X(FREE, "free of charge")                                                                      \
@@ -76,6 +104,7 @@
     X(LOCATION, "location")                                                                        \
     X(HOSTED_ON, "resource that hosts it")                                                         \
     X(PLACE, "place covered")                                                                      \
+    X(SCOPE, "scope, which may be a country")                                                      \
     X(GEOMETRY, "geometry")                                                                        \
     X(CENTROID, "centre of a place")                                                               \
     X(LATITUDE, "latitude")                                                                        \
@@ -103,6 +132,8 @@
     X(OBLIGATION, "obligation")                                                                    \
     X(ACTION, "action of a rule")                                                                  \
     X(CONSTRAINT, "constraint")                                                                    \
+    X(ANY_OF, "constraints of which one must hold")                                                \
+    X(ONE_OF, "constraints of which exactly one must hold")                                        \
     X(LEFT_OPERAND, "left operand")                                                                \
     X(OPERATOR, "operator")                                                                        \
     X(RIGHT_OPERAND, "right operand")                                                              \

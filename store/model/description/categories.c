@@ -1,0 +1,61 @@
+/* How an offer classifies itself: its categories of service, and whether it is still current. */
+#include "store/model/description/describer.h"
+#include "store/model/document/text.h"
+
+static void add_category(struct fc_describer *d, struct fc_desc_list *categories, const char *text)
+{
+    if (!text)
+        return;
+    struct fc_desc_value value = {
+        .code = fc_desc_cache_code(d->cache, FC_CODES_CATEGORY, fc_span_str(text))};
+    if (!value.code && fc_iri_ok(text))
+        value.code =
+            fc_desc_cache_code(d->cache, FC_CODES_CATEGORY, fc_span_str(fc_iri_local(text)));
+    if (value.code)
+        fc_desc_append(d, categories, &value, sizeof value);
+}
+
+static void add_value(struct fc_describer *d, struct fc_desc_list *categories,
+                      const struct fc_desc_value *value)
+{
+    add_category(d, categories, value->iri);
+    for (uint32_t i = 0; i < value->labels.count && d->budget-- > 0; i++)
+        add_category(d, categories, value->labels.items[i].text);
+}
+
+/* Its classes count, its stated categories, and those of its themes that are exactly a category. */
+void fc_describe_categories(struct fc_describer *d)
+{
+    struct fc_description *about = d->about;
+    struct fc_desc_list categories = {0};
+    if (strcmp(about->kind, "service") != 0)
+        return;
+    for (uint32_t i = 0; i < d->main->source->type_count; i++)
+        add_category(d, &categories, d->main->source->types[i].local);
+    struct fc_desc_objects stated = fc_desc_all(d, d->main, FC_PROP_CATEGORY);
+    for (uint32_t i = 0; i < stated.count; i++) {
+        struct fc_desc_value value;
+        if (fc_desc_value(d, &stated.items[i], FC_DESC_NO_CODES, &value))
+            add_value(d, &categories, &value);
+        stated.items[i].taken = false; /* its own words are searched too */
+    }
+    for (uint32_t i = 0; i < about->themes.count; i++)
+        add_value(d, &categories, &about->themes.items[i]);
+    about->categories = fc_desc_values_of(d, &categories);
+}
+
+const struct fc_code *fc_desc_lifecycle(struct fc_describer *d, const struct fc_desc_node *node)
+{
+    struct fc_desc_objects objects = fc_desc_best(d, node, FC_PROP_LIFECYCLE);
+    const struct fc_code *found = NULL;
+    for (uint32_t i = 0; !found && i < objects.count; i++) {
+        const char *text = fc_desc_scalar(d, &objects.items[i]);
+        objects.items[i].taken = false;
+        if (text)
+            found = fc_desc_cache_code(d->cache, FC_CODES_LIFECYCLE, fc_span_str(text));
+        if (text && !found && fc_iri_ok(text))
+            found =
+                fc_desc_cache_code(d->cache, FC_CODES_LIFECYCLE, fc_span_str(fc_iri_local(text)));
+    }
+    return found;
+}

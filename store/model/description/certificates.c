@@ -1,0 +1,262 @@
+/* The certificates that an offer claims, each with its scheme, auditor, link and dates. */
+#include <stdio.h>
+#include <strings.h>
+
+#include "store/model/description/describer.h"
+#include "store/model/document/text.h"
+#include "store/util/ascii.h"
+
+struct found {
+    struct fc_desc_list names;        /* struct fc_desc_value, as the document gives them */
+    struct fc_desc_list certificates; /* one name may list several */
+};
+
+static const struct fc_code *find_scheme(struct fc_describer *d, struct fc_span text)
+{
+    return fc_desc_cache_code(d->cache, FC_CODES_SCHEME, text);
+}
+
+static struct fc_desc_value value_named(struct fc_describer *d, const char *text)
+{
+    struct fc_desc_text *label = text ? fc_desc_take(d, sizeof *label) : NULL;
+    if (!label)
+        return (struct fc_desc_value){0};
+    *label = (struct fc_desc_text){text, NULL};
+    return (struct fc_desc_value){.labels = {label, 1}};
+}
+
+/* A certificate's IRI counts only if it has no name, which could contradict it. */
+static const struct fc_code *scheme_of(struct fc_describer *d, const struct fc_desc_value *name)
+{
+    const struct fc_code *scheme = NULL;
+    for (uint32_t i = 0; !scheme && i < name->labels.count; i++)
+        scheme = find_scheme(d, fc_span_str(name->labels.items[i].text));
+    if (name->labels.count > 0 || !name->iri)
+        return scheme;
+    scheme = find_scheme(d, fc_span_str(name->iri));
+    return scheme ? scheme : find_scheme(d, fc_span_str(fc_iri_local(name->iri)));
+}
+
+static void append(struct fc_describer *d, struct found *found, struct fc_desc_certificate one)
+{
+    if (!fc_desc_day(one.valid_from, false, &one.first_day))
+        one.first_day = INT32_MIN;
+    if (!fc_desc_day(one.valid_until, true, &one.last_day))
+        one.last_day = INT32_MAX;
+    fc_desc_append(d, &found->certificates, &one, sizeof one);
+}
+
+/* The length of the first item of "A, B and C", and of the separator after it. */
+static size_t item_length(const char *text, size_t *separator)
+{
+    size_t len = 0;
+    for (; text[len]; len++) {
+        const bool slash = text[len] == '/' && strncmp(text + len, "/IEC", 4) != 0;
+        *separator = strncmp(text + len, " and ", 5) == 0 ? 5 : 1;
+        if (slash || *separator > 1 || strchr(",;&+", text[len]))
+            return len;
+    }
+    *separator = 0;
+    return len;
+}
+
+/* Adds each scheme of "ISO 27001, 27017 and 27018". False, with nothing added, unless every item is
+ * a scheme: another one could be "in progress". */
+static bool add_listed(struct fc_describer *d, struct found *found, struct fc_desc_certificate one)
+{
+    const uint32_t before = found->certificates.count;
+    const char *text = one.name.labels.count > 0 ? one.name.labels.items[0].text : "";
+    for (size_t len, separator; *text; text += len + separator) {
+        len = item_length(text, &separator);
+        const struct fc_span item = fc_ascii_trim(fc_span(text, len));
+        if (item.len == 0)
+            continue;
+        one.scheme = find_scheme(d, item);
+        if (!one.scheme || d->budget-- <= 0) {
+            found->certificates.count = before;
+            return false;
+        }
+        one.name = value_named(d, one.scheme->name);
+        append(d, found, one);
+    }
+    return found->certificates.count > before;
+}
+
+static void add(struct fc_describer *d, struct found *found, struct fc_desc_certificate one)
+{
+    if (!one.name.iri && one.name.labels.count == 0)
+        return;
+    fc_desc_append(d, &found->names, &one.name, sizeof one.name);
+    if (!one.scheme)
+        one.scheme = scheme_of(d, &one.name);
+    if (one.scheme || !add_listed(d, found, one))
+        append(d, found, one);
+}
+
+static const char *auditor_of(struct fc_describer *d, const struct fc_desc_node *node)
+{
+    struct fc_desc_objects objects = fc_desc_all(d, node, FC_PROP_AUDITOR);
+    if (objects.count == 0)
+        objects = fc_desc_all(d, node, FC_PROP_ISSUER);
+    if (objects.count == 0)
+        return NULL;
+    const struct fc_desc_texts names = fc_desc_names(d, fc_desc_node_of(d, objects.items));
+    return names.count > 0 ? names.items[0].text : fc_desc_scalar(d, objects.items);
+}
+
+static bool is_inactive(struct fc_describer *d, const struct fc_desc_node *node)
+{
+    static const char *const words[] = {"CertificationInactive", "inactive", "expired", "revoked",
+                                        "suspended"};
+    const char *status = fc_desc_first(d, node, FC_PROP_CERTIFICATE_STATUS);
+    if (!status)
+        status = fc_desc_first(d, node, FC_PROP_LIFECYCLE);
+    if (!status)
+        return false;
+    const char *colon = strrchr(fc_iri_local(status), ':');
+    const char *word = colon ? colon + 1 : fc_iri_local(status);
+    for (size_t i = 0; i < sizeof words / sizeof words[0]; i++)
+        if (strcasecmp(word, words[i]) == 0)
+            return true;
+    return fc_code_find(FC_CODES_LIFECYCLE, fc_span_str(status)) != NULL;
+}
+
+static void read_dates(struct fc_describer *d, const struct fc_desc_node *node,
+                       struct fc_desc_certificate *out)
+{
+    struct fc_desc_objects periods = fc_desc_all(d, node, FC_PROP_VALIDITY);
+    const struct fc_desc_node *period = periods.count > 0 ? periods.items[0].node : node;
+    out->valid_from = fc_desc_read_date(d, node, FC_PROP_VALID_FROM, false);
+    out->valid_until = fc_desc_read_date(d, node, FC_PROP_VALID_UNTIL, true);
+    if (!out->valid_from)
+        out->valid_from = fc_desc_read_date(d, period, FC_PROP_START, false);
+    if (!out->valid_until)
+        out->valid_until = fc_desc_read_date(d, period, FC_PROP_END, true);
+}
+
+static void add_stated(struct fc_describer *d, struct found *found, struct fc_desc_object *object)
+{
+    const struct fc_desc_node *node = fc_desc_node_of(d, object);
+    struct fc_desc_certificate one = {0};
+    if (!fc_desc_value(d, object, FC_DESC_NO_CODES, &one.name))
+        return;
+    if (node && node != d->main) {
+        one.url = fc_desc_first(d, node, FC_PROP_URL);
+        one.auditor = auditor_of(d, node);
+        one.inactive = is_inactive(d, node);
+        read_dates(d, node, &one);
+    }
+    if (!fc_desc_is_web(one.url))
+        one.url = fc_desc_is_web(one.name.iri) ? one.name.iri : NULL;
+    add(d, found, one);
+}
+
+/* Gaia-X writes a level as "L2". */
+static void add_level(struct fc_describer *d, struct found *found, struct fc_desc_object *object)
+{
+    struct fc_desc_certificate one = {0};
+    const char *level = fc_desc_scalar(d, object);
+    const char *name = level ? fc_desc_printf(d, "Gaia-X Label Level %.40s", level) : NULL;
+    if (name && fc_desc_value(d, object, FC_DESC_NO_CODES, &one.name)) {
+        one.scheme = find_scheme(d, fc_span_str(name));
+        add(d, found, one);
+    }
+}
+
+/* DOME gives a certificate as a characteristic that is named after the scheme, with the address of
+ * its PDF as the value. */
+static void add_characteristic(struct fc_describer *d, struct found *found,
+                               const struct fc_desc_node *node)
+{
+    static const char prefix[] = "Compliance:";
+    struct fc_desc_objects titles = fc_desc_all(d, node, FC_PROP_TITLE);
+    struct fc_desc_objects values = fc_desc_all(d, node, FC_PROP_CHARACTERISTIC_VALUE);
+    const char *name = titles.count > 0 ? titles.items[0].text : NULL;
+    if (!name || values.count == 0)
+        return;
+    if (strncmp(name, prefix, strlen(prefix)) == 0)
+        name += strlen(prefix);
+    struct fc_desc_certificate one = {.scheme = find_scheme(d, fc_span_str(name))};
+    const char *value = one.scheme ? fc_desc_scalar(d, values.items) : NULL;
+    if (!fc_desc_is_web(value) && fc_desc_flag(value) != FC_DESC_YES)
+        return;
+    one.name = value_named(d, name);
+    one.url = fc_desc_is_web(value) ? value : NULL;
+    read_dates(d, node, &one);
+    add(d, found, one);
+}
+
+static const char *answer_of(struct fc_describer *d, const char *question, const char *suffix)
+{
+    char name[64];
+    (void)snprintf(name, sizeof name, "%s%s", question, suffix);
+    return fc_stmt_text(fc_stmt_values_named(d->main->source, name));
+}
+
+/* G-Cloud asks a yes-or-no question for each scheme, and then who issued the certificate and when.
+ */
+static void add_answers(struct fc_describer *d, struct found *found)
+{
+    static const char *const questions[][2] = {
+        {"standardsISOIEC27001", "ISO/IEC 27001"},
+        {"standardsISO28000", "ISO 28000"},
+        {"standardsCSASTAR", "CSA STAR"},
+        {"standardsPCI", "PCI DSS"},
+        {"standardsCyberEssentials", "Cyber Essentials"},
+        {"standardsCyberEssentialsPlus", "Cyber Essentials Plus"}};
+    for (size_t i = 0; i < sizeof questions / sizeof questions[0]; i++) {
+        const char *question = questions[i][0];
+        if (fc_desc_flag(answer_of(d, question, "")) != FC_DESC_YES)
+            continue;
+        add(d, found,
+            (struct fc_desc_certificate){.name = value_named(d, questions[i][1]),
+                                         .auditor = answer_of(d, question, "Who"),
+                                         .valid_from =
+                                             fc_desc_iso_date(d, answer_of(d, question, "When"))});
+    }
+}
+
+/* Several certificates may share a link, so the name tells them apart. */
+static int compare_names(const void *a, const void *b)
+{
+    const struct fc_desc_value *left = a, *right = b;
+    return fc_desc_compare(left->labels.count > 0 ? left->labels.items[0].text : left->iri,
+                           right->labels.count > 0 ? right->labels.items[0].text : right->iri);
+}
+
+static int compare_certificates(const void *a, const void *b)
+{
+    const struct fc_desc_certificate *left = a, *right = b;
+    const char *const pairs[][2] = {{left->valid_until, right->valid_until},
+                                    {left->valid_from, right->valid_from},
+                                    {left->auditor, right->auditor},
+                                    {left->url, right->url}};
+    int order = compare_names(&left->name, &right->name);
+    for (size_t i = 0; order == 0 && i < sizeof pairs / sizeof pairs[0]; i++)
+        order = fc_desc_compare(pairs[i][0], pairs[i][1]);
+    return order != 0 ? order : (int)left->inactive - (int)right->inactive;
+}
+
+void fc_describe_certificates(struct fc_describer *d)
+{
+    struct found found = {0};
+    struct fc_desc_objects objects = fc_desc_all(d, d->main, FC_PROP_LABEL_LEVEL);
+    for (uint32_t i = 0; i < objects.count; i++)
+        add_level(d, &found, &objects.items[i]);
+    objects = fc_desc_all(d, d->main, FC_PROP_CERTIFICATION);
+    for (uint32_t i = 0; i < objects.count; i++)
+        add_stated(d, &found, &objects.items[i]);
+    objects = fc_desc_all(d, d->main, FC_PROP_CHARACTERISTIC);
+    for (uint32_t i = 0; i < objects.count; i++)
+        add_characteristic(d, &found, fc_desc_node_of(d, &objects.items[i]));
+    if (fc_desc_has(d->main, FC_PROP_CERTIFIED_FLAG))
+        add_answers(d, &found);
+    if (d->failed)
+        return;
+    fc_desc_unique(d, &found.names, sizeof(struct fc_desc_value), compare_names);
+    fc_desc_unique(d, &found.certificates, sizeof(struct fc_desc_certificate),
+                   compare_certificates);
+    d->about->certifications = (struct fc_desc_values){found.names.items, found.names.count};
+    d->about->certificates =
+        (struct fc_desc_certificates){found.certificates.items, found.certificates.count};
+}

@@ -1,0 +1,306 @@
+/* One charge of a price plan: its amount, currency, type, unit and period. */
+#include <stdlib.h>
+#include <strings.h>
+
+#include "store/model/description/describer.h"
+#include "store/model/document/text.h"
+#include "store/util/ascii.h"
+#include "store/util/decimal.h"
+
+enum { AMOUNT_LEVELS = 2, UNIT_BYTES = 64, PERIODS_MAX = 9999 };
+
+static const struct fc_code *find_term(struct fc_span text)
+{
+    return fc_code_find(FC_CODES_PRICE_TERM, text);
+}
+
+static bool is_kind(const struct fc_code *term, const char *kind)
+{
+    return term && term->family && strcmp(term->family, kind) == 0;
+}
+
+/* -- units ------------------------------------------------------------------------------------- */
+
+struct unit {
+    struct fc_span counted;     /* the text without its period */
+    const struct fc_code *term; /* what `counted` is; may be NULL */
+    const char *period;
+    uint32_t periods;
+};
+
+static bool is_separator(uint8_t c)
+{
+    return c == ' ' || c == '/' || c == '-' || c == '_' || c == '*';
+}
+
+/* Removes the last word from `*text`, and returns it. */
+static struct fc_span take_last_word(struct fc_span *text)
+{
+    while (text->len > 0 && is_separator(text->data[text->len - 1]))
+        text->len--;
+    const size_t end = text->len;
+    while (text->len > 0 && !is_separator(text->data[text->len - 1]))
+        text->len--;
+    return end > 0 ? fc_span(text->data + text->len, end - text->len) : *text;
+}
+
+static uint32_t count_of(struct fc_span text)
+{
+    double number;
+    const bool valid = fc_decimal_read(text, &number) && number >= 1 && number <= PERIODS_MAX;
+    return valid ? (uint32_t)number : 0;
+}
+
+/* An ISO 8601 duration of one part: "P3M", "PT1H". */
+static bool read_duration(struct fc_span text, struct unit *out)
+{
+    static const char *const periods[] = {"year", "month", "week", "day", "hour"};
+    if (text.len < 3 || (text.data[0] | 0x20) != 'p')
+        return false;
+    const bool is_time = (text.data[1] | 0x20) == 't';
+    const char *letters = "ymwdh";
+    const char *letter = strchr(letters, text.data[text.len - 1] | 0x20);
+    const uint32_t count = count_of(fc_span(text.data + 1 + is_time, text.len - 2 - is_time));
+    if (!letter || count == 0 || is_time != (*letter == 'h'))
+        return false;
+    *out = (struct unit){.period = periods[letter - letters], .periods = count};
+    return true;
+}
+
+static bool is_preposition(struct fc_span word)
+{
+    static const char *const words[] = {"per", "pro", "par", "por", "je",
+                                        "a",   "al",  "and", "und", "et"};
+    for (size_t i = 0; i < sizeof words / sizeof words[0]; i++)
+        if (fc_ascii_eq(word, words[i]))
+            return true;
+    return false;
+}
+
+static struct fc_span without_prepositions(struct fc_span text)
+{
+    struct fc_span rest = text;
+    if (is_preposition(take_last_word(&rest)))
+        text = rest;
+    while (text.len > 0 && is_separator(text.data[text.len - 1]))
+        text.len--;
+    while (text.len > 0 && is_separator(text.data[0]))
+        text = fc_span(text.data + 1, text.len - 1);
+    rest = text;
+    return is_preposition(fc_span_take(&rest, ' ')) ? rest : text;
+}
+
+/* "month", "GB-month", "per user per 3 months", "1000 requests". A period comes last. */
+static struct unit read_unit(struct fc_span text)
+{
+    struct unit unit = {0};
+    const struct fc_code *whole = find_term(text);
+    if (read_duration(text, &unit))
+        return unit;
+    if (is_kind(whole, "period"))
+        return (struct unit){.period = whole->code, .periods = 1};
+    if (is_kind(whole, "type"))
+        return (struct unit){.counted = text, .term = whole};
+    struct fc_span rest = text;
+    const struct fc_code *last = find_term(take_last_word(&rest));
+    if (is_kind(last, "period")) {
+        text = rest;
+        unit = (struct unit){.period = last->code, .periods = count_of(take_last_word(&rest))};
+        if (unit.periods > 0)
+            text = rest;
+        else
+            unit.periods = 1;
+    }
+    unit.counted = without_prepositions(text);
+    unit.term = find_term(unit.counted);
+    return unit;
+}
+
+static enum fc_price_unit comparable_unit(const struct unit *unit)
+{
+    const bool is_plain = unit->counted.len == 0 || is_kind(unit->term, "item");
+    if (!unit->period)
+        return is_plain || is_kind(unit->term, "type") ? FC_PER_NOTHING : FC_PER_OTHER;
+    if (unit->periods != 1)
+        return FC_PER_OTHER;
+    const bool is_monthly = strcmp(unit->period, "month") == 0;
+    if (is_monthly && unit->term && strcmp(unit->term->code, "GB") == 0)
+        return FC_PER_GB_MONTH;
+    if (!is_plain)
+        return FC_PER_OTHER;
+    if (is_monthly)
+        return FC_PER_MONTH;
+    if (strcmp(unit->period, "hour") == 0)
+        return FC_PER_HOUR;
+    return strcmp(unit->period, "year") == 0 ? FC_PER_YEAR : FC_PER_OTHER;
+}
+
+enum fc_price_unit fc_price_unit_find(struct fc_span text)
+{
+    const struct unit unit = read_unit(text);
+    return comparable_unit(&unit);
+}
+
+/* -- reading ----------------------------------------------------------------------------------- */
+
+/* A text, or a quantity such as {"amount": 100, "units": "GB"}. */
+static const char *quantity_of(struct fc_describer *d, const struct fc_desc_node *node,
+                               enum fc_property property)
+{
+    struct fc_desc_objects objects = fc_desc_all(d, node, property);
+    const struct fc_desc_node *quantity = objects.count > 0 ? objects.items[0].node : NULL;
+    const char *unit = fc_desc_first(d, quantity, FC_PROP_PRICE_UNIT);
+    if (!unit)
+        unit = fc_desc_first(d, quantity, FC_PROP_UNIT);
+    if (!unit)
+        return fc_desc_first(d, node, property);
+    const char *count = fc_desc_first(d, quantity, FC_PROP_VALUE);
+    double number = 1;
+    if (!count || (fc_decimal_read(fc_span_str(count), &number) && number == 1))
+        return unit;
+    return fc_desc_printf(d, "%.*s %.*s", UNIT_BYTES, count, UNIT_BYTES, unit);
+}
+
+/* The unit and the period as one text, which several properties may state between them. */
+static const char *written_unit_of(struct fc_describer *d, const struct fc_desc_node *node)
+{
+    const char *unit = quantity_of(d, node, FC_PROP_PRICE_UNIT);
+    const char *quantity = quantity_of(d, node, FC_PROP_PRICE_QUANTITY);
+    const char *period = quantity_of(d, node, FC_PROP_PRICE_PERIOD);
+    const char *periods = fc_desc_first(d, node, FC_PROP_PRICE_PERIODS);
+    if (period && count_of(fc_span_str(period)) > 0) /* the length of a contract, in `unit` */
+        period = NULL;
+    if (period && periods && count_of(fc_span_str(periods)) > 1)
+        period = fc_desc_printf(d, "%s %.*s", periods, UNIT_BYTES, period);
+    if (unit && quantity && read_unit(fc_span_str(unit)).period &&
+        !read_unit(fc_span_str(quantity)).period) {
+        period = unit;
+        unit = quantity;
+    } else if (!unit) {
+        unit = quantity;
+    } else if (!period && quantity && read_unit(fc_span_str(quantity)).period) {
+        period = quantity;
+    }
+    if (!unit || !period)
+        return unit ? unit : period;
+    if (read_unit(fc_span_str(unit)).period)
+        return unit;
+    return fc_desc_printf(d, "%.*s/%.*s", UNIT_BYTES, unit, UNIT_BYTES, period);
+}
+
+/* A number, {"value": 5, "unit": "EUR"}, or TM Forum's {"taxIncludedAmount": {...}}. */
+/* NOLINTNEXTLINE(misc-no-recursion): bounded by the levels */
+static void read_amount(struct fc_describer *d, const struct fc_desc_node *node, unsigned levels,
+                        struct fc_desc_charge *out)
+{
+    struct fc_desc_objects amounts = fc_desc_all(d, node, FC_PROP_PRICE);
+    for (uint32_t i = 0; !out->amount && i < amounts.count; i++) {
+        const struct fc_desc_node *money = amounts.items[i].node;
+        if (!money) {
+            out->amount = fc_desc_text(d, &amounts.items[i]);
+            continue;
+        }
+        out->amount = fc_desc_first(d, money, FC_PROP_VALUE);
+        out->currency = fc_desc_first(
+            d, money, fc_desc_has(money, FC_PROP_CURRENCY) ? FC_PROP_CURRENCY : FC_PROP_UNIT);
+        out->written_unit = written_unit_of(d, money);
+        if (!out->amount && levels > 0)
+            read_amount(d, money, levels - 1, out);
+    }
+}
+
+static enum fc_charge_type type_of(const struct fc_code *term)
+{
+    for (enum fc_charge_type type = FC_CHARGE_ONCE; term && type <= FC_CHARGE_USAGE; type++)
+        if (strcmp(term->code, fc_charge_type_name(type)) == 0)
+            return type;
+    return FC_CHARGE_UNSTATED;
+}
+
+static bool is_on_request(const struct fc_code *term)
+{
+    return term && strcmp(term->code, "on-request") == 0;
+}
+
+struct fc_desc_charge fc_desc_read_charge(struct fc_describer *d, const struct fc_desc_node *node)
+{
+    struct fc_desc_charge charge = {0};
+    read_amount(d, node, AMOUNT_LEVELS, &charge);
+    const char *type = fc_desc_first(d, node, FC_PROP_PRICE_TYPE);
+    const struct fc_code *term = type ? find_term(fc_span_str(type)) : NULL;
+    const struct fc_desc_charge own = {.currency = fc_desc_first(d, node, FC_PROP_CURRENCY),
+                                       .written_unit = written_unit_of(d, node),
+                                       .type = type_of(term)};
+    fc_desc_charge_inherit(&charge, &own);
+    if (is_on_request(term) && !(charge.amount && strpbrk(charge.amount, "123456789")))
+        charge.amount = "on request";
+    if (node != d->main && charge.amount)
+        charge.name = fc_desc_first(d, node, FC_PROP_TITLE);
+    return charge;
+}
+
+void fc_desc_charge_inherit(struct fc_desc_charge *charge, const struct fc_desc_charge *from)
+{
+    if (!charge->currency)
+        charge->currency = from->currency;
+    if (!charge->written_unit && charge->type != FC_CHARGE_ONCE)
+        charge->written_unit = from->written_unit;
+    if (charge->type == FC_CHARGE_UNSTATED)
+        charge->type = from->type;
+}
+
+/* -- completing -------------------------------------------------------------------------------- */
+
+/* "2.40", or "2,40" unless its comma could separate thousands. */
+static bool read_number(const char *text, double *value)
+{
+    char copy[32];
+    const char *comma = strchr(text, ',');
+    const size_t len = strlen(text);
+    if (comma && len < sizeof copy && (strlen(comma + 1) != 3 || text[0] == '0')) {
+        memcpy(copy, text, len + 1);
+        copy[comma - text] = '.';
+        text = copy;
+    }
+    return fc_decimal_read(fc_span_str(text), value) && *value >= 0;
+}
+
+static const char *currency_code(const char *text)
+{
+    if (text && fc_iri_ok(text))
+        text = fc_iri_local(text);
+    const bool is_euro = text && (strcasecmp(text, "Euro") == 0 || strcasecmp(text, "EUR") == 0 ||
+                                  strcmp(text, "\u20ac") == 0);
+    return is_euro ? "EUR" : text;
+}
+
+static enum fc_charge_type implied_type(const struct unit *unit)
+{
+    if (is_kind(unit->term, "type"))
+        return type_of(unit->term);
+    if (unit->counted.len > 0 && !is_kind(unit->term, "item"))
+        return FC_CHARGE_USAGE;
+    return unit->period ? FC_CHARGE_RECURRING : FC_CHARGE_UNSTATED;
+}
+
+void fc_desc_charge_complete(struct fc_describer *d, struct fc_desc_charge *charge)
+{
+    const struct unit unit =
+        read_unit(fc_span_str(charge->written_unit ? charge->written_unit : ""));
+    charge->currency = currency_code(charge->currency);
+    charge->is_number = charge->amount && read_number(charge->amount, &charge->value);
+    if (!charge->is_number) {
+        charge->value = 0;
+        charge->on_request =
+            charge->amount && is_on_request(find_term(fc_span_str(charge->amount)));
+    }
+    if (charge->type == FC_CHARGE_UNSTATED)
+        charge->type = implied_type(&unit);
+    charge->period = unit.period;
+    charge->periods = unit.periods;
+    charge->per = comparable_unit(&unit);
+    if (is_kind(unit.term, "measure") || (unit.term && strcmp(unit.term->code, "user") == 0))
+        charge->unit = unit.term->code;
+    else if (unit.counted.len > 0 && !is_kind(unit.term, "type"))
+        charge->unit = fc_desc_copy(d, (const char *)unit.counted.data, unit.counted.len);
+}

@@ -1,0 +1,61 @@
+/* The terms for leaving a service: how the data is exported, at what cost, and when it is deleted.
+ */
+#include "store/model/description/describer.h"
+
+static const struct {
+    enum fc_property property;
+    enum fc_exit_term term;
+    bool only_inside; /* on the offer itself, the property means something else */
+} sources[] = {
+    {FC_PROP_EXPORT_MEANS, FC_EXIT_TERM_MEANS, false},
+    {FC_PROP_DESCRIPTION, FC_EXIT_TERM_MEANS, true},
+    {FC_PROP_EXPORT_REQUEST, FC_EXIT_TERM_REQUEST, true},
+    {FC_PROP_EXPORT_FORMAT, FC_EXIT_TERM_FORMATS, false},
+    {FC_PROP_FORMAT, FC_EXIT_TERM_FORMATS, true},
+    {FC_PROP_PRICING, FC_EXIT_TERM_CHARGES, true},
+    {FC_PROP_NOTICE_PERIOD, FC_EXIT_TERM_NOTICE, false},
+    {FC_PROP_TRANSITION_PERIOD, FC_EXIT_TERM_TRANSITION, false},
+    {FC_PROP_RETRIEVAL_PERIOD, FC_EXIT_TERM_RETRIEVAL, false},
+    {FC_PROP_DELETION_TIME, FC_EXIT_TERM_DELETION_TIME, false},
+    {FC_PROP_DELETION_METHOD, FC_EXIT_TERM_DELETION_METHODS, false},
+    {FC_PROP_DOCUMENTATION, FC_EXIT_TERM_DOCUMENTATION, true},
+    {FC_PROP_URL, FC_EXIT_TERM_DOCUMENTATION, true},
+};
+
+static void add_terms(struct fc_describer *d, const struct fc_desc_node *node,
+                      struct fc_desc_list terms[FC_EXIT_TERMS])
+{
+    for (size_t i = 0; i < sizeof sources / sizeof sources[0]; i++)
+        if (fc_desc_has(node, sources[i].property) && !(node == d->main && sources[i].only_inside))
+            fc_desc_add_addresses(d, &terms[sources[i].term], node, FC_PROPS(sources[i].property),
+                                  false);
+}
+
+/* The terms may also be one text, or a link to them. "No" states none. */
+static void add_text(struct fc_describer *d, struct fc_desc_object *object,
+                     struct fc_desc_list terms[FC_EXIT_TERMS])
+{
+    const char *text = fc_desc_text(d, object);
+    if (fc_desc_is_web(text))
+        fc_desc_add_string(d, &terms[FC_EXIT_TERM_DOCUMENTATION], text);
+    else if (text && fc_desc_flag(text) == FC_DESC_UNKNOWN && !fc_desc_iri(d, object))
+        fc_desc_add_string(d, &terms[FC_EXIT_TERM_MEANS], text);
+}
+
+void fc_describe_exit_terms(struct fc_describer *d)
+{
+    struct fc_desc_list terms[FC_EXIT_TERMS] = {0};
+    struct fc_desc_objects objects = fc_desc_all(d, d->main, FC_PROP_PORTABILITY);
+    if (objects.count == 0 && strcmp(d->about->kind, "service") != 0)
+        return;
+    add_terms(d, d->main, terms);
+    for (uint32_t i = 0; i < objects.count; i++) {
+        const struct fc_desc_node *node = fc_desc_node_of(d, &objects.items[i]);
+        if (node)
+            add_terms(d, node, terms);
+        else
+            add_text(d, &objects.items[i], terms);
+    }
+    for (size_t i = 0; i < FC_EXIT_TERMS; i++)
+        d->about->exit_terms[i] = fc_desc_strings_of(d, &terms[i]);
+}

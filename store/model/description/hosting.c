@@ -1,0 +1,188 @@
+/* Where an offer's data is stored. A filter that promises "only in the EU" must also know whether
+ * the offer has sites whose country the document does not give. */
+#include "store/model/codes/gazetteer.h"
+#include "store/model/description/describer.h"
+#include "store/model/document/country.h"
+#include "store/model/document/text.h"
+#include "store/util/ascii.h"
+
+enum { SITE_HOPS_MAX = 6, PLACE_NAME_WORDS = 5 };
+
+struct sites {
+    struct fc_desc_list places, codes;
+    bool incomplete;
+};
+
+/* "fsn1", "bhs", "GRA", "eu-west-2", "other". */
+static bool is_site_code(const char *text)
+{
+    if (strchr(text, ' '))
+        return false;
+    const bool is_lower_case = text[0] >= 'a' && text[0] <= 'z';
+    const bool is_acronym =
+        strlen(text) <= 4 && text[strspn(text, "ABCDEFGHIJKLMNOPQRSTUVWXYZ")] == '\0';
+    return is_lower_case || is_acronym || strpbrk(text, "0123456789_");
+}
+
+static bool is_sentence(const char *text)
+{
+    unsigned words = 1;
+    for (const char *blank = text; (blank = strchr(blank, ' ')); blank++)
+        words++;
+    return words > PLACE_NAME_WORDS;
+}
+
+static const char *country_of_text(const char *text, bool is_country_field)
+{
+    const char *code = fc_country_of_site(fc_span_str(text));
+    if (!code && is_country_field && strlen(text) == 3)
+        code = fc_country_find(fc_span_str(text));
+    return code || !fc_iri_ok(text) ? code : fc_gazetteer_find(text).country;
+}
+
+/* Adds each country of "Germany, France". False, with nothing added, unless all are countries. */
+static bool add_countries(struct fc_describer *d, struct sites *sites, const char *text)
+{
+    const uint32_t before = sites->places.count;
+    while (*(text += strspn(text, ",; "))) {
+        const size_t len = strcspn(text, ",;");
+        const char *code = fc_country_of_site(fc_span(text, len));
+        if (!code) {
+            sites->places.count = before;
+            return false;
+        }
+        fc_desc_add_string(d, &sites->places, code);
+        text += len;
+    }
+    return sites->places.count > before;
+}
+
+static const char *text_of(struct fc_describer *d, struct fc_desc_object *object,
+                           const struct fc_desc_node *node)
+{
+    const char *text = node ? NULL : fc_desc_scalar(d, object);
+    for (const enum fc_property *p = FC_PROPS(FC_PROP_COUNTRY, FC_PROP_LOCALITY, FC_PROP_TITLE);
+         !text && *p; p++)
+        text = fc_desc_first(d, node, *p);
+    return text ? text : fc_desc_id(node);
+}
+
+static void add_site(struct fc_describer *d, struct sites *sites, struct fc_desc_object *object)
+{
+    const struct fc_desc_node *node = fc_desc_node_of(d, object);
+    const char *text = text_of(d, object, node);
+    const char *code = text ? country_of_text(text, object->property == FC_PROP_COUNTRY) : NULL;
+    const bool is_continent = text && !code && fc_country_named(fc_span_str(fc_iri_local(text)));
+    const char *stated = node && !is_continent ? fc_desc_country(d, node) : NULL;
+    if (stated || code) {
+        fc_desc_add_string(d, &sites->places, stated ? stated : code);
+    } else if (!text || fc_iri_ok(text)) {
+        sites->incomplete = true;
+    } else if (!add_countries(d, sites, text)) {
+        sites->incomplete = true;
+        if (is_sentence(text))
+            object->taken = false;
+        else
+            fc_desc_add_string(d, is_site_code(text) ? &sites->codes : &sites->places, text);
+    }
+}
+
+/* False: the node does not say where it is. An offer's own address is its provider's. */
+static bool add_sites_of(struct fc_describer *d, struct sites *sites,
+                         const struct fc_desc_node *node)
+{
+    const bool is_resource = node != d->main && node->class != FC_CLASS_PARTICIPANT;
+    for (const enum fc_property *p =
+             FC_PROPS(FC_PROP_HOSTING, FC_PROP_LOCATION, FC_PROP_COUNTRY, FC_PROP_ADDRESS);
+         *p; p++) {
+        struct fc_desc_objects objects = fc_desc_all(d, node, *p);
+        if (objects.count == 0 || (*p == FC_PROP_ADDRESS && !is_resource))
+            continue;
+        for (uint32_t i = 0; i < objects.count; i++)
+            add_site(d, sites, &objects.items[i]);
+        return true;
+    }
+    return false;
+}
+
+static bool is_physical(const struct fc_desc_node *node)
+{
+    static const char *const classes[] = {"Datacenter", "Region", "AvailabilityZone",
+                                          "PhysicalResource", "PointOfPresence"};
+    for (size_t i = 0; i < sizeof classes / sizeof classes[0]; i++)
+        if (fc_stmt_has_type_named(node->source, classes[i]))
+            return true;
+    return false;
+}
+
+static bool visit(struct fc_describer *d, struct sites *sites, struct fc_desc_node *node,
+                  unsigned hops);
+
+/* NOLINTNEXTLINE(misc-no-recursion): bounded by the hops */
+static bool follow(struct fc_describer *d, struct sites *sites, struct fc_desc_object *link,
+                   unsigned hops)
+{
+    struct fc_desc_node *node = fc_desc_node_of(d, link);
+    const bool is_host = link->property == FC_PROP_HOSTED_ON;
+    if (!node && is_host && link->text && !fc_iri_ok(link->text)) {
+        add_site(d, sites, link);
+        return true;
+    }
+    if (!node || hops == 0) { /* what it links may be anywhere */
+        sites->incomplete |= link->property != FC_PROP_SERVICE;
+        return false;
+    }
+    if (node->visit == d->visit) /* counted already */
+        return node != d->main;
+    const bool located = visit(d, sites, node, hops - 1);
+    sites->incomplete |= !located && (is_host || is_physical(node));
+    return located;
+}
+
+/* Returns whether the node, or something that it links, has a location. What lies inside a located
+ * resource is at the same place. */
+/* NOLINTNEXTLINE(misc-no-recursion): bounded by the hops */
+static bool visit(struct fc_describer *d, struct sites *sites, struct fc_desc_node *node,
+                  unsigned hops)
+{
+    node->visit = d->visit;
+    bool located = add_sites_of(d, sites, node);
+    if (located && node != d->main)
+        return true;
+    for (const enum fc_property *p = FC_PROPS(FC_PROP_HOSTED_ON, FC_PROP_PART, FC_PROP_SERVICE); *p;
+         p++) {
+        struct fc_desc_objects links = fc_desc_all(d, node, *p);
+        for (uint32_t i = 0; i < links.count; i++)
+            located |= follow(d, sites, &links.items[i], hops);
+    }
+    return located;
+}
+
+/* Before 2024, a Gaia-X offering did not refer to the resources that its issuer states beside it.
+ */
+static void visit_unlinked(struct fc_describer *d, struct sites *sites)
+{
+    const uint32_t issuer = fc_stmt_issuer_bit(d->credential ? d->credential->source : NULL);
+    for (uint32_t i = 0; i < d->statements->subject_count; i++) {
+        const struct fc_stmt_subject *subject = &d->statements->subjects[i];
+        struct fc_desc_node *node = &d->nodes[subject->node->number];
+        const bool is_resource =
+            node->class == FC_CLASS_RESOURCE || node->class == FC_CLASS_ACCESS_POINT;
+        if (is_resource && node->visit != d->visit &&
+            fc_stmt_issuer_bit(subject->credential) == issuer)
+            sites->incomplete |= !visit(d, sites, node, SITE_HOPS_MAX) && is_physical(node);
+    }
+}
+
+void fc_describe_hosting(struct fc_describer *d)
+{
+    struct sites sites = {0};
+    if (!fc_document_is_offer(fc_span_str(d->about->kind)))
+        return;
+    d->visit++;
+    if (!visit(d, &sites, d->main, SITE_HOPS_MAX))
+        visit_unlinked(d, &sites);
+    d->about->hosting = fc_desc_strings_of(d, &sites.places);
+    d->about->site_codes = fc_desc_strings_of(d, &sites.codes);
+    d->about->hosting_incomplete = sites.incomplete || d->budget <= 0;
+}

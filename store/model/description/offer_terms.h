@@ -1,0 +1,169 @@
+/* The parts of a description (description.h) by which a buyer chooses between offers: certificates,
+ * foreign law, terms for leaving, prices and usage policies. All of it is the provider's own word.
+ */
+#ifndef FC_STORE_MODEL_DESCRIPTION_OFFER_TERMS_H
+#define FC_STORE_MODEL_DESCRIPTION_OFFER_TERMS_H
+
+#include "store/model/description/values.h"
+
+/* -- certificates ------------------------------------------------------------------------------ */
+
+struct fc_desc_certificate {
+    struct fc_desc_value name;    /* as the document gives it, without a code */
+    const struct fc_code *scheme; /* or its edition; NULL: it is not in the code list */
+    const char *auditor, *url;
+    const char *valid_from, *valid_until;
+    int32_t first_day, last_day; /* since 1970, both included; INT32_MIN and INT32_MAX if open */
+    bool inactive;               /* the document itself says so */
+};
+struct fc_desc_certificates {
+    const struct fc_desc_certificate *items;
+    uint32_t count;
+};
+
+enum fc_desc_validity {
+    FC_VALIDITY_CURRENT,
+    FC_VALIDITY_EXPIRED,
+    FC_VALIDITY_NOT_YET,
+    FC_VALIDITY_INACTIVE
+};
+enum fc_desc_validity fc_desc_certificate_state(const struct fc_desc_certificate *certificate,
+                                                uint64_t now_ms);
+const char *fc_desc_validity_name(enum fc_desc_validity state); /* in the API */
+/* The same for the dates of a description, either of which may be NULL. An end without a time
+ * includes its whole day, month or year. */
+enum fc_desc_validity fc_desc_period_state(const char *from, const char *until, uint64_t now_ms);
+/* The first or last day of such a date, since 1970. False: it is NULL or no date. */
+bool fc_desc_day(const char *date, bool last, int32_t *day);
+
+/* -- foreign law ------------------------------------------------------------------------------- */
+
+/* The ways in which an offer comes under a country's law: X(id, name in the API). */
+#define FC_JURISDICTION_ROLE_TABLE(X)                                                              \
+    X(SEAT, "seat")                                                                                \
+    X(HEADQUARTERS, "headquarters")                                                                \
+    X(PARENT, "parent")                                                                            \
+    X(SUBCONTRACTOR, "subcontractor")                                                              \
+    X(TRANSFER, "transfer")                                                                        \
+    X(LAW, "governing_law")
+enum fc_jurisdiction_role {
+#define FC_JURISDICTION_ID(id, name) FC_JURISDICTION_##id,
+    FC_JURISDICTION_ROLE_TABLE(FC_JURISDICTION_ID)
+#undef FC_JURISDICTION_ID
+};
+enum { FC_JURISDICTION_ROLES = FC_JURISDICTION_LAW + 1 };
+const char *fc_jurisdiction_role_name(enum fc_jurisdiction_role role);
+
+struct fc_desc_jurisdiction {
+    enum fc_jurisdiction_role role;
+    const char *country; /* a code, "EU" or "EEA"; NULL: unknown */
+    const char *party;   /* the name of the parent or subcontractor; may be NULL */
+};
+struct fc_desc_jurisdictions {
+    const struct fc_desc_jurisdiction *items; /* by role */
+    uint32_t count;
+    uint8_t none;     /* a bit for each role of which the document says that there is none */
+    uint8_t unstated; /* a bit for each role that an offer is silent about */
+    bool complete;    /* seat and headquarters are stated, and no stated country is unknown */
+};
+
+/* -- leaving ----------------------------------------------------------------------------------- */
+
+/* X(id, name in the API). The periods are those of the Data Act, Article 25. */
+#define FC_EXIT_TERM_TABLE(X)                                                                      \
+    X(MEANS, "means")                                                                              \
+    X(REQUEST, "request")                                                                          \
+    X(FORMATS, "formats")                                                                          \
+    X(CHARGES, "charges")                                                                          \
+    X(NOTICE, "notice_period")                                                                     \
+    X(TRANSITION, "transition_period")                                                             \
+    X(RETRIEVAL, "retrieval_period")                                                               \
+    X(DELETION_TIME, "deletion_time")                                                              \
+    X(DELETION_METHODS, "deletion_methods")                                                        \
+    X(DOCUMENTATION, "documentation")
+enum fc_exit_term {
+#define FC_EXIT_TERM_ID(id, name) FC_EXIT_TERM_##id,
+    FC_EXIT_TERM_TABLE(FC_EXIT_TERM_ID)
+#undef FC_EXIT_TERM_ID
+};
+enum { FC_EXIT_TERMS = FC_EXIT_TERM_DOCUMENTATION + 1 };
+const char *fc_exit_term_name(enum fc_exit_term term);
+
+/* -- prices ------------------------------------------------------------------------------------ */
+
+enum fc_charge_type { FC_CHARGE_UNSTATED, FC_CHARGE_ONCE, FC_CHARGE_RECURRING, FC_CHARGE_USAGE };
+const char *fc_charge_type_name(enum fc_charge_type type); /* NULL: unstated */
+
+/* The units in which prices can be compared, in the order in which they are sorted. */
+enum fc_price_unit {
+    FC_PER_MONTH,
+    FC_PER_GB_MONTH,
+    FC_PER_HOUR,
+    FC_PER_YEAR,
+    FC_PER_NOTHING, /* it has neither a unit nor a period */
+    FC_PER_OTHER,
+};
+enum { FC_PRICE_UNITS = FC_PER_NOTHING }; /* those that a filter can name */
+/* Of a text such as "month", "GB-month" or "pro Stunde". */
+enum fc_price_unit fc_price_unit_find(struct fc_span text);
+
+struct fc_desc_charge { /* a component of a plan */
+    const char *name;
+    enum fc_charge_type type;
+    const char *amount; /* as written; NULL: it is in another document */
+    const char *currency;
+    const char *written_unit; /* its unit and period as written */
+    const char *unit;         /* what is counted: "GB", "use", "user", or as written */
+    const char *period;       /* "hour", "day", "week", "month", "quarter" or "year" */
+    uint32_t periods;         /* how many of them the amount is for */
+    enum fc_price_unit per;
+    double value; /* of the amount, if it `is_number` */
+    bool is_number, on_request;
+};
+struct fc_desc_plan { /* all of its charges are due */
+    const char *name;
+    const struct fc_desc_charge *charges;
+    uint32_t count;
+};
+struct fc_desc_plans { /* alternatives */
+    const struct fc_desc_plan *items;
+    uint32_t count;
+};
+bool fc_desc_plan_has(const struct fc_desc_plan *plan, const struct fc_desc_charge *charge);
+bool fc_desc_plan_is_known(const struct fc_desc_plan *plan); /* all its amounts are numbers */
+bool fc_desc_plan_is_free(const struct fc_desc_plan *plan);  /* and all of them are zero */
+
+/* -- usage policies (ODRL) --------------------------------------------------------------------- */
+
+enum fc_constraint_logic {
+    FC_CONSTRAINT_SIMPLE,
+    FC_CONSTRAINT_AND,
+    FC_CONSTRAINT_OR,
+    FC_CONSTRAINT_XONE
+};
+struct fc_desc_constraint {
+    enum fc_constraint_logic logic;
+    const char *left, *relation; /* of a simple one, as local names: "spatial", "isPartOf" */
+    struct fc_desc_strings right;
+    const struct fc_desc_constraint *operands; /* of the others */
+    uint32_t count;
+};
+const char *fc_constraint_logic_name(enum fc_constraint_logic logic); /* "and", "or", "xone" */
+
+struct fc_desc_rule {
+    const char *kind; /* permission, prohibition or obligation */
+    const char *action;
+    struct fc_desc_constraint constraint; /* FC_CONSTRAINT_AND, perhaps without operands */
+    struct fc_desc_strings texts;         /* one for each operand: "permission use purpose eq x" */
+};
+struct fc_desc_policy {
+    const struct fc_desc_rule *rules;
+    uint32_t count;
+    bool alternative; /* a buyer chooses one of these; the other policies always apply */
+};
+struct fc_desc_policies {
+    const struct fc_desc_policy *items;
+    uint32_t count;
+};
+
+#endif
