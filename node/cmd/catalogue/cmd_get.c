@@ -7,6 +7,9 @@
 #include "node/control/cli/verdict_text.h"
 #include "node/control/render/description.h"
 #include "node/control/render/show.h"
+#include "node/http/rows/rows.h"
+#include "node/os/clock.h"
+#include "store/core/record/restricted.h"
 #include "store/util/config/option.h"
 
 struct input {
@@ -62,8 +65,11 @@ static enum fc_err read_part(void *ctx, const struct fc_hash *key_hash, struct f
 
 static struct fc_files files_of(struct found *found, const char *key, struct fc_span content)
 {
-    return (struct fc_files){
-        .key = fc_span_str(key), .content = content, .read = read_part, .ctx = found};
+    return (struct fc_files){.key = fc_span_str(key),
+                             .content = content,
+                             .read = read_part,
+                             .ctx = found,
+                             .now_ms = fc_clock_wall_ms()};
 }
 
 static enum fc_err print_urls(struct fc_files *files, struct fc_url_counts *counts)
@@ -79,13 +85,47 @@ static enum fc_err print_urls(struct fc_files *files, struct fc_url_counts *coun
     return err;
 }
 
+static enum fc_err print_document(struct fc_files *files)
+{
+    const struct fc_row_reader reader = {fc_words_choose("en"), "", files->now_ms};
+    struct fc_document document;
+    struct fc_fact_rows rows;
+    if (!fc_show_describe(files, &document)) {
+        if (fc_restricted_is(files->key))
+            printf("%-14s%s\n", "restricted", fc_show_restricted_label(files->key));
+        else
+            puts("the document has no recognised metadata");
+        return FC_OK;
+    }
+    fc_show_summary(&document, stdout);
+    enum fc_err err = fc_fact_rows_of_entry(&document.about, &reader, false, &rows);
+    fc_fact_rows_print(&rows, stdout);
+    files->about = &document.about;
+    if (err == FC_OK)
+        err = fc_description_print(files, stdout);
+    files->about = NULL;
+    printf("%-14s%s\n", "signed as", document.proof ? document.proof : "not signed");
+    fc_fact_rows_finish(&rows);
+    fc_document_finish(&document);
+    return err;
+}
+
+static enum fc_err description_json(struct fc_json *json, struct fc_files files)
+{
+    struct fc_document document;
+    const bool readable = fc_show_describe(&files, &document);
+    const enum fc_err err = fc_show_description_json(json, readable ? &document : NULL, files);
+    fc_document_finish(&document);
+    return err;
+}
+
 static enum fc_err print_about(const struct found *found, struct fc_files *files)
 {
     struct fc_credential credential;
     struct fc_roots *roots = fc_signature_roots(found->cli);
     if (found->entry.opened)
         printf("%-14s%s\n", "restricted", "only the members of a group can read this offer");
-    enum fc_err err = fc_show_document(files, stdout);
+    enum fc_err err = print_document(files);
     if (err == FC_OK)
         err = fc_signature_check(found->client, files->content, roots, &credential);
     fc_roots_destroy(roots);
@@ -110,11 +150,15 @@ static enum fc_exit print_text(struct found *found, const struct input *input,
             "%s: the list of files is incomplete: %u of the dataset's parts are not on this node",
             input->key, files.missing);
     }
+    if (counts.withdrawn > 0) {
+        fc_cli_warn(found->cli, "%s: withdrawn files are left out: %u; --about lists them",
+                    input->key, counts.withdrawn);
+    }
     if (counts.without_url > 0) {
         fc_cli_warn(found->cli,
                     "%s: files without a full http, https or ftp URL are left out: %u of %u",
                     input->key, counts.without_url, counts.without_url + counts.printed);
-    } else if (input->urls && counts.printed == 0 && files.missing == 0) {
+    } else if (input->urls && counts.printed + counts.withdrawn == 0 && files.missing == 0) {
         fc_cli_warn(found->cli, "%s: the entry lists no files", input->key);
     }
     bool none_usable = counts.without_url > 0 && counts.printed == 0;
@@ -143,7 +187,7 @@ static enum fc_exit print_json(struct fc_cli *cli, struct fc_client *client, str
     }
     enum fc_err err = fc_verdict_entry_json(json, client, &found->entry);
     if (err == FC_OK && has_content)
-        err = fc_show_description_json(json, files_of(found, key, content));
+        err = description_json(json, files_of(found, key, content));
     if (err != FC_OK) {
         fc_json_destroy(json);
         return fc_client_fail(cli, client, err, key);

@@ -9,8 +9,10 @@
 #include "node/control/cli/cli.h"
 #include "node/control/cli/client.h"
 #include "node/control/render/show.h"
+#include "node/control/rpc/entry_warnings.h"
 #include "node/control/rpc/search_reasons.h"
 #include "node/formats/vc_jwt/credential.h"
+#include "node/http/rows/rows.h"
 #include "node/http/v1/search_form.h"
 #include "node/os/clock.h"
 #include "node/os/terminal.h"
@@ -29,6 +31,7 @@ struct input {
     const char *declined[FC_QUERY_DECLINED_MAX];
     uint32_t declined_count;
     bool follow;
+    bool needs_checked; /* an older node would search for the query's filters as text */
     struct fc_query_fault note;
 };
 
@@ -90,15 +93,27 @@ struct shown {
     struct fc_query_hit hit;
     struct fc_query_origin others[FC_QUERY_OTHERS_MAX]; /* that it leads to */
     struct fc_query_reason reasons[FC_QUERY_REASONS];
-    enum fc_standing_state standing; /* of its credential */
+    struct fc_hit_check check;
+    uint32_t unstated; /* a bit for each enum fc_jurisdiction_role */
 };
+
+/* As far as the answer of an older node shows them. */
+static uint32_t warnings_without_check(const struct shown *shown)
+{
+    const uint64_t until_ms = shown->hit.valid_until_ms;
+    const bool expired = until_ms > 0 && until_ms < fc_clock_wall_ms();
+    const struct fc_credential credential = {
+        .period = expired ? FC_CREDENTIAL_EXPIRED : FC_CREDENTIAL_CURRENT,
+        .standing.state = shown->check.standing};
+    return fc_warnings_of_credential(&credential);
+}
 
 static void get_hit(struct fc_unpack *in, struct shown *shown)
 {
     struct fc_query_hit *out = &shown->hit;
     struct fc_query_origin *others = shown->others;
     *out = (struct fc_query_hit){0};
-    uint32_t fields = fc_unpack_array(in, 22, 25);
+    uint32_t fields = fc_unpack_array(in, 22, 28);
     out->participant = fc_message_get_hash(in);
     out->key_hash = fc_message_get_hash(in);
     out->key = fc_unpack_str(in, FC_KEY_BYTES_MAX);
@@ -129,11 +144,18 @@ static void get_hit(struct fc_unpack *in, struct shown *shown)
         others[i].view = opened ? (uint32_t)fc_unpack_uint(in, UINT32_MAX) : 0;
     }
     out->valid_until_ms = fc_unpack_uint(in, UINT64_MAX);
-    shown->standing = (enum fc_standing_state)fc_unpack_uint(in, FC_STANDING_REVOKED);
+    shown->check = (struct fc_hit_check){
+        .standing = (enum fc_standing_state)fc_unpack_uint(in, FC_STANDING_REVOKED)};
     out->reasons = shown->reasons;
     out->reason_count = fields > 22 ? fc_reasons_unpack(in, shown->reasons) : 0;
     out->verdict = (enum fc_verdict)(fields > 23 ? fc_unpack_uint(in, FC_VERDICT_PENDING) : 0);
     out->view = fields > 24 ? (uint32_t)fc_unpack_uint(in, UINT32_MAX) : 0;
+    uint64_t signature = fields > 25 ? fc_unpack_uint(in, 1 + FC_CREDENTIAL_WRONG) : 0;
+    shown->check.has_signature = signature > 0;
+    shown->check.signature = (enum fc_credential_state)(signature > 0 ? signature - 1 : 0);
+    shown->check.warnings = fields > 26 ? (uint32_t)fc_unpack_uint(in, UINT32_MAX)
+                                        : warnings_without_check(shown);
+    shown->unstated = fields > 27 ? (uint32_t)fc_unpack_uint(in, UINT32_MAX) : 0;
 }
 
 static uint32_t get_also(struct fc_unpack *in, struct fc_query_also also[FC_QUERY_ALSO_MAX])
@@ -147,6 +169,12 @@ static uint32_t get_also(struct fc_unpack *in, struct fc_query_also also[FC_QUER
         also[i].language = code ? code : "";
     }
     return in->err == FC_OK ? count : 0;
+}
+
+/* Only a facet that was asked for is answered. */
+static enum fc_facet get_facet(struct fc_unpack *in)
+{
+    return fc_facet_numbered(fc_unpack_uint(in, FC_FACETS - 1));
 }
 
 static struct fc_query_value get_value(struct fc_unpack *in)
@@ -193,13 +221,37 @@ static void print_by(struct fc_span name)
     fc_terminal_put(stdout, name, 60, false);
 }
 
-/* What became of its credential. */
-static void print_standing(const struct shown *shown, uint64_t now_ms)
+/* Those that the line does not have from the hit's status and content. */
+static void print_warnings(const struct shown *shown)
 {
-    if (shown->standing >= FC_STANDING_SUSPENDED)
-        printf(", credential %s", fc_standing_state_name(shown->standing));
-    if (shown->hit.valid_until_ms > 0 && shown->hit.valid_until_ms < now_ms)
-        fputs(", expired", stdout);
+    static const char *const words[FC_WARNINGS] = {
+        [FC_WARNING_NOT_YET_VALID] = "not yet valid",
+        [FC_WARNING_INVALID_SIGNATURE] = "wrong signature",
+        [FC_WARNING_SUSPENDED] = "credential suspended",
+        [FC_WARNING_CREDENTIAL_REVOKED] = "credential revoked",
+    };
+    for (unsigned i = 0; i < FC_WARNINGS; i++) {
+        bool by_document = i == FC_WARNING_DEPRECATED && shown->hit.status != FC_STATUS_DEPRECATED;
+        if ((shown->check.warnings >> i & 1) && (i > FC_WARNING_CONTESTED || by_document))
+            printf(", %s", words[i] ? words[i] : fc_warnings[i].name);
+    }
+}
+
+/* What the page's card says of a service: its price, certificates, locations and law. */
+static void print_card(struct fc_client *client, const struct fc_query_hit *hit, uint64_t now_ms)
+{
+    const struct fc_row_reader reader = {fc_words_choose("en"), "", now_ms};
+    struct fc_buf content = {0};
+    struct fc_document document = {0};
+    struct fc_fact_rows rows = {0};
+    if (fc_span_eq(hit->kind, fc_span_str("service")) &&
+        fc_client_content(client, &hit->participant, &hit->key_hash, &content) == FC_OK &&
+        fc_document_describe(fc_buf_span(&content), &document, NULL) == FC_OK &&
+        fc_fact_rows_of_entry(&document.about, &reader, true, &rows) == FC_OK)
+        fc_fact_rows_print_card(&rows, stdout);
+    fc_fact_rows_finish(&rows);
+    fc_document_finish(&document);
+    fc_buf_finish(&content);
 }
 
 /* The explanations that `fedcat search` prints for people. */
@@ -271,7 +323,7 @@ static void search_print_pending(bool has_rules, uint64_t pending)
                pending == 1 ? "entry" : "entries");
 }
 
-static void print_hit(struct fc_cli *cli, const struct shown *shown, uint64_t now_ms)
+static void print_hit(struct fc_cli *cli, struct fc_client *client, const struct shown *shown, uint64_t now_ms)
 {
     const struct fc_query_hit *hit = &shown->hit;
     char age[FC_CLOCK_TEXT_BYTES];
@@ -292,7 +344,7 @@ static void print_hit(struct fc_cli *cli, const struct shown *shown, uint64_t no
           : hit->content == FC_CONTENT_MISSING ? ", not received yet"
                                                : "",
           stdout);
-    print_standing(shown, now_ms);
+    print_warnings(shown);
     search_print_verdict(hit->verdict);
     print_part(hit->kind);
     print_part(hit->provider);
@@ -309,6 +361,7 @@ static void print_hit(struct fc_cli *cli, const struct shown *shown, uint64_t no
         print_text(cli, &hit->snippet, 300);
         putchar('\n');
     }
+    print_card(client, hit, now_ms);
     search_print_reasons(hit);
     for (uint32_t i = 0; i < hit->other_count; i++) {
         fputs("  also by", stdout);
@@ -322,7 +375,7 @@ static void print_hit(struct fc_cli *cli, const struct shown *shown, uint64_t no
 static void print_facet(struct fc_cli *cli, struct fc_unpack *in)
 {
     fc_unpack_array(in, 3, 3);
-    enum fc_facet facet = (enum fc_facet)fc_unpack_uint(in, FC_FACETS - 1);
+    enum fc_facet facet = get_facet(in);
     uint32_t count = fc_unpack_array(in, 0, FC_QUERY_FACET_VALUES_MAX);
     if (count > 0)
         printf("%s%s%s", fc_cli_bold(cli), fc_facet_name(facet), fc_cli_plain(cli));
@@ -358,7 +411,7 @@ static void print_also(const struct fc_query_also *also, uint32_t count)
     fputs(count > 0 ? "\n" : "", stdout);
 }
 
-static enum fc_err print_answer(struct fc_cli *cli, const struct input *input, struct fc_unpack *in)
+static enum fc_err print_answer(struct fc_cli *cli, struct fc_client *client, const struct input *input, struct fc_unpack *in)
 {
     uint64_t now_ms = fc_clock_wall_ms();
     uint32_t fields = fc_unpack_array(in, 8, 13);
@@ -375,7 +428,7 @@ static enum fc_err print_answer(struct fc_cli *cli, const struct input *input, s
         if (in->err == FC_OK) {
             if (shown.hit.partial && partial++ == 0)
                 puts("-- with some of the words:");
-            print_hit(cli, &shown, now_ms);
+            print_hit(cli, client, &shown, now_ms);
         }
     }
     uint32_t facets = fc_unpack_array(in, 0, FC_FACETS);
@@ -403,10 +456,24 @@ static enum fc_err print_answer(struct fc_cli *cli, const struct input *input, s
 
 /* -- as JSON ----------------------------------------------------------------------------------- */
 
+static void hit_json(struct fc_json *json, const struct shown *shown)
+{
+    fc_search_hit_json(json, &shown->hit, NULL, &shown->check);
+    if (shown->unstated != 0) {
+        fc_json_array(json, "jurisdictions_unstated");
+        for (unsigned role = 0; role < FC_JURISDICTION_ROLES; role++)
+            if (shown->unstated >> role & 1)
+                fc_json_text(json, NULL,
+                             fc_jurisdiction_role_name((enum fc_jurisdiction_role)role));
+        fc_json_end(json);
+    }
+    fc_json_end(json);
+}
+
 static void facet_json(struct fc_json *json, struct fc_unpack *in)
 {
     fc_unpack_array(in, 3, 3);
-    enum fc_facet facet = (enum fc_facet)fc_unpack_uint(in, FC_FACETS - 1);
+    enum fc_facet facet = get_facet(in);
     uint32_t count = fc_unpack_array(in, 0, FC_QUERY_FACET_VALUES_MAX);
     fc_json_object(json, fc_facet_name(facet));
     fc_json_array(json, "values");
@@ -434,7 +501,7 @@ static enum fc_err answer_json(struct fc_json *json, const struct input *input,
     for (uint32_t i = 0; i < hits && in->err == FC_OK; i++) {
         struct shown shown;
         get_hit(in, &shown);
-        fc_search_hit_json(json, &shown.hit, NULL, fc_standing_state_name(shown.standing));
+        hit_json(json, &shown);
     }
     fc_json_end(json);
     uint32_t facets = fc_unpack_array(in, 0, FC_FACETS);
@@ -458,10 +525,10 @@ static enum fc_err answer_json(struct fc_json *json, const struct input *input,
     return fc_unpack_end(in);
 }
 
-static enum fc_exit show(struct fc_cli *cli, const struct input *input, struct fc_unpack *in)
+static enum fc_exit show(struct fc_cli *cli, struct fc_client *client, const struct input *input, struct fc_unpack *in)
 {
     if (!cli->json) {
-        enum fc_err err = print_answer(cli, input, in);
+        enum fc_err err = print_answer(cli, client, input, in);
         return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "answer");
     }
     struct fc_json *json = fc_json_create();
@@ -475,6 +542,22 @@ static enum fc_exit show(struct fc_cli *cli, const struct input *input, struct f
 
 /* -- asking ------------------------------------------------------------------------------------ */
 
+enum { RELEASED_FACETS = 19 }; /* whose numbers a node of level FC_ASK_EXPLAINED knows */
+
+static bool has_newer_filter(const struct fc_query *query)
+{
+    bool has = query->sort == FC_QUERY_PRICE_UP || query->sort == FC_QUERY_PRICE_DOWN;
+    for (uint16_t i = 0; i < query->term_count; i++) {
+        const struct fc_query_term *term = &query->terms[i];
+        const struct fc_span value = fc_span(query->text + term->at, term->len);
+        const enum fc_facet facet = fc_field_facet(term->field);
+        has |= (unsigned)facet < FC_FACETS && fc_facets[facet].number >= RELEASED_FACETS;
+        has |= facet == FC_FACET_PRICE && (memchr(value.data, '/', value.len) ||
+                                           fc_span_eq(value, fc_span_str("on-request")));
+    }
+    return has;
+}
+
 /* What there is to tell of a question; it is read once more where it is answered. */
 static enum fc_err read_note(struct fc_cli *cli, struct input *input)
 {
@@ -487,6 +570,7 @@ static enum fc_err read_note(struct fc_cli *cli, struct input *input)
     } else if (input->note.text[0]) {
         fc_cli_note(cli, "%s", input->note.text);
     }
+    input->needs_checked = has_newer_filter(&query);
     return err;
 }
 
@@ -502,12 +586,13 @@ static struct fc_span own_language(void)
 }
 
 static void put_question(struct fc_buf *arguments, const struct input *input, struct fc_span query,
-                         bool together, bool explained)
+                         bool together, enum fc_ask_level level)
 {
-    fc_pack_array(arguments, 8 + explained);
+    const uint32_t known = level == FC_ASK_CHECKED ? FC_FACETS_ALL : (1u << RELEASED_FACETS) - 1;
+    fc_pack_array(arguments, 8 + (level > FC_ASK_PLAIN));
     fc_pack_str(arguments, query);
     fc_pack_uint(arguments, input->limit);
-    fc_pack_uint(arguments, input->facets);
+    fc_pack_uint(arguments, fc_facets_to_numbers(input->facets) & known);
     fc_pack_str(arguments, fc_span_str(input->cursor ? input->cursor : ""));
     fc_pack_uint(arguments, input->exact);
     fc_pack_uint(arguments, together);
@@ -515,21 +600,37 @@ static void put_question(struct fc_buf *arguments, const struct input *input, st
     fc_pack_array(arguments, input->declined_count);
     for (uint32_t i = 0; i < input->declined_count; i++)
         fc_pack_str(arguments, fc_span_str(input->declined[i]));
-    if (explained)
-        fc_pack_uint(arguments, 1);
+    if (level > FC_ASK_PLAIN)
+        fc_pack_uint(arguments, level);
 }
 
 static enum fc_err ask(struct fc_client *client, const struct input *input, struct fc_span query,
                        bool together, struct fc_unpack *in)
 {
-    struct fc_buf arguments = {0};
-    put_question(&arguments, input, query, together, true);
-    enum fc_err err = fc_client_call(client, FC_VERB_ASK, &arguments, in);
-    if (err != FC_E_BOUND)
-        return err;
-    /* An older node cannot explain its hits, and sends no verdicts. */
-    put_question(&arguments, input, query, together, false);
-    return fc_client_call(client, FC_VERB_ASK, &arguments, in);
+    enum fc_err err = FC_E_BOUND;
+    for (int level = FC_ASK_CHECKED; err == FC_E_BOUND && level >= FC_ASK_PLAIN; level--) {
+        struct fc_buf arguments = {0};
+        if (level < FC_ASK_CHECKED && input->needs_checked)
+            return FC_E_VERSION;
+        put_question(&arguments, input, query, together, (enum fc_ask_level)level);
+        err = fc_client_call(client, FC_VERB_ASK, &arguments, in);
+    }
+    return err;
+}
+
+/* Makes `in` read a copy, because showing the hits makes further calls. */
+static enum fc_err keep_answer(struct fc_unpack *in, struct fc_buf *copy)
+{
+    fc_buf_append(copy, in->data + in->pos, in->len - in->pos);
+    fc_unpack_init(in, fc_buf_span(copy));
+    return fc_buf_check(copy);
+}
+
+static enum fc_exit refuse_older_node(struct fc_cli *cli)
+{
+    fc_cli_warn(cli, "the running node is of an older release, which lacks one of these filters: "
+                     "restart it");
+    return FC_EXIT_FAILED;
 }
 
 static enum fc_exit search(struct fc_cli *cli, struct input *input)
@@ -547,8 +648,15 @@ static enum fc_exit search(struct fc_cli *cli, struct input *input)
         return fc_cli_fail(cli, err, "cannot rebuild the search index");
     }
     err = ask(client, input, fc_buf_span(&input->query), !cli->json, &in);
-    enum fc_exit status =
-        err == FC_OK ? show(cli, input, &in) : fc_client_fail(cli, client, err, "search");
+    struct fc_buf answer = {0};
+    if (err == FC_OK)
+        err = keep_answer(&in, &answer);
+    enum fc_exit status = FC_EXIT_OK;
+    if (err == FC_E_VERSION && input->needs_checked)
+        status = refuse_older_node(cli);
+    else
+        status = err == FC_OK ? show(cli, client, input, &in) : fc_client_fail(cli, client, err, "search");
+    fc_buf_finish(&answer);
     fc_client_close(client);
     return status;
 }
@@ -556,14 +664,14 @@ static enum fc_exit search(struct fc_cli *cli, struct input *input)
 /* -- following --------------------------------------------------------------------------------- */
 
 /* A hit as it comes: as in a page of results, or as JSON in a line of its own. */
-static enum fc_err show_hit(struct fc_cli *cli, const struct shown *shown)
+static enum fc_err show_hit(struct fc_cli *cli, struct fc_client *client, const struct shown *shown)
 {
     if (!cli->json) {
-        print_hit(cli, shown, fc_clock_wall_ms());
+        print_hit(cli, client, shown, fc_clock_wall_ms());
         return FC_OK;
     }
     struct fc_json *json = fc_json_create();
-    fc_search_hit_json(json, &shown->hit, NULL, fc_standing_state_name(shown->standing));
+    hit_json(json, shown);
     return fc_cli_print_json_line(json);
 }
 
@@ -576,8 +684,10 @@ static enum fc_err show_new(struct fc_cli *cli, struct fc_client *client,
     snprintf(text, sizeof text, "key:%s participant:%s", fc_hex_of(key_hash),
              fc_hex_of(participant));
     enum fc_err err = ask(client, &one, fc_span_str(text), false, &in);
+    struct fc_buf answer = {0};
     if (err != FC_OK)
         return err;
+    err = keep_answer(&in, &answer);
     fc_unpack_array(&in, 8, 13);
     for (int i = 0; i < 4; i++)
         (void)fc_unpack_uint(&in, UINT64_MAX);
@@ -585,7 +695,23 @@ static enum fc_err show_new(struct fc_cli *cli, struct fc_client *client,
     struct shown shown;
     if (hits > 0) /* else it was deleted meanwhile */
         get_hit(&in, &shown);
-    return hits > 0 && in.err == FC_OK ? show_hit(cli, &shown) : FC_OK;
+    if (err == FC_OK && hits > 0 && in.err == FC_OK)
+        err = show_hit(cli, client, &shown);
+    fc_buf_finish(&answer);
+    return err;
+}
+
+static enum fc_exit follow(struct fc_cli *cli, const struct input *input)
+{
+    const struct input probe = {.needs_checked = true};
+    struct fc_client *client = NULL;
+    struct fc_unpack in;
+    if (input->needs_checked && fc_client_open(cli, &client) != FC_OK)
+        return cli->status;
+    const bool older = client && ask(client, &probe, fc_span_str(""), false, &in) == FC_E_VERSION;
+    fc_client_close(client);
+    return older ? refuse_older_node(cli)
+                 : fc_search_follow(cli, fc_buf_span(&input->query), show_new);
 }
 
 /* "-beta", which getopt would take for options that there are not. */
@@ -613,9 +739,7 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
     if (status == FC_EXIT_OK && !input.follow) {
         status = search(cli, &input);
     } else if (status == FC_EXIT_OK) {
-        status = read_note(cli, &input) == FC_OK
-                     ? fc_search_follow(cli, fc_buf_span(&input.query), show_new)
-                     : cli->status;
+        status = read_note(cli, &input) == FC_OK ? follow(cli, &input) : cli->status;
     }
     fc_buf_finish(&input.query);
     return status;
@@ -633,12 +757,13 @@ const struct fc_command fc_command_search = {
             "name, keyword, description, " FC_FACET_NAMES FC_FILTER_TABLE(
                 FC_FACET_NAME_COMMA) "valid-from, valid-until and key, as in license:open "
                                      "format:csv,json modified:>=2024 "
-                                     "place:Spain price:<100EUR. country is the provider's; place "
+                                     "place:Spain price:<10EUR/month hosting-only:EU "
+                                     "certified:iso-27001. country is the provider's; place "
                                      "is what the data covers. "
                                      "Put -- before the query if it begins with a minus. Results "
                                      "are sorted by relevance "
                                      "unless you add sort:modified, -modified, newest, oldest, "
-                                     "name or -name. --follow "
+                                     "name, -name, price or -price. --follow "
                                      "skips existing entries and prints those that arrive from now "
                                      "on, even across a "
                                      "restart of the node; with --json, one object per line.",

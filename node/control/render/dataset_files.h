@@ -5,6 +5,7 @@
 
 #include "store/core/replica/replica.h"
 #include "store/model/description/document.h"
+#include "store/util/json/json.h"
 
 struct fc_files_position { /* all zero: the first file */
     uint32_t part;         /* 0: the entry itself; n: its nth part */
@@ -21,7 +22,12 @@ struct fc_files {
     /* Appends the document of another entry of the feed. NULL: stop before the first part. */
     enum fc_err (*read)(void *ctx, const struct fc_hash *key_hash, struct fc_buf *out);
     void *ctx;
-    size_t limit; /* stop after this many files, or after a few parts; 0: list them all */
+    size_t limit;    /* stop after this many files, or after a few parts; 0: list them all */
+    uint64_t now_ms; /* by which the description's JSON gives the state of certificates */
+    /* Adds members to the JSON of a file; may be NULL. `language` is the document's own. */
+    enum fc_err (*extend_json)(const void *ctx, struct fc_json *json,
+                               const struct fc_desc_distribution *file, const char *language);
+    const void *extend_ctx;
 
     struct fc_files_position at; /* where to start; afterwards, where to continue */
     bool more;                   /* afterwards: it stopped before the end */

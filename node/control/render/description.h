@@ -17,9 +17,9 @@ FC_MUST_USE enum fc_err fc_description_files_json(struct fc_json *json, struct f
 /* Prints the lines of `get --about` for licences, time covered, files and the citation. */
 FC_MUST_USE enum fc_err fc_description_print(struct fc_files *files, FILE *out);
 struct fc_url_counts {
-    uint32_t printed, without_url;
+    uint32_t printed, without_url, withdrawn;
 };
-/* Prints the URL of each file, one per line, without services. */
+/* Prints the URL of each file, one per line, without services and withdrawn files. */
 FC_MUST_USE enum fc_err fc_description_print_urls(struct fc_files *files, FILE *out,
                                                   struct fc_url_counts *counts);
 

@@ -7,6 +7,8 @@
 struct writer {
     struct fc_json *json;
     const char *language; /* the document's own */
+    const struct fc_files *files;
+    enum fc_err err; /* of files->extend_json */
 };
 
 static void put_text(const struct writer *to, const char *key, const char *text)
@@ -45,23 +47,28 @@ static void put_texts(const struct writer *to, const char *key, struct fc_desc_t
     fc_json_end(to->json);
 }
 
+/* Opens the value's object. */
+static void begin_value(const struct writer *to, const struct fc_desc_value *value, bool is_theme)
+{
+    const struct fc_code *code = value->code;
+    fc_json_object(to->json, NULL);
+    put_text(to, "name", fc_desc_value_name(value, NULL, to->language));
+    put_text(to, "code", code ? code->code : NULL);
+    put_text(to, "iri", value->iri || !code ? value->iri : code->iri);
+    if (is_theme)
+        put_text(to, "data_theme", fc_desc_data_theme(value));
+    if (code && code->open)
+        fc_json_bool(to->json, "open", true);
+    put_texts(to, "labels", value->labels);
+}
+
 static void put_values(const struct writer *to, const char *key, struct fc_desc_values values)
 {
     if (values.count == 0)
         return;
     fc_json_array(to->json, key);
     for (uint32_t i = 0; i < values.count; i++) {
-        const struct fc_desc_value *value = &values.items[i];
-        const struct fc_code *code = value->code;
-        fc_json_object(to->json, NULL);
-        put_text(to, "name", fc_desc_value_name(value, NULL, to->language));
-        put_text(to, "code", code ? code->code : NULL);
-        put_text(to, "iri", value->iri || !code ? value->iri : code->iri);
-        if (strcmp(key, "themes") == 0)
-            put_text(to, "data_theme", fc_desc_data_theme(value));
-        if (code && code->open)
-            fc_json_bool(to->json, "open", true);
-        put_texts(to, "labels", value->labels);
+        begin_value(to, &values.items[i], strcmp(key, "themes") == 0);
         fc_json_end(to->json);
     }
     fc_json_end(to->json);
@@ -99,11 +106,151 @@ static void put_flag(const struct writer *to, const char *key, enum fc_desc_flag
         fc_json_bool(to->json, key, flag == FC_DESC_YES);
 }
 
+/* -- an offer's terms -------------------------------------------------------------------------- */
+
+static void put_certificates(const struct writer *to, struct fc_desc_certificates all)
+{
+    if (all.count == 0)
+        return;
+    fc_json_array(to->json, "certifications");
+    for (uint32_t i = 0; i < all.count; i++) {
+        const struct fc_desc_certificate *one = &all.items[i];
+        const struct fc_code *scheme = one->scheme ? fc_code_without_edition(one->scheme) : NULL;
+        begin_value(to, &one->name, false);
+        put_text(to, "scheme", scheme ? scheme->code : NULL);
+        put_text(to, "edition", scheme != one->scheme ? one->scheme->code : NULL);
+        put_text(to, "text", fc_desc_value_name(&one->name, NULL, to->language));
+        put_text(to, "auditor", one->auditor);
+        put_text(to, "url", one->url);
+        put_text(to, "valid_from", one->valid_from);
+        put_text(to, "valid_until", one->valid_until);
+        put_text(to, "basis", "claimed");
+        put_text(to, "state",
+                 fc_desc_validity_name(fc_desc_certificate_state(one, to->files->now_ms)));
+        fc_json_end(to->json);
+    }
+    fc_json_end(to->json);
+}
+
+static void put_roles(const struct writer *to, const char *key, unsigned roles)
+{
+    if (roles == 0)
+        return;
+    fc_json_array(to->json, key);
+    for (unsigned role = 0; role < FC_JURISDICTION_ROLES; role++)
+        if (roles >> role & 1)
+            fc_json_text(to->json, NULL,
+                         fc_jurisdiction_role_name((enum fc_jurisdiction_role)role));
+    fc_json_end(to->json);
+}
+
+static void put_jurisdictions(const struct writer *to, const struct fc_desc_jurisdictions *all)
+{
+    put_roles(to, "jurisdictions_none", all->none);
+    put_roles(to, "jurisdictions_unstated", all->unstated);
+    if (all->count == 0)
+        return;
+    fc_json_array(to->json, "jurisdictions");
+    for (uint32_t i = 0; i < all->count; i++) {
+        fc_json_object(to->json, NULL);
+        put_text(to, "role", fc_jurisdiction_role_name(all->items[i].role));
+        put_text(to, "country", all->items[i].country);
+        put_text(to, "party", all->items[i].party);
+        fc_json_end(to->json);
+    }
+    fc_json_end(to->json);
+}
+
+static void put_exit_terms(const struct writer *to, const struct fc_description *about)
+{
+    if (!fc_desc_has_exit_terms(about))
+        return;
+    fc_json_object(to->json, "exit");
+    for (unsigned term = 0; term < FC_EXIT_TERMS; term++)
+        put_strings(to, fc_exit_term_name((enum fc_exit_term)term), about->exit_terms[term]);
+    fc_json_end(to->json);
+}
+
+static void put_charge(const struct writer *to, const struct fc_desc_charge *charge)
+{
+    fc_json_object(to->json, NULL);
+    put_text(to, "name", charge->name);
+    put_text(to, "type", fc_charge_type_name(charge->type));
+    put_text(to, "amount", charge->amount);
+    if (charge->on_request)
+        fc_json_bool(to->json, "on_request", true);
+    put_text(to, "currency", charge->currency);
+    put_text(to, "unit", charge->unit);
+    put_text(to, "period", charge->period);
+    if (charge->periods > 1)
+        fc_json_uint(to->json, "periods", charge->periods);
+    fc_json_end(to->json);
+}
+
+static void put_plans(const struct writer *to, struct fc_desc_plans plans)
+{
+    if (plans.count == 0)
+        return;
+    fc_json_array(to->json, "prices");
+    for (uint32_t i = 0; i < plans.count; i++) {
+        fc_json_object(to->json, NULL);
+        put_text(to, "name", plans.items[i].name);
+        fc_json_bool(to->json, "free", fc_desc_plan_is_free(&plans.items[i]));
+        fc_json_array(to->json, "components");
+        for (uint32_t k = 0; k < plans.items[i].count; k++)
+            put_charge(to, &plans.items[i].charges[k]);
+        fc_json_end(to->json);
+        fc_json_end(to->json);
+    }
+    fc_json_end(to->json);
+}
+
+/* NOLINTNEXTLINE(misc-no-recursion): the description bounds the depth */
+static void put_constraints(const struct writer *to, const char *key,
+                            const struct fc_desc_constraint *group)
+{
+    fc_json_array(to->json, key);
+    for (uint32_t i = 0; i < group->count; i++) {
+        const struct fc_desc_constraint *one = &group->operands[i];
+        fc_json_object(to->json, NULL);
+        put_text(to, "left", one->left);
+        put_text(to, "operator", one->relation);
+        put_strings(to, "right", one->right);
+        if (one->logic != FC_CONSTRAINT_SIMPLE)
+            put_constraints(to, fc_constraint_logic_name(one->logic), one);
+        fc_json_end(to->json);
+    }
+    fc_json_end(to->json);
+}
+
+static void put_policies(const struct writer *to, struct fc_desc_policies policies)
+{
+    if (policies.count == 0)
+        return;
+    fc_json_array(to->json, "policies");
+    for (uint32_t i = 0; i < policies.count; i++) {
+        const struct fc_desc_policy *policy = &policies.items[i];
+        fc_json_object(to->json, NULL);
+        fc_json_bool(to->json, "alternative", policy->alternative);
+        fc_json_array(to->json, "rules");
+        for (uint32_t k = 0; k < policy->count; k++) {
+            fc_json_object(to->json, NULL);
+            put_text(to, "kind", policy->rules[k].kind);
+            put_text(to, "action", policy->rules[k].action);
+            put_constraints(to, "constraints", &policy->rules[k].constraint);
+            fc_json_end(to->json);
+        }
+        fc_json_end(to->json);
+        fc_json_end(to->json);
+    }
+    fc_json_end(to->json);
+}
+
 /* -- files ------------------------------------------------------------------------------------- */
 
 static void put_file(void *ctx, const struct fc_desc_distribution *file)
 {
-    const struct writer *to = ctx;
+    struct writer *to = ctx;
     bool download;
     fc_json_object(to->json, NULL);
     put_own_text(to, "title", file->titles);
@@ -115,6 +262,8 @@ static void put_file(void *ctx, const struct fc_desc_distribution *file)
         fc_json_uint(to->json, "bytes", file->bytes);
     put_values(to, "licenses", file->licenses);
     put_strings(to, "conditions", file->conditions);
+    put_policies(to, file->policies);
+    put_text(to, "lifecycle", file->lifecycle ? file->lifecycle->code : NULL);
     put_text(to, "modified", file->modified);
     put_text(to, "iri", file->iri);
     put_texts(to, "titles", file->titles);
@@ -122,12 +271,14 @@ static void put_file(void *ctx, const struct fc_desc_distribution *file)
     put_strings(to, "download_urls", file->download_urls);
     put_strings(to, "access_urls", file->access_urls);
     put_strings(to, "documentation", file->documentation);
+    if (to->files->extend_json && to->err == FC_OK)
+        to->err = to->files->extend_json(to->files->extend_ctx, to->json, file, to->language);
     fc_json_end(to->json);
 }
 
 enum fc_err fc_description_files_json(struct fc_json *json, struct fc_files *files)
 {
-    struct writer to = {json, files->about->language};
+    struct writer to = {json, files->about->language, files, FC_OK};
     char cursor[FC_FILES_CURSOR_BYTES];
     fc_json_array(json, "files");
     enum fc_err err = fc_files_list(files, put_file, &to);
@@ -135,7 +286,7 @@ enum fc_err fc_description_files_json(struct fc_json *json, struct fc_files *fil
     put_text(&to, "files_next", files->more ? fc_files_cursor(files->at, cursor) : NULL);
     if (files->missing > 0)
         fc_json_uint(json, "missing_parts", files->missing);
-    return err;
+    return err == FC_OK ? to.err : err;
 }
 
 /* -- the whole --------------------------------------------------------------------------------- */
@@ -173,6 +324,7 @@ static void put_terms(const struct writer *to, const struct fc_description *abou
     put_values(to, "rights", about->rights);
     put_strings(to, "terms", about->terms);
     put_strings(to, "conditions", about->conditions);
+    put_policies(to, about->policies);
     put_text(to, "offer_id", about->offer_id);
     if (price->amount || price->details) {
         fc_json_object(to->json, "price");
@@ -182,11 +334,19 @@ static void put_terms(const struct writer *to, const struct fc_description *abou
         put_text(to, "details", price->details);
         fc_json_end(to->json);
     }
+    put_plans(to, about->plans);
     put_flag(to, "free", about->free);
     put_flag(to, "personal_data", about->personal_data);
-    put_values(to, "certifications", about->certifications);
+    put_certificates(to, about->certificates);
     put_values(to, "data_protection", about->data_protection);
     put_strings(to, "hosting", about->hosting);
+    put_strings(to, "site_codes", about->site_codes);
+    if (about->hosting_incomplete && about->hosting.count + about->site_codes.count > 0)
+        fc_json_bool(to->json, "hosting_incomplete", true);
+    put_jurisdictions(to, &about->jurisdictions);
+    put_exit_terms(to, about);
+    put_values(to, "categories", about->categories);
+    put_text(to, "lifecycle", about->lifecycle ? about->lifecycle->code : NULL);
 }
 
 static void put_bbox(const struct writer *to, const char *key, const struct fc_bbox *box)
@@ -235,7 +395,7 @@ static void put_coverage(const struct writer *to, const struct fc_description *a
 enum fc_err fc_description_json(struct fc_json *json, const char *key, struct fc_files *files)
 {
     const struct fc_description *about = files->about;
-    const struct writer to = {json, about->language};
+    const struct writer to = {json, about->language, files, FC_OK};
     struct fc_buf citation = {0};
     fc_json_object(json, key);
     put_identity(&to, about);

@@ -122,6 +122,8 @@ static void print_file(void *ctx, const struct fc_desc_distribution *file)
     const char *url = fc_files_url(file, &download);
     begin_line(to);
     put(to, url ? url : "(no URL)");
+    if (file->lifecycle)
+        fprintf(to->out, " | %s", file->lifecycle->code);
     if (title) {
         fputs(" | ", to->out);
         put(to, title->text);
@@ -178,6 +180,10 @@ static void print_url(void *ctx, const struct fc_desc_distribution *file)
     FILE *out = to->out;
     bool download;
     const char *url = fc_files_url(file, &download);
+    if (file->lifecycle && strcmp(file->lifecycle->code, "withdrawn") == 0) {
+        to->counts->withdrawn += !file->service;
+        return;
+    }
     to->counts->without_url += !url && !file->service;
     if (!url || file->service)
         return;

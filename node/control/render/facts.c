@@ -42,11 +42,19 @@ void fc_facts_json(struct fc_json *json, const struct fc_document_fact *facts, u
     }
 }
 
+/* The rows (node/http/rows) have these in full. */
+static bool is_in_rows(int field)
+{
+    return field == FC_FACT_CONDITIONS || field == FC_FACT_CATEGORIES ||
+           field == FC_FACT_JURISDICTIONS || field == FC_FACT_EXIT;
+}
+
 void fc_facts_print(const struct fc_document_fact *facts, uint32_t count, FILE *out)
 {
     for (uint32_t i = 0; i < count; i++) {
         bool first = i == 0 || facts[i - 1].field != facts[i].field;
-        if (told[facts[i].field].name && told[facts[i].field].form != FC_FACT_SAID) {
+        if (told[facts[i].field].name && told[facts[i].field].form != FC_FACT_SAID &&
+            !is_in_rows(facts[i].field)) {
             fprintf(out, "%-13s ", first ? told[facts[i].field].name : "");
             fc_terminal_put_unwrapped(out, fc_span_str(facts[i].text));
             fputc('\n', out);

@@ -289,20 +289,24 @@ void fc_show_document_json(struct fc_json *json, const char *key, struct fc_span
     fc_document_finish(&document);
 }
 
-enum fc_err fc_show_description_json(struct fc_json *json, struct fc_files files)
+bool fc_show_describe(const struct fc_files *files, struct fc_document *out)
 {
-    struct fc_document document = {0};
-    if (fc_restricted_is(files.key) ||
-        fc_document_describe(files.content, &document, NULL) != FC_OK) {
+    *out = (struct fc_document){0};
+    return !fc_restricted_is(files->key) &&
+           fc_document_describe(files->content, out, NULL) == FC_OK;
+}
+
+enum fc_err fc_show_description_json(struct fc_json *json, const struct fc_document *document,
+                                     struct fc_files files)
+{
+    if (!document) {
         fc_json_null(json, "about");
         fc_json_null(json, "description");
         return FC_OK;
     }
-    files.about = &document.about;
-    summary_json(json, "about", &document);
-    enum fc_err err = fc_description_json(json, "description", &files);
-    fc_document_finish(&document);
-    return err;
+    files.about = &document->about;
+    summary_json(json, "about", document);
+    return fc_description_json(json, "description", &files);
 }
 
 static void print_words(FILE *out, const char *name, char *const *words, uint32_t count)
@@ -314,37 +318,22 @@ static void print_words(FILE *out, const char *name, char *const *words, uint32_
     }
 }
 
-enum fc_err fc_show_document(struct fc_files *files, FILE *out)
+void fc_show_summary(const struct fc_document *document, FILE *out)
 {
-    struct fc_document document = {0};
-    if (fc_restricted_is(files->key)) {
-        fprintf(out, "%-14s%s\n", "restricted", fc_show_restricted_label(files->key));
-        return FC_OK;
-    }
-    if (fc_document_describe(files->content, &document, NULL) != FC_OK) {
-        fputs("the document has no recognised metadata\n", out);
-        return FC_OK;
-    }
     for (size_t i = 0; i < sizeof fields / sizeof fields[0]; i++) {
-        const char *value = value_of(&document, &fields[i]);
-        bool repeated = value && value == document.valid_from && !document.about.valid_from &&
-                        document.about.issued;                 /* it was taken from `issued` */
-        if (value && !repeated && value != document.license) { /* all licences follow */
+        const char *value = value_of(document, &fields[i]);
+        bool repeated = value && value == document->valid_from && !document->about.valid_from &&
+                        document->about.issued;                 /* it was taken from `issued` */
+        if (value && !repeated && value != document->license) { /* all licences follow */
             fprintf(out, "%-14s", fields[i].name);
             fc_terminal_put_unwrapped(out, fc_span_str(value));
             fputc('\n', out);
         }
     }
-    print_words(out, "keywords", document.keywords, document.keyword_count);
-    print_words(out, "themes", document.themes, document.theme_count);
-    print_words(out, "subjects", document.subjects, document.subject_count);
-    fc_facts_print(document.facts, document.fact_count, out);
-    files->about = &document.about;
-    enum fc_err err = fc_description_print(files, out);
-    files->about = NULL;
-    fprintf(out, "%-14s%s\n", "signed as", document.proof ? document.proof : "not signed");
-    fc_document_finish(&document);
-    return err;
+    print_words(out, "keywords", document->keywords, document->keyword_count);
+    print_words(out, "themes", document->themes, document->theme_count);
+    print_words(out, "subjects", document->subjects, document->subject_count);
+    fc_facts_print(document->facts, document->fact_count, out);
 }
 
 void fc_show_document_line(struct fc_span content, FILE *out)

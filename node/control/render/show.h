@@ -60,11 +60,16 @@ void fc_show_peer_json(struct fc_json *json, const struct fc_message_peer *peer)
  * it says nothing.
  */
 void fc_show_document_json(struct fc_json *json, const char *key, struct fc_span content);
-/* Writes that as "about", and the whole description as "description", into an open object. This
- * and the next read `content` themselves, and return the errors of fc_files_list. */
-FC_MUST_USE enum fc_err fc_show_description_json(struct fc_json *json, struct fc_files files);
-/* The same in lines. */
-FC_MUST_USE enum fc_err fc_show_document(struct fc_files *files, FILE *out);
+/* Describes the content that `files` names. False: it is encrypted or unreadable, and `out` is
+ * empty. */
+bool fc_show_describe(const struct fc_files *files, struct fc_document *out);
+/* Writes the summary as "about", and the whole description as "description", into an open object;
+ * both are null if `document` is. Returns the errors of fc_files_list. */
+FC_MUST_USE enum fc_err fc_show_description_json(struct fc_json *json,
+                                                 const struct fc_document *document,
+                                                 struct fc_files files);
+/* The summary in lines. */
+void fc_show_summary(const struct fc_document *document, FILE *out);
 /* In one line: kind, name, provider, country. */
 void fc_show_document_line(struct fc_span content, FILE *out);
 

@@ -21,13 +21,24 @@ static void put_text(struct fc_buf *out, const struct fc_query_text *text)
     }
 }
 
+static void put_unstated(struct fc_buf *out, struct fc_span card)
+{
+    uint64_t roles = 0;
+    for (const char *name; (name = fc_card_next(&card, FC_CARD_UNSTATED));)
+        for (unsigned role = 0; role < FC_JURISDICTION_ROLES; role++)
+            if (strcmp(name, fc_jurisdiction_role_name((enum fc_jurisdiction_role)role)) == 0)
+                roles |= 1u << role;
+    fc_pack_uint(out, roles);
+}
+
 /* `standing`: NULL: SEARCH asks, which has none, and no more of what ASK answers beyond it. */
 static void put_hit(struct fc_buf *out, const struct fc_query_hit *hit,
-                    const enum fc_standing_state *standing, bool explained)
+                    const struct fc_hit_check *standing, enum fc_ask_level level)
 {
-    bool opened = explained && hit->view > 0;
+    bool explained = level >= FC_ASK_EXPLAINED, checked = level >= FC_ASK_CHECKED;
+    bool opened = checked || (explained && hit->view > 0);
     bool judged = opened || (explained && hit->verdict != FC_VERDICT_NONE);
-    fc_pack_array(out, standing ? 22 + explained + judged + opened : 18);
+    fc_pack_array(out, standing ? 22 + explained + judged + opened + 3 * checked : 18);
     fc_pack_bin(out, fc_span(hit->participant.b, sizeof hit->participant.b));
     fc_pack_bin(out, fc_span(hit->key_hash.b, sizeof hit->key_hash.b));
     fc_pack_str(out, hit->key);
@@ -60,19 +71,24 @@ static void put_hit(struct fc_buf *out, const struct fc_query_hit *hit,
             fc_pack_uint(out, hit->others[i].view);
     }
     fc_pack_uint(out, hit->valid_until_ms);
-    fc_pack_uint(out, (uint64_t)*standing);
+    fc_pack_uint(out, (uint64_t)standing->standing);
     if (explained)
         fc_reasons_pack(out, hit->reasons, hit->reason_count);
     if (judged)
         fc_pack_uint(out, hit->verdict);
     if (opened)
         fc_pack_uint(out, hit->view);
+    if (checked) {
+        fc_pack_uint(out, standing->has_signature ? 1 + (uint64_t)standing->signature : 0);
+        fc_pack_uint(out, standing->warnings);
+        put_unstated(out, hit->card);
+    }
 }
 
 static void put_facet(struct fc_buf *out, const struct fc_query_facet *facet)
 {
     fc_pack_array(out, 3);
-    fc_pack_uint(out, (uint64_t)facet->facet);
+    fc_pack_uint(out, fc_facets[facet->facet].number);
     fc_pack_array(out, facet->value_count);
     for (uint32_t i = 0; i < facet->value_count; i++) {
         fc_pack_array(out, 3);
@@ -85,8 +101,9 @@ static void put_facet(struct fc_buf *out, const struct fc_query_facet *facet)
 
 /* `standings`: one for each hit; NULL: SEARCH asks. */
 static void put_result(struct fc_buf *out, const struct fc_query_result *result,
-                       const enum fc_standing_state *standings, bool explained)
+                       const struct fc_hit_check *standings, enum fc_ask_level level)
 {
+    bool explained = level >= FC_ASK_EXPLAINED;
     bool by_verdict = explained && result->by_verdict;
     fc_pack_array(out, standings ? 8 + 3 * explained + 2 * by_verdict : 7);
     fc_pack_uint(out, result->total);
@@ -95,7 +112,7 @@ static void put_result(struct fc_buf *out, const struct fc_query_result *result,
     fc_pack_uint(out, result->as_of_ms);
     fc_pack_array(out, result->hit_count);
     for (uint32_t i = 0; i < result->hit_count; i++)
-        put_hit(out, &result->hits[i], standings ? &standings[i] : NULL, explained);
+        put_hit(out, &result->hits[i], standings ? &standings[i] : NULL, level);
     fc_pack_array(out, result->facet_count);
     for (uint32_t i = 0; i < result->facet_count; i++)
         put_facet(out, &result->facets[i]);
@@ -148,10 +165,10 @@ static void explain(struct fc_call *call, enum fc_err err)
 }
 
 static enum fc_err run(struct fc_call *call, const struct fc_query *query, bool whole,
-                       bool explained)
+                       enum fc_ask_level level)
 {
     struct fc_query_result *result = NULL;
-    enum fc_standing_state standings[FC_QUERY_LIMIT_MAX];
+    struct fc_hit_check standings[FC_QUERY_LIMIT_MAX];
     enum fc_err err = fc_query_has_field(query, FC_QUERY_CONFORMS)
                           ? fc_service_judge_pending(call->service)
                           : FC_OK;
@@ -166,7 +183,7 @@ static enum fc_err run(struct fc_call *call, const struct fc_query *query, bool 
     if (whole)
         err = fc_signature_of_hits(call->replica, call->views, result, call->now_ms, standings);
     if (err == FC_OK)
-        put_result(&call->body, result, whole ? standings : NULL, explained);
+        put_result(&call->body, result, whole ? standings : NULL, level);
     fc_query_result_destroy(result);
     return err;
 }
@@ -176,7 +193,8 @@ static struct fc_span read_question(struct fc_call *call, struct fc_query *query
     fc_query_init(query);
     struct fc_span text = fc_unpack_str(&call->in, FC_REQUEST_BYTES_MAX);
     query->limit = (uint32_t)fc_unpack_uint(&call->in, FC_QUERY_LIMIT_MAX);
-    query->facets = (uint32_t)fc_unpack_uint(&call->in, FC_FACETS_ALL);
+    query->facets = fc_facets_from_numbers((uint32_t)fc_unpack_uint(&call->in, FC_FACETS_ALL));
+    query->now_ms = call->now_ms;
     query->cursor = fc_unpack_str(&call->in, FC_QUERY_CURSOR_BYTES_MAX);
     return text;
 }
@@ -199,7 +217,7 @@ enum fc_err fc_service_search(struct fc_call *call)
     struct fc_span text = read_question(call, &query);
     enum fc_err err = parse(call, &query, text);
     fc_query_demand(&query);
-    return err == FC_OK ? run(call, &query, false, false) : err;
+    return err == FC_OK ? run(call, &query, false, FC_ASK_PLAIN) : err;
 }
 
 enum fc_err fc_service_ask(struct fc_call *call)
@@ -213,7 +231,7 @@ enum fc_err fc_service_ask(struct fc_call *call)
     enum fc_err err = call->in.err;
     for (uint32_t i = 0; i < declined && err == FC_OK; i++)
         err = fc_query_decline(&query, fc_unpack_str(&call->in, FC_QUERY_TEXT_BYTES_MAX));
-    bool explained = call->arguments > 8 && fc_unpack_uint(&call->in, 1) == 1;
+    uint64_t level = call->arguments > 8 ? fc_unpack_uint(&call->in, FC_ASK_CHECKED) : 0;
     if (err == FC_OK)
         err = parse(call, &query, text);
     if (err != FC_OK)
@@ -222,7 +240,7 @@ enum fc_err fc_service_ask(struct fc_call *call)
         memcpy(query.language, language.data, language.len);
     if (demanded)
         fc_query_demand(&query);
-    return run(call, &query, true, explained);
+    return run(call, &query, true, (enum fc_ask_level)level);
 }
 
 static void show_progress(void *ctx, const struct fc_index_progress *at)

@@ -27,13 +27,30 @@ uint32_t fc_reasons_unpack(struct fc_unpack *in, struct fc_query_reason reasons[
     return in->err == FC_OK ? count : 0;
 }
 
+/* The releases numbered a suggested filter by its place among all query fields. */
+static uint64_t filter_number(enum fc_facet facet)
+{
+    static const uint8_t released[] = {5,  6,  7,  8,  9,  10, 3,  11, 15, 16,
+                                       17, 18, 19, 20, 21, 22, 23, 28, 29};
+    const unsigned number = fc_facets[facet].number;
+    return number < sizeof released ? released[number] : number + 11;
+}
+
+static enum fc_query_field filter_numbered(uint64_t number)
+{
+    for (unsigned facet = 0; facet < FC_FACETS; facet++)
+        if (filter_number((enum fc_facet)facet) == number)
+            return fc_facet_field((enum fc_facet)facet);
+    return FC_QUERY_ANY;
+}
+
 void fc_filters_pack(struct fc_buf *out, const struct fc_query_filter *filters, uint32_t count)
 {
     fc_pack_array(out, count);
     for (uint32_t i = 0; i < count; i++) {
         fc_pack_array(out, 4);
         fc_pack_str(out, filters[i].typed);
-        fc_pack_uint(out, (uint64_t)filters[i].field);
+        fc_pack_uint(out, filter_number(fc_field_facet(filters[i].field)));
         fc_pack_str(out, filters[i].value);
         fc_pack_uint(out, filters[i].count);
     }
@@ -45,7 +62,7 @@ uint32_t fc_filters_unpack(struct fc_unpack *in, struct fc_query_filter filters[
     for (uint32_t i = 0; i < count; i++) {
         fc_unpack_array(in, 4, 4);
         filters[i].typed = fc_unpack_str(in, FC_QUERY_TEXT_BYTES_MAX);
-        filters[i].field = (enum fc_query_field)fc_unpack_uint(in, FC_QUERY_FIELDS - 1);
+        filters[i].field = filter_numbered(fc_unpack_uint(in, UINT8_MAX));
         filters[i].value = fc_unpack_str(in, FC_QUERY_TEXT_BYTES_MAX);
         filters[i].count = fc_unpack_uint(in, UINT64_MAX);
     }

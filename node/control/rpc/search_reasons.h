@@ -5,6 +5,13 @@
 #include "store/search/read/result.h"
 #include "store/util/pack.h"
 
+/* How much a command asks for. An older node refuses a level that it does not know. */
+enum fc_ask_level {
+    FC_ASK_PLAIN,
+    FC_ASK_EXPLAINED,
+    FC_ASK_CHECKED, /* such a node also has the facets from number 19 on, and prices with units */
+};
+
 void fc_reasons_pack(struct fc_buf *out, const struct fc_query_reason *reasons, uint32_t count);
 void fc_filters_pack(struct fc_buf *out, const struct fc_query_filter *filters, uint32_t count);
 /* Both return the count, 0 after an error. The texts are borrowed from the message. */

@@ -138,6 +138,7 @@ static enum fc_err read_question(struct news *news, uint64_t *epoch)
     struct fc_query_fault fault;
     fc_query_init(&news->query);
     news->query.limit = FC_QUERY_LIMIT_MAX;
+    news->query.now_ms = call->now_ms;
     struct fc_span text = fc_unpack_str(&call->in, FC_REQUEST_BYTES_MAX);
     *epoch = fc_unpack_uint(&call->in, UINT64_MAX);
     news->mark.index = fc_unpack_uint(&call->in, UINT64_MAX);

@@ -81,7 +81,8 @@ enum {
                                                    was taken back; then [[typed, word,             \
                                                    language]...]. With a ninth argument 1, \
  each HIT ends with its reasons, and the answer with the suggested filters \
- and the number of truncated entries */                 \
+ and the number of truncated entries; with 2, each HIT also with its signature, warnings and \
+ unstated jurisdictions */                 \
     X(NEWS, news, 28, false)                    /* [query, epoch, index, version, H(key)] -> [the  \
                                                    same four to go on from, more, [[participant,   \
                                                    H(key)]...]]: what came since that the query    \

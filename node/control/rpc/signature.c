@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "node/control/rpc/entry_warnings.h"
 #include "node/formats/vc_proofs/credential_status.h"
 #include "node/formats/vc_proofs/proofs.h"
 #include "store/search/run/query.h"
@@ -119,21 +120,36 @@ enum fc_err fc_signature_check_held(struct fc_replica *replica, struct fc_span c
     return err == FC_OK ? fc_signature_standing(replica, content, setup->now_ms, out) : err;
 }
 
-/* A list for which nobody vouches counts if its key signed the document too. */
+/* Of the signed documents that one search verifies. The cache lets the next one go on. */
+enum { VERIFIED_BYTES_MAX = 2 * 1024 * 1024 };
+
+/* A signed document is read and verified, and its size is added to `verified_bytes`. A list for
+ * which nobody vouches counts if its key signed the document too. */
 static enum fc_err judge_hit(struct fc_replica *replica, struct fc_replica *from,
                              struct fc_standing_lists *lists, const struct fc_query_hit *hit,
-                             uint64_t now_ms, struct fc_standing *standing)
+                             uint64_t now_ms, size_t *verified_bytes, struct fc_hit_check *check)
 {
     const struct fc_signature_setup setup = {.now_ms = now_ms};
     struct fc_credential credential = {.state = FC_CREDENTIAL_UNSIGNED};
+    struct fc_signature_store store = {replica, read_holders, add_candidate};
+    const struct fc_credential_resolver resolver = {
+        .ctx = &store, .document = fc_signature_find_did, .proofs = fc_proofs_check_found, .now_ms = now_ms};
     struct fc_buf content = {0};
+    const bool verifies =
+        fc_card_first(hit->card, FC_CARD_PROOF) && *verified_bytes < VERIFIED_BYTES_MAX;
     enum fc_err err = fc_standing_judge(lists, hit->facts, hit->fact_count, &credential);
-    if (err == FC_OK && credential.standing.gap == FC_STANDING_UNVOUCHED) {
+    const struct fc_standing standing = credential.standing;
+    if (err == FC_OK && (verifies || standing.gap == FC_STANDING_UNVOUCHED))
         err = fc_replica_content(from, &hit->participant, &hit->key_hash, &content);
-        if (err == FC_OK)
-            err = fc_signature_check_held(replica, fc_buf_span(&content), &setup, &credential);
+    if (err == FC_OK && standing.gap == FC_STANDING_UNVOUCHED) {
+        err = fc_signature_check_held(replica, fc_buf_span(&content), &setup, &credential);
+    } else if (err == FC_OK && verifies) {
+        err = fc_credential_check(fc_buf_span(&content), &resolver, now_ms, &credential);
+        credential.standing = standing;
     }
-    *standing = credential.standing;
+    *check = (struct fc_hit_check){credential.standing.state, err == FC_OK && verifies,
+                                   credential.state, fc_warnings_of_credential(&credential)};
+    *verified_bytes += content.len;
     fc_buf_finish(&content);
     bool gone = err == FC_E_MISSING || err == FC_E_WITHHELD || err == FC_E_CORRUPT;
     return gone ? FC_OK : err; /* the hit is shown all the same */
@@ -147,12 +163,12 @@ static bool names_list(const struct fc_query_hit *hit)
     return false;
 }
 
-/* Checking a status list costs more than the search, so a reader caches the outcomes by participant
- * and key hash: for one commit, and for at most a minute because lists expire. */
+/* Checking a signature or a status list costs more than the search, so a reader caches the outcomes
+ * by participant and key hash: for one commit, and for at most a minute because lists expire. */
 enum { STATUS_KEPT_MS = 60 * 1000 };
 struct cached_status {
     uint64_t checked_ms;
-    enum fc_standing_state state;
+    struct fc_hit_check check;
 };
 
 static void destroy_status_cache(void *cache)
@@ -180,9 +196,19 @@ static struct fc_cache *status_cache_of(struct fc_replica *replica)
     return cache;
 }
 
+static uint32_t warnings_of(struct fc_replica *replica, const struct fc_query_hit *hit,
+                            uint64_t now_ms)
+{
+    return fc_warnings_of_entry(fc_replica_ledger(replica), &hit->participant, hit->status,
+                                hit->content, false) |
+           fc_warnings_of_document(fc_card_first(hit->card, FC_CARD_LIFECYCLE),
+                                   fc_card_first(hit->card, FC_CARD_VALID_FROM),
+                                   fc_card_first(hit->card, FC_CARD_VALID_UNTIL), now_ms);
+}
+
 enum fc_err fc_signature_of_hits(struct fc_replica *replica, struct fc_replica *const *views,
                                  const struct fc_query_result *result, uint64_t now_ms,
-                                 enum fc_standing_state *states)
+                                 struct fc_hit_check *checks)
 {
     struct fc_signature_store store = {replica, read_holders, add_candidate};
     const struct fc_credential_resolver resolver = {&store, fc_signature_find_did,
@@ -191,32 +217,34 @@ enum fc_err fc_signature_of_hits(struct fc_replica *replica, struct fc_replica *
     struct fc_standing_lists *lists = NULL; /* most pages need none */
     enum fc_err err = FC_OK;
     struct fc_cache *cache = status_cache_of(replica);
+    size_t verified_bytes = 0;
     for (uint32_t i = 0; i < result->hit_count && err == FC_OK; i++) {
         const struct fc_query_hit *hit = &result->hits[i];
-        states[i] = FC_STANDING_NONE;
-        if (!names_list(hit))
+        checks[i] = (struct fc_hit_check){0};
+        if (!names_list(hit) && !fc_card_first(hit->card, FC_CARD_PROOF))
             continue;
+        const bool is_whole = verified_bytes < VERIFIED_BYTES_MAX;
         bool cached = cache && hit->view == 0; /* the cache is shared by all callers */
         const struct fc_hash key[2] = {hit->participant, hit->key_hash};
         struct cached_status *known =
             cached ? fc_cache_find(cache, fc_span(key, sizeof key)) : NULL;
         if (known && now_ms >= known->checked_ms && now_ms - known->checked_ms <= STATUS_KEPT_MS) {
-            states[i] = known->state;
+            checks[i] = known->check;
             continue;
         }
         lists = lists ? lists : fc_standing_create(&source);
         if (!lists)
             return FC_E_NOMEM;
-        struct fc_standing standing;
         err = judge_hit(replica, hit->view && views ? views[hit->view - 1] : replica, lists, hit,
-                        now_ms, &standing);
-        states[i] = standing.state;
-        known = err == FC_OK && cached
+                        now_ms, &verified_bytes, &checks[i]);
+        known = err == FC_OK && cached && is_whole
                     ? fc_cache_add(cache, fc_span(key, sizeof key), sizeof *known, 0)
                     : NULL;
         if (known)
-            *known = (struct cached_status){now_ms, states[i]};
+            *known = (struct cached_status){now_ms, checks[i]};
     }
+    for (uint32_t i = 0; i < result->hit_count && err == FC_OK; i++)
+        checks[i].warnings |= warnings_of(replica, &result->hits[i], now_ms);
     fc_standing_destroy(lists);
     return err;
 }

@@ -40,11 +40,16 @@ FC_MUST_USE enum fc_err fc_signature_check_held(struct fc_replica *replica, stru
 /* Only the status list check, without verifying the document's signature. */
 FC_MUST_USE enum fc_err fc_signature_standing(struct fc_replica *replica, struct fc_span content,
                                               uint64_t now_ms, struct fc_credential *out);
-/* The status list check for search results: one state per hit. `views` are those of
- * fc_query_run_with; NULL: none. */
+struct fc_hit_check {
+    enum fc_standing_state standing; /* by its status lists */
+    bool has_signature;              /* false also if it was not looked at */
+    enum fc_credential_state signature;
+    uint32_t warnings; /* node/control/rpc/entry_warnings.h */
+};
+/* Checks each hit of a search. `views` are those of fc_query_run_with; NULL: none. */
 FC_MUST_USE enum fc_err fc_signature_of_hits(struct fc_replica *replica,
                                              struct fc_replica *const *views,
                                              const struct fc_query_result *result, uint64_t now_ms,
-                                             enum fc_standing_state *states);
+                                             struct fc_hit_check *checks);
 
 #endif

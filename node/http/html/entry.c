@@ -4,6 +4,8 @@
 #include "node/control/render/citation.h"
 #include "node/control/render/dataset_files.h"
 #include "node/control/render/show.h"
+#include "node/control/rpc/entry_warnings.h"
+#include "node/control/rpc/signature.h"
 #include "node/http/dsp/negotiation_details.h"
 #include "node/http/html/facts.h"
 #include "node/http/html/internal.h"
@@ -130,20 +132,26 @@ static struct fc_desc_text text_for(const struct shown *shown, struct fc_desc_te
                 : (struct fc_desc_text){0};
 }
 
-static void put_state(struct shown *shown, bool hidden)
+static struct fc_row_reader reader_of(const struct fc_html_page *page)
 {
-    char key[64];
-    const char *state = hidden ? "hidden"
-                        : shown->entry.state != FC_CONTENT_PRESENT
-                            ? fc_content_state_name(shown->entry.state)
-                            : fc_status_name(shown->entry.status);
-    snprintf(key, sizeof key, "state.%s", state);
-    if (strcmp(state, "active") != 0) {
-        const char *text = fc_word(shown->page.words, key);
-        fc_markup(&shown->page.main, NULL, "<p><span class=\"badge warn\">%s</span></p>\n",
-                  text ? text : state);
-        shown->page.unlisted = true;
-    }
+    return (struct fc_row_reader){page->words, page->languages, fc_http_now_ms(page->call)};
+}
+
+static void put_warnings(struct shown *shown, bool hidden)
+{
+    struct fc_replica *replica = shown->readable.replica;
+    const struct fc_signature_setup setup = {.now_ms = fc_http_now_ms(shown->page.call)};
+    const struct fc_entry *entry = &shown->entry;
+    struct fc_credential credential;
+    uint32_t warnings = fc_warnings_of_entry(fc_replica_ledger(replica), &shown->participant,
+                                             entry->status, entry->state, hidden) |
+                        fc_warnings_of_description(&shown->document.about, setup.now_ms);
+    if (shown->content.len > 0 && fc_signature_check_held(replica, fc_buf_span(&shown->content),
+                                                          &setup, &credential) == FC_OK)
+        warnings |= fc_warnings_of_credential(&credential);
+    fc_page_warnings(&shown->page, warnings, &shown->member);
+    shown->page.unlisted |=
+        hidden || entry->state != FC_CONTENT_PRESENT || entry->status != FC_STATUS_ACTIVE;
 }
 
 /* The list of files on an entry's page. */
@@ -162,14 +170,20 @@ static struct fc_span file_name(const char *url)
     return fc_span(start, (size_t)(end - start));
 }
 
-static void put_details(const struct fc_value_writer *to, const struct fc_desc_distribution *file)
+struct file_list {
+    const struct fc_html_page *page;
+    struct fc_value_writer to;
+};
+
+static void put_details(const struct file_list *list, const struct fc_desc_distribution *file)
 {
+    const struct fc_value_writer *to = &list->to;
+    const struct fc_row_reader reader = reader_of(list->page);
+    struct fc_fact_rows rows;
+    to->out->failed |= fc_fact_rows_of_file(file, to->language, &reader, &rows) != FC_OK;
     fc_markup(to->out, to->words, "<p class=\"file-facts\">");
-    if (file->formats.count > 0) {
-        fc_markup(to->out, NULL, "<span class=\"format\">");
-        fc_html_values(to, file->formats, FC_VALUE_FORMAT, NULL);
-        fc_markup(to->out, NULL, "</span> ");
-    }
+    fc_page_file_rows(list->page, &rows, to->out);
+    fc_fact_rows_finish(&rows);
     if (file->service)
         fc_markup(to->out, to->words, "<span>{kind.data_service}</span> ");
     if (file->bytes > 0) {
@@ -177,23 +191,13 @@ static void put_details(const struct fc_value_writer *to, const struct fc_desc_d
         fc_html_size(to, file->bytes);
         fc_markup(to->out, NULL, "</span> ");
     }
-    if (file->licenses.count > 0) {
-        fc_markup(to->out, NULL, "<span>");
-        fc_html_values(to, file->licenses, FC_VALUE_LINK, "license");
-        fc_markup(to->out, NULL, "</span> ");
-    }
-    if (file->modified) {
-        fc_markup(to->out, NULL, "<span>");
-        fc_html_updated(to, file->modified);
-        fc_markup(to->out, NULL, "</span> ");
-    }
-    fc_html_rules(to, file->conditions);
     fc_markup(to->out, NULL, "</p>");
 }
 
 static void put_file(void *ctx, const struct fc_desc_distribution *file)
 {
-    const struct fc_value_writer *to = ctx;
+    const struct file_list *list = ctx;
+    const struct fc_value_writer *to = &list->to;
     const struct fc_desc_text *title = fc_desc_text_for(file->titles, to->reader, to->language);
     const struct fc_desc_text *text =
         fc_desc_text_for(file->descriptions, to->reader, to->language);
@@ -211,7 +215,7 @@ static void put_file(void *ctx, const struct fc_desc_distribution *file)
         fc_markup_language(to->out, text->language);
         fc_markup(to->out, NULL, ">%.*s%s</p>", TEXT(begin), cut ? "…" : "");
     }
-    put_details(to, file);
+    put_details(list, file);
     fc_markup(to->out, NULL, "</div>");
     if (url)
         fc_markup(to->out, NULL,
@@ -228,12 +232,12 @@ static void page_file_list(struct fc_html_page *page, struct fc_files files)
 {
     char cursor[FC_FILES_CURSOR_BYTES];
     struct fc_buf items = {0}, *out = &page->main;
-    struct fc_value_writer to = {&items, page->words, page->languages, files.about->language};
+    struct file_list list = {page, {&items, page->words, page->languages, files.about->language}};
     struct fc_span after;
     if (fc_http_query(page->call, "files", &after) && !fc_files_cursor_parse(after, &files.at))
         files.at = (struct fc_files_position){0};
     files.limit = FILES_PER_PAGE;
-    bool incomplete = fc_files_list(&files, put_file, &to) != FC_OK || files.missing > 0;
+    bool incomplete = fc_files_list(&files, put_file, &list) != FC_OK || files.missing > 0;
     if (items.len > 0 || files.more || incomplete) {
         fc_markup(out, page->words,
                   "<section class=\"card stack\" aria-labelledby=\"files\"><h2 "
@@ -303,14 +307,17 @@ static void put_body(struct shown *shown, struct fc_desc_text text, struct fc_sp
     const struct fc_description *about = &shown->document.about;
     struct fc_files_feed feed = {shown->from, &shown->participant};
     bool dataset = about->kind && strcmp(about->kind, "dataset") == 0;
+    const struct fc_row_reader reader = reader_of(page);
+    struct fc_fact_rows rows;
+    page->main.failed |= fc_fact_rows_of_entry(about, &reader, false, &rows) != FC_OK;
     fc_markup(&page->main, NULL, "<div class=\"split\"><div class=\"stack loose\">\n");
     if (text.text)
         put_paragraphs(&page->main, text.text, text.language);
     if (!dataset)
-        fc_page_key_facts(page, about);
+        fc_page_key_facts(page, &rows);
     fc_markup(&page->main, NULL, "</div><div class=\"beside stack loose\">\n");
     if (dataset)
-        fc_page_key_facts(page, about);
+        fc_page_key_facts(page, &rows);
     put_negotiation(shown);
     fc_markup(&page->main, NULL, "</div><div class=\"stack loose\">\n");
     page_file_list(page, (struct fc_files){.key = shown->entry.key,
@@ -318,7 +325,8 @@ static void put_body(struct shown *shown, struct fc_desc_text text, struct fc_sp
                                            .about = about,
                                            .read = fc_files_read_stored,
                                            .ctx = &feed});
-    fc_page_facts(page, about, provider, shown->member);
+    fc_page_facts(page, about, &rows, provider, shown->member);
+    fc_fact_rows_finish(&rows);
     put_citation(shown);
     fc_markup(&page->main, NULL, "</div></div>\n");
 }
@@ -347,7 +355,7 @@ static void put_entry(struct shown *shown, bool hidden)
               "<a href=\"%s/participants/%s\"><bdi>%.*s</bdi></a>, %.*s</p>\n",
               TEXT(page->title), page->root, id, TEXT(shown->member),
               TEXT(fc_name_of_country(page->words, shown->country)));
-    put_state(shown, hidden);
+    put_warnings(shown, hidden);
     if (shown->from == shown->readable.replica)
         fc_page_entry_verdict(page, shown->from, &shown->participant, &shown->key_hash);
     else

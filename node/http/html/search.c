@@ -5,12 +5,15 @@
 #include <string.h>
 
 #include "node/control/render/dataset_files.h"
+#include "node/control/rpc/signature.h"
+#include "node/http/html/facts.h"
 #include "node/http/html/internal.h"
 #include "node/http/html/layout.h"
 #include "node/http/html/pages.h"
 #include "node/http/html/title.h"
 #include "node/http/html/values.h"
 #include "node/http/i18n/locale.h"
+#include "node/http/rows/sources.h"
 #include "node/http/server/readable.h"
 #include "node/http/server/text.h"
 #include "node/http/server/views.h"
@@ -116,11 +119,16 @@ static void put_names(struct fc_html_page *page, struct fc_span card, enum fc_ca
     }
 }
 
-static void put_card_facts(struct fc_html_page *page, struct fc_span card)
+static void put_card_facts(struct fc_html_page *page, const struct fc_readable *readable,
+                           const struct fc_query_hit *hit)
 {
-    if (card.len == 0)
-        return;
+    const struct fc_row_reader reader = {page->words, page->languages, fc_http_now_ms(page->call)};
+    struct fc_span card = hit->card;
+    struct fc_hit_rows rows;
+    page->main.failed |= fc_hit_rows_read(readable, hit, &reader, &rows) != FC_OK;
     fc_markup(&page->main, NULL, "<p class=\"file-facts\">");
+    fc_page_card_rows(page, &rows.rows);
+    fc_hit_rows_finish(&rows);
     put_names(page, card, FC_CARD_FORMAT, 5);
     put_names(page, card, FC_CARD_LICENSE, 2);
     const char *modified = fc_card_next(&card, FC_CARD_MODIFIED);
@@ -130,7 +138,8 @@ static void put_card_facts(struct fc_html_page *page, struct fc_span card)
     fc_markup(&page->main, NULL, "</p>");
 }
 
-static void put_hit(struct fc_html_page *page, const struct fc_query_hit *hit)
+static void put_hit(struct fc_html_page *page, const struct fc_readable *readable,
+                    const struct fc_query_hit *hit, uint32_t warnings)
 {
     struct fc_span provider = fc_title_provider(hit->provider, hit->member);
     const struct fc_title title = {hit->name.text, hit->kind,
@@ -149,7 +158,8 @@ static void put_hit(struct fc_html_page *page, const struct fc_query_hit *hit)
         fc_markup_language(&page->main, hit->snippet.language);
         fc_markup(&page->main, NULL, ">%.*s</p>", TEXT(hit->snippet.text));
     }
-    put_card_facts(page, hit->card);
+    put_card_facts(page, readable, hit);
+    fc_page_warnings(page, warnings, NULL);
     if (hit->view != 0) {
         fc_markup(&page->main, page->words,
                   "<p><span class=\"badge restricted\">{state.restricted}</span></p>");
@@ -218,14 +228,21 @@ static void tell_names(struct fc_html_page *page, const struct fc_query_result *
     }
 }
 
-static void put_result(struct fc_html_page *page, const struct fc_query_result *result)
+static void put_result(struct fc_html_page *page, const struct fc_readable *readable,
+                       const struct fc_query_result *result)
 {
+    struct fc_hit_check checks[FC_QUERY_LIMIT_MAX];
+    if (fc_signature_of_hits(readable->replica, readable->views, result, fc_http_now_ms(page->call),
+                             checks) != FC_OK) {
+        page->main.failed = true;
+        return;
+    }
     page->has_results = true;
     fc_markup(
         &page->main, page->words,
         "<ol id=\"results\" tabindex=\"-1\" class=\"results\" aria-label=\"{search.results}\">\n");
     for (uint32_t i = 0; i < result->hit_count; i++)
-        put_hit(page, &result->hits[i]);
+        put_hit(page, readable, &result->hits[i], checks[i].warnings);
     fc_markup(&page->main, NULL, "</ol>\n");
     if (result->hit_count == 0)
         fc_markup(&page->main, page->words, "<p>{search.none}</p>\n");
@@ -340,7 +357,7 @@ static void run(struct fc_html_page *page, const struct fc_readable *readable,
         put_themes(page, &result->facets[0]);
     if (err == FC_OK) {
         fc_page_verdict_note(page, result);
-        put_result(page, result);
+        put_result(page, readable, result);
         page_search_notes(page, readable, query, result);
     } else if (err == FC_E_MISSING) { /* not 503, which proxies may replace with their own page */
         fc_markup(&page->main, page->words,
@@ -356,6 +373,7 @@ bool fc_search_params_read(const struct fc_http_call *call, struct fc_query *que
 {
     struct fc_span text;
     struct fc_query_fault fault;
+    query->now_ms = fc_http_now_ms(call);
     if (fc_http_query(call, "q", &text) && text.len > 0) {
         fc_search_address_add(filters->address, "q", text);
         if (fc_query_parse(query, text, &fault) != FC_OK) {
@@ -439,7 +457,7 @@ void fc_page_provider(struct fc_http_call *call)
     tell_names(&page, result);
     fc_markup(&page.main, NULL, "<h1><bdi>%.*s</bdi></h1>\n<p class=\"hash muted\">%.*s</p>\n",
               TEXT(name), TEXT(id));
-    put_result(&page, result);
+    put_result(&page, &readable, result);
     fc_query_result_destroy(result);
     fc_page_reply(&page, 200);
 }

@@ -5,7 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "node/http/html/values.h"
+#include "node/http/rows/value_names.h"
 #include "node/http/v1/search_filters.h"
 
 static struct fc_span given(const struct fc_html_page *page, const char *name)
@@ -26,22 +26,26 @@ static bool is_address(struct fc_span name)
 static struct fc_span label_of(const struct fc_html_page *page, enum fc_facet facet,
                                const struct fc_query_value *value)
 {
-    char key[32];
+    char key[48];
     if (facet == FC_FACET_RESTRICTED) {
         bool yes = fc_span_eq(value->value, fc_span_str("yes"));
         return fc_span_str(fc_word(page->words, yes ? "access.RESTRICTED" : "access.PUBLIC"));
     }
-    snprintf(key, sizeof key, "%s.%.*s", facet == FC_FACET_OPEN ? "open" : "verdict",
-             TEXT(value->value));
-    const char *word =
-        facet == FC_FACET_OPEN || facet == FC_FACET_CONFORMS ? fc_word(page->words, key) : NULL;
+    if (facet == FC_FACET_PLACE || fc_facets[facet].form == FC_FACET_AS_SET)
+        return fc_place_name(page->words, value->name);
+    (void)snprintf(key, sizeof key, "%s.%.*s",
+                   facet == FC_FACET_CONFORMS    ? "verdict"
+                   : facet == FC_FACET_LIFECYCLE ? "state"
+                                                 : fc_facet_name(facet),
+                   TEXT(value->value));
+    const char *word = fc_facets[facet].values ? fc_word(page->words, key) : NULL;
     if (facet == FC_FACET_LICENSE && fc_span_eq(value->name, fc_span_str("Public domain")))
         word = fc_word(page->words, "license.public-domain");
     if (word)
         return fc_span_str(word);
     if (facet == FC_FACET_LICENSE && is_address(value->name))
         return fc_span_str("");
-    return facet == FC_FACET_PLACE ? fc_html_place_name(page->words, value->name) : value->name;
+    return value->name;
 }
 
 static void put_box(struct fc_html_page *page, enum fc_facet facet,
@@ -97,7 +101,7 @@ static void put_facet(struct fc_html_page *page, const struct fc_query_result *r
                       enum fc_facet facet)
 {
     struct fc_query_facet counts = {.facet = facet};
-    char key[32];
+    char key[48];
     for (uint32_t i = 0; result && i < result->facet_count; i++)
         counts = result->facets[i].facet == facet ? result->facets[i] : counts;
     bool any = counts.value_count > 0 || given(page, fc_facet_name(facet)).len > 0;
@@ -105,8 +109,19 @@ static void put_facet(struct fc_html_page *page, const struct fc_query_result *r
         return;
     snprintf(key, sizeof key, "facet.name.%s", fc_facet_name(facet));
     fc_markup(&page->main, NULL, "<fieldset><legend>%s</legend>", fc_word(page->words, key));
+    (void)snprintf(key, sizeof key, "facet.note.%s", fc_facet_name(facet));
+    if (fc_word(page->words, key))
+        fc_markup(&page->main, NULL, "<p class=\"small muted\">%s</p>", fc_word(page->words, key));
     if (any)
         put_boxes(page, &counts);
+    if (facet == FC_FACET_PRICE) {
+        fc_markup(&page->main, page->words,
+                  "<div class=\"typed\"><label>{filter.price_max} <input class=\"field\" "
+                  "name=\"price_max\" value=\"%.*s\" "
+                  "aria-describedby=\"price-note\"></label><p id=\"price-note\" class=\"small "
+                  "muted\">{filter.price_hint} {filter.price_note}</p></div>",
+                  TEXT(given(page, "price_max")));
+    }
     if (facet == FC_FACET_PLACE) {
         fc_markup(&page->main, page->words,
                   "<div class=\"typed\"><input class=\"field\" name=\"place_name\" value=\"%.*s\" "
@@ -145,11 +160,9 @@ static bool is_sorted_by(struct fc_html_page *page, const char *name)
 
 static void put_sort(struct fc_html_page *page)
 {
-    static const char *const sorts[][2] = {{"", "sort.best"},
-                                           {"modified", "sort.modified"},
-                                           {"newest", "sort.newest"},
-                                           {"oldest", "sort.oldest"},
-                                           {"name", "sort.name"}};
+    static const char *const sorts[][2] = {{"", "sort.best"},         {"modified", "sort.modified"},
+                                           {"newest", "sort.newest"}, {"oldest", "sort.oldest"},
+                                           {"name", "sort.name"},     {"price", "sort.price"}};
     fc_markup(&page->main, page->words,
               "<fieldset><legend>{search.sort}</legend><div class=\"typed\">"
               "<select class=\"field\" name=\"sort\" aria-label=\"{search.sort}\">");
@@ -166,7 +179,8 @@ static bool put_hidden(struct fc_html_page *page)
 {
     static const char *const names[] = {FC_SEARCH_FILTER_NAMES};
     static const char shown[] = " open license format place place_name modified_from modified_to "
-                                "time_from time_to conforms restricted ";
+                                "time_from time_to conforms restricted category certified "
+                                "hosting-only jurisdiction-only exit lifecycle price price_max ";
     bool any = false;
     for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
         char word[32];
@@ -191,6 +205,13 @@ void fc_page_filter_form(struct fc_html_page *page, const struct fc_query_result
               "<div class=\"facets\">\n",
               filtered ? " open" : "");
     put_facet(page, result, FC_FACET_RESTRICTED);
+    put_facet(page, result, FC_FACET_CATEGORY);
+    put_facet(page, result, FC_FACET_CERTIFIED);
+    put_facet(page, result, FC_FACET_HOSTING_ONLY);
+    put_facet(page, result, FC_FACET_JURISDICTION_ONLY);
+    put_facet(page, result, FC_FACET_EXIT);
+    put_facet(page, result, FC_FACET_LIFECYCLE);
+    put_facet(page, result, FC_FACET_PRICE);
     put_facet(page, result, FC_FACET_FORMAT);
     put_facet(page, result, FC_FACET_OPEN);
     put_facet(page, result, FC_FACET_LICENSE);
@@ -200,7 +221,7 @@ void fc_page_filter_form(struct fc_html_page *page, const struct fc_query_result
     put_dates(page, "field.period", "time_from", "time_to");
     put_sort(page);
     fc_markup(&page->main, page->words,
-              "</div><p class=\"small muted\">{facet.country_note}</p>"
+              "</div><p class=\"small muted\">{facet.note.country}</p>"
               "<p><button class=\"button\">{filter.apply}</button>");
     if (filtered) {
         struct fc_buf address = {0};

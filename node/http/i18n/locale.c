@@ -2,7 +2,10 @@
 
 #include <ctype.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
+
+#include "store/util/append.h"
 #include <strings.h>
 
 #include "store/util/date.h"
@@ -31,6 +34,33 @@ const char *fc_name_and(const struct fc_words *words)
 {
     const char *text = fc_json_get_text(fc_words_names(words), "and");
     return text ? text : ", ";
+}
+
+/* names/make.mjs lists a unit's forms for 1, 2, 3 or 4, 5 to 9, and more. */
+static size_t plural_form(unsigned long count)
+{
+    if (count <= 3)
+        return count > 0 ? count - 1 : 4;
+    return count < 10 ? 2 + (count > 4) : 4;
+}
+
+void fc_name_duration(const struct fc_words *words, const char *text, struct fc_buf *out)
+{
+    const bool is_time = text[0] == 'P' && text[1] == 'T';
+    const char *number = text + (text[0] == 'P') + is_time;
+    const size_t digits = text[0] == 'P' ? strspn(number, "0123456789") : 0;
+    const char *unit = number + digits;
+    const struct fc_json_value *units = fc_json_get(fc_words_names(words), "durations");
+    const char *form = NULL;
+    if (digits > 0 && is_time == (unit[0] == 'H'))
+        form = fc_json_as_text(
+            fc_json_at(fc_json_get(units, unit), plural_form(strtoul(number, NULL, 10))));
+    const char *gap = form ? strchr(form, '#') : NULL;
+    if (gap) {
+        fc_buf_append(out, form, (size_t)(gap - form));
+        fc_buf_append(out, number, digits);
+    }
+    fc_buf_text(out, gap ? gap + 1 : form ? form : text);
 }
 
 /* -- dates ------------------------------------------------------------------------------------- */
@@ -90,17 +120,15 @@ void fc_name_day(const struct fc_words *words, const char *languages, struct fc_
 static void write_amount(double amount, char out[48])
 {
     bool whole = amount == (double)(uint64_t)amount;
-    int len = snprintf(out, 48, "%.*f", whole ? 0 : amount < 1 ? 4 : 2, amount);
+    int len = snprintf(out, 48, "%.*f", whole ? 0 : amount < 1 ? 8 : 4, amount);
     const char *point = strchr(out, '.');
     while (point && out + len - point > 3 && out[len - 1] == '0')
         out[--len] = '\0';
 }
 
-static void put_amount(const struct fc_json_value *money, double amount, struct fc_buf *out)
+static void put_digits(const struct fc_json_value *money, const char *text, struct fc_buf *out)
 {
-    char text[48];
     uint64_t from = 0;
-    write_amount(amount, text);
     const char *group = fc_json_get_text(money, "group"),
                *decimal = fc_json_get_text(money, "decimal");
     size_t digits = strcspn(text, ".");
@@ -115,6 +143,20 @@ static void put_amount(const struct fc_json_value *money, double amount, struct 
             fc_buf_append(out, group, strlen(group));
         fc_buf_append(out, at, 1);
     }
+}
+
+static void put_amount(const struct fc_json_value *money, double amount, struct fc_buf *out)
+{
+    char text[48];
+    write_amount(amount, text);
+    put_digits(money, text, out);
+}
+
+void fc_name_number(const struct fc_words *words, double number, struct fc_buf *out)
+{
+    char text[48];
+    (void)snprintf(text, sizeof text, "%.6g", number);
+    put_digits(fc_json_get(fc_words_names(words), "money"), text, out);
 }
 
 void fc_name_sum(const struct fc_words *words, double amount, const char *currency,

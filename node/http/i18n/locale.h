@@ -17,6 +17,11 @@ void fc_name_day(const struct fc_words *words, const char *languages, struct fc_
  * currency. */
 void fc_name_sum(const struct fc_words *words, double amount, const char *currency,
                  struct fc_buf *out);
+/* Appends a number of at most six digits: 2.5 as "2,5". */
+void fc_name_number(const struct fc_words *words, double number, struct fc_buf *out);
+/* Appends an ISO 8601 duration of one part, such as "P2M", as "2 months"; anything else is appended
+ * unchanged. */
+void fc_name_duration(const struct fc_words *words, const char *text, struct fc_buf *out);
 /* The conjunction before the last item of a list: " und ". */
 const char *fc_name_and(const struct fc_words *words);
 

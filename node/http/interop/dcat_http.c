@@ -130,11 +130,12 @@ static bool read_words(struct fc_dcat_request *request, struct fc_http_call *cal
         return false;
     }
     fc_query_init(query);
+    query->now_ms = fc_http_now_ms(call);
     enum fc_err err = fc_query_parse(query, value, &fault);
     fc_query_demand(query);
     if (err == FC_OK)
         err = require_shown(query);
-    if (err != FC_OK || fault.text[0]) {
+    if (err != FC_OK || (fault.text[0] && fault.note != FC_QUERY_NOTE_UNKNOWN)) {
         fc_http_fail(call, 400, "QUERY", "\"q\" cannot be used as it is written (%s).",
                      fault.text[0] ? fault.text : fc_err_text(err));
         return false;

@@ -13,7 +13,7 @@ enum { MCP_HITS_MAX = 50 };
      : (facet) == FC_FACET_PLACE                                                                   \
          ? WHOLE_VALUE("place", "a country, whole name or IRI of a place that the data covers")    \
          : "Filter: " values ".")
-#define FILTER(id, field, alias, values)                                                           \
+#define FILTER(id, field, alias, values, ...)                                                      \
     {.name = (field),                                                                              \
      .type = FC_MCP_ARG_TEXTS,                                                                     \
      .description = FILTER_TEXT(FC_FACET_##id, values),                                            \
@@ -26,8 +26,8 @@ enum { MCP_HITS_MAX = 50 };
      .parameter = (field)},
 #define BARE_RANGE(id, field, ...) {.name = (field), .parameter = (field)},
 
-static const char *const orders[] = {"best",   "modified", "-modified", "newest",
-                                     "oldest", "name",     "-name",     NULL};
+static const char *const orders[] = {"best", "modified", "-modified", "newest", "oldest",
+                                     "name", "-name",    "price",     "-price", NULL};
 static const char *const facets[] = {FC_FACET_TABLE(FC_FACET_NAME) NULL};
 
 static const struct fc_mcp_argument search_arguments[] = {
@@ -51,7 +51,8 @@ static const struct fc_mcp_argument search_arguments[] = {
      .parameter = "exact"},
     {.name = "sort",
      .description = "`best` (default): by relevance. `modified`: the data's latest change first. "
-                    "`newest`: the latest arrival at this node first. `-` reverses.",
+                    "`newest`: the latest arrival at this node first. `price`: the cheapest first, "
+                    "within a unit and currency. `-` reverses.",
      .parameter = "sort",
      .choices = orders},
     {.name = "lang",

@@ -3,6 +3,7 @@
 
 #include "node/control/render/show.h"
 #include "node/control/rpc/withheld.h"
+#include "node/http/rows/sources.h"
 #include "node/http/server/views.h"
 #include "node/http/v1/v1.h"
 #include "store/core/proof/proof.h"
@@ -123,6 +124,10 @@ static void get_entry(struct fc_http_call *call)
 static void get_meta(struct fc_http_call *call)
 {
     struct found found = {0};
+    struct fc_request_reader reader;
+    bool with_rows = false;
+    if (!fc_http_query_bool(call, "rows", &with_rows))
+        return;
     /* An encrypted entry refers its readers to the offer. */
     if (find_named(call, &found) && (fc_restricted_kind(found.entry.key) != FC_RESTRICTED_OFFER ||
                                      fc_http_readable(call, &found.readable))) {
@@ -130,7 +135,10 @@ static void get_meta(struct fc_http_call *call)
         struct fc_api_about about = {.signature = true,
                                      .now_ms = fc_http_now_ms(call),
                                      .roots = fc_http_roots(call),
-                                     .interop = fc_http_interop(call)};
+                                     .interop = fc_http_interop(call),
+                                     .reader = with_rows ? fc_request_reader(call, &reader) : NULL};
+        if (with_rows)
+            fc_http_set(call, "Vary", "Accept-Language");
         fc_api_entry_json(json, fc_http_root(call), &found.readable, found.from, &found.participant,
                           &found.entry, &about);
         fc_http_reply_json(call, 200, json);

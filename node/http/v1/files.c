@@ -1,5 +1,6 @@
 /* GET /v1/files: the files of a dataset, by its key. */
 #include "node/control/render/description.h"
+#include "node/http/rows/sources.h"
 #include "node/http/server/views.h"
 #include "node/http/v1/v1.h"
 
@@ -10,6 +11,7 @@ struct request {
     struct fc_hash key_hash, participant;
     struct fc_files_position after;
     uint64_t limit;
+    bool with_rows;
     unsigned holders;
     struct fc_readable readable;
     struct fc_replica *from; /* has the entry */
@@ -29,9 +31,11 @@ static enum fc_err count_holder(void *ctx, struct fc_replica *from,
 /* False: the call has been answered. */
 static bool read_query(struct fc_http_call *call, struct request *request)
 {
-    static const char *const names[] = {"key", "participant", "after", "limit", NULL};
+    static const char *const names[] = {"key",  "participant", "after", "limit",
+                                        "rows", "lang",        NULL};
     struct fc_span text;
     if (!fc_http_query_only(call, names) ||
+        !fc_http_query_bool(call, "rows", &request->with_rows) ||
         !fc_http_query_count(call, "limit", FILES_PAGE_MAX, &request->limit))
         return false;
     if (!fc_http_query(call, "key", &request->key) || request->key.len == 0) {
@@ -93,7 +97,7 @@ static enum fc_err read_content(struct fc_http_call *call, struct request *reque
 }
 
 static enum fc_err write_files(struct fc_json *json, const struct request *request,
-                               struct fc_span content)
+                               struct fc_span content, const struct fc_row_reader *reader)
 {
     struct fc_document document = {0};
     struct fc_files_feed feed = {request->from, &request->participant};
@@ -104,6 +108,8 @@ static enum fc_err write_files(struct fc_json *json, const struct request *reque
                              .ctx = &feed,
                              .limit = request->limit,
                              .at = request->after};
+    if (request->with_rows)
+        fc_files_with_rows(&files, reader);
     enum fc_err err = fc_document_describe(content, &document, NULL);
     if (err == FC_E_NOMEM)
         return err;
@@ -122,13 +128,16 @@ static void get_files(struct fc_http_call *call)
 {
     struct request request = {.limit = FILES_PAGE_MAX};
     struct fc_buf content = {0};
+    struct fc_request_reader reader;
     if (!fc_http_readable(call, &request.readable) || !read_query(call, &request) ||
         !choose_feed(call, &request))
         return;
+    if (request.with_rows)
+        fc_http_set(call, "Vary", "Accept-Language");
     struct fc_json *json = fc_json_create();
     enum fc_err err = read_content(call, &request, &content);
     if (err == FC_OK)
-        err = write_files(json, &request, fc_buf_span(&content));
+        err = write_files(json, &request, fc_buf_span(&content), fc_request_reader(call, &reader));
     fc_buf_finish(&content);
     fc_api_reply_json(call, json, err, "the entry's document cannot be read");
 }

@@ -4,10 +4,12 @@
 #include "node/control/render/show.h"
 #include "node/control/rpc/signature.h"
 #include "node/http/i18n/messages.h"
+#include "node/http/rows/sources.h"
 #include "node/http/server/views.h"
 #include "node/http/v1/search_body.h"
 #include "node/http/v1/search_filters.h"
 #include "node/http/v1/search_form.h"
+#include "node/http/v1/v1.h"
 
 /* -- what is asked ----------------------------------------------------------------------------- */
 
@@ -96,6 +98,7 @@ static bool read_query(struct fc_http_call *call, struct fc_query *query,
                                         "exact",
                                         "without",
                                         "together",
+                                        "rows",
                                         "lang",
                                         "limit",
                                         "offset",
@@ -150,9 +153,22 @@ static void make_room(struct fc_json *json, uint32_t hit_count)
         out->len -= bytes;
 }
 
-static void reply_result(struct fc_http_call *call, const struct fc_query_result *result,
-                         const struct fc_query_fault *note, const enum fc_standing_state *standings)
+static enum fc_err rows_json(struct fc_json *json, const struct fc_readable *readable,
+                             const struct fc_query_hit *hit, const struct fc_row_reader *reader)
 {
+    struct fc_hit_rows rows;
+    enum fc_err err = fc_hit_rows_read(readable, hit, reader, &rows);
+    fc_fact_rows_json(json, &rows.rows);
+    fc_hit_rows_finish(&rows);
+    return err;
+}
+
+/* `reader`: whose words the hits' rows are in; NULL: they have none. */
+static void reply_result(struct fc_http_call *call, const struct fc_readable *readable,
+                         const struct fc_query_result *result, const struct fc_query_fault *note,
+                         const struct fc_hit_check *checks, const struct fc_row_reader *reader)
+{
+    enum fc_err err = FC_OK;
     struct fc_json *json = fc_json_create();
     fc_json_object(json, NULL);
     fc_json_uint(json, "total", result->total);
@@ -162,8 +178,10 @@ static void reply_result(struct fc_http_call *call, const struct fc_query_result
     make_room(json, result->hit_count);
     fc_json_array(json, "hits");
     for (uint32_t i = 0; i < result->hit_count; i++) {
-        fc_search_hit_json(json, &result->hits[i], fc_http_root(call),
-                           fc_standing_state_name(standings[i]));
+        fc_search_hit_json(json, &result->hits[i], fc_http_root(call), &checks[i]);
+        if (reader && err == FC_OK)
+            err = rows_json(json, readable, &result->hits[i], reader);
+        fc_json_end(json);
     }
     fc_json_end(json);
     fc_json_object(json, "facets");
@@ -180,7 +198,7 @@ static void reply_result(struct fc_http_call *call, const struct fc_query_result
     fc_search_note_json(json, note);
     fc_json_end(json);
     set_headers(call);
-    fc_http_reply_json(call, 200, json);
+    fc_api_reply_json(call, json, err, "the hits cannot be described");
 }
 
 static void refuse_run(struct fc_http_call *call, struct fc_replica *replica, enum fc_err err)
@@ -199,12 +217,14 @@ static void refuse_run(struct fc_http_call *call, struct fc_replica *replica, en
     }
 }
 
-static void answer(struct fc_http_call *call, const struct fc_query *query,
-                   const struct fc_query_fault *note)
+static void answer(struct fc_http_call *call, struct fc_query *query,
+                   const struct fc_query_fault *note, bool with_rows)
 {
+    struct fc_request_reader reader;
     struct fc_query_result *result = NULL;
     struct fc_readable readable;
-    enum fc_standing_state standings[FC_QUERY_LIMIT_MAX];
+    struct fc_hit_check standings[FC_QUERY_LIMIT_MAX];
+    query->now_ms = fc_http_now_ms(call);
     if (!fc_http_readable(call, &readable))
         return;
     struct fc_replica *replica = readable.replica;
@@ -215,7 +235,8 @@ static void answer(struct fc_http_call *call, const struct fc_query *query,
                                            standings))) {
         fc_http_fail_err(call, err, "status lists cannot be read");
     } else {
-        reply_result(call, result, note, standings);
+        reply_result(call, &readable, result, note, standings,
+                     with_rows ? fc_request_reader(call, &reader) : NULL);
     }
     fc_query_result_destroy(result);
 }
@@ -237,13 +258,14 @@ static void get_search(struct fc_http_call *call)
 {
     struct fc_query query;
     struct fc_query_fault note;
-    if (!read_query(call, &query, &note))
+    bool with_rows = false;
+    if (!read_query(call, &query, &note) || !fc_http_query_bool(call, "rows", &with_rows))
         return;
     if (fc_http_again(call, "application/json")) {
         set_headers(call);
     } else {
         read_language(call, &query);
-        answer(call, &query, &note);
+        answer(call, &query, &note, with_rows);
     }
 }
 
@@ -257,7 +279,7 @@ static void post_search(struct fc_http_call *call)
     enum fc_err err = fc_search_body_read(fc_http_body(call), &body, fault);
     if (err == FC_OK) {
         read_language(call, &body.query);
-        answer(call, &body.query, &body.note);
+        answer(call, &body.query, &body.note, false);
     } else if (err == FC_E_NOMEM) {
         fc_http_fail_err(call, err, "the search cannot be read");
     } else {

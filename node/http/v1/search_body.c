@@ -111,7 +111,7 @@ static enum fc_query_match match_of(struct reading *r, const struct fc_json_valu
     static const char *const names[] = {"word", "exact", "prefix", "typo", "phrase", "equal", NULL};
     const struct fc_json_value *value = fc_json_get(term, "match");
     if (!value) {
-        return field <= FC_QUERY_DESCRIPTION ? FC_QUERY_WORD : fc_query_match_of(field, text);
+        return fc_query_is_text(field) ? FC_QUERY_WORD : fc_query_match_of(field, text);
     }
     int match = fc_span_index(text_of(r, value, "\"match\""), names);
     if (match >= 0) {
@@ -141,7 +141,7 @@ static struct fc_span known_of(struct reading *r, enum fc_query_field field, str
 {
     if (r->err == FC_OK && !fc_query_value(field, value, &value)) {
         fail(r, FC_E_FORMAT, "\"%s\" must be %s, not \"%.*s\".", fc_query_field_name(field),
-             fc_query_advice(field), (int)(value.len < 40 ? value.len : 40),
+             fc_query_advice(field).text, (int)(value.len < 40 ? value.len : 40),
              (const char *)value.data);
     }
     return value;

@@ -1,6 +1,7 @@
 #include "node/http/v1/search_filters.h"
 
 #include <stdio.h>
+#include <string.h>
 
 #include "store/search/parse/dates.h"
 #include "store/search/parse/ranges.h"
@@ -57,7 +58,7 @@ static bool read_values(struct reading *r, const char *name, enum fc_query_field
         if (given.len == 0 && r->filters->from_form)
             continue;
         if (!fc_query_value(field, given, &value))
-            return refuse(r, name, fc_query_advice(field), given);
+            return refuse(r, name, fc_query_advice(field).text, given);
         if (!r->open)
             err = chosen ? fc_query_choice(r->query) : fc_query_clause(r->query, false);
         r->open = true;
@@ -112,6 +113,31 @@ static bool read_dates(struct reading *r, enum fc_query_field field)
     return added(r, err == FC_OK ? fc_query_range(r->query, field, low, high) : err, name);
 }
 
+/* "price_max=10 EUR/month", for forms, is "price=<=10EUR/month" beside any other price filter.
+ * Without a unit it is per month, so that an hourly price does not pass. */
+static bool read_price_max(struct reading *r)
+{
+    char text[80];
+    struct fc_span given;
+    struct fc_price_range range;
+    if (!fc_http_query(r->call, "price_max", &given) || (given.len == 0 && r->filters->from_form))
+        return true;
+    const int len =
+        snprintf(text, sizeof text, "<=%.*s%s", (int)given.len, (const char *)given.data,
+                 memchr(given.data, '/', given.len) ? "" : "/month");
+    char *comma = strchr(text, ',');
+    if (comma && strspn(comma + 1, "0123456789") != 3) /* a decimal comma */
+        *comma = '.';
+    if (len < 0 || (size_t)len >= sizeof text || !fc_range_price_read(fc_span_str(text), &range))
+        return refuse(r, "price_max", "an amount such as 10 EUR/month (or /hour, /year, /GB-month)",
+                      given);
+    fc_search_address_add(r->filters->address, "price_max", given);
+    enum fc_err err = fc_query_clause(r->query, false);
+    if (err == FC_OK)
+        err = fc_query_term(r->query, FC_QUERY_PRICE, FC_QUERY_EQUAL, fc_span_str(text));
+    return added(r, err, "price_max");
+}
+
 bool fc_search_filters_read(const struct fc_http_call *call, struct fc_query *query,
                             struct fc_search_filters *filters)
 {
@@ -126,7 +152,7 @@ bool fc_search_filters_read(const struct fc_http_call *call, struct fc_query *qu
     r.open = false;
     good = good && read_values(&r, "place_name", FC_QUERY_PLACE, false);
     r.open = false;
-    return good && read_values(&r, "bbox", FC_QUERY_BBOX, false) &&
+    return good && read_price_max(&r) && read_values(&r, "bbox", FC_QUERY_BBOX, false) &&
            read_dates(&r, FC_QUERY_MODIFIED) && read_dates(&r, FC_QUERY_ISSUED) &&
            read_dates(&r, FC_QUERY_TIME);
 }

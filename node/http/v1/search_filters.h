@@ -10,7 +10,7 @@
 /* The names of all of them, each followed by a comma. */
 #define FC_SEARCH_FILTER_NAMES                                                                     \
     FC_FACET_TABLE(FC_FACET_NAME)                                                                  \
-    FC_FILTER_DATE_TABLE(FC_SEARCH_DATE_NAMES) "bbox", "licence", "place_name",
+    FC_FILTER_DATE_TABLE(FC_SEARCH_DATE_NAMES) "bbox", "licence", "place_name", "price_max",
 
 struct fc_search_filters {
     bool from_form; /* ignore empty values, which a form sends for its empty fields */

@@ -2,6 +2,7 @@
 #ifndef FC_NODE_HTTP_V1_SEARCH_FORM_H
 #define FC_NODE_HTTP_V1_SEARCH_FORM_H
 
+#include "node/control/rpc/signature.h"
 #include "node/http/server/http.h"
 #include "store/search/run/query.h"
 #include "store/util/json/json.h"
@@ -9,11 +10,11 @@
 /* "kind,country", or "all", as bits of 1 << enum fc_facet added to `facets`; false: one is unknown.
  */
 bool fc_search_facets(struct fc_span list, uint32_t *facets);
-/* One hit as an object; `standing`: what status lists say of its credential, or NULL for nothing.
- * `root`: the server's, below which its entry and its page are; NULL: there is no server, and
- * neither has addresses. */
+/* Opens an object with one hit's members, which the caller may add to and must close. `root`: the
+ * server's, below which its entry and its page are; NULL: there is no server, and neither has
+ * addresses. */
 void fc_search_hit_json(struct fc_json *json, const struct fc_query_hit *hit, const char *root,
-                        const char *standing);
+                        const struct fc_hit_check *check);
 /* A value of a facet; an object. */
 void fc_search_value_json(struct fc_json *json, const struct fc_query_value *value);
 /* "note", where there is something to tell beside the hits (fc_query_parse). */

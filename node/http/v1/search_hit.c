@@ -5,6 +5,7 @@
 #include "node/control/render/facts.h"
 #include "node/control/render/record_text.h"
 #include "node/control/render/show.h"
+#include "node/control/rpc/entry_warnings.h"
 #include "node/http/v1/search_form.h"
 #include "node/http/v1/v1.h"
 #include "store/search/read/result.h"
@@ -138,11 +139,16 @@ static void put_description(struct fc_buf *out, const struct fc_query_hit *hit)
     put_reasons(put(out, ",\"matched\":"), hit);
 }
 
-static void put_terms(struct fc_buf *out, const struct fc_query_hit *hit, const char *standing)
+static void put_terms(struct fc_buf *out, const struct fc_query_hit *hit,
+                      const struct fc_hit_check *check)
 {
     struct fc_span card = hit->card;
     put_time(put(out, ",\"valid_until\":"), hit->valid_until_ms);
-    put_text(put(out, ",\"credential_status\":"), standing);
+    put_text(put(out, ",\"credential_status\":"), fc_standing_state_name(check->standing));
+    if (check->has_signature)
+        put_text(put(out, ",\"signature\":"), fc_credential_state_name(check->signature));
+    if (fc_card_first(card, FC_CARD_UNSTATED))
+        put_names(put(out, ",\"jurisdictions_unstated\":"), card, FC_CARD_UNSTATED);
     put_names(put(out, ",\"licenses\":"), card, FC_CARD_LICENSE);
     put_names(put(out, ",\"formats\":"), card, FC_CARD_FORMAT);
     put_text(put(out, ",\"modified\":"), fc_card_next(&card, FC_CARD_MODIFIED));
@@ -178,7 +184,7 @@ static void others_json(struct fc_json *json, const struct fc_query_hit *hit)
 }
 
 void fc_search_hit_json(struct fc_json *json, const struct fc_query_hit *hit, const char *root,
-                        const char *standing)
+                        const struct fc_hit_check *check)
 {
     fc_json_object(json, NULL);
     fc_json_span(json, "key", hit->key);
@@ -190,8 +196,8 @@ void fc_search_hit_json(struct fc_json *json, const struct fc_query_hit *hit, co
     put_description(out, hit);
     if (hit->other_count > 0)
         others_json(json, hit);
-    put_terms(out, hit, standing);
+    put_terms(out, hit, check);
+    fc_warnings_json(json, check->warnings);
     if (root)
         more_json(json, hit);
-    fc_json_end(json);
 }

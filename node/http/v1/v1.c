@@ -7,10 +7,12 @@
 #include "node/control/cli/signature.h"
 #include "node/control/render/record_text.h"
 #include "node/control/render/show.h"
+#include "node/control/rpc/entry_warnings.h"
 #include "node/control/rpc/feed_times.h"
 #include "node/control/rpc/signature.h"
 #include "node/control/rpc/withheld.h"
 #include "node/http/dsp/negotiation_details.h"
+#include "node/http/rows/sources.h"
 #include "store/core/record/restricted.h"
 #include "store/core/replica/news.h"
 #include "store/derived/rules/verdict.h"
@@ -79,34 +81,45 @@ char *fc_api_entry_tag(const struct fc_entry *entry, char out[FC_API_TAG_BYTES])
     return out;
 }
 
-static void about_json(struct fc_json *json, struct fc_replica *replica, struct fc_replica *from,
-                       const struct fc_message_entry *message, const struct fc_api_about *about)
+/* `files` has the content; NULL: it is not here. */
+static void meta_json(struct fc_json *json, struct fc_replica *replica,
+                      const struct fc_message_entry *message, const struct fc_files *files,
+                      const struct fc_api_about *about)
 {
     const struct fc_signature_setup setup = {.now_ms = about->now_ms, .roots = about->roots};
     struct fc_credential credential;
+    struct fc_document document = {0};
+    const bool readable = files && fc_show_describe(files, &document);
+    enum fc_err err = fc_description_with_rows_json(json, readable ? &document : NULL,
+                                                    files ? *files : (struct fc_files){0}, about->reader);
+    const bool checked = files && err == FC_OK &&
+                         fc_signature_check_held(replica, files->content, &setup, &credential) == FC_OK;
+    if (checked)
+        fc_signature_json(json, &credential);
+    else
+        fc_json_null(json, "signature");
+    fc_warnings_json(json, fc_warnings_of_entry(fc_replica_ledger(replica), &message->participant, message->entry.status, message->entry.state, message->hidden) |
+                           fc_warnings_of_description(&document.about, about->now_ms) |
+                           (checked ? fc_warnings_of_credential(&credential) : 0));
+    fc_document_finish(&document);
+}
+
+static void about_json(struct fc_json *json, struct fc_replica *replica, struct fc_replica *from,
+                       const struct fc_message_entry *message, const struct fc_api_about *about)
+{
     struct fc_buf content = {0};
     bool here = !message->hidden && message->entry.state == FC_CONTENT_PRESENT &&
                 !fc_restricted_is(message->entry.key) &&
                 fc_replica_content(from, &message->participant, &message->entry.key_hash,
                                    &content) == FC_OK;
-    const struct fc_files files = {.key = message->entry.key, .content = fc_buf_span(&content)};
-    enum fc_err err = FC_OK;
-    if (here && about->signature)
-        err = fc_show_description_json(json, files);
+    const struct fc_files files = {
+        .key = message->entry.key, .content = fc_buf_span(&content), .now_ms = about->now_ms};
+    if (about->signature)
+        meta_json(json, replica, message, here ? &files : NULL, about);
     else if (here)
         fc_show_document_json(json, "about", fc_buf_span(&content));
     else
         fc_json_null(json, "about");
-    if (!here && about->signature)
-        fc_json_null(json, "description");
-    if (about->signature) {
-        if (here && err == FC_OK &&
-            fc_signature_check_held(replica, fc_buf_span(&content), &setup, &credential) == FC_OK) {
-            fc_signature_json(json, &credential);
-        } else {
-            fc_json_null(json, "signature");
-        }
-    }
     fc_buf_finish(&content);
 }
 

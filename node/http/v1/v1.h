@@ -3,6 +3,7 @@
 #define FC_NODE_HTTP_V1_V1_H
 
 #include "node/control/rpc/message.h"
+#include "node/http/rows/rows.h"
 #include "node/http/server/http.h"
 #include "store/core/ledger/rules.h"
 #include "node/http/server/readable.h"
@@ -37,6 +38,7 @@ struct fc_api_about {
     uint64_t now_ms;
     const struct fc_roots *roots; /* of certificates; NULL: none */
     struct fc_interop *interop;   /* fc_http_interop, with `signature` */
+    const struct fc_row_reader *reader; /* with `signature`, of its rows; NULL: none */
 };
 /* `from`, one of `readable`, has the entry. */
 void fc_api_entry_json(struct fc_json *json, const char *root, const struct fc_readable *readable,

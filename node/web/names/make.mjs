@@ -73,9 +73,20 @@ function moneyOf(language) {
   return { form, euro: part("currency"), decimal: part("decimal"), group: part("group"), from: format.formatToParts(1234.5).some(({ type }) => type === "group") ? 4 : 5 };
 }
 
+/**
+ * By the letters of ISO 8601 durations: "# months" for 1, 2, 3, 5 and 30 of them.
+ * @param {string} language
+ * @returns {Record<string, string[]>}
+ */
+function durationsOf(language) {
+  /** @type {(unit: string) => string[]} */
+  const forms = (unit) => [1, 2, 3, 5, 30].map((n) => new Intl.NumberFormat(language, { style: "unit", unit, unitDisplay: "long" }).format(n).replace(String(n), "#"));
+  return { H: forms("hour"), D: forms("day"), W: forms("week"), M: forms("month"), Y: forms("year") };
+}
+
 for (const language of official) {
   if (!Intl.DisplayNames.supportedLocalesOf([language]).length) throw new Error(`no names in ${language}: Node.js was built without them`);
-  const parts = { ...dayOf(language), regional: regionalOf(language), and: andOf(language), money: moneyOf(language), countries: names(language, "region", codes.filter((it) => !retired.includes(it))), languages: names(language, "language", spoken) };
+  const parts = { ...dayOf(language), regional: regionalOf(language), and: andOf(language), money: moneyOf(language), durations: durationsOf(language), countries: names(language, "region", codes.filter((it) => !retired.includes(it))), languages: names(language, "language", spoken) };
   const lines = Object.entries(parts).map(([key, value]) => `  ${JSON.stringify(key)}: ${JSON.stringify(value)}`);
   writeFileSync(new URL(`${language}.json`, import.meta.url), `{\n${lines.join(",\n")}\n}\n`);
 }

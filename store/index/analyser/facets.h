@@ -1,63 +1,149 @@
-/* Facet table: the attributes that entries are counted and filtered by. It defines the index, the
- * search fields, `--facets`, the API and the page, whose label is `facet.name.NAME` in
- * node/web/i18n. tests/unit/node/http/v1/test_facets.c checks openapi.json and docs/ against it,
+/* Facet table: the attributes that entries are counted and filtered by. One row defines a facet for
+ * the index, the query syntax, `--facets`, the API and the page, whose label is `facet.name.NAME`
+ * in node/web/i18n. tests/unit/node/http/v1/test_facets.c checks openapi.json and docs/ against it,
  * and rewrites them with FEDCAT_GOLDEN_WRITE=1. */
 #ifndef FC_STORE_INDEX_ANALYSER_FACETS_H
 #define FC_STORE_INDEX_ANALYSER_FACETS_H
 
-/* X(id, name, alias, values for docs/use/searching.md). The values of these facets come from the
- * document's summary, and are counted in folded form. */
-#define FC_FACET_DOCUMENT_TABLE(X)                                                                 \
+#include "store/model/codes/codes.h"
+
+struct fc_facet_definition {
+    /* In the control protocol. It never changes, so a new facet takes the next unused number, and
+     * its row can go anywhere before CONFORMS. */
+    uint8_t number;
+    enum {
+        FC_FACET_AS_NAMED,  /* counted by code, or else as written */
+        FC_FACET_AS_FOLDED, /* counted in folded form */
+        FC_FACET_AS_SET, /* a filter is one set of countries, which must have all of an entry's */
+    } form;
+    /* CODES(list): its values are looked up in that code list. */
+    bool has_codes;
+    enum fc_code_list codes;
+    /* FROM(member): its values are that member of the description. Otherwise filter_terms.c adds
+     * them. */
+    size_t source;
+    bool nested;        /* an entry is also counted under the families of its codes */
+    bool closed;        /* every value is a code, or "other" */
+    bool strict;        /* the filter promises something, so nothing else may bring in hits */
+    const char *values; /* "yes, no": all its values or, with a code list, some */
+};
+
+/* X(id, name, alias, values for docs/use/searching.md, members of its definition). The facets from
+ * CONFORMS on are not terms of a document. */
+/* clang-format off */
+#define FC_FACET_TABLE(X)                                                                          \
     X(KIND, "kind", "type",                                                                        \
       "`service`, `data-service`, `dataset`, `participant`, `resource`, `compliance`, "            \
-      "`credential`, `did` or `other`")                                                            \
+      "`credential`, `did` or `other`",                                                            \
+      .number = 0, .form = FC_FACET_AS_FOLDED,                                                     \
+      .values = "service, data-service, dataset, participant, resource, compliance, credential, "  \
+                "did, other")                                                                      \
     X(COUNTRY, "country", "",                                                                      \
       "**the provider's** country: a code or a name in any European language (`FR`, `France`, "    \
-      "`Frankreich`); `EU` is any member state")                                                   \
+      "`Frankreich`); `EU` is any member state",                                                   \
+      .number = 1, .form = FC_FACET_AS_FOLDED)                                                     \
     X(THEME, "theme", "domain",                                                                    \
       "as written in documents (for an IRI, its last segment); the EU data themes also match "     \
-      "in any of their languages")                                                                 \
+      "in any of their languages",                                                                 \
+      .number = 2, .form = FC_FACET_AS_FOLDED)                                                     \
     X(LANGUAGE, "language", "lang",                                                                \
       "a code, or the name in any European language; any of the languages that the entry "         \
-      "declares or, if it declares none, those of its titles")                                     \
+      "declares or, if it declares none, those of its titles",                                     \
+      .number = 3, .form = FC_FACET_AS_FOLDED, CODES(LANGUAGE))                                    \
     X(LABEL, "label", "certification",                                                             \
-      "labels and certifications; a standard that an entry claims to conform to matches "          \
-      "`keyword`, not `label`")
-
-/* These come from the description, and are counted by code or else as written. */
-#define FC_FACET_DESCRIPTION_TABLE(X)                                                              \
+      "any label or certification that the entry names, in any spelling and even if it has "       \
+      "ended; a standard that it claims to conform to matches `keyword`, not `label`",             \
+      .number = 4, .form = FC_FACET_AS_FOLDED)                                                     \
+    X(STATE, "state", "status", "`active`, `deprecated`, `ended`, `revoked` or `contested`",       \
+      .number = 5, .form = FC_FACET_AS_FOLDED,                                                     \
+      .values = "active, deprecated, ended, revoked, contested")                                   \
+    X(PROVIDER, "provider", "", "the full IRI or name, or words as above",                         \
+      .number = 6, .form = FC_FACET_AS_FOLDED)                                                     \
+    X(PARTICIPANT, "participant", "",                                                              \
+      "an ID, a prefix of at least eight digits, or words of the legal name",                      \
+      .number = 7, .form = FC_FACET_AS_FOLDED)                                                     \
     X(LICENSE, "license", "licence",                                                               \
       "a code (`CC-BY-4.0`), a family (`cc-by`), a name or a URL, of the entry or any of its "     \
-      "files; `license:open` is `open:yes`")                                                       \
+      "files; `license:open` is `open:yes`",                                                       \
+      .number = 8, CODES(LICENSE), FROM(licenses))                                                 \
     X(OPEN, "open", "",                                                                            \
-      "`yes` if all of the entry's licences are open, `partly` if some are, `no` if none is")      \
-    X(FORMAT, "format", "", "the format of any of its files: `csv`, `text/csv` or an IRI")         \
+      "`yes` if all of the entry's licences are open, `partly` if some are, `no` if none is",      \
+      .number = 9, .values = "yes, partly, no")                                                    \
+    X(FORMAT, "format", "", "the format of any of its files: `csv`, `text/csv` or an IRI",         \
+      .number = 10, CODES(FORMAT), FROM(formats))                                                  \
     X(ACCESS, "access", "access-rights",                                                           \
-      "`public`, `restricted`, `non-public`, another of the EU's access rights, or `other`")       \
+      "`public`, `restricted`, `non-public`, another of the EU's access rights, or `other`",       \
+      .number = 11, CODES(ACCESS), FROM(access_rights), .closed = true,                            \
+      .values = "public, restricted, non-public, other")                                           \
     X(LEGISLATION, "legislation", "",                                                              \
-      "an EU act by year and number (`2023/138`), or any act by its IRI")                          \
+      "an EU act by year and number (`2023/138`), or any act by its IRI",                          \
+      .number = 12, CODES(LEGISLATION), FROM(legislation))                                         \
     X(HVD, "hvd", "hvd-category",                                                                  \
-      "the category of a high-value dataset, such as `geospatial` or `mobility`")                  \
+      "the category of a high-value dataset, such as `geospatial` or `mobility`",                  \
+      .number = 13, CODES(HVD_CATEGORY), FROM(hvd_categories), .closed = true,                     \
+      .values = "geospatial, environment, meteorological, statistics, companies, mobility, other") \
     X(PLACE, "place", "spatial",                                                                   \
-      "a place that the data covers: a country as above, words of a place's name, or its IRI")     \
+      "a place that the data covers, or where a service is offered: a country as above, words "    \
+      "of a place's name, or its IRI",                                                             \
+      .number = 14)                                                                                \
     X(HOSTING, "hosting", "hosted",                                                                \
-      "any of the places where the data is stored: a country as above, `EU`, or a name")           \
-    X(PRICE, "price", "", "`free`, `paid`, or a range such as `<100EUR` or `10..50CHF`")
-
-/* A facet's position is its number in the control protocol: new ones go at the end. */
-#define FC_FACET_TABLE(X)                                                                          \
-    FC_FACET_DOCUMENT_TABLE(X)                                                                     \
-    X(STATE, "state", "status", "`active`, `deprecated`, `ended`, `revoked` or `contested`")       \
-    X(PROVIDER, "provider", "", "the full IRI or name, or words as above")                         \
-    X(PARTICIPANT, "participant", "",                                                              \
-      "an ID, a prefix of at least eight digits, or words of the legal name")                      \
-    FC_FACET_DESCRIPTION_TABLE(X)                                                                  \
+      "any of the places where the data is stored: a country as above, `EU`, or a name",           \
+      .number = 15)                                                                                \
+    X(HOSTING_ONLY, "hosting-only", "",                                                            \
+      "countries, `EU` or `EEA`, as one set that has all the places where the data is stored",     \
+      .number = 19, .form = FC_FACET_AS_SET, .strict = true)                                       \
+    X(JURISDICTION, "jurisdiction", "",                                                            \
+      "any country whose law the offer says it is under, `EU` or `EEA`",                           \
+      .number = 20)                                                                                \
+    X(JURISDICTION_ONLY, "jurisdiction-only", "",                                                  \
+      "countries, `EU` or `EEA`, as one set that has all its jurisdictions; the provider's seat "  \
+      "and headquarters must be stated",                                                           \
+      .number = 21, .form = FC_FACET_AS_SET, .strict = true)                                       \
+    X(CERTIFIED, "certified", "",                                                                  \
+      "a certificate that it claims and that has not ended: a scheme such as `iso-27001` or "      \
+      "`secnumcloud`, an edition (`iso-27001:2022`), or the name of an unlisted scheme",           \
+      .number = 22, CODES(SCHEME), .strict = true)                                                 \
+    X(EXIT, "exit", "", "`stated`: it gives terms for leaving, such as how data is exported",      \
+      .number = 23, .values = "stated")                                                            \
+    X(CATEGORY, "category", "",                                                                    \
+      "the category of a service, such as `object-storage`, `storage` or `database`",              \
+      .number = 24, CODES(CATEGORY), FROM(categories), .nested = true, .closed = true,             \
+      .values = "compute, storage, object-storage, connectivity, database, ai, software, edge, "   \
+                "backup, security, ...")                                                           \
+    X(LIFECYCLE, "lifecycle", "",                                                                  \
+      "what an offer's own document says: `retired`, `withdrawn`, `obsolete`, `deprecated` or "    \
+      "`discontinued`, else `current`",                                                            \
+      .number = 25, .values = "current, retired, withdrawn, obsolete, deprecated, discontinued")   \
+    X(PRICE, "price", "",                                                                          \
+      "`free`, `paid`, `on-request`, or a range such as `<100EUR`, `10..50CHF` or `<10EUR/month`", \
+      .number = 16, .values = "free, paid, on-request")                                            \
     X(CONFORMS, "conforms", "",                                                                    \
       "the verdict under the federation's rules: `yes`, `no`, "                                    \
-      "`no_rule`, `unchecked` or `pending`")                                                       \
+      "`no_rule`, `unchecked` or `pending`",                                                       \
+      .number = 17, .values = "yes, no, no_rule, unchecked, pending")                              \
     X(RESTRICTED, "restricted", "",                                                                \
       "`yes` for the restricted offers that you are signed in to read, `no` for "                  \
-      "public entries")
+      "public entries",                                                                            \
+      .number = 18, .values = "yes, no")
+/* clang-format on */
+
+enum fc_facet {
+#define FC_FACET_ENUM(id, ...) FC_FACET_##id,
+    FC_FACET_TABLE(FC_FACET_ENUM)
+#undef FC_FACET_ENUM
+};
+enum {
+    FC_FACETS_INDEXED = FC_FACET_CONFORMS, /* those whose values are terms of a document */
+    FC_FACETS = FC_FACET_RESTRICTED + 1,
+    FC_FACETS_ALL = (1 << FC_FACETS) - 1,
+};
+
+extern const struct fc_facet_definition fc_facets[FC_FACETS];
+/* The facet with this number; FC_FACETS: there is none. */
+enum fc_facet fc_facet_numbered(uint64_t number);
+/* Converts a set of facets, a bit each, to the set of their numbers and back. */
+uint32_t fc_facets_to_numbers(uint32_t facets);
+uint32_t fc_facets_from_numbers(uint32_t numbers);
 
 /* Filters that are not counted. */
 #define FC_FILTER_DATE_TABLE(X)                                                                    \

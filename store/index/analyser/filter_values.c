@@ -7,6 +7,8 @@
 #include "store/index/analyser/analyser.h"
 #include "store/util/ascii.h"
 #include "store/util/crypto.h"
+#include "store/util/pack.h"
+#include "store/util/quick_hash.h"
 #include "store/util/text.h"
 
 struct fc_filter_item fc_filter_item(unsigned kind, struct fc_span value)
@@ -20,18 +22,46 @@ struct fc_filter_item fc_filter_item(unsigned kind, struct fc_span value)
 
 const struct fc_code *fc_facet_code(enum fc_facet facet, struct fc_span text)
 {
-    static const struct {
-        bool coded;
-        enum fc_code_list list;
-    } lists[FC_FACETS] = {
-        [FC_FACET_LANGUAGE] = {true, FC_CODES_LANGUAGE},
-        [FC_FACET_LICENSE] = {true, FC_CODES_LICENSE},
-        [FC_FACET_FORMAT] = {true, FC_CODES_FORMAT},
-        [FC_FACET_ACCESS] = {true, FC_CODES_ACCESS},
-        [FC_FACET_LEGISLATION] = {true, FC_CODES_LEGISLATION},
-        [FC_FACET_HVD] = {true, FC_CODES_HVD_CATEGORY},
-    };
-    return lists[facet].coded ? fc_code_find(lists[facet].list, text) : NULL;
+    const struct fc_facet_definition *definition = &fc_facets[facet];
+    return definition->has_codes ? fc_code_find(definition->codes, text) : NULL;
+}
+
+uint64_t fc_lapse_scheme(struct fc_span value)
+{
+    return fc_fnv(FC_FNV_BASIS, value);
+}
+
+/* Unsigned numbers that sort as the days do. */
+static uint32_t biased(int32_t day)
+{
+    return (uint32_t)day ^ 0x80000000U;
+}
+
+static int32_t unbiased(uint32_t value)
+{
+    return (int32_t)(value ^ 0x80000000U);
+}
+
+struct fc_filter_item fc_lapse_item(const struct fc_lapse *lapse)
+{
+    uint8_t bytes[16];
+    const bool not_yet = lapse->first == INT32_MIN;
+    fc_put_be64(bytes, lapse->scheme);
+    fc_put_be32(bytes + 8, not_yet ? ~biased(lapse->last) : biased(lapse->first));
+    fc_put_be32(bytes + 12, biased(lapse->last));
+    return fc_filter_item(not_yet ? FC_FILTER_NOT_YET : FC_FILTER_ENDED,
+                          fc_span(bytes, sizeof bytes));
+}
+
+bool fc_lapse_read(struct fc_span item, struct fc_lapse *lapse)
+{
+    if (item.len != 17 || (item.data[0] != FC_FILTER_NOT_YET && item.data[0] != FC_FILTER_ENDED))
+        return false;
+    lapse->scheme = fc_get_be64(item.data + 1);
+    lapse->first =
+        item.data[0] == FC_FILTER_ENDED ? unbiased(fc_get_be32(item.data + 9)) : INT32_MIN;
+    lapse->last = unbiased(fc_get_be32(item.data + 13));
+    return true;
 }
 
 static struct fc_span without(struct fc_span text, const char *prefix)
@@ -73,46 +103,6 @@ struct fc_span fc_facet_shorten(struct fc_span text, char out[FC_INDEX_VALUE_BYT
     return fc_span(out, len + (size_t)2 * HASH_BYTES);
 }
 
-/* Appends the digits at `*at` to `*value`; returns how many there were. */
-static int read_digits(struct fc_span text, size_t *at, double *value)
-{
-    enum { DIGITS = 40 };
-    int count = 0;
-    for (; *at < text.len && count < DIGITS && text.data[*at] >= '0' && text.data[*at] <= '9';
-         count++)
-        *value = 10 * *value + (text.data[(*at)++] - '0');
-    return count;
-}
-
-static bool skip(struct fc_span text, size_t *at, char c)
-{
-    bool there = *at < text.len && text.data[*at] == (uint8_t)c;
-    *at += there;
-    return there;
-}
-
-bool fc_decimal_read(struct fc_span text, double *out)
-{
-    enum { EXPONENT = 40 };
-    size_t at = 0;
-    double value = 0, exponent = 0, scale = 1;
-    bool negative = skip(text, &at, '-');
-    int digits = read_digits(text, &at, &value);
-    int decimals = skip(text, &at, '.') ? read_digits(text, &at, &value) : 0;
-    if (skip(text, &at, 'e') || skip(text, &at, 'E')) {
-        bool small = !skip(text, &at, '+') && skip(text, &at, '-');
-        if (read_digits(text, &at, &exponent) == 0 || exponent > EXPONENT)
-            return false;
-        exponent = small ? -exponent : exponent;
-    }
-    int shift = (int)exponent - decimals;
-    for (int i = 0; i < shift || i < -shift; i++)
-        scale *= 10;
-    value = shift < 0 ? value / scale : value * scale;
-    *out = negative ? -value : value;
-    return digits + decimals > 0 && at == text.len;
-}
-
 uint32_t fc_column_of_degrees(double degrees)
 {
     return (uint32_t)((degrees + 180) * (FC_COLUMN_TURN / 360.0) + 1.5);
@@ -125,6 +115,27 @@ uint32_t fc_column_of_price(double amount)
     uint32_t bits;
     memcpy(&bits, &value, sizeof bits);
     return bits + 1;
+}
+
+uint32_t fc_column_of_price_order(enum fc_price_unit unit, const char *currency, double amount)
+{
+    static const char *const currencies[] = {"EUR", "",    "ALL", "BAM", "BGN", "CAD", "CHF", "CZK",
+                                             "DKK", "GBP", "HUF", "ISK", "JPY", "MDL", "MKD", "NOK",
+                                             "PLN", "RON", "RSD", "SEK", "TRY", "UAH", "USD", NULL};
+    enum { AMOUNT_BITS = 24, CURRENCY_BITS = 5 };
+    const int position = fc_span_index(fc_span_str(currency), currencies);
+    if (position < 0 || unit == FC_PER_OTHER)
+        return 0;
+    const uint32_t group = ((uint32_t)unit + 1) << CURRENCY_BITS | (uint32_t)position;
+    return group << AMOUNT_BITS | fc_column_of_price(amount) >> (31 - AMOUNT_BITS);
+}
+
+enum fc_column fc_column_of_unit(enum fc_price_unit unit)
+{
+    _Static_assert(FC_COLUMN_PER_MONTH + FC_PRICE_UNITS == FC_COLUMN_PRICE_ORDER,
+                   "a column for each unit");
+    return (unsigned)unit < FC_PRICE_UNITS ? (enum fc_column)(FC_COLUMN_PER_MONTH + (unsigned)unit)
+                                           : FC_COLUMN_PRICE;
 }
 
 struct fc_column_box fc_column_of_box(const struct fc_bbox *box)

@@ -5,18 +5,6 @@
 #include "store/core/record/entry.h"
 #include "store/index/analyser/facets.h"
 
-/* The facets, by which results are counted. */
-enum fc_facet {
-#define FC_FACET_ENUM(id, ...) FC_FACET_##id,
-    FC_FACET_TABLE(FC_FACET_ENUM)
-#undef FC_FACET_ENUM
-};
-enum {
-    FC_FACETS_INDEXED = FC_FACET_CONFORMS, /* those whose values are terms of a document */
-    FC_FACETS = FC_FACET_RESTRICTED + 1,
-    FC_FACETS_ALL = (1 << FC_FACETS) - 1,
-};
-
 enum {
     FC_INDEX_TERMS_MAX = 32768, /* per document; the rest is not indexed */
     FC_INDEX_VALUE_BYTES = 112, /* of a facet value; see fc_facet_shorten */
@@ -39,9 +27,14 @@ enum fc_column {
     FC_COLUMN_SOUTH,
     FC_COLUMN_EAST, /* a full turn more if the box crosses the antimeridian */
     FC_COLUMN_NORTH,
-    FC_COLUMN_PRICE,   /* fc_column_of_price */
-    FC_COLUMN_SHA256,  /* fc_column_of_sha256 */
-    FC_COLUMN_SUBJECT, /* fc_column_of_subject */
+    FC_COLUMN_PRICE,     /* fc_column_of_price */
+    FC_COLUMN_PER_MONTH, /* the same for the cheapest plan, in the order of enum fc_price_unit */
+    FC_COLUMN_PER_GB_MONTH,
+    FC_COLUMN_PER_HOUR,
+    FC_COLUMN_PER_YEAR,
+    FC_COLUMN_PRICE_ORDER, /* fc_column_of_price_order */
+    FC_COLUMN_SHA256,      /* fc_column_of_sha256 */
+    FC_COLUMN_SUBJECT,     /* fc_column_of_subject */
 };
 enum { FC_COLUMNS = FC_COLUMN_SUBJECT + 1 };
 

@@ -45,7 +45,7 @@ size_t fc_index_facet_value(enum fc_facet facet, struct fc_span text,
         memcpy(out, listed->code, len);
         return len;
     }
-    if (facet >= FC_FACET_LICENSE)
+    if (fc_facets[facet].form != FC_FACET_AS_FOLDED)
         text = fc_facet_text(facet, text);
     else if (facet == FC_FACET_COUNTRY)
         code = fc_country_find(text);

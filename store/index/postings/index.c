@@ -14,12 +14,13 @@
 #include "store/index/thesaurus/concepts.h"
 #include "store/rdf/contexts/operator_folder.h"
 #include "store/util/list.h"
+#include "store/util/quick_hash.h"
 #include "store/util/sorted.h"
 
 static uint32_t fingerprint(struct fc_stemmer *stemmer)
 {
     const uint32_t parts[] = {FC_INDEX_LAYOUT,
-                              FC_FACETS_INDEXED,
+                              (uint32_t)fc_fnv(FC_FNV_BASIS, fc_span_str(FC_FACET_NAMES)),
                               FC_TAIL_AFTER_BYTES,
                               (uint32_t)fc_codes_version(),
                               (uint32_t)(fc_codes_version() >> 32),

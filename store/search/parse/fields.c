@@ -1,11 +1,14 @@
+#include <stdio.h>
 #include <string.h>
 
 #include "store/derived/rules/verdict.h"
 #include "store/index/analyser/filter_values.h"
 #include "store/index/postings/priv.h"
 #include "store/model/document/country.h"
+#include "store/model/document/country_set.h"
 #include "store/search/parse/fields.h"
 #include "store/search/parse/ranges.h"
+#include "store/util/ascii.h"
 #include "store/util/pack.h"
 #include "store/util/text.h"
 #include "store/util/text/iso639.h"
@@ -15,7 +18,6 @@
 
 #define FIELD_NAME(id, name, ...)         [FC_QUERY_##id] = name,
 #define FIELD_OTHER(id, name, other, ...) {other, FC_QUERY_##id},
-#define FACET_FIELD(id, ...)              [FC_FACET_##id] = FC_QUERY_##id,
 static const char *const names[FC_QUERY_FIELDS] = {[FC_QUERY_ANY] = "",
                                                    [FC_QUERY_NAME] = "name",
                                                    [FC_QUERY_KEYWORD] = "keyword",
@@ -32,7 +34,6 @@ static const struct {
                {"title", FC_QUERY_NAME},
                {"id", FC_QUERY_KEY},
                FC_FACET_TABLE(FIELD_OTHER) FC_FILTER_TABLE(FIELD_OTHER)};
-static const enum fc_query_field facets[FC_FACETS] = {FC_FACET_TABLE(FACET_FIELD)};
 
 const char *fc_query_field_name(enum fc_query_field field)
 {
@@ -41,7 +42,7 @@ const char *fc_query_field_name(enum fc_query_field field)
 
 const char *fc_facet_name(enum fc_facet facet)
 {
-    return names[facets[facet]];
+    return names[fc_facet_field(facet)];
 }
 
 const char *fc_query_note_name(enum fc_query_note note)
@@ -54,15 +55,13 @@ const char *fc_query_note_name(enum fc_query_note note)
 
 enum fc_query_field fc_facet_field(enum fc_facet facet)
 {
-    return facets[facet];
+    return (enum fc_query_field)(FC_QUERY_FIRST_FACET + (unsigned)facet);
 }
 
 enum fc_facet fc_field_facet(enum fc_query_field field)
 {
-    unsigned facet = 0;
-    while (facet < FC_FACETS && facets[facet] != field)
-        facet++;
-    return (enum fc_facet)facet;
+    const bool is_facet = (unsigned)field >= FC_QUERY_FIRST_FACET;
+    return (enum fc_facet)(is_facet ? (unsigned)field - FC_QUERY_FIRST_FACET : FC_FACETS);
 }
 
 static uint8_t plain(uint8_t c)
@@ -115,48 +114,62 @@ static bool find_word(const char *const pairs[], struct fc_span value, struct fc
     return false;
 }
 
-static bool filter_value(enum fc_query_field field, struct fc_span value, struct fc_span *known)
+/* Finds `value` in a list such as "yes, partly, no", where "true" and "1" also mean "yes". */
+static bool find_listed(const char *list, struct fc_span value, struct fc_span *known)
 {
-    static const char *const open[] = {"yes",    "yes",    "true", "yes", "no", "no", "false", "no",
-                                       "partly", "partly", "1",    "yes", "0",  "no", NULL};
-    static const char *const price[] = {"free", "free", "paid", "paid", NULL};
+    static const char *const flags[] = {"true", "yes", "1", "yes", "false", "no", "0", "no", NULL};
+    (void)find_word(flags, value, &value);
+    for (struct fc_span rest = fc_span_str(list); rest.len > 0;) {
+        const struct fc_span word = fc_ascii_trim(fc_span_take(&rest, ','));
+        bool is_same = word.len == value.len;
+        for (size_t i = 0; is_same && i < word.len; i++)
+            is_same = plain(word.data[i]) == plain(value.data[i]);
+        if (is_same) {
+            *known = word;
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool facet_value(enum fc_facet facet, struct fc_span value, struct fc_span *known)
+{
     static const char *const other[] = {"other", "other", NULL}, *const license[] = {"open", "open",
                                                                                      NULL};
+    const struct fc_facet_definition *definition = &fc_facets[facet];
     struct fc_price_range range;
-    struct fc_bbox box;
-    int32_t low, high;
-    *known = value;
-    if (field == FC_QUERY_CONFORMS) {
+    struct fc_country_set countries = {{0}};
+    if (facet == FC_FACET_CONFORMS) {
         const char *name = fc_verdict_name(fc_verdict_find(value));
         *known = name ? fc_span_str(name) : value;
         return name != NULL;
     }
-    if (field == FC_QUERY_RESTRICTED)
-        return find_word(open, value, known) && !same(value, "partly");
-    if (field == FC_QUERY_OPEN)
-        return find_word(open, value, known);
-    if (field == FC_QUERY_PRICE)
-        return find_word(price, value, known) || fc_range_price_read(value, &range);
-    if (field == FC_QUERY_ACCESS || field == FC_QUERY_HVD)
-        return find_word(other, value, known) ||
-               fc_facet_code(field == FC_QUERY_HVD ? FC_FACET_HVD : FC_FACET_ACCESS, value);
-    if (field == FC_QUERY_BBOX)
-        return fc_range_bbox(value, &box);
-    if (fc_query_is_date(field))
-        return fc_range_days(value, &low, &high) && low <= high;
-    if (field == FC_QUERY_LICENSE)
+    if (facet == FC_FACET_PRICE && fc_range_price_read(value, &range))
+        return true;
+    if (facet == FC_FACET_LICENSE)
         (void)find_word(license, value, known);
-    return true;
+    if (definition->form == FC_FACET_AS_SET)
+        return fc_country_set_read(&countries, value);
+    if (definition->closed)
+        return find_word(other, value, known) || fc_facet_code(facet, value);
+    return !definition->values || find_listed(definition->values, value, known);
 }
 
 bool fc_query_value(enum fc_query_field field, struct fc_span value, struct fc_span *known)
 {
-    if (field > FC_QUERY_KEY)
-        return filter_value(field, value, known);
+    const enum fc_facet facet = fc_field_facet(field);
+    struct fc_bbox box;
+    int32_t low, high;
+    *known = value;
+    if (field == FC_QUERY_BBOX)
+        return fc_range_bbox(value, &box);
+    if (fc_query_is_date(field))
+        return fc_range_days(value, &low, &high) && low <= high;
+    if ((unsigned)facet < FC_FACETS && fc_facets[facet].form != FC_FACET_AS_FOLDED)
+        return facet_value(facet, value, known);
     const char *const *list = field == FC_QUERY_KIND    ? kinds
                               : field == FC_QUERY_STATE ? states
                                                         : NULL;
-    *known = value;
     for (size_t i = 0; list && list[i]; i++)
         if (same(value, list[i])) {
             *known = fc_span_str(list[i]);
@@ -178,18 +191,10 @@ bool fc_query_value(enum fc_query_field field, struct fc_span value, struct fc_s
 static const struct {
     const char *values, *advice;
 } accepted[FC_QUERY_FIELDS] = {
-    [FC_QUERY_KIND] = ONE_OF("service, data-service, dataset, participant, resource, compliance, "
-                             "credential, did, other"),
     [FC_QUERY_COUNTRY] = ONE_OF("FR, DE, ..., Italia, Polska"),
-    [FC_QUERY_STATE] = ONE_OF("active, deprecated, ended, revoked, contested"),
-    [FC_QUERY_OPEN] = ONE_OF("yes, partly, no"),
-    [FC_QUERY_ACCESS] = ONE_OF("public, restricted, non-public, other"),
-    [FC_QUERY_HVD] =
-        ONE_OF("geospatial, environment, meteorological, statistics, companies, mobility, other"),
-    [FC_QUERY_PRICE] = {"free, paid, <9.99EUR, 10..50CHF",
-                        "free, paid, or a range in one currency such as <9.99EUR or 10..50CHF"},
-    [FC_QUERY_CONFORMS] = ONE_OF("yes, no, no_rule, unchecked, pending"),
-    [FC_QUERY_RESTRICTED] = ONE_OF("yes, no"),
+    [FC_QUERY_PRICE] = {"free, paid, on-request, <9.99EUR, 10..50CHF, <10EUR/month",
+                        "free, paid, on-request, or a range in one currency such as <9.99EUR, "
+                        "10..50CHF or <10EUR/month (or /hour, /year, /GB-month)"},
     [FC_QUERY_MODIFIED] = DATES,
     [FC_QUERY_ISSUED] = DATES,
     [FC_QUERY_TIME] = DATES,
@@ -199,18 +204,41 @@ static const struct {
 
 const char *fc_query_values(enum fc_query_field field)
 {
-    return accepted[field].values;
+    const enum fc_facet facet = fc_field_facet(field);
+    if (accepted[field].values || (unsigned)facet == FC_FACETS)
+        return accepted[field].values;
+    return fc_facets[facet].form == FC_FACET_AS_SET ? "EU, EEA, FR, DE, ..., Italia, Polska"
+                                                    : fc_facets[facet].values;
 }
 
-const char *fc_query_advice(enum fc_query_field field)
+struct fc_query_advice fc_query_advice(enum fc_query_field field)
 {
-    return accepted[field].advice;
+    struct fc_query_advice advice;
+    const char *values = fc_query_values(field);
+    if (accepted[field].advice)
+        snprintf(advice.text, sizeof advice.text, "%s", accepted[field].advice);
+    else
+        snprintf(advice.text, sizeof advice.text, "one of %s", values ? values : "its values");
+    return advice;
+}
+
+bool fc_query_is_strict(enum fc_query_field field)
+{
+    const enum fc_facet facet = fc_field_facet(field);
+    return (unsigned)facet < FC_FACETS && fc_facets[facet].strict;
+}
+
+bool fc_query_is_set(enum fc_query_field field)
+{
+    const enum fc_facet facet = fc_field_facet(field);
+    return (unsigned)facet < FC_FACETS && fc_facets[facet].form == FC_FACET_AS_SET;
 }
 
 bool fc_query_sort_find(struct fc_span name, enum fc_query_sort *sort)
 {
     static const char *const sorts[] = {"best",  "newest",   "oldest",    "name",
-                                        "-name", "modified", "-modified", NULL};
+                                        "-name", "modified", "-modified", "price",
+                                        "-price", NULL};
     int found = fc_span_index(name, sorts);
     if (found >= 0)
         *sort = (enum fc_query_sort)found;
@@ -253,9 +281,31 @@ const char *fc_query_field_near(struct fc_span name)
     return near;
 }
 
+bool fc_query_looks_like_filter(struct fc_span word)
+{
+    enum { SHORTEST = 3, LONGEST = 30 };
+    static const char *const prefixes[] = {
+        "adms", "ark",  "arxiv", "cpe",   "crs",  "data",  "dcat",   "dcatap", "dcterms", "dct",
+        "did",  "doi",  "edc",   "epsg",  "file", "foaf",  "geo",    "gmd",    "hdl",     "ids",
+        "info", "isbn", "iso",   "issn",  "locn", "mailto", "oai",   "odrl",   "orcid",   "owl",
+        "prov", "rdf",  "rdfs",  "ror",   "schema", "sha", "simpl",  "skos",   "spdx",    "tag",
+        "tel",  "urn",  "uuid",  "vcard", "xsd",  NULL};
+    struct fc_span value = word;
+    const struct fc_span name = fc_span_take(&value, ':');
+    if (name.len < SHORTEST || name.len > LONGEST || value.len == 0 || value.data[0] == '/' ||
+        memchr(value.data, ':', value.len) || !fc_ascii_letter(name.data[0]) ||
+        fc_ascii_begins(name, "gx-") || fc_ascii_begins(name, "gax-") ||
+        !fc_span_is_made_of(fc_span(name.data + 1, name.len - 1), "abcdefghijklmnopqrstuvwxyz-_"))
+        return false;
+    for (size_t i = 0; prefixes[i]; i++)
+        if (same(name, prefixes[i]))
+            return false;
+    return true;
+}
+
 bool fc_query_is_text(enum fc_query_field field)
 {
-    return field <= FC_QUERY_DESCRIPTION;
+    return field <= FC_QUERY_DESCRIPTION || field == FC_QUERY_PROVIDER;
 }
 
 bool fc_query_is_day(enum fc_query_field field)

@@ -20,4 +20,8 @@ const char *fc_query_field_near(struct fc_span name);
 FC_MUST_USE enum fc_err fc_field_named(struct fc_span name, enum fc_query_field *field);
 const char *fc_state_named(struct fc_span text); /* NULL: not a state */
 
+/* Whether a word such as "sovereign:yes" was probably meant as a filter. Identifiers such as
+ * "urn:x:1", "gx:Region" and "27001:2022" are not. */
+bool fc_query_looks_like_filter(struct fc_span word);
+
 #endif

@@ -241,8 +241,9 @@ static bool add_value(struct parser *p, enum fc_query_field field, struct fc_spa
     if (!fc_query_value(field, value, &known)) {
         note(p, at, value.len, fc_query_is_date(field) ? FC_QUERY_NOTE_DATE : FC_QUERY_NOTE_VALUE,
              fc_query_values(field), "%s: must be %s", fc_query_field_name(field),
-             fc_query_advice(field));
-        return false;
+             fc_query_advice(field).text);
+        if (!fc_query_is_strict(field)) /* which must not become a search for words */
+            return false;
     }
     if (field == FC_QUERY_PRICE && fc_range_price_read(known, &range) && !range.currency[0])
         note(p, at, value.len, FC_QUERY_NOTE_CURRENCY, NULL,
@@ -250,10 +251,34 @@ static bool add_value(struct parser *p, enum fc_query_field field, struct fc_spa
     return add(p, field, fc_query_typed_match(field, known), known, at);
 }
 
+/* All values as one term: hosting-only:DE,"Czech Republic" */
+static bool value_set(struct parser *p, enum fc_query_field field)
+{
+    char joined[FC_QUERY_TYPED_BYTES_MAX + 1];
+    size_t at = p->pos, len = 0;
+    do {
+        struct fc_span value;
+        if (!quoted(p, &value))
+            value = bare(p, true);
+        if (value.len == 0)
+            note(p, p->pos, 0, FC_QUERY_NOTE_LIST, fc_query_field_name(field),
+                 "%s: separate several values with commas and no spaces",
+                 fc_query_field_name(field));
+        if (value.len > 0 && len + value.len < sizeof joined) {
+            memcpy(joined + len, value.data, value.len);
+            len += value.len;
+            joined[len++] = ',';
+        }
+    } while (peek(p, 0) == ',' && p->pos++ < p->text.len);
+    return len > 0 && add_value(p, field, fc_span(joined, len - 1), at);
+}
+
 /* One of several values: country:FR,DE or theme:"green energy",health */
 static bool value_list(struct parser *p, enum fc_query_field field)
 {
     bool any = false;
+    if (fc_query_is_set(field))
+        return value_set(p, field);
     bool list = field != FC_QUERY_KEY && field != FC_QUERY_BBOX && field != FC_QUERY_PRICE;
     do {
         size_t at = p->pos;
@@ -270,8 +295,14 @@ static bool value_list(struct parser *p, enum fc_query_field field)
     return any;
 }
 
+static struct fc_span word_at(const struct parser *p)
+{
+    struct parser ahead = *p;
+    return bare(&ahead, false);
+}
+
 /* "field:" at `pos`, with a value behind it; past the colon after. Another word before a colon is
- * text, as in "ISO 27001:2022", and told only where it looks like a field that was mistyped. */
+ * text, as in "ISO 27001:2022", with a note where it looks like a field. */
 static bool field_name(struct parser *p, enum fc_query_field *field)
 {
     size_t len = 0;
@@ -286,6 +317,10 @@ static bool field_name(struct parser *p, enum fc_query_field *field)
             note(p, p->pos, len, FC_QUERY_NOTE_FIELD, meant,
                  "unknown field \"%.*s\", searched as text: did you mean \"%s\"?", (int)len,
                  (const char *)name.data, meant);
+        else if (fc_query_looks_like_filter(word_at(p)))
+            note(p, p->pos, len, FC_QUERY_NOTE_UNKNOWN, NULL,
+                 "\"%.*s\" is not a filter, so it is searched as text", (int)len,
+                 (const char *)name.data);
         return false;
     }
     if (at_end(p, len + 1)) {

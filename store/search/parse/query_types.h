@@ -32,23 +32,17 @@ enum fc_query_field {
     FC_QUERY_ANY,
     FC_QUERY_NAME,
     FC_QUERY_KEYWORD,     /* keywords and themes, as words */
-    FC_QUERY_PROVIDER,    /* words of its name and IRI; EQUAL: the IRI or name itself */
     FC_QUERY_DESCRIPTION, /* and other text of the document */
-/* Values, as fc_document has them; counted as facets. */
-#define FC_QUERY_ENUM(id, ...) FC_QUERY_##id,
-    FC_FACET_DOCUMENT_TABLE(FC_QUERY_ENUM)
-        FC_QUERY_STATE,   /* active, deprecated, ended, revoked, contested */
-    FC_QUERY_PARTICIPANT, /* hexadecimal id, 8 digits or more, or words of the legal name */
     FC_QUERY_VALID_FROM,  /* days; RANGE only */
     FC_QUERY_VALID_UNTIL,
     FC_QUERY_KEY, /* the entry's exact key, or its hash in 64 digits */
-    /* EQUAL, with a value as it is typed; dates also take RANGE, and a place takes WORD. */
-    FC_FACET_DESCRIPTION_TABLE(FC_QUERY_ENUM) FC_FILTER_TABLE(FC_QUERY_ENUM)
+/* EQUAL, with a value as it is typed. Dates also take RANGE, and a place or a participant takes WORD.
+ * PROVIDER is a text: the words of its name and IRI or, with EQUAL, the IRI or name itself. */
+#define FC_QUERY_ENUM(id, ...) FC_QUERY_##id,
+    FC_FILTER_TABLE(FC_QUERY_ENUM) FC_FACET_TABLE(FC_QUERY_ENUM)
 #undef FC_QUERY_ENUM
-        FC_QUERY_CONFORMS, /* a verdict (store/derived/rules/verdict.h) */
-    FC_QUERY_RESTRICTED,   /* yes: from a private view; no: public */
 };
-enum { FC_QUERY_FIELDS = FC_QUERY_RESTRICTED + 1 };
+enum { FC_QUERY_FIELDS = FC_QUERY_RESTRICTED + 1, FC_QUERY_FIRST_FACET = FC_QUERY_FIELDS - FC_FACETS };
 const char *fc_query_field_name(enum fc_query_field field); /* its name in queries; "" for ANY */
 /* FC_E_MISSING when there is no such field. */
 FC_MUST_USE enum fc_err fc_query_field_find(struct fc_span name, enum fc_query_field *field);
@@ -86,8 +80,12 @@ enum fc_query_sort {
     FC_QUERY_NAME_DOWN,
     FC_QUERY_MODIFIED_DOWN, /* by the data's own date, the latest first; undated entries last */
     FC_QUERY_MODIFIED_UP,
+    /* In the unit of a price filter. Without one, by unit, then by currency, then by amount. Entries
+     * without such a price come last. */
+    FC_QUERY_PRICE_UP,
+    FC_QUERY_PRICE_DOWN,
 };
-#define FC_QUERY_SORT_NAMES "best, newest, oldest, name, -name, modified or -modified"
+#define FC_QUERY_SORT_NAMES "best, newest, oldest, name, -name, modified, -modified, price or -price"
 bool fc_query_sort_find(struct fc_span name, enum fc_query_sort *sort); /* false: no such order */
 
 const char *fc_facet_name(enum fc_facet facet);
@@ -115,6 +113,7 @@ struct fc_query {
     bool snippets; /* read the documents of hits for names and snippets */
     bool together; /* merge entries that hold the same dataset into one hit that lists them all
                       (store/search/read/duplicates.h); `total` still counts entries */
+    uint64_t now_ms; /* which certificates must be valid at; 0: none that has an end counts */
     struct fc_span cursor; /* from the previous page; empty: the first page. Borrowed */
 };
 
@@ -128,6 +127,7 @@ struct fc_query {
     X(VALUE, "value")                                                                              \
     X(FIELD, "field")                                                                              \
     X(CURRENCY, "currency")                                                                        \
+    X(UNKNOWN, "unknown")                                                                          \
     X(BLANK, "blank") X(APART, "apart") X(OR, "or") X(EMPTY, "empty") X(ENCODING, "encoding")
 #define FC_QUERY_NOTE_ENUM(id, name) FC_QUERY_NOTE_##id,
 enum fc_query_note { FC_QUERY_NOTE_TABLE(FC_QUERY_NOTE_ENUM) };
@@ -154,7 +154,13 @@ bool fc_query_value(enum fc_query_field field, struct fc_span value, struct fc_s
 const char *fc_query_values(
     enum fc_query_field field); /* the valid values as text; NULL: any value */
 /* What such a field needs, to follow "must be". */
-const char *fc_query_advice(enum fc_query_field field);
+struct fc_query_advice {
+    char text[160];
+};
+struct fc_query_advice fc_query_advice(enum fc_query_field field);
+/* The members `strict` and FC_FACET_AS_SET of a facet's definition, for any field. */
+bool fc_query_is_strict(enum fc_query_field field);
+bool fc_query_is_set(enum fc_query_field field);
 /* Converts a byte offset in a text to a character offset. */
 uint32_t fc_query_character(struct fc_span text, uint16_t at);
 /* Query building: adds a clause, and terms to the last clause. FC_E_BOUND; FC_E_ARG if the field

@@ -5,6 +5,7 @@
 #include "store/index/analyser/filter_values.h"
 #include "store/search/parse/dates.h"
 #include "store/util/ascii.h"
+#include "store/util/decimal.h"
 
 struct ends { /* an empty one is open */
     struct fc_span low, high;
@@ -97,7 +98,16 @@ static bool read_amount(struct fc_span text, char currency[4], uint32_t *value)
 bool fc_range_price_read(struct fc_span text, struct fc_price_range *out)
 {
     struct ends ends;
-    *out = (struct fc_price_range){.low = fc_column_of_price(0), .high = UINT32_MAX};
+    *out = (struct fc_price_range){
+        .low = fc_column_of_price(0), .high = UINT32_MAX, .unit = FC_PER_NOTHING};
+    const uint8_t *slash = text.len > 0 ? memchr(text.data, '/', text.len) : NULL;
+    if (slash) {
+        const size_t len = (size_t)(slash - text.data);
+        out->unit = fc_price_unit_find(fc_span(slash + 1, text.len - len - 1));
+        text.len = len;
+        if ((unsigned)out->unit >= FC_PRICE_UNITS)
+            return false;
+    }
     if (!split(text, &ends) ||
         (ends.low.len > 0 && !read_amount(ends.low, out->currency, &out->low)) ||
         (ends.high.len > 0 && !read_amount(ends.high, out->currency, &out->high)))

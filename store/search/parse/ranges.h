@@ -3,7 +3,7 @@
 #ifndef FC_STORE_SEARCH_PARSE_RANGES_H
 #define FC_STORE_SEARCH_PARSE_RANGES_H
 
-#include "store/model/codes/codes.h"
+#include "store/model/description/offer_terms.h"
 
 enum { FC_DAYS_BEFORE_ALL = INT32_MIN / 2, FC_DAYS_AFTER_ALL = INT32_MAX / 2 };
 
@@ -11,8 +11,9 @@ enum { FC_DAYS_BEFORE_ALL = INT32_MIN / 2, FC_DAYS_AFTER_ALL = INT32_MAX / 2 };
 bool fc_range_days(struct fc_span text, int32_t *low, int32_t *high);
 
 struct fc_price_range {
-    uint32_t low, high; /* as in fc_column_of_price, both included */
-    char currency[4];   /* ISO 4217; empty: none is given */
+    uint32_t low, high;      /* as in fc_column_of_price, both included */
+    char currency[4];        /* ISO 4217; empty: none is given */
+    enum fc_price_unit unit; /* FC_PER_NOTHING: none is given */
 };
 /* "<100EUR", "10..50CHF", "€9.99". False also if it has two currencies, or is reversed. */
 bool fc_range_price_read(struct fc_span text, struct fc_price_range *out);

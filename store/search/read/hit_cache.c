@@ -145,7 +145,7 @@ static struct fc_cached_hit *make(struct fc_hit_cache *cache, const struct fc_ha
                    fact_bytes(document, &fact_count) + length(document->name) +
                    length(document->kind) + length(document->provider) +
                    length(document->provider_name) + length(document->country);
-    size_t card_bytes = fc_card_pack(&document->about, NULL);
+    size_t card_bytes = fc_card_pack(document, NULL);
     bytes += card_bytes;
     struct fc_cached_hit *kept = allocate(cache, commitment, bytes);
     if (!kept)
@@ -179,7 +179,7 @@ static struct fc_cached_hit *make(struct fc_hit_cache *cache, const struct fc_ha
     };
     if (document->language && strlen(document->language) < sizeof kept->tag)
         memcpy(kept->tag, document->language, strlen(document->language));
-    kept->card = fc_span(to, fc_card_pack(&document->about, to));
+    kept->card = fc_span(to, fc_card_pack(document, to));
     return kept;
 }
 

@@ -91,9 +91,19 @@ static size_t pack(uint8_t *out, size_t at, enum fc_card_field field, const char
     return at + 1 + bytes;
 }
 
-size_t fc_card_pack(const struct fc_description *about, uint8_t *out)
+size_t fc_card_pack(const struct fc_document *document, uint8_t *out)
 {
+    const struct fc_description *about = &document->about;
+    const bool is_signed = document->proof && strcmp(document->proof, "none") != 0;
     size_t at = pack(out, 0, FC_CARD_MODIFIED, about->modified);
+    at = pack(out, at, FC_CARD_VALID_FROM, about->valid_from);
+    at = pack(out, at, FC_CARD_VALID_UNTIL, about->valid_until);
+    at = pack(out, at, FC_CARD_LIFECYCLE, about->lifecycle ? about->lifecycle->code : NULL);
+    at = pack(out, at, FC_CARD_PROOF, is_signed ? document->proof : NULL);
+    for (unsigned role = 0; role < FC_JURISDICTION_ROLES; role++)
+        if (about->jurisdictions.unstated >> role & 1)
+            at = pack(out, at, FC_CARD_UNSTATED,
+                      fc_jurisdiction_role_name((enum fc_jurisdiction_role)role));
     for (uint32_t i = 0; i < about->licenses.count; i++)
         at = pack(out, at, FC_CARD_LICENSE,
                   fc_desc_value_name(&about->licenses.items[i], NULL, about->language));
@@ -101,6 +111,11 @@ size_t fc_card_pack(const struct fc_description *about, uint8_t *out)
         at = pack(out, at, FC_CARD_FORMAT,
                   fc_desc_value_name(&about->formats.items[i], NULL, about->language));
     return at;
+}
+
+const char *fc_card_first(struct fc_span card, enum fc_card_field field)
+{
+    return fc_card_next(&card, field);
 }
 
 const char *fc_card_next(struct fc_span *rest, enum fc_card_field field)

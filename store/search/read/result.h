@@ -125,13 +125,24 @@ struct fc_query_result {
 };
 void fc_query_result_destroy(struct fc_query_result *result); /* NULL is fine */
 
-/* What a list of results shows of an entry's description: its modification date, and the names of
- * its licences and formats. They are packed into one span, which is cheap to cache and to copy. */
+/* What a list of results shows of an entry's document: its dates and status, and the names of its
+ * licences and formats. They are packed into one span, which is cheap to cache and to copy. */
 
-enum fc_card_field { FC_CARD_MODIFIED = 1, FC_CARD_LICENSE, FC_CARD_FORMAT };
+enum fc_card_field {
+    FC_CARD_MODIFIED = 1,
+    FC_CARD_LICENSE,
+    FC_CARD_FORMAT,
+    FC_CARD_VALID_FROM,
+    FC_CARD_VALID_UNTIL,
+    FC_CARD_LIFECYCLE,
+    FC_CARD_PROOF,    /* how it is signed, if it is */
+    FC_CARD_UNSTATED, /* each role of a jurisdiction that it is silent about */
+};
 
 /* Returns the size in bytes, and writes them unless `out` is NULL. */
-size_t fc_card_pack(const struct fc_description *about, uint8_t *out);
+size_t fc_card_pack(const struct fc_document *document, uint8_t *out);
+/* The field's first value; NULL: it has none. */
+const char *fc_card_first(struct fc_span card, enum fc_card_field field);
 /* Returns the field's next value and moves `*rest` past it; NULL after the last. */
 const char *fc_card_next(struct fc_span *rest, enum fc_card_field field);
 

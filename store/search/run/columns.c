@@ -1,8 +1,11 @@
-/* Column scans: range filters, and the order by modification date. */
+/* Column scans: range filters, and the orders by modification date and by price. */
 #include "store/search/run/priv.h"
 
 #include <stdlib.h>
 #include <string.h>
+
+#include "store/index/analyser/filter_values.h"
+#include "store/search/parse/ranges.h"
 
 enum { GROUP = 32 }; /* values that make one mask; no group spans two pages or chunks */
 _Static_assert(FC_COLUMN_PAGE % GROUP == 0, "a page has whole groups");
@@ -96,7 +99,8 @@ enum fc_err fc_run_narrow(struct fc_search_run *run, enum fc_column column, uint
 struct order {
     struct fc_ranked after, *list;
     uint32_t wanted, count;
-    uint32_t flip; /* all ones: the oldest date has the highest score */
+    enum fc_column column;
+    uint32_t flip; /* all ones: the lowest value has the highest score */
     bool full;     /* list[wanted - 1] is the one to beat */
 };
 struct page {
@@ -172,7 +176,7 @@ static enum fc_err offer_merged(struct fc_search_run *run, struct order *order,
         const uint8_t *values;
         if (order->after.score == 0 && page * FC_COLUMN_PAGE >= order->after.doc)
             break;
-        err = read_page(run, FC_COLUMN_MODIFIED_AT, page, &values);
+        err = read_page(run, order->column, page, &values);
         if (err == FC_OK)
             pages[count++] = (struct page){
                 {best_score(order, page, values), (page + 1) * FC_COLUMN_PAGE - 1}, values};
@@ -188,20 +192,40 @@ static enum fc_err offer_merged(struct fc_search_run *run, struct order *order,
     return err;
 }
 
-enum fc_err fc_run_by_modified(struct fc_search_run *run, struct fc_ranked after, uint32_t wanted,
-                               struct fc_ranked *list, uint32_t *count)
+/* The hits of a filter such as "<10EUR/month" all have a price in that currency and unit. */
+static enum fc_column sort_column(struct fc_search_run *run)
 {
+    const struct fc_query *query = run->query;
+    if (query->sort == FC_QUERY_MODIFIED_UP || query->sort == FC_QUERY_MODIFIED_DOWN)
+        return FC_COLUMN_MODIFIED_AT;
+    for (uint16_t i = 0; i < query->clause_count; i++) {
+        const struct fc_query_clause *clause = &query->clauses[i];
+        const struct fc_query_term *term = &query->terms[clause->first];
+        struct fc_price_range range;
+        if (clause->count == 1 && !clause->negated && term->field == FC_QUERY_PRICE &&
+            fc_range_price_read(fc_run_value(run, term), &range) && range.unit != FC_PER_NOTHING)
+            return fc_column_of_unit(range.unit);
+    }
+    return FC_COLUMN_PRICE_ORDER;
+}
+
+enum fc_err fc_run_by_column(struct fc_search_run *run, struct fc_ranked after, uint32_t wanted,
+                             struct fc_ranked *list, uint32_t *count)
+{
+    const bool ascends =
+        run->query->sort == FC_QUERY_MODIFIED_UP || run->query->sort == FC_QUERY_PRICE_UP;
     struct order order = {.after = after,
                           .list = list,
                           .wanted = wanted,
-                          .flip = run->query->sort == FC_QUERY_MODIFIED_UP ? UINT32_MAX : 0};
+                          .column = sort_column(run),
+                          .flip = ascends ? UINT32_MAX : 0};
     struct fc_docs *merged = fc_docs_copy(run->found);
     if (!merged)
         return FC_E_NOMEM;
     for (uint32_t i = 0; i < run->pending_count; i++) {
         const struct fc_unmerged *pending = &run->pending[i];
         if (fc_docs_has(merged, pending->doc))
-            offer(&order, pending->doc, pending_value(pending, FC_COLUMN_MODIFIED_AT));
+            offer(&order, pending->doc, pending_value(pending, order.column));
         fc_docs_remove(merged, pending->doc);
     }
     enum fc_err err = offer_merged(run, &order, merged);

@@ -445,6 +445,8 @@ static enum fc_err count_waiting(struct fc_search_run *run, enum fc_facet facet,
     enum fc_err err = count_pending(run, facet, tally);
     if (err == FC_OK && facet == FC_FACET_COUNTRY)
         err = count_located(run, tally);
+    if (err == FC_OK && facet == FC_FACET_CERTIFIED)
+        err = fc_run_uncount_lapsed(run, tally);
     return err == FC_OK && facet == FC_FACET_STATE ? count_contested(run, tally) : err;
 }
 
@@ -543,9 +545,8 @@ static enum fc_err name_text(struct fc_search_run *run, enum fc_facet facet, str
                              struct fc_query_value *out)
 {
     const char *theme = facet == FC_FACET_THEME ? fc_theme_english(text) : NULL;
-    const struct fc_code *code = facet >= FC_FACET_LICENSE && (unsigned)facet < FC_FACETS_INDEXED
-                                     ? fc_facet_code(facet, text)
-                                     : NULL;
+    const struct fc_code *code =
+        fc_facets[facet].form == FC_FACET_AS_NAMED ? fc_facet_code(facet, text) : NULL;
     out->value = out->name = fc_run_keep(run, text);
     if (code)
         out->name = fc_span_str(code->name);

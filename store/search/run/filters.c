@@ -2,49 +2,28 @@
 #include <string.h>
 
 #include "store/index/analyser/filter_values.h"
-#include "store/model/document/country.h"
 #include "store/search/parse/ranges.h"
 #include "store/search/run/priv.h"
 
-const char *fc_country_part(const char *code, size_t index)
+/* A certificate of a listed scheme is found by any spelling. */
+enum fc_err fc_run_label_scheme(struct fc_search_run *run, struct fc_span text,
+                                struct fc_docs *docs)
 {
-    static const char members[][3] = {"AT", "BE", "BG", "CY", "CZ", "DE", "DK", "EE", "ES",
-                                      "FI", "FR", "GR", "HR", "HU", "IE", "IT", "LT", "LU",
-                                      "LV", "MT", "NL", "PL", "PT", "RO", "SE", "SI", "SK"};
-    if (index == 0)
-        return code;
-    return strcmp(code, "EU") == 0 && index <= sizeof members / sizeof members[0]
-               ? members[index - 1]
-               : NULL;
+    const struct fc_code *scheme = fc_code_find(FC_CODES_SCHEME, text);
+    return scheme ? fc_run_filter_term(run, FC_FACET_LABEL, fc_span_str(scheme->code), docs)
+                  : FC_OK;
 }
 
-static enum fc_err filter_docs(struct fc_search_run *run, unsigned kind, struct fc_span value,
-                               struct fc_docs *docs)
+static enum fc_err certified_docs(struct fc_search_run *run, struct fc_span text,
+                                  struct fc_docs *docs)
 {
-    struct fc_filter_item item = fc_filter_item(kind, value);
-    return fc_run_item(run, FC_TAG_FILTER, fc_span(item.bytes, item.len), docs);
-}
-
-static enum fc_err named_docs(struct fc_search_run *run, enum fc_facet facet, struct fc_span text,
-                              struct fc_docs *docs)
-{
-    char key[FC_INDEX_VALUE_BYTES];
-    struct fc_span value = fc_span(key, fc_index_facet_value(facet, text, key));
-    if (value.len == 0)
-        return FC_OK;
-    enum fc_err err = fc_run_item(run, (uint8_t)(FC_TAG_FACET + facet), value, docs);
-    return err == FC_OK ? filter_docs(run, facet, value, docs) : err;
-}
-
-/* A name may be both a country's and a town's. A region's code does not stand for its country. */
-static enum fc_err place_docs(struct fc_search_run *run, enum fc_facet facet, struct fc_span text,
-                              struct fc_docs *docs)
-{
-    struct fc_span name = fc_facet_text(facet, text);
-    const char *country = name.len <= 3 ? fc_country_find(name) : fc_country_named(name), *part;
-    enum fc_err err = named_docs(run, facet, text, docs);
-    for (size_t i = 0; err == FC_OK && country && (part = fc_country_part(country, i)); i++)
-        err = fc_run_item(run, (uint8_t)(FC_TAG_FACET + facet), fc_span_str(part), docs);
+    struct fc_docs *valid = fc_docs_create();
+    enum fc_err err = valid ? fc_run_named_value(run, FC_FACET_CERTIFIED, text, valid) : FC_E_NOMEM;
+    if (err == FC_OK)
+        err = fc_run_drop_lapsed(run, text, valid);
+    if (err == FC_OK)
+        fc_docs_or(docs, valid);
+    fc_docs_destroy(valid);
     return err;
 }
 
@@ -58,35 +37,11 @@ static enum fc_err keep_place_words(struct fc_search_run *run, struct fc_span te
     enum fc_err err = FC_OK;
     while (err == FC_OK && fc_word_next(&reader, &word)) {
         struct fc_docs *having = fc_docs_create();
-        err = having ? filter_docs(run, FC_FILTER_PLACE_WORD, fc_span(word.text, word.len), having)
+        err = having ? fc_run_filter_term(run, FC_FILTER_PLACE_WORD, fc_span(word.text, word.len),
+                                          having)
                      : FC_E_NOMEM;
         fc_docs_and(docs, having);
         fc_docs_destroy(having);
-    }
-    return err;
-}
-
-/* Adds the documents with a filter term of this kind whose value passes the test. */
-static enum fc_err tested_docs(struct fc_search_run *run, uint8_t kind,
-                               bool (*test)(struct fc_span value, const void *ctx), const void *ctx,
-                               struct fc_docs *docs)
-{
-    enum fc_err err = FC_OK;
-    for (uint32_t chunk = 0; chunk < run->chunks && err == FC_OK; chunk++) {
-        struct fc_index_key from = fc_index_key_item(FC_TAG_FILTER, chunk, fc_span(&kind, 1));
-        struct fc_kv_scan scan = fc_kv_scan_with(run->cursor, fc_index_span(&from));
-        while (fc_kv_scan_next(&scan))
-            if (test(fc_span(scan.key.data + from.len, scan.key.len - from.len), ctx))
-                scan.err = fc_docs_unpack(docs, chunk, scan.value);
-        err = fc_kv_scan_end(&scan);
-    }
-    for (uint32_t i = 0; i < run->pending_count; i++) {
-        struct fc_span items = run->pending[i].terms.items, bytes;
-        uint8_t tag;
-        while (fc_terms_next(&items, &tag, &bytes))
-            if (tag == FC_TAG_FILTER && bytes.len > 0 && bytes.data[0] == kind &&
-                test(fc_span(bytes.data + 1, bytes.len - 1), ctx))
-                fc_docs_add(docs, run->pending[i].doc);
     }
     return err;
 }
@@ -105,7 +60,7 @@ static enum fc_err keep_covering(struct fc_search_run *run, uint32_t low, uint32
     if (err == FC_OK)
         err = fc_run_narrow(run, FC_COLUMN_END, low, UINT32_MAX, docs);
     if (err == FC_OK)
-        err = tested_docs(run, FC_FILTER_GAP, gap_contains, (uint32_t[]){low, high}, gaps);
+        err = fc_run_tested_terms(run, FC_FILTER_GAP, gap_contains, (uint32_t[]){low, high}, gaps);
     fc_docs_minus(docs, gaps);
     fc_docs_destroy(gaps);
     return err;
@@ -170,11 +125,11 @@ static enum fc_err keep_with_area(struct fc_search_run *run, const struct fc_col
 {
     struct fc_docs *doubtful = fc_docs_create(), *covering = fc_docs_create();
     enum fc_err err = doubtful && covering
-                          ? filter_docs(run, FC_FILTER_AREA, (struct fc_span){0}, doubtful)
+                          ? fc_run_filter_term(run, FC_FILTER_AREA, (struct fc_span){0}, doubtful)
                           : FC_E_NOMEM;
     fc_docs_and(doubtful, docs);
     if (err == FC_OK && fc_docs_count(doubtful) > 0)
-        err = tested_docs(run, FC_FILTER_AREA, area_intersects, box, covering);
+        err = fc_run_tested_terms(run, FC_FILTER_AREA, area_intersects, box, covering);
     fc_docs_minus(doubtful, covering);
     fc_docs_minus(docs, doubtful);
     fc_docs_destroy(doubtful);
@@ -212,15 +167,17 @@ static enum fc_err keep_priced(struct fc_search_run *run, const struct fc_price_
     if (!comparable)
         return FC_E_NOMEM;
     enum fc_err err =
-        filter_docs(run, FC_FILTER_CURRENCY,
-                    fc_span_str(range->currency[0] ? range->currency : "EUR"), comparable);
+        fc_run_filter_term(run, FC_FILTER_CURRENCY,
+                           fc_span_str(range->currency[0] ? range->currency : "EUR"), comparable);
     if (err == FC_OK && !range->currency[0])
-        err = filter_docs(run, FC_FILTER_CURRENCY, (struct fc_span){0}, comparable);
+        err = fc_run_filter_term(run, FC_FILTER_CURRENCY, (struct fc_span){0}, comparable);
     if (err == FC_OK)
-        err = named_docs(run, FC_FACET_PRICE, fc_span_str("free"), comparable);
+        err = fc_run_filter_term(run, FC_FILTER_CURRENCY, fc_span_str(FC_ANY_CURRENCY), comparable);
     fc_docs_and(docs, comparable);
     fc_docs_destroy(comparable);
-    return err == FC_OK ? fc_run_narrow(run, FC_COLUMN_PRICE, range->low, range->high, docs) : err;
+    return err == FC_OK
+               ? fc_run_narrow(run, fc_column_of_unit(range->unit), range->low, range->high, docs)
+               : err;
 }
 
 static enum fc_err narrowed_docs(struct fc_search_run *run, const struct fc_query_term *term,
@@ -249,10 +206,12 @@ enum fc_err fc_run_filter_value(struct fc_search_run *run, enum fc_facet facet,
                                 struct fc_span value, struct fc_docs *docs)
 {
     if (facet == FC_FACET_LICENSE && fc_span_eq(value, fc_span_str("open")))
-        return named_docs(run, FC_FACET_OPEN, fc_span_str("yes"), docs);
-    return facet == FC_FACET_PLACE || facet == FC_FACET_HOSTING
-               ? place_docs(run, facet, value, docs)
-               : named_docs(run, facet, value, docs);
+        return fc_run_named_value(run, FC_FACET_OPEN, fc_span_str("yes"), docs);
+    if (facet == FC_FACET_PLACE || facet == FC_FACET_HOSTING || facet == FC_FACET_JURISDICTION)
+        return fc_run_any_place(run, facet, value, docs);
+    if (facet == FC_FACET_CERTIFIED)
+        return certified_docs(run, value, docs);
+    return fc_run_named_value(run, facet, value, docs);
 }
 
 enum fc_err fc_run_filter(struct fc_search_run *run, const struct fc_query_term *term,
@@ -264,6 +223,8 @@ enum fc_err fc_run_filter(struct fc_search_run *run, const struct fc_query_term 
     if ((unsigned)facet == FC_FACETS ||
         (facet == FC_FACET_PRICE && fc_range_price_read(value, &range)))
         return narrowed_docs(run, term, docs);
+    if (fc_query_is_set(term->field))
+        return fc_run_only_places(run, term, 1, docs);
     bool words =
         (facet == FC_FACET_PLACE || facet == FC_FACET_HOSTING) && term->match == FC_QUERY_WORD;
     enum fc_err err = fc_run_filter_value(run, facet, value, docs);

@@ -122,10 +122,9 @@ FC_MUST_USE enum fc_err fc_run_hits(struct fc_search_run *run, struct fc_ranked 
 FC_MUST_USE enum fc_err fc_run_narrow(struct fc_search_run *run, enum fc_column column,
                                       uint32_t low, uint32_t high, struct fc_docs *docs);
 /* The first `wanted` documents of run->found that come after `after`, in the query's order by
- * modification date; those without one come last. `list` has room for twice as many. */
-FC_MUST_USE enum fc_err fc_run_by_modified(struct fc_search_run *run, struct fc_ranked after,
-                                           uint32_t wanted, struct fc_ranked *list,
-                                           uint32_t *count);
+ * modification date or price; those without one come last. `list` has room for twice as many. */
+FC_MUST_USE enum fc_err fc_run_by_column(struct fc_search_run *run, struct fc_ranked after,
+                                         uint32_t wanted, struct fc_ranked *list, uint32_t *count);
 
 /* -- filters.c --------------------------------------------------------------------------------- */
 
@@ -133,12 +132,43 @@ FC_MUST_USE enum fc_err fc_run_by_modified(struct fc_search_run *run, struct fc_
  * its value is not valid (fc_query_value). */
 FC_MUST_USE enum fc_err fc_run_filter(struct fc_search_run *run, const struct fc_query_term *term,
                                       struct fc_docs *docs);
-/* Iterates over the country codes that a code stands for: itself and, for "EU", the member states.
- * `index` counts from 0; NULL after the last. */
-const char *fc_country_part(const char *code, size_t index);
-/* Adds the documents with a whole value of a facet in FC_FACET_DESCRIPTION_TABLE. */
+/* Adds the documents with a whole value of a facet that is counted as it is named. */
 FC_MUST_USE enum fc_err fc_run_filter_value(struct fc_search_run *run, enum fc_facet facet,
                                             struct fc_span value, struct fc_docs *docs);
+/* Adds those with a label of the scheme that `text` names. */
+FC_MUST_USE enum fc_err fc_run_label_scheme(struct fc_search_run *run, struct fc_span text,
+                                            struct fc_docs *docs);
+
+/* -- filter_lookups.c -------------------------------------------------------------------------- */
+
+/* Adds the documents that have this value, or have it as another name, and no others. */
+FC_MUST_USE enum fc_err fc_run_named_value(struct fc_search_run *run, enum fc_facet facet,
+                                           struct fc_span text, struct fc_docs *docs);
+/* Adds those with a filter term (store/index/analyser/filter_values.h), or with one of this kind
+ * whose value passes the test. */
+FC_MUST_USE enum fc_err fc_run_filter_term(struct fc_search_run *run, unsigned kind,
+                                           struct fc_span value, struct fc_docs *docs);
+FC_MUST_USE enum fc_err fc_run_tested_terms(struct fc_search_run *run, uint8_t kind,
+                                            bool (*test)(struct fc_span value, const void *ctx),
+                                            const void *ctx, struct fc_docs *docs);
+
+/* -- place_filters.c --------------------------------------------------------------------------- */
+
+/* Adds the documents that have the place, or a member of the group, among the facet's values. */
+FC_MUST_USE enum fc_err fc_run_any_place(struct fc_search_run *run, enum fc_facet facet,
+                                         struct fc_span text, struct fc_docs *docs);
+/* Adds those whose countries all lie in the set that the terms, all of one field, make together. */
+FC_MUST_USE enum fc_err fc_run_only_places(struct fc_search_run *run,
+                                           const struct fc_query_term *terms, size_t count,
+                                           struct fc_docs *docs);
+
+/* -- lapses.c ---------------------------------------------------------------------------------- */
+
+/* Removes the documents that have no certificate of this name that is valid now. */
+FC_MUST_USE enum fc_err fc_run_drop_lapsed(struct fc_search_run *run, struct fc_span name,
+                                           struct fc_docs *docs);
+/* The same for the counts of run->found by certificate. */
+FC_MUST_USE enum fc_err fc_run_uncount_lapsed(struct fc_search_run *run, struct fc_tally *tally);
 
 /* -- loose_matches.c --------------------------------------------------------------------------- */
 

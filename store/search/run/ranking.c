@@ -333,8 +333,10 @@ static enum fc_err find_page(struct fc_search_run *run, const struct fc_page_sta
         return page_arrival(run, cursor, wanted, list, count);
     case FC_QUERY_MODIFIED_DOWN:
     case FC_QUERY_MODIFIED_UP:
-        return fc_run_by_modified(run, (struct fc_ranked){cursor->score, cursor->doc}, wanted, list,
-                                  count);
+    case FC_QUERY_PRICE_UP:
+    case FC_QUERY_PRICE_DOWN:
+        return fc_run_by_column(run, (struct fc_ranked){cursor->score, cursor->doc}, wanted, list,
+                                count);
     case FC_QUERY_NAME_UP:
     case FC_QUERY_NAME_DOWN:
         return fc_run_by_name(run, &cursor->name, wanted, list, count);

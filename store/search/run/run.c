@@ -77,6 +77,11 @@ static enum fc_err clause_docs(struct fc_search_run *run, const struct fc_query_
 {
     enum fc_err err = FC_OK;
     uint32_t forms = run->form_count;
+    const struct fc_query_term *terms = &run->query->terms[clause->first];
+    if (clause->chosen && fc_query_is_set(terms->field)) {
+        *docs = fc_docs_create();
+        return *docs ? fc_run_only_places(run, terms, clause->count, *docs) : FC_E_NOMEM;
+    }
     for (uint16_t i = 0; i < clause->count && err == FC_OK; i++) {
         uint16_t number = (uint16_t)(clause->first + i);
         struct fc_unit more = {0};
@@ -123,6 +128,14 @@ static enum fc_err apply_choice(struct fc_search_run *run, const struct fc_query
     return err;
 }
 
+static bool is_strict(const struct fc_query *query, const struct fc_query_clause *clause)
+{
+    for (uint16_t i = 0; i < clause->count; i++)
+        if (fc_query_is_strict(query->terms[clause->first + i].field))
+            return true;
+    return false;
+}
+
 static enum fc_err apply_clause(struct fc_search_run *run, const struct fc_query_clause *clause)
 {
     struct fc_unit unit = {.concept = FC_CONCEPT_NONE};
@@ -139,6 +152,8 @@ static enum fc_err apply_clause(struct fc_search_run *run, const struct fc_query
         fc_docs_and(run->found, docs);
         fc_run_take_unit(run, &unit);
     }
+    if (err == FC_OK && run->base && is_strict(run->query, clause)) /* partial hits obey it too */
+        (clause->negated ? fc_docs_minus : fc_docs_and)(run->base, docs);
     fc_unit_finish(&unit);
     fc_docs_destroy(docs);
     return err;
@@ -163,6 +178,20 @@ static enum fc_err apply_instead(struct fc_search_run *run, const struct fc_quer
     return err;
 }
 
+/* A title that spells out the query must not get its entry past a filter that promises something.
+ */
+static enum fc_err reapply_strict(struct fc_search_run *run)
+{
+    const struct fc_query *query = run->query;
+    enum fc_err err = FC_OK;
+    for (uint16_t i = 0; i < query->clause_count && err == FC_OK; i++) {
+        const struct fc_query_clause *clause = &query->clauses[i];
+        if (!clause->chosen && is_strict(query, clause))
+            err = apply_clause(run, clause);
+    }
+    return err;
+}
+
 static enum fc_err find(struct fc_search_run *run, const struct fc_docs *within)
 {
     run->found = within ? fc_docs_and_of(run->seen, within) : fc_docs_copy(run->seen);
@@ -179,6 +208,8 @@ static enum fc_err find(struct fc_search_run *run, const struct fc_docs *within)
     }
     if (err == FC_OK && !typed)
         err = fc_run_typed(run);
+    if (err == FC_OK && run->widened)
+        err = reapply_strict(run);
     for (uint16_t i = 0; i < run->query->clause_count && err == FC_OK; i++)
         if (run->query->clauses[i].chosen)
             err = apply_choice(run, &run->query->clauses[i]);

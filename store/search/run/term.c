@@ -1,6 +1,7 @@
 /* Documents that hold one term. */
 #include <string.h>
 
+#include "store/model/document/country_set.h"
 #include "store/search/read/names.h"
 #include "store/search/read/places.h"
 #include "store/search/run/priv.h"
@@ -61,8 +62,10 @@ static enum fc_err country_docs(struct fc_search_run *run, struct fc_span value,
 static enum fc_err document_facet_docs(struct fc_search_run *run, enum fc_facet facet,
                                        struct fc_span value, struct fc_docs *docs)
 {
-    return facet == FC_FACET_COUNTRY ? country_docs(run, value, docs)
-                                     : facet_docs(run, facet, value, docs);
+    if (facet == FC_FACET_COUNTRY)
+        return country_docs(run, value, docs);
+    enum fc_err err = facet_docs(run, facet, value, docs);
+    return err == FC_OK && facet == FC_FACET_LABEL ? fc_run_label_scheme(run, value, docs) : err;
 }
 
 /* -- feeds ------------------------------------------------------------------------------------- */
@@ -133,7 +136,7 @@ static enum fc_err facet_value_docs(struct fc_search_run *run, const void *ctx,
                                     struct fc_docs *docs)
 {
     const struct facet_value *wanted = ctx;
-    return wanted->facet > FC_FACET_PARTICIPANT
+    return fc_facets[wanted->facet].form != FC_FACET_AS_FOLDED
                ? fc_run_filter_value(run, wanted->facet, wanted->value, docs)
                : document_facet_docs(run, wanted->facet, wanted->value, docs);
 }
@@ -160,37 +163,20 @@ static enum fc_err value_docs(struct fc_search_run *run, const void *ctx, struct
     const struct fc_query_term *term = ctx;
     struct members members = {run, term, docs};
     struct fc_span value = fc_run_value(run, term);
-    switch (term->field) {
-    case FC_QUERY_PROVIDER:
+    enum fc_facet facet = fc_field_facet(term->field);
+    if (term->field == FC_QUERY_PROVIDER)
         return equal_provider(run, value, docs);
-#define FILTER_CASE(id, ...) case FC_QUERY_##id:
-        FC_FACET_DESCRIPTION_TABLE(FILTER_CASE)
-        FC_FILTER_TABLE(FILTER_CASE)
-#undef FILTER_CASE
-    case FC_QUERY_VALID_FROM:
-    case FC_QUERY_VALID_UNTIL:
-        return fc_run_filter(run, term, docs);
-    case FC_QUERY_PARTICIPANT:
-    case FC_QUERY_KEY:
+    if (fc_query_is_text(term->field))
+        return FC_E_ARG;
+    if (term->field == FC_QUERY_PARTICIPANT || term->field == FC_QUERY_KEY)
         return fc_replica_rows_each(run->replica, each_feed, &members);
-#define FACET_CASE(id, ...)                                                                        \
-    case FC_QUERY_##id:                                                                            \
-        return document_facet_docs(run, FC_FACET_##id, value, docs);
-        FC_FACET_DOCUMENT_TABLE(FACET_CASE)
-#undef FACET_CASE
-    case FC_QUERY_STATE:
-        return facet_docs(run, FC_FACET_STATE, value, docs);
-    case FC_QUERY_CONFORMS:
+    if (term->field == FC_QUERY_CONFORMS)
         return fc_run_verdict_docs(run, value, docs);
-    case FC_QUERY_RESTRICTED:
+    if (term->field == FC_QUERY_RESTRICTED)
         return restricted_docs(run, value, docs);
-    case FC_QUERY_NAME:
-    case FC_QUERY_ANY:
-    case FC_QUERY_KEYWORD:
-    case FC_QUERY_DESCRIPTION:
-        break;
-    }
-    return FC_E_ARG;
+    if ((unsigned)facet < FC_FACETS && fc_facets[facet].form == FC_FACET_AS_FOLDED)
+        return document_facet_docs(run, facet, value, docs);
+    return fc_run_filter(run, term, docs);
 }
 
 /* For a longer name, its words must match before any document is read. */

@@ -7,9 +7,10 @@
 #include <cmocka.h>
 
 #include "store/index/analyser/facets.h"
+#include "store/search/parse/query_types.h"
 #include "tests/support/golden.h"
 
-#define PARAMETER(id, name, other, values)                                                         \
+#define PARAMETER(id, name, other, values, ...)                                                    \
     "          {\n"                                                                                \
     "            \"name\": \"" name "\",\n"                                                        \
     "            \"in\": \"query\",\n"                                                             \
@@ -32,10 +33,10 @@
     "                  \"type\": \"string\"\n"                                                     \
     "                }\n"                                                                          \
     "              }"
-#define COUNTED(id, name, ...)       "                \"" name "\",\n"
-#define FIELD(id, name, ...)         "                  \"" name "\",\n"
-#define IN_TEXT(id, name, ...)       ", `" name "`"
-#define ROW(id, name, other, values) "| `" name "` | " other " | " values " |\n"
+#define COUNTED(id, name, ...)            "                \"" name "\",\n"
+#define FIELD(id, name, ...)              "                  \"" name "\",\n"
+#define IN_TEXT(id, name, ...)            ", `" name "`"
+#define ROW(id, name, other, values, ...) "| `" name "` | " other " | " values " |\n"
 
 /* What stands between two pieces of a file. */
 static const struct {
@@ -53,8 +54,8 @@ static const struct {
      "              \"type\": \"string\",\n              \"enum\": [\n",
      FC_FACET_TABLE(COUNTED), "                \"all\"\n"},
     {"node/http/v1/openapi.json",
-     "                  \"provider\",\n                  \"description\",\n",
-     FC_FACET_DOCUMENT_TABLE(FIELD), "                  \"state\",\n"},
+     "                  \"keyword\",\n                  \"description\",\n", FC_FACET_TABLE(FIELD),
+     "                  \"key\",\n"},
     {"docs/use/api.md", "as plain text or ignored |\n| ", &FC_FACET_TABLE(IN_TEXT)[2],
      " | one of the values given"},
     {"docs/use/searching.md", "| field | alias | values |\n|---|---|---|\n", FC_FACET_TABLE(ROW),
@@ -71,8 +72,32 @@ static void texts_follow_the_table(void **state)
             fc_golden_between(places[i].path, places[i].before, places[i].text, places[i].after));
 }
 
+/* Released commands and nodes know the facets by these numbers. */
+static void numbers_never_change(void **state)
+{
+    static const char *const names[] = {"kind",         "country",
+                                        "theme",        "language",
+                                        "label",        "state",
+                                        "provider",     "participant",
+                                        "license",      "open",
+                                        "format",       "access",
+                                        "legislation",  "hvd",
+                                        "place",        "hosting",
+                                        "price",        "conforms",
+                                        "restricted",   "hosting-only",
+                                        "jurisdiction", "jurisdiction-only",
+                                        "certified",    "exit",
+                                        "category",     "lifecycle"};
+    (void)state;
+    for (size_t number = 0; number < sizeof names / sizeof names[0]; number++)
+        assert_string_equal(fc_facet_name(fc_facet_numbered(number)), names[number]);
+    for (unsigned facet = 0; facet < FC_FACETS; facet++) /* no two share a number */
+        assert_int_equal(fc_facet_numbered(fc_facets[facet].number), facet);
+}
+
 int main(void)
 {
-    const struct CMUnitTest tests[] = {cmocka_unit_test(texts_follow_the_table)};
+    const struct CMUnitTest tests[] = {cmocka_unit_test(texts_follow_the_table),
+                                       cmocka_unit_test(numbers_never_change)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

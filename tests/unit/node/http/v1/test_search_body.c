@@ -131,7 +131,7 @@ static void test_faults(void **state)
         {"{\"limit\":-1}", "from 0 to 200"},
         {"{\"offset\":10001}", "from 0 to 10000"},
         {"{\"facet_values\":101}", "from 0 to 100"},
-        {"{\"sort\":\"price\"}", "\"sort\" must be"},
+        {"{\"sort\":\"colour\"}", "\"sort\" must be"},
         {"{\"cursor\":\"00\",\"offset\":1}", "cannot be combined"},
     };
     (void)state;

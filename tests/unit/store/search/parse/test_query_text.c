@@ -117,7 +117,7 @@ static void test_what_is_told(void **state)
 {
     static const struct typed cases[] = {
         {"contry:FR", "contry:FR or name:contry:FR", "unknown field \"contry\""},
-        {"colour:red", "colour:red or name:colour:red", NULL},
+        {"colour:red", "colour:red or name:colour:red", "\"colour\" is not a filter"},
         {"Country: FR", "Country: FR or name:Country: FR", "no value directly after the colon"},
         {"kind:foo", "kind:foo or name:kind:foo", "kind: must be one of service, data-service"},
         {"country:Germny", "country:Germny or name:country:Germny",

@@ -1,0 +1,68 @@
+#include "node/control/rpc/entry_warnings.h"
+
+#include <string.h>
+
+#define DEFINITION(id, name, grave, explanation) {name, grave, explanation},
+const struct fc_warning_definition fc_warnings[FC_WARNINGS] = {FC_WARNING_TABLE(DEFINITION)};
+
+static uint32_t bit_if(bool condition, enum fc_warning warning)
+{
+    return (uint32_t)condition << warning;
+}
+
+static uint32_t bit_named(const char *name)
+{
+    for (unsigned i = 0; name && i < FC_WARNINGS; i++)
+        if (strcmp(fc_warnings[i].name, name) == 0)
+            return 1U << i;
+    return 0;
+}
+
+uint32_t fc_warnings_of_entry(const struct fc_ledger *ledger, const struct fc_hash *participant,
+                              enum fc_status status, enum fc_content_state content, bool hidden)
+{
+    struct fc_participant member;
+    uint32_t warnings = bit_named(fc_status_name(status)) | bit_if(hidden, FC_WARNING_HIDDEN) |
+                        bit_if(!hidden && content == FC_CONTENT_MISSING, FC_WARNING_MISSING) |
+                        bit_if(!hidden && content == FC_CONTENT_REFUSED, FC_WARNING_REFUSED);
+    if (fc_ledger_participant(ledger, participant, &member) == FC_OK) {
+        const bool frozen =
+            member.recovery_frozen ||
+            (member.revocation && member.revocation->revocation.mode == FC_REVOKE_FREEZE);
+        warnings |=
+            bit_if(member.contested, FC_WARNING_CONTESTED) | bit_if(frozen, FC_WARNING_FROZEN);
+    }
+    return warnings;
+}
+
+uint32_t fc_warnings_of_document(const char *lifecycle, const char *valid_from,
+                                 const char *valid_until, uint64_t now_ms)
+{
+    const enum fc_desc_validity validity = fc_desc_period_state(valid_from, valid_until, now_ms);
+    return bit_named(lifecycle) | bit_if(validity == FC_VALIDITY_EXPIRED, FC_WARNING_EXPIRED) |
+           bit_if(validity == FC_VALIDITY_NOT_YET, FC_WARNING_NOT_YET_VALID);
+}
+
+uint32_t fc_warnings_of_description(const struct fc_description *about, uint64_t now_ms)
+{
+    return fc_warnings_of_document(about->lifecycle ? about->lifecycle->code : NULL,
+                                   about->valid_from, about->valid_until, now_ms);
+}
+
+uint32_t fc_warnings_of_credential(const struct fc_credential *credential)
+{
+    return bit_if(credential->state == FC_CREDENTIAL_WRONG, FC_WARNING_INVALID_SIGNATURE) |
+           bit_if(credential->period == FC_CREDENTIAL_EXPIRED, FC_WARNING_EXPIRED) |
+           bit_if(credential->period == FC_CREDENTIAL_NOT_YET, FC_WARNING_NOT_YET_VALID) |
+           bit_if(credential->standing.state == FC_STANDING_SUSPENDED, FC_WARNING_SUSPENDED) |
+           bit_if(credential->standing.state == FC_STANDING_REVOKED, FC_WARNING_CREDENTIAL_REVOKED);
+}
+
+void fc_warnings_json(struct fc_json *json, uint32_t warnings)
+{
+    fc_json_array(json, "warnings");
+    for (unsigned i = 0; i < FC_WARNINGS; i++)
+        if (warnings >> i & 1)
+            fc_json_text(json, NULL, fc_warnings[i].name);
+    fc_json_end(json);
+}

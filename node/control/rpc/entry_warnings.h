@@ -1,0 +1,63 @@
+/* Why an entry must not be taken for a current, sound offer. Hits, pages and commands all get their
+ * warnings here. */
+#ifndef FC_NODE_CONTROL_RPC_ENTRY_WARNINGS_H
+#define FC_NODE_CONTROL_RPC_ENTRY_WARNINGS_H
+
+#include "node/formats/vc_jwt/credential.h"
+#include "store/core/ledger/ledger.h"
+#include "store/core/record/entry.h"
+#include "store/model/description/description.h"
+#include "store/util/json/json.h"
+
+/* X(id, name in the API, whether it is grave, the message that explains it). The page's badge is
+ * the message "state.NAME". A warning's position is its bit in the control protocol, so new ones go
+ * at the end. */
+#define FC_WARNING_TABLE(X)                                                                        \
+    X(DEPRECATED, "deprecated", false, "flag.deprecated")                                          \
+    X(ENDED, "ended", false, "flag.ended")                                                         \
+    X(REVOKED, "revoked", true, "flag.revoked")                                                    \
+    X(HIDDEN, "hidden", false, "flag.hidden")                                                      \
+    X(MISSING, "missing", false, NULL)                                                             \
+    X(REFUSED, "refused", true, NULL)                                                              \
+    X(CONTESTED, "contested", true, "flag.contested_text")                                         \
+    X(FROZEN, "frozen", false, "flag.frozen")                                                      \
+    X(RETIRED, "retired", false, "flag.lifecycle")                                                 \
+    X(WITHDRAWN, "withdrawn", false, "flag.lifecycle")                                             \
+    X(OBSOLETE, "obsolete", false, "flag.lifecycle")                                               \
+    X(DISCONTINUED, "discontinued", false, "flag.lifecycle")                                       \
+    X(EXPIRED, "expired", false, NULL)                                                             \
+    X(NOT_YET_VALID, "not_yet_valid", false, NULL)                                                 \
+    X(INVALID_SIGNATURE, "invalid_signature", true, "flag.invalid_signature")                      \
+    X(SUSPENDED, "suspended", true, "signature.suspended")                                         \
+    X(CREDENTIAL_REVOKED, "credential_revoked", true, "signature.revoked")
+
+enum fc_warning {
+#define FC_WARNING_ID(id, ...) FC_WARNING_##id,
+    FC_WARNING_TABLE(FC_WARNING_ID)
+#undef FC_WARNING_ID
+};
+enum { FC_WARNINGS = FC_WARNING_CREDENTIAL_REVOKED + 1 };
+
+struct fc_warning_definition {
+    const char *name;
+    bool grave;
+    const char *explanation; /* may be NULL */
+};
+extern const struct fc_warning_definition fc_warnings[FC_WARNINGS];
+
+/* These return a bit for each enum fc_warning. */
+
+/* From the feed and the ledger. */
+uint32_t fc_warnings_of_entry(const struct fc_ledger *ledger, const struct fc_hash *participant,
+                              enum fc_status status, enum fc_content_state content, bool hidden);
+/* From what the document says of itself. Each text may be NULL. */
+uint32_t fc_warnings_of_document(const char *lifecycle, const char *valid_from,
+                                 const char *valid_until, uint64_t now_ms);
+uint32_t fc_warnings_of_description(const struct fc_description *about, uint64_t now_ms);
+/* From the check of its signature and status lists. */
+uint32_t fc_warnings_of_credential(const struct fc_credential *credential);
+
+/* Writes the member "warnings". */
+void fc_warnings_json(struct fc_json *json, uint32_t warnings);
+
+#endif

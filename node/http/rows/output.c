@@ -1,0 +1,138 @@
+/* Rows as JSON, for the page's script, and as lines, for the command line. */
+#include "node/http/rows/rows.h"
+
+#include "node/os/terminal.h"
+
+bool fc_row_item_is_visible(const struct fc_row_item *item)
+{
+    return item->text || item->note || item->warning;
+}
+
+bool fc_row_is_visible(const struct fc_row *row)
+{
+    for (uint32_t i = 0; i < row->count; i++)
+        if (fc_row_item_is_visible(&row->items[i]))
+            return true;
+    return false;
+}
+
+/* -- JSON -------------------------------------------------------------------------------------- */
+
+static void put_text(struct fc_json *json, const char *key, const char *text)
+{
+    if (text)
+        fc_json_text(json, key, text);
+}
+
+static void put_item(struct fc_json *json, const struct fc_row_item *item)
+{
+    fc_json_object(json, NULL);
+    put_text(json, "text", item->text);
+    put_text(json, "href", item->href);
+    put_text(json, "note", item->note);
+    put_text(json, "warning", item->warning);
+    if (item->is_heading)
+        fc_json_bool(json, "heading", true);
+    fc_json_end(json);
+}
+
+static void put_row(struct fc_json *json, const struct fc_row *row)
+{
+    static const char *const sections[] = {"key", "details", "party", "access"};
+    static const char *const layouts[] = {"lines", "list", "tags", "codes"};
+    fc_json_object(json, NULL);
+    fc_json_text(json, "name", row->name);
+    fc_json_text(json, "label", row->label);
+    fc_json_text(json, "section", sections[row->section]);
+    fc_json_text(json, "layout", layouts[row->layout]);
+    fc_json_bool(json, "compared", row->compared);
+    put_text(json, "basis", row->basis);
+    fc_json_array(json, "items");
+    for (uint32_t i = 0; i < row->count; i++)
+        if (fc_row_item_is_visible(&row->items[i]))
+            put_item(json, &row->items[i]);
+    fc_json_end(json);
+    if (row->card.count > 0) {
+        fc_json_array(json, "card");
+        for (uint32_t i = 0; i < row->card.count; i++)
+            fc_json_text(json, NULL, row->card.items[i]);
+        fc_json_end(json);
+    }
+    fc_json_end(json);
+}
+
+void fc_fact_rows_json(struct fc_json *json, const struct fc_fact_rows *rows)
+{
+    fc_json_array(json, "rows");
+    for (uint32_t i = 0; i < rows->count; i++)
+        if (fc_row_is_visible(&rows->list[i]))
+            put_row(json, &rows->list[i]);
+    fc_json_end(json);
+}
+
+/* -- lines ------------------------------------------------------------------------------------- */
+
+/* Prints the texts that are not NULL. Only a row's first line has its label. */
+static void print_line(FILE *out, const char **label, const char *const *texts, size_t count)
+{
+    const char *separator = "";
+    (void)fprintf(out, "%-14s", *label);
+    *label = "";
+    for (size_t i = 0; i < count; i++) {
+        if (texts[i]) {
+            (void)fputs(separator, out);
+            fc_terminal_put_unwrapped(out, fc_span_str(texts[i]));
+            separator = " | ";
+        }
+    }
+    (void)fputc('\n', out);
+}
+
+static void print_row(const struct fc_row *row, FILE *out)
+{
+    const char *label = row->command_label;
+    for (uint32_t i = 0; i < row->count; i++) {
+        const struct fc_row_item *item = &row->items[i];
+        const char *href = item->href != item->text ? item->href : NULL;
+        const char *const texts[] = {item->text, item->warning, item->note, href};
+        for (uint32_t k = 0; k < item->codes.count; k++)
+            print_line(out, &label, &item->codes.items[k], 1);
+        if (item->codes.count == 0)
+            print_line(out, &label, texts, sizeof texts / sizeof texts[0]);
+    }
+    if (row->basis)
+        print_line(out, &label, &row->basis, 1);
+}
+
+static void print_warnings(const struct fc_row *row, FILE *out)
+{
+    for (uint32_t i = 0; i < row->count; i++) {
+        const char *const texts[] = {row->label, row->items[i].warning, row->items[i].note};
+        const char *label = "caution";
+        if (row->items[i].warning)
+            print_line(out, &label, texts, sizeof texts / sizeof texts[0]);
+    }
+}
+
+void fc_fact_rows_print(const struct fc_fact_rows *rows, FILE *out)
+{
+    for (uint32_t i = 0; i < rows->count; i++)
+        if (rows->list[i].command_label)
+            print_row(&rows->list[i], out);
+        else
+            print_warnings(&rows->list[i], out);
+}
+
+void fc_fact_rows_print_card(const struct fc_fact_rows *rows, FILE *out)
+{
+    bool printed = false;
+    for (uint32_t i = 0; i < rows->count; i++) {
+        for (uint32_t k = 0; k < rows->list[i].card.count; k++) {
+            (void)fputs(printed ? " | " : "  ", out);
+            fc_terminal_put_unwrapped(out, fc_span_str(rows->list[i].card.items[k]));
+            printed = true;
+        }
+    }
+    if (printed)
+        (void)fputc('\n', out);
+}

@@ -1,0 +1,81 @@
+#include "node/http/rows/sources.h"
+
+#include "node/control/render/show.h"
+
+const struct fc_row_reader *fc_request_reader(struct fc_http_call *call,
+                                              struct fc_request_reader *out)
+{
+    struct fc_span asked = {0};
+    (void)fc_http_query(call, "lang", &asked);
+    fc_languages_read(asked, fc_http_header(call, "Accept-Language"), out->languages);
+    out->reader = (struct fc_row_reader){fc_words_choose(out->languages), out->languages,
+                                         fc_http_now_ms(call)};
+    return &out->reader;
+}
+
+/* Most datasets have none of these, and need not be read. */
+static bool has_card_rows(const struct fc_query_hit *hit)
+{
+    if (fc_span_eq(hit->kind, fc_span_str("service")))
+        return true;
+    for (uint32_t i = 0; i < hit->fact_count; i++) {
+        const int field = hit->facts[i].field;
+        if (field == FC_FACT_PRICE || field == FC_FACT_FREE || field == FC_FACT_CERTIFIED ||
+            field == FC_FACT_LOCATIONS || field == FC_FACT_JURISDICTIONS || field == FC_FACT_EXIT)
+            return true;
+    }
+    return false;
+}
+
+enum fc_err fc_hit_rows_read(const struct fc_readable *readable, const struct fc_query_hit *hit,
+                             const struct fc_row_reader *reader, struct fc_hit_rows *out)
+{
+    struct fc_replica *from = hit->view > 0 ? readable->views[hit->view - 1] : readable->replica;
+    *out = (struct fc_hit_rows){0};
+    if (!has_card_rows(hit))
+        return FC_OK;
+    enum fc_err err = fc_replica_content(from, &hit->participant, &hit->key_hash, &out->content);
+    if (err == FC_OK)
+        err = fc_document_index(fc_buf_span(&out->content), &out->document, NULL, NULL);
+    if (err == FC_OK)
+        err = fc_fact_rows_of_entry(&out->document.about, reader, true, &out->rows);
+    return err == FC_E_NOMEM ? err : FC_OK;
+}
+
+void fc_hit_rows_finish(struct fc_hit_rows *rows)
+{
+    fc_fact_rows_finish(&rows->rows);
+    fc_document_finish(&rows->document);
+    fc_buf_finish(&rows->content);
+}
+
+static enum fc_err put_file_rows(const void *reader, struct fc_json *json,
+                                 const struct fc_desc_distribution *file, const char *language)
+{
+    struct fc_fact_rows rows;
+    const enum fc_err err = fc_fact_rows_of_file(file, language, reader, &rows);
+    fc_fact_rows_json(json, &rows);
+    fc_fact_rows_finish(&rows);
+    return err;
+}
+
+void fc_files_with_rows(struct fc_files *files, const struct fc_row_reader *reader)
+{
+    files->extend_json = put_file_rows;
+    files->extend_ctx = reader;
+}
+
+enum fc_err fc_description_with_rows_json(struct fc_json *json, const struct fc_document *document,
+                                          struct fc_files files, const struct fc_row_reader *reader)
+{
+    struct fc_fact_rows rows = {0};
+    if (reader)
+        fc_files_with_rows(&files, reader);
+    enum fc_err err = fc_show_description_json(json, document, files);
+    if (err == FC_OK && reader && document)
+        err = fc_fact_rows_of_entry(&document->about, reader, false, &rows);
+    if (reader)
+        fc_fact_rows_json(json, &rows);
+    fc_fact_rows_finish(&rows);
+    return err;
+}

@@ -1,0 +1,130 @@
+/* Place terms: what an entry covers, where its data is stored, and whose law it is under. */
+#include "store/index/analyser/filter_terms.h"
+#include "store/model/codes/gazetteer.h"
+#include "store/model/document/country.h"
+#include "store/model/document/country_set.h"
+#include "store/util/ascii.h"
+
+/* The code that a text is; NULL: it is none. */
+static const char *country_code(const char *text)
+{
+    const bool is_code = fc_ascii_upper(text[0]) && fc_ascii_upper(text[1]) && text[2] == '\0';
+    return is_code ? fc_country_find(fc_span_str(text)) : NULL;
+}
+
+/* -- covered places ---------------------------------------------------------------------------- */
+
+/* Calls `add` for each of the names in "Attiki / Αττική". */
+static void each_name(struct fc_analyser *analyser, const char *names,
+                      void (*add)(struct fc_analyser *analyser, struct fc_span name))
+{
+    for (struct fc_span name; fc_gazetteer_next_name(&names, &name);)
+        add(analyser, name);
+}
+
+static void add_place_alias(struct fc_analyser *analyser, struct fc_span name)
+{
+    fc_terms_add_alias(analyser, FC_FACET_PLACE, name);
+}
+
+static void add_served(struct fc_analyser *analyser, struct fc_span name)
+{
+    char key[FC_INDEX_VALUE_BYTES];
+    const size_t len = fc_facet_values_get(&analyser->values, FC_FACET_PLACE, name, key);
+    fc_terms_add_filter(analyser, FC_FILTER_SERVED, fc_span(key, len));
+}
+
+/* A city or region is found by the regions around it, and counts for its country. */
+static void add_known_place(struct fc_analyser *analyser, const struct fc_gazetteer_place *known)
+{
+    if (known->country)
+        fc_terms_add_value(analyser, FC_FACET_PLACE, fc_span_str(known->country));
+    if (known->name) {
+        fc_terms_add_name(analyser, FC_FACET_PLACE, known->name, false);
+        each_name(analyser, known->name, add_place_alias);
+    }
+    for (size_t i = 0; i < known->region_count; i++) {
+        add_place_alias(analyser, fc_span_str(known->regions[i].code));
+        each_name(analyser, known->regions[i].name, add_place_alias);
+    }
+}
+
+static void add_covered(struct fc_analyser *analyser, const struct fc_description *about,
+                        const struct fc_desc_value *place)
+{
+    const char *country =
+        place->labels.count > 0 ? country_code(place->labels.items[0].text) : NULL;
+    const struct fc_gazetteer_place known =
+        place->iri ? fc_gazetteer_find(place->iri) : (struct fc_gazetteer_place){0};
+    struct fc_desc_value named = *place;
+    if (country) {
+        fc_terms_add_value(analyser, FC_FACET_PLACE, fc_span_str(country));
+        named.labels = (struct fc_desc_texts){place->labels.items + 1, place->labels.count - 1};
+    }
+    fc_terms_add_names(analyser, FC_FACET_PLACE, &named, about->language, !country);
+    add_known_place(analyser, &known);
+    if (strcmp(about->kind, "service") != 0)
+        return;
+    for (uint32_t i = 0; i < place->labels.count; i++) {
+        const struct fc_span label = fc_span_str(place->labels.items[i].text);
+        const char *group = fc_country_of_site(label);
+        add_served(analyser, group && strcmp(group, "EEA") == 0 ? fc_span_str(group) : label);
+    }
+    each_name(analyser, known.name, add_served);
+}
+
+/* -- sets of countries ------------------------------------------------------------------------- */
+
+/* The countries of an entry whose countries are all known. It is counted under each set of one
+ * country or group that holds them all. */
+static void add_whole_set(struct fc_analyser *analyser, enum fc_facet facet, const void *items,
+                          size_t item_bytes, uint32_t count)
+{
+    const char *const first = count > 0 ? *(const char *const *)items : NULL;
+    const char *holders[] = {first, "EU", "EEA"};
+    for (uint32_t i = 0; i < count; i++) {
+        const char *code = *(const char *const *)((const char *)items + (i * item_bytes));
+        fc_terms_add_filter(analyser, facet, fc_span_str(code));
+        for (size_t k = 0; k < sizeof holders / sizeof holders[0]; k++)
+            if (holders[k] && !fc_country_is_in(code, holders[k]))
+                holders[k] = NULL;
+    }
+    for (size_t k = 0; count > 0 && k < sizeof holders / sizeof holders[0]; k++)
+        if (holders[k])
+            fc_terms_add_value(analyser, facet, fc_span_str(holders[k]));
+}
+
+static void add_hosting(struct fc_analyser *analyser, const struct fc_description *about)
+{
+    const struct fc_desc_strings sites = about->hosting;
+    for (uint32_t i = 0; i < sites.count; i++) {
+        if (country_code(sites.items[i])) {
+            fc_terms_add_value(analyser, FC_FACET_HOSTING, fc_span_str(sites.items[i]));
+            continue;
+        }
+        fc_terms_add_name(analyser, FC_FACET_HOSTING, sites.items[i], true);
+        if (fc_country_named(fc_span_str(sites.items[i]))) /* "Europe" may well be the Union */
+            fc_terms_add_alias(analyser, FC_FACET_HOSTING, fc_span_str("EU"));
+    }
+    if (!about->hosting_incomplete)
+        add_whole_set(analyser, FC_FACET_HOSTING_ONLY, (const void *)sites.items,
+                      sizeof *sites.items, sites.count);
+}
+
+static void add_jurisdictions(struct fc_analyser *analyser, struct fc_desc_jurisdictions all)
+{
+    for (uint32_t i = 0; i < all.count; i++)
+        if (all.items[i].country)
+            fc_terms_add_value(analyser, FC_FACET_JURISDICTION, fc_span_str(all.items[i].country));
+    if (all.complete)
+        add_whole_set(analyser, FC_FACET_JURISDICTION_ONLY, (const void *)&all.items->country,
+                      sizeof *all.items, all.count);
+}
+
+void fc_place_terms_add(struct fc_analyser *analyser, const struct fc_description *about)
+{
+    for (uint32_t i = 0; i < about->places.count; i++)
+        add_covered(analyser, about, &about->places.items[i]);
+    add_hosting(analyser, about);
+    add_jurisdictions(analyser, about->jurisdictions);
+}

@@ -1,0 +1,108 @@
+/* Price terms: whether an offer is free, its currency, and its amounts as values of columns.
+ * Nothing is converted between currencies or units. */
+#include <strings.h>
+
+#include "store/index/analyser/filter_terms.h"
+
+static void add_class(struct fc_analyser *analyser, const char *name)
+{
+    fc_terms_add_value(analyser, FC_FACET_PRICE, fc_span_str(name));
+}
+
+static bool is_in_currency(const struct fc_desc_charge *charge, const char *currency)
+{
+    return charge->value == 0 ||
+           strcasecmp(charge->currency ? charge->currency : "", currency) == 0;
+}
+
+/* False: the plan has no charge in this unit, or cannot be compared. */
+static bool sum_of(const struct fc_desc_plan *plan, enum fc_price_unit unit, const char *currency,
+                   double *sum)
+{
+    bool found = false;
+    *sum = 0;
+    for (uint32_t i = 0; i < plan->count; i++) {
+        const struct fc_desc_charge *charge = &plan->charges[i];
+        if (!charge->is_number || !is_in_currency(charge, currency))
+            return false;
+        if (charge->per == unit) {
+            *sum += charge->value;
+            found = true;
+        }
+    }
+    return found;
+}
+
+static bool cheapest_sum(struct fc_desc_plans plans, enum fc_price_unit unit, const char *currency,
+                         double *cheapest)
+{
+    bool found = false;
+    for (uint32_t i = 0; i < plans.count; i++) {
+        double sum;
+        if (sum_of(&plans.items[i], unit, currency, &sum) && (!found || sum < *cheapest)) {
+            *cheapest = sum;
+            found = true;
+        }
+    }
+    return found;
+}
+
+static void add_amounts(struct fc_analyser *analyser, const struct fc_description *about)
+{
+    const struct fc_desc_charge *main = about->main_charge;
+    const char *currency = main->currency ? main->currency : "";
+    struct fc_filter_item item =
+        fc_filter_item(FC_FILTER_CURRENCY, fc_span(currency, strnlen(currency, 4)));
+    char code[5] = "";
+    for (size_t i = 1; i < item.len; i++) {
+        if (item.bytes[i] >= 'a' && item.bytes[i] <= 'z')
+            item.bytes[i] &= (uint8_t)~0x20;
+        code[i - 1] = (char)item.bytes[i];
+    }
+    fc_terms_add_item(&analyser->terms, FC_TAG_FILTER, item.bytes, item.len);
+    fc_terms_add_number(&analyser->terms, FC_COLUMN_PRICE, fc_column_of_price(main->value));
+    for (unsigned unit = 0; unit < FC_PRICE_UNITS; unit++) {
+        double sum = 0;
+        if (cheapest_sum(about->plans, (enum fc_price_unit)unit, currency, &sum))
+            fc_terms_add_number(&analyser->terms, fc_column_of_unit((enum fc_price_unit)unit),
+                                fc_column_of_price(sum));
+    }
+    const uint32_t order = fc_column_of_price_order(main->per, code, main->value);
+    if (order != 0)
+        fc_terms_add_number(&analyser->terms, FC_COLUMN_PRICE_ORDER, order);
+}
+
+/* What is free costs nothing in every currency and unit. */
+static void add_zero_amounts(struct fc_analyser *analyser)
+{
+    const uint32_t zero = fc_column_of_price(0);
+    fc_terms_add_filter(analyser, FC_FILTER_CURRENCY, fc_span_str(FC_ANY_CURRENCY));
+    fc_terms_add_number(&analyser->terms, FC_COLUMN_PRICE, zero);
+    fc_terms_add_number(&analyser->terms, FC_COLUMN_PRICE_ORDER, zero);
+    for (unsigned unit = 0; unit < FC_PRICE_UNITS; unit++)
+        fc_terms_add_number(&analyser->terms, fc_column_of_unit((enum fc_price_unit)unit), zero);
+}
+
+void fc_price_terms_add(struct fc_analyser *analyser, const struct fc_description *about)
+{
+    const struct fc_desc_charge *main = about->main_charge;
+    const bool costs = main && main->value > 0;
+    bool is_free = about->free == FC_DESC_YES && !costs;
+    bool is_comparable = false; /* no charge of the main one's plan is unknown */
+    for (uint32_t i = 0; i < about->plans.count; i++) {
+        const struct fc_desc_plan *plan = &about->plans.items[i];
+        is_free |= fc_desc_plan_is_free(plan);
+        is_comparable |= costs && fc_desc_plan_is_known(plan) && fc_desc_plan_has(plan, main);
+        for (uint32_t k = 0; k < plan->count; k++)
+            if (plan->charges[k].on_request)
+                add_class(analyser, "on-request");
+    }
+    if (is_free)
+        add_class(analyser, "free");
+    if (costs || (about->free == FC_DESC_NO && !is_free))
+        add_class(analyser, "paid");
+    if (is_comparable)
+        add_amounts(analyser, about);
+    else if (is_free && !costs)
+        add_zero_amounts(analyser);
+}

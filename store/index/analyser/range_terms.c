@@ -1,0 +1,124 @@
+/* Range terms: an entry's dates and bounding box, as values of the index's columns. */
+#include <stdlib.h>
+
+#include "store/index/analyser/filter_terms.h"
+#include "store/util/date.h"
+#include "store/util/pack.h"
+
+struct days { /* + FC_DAY_ZERO, both included */
+    uint32_t first, last;
+};
+
+static bool read_date(const char *text, struct fc_date *date, struct days *days)
+{
+    if (!text || !fc_date_parse(fc_span_str(text), FC_DATE_ISO8601, date))
+        return false;
+    int32_t year = (int32_t)date->year;
+    int32_t month = date->precision >= FC_DATE_MONTH ? (int32_t)date->month : 1;
+    int32_t first =
+        fc_date_days(year, month, date->precision >= FC_DATE_DAY ? (int32_t)date->day : 1);
+    int32_t next = date->precision >= FC_DATE_DAY ? first + 1
+                   : date->precision == FC_DATE_YEAR || month == 12
+                       ? fc_date_days(year + 1, 1, 1)
+                       : fc_date_days(year, month + 1, 1);
+    *days = (struct days){(uint32_t)(first + FC_DAY_ZERO), (uint32_t)(next - 1 + FC_DAY_ZERO)};
+    return true;
+}
+
+/* Filters take the day as the document writes it; the order is that of the instants. */
+static void add_dates(struct fc_buf *terms, const struct fc_description *about)
+{
+    struct fc_date date;
+    struct days days;
+    if (read_date(about->issued, &date, &days))
+        fc_terms_add_number(terms, FC_COLUMN_ISSUED, days.first);
+    if (!read_date(about->modified, &date, &days))
+        return;
+    int64_t seconds = ((int64_t)days.first - FC_DAY_ZERO) * 86400;
+    if (date.precision == FC_DATE_TIME) {
+        int64_t zone = 3600 * (int64_t)date.zone_hours + 60 * (int64_t)date.zone_minutes;
+        seconds += 3600 * date.hour + 60 * date.minute + date.second;
+        seconds -= date.zone == '+' ? zone : date.zone == '-' ? -zone : 0;
+    }
+    seconds = seconds < 1 ? 1 : seconds > UINT32_MAX - 1 ? UINT32_MAX - 1 : seconds;
+    fc_terms_add_number(terms, FC_COLUMN_MODIFIED, days.first);
+    fc_terms_add_number(terms, FC_COLUMN_MODIFIED_AT, (uint32_t)seconds);
+}
+
+static bool read_period(const struct fc_desc_period *period, struct days *out)
+{
+    struct fc_date date;
+    struct days start = {1, 1}, end = {UINT32_MAX - 1, UINT32_MAX - 1};
+    bool starts = read_date(period->start, &date, &start);
+    bool ends = read_date(period->end, &date, &end);
+    *out = start.first <= end.last ? (struct days){start.first, end.last}
+                                   : (struct days){end.first, start.last};
+    return starts || ends;
+}
+
+static int compare_days(const void *a, const void *b)
+{
+    const struct days *left = a, *right = b;
+    return (left->first > right->first) - (left->first < right->first);
+}
+
+/* The columns hold the span of all periods. The few entries with gaps have a term for each. */
+static void add_periods(struct fc_buf *terms, const struct fc_description *about)
+{
+    struct days one;
+    struct days *list = about->period_count > 1 ? calloc(about->period_count, sizeof *list) : &one;
+    size_t count = 0;
+    terms->failed |= !list;
+    for (uint32_t i = 0; list && i < about->period_count; i++)
+        count += read_period(&about->periods[i], &list[count]);
+    if (count > 1)
+        qsort(list, count, sizeof *list, compare_days);
+    uint32_t last = 0;
+    for (size_t i = 0; i < count; i++) {
+        uint8_t gap[9] = {FC_FILTER_GAP};
+        if (i > 0 && list[i].first > last + 1) {
+            fc_put_be32(gap + 1, last + 1);
+            fc_put_be32(gap + 5, list[i].first - 1);
+            fc_terms_add_item(terms, FC_TAG_FILTER, gap, sizeof gap);
+        }
+        last = list[i].last > last ? list[i].last : last;
+    }
+    if (count > 0) {
+        fc_terms_add_number(terms, FC_COLUMN_START, list[0].first);
+        fc_terms_add_number(terms, FC_COLUMN_END, last);
+    }
+    if (list != &one)
+        free(list);
+}
+
+/* The columns hold the box around all areas. The few entries with several have a term for each. */
+static void add_areas(struct fc_analyser *analyser, const struct fc_description *about)
+{
+    static const uint8_t several = FC_FILTER_AREA;
+    struct fc_buf *terms = &analyser->terms;
+    struct fc_column_box box = fc_column_of_box(about->bbox);
+    fc_terms_add_number(terms, FC_COLUMN_WEST, box.west);
+    fc_terms_add_number(terms, FC_COLUMN_SOUTH, box.south);
+    fc_terms_add_number(terms, FC_COLUMN_EAST, box.east);
+    fc_terms_add_number(terms, FC_COLUMN_NORTH, box.north);
+    if (about->area_count == 1)
+        return;
+    fc_terms_add_item(terms, FC_TAG_FILTER, &several, 1);
+    for (uint32_t i = 0; i < about->area_count; i++) {
+        uint8_t sides[16];
+        box = fc_column_of_box(&about->areas[i]);
+        fc_put_be32(sides, box.west);
+        fc_put_be32(sides + 4, box.south);
+        fc_put_be32(sides + 8, box.east);
+        fc_put_be32(sides + 12, box.north);
+        fc_terms_add_filter(analyser, FC_FILTER_AREA, fc_span(sides, sizeof sides));
+    }
+}
+
+void fc_range_terms_add(struct fc_analyser *analyser, const struct fc_description *about)
+{
+    add_dates(&analyser->terms, about);
+    add_periods(&analyser->terms, about);
+    if (about->bbox)
+        add_areas(analyser, about);
+}

@@ -1,0 +1,91 @@
+#include "store/model/document/country_set.h"
+
+#include <string.h>
+
+#include "store/model/document/country.h"
+#include "store/util/ascii.h"
+
+enum { EU_MEMBERS = 27, EEA_MEMBERS = 30 };
+/* The members of the Union, then the other members of the European Economic Area. */
+static const char members[EEA_MEMBERS][3] = {
+    "AT", "BE", "BG", "CY", "CZ", "DE", "DK", "EE", "ES", "FI", "FR", "GR", "HR", "HU", "IE",
+    "IT", "LT", "LU", "LV", "MT", "NL", "PL", "PT", "RO", "SE", "SI", "SK", "IS", "LI", "NO"};
+
+/* 0: the code is not a group's. */
+static size_t member_count(const char *code)
+{
+    if (strcmp(code, "EU") == 0)
+        return EU_MEMBERS;
+    return strcmp(code, "EEA") == 0 ? EEA_MEMBERS : 0;
+}
+
+static bool is_alpha2(const char *code)
+{
+    return fc_ascii_upper(code[0]) && fc_ascii_upper(code[1]) && code[2] == '\0';
+}
+
+static void add_country(struct fc_country_set *set, const char *code)
+{
+    if (is_alpha2(code))
+        set->second_letters[code[0] - 'A'] |= 1U << (code[1] - 'A');
+}
+
+static bool has_country(const struct fc_country_set *set, const char *code)
+{
+    return is_alpha2(code) && (set->second_letters[code[0] - 'A'] >> (code[1] - 'A') & 1);
+}
+
+void fc_country_set_add(struct fc_country_set *set, const char *code)
+{
+    const size_t count = member_count(code);
+    if (count == 0)
+        add_country(set, code);
+    for (size_t i = 0; i < count; i++)
+        add_country(set, members[i]);
+}
+
+bool fc_country_set_read(struct fc_country_set *set, struct fc_span list)
+{
+    bool all_known = list.len > 0;
+    while (list.len > 0) {
+        const struct fc_span name = fc_span_take(&list, ',');
+        const char *code = name.len == 3 ? fc_country_find(name) : NULL;
+        if (!code)
+            code = fc_country_of_site(name);
+        if (code)
+            fc_country_set_add(set, code);
+        else
+            all_known = false;
+    }
+    return all_known;
+}
+
+bool fc_country_set_has(const struct fc_country_set *set, const char *code)
+{
+    const size_t count = member_count(code);
+    for (size_t i = 0; i < count; i++)
+        if (!has_country(set, members[i]))
+            return false;
+    return count > 0 || has_country(set, code);
+}
+
+const char *fc_country_part(const char *code, size_t index)
+{
+    if (index == 0)
+        return code;
+    const size_t count = member_count(code);
+    if (index <= count)
+        return members[index - 1];
+    return count == EEA_MEMBERS && index == count + 1 ? "EU" : NULL;
+}
+
+bool fc_country_is_in(const char *code, const char *group)
+{
+    const size_t count = member_count(group);
+    if (strcmp(code, group) == 0 || (count == EEA_MEMBERS && strcmp(code, "EU") == 0))
+        return true;
+    for (size_t i = 0; i < count && is_alpha2(code); i++)
+        if (members[i][0] == code[0] && members[i][1] == code[1])
+            return true;
+    return false;
+}

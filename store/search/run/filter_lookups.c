@@ -1,0 +1,45 @@
+/* Finds the documents that have a filter term. */
+#include "store/index/analyser/filter_values.h"
+#include "store/search/run/priv.h"
+
+enum fc_err fc_run_filter_term(struct fc_search_run *run, unsigned kind, struct fc_span value,
+                               struct fc_docs *docs)
+{
+    struct fc_filter_item item = fc_filter_item(kind, value);
+    return fc_run_item(run, FC_TAG_FILTER, fc_span(item.bytes, item.len), docs);
+}
+
+enum fc_err fc_run_named_value(struct fc_search_run *run, enum fc_facet facet, struct fc_span text,
+                               struct fc_docs *docs)
+{
+    char key[FC_INDEX_VALUE_BYTES];
+    struct fc_span value = fc_span(key, fc_index_facet_value(facet, text, key));
+    if (value.len == 0)
+        return FC_OK;
+    enum fc_err err = fc_run_item(run, (uint8_t)(FC_TAG_FACET + facet), value, docs);
+    return err == FC_OK ? fc_run_filter_term(run, facet, value, docs) : err;
+}
+
+enum fc_err fc_run_tested_terms(struct fc_search_run *run, uint8_t kind,
+                                bool (*test)(struct fc_span value, const void *ctx),
+                                const void *ctx, struct fc_docs *docs)
+{
+    enum fc_err err = FC_OK;
+    for (uint32_t chunk = 0; chunk < run->chunks && err == FC_OK; chunk++) {
+        struct fc_index_key from = fc_index_key_item(FC_TAG_FILTER, chunk, fc_span(&kind, 1));
+        struct fc_kv_scan scan = fc_kv_scan_with(run->cursor, fc_index_span(&from));
+        while (fc_kv_scan_next(&scan))
+            if (test(fc_span(scan.key.data + from.len, scan.key.len - from.len), ctx))
+                scan.err = fc_docs_unpack(docs, chunk, scan.value);
+        err = fc_kv_scan_end(&scan);
+    }
+    for (uint32_t i = 0; i < run->pending_count; i++) {
+        struct fc_span items = run->pending[i].terms.items, bytes;
+        uint8_t tag;
+        while (fc_terms_next(&items, &tag, &bytes))
+            if (tag == FC_TAG_FILTER && bytes.len > 0 && bytes.data[0] == kind &&
+                test(fc_span(bytes.data + 1, bytes.len - 1), ctx))
+                fc_docs_add(docs, run->pending[i].doc);
+    }
+    return err;
+}

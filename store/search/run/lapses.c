@@ -1,0 +1,134 @@
+/* Certificates that are not valid at the time of a search
+ * (store/index/analyser/certificate_terms.c).
+ */
+#include "store/index/analyser/filter_values.h"
+#include "store/search/run/priv.h"
+
+enum { DAY_MS = 24 * 60 * 60 * 1000 };
+
+struct pending_lapse {
+    uint64_t scheme;
+    uint32_t doc;
+};
+
+/* A search without a time trusts no certificate that has an end. */
+static int32_t today_of(const struct fc_query *query)
+{
+    const uint64_t day = query->now_ms / DAY_MS;
+    return query->now_ms == 0 || day > INT32_MAX ? INT32_MAX : (int32_t)day;
+}
+
+/* Lists the current lapses of the documents that are not merged yet. */
+static enum fc_err list_pending(const struct fc_search_run *run, struct fc_buf *list)
+{
+    const int32_t today = today_of(run->query);
+    for (uint32_t i = 0; i < run->pending_count; i++) {
+        struct fc_span items = run->pending[i].terms.items, bytes;
+        struct fc_lapse lapse;
+        uint8_t tag;
+        while (fc_terms_next(&items, &tag, &bytes)) {
+            if (tag == FC_TAG_FILTER && fc_lapse_read(bytes, &lapse) && lapse.first <= today &&
+                today <= lapse.last) {
+                const struct pending_lapse one = {lapse.scheme, run->pending[i].doc};
+                fc_buf_append(list, &one, sizeof one);
+            }
+        }
+    }
+    return fc_buf_check(list);
+}
+
+/* The rows of one kind and scheme are in an order in which those that matter come first. */
+static enum fc_err add_merged(struct fc_search_run *run, uint32_t chunk,
+                              const struct fc_lapse *example, struct fc_docs_bits *bits)
+{
+    const int32_t today = today_of(run->query);
+    const struct fc_filter_item item = fc_lapse_item(example);
+    const struct fc_index_key from =
+        fc_index_key_item(FC_TAG_FILTER, chunk, fc_span(item.bytes, FC_LAPSE_PREFIX_BYTES));
+    const size_t head = from.len - FC_LAPSE_PREFIX_BYTES;
+    struct fc_kv_scan scan = fc_kv_scan_with(run->cursor, fc_index_span(&from));
+    struct fc_lapse lapse;
+    while (fc_kv_scan_next(&scan) &&
+           fc_lapse_read(fc_span(scan.key.data + head, scan.key.len - head), &lapse)) {
+        if (lapse.first > today || (lapse.first == INT32_MIN && lapse.last < today))
+            break;
+        if (today <= lapse.last)
+            scan.err = fc_docs_bits_add(bits, scan.value);
+    }
+    return fc_kv_scan_end(&scan);
+}
+
+/* Adds the documents whose certificates of this name are all invalid now. */
+static enum fc_err add_lapsed(struct fc_search_run *run, struct fc_span name,
+                              struct fc_span pending, struct fc_docs *docs)
+{
+    char key[FC_INDEX_VALUE_BYTES];
+    const uint64_t scheme =
+        fc_lapse_scheme(fc_span(key, fc_index_facet_value(FC_FACET_CERTIFIED, name, key)));
+    const struct pending_lapse *list = (const struct pending_lapse *)(const void *)pending.data;
+    enum fc_err err = FC_OK;
+    for (uint32_t chunk = 0; chunk < run->chunks && err == FC_OK; chunk++) {
+        struct fc_docs_bits bits = {0}; /* there is a short row for each day */
+        err =
+            add_merged(run, chunk, &(struct fc_lapse){.scheme = scheme, .first = INT32_MIN}, &bits);
+        if (err == FC_OK)
+            err = add_merged(run, chunk, &(struct fc_lapse){.scheme = scheme}, &bits);
+        if (err == FC_OK)
+            err = fc_docs_take(docs, chunk, &bits);
+    }
+    for (size_t i = 0; i < pending.len / sizeof *list; i++)
+        if (list[i].scheme == scheme)
+            fc_docs_add(docs, list[i].doc);
+    return err;
+}
+
+enum fc_err fc_run_drop_lapsed(struct fc_search_run *run, struct fc_span name, struct fc_docs *docs)
+{
+    struct fc_buf pending = {0};
+    struct fc_docs *lapsed = fc_docs_create();
+    enum fc_err err = lapsed ? list_pending(run, &pending) : FC_E_NOMEM;
+    if (err == FC_OK)
+        err = add_lapsed(run, name, fc_buf_span(&pending), lapsed);
+    if (err == FC_OK)
+        fc_docs_minus(docs, lapsed);
+    fc_docs_destroy(lapsed);
+    fc_buf_finish(&pending);
+    return err;
+}
+
+/* A document may have lapsed under a name that it is counted under in another spelling. */
+static enum fc_err count_lapsed(struct fc_search_run *run, struct fc_span name,
+                                struct fc_span pending, uint64_t *count)
+{
+    struct fc_docs *lapsed = fc_docs_create(), *counted = fc_docs_create();
+    enum fc_err err = lapsed && counted ? add_lapsed(run, name, pending, lapsed) : FC_E_NOMEM;
+    if (err == FC_OK)
+        fc_docs_and(lapsed, run->found);
+    if (err == FC_OK && fc_docs_count(lapsed) > 0)
+        err = fc_run_item(run, FC_TAG_FACET + FC_FACET_CERTIFIED, name, counted);
+    *count = err == FC_OK ? fc_docs_count_and(lapsed, counted) : 0;
+    fc_docs_destroy(lapsed);
+    fc_docs_destroy(counted);
+    return err;
+}
+
+enum fc_err fc_run_uncount_lapsed(struct fc_search_run *run, struct fc_tally *tally)
+{
+    struct fc_buf pending = {0};
+    enum fc_err err = tally->count > 0 ? list_pending(run, &pending) : FC_OK;
+    uint32_t kept = 0;
+    for (uint32_t i = 0; i < tally->count && err == FC_OK; i++) {
+        struct fc_counted value = tally->list[i];
+        uint64_t lapsed;
+        err = count_lapsed(run, value.text, fc_buf_span(&pending), &lapsed);
+        if (lapsed < value.count) {
+            value.count -= (uint32_t)lapsed;
+            tally->list[kept++] = value;
+        }
+    }
+    tally->count = kept;
+    tally->last = 0;
+    fc_hash_table_clear(&tally->table); /* the positions have changed */
+    fc_buf_finish(&pending);
+    return err;
+}

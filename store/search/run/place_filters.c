@@ -1,0 +1,127 @@
+/* Filters on places: any of an entry's places, all of them, and where a service is offered. */
+#include "store/index/analyser/filter_values.h"
+#include "store/model/codes/gazetteer.h"
+#include "store/model/document/country.h"
+#include "store/model/document/country_set.h"
+#include "store/search/run/priv.h"
+
+/* A name may be both a country's and a town's. A region's code does not stand for its country. */
+static const char *country_meant(enum fc_facet facet, struct fc_span text)
+{
+    const struct fc_span name = fc_facet_text(facet, text);
+    const char *country = name.len <= 3 ? fc_country_find(name) : fc_country_named(name);
+    const char *group = country ? NULL : fc_country_of_site(name);
+    return group && strcmp(group, "EEA") == 0 ? group : country;
+}
+
+/* -- services offered around a place ----------------------------------------------------------- */
+
+struct around {
+    struct fc_search_run *run;
+    struct fc_docs *docs;
+    enum fc_err err;
+};
+
+static void add_served(struct around *around, struct fc_span name)
+{
+    char key[FC_INDEX_VALUE_BYTES];
+    const size_t len = fc_index_facet_value(FC_FACET_PLACE, name, key);
+    if (around->err == FC_OK)
+        around->err =
+            fc_run_filter_term(around->run, FC_FILTER_SERVED, fc_span(key, len), around->docs);
+}
+
+static void add_served_in_country(struct around *around, const char *country)
+{
+    static const char *const groups[] = {"EU", "EEA"};
+    static const char *const everywhere[] = {"worldwide", "global", "world"};
+    add_served(around, fc_span_str(country));
+    for (size_t i = 0; i < sizeof groups / sizeof groups[0]; i++)
+        if (fc_country_is_in(country, groups[i]))
+            add_served(around, fc_span_str(groups[i]));
+    for (size_t i = 0; i < sizeof everywhere / sizeof everywhere[0]; i++)
+        add_served(around, fc_span_str(everywhere[i]));
+}
+
+static void add_served_around(void *ctx, const struct fc_gazetteer_place *place)
+{
+    if (place->country)
+        add_served_in_country(ctx, place->country);
+    for (size_t i = 0; i < place->region_count; i++) {
+        const char *names = place->regions[i].name;
+        for (struct fc_span name; fc_gazetteer_next_name(&names, &name);)
+            add_served(ctx, name);
+    }
+}
+
+/* Only the places that a service states count, or Brittany would find Toulouse through France. */
+static enum fc_err add_services_around(struct fc_search_run *run, struct fc_span text,
+                                       const char *country, struct fc_docs *docs)
+{
+    struct around around = {run, docs, FC_OK};
+    if (country)
+        add_served_in_country(&around, country);
+    else
+        fc_gazetteer_each_meant(text, add_served_around, &around);
+    return around.err;
+}
+
+enum fc_err fc_run_any_place(struct fc_search_run *run, enum fc_facet facet, struct fc_span text,
+                             struct fc_docs *docs)
+{
+    const char *country = country_meant(facet, text), *part;
+    enum fc_err err = fc_run_named_value(run, facet, text, docs);
+    for (size_t i = 0; err == FC_OK && country && (part = fc_country_part(country, i)); i++)
+        err = fc_run_item(run, (uint8_t)(FC_TAG_FACET + facet), fc_span_str(part), docs);
+    return err == FC_OK && facet == FC_FACET_PLACE ? add_services_around(run, text, country, docs)
+                                                   : err;
+}
+
+/* -- all of an entry's countries --------------------------------------------------------------- */
+
+static bool is_inside(struct fc_span term, const void *set)
+{
+    char code[4] = "";
+    if (term.len < sizeof code)
+        memcpy(code, term.data, term.len);
+    return fc_country_set_has(set, code);
+}
+
+static bool is_outside(struct fc_span term, const void *set)
+{
+    return !is_inside(term, set);
+}
+
+struct wanted_set {
+    enum fc_facet facet;
+    struct fc_country_set countries;
+};
+
+/* Only the documents whose countries are all known have terms of this facet. */
+static enum fc_err add_within(struct fc_search_run *run, const void *ctx, struct fc_docs *docs)
+{
+    const struct wanted_set *wanted = ctx;
+    const uint8_t kind = (uint8_t)wanted->facet;
+    struct fc_docs *inside = fc_docs_create(), *outside = fc_docs_create();
+    enum fc_err err = inside && outside
+                          ? fc_run_tested_terms(run, kind, is_inside, &wanted->countries, inside)
+                          : FC_E_NOMEM;
+    if (err == FC_OK)
+        err = fc_run_tested_terms(run, kind, is_outside, &wanted->countries, outside);
+    if (err == FC_OK) {
+        fc_docs_minus(inside, outside);
+        fc_docs_or(docs, inside);
+    }
+    fc_docs_destroy(inside);
+    fc_docs_destroy(outside);
+    return err;
+}
+
+enum fc_err fc_run_only_places(struct fc_search_run *run, const struct fc_query_term *terms,
+                               size_t count, struct fc_docs *docs)
+{
+    struct wanted_set wanted = {.facet = fc_field_facet(terms[0].field)};
+    for (size_t i = 0; i < count; i++) /* what is no country only makes the set smaller */
+        (void)fc_country_set_read(&wanted.countries, fc_run_value(run, &terms[i]));
+    return fc_run_gather(run, add_within, &wanted, docs);
+}
