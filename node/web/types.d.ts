@@ -7,12 +7,12 @@ import type { Feed, Shown } from "../packaging/npm/index.js";
 
 type Schemas = components["schemas"];
 export type Change = Schemas["Change"];
-export type Agent = Schemas["Agent"];
 export type DataFile = Schemas["File"];
 export type Description = Schemas["Description"];
 export type FilePage = Schemas["FilePage"];
 export type Text = Schemas["Text"];
-export type Value = Schemas["Value"];
+export type Row = Schemas["Row"];
+export type RowItem = Row["items"][number];
 export type Entry = Schemas["Entry"];
 export type Hit = Schemas["Hit"];
 export type Participant = Schemas["Participant"];
@@ -25,15 +25,15 @@ export type ViolationReport = Schemas["ViolationReport"];
 export type Negotiation = NonNullable<Entry["negotiation"]>;
 
 /** What a document says of itself, and what the page adds from a search hit or from the provider's entry. */
-export type About = Schemas["About"] & { country_from?: Hit["country_from"]; provider_says?: Agent };
+export type About = Schemas["About"] & { country_from?: Hit["country_from"]; provider_contact?: Row };
 
 /* -- the page ------------------------------------------------------------------------------------ */
 
 /** What `h` and `replace` take as children. They leave out false, null and undefined. */
 export type Content = Node | string | false | null | undefined | Content[];
 
-/** A row of a list of facts: the name of its message, and its value. */
-export type Row = [name: string, value: Content];
+/** A row that has been laid out. Its label is the message "field.NAME". */
+export type Fact = [name: string, value: Content];
 
 /** What main.js passes to a view's `open`. */
 export interface ViewContext {

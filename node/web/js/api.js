@@ -70,3 +70,5 @@ export function participantNames() {
 
 export const entryPath = (participant, keyHash) => `/v1/participants/${participant}/entries/${keyHash}`;
 export const entryLink = (participant, keyHash) => `/entry/${participant}/${keyHash}`;
+/* The query parameter that adds an entry's rows (rows.js) to an answer. */
+export const WITH_ROWS = ["rows", "true"];

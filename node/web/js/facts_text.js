@@ -1,9 +1,7 @@
-/* Formatting of an offer's facts from /v1, such as price, licence and policy. */
+/* Formatting of texts, dates and links from /v1. */
 import { h } from "./dom.js";
-import { country, currency, date, known, list, primary, readerLanguages, t } from "./i18n.js";
-/** @import { Content, Hit, Text, Value } from "../types.js" */
-
-/** @typedef {Hit["facts"]} Facts */
+import { date, primary, readerLanguages, t } from "./i18n.js";
+/** @import { Text } from "../types.js" */
 
 /* -- texts in several languages ------------------------------------------------------------------ */
 
@@ -43,32 +41,6 @@ export const day = (text) => {
   return /^\d{4}-\d\d-\d\d/.test(text) && !Number.isNaN(Date.parse(noon)) ? date(noon) : text;
 };
 
-/* -- money --------------------------------------------------------------------------------------- */
-
-/**
- * UN/CEFACT's codes, and what people write in their place.
- * @type {[RegExp, string][]}
- */
-const units = [[/^(MON|month(ly)?|p1m|monat(lich)?|mois|mensuel)$/i, "month"], [/^(ANN|year(ly)?|p1y|jahr|jährlich|an|annuel)$/i, "year"],
-  [/^(HUR|hour(ly)?|pt1h|stunde|heure)$/i, "hour"], [/^(DAY|day|daily|p1d|tag|jour)$/i, "day"], [/^(C62|H87|EA|each|unit|call|request)$/i, "use"], [/^(E34|GB|gigabyte)$/i, "gigabyte"]];
-
-/**
- * @param {Facts} facts
- * @returns {string | undefined}
- */
-export function priceOf({ price, currency: code, price_unit: unit, free }) {
-  if (price === undefined) return free ? t("price.free") : undefined;
-  const amount = /^\d+(?:[.,]\d+)?$/.test(price.trim()) ? Number(price.replace(",", ".")) : undefined;
-  if (amount === 0) return t("price.free");
-  const told = amount === undefined ? price : currency(amount, code), known_unit = unit && units.find(([pattern]) => pattern.test(unit.trim()));
-  if (!unit) return told;
-  return known_unit ? t(`price.per.${known_unit[1]}`, { price: told }) : t("price.per.other", { price: told, unit });
-}
-
-/* -- codes --------------------------------------------------------------------------------------- */
-
-/** @type {(iri: string) => string} */
-export const lastOf = (iri) => iri.replace(/[/#]+$/, "").split(/[/#]/).at(-1) ?? "";
 /**
  * A segment of a URL without its escapes.
  * @param {string} segment
@@ -81,63 +53,12 @@ export function decoded(segment) {
     return segment;
   }
 }
-/** @type {(prefix: string, code: string) => string} */
-export const inWords = (prefix, code) => known(`${prefix}.${code}`) ? t(`${prefix}.${code}`) : code.replaceAll("_", " ");
 
 /**
  * Licences keep their proper names in all languages, but the public domain has none.
  * @type {(name: string) => string}
  */
 export const licenseWord = (name) => name === "Public domain" ? t("license.public-domain") : name;
-/** @type {(value: Value, own?: string) => string} */
-export const nameOf = (value, own) => (!value.code && textFor(value.labels, own).text) || licenseWord(value.name);
-/** @type {(value: Value, own?: string) => string} */
-export const formatName = (value, own) => isLink(nameOf(value, own)) ? lastOf(nameOf(value, own)) : nameOf(value, own);
-/**
- * Its name, as a link if it has a web address.
- * @type {(value: Value, own?: string) => Content}
- */
-export const linked = (value, own) => value.iri && isLink(value.iri) ? link(value.iri, shortUrl(nameOf(value, own))) : nameOf(value, own);
-
-/** @type {(codes: string[]) => string} */
-export const placesOf = (codes) => list(codes.map((it) => country(/^https?:/.test(it) ? lastOf(it) : it)));
-
-/**
- * A rule of a policy as a sentence; undefined if it is trivial or unknown.
- * @param {string} rule
- * @returns {string | undefined}
- */
-export function ruleOf(rule) {
-  const [kind, action, operand, operator, ...rest] = rule.split(" "), value = rest.join(" ");
-  if (operand === undefined) return kind !== "permission" && known(`rule.${kind}.${action}`) ? t(`rule.${kind}.${action}`) : undefined;
-  if (kind !== "permission") return undefined;
-  if (operand === "spatial") return t("rule.spatial", { places: placesOf(value.split(",")) });
-  if (operand === "purpose") return t("rule.purpose", { purposes: list(value.split(",").map((it) => inWords("purpose", it))) });
-  return operand === "dateTime" && operator.startsWith("lt") && !Number.isNaN(Date.parse(value)) ? t("rule.until", { date: date(value) }) : undefined;
-}
-
-const LONG = 40;
-/** @type {(text: string) => string} */
-const short = (text) => text.length > LONG ? `${text.slice(0, LONG - 1)}…` : text;
-
-/** @type {(names: string[], n: number) => string[]} */
-const firstOf = (names, n) => {
-  const named = names.filter((it) => !isLink(it)).map(short); /* a URL alone tells the reader nothing */
-  return named.length > n ? [...named.slice(0, n - 1), t("card.labels", { label: named[n - 1], n: named.length - n })] : named;
-};
-
-/**
- * The facts that a card shows: price, certification and location, or formats and licences.
- * @param {Hit} hit
- * @returns {Content}
- */
-export function decidingList({ facts = {}, formats = [], licenses = [] }) {
-  const { labels = [], locations = [], access_rights: access } = facts;
-  const words = [priceOf(facts), ...firstOf(labels, 1), locations.length > 0 && t("card.locations", { places: placesOf(locations) }), ...firstOf(licenses.map(licenseWord), 2),
-    access && access !== "PUBLIC" && known(`access.${access}`) && t(`access.${access}`)].filter(Boolean);
-  const items = [...firstOf(formats, 5).map((it) => h("li", { class: "format" }, it)), ...words.map((it) => h("li", {}, it))];
-  return items.length > 0 && h("ul", { class: "deciding" }, items);
-}
 
 /* -- links --------------------------------------------------------------------------------------- */
 

@@ -1,8 +1,9 @@
 /* The files and services of a dataset, a few at a time. */
-import { get } from "./api.js";
+import { get, WITH_ROWS } from "./api.js";
 import { h, icon, replace } from "./dom.js";
-import { day, decoded, formatName, isLink, linked, ruleOf, textFor } from "./facts_text.js";
+import { decoded, isLink, textFor } from "./facts_text.js";
 import { bytes, number, t } from "./i18n.js";
+import { inlineRows, rowNamed } from "./rows.js";
 import { fault } from "./states.js";
 /** @import { Content, DataFile, Description, Entry, FilePage, Problem } from "../types.js" */
 
@@ -19,15 +20,15 @@ const fileName = (url) => decoded(url.replace(/[?#].*/, "").split("/").filter(Bo
 const button = (url, look, ...words) => h("a", { class: look, href: url, rel: "noreferrer noopener", target: "_blank", "data-elsewhere": true }, words);
 
 /**
- * A dataset's main button: its first file, which the node lists data first; a service rather than a document; else its web page.
+ * A dataset's main button: its first current file, which the node lists data first; a service rather than a document; else its web page.
  * @param {Description} description
  * @returns {Content}
  */
 export function mainAction({ files, files_next: next, homepages, language }) {
-  const linkable = files.filter((it) => isLink(it.url ?? "")), page = homepages?.find(isLink);
+  const linkable = files.filter((it) => isLink(it.url ?? "") && !it.lifecycle), page = homepages?.find(isLink);
   const file = (DOCUMENT.test(linkable[0]?.formats?.[0].code ?? "") && linkable.find((it) => it.service)) || linkable[0];
   if (!file?.url) return page && h("div", { class: "row actions" }, button(page, "button main", icon("away"), t("field.homepage")));
-  const title = textFor(file.titles, language), about = [file.formats && formatName(file.formats[0], language), file.bytes && bytes(file.bytes)].filter(Boolean).join(", ");
+  const title = textFor(file.titles, language), about = [rowNamed(file.rows, "formats")?.items[0].text, file.bytes && bytes(file.bytes)].filter(Boolean).join(", ");
   const several = files.length > 1 || Boolean(next);
   return h("div", { class: "row actions" },
     button(file.url, "button main", icon(file.download ? "down" : "away"), `${t(file.download ? "document.download" : "files.open")}${about && ` (${about})`}`),
@@ -43,14 +44,14 @@ export function mainAction({ files, files_next: next, homepages, language }) {
 function item(file, own) {
   const title = textFor(file.titles, own), text = textFor(file.descriptions, own);
   const name = title.text ?? (file.url ? fileName(file.url) : t("files.file"));
-  const facts = [file.service && t("kind.data_service"), file.bytes && bytes(file.bytes), ...(file.licenses ?? []).map((it) => linked(it, own)),
-    ...(file.conditions ?? []).map(ruleOf), file.modified && t("card.modified", { date: day(file.modified) })];
+  const facts = [file.service && t("kind.data_service"), file.bytes && bytes(file.bytes)].filter(Boolean);
+  const [tags, others] = [true, false].map((isTags) => file.rows?.filter(({ layout }) => (layout === "tags") === isTags));
   const elsewhere = !file.url && (file.download_urls ?? file.access_urls)?.[0]; /* in a scheme that is not linked, such as s3: */
   return h("li", {},
     h("div", {}, h("h3", { lang: title.language }, h("bdi", {}, name)),
       text.text && text.text !== name && h("p", { class: "small muted snippet", lang: text.language }, text.text),
       elsewhere && h("p", { class: "hash" }, elsewhere),
-      h("p", { class: "file-facts" }, file.formats?.map((it) => h("span", { class: "format" }, formatName(it, own))), facts.filter(Boolean).map((it) => h("span", {}, it)))),
+      h("p", { class: "file-facts" }, inlineRows(tags), facts.map((it) => h("span", {}, it)), inlineRows(others))),
     file.url && isLink(file.url) && button(file.url, "button",
       icon(file.download ? "down" : "away"), t(file.download ? "document.download" : "files.open"), h("span", { class: "unseen" }, `: ${name}`)));
 }
@@ -74,7 +75,7 @@ export function fileList(entry, description, signal) {
   };
   const load = async () => {
     /** @type {FilePage} */
-    const page = await get("/v1/files", { signal, query: [["key", entry.key], ["participant", entry.participant], ["after", next], ["limit", "1000"]] });
+    const page = await get("/v1/files", { signal, query: [["key", entry.key], ["participant", entry.participant], ["after", next], ["limit", "1000"], WITH_ROWS] });
     waiting.push(...page.files);
     next = page.files_next;
     if (page.missing_parts) replace(note, h("p", {}, t("files.incomplete")));

@@ -119,13 +119,6 @@ export function bytes(value) {
   return new Intl.NumberFormat(locale, { style: "unit", unit: units[step], unitDisplay: step ? "short" : "long", maximumFractionDigits: left < 10 && step ? 1 : 0 }).format(left);
 }
 
-/* An amount of money; small ones, as for an hour or a gigabyte, in full. */
-export function currency(amount, code) {
-  const digits = { maximumFractionDigits: amount < 1 ? 4 : 2, minimumFractionDigits: Number.isInteger(amount) ? 0 : 2 };
-  return /^[A-Z]{3}$/.test(code ?? "") ? new Intl.NumberFormat(locale, { style: "currency", currency: code, ...digits }).format(amount)
-    : `${new Intl.NumberFormat(locale, digits).format(amount)}${code ? ` ${code}` : ""}`;
-}
-
 function named(type, code) {
   try {
     return new Intl.DisplayNames(locale, { type, fallback: "code" }).of(code);

@@ -1,18 +1,25 @@
 /* Fallback contact for an offer that has none. */
-import { entryPath, get } from "./api.js";
+import { entryPath, get, WITH_ROWS } from "./api.js";
+import { isLink } from "./facts_text.js";
+import { t } from "./i18n.js";
 import { offers } from "./offer_facts.js";
-/** @import { Agent, Description, Entry, Hit, Participant } from "../types.js" */
+import { rowNamed } from "./rows.js";
+/** @import { Entry, Hit, Participant, Row } from "../types.js" */
 
 /**
- * The provider's details from its own entry, else from its certificate. `hit` is the offer's search hit.
- * @param {Description} description of the offer
- * @param {Partial<Hit>} [hit]
+ * The row "contact" from the provider's own entry, else from its certificate.
+ * @param {Partial<Entry>} offer
+ * @param {Partial<Hit>} [hit] the offer's search hit
  * @param {AbortSignal} [signal]
- * @returns {Promise<Agent | undefined>}
+ * @returns {Promise<Row | undefined>}
  */
-export async function providerSays({ kind, contacts }, { provider_participant: participant, provider_key_hash: key } = {}, signal) {
-  if (!participant || !offers.includes(kind ?? "") || contacts) return undefined;
+export async function providerContact({ about, rows }, { provider_participant: participant, provider_key_hash: key } = {}, signal) {
+  if (!participant || !offers.includes(about?.kind ?? "") || rowNamed(rows, "contact")) return undefined;
   /** @type {Partial<Entry & Participant> | undefined} */
-  const said = await get(key ? `${entryPath(participant, key)}/meta` : `/v1/participants/${participant}`, { signal }).catch(() => undefined);
-  return key ? { url: said?.description?.homepages?.[0], ...said?.description?.contacts?.[0] } : { url: said?.url };
+  const said = await (key ? get(`${entryPath(participant, key)}/meta`, { signal, query: [WITH_ROWS] }) : get(`/v1/participants/${participant}`, { signal })).catch(() => undefined);
+  const items = [...rowNamed(said?.rows, "contact")?.items ?? []];
+  const page = key ? rowNamed(said?.rows, "homepage")?.items[0].text : said?.url;
+  if (page && !items.some(({ href }) => isLink(href ?? ""))) items.push({ text: page, href: isLink(page) ? page : undefined });
+  if (items.length === 0) return undefined;
+  return { name: "contact", label: t("field.contact"), section: "access", layout: "lines", compared: true, items, basis: t("country.by_provider") };
 }

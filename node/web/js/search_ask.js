@@ -1,9 +1,9 @@
 /* What is asked of /v1/search, and how an address says it. */
-import { get } from "./api.js";
+import { get, WITH_ROWS } from "./api.js";
 import { facets as names } from "./facets.js";
 import { rangeNames } from "./search_ranges.js";
 
-export const sorts = ["best", "modified", "newest", "oldest", "name"];
+export const sorts = ["best", "modified", "newest", "oldest", "name", "price"];
 const PAGE = 20, FIRST = 100; /* hits; of the first screen, to choose from */
 
 /* The form of the server-rendered page also sends its empty fields. */
@@ -60,7 +60,7 @@ function asTyped(text) {
 export function ask(asked, { cursor, limit = isEmpty(asked) && !asked.sort ? FIRST : PAGE, signal } = {}) {
   const query = fields({ ...asked, text: asTyped(fitting(asked.text)) });
   if (isEmpty(asked) && !asked.sort) query.push(["sort", "newest"]);
-  query.push(["limit", String(limit)], ["together", "true"]);
+  query.push(["limit", String(limit)], ["together", "true"], WITH_ROWS);
   if (cursor) query.push(["cursor", cursor]);
   else query.push(["facets", names.join(",")]);
   return get("/v1/search", { query, signal });

@@ -19,7 +19,7 @@ function filtersOf({ text, chosen }) {
       : `${t(`facet.name.${facet}`)}: ${values.map((it) => valueName(facet, it, undefined)).join(", ")}`,
     without: { chosen: new Map([...chosen].filter(([other]) => other !== facet)) },
   }));
-  const typed = [...text.matchAll(/(?<=^|\s)-?(?!sort:|https?:)\w+:(?:"[^"]*"|\S+)/g)].map(({ 0: name, index }) => ({
+  const typed = [...text.matchAll(/(?<=^|\s)-?(?!sort:|https?:)\w[\w-]*:(?:"[^"]*"|\S+)/g)].map(({ 0: name, index }) => ({
     name, without: { text: (text.slice(0, index) + text.slice(index + name.length)).trim() },
   }));
   return [...ticked, ...typed].slice(0, TRIED);

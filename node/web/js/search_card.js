@@ -1,8 +1,9 @@
 /* One hit. */
 import { entryLink } from "./api.js";
+import { cardFacts } from "./card_facts.js";
 import { compareButton } from "./comparing.js";
 import { h } from "./dom.js";
-import { day, decidingList } from "./facts_text.js";
+import { day } from "./facts_text.js";
 import { offers, providerCountry } from "./offer_facts.js";
 import { country, t } from "./i18n.js";
 import { offeredBy } from "./same_party.js";
@@ -31,17 +32,14 @@ const alsoFrom = ({ others = [] }) => others.length > 0 && h("p", { class: "smal
 
 export function card(hit, names) {
   const called = hit.name?.text || calledBy(hit.kind, offeredBy(hit), hit.key), name = hit.name?.text ? marked(called, hit.name.marks) : [called];
-  const takenBack = ["revoked", "suspended"].includes(hit.credential_status) && hit.credential_status;
-  const expired = hit.valid_until && Date.parse(hit.valid_until) < Date.now() && "expired";
-  const states = [...new Set([hit.status, takenBack, expired, hit.contested && "contested", hit.content].filter(Boolean))];
   const via = names.get(hit.participant)?.name, provider = offeredBy(hit);
   const origin = [provider, providerCountry(hit) && country(hit.country), via && via !== provider && t("hit.via", { name: via })].filter(Boolean);
   return h("li", { class: "card hit" },
-    h("div", { class: "row" }, kindBadge(hit.kind), restrictedBadge(hit), stateBadges(states), verdictBadge(hit.conforms), offers.includes(hit.kind) && compareButton(hit, called)),
+    h("div", { class: "row" }, kindBadge(hit.kind), restrictedBadge(hit), stateBadges(hit.warnings), verdictBadge(hit.conforms), offers.includes(hit.kind) && compareButton(hit, called)),
     h("h2", {}, h("a", { href: entryLink(hit.participant, hit.key_hash) }, h("bdi", { lang: hit.name?.language }, name))),
     !hit.name?.text && called !== hit.key && h("p", { class: "hash muted key-line" }, hit.key),
     hit.snippet?.text && hit.snippet.text !== called && h("p", { class: "snippet", lang: hit.snippet.language }, marked(hit.snippet.text, hit.snippet.marks), goesOn(hit.snippet.text) ? "…" : ""),
-    decidingList(hit),
+    cardFacts(hit),
     h("p", { class: "origin" }, h("span", {}, origin.join(" · ")),
       hit.modified && h("time", { datetime: hit.modified }, t("card.modified", { date: day(hit.modified) }))),
     reasons(hit), alsoFrom(hit));

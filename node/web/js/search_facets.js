@@ -3,11 +3,13 @@ import { h, icon } from "./dom.js";
 import { licenseWord } from "./facts_text.js";
 import { country, known, number, t, tongue } from "./i18n.js";
 import { clearName } from "./same_party.js";
-import { dateForm, placeForm, rangeChip, rangeNames } from "./search_ranges.js";
+import { dateForm, placeForm, priceForm, rangeChip, rangeNames } from "./search_ranges.js";
 
 const SHOWN = 5;
 /* The order on the page. A facet that is not named here comes last. */
-const ORDER = ["kind", "restricted", "theme", "format", "open", "license", "place", "date", "language", "access", "hvd", "legislation", "price", "label", "hosting", "country", "conforms"];
+const ORDER = ["kind", "restricted", "category", "certified", "hosting-only", "jurisdiction-only", "theme", "format", "open", "license", "place", "date", "language", "access", "hvd", "legislation", "price", "exit", "lifecycle", "country", "conforms"];
+/* Another facet answers the same question more strictly, so these appear only if a link has chosen them. */
+const SUPERSEDED = ["label", "hosting", "jurisdiction"];
 const expanded = new Set(["kind", "theme", "format"]); /* groups that are open; the reader opens the others */
 const open = new Set(); /* lists that show all their values */
 
@@ -29,22 +31,23 @@ export function mainThemes(values) {
  * @param {string} [iri] only INSPIRE's "ad" means addresses
  * @returns {string | undefined}
  */
-export const themeWord = (code, iri) => code.length === 2 && iri && !iri.includes("inspire") ? undefined : dataTheme(code) ?? inWords("theme")(code);
+const themeWord = (code, iri) => code.length === 2 && iri && !iri.includes("inspire") ? undefined : dataTheme(code) ?? inWords("theme")(code);
 
 /**
  * What to call a place; undefined for a code that has no name, such as "DE212" or "sws.geonames.org/2510769".
  * @param {string} place its label, or its value in the filter
  * @returns {string | undefined}
  */
-export function placeWord(place) {
-  const name = known(`place.${place}`) ? t(`place.${place}`) : /^[A-Z]{2}$/.test(place) ? country(place) : place;
+function placeWord(place) {
+  if (known(`place.${place}`)) return t(`place.${place}`);
+  const name = /^[A-Z]{2}$/.test(place) ? country(place) : place;
   return /^(?:[A-Z]{0,3}|[A-Z]*_[A-Z_]*|\S*[\d:]\S*)$/.test(name) ? undefined : name;
 }
 
 const orOther = (prefix) => (value) => value === "other" ? t("kind.other") : inWords(prefix)(value);
 
 const sayers = {
-  open: inWords("open"), price: inWords("price"), access: orOther("access"), hvd: orOther("hvd"),
+  open: inWords("open"), price: inWords("price"), access: orOther("access"), hvd: orOther("hvd"), category: orOther("category"), exit: inWords("exit"), lifecycle: inWords("state"),
   restricted: (value) => t(value === "yes" ? "access.RESTRICTED" : "access.PUBLIC"),
   country: country, kind: inWords("kind"), state: inWords("state"), conforms: inWords("verdict"),
   language: (value) => /^[a-z]{2,3}(-|$)/i.test(value) ? tongue(value) : undefined,
@@ -53,7 +56,7 @@ const sayers = {
 const unlessAddress = (name) => /^(?:[a-z\d][\w-]*\.)+[a-z]{2,}(?:[/:]|$)/.test(name) ? undefined : name;
 /* Like the sayers, for facets whose values may be mere codes or IRIs, which have no name to fall back on. */
 const namers = {
-  place: ({ value }) => placeWord(value), hosting: ({ value }) => placeWord(value),
+  ...Object.fromEntries(["place", "hosting", "hosting-only", "jurisdiction", "jurisdiction-only"].map((facet) => [facet, ({ value }) => placeWord(value)])),
   license: ({ value, name = value }) => value === "open" ? t("open.yes") : unlessAddress(licenseWord(name)), legislation: ({ value, name = value }) => unlessAddress(name),
   provider: ({ value, name }) => clearName(name ?? value),
   theme: ({ value, name = value, iri }) => dataTheme(value) ?? themeWord(name, iri) ?? (iri || /^(?:c_[0-9a-f]+|\d+)$/.test(name) ? undefined : name),
@@ -81,7 +84,7 @@ function group(facet, { values, others }, chosen, toggle) {
   if (all.length === 0) return undefined;
   const list = h("ul", {}, visible.map((it) => item(facet, it, ticked.includes(it.value), toggle)));
   const fieldset = h("fieldset", { "aria-label": titleOf(facet) },
-    facet === "country" && h("p", { class: "small muted" }, t("facet.country_note")), list);
+    known(`facet.note.${facet}`) && h("p", { class: "small muted" }, t(`facet.note.${facet}`)), list);
   if (all.length > visible.length) fieldset.append(h("button", { type: "button", class: "button quiet small", on: { click: (event) => {
     open.add(facet);
     list.append(...all.filter((it) => !visible.includes(it)).map((it) => item(facet, it, ticked.includes(it.value), toggle)));
@@ -94,6 +97,7 @@ function group(facet, { values, others }, chosen, toggle) {
 
 /* A single value that all have narrows nothing down. */
 function parts(facet, { values }, total, chosen) {
+  if (SUPERSEDED.includes(facet)) return chosen.has(facet);
   return chosen.has(facet) || values.length > 1 || (values.length === 1 && values[0].count < total);
 }
 
@@ -102,16 +106,16 @@ export function chips(chosen, facets, toggle) {
   return [...chosen].flatMap(([facet, values]) => values.map((value) => {
     const [title, name] = rangeNames.includes(facet) ? rangeChip(facet, value)
       : [titleOf(facet), valueName(facet, value, facets[facet]?.values.find((it) => it.value === value)?.name)];
-    return h("li", {}, h("button", { type: "button", class: "chip", "aria-label": t("facet.drop", { facet: title, value: name }), on: { click: () => toggle(facet, value, false) } }, name, icon("cross")));
+    return h("li", {}, h("button", { type: "button", class: "chip", "aria-label": t("facet.drop", { facet: title, value: name }), on: { click: () => toggle(facet, value, false) } }, /^(?:hosting|jurisdiction)/.test(facet) ? `${title}: ${name}` : name, icon("cross")));
   }));
 }
 
 /* The forms of the filters that are typed; `apply` gets their parameters. */
-export const typedFilters = (apply) => ({ place: placeForm(apply), date: dateForm(apply) });
+export const typedFilters = (apply) => ({ place: placeForm(apply), price: priceForm(apply), date: dateForm(apply) });
 
 const rankOf = (facet) => (ORDER.indexOf(facet) + 1) || ORDER.length + 1;
 /* The group that a URL parameter belongs to. */
-const groupOf = (name) => !rangeNames.includes(name) ? name : ["place_name", "bbox"].includes(name) ? "place" : "date";
+const groupOf = (name) => !rangeNames.includes(name) ? name : ["place_name", "bbox"].includes(name) ? "place" : name === "price_max" ? "price" : "date";
 const closed = new Set(); /* groups with a choice that the reader has closed all the same */
 
 function folding(facet, fieldset) {
@@ -132,6 +136,7 @@ export function facetList({ facets, total }, chosen, toggle, typed) {
     groups.get(facet).append(typed[facet](chosen));
   };
   if (chosen.has("place_name") || (total > 1 && facets.place?.values.length > 0)) add("place", titleOf("place"));
+  if (chosen.has("price_max") || (total > 1 && facets.price?.values.some((it) => it.value === "paid"))) add("price", titleOf("price"));
   if (used.includes("date") || (total > 1 && facets.kind?.values.some((it) => it.value.startsWith("data")))) add("date", t("filter.date"));
   for (const facet of used) if (!closed.has(facet)) expanded.add(facet);
   if (focus) queueMicrotask(() => document.querySelector(`[data-id="${CSS.escape(focus)}"]`)?.focus());

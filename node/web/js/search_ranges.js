@@ -1,4 +1,4 @@
-/* Filters that are typed rather than ticked: a place's name, and a range of dates. Their forms
+/* Filters that are typed rather than ticked: a place's name, a highest price and a range of dates. Their forms
  * outlive the results, so that a new result does not erase what is being typed. */
 import { h } from "./dom.js";
 import { t } from "./i18n.js";
@@ -10,8 +10,14 @@ import { t } from "./i18n.js";
 const dates = { modified: "field.modified", issued: "field.published", time: "field.period" };
 const DATE = String.raw`\s*\d{4}(-(0[1-9]|1[0-2])(-(0[1-9]|[12]\d|3[01]))?)?\s*`;
 
+/**
+ * The units that prices can be compared in, with their messages.
+ * @type {Record<string, string | undefined>}
+ */
+const priceUnits = { month: "price.per.month", hour: "price.per.hour", year: "price.per.year", "GB-month": "price.per.gigabyte_month" };
+
 /** The URL parameters of filters that are not facets. */
-export const rangeNames = ["place_name", "bbox", ...Object.keys(dates).flatMap((name) => [name, `${name}_from`, `${name}_to`])];
+export const rangeNames = ["place_name", "bbox", "price_max", ...Object.keys(dates).flatMap((name) => [name, `${name}_from`, `${name}_to`])];
 
 /**
  * The title and the text of such a parameter's chip.
@@ -20,6 +26,10 @@ export const rangeNames = ["place_name", "bbox", ...Object.keys(dates).flatMap((
  * @returns {[string, string]}
  */
 export function rangeChip(name, value) {
+  if (name === "price_max") {
+    const [price, unit = "month"] = value.split("/"), key = priceUnits[unit];
+    return [t("facet.name.price"), `≤ ${key ? t(key, { price }) : value}`];
+  }
   const [field, end] = name.split("_");
   if (!(field in dates)) return [t(name === "bbox" ? "field.bbox" : "facet.name.place"), value];
   const text = end === "from" ? `≥ ${value}` : end === "to" ? `≤ ${value}` : value;
@@ -47,6 +57,29 @@ export function placeForm(apply) {
   const element = form(() => apply({ place_name: name.value.trim() }), name, button("place-apply"));
   return (chosen) => {
     if (!element.contains(document.activeElement)) name.value = chosen.get("place_name")?.[0] ?? "";
+    return element;
+  };
+}
+
+const currencies = ["EUR", "CHF", "CZK", "DKK", "GBP", "HUF", "NOK", "PLN", "RON", "SEK", "USD"];
+
+/**
+ * @param {Apply} apply
+ * @returns {(chosen: Chosen) => HTMLElement} the form, showing what is chosen
+ */
+export function priceForm(apply) {
+  const amount = field("price-max", { inputmode: "decimal", pattern: String.raw`\s*\d+([.,]\d+)?\s*` });
+  /** @type {(id: string, label: string, options: [value: string, text: string][]) => HTMLSelectElement} */
+  const select = (id, label, options) => /** @type {HTMLSelectElement} */ (h("select", { class: "field", "aria-label": t(label), "data-id": id },
+    options.map(([value, text]) => h("option", { value }, text))));
+  const currency = select("price-currency", "property.priceCurrency", currencies.map((code) => [code, code]));
+  const unit = select("price-unit", "filter.price_unit", Object.entries(priceUnits).map(([value, key]) => [value, t(key ?? "", { price: "…" })]));
+  const submit = () => apply({ price_max: amount.value.trim() && `${amount.value.trim().replace(",", ".")} ${currency.value}/${unit.value}` });
+  const element = form(submit, h("label", {}, t("filter.price_max"), amount), currency, unit, h("p", { class: "small muted" }, t("filter.price_note")), button("price-apply"));
+  return (chosen) => {
+    if (element.contains(document.activeElement)) return element;
+    const [, shown = "", code = currency.value, per = unit.value] = /^([\d.,]+) ?([A-Z]{3})\/(\S+)$/.exec(chosen.get("price_max")?.[0] ?? "") ?? [];
+    [amount.value, currency.value, unit.value] = [shown, code, per];
     return element;
   };
 }

@@ -5,6 +5,7 @@ import { date, known, rich, t } from "./i18n.js";
 const tones = {
   active: "good", ok: "good", deprecated: "warn", ended: "warn", revoked: "bad", contested: "bad", frozen: "warn",
   hidden: "warn", expired: "warn", silent: "warn", unsettled: "warn", missing: "warn", refused: "bad", "not yet valid": "warn", suspended: "bad",
+  retired: "warn", withdrawn: "warn", obsolete: "warn", discontinued: "warn", not_yet_valid: "warn", invalid_signature: "bad", credential_revoked: "bad",
 };
 
 /* "frozen, contested" as badges; what all is well with says nothing unless `all`. */
@@ -41,6 +42,12 @@ export function restrictedLabel(key) {
 export const isDecrypted = (it) => Boolean(it?.restricted && !it.restricted_kind);
 /** @param {Marked} [it] */
 export const restrictedBadge = (it) => isDecrypted(it) ? h("span", { class: "badge restricted" }, icon("lock"), t("state.restricted")) : undefined;
+
+/**
+ * The badges of an entry or a hit as text.
+ * @param {Marked & { warnings?: string[] }} it
+ */
+export const statesText = (it) => [...it.warnings?.length ? it.warnings : ["active"], ...isDecrypted(it) ? ["restricted"] : []].map((name) => t(`state.${name}`)).join(", ");
 
 /* What an entry without a name is called: an address says nothing to people. */
 export const calledBy = (kind, provider, key) => kind && provider ? `${kindName(kind)} · ${provider}` : restrictedLabel(key) ?? key;

@@ -1,39 +1,36 @@
 /* Download of search results, as CSV or as the JSON of /v1. */
 import { entryLink } from "./api.js";
+import { csvOf, saveCsv } from "./csv.js";
 import { h, icon, replace, rooted, save, say } from "./dom.js";
-import { placesOf, priceOf } from "./facts_text.js";
-import { country, number, t } from "./i18n.js";
+import { country, t } from "./i18n.js";
+import { rowNamed, rowText } from "./rows.js";
 import { offeredBy } from "./same_party.js";
-import { calledBy, isDecrypted, told } from "./states.js";
+import { calledBy, statesText, told } from "./states.js";
 /** @import { Hit, Problem, SearchPage } from "../types.js" */
 
 const MOST = 10000;
 
-/**
- * Escapes values that a spreadsheet would run as formulas (OWASP, CSV injection), including full-width forms.
- * @type {(text: string) => string}
- */
-const safe = (text) => /^[\s]*[=+\-@\t\r\uff1d\uff0b\uff0d\uff20]/.test(text) ? `'${text}` : text;
-/** @type {(value: unknown) => string} */
-const cell = (value) => `"${safe(String(value ?? "")).replaceAll('"', '""')}"`;
+/** @typedef {[title: string, show: (hit: Hit) => string | null | undefined]} Column */
 
-/** @type {() => [title: string, show: (hit: Hit) => string | null | undefined][]} */
+/** @type {(name: string) => Column} */
+const rowColumn = (name) => [`field.${name}`, (it) => rowText(rowNamed(it.rows, name))];
+
+/**
+ * New columns go at the end, so that programs which read the file keep working.
+ * @type {() => Column[]}
+ */
 const columns = () => [
   ["field.name", (it) => it.name?.text || calledBy(it.kind, offeredBy(it), it.key)], ["field.kind", (it) => it.kind && t(`kind.${it.kind.replaceAll(" ", "_")}`)], ["field.provider", offeredBy], ["field.country", (it) => it.country && country(it.country)],
-  ["field.price", (it) => priceOf(it.facts ?? {})], ["field.labels", (it) => it.facts?.labels?.join(", ")], ["field.locations", (it) => it.facts?.locations && placesOf(it.facts.locations)],
+  ...["price", "labels", "locations"].map(rowColumn),
   ["field.license", (it) => it.licenses?.join(", ")], ["field.formats", (it) => it.formats?.join(", ")],
-  ["participant.state", (it) => t(`state.${it.status}`) + (isDecrypted(it) ? `, ${t("state.restricted")}` : "")], ["provenance.participant", (it) => it.participant_name], ["provenance.key", (it) => it.key], ["export.address", (it) => new URL(rooted(entryLink(it.participant, it.key_hash)), location.origin).href],
+  ["participant.state", statesText], ["provenance.participant", (it) => it.participant_name], ["provenance.key", (it) => it.key], ["export.address", (it) => new URL(rooted(entryLink(it.participant, it.key_hash)), location.origin).href],
+  ...["jurisdiction", "category", "exit"].map(rowColumn),
 ];
 
-/**
- * In locales with a decimal comma, spreadsheets separate columns with semicolons.
- * @param {Hit[]} hits
- * @returns {string}
- */
+/** @type {(hits: Hit[]) => string} */
 export function asTable(hits) {
-  const comma = number(1.5).includes(","), line = (/** @type {unknown[]} */ cells) => cells.map(cell).join(comma ? ";" : ",");
   const all = columns();
-  return `\ufeff${[line(all.map(([title]) => t(title))), ...hits.map((hit) => line(all.map(([, show]) => show(hit))))].join("\r\n")}\r\n`;
+  return csvOf([all.map(([title]) => t(title)), ...hits.map((hit) => all.map(([, show]) => show(hit)))]);
 }
 
 /**
@@ -71,6 +68,6 @@ export function takeAlong(ask) {
     it.disabled = false;
   } } }, icon("down"), t(`export.${name}`));
   return h("div", { class: "row taking", role: "group", "aria-label": t("export.label") },
-    button("csv", (hits) => save(asTable(hits), "fedcat.csv", "text/csv;charset=utf-8")),
+    button("csv", (hits) => saveCsv(asTable(hits), "fedcat.csv")),
     button("json", (hits) => save(JSON.stringify({ address: location.href, hits }, null, 2), "fedcat.json", "application/json")), progress);
 }

@@ -1,15 +1,19 @@
 /* Comparison view: up to four offers side by side, selected by the URL. */
-import { entryLink, entryPath, get } from "./api.js";
+import { entryLink, entryPath, get, WITH_ROWS } from "./api.js";
 import { compareLink, forget, MOST } from "./comparing.js";
-import { h, icon, replace } from "./dom.js";
+import { csvOf, saveCsv } from "./csv.js";
+import { h, icon, replace, rooted } from "./dom.js";
 import { textFor } from "./facts_text.js";
-import { t } from "./i18n.js";
-import { answers, contact, located, providerCountry, providerName, providerOf } from "./offer_facts.js";
-import { providerSays } from "./provider_says.js";
-import { calledBy, empty, kindBadge, restrictedBadge, stateBadges } from "./states.js";
-/** @import { About, Agent, Content, Description, Entry, Hit, View, ViewContext } from "../types.js" */
+import { country, t } from "./i18n.js";
+import { located, providerCountry, providerName, providerOf } from "./offer_facts.js";
+import { providerContact } from "./provider_says.js";
+import { rowNamed, rowText, valueOf } from "./rows.js";
+import { calledBy, empty, kindBadge, restrictedBadge, stateBadges, statesText } from "./states.js";
+/** @import { About, Content, Description, Entry, Hit, Row, View, ViewContext } from "../types.js" */
 
-/** @typedef {{ id: string, participant: string, key: string, meta?: Entry, about: About, description: Description, says?: Agent, member?: string | null }} Offer */
+/** @typedef {{ id: string, participant: string, key: string, meta?: Entry, about: About, description: Description, rows: Row[], member?: string | null }} Offer */
+/** @typedef {{ content: Content, text: string }} Cell */
+/** @typedef {{ label: string, cells: (Cell | undefined)[] }} Line */
 
 const asked = () => new URLSearchParams(location.search).getAll("e").filter((it, i, all) => /^[0-9a-f]{64}\.[0-9a-f]{64}$/.test(it) && all.indexOf(it) === i).slice(0, MOST);
 
@@ -21,11 +25,18 @@ const asked = () => new URLSearchParams(location.search).getAll("e").filter((it,
 async function read(id, signal) {
   const [participant, key] = id.split("."), path = entryPath(participant, key);
   /** @type {Entry | undefined} */
-  const meta = await get(`${path}/meta`, { signal }).catch((problem) => { if (problem.name === "AbortError") throw problem; });
+  const meta = await get(`${path}/meta`, { signal, query: [WITH_ROWS] }).catch((problem) => { if (problem.name === "AbortError") throw problem; });
   /** @type {Hit | undefined} */
   const hit = meta && (await get("/v1/search", { signal, query: [["q", `key:"${meta.key}"`], ["participant", participant], ["limit", "1"]] }).catch(() => undefined))?.hits[0];
-  const about = meta?.about ?? {}, description = meta?.description ?? { files: [] }, says = await providerSays(description, hit, signal);
-  return { id, participant, key, meta, description, says, member: hit?.participant_name, about: { ...about, provider_name: about.provider_name ?? (hit?.provider_from === "provider" ? hit.provider ?? undefined : undefined), country: about.country ?? providerCountry(hit), country_from: about.country ? undefined : hit?.country_from } };
+  const about = meta?.about ?? {}, description = meta?.description ?? { files: [] }, contact = await providerContact(meta ?? {}, hit, signal);
+  const rows = [...meta?.rows ?? [], ...contact ? [contact] : []].filter((row) => row.compared);
+  return { id, participant, key, meta, description, rows, member: hit?.participant_name, about: { ...about, provider_name: about.provider_name ?? (hit?.provider_from === "provider" ? hit.provider ?? undefined : undefined), country: about.country ?? providerCountry(hit), country_from: about.country ? undefined : hit?.country_from } };
+}
+
+/** @type {(offer: Offer) => { name: string, language?: string }} */
+function titleOf({ meta, about, description, member }) {
+  const { text, language } = textFor(description.titles, description.language);
+  return { name: text ?? (meta ? calledBy(about.kind, providerName(about) ?? member, meta.key) : t("compare.gone")), language };
 }
 
 /**
@@ -35,25 +46,66 @@ async function read(id, signal) {
  * @returns {HTMLElement}
  */
 function heading(it, ids, go) {
-  const { text, language } = textFor(it.description.titles, it.description.language), name = text ?? (it.meta ? calledBy(it.about.kind, providerName(it.about) ?? it.member, it.meta.key) : t("compare.gone"));
-  return h("th", { scope: "col" }, h("div", { class: "row" }, kindBadge(it.about.kind), restrictedBadge(it.meta), stateBadges(it.meta?.status ?? "")),
+  const { name, language } = titleOf(it);
+  return h("th", { scope: "col" }, h("div", { class: "row" }, kindBadge(it.about.kind), restrictedBadge(it.meta), stateBadges(it.meta?.warnings)),
     it.meta ? h("a", { href: entryLink(it.participant, it.key), lang: language }, h("bdi", {}, name)) : name,
     h("button", { class: "button quiet small", type: "button", "aria-label": t("compare.drop", { name }), on: { click: () => { forget(it.id); go(compareLink(ids.filter((id) => id !== it.id))); } } }, icon("cross")));
 }
 
-/** @type {(value: Content) => boolean} */
-const said = (value) => Array.isArray(value) ? value.some(Boolean) : Boolean(value);
+/**
+ * The names of all the offers' rows. Each offer's own order is kept as far as the others allow.
+ * @param {Offer[]} offers
+ * @returns {string[]}
+ */
+function rowNames(offers) {
+  /** @type {string[]} */
+  const names = [];
+  for (const { rows } of offers) {
+    rows.forEach(({ name }, i) => {
+      if (!names.includes(name)) names.splice(i > 0 ? names.indexOf(rows[i - 1].name) + 1 : 0, 0, name);
+    });
+  }
+  return names;
+}
+
+/** @type {(offer: Offer) => Cell | undefined} */
+function providerCell({ about, description, participant, member }) {
+  const content = (providerName(about) ?? member) && providerOf(about, { participant, name: member }, description);
+  return content ? { content, text: content.textContent ?? "" } : undefined;
+}
+
+/** @type {(offer: Offer) => Cell | undefined} */
+const countryCell = ({ about }) => about.country ? { content: located(about), text: country(about.country) } : undefined;
+
+/** @type {(row?: Row) => Cell | undefined} */
+const rowCell = (row) => row && { content: valueOf(row), text: [rowText(row), row.basis].filter(Boolean).join("\n") };
 
 /**
- * Rows without any value are omitted.
+ * The lines of the table. Those without any value are omitted.
  * @param {Offer[]} offers
- * @returns {[name: string, values: Content[]][]}
+ * @returns {Line[]}
  */
-function lines(offers) {
-  /** @type {Map<string, Content>[]} */
-  const columns = offers.map(({ about, description, says, participant, member }) => new Map([["provider", (providerName(about) ?? member) && providerOf(about, { participant, name: member }, description)], ["country", about.country && located(about)], ...answers(description), ["contact", contact(description, says)]]));
-  return [...columns[0].keys()].filter((name) => columns.some((column) => said(column.get(name)))).map((name) => [name, columns.map((column) => column.get(name))]);
+const linesOf = (offers) => [
+  { label: t("field.provider"), cells: offers.map(providerCell) },
+  { label: t("field.country"), cells: offers.map(countryCell) },
+  ...rowNames(offers).map((name) => ({ label: t(`field.${name}`), cells: offers.map(({ rows }) => rowCell(rowNamed(rows, name))) })),
+].filter(({ cells }) => cells.some(Boolean));
+
+/** @type {(offers: Offer[], lines: Line[]) => HTMLElement} */
+function downloadButton(offers, lines) {
+  const download = () => saveCsv(csvOf([
+    [t("field.name"), ...offers.map((it) => titleOf(it).name)],
+    [t("participant.state"), ...offers.map(({ meta }) => meta && statesText(meta))],
+    ...lines.map(({ label, cells }) => [label, ...cells.map((cell) => cell?.text ?? t("offer.unsaid"))]),
+    [t("export.address"), ...offers.map((it) => new URL(rooted(entryLink(it.participant, it.key)), location.origin).href)],
+  ]), "fedcat-comparison.csv");
+  return h("div", { class: "row taking", role: "group", "aria-label": t("export.label") },
+    h("button", { class: "button quiet small", type: "button", on: { click: download } }, icon("down"), t("export.csv")));
 }
+
+/** @type {(line: Line) => HTMLElement} */
+const tableRow = ({ label, cells }) => h("tr", {}, h("th", { scope: "row" }, label),
+  cells.map((cell) => h("td", {}, cell?.content ?? h("span", { class: "muted" }, t("offer.unsaid")))));
 
 /**
  * @param {ViewContext} context
@@ -61,12 +113,12 @@ function lines(offers) {
  */
 export async function open({ place, signal, go }) {
   const show = async () => {
-    const ids = asked(), offers = await Promise.all(ids.map((id) => read(id, signal)));
+    const ids = asked(), offers = await Promise.all(ids.map((id) => read(id, signal))), lines = linesOf(offers);
     const body = offers.length === 0 ? empty("search", t("compare.none"), h("p", {}, t("compare.none_text")), h("a", { class: "button", href: "/" }, t("nav.search")))
       : h("div", { class: "scroll", tabindex: "0", role: "region", "aria-label": t("compare.title") }, h("table", { class: "compare" }, h("caption", { class: "unseen" }, t("compare.title")),
         h("thead", {}, h("tr", {}, h("td"), offers.map((it) => heading(it, ids, go)))),
-        h("tbody", {}, lines(offers).map(([name, values]) => h("tr", {}, h("th", { scope: "row" }, t(`field.${name}`)), values.map((value) => h("td", {}, said(value) ? value : h("span", { class: "muted" }, t("offer.unsaid")))))))));
-    replace(place, h("div", { class: "stack" }, h("h1", {}, t("compare.title")), h("p", { class: "lead" }, t("compare.lead")), body));
+        h("tbody", {}, lines.map(tableRow))));
+    replace(place, h("div", { class: "stack" }, h("h1", {}, t("compare.title")), h("p", { class: "lead" }, t("compare.lead")), body, offers.length > 0 && downloadButton(offers, lines)));
   };
   await show();
   const update = async () => { /* the removed column had the focus */

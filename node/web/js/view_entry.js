@@ -1,15 +1,17 @@
 /* One entry: what it says, who says so, and whether that is so. */
-import { entryLink, entryPath, get, getBytes, Problem } from "./api.js";
+import { entryLink, entryPath, get, getBytes, Problem, WITH_ROWS } from "./api.js";
 import { areaMap } from "./area_map.js";
 import { h, icon, replace, save, say } from "./dom.js";
 import { documentView, read } from "./document_view.js";
+import { cardFacts } from "./card_facts.js";
 import { compareButton } from "./comparing.js";
-import { day, decidingList, providerLink, textFor } from "./facts_text.js";
+import { day, providerLink, textFor } from "./facts_text.js";
 import { fileList, mainAction } from "./file_list.js";
 import { ago, bytes as size, country, date, known, rich, t, time } from "./i18n.js";
-import { areaWords, copied, factList, glance, keyFacts, located, offers, providerCountry, providerName, providerOf, ways } from "./offer_facts.js";
-import { providerSays } from "./provider_says.js";
+import { areaWords, located, offers, providerCountry, providerName, providerOf, ways } from "./offer_facts.js";
+import { providerContact } from "./provider_says.js";
 import { runCheck, trustedId, trustField } from "./proof_panel.js";
+import { copied, factList, factsIn, keyFacts } from "./rows.js";
 import { isProvider, offeredBy } from "./same_party.js";
 import { governorCard } from "./signed_in.js";
 import { calledBy, contestedNotice, decisionOn, fault, isDecrypted, kindBadge, notice, restrictedBadge, revokedNotice, stateBadges, told, whyWithheld } from "./states.js";
@@ -17,12 +19,21 @@ import { verdictBadge, verdictSection } from "./verdict_view.js";
 
 /* -- flags --------------------------------------------------------------------------------------- */
 
+/* Only an entry without warnings is called active. A lifted block has a notice of its own. */
+function statusBadges({ warnings, description }, decision) {
+  if (warnings.length === 0 && !decision) return stateBadges(["active"], { all: true });
+  return warnings.filter((it) => !(decision === "lifted" && ["refused", "missing"].includes(it))).map((it) =>
+    it === "expired" && description?.valid_until ? h("span", { class: "badge warn" }, t("signature.expired", { date: day(description.valid_until) })) : stateBadges([it]));
+}
+
 function flags(meta, participant) {
   const list = [];
   if (isDecrypted(meta) || meta.restricted_kind === "offer") list.push(notice("info", h("p", {}, t("restricted.notice", { name: participant.name }))));
   if (decisionOn(meta, participant) === "lifted") list.push(notice("info", h("strong", {}, t("withheld.lifted")), h("p", {}, t("withheld.lifted_text"))));
   else if (meta.content === "refused") list.push(notice("warn", h("strong", {}, t("withheld.title")), h("p", {}, t("withheld.text")), meta.withheld && h("p", {}, whyWithheld(meta.withheld))));
   if (meta.status !== "active") list.push(notice(meta.status === "revoked" ? "bad" : "warn", h("p", {}, t(`flag.${meta.status}`, { name: participant.name }))));
+  if (meta.description?.lifecycle) list.push(notice("warn", h("p", {}, t("flag.lifecycle"))));
+  if (meta.warnings.includes("invalid_signature")) list.push(notice("bad", h("p", {}, t("flag.invalid_signature"))));
   if (participant.contested) list.push(contestedNotice(participant));
   if (participant.revoked) list.push(revokedNotice(participant));
   if (participant.state.includes("expired")) list.push(notice("warn", h("p", {}, t("flag.expired", { name: participant.name }))));
@@ -46,12 +57,6 @@ function signaturePeriod(signature) {
   const text = signature.period === "expired" ? signature.valid_until ? t("signature.expired", { date: date(signature.valid_until) }) : t("signature.expired_once")
     : signature.period === "not yet valid" && t("signature.not_yet", { date: date(signature.valid_from) });
   return text && h("div", {}, h("span", { class: "badge warn" }, text));
-}
-
-/* The same beside the entry's status. A document without a signature can expire too. */
-function validity({ signature, description }) {
-  const until = description?.valid_until, over = until?.length >= 10 && Date.parse(until.length === 10 ? `${until}T23:59:59Z` : until) < Date.now();
-  return signaturePeriod(signature ?? {}) || (over && h("span", { class: "badge warn" }, t("signature.expired", { date: day(until) })));
 }
 
 /* Whether its issuer took it back since, and if that is not known, why. */
@@ -182,7 +187,7 @@ async function aboutOf(meta, signal) {
   const [hit] = (await get("/v1/search", { query, signal }).catch(() => ({ hits: [] }))).hits;
   if (!hit) return about;
   const named = !about.provider_name && about.provider && hit.provider_from === "provider" ? { provider_name: hit.provider } : {};
-  return { ...about, ...named, own: hit.provider_participant, provider_says: await providerSays(meta.description, hit, signal), ...(about.country || !providerCountry(hit) ? {} : { country: hit.country, country_from: hit.country_from }) };
+  return { ...about, ...named, own: hit.provider_participant, provider_contact: await providerContact(meta, hit, signal), ...(about.country || !providerCountry(hit) ? {} : { country: hit.country, country_from: hit.country_from }) };
 }
 
 /* -- the offer ----------------------------------------------------------------------------------- */
@@ -216,9 +221,9 @@ function citation({ citation: own, titles = [], language }) {
     h("div", { class: "row" }, h("h2", { id: "cite" }, t("cite.title")), h("span", { class: "end" }, copyButton(shown, "cite"))), shown);
 }
 
-function getting(description, about, negotiation) {
-  const { facts: rows, action } = ways(description, about.provider_says, negotiation);
-  const title = !offers.includes(about.kind) ? "entry.reach" : about.kind === "dataset" && !negotiation && description.files.length > 0 ? "entry.reach" : "offer.get";
+function getting(meta, description, about) {
+  const { facts: rows, action } = ways(meta, about.provider_contact);
+  const title = !offers.includes(about.kind) ? "entry.reach" : about.kind === "dataset" && !meta.negotiation && description.files.length > 0 ? "entry.reach" : "offer.get";
   return rows.length > 0 && h("section", { class: "card stack", "aria-labelledby": "getting" },
     h("div", { class: "row" }, h("h2", { id: "getting" }, t(title)), action && h("span", { class: "end" }, action)), factList(rows));
 }
@@ -227,12 +232,10 @@ const publishesItself = (about, participant) => isProvider(participant, { id: ab
 
 /* Who is said to provide, and what vouches for that. */
 function answering(about, meta, participant, description) {
-  const address = [about.street, [about.postcode, about.locality].filter(Boolean).join(" ")].filter(Boolean);
   const rows = [
     (providerName(about) || offers.includes(about.kind)) && ["provider", providerOf(about, participant, description)],
     about.country && ["country", located(about)],
-    address.length > 0 && ["address", address.map((it) => h("div", {}, it))],
-    about.registration?.length > 0 && ["registration", about.registration.map((it) => h("div", { class: "hash" }, it))],
+    ...factsIn(meta.rows, "party"),
   ].filter(Boolean);
   const own = providerName(about) && !publishesItself(about, participant) && t(about.own ? "offer.own_word" : "offer.no_own_word", { name: providerName(about), participant: participant.name });
   return rows.length > 0 && h("section", { class: "card stack", "aria-labelledby": "answering" }, h("h2", { id: "answering" }, t(about.kind === "participant" ? "entry.who" : "offer.who")),
@@ -243,7 +246,7 @@ function answering(about, meta, participant, description) {
 async function othersOf(about, meta, signal) {
   const id = providerName(about) && (about.provider ?? about.provider_name), none = { hits: [], total: 0 };
   if (!id || !offers.includes(about.kind)) return none;
-  const query = [["provider", id], ["state", "active"], ["sort", "newest"], ["limit", "4"], ...offers.map((it) => ["kind", it])];
+  const query = [["provider", id], ["state", "active"], ["sort", "newest"], ["limit", "4"], WITH_ROWS, ...offers.map((it) => ["kind", it])];
   const page = await get("/v1/search", { query, signal }).catch(() => none);
   return { hits: page.hits.filter((it) => it.key_hash !== meta.key_hash).slice(0, 3), total: page.total };
 }
@@ -252,7 +255,7 @@ function othersSection(about, { hits, total }) {
   return hits.length > 0 && h("section", { class: "card stack", "aria-labelledby": "others" }, h("h2", { id: "others" }, t("offer.others", { name: providerName(about) })),
     h("ul", { class: "lines" }, hits.map((it) => {
       const name = it.name?.text || calledBy(it.kind, offeredBy(it), it.key);
-      return h("li", { class: "stack" }, h("div", { class: "row" }, h("a", { href: entryLink(it.participant, it.key_hash), lang: it.name?.language }, h("bdi", {}, name)), restrictedBadge(it), compareButton(it, name)), decidingList(it));
+      return h("li", { class: "stack" }, h("div", { class: "row" }, h("a", { href: entryLink(it.participant, it.key_hash), lang: it.name?.language }, h("bdi", {}, name)), restrictedBadge(it), stateBadges(it.warnings), compareButton(it, name)), cardFacts(it));
     })),
     total > hits.length + 1 && h("p", {}, h("a", { href: providerLink(about.provider ?? about.provider_name) }, t("offer.all_of_provider", { n: total }))));
 }
@@ -269,9 +272,9 @@ async function contentOf(path, meta, signal) {
 
 /* The three blocks of the page: what is read first, what stands beside it, and the rest. */
 function blocks(meta, description, about, participant, signal) {
-  const { first, rest } = glance(description), files = fileList(meta, description, signal), text = descriptionOf(description);
-  const who = answering(about, meta, participant, description), way = getting(description, about, meta.negotiation), more = rest.length > 0 && factList(rest);
-  const map = areaMap(description, areaWords(description));
+  const first = factsIn(meta.rows, "key"), rest = factsIn(meta.rows, "details"), files = fileList(meta, description, signal), text = descriptionOf(description);
+  const who = answering(about, meta, participant, description), way = getting(meta, description, about), more = rest.length > 0 && factList(rest);
+  const map = areaMap(description, areaWords(meta.rows));
   if (about.kind === "dataset") {
     const details = [factCard("details", "provenance.more", more), citation(description)];
     const facts = factCard("said-facts", "entry.says", map, first.length > 0 && factList(first));
@@ -283,21 +286,21 @@ function blocks(meta, description, about, participant, signal) {
 
 /**
  * A document that is not published yet, as its page would show it. Its links lead nowhere.
- * @param {{ description: any, about?: any }} described as in an entry's meta
+ * @param {{ description: any, about?: any, rows?: any }} described as in an entry's meta
  * @param {any} participant
  * @param {AbortSignal} signal
  */
-export function previewOf({ description, about }, participant, signal) {
+export function previewOf({ description, about, rows }, participant, signal) {
   const { text, language } = textFor(description.titles, description.language);
   const preview = h("div", { class: "stack" }, h("div", { class: "row" }, kindBadge(about?.kind)),
-    text && h("h2", { class: "title", lang: language }, h("bdi", {}, text)), blocks({}, description, about ?? {}, participant, signal));
+    text && h("h2", { class: "title", lang: language }, h("bdi", {}, text)), blocks({ description, rows }, description, about ?? {}, participant, signal));
   for (const link of preview.querySelectorAll("a:not([target])")) link.removeAttribute("href");
   return preview;
 }
 
 export async function open({ place, signal, go, parts: [participantId, keyHash] }) {
   const path = entryPath(participantId, keyHash);
-  const [meta, participant, status] = await Promise.all([get(`${path}/meta`, { signal }), get(`/v1/participants/${participantId}`, { signal }), get("/v1/status", { signal }).catch(() => undefined)]);
+  const [meta, participant, status] = await Promise.all([get(`${path}/meta`, { signal, query: [WITH_ROWS] }), get(`/v1/participants/${participantId}`, { signal }), get("/v1/status", { signal }).catch(() => undefined)]);
   if (meta.decrypted) {
     go(entryLink(participantId, meta.decrypted.key_hash), { instead: true });
     return {};
@@ -310,8 +313,8 @@ export async function open({ place, signal, go, parts: [participantId, keyHash] 
   const offered = offers.includes(about.kind), [first, beside, rest] = blocks(meta, description, about, participant, signal);
   replace(place, h("article", { class: "entry" },
     h("header", { class: "stack" },
-      h("div", { class: "row" }, kindBadge(about.kind), restrictedBadge(meta), stateBadges([!(decision && meta.status === "active") && meta.status, participant.contested && "contested", meta.hidden ? "hidden" : decision !== "lifted" && meta.content !== "present" && meta.content].filter(Boolean), { all: true }),
-        validity(meta), !decision && verdictBadge(verdict?.conforms ?? meta.conforms), offered && compareButton(meta, title)),
+      h("div", { class: "row" }, kindBadge(about.kind), restrictedBadge(meta), statusBadges(meta, decision),
+        !decision && verdictBadge(verdict?.conforms ?? meta.conforms), offered && compareButton(meta, title)),
       h("h1", { lang: language }, h("bdi", {}, title)),
       h("p", { class: "lead" }, providerName(about) && !publishesItself(about, participant) ? rich("entry.offered", { provider: providerOf(about, participant, description), participant: h("a", { href: `/participants/${participantId}` }, h("bdi", {}, participant.name)) })
         : rich("entry.published", { participant: h("a", { href: `/participants/${participantId}` }, h("bdi", {}, participant.name)), country: country(participant.country) })),

@@ -1,13 +1,14 @@
 /* Provider view: its self-description, its certificate and its offers. */
-import { entryPath, get, participantNames } from "./api.js";
+import { entryPath, get, participantNames, WITH_ROWS } from "./api.js";
 import { h, replace } from "./dom.js";
-import { inLanguage, link } from "./facts_text.js";
+import { inLanguage } from "./facts_text.js";
 import { country, date, t } from "./i18n.js";
-import { factList, mailto, offers } from "./offer_facts.js";
+import { offers } from "./offer_facts.js";
+import { factList, factsIn, rowNamed, valueOf } from "./rows.js";
 import { clearName, isProvider } from "./same_party.js";
 import { card } from "./search_card.js";
 import { empty, notice, revokedNotice, stateBadges } from "./states.js";
-/** @import { Entry, Hit, Participant, Row, SearchPage, View, ViewContext } from "../types.js" */
+/** @import { Entry, Fact, Hit, Participant, SearchPage, View, ViewContext } from "../types.js" */
 
 /** @typedef {Pick<SearchPage, "hits" | "total"> & Partial<SearchPage>} Offers */
 
@@ -39,7 +40,7 @@ async function ownWord(id, hits, signal) {
   if (!participant) return {};
   /** @type {[Entry | undefined, Participant | undefined]} */
   const [entry, member] = await Promise.all([
-    key ? get(`${entryPath(participant, key)}/meta`, { signal }).catch(() => undefined) : undefined,
+    key ? get(`${entryPath(participant, key)}/meta`, { signal, query: [WITH_ROWS] }).catch(() => undefined) : undefined,
     get(`/v1/participants/${participant}`, { signal }).catch(() => undefined)]);
   if (key && hits.length === 0 && ![entry?.key, ...(entry?.about?.subjects ?? [])].includes(id)) return {}; /* the URL is untrusted */
   return { entry, participant: member };
@@ -50,13 +51,11 @@ async function ownWord(id, hits, signal) {
  * @returns {HTMLElement}
  */
 function said({ entry }) {
-  const about = entry.about ?? {}, place = [about.street, [about.postcode, about.locality].filter(Boolean).join(" ")].filter(Boolean);
-  /** @type {Row[]} */
+  const about = entry.about ?? {}, until = rowNamed(entry.rows, "valid_until");
+  /** @type {Fact[]} */
   const rows = [
-    ["address", place.length > 0 && place.map((it) => h("div", {}, it))], ["country", about.country && country(about.country)],
-    ["registration", !!about.registration?.length && about.registration.map((it) => h("div", { class: "hash" }, it))],
-    ["homepage", about.homepage && link(about.homepage)], ["contact", about.contact_email && h("a", { href: mailto(about.contact_email) }, about.contact_email)],
-    ["issuer", about.issuer && h("span", { class: "hash" }, about.issuer)], ["valid_until", about.valid_until && date(about.valid_until)],
+    ...factsIn(entry.rows, "party"), ["country", !rowNamed(entry.rows, "jurisdiction") && about.country && country(about.country)], ...factsIn(entry.rows, "key"), ...factsIn(entry.rows, "access"),
+    ["issuer", about.issuer && h("span", { class: "hash" }, about.issuer)], ["valid_until", until && valueOf(until)],
   ];
   const state = entry.signature?.state, key = `provider.signature.${state?.replaceAll(" ", "_")}`;
   return h("section", { class: "card stack", "aria-labelledby": "own" }, h("h2", { id: "own" }, t("provider.own")), factList(rows.filter(([, value]) => value)),
@@ -71,7 +70,7 @@ function said({ entry }) {
  * @returns {HTMLElement}
  */
 function certified(participant, own) {
-  /** @type {Row[]} */
+  /** @type {Fact[]} */
   const rows = [["participant", h("a", { href: `/participants/${participant.participant}` }, participant.name)], ["country", country(participant.country)],
     ["url", participant.url], ["valid", t("provider.period", { from: date(participant.not_before), to: date(participant.not_after) })]];
   return h("section", { class: "card stack", "aria-labelledby": "certificate" }, h("div", { class: "row" }, h("h2", { id: "certificate" }, t(own ? "provider.certificate" : "provider.published_by")), stateBadges(participant.state, { all: true })),
@@ -86,7 +85,7 @@ function certified(participant, own) {
  * @returns {Promise<Offers>}
  */
 async function offered(id, signal, after) {
-  const query = [["provider", id], ...offers.map((it) => ["kind", it]), ["sort", "name"], ["limit", "20"], ...(after ? [["cursor", after]] : [])];
+  const query = [["provider", id], ...offers.map((it) => ["kind", it]), ["sort", "name"], ["limit", "20"], WITH_ROWS, ...(after ? [["cursor", after]] : [])];
   return get("/v1/search", { query, signal });
 }
 
@@ -114,6 +113,6 @@ export async function open({ place, signal }) {
     h("div", { class: "split" },
       h("section", { class: "stack", "aria-labelledby": "offers" }, h("h2", { id: "offers" }, t("provider.offers", { n: page.total })), list, foot,
         page.total === 0 && empty("search", t("provider.no_offers"))),
-      h("div", { class: "beside stack loose" }, entry && said({ entry }), participant && certified(participant, isMember)))));
+      h("div", { class: "beside stack loose" }, participant && certified(participant, isMember), entry && said({ entry })))));
   return { title: title || t("provider.title"), update: () => open({ place, signal }) };
 }

@@ -1,0 +1,28 @@
+/* The facts on a search result's card. */
+import { h } from "./dom.js";
+import { isLink, licenseWord } from "./facts_text.js";
+import { known, t } from "./i18n.js";
+/** @import { Content, Hit } from "../types.js" */
+
+const LONG = 40;
+/** @type {(text: string) => string} */
+const short = (text) => text.length > LONG ? `${text.slice(0, LONG - 1)}…` : text;
+
+/** @type {(names: string[], n: number) => string[]} */
+const firstOf = (names, n) => {
+  const named = names.filter((it) => !isLink(it)).map(short); /* a URL alone tells the reader nothing */
+  return named.length > n ? [...named.slice(0, n - 1), t("card.labels", { label: named[n - 1], n: named.length - n })] : named;
+};
+
+/**
+ * What the hit's rows say on a card, between its formats and its licences.
+ * @param {Hit} hit
+ * @returns {Content}
+ */
+export function cardFacts({ rows = [], facts = {}, formats = [], licenses = [] }) {
+  const access = facts.access_rights;
+  const words = [...rows.flatMap((row) => row.card ?? []), ...firstOf(licenses.map(licenseWord), 2),
+    access && access !== "PUBLIC" && known(`access.${access}`) && t(`access.${access}`)].filter(Boolean);
+  const items = [...firstOf(formats, 5).map((it) => h("li", { class: "format" }, it)), ...words.map((it) => h("li", {}, it))];
+  return items.length > 0 && h("ul", { class: "deciding" }, items);
+}

@@ -1,0 +1,24 @@
+/* Tables for spreadsheets. */
+import { save } from "./dom.js";
+import { number } from "./i18n.js";
+
+/**
+ * Escapes values that a spreadsheet would run as formulas (OWASP, CSV injection), including full-width forms.
+ * @type {(text: string) => string}
+ */
+const safe = (text) => /^[\s]*[=+\-@\t\r\uff1d\uff0b\uff0d\uff20]/.test(text) ? `'${text}` : text;
+/** @type {(value: unknown) => string} */
+const cell = (value) => `"${safe(String(value ?? "")).replaceAll('"', '""')}"`;
+
+/**
+ * In locales with a decimal comma, spreadsheets separate columns with semicolons.
+ * @param {unknown[][]} lines
+ * @returns {string}
+ */
+export function csvOf(lines) {
+  const separator = number(1.5).includes(",") ? ";" : ",";
+  return `\ufeff${lines.map((cells) => `${cells.map(cell).join(separator)}\r\n`).join("")}`;
+}
+
+/** @type {(text: string, name: string) => void} */
+export const saveCsv = (text, name) => save(text, name, "text/csv;charset=utf-8");

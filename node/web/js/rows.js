@@ -1,0 +1,95 @@
+/* Lays out an entry's rows. The node decides which rows there are, and their words (node/http/rows). */
+import { h, icon, say } from "./dom.js";
+import { isLink, link, shortUrl } from "./facts_text.js";
+import { t } from "./i18n.js";
+/** @import { Content, Fact, Row, RowItem } from "../types.js" */
+
+/** Rows with more characters are folded. */
+const LONG = 240;
+/** These rows decide a purchase, so they are never folded. */
+const UNFOLDED = ["price", "labels", "locations", "jurisdiction", "exit", "conditions", "contact"];
+
+/**
+ * A value with a copy button; with `followed`, it is also a link.
+ * @param {string} text
+ * @param {boolean} [followed]
+ * @returns {HTMLElement}
+ */
+export function copied(text, followed = false) {
+  const shown = h("span", { class: "hash" }, followed ? link(text) : text), words = h("span", { class: "unseen" }, `${t("copy")}: ${text}`);
+  const button = h("button", { class: "button quiet small", type: "button", title: t("copy"), on: { click: async () => {
+    try {
+      await navigator.clipboard.writeText(text);
+      say(t("copied"));
+      button.replaceChildren(icon("check"), h("span", { class: "unseen" }, t("copied")));
+      setTimeout(() => button.replaceChildren(icon("copy"), words), 2000);
+    } catch {
+      getSelection()?.selectAllChildren(shown); /* no clipboard without TLS: it is marked instead */
+    }
+  } } }, icon("copy"), words);
+  return h("span", { class: "copied" }, shown, button);
+}
+
+/** @type {(item: RowItem) => Content} */
+function textOf({ text, href, heading }) {
+  if (!text || !href) return heading ? h("em", {}, text) : text;
+  return isLink(href) ? link(href, shortUrl(text)) : h("a", { href }, text);
+}
+
+/** @type {(item: RowItem) => Content[]} */
+const itemOf = (item) => [textOf(item),
+  item.warning && [item.text && " ", h("span", { class: "badge warn" }, item.warning)],
+  item.note && [(item.text || item.warning) && " ", h("span", { class: "small muted" }, item.note)]];
+
+/** @type {(row: Row) => HTMLElement} */
+function linesOf({ name, items }) {
+  const all = h("div", {}, items.map((item) => h("div", {}, itemOf(item))));
+  const text = [...all.children].map((line) => line.textContent).join(" · ");
+  if (text.length <= LONG || UNFOLDED.includes(name)) return all;
+  const start = [...text].slice(0, LONG / 2).join("").replace(/[.,;]*\s+\S*$/, "");
+  return h("details", { class: "long" }, h("summary", {}, h("span", {}, `${start}…`), " ", t("participant.more")), all);
+}
+
+/** @type {Record<Row["layout"], (row: Row) => Content>} */
+const layouts = {
+  lines: linesOf,
+  list: ({ items }) => items.map((item, i) => [i > 0 && ", ", itemOf(item)]),
+  tags: ({ items }) => h("span", { class: "row tags" }, items.map(({ text, href }) => h(href ? "a" : "span", { class: "badge", href }, text))),
+  codes: ({ items }) => items.map(({ text = "", href }) => h("div", {}, copied(text, Boolean(href)))),
+};
+
+/** @type {(row: Row) => Content} */
+export const valueOf = (row) => [layouts[row.layout](row), row.basis && h("div", { class: "small muted basis" }, row.basis)];
+
+/** @type {(rows: Row[] | undefined, section: Row["section"]) => Fact[]} */
+export const factsIn = (rows, section) => (rows ?? []).filter((row) => row.section === section).map((row) => [row.name, valueOf(row)]);
+
+/** @type {(rows: Row[] | undefined, name: string) => Row | undefined} */
+export const rowNamed = (rows, name) => rows?.find((row) => row.name === name);
+
+/** @type {(item: RowItem) => string} */
+function itemText({ text, href, warning, note }) {
+  const remarks = [warning, note, href !== text && isLink(href ?? "") && href].filter(Boolean).join("; ");
+  return text && remarks ? `${text} (${remarks})` : text ?? remarks;
+}
+
+/**
+ * A row as plain text, for a cell of a spreadsheet.
+ * @type {(row?: Row) => string}
+ */
+export const rowText = (row) => row ? row.items.map(itemText).join(row.layout === "lines" ? "\n" : ", ") : "";
+
+/**
+ * The rows of a file, on one line.
+ * @type {(rows?: Row[]) => Content}
+ */
+export const inlineRows = (rows = []) => rows.map((row) => row.layout === "tags"
+  ? row.items.map(({ text }) => h("span", { class: "format" }, text))
+  : h("span", {}, layouts.list(row)));
+
+/** @type {(fact: Fact) => HTMLElement[]} */
+const pair = ([name, value]) => [h("dt", {}, t(`field.${name}`)), h("dd", { "data-row": name }, value)];
+/** @type {(facts: Fact[]) => HTMLElement} */
+export const factList = (facts) => h("dl", { class: "facts" }, facts.map(pair));
+/** @type {(facts: Fact[]) => HTMLElement} */
+export const keyFacts = (facts) => h("dl", { class: "key-facts" }, facts.map((fact) => h("div", {}, pair(fact))));
