@@ -2,6 +2,7 @@
 
 #include <strings.h>
 
+#include "node/formats/sheet/service.h"
 #include "node/formats/table/workbook.h"
 #include "store/model/document/country.h"
 #include "store/model/document/text.h"
@@ -10,20 +11,6 @@
 #include "store/util/text.h"
 #include "store/util/text/theme.h"
 #include "store/util/url.h"
-
-struct fc_sheet_statement *fc_sheet_find_link(struct fc_sheet_statement *from,
-                                              const char *predicate)
-{
-    while ((from = fc_sheet_find(from, predicate)) && !from->node)
-        from = from->next;
-    return from;
-}
-
-struct fc_sheet_statement *fc_sheet_first_link(const struct fc_sheet_node *node,
-                                               const struct fc_sheet_property *property)
-{
-    return fc_sheet_find_link(node->first, fc_sheet_predicate(node, property));
-}
 
 enum fc_sheet_kind fc_sheet_kind_of(const struct fc_sheet_node *subject)
 {
@@ -37,23 +24,6 @@ enum fc_sheet_kind fc_sheet_kind_of(const struct fc_sheet_node *subject)
             kind = FC_SHEET_API;
     }
     return kind;
-}
-
-struct fc_sheet_statement *fc_sheet_label(const struct fc_sheet_node *node)
-{
-    static const struct fc_sheet_property label = {FC_FOAF "name",
-                                                   " name prefLabel label title legalName fn "};
-    struct fc_sheet_statement *found = fc_sheet_find(node->first, fc_sheet_predicate(node, &label));
-    return found && !found->node ? found : NULL;
-}
-
-const char *fc_sheet_keep(struct fc_sheet_model *model, struct fc_buf *text)
-{
-    const char *kept = fc_sheet_copy(model, fc_buf_span(text));
-    if (text->failed)
-        model->err = FC_E_NOMEM;
-    fc_buf_finish(text);
-    return kept;
 }
 
 static const char *normalised(struct fc_sheet_model *model, struct fc_span text)
@@ -84,6 +54,10 @@ const char *fc_sheet_shown_value(struct fc_sheet_model *model, enum fc_sheet_fie
                                  const struct fc_sheet_statement *value)
 {
     const struct fc_sheet_field *field = &fc_sheet_fields[id];
+    if (fc_sheet_is_service_value(id)) {
+        const char *shown = fc_sheet_show_service_value(model, id, value);
+        return normalised(model, fc_span_str(fc_sheet_plain_spaces(model, shown)));
+    }
     const char *text = !value->node ? value->text : value->node->iri ? value->node->iri : "";
     const char *name = listed_name(field, text);
     const struct fc_sheet_statement *label =
@@ -104,11 +78,19 @@ bool fc_sheet_in_language(enum fc_sheet_field_id field, const struct fc_sheet_st
            strcasecmp(value->language, language) == 0;
 }
 
+static bool has_compound_items(enum fc_sheet_value_type type)
+{
+    return type >= FC_VALUE_PLAN && type <= FC_VALUE_COMPANY;
+}
+
 struct fc_sheet_items fc_sheet_items(enum fc_sheet_field_id id, const char *text)
 {
     const struct fc_sheet_field *field = &fc_sheet_fields[id];
-    struct fc_sheet_items items = {text, ";|\n", field->type == FC_VALUE_URL};
-    bool has_commas = field->type == FC_VALUE_AGENT || listed_name(field, text) ||
+    struct fc_sheet_items items = {text, ";|\n",
+                                   field->type == FC_VALUE_URL || field->type == FC_VALUE_LINK,
+                                   field->type, text};
+    bool has_commas = field->type == FC_VALUE_AGENT || has_compound_items(field->type) ||
+                      listed_name(field, text) ||
                       (field->type == FC_VALUE_THEME && fc_theme_find(fc_span_str(text))) ||
                       (field->type == FC_VALUE_PLACE && fc_country_named(fc_span_str(text)));
     if (!field->list)
@@ -161,10 +143,14 @@ const char *fc_sheet_next_item(struct fc_sheet_model *model, struct fc_sheet_ite
         item = *start == '"' ? next_quoted(model, items) : NULL;
         if (item)
             continue;
-        while (*items->at && !separates(items, items->at))
-            items->at++;
+        size_t separator = 1;
+        if (has_compound_items(items->type))
+            items->at += fc_sheet_item_length(items, &separator);
+        else
+            while (*items->at && !separates(items, items->at))
+                items->at++;
         item = normalised(model, fc_span(start, (size_t)(items->at - start)));
-        items->at += *items->at != '\0';
+        items->at += *items->at ? separator : 0;
     }
     return item && item[0] ? item : NULL;
 }
@@ -235,6 +221,8 @@ static void show_field(struct showing *showing, const struct fc_sheet_node *node
         field->via ? fc_sheet_first_link(node, field->via) : NULL;
     if (field->via && !link)
         return;
+    if (field->via == fc_sheet_fields[FC_COL_PRICE].via)
+        link = fc_sheet_main_plan(node);
     show_text(showing, id, "", fc_sheet_shown(showing->model, link ? link->node : node, id, ""));
     if (field->type != FC_VALUE_TEXT)
         return;
@@ -257,9 +245,12 @@ const struct fc_sheet_text *fc_sheet_show_entry(struct fc_sheet_model *model)
     struct showing showing = {model, &all, 0, 0};
     const enum fc_sheet_kind kind = fc_sheet_kind_of(model->subject);
     struct fc_sheet_statement *file = fc_sheet_first_link(model->subject, &fc_sheet_distribution);
+    const struct fc_sheet_statement *plan = fc_sheet_main_plan(model->subject);
+    model->main_plan = plan ? plan->node : NULL;
     show_text(&showing, FC_COL_TYPE, "", kinds[kind]);
     for (enum fc_sheet_field_id field = FC_COL_TITLE; field < FC_COLS; field++)
-        if (field != FC_COL_LICENCE && field != FC_COL_TOKEN && !fc_sheet_is_file_field(field))
+        if (field != FC_COL_LICENCE && field != FC_COL_TOKEN && !fc_sheet_is_file_field(field) &&
+            (kind == FC_SHEET_SERVICE || !fc_sheet_is_service_field(field)))
             show_field(&showing, model->subject, field);
     if (kind != FC_SHEET_DATASET && !file)
         show_field(&showing, model->subject, FC_COL_FORMAT);

@@ -13,8 +13,6 @@ enum { FC_SHEET_SHOWN_BYTES = 32000 };
 
 enum fc_sheet_kind { FC_SHEET_DATASET, FC_SHEET_API, FC_SHEET_SERVICE };
 enum fc_sheet_kind fc_sheet_kind_of(const struct fc_sheet_node *subject);
-/* The statement that names a node; NULL. */
-struct fc_sheet_statement *fc_sheet_label(const struct fc_sheet_node *node);
 
 /* One value; "" if a cell cannot show it, as with a place that has only coordinates. */
 const char *fc_sheet_shown_value(struct fc_sheet_model *model, enum fc_sheet_field_id field,
@@ -25,12 +23,6 @@ bool fc_sheet_in_language(enum fc_sheet_field_id field, const struct fc_sheet_st
 /* A whole cell: all values of a list, else the first. `node` has the property, or is NULL. */
 const char *fc_sheet_shown(struct fc_sheet_model *model, const struct fc_sheet_node *node,
                            enum fc_sheet_field_id field, const char *language);
-/* The first statement from `from` on that has the predicate and leads to a node; NULL. */
-struct fc_sheet_statement *fc_sheet_find_link(struct fc_sheet_statement *from,
-                                              const char *predicate);
-/* The first statement of `node` that has the property and leads to a node; NULL. */
-struct fc_sheet_statement *fc_sheet_first_link(const struct fc_sheet_node *node,
-                                               const struct fc_sheet_property *property);
 
 /* A cell of the rows that show an entry. The first row has the offer and its first file, and each
  * further file has its own. */
@@ -48,12 +40,12 @@ const struct fc_sheet_text *fc_sheet_show_entry(struct fc_sheet_model *model);
 struct fc_sheet_items {
     const char *at, *separators;
     bool urls;
+    enum fc_sheet_value_type type;
+    const char *known_end; /* up to here, all items are known to the type */
 };
 struct fc_sheet_items fc_sheet_items(enum fc_sheet_field_id field, const char *text);
 const char *fc_sheet_next_item(struct fc_sheet_model *model, struct fc_sheet_items *items);
 void fc_sheet_append_item(struct fc_sheet_model *model, enum fc_sheet_field_id field,
                           const char *item, struct fc_buf *text);
-/* Moves the text into the model. */
-const char *fc_sheet_keep(struct fc_sheet_model *model, struct fc_buf *text);
 
 #endif

@@ -22,6 +22,7 @@ struct fc_sheet_export {
     struct fc_buf cells; /* each a slot's number and a string; an entry starts with its key */
     size_t *entries;     /* their offsets */
     size_t entry_count, entry_cap;
+    bool has_service;
     uint64_t version; /* the highest of the entries */
     struct fc_buf token;
 };
@@ -93,6 +94,7 @@ enum fc_err fc_sheet_export_add(struct fc_sheet_export *export, const struct fc_
     export->entries[export->entry_count++] = export->cells.len;
     const struct fc_sheet_text *texts = fc_sheet_show_entry(model);
     size_t row = 0;
+    export->has_service |= fc_sheet_kind_of(model->subject) == FC_SHEET_SERVICE;
     export->version = version > export->version ? version : export->version;
     fc_buf_clear(&export->token);
     fc_sheet_token_begin(model, texts, participant, &export->token);
@@ -134,7 +136,7 @@ static int by_field(const void *a, const void *b, void *slots)
 }
 
 /* All fields get a column; one without a language is left out if all its text has one. The
- * template has no column for tokens. */
+ * template has no column for tokens, and an export without services no empty ones for them. */
 static size_t choose_columns(struct fc_sheet_export *export, uint16_t order[FC_SHEET_SLOTS_MAX])
 {
     bool tagged[FC_COLS] = {0};
@@ -142,7 +144,9 @@ static size_t choose_columns(struct fc_sheet_export *export, uint16_t order[FC_S
     for (size_t i = export->slot_count; i-- > 0;) {
         if (i >= FC_COLS)
             tagged[export->slots[i].field] = true;
-        if (i >= FC_COLS || export->filled[i] || (!tagged[i] && i != FC_COL_TOKEN))
+        const bool applies = !fc_sheet_is_buyers_field(export->slots[i].field) ||
+                             export->has_service || export->entry_count == 0;
+        if (i >= FC_COLS || export->filled[i] || (applies && !tagged[i] && i != FC_COL_TOKEN))
             order[count++] = (uint16_t)i;
     }
     qsort_r(order, count, sizeof *order, by_field, export->slots);
@@ -242,6 +246,8 @@ void fc_sheet_columns_json(struct fc_json *json, const struct fc_sheet_locale *l
         const struct fc_sheet_property *via = fc_sheet_is_file_field(id) || id == FC_COL_LICENCE
                                                   ? &fc_sheet_distribution
                                                   : field->via;
+        if (fc_sheet_is_buyers_field(id))
+            via = NULL; /* they cannot supply a missing publisher or price */
         fc_json_object(json, NULL);
         fc_json_text(json, "heading", fc_heading_write(id, language, "", heading));
         fc_json_text(json, "property", field->property.iri);

@@ -1,8 +1,10 @@
 #include "node/formats/sheet/fields.h"
 
+#include "node/formats/sheet/service_terms.h"
 #include "store/rdf/graph/names.h"
 
-#define SCHEMA  "http://schema.org/"
+#define SCHEMA  FC_SERVICE_SCHEMA
+#define GX      FC_SERVICE_GX
 #define DCATAP  "http://data.europa.eu/r5r/"
 #define CONCEPT "http://www.w3.org/2004/02/skos/core#Concept"
 
@@ -12,6 +14,10 @@ static const struct fc_sheet_property contact = {FC_DCAT "contactPoint", " conta
                                                  FC_VCARD "Kind"};
 static const struct fc_sheet_property period = {FC_DCT "temporal", NULL, FC_DCT "PeriodOfTime"};
 static const struct fc_sheet_property offer = {SCHEMA "offers", " offers ", SCHEMA "Offer"};
+static const struct fc_sheet_property provider = {
+    FC_DCT "publisher", " publisher provider providedBy ", FC_FOAF "Agent"};
+static const struct fc_sheet_property portability = {GX "dataPortability", " dataPortability ",
+                                                     GX "DataPortability"};
 
 /* Values get the classes that the shapes of DCAT-AP 3 ask for. */
 const struct fc_sheet_field fc_sheet_fields[FC_COLS] = {
@@ -91,5 +97,79 @@ const struct fc_sheet_field fc_sheet_fields[FC_COLS] = {
     [FC_COL_CURRENCY] = {{SCHEMA "priceCurrency", " priceCurrency "},
                          FC_VALUE_CURRENCY,
                          .via = &offer},
+    [FC_COL_PRICE_UNIT] = {{SCHEMA "unitText", " unitText "}, FC_VALUE_UNIT, .via = &offer},
+    [FC_COL_SETUP_FEE] = {{SCHEMA "priceSpecification", " priceSpecification ",
+                           SCHEMA "UnitPriceSpecification"},
+                          FC_VALUE_PRICE,
+                          .via = &offer},
+    [FC_COL_PLANS] = {{SCHEMA "offers", " offers "}, FC_VALUE_PLAN, true},
+    [FC_COL_CATEGORY] = {{SCHEMA "additionalType", " additionalType "},
+                         FC_VALUE_CODE,
+                         true,
+                         FC_CODES_CATEGORY,
+                         "Object storage, Databases or Software"},
+    [FC_COL_CERTIFICATIONS] = {{SCHEMA "hasCertification", " hasCertification "},
+                               FC_VALUE_CERTIFICATE,
+                               true},
+    [FC_COL_HOSTING] = {{GX "hostedOn", " hostedOn ", GX "PhysicalResource"},
+                        FC_VALUE_COUNTRY,
+                        true,
+                        .country = GX "countryCode"},
+    [FC_COL_SEAT] = {{GX "legalAddress", " legalAddress ", GX "Address"},
+                     FC_VALUE_COUNTRY,
+                     .via = &provider,
+                     .country = GX "countryCode"},
+    [FC_COL_HEADQUARTERS] = {{GX "headquartersAddress", " headquartersAddress headquarterAddress ",
+                              GX "Address"},
+                             FC_VALUE_COUNTRY,
+                             .via = &provider,
+                             .country = GX "countryCode"},
+    [FC_COL_PARENTS] = {{GX "subOrganisationOf", " subOrganisationOf parentOrganization ",
+                         GX "LegalPerson"},
+                        FC_VALUE_COMPANY,
+                        true,
+                        .via = &provider,
+                        .country = GX "countryCode"},
+    [FC_COL_SUBCONTRACTORS] = {{GX "subContractors", " subContractors ", GX "SubContractor"},
+                               FC_VALUE_COMPANY,
+                               true,
+                               .country = GX "applicableJurisdiction"},
+    [FC_COL_TRANSFERS] = {{GX "possiblePersonalDataTransfers", " possiblePersonalDataTransfers ",
+                           GX "DataTransfer"},
+                          FC_VALUE_COUNTRY,
+                          true,
+                          .country = GX "country"},
+    [FC_COL_LAW] = {{GX "legalDocuments", " legalDocuments ", GX "LegalDocument"},
+                    FC_VALUE_COUNTRY,
+                    true,
+                    .country = GX "governingLawCountries"},
+    [FC_COL_EXIT_MEANS] = {{GX "means", " means "}, FC_VALUE_NOTE, .via = &portability},
+    [FC_COL_EXIT_FORMATS] = {{GX "formats", " formats "}, FC_VALUE_NOTE, true, .via = &portability},
+    [FC_COL_EXIT_CHARGES] = {{GX "pricing", " pricing "}, FC_VALUE_NOTE, .via = &portability},
+    [FC_COL_NOTICE] = {{FC_SERVICE_OWN "noticePeriod", " noticePeriod "},
+                       FC_VALUE_NOTE,
+                       .via = &portability},
+    [FC_COL_TRANSITION] = {{FC_SERVICE_OWN "transitionPeriod", " transitionPeriod "},
+                           FC_VALUE_NOTE,
+                           .via = &portability},
+    [FC_COL_RETRIEVAL] = {{FC_SERVICE_OWN "retrievalPeriod", " retrievalPeriod "},
+                          FC_VALUE_NOTE,
+                          .via = &portability},
+    [FC_COL_DELETION] = {{GX "deletionTimeframe", " deletionTimeframe "},
+                         FC_VALUE_NOTE,
+                         .via = &portability},
+    [FC_COL_EXIT_DOCUMENTATION] = {{GX "documentations", " documentations "},
+                                   FC_VALUE_LINK,
+                                   true,
+                                   .via = &portability},
+    [FC_COL_TERMS] = {{SCHEMA "termsOfService", " termsOfService "}, FC_VALUE_LINK, true},
+    [FC_COL_RULES] = {{FC_SERVICE_ODRL "hasPolicy", NULL, FC_SERVICE_ODRL "Set"},
+                      FC_VALUE_RULE,
+                      true},
+    [FC_COL_STATUS] = {{SCHEMA "creativeWorkStatus", " creativeWorkStatus status "},
+                       FC_VALUE_STATUS},
+    [FC_COL_VALID_FROM] = {{SCHEMA "validFrom", " validFrom "}, FC_VALUE_DATE},
+    [FC_COL_VALID_UNTIL] = {{SCHEMA "validThrough", " validThrough validUntil expires "},
+                            FC_VALUE_DATE},
     [FC_COL_TOKEN] = {{""}, FC_VALUE_PLAIN},
 };

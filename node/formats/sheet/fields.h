@@ -5,7 +5,7 @@
 #include "store/model/codes/codes.h"
 
 /* In the order of the template's columns, and of the rows in headings.txt. Tokens
- * hold these numbers, so add new fields at the end. */
+ * hold these numbers, so add new fields just before FC_COL_TOKEN. */
 enum fc_sheet_field_id {
     FC_COL_ID,
     FC_COL_TYPE,
@@ -40,6 +40,31 @@ enum fc_sheet_field_id {
     FC_COL_HVD_CATEGORY,
     FC_COL_PRICE,
     FC_COL_CURRENCY,
+    FC_COL_PRICE_UNIT,
+    FC_COL_SETUP_FEE,
+    FC_COL_PLANS,
+    FC_COL_CATEGORY, /* from here to FC_COL_VALID_UNTIL: only of a service */
+    FC_COL_CERTIFICATIONS,
+    FC_COL_HOSTING,
+    FC_COL_SEAT,
+    FC_COL_HEADQUARTERS,
+    FC_COL_PARENTS,
+    FC_COL_SUBCONTRACTORS,
+    FC_COL_TRANSFERS,
+    FC_COL_LAW,
+    FC_COL_EXIT_MEANS,
+    FC_COL_EXIT_FORMATS,
+    FC_COL_EXIT_CHARGES,
+    FC_COL_NOTICE,
+    FC_COL_TRANSITION,
+    FC_COL_RETRIEVAL,
+    FC_COL_DELETION,
+    FC_COL_EXIT_DOCUMENTATION,
+    FC_COL_TERMS,
+    FC_COL_RULES,
+    FC_COL_STATUS,
+    FC_COL_VALID_FROM,
+    FC_COL_VALID_UNTIL,
     FC_COL_TOKEN, /* only in exports; it is not a property */
     FC_COLS
 };
@@ -53,6 +78,15 @@ enum fc_sheet_value_type {
     FC_VALUE_BYTES,
     FC_VALUE_PRICE,
     FC_VALUE_CURRENCY,
+    FC_VALUE_UNIT, /* from here to FC_VALUE_STATUS: see service.h */
+    FC_VALUE_PLAN,
+    FC_VALUE_CERTIFICATE,
+    FC_VALUE_COUNTRY,
+    FC_VALUE_COMPANY,
+    FC_VALUE_NOTE, /* text, in which "n/a" means that there is none */
+    FC_VALUE_LINK, /* a URL, or else text */
+    FC_VALUE_RULE,
+    FC_VALUE_STATUS,
     FC_VALUE_AGENT, /* this and the following are nodes, shown by their names */
     FC_VALUE_PLACE,
     FC_VALUE_THEME,
@@ -71,6 +105,7 @@ struct fc_sheet_field {
     enum fc_code_list codes;
     const char *examples;                /* of a code list's values */
     const struct fc_sheet_property *via; /* leads to the node that has the property; or NULL */
+    const char *country; /* the property with which a new value gives its country; or NULL */
 };
 extern const struct fc_sheet_field fc_sheet_fields[FC_COLS];
 extern const struct fc_sheet_property fc_sheet_distribution;
@@ -78,6 +113,31 @@ extern const struct fc_sheet_property fc_sheet_distribution;
 static inline bool fc_sheet_is_file_field(enum fc_sheet_field_id id)
 {
     return id >= FC_COL_DOWNLOAD_URL && id <= FC_COL_FILE_DESCRIPTION;
+}
+
+/* The fields that buyers of services filter by. Sheets for other offers may use the same headings
+ * for other things, so these must not change how the remaining columns are read. */
+static inline bool fc_sheet_is_buyers_field(enum fc_sheet_field_id id)
+{
+    return id >= FC_COL_PRICE_UNIT && id <= FC_COL_VALID_UNTIL;
+}
+
+/* Those of them that datasets and APIs do not have. */
+static inline bool fc_sheet_is_service_field(enum fc_sheet_field_id id)
+{
+    return id >= FC_COL_CATEGORY && id <= FC_COL_VALID_UNTIL;
+}
+
+static inline bool fc_sheet_is_service_value(enum fc_sheet_field_id id)
+{
+    const enum fc_sheet_value_type type = fc_sheet_fields[id].type;
+    return id == FC_COL_SETUP_FEE || (type >= FC_VALUE_UNIT && type <= FC_VALUE_STATUS);
+}
+
+/* Whether "none" is a value of the field, which says more than an empty cell. */
+static inline bool fc_sheet_takes_none(enum fc_sheet_field_id id)
+{
+    return id == FC_COL_PARENTS || id == FC_COL_SUBCONTRACTORS || id == FC_COL_TRANSFERS;
 }
 
 #endif

@@ -171,13 +171,22 @@ static bool find_with_suffix(const char *text, bool (*find)(struct fc_span, stru
     return false;
 }
 
+/* "Price (unit)" is a price with a note, although it has the letters of "Price unit". */
+static bool find_with_note(const char *text, struct fc_heading *heading)
+{
+    struct fc_heading whole;
+    return strpbrk(text, "([") && find_name(fc_span_str(text), &whole) &&
+           fc_sheet_is_buyers_field(whole.field) && find_with_suffix(text, find_name, heading);
+}
+
 bool fc_heading_find(const char *text, struct fc_heading *heading)
 {
     if (strlen(text) > FC_HEADING_BYTES || fc_cell_is_error(fc_span_str(text)))
         return false;
     pthread_once(&once, fill_slots);
     /* Suffixes come before wordy names: the "de" of "Title (de)" is a language. */
-    return find_name(fc_span_str(text), heading) || find_with_suffix(text, find_name, heading) ||
+    return find_with_note(text, heading) || find_name(fc_span_str(text), heading) ||
+           find_with_suffix(text, find_name, heading) ||
            find_with_suffix(text, find_wordy_name, heading) ||
            find_wordy_name(fc_span_str(text), heading);
 }

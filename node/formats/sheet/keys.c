@@ -325,8 +325,9 @@ static enum row_type type_of_row(struct fc_sheet_reading *reading, size_t row)
         if (!column->used || column->about.field == FC_COL_TOKEN)
             continue;
         repeats = repeats && strcasecmp(column->heading, fc_workbook_text(book, cell->text)) == 0;
-        bool of_file =
-            fc_sheet_is_file_field(column->about.field) || column->about.field == FC_COL_LICENCE;
+        bool of_file = fc_sheet_is_file_field(column->about.field) ||
+                       column->about.field == FC_COL_LICENCE ||
+                       fc_sheet_is_buyers_field(column->about.field); /* as a further certificate */
         type = of_file && type != ROW_OFFER ? ROW_FILE : ROW_OFFER;
     }
     return repeats ? ROW_IGNORED : type;

@@ -102,8 +102,9 @@ static enum fc_err read_headings(struct fc_sheet_reading *reading, struct fc_she
         const struct fc_sheet_cell place = {.column = column, .row = layout->heading_row};
         column->heading = fc_workbook_text(book, book->cells[i].text);
         column->used = fc_heading_find(column->heading, &column->about);
-        if (!column->used) {
+        if (!column->used || fc_sheet_is_buyers_field(column->about.field))
             column->label = fc_audience_label_of(fc_span_str(column->heading));
+        if (!column->used) {
             fc_sheet_report(reading, &place, "unknown_column", true,
                             "unknown heading, so this column is not imported: use a heading of the "
                             "template");
@@ -183,19 +184,41 @@ static void survey_cell(struct fc_sheet_reading *reading, struct fc_sheet_layout
 static void settle_conventions(struct fc_sheet_reading *reading, struct fc_sheet_layout *layout)
 {
     const struct fc_workbook *book = &reading->book;
-    unsigned all[2] = {0};
+    unsigned all[2] = {0}, general[2] = {0};
     for (size_t row = layout->heading_row + 1; row < layout->end_row; row++)
         for (size_t i = 0; i < book->rows[row].count; i++)
             survey_cell(reading, layout, row, &book->cells[book->rows[row].first + i]);
-    for (size_t i = 0; i < layout->column_count; i++)
-        all[is_date(&layout->columns[i])] |= layout->columns[i].evidence;
+    for (size_t i = 0; i < layout->column_count; i++) {
+        const struct fc_sheet_column *column = &layout->columns[i];
+        all[is_date(column)] |= column->evidence;
+        if (!fc_sheet_is_buyers_field(column->about.field))
+            general[is_date(column)] |= column->evidence;
+    }
     for (size_t i = 0; i < layout->column_count; i++) {
         struct fc_sheet_column *column = &layout->columns[i];
         unsigned option = is_date(column) ? (unsigned)reading->options->dates
                                           : (unsigned)reading->options->decimal;
-        unsigned found = column->evidence ? column->evidence : all[is_date(column)];
+        unsigned found = column->evidence;
+        if (!found && !fc_sheet_is_buyers_field(column->about.field))
+            found = general[is_date(column)];
+        if (!found)
+            found = all[is_date(column)];
         column->reading = (uint8_t)(option ? option : found % 3);
     }
+}
+
+/* A lone "Title" is a cover or a legend. With only "Headquarters", it may be a list of partners. */
+static bool names_several_fields(const struct fc_workbook *book, size_t row)
+{
+    const struct fc_cell *cells = book->cells + book->rows[row].first;
+    uint64_t fields = 0;
+    for (size_t i = 0; i < book->rows[row].count; i++) {
+        struct fc_heading heading;
+        if (fc_heading_find(fc_workbook_text(book, cells[i].text), &heading) &&
+            !fc_sheet_is_buyers_field(heading.field))
+            fields |= (uint64_t)1 << heading.field;
+    }
+    return __builtin_popcountll(fields) > 1;
 }
 
 static bool is_chosen(const struct fc_sheet_reading *reading, const struct fc_worksheet *sheet)
@@ -235,7 +258,8 @@ enum fc_err fc_sheet_lay_out(struct fc_sheet_reading *reading)
     enum fc_err err = FC_OK;
     for (size_t i = 0; i < book->worksheet_count && err == FC_OK; i++) {
         const struct fc_worksheet *sheet = &book->worksheets[i];
-        if (counts[i] > 1 || counts[i] == most) { /* a lone "Title" is a cover or a legend */
+        if (counts[i] == most ||
+            (counts[i] > 1 && names_several_fields(book, reading->layouts[i].heading_row))) {
             reading->layouts[i].end_row = sheet->first + sheet->count;
             err = check_rows_above(reading, sheet, reading->layouts[i].heading_row, counts[i]);
             if (err == FC_OK)

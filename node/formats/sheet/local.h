@@ -36,6 +36,8 @@ bool fc_local_number(const char *text, double *value, double range[2]);
 const char *fc_local_plain(const char *text, char out[FC_LOCAL_BYTES]);
 /* Whether a spreadsheet program may have turned `original` into `text`, as 1.10 into 1.1. */
 bool fc_local_is_reformatted(const char *original, const char *text);
+/* The length of the space that the text starts with, which may be a no-break space; or 0. */
+size_t fc_local_space(struct fc_span text);
 /* Whether the text says that there is no value, as "-" and "n/a" do. */
 bool fc_local_is_nothing(const char *text);
 

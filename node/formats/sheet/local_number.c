@@ -42,6 +42,15 @@ bool fc_local_is_nothing(const char *text)
     return is_one_of(nothing, fc_span_str(text));
 }
 
+size_t fc_local_space(struct fc_span text)
+{
+    static const char *const spaces[] = {" ", "\u00a0", "\u202f", "\u2009"};
+    for (size_t i = 0; i < sizeof spaces / sizeof spaces[0]; i++)
+        if (fc_span_begins(text, fc_span_str(spaces[i])))
+            return strlen(spaces[i]);
+    return 0;
+}
+
 enum { PRECISION = 15 }; /* the significant digits that spreadsheet programs keep */
 static const char digits[] = "0123456789";
 

@@ -114,6 +114,37 @@ const char *fc_sheet_predicate(const struct fc_sheet_node *node,
     return property->iri;
 }
 
+struct fc_sheet_statement *fc_sheet_find_link(struct fc_sheet_statement *from,
+                                              const char *predicate)
+{
+    while ((from = fc_sheet_find(from, predicate)) && !from->node)
+        from = from->next;
+    return from;
+}
+
+struct fc_sheet_statement *fc_sheet_first_link(const struct fc_sheet_node *node,
+                                               const struct fc_sheet_property *property)
+{
+    return fc_sheet_find_link(node->first, fc_sheet_predicate(node, property));
+}
+
+struct fc_sheet_statement *fc_sheet_label(const struct fc_sheet_node *node)
+{
+    static const struct fc_sheet_property label = {FC_FOAF "name",
+                                                   " name prefLabel label title legalName fn "};
+    struct fc_sheet_statement *found = fc_sheet_find(node->first, fc_sheet_predicate(node, &label));
+    return found && !found->node ? found : NULL;
+}
+
+const char *fc_sheet_keep(struct fc_sheet_model *model, struct fc_buf *text)
+{
+    const char *kept = fc_sheet_copy(model, fc_buf_span(text));
+    if (text->failed)
+        model->err = FC_E_NOMEM;
+    fc_buf_finish(text);
+    return kept;
+}
+
 /* Marks what the subject and the detached nodes lead to. */
 static void mark_reached(struct fc_sheet_model *model)
 {
@@ -231,6 +262,7 @@ void fc_sheet_model_load(struct fc_sheet_model *model, const char *key,
 {
     fc_arena_clear(&model->arena);
     model->nodes = NULL;
+    model->main_plan = NULL;
     model->node_count = 0;
     model->origin = FC_ORIGIN_SHEET;
     model->has_parts = document && fc_part_has(fc_span_str(key), *document);

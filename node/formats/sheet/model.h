@@ -31,6 +31,7 @@ struct fc_sheet_model { /* all zero is empty */
     struct fc_arena arena;
     struct fc_rdf *loaded, *written;
     struct fc_sheet_node *subject, *nodes, spare;
+    const struct fc_sheet_node *main_plan; /* under "Price", not under "Other plans"; or NULL */
     uint32_t node_count;
     enum fc_sheet_origin origin;
     bool has_parts; /* then the graph has only some of its files */
@@ -63,5 +64,15 @@ const char *fc_sheet_predicate(const struct fc_sheet_node *node,
                                const struct fc_sheet_property *property);
 /* The first statement from `from` on that has the predicate; NULL. */
 struct fc_sheet_statement *fc_sheet_find(struct fc_sheet_statement *from, const char *predicate);
+/* The first statement from `from` on that has the predicate and leads to a node; NULL. */
+struct fc_sheet_statement *fc_sheet_find_link(struct fc_sheet_statement *from,
+                                              const char *predicate);
+/* The first statement of `node` that has the property and leads to a node; NULL. */
+struct fc_sheet_statement *fc_sheet_first_link(const struct fc_sheet_node *node,
+                                               const struct fc_sheet_property *property);
+/* The statement that names a node; NULL. */
+struct fc_sheet_statement *fc_sheet_label(const struct fc_sheet_node *node);
+/* Moves the text into the model. */
+const char *fc_sheet_keep(struct fc_sheet_model *model, struct fc_buf *text);
 
 #endif

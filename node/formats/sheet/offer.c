@@ -1,7 +1,7 @@
 /* Applies the rows of one offer to its entry. */
 #include <strings.h>
 
-#include "node/formats/sheet/reading.h"
+#include "node/formats/sheet/service.h"
 #include "store/core/record/part.h"
 #include "store/model/description/document.h"
 #include "store/model/document/text.h"
@@ -46,12 +46,12 @@ static void gather_row(struct fc_sheet_reading *reading, struct fc_sheet_row *ro
     for (size_t i = source->first; i < source->first + source->count; i++) {
         const struct fc_cell *at = &book->cells[i];
         const struct fc_sheet_column *column = &layout->columns[at->column];
-        const struct fc_sheet_cell cell = {.column = column,
-                                           .row = row->index,
-                                           .text = fc_workbook_text(book, at->text),
-                                           .link = fc_workbook_text(book, at->link),
-                                           .kind = at->kind,
-                                           .unit = at->unit};
+        struct fc_sheet_cell cell = {.column = column,
+                                     .row = row->index,
+                                     .text = fc_workbook_text(book, at->text),
+                                     .link = fc_workbook_text(book, at->link),
+                                     .kind = at->kind,
+                                     .unit = at->unit};
         if (book->is_csv && at->column >= book->rows[layout->heading_row].width) {
             fc_sheet_report(reading, &cell, "invalid_offer", false,
                             "the row has more cells than there are headings: put text that "
@@ -59,6 +59,13 @@ static void gather_row(struct fc_sheet_reading *reading, struct fc_sheet_row *ro
             return;
         }
         check_audience(reading, &cell);
+        if (!column->used && fc_sheet_find_status(cell.text))
+            fc_sheet_report(reading, &cell, "unclear_value", true,
+                            "\"%.60s\" is not imported, so the offer looks current: call the "
+                            "column \"Service status\"",
+                            cell.text);
+        if (column->used && fc_sheet_is_service_value(column->about.field))
+            cell.text = fc_sheet_plain_spaces(&reading->model, cell.text);
         if (column->used)
             append_cell(&reading->model, &row->cells[column->slot], cell);
         if (column->used && !fc_sheet_is_file_field(column->about.field))
@@ -113,8 +120,7 @@ static bool any_row_has(const struct fc_sheet_reading *reading, enum fc_sheet_fi
 static void set_kind(struct fc_sheet_model *model, int kind)
 {
     static const char *const classes[] = {FC_DCAT "Dataset", FC_DCAT "DataService",
-                                          "https://w3id.org/gaia-x/development#ServiceOffering",
-                                          FC_DCAT "Resource"};
+                                          FC_SERVICE_CLASS, FC_DCAT "Resource"};
     static const char replaced[] =
         " Dataset DatasetSeries DataService WebAPI Service ServiceOffering Resource ";
     for (struct fc_sheet_statement *each = model->subject->first;
@@ -222,21 +228,39 @@ static void patch_fileless(struct fc_sheet_reading *reading)
         supply(reading, subject, target, urls);
 }
 
+/* An export of release 0.4 or earlier shows the first price plan, even if that has a name. */
+static bool is_earlier_export(const struct fc_sheet_reading *reading)
+{
+    for (size_t i = 0; i < reading->slot_count; i++)
+        if (fc_sheet_is_buyers_field(reading->slots[i].field))
+            return false;
+    return fc_sheet_cells_of(reading, &reading->merged, FC_COL_TOKEN) != NULL;
+}
+
 /* Of several contact points, periods or prices, the one that the cells resemble most. */
 static struct fc_sheet_statement *closest(struct fc_sheet_reading *reading,
                                           const struct fc_sheet_property *via)
 {
     struct fc_sheet_statement *best = NULL;
     size_t best_score = 0;
+    const bool is_price = via == fc_sheet_fields[FC_COL_PRICE].via;
+    const int plans = fc_sheet_slot_of(reading, FC_COL_PLANS);
+    const bool has_plans = is_price && plans >= 0 && reading->merged.present[plans];
+    const struct fc_sheet_statement *usual =
+        is_price && !is_earlier_export(reading) ? fc_sheet_main_plan(reading->model.subject) : NULL;
     for (struct fc_sheet_statement *each = fc_sheet_first_link(reading->model.subject, via); each;
          each = fc_sheet_find_link(each->next, each->predicate)) {
-        size_t score = 1;
+        size_t score = each == usual ? 2 : 1;
+        if (has_plans &&
+            !fc_sheet_may_be_main_plan(&reading->model, reading->merged.cells[plans], each->node))
+            continue;
         for (size_t i = 0; i < reading->slot_count; i++) {
             const struct fc_sheet_cell *cell = reading->merged.cells[i];
             enum fc_sheet_field_id field = reading->slots[i].field;
-            score += fc_sheet_fields[field].via == via && reading->merged.present[i] &&
-                     strcmp(cell ? cell->text : "",
-                            fc_sheet_shown(&reading->model, each->node, field, "")) == 0;
+            if (fc_sheet_fields[field].via == via && reading->merged.present[i] &&
+                strcmp(cell ? cell->text : "",
+                       fc_sheet_shown(&reading->model, each->node, field, "")) == 0)
+                score += 2;
         }
         best = score > best_score ? each : best;
         best_score = score > best_score ? score : best_score;
@@ -245,25 +269,79 @@ static struct fc_sheet_statement *closest(struct fc_sheet_reading *reading,
 }
 
 /* "12 €", else the currency format of a cell, else "Price (EUR)" in the heading. */
-static void supply_currency(struct fc_sheet_reading *reading, struct fc_sheet_node *node)
+static void supply_currency(struct fc_sheet_reading *reading, struct fc_sheet_node *node,
+                            enum fc_sheet_field_id field, char supplied[4])
 {
-    const struct fc_sheet_cell *price = fc_sheet_cells_of(reading, &reading->merged, FC_COL_PRICE);
+    const struct fc_sheet_cell *price = fc_sheet_cells_of(reading, &reading->merged, field);
     const struct fc_sheet_cell *own = fc_sheet_cells_of(reading, &reading->merged, FC_COL_CURRENCY);
-    char amount[FC_LOCAL_BYTES], currency[4] = "", other[4];
-    if (!price ||
-        strcmp(price->text, fc_sheet_shown(&reading->model, node, FC_COL_PRICE, "")) == 0 ||
-        !(fc_local_price(price->text, false, amount, currency) ||
-          fc_local_price(price->text, true, amount, currency)))
-        currency[0] = '\0';
-    if (price && !own && !currency[0])
-        (void)fc_local_currency(fc_span_str(fc_sheet_unit_of(reading, price)), currency);
-    if (!price || fc_local_is_nothing(price->text) ||
-        (!currency[0] && !fc_local_currency(fc_span_str(price->column->about.note), currency)))
+    char amount[FC_LOCAL_BYTES], text[FC_LOCAL_BYTES], currency[4] = "", other[4];
+    if (!price || fc_local_is_nothing(price->text))
         return;
+    (void)fc_sheet_split_price(price->text, text);
+    if (strcmp(price->text, fc_sheet_shown(&reading->model, node, field, "")) == 0 ||
+        !(fc_local_price(text, false, amount, currency) ||
+          fc_local_price(text, true, amount, currency)))
+        currency[0] = '\0';
+    if (!own && !currency[0])
+        (void)fc_local_currency(fc_span_str(fc_sheet_unit_of(reading, price)), currency);
+    struct fc_span note = fc_span_str(price->column->about.note);
+    if (!currency[0] &&
+        !fc_local_currency(reading->is_new ? fc_span_take(&note, '/') : note, currency))
+        return;
+    if (supplied[0] && strcmp(supplied, currency) != 0)
+        fc_sheet_report(reading, price, "conflict", false, "the price is in %s: make them equal",
+                        supplied);
+    memcpy(supplied, currency, sizeof currency);
     if (own && fc_local_currency(fc_span_str(own->text), other) && strcmp(other, currency) != 0)
         fc_sheet_report(reading, own, "conflict", false, "the price is in %s: make them equal",
                         currency);
     supply_text(reading, node, FC_COL_CURRENCY, price->column, currency);
+}
+
+/* "250 €/month", else "Price (EUR/month)" in the heading. The heading counts only for a new offer,
+ * for otherwise it would change the offers that were imported while it was ignored. */
+static void supply_unit(struct fc_sheet_reading *reading, struct fc_sheet_node *node)
+{
+    const struct fc_sheet_cell *price = fc_sheet_cells_of(reading, &reading->merged, FC_COL_PRICE);
+    const struct fc_sheet_cell *own =
+        fc_sheet_cells_of(reading, &reading->merged, FC_COL_PRICE_UNIT);
+    char amount[FC_LOCAL_BYTES], listed[FC_LOCAL_BYTES], other[FC_LOCAL_BYTES];
+    if (!price || fc_local_is_nothing(price->text) ||
+        strcmp(price->text, fc_sheet_shown(&reading->model, node, FC_COL_PRICE, "")) == 0)
+        return;
+    const char *unit = fc_sheet_split_price(price->text, amount);
+    const char *note = price->column->about.note;
+    if (!unit[0] && !own && reading->is_new && fc_sheet_price_unit(fc_span_str(note), listed))
+        unit = note;
+    if (!unit[0])
+        return;
+    const bool is_listed = fc_sheet_price_unit(fc_span_str(unit), listed);
+    if (own && strcmp(fc_sheet_price_unit(fc_span_str(own->text), other) ? other : own->text,
+                      is_listed ? listed : unit) != 0)
+        fc_sheet_report(reading, own, "conflict", false,
+                        "the price has the unit \"%.40s\": make them equal", unit);
+    supply_text(reading, node, FC_COL_PRICE_UNIT, price->column, unit);
+}
+
+/* Completes the price's columns from each other, and leaves the other plans to their column. */
+static void prepare_price(struct fc_sheet_reading *reading, struct fc_sheet_node *node)
+{
+    char currency[4] = "";
+    reading->model.main_plan = node;
+    supply_currency(reading, node, FC_COL_PRICE, currency);
+    supply_currency(reading, node, FC_COL_SETUP_FEE, currency);
+    supply_unit(reading, node);
+}
+
+/* A provider that was only a name becomes the node that has its addresses. */
+static void absorb_name(struct fc_sheet_model *model, const char *predicate,
+                        struct fc_sheet_node *provider)
+{
+    const struct fc_sheet_statement *name = fc_sheet_find(model->subject->first, predicate);
+    if (!name)
+        return;
+    fc_sheet_add(model, provider, FC_FOAF "name", *name);
+    fc_sheet_remove(model->subject, name);
 }
 
 static void patch_nested(struct fc_sheet_reading *reading, const struct fc_sheet_property *via)
@@ -273,7 +351,7 @@ static void patch_nested(struct fc_sheet_reading *reading, const struct fc_sheet
     struct fc_sheet_node *node = link ? link->node : fc_sheet_node(model, NULL, via->range);
     bool changed = false;
     if (via == fc_sheet_fields[FC_COL_PRICE].via)
-        supply_currency(reading, node);
+        prepare_price(reading, node);
     for (size_t i = 0; i < reading->slot_count; i++)
         if (fc_sheet_fields[reading->slots[i].field].via == via && reading->merged.present[i] &&
             fc_sheet_patch(reading, node, &reading->slots[i], reading->merged.cells[i]))
@@ -281,6 +359,8 @@ static void patch_nested(struct fc_sheet_reading *reading, const struct fc_sheet
     const struct fc_sheet_statement *rest = node->first;
     while (rest && strcmp(rest->predicate, FC_RDF_TYPE) == 0)
         rest = rest->next;
+    if (changed && !link && via == fc_sheet_fields[FC_COL_SEAT].via)
+        absorb_name(model, fc_sheet_predicate(model->subject, via), node);
     if (changed && !link)
         fc_sheet_add(model, model->subject, fc_sheet_predicate(model->subject, via),
                      fc_sheet_link(node));
@@ -288,11 +368,79 @@ static void patch_nested(struct fc_sheet_reading *reading, const struct fc_sheet
         fc_sheet_remove(model->subject, link);
 }
 
+/* For a dataset or an API, "Service category" is a wordy way to write "Category". */
+static void use_as_themes(struct fc_sheet_reading *reading, struct fc_sheet_cell *cells)
+{
+    struct fc_sheet_cell *last = fc_sheet_cells_of(reading, &reading->merged, FC_COL_THEME);
+    while (last && last->next)
+        last = last->next;
+    if (last)
+        last->next = cells;
+    else
+        supply(reading, reading->model.subject, FC_COL_THEME, cells);
+}
+
+/* Takes the cells for services out of the rows of another offer, and returns the other columns. */
+static const bool *leave_out_service_cells(struct fc_sheet_reading *reading)
+{
+    bool *present = fc_sheet_alloc(&reading->model, reading->slot_count * sizeof *present);
+    for (size_t i = 0; present && i < reading->slot_count; i++) {
+        const enum fc_sheet_field_id field = reading->slots[i].field;
+        struct fc_sheet_cell *cells = reading->merged.cells[i];
+        present[i] = reading->merged.present[i] && !fc_sheet_is_service_field(field);
+        if (cells && field == FC_COL_CATEGORY)
+            use_as_themes(reading, cells);
+        else if (cells && !present[i] && !fc_local_is_nothing(cells->text))
+            fc_sheet_report(reading, cells, "service_only", true,
+                            "this cell is not imported, because only services have this column: "
+                            "if the offer is one, set its type to Service");
+    }
+    return present ? present : reading->merged.present;
+}
+
+/* Buyers cannot compare a price per month that has no currency. */
+static void check_currency(struct fc_sheet_reading *reading)
+{
+    const struct fc_sheet_node *plan = reading->model.main_plan;
+    const struct fc_sheet_cell *price = fc_sheet_cells_of(reading, &reading->merged, FC_COL_PRICE);
+    if (price && reading->change_count > 0 && strpbrk(price->text, "123456789") &&
+        fc_sheet_text_named(plan, " unitText ")[0] &&
+        !fc_sheet_text_named(plan, " priceCurrency ")[0])
+        fc_sheet_report(reading, price, "unclear_value", true,
+                        "the price has no currency, so no price filter finds it: write it like "
+                        "250 EUR/month");
+}
+
+/* The registered office is often taken for the headquarters too, and the other way round. */
+static void check_offices(struct fc_sheet_reading *reading)
+{
+    const struct fc_sheet_cell *seat = fc_sheet_cells_of(reading, &reading->merged, FC_COL_SEAT);
+    const struct fc_sheet_cell *headquarters =
+        fc_sheet_cells_of(reading, &reading->merged, FC_COL_HEADQUARTERS);
+    if (reading->is_new && !seat != !headquarters)
+        fc_sheet_report(reading, seat ? seat : headquarters, "unclear_value", true,
+                        "buyers who exclude foreign law will not find this offer: fill in both "
+                        "\"Registered office\" and \"Headquarters\"");
+}
+
+static void patch_plans(struct fc_sheet_reading *reading)
+{
+    const int slot = fc_sheet_slot_of(reading, FC_COL_PLANS);
+    patch_nested(reading, fc_sheet_fields[FC_COL_PRICE].via);
+    check_currency(reading);
+    if (slot >= 0 && reading->merged.present[slot])
+        fc_sheet_patch(reading, reading->model.subject, &reading->slots[slot],
+                       reading->merged.cells[slot]);
+}
+
 static void patch_subject(struct fc_sheet_reading *reading)
 {
     struct fc_sheet_model *model = &reading->model;
     const char *publisher = reading->options->publisher;
     int slot = fc_sheet_slot_of(reading, FC_COL_PUBLISHER);
+    const bool is_service = fc_sheet_kind_of(model->subject) == FC_SHEET_SERVICE;
+    if (!is_service)
+        reading->merged.present = leave_out_service_cells(reading);
     if (publisher && publisher[0] &&
         (reading->is_new ||
          (model->origin == FC_ORIGIN_SHEET && slot >= 0 && reading->merged.present[slot] &&
@@ -302,14 +450,20 @@ static void patch_subject(struct fc_sheet_reading *reading)
         enum fc_sheet_field_id field = reading->slots[i].field;
         const struct fc_sheet_cell *cells = reading->merged.cells[i];
         if (!reading->merged.present[i] || fc_sheet_fields[field].via || field == FC_COL_TYPE ||
-            field == FC_COL_LICENCE || field == FC_COL_TOKEN || fc_sheet_is_file_field(field))
+            field == FC_COL_LICENCE || field == FC_COL_PLANS || field == FC_COL_TOKEN ||
+            fc_sheet_is_file_field(field))
             continue;
         if (field != FC_COL_ID || (reading->is_new && cells && !fc_sheet_is_iri(cells->text)))
             fc_sheet_patch(reading, model->subject, &reading->slots[i], cells);
     }
     patch_nested(reading, fc_sheet_fields[FC_COL_CONTACT_NAME].via);
     patch_nested(reading, fc_sheet_fields[FC_COL_START].via);
-    patch_nested(reading, fc_sheet_fields[FC_COL_PRICE].via);
+    patch_plans(reading);
+    if (is_service) {
+        patch_nested(reading, fc_sheet_fields[FC_COL_SEAT].via);
+        check_offices(reading);
+        patch_nested(reading, fc_sheet_fields[FC_COL_EXIT_MEANS].via);
+    }
 }
 
 /* The first value in any language; NULL. */

@@ -1,7 +1,7 @@
 /* Applies the cells of one column to one property, changing as few statements as possible. */
 #include <strings.h>
 
-#include "node/formats/sheet/reading.h"
+#include "node/formats/sheet/service.h"
 
 struct value {
     struct value *next;
@@ -137,6 +137,15 @@ static struct value *want_reformatted(const struct patch *patch, const struct fc
     return NULL;
 }
 
+static bool parse(const struct patch *patch, const struct fc_sheet_cell *cell, const char *text,
+                  struct fc_sheet_statement *value)
+{
+    const struct fc_sheet_item item = {patch->reading, patch->field, cell, text};
+    return fc_sheet_is_service_value(patch->field)
+               ? fc_sheet_parse_service_value(&item, value)
+               : fc_sheet_parse(patch->reading, patch->field, cell, text, value);
+}
+
 /* NULL after an error. */
 static struct value *read_item(struct patch *patch, const struct fc_sheet_cell *cell,
                                const char *item)
@@ -144,13 +153,13 @@ static struct value *read_item(struct patch *patch, const struct fc_sheet_cell *
     struct fc_sheet_model *model = &patch->reading->model;
     struct value *value = want(patch, item);
     /* An export's 1,125 would be ambiguous on its own. */
-    if (!value && patch->field == FC_COL_PRICE &&
+    if (!value && fc_sheet_fields[patch->field].type == FC_VALUE_PRICE &&
         fc_local_has_decimal_comma(fc_sheet_layout_of(patch->reading, cell->row)->language))
         value = want(patch, fc_sheet_from_local(model, patch->field, item));
     if (value)
         return value;
     struct fc_sheet_statement *parsed = fc_sheet_alloc(model, sizeof *parsed);
-    if (!parsed || !fc_sheet_parse(patch->reading, patch->field, cell, item, parsed))
+    if (!parsed || !parse(patch, cell, item, parsed))
         return NULL;
     parsed->language = patch->language;
     const char *shown = fc_sheet_shown_value(model, patch->field, parsed);
@@ -192,9 +201,24 @@ static bool is_readable(struct fc_sheet_reading *reading, const struct fc_sheet_
 static bool is_placeholder(const struct patch *patch, const char *item)
 {
     enum fc_sheet_value_type type = fc_sheet_fields[patch->field].type;
+    if (fc_sheet_is_service_value(patch->field))
+        return fc_sheet_service_value_is_empty(patch->field, item) && !want(patch, item);
     return type != FC_VALUE_PLAIN && type != FC_VALUE_TEXT &&
            !(type == FC_VALUE_URL && fc_sheet_is_file_field(patch->field)) &&
            fc_local_is_nothing(item) && !want(patch, item);
+}
+
+/* Reports a list that has "none" beside another value. */
+static bool contradict(const struct patch *patch, const struct fc_sheet_cell *cell,
+                       const struct value *a, const struct value *b)
+{
+    const bool a_is_none = strcmp(a->shown, FC_SERVICE_NONE) == 0;
+    if (!fc_sheet_takes_none(patch->field) || a_is_none == (strcmp(b->shown, FC_SERVICE_NONE) == 0))
+        return false;
+    fc_sheet_report(patch->reading, cell, "conflict", false,
+                    "the list says \"none\", but also has \"%.80s\": remove one of them",
+                    a_is_none ? b->shown : a->shown);
+    return true;
 }
 
 static bool read_cells(struct patch *patch, const struct fc_sheet_cell *cells)
@@ -210,6 +234,8 @@ static bool read_cells(struct patch *patch, const struct fc_sheet_cell *cells)
                 continue;
             const struct value *value = read_item(patch, cell, item);
             if (!value)
+                return false;
+            if (first && contradict(patch, cell, first, value))
                 return false;
             if (first && value != first && !fc_sheet_fields[patch->field].list) {
                 fc_sheet_report(reading, cell, "conflict", false,
@@ -240,6 +266,14 @@ static bool rename_agent(const struct patch *patch)
     return true;
 }
 
+static void keep_details(const struct patch *patch, const struct value *added)
+{
+    for (const struct value *old = patch->values; old && !old->is_new; old = old->next)
+        if (!old->wanted)
+            fc_sheet_keep_details(&patch->reading->model, patch->field, old->statement->node,
+                                  added->statement->node);
+}
+
 /* Of a field with one value the cell shows only the first, so only that is replaced. */
 static bool apply(const struct patch *patch)
 {
@@ -247,6 +281,8 @@ static bool apply(const struct patch *patch)
     if (rename_agent(patch))
         return true;
     for (const struct value *value = patch->values; value; value = value->next) {
+        if (value->is_new && fc_sheet_is_service_value(patch->field))
+            keep_details(patch, value);
         if (value->is_new)
             fc_sheet_add(&patch->reading->model, patch->node, patch->predicate, *value->statement);
         else if (!value->wanted && (whole || (value == patch->values && patch->new_count > 0)))

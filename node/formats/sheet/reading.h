@@ -1,6 +1,6 @@
 /* The state of fc_sheet_read, shared by its steps: finding the columns (layout.c), grouping rows
  * into offers (keys.c), checking their tokens (row_token.c), and applying their cells to entries
- * (offer.c, distributions.c, patch.c, values.c).
+ * (offer.c, distributions.c, patch.c, values.c, and the files of service.h).
  */
 #ifndef FC_NODE_FORMATS_SHEET_READING_H
 #define FC_NODE_FORMATS_SHEET_READING_H
@@ -163,6 +163,12 @@ void fc_sheet_note_change(struct fc_sheet_reading *reading, const char *heading)
 bool fc_sheet_parse(struct fc_sheet_reading *reading, enum fc_sheet_field_id field,
                     const struct fc_sheet_cell *cell, const char *item,
                     struct fc_sheet_statement *value);
+/* Reads a part of a cell as the date or number that `field` has. NULL after an error was reported.
+ */
+const char *fc_sheet_read_part(struct fc_sheet_reading *reading, const struct fc_sheet_cell *cell,
+                               enum fc_sheet_field_id field, const char *text);
+/* NULL if the text is not a URL. */
+const char *fc_sheet_url(struct fc_sheet_model *model, const char *text);
 /* Translates the text of a cell that shows an entry, unless it would then be read differently. */
 const char *fc_sheet_to_local(struct fc_sheet_model *model, const struct fc_sheet_locale *locale,
                               enum fc_sheet_field_id field, const char *text);

@@ -24,6 +24,7 @@ enum {
     /* Not a column: it changes if two files exchange values. */
     WHOLE_FILES = FC_COL_ID,
 };
+_Static_assert((int)FC_COLS <= (int)FIELD_NUMBERS, "a token has no number for every field");
 
 struct digest { /* of an offer's rows, in any order */
     struct {

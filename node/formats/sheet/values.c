@@ -2,7 +2,7 @@
 #include <stdlib.h>
 #include <strings.h>
 
-#include "node/formats/sheet/reading.h"
+#include "node/formats/sheet/service.h"
 #include "store/model/document/contact.h"
 #include "store/model/document/country.h"
 #include "store/model/document/text.h"
@@ -29,6 +29,9 @@ unsigned fc_sheet_readings(const struct fc_heading *column, const char *language
 {
     enum fc_sheet_value_type type = fc_sheet_fields[column->field].type;
     unsigned valid = 0;
+    char amount[FC_LOCAL_BYTES];
+    if (type == FC_VALUE_PRICE && fc_sheet_split_price(text, amount)[0])
+        text = amount;
     for (unsigned second = 0; second < 2; second++) {
         char currency[4];
         if ((type == FC_VALUE_DATE && fc_local_date(text, second, language, out[second])) ||
@@ -69,34 +72,46 @@ static bool read_serial(const struct fc_sheet_reading *reading, const struct fc_
            fc_serial_date(serial, reading->book.epoch_1904, out);
 }
 
-/* NULL after an error was reported. */
-static const char *read_local(struct fc_sheet_reading *reading, const struct fc_sheet_cell *cell,
-                              bool date)
+/* The ways in which a cell's dates or numbers may be read; 0: both. */
+static unsigned allowed_readings(const struct fc_sheet_reading *reading,
+                                 const struct fc_sheet_cell *cell, bool date)
 {
+    const bool of_dates = fc_sheet_fields[cell->column->about.field].type == FC_VALUE_DATE;
+    if (date && !of_dates)
+        return (unsigned)reading->options->dates;
+    return cell->kind == FC_CELL_NUMBER && !date ? FC_FIRST_READING : cell->column->reading;
+}
+
+const char *fc_sheet_read_part(struct fc_sheet_reading *reading, const struct fc_sheet_cell *cell,
+                               enum fc_sheet_field_id field, const char *text)
+{
+    const bool date = fc_sheet_fields[field].type == FC_VALUE_DATE;
     char values[2][FC_LOCAL_BYTES], unpadded[32];
     const struct fc_sheet_column *column = cell->column;
     (void)snprintf(unpadded, sizeof unpadded, "%.15g", strtod(cell->text, NULL));
     struct fc_heading about = column->about;
+    about.field = field;
     if (fc_local_is_size_unit(fc_sheet_unit_of(reading, cell)))
         (void)snprintf(about.note, sizeof about.note, "%s", fc_sheet_unit_of(reading, cell));
-    unsigned valid =
-        fc_sheet_readings(&about, fc_sheet_layout_of(reading, cell->row)->language,
-                          cell->kind == FC_CELL_NUMBER ? unpadded : cell->text, values);
+    unsigned valid = fc_sheet_readings(&about, fc_sheet_layout_of(reading, cell->row)->language,
+                                       cell->kind == FC_CELL_NUMBER ? unpadded : text, values);
     if (date && !valid && read_serial(reading, cell, values[0]))
         return fc_sheet_copy(&reading->model, fc_span_str(values[0]));
-    unsigned allowed = cell->kind == FC_CELL_NUMBER && !date ? FC_FIRST_READING : column->reading;
+    unsigned allowed = allowed_readings(reading, cell, date);
     valid &= allowed ? allowed : valid;
     if (valid == 0 && date)
         fc_sheet_report(reading, cell, "invalid_date", false,
-                        "\"%.60s\" is not a valid date: write it like 2026-03-31", cell->text);
+                        "\"%.60s\" is not a valid date: write it like 2026-03-31", text);
     else if (valid == 0)
         fc_sheet_report(reading, cell, "invalid_number", false,
-                        "\"%.60s\" is not a valid number: write it like %s", cell->text,
-                        column->about.field == FC_COL_SIZE ? "1500000 or 1.5 MB" : "12.50 or 0");
+                        "\"%.60s\" is not a valid number: write it like %s", text,
+                        field == FC_COL_SIZE ? "1500000 or 1.5 MB"
+                                             : "12.50, 0, 250 EUR/month or \"on request\"; a sum "
+                                               "of prices goes in \"Other plans\"");
     else if (valid == 3 && strcmp(values[0], values[1]) != 0)
         fc_sheet_report(reading, cell, date ? "ambiguous_date" : "ambiguous_number", false,
-                        "\"%s\" is ambiguous: it can mean %s or %s. Write it %s", cell->text,
-                        values[0], values[1],
+                        "\"%s\" is ambiguous: it can mean %s or %s. Write it %s", text, values[0],
+                        values[1],
                         date ? "like that, or specify --dates dmy or --dates mdy"
                              : "with another number of decimals, or specify --decimal point or "
                                "--decimal comma");
@@ -119,8 +134,7 @@ static const char *joined(struct fc_sheet_model *model, const char *start, const
     return fc_sheet_keep(model, &iri);
 }
 
-/* NULL if the text is not a URL. */
-static const char *url_of(struct fc_sheet_model *model, const char *text)
+const char *fc_sheet_url(struct fc_sheet_model *model, const char *text)
 {
     size_t scheme = strspn(text, "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789+");
     bool www = strncasecmp(text, "www.", 4) == 0;
@@ -148,7 +162,7 @@ static const char *email_of(struct fc_sheet_model *model, const char *text)
 static const char *read_address(struct fc_sheet_reading *reading, const struct fc_sheet_cell *cell,
                                 const char *item, bool email)
 {
-    const char *(*convert)(struct fc_sheet_model *, const char *) = email ? email_of : url_of;
+    const char *(*convert)(struct fc_sheet_model *, const char *) = email ? email_of : fc_sheet_url;
     const char *iri = convert(&reading->model, item);
     if (!iri && cell->link[0])
         iri = convert(&reading->model, cell->link);
@@ -220,8 +234,10 @@ const char *fc_sheet_from_local(struct fc_sheet_model *model, enum fc_sheet_fiel
         return strcmp(kind, "dataset") == 0   ? "Dataset"
                : strcmp(kind, "service") == 0 ? "Service"
                                               : item;
-    if (field == FC_COL_PRICE)
+    if (fc_sheet_fields[field].type == FC_VALUE_PRICE)
         return with_decimal_mark(model, item, '.');
+    if (fc_sheet_is_service_value(field))
+        return fc_sheet_service_value_from_local(model, field, item);
     const char *name = NULL, *iri = listed_iri(model, &fc_sheet_fields[field], item, &name);
     name = iri && !name ? fc_country_find(fc_span_str(iri)) : name;
     return name ? name : item;
@@ -234,8 +250,10 @@ static const char *local_item(struct fc_sheet_model *model, const struct fc_shee
     const struct fc_sheet_field *field = &fc_sheet_fields[id];
     const char *language = locale->language, *name = NULL;
     const char *iri = listed_iri(model, field, item, &name);
-    if (id == FC_COL_PRICE && fc_local_has_decimal_comma(language))
+    if (field->type == FC_VALUE_PRICE && fc_local_has_decimal_comma(language))
         return with_decimal_mark(model, item, ',');
+    if (fc_sheet_is_service_value(id))
+        return fc_sheet_service_value_to_local(model, locale, id, item);
     if (id == FC_COL_TYPE && strcmp(item, "API") != 0)
         return locale->name(language, "kind", fc_kind_named(fc_span_str(item)));
     if (iri && id == FC_COL_THEME)
@@ -280,10 +298,10 @@ static struct fc_sheet_node *read_named(struct fc_sheet_reading *reading,
     struct fc_sheet_model *model = &reading->model;
     const char *name = NULL, *iri = listed_iri(model, field, item, &name);
     if (!iri && !strchr(item, ' '))
-        iri = url_of(model, item);
+        iri = fc_sheet_url(model, item);
     bool unnamed = iri != NULL;
     if (!iri && cell->link[0] && strcmp(item, cell->text) == 0)
-        iri = url_of(model, cell->link);
+        iri = fc_sheet_url(model, cell->link);
     if (!iri && !name && field->examples)
         fc_sheet_report(reading, cell, "unknown_value", true,
                         "\"%.80s\" is not in the list for this column and is kept as text: use a "
@@ -291,7 +309,8 @@ static struct fc_sheet_node *read_named(struct fc_sheet_reading *reading,
                         item, field->examples);
     /* The shapes require a name of agents and concepts. */
     bool is_agent = field->type == FC_VALUE_AGENT;
-    bool is_concept = strcmp(fc_iri_local(field->property.range), "Concept") == 0;
+    bool is_concept =
+        field->property.range && strcmp(fc_iri_local(field->property.range), "Concept") == 0;
     bool bare = (iri && strcmp(iri, model->subject->iri) == 0) ||
                 (unnamed && !name && (is_agent || is_concept));
     struct fc_sheet_node *node = fc_sheet_node(model, iri, bare ? NULL : field->property.range);
@@ -324,10 +343,12 @@ bool fc_sheet_parse(struct fc_sheet_reading *reading, enum fc_sheet_field_id id,
         return text != NULL;
     }
     if (field->type == FC_VALUE_DATE) {
-        text = read_local(reading, cell, true);
+        text = fc_sheet_read_part(reading, cell, id, cell->text);
         datatype = text ? fc_local_date_type(text) : "";
+    } else if (field->type == FC_VALUE_PRICE && fc_sheet_is_on_request(item)) {
+        text = FC_SERVICE_ON_REQUEST;
     } else if (field->type == FC_VALUE_BYTES || field->type == FC_VALUE_PRICE) {
-        text = read_local(reading, cell, false);
+        text = fc_sheet_read_part(reading, cell, id, cell->text);
         datatype = field->type == FC_VALUE_BYTES ? FC_XSD "nonNegativeInteger" : FC_XSD "decimal";
     } else if (field->type == FC_VALUE_CURRENCY && fc_local_currency(fc_span_str(item), currency)) {
         text = fc_sheet_copy(model, fc_span_str(currency));

@@ -159,6 +159,10 @@ static void headings_may_be_in_a_clerks_words(void **state)
         {"Ansprechpartner/in", FC_COL_CONTACT_NAME, ""},
         {"Link zur Datei", FC_COL_DOWNLOAD_URL, ""},
         {"Raison sociale", FC_COL_PUBLISHER, ""},
+        {"Category", FC_COL_THEME, ""},
+        {"Service category", FC_COL_CATEGORY, ""},
+        {"Price (unit)", FC_COL_PRICE, ""},
+        {"Luogo dei dati", FC_COL_PLACE, ""},
     };
     (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
@@ -169,6 +173,7 @@ static void headings_may_be_in_a_clerks_words(void **state)
     }
     assert_false(fc_heading_is("Name des Amtsleiters"));
     assert_false(fc_heading_is("of the"));
+    assert_false(fc_heading_is("Status"));
 }
 
 static void prices_and_gaps_may_be_words(void **state)
@@ -330,7 +335,7 @@ static void an_export_imports_unchanged(void **state)
         struct fc_buf entry = {0}, sheet = {0};
         struct fc_sheet_export *export;
         put(&entry, "{\"@graph\":[{\"@id\":\"urn:a\",\"@type\":\"http://www.w3.org/ns/dcat#");
-        put(&entry, draw(3) ? "Dataset\"" : "DataService\"");
+        put(&entry, (const char *[]){"Dataset\"", "DataService\"", "Resource\""}[draw(3)]);
         put_properties(&entry);
         put(&entry, "}]}");
         hold("urn:a", fc_buf_span(&entry));
@@ -394,6 +399,64 @@ static void a_local_export_imports_unchanged(void **state)
     assert_string_equal(read_bytes(fc_buf_span(&sheet)), "unchanged");
     clear(NULL);
     assert_string_equal(read_bytes(fc_buf_span(&sheet)), "outdated:2 skipped");
+    fc_buf_finish(&sheet);
+}
+
+static void a_local_export_of_a_service_imports_unchanged(void **state)
+{
+    static const char *const statuses[] = {"retired", "withdrawn", "obsolete", "deprecated",
+                                           "discontinued"};
+    struct fc_buf sheet = {0};
+    char csv[600];
+    (void)state;
+    for (size_t round = 0; round < (size_t)5 * FC_HEADING_LANGUAGES; round++) {
+        snprintf(csv, sizeof csv,
+                 "ID;Type;Title;Service category;Certifications;Data stored in;Subcontractors;"
+                 "Data transfers;Price;Set-up fee;Other plans;Rules of use;Service status\n"
+                 "urn:a;Service;A;Bare metal, Backup;HDS (by LNE, until 2030), C5;"
+                 "Bosnia and Herzegovina, NO, EU, EEA;Acme, Inc. (US, IE);none;0.5 €/hour;0.125;"
+                 "Pro: 9 EUR/month;no resale, credit the source;%s\n",
+                 statuses[round % 5]);
+        IMPORTS(csv, "added");
+        export_in(fc_heading_language_tag(round / 5), &sheet);
+        assert_string_equal(read_bytes(fc_buf_span(&sheet)), "unchanged");
+        IMPORTS("ID;Headquarters\nurn:a;FR\n", "changed Headquarters");
+        assert_string_equal(read_bytes(fc_buf_span(&sheet)), "outdated:2 skipped");
+        clear(NULL);
+        assert_string_equal(read_bytes(fc_buf_span(&sheet)), "outdated:2 skipped");
+    }
+    fc_buf_finish(&sheet);
+}
+
+/* Whatever is typed is either refused, or published so that its export imports unchanged. */
+static void any_cell_of_a_service_survives_an_export(void **state)
+{
+    static const char *const pieces[] = {
+        "ISO 27001", " (", ")",  ", ", "; ", " und ", "DE",    "none",  "until ",
+        "2030",      "/",  "5",  " €", ": ", " + ",   "month", " once", "auf Anfrage",
+        "Inc.",      "–",  "\n", " ",  "-",  "|",     "Łódź",  "\"\"",  "www.a.example"};
+    struct fc_buf csv = {0}, sheet = {0};
+    char heading[FC_HEADING_BYTES];
+    (void)state;
+    for (int round = 0; round < 6000; round++) {
+        fc_buf_clear(&csv);
+        put(&csv, "ID,Type,Title,");
+        put(&csv,
+            fc_heading_write(FC_COL_PRICE + draw(FC_COL_TOKEN - FC_COL_PRICE), 0, "", heading));
+        put(&csv, "\nurn:a,Service,A,\"");
+        for (unsigned len = 1 + draw(7); len-- > 0;)
+            put(&csv, pieces[draw(sizeof pieces / sizeof pieces[0])]);
+        put(&csv, "\"\n");
+        clear(NULL);
+        if (!strstr(read_bytes(fc_buf_span(&csv)), "added"))
+            continue;
+        if (!strstr(read_bytes(fc_buf_span(&csv)), "unchanged"))
+            fail_msg("%.*s again: %s", (int)csv.len, csv.data, log_text);
+        export_in(round % 2 ? "en" : "de", &sheet);
+        if (strcmp(read_bytes(fc_buf_span(&sheet)), "unchanged") != 0)
+            fail_msg("%.*s exported: %s", (int)csv.len, csv.data, log_text);
+    }
+    fc_buf_finish(&csv);
     fc_buf_finish(&sheet);
 }
 
@@ -471,6 +534,8 @@ int main(void)
         cmocka_unit_test_teardown(an_edit_keeps_what_no_column_shows, clear),
         cmocka_unit_test_teardown(an_export_imports_unchanged, clear),
         cmocka_unit_test_teardown(a_local_export_imports_unchanged, clear),
+        cmocka_unit_test_teardown(a_local_export_of_a_service_imports_unchanged, clear),
+        cmocka_unit_test_teardown(any_cell_of_a_service_survives_an_export, clear),
         cmocka_unit_test_teardown(a_token_keeps_its_meaning, clear),
         cmocka_unit_test(reformatting_is_told_from_editing),
         cmocka_unit_test(turtle_is_not_searched_for_headings),

@@ -1,0 +1,206 @@
+/* Reads a certificate from a cell: "ISO 27001 (auditor: NAME, from DATE, until DATE, URL)". */
+#include "node/formats/sheet/service.h"
+#include "store/util/ascii.h"
+
+#define EXAMPLE "ISO 27001 (auditor: NAME, from 2026-01-31, until 2029-01-30, https://…)"
+
+enum { KEYWORD_BYTES = 48 };
+enum detail { AUDITOR, FROM, UNTIL, LINK, DETAILS };
+static const char *const keywords[LINK] = {"auditor", "from", "until"};
+
+struct certificate {
+    const char *values[DETAILS]; /* NULL: not given */
+    const char *unclear;         /* the first part that is none of them, or repeats one */
+    bool has_date;               /* without a keyword */
+};
+
+static const struct fc_code *scheme_of(struct fc_span text)
+{
+    return fc_code_find(FC_CODES_SCHEME, text);
+}
+
+/* What follows the longest keyword that the text starts with; NULL. */
+static const char *after_keyword(const char *text, enum detail *detail)
+{
+    const char *rest = NULL;
+    for (size_t len = 1; len < KEYWORD_BYTES && text[len - 1] && text[len]; len++) {
+        const char *value = text + len + strspn(text + len, ": ");
+        for (enum detail each = AUDITOR; value > text + len && *value && each < LINK; each++) {
+            if (fc_service_word_is(fc_span(text, len), keywords[each])) {
+                *detail = each;
+                rest = value;
+            }
+        }
+    }
+    return rest;
+}
+
+static bool is_date(const char *text)
+{
+    char date[FC_LOCAL_BYTES];
+    return fc_local_date(text, false, "", date) || fc_local_date(text, true, "", date);
+}
+
+static void set(struct certificate *certificate, enum detail detail, const char *value)
+{
+    if (certificate->values[detail] && !certificate->unclear)
+        certificate->unclear = value;
+    certificate->values[detail] = value;
+}
+
+/* "2026-01-31 – 2029-01-30" or "31.01.2026 bis 30.01.2029". */
+static bool read_period(struct fc_sheet_model *model, const char *text,
+                        struct certificate *certificate)
+{
+    for (size_t len = 1; len < FC_LOCAL_BYTES && text[len - 1] && text[len]; len++) {
+        const char *at = text + len, *end = NULL;
+        enum detail detail = UNTIL;
+        if (strncmp(at, "–", strlen("–")) == 0)
+            end = at + strlen("–");
+        else if (*at == '-')
+            end = at + 1;
+        else if (*at == ' ')
+            end = after_keyword(at + 1, &detail);
+        if (!end || detail != UNTIL || !is_date(end += strspn(end, " ")))
+            continue;
+        const char *start = fc_sheet_copy(model, fc_ascii_trim(fc_span(text, len)));
+        if (is_date(start)) {
+            set(certificate, FROM, start);
+            set(certificate, UNTIL, end);
+            return true;
+        }
+    }
+    return false;
+}
+
+static void read_detail(struct fc_sheet_model *model, const char *text,
+                        struct certificate *certificate)
+{
+    enum detail detail = FROM;
+    const char *value = after_keyword(text, &detail);
+    if (detail != AUDITOR && value && !strpbrk(value, "0123456789"))
+        value = NULL; /* "to be confirmed" */
+    const char *url = strchr(text, ' ') ? NULL : fc_sheet_url(model, text);
+    if (detail == FROM && read_period(model, value ? value : text, certificate))
+        return;
+    if (value) {
+        set(certificate, detail, value);
+    } else if (url) {
+        set(certificate, LINK, url);
+    } else if (!certificate->unclear) {
+        certificate->unclear = text;
+        certificate->has_date = is_date(text);
+    }
+}
+
+/* The comma of "Acme, Inc." and of "March 31, 2027" separates nothing, nor does one in a URL. */
+static size_t detail_length(struct fc_span text)
+{
+    for (size_t at = 0; at + 1 < text.len; at++) {
+        if (text.data[at] == '\n' || (text.data[at] == ';' && text.data[at + 1] == ' '))
+            return at;
+        if (text.data[at] != ',' || !fc_ascii_space(text.data[at + 1]))
+            continue;
+        struct fc_span rest = fc_span_from(text, at + 2);
+        rest = fc_span_take(&rest, ';');
+        const struct fc_span next = fc_span_take(&rest, ',');
+        const bool is_year = next.len == 4 && fc_span_is_made_of(next, "0123456789");
+        if (!is_year && !fc_sheet_is_legal_form(next))
+            return at;
+    }
+    return text.len;
+}
+
+static struct certificate read_details(struct fc_sheet_model *model, struct fc_span text)
+{
+    struct certificate certificate = {0};
+    while (text.len > 0) {
+        const size_t len = detail_length(text);
+        read_detail(model, fc_sheet_copy(model, fc_ascii_strip(fc_span(text.data, len))),
+                    &certificate);
+        text = fc_span_from(text, len + (len < text.len));
+    }
+    return certificate;
+}
+
+static bool has_details(const struct certificate *certificate)
+{
+    for (size_t i = 0; i < DETAILS; i++)
+        if (certificate->values[i])
+            return true;
+    return certificate->has_date;
+}
+
+static bool add_dates(const struct fc_sheet_item *item, const struct certificate *certificate,
+                      struct fc_sheet_node *node)
+{
+    static const char *const predicates[DETAILS] = {
+        [FROM] = FC_SERVICE_SCHEMA "validFrom", [UNTIL] = FC_SERVICE_SCHEMA "expires"};
+    const char *dates[DETAILS] = {0};
+    for (size_t i = FROM; i <= UNTIL; i++) {
+        if (!certificate->values[i])
+            continue;
+        dates[i] = fc_sheet_read_part(item->reading, item->cell, FC_COL_VALID_UNTIL,
+                                      certificate->values[i]);
+        if (!dates[i])
+            return false;
+        fc_sheet_add(&item->reading->model, node, predicates[i],
+                     fc_sheet_literal(dates[i], fc_local_date_type(dates[i]), ""));
+    }
+    if (!dates[FROM] || !dates[UNTIL] ||
+        strncmp(dates[FROM], dates[UNTIL], strlen(dates[UNTIL])) <= 0)
+        return true;
+    fc_sheet_report(item->reading, item->cell, "conflict", false,
+                    "the certificate ends on %s, before it starts on %s: correct the dates",
+                    dates[UNTIL], dates[FROM]);
+    return false;
+}
+
+static void add_auditor_and_link(struct fc_sheet_model *model,
+                                 const struct certificate *certificate, struct fc_sheet_node *node)
+{
+    if (certificate->values[LINK])
+        fc_sheet_add(model, node, FC_SERVICE_SCHEMA "url",
+                     fc_sheet_link(fc_sheet_node(model, certificate->values[LINK], NULL)));
+    if (!certificate->values[AUDITOR])
+        return;
+    struct fc_sheet_node *auditor = fc_sheet_node(model, NULL, FC_SERVICE_SCHEMA "Organization");
+    fc_sheet_add_text(model, auditor, FC_SERVICE_SCHEMA "name", certificate->values[AUDITOR]);
+    fc_sheet_add(model, node, FC_SERVICE_SCHEMA "issuedBy", fc_sheet_link(auditor));
+}
+
+/* Brackets without any detail are part of the name, so "ISO 27001 (planned)" claims no scheme. */
+bool fc_sheet_parse_certificate(const struct fc_sheet_item *item, struct fc_sheet_statement *value)
+{
+    struct fc_sheet_model *model = &item->reading->model;
+    struct fc_span whole = fc_span_str(item->text), name = whole, inside;
+    struct certificate certificate = {0};
+    if (!scheme_of(whole) && fc_sheet_split_brackets(whole, &name, &inside))
+        certificate = read_details(model, inside);
+    if (!has_details(&certificate) || name.len == 0) {
+        name = whole;
+        certificate = (struct certificate){0};
+    } else if (certificate.unclear) {
+        fc_sheet_report(item->reading, item->cell, "unclear_value", false,
+                        "it is unclear what \"%.60s\" says about the certificate: write it like %s",
+                        certificate.unclear, EXAMPLE);
+        return false;
+    }
+    const struct fc_code *scheme = scheme_of(name);
+    struct fc_sheet_item named = *item;
+    named.text = fc_sheet_copy(model, name);
+    if (!scheme)
+        fc_sheet_report_unclear(&named, "is not a known scheme",
+                                "if it is one, separate certificates with semicolons, and write "
+                                "each like " EXAMPLE);
+    if (scheme && fc_span_is_made_of(name, "0123456789:-")) /* as in "ISO 27001, 27017" */
+        named.text = scheme->name;
+    if (!certificate.values[LINK] && item->cell->link[0] &&
+        strcmp(item->text, item->cell->text) == 0)
+        certificate.values[LINK] = fc_sheet_url(model, item->cell->link);
+    struct fc_sheet_node *node = fc_sheet_node(model, NULL, FC_SERVICE_SCHEMA "Certification");
+    fc_sheet_add_text(model, node, FC_SERVICE_SCHEMA "name", named.text);
+    add_auditor_and_link(model, &certificate, node);
+    *value = fc_sheet_link(node);
+    return add_dates(item, &certificate, node);
+}

@@ -1,0 +1,161 @@
+/* Set-up fees, and further price plans in a cell: "Pro: 500 EUR/month + 100 EUR once". A plan is a
+ * schema:Offer with a price, and its fee is a price specification of that. */
+#include "node/formats/sheet/service.h"
+#include "store/rdf/graph/names.h"
+#include "store/util/ascii.h"
+
+#define EXAMPLE "Pro: 500 EUR/month + 100 EUR once"
+
+bool fc_sheet_may_be_main_plan(struct fc_sheet_model *model, const struct fc_sheet_cell *others,
+                               const struct fc_sheet_node *plan)
+{
+    const struct fc_sheet_statement *label = fc_sheet_label(plan);
+    if (!label || !fc_sheet_label(fc_sheet_main_plan(model->subject)->node))
+        return !label;
+    const struct fc_span name = fc_span_str(label->text);
+    size_t namesakes = 0;
+    for (const struct fc_sheet_statement *each = model->subject->first; each; each = each->next)
+        namesakes += each->node && fc_sheet_has_name(each, " offers ") &&
+                     strcmp(fc_sheet_text_of(each), label->text) == 0;
+    for (; others; others = others->next) {
+        struct fc_sheet_items items = fc_sheet_items(FC_COL_PLANS, others->text);
+        for (const char *item; namesakes > 0 && (item = fc_sheet_next_item(model, &items));)
+            namesakes -= fc_span_begins(fc_span_str(item), name) &&
+                         item[name.len + strspn(item + name.len, " ")] == ':';
+    }
+    return namesakes > 0;
+}
+
+const char *fc_sheet_read_unit(const struct fc_sheet_item *item)
+{
+    char unit[FC_LOCAL_BYTES];
+    if (fc_sheet_price_unit(fc_span_str(item->text), unit))
+        return fc_sheet_copy(&item->reading->model, fc_span_str(unit));
+    fc_sheet_report_unclear(item, "is not a known unit",
+                            "prices can be compared per month, year, hour or GB-month");
+    return item->text;
+}
+
+struct charge {
+    struct fc_sheet_statement amount;
+    const char *unit; /* as it was typed; may be "" */
+    char currency[4]; /* may be "" */
+};
+
+static bool read_charge(const struct fc_sheet_item *item, const char *text, struct charge *out)
+{
+    char amount[FC_LOCAL_BYTES], digits[FC_LOCAL_BYTES];
+    *out = (struct charge){fc_sheet_literal(FC_SERVICE_ON_REQUEST, "", ""), "", ""};
+    if (fc_sheet_is_on_request(text))
+        return true;
+    out->unit = fc_sheet_split_price(text, amount);
+    if (!fc_local_price(amount, false, digits, out->currency))
+        (void)fc_local_price(amount, true, digits, out->currency);
+    out->amount.datatype = FC_XSD "decimal";
+    out->amount.text = fc_sheet_read_part(item->reading, item->cell, FC_COL_PRICE, text);
+    return out->amount.text != NULL;
+}
+
+static struct fc_sheet_statement new_fee(struct fc_sheet_model *model, const struct charge *charge)
+{
+    struct fc_sheet_node *node =
+        fc_sheet_node(model, NULL, fc_sheet_fields[FC_COL_SETUP_FEE].property.range);
+    fc_sheet_add(model, node, FC_SERVICE_SCHEMA "price", charge->amount);
+    fc_sheet_add_text(model, node, FC_SERVICE_SCHEMA "unitText", FC_SERVICE_ONCE);
+    return fc_sheet_link(node);
+}
+
+/* Its currency is the plan's, which offer.c sees to. */
+bool fc_sheet_parse_fee(const struct fc_sheet_item *item, struct fc_sheet_statement *value)
+{
+    struct charge charge;
+    if (!read_charge(item, item->text, &charge))
+        return false;
+    if (charge.unit[0] && !fc_sheet_is_once(charge.unit)) {
+        fc_sheet_report(item->reading, item->cell, "unclear_value", false,
+                        "a set-up fee is due once, but \"%.60s\" has a unit: remove the unit, or "
+                        "move this to the column for the price",
+                        item->text);
+        return false;
+    }
+    *value = new_fee(&item->reading->model, &charge);
+    return true;
+}
+
+static bool is_due(const struct charge *charge)
+{
+    return charge->amount.datatype && charge->amount.datatype[0] &&
+           strcmp(charge->amount.text, "0") != 0;
+}
+
+/* The currency of both charges, else that of the main plan. NULL after an error was reported. */
+static const char *currency_of(const struct fc_sheet_item *item, const struct charge charges[2])
+{
+    struct fc_sheet_model *model = &item->reading->model;
+    const char *first = charges[0].currency, *second = charges[1].currency;
+    const char *currency = first[0] ? first : second;
+    if (!currency[0] && !is_due(&charges[0]) && !is_due(&charges[1]))
+        return "";
+    if (!currency[0])
+        currency = fc_sheet_text_named(model->main_plan, " priceCurrency ");
+    if (currency[0] && (!second[0] || strcmp(currency, second) == 0))
+        return fc_sheet_copy(model, fc_span_str(currency));
+    fc_sheet_report(item->reading, item->cell, "unclear_value", false,
+                    "the plan \"%.80s\" needs one currency: write it like " EXAMPLE, item->text);
+    return NULL;
+}
+
+/* Reads the price and then, if there is one, the fee. They may be written in either order. */
+static bool read_charges(const struct fc_sheet_item *item, const char *text,
+                         struct charge charges[2])
+{
+    const char *plus = strstr(text, " + ");
+    if (!plus)
+        return read_charge(item, text, &charges[0]);
+    const char *first = fc_sheet_copy(&item->reading->model, fc_span(text, (size_t)(plus - text)));
+    if (!read_charge(item, first, &charges[0]) ||
+        !read_charge(item, plus + strlen(" + "), &charges[1]))
+        return false;
+    if (fc_sheet_is_once(charges[0].unit) && !fc_sheet_is_once(charges[1].unit)) {
+        const struct charge fee = charges[0];
+        charges[0] = charges[1];
+        charges[1] = fee;
+    }
+    if (fc_sheet_is_once(charges[1].unit) || !charges[1].amount.datatype[0])
+        return true;
+    fc_sheet_report(item->reading, item->cell, "unclear_value", false,
+                    "only a set-up fee can be added to the price in \"%.80s\": write it like %s",
+                    item->text, EXAMPLE);
+    return false;
+}
+
+bool fc_sheet_parse_plan(const struct fc_sheet_item *item, struct fc_sheet_statement *value)
+{
+    struct fc_sheet_model *model = &item->reading->model;
+    const char *colon = strrchr(item->text, ':');
+    struct charge charges[2] = {0};
+    if (!colon || colon == item->text) { /* only its name tells it from the main plan */
+        fc_sheet_report(item->reading, item->cell, "unclear_value", false,
+                        "the plan \"%.80s\" has no name: write it like " EXAMPLE, item->text);
+        return false;
+    }
+    if (!read_charges(item, colon + 1 + strspn(colon + 1, " "), charges))
+        return false;
+    const char *currency = currency_of(item, charges);
+    if (!currency)
+        return false;
+    struct fc_sheet_node *node = fc_sheet_node(model, NULL, FC_SERVICE_SCHEMA "Offer");
+    const struct fc_sheet_item unit = {item->reading, item->field, item->cell, charges[0].unit};
+    const struct fc_span name = fc_span(item->text, (size_t)(colon - item->text));
+    fc_sheet_add_text(model, node, FC_SERVICE_SCHEMA "name",
+                      fc_sheet_copy(model, fc_ascii_trim(name)));
+    fc_sheet_add(model, node, FC_SERVICE_SCHEMA "price", charges[0].amount);
+    fc_sheet_add_text(model, node, FC_SERVICE_SCHEMA "priceCurrency", currency);
+    if (unit.text[0])
+        fc_sheet_add_text(model, node, FC_SERVICE_SCHEMA "unitText", fc_sheet_read_unit(&unit));
+    if (charges[1].amount.text)
+        fc_sheet_add(model, node, FC_SERVICE_SCHEMA "priceSpecification",
+                     new_fee(model, &charges[1]));
+    *value = fc_sheet_link(node);
+    return true;
+}

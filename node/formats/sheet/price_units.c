@@ -1,0 +1,116 @@
+/* The units of prices as people write them: "pro Monat", "€/GB/mois", "per user per year". */
+#include <stdio.h>
+
+#include "node/formats/sheet/service.h"
+#include "store/util/ascii.h"
+
+static const struct fc_code *find_term(struct fc_span text)
+{
+    static const char *const translated[] = {"hour", "month", "year", FC_SERVICE_ONCE};
+    const struct fc_code *term = fc_code_find(FC_CODES_PRICE_TERM, text);
+    const struct fc_span short_form = fc_span(text.data, text.len - fc_span_ends(text, "."));
+    for (size_t i = 0; !term && i < sizeof translated / sizeof translated[0]; i++)
+        if (fc_service_word_is(text, translated[i]) ||
+            fc_service_word_is(short_form, translated[i]))
+            term = fc_code_find(FC_CODES_PRICE_TERM, fc_span_str(translated[i]));
+    return term;
+}
+
+bool fc_sheet_is_on_request(const char *text)
+{
+    const struct fc_code *term = fc_code_find(FC_CODES_PRICE_TERM, fc_span_str(text));
+    return term && strcmp(term->code, "on-request") == 0;
+}
+
+static bool is_period(const struct fc_code *term)
+{
+    return term && term->family && strcmp(term->family, "period") == 0;
+}
+
+static size_t separator_length(struct fc_span text)
+{
+    return text.len > 0 && strchr("/-*", text.data[0]) ? 1 : fc_local_space(text);
+}
+
+/* Removes the first word from `*text`, and returns it; empty at the end. */
+static struct fc_span take_word(struct fc_span *text)
+{
+    size_t start = 0;
+    for (size_t len; (len = separator_length(fc_span_from(*text, start))) > 0;)
+        start += len;
+    size_t end = start;
+    while (end < text->len && separator_length(fc_span_from(*text, end)) == 0)
+        end++;
+    const struct fc_span word = fc_span(text->data + start, end - start);
+    *text = fc_span_from(*text, end);
+    return word;
+}
+
+/* The code list ignores prepositions, so it finds the period that follows one. */
+static bool is_filler(struct fc_span word)
+{
+    char phrase[FC_LOCAL_BYTES], currency[4];
+    (void)snprintf(phrase, sizeof phrase, "%.*s month", (int)word.len, word.data);
+    return is_period(fc_code_find(FC_CODES_PRICE_TERM, fc_span_str(phrase))) ||
+           fc_service_word_joins(word) || fc_ascii_eq(word, "im") ||
+           fc_local_currency(word, currency);
+}
+
+bool fc_sheet_price_unit(struct fc_span text, char out[FC_LOCAL_BYTES])
+{
+    const struct fc_code *period = NULL, *whole = find_term(text);
+    struct fc_span counted = {0};
+    if (text.len >= FC_LOCAL_BYTES / 2 || (whole && !whole->family))
+        return false;
+    if (whole && strcmp(whole->code, "item") != 0) {
+        (void)snprintf(out, FC_LOCAL_BYTES, "%s", whole->code);
+        return true;
+    }
+    for (struct fc_span word; (word = take_word(&text)).len > 0;) {
+        const struct fc_code *term = find_term(word);
+        if (is_period(term) && !period)
+            period = term;
+        else if (term && term->family && !is_period(term) && counted.len == 0)
+            counted = strcmp(term->code, "item") == 0 ? word : fc_span_str(term->code);
+        else if (term || !is_filler(word))
+            return false;
+    }
+    (void)snprintf(out, FC_LOCAL_BYTES, "%.*s%s%s", (int)counted.len,
+                   counted.len > 0 ? (const char *)counted.data : "",
+                   counted.len > 0 && period ? "-" : "", period ? period->code : "");
+    return out[0] != '\0';
+}
+
+static bool is_amount(const char *text)
+{
+    char digits[FC_LOCAL_BYTES], currency[4];
+    return fc_local_price(text, false, digits, currency) ||
+           fc_local_price(text, true, digits, currency);
+}
+
+const char *fc_sheet_split_price(const char *text, char amount[FC_LOCAL_BYTES])
+{
+    char unit[FC_LOCAL_BYTES];
+    const size_t len = strlen(text);
+    for (size_t at = len < FC_LOCAL_BYTES && !is_amount(text) ? len : 0; at-- > 1;) {
+        const size_t mark = text[at] == '/' ? 1 : fc_local_space(fc_span_str(text + at));
+        const char *rest = text + at + mark + strspn(text + at + mark, " ");
+        if (mark == 0)
+            continue;
+        const struct fc_span before = fc_ascii_trim(fc_span(text, at));
+        (void)snprintf(amount, FC_LOCAL_BYTES, "%.*s", (int)before.len, before.data);
+        /* After a slash, any word is a unit, but not a second price. */
+        const bool has_word =
+            text[at] == '/' && rest[strspn(rest, "0123456789/.,- ")] && !strchr(rest, '+');
+        if (is_amount(amount) && (has_word || fc_sheet_price_unit(fc_span_str(rest), unit)))
+            return rest;
+    }
+    (void)snprintf(amount, FC_LOCAL_BYTES, "%s", len < FC_LOCAL_BYTES ? text : "");
+    return "";
+}
+
+bool fc_sheet_is_once(const char *text)
+{
+    char unit[FC_LOCAL_BYTES];
+    return fc_sheet_price_unit(fc_span_str(text), unit) && strcmp(unit, FC_SERVICE_ONCE) == 0;
+}

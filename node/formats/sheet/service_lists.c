@@ -1,0 +1,194 @@
+/* Splits the lists in a service's cells. "ISO 27001, in progress" must not become a claim, nor
+ * "Acme, Inc." two companies, so weak separators count only between known items. */
+#include <stdio.h>
+
+#include "node/formats/sheet/service.h"
+#include "store/model/document/country.h"
+#include "store/util/ascii.h"
+
+enum {
+    WEAK_LIST_BYTES = 2000, /* longer text is neither such a list nor in brackets */
+    COUNTRY_BYTES = 64,
+};
+
+/* The position after a character, or after the brackets that it opens. */
+static size_t skip(struct fc_span text, size_t at)
+{
+    if (text.data[at] != '(')
+        return at + 1;
+    const size_t end = text.len - at > WEAK_LIST_BYTES ? at + WEAK_LIST_BYTES : text.len;
+    size_t depth = 0;
+    for (size_t i = at; i < end; i++) {
+        depth += text.data[i] == '(';
+        depth -= text.data[i] == ')';
+        if (depth == 0)
+            return i + 1;
+    }
+    return at + 1;
+}
+
+bool fc_sheet_split_brackets(struct fc_span text, struct fc_span *name, struct fc_span *details)
+{
+    for (size_t at = 0, next; at < text.len; at = next) {
+        next = skip(text, at);
+        if (next == text.len && next > at + 1) {
+            *name = fc_ascii_strip(fc_span(text.data, at));
+            *details = fc_ascii_strip(fc_span(text.data + at + 1, next - at - 2));
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool is_certificate(struct fc_span text)
+{
+    struct fc_span name, inside;
+    return fc_code_find(FC_CODES_SCHEME, text) ||
+           (fc_sheet_split_brackets(text, &name, &inside) && fc_code_find(FC_CODES_SCHEME, name));
+}
+
+const char *fc_sheet_country(struct fc_span text)
+{
+    if (text.len == 0)
+        return NULL;
+    const char *code = fc_country_of_site(text);
+    const uint8_t *word = code ? NULL : memmem(text.data, text.len, " and ", strlen(" and "));
+    if (word && text.len < COUNTRY_BYTES) { /* the table has "Bosnia & Herzegovina" */
+        char name[COUNTRY_BYTES];
+        const struct fc_span rest = fc_span_from(text, (size_t)(word - text.data) + strlen(" and"));
+        (void)snprintf(name, sizeof name, "%.*s &%.*s", (int)(word - text.data), text.data,
+                       (int)rest.len, rest.data);
+        code = fc_country_named(fc_span_str(name));
+    }
+    if (code)
+        return code;
+    if (fc_service_word_is(text, "EU"))
+        return "EU";
+    return fc_service_word_is(text, "EEA") ? "EEA" : NULL;
+}
+
+bool fc_sheet_is_legal_form(struct fc_span text)
+{
+    static const char *const forms[] = {"Inc", "Ltd", "LLC", "LLP", "plc", "Corp", "GmbH",
+                                        "SA",  "SL",  "SAS", "Lda", "AG",  "SE",   NULL};
+    enum { ABBREVIATION_BYTES = 12 }; /* "s.r.o.", "S.L.U." */
+    text = fc_ascii_trim(text);
+    return fc_ascii_is_one_of(text, forms) ||
+           (text.len <= ABBREVIATION_BYTES && fc_span_ends(text, ".") &&
+            !fc_ascii_digit(text.data[0]));
+}
+
+static bool are_countries(struct fc_span text)
+{
+    for (struct fc_span rest = text; rest.len > 0;)
+        if (!fc_sheet_country(fc_ascii_trim(fc_span_take(&rest, ','))))
+            return false;
+    return text.len > 0;
+}
+
+/* After a comma only a country's name counts, for "Acme, SA" is not in Saudi Arabia. */
+struct fc_sheet_company fc_sheet_split_company(struct fc_span text)
+{
+    struct fc_sheet_company company = {0};
+    if (fc_sheet_country(text))
+        return (struct fc_sheet_company){.countries = text};
+    if (fc_sheet_split_brackets(text, &company.name, &company.countries) &&
+        are_countries(company.countries))
+        return company;
+    const uint8_t *comma = text.len > 0 ? memrchr(text.data, ',', text.len) : NULL;
+    if (comma) {
+        company.name = fc_ascii_trim(fc_span(text.data, (size_t)(comma - text.data)));
+        company.countries = fc_ascii_trim(fc_span_from(text, (size_t)(comma - text.data) + 1));
+        if (company.countries.len > 2 && !fc_sheet_is_legal_form(company.countries) &&
+            fc_sheet_country(company.countries))
+            return company;
+    }
+    return (struct fc_sheet_company){.name = text};
+}
+
+/* The length of the comma, slash or "and" at the start of the text; 0: there is none. */
+static size_t weak_separator(struct fc_span text)
+{
+    if (strchr(",/&+", text.data[0]))
+        return 1;
+    if (text.data[0] != ' ')
+        return 0;
+    struct fc_span rest = fc_span_from(text, 1);
+    const struct fc_span word = fc_span_take(&rest, ' ');
+    return rest.len > 0 && fc_service_word_joins(word) ? word.len + 2 : 0;
+}
+
+static bool is_known(enum fc_sheet_value_type type, struct fc_span item)
+{
+    item = fc_ascii_trim(item);
+    if (type == FC_VALUE_CERTIFICATE)
+        return is_certificate(item);
+    if (type == FC_VALUE_COMPANY)
+        return fc_sheet_split_company(item).countries.len > 0;
+    return type == FC_VALUE_COUNTRY && fc_sheet_country(item);
+}
+
+/* The length of the known item that the text starts with; 0: there is none. It is the shortest,
+ * except for countries: "Bosnia" and "Bosnia and Herzegovina" are both known. */
+static size_t known_length(enum fc_sheet_value_type type, struct fc_span text, size_t *separator)
+{
+    size_t found = 0;
+    *separator = 0;
+    if (type == FC_VALUE_COUNTRY && text.len <= COUNTRY_BYTES && is_known(type, text))
+        return text.len;
+    for (size_t at = 0; at < text.len; at = skip(text, at)) {
+        if (type == FC_VALUE_COUNTRY ? at > COUNTRY_BYTES : found > 0)
+            break;
+        const size_t len = weak_separator(fc_span_from(text, at));
+        if (len == 0 || at < found + *separator || !is_known(type, fc_span(text.data, at)))
+            continue;
+        found = at;
+        *separator = len;
+        if (fc_span_has_at(text, at, ", ")) /* "A, B, and C" */
+            *separator += weak_separator(fc_span_from(text, at + 1));
+    }
+    return found == 0 && is_known(type, text) ? text.len : found;
+}
+
+static bool are_all_known(enum fc_sheet_value_type type, struct fc_span text)
+{
+    for (size_t len, separator; fc_ascii_trim(text).len > 0;) {
+        len = known_length(type, text, &separator);
+        if (len == 0)
+            return false;
+        text = fc_span_from(text, len + separator);
+    }
+    return true;
+}
+
+/* The text before the first semicolon, bar or line break that is not in brackets. */
+static struct fc_span before_strong_separator(const char *text)
+{
+    size_t len = strcspn(text, ";|\n(");
+    while (text[len] == '(') {
+        len += skip(fc_span(text + len, strnlen(text + len, WEAK_LIST_BYTES)), 0);
+        len += strcspn(text + len, ";|\n(");
+    }
+    return fc_span(text, len);
+}
+
+size_t fc_sheet_item_length(struct fc_sheet_items *items, size_t *separator)
+{
+    const struct fc_span text = before_strong_separator(items->at);
+    const bool is_company = items->type == FC_VALUE_COMPANY;
+    size_t weak = 0;
+    *separator = 1;
+    if (text.len > WEAK_LIST_BYTES || (!is_company && is_known(items->type, text)))
+        return text.len;
+    const size_t first = known_length(items->type, text, &weak);
+    if (weak == 0)
+        return text.len;
+    /* A company ends with its country, whatever follows. */
+    if (!(is_company && memchr(text.data, ')', first)) && items->at >= items->known_end) {
+        if (!are_all_known(items->type, text))
+            return text.len;
+        items->known_end = items->at + text.len;
+    }
+    *separator = weak;
+    return first;
+}

@@ -1,0 +1,81 @@
+/* What the fixed words in a service's cells mean, and their translations for exports. */
+#include "node/formats/sheet/service.h"
+#include "store/util/ascii.h"
+
+/* "NO" is Norway. */
+static bool says_none(const char *text)
+{
+    const bool is_code = strlen(text) == 2 && fc_span_is_made_of(fc_span_str(text), FC_ASCII_UPPER);
+    return !is_code && fc_service_word_is(fc_span_str(text), "none");
+}
+
+bool fc_sheet_is_none(enum fc_sheet_field_id field, const char *text)
+{
+    return fc_sheet_takes_none(field) && says_none(text);
+}
+
+bool fc_sheet_service_value_is_empty(enum fc_sheet_field_id field, const char *item)
+{
+    const enum fc_sheet_value_type type = fc_sheet_fields[field].type;
+    if (says_none(item) && (fc_sheet_takes_none(field) || type == FC_VALUE_NOTE))
+        return false;
+    if (says_none(item) && type != FC_VALUE_COUNTRY)
+        return true;
+    return fc_local_is_nothing(item) ||
+           (type == FC_VALUE_STATUS && fc_service_word_is(fc_span_str(item), "active"));
+}
+
+const struct fc_code *fc_sheet_find_status(const char *text)
+{
+    const struct fc_code *code;
+    for (size_t at = 0; (code = fc_code_each(FC_CODES_LIFECYCLE, &at));)
+        if (fc_service_word_is(fc_span_str(text), code->code))
+            return code;
+    return fc_code_find(FC_CODES_LIFECYCLE, fc_span_str(text));
+}
+
+const struct fc_service_rule *fc_sheet_find_rule(const char *text)
+{
+    const struct fc_service_rule *rule;
+    for (size_t i = 0; (rule = fc_service_rule_at(i)); i++)
+        if (fc_service_word_is(fc_span_str(text), rule->action))
+            return rule;
+    return NULL;
+}
+
+/* The meaning in service_words.txt of an item in any language; NULL. */
+static const char *meaning_of(enum fc_sheet_field_id field, const char *item)
+{
+    const enum fc_sheet_value_type type = fc_sheet_fields[field].type;
+    const struct fc_code *status = type == FC_VALUE_STATUS ? fc_sheet_find_status(item) : NULL;
+    const struct fc_service_rule *rule = type == FC_VALUE_RULE ? fc_sheet_find_rule(item) : NULL;
+    if (status)
+        return status->code;
+    if (rule)
+        return rule->action;
+    return fc_sheet_is_none(field, item) ? FC_SERVICE_NONE : NULL;
+}
+
+const char *fc_sheet_service_value_to_local(struct fc_sheet_model *model,
+                                            const struct fc_sheet_locale *locale,
+                                            enum fc_sheet_field_id field, const char *item)
+{
+    const char *meaning = meaning_of(field, item);
+    if (meaning)
+        return fc_sheet_copy(model, fc_service_word(locale->language, meaning));
+    if (fc_sheet_fields[field].type == FC_VALUE_COUNTRY && strlen(item) == 2)
+        return locale->name(locale->language, "countries", item);
+    return NULL;
+}
+
+const char *fc_sheet_service_value_from_local(struct fc_sheet_model *model,
+                                              enum fc_sheet_field_id field, const char *item)
+{
+    const enum fc_sheet_value_type type = fc_sheet_fields[field].type;
+    const char *meaning = meaning_of(field, item);
+    if (meaning)
+        return type == FC_VALUE_RULE ? fc_sheet_copy(model, fc_service_word("en", meaning))
+                                     : meaning;
+    const char *country = type == FC_VALUE_COUNTRY ? fc_sheet_country(fc_span_str(item)) : NULL;
+    return country ? country : item;
+}

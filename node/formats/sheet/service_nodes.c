@@ -1,0 +1,56 @@
+/* Helpers for the small nodes that stand for the items in a service's cells. */
+#include "node/formats/sheet/service.h"
+#include "store/model/document/text.h"
+
+bool fc_sheet_has_name(const struct fc_sheet_statement *statement, const char *names)
+{
+    const char *local = fc_iri_local(statement->predicate);
+    const size_t len = strlen(local);
+    for (const char *at = names; local[0] > ' ' && (at = strstr(at, local)); at += len)
+        if (at[-1] == ' ' && at[len] == ' ')
+            return true;
+    return false;
+}
+
+const char *fc_sheet_text_of(const struct fc_sheet_statement *value)
+{
+    if (!value->node)
+        return value->text;
+    const struct fc_sheet_statement *label = fc_sheet_label(value->node);
+    if (label)
+        return label->text;
+    return value->node->iri ? value->node->iri : "";
+}
+
+const char *fc_sheet_plain_spaces(struct fc_sheet_model *model, const char *text)
+{
+    struct fc_buf plain = {0};
+    for (struct fc_span rest = fc_span_str(text); rest.len > 0;) {
+        const size_t len = fc_local_space(rest);
+        fc_buf_append(&plain, len > 0 ? " " : (const char *)rest.data, 1);
+        rest = fc_span_from(rest, len > 0 ? len : 1);
+    }
+    return fc_sheet_keep(model, &plain);
+}
+
+void fc_sheet_add_text(struct fc_sheet_model *model, struct fc_sheet_node *node,
+                       const char *predicate, const char *text)
+{
+    if (text && text[0])
+        fc_sheet_add(model, node, predicate, fc_sheet_literal(text, "", ""));
+}
+
+void fc_sheet_report_unclear(const struct fc_sheet_item *item, const char *cause,
+                             const char *remedy)
+{
+    fc_sheet_report(item->reading, item->cell, "unclear_value", true,
+                    "\"%.80s\" %s, and is kept as text: %s", item->text, cause, remedy);
+}
+
+const char *fc_sheet_text_named(const struct fc_sheet_node *node, const char *names)
+{
+    const struct fc_sheet_statement *each = node ? node->first : NULL;
+    while (each && !fc_sheet_has_name(each, names))
+        each = each->next;
+    return each ? fc_sheet_text_of(each) : "";
+}

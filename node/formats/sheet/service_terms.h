@@ -1,0 +1,26 @@
+/* The RDF terms with which sheets and the form describe a service. Both must write the same. */
+#ifndef FC_NODE_FORMATS_SHEET_SERVICE_TERMS_H
+#define FC_NODE_FORMATS_SHEET_SERVICE_TERMS_H
+
+#include <stddef.h>
+
+#define FC_SERVICE_GX     "https://w3id.org/gaia-x/development#"
+#define FC_SERVICE_SCHEMA "http://schema.org/"
+#define FC_SERVICE_ODRL   "http://www.w3.org/ns/odrl/2/"
+/* For the periods of the Data Act, article 25, which Gaia-X has no terms for. */
+#define FC_SERVICE_OWN   "urn:fedcat:service#"
+#define FC_SERVICE_CLASS FC_SERVICE_GX "ServiceOffering"
+
+/* Literals that stand in place of a value. */
+#define FC_SERVICE_NONE       "none"
+#define FC_SERVICE_ON_REQUEST "on request"
+#define FC_SERVICE_ONCE       "once"
+
+/* A rule of use is an odrl:Set with one rule, which has one action. */
+struct fc_service_rule {
+    const char *kind, *action; /* local names in ODRL */
+};
+/* NULL after the last. */
+const struct fc_service_rule *fc_service_rule_at(size_t number);
+
+#endif

@@ -1,0 +1,168 @@
+/* What a sheet shows of a service's certificates, countries, companies, plans and rules. */
+#include "node/formats/sheet/service.h"
+#include "store/model/document/text.h"
+#include "store/rdf/graph/names.h"
+#include "store/util/append.h"
+
+enum { ADDRESS_LEVELS = 2 };
+
+static const char *show_certificate(struct fc_sheet_model *model, const struct fc_sheet_node *node)
+{
+    static const struct {
+        const char *prefix, *names;
+    } details[] = {{"auditor: ", " issuedBy auditor "},
+                   {"from ", " validFrom "},
+                   {"until ", " expires validThrough validUntil "},
+                   {"", " url "}};
+    const struct fc_sheet_statement *label = fc_sheet_label(node);
+    struct fc_buf text = {0};
+    bool any = false;
+    if (!label)
+        return node->iri ? node->iri : "";
+    fc_buf_text(&text, label->text);
+    for (size_t i = 0; i < sizeof details / sizeof details[0]; i++) {
+        const char *value = fc_sheet_text_named(node, details[i].names);
+        if (value[0])
+            fc_buf_format(&text, "%s%s%s", any ? ", " : " (", details[i].prefix, value);
+        any = any || value[0];
+    }
+    fc_buf_text(&text, any ? ")" : "");
+    return fc_sheet_keep(model, &text);
+}
+
+/* NOLINTNEXTLINE(misc-no-recursion): bounded by the levels */
+static void append_countries(const struct fc_sheet_node *node, unsigned levels, struct fc_buf *out)
+{
+    for (const struct fc_sheet_statement *each = node->first;
+         each && out->len < FC_SHEET_SHOWN_BYTES; each = each->next) {
+        const char *text =
+            fc_sheet_has_name(each, FC_SHEET_COUNTRY_NAMES) ? fc_sheet_text_of(each) : "";
+        if (text[0])
+            fc_buf_format(out, "%s%s", out->len > 0 ? ", " : "", text);
+        else if (each->node && levels > 0 && fc_sheet_has_name(each, FC_SHEET_ADDRESS_NAMES))
+            append_countries(each->node, levels - 1, out);
+    }
+}
+
+static const char *show_country(struct fc_sheet_model *model, const struct fc_sheet_node *node)
+{
+    struct fc_buf text = {0};
+    append_countries(node, ADDRESS_LEVELS, &text);
+    return fc_sheet_keep(model, &text);
+}
+
+static const char *show_company(struct fc_sheet_model *model, const struct fc_sheet_node *node)
+{
+    const struct fc_sheet_statement *label = fc_sheet_label(node);
+    const char *name = label ? label->text : node->iri;
+    const char *countries = show_country(model, node);
+    struct fc_buf text = {0};
+    if (!name || !countries[0])
+        return name ? name : countries;
+    fc_buf_format(&text, "%s (%s)", name, countries);
+    return fc_sheet_keep(model, &text);
+}
+
+struct fc_sheet_statement *fc_sheet_main_plan(const struct fc_sheet_node *subject)
+{
+    struct fc_sheet_statement *first =
+        fc_sheet_first_link(subject, fc_sheet_fields[FC_COL_PRICE].via);
+    for (struct fc_sheet_statement *each = first; each;
+         each = fc_sheet_find_link(each->next, each->predicate))
+        if (!fc_sheet_label(each->node))
+            return each;
+    return first;
+}
+
+const char *fc_sheet_show_fee(const struct fc_sheet_node *node)
+{
+    return fc_sheet_is_once(fc_sheet_text_named(node, " unitText "))
+               ? fc_sheet_text_named(node, " price ")
+               : "";
+}
+
+static void append_amount(struct fc_buf *text, const char *amount, const char *currency)
+{
+    fc_buf_text(text, amount);
+    if (currency[0] && !fc_sheet_is_on_request(amount))
+        fc_buf_format(text, " %s", currency);
+}
+
+static const char *show_plan(struct fc_sheet_model *model, const struct fc_sheet_node *node)
+{
+    const struct fc_sheet_statement *label = fc_sheet_label(node);
+    const char *amount = fc_sheet_text_named(node, " price "),
+               *unit = fc_sheet_text_named(node, " unitText ");
+    const char *currency = fc_sheet_text_named(node, " priceCurrency ");
+    struct fc_buf text = {0};
+    if (node == model->main_plan || !amount[0])
+        return "";
+    if (label)
+        fc_buf_format(&text, "%s: ", label->text);
+    append_amount(&text, amount, currency);
+    if (unit[0] && !fc_sheet_is_on_request(amount))
+        fc_buf_format(&text, "/%s", unit);
+    const char *fee = "";
+    for (const struct fc_sheet_statement *each = node->first; each && !fee[0]; each = each->next)
+        fee = fc_sheet_has_name(each, " priceSpecification ") ? fc_sheet_show_fee(each->node) : "";
+    if (fee[0]) {
+        fc_buf_text(&text, " + ");
+        append_amount(&text, fee, currency);
+        fc_buf_text(&text, fc_sheet_is_on_request(fee) ? "" : " " FC_SERVICE_ONCE);
+    }
+    return fc_sheet_keep(model, &text);
+}
+
+/* The one statement that a node has besides its classes; NULL if it has none or several. */
+static const struct fc_sheet_statement *only_statement(const struct fc_sheet_node *node)
+{
+    const struct fc_sheet_statement *only = NULL;
+    for (const struct fc_sheet_statement *each = node ? node->first : NULL; each;
+         each = each->next) {
+        if (strcmp(each->predicate, FC_RDF_TYPE) == 0)
+            continue;
+        if (only)
+            return NULL;
+        only = each;
+    }
+    return only;
+}
+
+/* A policy that says more than one listed rule has no text, so a sheet leaves it alone. */
+static const char *show_rule(struct fc_sheet_model *model, const struct fc_sheet_node *policy)
+{
+    const struct fc_sheet_statement *link = only_statement(policy);
+    const struct fc_sheet_statement *action = link ? only_statement(link->node) : NULL;
+    const struct fc_service_rule *rule;
+    if (!action || !action->node || !action->node->iri || !fc_sheet_has_name(action, " action "))
+        return "";
+    for (size_t i = 0; (rule = fc_service_rule_at(i)); i++)
+        if (strcmp(fc_iri_local(link->predicate), rule->kind) == 0 &&
+            strcmp(fc_iri_local(action->node->iri), rule->action) == 0)
+            return fc_sheet_copy(model, fc_service_word("en", rule->action));
+    return "";
+}
+
+const char *fc_sheet_show_service_value(struct fc_sheet_model *model, enum fc_sheet_field_id field,
+                                        const struct fc_sheet_statement *value)
+{
+    const enum fc_sheet_value_type type = fc_sheet_fields[field].type;
+    const struct fc_sheet_node *node = value->node;
+    if (field == FC_COL_SETUP_FEE)
+        return fc_sheet_show_fee(node);
+    if (type == FC_VALUE_RULE)
+        return show_rule(model, node);
+    if (type == FC_VALUE_PLAN)
+        return node ? show_plan(model, node) : "";
+    if (!node)
+        return value->text;
+    if (node->iri && strcmp(node->iri, FC_RDF_NS "nil") == 0)
+        return FC_SERVICE_NONE;
+    if (type == FC_VALUE_CERTIFICATE)
+        return show_certificate(model, node);
+    if (type == FC_VALUE_COUNTRY)
+        return show_country(model, node);
+    if (type == FC_VALUE_COMPANY)
+        return show_company(model, node);
+    return node->iri ? node->iri : "";
+}

@@ -1,0 +1,121 @@
+/* Reads the values of a service's cells, by their type. The simple types are here. */
+#include "node/formats/sheet/service.h"
+#include "store/util/append.h"
+
+static const char *read_status(const struct fc_sheet_item *item)
+{
+    const struct fc_code *code = fc_sheet_find_status(item->text);
+    if (!code)
+        fc_sheet_report_unclear(item, "is not a status",
+                                "write active, retired, withdrawn, obsolete, deprecated or "
+                                "discontinued");
+    return code ? code->code : item->text;
+}
+
+static const char *odrl(struct fc_sheet_model *model, const char *name)
+{
+    struct fc_buf iri = {0};
+    fc_buf_format(&iri, FC_SERVICE_ODRL "%s", name);
+    return fc_sheet_keep(model, &iri);
+}
+
+static bool parse_rule(const struct fc_sheet_item *item, struct fc_sheet_statement *value)
+{
+    struct fc_sheet_model *model = &item->reading->model;
+    const struct fc_service_rule *rule = fc_sheet_find_rule(item->text);
+    if (!rule) {
+        fc_sheet_report(item->reading, item->cell, "unclear_value", false,
+                        "\"%.80s\" is not a listed rule: use rules such as \"no resale\", \"no "
+                        "commercial use\" or \"credit the source\", and put others under \"Terms\"",
+                        item->text);
+        return false;
+    }
+    struct fc_sheet_node *inner = fc_sheet_node(model, NULL, NULL);
+    fc_sheet_add(model, inner, FC_SERVICE_ODRL "action",
+                 fc_sheet_link(fc_sheet_node(model, odrl(model, rule->action), NULL)));
+    *value = fc_sheet_link(fc_sheet_node(model, NULL, fc_sheet_fields[item->field].property.range));
+    fc_sheet_add(model, value->node, odrl(model, rule->kind), fc_sheet_link(inner));
+    return true;
+}
+
+static struct fc_sheet_statement read_link(const struct fc_sheet_item *item)
+{
+    struct fc_sheet_model *model = &item->reading->model;
+    const char *url = fc_sheet_url(model, item->text);
+    if (!url && item->cell->link[0])
+        url = fc_sheet_url(model, item->cell->link);
+    if (url)
+        return fc_sheet_link(fc_sheet_node(model, url, NULL));
+    fc_sheet_report_unclear(item, "is not a URL", "write a link like https://example.org/terms");
+    return fc_sheet_literal(item->text, "", "");
+}
+
+/* A period that is only a number gets the unit from its heading, as in "Notice period (days)". */
+static const char *read_note(const struct fc_sheet_item *item)
+{
+    const char *unit = item->cell->column->about.note;
+    struct fc_buf text = {0};
+    double number;
+    if (!fc_local_number(item->text, &number, NULL) || number == 0)
+        return item->text;
+    if (!unit[0]) {
+        fc_sheet_report_unclear(item, "has no unit", "add one, as in 30 days or 50 EUR");
+        return item->text;
+    }
+    fc_buf_format(&text, "%s %s", item->text, unit);
+    return fc_sheet_keep(&item->reading->model, &text);
+}
+
+bool fc_sheet_parse_service_value(const struct fc_sheet_item *item,
+                                  struct fc_sheet_statement *value)
+{
+    const enum fc_sheet_value_type type = fc_sheet_fields[item->field].type;
+    *value = fc_sheet_literal(FC_SERVICE_NONE, "", "");
+    if (fc_sheet_is_none(item->field, item->text))
+        return true;
+    if (item->field == FC_COL_SETUP_FEE)
+        return fc_sheet_parse_fee(item, value);
+    if (type == FC_VALUE_PLAN)
+        return fc_sheet_parse_plan(item, value);
+    if (type == FC_VALUE_CERTIFICATE)
+        return fc_sheet_parse_certificate(item, value);
+    if (type == FC_VALUE_COUNTRY)
+        return fc_sheet_parse_country(item, value);
+    if (type == FC_VALUE_COMPANY)
+        return fc_sheet_parse_company(item, value);
+    if (type == FC_VALUE_RULE)
+        return parse_rule(item, value);
+    if (type == FC_VALUE_LINK)
+        *value = read_link(item);
+    else if (type == FC_VALUE_UNIT)
+        value->text = fc_sheet_read_unit(item);
+    else
+        value->text = type == FC_VALUE_STATUS ? read_status(item) : read_note(item);
+    return true;
+}
+
+void fc_sheet_keep_details(struct fc_sheet_model *model, enum fc_sheet_field_id field,
+                           const struct fc_sheet_node *old, struct fc_sheet_node *added)
+{
+    static const char company[] = " name legalName " FC_SHEET_COUNTRY_NAMES FC_SHEET_ADDRESS_NAMES;
+    static const char *const shown[FC_COLS] = {
+        [FC_COL_SETUP_FEE] = " price unitText ",
+        [FC_COL_PLANS] = " name price priceCurrency unitText ",
+        [FC_COL_CERTIFICATIONS] =
+            " name issuedBy auditor validFrom expires validThrough validUntil url ",
+        [FC_COL_PARENTS] = company,
+        [FC_COL_SUBCONTRACTORS] = company,
+    };
+    if (!shown[field] || !old || !added)
+        return;
+    const struct fc_sheet_statement *before = fc_sheet_label(old), *after = fc_sheet_label(added);
+    if (field != FC_COL_SETUP_FEE && !(before && after && strcmp(before->text, after->text) == 0))
+        return;
+    if (old->references <= 1)
+        added->iri = old->iri;
+    for (const struct fc_sheet_statement *each = old->first; each; each = each->next) {
+        const bool is_fee = field == FC_COL_PLANS && fc_sheet_show_fee(each->node)[0];
+        if (!is_fee && !fc_sheet_has_name(each, shown[field]))
+            fc_sheet_add(model, added, each->predicate, *each);
+    }
+}

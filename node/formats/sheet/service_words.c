@@ -1,0 +1,54 @@
+#include "node/formats/sheet/service_words.h"
+
+#include "store/util/text/words.h"
+
+enum { PHRASE_BYTES = 128 };
+
+/* The words are between bars, and the one for exports is first. */
+static const struct {
+    const char *language, *meaning, *words;
+} rows[] = {
+#include "service_words.inc"
+};
+enum { ROWS = sizeof rows / sizeof rows[0] };
+
+static struct fc_span folded(struct fc_span text, char out[PHRASE_BYTES])
+{
+    return fc_span(out, fc_fold(text, out, PHRASE_BYTES));
+}
+
+static bool is_listed(struct fc_span text, const char *meaning, bool exactly)
+{
+    char wanted_bytes[PHRASE_BYTES], word_bytes[PHRASE_BYTES];
+    if (text.len == 0 || text.len >= PHRASE_BYTES)
+        return false;
+    const struct fc_span wanted = exactly ? text : folded(text, wanted_bytes);
+    for (size_t i = 0; i < ROWS; i++) {
+        if (strcmp(rows[i].meaning, meaning) != 0)
+            continue;
+        for (struct fc_span rest = fc_span_str(rows[i].words + 1); rest.len > 0;) {
+            const struct fc_span word = fc_span_take(&rest, '|');
+            if (fc_span_eq(wanted, exactly ? word : folded(word, word_bytes)))
+                return true;
+        }
+    }
+    return false;
+}
+
+bool fc_service_word_is(struct fc_span text, const char *meaning)
+{
+    return is_listed(text, meaning, false);
+}
+
+bool fc_service_word_joins(struct fc_span text)
+{
+    return is_listed(text, "and", true);
+}
+
+struct fc_span fc_service_word(const char *language, const char *meaning)
+{
+    for (size_t i = 0; i < ROWS; i++)
+        if (strcmp(rows[i].language, language) == 0 && strcmp(rows[i].meaning, meaning) == 0)
+            return fc_span(rows[i].words + 1, strcspn(rows[i].words + 1, "|"));
+    return fc_span_str("");
+}

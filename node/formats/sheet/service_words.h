@@ -1,0 +1,14 @@
+/* The words of service_words.txt, such as "keine" for "none". */
+#ifndef FC_NODE_FORMATS_SHEET_SERVICE_WORDS_H
+#define FC_NODE_FORMATS_SHEET_SERVICE_WORDS_H
+
+#include "store/util/bytes.h"
+
+/* Whether the text has this meaning in any language. */
+bool fc_service_word_is(struct fc_span text, const char *meaning);
+/* Whether the text is "and" in any language. Case counts: "IN" and "ET" are countries. */
+bool fc_service_word_joins(struct fc_span text);
+/* The word that an export has; empty if the table lacks the language or the meaning. */
+struct fc_span fc_service_word(const char *language, const char *meaning);
+
+#endif

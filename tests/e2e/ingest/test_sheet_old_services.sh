@@ -1,0 +1,51 @@
+#!/bin/bash
+# Sheets from before the columns for services keep their meaning. With RELEASED, that program
+# imports and exports them first, and today's program does the rest.
+. "$(dirname "$0")/../lib.sh"
+
+imports() { # SUMMARY FILE
+    fc solo import "$2" >out 2>err || fail "$2: $(cat out err)"
+    grep -q -- "$1" out || fail "$2: $(cat out err), not $1"
+}
+
+# shellcheck disable=SC2034 # lib.sh reads it
+PROGRAM["solo"]=${RELEASED:-$FEDCAT}
+found solo
+cd "$SCRATCH" || exit
+cat >services.csv <<'END'
+ID,Type,Title,Description,Category,Location,Status,Price (EUR/month),Currency,Email
+urn:x:store,Service,Store,x,Energy,Lisbon,withdrawn,12.50,EUR,sales@cloud.example
+END
+# The last date would contradict the one that settles the first.
+cat >datasets.csv <<'END'
+ID,Title,Description,Service category,Terms,Price (unit),Modified,Published,Valid until
+urn:x:maps,Maps,x,Transport,see the website,3,01/02/2026,01/13/2026,13/01/2026
+END
+imports '1 new' services.csv
+imports '1 new' datasets.csv
+jq -n '{"@context": {"@vocab": "https://schema.org/"}, "@id": "urn:x:form", "@type": "Service",
+    name: "Queues", termsOfService: {"@id": "https://cloud.example/terms"}, hasCertification: "HDS",
+    offers: [{name: "Pro", price: "9", priceCurrency: "EUR", unitText: "month"},
+             {price: "5", priceCurrency: "EUR"}]}' >form.json
+fc solo publish form.json >out 2>err
+fc solo export --out old.csv >out 2>err
+
+stop solo
+unset 'PROGRAM[solo]'
+start solo
+imports '1 unchanged' services.csv
+imports '1 unchanged' datasets.csv
+imports '3 unchanged' old.csv
+fc solo export --out new.csv >out 2>err
+imports '3 unchanged' new.csv
+sed 's/Queues/Fast queues/' old.csv >edited.csv
+imports '1 changed, 2 unchanged' edited.csv
+fc solo get urn:x:form --about --json | jq -e '.description |
+    (.terms | length) == 1 and (.certifications | length) == 1 and (.prices | length) == 2' >out
+fc solo get urn:x:maps --about --json | jq -e '.description |
+    .modified == "2026-01-02" and .price.amount == "3" and (.themes | length) == 1' >out
+
+# "Status" is no heading for a service's status, for it may ask for secrecy.
+sed 's/withdrawn/internal/' services.csv >secret.csv
+expect 2 fc solo import secret.csv >out 2>err
+grep -q 'not public' err || fail "$(cat err)"
