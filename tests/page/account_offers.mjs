@@ -89,7 +89,7 @@ async function editWithoutId() {
 
 async function otherKinds(page) {
   for (const [kind, values] of [
-    ["service", { [`${SCHEMA}name`]: "Pomiary", [`${SCHEMA}description`]: "W terenie." }],
+    ["service", { [`${DCT}title`]: "Pomiary", [`${DCT}description`]: "W terenie." }],
     ["data-service", { [`${DCT}title`]: "Autobusy", [`${DCAT}endpointURL`]: "https://town.example/api" }],
   ]) {
     await page.goto(`${node.url}/account/offers/new/${kind}`);
@@ -164,11 +164,11 @@ async function deleteViolation(page) {
 
 async function checkEmail(page) {
   await page.goto(`${node.url}/account/offers/new/service`);
-  const email = control(page, "https://schema.org/email");
+  const email = control(page, "http://www.w3.org/2006/vcard/ns#hasEmail");
   await email.fill("town.example");
-  await page.locator('[data-property="https://schema.org/email"] .wrong').waitFor();
+  await page.locator('[data-property="http://www.w3.org/2006/vcard/ns#hasEmail"] .wrong').waitFor();
   await email.fill("office@town.example");
-  await page.locator('[data-property="https://schema.org/email"] .wrong').waitFor({ state: "detached" });
+  await page.locator('[data-property="http://www.w3.org/2006/vcard/ns#hasEmail"] .wrong').waitFor({ state: "detached" });
   await email.fill("");
 }
 
@@ -325,15 +325,15 @@ async function restrictOffers() {
     await page.locator(".offers .notice", { hasText: "Published" }).waitFor();
   };
   await page.goto(`${node.url}/account/offers/new/service`);
-  await control(page, `${SCHEMA}name`).fill("Tariffs");
-  await control(page, `${SCHEMA}description`).fill("For partners.");
+  await control(page, `${DCT}title`).fill("Tariffs");
+  await control(page, `${DCT}description`).fill("For partners.");
   await audience.selectOption("partners");
   await page.getByText("stolen reading key").waitFor();
   await f.axe(page, "audience");
   await submit(page);
   await page.locator(".offers .notice", { hasText: "Published" }).waitFor();
   await listed("Tariffs");
-  await edit("Tariffs", () => control(page, `${SCHEMA}name`).fill("New tariffs"));
+  await edit("Tariffs", () => control(page, `${DCT}title`).fill("New tariffs"));
   await listed("New tariffs");
   assert.deepEqual(await publicHits(), []);
   const keyHash = (await row("New tariffs").locator("th a").getAttribute("href")).split("/").pop();
@@ -542,8 +542,8 @@ async function takedownAndLift(page) {
   assert.match(await mainText(page, edit(wells), ".offers"), /wrong address\s+This offer was taken down/);
   await page.getByRole("link", { name: "Enter it again" }).click();
   await page.locator(".kinds a", { hasText: /^Service$/ }).click();
-  await control(page, `${SCHEMA}name`).fill("Fountains");
-  await control(page, `${SCHEMA}description`).fill("Corrected.");
+  await control(page, `${DCT}title`).fill("Fountains");
+  await control(page, `${DCT}description`).fill("Corrected.");
   await submit(page);
   await page.locator("tbody th", { hasText: "Fountains" }).waitFor();
   assert.equal((await hitOf("fountains")).key, wells.key);

@@ -2,6 +2,7 @@
  * validation. A warning's sh:minCount marks a field as recommended. */
 #include "node/http/offers/internal.h"
 
+#include "node/formats/sheet/service_terms.h"
 #include "store/rdf/parse/read.h"
 #include "store/util/append.h"
 
@@ -13,7 +14,11 @@ static const char prefixes[] = "@prefix sh: <http://www.w3.org/ns/shacl#> .\n"
                                "@prefix dct: <http://purl.org/dc/terms/> .\n"
                                "@prefix foaf: <http://xmlns.com/foaf/0.1/> .\n"
                                "@prefix vcard: <http://www.w3.org/2006/vcard/ns#> .\n"
-                               "@prefix schema: <https://schema.org/> .\n";
+                               "@prefix schema: <https://schema.org/> .\n"
+                               "@prefix s: <" FC_SERVICE_SCHEMA "> .\n"
+                               "@prefix gx: <" FC_SERVICE_GX "> .\n"
+                               "@prefix odrl: <" FC_SERVICE_ODRL "> .\n"
+                               "@prefix own: <" FC_SERVICE_OWN "> .\n";
 
 #define REQUIRED    "sh:minCount 1; "
 #define ONE         "sh:maxCount 1; "
@@ -22,10 +27,12 @@ static const char prefixes[] = "@prefix sh: <http://www.w3.org/ns/shacl#> .\n"
 #define IRI         "sh:nodeKind sh:IRI; "
 #define STRING      "sh:datatype xsd:string; "
 #define DATE        "sh:datatype xsd:date; "
+#define DECIMAL     "sh:datatype xsd:decimal; "
+#define CURRENCY    "sh:in ('EUR' 'BGN' 'CHF' 'CZK' 'DKK' 'GBP' 'HUF' 'NOK' 'PLN' 'RON' 'SEK' 'USD'); "
 #define CLASS(name) "sh:class " name "; "
 
 /* One property shape each, in Turtle and in the order of the form. */
-static const struct {
+static const struct property {
     const char *target, *path, *constraints;
     bool recommended;
 } properties[] = {
@@ -87,35 +94,106 @@ static const struct {
     {"schema:Service", "schema:keywords", WORDS, true},
     {"schema:Service", "schema:license", ONE IRI, true},
     {"schema:Service", "schema:provider", ONE CLASS("schema:Organization"), true},
-    {"schema:Service", "schema:offers", ONE CLASS("schema:Offer"), true},
+    {"schema:Service", "schema:offers", CLASS("schema:Offer"), true},
     {"schema:Service", "schema:termsOfService", IRI},
     {"schema:Service", "schema:areaServed", STRING},
     {"schema:Organization", "schema:name", REQUIRED TEXT},
     {"schema:Organization", "schema:email", ONE STRING, true},
     {"schema:Organization", "schema:url", ONE IRI},
-    {"schema:Offer", "schema:price", REQUIRED ONE "sh:datatype xsd:decimal; "},
-    {"schema:Offer", "schema:priceCurrency",
-     REQUIRED ONE
-     "sh:in ('EUR' 'BGN' 'CHF' 'CZK' 'DKK' 'GBP' 'HUF' 'NOK' 'PLN' 'RON' 'SEK' 'USD'); "},
+    {"schema:Offer", "schema:price", REQUIRED ONE DECIMAL},
+    {"schema:Offer", "schema:priceCurrency", REQUIRED ONE CURRENCY},
 };
 
-enum fc_err fc_built_in_shapes_init(struct fc_built_in_shapes *built_in)
+/* A new service has the class and the terms that a sheet gives it, with "s:" as the sheet's
+ * spelling of schema.org. A schema:Service keeps its own terms, and gets the same further facts. */
+#define OFFERING "gx:ServiceOffering"
+#define SERVICES OFFERING ", schema:Service"
+#define PLANS    "s:Offer, schema:Offer"
+#define AGENTS   "foaf:Agent, schema:Organization"
+static const struct property service_properties[] = {
+    {OFFERING, "dct:title", REQUIRED TEXT},
+    {OFFERING, "dct:description", REQUIRED TEXT},
+    {SERVICES, "s:additionalType", IRI, true},
+    {OFFERING, "dcat:landingPage", IRI, true},
+    {OFFERING, "dcat:keyword", WORDS, true},
+    {OFFERING, "dcat:contactPoint", CLASS("vcard:Kind"), true},
+    {OFFERING, "s:offers", CLASS("s:Offer"), true},
+    {SERVICES, "s:hasCertification", CLASS("s:Certification"), true},
+    {SERVICES, "gx:hostedOn", CLASS("gx:PhysicalResource"), true},
+    {OFFERING, "dct:spatial", IRI},
+    {OFFERING, "dct:publisher", ONE CLASS("foaf:Agent"), true},
+    {SERVICES, "gx:subContractors", CLASS("gx:SubContractor"), true},
+    {SERVICES, "gx:possiblePersonalDataTransfers", CLASS("gx:DataTransfer"), true},
+    {SERVICES, "gx:legalDocuments", CLASS("gx:LegalDocument"), true},
+    {SERVICES, "gx:dataPortability", ONE CLASS("gx:DataPortability"), true},
+    {OFFERING, "s:termsOfService", IRI, true},
+    {OFFERING, "dct:license", ONE IRI},
+    {SERVICES, "odrl:hasPolicy", CLASS("odrl:Set")},
+    {SERVICES, "s:creativeWorkStatus", ONE STRING},
+    {SERVICES, "s:validFrom", ONE DATE},
+    {SERVICES, "s:validThrough", ONE DATE},
+    {OFFERING, "dcat:theme", IRI},
+    {OFFERING, "foaf:page", IRI},
+    {OFFERING, "dcat:endpointURL", IRI},
+    {OFFERING, "dct:format", IRI},
+    {OFFERING, "dct:language", IRI},
+    {OFFERING, "dct:accessRights", ONE IRI},
+    {OFFERING, "dct:issued", ONE DATE},
+    {OFFERING, "dct:modified", ONE DATE},
+    {OFFERING, "dct:identifier", STRING},
+    {OFFERING, "dcat:version", ONE STRING},
+    {"s:Offer", "s:price", REQUIRED ONE DECIMAL},
+    {"s:Offer", "s:priceCurrency", REQUIRED ONE CURRENCY},
+    {PLANS, "s:unitText", ONE STRING, true},
+    {PLANS, "s:priceSpecification", ONE CLASS("s:UnitPriceSpecification"), true},
+    {PLANS, "s:name", ONE STRING, true},
+    {"s:Certification", "s:name", REQUIRED ONE STRING},
+    {"s:Certification", "s:issuedBy", ONE CLASS("s:Organization"), true},
+    {"s:Certification", "s:url", ONE IRI, true},
+    {"s:Certification", "s:validFrom", ONE DATE, true},
+    {"s:Certification", "s:expires", ONE DATE, true},
+    {"gx:LegalPerson, gx:SubContractor", "gx:legalName", ONE STRING, true},
+    {AGENTS ", gx:LegalPerson", "gx:legalAddress", ONE CLASS("gx:Address"), true},
+    {AGENTS, "gx:headquartersAddress", ONE CLASS("gx:Address"), true},
+    {AGENTS, "gx:subOrganisationOf", CLASS("gx:LegalPerson"), true},
+    {"gx:SubContractor", "gx:applicableJurisdiction", STRING, true},
+    {"gx:DataPortability", "gx:means", ONE STRING, true},
+    {"gx:DataPortability", "gx:formats", STRING, true},
+    {"gx:DataPortability", "gx:pricing", ONE STRING, true},
+    {"gx:DataPortability", "own:noticePeriod", ONE STRING, true},
+    {"gx:DataPortability", "own:transitionPeriod", ONE STRING, true},
+    {"gx:DataPortability", "own:retrievalPeriod", ONE STRING, true},
+    {"gx:DataPortability", "gx:deletionTimeframe", ONE STRING, true},
+    {"gx:DataPortability", "gx:documentations", IRI, true},
+};
+
+static void append_shape(struct fc_buf *turtle, const struct property *property, size_t order)
 {
+    fc_buf_format(
+        turtle,
+        "[ a sh:NodeShape; sh:targetClass %s; sh:property [ sh:path %s; %ssh:order %zu ] ] .\n",
+        property->target, property->path, property->constraints, order);
+    if (property->recommended)
+        fc_buf_format(turtle,
+                      "[ sh:targetClass %s; sh:property [ sh:path %s; sh:minCount 1; "
+                      "sh:severity sh:Warning ] ] .\n",
+                      property->target, property->path);
+}
+
+enum fc_err fc_built_in_shapes_init(struct fc_built_in_shapes *built_in, const char *kind)
+{
+    enum {
+        GENERAL = sizeof properties / sizeof properties[0],
+        OF_SERVICES = sizeof service_properties / sizeof service_properties[0],
+    };
     struct fc_buf turtle = {0};
     struct fc_error fault;
     *built_in = (struct fc_built_in_shapes){NULL, NULL};
     fc_buf_text(&turtle, prefixes);
-    for (size_t i = 0; i < sizeof properties / sizeof properties[0]; i++) {
-        fc_buf_format(
-            &turtle,
-            "[ a sh:NodeShape; sh:targetClass %s; sh:property [ sh:path %s; %ssh:order %zu ] ] .\n",
-            properties[i].target, properties[i].path, properties[i].constraints, i);
-        if (properties[i].recommended)
-            fc_buf_format(&turtle,
-                          "[ sh:targetClass %s; sh:property [ sh:path %s; sh:minCount 1; "
-                          "sh:severity sh:Warning ] ] .\n",
-                          properties[i].target, properties[i].path);
-    }
+    for (size_t i = 0; i < GENERAL; i++)
+        append_shape(&turtle, &properties[i], i);
+    for (size_t i = 0; i < OF_SERVICES && strcmp(kind, "service") == 0; i++)
+        append_shape(&turtle, &service_properties[i], GENERAL + i);
     enum fc_err err = fc_buf_check(&turtle);
     if (err == FC_OK)
         err = fc_rdf_create(&built_in->graph);
@@ -140,5 +218,12 @@ const char *fc_built_in_class(const char *kind)
         return "http://www.w3.org/ns/dcat#Dataset";
     if (strcmp(kind, "data service") == 0)
         return "http://www.w3.org/ns/dcat#DataService";
-    return strcmp(kind, "service") == 0 ? "https://schema.org/Service" : NULL;
+    return strcmp(kind, "service") == 0 ? FC_SERVICE_CLASS : NULL;
+}
+
+bool fc_built_in_yields(const char *class_iri)
+{
+    const struct fc_span iri = fc_span_str(class_iri);
+    return fc_span_begins(iri, fc_span_str(FC_SERVICE_GX)) ||
+           fc_span_begins(iri, fc_span_str(FC_SERVICE_SCHEMA));
 }

@@ -3,6 +3,7 @@
 
 #include "node/control/render/record_text.h"
 #include "node/control/render/show.h"
+#include "node/formats/input/documents.h"
 #include "node/http/offers/offers.h"
 #include "node/http/rows/sources.h"
 #include "node/http/server/keyless_members.h"
@@ -350,16 +351,21 @@ void fc_offers_get_groups(struct fc_http_call *call)
 
 void fc_offers_post_preview(struct fc_http_call *call)
 {
-    const struct fc_files files = {
-        .key = fc_span_str(""), .content = fc_http_body(call), .now_ms = fc_http_now_ms(call)};
+    struct fc_files files = {.key = fc_span_str(""), .now_ms = fc_http_now_ms(call)};
+    struct fc_buf decoded = {0};
+    struct fc_error fault;
     struct fc_request_reader reader;
-    struct fc_document document;
-    const bool readable = fc_show_describe(&files, &document);
+    struct fc_document document = {0};
+    /* The body is read as publishing would read it, for example without a byte order mark. */
+    const bool readable =
+        fc_documents_single(fc_http_body(call), &decoded, &files.content, &fault) == FC_OK &&
+        fc_show_describe(&files, &document);
     struct fc_json *json = fc_json_create();
     fc_json_object(json, NULL);
     enum fc_err err = fc_description_with_rows_json(json, readable ? &document : NULL, files,
                                                     fc_request_reader(call, &reader));
     fc_document_finish(&document);
+    fc_buf_finish(&decoded);
     fc_json_end(json);
     fc_api_reply_json(call, json, err, "the document cannot be described");
 }

@@ -118,8 +118,9 @@ static void input_json(struct fc_json *json, const struct fc_form_source *source
     }
 }
 
+/* `owner` is the form's class if only the built-in shapes have the field, and otherwise NULL. */
 static void field_json(struct fc_json *json, const struct fc_form_source *source,
-                       const struct fc_shacl_field *field)
+                       const struct fc_shacl_field *field, const char *owner)
 {
     if (field->max_count == 0)
         return;
@@ -135,14 +136,15 @@ static void field_json(struct fc_json *json, const struct fc_form_source *source
         fc_json_uint(json, "max", field->max_count);
     if (field->class_iri)
         fc_json_text(json, "class", field->class_iri);
-    input_json(json, source, field);
+    if (!owner || !fc_service_input_json(json, owner, field->predicate))
+        input_json(json, source, field);
     fc_json_end(json);
 }
 
 /* Built-in fields come first, in their order, then those that only the rules have. */
 static void fields_json(struct fc_json *json, const struct fc_form_source *source,
-                        const struct fields *usual, const struct fields *of_class,
-                        const struct fields *of_shape)
+                        const char *class_iri, const struct fields *usual,
+                        const struct fields *of_class, const struct fields *of_shape)
 {
     fc_json_array(json, "fields");
     for (size_t i = 0; i < usual->count; i++) {
@@ -150,7 +152,7 @@ static void fields_json(struct fc_json *json, const struct fc_form_source *sourc
         const struct fc_shacl_field *ruled = find(of_shape, field->predicate);
         ruled = ruled ? ruled : find(of_class, field->predicate);
         const struct fc_shacl_field merged = ruled ? merge(*ruled, field) : *field;
-        field_json(json, source, &merged);
+        field_json(json, source, &merged, ruled ? NULL : class_iri);
     }
     for (size_t i = 0; i < of_shape->count + of_class->count; i++) {
         const bool first = i < of_shape->count;
@@ -158,7 +160,7 @@ static void fields_json(struct fc_json *json, const struct fc_form_source *sourc
             first ? &of_shape->items[i] : &of_class->items[i - of_shape->count];
         if (!find(usual, field->predicate) && (first || !find(of_shape, field->predicate))) {
             const struct fc_shacl_field merged = merge(*field, NULL);
-            field_json(json, source, &merged);
+            field_json(json, source, &merged, NULL);
         }
     }
     fc_json_end(json);
@@ -173,11 +175,14 @@ enum fc_err fc_form_json(struct fc_json *json, const struct fc_form_source *sour
         err = class_fields(source->rules.shapes, class_iri, &of_class);
     if (err == FC_OK && shape)
         err = fc_shacl_shape_fields(source->rules.shapes, shape, &of_shape.items, &of_shape.count);
+    if (err == FC_OK && usual.count > 0 && of_class.count + of_shape.count > 0 &&
+        fc_built_in_yields(class_iri))
+        usual.count = 0;
     if (err == FC_OK) {
         fc_json_object(json, NULL);
         fc_json_text(json, "class", class_iri);
         fc_json_bool(json, "built_in", usual.count > 0);
-        fields_json(json, source, &usual, &of_class, &of_shape);
+        fields_json(json, source, class_iri, &usual, &of_class, &of_shape);
         fc_json_end(json);
     }
     free(usual.items);
@@ -207,14 +212,21 @@ static enum fc_err is_of_kind(const char *class_iri, const char *kind, bool *is)
     return err;
 }
 
-static void class_json(struct fc_json *json, const char *class_iri, const char *kind)
+static void class_json(struct fc_json *json, const char *class_iri, const char *kind, bool built_in)
 {
-    const char *usual = fc_built_in_class(kind);
     fc_json_object(json, NULL);
     fc_json_text(json, "kind", kind);
     fc_json_text(json, "class", class_iri);
-    fc_json_bool(json, "built_in", usual && strcmp(usual, class_iri) == 0);
+    fc_json_bool(json, "built_in", built_in);
     fc_json_end(json);
+}
+
+/* Whether a class of the rules has a built-in form, which they complete. */
+static bool is_completed(const char *class_iri, const char *kind)
+{
+    const char *usual =
+        strcmp(kind, "service") == 0 ? "https://schema.org/Service" : fc_built_in_class(kind);
+    return usual && strcmp(usual, class_iri) == 0;
 }
 
 enum fc_err fc_form_classes_json(struct fc_json *json, const struct fc_form_source *source,
@@ -229,11 +241,11 @@ enum fc_err fc_form_classes_json(struct fc_json *json, const struct fc_form_sour
         if (err != FC_OK)
             return err;
         if (is && strcmp(classes[i], "http://www.w3.org/ns/dcat#Catalog") != 0) {
-            class_json(json, classes[i], kind);
+            class_json(json, classes[i], kind, is_completed(classes[i], kind));
             found++;
         }
     }
     if (found == 0 && fc_built_in_class(kind))
-        class_json(json, fc_built_in_class(kind), kind);
+        class_json(json, fc_built_in_class(kind), kind, true);
     return FC_OK;
 }

@@ -62,7 +62,7 @@ static void describe_form(void *kept)
         }
         shape = fc_shacl_shape_at(shapes, job->shape);
     }
-    job->err = fc_built_in_shapes_init(&built_in);
+    job->err = fc_built_in_shapes_init(&built_in, job->kind);
     source.built_in = built_in.shapes;
     if (job->err == FC_OK) {
         job->err =

@@ -12,12 +12,23 @@ struct fc_built_in_shapes {
     struct fc_rdf *graph;
     struct fc_shacl_shapes *shapes;
 };
-/* Call fc_built_in_shapes_finish even after an error. FC_E_NOMEM, FC_E_IO. */
-FC_MUST_USE enum fc_err fc_built_in_shapes_init(struct fc_built_in_shapes *built_in);
+/* The shapes for entries of a kind. Call fc_built_in_shapes_finish even after an error. FC_E_NOMEM,
+ * FC_E_IO. */
+FC_MUST_USE enum fc_err fc_built_in_shapes_init(struct fc_built_in_shapes *built_in,
+                                                const char *kind);
 void fc_built_in_shapes_finish(struct fc_built_in_shapes *built_in);
 
 /* The class of the built-in form for a kind of entry; NULL: there is none. */
 const char *fc_built_in_class(const char *kind);
+/* Whether rules that describe the class replace its built-in form, and do not just complete it.
+ * Gaia-X's shapes are closed, so an added field would break them. */
+bool fc_built_in_yields(const char *class_iri);
+
+/* -- service_inputs.c -------------------------------------------------------------------------- */
+
+/* Writes "instead" into the open object of a built-in field. If it also writes "input" and what
+ * belongs to that, it returns true. */
+bool fc_service_input_json(struct fc_json *json, const char *class_iri, const char *predicate);
 
 /* -- form_choices.c ---------------------------------------------------------------------------- */
 

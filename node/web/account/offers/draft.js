@@ -2,7 +2,8 @@
  * remembers where the document has it, so that patch.js changes nothing else. */
 import { parse, stringOf } from "./json_tree.js";
 import { placeName } from "./places.js";
-import { localName, prefixes } from "./values.js";
+import { RESOURCE, SERVICE, servicePrefixes } from "./service.js";
+import { isWrapped, localName, prefixes } from "./values.js";
 /** @import { Draft, Entry, Field, Form, Group, Json, LoadForm, OutlineNode, OutlineValue, Subject, Value } from "./types.js" */
 
 export function newId() {
@@ -46,6 +47,32 @@ export const takesName = async ({ loadForm }, field) => Boolean(field.countries)
 
 /** @typedef {{ subjects: Subject[], at: Map<number | undefined, Json>, shown: Set<Subject>, loadForm: LoadForm }} Reader */
 
+const NIL = "http://www.w3.org/1999/02/22-rdf-syntax-ns#nil";
+/**
+ * schema.org's terms are the same with "http" and with "https".
+ * @type {(a: string, b: string) => boolean}
+ */
+const isSame = (a, b) => a.replace("https://schema.org/", "http://schema.org/") === b.replace("https://schema.org/", "http://schema.org/");
+
+/**
+ * The text or IRI at the end of a path, if the nodes on the way state nothing else.
+ * @type {(reader: Reader, node: Subject | undefined, path: string[], fixed?: Record<string, string>) => string | undefined}
+ */
+function endOf(reader, node, [property, ...rest], fixed = {}) {
+  if (!node) return undefined;
+  if (!property) return node.values.length === 0 ? node.id : undefined;
+  const [only, ...more] = node.values.filter((it) => !Object.entries(fixed).some(([name, text]) => isSame(name, it.property) && text === it.text));
+  if (!only || more.length > 0 || node.values.length !== Object.keys(fixed).length + 1 || !isSame(only.property, property)) return undefined;
+  return only.node === undefined && rest.length === 0 ? only.text : endOf(reader, reader.subjects[only.node ?? -1], rest);
+}
+
+/**
+ * The one value that a node wraps, if the field shows it without that node.
+ * @type {(reader: Reader, field: Field, node: Subject) => string | undefined}
+ */
+const unwrapped = (reader, field, node) => field.path ? endOf(reader, node, field.path, field.fixed)
+  : field.choices?.find((it) => it.path && endOf(reader, node, it.path) === it.value)?.value;
+
 /** @type {(reader: Reader, field: Field, stored: OutlineValue) => Promise<Value>} */
 async function readValue(reader, field, stored) {
   const language = stored.language ?? "", target = reader.subjects[stored.node ?? -1];
@@ -53,13 +80,16 @@ async function readValue(reader, field, stored) {
   const value = (input, text, group) => ({ input, text, language, group, before: { text, language, stored } });
   const json = reader.at.get(target ? stored.at : stored.text_at);
   if (!json || !reader.at.has(stored.at)) return value("kept", stored.text ?? "");
+  if (field.instead && (target ? target.id === NIL : stored.text === field.instead)) return value("word", field.instead);
+  const inner = target && unwrapped(reader, field, target);
+  if (inner !== undefined) return value(field.input, inner);
   const isPlace = await takesName(reader, field);
   if (!target) {
     if (stored.text === undefined || (stringOf(json) ?? json.raw) !== stored.text) return value("kept", stored.text ?? "");
     return value(isPlace ? "place" : field.input === "node" ? "text" : field.input, stored.text);
   }
   const named = target.id && !target.id.startsWith("_:") ? target.id : undefined;
-  const isLink = named && (target.values.length === 0 || field.input === "choice" || reader.shown.has(target));
+  const isLink = named && (target.values.length === 0 || (field.input === "choice" && !isWrapped(field)) || reader.shown.has(target));
   if (isPlace && isLink) return value("place", placeName(field, named));
   const [label, ...more] = target.values;
   if (isPlace && !named && more.length === 0 && label?.text && localName(label.property) === "prefLabel") return value("place", label.text);
@@ -69,13 +99,16 @@ async function readValue(reader, field, stored) {
   return value("node", "", await readGroup(reader, target, form));
 }
 
+/** @type {(form: Form, stored: OutlineValue) => Field | undefined} */
+const fieldOf = ({ fields }, { property }) => fields.find((it) => it.property === property) ?? fields.find((it) => isSame(it.property, property));
+
 /** @type {(reader: Reader, subject: Subject, form: Form) => Promise<Group>} */
 async function readGroup(reader, subject, form) {
   const slots = [];
   reader.shown.add(subject);
   for (const field of form.fields) {
     const values = [];
-    for (const stored of subject.values) if (stored.property === field.property) values.push(await readValue(reader, field, stored));
+    for (const stored of subject.values) if (fieldOf(form, stored) === field) values.push(await readValue(reader, field, stored));
     slots.push({ field, values });
   }
   return { id: subject.id?.startsWith("_:") ? "" : subject.id ?? "", class: subject.types[0], builtIn: form.built_in, slots, subject };
@@ -87,7 +120,9 @@ export async function readDraft(entry, loadForm) {
   const byId = (/** @type {unknown} */ id) => subjects.find((it) => id && it.id === id && it.values.length > 0);
   const subject = byId(entry.subject) ?? byId(entry.key) ?? subjects[subjects.length - 1];
   const forms = await Promise.all(subject.types.slice(0, 8).map((type) => loadForm({ class: type })));
-  const [best] = forms.sort((a, b) => b.fields.length - a.fields.length);
+  /* The built-in form is for the services that it and spreadsheets make, not for those in Gaia-X's own terms. */
+  const fits = (/** @type {Form} */ it) => !it.built_in || it.class !== SERVICE || subject.types.includes(RESOURCE);
+  const [best] = forms.filter(fits).sort((a, b) => b.fields.length - a.fields.length);
   const reader = { subjects, at: parse(entry.text).at, shown: new Set(), loadForm };
   const root = await readGroup(reader, subject, best?.fields.length ? best : ownForm(subject));
   return { entry, root, subjects, renamed: new Map(), loadForm };
@@ -95,9 +130,13 @@ export async function readDraft(entry, loadForm) {
 
 /**
  * An entry that states only its id and its class.
- * @type {(type: string, key?: string) => Entry}
+ * @type {(type: string, key?: string, builtIn?: boolean) => Entry}
  */
-export function emptyEntry(type, key = newId()) {
+export function emptyEntry(type, key = newId(), builtIn = false) {
+  if (builtIn && type === SERVICE) {
+    const text = JSON.stringify({ "@context": servicePrefixes, "@id": key, "@type": ["gx:ServiceOffering", "dcat:Resource"] });
+    return { key, text, outline: [{ at: 0, id: key, types: [SERVICE, RESOURCE], values: [] }] };
+  }
   const isDcat = type.startsWith(prefixes.dcat);
   const context = Object.entries(prefixes).filter(([name]) => name === "xsd" || (name === "schema") !== isDcat);
   const [prefix, namespace] = context.find(([, iri]) => type.startsWith(iri)) ?? [];

@@ -13,6 +13,7 @@ import { findingsOf } from "./findings.js";
 import { FormView } from "./form_view.js";
 import { accountPath, decided, decisionNotice, errorText, frame, guarded, HOME, report, tellNext } from "./parts.js";
 import { documentOf } from "./patch.js";
+import { arranged, SERVICE } from "./service.js";
 import { isFilled, localName } from "./values.js";
 /** @import { Audience, Draft, Entry, Finding, LoadForm, Page } from "./types.js" */
 
@@ -24,7 +25,10 @@ function formLoader({ signal }, kind) {
   return async ({ class: type = "", shape }) => {
     const query = [["kind", kind], ["class", type], ["language", current()], ...shape === undefined ? [] : [["shape", String(shape)]]];
     const key = `${shape} ${type}`;
-    if (!forms.has(key)) forms.set(key, await send("GET", "/v1/account/form", { query, signal }));
+    if (!forms.has(key)) {
+      const form = await send("GET", "/v1/account/form", { query, signal });
+      forms.set(key, kind === "service" ? arranged(form) : form);
+    }
     return forms.get(key);
   };
 }
@@ -174,7 +178,7 @@ async function namePublisher(draft, name) {
   const slot = draft.root.slots.find(({ field }) => field.input === "node" && /^(publisher|provider)$/.test(localName(field.property)));
   if (!slot) return;
   const value = await newValue(draft, slot.field, ""), named = value.group?.slots.find(({ field }) => localName(field.property) === "name");
-  named?.values.push({ input: named.field.input, text: name, language: named.field.tagged ? current() : "" });
+  named?.values.push({ input: named.field.input, text: name, language: named.field.tagged && draft.root.class !== SERVICE ? current() : "" });
   if (isFilled(value)) slot.values.push(value);
 }
 
@@ -201,9 +205,10 @@ export async function openNew(page, kind, query) {
   if (!form) {
     const search = (/** @type {Kind} */ it) => String(new URLSearchParams({ ...!it.built_in && { class: it.class }, ...restore && { restore } })).replace(/^./, "?$&");
     const link = (/** @type {Kind} */ it) => h("li", {}, h("a", { class: "card", href: `${HOME}/new/${slug(it)}${search(it)}` }, nameOf(it)));
-    return frame(page, restore ? undefined : "/new", heading, h("h2", {}, t("offers.choose")), h("ul", { class: "kinds" }, forms.map(link)));
+    const credential = h("li", {}, h("a", { class: "card", href: `${HOME}/credential` }, t("offers.credential")));
+    return frame(page, restore ? undefined : "/new", heading, h("h2", {}, t("offers.choose")), h("ul", { class: "kinds" }, forms.map(link), credential));
   }
-  const draft = await readDraft({ ...emptyEntry(form.class, old?.key), restores: old?.etag }, formLoader(page, form.kind));
+  const draft = await readDraft({ ...emptyEntry(form.class, old?.key, form.built_in), restores: old?.etag }, formLoader(page, form.kind));
   await namePublisher(draft, page.participant.name);
   return new Editor(page, draft, await chooseAudience(page)).open(`${heading}: ${nameOf(form)}`);
 }

@@ -27,6 +27,12 @@ export function reportOf(report, nameOf) {
 const slotsOf = (group) => group.slots.flatMap((slot) =>
   [{ group, slot }, ...slot.values.flatMap((it) => it.group && isFilled(it) && isDescribed(it.group) ? slotsOf(it.group) : [])]);
 
+/**
+ * Whether a price plan needs a currency, which "on request" and "0" do not.
+ * @type {(group: Group) => boolean}
+ */
+const hasAmount = ({ slots }) => slots.some(({ field, values }) => field.datatype?.endsWith("#decimal") && values.some((it) => isFilled(it) && /[1-9]/.test(it.text)));
+
 /** @type {(draft: Draft, group: Group, slot: Slot) => Finding | undefined} */
 function check(draft, group, slot) {
   const filled = slot.values.filter(isFilled);
@@ -35,6 +41,7 @@ function check(draft, group, slot) {
     if (error) return { slot, text: t(`offers.error.${error}`), blocks: true };
   }
   if (slot.field.level !== "required" || filled.length > 0) return undefined;
+  if (localName(slot.field.property) === "priceCurrency" && !hasAmount(group)) return undefined;
   return { slot, text: t("offers.error.required"), blocks: group === draft.root && !draft.entry.etag };
 }
 

@@ -1,19 +1,22 @@
 /* A draft as nested fieldsets, with its findings beside their fields. */
 import { h, icon, replace, say } from "../../js/dom.js";
 import { current, list, t } from "../../js/i18n.js";
-import { labelOf } from "../../js/labels.js";
+import { capitalised, labelOf } from "../../js/labels.js";
 import { notice } from "../../js/states.js";
 import { newValue, takesName } from "./draft.js";
 import { controlsFor, valueLabel } from "./inputs.js";
 import { errorText } from "./parts.js";
+import { SECTIONS } from "./service.js";
 import { isFilled, localName } from "./values.js";
-/** @import { Draft, Finding, Group, Slot, Value } from "./types.js" */
+/** @import { Draft, Field, Finding, Group, Slot, Value } from "./types.js" */
 
 const OPEN_DEPTH = 2; /* required groups below this depth wait for "Add", as shapes may be recursive */
 /** @type {(element: Element) => void} */
 const focusIn = (element) => /** @type {HTMLElement | null} */ (element.querySelector("input, select, textarea, button"))?.focus();
 /** @type {(slot: Slot) => boolean} */
 const isLicence = ({ field }) => localName(field.property) === "license";
+/** @type {(field: Field) => string} */
+const nameOf = (field) => field.label ?? labelOf(field);
 /** @type {(value: Value) => string} */
 const idOf = (value) => value.group?.id ?? value.text;
 /** @type {(element: Element) => void} */
@@ -37,23 +40,49 @@ export class FormView {
   }
 
   /**
-   * Required and recommended fields, then the optional ones, folded unless they have a value.
+   * Required and recommended fields, then sections and the optional fields, folded unless they have a value.
    * @type {(group: Group, path: string[]) => Promise<HTMLElement>}
    */
   async group(group, path) {
     const names = (/** @type {Slot} */ { field }) => path.length === 0 && /^(name|title|description)$/.test(localName(field.property));
     const rank = (/** @type {Slot} */ it) => it.field.level === "required" || names(it) ? 0 : it.field.level === "recommended" || isLicence(it) || it.values.some(isFilled) ? 1 : 2;
     const [required, usual, optional] = await Promise.all([0, 1, 2].map((level) =>
-      Promise.all(group.slots.filter((it) => rank(it) === level).map((it) => this.slot(it, path)))));
+      Promise.all(group.slots.filter((it) => !it.field.section && rank(it) === level).map((it) => this.slot(it, path)))));
+    const sections = await Promise.all(SECTIONS.map((key) => this.section(key, group.slots.filter((it) => it.field.section === key), path)));
     const id = !group.subject && !group.builtIn && h("label", { class: "slot" }, h("span", { class: "name" }, t("absence.key")),
       h("input", { class: "control", type: "text", inputmode: "url", on: { input: (/** @type {any} */ event) => { group.id = event.target.value.trim(); } } }));
-    return h("div", { class: "group" }, id, required, usual,
+    return h("div", { class: "group" }, id, required, usual, sections,
       optional.length > 0 && h("details", {}, h("summary", {}, t("offers.more")), h("div", { class: "group" }, optional)));
+  }
+
+  /** @type {(key: string, slots: Slot[], path: string[]) => Promise<HTMLElement | false>} */
+  async section(key, slots, path) {
+    const open = slots.some((slot) => slot.values.some((it) => it.before));
+    return slots.length > 0 && h("details", { class: "section", open }, h("summary", {}, t(key)),
+      h("div", { class: "group" }, await Promise.all(slots.map((it) => this.slot(it, path)))));
+  }
+
+  /**
+   * The box for a word such as "none". Ticking it sets the other values aside, and clearing it brings them back.
+   * @type {(slot: Slot, word: string, toggled: () => void) => HTMLElement}
+   */
+  word(slot, word, toggled) {
+    const stored = slot.values.find((it) => it.input === "word"), value = stored ?? { input: "word", text: word, language: "", removed: true };
+    /** @type {Value[]} */
+    let aside = [];
+    if (!stored) slot.values.push(value);
+    const box = h("input", { type: "checkbox", checked: !value.removed, on: { input: () => {
+      if (box.checked) aside = slot.values.filter((it) => it !== value && !it.removed);
+      for (const it of aside) it.removed = box.checked;
+      value.removed = !box.checked;
+      toggled();
+    } } });
+    return h("label", { class: "tick" }, box, capitalised(t(word === "none" ? "jurisdiction.none" : "price.on-request")));
   }
 
   /** @type {(slot: Slot, value: Value, path: string[], removed: () => void) => Promise<HTMLElement>} */
   async value(slot, value, path, removed) {
-    const label = labelOf(slot.field), remove = t("offers.remove", { name: label });
+    const label = nameOf(slot.field), remove = t("offers.remove", { name: label });
     const click = () => {
       value.removed = true;
       row.remove();
@@ -67,13 +96,15 @@ export class FormView {
 
   /** @type {(slot: Slot, path: string[]) => Promise<HTMLElement>} */
   async slot(slot, path) {
-    const { field } = slot, label = labelOf(field), id = `slot-${++this.serial}`, required = field.level === "required";
+    const { field } = slot, label = nameOf(field), id = `slot-${++this.serial}`, required = field.level === "required";
     const rows = h("div", { class: "values" }), messages = h("div", { class: "messages", id: `${id}-messages` });
     const named = await takesName(this.draft, field), simple = named || field.input !== "node";
     const hasFiles = path.length === 0 && this.draft.root.slots.some((it) => localName(it.field.property) === "distribution");
     const hint = field.description || (named ? t("offers.hint.place") : hasFiles && isLicence(slot) && t("offers.hint.license"));
     const refresh = () => {
-      for (const it of [add, describe]) if (it) it.hidden = rows.children.length >= (field.max ?? Infinity);
+      const worded = slot.values.some((it) => it.input === "word" && !it.removed);
+      rows.hidden = worded && !slot.values.some((it) => it.input !== "word" && isFilled(it));
+      for (const it of [add, describe]) if (it) it.hidden = worded || rows.children.length >= (field.max ?? Infinity);
       rows.classList.toggle("single", simple && rows.children.length === 1 && slot.values.every((it) => !it.group));
       for (const it of rows.querySelectorAll(":scope > .value > .control:not(span)")) {
         it.setAttribute("aria-describedby", `${id}-hint ${id}-messages`);
@@ -102,12 +133,13 @@ export class FormView {
       if (event.target.closest("fieldset") === element) state.touched = true;
     };
     const element = h("fieldset", { class: "slot", id, tabindex: "-1", "data-property": field.property, on: { input: touch } },
-      h("legend", { class: "name" }, label, required && h("span", { class: "small muted" }, ` (${t("offers.required")})`)),
-      h("p", { class: "small muted", id: `${id}-hint`, hidden: !hint }, hint), rows, hasFiles && isLicence(slot) && this.ownLicences, messages, add, describe);
+      h("legend", { class: field.section && label === t(field.section) ? "unseen" : "name" }, label, required && h("span", { class: "small muted" }, ` (${t("offers.required")})`)),
+      h("p", { class: "small muted", id: `${id}-hint`, hidden: !hint }, hint), rows, field.instead && this.word(slot, field.instead, refresh),
+      hasFiles && isLicence(slot) && this.ownLicences, messages, add, describe);
     const state = { element, messages, path: [...path, label], touched: false };
     this.slots.set(slot, state);
-    for (const value of slot.values) if (!value.removed) rows.append(await this.value(slot, value, path, removed));
-    if (rows.children.length === 0 && (simple || (required && path.length < OPEN_DEPTH))) await append();
+    for (const value of slot.values) if (!value.removed && value.input !== "word") rows.append(await this.value(slot, value, path, removed));
+    if (rows.children.length === 0 && (simple || field.open || (required && path.length < OPEN_DEPTH))) await append();
     refresh();
     return element;
   }

@@ -16,6 +16,7 @@ export async function open({ place, signal, go, parts: [section = "", ...rest], 
   const page = { place, signal, go, participant, participants, standing, halted: Boolean(standing && isHalted(standing)) };
   if (ofEntry) return (await import("./editor.js")).openEntry(page, rest[1], section === "copy");
   if (section === "new") return (await import("./editor.js")).openNew(page, rest[0], new URLSearchParams(location.search));
+  if (section === "credential") return (await import("./credential.js")).openCredential(page);
   if (section === "sheet") return (await import("./sheet.js")).openSheet(page);
   if (section === "sources") return (await import("./sources.js")).openSources(page, rest[0]);
   if (section === "") return (await import("./list.js")).openList(page);

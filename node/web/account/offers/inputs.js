@@ -3,6 +3,7 @@ import { h } from "../../js/dom.js";
 import { current, known, languages, t, tongue } from "../../js/i18n.js";
 import { capitalised } from "../../js/labels.js";
 import { countryNames } from "./places.js";
+import { areaName, unitName } from "./service.js";
 import { isEmail, localName, typeOf } from "./values.js";
 /** @import { Choice, Field, Value } from "./types.js" */
 
@@ -14,6 +15,7 @@ export const optionsOf = (options, chosen) => options.map(([value, text]) => h("
 /** @type {(field: Field, choice: Choice) => string} */
 function choiceLabel({ list }, { value, code, label, literal }) {
   if (list === "language" && code && tongue(code) !== code) return capitalised(tongue(code));
+  if (list === "country" || list === "unit") return (list === "unit" ? unitName : areaName)(value);
   const key = `${list}.${code}`;
   return code && known(key) ? capitalised(t(key)) : label ?? (literal ? value : localName(value));
 }
@@ -29,6 +31,7 @@ export function valueLabel(field, value) {
 const common = {
   license: ["CC0-1.0", "CC-BY-4.0", "CC-BY-SA-4.0", "ODbL-1.0"],
   format: ["CSV", "XLSX", "JSON", "XML", "GEOJSON", "PDF"],
+  country: ["EU", "EEA"],
 };
 
 /** @type {(value: Value, tag: string, attributes: object, text?: string) => HTMLInputElement} */
@@ -79,6 +82,10 @@ export function controlsFor(field, value, label) {
   if (value.input === "place") {
     const list = `countries-${++lists}`;
     return [typed(value, "input", { type: "text", list, "aria-label": label }), h("datalist", { id: list }, countryNames(field).map((it) => h("option", { value: it })))];
+  }
+  if (value.input === "literal" && field.choices) {
+    const list = `suggestions-${++lists}`;
+    return [typed(value, "input", { type: "text", list, "aria-label": label }), h("datalist", { id: list }, field.choices.map((it) => h("option", { value: it.value })))];
   }
   if (value.input === "text") return text(field, value, label);
   if (value.input !== "literal" && isEmail(field)) return [typed(value, "input", { type: "text", inputmode: "email", "aria-label": label }, value.text.replace(/^mailto:/, ""))];

@@ -2,7 +2,7 @@
  * keywords, and with full IRIs unless the context is known to be harmless, so they mean the same
  * under any context. Everything else keeps its spelling. */
 import { append, assign, member, parse, remove, stringify, stringOf } from "./json_tree.js";
-import { isDescribed, isFilled, isUnchanged, itemsOf, prefixes, stated } from "./values.js";
+import { isDescribed, isFilled, isUnchanged, isWrapped, itemsOf, prefixes, stated } from "./values.js";
 /** @import { Draft, Field, Group, Json, OutlineValue, Subject, Value } from "./types.js" */
 
 const PREFERRED_LABEL = "http://www.w3.org/2004/02/skos/core#prefLabel";
@@ -42,14 +42,23 @@ class Patch {
   /** @type {(group: Group) => object} */
   groupJson(group) {
     const members = group.slots.map(({ field, values }) => {
-      const all = values.filter(isFilled).map((it) => this.valueJson(field, it));
+      const all = values.flatMap((it) => itemsOf(field, it)).filter(isFilled).map((it) => this.valueJson(field, it));
       return [this.short(field.property), all.length > 1 ? all : all[0]];
     });
     return { "@id": group.id || group.fallbackId, "@type": group.class && this.short(group.class), ...Object.fromEntries(members) };
   }
 
+  /** @type {(field: Field, value: Value, path: string[]) => object} */
+  wrappedJson(field, value, [first, ...rest]) {
+    const bare = this.valueJson({ ...field, class: undefined, path: undefined, choices: field.choices?.map((it) => ({ ...it, path: undefined })) }, value);
+    const fixed = Object.entries(field.fixed ?? {}).map(([property, text]) => [this.short(property), this.prefixes ? text : { "@value": text }]);
+    return { "@type": field.class && this.short(field.class), [this.short(first)]: rest.reduceRight((inner, it) => ({ [this.short(it)]: inner }), bare), ...Object.fromEntries(fixed) };
+  }
+
   /** @type {(field: Field, value: Value) => unknown} */
   valueJson(field, value) {
+    const path = field.path ?? field.choices?.find((it) => it.value === value.text)?.path;
+    if (path && value.input === field.input) return this.wrappedJson(field, value, path);
     if (value.group) return isDescribed(value.group) ? this.groupJson(value.group) : { "@id": value.group.id };
     const { text, iri, datatype, language, label } = stated(field, value);
     if (!field.property.includes(":") && !language) return text; /* plain JSON */
@@ -68,7 +77,7 @@ class Patch {
   rewrite(field, value, stored) {
     const { text, iri, datatype, language } = stated(field, value), target = this.draft.subjects[stored.node ?? -1];
     const json = this.at.get(target ? stored.at : stored.text_at);
-    if (json?.kind !== "scalar") return false;
+    if (json?.kind !== "scalar" || isWrapped(field)) return false;
     if (stringOf(json) === undefined) { /* a number or a boolean */
       if (language || !/^(true|false|-?(0|[1-9]\d*)(\.\d+)?)$/.test(text)) return false;
       json.raw = text;

@@ -13,13 +13,17 @@ export interface Decided { key: string; key_hash: string; decision: string; with
 /* The choice of who can read; `group` is empty for everyone. */
 export interface Audience { element: HTMLElement; group: () => string; query: () => string[][] }
 
-export interface Choice { value: string; label?: string; code?: string; literal?: boolean; datatype?: string; language?: string }
-export type Input = "text" | "literal" | "iri" | "choice" | "node" | "place" | "kept";
+export interface Choice { value: string; label?: string; code?: string; literal?: boolean; datatype?: string; language?: string; path?: string[] }
+export type Input = "text" | "literal" | "iri" | "choice" | "node" | "place" | "word" | "kept";
 export interface Field {
   property: string; level: "required" | "recommended" | "optional"; input: Input;
   name?: string | null; description?: string | null; max?: number; datatype?: string; tagged?: boolean;
   class?: string; shape?: number; needs_id?: boolean;
   choices?: Choice[]; closed?: boolean; list?: string; label_property?: string; countries?: Record<string, string>;
+  path?: string[]; /* the value is in a node of its own, at the end of these properties; a choice may have its own */
+  fixed?: Record<string, string>; /* what else that node states */
+  instead?: string; /* a word that may stand in place of all values, such as "none" */
+  label?: string; section?: string; open?: boolean; /* from service.js; an open group is shown without "Add" */
 }
 export interface Form { class?: string | null; built_in: boolean; fields: Field[] }
 export type LoadForm = (of: { class?: string; shape?: number }) => Promise<Form>;

@@ -8,6 +8,12 @@ export { isIri, localName, prefixes };
 /** @type {(field: Field) => boolean} */
 export const isEmail = (field) => /^(hasEmail|mbox|email)$/.test(localName(field.property));
 
+/**
+ * Whether each value of the field is in a node of its own.
+ * @type {(field: Field) => boolean}
+ */
+export const isWrapped = (field) => Boolean(field.path ?? field.choices?.[0]?.path);
+
 /** @type {(field: Field) => "date" | "integer" | "decimal" | "boolean" | "url" | undefined} */
 export function typeOf({ datatype = "" }) {
   const name = datatype.replace(XSD, "");
@@ -27,6 +33,7 @@ const dates = [[/^\d{4}-\d\d-\d\d$/, "date"], [/^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\
  */
 export function stated(field, value) {
   let text = value.text.trim();
+  if (value.input === "word") return { text };
   const choice = value.input === "choice" ? field.choices?.find((it) => it.value === value.text) : undefined;
   if (choice) return { text: choice.value, iri: !choice.literal, datatype: choice.datatype, language: choice.language, label: choice.label };
   if (value.input === "place" && !/^(\w+:\/\/|urn:|www\.)/i.test(text)) {
@@ -51,12 +58,12 @@ export function stated(field, value) {
 }
 
 /**
- * New keywords or places that were typed as a list, one by one. As in a spreadsheet, semicolons separate
+ * New keywords, export formats or places that were typed as a list, one by one. As in a spreadsheet, semicolons separate
  * them, or commas if there are none.
  * @type {(field: Field, value: Value) => Value[]}
  */
 export function itemsOf(field, value) {
-  const isList = value.input === "place" ? !stated(field, value).iri : value.input === "text" && /^keywords?$/.test(localName(field.property));
+  const isList = value.input === "place" ? !stated(field, value).iri : /^(text keywords?|literal formats)$/.test(`${value.input} ${localName(field.property)}`);
   if (value.before || !isList) return [value];
   return value.text.split(value.text.includes(";") ? ";" : ",").map((text) => ({ ...value, text })).filter(isFilled);
 }

@@ -1,0 +1,160 @@
+/* The inputs of the built-in form for a service that its shapes cannot describe. They write what a
+ * sheet's columns do (node/formats/sheet/fields.c). */
+#include <stdio.h>
+
+#include "node/formats/sheet/service_terms.h"
+#include "node/http/offers/internal.h"
+#include "store/model/codes/codes.h"
+#include "store/model/document/country.h"
+#include "store/rdf/graph/names.h"
+
+#define GX     FC_SERVICE_GX
+#define SCHEMA FC_SERVICE_SCHEMA
+
+static void literal_json(struct fc_json *json, const char *value, const char *label)
+{
+    fc_json_object(json, NULL);
+    fc_json_text(json, "value", value);
+    fc_json_text(json, "code", value);
+    fc_json_text(json, "label", label);
+    fc_json_bool(json, "literal", true);
+    fc_json_end(json);
+}
+
+static void countries_json(struct fc_json *json)
+{
+    for (char code[] = "AA"; code[0] <= 'Z'; code[0]++)
+        for (code[1] = 'A'; code[1] <= 'Z'; code[1]++)
+            if (fc_country_alpha3(code))
+                literal_json(json, code, code);
+}
+
+static void areas_json(struct fc_json *json)
+{
+    literal_json(json, "EEA", "EEA");
+    countries_json(json);
+}
+
+static void statuses_json(struct fc_json *json)
+{
+    const struct fc_code *code;
+    for (size_t at = 0; (code = fc_code_each(FC_CODES_LIFECYCLE, &at));)
+        literal_json(json, code->code, code->name);
+}
+
+static void schemes_json(struct fc_json *json)
+{
+    const struct fc_code *code;
+    for (size_t at = 0; (code = fc_code_each(FC_CODES_SCHEME, &at));)
+        literal_json(json, code->name, code->name);
+}
+
+static void units_json(struct fc_json *json)
+{
+    static const char *const units[] = {"month", "year", "hour", "GB-month",     "user-month",
+                                        "day",   "GB",   "use",  FC_SERVICE_ONCE};
+    for (size_t i = 0; i < sizeof units / sizeof units[0]; i++)
+        literal_json(json, units[i], units[i]);
+}
+
+static void categories_json(struct fc_json *json)
+{
+    const struct fc_code *code;
+    for (size_t at = 0; (code = fc_code_next(FC_CODES_CATEGORY, &at));) {
+        fc_json_object(json, NULL);
+        fc_json_text(json, "value", code->iri);
+        fc_json_text(json, "code", code->code);
+        fc_json_text(json, "label", code->name);
+        fc_json_end(json);
+    }
+}
+
+static void rules_json(struct fc_json *json)
+{
+    const struct fc_service_rule *rule;
+    char text[FC_RDF_NAME_BYTES];
+    for (size_t i = 0; (rule = fc_service_rule_at(i)); i++) {
+        fc_json_object(json, NULL);
+        (void)snprintf(text, sizeof text, FC_SERVICE_ODRL "%s", rule->action);
+        fc_json_text(json, "value", text);
+        (void)snprintf(text, sizeof text, "%s.%s", rule->kind, rule->action);
+        fc_json_text(json, "code", text);
+        fc_json_array(json, "path");
+        (void)snprintf(text, sizeof text, FC_SERVICE_ODRL "%s", rule->kind);
+        fc_json_text(json, NULL, text);
+        fc_json_text(json, NULL, FC_SERVICE_ODRL "action");
+        fc_json_end(json);
+        fc_json_end(json);
+    }
+}
+
+static const struct input {
+    const char *predicate, *list;
+    void (*choices)(struct fc_json *json);
+    const char *inner;    /* the value is this property of a new node */
+    const char *datatype; /* not NULL: the value is typed, and choices are only suggestions */
+    const char *owner;    /* the only class whose property is meant; or NULL */
+} inputs[] = {
+    {SCHEMA "additionalType", "category", categories_json},
+    {SCHEMA "creativeWorkStatus", "state", statuses_json},
+    {SCHEMA "unitText", "unit", units_json},
+    {SCHEMA "name", "scheme", schemes_json, .datatype = FC_XSD "string",
+     .owner = SCHEMA "Certification"},
+    {SCHEMA "issuedBy", .inner = SCHEMA "name", .datatype = FC_XSD "string"},
+    {SCHEMA "priceSpecification", .inner = SCHEMA "price", .datatype = FC_XSD "decimal"},
+    {FC_SERVICE_ODRL "hasPolicy", "rule", rules_json},
+    {GX "hostedOn", "country", areas_json, GX "countryCode"},
+    {GX "legalAddress", "country", countries_json, GX "countryCode"},
+    {GX "headquartersAddress", "country", countries_json, GX "countryCode"},
+    {GX "applicableJurisdiction", "country", countries_json},
+    {GX "possiblePersonalDataTransfers", "country", areas_json, GX "country"},
+    {GX "legalDocuments", "country", countries_json, GX "governingLawCountries"},
+};
+
+static const char *word_for(const char *predicate)
+{
+    static const char *const takes_none[] = {GX "subOrganisationOf", GX "subContractors",
+                                             GX "possiblePersonalDataTransfers", NULL};
+    static const char *const prices[] = {SCHEMA "price", "https://schema.org/price", NULL};
+    if (fc_span_is_one_of(fc_span_str(predicate), takes_none))
+        return FC_SERVICE_NONE;
+    return fc_span_is_one_of(fc_span_str(predicate), prices) ? FC_SERVICE_ON_REQUEST : NULL;
+}
+
+static void input_json(struct fc_json *json, const struct input *input)
+{
+    fc_json_text(json, "input", input->datatype ? "literal" : "choice");
+    if (input->datatype)
+        fc_json_text(json, "datatype", input->datatype);
+    if (input->choices) {
+        fc_json_text(json, "list", input->list);
+        fc_json_array(json, "choices");
+        input->choices(json);
+        fc_json_end(json);
+        fc_json_bool(json, "closed", !input->datatype);
+    }
+    if (input->inner) {
+        fc_json_array(json, "path");
+        fc_json_text(json, NULL, input->inner);
+        fc_json_end(json);
+    }
+    if (strcmp(input->predicate, SCHEMA "priceSpecification") == 0) {
+        fc_json_object(json, "fixed");
+        fc_json_text(json, SCHEMA "unitText", FC_SERVICE_ONCE);
+        fc_json_end(json);
+    }
+}
+
+bool fc_service_input_json(struct fc_json *json, const char *class_iri, const char *predicate)
+{
+    if (word_for(predicate))
+        fc_json_text(json, "instead", word_for(predicate));
+    for (size_t i = 0; i < sizeof inputs / sizeof inputs[0]; i++) {
+        if (strcmp(inputs[i].predicate, predicate) == 0 &&
+            (!inputs[i].owner || strcmp(inputs[i].owner, class_iri) == 0)) {
+            input_json(json, &inputs[i]);
+            return true;
+        }
+    }
+    return false;
+}

@@ -1,0 +1,102 @@
+/* Publishing a Verifiable Credential or presentation from a file. Its bytes are sent as they are, because its signature covers them. */
+import { entryLink } from "../../js/api.js";
+import { h, replace } from "../../js/dom.js";
+import { t } from "../../js/i18n.js";
+import { busy, notice } from "../../js/states.js";
+import { adviceOf, isError, subjectOf } from "../../js/verdict_view.js";
+import { previewOf } from "../../js/view_entry.js";
+import { send } from "../session.js";
+import { chooseAudience } from "./audience.js";
+import { accountPath, confirmed, frame, guarded, HOME, report, tellNext } from "./parts.js";
+/** @import { Page, Violation } from "./types.js" */
+
+const BYTES_MAX = 1024 * 1024; /* of any document */
+const BYTES = "application/octet-stream"; /* the node detects the media type */
+
+/**
+ * Whether JSON has the class of a credential or a presentation.
+ * @type {(body: ArrayBuffer) => boolean}
+ */
+function hasCredentialType(body) {
+  try {
+    const json = JSON.parse(new TextDecoder().decode(body));
+    return [json.type, json["@type"]].flat().some((it) => /Verifiable(Credential|Presentation)$/.test(it));
+  } catch {
+    return false;
+  }
+}
+
+/**
+ * What the node makes of a file. `refusal` is the message if it cannot be published here.
+ * @type {(page: Page, body: ArrayBuffer) => Promise<{ refusal?: string, detail?: string, described?: any, violations: Violation[], checked?: boolean }>}
+ */
+async function examine(page, body) {
+  const options = { body, type: BYTES, signal: page.signal };
+  const [described, verdict] = await Promise.all([send("POST", accountPath(page, "preview"), options),
+    send("POST", "/v1/validate", options).catch((problem) => ({ verdict: "unchecked", detail: problem.body?.detail }))]);
+  if (!described.description) return { refusal: "offers.credential.unreadable", detail: verdict.detail, violations: [] };
+  if (described.about.signed_as === "none" && !hasCredentialType(body)) return { refusal: "offers.credential.other", violations: [] };
+  return { described, violations: (verdict.results ?? []).filter(isError), checked: verdict.verdict !== "unchecked" };
+}
+
+/**
+ * Asks before it replaces an entry with the same key; a later problem has `replacing`. Undefined: the provider declined.
+ * @type {(page: Page, body: ArrayBuffer, query: string[][]) => Promise<{ key_hash: string, changed: boolean } | undefined>}
+ */
+async function write(page, body, query) {
+  /** @type {(headers?: Record<string, string>) => Promise<any>} */
+  const post = (headers) => send("POST", `/v1/participants/${page.participant.participant}/entries`, { body, query, type: BYTES, headers });
+  try {
+    return await post({ "If-None-Match": "*" });
+  } catch (problem) {
+    if (/** @type {any} */ (problem).status !== 412) throw problem;
+  }
+  if (!await confirmed(t("offers.credential.replace"), t("offers.publish"))) return undefined;
+  return post().catch((problem) => { throw Object.assign(problem, { replacing: true }); });
+}
+
+/** @type {(page: Page) => Promise<{ title: string }>} */
+export async function openCredential(page) {
+  const title = t("offers.credential");
+  if (page.halted) return frame(page, undefined, title);
+  const audience = await chooseAudience(page), outcome = h("div"), details = h("div", { class: "stack" });
+  const file = h("input", { type: "file" });
+  let turn = 0;
+
+  /** @type {(key: string, detail?: string) => void} */
+  const refuse = (key, detail) => report(outcome, "bad", h("p", {}, t(key)), detail && h("p", { class: "small", lang: "en" }, detail));
+  /** @type {(body: ArrayBuffer) => Promise<void>} */
+  const publish = async (body) => {
+    try {
+      const written = await write(page, body, audience.query());
+      if (!written) return;
+      tellNext(t(written.changed ? "offers.published" : "offers.unchanged"), " ", h("a", { href: entryLink(page.participant.participant, written.key_hash) }, t("files.open")));
+      page.go(HOME);
+    } catch (/** @type {any} */ problem) {
+      if (problem.code === "DENIED" && problem.replacing && !audience.group()) refuse("offers.credential.restricted");
+      else if (problem.status === 400) refuse("offers.credential.unreadable", problem.body?.detail);
+      else throw problem;
+    }
+  };
+  const preview = async () => {
+    const own = ++turn, chosen = file.files?.[0];
+    replace(details);
+    replace(outcome, chosen && busy());
+    if (!chosen) return;
+    if (chosen.size > BYTES_MAX) throw Object.assign(new Error(), { status: 413 });
+    const body = await chosen.arrayBuffer(), { refusal, detail, described, violations, checked } = await examine(page, body);
+    if (own !== turn) return;
+    if (refusal) return refuse(refusal, detail);
+    const how = described.about.signed_as;
+    report(outcome, how === "none" || violations.length > 0 || !checked ? "warn" : "info",
+      h("p", {}, how === "none" ? t("signature.none") : t("signature.carried", { how })), !checked && h("p", {}, t("offers.unchecked")));
+    replace(details, violations.length > 0 && notice("warn", h("strong", {}, t("offers.problems", { count: violations.length })),
+      h("ul", {}, violations.map((it) => h("li", {}, [subjectOf(it), adviceOf(it)].filter(Boolean).join(": "))))),
+    h("section", { class: "preview stack", "aria-labelledby": "preview" }, h("h2", { id: "preview", class: "muted" }, t("offers.preview")),
+      previewOf(described, page.standing ?? page.participant, page.signal)),
+    h("p", {}, h("button", { class: "button main", type: "button", on: { click: guarded(outcome, () => publish(body)) } }, t(violations.length > 0 ? "offers.anyway" : "offers.publish"))));
+  };
+  file.addEventListener("change", () => guarded(outcome, preview)());
+  return frame(page, undefined, title, h("p", { class: "lead" }, t("offers.credential.lead")),
+    h("div", { class: "card stack" }, h("div", { class: "filters" }, h("label", {}, t("check.choose"), file)), audience.element), outcome, details);
+}

@@ -1,0 +1,60 @@
+/* The built-in form for a service: the names of its fields, and the sections that keep it short. */
+import { country, t } from "../../js/i18n.js";
+import { capitalised, localName, prefixes } from "../../js/labels.js";
+/** @import { Field, Form } from "./types.js" */
+
+const GX = "https://w3id.org/gaia-x/development#";
+export const SERVICE = `${GX}ServiceOffering`, RESOURCE = `${prefixes.dcat}Resource`;
+/* A spreadsheet spells schema.org like this. */
+export const servicePrefixes = { ...prefixes, schema: "http://schema.org/", gx: GX, odrl: "http://www.w3.org/ns/odrl/2/" };
+
+/* By message: the properties that a section has. */
+const sections = {
+  "field.price": "offers", "field.labels": "hasCertification", "offers.section.location": "hostedOn spatial areaServed",
+  "offers.section.law": "publisher provider subContractors possiblePersonalDataTransfers legalDocuments", "field.exit": "dataPortability",
+  "offers.section.terms": "termsOfService license hasPolicy creativeWorkStatus validFrom validThrough",
+};
+export const SECTIONS = Object.keys(sections);
+
+/**
+ * Messages by a property's local name, or by that of its class and its own.
+ * @type {Record<string, string | undefined>}
+ */
+const labels = {
+  additionalType: "field.category", offers: "offers.plan", hasCertification: "offers.certificate", hostedOn: "field.locations",
+  "ServiceOffering.spatial": "offers.regions", "Service.areaServed": "offers.regions", "ServiceOffering.publisher": "field.provider",
+  subContractors: "jurisdiction.subcontractor", possiblePersonalDataTransfers: "jurisdiction.transfer", legalDocuments: "jurisdiction.governing_law",
+  dataPortability: "field.exit", creativeWorkStatus: "field.lifecycle", validFrom: "field.valid_from", validThrough: "field.valid_until",
+  expires: "field.valid_until", unitText: "offers.unit", priceSpecification: "offers.setup_fee", issuedBy: "offers.auditor", legalName: "field.name",
+  legalAddress: "jurisdiction.seat", headquartersAddress: "jurisdiction.headquarters", subOrganisationOf: "jurisdiction.parent",
+  applicableJurisdiction: "field.country", means: "exit.means", formats: "exit.formats", pricing: "exit.charges", noticePeriod: "exit.notice_period",
+  transitionPeriod: "exit.transition_period", retrievalPeriod: "exit.retrieval_period", deletionTimeframe: "exit.deletion_time", documentations: "exit.documentation",
+};
+/** @type {Record<string, string | undefined>} */
+const hints = { "Certification.name": "offers.hint.scheme", hostedOn: "offers.hint.hosting" };
+const OPEN = ["contactPoint", "offers", "dataPortability"];
+
+/**
+ * Gives the fields of a service's form their labels, hints and sections. Those that the rules name keep their names.
+ * @type {(form: Form) => Form}
+ */
+export function arranged(form) {
+  if (!form.built_in) return form;
+  const owner = localName(form.class ?? ""), isRoot = /^Service(Offering)?$/.test(owner);
+  /** @type {(field: Field) => Field} */
+  const arrange = (field) => {
+    const name = localName(field.property), label = labels[`${owner}.${name}`] ?? labels[name], hint = hints[`${owner}.${name}`] ?? hints[name];
+    const section = isRoot ? Object.entries(sections).find(([, names]) => names.split(" ").includes(name))?.[0] : undefined;
+    return { ...field, label: label && !field.name ? capitalised(t(label)) : undefined, description: field.description ?? (hint && t(hint)), section, open: isRoot && OPEN.includes(name) };
+  };
+  return { ...form, fields: form.fields.map(arrange) };
+}
+
+/** @type {(code: string) => string} */
+export const areaName = (code) => code === "EEA" ? t("place.EEA") : country(code);
+
+/**
+ * "… per gigabyte per month" for "GB-month".
+ * @type {(code: string) => string}
+ */
+export const unitName = (code) => code.split("-").reduce((price, part) => t(part === "once" ? "price.once" : `price.per.${part.replace("GB", "gigabyte")}`, { price }), "…");
