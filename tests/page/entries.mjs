@@ -213,13 +213,13 @@ export async function signatures() {
     await open(`${await placeOf(id("alone"))}?lang=${language}`);
     ok((await line.innerText()).includes(`${words} ${did}`) && await line.locator("[lang=en]").count() === 0, `why a signature cannot be checked is not said in ${language}`);
   }
-  await page.route("**/meta", async (route) => { /* a node that knows more reasons than the page */
+  await page.route("**/meta?*", async (route) => { /* a node that knows more reasons than the page */
     const response = await route.fetch(), meta = await response.json();
     await route.fulfill({ response, json: { ...meta, signature: { ...meta.signature, why_code: "LATER" } } });
   });
   await open(`${await placeOf(id("alone"))}?lang=de`);
   ok((await line.locator("[lang=en]").innerText()) === `the replica has no DID document of ${did}`, "a reason that the page does not know is not said");
-  await page.unroute("**/meta");
+  await page.unroute("**/meta?*");
   put("fr", mine.document);
   await says(id("alone"), /^Valid signed by did:web:hub-fr\.example/, /The key was published by Hub Loire SAS, whose certificate names this identity\./);
   await sound(page, "signature-verified");

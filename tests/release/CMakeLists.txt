@@ -78,10 +78,11 @@ foreach(commit version IN ZIP_LISTS releases versions)
         add_mixed_test(${name}_robustness ${mixed} ${here}/../robustness/mixed)
     endif()
     if(version VERSION_GREATER_EQUAL 0.4) # stored data that the release's files lack
-        foreach(script administrators contacts harvests replaced_key)
+        foreach(script administrators buyer_filters contacts harvests replaced_key)
             add_mixed_test(${name}_upgrade_${script} ${mixed} ${here}/upgrade/${script})
         endforeach()
         add_mixed_test(${name}_upgrade_sheet ${mixed} ${e2e}/ingest/test_sheet_old_export.sh)
+        add_mixed_test(${name}_upgrade_services ${mixed} ${e2e}/ingest/test_sheet_old_services.sh)
     endif()
 endforeach()
 
