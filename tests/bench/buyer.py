@@ -1,0 +1,78 @@
+"""The offers and the searches of tests/bench/buyer.
+
+buyer.py offers COUNT: prints cloud offers that state every fact, one a line.
+buyer.py search HOST:PORT: times a buyer's searches, beside a request that searches nothing.
+"""
+import http.client
+import json
+import random
+import statistics
+import sys
+import time
+import urllib.parse
+
+import cloud_offers as cloud  # in tests/e2e
+
+COUNTRIES = ["DE", "FR", "NL", "IT", "PL", "ES", "IE", "FI", "NO", "CH", "US"]
+SCHEMES = ["ISO/IEC 27001:2022", "ISO 27017", "ISO 9001", "SecNumCloud 3.2", "HDS", "BSI C5",
+           "SOC 2", "PCI DSS"]
+CLASSES = ["ObjectStorage", "BlockStorage", "VirtualMachine", "Container", "Connectivity"]
+SEARCHES = [
+    "kind:service",
+    "certified:iso-27001 hosting-only:EU jurisdiction-only:EU",
+    "category:storage hosting-only:DE,FR price:<100EUR/month",
+    "certified:secnumcloud exit:stated price:<100EUR/month",
+    "category:storage sort:price",
+]
+
+
+def offer(number, rng):
+    words = ["".join(rng.choices("aeioulmnrstk", k=rng.randint(3, 8))) for _ in range(8)]
+    seat = rng.choice(COUNTRIES)
+    return cloud.service(
+        str(number), {"schema:description": " ".join(rng.choices(words + SCHEMES, k=80))},
+        cloud.stored(*rng.sample(COUNTRIES, rng.randint(1, 3))),
+        cloud.by(f"Provider {number % 500}", seat, rng.choice([seat, seat, seat, "US"])),
+        cloud.certified(*({"name": name, "expires": f"{rng.randint(2024, 2032)}-"
+                           f"{rng.randint(1, 12):02}-{rng.randint(1, 28):02}"}
+                          for name in rng.sample(SCHEMES, 3))),
+        cloud.costs([("20", "EUR", "once"), (str(rng.randint(1, 500)), "EUR", "month")]),
+        {"gx:dataPortability": {"gx:means": "S3 API", "gx:deletionTimeframe": "30 days"}},
+        kind=f"gx:{rng.choice(CLASSES)}ServiceOffering")
+
+
+def median_ms(connection, path):
+    times = []
+    for _ in range(300):
+        start = time.perf_counter()
+        connection.request("GET", path, headers={"Cache-Control": "no-cache"})
+        response = connection.getresponse()
+        body = response.read()
+        times.append((time.perf_counter() - start) * 1000)
+        if response.status != 200:
+            sys.exit(f"{path}: {body!r}")
+    return statistics.median(times), body
+
+
+def search(address):
+    connection = http.client.HTTPConnection(address)
+    print(f"{median_ms(connection, '/healthz')[0]:.2f} ms: a request that searches nothing")
+    for query in SEARCHES:
+        path = "/v1/search?limit=20&q=" + urllib.parse.quote(query)
+        plain, body = median_ms(connection, path)
+        page, _ = median_ms(connection, path + "&rows=true&facets=all")
+        print(f"{plain:.2f} ms, and {page:.2f} ms with rows and all facets: {query} "
+              f"({json.loads(body)['total']} hits)")
+
+
+def main():
+    if sys.argv[1] == "search":
+        search(sys.argv[2])
+        return
+    rng = random.Random(1)
+    for number in range(int(sys.argv[2])):
+        print(json.dumps(offer(number, rng)))
+
+
+if __name__ == "__main__":
+    main()
