@@ -110,7 +110,8 @@ answering() {
 # eventually SECONDS COMMAND...: waits until it succeeds. The time only ends a test that fails. A
 # sanitized program gets five times as long, because it is that much slower on a busy machine.
 eventually() {
-    local until=$((SECONDS + $1 * ${FEDCAT_SANITIZED:+5 *} 1))
+    local until=$((SECONDS + $1))
+    [ -z "${FEDCAT_SANITIZED:-}" ] || until=$((SECONDS + 5 * $1))
     shift
     until "$@" >/dev/null 2>&1; do
         [ $SECONDS -lt $until ] || fail "did not come true in time: $*"
