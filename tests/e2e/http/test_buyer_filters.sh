@@ -88,6 +88,19 @@ done
 [ "$(search "q=key:$cloud/mirrored" | jq -c '.hits[0].jurisdictions_unstated')" = \
     '["parent","transfer","governing_law"]' ] || fail "unstated roles: $(search "q=key:$cloud/mirrored")"
 
+# A restricted offer is filtered in the same way, and only for its readers.
+fc solo reading-key new >/dev/null 2>&1
+jq --arg base "$cloud/" 'map(select(.["@id"] == $base + ("sovereign", "lapsed")) | .["@id"] += "-private")' \
+    "$SCRATCH/cloud/offers.json" >"$SCRATCH/private.json"
+fc solo publish --quiet --for members "$SCRATCH/private.json" >/dev/null 2>&1
+privately() { fc solo search --reader 'Operator of solo' "$@"; }
+reader_finds() { [ "$(privately --json "$1" | names_of_hits | alphabetical)" = "$2" ]; }
+eventually 60 reader_finds "$question" 'sovereign sovereign-private'
+reader_finds certified:hds 'sovereign sovereign-private' || fail "$(privately certified:hds)"
+[ "$(privately --json --facets=certified | jq '.facets.certified.values[] | select(.value == "hds") | .count')" = 2 ] ||
+    fail "an expired certificate of a restricted offer is counted: $(privately --facets=certified)"
+privately "key:$cloud/sovereign-private" | grep -F '€9 per month' >/dev/null || fail "its price is not shown"
+
 stop solo
 fc solo verify >"$SCRATCH/out" 2>&1 || fail "$(cat "$SCRATCH/out")"
 finds solo <<<"$question => sovereign"
