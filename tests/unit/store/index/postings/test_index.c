@@ -1128,7 +1128,7 @@ static void test_emptied(void **state)
     assert_int_equal(rows_of(pair, FC_INDEX_FACET_COLUMNS), 1);
     assert_int_equal(rows_of(pair, FC_INDEX_VALUE), rows_of(pair, FC_INDEX_VALUE_NUMBER));
     assert_in_range(rows_of(pair, FC_INDEX_VALUE), 2,
-                    20); /* two kinds; countries, also as hosting and its sets */
+                    24); /* two kinds, a lifecycle; countries, also as hosting and its sets */
     check_sums(pair, next);
     for (unsigned i = 0; i < next; i++) {
         snprintf(keys[i], sizeof keys[i], "https://w.example/%u", i);
