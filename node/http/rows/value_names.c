@@ -86,6 +86,8 @@ struct fc_span fc_value_name(const struct fc_row_reader *reader, const char *lan
 {
     const struct fc_words *words = reader->words;
     const char *name = fc_desc_value_name(value, reader->languages, language);
+    if (!name)
+        return fc_span_str("");
     const char *message = prefix ? message_of(words, prefix, value, name) : NULL;
     if (form == FC_VALUE_PLACE)
         return place_of(words, value, name);

@@ -84,6 +84,8 @@ static void add_whole_set(struct fc_analyser *analyser, enum fc_facet facet, con
     const char *holders[] = {first, "EU", "EEA"};
     for (uint32_t i = 0; i < count; i++) {
         const char *code = *(const char *const *)((const char *)items + (i * item_bytes));
+        if (!code) /* the description says that all are known */
+            return;
         fc_terms_add_filter(analyser, facet, fc_span_str(code));
         for (size_t k = 0; k < sizeof holders / sizeof holders[0]; k++)
             if (holders[k] && !fc_country_is_in(code, holders[k]))

@@ -75,8 +75,9 @@ static void plan_loose_charges(struct fc_describer *d, struct fc_desc_list *loos
             kind++;
             continue;
         }
-        struct fc_desc_charge *charges =
-            all[i].amount ? fc_desc_take(d, cheapest.count * sizeof *charges) : NULL;
+        struct fc_desc_charge *charges = all[i].amount && cheapest.items
+                                             ? fc_desc_take(d, cheapest.count * sizeof *charges)
+                                             : NULL;
         if (charges) {
             memcpy(charges, cheapest.items, cheapest.count * sizeof *charges);
             charges[kind] = all[i];
