@@ -33,11 +33,12 @@ static struct fc_span label_of(const struct fc_html_page *page, enum fc_facet fa
     }
     if (facet == FC_FACET_PLACE || fc_facets[facet].form == FC_FACET_AS_SET)
         return fc_place_name(page->words, value->name);
-    (void)snprintf(key, sizeof key, "%s.%.*s",
-                   facet == FC_FACET_CONFORMS    ? "verdict"
-                   : facet == FC_FACET_LIFECYCLE ? "state"
-                                                 : fc_facet_name(facet),
-                   TEXT(value->value));
+    const char *prefix = fc_facet_name(facet);
+    if (facet == FC_FACET_CONFORMS)
+        prefix = "verdict";
+    else if (facet == FC_FACET_LIFECYCLE)
+        prefix = "state";
+    (void)snprintf(key, sizeof key, "%s.%.*s", prefix, TEXT(value->value));
     const char *word = fc_facets[facet].values ? fc_word(page->words, key) : NULL;
     if (facet == FC_FACET_LICENSE && fc_span_eq(value->name, fc_span_str("Public domain")))
         word = fc_word(page->words, "license.public-domain");

@@ -17,10 +17,11 @@ static bool read_date(const char *text, struct fc_date *date, struct days *days)
     int32_t month = date->precision >= FC_DATE_MONTH ? (int32_t)date->month : 1;
     int32_t first =
         fc_date_days(year, month, date->precision >= FC_DATE_DAY ? (int32_t)date->day : 1);
-    int32_t next = date->precision >= FC_DATE_DAY ? first + 1
-                   : date->precision == FC_DATE_YEAR || month == 12
-                       ? fc_date_days(year + 1, 1, 1)
-                       : fc_date_days(year, month + 1, 1);
+    int32_t next = first + 1;
+    if (date->precision < FC_DATE_DAY) {
+        const bool ends_year = date->precision == FC_DATE_YEAR || month == 12;
+        next = ends_year ? fc_date_days(year + 1, 1, 1) : fc_date_days(year, month + 1, 1);
+    }
     *days = (struct days){(uint32_t)(first + FC_DAY_ZERO), (uint32_t)(next - 1 + FC_DAY_ZERO)};
     return true;
 }
@@ -38,9 +39,15 @@ static void add_dates(struct fc_buf *terms, const struct fc_description *about)
     if (date.precision == FC_DATE_TIME) {
         int64_t zone = 3600 * (int64_t)date.zone_hours + 60 * (int64_t)date.zone_minutes;
         seconds += 3600 * date.hour + 60 * date.minute + date.second;
-        seconds -= date.zone == '+' ? zone : date.zone == '-' ? -zone : 0;
+        if (date.zone == '+')
+            seconds -= zone;
+        else if (date.zone == '-')
+            seconds += zone;
     }
-    seconds = seconds < 1 ? 1 : seconds > UINT32_MAX - 1 ? UINT32_MAX - 1 : seconds;
+    if (seconds < 1)
+        seconds = 1;
+    if (seconds > UINT32_MAX - 1)
+        seconds = UINT32_MAX - 1;
     fc_terms_add_number(terms, FC_COLUMN_MODIFIED, days.first);
     fc_terms_add_number(terms, FC_COLUMN_MODIFIED_AT, (uint32_t)seconds);
 }
