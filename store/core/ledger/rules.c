@@ -90,6 +90,25 @@ uint64_t fc_ledger_last_other_section(const struct fc_ledger *ledger,
     return last;
 }
 
+enum fc_err fc_ledger_later_sections(const struct fc_ledger *ledger,
+                                     const struct fc_hash *participant,
+                                     const struct fc_hash *key_hash, uint64_t serial,
+                                     enum fc_err (*each)(void *ctx,
+                                                         const struct fc_hash *commitment),
+                                     void *ctx)
+{
+    const struct party *party = fc_ledger_party(ledger->roll, participant);
+    enum fc_err err = FC_OK;
+    for (size_t i = 0; party && i < party->takedowns.count && err == FC_OK; i++) {
+        const struct fc_takedown *takedown = takedown_at(party, i);
+        struct fc_rule rule;
+        if (fc_hash_eq(&takedown->key, key_hash) && fc_rule_read(takedown->reason, &rule) &&
+            rule.kind == FC_RULE_SECTION && rule.serial > serial)
+            err = each(ctx, &takedown->commitment);
+    }
+    return err;
+}
+
 const struct fc_held *fc_ledger_block(const struct fc_ledger *ledger,
                                       const struct fc_hash *participant, struct fc_span key,
                                       const struct fc_hash *key_hash)

@@ -22,6 +22,12 @@ uint64_t fc_ledger_last_other_section(const struct fc_ledger *ledger,
                                       const struct fc_hash *participant,
                                       const struct fc_hash *key_hash,
                                       const struct fc_hash *commitment);
+/* Calls back with the data's hash for each section rule above a serial, lapsed ones included. A
+ * return other than FC_OK stops and is returned. */
+FC_MUST_USE enum fc_err fc_ledger_later_sections(
+    const struct fc_ledger *ledger, const struct fc_hash *participant,
+    const struct fc_hash *key_hash, uint64_t serial,
+    enum fc_err (*each)(void *ctx, const struct fc_hash *commitment), void *ctx);
 /* Whether a dispute keeps this rule out of force. */
 bool fc_ledger_is_suspended(const struct fc_ledger *ledger, const struct fc_hash *record);
 /* The block that covers an entry, by its own key or as a part; or NULL. */

@@ -88,13 +88,19 @@ static enum fc_err fetch(void *ctx, const struct fc_hash *hash, struct fc_buf *o
     return err == FC_E_MISSING ? FC_E_AGAIN : err;
 }
 
+enum fc_err fc_rules_section_data(struct fc_replica *replica, const struct fc_hash *manifest,
+                                  struct fc_buf *out)
+{
+    return fc_section_join(manifest, fetch, replica, out);
+}
+
 enum fc_err fc_rules_section(struct fc_replica *replica, struct fc_span name, struct fc_buf *out)
 {
     struct fc_hash name_hash = fc_key_hash(name);
     struct fc_ruling ruling = fc_ledger_ruling(replica->ledger, &replica->federation, &name_hash);
     if (ruling.rule.kind != FC_RULE_SECTION)
         return FC_E_MISSING;
-    return fc_section_join(&ruling.held->takedown.commitment, fetch, replica, out);
+    return fc_rules_section_data(replica, &ruling.held->takedown.commitment, out);
 }
 
 struct listing {

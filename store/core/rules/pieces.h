@@ -12,6 +12,10 @@
 FC_MUST_USE enum fc_err fc_rules_section(struct fc_replica *replica, struct fc_span name,
                                          struct fc_buf *out);
 
+/* The same for the section whose manifest has this hash, in force or not. */
+FC_MUST_USE enum fc_err fc_rules_section_data(struct fc_replica *replica,
+                                              const struct fc_hash *manifest, struct fc_buf *out);
+
 /* Appends the hashes of the manifests in force, each followed by those of its pieces if the replica
  * has a copy of the manifest. */
 FC_MUST_USE enum fc_err fc_pieces_in_force(struct fc_replica *replica, struct fc_buf *hashes);

@@ -1,0 +1,72 @@
+/* The section "issuers" of the rules: whom the governors trust to attest which schemes
+ * (protocol.md, section 11.10). An issuer is either a DID with public keys, which signs labels, or
+ * a participant, which keeps a register in its feed. */
+#ifndef FC_STORE_DERIVED_OFFERS_ISSUERS_H
+#define FC_STORE_DERIVED_OFFERS_ISSUERS_H
+
+#include "store/core/replica/replica.h"
+#include "store/model/codes/codes.h"
+#include "store/util/json/view_load.h"
+
+#define FC_ISSUERS_SECTION "issuers"
+enum {
+    FC_ISSUERS_MAX = 1000,
+    FC_ISSUER_KEYS_MAX = 8,
+    FC_ISSUER_SCHEMES_MAX = 64,
+    FC_ISSUER_NAME_BYTES_MAX = 200,
+    FC_ISSUER_ID_BYTES_MAX = 500,
+    FC_KEY_FINGERPRINT_BYTES = 44, /* with the NUL */
+};
+
+struct fc_issuer_key {
+    char fingerprint[FC_KEY_FINGERPRINT_BYTES];
+    const struct fc_json_view *jwk;
+};
+struct fc_issuer {
+    const char *name;
+    const char *id; /* a DID, or the 64 digits of a participant */
+    bool is_participant;
+    struct fc_hash participant;
+    const char *schemes[FC_ISSUER_SCHEMES_MAX]; /* codes; this release may not know some */
+    uint32_t scheme_count;
+    struct fc_issuer_key keys[FC_ISSUER_KEYS_MAX];
+    uint32_t key_count;
+};
+
+enum fc_issuers_state {
+    FC_ISSUERS_NONE, /* the rules have no such section */
+    FC_ISSUERS_READY,
+    FC_ISSUERS_UNAVAILABLE, /* it has not arrived */
+    FC_ISSUERS_MALFORMED,
+};
+const char *fc_issuers_state_name(enum fc_issuers_state state); /* in the API */
+
+struct fc_issuers { /* all zero: there are none */
+    enum fc_issuers_state state;
+    struct fc_issuer *items; /* none unless it is ready */
+    uint32_t count;
+    struct fc_arena arena;
+};
+void fc_issuers_finish(struct fc_issuers *issuers);
+
+/* FC_E_FORMAT with the fault, which may be NULL; FC_E_NOMEM. Finish `out` in any case. */
+FC_MUST_USE enum fc_err fc_issuers_parse(struct fc_span data, struct fc_issuers *out,
+                                         struct fc_error *fault);
+/* Appends the section's data: a line for each issuer, and then the keys. Returns the length of what
+ * precedes the keys, which is all that a governor must read. */
+size_t fc_issuers_write(const struct fc_issuer *issuers, uint32_t count, struct fc_buf *out);
+
+/* The issuers that count now. While a charter is disputed, only what every later version of the
+ * section also grants is left. Store errors, FC_E_NOMEM. Finish `out` in any case. */
+FC_MUST_USE enum fc_err fc_issuers_in_force(struct fc_replica *replica, struct fc_issuers *out);
+
+const struct fc_issuer *fc_issuers_find(const struct fc_issuers *issuers, const char *id);
+/* A permitted scheme includes its editions and levels. */
+bool fc_issuer_may_attest(const struct fc_issuer *issuer, const struct fc_code *scheme);
+
+/* The JWK thumbprint (RFC 7638) of a public key. FC_E_FORMAT: it is no OKP, EC or RSA key, or has
+ * a private part. FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_key_fingerprint(const struct fc_json_view *jwk,
+                                           char out[FC_KEY_FINGERPRINT_BYTES]);
+
+#endif

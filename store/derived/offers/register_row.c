@@ -1,0 +1,141 @@
+#include "store/derived/offers/register_row.h"
+
+#include "store/util/append.h"
+#include "store/util/date.h"
+#include "store/util/json/view_load.h"
+
+#define ACTIVE   "CertificationActive"
+#define INACTIVE "CertificationInactive"
+
+enum { DAY_MS = 24 * 60 * 60 * 1000 };
+
+static void write_member(struct fc_buf *out, const char *name, const char *text)
+{
+    if (!text)
+        return;
+    fc_buf_format(out, ",\"%s\":", name);
+    fc_json_put_span(out, fc_span_str(text));
+}
+
+static void write_name(const struct fc_register_row *row, struct fc_buf *out)
+{
+    struct fc_buf name = {0};
+    const char *subject = row->service ? row->service : row->holder_name;
+    fc_buf_format(&name, "%s%s%s", row->scheme->name, subject ? ": " : "", subject ? subject : "");
+    fc_buf_text(out, ",\"name\":");
+    fc_json_put_span(out, fc_buf_span(&name));
+    out->failed |= name.failed;
+    fc_buf_finish(&name);
+}
+
+void fc_register_row_write(const struct fc_register_row *row, struct fc_buf *out)
+{
+    fc_buf_text(out, "{\"@context\":\"https://schema.org/\",\"@type\":\"Certification\"");
+    write_member(out, "@id", row->key);
+    write_name(row, out);
+    write_member(out, "category", row->scheme->code);
+    write_member(out, "alternateName", row->service);
+    write_member(out, "description", row->scope);
+    write_member(out, "certificationIdentification", row->number);
+    write_member(out, "url", row->url);
+    write_member(out, "validFrom", row->valid_from);
+    write_member(out, "expires", row->valid_until);
+    write_member(out, "certificationStatus", row->withdrawn ? INACTIVE : ACTIVE);
+    fc_buf_text(out, ",\"about\":{\"@type\":\"Organization\"");
+    write_member(out, "identifier", fc_hex_of(&row->holder));
+    write_member(out, "name", row->holder_name);
+    for (uint32_t i = 0; i < row->offer_count; i++) {
+        const struct fc_register_offer *offer = &row->offers[i];
+        fc_buf_text(out, i > 0 ? ",{\"@id\":" : ",\"makesOffer\":[{\"@id\":");
+        fc_json_put_span(out, fc_span_str(offer->key));
+        if (!fc_hash_is_zero(&offer->sha256))
+            write_member(out, "sha256", fc_hex_of(&offer->sha256));
+        fc_buf_text(out, i + 1 < row->offer_count ? "}" : "}]");
+    }
+    fc_buf_text(out, "}}\n");
+}
+
+/* False: the member is there, but is no text within the limit. */
+static bool read_text(const struct fc_json_view *object, const char *name, const char **out)
+{
+    const struct fc_json_view *value = fc_json_view_get(object, name);
+    *out = fc_json_view_text(value);
+    return !value || (*out && value->text.len <= FC_REGISTER_TEXT_BYTES_MAX);
+}
+
+static bool read_day(const struct fc_json_view *object, const char *name, const char **out)
+{
+    struct fc_date date;
+    if (!read_text(object, name, out))
+        return false;
+    return !*out || (fc_date_parse(fc_span_str(*out), FC_DATE_RFC3339, &date) &&
+                     date.precision == FC_DATE_DAY && fc_date_ms(&date) >= 0);
+}
+
+static bool read_hash(const struct fc_json_view *object, const char *name, struct fc_hash *out)
+{
+    const char *digits = fc_json_view_text(fc_json_view_get(object, name));
+    return digits && fc_unhex(digits, out->b, sizeof out->b) == FC_OK;
+}
+
+static enum fc_err read_offers(const struct fc_json_view *list, struct fc_arena *arena,
+                               struct fc_register_row *out)
+{
+    if (!list)
+        return FC_OK;
+    if (!fc_json_view_is_array(list) || list->count == 0 || list->count > FC_REGISTER_OFFERS_MAX)
+        return FC_E_FORMAT;
+    struct fc_register_offer *offers = fc_arena_take(arena, list->count * sizeof *offers);
+    if (!offers)
+        return FC_E_NOMEM;
+    out->offers = offers;
+    for (const struct fc_json_view *item = list->first; item; item = item->next) {
+        struct fc_register_offer *offer = &offers[out->offer_count++];
+        if (!read_text(item, "@id", &offer->key) || !offer->key)
+            return FC_E_FORMAT;
+        if (!read_hash(item, "sha256", &offer->sha256))
+            offer->sha256 = (struct fc_hash){{0}};
+    }
+    return FC_OK;
+}
+
+static bool read_fields(const struct fc_json_view *root, struct fc_register_row *out)
+{
+    const struct fc_json_view *holder = fc_json_view_get(root, "about");
+    const struct fc_json_view *status = fc_json_view_get(root, "certificationStatus");
+    const char *code = fc_json_view_text(fc_json_view_get(root, "category"));
+    out->scheme = code ? fc_code_find(FC_CODES_SCHEME, fc_span_str(code)) : NULL;
+    out->withdrawn = !fc_json_view_is(status, ACTIVE);
+    return out->scheme && fc_json_view_is(fc_json_view_get(root, "@type"), "Certification") &&
+           read_text(root, "@id", &out->key) && out->key &&
+           read_hash(holder, "identifier", &out->holder) &&
+           read_text(holder, "name", &out->holder_name) &&
+           read_text(root, "alternateName", &out->service) &&
+           read_text(root, "description", &out->scope) &&
+           read_text(root, "certificationIdentification", &out->number) &&
+           read_text(root, "url", &out->url) && read_day(root, "validFrom", &out->valid_from) &&
+           read_day(root, "expires", &out->valid_until);
+}
+
+enum fc_err fc_register_row_read(struct fc_span key, struct fc_span document,
+                                 struct fc_arena *arena, struct fc_register_row *out)
+{
+    const struct fc_json_view *root = NULL;
+    *out = (struct fc_register_row){0};
+    const enum fc_err err = fc_json_view_load(arena, document, true, &root, NULL);
+    if (err == FC_E_NOMEM)
+        return err;
+    if (err != FC_OK || !read_fields(root, out) || !fc_span_eq(key, fc_span_str(out->key)))
+        return FC_E_FORMAT;
+    return read_offers(fc_json_view_get(fc_json_view_get(root, "about"), "makesOffer"), arena, out);
+}
+
+void fc_register_row_period(const struct fc_register_row *row, uint64_t *from_ms,
+                            uint64_t *until_ms)
+{
+    *from_ms = *until_ms = 0;
+    if (row->valid_from)
+        (void)fc_time_read(row->valid_from, from_ms);
+    if (row->valid_until && fc_time_read(row->valid_until, until_ms))
+        *until_ms += DAY_MS;
+}

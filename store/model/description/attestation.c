@@ -1,0 +1,115 @@
+#include "store/model/description/attestation.h"
+
+#include "store/util/limits.h"
+#include "store/util/pack.h"
+
+#define PROBLEM(id, name, ends) {name, ends},
+static const struct {
+    const char *name;
+    bool ends;
+} problems[] = {FC_ATTESTATION_PROBLEM_TABLE(PROBLEM)};
+#undef PROBLEM
+
+enum { FIELDS = 14 };
+
+const char *fc_attestation_problem_name(enum fc_attestation_problem problem)
+{
+    return problems[problem].name;
+}
+
+const char *fc_attestation_kind_name(enum fc_attestation_kind kind)
+{
+    static const char *const names[] = {"label", "register", "provider"};
+    return names[kind];
+}
+
+enum fc_attestation_state fc_attestation_state(const struct fc_attestation *one, uint64_t now_ms)
+{
+    if (one->problem != FC_PROBLEM_NONE)
+        return problems[one->problem].ends ? FC_ATTESTATION_ENDED : FC_ATTESTATION_INVALID;
+    if (one->until_ms > 0 && now_ms >= one->until_ms)
+        return FC_ATTESTATION_EXPIRED;
+    return now_ms < one->from_ms ? FC_ATTESTATION_NOT_YET : FC_ATTESTATION_CURRENT;
+}
+
+const char *fc_attestation_state_name(enum fc_attestation_state state)
+{
+    static const char *const names[] = {"current", "not_yet_valid", "expired", "ended", "invalid"};
+    return names[state];
+}
+
+static void pack_text(struct fc_buf *out, const char *text)
+{
+    fc_pack_bin(out, fc_span_str(text ? text : ""));
+}
+
+void fc_attestation_pack(const struct fc_attestation *one, struct fc_buf *out)
+{
+    fc_pack_array(out, FIELDS);
+    fc_pack_uint(out, one->kind);
+    fc_pack_uint(out, one->problem);
+    pack_text(out, one->detail);
+    pack_text(out, one->scheme ? one->scheme->code : NULL);
+    pack_text(out, one->issuer);
+    pack_text(out, one->issuer_name);
+    fc_pack_uint(out, one->from_ms);
+    fc_pack_uint(out, one->until_ms);
+    fc_pack_uint(out, one->list_ms);
+    pack_text(out, one->service);
+    pack_text(out, one->scope);
+    fc_pack_uint(out, one->edited);
+    fc_pack_bin(out, fc_span(one->participant.b, sizeof one->participant.b));
+    pack_text(out, one->key);
+}
+
+static const char *unpack_text(struct fc_unpack *in, struct fc_arena *arena)
+{
+    const struct fc_span text = fc_unpack_bin(in, FC_CONTENT_BYTES_MAX);
+    const char *copy = text.len > 0 ? fc_arena_copy(arena, text) : NULL;
+    if (text.len > 0 && !copy)
+        fc_unpack_fail(in, FC_E_NOMEM);
+    return copy;
+}
+
+static void unpack_one(struct fc_unpack *in, struct fc_arena *arena, struct fc_attestation *out)
+{
+    fc_unpack_array(in, FIELDS, FIELDS);
+    out->kind = (enum fc_attestation_kind)fc_unpack_uint(in, FC_ATTESTATION_PROVIDER);
+    out->problem = (enum fc_attestation_problem)fc_unpack_uint(in, FC_ATTESTATION_PROBLEMS - 1);
+    out->detail = unpack_text(in, arena);
+    out->scheme = fc_code_find(FC_CODES_SCHEME, fc_unpack_bin(in, FC_CONTENT_BYTES_MAX));
+    out->issuer = unpack_text(in, arena);
+    out->issuer_name = unpack_text(in, arena);
+    out->from_ms = fc_unpack_uint(in, UINT64_MAX);
+    out->until_ms = fc_unpack_uint(in, UINT64_MAX);
+    out->list_ms = fc_unpack_uint(in, UINT64_MAX);
+    out->service = unpack_text(in, arena);
+    out->scope = unpack_text(in, arena);
+    out->edited = fc_unpack_uint(in, 1) == 1;
+    fc_unpack_fixed(in, out->participant.b, sizeof out->participant.b);
+    out->key = unpack_text(in, arena);
+    if (!out->key || (!out->scheme && out->problem == FC_PROBLEM_NONE))
+        fc_unpack_fail(in, FC_E_FORMAT);
+}
+
+enum fc_err fc_attestations_unpack(struct fc_span bytes, struct fc_arena *arena,
+                                   struct fc_attestations *out)
+{
+    struct fc_unpack in;
+    uint32_t count = 0;
+    *out = (struct fc_attestations){0};
+    for (fc_unpack_init(&in, bytes); in.pos < in.len && in.err == FC_OK; count++)
+        (void)fc_unpack_any(&in);
+    if (count == 0 || in.err != FC_OK)
+        return count == 0 ? FC_OK : FC_E_FORMAT;
+    struct fc_attestation *items = fc_arena_take(arena, count * sizeof *items);
+    if (!items)
+        return FC_E_NOMEM;
+    fc_unpack_init(&in, bytes);
+    for (uint32_t i = 0; i < count; i++)
+        unpack_one(&in, arena, &items[i]);
+    if (in.err != FC_OK)
+        return in.err == FC_E_NOMEM ? FC_E_NOMEM : FC_E_FORMAT;
+    *out = (struct fc_attestations){items, count};
+    return FC_OK;
+}
