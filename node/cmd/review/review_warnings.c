@@ -9,6 +9,7 @@ static enum fc_err describe(const struct fc_duplicates *index, struct fc_review_
     struct fc_json *json = fc_json_create();
     fc_json_array(json, NULL);
     fc_duplicates_describe(index, &item->parsed, &item->duplicates, json);
+    fc_duplicates_describe_site(index, &item->parsed, &item->shared_site, json);
     fc_json_end(json);
     enum fc_err err = fc_json_write(json, &item->conflicts);
     fc_json_destroy(json);
@@ -37,6 +38,9 @@ void fc_review_duplicates_print(const struct fc_review_item *item)
         const struct fc_span line = fc_span_take(&rest, '\n');
         printf("    WARNING: possible duplicate: %.*s\n", (int)line.len, (const char *)line.data);
     }
+    if (item->shared_site.len > 0)
+        printf("    WARNING: %.*s", (int)item->shared_site.len,
+               (const char *)item->shared_site.data);
 }
 
 void fc_review_duplicates_json(struct fc_json *json, const struct fc_review_item *item)

@@ -1,5 +1,6 @@
 #include "node/formats/vc_jwt/did_web.h"
 
+#include <stdio.h>
 #include <string.h>
 #include <strings.h>
 
@@ -174,6 +175,22 @@ static bool read_url(struct fc_span text, struct place *out, bool *whole)
     *whole = out->len == 0;
     if (!ends_with(out, "/did.json"))
         add(out, "/did.json");
+    return true;
+}
+
+bool fc_did_web_scope(struct fc_span url, struct fc_did_web_scope *out)
+{
+    struct place place;
+    bool whole = false;
+    char text[sizeof place.host + sizeof ":65535" + sizeof place.path];
+    *out = (struct fc_did_web_scope){0};
+    if (!read_did(url, &place) && !read_url(url, &place, &whole))
+        return false;
+    const size_t host = (size_t)snprintf(text, sizeof text, "%s:%u", place.host, place.port);
+    memcpy(text + host, place.path, place.len);
+    out->host = fc_sha256(fc_span(text, host));
+    if (!whole)
+        out->document = fc_sha256(fc_span(text, host + place.len));
     return true;
 }
 

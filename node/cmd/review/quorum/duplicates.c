@@ -5,13 +5,14 @@
 #include <string.h>
 
 #include "node/control/cli/prompt.h"
+#include "node/formats/vc_jwt/did_web.h"
 #include "node/state/home/applications.h"
 #include "store/util/append.h"
 #include "store/util/text/words.h"
 
-enum trait { NAME, URL, FEED_KEY, RECOVERY_KEY, NODE_KEY, TRAITS };
-static const char *const trait_names[TRAITS] = {"name", "URL", "feed key", "recovery key",
-                                                "node key"};
+enum trait { NAME, URL, DID, FEED_KEY, RECOVERY_KEY, NODE_KEY, TRAITS };
+static const char *const trait_names[TRAITS] = {"name",     "URL",          "DID",
+                                                "feed key", "recovery key", "node key"};
 enum { SHOWN_NAME_BYTES = 80, ID_DIGITS = 12 };
 
 struct holder {
@@ -95,6 +96,32 @@ static struct fc_hash hash_of_key(const struct fc_key *key)
     return hash;
 }
 
+/* A URL speaks for one did:web, or for every one on its host. Labels count in the feed of any
+ * member who speaks for an offer's issuer, so two members must not do so unnoticed. */
+struct did_traits {         /* zero where they do not apply */
+    struct fc_hash exact;   /* equal for two URLs that speak for the same DIDs */
+    struct fc_hash on_host; /* equal for all URLs that speak for one DID on this host */
+    struct fc_hash overlap; /* what those of the other kind on this host are indexed by */
+};
+
+static struct did_traits did_traits_of(struct fc_span url)
+{
+    struct fc_did_web_scope scope;
+    if (!fc_did_web_scope(url, &scope))
+        return (struct did_traits){0};
+    const struct fc_hash on_host = fc_key_hash(fc_span(scope.host.b, sizeof scope.host.b));
+    if (fc_hash_is_zero(&scope.document))
+        return (struct did_traits){.exact = scope.host, .overlap = on_host};
+    return (struct did_traits){.exact = scope.document, .on_host = on_host, .overlap = scope.host};
+}
+
+/* A page on another member's site is usual for a subsidiary or a hosted participant. */
+static bool is_page(struct fc_span url)
+{
+    const struct did_traits traits = did_traits_of(url);
+    return !fc_hash_is_zero(&traits.on_host) && !fc_span_begins(url, fc_span_str("did:"));
+}
+
 /* A trait that the certificate lacks is zero. */
 static void traits_of(const struct fc_certificate *certificate, struct fc_hash out[TRAITS])
 {
@@ -107,6 +134,7 @@ static void traits_of(const struct fc_certificate *certificate, struct fc_hash o
     duplicates_fold_url(certificate->url, &text);
     out[URL] = fc_key_hash(fc_buf_span(&text));
     fc_buf_finish(&text);
+    out[DID] = did_traits_of(certificate->url).exact;
     out[FEED_KEY] = hash_of_key(&certificate->feed_key);
     out[RECOVERY_KEY] = hash_of_key(&certificate->recovery_key);
     out[NODE_KEY] = hash_of_key(&certificate->node_key);
@@ -145,6 +173,7 @@ static bool insert_all(struct fc_duplicates *index, const struct fc_certificate 
     traits_of(certificate, traits);
     for (int i = 0; i < TRAITS && ok; i++)
         ok = insert(index, traits[i], &holder);
+    ok = ok && insert(index, did_traits_of(certificate->url).on_host, &holder);
     size_t nodes = fc_ledger_participant_node_count(index->ledger, &holder.participant);
     for (size_t i = 0; i < nodes && ok; i++) {
         struct fc_node node;
@@ -232,6 +261,36 @@ static void describe_holder(const struct holder *others[TRAITS], int first, stru
                   fc_hex_of(&holder->participant));
 }
 
+/* Someone who speaks for all DIDs on the host where this certificate speaks for one, or the
+ * reverse. NULL also if a renewal keeps its URL. */
+static const struct holder *overlapping_holder(const struct fc_duplicates *index,
+                                               const struct fc_certificate *wanted)
+{
+    struct fc_participant known;
+    if (fc_ledger_participant(index->ledger, &wanted->participant, &known) == FC_OK &&
+        !known.revocation && fc_span_eq(known.certificate->certificate.url, wanted->url))
+        return NULL;
+    return other_holder(index, did_traits_of(wanted->url).overlap, &wanted->participant);
+}
+
+void fc_duplicates_describe_site(const struct fc_duplicates *index, const struct fc_record *record,
+                                 struct fc_buf *out, struct fc_json *json)
+{
+    struct fc_application pending;
+    const struct holder *others[TRAITS] = {NULL};
+    if (certificate_of(record, &pending) && is_page(pending.wanted.url))
+        others[DID] = overlapping_holder(index, &pending.wanted);
+    if (!others[DID])
+        return;
+    fc_buf_text(out, "its URL is on another's site, and so speaks for the ");
+    describe_holder(others, DID, out, json);
+}
+
+static const struct holder *unless_same(const struct holder *holder, const struct holder *other)
+{
+    return holder && other && fc_hash_eq(&holder->participant, &other->participant) ? NULL : holder;
+}
+
 void fc_duplicates_describe(const struct fc_duplicates *index, const struct fc_record *record,
                             struct fc_buf *out, struct fc_json *json)
 {
@@ -248,6 +307,9 @@ void fc_duplicates_describe(const struct fc_duplicates *index, const struct fc_r
     for (int i = 0; i < TRAITS; i++)
         if (!fc_hash_eq(&traits[i], &before[i]))
             others[i] = other_holder(index, traits[i], participant);
+    others[DID] = unless_same(others[DID], others[URL]); /* the same URL says it all */
+    if (!others[DID] && !is_page(pending.wanted.url))
+        others[DID] = unless_same(overlapping_holder(index, &pending.wanted), others[URL]);
     for (int i = 0; i < TRAITS; i++)
         if (others[i])
             describe_holder(others, i, out, json);
@@ -259,7 +321,7 @@ static enum fc_err add_waiting(void *index, const struct fc_record *record, uint
     return fc_duplicates_add(index, record);
 }
 
-/* Returns whether there was anything to warn of. */
+/* Returns whether it may be a duplicate. */
 static bool warn_of(struct fc_cli *cli, const struct fc_duplicates *index,
                     const struct fc_record *record)
 {
@@ -277,6 +339,12 @@ static bool warn_of(struct fc_cli *cli, const struct fc_duplicates *index,
         start = end + 1;
     }
     bool any = lines.len > 0;
+    fc_buf_clear(&lines);
+    fc_duplicates_describe_site(index, record, &lines, NULL);
+    if (lines.len > 0)
+        fc_cli_warn(cli, "warning: \"%.*s\": %.*s", (int)pending.wanted.name.len,
+                    (const char *)pending.wanted.name.data, (int)lines.len - 1,
+                    (const char *)lines.data);
     fc_buf_finish(&lines);
     return any;
 }

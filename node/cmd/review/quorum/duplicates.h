@@ -1,4 +1,5 @@
-/* Duplicate detection: applicants whose name, URL or key is a member's or another applicant's. */
+/* Duplicate detection: applicants whose name, URL, DID or key is a member's or another applicant's.
+ */
 #ifndef FC_NODE_CMD_REVIEW_QUORUM_DUPLICATES_H
 #define FC_NODE_CMD_REVIEW_QUORUM_DUPLICATES_H
 
@@ -18,6 +19,10 @@ FC_MUST_USE enum fc_err fc_duplicates_add(struct fc_duplicates *index,
  * an open array of `json`, which may be NULL. */
 void fc_duplicates_describe(const struct fc_duplicates *index, const struct fc_record *record,
                             struct fc_buf *out, struct fc_json *json);
+/* The same for a URL that is a page on another participant's site, so that both speak for the
+ * page's DID. That is worth a warning, of one line at most, but makes no duplicate. */
+void fc_duplicates_describe_site(const struct fc_duplicates *index, const struct fc_record *record,
+                                 struct fc_buf *out, struct fc_json *json);
 
 /* Warns of duplicates in a file that is about to be signed, and on a terminal asks whether to
  * continue. Also compares with the applications that wait on this node. `ledger` may be NULL. */

@@ -18,6 +18,7 @@ static void item_finish(struct fc_review_item *item)
 {
     fc_buf_finish(&item->before);
     fc_buf_finish(&item->duplicates);
+    fc_buf_finish(&item->shared_site);
     fc_buf_finish(&item->conflicts);
     fc_buf_finish(&item->record);
     fc_buf_finish(&item->lapsed);

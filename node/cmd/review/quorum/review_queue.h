@@ -20,11 +20,12 @@ struct fc_review_item {
     bool saved; /* it was read from the output file, and stays there even without a signature */
     bool declined_here; /* by one of the selected keys */
     bool chosen;
-    struct fc_buf duplicates; /* lines that name others with its name, URL or key */
-    struct fc_buf conflicts;  /* the same as a JSON array */
-    bool named;               /* from a file on the command line */
-    bool came_complete;       /* one copy had all its signatures */
-    bool readmits;            /* it lifts a revocation */
+    struct fc_buf duplicates;  /* lines that name others with its name, URL or key */
+    struct fc_buf shared_site; /* a line if its URL is on another participant's site */
+    struct fc_buf conflicts;   /* both as a JSON array */
+    bool named;                /* from a file on the command line */
+    bool came_complete;        /* one copy had all its signatures */
+    bool readmits;             /* it lifts a revocation */
     struct fc_buf lapsed; /* the record under an earlier charter that this one repeats; or empty */
     bool unverified;      /* no current governor signed `lapsed` */
     struct fc_hash shown_with; /* of the takedown of a part: the `id` of its dataset's; else zero */
