@@ -250,6 +250,17 @@ struct fc_hash fc_jose_key_hash(const struct fc_jose_key *key)
     return hash;
 }
 
+enum fc_err fc_jose_key_write_der(const struct fc_jose_key *key, struct fc_buf *out)
+{
+    unsigned char *der = NULL;
+    int len = i2d_PUBKEY(key->pkey, &der);
+    if (len > 0)
+        fc_buf_append(out, der, (size_t)len);
+    OPENSSL_free(der);
+    ERR_clear_error();
+    return len > 0 ? fc_buf_check(out) : FC_E_NOMEM;
+}
+
 bool fc_jose_key_is(const struct fc_jose_key *key, struct fc_span der)
 {
     const unsigned char *at = der.data;

@@ -51,6 +51,8 @@ FC_MUST_USE enum fc_err fc_jose_verify(const struct fc_jose_key *key, enum fc_jo
 
 /* Tells a key from all others, whatever it is called. All zero: out of memory. */
 struct fc_hash fc_jose_key_hash(const struct fc_jose_key *key);
+/* Appends the key in DER (SubjectPublicKeyInfo, RFC 5280). FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_jose_key_write_der(const struct fc_jose_key *key, struct fc_buf *out);
 /* Whether a public key in DER (SubjectPublicKeyInfo, RFC 5280) is this very one. */
 bool fc_jose_key_is(const struct fc_jose_key *key, struct fc_span der);
 

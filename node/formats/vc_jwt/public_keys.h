@@ -1,0 +1,28 @@
+/* Reads public keys from files and self-contained DIDs, and gives each as a JWK with only the
+ * members of its thumbprint (RFC 7638). Only keys that fc_did_jwk_key accepts are given. */
+#ifndef FC_NODE_FORMATS_VC_JWT_PUBLIC_KEYS_H
+#define FC_NODE_FORMATS_VC_JWT_PUBLIC_KEYS_H
+
+#include "store/util/json/view_load.h"
+
+struct fc_public_keys {
+    struct fc_arena *arena; /* owns the JWKs */
+    enum fc_err (*each)(void *ctx, const struct fc_json_view *jwk);
+    void *ctx;
+    struct fc_error *fault;
+};
+
+/* Both return FC_E_FORMAT with the fault, FC_E_NOMEM, or the callback's error. */
+
+/* The file is the DID document of `did`, whose assertion keys are taken; a JWK; a JWK set; or in
+ * PEM, public keys or a certificate chain, of which the first certificate counts. A file with a
+ * private key, or with no key, is refused. */
+FC_MUST_USE enum fc_err fc_public_keys_of_file(const struct fc_public_keys *keys,
+                                               struct fc_span file, const char *did);
+/* The key in a did:key or did:jwk. */
+FC_MUST_USE enum fc_err fc_public_keys_of_did(const struct fc_public_keys *keys, const char *did);
+
+/* Whether signatures can be verified with this JWK. */
+bool fc_public_key_is_usable(const struct fc_json_view *jwk);
+
+#endif
