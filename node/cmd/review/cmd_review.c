@@ -306,7 +306,7 @@ static enum fc_exit ask_which(struct fc_cli *cli, struct fc_review *review)
     return status;
 }
 
-/* Returns whether a chosen rule set was skipped because it does not load. */
+/* Returns whether a chosen section of the rules was skipped because it does not load. */
 static bool skip_unloadable(const struct fc_cli *cli, struct fc_review *review)
 {
     bool skipped = false;

@@ -107,6 +107,8 @@ enum {
     X(KEEP_PIECE, keep_piece, 63, true)         /* [piece] -> [] */                                \
     X(VERDICT, verdict, 70, false)              /* [participant, H(key)] -> [JSON] */              \
     X(VIOLATIONS, violations, 71, false)        /* [participant or nil, source, rows] -> [JSON] */ \
+    X(ISSUERS, issuers, 72, false)              /* [] -> [state, the issuers that count, written   \
+                                                   as a section] */                                \
     X(AUTHOR_FOR, author_for, 80, true)         /* the five of AUTHOR, AUDIENCE -> as AUTHOR */    \
     X(PREPARE_FOR, prepare_for, 81, true)       /* the same -> as PREPARE, + extra ops */          \
     X(OWN_OFFERS, own_offers, 82, false)        /* as LIST -> [[OWN_OFFER...], more] */            \

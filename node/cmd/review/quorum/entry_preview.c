@@ -3,6 +3,7 @@
 #include <inttypes.h>
 #include <unistd.h>
 
+#include "node/cmd/review/quorum/issuers_proposal.h"
 #include "node/cmd/review/quorum/ruleset_proposal.h"
 #include "node/control/cli/rules_client.h"
 #include "node/os/terminal.h"
@@ -101,7 +102,10 @@ void fc_entry_preview_record(const struct fc_cli *cli, const struct fc_record *r
     if (record->type != FC_RECORD_TAKEDOWN || fc_takedown_parse(record, &takedown) != FC_OK)
         return;
     struct fc_client *client = open_client(&own);
-    print_preview(client, &takedown, out);
+    if (fc_proposal_is_issuers(&takedown))
+        fc_issuers_proposal_print(&own, client, &takedown.commitment, out);
+    else
+        print_preview(client, &takedown, out);
     fc_client_close(client);
 }
 
@@ -139,7 +143,9 @@ void fc_entry_preview_json(const struct fc_cli *cli, const struct fc_record *rec
     if (rule.kind == FC_RULE_SECTION)
         fc_json_span(json, "section", rule.section);
     bool on;
-    if (fc_privacy_rule_is(&takedown, &on))
+    if (fc_proposal_is_issuers(&takedown))
+        fc_issuers_proposal_json(&own, client, &takedown.commitment, json);
+    else if (fc_privacy_rule_is(&takedown, &on))
         fc_json_bool(json, "private", on);
     else if (fc_proposal_is_ruleset(&takedown))
         fc_proposal_json(client, &takedown.commitment, json);
@@ -167,11 +173,14 @@ bool fc_entry_preview_allows(const struct fc_cli *cli, const struct fc_record *r
 {
     struct fc_takedown takedown;
     struct fc_cli own = *cli;
-    if (record->type != FC_RECORD_TAKEDOWN || fc_takedown_parse(record, &takedown) != FC_OK ||
-        !fc_proposal_is_ruleset(&takedown))
+    if (record->type != FC_RECORD_TAKEDOWN || fc_takedown_parse(record, &takedown) != FC_OK)
+        return true;
+    const bool is_issuers = fc_proposal_is_issuers(&takedown);
+    if (!is_issuers && !fc_proposal_is_ruleset(&takedown))
         return true;
     struct fc_client *client = open_client(&own);
-    bool allowed = fc_proposal_may_sign(cli, client, &takedown.commitment);
+    bool allowed = is_issuers ? fc_issuers_proposal_may_sign(cli, client, &takedown.commitment)
+                              : fc_proposal_may_sign(cli, client, &takedown.commitment);
     fc_client_close(client);
     return allowed;
 }

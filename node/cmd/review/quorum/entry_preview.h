@@ -10,7 +10,8 @@ void fc_entry_preview_record(const struct fc_cli *cli, const struct fc_record *r
 /* The same as the member "preview" of an open object, without what is not available. */
 void fc_entry_preview_json(const struct fc_cli *cli, const struct fc_record *record,
                            struct fc_json *json);
-/* False, with the reason printed, if the record names a rule set that this node cannot load. */
+/* False, with the reason printed, if the record names a rule set or a list of issuers that this
+ * node cannot load. */
 bool fc_entry_preview_allows(const struct fc_cli *cli, const struct fc_record *record);
 
 #endif

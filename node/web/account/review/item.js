@@ -10,7 +10,7 @@ import { said } from "./signing.js";
 /** @typedef {Record<string, any>} Item an item of the command's output; its `record` is what is signed */
 
 /** @type {Record<string, string>} */
-const labelOfTrait = { name: "review.name", URL: "review.url", "feed key": "review.feed_key", "recovery key": "review.recovery_key", "node key": "review.node" };
+const labelOfTrait = { name: "review.name", URL: "review.url", DID: "review.url", "feed key": "review.feed_key", "recovery key": "review.recovery_key", "node key": "review.node" };
 
 /** @param {string} label a message key @param {unknown} value nothing is shown without one */
 export const fact = (label, value) => value ? [h("dt", {}, t(label)), h("dd", {}, value)] : [];
@@ -25,8 +25,11 @@ export function titleOf({ action, record, member, preview }) {
   return known(key) ? t(key, { name: member?.name ?? record.name ?? record.participant?.slice(0, 16) }) : action;
 }
 
+/** A rule set or a list of issuers, which the command has read and compared. @param {Item} [preview] */
+const proposalOf = (preview) => preview?.ruleset ?? preview?.issuers;
+
 /** Whether the governor can see all that the item would put in force. @param {Item} item */
-export const isReadable = ({ action, preview }) => action !== "section" || preview?.private !== undefined || (preview?.ruleset ? preview.ruleset.state === "ready" : preview?.bytes !== undefined);
+export const isReadable = ({ action, preview }) => action !== "section" || preview?.private !== undefined || (proposalOf(preview) ? proposalOf(preview).state === "ready" : preview?.bytes !== undefined);
 
 /** A renewal may change the member's details. @param {string} next @param {string} [before] */
 const changed = (next, before) => before && before !== next ? [h("del", {}, before), " → ", h("ins", {}, next)] : next;
@@ -74,6 +77,19 @@ function ruleFile(file) {
       " · ", rich("review.applies", { kinds: h("span", {}, changed(kindNames(file.kinds), replaced ? kindNames(file.kinds_before) : undefined)) })]));
 }
 
+/** Schemes or fingerprints, with a badge on those that differ. @param {string[]} next @param {string[]} [before] */
+function grants(next, before = next) {
+  /** @type {(text: string, change: string | false) => HTMLElement} */
+  const line = (text, change) => h("div", {}, h("code", {}, escaped(text)), change && [" ", changeBadge(change)]);
+  return [next.map((it) => line(it, !before.includes(it) && "added")), before.filter((it) => !next.includes(it)).map((it) => line(it, "removed"))];
+}
+
+/** @param {Item} issuer one that is added, replaced or removed */
+function issuerChange({ change, name, id, participant, schemes, keys, before }) {
+  return h("li", {}, h("bdi", {}, changed(escaped(name), before && escaped(before.name))), " ", changeBadge(change),
+    h("div", { class: "hash" }, participant ? participantLink(participant, participant) : escaped(id)), grants(schemes, before?.schemes), grants(keys, before?.keys));
+}
+
 /** An entry's key, and its title once that has arrived. @param {Item} record @param {string} key */
 export function entryName({ participant, key_hash: hash }, key) {
   const title = h("bdi", {});
@@ -88,21 +104,22 @@ function decisionFacts({ action, record, member, preview }) {
     fact("review.entry", preview?.key && entryName(record, preview.key)),
     fact("review.last_valid", action === "freeze" && record.last_valid),
     fact("charter.rules", ruleset ? ruleset.files?.length > 0 && h("ul", {}, ruleset.files.map(ruleFile)) : preview?.section ?? (action === "rule" && record.rule)),
+    fact("field.issuer", preview?.issuers?.changes.length > 0 && h("ul", {}, preview.issuers.changes.map(issuerChange))),
     fact("review.reason", record.reason && typed(record.reason))];
 }
 
 /** @param {Item} item */
 function warnings(item) {
-  const { action, member, preview } = item, ruleset = preview?.ruleset;
+  const { action, member, preview } = item, proposal = proposalOf(preview);
   const quoted = (/** @type {string} */ text) => notice("warn", h("p", {}, said(text)));
-  const absent = ruleset ? ruleset.state === "arriving" : preview && preview.bytes === undefined && preview.private === undefined && action !== "lift" && action !== "rule";
+  const absent = proposal ? proposal.state === "arriving" : preview && preview.bytes === undefined && preview.private === undefined && action !== "lift" && action !== "rule";
   return [
     item.conflicts.map((/** @type {Item} */ it) => notice("warn", h("p", {}, rich("review.duplicate", {
       name: it.role === "applicant" ? typed(it.name) : participantLink(it.participant, it.name), what: list(it.same.map((/** @type {string} */ trait) => t(labelOfTrait[trait]))) })))),
     item.readmission && notice("bad", h("p", {}, t("review.readmission")), member?.revoked_because && h("p", {}, rich("withheld.governors", { reason: typed(member.revoked_because) }))),
     item.what === "lapsed" && warning("review.lapsed"), item.unverified && warning("review.unverified", "bad"),
     preview?.private && warning("review.private_nodes"), preview?.other_version && warning("review.other_version"), absent && warning("review.unavailable"),
-    ruleset?.state === "unusable" && quoted(ruleset.problem), ruleset?.warnings?.map(quoted),
+    proposal?.state === "unusable" && quoted(proposal.problem), proposal?.warnings?.map(quoted),
     item.declines.map((/** @type {Item} */ it) => notice("warn", h("p", {}, rich("review.declined_by", { name: it.governor, reason: typed(it.reason) })))),
   ];
 }

@@ -1,0 +1,99 @@
+#include "node/control/cli/issuers_client.h"
+
+#include <limits.h>
+
+#include "node/control/cli/rules_client.h"
+#include "node/os/terminal.h"
+#include "store/core/ledger/rules.h"
+
+/* The detail may quote the section, whose text anyone can choose. */
+static void set_malformed(const char *detail, struct fc_error *fault)
+{
+    char safe[FC_ERROR_TEXT_BYTES] = "";
+    FILE *stream = fmemopen(safe, sizeof safe - 1, "w");
+    if (stream) {
+        fc_terminal_put(stream, fc_span_str(detail), INT_MAX, false);
+        (void)fclose(stream);
+    }
+    fc_error_set(fault, FC_E_FORMAT, "the list of issuers is malformed: %s", safe);
+}
+
+/* `detail` says what is malformed. */
+static void set_state(struct fc_issuers *issuers, enum fc_issuers_state state, const char *detail,
+                      struct fc_error *fault)
+{
+    issuers->state = state;
+    if (state == FC_ISSUERS_NONE)
+        fc_error_set(fault, FC_E_MISSING, "the rules name no trusted issuers");
+    else if (state == FC_ISSUERS_UNAVAILABLE)
+        fc_error_set(fault, FC_E_AGAIN, "the list of issuers has not reached this node yet");
+    else if (state == FC_ISSUERS_MALFORMED)
+        set_malformed(detail, fault);
+}
+
+static enum fc_err call_failed(struct fc_client *client, enum fc_err err, struct fc_issuers *out,
+                               struct fc_error *fault)
+{
+    out->state = FC_ISSUERS_UNAVAILABLE;
+    return fc_error_set(fault, err, "cannot read the list of issuers: %s",
+                        fc_client_explain(client, err));
+}
+
+enum fc_err fc_client_issuers(struct fc_client *client, const struct fc_hash *manifest,
+                              struct fc_issuers *out, struct fc_error *fault)
+{
+    struct fc_buf data = {0};
+    struct fc_error detail = {.text = "its pieces do not match its manifest"};
+    *out = (struct fc_issuers){0};
+    enum fc_err err = fc_client_section(client, manifest, &data);
+    if (err == FC_OK)
+        err = fc_issuers_parse(fc_buf_span(&data), out, &detail);
+    fc_buf_finish(&data);
+    if (err == FC_E_MISSING)
+        set_state(out, FC_ISSUERS_UNAVAILABLE, NULL, fault);
+    else if (err == FC_E_FORMAT || err == FC_E_BOUND || err == FC_E_SIGNATURE)
+        set_state(out, FC_ISSUERS_MALFORMED, detail.text, fault);
+    else if (err != FC_OK)
+        return call_failed(client, err, out, fault);
+    return FC_OK;
+}
+
+/* The node compares the section with its later versions. */
+static enum fc_err ask_during_dispute(struct fc_client *client, struct fc_issuers *out,
+                                      struct fc_error *fault)
+{
+    struct fc_unpack in;
+    enum fc_err err = fc_client_call(client, FC_VERB_ISSUERS, NULL, &in);
+    if (err != FC_OK)
+        return call_failed(client, err, out, fault);
+    fc_unpack_array(&in, 2, 2);
+    const uint64_t state = fc_unpack_uint(&in, FC_ISSUERS_MALFORMED);
+    const struct fc_span data = fc_unpack_bin(&in, FC_RESPONSE_BYTES_MAX);
+    err = fc_unpack_end(&in);
+    if (err == FC_OK)
+        err = fc_issuers_parse(data, out, NULL);
+    if (err != FC_OK)
+        return call_failed(client, err, out, fault);
+    set_state(out, (enum fc_issuers_state)state,
+              "this release cannot read one of the versions that the dispute concerns", fault);
+    return FC_OK;
+}
+
+enum fc_err fc_client_issuers_in_force(struct fc_client *client, const struct fc_ledger *ledger,
+                                       struct fc_issuers *out, struct fc_error *fault)
+{
+    const struct fc_hash name = fc_key_hash(fc_span_str(FC_ISSUERS_SECTION));
+    struct fc_ruling ruling = {0};
+    bool disputed = false;
+    *out = (struct fc_issuers){0};
+    if (fc_ledger_charter(ledger, &disputed))
+        ruling =
+            fc_ledger_ruling(ledger, &fc_ledger_charter_version(ledger, 1)->record.hash, &name);
+    if (!ruling.held || ruling.rule.kind != FC_RULE_SECTION) {
+        set_state(out, FC_ISSUERS_NONE, NULL, fault);
+        return FC_OK;
+    }
+    if (disputed)
+        return ask_during_dispute(client, out, fault);
+    return fc_client_issuers(client, &ruling.held->takedown.commitment, out, fault);
+}

@@ -1,0 +1,24 @@
+/* Handler for ISSUERS, which lists the trusted issuers that count now. */
+#include "store/derived/offers/issuers.h"
+#include "node/control/rpc/call.h"
+
+enum fc_err fc_service_issuers(struct fc_call *call)
+{
+    struct fc_issuers issuers = {0};
+    struct fc_buf data = {0};
+    enum fc_err err = fc_call_ready(call);
+    if (err == FC_OK)
+        err = fc_issuers_in_force(call->replica, &issuers);
+    if (err == FC_OK) {
+        fc_issuers_write(issuers.items, issuers.count, &data);
+        err = fc_buf_check(&data);
+    }
+    if (err == FC_OK) {
+        fc_pack_array(&call->body, 2);
+        fc_pack_uint(&call->body, issuers.state);
+        fc_pack_bin(&call->body, fc_buf_span(&data));
+    }
+    fc_buf_finish(&data);
+    fc_issuers_finish(&issuers);
+    return err;
+}
