@@ -209,6 +209,20 @@ test("the card of a rule set says how many entries would fail", async () => {
   first.run("applications", "drop", JSON.parse(first.run("review", "--json")).items[0].id);
 });
 
+test("the card of a list of issuers shows what changes", async () => {
+  const key = "did:key:z6MktwupdmLXVVqTzCw4i46r4uGyosGXRnR3XjN4Zq7oMMsw", out = ["--out", path.join(first.home, "to-sign.fcr")];
+  first.run("rules", "issuer", "add", key, "--name", "<b>House</b>", "--scheme", "gaia-x-l1", ...out);
+  await sign(alice, await pendingItem(alice, "<b>House</b> added", "gaia-x-l1", "kPrK_qmxVWaYVA9wwBF6Iuo3vVzz7TxHCTwXBygrS4k"), "other governors");
+  await sign(bruno, await pendingItem(bruno, "<b>House</b> hinzugefügt"), "vollständig");
+  await f.eventually(() => JSON.parse(first.run("rules", "issuer", "list", "--json")).state === "ready");
+  const draft = path.join(f.scratch, "issuers.fcr");
+  first.run("rules", "issuer", "add", key, "--name", "House", "--scheme", "gaia-x-l2", "--out", draft);
+  first.run("rules", "issuer", "add", "Gmina Łąka", "--name", "Agency", "--scheme", "hds", "--amend", draft, ...out);
+  await pendingItem(alice, "gaia-x-l2 added", "gaia-x-l1 removed", "Agency added", 'certified name is "Gmina Łąka"');
+  await f.axe(alice, "review-issuers");
+  first.run("applications", "drop", JSON.parse(first.run("review", "--json")).items[0].id);
+});
+
 /** Proposes a decision from a public page, as the first governor. */
 async function propose(address, link, reason, look = () => {}) {
   await alice.goto(first.url + address);

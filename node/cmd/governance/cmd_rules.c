@@ -1,4 +1,4 @@
-/* `fedcat rules`: the rule set for validation, and other sections of the federation's rules. */
+/* `fedcat rules`: the rule set for validation, the trusted issuers, and other sections. */
 #include <errno.h>
 #include <inttypes.h>
 #include <limits.h>
@@ -6,6 +6,7 @@
 #include <sys/stat.h>
 
 #include "node/cmd/catalogue/ingest/publisher_setup.h"
+#include "node/cmd/governance/issuers.h"
 #include "node/cmd/governance/privacy_report.h"
 #include "node/cmd/governance/ruleset_draft.h"
 #include "node/cmd/review/quorum/governance.h"
@@ -20,9 +21,9 @@
 #include "store/util/append.h"
 #include "store/util/os/file.h"
 
-enum action { ADD, REMOVE, TRY, LIST, EXPORT, PRIVATE, RESTRICTED, SET, GET };
-static const char *const actions[] = {"add",     "remove",     "try", "list", "export",
-                                      "private", "restricted", "set", "get",  NULL};
+enum action { ADD, REMOVE, TRY, LIST, EXPORT, PRIVATE, RESTRICTED, ISSUER, SET, GET };
+static const char *const actions[] = {"add",        "remove", "try", "list", "export", "private",
+                                      "restricted", "issuer", "set", "get",  NULL};
 
 struct input {
     struct fc_governance_input common;
@@ -35,6 +36,7 @@ struct input {
     const char *name; /* of the section */
     bool makes_private, forbids_restricted;
     struct fc_ruleset_edit edit;
+    struct fc_issuer_edit issuer;
 };
 
 static const struct fc_option options[] = {
@@ -47,11 +49,20 @@ static const struct fc_option options[] = {
      FC_TEXT(edit.url)},
     {"remove", 0, "NAME", "Also remove this file (may be repeated)",
      FC_TEXTS(removals, edit.removal_count)},
+    {"name", 0, "NAME", "The issuer's name (default for a participant: its certified name)",
+     FC_TEXT(issuer.name)},
+    {"scheme", 0, "CODE",
+     "A scheme that the issuer may attest, such as gaia-x-l2 or secnumcloud (may be repeated, or "
+     "list several with commas)",
+     FC_TEXTS(issuer.schemes, issuer.scheme_count)},
+    {"keys", 0, "FILE",
+     "The issuer's public keys: its DID document, a JWK, a JWK set, or PEM (may be repeated)",
+     FC_TEXTS(issuer.key_files, issuer.key_file_count)},
     {"amend", 0, "FILE",
-     "Start from the proposal in this record file, or the rule set with this hash, not from the "
+     "Start from the proposal in this record file, or the one with this hash, not from the "
      "rules in force",
      FC_TEXT(edit.amend)},
-    {"fresh", 0, NULL, "Start from an empty rule set", FC_FLAG(edit.fresh)},
+    {"fresh", 0, NULL, "Start from an empty rule set or list of issuers", FC_FLAG(edit.fresh)},
     {"reason", 0, "TEXT", "Reason for the change, visible to everyone", FC_TEXT(reason)},
     FC_GOVERNANCE_OPTIONS,
     FC_ARGUMENT(word, NULL),
@@ -80,8 +91,8 @@ static void check_edit(struct argp_state *state, struct input *input)
     if (input->action == ADD || input->action == TRY) {
         edit->paths = input->arguments;
         edit->path_count = input->argument_count;
-    } else if (edit->removal_count > 0 ||
-               (input->action != REMOVE && (edit->amend || edit->fresh))) {
+    } else if (edit->removal_count > 0 || (input->action != REMOVE && input->action != ISSUER &&
+                                           (edit->amend || edit->fresh))) {
         argp_error(state, "--remove, --amend and --fresh go with add or try");
     } else if (input->action == REMOVE) {
         edit->removals = (const char *const *)input->arguments;
@@ -119,20 +130,30 @@ static void check_restricted(struct argp_state *state, struct input *input)
         argp_error(state, "expected restricted forbid|allow");
 }
 
+static void check_issuer(struct argp_state *state, struct input *input)
+{
+    struct fc_issuer_edit *edit = &input->issuer;
+    if (input->action == ISSUER) {
+        input->name = FC_ISSUERS_SECTION;
+        edit->amend = input->edit.amend;
+        edit->fresh = input->edit.fresh;
+        fc_issuer_edit_check(edit, input->arguments, input->argument_count, state);
+    }
+    const bool adds = input->action == ISSUER && edit->action == FC_ISSUER_ADD;
+    if (!adds && (edit->name || edit->scheme_count > 0 || edit->key_file_count > 0))
+        argp_error(state, "--name, --scheme and --keys go with issuer add");
+}
+
 static void check(struct argp_state *state)
 {
     static const struct {
         int min, max;
         const char *usage;
-    } forms[] = {{1, INT_MAX, "add FILE..."},
-                 {1, INT_MAX, "remove NAME..."},
-                 {0, INT_MAX, "try FILE..."},
-                 {0, 0, "list"},
-                 {1, 1, "export FOLDER"},
-                 {1, 1, "private on|off"},
-                 {1, 1, "restricted forbid|allow"},
-                 {2, 2, "set SECTION FILE"},
-                 {1, 1, "get SECTION"}};
+    } forms[] = {{1, INT_MAX, "add FILE..."},       {1, INT_MAX, "remove NAME..."},
+                 {0, INT_MAX, "try FILE..."},       {0, 0, "list"},
+                 {1, 1, "export FOLDER"},           {1, 1, "private on|off"},
+                 {1, 1, "restricted forbid|allow"}, {1, INT_MAX, "issuer add|remove|list"},
+                 {2, 2, "set SECTION FILE"},        {1, 1, "get SECTION"}};
     struct input *input = state->input;
     fc_cli_check_subcommand(state, input->word, actions);
     while (input->action < GET && strcmp(input->word, actions[input->action]) != 0)
@@ -148,6 +169,7 @@ static void check(struct argp_state *state)
         argp_error(state, "invalid section name: expected 1 to 64 of a-z, 0-9, \"-\" and \".\"");
     check_privacy(state, input);
     check_restricted(state, input);
+    check_issuer(state, input);
 }
 
 static struct fc_ruling section_ruling(const struct fc_ledger *ledger, const char *name)
@@ -287,6 +309,8 @@ static enum fc_exit read_section(struct fc_cli *cli, const struct input *input, 
                            FC_SECTION_BYTES_MAX >> 20);
     if (err != FC_OK)
         return fc_cli_fail(cli, err, "%s", path);
+    if (strcmp(input->name, FC_ISSUERS_SECTION) == 0)
+        return fc_issuers_check_file(cli, path, fc_buf_span(data));
     if (strcmp(input->name, FC_RULESET_SECTION) == 0 &&
         fc_ruleset_create(fc_buf_span(data), &rules, &fault) != FC_OK) {
         fc_cli_warn(cli, "%s: %s. To propose shapes, use fedcat rules add", path, fault.text);
@@ -398,6 +422,16 @@ static enum fc_exit ruleset_list(struct fc_cli *cli, struct fc_client *client, c
     return result;
 }
 
+static bool has_proposal(const struct fc_cli *cli, enum action action,
+                         const struct fc_ruleset_draft *draft)
+{
+    if (action == ADD || action == REMOVE)
+        return changes_rules(cli, draft);
+    if (action == ISSUER)
+        return draft->data.len > 0;
+    return action == SET || action == PRIVATE || action == RESTRICTED;
+}
+
 static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
 {
     struct input input = {0};
@@ -415,6 +449,10 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
         fc_buf_put(&draft.data, fc_privacy_data(input.makes_private));
     else if (action == RESTRICTED)
         fc_buf_put(&draft.data, fc_span_str(fc_restricted_rule_data(input.forbids_restricted)));
+    else if (action == ISSUER && input.issuer.action == FC_ISSUER_LIST)
+        status = fc_issuers_list(cli, client);
+    else if (action == ISSUER)
+        status = fc_issuers_draft(cli, client, &input.issuer, &draft.data);
     else if (action == SET)
         status = read_section(cli, &input, &draft.data);
     else
@@ -423,8 +461,7 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
         status = fc_cli_fail(cli, FC_E_NOMEM, "section %s", input.name);
     if (status == FC_EXIT_OK && action == TRY)
         status = fc_ruleset_try(cli, client, &draft);
-    if (status == FC_EXIT_OK && (action == SET || action == PRIVATE || action == RESTRICTED ||
-                                 (action <= REMOVE && changes_rules(cli, &draft))))
+    if (status == FC_EXIT_OK && has_proposal(cli, action, &draft))
         status = propose(cli, client, &input, fc_buf_span(&draft.data));
     else
         fc_client_close(client);
@@ -435,18 +472,22 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
 const struct fc_command fc_command_rules = {
     .name = "rules",
     .args = "add FILE... | remove NAME... | try [FILE...] | list | export FOLDER | private on|off "
-            "| restricted forbid|allow | set SECTION FILE | get SECTION",
+            "| restricted forbid|allow | issuer add DID|PARTICIPANT | issuer remove ISSUER | "
+            "issuer list | set SECTION FILE | get SECTION",
     .summary = "Propose, try or print the federation's signed rules",
-    .help = "add proposes SHACL shapes, vocabularies and JSON-LD contexts against which every node "
-            "validates every entry. A file replaces the one with its name; write URL=FILE for a "
-            "context or an imported file. add and remove publish the new rule set in the "
-            "operator's feed and write a rule for governors to sign. try takes the same files and "
-            "options, publishes nothing, and reports which entries would not conform. list and "
-            "export show the rule set in force. private on proposes that every node requires a "
-            "sign-in for reading, and lists the nodes that may not comply. restricted forbid "
-            "proposes that nodes refuse to publish restricted offers. set and get propose and "
-            "print any other section "
-            "of the rules; nodes pass it on even if they do not know its name.",
+    .help =
+        "add proposes SHACL shapes, vocabularies and JSON-LD contexts against which every node "
+        "validates every entry. A file replaces the one with its name; write URL=FILE for a "
+        "context or an imported file. add and remove publish the new rule set in the "
+        "operator's feed and write a rule for governors to sign. try takes the same files and "
+        "options, publishes nothing, and reports which entries would not conform. list and "
+        "export show the rule set in force. private on proposes that every node requires a "
+        "sign-in for reading, and lists the nodes that may not comply. restricted forbid "
+        "proposes that nodes refuse to publish restricted offers. issuer add proposes to trust an "
+        "issuer for the schemes given with --scheme: either a DID, which signs labels and needs "
+        "--name and --keys, or a participant, which keeps a register. issuer remove proposes to "
+        "end that trust, and issuer list shows who has it. set and get propose and print any other "
+        "section of the rules; nodes pass it on even if they do not know its name.",
     .example = "fedcat rules add shapes.ttl --kind dataset --key alice.key",
     .options = options,
     .check = check,

@@ -1,0 +1,43 @@
+/* `fedcat rules issuer`: drafts and prints the list of trusted issuers. All functions print what is
+ * wrong. */
+#ifndef FC_NODE_CMD_GOVERNANCE_ISSUERS_H
+#define FC_NODE_CMD_GOVERNANCE_ISSUERS_H
+
+#include "node/control/cli/issuers_client.h"
+
+enum fc_issuer_action { FC_ISSUER_ADD, FC_ISSUER_REMOVE, FC_ISSUER_LIST };
+
+struct fc_issuer_edit {
+    enum fc_issuer_action action;
+    const char *issuer;                         /* as it was typed */
+    const char *name;                           /* may be NULL */
+    const char *schemes[FC_ISSUER_SCHEMES_MAX]; /* each may list several, with commas */
+    uint32_t scheme_count;
+    const char *key_files[FC_ISSUER_KEYS_MAX];
+    uint32_t key_file_count;
+    const char *amend; /* the record file or hash of the proposal to start from; may be NULL */
+    bool fresh;        /* start from an empty list */
+};
+
+/* issuer_options.c */
+/* Completes the edit from the words after "issuer". A usage error ends the process. */
+void fc_issuer_edit_check(struct fc_issuer_edit *edit, char *const *words, int count,
+                          struct argp_state *state);
+/* The issuer that the options of `add` describe. It points into the edit and the arena. */
+enum fc_exit fc_issuer_edit_read(const struct fc_issuer_edit *edit, struct fc_cli *cli,
+                                 const struct fc_ledger *ledger, struct fc_arena *arena,
+                                 struct fc_issuer *out);
+
+/* issuers_draft.c */
+/* Appends the new section, or nothing if there is nothing to propose. */
+enum fc_exit fc_issuers_draft(struct fc_cli *cli, struct fc_client *client,
+                              const struct fc_issuer_edit *edit, struct fc_buf *data);
+/* Validates a whole section, which was read from `path`. */
+enum fc_exit fc_issuers_check_file(struct fc_cli *cli, const char *path, struct fc_span data);
+
+/* issuers_list.c */
+enum fc_exit fc_issuers_list(struct fc_cli *cli, struct fc_client *client);
+/* The exit status for a list that is needed and not ready. */
+enum fc_exit fc_issuers_exit(const struct fc_issuers *issuers);
+
+#endif

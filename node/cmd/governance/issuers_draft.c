@@ -1,0 +1,253 @@
+/* Makes a new list of trusted issuers from the one in force, or from another proposal. */
+#include "node/cmd/governance/issuers.h"
+#include "node/cmd/review/quorum/governance.h"
+#include "node/cmd/review/quorum/issuers_proposal.h"
+#include "node/cmd/review/quorum/issuers_text.h"
+#include "node/formats/vc_jwt/public_keys.h"
+#include "store/core/rules/section.h"
+
+enum { RELEASED_PREVIEW_BYTES = 2000 }; /* what `review` of 0.3 and 0.4 shows of a section */
+
+struct draft {
+    struct fc_cli *cli;
+    const struct fc_issuer_edit *edit;
+    struct fc_ledger *ledger;
+    struct fc_issuers in_force, amended;
+    struct fc_issuers list; /* points into the two above, and into its own arena */
+};
+
+static enum fc_exit proposal_hash(struct fc_cli *cli, const char *path, struct fc_hash *out)
+{
+    struct fc_record_file file = {0};
+    struct fc_takedown takedown;
+    if (fc_cli_hash(path, out) == FC_OK)
+        return FC_EXIT_OK;
+    const enum fc_err err = fc_record_file_read(path, &file);
+    if (err != FC_OK)
+        return fc_governance_unread(cli, err, path);
+    const struct fc_record *record = fc_record_file_last(&file, FC_RECORD_TAKEDOWN);
+    const bool proposes = record && fc_takedown_parse(record, &takedown) == FC_OK &&
+                          fc_proposal_is_issuers(&takedown);
+    fc_record_file_finish(&file);
+    if (!proposes) {
+        fc_cli_warn(cli, "%s proposes no issuers: give a file that fedcat rules issuer wrote",
+                    path);
+        return FC_EXIT_USAGE;
+    }
+    *out = takedown.commitment;
+    return FC_EXIT_OK;
+}
+
+static enum fc_exit load_amended(struct draft *draft, struct fc_client *client)
+{
+    struct fc_hash hash;
+    struct fc_error fault;
+    const enum fc_exit status = proposal_hash(draft->cli, draft->edit->amend, &hash);
+    if (status != FC_EXIT_OK)
+        return status;
+    if (fc_client_issuers(client, &hash, &draft->amended, &fault) == FC_OK &&
+        draft->amended.state == FC_ISSUERS_READY)
+        return FC_EXIT_OK;
+    fc_cli_warn(draft->cli, "%s: %s; nothing was proposed", draft->edit->amend, fault.text);
+    return fc_issuers_exit(&draft->amended);
+}
+
+/* Leaves capacity for one more issuer. */
+static enum fc_exit start_from(struct draft *draft, const struct fc_issuers *base)
+{
+    struct fc_issuers *list = &draft->list;
+    list->items = fc_arena_take(&list->arena, (base->count + 1) * sizeof *list->items);
+    if (!list->items)
+        return fc_cli_fail(draft->cli, FC_E_NOMEM, "the list of issuers");
+    for (; list->count < base->count; list->count++)
+        list->items[list->count] = base->items[list->count];
+    return FC_EXIT_OK;
+}
+
+static enum fc_exit start(struct draft *draft, struct fc_client *client)
+{
+    struct fc_error fault;
+    const enum fc_err err =
+        fc_client_issuers_in_force(client, draft->ledger, &draft->in_force, &fault);
+    const enum fc_issuers_state state = draft->in_force.state;
+    if (draft->edit->fresh)
+        return start_from(draft, &(struct fc_issuers){0});
+    if (draft->edit->amend) {
+        const enum fc_exit status = load_amended(draft, client);
+        return status == FC_EXIT_OK ? start_from(draft, &draft->amended) : status;
+    }
+    if (err == FC_OK && (state == FC_ISSUERS_READY || state == FC_ISSUERS_NONE))
+        return start_from(draft, &draft->in_force);
+    fc_cli_warn(draft->cli, "%s. To replace the whole list in force, use --fresh", fault.text);
+    return fc_issuers_exit(&draft->in_force);
+}
+
+static enum fc_exit add_issuer(struct draft *draft)
+{
+    struct fc_issuers *list = &draft->list;
+    struct fc_issuer issuer;
+    const enum fc_exit status =
+        fc_issuer_edit_read(draft->edit, draft->cli, draft->ledger, &list->arena, &issuer);
+    if (status != FC_EXIT_OK)
+        return status;
+    const struct fc_issuer *old = fc_issuers_find(list, issuer.id);
+    if (!old && list->count == FC_ISSUERS_MAX) {
+        fc_cli_warn(draft->cli, "the list has at most %d issuers: remove one first",
+                    FC_ISSUERS_MAX);
+        return FC_EXIT_USAGE;
+    }
+    if (old && !fc_issuer_equals(old, &issuer))
+        fc_cli_warn(draft->cli, "%s is already listed: this replaces its name, schemes and keys",
+                    draft->edit->issuer);
+    if (!old)
+        list->items[list->count++] = issuer;
+    else if (!fc_issuer_equals(old, &issuer))
+        list->items[old - list->items] = issuer;
+    return FC_EXIT_OK;
+}
+
+/* A participant also goes by its certified name, and by the start of its id. */
+static bool is_called(const struct fc_issuer *issuer, const struct fc_ledger *ledger,
+                      const char *text)
+{
+    enum { PREFIX_DIGITS = 4 };
+    const size_t len = strlen(text);
+    if (strcmp(issuer->name, text) == 0)
+        return true;
+    if (!issuer->is_participant || len == 0)
+        return false;
+    return (len >= PREFIX_DIGITS && strncmp(issuer->id, text, len) == 0) ||
+           fc_span_eq(fc_record_name(ledger, &issuer->participant), fc_span_str(text));
+}
+
+/* Returns the number of matches. An id outranks names, which anyone may choose. */
+static uint32_t find_issuer(const struct draft *draft, const char *text, uint32_t *index)
+{
+    uint32_t found = 0;
+    for (uint32_t i = 0; i < draft->list.count; i++) {
+        const bool has_id = strcmp(draft->list.items[i].id, text) == 0;
+        if (!has_id && !is_called(&draft->list.items[i], draft->ledger, text))
+            continue;
+        *index = i;
+        if (has_id)
+            return 1;
+        found++;
+    }
+    return found;
+}
+
+static enum fc_exit remove_issuer(struct draft *draft)
+{
+    struct fc_issuers *list = &draft->list;
+    const char *text = draft->edit->issuer;
+    uint32_t index = 0;
+    const uint32_t found = find_issuer(draft, text, &index);
+    if (found == 0) {
+        fc_cli_warn(draft->cli, "no issuer is named \"%s\"; see fedcat rules issuer list", text);
+        return FC_EXIT_MISSING;
+    }
+    if (found > 1) {
+        fc_cli_warn(draft->cli, "more than one issuer is named \"%s\"; specify the full id", text);
+        return FC_EXIT_USAGE;
+    }
+    for (list->count--; index < list->count; index++)
+        list->items[index] = list->items[index + 1];
+    return FC_EXIT_OK;
+}
+
+static bool is_in_force(const struct draft *draft)
+{
+    if (draft->in_force.state != FC_ISSUERS_READY || draft->in_force.count != draft->list.count)
+        return false;
+    for (uint32_t i = 0; i < draft->list.count; i++) {
+        const struct fc_issuer *old = fc_issuers_find(&draft->in_force, draft->list.items[i].id);
+        if (!old || !fc_issuer_equals(old, &draft->list.items[i]))
+            return false;
+    }
+    return true;
+}
+
+/* `bytes`: how much of the section a governor must read. Releases print only the section in force,
+ * but they can get the entries that carry a proposed one. */
+static void warn_if_long(const struct fc_cli *cli, struct fc_span data, size_t bytes)
+{
+    if (bytes <= RELEASED_PREVIEW_BYTES)
+        return;
+    fc_cli_warn(cli,
+                "warning: a governor must read %zu bytes of this list, but review in releases 0.3 "
+                "and 0.4 shows only the first %d. On such a node, read all of it with:",
+                bytes, RELEASED_PREVIEW_BYTES);
+    for (uint32_t i = 0; (size_t)i * FC_SECTION_PIECE_BYTES < bytes; i++) {
+        char buffer[FC_CARRIER_KEY_BYTES];
+        const struct fc_hash hash = fc_piece_hash(fc_piece_at(data, i));
+        const struct fc_span key = fc_carrier_key(&hash, buffer);
+        fprintf(stderr, "    fedcat get '%.*s'\n", (int)key.len, (const char *)key.data);
+    }
+}
+
+static enum fc_exit write_list(const struct draft *draft, struct fc_buf *data)
+{
+    if (is_in_force(draft)) {
+        fc_cli_warn(draft->cli, "these issuers are in force already; nothing was proposed");
+        return FC_EXIT_OK;
+    }
+    const size_t summary = fc_issuers_write(draft->list.items, draft->list.count, data);
+    if (data->failed)
+        return fc_cli_fail(draft->cli, FC_E_NOMEM, "the list of issuers");
+    warn_if_long(draft->cli, fc_buf_span(data), summary);
+    return FC_EXIT_OK;
+}
+
+enum fc_exit fc_issuers_draft(struct fc_cli *cli, struct fc_client *client,
+                              const struct fc_issuer_edit *edit, struct fc_buf *data)
+{
+    struct draft draft = {.cli = cli, .edit = edit};
+    enum fc_exit status = fc_governance_from(cli, client, &draft.ledger);
+    if (status == FC_EXIT_OK)
+        status = start(&draft, client);
+    if (status == FC_EXIT_OK)
+        status = edit->action == FC_ISSUER_ADD ? add_issuer(&draft) : remove_issuer(&draft);
+    if (status == FC_EXIT_OK)
+        status = write_list(&draft, data);
+    fc_issuers_finish(&draft.list);
+    fc_issuers_finish(&draft.amended);
+    fc_issuers_finish(&draft.in_force);
+    fc_ledger_destroy(draft.ledger);
+    return status;
+}
+
+static enum fc_err check_keys(const struct fc_issuers *issuers, struct fc_error *fault)
+{
+    for (uint32_t i = 0; i < issuers->count; i++)
+        for (uint32_t k = 0; k < issuers->items[i].key_count; k++)
+            if (!fc_public_key_is_usable(issuers->items[i].keys[k].jwk))
+                return fc_error_set(fault, FC_E_FORMAT, "the key %s cannot verify signatures",
+                                    issuers->items[i].keys[k].fingerprint);
+    return FC_OK;
+}
+
+/* In a file with another layout than ours, the issuers may be anywhere. */
+static size_t bytes_to_read(const struct fc_issuers *issuers, struct fc_span data)
+{
+    struct fc_buf ours = {0};
+    const size_t summary = fc_issuers_write(issuers->items, issuers->count, &ours);
+    const bool same = !ours.failed && fc_span_begins(data, fc_span(ours.data, summary));
+    fc_buf_finish(&ours);
+    return same ? summary : data.len;
+}
+
+enum fc_exit fc_issuers_check_file(struct fc_cli *cli, const char *path, struct fc_span data)
+{
+    struct fc_issuers issuers;
+    struct fc_error fault = {.text = "out of memory"};
+    enum fc_err err = fc_issuers_parse(data, &issuers, &fault);
+    if (err == FC_OK)
+        err = check_keys(&issuers, &fault);
+    if (err == FC_OK)
+        warn_if_long(cli, data, bytes_to_read(&issuers, data));
+    else
+        fc_cli_warn(cli, "%s: %s. To propose an issuer, use fedcat rules issuer add", path,
+                    fault.text);
+    fc_issuers_finish(&issuers);
+    return err == FC_OK ? FC_EXIT_OK : FC_EXIT_USAGE;
+}
