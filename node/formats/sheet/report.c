@@ -21,8 +21,8 @@ struct report {
     char value[VALUE_BYTES], published[VALUE_BYTES], message[MESSAGE_BYTES];
 };
 
-/* Makes text safe for one line of a terminal. Formatting may have cut a character in two. */
-static const char *tidy(char *text)
+/* Formatting may have cut a character in two. */
+const char *fc_sheet_printable(char *text)
 {
     for (size_t at = 0, len; text[at]; at += len) {
         uint8_t first = (uint8_t)text[at];
@@ -41,7 +41,7 @@ static const char *excerpt(const char *text, char out[VALUE_BYTES])
     size_t len = fc_utf8_fit(whole, VALUE_BYTES - 1);
     memcpy(out, whole.data, len);
     out[len] = '\0';
-    return tidy(out);
+    return fc_sheet_printable(out);
 }
 
 static void deliver(struct fc_sheet_reading *reading, const struct report *report,
@@ -115,7 +115,7 @@ void fc_sheet_report(struct fc_sheet_reading *reading, const struct fc_sheet_cel
     va_start(arguments, format);
     (void)vsnprintf(report.message, sizeof report.message, format, arguments);
     va_end(arguments);
-    tidy(report.message);
+    fc_sheet_printable(report.message);
     if (cell) {
         report.cell = *cell;
         report.last_row = cell->row;

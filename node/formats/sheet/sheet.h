@@ -74,6 +74,8 @@ struct fc_sheet_sink {
 /* Writes "row 4, column B (Title)", with the worksheet; "" for the whole file. Returns `out`. */
 enum { FC_SHEET_PLACE_BYTES = 320 };
 char *fc_sheet_place(const struct fc_sheet_problem *problem, char out[FC_SHEET_PLACE_BYTES]);
+/* Makes text safe for one line of a terminal, in place. Returns `text`. */
+const char *fc_sheet_printable(char *text);
 /* Whether the bytes are a workbook, or text with a row of headings that names a title column. */
 bool fc_sheet_is(struct fc_span bytes);
 /* Reads all offers. A bad cell fails its offer only. FC_E_FORMAT and FC_E_BOUND: the file as a
