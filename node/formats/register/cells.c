@@ -1,0 +1,277 @@
+/* Reads the cells of one row of a register's sheet. */
+#include <stdlib.h>
+
+#include "node/formats/register/internal.h"
+#include "node/formats/sheet/reading.h"
+#include "store/util/ascii.h"
+#include "store/util/limits.h"
+#include "store/util/url.h"
+
+#define DAY_LENGTH (sizeof "2027-03-31" - 1)
+
+/* A date cell that has lost its format shows a number of five digits. */
+enum { FIRST_SERIAL = 10000, LAST_SERIAL = 80000 };
+
+/* NULL: it is empty, or says so, as "n/a" does. */
+static const struct fc_cell *cell_at(const struct fc_workbook *book,
+                                     const struct fc_register_layout *layout, size_t row,
+                                     enum fc_register_column column)
+{
+    const struct fc_cell *heading = layout->headings[column];
+    const struct fc_cell *cell = heading ? fc_workbook_cell(book, row, heading->column) : NULL;
+    return cell && !fc_local_is_nothing(fc_workbook_text(book, cell->text)) ? cell : NULL;
+}
+
+static const struct fc_cell *cell_of(const struct fc_register_sheet *sheet,
+                                     struct fc_register_place at)
+{
+    return cell_at(&sheet->book, at.line->layout, at.line->index, at.column);
+}
+
+/* NULL: the cell is empty, or an error was reported. */
+static const char *read_text(const struct fc_register_sheet *sheet, struct fc_register_place at)
+{
+    const struct fc_cell *cell = cell_of(sheet, at);
+    if (!cell)
+        return NULL;
+    const char *text = fc_workbook_text(&sheet->book, cell->text);
+    if (cell->kind == FC_CELL_ERROR) {
+        fc_register_sheet_report(sheet, at, FC_REGISTER_ERROR, "cell_error",
+                                 "the cell shows an error or has no result: correct its formula");
+        return NULL;
+    }
+    if (at.column != FC_REGISTER_OFFERS && strlen(text) > FC_REGISTER_TEXT_BYTES_MAX) {
+        fc_register_sheet_report(sheet, at, FC_REGISTER_ERROR, "too_large",
+                                 "the text is longer than the limit of %d bytes: shorten it",
+                                 FC_REGISTER_TEXT_BYTES_MAX);
+        return NULL;
+    }
+    return text;
+}
+
+static const char *read_required(const struct fc_register_sheet *sheet, struct fc_register_place at,
+                                 const char *message)
+{
+    if (!cell_of(sheet, at))
+        fc_register_sheet_report(sheet, at, FC_REGISTER_ERROR, "missing_value", "%s", message);
+    return read_text(sheet, at);
+}
+
+bool fc_register_sheet_covers(const struct fc_code *wanted, const struct fc_code *scheme)
+{
+    const struct fc_code *any_edition = fc_code_without_edition(wanted);
+    return scheme == any_edition || fc_code_narrows(scheme, any_edition);
+}
+
+static const struct fc_code *read_scheme(const struct fc_register_sheet *sheet,
+                                         struct fc_register_place at)
+{
+    const struct fc_code *wanted = sheet->options.scheme;
+    if (wanted && !cell_of(sheet, at))
+        return wanted;
+    const char *text = read_required(
+        sheet, at, "the scheme is missing: fill it in, or give --scheme for the whole sheet");
+    const struct fc_code *scheme = text ? fc_code_find(FC_CODES_SCHEME, fc_span_str(text)) : NULL;
+    if (text && !scheme)
+        fc_register_sheet_report(sheet, at, FC_REGISTER_ERROR, "unknown_value",
+                                 "\"%.80s\" is not a known scheme: write one name or code, such as "
+                                 "SecNumCloud or iso-27001",
+                                 text);
+    if (scheme && wanted && !fc_register_sheet_covers(wanted, scheme))
+        fc_register_sheet_report(sheet, at, FC_REGISTER_ERROR, "conflict",
+                                 "the row is for %s, but --scheme says %s: omit the option",
+                                 scheme->name, wanted->name);
+    return scheme;
+}
+
+static bool read_withdrawn(const struct fc_register_sheet *sheet, struct fc_register_place at)
+{
+    const char *text =
+        read_required(sheet, at, "the status is missing: write \"valid\" or \"withdrawn\"");
+    bool withdrawn = true;
+    if (text && !fc_register_words_status(text, &withdrawn))
+        fc_register_sheet_report(
+            sheet, at, FC_REGISTER_ERROR, "unknown_value",
+            "\"%.80s\" is not a known status: write \"valid\" or \"withdrawn\"", text);
+    return withdrawn;
+}
+
+struct readings { /* "" where the text is no day in that order */
+    char day_first[FC_LOCAL_BYTES], month_first[FC_LOCAL_BYTES];
+};
+
+static void parse_day(const char *text, bool month_first, char out[FC_LOCAL_BYTES])
+{
+    const bool is_day = fc_local_date(text, month_first, "", out) && strlen(out) >= DAY_LENGTH;
+    out[is_day ? DAY_LENGTH : 0] = '\0';
+}
+
+static struct readings parse_days(const struct fc_workbook *book, const struct fc_cell *cell)
+{
+    const char *text = fc_workbook_text(book, cell->text);
+    const double serial = cell->kind == FC_CELL_NUMBER ? strtod(text, NULL) : 0;
+    char converted[FC_SERIAL_DATE_BYTES];
+    struct readings readings;
+    if (serial >= FIRST_SERIAL && serial < LAST_SERIAL &&
+        fc_serial_date(serial, book->epoch_1904, converted))
+        text = converted;
+    parse_day(text, false, readings.day_first);
+    parse_day(text, true, readings.month_first);
+    return readings;
+}
+
+enum fc_sheet_dates fc_register_cells_date_order(const struct fc_workbook *book,
+                                                 const struct fc_register_layout *layout,
+                                                 size_t end)
+{
+    bool day_first = false, month_first = false;
+    for (size_t row = layout->heading_row + 1; row < end; row++) {
+        for (int column = FC_REGISTER_VALID_FROM; column <= FC_REGISTER_VALID_UNTIL; column++) {
+            const struct fc_cell *cell = cell_at(book, layout, row, column);
+            if (!cell)
+                continue;
+            const struct readings readings = parse_days(book, cell);
+            day_first |= readings.day_first[0] && !readings.month_first[0];
+            month_first |= readings.month_first[0] && !readings.day_first[0];
+        }
+    }
+    if (day_first == month_first)
+        return FC_SHEET_DATES_DETECT;
+    return day_first ? FC_SHEET_DAY_FIRST : FC_SHEET_MONTH_FIRST;
+}
+
+static const char *read_day(struct fc_register_sheet *sheet, struct fc_register_place at)
+{
+    const char *text = read_text(sheet, at);
+    const struct fc_cell *cell = cell_of(sheet, at);
+    if (!text || !cell)
+        return NULL;
+    const struct readings readings = parse_days(&sheet->book, cell);
+    const enum fc_sheet_dates order = at.line->layout->dates;
+    const char *first = order == FC_SHEET_MONTH_FIRST ? "" : readings.day_first;
+    const char *second = order == FC_SHEET_DAY_FIRST ? "" : readings.month_first;
+    const char *day = first[0] ? first : second;
+    if (strcmp(day, "1970") < 0) {
+        fc_register_sheet_report(
+            sheet, at, FC_REGISTER_ERROR, "invalid_date",
+            "\"%.60s\" is not a valid day since 1970: write it like 2027-03-31", text);
+        return NULL;
+    }
+    if (second[0] && strcmp(day, second) != 0) {
+        fc_register_sheet_report(sheet, at, FC_REGISTER_ERROR, "ambiguous_date",
+                                 "\"%.60s\" is ambiguous: it can mean %s or %s. Write it like "
+                                 "that, or specify --dates dmy or --dates mdy",
+                                 text, first, second);
+        return NULL;
+    }
+    return fc_sheet_copy(&sheet->memory, fc_span_str(day));
+}
+
+static void read_period(struct fc_register_sheet *sheet, struct fc_register_line *line)
+{
+    const struct fc_register_place end = {line, FC_REGISTER_VALID_UNTIL};
+    const char *from = read_day(sheet, (struct fc_register_place){line, FC_REGISTER_VALID_FROM});
+    const char *until = read_day(sheet, end);
+    if (from && until && strcmp(from, until) > 0)
+        fc_register_sheet_report(
+            sheet, end, FC_REGISTER_ERROR, "conflict",
+            "the certificate ends on %s, before it starts on %s: correct the dates", until, from);
+    line->row.valid_from = from;
+    line->row.valid_until = until;
+}
+
+static const char *web_address(struct fc_register_sheet *sheet, const char *text)
+{
+    const char *url = fc_sheet_url(&sheet->memory, text);
+    if (!url || strlen(url) > FC_REGISTER_TEXT_BYTES_MAX)
+        return NULL;
+    return fc_url_is_web(fc_span_str(url)) ? url : NULL;
+}
+
+/* A cell's hyperlink counts if its text is only a caption. */
+static const char *read_url(struct fc_register_sheet *sheet, struct fc_register_place at)
+{
+    const char *text = read_text(sheet, at);
+    const struct fc_cell *cell = cell_of(sheet, at);
+    if (!text || !cell)
+        return NULL;
+    const char *url = web_address(sheet, text);
+    if (!url && cell->link)
+        url = web_address(sheet, fc_workbook_text(&sheet->book, cell->link));
+    if (!url)
+        fc_register_sheet_report(sheet, at, FC_REGISTER_ERROR, "invalid_url",
+                                 "\"%.80s\" is not a web address: begin it with https://", text);
+    return url;
+}
+
+static bool begins_iri(const char *text)
+{
+    const struct fc_span start = fc_span(text, strnlen(text, strlen("https://x")));
+    return fc_url_is_web(start) || fc_ascii_begins(start, "urn:") || fc_ascii_begins(start, "did:");
+}
+
+/* Takes the next key off a list. An IRI may contain commas and semicolons, so there they separate
+ * only before a space or another IRI. */
+static struct fc_span next_key(const char **list)
+{
+    static const char separators[] = ",;| \t\n";
+    const char *start = *list + strspn(*list, separators), *at = start;
+    bool is_iri = false;
+    for (;;) {
+        const struct fc_span word = fc_span(at, strcspn(at, separators));
+        const char *end = at + word.len;
+        const struct fc_span gap = fc_span(end, strspn(end, separators));
+        const bool has_mark = !fc_span_is_made_of(gap, " \t");
+        is_iri |= fc_span_contains(word, ":");
+        at = end + gap.len;
+        if (!*at || begins_iri(at) || (has_mark && !(is_iri && fc_span_is_made_of(gap, ",;|")))) {
+            *list = at;
+            return fc_span(start, (size_t)(end - start));
+        }
+    }
+}
+
+static void read_offers(struct fc_register_sheet *sheet, struct fc_register_place at)
+{
+    struct fc_register_line *line = at.line;
+    const char *list = read_text(sheet, at);
+    size_t count = 0, longest = 0;
+    if (!list)
+        return;
+    for (const char *rest = list; *rest;) {
+        const size_t len = next_key(&rest).len;
+        count += len > 0;
+        longest = len > longest ? len : longest;
+    }
+    if (count > FC_REGISTER_OFFERS_MAX || longest > FC_KEY_BYTES_MAX) {
+        fc_register_sheet_report(sheet, at, FC_REGISTER_ERROR, "too_large",
+                                 "a row can list %d offers, with keys of at most %d bytes: put "
+                                 "each key on its own line, or split the row",
+                                 FC_REGISTER_OFFERS_MAX, FC_KEY_BYTES_MAX);
+        return;
+    }
+    line->offers = fc_sheet_alloc(&sheet->memory, count * sizeof *line->offers);
+    line->row.offers = line->offers;
+    while (line->offers && line->row.offer_count < count)
+        line->offers[line->row.offer_count++].key = fc_sheet_copy(&sheet->memory, next_key(&list));
+}
+
+static struct fc_register_place place(struct fc_register_line *line, enum fc_register_column column)
+{
+    return (struct fc_register_place){line, column};
+}
+
+void fc_register_cells_read(struct fc_register_sheet *sheet, struct fc_register_line *line)
+{
+    struct fc_register_row *row = &line->row;
+    line->holder = read_required(sheet, place(line, FC_REGISTER_HOLDER),
+                                 "the holder is missing: write its name, id or URL");
+    row->scheme = read_scheme(sheet, place(line, FC_REGISTER_SCHEME));
+    row->withdrawn = read_withdrawn(sheet, place(line, FC_REGISTER_STATUS));
+    row->service = read_text(sheet, place(line, FC_REGISTER_SERVICE));
+    read_offers(sheet, place(line, FC_REGISTER_OFFERS));
+    read_period(sheet, line);
+    row->scope = read_text(sheet, place(line, FC_REGISTER_SCOPE));
+    row->number = read_text(sheet, place(line, FC_REGISTER_NUMBER));
+    row->url = read_url(sheet, place(line, FC_REGISTER_URL));
+}

@@ -1,0 +1,74 @@
+/* Problems with their place in the sheet of a register. */
+#include <stdarg.h>
+#include <stdio.h>
+
+#include "node/formats/register/internal.h"
+
+enum { EXCERPT_BYTES = 120, MESSAGE_BYTES = 2048 };
+
+struct place {
+    const struct fc_workbook_row *row; /* NULL: the whole file */
+    const struct fc_cell *heading, *cell;
+};
+
+static void deliver(const struct fc_register_sheet *sheet, struct place place,
+                    enum fc_register_severity severity, const char *code, char *message)
+{
+    const struct fc_workbook *book = &sheet->book;
+    char letters[FC_COLUMN_NAME_BYTES] = "", worksheet[EXCERPT_BYTES] = "";
+    char heading[EXCERPT_BYTES] = "", value[EXCERPT_BYTES] = "";
+    const struct fc_cell *in_column = place.heading ? place.heading : place.cell;
+    if (place.row)
+        (void)snprintf(worksheet, sizeof worksheet, "%s",
+                       fc_workbook_text(book, book->worksheets[place.row->worksheet].name));
+    if (in_column)
+        fc_column_name(in_column->column, letters);
+    if (place.heading)
+        (void)snprintf(heading, sizeof heading, "%s", fc_workbook_text(book, place.heading->text));
+    if (place.cell)
+        (void)snprintf(value, sizeof value, "%s", fc_workbook_text(book, place.cell->text));
+    const struct fc_sheet_problem problem = {.code = code,
+                                             .warning = severity != FC_REGISTER_ERROR,
+                                             .note = severity == FC_REGISTER_NOTE,
+                                             .worksheet = fc_sheet_printable(worksheet),
+                                             .row = place.row ? place.row->number : book->error.row,
+                                             .column = letters,
+                                             .heading = fc_sheet_printable(heading),
+                                             .value = fc_sheet_printable(value),
+                                             .message = fc_sheet_printable(message),
+                                             .published = ""};
+    sheet->options.problem(sheet->options.ctx, &problem);
+}
+
+void fc_register_sheet_report(const struct fc_register_sheet *sheet, struct fc_register_place place,
+                              enum fc_register_severity severity, const char *code,
+                              const char *format, ...)
+{
+    char message[MESSAGE_BYTES];
+    struct place found = {0};
+    va_list arguments;
+    va_start(arguments, format);
+    (void)vsnprintf(message, sizeof message, format, arguments);
+    va_end(arguments);
+    if (place.line) {
+        place.line->failed |= severity == FC_REGISTER_ERROR;
+        found.row = &sheet->book.rows[place.line->index];
+        if (place.column < FC_REGISTER_COLUMNS)
+            found.heading = place.line->layout->headings[place.column];
+        if (found.heading)
+            found.cell = fc_workbook_cell(&sheet->book, place.line->index, found.heading->column);
+    }
+    deliver(sheet, found, severity, code, message);
+}
+
+void fc_register_report_row(const struct fc_register_sheet *sheet, size_t row,
+                            const struct fc_cell *cell, enum fc_register_severity severity,
+                            const char *code, const char *format, ...)
+{
+    char message[MESSAGE_BYTES];
+    va_list arguments;
+    va_start(arguments, format);
+    (void)vsnprintf(message, sizeof message, format, arguments);
+    va_end(arguments);
+    deliver(sheet, (struct place){&sheet->book.rows[row], NULL, cell}, severity, code, message);
+}
