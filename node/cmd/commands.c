@@ -33,6 +33,7 @@
     ROW(delete, PUBLISH, true)                                                                     \
     ROW(group, PUBLISH, true)                                                                      \
     ROW(set_status, PUBLISH, false)                                                                \
+    ROW(register, PUBLISH, false)                                                                  \
     ROW(reading_key, PUBLISH, false)                                                               \
     ROW(host, PUBLISH, false)                                                                      \
     ROW(follow, PUBLISH, false)                                                                    \

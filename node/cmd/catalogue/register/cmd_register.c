@@ -1,0 +1,188 @@
+/* `register`: a participant's list of the certificates that others hold. */
+#include <inttypes.h>
+#include <limits.h>
+
+#include "node/cmd/catalogue/export/export_sheet.h"
+#include "node/cmd/catalogue/groups/provider.h"
+#include "node/cmd/catalogue/ingest/publisher_setup.h"
+#include "node/cmd/catalogue/register/internal.h"
+#include "node/control/cli/faults.h"
+
+enum verb { IMPORT, WITHDRAW, LIST };
+static const char *const verbs[] = {"import", "withdraw", "list", NULL};
+
+struct input {
+    struct fc_publisher_options key;
+    const char *word, *scheme, *dates, *out, *group;
+    char **arguments;
+    int argument_count;
+    enum verb verb;
+    bool dry_run, is_public;
+    struct fc_register_sheet_options sheet;
+};
+
+static const struct fc_option options[] = {
+    {"scheme", 0, "CODE", "With import: the scheme of the whole sheet, such as secnumcloud",
+     FC_TEXT(scheme)},
+    {"dry-run", 'n', NULL, "With import: show what would change, and publish nothing",
+     FC_FLAG(dry_run)},
+    {"dates", 0, "dmy|mdy", "With import: whether 01/02/2026 starts with the day or the month",
+     FC_TEXT(dates)},
+    {"encoding", 0, "NAME", "With import: the encoding of a CSV file (default: detected)",
+     FC_TEXT(sheet.encoding)},
+    {"out", 'o', "FILE", "With list: write the rows to this .csv or .xlsx file", FC_TEXT(out)},
+    {"for", 0, "GROUP", "Refused: a register cannot be restricted to a group", FC_TEXT(group)},
+    {"public", 0, NULL, "Has no effect: a register is always public", FC_FLAG(is_public)},
+    FC_PUBLISHER_OPTIONS,
+    FC_ARGUMENT(word, NULL),
+    FC_ARGUMENTS(arguments, argument_count, NULL),
+    {0}};
+
+static void check_sheet_options(struct argp_state *state, struct input *input)
+{
+    if (input->verb != IMPORT &&
+        (input->scheme || input->dry_run || input->dates || input->sheet.encoding))
+        argp_error(state, "--scheme, --dry-run, --dates and --encoding go with import");
+    if (input->scheme)
+        input->sheet.scheme = fc_code_find(FC_CODES_SCHEME, fc_span_str(input->scheme));
+    if (input->scheme && !input->sheet.scheme)
+        argp_error(state, "unknown scheme \"%s\": expected one such as secnumcloud or iso-27001",
+                   input->scheme);
+    if (!input->dates)
+        return;
+    if (strcmp(input->dates, "dmy") == 0)
+        input->sheet.dates = FC_SHEET_DAY_FIRST;
+    else if (strcmp(input->dates, "mdy") == 0)
+        input->sheet.dates = FC_SHEET_MONTH_FIRST;
+    else
+        argp_error(state, "invalid --dates: expected dmy or mdy");
+}
+
+static void check(struct argp_state *state)
+{
+    static const struct {
+        int min, max;
+        const char *usage;
+    } forms[] = {{1, 1, "import SHEET"}, {1, INT_MAX, "withdraw KEY..."}, {0, 0, "list"}};
+    struct input *input = state->input;
+    enum fc_sheet_format format;
+    fc_cli_check_subcommand(state, input->word, verbs);
+    while (input->verb < LIST && strcmp(input->word, verbs[input->verb]) != 0)
+        input->verb++;
+    if (input->argument_count < forms[input->verb].min ||
+        input->argument_count > forms[input->verb].max)
+        argp_error(state, "expected %s", forms[input->verb].usage);
+    if (input->group)
+        argp_error(state, "a register is always public, so that every node can check it: omit "
+                          "--for");
+    if (input->out && (input->verb != LIST || !fc_export_sheet_format(input->out, &format)))
+        argp_error(state, "--out goes with list, and names a file that ends in .csv or .xlsx");
+    check_sheet_options(state, input);
+}
+
+struct withdrawing {
+    struct fc_cli *cli;
+    struct fc_faults faults; /* for JSON */
+};
+
+static void on_fault(void *ctx, const char *key, const char *text)
+{
+    struct withdrawing *withdrawing = ctx;
+    if (withdrawing->cli->json)
+        fc_faults_keep(&withdrawing->faults, withdrawing->cli, key, text);
+    else
+        fc_cli_warn(withdrawing->cli, "%s: %s", key, text);
+}
+
+static enum fc_exit print_withdrawal(struct fc_cli *cli, const struct fc_withdrawal *withdrawal,
+                                     const struct fc_faults *faults)
+{
+    const struct fc_publisher *publisher = withdrawal->publisher;
+    char text[FC_VERSION_TEXT_BYTES];
+    const char *version = publisher->version ? fc_version_text(publisher->version, text) : NULL;
+    if (!cli->json) {
+        printf("%s: %" PRIu64 " withdrawn, %" PRIu64 " unchanged, %" PRIu64 " failed%s%s\n",
+               publisher->name, withdrawal->withdrawn, withdrawal->unchanged,
+               withdrawal->missing + withdrawal->failed, version ? "; version " : "",
+               version ? version : "");
+        return FC_EXIT_OK;
+    }
+    struct fc_json *json = fc_json_create();
+    fc_json_object(json, NULL);
+    fc_json_hash(json, "participant", &publisher->participant);
+    fc_json_text(json, "version", version);
+    fc_json_uint(json, "withdrawn", withdrawal->withdrawn);
+    fc_json_uint(json, "unchanged", withdrawal->unchanged);
+    fc_faults_json(json, faults, "entry");
+    fc_json_end(json);
+    return fc_cli_print_json(cli, json);
+}
+
+static enum fc_exit withdraw(struct fc_cli *cli, struct fc_publisher *publisher,
+                             const struct input *input)
+{
+    struct withdrawing withdrawing = {.cli = cli};
+    struct fc_withdrawal withdrawal = {.publisher = publisher,
+                                       .keys = (const char *const *)input->arguments,
+                                       .key_count = (size_t)input->argument_count,
+                                       .ctx = &withdrawing,
+                                       .fault = on_fault};
+    const enum fc_err err = fc_own_rows_withdraw(&withdrawal);
+    const enum fc_exit status = err == FC_OK
+                                    ? print_withdrawal(cli, &withdrawal, &withdrawing.faults)
+                                    : fc_client_fail(cli, publisher->client, err, "stopped");
+    fc_faults_finish(&withdrawing.faults);
+    if (withdrawal.withdrawn > 0)
+        fc_cli_note(cli, "change the status in your sheet too, or its next import undoes this");
+    if (status != FC_EXIT_OK || withdrawal.missing + withdrawal.failed == 0)
+        return status;
+    if (withdrawal.withdrawn + withdrawal.unchanged > 0)
+        return FC_EXIT_PARTLY;
+    return withdrawal.failed > 0 ? FC_EXIT_REFUSED : FC_EXIT_MISSING;
+}
+
+static enum fc_exit change(struct fc_cli *cli, struct fc_publisher *publisher,
+                           const struct input *input)
+{
+    const struct fc_register_import import = {
+        .publisher = publisher, .options = input->sheet, .dry_run = input->dry_run};
+    const enum fc_err err = fc_audience_choose(publisher, &(struct fc_audience){.is_public = true});
+    if (err != FC_OK)
+        return fc_client_fail(cli, publisher->client, err, "audience");
+    return input->verb == IMPORT ? fc_register_run_import(cli, input->arguments[0], import)
+                                 : withdraw(cli, publisher, input);
+}
+
+static enum fc_exit work(struct fc_cli *cli, struct fc_client *client, void *ctx)
+{
+    const struct input *input = ctx;
+    struct fc_publisher publisher;
+    struct fc_hash participant;
+    if (input->verb == LIST) {
+        const enum fc_exit found = fc_provider_find(cli, client, &input->key, &participant);
+        return found == FC_EXIT_OK ? fc_register_run_list(cli, client, &participant, input->out)
+                                   : found;
+    }
+    if (fc_publisher_open(cli, client, &input->key, &publisher) != FC_OK)
+        return cli->status;
+    const enum fc_exit status = change(cli, &publisher, input);
+    fc_publisher_close(&publisher);
+    return status;
+}
+
+const struct fc_command fc_command_register = {
+    .name = "register",
+    .args = "import SHEET | withdraw KEY... | list",
+    .summary = "Publish a register of the certificates that others hold",
+    .help = "A SHEET is a CSV, XLSX or ODS file with the columns holder, scheme and status, and "
+            "optionally service, offers, valid from, valid until, scope, number and url. A holder "
+            "is a participant's name, id, id prefix, URL or DID. Each row becomes a public entry, "
+            "which counts once the governors name you as an issuer of its scheme. A row that is "
+            "absent from a later sheet is kept until you withdraw it.",
+    .example = "fedcat register import qualified.xlsx --scheme secnumcloud",
+    .options = options,
+    .check = check,
+    .input = &(struct input){.word = NULL},
+    .work = work,
+    .run = fc_client_run_command,
+};

@@ -1,0 +1,29 @@
+/* The participants that the sheet of a register can name as holders. */
+#ifndef FC_NODE_INGEST_REGISTER_HOLDERS_H
+#define FC_NODE_INGEST_REGISTER_HOLDERS_H
+
+#include "node/control/cli/client.h"
+#include "store/util/arena.h"
+
+struct fc_holder {
+    struct fc_hash id;
+    const char *name;
+    const char *digits, *folded_name, *folded_url; /* what a text is compared with */
+    uint64_t entry_count;
+};
+struct fc_holders { /* all zero is empty */
+    struct fc_holder *items;
+    size_t count;
+    struct fc_arena arena;
+};
+/* Errors of the node, FC_E_NOMEM. Finish `holders` in any case. */
+FC_MUST_USE enum fc_err fc_holders_load(struct fc_holders *holders, struct fc_client *client);
+void fc_holders_finish(struct fc_holders *holders);
+
+/* Finds participants by their id or at least 8 of its first digits, or by the name, URL or DID in
+ * their certificate. Case, accents, "https://" and a final slash are ignored. Returns how many
+ * match, and sets the first two. */
+size_t fc_holders_find(const struct fc_holders *holders, const char *text,
+                       const struct fc_holder *found[2]);
+
+#endif

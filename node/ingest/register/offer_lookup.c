@@ -1,0 +1,93 @@
+#include "node/ingest/register/offer_lookup.h"
+
+#include "store/model/description/document.h"
+
+struct search {
+    struct fc_offer_lookup *lookup;
+    const struct fc_hash *holder;
+};
+
+static struct fc_span span_of(const struct fc_hash *hash)
+{
+    return fc_span(hash->b, sizeof hash->b);
+}
+
+static struct fc_hash subject_hash(const struct fc_hash *holder, const char *subject)
+{
+    return fc_hash2("fedcat.subject.1", span_of(holder), fc_span_str(subject));
+}
+
+/* A subject that several entries have maps to an offer without a key. */
+static enum fc_err add_subject(const struct search *search, const char *subject, struct fc_span key,
+                               struct fc_span content)
+{
+    struct fc_offer_lookup *lookup = search->lookup;
+    const struct fc_hash name = subject_hash(search->holder, subject);
+    struct fc_register_offer *known = fc_hash_map_get(&lookup->subjects, span_of(&name));
+    if (known) {
+        known->key = NULL;
+        return FC_OK;
+    }
+    const struct fc_register_offer offer = {fc_arena_copy(&lookup->arena, key), fc_sha256(content)};
+    if (!offer.key)
+        return FC_E_NOMEM;
+    return fc_hash_map_add(&lookup->subjects, span_of(&name), &offer, sizeof offer);
+}
+
+static enum fc_err read_entry(void *ctx, const struct fc_message_entry *entry, enum fc_err held,
+                              struct fc_span content)
+{
+    struct fc_document document = {0};
+    if (held != FC_OK)
+        return held == FC_E_MISSING || held == FC_E_WITHHELD ? FC_OK : held;
+    enum fc_err err = fc_document_read(content, &document, NULL);
+    if (err == FC_OK && document.subject)
+        err = add_subject(ctx, document.subject, entry->entry.key, content);
+    fc_document_finish(&document);
+    return err == FC_E_NOMEM ? err : FC_OK;
+}
+
+static enum fc_err search_once(struct fc_offer_lookup *lookup, const struct fc_holder *holder)
+{
+    struct search search = {lookup, &holder->id};
+    const struct fc_client_documents wanted = {&holder->id, NULL, &search, read_entry};
+    if (holder->entry_count > FC_REGISTER_SEARCHED_ENTRIES_MAX ||
+        fc_hash_map_get(&lookup->searched, span_of(&holder->id)))
+        return FC_OK;
+    const enum fc_err err = fc_client_documents(lookup->client, &wanted);
+    if (err != FC_OK && err != FC_E_MISSING)
+        return err;
+    return fc_hash_map_add(&lookup->searched, span_of(&holder->id), NULL, 0);
+}
+
+static enum fc_err resolve_subject(struct fc_offer_lookup *lookup, const struct fc_holder *holder,
+                                   struct fc_register_offer *offer)
+{
+    const enum fc_err err = search_once(lookup, holder);
+    const struct fc_hash name = subject_hash(&holder->id, offer->key);
+    const struct fc_register_offer *known = fc_hash_map_get(&lookup->subjects, span_of(&name));
+    if (known && known->key)
+        *offer = *known;
+    return err;
+}
+
+enum fc_err fc_offer_lookup_resolve(struct fc_offer_lookup *lookup, const struct fc_holder *holder,
+                                    struct fc_register_offer *offer)
+{
+    const struct fc_hash key_hash = fc_key_hash(fc_span_str(offer->key));
+    struct fc_buf content = {0};
+    const enum fc_err err = fc_client_content(lookup->client, &holder->id, &key_hash, &content);
+    if (err == FC_OK)
+        offer->sha256 = fc_sha256(fc_buf_span(&content));
+    fc_buf_finish(&content);
+    if (err == FC_E_MISSING)
+        return resolve_subject(lookup, holder, offer);
+    return err == FC_E_WITHHELD ? FC_OK : err;
+}
+
+void fc_offer_lookup_finish(struct fc_offer_lookup *lookup)
+{
+    fc_hash_map_finish(&lookup->searched);
+    fc_hash_map_finish(&lookup->subjects);
+    fc_arena_finish(&lookup->arena);
+}

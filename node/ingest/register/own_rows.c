@@ -1,0 +1,149 @@
+#include "node/ingest/register/own_rows.h"
+
+#include <stdio.h>
+
+#include "store/util/list.h"
+#include "store/util/sorted.h"
+
+bool fc_own_row_is(const struct fc_message_entry *entry)
+{
+    return fc_span_eq(entry->entry.media_type, fc_span_str(FC_REGISTER_MEDIA_TYPE));
+}
+
+static enum fc_err add(void *ctx, const struct fc_message_entry *entry, enum fc_err held,
+                       struct fc_span content)
+{
+    struct fc_own_rows *rows = ctx;
+    struct fc_own_row own = {.status = entry->entry.status};
+    if (held != FC_OK && held != FC_E_MISSING && held != FC_E_WITHHELD)
+        return held;
+    if (held == FC_OK)
+        held = fc_register_row_read(entry->entry.key, content, &rows->arena, &own.row);
+    own.readable = held == FC_OK;
+    if (!own.readable)
+        own.row = (struct fc_register_row){.key = fc_arena_copy(&rows->arena, entry->entry.key)};
+    if (held == FC_E_NOMEM || !own.row.key || !fc_list_room_of(rows->items, rows->count))
+        return FC_E_NOMEM;
+    rows->items[rows->count++] = own;
+    return FC_OK;
+}
+
+static int compare_keys(const void *a, const void *b)
+{
+    const struct fc_own_row *left = a, *right = b;
+    return strcmp(left->row.key, right->row.key);
+}
+
+enum fc_err fc_own_rows_load(struct fc_own_rows *rows, struct fc_client *client,
+                             const struct fc_hash *participant)
+{
+    const struct fc_client_documents wanted = {participant, fc_own_row_is, rows, add};
+    *rows = (struct fc_own_rows){0};
+    const enum fc_err err = fc_client_documents(client, &wanted);
+    rows->count = fc_sort_unique(rows->items, rows->count, sizeof *rows->items, compare_keys);
+    return err == FC_E_MISSING ? FC_OK : err; /* nothing was published yet */
+}
+
+void fc_own_rows_finish(struct fc_own_rows *rows)
+{
+    free(rows->items);
+    fc_arena_finish(&rows->arena);
+}
+
+const struct fc_own_row *fc_own_rows_find(const struct fc_own_rows *rows, const char *key)
+{
+    const struct fc_own_row wanted = {.row.key = key};
+    if (rows->count == 0)
+        return NULL;
+    return bsearch(&wanted, rows->items, rows->count, sizeof wanted, compare_keys);
+}
+
+enum fc_own_row_state fc_own_row_state(const struct fc_own_row *own, uint64_t now_ms)
+{
+    uint64_t from_ms, until_ms;
+    if (!own->readable)
+        return FC_ROW_UNREADABLE;
+    if (own->row.withdrawn)
+        return FC_ROW_WITHDRAWN;
+    if (own->status != FC_STATUS_ACTIVE)
+        return FC_ROW_INACTIVE;
+    fc_register_row_period(&own->row, &from_ms, &until_ms);
+    if (until_ms > 0 && now_ms >= until_ms)
+        return FC_ROW_EXPIRED;
+    return now_ms < from_ms ? FC_ROW_NOT_YET : FC_ROW_VALID;
+}
+
+const char *fc_own_row_state_name(enum fc_own_row_state state)
+{
+    static const char *const names[] = {
+        [FC_ROW_VALID] = "valid",       [FC_ROW_NOT_YET] = "not_yet_valid",
+        [FC_ROW_EXPIRED] = "expired",   [FC_ROW_WITHDRAWN] = "withdrawn",
+        [FC_ROW_INACTIVE] = "inactive", [FC_ROW_UNREADABLE] = "unreadable"};
+    return names[state];
+}
+
+bool fc_own_row_counts(const struct fc_own_row *own, uint64_t now_ms)
+{
+    const enum fc_own_row_state state = fc_own_row_state(own, now_ms);
+    return state == FC_ROW_VALID || state == FC_ROW_NOT_YET;
+}
+
+enum fc_err fc_own_row_publish(struct fc_batch *batch, const struct fc_register_row *row)
+{
+    char key[FC_KEY_BYTES_MAX + 1], media_type[] = FC_REGISTER_MEDIA_TYPE;
+    struct fc_buf document = {0};
+    (void)snprintf(key, sizeof key, "%s", row->key);
+    fc_register_row_write(row, &document);
+    enum fc_err err = fc_buf_check(&document);
+    if (err == FC_OK)
+        err = fc_batch_add_read(batch, key, fc_buf_span(&document),
+                                &(struct fc_document){.key = key, .media_type = media_type});
+    fc_buf_finish(&document);
+    return err;
+}
+
+static enum fc_err withdraw(struct fc_withdrawal *withdrawal, const struct fc_own_rows *rows,
+                            struct fc_batch *batch, const char *key)
+{
+    const struct fc_own_row *own = fc_own_rows_find(rows, key);
+    const struct fc_hash key_hash = fc_key_hash(fc_span_str(key));
+    if (!own) {
+        withdrawal->missing++;
+        withdrawal->fault(withdrawal->ctx, key,
+                          "your register has no such row; see fedcat register list");
+    } else if (!own->readable) {
+        fc_batch_fault(batch, key, "the row cannot be read; remove it with fedcat delete");
+    } else if (own->row.withdrawn) {
+        withdrawal->unchanged++;
+    } else if (!fc_batch_place(batch, &key_hash)) {
+        struct fc_register_row row = own->row;
+        row.withdrawn = true;
+        return fc_own_row_publish(batch, &row);
+    }
+    return FC_OK;
+}
+
+enum fc_err fc_own_rows_withdraw(struct fc_withdrawal *withdrawal)
+{
+    struct fc_publisher *publisher = withdrawal->publisher;
+    const struct fc_batch_config config = {.ops_max = publisher->ops_max,
+                                           .publisher = publisher,
+                                           .ctx = withdrawal->ctx,
+                                           .fault = withdrawal->fault};
+    struct fc_batch *batch = NULL;
+    struct fc_own_rows rows;
+    enum fc_err err = fc_own_rows_load(&rows, publisher->client, &publisher->participant);
+    if (err == FC_OK)
+        err = fc_batch_create(&config, &batch);
+    for (size_t i = 0; i < withdrawal->key_count && err == FC_OK; i++)
+        err = withdraw(withdrawal, &rows, batch, withdrawal->keys[i]);
+    if (err == FC_OK)
+        err = fc_batch_flush(batch);
+    if (batch) {
+        withdrawal->withdrawn = fc_batch_counts(batch).published;
+        withdrawal->failed = fc_batch_counts(batch).failed;
+    }
+    fc_batch_destroy(batch);
+    fc_own_rows_finish(&rows);
+    return err;
+}

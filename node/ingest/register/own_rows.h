@@ -1,0 +1,53 @@
+/* The rows of a register that a participant has published, and how it publishes one. */
+#ifndef FC_NODE_INGEST_REGISTER_OWN_ROWS_H
+#define FC_NODE_INGEST_REGISTER_OWN_ROWS_H
+
+#include "node/ingest/publish/batch.h"
+#include "store/derived/offers/register_row.h"
+
+struct fc_own_row {
+    struct fc_register_row row; /* only its key, unless it is readable */
+    bool readable;              /* false: it is blocked, malformed, or of an unknown scheme */
+    enum fc_status status;      /* of its entry */
+};
+struct fc_own_rows {          /* all zero is empty */
+    struct fc_own_row *items; /* in order of their keys */
+    size_t count;
+    struct fc_arena arena;
+};
+bool fc_own_row_is(const struct fc_message_entry *entry); /* by its media type */
+/* Errors of the node, FC_E_NOMEM. Finish `rows` in any case. */
+FC_MUST_USE enum fc_err fc_own_rows_load(struct fc_own_rows *rows, struct fc_client *client,
+                                         const struct fc_hash *participant);
+void fc_own_rows_finish(struct fc_own_rows *rows);
+const struct fc_own_row *fc_own_rows_find(const struct fc_own_rows *rows, const char *key);
+
+enum fc_own_row_state {
+    FC_ROW_VALID,
+    FC_ROW_NOT_YET,
+    FC_ROW_EXPIRED,
+    FC_ROW_WITHDRAWN,
+    FC_ROW_INACTIVE, /* its entry has another status than active */
+    FC_ROW_UNREADABLE,
+};
+enum fc_own_row_state fc_own_row_state(const struct fc_own_row *own, uint64_t now_ms);
+const char *fc_own_row_state_name(enum fc_own_row_state state);
+/* Whether it attests something now or later, provided that the governors trust its issuer. */
+bool fc_own_row_counts(const struct fc_own_row *own, uint64_t now_ms);
+
+/* Adds a row to a batch, with its key as the place. Errors of fc_batch_add_read. */
+FC_MUST_USE enum fc_err fc_own_row_publish(struct fc_batch *batch,
+                                           const struct fc_register_row *row);
+
+struct fc_withdrawal {
+    struct fc_publisher *publisher; /* for everyone */
+    const char *const *keys;
+    size_t key_count;
+    void *ctx;
+    void (*fault)(void *ctx, const char *key, const char *text); /* for each that fails */
+    uint64_t withdrawn, unchanged, missing, failed;              /* the result; start as zero */
+};
+/* Publishes these rows again, as withdrawn. Errors of the node, FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_own_rows_withdraw(struct fc_withdrawal *withdrawal);
+
+#endif

@@ -1,0 +1,33 @@
+/* Imports the sheet of a register: publishes its new and changed rows, and deletes nothing. */
+#ifndef FC_NODE_INGEST_REGISTER_REGISTER_IMPORT_H
+#define FC_NODE_INGEST_REGISTER_REGISTER_IMPORT_H
+
+#include "node/formats/register/register_sheet.h"
+#include "node/ingest/register/own_rows.h"
+#include "store/derived/offers/issuers.h"
+
+enum fc_register_change {
+    FC_REGISTER_FAILED,
+    FC_REGISTER_NEW,
+    FC_REGISTER_CHANGED,
+    FC_REGISTER_UNCHANGED,
+    FC_REGISTER_CHANGES
+};
+
+struct fc_register_import {
+    struct fc_publisher *publisher; /* for everyone */
+    const struct fc_issuers *issuers;
+    struct fc_span bytes;
+    struct fc_register_sheet_options options; /* its callback gets all errors and warnings */
+    uint64_t now_ms;
+    bool dry_run;
+    /* These get the options' `ctx`, at the end. A failed line may have no key. */
+    void (*line)(void *ctx, const struct fc_register_line *line, enum fc_register_change change);
+    void (*absent)(void *ctx, const struct fc_own_row *own); /* it still counts */
+};
+/* A row with an error is left out. `*unreadable`: the error is that the file was refused, and a
+ * problem says why. Errors of the node, FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_register_import(const struct fc_register_import *import,
+                                           bool *unreadable);
+
+#endif

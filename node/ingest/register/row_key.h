@@ -1,0 +1,17 @@
+/* The key of a register's row (protocol.md, "Registers"). */
+#ifndef FC_NODE_INGEST_REGISTER_ROW_KEY_H
+#define FC_NODE_INGEST_REGISTER_ROW_KEY_H
+
+#include "store/derived/offers/register_row.h"
+
+#define FC_ROW_KEY_PREFIX "urn:fedcat:register:"
+enum { FC_ROW_KEY_HASH_BYTES = 16 };
+
+struct fc_row_key {
+    char text[sizeof FC_ROW_KEY_PREFIX + (2 * (size_t)FC_ROW_KEY_HASH_BYTES)];
+};
+/* It depends on the family of the scheme, the holder, and the number or else the service. A change
+ * to how it is made would make every import publish its rows a second time. */
+struct fc_row_key fc_row_key(const struct fc_hash *issuer, const struct fc_register_row *row);
+
+#endif
