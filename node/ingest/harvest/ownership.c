@@ -11,6 +11,7 @@
 #include "node/ingest/harvest/internal.h"
 #include "node/ingest/import/unnamed_keys.h"
 #include "node/ingest/publish/existing_entries.h"
+#include "node/ingest/register/own_rows.h"
 #include "store/core/record/part.h"
 #include "store/util/hash_map.h"
 #include "store/util/list.h"
@@ -202,8 +203,20 @@ static enum fc_err note_entry(struct deciding *deciding, const struct fc_entry *
     return err == FC_OK ? fc_harvest_keys_add(&deciding->out->foreign, key_hash) : err;
 }
 
+/* A source loses the key of a register's row, even if it had that key first. */
+static enum fc_err note_register_row(struct deciding *deciding, const struct fc_hash *key_hash)
+{
+    fc_harvest_keys_remove(deciding->request->own_public, key_hash);
+    if (!fc_harvest_keys_have(&deciding->listed, key_hash))
+        return FC_OK;
+    const enum fc_err err = fc_harvest_keys_add(&deciding->present, key_hash);
+    return err == FC_OK ? fc_harvest_keys_add(&deciding->out->foreign, key_hash) : err;
+}
+
 static enum fc_err note_public(void *ctx, const struct fc_message_entry *entry)
 {
+    if (fc_own_row_is(entry))
+        return note_register_row(ctx, &entry->entry.key_hash);
     return note_entry(ctx, &entry->entry, fc_span(NULL, 0));
 }
 

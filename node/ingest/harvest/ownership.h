@@ -9,6 +9,8 @@
  *     catalogue, as before a restore or a takeover;
  *   - those that the operator tells it to take over.
  *
+ * It never owns a row of a register.
+ *
  * The keys that it leaves alone are stored too, so that it notices when they become free. */
 #ifndef FC_NODE_INGEST_HARVEST_OWNERSHIP_H
 #define FC_NODE_INGEST_HARVEST_OWNERSHIP_H

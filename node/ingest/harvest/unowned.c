@@ -15,6 +15,7 @@
 #include "node/formats/dcat_import/split.h"
 #include "node/ingest/import/deletions.h"
 #include "node/ingest/publish/existing_entries.h"
+#include "node/ingest/register/own_rows.h"
 #include "node/state/sources/published.h"
 #include "node/state/sources/source.h"
 #include "store/core/record/part.h"
@@ -61,7 +62,8 @@ static enum fc_err note_unowned(void *ctx, const struct fc_message_entry *entry)
     struct fc_buf content = {0}, key = {0};
     struct fc_hash host;
     if (fc_harvest_keys_have(search->own, key_hash) ||
-        fc_harvest_keys_have(search->others, key_hash) || fc_part_is(entry->entry.key))
+        fc_harvest_keys_have(search->others, key_hash) || fc_part_is(entry->entry.key) ||
+        fc_own_row_is(entry))
         return FC_OK;
     enum fc_err err = hash_host(entry->entry.key, &host);
     if (err != FC_OK || !fc_harvest_keys_have(&finding->hosts, &host))

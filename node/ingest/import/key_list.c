@@ -33,6 +33,15 @@ enum fc_err fc_harvest_keys_add(struct fc_harvest_keys *keys, const struct fc_ha
     return FC_OK;
 }
 
+void fc_harvest_keys_remove(struct fc_harvest_keys *keys, const struct fc_hash *key_hash)
+{
+    if (!fc_harvest_keys_have(keys, key_hash))
+        return;
+    const size_t at = fc_lower_bound(i, keys->count, fc_hash_cmp(&keys->list[i], key_hash) < 0);
+    keys->count--;
+    memmove(keys->list + at, keys->list + at + 1, (keys->count - at) * sizeof *keys->list);
+}
+
 enum fc_err fc_harvest_names_add(struct fc_harvest_names *names, struct fc_span key)
 {
     if (!fc_list_room(names->list, names->count, names->cap))

@@ -17,6 +17,8 @@ FC_MUST_USE enum fc_err fc_harvest_keys_merge(struct fc_harvest_keys *keys,
 void fc_harvest_keys_sort(struct fc_harvest_keys *keys); /* also removes duplicates */
 /* The list must be sorted; NULL counts as empty. */
 bool fc_harvest_keys_have(const struct fc_harvest_keys *keys, const struct fc_hash *key_hash);
+/* The list must be sorted, and stays so. */
+void fc_harvest_keys_remove(struct fc_harvest_keys *keys, const struct fc_hash *key_hash);
 
 /* A list of keys. */
 struct fc_harvest_names {

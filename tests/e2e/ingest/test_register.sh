@@ -218,3 +218,22 @@ url=http://127.0.0.1:$(cat port)
 fc twin delete "$key" >/dev/null
 fc twin follow "$url/credentials-events" --once >out 2>&1 || fail "$(cat out)"
 equal "$(type_at twin "$key")" application/ld+json
+
+# A source that had the key before the register neither replaces the row nor deletes it, and
+# does not propose other rows for deletion.
+stop hub
+run 0 delete "$key"
+run 0 source add "$url" --name events --any-address
+run 0 source run events
+not_said 'no source owns them'
+equal "$(type_at hub "$key")" application/ld+json
+run 0 register import list.csv
+said '1 new'
+equal "$(type_at hub "$key")" $row_type
+jq '.description = "edited"' row.json >edited.json
+announce edited.json docs/a.json
+run 0 source run events --take-over
+equal "$(fc hub register list)" "$rows"
+announce docs/a.json
+for _ in 1 2 3; do run 0 source run events; done
+equal "$(fc hub register list)" "$rows"
