@@ -37,7 +37,7 @@ static void index_document(struct fc_analyser *analyser, struct fc_span plain)
     struct fc_span bytes;
     uint8_t tag;
     unsigned term_count = 0, names = 0;
-    require(fc_analyse(analyser, 1, &entry, plain) == FC_OK);
+    require(fc_analyse(analyser, 1, &entry, plain, (struct fc_span){0}) == FC_OK);
     require(fc_terms_parse(fc_buf_span(&analyser->terms), &terms) == FC_OK && terms.version == 7);
     while (fc_terms_next(&terms.items, &tag, &bytes)) {
         require(bytes.len <= FC_INDEX_PROVIDER_BYTES);
@@ -61,7 +61,7 @@ static void index_apart(struct fc_analyser *analyser, struct fc_span plain)
     uint8_t tag;
     fc_buf_append(&frame, &raw, 1);
     fc_buf_append(&frame, plain.data, plain.len);
-    require(fc_analyse_apart(analyser, 1, &entry, fc_buf_span(&frame)) == FC_OK);
+    require(fc_analyse_apart(analyser, 1, &entry, fc_buf_span(&frame), (struct fc_span){0}) == FC_OK);
     require(fc_terms_parse(fc_buf_span(&analyser->terms), &terms) == FC_OK);
     while (fc_terms_next(&terms.items, &tag, &bytes))
         require(tag >= FC_TIERS);

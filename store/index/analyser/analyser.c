@@ -490,8 +490,10 @@ static void add_key(struct fc_analyser *analyser, struct fc_span key)
 }
 
 enum fc_err fc_analyse(struct fc_analyser *analyser, uint32_t generation,
-                       const struct fc_entry *entry, struct fc_span plain)
+                       const struct fc_entry *entry, struct fc_span plain,
+                       struct fc_span supplement)
 {
+    const struct fc_document_extras extras = {.supplement = supplement};
     struct fc_document document;
     struct fc_terms head = {
         .generation = generation, .version = entry->version, .status = entry->status};
@@ -509,10 +511,10 @@ enum fc_err fc_analyse(struct fc_analyser *analyser, uint32_t generation,
     fc_buf_clear(&analyser->unsaid);
     fc_buf_append(&analyser->terms, bytes, sizeof bytes);
     struct context context = {.analyser = analyser, .document = &document};
-    enum fc_err err = plain.data ? fc_document_index_cached(&analyser->names, plain, &document,
-                                                            add_text, &context)
+    enum fc_err err = plain.data ? fc_document_index_cached(&analyser->names, plain, &extras,
+                                                            &document, add_text, &context)
                                  : FC_E_JSON;
-    fc_identifier_terms_add(&analyser->terms, entry->key, plain, err == FC_OK ? &document : NULL);
+    fc_identifier_terms_add(&analyser->terms, entry, plain, err == FC_OK ? &document : NULL);
     if (err == FC_OK) {
         add_unsaid(analyser);
         add_languages(analyser);
@@ -550,11 +552,12 @@ static enum fc_err unpack(struct fc_analyser *analyser, const struct fc_entry *e
 }
 
 enum fc_err fc_analyse_frame(struct fc_analyser *analyser, uint32_t generation,
-                             const struct fc_entry *entry, struct fc_span frame)
+                             const struct fc_entry *entry, struct fc_span frame,
+                             struct fc_span supplement)
 {
     struct fc_span plain;
     enum fc_err err = unpack(analyser, entry, frame, &plain);
-    return err == FC_OK ? fc_analyse(analyser, generation, entry, plain) : err;
+    return err == FC_OK ? fc_analyse(analyser, generation, entry, plain, supplement) : err;
 }
 
 /* Of what was said in one piece. */
@@ -577,18 +580,19 @@ static enum fc_err take_apart(struct fc_analyser *analyser)
 }
 
 enum fc_err fc_analyse_apart(struct fc_analyser *analyser, uint32_t generation,
-                             const struct fc_entry *entry, struct fc_span frame)
+                             const struct fc_entry *entry, struct fc_span frame,
+                             struct fc_span supplement)
 {
     struct fc_span plain;
     enum fc_err err = unpack(analyser, entry, frame, &plain);
     if (err != FC_OK)
         return err;
     analyser->apart = true;
-    err = fc_analyse(analyser, generation, entry, plain);
+    err = fc_analyse(analyser, generation, entry, plain, supplement);
     analyser->apart = false;
     if (err != FC_OK || !are_too_many(analyser))
         return err;
     /* So many that some may be one too many: which, is known when they are said one by one. */
-    err = fc_analyse(analyser, generation, entry, plain);
+    err = fc_analyse(analyser, generation, entry, plain, supplement);
     return err == FC_OK ? take_apart(analyser) : err;
 }

@@ -1,5 +1,5 @@
-/* Analyser: computes an entry's index terms (store/index/analyser/terms.h) from its key and content
- * alone. */
+/* Analyser: computes an entry's index terms (store/index/analyser/terms.h) from its key, its
+ * content and its supplement (store/model/description/supplement.h), which is mostly empty. */
 #ifndef FC_STORE_INDEX_ANALYSER_ANALYSER_H
 #define FC_STORE_INDEX_ANALYSER_ANALYSER_H
 
@@ -54,14 +54,17 @@ void fc_analyser_destroy(struct fc_analyser *analyser); /* NULL is fine */
 
 /* Writes an entry's terms into analyser->terms. `plain` with NULL data: no content. */
 FC_MUST_USE enum fc_err fc_analyse(struct fc_analyser *analyser, uint32_t generation,
-                                   const struct fc_entry *entry, struct fc_span plain);
+                                   const struct fc_entry *entry, struct fc_span plain,
+                                   struct fc_span supplement);
 /* The same for the stored document; a damaged one counts as none. */
 FC_MUST_USE enum fc_err fc_analyse_frame(struct fc_analyser *analyser, uint32_t generation,
-                                         const struct fc_entry *entry, struct fc_span frame);
+                                         const struct fc_entry *entry, struct fc_span frame,
+                                         struct fc_span supplement);
 /* Writes its tier terms, unstemmed, into analyser->words, so that a bulk load stems each word once.
  */
 FC_MUST_USE enum fc_err fc_analyse_apart(struct fc_analyser *analyser, uint32_t generation,
-                                         const struct fc_entry *entry, struct fc_span frame);
+                                         const struct fc_entry *entry, struct fc_span frame,
+                                         struct fc_span supplement);
 struct fc_analysed_word {
     enum fc_document_tier tier;
     int language; /* as in fc_stem; -1: it has no stem */

@@ -19,6 +19,8 @@ enum fc_filter_term {
     FC_FILTER_SERVED,  /* a place that a service states, as a value of the facet */
     FC_FILTER_NOT_YET, /* these two are lapses */
     FC_FILTER_ENDED,
+    FC_FILTER_SUPPORTING, /* no value: an address, a price, a label or the like */
+    FC_FILTER_FOLLOW_UP,  /* no value: store/derived/offers has to read it */
 };
 #define FC_ANY_CURRENCY "*" /* of what is free */
 /* A box in the units of the columns for west, south, east and north. */

@@ -20,9 +20,23 @@ struct fc_filter_item fc_issuer_item(struct fc_span issuer)
     return fc_filter_item(FC_FILTER_ISSUER, fc_span(hash.b, 16));
 }
 
-void fc_identifier_terms_add(struct fc_buf *terms, struct fc_span key, struct fc_span content,
-                             const struct fc_document *document)
+static bool needs_follow_up(const struct fc_entry *entry, const struct fc_description *about)
 {
+    const char *credential = about->credential ? about->credential->id : NULL;
+    return about->has_links || about->has_evidence ||
+           fc_span_eq(entry->media_type, fc_span_str(FC_REGISTER_MEDIA_TYPE)) ||
+           (credential && !fc_span_eq(entry->key, fc_span_str(credential)) &&
+            fc_document_is_offer(fc_span_str(about->kind)));
+}
+
+void fc_identifier_terms_add(struct fc_buf *terms, const struct fc_entry *entry,
+                             struct fc_span content, const struct fc_document *document)
+{
+    const struct fc_span key = entry->key;
+    if (document && needs_follow_up(entry, &document->about))
+        fc_terms_add_item(terms, FC_TAG_FILTER, (const uint8_t[]){FC_FILTER_FOLLOW_UP}, 1);
+    if (document && document->about.is_supporting)
+        fc_terms_add_item(terms, FC_TAG_FILTER, (const uint8_t[]){FC_FILTER_SUPPORTING}, 1);
     if (content.data) {
         const struct fc_hash sha256 = fc_sha256(content);
         fc_terms_add_number(terms, FC_COLUMN_SHA256, fc_column_of_sha256(&sha256));

@@ -1,6 +1,7 @@
 /* Index terms for an entry's secondary identifiers: the SHA-256 of its content, its subject where
  * that is not its key, and its issuer. The first two are unique to most entries, so they are stored
- * as 32-bit hashes in columns, which cost no row per document. */
+ * as 32-bit hashes in columns, which cost no row per document. Also marks the entries that link
+ * others, or that others link or attest by more than their key. */
 #ifndef FC_STORE_INDEX_ANALYSER_IDENTIFIER_TERMS_H
 #define FC_STORE_INDEX_ANALYSER_IDENTIFIER_TERMS_H
 
@@ -15,7 +16,7 @@ struct fc_filter_item fc_issuer_item(struct fc_span issuer);
 
 /* Appends the items. `content` with NULL data: there is none. `document` is NULL if the content
  * cannot be parsed. */
-void fc_identifier_terms_add(struct fc_buf *terms, struct fc_span key, struct fc_span content,
-                             const struct fc_document *document);
+void fc_identifier_terms_add(struct fc_buf *terms, const struct fc_entry *entry,
+                             struct fc_span content, const struct fc_document *document);
 
 #endif

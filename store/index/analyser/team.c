@@ -18,7 +18,7 @@ enum {
 
 struct job {
     struct fc_team_entry entry; /* spans are set when it is worked on */
-    size_t row, row_len, frame, frame_len;
+    size_t row, row_len, frame, frame_len; /* the supplement follows */
     size_t terms, terms_len, words, words_len;
     uint32_t languages;
 };
@@ -55,10 +55,12 @@ static enum fc_err work_out(struct fc_analyser *analyser, struct batch *batch, s
     struct fc_entry entry;
     struct fc_span row = fc_span(batch->in.data + job->row, job->row_len);
     struct fc_span frame = fc_span(batch->in.data + job->frame, job->frame_len);
+    struct fc_span supplement = fc_span(frame.data + frame.len, job->entry.supplement.len);
+    const uint32_t generation = job->entry.generation;
     enum fc_err err = fc_entry_parse(&job->entry.key_hash, row, &entry);
     if (err == FC_OK)
-        err = job->entry.goes ? fc_analyse_frame(analyser, job->entry.generation, &entry, frame)
-                              : fc_analyse_apart(analyser, job->entry.generation, &entry, frame);
+        err = job->entry.goes ? fc_analyse_frame(analyser, generation, &entry, frame, supplement)
+                              : fc_analyse_apart(analyser, generation, &entry, frame, supplement);
     if (err != FC_OK)
         return err;
     job->terms = batch->out.len;
@@ -165,8 +167,8 @@ bool fc_team_full(const struct fc_team *team)
 enum fc_err fc_team_put(struct fc_team *team, const struct fc_team_entry *entry)
 {
     struct batch *batch = batch_at(team, team->filling);
-    size_t bytes =
-        entry->row.len + (entry->size > entry->frame.len ? entry->size : entry->frame.len);
+    size_t bytes = entry->row.len + entry->supplement.len +
+                   (entry->size > entry->frame.len ? entry->size : entry->frame.len);
     assert(team->filling - team->taking < team->size);
     if (batch->count > 0 && batch->bytes + bytes > (size_t)BATCH_BYTES_MAX) {
         hand_in(team);
@@ -182,9 +184,10 @@ enum fc_err fc_team_put(struct fc_team *team, const struct fc_team_entry *entry)
         fc_block_keep(entry->plain, &batch->in);
     else
         fc_buf_append(&batch->in, entry->frame.data, entry->frame.len);
+    job->frame_len = batch->in.len - job->frame;
+    fc_buf_append(&batch->in, entry->supplement.data, entry->supplement.len);
     if (fc_buf_check(&batch->in) != FC_OK)
         return FC_E_NOMEM;
-    job->frame_len = batch->in.len - job->frame;
     batch->bytes += bytes;
     team->bytes += bytes;
     if (++batch->count == BATCH_ENTRIES)

@@ -20,6 +20,7 @@ struct fc_team_entry {
     struct fc_span row;   /* as fc_entry_parse takes it */
     struct fc_span frame; /* of its content; empty: there is none */
     struct fc_span plain; /* or what that holds, from who has it */
+    struct fc_span supplement;
     size_t size;          /* of the content, plain */
     bool goes;            /* its terms are wanted whole, to take it out by */
 };

@@ -493,7 +493,8 @@ static enum fc_err recall(struct fc_bulk *bulk, uint32_t doc, const struct fc_in
     if (err == FC_OK)
         err = fc_entry_frame(index->txn, row->generation, &entry, &frame);
     if (err == FC_OK)
-        err = fc_analyse_apart(index->analyser, row->generation, &entry, frame);
+        err = fc_analyse_apart(index->analyser, row->generation, &entry, frame,
+                               (struct fc_span){0});
     return err == FC_OK ? hold_back(bulk, doc, fc_buf_span(&index->analyser->words),
                                     fc_buf_span(&index->analyser->terms))
                         : err;

@@ -6,6 +6,7 @@
 #include "store/core/replica/priv.h"
 #include "store/index/postings/facet_columns.h"
 #include "store/index/postings/priv.h"
+#include "store/index/postings/supplements.h"
 #include "store/index/postings/tails.h"
 #include "store/index/postings/verdict_rows.h"
 #include "store/index/postings/word_prefixes.h"
@@ -96,12 +97,16 @@ struct expecting {
 static enum fc_err expect_entry(struct expecting *expecting, const struct fc_entry *entry)
 {
     struct fc_analyser *analyser = expecting->replica->index->analyser;
-    struct fc_span frame;
+    struct fc_kv_prefix_view side;
+    struct fc_span frame, supplement;
     if (!fc_index_takes(entry->key))
         return FC_OK;
     enum fc_err err = fc_entry_frame(expecting->txn, expecting->number, entry, &frame);
     if (err == FC_OK)
-        err = fc_analyse_frame(analyser, expecting->number, entry, frame);
+        err = fc_supplement_get(fc_index_view(expecting->replica->index, expecting->txn, &side),
+                                expecting->number, &entry->key_hash, &supplement);
+    if (err == FC_OK)
+        err = fc_analyse_frame(analyser, expecting->number, entry, frame, supplement);
     return err == FC_OK ? add_terms(expecting->sums,
                                     entry_of(&expecting->generation.participant, &entry->key_hash),
                                     fc_buf_span(&analyser->terms), &expecting->generation)
@@ -489,6 +494,8 @@ static enum fc_err audit(struct auditing *auditing)
         err = fc_word_prefixes_check(auditing->txn, is_gone, auditing);
     if (err == FC_OK)
         err = fc_verdict_rows_check(auditing->txn);
+    if (err == FC_OK)
+        err = fc_supplements_check(auditing->txn);
     return err == FC_OK && auditing->words != 0 ? FC_E_CORRUPT : err;
 }
 

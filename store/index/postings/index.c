@@ -8,6 +8,7 @@
 #include "store/index/postings/facet_columns.h"
 #include "store/index/postings/internal.h"
 #include "store/index/postings/priv.h"
+#include "store/index/postings/supplements.h"
 #include "store/index/postings/tails.h"
 #include "store/index/postings/verdict_rows.h"
 #include "store/index/postings/word_prefixes.h"
@@ -135,9 +136,11 @@ static enum fc_err changes_remove(struct fc_changes *changes, uint32_t generatio
     if (!merged)
         return FC_OK;
     enum fc_err err = fc_entry_frame(changes->index->txn, generation, old, &given.frame);
+    if (err == FC_OK)
+        err = fc_supplement_get(changes->index->txn, generation, &old->key_hash, &given.supplement);
     if (err != FC_OK)
         return err;
-    if (fc_purge_row_fits(changes->index, old))
+    if (given.supplement.len == 0 && fc_purge_row_fits(changes->index, old))
         return fc_purge_row_put(changes->index, generation, doc, old, given.frame, &changes->row);
     return gather(changes, old, given);
 }
@@ -219,7 +222,8 @@ enum fc_err fc_index_reset(struct fc_index *index, uint64_t epoch, bool complete
 /* -- documents --------------------------------------------------------------------------------- */
 
 static enum fc_err add_document(struct fc_index *index, uint32_t generation,
-                                const struct fc_entry *entry, struct fc_observed_content content)
+                                const struct fc_entry *entry, struct fc_observed_content content,
+                                struct fc_span supplement)
 {
     struct fc_analyser *analyser = index->analyser;
     struct fc_doc_pages pages = {.open = false};
@@ -232,8 +236,9 @@ static enum fc_err add_document(struct fc_index *index, uint32_t generation,
         return FC_OK;
     }
     if (err == FC_OK)
-        err = content.plain.len > 0 ? fc_analyse(analyser, generation, entry, content.plain)
-                                    : fc_analyse_frame(analyser, generation, entry, content.frame);
+        err = content.plain.len > 0
+                  ? fc_analyse(analyser, generation, entry, content.plain, supplement)
+                  : fc_analyse_frame(analyser, generation, entry, content.frame, supplement);
     if (err != FC_OK)
         return err == FC_E_MISSING ? FC_E_CORRUPT : err;
     if (index->next_doc == UINT32_MAX)
@@ -270,10 +275,12 @@ static enum fc_err remove_pending(struct fc_index *index, uint32_t doc)
 static enum fc_err purge(struct fc_index *index, uint32_t generation, uint32_t doc,
                          const struct fc_entry *old)
 {
-    struct fc_span frame;
+    struct fc_span frame, supplement;
     enum fc_err err = fc_entry_frame(index->txn, generation, old, &frame);
     if (err == FC_OK)
-        err = fc_analyse_frame(index->analyser, generation, old, frame);
+        err = fc_supplement_get(index->txn, generation, &old->key_hash, &supplement);
+    if (err == FC_OK)
+        err = fc_analyse_frame(index->analyser, generation, old, frame, supplement);
     if (err == FC_OK)
         err = fc_index_purge_later(index, doc, fc_buf_span(&index->analyser->terms));
     return err == FC_OK ? fc_index_docs_hide(index, generation, &doc, 1) : err;
@@ -293,12 +300,17 @@ static enum fc_err take_out(struct fc_index *index, uint32_t generation, const s
     if (err != FC_OK && err != FC_E_MISSING)
         return err;
     bool merged = err == FC_E_MISSING;
-    if (index->changes)
-        return changes_remove(index->changes, generation, old, doc, merged);
-    err = merged ? purge(index, generation, doc, old) : FC_OK;
-    if (err == FC_OK)
-        err = fc_doc_pages_remove(&pages, index, doc);
-    return err == FC_OK ? fc_doc_pages_close(&pages, index) : err;
+    if (index->changes) {
+        err = changes_remove(index->changes, generation, old, doc, merged);
+    } else {
+        err = merged ? purge(index, generation, doc, old) : FC_OK;
+        if (err == FC_OK)
+            err = fc_doc_pages_remove(&pages, index, doc);
+        if (err == FC_OK)
+            err = fc_doc_pages_close(&pages, index);
+    }
+    return err == FC_OK ? fc_supplement_put(index, generation, &old->key_hash, (struct fc_span){0})
+                        : err;
 }
 
 enum fc_err fc_index_remove(struct fc_index *index, uint32_t generation, const struct fc_entry *old)
@@ -371,10 +383,27 @@ static enum fc_err touch(struct fc_index *index, uint32_t generation, const stru
     return fc_index_docs_patch(index, &seen, &doc, 1, fc_index_seen(&row, entry->version));
 }
 
+static enum fc_err replace(struct fc_index *index, uint32_t generation, const struct fc_entry *old,
+                           const struct fc_entry *entry, struct fc_observed_content content,
+                           struct fc_span supplement)
+{
+    bool had;
+    enum fc_err err = FC_OK;
+    if (index->changes) { /* the next document's row ENTRY takes the place of this one's */
+        err = old ? take_out(index, generation, old, &had) : FC_OK;
+        const struct fc_team_entry added = {.generation = generation,
+                                            .frame = content.frame,
+                                            .plain = content.plain,
+                                            .supplement = supplement};
+        return err == FC_OK ? gather(index->changes, entry, added) : err;
+    }
+    err = old ? fc_index_remove(index, generation, old) : FC_OK;
+    return err == FC_OK ? add_document(index, generation, entry, content, supplement) : err;
+}
+
 enum fc_err fc_index_put(struct fc_index *index, uint32_t generation, const struct fc_entry *old,
                          const struct fc_entry *entry, struct fc_observed_content content)
 {
-    bool had;
     if (fc_index_idle(index) || fc_restricted_is(entry->key))
         return FC_OK;
     if (fc_part_is(entry->key))
@@ -383,15 +412,17 @@ enum fc_err fc_index_put(struct fc_index *index, uint32_t generation, const stru
         return touch(index, generation, old, entry);
     if (entry->state != FC_CONTENT_PRESENT)
         content = (struct fc_observed_content){0};
-    enum fc_err err = FC_OK;
-    if (index->changes) { /* the next document's row ENTRY takes the place of this one's */
-        err = old ? take_out(index, generation, old, &had) : FC_OK;
-        const struct fc_team_entry added = {
-            .generation = generation, .frame = content.frame, .plain = content.plain};
-        return err == FC_OK ? gather(index->changes, entry, added) : err;
-    }
-    err = old ? fc_index_remove(index, generation, old) : FC_OK;
-    return err == FC_OK ? add_document(index, generation, entry, content) : err;
+    return replace(index, generation, old, entry, content, (struct fc_span){0});
+}
+
+enum fc_err fc_index_put_assembled(struct fc_index *index, uint32_t generation,
+                                   const struct fc_entry *entry, struct fc_span plain,
+                                   struct fc_span supplement, uint32_t *doc)
+{
+    *doc = index->next_doc;
+    const enum fc_err err = replace(index, generation, entry, entry,
+                                    (struct fc_observed_content){.plain = plain}, supplement);
+    return err == FC_OK ? fc_supplement_put(index, generation, &entry->key_hash, supplement) : err;
 }
 
 /* -- many at once ------------------------------------------------------------------------------ */

@@ -21,7 +21,7 @@
 #include "store/kv/core/kv.h"
 
 enum {
-    FC_INDEX_LAYOUT = 22,       /* and extraction; see fc_index_version */
+    FC_INDEX_LAYOUT = 23,       /* and extraction; see fc_index_version */
     FC_INDEX_PENDING_MAX = 256, /* rows that searches read before they are merged */
     FC_INDEX_CHANGES_MIN = FC_INDEX_PENDING_MAX + 1, /* that are written together */
     FC_INDEX_PURGES_MAX = 128 * 1024, /* deleted documents, before commits take them out */
@@ -48,6 +48,11 @@ FC_MUST_USE enum fc_err fc_index_put(struct fc_index *index, uint32_t generation
                                      struct fc_observed_content content);
 FC_MUST_USE enum fc_err fc_index_remove(struct fc_index *index, uint32_t generation,
                                         const struct fc_entry *old);
+/* Gives a stored entry a new document, `*doc`, that also has the facts of this supplement
+ * (store/index/postings/supplements.h), which may be empty. The index is complete. */
+FC_MUST_USE enum fc_err fc_index_put_assembled(struct fc_index *index, uint32_t generation,
+                                               const struct fc_entry *entry, struct fc_span plain,
+                                               struct fc_span supplement, uint32_t *doc);
 /* Starts a batch of puts and removals in one generation. Each entry changes once, and the index
  * gets no other updates until the batch ends. A large batch is buffered
  * (store/index/postings/index.c): it is incomplete in the index until it is written, and must be

@@ -44,8 +44,8 @@ enum fc_err fc_purge_row_terms(struct fc_index *index, struct fc_span *row)
                        fc_span(frame.data + frame.len, row->len - HEAD_BYTES - frame.len),
                        &old) != FC_OK)
         return FC_E_CORRUPT;
-    enum fc_err err =
-        fc_analyse_frame(index->analyser, fc_get_be32(row->data + GENERATION_AT), &old, frame);
+    enum fc_err err = fc_analyse_frame(index->analyser, fc_get_be32(row->data + GENERATION_AT),
+                                       &old, frame, (struct fc_span){0});
     *row = fc_buf_span(&index->analyser->terms);
     return err;
 }

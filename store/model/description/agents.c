@@ -329,6 +329,11 @@ static void use_provider_as_contact(struct fc_describer *d)
     }
 }
 
+static bool is_linked(const struct fc_stmt_node *node)
+{
+    return node && node->properties && node->properties->values->issuers == FC_STMT_GRAFTED;
+}
+
 void fc_describe_agents(struct fc_describer *d)
 {
     struct fc_description *about = d->about;
@@ -349,6 +354,8 @@ void fc_describe_agents(struct fc_describer *d)
     if (strcmp(about->kind, "service") == 0)
         use_provider_as_contact(d);
     about->country = fc_desc_country(d, d->main);
+    about->country_is_linked =
+        !about->country && about->provider.country && is_linked(about->provider.node);
     if (!fc_document_is_offer(fc_span_str(about->kind)))
         describe_participant(d);
 }

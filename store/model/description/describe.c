@@ -415,6 +415,8 @@ void fc_describe(struct fc_describer *d)
     if (d->failed)
         return;
     fc_describe_subject(d);
+    if (d->main)
+        fc_describe_links(d);
     if (d->main) {
         fc_desc_merge_sections(d, d->main);
         const char *source = translated_from(d);
@@ -431,6 +433,7 @@ void fc_describe(struct fc_describer *d)
         fc_describe_distributions(d);
         describe_values(d);
         fc_describe_categories(d);
+        fc_describe_supporting(d);
         d->about->language = source ? source : own_language(d);
     }
     describe_other_texts(d);

@@ -47,6 +47,7 @@ struct fc_describer {
     struct fc_arena *arena;
     struct fc_desc_cache *cache; /* may be NULL */
     const struct fc_statements *statements;
+    const struct fc_document_extras *extras; /* may be NULL */
     struct fc_description *about;
     struct fc_desc_node *nodes;             /* by their numbers */
     struct fc_desc_node *main, *credential; /* either may be NULL */
@@ -87,6 +88,8 @@ struct fc_desc_values fc_desc_values_of(struct fc_describer *d, struct fc_desc_l
 
 /* nodes.c */
 void fc_desc_map_nodes(struct fc_describer *d);
+/* The same after the statements have changed. On failure there is no main subject. */
+void fc_desc_map_again(struct fc_describer *d);
 /* Gives the node the objects of its sections too. */
 void fc_desc_merge_sections(struct fc_describer *d, struct fc_desc_node *node);
 static inline bool fc_desc_has(const struct fc_desc_node *node, enum fc_property property)
@@ -189,6 +192,7 @@ void fc_desc_charge_complete(struct fc_describer *d, struct fc_desc_charge *char
  * releases must agree on it, so corrections go into fc_describe_subject. */
 void fc_describe_kind(struct fc_describer *d);
 void fc_describe_subject(struct fc_describer *d); /* chooses the main subject and its issuer */
+void fc_describe_links(struct fc_describer *d);   /* before all that follows */
 void fc_describe_agents(struct fc_describer *d);
 void fc_describe_distributions(struct fc_describer *d);
 void fc_describe_places(struct fc_describer *d);
@@ -200,7 +204,8 @@ void fc_describe_categories(struct fc_describer *d); /* after the themes */
 void fc_describe_dates(struct fc_describer *d);
 void fc_describe_policy(struct fc_describer *d);
 void fc_describe_price(struct fc_describer *d);
-void fc_describe(struct fc_describer *d); /* all of them */
+void fc_describe_supporting(struct fc_describer *d); /* after the titles and certificates */
+void fc_describe(struct fc_describer *d);            /* all of them */
 
 /* The summary in struct fc_document. */
 enum {

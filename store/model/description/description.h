@@ -1,5 +1,6 @@
 /* The typed description of an entry. It is computed from the entry's statements alone, whatever
- * their vocabulary and order, and it is what the index, the pages, the API and the exports show.
+ * their vocabulary and order, and from those of the entries that it links. It is what the index,
+ * the pages, the API and the exports show.
  *
  * Strings are NUL-terminated plain text (HTML is converted); NULL or a count of 0 means that the
  * document does not say. Lists have no duplicates and are never truncated. A blank node's label
@@ -7,6 +8,7 @@
 #ifndef FC_STORE_MODEL_DESCRIPTION_DESCRIPTION_H
 #define FC_STORE_MODEL_DESCRIPTION_DESCRIPTION_H
 
+#include "store/model/description/attestation.h"
 #include "store/model/description/offer_terms.h"
 #include "store/model/document/statements.h"
 
@@ -58,6 +60,9 @@ struct fc_description {
     const char *kind; /* service, data service, dataset, resource, participant, compliance,
                          credential, did or other */
     const struct fc_stmt_node *node; /* what it describes; NULL: the document has no subject */
+    const struct fc_stmt_node *credential; /* that states it; may be NULL */
+    bool is_supporting;   /* an address, a price, a label or the like, which belongs to an offer */
+    bool has_evidence;    /* it may have a label or a status list */
     const char *language; /* the document's own, which untagged texts are taken to have */
 
     struct fc_desc_texts titles, alternative_titles, descriptions, keywords;
@@ -112,6 +117,16 @@ struct fc_description {
 
     /* Issuers besides its own, whose credentials describe what it refers to. */
     struct fc_desc_strings other_issuers;
+
+    /* Links to other entries (store/model/description/supplement.h). */
+    bool has_links;
+    struct fc_desc_strings assembled_from; /* the keys of those whose statements it has */
+    struct fc_desc_strings unresolved;     /* the IRIs that gave none */
+    bool links_cut;                        /* because of a limit */
+    bool law_unresolved;                   /* one of them may name a governing law */
+    bool country_is_linked;                /* its provider's country is from the provider's entry */
+
+    struct fc_attestations attestations;
 
     /* Of a participant. */
     const char *country, *street, *postcode, *locality;

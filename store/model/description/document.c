@@ -16,6 +16,7 @@ struct request {
     void *ctx;
     struct fc_desc_cache *cache;
     enum { WHOLE, INDEXED, IDENTITY } summary; /* the part of it that is needed */
+    const struct fc_document_extras *extras;
 };
 
 static enum fc_err check_key(const struct fc_statements *found, struct fc_error *fault)
@@ -190,10 +191,14 @@ static enum fc_err describe(const struct request *request, struct fc_document *o
     struct fc_describer d = {.arena = &out->arena,
                              .cache = request->cache,
                              .statements = &out->statements,
+                             .extras = request->extras,
                              .about = &out->about};
     out->key = fc_summary_text(&d, out->statements.key, FC_CONTENT_BYTES_MAX);
     out->id_bytes = out->statements.id_bytes;
     fc_describe(&d);
+    if (request->extras && fc_attestations_unpack(request->extras->attestations, &out->arena,
+                                                  &out->about.attestations) == FC_E_NOMEM)
+        d.failed = true;
     if (request->summary == IDENTITY) {
         out->media_type =
             fc_summary_text(&d, out->statements.media_type, FC_SUMMARY_FIELD_BYTES_MAX);
@@ -265,6 +270,12 @@ enum fc_err fc_document_describe(struct fc_span bytes, struct fc_document *out,
     return read_document(&(struct request){.facts = true}, bytes, out, fault);
 }
 
+enum fc_err fc_document_describe_with(struct fc_span bytes, const struct fc_document_extras *extras,
+                                      struct fc_document *out)
+{
+    return read_document(&(struct request){.facts = true, .extras = extras}, bytes, out, NULL);
+}
+
 enum fc_err fc_document_index(struct fc_span bytes, struct fc_document *out,
                               void (*each)(void *ctx, const struct fc_document_text *text),
                               void *ctx)
@@ -276,24 +287,27 @@ enum fc_err fc_document_show(struct fc_span bytes, struct fc_document *out,
                              void (*each)(void *ctx, const struct fc_document_text *text),
                              void *ctx)
 {
-    return fc_document_show_cached(NULL, bytes, out, each, ctx);
+    return fc_document_show_cached(NULL, bytes, NULL, out, each, ctx);
 }
 
 enum fc_err fc_document_index_cached(struct fc_desc_cache *cache, struct fc_span bytes,
+                                     const struct fc_document_extras *extras,
                                      struct fc_document *out,
                                      void (*each)(void *ctx, const struct fc_document_text *text),
                                      void *ctx)
 {
-    return read_document(&(struct request){true, false, each, ctx, cache, INDEXED}, bytes, out,
-                         NULL);
+    return read_document(&(struct request){true, false, each, ctx, cache, INDEXED, extras}, bytes,
+                         out, NULL);
 }
 
 enum fc_err fc_document_show_cached(struct fc_desc_cache *cache, struct fc_span bytes,
+                                    const struct fc_document_extras *extras,
                                     struct fc_document *out,
                                     void (*each)(void *ctx, const struct fc_document_text *text),
                                     void *ctx)
 {
-    return read_document(&(struct request){true, true, each, ctx, cache}, bytes, out, NULL);
+    return read_document(&(struct request){true, true, each, ctx, cache, WHOLE, extras}, bytes, out,
+                         NULL);
 }
 
 enum fc_err fc_document_check(struct fc_desc_cache *cache, struct fc_span bytes,

@@ -5,6 +5,7 @@
 
 #include "store/model/description/description.h"
 #include "store/model/description/facts.h"
+#include "store/model/description/supplement.h"
 #include "store/util/arena.h"
 #include "store/util/bytes.h"
 #include "store/util/limits.h"
@@ -63,6 +64,10 @@ FC_MUST_USE enum fc_err fc_document_identify(struct fc_span bytes, struct fc_doc
 /* As fc_document_read, with its facts. */
 FC_MUST_USE enum fc_err fc_document_describe(struct fc_span bytes, struct fc_document *out,
                                              struct fc_error *fault);
+/* The same of a stored entry, with what belongs to it. `extras` may be NULL, here and below. */
+FC_MUST_USE enum fc_err fc_document_describe_with(struct fc_span bytes,
+                                                  const struct fc_document_extras *extras,
+                                                  struct fc_document *out);
 /* What the index reads: the same of content that is held, which was published elsewhere and may be
  * anything. Duplicate names and a missing key do not matter. `each`, if not NULL, gets the text of
  * all subjects in all languages, FC_DOCUMENT_TEXT_BYTES_MAX of it at most. FC_E_JSON: there is no
@@ -94,11 +99,11 @@ FC_MUST_USE enum fc_err fc_document_show(struct fc_span bytes, struct fc_documen
  * format, issuer, country, validity, themes and labels. */
 struct fc_desc_cache;
 FC_MUST_USE enum fc_err fc_document_index_cached(
-    struct fc_desc_cache *cache, struct fc_span bytes, struct fc_document *out,
-    void (*each)(void *ctx, const struct fc_document_text *text), void *ctx);
+    struct fc_desc_cache *cache, struct fc_span bytes, const struct fc_document_extras *extras,
+    struct fc_document *out, void (*each)(void *ctx, const struct fc_document_text *text), void *ctx);
 FC_MUST_USE enum fc_err fc_document_show_cached(
-    struct fc_desc_cache *cache, struct fc_span bytes, struct fc_document *out,
-    void (*each)(void *ctx, const struct fc_document_text *text), void *ctx);
+    struct fc_desc_cache *cache, struct fc_span bytes, const struct fc_document_extras *extras,
+    struct fc_document *out, void (*each)(void *ctx, const struct fc_document_text *text), void *ctx);
 /* As fc_document_read, but of the summary it sets only what fc_document_identify does. For a caller
  * that wants the warnings of many documents. */
 FC_MUST_USE enum fc_err fc_document_check(struct fc_desc_cache *cache, struct fc_span bytes,

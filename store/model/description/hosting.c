@@ -184,5 +184,5 @@ void fc_describe_hosting(struct fc_describer *d)
         visit_unlinked(d, &sites);
     d->about->hosting = fc_desc_strings_of(d, &sites.places);
     d->about->site_codes = fc_desc_strings_of(d, &sites.codes);
-    d->about->hosting_incomplete = sites.incomplete || d->budget <= 0;
+    d->about->hosting_incomplete = sites.incomplete || d->budget <= 0 || d->about->links_cut;
 }

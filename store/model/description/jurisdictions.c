@@ -1,5 +1,5 @@
 /* The countries whose law an offer is under: through its provider's seat, headquarters and parents,
- * its subcontractors, its transfers of data and its contracts. Only the document itself counts. */
+ * its subcontractors, its transfers of data and its contracts. */
 #include <stdlib.h>
 #include <strings.h>
 
@@ -189,7 +189,7 @@ static struct fc_desc_jurisdictions conclude(struct survey *survey)
     struct fc_desc_jurisdiction *items = survey->list.items;
     unsigned known = 0, stated = 0;
     uint32_t count = 0;
-    bool complete = survey->d->budget > 0;
+    bool complete = survey->d->budget > 0 && !survey->d->about->law_unresolved;
     for (uint32_t i = 0; i < survey->list.count; i++)
         known |= items[i].country ? 1U << items[i].role : 0;
     for (uint32_t i = 0; i < survey->list.count; i++) {

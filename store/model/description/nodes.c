@@ -269,6 +269,16 @@ void fc_desc_map_nodes(struct fc_describer *d)
             map_classes(d, &d->nodes[i]);
 }
 
+void fc_desc_map_again(struct fc_describer *d)
+{
+    const struct fc_stmt_node *main = d->main->source;
+    const struct fc_stmt_node *credential = d->credential ? d->credential->source : NULL;
+    d->warnings.count = 0;
+    fc_desc_map_nodes(d);
+    d->main = d->failed ? NULL : &d->nodes[main->number];
+    d->credential = d->failed || !credential ? NULL : &d->nodes[credential->number];
+}
+
 /* Moves the objects of `from` to `list`. */
 static void move_objects(struct fc_describer *d, struct fc_desc_list *list, struct fc_desc_node *to,
                          struct fc_desc_node *from, uint16_t rank)

@@ -138,7 +138,6 @@ static void keep_to_one_issuer(struct fc_describer *d)
         }
     }
     const uint32_t own = fc_stmt_issuer_bit(d->credential->source);
-    const uint32_t main = d->main->source->number, credential = d->credential->source->number;
     uint32_t others = 0;
     for (uint32_t i = 0; i < statements->node_count; i++) {
         const uint32_t issuers = fc_stmt_issuers_of(statements->nodes[i]);
@@ -152,10 +151,7 @@ static void keep_to_one_issuer(struct fc_describer *d)
         if (others >> i & 1 && statements->issuers[i][0])
             fc_desc_add_string(d, &names, statements->issuers[i]);
     d->about->other_issuers = fc_desc_strings_of(d, &names);
-    d->warnings.count = 0;
-    fc_desc_map_nodes(d);
-    d->main = d->failed ? NULL : &d->nodes[main];
-    d->credential = d->failed ? NULL : &d->nodes[credential];
+    fc_desc_map_again(d);
 }
 
 /* The listings of the UK's G-Cloud have no class. */
@@ -179,6 +175,7 @@ void fc_describe_subject(struct fc_describer *d)
     if (d->main && d->credential && (statements->issuer_count > 1 || statements->presentation))
         keep_to_one_issuer(d);
     d->about->node = d->main ? d->main->source : NULL;
+    d->about->credential = d->credential ? d->credential->source : NULL;
 }
 
 bool fc_document_is_offer(struct fc_span kind)

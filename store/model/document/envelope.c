@@ -45,7 +45,7 @@ static void add(struct opener *o, struct fc_envelope_parts *parts, const struct 
         fail(o, FC_E_NOMEM, "out of memory");
         return;
     }
-    *part = (struct fc_envelope_part){NULL, json, credential};
+    *part = (struct fc_envelope_part){.json = json, .credential = credential};
     *(parts->last ? &parts->last->next : &parts->first) = part;
     parts->last = part;
     parts->count++;
@@ -165,6 +165,9 @@ static void take_token(struct opener *o, struct fc_span token, unsigned wraps)
     merge_claims(o, statement, header, payload);
     add(o, &o->envelope->texts, statement, NULL);
     take_statement(o, statement, wraps);
+    struct fc_envelope_part *last = o->envelope->credentials.last;
+    if (last && last->json == statement)
+        last->token = token;
 }
 
 static void take_credential(struct opener *o, const struct fc_json_view *credential,

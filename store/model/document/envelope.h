@@ -16,6 +16,7 @@ struct fc_envelope_part {
     struct fc_envelope_part *next;
     const struct fc_json_view *json;       /* an object; for a subject, also its id alone */
     const struct fc_json_view *credential; /* of a subject; may be NULL */
+    struct fc_span token;                  /* of a credential that is a JWT */
 };
 struct fc_envelope_parts {
     struct fc_envelope_part *first, *last;

@@ -57,7 +57,8 @@ struct fc_stmt_subject {
     const struct fc_stmt_node *credential; /* that states it; NULL outside credentials */
 };
 
-enum { FC_STMT_ISSUERS = 32 }; /* further ones share the last bit */
+enum { FC_STMT_ISSUERS = 32 };     /* further ones share the last bit */
+#define FC_STMT_GRAFTED UINT32_MAX /* the `issuers` of a value from another entry (graft.h) */
 
 struct fc_statements {
     const struct fc_stmt_node *const *nodes;

@@ -189,7 +189,7 @@ enum fc_err fc_hit_cache_read(struct fc_hit_cache *cache, const struct fc_hash *
     struct fc_document document;
     fc_buf_clear(&cache->texts);
     fc_buf_clear(&cache->words);
-    enum fc_err err = fc_document_show_cached(&cache->names, plain, &document, take_text, cache);
+    enum fc_err err = fc_document_show_cached(&cache->names, plain, NULL, &document, take_text, cache);
     if (err == FC_E_NOMEM)
         return err;
     if (err != FC_OK)

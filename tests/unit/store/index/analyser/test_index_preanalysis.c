@@ -56,7 +56,8 @@ static bool take(struct bench *bench, struct fc_preanalysis *early, uint32_t gen
         FC_OK);
     if (known) {
         fc_block_keep(fc_span_str(given->text), &frame);
-        assert_int_equal(fc_analyse_apart(bench->plain, generation, &entry, fc_buf_span(&frame)),
+        assert_int_equal(fc_analyse_apart(bench->plain, generation, &entry, fc_buf_span(&frame),
+                                          (struct fc_span){0}),
                          FC_OK);
         assert_int_equal(terms.generation, generation);
         assert_true(fc_span_eq(terms.terms, fc_buf_span(&bench->plain->terms)));

@@ -73,7 +73,8 @@ static void compare_said(struct bench *bench, const struct fc_team_terms *terms,
     assert_int_equal(terms->generation, number % 7);
     assert_true(fc_hash_eq(&terms->key_hash, &given->key_hash));
     assert_int_equal(fc_entry_parse(&given->key_hash, fc_buf_span(&given->row), &entry), FC_OK);
-    assert_int_equal(fc_analyse_apart(bench->plain, number % 7, &entry, fc_buf_span(&given->frame)),
+    assert_int_equal(fc_analyse_apart(bench->plain, number % 7, &entry, fc_buf_span(&given->frame),
+                                      (struct fc_span){0}),
                      FC_OK);
     assert_true(fc_span_eq(terms->terms, fc_buf_span(&bench->plain->terms)));
     assert_true(fc_span_eq(terms->words, fc_buf_span(&bench->plain->words)));

@@ -418,7 +418,7 @@ static void describe(struct fc_desc_cache *cache, struct fc_span text, struct fc
     struct fc_document document;
     struct lines *lines = calloc(1, sizeof *lines);
     assert_non_null(lines);
-    assert_int_equal(fc_document_index_cached(cache, text, &document, NULL, NULL), FC_OK);
+    assert_int_equal(fc_document_index_cached(cache, text, NULL, &document, NULL, NULL), FC_OK);
     add_description(lines, &document.about);
     qsort(lines->items, lines->count, LINE_BYTES, by_text);
     fc_buf_clear(out);

@@ -1,0 +1,302 @@
+/* Follows an offer's links to other entries, and adds what these state to its statements before it
+ * is described. Links are taken in sorted order, step by step, so every node stops at the same
+ * place. */
+#include <stdlib.h>
+
+#include "store/model/codes/gazetteer.h"
+#include "store/model/description/describer.h"
+#include "store/model/document/country.h"
+#include "store/model/document/graft.h"
+#include "store/model/document/text.h"
+#include "store/util/ascii.h"
+
+enum link_rule {
+    NOT_FOLLOWED,
+    PASSED,   /* the link is not looked up, but those of its node are */
+    OPTIONAL, /* often a mere web address or name, so a miss is not reported */
+    REQUIRED,
+};
+static const uint8_t rules[FC_PROP_COUNT] = {
+    [FC_PROP_DISTRIBUTION] = PASSED,     [FC_PROP_CREDENTIAL_SUBJECT] = PASSED,
+    [FC_PROP_OWNER] = OPTIONAL,          [FC_PROP_PARTY] = OPTIONAL,
+    [FC_PROP_CONTACT] = OPTIONAL,        [FC_PROP_REGISTRATION] = OPTIONAL,
+    [FC_PROP_TERMS] = OPTIONAL,          [FC_PROP_CERTIFICATION] = OPTIONAL,
+    [FC_PROP_PLAN] = OPTIONAL,           [FC_PROP_PORTABILITY] = REQUIRED,
+    [FC_PROP_LEGAL_DOCUMENT] = REQUIRED, [FC_PROP_PROVIDER] = REQUIRED,
+    [FC_PROP_ADDRESS] = REQUIRED,        [FC_PROP_HEADQUARTERS] = REQUIRED,
+    [FC_PROP_PARENT] = REQUIRED,         [FC_PROP_HOSTING] = REQUIRED,
+    [FC_PROP_LOCATION] = REQUIRED,       [FC_PROP_HOSTED_ON] = REQUIRED,
+    [FC_PROP_PART] = REQUIRED,           [FC_PROP_SUBCONTRACTOR] = REQUIRED,
+    [FC_PROP_TRANSFER] = REQUIRED,       [FC_PROP_SECTION] = REQUIRED,
+    [FC_PROP_OFFER] = REQUIRED,          [FC_PROP_PRICE_COMPONENT] = REQUIRED,
+    [FC_PROP_SERVICE] = REQUIRED,
+};
+
+struct link {
+    const char *iri;
+    const struct fc_stmt_node *node; /* NULL: the link is a text */
+    enum fc_property property;
+    bool reported;
+};
+
+struct assembly {
+    struct fc_describer *d;
+    bool services_only;
+    struct fc_desc_list open;  /* struct link, of this step */
+    struct fc_desc_list tried; /* IRIs */
+    struct fc_desc_list keys, unresolved, issuers;
+    uint32_t grafts;
+    size_t bytes;
+};
+
+/* -- finding the links ------------------------------------------------------------------------- */
+
+/* TM Forum's references repeat the name and the like of what they refer to. */
+static bool is_reference(const struct fc_desc_node *node)
+{
+    if (node->subject)
+        return false;
+    if (fc_stmt_has_type_named(node->source, "Relationship"))
+        return true;
+    for (uint32_t i = 0; i < node->objects.count; i++) {
+        const enum fc_property property = node->objects.items[i].property;
+        const bool repeats = property == FC_PROP_TITLE || property == FC_PROP_DESCRIPTION ||
+                             property == FC_PROP_VERSION || property == FC_PROP_PRICE_TYPE;
+        if (!repeats && property != FC_PROP_IGNORED && property != FC_PROP_TYPE &&
+            property != FC_PROP_ROLE)
+            return false;
+    }
+    return true;
+}
+
+static bool is_global(const char *text)
+{
+    return text && strnlen(text, FC_KEY_BYTES_MAX + 1) <= FC_KEY_BYTES_MAX &&
+           (strstr(text, "://") || strncmp(text, "urn:", 4) == 0 ||
+            strncmp(text, "did:", 4) == 0) &&
+           fc_iri_ok(text);
+}
+
+/* The key that the linked entry would have (store/model/document/identity.c). */
+static const char *target_of(struct fc_describer *d, const struct fc_stmt_node *node)
+{
+    if (is_global(node->id))
+        return node->id;
+    if (node->id && fc_ascii_is_uuid(node->id))
+        return fc_desc_printf(d, "urn:uuid:%s", node->id);
+    const char *address = fc_stmt_text(fc_stmt_values_named(node, "href"));
+    if (!address)
+        address = fc_stmt_text(fc_stmt_values_named(node, "object"));
+    return is_global(address) ? address : NULL;
+}
+
+static bool is_reported(const struct fc_desc_object *object, const struct fc_desc_node *node)
+{
+    const enum fc_property property = object->property;
+    if (property == FC_PROP_PROVIDER)
+        return !fc_desc_has(node, FC_PROP_TITLE);
+    if (property == FC_PROP_PORTABILITY || property == FC_PROP_LEGAL_DOCUMENT)
+        return object->node != NULL;
+    return rules[property] == REQUIRED;
+}
+
+static bool is_place(const struct link *link)
+{
+    const bool may_be = link->property == FC_PROP_LOCATION || link->property == FC_PROP_HOSTING;
+    return may_be &&
+           (fc_country_of_site(fc_span_str(link->iri)) || fc_gazetteer_find(link->iri).country);
+}
+
+static void note_link(struct assembly *assembly, const struct fc_desc_object *object,
+                      const struct fc_desc_node *node)
+{
+    struct link link = {.node = node ? node->source : NULL,
+                        .property = object->property,
+                        .reported = is_reported(object, node)};
+    if (node && is_reference(node))
+        link.iri = target_of(assembly->d, node->source);
+    else if (!node && is_global(object->text))
+        link.iri = object->text;
+    if (link.iri && !is_place(&link))
+        fc_desc_append(assembly->d, &assembly->open, &link, sizeof link);
+}
+
+static bool follows(const struct assembly *assembly, enum fc_property property)
+{
+    if (assembly->services_only)
+        return property == FC_PROP_DISTRIBUTION || property == FC_PROP_SERVICE;
+    return rules[property] != NOT_FOLLOWED;
+}
+
+/* NOLINTNEXTLINE(misc-no-recursion): bounded by the depth */
+static void find_links(struct assembly *assembly, struct fc_desc_node *from, unsigned depth)
+{
+    enum { DEPTH_MAX = 32 };
+    struct fc_describer *d = assembly->d;
+    from->visit = d->visit;
+    for (uint32_t i = 0; i < from->objects.count && depth < DEPTH_MAX; i++) {
+        struct fc_desc_object *object = &from->objects.items[i];
+        if (!follows(assembly, object->property))
+            continue;
+        struct fc_desc_node *node = object->node ? object->node : fc_desc_node_of(d, object);
+        if (node && node->visit == d->visit)
+            continue;
+        if (rules[object->property] != PASSED)
+            note_link(assembly, object, node);
+        if (node)
+            find_links(assembly, node, depth + 1);
+    }
+}
+
+/* -- following them ---------------------------------------------------------------------------- */
+
+static bool find_in_supplement(struct fc_span supplement, const char *iri,
+                               struct fc_linked_entry *out)
+{
+    while (fc_supplement_next(&supplement, out))
+        if (fc_span_eq(out->iri, fc_span_str(iri)))
+            return true;
+    return false;
+}
+
+static bool find_entry(const struct fc_document_extras *extras, const char *iri,
+                       struct fc_linked_entry *out)
+{
+    if (!extras)
+        return false;
+    return extras->find ? extras->find(extras->ctx, iri, out)
+                        : find_in_supplement(extras->supplement, iri, out);
+}
+
+static void add_copy(struct fc_describer *d, struct fc_desc_list *list, struct fc_span text)
+{
+    if (text.len > 0)
+        fc_desc_add_string(d, list, fc_desc_copy(d, (const char *)text.data, text.len));
+}
+
+static void leave_unresolved(struct assembly *assembly, const struct link *link, bool cut)
+{
+    struct fc_description *about = assembly->d->about;
+    if (link->reported || cut)
+        fc_desc_add_string(assembly->d, &assembly->unresolved, link->iri);
+    about->links_cut |= cut;
+    about->law_unresolved |= cut || (link->reported && link->property == FC_PROP_LEGAL_DOCUMENT);
+}
+
+static void graft(struct assembly *assembly, const struct link *link,
+                  const struct fc_linked_entry *entry)
+{
+    struct fc_describer *d = assembly->d;
+    struct fc_statements *statements = (struct fc_statements *)(uintptr_t)d->statements;
+    const enum fc_err err =
+        fc_graft(statements, d->arena, link->node, link->iri, entry->statements);
+    d->failed |= err == FC_E_NOMEM;
+    assembly->grafts++;
+    assembly->bytes += entry->statements.len;
+    if (err != FC_OK) {
+        leave_unresolved(assembly, link, true);
+        return;
+    }
+    add_copy(d, &assembly->keys, entry->key);
+    add_copy(d, &assembly->issuers, entry->issuer);
+}
+
+static void follow(struct assembly *assembly, const struct link *link, unsigned step)
+{
+    const struct fc_document_extras *extras = assembly->d->extras;
+    struct fc_linked_entry entry;
+    if (!find_entry(extras, link->iri, &entry)) {
+        leave_unresolved(assembly, link, false);
+        return;
+    }
+    if (step > FC_LINK_STEPS_MAX || assembly->grafts == FC_LINKED_ENTRIES_MAX ||
+        entry.statements.len > FC_SUPPLEMENT_BYTES_MAX - assembly->bytes)
+        entry.statements.len = 0;
+    if (extras->made)
+        fc_supplement_append(extras->made, &entry);
+    if (entry.statements.len > 0)
+        graft(assembly, link, &entry);
+    else
+        leave_unresolved(assembly, link, true);
+}
+
+static int compare_links(const void *a, const void *b)
+{
+    const struct link *left = a, *right = b;
+    const int order = strcmp(left->iri, right->iri);
+    if (order != 0)
+        return order;
+    if (!left->node || !right->node)
+        return (left->node == NULL) - (right->node == NULL);
+    return (left->node->number > right->node->number) - (left->node->number < right->node->number);
+}
+
+static bool was_tried(const struct assembly *assembly, uint32_t count, const char *iri)
+{
+    const char *const *tried = (const char *const *)assembly->tried.items;
+    for (uint32_t i = 0; i < count; i++)
+        if (strcmp(tried[i], iri) == 0)
+            return true;
+    return false;
+}
+
+/* False: no further step is needed. */
+static bool take_step(struct assembly *assembly, unsigned step)
+{
+    struct fc_describer *d = assembly->d;
+    const uint32_t grafts = assembly->grafts, earlier = assembly->tried.count;
+    assembly->open.count = 0;
+    d->visit++;
+    find_links(assembly, d->main, 0);
+    struct link *links = assembly->open.items;
+    if (assembly->open.count > 1)
+        qsort(links, assembly->open.count, sizeof *links, compare_links);
+    for (uint32_t i = 0; i < assembly->open.count && !d->failed; i++) {
+        const struct link *link = &links[i];
+        const bool repeated = i > 0 && !link->node && strcmp(link[-1].iri, link->iri) == 0;
+        if (repeated || was_tried(assembly, earlier, link->iri))
+            continue;
+        if (assembly->tried.count == FC_LINK_LOOKUPS_MAX) {
+            leave_unresolved(assembly, link, true);
+            break;
+        }
+        fc_desc_add_string(d, &assembly->tried, link->iri);
+        follow(assembly, link, step);
+    }
+    if (assembly->grafts > grafts)
+        fc_desc_map_again(d);
+    return assembly->grafts > grafts && d->main;
+}
+
+static void name_other_issuers(struct assembly *assembly)
+{
+    struct fc_describer *d = assembly->d;
+    const char *own = fc_desc_first(d, d->credential, FC_PROP_ISSUER);
+    const struct fc_desc_strings linked = fc_desc_strings_of(d, &assembly->issuers);
+    struct fc_desc_list all = {0};
+    for (uint32_t i = 0; i < d->about->other_issuers.count; i++)
+        fc_desc_add_string(d, &all, d->about->other_issuers.items[i]);
+    for (uint32_t i = 0; i < linked.count; i++)
+        if (fc_desc_compare(linked.items[i], own) != 0)
+            fc_desc_add_string(d, &all, linked.items[i]);
+    d->about->other_issuers = fc_desc_strings_of(d, &all);
+}
+
+void fc_describe_links(struct fc_describer *d)
+{
+    struct fc_description *about = d->about;
+    const bool is_catalogued =
+        d->class == FC_CLASS_DATA_SERVICE || strcmp(about->kind, "dataset") == 0;
+    struct assembly assembly = {.d = d, .services_only = is_catalogued && !d->credential};
+    if (!fc_document_is_offer(fc_span_str(about->kind)) && d->class != FC_CLASS_PARTICIPANT)
+        return;
+    for (unsigned step = 1; take_step(&assembly, step);)
+        step++;
+    about->has_links = assembly.tried.count > 0;
+    if (!about->has_links)
+        return;
+    about->assembled_from = fc_desc_strings_of(d, &assembly.keys);
+    about->unresolved = fc_desc_strings_of(d, &assembly.unresolved);
+    if (assembly.issuers.count > 0)
+        name_other_issuers(&assembly);
+}

@@ -1,0 +1,132 @@
+/* Supporting entries, which exist for the offers that they belong to: addresses, prices, labels and
+ * the like. */
+#include <ctype.h>
+
+#include "store/model/description/describer.h"
+#include "store/util/ascii.h"
+
+/* The first of the node's types that is in the list; NULL: none is. */
+static const char *type_among(const struct fc_stmt_node *node, const char *const *names)
+{
+    for (uint32_t i = 0; node && i < node->type_count; i++)
+        if (fc_is_one_of(node->types[i].local, names))
+            return node->types[i].local;
+    return NULL;
+}
+
+static bool is_supporting(const struct fc_describer *d)
+{
+    static const char *const kinds[] = {"credential", "compliance", NULL};
+    static const char *const types[] = {"Address",
+                                        "PostalAddress",
+                                        "ProductOfferingPrice",
+                                        "ProductSpecification",
+                                        "PriceSpecification",
+                                        "UnitPriceSpecification",
+                                        "Datacenter",
+                                        "Region",
+                                        "AvailabilityZone",
+                                        "PointOfPresence",
+                                        "PhysicalResource",
+                                        "DataPortability",
+                                        "DataAccountExport",
+                                        "LegalDocument",
+                                        "SubContractor",
+                                        "DataTransfer",
+                                        "Certification",
+                                        NULL};
+    const char *id = d->main->source->id;
+    if (d->class < FC_CLASS_RESOURCE || d->class == FC_CLASS_PARTICIPANT)
+        return false;
+    if (fc_is_one_of(d->about->kind, kinds) || type_among(d->main->source, types) ||
+        type_among(d->about->credential, types))
+        return true;
+    return d->class == FC_CLASS_UNKNOWN &&
+           (fc_desc_has(d->main, FC_PROP_PRICE_TYPE) ||
+            fc_desc_has(d->main, FC_PROP_CHARACTERISTIC) ||
+            (id && fc_ascii_begins(fc_span_str(id), "urn:ngsi-ld:product-")));
+}
+
+static bool has_evidence(const struct fc_describer *d)
+{
+    static const char *const types[] = {
+        "LabelCredential", "ComplianceCredential",       "compliance", "BitstringStatusList",
+        "StatusList2021",  "ServiceOfferingLabelLevel1", NULL};
+    const struct fc_statements *statements = d->statements;
+    if (statements->subject_count == 1 && d->class < FC_CLASS_COMPLIANCE)
+        return false;
+    for (uint32_t i = 0; i < statements->subject_count; i++) {
+        const struct fc_stmt_subject *subject = &statements->subjects[i];
+        if (subject->credential &&
+            (type_among(subject->node, types) || type_among(subject->credential, types)))
+            return true;
+    }
+    return false;
+}
+
+static const char *address_text(struct fc_describer *d)
+{
+    struct fc_desc_list parts = {0};
+    fc_desc_add_string(d, &parts, fc_desc_first(d, d->main, FC_PROP_STREET));
+    fc_desc_add_string(d, &parts, fc_desc_first(d, d->main, FC_PROP_LOCALITY));
+    if (parts.count > 0)
+        fc_desc_add_string(d, &parts, d->about->country);
+    return fc_desc_join(d, fc_desc_strings_of(d, &parts), ", ");
+}
+
+static const char *specific_type(const struct fc_stmt_node *node)
+{
+    for (uint32_t i = 0; node && i < node->type_count; i++)
+        if (strncmp(node->types[i].local, "Verifiable", strlen("Verifiable")) != 0)
+            return node->types[i].local;
+    return NULL;
+}
+
+/* "Data portability" for gx:DataPortability, and the country if it has one. */
+static const char *class_text(struct fc_describer *d)
+{
+    enum { NAME_BYTES = 80 };
+    char name[NAME_BYTES + 2];
+    size_t len = 0;
+    const char *type = specific_type(d->main->source);
+    if (!type)
+        type = specific_type(d->about->credential);
+    for (const char *at = type; at && *at && len < NAME_BYTES; at++) {
+        const unsigned char c = (unsigned char)*at;
+        if (!fc_ascii_letter(c) && !fc_ascii_digit(c))
+            return NULL;
+        const bool begins_word = at > type && isupper(c) && islower((unsigned char)at[-1]);
+        if (begins_word)
+            name[len++] = ' ';
+        name[len++] = (char)(begins_word && islower((unsigned char)at[1]) ? tolower(c) : c);
+    }
+    const char *country = d->about->country;
+    if (len == 0)
+        return NULL;
+    return fc_desc_printf(d, "%.*s%s%s", (int)len, name, country ? ", " : "",
+                          country ? country : "");
+}
+
+static const char *substitute_title(struct fc_describer *d)
+{
+    const struct fc_desc_certificates *certificates = &d->about->certificates;
+    if (d->class == FC_CLASS_COMPLIANCE && certificates->count == 1 && certificates->items->scheme)
+        return certificates->items->scheme->name;
+    const char *address = address_text(d);
+    return address ? address : class_text(d);
+}
+
+void fc_describe_supporting(struct fc_describer *d)
+{
+    struct fc_description *about = d->about;
+    about->has_evidence = has_evidence(d);
+    about->is_supporting = is_supporting(d);
+    if (!about->is_supporting || about->titles.count > 0)
+        return;
+    const char *text = substitute_title(d);
+    struct fc_desc_text *title = text ? fc_desc_take(d, sizeof *title) : NULL;
+    if (title) {
+        *title = (struct fc_desc_text){text, NULL};
+        about->titles = (struct fc_desc_texts){title, 1};
+    }
+}

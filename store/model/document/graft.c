@@ -1,0 +1,300 @@
+/* The packed form is one array for each node, the root first:
+ *
+ *     node:  [id, binary with [name...] and [[name, [value...]]...]]
+ *     name:  [text, 0 without an IRI, else 1 + where its local name starts]
+ *     value: [kind, text, language, datatype], [kind, node's position] or [kind, [value...]]
+ *
+ * Texts are binary and end in their NUL, so that they are used in place; empty stands for none. */
+#include "store/model/document/graft.h"
+
+#include <stdlib.h>
+
+#include "store/model/document/nodes.h"
+#include "store/model/document/text.h"
+#include "store/util/limits.h"
+#include "store/util/pack.h"
+
+/* -- packing ----------------------------------------------------------------------------------- */
+
+struct packer {
+    struct fc_buf node;
+    uint32_t *positions; /* by node number, from 1; 0: not reached */
+    const struct fc_stmt_node **order;
+    uint32_t count;
+};
+
+static uint32_t position_of(struct packer *packer, const struct fc_stmt_node *node)
+{
+    if (packer->positions[node->number] == 0) {
+        packer->order[packer->count++] = node;
+        packer->positions[node->number] = packer->count;
+    }
+    return packer->positions[node->number] - 1;
+}
+
+static void pack_text(struct fc_buf *out, const char *text)
+{
+    fc_pack_bin(out, text ? fc_span(text, strlen(text) + 1) : fc_span("", 0));
+}
+
+static void pack_name(struct fc_buf *out, const struct fc_stmt_name *name)
+{
+    fc_pack_array(out, 2);
+    pack_text(out, name->iri ? name->iri : name->local);
+    fc_pack_uint(out, name->iri ? 1 + strlen(name->iri) - strlen(name->local) : 0);
+}
+
+/* NOLINTNEXTLINE(misc-no-recursion): bounded by the nesting of JSON */
+static void pack_values(struct packer *packer, const struct fc_stmt_value *first)
+{
+    struct fc_buf *out = &packer->node;
+    uint32_t count = 0;
+    for (const struct fc_stmt_value *value = first; value; value = value->next)
+        count++;
+    fc_pack_array(out, count);
+    for (const struct fc_stmt_value *value = first; value; value = value->next) {
+        const bool is_literal = value->kind != FC_STMT_NODE && value->kind != FC_STMT_LIST;
+        fc_pack_array(out, is_literal ? 4 : 2);
+        fc_pack_uint(out, value->kind);
+        if (value->kind == FC_STMT_NODE) {
+            fc_pack_uint(out, position_of(packer, value->node));
+        } else if (value->kind == FC_STMT_LIST) {
+            pack_values(packer, value->items);
+        } else {
+            pack_text(out, value->text);
+            pack_text(out, value->language);
+            pack_text(out, value->datatype);
+        }
+    }
+}
+
+static bool is_left_out(const struct fc_stmt_property *property)
+{
+    static const char *const names[] = {"proof", "servesDataset", NULL};
+    return fc_is_one_of(property->name.local, names);
+}
+
+static void pack_statements(struct packer *packer, const struct fc_stmt_node *node)
+{
+    struct fc_buf *out = &packer->node;
+    uint32_t count = 0;
+    fc_buf_clear(out);
+    fc_pack_array(out, node->type_count);
+    for (uint32_t i = 0; i < node->type_count; i++)
+        pack_name(out, &node->types[i]);
+    for (const struct fc_stmt_property *p = node->properties; p; p = p->next)
+        count += !is_left_out(p);
+    fc_pack_array(out, count);
+    for (const struct fc_stmt_property *p = node->properties; p; p = p->next) {
+        if (is_left_out(p))
+            continue;
+        fc_pack_array(out, 2);
+        pack_name(out, &p->name);
+        pack_values(packer, p->values);
+    }
+}
+
+enum fc_err fc_graft_pack(const struct fc_statements *statements, const struct fc_stmt_node *root,
+                          struct fc_buf *out)
+{
+    struct packer packer = {
+        .positions = calloc(statements->node_count, sizeof *packer.positions),
+        .order = (const struct fc_stmt_node **)calloc(statements->node_count, sizeof(void *))};
+    const bool has_memory = packer.positions && packer.order;
+    if (has_memory)
+        (void)position_of(&packer, root);
+    for (uint32_t i = 0; i < packer.count; i++) {
+        pack_statements(&packer, packer.order[i]);
+        fc_pack_array(out, 2);
+        pack_text(out, packer.order[i]->id);
+        fc_pack_bin(out, fc_buf_span(&packer.node));
+        out->failed |= packer.node.failed;
+    }
+    fc_buf_finish(&packer.node);
+    free(packer.positions);
+    free((void *)packer.order);
+    return has_memory ? fc_buf_check(out) : FC_E_NOMEM;
+}
+
+/* -- grafting ---------------------------------------------------------------------------------- */
+
+struct packed_node {
+    struct fc_span statements;
+    const char *id;
+    struct fc_stmt_node *target; /* NULL: nothing refers to it yet */
+};
+
+struct grafter {
+    struct fc_stmt_builder builder;
+    struct fc_unpack in;
+    struct packed_node *nodes;
+    uint32_t count;
+    struct fc_stmt_list waiting; /* packed nodes whose statements are to be added */
+};
+
+static bool is_sound(const struct grafter *grafter)
+{
+    return grafter->builder.err == FC_OK && grafter->in.err == FC_OK;
+}
+
+static const char *unpack_text(struct fc_unpack *in)
+{
+    const struct fc_span text = fc_unpack_bin(in, SIZE_MAX);
+    if (text.len > 0 && text.data[text.len - 1] != '\0')
+        fc_unpack_fail(in, FC_E_FORMAT);
+    return text.len > 0 && in->err == FC_OK ? (const char *)text.data : NULL;
+}
+
+static struct fc_stmt_name unpack_name(struct fc_unpack *in)
+{
+    fc_unpack_array(in, 2, 2);
+    const char *text = unpack_text(in);
+    if (!text) {
+        fc_unpack_fail(in, FC_E_FORMAT);
+        return (struct fc_stmt_name){NULL, ""};
+    }
+    const size_t local = (size_t)fc_unpack_uint(in, strlen(text) + 1);
+    if (local == 0)
+        return (struct fc_stmt_name){NULL, text};
+    return (struct fc_stmt_name){text, text + local - 1};
+}
+
+/* The document's node for a packed one, which is added when it is first needed. */
+static struct fc_stmt_node *target_of(struct grafter *grafter, struct packed_node *node)
+{
+    if (node->target)
+        return node->target;
+    struct fc_stmt_draft *draft = fc_stmt_node(
+        &grafter->builder, node->id ? fc_span_str(node->id) : (struct fc_span){0}, false);
+    if (!draft)
+        return NULL;
+    node->target = &draft->node;
+    if (!draft->node.properties && !draft->subject && !draft->credential)
+        fc_stmt_append(&grafter->builder, &grafter->waiting, node);
+    return node->target;
+}
+
+/* NOLINTNEXTLINE(misc-no-recursion): bounded by the depth */
+static const struct fc_stmt_value *unpack_values(struct grafter *grafter, unsigned depth)
+{
+    struct fc_unpack *in = &grafter->in;
+    const uint32_t count = fc_unpack_array(in, 0, depth < FC_JSON_LOAD_DEPTH_MAX ? UINT32_MAX : 0);
+    struct fc_stmt_value *values = fc_stmt_take(&grafter->builder, count * sizeof *values);
+    for (uint32_t i = 0; values && i < count && is_sound(grafter); i++) {
+        struct fc_stmt_value *value = &values[i];
+        fc_unpack_array(in, 2, 4);
+        *value = (struct fc_stmt_value){.next = i + 1 < count ? value + 1 : NULL,
+                                        .kind = (enum fc_stmt_kind)fc_unpack_uint(in, FC_STMT_LIST),
+                                        .issuers = FC_STMT_GRAFTED};
+        if (value->kind == FC_STMT_NODE) {
+            value->node =
+                target_of(grafter, &grafter->nodes[fc_unpack_uint(in, grafter->count - 1)]);
+        } else if (value->kind == FC_STMT_LIST) {
+            value->items = unpack_values(grafter, depth + 1);
+        } else {
+            value->text = unpack_text(in);
+            value->language = unpack_text(in);
+            value->datatype = unpack_text(in);
+            if (!value->text)
+                fc_unpack_fail(in, FC_E_FORMAT);
+        }
+    }
+    return count > 0 && is_sound(grafter) ? values : NULL;
+}
+
+static void add_types(struct grafter *grafter, struct fc_stmt_node *node)
+{
+    const uint32_t count = fc_unpack_array(&grafter->in, 0, UINT32_MAX);
+    struct fc_stmt_name *types =
+        fc_stmt_take(&grafter->builder, ((size_t)node->type_count + count) * sizeof *types);
+    if (!types || count == 0)
+        return;
+    for (uint32_t i = 0; i < node->type_count; i++)
+        types[i] = node->types[i];
+    for (uint32_t i = 0; i < count; i++)
+        types[node->type_count++] = unpack_name(&grafter->in);
+    node->types = types;
+}
+
+/* New properties go in front of those that the node had, which are `own`. */
+static void add_properties(struct grafter *grafter, struct fc_stmt_node *node)
+{
+    struct fc_unpack *in = &grafter->in;
+    const struct fc_stmt_node own = *node;
+    const struct fc_stmt_property **link = &node->properties;
+    for (uint32_t left = fc_unpack_array(in, 0, UINT32_MAX); left > 0 && is_sound(grafter);
+         left--) {
+        fc_unpack_array(in, 2, 2);
+        const struct fc_stmt_name name = unpack_name(in);
+        if (fc_stmt_values_named(&own, name.local)) {
+            (void)fc_unpack_any(in);
+            continue;
+        }
+        const struct fc_stmt_value *values = unpack_values(grafter, 0);
+        struct fc_stmt_property *property = fc_stmt_take(&grafter->builder, sizeof *property);
+        if (values && property) {
+            *property = (struct fc_stmt_property){own.properties, name, values};
+            *link = property;
+            link = &property->next;
+        }
+    }
+}
+
+static void list_nodes(struct grafter *grafter)
+{
+    struct fc_unpack *in = &grafter->in;
+    while (in->pos < in->len && in->err == FC_OK) {
+        (void)fc_unpack_any(in);
+        grafter->count++;
+    }
+    if (grafter->count == 0)
+        fc_unpack_fail(in, FC_E_FORMAT);
+    grafter->nodes = fc_stmt_take(&grafter->builder, grafter->count * sizeof *grafter->nodes);
+    in->pos = 0;
+    for (uint32_t i = 0; grafter->nodes && i < grafter->count && is_sound(grafter); i++) {
+        fc_unpack_array(in, 2, 2);
+        const char *id = unpack_text(in);
+        grafter->nodes[i] =
+            (struct packed_node){.statements = fc_unpack_bin(in, in->len), .id = id};
+    }
+}
+
+static void graft_nodes(struct grafter *grafter, const struct fc_stmt_node *anchor, const char *iri)
+{
+    if (!anchor) {
+        struct fc_stmt_draft *draft = fc_stmt_node(&grafter->builder, fc_span_str(iri), true);
+        anchor = draft ? &draft->node : NULL;
+    }
+    grafter->nodes[0].target = (struct fc_stmt_node *)(uintptr_t)anchor;
+    fc_stmt_append(&grafter->builder, &grafter->waiting, grafter->nodes);
+    for (uint32_t i = 0; i < grafter->waiting.count && anchor && is_sound(grafter); i++) {
+        const struct packed_node *node = grafter->waiting.items[i];
+        fc_unpack_init(&grafter->in, node->statements);
+        add_types(grafter, node->target);
+        add_properties(grafter, node->target);
+    }
+}
+
+enum fc_err fc_graft(struct fc_statements *statements, struct fc_arena *arena,
+                     const struct fc_stmt_node *anchor, const char *iri, struct fc_span packed)
+{
+    struct grafter grafter = {
+        .builder = {.arena = arena,
+                    .tables = (struct fc_stmt_tables *)(uintptr_t)statements->tables,
+                    .nodes = {(const void **)(uintptr_t)statements->nodes, statements->node_count,
+                              statements->node_count},
+                    .copy_bytes = SIZE_MAX,
+                    .text = 1}};
+    const char *copy = fc_arena_copy(arena, packed);
+    if (!copy)
+        return FC_E_NOMEM;
+    fc_unpack_init(&grafter.in, fc_span(copy, packed.len));
+    list_nodes(&grafter);
+    if (grafter.nodes && is_sound(&grafter))
+        graft_nodes(&grafter, anchor, iri);
+    statements->nodes = (const struct fc_stmt_node *const *)grafter.builder.nodes.items;
+    statements->node_count = grafter.builder.nodes.count;
+    if (grafter.builder.err != FC_OK)
+        return grafter.builder.err;
+    return grafter.in.err == FC_OK ? FC_OK : FC_E_FORMAT;
+}
