@@ -143,6 +143,7 @@ struct fc_chain {
     char address[FC_CHAIN_ADDRESS_BYTES]; /* where they are said to be: "x5u", not asked */
 };
 struct fc_roots;
+struct fc_json_view;
 
 /* All texts are NUL-terminated UTF-8, cut where they are longer than their room, empty where there
  * is nothing to say. Of several signatures: the one that decides the state, else the first. */
@@ -185,6 +186,9 @@ struct fc_credential_resolver {
     const struct fc_roots *roots;     /* of certificates; NULL: none are set */
     uint64_t now_ms;                  /* that they are to be in force at */
     struct fc_credential_asked asked; /* of the document itself, not of those in it */
+    /* If set, the only key that counts, as a JWK. No DID is resolved then, and the operator's
+     * contexts are not used, so that every node gets the same verdict. */
+    const struct fc_json_view *pinned_key;
 };
 
 /* FC_OK with the verdict, whatever the bytes are; FC_E_NOMEM, and errors of the resolver. Bytes

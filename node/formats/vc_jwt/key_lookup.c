@@ -52,7 +52,9 @@ enum fc_err fc_signer_key(const struct fc_credential_resolver *resolver,
     bool found = false;
     enum fc_err err;
     *key = (struct fc_did_key){0};
-    if (fc_did_is_self_contained(signer->did)) {
+    if (resolver && resolver->pinned_key) {
+        err = fc_did_jwk_key(resolver->pinned_key, key);
+    } else if (fc_did_is_self_contained(signer->did)) {
         err = fc_did_self_key(signer->did, signer->key_id, key);
         one->source.vouched = true;
     } else {

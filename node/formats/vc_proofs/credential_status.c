@@ -120,16 +120,23 @@ static const char *read_subject(const struct fc_json_view *statement, struct fc_
     return typed ? fc_json_view_text(fc_json_view_get(subject, "encodedList")) : NULL;
 }
 
-/* Decodes the bits, with or without (as in the draft) a Multibase prefix. Sets the gap if they are
- * invalid. FC_E_NOMEM. */
-static enum fc_err read_bits(const char *text, struct fc_status_list *list)
+enum fc_err fc_status_list_decode(const char *text, struct fc_buf *bits)
 {
     struct fc_buf packed = {0};
     enum fc_err err = fc_base64_any_decode(text + (text[0] == 'u'), &packed);
     if (err == FC_OK)
-        err = fc_gzip_unpack(fc_buf_span(&packed), BITS_BYTES_MAX, &list->bits);
+        err = fc_gzip_unpack(fc_buf_span(&packed), BITS_BYTES_MAX, bits);
     fc_buf_finish(&packed);
-    if (err != FC_OK || list->bits.len < BITS_BYTES_MIN)
+    if (err == FC_E_NOMEM)
+        return err;
+    return err == FC_OK && bits->len >= BITS_BYTES_MIN ? FC_OK : FC_E_FORMAT;
+}
+
+/* Sets the gap if the bits are invalid. FC_E_NOMEM. */
+static enum fc_err read_bits(const char *text, struct fc_status_list *list)
+{
+    const enum fc_err err = fc_status_list_decode(text, &list->bits);
+    if (err != FC_OK)
         list->gap = FC_STANDING_FORM;
     return err == FC_E_NOMEM ? err : FC_OK;
 }

@@ -22,6 +22,10 @@ struct fc_standing_source {
  * per document, so that no verdict depends on the other documents in a response. */
 enum { FC_STANDING_BYTES_MAX = 16 * 1024 * 1024 };
 
+/* Decodes a list's "encodedList" into an empty buffer, with or without (as in the draft) a
+ * Multibase prefix. FC_E_FORMAT, FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_status_list_decode(const char *text, struct fc_buf *bits);
+
 /* A cache of lists, shared by all documents in one response. */
 struct fc_standing_lists;
 struct fc_standing_lists *fc_standing_create(const struct fc_standing_source *source);

@@ -209,6 +209,8 @@ static enum fc_err append_value(struct fc_proofs *of, const struct fc_suite *sui
 {
     const struct fc_graph_options options = {.hash = sha384 ? FC_CANON_SHA384 : FC_CANON_SHA256,
                                              .whole = whole,
+                                             .built_in_contexts =
+                                                 of->resolver && of->resolver->pinned_key,
                                              .work_max = GRAPH_STEPS_MAX / of->count,
                                              .limit = &of->limit,
                                              .approximation = &of->approximation};

@@ -6,7 +6,7 @@
 struct reading {
     struct fc_rdf *rdf;
     struct fc_buf *gap, *approximation;
-    bool whole;
+    bool whole, built_in_contexts;
 };
 
 static enum fc_err tell_gap(const struct reading *r, struct fc_span name, enum fc_err err)
@@ -22,7 +22,9 @@ static enum fc_err load(void *ctx, struct fc_span address, struct fc_buf *text)
 {
     const struct reading *r = ctx;
     bool approximate = false;
-    enum fc_err err = fc_contexts_find_for_proof(address, text, &approximate);
+    enum fc_err err = r->built_in_contexts
+                          ? fc_contexts_find(NULL, address, text)
+                          : fc_contexts_find_for_proof(address, text, &approximate);
     if (err == FC_E_MISSING || err == FC_E_CORRUPT)
         return tell_gap(r, address, err == FC_E_MISSING ? FC_E_UNKNOWN : err);
     if (approximate && r->approximation && r->approximation->len == 0) {
@@ -85,8 +87,10 @@ enum fc_err fc_graph_canonical(const struct fc_json_view *document,
                                const struct fc_graph_options *options, struct fc_buf *out,
                                struct fc_buf *gap)
 {
-    struct reading r = {
-        .gap = gap, .approximation = options->approximation, .whole = options->whole};
+    struct reading r = {.gap = gap,
+                        .approximation = options->approximation,
+                        .whole = options->whole,
+                        .built_in_contexts = options->built_in_contexts};
     struct fc_buf text = {0};
     struct fc_error unused = {0}, *limit = options->limit ? options->limit : &unused;
     size_t before = out->len;

@@ -1,0 +1,39 @@
+#include "node/formats/vc_proofs/issuer_checks.h"
+
+#include "node/formats/vc_jwt/did_choice.h"
+#include "node/formats/vc_proofs/credential_status.h"
+#include "node/formats/vc_proofs/proofs.h"
+#include "store/util/url.h"
+
+static enum fc_err verify(struct fc_span credential, const struct fc_issuer *issuer,
+                          uint64_t *from_ms, uint64_t *until_ms)
+{
+    for (uint32_t i = 0; i < issuer->key_count; i++) {
+        const struct fc_credential_resolver resolver = {.proofs = fc_proofs_check_found,
+                                                        .pinned_key = issuer->keys[i].jwk};
+        struct fc_credential verdict;
+        const enum fc_err err = fc_credential_check(credential, &resolver, 0, &verdict);
+        if (err == FC_E_NOMEM)
+            return err;
+        if (err == FC_OK && verdict.state == FC_CREDENTIAL_VERIFIED && verdict.tokens == 1 &&
+            strcmp(verdict.issuer, issuer->id) == 0) {
+            *from_ms = verdict.valid_from_ms;
+            *until_ms = verdict.valid_until_ms;
+            return FC_OK;
+        }
+    }
+    return FC_E_SIGNATURE;
+}
+
+/* An issuer may also be a web address, which a certified address of a whole site covers. */
+static bool speaks_for(struct fc_span certified, const char *id)
+{
+    const struct fc_span wanted = fc_span_str(id);
+    if (fc_did_is_vouched(id, certified))
+        return true;
+    if (!fc_url_is_web(certified) || !fc_span_begins(wanted, certified))
+        return false;
+    return fc_span_ends(certified, "/") || id[certified.len] == '/' || id[certified.len] == '#';
+}
+
+const struct fc_issuer_checks fc_issuer_checks = {verify, fc_status_list_decode, speaks_for};

@@ -1,0 +1,19 @@
+/* The checks that need a signature library or zlib, which `store` does not link
+ * (node/formats/vc_proofs/issuer_checks.h). They read no clock, and are thread-safe. */
+#ifndef FC_STORE_DERIVED_OFFERS_CHECKS_H
+#define FC_STORE_DERIVED_OFFERS_CHECKS_H
+
+#include "store/derived/offers/issuers.h"
+
+struct fc_issuer_checks {
+    /* Whether one of the issuer's keys signed the credential, and the period that it states; 0 is
+     * open. FC_E_SIGNATURE, FC_E_NOMEM. */
+    enum fc_err (*verify)(struct fc_span credential, const struct fc_issuer *issuer,
+                          uint64_t *from_ms, uint64_t *until_ms);
+    /* Appends the bits of a status list. FC_E_FORMAT, FC_E_NOMEM. */
+    enum fc_err (*decode_list)(const char *encoded, struct fc_buf *bits);
+    /* Whether the "DID or URL" of a participant's certificate speaks for an identifier. */
+    bool (*speaks_for)(struct fc_span certified, const char *id);
+};
+
+#endif
