@@ -90,12 +90,10 @@ uint64_t fc_ledger_last_other_section(const struct fc_ledger *ledger,
     return last;
 }
 
-enum fc_err fc_ledger_later_sections(const struct fc_ledger *ledger,
-                                     const struct fc_hash *participant,
-                                     const struct fc_hash *key_hash, uint64_t serial,
-                                     enum fc_err (*each)(void *ctx,
-                                                         const struct fc_hash *commitment),
-                                     void *ctx)
+enum fc_err fc_ledger_later_sections(
+    const struct fc_ledger *ledger, const struct fc_hash *participant,
+    const struct fc_hash *key_hash, uint64_t serial,
+    enum fc_err (*each)(void *ctx, const struct fc_hash *commitment), void *ctx)
 {
     const struct party *party = fc_ledger_party(ledger->roll, participant);
     enum fc_err err = FC_OK;

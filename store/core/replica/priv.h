@@ -43,6 +43,7 @@ struct fc_replica {
     bool derived; /* `ledger` is borrowed from `source` (store/derived/views/derived.h) */
     struct fc_replica *source; /* or NULL */
     uint64_t side_changes;     /* counts changes of records and contents that came without a head */
+    uint64_t evidence_changes; /* counts the batches of store/derived/offers that changed any */
     bool ledger_noted;         /* the store says which ledger it holds */
     struct fc_codec *codec;    /* made when first needed; unused beside `shared` */
     struct fc_replica_state state;

@@ -1,0 +1,265 @@
+#include "store/derived/offers/assembly.h"
+
+#include "store/index/analyser/identifier_terms.h"
+#include "store/model/document/graft.h"
+
+/* What an IRI leads to in one feed. Offers share their company and addresses, so a run keeps it. */
+struct target {
+    struct fc_offer_layer *layer; /* NULL: nothing was found */
+    uint32_t doc;
+    struct fc_linked_entry entry;
+    struct fc_span watched; /* as in a job */
+    struct fc_signed_credentials credentials;
+    bool has_credentials; /* they have been read */
+};
+
+struct search {
+    struct fc_offer_run *run;
+    const struct fc_hash *participant;
+    const char *iri;
+    struct fc_offer_job lookups; /* only its names are used */
+    struct fc_arena scratch;
+};
+
+/* The node that an entry has for the IRI; NULL: it says nothing about it. A DID document and a
+ * label may have a company's identifier, but do not describe it. */
+static const struct fc_stmt_node *node_for(const struct fc_document *document, const char *iri,
+                                           const char *key)
+{
+    if (document->statements.did || strcmp(document->kind, "compliance") == 0)
+        return NULL;
+    const struct fc_stmt_node *node = fc_statements_find(&document->statements, iri);
+    if (node && node->properties)
+        return node;
+    return strcmp(key, iri) == 0 ? document->about.node : NULL;
+}
+
+static struct fc_span keep(struct fc_offer_run *run, struct fc_span bytes, enum fc_err *err)
+{
+    const char *copy = bytes.len > 0 ? fc_arena_copy(&run->arena, bytes) : "";
+    if (!copy)
+        *err = FC_E_NOMEM;
+    return copy ? fc_span(copy, bytes.len) : (struct fc_span){0};
+}
+
+struct candidate {
+    struct target target;
+    bool is_supporting;
+};
+
+static enum fc_err take_statements(struct search *search, const struct fc_stored_entry *stored,
+                                   struct candidate *out)
+{
+    struct fc_document document;
+    struct fc_buf packed = {0};
+    enum fc_err err = fc_document_index_cached(search->run->meanings, stored->content, NULL,
+                                               &document, NULL, NULL);
+    if (err != FC_OK)
+        return err == FC_E_NOMEM ? err : FC_E_MISSING;
+    const struct fc_stmt_node *node = node_for(&document, search->iri, stored->key);
+    err = node ? fc_graft_pack(&document.statements, node, &packed) : FC_E_MISSING;
+    if (err == FC_OK) {
+        struct fc_linked_entry *entry = &out->target.entry;
+        entry->statements = keep(search->run, fc_buf_span(&packed), &err);
+        entry->issuer =
+            keep(search->run, fc_span_str(document.issuer ? document.issuer : ""), &err);
+        out->is_supporting = document.about.is_supporting;
+    }
+    fc_buf_finish(&packed);
+    fc_document_finish(&document);
+    return err;
+}
+
+/* FC_E_MISSING: the entry is not active, or says nothing about the IRI. One that is too large is
+ * taken without its statements, and so is reported as cut. */
+static enum fc_err read_candidate(struct search *search, struct fc_offer_layer *layer, uint32_t doc,
+                                  struct candidate *out)
+{
+    struct fc_stored_entry stored;
+    *out = (struct candidate){.target = {.layer = layer, .doc = doc}};
+    fc_arena_clear(&search->scratch);
+    enum fc_err err = fc_layer_read(layer, doc, FC_SUPPLEMENT_BYTES_MAX, &search->scratch, &stored);
+    if (err != FC_OK)
+        return err;
+    fc_offer_job_watch(&search->lookups, fc_name_of_key(search->participant, stored.key));
+    if (layer == search->run->layers)
+        fc_offer_job_watch(&search->lookups, fc_name_of_doc(doc));
+    if (!fc_docs_has(layer->active, doc) || stored.entry.state != FC_CONTENT_PRESENT)
+        return FC_E_MISSING;
+    if (stored.entry.size <= FC_SUPPLEMENT_BYTES_MAX)
+        err = take_statements(search, &stored, out);
+    if (err != FC_OK)
+        return err;
+    struct fc_linked_entry *entry = &out->target.entry;
+    entry->iri = keep(search->run, fc_span_str(search->iri), &err);
+    entry->key = keep(search->run, stored.entry.key, &err);
+    entry->commitment = stored.entry.commitment;
+    entry->is_restricted = layer->replica->derived;
+    return err;
+}
+
+static enum fc_err find_by_key(struct search *search, struct fc_span key, struct target *out)
+{
+    const struct fc_hash key_hash = fc_key_hash(key);
+    enum fc_err err = FC_E_MISSING;
+    fc_offer_job_watch(&search->lookups,
+                       fc_name_in_feed(search->participant, fc_get_be32(key_hash.b)));
+    for (uint32_t i = 0; i < search->run->layer_count && err == FC_E_MISSING; i++) {
+        struct fc_offer_layer *layer = &search->run->layers[i];
+        struct candidate candidate;
+        uint32_t generation, doc = 0;
+        err = fc_layer_generation(layer, search->participant, &generation);
+        if (err == FC_OK)
+            err = fc_layer_find(layer, generation, &key_hash, &doc);
+        if (err == FC_OK)
+            err = read_candidate(search, layer, doc, &candidate);
+        if (err == FC_OK)
+            *out = candidate.target;
+    }
+    return err;
+}
+
+/* In Tagus, a company's registration number and its terms often have the company as their subject,
+ * so supporting entries count only if there is no other. */
+struct tally {
+    struct target last[2]; /* by `is_supporting` */
+    uint32_t count[2];
+    bool too_many;
+};
+
+static enum fc_err count_in_layer(struct search *search, struct fc_offer_layer *layer,
+                                  struct tally *tally)
+{
+    uint32_t generation, docs[FC_SAME_SUBJECT_MAX], count = 0;
+    enum fc_err err = fc_layer_generation(layer, search->participant, &generation);
+    if (err == FC_OK)
+        err = fc_layer_by_subject(layer, generation, fc_column_of_subject(fc_span_str(search->iri)),
+                                  docs, &count);
+    tally->too_many |= count == FC_SAME_SUBJECT_MAX;
+    for (uint32_t i = 0; i < count && err == FC_OK; i++) {
+        struct candidate candidate;
+        err = read_candidate(search, layer, docs[i], &candidate);
+        if (err == FC_OK) {
+            tally->last[candidate.is_supporting] = candidate.target;
+            tally->count[candidate.is_supporting]++;
+        } else if (err == FC_E_MISSING) {
+            err = FC_OK;
+        }
+    }
+    return err;
+}
+
+static enum fc_err find_by_subject(struct search *search, struct target *out)
+{
+    struct tally tally = {0};
+    enum fc_err err = FC_OK;
+    fc_offer_job_watch(&search->lookups, fc_name_of_subject(search->participant, search->iri));
+    for (uint32_t i = 0; i < search->run->layer_count && err == FC_OK; i++)
+        err = count_in_layer(search, &search->run->layers[i], &tally);
+    const bool supporting = tally.count[false] == 0;
+    if (err == FC_OK && tally.count[supporting] == 1 && !tally.too_many)
+        *out = tally.last[supporting];
+    return err;
+}
+
+static enum fc_err search_feed(struct fc_offer_run *run, const struct fc_hash *participant,
+                               const char *iri, struct target *out)
+{
+    struct search search = {.run = run, .participant = participant, .iri = iri};
+    const size_t before_fragment = strcspn(iri, "#");
+    *out = (struct target){0};
+    enum fc_err err = find_by_key(&search, fc_span_str(iri), out);
+    if (err == FC_E_MISSING && iri[before_fragment])
+        err = find_by_key(&search, fc_span(iri, before_fragment), out);
+    if (err == FC_E_MISSING)
+        err = find_by_subject(&search, out);
+    if (run->layer_count > 1)
+        fc_offer_job_watch(&search.lookups, fc_name_of_feed(participant));
+    if (err == FC_OK)
+        err = fc_buf_check(&search.lookups.watched);
+    if (err == FC_OK)
+        out->watched = keep(run, fc_buf_span(&search.lookups.watched), &err);
+    fc_offer_job_finish(&search.lookups);
+    fc_arena_finish(&search.scratch);
+    return err;
+}
+
+/* `*out` is valid until the next call. */
+static enum fc_err resolve(struct fc_offer_run *run, struct fc_offer_job *job,
+                           const struct fc_hash *participant, const char *iri, struct target **out)
+{
+    const struct fc_hash hash =
+        fc_hash2("fedcat.link.1", fc_span(participant->b, sizeof participant->b), fc_span_str(iri));
+    const struct fc_span key = fc_span(hash.b, sizeof hash.b);
+    enum fc_err err = FC_OK;
+    if (!fc_hash_map_get(&run->links, key)) {
+        struct target target;
+        err = search_feed(run, participant, iri, &target);
+        if (err == FC_OK)
+            err = fc_hash_map_add(&run->links, key, &target, sizeof target);
+    }
+    *out = fc_hash_map_get(&run->links, key);
+    if (!*out)
+        return err == FC_OK ? FC_E_NOMEM : err;
+    if (job)
+        fc_buf_append(&job->watched, (*out)->watched.data, (*out)->watched.len);
+    return FC_OK;
+}
+
+struct assembler {
+    struct fc_offer_run *run;
+    struct fc_offer_job *job;
+    const struct fc_stored_entry *stored;
+    enum fc_err err;
+};
+
+static bool find_linked(void *ctx, const char *iri, struct fc_linked_entry *out)
+{
+    struct assembler *assembler = ctx;
+    struct target *target = NULL;
+    if (assembler->err == FC_OK)
+        assembler->err =
+            resolve(assembler->run, assembler->job, &assembler->stored->participant, iri, &target);
+    if (!target || !target->layer || fc_span_eq(target->entry.key, assembler->stored->entry.key))
+        return false;
+    *out = target->entry;
+    return true;
+}
+
+enum fc_err fc_assemble(struct fc_offer_run *run, struct fc_offer_job *job,
+                        const struct fc_stored_entry *stored, struct fc_document *out)
+{
+    struct assembler assembler = {run, job, stored, FC_OK};
+    const struct fc_document_extras extras = {
+        .find = find_linked, .ctx = &assembler, .made = &job->supplement};
+    const enum fc_err err =
+        fc_document_index_cached(run->meanings, stored->content, &extras, out, NULL, NULL);
+    if (err != FC_OK) {
+        fc_buf_clear(&job->supplement);
+        return err == FC_E_NOMEM ? err : FC_E_JSON;
+    }
+    if (assembler.err != FC_OK)
+        fc_document_finish(out);
+    return assembler.err;
+}
+
+enum fc_err fc_linked_credentials(struct fc_offer_run *run, struct fc_offer_job *job,
+                                  const struct fc_hash *participant, const char *iri,
+                                  struct fc_signed_credentials *out)
+{
+    struct target *target = NULL;
+    struct fc_stored_entry stored;
+    *out = (struct fc_signed_credentials){0};
+    enum fc_err err = resolve(run, job, participant, iri, &target);
+    if (err != FC_OK || !target->layer)
+        return err;
+    if (!target->has_credentials) {
+        err = fc_layer_read(target->layer, target->doc, FC_SUPPLEMENT_BYTES_MAX, &run->arena,
+                            &stored);
+        if (err == FC_OK)
+            err = fc_signed_credentials_read(stored.content, &run->arena, &target->credentials);
+        target->has_credentials = err == FC_OK;
+    }
+    *out = target->credentials;
+    return err;
+}

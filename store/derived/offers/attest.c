@@ -1,0 +1,181 @@
+#include "store/derived/offers/attest.h"
+
+#include "store/derived/offers/label.h"
+#include "store/util/sorted.h"
+
+enum { CARRIER_BYTES_MAX = 32 * 1024 * 1024 }; /* read for one offer */
+
+static int compare_texts(const char *a, const char *b)
+{
+    return strcmp(a ? a : "", b ? b : "");
+}
+
+static int compare_numbers(uint64_t a, uint64_t b)
+{
+    return (a > b) - (a < b);
+}
+
+/* Those that count first, and of those the last to end. An open end wraps round to the latest. */
+static int compare_attestations(const void *a, const void *b)
+{
+    const struct fc_attestation *left = a, *right = b;
+    const int orders[] = {compare_numbers(left->problem, right->problem),
+                          compare_numbers(right->until_ms - 1, left->until_ms - 1),
+                          compare_texts(left->scheme ? left->scheme->code : NULL,
+                                        right->scheme ? right->scheme->code : NULL),
+                          compare_numbers(left->kind, right->kind),
+                          compare_numbers(left->from_ms, right->from_ms),
+                          compare_texts(left->issuer, right->issuer),
+                          fc_hash_cmp(&left->participant, &right->participant),
+                          compare_texts(left->key, right->key),
+                          compare_texts(left->detail, right->detail)};
+    for (size_t i = 0; i < sizeof orders / sizeof orders[0]; i++)
+        if (orders[i] != 0)
+            return orders[i];
+    return 0;
+}
+
+/* Periods are stored in seconds, and a page must say what a search finds. */
+static enum fc_err pack_found(struct fc_buf *found, struct fc_buf *out)
+{
+    struct fc_attestation *all = (struct fc_attestation *)(void *)found->data;
+    const size_t count =
+        fc_sort_unique(all, found->len / sizeof *all, sizeof *all, compare_attestations);
+    for (size_t i = 0; i < count && i < FC_ATTESTATIONS_MAX; i++) {
+        all[i].from_ms -= all[i].from_ms % 1000;
+        if (all[i].until_ms > 1000)
+            all[i].until_ms -= all[i].until_ms % 1000;
+        fc_attestation_pack(&all[i], out);
+    }
+    return found->failed ? FC_E_NOMEM : fc_buf_check(out);
+}
+
+static enum fc_err examine(struct fc_attester *attester, const struct fc_evidence_row *evidence)
+{
+    struct fc_stored_entry carrier;
+    const enum fc_err err =
+        fc_layer_read(evidence->layer, evidence->doc, SIZE_MAX, attester->arena, &carrier);
+    if (err != FC_OK)
+        return err;
+    if (evidence->kind == FC_EVIDENCE_REGISTER)
+        return fc_attest_register(attester, evidence, &carrier);
+    return evidence->kind == FC_EVIDENCE_LABEL && attester->document
+               ? fc_attest_label(attester, evidence, &carrier)
+               : FC_OK;
+}
+
+static bool is_failed_label(const struct fc_evidence_row *evidence)
+{
+    return evidence->kind == FC_EVIDENCE_LABEL && evidence->problem != FC_PROBLEM_NONE;
+}
+
+/* The most promising first, in case the limits end the search. */
+static int compare_evidence(const void *a, const void *b)
+{
+    const struct fc_evidence_row *left = a, *right = b;
+    const int orders[] = {compare_numbers(left->problem, right->problem),
+                          compare_numbers(right->listed, left->listed),
+                          compare_numbers(right->until_ms - 1, left->until_ms - 1),
+                          fc_hash_cmp(&left->digest, &right->digest)};
+    for (size_t i = 0; i < sizeof orders / sizeof orders[0]; i++)
+        if (orders[i] != 0)
+            return orders[i];
+    return 0;
+}
+
+/* Makes `listed` 1 for the labels that may list one of the entry's credentials as it is now. */
+static enum fc_err mark_matching(struct fc_attester *attester, struct fc_evidence_row *rows,
+                                 size_t count)
+{
+    struct fc_signed_credentials own = {0};
+    const enum fc_err err =
+        attester->document && count > 1
+            ? fc_signed_credentials_read(attester->stored->content, attester->arena, &own)
+            : FC_OK;
+    for (size_t i = 0; i < count; i++) {
+        bool matches = false;
+        for (uint32_t k = 0; k < own.count; k++)
+            matches |= rows[i].listed == fc_get_be32(own.items[k].digest.b);
+        rows[i].listed = matches;
+    }
+    return err;
+}
+
+static enum fc_err examine_name(struct fc_attester *attester, struct fc_offer_name name)
+{
+    struct fc_buf found = {0};
+    size_t failed = 0;
+    fc_offer_job_watch(attester->job, name);
+    enum fc_err err =
+        fc_evidence_find(attester->run, name, &attester->stored->participant, SIZE_MAX, &found);
+    struct fc_evidence_row *rows = (struct fc_evidence_row *)(void *)found.data;
+    size_t count = found.len / sizeof *rows;
+    if (err == FC_OK)
+        err = mark_matching(attester, rows, count);
+    count = fc_sort_unique(rows, count, sizeof *rows, compare_evidence);
+    const size_t held = attester->arena->held;
+    for (size_t i = 0; i < count && i < FC_EVIDENCE_EXAMINED_MAX && err == FC_OK; i++) {
+        if (attester->arena->held - held > CARRIER_BYTES_MAX)
+            break;
+        if (!is_failed_label(&rows[i]) || failed++ < FC_FAILED_LABELS_MAX)
+            err = examine(attester, &rows[i]);
+    }
+    fc_buf_finish(&found);
+    return err;
+}
+
+/* DOME's labels are about an offer's specification. */
+static enum fc_err examine_specifications(struct fc_attester *attester)
+{
+    const struct fc_desc_strings keys = attester->document->about.assembled_from;
+    enum fc_err err = FC_OK;
+    for (uint32_t i = 0; i < keys.count && err == FC_OK; i++)
+        if (fc_is_specification(keys.items[i]))
+            err = examine_name(attester,
+                               fc_name_of_key(&attester->stored->participant, keys.items[i]));
+    return err;
+}
+
+static enum fc_err examine_all(struct fc_attester *attester)
+{
+    const struct fc_stored_entry *stored = attester->stored;
+    const struct fc_hash *participant = &stored->participant;
+    const struct fc_stmt_node *credential = attester->document->about.credential;
+    const char *id = credential ? credential->id : NULL, *subject = attester->document->subject;
+    const struct fc_hash id_hash = fc_key_hash(fc_span_str(id ? id : ""));
+    enum fc_err err = id ? examine_name(attester, fc_name_of_labelled(&id_hash)) : FC_OK;
+    if (err == FC_OK)
+        err = examine_name(attester, fc_name_of_key(participant, stored->key));
+    if (err == FC_OK && id && strcmp(id, stored->key) != 0)
+        err = examine_name(attester, fc_name_of_key(participant, id));
+    if (err == FC_OK && subject && strcmp(subject, stored->key) != 0)
+        err = examine_name(attester, fc_name_of_subject(participant, subject));
+    if (err == FC_OK)
+        err = examine_specifications(attester);
+    return err == FC_OK ? examine_name(attester, fc_name_of_holder(participant)) : err;
+}
+
+enum fc_err fc_attest(struct fc_attester *attester)
+{
+    enum fc_err err = examine_all(attester);
+    if (err == FC_OK)
+        err = pack_found(&attester->found, &attester->job->attestations);
+    fc_buf_finish(&attester->found);
+    return err;
+}
+
+enum fc_err fc_attest_holder(struct fc_offer_run *run, const struct fc_hash *holder,
+                             struct fc_buf *out)
+{
+    struct fc_offer_job job = {0};
+    struct fc_arena arena = {0};
+    const struct fc_stored_entry nothing = {.participant = *holder};
+    struct fc_attester attester = {.run = run, .job = &job, .stored = &nothing, .arena = &arena};
+    enum fc_err err = examine_name(&attester, fc_name_of_holder(holder));
+    if (err == FC_OK)
+        err = pack_found(&attester.found, out);
+    fc_buf_finish(&attester.found);
+    fc_offer_job_finish(&job);
+    fc_arena_finish(&arena);
+    return err;
+}

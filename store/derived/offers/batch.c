@@ -1,0 +1,318 @@
+/* Computes a batch: chooses the jobs and runs them. batch_store.c writes the results. */
+#include "store/derived/offers/batch.h"
+
+#include <stdlib.h>
+
+#include "store/derived/offers/assembly.h"
+#include "store/derived/offers/attest.h"
+#include "store/derived/offers/evidence_job.h"
+#include "store/derived/offers/survey.h"
+#include "store/derived/offers/trust.h"
+#include "store/index/postings/observer.h"
+#include "store/index/postings/supplements.h"
+#include "store/util/sorted.h"
+
+enum {
+    JOBS_MAX = 4096,
+    JOBS_BEFORE_NEWS = 256, /* after which a batch with new evidence ends */
+    FEED_JOBS_MIN = 4,      /* that a feed gets in its turn */
+    REASSEMBLED_MAX = 512,  /* publishers wait while they are indexed */
+    BYTES_MAX = 16 * 1024 * 1024,
+    UNRECORDED_MAX = 4096, /* changes that concern nobody, before they are worth a commit */
+};
+
+static void forget_results(struct fc_offer_batch *batch)
+{
+    for (size_t i = 0; i < batch->count; i++)
+        fc_offer_job_finish(&batch->jobs[i]);
+    free(batch->jobs);
+    fc_offer_sets_finish(&batch->before);
+    fc_offer_sets_finish(&batch->after);
+    fc_buf_finish(&batch->facts);
+    fc_buf_finish(&batch->uncarried_list);
+    *batch = (struct fc_offer_batch){.meanings = batch->meanings};
+}
+
+void fc_offer_batch_finish(struct fc_offer_batch *batch)
+{
+    forget_results(batch);
+    free(batch->meanings);
+    batch->meanings = NULL;
+}
+
+bool fc_offer_mark(const struct fc_replica *replica, struct fc_offer_mark *mark)
+{
+    *mark = (struct fc_offer_mark){0};
+    if (fc_replica_index_state(replica) != FC_INDEX_READY ||
+        (replica->derived && fc_replica_index_state(replica->source) != FC_INDEX_READY))
+        return false;
+    *mark = (struct fc_offer_mark){replica->index->epoch, replica->state.index,
+                                   replica->index->next_doc, replica->side_changes};
+    return true;
+}
+
+uint64_t fc_offer_public_changes(const struct fc_replica *replica)
+{
+    const bool is_ready = fc_replica_index_state(replica) == FC_INDEX_READY;
+    return (2 * (replica->side_changes + replica->evidence_changes)) + is_ready;
+}
+
+/* -- choosing the jobs ------------------------------------------------------------------------- */
+
+struct turn {
+    uint32_t round, doc;
+};
+struct queue {
+    struct fc_offer_run *run;
+    struct fc_docs *left; /* not given a turn yet, nor passed over */
+    struct fc_buf turns;
+    uint32_t first_round, share;
+};
+
+/* The newest first, so that a new entry does not wait for a change to all the others. */
+static void give_turns(struct queue *queue, const struct fc_docs *docs)
+{
+    uint32_t list[JOBS_MAX];
+    const size_t count = fc_docs_down(docs, UINT32_MAX, list, queue->share);
+    for (size_t i = 0; i < count; i++) {
+        const struct turn turn = {queue->first_round + (uint32_t)(i / FEED_JOBS_MIN), list[i]};
+        fc_buf_append(&queue->turns, &turn, sizeof turn);
+    }
+}
+
+static enum fc_err give_feed_turns(void *ctx, const struct fc_replica_row *row)
+{
+    struct queue *queue = ctx;
+    struct fc_docs *docs = NULL;
+    if (fc_docs_count(queue->left) == 0)
+        return FC_OK;
+    const enum fc_err err = fc_layer_feed(queue->run->layers, row->feed.generation, &docs);
+    if (err == FC_OK) {
+        fc_docs_and(docs, queue->left);
+        fc_docs_minus(queue->left, docs);
+        give_turns(queue, docs);
+    }
+    fc_docs_destroy(docs);
+    return err;
+}
+
+/* Feeds take turns, so that one with thousands of jobs does not delay the others. What is left
+ * after them are the documents that are gone. */
+static enum fc_err add_turns(struct queue *queue, const struct fc_docs *docs,
+                             const struct fc_docs *except)
+{
+    enum { FEW = 64 };
+    queue->left = fc_docs_copy(docs);
+    if (!queue->left)
+        return FC_E_NOMEM;
+    fc_docs_minus(queue->left, except);
+    const enum fc_err err =
+        fc_docs_count(queue->left) > FEW
+            ? fc_replica_rows_each(queue->run->layers[0].replica, give_feed_turns, queue)
+            : FC_OK;
+    give_turns(queue, queue->left);
+    fc_docs_destroy(queue->left);
+    queue->first_round += JOBS_MAX;
+    return err == FC_OK ? fc_buf_check(&queue->turns) : err;
+}
+
+static int compare_turns(const void *a, const void *b)
+{
+    const struct turn *left = a, *right = b;
+    if (left->round != right->round)
+        return left->round < right->round ? -1 : 1;
+    return (left->doc < right->doc) - (left->doc > right->doc);
+}
+
+static enum fc_err plan(struct fc_offer_run *run, const struct fc_offer_sets *sets,
+                        struct fc_buf *turns)
+{
+    struct queue queue = {.run = run, .share = JOBS_MAX};
+    enum fc_err err = add_turns(&queue, sets->of[FC_OFFERS_URGENT], NULL);
+    if (err == FC_OK)
+        err = add_turns(&queue, sets->of[FC_OFFERS_DUE], sets->of[FC_OFFERS_URGENT]);
+    if (queue.turns.len > 0)
+        qsort(queue.turns.data, queue.turns.len / sizeof(struct turn), sizeof(struct turn),
+              compare_turns);
+    *turns = queue.turns;
+    return err;
+}
+
+/* -- one job ----------------------------------------------------------------------------------- */
+
+/* An entry with a resource, such as a data centre, is listed by the labels of the offers in it. */
+static bool can_be_attested(const struct fc_document *document)
+{
+    return fc_document_is_offer(fc_span_str(document->kind)) &&
+           strcmp(document->kind, "resource") != 0 && !document->about.is_supporting;
+}
+
+static enum fc_err read_document(struct fc_offer_run *run, struct fc_offer_job *job,
+                                 const struct fc_stored_entry *stored, struct fc_arena *arena)
+{
+    struct fc_document document;
+    enum fc_err err =
+        stored->content.len > 0 ? fc_assemble(run, job, stored, &document) : FC_E_JSON;
+    if (err != FC_OK)
+        return err == FC_E_JSON ? fc_evidence_job_run(run, job, NULL, arena) : err;
+    const bool carries = document.about.has_evidence ||
+                         fc_span_eq(stored->entry.media_type, fc_span_str(FC_REGISTER_MEDIA_TYPE));
+    err = fc_evidence_job_run(run, job, carries ? stored : NULL, arena);
+    if (err == FC_OK && can_be_attested(&document))
+        err = fc_attest(&(struct fc_attester){
+            .run = run, .job = job, .stored = stored, .document = &document, .arena = arena});
+    fc_document_finish(&document);
+    return err;
+}
+
+/* Keeps the own name first, and each of the others once. */
+static void tidy_watched(struct fc_buf *watched)
+{
+    uint32_t *names = (uint32_t *)(void *)watched->data;
+    const size_t count = watched->len / sizeof *names,
+                 max = FC_PAGE_RECORD_BYTES_MAX / sizeof *names;
+    if (count < 2)
+        return;
+    const size_t kept = 1 + fc_sort_unique(names + 1, count - 1, sizeof *names, fc_compare_u32);
+    watched->len = (kept < max ? kept : max) * sizeof *names;
+}
+
+static enum fc_err refresh(struct fc_offer_run *run, struct fc_offer_job *job,
+                           struct fc_arena *arena)
+{
+    struct fc_offer_layer *layer = run->layers;
+    struct fc_stored_entry stored;
+    struct fc_span supplement;
+    enum fc_err err = fc_layer_read(layer, job->doc, SIZE_MAX, arena, &stored);
+    if (err != FC_OK)
+        return err;
+    fc_offer_job_watch(job, fc_name_of_key(&stored.participant, stored.key));
+    err = read_document(run, job, &stored, arena);
+    if (err == FC_OK)
+        err = fc_supplement_get(layer->txn, stored.generation, &stored.entry.key_hash, &supplement);
+    job->reassembled = err == FC_OK && !fc_span_eq(supplement, fc_buf_span(&job->supplement));
+    tidy_watched(&job->watched);
+    return err;
+}
+
+/* Those who link it may know it under an earlier number, so its key is news. */
+static enum fc_err retire(struct fc_offer_run *run, struct fc_offer_job *job,
+                          struct fc_arena *arena)
+{
+    const struct fc_page_table table = fc_watched_table();
+    struct fc_span watched;
+    const enum fc_err err = fc_page_get(run->layers[0].txn, &table, job->doc, &watched);
+    uint32_t own;
+    if (watched.len >= sizeof own) {
+        memcpy(&own, watched.data, sizeof own);
+        fc_docs_add(run->news.names, own);
+    }
+    return err == FC_OK ? fc_evidence_job_run(run, job, NULL, arena) : err;
+}
+
+static enum fc_err run_job(struct fc_offer_run *run, struct fc_offer_job *job,
+                           struct fc_arena *arena)
+{
+    struct fc_span before = {0};
+    fc_arena_clear(arena);
+    enum fc_err err = fc_docs_has(run->layers[0].seen, job->doc) ? refresh(run, job, arena)
+                                                                 : retire(run, job, arena);
+    if (err == FC_OK)
+        err = fc_offer_row_get(run->layers[0].txn,
+                               fc_offer_key_numbered(FC_OFFER_ROW_ATTESTATIONS, job->doc), &before);
+    job->reattested = !fc_span_eq(before, fc_buf_span(&job->attestations));
+    const bool failed = job->watched.failed || job->supplement.failed || job->evidence.failed ||
+                        job->kept_lists.failed;
+    return err == FC_OK && failed ? FC_E_NOMEM : err;
+}
+
+/* -- the batch --------------------------------------------------------------------------------- */
+
+static enum fc_err run_jobs(struct fc_offer_batch *batch, struct fc_offer_run *run,
+                            struct fc_span turns, bool (*enough)(void *ctx), void *ctx)
+{
+    const struct turn *list = (const struct turn *)(const void *)turns.data;
+    const size_t due = turns.len / sizeof *list, count = due < JOBS_MAX ? due : JOBS_MAX;
+    struct fc_arena arena = {0};
+    size_t reassembled = 0, bytes = 0;
+    batch->jobs = calloc(count + 1, sizeof *batch->jobs);
+    enum fc_err err = batch->jobs ? FC_OK : FC_E_NOMEM;
+    while (err == FC_OK && batch->count < count) {
+        struct fc_offer_job *job = &batch->jobs[batch->count];
+        job->doc = list[batch->count++].doc;
+        err = run_job(run, job, &arena);
+        fc_docs_remove(batch->after.of[FC_OFFERS_DUE], job->doc);
+        fc_docs_remove(batch->after.of[FC_OFFERS_URGENT], job->doc);
+        reassembled += job->reassembled;
+        bytes +=
+            job->supplement.len + job->attestations.len + job->evidence.len + job->kept_lists.len;
+        /* Offers that wait for new evidence, and urgent results, must not wait for the rest. */
+        const bool urgent_done = batch->count < count && list[batch->count - 1].round < JOBS_MAX &&
+                                 list[batch->count].round >= JOBS_MAX;
+        const bool has_news =
+            fc_docs_count(run->news.urgent_names) > 0 && batch->count >= JOBS_BEFORE_NEWS;
+        if (reassembled == REASSEMBLED_MAX || bytes + run->arena.held > BYTES_MAX ||
+            (enough && (urgent_done || has_news || enough(ctx))))
+            break;
+    }
+    fc_arena_finish(&arena);
+    return err;
+}
+
+static enum fc_err compute(struct fc_offer_batch *batch, struct fc_offer_run *run,
+                           struct fc_offer_survey *survey, bool (*enough)(void *ctx), void *ctx)
+{
+    struct fc_buf turns = {0};
+    batch->writes =
+        fc_offer_survey_pending(run, survey) > 0 ||
+        fc_docs_count(survey->appeared) + fc_docs_count(survey->vanished) > UNRECORDED_MAX;
+    batch->watchful = survey->watchful;
+    batch->settled = !batch->writes;
+    if (!batch->writes)
+        return FC_OK;
+    enum fc_err err = fc_offer_sets_copy(&survey->stored, &batch->after);
+    if (err == FC_OK)
+        err = fc_offer_survey_apply(run, survey, &batch->after);
+    if (err == FC_OK)
+        err = plan(run, &batch->after, &turns);
+    if (err == FC_OK)
+        err = run_jobs(batch, run, fc_buf_span(&turns), enough, ctx);
+    if (err == FC_OK)
+        err = fc_offer_news_spread(run, batch->jobs, batch->count, &batch->after);
+    fc_buf_finish(&turns);
+    batch->before = survey->stored;
+    batch->facts = survey->facts;
+    survey->stored = (struct fc_offer_sets){0};
+    survey->facts = (struct fc_buf){0};
+    batch->settled = fc_docs_count(batch->after.of[FC_OFFERS_DUE]) == 0;
+    batch->more = batch->count > 0 || !batch->settled;
+    return err;
+}
+
+enum fc_err fc_offer_batch_compute(struct fc_offer_batch *batch, struct fc_replica *replica,
+                                   const struct fc_issuer_checks *checks, bool (*enough)(void *ctx),
+                                   void *ctx)
+{
+    struct fc_offer_mark mark;
+    struct fc_offer_run run;
+    struct fc_offer_survey survey = {0};
+    forget_results(batch);
+    if (!fc_offer_mark(replica, &mark))
+        return FC_OK;
+    batch->epoch = mark.epoch;
+    enum fc_err err = fc_offer_run_open(&run, replica, checks);
+    if (err == FC_OK)
+        err = fc_offer_survey_make(&run, &survey);
+    if (survey.watchful && !batch->meanings)
+        batch->meanings = calloc(1, sizeof *batch->meanings);
+    run.meanings = batch->meanings;
+    if (err == FC_OK)
+        err = compute(batch, &run, &survey, enough, ctx);
+    if (err == FC_OK && !batch->more && !replica->derived)
+        err = fc_uncarried_list_find(&run, &batch->uncarried_list);
+    fc_offer_survey_finish(&survey);
+    fc_offer_run_close(&run);
+    if (err != FC_OK)
+        forget_results(batch);
+    return err;
+}

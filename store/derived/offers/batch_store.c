@@ -1,0 +1,247 @@
+/* Stores a batch. A job's rows are keyed by its document, and a reassembled entry gets a new one,
+ * so they move with it. */
+#include "store/derived/offers/batch.h"
+#include "store/derived/offers/evidence.h"
+#include "store/derived/offers/kept_lists.h"
+#include "store/derived/offers/periods.h"
+#include "store/index/postings/supplements.h"
+
+enum {
+    ROOM_BYTES = 64 * 1024 * 1024,
+    TOGETHER_MIN = 48, /* reassembled entries that are worth indexing together */
+    CHANGE_ROWS_KEPT = 4096,
+};
+
+struct writer {
+    struct fc_offer_batch *batch;
+    struct fc_replica *replica;
+    struct fc_page_writer pages;
+    struct fc_arena arena;
+    struct fc_buf hold, plain, changed;
+    bool together, evidence_changed;
+};
+
+static enum fc_err read_entry(struct writer *writer, const struct fc_index_doc *place,
+                              struct fc_entry *entry)
+{
+    struct fc_txn *txn = writer->replica->txn;
+    struct fc_codec *codec;
+    struct fc_span frame;
+    fc_buf_clear(&writer->hold);
+    fc_buf_clear(&writer->plain);
+    enum fc_err err = fc_entry_get(txn, place->generation, &place->key_hash, &writer->hold, entry);
+    if (err == FC_OK)
+        err = fc_entry_frame(txn, place->generation, entry, &frame);
+    if (err == FC_OK)
+        err = fc_replica_codec(writer->replica, &codec);
+    if (err == FC_OK)
+        err = fc_content_unpack(codec, frame, (size_t)entry->size, &writer->plain);
+    return err == FC_OK || err == FC_E_NOMEM ? err : FC_E_CORRUPT;
+}
+
+/* Sets `*doc` to the entry's new document, unless it has changed or gone since the job ran. */
+static enum fc_err reassemble(struct writer *writer, const struct fc_offer_job *job, uint32_t *doc)
+{
+    struct fc_index *index = writer->replica->index;
+    struct fc_index_doc place;
+    struct fc_index_generation feed;
+    struct fc_entry entry;
+    struct fc_span before;
+    enum fc_err err = fc_index_doc_get(index->txn, job->doc, &place);
+    if (err == FC_OK)
+        err = fc_index_generation_get(index->txn, place.generation, &feed);
+    if (err != FC_OK || feed.state != FC_GENERATION_HELD)
+        return err == FC_E_MISSING ? FC_OK : err;
+    err = fc_supplement_get(index->txn, place.generation, &place.key_hash, &before);
+    writer->replica->removals.count += before.len > 0; /* its text may have to be erased */
+    if (err == FC_OK)
+        err = read_entry(writer, &place, &entry);
+    if (err == FC_OK && writer->together)
+        err = fc_index_changes_begin(index, place.generation, FC_INDEX_CHANGES_MIN);
+    return err == FC_OK ? fc_index_put_assembled(index, place.generation, &entry,
+                                                 fc_buf_span(&writer->plain),
+                                                 fc_buf_span(&job->supplement), doc)
+                        : err;
+}
+
+static enum fc_err write_periods(struct writer *writer, uint32_t doc, struct fc_span packed,
+                                 bool remove)
+{
+    struct fc_attestations attestations;
+    fc_arena_clear(&writer->arena);
+    const enum fc_err err = fc_attestations_unpack(packed, &writer->arena, &attestations);
+    fc_periods_write(&writer->pages, doc, attestations, remove);
+    return err == FC_E_FORMAT ? FC_E_CORRUPT : err;
+}
+
+static enum fc_err write_attestations(struct writer *writer, const struct fc_offer_job *job,
+                                      uint32_t doc)
+{
+    struct fc_index *index = writer->replica->index;
+    const struct fc_index_key key = fc_offer_key_numbered(FC_OFFER_ROW_ATTESTATIONS, job->doc);
+    const struct fc_span packed = fc_buf_span(&job->attestations);
+    struct fc_span before;
+    enum fc_err err = fc_offer_row_get(index->txn, key, &before);
+    writer->replica->removals.count += before.len > 0 && job->reattested;
+    if (err == FC_OK)
+        err = write_periods(writer, job->doc, before, true);
+    if (err == FC_OK)
+        err = write_periods(writer, doc, packed, false);
+    if (err == FC_OK && doc != job->doc)
+        err = fc_index_row_del(index, &key);
+    return err == FC_OK ? fc_offer_row_put(
+                              index, fc_offer_key_numbered(FC_OFFER_ROW_ATTESTATIONS, doc), packed)
+                        : err;
+}
+
+static enum fc_err write_evidence(struct writer *writer, const struct fc_offer_job *job,
+                                  uint32_t doc)
+{
+    struct fc_index *index = writer->replica->index;
+    const struct fc_index_key key = fc_offer_key_numbered(FC_OFFER_ROW_CARRIED, job->doc);
+    const struct fc_span list = fc_buf_span(&job->evidence);
+    struct fc_span before;
+    enum fc_err err = fc_offer_row_get(index->txn, key, &before);
+    fc_buf_clear(&writer->hold);
+    fc_buf_append(&writer->hold, before.data, before.len);
+    if (err == FC_OK)
+        err = fc_buf_check(&writer->hold);
+    if (err == FC_OK)
+        err = fc_evidence_write(index, job->doc, fc_buf_span(&writer->hold), true);
+    if (err == FC_OK)
+        err = fc_index_row_del(index, &key);
+    if (err == FC_OK)
+        err = fc_evidence_write(index, doc, list, false);
+    if (err == FC_OK)
+        err = fc_kept_lists_write(writer->replica, fc_buf_span(&job->kept_lists));
+    return err == FC_OK
+               ? fc_offer_row_put(index, fc_offer_key_numbered(FC_OFFER_ROW_CARRIED, doc), list)
+               : err;
+}
+
+static void update_sets(struct writer *writer, const struct fc_offer_job *job, uint32_t doc)
+{
+    struct fc_docs *const *sets = writer->batch->after.of;
+    const bool is_news = (job->reassembled || job->reattested) && job->watched.len > 0 &&
+                         !fc_docs_has(sets[FC_OFFERS_FRESH], job->doc);
+    if (is_news)
+        fc_buf_append(&writer->changed, &doc, sizeof doc);
+    fc_docs_remove(sets[FC_OFFERS_FRESH], job->doc);
+    if (job->watched.len > 0)
+        fc_docs_add(sets[FC_OFFERS_TRACKED], job->doc);
+    else
+        fc_docs_remove(sets[FC_OFFERS_TRACKED], job->doc);
+    for (unsigned set = 0; doc != job->doc && set < FC_OFFER_SETS; set++) {
+        if (fc_docs_has(sets[set], job->doc))
+            fc_docs_add(sets[set], doc);
+        fc_docs_remove(sets[set], job->doc);
+    }
+}
+
+static enum fc_err write_job(struct writer *writer, const struct fc_offer_job *job)
+{
+    const struct fc_page_table watched = fc_watched_table();
+    uint32_t doc = job->doc;
+    enum fc_err err = job->reassembled ? reassemble(writer, job, &doc) : FC_OK;
+    const bool moved = doc != job->doc;
+    if (err == FC_OK && (job->reattested || moved))
+        err = write_attestations(writer, job, doc);
+    if (err == FC_OK && (job->evidence_changed || (moved && job->evidence.len > 0)))
+        err = write_evidence(writer, job, doc);
+    writer->evidence_changed |= job->evidence_changed;
+    if (moved)
+        fc_page_writer_add(&writer->pages, &watched, job->doc, (struct fc_span){0});
+    fc_page_writer_add(&writer->pages, &watched, doc, fc_buf_span(&job->watched));
+    update_sets(writer, job, doc);
+    return err;
+}
+
+static enum fc_err write_counters(struct writer *writer)
+{
+    struct fc_index *index = writer->replica->index;
+    struct fc_offer_counters counters;
+    enum fc_err err = fc_offer_counters_get(index->txn, &counters);
+    if (err != FC_OK || (!writer->evidence_changed && writer->changed.len == 0))
+        return err == FC_OK ? fc_buf_check(&writer->changed) : err;
+    counters.evidence += writer->evidence_changed;
+    if (writer->changed.len > 0) {
+        const uint32_t serial = ++counters.changes;
+        const struct fc_index_key oldest =
+            fc_offer_key_numbered(FC_OFFER_ROW_CHANGES, serial - CHANGE_ROWS_KEPT);
+        err = fc_offer_row_put(index, fc_offer_key_numbered(FC_OFFER_ROW_CHANGES, serial),
+                               fc_buf_span(&writer->changed));
+        if (err == FC_OK)
+            err = fc_index_row_del(index, &oldest);
+    }
+    return err == FC_OK ? fc_offer_counters_put(index, &counters) : err;
+}
+
+static enum fc_err write_batch(struct writer *writer)
+{
+    struct fc_offer_batch *batch = writer->batch;
+    struct fc_index *index = writer->replica->index;
+    size_t reassembled = 0;
+    enum fc_err err = FC_OK;
+    for (size_t i = 0; i < batch->count; i++)
+        reassembled += batch->jobs[i].reassembled;
+    writer->together = reassembled >= TOGETHER_MIN;
+    for (size_t i = 0; i < batch->count && err == FC_OK; i++)
+        err = write_job(writer, &batch->jobs[i]);
+    if (err == FC_OK)
+        err = fc_index_changes_write(index);
+    if (err == FC_OK)
+        err = fc_page_writer_flush(&writer->pages, index);
+    if (err == FC_OK)
+        err = fc_offer_sets_write(index, &batch->before, &batch->after);
+    if (err == FC_OK && batch->facts.len > 0)
+        err = fc_offer_row_put(index, fc_offer_key(FC_OFFER_ROW_FACTS), fc_buf_span(&batch->facts));
+    return err == FC_OK ? write_counters(writer) : err;
+}
+
+enum fc_err fc_offer_batch_store(struct fc_offer_batch *batch, struct fc_replica *replica)
+{
+    struct writer writer = {.batch = batch, .replica = replica};
+    struct fc_offer_mark mark;
+    if (!batch->writes)
+        return FC_OK;
+    batch->writes = false;
+    if (!fc_offer_mark(replica, &mark) || mark.epoch != batch->epoch) {
+        batch->more = true;
+        batch->settled = false;
+        return FC_OK;
+    }
+    enum fc_err err = fc_kv_reserve(replica->kv, batch->count > 0 ? ROOM_BYTES : ROOM_BYTES / 16);
+    if (err == FC_OK)
+        err = fc_replica_begin(replica);
+    if (err != FC_OK)
+        return err;
+    err = write_batch(&writer);
+    if (err == FC_OK)
+        err = fc_replica_commit(replica);
+    else
+        fc_replica_abort(replica);
+    replica->evidence_changes += writer.evidence_changed;
+    fc_page_writer_finish(&writer.pages);
+    fc_arena_finish(&writer.arena);
+    fc_buf_finish(&writer.hold);
+    fc_buf_finish(&writer.plain);
+    fc_buf_finish(&writer.changed);
+    return err;
+}
+
+enum fc_err fc_offers_catch_up(struct fc_replica *replica, const struct fc_issuer_checks *checks)
+{
+    struct fc_offer_batch batch = {.more = true};
+    enum fc_err err = FC_OK;
+    while (err == FC_OK && batch.more) {
+        err = fc_offer_batch_compute(&batch, replica, checks, NULL, NULL);
+        if (err == FC_OK)
+            err = fc_offer_batch_store(&batch, replica);
+        if (err == FC_E_MAP_FULL) { /* it has grown */
+            batch.more = true;
+            err = FC_OK;
+        }
+    }
+    fc_offer_batch_finish(&batch);
+    return err;
+}

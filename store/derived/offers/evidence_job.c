@@ -1,0 +1,290 @@
+#include "store/derived/offers/evidence_job.h"
+
+#include "store/derived/offers/evidence.h"
+#include "store/derived/offers/kept_lists.h"
+#include "store/derived/offers/register_row.h"
+#include "store/derived/offers/trust.h"
+
+enum { URGENT_BITS_MAX = 65536 }; /* revoked labels whose offers are taken first */
+
+/* Offers that have not looked anything up do not notice new evidence, so they are sought. */
+struct wanted {
+    enum { KEY_ANYWHERE, KEY_IN_FEED, SUBJECT_IN_FEED, WHOLE_FEED } by;
+    struct fc_hash participant;
+    const char *id;
+};
+
+struct carrier {
+    struct fc_offer_run *run;
+    struct fc_offer_job *job;
+    const struct fc_stored_entry *stored;
+    struct fc_arena *arena;
+    struct fc_buf wanted;  /* struct wanted */
+    struct fc_buf revoked; /* the names of set bits, as a job watches them */
+};
+
+static void add(struct carrier *carrier, struct fc_evidence_row evidence, struct wanted wanted)
+{
+    const struct fc_hash id_hash = fc_key_hash(fc_span_str(wanted.id ? wanted.id : ""));
+    switch (wanted.by) {
+    case KEY_ANYWHERE:
+        evidence.name = fc_name_of_labelled(&id_hash);
+        break;
+    case KEY_IN_FEED:
+        evidence.name = fc_name_in_feed(&wanted.participant, fc_get_be32(id_hash.b));
+        break;
+    case SUBJECT_IN_FEED:
+        evidence.name = fc_name_of_subject(&wanted.participant, wanted.id);
+        break;
+    case WHOLE_FEED:
+        evidence.name = fc_name_of_holder(&wanted.participant);
+        break;
+    }
+    fc_evidence_append(&carrier->job->evidence, &evidence);
+    fc_buf_append(&carrier->wanted, &wanted, sizeof wanted);
+}
+
+/* -- labels and lists -------------------------------------------------------------------------- */
+
+/* A label that fails here concerns only the offers of its own feed, so forgeries elsewhere cost an
+ * offer nothing. */
+static void add_label(struct carrier *carrier, const struct fc_signed_credential *credential,
+                      const struct fc_label *label, const struct fc_trust *trust)
+{
+    struct fc_evidence_row evidence = {.digest = credential->digest,
+                                       .kind = FC_EVIDENCE_LABEL,
+                                       .problem = trust->problem,
+                                       .from_ms = trust->from_ms,
+                                       .until_ms = trust->until_ms};
+    const struct fc_hash *own = &carrier->stored->participant;
+    const bool trusted = trust->problem == FC_PROBLEM_NONE;
+    bool lists_offer = false;
+    for (uint32_t i = 0; i < label->item_count; i++) {
+        const struct fc_label_item *item = &label->items[i];
+        if (!item->may_be_offer)
+            continue;
+        lists_offer = true;
+        evidence.listed = fc_get_be32(item->digest.b);
+        add(carrier, evidence,
+            (struct wanted){trusted ? KEY_ANYWHERE : KEY_IN_FEED, *own, item->id});
+    }
+    if (lists_offer || !label->subject)
+        return;
+    evidence.problem = trusted ? FC_PROBLEM_NO_DIGEST : trust->problem;
+    add(carrier, evidence, (struct wanted){KEY_IN_FEED, *own, label->subject});
+    add(carrier, evidence, (struct wanted){SUBJECT_IN_FEED, *own, label->subject});
+}
+
+static size_t note_set_bits(struct carrier *carrier, struct fc_offer_name list, struct fc_span bits)
+{
+    size_t count = 0;
+    for (size_t byte = 0; byte < bits.len && count < URGENT_BITS_MAX; byte++) {
+        for (size_t index = 8 * byte; bits.data[byte] != 0 && index < 8 * (byte + 1); index++) {
+            if (!fc_list_bit(bits, index))
+                continue;
+            const uint32_t hash = fc_name_hash(fc_name_of_bit(list, (uint32_t)index));
+            fc_buf_append(&carrier->revoked, &hash, sizeof hash);
+            count++;
+        }
+    }
+    return count;
+}
+
+static enum fc_err add_list(struct carrier *carrier, const struct fc_signed_credential *credential,
+                            const struct fc_list_credential *list, const struct fc_trust *trust)
+{
+    const struct fc_evidence_row evidence = {
+        .name = fc_name_of_list(credential->issuer, credential->id),
+        .digest = credential->digest,
+        .kind = FC_EVIDENCE_LIST,
+        .from_ms = trust->from_ms,
+        .until_ms = trust->until_ms};
+    struct fc_buf bits = {0};
+    const enum fc_err err = carrier->run->checks->decode_list(list->encoded, &bits);
+    if (err == FC_OK)
+        fc_evidence_append(&carrier->job->evidence, &evidence);
+    if (err == FC_OK && note_set_bits(carrier, evidence.name, fc_buf_span(&bits)) > 0)
+        fc_kept_list_append(&carrier->job->kept_lists,
+                            &(struct fc_kept_list){evidence.name, evidence.digest, trust->from_ms,
+                                                   credential->bytes});
+    fc_buf_finish(&bits);
+    return err == FC_E_NOMEM ? err : FC_OK;
+}
+
+static enum fc_err check_credential(struct carrier *carrier,
+                                    const struct fc_signed_credential *credential)
+{
+    struct fc_list_credential list;
+    struct fc_label label = {0};
+    struct fc_trust trust;
+    const bool is_list = fc_list_credential_read(credential, &list);
+    enum fc_err err = is_list ? FC_OK : fc_label_read(credential, carrier->arena, &label);
+    if (err == FC_OK)
+        err = fc_trust_check(carrier->run, credential, &trust);
+    if (err != FC_OK)
+        return err == FC_E_FORMAT ? FC_OK : err;
+    if (credential->issuer)
+        fc_offer_job_watch(carrier->job, fc_name_of_issuer(credential->issuer));
+    if (!is_list)
+        add_label(carrier, credential, &label, &trust);
+    return is_list && trust.problem == FC_PROBLEM_NONE
+               ? add_list(carrier, credential, &list, &trust)
+               : FC_OK;
+}
+
+static enum fc_err check_credentials(struct carrier *carrier)
+{
+    struct fc_signed_credentials all;
+    enum fc_err err = fc_signed_credentials_read(carrier->stored->content, carrier->arena, &all);
+    for (uint32_t i = 0; i < all.count && err == FC_OK; i++)
+        err = check_credential(carrier, &all.items[i]);
+    return err;
+}
+
+/* -- registers --------------------------------------------------------------------------------- */
+
+static enum fc_attestation_problem problem_of_row(const struct carrier *carrier,
+                                                  const struct fc_issuer *issuer,
+                                                  const struct fc_register_row *row)
+{
+    if (!fc_issuer_may_attest(issuer, row->scheme))
+        return FC_PROBLEM_SCHEME;
+    if (fc_hash_eq(&row->holder, &issuer->participant))
+        return FC_PROBLEM_OWN_OFFER;
+    if (row->withdrawn || carrier->stored->entry.status != FC_STATUS_ACTIVE)
+        return FC_PROBLEM_WITHDRAWN;
+    return fc_offer_run_in_good_standing(carrier->run, &issuer->participant)
+               ? FC_PROBLEM_NONE
+               : FC_PROBLEM_ISSUER_FROZEN;
+}
+
+/* The rows of anyone but an issuer concern no offer, and neither do restricted ones. */
+static enum fc_err check_row(struct carrier *carrier)
+{
+    const struct fc_stored_entry *stored = carrier->stored;
+    const char *id = fc_hex_of(&stored->participant);
+    const struct fc_issuer *issuer = fc_issuers_find(&carrier->run->issuers, id);
+    struct fc_register_row row;
+    fc_offer_job_watch(carrier->job, fc_name_of_issuer(id));
+    if (!issuer || carrier->run->layer_count > 1)
+        return FC_OK;
+    const enum fc_err err =
+        fc_register_row_read(stored->entry.key, stored->content, carrier->arena, &row);
+    if (err != FC_OK)
+        return err == FC_E_FORMAT ? FC_OK : err;
+    const struct fc_span signer = fc_span(stored->participant.b, sizeof stored->participant.b);
+    struct fc_evidence_row evidence = {.digest = fc_hash2("fedcat.row.1", signer, stored->content),
+                                       .kind = FC_EVIDENCE_REGISTER,
+                                       .problem = problem_of_row(carrier, issuer, &row)};
+    fc_register_row_period(&row, &evidence.from_ms, &evidence.until_ms);
+    for (uint32_t i = 0; i < row.offer_count; i++)
+        add(carrier, evidence, (struct wanted){KEY_IN_FEED, row.holder, row.offers[i].key});
+    if (row.offer_count == 0)
+        add(carrier, evidence, (struct wanted){WHOLE_FEED, row.holder, NULL});
+    return FC_OK;
+}
+
+/* -- the offers that it concerns --------------------------------------------------------------- */
+
+struct key_search {
+    struct fc_offer_run *run;
+    struct fc_hash key_hash;
+};
+
+static enum fc_err wake_key(const struct key_search *search, uint32_t generation)
+{
+    uint32_t doc;
+    const enum fc_err err = fc_layer_find(search->run->layers, generation, &search->key_hash, &doc);
+    if (err == FC_OK)
+        fc_docs_add(search->run->news.urgent_docs, doc);
+    return err == FC_E_MISSING ? FC_OK : err;
+}
+
+static enum fc_err wake_key_in_feed(void *ctx, const struct fc_replica_row *row)
+{
+    return wake_key(ctx, row->feed.generation);
+}
+
+static enum fc_err wake_subject(struct fc_offer_run *run, uint32_t generation, uint32_t subject)
+{
+    uint32_t docs[FC_SAME_SUBJECT_MAX], count;
+    const enum fc_err err = fc_layer_by_subject(run->layers, generation, subject, docs, &count);
+    fc_docs_add_many(run->news.urgent_docs, docs, count);
+    return err;
+}
+
+static enum fc_err wake_feed(struct fc_offer_run *run, uint32_t generation)
+{
+    struct fc_docs *docs = NULL;
+    const enum fc_err err = fc_layer_feed(run->layers, generation, &docs);
+    if (err == FC_OK) {
+        fc_docs_minus(docs, run->layers[0].supporting);
+        fc_docs_or(run->news.docs, docs);
+    }
+    fc_docs_destroy(docs);
+    return err;
+}
+
+static enum fc_err wake_wanted(struct fc_offer_run *run, const struct wanted *wanted)
+{
+    struct key_search search = {run, fc_key_hash(fc_span_str(wanted->id ? wanted->id : ""))};
+    uint32_t generation;
+    if (wanted->by == KEY_ANYWHERE)
+        return fc_replica_rows_each(run->layers[0].replica, wake_key_in_feed, &search);
+    const enum fc_err err = fc_layer_generation(run->layers, &wanted->participant, &generation);
+    if (err != FC_OK || generation == 0)
+        return err;
+    if (wanted->by == SUBJECT_IN_FEED)
+        return wake_subject(run, generation,
+                            fc_name_of_subject(&wanted->participant, wanted->id).id);
+    return wanted->by == KEY_IN_FEED ? wake_key(&search, generation) : wake_feed(run, generation);
+}
+
+/* A list or a holder may have thousands of offers, which must not delay a single one. */
+static void wake_watchers(struct fc_offer_run *run, struct fc_span list)
+{
+    struct fc_evidence_row one;
+    while (fc_evidence_next(&list, &one)) {
+        const bool wide = one.kind == FC_EVIDENCE_LIST || fc_name_is_holder(one.name);
+        fc_docs_add(wide ? run->news.names : run->news.urgent_names, fc_name_hash(one.name));
+    }
+}
+
+static enum fc_err announce(struct carrier *carrier)
+{
+    struct fc_offer_run *run = carrier->run;
+    struct fc_offer_job *job = carrier->job;
+    struct fc_span before;
+    enum fc_err err = fc_offer_row_get(
+        run->layers[0].txn, fc_offer_key_numbered(FC_OFFER_ROW_CARRIED, job->doc), &before);
+    job->evidence_changed = !fc_span_eq(before, fc_buf_span(&job->evidence));
+    if (err != FC_OK || !job->evidence_changed)
+        return err;
+    wake_watchers(run, before);
+    wake_watchers(run, fc_buf_span(&job->evidence));
+    if (carrier->revoked.len > 0)
+        fc_docs_add_many(run->news.urgent_names, (const uint32_t *)(void *)carrier->revoked.data,
+                         carrier->revoked.len / sizeof(uint32_t));
+    const struct wanted *wanted = (const struct wanted *)(void *)carrier->wanted.data;
+    for (size_t i = 0; i < carrier->wanted.len / sizeof *wanted && err == FC_OK; i++)
+        err = wake_wanted(run, &wanted[i]);
+    return err;
+}
+
+enum fc_err fc_evidence_job_run(struct fc_offer_run *run, struct fc_offer_job *job,
+                                const struct fc_stored_entry *stored, struct fc_arena *arena)
+{
+    struct carrier carrier = {.run = run, .job = job, .stored = stored, .arena = arena};
+    enum fc_err err = FC_OK;
+    if (stored)
+        err = fc_span_eq(stored->entry.media_type, fc_span_str(FC_REGISTER_MEDIA_TYPE))
+                  ? check_row(&carrier)
+                  : check_credentials(&carrier);
+    if (err == FC_OK && (carrier.wanted.failed || carrier.revoked.failed))
+        err = FC_E_NOMEM;
+    if (err == FC_OK)
+        err = announce(&carrier);
+    fc_buf_finish(&carrier.wanted);
+    fc_buf_finish(&carrier.revoked);
+    return err;
+}

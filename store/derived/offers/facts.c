@@ -1,0 +1,114 @@
+#include "store/derived/offers/facts.h"
+
+#include <stdlib.h>
+
+#include "store/derived/views/source.h"
+
+enum { FACT_BYTES = 12 };
+
+struct collector {
+    struct fc_offer_run *run;
+    struct fc_buf *facts;
+    struct fc_buf value, takedowns;
+};
+
+static void add_fact(struct collector *collector, struct fc_offer_name name)
+{
+    const struct fc_hash value = fc_hash("fedcat.fact.2", fc_buf_span(&collector->value));
+    uint8_t fact[FACT_BYTES];
+    fc_put_be32(fact, fc_name_hash(name));
+    memcpy(fact + 4, value.b, FACT_BYTES - 4);
+    fc_buf_append(collector->facts, fact, sizeof fact);
+    collector->facts->failed |= collector->value.failed;
+    fc_buf_clear(&collector->value);
+}
+
+static void add_issuer(struct collector *collector, const struct fc_issuer *issuer)
+{
+    (void)fc_issuers_write(issuer, 1, &collector->value);
+    if (issuer->is_participant)
+        fc_pack_uint(&collector->value,
+                     fc_offer_run_in_good_standing(collector->run, &issuer->participant));
+    add_fact(collector, fc_name_of_issuer(issuer->id));
+}
+
+/* A heartbeat changes the head but not the root, and so no fact. */
+static enum fc_err pack_public_feed(struct collector *collector, const struct fc_hash *participant)
+{
+    struct fc_replica *public = fc_run_public_layer(collector->run)->replica;
+    struct fc_feed_stamp stamp;
+    struct fc_replica_row row;
+    enum fc_err err = fc_replica_row_get(public, participant, &row);
+    if (err == FC_OK)
+        err = fc_feed_stamp_read(public, fc_buf_span(&collector->takedowns), participant, &stamp);
+    if (err != FC_OK)
+        return err == FC_E_MISSING ? FC_OK : err;
+    stamp.head = row.feed.root;
+    stamp.version = stamp.deletes_from = 0;
+    fc_feed_stamp_pack(&stamp, &collector->value);
+    return FC_OK;
+}
+
+static enum fc_err add_feed(void *ctx, const struct fc_replica_row *row)
+{
+    struct collector *collector = ctx;
+    const struct fc_hash *participant = &row->feed.participant;
+    const struct fc_certificate *certificate =
+        fc_offer_run_certificate(collector->run, participant);
+    if (certificate) {
+        fc_pack_bin(&collector->value, certificate->name);
+        fc_pack_bin(&collector->value, certificate->url);
+    }
+    const enum fc_err err =
+        collector->run->layer_count > 1 ? pack_public_feed(collector, participant) : FC_OK;
+    add_fact(collector, fc_name_of_feed(participant));
+    return err;
+}
+
+static enum fc_err add_public_evidence(struct collector *collector)
+{
+    const struct fc_offer_layer *public = fc_run_public_layer(collector->run);
+    struct fc_offer_counters counters;
+    const enum fc_err err = fc_offer_counters_get(public->txn, &counters);
+    if (counters.evidence > 0) {
+        fc_pack_uint(&collector->value, public->replica->index->epoch);
+        fc_pack_uint(&collector->value, counters.evidence);
+        add_fact(collector, fc_name_of_public_evidence());
+    }
+    return err == FC_OK ? fc_feed_stamp_takedowns(public->replica, &collector->takedowns) : err;
+}
+
+static int compare_facts(const void *a, const void *b)
+{
+    return memcmp(a, b, FACT_BYTES);
+}
+
+enum fc_err fc_offer_facts_make(struct fc_offer_run *run, struct fc_buf *out)
+{
+    struct collector collector = {.run = run, .facts = out};
+    for (uint32_t i = 0; i < run->issuers.count; i++)
+        add_issuer(&collector, &run->issuers.items[i]);
+    enum fc_err err = run->layer_count > 1 ? add_public_evidence(&collector) : FC_OK;
+    if (err == FC_OK)
+        err = fc_replica_rows_each(run->layers[0].replica, add_feed, &collector);
+    if (out->len > 0)
+        qsort(out->data, out->len / FACT_BYTES, FACT_BYTES, compare_facts);
+    fc_buf_finish(&collector.value);
+    fc_buf_finish(&collector.takedowns);
+    return err == FC_OK ? fc_buf_check(out) : err;
+}
+
+void fc_offer_facts_compare(struct fc_span before, struct fc_span now, struct fc_docs *names)
+{
+    while (before.len >= FACT_BYTES || now.len >= FACT_BYTES) {
+        int order = before.len >= FACT_BYTES ? -1 : 1;
+        if (before.len >= FACT_BYTES && now.len >= FACT_BYTES)
+            order = compare_facts(before.data, now.data);
+        if (order != 0)
+            fc_docs_add(names, fc_get_be32(order < 0 ? before.data : now.data));
+        if (order <= 0)
+            before = fc_span_from(before, FACT_BYTES);
+        if (order >= 0)
+            now = fc_span_from(now, FACT_BYTES);
+    }
+}

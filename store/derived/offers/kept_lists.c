@@ -1,0 +1,72 @@
+#include "store/derived/offers/kept_lists.h"
+
+#include "store/util/pack.h"
+
+enum { PREFIX_BYTES = 13, KEY_BYTES = PREFIX_BYTES + 32, DATE_BYTES = 8 };
+
+static void put_prefix(uint8_t out[PREFIX_BYTES], struct fc_offer_name name)
+{
+    out[0] = 'S';
+    fc_put_be64(out + 1, name.scope);
+    fc_put_be32(out + 9, name.id);
+}
+
+/* A job's lists are pairs of a row's key and its value. */
+void fc_kept_list_append(struct fc_buf *lists, const struct fc_kept_list *list)
+{
+    uint8_t key[KEY_BYTES], date[DATE_BYTES];
+    struct fc_buf value = {0};
+    put_prefix(key, list->name);
+    memcpy(key + PREFIX_BYTES, list->digest.b, sizeof list->digest.b);
+    fc_put_be64(date, list->from_ms);
+    fc_buf_append(&value, date, sizeof date);
+    fc_buf_append(&value, list->credential.data, list->credential.len);
+    fc_pack_bin(lists, fc_span(key, sizeof key));
+    fc_pack_bin(lists, fc_buf_span(&value));
+    lists->failed |= value.failed;
+    fc_buf_finish(&value);
+}
+
+static enum fc_err delete_older(struct fc_txn *txn, struct fc_span key, uint64_t from_ms)
+{
+    struct fc_kv_scan scan = fc_kv_scan(txn, FC_TABLE_LOCAL, fc_span_head(key, PREFIX_BYTES));
+    while (fc_kv_scan_next(&scan))
+        if (scan.value.len < DATE_BYTES || fc_get_be64(scan.value.data) < from_ms)
+            fc_kv_scan_del(&scan);
+    return fc_kv_scan_end(&scan);
+}
+
+enum fc_err fc_kept_lists_write(struct fc_replica *replica, struct fc_span lists)
+{
+    struct fc_unpack in;
+    enum fc_err err = FC_OK;
+    for (fc_unpack_init(&in, lists); in.pos < in.len && err == FC_OK;) {
+        const struct fc_span key = fc_unpack_bin(&in, KEY_BYTES);
+        const struct fc_span value = fc_unpack_bin(&in, in.len);
+        err = in.err == FC_OK ? delete_older(replica->txn, key, fc_get_be64(value.data)) : in.err;
+        if (err == FC_OK)
+            err = fc_kv_put(replica->txn, FC_TABLE_LOCAL, key, value);
+    }
+    return err;
+}
+
+enum fc_err fc_kept_lists_find(struct fc_txn *txn, const struct fc_offer_name *name,
+                               struct fc_buf *out)
+{
+    uint8_t prefix[PREFIX_BYTES];
+    put_prefix(prefix, name ? *name : (struct fc_offer_name){0});
+    struct fc_kv_scan scan =
+        fc_kv_scan(txn, FC_TABLE_LOCAL, fc_span(prefix, name ? sizeof prefix : 1));
+    while (fc_kv_scan_next(&scan)) {
+        if (scan.key.len != KEY_BYTES || scan.value.len <= DATE_BYTES)
+            continue;
+        struct fc_kept_list list = {
+            .name = {fc_get_be64(scan.key.data + 1), fc_get_be32(scan.key.data + 9)},
+            .from_ms = fc_get_be64(scan.value.data),
+            .credential = fc_span_from(scan.value, DATE_BYTES)};
+        memcpy(list.digest.b, scan.key.data + PREFIX_BYTES, sizeof list.digest.b);
+        fc_buf_append(out, &list, sizeof list);
+        scan.err = fc_buf_check(out);
+    }
+    return fc_kv_scan_end(&scan);
+}

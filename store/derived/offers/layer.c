@@ -1,0 +1,290 @@
+#include "store/derived/offers/layer.h"
+
+#include "store/index/analyser/filter_values.h"
+#include "store/util/sorted.h"
+
+/* A visible document whose terms are not in the bitmaps and columns yet. */
+struct unmerged {
+    uint32_t doc, generation, subject;
+};
+struct feed_subjects {
+    uint32_t generation;
+    struct fc_hash_table docs;
+};
+
+static const struct unmerged *unmerged_of(const struct fc_offer_layer *layer, size_t *count)
+{
+    *count = layer->unmerged.len / sizeof(struct unmerged);
+    return (const struct unmerged *)(const void *)layer->unmerged.data;
+}
+
+static enum fc_err add_unmerged(struct fc_offer_layer *layer, uint32_t doc, struct fc_span row)
+{
+    struct fc_index_generation feed;
+    struct fc_terms terms;
+    uint32_t columns[FC_COLUMNS] = {0};
+    struct fc_span bytes;
+    uint8_t tag;
+    enum fc_err err = fc_terms_parse(row, &terms);
+    if (err == FC_OK)
+        err = fc_index_generation_get(layer->txn, terms.generation, &feed);
+    if (err != FC_OK || !fc_index_seen(&feed, terms.version))
+        return err == FC_E_MISSING ? FC_E_CORRUPT : err;
+    fc_docs_add(layer->seen, doc);
+    if (terms.status == FC_STATUS_ACTIVE)
+        fc_docs_add(layer->active, doc);
+    while (fc_terms_next(&terms.items, &tag, &bytes)) {
+        const unsigned mark = tag == FC_TAG_FILTER && bytes.len == 1 ? bytes.data[0] : 0;
+        if (mark == FC_FILTER_FOLLOW_UP)
+            fc_docs_add(layer->follow_up, doc);
+        else if (mark == FC_FILTER_SUPPORTING)
+            fc_docs_add(layer->supporting, doc);
+        else if (tag == FC_TAG_NUMBER)
+            fc_terms_number(bytes, columns);
+    }
+    const struct unmerged one = {doc, terms.generation, columns[FC_COLUMN_SUBJECT]};
+    fc_buf_append(&layer->unmerged, &one, sizeof one);
+    return fc_buf_check(&layer->unmerged);
+}
+
+static enum fc_err read_merged(struct fc_offer_layer *layer, uint8_t tag, struct fc_span value,
+                               struct fc_docs *docs)
+{
+    const uint32_t last = layer->replica->index->next_doc >> FC_DOCS_CHUNK_BITS;
+    enum fc_err err = FC_OK;
+    for (uint32_t chunk = 0; chunk <= last && err == FC_OK; chunk++) {
+        const struct fc_index_key key = fc_index_key_item(tag, chunk, value);
+        err = fc_index_docs_get(layer->txn, &key, chunk, docs);
+    }
+    fc_docs_and(docs, layer->seen);
+    return err;
+}
+
+static enum fc_err read_sets(struct fc_offer_layer *layer)
+{
+    static const uint8_t seen[] = {FC_INDEX_SET, FC_SET_SEEN}, pending = FC_INDEX_PENDING;
+    static const uint8_t follow_up = FC_FILTER_FOLLOW_UP, supporting = FC_FILTER_SUPPORTING;
+    enum fc_err err = fc_index_docs_all(layer->txn, fc_span(seen, sizeof seen), layer->seen);
+    if (err == FC_OK)
+        err = read_merged(layer, FC_TAG_FACET + FC_FACET_STATE,
+                          fc_span_str(fc_status_name(FC_STATUS_ACTIVE)), layer->active);
+    if (err == FC_OK)
+        err = read_merged(layer, FC_TAG_FILTER, fc_span(&follow_up, 1), layer->follow_up);
+    if (err == FC_OK)
+        err = read_merged(layer, FC_TAG_FILTER, fc_span(&supporting, 1), layer->supporting);
+    if (err != FC_OK)
+        return err;
+    struct fc_kv_scan scan = fc_kv_scan(layer->txn, FC_TABLE_INDEX, fc_span(&pending, 1));
+    while (fc_kv_scan_next(&scan) && scan.key.len == 5)
+        scan.err = add_unmerged(layer, fc_get_be32(scan.key.data + 1), scan.value);
+    return fc_kv_scan_end(&scan);
+}
+
+enum fc_err fc_layer_open(struct fc_offer_layer *layer, struct fc_replica *replica)
+{
+    *layer = (struct fc_offer_layer){.replica = replica,
+                                     .seen = fc_docs_create(),
+                                     .active = fc_docs_create(),
+                                     .follow_up = fc_docs_create(),
+                                     .supporting = fc_docs_create()};
+    if (!layer->seen || !layer->active || !layer->follow_up || !layer->supporting)
+        return FC_E_NOMEM;
+    const enum fc_err err = fc_replica_read_begin(replica, &layer->read);
+    if (err != FC_OK)
+        return err;
+    layer->txn = fc_index_view(replica->index, layer->read.txn, &layer->side);
+    return read_sets(layer);
+}
+
+void fc_layer_close(struct fc_offer_layer *layer)
+{
+    struct feed_subjects *feeds = (struct feed_subjects *)(void *)layer->subjects.data;
+    for (size_t i = 0; i < layer->subjects.len / sizeof *feeds; i++)
+        fc_hash_table_finish(&feeds[i].docs);
+    if (layer->txn)
+        fc_replica_read_end(&layer->read);
+    fc_docs_destroy(layer->seen);
+    fc_docs_destroy(layer->active);
+    fc_docs_destroy(layer->follow_up);
+    fc_docs_destroy(layer->supporting);
+    fc_buf_finish(&layer->unmerged);
+    fc_buf_finish(&layer->subjects);
+    fc_buf_finish(&layer->hold);
+    *layer = (struct fc_offer_layer){0};
+}
+
+/* -- entries ----------------------------------------------------------------------------------- */
+
+enum fc_err fc_layer_locate(struct fc_offer_layer *layer, uint32_t doc, struct fc_stored_entry *out)
+{
+    struct fc_index_doc place;
+    struct fc_index_generation feed;
+    enum fc_err err = fc_index_doc_get(layer->txn, doc, &place);
+    if (err == FC_OK)
+        err = fc_index_generation_get(layer->txn, place.generation, &feed);
+    if (err != FC_OK)
+        return err == FC_E_MISSING ? FC_E_CORRUPT : err;
+    *out = (struct fc_stored_entry){.doc = doc,
+                                    .generation = place.generation,
+                                    .participant = feed.participant,
+                                    .entry.key_hash = place.key_hash};
+    return FC_OK;
+}
+
+/* A damaged content counts as none: `verify` reports it. */
+static enum fc_err read_content(struct fc_offer_layer *layer, struct fc_arena *arena,
+                                struct fc_stored_entry *out)
+{
+    struct fc_codec *codec;
+    struct fc_span frame;
+    enum fc_err err = fc_replica_codec(layer->replica, &codec);
+    if (err == FC_OK)
+        err = fc_entry_frame(layer->txn, out->generation, &out->entry, &frame);
+    if (err != FC_OK || frame.len == 0)
+        return err;
+    fc_buf_clear(&layer->hold);
+    err = fc_content_unpack(codec, frame, (size_t)out->entry.size, &layer->hold);
+    if (err != FC_OK || layer->hold.len == 0)
+        return err == FC_E_NOMEM ? err : FC_OK;
+    const char *copy = fc_arena_copy(arena, fc_buf_span(&layer->hold));
+    out->content = fc_span(copy, copy ? layer->hold.len : 0);
+    return copy ? FC_OK : FC_E_NOMEM;
+}
+
+enum fc_err fc_layer_read(struct fc_offer_layer *layer, uint32_t doc, size_t bytes_max,
+                          struct fc_arena *arena, struct fc_stored_entry *out)
+{
+    enum fc_err err = fc_layer_locate(layer, doc, out);
+    if (err != FC_OK)
+        return err;
+    const struct fc_hash key_hash = out->entry.key_hash;
+    fc_buf_clear(&layer->hold);
+    err = fc_entry_get(layer->txn, out->generation, &key_hash, &layer->hold, &out->entry);
+    if (err != FC_OK)
+        return err == FC_E_MISSING ? FC_E_CORRUPT : err;
+    out->key = fc_arena_copy(arena, out->entry.key);
+    out->entry.key.data = (const uint8_t *)out->key;
+    out->entry.media_type.data = (const uint8_t *)fc_arena_copy(arena, out->entry.media_type);
+    if (!out->key || !out->entry.media_type.data)
+        return FC_E_NOMEM;
+    return out->entry.size <= bytes_max ? read_content(layer, arena, out) : FC_OK;
+}
+
+enum fc_err fc_layer_generation(struct fc_offer_layer *layer, const struct fc_hash *participant,
+                                uint32_t *generation)
+{
+    struct fc_replica_row row;
+    const enum fc_err err = fc_replica_row_get(layer->replica, participant, &row);
+    *generation = err == FC_OK ? row.feed.generation : 0;
+    return err == FC_E_MISSING ? FC_OK : err;
+}
+
+enum fc_err fc_layer_find(struct fc_offer_layer *layer, uint32_t generation,
+                          const struct fc_hash *key_hash, uint32_t *doc)
+{
+    const enum fc_err err = fc_index_doc_find(layer->txn, generation, key_hash, doc);
+    return err == FC_OK && !fc_docs_has(layer->seen, *doc) ? FC_E_MISSING : err;
+}
+
+enum fc_err fc_layer_feed(struct fc_offer_layer *layer, uint32_t generation, struct fc_docs **docs)
+{
+    const struct fc_index_key prefix = fc_index_key_doc(FC_INDEX_MERGED, generation);
+    size_t count;
+    const struct unmerged *unmerged = unmerged_of(layer, &count);
+    *docs = fc_docs_create();
+    if (!*docs)
+        return FC_E_NOMEM;
+    const enum fc_err err = fc_index_docs_all(layer->txn, fc_index_span(&prefix), *docs);
+    fc_docs_and(*docs, layer->seen);
+    for (size_t i = 0; i < count; i++)
+        if (unmerged[i].generation == generation)
+            fc_docs_add(*docs, unmerged[i].doc);
+    return err;
+}
+
+/* -- subjects ---------------------------------------------------------------------------------- */
+
+struct column_page {
+    uint32_t number; /* + 1; 0: none has been read */
+    struct fc_span values;
+};
+
+static enum fc_err read_subject(struct fc_offer_layer *layer, struct column_page *page,
+                                uint32_t doc, uint32_t *subject)
+{
+    size_t count;
+    const struct unmerged *unmerged = unmerged_of(layer, &count);
+    const size_t at = count > 0 && doc >= unmerged[0].doc
+                          ? fc_lower_bound(i, count, unmerged[i].doc < doc)
+                          : count;
+    *subject = 0;
+    if (at < count && unmerged[at].doc == doc) {
+        *subject = unmerged[at].subject;
+        return FC_OK;
+    }
+    enum fc_err err = FC_OK;
+    if (page->number != (doc / FC_COLUMN_PAGE) + 1) {
+        page->number = (doc / FC_COLUMN_PAGE) + 1;
+        err = fc_offer_row_get(layer->txn, fc_index_key_column(FC_COLUMN_SUBJECT, page->number - 1),
+                               &page->values);
+    }
+    if (page->values.len == 0)
+        return err;
+    if (page->values.len != sizeof *subject * FC_COLUMN_PAGE)
+        return FC_E_CORRUPT;
+    *subject = fc_get_be32(page->values.data + (sizeof *subject * (doc % FC_COLUMN_PAGE)));
+    return FC_OK;
+}
+
+enum fc_err fc_layer_subject(struct fc_offer_layer *layer, uint32_t doc, uint32_t *subject)
+{
+    return read_subject(layer, &(struct column_page){0}, doc, subject);
+}
+
+static uint32_t look_up(const struct fc_hash_table *table, uint32_t subject,
+                        uint32_t docs[FC_SAME_SUBJECT_MAX])
+{
+    struct fc_hash_probe probe = fc_hash_table_probe(table, subject);
+    uint32_t count = 0;
+    while (count < FC_SAME_SUBJECT_MAX && fc_hash_probe_next(&probe))
+        docs[count++] = probe.value;
+    return count;
+}
+
+static enum fc_err load_subjects(struct fc_offer_layer *layer, struct feed_subjects *feed)
+{
+    struct fc_docs *docs = NULL;
+    struct column_page page = {0};
+    enum fc_err err = fc_layer_feed(layer, feed->generation, &docs);
+    for (struct fc_doc_walk walk = {.docs = docs}; err == FC_OK && fc_doc_walk_next(&walk);) {
+        uint32_t subject, same[FC_SAME_SUBJECT_MAX];
+        err = read_subject(layer, &page, walk.doc, &subject);
+        if (subject == 0 || look_up(&feed->docs, subject, same) == FC_SAME_SUBJECT_MAX)
+            continue;
+        err = fc_hash_table_reserve(&feed->docs, 1);
+        if (err == FC_OK)
+            fc_hash_table_add(&feed->docs, subject, walk.doc);
+    }
+    fc_docs_destroy(docs);
+    return err;
+}
+
+enum fc_err fc_layer_by_subject(struct fc_offer_layer *layer, uint32_t generation, uint32_t subject,
+                                uint32_t docs[FC_SAME_SUBJECT_MAX], uint32_t *count)
+{
+    struct feed_subjects *feeds = (struct feed_subjects *)(void *)layer->subjects.data;
+    for (size_t i = 0; i < layer->subjects.len / sizeof *feeds; i++) {
+        if (feeds[i].generation == generation) {
+            *count = look_up(&feeds[i].docs, subject, docs);
+            return FC_OK;
+        }
+    }
+    struct feed_subjects *feed = (void *)fc_buf_extend(&layer->subjects, sizeof *feed);
+    *count = 0;
+    if (!feed)
+        return FC_E_NOMEM;
+    *feed = (struct feed_subjects){.generation = generation};
+    const enum fc_err err = load_subjects(layer, feed);
+    *count = look_up(&feed->docs, subject, docs);
+    return err;
+}

@@ -1,0 +1,384 @@
+#include "store/derived/offers/lookup.h"
+
+#include "store/derived/offers/attest.h"
+#include "store/derived/offers/batch.h"
+#include "store/derived/offers/survey.h"
+#include "store/index/postings/supplements.h"
+#include "store/util/sorted.h"
+
+static bool is_ready(const struct fc_replica *replica)
+{
+    struct fc_offer_mark mark;
+    return fc_offer_mark(replica, &mark);
+}
+
+/* -- one entry --------------------------------------------------------------------------------- */
+
+/* FC_E_MISSING: it is gone, hidden or withheld. The entry's spans are not valid. */
+static enum fc_err find_shown(struct fc_replica *replica, const struct fc_hash *participant,
+                              struct fc_span key, struct fc_entry *entry)
+{
+    const struct fc_hash key_hash = fc_key_hash(key);
+    struct fc_buf hold = {0};
+    enum fc_err err = fc_replica_entry(replica, participant, &key_hash, &hold, entry);
+    fc_buf_finish(&hold);
+    if (err == FC_OK && (entry->state != FC_CONTENT_PRESENT ||
+                         fc_replica_hidden(replica, participant, entry->version)))
+        err = FC_E_MISSING;
+    return err == FC_E_CORRUPT ? FC_E_MISSING : err;
+}
+
+/* `*whole`: no linked entry was left out. */
+static enum fc_err copy_current(struct fc_replica *replica, const struct fc_hash *participant,
+                                struct fc_span rest, struct fc_buf *out, bool *whole)
+{
+    struct fc_replica *public = replica->derived ? replica->source : replica;
+    struct fc_linked_entry linked;
+    enum fc_err err = FC_OK;
+    *whole = true;
+    while (err == FC_OK && fc_supplement_next(&rest, &linked)) {
+        struct fc_entry entry;
+        err = find_shown(linked.is_restricted ? replica : public, participant, linked.key, &entry);
+        if (err == FC_OK && entry.status == FC_STATUS_ACTIVE &&
+            fc_hash_eq(&entry.commitment, &linked.commitment))
+            fc_supplement_append(out, &linked);
+        else
+            *whole = false;
+        if (err == FC_E_MISSING)
+            err = FC_OK;
+    }
+    return err == FC_OK ? fc_buf_check(out) : err;
+}
+
+static enum fc_err get_supplement(struct fc_replica *replica, struct fc_txn *txn,
+                                  uint32_t generation, const struct fc_hash *key_hash,
+                                  struct fc_buf *out, bool *whole)
+{
+    struct fc_index_generation feed;
+    struct fc_span stored;
+    fc_buf_clear(out);
+    *whole = true;
+    enum fc_err err = fc_supplement_get(txn, generation, key_hash, &stored);
+    if (err != FC_OK || stored.len == 0)
+        return err;
+    err = fc_index_generation_get(txn, generation, &feed);
+    if (err != FC_OK)
+        return err == FC_E_MISSING ? FC_E_CORRUPT : err;
+    return copy_current(replica, &feed.participant, stored, out, whole);
+}
+
+static enum fc_err find_carrier(struct fc_replica *replica, const struct fc_attestation *one)
+{
+    struct fc_entry entry;
+    const enum fc_err err = find_shown(replica, &one->participant, fc_span_str(one->key), &entry);
+    if (err != FC_E_MISSING || !replica->derived)
+        return err;
+    return find_shown(replica->source, &one->participant, fc_span_str(one->key), &entry);
+}
+
+/* Without one of the entries that it covers, a label is not shown until it is checked again. */
+static enum fc_err copy_attestations(struct fc_replica *replica, struct fc_span stored,
+                                     bool with_labels, struct fc_buf *out)
+{
+    struct fc_arena arena = {0};
+    struct fc_attestations all;
+    enum fc_err err = fc_attestations_unpack(stored, &arena, &all);
+    for (uint32_t i = 0; i < all.count && err == FC_OK; i++) {
+        err = find_carrier(replica, &all.items[i]);
+        if (err == FC_OK && (with_labels || all.items[i].kind != FC_ATTESTATION_LABEL))
+            fc_attestation_pack(&all.items[i], out);
+        if (err == FC_E_MISSING)
+            err = FC_OK;
+    }
+    fc_arena_finish(&arena);
+    if (err == FC_E_FORMAT)
+        return FC_E_CORRUPT;
+    return err == FC_OK ? fc_buf_check(out) : err;
+}
+
+enum fc_err fc_offer_extras_of_doc(struct fc_replica *replica, struct fc_txn *txn, uint32_t doc,
+                                   uint32_t generation, const struct fc_hash *key_hash,
+                                   struct fc_offer_extras *out)
+{
+    struct fc_span stored = {0};
+    bool whole;
+    fc_buf_clear(&out->attestations);
+    enum fc_err err = get_supplement(replica, txn, generation, key_hash, &out->supplement, &whole);
+    if (err == FC_OK)
+        err = fc_offer_row_get(txn, fc_offer_key_numbered(FC_OFFER_ROW_ATTESTATIONS, doc), &stored);
+    if (err != FC_OK || stored.len == 0)
+        return err;
+    return copy_attestations(replica, stored, whole, &out->attestations);
+}
+
+enum fc_err fc_offer_extras_get(struct fc_replica *replica, const struct fc_hash *participant,
+                                const struct fc_hash *key_hash, struct fc_offer_extras *out)
+{
+    struct fc_replica_row row;
+    struct fc_replica_read read;
+    struct fc_kv_prefix_view side;
+    fc_buf_clear(&out->supplement);
+    fc_buf_clear(&out->attestations);
+    enum fc_err err =
+        is_ready(replica) ? fc_replica_row_seen(replica, participant, &row) : FC_E_MISSING;
+    if (err == FC_OK)
+        err = fc_replica_read_begin(replica, &read);
+    if (err == FC_OK) {
+        struct fc_txn *txn = fc_index_view(replica->index, read.txn, &side);
+        uint32_t doc;
+        err = fc_index_doc_find(txn, row.feed.generation, key_hash, &doc);
+        if (err == FC_OK)
+            err = fc_offer_extras_of_doc(replica, txn, doc, row.feed.generation, key_hash, out);
+        fc_replica_read_end(&read);
+    }
+    return err == FC_E_MISSING ? FC_OK : err;
+}
+
+void fc_offer_extras_finish(struct fc_offer_extras *extras)
+{
+    fc_buf_finish(&extras->supplement);
+    fc_buf_finish(&extras->attestations);
+}
+
+enum fc_err fc_holder_attestations(struct fc_replica *replica, const struct fc_hash *participant,
+                                   struct fc_buf *out)
+{
+    struct fc_offer_run run;
+    if (!is_ready(replica))
+        return FC_OK;
+    enum fc_err err = fc_offer_run_open(&run, replica, NULL);
+    if (err == FC_OK)
+        err = fc_attest_holder(&run, participant, out);
+    fc_offer_run_close(&run);
+    return err;
+}
+
+/* -- what is pending --------------------------------------------------------------------------- */
+
+enum fc_err fc_offers_state(struct fc_replica *replica, struct fc_offers_state *out)
+{
+    struct fc_offer_run run;
+    struct fc_offer_survey survey = {0};
+    *out = (struct fc_offers_state){0};
+    if (!is_ready(replica))
+        return FC_OK;
+    enum fc_err err = fc_offer_run_open(&run, replica, NULL);
+    if (err == FC_OK)
+        err = fc_offer_survey_make(&run, &survey);
+    if (err == FC_OK)
+        *out = (struct fc_offers_state){fc_offer_survey_pending(&run, &survey), run.issuers.state};
+    fc_offer_survey_finish(&survey);
+    fc_offer_run_close(&run);
+    return err;
+}
+
+enum fc_err fc_offer_is_pending(struct fc_replica *replica, const struct fc_hash *participant,
+                                const struct fc_hash *key_hash, bool *pending)
+{
+    struct fc_offer_run run;
+    struct fc_offer_survey survey = {0};
+    uint32_t generation = 0, doc = 0;
+    *pending = false;
+    if (!is_ready(replica))
+        return FC_OK;
+    enum fc_err err = fc_offer_run_open(&run, replica, NULL);
+    if (err == FC_OK)
+        err = fc_layer_generation(run.layers, participant, &generation);
+    if (err == FC_OK)
+        err = fc_layer_find(run.layers, generation, key_hash, &doc);
+    if (err == FC_OK)
+        err = fc_offer_survey_make(&run, &survey);
+    *pending =
+        err == FC_OK && survey.watchful &&
+        (fc_docs_has(survey.appeared, doc) || fc_docs_has(survey.stored.of[FC_OFFERS_FRESH], doc));
+    fc_offer_survey_finish(&survey);
+    fc_offer_run_close(&run);
+    return err == FC_E_MISSING ? FC_OK : err;
+}
+
+/* -- a provider's offers ----------------------------------------------------------------------- */
+
+struct listing {
+    struct fc_offer_run run;
+    struct fc_arena arena;
+    const struct fc_hash *keys; /* sorted; NULL: all offers are listed */
+    size_t key_count;
+    fc_attested_offer_each *each;
+    void *ctx;
+};
+
+static bool is_among_keys(const struct listing *listing, struct fc_span key)
+{
+    const struct fc_hash hash = fc_key_hash(key);
+    return bsearch(&hash, listing->keys, listing->key_count, sizeof hash, fc_compare_hashes);
+}
+
+static bool is_bound(const struct listing *listing, const struct fc_attested_offer *offer)
+{
+    struct fc_span rest = offer->supplement;
+    struct fc_linked_entry linked;
+    bool has_label = false, bound = is_among_keys(listing, fc_span_str(offer->key));
+    for (uint32_t i = 0; i < offer->attestations.count; i++)
+        has_label |= offer->attestations.items[i].kind == FC_ATTESTATION_LABEL &&
+                     offer->attestations.items[i].problem == FC_PROBLEM_NONE;
+    while (has_label && !bound && fc_supplement_next(&rest, &linked))
+        bound = linked.statements.len > 0 && is_among_keys(listing, linked.key);
+    return has_label && bound;
+}
+
+static enum fc_err list_offer(struct listing *listing, uint32_t doc)
+{
+    struct fc_offer_layer *layer = listing->run.layers;
+    struct fc_stored_entry stored;
+    struct fc_span packed;
+    enum fc_err err = fc_offer_row_get(
+        layer->txn, fc_offer_key_numbered(FC_OFFER_ROW_ATTESTATIONS, doc), &packed);
+    if (err != FC_OK || packed.len == 0)
+        return err;
+    fc_arena_clear(&listing->arena);
+    err = fc_layer_read(layer, doc, 0, &listing->arena, &stored);
+    if (err != FC_OK)
+        return err;
+    struct fc_attested_offer offer = {
+        .participant = stored.participant, .key_hash = stored.entry.key_hash, .key = stored.key};
+    err = fc_attestations_unpack(packed, &listing->arena, &offer.attestations);
+    if (err == FC_OK)
+        err = fc_supplement_get(layer->txn, stored.generation, &offer.key_hash, &offer.supplement);
+    if (err != FC_OK)
+        return err == FC_E_FORMAT ? FC_E_CORRUPT : err;
+    return !listing->keys || is_bound(listing, &offer) ? listing->each(listing->ctx, &offer)
+                                                       : FC_OK;
+}
+
+/* Every offer watches its own key and those that it links. */
+static enum fc_err keep_watchers(struct listing *listing, const struct fc_hash *participant,
+                                 struct fc_docs *docs)
+{
+    struct fc_offer_sets sets;
+    enum fc_err err = fc_offer_sets_copy(&(struct fc_offer_sets){0}, &sets);
+    for (size_t i = 0; i < listing->key_count; i++)
+        fc_docs_add(listing->run.news.names,
+                    fc_name_hash(fc_name_in_feed(participant, fc_get_be32(listing->keys[i].b))));
+    if (err == FC_OK)
+        err = fc_offer_news_spread(&listing->run, NULL, 0, &sets);
+    fc_docs_and(docs, sets.of[FC_OFFERS_DUE]);
+    fc_offer_sets_finish(&sets);
+    return err;
+}
+
+static enum fc_err has_attestations(struct fc_replica *replica, bool *any)
+{
+    struct fc_replica_read read;
+    struct fc_kv_prefix_view side;
+    *any = false;
+    enum fc_err err = is_ready(replica) ? fc_replica_read_begin(replica, &read) : FC_E_MISSING;
+    if (err != FC_OK)
+        return err == FC_E_MISSING ? FC_OK : err;
+    err = fc_offer_rows_exist(fc_index_view(replica->index, read.txn, &side),
+                              fc_offer_key(FC_OFFER_ROW_ATTESTATIONS), any);
+    fc_replica_read_end(&read);
+    return err;
+}
+
+static enum fc_err list_offers(struct listing *listing, struct fc_replica *replica,
+                               const struct fc_hash *participant)
+{
+    struct fc_docs *docs = NULL;
+    uint32_t generation = 0;
+    bool any;
+    enum fc_err err = has_attestations(replica, &any);
+    if (err != FC_OK || !any)
+        return err;
+    err = fc_offer_run_open(&listing->run, replica, NULL);
+    if (err == FC_OK)
+        err = fc_layer_generation(listing->run.layers, participant, &generation);
+    if (err == FC_OK)
+        err = fc_layer_feed(listing->run.layers, generation, &docs);
+    if (err == FC_OK && listing->keys)
+        err = keep_watchers(listing, participant, docs);
+    for (struct fc_doc_walk walk = {.docs = docs}; err == FC_OK && fc_doc_walk_next(&walk);)
+        err = list_offer(listing, walk.doc);
+    fc_docs_destroy(docs);
+    fc_arena_finish(&listing->arena);
+    fc_offer_run_close(&listing->run);
+    return err;
+}
+
+enum fc_err fc_attested_offers(struct fc_replica *replica, const struct fc_hash *participant,
+                               fc_attested_offer_each *each, void *ctx)
+{
+    return list_offers(&(struct listing){.each = each, .ctx = ctx}, replica, participant);
+}
+
+enum fc_err fc_offers_bound_to(struct fc_replica *replica, const struct fc_hash *participant,
+                               const struct fc_hash *key_hashes, size_t count,
+                               fc_attested_offer_each *each, void *ctx)
+{
+    if (count == 0)
+        return FC_OK;
+    struct fc_hash *sorted = malloc(count * sizeof *sorted);
+    if (!sorted)
+        return FC_E_NOMEM;
+    memcpy(sorted, key_hashes, count * sizeof *sorted);
+    struct listing listing = {.keys = sorted,
+                              .key_count =
+                                  fc_sort_unique(sorted, count, sizeof *sorted, fc_compare_hashes),
+                              .each = each,
+                              .ctx = ctx};
+    const enum fc_err err = list_offers(&listing, replica, participant);
+    free(sorted);
+    return err;
+}
+
+/* -- changes ----------------------------------------------------------------------------------- */
+
+static enum fc_err append_change(struct fc_offer_layer *layer, const uint8_t *number,
+                                 struct fc_buf *out)
+{
+    struct fc_stored_entry stored;
+    uint32_t doc;
+    memcpy(&doc, number, sizeof doc);
+    if (!fc_docs_has(layer->seen, doc)) /* a later change or arrival reports it */
+        return FC_OK;
+    const enum fc_err err = fc_layer_locate(layer, doc, &stored);
+    if (err != FC_OK)
+        return err;
+    fc_buf_append(out, &stored.participant, sizeof stored.participant);
+    fc_buf_append(out, &stored.entry.key_hash, sizeof stored.entry.key_hash);
+    return fc_buf_check(out);
+}
+
+static enum fc_err read_changes(struct fc_offer_layer *layer, struct fc_offer_changes_position *at,
+                                size_t max, struct fc_buf *out, bool *more)
+{
+    struct fc_offer_counters counters;
+    const uint64_t epoch = layer->replica->index->epoch;
+    enum fc_err err = fc_offer_counters_get(layer->txn, &counters);
+    if (at->epoch != epoch || at->serial == 0 || at->serial > counters.changes)
+        *at = (struct fc_offer_changes_position){epoch, counters.changes + 1, 0};
+    for (size_t read = 0; err == FC_OK && at->serial <= counters.changes && read < max; read++) {
+        struct fc_span row;
+        err = fc_offer_row_get(layer->txn, fc_offer_key_numbered(FC_OFFER_ROW_CHANGES, at->serial),
+                               &row);
+        if (err == FC_OK && at->index < row.len / sizeof(uint32_t))
+            err = append_change(layer, row.data + (sizeof(uint32_t) * at->index++), out);
+        if (at->index >= row.len / sizeof(uint32_t))
+            *at = (struct fc_offer_changes_position){epoch, at->serial + 1, 0};
+    }
+    *more = at->serial <= counters.changes;
+    return err;
+}
+
+enum fc_err fc_offer_changes(struct fc_replica *replica, struct fc_offer_changes_position *position,
+                             size_t max, struct fc_buf *out, bool *more)
+{
+    struct fc_offer_layer layer;
+    *more = false;
+    if (!is_ready(replica))
+        return FC_OK;
+    enum fc_err err = fc_layer_open(&layer, replica);
+    if (err == FC_OK)
+        err = read_changes(&layer, position, max, out, more);
+    fc_layer_close(&layer);
+    return err;
+}

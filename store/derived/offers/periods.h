@@ -1,0 +1,30 @@
+/* The periods in which documents are attested, by scheme. A search compares them with its clock, so
+ * an expiry writes nothing. */
+#ifndef FC_STORE_DERIVED_OFFERS_PERIODS_H
+#define FC_STORE_DERIVED_OFFERS_PERIODS_H
+
+#include "store/derived/offers/pages.h"
+#include "store/model/description/attestation.h"
+
+/* Adds the periods of the attestations that have no problem or, with `remove`, takes them away. */
+void fc_periods_write(struct fc_page_writer *writer, uint32_t doc,
+                      struct fc_attestations attestations, bool remove);
+
+struct fc_periods_query {
+    struct fc_txn *txn; /* as the index sees it */
+    bool of_provider;   /* else of the offer itself */
+    uint64_t now_ms;    /* 0: only what has no end counts */
+    /* Lowered to the next start or end among the periods that were read. */
+    uint64_t *next_change_ms;
+};
+/* Adds the documents that are attested for a scheme, or for one of its editions or levels. Some
+ * may be gone or hidden. */
+FC_MUST_USE enum fc_err fc_periods_attested(const struct fc_periods_query *query,
+                                            const struct fc_code *scheme, struct fc_docs *docs);
+/* The same for each scheme that documents are counted under. An error of `each` is returned. */
+FC_MUST_USE enum fc_err fc_periods_each(const struct fc_periods_query *query,
+                                        enum fc_err (*each)(void *ctx, const struct fc_code *scheme,
+                                                            const struct fc_docs *docs),
+                                        void *ctx);
+
+#endif

@@ -1,0 +1,147 @@
+#include "store/derived/offers/run.h"
+
+#include "store/index/analyser/identifier_terms.h"
+#include "store/util/splitmix.h"
+
+enum { SCOPE_DOC = 1, SCOPE_LABELLED, SCOPE_ISSUER, SCOPE_PUBLIC };
+enum { ID_HOLDER, ID_FEED };
+enum { WATCHED_PAGE_BITS = 6 };
+
+struct fc_offer_name fc_name_in_feed(const struct fc_hash *participant, uint32_t id)
+{
+    return (struct fc_offer_name){fc_get_be64(participant->b), id};
+}
+
+struct fc_offer_name fc_name_of_key(const struct fc_hash *participant, const char *key)
+{
+    const struct fc_hash hash = fc_key_hash(fc_span_str(key));
+    return fc_name_in_feed(participant, fc_get_be32(hash.b));
+}
+
+struct fc_offer_name fc_name_of_subject(const struct fc_hash *participant, const char *subject)
+{
+    return fc_name_in_feed(participant, fc_column_of_subject(fc_span_str(subject)));
+}
+
+struct fc_offer_name fc_name_of_holder(const struct fc_hash *participant)
+{
+    return (struct fc_offer_name){~fc_get_be64(participant->b), ID_HOLDER};
+}
+
+bool fc_name_is_holder(struct fc_offer_name name)
+{
+    return name.id == ID_HOLDER;
+}
+
+struct fc_offer_name fc_name_of_feed(const struct fc_hash *participant)
+{
+    return (struct fc_offer_name){~fc_get_be64(participant->b), ID_FEED};
+}
+
+struct fc_offer_name fc_name_of_issuer(const char *id)
+{
+    const struct fc_hash hash = fc_key_hash(fc_span_str(id));
+    return (struct fc_offer_name){SCOPE_ISSUER, fc_get_be32(hash.b)};
+}
+
+struct fc_offer_name fc_name_of_public_evidence(void)
+{
+    return (struct fc_offer_name){SCOPE_PUBLIC, 0};
+}
+
+struct fc_offer_name fc_name_of_doc(uint32_t doc)
+{
+    return (struct fc_offer_name){SCOPE_DOC, doc};
+}
+
+struct fc_offer_name fc_name_of_labelled(const struct fc_hash *id_hash)
+{
+    return (struct fc_offer_name){SCOPE_LABELLED, fc_get_be32(id_hash->b)};
+}
+
+struct fc_offer_name fc_name_of_list(const char *issuer, const char *list)
+{
+    const struct fc_hash hash =
+        fc_hash2("fedcat.status.1", fc_span(issuer, strlen(issuer) + 1), fc_span_str(list));
+    return (struct fc_offer_name){fc_get_be64(hash.b), fc_get_be32(hash.b + 8)};
+}
+
+struct fc_offer_name fc_name_of_bit(struct fc_offer_name list, uint32_t index)
+{
+    return (struct fc_offer_name){~list.scope, index};
+}
+
+uint32_t fc_name_hash(struct fc_offer_name name)
+{
+    return (uint32_t)fc_splitmix_scramble(fc_splitmix_scramble(name.scope) + name.id);
+}
+
+enum fc_err fc_offer_run_open(struct fc_offer_run *run, struct fc_replica *replica,
+                              const struct fc_issuer_checks *checks)
+{
+    struct fc_offer_news *news = &run->news;
+    *run = (struct fc_offer_run){
+        .layer_count = replica->derived ? 2 : 1,
+        .checks = checks,
+        .news = {fc_docs_create(), fc_docs_create(), fc_docs_create(), fc_docs_create()}};
+    if (!news->names || !news->urgent_names || !news->docs || !news->urgent_docs)
+        return FC_E_NOMEM;
+    enum fc_err err = fc_layer_open(&run->layers[0], replica);
+    if (err == FC_OK && replica->derived)
+        err = fc_layer_open(&run->layers[1], replica->source);
+    return err == FC_OK ? fc_issuers_in_force(fc_run_public_layer(run)->replica, &run->issuers)
+                        : err;
+}
+
+void fc_offer_run_close(struct fc_offer_run *run)
+{
+    fc_layer_close(&run->layers[1]);
+    fc_layer_close(&run->layers[0]);
+    fc_issuers_finish(&run->issuers);
+    fc_docs_destroy(run->news.names);
+    fc_docs_destroy(run->news.urgent_names);
+    fc_docs_destroy(run->news.docs);
+    fc_docs_destroy(run->news.urgent_docs);
+    fc_hash_map_finish(&run->links);
+    fc_hash_map_finish(&run->lists);
+    fc_arena_finish(&run->arena);
+}
+
+const struct fc_certificate *fc_offer_run_certificate(const struct fc_offer_run *run,
+                                                      const struct fc_hash *participant)
+{
+    struct fc_participant member;
+    if (fc_ledger_participant(run->layers[0].replica->ledger, participant, &member) != FC_OK)
+        return NULL;
+    return &member.certificate->certificate;
+}
+
+bool fc_offer_run_in_good_standing(const struct fc_offer_run *run,
+                                   const struct fc_hash *participant)
+{
+    const struct fc_ledger *ledger = run->layers[0].replica->ledger;
+    struct fc_participant member;
+    return fc_ledger_participant(ledger, participant, &member) == FC_OK && !member.revocation &&
+           !member.contested && !member.recovery_frozen &&
+           !fc_ledger_pin_may_expel(ledger, participant);
+}
+
+void fc_offer_job_watch(struct fc_offer_job *job, struct fc_offer_name name)
+{
+    const uint32_t hash = fc_name_hash(name);
+    fc_buf_append(&job->watched, &hash, sizeof hash);
+}
+
+void fc_offer_job_finish(struct fc_offer_job *job)
+{
+    fc_buf_finish(&job->watched);
+    fc_buf_finish(&job->supplement);
+    fc_buf_finish(&job->attestations);
+    fc_buf_finish(&job->evidence);
+    fc_buf_finish(&job->kept_lists);
+}
+
+struct fc_page_table fc_watched_table(void)
+{
+    return (struct fc_page_table){fc_offer_key(FC_OFFER_ROW_WATCHED), WATCHED_PAGE_BITS};
+}

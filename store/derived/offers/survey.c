@@ -1,0 +1,254 @@
+#include "store/derived/offers/survey.h"
+
+#include "store/derived/offers/evidence.h"
+#include "store/derived/offers/facts.h"
+
+void fc_offer_survey_finish(struct fc_offer_survey *survey)
+{
+    fc_offer_sets_finish(&survey->stored);
+    fc_docs_destroy(survey->appeared);
+    fc_docs_destroy(survey->vanished);
+    fc_docs_destroy(survey->restated);
+    fc_buf_finish(&survey->facts);
+    *survey = (struct fc_offer_survey){0};
+}
+
+static struct fc_docs *difference(const struct fc_docs *docs, const struct fc_docs *except)
+{
+    struct fc_docs *rest = fc_docs_copy(docs);
+    if (rest)
+        fc_docs_minus(rest, except);
+    return rest;
+}
+
+static enum fc_err compare_documents(const struct fc_offer_layer *layer,
+                                     struct fc_offer_survey *out)
+{
+    struct fc_docs *const *stored = out->stored.of;
+    struct fc_docs *ended = difference(stored[FC_OFFERS_ACTIVE], layer->active);
+    out->appeared = difference(layer->seen, stored[FC_OFFERS_SEEN]);
+    out->vanished = difference(stored[FC_OFFERS_SEEN], layer->seen);
+    out->restated = difference(layer->active, stored[FC_OFFERS_ACTIVE]);
+    const bool has_memory = ended && out->appeared && out->vanished && out->restated;
+    if (has_memory) {
+        fc_docs_or(out->restated, ended);
+        fc_docs_minus(out->restated, out->appeared);
+        fc_docs_minus(out->restated, out->vanished);
+    }
+    fc_docs_destroy(ended);
+    return has_memory ? FC_OK : FC_E_NOMEM;
+}
+
+enum fc_err fc_offer_survey_make(struct fc_offer_run *run, struct fc_offer_survey *out)
+{
+    struct fc_offer_layer *layer = run->layers;
+    struct fc_span facts = {0};
+    *out = (struct fc_offer_survey){0};
+    enum fc_err err = fc_offer_sets_read(layer->txn, &out->stored);
+    if (err == FC_OK)
+        err = compare_documents(layer, out);
+    if (err == FC_OK)
+        err = fc_evidence_exists(run, NULL, &out->watchful);
+    if (err != FC_OK)
+        return err;
+    out->watchful |= fc_docs_count(out->stored.of[FC_OFFERS_TRACKED]) > 0 ||
+                     fc_docs_count_and(out->appeared, layer->follow_up) > 0;
+    if (!out->watchful)
+        return FC_OK;
+    err = fc_offer_facts_make(run, &out->facts);
+    if (err == FC_OK)
+        err = fc_offer_row_get(layer->txn, fc_offer_key(FC_OFFER_ROW_FACTS), &facts);
+    out->facts_changed = !fc_span_eq(facts, fc_buf_span(&out->facts));
+    return err;
+}
+
+uint64_t fc_offer_survey_pending(const struct fc_offer_run *run,
+                                 const struct fc_offer_survey *survey)
+{
+    const uint64_t known = fc_docs_count(survey->stored.of[FC_OFFERS_DUE]) +
+                           fc_docs_count_and(survey->appeared, run->layers[0].follow_up);
+    const bool changed = survey->facts_changed || fc_docs_count(survey->appeared) > 0 ||
+                         fc_docs_count(survey->vanished) > 0 || fc_docs_count(survey->restated) > 0;
+    return known == 0 && survey->watchful && changed ? 1 : known;
+}
+
+/* -- from changes to names --------------------------------------------------------------------- */
+
+struct reader {
+    struct fc_offer_run *run;
+    bool has_watchers, has_evidence;
+    uint32_t generation; /* of the last document, and whether a register lists its feed's owner */
+    bool is_holder;
+};
+
+static enum fc_err has_evidence(struct reader *reader, const struct fc_stored_entry *stored,
+                                uint32_t subject, bool *found)
+{
+    const struct fc_hash *participant = &stored->participant;
+    const struct fc_offer_name holder = fc_name_of_holder(participant);
+    const struct fc_offer_name names[] = {
+        fc_name_of_labelled(&stored->entry.key_hash),
+        fc_name_in_feed(participant, fc_get_be32(stored->entry.key_hash.b)),
+        fc_name_in_feed(participant, subject)};
+    enum fc_err err = FC_OK;
+    if (reader->generation != stored->generation)
+        err = fc_evidence_exists(reader->run, &holder, &reader->is_holder);
+    reader->generation = stored->generation;
+    *found = reader->is_holder && !fc_docs_has(reader->run->layers[0].supporting, stored->doc);
+    for (size_t i = 0; i < (subject ? 3U : 2U) && err == FC_OK && !*found; i++)
+        err = fc_evidence_exists(reader->run, &names[i], found);
+    return err;
+}
+
+/* Those who look for the document are due and, if evidence waits for it, so is the document. */
+static enum fc_err note_document(struct reader *reader, uint32_t doc, struct fc_docs *due)
+{
+    struct fc_offer_run *run = reader->run;
+    struct fc_stored_entry stored;
+    uint32_t subject = 0;
+    bool found = false;
+    enum fc_err err = fc_layer_locate(run->layers, doc, &stored);
+    if (err == FC_OK)
+        err = fc_layer_subject(run->layers, doc, &subject);
+    if (err == FC_OK && reader->has_watchers) {
+        const uint32_t key = fc_get_be32(stored.entry.key_hash.b);
+        fc_docs_add(run->news.names, fc_name_hash(fc_name_in_feed(&stored.participant, key)));
+        if (subject)
+            fc_docs_add(run->news.names,
+                        fc_name_hash(fc_name_in_feed(&stored.participant, subject)));
+    }
+    if (err == FC_OK && reader->has_evidence && !fc_docs_has(due, doc))
+        err = has_evidence(reader, &stored, subject, &found);
+    if (found)
+        fc_docs_add(due, doc);
+    return err;
+}
+
+static enum fc_err note_documents(struct fc_offer_run *run, const struct fc_offer_survey *survey,
+                                  struct fc_docs *due)
+{
+    struct reader reader = {
+        .run = run, .has_watchers = fc_docs_count(survey->stored.of[FC_OFFERS_TRACKED]) > 0};
+    const struct fc_docs *const changed[] = {survey->appeared, survey->restated};
+    enum fc_err err = fc_evidence_exists(run, NULL, &reader.has_evidence);
+    if (!reader.has_watchers && !reader.has_evidence)
+        return err;
+    for (size_t i = 0; i < sizeof changed / sizeof changed[0]; i++)
+        for (struct fc_doc_walk walk = {.docs = changed[i]};
+             err == FC_OK && fc_doc_walk_next(&walk);)
+            err = note_document(&reader, walk.doc, due);
+    for (struct fc_doc_walk walk = {.docs = survey->vanished}; fc_doc_walk_next(&walk);)
+        fc_docs_add(run->news.names, fc_name_hash(fc_name_of_doc(walk.doc)));
+    return err;
+}
+
+static enum fc_err note_facts(struct fc_offer_run *run, const struct fc_offer_survey *survey)
+{
+    struct fc_span before;
+    const enum fc_err err =
+        fc_offer_row_get(run->layers[0].txn, fc_offer_key(FC_OFFER_ROW_FACTS), &before);
+    fc_offer_facts_compare(before, fc_buf_span(&survey->facts), run->news.names);
+    if (run->layer_count > 1 &&
+        fc_docs_has(run->news.names, fc_name_hash(fc_name_of_public_evidence())))
+        fc_docs_or(run->news.docs, run->layers[0].seen);
+    return err;
+}
+
+/* Adds the documents that are in both sets. */
+static enum fc_err add_common(struct fc_docs *to, const struct fc_docs *a, const struct fc_docs *b)
+{
+    struct fc_docs *both = fc_docs_and_of(a, b);
+    fc_docs_or(to, both);
+    fc_docs_destroy(both);
+    return both ? FC_OK : FC_E_NOMEM;
+}
+
+static void replace(struct fc_docs *docs, const struct fc_docs *with)
+{
+    fc_docs_and(docs, NULL);
+    fc_docs_or(docs, with);
+}
+
+enum fc_err fc_offer_survey_apply(struct fc_offer_run *run, const struct fc_offer_survey *survey,
+                                  struct fc_offer_sets *sets)
+{
+    const struct fc_offer_layer *layer = run->layers;
+    struct fc_docs *due = sets->of[FC_OFFERS_DUE];
+    replace(sets->of[FC_OFFERS_SEEN], layer->seen);
+    replace(sets->of[FC_OFFERS_ACTIVE], layer->active);
+    if (!survey->watchful)
+        return FC_OK;
+    enum fc_err err = add_common(due, survey->appeared, layer->follow_up);
+    if (err == FC_OK)
+        err = add_common(due, survey->restated, layer->follow_up);
+    if (err == FC_OK)
+        err = add_common(due, survey->vanished, sets->of[FC_OFFERS_TRACKED]);
+    if (err == FC_OK && survey->facts_changed)
+        err = note_facts(run, survey);
+    if (err == FC_OK)
+        err = note_documents(run, survey, due);
+    if (err == FC_OK)
+        err = fc_offer_news_spread(run, NULL, 0, sets);
+    return err == FC_OK ? add_common(sets->of[FC_OFFERS_FRESH], survey->appeared, due) : err;
+}
+
+/* -- from names to documents ------------------------------------------------------------------- */
+
+/* Most names are not news, and one bit tells that faster than the set does. */
+enum { FILTER_BITS = 1 << 16 };
+struct matcher {
+    struct fc_offer_news *news;
+    uint64_t filter[FILTER_BITS / 64];
+};
+
+/* The first name is the document's own. */
+static void match(struct matcher *matcher, uint32_t doc, struct fc_span watched)
+{
+    struct fc_offer_news *news = matcher->news;
+    for (size_t at = sizeof(uint32_t); at + sizeof(uint32_t) <= watched.len;
+         at += sizeof(uint32_t)) {
+        uint32_t name;
+        memcpy(&name, watched.data + at, sizeof name);
+        if (!(matcher->filter[name % FILTER_BITS / 64] >> (name % 64) & 1) ||
+            !fc_docs_has(news->names, name))
+            continue;
+        fc_docs_add(fc_docs_has(news->urgent_names, name) ? news->urgent_docs : news->docs, doc);
+    }
+}
+
+static enum fc_err match_stored(struct matcher *matcher, struct fc_txn *txn)
+{
+    const struct fc_page_table table = fc_watched_table();
+    struct fc_kv_scan scan = fc_kv_scan(txn, FC_TABLE_INDEX, fc_index_span(&table.prefix));
+    while (fc_kv_scan_next(&scan)) {
+        struct fc_page_reader reader = fc_page_reader(scan.key, scan.value, table.bits);
+        while (fc_page_next(&reader))
+            match(matcher, reader.doc, reader.record);
+        if (reader.rest.len > 0)
+            scan.err = FC_E_CORRUPT;
+    }
+    return fc_kv_scan_end(&scan);
+}
+
+enum fc_err fc_offer_news_spread(struct fc_offer_run *run, const struct fc_offer_job *jobs,
+                                 size_t count, struct fc_offer_sets *sets)
+{
+    struct fc_offer_news *news = &run->news;
+    struct matcher matcher = {.news = news};
+    enum fc_err err = FC_OK;
+    fc_docs_or(news->names, news->urgent_names);
+    for (struct fc_doc_walk walk = {.docs = news->names}; fc_doc_walk_next(&walk);)
+        matcher.filter[walk.doc % FILTER_BITS / 64] |= (uint64_t)1 << (walk.doc % 64);
+    if (fc_docs_count(news->names) > 0)
+        err = match_stored(&matcher, run->layers[0].txn);
+    for (size_t i = 0; i < count; i++)
+        match(&matcher, jobs[i].doc, fc_buf_span(&jobs[i].watched));
+    fc_docs_or(sets->of[FC_OFFERS_DUE], news->docs);
+    fc_docs_or(sets->of[FC_OFFERS_DUE], news->urgent_docs);
+    fc_docs_or(sets->of[FC_OFFERS_URGENT], news->urgent_docs);
+    fc_docs_and(news->names, NULL);
+    fc_docs_and(news->urgent_names, NULL);
+    fc_docs_and(news->docs, NULL);
+    fc_docs_and(news->urgent_docs, NULL);
+    return err;
+}
