@@ -28,6 +28,8 @@ struct fc_facet_definition {
     const char *values; /* "yes, no": all its values or, with a code list, some */
 };
 
+#define FC_SCHEME_EXAMPLES "gaia-x, gaia-x-l1, gaia-x-l2, iso-27001, secnumcloud, c5, hds, ..."
+
 /* X(id, name, alias, values for docs/use/searching.md, members of its definition). The facets from
  * CONFORMS on are not terms of a document. */
 /* clang-format off */
@@ -52,7 +54,7 @@ struct fc_facet_definition {
       .number = 3, .form = FC_FACET_AS_FOLDED, CODES(LANGUAGE))                                    \
     X(LABEL, "label", "certification",                                                             \
       "any label or certification that the entry names, in any spelling and even if it has "       \
-      "ended; a standard that it claims to conform to matches `keyword`, not `label`",             \
+      "ended, or that is attested; a standard that it conforms to matches `keyword` instead",      \
       .number = 4, .form = FC_FACET_AS_FOLDED)                                                     \
     X(STATE, "state", "status", "`active`, `deprecated`, `ended`, `revoked` or `contested`",       \
       .number = 5, .form = FC_FACET_AS_FOLDED,                                                     \
@@ -100,7 +102,7 @@ struct fc_facet_definition {
       "and headquarters must be stated",                                                           \
       .number = 21, .form = FC_FACET_AS_SET, .strict = true)                                       \
     X(CERTIFIED, "certified", "",                                                                  \
-      "a certificate that it claims and that has not ended: a scheme such as `iso-27001` or "      \
+      "a certificate, claimed or attested, that has not ended: a scheme such as `iso-27001` or "   \
       "`secnumcloud`, an edition (`iso-27001:2022`), or the name of an unlisted scheme",           \
       .number = 22, CODES(SCHEME), .strict = true)                                                 \
     X(EXIT, "exit", "", "`stated`: it gives terms for leaving, such as how data is exported",      \
@@ -121,6 +123,13 @@ struct fc_facet_definition {
       "the verdict under the federation's rules: `yes`, `no`, "                                    \
       "`no_rule`, `unchecked` or `pending`",                                                       \
       .number = 17, .values = "yes, no, no_rule, unchecked, pending")                              \
+    X(ATTESTED, "attested", "",                                                                    \
+      "a scheme, such as `gaia-x-l2` or `secnumcloud`, that a trusted issuer attests for this "    \
+      "offer now",                                                                                 \
+      .number = 26, CODES(SCHEME), .strict = true, .values = FC_SCHEME_EXAMPLES)                   \
+    X(PROVIDER_ATTESTED, "provider-attested", "",                                                  \
+      "a scheme that a trusted register lists for the offer's provider as a whole",                \
+      .number = 27, CODES(SCHEME), .strict = true, .values = FC_SCHEME_EXAMPLES)                   \
     X(RESTRICTED, "restricted", "",                                                                \
       "`yes` for the restricted offers that you are signed in to read, `no` for "                  \
       "public entries",                                                                            \

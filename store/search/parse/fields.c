@@ -144,6 +144,8 @@ static bool facet_value(enum fc_facet facet, struct fc_span value, struct fc_spa
         *known = name ? fc_span_str(name) : value;
         return name != NULL;
     }
+    if (facet == FC_FACET_ATTESTED || facet == FC_FACET_PROVIDER_ATTESTED)
+        return fc_code_find(FC_CODES_SCHEME, value) != NULL;
     if (facet == FC_FACET_PRICE && fc_range_price_read(value, &range))
         return true;
     if (facet == FC_FACET_LICENSE)

@@ -113,6 +113,8 @@ struct fc_query {
     bool snippets; /* read the documents of hits for names and snippets */
     bool together; /* merge entries that hold the same dataset into one hit that lists them all
                       (store/search/read/duplicates.h); `total` still counts entries */
+    /* Leave out addresses, prices, labels and the like, unless it asks for a key or their kind. */
+    bool hide_supporting;
     uint64_t now_ms; /* which certificates must be valid at; 0: none that has an end counts */
     struct fc_span cursor; /* from the previous page; empty: the first page. Borrowed */
 };

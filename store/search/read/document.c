@@ -78,7 +78,20 @@ static enum fc_err read_content(struct fc_search_run *run, const struct fc_index
     return FC_OK;
 }
 
-enum fc_err fc_run_content(struct fc_search_run *run, uint32_t doc, struct fc_buf *plain)
+static enum fc_err read_extras(struct fc_search_run *run, uint32_t doc,
+                               const struct fc_index_doc *place, struct fc_run_text *text)
+{
+    return fc_offer_extras_of_doc(run->replica, run->txn, doc, place->generation, &place->key_hash,
+                                  &text->extras);
+}
+
+void fc_run_text_finish(struct fc_run_text *text)
+{
+    fc_buf_finish(&text->plain);
+    fc_offer_extras_finish(&text->extras);
+}
+
+enum fc_err fc_run_content(struct fc_search_run *run, uint32_t doc, struct fc_run_text *text)
 {
     struct fc_index_doc place;
     struct fc_entry entry;
@@ -87,13 +100,43 @@ enum fc_err fc_run_content(struct fc_search_run *run, uint32_t doc, struct fc_bu
     if (err == FC_OK)
         err = fc_run_entry(run, &place, &entry);
     if (err == FC_OK)
-        err = read_content(run, &place, &entry, plain);
+        err = read_content(run, &place, &entry, &text->plain);
+    if (err == FC_OK)
+        err = read_extras(run, doc, &place, text);
     return err == FC_E_MISSING ? FC_E_CORRUPT : err;
 }
 
-enum fc_err fc_run_cached_hit(struct fc_search_run *run, const struct fc_index_doc *place,
-                              const struct fc_entry *entry, struct fc_buf *plain,
-                              const struct fc_cached_hit **cached)
+enum fc_err fc_run_text_read(const struct fc_run_text *text, struct fc_document *out,
+                             void (*each)(void *ctx, const struct fc_document_text *text),
+                             void *ctx)
+{
+    const struct fc_document_extras extras = {.supplement = fc_buf_span(&text->extras.supplement)};
+    if (text->plain.len == 0)
+        return FC_E_MISSING;
+    return fc_document_index_cached(NULL, fc_buf_span(&text->plain), &extras, out, each, ctx);
+}
+
+/* The commitments of the linked entries stand for their statements. */
+static struct fc_hash cache_key(const struct fc_entry *entry, struct fc_span supplement)
+{
+    struct fc_linked_entry linked;
+    struct fc_hasher hasher;
+    if (supplement.len == 0)
+        return entry->commitment;
+    fc_hasher_init(&hasher, "fedcat.linked.1");
+    fc_hasher_add(&hasher, fc_span(entry->commitment.b, sizeof entry->commitment.b));
+    while (fc_supplement_next(&supplement, &linked)) {
+        const uint32_t lengths[] = {(uint32_t)linked.iri.len, (uint32_t)linked.statements.len};
+        fc_hasher_add(&hasher, fc_span(lengths, sizeof lengths));
+        fc_hasher_add(&hasher, linked.iri);
+        fc_hasher_add(&hasher, fc_span(linked.commitment.b, sizeof linked.commitment.b));
+    }
+    return fc_hasher_end(&hasher);
+}
+
+enum fc_err fc_run_cached_hit(struct fc_search_run *run, uint32_t doc,
+                              const struct fc_index_doc *place, const struct fc_entry *entry,
+                              struct fc_run_text *text, const struct fc_cached_hit **cached)
 {
     struct fc_query_memory *memory = run->memory;
     *cached = NULL;
@@ -101,19 +144,25 @@ enum fc_err fc_run_cached_hit(struct fc_search_run *run, const struct fc_index_d
         return FC_OK;
     if (!memory->cache)
         memory->cache = fc_hit_cache_create(run->replica->budget);
-    if (!memory->cache)
-        return FC_E_NOMEM;
-    *cached = fc_hit_cache_find(memory->cache, &entry->commitment);
-    enum fc_err err = *cached ? FC_OK : read_content(run, place, entry, plain);
-    if (err == FC_OK && !*cached && plain->len > 0)
-        err = fc_hit_cache_read(memory->cache, &entry->commitment, fc_buf_span(plain), cached);
+    enum fc_err err = memory->cache ? read_extras(run, doc, place, text) : FC_E_NOMEM;
+    if (err != FC_OK)
+        return err;
+    const struct fc_span supplement = fc_buf_span(&text->extras.supplement);
+    const struct fc_hash key = cache_key(entry, supplement);
+    *cached = fc_hit_cache_find(memory->cache, &key);
+    if (*cached)
+        return FC_OK;
+    err = read_content(run, place, entry, &text->plain);
+    if (err == FC_OK && text->plain.len > 0)
+        err = fc_hit_cache_read(memory->cache, &key, fc_buf_span(&text->plain), supplement, cached);
     return err == FC_E_MISSING ? FC_E_CORRUPT : err;
 }
 
-/* One document's display fields; `plain` backs them unless they are cached. */
-static enum fc_err hit_at(struct fc_search_run *run, uint32_t doc, struct fc_buf *plain,
+/* One document's display fields. */
+static enum fc_err hit_at(struct fc_search_run *run, uint32_t doc,
                           const struct fc_cached_hit **cached)
 {
+    struct fc_run_text text = {0};
     struct fc_index_doc place;
     struct fc_entry entry;
     *cached = NULL;
@@ -122,7 +171,8 @@ static enum fc_err hit_at(struct fc_search_run *run, uint32_t doc, struct fc_buf
     if (err == FC_OK)
         err = fc_run_entry(run, &place, &entry);
     if (err == FC_OK)
-        err = fc_run_cached_hit(run, &place, &entry, plain, cached);
+        err = fc_run_cached_hit(run, doc, &place, &entry, &text, cached);
+    fc_run_text_finish(&text);
     return err == FC_E_MISSING ? FC_E_CORRUPT : err;
 }
 
@@ -187,11 +237,9 @@ struct fc_span fc_run_one_line(struct fc_search_run *run, struct fc_span text)
 
 enum fc_err fc_run_name(struct fc_search_run *run, uint32_t doc, struct fc_span *name)
 {
-    struct fc_buf plain = {0};
     const struct fc_cached_hit *cached;
-    enum fc_err err = hit_at(run, doc, &plain, &cached);
+    enum fc_err err = hit_at(run, doc, &cached);
     *name = err == FC_OK && cached ? fc_run_one_line(run, cached->name) : (struct fc_span){0};
-    fc_buf_finish(&plain);
     return err;
 }
 
@@ -199,11 +247,9 @@ enum fc_err fc_run_is_named(struct fc_search_run *run, uint32_t doc, struct fc_s
                             bool *is)
 {
     char name[FC_QUERY_TEXT_BYTES_MAX + 1];
-    struct fc_buf plain = {0};
     const struct fc_cached_hit *cached;
-    enum fc_err err = hit_at(run, doc, &plain, &cached);
+    enum fc_err err = hit_at(run, doc, &cached);
     *is = err == FC_OK && cached && cached->name.data &&
           fc_span_eq(fc_span(name, fc_fold(cached->name, name, sizeof name)), folded);
-    fc_buf_finish(&plain);
     return err;
 }

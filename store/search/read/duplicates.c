@@ -53,7 +53,7 @@ static void read_participant(struct fc_search_run *run, struct holding *holding)
 }
 
 /* `*holds` is false if the content is missing. */
-static enum fc_err read_holding(struct fc_search_run *run, uint32_t doc, struct fc_buf *plain,
+static enum fc_err read_holding(struct fc_search_run *run, uint32_t doc, struct fc_run_text *text,
                                 struct holding *holding, bool *holds)
 {
     struct fc_index_doc place;
@@ -72,7 +72,7 @@ static enum fc_err read_holding(struct fc_search_run *run, uint32_t doc, struct 
                                                         .key_hash = place.key_hash,
                                                         .key = fc_run_keep(run, entry.key),
                                                         .view = run->view};
-        err = fc_run_cached_hit(run, &place, &entry, plain, &cached);
+        err = fc_run_cached_hit(run, doc, &place, &entry, text, &cached);
     }
     *holds = err == FC_OK && cached;
     if (*holds) {
@@ -193,7 +193,7 @@ enum fc_err fc_run_duplicates(struct fc_search_run *run, uint32_t doc,
 {
     uint32_t docs[FC_DUPLICATES_MAX], held = 0, own = FC_DUPLICATES_MAX;
     struct holding list[FC_DUPLICATES_MAX];
-    struct fc_buf plain = {0};
+    struct fc_run_text text = {0};
     size_t named;
     *count = 0;
     enum fc_err err = list_namesakes(run, doc, docs, &named);
@@ -201,12 +201,12 @@ enum fc_err fc_run_duplicates(struct fc_search_run *run, uint32_t doc,
         return err;
     for (size_t i = 0; i < named && err == FC_OK; i++) {
         bool holds;
-        err = read_holding(run, docs[i], &plain, &list[held], &holds);
+        err = read_holding(run, docs[i], &text, &list[held], &holds);
         if (holds && docs[i] == doc)
             own = held;
         held += holds;
     }
-    fc_buf_finish(&plain);
+    fc_run_text_finish(&text);
     if (err == FC_OK)
         err = run->err;
     if (err != FC_OK || own == FC_DUPLICATES_MAX)

@@ -53,18 +53,17 @@ static void add_provider_vote(struct fc_span value, const struct fc_document *do
 static enum fc_err ask_document(struct fc_search_run *run, uint32_t doc, enum fc_facet facet,
                                 struct fc_span value, struct votes *votes)
 {
-    struct fc_buf plain = {0};
+    struct fc_run_text text = {0};
     struct fc_document document = {0};
-    enum fc_err err = fc_run_content(run, doc, &plain);
-    bool read = err == FC_OK && plain.len > 0 &&
-                fc_document_index(fc_buf_span(&plain), &document, NULL, NULL) == FC_OK;
+    enum fc_err err = fc_run_content(run, doc, &text);
+    bool read = err == FC_OK && fc_run_text_read(&text, &document, NULL, NULL) == FC_OK;
     if (read && facet == FC_FACET_PROVIDER)
         add_provider_vote(value, &document, votes);
     else if (read)
         add_vote(facet, value, facet == FC_FACET_LABEL ? document.labels : document.themes,
                  facet == FC_FACET_LABEL ? document.label_count : document.theme_count, votes);
     fc_document_finish(&document);
-    fc_buf_finish(&plain);
+    fc_run_text_finish(&text);
     return err;
 }
 

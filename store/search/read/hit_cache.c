@@ -42,15 +42,15 @@ size_t fc_hit_cache_bytes(const struct fc_hit_cache *cache)
     return cache->hits.claim.bytes;
 }
 
-void fc_hit_cache_prefetch(const struct fc_hit_cache *cache, const struct fc_hash *commitment)
+void fc_hit_cache_prefetch(const struct fc_hit_cache *cache, const struct fc_hash *key)
 {
-    fc_cache_prefetch(&cache->hits, fc_span(commitment->b, sizeof commitment->b));
+    fc_cache_prefetch(&cache->hits, fc_span(key->b, sizeof key->b));
 }
 
 const struct fc_cached_hit *fc_hit_cache_find(struct fc_hit_cache *cache,
-                                              const struct fc_hash *commitment)
+                                              const struct fc_hash *key)
 {
-    return fc_cache_find(&cache->hits, fc_span(commitment->b, sizeof commitment->b));
+    return fc_cache_find(&cache->hits, fc_span(key->b, sizeof key->b));
 }
 
 /* -- reading ----------------------------------------------------------------------------------- */
@@ -126,17 +126,17 @@ static void put_facts(const struct fc_document *document, struct fc_document_fac
         }
 }
 
-static struct fc_cached_hit *allocate(struct fc_hit_cache *cache, const struct fc_hash *commitment,
+static struct fc_cached_hit *allocate(struct fc_hit_cache *cache, const struct fc_hash *key,
                                       size_t bytes)
 {
     if (bytes <= FC_CACHED_HIT_BYTES_MAX)
-        return fc_cache_add(&cache->hits, fc_span(commitment->b, sizeof commitment->b), bytes, 0);
+        return fc_cache_add(&cache->hits, fc_span(key->b, sizeof key->b), bytes, 0);
     free(cache->large);
     cache->large = malloc(bytes);
     return cache->large;
 }
 
-static struct fc_cached_hit *make(struct fc_hit_cache *cache, const struct fc_hash *commitment,
+static struct fc_cached_hit *make(struct fc_hit_cache *cache, const struct fc_hash *key,
                                   const struct fc_document *document)
 {
     size_t count = cache->texts.len / sizeof(struct fc_cached_text);
@@ -147,7 +147,7 @@ static struct fc_cached_hit *make(struct fc_hit_cache *cache, const struct fc_ha
                    length(document->provider_name) + length(document->country);
     size_t card_bytes = fc_card_pack(document, NULL);
     bytes += card_bytes;
-    struct fc_cached_hit *kept = allocate(cache, commitment, bytes);
+    struct fc_cached_hit *kept = allocate(cache, key, bytes);
     if (!kept)
         return NULL;
     struct fc_cached_text *texts = (struct fc_cached_text *)(void *)(kept + 1);
@@ -176,6 +176,7 @@ static struct fc_cached_hit *make(struct fc_hit_cache *cache, const struct fc_ha
         .text_count = (uint32_t)count,
         .facts = facts,
         .fact_count = fact_count,
+        .country_is_linked = document->about.country_is_linked,
     };
     if (document->language && strlen(document->language) < sizeof kept->tag)
         memcpy(kept->tag, document->language, strlen(document->language));
@@ -183,19 +184,20 @@ static struct fc_cached_hit *make(struct fc_hit_cache *cache, const struct fc_ha
     return kept;
 }
 
-enum fc_err fc_hit_cache_read(struct fc_hit_cache *cache, const struct fc_hash *commitment,
-                              struct fc_span plain, const struct fc_cached_hit **cached)
+enum fc_err fc_hit_cache_read(struct fc_hit_cache *cache, const struct fc_hash *key,
+                              struct fc_span plain, struct fc_span supplement, const struct fc_cached_hit **cached)
 {
+    const struct fc_document_extras extras = {.supplement = supplement};
     struct fc_document document;
     fc_buf_clear(&cache->texts);
     fc_buf_clear(&cache->words);
-    enum fc_err err = fc_document_show_cached(&cache->names, plain, NULL, &document, take_text, cache);
+    enum fc_err err = fc_document_show_cached(&cache->names, plain, &extras, &document, take_text, cache);
     if (err == FC_E_NOMEM)
         return err;
     if (err != FC_OK)
         document = (struct fc_document){0};
     bool whole = !cache->texts.failed && !cache->words.failed;
-    *cached = whole ? make(cache, commitment, &document) : NULL;
+    *cached = whole ? make(cache, key, &document) : NULL;
     fc_document_finish(&document);
     return *cached ? FC_OK : FC_E_NOMEM;
 }

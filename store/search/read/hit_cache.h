@@ -1,5 +1,6 @@
 /* Hit cache: the display fields of recently found documents. The same hits recur, and reading one
- * costs more than finding it. Keyed by content commitment. */
+ * costs more than finding it. The key is the
+ * content's commitment or, of an assembled entry, a hash that also covers the linked entries. */
 #ifndef FC_STORE_SEARCH_READ_HIT_CACHE_H
 #define FC_STORE_SEARCH_READ_HIT_CACHE_H
 
@@ -28,7 +29,8 @@ struct fc_cached_hit { /* spans with NULL data: absent from the document */
     const struct fc_document_fact
         *facts; /* its names in all languages, and the facts shown in results */
     uint32_t fact_count;
-    struct fc_span card; /* store/search/read/result.h */
+    bool country_is_linked; /* it is from the provider's entry */
+    struct fc_span card;    /* store/search/read/result.h */
 };
 
 struct fc_hit_cache;
@@ -36,11 +38,11 @@ struct fc_hit_cache *fc_hit_cache_create(struct fc_cache_budget *budget); /* NUL
 void fc_hit_cache_destroy(struct fc_hit_cache *cache);                    /* NULL is fine */
 /* Borrowed until the next call; NULL: not cached. */
 const struct fc_cached_hit *fc_hit_cache_find(struct fc_hit_cache *cache,
-                                              const struct fc_hash *commitment);
-void fc_hit_cache_prefetch(const struct fc_hit_cache *cache, const struct fc_hash *commitment);
+                                              const struct fc_hash *key);
+void fc_hit_cache_prefetch(const struct fc_hit_cache *cache, const struct fc_hash *key);
 /* Parses and caches a document; an unreadable one gives empty fields. FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_hit_cache_read(struct fc_hit_cache *cache,
-                                          const struct fc_hash *commitment, struct fc_span plain,
+FC_MUST_USE enum fc_err fc_hit_cache_read(struct fc_hit_cache *cache, const struct fc_hash *key,
+                                          struct fc_span plain, struct fc_span supplement,
                                           const struct fc_cached_hit **cached);
 size_t fc_hit_cache_bytes(const struct fc_hit_cache *cache); /* as counted against the limit */
 

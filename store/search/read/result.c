@@ -13,7 +13,10 @@ struct owned { /* the actual allocation behind a result */
 struct fc_query_result *fc_run_result(void)
 {
     struct owned *owned = calloc(1, sizeof *owned);
-    return owned ? &owned->result : NULL;
+    if (!owned)
+        return NULL;
+    owned->result.next_change_ms = UINT64_MAX;
+    return &owned->result;
 }
 
 void *fc_run_take(struct fc_search_run *run, size_t size)

@@ -3,6 +3,7 @@
 #define FC_STORE_SEARCH_READ_RESULT_H
 
 #include "store/core/replica/replica.h"
+#include "store/derived/offers/issuers.h"
 #include "store/derived/rules/verdict.h"
 #include "store/model/description/description.h"
 #include "store/model/description/document.h"
@@ -80,6 +81,7 @@ struct fc_query_hit {
     const struct fc_document_fact *facts; /* key facts (store/model/description/facts.h) */
     uint32_t fact_count;
     struct fc_span card; /* modification date, licences and formats (store/search/read/result.h) */
+    struct fc_span attestations; /* fc_attestation_pack */
     const struct fc_query_origin
         *others; /* duplicates from other participants; only with `together` */
     uint32_t other_count;
@@ -113,6 +115,10 @@ struct fc_query_result {
     bool by_verdict;   /* the query filters by `conforms` */
     bool has_rules;    /* the federation has validation rules */
     uint64_t pending_verdicts; /* with both: entries not judged yet, which may be missing here */
+    uint64_t pending_offers;   /* about how many are yet to be assembled or checked; 0 is exact */
+    bool by_attestation;       /* the query filters by `attested` or `provider-attested` */
+    enum fc_issuers_state issuers;
+    uint64_t next_change_ms; /* when an attestation that it depends on starts or ends */
     struct fc_query_hit *hits;
     uint32_t hit_count;
     struct fc_query_facet facets[FC_FACETS];

@@ -3,6 +3,7 @@
 #define FC_STORE_SEARCH_READ_SEARCH_RUN_H
 
 #include "store/core/replica/priv.h"
+#include "store/derived/offers/lookup.h"
 #include "store/derived/rules/verdict_sets.h"
 #include "store/index/postings/priv.h"
 #include "store/search/parse/expansion.h"
@@ -38,6 +39,8 @@ struct fc_query_memory {
     struct fc_spoken *spoken;
     struct fc_copies *copies;
     uint64_t truncated, truncated_number; /* as in the result, and the commit it was counted in */
+    struct fc_offers_state offers;
+    uint64_t offers_number; /* the commit that they are of */
 };
 
 /* A pending (unmerged) row, which is searched directly. */
@@ -209,10 +212,16 @@ void fc_run_prefetch_docs(struct fc_search_run *run, const uint32_t *docs, size_
 /* An entry; its row is borrowed from the store, which must not be written meanwhile. */
 FC_MUST_USE enum fc_err fc_run_entry(struct fc_search_run *run, const struct fc_index_doc *place,
                                      struct fc_entry *entry);
-/* The document's display fields, borrowed until the next call; NULL: its content is missing. */
-FC_MUST_USE enum fc_err fc_run_cached_hit(struct fc_search_run *run,
+struct fc_run_text { /* a document as it was indexed; all zero is empty */
+    struct fc_buf plain; /* empty: the content is missing, or was not needed */
+    struct fc_offer_extras extras;
+};
+void fc_run_text_finish(struct fc_run_text *text);
+/* The document's display fields, borrowed until the next call; NULL: its content is missing. Sets
+ * `text->extras`. */
+FC_MUST_USE enum fc_err fc_run_cached_hit(struct fc_search_run *run, uint32_t doc,
                                           const struct fc_index_doc *place,
-                                          const struct fc_entry *entry, struct fc_buf *plain,
+                                          const struct fc_entry *entry, struct fc_run_text *text,
                                           const struct fc_cached_hit **cached);
 /* A text as one line of limited length; owned by the result. */
 struct fc_span fc_run_one_line(struct fc_search_run *run, struct fc_span text);
@@ -221,9 +230,12 @@ FC_MUST_USE enum fc_err fc_run_name(struct fc_search_run *run, uint32_t doc, str
 /* Whether that name, folded, equals the given one; nothing is allocated. */
 FC_MUST_USE enum fc_err fc_run_is_named(struct fc_search_run *run, uint32_t doc,
                                         struct fc_span folded, bool *is);
-/* Reads a document's text into `plain`, which is cleared first and stays empty if the content is
- * missing. */
+/* Replaces `text` with a document's. */
 FC_MUST_USE enum fc_err fc_run_content(struct fc_search_run *run, uint32_t doc,
-                                       struct fc_buf *plain);
+                                       struct fc_run_text *text);
+/* fc_document_index_cached of that. FC_E_MISSING: it has no content. */
+FC_MUST_USE enum fc_err fc_run_text_read(const struct fc_run_text *text, struct fc_document *out,
+                                         void (*each)(void *ctx, const struct fc_document_text *text),
+                                         void *ctx);
 
 #endif

@@ -447,6 +447,8 @@ static enum fc_err count_waiting(struct fc_search_run *run, enum fc_facet facet,
         err = count_located(run, tally);
     if (err == FC_OK && facet == FC_FACET_CERTIFIED)
         err = fc_run_uncount_lapsed(run, tally);
+    if (err == FC_OK && facet == FC_FACET_CERTIFIED)
+        err = fc_run_count_attested(run, facet, tally);
     return err == FC_OK && facet == FC_FACET_STATE ? count_contested(run, tally) : err;
 }
 
@@ -697,12 +699,31 @@ static enum fc_err count_restricted(struct fc_search_run *run)
     return err;
 }
 
+static enum fc_err count_attested(struct fc_search_run *run, enum fc_facet facet)
+{
+    struct fc_tally tally = {0};
+    enum fc_err err = FC_OK;
+    for (uint32_t i = 0; i < run->part_count && err == FC_OK; i++) {
+        err = fc_part_share_found(run->parts[i]);
+        if (err == FC_OK)
+            err = fc_run_count_attested(run->parts[i], facet, &tally);
+    }
+    if (err == FC_OK)
+        err = answer(run, facet, &tally);
+    fc_tally_finish(&tally);
+    return err;
+}
+
 static enum fc_err count_wanted(struct fc_search_run *run, uint32_t wanted)
 {
     run->counting = wanted & ((1u << FC_FACETS_INDEXED) - 1);
     enum fc_err err = run->counting ? count_facets(run) : FC_OK;
     if (err == FC_OK && wanted & 1u << FC_FACET_CONFORMS)
         err = count_verdicts(run);
+    if (err == FC_OK && wanted & 1u << FC_FACET_ATTESTED)
+        err = count_attested(run, FC_FACET_ATTESTED);
+    if (err == FC_OK && wanted & 1u << FC_FACET_PROVIDER_ATTESTED)
+        err = count_attested(run, FC_FACET_PROVIDER_ATTESTED);
     return err == FC_OK && wanted & 1u << FC_FACET_RESTRICTED ? count_restricted(run) : err;
 }
 

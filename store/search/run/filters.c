@@ -10,8 +10,11 @@ enum fc_err fc_run_label_scheme(struct fc_search_run *run, struct fc_span text,
                                 struct fc_docs *docs)
 {
     const struct fc_code *scheme = fc_code_find(FC_CODES_SCHEME, text);
-    return scheme ? fc_run_filter_term(run, FC_FACET_LABEL, fc_span_str(scheme->code), docs)
-                  : FC_OK;
+    if (!scheme)
+        return FC_OK;
+    const enum fc_err err =
+        fc_run_filter_term(run, FC_FACET_LABEL, fc_span_str(scheme->code), docs);
+    return err == FC_OK ? fc_run_attested(run, FC_FACET_ATTESTED, text, docs) : err;
 }
 
 static enum fc_err certified_docs(struct fc_search_run *run, struct fc_span text,
@@ -24,7 +27,7 @@ static enum fc_err certified_docs(struct fc_search_run *run, struct fc_span text
     if (err == FC_OK)
         fc_docs_or(docs, valid);
     fc_docs_destroy(valid);
-    return err;
+    return err == FC_OK ? fc_run_attested(run, FC_FACET_ATTESTED, text, docs) : err;
 }
 
 /* The functions below keep those of `docs` that match. */
@@ -211,6 +214,8 @@ enum fc_err fc_run_filter_value(struct fc_search_run *run, enum fc_facet facet,
         return fc_run_any_place(run, facet, value, docs);
     if (facet == FC_FACET_CERTIFIED)
         return certified_docs(run, value, docs);
+    if (facet == FC_FACET_ATTESTED || facet == FC_FACET_PROVIDER_ATTESTED)
+        return fc_run_attested(run, facet, value, docs);
     return fc_run_named_value(run, facet, value, docs);
 }
 

@@ -227,6 +227,8 @@ static void describe(struct fc_search_run *run, const struct fc_cached_hit *cach
     hit->country = fc_run_one_line(run, cached->country);
     hit->provider_from = hit->provider.len > 0 ? FC_SAID_DOCUMENT : FC_SAID_NOWHERE;
     hit->country_from = hit->country.len > 0 ? FC_SAID_DOCUMENT : FC_SAID_NOWHERE;
+    if (hit->country.len > 0 && cached->country_is_linked)
+        hit->country_from = FC_SAID_PROVIDER;
 }
 
 /* -- what others say of it --------------------------------------------------------------------- */
@@ -272,7 +274,7 @@ static enum fc_err name_provider(struct fc_search_run *run, uint32_t generation,
 }
 
 struct page { /* hits of one feed often follow one another: what it is, is read once */
-    struct fc_buf plain;
+    struct fc_run_text text;
     struct fc_search_run *part; /* that has the feed; NULL: none is known */
     uint32_t generation;
     struct fc_index_generation of;
@@ -329,10 +331,13 @@ static enum fc_err tell(struct fc_search_run *run, const struct fc_index_doc *pl
                         struct fc_query_hit *hit)
 {
     const struct fc_cached_hit *cached;
-    enum fc_err err = fc_run_cached_hit(page->part, place, entry, &page->plain, &cached);
+    uint32_t own = doc;
+    (void)fc_run_locate(run, &own);
+    enum fc_err err = fc_run_cached_hit(page->part, own, place, entry, &page->text, &cached);
     if (err != FC_OK || !cached)
         return err;
     describe(run, cached, hit);
+    fc_run_take_attestations(run, fc_buf_span(&page->text.extras.attestations), hit);
     bool named = cached->provider_name.data != NULL;
     struct fc_span provider =
         cached->provider.data ? fc_run_keep(run, cached->provider) : (struct fc_span){0};
@@ -341,7 +346,7 @@ static enum fc_err tell(struct fc_search_run *run, const struct fc_index_doc *pl
         err = find_country(page->part, page, provider, hit);
     /* Looking up the provider may have evicted it from the cache. */
     if (err == FC_OK && provider.len > 0 && !named)
-        err = fc_run_cached_hit(page->part, place, entry, &page->plain, &cached);
+        err = fc_run_cached_hit(page->part, own, place, entry, &page->text, &cached);
     if (err == FC_OK && cached)
         fc_run_reasons(run, cached, doc, hit);
     return err == FC_OK ? run->err : err;
@@ -611,6 +616,6 @@ enum fc_err fc_run_hits(struct fc_search_run *run, struct fc_ranked *ranked, uin
         order_ties(hits, count);
     run->result->hits = hits;
     run->result->hit_count = count;
-    fc_buf_finish(&page.plain);
+    fc_run_text_finish(&page.text);
     return err;
 }

@@ -73,16 +73,15 @@ static enum fc_err look_in_provider(struct fc_search_run *run, uint32_t doc,
     return err == FC_E_MISSING ? FC_E_CORRUPT : err;
 }
 
-/* `plain` is the content of `doc`. */
-static enum fc_err has_phrase(struct fc_search_run *run, uint32_t doc, const struct fc_buf *plain,
-                              const struct fc_query_term *term, bool *has)
+/* `text` is that of `doc`. */
+static enum fc_err has_phrase(struct fc_search_run *run, uint32_t doc,
+                              const struct fc_run_text *text, const struct fc_query_term *term,
+                              bool *has)
 {
     struct fc_document document;
     struct looking looking = {.phrase = fc_run_value(run, term), .field = term->field};
     struct fc_search_run *part = fc_run_locate(run, &doc);
-    enum fc_err err = plain->len > 0
-                          ? fc_document_index(fc_buf_span(plain), &document, look_for, &looking)
-                          : FC_E_MISSING;
+    enum fc_err err = fc_run_text_read(text, &document, look_for, &looking);
     if (err == FC_OK) {
         err = look_in_provider(part, doc, &document, &looking);
         fc_document_finish(&document);
@@ -93,7 +92,7 @@ static enum fc_err has_phrase(struct fc_search_run *run, uint32_t doc, const str
 
 static enum fc_err keep_phrases(struct fc_search_run *run, struct fc_docs *docs, bool *all)
 {
-    struct fc_buf plain = {0};
+    struct fc_run_text text = {0};
     uint32_t list[FC_PHRASE_DOCS_MAX];
     enum fc_err err = FC_OK;
     *all = fc_docs_count(docs) <= FC_PHRASE_DOCS_MAX;
@@ -103,15 +102,15 @@ static enum fc_err keep_phrases(struct fc_search_run *run, struct fc_docs *docs,
     fc_run_prefetch_docs(run, list, read, true);
     for (size_t i = 0; i < read && err == FC_OK; i++) {
         bool stays = true, has;
-        err = fc_run_content(run, list[i], &plain);
+        err = fc_run_content(run, list[i], &text);
         for (uint32_t k = 0; k < run->phrase_count && err == FC_OK && stays; k++) {
-            err = has_phrase(run, list[i], &plain, &run->query->terms[run->phrases[k].term], &has);
+            err = has_phrase(run, list[i], &text, &run->query->terms[run->phrases[k].term], &has);
             stays = has != run->phrases[k].negated;
         }
         if (err == FC_OK && !stays)
             fc_docs_remove(docs, list[i]);
     }
-    fc_buf_finish(&plain);
+    fc_run_text_finish(&text);
     return err;
 }
 
@@ -133,7 +132,7 @@ static enum fc_err read_slice(struct fc_search_run *run, const struct fc_query_t
                               struct fc_span key, struct fc_docs *docs,
                               struct fc_docs *sets[FC_TIERS])
 {
-    struct fc_buf plain = {0};
+    struct fc_run_text text = {0};
     enum fc_err err = FC_OK;
     uint32_t list[64];
     size_t count;
@@ -145,11 +144,11 @@ static enum fc_err read_slice(struct fc_search_run *run, const struct fc_query_t
         fc_run_prefetch_docs(run, list, count, true);
         for (size_t i = 0; i < count; i++) {
             bool has = false;
-            err = run->slice->bytes_left > 0 ? fc_run_content(run, list[i], &plain) : FC_E_AGAIN;
-            err = err == FC_OK ? has_phrase(run, list[i], &plain, term, &has) : err;
+            err = run->slice->bytes_left > 0 ? fc_run_content(run, list[i], &text) : FC_E_AGAIN;
+            err = err == FC_OK ? has_phrase(run, list[i], &text, term, &has) : err;
             if (err != FC_OK)
                 break;
-            run->slice->bytes_left -= DOCUMENT_COST_BYTES + (int64_t)plain.len;
+            run->slice->bytes_left -= DOCUMENT_COST_BYTES + (int64_t)text.plain.len;
             fc_docs_remove(docs, list[i]);
             fc_docs_add(sets[READ], list[i]);
             if (has)
@@ -157,7 +156,7 @@ static enum fc_err read_slice(struct fc_search_run *run, const struct fc_query_t
         }
     }
     merge_cached(run->slice->checks, key, sets, true);
-    fc_buf_finish(&plain);
+    fc_run_text_finish(&text);
     return err;
 }
 

@@ -116,6 +116,22 @@ FC_MUST_USE enum fc_err fc_run_facets(struct fc_search_run *run);
 FC_MUST_USE enum fc_err fc_run_hits(struct fc_search_run *run, struct fc_ranked *page,
                                     uint32_t count);
 
+/* -- attestations.c ---------------------------------------------------------------------------- */
+
+/* Notes in the result what is pending, and whether there are issuers. */
+FC_MUST_USE enum fc_err fc_run_offers_open(struct fc_search_run *run);
+/* Adds the documents that are attested now for the scheme that `text` names, if it names one.
+ * `facet` is ATTESTED or PROVIDER_ATTESTED. */
+FC_MUST_USE enum fc_err fc_run_attested(struct fc_search_run *run, enum fc_facet facet,
+                                        struct fc_span text, struct fc_docs *docs);
+/* Counts a part's share of what is found by those facets. For CERTIFIED, it adds the documents that
+ * are not counted for a claim. */
+FC_MUST_USE enum fc_err fc_run_count_attested(struct fc_search_run *run, enum fc_facet facet,
+                                              struct fc_tally *tally);
+/* Gives a hit its packed attestations. Sets run->err. */
+void fc_run_take_attestations(struct fc_search_run *run, struct fc_span packed,
+                              struct fc_query_hit *hit);
+
 /* -- columns.c --------------------------------------------------------------------------------- */
 
 /* Keeps those of `docs` whose value is in low..high. Only their pages are read. */

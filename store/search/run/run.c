@@ -4,6 +4,7 @@
 
 #include "store/core/record/restricted.h"
 #include "store/derived/views/derived.h"
+#include "store/index/analyser/filter_values.h"
 #include "store/index/postings/observer.h"
 #include "store/search/read/facet_display_names.h"
 #include "store/search/read/members.h"
@@ -192,11 +193,42 @@ static enum fc_err reapply_strict(struct fc_search_run *run)
     return err;
 }
 
+/* Whether it names an entry, or a kind that supporting entries have. */
+static bool asks_for_supporting(const struct fc_query *query)
+{
+    static const char *const kinds[] = {"resource", "compliance", "credential", "other", NULL};
+    for (uint16_t i = 0; i < query->term_count; i++) {
+        const struct fc_query_term *term = &query->terms[i];
+        const struct fc_span value = fc_span(query->text + term->at, term->len);
+        if (term->field == FC_QUERY_KEY || (term->field == FC_QUERY_KIND && fc_span_index(value, kinds) >= 0))
+            return true;
+    }
+    return false;
+}
+
+static enum fc_err add_supporting(struct fc_search_run *part, const void *ctx, struct fc_docs *docs)
+{
+    (void)ctx;
+    return fc_run_filter_term(part, FC_FILTER_SUPPORTING, (struct fc_span){0}, docs);
+}
+
+static enum fc_err drop_supporting(struct fc_search_run *run)
+{
+    struct fc_docs *supporting = fc_docs_create();
+    const enum fc_err err =
+        supporting ? fc_run_gather(run, add_supporting, NULL, supporting) : FC_E_NOMEM;
+    fc_docs_minus(run->found, supporting);
+    fc_docs_destroy(supporting);
+    return err;
+}
+
 static enum fc_err find(struct fc_search_run *run, const struct fc_docs *within)
 {
     run->found = within ? fc_docs_and_of(run->seen, within) : fc_docs_copy(run->seen);
     enum fc_err err = run->found ? FC_OK : FC_E_NOMEM;
     bool typed = false;
+    if (err == FC_OK && run->query->hide_supporting && !asks_for_supporting(run->query))
+        err = drop_supporting(run);
     for (uint16_t i = 0; i < run->query->clause_count && err == FC_OK; i++) {
         const struct fc_query_clause *clause = &run->query->clauses[i];
         if (clause->instead && !typed) {
@@ -372,6 +404,8 @@ static enum fc_err answer(struct fc_search_run *run, const struct fc_docs *withi
     enum fc_err err = fc_run_is_joint(run) ? fc_run_join_seen(run) : FC_OK;
     if (err == FC_OK)
         err = fc_run_verdicts_open(fc_run_public(run));
+    if (err == FC_OK)
+        err = fc_run_offers_open(run);
     if (err == FC_OK)
         err = find(run, within);
     if (err == FC_OK)

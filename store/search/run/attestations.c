@@ -1,0 +1,112 @@
+/* The facets `attested` and `provider-attested`, whose values are not terms but the stored periods
+ * (store/derived/offers/periods.h). */
+#include "store/derived/offers/periods.h"
+#include "store/search/run/priv.h"
+
+/* A view's state also depends on the public replica, so only the public one's is cached. */
+static enum fc_err read_state(struct fc_search_run *part, struct fc_offers_state *out)
+{
+    struct fc_query_memory *memory = part->memory;
+    const uint64_t number = part->view == 0 ? part->number : 0;
+    enum fc_err err = FC_OK;
+    if (number == 0 || memory->offers_number != number)
+        err = fc_offers_state(part->replica, &memory->offers);
+    memory->offers_number = err == FC_OK ? number : 0;
+    *out = memory->offers;
+    return err;
+}
+
+enum fc_err fc_run_offers_open(struct fc_search_run *run)
+{
+    struct fc_query_result *result = run->result;
+    enum fc_err err = FC_OK;
+    result->by_attestation = fc_query_has_field(run->query, FC_QUERY_ATTESTED) ||
+                             fc_query_has_field(run->query, FC_QUERY_PROVIDER_ATTESTED);
+    for (uint32_t i = 0; i < run->part_count && err == FC_OK; i++) {
+        struct fc_offers_state state;
+        err = read_state(run->parts[i], &state);
+        result->pending_offers += state.pending;
+        result->issuers = state.issuers;
+    }
+    return err;
+}
+
+static struct fc_periods_query periods_of(struct fc_search_run *run, enum fc_facet facet)
+{
+    return (struct fc_periods_query){.txn = run->txn,
+                                     .of_provider = facet == FC_FACET_PROVIDER_ATTESTED,
+                                     .now_ms = run->query->now_ms,
+                                     .next_change_ms = &run->result->next_change_ms};
+}
+
+enum fc_err fc_run_attested(struct fc_search_run *run, enum fc_facet facet, struct fc_span text,
+                            struct fc_docs *docs)
+{
+    const struct fc_periods_query query = periods_of(run, facet);
+    const struct fc_code *scheme = fc_code_find(FC_CODES_SCHEME, text);
+    return scheme ? fc_periods_attested(&query, scheme, docs) : FC_OK;
+}
+
+struct counter {
+    struct fc_search_run *run;
+    enum fc_facet facet;
+    struct fc_tally *tally;
+};
+
+static enum fc_err drop_claimed(struct fc_search_run *run, struct fc_span code,
+                                struct fc_docs *docs)
+{
+    struct fc_docs *claimed = fc_docs_create();
+    enum fc_err err =
+        claimed ? fc_run_item(run, FC_TAG_FACET + FC_FACET_CERTIFIED, code, claimed) : FC_E_NOMEM;
+    if (err == FC_OK && fc_docs_count_and(claimed, docs) > 0)
+        err = fc_run_drop_lapsed(run, code, claimed);
+    fc_docs_minus(docs, claimed);
+    fc_docs_destroy(claimed);
+    return err;
+}
+
+static enum fc_err count_scheme(void *ctx, const struct fc_code *scheme, const struct fc_docs *docs)
+{
+    const struct counter *counter = ctx;
+    const struct fc_span code = fc_span_str(scheme->code);
+    struct fc_docs *found = fc_docs_and_of(docs, counter->run->found);
+    enum fc_err err = found ? FC_OK : FC_E_NOMEM;
+    if (err == FC_OK && counter->facet == FC_FACET_CERTIFIED && fc_docs_count(found) > 0)
+        err = drop_claimed(counter->run, code, found);
+    if (err == FC_OK)
+        err = fc_tally_text(counter->tally, code, fc_docs_count(found));
+    fc_docs_destroy(found);
+    return err;
+}
+
+enum fc_err fc_run_count_attested(struct fc_search_run *run, enum fc_facet facet,
+                                  struct fc_tally *tally)
+{
+    const struct fc_periods_query query = periods_of(run, facet);
+    return fc_periods_each(&query, count_scheme, &(struct counter){run, facet, tally});
+}
+
+static void note_change(struct fc_search_run *run, uint64_t at_ms)
+{
+    if (at_ms > run->query->now_ms && at_ms < run->result->next_change_ms)
+        run->result->next_change_ms = at_ms;
+}
+
+void fc_run_take_attestations(struct fc_search_run *run, struct fc_span packed,
+                              struct fc_query_hit *hit)
+{
+    struct fc_arena arena = {0};
+    struct fc_attestations all;
+    if (packed.len == 0)
+        return;
+    hit->attestations = fc_run_keep(run, packed);
+    const enum fc_err err = fc_attestations_unpack(packed, &arena, &all);
+    for (uint32_t i = 0; i < all.count; i++) {
+        note_change(run, all.items[i].from_ms);
+        note_change(run, all.items[i].until_ms);
+    }
+    if (run->err == FC_OK)
+        run->err = err;
+    fc_arena_finish(&arena);
+}
