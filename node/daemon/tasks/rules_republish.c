@@ -1,9 +1,10 @@
 #include "node/daemon/tasks/rules_republish.h"
 
-#include "node/control/rpc/write_request.h"
+#include "node/daemon/tasks/republish.h"
 #include "store/core/rules/pieces.h"
+#include "store/util/pack.h"
 
-enum { PIECES_PER_RUN = 8, RUNS_PER_TURN = 2, TURNS = 60 };
+enum { PIECES_PER_RUN = 8 };
 
 struct run {
     struct fc_rules_carrier *carrier;
@@ -26,19 +27,9 @@ static enum fc_err keep(const struct run *run, struct fc_span piece)
 static enum fc_err publish(const struct run *run, const struct fc_hash *hash, struct fc_span piece)
 {
     char key[FC_CARRIER_KEY_BYTES];
-    struct fc_op op = {.kind = FC_OP_PUT,
-                       .key = fc_carrier_key(hash, key),
-                       .media_type = fc_span_str(FC_CARRIER_MEDIA_TYPE),
-                       .status = FC_STATUS_ACTIVE};
-    struct fc_content content = {.key_hash = fc_key_hash(op.key), .bytes = piece};
-    const struct fc_write write = {.asker = FC_ASKER_OWNER,
-                                   .participant = run->service->operator_id,
-                                   .audience.is_public = true,
-                                   .ops = &op,
-                                   .op_count = 1,
-                                   .contents = &content,
-                                   .content_count = 1};
-    enum fc_err code, err = fc_write_run(run->service, &write, run->now_ms, &code);
+    enum fc_err code;
+    const enum fc_err err = fc_republish(run->service, fc_carrier_key(hash, key),
+                                         FC_CARRIER_MEDIA_TYPE, piece, run->now_ms, &code);
     if (err == FC_OK && code != FC_OK && !run->carrier->warned)
         fc_log_say(run->log, FC_LOG_WARNING,
                    "no feed carries a part of the federation's rules, and this node cannot: %s",
@@ -46,20 +37,6 @@ static enum fc_err publish(const struct run *run, const struct fc_hash *hash, st
     run->carrier->warned = code != FC_OK;
     run->carrier->carrying = code == FC_OK;
     return err;
-}
-
-/* Nodes take turns in the ledger's order, so that they do not all publish the same piece. */
-static uint32_t runs_to_wait(const struct fc_service *service)
-{
-    const struct fc_ledger *ledger = fc_replica_ledger(service->replica);
-    uint32_t turn = 0;
-    for (; turn < TURNS && turn < fc_ledger_node_count(ledger); turn++) {
-        struct fc_node node;
-        fc_ledger_node_at(ledger, turn, &node);
-        if (fc_key_eq(&node.key, &service->node_key))
-            break;
-    }
-    return (turn < TURNS ? turn : TURNS + 4U * service->node_key.b[0]) * RUNS_PER_TURN;
 }
 
 /* FC_E_AGAIN: check the same piece in the next run. */
@@ -74,7 +51,7 @@ static enum fc_err check_piece(const struct run *run, const struct fc_hash *hash
     if (!has && is_carried)
         err = keep(run, fc_buf_span(&carried));
     else if (has && !is_carried && run->may_publish)
-        err = !carrier->carrying && carrier->waited++ < runs_to_wait(run->service)
+        err = !carrier->carrying && carrier->waited++ < fc_republish_delay_seconds(run->service)
                   ? FC_E_AGAIN
                   : publish(run, hash, fc_buf_span(&kept));
     if (err != FC_E_AGAIN)

@@ -1,15 +1,10 @@
 #include "node/daemon/tasks/validation.h"
 
 #include <inttypes.h>
-#include <semaphore.h>
-#include <stdatomic.h>
 #include <stdlib.h>
-#include <sys/eventfd.h>
-#include <unistd.h>
 
-#include "node/os/clock.h"
+#include "node/daemon/tasks/batch_thread.h"
 #include "store/derived/rules/batch.h"
-#include "store/util/thread.h"
 
 enum {
     BATCH_US = 250 * 1000,      /* of judging, between two commits */
@@ -21,104 +16,50 @@ enum {
 
 struct fc_judging {
     struct fc_replica *replica;
-    struct fc_readers *readers;
     const struct fc_log *log;
-    bool has_rules, busy;
+    bool has_rules;
     bool news;           /* there may be entries to judge */
     bool announces;      /* the log is told when all entries are judged */
     enum fc_err failure; /* the last that was logged */
     uint64_t next_us;    /* earliest time of the next batch */
     uint64_t look_us;    /* when to check again even without news */
-    struct fc_thread thread;
-    sem_t go;
-    int done_fd;
-    atomic_bool stop, done;
-    /* The thread's while `busy`: */
+    struct fc_batch_thread thread;
+    /* The thread's while it is busy: */
     struct fc_assessor assessor;
     struct fc_verdict_batch batch;
     struct fc_error fault;
-    enum fc_err err;
-    uint64_t until_us;
 };
 
-/* -- the thread -------------------------------------------------------------------------------- */
-
-static bool has_enough(void *ctx)
+static enum fc_err judge_batch(void *ctx)
 {
-    const struct fc_judging *judging = ctx;
-    return judging->stop || fc_clock_mono_us() >= judging->until_us;
-}
-
-static void *work(void *arg)
-{
-    struct fc_judging *judging = arg;
-    for (;;) {
-        if (sem_wait(&judging->go) != 0)
-            continue;
-        if (judging->stop)
-            return NULL;
-        judging->until_us = fc_clock_mono_us() + BATCH_US;
-        judging->fault.text[0] = '\0';
-        judging->err = fc_verdict_batch_judge(&judging->batch, &judging->assessor, has_enough,
-                                              judging, &judging->fault);
-        judging->done = true;
-        (void)eventfd_write(judging->done_fd, 1);
-    }
-}
-
-static void release(struct fc_judging *judging)
-{
-    fc_assessor_finish(&judging->assessor);
-    fc_reader_close(judging->assessor.reader);
-    judging->assessor.reader = NULL;
-    fc_verdict_batch_finish(&judging->batch);
-    if (judging->done_fd >= 0)
-        close(judging->done_fd);
-    judging->done_fd = -1;
-}
-
-static enum fc_err start_thread(struct fc_judging *judging)
-{
-    judging->stop = false;
-    judging->done = false;
-    judging->done_fd = eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK);
-    enum fc_err err = judging->done_fd >= 0
-                          ? fc_reader_open(judging->readers, &judging->assessor.reader)
-                          : FC_E_IO;
-    if (err == FC_OK &&
-        fc_thread_start(&judging->thread, "validation", FC_THREAD_READER, work, judging))
-        return FC_OK;
-    release(judging);
-    return err == FC_OK ? FC_E_NOMEM : err;
+    struct fc_judging *judging = ctx;
+    judging->assessor.reader = judging->thread.reader;
+    judging->fault.text[0] = '\0';
+    return fc_verdict_batch_judge(&judging->batch, &judging->assessor, fc_batch_thread_has_enough,
+                                  &judging->thread, &judging->fault);
 }
 
 static void stop_thread(struct fc_judging *judging)
 {
-    if (!judging->thread.started)
+    if (!judging->thread.reader)
         return;
-    judging->stop = true;
-    sem_post(&judging->go);
-    fc_thread_join(&judging->thread);
-    judging->busy = false;
-    release(judging);
+    fc_batch_thread_stop(&judging->thread);
+    fc_assessor_finish(&judging->assessor);
+    fc_verdict_batch_finish(&judging->batch);
+    fc_batch_thread_finish(&judging->thread);
 }
-
-/* -- the event loop ---------------------------------------------------------------------------- */
 
 enum fc_err fc_judging_create(struct fc_replica *replica, struct fc_readers *readers,
                               const struct fc_log *log, struct fc_judging **out)
 {
     struct fc_judging *judging = calloc(1, sizeof *judging);
-    *out = NULL;
-    if (!judging || sem_init(&judging->go, 0, 0) != 0) {
-        free(judging);
-        return FC_E_NOMEM;
-    }
-    judging->replica = replica;
-    judging->readers = readers;
-    judging->log = log;
-    judging->done_fd = -1;
     *out = judging;
+    if (!judging)
+        return FC_E_NOMEM;
+    judging->replica = replica;
+    judging->log = log;
+    judging->thread = (struct fc_batch_thread){
+        .name = "validation", .readers = readers, .compute = judge_batch, .ctx = judging};
     return FC_OK;
 }
 
@@ -127,18 +68,17 @@ void fc_judging_destroy(struct fc_judging *judging)
     if (!judging)
         return;
     stop_thread(judging);
-    sem_destroy(&judging->go);
     free(judging);
 }
 
 int fc_judging_fd(const struct fc_judging *judging)
 {
-    return judging->busy ? judging->done_fd : -1;
+    return fc_batch_thread_fd(&judging->thread);
 }
 
 uint64_t fc_judging_due_us(const struct fc_judging *judging)
 {
-    if (!judging->has_rules || judging->busy)
+    if (!judging->has_rules || judging->thread.busy)
         return UINT64_MAX;
     return judging->news ? judging->next_us : judging->look_us;
 }
@@ -169,12 +109,9 @@ static void announce(struct fc_judging *judging)
                    counts.entries[FC_VERDICT_YES], counts.entries[FC_VERDICT_NO]);
 }
 
-static void collect(struct fc_judging *judging, uint64_t now_us)
+static void collect(struct fc_judging *judging, enum fc_err err, uint64_t now_us)
 {
     struct fc_verdict_batch *batch = &judging->batch;
-    judging->busy = false;
-    judging->done = false;
-    enum fc_err err = judging->err;
     if (err == FC_OK)
         err = fc_verdict_batch_store(batch, judging->replica);
     if (err != FC_OK) {
@@ -193,10 +130,10 @@ static void collect(struct fc_judging *judging, uint64_t now_us)
 void fc_judging_run(struct fc_judging *judging, uint64_t now_us)
 {
     struct fc_verdict_mark mark;
-    eventfd_t count;
-    if (judging->busy && eventfd_read(judging->done_fd, &count) == 0 && judging->done)
-        collect(judging, now_us);
-    if (judging->busy)
+    enum fc_err err;
+    if (fc_batch_thread_collect(&judging->thread, &err))
+        collect(judging, err, now_us);
+    if (judging->thread.busy)
         return;
     judging->has_rules = fc_verdict_mark(judging->replica, &mark);
     if (!judging->has_rules) {
@@ -206,12 +143,8 @@ void fc_judging_run(struct fc_judging *judging, uint64_t now_us)
     judging->news = judging->news || !fc_verdict_mark_eq(&mark, &judging->batch.mark);
     if (now_us < fc_judging_due_us(judging))
         return;
-    enum fc_err err = judging->thread.started ? FC_OK : start_thread(judging);
     judging->batch.mark = mark;
-    if (err != FC_OK) {
+    err = fc_batch_thread_begin(&judging->thread, BATCH_US);
+    if (err != FC_OK)
         note_failure(judging, err, now_us);
-        return;
-    }
-    judging->busy = true;
-    sem_post(&judging->go);
 }
