@@ -170,7 +170,7 @@ static bool turn(struct fc_daemon *d, struct pollfd *fds, uint32_t transport_cou
 
 static enum fc_err loop(struct fc_daemon *d)
 {
-    enum { FDS_MAX = TRANSPORT_FDS_MAX + FC_CLIENTS_MAX + 5 };
+    enum { FDS_MAX = TRANSPORT_FDS_MAX + FC_CLIENTS_MAX + 6 };
     struct pollfd *fds = calloc(FDS_MAX, sizeof *fds);
     int *transport_fds = calloc(TRANSPORT_FDS_MAX, sizeof *transport_fds);
     enum fc_err err = fds && transport_fds ? FC_OK : FC_E_NOMEM;
@@ -186,6 +186,7 @@ static enum fc_err loop(struct fc_daemon *d)
         fds[count++] = (struct pollfd){.fd = d->signal_fd, .events = POLLIN};
         fds[count++] =
             (struct pollfd){.fd = held_back ? -1 : fc_judging_fd(d->judging), .events = POLLIN};
+        fds[count++] = (struct pollfd){.fd = held_back ? -1 : fc_offer_worker_fd(d->offers), .events = POLLIN};
         if (d->front.http)
             fds[count++] = (struct pollfd){.fd = fc_http_fd(d->front.http), .events = POLLIN};
         if (d->leaves_us > 0)

@@ -21,6 +21,8 @@
 #include "node/daemon/tasks/first_sync.h"
 #include "node/daemon/tasks/harvest_schedule.h"
 #include "node/daemon/tasks/indexing.h"
+#include "node/daemon/tasks/list_republish.h"
+#include "node/daemon/tasks/offer_worker.h"
 #include "node/daemon/tasks/privacy_watch.h"
 #include "node/daemon/tasks/restore_watch.h"
 #include "node/daemon/tasks/scrubbing.h"
@@ -91,6 +93,8 @@ struct fc_daemon {
     struct fc_first_sync first_sync;
     struct fc_indexing indexing;
     struct fc_judging *judging;
+    struct fc_offer_worker *offers;
+    struct fc_list_republisher lists;
     struct fc_erasure_schedule erasure;
     struct fc_scrubbing scrubbing;
     struct fc_private_views *private_views;

@@ -245,6 +245,10 @@ static enum fc_err open_clients(struct fc_daemon *d)
     if (err == FC_OK)
         err = fc_judging_create(d->replica, d->readers, &d->log, &d->judging);
     if (err == FC_OK)
+        err = fc_offer_worker_create(d->replica, d->readers, &d->log, &d->offers);
+    d->scrubbing.drop_copies = fc_offer_worker_settle;
+    d->scrubbing.ctx = d->offers;
+    if (err == FC_OK)
         err = fc_clients_create(&config, &d->clients);
     if (err == FC_OK)
         err = fc_harvests_create(&d->cli->home, &d->log, &d->harvests);
@@ -393,6 +397,7 @@ static void finish(struct fc_daemon *d)
     fc_clients_destroy(d->clients);
     fc_background_job_destroy(d->aside);
     fc_judging_destroy(d->judging);
+    fc_offer_worker_destroy(d->offers);
     fc_scrubbing_finish(&d->scrubbing);
     fc_view_scrubbing_finish(&d->view_scrubbing);
     fc_private_views_destroy(d->private_views);

@@ -221,6 +221,20 @@ static enum fc_err validate(struct fc_daemon *d, uint64_t now_us)
     return FC_OK;
 }
 
+static uint64_t offers_due_us(const struct fc_daemon *d)
+{
+    return fc_offer_worker_due_us(d->offers);
+}
+
+static enum fc_err update_offers(struct fc_daemon *d, uint64_t now_us)
+{
+    fc_offer_worker_run(d->offers, now_us);
+    if (!d->settled || d->service.clock.view == FC_CLOCK_AHEAD)
+        return FC_OK;
+    return fc_list_republisher_run(&d->lists, &d->service, &d->log,
+                                   fc_offer_worker_uncarried_list(d->offers), now_us);
+}
+
 static uint64_t changelog_due_us(const struct fc_daemon *d)
 {
     return changelog_has_readers(d) ? fc_changelog_writer_due_us(&d->telling) : UINT64_MAX;
@@ -287,6 +301,7 @@ static const struct task {
     {flush_store, .writes = true},
     {watch_first_sync, .writes = true},
     {build_index, index_due_us, .writes = true, "cannot rebuild the search index"},
+    {update_offers, offers_due_us, .writes = true},
     {scrub, scrub_due_us, .writes = true},
     {validate, validate_due_us, .writes = true},
     {write_changelog, changelog_due_us, .writes = true,

@@ -93,6 +93,7 @@ uint64_t fc_scrubbing_request(struct fc_scrubbing *scrubbing)
 {
     /* A running pass may be past what was removed last. */
     scrubbing->wanted = scrubbing->started + 1;
+    scrubbing->requests++;
     return scrubbing->wanted;
 }
 
@@ -124,7 +125,13 @@ void fc_scrubbing_run(struct fc_scrubbing *scrubbing, uint64_t now_us, bool long
     enum fc_err err = FC_OK;
     if (now_us < fc_scrubbing_due_us(scrubbing))
         return;
-    if (scrubbing->pass) {
+    if (!scrubbing->pass && scrubbing->drop_copies)
+        err = scrubbing->drop_copies(scrubbing->ctx, scrubbing->requests);
+    if (err == FC_E_AGAIN) {
+        err = FC_OK;
+    } else if (err != FC_OK) {
+        scrubbing->started++;
+    } else if (scrubbing->pass) {
         err = step(scrubbing, long_reader, &pause_us);
     } else if (!fc_scrub_needed(scrubbing->replica)) {
         scrubbing->started++;

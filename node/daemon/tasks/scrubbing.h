@@ -10,7 +10,11 @@
 struct fc_scrubbing { /* set the first two members, and zero the others */
     struct fc_replica *replica;
     const struct fc_log *log;
-    const char *name;                   /* for the log; NULL: "the store" */
+    const char *name; /* for the log; NULL: "the store" */
+    /* May be NULL. FC_E_AGAIN: copies of what was removed before this request remain. */
+    enum fc_err (*drop_copies)(void *ctx, uint64_t request);
+    void *ctx;
+    uint64_t requests;
     uint64_t wanted, started, finished; /* numbers of passes */
     uint64_t succeeded;                 /* the last that did */
     enum fc_err failure;                /* of the last that did not */

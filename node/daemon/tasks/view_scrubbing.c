@@ -2,7 +2,9 @@
 
 #include <string.h>
 
+#include "node/formats/vc_proofs/issuer_checks.h"
 #include "node/state/restricted/view_pool.h"
+#include "store/derived/offers/batch.h"
 #include "store/derived/views/derived.h"
 
 enum { WAIT_US = 20 * 1000 };
@@ -69,6 +71,12 @@ static enum fc_err begin_view(struct fc_view_scrubbing *scrubbing, uint64_t now_
     if (err != FC_OK) {
         view->ready = false; /* its next update finds out why */
         return FC_E_AGAIN;
+    }
+    fc_derived_attach(view->replica, scrubbing->store->replica);
+    err = fc_offers_catch_up(view->replica, &fc_issuer_checks); /* they copy what they link */
+    if (err != FC_OK) {
+        fc_view_pool_release(views, view);
+        return err;
     }
     scrubbing->view = view;
     scrubbing->pass = (struct fc_scrubbing){

@@ -1,9 +1,11 @@
 #include "node/state/restricted/update.h"
 
+#include "node/formats/vc_proofs/issuer_checks.h"
 #include "node/os/clock.h"
 #include "node/state/restricted/decrypt.h"
 #include "node/state/restricted/links.h"
 #include "store/core/record/restricted.h"
+#include "store/derived/offers/batch.h"
 #include "store/derived/views/derived.h"
 #include "store/derived/views/source.h"
 #include "store/index/postings/rebuild.h"
@@ -28,10 +30,19 @@ static bool is_behind(const struct fc_private_views *views, const struct fc_priv
     return view->followed < views->watch.round;
 }
 
+static bool may_have_offer_jobs(const struct fc_private_views *views,
+                                const struct fc_private_view *view)
+{
+    return view->has_offer_jobs ||
+           (view->entries > 0 &&
+            view->public_changes != fc_offer_public_changes(views->watch.source));
+}
+
 bool fc_view_needs_update(const struct fc_private_views *views, const struct fc_private_view *view)
 {
-    return !view->gone && (view->damaged || is_behind(views, view) || view->untidy ||
-                           view->unindexed || view->reindex || !view->ready);
+    return !view->gone &&
+           (view->damaged || is_behind(views, view) || view->untidy || view->unindexed ||
+            view->reindex || !view->ready || may_have_offer_jobs(views, view));
 }
 
 enum fc_err fc_view_read_counts(struct fc_private_view *view)
@@ -348,6 +359,25 @@ static enum fc_err build_index(struct fc_private_view *view)
     return err;
 }
 
+static bool is_late(void *deadline_us)
+{
+    return fc_clock_mono_us() >= *(const uint64_t *)deadline_us;
+}
+
+static enum fc_err update_offers(struct fc_private_views *views, struct fc_private_view *view,
+                                 uint64_t deadline_us)
+{
+    struct fc_offer_batch batch = {0};
+    enum fc_err err =
+        fc_offer_batch_compute(&batch, view->replica, &fc_issuer_checks, is_late, &deadline_us);
+    if (err == FC_OK)
+        err = fc_offer_batch_store(&batch, view->replica);
+    view->has_offer_jobs = err != FC_OK || batch.more;
+    view->public_changes = fc_offer_public_changes(views->watch.source);
+    fc_offer_batch_finish(&batch);
+    return err;
+}
+
 static enum fc_err work(struct fc_private_views *views, struct fc_private_view *view,
                         uint64_t deadline_us)
 {
@@ -359,6 +389,8 @@ static enum fc_err work(struct fc_private_views *views, struct fc_private_view *
         err = follow(views, view, deadline_us);
     if (err == FC_OK)
         err = build_index(view);
+    if (err == FC_OK)
+        err = update_offers(views, view, deadline_us);
     if (err == FC_OK)
         err = fc_view_read_counts(view);
     fc_view_pool_release(views, view);

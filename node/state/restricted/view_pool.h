@@ -28,6 +28,8 @@ struct fc_private_view {
     struct fc_hash cycle_next;
     bool cycle_incomplete;
     bool untidy, unindexed, reindex;
+    bool has_offer_jobs;     /* store/derived/offers may have some */
+    uint64_t public_changes; /* fc_offer_public_changes, when it last had none */
     uint64_t entries;
     struct fc_opened_totals totals;
     enum fc_err failure;

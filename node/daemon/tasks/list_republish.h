@@ -1,0 +1,20 @@
+/* Publishes a status list that revokes something and that no feed carries any more, so that its
+ * carrier cannot hide a revocation from nodes that join later. */
+#ifndef FC_NODE_DAEMON_TASKS_LIST_REPUBLISH_H
+#define FC_NODE_DAEMON_TASKS_LIST_REPUBLISH_H
+
+#include "node/control/rpc/service.h"
+#include "node/state/config/log.h"
+
+struct fc_list_republisher { /* all zero: no list waits */
+    struct fc_hash list;     /* that waits for this node's turn, or was last published */
+    uint64_t due_us;         /* when to publish it */
+    uint64_t check_us;       /* when to look at it again */
+};
+/* `list` is the one that is not carried now, or empty. Store errors. */
+FC_MUST_USE enum fc_err fc_list_republisher_run(struct fc_list_republisher *republisher,
+                                                struct fc_service *service,
+                                                const struct fc_log *log, struct fc_span list,
+                                                uint64_t now_us);
+
+#endif

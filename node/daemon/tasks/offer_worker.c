@@ -1,0 +1,162 @@
+#include "node/daemon/tasks/offer_worker.h"
+
+#include <stdlib.h>
+
+#include "node/daemon/tasks/batch_thread.h"
+#include "node/formats/vc_proofs/issuer_checks.h"
+#include "node/os/clock.h"
+#include "store/derived/offers/batch.h"
+
+enum {
+    BATCH_US = 40 * 1000,        /* of computing, and so the longest that a revocation waits */
+    PAUSE_US = 10 * 1000,        /* when all is done, so that single changes share a commit */
+    QUIET_PAUSE_US = 200 * 1000, /* the same while the catalogue has no links or evidence */
+    LOOK_US = 10 * 1000 * 1000,  /* some changes, such as a pinned charter, leave no mark */
+    RETRY_US = 1000 * 1000,
+    SETTLE_US = 60 * 1000 * 1000,
+};
+
+struct fc_offer_worker {
+    struct fc_replica *replica;
+    const struct fc_log *log;
+    struct fc_batch_thread thread;
+    struct fc_offer_batch batch; /* the thread's while it is busy */
+    struct fc_offer_mark mark;   /* when the last batch began */
+    bool has_index, has_news;
+    uint64_t next_us;    /* earliest time of the next batch */
+    uint64_t look_us;    /* when to run one even without news */
+    enum fc_err failure; /* the last that was logged */
+    struct fc_buf uncarried_list;
+    uint64_t begun, settled; /* numbers of batches: the last, and the last that left nothing due */
+    uint64_t request, awaited, settle_us; /* see fc_offer_worker_settle; 0: nobody waits */
+};
+
+static enum fc_err compute_batch(void *ctx)
+{
+    struct fc_offer_worker *worker = ctx;
+    struct fc_replica *replica;
+    enum fc_err err = fc_reader_begin(worker->thread.reader, &replica);
+    if (err != FC_OK)
+        return err;
+    err = fc_offer_batch_compute(&worker->batch, replica, &fc_issuer_checks,
+                                 fc_batch_thread_has_enough, &worker->thread);
+    fc_reader_end(worker->thread.reader);
+    return err;
+}
+
+enum fc_err fc_offer_worker_create(struct fc_replica *replica, struct fc_readers *readers,
+                                   const struct fc_log *log, struct fc_offer_worker **out)
+{
+    struct fc_offer_worker *worker = calloc(1, sizeof *worker);
+    *out = worker;
+    if (!worker)
+        return FC_E_NOMEM;
+    worker->replica = replica;
+    worker->log = log;
+    worker->thread = (struct fc_batch_thread){
+        .name = "offers", .readers = readers, .compute = compute_batch, .ctx = worker};
+    return FC_OK;
+}
+
+void fc_offer_worker_destroy(struct fc_offer_worker *worker)
+{
+    if (!worker)
+        return;
+    fc_batch_thread_finish(&worker->thread);
+    fc_offer_batch_finish(&worker->batch);
+    fc_buf_finish(&worker->uncarried_list);
+    free(worker);
+}
+
+int fc_offer_worker_fd(const struct fc_offer_worker *worker)
+{
+    return fc_batch_thread_fd(&worker->thread);
+}
+
+uint64_t fc_offer_worker_due_us(const struct fc_offer_worker *worker)
+{
+    if (!worker->has_index || worker->thread.busy)
+        return UINT64_MAX;
+    return worker->has_news ? worker->next_us : worker->look_us;
+}
+
+static void note_failure(struct fc_offer_worker *worker, enum fc_err err, uint64_t now_us)
+{
+    worker->has_news = true;
+    worker->next_us = now_us + (err == FC_E_MAP_FULL ? 0 : RETRY_US); /* the map has grown */
+    if (err == FC_E_AGAIN || err == FC_E_MAP_FULL || err == worker->failure)
+        return;
+    worker->failure = err;
+    fc_log_say(worker->log, FC_LOG_ERROR,
+               "cannot update linked entries and attestations: %s; the node will retry",
+               fc_err_text(err));
+}
+
+static void store_batch(struct fc_offer_worker *worker, enum fc_err err, uint64_t now_us)
+{
+    struct fc_offer_batch *batch = &worker->batch;
+    if (err == FC_OK)
+        err = fc_offer_batch_store(batch, worker->replica);
+    if (err != FC_OK) {
+        note_failure(worker, err, now_us);
+        return;
+    }
+    worker->failure = FC_OK;
+    worker->has_news |= batch->more;
+    worker->next_us = now_us;
+    if (batch->settled) {
+        worker->settled = worker->begun;
+        worker->next_us += batch->watchful ? PAUSE_US : QUIET_PAUSE_US;
+    }
+    worker->look_us = now_us + LOOK_US;
+    fc_buf_clear(&worker->uncarried_list);
+    fc_buf_append(&worker->uncarried_list, batch->uncarried_list.data, batch->uncarried_list.len);
+}
+
+void fc_offer_worker_run(struct fc_offer_worker *worker, uint64_t now_us)
+{
+    struct fc_offer_mark mark;
+    enum fc_err err;
+    if (fc_batch_thread_collect(&worker->thread, &err))
+        store_batch(worker, err, now_us);
+    if (worker->thread.busy)
+        return;
+    worker->has_index = fc_offer_mark(worker->replica, &mark);
+    worker->has_news |= !fc_offer_mark_eq(&mark, &worker->mark);
+    if (now_us < fc_offer_worker_due_us(worker))
+        return;
+    worker->mark = mark;
+    worker->has_news = false;
+    worker->begun++;
+    err = fc_batch_thread_begin(&worker->thread, BATCH_US);
+    if (err != FC_OK)
+        note_failure(worker, err, now_us);
+}
+
+enum fc_err fc_offer_worker_settle(void *worker, uint64_t request)
+{
+    struct fc_offer_worker *self = worker;
+    const uint64_t now_us = fc_clock_mono_us();
+    if (request != self->request) {
+        self->request = request;
+        self->awaited = self->begun + 1;
+        self->has_news = true;
+    }
+    if (self->settle_us == 0)
+        self->settle_us = now_us + SETTLE_US;
+    const bool is_done = self->settled >= self->awaited || !self->has_index;
+    if (!is_done && now_us < self->settle_us && self->failure == FC_OK)
+        return FC_E_AGAIN;
+    self->settle_us = 0;
+    if (self->settled >= self->awaited)
+        return FC_OK;
+    fc_batch_thread_stop(&self->thread);
+    self->has_news = true;
+    return fc_offers_catch_up(self->replica, &fc_issuer_checks);
+}
+
+struct fc_span fc_offer_worker_uncarried_list(const struct fc_offer_worker *worker)
+{
+    return worker->uncarried_list.failed ? (struct fc_span){0}
+                                         : fc_buf_span(&worker->uncarried_list);
+}
