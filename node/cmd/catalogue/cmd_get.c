@@ -2,6 +2,7 @@
 
 #include "node/control/cli/cli.h"
 #include "node/control/cli/client.h"
+#include "node/control/cli/client_offers.h"
 #include "node/control/cli/output_files.h"
 #include "node/control/cli/signature.h"
 #include "node/control/cli/verdict_text.h"
@@ -32,6 +33,7 @@ static const struct fc_option options[] = {
     {0}};
 
 struct found {
+    struct fc_offer_extras extras;
     struct fc_cli *cli;
     struct fc_client *client;
     struct fc_message_entry entry; /* the last; its spans are not used after the search */
@@ -67,6 +69,7 @@ static struct fc_files files_of(struct found *found, const char *key, struct fc_
 {
     return (struct fc_files){.key = fc_span_str(key),
                              .content = content,
+                             .extras = fc_offer_extras_view(&found->extras),
                              .read = read_part,
                              .ctx = found,
                              .now_ms = fc_clock_wall_ms()};
@@ -75,7 +78,7 @@ static struct fc_files files_of(struct found *found, const char *key, struct fc_
 static enum fc_err print_urls(struct fc_files *files, struct fc_url_counts *counts)
 {
     struct fc_document document = {0};
-    enum fc_err err = fc_document_describe(files->content, &document, NULL);
+    enum fc_err err = fc_document_describe_with(files->content, &files->extras, &document);
     if (err != FC_OK)
         return err;
     files->about = &document.about;
@@ -212,6 +215,11 @@ static enum fc_exit print(struct fc_cli *cli, struct fc_client *client, struct f
     enum fc_err err = fc_client_content(client, &found->entry.participant,
                                         &found->entry.entry.key_hash, &content);
     enum fc_exit status = FC_EXIT_OK;
+    if (err == FC_OK && (input->about || input->urls || (cli->json && !input->out))) {
+        fc_client_await_offers(client);
+        err = fc_client_extras(client, &found->entry.participant, &found->entry.entry.key_hash,
+                               &found->extras);
+    }
     if (cli->json && !input->out && (err == FC_OK || err == FC_E_MISSING || err == FC_E_WITHHELD)) {
         status = print_json(cli, client, found, input->key, fc_buf_span(&content), err);
     } else if (err == FC_E_MISSING) {
@@ -227,6 +235,7 @@ static enum fc_exit print(struct fc_cli *cli, struct fc_client *client, struct f
     } else {
         status = fc_client_fail(cli, client, err, input->key);
     }
+    fc_offer_extras_finish(&found->extras);
     fc_buf_finish(&content);
     return status;
 }

@@ -2,6 +2,7 @@
 
 #include "node/control/cli/cli.h"
 #include "node/control/cli/client.h"
+#include "node/control/cli/client_offers.h"
 #include "node/control/cli/signature.h"
 #include "node/control/render/record_text.h"
 #include "node/control/render/show.h"
@@ -54,13 +55,13 @@ static bool wanted(const struct input *input, const struct fc_message_entry *ent
 }
 
 static enum fc_err print_entry(struct listing *listing, const struct fc_message_entry *entry,
-                               const struct fc_buf *content)
+                               const struct fc_files *files)
 {
     char state[FC_SHOW_STATE_BYTES], version[FC_VERSION_TEXT_BYTES];
     struct fc_credential credential;
-    if (content) {
+    if (files) {
         enum fc_err err =
-            fc_signature_check(listing->client, fc_buf_span(content), listing->roots, &credential);
+            fc_signature_check(listing->client, files->content, listing->roots, &credential);
         if (err != FC_OK)
             return err;
     }
@@ -68,8 +69,8 @@ static enum fc_err print_entry(struct listing *listing, const struct fc_message_
         struct fc_json *json = fc_json_create();
         fc_json_object(json, NULL);
         fc_show_entry_json(json, entry);
-        if (content) {
-            fc_show_document_json(json, "about", fc_buf_span(content));
+        if (files) {
+            fc_show_document_json(json, "about", files);
             fc_signature_json(json, &credential);
         }
         fc_json_end(json);
@@ -78,9 +79,9 @@ static enum fc_err print_entry(struct listing *listing, const struct fc_message_
     printf("  %-12s %-8s %8" PRIu64 "  ", fc_show_entry_state(entry, state),
            fc_version_text(entry->entry.version, version), entry->entry.size);
     fc_terminal_put(stdout, entry->entry.key, FC_KEY_BYTES_MAX, false);
-    if (content) {
+    if (files) {
         fputs("\n               ", stdout);
-        fc_show_document_line(fc_buf_span(content), stdout);
+        fc_show_document_line(files, stdout);
         printf("  %s", fc_credential_state_name(credential.state));
         if (credential.state == FC_CREDENTIAL_VERIFIED && !fc_signature_is_valid(&credential))
             fputs(", not valid", stdout);
@@ -93,14 +94,21 @@ static enum fc_err show_entry(void *ctx, const struct fc_message_entry *entry)
 {
     struct listing *listing = ctx;
     struct fc_buf content = {0};
+    struct fc_offer_extras extras = {0};
     if (!wanted(listing->input, entry))
         return FC_OK;
     if (!listing->input->detailed || fc_restricted_is(entry->entry.key))
         return print_entry(listing, entry, NULL);
     enum fc_err err =
         fc_client_content(listing->client, &entry->participant, &entry->entry.key_hash, &content);
+    if (err == FC_OK)
+        err = fc_client_extras(listing->client, &entry->participant, &entry->entry.key_hash, &extras);
+    const struct fc_files files = {.key = entry->entry.key,
+                                   .content = fc_buf_span(&content),
+                                   .extras = fc_offer_extras_view(&extras)};
     if (err == FC_OK || err == FC_E_MISSING || err == FC_E_WITHHELD)
-        err = print_entry(listing, entry, err == FC_OK ? &content : NULL);
+        err = print_entry(listing, entry, err == FC_OK ? &files : NULL);
+    fc_offer_extras_finish(&extras);
     fc_buf_finish(&content);
     return err;
 }
@@ -139,6 +147,8 @@ static enum fc_exit list(struct fc_cli *cli, struct fc_client *client, void *fro
         fc_client_find_participant(cli, client, input->participant, &id) != FC_OK) {
         return cli->status;
     }
+    if (input->detailed)
+        fc_client_await_offers(client);
     listing.roots = input->detailed ? fc_signature_roots(cli) : NULL;
     if (input->participant) {
         struct fc_message_participant message;

@@ -8,6 +8,7 @@
 #include "node/cmd/node/reindex.h"
 #include "node/control/cli/cli.h"
 #include "node/control/cli/client.h"
+#include "node/control/cli/client_offers.h"
 #include "node/control/render/show.h"
 #include "node/control/rpc/entry_warnings.h"
 #include "node/control/rpc/search_reasons.h"
@@ -113,7 +114,7 @@ static void get_hit(struct fc_unpack *in, struct shown *shown)
     struct fc_query_hit *out = &shown->hit;
     struct fc_query_origin *others = shown->others;
     *out = (struct fc_query_hit){0};
-    uint32_t fields = fc_unpack_array(in, 22, 28);
+    uint32_t fields = fc_unpack_array(in, 22, 29);
     out->participant = fc_message_get_hash(in);
     out->key_hash = fc_message_get_hash(in);
     out->key = fc_unpack_str(in, FC_KEY_BYTES_MAX);
@@ -156,6 +157,31 @@ static void get_hit(struct fc_unpack *in, struct shown *shown)
     shown->check.warnings = fields > 26 ? (uint32_t)fc_unpack_uint(in, UINT32_MAX)
                                         : warnings_without_check(shown);
     shown->unstated = fields > 27 ? (uint32_t)fc_unpack_uint(in, UINT32_MAX) : 0;
+    if (fields > 28)
+        out->attestations = fc_unpack_bin(in, FC_RESPONSE_BYTES_MAX);
+    shown->check.now_ms = fc_clock_wall_ms();
+}
+
+/* The end of an answer, which says how complete it is. */
+struct progress {
+    bool by_verdict, has_rules, has_offers, by_attestation;
+    uint64_t pending_verdicts, pending_offers;
+    enum fc_issuers_state issuers;
+};
+
+static struct progress get_progress(struct fc_unpack *in, uint32_t fields)
+{
+    struct progress progress = {.by_verdict = fields == 13 || fields == 16, .has_offers = fields > 13};
+    if (progress.by_verdict) {
+        progress.has_rules = fc_unpack_uint(in, 1) == 1;
+        progress.pending_verdicts = fc_unpack_uint(in, UINT64_MAX);
+    }
+    if (progress.has_offers) {
+        progress.pending_offers = fc_unpack_uint(in, UINT64_MAX);
+        progress.by_attestation = fc_unpack_uint(in, 1) == 1;
+        progress.issuers = (enum fc_issuers_state)fc_unpack_uint(in, FC_ISSUERS_MALFORMED);
+    }
+    return progress;
 }
 
 static uint32_t get_also(struct fc_unpack *in, struct fc_query_also also[FC_QUERY_ALSO_MAX])
@@ -244,13 +270,19 @@ static void print_card(struct fc_client *client, const struct fc_query_hit *hit,
     struct fc_buf content = {0};
     struct fc_document document = {0};
     struct fc_fact_rows rows = {0};
-    if (fc_span_eq(hit->kind, fc_span_str("service")) &&
+    struct fc_offer_extras extras = {0};
+    const bool has_content =
+        (fc_span_eq(hit->kind, fc_span_str("service")) || hit->attestations.len > 0) &&
         fc_client_content(client, &hit->participant, &hit->key_hash, &content) == FC_OK &&
-        fc_document_describe(fc_buf_span(&content), &document, NULL) == FC_OK &&
+        fc_client_extras(client, &hit->participant, &hit->key_hash, &extras) == FC_OK;
+    const struct fc_document_extras linked = fc_offer_extras_view(&extras);
+    if (has_content &&
+        fc_document_describe_with(fc_buf_span(&content), &linked, &document) == FC_OK &&
         fc_fact_rows_of_entry(&document.about, &reader, true, &rows) == FC_OK)
         fc_fact_rows_print_card(&rows, stdout);
     fc_fact_rows_finish(&rows);
     fc_document_finish(&document);
+    fc_offer_extras_finish(&extras);
     fc_buf_finish(&content);
 }
 
@@ -321,6 +353,20 @@ static void search_print_pending(bool has_rules, uint64_t pending)
     else if (pending > 0)
         printf("incomplete: %" PRIu64 " %s not checked against the rules in force yet\n", pending,
                pending == 1 ? "entry" : "entries");
+}
+
+static void print_offers_progress(const struct progress *progress)
+{
+    static const char *const reasons[] = {
+        [FC_ISSUERS_NONE] = "the governors have not named any issuers",
+        [FC_ISSUERS_UNAVAILABLE] = "the governors' list of issuers has not arrived",
+        [FC_ISSUERS_MALFORMED] = "the governors' list of issuers is malformed",
+    };
+    if (progress->by_attestation && reasons[progress->issuers])
+        printf("%s, so nothing is attested\n", reasons[progress->issuers]);
+    if (progress->pending_offers > 0)
+        printf("incomplete: the links and labels of about %" PRIu64 " %s are still being read\n",
+               progress->pending_offers, progress->pending_offers == 1 ? "entry" : "entries");
 }
 
 static void print_hit(struct fc_cli *cli, struct fc_client *client, const struct shown *shown, uint64_t now_ms)
@@ -414,7 +460,7 @@ static void print_also(const struct fc_query_also *also, uint32_t count)
 static enum fc_err print_answer(struct fc_cli *cli, struct fc_client *client, const struct input *input, struct fc_unpack *in)
 {
     uint64_t now_ms = fc_clock_wall_ms();
-    uint32_t fields = fc_unpack_array(in, 8, 13);
+    uint32_t fields = fc_unpack_array(in, 8, 16);
     bool explained = fields > 8;
     uint64_t total = fc_unpack_uint(in, UINT64_MAX);
     bool at_most = fc_unpack_uint(in, 1) == 1;
@@ -445,10 +491,10 @@ static enum fc_err print_answer(struct fc_cli *cli, struct fc_client *client, co
         if (loose > 0)
             printf("looser matches: %" PRIu64 " (add match:all to see them)\n", loose);
     }
-    if (fields > 11) {
-        bool has_rules = fc_unpack_uint(in, 1) == 1;
-        search_print_pending(has_rules, fc_unpack_uint(in, UINT64_MAX));
-    }
+    const struct progress progress = get_progress(in, fields);
+    if (progress.by_verdict)
+        search_print_pending(progress.has_rules, progress.pending_verdicts);
+    print_offers_progress(&progress);
     if (next.len > 0 && input->limit > 0)
         printf("more: --next %.*s\n", (int)next.len, (const char *)next.data);
     return fc_unpack_end(in);
@@ -489,7 +535,7 @@ static void facet_json(struct fc_json *json, struct fc_unpack *in)
 static enum fc_err answer_json(struct fc_json *json, const struct input *input,
                                struct fc_unpack *in)
 {
-    uint32_t fields = fc_unpack_array(in, 8, 13);
+    uint32_t fields = fc_unpack_array(in, 8, 16);
     bool explained = fields > 8;
     fc_json_object(json, NULL);
     fc_json_uint(json, "total", fc_unpack_uint(in, UINT64_MAX));
@@ -516,10 +562,12 @@ static enum fc_err answer_json(struct fc_json *json, const struct input *input,
     fc_search_filters_json(json, filters, explained ? fc_filters_unpack(in, filters) : 0);
     fc_json_uint(json, "truncated_entries", explained ? fc_unpack_uint(in, UINT64_MAX) : 0);
     fc_json_uint(json, "loose_matches", explained ? fc_unpack_uint(in, UINT64_MAX) : 0);
-    if (fields > 11) {
-        bool has_rules = fc_unpack_uint(in, 1) == 1;
-        fc_search_pending_json(json, has_rules, fc_unpack_uint(in, UINT64_MAX));
-    }
+    const struct progress progress = get_progress(in, fields);
+    if (progress.by_verdict)
+        fc_search_pending_json(json, progress.has_rules, progress.pending_verdicts);
+    if (progress.has_offers)
+        fc_search_offers_json(json, progress.pending_offers, progress.by_attestation,
+                              progress.issuers);
     fc_search_note_json(json, &input->note);
     fc_json_end(json);
     return fc_unpack_end(in);
@@ -647,6 +695,7 @@ static enum fc_exit search(struct fc_cli *cli, struct input *input)
         fc_client_close(client);
         return fc_cli_fail(cli, err, "cannot rebuild the search index");
     }
+    fc_client_await_offers(client);
     err = ask(client, input, fc_buf_span(&input->query), !cli->json, &in);
     struct fc_buf answer = {0};
     if (err == FC_OK)
@@ -688,7 +737,7 @@ static enum fc_err show_new(struct fc_cli *cli, struct fc_client *client,
     if (err != FC_OK)
         return err;
     err = keep_answer(&in, &answer);
-    fc_unpack_array(&in, 8, 13);
+    fc_unpack_array(&in, 8, 16);
     for (int i = 0; i < 4; i++)
         (void)fc_unpack_uint(&in, UINT64_MAX);
     uint32_t hits = fc_unpack_array(&in, 0, FC_QUERY_LIMIT_MAX);
@@ -758,7 +807,7 @@ const struct fc_command fc_command_search = {
                 FC_FACET_NAME_COMMA) "valid-from, valid-until and key, as in license:open "
                                      "format:csv,json modified:>=2024 "
                                      "place:Spain price:<10EUR/month hosting-only:EU "
-                                     "certified:iso-27001. country is the provider's; place "
+                                     "certified:iso-27001 attested:gaia-x-l2. country is the provider's; place "
                                      "is what the data covers. "
                                      "Put -- before the query if it begins with a minus. Results "
                                      "are sorted by relevance "

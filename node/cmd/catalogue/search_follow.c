@@ -5,6 +5,7 @@
 
 #include "node/control/cli/client.h"
 #include "store/core/replica/news.h"
+#include "store/derived/offers/lookup.h"
 
 enum { EVERY_S = 1, MATCHES_MAX = 1000 };
 
@@ -14,26 +15,41 @@ struct follow {
     fc_search_follow_show *show;
     uint64_t epoch; /* 0: no response from the node yet */
     struct fc_news_mark mark;
+    struct fc_offer_changes_position changes;
     struct fc_buf pending; /* the last response's matches: pairs of participant and key hash */
     size_t shown;          /* of these */
     sigset_t ending;
 };
 
-/* Makes one request; sets `*more` if further results are ready. */
-static enum fc_err ask(struct follow *follow, struct fc_client *client, bool *more)
+static enum fc_err request(const struct follow *follow, struct fc_client *client, bool with_changes,
+                           struct fc_unpack *in)
 {
     struct fc_buf arguments = {0};
-    struct fc_unpack in;
-    fc_pack_array(&arguments, 5);
+    fc_pack_array(&arguments, 5 + with_changes);
     fc_pack_str(&arguments, follow->query);
     fc_pack_uint(&arguments, follow->epoch);
     fc_pack_uint(&arguments, follow->mark.index);
     fc_pack_uint(&arguments, follow->mark.version);
     fc_pack_bin(&arguments, fc_span(follow->mark.key_hash.b, 32));
-    enum fc_err err = fc_client_call(client, FC_VERB_NEWS, &arguments, &in);
+    if (with_changes) {
+        fc_pack_array(&arguments, 3);
+        fc_pack_uint(&arguments, follow->changes.epoch);
+        fc_pack_uint(&arguments, follow->changes.serial);
+        fc_pack_uint(&arguments, follow->changes.index);
+    }
+    return fc_client_call(client, FC_VERB_NEWS, &arguments, in);
+}
+
+/* Makes one request; sets `*more` if further results are ready. */
+static enum fc_err ask(struct follow *follow, struct fc_client *client, bool *more)
+{
+    struct fc_unpack in;
+    enum fc_err err = request(follow, client, true, &in);
+    if (err == FC_E_FORMAT) /* the node is of an earlier release */
+        err = request(follow, client, false, &in);
     if (err != FC_OK)
         return err;
-    fc_unpack_array(&in, 6, 6);
+    const bool with_changes = fc_unpack_array(&in, 6, 7) == 7;
     follow->epoch = fc_unpack_uint(&in, UINT64_MAX);
     follow->mark.index = fc_unpack_uint(&in, UINT64_MAX);
     follow->mark.version = fc_unpack_uint(&in, UINT64_MAX);
@@ -45,6 +61,12 @@ static enum fc_err ask(struct follow *follow, struct fc_client *client, bool *mo
             fc_unpack_array(&in, 2, 2);
         struct fc_hash hash = fc_message_get_hash(&in);
         fc_buf_append(&follow->pending, hash.b, sizeof hash.b);
+    }
+    if (with_changes) {
+        fc_unpack_array(&in, 3, 3);
+        follow->changes.epoch = fc_unpack_uint(&in, UINT64_MAX);
+        follow->changes.serial = (uint32_t)fc_unpack_uint(&in, UINT32_MAX);
+        follow->changes.index = (uint32_t)fc_unpack_uint(&in, UINT32_MAX);
     }
     err = fc_unpack_end(&in);
     return err == FC_OK ? fc_buf_check(&follow->pending) : err;

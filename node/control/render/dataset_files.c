@@ -99,9 +99,10 @@ static enum fc_err list_part(struct listing *listing, struct fc_span key)
     const struct fc_hash key_hash = fc_key_hash(key);
     struct fc_buf content = {0};
     struct fc_document part = {0};
+    const struct fc_document_extras links = {.supplement = files->extras.supplement};
     enum fc_err err = files->read(files->ctx, &key_hash, &content);
     if (err == FC_OK)
-        err = fc_document_describe(fc_buf_span(&content), &part, NULL);
+        err = fc_document_describe_with(fc_buf_span(&content), &links, &part);
     if (err == FC_OK) {
         list_from(listing, &part.about);
         fc_document_finish(&part);

@@ -18,6 +18,7 @@ bool fc_files_cursor_parse(struct fc_span text, struct fc_files_position *out);
 
 struct fc_files {
     struct fc_span key, content; /* of the entry */
+    struct fc_document_extras extras;
     const struct fc_description *about;
     /* Appends the document of another entry of the feed. NULL: stop before the first part. */
     enum fc_err (*read)(void *ctx, const struct fc_hash *key_hash, struct fc_buf *out);

@@ -1,6 +1,7 @@
 /* The description as JSON. */
 #include <stdio.h>
 
+#include "node/control/render/attestations.h"
 #include "node/control/render/citation.h"
 #include "node/control/render/description.h"
 
@@ -108,11 +109,16 @@ static void put_flag(const struct writer *to, const char *key, enum fc_desc_flag
 
 /* -- an offer's terms -------------------------------------------------------------------------- */
 
-static void put_certificates(const struct writer *to, struct fc_desc_certificates all)
+static void put_certificates(const struct writer *to, const struct fc_description *about)
 {
-    if (all.count == 0)
+    const struct fc_desc_certificates all = about->certificates;
+    bool any = all.count > 0;
+    for (uint32_t i = 0; i < about->attestations.count; i++)
+        any |= fc_attestation_is_certificate(&about->attestations.items[i]);
+    if (!any)
         return;
     fc_json_array(to->json, "certifications");
+    fc_attested_certifications_json(to->json, about->attestations, to->files->now_ms);
     for (uint32_t i = 0; i < all.count; i++) {
         const struct fc_desc_certificate *one = &all.items[i];
         const struct fc_code *scheme = one->scheme ? fc_code_without_edition(one->scheme) : NULL;
@@ -337,7 +343,8 @@ static void put_terms(const struct writer *to, const struct fc_description *abou
     put_plans(to, about->plans);
     put_flag(to, "free", about->free);
     put_flag(to, "personal_data", about->personal_data);
-    put_certificates(to, about->certificates);
+    put_certificates(to, about);
+    fc_attestations_json(to->json, about->attestations, to->files->now_ms);
     put_values(to, "data_protection", about->data_protection);
     put_strings(to, "hosting", about->hosting);
     put_strings(to, "site_codes", about->site_codes);
@@ -410,6 +417,10 @@ enum fc_err fc_description_json(struct fc_json *json, const char *key, struct fc
     fc_citation_write(about, NULL, files->key, &citation);
     if (citation.len > 0)
         fc_json_span(json, "citation", fc_buf_span(&citation));
+    put_strings(&to, "assembled_from", about->assembled_from);
+    put_strings(&to, "unresolved", about->unresolved);
+    if (about->links_cut)
+        fc_json_bool(json, "links_cut", true);
     put_strings(&to, "other_issuers", about->other_issuers);
     put_strings(&to, "warnings", about->warnings);
     fc_json_end(json);

@@ -278,10 +278,10 @@ static void summary_json(struct fc_json *json, const char *key, const struct fc_
     fc_json_end(json);
 }
 
-void fc_show_document_json(struct fc_json *json, const char *key, struct fc_span content)
+void fc_show_document_json(struct fc_json *json, const char *key, const struct fc_files *files)
 {
-    struct fc_document document = {0};
-    if (fc_document_describe(content, &document, NULL) != FC_OK) {
+    struct fc_document document;
+    if (!fc_show_describe(files, &document)) {
         fc_json_null(json, key);
         return;
     }
@@ -293,7 +293,7 @@ bool fc_show_describe(const struct fc_files *files, struct fc_document *out)
 {
     *out = (struct fc_document){0};
     return !fc_restricted_is(files->key) &&
-           fc_document_describe(files->content, out, NULL) == FC_OK;
+           fc_document_describe_with(files->content, &files->extras, out) == FC_OK;
 }
 
 enum fc_err fc_show_description_json(struct fc_json *json, const struct fc_document *document,
@@ -336,10 +336,10 @@ void fc_show_summary(const struct fc_document *document, FILE *out)
     fc_facts_print(document->facts, document->fact_count, out);
 }
 
-void fc_show_document_line(struct fc_span content, FILE *out)
+void fc_show_document_line(const struct fc_files *files, FILE *out)
 {
-    struct fc_document document = {0};
-    if (fc_document_read(content, &document, NULL) != FC_OK) {
+    struct fc_document document;
+    if (!fc_show_describe(files, &document)) {
         return;
     }
     const char *provider = document.provider_name ? document.provider_name : document.provider;

@@ -59,7 +59,7 @@ void fc_show_peer_json(struct fc_json *json, const struct fc_message_peer *peer)
 /* What a document says of itself (store/model/description/document.h), as a JSON object; null when
  * it says nothing.
  */
-void fc_show_document_json(struct fc_json *json, const char *key, struct fc_span content);
+void fc_show_document_json(struct fc_json *json, const char *key, const struct fc_files *files);
 /* Describes the content that `files` names. False: it is encrypted or unreadable, and `out` is
  * empty. */
 bool fc_show_describe(const struct fc_files *files, struct fc_document *out);
@@ -71,6 +71,6 @@ FC_MUST_USE enum fc_err fc_show_description_json(struct fc_json *json,
 /* The summary in lines. */
 void fc_show_summary(const struct fc_document *document, FILE *out);
 /* In one line: kind, name, provider, country. */
-void fc_show_document_line(struct fc_span content, FILE *out);
+void fc_show_document_line(const struct fc_files *files, FILE *out);
 
 #endif

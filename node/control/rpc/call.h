@@ -30,6 +30,9 @@ struct fc_call {
 FC_VERB_TABLE(FC_HANDLER)
 #undef FC_HANDLER
 
+/* Whether no node runs, and a handler may do a node's background work in transactions of its own. */
+bool fc_service_is_offline(const struct fc_service *service);
+
 /* FC_OK when the arguments were whole and well-formed. */
 FC_MUST_USE enum fc_err fc_call_ready(struct fc_call *call);
 void fc_call_say(struct fc_call *call, const char *format, ...)

@@ -2,6 +2,7 @@
  * replica; and the status of all views. */
 
 #include "node/control/rpc/call.h"
+#include "node/control/rpc/offers.h"
 #include "node/control/rpc/precedence.h"
 #include "node/os/clock.h"
 #include "node/state/restricted/views.h"
@@ -134,7 +135,7 @@ static enum fc_err find(struct fc_call *call)
     return err == FC_OK && finding.count == 0 ? FC_E_MISSING : err;
 }
 
-/* -- CONTENT and VERDICT ----------------------------------------------------------------------- */
+/* -- CONTENT, EXTRAS and VERDICT --------------------------------------------------------------- */
 
 /* Leaves the arguments, which name an entry, for the verb's own handler. */
 static enum fc_err peek_source(const struct fc_call *call, size_t *index)
@@ -157,6 +158,16 @@ static enum fc_err content(struct fc_call *call, struct fc_private_snapshot *sna
         return err;
     fc_private_snapshot_report_damage(snapshot, source);
     return FC_E_AGAIN;
+}
+
+static enum fc_err extras(struct fc_call *call)
+{
+    size_t source;
+    const enum fc_err err = peek_source(call, &source);
+    if (err != FC_OK)
+        return err;
+    call->replica = source_at(call, source);
+    return fc_service_extras(call);
 }
 
 /* Opened offers are not judged. */
@@ -191,6 +202,8 @@ static enum fc_err dispatch(struct fc_call *call, uint64_t verb,
         return find(call);
     case FC_VERB_CONTENT:
         return content(call, snapshot);
+    case FC_VERB_EXTRAS:
+        return extras(call);
     case FC_VERB_VERDICT:
         return verdict(call);
     default:
@@ -229,6 +242,7 @@ enum fc_err fc_service_as_reader(struct fc_call *call)
     enum fc_err err = fc_call_ready(call);
     if (err != FC_OK || !has_views(call))
         return err == FC_OK ? FC_E_DENIED : err;
+    fc_service_refresh_offers(call->service);
     uint64_t deadline_us = call->service->core ? fc_clock_mono_us() + PREPARE_US : UINT64_MAX;
     err = fc_private_views_prepare(views, &reader, deadline_us);
     if (err == FC_OK)

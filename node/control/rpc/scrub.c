@@ -2,6 +2,7 @@
 
 #include "store/maintenance/scrub.h"
 #include "node/control/rpc/call.h"
+#include "node/control/rpc/offers.h"
 #include "node/state/restricted/views.h"
 
 enum fc_err fc_service_scrub(struct fc_call *call)
@@ -9,6 +10,8 @@ enum fc_err fc_service_scrub(struct fc_call *call)
     const struct fc_service *service = call->service;
     uint64_t ticket = fc_unpack_uint(&call->in, UINT64_MAX);
     enum fc_err err = fc_call_ready(call);
+    if (err == FC_OK) /* offers hold copies of what they link */
+        err = fc_service_catch_up_offers(service);
     if (err != FC_OK)
         return err;
     if (service->scrub)

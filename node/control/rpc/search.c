@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "node/control/rpc/call.h"
+#include "node/control/rpc/offers.h"
 #include "node/control/rpc/search_reasons.h"
 #include "node/control/rpc/signature.h"
 #include "node/control/rpc/verdicts.h"
@@ -38,7 +39,7 @@ static void put_hit(struct fc_buf *out, const struct fc_query_hit *hit,
     bool explained = level >= FC_ASK_EXPLAINED, checked = level >= FC_ASK_CHECKED;
     bool opened = checked || (explained && hit->view > 0);
     bool judged = opened || (explained && hit->verdict != FC_VERDICT_NONE);
-    fc_pack_array(out, standing ? 22 + explained + judged + opened + 3 * checked : 18);
+    fc_pack_array(out, standing ? 22 + explained + judged + opened + 4 * checked : 18);
     fc_pack_bin(out, fc_span(hit->participant.b, sizeof hit->participant.b));
     fc_pack_bin(out, fc_span(hit->key_hash.b, sizeof hit->key_hash.b));
     fc_pack_str(out, hit->key);
@@ -82,6 +83,7 @@ static void put_hit(struct fc_buf *out, const struct fc_query_hit *hit,
         fc_pack_uint(out, standing->has_signature ? 1 + (uint64_t)standing->signature : 0);
         fc_pack_uint(out, standing->warnings);
         put_unstated(out, hit->card);
+        fc_pack_bin(out, hit->attestations);
     }
 }
 
@@ -105,7 +107,8 @@ static void put_result(struct fc_buf *out, const struct fc_query_result *result,
 {
     bool explained = level >= FC_ASK_EXPLAINED;
     bool by_verdict = explained && result->by_verdict;
-    fc_pack_array(out, standings ? 8 + 3 * explained + 2 * by_verdict : 7);
+    bool checked = level >= FC_ASK_CHECKED;
+    fc_pack_array(out, standings ? 8 + 3 * explained + 2 * by_verdict + 3 * checked : 7);
     fc_pack_uint(out, result->total);
     fc_pack_uint(out, result->at_most);
     fc_pack_uint(out, result->entries);
@@ -134,6 +137,11 @@ static void put_result(struct fc_buf *out, const struct fc_query_result *result,
     if (by_verdict) {
         fc_pack_uint(out, result->has_rules);
         fc_pack_uint(out, result->pending_verdicts);
+    }
+    if (checked) {
+        fc_pack_uint(out, result->pending_offers);
+        fc_pack_uint(out, result->by_attestation);
+        fc_pack_uint(out, result->issuers);
     }
 }
 
@@ -169,6 +177,8 @@ static enum fc_err run(struct fc_call *call, const struct fc_query *query, bool 
 {
     struct fc_query_result *result = NULL;
     struct fc_hit_check standings[FC_QUERY_LIMIT_MAX];
+    if (call->view_count == 0) /* else it was done before the views were updated */
+        fc_service_refresh_offers(call->service);
     enum fc_err err = fc_query_has_field(query, FC_QUERY_CONFORMS)
                           ? fc_service_judge_pending(call->service)
                           : FC_OK;
@@ -257,6 +267,8 @@ static enum fc_err make_index(struct fc_call *call)
     bool running = call->service->core != NULL;
     enum fc_err err = running ? fc_replica_index_renew(call->replica)
                               : fc_replica_reindex(call->replica, show_progress, call->service);
+    if (err == FC_OK)
+        err = fc_service_catch_up_offers(call->service);
     if (err == FC_OK && views)
         err = fc_private_views_reindex(views);
     return err == FC_OK && views && !running ? fc_private_views_catch_up(views) : err;

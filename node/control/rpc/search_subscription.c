@@ -5,6 +5,7 @@
 #include "store/core/record/part.h"
 #include "store/core/record/restricted.h"
 #include "store/core/replica/news.h"
+#include "store/derived/offers/lookup.h"
 #include "store/index/postings/observer.h"
 #include "store/search/run/query.h"
 
@@ -18,12 +19,13 @@ struct news {
     struct fc_call *call;
     struct fc_query query; /* what is searched for */
     struct fc_news_mark mark;
+    struct fc_offer_changes_position changes;
     struct {
         struct fc_hash participant, key_hash;
     } entries[AT_ONCE];
     uint32_t count, looked_at, found;
     struct fc_buf matches;
-    bool more;
+    bool more, has_pending_offers;
 };
 
 static bool is_found(const struct fc_query_result *result, const struct fc_hash *participant,
@@ -93,13 +95,24 @@ static bool will_be_judged(const struct news *news, const struct fc_news *one)
     return listed;
 }
 
-/* Content may never come, but a verdict does, however long a large import delays it. */
+static bool awaits_assembly(const struct news *news, const struct fc_news *one)
+{
+    bool pending;
+    return news->has_pending_offers &&
+           fc_offer_is_pending(news->call->replica, &one->participant, &one->entry.key_hash,
+                               &pending) == FC_OK &&
+           pending;
+}
+
+/* Content may never come, but a verdict and the linked entries' facts do, however long a large
+ * import delays them. */
 static bool must_wait(const struct news *news, const struct fc_news *one)
 {
     const bool recent = one->accepted_ms + CONTENT_WAIT_MS > news->call->now_ms;
     if (one->entry.state == FC_CONTENT_MISSING)
         return recent;
-    return awaits_verdict(news, one) && (recent || will_be_judged(news, one));
+    return awaits_assembly(news, one) ||
+           (awaits_verdict(news, one) && (recent || will_be_judged(news, one)));
 }
 
 static bool asks_for_pending(const struct fc_query *query)
@@ -117,6 +130,18 @@ static bool asks_for_pending(const struct fc_query *query)
     return false;
 }
 
+static enum fc_err add_candidate(struct news *news, const struct fc_hash *participant,
+                                 const struct fc_hash *key_hash)
+{
+    for (uint32_t i = 0; i < news->count; i++)
+        if (fc_hash_eq(&news->entries[i].participant, participant) &&
+            fc_hash_eq(&news->entries[i].key_hash, key_hash))
+            return FC_OK;
+    news->entries[news->count].participant = *participant;
+    news->entries[news->count++].key_hash = *key_hash;
+    return news->count == AT_ONCE ? match(news) : FC_OK;
+}
+
 static enum fc_err look_at(void *ctx, const struct fc_news *one)
 {
     struct news *news = ctx;
@@ -127,9 +152,32 @@ static enum fc_err look_at(void *ctx, const struct fc_news *one)
         return FC_E_CLOSED;
     }
     news->mark = (struct fc_news_mark){one->index, one->entry.version, one->entry.key_hash};
-    news->entries[news->count].participant = one->participant;
-    news->entries[news->count++].key_hash = one->entry.key_hash;
-    return news->count == AT_ONCE ? match(news) : FC_OK;
+    return add_candidate(news, &one->participant, &one->entry.key_hash);
+}
+
+/* An offer also changes when an entry that it links does, or when it is attested. */
+static enum fc_err look_at_changes(struct news *news)
+{
+    struct fc_buf changed = {0};
+    bool more = false;
+    enum fc_err err =
+        fc_offer_changes(news->call->replica, &news->changes, LOOKED_AT, &changed, &more);
+    const struct fc_hash *hashes = (const struct fc_hash *)(const void *)changed.data;
+    for (size_t i = 0; err == FC_OK && i < changed.len / sizeof *hashes; i += 2)
+        err = add_candidate(news, &hashes[i], &hashes[i + 1]);
+    news->more = news->more || more;
+    fc_buf_finish(&changed);
+    return err;
+}
+
+static enum fc_err look_at_arrivals(struct news *news)
+{
+    struct fc_offers_state offers;
+    enum fc_err err = fc_offers_state(news->call->replica, &offers);
+    news->has_pending_offers = offers.pending > 0;
+    if (err == FC_OK)
+        err = fc_replica_news(news->call->replica, &news->mark, look_at, news);
+    return err == FC_E_CLOSED ? FC_OK : err;
 }
 
 static enum fc_err read_question(struct news *news, uint64_t *epoch)
@@ -144,6 +192,12 @@ static enum fc_err read_question(struct news *news, uint64_t *epoch)
     news->mark.index = fc_unpack_uint(&call->in, UINT64_MAX);
     news->mark.version = fc_unpack_uint(&call->in, UINT64_MAX);
     news->mark.key_hash = fc_message_get_hash(&call->in);
+    if (call->arguments > 5) {
+        fc_unpack_array(&call->in, 3, 3);
+        news->changes.epoch = fc_unpack_uint(&call->in, UINT64_MAX);
+        news->changes.serial = (uint32_t)fc_unpack_uint(&call->in, UINT32_MAX);
+        news->changes.index = (uint32_t)fc_unpack_uint(&call->in, UINT32_MAX);
+    }
     enum fc_err err = fc_call_ready(call);
     if (err == FC_OK && fc_query_parse(&news->query, text, &fault) != FC_OK) {
         fc_call_say(call, "%s", fault.text);
@@ -166,15 +220,17 @@ enum fc_err fc_service_news(struct fc_call *call)
     enum fc_err err = read_question(&news, &epoch);
     if (err != FC_OK)
         return err;
-    if (epoch == now.epoch && fc_replica_index_state(call->replica) != FC_INDEX_READY) {
-        news.more = false; /* index being rebuilt: report these once it is searchable */
-    } else if (epoch == now.epoch) {
-        err = fc_replica_news(call->replica, &news.mark, look_at, &news);
-        err = err == FC_OK || err == FC_E_CLOSED ? match(&news) : err;
-    } else { /* start from now */
+    const bool with_changes = call->arguments > 5;
+    /* While the index is being rebuilt, arrivals wait until they are searchable. */
+    if (epoch != now.epoch) /* start from now */
         news.mark = (struct fc_news_mark){.index = now.index, .version = UINT64_MAX};
-    }
-    fc_pack_array(&call->body, 6);
+    else if (fc_replica_index_state(call->replica) == FC_INDEX_READY)
+        err = look_at_arrivals(&news);
+    if (err == FC_OK && with_changes)
+        err = look_at_changes(&news);
+    if (err == FC_OK)
+        err = match(&news);
+    fc_pack_array(&call->body, 6 + with_changes);
     fc_pack_uint(&call->body, now.epoch);
     fc_pack_uint(&call->body, news.mark.index);
     fc_pack_uint(&call->body, news.mark.version);
@@ -182,6 +238,12 @@ enum fc_err fc_service_news(struct fc_call *call)
     fc_pack_uint(&call->body, news.more);
     fc_pack_array(&call->body, news.found);
     fc_buf_append(&call->body, news.matches.data, news.matches.len);
+    if (with_changes) {
+        fc_pack_array(&call->body, 3);
+        fc_pack_uint(&call->body, news.changes.epoch);
+        fc_pack_uint(&call->body, news.changes.serial);
+        fc_pack_uint(&call->body, news.changes.index);
+    }
     err = err == FC_OK ? fc_buf_check(&news.matches) : err;
     fc_buf_finish(&news.matches);
     return err;

@@ -183,6 +183,11 @@ enum fc_err fc_service_run(struct fc_service *service, struct fc_span request, u
     return err;
 }
 
+bool fc_service_is_offline(const struct fc_service *service)
+{
+    return !service->core && !service->snapshot && !fc_replica_writing(service->replica);
+}
+
 enum fc_err fc_service_call(struct fc_service *service, enum fc_verb verb, struct fc_buf *arguments,
                             uint64_t now_ms, enum fc_err *code)
 {

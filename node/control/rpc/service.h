@@ -81,12 +81,14 @@ enum {
                                                    was taken back; then [[typed, word,             \
                                                    language]...]. With a ninth argument 1, \
  each HIT ends with its reasons, and the answer with the suggested filters \
- and the number of truncated entries; with 2, each HIT also with its signature, warnings and \
- unstated jurisdictions */                 \
+ and the number of truncated entries; with 2, each HIT also with its signature, warnings, \
+ unstated jurisdictions and attestations, and the answer with what is pending */                 \
     X(NEWS, news, 28, false)                    /* [query, epoch, index, version, H(key)] -> [the  \
                                                    same four to go on from, more, [[participant,   \
                                                    H(key)]...]]: what came since that the query    \
-                                                   finds; of another epoch: from now on */         \
+                                                   finds; of another epoch: from now on. With a    \
+                                                   position in the changes of offers as a sixth,   \
+                                                   also those, and the next position at the end */ \
     X(BOOTSTRAP_REPORT, bootstrap_report, 29, false) /* [] -> [JSON or empty, revocation or nil] */\
     X(HEALTH, health, 40, false)                /* [] -> [membership, expects peers, STATUS] */    \
     X(KEY_PROBLEMS, key_problems, 41, false)    /* [] -> [[reason, key name, participant,          \
@@ -109,6 +111,9 @@ enum {
     X(VIOLATIONS, violations, 71, false)        /* [participant or nil, source, rows] -> [JSON] */ \
     X(ISSUERS, issuers, 72, false)              /* [] -> [state, the issuers that count, written   \
                                                    as a section] */                                \
+    X(PENDING_OFFERS, pending_offers, 73, false) /* [] -> [about how many wait for a batch] */     \
+    X(EXTRAS, extras, 74, false)                /* [participant, H(key)] -> [supplement,           \
+                                                   attestations] */                                \
     X(AUTHOR_FOR, author_for, 80, true)         /* the five of AUTHOR, AUDIENCE -> as AUTHOR */    \
     X(PREPARE_FOR, prepare_for, 81, true)       /* the same -> as PREPARE, + extra ops */          \
     X(OWN_OFFERS, own_offers, 82, false)        /* as LIST -> [[OWN_OFFER...], more] */            \
@@ -120,8 +125,8 @@ enum {
     X(OWN_EXPORT, own_export, 89, false)        /* [participant, after or nil] -> [NDJSON, count,  \
                                                    failed, a problem, last or nil at the end] */   \
     X(AS_READER, as_reader, 90, false)          /* [participant, verb, arguments] -> as ASK, LIST, \
-                                                   FIND, CONTENT or VERDICT, with the offers that  \
-                                                   its reading keys open */                        \
+                                                   FIND, CONTENT, EXTRAS or VERDICT, with the      \
+                                                   offers that its reading keys open */            \
     X(VIEWS, views, 91, false)                  /* [] -> [[[key name, participant, its name,       \
                                                    entries, damaged, waiting, backlog, ready,      \
                                                    failure]...], 0] */                             \

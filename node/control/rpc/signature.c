@@ -243,8 +243,10 @@ enum fc_err fc_signature_of_hits(struct fc_replica *replica, struct fc_replica *
         if (known)
             *known = (struct cached_status){now_ms, checks[i]};
     }
-    for (uint32_t i = 0; i < result->hit_count && err == FC_OK; i++)
+    for (uint32_t i = 0; i < result->hit_count && err == FC_OK; i++) {
         checks[i].warnings |= warnings_of(replica, &result->hits[i], now_ms);
+        checks[i].now_ms = now_ms;
+    }
     fc_standing_destroy(lists);
     return err;
 }

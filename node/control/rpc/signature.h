@@ -45,6 +45,7 @@ struct fc_hit_check {
     bool has_signature;              /* false also if it was not looked at */
     enum fc_credential_state signature;
     uint32_t warnings; /* node/control/rpc/entry_warnings.h */
+    uint64_t now_ms;   /* of the check */
 };
 /* Checks each hit of a search. `views` are those of fc_query_run_with; NULL: none. */
 FC_MUST_USE enum fc_err fc_signature_of_hits(struct fc_replica *replica,

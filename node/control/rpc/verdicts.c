@@ -22,14 +22,9 @@ enum fc_err fc_source_violations(struct fc_replica *replica, const struct fc_hom
     return err;
 }
 
-static bool is_offline(const struct fc_service *service)
-{
-    return !service->core && !service->snapshot && !fc_replica_writing(service->replica);
-}
-
 enum fc_err fc_service_judge_pending(const struct fc_service *service)
 {
-    return is_offline(service) ? fc_verdict_catch_up(service->replica) : FC_OK;
+    return fc_service_is_offline(service) ? fc_verdict_catch_up(service->replica) : FC_OK;
 }
 
 static enum fc_err put_json(struct fc_call *call, enum fc_err err, struct fc_buf *text)

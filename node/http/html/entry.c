@@ -17,10 +17,12 @@
 #include "node/http/i18n/locale.h"
 #include "node/http/server/views.h"
 #include "store/core/record/restricted.h"
+#include "store/derived/offers/lookup.h"
 #include "store/search/run/query.h"
 
 struct shown {
     struct fc_html_page page;
+    struct fc_offer_extras extras;
     struct fc_readable readable;
     struct fc_replica *from; /* one of `readable`, which has the entry */
     struct fc_hash participant, key_hash;
@@ -36,6 +38,7 @@ static void finish(struct shown *shown)
 {
     fc_buf_finish(&shown->hold);
     fc_buf_finish(&shown->content);
+    fc_offer_extras_finish(&shown->extras);
     fc_document_finish(&shown->document);
     fc_query_result_destroy(shown->result);
 }
@@ -79,11 +82,14 @@ static bool redirect_to_offer(struct fc_http_call *call, struct shown *shown)
 
 static void read_about(struct shown *shown)
 {
-    if (fc_replica_content(shown->from, &shown->participant, &shown->key_hash, &shown->content) ==
-        FC_OK) {
-        if (fc_document_describe(fc_buf_span(&shown->content), &shown->document, NULL) != FC_OK)
-            shown->document = (struct fc_document){0};
-    }
+    if (fc_replica_content(shown->from, &shown->participant, &shown->key_hash, &shown->content) !=
+            FC_OK ||
+        fc_offer_extras_get(shown->from, &shown->participant, &shown->key_hash, &shown->extras) !=
+            FC_OK)
+        return;
+    const struct fc_document_extras extras = fc_offer_extras_view(&shown->extras);
+    if (fc_document_describe_with(fc_buf_span(&shown->content), &extras, &shown->document) != FC_OK)
+        shown->document = (struct fc_document){0};
 }
 
 /* A provider's name may be in a separate entry, which the search resolves. Empty: none is named. */
@@ -322,6 +328,7 @@ static void put_body(struct shown *shown, struct fc_desc_text text, struct fc_sp
     fc_markup(&page->main, NULL, "</div><div class=\"stack loose\">\n");
     page_file_list(page, (struct fc_files){.key = shown->entry.key,
                                            .content = fc_buf_span(&shown->content),
+                                           .extras = fc_offer_extras_view(&shown->extras),
                                            .about = about,
                                            .read = fc_files_read_stored,
                                            .ctx = &feed});

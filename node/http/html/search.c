@@ -340,6 +340,7 @@ static void run(struct fc_html_page *page, const struct fc_readable *readable,
     bool first = !fc_http_query(page->call, "cursor", &query->cursor);
     speak(query, page);
     query->together = true;
+    query->hide_supporting = true;
     query->facets = FC_FORM_FACETS;
     if (page->feed.len == 0) {
         query->sort = FC_QUERY_NEWEST;

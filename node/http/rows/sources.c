@@ -16,7 +16,7 @@ const struct fc_row_reader *fc_request_reader(struct fc_http_call *call,
 /* Most datasets have none of these, and need not be read. */
 static bool has_card_rows(const struct fc_query_hit *hit)
 {
-    if (fc_span_eq(hit->kind, fc_span_str("service")))
+    if (fc_span_eq(hit->kind, fc_span_str("service")) || hit->attestations.len > 0)
         return true;
     for (uint32_t i = 0; i < hit->fact_count; i++) {
         const int field = hit->facts[i].field;
@@ -36,7 +36,11 @@ enum fc_err fc_hit_rows_read(const struct fc_readable *readable, const struct fc
         return FC_OK;
     enum fc_err err = fc_replica_content(from, &hit->participant, &hit->key_hash, &out->content);
     if (err == FC_OK)
-        err = fc_document_index(fc_buf_span(&out->content), &out->document, NULL, NULL);
+        err = fc_offer_extras_get(from, &hit->participant, &hit->key_hash, &out->extras);
+    const struct fc_document_extras extras = fc_offer_extras_view(&out->extras);
+    if (err == FC_OK)
+        err = fc_document_index_cached(NULL, fc_buf_span(&out->content), &extras, &out->document,
+                                       NULL, NULL);
     if (err == FC_OK)
         err = fc_fact_rows_of_entry(&out->document.about, reader, true, &out->rows);
     return err == FC_E_NOMEM ? err : FC_OK;
@@ -47,6 +51,7 @@ void fc_hit_rows_finish(struct fc_hit_rows *rows)
     fc_fact_rows_finish(&rows->rows);
     fc_document_finish(&rows->document);
     fc_buf_finish(&rows->content);
+    fc_offer_extras_finish(&rows->extras);
 }
 
 static enum fc_err put_file_rows(const void *reader, struct fc_json *json,

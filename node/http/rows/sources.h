@@ -6,6 +6,7 @@
 #include "node/http/rows/rows.h"
 #include "node/http/server/http.h"
 #include "node/http/server/readable.h"
+#include "store/derived/offers/lookup.h"
 #include "store/search/read/result.h"
 
 struct fc_request_reader {
@@ -20,6 +21,7 @@ struct fc_hit_rows {
     struct fc_fact_rows rows;
     struct fc_document document;
     struct fc_buf content;
+    struct fc_offer_extras extras;
 };
 /* The rows of a hit's card. There are none if it states none of their facts, or if its document is
  * gone. FC_E_NOMEM; finish them in any case. */

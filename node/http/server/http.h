@@ -257,6 +257,8 @@ bool fc_http_spared(struct fc_http_call *call);
  * may be spared that next time. `media_type` is that of its 200; headers are for it to set either
  * way. */
 bool fc_http_again(struct fc_http_call *call, const char *media_type);
+/* The answer changes at this time of the wall clock, even without a commit. */
+void fc_http_again_until(struct fc_http_call *call, uint64_t until_ms);
 /* The client holds the answer, as something else than its ETag says: a date. */
 void fc_http_held(struct fc_http_call *call);
 

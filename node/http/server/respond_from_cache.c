@@ -70,6 +70,13 @@ bool fc_http_again(struct fc_http_call *call, const char *media_type)
     return call->again.given;
 }
 
+void fc_http_again_until(struct fc_http_call *call, uint64_t until_ms)
+{
+    /* Twice the lifetime, because the answer is not cached at once. */
+    if (until_ms < fc_http_now_ms(call) + (2ULL * FC_ANSWER_KEPT_US / 1000))
+        call->again.keeps = false;
+}
+
 void fc_http_again_keep(const struct fc_http_call *call)
 {
     struct fc_buf packed = {0};

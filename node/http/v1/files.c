@@ -3,6 +3,7 @@
 #include "node/http/rows/sources.h"
 #include "node/http/server/views.h"
 #include "node/http/v1/v1.h"
+#include "store/derived/offers/lookup.h"
 
 enum { FILES_PAGE_MAX = 10000 };
 
@@ -100,6 +101,7 @@ static enum fc_err write_files(struct fc_json *json, const struct request *reque
                                struct fc_span content, const struct fc_row_reader *reader)
 {
     struct fc_document document = {0};
+    struct fc_offer_extras extras = {0};
     struct fc_files_feed feed = {request->from, &request->participant};
     struct fc_files files = {.key = request->key,
                              .content = content,
@@ -110,17 +112,20 @@ static enum fc_err write_files(struct fc_json *json, const struct request *reque
                              .at = request->after};
     if (request->with_rows)
         fc_files_with_rows(&files, reader);
-    enum fc_err err = fc_document_describe(content, &document, NULL);
-    if (err == FC_E_NOMEM)
-        return err;
-    if (err != FC_OK) /* an unreadable document has no files */
+    enum fc_err err =
+        fc_offer_extras_get(request->from, &request->participant, &request->key_hash, &extras);
+    files.extras = fc_offer_extras_view(&extras);
+    const enum fc_err described = fc_document_describe_with(content, &files.extras, &document);
+    if (described != FC_OK) /* an unreadable document has no files */
         document = (struct fc_document){0};
     fc_json_object(json, NULL);
-    err = fc_description_files_json(json, &files);
+    if (err == FC_OK)
+        err = described == FC_E_NOMEM ? described : fc_description_files_json(json, &files);
     if (request->from != request->readable.replica)
         fc_json_bool(json, "restricted", true);
     fc_json_end(json);
     fc_document_finish(&document);
+    fc_offer_extras_finish(&extras);
     return err;
 }
 

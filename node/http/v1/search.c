@@ -71,15 +71,18 @@ static bool read_sort(struct fc_http_call *call, struct fc_query *query)
     return false;
 }
 
-/* How typed words are taken: "exact=true", "without=hospital"; and hits: "together=true". */
+/* How typed words are taken: "exact=true", "without=hospital"; and hits: "together=true",
+ * "supporting=false". */
 static bool read_manner(struct fc_http_call *call, struct fc_query *query)
 {
     struct fc_span value;
-    bool exact = false;
+    bool exact = false, supporting = true;
     if (!fc_http_query_bool(call, "exact", &exact) ||
+        !fc_http_query_bool(call, "supporting", &supporting) ||
         !fc_http_query_bool(call, "together", &query->together)) {
         return false;
     }
+    query->hide_supporting = !supporting;
     if (exact)
         fc_query_demand(query);
     for (size_t i = 0; fc_http_query_at(call, "without", i, &value); i++)
@@ -98,6 +101,7 @@ static bool read_query(struct fc_http_call *call, struct fc_query *query,
                                         "exact",
                                         "without",
                                         "together",
+                                        "supporting",
                                         "rows",
                                         "lang",
                                         "limit",
@@ -195,9 +199,11 @@ static void reply_result(struct fc_http_call *call, const struct fc_readable *re
     fc_json_uint(json, "loose_matches", result->loose);
     if (result->by_verdict)
         fc_search_pending_json(json, result->has_rules, result->pending_verdicts);
+    fc_search_offers_json(json, result->pending_offers, result->by_attestation, result->issuers);
     fc_search_note_json(json, note);
     fc_json_end(json);
     set_headers(call);
+    fc_http_again_until(call, result->next_change_ms);
     fc_api_reply_json(call, json, err, "the hits cannot be described");
 }
 

@@ -318,6 +318,9 @@ static void read_page(struct reading *r, const struct fc_json_value *body)
     if ((value = fc_json_get(body, "together"))) {
         query->together = bool_of(r, value, "\"together\"");
     }
+    if ((value = fc_json_get(body, "supporting"))) {
+        query->hide_supporting = !bool_of(r, value, "\"supporting\"");
+    }
     if ((value = fc_json_get(body, "cursor")) && fc_json_kind(value) != FC_JSON_NULL) {
         read_cursor(r, value);
     }
@@ -345,7 +348,7 @@ enum fc_err fc_search_body_read(struct fc_span bytes, struct fc_search_body *out
 {
     static const char *const names[] = {"q",      "clauses", "chosen", "facets",   "facet_values",
                                         "sort",   "limit",   "offset", "snippets", "together",
-                                        "cursor", NULL};
+                                        "cursor", "supporting", NULL};
     struct reading r = {.out = out, .fault = fault};
     struct fc_error at;
     struct fc_json_value *body = NULL;

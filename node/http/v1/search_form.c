@@ -75,6 +75,14 @@ void fc_search_pending_json(struct fc_json *json, bool has_rules, uint64_t pendi
         fc_json_null(json, "pending_verdicts");
 }
 
+void fc_search_offers_json(struct fc_json *json, uint64_t pending, bool by_attestation,
+                           enum fc_issuers_state issuers)
+{
+    fc_json_uint(json, "pending_offers", pending);
+    if (by_attestation)
+        fc_json_text(json, "issuers", fc_issuers_state_name(issuers));
+}
+
 void fc_search_value_json(struct fc_json *json, const struct fc_query_value *value)
 {
     fc_json_object(json, NULL);

@@ -26,5 +26,8 @@ void fc_search_filters_json(struct fc_json *json, const struct fc_query_filter *
                             uint32_t count);
 /* "pending_verdicts" of a search by verdict: null if there are no rules. */
 void fc_search_pending_json(struct fc_json *json, bool has_rules, uint64_t pending);
+/* "pending_offers" and, of a search by attestation, the state of the "issuers". */
+void fc_search_offers_json(struct fc_json *json, uint64_t pending, bool by_attestation,
+                           enum fc_issuers_state issuers);
 
 #endif

@@ -2,6 +2,7 @@
  * literals, which need no checks or escaping. */
 #include <string.h>
 
+#include "node/control/render/attestations.h"
 #include "node/control/render/facts.h"
 #include "node/control/render/record_text.h"
 #include "node/control/render/show.h"
@@ -197,6 +198,8 @@ void fc_search_hit_json(struct fc_json *json, const struct fc_query_hit *hit, co
     if (hit->other_count > 0)
         others_json(json, hit);
     put_terms(out, hit, check);
+    if (hit->attestations.len > 0)
+        fc_packed_attestations_json(json, hit->attestations, check->now_ms);
     fc_warnings_json(json, check->warnings);
     if (root)
         more_json(json, hit);

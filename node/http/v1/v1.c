@@ -15,6 +15,7 @@
 #include "node/http/rows/sources.h"
 #include "store/core/record/restricted.h"
 #include "store/core/replica/news.h"
+#include "store/derived/offers/lookup.h"
 #include "store/derived/rules/verdict.h"
 #include "store/util/date.h"
 
@@ -108,18 +109,24 @@ static void about_json(struct fc_json *json, struct fc_replica *replica, struct 
                        const struct fc_message_entry *message, const struct fc_api_about *about)
 {
     struct fc_buf content = {0};
+    struct fc_offer_extras extras = {0};
     bool here = !message->hidden && message->entry.state == FC_CONTENT_PRESENT &&
                 !fc_restricted_is(message->entry.key) &&
                 fc_replica_content(from, &message->participant, &message->entry.key_hash,
-                                   &content) == FC_OK;
-    const struct fc_files files = {
-        .key = message->entry.key, .content = fc_buf_span(&content), .now_ms = about->now_ms};
+                                   &content) == FC_OK &&
+                fc_offer_extras_get(from, &message->participant, &message->entry.key_hash,
+                                    &extras) == FC_OK;
+    const struct fc_files files = {.key = message->entry.key,
+                                   .content = fc_buf_span(&content),
+                                   .extras = fc_offer_extras_view(&extras),
+                                   .now_ms = about->now_ms};
     if (about->signature)
         meta_json(json, replica, message, here ? &files : NULL, about);
     else if (here)
-        fc_show_document_json(json, "about", fc_buf_span(&content));
+        fc_show_document_json(json, "about", &files);
     else
         fc_json_null(json, "about");
+    fc_offer_extras_finish(&extras);
     fc_buf_finish(&content);
 }
 

@@ -60,7 +60,7 @@ function asTyped(text) {
 export function ask(asked, { cursor, limit = isEmpty(asked) && !asked.sort ? FIRST : PAGE, signal } = {}) {
   const query = fields({ ...asked, text: asTyped(fitting(asked.text)) });
   if (isEmpty(asked) && !asked.sort) query.push(["sort", "newest"]);
-  query.push(["limit", String(limit)], ["together", "true"], WITH_ROWS);
+  query.push(["limit", String(limit)], ["together", "true"], ["supporting", "false"], WITH_ROWS);
   if (cursor) query.push(["cursor", cursor]);
   else query.push(["facets", names.join(",")]);
   return get("/v1/search", { query, signal });

@@ -1,0 +1,42 @@
+#include "node/control/cli/client_offers.h"
+
+#include <unistd.h>
+
+#include "node/os/clock.h"
+
+enum { WAIT_US = 500 * 1000, POLL_US = 3 * 1000, LONG_QUEUE = 2000 };
+
+void fc_client_await_offers(struct fc_client *client)
+{
+    const uint64_t until_us = fc_clock_mono_us() + WAIT_US;
+    struct fc_unpack in;
+    while (fc_client_call(client, FC_VERB_PENDING_OFFERS, NULL, &in) == FC_OK) {
+        fc_unpack_array(&in, 1, 1);
+        const uint64_t pending = fc_unpack_uint(&in, UINT64_MAX);
+        if (pending == 0 || pending > LONG_QUEUE || !fc_client_running(client) ||
+            fc_clock_mono_us() >= until_us)
+            return;
+        usleep(POLL_US);
+    }
+}
+
+enum fc_err fc_client_extras(struct fc_client *client, const struct fc_hash *participant,
+                             const struct fc_hash *key_hash, struct fc_offer_extras *out)
+{
+    struct fc_buf arguments = {0};
+    struct fc_unpack in;
+    fc_buf_clear(&out->supplement);
+    fc_buf_clear(&out->attestations);
+    fc_pack_array(&arguments, 2);
+    fc_message_put_hash(&arguments, participant);
+    fc_message_put_hash(&arguments, key_hash);
+    const enum fc_err err = fc_client_call(client, FC_VERB_EXTRAS, &arguments, &in);
+    if (err != FC_OK) /* an earlier release refuses the verb, on its own or in AS_READER */
+        return err == FC_E_FORMAT || err == FC_E_ARG ? FC_OK : err;
+    fc_unpack_array(&in, 2, 2);
+    const struct fc_span supplement = fc_unpack_bin(&in, FC_RESPONSE_BYTES_MAX);
+    const struct fc_span attestations = fc_unpack_bin(&in, FC_RESPONSE_BYTES_MAX);
+    fc_buf_append(&out->supplement, supplement.data, supplement.len);
+    fc_buf_append(&out->attestations, attestations.data, attestations.len);
+    return out->supplement.failed || out->attestations.failed ? FC_E_NOMEM : fc_unpack_end(&in);
+}

@@ -1,0 +1,18 @@
+/* What commands ask a node about assembled and attested offers. A node of an earlier release has
+ * neither. */
+#ifndef FC_NODE_CONTROL_CLI_CLIENT_OFFERS_H
+#define FC_NODE_CONTROL_CLI_CLIENT_OFFERS_H
+
+#include "node/control/cli/client.h"
+#include "store/derived/offers/lookup.h"
+
+/* Gives the node a moment to take in what was just published, unless it has a long queue. Without a
+ * running node, all pending work is done. */
+void fc_client_await_offers(struct fc_client *client);
+/* Replaces what `out` held. */
+FC_MUST_USE enum fc_err fc_client_extras(struct fc_client *client,
+                                         const struct fc_hash *participant,
+                                         const struct fc_hash *key_hash,
+                                         struct fc_offer_extras *out);
+
+#endif

@@ -1,0 +1,46 @@
+#include "node/control/rpc/offers.h"
+
+#include "node/control/rpc/call.h"
+#include "node/formats/vc_proofs/issuer_checks.h"
+#include "store/derived/offers/batch.h"
+#include "store/derived/offers/lookup.h"
+
+enum fc_err fc_service_catch_up_offers(const struct fc_service *service)
+{
+    return fc_service_is_offline(service) ? fc_offers_catch_up(service->replica, &fc_issuer_checks)
+                                          : FC_OK;
+}
+
+void fc_service_refresh_offers(const struct fc_service *service)
+{
+    const enum fc_err err = fc_service_catch_up_offers(service);
+    (void)err;
+}
+
+enum fc_err fc_service_pending_offers(struct fc_call *call)
+{
+    struct fc_offers_state state;
+    enum fc_err err = fc_call_ready(call);
+    if (err != FC_OK)
+        return err;
+    fc_service_refresh_offers(call->service);
+    err = fc_offers_state(call->replica, &state);
+    fc_pack_array(&call->body, 1);
+    fc_pack_uint(&call->body, state.pending);
+    return err;
+}
+
+enum fc_err fc_service_extras(struct fc_call *call)
+{
+    const struct fc_hash participant = fc_message_get_hash(&call->in);
+    const struct fc_hash key_hash = fc_message_get_hash(&call->in);
+    struct fc_offer_extras extras = {0};
+    enum fc_err err = fc_call_ready(call);
+    if (err == FC_OK)
+        err = fc_offer_extras_get(call->replica, &participant, &key_hash, &extras);
+    fc_pack_array(&call->body, 2);
+    fc_pack_bin(&call->body, fc_buf_span(&extras.supplement));
+    fc_pack_bin(&call->body, fc_buf_span(&extras.attestations));
+    fc_offer_extras_finish(&extras);
+    return err;
+}
