@@ -3,6 +3,7 @@
 #include <inttypes.h>
 #include <stdio.h>
 
+#include "store/derived/offers/lookup.h"
 #include "store/index/analyser/analyser.h"
 #include "store/model/document/text.h"
 #include "store/util/ascii.h"
@@ -492,19 +493,47 @@ static void write_rest(struct writer *writer, const struct fc_ckan_organization 
     write_extras(writer, base);
 }
 
+/* A package's description, with what it takes from linked entries. */
+struct described {
+    struct fc_offer_extras extras;
+    struct fc_document document;
+};
+
+/* On success, the caller ends `out` with described_finish; it borrows `content`. */
+static enum fc_err describe(struct fc_replica *replica, const struct fc_query_document *package,
+                            struct fc_buf *content, struct described *out)
+{
+    out->extras = (struct fc_offer_extras){0};
+    enum fc_err err =
+        fc_replica_content(replica, &package->participant, &package->key_hash, content);
+    if (err == FC_OK)
+        err = fc_offer_extras_get(replica, &package->participant, &package->key_hash, &out->extras);
+    if (err == FC_OK) {
+        const struct fc_document_extras extras = fc_offer_extras_view(&out->extras);
+        err = fc_document_index_cached(NULL, fc_buf_span(content), &extras, &out->document,
+                                       ignore_text, NULL);
+    }
+    if (err != FC_OK)
+        fc_offer_extras_finish(&out->extras);
+    return err;
+}
+
+static void described_finish(struct described *described)
+{
+    fc_document_finish(&described->document);
+    fc_offer_extras_finish(&described->extras);
+}
+
 enum fc_err fc_ckan_package_write(struct fc_json *json, const char *key, struct fc_replica *replica,
                                   const char *base, const struct fc_query_document *package,
                                   unsigned fields, struct fc_buf *content)
 {
-    struct fc_document document;
+    struct described described;
     struct fc_ckan_organization owner;
     struct fc_buf hold = {0};
-    struct writer writer = {json, package, &document, .about = &document.about};
+    struct writer writer = {json, package, &described.document, .about = &described.document.about};
     fc_buf_clear(content);
-    enum fc_err err =
-        fc_replica_content(replica, &package->participant, &package->key_hash, content);
-    err =
-        err == FC_OK ? fc_document_index(fc_buf_span(content), &document, ignore_text, NULL) : err;
+    const enum fc_err err = describe(replica, package, content, &described);
     if (err != FC_OK)
         return err;
     writer.err =
@@ -524,7 +553,7 @@ enum fc_err fc_ckan_package_write(struct fc_json *json, const char *key, struct 
     fc_buf_finish(&writer.names);
     fc_buf_finish(&writer.text);
     fc_buf_finish(&hold);
-    fc_document_finish(&document);
+    described_finish(&described);
     return writer.err;
 }
 
@@ -532,25 +561,22 @@ enum fc_err fc_ckan_resource_write(struct fc_json *json, const char *key,
                                    struct fc_replica *replica,
                                    const struct fc_query_document *package, struct fc_ckan_id id)
 {
-    struct fc_document document;
+    struct described described;
+    const struct fc_description *about = &described.document.about;
     struct fc_buf content = {0};
-    struct writer writer = {json, package, &document, .about = &document.about};
+    struct writer writer = {json, package, &described.document, .about = about};
     fc_ckan_id_text(fc_ckan_package_id(package), writer.id);
-    enum fc_err err =
-        fc_replica_content(replica, &package->participant, &package->key_hash, &content);
-    err =
-        err == FC_OK ? fc_document_index(fc_buf_span(&content), &document, ignore_text, NULL) : err;
+    enum fc_err err = describe(replica, package, &content, &described);
     if (err == FC_OK) {
         err = FC_E_MISSING;
-        for (uint32_t i = 0; i < document.about.distribution_count && err != FC_OK; i++) {
-            const struct fc_ckan_id own =
-                resource_id(writer.id, document.about.distributions[i].number);
+        for (uint32_t i = 0; i < about->distribution_count && err != FC_OK; i++) {
+            const struct fc_ckan_id own = resource_id(writer.id, about->distributions[i].number);
             if (own.high == id.high && own.low == id.low) {
                 write_resource(&writer, key, i);
                 err = FC_OK;
             }
         }
-        fc_document_finish(&document);
+        described_finish(&described);
     }
     fc_buf_finish(&content);
     return err;
