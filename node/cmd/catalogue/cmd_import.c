@@ -119,6 +119,7 @@ static void check(struct argp_state *state)
     if (input->format && !fc_file_format_named(input->format, &input->file_format))
         argp_error(state, "unknown format \"%s\": expected %s", input->format,
                    fc_file_format_names(names, sizeof names));
+    input->file_format.connectors = true;
     if (input->base && !fc_iri_ok(input->base))
         argp_error(state, "invalid --base %s: expected a URL such as https://data.example/catalog",
                    input->base);

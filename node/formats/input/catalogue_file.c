@@ -6,6 +6,7 @@
 #include "node/formats/convert/ckan_package.h"
 #include "node/formats/convert/data_json.h"
 #include "node/formats/convert/datacite.h"
+#include "node/formats/convert/dsp_to_dcat.h"
 #include "node/formats/convert/iso/record.h"
 #include "node/formats/convert/oai_dc.h"
 #include "node/formats/convert/ogc_record.h"
@@ -73,10 +74,16 @@ static enum fc_err convert(struct fc_catalogue *catalogue, const struct fc_conve
 }
 
 static enum fc_err read_rdf(struct fc_catalogue *catalogue, const struct fc_catalogue_file *file,
-                            struct fc_span text, enum fc_rdf_syntax syntax, struct fc_error *fault)
+                            struct fc_span text, const struct fc_file_format *format,
+                            struct fc_error *fault)
 {
+    const enum fc_rdf_syntax syntax = format->syntax ? format->syntax : format->otherwise;
     if (fc_cause_not_rdf(text, fault))
         return FC_E_FORMAT;
+    if (format->connectors && (!syntax || syntax == FC_RDF_JSON_LD) && fc_offered_is(text)) {
+        const struct fc_catalogue_file decoded = {file->name, file->base, text};
+        return fc_offered_read_saved(catalogue, &decoded, fault);
+    }
     enum fc_err err =
         fc_catalogue_add(catalogue, file->name, syntax, file->bytes, file->base, fault);
     bool at_start = err == FC_E_ARG || (err == FC_E_FORMAT && fault->line <= 1);
@@ -94,8 +101,7 @@ static enum fc_err add_plain(struct fc_catalogue *catalogue, const struct fc_cat
         converter = converter_of(decoded.bytes);
     if (err == FC_OK)
         err = converter ? convert(catalogue, converter, &decoded, fault)
-                        : read_rdf(catalogue, file, decoded.bytes,
-                                   format->syntax ? format->syntax : format->otherwise, fault);
+                        : read_rdf(catalogue, file, decoded.bytes, format, fault);
     fc_buf_finish(&held);
     return err;
 }
@@ -211,7 +217,9 @@ enum fc_err fc_catalogue_file_add(struct fc_catalogue *catalogue,
         return add_plain(catalogue, file, format, fault);
     struct unpacking unpacking = {.catalogue = catalogue,
                                   .packed = file,
-                                  .format = {format->syntax, format->converter},
+                                  .format = {.syntax = format->syntax,
+                                             .converter = format->converter,
+                                             .connectors = format->connectors},
                                   .fault = fault};
     enum fc_err err = fc_packed_read(file->name, file->bytes, add_unpacked, &unpacking, fault);
     if (err == FC_OK && unpacking.read == 0) {

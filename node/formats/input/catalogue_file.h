@@ -15,6 +15,7 @@ struct fc_file_format { /* all zero: detect it */
     enum fc_rdf_syntax syntax;
     const struct fc_converter *converter;
     enum fc_rdf_syntax otherwise; /* if it is detected to be RDF; 0: by its name and content */
+    bool connectors;              /* read a connector's saved catalogue as its harvester does */
 };
 /* Looks up an RDF syntax or a converter by name. False: there is none. */
 bool fc_file_format_named(const char *name, struct fc_file_format *format);

@@ -13,8 +13,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "node/formats/convert/dsp_to_dcat.h"
 #include "node/formats/dsp/message.h"
-#include "node/ingest/harvesters/dsp_to_dcat.h"
 #include "node/ingest/harvesters/harvesters.h"
 #include "node/ingest/harvesters/offer_ids.h"
 #include "store/util/crypto.h"

@@ -9,7 +9,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "node/ingest/harvesters/dsp_to_dcat.h"
+#include "node/formats/convert/dsp_to_dcat.h"
 #include "node/ingest/harvesters/harvesters.h"
 #include "node/ingest/harvesters/offer_ids.h"
 

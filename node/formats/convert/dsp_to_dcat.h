@@ -4,7 +4,7 @@
 #ifndef FC_NODE_INGEST_HARVESTERS_DSP_TO_DCAT_H
 #define FC_NODE_INGEST_HARVESTERS_DSP_TO_DCAT_H
 
-#include "node/formats/dcat_import/catalogue.h"
+#include "node/formats/dcat_import/converter.h"
 
 /* Adds a Dataspace Protocol Catalog of any version, with its nested catalogues; datasets that were
  * already added are skipped. `connector`: the URL that qualifies ids which are not IRIs; `name`: as
@@ -13,6 +13,14 @@
 FC_MUST_USE enum fc_err fc_offered_read(struct fc_catalogue *catalogue, const char *name,
                                         const char *connector, struct fc_span answer,
                                         struct fc_error *fault);
+/* Whether the text is such a response, whole: a catalogue with a participantId or with one of the
+ * protocol's contexts. */
+bool fc_offered_is(struct fc_span text);
+/* Like fc_offered_read, for a response that was saved. The connector is the file's base, or else
+ * the endpoint of the catalogue's or the dataset's service. */
+FC_MUST_USE enum fc_err fc_offered_read_saved(struct fc_catalogue *catalogue,
+                                              const struct fc_catalogue_file *file,
+                                              struct fc_error *fault);
 /* The endpoint of a service, expanded or as written; NULL if it has none. */
 const char *fc_offered_endpoint(const struct fc_json_value *service);
 /* The length of a connector's URL without the trailing protocol version. */

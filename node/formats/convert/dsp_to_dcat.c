@@ -1,7 +1,8 @@
-#include "node/ingest/harvesters/dsp_to_dcat.h"
+#include "node/formats/convert/dsp_to_dcat.h"
 
 #include <string.h>
 
+#include "node/formats/convert/json_map/skim.h"
 #include "node/formats/dsp/message.h"
 #include "node/formats/dsp/upstream_ids.h"
 #include "node/formats/dsp/vocabulary.h"
@@ -16,12 +17,13 @@ static const char participant_id[] = "https://w3id.org/dspace/2025/1/participant
 struct part {
     const struct part *outer;
     const struct fc_json_value *node, *participant;
-    struct fc_span connector;
+    struct fc_span connector; /* empty if it is unknown */
 };
 struct reading {
     struct fc_catalogue *catalogue;
     const struct part *part; /* current catalogue */
     struct fc_buf datasets;  /* comma-separated JSON */
+    bool saved;              /* read from a file, not harvested */
     enum fc_err err;
 };
 
@@ -213,30 +215,58 @@ static void put_participant(struct reading *r, struct fc_json *json,
     const char *id = fc_json_get_text(who, "@id");
     if (!who || fc_dsp_member(node, "participantId"))
         return;
-    put_value(r, json, participant_id, who, THING);
+    /* Newer contexts make it a reference, even if it is a plain name such as a BPN. */
+    put_value(r, json, participant_id, who, TERM);
     if (id && fc_iri_ok(id) && !fc_json_get(node, FC_DCT "publisher"))
         put_value(r, json, FC_DCT "publisher", who, THING);
 }
 
+/* A service's URL without its protocol version; empty if it has none. */
+static struct fc_span connector_at(const struct fc_json_value *service)
+{
+    const char *address = fc_offered_endpoint(service);
+    if (!address || !fc_iri_ok(address))
+        return fc_span("", 0);
+    return fc_span(address, fc_offered_connector(address));
+}
+
+/* Appends nothing if the id is no IRI and the connector is unknown. */
+static void make_key(const struct reading *r, const struct fc_json_value *node, const char *id,
+                     struct fc_buf *key)
+{
+    struct fc_span connector = r->part->connector;
+    if (fc_dsp_upstream_is_key(id)) {
+        fc_buf_append(key, id, strlen(id));
+        return;
+    }
+    if (connector.len == 0) {
+        const struct fc_json_value *first = fc_dsp_item(fc_dsp_member(node, "distribution"), 0);
+        connector = connector_at(fc_dsp_item(fc_dsp_member(first, "accessService"), 0));
+    }
+    if (connector.len == 0)
+        return;
+    fc_buf_append(key, connector.data, connector.len);
+    fc_buf_append(key, "#", 1);
+    fc_dsp_upstream_part(id, key);
+}
+
+/* A file's dataset without a key is kept, and named later like any that has no IRI. */
 static void put_dataset(struct reading *r, const struct fc_json_value *node)
 {
     const char *id = fc_json_get_text(node, "@id");
     struct fc_json *json = fc_json_create();
     struct fc_buf key = {0};
-    bool own = id && fc_dsp_upstream_is_key(id);
-    if (own) {
-        fc_buf_append(&key, id, strlen(id));
-    } else if (id) {
-        fc_buf_append(&key, r->part->connector.data, r->part->connector.len);
-        fc_buf_append(&key, "#", 1);
-        fc_dsp_upstream_part(id, &key);
-    }
+    if (id)
+        make_key(r, node, id, &key);
     note(r, fc_buf_check(&key));
-    if (id && r->err == FC_OK && is_new(r, fc_buf_span(&key))) {
+    if (r->err == FC_OK && (key.len > 0 ? is_new(r, fc_buf_span(&key)) : r->saved)) {
         fc_json_object(json, NULL);
-        fc_json_span(json, "@id", fc_buf_span(&key));
-        if (!own)
+        if (key.len > 0)
+            fc_json_span(json, "@id", fc_buf_span(&key));
+        if (id && !fc_dsp_upstream_is_key(id))
             fc_json_text(json, uid, id);
+        if (r->saved && !fc_json_get(node, "@type"))
+            fc_json_text(json, "@type", FC_DCAT "Dataset");
         put_members(r, json, node);
         put_participant(r, json, node);
         fc_json_end(json);
@@ -250,9 +280,8 @@ static void put_dataset(struct reading *r, const struct fc_json_value *node)
 
 /* -- catalogues -------------------------------------------------------------------------------- */
 
-size_t fc_offered_connector(const char *address)
+static size_t without_version(const char *address, size_t len)
 {
-    size_t len = strlen(address);
     while (len > 0 && address[len - 1] == '/')
         len--;
     const char *slash = memrchr(address, '/', len);
@@ -260,12 +289,26 @@ size_t fc_offered_connector(const char *address)
     return version ? (size_t)(slash - address) : len;
 }
 
-/* A nested catalogue may specify its own connector. */
-static struct fc_span connector_of(const struct fc_json_value *node, const struct part *outer)
+size_t fc_offered_connector(const char *address)
 {
-    const char *address = fc_offered_endpoint(fc_dsp_item(fc_json_get(node, FC_DCAT "service"), 0));
-    return address && fc_iri_ok(address) ? fc_span(address, fc_offered_connector(address))
-                                         : outer->connector;
+    return without_version(address, strlen(address));
+}
+
+/* The connector that a file's --base names, itself or by the URL of its catalogue request. */
+static struct fc_span connector_named(const char *url)
+{
+    static const char request[] = "/catalog/request";
+    const size_t len = strcspn(url, "?#"), tail = sizeof request - 1;
+    if (len > tail && memcmp(url + len - tail, request, tail) == 0)
+        return fc_span(url, without_version(url, len - tail));
+    return fc_span(url, strcspn(url, "#"));
+}
+
+/* A catalogue may specify its own connector. */
+static struct fc_span connector_of(const struct fc_json_value *node, struct fc_span otherwise)
+{
+    const struct fc_span own = connector_at(fc_dsp_item(fc_json_get(node, FC_DCAT "service"), 0));
+    return own.len > 0 ? own : otherwise;
 }
 
 static void read_catalogue(struct reading *r, const struct part *part);
@@ -278,7 +321,7 @@ static void read_inner(struct reading *r, const struct part *outer, const char *
         if (fc_dsp_has_type(node, "Catalog")) {
             const struct fc_json_value *who = fc_dsp_member(node, "participantId");
             const struct part part = {outer, node, who ? who : outer->participant,
-                                      connector_of(node, outer)};
+                                      connector_of(node, outer->connector)};
             read_catalogue(r, &part);
             r->part = outer;
         } else {
@@ -327,8 +370,10 @@ static enum fc_err expand(struct fc_catalogue *catalogue, struct fc_span answer,
         err = fc_ld_expand(ld, answer, NULL, &items);
     if (err == FC_OK)
         err = fc_ld_compact(ld, items, fc_span_str("{}"), &text);
-    if (err == FC_E_FORMAT || err == FC_E_BOUND)
+    if (err == FC_E_FORMAT || err == FC_E_BOUND) {
         fc_error_set(fault, err, "%s", fc_ld_fault(ld)->text);
+        fault->line = fc_ld_fault(ld)->line;
+    }
     if (err == FC_OK)
         err = fc_json_parse(fc_buf_span(&text), value, NULL);
     fc_ld_destroy(ld);
@@ -354,11 +399,12 @@ static enum fc_err add(struct fc_catalogue *catalogue, const char *name, struct 
     return err;
 }
 
-enum fc_err fc_offered_read(struct fc_catalogue *catalogue, const char *name, const char *connector,
-                            struct fc_span answer, struct fc_error *fault)
+/* `r` has only its catalogue and `saved` set. */
+static enum fc_err read_response(struct reading r, const char *name, struct fc_span connector,
+                                 struct fc_span answer, struct fc_error *fault)
 {
+    struct fc_catalogue *catalogue = r.catalogue;
     struct fc_json_value *value = NULL;
-    struct reading r = {.catalogue = catalogue};
     r.err = catalogue->rdf ? FC_OK : fc_rdf_create(&catalogue->rdf);
     catalogue->odds.file = name;
     if (r.err == FC_OK)
@@ -369,7 +415,7 @@ enum fc_err fc_offered_read(struct fc_catalogue *catalogue, const char *name, co
     }
     if (r.err == FC_OK) {
         const struct part part = {NULL, value, fc_dsp_member(value, "participantId"),
-                                  fc_span_str(connector)};
+                                  connector.len > 0 ? connector : connector_of(value, connector)};
         read_catalogue(&r, &part);
     }
     if (r.err == FC_OK)
@@ -377,4 +423,56 @@ enum fc_err fc_offered_read(struct fc_catalogue *catalogue, const char *name, co
     fc_buf_finish(&r.datasets);
     fc_json_free(value);
     return r.err;
+}
+
+enum fc_err fc_offered_read(struct fc_catalogue *catalogue, const char *name, const char *connector,
+                            struct fc_span answer, struct fc_error *fault)
+{
+    const struct reading r = {.catalogue = catalogue};
+    return read_response(r, name, fc_span_str(connector), answer, fault);
+}
+
+/* -- saved responses --------------------------------------------------------------------------- */
+
+static bool ends_with(struct fc_span text, const char *end)
+{
+    const size_t len = strlen(end);
+    return text.len >= len && memcmp(text.data + text.len - len, end, len) == 0;
+}
+
+/* Any DCAT catalogue may declare the protocol's prefix, so only its context documents count. */
+static bool names_protocol_context(struct fc_span context)
+{
+    return fc_span_contains(context, "w3id.org/dspace/2025/1/context.json") ||
+           fc_span_contains(context, "w3id.org/dspace/2024/1/context.json") ||
+           fc_span_contains(context, "w3id.org/dspace/v0.8/context.json");
+}
+
+bool fc_offered_is(struct fc_span text)
+{
+    struct fc_json_skim skim;
+    struct fc_span name, value;
+    bool catalogue = false, protocol = false;
+    if (!fc_json_skim_open(&skim, text) || !skim.object)
+        return false;
+    while (fc_json_skim_next(&skim, &name, &value))
+        if (fc_span_eq(name, fc_span_str("@type")))
+            catalogue =
+                fc_span_contains(value, "Catalog\"") && !fc_span_contains(value, "DataCatalog");
+        else if (fc_span_eq(name, fc_span_str("@context")))
+            protocol |= names_protocol_context(value);
+        else
+            protocol |= ends_with(name, "participantId");
+    return catalogue && protocol && !skim.broken;
+}
+
+enum fc_err fc_offered_read_saved(struct fc_catalogue *catalogue,
+                                  const struct fc_catalogue_file *file, struct fc_error *fault)
+{
+    const struct reading r = {.catalogue = catalogue, .saved = true};
+    const struct fc_span connector = connector_named(file->base ? file->base : "");
+    const enum fc_err err = read_response(r, file->name, connector, file->bytes, fault);
+    if (err == FC_OK && catalogue->strict && fc_rdf_diagnostics_any(&catalogue->odds))
+        return FC_E_FORMAT;
+    return err;
 }
