@@ -1,0 +1,245 @@
+#include "store/derived/offers/label_forecast.h"
+
+#include "store/derived/offers/attested_scan.h"
+#include "store/derived/offers/label.h"
+#include "store/util/sorted.h"
+
+/* An entry that no longer has a label for an offer; both as H(key). */
+struct dropped {
+    struct fc_hash offer, carrier;
+};
+
+struct effects {
+    const struct fc_label_forecast *forecast;
+    struct fc_buf edited, deactivated; /* H(key) */
+    struct fc_buf dropped;
+    struct fc_buf keys; /* by which the offers are found */
+    struct fc_buf held;
+    struct fc_arena arena;
+};
+
+/* -- what each change does --------------------------------------------------------------------- */
+
+/* A document's credentials, as far as labels depend on them. */
+struct summary {
+    struct fc_buf digests;  /* of those that a label has to list; sorted */
+    struct fc_buf labelled; /* H(id) of the offers that its own labels list; sorted */
+    bool complete;
+};
+
+static void sort_hashes(struct fc_buf *hashes)
+{
+    const size_t size = sizeof(struct fc_hash);
+    hashes->len = size * fc_sort_unique(hashes->data, hashes->len / size, size, fc_compare_hashes);
+}
+
+static bool has_hash(const struct fc_buf *sorted, const struct fc_hash *hash)
+{
+    return sorted->len > 0 &&
+           bsearch(hash, sorted->data, sorted->len / sizeof *hash, sizeof *hash, fc_compare_hashes);
+}
+
+static enum fc_err add_credential(struct summary *summary,
+                                  const struct fc_signed_credential *credential,
+                                  struct fc_arena *arena)
+{
+    struct fc_list_credential list;
+    struct fc_label label;
+    if (fc_list_credential_read(credential, &list))
+        return FC_OK;
+    const enum fc_err err = fc_label_read(credential, arena, &label);
+    const uint32_t item_count = err == FC_OK ? label.item_count : 0;
+    if (item_count == 0)
+        fc_buf_append(&summary->digests, &credential->digest, sizeof credential->digest);
+    for (uint32_t i = 0; i < item_count; i++) {
+        if (!label.items[i].may_be_offer || !label.items[i].id)
+            continue;
+        const struct fc_hash hash = fc_key_hash(fc_span_str(label.items[i].id));
+        fc_buf_append(&summary->labelled, &hash, sizeof hash);
+    }
+    return err == FC_E_FORMAT ? FC_OK : err;
+}
+
+static enum fc_err summarise(struct fc_span document, struct fc_arena *arena, struct summary *out)
+{
+    struct fc_signed_credentials all = {0};
+    enum fc_err err = document.len > 0 ? fc_signed_credentials_read(document, arena, &all) : FC_OK;
+    for (uint32_t i = 0; i < all.count && err == FC_OK; i++)
+        err = add_credential(out, &all.items[i], arena);
+    if (out->digests.failed || out->labelled.failed)
+        return FC_E_NOMEM;
+    out->complete = all.complete;
+    sort_hashes(&out->digests);
+    sort_hashes(&out->labelled);
+    return err;
+}
+
+static void summary_finish(struct summary *summary)
+{
+    fc_buf_finish(&summary->digests);
+    fc_buf_finish(&summary->labelled);
+}
+
+static void add_key(struct effects *effects, struct fc_buf *set, const struct fc_hash *key_hash)
+{
+    fc_buf_append(set, key_hash, sizeof *key_hash);
+    fc_buf_append(&effects->keys, key_hash, sizeof *key_hash);
+}
+
+static void add_differences(struct effects *effects, const struct fc_hash *key_hash,
+                            const struct summary *before, const struct summary *after)
+{
+    const struct fc_hash *offers = (const struct fc_hash *)(const void *)before->labelled.data;
+    const bool is_same =
+        after->complete && fc_span_eq(fc_buf_span(&before->digests), fc_buf_span(&after->digests));
+    if (before->digests.len > 0 && !is_same)
+        add_key(effects, &effects->edited, key_hash);
+    for (size_t i = 0; i < before->labelled.len / sizeof *offers; i++) {
+        if (has_hash(&after->labelled, &offers[i]))
+            continue;
+        const struct dropped dropped = {offers[i], *key_hash};
+        fc_buf_append(&effects->dropped, &dropped, sizeof dropped);
+        fc_buf_append(&effects->keys, &offers[i], sizeof offers[i]);
+    }
+}
+
+static enum fc_err add_change(struct effects *effects, struct fc_replica *replica,
+                              const struct fc_planned_change *change)
+{
+    struct summary before = {0}, after = {0};
+    if (change->kind == FC_OP_STATUS) {
+        if (change->status != FC_STATUS_ACTIVE)
+            add_key(effects, &effects->deactivated, &change->key_hash);
+        return FC_OK;
+    }
+    fc_buf_clear(&effects->held);
+    enum fc_err err = fc_replica_content(replica, &effects->forecast->participant,
+                                         &change->key_hash, &effects->held);
+    if (err == FC_E_MISSING || err == FC_E_WITHHELD || err == FC_E_CORRUPT)
+        return FC_OK;
+    if (err != FC_OK || fc_span_eq(fc_buf_span(&effects->held), change->document))
+        return err;
+    fc_arena_clear(&effects->arena);
+    err = summarise(fc_buf_span(&effects->held), &effects->arena, &before);
+    if (err == FC_OK)
+        err = summarise(change->document, &effects->arena, &after);
+    if (err == FC_OK)
+        add_differences(effects, &change->key_hash, &before, &after);
+    summary_finish(&before);
+    summary_finish(&after);
+    return err;
+}
+
+/* -- what that does to an offer ---------------------------------------------------------------- */
+
+static int compare_dropped(const void *a, const void *b)
+{
+    return memcmp(a, b, sizeof(struct dropped));
+}
+
+static bool counts(const struct fc_attestation *one, uint64_t now_ms)
+{
+    const enum fc_attestation_state state = fc_attestation_state(one, now_ms);
+    return one->kind == FC_ATTESTATION_LABEL &&
+           (state == FC_ATTESTATION_CURRENT || state == FC_ATTESTATION_NOT_YET);
+}
+
+static bool is_dropped(const struct effects *effects, const struct fc_attested_offer *offer,
+                       const struct fc_attestation *label)
+{
+    if (effects->dropped.len == 0 || !fc_hash_eq(&label->participant, &offer->participant))
+        return false;
+    const struct dropped pair = {offer->key_hash, fc_key_hash(fc_span_str(label->key))};
+    return bsearch(&pair, effects->dropped.data, effects->dropped.len / sizeof pair, sizeof pair,
+                   compare_dropped);
+}
+
+/* Deleting a label that has been renewed loses nothing. */
+static bool keeps_scheme(const struct effects *effects, const struct fc_attested_offer *offer,
+                         const struct fc_code *scheme)
+{
+    for (uint32_t i = 0; i < offer->attestations.count; i++) {
+        const struct fc_attestation *other = &offer->attestations.items[i];
+        if (other->scheme == scheme && other->kind == FC_ATTESTATION_LABEL &&
+            fc_attestation_state(other, effects->forecast->now_ms) == FC_ATTESTATION_CURRENT &&
+            !is_dropped(effects, offer, other))
+            return true;
+    }
+    return false;
+}
+
+/* Sets the cause and the entry, if the offer's text changes. */
+static bool find_edit(const struct effects *effects, struct fc_forecast_loss *loss)
+{
+    struct fc_span rest = loss->offer->supplement;
+    struct fc_linked_entry linked;
+    if (has_hash(&effects->edited, &loss->offer->key_hash)) {
+        loss->cause = FC_LOSS_OFFER;
+        loss->entry = fc_span_str(loss->offer->key);
+        return true;
+    }
+    while (fc_supplement_next(&rest, &linked)) {
+        const struct fc_hash hash = fc_key_hash(linked.key);
+        if (linked.statements.len > 0 &&
+            (has_hash(&effects->edited, &hash) || has_hash(&effects->deactivated, &hash))) {
+            loss->cause = FC_LOSS_LINKED;
+            loss->entry = linked.key;
+            return true;
+        }
+    }
+    return false;
+}
+
+static enum fc_err check_offer(void *ctx, const struct fc_attested_offer *offer)
+{
+    const struct effects *effects = ctx;
+    const struct fc_label_forecast *forecast = effects->forecast;
+    struct fc_forecast_loss loss = {.offer = offer, .cause = FC_LOSS_CARRIER};
+    const bool is_edited = find_edit(effects, &loss);
+    enum fc_err err = FC_OK;
+    for (uint32_t i = 0; i < offer->attestations.count && err == FC_OK; i++) {
+        loss.label = &offer->attestations.items[i];
+        if (!counts(loss.label, forecast->now_ms))
+            continue;
+        if (!is_edited)
+            loss.entry = fc_span_str(loss.label->key);
+        if (is_edited || (is_dropped(effects, offer, loss.label) &&
+                          !keeps_scheme(effects, offer, loss.label->scheme)))
+            err = forecast->each(forecast->ctx, &loss);
+    }
+    return err;
+}
+
+static enum fc_err check_offers(struct effects *effects, struct fc_replica *replica)
+{
+    if (effects->edited.failed || effects->deactivated.failed || effects->dropped.failed ||
+        effects->keys.failed)
+        return FC_E_NOMEM;
+    const size_t size = sizeof(struct dropped);
+    sort_hashes(&effects->edited);
+    sort_hashes(&effects->deactivated);
+    effects->dropped.len = size * fc_sort_unique(effects->dropped.data, effects->dropped.len / size,
+                                                 size, compare_dropped);
+    return fc_offers_bound_to(replica, &effects->forecast->participant,
+                              (const struct fc_hash *)(const void *)effects->keys.data,
+                              effects->keys.len / sizeof(struct fc_hash), check_offer, effects);
+}
+
+enum fc_err fc_label_forecast_run(const struct fc_label_forecast *forecast,
+                                  struct fc_replica *replica)
+{
+    struct effects effects = {.forecast = forecast};
+    bool needed;
+    enum fc_err err = fc_attested_scan_is_needed(replica, &needed);
+    for (size_t i = 0; i < forecast->count && needed && err == FC_OK; i++)
+        err = add_change(&effects, replica, &forecast->changes[i]);
+    if (err == FC_OK)
+        err = check_offers(&effects, replica);
+    fc_buf_finish(&effects.edited);
+    fc_buf_finish(&effects.deactivated);
+    fc_buf_finish(&effects.dropped);
+    fc_buf_finish(&effects.keys);
+    fc_buf_finish(&effects.held);
+    fc_arena_finish(&effects.arena);
+    return err;
+}

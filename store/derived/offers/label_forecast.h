@@ -1,0 +1,40 @@
+/* Which labels a change to a feed would end, worked out before it is made. */
+#ifndef FC_STORE_DERIVED_OFFERS_LABEL_FORECAST_H
+#define FC_STORE_DERIVED_OFFERS_LABEL_FORECAST_H
+
+#include "store/core/record/delta.h"
+#include "store/derived/offers/lookup.h"
+
+struct fc_planned_change {
+    enum fc_op_kind kind;
+    struct fc_hash key_hash;
+    enum fc_status status;   /* of FC_OP_STATUS */
+    struct fc_span document; /* of FC_OP_PUT */
+};
+
+enum fc_loss_cause {
+    FC_LOSS_OFFER,   /* the offer is edited or deleted */
+    FC_LOSS_LINKED,  /* an entry that it uses is edited, deleted or no longer active */
+    FC_LOSS_CARRIER, /* the label itself goes; it still counts if another feed has a copy */
+};
+struct fc_forecast_loss { /* valid during the callback */
+    const struct fc_attested_offer *offer;
+    const struct fc_attestation *label;
+    enum fc_loss_cause cause;
+    struct fc_span entry; /* the key of the one that changes */
+};
+
+struct fc_label_forecast {
+    struct fc_hash participant;
+    const struct fc_planned_change *changes;
+    size_t count;
+    uint64_t now_ms; /* labels that have expired are left out */
+    /* A return other than FC_OK stops and is returned. */
+    enum fc_err (*each)(void *ctx, const struct fc_forecast_loss *loss);
+    void *ctx;
+};
+/* A document that is only written differently ends nothing. Store errors, FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_label_forecast_run(const struct fc_label_forecast *forecast,
+                                              struct fc_replica *replica);
+
+#endif
