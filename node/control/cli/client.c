@@ -398,7 +398,8 @@ static void write_request(const struct fc_client *client, enum fc_verb verb,
                           struct fc_span arguments, struct fc_buf *request)
 {
     bool reads = verb == FC_VERB_ASK || verb == FC_VERB_LIST || verb == FC_VERB_FIND ||
-                 verb == FC_VERB_CONTENT || verb == FC_VERB_EXTRAS || verb == FC_VERB_VERDICT;
+                 verb == FC_VERB_CONTENT || verb == FC_VERB_EXTRAS || verb == FC_VERB_VERDICT ||
+                 verb == FC_VERB_LABELS;
     fc_buf_clear(request);
     if (!reads || fc_hash_is_zero(&client->reader)) {
         fc_service_request(verb, arguments, request);

@@ -6,7 +6,7 @@
 
 enum { WAIT_US = 500 * 1000, POLL_US = 3 * 1000, LONG_QUEUE = 2000 };
 
-void fc_client_await_offers(struct fc_client *client)
+bool fc_client_await_offers(struct fc_client *client)
 {
     const uint64_t until_us = fc_clock_mono_us() + WAIT_US;
     struct fc_unpack in;
@@ -15,9 +15,10 @@ void fc_client_await_offers(struct fc_client *client)
         const uint64_t pending = fc_unpack_uint(&in, UINT64_MAX);
         if (pending == 0 || pending > LONG_QUEUE || !fc_client_running(client) ||
             fc_clock_mono_us() >= until_us)
-            return;
+            return pending == 0;
         usleep(POLL_US);
     }
+    return false;
 }
 
 enum fc_err fc_client_extras(struct fc_client *client, const struct fc_hash *participant,

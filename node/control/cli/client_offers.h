@@ -7,8 +7,8 @@
 #include "store/derived/offers/lookup.h"
 
 /* Gives the node a moment to take in what was just published, unless it has a long queue. Without a
- * running node, all pending work is done. */
-void fc_client_await_offers(struct fc_client *client);
+ * running node, all pending work is done. Returns whether nothing is pending. */
+bool fc_client_await_offers(struct fc_client *client);
 /* Replaces what `out` held. */
 FC_MUST_USE enum fc_err fc_client_extras(struct fc_client *client,
                                          const struct fc_hash *participant,

@@ -30,10 +30,10 @@ static void put_certificate(struct fc_json *json, const struct fc_attestation *o
     put_time(json, "valid_until", one->until_ms);
 }
 
-static void put_attestation(struct fc_json *json, const struct fc_attestation *one, uint64_t now_ms)
+void fc_attestation_members_json(struct fc_json *json, const struct fc_attestation *one,
+                                 uint64_t now_ms)
 {
     const struct fc_hash key_hash = fc_key_hash(fc_span_str(one->key));
-    fc_json_object(json, NULL);
     fc_json_text(json, "kind", fc_attestation_kind_name(one->kind));
     put_certificate(json, one, now_ms);
     put_text(json, "problem", fc_attestation_problem_name(one->problem));
@@ -46,7 +46,6 @@ static void put_attestation(struct fc_json *json, const struct fc_attestation *o
     fc_json_hash(json, "participant", &one->participant);
     fc_json_text(json, "key", one->key);
     fc_json_hash(json, "key_hash", &key_hash);
-    fc_json_end(json);
 }
 
 void fc_attestations_json(struct fc_json *json, struct fc_attestations all, uint64_t now_ms)
@@ -54,8 +53,11 @@ void fc_attestations_json(struct fc_json *json, struct fc_attestations all, uint
     if (all.count == 0)
         return;
     fc_json_array(json, "attestations");
-    for (uint32_t i = 0; i < all.count; i++)
-        put_attestation(json, &all.items[i], now_ms);
+    for (uint32_t i = 0; i < all.count; i++) {
+        fc_json_object(json, NULL);
+        fc_attestation_members_json(json, &all.items[i], now_ms);
+        fc_json_end(json);
+    }
     fc_json_end(json);
 }
 

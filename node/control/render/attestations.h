@@ -5,6 +5,9 @@
 #include "store/model/description/attestation.h"
 #include "store/util/json/json.h"
 
+/* Writes the members of one into an open object. */
+void fc_attestation_members_json(struct fc_json *json, const struct fc_attestation *one,
+                                 uint64_t now_ms);
 /* Writes the member "attestations", unless there are none. */
 void fc_attestations_json(struct fc_json *json, struct fc_attestations all, uint64_t now_ms);
 /* The same from their packed form. */

@@ -206,6 +206,8 @@ static enum fc_err dispatch(struct fc_call *call, uint64_t verb,
         return extras(call);
     case FC_VERB_VERDICT:
         return verdict(call);
+    case FC_VERB_LABELS:
+        return call->view_count > 0 ? fc_service_labels(call) : FC_E_DENIED;
     default:
         return FC_E_ARG;
     }

@@ -114,6 +114,12 @@ enum {
     X(PENDING_OFFERS, pending_offers, 73, false) /* [] -> [about how many wait for a batch] */     \
     X(EXTRAS, extras, 74, false)                /* [participant, H(key)] -> [supplement,           \
                                                    attestations] */                                \
+    X(LABELS, labels, 75, false)                /* [participant, source, position] -> [[[key or    \
+                                                   "", attestations]...], more, source, position] */ \
+    X(LABEL_ALERTS, label_alerts, 76, false)    /* [participants (none: the local ones),           \
+                                                   position] -> [ALERTS, those left, position] */  \
+    X(LABEL_LOSSES, label_losses, 77, false)    /* [participant, [CHANGE...]] -> [0 if none of     \
+                                                   its offers is attested, LOSSES] */              \
     X(AUTHOR_FOR, author_for, 80, true)         /* the five of AUTHOR, AUDIENCE -> as AUTHOR */    \
     X(PREPARE_FOR, prepare_for, 81, true)       /* the same -> as PREPARE, + extra ops */          \
     X(OWN_OFFERS, own_offers, 82, false)        /* as LIST -> [[OWN_OFFER...], more] */            \
@@ -126,7 +132,8 @@ enum {
                                                    failed, a problem, last or nil at the end] */   \
     X(AS_READER, as_reader, 90, false)          /* [participant, verb, arguments] -> as ASK, LIST, \
                                                    FIND, CONTENT, EXTRAS or VERDICT, with the      \
-                                                   offers that its reading keys open */            \
+                                                   offers that its reading keys open; as LABELS,   \
+                                                   with only those */                              \
     X(VIEWS, views, 91, false)                  /* [] -> [[[key name, participant, its name,       \
                                                    entries, damaged, waiting, backlog, ready,      \
                                                    failure]...], 0] */                             \

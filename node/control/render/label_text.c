@@ -1,0 +1,199 @@
+#include "node/control/render/label_text.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+
+#include "node/state/home/certificate_expiry.h"
+#include "store/core/record/entry.h"
+#include "store/util/date.h"
+
+/* -- why an attestation does not count --------------------------------------------------------- */
+
+struct sentence { /* without `after`, it does not name the attestation's detail */
+    const char *before, *after;
+};
+
+static struct sentence sentence_with_detail(const struct fc_attestation *one)
+{
+    if (one->problem == FC_PROBLEM_ENTRY_UNLISTED)
+        return (struct sentence){
+            "The offer uses ", ", which the label does not list as it is now. Publish the version "
+                               "that was labelled, or ask the issuer for a new label."};
+    if (one->problem == FC_PROBLEM_REVOKED)
+        return (struct sentence){"The issuer has revoked it in the status list ",
+                                 ". Ask the issuer for a new label."};
+    if (one->problem == FC_PROBLEM_SUSPENDED)
+        return (struct sentence){"The issuer has suspended it in the status list ",
+                                 ". When the issuer lifts that, publish the new list."};
+    if (one->problem == FC_PROBLEM_COPY)
+        return (struct sentence){"The offer is issued by ",
+                                 ", which your membership certificate does not name, so it counts "
+                                 "as a copy. Publish it in that member's feed, or ask the "
+                                 "governors to correct your certificate."};
+    return (struct sentence){
+        "The catalogue has no valid copy of the status list ",
+        " that covers it. Get the signed list from the issuer and publish it."};
+}
+
+static struct sentence sentence_of(const struct fc_attestation *one)
+{
+    const char *text = "";
+    switch (one->problem) {
+    case FC_PROBLEM_NONE:
+        break;
+    case FC_PROBLEM_REVOKED:
+    case FC_PROBLEM_SUSPENDED:
+    case FC_PROBLEM_ENTRY_UNLISTED:
+        return sentence_with_detail(one);
+    case FC_PROBLEM_LIST_MISSING:
+        if (one->detail)
+            return sentence_with_detail(one);
+        text = "Its credentialStatus cannot be read, so nobody can tell whether it is revoked. Ask "
+               "the issuer for a label with a Bitstring Status List entry.";
+        break;
+    case FC_PROBLEM_COPY:
+        if (one->detail)
+            return sentence_with_detail(one);
+        text = "The offer's credential names no issuer, so it counts as a copy. Issue it under the "
+               "DID in your membership certificate, and ask for a new label.";
+        break;
+    case FC_PROBLEM_WITHDRAWN:
+        text = "The issuer has withdrawn the row from its register. Ask the issuer to restore it.";
+        break;
+    case FC_PROBLEM_OFFER_CHANGED:
+        text = "The offer differs from the version that the label lists. Publish that version, or "
+               "ask the issuer for a new label.";
+        break;
+    case FC_PROBLEM_OTHER_PROVIDER:
+        text = "The offer names a provider other than you. Name yourself as its provider, as in "
+               "your membership certificate, or ask the issuer to correct the row.";
+        break;
+    case FC_PROBLEM_OWN_OFFER:
+        text = "No issuer may attest its own offers. Ask another issuer; see fedcat rules issuer "
+               "list.";
+        break;
+    case FC_PROBLEM_ISSUER_FROZEN:
+        text = "The issuer's feed is frozen or contested. It counts again once the issuer and the "
+               "governors have resolved that.";
+        break;
+    case FC_PROBLEM_SCHEME:
+        text = "The governors have not permitted this issuer to attest this scheme or level. Ask "
+               "them to, or ask another issuer; see fedcat rules issuer list.";
+        break;
+    case FC_PROBLEM_NO_DIGEST:
+        text = "The label names the offer without a digest, so it would fit any text. Ask the "
+               "issuer for a label that lists the offer's credential with its digest.";
+        break;
+    case FC_PROBLEM_SIGNATURE:
+        text = "Its signature does not verify with the keys that the governors list for the "
+               "issuer. Publish the label exactly as it was issued; if the issuer has a new key, "
+               "ask the governors to add it.";
+        break;
+    case FC_PROBLEM_ISSUER_UNKNOWN:
+        text = "Its issuer is not among the trusted ones that this node knows. Ask the governors "
+               "to add it, or ask another issuer; see fedcat rules issuer list.";
+        break;
+    }
+    return (struct sentence){text, NULL};
+}
+
+const char *fc_label_explanation(const struct fc_attestation *one, uint64_t now_ms,
+                                 char out[FC_LABEL_TEXT_BYTES])
+{
+    char date[FC_DATE_TEXT_BYTES];
+    const enum fc_attestation_state state = fc_attestation_state(one, now_ms);
+    const struct sentence sentence = sentence_of(one);
+    if (state == FC_ATTESTATION_CURRENT)
+        return NULL;
+    if (state == FC_ATTESTATION_NOT_YET)
+        (void)snprintf(out, FC_LABEL_TEXT_BYTES, "It will count from %s.",
+                       fc_date_text(one->from_ms, date));
+    else if (state == FC_ATTESTATION_EXPIRED)
+        (void)snprintf(out, FC_LABEL_TEXT_BYTES, "%s expired at %s. Ask the issuer to renew it.",
+                       one->list_ms > 0 ? "The label or its status list" : "It",
+                       fc_date_text(one->until_ms, date));
+    else if (sentence.after)
+        (void)snprintf(out, FC_LABEL_TEXT_BYTES, "%s%.*s%s", sentence.before, FC_KEY_BYTES_MAX,
+                       one->detail ? one->detail : "(unnamed)", sentence.after);
+    else
+        (void)snprintf(out, FC_LABEL_TEXT_BYTES, "%s", sentence.before);
+    return out;
+}
+
+/* -- alerts ------------------------------------------------------------------------------------ */
+
+const char *fc_label_alert_text(const struct fc_label_alert *alert, uint64_t now_ms,
+                                char out[FC_LABEL_TEXT_BYTES])
+{
+    char expiry[FC_EXPIRY_TEXT_BYTES], others[64] = "";
+    const char *what = fc_expiry_text(alert->until_ms, now_ms, expiry);
+    if (alert->reason == FC_ALERT_EDITED)
+        what = "was ended by an edit";
+    else if (alert->reason == FC_ALERT_REVOKED)
+        what = "was revoked, suspended or withdrawn";
+    if (alert->count > 1)
+        (void)snprintf(others, sizeof others, "; %" PRIu64 " offers are affected", alert->count);
+    (void)snprintf(out, FC_LABEL_TEXT_BYTES, "%s from %s %s for %s%s", alert->scheme->name,
+                   alert->issuer, what, alert->of_offers ? alert->key : "the participant itself",
+                   others);
+    return out;
+}
+
+void fc_label_alerts_json(struct fc_json *json, const struct fc_label_alerts *alerts)
+{
+    fc_json_array(json, "label_alerts");
+    for (uint32_t i = 0; i < alerts->count; i++) {
+        const struct fc_label_alert *alert = &alerts->items[i];
+        fc_json_object(json, NULL);
+        fc_json_hash(json, "participant", &alert->participant);
+        fc_json_text(json, "reason", fc_alert_reason_name(alert->reason));
+        fc_json_text(json, "scheme", fc_code_without_edition(alert->scheme)->code);
+        fc_json_text(json, "text", alert->scheme->name);
+        fc_json_text(json, "issuer_name", alert->issuer);
+        fc_json_time(json, "valid_until", alert->until_ms);
+        fc_json_uint(json, "offers", alert->of_offers ? alert->count : 0);
+        if (alert->of_offers) {
+            const struct fc_hash key_hash = fc_key_hash(fc_span_str(alert->key));
+            fc_json_text(json, "key", alert->key);
+            fc_json_hash(json, "key_hash", &key_hash);
+        }
+        fc_json_end(json);
+    }
+    fc_json_end(json);
+    fc_json_uint(json, "more_label_alerts", alerts->others);
+}
+
+/* -- losses ------------------------------------------------------------------------------------ */
+
+const char *fc_label_loss_text(const struct fc_label_loss *loss, bool dry_run,
+                               char out[FC_LABEL_TEXT_BYTES])
+{
+    (void)snprintf(out, FC_LABEL_TEXT_BYTES, "the change to %s %s the label \"%s\" from %s on %s%s",
+                   loss->entry, dry_run ? "would end" : "ends", loss->scheme, loss->issuer,
+                   loss->cause == FC_LOSS_OFFER ? "that offer" : loss->offer,
+                   loss->cause == FC_LOSS_CARRIER ? ", unless another member has a copy of it"
+                                                  : "");
+    return out;
+}
+
+void fc_label_losses_json(struct fc_json *json, const char *name, struct fc_label_losses *losses)
+{
+    static const char *const causes[] = {"offer", "linked_entry", "label"};
+    if (losses->named_count == 0)
+        return;
+    fc_json_object(json, name);
+    fc_json_uint(json, "offers", fc_label_losses_count(losses));
+    fc_json_bool(json, "at_least", losses->cut);
+    fc_json_array(json, "labels");
+    for (uint32_t i = 0; i < losses->named_count; i++) {
+        const struct fc_label_loss *loss = &losses->named[i];
+        fc_json_object(json, NULL);
+        fc_json_text(json, "offer", loss->offer);
+        fc_json_text(json, "text", loss->scheme);
+        fc_json_text(json, "issuer_name", loss->issuer);
+        fc_json_text(json, "cause", causes[loss->cause]);
+        fc_json_end(json);
+    }
+    fc_json_end(json);
+    fc_json_end(json);
+}

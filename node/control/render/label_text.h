@@ -1,0 +1,25 @@
+/* What a provider is told about its labels and register rows, in English and as JSON. */
+#ifndef FC_NODE_CONTROL_RENDER_LABEL_TEXT_H
+#define FC_NODE_CONTROL_RENDER_LABEL_TEXT_H
+
+#include "node/control/rpc/label_alerts.h"
+#include "node/control/rpc/label_losses.h"
+#include "store/util/json/json.h"
+
+enum { FC_LABEL_TEXT_BYTES = 4096 };
+
+/* Why an attestation does not count now, and the remedy. Returns `out`; NULL: it counts. */
+const char *fc_label_explanation(const struct fc_attestation *one, uint64_t now_ms,
+                                 char out[FC_LABEL_TEXT_BYTES]);
+/* These return `out`. */
+const char *fc_label_alert_text(const struct fc_label_alert *alert, uint64_t now_ms,
+                                char out[FC_LABEL_TEXT_BYTES]);
+const char *fc_label_loss_text(const struct fc_label_loss *loss, bool dry_run,
+                               char out[FC_LABEL_TEXT_BYTES]);
+
+/* Writes the members "label_alerts" and "more_label_alerts". */
+void fc_label_alerts_json(struct fc_json *json, const struct fc_label_alerts *alerts);
+/* Writes a member by the schema "LabelLosses" of openapi.json, unless there are none. */
+void fc_label_losses_json(struct fc_json *json, const char *name, struct fc_label_losses *losses);
+
+#endif

@@ -1,0 +1,226 @@
+#include "node/control/rpc/label_alerts.h"
+
+#include <stdio.h>
+
+#include "node/control/rpc/message.h"
+#include "node/state/home/certificate_expiry.h"
+
+enum { SLICE_OFFERS = 4096, PARTICIPANT_COST = 32 }; /* the latter in offers */
+enum { ALERT_FIELDS = 8 };
+
+const char *fc_alert_reason_name(enum fc_alert_reason reason)
+{
+    static const char *const names[] = {"expiring", "expired", "edited", "revoked"};
+    return names[reason];
+}
+
+/* -- one attestation --------------------------------------------------------------------------- */
+
+static bool is_recent(uint64_t then_ms, uint64_t now_ms)
+{
+    return fc_expiry_soon(now_ms, then_ms);
+}
+
+static bool same_scheme(const struct fc_attestation *a, const struct fc_attestation *b)
+{
+    return a->scheme && b->scheme &&
+           (a->kind == FC_ATTESTATION_PROVIDER) == (b->kind == FC_ATTESTATION_PROVIDER) &&
+           fc_code_without_edition(a->scheme) == fc_code_without_edition(b->scheme);
+}
+
+/* Whether another of its scheme counts at that time. */
+static bool is_covered(struct fc_attestations all, const struct fc_attestation *one, uint64_t at_ms)
+{
+    for (uint32_t i = 0; i < all.count; i++)
+        if (same_scheme(one, &all.items[i]) &&
+            fc_attestation_state(&all.items[i], at_ms) == FC_ATTESTATION_CURRENT)
+            return true;
+    return false;
+}
+
+static bool find_reason(struct fc_attestations all, const struct fc_attestation *one,
+                        uint64_t now_ms, enum fc_alert_reason *reason)
+{
+    switch (fc_attestation_state(one, now_ms)) {
+    case FC_ATTESTATION_CURRENT:
+    case FC_ATTESTATION_NOT_YET:
+        *reason = FC_ALERT_EXPIRING;
+        return one->until_ms > 0 && fc_expiry_soon(one->until_ms, now_ms) &&
+               !is_covered(all, one, one->until_ms);
+    case FC_ATTESTATION_EXPIRED:
+        *reason = FC_ALERT_EXPIRED;
+        return is_recent(one->until_ms, now_ms) && !is_covered(all, one, now_ms);
+    case FC_ATTESTATION_ENDED:
+        *reason = FC_ALERT_REVOKED;
+        if (one->problem == FC_PROBLEM_OFFER_CHANGED || one->problem == FC_PROBLEM_ENTRY_UNLISTED)
+            *reason = FC_ALERT_EDITED;
+        else if (one->list_ms > 0 && !is_recent(one->list_ms, now_ms))
+            return false;
+        return (one->until_ms == 0 || one->until_ms > now_ms) && !is_covered(all, one, now_ms);
+    case FC_ATTESTATION_INVALID:
+        break;
+    }
+    return false;
+}
+
+/* -- the sum ----------------------------------------------------------------------------------- */
+
+struct finding {
+    const struct fc_hash *participant;
+    enum fc_alert_reason reason;
+    const struct fc_code *scheme;
+    struct fc_span issuer;
+    bool of_offers;
+    uint64_t count, until_ms;
+};
+
+static void copy_text(char *out, size_t size, struct fc_span text)
+{
+    (void)snprintf(out, size, "%.*s", (int)text.len, text.len > 0 ? (const char *)text.data : "");
+}
+
+static bool belongs_to(const struct fc_label_alert *alert, const struct finding *finding)
+{
+    return alert->reason == finding->reason && alert->scheme == finding->scheme &&
+           alert->of_offers == finding->of_offers &&
+           fc_hash_eq(&alert->participant, finding->participant) &&
+           fc_span_eq(fc_span_str(alert->issuer), finding->issuer);
+}
+
+/* Returns the alert if the finding is now its example, so that the caller sets the key. */
+static struct fc_label_alert *add(struct fc_label_alerts *alerts, const struct finding *finding)
+{
+    uint32_t at = 0;
+    while (at < alerts->count && !belongs_to(&alerts->items[at], finding))
+        at++;
+    if (at == FC_LABEL_ALERTS_MAX) {
+        alerts->others += finding->count;
+        return NULL;
+    }
+    struct fc_label_alert *alert = &alerts->items[at];
+    const bool is_new = at == alerts->count;
+    if (is_new) {
+        *alert = (struct fc_label_alert){.participant = *finding->participant,
+                                         .reason = finding->reason,
+                                         .scheme = finding->scheme,
+                                         .of_offers = finding->of_offers};
+        copy_text(alert->issuer, sizeof alert->issuer, finding->issuer);
+        alerts->count++;
+    }
+    alert->count += finding->count;
+    if (!is_new && finding->until_ms - 1 >= alert->until_ms - 1) /* no end wraps to the latest */
+        return NULL;
+    alert->until_ms = finding->until_ms;
+    return alert;
+}
+
+struct collector {
+    struct fc_label_alerts *alerts;
+    uint64_t now_ms;
+    uint32_t cost;
+};
+
+/* An offer counts once for each scheme. */
+static bool is_first_alert(struct fc_attestations all, uint32_t index, uint64_t now_ms)
+{
+    enum fc_alert_reason reason;
+    for (uint32_t i = 0; i < index; i++)
+        if (same_scheme(&all.items[i], &all.items[index]) &&
+            find_reason(all, &all.items[i], now_ms, &reason))
+            return false;
+    return true;
+}
+
+static enum fc_err collect_one(struct collector *collector, const struct fc_scanned *scanned,
+                               uint32_t index)
+{
+    const struct fc_attestations all = scanned->attestations;
+    const struct fc_attestation *one = &all.items[index];
+    struct finding finding = {.participant = scanned->participant,
+                              .scheme = one->scheme,
+                              .of_offers = scanned->is_offer,
+                              .count = 1,
+                              .until_ms = one->until_ms};
+    const bool repeats_participant = scanned->is_offer && one->kind == FC_ATTESTATION_PROVIDER;
+    if (!one->scheme || !one->issuer_name || repeats_participant ||
+        !find_reason(all, one, collector->now_ms, &finding.reason) ||
+        !is_first_alert(all, index, collector->now_ms))
+        return FC_OK;
+    finding.issuer = fc_span_str(one->issuer_name);
+    struct fc_label_alert *alert = add(collector->alerts, &finding);
+    const char *key = NULL;
+    const enum fc_err err = alert ? fc_scanned_key(scanned, &key) : FC_OK;
+    if (alert && err == FC_OK)
+        copy_text(alert->key, sizeof alert->key, fc_span_str(key));
+    return err;
+}
+
+static enum fc_err collect(void *ctx, const struct fc_scanned *scanned)
+{
+    struct collector *collector = ctx;
+    enum fc_err err = FC_OK;
+    for (uint32_t i = 0; i < scanned->attestations.count && scanned->is_active && err == FC_OK; i++)
+        err = collect_one(collector, scanned, i);
+    collector->cost += scanned->is_offer ? 1 : PARTICIPANT_COST;
+    return err == FC_OK && collector->cost >= SLICE_OFFERS ? FC_E_AGAIN : err;
+}
+
+enum fc_err fc_label_alerts_collect(struct fc_label_alerts *alerts, struct fc_attested_scan *scan,
+                                    struct fc_replica *replica, uint64_t now_ms)
+{
+    struct collector collector = {.alerts = alerts, .now_ms = now_ms};
+    scan->each = collect;
+    scan->ctx = &collector;
+    const enum fc_err err = fc_attested_scan_run(scan, replica);
+    scan->ctx = NULL;
+    return err;
+}
+
+/* -- on the control socket --------------------------------------------------------------------- */
+
+void fc_label_alerts_pack(const struct fc_label_alerts *alerts, struct fc_buf *out)
+{
+    fc_pack_array(out, 2);
+    fc_pack_uint(out, alerts->others);
+    fc_pack_array(out, alerts->count);
+    for (uint32_t i = 0; i < alerts->count; i++) {
+        const struct fc_label_alert *alert = &alerts->items[i];
+        fc_pack_array(out, ALERT_FIELDS);
+        fc_message_put_hash(out, &alert->participant);
+        fc_pack_uint(out, alert->reason);
+        fc_pack_bin(out, fc_span_str(alert->scheme->code));
+        fc_pack_bin(out, fc_span_str(alert->issuer));
+        fc_pack_uint(out, alert->of_offers);
+        fc_pack_uint(out, alert->count);
+        fc_pack_uint(out, alert->until_ms);
+        fc_pack_bin(out, fc_span_str(alert->key));
+    }
+}
+
+static void unpack_one(struct fc_label_alerts *alerts, struct fc_unpack *in)
+{
+    fc_unpack_array(in, ALERT_FIELDS, ALERT_FIELDS);
+    const struct fc_hash participant = fc_message_get_hash(in);
+    struct finding finding = {.participant = &participant};
+    finding.reason = (enum fc_alert_reason)fc_unpack_uint(in, FC_ALERT_REVOKED);
+    finding.scheme = fc_code_find(FC_CODES_SCHEME, fc_unpack_bin(in, FC_TEXT_BYTES_MAX));
+    finding.issuer = fc_unpack_bin(in, FC_TEXT_BYTES_MAX);
+    finding.of_offers = fc_unpack_uint(in, 1) == 1;
+    finding.count = fc_unpack_uint(in, UINT64_MAX);
+    finding.until_ms = fc_unpack_uint(in, UINT64_MAX);
+    const struct fc_span key = fc_unpack_bin(in, FC_KEY_BYTES_MAX);
+    if (!finding.scheme) /* of a later release */
+        alerts->others += finding.count;
+    struct fc_label_alert *alert = finding.scheme ? add(alerts, &finding) : NULL;
+    if (alert)
+        copy_text(alert->key, sizeof alert->key, key);
+}
+
+void fc_label_alerts_unpack(struct fc_label_alerts *alerts, struct fc_unpack *in)
+{
+    fc_unpack_array(in, 2, 2);
+    alerts->others += fc_unpack_uint(in, UINT64_MAX);
+    const uint32_t count = fc_unpack_array(in, 0, UINT16_MAX);
+    for (uint32_t i = 0; i < count && in->err == FC_OK; i++)
+        unpack_one(alerts, in);
+}

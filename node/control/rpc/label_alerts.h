@@ -1,0 +1,48 @@
+/* Label alerts: the labels and register rows that a provider has to renew, summed up over its
+ * active public offers. */
+#ifndef FC_NODE_CONTROL_RPC_LABEL_ALERTS_H
+#define FC_NODE_CONTROL_RPC_LABEL_ALERTS_H
+
+#include "store/derived/offers/attested_scan.h"
+#include "store/util/limits.h"
+#include "store/util/pack.h"
+
+/* The node does not know when an edit or a withdrawal ended something, so it reports that until the
+ * end date has passed or a replacement counts. A reason's number is sent over the control socket.
+ */
+enum fc_alert_reason {
+    FC_ALERT_EXPIRING, /* within 30 days */
+    FC_ALERT_EXPIRED,  /* in the last 30 days */
+    FC_ALERT_EDITED,
+    FC_ALERT_REVOKED, /* or suspended, or withdrawn */
+};
+const char *fc_alert_reason_name(enum fc_alert_reason reason); /* in the API */
+
+struct fc_label_alert { /* for the offers that agree in the first five */
+    struct fc_hash participant;
+    enum fc_alert_reason reason;
+    const struct fc_code *scheme;
+    char issuer[FC_TEXT_BYTES_MAX + 1]; /* its name */
+    bool of_offers;                     /* else it is about the participant itself */
+    uint64_t count;
+    uint64_t until_ms;              /* the earliest end; 0: none has one */
+    char key[FC_KEY_BYTES_MAX + 1]; /* of the offer with that end */
+};
+
+enum { FC_LABEL_ALERTS_MAX = 32 };
+struct fc_label_alerts { /* all zero is empty */
+    struct fc_label_alert items[FC_LABEL_ALERTS_MAX];
+    uint32_t count;
+    uint64_t others; /* labels and rows that found no place */
+};
+
+/* Adds one slice, which takes a few milliseconds. It sets the scan's callback. Store errors. */
+FC_MUST_USE enum fc_err fc_label_alerts_collect(struct fc_label_alerts *alerts,
+                                                struct fc_attested_scan *scan,
+                                                struct fc_replica *replica, uint64_t now_ms);
+
+void fc_label_alerts_pack(const struct fc_label_alerts *alerts, struct fc_buf *out);
+/* Adds to what `alerts` holds. An error sticks to `in`. */
+void fc_label_alerts_unpack(struct fc_label_alerts *alerts, struct fc_unpack *in);
+
+#endif

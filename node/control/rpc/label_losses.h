@@ -1,0 +1,39 @@
+/* Label losses: the labels that changes to a feed would end. Commands and HTTP routes get them
+ * here. */
+#ifndef FC_NODE_CONTROL_RPC_LABEL_LOSSES_H
+#define FC_NODE_CONTROL_RPC_LABEL_LOSSES_H
+
+#include "store/derived/offers/label_forecast.h"
+#include "store/util/limits.h"
+#include "store/util/pack.h"
+
+struct fc_label_loss {
+    enum fc_loss_cause cause;
+    char offer[FC_KEY_BYTES_MAX + 1], entry[FC_KEY_BYTES_MAX + 1];     /* keys */
+    char scheme[FC_TEXT_BYTES_MAX + 1], issuer[FC_TEXT_BYTES_MAX + 1]; /* names */
+};
+
+enum { FC_LABEL_LOSSES_NAMED = 5 };
+struct fc_label_losses {                               /* all zero is empty */
+    struct fc_label_loss named[FC_LABEL_LOSSES_NAMED]; /* the first ones */
+    uint32_t named_count;
+    struct fc_buf offers; /* H(key) of all, some perhaps repeated */
+    bool cut;             /* there are more offers, which were not counted */
+};
+void fc_label_losses_finish(struct fc_label_losses *losses);
+/* How many different offers they concern. */
+size_t fc_label_losses_count(struct fc_label_losses *losses);
+
+/* Adds those of some changes. It sets the forecast's callback. Store errors, FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_label_losses_find(struct fc_label_losses *losses,
+                                             struct fc_label_forecast forecast,
+                                             struct fc_replica *replica);
+
+void fc_label_losses_pack(const struct fc_label_losses *losses, struct fc_buf *out);
+/* Adds to what `losses` holds. An error sticks to `in`. */
+void fc_label_losses_unpack(struct fc_label_losses *losses, struct fc_unpack *in);
+
+void fc_planned_change_pack(const struct fc_planned_change *change, struct fc_buf *out);
+struct fc_planned_change fc_planned_change_unpack(struct fc_unpack *in);
+
+#endif

@@ -1,0 +1,202 @@
+#include "node/control/rpc/labels.h"
+
+#include <stdlib.h>
+
+#include "node/control/rpc/call.h"
+#include "node/control/rpc/expiring_certificates.h"
+#include "node/control/rpc/label_alerts.h"
+#include "node/control/rpc/label_losses.h"
+#include "node/control/rpc/offers.h"
+#include "store/util/sorted.h"
+
+enum { PAGE_OFFERS = 1024 };
+
+/* -- LABELS ------------------------------------------------------------------------------------ */
+
+struct listing {
+    const struct fc_call *call;
+    size_t view; /* the one that is read, if the call has any */
+    struct fc_buf items, packed;
+    uint32_t count;
+};
+
+/* An offer in an earlier view hides that of a later one. */
+static bool is_listed_already(struct listing *listing, const struct fc_hash *participant,
+                              const char *key)
+{
+    for (size_t i = 0; listing->call->views && i < listing->view; i++) {
+        const struct fc_hash key_hash = fc_key_hash(fc_span_str(key));
+        struct fc_entry entry;
+        if (fc_replica_entry(listing->call->views[i], participant, &key_hash, &listing->packed,
+                             &entry) == FC_OK)
+            return true;
+    }
+    return false;
+}
+
+/* What is attested about the participant is listed once, and not with each offer. */
+static enum fc_err list_one(void *ctx, const struct fc_scanned *scanned)
+{
+    struct listing *listing = ctx;
+    const char *key;
+    if (!scanned->is_offer && listing->call->views)
+        return FC_OK;
+    const enum fc_err err = fc_scanned_key(scanned, &key);
+    if (err != FC_OK || is_listed_already(listing, scanned->participant, key))
+        return err;
+    fc_buf_clear(&listing->packed);
+    for (uint32_t i = 0; i < scanned->attestations.count; i++) {
+        const struct fc_attestation *one = &scanned->attestations.items[i];
+        if (!scanned->is_offer || one->kind != FC_ATTESTATION_PROVIDER)
+            fc_attestation_pack(one, &listing->packed);
+    }
+    fc_pack_array(&listing->items, 2);
+    fc_pack_bin(&listing->items, fc_span_str(key));
+    fc_pack_bin(&listing->items, fc_buf_span(&listing->packed));
+    listing->count++;
+    if (listing->packed.failed || listing->items.failed)
+        return FC_E_NOMEM;
+    const bool is_full =
+        listing->count == PAGE_OFFERS || listing->items.len >= FC_SERVICE_PAGE_BYTES;
+    return is_full ? FC_E_AGAIN : FC_OK;
+}
+
+enum fc_err fc_service_labels(struct fc_call *call)
+{
+    const struct fc_hash participant = fc_message_get_hash(&call->in);
+    const size_t sources = call->view_count > 0 ? call->view_count : 1;
+    struct listing listing = {.call = call, .view = fc_unpack_uint(&call->in, sources - 1)};
+    struct fc_attested_scan scan = {.participants = &participant,
+                                    .count = 1,
+                                    .position = (uint32_t)fc_unpack_uint(&call->in, UINT32_MAX),
+                                    .each = list_one,
+                                    .ctx = &listing};
+    enum fc_err err = fc_call_ready(call);
+    if (err != FC_OK)
+        return err;
+    if (!call->views && scan.position == 0)
+        fc_service_refresh_offers(call->service);
+    err = fc_attested_scan_run(&scan, call->views ? call->views[listing.view] : call->replica);
+    const size_t next = listing.view + (scan.count == 0);
+    fc_pack_array(&call->body, 4);
+    fc_pack_array(&call->body, listing.count);
+    fc_buf_append(&call->body, listing.items.data, listing.items.len);
+    fc_pack_uint(&call->body, next < sources);
+    fc_pack_uint(&call->body, next);
+    fc_pack_uint(&call->body, scan.position);
+    fc_buf_finish(&listing.items);
+    fc_buf_finish(&listing.packed);
+    return err;
+}
+
+/* -- LABEL_ALERTS ------------------------------------------------------------------------------ */
+
+/* Catching up may take long after a bulk load, which a catalogue without labels is spared. */
+static void refresh_if_labelled(const struct fc_service *service)
+{
+    bool needed = false;
+    if (fc_service_is_offline(service) &&
+        fc_attested_scan_is_needed(service->replica, &needed) == FC_OK && needed)
+        fc_service_refresh_offers(service);
+}
+
+enum fc_err fc_service_label_holders(const struct fc_service *service, struct fc_buf *out)
+{
+    const struct fc_ledger *ledger = fc_replica_ledger(service->replica);
+    size_t count = 0;
+    bool needed;
+    const enum fc_err err = fc_attested_scan_is_needed(service->replica, &needed);
+    if (err != FC_OK || !needed || !service->home)
+        return err;
+    struct fc_key *keys = fc_service_feed_keys(service->home, &count);
+    if (!keys)
+        return FC_E_NOMEM;
+    count = fc_sort_unique(keys, count, sizeof *keys, fc_compare_keys);
+    for (size_t i = 0; i < fc_ledger_participant_count(ledger); i++) {
+        struct fc_participant one;
+        fc_ledger_participant_at(ledger, i, &one);
+        if (!one.revocation && bsearch(&one.certificate->certificate.feed_key, keys, count,
+                                       sizeof *keys, fc_compare_keys))
+            fc_buf_append(out, &one.id, sizeof one.id);
+    }
+    free(keys);
+    return fc_buf_check(out);
+}
+
+static enum fc_err put_alerts(struct fc_call *call, struct fc_span ids, uint32_t position)
+{
+    struct fc_attested_scan scan = {.participants = (const struct fc_hash *)(const void *)ids.data,
+                                    .count = ids.len / sizeof(struct fc_hash),
+                                    .position = position};
+    struct fc_label_alerts *alerts = calloc(1, sizeof *alerts);
+    if (!alerts)
+        return FC_E_NOMEM;
+    const enum fc_err err = fc_label_alerts_collect(alerts, &scan, call->replica, call->now_ms);
+    fc_pack_array(&call->body, 3);
+    fc_label_alerts_pack(alerts, &call->body);
+    fc_pack_bin(&call->body, fc_span(scan.participants, scan.count * sizeof(struct fc_hash)));
+    fc_pack_uint(&call->body, scan.position);
+    free(alerts);
+    return err;
+}
+
+enum fc_err fc_service_label_alerts(struct fc_call *call)
+{
+    const struct fc_span ids = fc_unpack_bin(&call->in, FC_REQUEST_BYTES_MAX);
+    const uint32_t position = (uint32_t)fc_unpack_uint(&call->in, UINT32_MAX);
+    struct fc_buf local = {0};
+    enum fc_err err = fc_call_ready(call);
+    if (err != FC_OK || ids.len > 0)
+        return err == FC_OK ? put_alerts(call, ids, position) : err;
+    refresh_if_labelled(call->service);
+    err = fc_service_label_holders(call->service, &local);
+    if (err == FC_OK)
+        err = put_alerts(call, fc_buf_span(&local), 0);
+    fc_buf_finish(&local);
+    return err;
+}
+
+/* -- LABEL_LOSSES ------------------------------------------------------------------------------ */
+
+static enum fc_err stop_at_offer(void *ctx, const struct fc_scanned *scanned)
+{
+    (void)ctx;
+    return scanned->is_offer ? FC_E_AGAIN : FC_OK;
+}
+
+static enum fc_err put_losses(struct fc_call *call, struct fc_label_forecast forecast)
+{
+    struct fc_label_losses losses = {0};
+    struct fc_attested_scan scan = {
+        .participants = &forecast.participant, .count = 1, .position = 1, .each = stop_at_offer};
+    enum fc_err err;
+    if (forecast.count == 0) {
+        refresh_if_labelled(call->service);
+        err = fc_attested_scan_run(&scan, call->replica);
+    } else {
+        err = fc_label_losses_find(&losses, forecast, call->replica);
+    }
+    fc_pack_array(&call->body, 2);
+    fc_pack_uint(&call->body, scan.count > 0);
+    fc_label_losses_pack(&losses, &call->body);
+    fc_label_losses_finish(&losses);
+    return err;
+}
+
+enum fc_err fc_service_label_losses(struct fc_call *call)
+{
+    struct fc_label_forecast forecast = {.participant = fc_message_get_hash(&call->in),
+                                         .now_ms = call->now_ms};
+    forecast.count = fc_unpack_array(&call->in, 0, FC_OPS_MAX);
+    struct fc_planned_change *changes = calloc(forecast.count + 1, sizeof *changes);
+    if (!changes)
+        return FC_E_NOMEM;
+    for (size_t i = 0; i < forecast.count; i++)
+        changes[i] = fc_planned_change_unpack(&call->in);
+    forecast.changes = changes;
+    enum fc_err err = fc_call_ready(call);
+    if (err == FC_OK)
+        err = put_losses(call, forecast);
+    free(changes);
+    return err;
+}

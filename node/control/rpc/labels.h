@@ -1,0 +1,12 @@
+/* A provider's labels and register rows, for commands. The handlers are listed in service.h. */
+#ifndef FC_NODE_CONTROL_RPC_LABELS_H
+#define FC_NODE_CONTROL_RPC_LABELS_H
+
+#include "node/control/rpc/service.h"
+
+/* Appends the ids of the participants whose feed keys are on this node, unless the catalogue has no
+ * labels or register rows at all. Store errors, FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_service_label_holders(const struct fc_service *service,
+                                                 struct fc_buf *out);
+
+#endif
