@@ -39,6 +39,7 @@
     ROW(follow, PUBLISH, false)                                                                    \
     ROW(validate, PUBLISH, false)                                                                  \
     ROW(violations, PUBLISH, false)                                                                \
+    ROW(labels, PUBLISH, false)                                                                    \
     ROW(convert, PUBLISH, false)                                                                   \
     ROW(prepare, PUBLISH, false)                                                                   \
     ROW(sign, PUBLISH, false)                                                                      \

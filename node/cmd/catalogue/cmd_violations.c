@@ -1,6 +1,7 @@
 #include <inttypes.h>
 
 #include "node/cmd/node/reindex.h"
+#include "node/control/cli/default_participant.h"
 #include "node/control/cli/verdict_text.h"
 #include "node/os/terminal.h"
 #include "store/derived/rules/report.h"
@@ -79,24 +80,6 @@ static enum fc_exit show(struct fc_cli *cli, struct fc_span text)
     return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "the node's response");
 }
 
-/* Without a name, the node's operator. */
-static enum fc_exit find_participant(struct fc_cli *cli, struct fc_client *client, const char *name,
-                                     struct fc_hash *id)
-{
-    struct fc_message_status status;
-    if (name)
-        return fc_client_find_participant(cli, client, name, id) == FC_OK ? FC_EXIT_OK
-                                                                          : cli->status;
-    enum fc_err err = fc_client_status(client, &status);
-    if (err != FC_OK)
-        return fc_client_fail(cli, client, err, "status");
-    *id = status.operator_id;
-    if (!fc_hash_is_zero(id))
-        return FC_EXIT_OK;
-    fc_cli_warn(cli, "this node's operator is not admitted: specify a participant");
-    return FC_EXIT_USAGE;
-}
-
 static enum fc_exit report(struct fc_cli *cli, struct fc_client *client, void *from)
 {
     const struct input *input = from;
@@ -104,7 +87,8 @@ static enum fc_exit report(struct fc_cli *cli, struct fc_client *client, void *f
     struct fc_unpack in;
     struct fc_hash id;
     enum fc_exit status =
-        input->source ? FC_EXIT_OK : find_participant(cli, client, input->participant, &id);
+        input->source ? FC_EXIT_OK
+                      : fc_client_participant_or_operator(cli, client, input->participant, &id);
     if (status != FC_EXIT_OK)
         return status;
     enum fc_err err = fc_reindex_if_outdated(cli, client);

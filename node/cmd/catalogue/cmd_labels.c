@@ -1,0 +1,236 @@
+/* `fedcat labels`: a provider's labels and register rows, and why those that fail do not count. */
+#include <inttypes.h>
+
+#include "node/cmd/node/reindex.h"
+#include "node/control/cli/client_offers.h"
+#include "node/control/cli/client_restricted.h"
+#include "node/control/cli/default_participant.h"
+#include "node/control/render/attestations.h"
+#include "node/control/render/label_text.h"
+#include "node/os/clock.h"
+#include "node/os/terminal.h"
+#include "node/state/home/certificate_expiry.h"
+#include "store/util/date.h"
+
+struct input {
+    const char *participant;
+    bool problems;
+};
+
+static const struct fc_option options[] = {
+    {"participant", 'p', "WHO", "Id, id prefix or name (default: this node's operator)",
+     FC_TEXT(participant)},
+    {"problems", 0, NULL, "List only what does not count, or ends within 30 days",
+     FC_FLAG(problems)},
+    {0}};
+
+struct listing {
+    struct fc_cli *cli;
+    struct fc_client *client;
+    struct fc_hash participant;
+    bool only_problems, restricted;
+    uint64_t now_ms, shown;
+    struct fc_json *json; /* an open array; NULL: text is printed */
+    struct fc_arena arena;
+};
+
+/* -- one offer --------------------------------------------------------------------------------- */
+
+static void print_text(const char *before, const char *text)
+{
+    printf("%s", before);
+    fc_terminal_put_unwrapped(stdout, fc_span_str(text ? text : "(unknown)"));
+}
+
+static void print_attestation(const struct fc_attestation *one, uint64_t now_ms)
+{
+    char date[FC_DATE_TEXT_BYTES], text[FC_LABEL_TEXT_BYTES];
+    printf("  %-8s", fc_attestation_state_name(fc_attestation_state(one, now_ms)));
+    print_text(" ", one->scheme ? one->scheme->name : "A label");
+    print_text(" from ", one->issuer_name ? one->issuer_name : one->issuer);
+    if (one->until_ms > 0)
+        printf(", until %s", fc_date_text(one->until_ms, date));
+    print_text(one->kind == FC_ATTESTATION_LABEL ? "\n           label "
+                                                 : "\n           register row ",
+               one->key);
+    if (fc_label_explanation(one, now_ms, text))
+        print_text("\n           ", text);
+    (void)putchar('\n');
+}
+
+static void put_offer(const struct listing *listing, const char *key, struct fc_attestations all)
+{
+    struct fc_json *json = listing->json;
+    fc_json_object(json, NULL);
+    fc_json_text(json, "key", key[0] ? key : NULL);
+    fc_json_bool(json, "restricted", listing->restricted);
+    fc_json_array(json, "attestations");
+    for (uint32_t i = 0; i < all.count; i++) {
+        char text[FC_LABEL_TEXT_BYTES];
+        fc_json_object(json, NULL);
+        fc_attestation_members_json(json, &all.items[i], listing->now_ms);
+        fc_json_text(json, "explanation",
+                     fc_label_explanation(&all.items[i], listing->now_ms, text));
+        fc_json_end(json);
+    }
+    fc_json_end(json);
+    fc_json_end(json);
+}
+
+static bool has_problem(struct fc_attestations all, uint64_t now_ms)
+{
+    for (uint32_t i = 0; i < all.count; i++) {
+        const struct fc_attestation *one = &all.items[i];
+        if (fc_attestation_state(one, now_ms) != FC_ATTESTATION_CURRENT ||
+            (one->until_ms > 0 && fc_expiry_soon(one->until_ms, now_ms)))
+            return true;
+    }
+    return false;
+}
+
+static enum fc_err show_offer(struct listing *listing, struct fc_unpack *in)
+{
+    struct fc_attestations all;
+    fc_arena_clear(&listing->arena);
+    fc_unpack_array(in, 2, 2);
+    const char *key = fc_arena_copy(&listing->arena, fc_unpack_bin(in, FC_KEY_BYTES_MAX));
+    const struct fc_span packed = fc_unpack_bin(in, FC_RESPONSE_BYTES_MAX);
+    if (!key)
+        return FC_E_NOMEM;
+    const enum fc_err err = fc_attestations_unpack(packed, &listing->arena, &all);
+    if (err != FC_OK || all.count == 0 ||
+        (listing->only_problems && !has_problem(all, listing->now_ms)))
+        return err;
+    listing->shown++;
+    if (listing->json) {
+        put_offer(listing, key, all);
+        return FC_OK;
+    }
+    print_text("", key[0] ? key : "The participant itself");
+    (void)puts(listing->restricted ? "  (restricted)" : "");
+    for (uint32_t i = 0; i < all.count; i++)
+        print_attestation(&all.items[i], listing->now_ms);
+    return FC_OK;
+}
+
+/* -- all offers -------------------------------------------------------------------------------- */
+
+static enum fc_err show_pages(struct listing *listing)
+{
+    uint64_t source = 0, position = 0;
+    enum fc_err err = FC_OK;
+    for (bool more = true; more && err == FC_OK;) {
+        struct fc_buf arguments = {0};
+        struct fc_unpack in;
+        fc_pack_array(&arguments, 3);
+        fc_message_put_hash(&arguments, &listing->participant);
+        fc_pack_uint(&arguments, source);
+        fc_pack_uint(&arguments, position);
+        err = fc_client_call(listing->client, FC_VERB_LABELS, &arguments, &in);
+        if (err != FC_OK)
+            break;
+        fc_unpack_array(&in, 4, 4);
+        const uint32_t count = fc_unpack_array(&in, 0, UINT32_MAX);
+        for (uint32_t i = 0; i < count && err == FC_OK && in.err == FC_OK; i++)
+            err = show_offer(listing, &in);
+        more = fc_unpack_uint(&in, 1) == 1;
+        source = fc_unpack_uint(&in, UINT32_MAX);
+        position = fc_unpack_uint(&in, UINT32_MAX);
+        err = err == FC_OK ? fc_unpack_end(&in) : err;
+    }
+    return err;
+}
+
+static enum fc_err stop_at_first(void *ctx, const struct fc_own_offer *offer)
+{
+    (void)ctx, (void)offer;
+    return FC_E_KNOWN;
+}
+
+/* False: there may be some that are not shown. */
+static bool show_restricted(struct listing *listing)
+{
+    enum fc_err err =
+        fc_client_own_offers(listing->client, &listing->participant, stop_at_first, NULL);
+    if (err == FC_E_KNOWN) {
+        listing->restricted = true;
+        fc_client_set_reader(listing->client, &listing->participant);
+        err = show_pages(listing);
+    }
+    if (err != FC_OK)
+        fc_cli_warn(listing->cli, "restricted offers are not listed: %s",
+                    fc_client_explain(listing->client, err));
+    return err == FC_OK;
+}
+
+static uint64_t count_pending(struct fc_client *client)
+{
+    struct fc_unpack in;
+    if (fc_client_call(client, FC_VERB_PENDING_OFFERS, NULL, &in) != FC_OK)
+        return 0;
+    fc_unpack_array(&in, 1, 1);
+    return fc_unpack_uint(&in, UINT64_MAX);
+}
+
+static enum fc_exit show_all(struct listing *listing)
+{
+    struct fc_cli *cli = listing->cli;
+    struct fc_json *json = listing->json;
+    fc_client_await_offers(listing->client);
+    const uint64_t pending = count_pending(listing->client);
+    fc_json_object(json, NULL);
+    fc_json_hash(json, "participant", &listing->participant);
+    fc_json_uint(json, "pending_offers", pending);
+    fc_json_array(json, "offers");
+    const enum fc_err err = show_pages(listing);
+    if (err != FC_OK) {
+        fc_json_destroy(json);
+        return fc_client_fail(cli, listing->client, err, "labels");
+    }
+    const bool has_restricted = show_restricted(listing);
+    fc_json_end(json);
+    fc_json_bool(json, "includes_restricted", has_restricted);
+    fc_json_end(json);
+    if (pending > 0)
+        fc_cli_note(cli, "about %" PRIu64 " %s not checked yet; try again in a moment", pending,
+                    pending == 1 ? "entry is" : "entries are");
+    if (listing->shown == 0 && listing->only_problems)
+        fc_cli_note(cli, "no label or register row has a problem");
+    else if (listing->shown == 0)
+        fc_cli_note(cli, "no label or register row names an offer of this participant; a label "
+                         "has to list the id of the offer's credential");
+    return cli->json ? fc_cli_print_json(cli, json) : FC_EXIT_OK;
+}
+
+static enum fc_exit run(struct fc_cli *cli, struct fc_client *client, void *from)
+{
+    const struct input *input = from;
+    struct listing listing = {.cli = cli, .client = client, .only_problems = input->problems};
+    enum fc_exit status =
+        fc_client_participant_or_operator(cli, client, input->participant, &listing.participant);
+    if (status != FC_EXIT_OK)
+        return status;
+    const enum fc_err err = fc_reindex_if_outdated(cli, client);
+    if (err != FC_OK)
+        return fc_cli_fail(cli, err, "cannot rebuild the search index");
+    listing.now_ms = fc_clock_wall_ms();
+    listing.json = cli->json ? fc_json_create() : NULL;
+    status = show_all(&listing);
+    fc_arena_finish(&listing.arena);
+    return status;
+}
+
+const struct fc_command fc_command_labels = {
+    .name = "labels",
+    .summary = "Show which labels and certificates count for your offers",
+    .help = "Lists the offers that a signed label or a register's row names, each with scheme, "
+            "issuer, state and end. For those that do not count, it gives the cause and the "
+            "remedy. Restricted offers are included if this node has the participant's reading "
+            "key. A label is bound to the text of the offer and of the entries that it links, so "
+            "an edit ends it.",
+    .example = "fedcat labels --problems",
+    .options = options,
+    .input = &(struct input){.participant = NULL},
+    .work = run,
+    .run = fc_client_run_command,
+};
