@@ -7,6 +7,7 @@
 #include "node/cmd/governance/block_list.h"
 #include "node/cmd/governance/privacy_report.h"
 #include "node/cmd/node/status_bootstrap.h"
+#include "node/cmd/node/status_labels.h"
 #include "node/cmd/node/status_sources.h"
 #include "node/control/cli/cli.h"
 #include "node/control/cli/client.h"
@@ -563,6 +564,7 @@ static enum fc_exit print_status(struct fc_cli *cli, struct fc_client *client,
         fc_gap_report_status(client, json);
         fc_status_sources_report(&cli->home, json);
         status_views_json(json, client);
+        fc_status_labels_report(client, json);
         fc_key_report_json(json, fc_buf_span(&input->keys));
         fc_json_end(json);
         return fc_cli_print_json(cli, json);
@@ -579,6 +581,7 @@ static enum fc_exit print_status(struct fc_cli *cli, struct fc_client *client,
     fc_gap_report_status(client, NULL);
     fc_status_sources_report(&cli->home, NULL);
     status_views_print(client);
+    fc_status_labels_report(client, NULL);
     return FC_EXIT_OK;
 }
 

@@ -42,6 +42,7 @@ void fc_upkeep_finish(struct fc_upkeep *upkeep)
 {
     fc_heartbeats_finish(&upkeep->beating);
     fc_group_keeper_finish(&upkeep->groups);
+    fc_label_reminder_finish(&upkeep->labels);
 }
 
 static bool store_failed(enum fc_err err)
@@ -313,6 +314,7 @@ enum fc_err fc_upkeep_run(struct fc_upkeep *upkeep, uint64_t now_ms, bool settle
     }
     upkeep->next_ms = now_ms + CHECK_MS;
     tell_endings(upkeep, now_ms);
+    fc_label_reminder_run(&upkeep->labels, upkeep->service, upkeep->log, now_ms);
     enum fc_err err = keep_descriptor(upkeep, now_ms);
     if (err == FC_OK && settled && upkeep->service->clock.view != FC_CLOCK_AHEAD) {
         err = fc_group_keeper_run(&upkeep->groups, upkeep->changes, pause_ms, now_ms);

@@ -5,6 +5,7 @@
 
 #include "node/daemon/tasks/group_refresh.h"
 #include "node/daemon/tasks/heartbeat.h"
+#include "node/daemon/tasks/label_reminder.h"
 #include "node/daemon/tasks/rules_republish.h"
 #include "node/state/config/config.h"
 #include "node/state/config/log.h"
@@ -16,6 +17,7 @@ struct fc_upkeep {
     struct fc_heartbeats beating;
     struct fc_rules_carrier rules;
     struct fc_group_keeper groups;
+    struct fc_label_reminder labels;
     uint64_t start_ms, next_ms, descriptor_next_ms;
     uint64_t checkpoint_due_ms; /* 0: to be worked out */
     uint64_t ending_next_ms;    /* when certificates that end are told again */

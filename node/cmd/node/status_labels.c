@@ -1,0 +1,60 @@
+#include "node/cmd/node/status_labels.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+
+#include "node/control/render/label_text.h"
+#include "node/os/clock.h"
+#include "node/os/terminal.h"
+
+/* The node answers a slice at a time, and does its other work in between. */
+static void fetch(struct fc_client *client, struct fc_label_alerts *alerts)
+{
+    struct fc_span left = {0};
+    uint64_t position = 0;
+    do {
+        struct fc_buf arguments = {0};
+        struct fc_unpack in;
+        fc_pack_array(&arguments, 2);
+        fc_pack_bin(&arguments, left);
+        fc_pack_uint(&arguments, position);
+        if (fc_client_call(client, FC_VERB_LABEL_ALERTS, &arguments, &in) != FC_OK)
+            return;
+        fc_unpack_array(&in, 3, 3);
+        fc_label_alerts_unpack(alerts, &in);
+        left = fc_unpack_bin(&in, FC_RESPONSE_BYTES_MAX);
+        position = fc_unpack_uint(&in, UINT32_MAX);
+    } while (left.len > 0);
+}
+
+static void print(struct fc_client *client, const struct fc_label_alerts *alerts)
+{
+    const uint64_t now_ms = fc_clock_wall_ms();
+    for (uint32_t i = 0; i < alerts->count; i++) {
+        const struct fc_label_alert *alert = &alerts->items[i];
+        char text[FC_LABEL_TEXT_BYTES];
+        if (i == 0 || !fc_hash_eq(&alert->participant, &alerts->items[i - 1].participant))
+            printf("%-12sof %.8s%s\n", i == 0 ? "labels" : "", fc_hex_of(&alert->participant),
+                   fc_client_name(client, &alert->participant).text);
+        printf("%14s", "");
+        fc_terminal_put_unwrapped(stdout, fc_span_str(fc_label_alert_text(alert, now_ms, text)));
+        (void)putchar('\n');
+    }
+    if (alerts->others > 0)
+        printf("%12sand %" PRIu64 " others\n", "", alerts->others);
+    if (alerts->count > 0)
+        printf("%12sask the issuers to renew them; see fedcat labels --problems\n", "");
+}
+
+void fc_status_labels_report(struct fc_client *client, struct fc_json *json)
+{
+    struct fc_label_alerts *alerts = calloc(1, sizeof *alerts);
+    if (!alerts)
+        return;
+    fetch(client, alerts);
+    if (json)
+        fc_label_alerts_json(json, alerts);
+    else
+        print(client, alerts);
+    free(alerts);
+}
