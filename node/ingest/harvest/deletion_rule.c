@@ -448,7 +448,7 @@ static enum fc_err carry_out(struct judging *judging, bool may_delete,
     size_t count = 0;
     enum fc_err err = divide(judging, may_delete, &gone, &gone_keys, &result->kept);
     if (harvest->dry_run)
-        result->deleted = gone.count;
+        result->deleted = fc_harvest_preview_deletion(harvest->publisher, &gone);
     else if (err == FC_OK && gone.count > 0)
         err = fc_harvest_delete(harvest->publisher, &gone, &result->deleted);
     for (size_t i = 0; i < harvest->now->count; i++)

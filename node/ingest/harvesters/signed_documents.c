@@ -94,6 +94,8 @@ static enum fc_err put(void *ctx, const char *key, struct fc_span bytes)
     if (err != FC_OK && err != FC_E_MISSING && err != FC_E_WITHHELD)
         return err;
     *(same ? &run->counts->unchanged : known ? &run->counts->changed : &run->counts->fresh) += 1;
+    if (harvest->dry_run && known && !same)
+        fc_label_warnings_preview(harvest->publisher, key, bytes);
     err = same || harvest->dry_run ? FC_OK : fc_batch_add(run->batch, key, bytes);
     return err == FC_OK && harvest->now ? fc_harvest_keys_add(harvest->now, &key_hash) : err;
 }

@@ -26,6 +26,14 @@ struct fc_span fc_harvest_host_of(const char *iri)
     return fc_span(iri, colon ? (size_t)(colon - iri) + 1 + strcspn(colon + 1, ":/") : strlen(iri));
 }
 
+uint64_t fc_harvest_preview_deletion(struct fc_publisher *publisher,
+                                     const struct fc_harvest_names *keys)
+{
+    for (size_t i = 0; i < keys->count; i++)
+        fc_label_warnings_preview(publisher, keys->list[i], (struct fc_span){0});
+    return keys->count;
+}
+
 enum fc_err fc_harvest_delete(struct fc_publisher *publisher, const struct fc_harvest_names *keys,
                               uint64_t *deleted)
 {

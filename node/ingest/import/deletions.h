@@ -13,5 +13,8 @@ struct fc_span fc_harvest_host_of(const char *iri);
 /* Deletes the entries and adds their number to the count. Errors as for fc_publisher_send. */
 FC_MUST_USE enum fc_err fc_harvest_delete(struct fc_publisher *publisher,
                                           const struct fc_harvest_names *keys, uint64_t *deleted);
+/* The same for a dry run, which only warns of the labels that would end. Returns their number. */
+uint64_t fc_harvest_preview_deletion(struct fc_publisher *publisher,
+                                     const struct fc_harvest_names *keys);
 
 #endif

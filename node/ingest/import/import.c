@@ -179,7 +179,7 @@ enum fc_err fc_harvest_run(const struct fc_harvest *harvest, const struct fc_rdf
     if (err == FC_OK && run.memory && !harvest->dry_run && !publisher->audience.group)
         fc_harvest_memory_save(run.memory);
     if (err == FC_OK && !keep && harvest->dry_run)
-        counts->deleted = counts->gone;
+        counts->deleted = fc_harvest_preview_deletion(publisher, &run.gone);
     else if (err == FC_OK && !keep)
         err = fc_harvest_delete(publisher, &run.gone, &counts->deleted);
     if (err == FC_OK) /* the node has deleted those that a document named */

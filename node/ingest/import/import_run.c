@@ -125,6 +125,8 @@ static enum fc_err put(struct fc_harvesting *run, const struct fc_compared *comp
         compared->held == FC_OK ? run->counts->changed++ : run->counts->fresh++;
     if (run->harvest->dry_run)
         fc_batch_warn(run->batch, iri, &reading->about);
+    if (run->harvest->dry_run && compared->held == FC_OK)
+        fc_label_warnings_preview(run->harvest->publisher, iri, compared->document);
     enum fc_err err = run->harvest->dry_run
                           ? FC_OK
                           : fc_batch_add_read(run->batch, iri, compared->document, &reading->about);

@@ -191,6 +191,8 @@ static enum fc_err put_offer(void *ctx, const struct fc_sheet_offer *offer)
     if (err != FC_OK || offer->document.len == 0)
         return err;
     preview(run, offer->change == FC_SHEET_ADDED ? "added" : "changed", offer);
+    if (!run->silent && run->plan->dry_run && offer->change != FC_SHEET_ADDED)
+        fc_label_warnings_preview(run->publisher, offer->key, offer->document);
     if (run->result->dry)
         return FC_OK;
     char key[FC_KEY_BYTES_MAX + 1], media_type[] = "application/ld+json";
@@ -318,6 +320,8 @@ static enum fc_err import_files(const struct fc_sheet_import *import,
     for (size_t i = 0; i < result->gone.count && !plan->keep; i++)
         preview(&run, deletes ? "deleted" : "kept",
                 &(struct fc_sheet_offer){.key = result->gone.list[i], .title = ""});
+    if (err == FC_OK && deletes && plan->dry_run)
+        (void)fc_harvest_preview_deletion(plan->publisher, &result->gone);
     if (err == FC_OK && deletes && result->dry)
         result->counts.deleted = result->counts.gone;
     else if (err == FC_OK && deletes)

@@ -66,6 +66,7 @@ void fc_publisher_close(struct fc_publisher *publisher)
     if (publisher->sent_puts) /* a node that went away has been reported already */
         (void)!fc_client_blocks(publisher->client, &publisher->participant, false, warn_blocked,
                                 &publisher->reporter);
+    fc_label_warnings_report(publisher);
     if (publisher->own)
         fc_author_key_finish(&publisher->key);
 }
@@ -257,8 +258,10 @@ enum fc_err fc_publisher_send(struct fc_publisher *publisher, const struct fc_op
                                    .content_count = content_count,
                                    .prepares = publisher->own};
     const enum fc_verb verb = fc_write_pack(&write, &batch);
+    fc_label_warnings_before_write(publisher, &write);
     enum fc_err err = publisher->own ? send_own(publisher, verb, &batch, changed)
                                      : send_by_node(publisher, verb, &batch, changed);
+    fc_label_warnings_after_write(publisher, &write, err == FC_OK);
     publisher->arrivals += err == FC_OK && *changed > 0;
     if (err == FC_OK && !publisher->own && *changed > 0 && content_count > 0)
         look_at_made(publisher);

@@ -7,6 +7,7 @@
 
 #include "node/control/cli/client.h"
 #include "node/control/rpc/write_request.h"
+#include "node/ingest/publish/label_warnings.h"
 #include "node/ingest/publish/reporter.h"
 #include "node/state/home/author.h"
 
@@ -31,9 +32,11 @@ struct fc_publisher {
     uint32_t keyless_members;    /* of the chosen group: those without a reading key */
     bool forces;                 /* may delete groups and the reading key */
     char full[200];              /* which quota an entry did not fit into, and what helps; "" */
+    struct fc_label_warnings *labels; /* NULL until something is sent or previewed */
 };
 
-/* Says so when others hold back what was signed, or when entries are blocked. */
+/* Says so when others hold back what was signed, when entries are blocked, and what
+ * became of labels. */
 void fc_publisher_close(struct fc_publisher *publisher);
 /* Until when they do, for the feed is dated ahead; 0: they do not, or nothing was signed. */
 uint64_t fc_publisher_held_until(struct fc_publisher *publisher);
