@@ -8,6 +8,7 @@
 #include "node/http/rows/sources.h"
 #include "node/http/server/keyless_members.h"
 #include "node/http/server/rules.h"
+#include "node/http/v1/label_losses.h"
 #include "node/http/v1/own_offers.h"
 #include "node/http/v1/v1.h"
 #include "node/state/sources/feed_sources.h"
@@ -240,7 +241,6 @@ static void describe(void *kept)
     if (job->err != FC_OK)
         return;
     const struct fc_source *source = fc_feed_sources_owner(&sources, &job->entry.key_hash);
-    fc_json_object(job->json, NULL);
     fc_json_span(job->json, "key", job->entry.key);
     fc_json_span(job->json, "media_type", job->entry.media_type);
     fc_json_text(job->json, "version", fc_version_text(job->entry.version, version));
@@ -308,8 +308,17 @@ void fc_offers_get_entry(struct fc_http_call *call)
     job->home = fc_http_home(call);
     job->feed_key = certificate->feed_key;
     job->json = fc_json_create();
-    if (read_entry(call, &certificate->participant, job) && fc_http_ruleset(call, &job->rules))
-        fc_http_work(call, describe, reply);
+    if (!read_entry(call, &certificate->participant, job) || !fc_http_ruleset(call, &job->rules))
+        return;
+    struct fc_planned_change change = {
+        .kind = FC_OP_DELETE, .key_hash = job->entry.key_hash, .status = FC_STATUS_DEPRECATED};
+    fc_json_object(job->json, NULL);
+    fc_api_label_losses_json(call, &certificate->participant, change, job->json,
+                             "deleting_ends_labels");
+    change.kind = FC_OP_STATUS;
+    fc_api_label_losses_json(call, &certificate->participant, change, job->json,
+                             "deprecating_ends_labels");
+    fc_http_work(call, describe, reply);
 }
 
 static void add_group(void *json, struct fc_span name)
@@ -356,6 +365,9 @@ void fc_offers_post_preview(struct fc_http_call *call)
     struct fc_error fault;
     struct fc_request_reader reader;
     struct fc_document document = {0};
+    struct fc_hash participant;
+    if (!fc_http_param_hash(call, "participant", &participant))
+        return;
     /* The body is read as publishing would read it, for example without a byte order mark. */
     const bool readable =
         fc_documents_single(fc_http_body(call), &decoded, &files.content, &fault) == FC_OK &&
@@ -364,6 +376,12 @@ void fc_offers_post_preview(struct fc_http_call *call)
     fc_json_object(json, NULL);
     enum fc_err err = fc_description_with_rows_json(json, readable ? &document : NULL, files,
                                                     fc_request_reader(call, &reader));
+    if (readable && document.key) {
+        const struct fc_planned_change change = {.kind = FC_OP_PUT,
+                                                 .key_hash = fc_key_hash(fc_span_str(document.key)),
+                                                 .document = files.content};
+        fc_api_label_losses_json(call, &participant, change, json, "ends_labels");
+    }
     fc_document_finish(&document);
     fc_buf_finish(&decoded);
     fc_json_end(json);

@@ -13,6 +13,7 @@ enum {
 
 fc_http_handler fc_offers_get_forms, fc_offers_get_form;
 fc_http_handler fc_offers_get_entry, fc_offers_post_preview, fc_offers_get_groups;
+fc_http_handler fc_offers_get_labels;
 fc_http_handler fc_offers_get_template, fc_offers_get_sheet, fc_offers_get_restricted;
 fc_http_handler fc_offers_preview_sheet, fc_offers_publish_sheet;
 fc_http_handler fc_offers_get_sources, fc_offers_get_source, fc_offers_add_source,

@@ -15,6 +15,8 @@ static const struct fc_http_route routes[] = {
      PROVIDER},
     {FC_HTTP_GET, "/v1/account/participants/{participant}/groups", fc_offers_get_groups, 0,
      PROVIDER},
+    {FC_HTTP_GET, "/v1/account/participants/{participant}/labels", fc_offers_get_labels, 0,
+     PROVIDER},
     {FC_HTTP_POST, "/v1/account/participants/{participant}/preview", fc_offers_post_preview,
      FC_CONTENT_BYTES_MAX, PREVIEW},
     {FC_HTTP_GET, "/v1/account/participants/{participant}/restricted", fc_offers_get_restricted, 0,

@@ -13,6 +13,7 @@
 #include "node/http/server/keyless_members.h"
 #include "node/http/server/rules.h"
 #include "node/http/server/text.h"
+#include "node/http/v1/label_losses.h"
 #include "node/http/v1/own_offers.h"
 #include "node/http/v1/v1.h"
 #include "store/util/ascii.h"
@@ -26,7 +27,15 @@ struct writing {
     char group[FC_RESTRICTED_NAME_BYTES_MAX + 1]; /* for the response */
     bool conditional;
     struct fc_message_condition condition;
+    struct fc_label_losses losses;
 };
+
+static void writing_destroy(void *kept)
+{
+    struct writing *writing = kept;
+    fc_label_losses_finish(&writing->losses);
+    free(writing);
+}
 
 static void refuse_condition(struct fc_http_call *call)
 {
@@ -83,7 +92,7 @@ static void then_authored(struct fc_http_call *call, enum fc_err code, struct fc
                           struct fc_span body)
 {
     char version[FC_VERSION_TEXT_BYTES], path[FC_API_ENTRY_PATH_BYTES];
-    const struct writing *writing = fc_http_kept(call);
+    struct writing *writing = fc_http_kept(call);
     struct fc_unpack in;
     if (code == FC_E_STALE && writing->conditional) {
         refuse_condition(call);
@@ -110,6 +119,7 @@ static void then_authored(struct fc_http_call *call, enum fc_err code, struct fc
         fc_group_members_keyless_json(
             json, fc_http_warn_of_keyless(call, &writing->participant, writing->group));
     }
+    fc_label_losses_json(json, "ends_labels", &writing->losses);
     if (text.len > 0) {
         fc_json_span(json, "note", text);
     }
@@ -128,7 +138,7 @@ struct target {
 static void author(struct fc_http_call *call, const struct target *target, const struct fc_op *op,
                    const struct fc_content *content)
 {
-    struct writing *writing = fc_http_keep_new(call, sizeof *writing, free);
+    struct writing *writing = fc_http_keep_new(call, sizeof *writing, writing_destroy);
     if (!writing) {
         return;
     }
@@ -145,6 +155,9 @@ static void author(struct fc_http_call *call, const struct target *target, const
                                        .content_count = content ? 1 : 0,
                                        .condition =
                                            writing->conditional ? &writing->condition : NULL};
+        const struct fc_planned_change change = {op->kind, op->key_hash, op->status,
+                                                 content ? content->bytes : fc_span(NULL, 0)};
+        fc_api_find_label_losses(call, &target->participant, change, &writing->losses);
         fc_http_write(call, write, then_authored);
     }
 }

@@ -171,6 +171,7 @@ const asked = {
   sheetPublish: [[put("Title,Description\nTrees,All trees\n"), 412]],
   publishToGroup: [[{ path: { participant, group: "none" }, headers: auth, body: '{"id":"urn:x"}' }, 400]],
   ownGroups: [[{ path: at(), headers: auth }, 200], [{ path: at(none), headers: auth }, 403]],
+  ownLabels: [[{ path: at(), headers: auth }, 200], [{ path: at(none), headers: auth }, 403]],
   restrictedExport: [[{ path: at(), headers: auth }, 404], [{ path: at() }, 401]],
   ownSources: [[{ path: at(), headers: auth }, 200], [{ path: at(none), headers: auth }, 403]],
   ownSourceAdd: [[sent(at(), "{}"), 400]],

@@ -1,0 +1,26 @@
+/* The labels and register rows that a provider has to renew. */
+#include <stdlib.h>
+
+#include "node/control/render/label_text.h"
+#include "node/http/offers/offers.h"
+#include "node/http/v1/v1.h"
+
+void fc_offers_get_labels(struct fc_http_call *call)
+{
+    const struct fc_certificate *certificate = fc_offers_certificate(call);
+    struct fc_replica *replica = certificate ? fc_http_replica(call) : NULL;
+    if (!replica)
+        return;
+    struct fc_label_alerts *alerts = fc_http_keep_new(call, sizeof *alerts, free);
+    if (!alerts)
+        return;
+    struct fc_attested_scan scan = {.participants = &certificate->participant, .count = 1};
+    enum fc_err err = FC_OK;
+    while (err == FC_OK && scan.count > 0)
+        err = fc_label_alerts_collect(alerts, &scan, replica, fc_http_now_ms(call));
+    struct fc_json *json = fc_json_create();
+    fc_json_object(json, NULL);
+    fc_label_alerts_json(json, alerts);
+    fc_json_end(json);
+    fc_api_reply_json(call, json, err, "the labels cannot be read");
+}
