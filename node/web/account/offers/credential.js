@@ -7,6 +7,7 @@ import { adviceOf, isError, subjectOf } from "../../js/verdict_view.js";
 import { previewOf } from "../../js/view_entry.js";
 import { send } from "../session.js";
 import { chooseAudience } from "./audience.js";
+import { lossNotice } from "./labels.js";
 import { accountPath, confirmed, frame, guarded, HOME, report, tellNext } from "./parts.js";
 /** @import { Page, Violation } from "./types.js" */
 
@@ -90,7 +91,7 @@ export async function openCredential(page) {
     const how = described.about.signed_as;
     report(outcome, how === "none" || violations.length > 0 || !checked ? "warn" : "info",
       h("p", {}, how === "none" ? t("signature.none") : t("signature.carried", { how })), !checked && h("p", {}, t("offers.unchecked")));
-    replace(details, violations.length > 0 && notice("warn", h("strong", {}, t("offers.problems", { count: violations.length })),
+    replace(details, lossNotice(described.ends_labels), violations.length > 0 && notice("warn", h("strong", {}, t("offers.problems", { count: violations.length })),
       h("ul", {}, violations.map((it) => h("li", {}, [subjectOf(it), adviceOf(it)].filter(Boolean).join(": "))))),
     h("section", { class: "preview stack", "aria-labelledby": "preview" }, h("h2", { id: "preview", class: "muted" }, t("offers.preview")),
       previewOf(described, page.standing ?? page.participant, page.signal)),

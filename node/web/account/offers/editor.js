@@ -11,11 +11,12 @@ import { chooseAudience } from "./audience.js";
 import { emptyEntry, makeCopy, newValue, readDraft } from "./draft.js";
 import { findingsOf } from "./findings.js";
 import { FormView } from "./form_view.js";
-import { accountPath, decided, decisionNotice, errorText, frame, guarded, HOME, report, tellNext } from "./parts.js";
+import { lossNotice } from "./labels.js";
+import { accountPath, confirmed, decided, decisionNotice, errorText, frame, guarded, HOME, report, tellNext } from "./parts.js";
 import { documentOf } from "./patch.js";
 import { arranged, SERVICE } from "./service.js";
 import { isFilled, localName } from "./values.js";
-/** @import { Audience, Draft, Entry, Finding, LoadForm, Page } from "./types.js" */
+/** @import { Audience, Draft, Entry, Finding, LabelLosses, LoadForm, Page } from "./types.js" */
 
 const PAUSE_MS = 400, JSON_LD = "application/ld+json";
 
@@ -57,6 +58,9 @@ class Editor {
   state = h("p", { class: "small muted state" });
   advice = h("div", { class: "folded" });
   preview = h("div", { class: "stack" });
+  losses = h("div", { class: "losses" });
+  /** @type {Promise<LabelLosses | undefined> | undefined} */
+  latestLosses;
 
   /**
    * @param {Page} page
@@ -82,18 +86,24 @@ class Editor {
     this.timer = window.setTimeout(() => this.check(), PAUSE_MS);
   }
 
-  /** @param {string} body */
+  /**
+   * @param {string} body
+   * @returns {Promise<LabelLosses | undefined>} the labels that publishing it would end
+   */
   async showPreview(body) {
     const { turn, page } = this;
     const described = await send("POST", accountPath(page, "preview"), { body, type: JSON_LD, signal: page.signal }).catch(() => undefined);
     if (turn === this.turn && described?.description) replace(this.preview, previewOf(described, page.standing ?? page.participant, page.signal));
+    const warning = lossNotice(described?.ends_labels);
+    if (turn === this.turn && (warning?.textContent ?? "") !== this.losses.textContent) replace(this.losses, warning);
+    return described?.ends_labels;
   }
 
   /* Returns the findings; the page shows only those of the latest check. */
   async check() {
     clearTimeout(this.timer);
     const turn = ++this.turn, body = documentOf(this.draft), { signal } = this.page;
-    this.showPreview(body);
+    this.latestLosses = this.showPreview(body);
     const verdict = await send("POST", "/v1/validate", { body, type: JSON_LD, signal }).catch(() => ({ verdict: "unchecked" }));
     const findings = findingsOf(this.draft, verdict.results ?? []);
     if (verdict.verdict === "unchecked") findings.push({ text: t("offers.unchecked") });
@@ -121,6 +131,8 @@ class Editor {
   /** @param {string} body */
   async write(body) {
     const { entry } = this.draft, id = this.page.participant.participant, { keyHash } = this;
+    const warning = lossNotice(await this.latestLosses);
+    if (warning && !await confirmed(t("own_label.publish_ask"), t("offers.anyway"), warning)) return;
     const query = keyHash && entry.group && !this.audience.group() ? [["public", "true"]] : this.audience.query();
     try {
       const written = keyHash
@@ -145,7 +157,7 @@ class Editor {
   async open(title) {
     const { page } = this, fields = await this.view.group(this.draft.root, []);
     const form = h("form", { class: "stack loose", novalidate: true, on: { input: () => this.schedule(), submit: this.publish } },
-      this.summary, fields, this.advice, this.draft.entry.etag && h("p", { class: "small muted" }, t("offers.kept")), this.audience.element,
+      this.summary, fields, this.advice, this.draft.entry.etag && h("p", { class: "small muted" }, t("offers.kept")), this.audience.element, this.losses,
       h("div", { class: "row" }, h("button", { class: "button main", type: "submit" }, t("offers.publish")), h("a", { class: "button", href: HOME }, t("account.cancel")), this.state));
     protect(page.signal, () => !this.saved && (documentOf(this.draft) !== this.initial || this.audience.group() !== this.initialGroup));
     page.signal.addEventListener("abort", () => clearTimeout(this.timer));

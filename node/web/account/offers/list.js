@@ -8,6 +8,7 @@ import { verdictBadge } from "../../js/verdict_view.js";
 import { send } from "../session.js";
 import { reportOf } from "./findings.js";
 import { optionsOf } from "./inputs.js";
+import { lossNotice, renewalNotice } from "./labels.js";
 import { accountPath, confirmed, decided, decisionNotice, frame, guarded, HOME, report } from "./parts.js";
 /** @import { Page } from "./types.js" */
 /** @typedef {{ key: string, key_hash: string, version: string, status: string, content: string, kind: string, name?: { text: string, language?: string }, conforms?: string, restricted?: boolean }} Hit */
@@ -26,7 +27,8 @@ async function change(page, hit, status) {
   if (entry.version !== hit.version) throw new Problem(412, "CONDITION", "");
   const headers = { "If-Match": `"${entry.etag}"` };
   const warning = entry.source ? ` ${t("offers.locked.source", { name: entry.source })}` : "";
-  if (status !== "active" && !await confirmed(t(status ? "offers.deprecate_ask" : "offers.delete_ask", { name: nameOf(hit) }) + warning, t(status ? "offers.deprecate" : "offers.delete"))) return false;
+  const losses = lossNotice(status ? entry.deprecating_ends_labels : entry.deleting_ends_labels);
+  if (status !== "active" && !await confirmed(t(status ? "offers.deprecate_ask" : "offers.delete_ask", { name: nameOf(hit) }) + warning, t(status ? "offers.deprecate" : "offers.delete"), losses)) return false;
   await (status ? send("PUT", `${path}/status`, { json: { status }, headers }) : send("DELETE", path, { headers }));
   return true;
 }
@@ -79,6 +81,7 @@ export async function openList(page) {
   const outcome = h("div"), count = h("p", { class: "muted", role: "status" }), results = h("div", { class: "stack" });
   const getViolations = () => get(`/v1/participants/${id}/violations`, { signal }).catch(() => undefined), problems = h("div");
   let [violations, download] = await Promise.all([getViolations(), downloadLink(page)]);
+  const renewals = h("div"), showRenewals = async () => replace(renewals, await renewalNotice(page));
   const decisions = h("div", { class: "stack" }), words = h("input", { type: "search", name: "q" });
   const states = h("select", { name: "state" }, optionsOf([["", t("offers.all")], ...["active", "deprecated", "ended", "revoked"].map((it) => [it, t(`state.${it}`)])], ""));
   const verdicts = h("select", { name: "conforms" }, optionsOf([["", t("offers.all")], ...["yes", "no"].map((it) => [it, verdictBadge(it)?.textContent ?? it])], ""));
@@ -112,7 +115,7 @@ export async function openList(page) {
     });
     if (!done) return;
     [violations, download] = await Promise.all([getViolations(), downloadLink(page)]);
-    await load();
+    await Promise.all([load(), showRenewals()]);
     report(outcome, "good", h("p", {}, `${nameOf(hit)}: ${t(status ? `state.${status}` : "source.deleted")}`));
   });
   const later = (/** @type {Event} */ event) => {
@@ -120,8 +123,8 @@ export async function openList(page) {
     clearTimeout(timer);
     timer = window.setTimeout(load, PAUSE_MS);
   };
-  await load();
-  return frame(page, "", t("account.offers"), outcome, decisions,
+  await Promise.all([load(), showRenewals()]);
+  return frame(page, "", t("account.offers"), outcome, decisions, renewals,
     h("form", { class: "filters", role: "search", on: { input: later, submit: later } },
       h("label", {}, t("nav.search"), words), h("label", {}, t("facet.name.state"), states), violations?.rules && h("label", {}, t("facet.name.conforms"), verdicts)),
     h("div", { class: "stack" }, count, results), problems);

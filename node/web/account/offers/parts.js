@@ -77,10 +77,10 @@ export function guarded(place, action) {
   };
 }
 
-/** @type {(question: string, action: string) => Promise<boolean>} */
-export function confirmed(question, action) {
-  const dialog = h("dialog", { class: "offers-dialog", role: "alertdialog", "aria-labelledby": "question" },
-    h("form", { method: "dialog", class: "stack" }, h("p", { id: "question" }, question), h("div", { class: "row" },
+/** @type {(question: string, action: string, warning?: HTMLElement) => Promise<boolean>} */
+export function confirmed(question, action, warning) {
+  const dialog = h("dialog", { class: "offers-dialog", role: "alertdialog", "aria-labelledby": "question", "aria-describedby": warning && "consequence" },
+    h("form", { method: "dialog", class: "stack" }, h("p", { id: "question" }, question), warning && h("div", { id: "consequence" }, warning), h("div", { class: "row" },
       h("button", { class: "button main", type: "button", on: { click: () => dialog.close("yes") } }, action),
       h("button", { class: "button", type: "button", autofocus: true, on: { click: () => dialog.close() } }, t("account.cancel")))));
   document.querySelector("main")?.append(dialog);

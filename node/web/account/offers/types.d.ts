@@ -10,6 +10,9 @@ export interface Page {
 
 export interface Decided { key: string; key_hash: string; decision: string; withheld?: { by: string; reason: string } | null }
 
+export interface LabelAlert { reason: string; text: string; issuer_name: string; valid_until: string | null; offers: number; key?: string; key_hash?: string }
+export interface LabelLosses { offers: number; at_least: boolean; labels: { offer: string; text: string; issuer_name: string }[] }
+
 /* The choice of who can read; `group` is empty for everyone. */
 export interface Audience { element: HTMLElement; group: () => string; query: () => string[][] }
 
