@@ -185,7 +185,11 @@ static enum fc_exit show_all(struct listing *listing)
     const enum fc_err err = show_pages(listing);
     if (err != FC_OK) {
         fc_json_destroy(json);
-        return fc_client_fail(cli, listing->client, err, "labels");
+        if (err != FC_E_FORMAT)
+            return fc_client_fail(cli, listing->client, err, "cannot list the labels");
+        fc_cli_warn(cli, "the running node is of a release that does not check labels: restart it "
+                         "with this one");
+        return fc_cli_exit(err);
     }
     const bool has_restricted = show_restricted(listing);
     fc_json_end(json);
