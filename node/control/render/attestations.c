@@ -82,6 +82,7 @@ void fc_attested_certifications_json(struct fc_json *json, struct fc_attestation
         if (!fc_attestation_is_certificate(&all.items[i]))
             continue;
         fc_json_object(json, NULL);
+        fc_json_text(json, "name", all.items[i].scheme->name);
         put_certificate(json, &all.items[i], now_ms);
         fc_json_text(json, "basis", "attested");
         fc_json_end(json);
