@@ -315,7 +315,7 @@ static void put_body(struct shown *shown, struct fc_desc_text text, struct fc_sp
     bool dataset = about->kind && strcmp(about->kind, "dataset") == 0;
     const struct fc_row_reader reader = reader_of(page);
     struct fc_fact_rows rows;
-    page->main.failed |= fc_fact_rows_of_entry(about, &reader, false, &rows) != FC_OK;
+    page->main.failed |= fc_fact_rows_in_feed(about, &shown->participant, &reader, &rows) != FC_OK;
     fc_markup(&page->main, NULL, "<div class=\"split\"><div class=\"stack loose\">\n");
     if (text.text)
         put_paragraphs(&page->main, text.text, text.language);

@@ -27,6 +27,39 @@ static void put_text(const struct fc_html_page *page, const struct fc_row_item *
         fc_markup(out, NULL, "%s", item->text);
 }
 
+static void put_warning(const struct fc_row_item *item, struct fc_buf *out)
+{
+    if (item->warning)
+        fc_markup(out, NULL, " <span class=\"badge warn\">%s</span>", item->warning);
+}
+
+/* Who attested a certificate and until when, and the link to the evidence. */
+static void put_source(const struct fc_html_page *page, const struct fc_row_item *item,
+                       struct fc_buf *out)
+{
+    if (!item->note && !item->evidence.href)
+        return;
+    fc_markup(out, NULL, "<div class=\"source small muted\">%s", item->note ? item->note : "");
+    if (item->evidence.href)
+        fc_markup(out, NULL, " <a rel=\"nofollow\" href=\"%s%s\">%s</a>", page->root,
+                  item->evidence.href, item->evidence.text);
+    fc_markup(out, NULL, "</div>");
+}
+
+static void put_certificate(const struct fc_html_page *page, const struct fc_row_item *item,
+                            struct fc_buf *out)
+{
+    fc_markup(
+        out, NULL,
+        "<div class=\"certificate\" data-standing=\"%s\"><span class=\"standing\">%s</span> <bdi>",
+        fc_row_standing_name(item->standing), item->standing_text);
+    put_text(page, item, out);
+    fc_markup(out, NULL, "</bdi>");
+    put_warning(item, out);
+    put_source(page, item, out);
+    fc_markup(out, NULL, "</div>");
+}
+
 static void put_items(const struct fc_html_page *page, const struct fc_row *row,
                       const char *separator, struct fc_buf *out)
 {
@@ -35,10 +68,13 @@ static void put_items(const struct fc_html_page *page, const struct fc_row *row,
         const struct fc_row_item *item = &row->items[i];
         if (!fc_row_item_is_visible(item))
             continue;
+        if (item->standing != FC_ROW_NO_STANDING) {
+            put_certificate(page, item, out);
+            continue;
+        }
         fc_buf_text(out, out->len > start ? separator : "");
         put_text(page, item, out);
-        if (item->warning)
-            fc_markup(out, NULL, " <span class=\"badge warn\">%s</span>", item->warning);
+        put_warning(item, out);
         if (item->note)
             fc_markup(out, NULL, " <span class=\"small muted\">%s</span>", item->note);
     }
@@ -62,6 +98,36 @@ void fc_page_card_rows(struct fc_html_page *page, const struct fc_fact_rows *row
     for (uint32_t i = 0; i < rows->count; i++)
         for (uint32_t k = 0; k < rows->list[i].card.count; k++)
             fc_markup(&page->main, NULL, "<span>%s</span> ", rows->list[i].card.items[k]);
+}
+
+static void put_card_certificate(struct fc_html_page *page, const struct fc_row_item *item)
+{
+    struct fc_buf *out = &page->main;
+    fc_markup(out, NULL, "<li data-standing=\"%s\">", fc_row_standing_name(item->standing));
+    if (item->evidence.href)
+        fc_markup(out, NULL, "<details><summary>");
+    fc_markup(out, NULL, "<span class=\"standing\">%s</span>", item->text);
+    put_warning(item, out);
+    if (item->evidence.href) {
+        fc_markup(out, NULL, "</summary>");
+        put_source(page, item, out);
+        fc_markup(out, NULL, "</details>");
+    }
+    fc_markup(out, NULL, "</li>");
+}
+
+void fc_page_card_certificates(struct fc_html_page *page, const struct fc_fact_rows *rows)
+{
+    const size_t start = page->main.len;
+    for (uint32_t i = 0; i < rows->count; i++) {
+        for (uint32_t k = 0; k < rows->list[i].card_item_count; k++) {
+            if (page->main.len == start)
+                fc_markup(&page->main, NULL, "<ul class=\"certificates\">");
+            put_card_certificate(page, &rows->list[i].card_items[k]);
+        }
+    }
+    if (page->main.len > start)
+        fc_markup(&page->main, NULL, "</ul>");
 }
 
 /* -- lists ------------------------------------------------------------------------------------- */
@@ -107,7 +173,7 @@ static void put_section(struct list *list, const struct fc_fact_rows *rows,
                   row->layout == FC_ROW_LIST || row->layout == FC_ROW_TAGS ? ", " : "<br>",
                   &list->value);
         if (row->basis)
-            fc_markup(&list->value, NULL, "<br><span class=\"small muted\">%s</span>", row->basis);
+            fc_markup(&list->value, NULL, "<div class=\"small muted basis\">%s</div>", row->basis);
         end_row(list, row->label);
     }
 }

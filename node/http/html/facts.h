@@ -18,6 +18,8 @@ void fc_page_negotiation(struct fc_html_page *page, const struct fc_description 
                          const struct fc_json_value *negotiation);
 /* The texts for a search result's card. */
 void fc_page_card_rows(struct fc_html_page *page, const struct fc_fact_rows *rows);
+/* The certificates on that card. One click on an attestation shows its source. */
+void fc_page_card_certificates(struct fc_html_page *page, const struct fc_fact_rows *rows);
 /* A badge for each warning (node/control/rpc/entry_warnings.h) and, if the name of the entry's
  * participant is given, its explanation. */
 void fc_page_warnings(struct fc_html_page *page, uint32_t warnings, const struct fc_span *member);

@@ -2,10 +2,12 @@
 #include <string.h>
 
 #include "node/control/render/show.h"
+#include "node/http/html/facts.h"
 #include "node/http/html/internal.h"
 #include "node/http/html/pages.h"
 #include "node/http/html/title.h"
 #include "node/http/i18n/locale.h"
+#include "node/http/rows/sources.h"
 #include "store/model/description/document.h"
 
 enum { PAGE_PARTICIPANTS = 500, PAGE_ENTRIES = 100 };
@@ -96,6 +98,16 @@ static enum fc_err put_entry(void *ctx, const struct fc_entry *entry)
     return FC_OK;
 }
 
+static void put_attestations(struct fc_html_page *page, struct fc_replica *replica,
+                             const struct fc_hash *participant)
+{
+    const struct fc_row_reader reader = {page->words, page->languages, fc_http_now_ms(page->call)};
+    struct fc_holder_rows holder;
+    page->main.failed |= fc_holder_rows_read(replica, participant, &reader, &holder) != FC_OK;
+    fc_page_key_facts(page, &holder.rows);
+    fc_holder_rows_finish(&holder);
+}
+
 static bool find(const struct fc_http_call *call, const struct fc_ledger *ledger,
                  struct fc_participant *out)
 {
@@ -127,8 +139,10 @@ void fc_page_participant(struct fc_http_call *call)
               "<h1><bdi>%.*s</bdi></h1>\n<p class=\"lead\">%.*s · %.*s</p>\n",
               TEXT(certificate->name), TEXT(fc_name_of_country(page.words, certificate->country)),
               TEXT(certificate->url));
-    if (!resumed)
+    if (!resumed) {
+        put_attestations(&page, replica, &it.id);
         fc_page_participant_violations(&page, replica, &it.id);
+    }
     fc_markup(&page.main, page.words, "<h2>{participant.entries}</h2>\n<ul class=\"lines\">\n");
     fc_markup(&page.feed, NULL, "participant=%s", id);
     page.has_feed = true;

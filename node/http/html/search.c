@@ -126,6 +126,7 @@ static void put_card_facts(struct fc_html_page *page, const struct fc_readable *
     struct fc_span card = hit->card;
     struct fc_hit_rows rows;
     page->main.failed |= fc_hit_rows_read(readable, hit, &reader, &rows) != FC_OK;
+    fc_page_card_certificates(page, &rows.rows);
     fc_markup(&page->main, NULL, "<p class=\"file-facts\">");
     fc_page_card_rows(page, &rows.rows);
     fc_hit_rows_finish(&rows);

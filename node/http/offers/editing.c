@@ -374,7 +374,7 @@ void fc_offers_post_preview(struct fc_http_call *call)
         fc_show_describe(&files, &document);
     struct fc_json *json = fc_json_create();
     fc_json_object(json, NULL);
-    enum fc_err err = fc_description_with_rows_json(json, readable ? &document : NULL, files,
+    enum fc_err err = fc_description_with_rows_json(json, readable ? &document : NULL, NULL, files,
                                                     fc_request_reader(call, &reader));
     if (readable && document.key) {
         const struct fc_planned_change change = {.kind = FC_OP_PUT,

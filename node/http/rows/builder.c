@@ -4,6 +4,7 @@
 
 #include "node/control/render/dataset_files.h"
 #include "node/http/i18n/locale.h"
+#include "store/core/record/entry.h"
 #include "store/util/append.h"
 #include "store/util/text.h"
 
@@ -79,6 +80,15 @@ const char *fc_row_places(struct fc_row_builder *b, struct fc_desc_strings place
     return fc_row_keep_buf(b, &out);
 }
 
+const char *fc_row_entry_path(struct fc_row_builder *b, const struct fc_hash *participant,
+                              const char *key)
+{
+    char path[sizeof "/entry//" + 4 * sizeof participant->b];
+    const struct fc_hash key_hash = fc_key_hash(fc_span_str(key));
+    (void)snprintf(path, sizeof path, "/entry/%s/%s", fc_hex_of(participant), fc_hex_of(&key_hash));
+    return fc_row_keep(b, fc_span_str(path));
+}
+
 void fc_row_add(struct fc_row_builder *b, struct fc_row_item item)
 {
     fc_buf_append(&b->items, &item, sizeof item);
@@ -91,7 +101,7 @@ void fc_row_add_text(struct fc_row_builder *b, const char *text)
             b, (struct fc_row_item){.text = text, .href = fc_files_is_link(text) ? text : NULL});
 }
 
-void fc_row_add_card(struct fc_row_builder *b, const char *text, uint32_t more)
+const char *fc_row_card_text(struct fc_row_builder *b, const char *text, uint32_t more)
 {
     enum { CARD_TEXT_BYTES = 160 };
     char count[16];
@@ -100,7 +110,11 @@ void fc_row_add_card(struct fc_row_builder *b, const char *text, uint32_t more)
         text = fc_row_join(b, fc_row_keep(b, fc_span(text, fc_utf8_fit(whole, CARD_TEXT_BYTES))),
                            "", "…");
     (void)snprintf(count, sizeof count, "+%u", (unsigned)more);
-    if (more > 0)
-        text = fc_row_join(b, text, " ", count);
+    return more > 0 ? fc_row_join(b, text, " ", count) : text;
+}
+
+void fc_row_add_card(struct fc_row_builder *b, const char *text, uint32_t more)
+{
+    text = fc_row_card_text(b, text, more);
     fc_buf_append(&b->card, (const void *)&text, sizeof text);
 }

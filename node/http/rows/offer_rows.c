@@ -1,10 +1,9 @@
-/* The rows by which a buyer chooses a service: price, certificates, storage, law and leaving. */
+/* The rows by which a buyer chooses a service: price, storage, law and leaving. */
 #include <string.h>
 
 #include "node/control/render/dataset_files.h"
 #include "node/http/i18n/locale.h"
 #include "node/http/rows/builder.h"
-#include "store/model/document/text.h"
 #include "store/util/append.h"
 
 static const char *word(const struct fc_row_builder *b, const char *key)
@@ -94,70 +93,6 @@ void fc_row_price(struct fc_row_builder *b)
         fc_row_add(b, (struct fc_row_item){.text = word(b, "offer.pricing"), .href = details});
     else
         fc_row_add_text(b, details);
-}
-
-/* -- certificates ------------------------------------------------------------------------------ */
-
-/* The document's own name for it, unless that is a mere level or address. */
-static const char *certificate_name(const struct fc_row_builder *b,
-                                    const struct fc_desc_certificate *certificate)
-{
-    const char *name = fc_desc_value_name(&certificate->name, b->reader->languages, b->language);
-    const bool says_little = strlen(name) < 3 || fc_iri_ok(name);
-    return certificate->scheme && says_little ? certificate->scheme->name : name;
-}
-
-static const char *certificate_warning(struct fc_row_builder *b,
-                                       const struct fc_desc_certificate *certificate)
-{
-    switch (fc_desc_certificate_state(certificate, b->reader->now_ms)) {
-    case FC_VALIDITY_EXPIRED:
-        return fc_row_fill(b, "signature.expired", fc_row_day(b, certificate->valid_until));
-    case FC_VALIDITY_NOT_YET:
-        return fc_row_fill(b, "signature.not_yet", fc_row_day(b, certificate->valid_from));
-    case FC_VALIDITY_INACTIVE:
-        return word(b, "certificate.inactive");
-    case FC_VALIDITY_CURRENT:
-        break;
-    }
-    return NULL;
-}
-
-static const char *certificate_note(struct fc_row_builder *b,
-                                    const struct fc_desc_certificate *certificate, bool current)
-{
-    const char *note =
-        certificate->auditor ? fc_row_fill(b, "certificate.auditor", certificate->auditor) : NULL;
-    if (current && certificate->valid_from)
-        note = fc_row_join(
-            b, note, " · ",
-            fc_row_fill(b, "certificate.since", fc_row_day(b, certificate->valid_from)));
-    if (current && certificate->valid_until)
-        note = fc_row_join(b, note, " · ",
-                           fc_row_fill(b, "rule.until", fc_row_day(b, certificate->valid_until)));
-    return note;
-}
-
-void fc_row_certificates(struct fc_row_builder *b)
-{
-    enum { ON_CARD = 3 };
-    const char *names = NULL;
-    uint32_t current = 0;
-    for (uint32_t i = 0; i < b->about->certificates.count; i++) {
-        const struct fc_desc_certificate *certificate = &b->about->certificates.items[i];
-        const char *name = certificate_name(b, certificate);
-        const char *warning = certificate_warning(b, certificate);
-        fc_row_add(b, (struct fc_row_item){
-                          .text = name,
-                          .href = fc_files_is_link(certificate->url) ? certificate->url : NULL,
-                          .note = certificate_note(b, certificate, !warning),
-                          .warning = warning});
-        if (!warning && !fc_files_is_link(name) && current++ < ON_CARD)
-            names = fc_row_join(b, names, ", ", name);
-    }
-    if (names)
-        fc_row_add_card(b, fc_row_fill(b, "card.claims", names),
-                        current > ON_CARD ? current - ON_CARD : 0);
 }
 
 /* -- storage and law --------------------------------------------------------------------------- */

@@ -3,6 +3,13 @@
 
 #include "node/os/terminal.h"
 
+const char *fc_row_standing_name(enum fc_row_standing standing)
+{
+    static const char *const names[] = {NULL,     "attested", "provider", "claimed",
+                                        "future", "ended",    "invalid"};
+    return names[standing];
+}
+
 bool fc_row_item_is_visible(const struct fc_row_item *item)
 {
     return item->text || item->note || item->warning;
@@ -33,6 +40,14 @@ static void put_item(struct fc_json *json, const struct fc_row_item *item)
     put_text(json, "warning", item->warning);
     if (item->is_heading)
         fc_json_bool(json, "heading", true);
+    put_text(json, "standing", fc_row_standing_name(item->standing));
+    put_text(json, "standing_text", item->standing_text);
+    if (item->evidence.href) {
+        fc_json_object(json, "evidence");
+        fc_json_text(json, "text", item->evidence.text);
+        fc_json_text(json, "href", item->evidence.href);
+        fc_json_end(json);
+    }
     fc_json_end(json);
 }
 
@@ -52,6 +67,12 @@ static void put_row(struct fc_json *json, const struct fc_row *row)
         if (fc_row_item_is_visible(&row->items[i]))
             put_item(json, &row->items[i]);
     fc_json_end(json);
+    if (row->card_item_count > 0) {
+        fc_json_array(json, "card_items");
+        for (uint32_t i = 0; i < row->card_item_count; i++)
+            put_item(json, &row->card_items[i]);
+        fc_json_end(json);
+    }
     if (row->card.count > 0) {
         fc_json_array(json, "card");
         for (uint32_t i = 0; i < row->card.count; i++)
@@ -94,7 +115,8 @@ static void print_row(const struct fc_row *row, FILE *out)
     for (uint32_t i = 0; i < row->count; i++) {
         const struct fc_row_item *item = &row->items[i];
         const char *href = item->href != item->text ? item->href : NULL;
-        const char *const texts[] = {item->text, item->warning, item->note, href};
+        const char *const texts[] = {item->standing_text, item->text, item->warning,
+                                     item->note,          href,       item->evidence.key};
         for (uint32_t k = 0; k < item->codes.count; k++)
             print_line(out, &label, &item->codes.items[k], 1);
         if (item->codes.count == 0)
@@ -123,15 +145,24 @@ void fc_fact_rows_print(const struct fc_fact_rows *rows, FILE *out)
             print_warnings(&rows->list[i], out);
 }
 
+static void print_card_text(FILE *out, const char *text, const char *warning, bool *printed)
+{
+    (void)fputs(*printed ? " | " : "  ", out);
+    fc_terminal_put_unwrapped(out, fc_span_str(text));
+    if (warning)
+        (void)fprintf(out, " (%s)", warning);
+    *printed = true;
+}
+
 void fc_fact_rows_print_card(const struct fc_fact_rows *rows, FILE *out)
 {
     bool printed = false;
     for (uint32_t i = 0; i < rows->count; i++) {
-        for (uint32_t k = 0; k < rows->list[i].card.count; k++) {
-            (void)fputs(printed ? " | " : "  ", out);
-            fc_terminal_put_unwrapped(out, fc_span_str(rows->list[i].card.items[k]));
-            printed = true;
-        }
+        const struct fc_row *row = &rows->list[i];
+        for (uint32_t k = 0; k < row->card_item_count; k++)
+            print_card_text(out, row->card_items[k].text, row->card_items[k].warning, &printed);
+        for (uint32_t k = 0; k < row->card.count; k++)
+            print_card_text(out, row->card.items[k], NULL, &printed);
     }
     if (printed)
         (void)fputc('\n', out);

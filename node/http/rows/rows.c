@@ -313,7 +313,7 @@ struct definition {
     enum fc_value_form form;
     const char *prefix;
     enum fc_row_section section; /* if it is not a key fact, or among the details */
-    bool not_compared, on_card, claimed;
+    bool not_compared, on_card;
     const char *command_label;
 };
 #define STRINGS(member) .strings = offsetof(struct fc_description, member)
@@ -323,8 +323,11 @@ struct definition {
 static const struct definition definitions[] = {
     {"lifecycle", FC_ROW_LINES, lifecycle, .not_compared = true, .command_label = "lifecycle"},
     {"price", FC_ROW_LINES, fc_row_price, .on_card = true, .command_label = "plans"},
-    {"labels", FC_ROW_LINES, fc_row_certificates, .on_card = true, .claimed = true,
-     .command_label = "certificates"},
+    {"labels", FC_ROW_LINES, fc_row_certificates, .on_card = true, .command_label = "certificates"},
+    {"provider_attested", FC_ROW_LINES, fc_row_provider_attestations, .on_card = true,
+     .command_label = "of provider"},
+    {"not_counted", FC_ROW_LINES, fc_row_invalid_attestations, .not_compared = true,
+     .command_label = "not counted"},
     {"locations", FC_ROW_LINES, fc_row_hosting, .on_card = true},
     {"jurisdiction", FC_ROW_LINES, fc_row_jurisdictions, .on_card = true,
      .command_label = "jurisdiction"},
@@ -359,6 +362,10 @@ static const struct definition definitions[] = {
     {"identifiers", FC_ROW_LINES, STRINGS(identifiers), .not_compared = true},
     {"themes", FC_ROW_TAGS, VALUES(themes, THEME), .not_compared = true},
     {"keywords", FC_ROW_TAGS, keywords, .not_compared = true},
+    {"assembled_from", FC_ROW_LINES, fc_row_assembled_from, .not_compared = true,
+     .command_label = "linked"},
+    {"unresolved", FC_ROW_LINES, fc_row_unresolved, .not_compared = true,
+     .command_label = "unresolved"},
     {"address", FC_ROW_LINES, address, .section = FC_ROW_PARTY, .not_compared = true},
     {"registration", FC_ROW_LINES, STRINGS(registration_numbers), .section = FC_ROW_PARTY,
      .not_compared = true},
@@ -373,8 +380,9 @@ enum { DEFINITIONS = sizeof definitions / sizeof definitions[0] };
 /* The key facts of an entry, in their order. Without a licence, a reader needs the terms. */
 static const char *const *key_rows(const struct fc_description *about)
 {
-    static const char *const service[] = {"lifecycle", "price",        "labels",
-                                          "locations", "jurisdiction", NULL};
+    static const char *const service[] = {"lifecycle",    "price",  "locations",
+                                          "jurisdiction", "labels", "provider_attested",
+                                          "not_counted",  NULL};
     static const char *const licensed[] = {"lifecycle", "license",   "access_rights", "modified",
                                            "published", "frequency", "period",        "coverage",
                                            "price",     NULL};
@@ -402,7 +410,11 @@ static void end_row(struct fc_row_builder *b, struct fc_row row, struct fc_row *
 {
     row.count = (uint32_t)(b->items.len / sizeof *row.items);
     row.card.count = (uint32_t)(b->card.len / sizeof *row.card.items);
+    row.card_item_count = (uint32_t)(b->card_items.len / sizeof *row.card_items);
     row.items = keep_items(b, &b->items);
+    row.card_items = keep_items(b, &b->card_items);
+    row.basis = b->basis;
+    b->basis = NULL;
     row.card.items = (const char *const *)keep_items(b, &b->card);
     row.label = fc_row_word(b, "field", row.name);
     if (row.count > 0 && !b->failed)
@@ -426,7 +438,6 @@ static void add_row(struct fc_row_builder *b, const struct definition *definitio
                             .section = section,
                             .layout = definition->layout,
                             .compared = !definition->not_compared,
-                            .basis = definition->claimed ? word(b, "basis.claimed") : NULL,
                             .command_label = definition->command_label},
             list, count);
 }
@@ -435,16 +446,20 @@ static enum fc_err finish_building(struct fc_row_builder *b)
 {
     fc_buf_finish(&b->items);
     fc_buf_finish(&b->card);
+    fc_buf_finish(&b->card_items);
     return b->failed ? FC_E_NOMEM : FC_OK;
 }
 
-enum fc_err fc_fact_rows_of_entry(const struct fc_description *about,
-                                  const struct fc_row_reader *reader, bool for_card,
-                                  struct fc_fact_rows *out)
+static enum fc_err build(const struct fc_description *about, const struct fc_hash *feed,
+                         const struct fc_row_reader *reader, bool for_card,
+                         struct fc_fact_rows *out)
 {
     *out = (struct fc_fact_rows){0};
-    struct fc_row_builder b = {
-        .about = about, .language = about->language, .reader = reader, .arena = &out->arena};
+    struct fc_row_builder b = {.about = about,
+                               .language = about->language,
+                               .feed = feed,
+                               .reader = reader,
+                               .arena = &out->arena};
     struct fc_row *list = fc_arena_take(&out->arena, DEFINITIONS * sizeof *list);
     const char *const *keys = key_rows(about);
     if (!list)
@@ -462,6 +477,37 @@ enum fc_err fc_fact_rows_of_entry(const struct fc_description *about,
                     definition->section == FC_ROW_KEY ? FC_ROW_DETAILS : definition->section, list,
                     &out->count);
     }
+    return finish_building(&b);
+}
+
+enum fc_err fc_fact_rows_of_entry(const struct fc_description *about,
+                                  const struct fc_row_reader *reader, bool for_card,
+                                  struct fc_fact_rows *out)
+{
+    return build(about, NULL, reader, for_card, out);
+}
+
+enum fc_err fc_fact_rows_in_feed(const struct fc_description *about,
+                                 const struct fc_hash *participant,
+                                 const struct fc_row_reader *reader, struct fc_fact_rows *out)
+{
+    return build(about, participant, reader, false, out);
+}
+
+enum fc_err fc_fact_rows_of_holder(struct fc_attestations attestations,
+                                   const struct fc_row_reader *reader, struct fc_fact_rows *out)
+{
+    const struct fc_description about = {.attestations = attestations};
+    *out = (struct fc_fact_rows){0};
+    struct fc_row_builder b = {.about = &about, .reader = reader, .arena = &out->arena};
+    struct fc_row *list = fc_arena_take(&out->arena, sizeof *list);
+    if (!list)
+        return FC_E_NOMEM;
+    out->list = list;
+    fc_row_provider_attestations(&b);
+    fc_row_invalid_attestations(&b);
+    fc_buf_clear(&b.card_items);
+    end_row(&b, (struct fc_row){.name = "labels"}, list, &out->count);
     return finish_building(&b);
 }
 

@@ -14,6 +14,23 @@ struct fc_row_reader {
     uint64_t now_ms;
 };
 
+/* How far a certificate can be relied on. */
+enum fc_row_standing {
+    FC_ROW_NO_STANDING, /* the item is no certificate */
+    FC_ROW_ATTESTED,
+    FC_ROW_PROVIDER, /* attested for the provider, not for an offer */
+    FC_ROW_CLAIMED,
+    FC_ROW_FUTURE, /* attested from a later date */
+    FC_ROW_ENDED,
+    FC_ROW_INVALID,
+};
+const char *fc_row_standing_name(enum fc_row_standing standing); /* in the API; NULL for none */
+
+struct fc_row_evidence { /* a link to the entry that has a label or a register's row */
+    const char *text, *href;
+    const char *key; /* what the command line prints instead */
+};
+
 struct fc_row_item {              /* plain text; any member may be NULL */
     const char *text;             /* NULL: it says nothing to people */
     const char *href;             /* a web, mailto: or tel: address, or a path of this site */
@@ -21,6 +38,9 @@ struct fc_row_item {              /* plain text; any member may be NULL */
     const char *warning;          /* why it must not be relied on */
     bool is_heading;              /* of the items that follow */
     struct fc_desc_strings codes; /* what the command line prints instead of the text */
+    enum fc_row_standing standing;
+    const char *standing_text; /* the same in the reader's words */
+    struct fc_row_evidence evidence;
 };
 
 enum fc_row_section {
@@ -41,6 +61,9 @@ struct fc_row {
     const struct fc_row_item *items;
     uint32_t count;
     struct fc_desc_strings card; /* what a search result's card says of it */
+    /* The certificates on that card. Their texts include their standing. */
+    const struct fc_row_item *card_items;
+    uint32_t card_item_count;
 };
 
 struct fc_fact_rows { /* in the order in which they are shown; none is empty */
@@ -54,7 +77,17 @@ struct fc_fact_rows { /* in the order in which they are shown; none is empty */
 FC_MUST_USE enum fc_err fc_fact_rows_of_entry(const struct fc_description *about,
                                               const struct fc_row_reader *reader, bool for_card,
                                               struct fc_fact_rows *out);
-/* The same for one of its files: its status, formats, licences, conditions and date. */
+/* All the rows of an entry in the feed of `participant`, with links to the entries that it was
+ * assembled from. Without a participant, these are only named. */
+FC_MUST_USE enum fc_err fc_fact_rows_in_feed(const struct fc_description *about,
+                                             const struct fc_hash *participant,
+                                             const struct fc_row_reader *reader,
+                                             struct fc_fact_rows *out);
+/* What registers attest about a participant itself: one row, or none. */
+FC_MUST_USE enum fc_err fc_fact_rows_of_holder(struct fc_attestations attestations,
+                                               const struct fc_row_reader *reader,
+                                               struct fc_fact_rows *out);
+/* The rows of one of an entry's files: its status, formats, licences, conditions and date. */
 FC_MUST_USE enum fc_err fc_fact_rows_of_file(const struct fc_desc_distribution *file,
                                              const char *language,
                                              const struct fc_row_reader *reader,

@@ -54,6 +54,26 @@ void fc_hit_rows_finish(struct fc_hit_rows *rows)
     fc_offer_extras_finish(&rows->extras);
 }
 
+enum fc_err fc_holder_rows_read(struct fc_replica *replica, const struct fc_hash *participant,
+                                const struct fc_row_reader *reader, struct fc_holder_rows *out)
+{
+    struct fc_buf packed = {0};
+    *out = (struct fc_holder_rows){0};
+    enum fc_err err = fc_holder_attestations(replica, participant, &packed);
+    if (err == FC_OK)
+        err = fc_attestations_unpack(fc_buf_span(&packed), &out->arena, &out->attestations);
+    if (err == FC_OK && reader)
+        err = fc_fact_rows_of_holder(out->attestations, reader, &out->rows);
+    fc_buf_finish(&packed);
+    return err;
+}
+
+void fc_holder_rows_finish(struct fc_holder_rows *rows)
+{
+    fc_fact_rows_finish(&rows->rows);
+    fc_arena_finish(&rows->arena);
+}
+
 static enum fc_err put_file_rows(const void *reader, struct fc_json *json,
                                  const struct fc_desc_distribution *file, const char *language)
 {
@@ -71,14 +91,15 @@ void fc_files_with_rows(struct fc_files *files, const struct fc_row_reader *read
 }
 
 enum fc_err fc_description_with_rows_json(struct fc_json *json, const struct fc_document *document,
-                                          struct fc_files files, const struct fc_row_reader *reader)
+                                          const struct fc_hash *participant, struct fc_files files,
+                                          const struct fc_row_reader *reader)
 {
     struct fc_fact_rows rows = {0};
     if (reader)
         fc_files_with_rows(&files, reader);
     enum fc_err err = fc_show_description_json(json, document, files);
     if (err == FC_OK && reader && document)
-        err = fc_fact_rows_of_entry(&document->about, reader, false, &rows);
+        err = fc_fact_rows_in_feed(&document->about, participant, reader, &rows);
     if (reader)
         fc_fact_rows_json(json, &rows);
     fc_fact_rows_finish(&rows);

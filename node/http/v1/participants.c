@@ -1,8 +1,10 @@
 /* Participants, their histories, records, the charter. */
 #include <string.h>
 
+#include "node/control/render/attestations.h"
 #include "node/control/render/record_text.h"
 #include "node/control/render/show.h"
+#include "node/http/rows/sources.h"
 #include "node/http/server/privacy.h"
 #include "node/http/server/text.h"
 #include "node/http/v1/v1.h"
@@ -51,7 +53,7 @@ static enum fc_err block_json(void *ctx, const struct fc_ruling *ruling)
     return FC_OK;
 }
 
-/* With a replica, it adds what the governors have decided. */
+/* Writes the members of an open object. With a replica, it adds what the governors have decided. */
 static void participant_json(struct fc_json *json, const struct fc_message_participant *message,
                              const struct fc_search_counts *counts, struct fc_replica *replica)
 {
@@ -59,7 +61,6 @@ static void participant_json(struct fc_json *json, const struct fc_message_parti
     struct fc_participant known;
     const struct fc_ledger *ledger = replica ? fc_replica_ledger(replica) : NULL;
     fc_show_participant_read(message, &participant);
-    fc_json_object(json, NULL);
     fc_show_participant_json(json, &participant);
     uint64_t count;
     if (counts && fc_search_counts_of(counts, &message->id, &count) == FC_OK) {
@@ -74,7 +75,6 @@ static void participant_json(struct fc_json *json, const struct fc_message_parti
         (void)!fc_ledger_rulings(ledger, &known.id, block_json, &(struct blocks){json, replica});
         fc_json_end(json);
     }
-    fc_json_end(json);
 }
 
 static void get_participants(struct fc_http_call *call)
@@ -103,7 +103,9 @@ static void get_participants(struct fc_http_call *call)
             left--;
             last = participant.id;
             good = fc_message_participant_of(replica, &participant, &message) == FC_OK;
+            fc_json_object(json, NULL);
             participant_json(json, &message, counts, NULL);
+            fc_json_end(json);
         }
     }
     fc_search_counts_destroy(counts);
@@ -113,17 +115,39 @@ static void get_participants(struct fc_http_call *call)
     fc_api_reply_json(call, json, good ? FC_OK : FC_E_IO, "the feeds cannot be read");
 }
 
+static enum fc_err holder_json(struct fc_json *json, struct fc_http_call *call,
+                               struct fc_replica *replica, const struct fc_hash *id, bool with_rows)
+{
+    struct fc_request_reader reader;
+    struct fc_holder_rows holder;
+    const enum fc_err err = fc_holder_rows_read(
+        replica, id, with_rows ? fc_request_reader(call, &reader) : NULL, &holder);
+    if (err == FC_OK)
+        fc_attestations_json(json, holder.attestations, fc_http_now_ms(call));
+    if (with_rows) {
+        fc_fact_rows_json(json, &holder.rows);
+        fc_http_set(call, "Vary", "Accept-Language");
+    }
+    fc_holder_rows_finish(&holder);
+    return err;
+}
+
 static void get_participant(struct fc_http_call *call)
 {
+    bool with_rows = false;
     struct fc_hash id;
     struct fc_message_participant participant;
     struct fc_replica *replica = fc_http_replica(call);
-    if (replica && fc_api_participant(call, replica, &id, &participant)) {
+    if (replica && fc_api_participant(call, replica, &id, &participant) &&
+        fc_http_query_bool(call, "rows", &with_rows)) {
         struct fc_json *json = fc_json_create();
         struct fc_search_counts *counts = counts_of(replica);
+        fc_json_object(json, NULL);
         participant_json(json, &participant, counts, replica);
         fc_search_counts_destroy(counts);
-        fc_http_reply_json(call, 200, json);
+        const enum fc_err err = holder_json(json, call, replica, &id, with_rows);
+        fc_json_end(json);
+        fc_api_reply_json(call, json, err, "the attestations cannot be read");
     }
 }
 

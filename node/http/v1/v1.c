@@ -91,7 +91,7 @@ static void meta_json(struct fc_json *json, struct fc_replica *replica,
     struct fc_credential credential;
     struct fc_document document = {0};
     const bool readable = files && fc_show_describe(files, &document);
-    enum fc_err err = fc_description_with_rows_json(json, readable ? &document : NULL,
+    enum fc_err err = fc_description_with_rows_json(json, readable ? &document : NULL, &message->participant,
                                                     files ? *files : (struct fc_files){0}, about->reader);
     const bool checked = files && err == FC_OK &&
                          fc_signature_check_held(replica, files->content, &setup, &credential) == FC_OK;

@@ -2,6 +2,7 @@
 import { h } from "./dom.js";
 import { isLink, licenseWord } from "./facts_text.js";
 import { known, t } from "./i18n.js";
+import { cardCertificate } from "./rows.js";
 /** @import { Content, Hit } from "../types.js" */
 
 const LONG = 40;
@@ -15,7 +16,7 @@ const firstOf = (names, n) => {
 };
 
 /**
- * What the hit's rows say on a card, between its formats and its licences.
+ * The hit's certificates, and then what its other rows say on a card, between its formats and its licences.
  * @param {Hit} hit
  * @returns {Content}
  */
@@ -24,5 +25,6 @@ export function cardFacts({ rows = [], facts = {}, formats = [], licenses = [] }
   const words = [...rows.flatMap((row) => row.card ?? []), ...firstOf(licenses.map(licenseWord), 2),
     access && access !== "PUBLIC" && known(`access.${access}`) && t(`access.${access}`)].filter(Boolean);
   const items = [...firstOf(formats, 5).map((it) => h("li", { class: "format" }, it)), ...words.map((it) => h("li", {}, it))];
-  return items.length > 0 && h("ul", { class: "deciding" }, items);
+  const certificates = rows.flatMap((row) => row.card_items ?? []).map(cardCertificate);
+  return [certificates.length > 0 && h("ul", { class: "certificates" }, certificates), items.length > 0 && h("ul", { class: "deciding" }, items)];
 }

@@ -1,5 +1,5 @@
 /* Lays out an entry's rows. The node decides which rows there are, and their words (node/http/rows). */
-import { h, icon, say } from "./dom.js";
+import { h, icon, rooted, say } from "./dom.js";
 import { isLink, link, shortUrl } from "./facts_text.js";
 import { t } from "./i18n.js";
 /** @import { Content, Fact, Row, RowItem } from "../types.js" */
@@ -7,7 +7,7 @@ import { t } from "./i18n.js";
 /** Rows with more characters are folded. */
 const LONG = 240;
 /** These rows decide a purchase, so they are never folded. */
-const UNFOLDED = ["price", "labels", "locations", "jurisdiction", "exit", "conditions", "contact"];
+const UNFOLDED = ["price", "labels", "provider_attested", "not_counted", "locations", "jurisdiction", "exit", "conditions", "contact"];
 
 /**
  * A value with a copy button; with `followed`, it is also a link.
@@ -36,14 +36,37 @@ function textOf({ text, href, heading }) {
   return isLink(href) ? link(href, shortUrl(text)) : h("a", { href }, text);
 }
 
+/** @type {(item: RowItem) => Content} */
+const warningOf = ({ text, warning }) => warning && [text && " ", h("span", { class: "badge warn" }, warning)];
+
 /** @type {(item: RowItem) => Content[]} */
-const itemOf = (item) => [textOf(item),
-  item.warning && [item.text && " ", h("span", { class: "badge warn" }, item.warning)],
+const itemOf = (item) => [textOf(item), warningOf(item),
   item.note && [(item.text || item.warning) && " ", h("span", { class: "small muted" }, item.note)]];
+
+/**
+ * Who attested a certificate and until when, and the link to the evidence.
+ * @type {(item: RowItem) => Content}
+ */
+const sourceOf = ({ note, evidence }) => (note || evidence) && h("div", { class: "source small muted" }, note,
+  evidence && [" ", h("a", { href: evidence.href }, evidence.text)]);
+
+/** @type {(item: RowItem) => HTMLElement} */
+const certificateOf = (item) => h("div", { class: "certificate", "data-standing": item.standing },
+  h("span", { class: "standing" }, item.standing_text), " ", h("bdi", {}, textOf(item)), warningOf(item), sourceOf(item));
+
+/**
+ * A certificate on a card. One click on an attestation shows its source.
+ * @param {RowItem} item
+ * @returns {HTMLElement}
+ */
+export function cardCertificate(item) {
+  const summary = [h("span", { class: "standing" }, item.text), warningOf(item)];
+  return h("li", { "data-standing": item.standing }, item.evidence ? h("details", {}, h("summary", {}, summary), sourceOf(item)) : summary);
+}
 
 /** @type {(row: Row) => HTMLElement} */
 function linesOf({ name, items }) {
-  const all = h("div", {}, items.map((item) => h("div", {}, itemOf(item))));
+  const all = h("div", {}, items.map((item) => item.standing ? certificateOf(item) : h("div", {}, itemOf(item))));
   const text = [...all.children].map((line) => line.textContent).join(" · ");
   if (text.length <= LONG || UNFOLDED.includes(name)) return all;
   const start = [...text].slice(0, LONG / 2).join("").replace(/[.,;]*\s+\S*$/, "");
@@ -68,9 +91,12 @@ export const factsIn = (rows, section) => (rows ?? []).filter((row) => row.secti
 export const rowNamed = (rows, name) => rows?.find((row) => row.name === name);
 
 /** @type {(item: RowItem) => string} */
-function itemText({ text, href, warning, note }) {
-  const remarks = [warning, note, href !== text && isLink(href ?? "") && href].filter(Boolean).join("; ");
-  return text && remarks ? `${text} (${remarks})` : text ?? remarks;
+function itemText({ text, href, warning, note, standing_text: standing, evidence }) {
+  const source = evidence && new URL(rooted(evidence.href), location.origin).href;
+  const remarks = [warning, note, href !== text && isLink(href ?? "") && href, source].filter(Boolean).join("; ");
+  const whole = text && remarks ? `${text} (${remarks})` : text ?? remarks;
+  /* A line break in a claim must not start a line that reads as attested. */
+  return standing ? `${standing}: ${whole.replace(/\s+/g, " ")}` : whole;
 }
 
 /**

@@ -1,10 +1,11 @@
 /* One participant: its certificate, its entries, what it signed. */
 import { absence } from "./absence.js";
-import { entryLink, get } from "./api.js";
+import { entryLink, get, WITH_ROWS } from "./api.js";
 import { arrows, h, replace } from "./dom.js";
 import { changeOps } from "./change_text.js";
 import { inLanguage, providerLink } from "./facts_text.js";
 import { ago, bytes as size, country, date, number, t, time } from "./i18n.js";
+import { valueOf } from "./rows.js";
 import { governorCard } from "./signed_in.js";
 import { contestedNotice, decisionBadge, endNotice, fault, notice, restrictedLabel, revokedNotice, stateBadges } from "./states.js";
 import { reportView, verdictBadge } from "./verdict_view.js";
@@ -48,7 +49,7 @@ const head = (it, participant) => h("li", {}, h("div", { class: "row" }, h("stro
 
 export async function open({ place, signal, parts: [id] }) {
   const path = `/v1/participants/${id}`;
-  const [it, history, report] = await Promise.all([get(path, { signal }), get(`${path}/history`, { signal }), get(`${path}/violations`, { signal }).catch(() => undefined)]);
+  const [it, history, report] = await Promise.all([get(path, { signal, query: [WITH_ROWS] }), get(`${path}/history`, { signal }), get(`${path}/violations`, { signal }).catch(() => undefined)]);
   const listed = entries(path, it, signal);
   await listed.ready;
   replace(place, h("div", { class: "stack loose" },
@@ -59,6 +60,7 @@ export async function open({ place, signal, parts: [id] }) {
     it.missing > Object.values(it.blocks ?? {}).filter((block) => block === "lifted").length && notice("info", h("p", {}, t("participant.missing", { n: it.missing }))),
     h("div", { class: "split" },
       h("div", { class: "stack loose" },
+        it.rows.map((row) => h("section", { class: "card stack", "aria-labelledby": row.name }, h("h2", { id: row.name }, row.label), valueOf(row))),
         h("section", { class: "card stack", "aria-labelledby": "entries" }, h("h2", { id: "entries" }, t("participant.entries")), listed.element),
         reportView(report),
         h("section", { class: "card stack", "aria-labelledby": "history" }, h("h2", { id: "history" }, t("participant.history")), h("p", { class: "small muted" }, t("participant.history_text")),
