@@ -15,7 +15,8 @@ enum {
     FC_FORM_FACETS = 1 << FC_FACET_OPEN | 1 << FC_FACET_LICENSE | 1 << FC_FACET_FORMAT |
                      1 << FC_FACET_PLACE | 1 << FC_FACET_CONFORMS | 1 << FC_FACET_RESTRICTED |
                      1 << FC_FACET_CATEGORY | 1 << FC_FACET_CERTIFIED | 1 << FC_FACET_HOSTING_ONLY |
-                     1 << FC_FACET_JURISDICTION_ONLY | 1 << FC_FACET_EXIT | 1 << FC_FACET_PRICE,
+                     1 << FC_FACET_JURISDICTION_ONLY | 1 << FC_FACET_EXIT | 1 << FC_FACET_PRICE |
+                     1 << FC_FACET_ATTESTED | 1 << FC_FACET_PROVIDER_ATTESTED,
 };
 
 /* Appends the fields, filled in from the request, whose other filters become hidden fields.

@@ -333,6 +333,19 @@ static void page_search_notes(struct fc_html_page *page, const struct fc_readabl
     }
 }
 
+/* Says why a search by attestation finds nothing, and that results may be incomplete. */
+static void put_attestation_notes(struct fc_html_page *page, const struct fc_query_result *result)
+{
+    enum { PENDING_IGNORED = 5 }; /* a few offers are pending for a moment after any change */
+    if (result->by_attestation && result->issuers != FC_ISSUERS_READY) {
+        const char *why =
+            result->issuers == FC_ISSUERS_NONE ? "search.no_issuers" : "search.unreadable_issuers";
+        fc_markup(&page->main, NULL, "<p><strong>%s</strong></p>\n", fc_word(page->words, why));
+    }
+    if (result->pending_offers > PENDING_IGNORED)
+        fc_markup(&page->main, page->words, "<p class=\"small\">{search.pending_offers}</p>\n");
+}
+
 static void run(struct fc_html_page *page, const struct fc_readable *readable,
                 struct fc_query *query)
 {
@@ -359,6 +372,7 @@ static void run(struct fc_html_page *page, const struct fc_readable *readable,
         put_themes(page, &result->facets[0]);
     if (err == FC_OK) {
         fc_page_verdict_note(page, result);
+        put_attestation_notes(page, result);
         put_result(page, readable, result);
         page_search_notes(page, readable, query, result);
     } else if (err == FC_E_MISSING) { /* not 503, which proxies may replace with their own page */

@@ -181,7 +181,8 @@ static bool put_hidden(struct fc_html_page *page)
     static const char *const names[] = {FC_SEARCH_FILTER_NAMES};
     static const char shown[] = " open license format place place_name modified_from modified_to "
                                 "time_from time_to conforms restricted category certified "
-                                "hosting-only jurisdiction-only exit lifecycle price price_max ";
+                                "hosting-only jurisdiction-only exit lifecycle price price_max "
+                                "attested provider-attested ";
     bool any = false;
     for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
         char word[32];
@@ -207,6 +208,8 @@ void fc_page_filter_form(struct fc_html_page *page, const struct fc_query_result
               filtered ? " open" : "");
     put_facet(page, result, FC_FACET_RESTRICTED);
     put_facet(page, result, FC_FACET_CATEGORY);
+    put_facet(page, result, FC_FACET_ATTESTED);
+    put_facet(page, result, FC_FACET_PROVIDER_ATTESTED);
     put_facet(page, result, FC_FACET_CERTIFIED);
     put_facet(page, result, FC_FACET_HOSTING_ONLY);
     put_facet(page, result, FC_FACET_JURISDICTION_ONLY);

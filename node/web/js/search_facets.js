@@ -7,10 +7,10 @@ import { dateForm, placeForm, priceForm, rangeChip, rangeNames } from "./search_
 
 const SHOWN = 5;
 /* The order on the page. A facet that is not named here comes last. */
-const ORDER = ["kind", "restricted", "category", "certified", "hosting-only", "jurisdiction-only", "theme", "format", "open", "license", "place", "date", "language", "access", "hvd", "legislation", "price", "exit", "lifecycle", "country", "conforms"];
+const ORDER = ["kind", "restricted", "attested", "provider-attested", "category", "certified", "hosting-only", "jurisdiction-only", "theme", "format", "open", "license", "place", "date", "language", "access", "hvd", "legislation", "price", "exit", "lifecycle", "country", "conforms"];
 /* Another facet answers the same question more strictly, so these appear only if a link has chosen them. */
 const SUPERSEDED = ["label", "hosting", "jurisdiction"];
-const expanded = new Set(["kind", "theme", "format"]); /* groups that are open; the reader opens the others */
+const expanded = new Set(["kind", "attested", "provider-attested", "theme", "format"]); /* groups that are open; the reader opens the others */
 const open = new Set(); /* lists that show all their values */
 
 const inWords = (prefix) => (value) => {
@@ -95,8 +95,9 @@ function group(facet, { values, others }, chosen, toggle) {
   return fieldset;
 }
 
-/* A single value that all have narrows nothing down. */
+/* A single value that all have narrows nothing down. An attestation is worth showing even so. */
 function parts(facet, { values }, total, chosen) {
+  if (facet.endsWith("attested") && values.length > 0) return true;
   if (SUPERSEDED.includes(facet)) return chosen.has(facet);
   return chosen.has(facet) || values.length > 1 || (values.length === 1 && values[0].count < total);
 }
@@ -106,7 +107,7 @@ export function chips(chosen, facets, toggle) {
   return [...chosen].flatMap(([facet, values]) => values.map((value) => {
     const [title, name] = rangeNames.includes(facet) ? rangeChip(facet, value)
       : [titleOf(facet), valueName(facet, value, facets[facet]?.values.find((it) => it.value === value)?.name)];
-    return h("li", {}, h("button", { type: "button", class: "chip", "aria-label": t("facet.drop", { facet: title, value: name }), on: { click: () => toggle(facet, value, false) } }, /^(?:hosting|jurisdiction)/.test(facet) ? `${title}: ${name}` : name, icon("cross")));
+    return h("li", {}, h("button", { type: "button", class: "chip", "aria-label": t("facet.drop", { facet: title, value: name }), on: { click: () => toggle(facet, value, false) } }, /^(?:hosting|jurisdiction)|attested$/.test(facet) ? `${title}: ${name}` : name, icon("cross")));
   }));
 }
 

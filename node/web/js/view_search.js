@@ -2,6 +2,7 @@
 import { arrows, h, icon, move, replace, say } from "./dom.js";
 import { number, t } from "./i18n.js";
 import { participantNames } from "./api.js";
+import { attestationNotes } from "./attestation_notes.js";
 import { ask, fromAddress, isEmpty, sorts, toAddress, typedSort } from "./search_ask.js";
 import { chips, facetList, mainThemes, typedFilters, valueName } from "./search_facets.js";
 import { offers } from "./offer_facts.js";
@@ -195,7 +196,7 @@ class Search {
     const told = near ? t("search.nearest") : t(nothing ? "search.all" : page.at_most ? "search.at_most" : "search.found", { n: page.total });
     replace(this.count, h("strong", {}, told));
     replace(this.note, note(page, this.asked.text));
-    replace(this.also, verdictNote(page), also(page, (word) => this.change({ without: [...this.asked.without, word] }), unfolded),
+    replace(this.also, verdictNote(page), attestationNotes(page), also(page, (word) => this.change({ without: [...this.asked.without, word] }), unfolded),
       suggestedFilters(page, (field, value) => this.toggle(field, value, true)),
       page.loose_matches > 0 && h("p", {}, h("button", { type: "button", class: "chip", on: { click: () => this.change({ text: `match:all ${this.asked.text}` }) } },
         `${t("search.loose")} (${number(page.loose_matches)})`)),
