@@ -5,6 +5,7 @@ import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { openSync, readFileSync, readdirSync, writeFileSync } from "node:fs";
 import path from "node:path";
+import { attestations } from "./attestations.mjs";
 import { below, proxied } from "./below.mjs";
 import { buying } from "./buying.mjs";
 import { datasetPage, datasets, frame, inWords, reuse, smallScreens } from "./datasets.mjs";
@@ -337,7 +338,7 @@ async function tongues() {
 
 try {
   const only = process.env.ONLY?.split(",");
-  for (const run of [messages, below, searching, slowResponses, buying, onPaper, inForcedColours, heard, nowhere, entryAndProof, offers, proofFiles, states, signatures, directions, copies, datasets, inWords, datasetPage, reuse, smallScreens, frame, others, tongues, likeness, purchasing, manyNodes, contested, frozen, proxied, changes].filter((it) => !only || only.includes(it.name))) await run();
+  for (const run of [messages, below, searching, slowResponses, buying, onPaper, inForcedColours, heard, nowhere, entryAndProof, offers, proofFiles, states, signatures, directions, copies, datasets, inWords, datasetPage, reuse, smallScreens, frame, others, tongues, likeness, purchasing, attestations, manyNodes, contested, frozen, proxied, changes].filter((it) => !only || only.includes(it.name))) await run();
   console.log(`${checked()} checks of the page`);
 } catch (error) {
   for (const context of browser.contexts()) for (const page of context.pages()) console.error(page.url(), (await page.locator("main").innerText()).slice(0, 500));
