@@ -6,9 +6,11 @@
 #include "store/util/ascii.h"
 #include "store/util/simd.h"
 
+/* A bit for each ASCII character: branches on the kind of digit would often be mispredicted. */
 static bool is_base64url(uint8_t c)
 {
-    return fc_ascii_alnum(c) || c == '-' || c == '_';
+    static const uint64_t digits[4] = {0x03ff200000000000, 0x07fffffe87fffffe};
+    return digits[c / 64] >> (c % 64) & 1;
 }
 
 bool fc_jwt_split(struct fc_span text, struct fc_jwt *out)
@@ -22,17 +24,16 @@ bool fc_jwt_split(struct fc_span text, struct fc_jwt *out)
         behind = fc_span(tilde + 1, text.len - (size_t)(tilde - text.data) - 1);
         text.len = (size_t)(tilde - text.data);
     }
-    parts[0].data = text.data;
-    for (size_t i = 0; i < text.len; i++) {
-        if (text.data[i] == '.') {
-            if (++part == 3)
-                return false;
-            parts[part].data = text.data + i + 1;
-        } else if (!is_base64url(text.data[i])) {
+    for (;; part++) {
+        size_t len = 0;
+        while (len < text.len && is_base64url(text.data[len]))
+            len++;
+        parts[part] = fc_span(text.data, len);
+        if (len == text.len)
+            break;
+        if (text.data[len] != '.' || part == 2)
             return false;
-        } else {
-            parts[part].len++;
-        }
+        text = fc_span_from(text, len + 1);
     }
     const uint8_t *last = behind.len ? memrchr(behind.data, '~', behind.len) : NULL;
     struct fc_span binding =

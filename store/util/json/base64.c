@@ -43,16 +43,13 @@ void fc_base64url_encode(struct fc_span bytes, struct fc_buf *out)
     encode(bytes, sodium_base64_VARIANT_URLSAFE_NO_PADDING, out);
 }
 
-static int url_digit(uint8_t c)
-{
-    if (c >= 'A' && c <= 'Z')
-        return c - 'A';
-    if (c >= 'a' && c <= 'z')
-        return c - 'a' + 26;
-    if (c >= '0' && c <= '9')
-        return c - '0' + 52;
-    return c == '-' ? 62 : c == '_' ? 63 : -1;
-}
+/* Each digit's value plus one. Branches on the kind of digit would often be mispredicted. */
+#define EIGHT(c, n) [c] = (n) + 1, (n) + 2, (n) + 3, (n) + 4, (n) + 5, (n) + 6, (n) + 7, (n) + 8
+static const uint8_t url_digits[256] = {
+    EIGHT('A', 0),  EIGHT('I', 8),  EIGHT('Q', 16), 25, 26,
+    EIGHT('a', 26), EIGHT('i', 34), EIGHT('q', 42), 51, 52,
+    EIGHT('0', 52), 61, 62, ['-'] = 63, ['_'] = 64};
+#undef EIGHT
 
 /* Every JWT passes through this decoder, and libsodium's constant-time one is several times slower:
  * see read_base64url_mb_per_s in tests/bench/bench_read.c. */
@@ -65,8 +62,19 @@ enum fc_err fc_base64url_decode(struct fc_span text, struct fc_buf *out)
     uint8_t *to = fc_buf_extend(out, text.len * 3 / 4);
     if (!to)
         return FC_E_NOMEM;
-    for (size_t i = 0; i < text.len; i++) {
-        int digit = url_digit(text.data[i]);
+    size_t i = 0;
+    for (; i + 4 <= text.len; i += 4, to += 3) {
+        const uint8_t *in = text.data + i;
+        const int digits[] = {url_digits[in[0]] - 1, url_digits[in[1]] - 1, url_digits[in[2]] - 1,
+                              url_digits[in[3]] - 1};
+        if ((digits[0] | digits[1] | digits[2] | digits[3]) < 0)
+            return FC_E_FORMAT;
+        to[0] = (uint8_t)(digits[0] << 2 | digits[1] >> 4);
+        to[1] = (uint8_t)(digits[1] << 4 | digits[2] >> 2);
+        to[2] = (uint8_t)(digits[2] << 6 | digits[3]);
+    }
+    for (; i < text.len; i++) {
+        int digit = url_digits[text.data[i]] - 1;
         if (digit < 0)
             return FC_E_FORMAT;
         bits = bits << 6 | (uint32_t)digit;
