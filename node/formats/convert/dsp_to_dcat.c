@@ -7,6 +7,7 @@
 #include "node/formats/dsp/upstream_ids.h"
 #include "node/formats/dsp/vocabulary.h"
 #include "store/model/document/text.h"
+#include "store/rdf/graph/iri.h"
 #include "store/rdf/graph/names.h"
 #include "store/rdf/jsonld/jsonld.h"
 
@@ -24,6 +25,7 @@ struct reading {
     const struct part *part; /* current catalogue */
     struct fc_buf datasets;  /* comma-separated JSON */
     bool saved;              /* read from a file, not harvested */
+    const char *base;        /* of that file; may be NULL */
     enum fc_err err;
 };
 
@@ -250,16 +252,32 @@ static void make_key(const struct reading *r, const struct fc_json_value *node, 
     fc_dsp_upstream_part(id, key);
 }
 
+/* Sets the key, and returns whether it is new. A file's base resolves ids as in any import, so that
+ * keys stay what they were, unless a nested catalogue repeats an id. */
+static bool take_key(struct reading *r, const struct fc_json_value *node, const char *id,
+                     struct fc_buf *key)
+{
+    if (r->base && id && !fc_dsp_upstream_is_key(id)) {
+        fc_iri_resolve(fc_span_str(r->base), fc_span_str(id), key);
+        const bool is_free = !key->failed && is_new(r, fc_buf_span(key));
+        if (is_free || key->failed || !r->part->outer)
+            return is_free;
+        fc_buf_clear(key);
+    }
+    if (id)
+        make_key(r, node, id, key);
+    return !key->failed && (key->len > 0 ? is_new(r, fc_buf_span(key)) : r->saved);
+}
+
 /* A file's dataset without a key is kept, and named later like any that has no IRI. */
 static void put_dataset(struct reading *r, const struct fc_json_value *node)
 {
     const char *id = fc_json_get_text(node, "@id");
     struct fc_json *json = fc_json_create();
     struct fc_buf key = {0};
-    if (id)
-        make_key(r, node, id, &key);
+    const bool is_taken = take_key(r, node, id, &key);
     note(r, fc_buf_check(&key));
-    if (r->err == FC_OK && (key.len > 0 ? is_new(r, fc_buf_span(&key)) : r->saved)) {
+    if (r->err == FC_OK && is_taken) {
         fc_json_object(json, NULL);
         if (key.len > 0)
             fc_json_span(json, "@id", fc_buf_span(&key));
@@ -280,28 +298,14 @@ static void put_dataset(struct reading *r, const struct fc_json_value *node)
 
 /* -- catalogues -------------------------------------------------------------------------------- */
 
-static size_t without_version(const char *address, size_t len)
+size_t fc_offered_connector(const char *address)
 {
+    size_t len = strlen(address);
     while (len > 0 && address[len - 1] == '/')
         len--;
     const char *slash = memrchr(address, '/', len);
     bool version = slash && strspn(slash + 1, "0123456789") == 4 && slash[5] == '-';
     return version ? (size_t)(slash - address) : len;
-}
-
-size_t fc_offered_connector(const char *address)
-{
-    return without_version(address, strlen(address));
-}
-
-/* The connector that a file's --base names, itself or by the URL of its catalogue request. */
-static struct fc_span connector_named(const char *url)
-{
-    static const char request[] = "/catalog/request";
-    const size_t len = strcspn(url, "?#"), tail = sizeof request - 1;
-    if (len > tail && memcmp(url + len - tail, request, tail) == 0)
-        return fc_span(url, without_version(url, len - tail));
-    return fc_span(url, strcspn(url, "#"));
 }
 
 /* A catalogue may specify its own connector. */
@@ -399,7 +403,7 @@ static enum fc_err add(struct fc_catalogue *catalogue, const char *name, struct 
     return err;
 }
 
-/* `r` has only its catalogue and `saved` set. */
+/* `r` has only its catalogue, `saved` and `base` set. */
 static enum fc_err read_response(struct reading r, const char *name, struct fc_span connector,
                                  struct fc_span answer, struct fc_error *fault)
 {
@@ -434,12 +438,6 @@ enum fc_err fc_offered_read(struct fc_catalogue *catalogue, const char *name, co
 
 /* -- saved responses --------------------------------------------------------------------------- */
 
-static bool ends_with(struct fc_span text, const char *end)
-{
-    const size_t len = strlen(end);
-    return text.len >= len && memcmp(text.data + text.len - len, end, len) == 0;
-}
-
 /* Any DCAT catalogue may declare the protocol's prefix, so only its context documents count. */
 static bool names_protocol_context(struct fc_span context)
 {
@@ -462,16 +460,15 @@ bool fc_offered_is(struct fc_span text)
         else if (fc_span_eq(name, fc_span_str("@context")))
             protocol |= names_protocol_context(value);
         else
-            protocol |= ends_with(name, "participantId");
+            protocol |= fc_span_ends(name, "participantId");
     return catalogue && protocol && !skim.broken;
 }
 
 enum fc_err fc_offered_read_saved(struct fc_catalogue *catalogue,
                                   const struct fc_catalogue_file *file, struct fc_error *fault)
 {
-    const struct reading r = {.catalogue = catalogue, .saved = true};
-    const struct fc_span connector = connector_named(file->base ? file->base : "");
-    const enum fc_err err = read_response(r, file->name, connector, file->bytes, fault);
+    const struct reading r = {.catalogue = catalogue, .saved = true, .base = file->base};
+    const enum fc_err err = read_response(r, file->name, fc_span_str(""), file->bytes, fault);
     if (err == FC_OK && catalogue->strict && fc_rdf_diagnostics_any(&catalogue->odds))
         return FC_E_FORMAT;
     return err;

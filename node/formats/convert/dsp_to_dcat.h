@@ -1,8 +1,8 @@
 /* Conversion of a connector's catalogue response to DCAT statements. Ids are kept as described in
  * node/formats/dsp/upstream_ids.h. The provider is added to every dataset, since each becomes a
  * separate entry. */
-#ifndef FC_NODE_INGEST_HARVESTERS_DSP_TO_DCAT_H
-#define FC_NODE_INGEST_HARVESTERS_DSP_TO_DCAT_H
+#ifndef FC_NODE_FORMATS_CONVERT_DSP_TO_DCAT_H
+#define FC_NODE_FORMATS_CONVERT_DSP_TO_DCAT_H
 
 #include "node/formats/dcat_import/converter.h"
 
@@ -16,7 +16,7 @@ FC_MUST_USE enum fc_err fc_offered_read(struct fc_catalogue *catalogue, const ch
 /* Whether the text is such a response, whole: a catalogue with a participantId or with one of the
  * protocol's contexts. */
 bool fc_offered_is(struct fc_span text);
-/* Like fc_offered_read, for a response that was saved. The connector is the file's base, or else
+/* Like fc_offered_read, for a response that was saved. Without a base, the connector is
  * the endpoint of the catalogue's or the dataset's service. */
 FC_MUST_USE enum fc_err fc_offered_read_saved(struct fc_catalogue *catalogue,
                                               const struct fc_catalogue_file *file,

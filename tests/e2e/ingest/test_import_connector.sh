@@ -45,7 +45,6 @@ for mode in new old; do
     start solo
     clear_feed
     imports "$harvested" $mode.json
-    imports "$harvested" $mode.json --base "$request"
 done
 
 # Each version's words, with a service that is given by reference, and a nested catalogue.
@@ -86,7 +85,11 @@ prefixed "{$dcat, \"@vocab\": \"$edc\"}" participantId dct:endpointUrl >vocab.js
 for file in 2024.json 0.8.json edc.json vocab.json; do
     imports "$works#wear BPNL01 $works" $file
 done
-imports "https://works.example/dsp#wear BPNL01 $works" 0.8.json --base https://works.example/dsp
+
+# A base gives the keys of earlier releases.
+imports "https://works.example/dsp/wear BPNL01 $works" 0.8.json --base https://works.example/dsp/
+imports "https://lab.example#wear did:web:lab.example https://lab.example
+https://works.example/wear did:web:works.example $works" 2025.json --base https://works.example/
 
 # Without a service of the catalogue, the dataset's own names the connector.
 jq '."dcat:dataset"."dcat:distribution"."dcat:accessService" = ."dcat:service" | del(."dcat:service")' \
