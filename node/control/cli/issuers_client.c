@@ -59,8 +59,8 @@ enum fc_err fc_client_issuers(struct fc_client *client, const struct fc_hash *ma
 }
 
 /* The node compares the section with its later versions. */
-static enum fc_err ask_during_dispute(struct fc_client *client, struct fc_issuers *out,
-                                      struct fc_error *fault)
+enum fc_err fc_client_counting_issuers(struct fc_client *client, struct fc_issuers *out,
+                                       struct fc_error *fault)
 {
     struct fc_unpack in;
     enum fc_err err = fc_client_call(client, FC_VERB_ISSUERS, NULL, &in);
@@ -94,6 +94,6 @@ enum fc_err fc_client_issuers_in_force(struct fc_client *client, const struct fc
         return FC_OK;
     }
     if (disputed)
-        return ask_during_dispute(client, out, fault);
+        return fc_client_counting_issuers(client, out, fault);
     return fc_client_issuers(client, &ruling.held->takedown.commitment, out, fault);
 }

@@ -11,7 +11,10 @@
 /* The section whose manifest has this hash, in force or not. */
 FC_MUST_USE enum fc_err fc_client_issuers(struct fc_client *client, const struct fc_hash *manifest,
                                           struct fc_issuers *out, struct fc_error *fault);
-/* What fc_issuers_in_force gives on the node. `ledger` has the node's records. */
+/* What fc_issuers_in_force gives on the node. A node of an earlier release refuses. */
+FC_MUST_USE enum fc_err fc_client_counting_issuers(struct fc_client *client, struct fc_issuers *out,
+                                                   struct fc_error *fault);
+/* The same, also from such a node unless the charter is disputed. `ledger` has its records. */
 FC_MUST_USE enum fc_err fc_client_issuers_in_force(struct fc_client *client,
                                                    const struct fc_ledger *ledger,
                                                    struct fc_issuers *out, struct fc_error *fault);

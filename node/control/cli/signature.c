@@ -1,5 +1,6 @@
 #include "node/control/cli/signature.h"
 
+#include "node/control/cli/issuers_client.h"
 #include "node/control/render/show.h"
 #include "node/control/rpc/signature.h"
 #include "node/formats/vc_proofs/credential_status.h"
@@ -74,7 +75,16 @@ enum fc_err fc_signature_check(struct fc_client *client, struct fc_span content,
                                                     fc_proofs_check_found, roots, now_ms};
     const struct fc_standing_source source = {&store, fc_signature_find_entries, &resolver, now_ms};
     enum fc_err err = fc_credential_check(content, &resolver, now_ms, out);
-    return err == FC_OK ? fc_standing_check(&source, content, out) : err;
+    if (err == FC_OK)
+        err = fc_standing_check(&source, content, out);
+    if (err != FC_OK || !fc_signature_needs_issuers(out))
+        return err;
+    struct fc_issuers issuers = {0};
+    struct fc_error fault;
+    if (fc_client_counting_issuers(client, &issuers, &fault) == FC_OK)
+        err = fc_signature_try_issuers(&store, &issuers, content, now_ms, out);
+    fc_issuers_finish(&issuers);
+    return err;
 }
 
 static const char *period_name(enum fc_credential_period period)
@@ -148,6 +158,8 @@ void fc_signature_json(struct fc_json *json, const struct fc_credential *credent
         add_chain(json, &credential->chain);
         add_text(json, "key_published_by", credential->source.text);
         fc_json_bool(json, "key_vouched", credential->source.vouched);
+        if (credential->source.listed)
+            fc_json_bool(json, "key_listed", true);
         fc_json_time(json, "valid_from", credential->valid_from_ms);
         fc_json_time(json, "valid_until", credential->valid_until_ms);
         fc_json_text(json, "period", period_name(credential->period));
@@ -218,6 +230,8 @@ void fc_signature_print(const struct fc_credential *credential, FILE *out)
     print_line(out, "  key", credential->key_id);
     print_line(out, "  algorithm", credential->algorithm);
     print_chain(&credential->chain, out);
+    if (source->listed)
+        print_line(out, "  key from", "the governors' list of trusted issuers");
     if (source->text[0]) {
         fprintf(out, "%-14s", "  key from");
         fc_terminal_put(out, fc_span_str(source->text), sizeof source->text, false);

@@ -95,6 +95,32 @@ static enum fc_err add_candidate(void *replica, const struct fc_hash *participan
 
 /* -- what is said of a document ---------------------------------------------------------------- */
 
+bool fc_signature_needs_issuers(const struct fc_credential *verdict)
+{
+    const bool is_settled = verdict->state == FC_CREDENTIAL_VERIFIED && verdict->source.vouched;
+    return verdict->state != FC_CREDENTIAL_UNSIGNED && verdict->tokens == 1 && !is_settled;
+}
+
+enum fc_err fc_signature_try_issuers(struct fc_signature_store *store, const struct fc_issuers *issuers,
+                                     struct fc_span content, uint64_t now_ms, struct fc_credential *verdict)
+{
+    const struct fc_issuer *issuer = fc_issuers_find(issuers, verdict->issuer);
+    for (uint32_t i = 0; issuer && i < issuer->key_count; i++) {
+        const struct fc_credential_resolver resolver = {
+            .proofs = fc_proofs_check_found, .now_ms = now_ms, .pinned_key = issuer->keys[i].jwk};
+        const struct fc_standing_source source = {store, fc_signature_find_entries, &resolver, now_ms};
+        struct fc_credential tried;
+        const enum fc_err err = fc_credential_check(content, &resolver, now_ms, &tried);
+        if (err != FC_OK)
+            return err;
+        if (tried.state == FC_CREDENTIAL_VERIFIED) {
+            *verdict = tried;
+            return fc_standing_check(&source, content, verdict);
+        }
+    }
+    return FC_OK;
+}
+
 enum fc_err fc_signature_standing(struct fc_replica *replica, struct fc_span content,
                                   uint64_t now_ms, struct fc_credential *out)
 {
@@ -117,7 +143,16 @@ enum fc_err fc_signature_check_held(struct fc_replica *replica, struct fc_span c
                                                     .now_ms = setup->now_ms,
                                                     .asked = setup->asked};
     enum fc_err err = fc_credential_check(content, &resolver, setup->now_ms, out);
-    return err == FC_OK ? fc_signature_standing(replica, content, setup->now_ms, out) : err;
+    if (err == FC_OK)
+        err = fc_signature_standing(replica, content, setup->now_ms, out);
+    if (err != FC_OK || !setup->with_issuers || !fc_signature_needs_issuers(out))
+        return err;
+    struct fc_issuers issuers = {0};
+    err = fc_issuers_in_force(replica, &issuers);
+    if (err == FC_OK)
+        err = fc_signature_try_issuers(&store, &issuers, content, setup->now_ms, out);
+    fc_issuers_finish(&issuers);
+    return err;
 }
 
 /* Of the signed documents that one search verifies. The cache lets the next one go on. */

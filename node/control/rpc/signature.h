@@ -5,7 +5,7 @@
 
 #include "node/formats/vc_jwt/did_choice.h"
 #include "node/formats/vc_proofs/credential_status.h"
-#include "store/core/replica/replica.h"
+#include "store/derived/offers/issuers.h"
 
 struct fc_query_result;
 
@@ -27,10 +27,19 @@ FC_MUST_USE enum fc_err fc_signature_find_did(void *store, const char *did, stru
 FC_MUST_USE enum fc_err fc_signature_find_entries(
     void *store, const char *key, enum fc_err (*each)(void *to, struct fc_span document), void *to);
 
+/* Whether the keys of trusted issuers may give a better verdict on this document. */
+bool fc_signature_needs_issuers(const struct fc_credential *verdict);
+/* Replaces the verdict if one of the keys that the governors list for its issuer verifies it. */
+FC_MUST_USE enum fc_err fc_signature_try_issuers(struct fc_signature_store *store,
+                                                 const struct fc_issuers *issuers,
+                                                 struct fc_span content, uint64_t now_ms,
+                                                 struct fc_credential *verdict);
+
 struct fc_signature_setup { /* inputs other than the replica */
     uint64_t now_ms;
     const struct fc_roots *roots;     /* trusted root certificates; NULL: none */
     struct fc_credential_asked asked; /* what is required of the presenter */
+    bool with_issuers;                /* also try the keys of the trusted issuers */
 };
 /* fc_credential_check plus the status list check. A reader's replica is sufficient
  * (store/core/replica/reader.h). Errors: FC_E_NOMEM, the store's. */

@@ -120,6 +120,7 @@ const char *fc_standing_gap_name(enum fc_standing_gap gap);
 struct fc_credential_source {
     char text[128]; /* the participant that published the DID document; NUL-terminated */
     bool vouched;   /* its certificate names that DID; or the DID holds its key itself */
+    bool listed;    /* the governors list the key for a trusted issuer, which also vouches for it */
 };
 
 /* Certificates beside the key, the key's own first, and whether they lead to a root that the

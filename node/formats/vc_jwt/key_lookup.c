@@ -54,6 +54,7 @@ enum fc_err fc_signer_key(const struct fc_credential_resolver *resolver,
     *key = (struct fc_did_key){0};
     if (resolver && resolver->pinned_key) {
         err = fc_did_jwk_key(resolver->pinned_key, key);
+        one->source = (struct fc_credential_source){.vouched = true, .listed = true};
     } else if (fc_did_is_self_contained(signer->did)) {
         err = fc_did_self_key(signer->did, signer->key_id, key);
         one->source.vouched = true;
@@ -86,7 +87,8 @@ enum fc_err fc_signer_check(const struct fc_did_key *key, enum fc_jose_alg alg,
                             struct fc_span signed_bytes, struct fc_span signature,
                             struct fc_credential *one)
 {
-    one->key = fc_jose_key_hash(key->key);
+    if (!one->source.listed) /* else nothing is compared with it, and it is slow to make */
+        one->key = fc_jose_key_hash(key->key);
     if (!is_for(key, alg)) {
         fc_verdict(one, FC_CREDENTIAL_WRONG, FC_CREDENTIAL_ALGORITHM_OTHER, one->algorithm,
                    key->algorithm);

@@ -146,7 +146,8 @@ static struct fc_row_reader reader_of(const struct fc_html_page *page)
 static void put_warnings(struct shown *shown, bool hidden)
 {
     struct fc_replica *replica = shown->readable.replica;
-    const struct fc_signature_setup setup = {.now_ms = fc_http_now_ms(shown->page.call)};
+    const struct fc_signature_setup setup = {.now_ms = fc_http_now_ms(shown->page.call),
+                                             .with_issuers = true};
     const struct fc_entry *entry = &shown->entry;
     struct fc_credential credential;
     uint32_t warnings = fc_warnings_of_entry(fc_replica_ledger(replica), &shown->participant,

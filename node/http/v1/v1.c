@@ -87,7 +87,7 @@ static void meta_json(struct fc_json *json, struct fc_replica *replica,
                       const struct fc_message_entry *message, const struct fc_files *files,
                       const struct fc_api_about *about)
 {
-    const struct fc_signature_setup setup = {.now_ms = about->now_ms, .roots = about->roots};
+    const struct fc_signature_setup setup = {.now_ms = about->now_ms, .roots = about->roots, .with_issuers = true};
     struct fc_credential credential;
     struct fc_document document = {0};
     const bool readable = files && fc_show_describe(files, &document);

@@ -30,7 +30,7 @@ async function read(id, signal) {
   const hit = meta && (await get("/v1/search", { signal, query: [["q", `key:"${meta.key}"`], ["participant", participant], ["limit", "1"]] }).catch(() => undefined))?.hits[0];
   const about = meta?.about ?? {}, description = meta?.description ?? { files: [] }, contact = await providerContact(meta ?? {}, hit, signal);
   const rows = [...meta?.rows ?? [], ...contact ? [contact] : []].filter((row) => row.compared);
-  return { id, participant, key, meta, description, rows, member: hit?.participant_name, about: { ...about, provider_name: about.provider_name ?? (hit?.provider_from === "provider" ? hit.provider ?? undefined : undefined), country: about.country ?? providerCountry(hit), country_from: about.country ? undefined : hit?.country_from } };
+  return { id, participant, key, meta, description, rows, member: hit?.participant_name, about: { ...about, provider_name: about.provider_name ?? (hit?.provider_from === "provider" ? hit.provider ?? undefined : undefined), country: about.country ?? providerCountry(hit), country_from: about.country && hit?.country_from !== "provider" ? undefined : hit?.country_from } };
 }
 
 /** @type {(offer: Offer) => { name: string, language?: string }} */

@@ -48,6 +48,7 @@ const signatureTones = { verified: "good", wrong: "bad", "not verifiable here": 
 
 /* Whose word it is that the key belongs to who is said to have signed. */
 function keySource(signature) {
+  if (signature.key_listed) return t("signature.key_listed");
   if (signature.key_published_by) return t(signature.key_vouched ? "signature.key_vouched" : "signature.key_unvouched", { name: signature.key_published_by });
   return signature.key_vouched && t("signature.key_own");
 }
@@ -187,7 +188,7 @@ async function aboutOf(meta, signal) {
   const [hit] = (await get("/v1/search", { query, signal }).catch(() => ({ hits: [] }))).hits;
   if (!hit) return about;
   const named = !about.provider_name && about.provider && hit.provider_from === "provider" ? { provider_name: hit.provider } : {};
-  return { ...about, ...named, own: hit.provider_participant, provider_contact: await providerContact(meta, hit, signal), ...(about.country || !providerCountry(hit) ? {} : { country: hit.country, country_from: hit.country_from }) };
+  return { ...about, ...named, own: hit.provider_participant, provider_contact: await providerContact(meta, hit, signal), ...((about.country && hit.country_from !== "provider") || !providerCountry(hit) ? {} : { country: hit.country, country_from: hit.country_from }) };
 }
 
 /* -- the offer ----------------------------------------------------------------------------------- */
