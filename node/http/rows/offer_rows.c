@@ -145,7 +145,7 @@ static void add_countries_to_card(struct fc_row_builder *b)
     const struct fc_desc_jurisdictions *all = &b->about->jurisdictions;
     const char *countries[ON_CARD];
     uint32_t count = 0, more = 0;
-    bool has_unknown = false;
+    bool has_unknown = b->about->law_unresolved;
     for (uint32_t i = 0; i < all->count; i++) {
         const char *country = all->items[i].country;
         bool listed = !country;

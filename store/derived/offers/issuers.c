@@ -4,6 +4,7 @@
 #include "store/core/rules/pieces.h"
 #include "store/util/append.h"
 #include "store/util/json/base64.h"
+#include "store/util/text.h"
 
 enum { VERSION = 1 };
 
@@ -142,6 +143,12 @@ size_t fc_issuers_write(const struct fc_issuer *issuers, uint32_t count, struct 
     return summary;
 }
 
+/* How much of a name a message quotes. */
+static int quoted_length(const char *name)
+{
+    return (int)fc_utf8_fit(fc_span_str(name), 40);
+}
+
 /* A member that this release does not know could restrict an issuer, so it must not be skipped. */
 static const char *unknown_member(const struct fc_json_view *object, const char *const *known)
 {
@@ -212,9 +219,10 @@ static enum fc_err read_issuer(const struct fc_json_view *json, const struct fc_
     if (!out->name)
         return fc_error_set(fault, FC_E_FORMAT, "issuer %u needs a \"name\" of at most %d bytes",
                             number, FC_ISSUER_NAME_BYTES_MAX);
-    if (unknown_member(json, known))
-        return fc_error_set(fault, FC_E_FORMAT, "issuer %u has the unknown member \"%.40s\"",
-                            number, unknown_member(json, known));
+    const char *unknown = unknown_member(json, known);
+    if (unknown)
+        return fc_error_set(fault, FC_E_FORMAT, "issuer %u has the unknown member \"%.*s\"", number,
+                            quoted_length(unknown), unknown);
     if (!read_identity(json, out))
         return fc_error_set(fault, FC_E_FORMAT,
                             "issuer %u needs either a DID of at most %d bytes as its \"id\", with "
@@ -246,9 +254,10 @@ static enum fc_err read_section(const struct fc_json_view *root, struct fc_issue
         return fc_error_set(fault, FC_E_FORMAT,
                             "its \"version\" is not %d, the only one that this release reads",
                             VERSION);
-    if (unknown_member(root, known))
-        return fc_error_set(fault, FC_E_FORMAT, "it has the unknown member \"%.40s\"",
-                            unknown_member(root, known));
+    const char *unknown = unknown_member(root, known);
+    if (unknown)
+        return fc_error_set(fault, FC_E_FORMAT, "it has the unknown member \"%.*s\"",
+                            quoted_length(unknown), unknown);
     if (!fc_json_view_is_array(list) || list->count > FC_ISSUERS_MAX)
         return fc_error_set(fault, FC_E_FORMAT, "\"issuers\" must list at most %d issuers",
                             FC_ISSUERS_MAX);

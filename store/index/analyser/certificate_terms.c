@@ -90,11 +90,13 @@ static void add_lapses(struct fc_analyser *analyser, struct span_of_validity *sp
 
 void fc_certificate_terms_add(struct fc_analyser *analyser, const struct fc_description *about)
 {
+    /* A label names a scheme, but is not certified itself. */
+    const bool is_label = about->kind && strcmp(about->kind, "compliance") == 0;
     struct fc_buf spans = {0};
     for (uint32_t i = 0; i < about->certificates.count; i++) {
         const struct fc_desc_certificate *certificate = &about->certificates.items[i];
         const bool counts =
-            !certificate->inactive && certificate->first_day <= certificate->last_day;
+            !is_label && !certificate->inactive && certificate->first_day <= certificate->last_day;
         if (certificate->scheme)
             add_coded(analyser, &spans, certificate, counts);
         else if (counts)

@@ -354,6 +354,7 @@ void fc_describe_agents(struct fc_describer *d)
     if (strcmp(about->kind, "service") == 0)
         use_provider_as_contact(d);
     about->country = fc_desc_country(d, d->main);
+    about->name_is_linked = about->provider.names.count > 0 && is_linked(about->provider.node);
     about->country_is_linked =
         !about->country && about->provider.country && is_linked(about->provider.node);
     if (!fc_document_is_offer(fc_span_str(about->kind)))

@@ -32,6 +32,8 @@ void fc_describe_categories(struct fc_describer *d)
         return;
     for (uint32_t i = 0; i < d->main->source->type_count; i++)
         add_category(d, &categories, d->main->source->types[i].local);
+    for (uint32_t i = 0; about->credential && i < about->credential->type_count; i++)
+        add_category(d, &categories, about->credential->types[i].local); /* as in Loire */
     struct fc_desc_objects stated = fc_desc_all(d, d->main, FC_PROP_CATEGORY);
     for (uint32_t i = 0; i < stated.count; i++) {
         struct fc_desc_value value;

@@ -251,6 +251,8 @@ void fc_describe_certificates(struct fc_describer *d)
         add_characteristic(d, &found, fc_desc_node_of(d, &objects.items[i]));
     if (fc_desc_has(d->main, FC_PROP_CERTIFIED_FLAG))
         add_answers(d, &found);
+    if (fc_stmt_has_type_named(d->main->source, "Certification") && is_inactive(d, d->main))
+        d->about->lifecycle = fc_code_find(FC_CODES_LIFECYCLE, fc_span_str("withdrawn"));
     if (d->failed)
         return;
     fc_desc_unique(d, &found.names, sizeof(struct fc_desc_value), compare_names);

@@ -164,7 +164,8 @@ static void describe_values(struct fc_describer *d)
     about->hvd_categories =
         fc_desc_read_values(d, node, FC_PROP_HVD_CATEGORY, FC_CODES_HVD_CATEGORY);
     about->frequencies = fc_desc_read_values(d, node, FC_PROP_FREQUENCY, FC_CODES_FREQUENCY);
-    about->lifecycle = fc_desc_lifecycle(d, node);
+    if (!about->lifecycle) /* a certificate has its own terms */
+        about->lifecycle = fc_desc_lifecycle(d, node);
     about->standards = fc_desc_read_values(d, node, FC_PROP_STANDARD, FC_DESC_NO_CODES);
     about->audiences = fc_desc_read_values(d, node, FC_PROP_AUDIENCE, FC_DESC_NO_CODES);
     about->data_protection =

@@ -120,11 +120,11 @@ struct fc_description {
 
     /* Links to other entries (store/model/description/supplement.h). */
     bool has_links;
-    struct fc_desc_strings assembled_from; /* the keys of those whose statements it has */
-    struct fc_desc_strings unresolved;     /* the IRIs that gave none */
-    bool links_cut;                        /* because of a limit */
-    bool law_unresolved;                   /* one of them may name a governing law */
-    bool country_is_linked;                /* its provider's country is from the provider's entry */
+    struct fc_desc_strings assembled_from;  /* the keys of those whose statements it has */
+    struct fc_desc_strings unresolved;      /* the IRIs that gave none */
+    bool links_cut;                         /* because of a limit */
+    bool law_unresolved;                    /* one of them may name a governing law */
+    bool name_is_linked, country_is_linked; /* its provider's are from the provider's entry */
 
     struct fc_attestations attestations;
 

@@ -88,7 +88,10 @@ static const char *class_text(struct fc_describer *d)
     enum { NAME_BYTES = 80 };
     char name[NAME_BYTES + 2];
     size_t len = 0;
-    const char *type = specific_type(d->main->source);
+    const bool is_label = d->class == FC_CLASS_COMPLIANCE; /* its subject may be an offer */
+    const char *type = is_label ? specific_type(d->about->credential) : NULL;
+    if (!type)
+        type = specific_type(d->main->source);
     if (!type)
         type = specific_type(d->about->credential);
     for (const char *at = type; at && *at && len < NAME_BYTES; at++) {

@@ -176,6 +176,7 @@ static struct fc_cached_hit *make(struct fc_hit_cache *cache, const struct fc_ha
         .text_count = (uint32_t)count,
         .facts = facts,
         .fact_count = fact_count,
+        .name_is_linked = document->about.name_is_linked,
         .country_is_linked = document->about.country_is_linked,
     };
     if (document->language && strlen(document->language) < sizeof kept->tag)

@@ -29,8 +29,8 @@ struct fc_cached_hit { /* spans with NULL data: absent from the document */
     const struct fc_document_fact
         *facts; /* its names in all languages, and the facts shown in results */
     uint32_t fact_count;
-    bool country_is_linked; /* it is from the provider's entry */
-    struct fc_span card;    /* store/search/read/result.h */
+    bool name_is_linked, country_is_linked; /* as in its description */
+    struct fc_span card;                    /* store/search/read/result.h */
 };
 
 struct fc_hit_cache;

@@ -227,6 +227,8 @@ static void describe(struct fc_search_run *run, const struct fc_cached_hit *cach
     hit->country = fc_run_one_line(run, cached->country);
     hit->provider_from = hit->provider.len > 0 ? FC_SAID_DOCUMENT : FC_SAID_NOWHERE;
     hit->country_from = hit->country.len > 0 ? FC_SAID_DOCUMENT : FC_SAID_NOWHERE;
+    if (hit->provider.len > 0 && cached->name_is_linked)
+        hit->provider_from = FC_SAID_PROVIDER;
     if (hit->country.len > 0 && cached->country_is_linked)
         hit->country_from = FC_SAID_PROVIDER;
 }

@@ -139,6 +139,7 @@ static const struct sample samples[] = {
     {.path = "gaia-x/loire/service-offering-compliance-credential.json",
      .key = "https://example.org/iota/onboarding/credentials/1742830835",
      .media_type = "application/json",
+     .name = "Compliance credential",
      .kind = "compliance",
      .format = "loire",
      .proof = "jwt",
