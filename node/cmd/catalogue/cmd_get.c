@@ -216,7 +216,7 @@ static enum fc_exit print(struct fc_cli *cli, struct fc_client *client, struct f
                                         &found->entry.entry.key_hash, &content);
     enum fc_exit status = FC_EXIT_OK;
     if (err == FC_OK && (input->about || input->urls || (cli->json && !input->out))) {
-        fc_client_await_offers(client);
+        fc_client_await_offers(client, FC_AWAIT_READ_US);
         err = fc_client_extras(client, &found->entry.participant, &found->entry.entry.key_hash,
                                &found->extras);
     }

@@ -48,8 +48,9 @@ static void print_attestation(const struct fc_attestation *one, uint64_t now_ms)
     printf("  %-8s", fc_attestation_state_name(fc_attestation_state(one, now_ms)));
     print_text(" ", one->scheme ? one->scheme->name : "A label");
     print_text(" from ", one->issuer_name ? one->issuer_name : one->issuer);
-    if (one->until_ms > 0)
-        printf(", until %s", fc_date_text(one->until_ms, date));
+    if (one->until_ms >
+        0) /* the last second, so that a register's last day is not shown as the next */
+        printf(", until %s", fc_date_text(one->until_ms - 1, date));
     print_text(one->kind == FC_ATTESTATION_LABEL ? "\n           label "
                                                  : "\n           register row ",
                one->key);
@@ -176,7 +177,7 @@ static enum fc_exit show_all(struct listing *listing)
 {
     struct fc_cli *cli = listing->cli;
     struct fc_json *json = listing->json;
-    fc_client_await_offers(listing->client);
+    fc_client_await_offers(listing->client, FC_AWAIT_LABELS_US);
     const uint64_t pending = count_pending(listing->client);
     fc_json_object(json, NULL);
     fc_json_hash(json, "participant", &listing->participant);

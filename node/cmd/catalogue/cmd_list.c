@@ -148,7 +148,7 @@ static enum fc_exit list(struct fc_cli *cli, struct fc_client *client, void *fro
         return cli->status;
     }
     if (input->detailed)
-        fc_client_await_offers(client);
+        fc_client_await_offers(client, FC_AWAIT_READ_US);
     listing.roots = input->detailed ? fc_signature_roots(cli) : NULL;
     if (input->participant) {
         struct fc_message_participant message;

@@ -695,7 +695,7 @@ static enum fc_exit search(struct fc_cli *cli, struct input *input)
         fc_client_close(client);
         return fc_cli_fail(cli, err, "cannot rebuild the search index");
     }
-    fc_client_await_offers(client);
+    fc_client_await_offers(client, FC_AWAIT_READ_US);
     err = ask(client, input, fc_buf_span(&input->query), !cli->json, &in);
     struct fc_buf answer = {0};
     if (err == FC_OK)

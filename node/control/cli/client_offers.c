@@ -4,11 +4,11 @@
 
 #include "node/os/clock.h"
 
-enum { WAIT_US = 500 * 1000, POLL_US = 3 * 1000, LONG_QUEUE = 2000 };
+enum { POLL_US = 3 * 1000, LONG_QUEUE = 2000 };
 
-bool fc_client_await_offers(struct fc_client *client)
+bool fc_client_await_offers(struct fc_client *client, uint64_t timeout_us)
 {
-    const uint64_t until_us = fc_clock_mono_us() + WAIT_US;
+    const uint64_t until_us = fc_clock_mono_us() + timeout_us;
     struct fc_unpack in;
     while (fc_client_call(client, FC_VERB_PENDING_OFFERS, NULL, &in) == FC_OK) {
         fc_unpack_array(&in, 1, 1);

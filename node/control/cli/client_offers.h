@@ -8,7 +8,9 @@
 
 /* Gives the node a moment to take in what was just published, unless it has a long queue. Without a
  * running node, all pending work is done. Returns whether nothing is pending. */
-bool fc_client_await_offers(struct fc_client *client);
+bool fc_client_await_offers(struct fc_client *client, uint64_t timeout_us);
+/* Before a read, which a busy node must not delay much; and before reporting on labels. */
+enum { FC_AWAIT_READ_US = 500 * 1000, FC_AWAIT_LABELS_US = 5 * 1000 * 1000 };
 /* Replaces what `out` held. */
 FC_MUST_USE enum fc_err fc_client_extras(struct fc_client *client,
                                          const struct fc_hash *participant,

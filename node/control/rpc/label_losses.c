@@ -8,7 +8,7 @@
 
 /* One address may serve every offer of a feed, and the event loop must not read them all. */
 enum { COUNTED_MAX = FC_OPS_MAX };
-enum { LOSS_FIELDS = 5, CHANGE_FIELDS = 4 };
+enum { LOSS_FIELDS = 5, CHANGE_FIELDS = 3 };
 
 void fc_label_losses_finish(struct fc_label_losses *losses)
 {
@@ -115,7 +115,6 @@ void fc_planned_change_pack(const struct fc_planned_change *change, struct fc_bu
     fc_pack_array(out, CHANGE_FIELDS);
     fc_pack_uint(out, change->kind);
     fc_message_put_hash(out, &change->key_hash);
-    fc_pack_uint(out, change->status);
     fc_pack_bin(out, change->document);
 }
 
@@ -125,7 +124,6 @@ struct fc_planned_change fc_planned_change_unpack(struct fc_unpack *in)
     fc_unpack_array(in, CHANGE_FIELDS, CHANGE_FIELDS);
     change.kind = (enum fc_op_kind)fc_unpack_uint(in, FC_OP_DELETE);
     change.key_hash = fc_message_get_hash(in);
-    change.status = (enum fc_status)fc_unpack_uint(in, FC_STATUS_REVOKED);
     change.document = fc_unpack_bin(in, FC_REQUEST_BYTES_MAX);
     return change;
 }

@@ -310,14 +310,10 @@ void fc_offers_get_entry(struct fc_http_call *call)
     job->json = fc_json_create();
     if (!read_entry(call, &certificate->participant, job) || !fc_http_ruleset(call, &job->rules))
         return;
-    struct fc_planned_change change = {
-        .kind = FC_OP_DELETE, .key_hash = job->entry.key_hash, .status = FC_STATUS_DEPRECATED};
+    const struct fc_planned_change change = {.kind = FC_OP_DELETE, .key_hash = job->entry.key_hash};
     fc_json_object(job->json, NULL);
     fc_api_label_losses_json(call, &certificate->participant, change, job->json,
                              "deleting_ends_labels");
-    change.kind = FC_OP_STATUS;
-    fc_api_label_losses_json(call, &certificate->participant, change, job->json,
-                             "deprecating_ends_labels");
     fc_http_work(call, describe, reply);
 }
 
@@ -358,6 +354,22 @@ void fc_offers_get_groups(struct fc_http_call *call)
     fc_api_reply_json(call, json, err, "the groups cannot be read");
 }
 
+/* Describes the document again with the entries that its published version links. */
+static bool add_linked(struct fc_http_call *call, const struct fc_hash *participant,
+                       struct fc_offer_extras *extras, struct fc_files *files,
+                       struct fc_document *document)
+{
+    if (!document->about.has_links || !document->key)
+        return true;
+    struct fc_replica *replica = fc_http_replica_if_readable(call);
+    const struct fc_hash key_hash = fc_key_hash(fc_span_str(document->key));
+    if (!replica || fc_offer_extras_get(replica, participant, &key_hash, extras) != FC_OK)
+        return true;
+    files->extras.supplement = fc_buf_span(&extras->supplement);
+    fc_document_finish(document);
+    return fc_show_describe(files, document);
+}
+
 void fc_offers_post_preview(struct fc_http_call *call)
 {
     struct fc_files files = {.key = fc_span_str(""), .now_ms = fc_http_now_ms(call)};
@@ -365,13 +377,15 @@ void fc_offers_post_preview(struct fc_http_call *call)
     struct fc_error fault;
     struct fc_request_reader reader;
     struct fc_document document = {0};
+    struct fc_offer_extras extras = {0};
     struct fc_hash participant;
     if (!fc_http_param_hash(call, "participant", &participant))
         return;
     /* The body is read as publishing would read it, for example without a byte order mark. */
     const bool readable =
         fc_documents_single(fc_http_body(call), &decoded, &files.content, &fault) == FC_OK &&
-        fc_show_describe(&files, &document);
+        fc_show_describe(&files, &document) &&
+        add_linked(call, &participant, &extras, &files, &document);
     struct fc_json *json = fc_json_create();
     fc_json_object(json, NULL);
     enum fc_err err = fc_description_with_rows_json(json, readable ? &document : NULL, NULL, files,
@@ -383,6 +397,7 @@ void fc_offers_post_preview(struct fc_http_call *call)
         fc_api_label_losses_json(call, &participant, change, json, "ends_labels");
     }
     fc_document_finish(&document);
+    fc_offer_extras_finish(&extras);
     fc_buf_finish(&decoded);
     fc_json_end(json);
     fc_api_reply_json(call, json, err, "the document cannot be described");

@@ -155,7 +155,7 @@ static void author(struct fc_http_call *call, const struct target *target, const
                                        .content_count = content ? 1 : 0,
                                        .condition =
                                            writing->conditional ? &writing->condition : NULL};
-        const struct fc_planned_change change = {op->kind, op->key_hash, op->status,
+        const struct fc_planned_change change = {op->kind, op->key_hash,
                                                  content ? content->bytes : fc_span(NULL, 0)};
         fc_api_find_label_losses(call, &target->participant, change, &writing->losses);
         fc_http_write(call, write, then_authored);

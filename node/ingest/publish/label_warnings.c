@@ -74,10 +74,9 @@ void fc_label_warnings_before_write(struct fc_publisher *publisher, const struct
         return;
     for (uint32_t i = 0; i < write->op_count; i++) {
         const struct fc_op *op = &write->ops[i];
-        if (op->kind != FC_OP_PUT)
-            add_change(publisher->labels, (struct fc_planned_change){.kind = op->kind,
-                                                                     .key_hash = op->key_hash,
-                                                                     .status = op->status});
+        if (op->kind == FC_OP_DELETE)
+            add_change(publisher->labels,
+                       (struct fc_planned_change){.kind = op->kind, .key_hash = op->key_hash});
     }
     for (uint32_t i = 0; i < write->content_count; i++) {
         const struct fc_content *content = &write->contents[i];

@@ -161,7 +161,7 @@ bool fc_sent_labels_report(struct fc_sent_labels *sent, struct fc_publisher *pub
     report_revealed(sent, publisher);
     const bool checked = sent->labels <= CHECKED_LABELS_MAX &&
                          sent->documents <= CHECKED_DOCUMENTS_MAX &&
-                         fc_client_await_offers(publisher->client);
+                         fc_client_await_offers(publisher->client, FC_AWAIT_LABELS_US);
     for (size_t i = 0; checked && i < sent->offers.len / sizeof *listed; i++)
         found += report_offer(sent, publisher, &listed[i]);
     if (found < sent->labels)

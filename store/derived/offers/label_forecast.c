@@ -11,7 +11,7 @@ struct dropped {
 
 struct effects {
     const struct fc_label_forecast *forecast;
-    struct fc_buf edited, deactivated; /* H(key) */
+    struct fc_buf edited, deleted; /* H(key) */
     struct fc_buf dropped;
     struct fc_buf keys; /* by which the offers are found */
     struct fc_buf held;
@@ -107,11 +107,10 @@ static enum fc_err add_change(struct effects *effects, struct fc_replica *replic
                               const struct fc_planned_change *change)
 {
     struct summary before = {0}, after = {0};
-    if (change->kind == FC_OP_STATUS) {
-        if (change->status != FC_STATUS_ACTIVE)
-            add_key(effects, &effects->deactivated, &change->key_hash);
+    if (change->kind == FC_OP_STATUS)
         return FC_OK;
-    }
+    if (change->kind == FC_OP_DELETE)
+        fc_buf_append(&effects->deleted, &change->key_hash, sizeof change->key_hash);
     fc_buf_clear(&effects->held);
     enum fc_err err = fc_replica_content(replica, &effects->forecast->participant,
                                          &change->key_hash, &effects->held);
@@ -168,7 +167,8 @@ static bool keeps_scheme(const struct effects *effects, const struct fc_attested
     return false;
 }
 
-/* Sets the cause and the entry, if the offer's text changes. */
+/* Sets the cause and the entry, if the offer's text changes. A linked entry that goes only leaves
+ * its facts unknown. */
 static bool find_edit(const struct effects *effects, struct fc_forecast_loss *loss)
 {
     struct fc_span rest = loss->offer->supplement;
@@ -180,8 +180,8 @@ static bool find_edit(const struct effects *effects, struct fc_forecast_loss *lo
     }
     while (fc_supplement_next(&rest, &linked)) {
         const struct fc_hash hash = fc_key_hash(linked.key);
-        if (linked.statements.len > 0 &&
-            (has_hash(&effects->edited, &hash) || has_hash(&effects->deactivated, &hash))) {
+        if (linked.statements.len > 0 && has_hash(&effects->edited, &hash) &&
+            !has_hash(&effects->deleted, &hash)) {
             loss->cause = FC_LOSS_LINKED;
             loss->entry = linked.key;
             return true;
@@ -212,12 +212,12 @@ static enum fc_err check_offer(void *ctx, const struct fc_attested_offer *offer)
 
 static enum fc_err check_offers(struct effects *effects, struct fc_replica *replica)
 {
-    if (effects->edited.failed || effects->deactivated.failed || effects->dropped.failed ||
+    if (effects->edited.failed || effects->deleted.failed || effects->dropped.failed ||
         effects->keys.failed)
         return FC_E_NOMEM;
     const size_t size = sizeof(struct dropped);
     sort_hashes(&effects->edited);
-    sort_hashes(&effects->deactivated);
+    sort_hashes(&effects->deleted);
     effects->dropped.len = size * fc_sort_unique(effects->dropped.data, effects->dropped.len / size,
                                                  size, compare_dropped);
     return fc_offers_bound_to(replica, &effects->forecast->participant,
@@ -236,7 +236,7 @@ enum fc_err fc_label_forecast_run(const struct fc_label_forecast *forecast,
     if (err == FC_OK)
         err = check_offers(&effects, replica);
     fc_buf_finish(&effects.edited);
-    fc_buf_finish(&effects.deactivated);
+    fc_buf_finish(&effects.deleted);
     fc_buf_finish(&effects.dropped);
     fc_buf_finish(&effects.keys);
     fc_buf_finish(&effects.held);

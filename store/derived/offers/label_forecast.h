@@ -8,13 +8,12 @@
 struct fc_planned_change {
     enum fc_op_kind kind;
     struct fc_hash key_hash;
-    enum fc_status status;   /* of FC_OP_STATUS */
     struct fc_span document; /* of FC_OP_PUT */
 };
 
 enum fc_loss_cause {
     FC_LOSS_OFFER,   /* the offer is edited or deleted */
-    FC_LOSS_LINKED,  /* an entry that it uses is edited, deleted or no longer active */
+    FC_LOSS_LINKED,  /* an entry that it uses is edited */
     FC_LOSS_CARRIER, /* the label itself goes; it still counts if another feed has a copy */
 };
 struct fc_forecast_loss { /* valid during the callback */

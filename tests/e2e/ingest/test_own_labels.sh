@@ -2,7 +2,6 @@
 # What a provider is told about its labels: why one does not count, which ones to renew, which ones
 # a change ends, and which ones reveal a restricted offer.
 . "$(dirname "$0")/../lib.sh"
-require python3 jq curl
 here=$(cd "$(dirname "$0")/.." && pwd)
 o=https://shop.example
 
@@ -133,9 +132,9 @@ said "the change to $o/site ends the label .* on $o/b$"
 run labels
 said "The offer uses $o/site, which the label does not list"
 run publish site.ndjson
-run set-status deprecated $o/site
-said "the change to $o/site ends the label"
-run set-status active $o/site
+run delete $o/site
+if grep -q "ends the label" out; then fail "a deleted link ends no label: $(cat out)"; fi
+run publish site.ndjson
 run delete $o/a
 said "the change to $o/a ends the label"
 run publish a.ndjson

@@ -7,9 +7,15 @@ import { send } from "../session.js";
 import { accountPath } from "./parts.js";
 /** @import { LabelAlert, LabelLosses, Page } from "./types.js" */
 
+/**
+ * The end of a period is exclusive, and its days are in UTC.
+ * @type {(end: string) => string}
+ */
+const lastDay = (end) => date(`${new Date(Date.parse(end) - 1).toISOString().slice(0, 10)}T12:00`);
+
 /** @type {(page: Page, alert: LabelAlert) => HTMLElement} */
 function alertItem(page, alert) {
-  const what = t(`own_label.${alert.reason}`, { date: alert.valid_until && date(alert.valid_until) });
+  const what = t(`own_label.${alert.reason}`, { date: alert.valid_until && lastDay(alert.valid_until) });
   const link = alert.key_hash && h("a", { href: entryLink(page.participant.participant, alert.key_hash) }, h("bdi", {}, alert.key));
   return h("li", {}, h("strong", {}, alert.text), " (", h("bdi", {}, alert.issuer_name), "): ", what,
     h("p", { class: "small" }, link || page.participant.name, alert.offers > 1 && ` · ${t("own_label.offers", { count: alert.offers })}`));

@@ -27,7 +27,7 @@ async function change(page, hit, status) {
   if (entry.version !== hit.version) throw new Problem(412, "CONDITION", "");
   const headers = { "If-Match": `"${entry.etag}"` };
   const warning = entry.source ? ` ${t("offers.locked.source", { name: entry.source })}` : "";
-  const losses = lossNotice(status ? entry.deprecating_ends_labels : entry.deleting_ends_labels);
+  const losses = status ? undefined : lossNotice(entry.deleting_ends_labels);
   if (status !== "active" && !await confirmed(t(status ? "offers.deprecate_ask" : "offers.delete_ask", { name: nameOf(hit) }) + warning, t(status ? "offers.deprecate" : "offers.delete"), losses)) return false;
   await (status ? send("PUT", `${path}/status`, { json: { status }, headers }) : send("DELETE", path, { headers }));
   return true;
