@@ -43,6 +43,13 @@ def credential(key, kind, issuer, subject, **more):
             "credentialSubject": {"id": key + "#cs", **subject}, **more}
 
 
+def revoked_by(status_list):
+    encoded = payload_of(status_list)["credentialSubject"]["encodedList"]
+    bits = gzip.decompress(base64.urlsafe_b64decode(encoded[1:] + "=="))
+    return {8 * at + bit for at, byte in enumerate(bits) if byte
+            for bit in range(8) if byte & 0x80 >> bit}
+
+
 class Signer:
     """An Ed25519 key. With another `secret`, it forges the DID's signatures."""
 
@@ -75,6 +82,15 @@ class Signer:
                 "statusListCredential": status[0], "statusListIndex": str(status[1])}
         return self.sign(label)
 
+    def tagus_label(self, key, listed):
+        """A compliance credential, with one subject for each credential that was submitted."""
+        subjects = [{"type": "gx:labelLevel1" if "Level1" in one["type"][-1] else "gx:compliance",
+                     "id": one["id"], "gx:type": one["type"][-1], "gx:integrity": digest(one),
+                     "gx:integrityNormalization": "RFC8785:JCS"} for one in listed]
+        return self.sign({"@context": CONTEXT, "type": ["VerifiableCredential"], "id": key,
+                          "issuer": self.did, "validFrom": moment(-1), "validUntil": moment(89),
+                          "credentialSubject": subjects})
+
     def status_list(self, key, revoked=(), **more):
         bits = bytearray(LIST_BITS // 8)
         for index in revoked:
@@ -88,8 +104,8 @@ class Signer:
 class Provider:
     """The credentials of a company at https://NAME.example, each an entry of its own."""
 
-    def __init__(self, name, seat="AT", site="FI"):
-        self.base, self.did = f"https://{name}.example/", f"did:web:{name}.example"
+    def __init__(self, name, seat="AT", site="FI", folder=""):
+        self.base, self.did = f"https://{name}.example/{folder}", f"did:web:{name}.example"
         self.address = self.place("address", seat)
         self.site = self.place("site", site)
         self.company = self.make("company", "gx:LegalPerson", {
@@ -113,7 +129,7 @@ class Provider:
         return [self.address, self.site, self.company, self.centre, self.terms]
 
     def offer(self, name, title=None, more=None):
-        return self.make(name, "gx:ServiceOffering", {
+        return self.make(name, "gx:ObjectStorageServiceOffering", {
             "schema:name": title or f"Storage {name}", "gx:providedBy": self.link("company"),
             "gx:aggregationOfResources": [self.link("centre")],
             "gx:legalDocuments": [self.link("terms")], **(more or {})})
@@ -122,3 +138,10 @@ class Provider:
 def lines(documents):
     """A file for `fedcat publish`, with one document on each line."""
     return "".join((one if isinstance(one, str) else json.dumps(one)) + "\n" for one in documents)
+
+
+def presentation(tokens):
+    """One entry with several signed credentials."""
+    return {"@context": CONTEXT[:1], "type": "VerifiablePresentation", "verifiableCredential": [
+        {"@context": CONTEXT[0], "type": "EnvelopedVerifiableCredential",
+         "id": "data:application/vc+jwt," + token} for token in tokens]}

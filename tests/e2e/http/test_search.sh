@@ -129,7 +129,8 @@ finds "nuage" "country:DE clusters"
 printf '{"@context":["https://www.w3.org/ns/credentials/v2"],"id":"https://x.example/self","type":["VerifiableCredential"],"credentialSubject":{"id":"https://cloud.example/participantGrandNuage.json","type":"gx:LegalPerson","gx:name":"Haute Altitude SA","gx:legalAddress":{"gx:countryCode":"LU"}}}' >"$SCRATCH/self.json"
 fc solo publish "$SCRATCH/self.json" >/dev/null
 [ "$(said)" = '["LU","provider","Haute Altitude SA","provider"]' ] || fail "by its entry: $(said)"
-finds "self nuage" country:LU
+finds "self" "country:LU kind:participant"
+finds "nuage" "country:LU kind:service"
 finds "nuage" 'provider:"haute altitude"'
 fc solo delete https://x.example/self >/dev/null
 [ "$(said | jq -r .[0])" = DE ] || fail "after its entry went: $(said)"

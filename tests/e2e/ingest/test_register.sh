@@ -88,7 +88,7 @@ H2;twin.example;hds;Certifié;Backup;-;;;;;X
 S1;SOCIETE NUAGE;SecNumCloud v3.2;Qualifié;Stockage;$o/late $o/a $o/b;01/02/2020;31/01/2099;=Paris;https://hub.example/1;X
 END
 sed 's/$/\r/' french.txt | iconv -f UTF-8 -t WINDOWS-1252 >windows.csv
-{ printf '\xef\xbb\xbf' && cat french.txt; } >bom.csv
+printf '\xef\xbb\xbf' | cat - french.txt >bom.csv
 run 0 register list --out all.csv
 grep -q ",'=Paris," all.csv || fail "a formula was written: $(cat all.csv)"
 run 0 register list --out all.xlsx

@@ -54,6 +54,7 @@ static const struct expectation {
     {"GET /v1/account/participants/{participant}/entries/{key}", OF_A},
     {"POST /v1/account/participants/{participant}/preview", OF_A},
     {"GET /v1/account/participants/{participant}/groups", OF_A},
+    {"GET /v1/account/participants/{participant}/labels", OF_A},
     {"GET /v1/account/participants/{participant}/restricted", OF_A},
     {"GET /v1/account/participants/{participant}/sheet", OF_A},
     {"POST /v1/account/participants/{participant}/sheet", OF_A},
