@@ -6,6 +6,7 @@ import re
 import time
 
 import reading_keys
+from cloud import check_attested
 from documents import LARGE_FILES
 from federation import MARKER, key_hash
 from interfaces import FEEDS, INTERFACES, LIST, SEARCH, Refused
@@ -113,11 +114,18 @@ def check_sources(node):
                         f"and the model {wanted or 'none'}")
 
 
+def check_assembled(node):
+    """An offer is found by the old title of an entry that it links until it is assembled again."""
+    if (node.get("/v1/search?limit=0") or {}).get("pending_offers") and not node.full:
+        raise Violation("5 offers are not assembled", f"at {node}")
+
+
 def check_spelling(federation, node, marker):
     """A search for a misspelt marker must not suggest it."""
     typo = marker[:-1] + "z"
     if not node.is_under_test() or "spelling" in federation.without:
         return
+    eventually(ANSWER_SECONDS, check_assembled, node)
     for path in (f"/v1/search?q={typo}", f"/v1/search?q={marker[:-2]}*", f"/?q={typo}"):
         answer = node.request("GET", path, token=node.token("guest"), quiet=True)
         if answer.status not in (200, 503):
@@ -225,6 +233,8 @@ def check_answers(federation, thoroughly):
         for reader in filter(None, readers_at(federation, node)):
             if federation.feed(reader).expired_at and node.is_under_test():  # it has no tokens
                 seen |= check_list(federation, node, LIST, reader)
+        if node.is_under_test() and node in thoroughly:
+            check_attested(federation, node)
         if node.is_under_test() and "parts" not in federation.without:
             check_large_datasets(federation, node, [it for it in federation.providers()
                                                     if node in (*thoroughly, it.signer)])

@@ -199,6 +199,7 @@ class Federation:
         self.intruders = set()  # node keys that only a replaced feed key has added
         self.dead = set()  # Model.dead() when the federation last settled
         self.busy = set()  # the participants that write most
+        self.clouds, self.register_keys = {}, set()  # see cloud.py
         self.kill_after = None  # for the next writer's node
         self.replaced_hubs = set()
         self.settle_times, self.names = [], 0

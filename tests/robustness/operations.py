@@ -4,6 +4,7 @@ An operation takes the federation and the step's random choices. It acts as the 
 the model what it did, and returns "done", "refused" or "unknown". It may raise Skip before that.
 """
 
+import attestations
 import charters
 import governance
 import maintenance
@@ -103,6 +104,13 @@ OPERATIONS = {
     "harvest-own-key": (0.7, sources.on_source(sources.harvest_own_key)),
     "limit-rate": (0.7, sources.on_source(sources.limit_rate)),
     "sign-offline": (2, writes.sign_offline),
+    "link": (2, attestations.link),
+    "label": (2, attestations.label),
+    "change-linked": (1, attestations.with_label(attestations.change_linked)),
+    "revoke-label": (0.7, attestations.with_label(attestations.revoke_label)),
+    "delete-status-list": (0.5, attestations.with_label(attestations.delete_status_list)),
+    "register": (1, attestations.with_label(attestations.import_register)),
+    "issuers": (2, attestations.change_issuers),
     "group": (7, readers.change_group),
     "replace-reading-key": (2, readers.replace_reading_key),
     "lend-reading-key": (3, readers.lend_reading_key),
@@ -167,6 +175,8 @@ PREPARED_BY = {
     "revoke-on-page": ["pin", "settle"],
     "move-large-by-put": ["settle"],
     "pin": ["dispute"],
+    "revoke-label": ["issuers"],
+    "register": ["issuers"],
     "retired-governor": ["rotate", "settle"],
     "start": ["stop"],
 }

@@ -60,7 +60,7 @@ def import_export(federation, step):
     text = (federation.site.folder / step.pick(writer.participant.sheets)).read_text("utf-8-sig")
     rows = list(csv.reader(io.StringIO(text)))
     row = rows[step.pick(n for n, it in enumerate(rows) if n and "/portal/" not in it[0]
-                         and it[0] != rows[n - 1][0])]
+                         and "/cloud/" not in it[0] and it[0] != rows[n - 1][0])]
     marker = row[rows[0].index("Title")] = federation.new_marker(step, writer.participant, row[0])
     csv.writer(edited := io.StringIO()).writerows(rows)
     outcome = send_sheet(writer, step, edited.getvalue(), None).outcome
