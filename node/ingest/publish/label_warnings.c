@@ -21,7 +21,7 @@ struct fc_label_warnings {
 };
 
 /* Asks what the collected changes would end. A node of an earlier release refuses. */
-static void ask(struct fc_publisher *publisher)
+static void request_forecast(struct fc_publisher *publisher)
 {
     struct fc_label_warnings *warnings = publisher->labels;
     struct fc_buf arguments = {0};
@@ -56,7 +56,7 @@ static bool may_lose_labels(struct fc_publisher *publisher)
         publisher->labels = calloc(1, sizeof *publisher->labels);
         if (!publisher->labels)
             return false;
-        ask(publisher);
+        request_forecast(publisher);
         take_forecast(publisher->labels);
     }
     return publisher->labels->is_attested;
@@ -84,7 +84,7 @@ void fc_label_warnings_before_write(struct fc_publisher *publisher, const struct
                                                                  .key_hash = content->key_hash,
                                                                  .document = content->bytes});
     }
-    ask(publisher);
+    request_forecast(publisher);
 }
 
 void fc_label_warnings_after_write(struct fc_publisher *publisher, const struct fc_write *write,
@@ -113,7 +113,7 @@ void fc_label_warnings_preview(struct fc_publisher *publisher, const char *key,
                                           .key_hash = fc_key_hash(fc_span_str(key)),
                                           .document = document});
     if (warnings->change_count >= PREVIEW_CHANGES || warnings->changes.len >= PREVIEW_BYTES) {
-        ask(publisher);
+        request_forecast(publisher);
         take_forecast(warnings);
     }
 }
@@ -180,7 +180,7 @@ void fc_label_warnings_report(struct fc_publisher *publisher)
     if (!warnings)
         return;
     if (warnings->change_count > 0) {
-        ask(publisher);
+        request_forecast(publisher);
         take_forecast(warnings);
     }
     const bool labels_were_checked = fc_sent_labels_report(&warnings->sent, publisher);

@@ -34,7 +34,8 @@ static const struct fc_stmt_node *node_for(const struct fc_document *document, c
     return strcmp(key, iri) == 0 ? document->about.node : NULL;
 }
 
-static struct fc_span keep(struct fc_offer_run *run, struct fc_span bytes, enum fc_err *err)
+static struct fc_span copy_to_arena(struct fc_offer_run *run, struct fc_span bytes,
+                                    enum fc_err *err)
 {
     const char *copy = bytes.len > 0 ? fc_arena_copy(&run->arena, bytes) : "";
     if (!copy)
@@ -60,9 +61,9 @@ static enum fc_err take_statements(struct search *search, const struct fc_stored
     err = node ? fc_graft_pack(&document.statements, node, &packed) : FC_E_MISSING;
     if (err == FC_OK) {
         struct fc_linked_entry *entry = &out->target.entry;
-        entry->statements = keep(search->run, fc_buf_span(&packed), &err);
+        entry->statements = copy_to_arena(search->run, fc_buf_span(&packed), &err);
         entry->issuer =
-            keep(search->run, fc_span_str(document.issuer ? document.issuer : ""), &err);
+            copy_to_arena(search->run, fc_span_str(document.issuer ? document.issuer : ""), &err);
         out->is_supporting = document.about.is_supporting;
     }
     fc_buf_finish(&packed);
@@ -91,8 +92,8 @@ static enum fc_err read_candidate(struct search *search, struct fc_offer_layer *
     if (err != FC_OK)
         return err;
     struct fc_linked_entry *entry = &out->target.entry;
-    entry->iri = keep(search->run, fc_span_str(search->iri), &err);
-    entry->key = keep(search->run, stored.entry.key, &err);
+    entry->iri = copy_to_arena(search->run, fc_span_str(search->iri), &err);
+    entry->key = copy_to_arena(search->run, stored.entry.key, &err);
     entry->commitment = stored.entry.commitment;
     entry->is_restricted = layer->replica->derived;
     return err;
@@ -178,7 +179,7 @@ static enum fc_err search_feed(struct fc_offer_run *run, const struct fc_hash *p
     if (err == FC_OK)
         err = fc_buf_check(&search.lookups.watched);
     if (err == FC_OK)
-        out->watched = keep(run, fc_buf_span(&search.lookups.watched), &err);
+        out->watched = copy_to_arena(run, fc_buf_span(&search.lookups.watched), &err);
     fc_offer_job_finish(&search.lookups);
     fc_arena_finish(&search.scratch);
     return err;

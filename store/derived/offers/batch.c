@@ -165,8 +165,8 @@ static enum fc_err read_document(struct fc_offer_run *run, struct fc_offer_job *
     return err;
 }
 
-/* Keeps the own name first, and each of the others once. */
-static void tidy_watched(struct fc_buf *watched)
+/* Keeps the entry's own name first, and each of the other names once. */
+static void deduplicate_watched(struct fc_buf *watched)
 {
     uint32_t *names = (uint32_t *)(void *)watched->data;
     const size_t count = watched->len / sizeof *names,
@@ -191,7 +191,7 @@ static enum fc_err refresh(struct fc_offer_run *run, struct fc_offer_job *job,
     if (err == FC_OK)
         err = fc_supplement_get(layer->txn, stored.generation, &stored.entry.key_hash, &supplement);
     job->reassembled = err == FC_OK && !fc_span_eq(supplement, fc_buf_span(&job->supplement));
-    tidy_watched(&job->watched);
+    deduplicate_watched(&job->watched);
     return err;
 }
 

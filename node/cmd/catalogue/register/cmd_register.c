@@ -153,7 +153,7 @@ static enum fc_exit change(struct fc_cli *cli, struct fc_publisher *publisher,
                                  : withdraw(cli, publisher, input);
 }
 
-static enum fc_exit work(struct fc_cli *cli, struct fc_client *client, void *ctx)
+static enum fc_exit run_subcommand(struct fc_cli *cli, struct fc_client *client, void *ctx)
 {
     const struct input *input = ctx;
     struct fc_publisher publisher;
@@ -183,6 +183,6 @@ const struct fc_command fc_command_register = {
     .options = options,
     .check = check,
     .input = &(struct input){.word = NULL},
-    .work = work,
+    .work = run_subcommand,
     .run = fc_client_run_command,
 };

@@ -38,7 +38,7 @@ bool fc_issuer_equals(const struct fc_issuer *a, const struct fc_issuer *b)
     return strcmp(a->name, b->name) == 0 && includes(a, b) && includes(b, a);
 }
 
-static void put(FILE *out, const char *text)
+static void print_escaped(FILE *out, const char *text)
 {
     fc_terminal_put(out, fc_span_str(text), INT_MAX, false);
 }
@@ -49,14 +49,14 @@ static void print_schemes(const struct fc_issuer *issuer, const struct fc_issuer
     fprintf(out, "%smay attest ", indent);
     for (uint32_t i = 0; i < issuer->scheme_count; i++) {
         fputs(i > 0 ? ", " : "", out);
-        put(out, issuer->schemes[i]);
+        print_escaped(out, issuer->schemes[i]);
         fputs(has_scheme(before, issuer->schemes[i]) ? "" : " (new)", out);
     }
     for (uint32_t i = 0; i < before->scheme_count; i++) {
         if (has_scheme(issuer, before->schemes[i]))
             continue;
         fputs(", ", out);
-        put(out, before->schemes[i]);
+        print_escaped(out, before->schemes[i]);
         fputs(" (removed)", out);
     }
     fputc('\n', out);
@@ -79,13 +79,13 @@ void fc_issuer_print(const struct fc_issuer *issuer, const struct fc_issuer *bef
 {
     if (!before)
         before = issuer;
-    put(out, issuer->name);
+    print_escaped(out, issuer->name);
     if (strcmp(issuer->name, before->name) != 0) {
         fprintf(out, "\n%sformerly ", indent);
-        put(out, before->name);
+        print_escaped(out, before->name);
     }
     fprintf(out, "\n%s%s", indent, issuer->is_participant ? "register of participant " : "");
-    put(out, issuer->id);
+    print_escaped(out, issuer->id);
     fputc('\n', out);
     print_schemes(issuer, before, indent, out);
     print_keys(issuer, before, indent, out);
