@@ -211,8 +211,8 @@ static enum fc_exit run(struct fc_cli *cli, struct fc_client *client, void *from
 {
     const struct input *input = from;
     struct listing listing = {.cli = cli, .client = client, .only_problems = input->problems};
-    enum fc_exit status =
-        fc_client_participant_or_operator(cli, client, input->participant, &listing.participant);
+    enum fc_exit status = fc_client_participant_or_operator(cli, client, input->participant,
+                                                            "a participant", &listing.participant);
     if (status != FC_EXIT_OK)
         return status;
     const enum fc_err err = fc_reindex_if_outdated(cli, client);

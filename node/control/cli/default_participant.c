@@ -1,7 +1,8 @@
 #include "node/control/cli/default_participant.h"
 
 enum fc_exit fc_client_participant_or_operator(struct fc_cli *cli, struct fc_client *client,
-                                               const char *name, struct fc_hash *id)
+                                               const char *name, const char *argument,
+                                               struct fc_hash *id)
 {
     struct fc_message_status status;
     if (name)
@@ -13,6 +14,6 @@ enum fc_exit fc_client_participant_or_operator(struct fc_cli *cli, struct fc_cli
     *id = status.operator_id;
     if (!fc_hash_is_zero(id))
         return FC_EXIT_OK;
-    fc_cli_warn(cli, "this node's operator is not admitted: specify a participant");
+    fc_cli_warn(cli, "this node's operator is not admitted: specify %s", argument);
     return FC_EXIT_USAGE;
 }

@@ -6,6 +6,7 @@
 
 #include "node/cmd/catalogue/export/export_dcat.h"
 #include "node/control/cli/client_restricted.h"
+#include "node/control/cli/default_participant.h"
 #include "store/core/record/part.h"
 #include "store/model/description/document.h"
 #include "store/util/os/file.h"
@@ -57,23 +58,6 @@ static enum fc_err add_entry(void *ctx, const struct fc_message_entry *entry, en
     return err;
 }
 
-static enum fc_exit find_participant(struct fc_cli *cli, struct fc_client *client, const char *name,
-                                     struct fc_hash *id)
-{
-    struct fc_message_status status;
-    if (name)
-        return fc_client_find_participant(cli, client, name, id) == FC_OK ? FC_EXIT_OK
-                                                                          : cli->status;
-    enum fc_err err = fc_client_status(client, &status);
-    if (err != FC_OK)
-        return fc_client_fail(cli, client, err, "export");
-    *id = status.operator_id;
-    if (!fc_hash_is_zero(id))
-        return FC_EXIT_OK;
-    fc_cli_warn(cli, "a spreadsheet holds the offers of one participant: specify --participant");
-    return FC_EXIT_USAGE;
-}
-
 static enum fc_err stop_at_first(void *ctx, const struct fc_own_offer *offer)
 {
     (void)ctx, (void)offer;
@@ -86,7 +70,8 @@ enum fc_exit fc_export_sheet(struct fc_cli *cli, struct fc_client *client, const
     struct work work = {0};
     struct fc_buf bytes = {0};
     struct fc_hash id;
-    enum fc_exit status = find_participant(cli, client, participant, &id);
+    enum fc_exit status =
+        fc_client_participant_or_operator(cli, client, participant, "--participant", &id);
     if (status != FC_EXIT_OK)
         return status;
     enum fc_err err = fc_sheet_export_create(&work.sheet);
