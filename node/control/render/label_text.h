@@ -2,8 +2,8 @@
 #ifndef FC_NODE_CONTROL_RENDER_LABEL_TEXT_H
 #define FC_NODE_CONTROL_RENDER_LABEL_TEXT_H
 
-#include "node/control/rpc/label_alerts.h"
-#include "node/control/rpc/label_losses.h"
+#include "node/control/rpc/labels/label_alerts.h"
+#include "node/control/rpc/labels/label_losses.h"
 #include "store/util/json/json.h"
 
 enum { FC_LABEL_TEXT_BYTES = 4096 };

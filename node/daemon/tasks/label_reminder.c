@@ -4,7 +4,7 @@
 #include <stdlib.h>
 
 #include "node/control/render/label_text.h"
-#include "node/control/rpc/labels.h"
+#include "node/control/rpc/labels/labels.h"
 
 enum { HOUR_MS = 3600 * 1000, DAY_MS = 24 * HOUR_MS };
 

@@ -1,6 +1,6 @@
 /* A provider's labels and register rows, for commands. The handlers are listed in service.h. */
-#ifndef FC_NODE_CONTROL_RPC_LABELS_H
-#define FC_NODE_CONTROL_RPC_LABELS_H
+#ifndef FC_NODE_CONTROL_RPC_LABELS_LABELS_H
+#define FC_NODE_CONTROL_RPC_LABELS_LABELS_H
 
 #include "node/control/rpc/service.h"
 

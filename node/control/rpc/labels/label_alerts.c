@@ -1,4 +1,4 @@
-#include "node/control/rpc/label_alerts.h"
+#include "node/control/rpc/labels/label_alerts.h"
 
 #include <stdio.h>
 

@@ -1,7 +1,7 @@
 /* Label alerts: the labels and register rows that a provider has to renew, summed up over its
  * active public offers. */
-#ifndef FC_NODE_CONTROL_RPC_LABEL_ALERTS_H
-#define FC_NODE_CONTROL_RPC_LABEL_ALERTS_H
+#ifndef FC_NODE_CONTROL_RPC_LABELS_LABEL_ALERTS_H
+#define FC_NODE_CONTROL_RPC_LABELS_LABEL_ALERTS_H
 
 #include "store/derived/offers/attested_scan.h"
 #include "store/util/limits.h"

@@ -1,4 +1,4 @@
-#include "node/control/rpc/label_losses.h"
+#include "node/control/rpc/labels/label_losses.h"
 
 #include <stdio.h>
 

@@ -1,7 +1,7 @@
 /* Label losses: the labels that changes to a feed would end. Commands and HTTP routes get them
  * here. */
-#ifndef FC_NODE_CONTROL_RPC_LABEL_LOSSES_H
-#define FC_NODE_CONTROL_RPC_LABEL_LOSSES_H
+#ifndef FC_NODE_CONTROL_RPC_LABELS_LABEL_LOSSES_H
+#define FC_NODE_CONTROL_RPC_LABELS_LABEL_LOSSES_H
 
 #include "store/derived/offers/label_forecast.h"
 #include "store/util/limits.h"

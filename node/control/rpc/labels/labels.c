@@ -1,11 +1,11 @@
-#include "node/control/rpc/labels.h"
+#include "node/control/rpc/labels/labels.h"
 
 #include <stdlib.h>
 
 #include "node/control/rpc/call.h"
 #include "node/control/rpc/expiring_certificates.h"
-#include "node/control/rpc/label_alerts.h"
-#include "node/control/rpc/label_losses.h"
+#include "node/control/rpc/labels/label_alerts.h"
+#include "node/control/rpc/labels/label_losses.h"
 #include "node/control/rpc/offers.h"
 #include "store/util/sorted.h"
 
