@@ -111,20 +111,13 @@ static bool is_requested(const struct planning *planning, const struct fc_rewrit
            (entry->is_restricted && set_has(requested, &encrypted));
 }
 
-/* Only the end of the key is compared, so that a client which writes the IRI in another way, as
- * with escaped slashes, does not lose the part. */
 static bool names_part(struct fc_span document, struct fc_span part)
 {
-    const size_t start = fc_part_whole(part).len + 1, len = part.len - start;
-    for (size_t at = 0; at < document.len;) {
-        const uint8_t *found =
-            memmem(document.data + at, document.len - at, part.data + start, len);
-        if (!found)
-            return false;
-        at = (size_t)(found - document.data) + len;
-        if (at == document.len || (document.data[at] != '0' && document.data[at] != '1'))
+    const struct fc_span wanted = fc_part_digits(part);
+    struct fc_span digits;
+    while (fc_part_next_reference(&document, &digits))
+        if (fc_span_eq(digits, wanted))
             return true;
-    }
     return false;
 }
 
@@ -168,7 +161,8 @@ static enum fc_err plan_single_part(const struct planning *planning)
         planning->plan->is_done = part->op->kind == FC_OP_DELETE && rewrite->owner.locked == FC_OK;
         return FC_OK;
     }
-    if (!is_put && rewrite->request->asker == FC_ASKER_FORCING)
+    if (!is_put && (rewrite->request->asker == FC_ASKER_FORCING ||
+                    !fc_part_can_belong_to(fc_part_whole(planning->key))))
         return FC_OK;
     struct related dataset;
     enum fc_err err = related_open(planning, fc_part_whole(planning->key), &dataset);
@@ -382,7 +376,7 @@ static enum fc_err plan_other_part(struct planning *planning, struct fc_span key
 }
 
 /* Even under the smallest quota of operations, a dataset can be deleted. A part that is left is
- * never shown, and the next import deletes it. */
+ * listed as a stray entry, and the next import deletes it. */
 static void fit_into_quota(const struct planning *planning)
 {
     const struct fc_group_rewrite *rewrite = planning->rewrite;

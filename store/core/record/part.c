@@ -3,6 +3,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "store/core/record/restricted.h"
+
 static const char mark[] = "fedcat-part-";
 enum { MARK = sizeof mark - 1 };
 
@@ -23,6 +25,17 @@ struct fc_span fc_part_whole(struct fc_span key)
     if (memcmp(key.data + len + 1, mark, MARK) != 0 || key.data[len] != (has_fragment ? '/' : '#'))
         return fc_span(NULL, 0);
     return fc_span(key.data, len);
+}
+
+bool fc_part_can_belong_to(struct fc_span whole)
+{
+    return !fc_part_is(whole) && !fc_restricted_is(whole);
+}
+
+struct fc_span fc_part_digits(struct fc_span key)
+{
+    const size_t start = fc_part_whole(key).len + 1 + MARK;
+    return fc_span(key.data + start, key.len - start);
 }
 
 char *fc_part_key(struct fc_span whole, uint64_t place, unsigned count)
@@ -72,4 +85,17 @@ static enum fc_err stop(void *ctx, struct fc_span key)
 bool fc_part_has(struct fc_span whole, struct fc_span document)
 {
     return fc_part_named(whole, document, stop, NULL) == FC_E_AGAIN;
+}
+
+bool fc_part_next_reference(struct fc_span *text, struct fc_span *digits)
+{
+    const uint8_t *found = text->len > 0 ? memmem(text->data, text->len, mark, MARK) : NULL;
+    if (!found)
+        return false;
+    const uint8_t *start = found + MARK, *at = start, *end = text->data + text->len;
+    while (at < end && is_digit(*at))
+        at++;
+    *digits = fc_span(start, (size_t)(at - start));
+    *text = fc_span(at, (size_t)(end - at));
+    return true;
 }

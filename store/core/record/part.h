@@ -1,7 +1,7 @@
 /* Entry parts. A dataset's description may exceed the size of one entry; the rest is stored in
  * parts, which are entries of the same feed that the dataset's main entry refers to. Parts are
- * replicated, signed and proven like other entries, but never shown on their own: searches, lists
- * and interfaces skip them.
+ * replicated, signed and proven like other entries, but searches, lists and interfaces skip them.
+ * Only a part that nothing stands for is listed (store/derived/strays/strays.h).
  *
  * A part's key is the main entry's key, "#" (or "/" if that key has a "#"), "fedcat-part-" and
  * binary digits. The digits identify the part: a part "01" that grows too large is split into "010"
@@ -19,6 +19,11 @@ static inline bool fc_part_is(struct fc_span key)
 {
     return fc_part_whole(key).len > 0;
 }
+/* Whether an entry with this key can have parts: parts cannot, nor can restricted offers, groups
+ * and reading keys. */
+bool fc_part_can_belong_to(struct fc_span whole);
+/* The digits of a part's key, borrowed from it. */
+struct fc_span fc_part_digits(struct fc_span key);
 /* A part's key, NUL-terminated; free it. The digits are the first `count` bits of `place`. NULL:
  * out of memory. */
 char *fc_part_key(struct fc_span whole, uint64_t place, unsigned count);
@@ -30,5 +35,9 @@ FC_MUST_USE enum fc_err fc_part_named(struct fc_span whole, struct fc_span docum
                                       void *ctx);
 bool fc_part_has(struct fc_span whole,
                  struct fc_span document); /* whether it refers to any parts */
+/* Advances `text` past its next reference to a part, and borrows that part's digits. False: there
+ * is none. Only the end of a key is looked for, so that a client which writes the IRI in another
+ * way, as with escaped slashes, does not lose the part. */
+bool fc_part_next_reference(struct fc_span *text, struct fc_span *digits);
 
 #endif
