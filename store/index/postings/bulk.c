@@ -8,6 +8,7 @@
 #include "store/index/analyser/team.h"
 #include "store/index/postings/lexicon.h"
 #include "store/index/postings/merge_priv.h"
+#include "store/index/postings/part_rows.h"
 #include "store/index/postings/priv.h"
 #include "store/index/postings/tails.h"
 #include "store/index/postings/word_prefixes.h"
@@ -367,8 +368,10 @@ static enum fc_err add_one(struct fc_bulk *bulk, uint32_t generation,
     struct fc_team_entry given = {.generation = generation, .key_hash = *key_hash, .row = row};
     struct fc_entry entry;
     bool known;
-    if (fc_entry_parse(key_hash, row, &entry) != FC_OK || !fc_index_takes(entry.key))
+    if (fc_entry_parse(key_hash, row, &entry) != FC_OK)
         return FC_OK; /* of a row that is damaged fc_replica_verify tells */
+    if (!fc_index_takes(entry.key))
+        return fc_part_is(entry.key) ? fc_part_row_put(index, generation, &entry) : FC_OK;
     enum fc_err err = keep_known(bulk, generation, key_hash, row, &known);
     if (err != FC_OK || known)
         return err;

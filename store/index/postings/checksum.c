@@ -5,6 +5,7 @@
 
 #include "store/core/replica/priv.h"
 #include "store/index/postings/facet_columns.h"
+#include "store/index/postings/part_rows.h"
 #include "store/index/postings/priv.h"
 #include "store/index/postings/supplements.h"
 #include "store/index/postings/tails.h"
@@ -16,7 +17,7 @@
 /* Facts are hashed with the entry they are of, not with its number, and added up: the order in
  * which they are met does not matter. */
 
-enum { FACT_CONTESTED = 0x40, FACT_NUMBER, FACT_COLUMN = 0x50 /* + enum fc_facet */ };
+enum { FACT_CONTESTED = 0x40, FACT_NUMBER, FACT_PART, FACT_COLUMN = 0x50 /* + enum fc_facet */ };
 
 static uint64_t fact(uint64_t entry, uint8_t tag, struct fc_span bytes)
 {
@@ -33,6 +34,13 @@ static uint64_t entry_of(const struct fc_hash *participant, const struct fc_hash
 static void add_place(struct fc_index_sums *sums, uint64_t entry, uint8_t tag, struct fc_span bytes)
 {
     sums->places += fact(entry, tag, bytes);
+}
+
+static void add_part(struct fc_index_sums *sums, const struct fc_hash *participant,
+                     struct fc_part_row row)
+{
+    add_place(sums, entry_of(participant, &row.part), FACT_PART,
+              fc_span(row.whole.b, sizeof row.whole.b));
 }
 
 static void add_column(struct fc_index_sums *sums, uint64_t entry, unsigned column, uint32_t value)
@@ -99,6 +107,8 @@ static enum fc_err expect_entry(struct expecting *expecting, const struct fc_ent
     struct fc_analyser *analyser = expecting->replica->index->analyser;
     struct fc_kv_prefix_view side;
     struct fc_span frame, supplement;
+    if (fc_part_is(entry->key))
+        add_part(expecting->sums, &expecting->generation.participant, fc_part_row_of(entry));
     if (!fc_index_takes(entry->key))
         return FC_OK;
     enum fc_err err = fc_entry_frame(expecting->txn, expecting->number, entry, &frame);
@@ -473,6 +483,20 @@ static bool is_gone(const void *ctx, uint32_t doc)
     return entry_at(auditing, doc) == 0 || fc_index_row_get(auditing->txn, &purged, &row) == FC_OK;
 }
 
+static enum fc_err each_part(struct auditing *auditing, struct fc_span key, struct fc_span value)
+{
+    struct fc_index_generation generation;
+    struct fc_part_row row;
+    uint32_t number;
+    (void)value;
+    enum fc_err err = fc_part_row_parse(key, &number, &row);
+    if (err == FC_OK)
+        err = fc_index_generation_get(auditing->txn, number, &generation);
+    if (err == FC_OK && generation.state == FC_GENERATION_HELD)
+        add_part(auditing->sums, &generation.participant, row);
+    return err == FC_E_MISSING ? FC_E_CORRUPT : err;
+}
+
 static enum fc_err audit(struct auditing *auditing)
 {
     static const struct {
@@ -486,6 +510,7 @@ static enum fc_err audit(struct auditing *auditing)
         {FC_INDEX_NAME, each_name},       {FC_INDEX_WRITTEN_NAME, each_written},
         {FC_INDEX_DAYS, each_page},       {FC_INDEX_FACET_COLUMNS, each_columns},
         {FC_INDEX_VALUE, each_value},     {FC_INDEX_TAILS, each_tail},
+        {FC_INDEX_PARTS, each_part},
     };
     enum fc_err err = FC_OK;
     for (size_t i = 0; i < sizeof steps / sizeof steps[0] && err == FC_OK; i++)

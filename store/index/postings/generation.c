@@ -5,6 +5,7 @@
 
 #include "store/index/analyser/preanalysis.h"
 #include "store/index/postings/internal.h"
+#include "store/index/postings/part_rows.h"
 #include "store/index/postings/verdict_rows.h"
 
 enum fc_err fc_index_generation_new(struct fc_index *index, uint32_t generation,
@@ -335,6 +336,8 @@ enum fc_err fc_index_generation_tidy(struct fc_index *index, uint32_t generation
         return err;
     struct fc_index_key violations = fc_verdict_key_violation(generation, NULL);
     err = fc_verdict_rows_delete(index, fc_index_span(&violations), left);
+    if (err == FC_OK)
+        err = fc_part_rows_purge(index, generation, left);
     /* PURGED rows may still refer to the generation; they need not be checked. */
     return err == FC_OK && *left > 0 ? delete_generation(index, generation) : err;
 }

@@ -7,6 +7,7 @@
 #include "store/index/analyser/preanalysis.h"
 #include "store/index/postings/facet_columns.h"
 #include "store/index/postings/internal.h"
+#include "store/index/postings/part_rows.h"
 #include "store/index/postings/priv.h"
 #include "store/index/postings/supplements.h"
 #include "store/index/postings/tails.h"
@@ -319,8 +320,10 @@ enum fc_err fc_index_remove(struct fc_index *index, uint32_t generation, const s
     bool had = false;
     if (fc_restricted_is(old->key))
         return FC_OK;
-    if (!fc_index_idle(index) && fc_part_is(old->key))
-        return fc_verdict_rows_forget(index, generation, old->key);
+    if (!fc_index_idle(index) && fc_part_is(old->key)) {
+        enum fc_err err = fc_part_row_delete(index, generation, old);
+        return err == FC_OK ? fc_verdict_rows_forget(index, generation, old->key) : err;
+    }
     enum fc_err err = fc_index_idle(index) ? FC_OK : take_out(index, generation, old, &had);
     return err == FC_OK && had ? fc_index_row_del(index, &by_entry) : err;
 }
@@ -406,8 +409,10 @@ enum fc_err fc_index_put(struct fc_index *index, uint32_t generation, const stru
 {
     if (fc_index_idle(index) || fc_restricted_is(entry->key))
         return FC_OK;
-    if (fc_part_is(entry->key))
-        return fc_verdict_rows_forget(index, generation, entry->key);
+    if (fc_part_is(entry->key)) {
+        enum fc_err err = fc_part_row_put(index, generation, entry);
+        return err == FC_OK ? fc_verdict_rows_forget(index, generation, entry->key) : err;
+    }
     if (content.keeps && !content.frame.data)
         return touch(index, generation, old, entry);
     if (entry->state != FC_CONTENT_PRESENT)

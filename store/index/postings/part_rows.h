@@ -1,0 +1,30 @@
+/* Part rows: an index of each generation's parts (store/core/record/part.h), so that they can be
+ * found without reading its other entries. A row's key is FC_INDEX_PARTS, the generation, H(main
+ * entry's key) and H(part's key); it has no value. The main entry need not exist. */
+#ifndef FC_STORE_INDEX_POSTINGS_PART_ROWS_H
+#define FC_STORE_INDEX_POSTINGS_PART_ROWS_H
+
+#include "store/index/postings/priv.h"
+
+struct fc_part_row {
+    struct fc_hash whole, part; /* H(key) of each */
+};
+struct fc_part_row fc_part_row_of(const struct fc_entry *part);
+/* FC_E_CORRUPT: it is not the key of a part row. */
+FC_MUST_USE enum fc_err fc_part_row_parse(struct fc_span key, uint32_t *generation,
+                                          struct fc_part_row *out);
+
+/* These need the write transaction. The row may exist already, or be gone. */
+FC_MUST_USE enum fc_err fc_part_row_put(struct fc_index *index, uint32_t generation,
+                                        const struct fc_entry *part);
+FC_MUST_USE enum fc_err fc_part_row_delete(struct fc_index *index, uint32_t generation,
+                                           const struct fc_entry *part);
+/* Deletes at most `*left` rows of a generation, and subtracts their number. */
+FC_MUST_USE enum fc_err fc_part_rows_purge(struct fc_index *index, uint32_t generation,
+                                           uint32_t *left);
+
+/* Appends a `struct fc_part_row` for each part of the generation. `txn` is the index's view. */
+FC_MUST_USE enum fc_err fc_part_rows_read(struct fc_txn *txn, uint32_t generation,
+                                          struct fc_buf *rows);
+
+#endif
