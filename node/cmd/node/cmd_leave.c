@@ -266,10 +266,8 @@ struct keys {
 /* The node would publish a part of the federation's rules again if it were deleted. */
 static bool carries_rules(const struct fc_message_entry *entry)
 {
-    char any[FC_CARRIER_KEY_BYTES];
-    struct fc_span pattern = fc_carrier_key(&(struct fc_hash){{0}}, any), key = entry->entry.key;
-    size_t prefix = strcspn(any, "0"); /* up to the hash */
-    return key.len == pattern.len && memcmp(key.data, pattern.data, prefix) == 0;
+    struct fc_hash piece;
+    return fc_carrier_piece(entry->entry.key, &piece);
 }
 
 static enum fc_err count_one(void *ctx, const struct fc_message_entry *entry)

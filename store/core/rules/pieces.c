@@ -103,6 +103,23 @@ enum fc_err fc_rules_section(struct fc_replica *replica, struct fc_span name, st
     return fc_rules_section_data(replica, &ruling.held->takedown.commitment, out);
 }
 
+/* Appends a manifest's hash, and those of its pieces if `read` finds the manifest. */
+static enum fc_err list_manifest(struct fc_replica *replica, const struct fc_hash *hash,
+                                 enum fc_err (*read)(struct fc_replica *replica,
+                                                     const struct fc_hash *hash,
+                                                     struct fc_buf *out),
+                                 struct fc_buf *hashes)
+{
+    struct fc_buf bytes = {0};
+    struct fc_manifest manifest;
+    fc_buf_append(hashes, hash->b, sizeof hash->b);
+    enum fc_err err = read(replica, hash, &bytes);
+    if (err == FC_OK && fc_manifest_parse(fc_buf_span(&bytes), &manifest) == FC_OK)
+        fc_buf_append(hashes, manifest.hashes.data, manifest.hashes.len);
+    fc_buf_finish(&bytes);
+    return err == FC_OK || err == FC_E_MISSING ? fc_buf_check(hashes) : err;
+}
+
 struct listing {
     struct fc_replica *replica;
     struct fc_buf *hashes;
@@ -111,21 +128,29 @@ struct listing {
 static enum fc_err list_section(void *ctx, const struct fc_ruling *ruling)
 {
     struct listing *listing = ctx;
-    const struct fc_hash *hash = &ruling->held->takedown.commitment;
-    struct fc_buf bytes = {0};
-    struct fc_manifest manifest;
     if (ruling->rule.kind != FC_RULE_SECTION)
         return FC_OK;
-    fc_buf_append(listing->hashes, hash->b, sizeof hash->b);
-    enum fc_err err = fc_piece_kept(listing->replica, hash, &bytes);
-    if (err == FC_OK && fc_manifest_parse(fc_buf_span(&bytes), &manifest) == FC_OK)
-        fc_buf_append(listing->hashes, manifest.hashes.data, manifest.hashes.len);
-    fc_buf_finish(&bytes);
-    return err == FC_OK || err == FC_E_MISSING ? fc_buf_check(listing->hashes) : err;
+    return list_manifest(listing->replica, &ruling->held->takedown.commitment, fc_piece_kept,
+                         listing->hashes);
 }
 
 enum fc_err fc_pieces_in_force(struct fc_replica *replica, struct fc_buf *hashes)
 {
     struct listing listing = {replica, hashes};
     return fc_ledger_rulings(replica->ledger, &replica->federation, list_section, &listing);
+}
+
+enum fc_err fc_pieces_of_held_rules(struct fc_replica *replica, struct fc_buf *hashes)
+{
+    const size_t count = fc_ledger_record_count(replica->ledger);
+    enum fc_err err = FC_OK;
+    for (size_t i = 0; i < count && err == FC_OK; i++) {
+        const struct fc_held *held = fc_ledger_record_at(replica->ledger, i);
+        struct fc_rule rule;
+        if (held->record.type == FC_RECORD_TAKEDOWN &&
+            fc_hash_eq(&held->takedown.participant, &replica->federation) &&
+            fc_rule_read(held->takedown.reason, &rule) && rule.kind == FC_RULE_SECTION)
+            err = list_manifest(replica, &held->takedown.commitment, fc_piece_find, hashes);
+    }
+    return err;
 }

@@ -6,6 +6,8 @@
 
 enum { FORMAT = 1, HASH_BYTES = sizeof(struct fc_hash) };
 
+static const char carrier_prefix[] = "urn:fedcat:rules:";
+
 static uint32_t piece_count(uint64_t size)
 {
     return (uint32_t)((size + FC_SECTION_PIECE_BYTES - 1) / FC_SECTION_PIECE_BYTES);
@@ -27,8 +29,17 @@ struct fc_span fc_carrier_key(const struct fc_hash *piece, char out[FC_CARRIER_K
 {
     char hex[65];
     fc_hex(piece->b, HASH_BYTES, hex);
-    snprintf(out, FC_CARRIER_KEY_BYTES, "urn:fedcat:rules:%s#fedcat-part-0", hex);
+    snprintf(out, FC_CARRIER_KEY_BYTES, "%s%s#fedcat-part-0", carrier_prefix, hex);
     return fc_span_str(out);
+}
+
+bool fc_carrier_piece(struct fc_span key, struct fc_hash *piece)
+{
+    const size_t start = sizeof carrier_prefix - 1, digits = 2 * sizeof piece->b;
+    char expected[FC_CARRIER_KEY_BYTES];
+    return key.len > start + digits &&
+           fc_span_unhex(fc_span(key.data + start, digits), piece->b, HASH_BYTES) &&
+           fc_span_eq(key, fc_carrier_key(piece, expected));
 }
 
 enum fc_err fc_manifest_write(struct fc_span data, struct fc_buf *out)

@@ -29,8 +29,10 @@ struct fc_hash fc_piece_hash(struct fc_span piece);
 /* The piece of `data` that starts at index x FC_SECTION_PIECE_BYTES. */
 struct fc_span fc_piece_at(struct fc_span data, uint32_t index);
 /* The key of the entry that carries it, stored in `out`. It is the key of a part
- * (store/core/record/part.h), so that no list, search or export shows the entry. */
+ * (store/core/record/part.h), so that no search or export shows the entry. */
 struct fc_span fc_carrier_key(const struct fc_hash *piece, char out[FC_CARRIER_KEY_BYTES]);
+/* The reverse. False: it is not the key of a carrier. */
+bool fc_carrier_piece(struct fc_span key, struct fc_hash *piece);
 
 /* Appends the piece or manifest with this hash. */
 typedef enum fc_err fc_piece_fetch(void *ctx, const struct fc_hash *hash, struct fc_buf *out);
