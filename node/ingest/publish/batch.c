@@ -8,6 +8,7 @@
 #include "node/control/cli/faults.h"
 #include "node/ingest/publish/upload.h"
 #include "node/os/call_queue.h"
+#include "store/core/record/part.h"
 #include "store/core/record/record.h"
 #include "store/model/description/cache.h"
 #include "store/model/description/description.h"
@@ -267,6 +268,14 @@ enum fc_err fc_batch_flush(struct fc_batch *batch)
     return err;
 }
 
+/* After a part, the window grows by up to one delta, so that the part's dataset joins it. */
+static bool window_is_full(const struct fc_batch *batch, const char *last_key)
+{
+    const size_t bytes = fc_spool_bytes(batch->gathering);
+    const size_t excess = fc_part_is(fc_span_str(last_key)) ? FC_BATCH_DELTA_BYTES : 0;
+    return bytes >= batch->window_bytes && bytes - batch->window_bytes >= excess;
+}
+
 static enum fc_err append(struct fc_batch *batch, const char *place, struct fc_span bytes,
                           const struct fc_document *document, enum fc_status status)
 {
@@ -281,7 +290,7 @@ static enum fc_err append(struct fc_batch *batch, const char *place, struct fc_s
     if (err != FC_OK)
         return err;
     batch->added++;
-    if (fc_spool_bytes(batch->gathering) >= batch->window_bytes)
+    if (window_is_full(batch, document->key))
         return turn(batch);
     /* What ended the sending ends the reading. */
     return fc_call_is_done(&batch->call) ? fc_batch_wait(batch) : FC_OK;

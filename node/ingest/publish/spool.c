@@ -14,7 +14,7 @@ enum { BLOCK_BYTES = 8 * 1024 * 1024, BLOCKS_SMALL = 1, BLOCK_BYTES_LARGE = 2 * 
 
 /* Locates a document: a `struct head`, its three strings, then its bytes. */
 struct row {
-    uint64_t order; /* prefix of its key's hash; the maximum for a dataset with parts */
+    uint64_t order; /* see order_of */
     uint32_t block, at;
 };
 struct head {
@@ -83,6 +83,20 @@ static void add(struct block *block, const void *bytes, size_t len)
     block->len += len;
 }
 
+/* A prefix of the key's hash, in the lower half of the range. The upper half has datasets with
+ * parts at odd numbers, and their parts at the number before. */
+static uint64_t order_of(const struct fc_spooled *document)
+{
+    const uint64_t upper_half = 1ULL << 63;
+    const struct fc_span key = fc_span_str(document->key);
+    if (fc_part_is(key)) {
+        const struct fc_hash whole = fc_key_hash(fc_part_whole(key));
+        return (fc_get_be64(whole.b) | upper_half) & ~1ULL;
+    }
+    const uint64_t prefix = fc_get_be64(document->key_hash.b);
+    return fc_part_has(key, document->bytes) ? prefix | upper_half | 1 : prefix >> 1;
+}
+
 enum fc_err fc_spool_add(struct fc_spool *spool, const struct fc_spooled *document)
 {
     const char *const texts[] = {document->place, document->key, document->media_type};
@@ -97,10 +111,8 @@ enum fc_err fc_spool_add(struct fc_spool *spool, const struct fc_spooled *docume
     struct block *block = find_room(spool, len);
     if (!block || !fc_spill_room(spool->rows, spool->count, spool->cap))
         return FC_E_NOMEM;
-    const bool has_parts = fc_part_has(fc_span_str(document->key), document->bytes);
     spool->rows[spool->count++] =
-        (struct row){has_parts ? UINT64_MAX : fc_get_be64(document->key_hash.b),
-                     (uint32_t)(block - spool->blocks), (uint32_t)block->len};
+        (struct row){order_of(document), (uint32_t)(block - spool->blocks), (uint32_t)block->len};
     add(block, &head, sizeof head);
     for (size_t i = 0; i < 3; i++)
         add(block, texts[i], lens[i]);
@@ -161,6 +173,12 @@ void fc_spool_take(struct fc_spool *spool)
     assert(spool->next < spool->count);
     spool->next++;
     fc_resident_step();
+}
+
+void fc_spool_put_back(struct fc_spool *spool, size_t count)
+{
+    assert(count <= spool->next);
+    spool->next -= count;
 }
 
 void fc_spool_clear(struct fc_spool *spool)

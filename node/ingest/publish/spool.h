@@ -1,6 +1,7 @@
 /* Spool: buffers a window of documents for publication and returns them in the store's key order,
  * so that the store writes each page once instead of once per delta. Datasets with parts come last,
- * because the node moves any part that has not reached its dataset's audience by then. */
+ * each directly after its parts: the node moves any part that has not reached its dataset's
+ * audience by then, and a part is a stray entry until its dataset arrives. */
 #ifndef FC_NODE_INGEST_PUBLISH_SPOOL_H
 #define FC_NODE_INGEST_PUBLISH_SPOOL_H
 
@@ -26,6 +27,7 @@ void fc_spool_sort(struct fc_spool *spool);
 /* Peeks at the next document, which is valid until the spool is cleared. False: there is none. */
 bool fc_spool_front(const struct fc_spool *spool, struct fc_spooled *out);
 void fc_spool_take(struct fc_spool *spool);
+void fc_spool_put_back(struct fc_spool *spool, size_t count); /* of those taken last */
 void fc_spool_clear(struct fc_spool *spool);
 
 #endif

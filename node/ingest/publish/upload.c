@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "node/os/clock.h"
+#include "store/core/record/part.h"
 #include "store/util/os/memory_budget.h"
 
 enum {
@@ -145,6 +146,24 @@ static bool fits_restricted(const struct fc_shipment *shipment, size_t content_b
             content_bytes + count * RESTRICTED_PADDED_BYTES <= RESTRICTED_DELTA_BYTES);
 }
 
+static bool is_part(const struct fc_spooled *item)
+{
+    return fc_part_is(fc_span_str(item->key));
+}
+
+/* Leaves the parts at the end of a full delta for the next one, which has their dataset: other
+ * nodes would list them as strays in between. */
+static void put_back_parts(struct fc_shipment *shipment, struct fc_spool *spool)
+{
+    uint32_t kept = shipment->count;
+    while (kept > 0 && is_part(&shipment->items[kept - 1]))
+        kept--;
+    if (kept == 0) /* the dataset needs several deltas */
+        return;
+    fc_spool_put_back(spool, shipment->count - kept);
+    shipment->count = kept;
+}
+
 /* Takes adjacent entries for a full delta. */
 static void take_items(struct fc_shipment *shipment, struct fc_spool *spool)
 {
@@ -166,7 +185,10 @@ static void take_items(struct fc_shipment *shipment, struct fc_spool *spool)
         fc_spool_take(spool);
         shipment->count++;
     }
-    shipment->is_bulk = shipment->is_bulk || fc_spool_front(spool, &(struct fc_spooled){0});
+    if (fc_spool_front(spool, &(struct fc_spooled){0})) {
+        shipment->is_bulk = true;
+        put_back_parts(shipment, spool);
+    }
 }
 
 /* Puts the items of one delta in input order, in which they are reported. */
@@ -197,14 +219,14 @@ static size_t next_delta_bytes(struct fc_shipment *shipment)
     return fc_pace_next(&shipment->pace, changes, fc_clock_mono_us());
 }
 
-/* As one delta, or as several while others write. */
+/* As one delta, or as several while others write. Parts stay with their dataset. */
 static enum fc_err send_items(struct fc_shipment *shipment)
 {
     enum fc_err err = FC_OK;
     bool full = false;
     for (uint32_t from = 0, to = 0; err == FC_OK && from < shipment->count; from = to) {
         size_t bytes = 0, wanted = next_delta_bytes(shipment);
-        while (to < shipment->count && bytes < wanted)
+        while (to < shipment->count && (bytes < wanted || is_part(&shipment->items[to - 1])))
             bytes += shipment->items[to++].bytes.len + FC_PACE_ENTRY_BYTES;
         make_ops(shipment, from, to);
         err = send_range(shipment, from, to, &full);

@@ -13,6 +13,7 @@
 #include <unistd.h>
 
 #include "node/ingest/publish/batch.h"
+#include "store/core/record/part.h"
 
 struct seen {
     size_t faults;
@@ -274,12 +275,60 @@ static void what_ends_the_run_is_heard_later(void **state)
     fc_batch_destroy(batch);
 }
 
+static bool has_key(const struct fc_op *ops, uint32_t count, struct fc_span key)
+{
+    for (uint32_t i = 0; i < count; i++)
+        if (fc_span_eq(ops[i].key, key))
+            return true;
+    return false;
+}
+
+static enum fc_err send_whole_datasets(void *ctx, const struct fc_op *ops, uint32_t op_count,
+                                       const struct fc_content *contents, uint32_t content_count,
+                                       uint32_t *changed)
+{
+    for (uint32_t i = 0; i < op_count; i++)
+        assert_true(!fc_part_is(ops[i].key) || has_key(ops, op_count, fc_part_whole(ops[i].key)));
+    return send(ctx, ops, op_count, contents, content_count, changed);
+}
+
+/* Otherwise other nodes would list the parts as strays until the dataset arrives. */
+static void parts_share_a_delta_with_their_dataset(void **state)
+{
+    enum { DATASETS = 15, BYTES = 720 * 1024 }; /* the first window fills within a dataset */
+    static const char *const endings[] = {"#fedcat-part-0", "#fedcat-part-1", ""};
+    (void)state;
+    struct seen seen = {0};
+    struct fc_batch *batch = NULL;
+    const struct fc_batch_config config = {.ops_max = 100,
+                                           .ctx = &seen,
+                                           .send = send_whole_datasets,
+                                           .explain = explain,
+                                           .fault = fault};
+    char *text = malloc(BYTES + 1);
+    assert_non_null(text);
+    assert_int_equal(fc_batch_create(&config, &batch), FC_OK);
+    for (unsigned i = 0; i < 3 * DATASETS; i++) {
+        const int head = snprintf(
+            text, BYTES, "{\"id\":\"urn:x:%u%s\",\"hasPart\":\"urn:x:%u#fedcat-part-0\",\"a\":\"",
+            i / 3, endings[i % 3], i / 3);
+        memset(text + head, 'a', (size_t)(BYTES - head));
+        memcpy(text + BYTES - 2, "\"}", 3);
+        assert_int_equal(fc_batch_add(batch, "place", fc_span(text, BYTES)), FC_OK);
+    }
+    assert_int_equal(fc_batch_flush(batch), FC_OK);
+    assert_int_equal(fc_batch_counts(batch).published, 3 * DATASETS);
+    fc_batch_destroy(batch);
+    free(text);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(batches_are_split),
         cmocka_unit_test(large_documents_fill_a_batch),
         cmocka_unit_test(more_is_put_in_order_for_a_large_feed),
+        cmocka_unit_test(parts_share_a_delta_with_their_dataset),
         cmocka_unit_test(the_good_ones_go_through),
         cmocka_unit_test(many_keys_are_remembered),
         cmocka_unit_test(who_reads_on_hears_the_same),
