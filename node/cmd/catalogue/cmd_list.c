@@ -45,12 +45,12 @@ struct listing {
     struct fc_client *client;
     const struct input *input;
     struct fc_roots *roots;
+    bool has_parts; /* the current feed */
 };
 
 static bool wanted(const struct input *input, const struct fc_message_entry *entry)
 {
-    return !fc_part_is(entry->entry.key) &&
-           (!input->status || input->status == entry->entry.status) &&
+    return (!input->status || input->status == entry->entry.status) &&
            (!input->prefix || fc_span_begins(entry->entry.key, fc_span_str(input->prefix)));
 }
 
@@ -59,6 +59,7 @@ static enum fc_err print_entry(struct listing *listing, const struct fc_message_
 {
     char state[FC_SHOW_STATE_BYTES], version[FC_VERSION_TEXT_BYTES];
     struct fc_credential credential;
+    const bool is_stray = fc_part_is(entry->entry.key);
     if (files) {
         enum fc_err err =
             fc_signature_check(listing->client, files->content, listing->roots, &credential);
@@ -69,6 +70,8 @@ static enum fc_err print_entry(struct listing *listing, const struct fc_message_
         struct fc_json *json = fc_json_create();
         fc_json_object(json, NULL);
         fc_show_entry_json(json, entry);
+        if (is_stray)
+            fc_json_bool(json, "stray", true);
         if (files) {
             fc_show_document_json(json, "about", files);
             fc_signature_json(json, &credential);
@@ -79,6 +82,8 @@ static enum fc_err print_entry(struct listing *listing, const struct fc_message_
     printf("  %-12s %-8s %8" PRIu64 "  ", fc_show_entry_state(entry, state),
            fc_version_text(entry->entry.version, version), entry->entry.size);
     fc_terminal_put(stdout, entry->entry.key, FC_KEY_BYTES_MAX, false);
+    if (is_stray)
+        fputs("  stray", stdout);
     if (files) {
         fputs("\n               ", stdout);
         fc_show_document_line(files, stdout);
@@ -113,6 +118,15 @@ static enum fc_err show_entry(void *ctx, const struct fc_message_entry *entry)
     return err;
 }
 
+static enum fc_err show_unless_part(void *ctx, const struct fc_message_entry *entry)
+{
+    struct listing *listing = ctx;
+    if (!fc_part_is(entry->entry.key))
+        return show_entry(listing, entry);
+    listing->has_parts = true;
+    return FC_OK;
+}
+
 static enum fc_err show_feed(void *ctx, const struct fc_message_participant *message)
 {
     struct listing *listing = ctx;
@@ -132,7 +146,11 @@ static enum fc_err show_feed(void *ctx, const struct fc_message_participant *mes
                message->feed.entries, fc_cli_entries(message->feed.entries),
                fc_show_participant_state(&participant, now_ms, state));
     }
-    return fc_client_entries_all(listing->client, &id, show_entry, listing);
+    listing->has_parts = false;
+    enum fc_err err = fc_client_entries_all(listing->client, &id, show_unless_part, listing);
+    if (err == FC_OK && listing->has_parts)
+        err = fc_client_strays(listing->client, &id, show_entry, listing);
+    return err;
 }
 
 static enum fc_exit list(struct fc_cli *cli, struct fc_client *client, void *from)
@@ -164,7 +182,9 @@ static enum fc_exit list(struct fc_cli *cli, struct fc_client *client, void *fro
 const struct fc_command fc_command_list = {
     .name = "list",
     .summary = "List entries by feed, with the age of each feed",
-    .help = "--json prints one object per line.",
+    .help = "The parts of a large dataset and of the rules are left out. A part that belongs to "
+            "neither is listed at the end of its feed, marked as stray. --json prints one object "
+            "per line.",
     .example = "fedcat list --participant \"Nordlicht Cloud\" --status active",
     .options = options,
     .check = check,

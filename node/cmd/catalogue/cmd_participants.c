@@ -7,15 +7,33 @@
 #include "node/os/clock.h"
 #include "node/os/terminal.h"
 
+struct listing {
+    struct fc_cli *cli;
+    struct fc_client *client;
+    bool lacks_counts;
+};
+
 static enum fc_err show(void *ctx, const struct fc_message_participant *message)
 {
-    struct fc_cli *cli = ctx;
+    struct listing *listing = ctx;
+    struct fc_cli *cli = listing->cli;
     struct fc_show_participant participant;
+    uint64_t strays;
+    const enum fc_err counted = fc_client_stray_count(listing->client, &message->id, &strays);
+    if (counted != FC_OK && counted != FC_E_AGAIN) {
+        return counted;
+    }
+    listing->lacks_counts = listing->lacks_counts || counted != FC_OK;
     fc_show_participant_read(message, &participant);
     if (cli->json) {
         struct fc_json *json = fc_json_create();
         fc_json_object(json, NULL);
         fc_show_participant_json(json, &participant);
+        if (counted == FC_OK) {
+            fc_json_uint(json, "stray_entries", strays);
+        } else {
+            fc_json_null(json, "stray_entries");
+        }
         fc_json_end(json);
         return fc_cli_print_json_line(json);
     }
@@ -29,9 +47,13 @@ static enum fc_err show(void *ctx, const struct fc_message_participant *message)
     fc_terminal_put(stdout, participant.certificate.name, 32, true);
     fputs("  ", stdout);
     fc_terminal_put(stdout, participant.certificate.country, 2, true);
-    printf("  %8" PRIu64 "  %-8s  %-8s  %s\n", message->feed.entries,
+    printf("  %8" PRIu64 "  %-8s  %-8s  %s", message->feed.entries,
            message->feed.version ? fc_version_text(message->feed.version, version) : "-", age,
            fc_show_participant_state(&participant, now_ms, state));
+    if (strays > 0) {
+        printf(", %" PRIu64 " stray %s", strays, fc_cli_entries(strays));
+    }
+    putchar('\n');
     return FC_OK;
 }
 
@@ -42,7 +64,12 @@ static enum fc_exit list(struct fc_cli *cli, struct fc_client *client, void *inp
         printf("%s%-12s  %-32s  %-2s  %8s  %-8s  %-8s  %s%s\n", fc_cli_bold(cli), "ID", "NAME", "",
                "ENTRIES", "VERSION", "SIGNED", "STATE", fc_cli_plain(cli));
     }
-    enum fc_err err = fc_client_participants(client, show, cli);
+    struct listing listing = {.cli = cli, .client = client};
+    enum fc_err err = fc_client_participants(client, show, &listing);
+    if (err == FC_OK && listing.lacks_counts && !cli->json) {
+        fc_cli_note(cli, "stray entries are not counted until a node of this release has built the "
+                         "search index");
+    }
     return err == FC_OK ? FC_EXIT_OK : fc_client_fail(cli, client, err, "participants");
 }
 
@@ -50,8 +77,9 @@ const struct fc_command fc_command_participants = {
     .name = "participants",
     .summary = "List the participants and the state of their feeds",
     .help = "States: ok; contested (its owner signed two different heads with the same version); "
-            "frozen; revoked; expired; silent (no heartbeat for three intervals). --json prints "
-            "one object per line.",
+            "frozen; revoked; expired; silent (no heartbeat for three intervals). Stray "
+            "entries have the key of a part but belong to no dataset or rule; fedcat list shows "
+            "them. --json prints one object per line.",
     .example = "fedcat participants --json",
     .work = list,
     .run = fc_client_run_command,

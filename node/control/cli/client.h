@@ -114,6 +114,14 @@ FC_MUST_USE enum fc_err fc_client_entries_all(
 FC_MUST_USE enum fc_err fc_client_entries(
     struct fc_client *client, const struct fc_hash *participant,
     enum fc_err (*each)(void *ctx, const struct fc_message_entry *entry), void *ctx);
+/* The feed's stray entries (store/derived/strays/strays.h). A node of an earlier release reports
+ * none. */
+FC_MUST_USE enum fc_err fc_client_strays(
+    struct fc_client *client, const struct fc_hash *participant,
+    enum fc_err (*each)(void *ctx, const struct fc_message_entry *entry), void *ctx);
+/* As fc_strays_count. FC_E_AGAIN also if the node is of an earlier release. */
+FC_MUST_USE enum fc_err fc_client_stray_count(struct fc_client *client,
+                                              const struct fc_hash *participant, uint64_t *count);
 /* The entries under a key, in one feed or (NULL) in all. FC_E_MISSING. */
 FC_MUST_USE enum fc_err fc_client_find(
     struct fc_client *client, const struct fc_hash *participant, struct fc_span key,

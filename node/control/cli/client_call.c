@@ -159,7 +159,8 @@ struct list {
     enum fc_verb verb;
     const struct fc_hash *participant; /* of entries */
     struct fc_hash last;
-    uint64_t after; /* of records */
+    struct fc_span last_key; /* of strays; borrowed from the last page */
+    uint64_t after;          /* of records */
     bool begun;
     enum fc_err (*take)(struct list *list, struct fc_unpack *in);
     union {
@@ -178,6 +179,8 @@ static void put_place(const struct list *list, struct fc_buf *arguments)
     }
     if (list->verb == FC_VERB_RECORDS) {
         fc_pack_uint(arguments, list->after);
+    } else if (list->verb == FC_VERB_STRAYS) {
+        fc_pack_str(arguments, list->begun ? list->last_key : fc_span_str(""));
     } else {
         fc_message_put_hash_or_nil(arguments, list->begun ? &list->last : NULL);
     }
@@ -242,6 +245,7 @@ static enum fc_err take_entry(struct list *list, struct fc_unpack *in)
     struct fc_message_entry entry;
     fc_message_get_entry(in, &entry);
     list->last = entry.entry.key_hash;
+    list->last_key = entry.entry.key;
     return in->err == FC_OK ? list->each.entry(list->ctx, &entry) : in->err;
 }
 
@@ -278,6 +282,39 @@ enum fc_err fc_client_entries_all(struct fc_client *client, const struct fc_hash
                         .each.entry = each,
                         .ctx = ctx};
     return take_all(client, &list);
+}
+
+enum fc_err fc_client_strays(struct fc_client *client, const struct fc_hash *participant,
+                             enum fc_err (*each)(void *ctx, const struct fc_message_entry *entry),
+                             void *ctx)
+{
+    struct list list = {.verb = FC_VERB_STRAYS,
+                        .participant = participant,
+                        .take = take_entry,
+                        .each.entry = each,
+                        .ctx = ctx};
+    enum fc_err err = take_all(client, &list);
+    return err == FC_E_FORMAT && !list.begun ? FC_OK : err; /* it does not know the verb */
+}
+
+enum fc_err fc_client_stray_count(struct fc_client *client, const struct fc_hash *participant,
+                                  uint64_t *count)
+{
+    struct fc_buf arguments = {0};
+    struct fc_unpack in;
+    *count = 0;
+    fc_pack_array(&arguments, 1);
+    fc_message_put_hash(&arguments, participant);
+    enum fc_err err = fc_client_call(client, FC_VERB_STRAY_COUNT, &arguments, &in);
+    if (err != FC_OK) {
+        return err == FC_E_FORMAT ? FC_E_AGAIN : err;
+    }
+    fc_unpack_array(&in, 1, 1);
+    if (fc_unpack_nil(&in)) {
+        return FC_E_AGAIN;
+    }
+    *count = fc_unpack_uint(&in, UINT64_MAX);
+    return fc_unpack_end(&in);
 }
 
 enum fc_err fc_client_read_as(struct fc_cli *cli, struct fc_client *client, const char *who)

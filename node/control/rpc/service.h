@@ -100,6 +100,10 @@ enum {
                                                    [[block...], more] */                           \
     X(COVERED, covered, 61, false)              /* [participant, H(key) or nil, scan, after or     \
                                                    nil] -> [[ENTRY...], more] */                   \
+    X(STRAYS, strays, 65, false)                /* [participant, after key or "", max] ->          \
+                                                   [[ENTRY...], more] */                           \
+    X(STRAY_COUNT, stray_count, 66, false)      /* [participant] -> [count, or nil while the index \
+                                                   is built] */                                    \
     X(SCRUB, scrub, 50, false)                  /* [ticket, or 0 to ask for a pass] -> [ticket,    \
                                                    done]; a running node only begins */            \
     X(COMPARE, compare, 47, false)              /* [node key] -> [] */                             \

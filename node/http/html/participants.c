@@ -8,6 +8,7 @@
 #include "node/http/html/title.h"
 #include "node/http/i18n/locale.h"
 #include "node/http/rows/sources.h"
+#include "store/derived/strays/listing.h"
 #include "store/model/description/document.h"
 
 enum { PAGE_PARTICIPANTS = 500, PAGE_ENTRIES = 100 };
@@ -149,7 +150,7 @@ void fc_page_participant(struct fc_http_call *call)
     page.unlisted = resumed;
     size_t before = page.main.len;
     enum fc_err err =
-        fc_replica_entries_listed(replica, &it.id, resumed ? &after : NULL, put_entry, &list);
+        fc_listing_entries(replica, &it.id, resumed ? &after : NULL, put_entry, &list);
     if (page.main.len == before)
         fc_markup(&page.main, page.words, "<li>{participant.no_entries}</li>\n");
     fc_markup(&page.main, NULL, "</ul>\n");

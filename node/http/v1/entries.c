@@ -7,7 +7,9 @@
 #include "node/http/server/views.h"
 #include "node/http/v1/v1.h"
 #include "store/core/proof/proof.h"
+#include "store/core/record/part.h"
 #include "store/core/record/restricted.h"
+#include "store/derived/strays/listing.h"
 
 /* -- one entry --------------------------------------------------------------------------------- */
 
@@ -245,8 +247,13 @@ static enum fc_err list_one(void *ctx, const struct fc_entry *entry)
     page->left--;
     page->last = entry->key_hash;
     const struct fc_readable readable = {.replica = page->replica};
-    fc_api_entry_json(page->json, page->root, &readable, page->replica, page->participant, entry,
-                      page->about);
+    fc_json_object(page->json, NULL);
+    fc_api_entry_members(page->json, page->root, &readable, page->replica, page->participant, entry,
+                         page->about);
+    if (fc_part_is(entry->key)) {
+        fc_json_bool(page->json, "stray", true);
+    }
+    fc_json_end(page->json);
     return FC_OK;
 }
 
@@ -271,8 +278,7 @@ static void get_entries(struct fc_http_call *call)
     enum fc_err err = FC_OK;
     if (participant.feed.version) {
         fc_api_note_feed(call, page.replica, &participant.feed);
-        err =
-            fc_replica_entries_listed(page.replica, &id, resumed ? &after : NULL, list_one, &page);
+        err = fc_listing_entries(page.replica, &id, resumed ? &after : NULL, list_one, &page);
     }
     fc_json_end(page.json);
     fc_show_id_json(page.json, "next", page.more ? page.last.b : NULL);

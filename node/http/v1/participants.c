@@ -9,6 +9,7 @@
 #include "node/http/server/text.h"
 #include "node/http/v1/v1.h"
 #include "store/core/ledger/preview.h"
+#include "store/derived/strays/strays.h"
 #include "store/search/read/entry_counts.h"
 
 /* NULL if the index cannot tell at the moment. */
@@ -77,6 +78,17 @@ static void participant_json(struct fc_json *json, const struct fc_message_parti
     }
 }
 
+static void stray_count_json(struct fc_json *json, struct fc_replica *replica,
+                             const struct fc_hash *participant)
+{
+    uint64_t count;
+    if (fc_strays_count(replica, participant, &count) == FC_OK) {
+        fc_json_uint(json, "stray_entries", count);
+    } else {
+        fc_json_null(json, "stray_entries");
+    }
+}
+
 static void get_participants(struct fc_http_call *call)
 {
     struct fc_hash after, last = {{0}};
@@ -105,6 +117,7 @@ static void get_participants(struct fc_http_call *call)
             good = fc_message_participant_of(replica, &participant, &message) == FC_OK;
             fc_json_object(json, NULL);
             participant_json(json, &message, counts, NULL);
+            stray_count_json(json, replica, &participant.id);
             fc_json_end(json);
         }
     }
@@ -144,6 +157,7 @@ static void get_participant(struct fc_http_call *call)
         struct fc_search_counts *counts = counts_of(replica);
         fc_json_object(json, NULL);
         participant_json(json, &participant, counts, replica);
+        stray_count_json(json, replica, &id);
         fc_search_counts_destroy(counts);
         const enum fc_err err = holder_json(json, call, replica, &id, with_rows);
         fc_json_end(json);

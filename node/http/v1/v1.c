@@ -218,9 +218,10 @@ static void decrypted_json(struct fc_json *json, const char *root,
     fc_buf_finish(&hold);
 }
 
-void fc_api_entry_json(struct fc_json *json, const char *root, const struct fc_readable *readable,
-                       struct fc_replica *from, const struct fc_hash *participant,
-                       const struct fc_entry *entry, const struct fc_api_about *about)
+void fc_api_entry_members(struct fc_json *json, const char *root,
+                          const struct fc_readable *readable, struct fc_replica *from,
+                          const struct fc_hash *participant, const struct fc_entry *entry,
+                          const struct fc_api_about *about)
 {
     char path[FC_API_ENTRY_PATH_BYTES];
     struct fc_replica *replica = readable->replica;
@@ -236,7 +237,6 @@ void fc_api_entry_json(struct fc_json *json, const char *root, const struct fc_r
                                                  &hold, &encrypted) == FC_OK;
     if (linked) /* only this one is signed */
         message.entry.commitment = encrypted.commitment;
-    fc_json_object(json, NULL);
     fc_show_entry_json(json, &message);
     fc_json_hash(json, "key_hash", &entry->key_hash);
     fc_json_text(json, "href", fc_api_entry_path(root, participant, &entry->key_hash, path));
@@ -257,6 +257,14 @@ void fc_api_entry_json(struct fc_json *json, const char *root, const struct fc_r
         about_json(json, replica, from, &message, about);
     if (about && about->signature)
         negotiation_json(json, about->interop, readable, from, participant, entry);
+}
+
+void fc_api_entry_json(struct fc_json *json, const char *root, const struct fc_readable *readable,
+                       struct fc_replica *from, const struct fc_hash *participant,
+                       const struct fc_entry *entry, const struct fc_api_about *about)
+{
+    fc_json_object(json, NULL);
+    fc_api_entry_members(json, root, readable, from, participant, entry, about);
     fc_json_end(json);
 }
 

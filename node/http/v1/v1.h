@@ -44,6 +44,11 @@ struct fc_api_about {
 void fc_api_entry_json(struct fc_json *json, const char *root, const struct fc_readable *readable,
                        struct fc_replica *from, const struct fc_hash *participant,
                        const struct fc_entry *entry, const struct fc_api_about *about);
+/* The same as members of an open object. */
+void fc_api_entry_members(struct fc_json *json, const char *root,
+                          const struct fc_readable *readable, struct fc_replica *from,
+                          const struct fc_hash *participant, const struct fc_entry *entry,
+                          const struct fc_api_about *about);
 /* An entry's ETag is over its commitment, its status and whether its content is here. */
 enum { FC_API_TAG_BYTES = 48 };
 char *fc_api_entry_tag(const struct fc_entry *entry, char out[FC_API_TAG_BYTES]);

@@ -290,7 +290,6 @@ enum fc_err fc_replica_entries_all(struct fc_replica *replica, const struct fc_h
 }
 
 struct showing {
-    bool with_restricted;
     enum fc_err (*each)(void *ctx, const struct fc_entry *entry);
     void *ctx;
 };
@@ -298,7 +297,7 @@ struct showing {
 static enum fc_err show_whole(void *ctx, const struct fc_entry *entry)
 {
     const struct showing *showing = ctx;
-    if (fc_part_is(entry->key) || (!showing->with_restricted && fc_restricted_is(entry->key)))
+    if (fc_part_is(entry->key) || fc_restricted_is(entry->key))
         return FC_OK;
     return showing->each(showing->ctx, entry);
 }
@@ -308,16 +307,7 @@ enum fc_err fc_replica_entries(struct fc_replica *replica, const struct fc_hash 
                                enum fc_err (*each)(void *ctx, const struct fc_entry *entry),
                                void *ctx)
 {
-    struct showing showing = {false, each, ctx};
-    return fc_replica_entries_all(replica, participant, after, show_whole, &showing);
-}
-
-enum fc_err fc_replica_entries_listed(struct fc_replica *replica, const struct fc_hash *participant,
-                                      const struct fc_hash *after,
-                                      enum fc_err (*each)(void *ctx, const struct fc_entry *entry),
-                                      void *ctx)
-{
-    struct showing showing = {true, each, ctx};
+    struct showing showing = {each, ctx};
     return fc_replica_entries_all(replica, participant, after, show_whole, &showing);
 }
 

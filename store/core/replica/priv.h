@@ -67,6 +67,7 @@ struct fc_replica {
     struct fc_thesaurus_slot *thesaurus; /* store/search/thesaurus/slot.h; or NULL */
     struct fc_cache_budget *budget;      /* store/util/cache.h; or NULL */
     struct fc_replica_guest searches;    /* store/search/run */
+    struct fc_replica_guest strays;      /* store/derived/strays/strays.c */
     struct fc_replica_guest kept;        /* of whoever asks (fc_replica_keep) */
     struct fc_replica_guest helpers;     /* store/core/replica/workers.c */
     bool alone;                          /* has none: it is one of many in a simulation */

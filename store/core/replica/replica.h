@@ -202,11 +202,7 @@ FC_MUST_USE enum fc_err fc_replica_entry(struct fc_replica *replica,
 FC_MUST_USE enum fc_err fc_replica_entries(
     struct fc_replica *replica, const struct fc_hash *participant, const struct fc_hash *after,
     enum fc_err (*each)(void *ctx, const struct fc_entry *entry), void *ctx);
-/* The same with restricted offers, groups and reading keys, for lists that mark them. */
-FC_MUST_USE enum fc_err fc_replica_entries_listed(
-    struct fc_replica *replica, const struct fc_hash *participant, const struct fc_hash *after,
-    enum fc_err (*each)(void *ctx, const struct fc_entry *entry), void *ctx);
-/* The same with parts too. */
+/* The same with all of those. Lists for operators use store/derived/strays/listing.h. */
 FC_MUST_USE enum fc_err fc_replica_entries_all(
     struct fc_replica *replica, const struct fc_hash *participant, const struct fc_hash *after,
     enum fc_err (*each)(void *ctx, const struct fc_entry *entry), void *ctx);

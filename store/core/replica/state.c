@@ -87,6 +87,7 @@ void fc_replica_finish(struct fc_replica *replica)
 {
     fc_codec_destroy(replica->codec);
     fc_replica_guest_destroy(&replica->searches);
+    fc_replica_guest_destroy(&replica->strays);
     fc_replica_guest_destroy(&replica->kept);
     fc_replica_guest_destroy(&replica->helpers);
     if (replica->observer)

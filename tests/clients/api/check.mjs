@@ -146,7 +146,8 @@ const asked = {
   participant: [[{ path: at() }, 200], [{ path: at(none) }, 404]],
   history: [[{ path: at(), query: { limit: 1 } }, 200], [{ path: at(), query: { below: "x" } }, 400]],
   proveKey: [[{ path: at(), ...query("https://nimbus.example/offers/storage") }, 200], [{ path: at() }, 400]],
-  entries: [[{ path: at(), query: { limit: 1, about: 1 } }, 200], [{ path: at(none) }, 404]],
+  entries: [[{ path: at(), query: { limit: 1, about: 1 } }, 200], [{ path: at(none) }, 404],
+    [{ path: at(participants.find((one) => one.stray_entries === 1).participant) }, 200]],
   publish: [
     [put(made("backup")), 200],
     [put('{"id"'), 400],
