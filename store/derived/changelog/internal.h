@@ -9,6 +9,8 @@
  * 'A' 'i' -> the time up to which that index is complete
  * 'A' 'd' time -> empty; marks a deletion, which expires
  * 'A' 'w' participant H(key) -> empty; marks an entry whose content is missing
+ * 'A' 'r' record hash -> when a decision was received
+ * 'A' 'n' -> the last arrival that was examined for that
  * 'A' 'v' time -> empty; start of a volume
  * 'A' 'p' time -> empty; start of a part */
 #ifndef FC_STORE_DERIVED_CHANGELOG_INTERNAL_H
@@ -93,6 +95,13 @@ FC_MUST_USE enum fc_err fc_activity_index(struct fc_activity_log *log, uint64_t 
 void fc_activity_break(struct fc_activity_log *log);
 /* Drops empty ranges. */
 FC_MUST_USE enum fc_err fc_activity_prune(struct fc_activity_log *log);
+
+/* -- received.c -------------------------------------------------------------------------------- */
+
+/* Notes the time for a batch of the decisions that have arrived. `*caught_up_us` is when none was
+ * last left, or 0 if that is unknown. Sets *more if some are left. */
+FC_MUST_USE enum fc_err fc_received_note(struct fc_activity_log *log, uint64_t *caught_up_us,
+                                         bool *more);
 
 /* -- duplicates.c ------------------------------------------------------------------------------ */
 

@@ -645,6 +645,8 @@ enum fc_err fc_activity_follow(struct fc_replica *replica, struct fc_activity_pl
     }
     if (err == FC_OK && !*more)
         err = look_for_awaited(&f);
+    if (err == FC_OK)
+        err = fc_received_note(&f.log, &place->received_us, more);
     if (err == FC_OK) /* at least as many as this batch has logged */
         err = fc_activity_index(&f.log, (uint64_t)entries_max + AWAITED_MAX, more);
     if (err == FC_OK)

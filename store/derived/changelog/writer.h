@@ -19,6 +19,7 @@ struct fc_activity_place {
     struct fc_hash reviewed;   /* the last feed */
     struct fc_hash swept;      /* the last key */
     struct fc_hash awaited[2]; /* the last entry whose content was missing */
+    uint64_t received_us;      /* when all decisions last had their times of receipt */
 };
 
 /* [w] Processes up to about `entries_max` entries. *more: more work is pending. Store errors. */

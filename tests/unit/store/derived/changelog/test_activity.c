@@ -6,6 +6,7 @@
 
 #include "store/derived/changelog/internal.h"
 #include "store/derived/changelog/query.h"
+#include "store/derived/changelog/received.h"
 #include "store/derived/changelog/writer.h"
 
 enum { LINES_MAX = 1024 };
@@ -463,6 +464,46 @@ static void test_takedowns_and_revocations(void **state)
     fc_buf_finish(&record);
 }
 
+static void expect_received(struct fc_test_node *node, struct fc_hash record, uint64_t time_us,
+                            bool exact)
+{
+    struct fc_received received;
+    assert_ok(fc_received_read(node->replica, &record, &received));
+    assert_int_equal(received.time_ms, time_us / 1000);
+    assert_int_equal(received.exact, exact);
+}
+
+static struct fc_hash add_freeze(struct fc_test_case *test, uint64_t seq)
+{
+    struct fc_buf record = {0};
+    fc_test_revocation(&test->acme, &test->fed, fc_version_make(1, seq), FC_REVOKE_FREEZE, &record);
+    assert_ok(fc_test_add(&test->a, &record));
+    const struct fc_hash hash = fc_test_parse(&record).hash;
+    fc_buf_finish(&record);
+    return hash;
+}
+
+/* A time is exact only if the writer was running when the record came. */
+static void test_times_of_receipt(void **state)
+{
+    const uint64_t second_us = 1000000, later_us = start_us + 3600 * second_us;
+    struct fc_test_case *test = *state;
+    struct fc_activity_place place = {0};
+    follow(&test->a, &place, start_us);
+    const struct fc_hash prompt = add_freeze(test, 1);
+    expect_received(&test->a, prompt, 0, false);
+    follow(&test->a, &place, start_us + second_us);
+    const struct fc_hash delayed = add_freeze(test, 2);
+    follow(&test->a, &place, later_us);
+    assert_ok(fc_replica_begin(test->a.replica));
+    assert_ok(fc_replica_new_epoch(test->a.replica));
+    assert_ok(fc_replica_commit(test->a.replica));
+    follow(&test->a, &place, later_us + second_us);
+    expect_received(&test->a, test->acme.certificate_hash, start_us, false);
+    expect_received(&test->a, prompt, start_us + second_us, true);
+    expect_received(&test->a, delayed, later_us, false);
+}
+
 /* After a restore, what is told next stands in a part that nobody has read before. */
 static void test_restored(void **state)
 {
@@ -498,6 +539,7 @@ int main(void)
         BOTH(test_contents_that_come_later),
         BOTH(test_parts_of_a_whole),
         BOTH(test_takedowns_and_revocations),
+        BOTH(test_times_of_receipt),
         BOTH(test_restored),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
