@@ -4,6 +4,8 @@
 #include "node/cmd/review/quorum/governance.h"
 #include "node/control/cli/cli.h"
 #include "node/control/cli/client.h"
+#include "node/control/cli/rules_client.h"
+#include "node/control/render/decision_text.h"
 #include "store/util/date.h"
 
 /* `log`: who signed what, in the order it arrived here. */
@@ -34,6 +36,8 @@ static void check(struct argp_state *state)
 struct walk {
     const struct input *input;
     const struct fc_ledger *ledger;
+    struct fc_client *client;
+    struct fc_classifier classifier;
     struct fc_json *json;
 };
 
@@ -59,38 +63,71 @@ static uint64_t dated(const struct fc_record *record)
     return 0;
 }
 
-static enum fc_err each(void *ctx, uint64_t index, const struct fc_record *record)
+static void print_date(uint64_t index, const struct fc_record *record, struct fc_received received)
 {
-    struct walk *walk = ctx;
-    const struct input *input = walk->input;
-    char line[FC_RECORD_LINE_BYTES], when[FC_DATE_TEXT_BYTES];
-    const char *type = fc_record_type_name(record->type);
-    if (input->type ? strcmp(type, input->type) != 0
-                    : record->type == FC_RECORD_HEAD && !input->heads)
-        return FC_OK;
-    if (walk->json) {
-        fc_record_json(walk->json, NULL, record, walk->ledger);
-        return FC_OK;
-    }
-    uint64_t time_ms = dated(record);
-    printf("%6" PRIu64 "  %-20s  ", index, time_ms ? fc_date_text(time_ms, when) : "");
-    if (input->full) {
-        fc_record_print(record, walk->ledger, stdout);
-        return FC_OK;
-    }
+    char when[FC_DATE_TEXT_BYTES];
+    const uint64_t time_ms = received.time_ms ? received.time_ms : dated(record);
+    const char *label = "";
+    if (received.time_ms)
+        label = received.exact ? "received" : "before";
+    else if (time_ms)
+        label = "dated";
+    printf("%6" PRIu64 "  %-8s %-20s  ", index, label, time_ms ? fc_date_text(time_ms, when) : "");
+}
+
+/* For records that are no decisions. */
+static void print_line(const struct fc_ledger *ledger, const struct fc_record *record)
+{
+    char line[FC_RECORD_LINE_BYTES];
+    const char *before = "  signed by ";
     printf("%s", fc_record_line(record, line));
     for (uint32_t i = 0; i < record->signature_count; i++) {
         struct fc_signature signature;
         char name[80];
         fc_record_signature(record, i, &signature);
-        fc_record_signer(walk->ledger, &signature.signer, name, sizeof name);
-        printf("%s%s", i == 0 ? "  signed by " : ", ", name);
+        if (!fc_verify(&signature.signer, &record->hash, &signature.sig))
+            continue;
+        fc_record_signer(ledger, &signature.signer, name, sizeof name);
+        printf("%s%s", before, name);
+        before = ", ";
     }
-    const struct fc_held *held = fc_ledger_find(walk->ledger, &record->hash);
-    struct fc_span whose = {0};
-    if (held && (record->type == FC_RECORD_REVOCATION || record->type == FC_RECORD_TAKEDOWN))
-        whose = fc_record_name(walk->ledger, &held->governed.participant);
-    printf("%s%s\n", whose.len > 0 ? "  participant" : "", fc_name_suffix(whose).text);
+    putchar('\n');
+}
+
+static enum fc_err each(void *ctx, uint64_t index, const struct fc_record *record)
+{
+    struct walk *walk = ctx;
+    const struct input *input = walk->input;
+    const char *type = fc_record_type_name(record->type);
+    if (input->type ? strcmp(type, input->type) != 0
+                    : record->type == FC_RECORD_HEAD && !input->heads)
+        return FC_OK;
+    const struct fc_held *held =
+        fc_record_is_decision(record->type) ? fc_ledger_find(walk->ledger, &record->hash) : NULL;
+    struct fc_decision decision;
+    struct fc_decision_details details = {0};
+    enum fc_err err = held ? fc_decision_classify(&walk->classifier, held, &decision) : FC_OK;
+    if (held && err == FC_OK)
+        err = fc_client_decision_details(walk->client, &record->hash, &details);
+    if (err != FC_OK)
+        return err;
+    if (walk->json) {
+        fc_json_object(walk->json, NULL);
+        fc_record_json_members(walk->json, record, walk->ledger);
+        if (held)
+            fc_decision_json(walk->json, &decision, &details);
+        fc_json_end(walk->json);
+        return FC_OK;
+    }
+    print_date(index, record, details.received);
+    if (held)
+        fc_decision_print(&decision, &details, stdout);
+    else if (!input->full)
+        print_line(walk->ledger, record);
+    if (input->full) {
+        fputs(held ? "  record        " : "", stdout);
+        fc_record_print(record, walk->ledger, stdout);
+    }
     return FC_OK;
 }
 
@@ -99,12 +136,14 @@ static enum fc_exit show(struct fc_cli *cli, struct fc_client *client, void *inp
     struct fc_ledger *ledger = NULL;
     enum fc_exit status = fc_governance_from(cli, client, &ledger);
     if (status == FC_EXIT_OK) {
-        struct walk walk = {.input = input, .ledger = ledger};
+        struct walk walk = {
+            .input = input, .ledger = ledger, .client = client, .classifier = {.ledger = ledger}};
         if (cli->json) {
             walk.json = fc_json_create();
             fc_json_array(walk.json, NULL);
         }
         enum fc_err err = fc_client_records(client, each, &walk);
+        fc_classifier_finish(&walk.classifier);
         if (err != FC_OK) {
             status = fc_client_fail(cli, client, err, "cannot read this node's records");
             fc_json_destroy(walk.json);
@@ -121,8 +160,10 @@ const struct fc_command fc_command_log = {
     .name = "log",
     .args = NULL,
     .summary = "List signed records, such as certificates (entries: history)",
-    .help = "Records are listed in the order in which this node received them. The date shown is "
-            "the record's own, if it has one.",
+    .help = "Records are listed in the order in which this node received them. Each decision is "
+            "shown as what it is, with its subject, signers and reason, and is marked if it is "
+            "not in force. A date is when this node received the record (\"received\"), a time by "
+            "which it had done so (\"before\"), or the record's own (\"dated\").",
     .example = "fedcat log --type certificate --full",
     .options = options,
     .check = check,

@@ -54,6 +54,24 @@ enum fc_err fc_client_blocks(struct fc_client *client, const struct fc_hash *par
     return err;
 }
 
+enum fc_err fc_client_decision_details(struct fc_client *client, const struct fc_hash *record,
+                                       struct fc_decision_details *out)
+{
+    struct fc_buf arguments = {0};
+    struct fc_unpack in;
+    *out = (struct fc_decision_details){0};
+    fc_pack_array(&arguments, 1);
+    fc_message_put_hash(&arguments, record);
+    enum fc_err err = fc_client_call(client, FC_VERB_DECISION, &arguments, &in);
+    if (err != FC_OK)
+        return is_unknown_verb(err) || err == FC_E_MISSING ? FC_OK : err;
+    fc_unpack_array(&in, 3, 3);
+    out->received.time_ms = fc_unpack_uint(&in, UINT64_MAX);
+    out->received.exact = fc_unpack_uint(&in, 1) == 1;
+    out->key = fc_unpack_str(&in, FC_KEY_BYTES_MAX);
+    return fc_unpack_end(&in);
+}
+
 enum fc_err fc_client_covered(struct fc_client *client, const struct fc_hash *participant,
                               const struct fc_hash *key_hash, enum fc_covered which,
                               enum fc_err (*each)(void *ctx, const struct fc_message_entry *entry),

@@ -3,6 +3,7 @@
 #define FC_NODE_CONTROL_CLI_RULES_CLIENT_H
 
 #include "node/control/cli/client.h"
+#include "node/control/rpc/decision_details.h"
 #include "store/derived/rules/ruleset.h"
 
 /* A block in force, or a lifted one whose document the node still lacks. */
@@ -30,6 +31,11 @@ FC_MUST_USE enum fc_err fc_client_covered(
     struct fc_client *client, const struct fc_hash *participant, const struct fc_hash *key_hash,
     enum fc_covered which, enum fc_err (*each)(void *ctx, const struct fc_message_entry *entry),
     void *ctx);
+
+/* The key is valid until the next call. A node of an earlier release has no details. */
+FC_MUST_USE enum fc_err fc_client_decision_details(struct fc_client *client,
+                                                   const struct fc_hash *record,
+                                                   struct fc_decision_details *out);
 
 /* Appends the data of the section whose manifest has this hash. FC_E_MISSING: the node lacks some
  * of it. Errors of fc_section_join. */

@@ -378,7 +378,8 @@ static void show_signer(const struct shown *at, const struct fc_signature *signa
     } else {
         label(at, "signed by");
         fprintf(at->out, "%s %s ", fc_hex_of(&signature->signer), valid ? "valid" : "INVALID");
-        fc_terminal_put(at->out, name, 60, false);
+        if (valid)
+            fc_terminal_put(at->out, name, 60, false);
         fputc('\n', at->out);
     }
 }
@@ -410,20 +411,26 @@ void fc_record_print(const struct fc_record *record, const struct fc_ledger *led
     free(body);
 }
 
-void fc_record_json(struct fc_json *json, const char *key, const struct fc_record *record,
-                    const struct fc_ledger *ledger)
+void fc_record_json_members(struct fc_json *json, const struct fc_record *record,
+                            const struct fc_ledger *ledger)
 {
     struct shown at = {.json = json, .ledger = ledger};
     union fc_record_any *body = calloc(1, sizeof *body);
-    fc_json_object(json, key);
     fc_json_text(json, "type", fc_record_type_name(record->type));
     show_hash(&at, "hash", record->hash.b);
     show_hash(&at, "federation", record->federation.b);
     if (body && fc_record_read_body(record, body) == FC_OK)
         show_body(&at, record, body);
     show_signers(&at, record);
-    fc_json_end(json);
     free(body);
+}
+
+void fc_record_json(struct fc_json *json, const char *key, const struct fc_record *record,
+                    const struct fc_ledger *ledger)
+{
+    fc_json_object(json, key);
+    fc_record_json_members(json, record, ledger);
+    fc_json_end(json);
 }
 
 static void name_line(char out[FC_RECORD_LINE_BYTES], const char *what, struct fc_span name,

@@ -19,6 +19,9 @@ void fc_record_print(const struct fc_record *record, const struct fc_ledger *led
 /* The same as one JSON object. */
 void fc_record_json(struct fc_json *json, const char *key, const struct fc_record *record,
                     const struct fc_ledger *ledger);
+/* Only the members of that object, for a caller that adds its own. */
+void fc_record_json_members(struct fc_json *json, const struct fc_record *record,
+                            const struct fc_ledger *ledger);
 /* A short label for a signer: the governor's or participant's name, else a prefix of the key. */
 void fc_record_signer(const struct fc_ledger *ledger, const struct fc_key *key, char *out,
                       size_t size);

@@ -104,6 +104,7 @@ enum {
                                                    [[ENTRY...], more] */                           \
     X(STRAY_COUNT, stray_count, 66, false)      /* [participant] -> [count, or nil while the index \
                                                    is built] */                                    \
+    X(DECISION, decision, 79, false)            /* [hash] -> [received, exact, entry's key] */     \
     X(SCRUB, scrub, 50, false)                  /* [ticket, or 0 to ask for a pass] -> [ticket,    \
                                                    done]; a running node only begins */            \
     X(COMPARE, compare, 47, false)              /* [node key] -> [] */                             \

@@ -74,7 +74,7 @@ eventually 60 missing_at two https://offers.example/d4
 
 # the record of it, for people and programs, with the node running and not
 for state in running stopped; do
-    fc one log | grep certificate | grep -q "signed by .*Alice"
+    fc one log | grep "admission of" | grep -q "signed by .*Alice"
     fc one log --json | jq -e 'map(select(.type == "revocation")) | length == 2' >/dev/null ||
         fail "the log lacks a revocation ($state)"
     fc one charter show --json | jq -e '.governors | length == 3' >/dev/null

@@ -72,7 +72,7 @@ json 'map(.type) | unique == ["revocation"]' fc one log --type revocation
 json 'map(select(.type == "head")) | length > 0' fc one log --heads
 fc one log >"$SCRATCH/text"
 grep charter "$SCRATCH/text" | grep -q "signed by .*Bruno"
-grep revocation "$SCRATCH/text" | grep "Alice" | grep -q "Carla"
+grep -E "(freeze|removal) of" "$SCRATCH/text" | grep "Alice" | grep -q "Carla"
 fc one log --full >"$SCRATCH/text"
 grep -q "reason        court order (running)" "$SCRATCH/text"
 expect 2 fc one log --type letters 2>"$SCRATCH/err"

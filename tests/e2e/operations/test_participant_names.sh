@@ -53,7 +53,7 @@ shows "prepared delta of participant ${id:0:16}" fc nowhere show "$SCRATCH/delta
 
 # Records
 fc one revoke Tenant --freeze --reason test "${governors[@]}" --out "$SCRATCH/freeze" >/dev/null 2>&1
-shows ".* of ${tenant:0:16}  signed by [A-Za-z, ]+  participant \(Tenant\)" fc one log
+shows ".* of Tenant \(${tenant:0:16}\)  signed by [A-Za-z, ]+.*" fc one log
 shows "  name +Tenant" after "  participant   $tenant" fc one show -q "$SCRATCH/freeze"
 fc one show "$SCRATCH/freeze" --json | jq -e '.[0] | has("name") | not' >/dev/null
 

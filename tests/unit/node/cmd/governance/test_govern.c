@@ -105,7 +105,7 @@ static void signatures_gather_in_a_file(void **state)
         {"submit none.fcr", FC_EXIT_MISSING, NULL, "none.fcr"},
         {"submit", FC_EXIT_USAGE, NULL, "missing argument: the files to submit"},
         {"submit cert.fcr --json", 0, "\"type\":\"certificate\"", NULL},
-        {"log", 0, "certificate of Nimbus Cloud (DE)  signed by ", NULL},
+        {"log", 0, "admission of Nimbus Cloud (", NULL},
         {"log --json", 0, "\"certificate\"", NULL},
         {"show cert.fcr --json", 0, "\"Nimbus Cloud\"", NULL},
         {"show offer.json", FC_EXIT_USAGE, NULL, "not a fedcat record file"},

@@ -1,0 +1,81 @@
+#include "node/control/render/decision_text.h"
+
+#include <inttypes.h>
+
+#include "node/os/terminal.h"
+
+struct wording {
+    const char *name, *words;
+};
+#define WORDING(ID, name, words) {name, words},
+static const struct wording kinds[] = {FC_DECISION_KIND_TABLE(WORDING)};
+static const struct wording statuses[] = {FC_DECISION_STATUS_TABLE(WORDING)};
+
+static void print_labelled(const char *label, struct fc_span text, FILE *out)
+{
+    if (text.len == 0)
+        return;
+    fputs(label, out);
+    fc_terminal_put(out, text, text.len, false);
+}
+
+static void print_subject(const struct fc_decision *decision, FILE *out)
+{
+    if (!fc_hash_is_zero(&decision->participant)) {
+        print_labelled(" of ", decision->name.len > 0 ? decision->name : fc_span_str("participant"),
+                       out);
+        fprintf(out, " (%.16s)", fc_hex_of(&decision->participant));
+    } else if (decision->charter_version > 0) {
+        print_labelled(" of ", decision->name, out);
+        fprintf(out, " (version %" PRIu64 ")", decision->charter_version);
+    } else {
+        print_labelled(" ", decision->name, out);
+    }
+}
+
+void fc_decision_print(const struct fc_decision *decision,
+                       const struct fc_decision_details *details, FILE *out)
+{
+    fputs(kinds[decision->kind].words, out);
+    print_subject(decision, out);
+    if (statuses[decision->status].words)
+        fprintf(out, "  [%s]", statuses[decision->status].words);
+    for (uint32_t i = 0; i < decision->signer_count; i++)
+        print_labelled(i == 0 ? "  signed by " : ", ", decision->signers[i], out);
+    print_labelled("  entry: ", details->key, out);
+    print_labelled("  reason: ", decision->reason, out);
+    fputc('\n', out);
+}
+
+static void put_unless_empty(struct fc_json *json, const char *key, struct fc_span text)
+{
+    if (text.len > 0)
+        fc_json_span(json, key, text);
+}
+
+void fc_decision_json(struct fc_json *json, const struct fc_decision *decision,
+                      const struct fc_decision_details *details)
+{
+    fc_json_object(json, "decision");
+    fc_json_text(json, "kind", kinds[decision->kind].name);
+    if (statuses[decision->status].name)
+        fc_json_text(json, "status", statuses[decision->status].name);
+    fc_json_time(json, "received", details->received.time_ms);
+    fc_json_bool(json, "received_exact", details->received.exact);
+    put_unless_empty(json, "name", decision->name);
+    if (decision->charter_version > 0)
+        fc_json_uint(json, "charter_version", decision->charter_version);
+    if (!fc_hash_is_zero(&decision->participant)) {
+        fc_json_hash(json, "participant", &decision->participant);
+        fc_json_bool(json, "listed", decision->is_listed);
+    }
+    if (!fc_hash_is_zero(&decision->key_hash))
+        fc_json_hash(json, "key_hash", &decision->key_hash);
+    put_unless_empty(json, "key", details->key);
+    put_unless_empty(json, "reason", decision->reason);
+    fc_json_array(json, "signers");
+    for (uint32_t i = 0; i < decision->signer_count; i++)
+        fc_json_span(json, NULL, decision->signers[i]);
+    fc_json_end(json);
+    fc_json_end(json);
+}

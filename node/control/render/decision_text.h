@@ -1,0 +1,18 @@
+/* Rendering of classified decisions as text and as JSON. */
+#ifndef FC_NODE_CONTROL_RENDER_DECISION_TEXT_H
+#define FC_NODE_CONTROL_RENDER_DECISION_TEXT_H
+
+#include <stdio.h>
+
+#include "node/control/render/decision.h"
+#include "node/control/rpc/decision_details.h"
+#include "store/util/json/json.h"
+
+/* One line without its date: "freeze of Acme (0123456789abcdef)  signed by Alice  reason: spam". */
+void fc_decision_print(const struct fc_decision *decision,
+                       const struct fc_decision_details *details, FILE *out);
+/* The member "decision" of an open object: the schema Decision of openapi.json. */
+void fc_decision_json(struct fc_json *json, const struct fc_decision *decision,
+                      const struct fc_decision_details *details);
+
+#endif
