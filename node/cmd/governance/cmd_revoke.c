@@ -1,4 +1,5 @@
 
+#include "node/cmd/review/quorum/admission.h"
 #include "node/cmd/review/quorum/governance.h"
 #include "node/control/cli/cli.h"
 #include "node/control/cli/client.h"
@@ -11,12 +12,14 @@
 struct input {
     struct fc_governance_input common;
     const char *participant, *reason, *last;
-    bool freeze, remove;
+    bool freeze, remove, lift;
 };
 
 static const struct fc_option options[] = {
     {"freeze", 0, NULL, "Keep the entries up to the last valid version (default)", FC_FLAG(freeze)},
     {"remove", 0, NULL, "Drop all of the feed's entries everywhere", FC_FLAG(remove)},
+    {"lift", 0, NULL, "End the participant's freeze: admit it again with its current keys",
+     FC_FLAG(lift)},
     {"reason", 0, "TEXT", "Reason for the revocation, visible to everyone", FC_TEXT(reason)},
     {"last-valid", 0, "VERSION",
      "With --freeze: the last valid version as fedcat history shows it, such as 1.42 (default: the "
@@ -31,6 +34,9 @@ static void check(struct argp_state *state)
     struct input *input = state->input;
     if (input->freeze && input->remove)
         argp_error(state, "--freeze and --remove are mutually exclusive");
+    if (input->lift && (input->freeze || input->remove || input->reason || input->last))
+        argp_error(state, "--lift cannot be combined with --freeze, --remove, --reason or "
+                          "--last-valid");
 }
 
 /* The head of that version, as the node remembers it; zero: it does not. */
@@ -179,6 +185,34 @@ static enum fc_err outrank_pending(const struct fc_cli *cli, const struct fc_led
     return err;
 }
 
+/* After a removal or conflicting recoveries, only the owner can say which feed key is good. */
+static enum fc_exit lift_freeze(struct fc_cli *cli, const struct input *input,
+                                const struct fc_ledger *ledger,
+                                const struct fc_participant *participant)
+{
+    static const struct fc_admission terms = FC_ADMISSION_DEFAULT;
+    const struct fc_held *revocation = participant->revocation;
+    struct fc_buf certificate = {0};
+    const char *obstacle = NULL;
+    if (participant->recovery_frozen)
+        obstacle = "has two conflicting key recoveries: it must apply again";
+    else if (!revocation)
+        obstacle = "is not frozen";
+    else if (revocation->revocation.mode == FC_REVOKE_REMOVE)
+        obstacle = "was removed, not frozen: it must apply again";
+    if (obstacle) {
+        fc_cli_warn(cli, "participant %.16s%s %s", fc_hex_of(&participant->id),
+                    fc_name_suffix(participant->certificate->certificate.name).text, obstacle);
+        return FC_EXIT_REFUSED;
+    }
+    enum fc_exit status = fc_admission_renewal(cli, participant, ledger, &terms, &certificate);
+    if (status == FC_EXIT_OK)
+        status = fc_governance_issue_all(cli, &input->common, ledger, fc_buf_span(&certificate),
+                                         "certificate.fcr");
+    fc_buf_finish(&certificate);
+    return status;
+}
+
 static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
 {
     struct input input = {0};
@@ -193,7 +227,9 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
     const struct fc_held *charter = NULL;
     if (status == FC_EXIT_OK)
         charter = fc_governance_charter(cli, ledger, &status);
-    if (status == FC_EXIT_OK) {
+    if (status == FC_EXIT_OK && input.lift) {
+        status = lift_freeze(cli, &input, ledger, &participant);
+    } else if (status == FC_EXIT_OK) {
         struct fc_revocation revocation = {
             .federation = participant.certificate->certificate.federation,
             .charter = charter->record.hash,
@@ -224,9 +260,11 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
 const struct fc_command fc_command_revoke = {
     .name = "revoke",
     .args = "PARTICIPANT",
-    .summary = "Propose to freeze or remove a participant",
+    .summary = "Propose to freeze or remove a participant, or to end a freeze",
     .help = "Freezing keeps the entries up to the last valid version and hides later ones; "
-            "removing drops them all. Admitting the participant again lifts the revocation.",
+            "removing drops them all. Admitting the participant again lifts the revocation. "
+            "--lift does that for a freeze without an application. If the feed key was stolen, "
+            "its owner must replace it first.",
     .example = "fedcat revoke \"Nimbus Cloud SAS\" --freeze --reason \"key stolen\" "
                "--last-valid 1.42 --key alice -o revocation.fcr",
     .options = options,
