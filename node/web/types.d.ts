@@ -8,6 +8,7 @@ import type { Feed, Shown } from "../packaging/npm/index.js";
 type Schemas = components["schemas"];
 export type Change = Schemas["Change"];
 export type DataFile = Schemas["File"];
+export type Decision = Schemas["Decision"];
 export type Description = Schemas["Description"];
 export type FilePage = Schemas["FilePage"];
 export type Text = Schemas["Text"];

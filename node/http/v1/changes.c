@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "node/control/render/decision_text.h"
 #include "node/control/render/show.h"
 #include "node/http/server/text.h"
 #include "node/http/v1/cursor.h"
@@ -13,6 +14,7 @@
 
 enum { WAIT_SECONDS_MAX = 60, STREAM_PAGE = 100, SILENCE_MS = 15000 };
 enum { SIGNED_BYTES_MAX = 1 << 20 }; /* of a page, but for its last change */
+enum { PAGE_SIGNATURES_MAX = 2000 }; /* verified for its decisions, likewise */
 
 /* One reader of the log. */
 struct following {
@@ -49,6 +51,8 @@ struct page {
     struct fc_buf *stream; /* each change is an event there; NULL: an item of an open array */
     uint64_t left;
     size_t signed_bytes;
+    struct fc_classifier classifier;
+    uint32_t signatures_checked;
     struct fc_arrival_mark at;
     bool as_signed, more;
 };
@@ -98,6 +102,24 @@ static void head_json(struct page *page, const struct fc_arrival *arrival, struc
     fc_buf_finish(&bytes);
 }
 
+static enum fc_err decision_json(struct page *page, const struct fc_arrival *arrival)
+{
+    const struct fc_held *held = fc_ledger_find(page->classifier.ledger, &arrival->hash);
+    struct fc_decision decision;
+    struct fc_decision_details details;
+    struct fc_buf hold = {0};
+    if (!held)
+        return FC_OK;
+    enum fc_err err = fc_decision_classify(&page->classifier, held, &decision);
+    if (err == FC_OK)
+        err = fc_decision_details_read(page->replica, held, &hold, &details);
+    if (err == FC_OK)
+        fc_decision_json(page->json, &decision, &details);
+    page->signatures_checked += decision.signatures_checked;
+    fc_buf_finish(&hold);
+    return err;
+}
+
 static void base64_json(struct fc_json *json, const char *key, struct fc_span bytes)
 {
     struct fc_buf text = {0};
@@ -123,7 +145,8 @@ static enum fc_err add_signed(void *ctx, const struct fc_arrival *arrival, struc
 {
     struct page *page = ctx;
     char cursor[FC_ARRIVAL_CURSOR_BYTES];
-    if (page->left == 0 || page->signed_bytes >= SIGNED_BYTES_MAX) {
+    if (page->left == 0 || page->signed_bytes >= SIGNED_BYTES_MAX ||
+        page->signatures_checked >= PAGE_SIGNATURES_MAX) {
         page->more = true;
         return FC_E_AGAIN;
     }
@@ -135,6 +158,9 @@ static enum fc_err add_signed(void *ctx, const struct fc_arrival *arrival, struc
     fc_json_hash(page->json, "record", &arrival->hash);
     if (arrival->type == FC_RECORD_HEAD)
         head_json(page, arrival, ops);
+    enum fc_err err = fc_record_is_decision(arrival->type) ? decision_json(page, arrival) : FC_OK;
+    if (err != FC_OK)
+        return err;
     if (page->as_signed)
         signed_json(page, arrival, ops);
     fc_json_end(page->json);
@@ -152,8 +178,12 @@ static enum fc_err add_change(void *ctx, const struct fc_arrival *arrival)
 static enum fc_err add_changes(struct page *page)
 {
     uint64_t after = page->at.index;
-    return page->as_signed ? fc_replica_arrivals_every(page->replica, after, add_signed, page)
-                           : fc_replica_arrivals(page->replica, after, add_change, page);
+    page->classifier = (struct fc_classifier){.ledger = fc_replica_ledger(page->replica)};
+    enum fc_err err = page->as_signed
+                          ? fc_replica_arrivals_every(page->replica, after, add_signed, page)
+                          : fc_replica_arrivals(page->replica, after, add_change, page);
+    fc_classifier_finish(&page->classifier);
+    return err;
 }
 
 /* -- where to begin ---------------------------------------------------------------------------- */

@@ -3,19 +3,19 @@ import { get, participantNames } from "./api.js";
 import { h, icon, kept, replace, say, root } from "./dom.js";
 import { changeOps } from "./change_text.js";
 import { Checking } from "./checking.js";
-import { known, rich, t, time } from "./i18n.js";
-import { empty, typed } from "./states.js";
+import { decisionView } from "./decision_view.js";
+import { known, t, time } from "./i18n.js";
+import { empty } from "./states.js";
 
-const KEPT = 300, BEFORE = 40, RETRY_MS = 4000;
+const KEPT = 300, BEFORE = 40, RETRY_MS = 4000, REFRESH_MS = 1500;
 
 const recordWords = (type) => known(`record.${type}`) ? t(`record.${type}`) : type;
 
-/* What a record of governance is about, as far as it says; governors' reasons as they typed them. */
+/* What a record that is no decision is about, as far as it says. */
 async function about(hash, names) {
   try {
     const record = await get(`/v1/records/${hash}`);
-    const words = [record.name ?? names.get(record.participant)?.name, record.region].filter(Boolean).join(", ");
-    return record.reason ? [words, words && ". ", rich("withheld.governors", { reason: typed(record.reason) })] : words;
+    return [names.get(record.participant)?.name, record.region].filter(Boolean).join(", ");
   } catch {
     return ""; /* superseded meanwhile */
   }
@@ -46,7 +46,8 @@ class Changes {
     this.tell(paused ? "paused" : "live", paused ? "warn" : "good");
   }
 
-  async line(change) {
+  async line(change, live) {
+    if (change.decision) return h("li", { class: "card change", "data-decision": change.record, "data-cursor": change.cursor }, decisionView(change.decision, live));
     const names = await participantNames().catch(() => new Map());
     const who = names.get(change.participant), at = change.feed?.signed;
     const title = change.type === "head" ? h("a", { href: `/participants/${change.participant}` }, who?.name ?? change.participant.slice(0, 12)) : h("strong", {}, recordWords(change.type));
@@ -60,14 +61,34 @@ class Changes {
   add(change, live = true) {
     if (this.seen.has(change.cursor)) return;
     this.seen.add(change.cursor);
-    const made = this.line(change);
+    const made = this.line(change, live);
     this.mark(change.badge, made);
     this.queue = (this.queue ?? Promise.resolve()).then(async () => {
       this.list.prepend(await made);
       while (this.list.children.length > KEPT) this.list.lastChild.remove();
       this.nothing.hidden = true;
       if (live) this.announce();
+      if (live && (change.decision || change.type === "carry")) this.refreshSoon();
     });
+  }
+
+  refreshSoon() {
+    clearTimeout(this.refreshing);
+    this.refreshing = setTimeout(() => this.refreshDecisions().catch(() => {}), REFRESH_MS);
+  }
+
+  /* A new decision may end those that are shown, or put them in force. */
+  async refreshDecisions() {
+    const lines = [...this.list.querySelectorAll("[data-decision]")];
+    if (lines.length === 0) return;
+    const [epoch, index] = lines.at(-1).dataset.cursor.split(".");
+    for (let page = { cursor: `${epoch}.${index - 1}`, more: true }; page.more;) {
+      page = await get("/v1/changes", { query: [["after", page.cursor]], signal: this.signal });
+      for (const { record, decision } of page.changes) {
+        const line = decision && lines.find((it) => it.dataset.decision === record), fresh = line && h("li", {}, decisionView(decision));
+        if (line && line.textContent !== fresh.textContent) replace(line, ...fresh.childNodes);
+      }
+    }
   }
 
   /* Each is checked as it comes, also while the list is paused; no line waits for its mark. */
@@ -135,6 +156,7 @@ class Changes {
   stop() {
     clearTimeout(this.timer);
     clearTimeout(this.announcing);
+    clearTimeout(this.refreshing);
     this.stream?.close();
   }
 }

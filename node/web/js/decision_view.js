@@ -1,0 +1,50 @@
+/* A governance record on the Changes page, as the node has classified it (node/control/render/decision.h). */
+import { entryLink } from "./api.js";
+import { h } from "./dom.js";
+import { known, list, rich, t, time } from "./i18n.js";
+import { restrictedLabel, whyWithheld } from "./states.js";
+/** @import { Decision } from "../types.js" */
+
+/** @param {Decision} decision */
+function statusBadge({ status }) {
+  if (!status || status === "in_force") return undefined;
+  return status === "superseded" ? h("span", { class: "badge" }, t("decision.superseded")) : h("span", { class: "badge warn" }, t("decision.not_in_force"));
+}
+
+/**
+ * A node notes the time a moment after it has announced the record.
+ * @param {Decision} decision
+ * @param {boolean} isLive whether it has just been announced
+ */
+function receivedTime({ received, received_exact: noted }, isLive) {
+  const when = received ?? new Date().toISOString(), isExact = received ? noted : isLive;
+  return h("span", { class: "small muted end" }, rich(isExact ? "decision.received" : "decision.received_before", { time: h("time", { datetime: when }, time(when)) }));
+}
+
+/** The participant, charter or section. @param {Decision} decision */
+function subject({ name, participant, listed, charter_version: version }) {
+  if (version) return t("charter.version", { name, version });
+  const shown = name ?? participant?.slice(0, 16);
+  return listed ? h("a", { href: `/participants/${participant}` }, shown) : shown;
+}
+
+/** An entry that the node does not have is shown by the hash of its key. @param {Decision} decision */
+function entry({ participant, key, key_hash: keyHash }) {
+  if (!key) return h("span", { class: "hash muted" }, keyHash);
+  const label = restrictedLabel(key), isPart = /[#/]fedcat-part-[01]+$/.test(key);
+  return [isPart ? h("span", { class: "hash" }, key) : h("a", { class: "hash", href: entryLink(participant, keyHash) }, key), label && [" ", h("span", { class: "badge" }, label)]];
+}
+
+/**
+ * @param {Decision} decision
+ * @param {boolean} [isLive]
+ * @returns {unknown[]} children for h()
+ */
+export function decisionView(decision, isLive = false) {
+  const { kind, status, reason, signers } = decision, about = subject(decision);
+  return [h("div", { class: "row" }, h("strong", {}, known(`decision.${kind}`) ? t(`decision.${kind}`) : kind), statusBadge(decision), receivedTime(decision, isLive)),
+    about && h("p", {}, about), decision.key_hash && h("p", { class: "small" }, entry(decision)),
+    (status === "lapsed" || status === "disputed") && h("p", { class: "small" }, h("strong", {}, t(`decision.${status}`))),
+    reason && h("p", { class: "small muted" }, whyWithheld({ by: "governors", reason })),
+    signers.length > 0 && h("p", { class: "small muted" }, t("decision.signed_by", { names: list(signers) }))];
+}
