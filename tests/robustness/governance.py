@@ -60,7 +60,7 @@ def decide_on_page(federation, _, command, participant, *words):
     if not north.process or not north.is_under_test():
         raise Skip
     token, key = north.token("governor"), f"{north.home}/keys/governor-page.key"
-    path = words[0][2:] if command == "revoke" else \
+    path = words[0][2:].replace("lift", "unfreeze") if command == "revoke" else \
         f"entries/{key_hash(words[0])}/{'lift' if '--lift' in words else 'takedown'}"
     site.shell("cp", federation.governor, key)
     north.must("key", "seal", key, "--passphrase-file", site.write("passphrase", "secret\n"))
@@ -178,6 +178,20 @@ def readmit(federation, step):
                             and it.signer in federation.usable(federation.nodes))
     north.must("admit", apply(federation, participant), *federation.governor_options(), "--submit",
                "-o", federation.new_name("decision{}.fcr"))
+    return note_readmission(federation, step, participant)
+
+
+def unfreeze(federation, step, route=decide):
+    governing(federation, step)
+    participant = step.pick(it for it in expendable(federation)
+                            if federation.feed(it).revoked == "freeze"
+                            and it.signer in federation.usable(federation.nodes))
+    federation.touched.add(participant)
+    outcome = route(federation, step, "revoke", participant.id, "--lift")
+    return note_readmission(federation, step, participant) if outcome == "done" else outcome
+
+
+def note_readmission(federation, step, participant):
     federation.feed(participant).readmit()
     participant.forget_harvests(federation.nodes)
     if participant.revoked_in_recovery:  # a freeze may have undone all that its new key signed

@@ -394,6 +394,8 @@ static void put_participant(struct fc_json *json, const struct fc_ledger *ledger
     fc_json_time(json, "not_after", known.certificate->certificate.not_after_ms);
     if (known.revocation)
         fc_json_span(json, "revoked_because", known.revocation->revocation.reason);
+    if (known.revocation)
+        fc_json_bool(json, "frozen", known.revocation->revocation.mode == FC_REVOKE_FREEZE);
     fc_json_end(json);
 }
 

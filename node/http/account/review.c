@@ -395,13 +395,14 @@ static void post_decline(struct fc_http_call *call)
     decide(call, "--decline");
 }
 
-/* Drafts a decision on the path's participant. `option` and `entry_key` may be empty. */
+/* Drafts a decision on the path's participant. `option` and `entry_key` may be empty, and
+ * `reason_option` is NULL for a record that has no reason. */
 static void draft(struct fc_http_call *call, const char *command, const char *option,
-                  struct fc_span entry_key)
+                  const char *reason_option, struct fc_span entry_key)
 {
     struct fc_hash participant;
     struct job *job = fc_http_param_hash(call, "participant", &participant)
-                          ? signing_job(call, command, "--reason")
+                          ? signing_job(call, command, reason_option)
                           : NULL;
     if (!job)
         return;
@@ -427,12 +428,17 @@ static void post_freeze(struct fc_http_call *call)
     if (fc_http_query(call, "last_valid", &last))
         (void)snprintf(option, sizeof option, "--last-valid=%.*s", (int)last.len,
                        (const char *)last.data);
-    draft(call, "revoke", option, fc_span_str(""));
+    draft(call, "revoke", option, "--reason", fc_span_str(""));
 }
 
 static void post_remove(struct fc_http_call *call)
 {
-    draft(call, "revoke", "--remove", fc_span_str(""));
+    draft(call, "revoke", "--remove", "--reason", fc_span_str(""));
+}
+
+static void post_unfreeze(struct fc_http_call *call)
+{
+    draft(call, "revoke", "--lift", NULL, fc_span_str(""));
 }
 
 /* The key comes from the public replica, so a record never names a restricted offer's real key. */
@@ -448,7 +454,7 @@ static void draft_takedown(struct fc_http_call *call, const char *option)
     enum fc_err err = fc_replica_entry(replica, &participant, &key_hash, &hold, &entry);
     if (err == FC_OK) {
         fc_http_audit_hash(call, &participant, &key_hash);
-        draft(call, "takedown", option, entry.key);
+        draft(call, "takedown", option, "--reason", entry.key);
     } else {
         fc_http_fail_err(call, err, "the entry");
     }
@@ -473,6 +479,8 @@ static const struct fc_http_route routes[] = {
     {FC_HTTP_POST, "/v1/account/review/{hash}/decline", post_decline, BODY_BYTES, SIGNING},
     {FC_HTTP_POST, "/v1/account/review/participants/{participant}/freeze", post_freeze, BODY_BYTES,
      SIGNING},
+    {FC_HTTP_POST, "/v1/account/review/participants/{participant}/unfreeze", post_unfreeze,
+     BODY_BYTES, SIGNING},
     {FC_HTTP_POST, "/v1/account/review/participants/{participant}/remove", post_remove, BODY_BYTES,
      SIGNING},
     {FC_HTTP_POST, "/v1/account/review/participants/{participant}/entries/{key}/takedown",

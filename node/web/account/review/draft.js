@@ -1,16 +1,16 @@
-/* Proposing a takedown, a lift, a freeze or a removal: /account/review/ACTION/PARTICIPANT[/ENTRY]. */
+/* Proposing a takedown, a lift, a freeze, its end or a removal: /account/review/ACTION/PARTICIPANT[/ENTRY]. */
 import { entryLink, entryPath, get, Problem } from "../../js/api.js";
 import { h } from "../../js/dom.js";
 import { number, t, time } from "../../js/i18n.js";
-import { notice } from "../../js/states.js";
-import { field } from "../form.js";
-import { consequence, entryName, fact, titleOf } from "./item.js";
+import { notice, revokedNotice } from "../../js/states.js";
+import { field, spokenKey } from "../form.js";
+import { actionOf, consequence, entryName, fact, titleOf } from "./item.js";
 import { keysOf, obstacles, signingForm } from "./signing.js";
 
 /** @typedef {import("./signing.js").Pending} Pending */
 
 /** The actions of pending items, by their name in addresses. @type {Record<string, string>} */
-const actions = { takedown: "block", lift: "lift", freeze: "freeze", remove: "remove" };
+const actions = { takedown: "block", lift: "lift", freeze: "freeze", unfreeze: "unfreeze", remove: "remove" };
 
 /** @param {any[]} heads newest first */
 function versionField(heads) {
@@ -33,15 +33,17 @@ export async function draftPage([verb, id = "", keyHash], pending, signal, done)
   const title = titleOf({ action, member }), back = ofEntry ? entryLink(id, keyHash) : `/participants/${id}`;
   const version = history && history.heads.length > 0 && versionField(history.heads), keys = keysOf(pending, pending.charter.governors);
   const facts = h("dl", { class: "facts" }, fact("review.name", member.name),
-    meta ? fact("review.entry", entryName(meta, meta.key)) : fact("participant.entries", number(member.entries)));
-  const isProposed = pending.review.items.some((it) => it.action === action && !it.complete && it.record.participant === id && (!meta || it.preview?.key === meta.key));
+    meta ? fact("review.entry", entryName(meta, meta.key)) : fact("participant.entries", number(member.entries)),
+    action === "unfreeze" && fact("review.feed_key", spokenKey(member.feed_key)));
+  const isProposed = pending.review.items.some((it) => actionOf(it) === action && !it.complete && it.record.participant === id && (!meta || it.preview?.key === meta.key));
   /* A second record with another reason would split the signatures between the two. */
   const form = isProposed ? notice("info", h("p", {}, t("review.proposed")), h("p", {}, h("a", { href: "/account/review" }, t("account.review"))))
     : keys.length > 0 && signingForm({
-      path: `participants/${id}/${ofEntry ? `entries/${keyHash}/` : ""}${verb}`, keys, verb: t("review.propose"), reasonHint: t("review.reason_public"),
+      path: `participants/${id}/${ofEntry ? `entries/${keyHash}/` : ""}${verb}`, keys, verb: t("review.propose"),
+      reasonHint: action === "unfreeze" ? undefined : t("review.reason_public"), /* a certificate has no reason */
       above: [h("p", {}, t("review.quorum", { need: pending.charter.admit })), meta?.restricted_kind && notice("warn", h("p", {}, t("review.restricted"))), version && version.element],
       query: () => version ? { last_valid: version.control.value } : /** @type {Record<string, string>} */ ({}),
       cancel: h("a", { class: "button", href: back }, t("account.cancel")), done: (after) => done(title, after),
     });
-  return { title, content: [h("h1", {}, title), obstacles(pending), h("div", { class: "card stack" }, facts, consequence(action), form)] };
+  return { title, content: [h("h1", {}, title), obstacles(pending), h("div", { class: "card stack" }, action === "unfreeze" && member.revoked && revokedNotice(member), facts, consequence(action), form)] };
 }

@@ -18,8 +18,12 @@ const warning = (/** @type {string} */ key, tone = "warn") => notice(tone, h("p"
 const changeBadge = (/** @type {string} */ change) => h("span", { class: `badge ${change === "added" ? "good" : change === "removed" ? "bad" : "warn"}` }, t(`review.${change}`));
 const participantLink = (/** @type {string} */ id, /** @type {string} */ name) => h("a", { href: `/participants/${id}` }, name);
 
+/** The readmission of a frozen participant ends its freeze. @param {Item} item @returns {string} */
+export const actionOf = ({ action, member }) => action === "readmit" && member?.frozen ? "unfreeze" : action;
+
 /** @param {Item} item */
-export function titleOf({ action, record, member, preview }) {
+export function titleOf(item) {
+  const { record, member, preview } = item, action = actionOf(item);
   if (preview?.private !== undefined) return t(preview.private ? "review.do.private" : "review.do.public");
   const key = `review.do.${["section", "rule"].includes(action) ? "rules" : action}`;
   return known(key) ? t(key, { name: member?.name ?? record.name ?? record.participant?.slice(0, 16) }) : action;
@@ -116,7 +120,7 @@ function warnings(item) {
   return [
     item.conflicts.map((/** @type {Item} */ it) => notice("warn", h("p", {}, rich("review.duplicate", {
       name: it.role === "applicant" ? typed(it.name) : participantLink(it.participant, it.name), what: list(it.same.map((/** @type {string} */ trait) => t(labelOfTrait[trait]))) })))),
-    item.readmission && notice("bad", h("p", {}, t("review.readmission")), member?.revoked_because && h("p", {}, rich("withheld.governors", { reason: typed(member.revoked_because) }))),
+    item.readmission && notice("bad", h("p", {}, member?.frozen ? t("flag.frozen", member) : t("review.readmission")), member?.revoked_because && h("p", {}, rich("withheld.governors", { reason: typed(member.revoked_because) }))),
     item.what === "lapsed" && warning("review.lapsed"), item.unverified && warning("review.unverified", "bad"),
     preview?.private && warning("review.private_nodes"), preview?.other_version && warning("review.other_version"), absent && warning("review.unavailable"),
     proposal?.state === "unusable" && quoted(proposal.problem), proposal?.warnings?.map(quoted),
@@ -137,7 +141,7 @@ export function describe(item, charter) {
   const facts = record.type === "certificate" ? certificateFacts(item) : record.type === "charter" ? charterFacts(item, charter) : decisionFacts(item);
   const text = !preview?.ruleset && preview?.text && code(preview.text + (preview.cut ? " …" : ""));
   return [warnings(item), h("dl", { class: "facts" }, facts), text && preview.key ? h("details", {}, h("summary", {}, t("document.title")), text) : text,
-    consequence(item.action), item.action === "admit" && contactSection(item.contact), ["admit", "readmit"].includes(item.action) && h("p", { class: "hint" }, t("review.verify"))];
+    consequence(actionOf(item)), item.action === "admit" && contactSection(item.contact), ["admit", "readmit"].includes(item.action) && h("p", { class: "hint" }, t("review.verify"))];
 }
 
 /** Who has signed, and every field of the record. @param {Item} item */
