@@ -93,3 +93,14 @@ struct fc_hash fc_rule_subject(struct fc_span key, const struct fc_hash *key_has
     struct fc_span whole = fc_part_whole(key);
     return whole.len > 0 ? fc_key_hash(whole) : *key_hash;
 }
+
+bool fc_rule_shown(const struct fc_takedown *takedown, struct fc_rule *out)
+{
+    const struct fc_hash no_content = fc_rule_no_content();
+    if (fc_rule_read(takedown->reason, out) &&
+        (out->kind == FC_RULE_BLOCK || fc_hash_eq(&takedown->commitment, &no_content) ||
+         fc_hash_eq(&takedown->participant, &takedown->federation)))
+        return true;
+    *out = (struct fc_rule){.reason = takedown->reason};
+    return false;
+}

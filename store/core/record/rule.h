@@ -25,6 +25,9 @@ struct fc_rule {
 /* Reads the tag of a takedown's reason; spans borrow from `text`. Returns false if there is none,
  * and `out->reason` is then all of the text. */
 bool fc_rule_read(struct fc_span text, struct fc_rule *out);
+/* The same for showing a record to people. Any rule also covers the content that it names, so a
+ * lift or a section that names an entry's content is read as a plain takedown. */
+bool fc_rule_shown(const struct fc_takedown *takedown, struct fc_rule *out);
 /* Appends the reason with its tag. FC_E_BOUND: longer than FC_TEXT_BYTES_MAX. FC_E_ARG: the reader
  * would read another rule. FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_rule_write(const struct fc_rule *rule, struct fc_buf *out);
