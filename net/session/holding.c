@@ -90,8 +90,6 @@ enum fc_err fc_holding_each(struct fc_replica *replica, const struct fc_sip_key 
     size_t count = fc_ledger_record_count(ledger);
     for (size_t i = 0; i < count && err == FC_OK; i++) {
         const struct fc_held *record = fc_ledger_record_at(ledger, i);
-        if (fc_ledger_is_stray(ledger, record))
-            continue;
         struct fc_held_item held = {.item = fc_holding_record(key, &record->record.hash),
                                     .record = record};
         err = each(ctx, &held);

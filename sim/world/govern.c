@@ -4,6 +4,7 @@
 
 #include "sim/world/priv.h"
 #include "store/core/ledger/feed_restart.h"
+#include "store/core/ledger/numbers.h"
 #include "store/core/replica/checkpoint.h"
 #include "store/util/list.h"
 #include "store/util/merkle.h"
@@ -193,7 +194,7 @@ static struct fc_certificate next_certificate(const struct fc_world *world,
     struct fc_certificate next = certificate_of(world, node);
     struct fc_participant before;
     uint64_t g = fc_ledger_last_g(ledger, &node->participant);
-    uint16_t last = fc_ledger_last_incarnation(ledger, &node->participant);
+    uint16_t last = fc_ledger_last_incarnation(ledger, &node->participant, FC_SKIPPED_INCARNATIONS_MAX);
     next.g = g + 1;
     if (fc_ledger_participant(ledger, &node->participant, &before) != FC_OK)
         return next;

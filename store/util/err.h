@@ -43,7 +43,8 @@
     X(PERMISSION, 33, "file permissions are too open")                                             \
     X(NO_KEY, 34, "this node does not hold the participant's feed key")                            \
     X(FROZEN, 35, "beyond the last valid version of a frozen feed")                                \
-    X(PROTECTED, 36, "the entry holds a group's keys or a reading key")
+    X(PROTECTED, 36, "the entry holds a group's keys or a reading key")                            \
+    X(EXCLUDED, 37, "belongs to a rival of the charter that this node has pinned")
 
 enum fc_err {
     FC_OK = 0,

@@ -6,7 +6,7 @@
 #include "node/control/render/record_text.h"
 #include "node/os/clock.h"
 #include "node/state/pending/work.h"
-#include "store/core/ledger/feed_restart.h"
+#include "store/core/ledger/numbers.h"
 
 /* `revoke`: ends or freezes a participant's feed, at the last version that is to count. */
 struct input {

@@ -15,6 +15,7 @@
 #include "node/control/cli/rules_client.h"
 #include "node/control/restricted/group_check_cache.h"
 #include "node/os/terminal.h"
+#include "store/core/ledger/numbers.h"
 #include "store/core/ledger/rules.h"
 #include "store/core/rules/section.h"
 #include "store/derived/rules/ruleset_summary.h"
@@ -224,19 +225,28 @@ static enum fc_exit publish(struct fc_cli *cli, struct fc_client *client, struct
     return status;
 }
 
+static uint64_t next_serial(const struct fc_cli *cli, const struct fc_ledger *ledger,
+                            const struct input *input)
+{
+    const struct fc_hash name = fc_key_hash(fc_span_str(input->name));
+    const uint64_t serial =
+        fc_ledger_next_serial(ledger, &fc_ledger_charter_version(ledger, 1)->record.hash, &name);
+    if (input->action != PRIVATE)
+        return serial;
+    /* Nodes remember an "on" that the ledger may have lost. */
+    const uint64_t last = fc_privacy_rule_of_home(&cli->home, ledger).last.serial;
+    return last >= serial && last - serial < FC_SKIPPED_NUMBERS_MAX ? last + 1 : serial;
+}
+
 static enum fc_exit write_rule(struct fc_cli *cli, struct fc_client *client,
                                const struct input *input, const struct fc_ledger *ledger,
                                struct fc_span data, struct fc_buf *record)
 {
     struct fc_rule rule = {.kind = FC_RULE_SECTION,
-                           .serial = section_ruling(ledger, input->name).next_serial,
+                           .serial = next_serial(cli, ledger, input),
                            .section = fc_span_str(input->name),
                            .reason = fc_span_str(input->reason ? input->reason : "")};
     struct fc_buf reason = {0};
-    if (input->action == PRIVATE) { /* nodes remember an "on" that the ledger may have lost */
-        const uint64_t remembered = fc_privacy_rule_of_home(&cli->home, ledger).on_serial;
-        rule.serial = remembered < rule.serial ? rule.serial : remembered + 1;
-    }
     enum fc_err err = fc_rule_write(&rule, &reason);
     struct fc_takedown takedown = {.participant = fc_ledger_charter_version(ledger, 1)->record.hash,
                                    .key = fc_key_hash(rule.section),

@@ -3,6 +3,7 @@
 #include "node/cmd/review/quorum/takedowns.h"
 #include "node/control/cli/cli.h"
 #include "node/control/cli/client.h"
+#include "store/core/ledger/numbers.h"
 #include "store/core/ledger/rules.h"
 
 /* `takedown`: one content dropped and refused, everywhere by governors or on this node alone. */
@@ -84,7 +85,8 @@ static enum fc_exit add_rule(struct fc_cli *cli, const struct input *input,
 {
     struct fc_ruling ruling = fc_ledger_ruling(ledger, &takedown->participant, &takedown->key);
     struct fc_rule rule = {.kind = input->lift ? FC_RULE_LIFT : FC_RULE_BLOCK,
-                           .serial = ruling.next_serial,
+                           .serial = fc_ledger_next_serial(ledger, &takedown->participant,
+                                                           &takedown->key),
                            .reason = takedown->reason};
     if (input->lift && ruling.rule.kind != FC_RULE_BLOCK) {
         fc_cli_warn(cli,

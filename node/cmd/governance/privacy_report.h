@@ -11,6 +11,8 @@ void fc_status_privacy_print(const struct fc_home *home);
 /* Writes the member "privacy". */
 void fc_status_privacy_json(struct fc_json *json, const struct fc_home *home);
 
+struct fc_privacy_memory fc_privacy_memory_of_home(const struct fc_home *home,
+                                                   const struct fc_ledger *ledger);
 /* The rule as this home knows it. */
 struct fc_privacy_rule fc_privacy_rule_of_home(const struct fc_home *home,
                                                const struct fc_ledger *ledger);

@@ -15,7 +15,7 @@
 #include "node/control/cli/output_files.h"
 #include "node/control/cli/prompt.h"
 #include "node/state/sources/source.h"
-#include "store/core/ledger/feed_restart.h"
+#include "store/core/ledger/numbers.h"
 #include "store/core/ledger/ledger.h"
 #include "store/core/proof/proof.h"
 #include "store/core/rules/section.h"

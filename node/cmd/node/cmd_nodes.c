@@ -34,7 +34,7 @@ static enum fc_exit list(struct fc_cli *cli, struct fc_client *client, void *ctx
             fc_privacy_node_print(ledger, &node, stdout);
     }
     if (status == FC_EXIT_OK && !cli->json) {
-        const bool on = fc_privacy_rule_is_on(fc_privacy_rule_of_home(&cli->home, ledger));
+        const bool on = fc_privacy_rule_of_home(&cli->home, ledger).on;
         (void)fflush(stdout);
         fc_cli_note(cli, on ? "the privacy rule is on: nodes that follow it require a sign-in"
                             : "as far as this node knows, the privacy rule is off: nodes that "

@@ -109,7 +109,7 @@ static bool is_needed(const struct fc_ledger *ledger, const struct fc_held *held
 {
     if (held->record.type == FC_RECORD_CHARTER)
         return disputed || fc_ledger_charter_version(ledger, held->charter.version) == held;
-    return held->record.type != FC_RECORD_CHECKPOINT && !fc_ledger_is_stray(ledger, held);
+    return held->record.type != FC_RECORD_CHECKPOINT;
 }
 
 static enum fc_err write_records(const struct fc_cli *cli, const struct fc_ledger *ledger,

@@ -357,11 +357,11 @@ static enum fc_err classify_takedown(struct fc_classifier *classifier, const str
 static void apply_privacy(const struct fc_ledger *ledger, const struct fc_takedown *takedown,
                           struct fc_decision *out)
 {
-    const struct fc_privacy_rule privacy = fc_privacy_rule(ledger, &takedown->federation, 0);
+    const struct fc_privacy_rule privacy = fc_privacy_rule(ledger, &takedown->federation, &(struct fc_privacy_memory){0});
     struct fc_rule rule;
-    if (!fc_privacy_rule_is_on(privacy) || !fc_rule_read(takedown->reason, &rule))
+    if (!privacy.on || !fc_rule_read(takedown->reason, &rule))
         return;
-    if (out->kind == FC_DECISION_KIND_PRIVATE && rule.serial == privacy.on_serial)
+    if (out->kind == FC_DECISION_KIND_PRIVATE && rule.serial == privacy.last.serial)
         out->status = FC_DECISION_STATUS_IN_FORCE;
     else if (out->kind == FC_DECISION_KIND_PUBLIC && out->status == FC_DECISION_STATUS_IN_FORCE)
         out->status = FC_DECISION_STATUS_SUPERSEDED;

@@ -30,6 +30,14 @@ static struct fc_core_status core_status(const struct fc_service *service)
     return core;
 }
 
+bool fc_service_is_in_sync(const struct fc_service *service)
+{
+    const bool is_alone =
+        !service->expects_peers && !fc_replica_lacks_pinned_charter(service->replica);
+    return (is_alone || core_status(service).in_sync_with > 0) &&
+           !fc_restored_pending(service->home);
+}
+
 static enum fc_err put_verdicts(struct fc_call *call)
 {
     struct fc_verdict_counts counts;

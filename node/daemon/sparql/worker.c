@@ -118,8 +118,9 @@ static enum fc_err begin_read(struct worker *w, struct fc_replica **replica)
     struct fc_privacy_state state = w->setup->privacy;
     pthread_mutex_unlock(&w->setup->mutex);
     const struct fc_hash federation = fc_replica_federation(*replica);
-    state.rule_on = fc_privacy_rule_is_on(
-        fc_privacy_rule(fc_replica_ledger(*replica), &federation, state.on_serial));
+    const struct fc_ledger *ledger = fc_replica_ledger(*replica);
+    const struct fc_privacy_memory memory = fc_privacy_state_memory(&state, ledger);
+    state.rule_on = fc_privacy_rule(ledger, &federation, &memory).on;
     const char *refusal = fc_privacy_state_push_refusal(&state, w->setup->config.allow_private);
     if (refusal != w->refusal) {
         fc_log_say(w->setup->log, refusal ? FC_LOG_WARNING : FC_LOG_INFO, "sparql: %s%s",

@@ -1,7 +1,9 @@
 #include "node/daemon/tasks/privacy_watch.h"
 
 #include "net/core/core.h"
+#include "node/control/rpc/health.h"
 #include "node/state/home/restored.h"
+#include "store/core/ledger/pins.h"
 #include "store/core/rules/privacy.h"
 
 enum { RETRY_US = 10 * 1000 * 1000 };
@@ -43,11 +45,32 @@ void fc_privacy_watch_init(struct fc_privacy_watch *watch, const struct fc_servi
 static bool has_the_rules(const struct fc_service *service)
 {
     struct fc_core_status status;
+    if (fc_service_is_in_sync(service))
+        return true;
     fc_core_get_status(service->core, &status);
-    if (status.in_sync_with > 0 || !service->expects_peers)
-        return !fc_restored_pending(service->home);
     /* `restore --caught-up` vouches for the restored store, not for one that peers are filling. */
     return status.open == 0 && fc_restored_accepted(service->home) && has_feeds(service);
+}
+
+/* From here on, retired governors cannot make this node private. */
+static void note_public_charter(const struct fc_service *service, struct fc_privacy_state *state)
+{
+    const struct fc_ledger *ledger = fc_replica_ledger(service->replica);
+    const uint64_t version = fc_ledger_settled_version(ledger);
+    if (state->rule_on) {
+        state->public_charter = (struct fc_hash){{0}};
+    } else if (version > 1 && !state->waiting) {
+        const struct fc_hash *settled = &fc_ledger_charter_version(ledger, version)->record.hash;
+        if (!fc_hash_eq(settled, &state->public_charter) && fc_service_is_in_sync(service))
+            state->public_charter = *settled;
+    }
+}
+
+static bool differs(const struct fc_privacy_state *a, const struct fc_privacy_state *b)
+{
+    return memcmp(&a->last_on, &b->last_on, sizeof a->last_on) != 0 ||
+           !fc_hash_eq(&a->public_charter, &b->public_charter) || a->rule_on != b->rule_on ||
+           a->waiting != b->waiting || a->setting != b->setting;
 }
 
 static void log_change(struct fc_privacy_watch *watch)
@@ -67,18 +90,19 @@ void fc_privacy_watch_run(struct fc_privacy_watch *watch, enum fc_config_privacy
     const struct fc_service *service = watch->service;
     const struct fc_hash federation = fc_replica_federation(service->replica);
     const struct fc_privacy_state before = watch->state;
-    const struct fc_privacy_rule rule =
-        fc_privacy_rule(fc_replica_ledger(service->replica), &federation, before.on_serial);
+    const struct fc_ledger *ledger = fc_replica_ledger(service->replica);
+    const struct fc_privacy_memory memory = fc_privacy_state_memory(&before, ledger);
+    const struct fc_privacy_rule rule = fc_privacy_rule(ledger, &federation, &memory);
     struct fc_privacy_state *state = &watch->state;
-    state->on_serial = rule.on_serial;
-    state->rule_on = fc_privacy_rule_is_on(rule);
+    state->last_on = rule.last;
+    state->rule_on = rule.on;
     state->waiting = before.waiting && !has_the_rules(service);
     state->setting = setting;
-    watch->shared.on_serial = state->on_serial;
+    note_public_charter(service, state);
+    watch->shared.on_by_memory = rule.by_memory;
+    watch->shared.public_version = fc_privacy_state_memory(state, ledger).public_version;
     watch->shared.waiting = state->waiting;
-    watch->unsaved = watch->unsaved || state->on_serial != before.on_serial ||
-                     state->rule_on != before.rule_on || state->waiting != before.waiting ||
-                     state->setting != before.setting;
+    watch->unsaved = watch->unsaved || differs(state, &before);
     if (now_us > 0) /* not before the line that the node is running */
         log_change(watch);
     if (!watch->unsaved || now_us < watch->retry_us)

@@ -2,21 +2,27 @@
 
 #include "node/http/server/inside.h"
 #include "node/state/access/privacy_state.h"
-#include "store/core/rules/privacy.h"
+
+struct fc_privacy_memory fc_http_privacy_memory(const struct fc_http_call *call)
+{
+    const struct fc_privacy_shared *shared = call->server->setup.privacy;
+    return (struct fc_privacy_memory){.public_version = shared ? shared->public_version : 0};
+}
 
 enum fc_http_privacy fc_http_privacy(struct fc_http_call *call)
 {
     const struct fc_http_setup *setup = &call->server->setup;
     if (setup->config->privacy != FC_PRIVACY_BY_RULE)
         return setup->config->privacy == FC_PRIVACY_ALWAYS ? FC_HTTP_PRIVATE : FC_HTTP_PUBLIC;
-    /* In this order: the loop stores a rule's serial before it ends the wait. */
+    /* In this order: the loop stores what it remembers before it ends the wait. */
     const bool waiting = setup->privacy && setup->privacy->waiting;
-    const uint64_t remembered = setup->privacy ? setup->privacy->on_serial : 0;
+    const bool remembered = setup->privacy && setup->privacy->on_by_memory;
+    const struct fc_privacy_memory memory = fc_http_privacy_memory(call);
     if (fc_http_begin_reading(call) != FC_OK)
         return FC_HTTP_UNREADABLE;
     const struct fc_ledger *ledger = fc_replica_ledger(call->replica);
     const struct fc_hash federation = fc_replica_federation(call->replica);
-    if (fc_privacy_rule_is_on(fc_privacy_rule(ledger, &federation, remembered)))
+    if (remembered || fc_privacy_rule(ledger, &federation, &memory).on)
         return FC_HTTP_PRIVATE;
     /* A node that knows no member has nothing to hide. */
     return waiting && fc_ledger_participant_count(ledger) > 0 ? FC_HTTP_UNDECIDED : FC_HTTP_PUBLIC;

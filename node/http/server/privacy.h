@@ -4,6 +4,7 @@
 #define FC_NODE_HTTP_SERVER_PRIVACY_H
 
 #include "node/http/server/http.h"
+#include "store/core/rules/privacy.h"
 
 enum fc_http_privacy {
     FC_HTTP_PUBLIC,
@@ -11,6 +12,8 @@ enum fc_http_privacy {
     FC_HTTP_UNDECIDED,  /* the node has not heard its federation's rules yet */
     FC_HTTP_UNREADABLE, /* the store cannot be read at the moment */
 };
+/* Without the "on" that the node has obeyed. */
+struct fc_privacy_memory fc_http_privacy_memory(const struct fc_http_call *call);
 /* As of the call's snapshot of the replica, which this begins. */
 enum fc_http_privacy fc_http_privacy(struct fc_http_call *call);
 /* access.c: whether the node is public, or the caller is a governor, a reader, or acts for a

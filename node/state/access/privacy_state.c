@@ -1,9 +1,17 @@
 #include "node/state/access/privacy_state.h"
 
 #include "node/state/home/state_file.h"
+#include "store/core/ledger/pins.h"
 
 enum { FILE_BYTES = 4096 };
 static const char file_name[] = "privacy.json";
+
+/* Files of releases up to 0.4 have no hashes. */
+static void read_hash(const struct fc_json_value *value, const char *key, struct fc_hash *out)
+{
+    if (fc_json_get_hex32(value, key, out->b) != FC_OK)
+        *out = (struct fc_hash){{0}};
+}
 
 static bool parse(const struct fc_json_value *value, struct fc_privacy_state *out)
 {
@@ -14,7 +22,10 @@ static bool parse(const struct fc_json_value *value, struct fc_privacy_state *ou
             out->setting = (enum fc_config_privacy)i;
     out->waiting = fc_json_as_bool(fc_json_get(value, "waiting"));
     out->rule_on = fc_json_as_bool(fc_json_get(value, "rule_on"));
-    return fc_json_get_uint(value, "on_serial", &out->on_serial) == FC_OK && epoch &&
+    out->last_on.version = fc_state_file_number(value, "on_version");
+    read_hash(value, "on_record", &out->last_on.record);
+    read_hash(value, "public_charter", &out->public_charter);
+    return fc_json_get_uint(value, "on_serial", &out->last_on.serial) == FC_OK && epoch &&
            fc_unhex(epoch, (uint8_t *)&out->epoch, sizeof out->epoch) == FC_OK;
 }
 
@@ -36,13 +47,25 @@ enum fc_err fc_privacy_state_save(const struct fc_home *home, const struct fc_pr
     struct fc_json *json = fc_json_create();
     fc_hex((const uint8_t *)&state->epoch, sizeof state->epoch, epoch);
     fc_json_object(json, NULL);
-    fc_json_uint(json, "on_serial", state->on_serial);
+    fc_json_uint(json, "on_serial", state->last_on.serial);
+    fc_json_uint(json, "on_version", state->last_on.version);
+    fc_json_hash(json, "on_record", &state->last_on.record);
+    fc_json_hash(json, "public_charter", &state->public_charter);
     fc_json_bool(json, "waiting", state->waiting);
     fc_json_text(json, "epoch", epoch);
     fc_json_bool(json, "rule_on", state->rule_on);
     fc_json_text(json, "setting", fc_config_privacy_words[state->setting]);
     fc_json_end(json);
     return fc_state_file_save(fc_home_path(home, file_name), json, 0644);
+}
+
+struct fc_privacy_memory fc_privacy_state_memory(const struct fc_privacy_state *state,
+                                                 const struct fc_ledger *ledger)
+{
+    struct fc_privacy_memory memory = {.on = state->last_on};
+    if (fc_ledger_is_in_chain(ledger, &state->public_charter))
+        memory.public_version = fc_ledger_chain_version(ledger, &state->public_charter);
+    return memory;
 }
 
 const char *fc_privacy_state_text(const struct fc_privacy_state *state)

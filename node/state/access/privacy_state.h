@@ -5,11 +5,13 @@
 
 #include "node/state/config/config.h"
 #include "node/state/home/home.h"
+#include "store/core/rules/privacy.h"
 
 struct fc_privacy_state {
-    uint64_t on_serial; /* store/core/rules/privacy.h */
-    bool waiting;       /* the store is new, and may lack rules that its peers have */
-    uint64_t epoch;     /* of that store's arrival log */
+    struct fc_privacy_on last_on;  /* that it obeyed */
+    struct fc_hash public_charter; /* the last settled one under which it was in sync and public */
+    bool waiting;                  /* the store is new, and may lack rules that its peers have */
+    uint64_t epoch;                /* of that store's arrival log */
     /* For `fedcat status`: */
     bool rule_on;
     enum fc_config_privacy setting;
@@ -20,6 +22,9 @@ bool fc_privacy_state_load(const struct fc_home *home, struct fc_privacy_state *
 /* Durable when it returns. FC_E_IO, FC_E_FULL, FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_privacy_state_save(const struct fc_home *home,
                                               const struct fc_privacy_state *state);
+/* What fc_privacy_rule needs of the state. */
+struct fc_privacy_memory fc_privacy_state_memory(const struct fc_privacy_state *state,
+                                                 const struct fc_ledger *ledger);
 /* Whether reading needs a sign-in, and why, for the log and `status`. NULL: an ordinary public
  * node.
  */
@@ -32,8 +37,8 @@ const char *fc_privacy_state_push_refusal(const struct fc_privacy_state *state, 
 
 /* What the event loop tells the HTTP threads. */
 struct fc_privacy_shared {
-    _Atomic uint64_t on_serial;
-    _Atomic bool waiting;
+    _Atomic uint64_t public_version;
+    _Atomic bool on_by_memory, waiting;
     struct fc_key node_key; /* constant */
 };
 

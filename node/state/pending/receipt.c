@@ -4,7 +4,7 @@
 #include <stdlib.h>
 
 #include "node/state/home/hash_folder.h"
-#include "store/core/ledger/feed_restart.h"
+#include "store/core/ledger/numbers.h"
 #include "store/util/json/json.h"
 
 enum { TEXT_BYTES = 96 };
@@ -52,7 +52,7 @@ struct fc_hash fc_receipt_applicant(const struct fc_record *application)
 uint64_t fc_receipt_generation(const struct fc_ledger *ledger, const struct fc_record *application)
 {
     struct fc_hash applicant = fc_receipt_applicant(application);
-    return fc_ledger_last_g(ledger, &applicant);
+    return fc_ledger_last_g_in_force(ledger, &applicant);
 }
 
 bool fc_receipt_answered(const struct fc_home *home, const struct fc_ledger *ledger,
@@ -62,7 +62,7 @@ bool fc_receipt_answered(const struct fc_home *home, const struct fc_ledger *led
     struct fc_receipt receipt;
     struct fc_participant known;
     if (fc_receipt_read(home, &application->hash, &receipt))
-        return fc_ledger_last_g(ledger, &applicant) > receipt.generation;
+        return fc_ledger_last_g_in_force(ledger, &applicant) > receipt.generation;
     return fc_ledger_participant(ledger, &applicant, &known) == FC_OK &&
            known.certificate->certificate.not_before_ms >= came_ms;
 }

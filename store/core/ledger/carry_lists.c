@@ -28,41 +28,25 @@ void fc_ledger_match(struct roll *roll, struct slot *slot)
     }
 }
 
-static bool wanted(const struct roll *roll, const struct slot *carry)
+/* A list has no signature, so anyone can write one. Only a charter makes it genuine. */
+enum fc_err fc_ledger_add_carry(const struct roll *roll, const struct slot *slot)
 {
-    for (size_t i = 0; i < roll->charters.count; i++)
-        if (roll->charters.list[i]->carry == carry ||
-            (!roll->charters.list[i]->carry &&
-             commits(&roll->charters.list[i]->fact->held.charter, &carry->fact->held.carry)))
-            return true;
-    return false;
+    enum fc_err err = FC_E_UNKNOWN;
+    for (size_t i = 0; i < roll->charters.count && err != FC_OK; i++) {
+        const struct slot *charter = roll->charters.list[i];
+        if (commits(&charter->fact->held.charter, &slot->fact->held.carry))
+            err = fc_roll_excludes(roll, charter) ? FC_E_EXCLUDED : FC_OK;
+    }
+    return err;
 }
 
-/* Anyone can write a list. One that a stored charter commits to is accepted; a few may arrive
- * before the next charter, and outdated ones are evicted. */
-enum fc_err fc_ledger_add_carry(const struct roll *roll, const struct slot *slot,
-                                struct slot **displaced)
+bool fc_ledger_commits_to(const struct fc_ledger *ledger, const struct fc_carry *carry)
 {
-    uint64_t last = 0;
-    size_t waiting = 0;
-    if (wanted(roll, slot))
-        return FC_OK;
-    for (size_t i = 0; i < roll->charters.count; i++)
-        if (roll->charters.list[i]->fact->held.charter.version > last)
-            last = roll->charters.list[i]->fact->held.charter.version;
-    if (slot->fact->held.carry.version != last + 1)
-        return FC_E_UNKNOWN;
-    for (size_t i = 0; i < roll->carries.count; i++) {
-        struct slot *other = roll->carries.list[i];
-        if (!wanted(roll, other)) {
-            waiting++;
-            if (other->fact->held.carry.version <= last)
-                *displaced = other;
-        }
-    }
-    if (waiting < LEDGER_CARRIES_WAITING_MAX)
-        *displaced = NULL;
-    return waiting < LEDGER_CARRIES_WAITING_MAX || *displaced ? FC_OK : FC_E_UNKNOWN;
+    const struct slots *charters = &ledger->roll->charters;
+    for (size_t i = 0; i < charters->count; i++)
+        if (commits(&charters->list[i]->fact->held.charter, carry))
+            return true;
+    return false;
 }
 
 bool fc_carry_lists(struct fc_span hashes, const struct fc_hash *hash)

@@ -17,6 +17,11 @@ enum fc_err fc_ledger_add_charter(const struct roll *roll, const struct slot *sl
     if (err != FC_OK || charter->version == 1)
         return err;
     const struct slot *before = fc_ledger_held_charter(roll, &charter->previous);
+    if (fc_roll_excludes(roll, before))
+        return FC_E_EXCLUDED;
+    if (roll->disputed && before->chain_at == 0 &&
+        roll->charters.count - roll->chain.count >= LEDGER_DISPUTED_MAX)
+        return FC_E_DISPUTED;
     size_t rivals = 0;
     /* The lowest of them: so that all see the same pair in the end, whichever came when. */
     for (size_t i = 0; i < roll->charters.count; i++) {
@@ -42,14 +47,6 @@ bool fc_ledger_rivals(const struct roll *roll, const struct fc_hash *a, const st
            fc_hash_eq(&x->fact->held.charter.previous, &y->fact->held.charter.previous);
 }
 
-static bool pinned(const struct roll *roll, const struct fc_hash *charter)
-{
-    for (size_t i = 0; i < roll->pin_count; i++)
-        if (fc_hash_eq(&roll->pins[i], charter))
-            return true;
-    return false;
-}
-
 /* Two charters that follow `last` exist, though perhaps only one of them is held. */
 static bool in_dispute(const struct roll *roll, const struct slot *last)
 {
@@ -71,7 +68,7 @@ static struct slot *successor(struct roll *roll, const struct slot *last)
             continue;
         found = slot;
         count++;
-        if (pinned(roll, &slot->fact->held.record.hash)) {
+        if (fc_roll_is_pinned(roll, &slot->fact->held.record.hash)) {
             chosen = slot;
             pins++;
         }

@@ -189,7 +189,9 @@ enum fc_err fc_ledger_add_evidence(const struct roll *roll, struct slot *slot,
             return compare_evidence(slot, *displaced) < 0 ? FC_OK : FC_E_STALE;
         }
     }
-    return FC_OK;
+    return party && held == &party->evidence
+               ? fc_roll_check_idle(roll, fc_party_evidence_counts(roll, party, slot->fact->about))
+               : FC_OK;
 }
 
 bool fc_ledger_contested(const struct fc_ledger *ledger, const struct fc_hash *participant,

@@ -1,23 +1,25 @@
 #include "store/core/ledger/feed_restart.h"
 
-uint16_t fc_ledger_last_incarnation(const struct fc_ledger *ledger,
-                                    const struct fc_hash *participant)
+#include "store/core/ledger/numbers.h"
+
+/* Each skipped incarnation uses up one of the certificate's 64 recoveries. Lapsed certificates may
+ * take the first half of them, and two for each recovery after that. */
+static uint32_t affordable_skip(const struct fc_ledger *ledger,
+                                const struct fc_certificate *certificate)
 {
-    uint16_t last = 0;
-    for (size_t i = 0; i < fc_ledger_record_count(ledger); i++) {
-        const struct fc_held *held = fc_ledger_record_at(ledger, i);
-        if (held->record.type == FC_RECORD_CERTIFICATE &&
-            fc_hash_eq(&held->certificate.participant, participant) &&
-            held->certificate.incarnation > last)
-            last = held->certificate.incarnation;
-    }
-    return last;
+    enum { HALF = 32, LEAST = 2 };
+    const uint16_t last = fc_ledger_last_incarnation_in_force(ledger, &certificate->participant);
+    uint64_t used = certificate->r;
+    if (last > certificate->incarnation)
+        used += last - certificate->incarnation;
+    return used + LEAST < HALF ? (uint32_t)(HALF - used) : LEAST;
 }
 
 enum fc_err fc_certificate_recover(const struct fc_ledger *ledger, fc_version held,
                                    struct fc_certificate *certificate)
 {
-    uint16_t last = fc_ledger_last_incarnation(ledger, &certificate->participant);
+    uint16_t last = fc_ledger_last_incarnation(ledger, &certificate->participant,
+                                               affordable_skip(ledger, certificate));
     if (last < fc_version_incarnation(held))
         last = fc_version_incarnation(held);
     if (last < certificate->incarnation)
@@ -33,7 +35,8 @@ enum fc_err fc_certificate_recover(const struct fc_ledger *ledger, fc_version he
 enum fc_err fc_certificate_restart(const struct fc_ledger *ledger, fc_version spent,
                                    struct fc_certificate *certificate)
 {
-    uint16_t last = fc_ledger_last_incarnation(ledger, &certificate->participant);
+    uint16_t last =
+        fc_ledger_last_incarnation(ledger, &certificate->participant, FC_SKIPPED_INCARNATIONS_MAX);
     uint64_t seq = fc_version_seq(spent);
     if (fc_version_incarnation(spent) != certificate->incarnation || seq <= certificate->floor)
         return FC_E_ARG;
@@ -42,21 +45,6 @@ enum fc_err fc_certificate_restart(const struct fc_ledger *ledger, fc_version sp
     certificate->incarnation = (uint16_t)(last + 1);
     certificate->floor = seq + FC_RESTART_MARGIN;
     return FC_OK;
-}
-
-uint64_t fc_ledger_last_g(const struct fc_ledger *ledger, const struct fc_hash *participant)
-{
-    uint64_t g = 0;
-    for (size_t i = 0; i < fc_ledger_record_count(ledger); i++) {
-        const struct fc_held *held = fc_ledger_record_at(ledger, i);
-        if (held->record.type == FC_RECORD_CERTIFICATE &&
-            fc_hash_eq(&held->certificate.participant, participant) && held->certificate.g > g)
-            g = held->certificate.g;
-        if (held->record.type == FC_RECORD_REVOCATION &&
-            fc_hash_eq(&held->revocation.participant, participant) && held->revocation.g > g)
-            g = held->revocation.g;
-    }
-    return g;
 }
 
 /* -- replaced ---------------------------------------------------------------------------------- */

@@ -10,15 +10,11 @@
 /* Versions that may be signed until the renewal has arrived. */
 enum { FC_RESTART_MARGIN = 1000000 };
 
-/* The highest g among its certificates and revocations, including those not in force, or 0. */
-uint64_t fc_ledger_last_g(const struct fc_ledger *ledger, const struct fc_hash *participant);
-/* The highest incarnation among its certificates, including those not in force; 0: it has none. */
-uint16_t fc_ledger_last_incarnation(const struct fc_ledger *ledger,
-                                    const struct fc_hash *participant);
-/* Builds the recovery of a certificate in force; the caller sets its feed key. It opens an
- * incarnation that was never used: a charter that drops an earlier recovery returns the feed to the
- * previous certificate, but heads signed under the dropped one still circulate. `held` is the
- * feed's last version here; 0: none. FC_E_BOUND: no incarnation is left. */
+/* Builds the recovery of a certificate in force; the caller sets its feed key. It skips the
+ * incarnations of lapsed certificates (numbers.h): a charter that drops an earlier recovery returns
+ * the feed to the previous certificate, but heads signed under the dropped one still circulate.
+ * `held` is the feed's last version here, unless it is set aside; 0: none. FC_E_BOUND: no
+ * incarnation is left. */
 FC_MUST_USE enum fc_err fc_certificate_recover(const struct fc_ledger *ledger, fc_version held,
                                                struct fc_certificate *certificate);
 /* Builds a restart certificate, which is otherwise an ordinary renewal. `spent` is the last version

@@ -1,5 +1,6 @@
 #include "store/core/ledger/lapse.h"
 
+#include "store/core/ledger/numbers.h"
 #include "store/core/ledger/preview.h"
 #include "store/core/ledger/priv.h"
 #include "store/util/list.h"
@@ -63,7 +64,8 @@ static bool is_revocation_superseded(const struct party *party, const struct fc_
 static bool has_lapsed(const struct fc_ledger *ledger, const struct slot *slot)
 {
     const struct fc_held *held = &slot->fact->held;
-    if (slot->counts || !fc_record_is_governed(held->record.type))
+    if (slot->counts || !fc_record_is_governed(held->record.type) ||
+        fc_ledger_is_far_ahead(ledger, held))
         return false;
     enum fc_decision_effect effect = fc_ledger_effect(ledger, &held->record);
     if (effect != FC_DECISION_NORMAL && effect != FC_DECISION_READMITS)

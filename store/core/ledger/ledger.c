@@ -106,10 +106,15 @@ static size_t find_displaced(const struct fc_ledger *ledger, const struct fc_has
     return found;
 }
 
-static bool is_stale(const struct fc_held *held, const struct fc_held *before)
+/* A thief can sign any time, so a newer key comes first. */
+static bool is_stale(const struct roll *roll, const struct fact *fact, const struct fact *old)
 {
+    const struct fc_held *held = &fact->held, *before = &old->held;
     if (!fc_key_eq(&held->checkpoint.node_key, &before->checkpoint.node_key))
         return false;
+    const int signers = fc_roll_compare_signers(roll, fact, old);
+    if (signers != 0)
+        return signers < 0;
     return held->checkpoint.time_ms != before->checkpoint.time_ms
                ? held->checkpoint.time_ms < before->checkpoint.time_ms
                : fc_hash_cmp(&held->record.hash, &before->record.hash) >= 0;
@@ -158,7 +163,7 @@ static enum fc_err add_checkpoint(struct fc_ledger *ledger, const struct fc_reco
     if (err == FC_OK)
         displaced = find_displaced(ledger, &fact->held.checkpoint.participant,
                                    &fact->held.checkpoint.node_key);
-    if (displaced < count && is_stale(&fact->held, &ledger->by_operator[displaced]->held))
+    if (displaced < count && is_stale(ledger->roll, fact, ledger->by_operator[displaced]))
         err = FC_E_STALE;
     if (err == FC_OK && (!fc_list_room(ledger->checkpoints, count, ledger->checkpoint_cap) ||
                          !fc_list_room(ledger->by_operator, count, ledger->by_operator_cap)))
@@ -267,7 +272,7 @@ const struct fc_held *fc_ledger_find_prefix(const struct fc_ledger *ledger, cons
 bool fc_ledger_in_force(const struct fc_ledger *ledger, const struct fc_hash *record)
 {
     const struct slot *slot = fc_ledger_slot(ledger->roll, record);
-    return slot && slot->counts && slot->fact->held.record.type != FC_RECORD_EVIDENCE;
+    return slot && slot->counts && fc_record_is_governed(slot->fact->held.record.type);
 }
 
 size_t fc_ledger_checkpoint_count(const struct fc_ledger *ledger)
@@ -304,30 +309,16 @@ const struct fc_held *fc_ledger_record_at(const struct fc_ledger *ledger, size_t
     return index < ledger->checkpoint_count ? &ledger->checkpoints[index]->held : NULL;
 }
 
-bool fc_ledger_is_stray(const struct fc_ledger *ledger, const struct fc_held *held)
-{
-    const struct slots *charters = &ledger->roll->charters;
-    if (held->record.type != FC_RECORD_CARRY)
-        return false;
-    for (size_t i = 0; i < charters->count; i++)
-        if (charters->list[i]->carry && &charters->list[i]->carry->fact->held == held)
-            return false;
-    return true;
-}
-
 enum fc_err fc_ledger_digest(const struct fc_ledger *ledger, struct fc_hash *out)
 {
     struct roll *roll = ledger->roll;
-    size_t count = 0;
+    const size_t count = roll->records.count;
     if (ledger->still || !roll->digest_known) {
         struct fc_hash *hashes = malloc((roll->records.count + 1) * sizeof *hashes);
         if (!hashes)
             return FC_E_NOMEM;
-        for (size_t i = 0; i < roll->records.count; i++) {
-            const struct fc_held *held = &roll->records.list[i]->fact->held;
-            if (!fc_ledger_is_stray(ledger, held))
-                hashes[count++] = held->record.hash;
-        }
+        for (size_t i = 0; i < count; i++)
+            hashes[i] = roll->records.list[i]->fact->held.record.hash;
         qsort(hashes, count, sizeof *hashes, fc_compare_hashes);
         *out = fc_hash("fedcat.ledger.1", fc_span(hashes, count * sizeof *hashes));
         free(hashes);

@@ -36,11 +36,13 @@ struct fc_ledger_change {
  *   FC_E_KNOWN       the same record is held
  *   FC_E_STALE       one that stands above it is held; nothing is kept
  *   FC_E_UNKNOWN     it names a charter or certificate that is not held, or is a carry list no held
- *                    charter asks for while others wait, or a recovery certificate that extends
+ *                    charter commits to, or a recovery certificate that extends
  *                    none that is held: come again
  *   FC_E_DENIED      a charter whose version does not follow, evidence of no contradiction, more
  *                    nodes than a feed key may describe
  *   FC_E_AGAIN       nothing more of what does not count, and no more rivals of a charter
+ *   FC_E_EXCLUDED    the carry list or a successor of a charter that a pin excludes
+ *   FC_E_DISPUTED    no more successors of the charters in dispute
  *   FC_E_ARG         a head or an application
  *   FC_E_FEDERATION, FC_E_SIGNATURE, FC_E_QUORUM, FC_E_FORMAT, FC_E_BOUND
  *   FC_E_NOMEM       the ledger may be half changed: destroy it
@@ -49,6 +51,13 @@ struct fc_ledger_change {
  * may make it count. */
 FC_MUST_USE enum fc_err fc_ledger_add(struct fc_ledger *ledger, const struct fc_record *record,
                                       struct fc_ledger_change *change);
+
+/* Anyone can attach signatures to a record, because its hash leaves them out. If this one has any
+ * that are invalid or by keys without a say in it, appends a copy without them; otherwise nothing.
+ * The copy of evidence has another hash. FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_ledger_trim_signatures(const struct fc_ledger *ledger,
+                                                  const struct fc_record *record,
+                                                  struct fc_buf *out);
 
 /* Settles rival charters for this node; a pin of one takes back that of another. Kept by the
  * replica, given again after each create.
@@ -69,6 +78,8 @@ const struct fc_held *fc_ledger_charter_version(const struct fc_ledger *ledger, 
 /* The list that a charter of that version, in force or before, commits to; NULL when it carries
  * nothing. */
 const struct fc_held *fc_ledger_carry(const struct fc_ledger *ledger, uint64_t version);
+/* Whether a held charter commits to this list. */
+bool fc_ledger_commits_to(const struct fc_ledger *ledger, const struct fc_carry *carry);
 /* Any held record by hash; NULL. */
 const struct fc_held *fc_ledger_find(const struct fc_ledger *ledger, const struct fc_hash *hash);
 /* One whose hash begins so, or NULL. */
@@ -127,6 +138,8 @@ struct fc_node {
     struct fc_span endpoints[FC_ENDPOINTS_MAX];
     struct fc_span region, release, privacy; /* store/core/record/node_tag.h */
     const struct fc_held *descriptor;        /* NULL: known from the certificate */
+    uint32_t claims;                         /* participants that claim the key; usually 1 */
+    bool certified;                          /* the participant's certificate names the key */
 };
 /* Those of one participant that hold their place; 0 when it has none, or is not known. */
 size_t fc_ledger_participant_node_count(const struct fc_ledger *ledger, const struct fc_hash *id);
@@ -146,6 +159,14 @@ const uint32_t *fc_ledger_reachable(const struct fc_ledger *ledger, size_t *coun
 FC_MUST_USE enum fc_err fc_ledger_node(const struct fc_ledger *ledger, const struct fc_key *key,
                                        struct fc_node *out);
 
+/* The node as one claimant describes it, index < its `claims`. The first claim is the one that wins.
+ * If that has no endpoint, fc_ledger_node gives those of another that is as well `certified`. */
+void fc_ledger_node_claim_at(const struct fc_ledger *ledger, const struct fc_key *key,
+                             uint32_t index, struct fc_node *out);
+/* As fc_ledger_node, but prefers the claim of `operator_id`: a node knows who runs it. */
+FC_MUST_USE enum fc_err fc_ledger_own_node(const struct fc_ledger *ledger, const struct fc_key *key,
+                                           const struct fc_hash *operator_id, struct fc_node *out);
+
 /* A certificate, revocation or takedown that is held and counts. */
 bool fc_ledger_in_force(const struct fc_ledger *ledger, const struct fc_hash *record);
 /* What a next charter carries over, so that nothing changes with it: appends the hashes of all
@@ -155,11 +176,7 @@ bool fc_ledger_in_force(const struct fc_ledger *ledger, const struct fc_hash *re
 FC_MUST_USE enum fc_err fc_ledger_carry_over(const struct fc_ledger *ledger, size_t most,
                                              struct fc_buf *hashes);
 
-/* A carry list that no charter commits to: it came ahead of one, or anyone wrote it. Others need
- * not hold it. */
-bool fc_ledger_is_stray(const struct fc_ledger *ledger, const struct fc_held *held);
-
-/* Over the hashes of all records held but checkpoints and strays, ascending: equal digests mean
+/* Over the hashes of all records held but checkpoints, ascending: equal digests and pins mean
  * equal decisions. Worked out when first asked for after a change. FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_ledger_digest(const struct fc_ledger *ledger, struct fc_hash *out);
 

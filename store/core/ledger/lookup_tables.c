@@ -134,9 +134,19 @@ void fc_roll_sum(struct roll *roll, const struct fc_hash *hash, bool takes_away)
     }
 }
 
-static bool is_governed(const struct slot *slot)
+/* Retired governors can sign such records without end, themselves or with keys that they certify.
+ */
+static bool may_be_idle(const struct slot *slot)
 {
-    return fc_record_is_governed(slot->fact->held.record.type);
+    const enum fc_record_type type = slot->fact->held.record.type;
+    if (type == FC_RECORD_EVIDENCE)
+        return slot->fact->about->type != FC_RECORD_CHARTER;
+    return type == FC_RECORD_DESCRIPTOR || fc_record_is_governed(type);
+}
+
+enum fc_err fc_roll_check_idle(const struct roll *roll, bool counts)
+{
+    return !counts && roll->idle_count >= LEDGER_IDLE_MAX ? FC_E_AGAIN : FC_OK;
 }
 
 enum fc_err fc_roll_enter(struct roll *roll, struct slot *slot)
@@ -148,7 +158,7 @@ enum fc_err fc_roll_enter(struct roll *roll, struct slot *slot)
     if (err != FC_OK)
         return err;
     fc_hash_table_add(&roll->table, hash_of(slot), (uint32_t)slot->at);
-    roll->idle_count += is_governed(slot);
+    roll->idle_count += may_be_idle(slot);
     fc_roll_sum(roll, &slot->fact->id, false);
     return FC_OK;
 }
@@ -163,7 +173,7 @@ void fc_ledger_count(struct roll *roll, struct slot *slot, bool counts)
 
 void fc_roll_forget(struct roll *roll, struct slot *slot)
 {
-    roll->idle_count -= is_governed(slot) && !slot->counts;
+    roll->idle_count -= may_be_idle(slot) && !slot->counts;
     assert(roll->records.list[slot->at] == slot);
     fc_hash_table_remove(&roll->table, hash_of(slot), (uint32_t)slot->at);
     fc_roll_sum(roll, &slot->fact->id, true);

@@ -108,6 +108,12 @@ static bool signer_rank(const struct party *party, const struct fc_key *signer, 
     return found;
 }
 
+static bool signer_counts(const struct party *party, const struct fact *fact)
+{
+    struct rank rank;
+    return signer_rank(party, &fact->signer, &rank);
+}
+
 /* The higher sequence number stands, of equals the lower hash. */
 static bool newer(const struct slot *a, const struct slot *b)
 {
@@ -190,6 +196,10 @@ enum fc_err fc_party_claim(struct roll *roll, struct party *party)
 {
     struct claims now = {0}, before = party->claims;
     enum fc_err err = FC_OK;
+    for (size_t i = 0; i < party->descriptors.count; i++) {
+        struct slot *slot = party->descriptors.list[i];
+        fc_ledger_count(roll, slot, signer_counts(party, slot->fact));
+    }
     if (party->certificate && !party->unsettled && !party->revocation)
         err = list_claims(party, &now);
     if (err != FC_OK) {
@@ -273,7 +283,7 @@ enum fc_err fc_ledger_add_descriptor(const struct roll *roll, struct slot *slot,
         }
     }
     if (same < LEDGER_NODE_KEYS_MAX)
-        return FC_OK;
+        return fc_roll_check_idle(roll, signer_counts(party, slot->fact));
     /* The lower keys stay, whatever came first. */
     *displaced = last;
     return compare_descriptors(slot, last) < 0 ? FC_OK : FC_E_DENIED;
@@ -285,14 +295,24 @@ static bool is_node_of(const struct roll *roll, const struct party *party, const
     return claim && claim->party == party;
 }
 
+int fc_roll_compare_signers(const struct roll *roll, const struct fact *a, const struct fact *b)
+{
+    const struct party *party = fc_ledger_party(roll, &a->held.checkpoint.participant);
+    struct rank one, other;
+    (void)signer_rank(party, &a->signer, &one);
+    (void)signer_rank(party, &b->signer, &other);
+    if (one.g != other.g)
+        return one.g < other.g ? -1 : 1;
+    return (one.r > other.r) - (one.r < other.r);
+}
+
 enum fc_err fc_roll_check_checkpoint(const struct roll *roll, struct fact *fact)
 {
     const struct fc_checkpoint *checkpoint = &fact->held.checkpoint;
     const struct party *party = fc_ledger_party(roll, &checkpoint->participant);
-    struct rank rank;
     enum fc_err err = check_signer(roll, party, fact);
     if (err == FC_OK && (!is_node_of(roll, party, &checkpoint->node_key) ||
-                         !signer_rank(party, &fact->signer, &rank) ||
+                         !signer_counts(party, fact) ||
                          fc_party_is_void(party, fc_party_cut_off(party), &fact->signer, 0)))
         err = FC_E_UNKNOWN;
     return err;
@@ -306,9 +326,24 @@ bool fc_roll_is_node_of(const struct roll *roll, const struct fc_hash *participa
 
 /* -- what others ask --------------------------------------------------------------------------- */
 
-static void describe_node(const struct claim *claim, struct fc_node *out)
+/* The claims to a key that lost, which are adjacent in the roll's list. */
+static uint32_t losing_claims(const struct roll *roll, const struct fc_key *key, size_t *first)
 {
-    *out = (struct fc_node){.key = claim->key, .participant = claim->party->id};
+    const struct claims *rivals = &roll->rivals;
+    uint32_t count = 0;
+    *first = claim_place(rivals, key);
+    while (*first + count < rivals->count && fc_key_eq(&rivals->list[*first + count]->key, key))
+        count++;
+    return count;
+}
+
+static void describe_claim(const struct roll *roll, const struct claim *claim, struct fc_node *out)
+{
+    size_t first;
+    *out = (struct fc_node){.key = claim->key,
+                            .participant = claim->party->id,
+                            .claims = 1 + losing_claims(roll, &claim->key, &first),
+                            .certified = claim->first};
     if (claim->descriptor) {
         const struct fc_descriptor *descriptor = &claim->descriptor->fact->held.descriptor;
         out->endpoint_count = descriptor->endpoint_count;
@@ -324,6 +359,27 @@ static void describe_node(const struct claim *claim, struct fc_node *out)
         out->endpoint_count = certificate->endpoint_count;
         memcpy(out->endpoints, certificate->endpoints, sizeof out->endpoints);
         out->region = certificate->country;
+    }
+}
+
+/* A claim without an endpoint must not make another member's node unreachable. */
+static void describe_node(const struct roll *roll, const struct claim *claim, struct fc_node *out)
+{
+    size_t first;
+    describe_claim(roll, claim, out);
+    if (out->claims == 1 || out->endpoint_count > 0)
+        return;
+    const struct claim *best = NULL;
+    for (uint32_t i = 0, count = losing_claims(roll, &claim->key, &first); i < count; i++) {
+        const struct claim *rival = roll->rivals.list[first + i];
+        struct fc_node other;
+        describe_claim(roll, rival, &other);
+        if (other.endpoint_count > 0 && rival->first == claim->first &&
+            (!best || outranks(rival, best))) {
+            best = rival;
+            out->endpoint_count = other.endpoint_count;
+            memcpy(out->endpoints, other.endpoints, sizeof out->endpoints);
+        }
     }
 }
 
@@ -351,7 +407,7 @@ void fc_ledger_participant_node_at(const struct fc_ledger *ledger, const struct 
     assert(party);
     while (!holds_place(roll, party->claims.list[at]) || index-- != 0)
         at++;
-    describe_node(party->claims.list[at], out);
+    describe_claim(roll, party->claims.list[at], out);
 }
 
 enum fc_err fc_ledger_claimed_nodes(const struct fc_ledger *ledger, const struct fc_hash *id,
@@ -362,7 +418,7 @@ enum fc_err fc_ledger_claimed_nodes(const struct fc_ledger *ledger, const struct
     enum fc_err err = party && party->certificate ? list_claims(party, &claims) : FC_OK;
     for (size_t i = 0; i < claims.count && err == FC_OK; i++) {
         struct fc_node node;
-        describe_node(claims.list[i], &node);
+        describe_claim(ledger->roll, claims.list[i], &node);
         each(ctx, &node);
     }
     fc_claims_finish(&claims);
@@ -379,7 +435,7 @@ void fc_ledger_node_at(const struct fc_ledger *ledger, size_t index, struct fc_n
 {
     const struct roll *roll = ledger->roll;
     assert(index < roll->nodes.count);
-    describe_node(roll->nodes.list[index], out);
+    describe_node(roll, roll->nodes.list[index], out);
 }
 
 const uint32_t *fc_ledger_reachable(const struct fc_ledger *ledger, size_t *count)
@@ -391,7 +447,7 @@ const uint32_t *fc_ledger_reachable(const struct fc_ledger *ledger, size_t *coun
         roll->reachable_count = 0;
         for (uint32_t i = 0; roll->reachable && i < roll->nodes.count; i++) {
             struct fc_node node;
-            describe_node(roll->nodes.list[i], &node);
+            describe_node(roll, roll->nodes.list[i], &node);
             if (node.endpoint_count != 0)
                 roll->reachable[roll->reachable_count++] = i;
         }
@@ -407,6 +463,29 @@ enum fc_err fc_ledger_node(const struct fc_ledger *ledger, const struct fc_key *
     const struct claim *claim = claim_find(&roll->nodes, key);
     if (!claim)
         return FC_E_MISSING;
-    describe_node(claim, out);
+    describe_node(roll, claim, out);
+    return FC_OK;
+}
+
+void fc_ledger_node_claim_at(const struct fc_ledger *ledger, const struct fc_key *key,
+                             uint32_t index, struct fc_node *out)
+{
+    const struct roll *roll = ledger->roll;
+    size_t first;
+    const uint32_t losing = losing_claims(roll, key, &first);
+    assert(index <= losing);
+    describe_claim(roll,
+                   index == 0 ? claim_find(&roll->nodes, key) : roll->rivals.list[first + index - 1],
+                   out);
+}
+
+enum fc_err fc_ledger_own_node(const struct fc_ledger *ledger, const struct fc_key *key,
+                               const struct fc_hash *operator_id, struct fc_node *out)
+{
+    const struct party *party = fc_ledger_party(ledger->roll, operator_id);
+    const struct claim *claim = party ? claim_find(&party->claims, key) : NULL;
+    if (!claim)
+        return fc_ledger_node(ledger, key, out);
+    describe_claim(ledger->roll, claim, out);
     return FC_OK;
 }

@@ -13,6 +13,16 @@ static bool certificate_is_first(const struct fc_certificate *certificate)
     return fc_hash_eq(&id, &certificate->participant);
 }
 
+/* Governors' certificates are never displaced, so the one that is found stays. */
+static void find_first(struct party *party)
+{
+    for (size_t i = 0; !party->first && i < party->certificates.count; i++) {
+        const struct fc_held *held = &party->certificates.list[i]->fact->held;
+        if (held->certificate.r == 0 && certificate_is_first(&held->certificate))
+            party->first = &held->certificate;
+    }
+}
+
 static bool endpoints_eq(const struct fc_certificate *a, const struct fc_certificate *b)
 {
     if (a->endpoint_count != b->endpoint_count)
@@ -76,6 +86,23 @@ struct slot *fc_party_base(const struct party *party, const struct fc_certificat
     return NULL;
 }
 
+bool fc_party_base_counts(const struct party *party, const struct fc_certificate *recovery)
+{
+    for (size_t i = 0; i < party->certificates.count; i++)
+        if (party->certificates.list[i]->counts && extends(recovery, party->certificates.list[i]))
+            return true;
+    return false;
+}
+
+/* Deciding on a participant takes time that grows with the square of its certificates. */
+static enum fc_err check_idle_certificate(const struct roll *roll, const struct party *party)
+{
+    size_t idle = 0;
+    for (size_t i = 0; i < party->certificates.count; i++)
+        idle += !party->certificates.list[i]->counts;
+    return idle < LEDGER_IDLE_CERTIFICATES_MAX ? fc_roll_check_idle(roll, false) : FC_E_AGAIN;
+}
+
 static bool alike(const struct fc_certificate *a, const struct fc_certificate *b)
 {
     return a->r == b->r && fc_certificate_same_line(a, b);
@@ -104,7 +131,8 @@ static enum fc_err check_recovery(const struct roll *roll, const struct party *p
     }
     /* Two are enough to freeze the feed: the lowest, so that all keep the same ones. */
     if (same < 2)
-        return FC_OK;
+        return fc_party_base_counts(party, certificate) ? FC_OK
+                                                        : check_idle_certificate(roll, party);
     *displaced = highest;
     return fc_hash_cmp(&slot->fact->held.record.hash, &highest->fact->held.record.hash) < 0
                ? FC_OK
@@ -133,9 +161,8 @@ enum fc_err fc_ledger_add_governed(const struct roll *roll, const struct slot *s
     if (fc_ledger_signatures(roll, &slot->fact->held.record, &under->fact->held.charter) <
         under->fact->held.charter.admit)
         return FC_E_QUORUM;
-    /* Governors who are none any more can sign without end what does not count. */
-    bool idle = !fc_ledger_counts(roll, charter, &slot->fact->held.record.hash);
-    return idle && roll->idle_count >= LEDGER_IDLE_MAX ? FC_E_AGAIN : FC_OK;
+    return fc_roll_check_idle(roll,
+                              fc_ledger_counts(roll, charter, &slot->fact->held.record.hash));
 }
 
 enum fc_err fc_ledger_add_certificate(const struct roll *roll, const struct slot *slot,
@@ -145,22 +172,17 @@ enum fc_err fc_ledger_add_certificate(const struct roll *roll, const struct slot
     const struct party *party = fc_ledger_party(roll, &certificate->participant);
     if (certificate->r > 0)
         return check_recovery(roll, party, slot, displaced);
-    bool rooted = certificate_is_first(certificate);
-    for (size_t i = 0; party && i < party->certificates.count && !rooted; i++)
-        rooted = certificate_is_first(&party->certificates.list[i]->fact->held.certificate);
     enum fc_err err = fc_ledger_add_governed(roll, slot, &certificate->charter);
-    return err == FC_OK && !rooted ? FC_E_UNKNOWN : err;
+    if (err != FC_OK)
+        return err;
+    if (!party || !party->first)
+        return certificate_is_first(certificate) ? FC_OK : FC_E_UNKNOWN;
+    return fc_ledger_counts(roll, &certificate->charter, &slot->fact->held.record.hash)
+               ? FC_OK
+               : check_idle_certificate(roll, party);
 }
 
 /* -- what counts ------------------------------------------------------------------------------- */
-
-static bool base_counts(const struct party *party, const struct fc_certificate *recovery)
-{
-    for (size_t i = 0; i < party->certificates.count; i++)
-        if (party->certificates.list[i]->counts && extends(recovery, party->certificates.list[i]))
-            return true;
-    return false;
-}
 
 /* Recoveries come after what they extend. */
 static void count_certificates(struct roll *roll, struct party *party)
@@ -171,7 +193,7 @@ static void count_certificates(struct roll *roll, struct party *party)
         fc_ledger_count(roll, slot,
                         certificate->r == 0 ? fc_ledger_counts(roll, &certificate->charter,
                                                                &slot->fact->held.record.hash)
-                                            : base_counts(party, certificate));
+                                            : fc_party_base_counts(party, certificate));
     }
 }
 
@@ -226,18 +248,24 @@ static bool speaks(const struct party *party, uint16_t incarnation, const struct
 
 /* Evidence against heads counts while who signed them does, by the certificates the heads name or
  * by later ones that go on with the same key. */
-static void count_evidence(const struct roll *roll, struct party *party)
+bool fc_party_evidence_counts(const struct roll *roll, const struct party *party,
+                              const struct about *about)
+{
+    if (about->type == FC_RECORD_CERTIFICATE)
+        return fc_party_base_counts(party, &about->certificate);
+    for (int k = 0; k < 2; k++) {
+        const struct slot *named = fc_ledger_slot(roll, &about->certificates[k]);
+        if (!named || !speaks(party, about->incarnation, &named->fact->held.certificate.feed_key))
+            return false;
+    }
+    return true;
+}
+
+static void count_evidence(struct roll *roll, struct party *party)
 {
     for (size_t i = 0; i < party->evidence.count; i++) {
         struct slot *slot = party->evidence.list[i];
-        const struct about *about = slot->fact->about;
-        slot->counts = true;
-        for (int k = 0; k < 2 && about->type == FC_RECORD_HEAD; k++) {
-            const struct slot *named = fc_ledger_slot(roll, &about->certificates[k]);
-            if (!named ||
-                !speaks(party, about->incarnation, &named->fact->held.certificate.feed_key))
-                slot->counts = false;
-        }
+        fc_ledger_count(roll, slot, fc_party_evidence_counts(roll, party, slot->fact->about));
     }
 }
 
@@ -386,6 +414,7 @@ static void list_certified(struct roll *roll, struct party *party)
 
 enum fc_err fc_party_decide(struct roll *roll, struct party *party)
 {
+    find_first(party);
     count_certificates(roll, party);
     for (size_t i = 0; i < party->revocations.count; i++)
         fc_governed_count(roll, party->revocations.list[i]);
@@ -403,6 +432,7 @@ enum fc_err fc_party_decide(struct roll *roll, struct party *party)
         base && line_conflict(party, &base->fact->held.certificate) != UINT64_MAX;
     party->certificate = base ? recovered(party, base) : NULL;
     party->revocation = base ? standing_revocation(party, base->fact->held.certificate.g) : NULL;
+    party->has_foreign_keys = fc_party_has_foreign_keys(party);
     list_certified(roll, party);
     return fc_party_claim(roll, party);
 }

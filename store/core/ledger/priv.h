@@ -6,11 +6,12 @@
 #include "store/util/hash_table.h"
 
 enum {
-    LEDGER_RECOVERIES_MAX = 64,     /* r within one g */
-    LEDGER_CARRIES_WAITING_MAX = 4, /* carry lists that no held charter commits to yet */
-    LEDGER_RIVALS_MAX = 16,         /* charters that follow one and the same */
-    LEDGER_IDLE_MAX = 16384,        /* certificates, revocations, takedowns that do not count */
-    LEDGER_NODE_KEYS_MAX = 256,     /* node keys one feed key may describe */
+    LEDGER_RECOVERIES_MAX = 64,         /* r within one g */
+    LEDGER_RIVALS_MAX = 16,             /* charters that follow one and the same */
+    LEDGER_DISPUTED_MAX = 256,          /* charters outside the chain during a dispute */
+    LEDGER_IDLE_MAX = 16384,            /* records about participants that do not count */
+    LEDGER_IDLE_CERTIFICATES_MAX = 256, /* certificates of one participant among them */
+    LEDGER_NODE_KEYS_MAX = 256,         /* node keys one feed key may describe */
 };
 
 /* What two contradicting records are about. */
@@ -35,8 +36,8 @@ struct fact { /* a record as it was read: shared between rolls, and as it is onc
 struct slot { /* a held record; never moves */
     struct fact *fact;
     size_t at;          /* in the list of all records */
-    bool counts;        /* its charter is in the chain and every later one carries it; evidence: the
-                           certificates it rests on do */
+    bool counts;        /* its charter is in the chain and every later one carries it; evidence or
+                           a descriptor: the certificates it rests on do */
     bool doubled;       /* a recovery beside another one at the same (g, r) */
     bool conflicted;    /* a recovery at or above two that contradict each other */
     bool lined;         /* a certificate whose heads are the feed's, now or before */
@@ -79,8 +80,10 @@ struct party {
         };
     };
     /* Decided from the above: */
+    const struct fc_certificate *first; /* one with the keys that the id is the hash of; or NULL */
     struct slot *certificate, *revocation;
     bool recovery_frozen, unsettled;
+    bool has_foreign_keys; /* see fc_ledger_has_foreign_keys */
     struct claims claims; /* ascending by key */
 };
 
@@ -163,6 +166,8 @@ enum fc_err fc_roll_enter(struct roll *roll, struct slot *slot);
 void fc_roll_forget(struct roll *roll, struct slot *slot);
 /* Adds a hash to what tells rolls apart, or takes it away. */
 void fc_roll_sum(struct roll *roll, const struct fc_hash *hash, bool takes_away);
+/* FC_E_AGAIN for a record that would not count, once the roll holds too many such records. */
+enum fc_err fc_roll_check_idle(const struct roll *roll, bool counts);
 /* What governors signed, and what rests on it: counts, or not. */
 void fc_ledger_count(struct roll *roll, struct slot *slot, bool counts);
 
@@ -175,9 +180,17 @@ uint32_t fc_ledger_signatures(const struct roll *roll, const struct fc_record *r
 enum fc_err fc_ledger_charter_signed(const struct roll *roll, const struct fc_record *record,
                                      const struct fc_charter *charter);
 
+/* store/core/ledger/node.c: below 0 if the signer of the checkpoint `a` is older than that of `b`,
+ * which has the same operator; 0 if they are equally new. */
+int fc_roll_compare_signers(const struct roll *roll, const struct fact *a, const struct fact *b);
+
+/* store/core/ledger/pins.c */
+bool fc_roll_is_pinned(const struct roll *roll, const struct fc_hash *charter);
+/* Whether a pin chose a rival of this held charter, or of one before it. */
+bool fc_roll_excludes(const struct roll *roll, const struct slot *charter);
+
 /* store/core/ledger/carry_lists.c */
-enum fc_err fc_ledger_add_carry(const struct roll *roll, const struct slot *slot,
-                                struct slot **displaced);
+enum fc_err fc_ledger_add_carry(const struct roll *roll, const struct slot *slot);
 /* Gives a charter its list, or a list to the charters that commit to it. */
 void fc_ledger_match(struct roll *roll, struct slot *slot);
 bool fc_ledger_counts(const struct roll *roll, const struct fc_hash *charter,
@@ -238,13 +251,24 @@ bool fc_party_lined(const struct party *party, const struct fc_certificate *cert
 /* The certificate a recovery certificate extends; NULL. */
 struct slot *fc_party_base(const struct party *party, const struct fc_certificate *recovery);
 bool fc_party_contested(const struct party *party, uint16_t incarnation);
+/* Whether a certificate that the recovery extends counts. */
+bool fc_party_base_counts(const struct party *party, const struct fc_certificate *recovery);
+/* Whether evidence about the participant rests on certificates that count. */
+bool fc_party_evidence_counts(const struct roll *roll, const struct party *party,
+                              const struct about *about);
 
 /* Whether one of FC_GOVERNED_TABLE counts. */
 void fc_governed_count(struct roll *roll, struct slot *slot);
 
+/* store/core/ledger/imposed.c */
+bool fc_party_has_foreign_keys(const struct party *party);
+
 /* store/core/ledger/takedown.c */
 /* Where a takedown stands in its party's list, or would. */
 size_t fc_party_takedown_place(const struct party *party, const struct slot *slot);
+/* The takedowns of one key, which are adjacent in that list. `party` may be NULL. */
+struct slot *const *fc_party_takedowns_of(const struct party *party, const struct fc_hash *key_hash,
+                                          size_t *count);
 
 /* store/core/ledger/cut_off.c */
 struct cut_off {

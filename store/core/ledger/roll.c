@@ -34,7 +34,7 @@ enum fc_err fc_roll_check(const struct roll *roll, struct slot *slot, struct slo
     case FC_RECORD_CHARTER:
         return fc_ledger_add_charter(roll, slot, change);
     case FC_RECORD_CARRY:
-        return fc_ledger_add_carry(roll, slot, displaced);
+        return fc_ledger_add_carry(roll, slot);
     case FC_RECORD_CERTIFICATE:
         return fc_ledger_add_certificate(roll, slot, displaced);
         FC_GOVERNED_TABLE(FC_GOVERNED_CASE)

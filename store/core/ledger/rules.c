@@ -35,8 +35,6 @@ static void consider(const struct roll *roll, const struct slot *slot, struct fc
     struct fc_rule rule;
     if (!fc_rule_read(held->takedown.reason, &rule))
         return;
-    if (rule.serial >= ruling->next_serial)
-        ruling->next_serial = rule.serial + 1;
     if (!slot->counts || rule.kind == FC_RULE_UNKNOWN || is_suspended(roll, held, &rule))
         return;
     if (rule.kind == FC_RULE_LIFT && rule.serial > ruling->last_lift)
@@ -53,7 +51,7 @@ static void consider(const struct roll *roll, const struct slot *slot, struct fc
 static struct fc_ruling decide(const struct roll *roll, const struct party *party,
                                const struct fc_hash *key_hash, size_t *at)
 {
-    struct fc_ruling ruling = {.next_serial = 1};
+    struct fc_ruling ruling = {0};
     for (; *at < party->takedowns.count && fc_hash_eq(&takedown_at(party, *at)->key, key_hash);
          ++*at)
         consider(roll, party->takedowns.list[*at], &ruling);
@@ -65,44 +63,26 @@ struct fc_ruling fc_ledger_ruling(const struct fc_ledger *ledger, const struct f
 {
     const struct party *party = fc_ledger_party(ledger->roll, participant);
     if (!party)
-        return (struct fc_ruling){.next_serial = 1};
+        return (struct fc_ruling){0};
     size_t at = fc_lower_bound(i, party->takedowns.count,
                                fc_hash_cmp(&takedown_at(party, i)->key, key_hash) < 0);
     return decide(ledger->roll, party, key_hash, &at);
 }
 
-uint64_t fc_ledger_last_other_section(const struct fc_ledger *ledger,
-                                      const struct fc_hash *participant,
-                                      const struct fc_hash *key_hash,
-                                      const struct fc_hash *commitment)
+enum fc_err fc_ledger_sections(const struct fc_ledger *ledger, const struct fc_hash *participant,
+                               const struct fc_hash *key_hash, uint64_t above,
+                               fc_section_visitor *each, void *ctx)
 {
-    const struct party *party = fc_ledger_party(ledger->roll, participant);
-    uint64_t last = 0;
-    for (size_t i = 0; party && i < party->takedowns.count; i++) {
-        const struct fc_takedown *takedown = takedown_at(party, i);
-        struct fc_rule rule;
-        if (fc_hash_eq(&takedown->key, key_hash) &&
-            !fc_hash_eq(&takedown->commitment, commitment) &&
-            fc_rule_read(takedown->reason, &rule) && rule.kind == FC_RULE_SECTION &&
-            rule.serial > last)
-            last = rule.serial;
-    }
-    return last;
-}
-
-enum fc_err fc_ledger_later_sections(
-    const struct fc_ledger *ledger, const struct fc_hash *participant,
-    const struct fc_hash *key_hash, uint64_t serial,
-    enum fc_err (*each)(void *ctx, const struct fc_hash *commitment), void *ctx)
-{
-    const struct party *party = fc_ledger_party(ledger->roll, participant);
+    size_t count;
+    struct slot *const *slots =
+        fc_party_takedowns_of(fc_ledger_party(ledger->roll, participant), key_hash, &count);
     enum fc_err err = FC_OK;
-    for (size_t i = 0; party && i < party->takedowns.count && err == FC_OK; i++) {
-        const struct fc_takedown *takedown = takedown_at(party, i);
+    for (size_t i = 0; i < count && err == FC_OK; i++) {
+        const struct fc_held *held = &slots[i]->fact->held;
         struct fc_rule rule;
-        if (fc_hash_eq(&takedown->key, key_hash) && fc_rule_read(takedown->reason, &rule) &&
-            rule.kind == FC_RULE_SECTION && rule.serial > serial)
-            err = each(ctx, &takedown->commitment);
+        if (fc_rule_read(held->takedown.reason, &rule) && rule.kind == FC_RULE_SECTION &&
+            rule.serial > above)
+            err = each(ctx, held, rule.serial);
     }
     return err;
 }

@@ -13,21 +13,16 @@ struct fc_ruling {
     const struct fc_held *held; /* the rule in force, or NULL */
     struct fc_rule rule;        /* its tag; zero without one */
     uint64_t last_lift;         /* highest serial of a lift that counts, or 0 */
-    uint64_t next_serial;       /* above every rule held, lapsed ones included */
 };
 struct fc_ruling fc_ledger_ruling(const struct fc_ledger *ledger, const struct fc_hash *participant,
                                   const struct fc_hash *key_hash);
-/* The highest serial of a section rule, lapsed ones included, that names other data; or 0. */
-uint64_t fc_ledger_last_other_section(const struct fc_ledger *ledger,
-                                      const struct fc_hash *participant,
-                                      const struct fc_hash *key_hash,
-                                      const struct fc_hash *commitment);
-/* Calls back with the data's hash for each section rule above a serial, lapsed ones included. A
+/* Calls back for each rule for a section whose serial is `above` this one, lapsed ones included. A
  * return other than FC_OK stops and is returned. */
-FC_MUST_USE enum fc_err fc_ledger_later_sections(
-    const struct fc_ledger *ledger, const struct fc_hash *participant,
-    const struct fc_hash *key_hash, uint64_t serial,
-    enum fc_err (*each)(void *ctx, const struct fc_hash *commitment), void *ctx);
+typedef enum fc_err fc_section_visitor(void *ctx, const struct fc_held *rule, uint64_t serial);
+FC_MUST_USE enum fc_err fc_ledger_sections(const struct fc_ledger *ledger,
+                                           const struct fc_hash *participant,
+                                           const struct fc_hash *key_hash, uint64_t above,
+                                           fc_section_visitor *each, void *ctx);
 /* Whether a dispute keeps this rule out of force. */
 bool fc_ledger_is_suspended(const struct fc_ledger *ledger, const struct fc_hash *record);
 /* The block that covers an entry, by its own key or as a part; or NULL. */

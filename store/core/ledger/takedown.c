@@ -23,6 +23,20 @@ size_t fc_party_takedown_place(const struct party *party, const struct slot *slo
     return place(party, &slot->fact->held.takedown.key, &slot->fact->held.takedown.commitment);
 }
 
+struct slot *const *fc_party_takedowns_of(const struct party *party, const struct fc_hash *key_hash,
+                                          size_t *count)
+{
+    static const struct fc_hash lowest;
+    *count = 0;
+    if (!party || party->takedowns.count == 0)
+        return NULL;
+    const size_t first = place(party, key_hash, &lowest);
+    while (first + *count < party->takedowns.count &&
+           fc_hash_eq(&party->takedowns.list[first + *count]->fact->held.takedown.key, key_hash))
+        ++*count;
+    return party->takedowns.list + first;
+}
+
 const struct fc_held *fc_ledger_takedown(const struct fc_ledger *ledger,
                                          const struct fc_hash *participant,
                                          const struct fc_hash *key_hash,

@@ -235,7 +235,7 @@ static enum fc_err take_ops(struct work *work, uint32_t count)
 /* What is held was signed under a key that is over: the new one signs it, changed or not. */
 static bool opens_incarnation(const struct work *work, const struct fc_replica_row *row)
 {
-    return row && fc_version_incarnation(row->feed.version) < work->certificate->incarnation;
+    return row && fc_version_incarnation(row->feed.version) != work->certificate->incarnation;
 }
 
 static enum fc_err choose_ops(struct work *work, const struct fc_replica_row *row)
@@ -280,6 +280,19 @@ static enum fc_err check_right(struct work *work)
     return FC_OK;
 }
 
+/* Retired governors can have a head of the last incarnation accepted during a dispute. After the pin
+ * it is set aside, and a recovery goes on below it. */
+static bool is_unused_recovery(const struct work *work)
+{
+    const struct fc_certificate *certificate = work->certificate;
+    fc_version last = 0;
+    struct fc_hash hash;
+    const enum fc_err err = fc_replica_highest_head_in(work->replica, &certificate->participant,
+                                                       certificate->incarnation, &last, &hash);
+    return certificate->r > 0 && (err == FC_OK || err == FC_E_MISSING) &&
+           fc_version_incarnation(last) < certificate->incarnation;
+}
+
 /* The first head of an incarnation stands on the entries held here, whatever led to them: the root
  * says which they are. */
 static enum fc_err start_head(struct work *work, const struct fc_replica_row *row)
@@ -296,7 +309,7 @@ static enum fc_err start_head(struct work *work, const struct fc_replica_row *ro
     if (row->feed.damaged)
         return FC_E_CORRUPT;
     if (fc_version_incarnation(row->feed.version) > certificate->incarnation)
-        return FC_E_STALE;
+        return is_unused_recovery(work) ? FC_OK : FC_E_STALE;
     if (fc_version_incarnation(row->feed.version) < certificate->incarnation)
         return FC_OK; /* and a time that was ahead is left behind */
     if (head->time_ms < row->feed.time_ms)

@@ -105,10 +105,12 @@ enum fc_err fc_replica_head(struct fc_replica *replica, const struct fc_hash *pa
     return err;
 }
 
-enum fc_err fc_replica_highest_head(struct fc_replica *replica, const struct fc_hash *participant,
-                                    fc_version *version, struct fc_hash *hash)
+enum fc_err fc_replica_highest_head_in(struct fc_replica *replica,
+                                       const struct fc_hash *participant, uint16_t incarnation,
+                                       fc_version *version, struct fc_hash *hash)
 {
-    struct fc_head_key end = fc_head_key(participant, UINT64_MAX);
+    struct fc_head_key end = fc_head_key(
+        participant, incarnation == UINT16_MAX ? UINT64_MAX : fc_version_make(incarnation + 1, 0));
     struct fc_replica_read read;
     struct fc_kv_cursor *cursor = NULL;
     struct fc_span key, value, bytes, ops;
@@ -132,6 +134,19 @@ enum fc_err fc_replica_highest_head(struct fc_replica *replica, const struct fc_
     fc_kv_cursor_close(cursor);
     fc_replica_read_end(&read);
     return err;
+}
+
+enum fc_err fc_replica_highest_head(struct fc_replica *replica, const struct fc_hash *participant,
+                                    fc_version *version, struct fc_hash *hash)
+{
+    struct fc_participant owner;
+    struct fc_replica_row row;
+    uint16_t incarnation = UINT16_MAX;
+    if (fc_ledger_participant(replica->ledger, participant, &owner) == FC_OK &&
+        fc_replica_row_get(replica, participant, &row) == FC_OK &&
+        fc_version_incarnation(row.feed.version) <= owner.certificate->certificate.incarnation)
+        incarnation = owner.certificate->certificate.incarnation;
+    return fc_replica_highest_head_in(replica, participant, incarnation, version, hash);
 }
 
 enum fc_err fc_replica_history(

@@ -1,6 +1,7 @@
 /* Loading a ledger from the store. */
 #include <string.h>
 
+#include "store/core/ledger/pins.h"
 #include "store/core/replica/priv.h"
 
 static const char key_ledger[] = "ledger";
@@ -67,7 +68,8 @@ static enum fc_err pin_again(struct fc_ledger *ledger, struct fc_txn *txn)
             continue;
         memcpy(charter.b, scan.key.data + 1, sizeof charter.b);
         /* A pin of a missing charter takes effect when the charter arrives. */
-        (void)!fc_ledger_pin(ledger, &charter);
+        if (!fc_ledger_is_pinned(ledger, &charter))
+            (void)!fc_ledger_pin(ledger, &charter);
     }
     return fc_kv_scan_end(&scan);
 }
@@ -78,11 +80,17 @@ enum fc_err fc_replica_ledger_load(struct fc_replica *replica, struct fc_txn *tx
     struct fc_buf hashes = {0};
     struct fc_ledger *ledger = NULL;
     size_t before;
+    bool pinned = false;
     enum fc_err err = fc_ledger_create(&replica->federation, verifier, &ledger);
     if (err == FC_OK)
         err = list_arrived(txn, FC_RECORD_HEAD, &hashes);
+    /* Two passes come before the pins, which would refuse what was stored for a rival. A carry list
+     * that was stored before its charter needs the second. */
+    if (err == FC_OK)
+        err = refill_pass(ledger, txn, &hashes);
     do {
-        before = hashes.len;
+        before = pinned ? hashes.len : SIZE_MAX;
+        pinned = true;
         if (err == FC_OK)
             err = refill_pass(ledger, txn, &hashes);
         if (err == FC_OK)
@@ -110,6 +118,13 @@ static enum fc_err load_checkpoints(struct fc_txn *txn, struct fc_ledger *ledger
 
 enum fc_err fc_replica_local_load(struct fc_replica *replica, struct fc_txn *txn)
 {
+    struct fc_span awaited;
+    enum fc_err err = fc_kv_get(txn, FC_TABLE_LOCAL, fc_span_str(FC_LOCAL_AWAITED_PIN), &awaited);
+    if (err != FC_OK && err != FC_E_MISSING)
+        return err;
+    replica->awaited_pin = (struct fc_hash){{0}};
+    if (err == FC_OK && awaited.len == sizeof replica->awaited_pin.b)
+        memcpy(replica->awaited_pin.b, awaited.data, awaited.len);
     replica->takedowns_local = 0;
     struct fc_kv_scan scan = fc_kv_scan(txn, FC_TABLE_LOCAL, fc_span_str("T"));
     while (fc_kv_scan_next(&scan))

@@ -57,6 +57,7 @@ struct fc_replica {
     struct fc_digest digest;
     uint64_t missing; /* contents, of all feeds */
     uint64_t takedowns_local;
+    struct fc_hash awaited_pin; /* see fc_replica_pin_when_held; zero: none */
     uint8_t rove[36]; /* generation and H(key) of the last content wanted */
     struct fc_removals removals;
     struct fc_load *loads;
@@ -151,6 +152,18 @@ struct fc_local_key { /* of LOCAL: 'T', participant, H(key); or 'P', charter */
 struct fc_local_key fc_takedown_key(const struct fc_hash *participant,
                                     const struct fc_hash *key_hash);
 
+/* Rows of LOCAL about a charter. The key is the letter and the charter's hash. */
+enum {
+    FC_LOCAL_PIN = 'P',     /* struct fc_pin_row; empty if a release up to 0.4 wrote it */
+    FC_LOCAL_IN_FORCE = 'C' /* since when: store/core/local/settling.c */
+};
+#define FC_LOCAL_AWAITED_PIN "W" /* the whole key; the value is the charter's hash */
+struct fc_pin_row {
+    uint8_t automatic;
+    uint8_t rivals; /* that were known when it was pinned */
+};
+struct fc_local_key fc_charter_key(char kind, const struct fc_hash *charter);
+
 /* -- feeds ------------------------------------------------------------------------------------ */
 
 /* All but feed.accepted_ms. FC_E_MISSING when the feed is not held, or its row is damaged, which
@@ -212,6 +225,11 @@ FC_MUST_USE enum fc_err fc_replica_head_put(struct fc_replica *replica, struct f
 FC_MUST_USE enum fc_err fc_replica_head_get(struct fc_txn *txn, const struct fc_hash *participant,
                                             fc_version version, struct fc_span *record,
                                             struct fc_span *ops);
+/* The highest kept head up to that incarnation. FC_E_MISSING. */
+FC_MUST_USE enum fc_err fc_replica_highest_head_in(struct fc_replica *replica,
+                                                   const struct fc_hash *participant,
+                                                   uint16_t incarnation, fc_version *version,
+                                                   struct fc_hash *hash);
 /* A row of table HEAD; `ops` has NULL data when they are not held. */
 FC_MUST_USE enum fc_err fc_replica_head_parse(struct fc_span value, struct fc_span *record,
                                               struct fc_span *ops);
@@ -336,6 +354,12 @@ FC_MUST_USE enum fc_err fc_readers_offer(struct fc_readers *readers);
 
 /* -- ledger ----------------------------------------------------------------------------------- */
 
+/* Pins a held charter and all before it. An automatic pin leaves existing ones as they are. */
+FC_MUST_USE enum fc_err fc_replica_pin_as(struct fc_replica *replica, const struct fc_hash *charter,
+                                          bool automatic);
+/* Deletes a record and its arrival from the store, but not from the ledger. */
+FC_MUST_USE enum fc_err fc_replica_drop_record(struct fc_replica *replica,
+                                               const struct fc_hash *hash);
 /* A ledger filled from the store, and what this node alone decided. */
 FC_MUST_USE enum fc_err fc_replica_ledger_load(struct fc_replica *replica, struct fc_txn *txn,
                                                struct fc_verifier verifier,

@@ -1,3 +1,4 @@
+#include "store/core/ledger/pins.h"
 #include "store/core/replica/priv.h"
 
 #include <assert.h>
@@ -6,17 +7,16 @@
 #include "store/core/ledger/frozen.h"
 #include "store/core/ledger/rules.h"
 
-static struct fc_local_key pin_key(const struct fc_hash *charter)
+struct fc_local_key fc_charter_key(char kind, const struct fc_hash *charter)
 {
-    struct fc_local_key key = {.len = 33};
-    key.b[0] = 'P';
+    struct fc_local_key key = {.b = {(uint8_t)kind}, .len = 33};
     memcpy(key.b + 1, charter->b, 32);
     return key;
 }
 
 /* -- taking a record in ------------------------------------------------------------------------ */
 
-static enum fc_err drop_displaced(struct fc_replica *replica, const struct fc_hash *hash)
+enum fc_err fc_replica_drop_record(struct fc_replica *replica, const struct fc_hash *hash)
 {
     struct fc_span key = fc_span(hash->b, sizeof hash->b), value;
     struct fc_record record;
@@ -36,7 +36,7 @@ static enum fc_err keep_record(struct fc_replica *replica, const struct fc_recor
     enum fc_err err = FC_OK;
     for (uint32_t i = 0; i < change->displaced_count && err == FC_OK; i++)
         if (!fc_hash_eq(&change->displaced[i], &record->hash))
-            err = drop_displaced(replica, &change->displaced[i]);
+            err = fc_replica_drop_record(replica, &change->displaced[i]);
     if (err == FC_OK)
         err = fc_kv_put(replica->txn, FC_TABLE_RECORD,
                         fc_span(record->hash.b, sizeof record->hash.b), record->bytes);
@@ -135,62 +135,140 @@ static enum fc_err settle(struct fc_replica *replica, const struct fc_record *re
     return FC_OK;
 }
 
-enum fc_err fc_replica_add_record(struct fc_replica *replica, struct fc_span bytes)
+/* -- pins -------------------------------------------------------------------------------------- */
+
+static enum fc_err delete_local(struct fc_replica *replica, struct fc_span key)
 {
-    assert(replica->txn);
-    struct fc_record record;
-    struct fc_ledger_change change = {0};
-    enum fc_err err = fc_record_parse(bytes, &record);
-    if (err == FC_OK)
-        err = fc_ledger_add(replica->ledger, &record, &change);
-    if (err == FC_E_NOMEM) /* it may hold half of it */
-        replica->ledger_changed = true;
-    if (err == FC_OK) {
-        replica->ledger_changed = true;
-        err = keep_record(replica, &record, &change);
-        if (err == FC_OK)
-            err = settle(replica, &record, &change);
-    }
-    if (err == FC_OK && change.evidence.len > 0) {
-        err = fc_replica_add_record(replica, fc_buf_span(&change.evidence));
-        if (err == FC_E_KNOWN || err == FC_E_STALE)
-            err = FC_OK;
-    }
-    fc_buf_finish(&change.evidence);
-    return err;
+    enum fc_err err = fc_kv_del(replica->txn, FC_TABLE_LOCAL, key);
+    return err == FC_E_MISSING ? FC_OK : err;
 }
 
 /* Pins are given to a ledger in any order, so those that this one takes back must go. */
-static enum fc_err drop_rival_pins(struct fc_replica *replica, const struct fc_hash *charter)
+static enum fc_err drop_rival_pins(struct fc_replica *replica, const struct fc_held *chosen)
 {
-    const struct fc_held *chosen = fc_ledger_find(replica->ledger, charter);
     enum fc_err err = FC_OK;
-    for (size_t i = 0; i < fc_ledger_record_count(replica->ledger); i++) {
+    for (size_t i = 0; i < fc_ledger_record_count(replica->ledger) && err == FC_OK; i++) {
         const struct fc_held *rival = fc_ledger_record_at(replica->ledger, i);
         if (rival == chosen || rival->record.type != FC_RECORD_CHARTER ||
             !fc_hash_eq(&rival->charter.previous, &chosen->charter.previous))
             continue;
-        struct fc_local_key key = pin_key(&rival->record.hash);
-        err = fc_kv_del(replica->txn, FC_TABLE_LOCAL, fc_span(key.b, key.len));
-        if (err != FC_OK && err != FC_E_MISSING)
-            return err;
+        struct fc_local_key key = fc_charter_key(FC_LOCAL_PIN, &rival->record.hash);
+        err = delete_local(replica, fc_span(key.b, key.len));
     }
-    return FC_OK;
+    return err;
+}
+
+static enum fc_err pin_one(struct fc_replica *replica, const struct fc_held *charter,
+                           bool automatic)
+{
+    const struct fc_hash *hash = &charter->record.hash;
+    const struct fc_local_key key = fc_charter_key(FC_LOCAL_PIN, hash);
+    const bool pinned = fc_ledger_is_pinned(replica->ledger, hash);
+    struct fc_hash rival;
+    if (pinned && automatic)
+        return FC_OK;
+    const struct fc_pin_row row = {
+        automatic, (uint8_t)fc_ledger_rival_count(replica->ledger, charter, &rival)};
+    enum fc_err err = pinned ? FC_OK : fc_ledger_pin(replica->ledger, hash);
+    if (err == FC_OK)
+        err = drop_rival_pins(replica, charter);
+    if (err == FC_OK)
+        err = fc_kv_put(replica->txn, FC_TABLE_LOCAL, fc_span(key.b, key.len),
+                        fc_span(&row, sizeof row));
+    return err;
+}
+
+enum fc_err fc_replica_pin_as(struct fc_replica *replica, const struct fc_hash *charter,
+                              bool automatic)
+{
+    assert(replica->txn);
+    const struct fc_held *held = fc_ledger_find(replica->ledger, charter);
+    if (!held || held->record.type != FC_RECORD_CHARTER)
+        return FC_E_MISSING;
+    enum fc_err err = FC_OK;
+    replica->ledger_changed = true;
+    while (err == FC_OK && held->charter.version > 1) {
+        err = pin_one(replica, held, automatic);
+        held = fc_ledger_find(replica->ledger, &held->charter.previous);
+    }
+    return err == FC_OK ? settle_all(replica) : err;
 }
 
 enum fc_err fc_replica_pin(struct fc_replica *replica, const struct fc_hash *charter)
 {
+    enum fc_err err = fc_replica_pin_as(replica, charter, false);
+    if (err != FC_OK || fc_hash_is_zero(&replica->awaited_pin))
+        return err;
+    replica->local_changed = true;
+    replica->awaited_pin = (struct fc_hash){{0}};
+    return delete_local(replica, fc_span_str(FC_LOCAL_AWAITED_PIN));
+}
+
+/* Whether pinning this held charter would take back another pin. */
+static bool contradicts_a_pin(const struct fc_ledger *ledger, const struct fc_hash *charter)
+{
+    return fc_ledger_chain_version(ledger, charter) < fc_ledger_settled_version(ledger) &&
+           !fc_ledger_is_in_chain(ledger, charter);
+}
+
+enum fc_err fc_replica_pin_when_held(struct fc_replica *replica, const struct fc_hash *charter)
+{
     assert(replica->txn);
-    enum fc_err err = fc_ledger_pin(replica->ledger, charter);
-    if (err != FC_OK)
-        return err;
-    replica->ledger_changed = true;
-    err = drop_rival_pins(replica, charter);
-    if (err != FC_OK)
-        return err;
-    struct fc_local_key key = pin_key(charter);
-    err = fc_kv_put(replica->txn, FC_TABLE_LOCAL, fc_span(key.b, key.len), fc_span("", 0));
-    return err == FC_OK ? settle_all(replica) : err;
+    if (fc_ledger_find(replica->ledger, charter))
+        return contradicts_a_pin(replica->ledger, charter) ? FC_E_EXCLUDED
+                                                           : fc_replica_pin(replica, charter);
+    replica->local_changed = true;
+    replica->awaited_pin = *charter;
+    return fc_kv_put(replica->txn, FC_TABLE_LOCAL, fc_span_str(FC_LOCAL_AWAITED_PIN),
+                     fc_span(charter->b, sizeof charter->b));
+}
+
+bool fc_replica_lacks_pinned_charter(const struct fc_replica *replica)
+{
+    return !fc_hash_is_zero(&replica->awaited_pin) || fc_ledger_lacks_pinned_list(replica->ledger);
+}
+
+/* -- adding ------------------------------------------------------------------------------------ */
+
+static enum fc_err add_trimmed(struct fc_replica *replica, const struct fc_record *record)
+{
+    struct fc_ledger_change change = {0};
+    enum fc_err err = fc_ledger_add(replica->ledger, record, &change);
+    if (err == FC_E_NOMEM) /* it may hold half of it */
+        replica->ledger_changed = true;
+    if (err == FC_OK) {
+        replica->ledger_changed = true;
+        err = keep_record(replica, record, &change);
+        if (err == FC_OK)
+            err = settle(replica, record, &change);
+    }
+    if (err == FC_OK && change.evidence.len > 0) {
+        err = fc_replica_add_record(replica, fc_buf_span(&change.evidence));
+        if (err == FC_E_KNOWN || err == FC_E_STALE || err == FC_E_AGAIN)
+            err = FC_OK;
+    }
+    fc_buf_finish(&change.evidence);
+    if (err == FC_OK && record->type == FC_RECORD_CHARTER &&
+        fc_hash_eq(&record->hash, &replica->awaited_pin) &&
+        !contradicts_a_pin(replica->ledger, &record->hash))
+        err = fc_replica_pin(replica, &record->hash);
+    return err;
+}
+
+enum fc_err fc_replica_add_record(struct fc_replica *replica, struct fc_span bytes)
+{
+    assert(replica->txn);
+    struct fc_record record;
+    struct fc_buf trimmed = {0};
+    enum fc_err err = fc_record_parse(bytes, &record);
+    if (err == FC_OK && !fc_ledger_find(replica->ledger, &record.hash))
+        err = fc_ledger_trim_signatures(replica->ledger, &record, &trimmed);
+    if (err == FC_OK && trimmed.len > 0)
+        err = fc_record_parse(fc_buf_span(&trimmed), &record);
+    if (err == FC_OK)
+        err = add_trimmed(replica, &record);
+    fc_buf_finish(&trimmed);
+    return err;
 }
 
 enum fc_err fc_replica_takedown_local(struct fc_replica *replica, const struct fc_hash *participant,

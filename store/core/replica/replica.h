@@ -54,11 +54,18 @@ bool fc_replica_writing(const struct fc_replica *replica);
 /* -- records ---------------------------------------------------------------------------------- */
 
 /* [w] Takes in any record but heads and applications: ledger, table, arrival log; drops what it
- * displaces; a removal drops the feed's entries, a takedown its content. Errors of fc_ledger_add.
- */
+ * displaces; a removal drops the feed's entries, a takedown its content. Signatures that do nothing
+ * for it are left out (fc_ledger_trim_signatures). Errors of fc_ledger_add. */
 FC_MUST_USE enum fc_err fc_replica_add_record(struct fc_replica *replica, struct fc_span record);
-/* [w] Settles rival charters here; see fc_ledger_pin. */
+/* [w] Settles a charter and all before it here; see fc_ledger_pin. */
 FC_MUST_USE enum fc_err fc_replica_pin(struct fc_replica *replica, const struct fc_hash *charter);
+/* [w] The same now or as soon as the charter arrives, but without taking back another pin:
+ * FC_E_EXCLUDED. fc_replica_pin ends the wait. */
+FC_MUST_USE enum fc_err fc_replica_pin_when_held(struct fc_replica *replica,
+                                                 const struct fc_hash *charter);
+/* Whether such a charter, or the carry list of a pinned one, has not arrived. Until it has, the
+ * governors in force may be retired ones. Not for a reader's replica. */
+bool fc_replica_lacks_pinned_charter(const struct fc_replica *replica);
 /* [w] Looks at every feed by the ledger again, as the records that concern it do when they come: an
  * earlier release may have judged otherwise. */
 FC_MUST_USE enum fc_err fc_replica_settle(struct fc_replica *replica);
@@ -121,7 +128,8 @@ FC_MUST_USE enum fc_err fc_replica_head(struct fc_replica *replica,
                                         struct fc_buf *ops, bool *has_ops);
 
 /* The highest head of a feed that was held here and is kept: after a freeze that is over, the held
- * one may be older. The participant's next head follows it. FC_E_MISSING. */
+ * one may be older. The participant's next head follows it. Heads above the standing incarnation
+ * are passed over, unless the held one is among them. FC_E_MISSING. */
 FC_MUST_USE enum fc_err fc_replica_highest_head(struct fc_replica *replica,
                                                 const struct fc_hash *participant,
                                                 fc_version *version, struct fc_hash *hash);

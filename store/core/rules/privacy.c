@@ -1,5 +1,6 @@
 #include "store/core/rules/privacy.h"
 
+#include "store/core/ledger/pins.h"
 #include "store/core/rules/section.h"
 
 struct fc_span fc_privacy_data(bool on)
@@ -30,18 +31,75 @@ bool fc_privacy_rule_is(const struct fc_takedown *takedown, bool *on)
            fc_rule_read(takedown->reason, &rule) && rule.kind == FC_RULE_SECTION;
 }
 
-struct fc_privacy_rule fc_privacy_rule(const struct fc_ledger *ledger,
-                                       const struct fc_hash *federation, uint64_t remembered)
+struct survey {
+    const struct fc_ledger *ledger;
+    const struct fc_privacy_memory *memory;
+    struct fc_hash off_commitment;
+    uint64_t off_version, off_serial; /* of the rule in force if it says "off"; else 0 */
+    bool holds_remembered, counting_on;
+    struct fc_privacy_rule result;
+};
+
+static bool is_later(const struct fc_privacy_on *a, const struct fc_privacy_on *b)
 {
-    struct fc_privacy_rule result = {.on_serial = remembered};
+    return a->version != b->version ? a->version > b->version : a->serial > b->serial;
+}
+
+/* Retired governors can sign the highest serial, but only under their own charter. */
+static bool is_outranked(const struct survey *survey, const struct fc_privacy_on *on, bool counts)
+{
+    return survey->off_serial > on->serial ||
+           (!counts && on->version > 0 && survey->off_version > on->version);
+}
+
+static enum fc_err consider(void *ctx, const struct fc_held *held, uint64_t serial)
+{
+    struct survey *survey = ctx;
+    const struct fc_privacy_on *remembered = &survey->memory->on;
+    if (fc_hash_eq(&held->takedown.commitment, &survey->off_commitment))
+        return FC_OK;
+    const struct fc_privacy_on on = {
+        held->record.hash, fc_ledger_chain_version(survey->ledger, &held->takedown.charter),
+        serial};
+    const bool counts = fc_ledger_in_force(survey->ledger, &on.record);
+    const bool ignored = !counts && on.version < survey->memory->public_version;
+    survey->holds_remembered |= fc_hash_is_zero(&remembered->record)
+                                    ? serial >= remembered->serial
+                                    : fc_hash_eq(&remembered->record, &on.record);
+    if (!ignored && is_later(&on, &survey->result.last))
+        survey->result.last = on;
+    if (is_outranked(survey, &on, counts))
+        return FC_OK;
+    survey->result.on |= !ignored;
+    survey->counting_on |= counts;
+    if (!counts && (!ignored || !survey->result.doubtful))
+        survey->result.doubtful = held;
+    return FC_OK;
+}
+
+struct fc_privacy_rule fc_privacy_rule(const struct fc_ledger *ledger,
+                                       const struct fc_hash *federation,
+                                       const struct fc_privacy_memory *memory)
+{
+    if (memory->on.serial == 0 && !fc_ledger_has_rules(ledger, federation))
+        return (struct fc_privacy_rule){0};
     const struct fc_hash name = fc_key_hash(fc_span_str(FC_PRIVACY_SECTION));
     const struct fc_ruling ruling = fc_ledger_ruling(ledger, federation, &name);
-    if (ruling.next_serial == 1)
-        return result;
-    const struct fc_hash off = off_commitment();
-    const uint64_t held = fc_ledger_last_other_section(ledger, federation, &name, &off);
-    result.on_serial = held > remembered ? held : remembered;
-    if (ruling.rule.kind == FC_RULE_SECTION && fc_hash_eq(&ruling.held->takedown.commitment, &off))
-        result.off_serial = ruling.rule.serial;
-    return result;
+    struct survey survey = {.ledger = ledger, .memory = memory, .off_commitment = off_commitment()};
+    struct fc_privacy_rule *result = &survey.result;
+    if (ruling.rule.kind == FC_RULE_SECTION &&
+        fc_hash_eq(&ruling.held->takedown.commitment, &survey.off_commitment)) {
+        survey.off_version = fc_ledger_chain_version(ledger, &ruling.held->takedown.charter);
+        survey.off_serial = ruling.rule.serial;
+    }
+    (void)!fc_ledger_sections(ledger, federation, &name, 0, consider, &survey);
+    if (memory->on.serial > 0 && !survey.holds_remembered) {
+        result->by_memory = !is_outranked(&survey, &memory->on, false);
+        result->on |= result->by_memory;
+        if (result->by_memory || is_later(&memory->on, &result->last))
+            result->last = memory->on;
+    }
+    if (survey.counting_on)
+        result->doubtful = NULL;
+    return *result;
 }

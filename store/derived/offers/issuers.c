@@ -323,11 +323,12 @@ struct narrowing {
     struct fc_issuers *issuers;
 };
 
-static enum fc_err narrow(void *ctx, const struct fc_hash *manifest)
+static enum fc_err narrow(void *ctx, const struct fc_held *rule, uint64_t serial)
 {
+    (void)serial;
     const struct narrowing *narrowing = ctx;
     struct fc_issuers *issuers = narrowing->issuers, later;
-    const enum fc_err err = load(narrowing->replica, manifest, &later);
+    const enum fc_err err = load(narrowing->replica, &rule->takedown.commitment, &later);
     uint32_t kept = 0;
     for (uint32_t i = 0; i < issuers->count; i++) {
         const struct fc_issuer *same = fc_issuers_find(&later, issuers->items[i].id);
@@ -355,6 +356,6 @@ enum fc_err fc_issuers_in_force(struct fc_replica *replica, struct fc_issuers *o
     (void)fc_ledger_charter(ledger, &disputed);
     if (err != FC_OK || !disputed)
         return err;
-    return fc_ledger_later_sections(ledger, &federation, &name, ruling.rule.serial, narrow,
-                                    &(struct narrowing){replica, out});
+    return fc_ledger_sections(ledger, &federation, &name, ruling.rule.serial, narrow,
+                              &(struct narrowing){replica, out});
 }

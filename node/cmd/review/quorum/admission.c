@@ -8,6 +8,7 @@
 #include "node/state/home/certificate_expiry.h"
 #include "node/state/pending/receipt.h"
 #include "store/core/ledger/feed_restart.h"
+#include "store/core/ledger/numbers.h"
 
 static uint64_t pick(uint64_t given, uint64_t otherwise)
 {
@@ -39,6 +40,12 @@ static void place_under(struct fc_certificate *certificate, const struct fc_hash
     certificate->not_after_ms = certificate->not_before_ms + terms->days * 86400000u;
 }
 
+static uint16_t next_incarnation(const struct fc_ledger *ledger, const struct fc_hash *participant)
+{
+    return (uint16_t)(fc_ledger_last_incarnation(ledger, participant, FC_SKIPPED_INCARNATIONS_MAX) +
+                      1);
+}
+
 static void fill_in(struct fc_certificate *certificate, const struct fc_ledger *ledger,
                     const struct fc_held *charter, const struct fc_admission *terms)
 {
@@ -55,16 +62,15 @@ static void fill_in(struct fc_certificate *certificate, const struct fc_ledger *
     certificate->floor = standing->floor;
     if (before.recovery_frozen) {
         /* Two recoveries conflict: open a new incarnation with the applicant's feed key. */
-        certificate->incarnation = (uint16_t)(fc_ledger_last_incarnation(ledger, &before.id) + 1);
+        certificate->incarnation = next_incarnation(ledger, &before.id);
         return;
     }
     /* A renewal continues the feed. After a removal, which erased the feed, it needs a new
      * incarnation, because the key has already signed the first versions of the old one. */
     bool removed = before.revocation && before.revocation->revocation.mode == FC_REVOKE_REMOVE;
     certificate->feed_key = standing->feed_key;
-    certificate->incarnation = removed
-                                   ? (uint16_t)(fc_ledger_last_incarnation(ledger, &before.id) + 1)
-                                   : standing->incarnation;
+    certificate->incarnation =
+        removed ? next_incarnation(ledger, &before.id) : standing->incarnation;
 }
 
 /* The recovery key identifies the participant: only an application with that key can renew it. */

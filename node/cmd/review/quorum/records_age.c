@@ -4,7 +4,7 @@
 #include <sys/stat.h>
 
 #include "node/os/clock.h"
-#include "store/core/ledger/feed_restart.h"
+#include "store/core/ledger/numbers.h"
 
 static const uint64_t week_ms = UINT64_C(7) * 24 * 3600 * 1000;
 static const char remedy[] = "get the current records with fedcat records URL";

@@ -257,51 +257,27 @@ static void charter_waits_for_its_list(void **state)
     fc_test_party_finish(&cord);
 }
 
-static void carry_list_may_come_first(void **state)
+static void a_list_waits_for_its_charter(void **state)
 {
     (void)state;
+    const size_t before = fc_ledger_record_count(scene.ledger);
+    carry_of(2, 0, fresh());
+    TAKES(FC_E_UNKNOWN, &scene.out);
     fc_test_rotate(&scene.fed, "next", 3, &scene.acme.certificate_hash, 1);
-    TAKES(FC_OK, &scene.fed.carry_record);
-    expect_version(1, false);
+    TAKES(FC_E_UNKNOWN, &scene.fed.carry_record);
+    assert_int_equal(fc_ledger_record_count(scene.ledger), before);
     TAKES(FC_OK, &scene.fed.charter_record);
+    TAKES(FC_E_UNKNOWN, &scene.out);
+    TAKES(FC_OK, &scene.fed.carry_record);
     expect_version(2, false);
     expect_certificate(&scene.acme, &scene.acme.certificate_hash);
     assert_int_equal(
         fc_ledger_participant(scene.ledger, &scene.bolt.id, &(struct fc_participant){0}),
         FC_E_MISSING);
-}
-
-static void lists_nobody_asked_for_are_few(void **state)
-{
-    (void)state;
-    for (unsigned i = 0; i < 4; i++) {
-        carry_of(2, i, fresh());
-        TAKES(FC_OK, &scene.out);
-    }
-    carry_of(2, 4, fresh());
-    TAKES(FC_E_UNKNOWN, &scene.out);
-    carry_of(3, 0, fresh());
-    TAKES(FC_E_UNKNOWN, &scene.out);
-    fc_test_rotate(&scene.fed, "next", 3, &scene.acme.certificate_hash, 1);
-    TAKES(FC_E_UNKNOWN, &scene.fed.carry_record);
-    TAKES(FC_OK, &scene.fed.charter_record);
-    TAKES(FC_OK, &scene.fed.carry_record);
-    expect_version(2, false);
     struct fc_record list = fc_test_parse(&scene.fed.carry_record);
     assert_ptr_equal(fc_ledger_carry(scene.ledger, 2), fc_ledger_find(scene.ledger, &list.hash));
     assert_null(fc_ledger_carry(scene.ledger, 1));
     assert_null(fc_ledger_carry(scene.ledger, 3));
-    /* Those for version 2 have had their turn. */
-    size_t before = fc_ledger_record_count(scene.ledger);
-    for (unsigned i = 0; i < 4; i++) {
-        carry_of(3, i, fresh());
-        TAKES(FC_OK, &scene.out);
-        assert_int_equal(fc_ledger_record_count(scene.ledger), before);
-    }
-    carry_of(2, 9, fresh());
-    TAKES(FC_E_UNKNOWN, &scene.out);
-    carry_of(3, 4, fresh());
-    TAKES(FC_E_UNKNOWN, &scene.out);
 }
 
 /* -- what counts ------------------------------------------------------------------------------- */
@@ -980,6 +956,20 @@ static void checkpoint_by(uint64_t time_ms, const struct fc_key *node,
     fc_buf_finish(&body);
 }
 
+static void a_newer_key_replaces_a_checkpoint_from_the_future(void **state)
+{
+    (void)state;
+    const struct fc_test_key stolen = scene.acme.feed;
+    checkpoint_by(FC_NUMBER_MAX, &scene.acme.node.pub, &stolen, fresh());
+    TAKES(FC_OK, &scene.out);
+    fc_test_recover(&scene.acme, 1, 0);
+    TAKES(FC_OK, &scene.acme.certificate_record);
+    checkpoint_by(5, &scene.acme.node.pub, &scene.acme.feed, fresh());
+    TAKES(FC_OK, &scene.out);
+    checkpoint_by(FC_NUMBER_MAX, &scene.acme.node.pub, &stolen, fresh());
+    TAKES(FC_E_STALE, &scene.out);
+}
+
 static void latest_checkpoint_of_a_node_stands(void **state)
 {
     (void)state;
@@ -1150,8 +1140,8 @@ static void rivals_halt_governance_until_a_pin(void **state)
     (void)state;
     struct rivals rivals;
     rivals_init(&rivals);
-    TAKES(FC_OK, &rivals.one.carry_record);
     TAKES(FC_OK, &rivals.one.charter_record);
+    TAKES(FC_OK, &rivals.one.carry_record);
     TAKES(FC_OK, &rivals.late.certificate_record);
     expect_version(2, false);
     JUDGES(FC_OK, make_head(&rivals.late, 1, 1, 0));
@@ -1322,8 +1312,7 @@ int main(void)
         MEMBERS(rotation_needs_both_quorums),
         MEMBERS(rotation_follows_one_that_is_held),
         MEMBERS(charter_waits_for_its_list),
-        MEMBERS(carry_list_may_come_first),
-        MEMBERS(lists_nobody_asked_for_are_few),
+        MEMBERS(a_list_waits_for_its_charter),
         MEMBERS(retired_quorum_cannot_backdate),
         MEMBERS(what_every_later_charter_carries_counts),
         MEMBERS(recovery_counts_as_its_base_does),
@@ -1350,6 +1339,7 @@ int main(void)
         MEMBERS(uncounted_keys_seat_nobody),
         MEMBERS(key_two_operators_name_has_one_holder),
         MEMBERS(latest_checkpoint_of_a_node_stands),
+        MEMBERS(a_newer_key_replaces_a_checkpoint_from_the_future),
         MEMBERS(two_heads_contest_an_incarnation),
         MEMBERS(head_that_denies_the_one_before_is_evidence),
         MEMBERS(evidence_needs_both_signatures),

@@ -68,8 +68,8 @@ static void rotate(struct past *past, size_t most)
     assert_non_null(carried);
     memcpy(carried, hashes.data, hashes.len);
     fc_test_rotate(&past->fed, "later", 3, carried, (uint32_t)(hashes.len / sizeof *carried));
-    keep(past, &past->fed.carry_record);
     keep(past, &past->fed.charter_record);
+    keep(past, &past->fed.carry_record);
     fc_buf_finish(&hashes);
     free(carried);
 }

@@ -253,42 +253,13 @@ static void renewal_that_was_not_carried_over(void **state)
     TAKES(FC_OK, &next.certificate_record);
     JUDGES(FC_OK, &next, 2, 1);
     fc_test_rotate(&scene.fed, "next", 3, &scene.acme.certificate_hash, 1);
-    TAKES(FC_OK, &scene.fed.carry_record);
     TAKES(FC_OK, &scene.fed.charter_record);
+    TAKES(FC_OK, &scene.fed.carry_record);
     JUDGES(FC_OK, &scene.acme, 1, 1);
     JUDGES(FC_OK, &same, 1, 2);
     JUDGES(FC_E_DENIED, &next, 2, 1);
     fc_test_party_finish(&same);
     fc_test_party_finish(&next);
-}
-
-static struct fc_hash digest(void)
-{
-    struct fc_hash hash;
-    assert_int_equal(fc_ledger_digest(scene.ledger, &hash), FC_OK);
-    return hash;
-}
-
-/* Anyone can write one, and not every node takes it. */
-static void carry_list_of_no_charter_is_no_difference(void **state)
-{
-    (void)state;
-    struct fc_hash before = digest();
-    struct fc_test_federation other = scene.fed; /* where this list would be right */
-    other.charter_record = other.carry_record = (struct fc_buf){0};
-    fc_test_rotate(&other, "other", 3, &scene.fed.charter_hash, 1);
-    fc_test_rotate(&scene.fed, "next", 3, &scene.acme.certificate_hash, 1);
-    TAKES(FC_OK, &other.carry_record);
-    struct fc_hash after = digest();
-    assert_true(fc_hash_eq(&before, &after));
-    TAKES(FC_OK, &scene.fed.carry_record);
-    TAKES(FC_OK, &scene.fed.charter_record);
-    struct fc_hash with = digest();
-    fc_ledger_destroy(scene.ledger);
-    scene.ledger = fc_test_ledger(&scene.fed);
-    fc_buf_finish(&other.charter_record);
-    fc_buf_finish(&other.carry_record);
-    assert_false(fc_hash_eq(&with, &after));
 }
 
 static size_t take_turn(size_t *order, size_t count, size_t turn)
@@ -532,7 +503,6 @@ int main(void)
         LINES(renewal_with_the_recovered_key_goes_on),
         LINES(renewal_that_was_not_carried_over),
         LINES(recovery_goes_on_after_one_that_was_lost),
-        LINES(carry_list_of_no_charter_is_no_difference),
         LINES(lines_are_the_same_in_every_order),
         LINES(fork_is_not_forgotten_in_a_rotation),
         LINES(fork_by_a_key_that_was_not_carried_says_nothing),

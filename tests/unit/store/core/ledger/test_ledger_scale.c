@@ -176,8 +176,8 @@ static void seven_years_fit_into_a_charter(void **state)
     assert_non_null(hashes);
     memcpy(hashes, carried.data, carried.len);
     fc_test_rotate(&fed, "next", 3, hashes, FC_CARRIED_MAX);
-    add(ledger, fc_buf_span(&fed.carry_record));
     add(ledger, fc_buf_span(&fed.charter_record));
+    add(ledger, fc_buf_span(&fed.carry_record));
     assert_int_equal(fc_ledger_charter(ledger, NULL)->charter.version, 2);
     assert_int_equal(fc_ledger_participant_count(ledger), PARTIES);
     for (size_t i = 0; i < PARTIES; i++) {

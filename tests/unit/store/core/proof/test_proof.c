@@ -406,9 +406,9 @@ static void rotate(struct scene *scene, const char *label, uint32_t governors, b
 {
     const struct fc_hash carried[] = {scene->acme.certificate_hash, scene->other.certificate_hash};
     fc_test_rotate(&scene->fed, label, governors, carried, carry ? 2 : 0);
+    assert_int_equal(fc_test_add(&scene->node, &scene->fed.charter_record), FC_OK);
     if (carry)
         assert_int_equal(fc_test_add(&scene->node, &scene->fed.carry_record), FC_OK);
-    assert_int_equal(fc_test_add(&scene->node, &scene->fed.charter_record), FC_OK);
 }
 
 static void test_rotations_carry_the_certificate(void **state)

@@ -176,8 +176,8 @@ static void test_a_new_charter_settles_takedowns(void **state)
     fc_test_takedown(&test->acme, &test->fed, &key, &entry.commitment, &takedown);
     assert_ok(fc_test_add(&test->a, &takedown));
     fc_test_rotate(&test->fed, "next", 3, &test->acme.certificate_hash, 1);
-    assert_ok(fc_test_add(&test->a, &test->fed.carry_record));
     assert_ok(fc_test_add(&test->a, &test->fed.charter_record));
+    assert_ok(fc_test_add(&test->a, &test->fed.carry_record));
     assert_int_equal(fc_replica_content(test->a.replica, &test->acme.id, &key, &content),
                      FC_E_MISSING);
     assert_int_equal(fc_test_feed(&test->a, &test->acme.id).missing, 1);

@@ -186,7 +186,6 @@ static void test_not_carried_over_and_back(void **state)
     struct fc_test_case *test = *state;
     publish(test, &test->a, "urn:one", "{\"a\":1}");
     fc_test_rotate(&test->fed, "next", 3, NULL, 0);
-    assert_ok(fc_test_add(&test->a, &test->fed.carry_record));
     assert_ok(fc_test_add(&test->a, &test->fed.charter_record));
     assert_false(is_seen(test, &test->a));
     fc_test_node_reopen(&test->a);

@@ -180,8 +180,8 @@ static void test_a_privacy_rule_that_one_omits_cannot_open_the_federation(void *
     sign_rule(test, &test->fed.id, "private", "[rule 1: section private]", &rule);
     dispute(test, &rule, true, &first);
     assert_false(is_in_force(test, "private"));
-    assert_true(fc_privacy_rule_is_on(
-        fc_privacy_rule(fc_replica_ledger(test->a.replica), &test->fed.id, 0)));
+    const struct fc_privacy_memory none = {0};
+    assert_true(fc_privacy_rule(fc_replica_ledger(test->a.replica), &test->fed.id, &none).on);
     fc_buf_finish(&rule);
 }
 

@@ -309,8 +309,8 @@ static void test_a_pin_is_kept(void **state)
     assert_true(fc_hash_eq(&rival.id, &test->fed.id));
     fc_test_rotate(&test->fed, "one", 3, &test->acme.certificate_hash, 1);
     fc_test_rotate(&rival, "two", 3, &test->acme.certificate_hash, 1);
-    assert_ok(fc_test_add(&test->a, &test->fed.carry_record));
     assert_ok(fc_test_add(&test->a, &test->fed.charter_record));
+    assert_ok(fc_test_add(&test->a, &test->fed.carry_record));
     assert_ok(fc_test_add(&test->a, &rival.charter_record));
     bool disputed;
     fc_ledger_charter(fc_replica_ledger(test->a.replica), &disputed);

@@ -47,14 +47,6 @@ static void a_misleading_tag_does_not_disguise_the_rule(void **state)
     assert_false(fc_privacy_rule_is(&rule, &on));
 }
 
-static void off_must_be_later(void **state)
-{
-    (void)state;
-    assert_false(fc_privacy_rule_is_on((struct fc_privacy_rule){0}));
-    assert_false(fc_privacy_rule_is_on((struct fc_privacy_rule){.on_serial = 1, .off_serial = 2}));
-    assert_true(fc_privacy_rule_is_on((struct fc_privacy_rule){.on_serial = 2, .off_serial = 2}));
-}
-
 static void tags_leave_the_region_as_it_was(void **state)
 {
     static const char *const regions[] = {"",
@@ -85,7 +77,6 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(only_the_exact_off_is_off),
         cmocka_unit_test(a_misleading_tag_does_not_disguise_the_rule),
-        cmocka_unit_test(off_must_be_later),
         cmocka_unit_test(tags_leave_the_region_as_it_was),
     };
     return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, NULL, NULL) : 1;

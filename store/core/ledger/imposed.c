@@ -1,0 +1,131 @@
+#include "store/core/ledger/imposed.h"
+
+#include "store/core/ledger/priv.h"
+
+const char *fc_imposed_name(enum fc_imposed imposed)
+{
+    static const char *const names[] = {NULL, "feed_key", "recovery_key", "replaced_key"};
+    return names[imposed];
+}
+
+/* What the owner has said about one feed key. */
+struct key_history {
+    const struct fc_certificate *first; /* NULL: the participant is unknown */
+    uint16_t chosen_in; /* the last incarnation for which it chose the key; 0: never */
+    uint32_t choices;   /* recoveries that name the key */
+};
+
+static bool is_owners_recovery(const struct fc_certificate *first, const struct slot *slot)
+{
+    const struct fc_certificate *certificate = &slot->fact->held.certificate;
+    return certificate->r > 0 && fc_key_eq(&certificate->recovery_key, &first->recovery_key);
+}
+
+static struct key_history history_of(const struct party *party, const struct fc_key *key)
+{
+    struct key_history history = {.first = party ? party->first : NULL};
+    if (!history.first)
+        return history;
+    history.chosen_in = fc_key_eq(key, &history.first->feed_key);
+    for (size_t i = 0; i < party->certificates.count; i++) {
+        const struct slot *slot = party->certificates.list[i];
+        const struct fc_certificate *recovery = &slot->fact->held.certificate;
+        if (!is_owners_recovery(history.first, slot) || !fc_key_eq(&recovery->feed_key, key))
+            continue;
+        history.choices++;
+        if (recovery->incarnation > history.chosen_in)
+            history.chosen_in = recovery->incarnation;
+    }
+    return history;
+}
+
+static bool replaces(const struct key_history *history, const struct slot *slot)
+{
+    return is_owners_recovery(history->first, slot) &&
+           slot->fact->held.certificate.incarnation > history->chosen_in;
+}
+
+static enum fc_imposed imposes(const struct party *party, const struct fc_certificate *certificate)
+{
+    const struct key_history history = history_of(party, &certificate->feed_key);
+    if (!history.first)
+        return FC_IMPOSED_NOTHING;
+    if (!fc_key_eq(&certificate->recovery_key, &history.first->recovery_key))
+        return FC_IMPOSED_RECOVERY_KEY;
+    if (certificate->r > 0)
+        return FC_IMPOSED_NOTHING;
+    if (history.chosen_in == 0)
+        return FC_IMPOSED_FEED_KEY;
+    /* A renewal that crosses a recovery names the old key too, but in its old incarnation. */
+    for (size_t i = 0; i < party->certificates.count; i++) {
+        const struct slot *slot = party->certificates.list[i];
+        if (replaces(&history, slot) &&
+            certificate->incarnation > slot->fact->held.certificate.incarnation)
+            return FC_IMPOSED_REPLACED_KEY;
+    }
+    return FC_IMPOSED_NOTHING;
+}
+
+enum fc_imposed fc_ledger_imposes(const struct fc_ledger *ledger,
+                                  const struct fc_certificate *certificate)
+{
+    return imposes(fc_ledger_party(ledger->roll, &certificate->participant), certificate);
+}
+
+bool fc_party_has_foreign_keys(const struct party *party)
+{
+    for (size_t i = 0; party->certificates.count > 1 && i < party->certificates.count; i++) {
+        const struct slot *slot = party->certificates.list[i];
+        const struct fc_certificate *certificate = &slot->fact->held.certificate;
+        if ((certificate->r > 0 && !slot->counts) ||
+            imposes(party, certificate) != FC_IMPOSED_NOTHING)
+            return true;
+    }
+    return false;
+}
+
+bool fc_ledger_has_foreign_keys(const struct fc_ledger *ledger, const struct fc_hash *participant)
+{
+    const struct party *party = fc_ledger_party(ledger->roll, participant);
+    return party && party->has_foreign_keys;
+}
+
+static bool replacement_was_dropped(const struct party *party, const struct fc_key *key)
+{
+    const struct key_history history = history_of(party, key);
+    for (size_t i = 0; history.first && i < party->certificates.count; i++) {
+        const struct slot *slot = party->certificates.list[i];
+        if (!slot->counts && !slot->conflicted && replaces(&history, slot))
+            return true;
+    }
+    return false;
+}
+
+enum fc_imposed fc_ledger_imposes_now(const struct fc_ledger *ledger, const struct fc_held *held)
+{
+    const struct roll *roll = ledger->roll;
+    const struct party *party = fc_ledger_party(roll, &held->certificate.participant);
+    const struct slot *slot = fc_ledger_slot(roll, &held->record.hash);
+    if (!slot->counts || !party->has_foreign_keys)
+        return FC_IMPOSED_NOTHING;
+    const enum fc_imposed imposed = imposes(party, &held->certificate);
+    if (imposed == FC_IMPOSED_NOTHING && slot == party->certificate && !roll->disputed &&
+        !roll->waiting && replacement_was_dropped(party, &held->certificate.feed_key))
+        return FC_IMPOSED_REPLACED_KEY;
+    return imposed;
+}
+
+uint32_t fc_ledger_owner_choices(const struct fc_ledger *ledger,
+                                 const struct fc_certificate *certificate)
+{
+    const struct party *party = fc_ledger_party(ledger->roll, &certificate->participant);
+    return history_of(party, &certificate->feed_key).choices;
+}
+
+const struct fc_held *fc_ledger_certificate_at(const struct fc_ledger *ledger,
+                                               const struct fc_hash *participant, size_t index)
+{
+    const struct party *party = fc_ledger_party(ledger->roll, participant);
+    return party && index < party->certificates.count ? &party->certificates.list[index]->fact->held
+                                                      : NULL;
+}

@@ -1,0 +1,36 @@
+/* Keys that the governors gave a participant without its consent (docs/reference/protocol.md,
+ * section 11.13). A participant's id is the hash of its first two keys, so the held records show
+ * which keys are the owner's: the first feed key, and those that the first recovery key chose. */
+#ifndef FC_STORE_CORE_LEDGER_IMPOSED_H
+#define FC_STORE_CORE_LEDGER_IMPOSED_H
+
+#include "store/core/ledger/ledger.h"
+
+/* The numbers are stored. */
+enum fc_imposed {
+    FC_IMPOSED_NOTHING = 0,
+    FC_IMPOSED_FEED_KEY = 1,     /* one that the owner never chose */
+    FC_IMPOSED_RECOVERY_KEY = 2, /* whatever the feed key is */
+    FC_IMPOSED_REPLACED_KEY = 3, /* a feed key that the owner has replaced */
+};
+/* "feed_key", "recovery_key" or "replaced_key"; NULL for nothing. */
+const char *fc_imposed_name(enum fc_imposed imposed);
+
+/* A quick test. False, as for almost every participant: no held certificate has keys that the owner
+ * did not choose, and every recovery counts. */
+bool fc_ledger_has_foreign_keys(const struct fc_ledger *ledger, const struct fc_hash *participant);
+/* What the keys of a certificate would impose, whether or not it is held or counts. */
+enum fc_imposed fc_ledger_imposes(const struct fc_ledger *ledger,
+                                  const struct fc_certificate *certificate);
+/* What a held certificate imposes now: nothing unless it counts. The standing one also imposes its
+ * key if a rotation has dropped the recovery that replaced it. */
+enum fc_imposed fc_ledger_imposes_now(const struct fc_ledger *ledger, const struct fc_held *held);
+/* How many of the owner's held recoveries name the certificate's feed key. */
+uint32_t fc_ledger_owner_choices(const struct fc_ledger *ledger,
+                                 const struct fc_certificate *certificate);
+
+/* A participant's held certificates, in ascending order of g and r; NULL past the last. */
+const struct fc_held *fc_ledger_certificate_at(const struct fc_ledger *ledger,
+                                               const struct fc_hash *participant, size_t index);
+
+#endif

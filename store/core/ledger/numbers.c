@@ -1,0 +1,126 @@
+#include "store/core/ledger/numbers.h"
+
+#include "store/core/ledger/priv.h"
+#include "store/core/record/rule.h"
+
+/* A search for the highest number among the records that count, and those up to `lapsed_max`.
+ * Unless that is 0, it also takes the records that may yet count. */
+struct search {
+    const struct roll *roll;
+    uint64_t lapsed_max, highest;
+};
+
+static bool may_yet_count(const struct roll *roll, const struct fc_held *held)
+{
+    const struct slot *charter = fc_ledger_held_charter(
+        roll, held->record.type == FC_RECORD_CERTIFICATE ? &held->certificate.charter
+                                                         : &held->governed.charter);
+    return (roll->disputed || roll->waiting) && charter->chain_at == 0 &&
+           !fc_roll_excludes(roll, charter);
+}
+
+bool fc_ledger_may_yet_count(const struct fc_ledger *ledger, const struct fc_held *decision)
+{
+    return may_yet_count(ledger->roll, decision);
+}
+
+static void consider(struct search *search, const struct slot *slot, uint64_t number)
+{
+    if (number > search->highest &&
+        (slot->counts || number <= search->lapsed_max ||
+         (search->lapsed_max > 0 && may_yet_count(search->roll, &slot->fact->held))))
+        search->highest = number;
+}
+
+static uint64_t highest_g(const struct roll *roll, const struct party *party, uint64_t lapsed_max)
+{
+    struct search search = {.roll = roll, .lapsed_max = lapsed_max};
+    for (size_t i = 0; party && i < party->certificates.count; i++) {
+        const struct slot *slot = party->certificates.list[i];
+        consider(&search, slot, slot->fact->held.certificate.g);
+    }
+    for (size_t i = 0; party && i < party->revocations.count; i++) {
+        const struct slot *slot = party->revocations.list[i];
+        consider(&search, slot, slot->fact->held.revocation.g);
+    }
+    return search.highest;
+}
+
+uint64_t fc_ledger_last_g_in_force(const struct fc_ledger *ledger,
+                                   const struct fc_hash *participant)
+{
+    return highest_g(ledger->roll, fc_ledger_party(ledger->roll, participant), 0);
+}
+
+uint64_t fc_ledger_last_g(const struct fc_ledger *ledger, const struct fc_hash *participant)
+{
+    const struct party *party = fc_ledger_party(ledger->roll, participant);
+    return highest_g(ledger->roll, party,
+                     highest_g(ledger->roll, party, 0) + FC_SKIPPED_NUMBERS_MAX);
+}
+
+static uint16_t highest_incarnation(const struct roll *roll, const struct party *party,
+                                    uint64_t lapsed_max)
+{
+    struct search search = {.roll = roll, .lapsed_max = lapsed_max};
+    for (size_t i = 0; party && i < party->certificates.count; i++) {
+        const struct slot *slot = party->certificates.list[i];
+        consider(&search, slot, slot->fact->held.certificate.incarnation);
+    }
+    return (uint16_t)search.highest;
+}
+
+uint16_t fc_ledger_last_incarnation_in_force(const struct fc_ledger *ledger,
+                                             const struct fc_hash *participant)
+{
+    return highest_incarnation(ledger->roll, fc_ledger_party(ledger->roll, participant), 0);
+}
+
+uint16_t fc_ledger_last_incarnation(const struct fc_ledger *ledger,
+                                    const struct fc_hash *participant, uint32_t skip)
+{
+    const struct party *party = fc_ledger_party(ledger->roll, participant);
+    return highest_incarnation(ledger->roll, party,
+                               highest_incarnation(ledger->roll, party, 0) + skip);
+}
+
+static uint64_t highest_serial(const struct roll *roll, const struct party *party,
+                               const struct fc_hash *key_hash, uint64_t lapsed_max)
+{
+    struct search search = {.roll = roll, .lapsed_max = lapsed_max};
+    size_t count;
+    struct slot *const *slots = fc_party_takedowns_of(party, key_hash, &count);
+    for (size_t i = 0; i < count; i++) {
+        struct fc_rule rule;
+        if (fc_rule_read(slots[i]->fact->held.takedown.reason, &rule))
+            consider(&search, slots[i], rule.serial);
+    }
+    return search.highest;
+}
+
+uint64_t fc_ledger_next_serial(const struct fc_ledger *ledger, const struct fc_hash *participant,
+                               const struct fc_hash *key_hash)
+{
+    const struct party *party = fc_ledger_party(ledger->roll, participant);
+    const uint64_t in_force = highest_serial(ledger->roll, party, key_hash, 0);
+    return 1 + highest_serial(ledger->roll, party, key_hash, in_force + FC_SKIPPED_NUMBERS_MAX);
+}
+
+bool fc_ledger_is_far_ahead(const struct fc_ledger *ledger, const struct fc_held *decision)
+{
+    const uint64_t margin = FC_SKIPPED_NUMBERS_MAX;
+    const struct roll *roll = ledger->roll;
+    struct fc_rule rule;
+    if (decision->record.type == FC_RECORD_CERTIFICATE) {
+        const struct fc_certificate *certificate = &decision->certificate;
+        const struct party *party = fc_ledger_party(roll, &certificate->participant);
+        return certificate->g > highest_g(roll, party, 0) + margin ||
+               certificate->incarnation > highest_incarnation(roll, party, 0) + margin ||
+               certificate->floor > FC_SEQ_MAX / 2;
+    }
+    const struct party *party = fc_ledger_party(roll, &decision->governed.participant);
+    if (decision->record.type == FC_RECORD_REVOCATION)
+        return decision->revocation.g > highest_g(roll, party, 0) + margin;
+    return fc_rule_read(decision->takedown.reason, &rule) &&
+           rule.serial > highest_serial(roll, party, &decision->takedown.key, 0) + margin;
+}
