@@ -1,0 +1,116 @@
+#include "store/core/local/settling.h"
+
+#include "store/core/ledger/pins.h"
+#include "store/core/replica/priv.h"
+
+/* Leaves `out` as it is unless the row has exactly that size. */
+static enum fc_err read_row(struct fc_replica *replica, struct fc_span key, void *out, size_t size)
+{
+    struct fc_replica_read read;
+    struct fc_span value;
+    enum fc_err err = fc_replica_read_begin(replica, &read);
+    if (err != FC_OK)
+        return err;
+    err = fc_kv_get(read.txn, FC_TABLE_LOCAL, key, &value);
+    if (err == FC_OK && value.len == size)
+        memcpy(out, value.data, size);
+    fc_replica_read_end(&read);
+    return err == FC_E_MISSING ? FC_OK : err;
+}
+
+static enum fc_err read_pin(struct fc_replica *replica, const struct fc_held *charter,
+                            struct fc_pin_row *row)
+{
+    const struct fc_local_key key = fc_charter_key(FC_LOCAL_PIN, &charter->record.hash);
+    *row = (struct fc_pin_row){0};
+    return read_row(replica, fc_span(key.b, key.len), row, sizeof *row);
+}
+
+static enum fc_err read_start(struct fc_replica *replica, const struct fc_held *charter,
+                              uint64_t *since_ms)
+{
+    const struct fc_local_key key = fc_charter_key(FC_LOCAL_IN_FORCE, &charter->record.hash);
+    uint8_t value[8] = {0};
+    enum fc_err err = read_row(replica, fc_span(key.b, key.len), value, sizeof value);
+    *since_ms = fc_get_be64(value);
+    return err;
+}
+
+enum fc_err fc_settling_state(struct fc_replica *replica, struct fc_settlement *out)
+{
+    const uint64_t version = fc_ledger_settled_version(replica->ledger);
+    struct fc_pin_row pin = {0};
+    *out = (struct fc_settlement){.settled = fc_ledger_charter_version(replica->ledger, version),
+                                  .next = fc_ledger_charter_version(replica->ledger, version + 1)};
+    enum fc_err err =
+        read_row(replica, fc_span_str(FC_LOCAL_AWAITED_PIN), out->awaited.b, sizeof out->awaited.b);
+    if (err == FC_OK && out->settled)
+        err = read_pin(replica, out->settled, &pin);
+    if (err == FC_OK && out->next)
+        err = read_start(replica, out->next, &out->next_since_ms);
+    out->automatic = pin.automatic;
+    return err;
+}
+
+bool fc_settling_has_new_rival(struct fc_replica *replica, const struct fc_held *charter,
+                               struct fc_hash *rival)
+{
+    struct fc_pin_row pin;
+    const uint32_t rivals = fc_ledger_rival_count(replica->ledger, charter, rival);
+    return rivals > 0 && (read_pin(replica, charter, &pin) != FC_OK || rivals > pin.rivals);
+}
+
+enum step { WAIT, START, PIN };
+
+/* The chain holds no charter with a rival unless it is pinned, so rivals need no check. */
+static enum step step_for(struct fc_replica *replica, const struct fc_held *charter,
+                          uint64_t now_ms, uint64_t period_ms)
+{
+    uint64_t since_ms;
+    /* Releases up to 0.4 pinned a charter without those before it. */
+    if (fc_ledger_is_pinned(replica->ledger, &charter->record.hash))
+        return PIN;
+    if (read_start(replica, charter, &since_ms) != FC_OK)
+        return WAIT;
+    if (since_ms == 0 || since_ms > now_ms) /* the clock was ahead then */
+        return START;
+    return period_ms > 0 && now_ms - since_ms >= period_ms ? PIN : WAIT;
+}
+
+bool fc_settling_is_due(struct fc_replica *replica, uint64_t now_ms, uint64_t period_ms)
+{
+    for (uint64_t version = fc_ledger_settled_version(replica->ledger) + 1;; version++) {
+        const struct fc_held *charter = fc_ledger_charter_version(replica->ledger, version);
+        if (!charter)
+            return false;
+        if (step_for(replica, charter, now_ms, period_ms) != WAIT)
+            return true;
+    }
+}
+
+static enum fc_err start_period(struct fc_replica *replica, const struct fc_held *charter,
+                                uint64_t now_ms)
+{
+    const struct fc_local_key key = fc_charter_key(FC_LOCAL_IN_FORCE, &charter->record.hash);
+    uint8_t value[8];
+    fc_put_be64(value, now_ms);
+    return fc_kv_put(replica->txn, FC_TABLE_LOCAL, fc_span(key.b, key.len),
+                     fc_span(value, sizeof value));
+}
+
+enum fc_err fc_settling_run(struct fc_replica *replica, uint64_t now_ms, uint64_t period_ms)
+{
+    enum fc_err err = FC_OK;
+    for (uint64_t version = fc_ledger_settled_version(replica->ledger) + 1; err == FC_OK;
+         version++) {
+        const struct fc_held *charter = fc_ledger_charter_version(replica->ledger, version);
+        if (!charter)
+            break;
+        const enum step step = step_for(replica, charter, now_ms, period_ms);
+        if (step == START)
+            err = start_period(replica, charter, now_ms);
+        else if (step == PIN)
+            err = fc_replica_pin_as(replica, &charter->record.hash, true);
+    }
+    return err;
+}
