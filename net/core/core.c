@@ -213,7 +213,7 @@ static void on_event(struct fc_core *core, const struct fc_event *event)
         break;
     case FC_EVENT_DIAL_FAILED:
         peer = fc_peer_find(core, &event->key);
-        if (peer && !peer->session) {
+        if (peer && !peer->session && (event->refused || !fc_peer_dial_next_claim(core, peer))) {
             fc_listed_note(core, &event->key,
                            event->refused ? FC_BOOTSTRAP_NOT_ADMITTED : FC_BOOTSTRAP_UNREACHABLE);
             if (event->refused)
@@ -279,6 +279,7 @@ static void run_sessions(struct fc_core *core)
         else
             fc_ping_run(core, session);
         fc_probe_run(core, session);
+        fc_retry_drop_orphans(core, session);
     }
 }
 
@@ -383,6 +384,11 @@ enum fc_err fc_core_set_bootstrap(struct fc_core *core, const struct fc_bootstra
     core->membership_changed = true;
     core->deadline_us = core->now_us;
     return FC_OK;
+}
+
+void fc_core_set_operator(struct fc_core *core, const struct fc_hash *participant)
+{
+    core->config.participant = *participant;
 }
 
 size_t fc_core_bootstrap_count(const struct fc_core *core)

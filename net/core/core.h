@@ -30,6 +30,9 @@ uint64_t fc_core_deadline_us(const struct fc_core *core);
  * a member that is not revoked, or a bootstrap peer that may still prove to be one? */
 bool fc_core_admits(const struct fc_core *core, const struct fc_key *key);
 
+/* Says whose certificate and descriptor to present if several participants claim this node. */
+void fc_core_set_operator(struct fc_core *core, const struct fc_hash *participant);
+
 /* Replaces the bootstrap list, between steps; the next step, which is due at once, acts on it. The
  * entries are copied. Several with one key are one peer with several endpoints, and this node's own
  * key is left out. Peers that stay on the list keep their state. FC_E_NOMEM, or FC_E_ARG if the
@@ -109,7 +112,7 @@ struct fc_core_clock { /* what others' signatures say of it: net/core/clock_skew
 
 struct fc_core_status {
     uint32_t open, dialling;
-    uint32_t in_sync_with; /* open peers this node is in sync with */
+    uint32_t in_sync_with; /* open peers this node is in sync with; 0 without its pinned charter */
     uint64_t synced_ms;    /* last moment in sync with anyone */
     uint32_t refusing;     /* members that have refused this node since one last accepted it */
     uint32_t loading;      /* feeds being caught up */

@@ -73,7 +73,7 @@ static void send_hello(struct fc_core *core, struct fc_session *session)
         hello->charter = charter->record.hash;
     }
     hello->node_key = core->config.node_key;
-    if (fc_ledger_node(ledger, &core->config.node_key, &self) == FC_OK) {
+    if (fc_ledger_own_node(ledger, &core->config.node_key, &core->config.participant, &self) == FC_OK) {
         hello->certificate = own_certificate(core, &self);
         if (self.descriptor)
             hello->descriptor = self.descriptor->record.bytes;

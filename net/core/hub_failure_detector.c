@@ -5,8 +5,11 @@
 
 bool fc_probe_dials_only(const struct fc_core *core, const struct fc_key *key)
 {
+    const bool is_self = fc_key_eq(key, &core->config.node_key);
+    const struct fc_hash operator_id = is_self ? core->config.participant : (struct fc_hash){{0}};
     struct fc_node node;
-    return fc_ledger_node(fc_replica_ledger(core->config.replica), key, &node) == FC_OK &&
+    return fc_ledger_own_node(fc_replica_ledger(core->config.replica), key, &operator_id, &node) ==
+               FC_OK &&
            node.endpoint_count == 0;
 }
 

@@ -106,6 +106,8 @@ void fc_core_get_status(const struct fc_core *core, struct fc_core_status *out)
         out->open += core->sessions[i]->state == FC_SESSION_OPEN;
         out->in_sync_with += fc_cursor_is_synced(core->sessions[i]);
     }
+    if (fc_replica_lacks_pinned_charter(core->config.replica))
+        out->in_sync_with = 0;
     for (uint32_t i = 0; i < core->peer_count; i++)
         out->dialling += is_dialling(core->peers[i]);
     for (uint32_t i = 0; i < core->load_count; i++)

@@ -90,7 +90,8 @@ static void look_at(struct fc_core *core, struct fc_survey_node *node, bool asks
 {
     const struct fc_survey *survey = core->survey;
     struct fc_session *session = fc_session_of(core, &node->key);
-    if (session && session->sync.compared_us >= survey->begun_us && fc_cursor_is_synced(session))
+    if (session && session->sync.compared_us >= survey->begun_us && fc_cursor_is_synced(session) &&
+        !fc_replica_lacks_pinned_charter(core->config.replica))
         node->state = session->sync.is_current ? FC_SURVEY_CURRENT : FC_SURVEY_BEHIND;
     else if (session && has_newer_heads(session))
         node->state = FC_SURVEY_AHEAD;

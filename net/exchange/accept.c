@@ -4,6 +4,7 @@
 
 #include "net/exchange/arrivals.h"
 #include "net/exchange/want.h"
+#include "net/session/declined.h"
 
 struct judged_head {
     uint64_t index; /* see fc_accept_record */
@@ -169,6 +170,14 @@ enum fc_err fc_accept_judge(struct fc_core *core, struct fc_span bytes, struct f
 
 /* -- records and deltas ----------------------------------------------------------------------- */
 
+/* The peer will go on holding it. Padded evidence is stored here under another hash. */
+static bool is_declined(const struct fc_core *core, const struct fc_record *record, enum fc_err err)
+{
+    if (record->type == FC_RECORD_EVIDENCE && err != FC_E_UNKNOWN)
+        return !fc_ledger_find(fc_replica_ledger(core->config.replica), &record->hash);
+    return err == FC_E_EXCLUDED || err == FC_E_DISPUTED || err == FC_E_AGAIN;
+}
+
 bool fc_accept_record(struct fc_core *core, const struct fc_pending_source *from, uint64_t index,
                       struct fc_span bytes)
 {
@@ -186,6 +195,8 @@ bool fc_accept_record(struct fc_core *core, const struct fc_pending_source *from
         fc_session_punish(core, from->session, fc_err_text(err));
         return false;
     }
+    if (is_declined(core, &record, err))
+        fc_declined_add(from->session, &record.hash);
     if (err == FC_OK)
         fc_arrivals_tell(core, from, &record.hash);
     else if (err == FC_E_UNKNOWN)

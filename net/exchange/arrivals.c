@@ -5,6 +5,7 @@
 #include "net/exchange/best_head.h"
 #include "net/exchange/witness.h"
 #include "net/session/cursor.h"
+#include "net/session/declined.h"
 #include "store/core/record/rule.h"
 #include "store/util/list.h"
 
@@ -95,6 +96,9 @@ static void tell(struct fc_core *core, const struct fc_pending_source *from,
         observer->accepted(observer->ctx, key, arrival);
     if (arrival->type == FC_RECORD_REVOCATION || arrival->type == FC_RECORD_CERTIFICATE)
         fc_best_head_review(core, arrival);
+    if (arrival->type == FC_RECORD_CHARTER || arrival->type == FC_RECORD_CARRY ||
+        arrival->type == FC_RECORD_CERTIFICATE)
+        fc_declined_forget(core, arrival->type != FC_RECORD_CERTIFICATE);
     if (is_lift(core, arrival))
         core->want_due = true; /* a peer may still have the content */
     bool relayed = !from || arrival->type != FC_RECORD_HEAD || may_relay(core, &arrival->subject);

@@ -5,6 +5,7 @@
 
 #include "net/exchange/accept.h"
 #include "net/session/cursor.h"
+#include "net/session/declined.h"
 #include "net/session/holding.h"
 #include "net/session/state_digest.h"
 
@@ -205,6 +206,7 @@ static void fetch(struct fc_core *core, struct fc_session *session,
     compare->count = fc_holding_lacking(&compare->own, compare->lacking, count, &here, &err);
     if (err != FC_OK)
         core->err = err;
+    compare->count = fc_declined_filter(session, &compare->key, compare->lacking, compare->count);
     compare->shared += compare->listing ? here : 0;
     if (!compare->listing)
         compare->ahead = here;
@@ -393,9 +395,10 @@ void fc_compare_records(struct fc_core *core, struct fc_session *session,
                match(compare, &record, looked, &place);
         place++;
         /* Where it stands in the peer's log is not known: what waits keeps the cursor where it was
-         * before the comparison. */
+         * before the comparison. A record that an audit finds lies within what has been read. */
         if (fits)
-            indexes[count++] = sync->reached + 1;
+            indexes[count++] =
+                sync->reached + (sync->reached < compare->index || record.type == FC_RECORD_HEAD);
     }
     if (!fits) {
         fc_session_close(core, session, FC_GOODBYE_PROTOCOL, "records that were not asked for");

@@ -2,6 +2,7 @@
 
 #include "net/exchange/accept.h"
 #include "net/session/cursor.h"
+#include "net/session/declined.h"
 
 bool fc_retry_one(struct fc_core *core, struct fc_session *session, uint32_t at)
 {
@@ -42,6 +43,27 @@ void fc_retry_unknown(struct fc_core *core)
         for (uint32_t i = 0; i < core->session_count && core->err == FC_OK; i++)
             if (core->sessions[i]->state != FC_SESSION_CLOSED)
                 progress = retry_session(core, core->sessions[i]) || progress;
+    }
+}
+
+void fc_retry_drop_orphans(struct fc_core *core, struct fc_session *session)
+{
+    if (session->pending_count == 0)
+        session->orphaned_us = 0;
+    if (session->pending_count == 0 || !fc_cursor_is_synced(session))
+        return;
+    if (session->orphaned_us == 0)
+        session->orphaned_us = core->now_us;
+    if (core->now_us - session->orphaned_us < FC_ORPHAN_US)
+        return;
+    session->orphaned_us = 0;
+    for (uint32_t i = session->pending_count; i-- > 0;) {
+        if (session->pending[i].wait != FC_WAIT_RECORD)
+            continue;
+        struct fc_pending taken = fc_pending_take(session, i);
+        if (taken.type != FC_RECORD_CHECKPOINT) /* it may wait for a descriptor */
+            fc_declined_add(session, &taken.hash);
+        fc_pending_finish(&taken);
     }
 }
 

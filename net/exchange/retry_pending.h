@@ -9,5 +9,8 @@
 bool fc_retry_one(struct fc_core *core, struct fc_session *session, uint32_t at);
 void fc_retry_unknown(struct fc_core *core); /* those that referred to a missing record */
 void fc_retry_due(struct fc_core *core);
+/* Drops the session's orphans (net/session/pending.h) once their time is up. It needs no timer,
+ * because pings wake every session. */
+void fc_retry_drop_orphans(struct fc_core *core, struct fc_session *session);
 
 #endif

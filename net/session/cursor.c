@@ -1,17 +1,23 @@
 #include "net/session/cursor.h"
 
+#include "net/session/declined.h"
 #include "net/session/peer.h"
 #include "net/session/pending.h"
 
 enum { ROWS_READ_AGAIN_MAX = 32 }; /* above that, a comparison is cheaper than paging */
 
-/* A former member's checkpoint may stay pending forever; it is not part of the state that nodes
- * share. */
+/* Apart from orphans (pending.h), and checkpoints, which are not part of the state that nodes
+ * share. A record that was pushed ahead of the cursor may depend on one that is yet to be
+ * announced. */
 static bool lacks_nothing(const struct fc_session *session)
 {
-    for (uint32_t i = 0; i < session->pending_count; i++)
-        if (session->pending[i].type != FC_RECORD_CHECKPOINT)
+    for (uint32_t i = 0; i < session->pending_count; i++) {
+        const struct fc_pending *pending = &session->pending[i];
+        const bool is_orphan =
+            pending->wait == FC_WAIT_RECORD && pending->index <= session->sync.reached;
+        if (!is_orphan && pending->type != FC_RECORD_CHECKPOINT)
             return false;
+    }
     return true;
 }
 
@@ -25,7 +31,8 @@ bool fc_cursor_is_synced(const struct fc_session *session)
 
 void fc_cursor_note_synced(struct fc_core *core, struct fc_session *session)
 {
-    if (session->unproven || !fc_cursor_is_synced(session))
+    if (session->unproven || !fc_cursor_is_synced(session) ||
+        fc_replica_lacks_pinned_charter(core->config.replica))
         return;
     session->first_sync = false;
     session->synced_ms = core->wall_ms;
@@ -73,6 +80,7 @@ void fc_cursor_back(struct fc_session *session, uint64_t index)
 
 void fc_cursor_restart_all(struct fc_core *core)
 {
+    fc_declined_forget(core, false);
     for (uint32_t i = 0; i < core->peer_count; i++)
         core->peers[i]->cursor_epoch = 0;
     for (uint32_t i = 0; i < core->session_count; i++) {
@@ -89,6 +97,17 @@ void fc_cursor_restart_all(struct fc_core *core)
     }
 }
 
+/* Evicted records are fetched again, for as long as that brings the ledger anything new. */
+static void refetch_evicted(struct fc_core *core, struct fc_session *session)
+{
+    const struct fc_ledger_id ledger = fc_ledger_id(fc_replica_ledger(core->config.replica));
+    session->evicted = false;
+    if (memcmp(&ledger, &session->refetched_with, sizeof ledger) == 0)
+        return;
+    session->refetched_with = ledger;
+    session->sync.needed = session->sync.compare_first = true;
+}
+
 void fc_cursor_answered(struct fc_core *core, struct fc_session *session)
 {
     struct fc_sync *sync = &session->sync;
@@ -101,5 +120,7 @@ void fc_cursor_answered(struct fc_core *core, struct fc_session *session)
     if (!sync->again)
         sync->compare_first = false;
     sync->needed = sync->again || sync->reached < sync->index;
+    if (session->evicted && !sync->needed)
+        refetch_evicted(core, session);
     fc_cursor_note_synced(core, session);
 }

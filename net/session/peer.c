@@ -109,21 +109,48 @@ void fc_peer_strike(struct fc_core *core, struct fc_peer *peer)
     peer->avoid_until_us = core->now_us + ((uint64_t)FC_AVOID_US << doublings);
 }
 
+/* The endpoint at this place among those of all who claim the node, or empty past the last, and
+ * their number. A false one only fails the handshake. A claim by a certificate outranks others. */
+static struct fc_span claimed_endpoint(const struct fc_ledger *ledger, const struct fc_key *key,
+                                       uint32_t place, uint32_t *count)
+{
+    struct fc_node node, claim;
+    struct fc_span found = {0};
+    *count = 0;
+    if (fc_ledger_node(ledger, key, &node) != FC_OK)
+        return found;
+    for (uint32_t i = 0; i < node.claims; i++) {
+        fc_ledger_node_claim_at(ledger, key, i, &claim);
+        if (claim.certified != node.certified)
+            continue;
+        if (place >= *count && place - *count < claim.endpoint_count)
+            found = claim.endpoints[place - *count];
+        *count += claim.endpoint_count;
+    }
+    return found;
+}
+
+static uint32_t endpoint_count(struct fc_core *core, const struct fc_key *key)
+{
+    const struct fc_listed *listed = fc_listed_find(core, key);
+    uint32_t claimed;
+    claimed_endpoint(fc_replica_ledger(core->config.replica), key, 0, &claimed);
+    return claimed + (listed ? listed->endpoint_count : 0);
+}
+
 /* The next of a node's endpoints in turn: those in the registry, then those on the bootstrap list,
  * because either may be out of date. Empty when none is known. */
 static struct fc_span endpoint_of(struct fc_core *core, struct fc_peer *peer)
 {
-    struct fc_node node;
-    const struct fc_listed *listed = fc_listed_find(core, &peer->key);
-    if (fc_ledger_node(fc_replica_ledger(core->config.replica), &peer->key, &node) != FC_OK)
-        node.endpoint_count = 0;
-    uint32_t count = node.endpoint_count + (listed ? listed->endpoint_count : 0);
-    uint32_t turn = peer->endpoint_next++;
+    const uint32_t count = endpoint_count(core, &peer->key), turn = peer->endpoint_next++;
+    uint32_t claimed;
     if (count == 0)
         return (struct fc_span){0};
-    turn %= count;
-    return turn < node.endpoint_count ? node.endpoints[turn]
-                                      : listed->endpoints[turn - node.endpoint_count];
+    const struct fc_span found = claimed_endpoint(fc_replica_ledger(core->config.replica),
+                                                  &peer->key, turn % count, &claimed);
+    return turn % count < claimed
+               ? found
+               : fc_listed_find(core, &peer->key)->endpoints[turn % count - claimed];
 }
 
 static void dial(struct fc_core *core, struct fc_peer *peer)
@@ -145,6 +172,20 @@ void fc_peer_dial_now(struct fc_core *core, const struct fc_key *key)
     if (peer && !peer->session && !peer->dialling && peer->avoid_until_us <= core->now_us)
         dial(core, peer);
     core->peers_changed = true;
+}
+
+bool fc_peer_dial_next_claim(struct fc_core *core, struct fc_peer *peer)
+{
+    struct fc_node node;
+    if (fc_ledger_node(fc_replica_ledger(core->config.replica), &peer->key, &node) != FC_OK ||
+        node.claims == 1)
+        return false;
+    const uint32_t count = endpoint_count(core, &peer->key);
+    if (count == 0 || peer->endpoint_next % count == 0)
+        return false;
+    dial(core, peer);
+    core->peers_changed = true;
+    return true;
 }
 
 void fc_peer_run(struct fc_core *core)

@@ -9,8 +9,17 @@
 
 bool fc_pending_has_room(const struct fc_session *session)
 {
-    return session->pending_count <= FC_PENDING_MAX / 2 &&
-           session->pending_bytes <= FC_PENDING_BYTES_MAX / 2;
+    uint32_t count = session->pending_count;
+    size_t bytes = session->pending_bytes;
+    for (uint32_t i = 0; count > FC_PENDING_MAX / 2 || bytes > FC_PENDING_BYTES_MAX / 2; i++) {
+        if (i == session->pending_count)
+            return false;
+        if (session->pending[i].wait == FC_WAIT_RECORD) {
+            count--;
+            bytes -= session->pending[i].bytes.len;
+        }
+    }
+    return true;
 }
 
 struct fc_pending fc_pending_take(struct fc_session *session, uint32_t at)
@@ -52,6 +61,28 @@ static struct fc_pending *find(struct fc_session *session, enum fc_wait wait,
             return pending;
     }
     return NULL;
+}
+
+static bool fits(const struct fc_session *session, size_t bytes)
+{
+    return session->pending_count < FC_PENDING_MAX &&
+           session->pending_bytes + bytes <= FC_PENDING_BYTES_MAX;
+}
+
+/* What the waiting records need may never come, or come only after those that find no room now.
+ * They give way, and fc_cursor_answered has them fetched again. */
+static bool fits_after_eviction(struct fc_session *session, size_t bytes)
+{
+    if (fits(session, bytes))
+        return true;
+    for (uint32_t i = session->pending_count; i-- > 0;) {
+        if (session->pending[i].wait == FC_WAIT_RECORD) {
+            remove_at(session, i);
+            session->evicted = session->sync.needed = true;
+        }
+    }
+    fc_session_wake(session);
+    return fits(session, bytes);
 }
 
 static struct fc_pending *make_room(struct fc_core *core, struct fc_session *session)
@@ -117,8 +148,7 @@ bool fc_pending_add(struct fc_core *core, const struct fc_pending_source *from, 
         return true;
     if (old)
         remove_at(session, (uint32_t)(old - session->pending));
-    if (session->pending_count >= FC_PENDING_MAX ||
-        session->pending_bytes + record->bytes.len > FC_PENDING_BYTES_MAX) {
+    if (!fits_after_eviction(session, record->bytes.len)) {
         fc_core_limit(core, "pending-limit", FC_PENDING_MAX);
         session->no_room = true;
         session->sync.needed = true;
@@ -167,8 +197,7 @@ bool fc_pending_add_news(struct fc_core *core, struct fc_session *session,
             old->version = item->version;
         return true;
     }
-    struct fc_pending *pending =
-        session->pending_count < FC_PENDING_MAX ? make_room(core, session) : NULL;
+    struct fc_pending *pending = fits_after_eviction(session, 0) ? make_room(core, session) : NULL;
     if (!pending) {
         fc_core_limit(core, "pending-limit", FC_PENDING_MAX);
         session->no_room = true;

@@ -1,5 +1,9 @@
 /* Pending records: a peer's records that cannot be accepted yet. The sync cursor (this node's
- * position in the peer's arrival log) stays below them. */
+ * position in the peer's arrival log) stays below them.
+ *
+ * An honest peer holds whatever its records depend on. So a record that still waits for another
+ * when the peer's whole log has been read is an orphan: it depends on one that this node declines,
+ * or nothing commits to it. Orphans hold up no sync, and are dropped after a minute. */
 #ifndef FC_NET_PENDING_H
 #define FC_NET_PENDING_H
 
@@ -8,6 +12,7 @@
 enum {
     FC_PENDING_MAX = 2048, /* pending records per peer */
     FC_PENDING_BYTES_MAX = 8 * 1024 * 1024,
+    FC_ORPHAN_US = 60 * FC_SECOND_US,
     FC_NEWS_US = 4 * FC_SECOND_US, /* wait for an announced record; then anti-entropy fetches it */
     FC_PUSH_US =
         3 * FC_SECOND_US, /* wait for a push of a record reported over a non-broadcast link */
@@ -38,8 +43,10 @@ struct fc_pending_source {
     uint32_t tag; /* of the push */
 };
 
+/* Records that wait for another do not count here, because they give way. */
 bool fc_pending_has_room(const struct fc_session *session);
-/* False: the list is full. The cursor then stays where it is, and the record is requested again. */
+/* False: the list is full, even without the records that waited for another. The cursor then stays
+ * where it is, and the record is requested again. */
 bool fc_pending_add(struct fc_core *core, const struct fc_pending_source *from, enum fc_wait wait,
                     uint64_t index, const struct fc_record *record, const struct fc_head *head);
 /* The peer announced it, and it is not here. */

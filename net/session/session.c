@@ -47,6 +47,7 @@ void fc_session_destroy(struct fc_session *session)
     fc_buf_finish(&session->certificate);
     fc_buf_finish(&session->descriptor);
     fc_buf_finish(&session->postponed);
+    fc_buf_finish(&session->declined);
     free(session->outbox);
     free(session->pending);
     free(session->served);

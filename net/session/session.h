@@ -4,6 +4,7 @@
 
 #include "net/session/inside.h"
 #include "net/wire/bucket.h"
+#include "store/core/ledger/pool.h"
 
 enum {
     FC_GREETING_US = 10 * FC_SECOND_US, /* from link up to open */
@@ -108,6 +109,10 @@ struct fc_session {
     uint32_t news_count; /* of them, FC_WAIT_NEWS */
     uint64_t news_index; /* the lowest that the announcement being read may be about */
     size_t pending_bytes;
+    uint64_t orphaned_us;   /* since when records wait although all else is read; 0: none does */
+    struct fc_buf declined; /* hashes: net/session/declined.h */
+    bool evicted;           /* records that waited for others had to make room */
+    struct fc_ledger_id refetched_with; /* the ledger when those were last asked for again */
     bool no_room;             /* something was not kept, for want of room */
     struct fc_served *served; /* FC_SERVED_MAX, made when first needed */
     uint32_t served_next;     /* whose turn it was when a step had sent enough */

@@ -191,7 +191,7 @@ static void records_that_wait_are_bounded(void **state)
     fc_world_run(world, 11000);
     struct fc_session *session = fc_test_session(world, PARIS, MALLORY);
     assert_non_null(session);
-    assert_in_range(session->pending_count, FC_PENDING_MAX / 2, FC_PENDING_MAX);
+    assert_in_range(session->pending_count, 1, FC_PENDING_MAX);
     assert_true(session->pending_bytes <= FC_PENDING_BYTES_MAX);
     still_works(world);
     fc_world_destroy(world);

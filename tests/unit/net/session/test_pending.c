@@ -60,10 +60,10 @@ static void records_and_bytes_have_a_bound(void **state)
     struct fc_session *session = *state;
     for (uint32_t i = 0; i < FC_PENDING_MAX; i++) {
         assert_int_equal(fc_pending_has_room(session), i <= FC_PENDING_MAX / 2);
-        assert_true(wait_for(session, FC_WAIT_RECORD, i + 1, i, 1, 10));
+        assert_true(wait_for(session, FC_WAIT_LOAD, i + 1, i, 1, 10));
     }
     session->sync.needed = false;
-    assert_false(wait_for(session, FC_WAIT_RECORD, 1, FC_PENDING_MAX, 1, 10));
+    assert_false(wait_for(session, FC_WAIT_LOAD, 1, FC_PENDING_MAX, 1, 10));
     assert_true(session->no_room && session->sync.needed); /* so it is asked for again */
     assert_int_equal(session->pending_count, FC_PENDING_MAX);
     struct fc_spread_item item = item_of(FC_PENDING_MAX, 1);
@@ -73,11 +73,24 @@ static void records_and_bytes_have_a_bound(void **state)
     const uint32_t whole = FC_PENDING_BYTES_MAX / FC_RECORD_BYTES_MAX;
     for (uint32_t i = 0; i < whole; i++) {
         assert_int_equal(fc_pending_has_room(session), i <= whole / 2);
-        assert_true(wait_for(session, FC_WAIT_RECORD, 1, i, 1, FC_RECORD_BYTES_MAX));
+        assert_true(wait_for(session, FC_WAIT_LOAD, 1, i, 1, FC_RECORD_BYTES_MAX));
     }
-    assert_false(wait_for(session, FC_WAIT_RECORD, 1, whole, 1, 1));
+    assert_false(wait_for(session, FC_WAIT_LOAD, 1, whole, 1, 1));
     assert_int_equal(all.node.core->err, FC_OK);
     fc_pending_clear(session);
+}
+
+static void records_that_wait_for_others_give_way(void **state)
+{
+    struct fc_session *session = *state;
+    assert_true(wait_for(session, FC_WAIT_LOAD, 1, 0, 1, 10));
+    for (uint32_t i = 1; i < FC_PENDING_MAX; i++)
+        assert_true(wait_for(session, FC_WAIT_RECORD, i + 1, i, 1, 10));
+    assert_true(fc_pending_has_room(session));
+    session->sync.needed = false;
+    assert_true(wait_for(session, FC_WAIT_LOAD, FC_PENDING_MAX + 1, FC_PENDING_MAX, 1, 10));
+    assert_int_equal(session->pending_count, 2);
+    assert_true(session->evicted && session->sync.needed); /* so they are asked for again */
 }
 
 /* The next session knows nothing of what waits in this one: its cursor begins below all of it. */
@@ -201,6 +214,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         TEST(the_newest_head_of_a_feed_waits),
         TEST(records_and_bytes_have_a_bound),
+        TEST(records_that_wait_for_others_give_way),
         TEST(the_cursor_to_keep_is_below_all_that_waits),
         TEST(what_was_announced_keeps_its_place),
         TEST(news_is_over_when_it_is_here),
