@@ -159,7 +159,7 @@ struct list {
     enum fc_verb verb;
     const struct fc_hash *participant; /* of entries */
     struct fc_hash last;
-    struct fc_span last_key; /* of strays; borrowed from the last page */
+    struct fc_span cursor;   /* of strays; packed, and borrowed from the last page */
     uint64_t after;          /* of records */
     bool begun;
     enum fc_err (*take)(struct list *list, struct fc_unpack *in);
@@ -179,12 +179,19 @@ static void put_place(const struct list *list, struct fc_buf *arguments)
     }
     if (list->verb == FC_VERB_RECORDS) {
         fc_pack_uint(arguments, list->after);
-    } else if (list->verb == FC_VERB_STRAYS) {
-        fc_pack_str(arguments, list->begun ? list->last_key : fc_span_str(""));
+    } else if (list->verb == FC_VERB_STRAYS && list->begun) {
+        fc_buf_append(arguments, list->cursor.data, list->cursor.len);
     } else {
         fc_message_put_hash_or_nil(arguments, list->begun ? &list->last : NULL);
     }
     fc_pack_uint(arguments, PAGE_ITEMS);
+}
+
+/* A page of strays may be empty although more follow, so the node says where it stopped. */
+static void take_cursor(struct list *list, struct fc_unpack *in)
+{
+    list->cursor = fc_unpack_any(in);
+    list->begun = true;
 }
 
 static enum fc_err take_page(struct fc_client *client, struct list *list, struct fc_buf *page,
@@ -197,6 +204,9 @@ static enum fc_err take_page(struct fc_client *client, struct list *list, struct
     if (err == FC_OK) {
         err = copy_page(&in, page);
     }
+    if (err == FC_OK && list->verb == FC_VERB_STRAYS) {
+        fc_unpack_array(&in, 2, 2); /* the page comes in a pair with the cursor */
+    }
     uint32_t count = err == FC_OK ? fc_unpack_array(&in, 0, PAGE_ITEMS) : 0;
     for (uint32_t i = 0; i < count && err == FC_OK; i++) {
         err = list->take(list, &in);
@@ -204,6 +214,9 @@ static enum fc_err take_page(struct fc_client *client, struct list *list, struct
     }
     if (err == FC_OK) {
         *more = fc_unpack_uint(&in, 1) == 1;
+        if (list->verb == FC_VERB_STRAYS) {
+            take_cursor(list, &in);
+        }
         err = fc_unpack_end(&in);
     }
     return err;
@@ -245,7 +258,6 @@ static enum fc_err take_entry(struct list *list, struct fc_unpack *in)
     struct fc_message_entry entry;
     fc_message_get_entry(in, &entry);
     list->last = entry.entry.key_hash;
-    list->last_key = entry.entry.key;
     return in->err == FC_OK ? list->each.entry(list->ctx, &entry) : in->err;
 }
 

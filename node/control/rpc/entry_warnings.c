@@ -2,6 +2,8 @@
 
 #include <string.h>
 
+#include "store/core/local/imposed_keys.h"
+
 #define DEFINITION(id, name, grave, explanation) {name, grave, explanation},
 const struct fc_warning_definition fc_warnings[FC_WARNINGS] = {FC_WARNING_TABLE(DEFINITION)};
 
@@ -18,19 +20,30 @@ static uint32_t bit_named(const char *name)
     return 0;
 }
 
-uint32_t fc_warnings_of_entry(const struct fc_ledger *ledger, const struct fc_hash *participant,
+uint32_t fc_warnings_of_keys(struct fc_replica *replica, const struct fc_participant *member)
+{
+    struct fc_imposition mark;
+    /* The store is read only for a participant with foreign keys, so an error keeps the warning. */
+    if (fc_imposition_latest(replica, &member->id, &mark) == FC_OK && !mark.certificate)
+        return 0;
+    const bool is_current = fc_ledger_imposes_now(fc_replica_ledger(replica),
+                                                  member->certificate) != FC_IMPOSED_NOTHING;
+    return 1U << (is_current ? FC_WARNING_IMPOSED_KEYS : FC_WARNING_IMPOSED_KEYS_EARLIER);
+}
+
+uint32_t fc_warnings_of_entry(struct fc_replica *replica, const struct fc_hash *participant,
                               enum fc_status status, enum fc_content_state content, bool hidden)
 {
     struct fc_participant member;
     uint32_t warnings = bit_named(fc_status_name(status)) | bit_if(hidden, FC_WARNING_HIDDEN) |
                         bit_if(!hidden && content == FC_CONTENT_MISSING, FC_WARNING_MISSING) |
                         bit_if(!hidden && content == FC_CONTENT_REFUSED, FC_WARNING_REFUSED);
-    if (fc_ledger_participant(ledger, participant, &member) == FC_OK) {
+    if (fc_ledger_participant(fc_replica_ledger(replica), participant, &member) == FC_OK) {
         const bool frozen =
             member.recovery_frozen ||
             (member.revocation && member.revocation->revocation.mode == FC_REVOKE_FREEZE);
-        warnings |=
-            bit_if(member.contested, FC_WARNING_CONTESTED) | bit_if(frozen, FC_WARNING_FROZEN);
+        warnings |= bit_if(member.contested, FC_WARNING_CONTESTED) |
+                    bit_if(frozen, FC_WARNING_FROZEN) | fc_warnings_of_keys(replica, &member);
     }
     return warnings;
 }

@@ -4,8 +4,8 @@
 #define FC_NODE_CONTROL_RPC_ENTRY_WARNINGS_H
 
 #include "node/formats/vc_jwt/credential.h"
-#include "store/core/ledger/ledger.h"
 #include "store/core/record/entry.h"
+#include "store/core/replica/replica.h"
 #include "store/model/description/description.h"
 #include "store/util/json/json.h"
 
@@ -29,14 +29,16 @@
     X(NOT_YET_VALID, "not_yet_valid", false, NULL)                                                 \
     X(INVALID_SIGNATURE, "invalid_signature", true, "flag.invalid_signature")                      \
     X(SUSPENDED, "suspended", true, "signature.suspended")                                         \
-    X(CREDENTIAL_REVOKED, "credential_revoked", true, "signature.revoked")
+    X(CREDENTIAL_REVOKED, "credential_revoked", true, "signature.revoked")                         \
+    X(IMPOSED_KEYS, "imposed_keys", true, "flag.imposed_keys")                                     \
+    X(IMPOSED_KEYS_EARLIER, "imposed_keys_earlier", false, "flag.imposed_keys_earlier")
 
 enum fc_warning {
 #define FC_WARNING_ID(id, ...) FC_WARNING_##id,
     FC_WARNING_TABLE(FC_WARNING_ID)
 #undef FC_WARNING_ID
 };
-enum { FC_WARNINGS = FC_WARNING_CREDENTIAL_REVOKED + 1 };
+enum { FC_WARNINGS = FC_WARNING_IMPOSED_KEYS_EARLIER + 1 };
 
 struct fc_warning_definition {
     const char *name;
@@ -47,8 +49,10 @@ extern const struct fc_warning_definition fc_warnings[FC_WARNINGS];
 
 /* These return a bit for each enum fc_warning. */
 
-/* From the feed and the ledger. */
-uint32_t fc_warnings_of_entry(const struct fc_ledger *ledger, const struct fc_hash *participant,
+/* From the mark "keys set by the governors". */
+uint32_t fc_warnings_of_keys(struct fc_replica *replica, const struct fc_participant *member);
+/* From the feed and the ledger, including that mark. */
+uint32_t fc_warnings_of_entry(struct fc_replica *replica, const struct fc_hash *participant,
                               enum fc_status status, enum fc_content_state content, bool hidden);
 /* From what the document says of itself. Each text may be NULL. */
 uint32_t fc_warnings_of_document(const char *lifecycle, const char *valid_from,

@@ -234,7 +234,7 @@ static struct fc_cache *status_cache_of(struct fc_replica *replica)
 static uint32_t warnings_of(struct fc_replica *replica, const struct fc_query_hit *hit,
                             uint64_t now_ms)
 {
-    return fc_warnings_of_entry(fc_replica_ledger(replica), &hit->participant, hit->status,
+    return fc_warnings_of_entry(replica, &hit->participant, hit->status,
                                 hit->content, false) |
            fc_warnings_of_document(fc_card_first(hit->card, FC_CARD_LIFECYCLE),
                                    fc_card_first(hit->card, FC_CARD_VALID_FROM),

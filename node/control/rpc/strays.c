@@ -1,4 +1,5 @@
-/* Handlers for STRAYS and STRAY_COUNT: a feed's stray entries. */
+/* Handlers for STRAYS and STRAY_COUNT: a feed's stray entries. A cursor is
+ * [order, H(main entry's key), H(key)], which the client sends back unread. */
 #include "store/derived/strays/strays.h"
 
 #include "node/control/rpc/call.h"
@@ -23,24 +24,50 @@ static enum fc_err add_to_page(void *ctx, const struct fc_entry *entry)
     return FC_OK;
 }
 
+static struct fc_strays_cursor get_cursor(struct fc_unpack *in)
+{
+    struct fc_strays_cursor cursor = {0};
+    if (fc_unpack_nil(in))
+        return cursor;
+    fc_unpack_array(in, 3, 3);
+    cursor.order = (enum fc_strays_order)fc_unpack_uint(in, FC_STRAYS_BY_ENTRY);
+    cursor.whole = fc_message_get_hash(in);
+    cursor.part = fc_message_get_hash(in);
+    return cursor;
+}
+
+static void put_cursor(struct fc_buf *out, const struct fc_strays_cursor *cursor)
+{
+    fc_pack_array(out, 3);
+    fc_pack_uint(out, cursor->order);
+    fc_message_put_hash(out, &cursor->whole);
+    fc_message_put_hash(out, &cursor->part);
+}
+
 enum fc_err fc_service_strays(struct fc_call *call)
 {
     struct listing listing = {.page.call = call, .participant = fc_message_get_hash(&call->in)};
-    const struct fc_span after = fc_unpack_str(&call->in, FC_KEY_BYTES_MAX);
+    struct fc_strays_cursor cursor = get_cursor(&call->in);
     listing.page.max = (uint32_t)fc_unpack_uint(&call->in, UINT16_MAX);
     enum fc_err err = fc_call_ready(call);
-    if (err == FC_OK)
-        err = fc_strays_each(call->replica, &listing.participant, after, add_to_page, &listing);
-    return fc_page_end(&listing.page, err);
+    if (err != FC_OK)
+        return err;
+    err = fc_strays_next(call->replica, &listing.participant, &cursor, add_to_page, &listing);
+    listing.page.more = err == FC_E_AGAIN;
+    fc_pack_array(&call->body, 2);
+    err = fc_page_end(&listing.page, err);
+    put_cursor(&call->body, &cursor);
+    return err;
 }
 
 enum fc_err fc_service_stray_count(struct fc_call *call)
 {
     const struct fc_hash participant = fc_message_get_hash(&call->in);
+    struct fc_strays_budget budget = fc_strays_full_budget();
     uint64_t count = 0;
     enum fc_err err = fc_call_ready(call);
     if (err == FC_OK)
-        err = fc_strays_count(call->replica, &participant, &count);
+        err = fc_strays_count(call->replica, &participant, &budget, &count);
     if (err != FC_OK && err != FC_E_AGAIN)
         return err;
     fc_pack_array(&call->body, 1);

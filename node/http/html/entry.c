@@ -150,9 +150,9 @@ static void put_warnings(struct shown *shown, bool hidden)
                                              .with_issuers = true};
     const struct fc_entry *entry = &shown->entry;
     struct fc_credential credential;
-    uint32_t warnings = fc_warnings_of_entry(fc_replica_ledger(replica), &shown->participant,
-                                             entry->status, entry->state, hidden) |
-                        fc_warnings_of_description(&shown->document.about, setup.now_ms);
+    uint32_t warnings =
+        fc_warnings_of_entry(replica, &shown->participant, entry->status, entry->state, hidden) |
+        fc_warnings_of_description(&shown->document.about, setup.now_ms);
     if (shown->content.len > 0 && fc_signature_check_held(replica, fc_buf_span(&shown->content),
                                                           &setup, &credential) == FC_OK)
         warnings |= fc_warnings_of_credential(&credential);

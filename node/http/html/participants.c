@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "node/control/render/show.h"
+#include "node/control/rpc/entry_warnings.h"
 #include "node/http/html/facts.h"
 #include "node/http/html/internal.h"
 #include "node/http/html/pages.h"
@@ -24,6 +25,13 @@ static void put_next(struct fc_html_page *page, const struct fc_hash *last)
     fc_markup(&page->main, page->words,
               "<p><a class=\"button\" rel=\"next\" href=\"%s%.*s?after=%s\">{plain.next}</a></p>\n",
               page->root, TEXT(page->path), fc_hex_of(last));
+}
+
+static void put_key_warning(struct fc_html_page *page, struct fc_replica *replica,
+                            const struct fc_participant *member)
+{
+    fc_page_warnings(page, fc_warnings_of_keys(replica, member),
+                     &member->certificate->certificate.name);
 }
 
 void fc_page_participants(struct fc_http_call *call)
@@ -53,10 +61,11 @@ void fc_page_participants(struct fc_http_call *call)
             return;
         }
         after = it.id;
-        fc_markup(&page.main, NULL,
-                  "<li><a href=\"%s/participants/%s\"><bdi>%.*s</bdi></a>, %.*s</li>\n", page.root,
-                  fc_hex_of(&it.id), TEXT(it.certificate->certificate.name),
+        fc_markup(&page.main, NULL, "<li><a href=\"%s/participants/%s\"><bdi>%.*s</bdi></a>, %.*s",
+                  page.root, fc_hex_of(&it.id), TEXT(it.certificate->certificate.name),
                   TEXT(fc_name_of_country(page.words, it.certificate->certificate.country)));
+        put_key_warning(&page, replica, &it);
+        fc_markup(&page.main, NULL, "</li>\n");
     }
     fc_markup(&page.main, NULL, "</ul>\n");
     fc_page_reply(&page, 200);
@@ -83,7 +92,6 @@ static enum fc_err put_entry(void *ctx, const struct fc_entry *entry)
     if (list->left == 0)
         return FC_E_AGAIN;
     list->left--;
-    list->last = entry->key_hash;
     const char *label = fc_title_restricted(list->page->words, entry->key);
     bool read =
         !label &&
@@ -140,6 +148,7 @@ void fc_page_participant(struct fc_http_call *call)
               "<h1><bdi>%.*s</bdi></h1>\n<p class=\"lead\">%.*s · %.*s</p>\n",
               TEXT(certificate->name), TEXT(fc_name_of_country(page.words, certificate->country)),
               TEXT(certificate->url));
+    put_key_warning(&page, replica, &it);
     if (!resumed) {
         put_attestations(&page, replica, &it.id);
         fc_page_participant_violations(&page, replica, &it.id);
@@ -150,8 +159,8 @@ void fc_page_participant(struct fc_http_call *call)
     page.unlisted = resumed;
     size_t before = page.main.len;
     enum fc_err err =
-        fc_listing_entries(replica, &it.id, resumed ? &after : NULL, put_entry, &list);
-    if (page.main.len == before)
+        fc_listing_entries(replica, &it.id, resumed ? &after : NULL, &list.last, put_entry, &list);
+    if (page.main.len == before && err != FC_E_AGAIN)
         fc_markup(&page.main, page.words, "<li>{participant.no_entries}</li>\n");
     fc_markup(&page.main, NULL, "</ul>\n");
     if (err == FC_E_AGAIN)

@@ -232,7 +232,6 @@ struct page {
     struct fc_json *json;
     uint64_t left;
     struct fc_hash last;
-    bool more;
     struct fc_api_about document;
     const struct fc_api_about *about;
 };
@@ -241,11 +240,9 @@ static enum fc_err list_one(void *ctx, const struct fc_entry *entry)
 {
     struct page *page = ctx;
     if (page->left == 0) {
-        page->more = true;
         return FC_E_AGAIN;
     }
     page->left--;
-    page->last = entry->key_hash;
     const struct fc_readable readable = {.replica = page->replica};
     fc_json_object(page->json, NULL);
     fc_api_entry_members(page->json, page->root, &readable, page->replica, page->participant, entry,
@@ -278,10 +275,11 @@ static void get_entries(struct fc_http_call *call)
     enum fc_err err = FC_OK;
     if (participant.feed.version) {
         fc_api_note_feed(call, page.replica, &participant.feed);
-        err = fc_listing_entries(page.replica, &id, resumed ? &after : NULL, list_one, &page);
+        err = fc_listing_entries(page.replica, &id, resumed ? &after : NULL, &page.last,
+                                 list_one, &page);
     }
     fc_json_end(page.json);
-    fc_show_id_json(page.json, "next", page.more ? page.last.b : NULL);
+    fc_show_id_json(page.json, "next", err == FC_E_AGAIN ? page.last.b : NULL);
     fc_json_end(page.json);
     fc_api_reply_json(call, page.json, err == FC_E_AGAIN ? FC_OK : err,
                       "the entries cannot be read");

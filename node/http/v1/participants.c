@@ -8,6 +8,7 @@
 #include "node/http/server/privacy.h"
 #include "node/http/server/text.h"
 #include "node/http/v1/v1.h"
+#include "store/core/ledger/pins.h"
 #include "store/core/ledger/preview.h"
 #include "store/derived/strays/strays.h"
 #include "store/search/read/entry_counts.h"
@@ -79,10 +80,10 @@ static void participant_json(struct fc_json *json, const struct fc_message_parti
 }
 
 static void stray_count_json(struct fc_json *json, struct fc_replica *replica,
-                             const struct fc_hash *participant)
+                             const struct fc_hash *participant, struct fc_strays_budget *budget)
 {
     uint64_t count;
-    if (fc_strays_count(replica, participant, &count) == FC_OK) {
+    if (fc_strays_count(replica, participant, budget, &count) == FC_OK) {
         fc_json_uint(json, "stray_entries", count);
     } else {
         fc_json_null(json, "stray_entries");
@@ -103,6 +104,7 @@ static void get_participants(struct fc_http_call *call)
     fc_json_object(json, NULL);
     fc_json_array(json, "participants");
     struct fc_search_counts *counts = counts_of(replica);
+    struct fc_strays_budget budget = fc_strays_full_budget();
     for (size_t i = 0; i < fc_ledger_participant_count(ledger) && good && !more; i++) {
         struct fc_participant participant;
         struct fc_message_participant message;
@@ -117,7 +119,7 @@ static void get_participants(struct fc_http_call *call)
             good = fc_message_participant_of(replica, &participant, &message) == FC_OK;
             fc_json_object(json, NULL);
             participant_json(json, &message, counts, NULL);
-            stray_count_json(json, replica, &participant.id);
+            stray_count_json(json, replica, &participant.id, &budget);
             fc_json_end(json);
         }
     }
@@ -157,7 +159,8 @@ static void get_participant(struct fc_http_call *call)
         struct fc_search_counts *counts = counts_of(replica);
         fc_json_object(json, NULL);
         participant_json(json, &participant, counts, replica);
-        stray_count_json(json, replica, &id);
+        struct fc_strays_budget budget = fc_strays_full_budget();
+        stray_count_json(json, replica, &id, &budget);
         fc_search_counts_destroy(counts);
         const enum fc_err err = holder_json(json, call, replica, &id, with_rows);
         fc_json_end(json);
@@ -304,6 +307,9 @@ static void get_charter(struct fc_http_call *call)
     if (fc_http_may_read(call)) {
         fc_json_hash(json, "hash", &held->record.hash);
         fc_json_bool(json, "disputed", disputed);
+        const struct fc_held *settled =
+            fc_ledger_charter_version(ledger, fc_ledger_settled_version(ledger));
+        fc_json_hash(json, "settled", &settled->record.hash);
         fc_record_json(json, "charter", &held->record, ledger);
     } else {
         fc_http_set(call, "Cache-Control", "no-store");

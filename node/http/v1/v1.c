@@ -99,7 +99,7 @@ static void meta_json(struct fc_json *json, struct fc_replica *replica,
         fc_signature_json(json, &credential);
     else
         fc_json_null(json, "signature");
-    fc_warnings_json(json, fc_warnings_of_entry(fc_replica_ledger(replica), &message->participant, message->entry.status, message->entry.state, message->hidden) |
+    fc_warnings_json(json, fc_warnings_of_entry(replica, &message->participant, message->entry.status, message->entry.state, message->hidden) |
                            fc_warnings_of_description(&document.about, about->now_ms) |
                            (checked ? fc_warnings_of_credential(&credential) : 0));
     fc_document_finish(&document);

@@ -140,7 +140,7 @@ enum fc_err fc_pieces_in_force(struct fc_replica *replica, struct fc_buf *hashes
     return fc_ledger_rulings(replica->ledger, &replica->federation, list_section, &listing);
 }
 
-enum fc_err fc_pieces_of_held_rules(struct fc_replica *replica, struct fc_buf *hashes)
+enum fc_err fc_pieces_of_counting_rules(struct fc_replica *replica, struct fc_buf *hashes)
 {
     const size_t count = fc_ledger_record_count(replica->ledger);
     enum fc_err err = FC_OK;
@@ -149,6 +149,7 @@ enum fc_err fc_pieces_of_held_rules(struct fc_replica *replica, struct fc_buf *h
         struct fc_rule rule;
         if (held->record.type == FC_RECORD_TAKEDOWN &&
             fc_hash_eq(&held->takedown.participant, &replica->federation) &&
+            fc_ledger_in_force(replica->ledger, &held->record.hash) &&
             fc_rule_read(held->takedown.reason, &rule) && rule.kind == FC_RULE_SECTION)
             err = list_manifest(replica, &held->takedown.commitment, fc_piece_find, hashes);
     }

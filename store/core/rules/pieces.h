@@ -20,9 +20,10 @@ FC_MUST_USE enum fc_err fc_rules_section_data(struct fc_replica *replica,
  * has a copy of the manifest. */
 FC_MUST_USE enum fc_err fc_pieces_in_force(struct fc_replica *replica, struct fc_buf *hashes);
 
-/* Appends the hashes of the manifests that any held rule names, also one that is outranked or has
- * lapsed, each followed by those of its pieces if the manifest can be found. */
-FC_MUST_USE enum fc_err fc_pieces_of_held_rules(struct fc_replica *replica, struct fc_buf *hashes);
+/* Appends the hashes of the manifests that the rules that count name, also those that are
+ * outranked, each followed by those of its pieces if the manifest can be found. */
+FC_MUST_USE enum fc_err fc_pieces_of_counting_rules(struct fc_replica *replica,
+                                                    struct fc_buf *hashes);
 
 /* These append a piece or manifest: the replica's copy; one from a feed that new nodes receive; or
  * either. FC_E_MISSING. */

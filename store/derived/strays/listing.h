@@ -5,9 +5,11 @@
 
 #include "store/core/replica/replica.h"
 
-/* As fc_replica_entries_all. Every part that it passes to `each` is a stray. */
+/* As fc_replica_entries_all. Every part that it passes to `each` is a stray. FC_E_AGAIN: `each`
+ * returned that, or the page has used a request's budget for parts and may be empty. The next page
+ * then begins after `last`. */
 FC_MUST_USE enum fc_err fc_listing_entries(
     struct fc_replica *replica, const struct fc_hash *participant, const struct fc_hash *after,
-    enum fc_err (*each)(void *ctx, const struct fc_entry *entry), void *ctx);
+    struct fc_hash *last, enum fc_err (*each)(void *ctx, const struct fc_entry *entry), void *ctx);
 
 #endif

@@ -23,8 +23,10 @@ FC_MUST_USE enum fc_err fc_part_row_delete(struct fc_index *index, uint32_t gene
 FC_MUST_USE enum fc_err fc_part_rows_purge(struct fc_index *index, uint32_t generation,
                                            uint32_t *left);
 
-/* Appends a `struct fc_part_row` for each part of the generation. `txn` is the index's view. */
+/* Appends a `struct fc_part_row` for at most `max` parts of the generation, in order, from `after`
+ * (exclusive; NULL: from the first). `txn` is the index's view. */
 FC_MUST_USE enum fc_err fc_part_rows_read(struct fc_txn *txn, uint32_t generation,
+                                          const struct fc_part_row *after, size_t max,
                                           struct fc_buf *rows);
 
 #endif

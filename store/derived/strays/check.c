@@ -1,0 +1,233 @@
+#include "store/derived/strays/check.h"
+
+#include "store/core/record/part.h"
+#include "store/core/replica/priv.h"
+#include "store/core/rules/pieces.h"
+#include "store/util/hash_map.h"
+#include "store/util/sorted.h"
+
+/* -- cache ------------------------------------------------------------------------------------- */
+
+/* What is needed of a document depends only on its commitment, so the replica keeps that and it
+ * never goes stale. It is kept by document, because a list meets the parts of different main
+ * entries in turn. */
+
+enum { CACHE_BYTES = 4 * 1024 * 1024, CACHE_ITEM_OVERHEAD_BYTES = 128 };
+
+struct cache {
+    struct fc_hash_map map;
+    size_t bytes;
+};
+
+enum summary { SUMMARY_REFERENCES, SUMMARY_PIECE_HASH };
+
+struct cache_key {
+    struct fc_hash commitment;
+    uint8_t summary;
+};
+
+static void destroy_cache(void *data)
+{
+    struct cache *cache = data;
+    fc_hash_map_finish(&cache->map);
+    free(cache);
+}
+
+/* Valid until the next cache_put. NULL: it is not cached. */
+static const void *cache_get(const struct fc_replica *replica, const struct cache_key *key)
+{
+    const struct cache *cache = replica->strays.data;
+    return cache ? fc_hash_map_get(&cache->map, fc_span(key, sizeof *key)) : NULL;
+}
+
+static enum fc_err cache_put(struct fc_replica *replica, const struct cache_key *key,
+                             struct fc_span value)
+{
+    if (!replica->strays.data)
+        replica->strays = (struct fc_replica_guest){calloc(1, sizeof(struct cache)), destroy_cache};
+    struct cache *cache = replica->strays.data;
+    if (!cache)
+        return FC_E_NOMEM;
+    if (cache->bytes >= CACHE_BYTES) {
+        fc_hash_map_finish(&cache->map);
+        cache->bytes = 0;
+    }
+    cache->bytes += value.len + CACHE_ITEM_OVERHEAD_BYTES;
+    return fc_hash_map_add(&cache->map, fc_span(key, sizeof *key), value.data, value.len);
+}
+
+/* -- a document's references ------------------------------------------------------------------- */
+
+/* A part's binary digits, packed. */
+struct reference {
+    uint8_t digit_count, bits[FC_PART_DIGITS_MAX / 8];
+};
+
+struct references {
+    uint8_t count[4]; /* big-endian */
+    struct reference sorted[];
+};
+
+static struct reference reference_of(struct fc_span digits)
+{
+    struct reference reference = {.digit_count = (uint8_t)digits.len};
+    for (size_t i = 0; i < digits.len; i++)
+        reference.bits[i / 8] |= (uint8_t)((digits.data[i] == '1') << (i % 8));
+    return reference;
+}
+
+static int compare_references(const void *a, const void *b)
+{
+    return memcmp(a, b, sizeof(struct reference));
+}
+
+/* Replaces the content of `out` with a `struct references`. */
+static enum fc_err collect_references(struct fc_span document, struct fc_buf *out)
+{
+    struct fc_span digits;
+    fc_buf_clear(out);
+    fc_buf_append(out, &(struct references){{0}}, sizeof(struct references));
+    while (fc_part_next_reference(&document, &digits)) {
+        if (digits.len > FC_PART_DIGITS_MAX)
+            continue;
+        const struct reference reference = reference_of(digits);
+        fc_buf_append(out, &reference, sizeof reference);
+    }
+    const enum fc_err err = fc_buf_check(out);
+    if (err != FC_OK)
+        return err;
+    struct references *all = (void *)out->data;
+    const size_t count = fc_sort_unique(all->sorted, (out->len - sizeof *all) / sizeof *all->sorted,
+                                        sizeof *all->sorted, compare_references);
+    fc_put_be32(all->count, (uint32_t)count);
+    out->len = sizeof *all + count * sizeof *all->sorted;
+    return FC_OK;
+}
+
+/* -- what can stand for a part ----------------------------------------------------------------- */
+
+static enum fc_err read_document(struct fc_stray_check *check, const struct fc_entry *entry)
+{
+    uint64_t *left = &check->budget->document_bytes;
+    *left -= entry->size < *left ? entry->size : *left;
+    fc_buf_clear(&check->document);
+    return fc_replica_content(check->replica, check->participant, &entry->key_hash,
+                              &check->document);
+}
+
+static enum fc_err refers_to(struct fc_stray_check *check, const struct fc_entry *whole,
+                             const struct fc_entry *part, bool *refers)
+{
+    const struct cache_key key = {whole->commitment, SUMMARY_REFERENCES};
+    const struct references *references = cache_get(check->replica, &key);
+    if (!references) {
+        enum fc_err err = read_document(check, whole);
+        if (err == FC_OK)
+            err = collect_references(fc_buf_span(&check->document), &check->references);
+        if (err == FC_OK)
+            err = cache_put(check->replica, &key, fc_buf_span(&check->references));
+        if (err != FC_OK)
+            return err;
+        references = (const void *)check->references.data;
+    }
+    const struct reference wanted = reference_of(fc_part_digits(part->key));
+    *refers = bsearch(&wanted, references->sorted, fc_get_be32(references->count), sizeof wanted,
+                      compare_references) != NULL;
+    return FC_OK;
+}
+
+static enum fc_err dataset_stands_for(struct fc_stray_check *check, const struct fc_entry *part,
+                                      bool *stands)
+{
+    const struct fc_span key = fc_part_whole(part->key);
+    const struct fc_hash key_hash = fc_key_hash(key);
+    struct fc_entry whole;
+    if (!fc_part_can_belong_to(key))
+        return FC_OK;
+    fc_buf_clear(&check->hold);
+    const enum fc_err err =
+        fc_replica_entry(check->replica, check->participant, &key_hash, &check->hold, &whole);
+    if (err != FC_OK)
+        return err;
+    if (whole.state == FC_CONTENT_PRESENT)
+        return refers_to(check, &whole, part, stands);
+    /* A publisher can hold a document back for ever, so one that is missing hides no other. */
+    *stands = part->state != FC_CONTENT_PRESENT;
+    return FC_OK;
+}
+
+static enum fc_err read_pieces(struct fc_stray_check *check)
+{
+    if (check->has_pieces)
+        return FC_OK;
+    check->has_pieces = true;
+    const enum fc_err err = fc_pieces_of_counting_rules(check->replica, &check->pieces);
+    check->piece_count =
+        fc_sort_unique(check->pieces.data, check->pieces.len / sizeof(struct fc_hash),
+                       sizeof(struct fc_hash), fc_compare_hashes);
+    return err;
+}
+
+static enum fc_err carries(struct fc_stray_check *check, const struct fc_entry *carrier,
+                           const struct fc_hash *piece, bool *matches)
+{
+    const struct cache_key key = {carrier->commitment, SUMMARY_PIECE_HASH};
+    const struct fc_hash *cached = cache_get(check->replica, &key);
+    if (cached) {
+        *matches = fc_hash_eq(cached, piece);
+        return FC_OK;
+    }
+    const enum fc_err err = read_document(check, carrier);
+    if (err != FC_OK)
+        return err;
+    const struct fc_hash actual = fc_piece_hash(fc_buf_span(&check->document));
+    *matches = fc_hash_eq(&actual, piece);
+    return cache_put(check->replica, &key, fc_span(&actual, sizeof actual));
+}
+
+static enum fc_err rule_stands_for(struct fc_stray_check *check, const struct fc_entry *carrier,
+                                   const struct fc_hash *piece, bool *stands)
+{
+    const enum fc_err err = read_pieces(check);
+    if (err != FC_OK || check->piece_count == 0 ||
+        !bsearch(piece, check->pieces.data, check->piece_count, sizeof *piece, fc_compare_hashes))
+        return err;
+    if (carrier->state == FC_CONTENT_PRESENT)
+        return carries(check, carrier, piece, stands);
+    *stands = true;
+    return FC_OK;
+}
+
+/* What is absent or damaged stands for nothing; fc_replica_verify reports the damage. */
+static bool is_unreadable(enum fc_err err)
+{
+    return err == FC_E_MISSING || err == FC_E_WITHHELD || err == FC_E_CORRUPT;
+}
+
+enum fc_err fc_stray_check_part(struct fc_stray_check *check, const struct fc_entry *part,
+                                bool *is_stray)
+{
+    struct fc_hash piece;
+    bool stands = false;
+    enum fc_err err = FC_OK;
+    *is_stray = false;
+    if (check->budget->parts == 0 || check->budget->document_bytes == 0)
+        return FC_E_AGAIN;
+    check->budget->parts--;
+    if (fc_carrier_piece(part->key, &piece))
+        err = rule_stands_for(check, part, &piece, &stands);
+    if (!stands && err == FC_OK)
+        err = dataset_stands_for(check, part, &stands);
+    if (err != FC_OK && !is_unreadable(err))
+        return err;
+    *is_stray = !stands;
+    return FC_OK;
+}
+
+void fc_stray_check_finish(struct fc_stray_check *check)
+{
+    fc_buf_finish(&check->hold);
+    fc_buf_finish(&check->document);
+    fc_buf_finish(&check->references);
+    fc_buf_finish(&check->pieces);
+}
