@@ -15,8 +15,8 @@
 #include "node/control/cli/output_files.h"
 #include "node/control/cli/prompt.h"
 #include "node/state/sources/source.h"
-#include "store/core/ledger/numbers.h"
 #include "store/core/ledger/ledger.h"
+#include "store/core/ledger/numbers.h"
 #include "store/core/proof/proof.h"
 #include "store/core/rules/section.h"
 
@@ -72,7 +72,7 @@ static bool has_other_nodes(const struct leaving *at)
 static enum fc_exit check_node(struct leaving *at, uint64_t entries)
 {
     struct fc_participant owner;
-    bool listed = fc_identity_by_node(at->ledger, &at->this_node, &owner);
+    bool listed = fc_identity_by_node(at->ledger, &at->cli->home, &at->this_node, &owner);
     bool done = entries == 0 && fc_ledger_participant_node_count(at->ledger, &at->member.id) == 0;
     at->needs_peer = has_other_nodes(at) && (listed || !done);
     if (!at->needs_peer)
@@ -162,7 +162,8 @@ static bool dependants_warn(struct fc_cli *cli, const struct fc_ledger *ledger,
 {
     struct fc_participant owner;
     bool cut_off = warn_hubs(cli, ledger, leaver);
-    if (!fc_identity_by_node(ledger, this_node, &owner) || !fc_hash_eq(&owner.id, leaver))
+    if (!fc_identity_by_node(ledger, &cli->home, this_node, &owner) ||
+        !fc_hash_eq(&owner.id, leaver))
         return cut_off;
     warn_governors(cli, ledger);
     return warn_hosted(cli, ledger, leaver) || cut_off;

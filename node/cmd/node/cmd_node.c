@@ -8,6 +8,7 @@
 #include "node/cmd/review/quorum/governance.h"
 #include "node/control/cli/client.h"
 #include "node/control/cli/passphrase.h"
+#include "node/control/oversight/findings.h"
 #include "node/control/render/show.h"
 #include "node/state/config/public_address.h"
 #include "node/state/home/node_operator.h"
@@ -75,7 +76,7 @@ static bool find_listed(const struct fc_cli *cli, const struct fc_ledger *ledger
     struct fc_keyfile key;
     const struct fc_certificate *standing = NULL;
     bool found = !as && fc_home_key_read(&cli->home, "node", "", &key) == FC_OK &&
-                 fc_node_operator(ledger, &key.public_key, out) && !out->revocation;
+                 fc_node_operator(&cli->home, ledger, &key.public_key, out) && !out->revocation;
     if (!found && fc_keyfile_read(feed_path, &key) == FC_OK)
         standing = fc_ledger_replaced_key(ledger, &key.public_key);
     return found ||
@@ -84,46 +85,54 @@ static bool find_listed(const struct fc_cli *cli, const struct fc_ledger *ledger
 
 /* -- listing ----------------------------------------------------------------------------------- */
 
-static enum fc_exit show_json(struct fc_cli *cli, const struct fc_ledger *ledger,
-                              const struct fc_participant *owner)
+struct listing {
+    const struct fc_ledger *ledger;
+    struct fc_json *json; /* NULL: text */
+};
+
+static void list_node(void *ctx, const struct fc_node *node)
 {
-    struct fc_json *json = fc_json_create();
+    const struct listing *listing = ctx;
+    struct fc_json *json = listing->json;
+    if (!json) {
+        printf("%s%s%.*s", fc_hex_of(&node->key), node->region.len > 0 ? "  " : "",
+               (int)node->region.len, (const char *)node->region.data);
+        for (uint32_t j = 0; j < node->endpoint_count; j++)
+            printf("  %.*s", (int)node->endpoints[j].len, (const char *)node->endpoints[j].data);
+        puts(node->endpoint_count > 0 ? "" : "  outgoing only");
+        fc_claimants_print(listing->ledger, node);
+        return;
+    }
+    fc_json_object(json, NULL);
+    fc_json_text(json, "key", fc_hex_of(&node->key));
+    fc_json_array(json, "endpoints");
+    for (uint32_t j = 0; j < node->endpoint_count; j++)
+        fc_json_span(json, NULL, node->endpoints[j]);
+    fc_json_end(json);
+    fc_json_span(json, "region", node->region);
+    fc_claimants_json(json, listing->ledger, node);
+    fc_json_end(json);
+}
+
+/* Also lists the nodes that another member's claim has won. */
+static enum fc_exit show(struct fc_cli *cli, const struct fc_ledger *ledger,
+                         const struct fc_participant *owner)
+{
+    struct fc_json *json = cli->json ? fc_json_create() : NULL;
     fc_json_object(json, NULL);
     fc_json_hash(json, "operator", &owner->id);
     fc_json_uint(json, "nodes_max", owner->certificate->certificate.quota_nodes);
     fc_json_array(json, "nodes");
-    for (size_t i = 0; i < fc_ledger_participant_node_count(ledger, &owner->id); i++) {
-        struct fc_node node;
-        fc_ledger_participant_node_at(ledger, &owner->id, i, &node);
-        fc_json_object(json, NULL);
-        fc_json_text(json, "key", fc_hex_of(&node.key));
-        fc_json_array(json, "endpoints");
-        for (uint32_t j = 0; j < node.endpoint_count; j++)
-            fc_json_span(json, NULL, node.endpoints[j]);
-        fc_json_end(json);
-        fc_json_span(json, "region", node.region);
-        fc_json_end(json);
-    }
+    const enum fc_err err = owner->unsettled || owner->revocation
+                                ? FC_OK
+                                : fc_ledger_claimed_nodes(ledger, &owner->id, list_node,
+                                                          &(struct listing){ledger, json});
     fc_json_end(json);
     fc_json_end(json);
-    return fc_cli_print_json(cli, json);
-}
-
-static enum fc_exit show(struct fc_cli *cli, const struct fc_ledger *ledger,
-                         const struct fc_participant *owner)
-{
-    if (cli->json)
-        return show_json(cli, ledger, owner);
-    for (size_t i = 0; i < fc_ledger_participant_node_count(ledger, &owner->id); i++) {
-        struct fc_node node;
-        fc_ledger_participant_node_at(ledger, &owner->id, i, &node);
-        printf("%s%s%.*s", fc_hex_of(&node.key), node.region.len > 0 ? "  " : "",
-               (int)node.region.len, (const char *)node.region.data);
-        for (uint32_t j = 0; j < node.endpoint_count; j++)
-            printf("  %.*s", (int)node.endpoints[j].len, (const char *)node.endpoints[j].data);
-        puts(node.endpoint_count > 0 ? "" : "  outgoing only");
-    }
-    return FC_EXIT_OK;
+    if (err == FC_OK)
+        return cli->json ? fc_cli_print_json(cli, json) : FC_EXIT_OK;
+    fc_json_destroy(json);
+    return fc_cli_fail(cli, err, "cannot list the nodes");
 }
 
 /* -- adding and dropping ----------------------------------------------------------------------- */
@@ -196,7 +205,7 @@ static enum fc_exit change(struct fc_cli *cli, struct fc_client *client, const s
     }
     for (uint32_t i = 0; i < input->endpoint_count; i++)
         descriptor.endpoints[i] = fc_span_str(input->endpoints[i]);
-    bool known = fc_ledger_node(ledger, &descriptor.node_key, &node) == FC_OK;
+    bool known = fc_ledger_own_node(ledger, &descriptor.node_key, &owner->id, &node) == FC_OK;
     if (known && !fc_hash_eq(&node.participant, &owner->id)) {
         fc_cli_warn(cli, "another participant runs that node; if it is hosted here, name its key "
                          "with --as (see fedcat key list)");

@@ -129,6 +129,20 @@ char *fc_show_participant_state(const struct fc_show_participant *participant, u
     return out;
 }
 
+void fc_show_imposed_json(struct fc_json *json, const struct fc_message_imposed *imposed)
+{
+    if (imposed->what == FC_IMPOSED_NOTHING) {
+        fc_json_null(json, "imposed_keys");
+        return;
+    }
+    fc_json_object(json, "imposed_keys");
+    fc_json_text(json, "kind", fc_imposed_name(imposed->what));
+    fc_json_hash(json, "certificate", &imposed->certificate);
+    fc_json_time(json, "since", imposed->since_ms);
+    fc_json_bool(json, "current", imposed->is_current);
+    fc_json_end(json);
+}
+
 void fc_show_participant_json(struct fc_json *json, const struct fc_show_participant *participant)
 {
     const struct fc_message_participant *message = &participant->message;
@@ -142,6 +156,7 @@ void fc_show_participant_json(struct fc_json *json, const struct fc_show_partici
     fc_json_text(json, "state", fc_show_participant_state(participant, now_ms, state));
     fc_json_bool(json, "contested", message->contested);
     fc_json_bool(json, "revoked", message->revoked != 0);
+    fc_show_imposed_json(json, &message->imposed);
     fc_json_uint(json, "g", certificate->g);
     fc_json_uint(json, "r", certificate->r);
     fc_json_uint(json, "incarnation", certificate->incarnation);

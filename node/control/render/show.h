@@ -73,4 +73,8 @@ void fc_show_summary(const struct fc_document *document, FILE *out);
 /* In one line: kind, name, provider, country. */
 void fc_show_document_line(const struct fc_files *files, FILE *out);
 
+#define FC_IMPOSED_TEXT "keys set by the governors"
+/* Adds the member "imposed_keys" to an open object; it is null without the mark. */
+void fc_show_imposed_json(struct fc_json *json, const struct fc_message_imposed *imposed);
+
 #endif

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "store/core/local/imposed_keys.h"
 #include "store/util/field_table.h"
 
 #define MEMBER(kind, member, max) FC_MEMBER_OF(kind, struct OF, member, max)
@@ -62,15 +63,32 @@ static const struct fc_member participant[] = {FIXED(id),
                                                {0}};
 #undef OF
 
+#define OF fc_message_imposed
+static const struct fc_member imposed[] = {NUMBER(what, FC_IMPOSED_REPLACED_KEY),
+                                           FIXED(certificate),
+                                           U64(since_ms),
+                                           FLAG(is_current),
+                                           {0}};
+#undef OF
+
+/* The mark is a last, optional field, because releases up to 0.4 have none. */
 void fc_message_put_participant(struct fc_buf *out, const struct fc_message_participant *in)
 {
-    fc_fields_pack(out, participant, in);
+    const bool is_marked = in->imposed.what != FC_IMPOSED_NOTHING;
+    fc_pack_array(out, fc_fields_count(participant) + is_marked);
+    fc_fields_put(out, participant, in);
+    if (is_marked)
+        fc_fields_pack(out, imposed, &in->imposed);
 }
 
 void fc_message_get_participant(struct fc_unpack *in, struct fc_message_participant *out)
 {
     *out = (struct fc_message_participant){0};
-    fc_fields_unpack(in, participant, out);
+    const uint32_t count = fc_fields_count(participant);
+    const bool is_marked = fc_unpack_array(in, count, count + 1) > count;
+    fc_fields_get(in, participant, out);
+    if (is_marked)
+        fc_fields_unpack(in, imposed, &out->imposed);
     out->feed.participant = out->id;
 }
 
@@ -335,6 +353,19 @@ void fc_message_get_status(struct fc_unpack *in, struct fc_message_status *out)
     fc_fields_unpack(in, status, out);
 }
 
+static enum fc_err describe_imposed(struct fc_replica *replica, const struct fc_participant *from,
+                                    struct fc_message_imposed *out)
+{
+    struct fc_imposition mark;
+    enum fc_err err = fc_imposition_latest(replica, &from->id, &mark);
+    if (err == FC_OK && mark.certificate)
+        *out = (struct fc_message_imposed){
+            mark.what, mark.certificate->record.hash, mark.since_ms,
+            fc_ledger_imposes_now(fc_replica_ledger(replica), from->certificate) !=
+                FC_IMPOSED_NOTHING};
+    return err;
+}
+
 enum fc_err fc_message_participant_of(struct fc_replica *replica, const struct fc_participant *from,
                                       struct fc_message_participant *out)
 {
@@ -352,5 +383,5 @@ enum fc_err fc_message_participant_of(struct fc_replica *replica, const struct f
         out->feed = (struct fc_feed){.participant = from->id};
         err = FC_OK;
     }
-    return err;
+    return err == FC_OK ? describe_imposed(replica, from, &out->imposed) : err;
 }

@@ -6,6 +6,7 @@
 #include "net/core/core.h"
 #include "node/control/rpc/future_heads.h"
 #include "node/control/rpc/health.h"
+#include "store/core/ledger/imposed.h"
 #include "store/core/replica/replica.h"
 #include "store/util/pack.h"
 
@@ -16,12 +17,20 @@ void fc_message_put_hash_or_nil(struct fc_buf *out, const struct fc_hash *hash);
 /* False for nil. */
 bool fc_message_get_hash_or_nil(struct fc_unpack *in, struct fc_hash *hash);
 
+/* The mark "keys set by the governors" (store/core/local/imposed_keys.h). */
+struct fc_message_imposed {
+    enum fc_imposed what; /* FC_IMPOSED_NOTHING: there is none */
+    struct fc_hash certificate;
+    uint64_t since_ms;
+    bool is_current; /* the participant still has such keys */
+};
 struct fc_message_participant {
     struct fc_hash id;
     struct fc_span certificate;      /* the record that stands */
     enum fc_revocation_mode revoked; /* 0: not revoked */
     bool recovery_frozen, contested, unsettled;
     struct fc_feed feed; /* version 0: no head is held */
+    struct fc_message_imposed imposed;
 };
 void fc_message_put_participant(struct fc_buf *out, const struct fc_message_participant *in);
 void fc_message_get_participant(struct fc_unpack *in, struct fc_message_participant *out);

@@ -11,6 +11,7 @@
 
 #include "net/core/core.h"
 #include "net/transport/transport.h"
+#include "node/control/rpc/early_lists.h"
 #include "node/state/home/author.h"
 #include "store/core/replica/replica.h"
 #include "store/util/json/json.h"
@@ -54,7 +55,8 @@ enum {
                                                    [version, ops] */                               \
     X(PREPARE, prepare, 19, true)               /* the same -> [head body, ops, [CONTENT...]] */   \
     X(TAKEDOWN_LOCAL, takedown_local, 20, true) /* [participant, H(key), reason, on] -> [] */      \
-    X(PIN, pin, 21, true)                       /* [charter hash] -> [] */                         \
+    X(PIN, pin, 21, true)                       /* [charter hash], perhaps with 1 to pin it when   \
+                                                   it arrives -> [] */                             \
     X(VERIFY, verify, 22, true)                 /* [repair], or [1, part, participant or zero] of  \
                                                    store/maintenance/repair_steps.h -> [[[text, participant,   \
                                                    H(key), repaired]...], n] */                    \
@@ -100,11 +102,11 @@ enum {
                                                    [[block...], more] */                           \
     X(COVERED, covered, 61, false)              /* [participant, H(key) or nil, scan, after or     \
                                                    nil] -> [[ENTRY...], more] */                   \
-    X(STRAYS, strays, 65, false)                /* [participant, after key or "", max] ->          \
-                                                   [[ENTRY...], more] */                           \
+    X(STRAYS, strays, 65, false)                /* [participant, cursor or nil, max] ->            \
+                                                   [[[ENTRY...], more], cursor] */                 \
     X(STRAY_COUNT, stray_count, 66, false)      /* [participant] -> [count, or nil while the index \
                                                    is built] */                                    \
-    X(DECISION, decision, 79, false)            /* [hash] -> [received, exact, entry's key] */     \
+    X(DECISION, decision, 79, false)            /* [hash] -> [received, exact, key, imposed] */     \
     X(SCRUB, scrub, 50, false)                  /* [ticket, or 0 to ask for a pass] -> [ticket,    \
                                                    done]; a running node only begins */            \
     X(COMPARE, compare, 47, false)              /* [node key] -> [] */                             \
@@ -123,6 +125,7 @@ enum {
                                                    "", attestations]...], more, source, position] */ \
     X(LABEL_ALERTS, label_alerts, 76, false)    /* [participants (none: the local ones),           \
                                                    position] -> [ALERTS, those left, position] */  \
+    X(GOVERNANCE, governance, 78, false)        /* [] -> [JSON: what is settled, and warnings] */  \
     X(LABEL_LOSSES, label_losses, 77, false)    /* [participant, [CHANGE...]] -> [0 if none of     \
                                                    its offers is attested, LOSSES] */              \
     X(AUTHOR_FOR, author_for, 80, true)         /* the five of AUTHOR, AUDIENCE -> as AUTHOR */    \
@@ -185,6 +188,8 @@ struct fc_service {
     enum fc_err store_fault;    /* why the store takes no writes just now; FC_OK: it does */
     enum fc_err index_fault;    /* why the search index cannot be built; FC_OK: it can */
     uint64_t new_nodes;         /* seen in the name of its operator or of a hosted participant */
+    uint64_t settle_after_ms;   /* until it pins an undisputed charter; 0: never, or it is stopped */
+    struct fc_early_lists early_lists; /* whoever answers requests that write finishes them */
     bool expects_peers;         /* it knows of other nodes that run, or have run */
     bool changed;               /* set by a handler that took something in */
     /* What the request at hand has signed, or zero: a second attempt must only store it. */

@@ -4,10 +4,12 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "node/state/home/node_operator.h"
 #include "store/search/run/subset.h"
 
 struct fc_interop {
     struct fc_key node_key;
+    const struct fc_home *home;
     struct fc_buf policy;
     char *contexts;
     struct fc_name_index *policies, *resources;
@@ -40,6 +42,7 @@ enum fc_err fc_interop_create(const struct fc_interop_setup *setup, struct fc_in
         return FC_E_NOMEM;
     }
     interop->node_key = setup->node_key;
+    interop->home = setup->home;
     interop->phrases = (struct fc_phrase_checks){.mutex = PTHREAD_MUTEX_INITIALIZER};
     fc_cache_init(&interop->phrases.cache, &fc_phrase_cache, setup->budget);
     interop->contexts = strdup(setup->contexts ? setup->contexts : "");
@@ -89,9 +92,8 @@ const struct fc_key *fc_interop_node_key(const struct fc_interop *interop)
 bool fc_interop_operator(const struct fc_interop *interop, const struct fc_ledger *ledger,
                          struct fc_participant *out)
 {
-    struct fc_node node;
-    return fc_ledger_node(ledger, &interop->node_key, &node) == FC_OK &&
-           fc_ledger_participant(ledger, &node.participant, out) == FC_OK;
+    const struct fc_hash id = fc_own_operator(interop->home, ledger, &interop->node_key);
+    return fc_ledger_participant(ledger, &id, out) == FC_OK;
 }
 
 struct fc_name_index *fc_interop_policy_index(struct fc_interop *interop)

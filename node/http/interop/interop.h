@@ -7,7 +7,9 @@
 #include "node/http/interop/name_index.h"
 #include "store/core/ledger/ledger.h"
 
+struct fc_home;
 struct fc_interop_setup {
+    const struct fc_home *home; /* borrowed; or NULL */
     struct fc_key node_key;
     struct fc_span default_policy;  /* of fc_dsp_policy_load, copied; empty: none */
     const char *contexts;           /* the operator's folder, copied; NULL: none */

@@ -7,6 +7,7 @@
 #include "store/core/record/record.h"
 #include "store/util/list.h"
 #include "store/util/os/file.h"
+#include "store/util/pack.h"
 #include "store/util/text.h"
 
 void fc_bootfile_finish(struct fc_bootfile *file)
@@ -14,6 +15,7 @@ void fc_bootfile_finish(struct fc_bootfile *file)
     free(file->nodes);
     free(file->seeds);
     fc_buf_finish(&file->charter);
+    fc_buf_finish(&file->charters);
     *file = (struct fc_bootfile){0};
 }
 
@@ -137,6 +139,32 @@ static enum fc_err take_charter_hex(const char *hex, struct fc_bootfile *out,
     return err;
 }
 
+static enum fc_err read_charters(const struct fc_json_value *list, struct fc_bootfile *out,
+                                struct fc_error *fault)
+{
+    struct fc_hash previous = out->federation;
+    bool valid = !list || fc_json_kind(list) == FC_JSON_ARRAY;
+    for (size_t i = 0; valid && i < fc_json_count(list); i++) {
+        const char *hex = fc_json_as_text(fc_json_at(list, i));
+        const size_t len = hex ? strlen(hex) / 2 : 0;
+        uint8_t *bytes = len > 0 ? fc_buf_extend(&out->charters, len) : NULL;
+        struct fc_record record;
+        struct fc_charter charter;
+        valid = bytes && fc_unhex(hex, bytes, len) == FC_OK &&
+                fc_record_parse(fc_span(bytes, len), &record) == FC_OK &&
+                record.type == FC_RECORD_CHARTER && fc_charter_parse(&record, &charter) == FC_OK &&
+                fc_hash_eq(&charter.previous, &previous);
+        if (valid)
+            previous = record.hash;
+    }
+    if (out->charters.failed)
+        return FC_E_NOMEM;
+    return valid ? FC_OK
+                 : fc_error_set(fault, FC_E_FORMAT,
+                                "\"charters\" must list the federation's charters from version 2 "
+                                "on; get a new file from fedcat bootstrap");
+}
+
 static enum fc_err take_json(const struct fc_json_value *top, struct fc_bootfile *out,
                              struct fc_error *fault)
 {
@@ -158,7 +186,8 @@ static enum fc_err take_json(const struct fc_json_value *top, struct fc_bootfile
     if (err == FC_OK && charter && *charter) {
         err = take_charter_hex(charter, out, fault);
     }
-    return err;
+    out->is_private = fc_json_as_bool(fc_json_get(top, "private"));
+    return err == FC_OK ? read_charters(fc_json_get(top, "charters"), out, fault) : err;
 }
 
 enum fc_err fc_bootfile_parse(struct fc_span bytes, struct fc_bootfile *out, struct fc_error *fault)
@@ -243,6 +272,18 @@ enum fc_err fc_bootfile_from_config(const struct fc_config *config, struct fc_bo
     return err;
 }
 
+static void print_charters(struct fc_json *json, struct fc_span records)
+{
+    struct fc_unpack in;
+    fc_unpack_init(&in, records);
+    fc_json_array(json, "charters");
+    while (in.pos < in.len && in.err == FC_OK) {
+        const struct fc_span record = fc_unpack_any(&in);
+        fc_json_hex(json, NULL, record.data, record.len);
+    }
+    fc_json_end(json);
+}
+
 enum fc_err fc_bootfile_print(const struct fc_bootfile *file, FILE *out)
 {
     struct fc_json *json = fc_json_create();
@@ -272,6 +313,12 @@ enum fc_err fc_bootfile_print(const struct fc_bootfile *file, FILE *out)
     }
     if (file->charter.len) {
         fc_json_hex(json, "charter", file->charter.data, file->charter.len);
+    }
+    if (file->charters.len) {
+        print_charters(json, fc_buf_span(&file->charters));
+    }
+    if (file->is_private) {
+        fc_json_bool(json, "private", true);
     }
     fc_json_end(json);
     enum fc_err err = fc_json_print(json, out, true);

@@ -3,10 +3,12 @@
  *     {"fedcat": 1, "federation": "<hex>", "name": "...",
  *      "nodes": [{"endpoint": "tcp://host:7400", "key": "<hex>"}, ...],
  *      "seeds": ["dns:seed.example", ...],
- *      "charter": "<the record of version 1, hex>"}
+ *      "charter": "<the record of version 1, hex>",
+ *      "charters": ["<the record of version 2, hex>", ...],
+ *      "private": true}
  *
- * The charter's hash is the federation id, so a file that was tampered with shows. Releases that
- * do not know "seeds" ignore it. */
+ * The charter's hash is the federation id, so a file that was tampered with shows. "charters" is only
+ * the writer's word. Releases ignore the members that they do not know. */
 #ifndef FC_NODE_STATE_CONFIG_BOOTFILE_H
 #define FC_NODE_STATE_CONFIG_BOOTFILE_H
 
@@ -19,7 +21,8 @@
 enum {
     FC_BOOTFILE_NODES_MAX = 64,
     FC_BOOTFILE_SEEDS_MAX = 16,
-    FC_BOOTFILE_BYTES_MAX = 1024 * 1024
+    FC_BOOTFILE_BYTES_MAX = 1024 * 1024,
+    FC_BOOTFILE_CHARTERS_BYTES_MAX = 400 * 1024, /* of the records */
 };
 
 struct fc_bootfile_node {
@@ -33,6 +36,8 @@ struct fc_bootfile {
     struct fc_seed_address *seeds;
     uint32_t seed_count;
     struct fc_buf charter; /* empty when not given */
+    struct fc_buf charters; /* the later ones, up to the one in force at the writer */
+    bool is_private;       /* the governors' rule, according to the writer */
 };
 void fc_bootfile_finish(struct fc_bootfile *file);
 

@@ -140,13 +140,16 @@ static void append_governance(struct fc_buf *out, const struct fc_config_governa
     fc_buf_text(out,
                 "\n# Governors: list the other governors' nodes, so that applications and partly\n"
                 "# signed records reach them and outlive this node.\n");
-    if (governance->forward_to_count == 0 && !governance->webhook) {
+    const bool settles_as_usual = governance->settle_after_seconds == FC_CONFIG_SETTLE_AFTER_SECONDS;
+    if (governance->forward_to_count == 0 && !governance->webhook && settles_as_usual) {
         fc_buf_text(out, "#governance:\n#  forward_to: ['https://node.example']\n");
         return;
     }
     fc_buf_text(out, "governance:\n");
     append_list(out, "  forward_to", governance->forward_to, governance->forward_to_count);
     append_optional(out, "  webhook: ", governance->webhook);
+    if (!settles_as_usual)
+        fc_buf_format(out, "  settle_after: %u s\n", governance->settle_after_seconds);
 }
 
 enum fc_err fc_config_write(const struct fc_config *config, struct fc_buf *out)

@@ -59,7 +59,9 @@ struct fc_config_governance {
     char **forward_to; /* base URLs of other governors' nodes */
     uint32_t forward_to_count;
     char *webhook; /* may contain a secret; NULL or "": none */
+    uint32_t settle_after_seconds; /* until the node pins an undisputed charter; 0: never */
 };
+enum { FC_CONFIG_SETTLE_AFTER_SECONDS = 14 * 24 * 3600 };
 struct fc_config {
     char **listen; /* endpoints to bind; none: the node only dials out */
     uint32_t listen_count;

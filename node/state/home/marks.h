@@ -12,6 +12,9 @@ enum fc_mark {
     FC_MARK_UNLISTED,    /* its groups' members have not been shown yet */
     FC_MARK_UNCONFIRMED, /* its groups may be rolled back, so restricted publishing waits */
     FC_MARK_MOVED,       /* the restored backup shows that it had moved to another node */
+    /* About keys that the governors have set: */
+    FC_MARK_ADOPTED,   /* of a certificate: the owner may sign on top of its heads */
+    FC_MARK_CONFIRMED, /* of a provider and an imposition: its named groups accept those keys */
 };
 
 /* The name of a mark's file. */

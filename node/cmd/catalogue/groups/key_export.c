@@ -110,7 +110,7 @@ static bool find_holder(const struct fc_home *home, const struct fc_ledger *ledg
         fc_config_load(home, &config, NULL) == FC_OK && strcmp(config->operator_name, name) == 0;
     fc_config_free(config);
     return is_operator && fc_home_key_read(home, "node", "", &key) == FC_OK &&
-           fc_node_operator(ledger, &key.public_key, holder);
+           fc_node_operator(home, ledger, &key.public_key, holder);
 }
 
 /* Whether the file is a recovery key that bears a participant's name but is not its key. One that

@@ -12,8 +12,10 @@
 #include "node/control/cli/output_files.h"
 #include "node/control/cli/passphrase.h"
 #include "node/state/config/config.h"
+#include "node/state/home/foreign_heads.h"
 #include "node/state/home/node_operator.h"
 #include "node/state/home/restored.h"
+#include "store/core/ledger/imposed.h"
 #include "store/core/ledger/ledger.h"
 #include "store/util/append.h"
 #include "store/util/os/file.h"
@@ -84,6 +86,34 @@ static char *name_of(const struct fc_cli *cli, const struct fc_key *replaced)
     }
     fc_home_names_free(names, count);
     return found;
+}
+
+/* The key in keys/ that a recovery replaces. If the governors have set the standing one, it is the
+ * participant's latest key that is here. */
+static struct fc_key replaced_key(const struct fc_cli *cli, const struct fc_ledger *ledger,
+                                  const struct fc_certificate *draft)
+{
+    struct fc_key found = draft->feed_key;
+    const struct fc_held *held;
+    if (!fc_ledger_has_foreign_keys(ledger, &draft->participant))
+        return found;
+    for (size_t i = 0; (held = fc_ledger_certificate_at(ledger, &draft->participant, i)); i++) {
+        char *name = name_of(cli, &held->certificate.feed_key);
+        const bool is_here = name != NULL;
+        free(name);
+        if (is_here)
+            found = held->certificate.feed_key;
+        if (is_here && fc_key_eq(&found, &draft->feed_key))
+            break;
+    }
+    return found;
+}
+
+static enum fc_exit adopt_foreign_heads(struct fc_cli *cli, const struct fc_ledger *ledger,
+                                        const struct fc_hash *participant)
+{
+    enum fc_err err = fc_foreign_heads_adopt(&cli->home, ledger, participant);
+    return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "%s/marks", cli->home.path);
 }
 
 static enum fc_exit choose_name(struct fc_cli *cli, struct input *input,
@@ -201,7 +231,7 @@ static enum fc_exit assess(struct fc_cli *cli, const struct fc_handover *handove
     out->node_key = status.node_key;
     out->running = status.running;
     out->member = fc_ledger_node(ledger, &out->node_key, &node) == FC_OK;
-    out->operates = fc_node_operator(ledger, &out->node_key, &owner) && fc_hash_eq(&owner.id, id);
+    out->operates = fc_node_operator(&cli->home, ledger, &out->node_key, &owner) && fc_hash_eq(&owner.id, id);
     out->own = out->operates && !owner.revocation;
     out->siblings = fc_ledger_participant_node_count(ledger, id) - (out->member && out->own);
     out->foreign = fc_ledger_node_count(ledger) - out->member - out->siblings;
@@ -436,8 +466,10 @@ static enum fc_exit recover(struct fc_cli *cli, struct input *input, const struc
         fc_cli_warn(cli, "%s is not the recovery key in the certificate", input->recovery);
         status = FC_EXIT_REFUSED;
     }
-    if (status == FC_EXIT_OK)
-        status = choose_name(cli, input, &next.feed_key, &name);
+    if (status == FC_EXIT_OK) {
+        const struct fc_key replaced = replaced_key(cli, ledger, &next);
+        status = choose_name(cli, input, &replaced, &name);
+    }
     if (status == FC_EXIT_OK)
         status = hold_groups(cli, ledger, &next);
     fc_passphrase_keep(cli, &passphrase); /* of the new key, which signs several times */
@@ -450,6 +482,8 @@ static enum fc_exit recover(struct fc_cli *cli, struct input *input, const struc
     if (status == FC_EXIT_OK && !input->feed)
         status = fc_recovery_key_install(cli, input->name, next.incarnation);
     fc_keyfile_wipe(&recovery);
+    if (status == FC_EXIT_OK && input->stolen)
+        status = adopt_foreign_heads(cli, ledger, id);
     if (status == FC_EXIT_OK) {
         bool settled = settle_groups(cli, input, id) == FC_EXIT_OK;
         status = hand_over(cli, input, ledger, &next, fc_buf_span(&record));

@@ -107,6 +107,7 @@ enum fc_exit fc_kept_nodes_sign(struct fc_cli *cli, const struct fc_ledger *ledg
 struct fc_recovery_members {
     struct fc_join_request join;
     const char *token_file; /* for reading a private node; or NULL */
+    const char *charter;    /* --charter; or NULL */
 };
 
 /* Checks that they belong to this home's federation, or else to `expected`. Close it either way. */

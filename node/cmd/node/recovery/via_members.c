@@ -13,8 +13,8 @@ enum fc_exit fc_members_open(struct fc_recovery_members *members, struct fc_cli 
     struct fc_ask ask;
     if (count == 0)
         return FC_EXIT_OK;
-    enum fc_exit status =
-        fc_join_open(&members->join, cli, (char *const *)(uintptr_t)urls, count, expected);
+    enum fc_exit status = fc_join_open(&members->join, cli, (char *const *)(uintptr_t)urls, count,
+                                       expected, members->charter);
     fc_ask_begin(&ask, cli);
     if (status == FC_EXIT_OK)
         status = fc_join_confirm(&members->join, &ask);

@@ -18,7 +18,7 @@
 struct input {
     char **addresses;
     int count;
-    const char *federation;
+    const char *federation, *charter;
     struct fc_operator operator;
 };
 
@@ -63,6 +63,7 @@ static bool applies(const struct fc_cli *cli, const struct input *input)
 static const struct fc_option join_options[] = {
     {"federation", 'f', "ID", "The expected federation id, obtained through another channel",
      FC_TEXT(federation)},
+    FC_JOIN_CHARTER_OPTION,
     FC_OPERATOR_OPTIONS,
     FC_ARGUMENTS(addresses, count,
                  "missing argument: a member node's URL (such as https://node.example), a "
@@ -232,7 +233,7 @@ static enum fc_exit renewal_begin(struct fc_renewal *renewal, struct fc_cli *cli
     fc_config_free(config);
     if (!member) {
         struct fc_key node_key = fc_identity_key(&cli->home, "node", "");
-        return fc_identity_by_node(renewal->ledger, &node_key, &owner) && !operator->recovery
+        return fc_identity_by_node(renewal->ledger, &cli->home, &node_key, &owner) && !operator->recovery
                    ? refuse_additional_node(cli, &owner)
                    : FC_EXIT_OK;
     }
@@ -357,7 +358,8 @@ static enum fc_exit run_join(struct fc_cli *cli, int argc, char **argv)
                     cli->home.path);
         return FC_EXIT_MISSING;
     }
-    status = fc_join_open(&join, cli, input.addresses, (size_t)input.count, input.federation);
+    status = fc_join_open(&join, cli, input.addresses, (size_t)input.count, input.federation,
+                          input.charter);
     if (status == FC_EXIT_OK)
         status = fc_join_confirm(&join, &ask);
     if (status == FC_EXIT_OK)

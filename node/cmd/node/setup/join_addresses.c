@@ -5,10 +5,12 @@
 #include <unistd.h>
 
 #include "node/cmd/node/setup/bind_federation.h"
+#include "node/cmd/node/setup/newcomer_charters.h"
 #include "node/os/clock.h"
 #include "node/os/terminal.h"
 #include "node/state/config/seed_record.h"
 #include "node/state/home/keyfile.h"
+#include "node/state/home/restored.h"
 #include "store/util/append.h"
 #include "store/util/os/file.h"
 
@@ -161,10 +163,16 @@ static enum fc_exit resolve_seeds(struct fc_join_request *join, struct fc_join_a
 }
 
 enum fc_exit fc_join_open(struct fc_join_request *join, struct fc_cli *cli, char *const *texts,
-                          size_t count, const char *expected)
+                          size_t count, const char *expected, const char *charter)
 {
     enum fc_exit status = FC_EXIT_OK;
     *join = (struct fc_join_request){.cli = cli, .expected = expected};
+    if (charter && fc_cli_hash(charter, &join->charter) != FC_OK) {
+        fc_cli_warn(cli,
+                    "--charter: \"%.80s\" is not a charter hash: expected 64 hexadecimal digits",
+                    charter);
+        return FC_EXIT_USAGE;
+    }
     join->addresses = calloc(count, sizeof *join->addresses);
     if (!join->addresses)
         return fc_cli_fail(cli, FC_E_NOMEM, "cannot start");
@@ -283,6 +291,49 @@ static void merge(struct fc_join_request *join)
                     FC_BOOTFILE_NODES_MAX, FC_BOOTFILE_SEEDS_MAX);
 }
 
+/* Asks the URLs for their charters, and compares all with --charter. A file may just be old. */
+static enum fc_exit check_charters(struct fc_join_request *join)
+{
+    const char *source = NULL;
+    bool is_found = fc_hash_is_zero(&join->charter), are_complete = true;
+    struct fc_hash last = {{0}};
+    for (size_t i = 0; i < join->count; i++) {
+        struct fc_join_address *address = &join->addresses[i];
+        if (address->status != FC_EXIT_OK)
+            continue;
+        if (address->kind != FC_JOIN_URL || !fc_member_charters(address->member, &address->boot))
+            are_complete = false;
+        is_found = is_found || fc_newcomer_charters_have(&address->boot, &join->charter, &last);
+        source = address->text;
+    }
+    if (is_found)
+        return FC_EXIT_OK;
+    if (!are_complete) {
+        fc_cli_warn(join->cli,
+                    "%s does not show the charter given with --charter; the node will not be ready "
+                    "until a peer sends it",
+                    source);
+        return FC_EXIT_OK;
+    }
+    fc_cli_warn(join->cli,
+                "refused: %s follows the charter %s, not the one given with --charter. Check the "
+                "hash. If it is right, use another member, and tell the governors",
+                source, fc_hex_of(&last));
+    return FC_EXIT_REFUSED;
+}
+
+static enum fc_exit store_charters(struct fc_join_request *join)
+{
+    enum fc_exit status = FC_EXIT_OK;
+    for (size_t i = 0; i < join->count && status == FC_EXIT_OK; i++) {
+        struct fc_join_address *address = &join->addresses[i];
+        if (address->status == FC_EXIT_OK)
+            status = fc_newcomer_charters_store(join->cli, address->text, &address->boot,
+                                                !fc_hash_is_zero(&join->charter));
+    }
+    return status;
+}
+
 enum fc_exit fc_join_enter(struct fc_join_request *join)
 {
     for (size_t i = 0; i < join->count; i++) {
@@ -292,8 +343,19 @@ enum fc_exit fc_join_enter(struct fc_join_request *join)
     }
     if (outcome(join) != FC_EXIT_OK)
         return outcome(join);
+    const bool is_first =
+        !fc_home_has(&join->cli->home, "store/data.mdb") || fc_restored_pending(&join->cli->home);
+    enum fc_exit status =
+        is_first || !fc_hash_is_zero(&join->charter) ? check_charters(join) : FC_EXIT_OK;
+    if (status != FC_EXIT_OK)
+        return status;
     merge(join);
-    return fc_enter_or_update(join->cli, join->source, &join->boot);
+    status = fc_enter_or_update(join->cli, join->source, &join->boot);
+    if (status == FC_EXIT_OK && is_first)
+        status = store_charters(join);
+    if (status == FC_EXIT_OK && !fc_hash_is_zero(&join->charter))
+        status = fc_newcomer_charters_pin(join->cli, &join->charter);
+    return status;
 }
 
 enum fc_exit fc_join_submit(struct fc_join_request *join, struct fc_span application)

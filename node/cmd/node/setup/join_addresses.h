@@ -18,7 +18,8 @@ struct fc_join_address {
 };
 struct fc_join_request {
     struct fc_cli *cli;
-    const char *expected; /* --federation; or NULL */
+    const char *expected;   /* --federation; or NULL */
+    struct fc_hash charter; /* --charter; or zero */
     struct fc_join_address *addresses;
     size_t count;
     struct fc_bootfile boot;         /* merged from all addresses */
@@ -26,13 +27,18 @@ struct fc_join_request {
     char url[FC_TEXT_BYTES_MAX + 1]; /* a member's page according to a seed; or "" */
 };
 
+#define FC_JOIN_CHARTER_OPTION                                                                     \
+    {"charter", 0, "HASH", "Pin this charter, whose hash you obtained through another channel",    \
+     FC_TEXT(charter)}
+
 /* Reads or asks each address. Refuses addresses of different federations. Finish it either way. */
 enum fc_exit fc_join_open(struct fc_join_request *join, struct fc_cli *cli, char *const *texts,
-                          size_t count, const char *expected);
+                          size_t count, const char *expected, const char *charter);
 /* Checks the federation's id against --federation, or has the user confirm one that only came over
  * the network. */
 enum fc_exit fc_join_confirm(const struct fc_join_request *join, struct fc_ask *ask);
-/* Asks the URLs for peers, merges the peers of all addresses, and stores them in the home. */
+/* Asks the URLs for peers, merges the peers of all addresses, and stores them in the home. A
+ * new store also gets their charters. */
 enum fc_exit fc_join_enter(struct fc_join_request *join);
 /* Submits the application to every URL. */
 enum fc_exit fc_join_submit(struct fc_join_request *join, struct fc_span application);

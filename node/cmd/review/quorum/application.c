@@ -55,7 +55,7 @@ static enum fc_exit check_unique(struct fc_cli *cli, const struct fc_ledger *led
         !fc_hash_eq(&owner.id, &wanted->participant)) {
         what = "feed key";
         remedy = "to renew, specify its recovery key with --recovery FILE";
-    } else if (fc_identity_by_node(ledger, &wanted->node_key, &owner) &&
+    } else if (fc_identity_by_node(ledger, NULL, &wanted->node_key, &owner) &&
                !fc_hash_eq(&owner.id, &wanted->participant)) {
         what = "node";
         remedy = "renew on the node that has its feed key; for a hosted participant, use fedcat "

@@ -4,6 +4,7 @@
 #include <sys/stat.h>
 
 #include "node/state/home/keyfile.h"
+#include "node/state/home/node_operator.h"
 
 struct fc_key fc_identity_key(const struct fc_home *home, const char *kind, const char *name)
 {
@@ -48,10 +49,11 @@ bool fc_identity_by_name(const struct fc_ledger *ledger, const struct fc_home *h
     return fc_identity_by_keys(ledger, &feed, &recovery, out);
 }
 
-bool fc_identity_by_node(const struct fc_ledger *ledger, const struct fc_key *node_key,
-                         struct fc_participant *out)
+bool fc_identity_by_node(const struct fc_ledger *ledger, const struct fc_home *home,
+                         const struct fc_key *node_key, struct fc_participant *out)
 {
-    struct fc_node node;
-    return ledger && fc_ledger_node(ledger, node_key, &node) == FC_OK &&
-           fc_ledger_participant(ledger, &node.participant, out) == FC_OK;
+    if (!ledger)
+        return false;
+    const struct fc_hash id = fc_own_operator(home, ledger, node_key);
+    return fc_ledger_participant(ledger, &id, out) == FC_OK;
 }

@@ -17,8 +17,8 @@ bool fc_identity_by_keys(const struct fc_ledger *ledger, const struct fc_key *fe
 /* The same for the feed key and recovery key called `name` in keys/. */
 bool fc_identity_by_name(const struct fc_ledger *ledger, const struct fc_home *home,
                          const char *name, struct fc_participant *out);
-/* Finds the operator of a node. `ledger` may be NULL. */
-bool fc_identity_by_node(const struct fc_ledger *ledger, const struct fc_key *node_key,
-                         struct fc_participant *out);
+/* Finds the operator of a node. `ledger` may be NULL. `home` is that node's own, or else NULL. */
+bool fc_identity_by_node(const struct fc_ledger *ledger, const struct fc_home *home,
+                         const struct fc_key *node_key, struct fc_participant *out);
 
 #endif

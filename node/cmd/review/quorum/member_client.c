@@ -162,6 +162,46 @@ enum fc_exit fc_member_federation(struct fc_member_client *member, struct fc_boo
     return status;
 }
 
+/* Puts the charter with this hash before those in `chain`, and moves `*hash` to its predecessor. */
+static bool prepend_charter(struct fc_member_client *member, struct fc_hash *hash,
+                            struct fc_buf *chain)
+{
+    char path[96] = "/v1/records/";
+    struct fc_buf bytes = {0};
+    struct fc_record record;
+    struct fc_charter charter;
+    fc_hex(hash->b, 32, path + strlen(path));
+    const bool valid = ask(member, path, NULL, &bytes) == FC_EXIT_OK &&
+                       fc_record_parse(fc_buf_span(&bytes), &record) == FC_OK &&
+                       record.type == FC_RECORD_CHARTER && fc_hash_eq(&record.hash, hash) &&
+                       fc_charter_parse(&record, &charter) == FC_OK;
+    if (valid)
+        *hash = charter.previous;
+    fc_buf_append(&bytes, chain->data, chain->len);
+    fc_buf_finish(chain);
+    *chain = bytes;
+    return valid && !bytes.failed && bytes.len <= FC_BOOTFILE_CHARTERS_BYTES_MAX;
+}
+
+bool fc_member_charters(struct fc_member_client *member, struct fc_bootfile *out)
+{
+    struct fc_json_value *answer = NULL;
+    struct fc_hash hash;
+    bool valid = true;
+    const bool is_told = ask_json(member, "/v1/charter", &answer) == FC_EXIT_OK &&
+                         fc_json_get_hex32(answer, "hash", hash.b) == FC_OK;
+    const bool is_disputed = fc_json_as_bool(fc_json_get(answer, "disputed"));
+    fc_json_free(answer);
+    while (is_told && valid && !fc_hash_eq(&hash, &out->federation))
+        valid = prepend_charter(member, &hash, &out->charters);
+    if (!valid) {
+        fc_cli_warn(member->cli, "%s: cannot get its charters; going on without them",
+                    member->base);
+        fc_buf_finish(&out->charters);
+    }
+    return is_told && valid && !is_disputed;
+}
+
 /* Adds the nodes that have a public endpoint, up to the limit. */
 static void take_nodes(const struct fc_json_value *page, struct fc_bootfile *out)
 {

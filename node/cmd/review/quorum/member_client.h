@@ -29,5 +29,8 @@ enum fc_exit fc_member_hand_in(struct fc_member_client *member, struct fc_span r
 enum fc_exit fc_member_propose_charter(struct fc_member_client *member, struct fc_span records);
 /* Submits a fully signed record, which the node broadcasts. */
 enum fc_exit fc_member_submit(struct fc_member_client *member, struct fc_span record);
+/* Adds the charters after the first to `out`, which names the federation. False if they may not be
+ * all: the node is private or in dispute, or the request failed, which is only a warning. */
+bool fc_member_charters(struct fc_member_client *member, struct fc_bootfile *out);
 
 #endif

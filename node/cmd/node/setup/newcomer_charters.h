@@ -1,0 +1,27 @@
+/* The charters and the privacy rule on their way from a member to a new node.
+ *
+ * The new node stores the charters like any others, so that it cannot be shown only a rival. It
+ * does not pin them on one member's word: a rival makes a dispute until the user gives their hash,
+ * or the node's own period is over. Nor does it take a member's word that the federation is public.
+ */
+#ifndef FC_NODE_CMD_NODE_SETUP_NEWCOMER_CHARTERS_H
+#define FC_NODE_CMD_NODE_SETUP_NEWCOMER_CHARTERS_H
+
+#include "node/control/cli/client.h"
+#include "node/state/config/bootfile.h"
+
+/* Adds this node's charters and privacy rule to a bootstrap file. Errors of the client. */
+FC_MUST_USE enum fc_err fc_newcomer_charters_write(struct fc_cli *cli, struct fc_client *client,
+                                                   struct fc_bootfile *boot);
+/* Whether the file has that charter. If not, `*last` is its latest. */
+bool fc_newcomer_charters_have(const struct fc_bootfile *boot, const struct fc_hash *charter,
+                               struct fc_hash *last);
+/* These print their errors. The home must have a store. */
+/* Takes over what the member at `source` says, and prints the hash to compare unless `confirmed`.
+ */
+enum fc_exit fc_newcomer_charters_store(struct fc_cli *cli, const char *source,
+                                        const struct fc_bootfile *boot, bool confirmed);
+/* Pins the charter that the user has named, now or when it arrives. */
+enum fc_exit fc_newcomer_charters_pin(struct fc_cli *cli, const struct fc_hash *charter);
+
+#endif

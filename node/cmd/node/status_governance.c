@@ -1,0 +1,61 @@
+#include "node/cmd/node/status_governance.h"
+
+#include <inttypes.h>
+
+#include "node/os/terminal.h"
+#include "node/state/home/state_file.h"
+
+static struct fc_span fetch_report(struct fc_client *client)
+{
+    struct fc_unpack in;
+    if (fc_client_call(client, FC_VERB_GOVERNANCE, NULL, &in) != FC_OK)
+        return (struct fc_span){0};
+    fc_unpack_array(&in, 1, 1);
+    return fc_unpack_bin(&in, FC_RESPONSE_BYTES_MAX);
+}
+
+void fc_status_governance_json(struct fc_client *client, struct fc_json *json)
+{
+    const struct fc_span report = fetch_report(client);
+    if (report.len > 0)
+        fc_json_made(json, "governance", report);
+    else
+        fc_json_null(json, "governance");
+}
+
+static void print_settlement(const struct fc_json_value *report, uint64_t version)
+{
+    const uint64_t settled = fc_state_file_number(report, "settled_version");
+    const char *due = fc_json_get_text(report, "next_settles_at");
+    const bool automatic = fc_json_as_bool(fc_json_get(report, "settled_automatically"));
+    if (settled > 1)
+        printf("settled     charter %" PRIu64 ", pinned by %s: %s\n", settled,
+               automatic ? "this node" : "the operator",
+               fc_json_get_text(report, "settled_charter"));
+    if (settled >= version)
+        return;
+    printf("%-12scharter %" PRIu64 " is not settled, so retired keys can still dispute it; ",
+           settled > 1 ? "" : "settled", settled + 1);
+    if (due)
+        printf("this node pins it at %s\n", due);
+    else
+        puts("see governance.settle_after and fedcat charter pin");
+}
+
+void fc_status_governance_print(struct fc_client *client, uint64_t version)
+{
+    struct fc_json_value *report = NULL;
+    if (fc_json_parse(fetch_report(client), &report, NULL) != FC_OK)
+        return;
+    print_settlement(report, version);
+    const struct fc_json_value *warnings = fc_json_get(report, "warnings");
+    for (size_t i = 0; i < fc_json_count(warnings); i++) {
+        const struct fc_json_value *warning = fc_json_at(warnings, i);
+        const char *kind = fc_json_get_text(warning, "kind");
+        const char *text = fc_json_get_text(warning, "text");
+        printf("%-12s", kind && strcmp(kind, "split") == 0 ? "split" : "warning");
+        fc_terminal_put_unwrapped(stdout, fc_span_str(text ? text : ""));
+        (void)putchar('\n');
+    }
+    fc_json_free(report);
+}

@@ -1,0 +1,13 @@
+/* The lines of `status` on settled charters and on findings. A node of a release up to 0.4 has
+ * none. */
+#ifndef FC_NODE_CMD_NODE_STATUS_GOVERNANCE_H
+#define FC_NODE_CMD_NODE_STATUS_GOVERNANCE_H
+
+#include "node/control/cli/client.h"
+
+/* Adds the member "governance" to an open object. */
+void fc_status_governance_json(struct fc_client *client, struct fc_json *json);
+/* `version` is that of the charter in force. */
+void fc_status_governance_print(struct fc_client *client, uint64_t version);
+
+#endif

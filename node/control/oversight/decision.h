@@ -1,0 +1,102 @@
+/* Classification of governance records: what each decides, about whom, who signed it, and whether
+ * it is in force. The page, the API and `fedcat log` all show this. */
+#ifndef FC_NODE_CONTROL_OVERSIGHT_DECISION_H
+#define FC_NODE_CONTROL_OVERSIGHT_DECISION_H
+
+#include "store/core/rules/privacy.h"
+
+/* X(ID, name in JSON, words in `fedcat log`). A new kind also needs its name in the schema Decision
+ * of openapi.json, and the message decision.NAME in node/web/i18n. */
+#define FC_DECISION_KIND_TABLE(X)                                                                  \
+    X(ADMISSION, "admission", "admission")                                                         \
+    X(RENEWAL, "renewal", "renewal")                                                               \
+    X(UNFREEZE, "unfreeze", "end of the freeze")                                                   \
+    X(READMISSION, "readmission", "readmission")                                                   \
+    X(RECOVERY, "recovery", "owner's key recovery")                                                \
+    X(FREEZE, "freeze", "freeze")                                                                  \
+    X(REMOVAL, "removal", "removal")                                                               \
+    X(TAKEDOWN, "takedown", "takedown of one version of an entry")                                 \
+    X(BLOCK, "block", "block on an entry")                                                         \
+    X(LIFT, "lift", "lift of the block on an entry")                                               \
+    X(RULE_SET, "rule_set", "change of the rule set")                                              \
+    X(ISSUERS, "issuers", "change of the trusted issuers")                                         \
+    X(PRIVATE, "private", "rule (private on)")                                                     \
+    X(PUBLIC, "public", "rule (private off)")                                                      \
+    X(SECTION, "section", "change of the rules' section")                                          \
+    X(UNKNOWN_RULE, "unknown_rule", "rule that this release does not know")                        \
+    X(FOUNDING, "founding", "founding charter")                                                    \
+    X(CHARTER, "charter", "new charter")                                                           \
+    X(RIVAL_CHARTER, "rival_charter", "rival charter")                                             \
+    X(CONFLICTING_VERSIONS, "conflicting_versions", "evidence of two contradictory versions")      \
+    X(CONFLICTING_RECOVERIES, "conflicting_recoveries",                                            \
+      "evidence of two contradictory key recoveries")                                              \
+    X(CONFLICTING_CHARTERS, "conflicting_charters",                                                \
+      "evidence of two charters that contradict each other")
+
+/* X(ID, name in JSON, words in `fedcat log`). Evidence has none: it decides nothing. */
+#define FC_DECISION_STATUS_TABLE(X)                                                                \
+    X(NONE, NULL, NULL)                                                                            \
+    X(IN_FORCE, "in_force", NULL)                                                                  \
+    X(SUPERSEDED, "superseded", "superseded")                                                      \
+    X(LAPSED, "lapsed", "does not count: earlier or rival charter")                                \
+    X(DISPUTED, "disputed", "does not count while the charter is disputed")                        \
+    X(NO_EFFECT, "no_effect", "not in force")
+
+/* X(ID, name in JSON, words in `fedcat log`): what a later certificate changes. */
+#define FC_DECISION_CHANGE_TABLE(X)                                                                \
+    X(NAME, "name", "name")                                                                        \
+    X(URL, "url", "URL")                                                                           \
+    X(NODE_KEY, "node_key", "node key")                                                            \
+    X(INCARNATION, "incarnation", "incarnation of the feed")
+
+enum fc_decision_change {
+#define FC_DECISION_CHANGE_ENUM(ID, ...) FC_DECISION_CHANGE_##ID,
+    FC_DECISION_CHANGE_TABLE(FC_DECISION_CHANGE_ENUM)
+#undef FC_DECISION_CHANGE_ENUM
+        FC_DECISION_CHANGES
+};
+enum fc_decision_kind {
+#define FC_DECISION_KIND_ENUM(ID, ...) FC_DECISION_KIND_##ID,
+    FC_DECISION_KIND_TABLE(FC_DECISION_KIND_ENUM)
+#undef FC_DECISION_KIND_ENUM
+};
+enum fc_decision_status {
+#define FC_DECISION_STATUS_ENUM(ID, ...) FC_DECISION_STATUS_##ID,
+    FC_DECISION_STATUS_TABLE(FC_DECISION_STATUS_ENUM)
+#undef FC_DECISION_STATUS_ENUM
+};
+
+/* Spans are borrowed from the ledger. What does not apply to the kind is empty or zero. */
+struct fc_decision {
+    enum fc_decision_kind kind;
+    enum fc_decision_status status;
+    struct fc_hash participant;
+    bool is_listed;      /* the ledger lists that participant */
+    struct fc_span name; /* of the participant, the section or the charter */
+    bool changes[FC_DECISION_CHANGES];
+    struct fc_span previous_name; /* if it changes that */
+    uint64_t charter_version;
+    struct fc_hash key_hash; /* of the entry */
+    struct fc_span reason;   /* without a tag */
+    /* The governors whose signatures verify, as the record's own charter names them. For a charter,
+     * also those of the one before it. */
+    struct fc_span signers[FC_SIGNATURES_MAX];
+    uint32_t signer_count;
+    uint32_t signatures_checked; /* valid or not: what classifying it has cost */
+};
+
+/* Set the first two, and zero the rest. The ledger must not change until it is finished. */
+struct fc_classifier {
+    const struct fc_ledger *ledger;
+    struct fc_privacy_memory privacy;
+    /* Certificates and revocations by participant, listed when they are first needed. */
+    const struct fc_held **memberships;
+    size_t membership_count;
+};
+void fc_classifier_finish(struct fc_classifier *classifier);
+
+/* `held` is of the classifier's ledger. FC_E_ARG: it is no decision; FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_decision_classify(struct fc_classifier *classifier,
+                                             const struct fc_held *held, struct fc_decision *out);
+
+#endif

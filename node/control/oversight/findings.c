@@ -1,0 +1,287 @@
+#include "node/control/oversight/findings.h"
+
+#include <inttypes.h>
+#include <stdarg.h>
+#include <stdlib.h>
+
+#include "node/control/render/record_text.h"
+#include "node/control/render/show.h"
+#include "node/os/metrics.h"
+#include "node/state/access/privacy_state.h"
+#include "store/core/ledger/pins.h"
+#include "store/core/local/imposed_keys.h"
+#include "store/core/local/settling.h"
+#include "store/util/append.h"
+#include "store/util/sorted.h"
+
+/* For this long a new mark is reported, and a checkpoint tells which charter its operator follows.
+ */
+static const uint64_t recent_ms = 7ull * 24 * 3600 * 1000;
+enum { TEXT_BYTES = 1024, CLAIMANTS_NAMED = 4 };
+
+const char *fc_finding_name(enum fc_finding_kind kind)
+{
+    static const char *const names[FC_FINDING_KINDS] = {"missing_charter", "rival_charter",
+                                                        "split",           "privacy_rule",
+                                                        "imposed_keys",    "claimed_node"};
+    return names[kind];
+}
+
+struct inspection {
+    const struct fc_home *home;
+    struct fc_replica *replica;
+    const struct fc_ledger *ledger;
+    uint64_t now_ms;
+    fc_finding_visitor *visit;
+    void *ctx;
+};
+
+__attribute__((format(printf, 4, 5))) static void report(const struct inspection *inspection,
+                                                         enum fc_finding_kind kind,
+                                                         const uint8_t subject[32],
+                                                         const char *format, ...)
+{
+    char text[TEXT_BYTES];
+    struct fc_finding finding = {.kind = kind, .text = text};
+    va_list arguments;
+    va_start(arguments, format);
+    (void)vsnprintf(text, sizeof text, format, arguments);
+    va_end(arguments);
+    memcpy(finding.subject.b, subject, sizeof finding.subject.b);
+    inspection->visit(inspection->ctx, &finding);
+}
+
+/* -- charters ---------------------------------------------------------------------------------- */
+
+static void find_missing_charter(const struct inspection *inspection,
+                                 const struct fc_settlement *settlement)
+{
+    if (!fc_hash_is_zero(&settlement->awaited))
+        report(
+            inspection, FC_FINDING_MISSING_CHARTER, settlement->awaited.b,
+            "no peer has sent the charter %s, which was given with --charter; the node is not "
+            "ready until one does. If that hash is wrong, choose another with fedcat charter pin",
+            fc_hex_of(&settlement->awaited));
+    else if (fc_ledger_lacks_pinned_list(inspection->ledger))
+        report(
+            inspection, FC_FINDING_MISSING_CHARTER,
+            fc_ledger_charter(inspection->ledger, NULL)->record.hash.b,
+            "the list of decisions that a pinned charter keeps in force has not arrived yet; the "
+            "node is not ready until a peer sends it, or the charter's file is submitted here");
+}
+
+/* Returns whether any settled charter has a rival, also one that the operator knows of. */
+static bool find_rivals(const struct inspection *inspection)
+{
+    bool has_rival = false;
+    for (uint64_t version = 2; version <= fc_ledger_settled_version(inspection->ledger);
+         version++) {
+        const struct fc_held *charter = fc_ledger_charter_version(inspection->ledger, version);
+        struct fc_hash rival;
+        has_rival = has_rival || fc_ledger_rival_count(inspection->ledger, charter, &rival) > 0;
+        if (fc_settling_has_new_rival(inspection->replica, charter, &rival))
+            report(inspection, FC_FINDING_RIVAL_CHARTER, rival.b,
+                   "retired governor keys have signed %s, a rival of the settled charter %" PRIu64
+                   ". It has no effect here. Tell the governors, then acknowledge it with fedcat "
+                   "charter pin %s",
+                   fc_hex_of(&rival), version, fc_hex_of(&charter->record.hash));
+    }
+    return has_rival;
+}
+
+struct follower {
+    struct fc_hash charter, operator_id;
+};
+
+static int compare_followers(const void *a, const void *b)
+{
+    return memcmp(a, b, sizeof(struct follower));
+}
+
+/* A charter outside the chain, or one whose successor has a rival: there the dispute is open. */
+static bool is_other_side(const struct fc_ledger *ledger, const struct fc_hash *charter)
+{
+    struct fc_hash rival;
+    if (!fc_ledger_is_in_chain(ledger, charter))
+        return true;
+    const struct fc_held *next =
+        fc_ledger_charter_version(ledger, fc_ledger_chain_version(ledger, charter) + 1);
+    return next && fc_ledger_rival_count(ledger, next, &rival) > 0;
+}
+
+static void report_side(const struct inspection *inspection, const struct fc_hash *charter,
+                        size_t count)
+{
+    report(inspection, FC_FINDING_SPLIT, charter->b, "%zu %s %s: %s", count,
+           count == 1 ? "operator follows" : "operators follow", fc_hex_of(charter),
+           fc_ledger_is_in_chain(inspection->ledger, charter)
+               ? "they have not settled the dispute, and must run fedcat charter pin"
+               : "agree on one charter, and have the other side run fedcat charter pin");
+}
+
+static enum fc_err find_split(const struct inspection *inspection)
+{
+    const size_t total = fc_ledger_checkpoint_count(inspection->ledger);
+    struct follower *list = calloc(total + 1, sizeof *list);
+    size_t count = 0;
+    if (!list)
+        return FC_E_NOMEM;
+    for (size_t i = 0; i < total; i++) {
+        const struct fc_checkpoint *one =
+            &fc_ledger_checkpoint_at(inspection->ledger, i)->checkpoint;
+        struct fc_node node;
+        if (one->time_ms + recent_ms > inspection->now_ms &&
+            fc_ledger_node(inspection->ledger, &one->node_key, &node) == FC_OK &&
+            is_other_side(inspection->ledger, &one->charter))
+            list[count++] = (struct follower){one->charter, one->participant};
+    }
+    count = fc_sort_unique(list, count, sizeof *list, compare_followers);
+    for (size_t first = 0, end = 0; first < count; first = end) {
+        while (end < count && fc_hash_eq(&list[end].charter, &list[first].charter))
+            end++;
+        report_side(inspection, &list[first].charter, end - first);
+    }
+    free(list);
+    return FC_OK;
+}
+
+/* During a dispute, the rules of both sides are suspended, which `status` already says. */
+static void find_privacy_rule(const struct inspection *inspection)
+{
+    const struct fc_hash federation = fc_replica_federation(inspection->replica);
+    struct fc_privacy_state state = {0};
+    bool disputed = false;
+    (void)fc_ledger_charter(inspection->ledger, &disputed);
+    if (inspection->home)
+        (void)fc_privacy_state_load(inspection->home, &state);
+    const struct fc_privacy_memory memory = fc_privacy_state_memory(&state, inspection->ledger);
+    const struct fc_privacy_rule rule = fc_privacy_rule(inspection->ledger, &federation, &memory);
+    if (rule.doubtful && !disputed)
+        report(inspection, FC_FINDING_PRIVACY_RULE, rule.doubtful->record.hash.b,
+               "the rule %.12s, \"private on\", does not count under the charter in force. %s. The "
+               "governors settle it with fedcat rules private on or off",
+               fc_hex_of(&rule.doubtful->record.hash),
+               rule.on ? "It may have lapsed in a rotation, so this node obeys it"
+                       : "This node ignores it, but new nodes obey it");
+}
+
+/* -- members ----------------------------------------------------------------------------------- */
+
+static enum fc_err find_imposed_keys(const struct inspection *inspection)
+{
+    static const char *const texts[] = {[FC_IMPOSED_FEED_KEY] = "a feed key that it did not choose",
+                                        [FC_IMPOSED_RECOVERY_KEY] = "another recovery key",
+                                        [FC_IMPOSED_REPLACED_KEY] =
+                                            "a feed key that it had replaced"};
+    enum fc_err err = FC_OK;
+    for (size_t i = 0; i < fc_ledger_participant_count(inspection->ledger) && err == FC_OK; i++) {
+        struct fc_participant member;
+        struct fc_imposition mark;
+        fc_ledger_participant_at(inspection->ledger, i, &member);
+        err = fc_imposition_latest(inspection->replica, &member.id, &mark);
+        if (err == FC_OK && mark.since_ms != 0 && mark.since_ms + recent_ms > inspection->now_ms)
+            report(
+                inspection, FC_FINDING_IMPOSED_KEYS, member.id.b,
+                FC_IMPOSED_TEXT
+                ": participant %.8s%s got %s, by certificate %.12s. What was "
+                "signed with those keys may not be its own. If you have restricted offers for it, "
+                "check fedcat group show",
+                fc_hex_of(&member.id), fc_name_suffix(member.certificate->certificate.name).text,
+                texts[mark.what], fc_hex_of(&mark.certificate->record.hash));
+    }
+    return err;
+}
+
+static void write_claimants(const struct fc_ledger *ledger, const struct fc_node *node,
+                            struct fc_buf *out)
+{
+    fc_buf_text(out, node->claims == 2 ? "claimed by both " : "claimed by ");
+    for (uint32_t i = 0; i < node->claims && i < CLAIMANTS_NAMED; i++) {
+        struct fc_node claim;
+        fc_ledger_node_claim_at(ledger, &node->key, i, &claim);
+        fc_buf_format(out, "%s%.8s%s", i == 0 ? "" : " and ", fc_hex_of(&claim.participant),
+                      fc_name_suffix(fc_record_name(ledger, &claim.participant)).text);
+    }
+    if (node->claims > CLAIMANTS_NAMED)
+        fc_buf_format(out, " and %u others", node->claims - CLAIMANTS_NAMED);
+}
+
+void fc_claimants_print(const struct fc_ledger *ledger, const struct fc_node *node)
+{
+    struct fc_buf text = {0};
+    if (node->claims > 1)
+        write_claimants(ledger, node, &text);
+    if (text.len > 0)
+        printf("    %.*s\n", (int)text.len, (const char *)text.data);
+    fc_buf_finish(&text);
+}
+
+void fc_claimants_json(struct fc_json *json, const struct fc_ledger *ledger,
+                       const struct fc_node *node)
+{
+    fc_json_array(json, "claimed_by");
+    for (uint32_t i = 0; node->claims > 1 && i < node->claims; i++) {
+        struct fc_node claim;
+        fc_ledger_node_claim_at(ledger, &node->key, i, &claim);
+        fc_json_hash(json, NULL, &claim.participant);
+    }
+    fc_json_end(json);
+}
+
+static enum fc_err find_claimed_nodes(const struct inspection *inspection)
+{
+    struct fc_buf names = {0};
+    enum fc_err err = FC_OK;
+    for (size_t i = 0; i < fc_ledger_node_count(inspection->ledger) && err == FC_OK; i++) {
+        struct fc_node node;
+        fc_ledger_node_at(inspection->ledger, i, &node);
+        if (node.claims == 1)
+            continue;
+        fc_buf_clear(&names);
+        write_claimants(inspection->ledger, &node, &names);
+        err = fc_buf_check(&names);
+        if (err == FC_OK)
+            report(inspection, FC_FINDING_CLAIMED_NODE, node.key.b,
+                   "node %.12s is %.*s. The false claimant must drop it, or the governors can "
+                   "revoke that member",
+                   fc_hex_of(&node.key), (int)names.len, (const char *)names.data);
+    }
+    fc_buf_finish(&names);
+    return err;
+}
+
+enum fc_err fc_findings_each(const struct fc_home *home, struct fc_replica *replica,
+                             uint64_t now_ms, fc_finding_visitor *visit, void *ctx)
+{
+    const struct inspection inspection = {home,   replica, fc_replica_ledger(replica),
+                                          now_ms, visit,   ctx};
+    struct fc_settlement settlement;
+    enum fc_err err = fc_settling_state(replica, &settlement);
+    if (err != FC_OK)
+        return err;
+    find_missing_charter(&inspection, &settlement);
+    if (find_rivals(&inspection))
+        err = find_split(&inspection);
+    find_privacy_rule(&inspection);
+    if (err == FC_OK)
+        err = find_imposed_keys(&inspection);
+    return err == FC_OK ? find_claimed_nodes(&inspection) : err;
+}
+
+static void count_finding(void *ctx, const struct fc_finding *finding)
+{
+    ((uint64_t *)ctx)[finding->kind]++;
+}
+
+void fc_findings_metrics(const struct fc_home *home, struct fc_replica *replica, uint64_t now_ms,
+                         struct fc_buf *out)
+{
+    uint64_t counts[FC_FINDING_KINDS] = {0};
+    if (fc_findings_each(home, replica, now_ms, count_finding, counts) != FC_OK)
+        return;
+    fc_metric_family(out, "fedcat_governance_warnings", "gauge",
+                     "Warnings in status about charters, rules, imposed keys and node claims.");
+    for (int kind = 0; kind < FC_FINDING_KINDS; kind++)
+        fc_buf_format(out, "fedcat_governance_warnings{kind=\"%s\"} %" PRIu64 "\n",
+                      fc_finding_name((enum fc_finding_kind)kind), counts[kind]);
+}

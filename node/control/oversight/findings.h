@@ -1,0 +1,41 @@
+/* Findings: acts of governors, retired keys and members that an operator should know about.
+ * `status`, the log and the metrics all report this one list. */
+#ifndef FC_NODE_CONTROL_OVERSIGHT_FINDINGS_H
+#define FC_NODE_CONTROL_OVERSIGHT_FINDINGS_H
+
+#include "node/state/home/home.h"
+#include "store/core/replica/replica.h"
+
+enum fc_finding_kind {
+    FC_FINDING_MISSING_CHARTER, /* a pinned charter, or its carry list, has not arrived */
+    FC_FINDING_RIVAL_CHARTER,   /* of a settled one */
+    FC_FINDING_SPLIT,           /* other operators follow another charter */
+    FC_FINDING_PRIVACY_RULE,    /* an "on" that does not count */
+    FC_FINDING_IMPOSED_KEYS,
+    FC_FINDING_CLAIMED_NODE,
+};
+enum { FC_FINDING_KINDS = FC_FINDING_CLAIMED_NODE + 1 };
+/* The name in JSON and metrics, such as "rival_charter". */
+const char *fc_finding_name(enum fc_finding_kind kind);
+
+struct fc_finding {
+    enum fc_finding_kind kind;
+    struct fc_hash subject; /* a charter, a rule, a participant or a node key */
+    const char *text;       /* what happened, and what to do */
+};
+/* Calls `visit` for each. `home` may be NULL. Errors of the store, FC_E_NOMEM. */
+typedef void fc_finding_visitor(void *ctx, const struct fc_finding *finding);
+FC_MUST_USE enum fc_err fc_findings_each(const struct fc_home *home, struct fc_replica *replica,
+                                         uint64_t now_ms, fc_finding_visitor *visit, void *ctx);
+/* Appends the gauge fedcat_governance_warnings. */
+void fc_findings_metrics(const struct fc_home *home, struct fc_replica *replica, uint64_t now_ms,
+                         struct fc_buf *out);
+
+/* Prints the indented line "claimed by both X and Y" if the node has several claims. */
+void fc_claimants_print(const struct fc_ledger *ledger, const struct fc_node *node);
+/* Adds the member "claimed_by" to an open object: their ids, or an empty array. */
+struct fc_json;
+void fc_claimants_json(struct fc_json *json, const struct fc_ledger *ledger,
+                       const struct fc_node *node);
+
+#endif

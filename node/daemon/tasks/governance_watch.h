@@ -1,0 +1,21 @@
+/* While the records are in sync, pins undisputed charters and remembers imposed keys and this
+ * node's operator. Logs each finding (node/control/oversight/findings.h) when it appears. */
+#ifndef FC_NODE_DAEMON_TASKS_GOVERNANCE_WATCH_H
+#define FC_NODE_DAEMON_TASKS_GOVERNANCE_WATCH_H
+
+#include "node/control/rpc/service.h"
+#include "node/state/config/log.h"
+#include "store/core/ledger/pool.h"
+
+struct fc_governance_watch { /* set the first two members; the rest starts as zero */
+    struct fc_service *service;
+    const struct fc_log *log;
+    struct fc_ledger_id remembered, reported; /* the ledger when each was last done */
+    uint64_t next_us, report_us;
+    struct fc_buf logged; /* hashes of the findings' texts, ascending */
+};
+void fc_governance_watch_finish(struct fc_governance_watch *watch);
+/* Errors of the store. */
+FC_MUST_USE enum fc_err fc_governance_watch_run(struct fc_governance_watch *watch, uint64_t now_us);
+
+#endif

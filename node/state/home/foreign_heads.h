@@ -1,0 +1,23 @@
+/* Foreign heads: those signed with a key that the governors imposed on a participant. A head that
+ * the owner signed on top of them would vouch for their entries, a stranger's reading key among
+ * them. So the owner's node signs nothing until its operator has run `recover --stolen`. */
+#ifndef FC_NODE_STATE_HOME_FOREIGN_HEADS_H
+#define FC_NODE_STATE_HOME_FOREIGN_HEADS_H
+
+#include "node/state/home/home.h"
+#include "store/core/replica/replica.h"
+
+#define FC_FOREIGN_HEADS_REMEDY                                                                    \
+    "ask the governors why, take the feed back with fedcat recover NAME --stolen --recovery KEY, " \
+    "and check its entries with fedcat history"
+
+/* Whether the feed ends in a foreign head, and the participant now has another key. `home` may be
+ * NULL. */
+bool fc_foreign_heads_block(const struct fc_home *home, struct fc_replica *replica,
+                            const struct fc_hash *participant);
+/* Lets the owner sign on top of the heads of all keys imposed so far. Errors of writing files. */
+FC_MUST_USE enum fc_err fc_foreign_heads_adopt(const struct fc_home *home,
+                                               const struct fc_ledger *ledger,
+                                               const struct fc_hash *participant);
+
+#endif
