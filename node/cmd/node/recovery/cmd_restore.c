@@ -20,7 +20,7 @@
 enum { VIA_OPTIONS = 16 };
 
 struct input {
-    const char *path, *federation, *address, *listen, *replaces, *token_file;
+    const char *path, *federation, *charter, *address, *listen, *replaces, *token_file;
     const char *recovery[FC_OWNERS_OPTIONS], *via[VIA_OPTIONS + 1];
     uint32_t recovery_count, via_count;
     uint64_t wait_ms;
@@ -37,6 +37,7 @@ static const struct fc_option options[] = {
     {"token-file", 0, "FILE", "In a private federation: a reader's token for the node of --via",
      FC_TEXT(token_file)},
     {"federation", 0, "ID", "Without a backup: the expected federation id", FC_TEXT(federation)},
+    FC_JOIN_CHARTER_OPTION,
     {"address", 0, "HOST[:PORT]", "The node's new public address, or none (default: as before)",
      FC_TEXT(address)},
     {"listen", 0, "ENDPOINT", "Listen here (default with --address: its port on all interfaces)",
@@ -60,6 +61,8 @@ static void check(struct argp_state *state)
     }
     if (input->recovery_count == 0 && (input->via_count > 0 || input->replaces || input->stolen))
         argp_error(state, "missing option: --recovery KEY, the operator's recovery key");
+    if (input->charter && input->via_count == 0)
+        argp_error(state, "--charter needs a member's URL; without one, use fedcat charter pin");
     if (!input->path && input->recovery_count == 0 && !input->caught_up)
         argp_error(state, "missing argument: the backup directory");
     for (uint32_t i = 0; i < input->via_count; i++)
@@ -347,6 +350,7 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
     struct fc_recovery_members members = {0};
     enum fc_exit status = fc_cli_parse(cli, argc, argv, &input);
     members.token_file = input.token_file;
+    members.charter = input.charter;
     if (status == FC_EXIT_OK && !input.path) /* nothing is installed: as any command on a node */
         fc_home_choose(&cli->home, FC_HOME_NODE);
     if (status == FC_EXIT_OK)

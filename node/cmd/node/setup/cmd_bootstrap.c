@@ -1,6 +1,7 @@
 /* `bootstrap`: writes a bootstrap file, or the TXT records of a DNS seed. */
 #include <string.h>
 
+#include "node/cmd/node/setup/newcomer_charters.h"
 #include "node/control/cli/client.h"
 #include "node/control/cli/output_files.h"
 #include "node/state/config/config.h"
@@ -194,6 +195,8 @@ static enum fc_exit bootstrap(struct fc_cli *cli, struct fc_client *client, void
     enum fc_err err = fc_client_call(client, FC_VERB_BOOTSTRAP, NULL, &in);
     if (err == FC_OK)
         err = read_bootstrap(&in, &boot);
+    if (err == FC_OK && !input->txt)
+        err = fc_newcomer_charters_write(cli, client, &boot);
     enum fc_exit status = err == FC_OK ? add_seeds(cli, input, config, &boot)
                                        : fc_client_fail(cli, client, err, "bootstrap");
     if (status == FC_EXIT_OK && input->txt && boot.node_count == 0) {
@@ -210,7 +213,7 @@ static enum fc_exit bootstrap(struct fc_cli *cli, struct fc_client *client, void
 const struct fc_command fc_command_bootstrap = {
     .name = "bootstrap",
     .summary = "Write a bootstrap file for new nodes to join with",
-    .help = "The file contains the federation's id and first charter, the endpoints and keys of "
+    .help = "The file contains the federation's id and charters, the endpoints and keys of "
             "this node and some others, and the DNS seeds that this node knows. With --txt, the "
             "same nodes are printed as lines of a DNS zone file.",
     .example = "fedcat bootstrap --seed seed.nimbus.example --out bootstrap.json",
