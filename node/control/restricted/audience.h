@@ -20,6 +20,7 @@ enum fc_group_action {
     FC_GROUP_REFRESH = 5,     /* only brings the groups up to date */
     FC_GROUP_READING_KEY = 6, /* publishes `reading_key`, which is in the node's home */
     FC_GROUP_DISCARD = 7,     /* deletes groups and restricted offers, as many as fit a delta */
+    FC_GROUP_CONFIRM = 8,     /* accepts the imposed keys of one member, which has `reading_key` */
 };
 
 /* Each may do all that the one before may. The numbers are part of the request format. */

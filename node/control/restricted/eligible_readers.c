@@ -4,6 +4,8 @@
 
 #include "node/control/restricted/audience.h"
 #include "node/formats/restricted/reading_key.h"
+#include "node/state/home/marks.h"
+#include "store/core/local/imposed_keys.h"
 #include "store/util/sorted.h"
 
 struct fc_roster_row {
@@ -16,7 +18,7 @@ struct fc_roster_row {
 const char *fc_reader_state_name(enum fc_reader_state state)
 {
     static const char *const names[] = {"reads",     "no-reading-key", "revoked", "expired",
-                                        "contested", "not-a-member",   "pending"};
+                                        "contested", "not-a-member",   "pending", "unconfirmed"};
     return names[state];
 }
 
@@ -54,9 +56,17 @@ enum fc_err fc_roster_published_key(struct fc_replica *replica, const struct fc_
 
 struct fingerprint {
     struct fc_hasher hasher;
+    struct fc_replica *replica;
     const struct fc_ledger *ledger;
     uint64_t now_ms;
 };
+
+static enum fc_err hash_imposition(void *ctx, const struct fc_imposition *imposition)
+{
+    const struct fc_hash *hash = &imposition->certificate->record.hash;
+    fc_hasher_add(ctx, fc_span(hash->b, sizeof hash->b));
+    return FC_OK;
+}
 
 static enum fc_err hash_key_entry(void *ctx, const struct fc_hash *participant,
                                   const struct fc_entry *entry)
@@ -68,6 +78,7 @@ static enum fc_err hash_key_entry(void *ctx, const struct fc_hash *participant,
         entry->state == FC_CONTENT_PRESENT) {
         fc_hasher_add(&print->hasher, fc_span(participant->b, sizeof participant->b));
         fc_hasher_add(&print->hasher, fc_span(entry->commitment.b, sizeof entry->commitment.b));
+        return fc_impositions_each(print->replica, participant, hash_imposition, &print->hasher);
     }
     return FC_OK;
 }
@@ -75,7 +86,8 @@ static enum fc_err hash_key_entry(void *ctx, const struct fc_hash *participant,
 enum fc_err fc_roster_fingerprint(struct fc_replica *replica, uint64_t now_ms, struct fc_hash *out)
 {
     struct fc_hash key_hash = fc_key_hash(fc_span_str(FC_READING_KEY_ENTRY));
-    struct fingerprint print = {.ledger = fc_replica_ledger(replica), .now_ms = now_ms};
+    struct fingerprint print = {
+        .replica = replica, .ledger = fc_replica_ledger(replica), .now_ms = now_ms};
     fc_hasher_init(&print.hasher, "fedcat.roster.1");
     enum fc_err err = fc_replica_holders(replica, &key_hash, hash_key_entry, &print);
     *out = fc_hasher_end(&print.hasher);
@@ -120,8 +132,8 @@ static enum fc_err load_row(const struct fc_roster *roster, struct fc_roster_row
     return FC_OK;
 }
 
-enum fc_err fc_roster_find(struct fc_roster *roster, const struct fc_hash *participant,
-                           enum fc_reader_state *state, struct fc_key *key)
+static enum fc_err find_row(struct fc_roster *roster, const struct fc_hash *participant,
+                            enum fc_reader_state *state, struct fc_key *key)
 {
     *state = FC_READER_UNKNOWN;
     *key = (struct fc_key){0};
@@ -134,6 +146,66 @@ enum fc_err fc_roster_find(struct fc_roster *roster, const struct fc_hash *parti
         *key = row->key;
     }
     return err;
+}
+
+struct consent {
+    const struct fc_home *home;
+    const struct fc_hash *provider;
+    uint32_t count; /* of impositions */
+};
+
+static struct fc_hash consent_id(const struct consent *consent,
+                                 const struct fc_imposition *imposition)
+{
+    const struct fc_hash keys = fc_imposition_id(&imposition->certificate->certificate);
+    return fc_hash2("fedcat.consent.1", fc_span(consent->provider->b, sizeof consent->provider->b),
+                    fc_span(keys.b, sizeof keys.b));
+}
+
+static enum fc_err check_consent(void *ctx, const struct fc_imposition *imposition)
+{
+    const struct consent *consent = ctx;
+    const struct fc_hash id = consent_id(consent, imposition);
+    return consent->home && fc_mark_find(consent->home, FC_MARK_CONFIRMED, id.b) == FC_OK
+               ? FC_OK
+               : FC_E_DENIED;
+}
+
+static enum fc_err record_consent(void *ctx, const struct fc_imposition *imposition)
+{
+    struct consent *consent = ctx;
+    const struct fc_hash id = consent_id(consent, imposition);
+    consent->count++;
+    return fc_mark_set(consent->home, FC_MARK_CONFIRMED, id.b);
+}
+
+enum fc_err fc_roster_confirm(const struct fc_roster *roster, const struct fc_hash *provider,
+                              const struct fc_hash *participant)
+{
+    struct consent consent = {.home = roster->home, .provider = provider};
+    enum fc_err err = fc_impositions_each(roster->replica, participant, record_consent, &consent);
+    return err == FC_OK && consent.count == 0 ? FC_E_MISSING : err;
+}
+
+/* The built-in group needs no consent: governors can read it by admitting anyone. */
+enum fc_err fc_roster_find(struct fc_roster *roster, const struct fc_hash *provider,
+                           const struct fc_restricted_group *group,
+                           const struct fc_hash *participant, enum fc_reader_state *state,
+                           struct fc_key *key)
+{
+    const struct fc_restricted_member *listed = fc_roster_member(group, participant);
+    enum fc_err err = find_row(roster, participant, state, key);
+    if (err != FC_OK || *state != FC_READER_READS ||
+        strcmp(group->name, FC_GROUP_OF_MEMBERS) == 0 ||
+        (listed && fc_key_eq(&listed->reading_key, key)))
+        return err;
+    err = fc_impositions_each(roster->replica, participant, check_consent,
+                              &(struct consent){.home = roster->home, .provider = provider});
+    if (err != FC_OK) {
+        *state = FC_READER_UNCONFIRMED;
+        *key = (struct fc_key){0};
+    }
+    return err == FC_E_DENIED ? FC_OK : err;
 }
 
 struct fc_restricted_member *fc_roster_member(const struct fc_restricted_group *group,
@@ -185,7 +257,7 @@ enum fc_err fc_roster_update(struct fc_roster *roster, const struct fc_hash *pro
         struct fc_restricted_member *member = &group->members[i];
         enum fc_reader_state state;
         struct fc_key key;
-        err = fc_roster_find(roster, &member->participant, &state, &key);
+        err = fc_roster_find(roster, provider, group, &member->participant, &state, &key);
         if (!fc_key_eq(&key, &member->reading_key)) {
             grew = true;
             shrank = shrank || !fc_key_is_zero(&member->reading_key);

@@ -3,6 +3,7 @@
 #define FC_NODE_CONTROL_RESTRICTED_ELIGIBLE_READERS_H
 
 #include "node/formats/restricted/group.h"
+#include "node/state/home/home.h"
 #include "store/core/replica/replica.h"
 
 /* The numbers are part of the response to GROUP. */
@@ -12,8 +13,9 @@ enum fc_reader_state {
     FC_READER_REVOKED = 2,
     FC_READER_EXPIRED = 3,
     FC_READER_CONTESTED = 4,
-    FC_READER_UNKNOWN = 5, /* it has no certificate */
-    FC_READER_PENDING = 6, /* it could read, but the group's entry does not include it yet */
+    FC_READER_UNKNOWN = 5,     /* it has no certificate */
+    FC_READER_PENDING = 6,     /* it could read, but the group's entry does not include it yet */
+    FC_READER_UNCONFIRMED = 7, /* the governors set its keys, and the provider has not agreed */
 };
 const char *fc_reader_state_name(enum fc_reader_state state);
 
@@ -26,18 +28,28 @@ FC_MUST_USE enum fc_err fc_roster_published_key(struct fc_replica *replica,
 FC_MUST_USE enum fc_err fc_roster_fingerprint(struct fc_replica *replica, uint64_t now_ms,
                                               struct fc_hash *out);
 
-/* Reads each participant's key at most once. Set the first two members; the rest starts as zero.
+/* Reads each participant's key at most once. Set the first three members; the rest starts as zero.
  * Valid while the replica does not change. */
 struct fc_roster {
     struct fc_replica *replica;
+    const struct fc_home *home; /* has the provider's confirmations; NULL: there are none */
     uint64_t now_ms;
     struct fc_roster_row *rows;
     size_t count;
 };
 void fc_roster_finish(struct fc_roster *roster);
-/* `key` is zero unless the state is FC_READER_READS. Errors of the store. */
-FC_MUST_USE enum fc_err fc_roster_find(struct fc_roster *roster, const struct fc_hash *participant,
+/* Whether a participant can read a provider's group. `key` is zero unless the state is
+ * FC_READER_READS. In a named group, a member whose keys the governors have set keeps the reading
+ * key that it has there, and gets no other until the provider confirms. Errors of the store. */
+FC_MUST_USE enum fc_err fc_roster_find(struct fc_roster *roster, const struct fc_hash *provider,
+                                       const struct fc_restricted_group *group,
+                                       const struct fc_hash *participant,
                                        enum fc_reader_state *state, struct fc_key *key);
+/* Records that the provider accepts all keys imposed on the participant so far. FC_E_MISSING if
+ * there are none; errors of the store and of writing files. */
+FC_MUST_USE enum fc_err fc_roster_confirm(const struct fc_roster *roster,
+                                          const struct fc_hash *provider,
+                                          const struct fc_hash *participant);
 
 enum fc_roster_change {
     FC_ROSTER_SAME,

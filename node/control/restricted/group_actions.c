@@ -186,6 +186,29 @@ static enum fc_err discard(struct fc_group_rewrite *rewrite)
     return err == FC_E_CLOSED || err == FC_E_MISSING ? FC_OK : err;
 }
 
+/* The provider has checked one reading key, so it must still be the published one. */
+static enum fc_err confirm_member(struct fc_group_rewrite *rewrite)
+{
+    const struct fc_audience *audience = &rewrite->request->audience;
+    struct fc_group_owner *owner = &rewrite->owner;
+    struct fc_key published;
+    if (audience->member_count != 1 || !rewrite->roster.home)
+        return FC_E_ARG;
+    if (fc_roster_published_key(rewrite->roster.replica, audience->members, &published) != FC_OK ||
+        !fc_key_eq(&published, &audience->reading_key)) {
+        return fc_group_owner_fail(owner, FC_E_DENIED,
+                                   "that is not the reading key that the member has published, as "
+                                   "far as this node knows; nothing was confirmed");
+    }
+    enum fc_err err = fc_roster_confirm(&rewrite->roster, &owner->participant, audience->members);
+    owner->context.checks = NULL; /* they do not cover confirmations */
+    return err == FC_E_MISSING
+               ? fc_group_owner_fail(owner, FC_E_ARG,
+                                     "the governors have not set this member's keys, so there is "
+                                     "nothing to confirm")
+               : err;
+}
+
 enum fc_err fc_rewrite_action(struct fc_group_rewrite *rewrite)
 {
     const struct fc_audience *audience = &rewrite->request->audience;
@@ -197,6 +220,8 @@ enum fc_err fc_rewrite_action(struct fc_group_rewrite *rewrite)
     enum fc_err err = fc_group_owner_require(&rewrite->owner);
     if (err != FC_OK || audience->action == FC_GROUP_REFRESH)
         return err;
+    if (audience->action == FC_GROUP_CONFIRM)
+        return confirm_member(rewrite);
     if (audience->action == FC_GROUP_READING_KEY)
         return publish_reading_key(rewrite);
     if (audience->action == FC_GROUP_DELETE)

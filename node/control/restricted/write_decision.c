@@ -3,6 +3,7 @@
 #include <stdlib.h>
 
 #include "node/control/restricted/rewrite.h"
+#include "node/state/home/foreign_heads.h"
 
 void fc_encrypted_batch_finish(struct fc_encrypted_batch *batch)
 {
@@ -60,6 +61,12 @@ static enum fc_err check_request(struct fc_group_rewrite *rewrite)
         (audience->action == FC_GROUP_PUBLISH ? FC_ASKER_PUBLISHER : FC_ASKER_OWNER)) {
         return fc_group_owner_fail(&rewrite->owner, FC_E_DENIED,
                                    "you may not publish for this participant");
+    }
+    const struct fc_group_context *context = &rewrite->owner.context;
+    if (fc_foreign_heads_block(context->home, context->replica, &request->author->participant)) {
+        return fc_group_owner_fail(&rewrite->owner, FC_E_DENIED,
+                                   "the feed's last versions were signed with a key that the "
+                                   "governors set: " FC_FOREIGN_HEADS_REMEDY);
     }
     enum fc_err err = FC_OK;
     for (uint32_t i = 0; i < request->author->op_count && err == FC_OK; i++) {
@@ -142,7 +149,7 @@ enum fc_err fc_write_decide(const struct fc_group_context *context,
     struct fc_group_rewrite rewrite = {
         .request = request,
         .out = out,
-        .roster = {.replica = context->replica, .now_ms = context->now_ms},
+        .roster = {.replica = context->replica, .home = context->home, .now_ms = context->now_ms},
         .ops_max = ops_max_of(context->replica, participant),
     };
     *out = (struct fc_encrypted_batch){0};

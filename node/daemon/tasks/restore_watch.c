@@ -4,9 +4,11 @@
 #include <stdlib.h>
 
 #include "net/core/survey.h"
+#include "node/state/home/foreign_heads.h"
 #include "node/state/home/keyfile.h"
 #include "node/state/home/restored.h"
 #include "store/core/ledger/feed_restart.h"
+#include "store/core/ledger/imposed.h"
 
 enum {
     CHECK_US = 100 * 1000,
@@ -55,7 +57,12 @@ static void check_key(const struct fc_restore_watch *watch, const char *name)
     if (fc_home_key_read(watch->service->home, "feed", name, &key) == FC_OK)
         standing =
             fc_ledger_replaced_key(fc_replica_ledger(watch->service->replica), &key.public_key);
-    if (standing)
+    if (standing && fc_ledger_imposes(fc_replica_ledger(watch->service->replica), standing))
+        fc_log_say(watch->log, FC_LOG_WARNING,
+                   "stopped signing with keys/feed-%s.key: the governors gave the feed of %.*s to "
+                   "another key; " FC_FOREIGN_HEADS_REMEDY,
+                   name, (int)standing->name.len, (const char *)standing->name.data);
+    else if (standing)
         fc_log_say(watch->log, FC_LOG_WARNING,
                    "stopped signing with keys/feed-%s.key: %.*s replaced it with the recovery key "
                    "(incarnation %u), and versions that it signed after number %" PRIu64

@@ -322,16 +322,30 @@ static void add_group(void *json, struct fc_span name)
     fc_json_span(json, NULL, name);
 }
 
-struct keyless_counts {
+struct member_counts {
     struct fc_http_call *call;
     const struct fc_hash *provider;
     struct fc_json *json;
+    enum fc_reader_state state;
 };
 
-static void add_keyless_count(void *ctx, struct fc_span name)
+static void add_member_count(void *ctx, struct fc_span name)
 {
-    const struct keyless_counts *counts = ctx;
-    fc_json_uint(counts->json, NULL, fc_http_count_keyless(counts->call, counts->provider, name));
+    const struct member_counts *counts = ctx;
+    fc_json_uint(counts->json, NULL,
+                 fc_http_count_members(counts->call, counts->provider, name, counts->state));
+}
+
+/* Writes an array with each group's number of members in that state. */
+static enum fc_err put_member_counts(struct fc_http_call *call, struct fc_own_feed *feed,
+                                     struct fc_json *json, const char *name,
+                                     enum fc_reader_state state)
+{
+    fc_json_array(json, name);
+    const enum fc_err err = fc_own_feed_groups(
+        feed, add_member_count, &(struct member_counts){call, &feed->participant, json, state});
+    fc_json_end(json);
+    return err;
 }
 
 void fc_offers_get_groups(struct fc_http_call *call)
@@ -345,11 +359,10 @@ void fc_offers_get_groups(struct fc_http_call *call)
     fc_json_array(json, "groups");
     enum fc_err err = fc_own_feed_groups(&feed, add_group, json);
     fc_json_end(json);
-    fc_json_array(json, FC_GROUP_KEYLESS_FIELD);
     if (err == FC_OK)
-        err = fc_own_feed_groups(&feed, add_keyless_count,
-                                 &(struct keyless_counts){call, &feed.participant, json});
-    fc_json_end(json);
+        err = put_member_counts(call, &feed, json, FC_GROUP_KEYLESS_FIELD, FC_READER_NO_KEY);
+    if (err == FC_OK)
+        err = put_member_counts(call, &feed, json, "members_unconfirmed", FC_READER_UNCONFIRMED);
     fc_json_end(json);
     fc_api_reply_json(call, json, err, "the groups cannot be read");
 }

@@ -3,8 +3,8 @@
 #include "node/control/rpc/service.h"
 #include "node/http/server/inside.h"
 
-uint32_t fc_http_count_keyless(struct fc_http_call *call, const struct fc_hash *provider,
-                               struct fc_span group)
+uint32_t fc_http_count_members(struct fc_http_call *call, const struct fc_hash *provider,
+                               struct fc_span group, enum fc_reader_state state)
 {
     if (group.len == 0)
         return 0;
@@ -22,7 +22,7 @@ uint32_t fc_http_count_keyless(struct fc_http_call *call, const struct fc_hash *
             FC_OK &&
         fc_service_read(fc_buf_span(&response), &code, &text, &body) == FC_OK && code == FC_OK) {
         fc_unpack_init(&in, body);
-        count = fc_group_members_count_keyless(&in);
+        count = fc_group_members_count(&in, state);
     }
     fc_buf_finish(&arguments);
     fc_buf_finish(&request);
@@ -34,7 +34,13 @@ uint32_t fc_http_warn_of_keyless(struct fc_http_call *call, const struct fc_hash
                                  const char *group)
 {
     char text[FC_GROUP_KEYLESS_TEXT_BYTES];
-    const uint32_t count = fc_http_count_keyless(call, provider, fc_span_str(group));
+    const uint32_t unconfirmed =
+        fc_http_count_members(call, provider, fc_span_str(group), FC_READER_UNCONFIRMED);
+    if (unconfirmed > 0)
+        fc_http_prepend_note(call,
+                             fc_span_str(fc_group_members_unconfirmed_text(unconfirmed, text)));
+    const uint32_t count =
+        fc_http_count_members(call, provider, fc_span_str(group), FC_READER_NO_KEY);
     if (count > 0)
         fc_http_prepend_note(call, fc_span_str(fc_group_members_keyless_text(count, text)));
     return count;

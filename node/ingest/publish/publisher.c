@@ -298,7 +298,13 @@ static void note_keyless_members(struct fc_publisher *publisher, const char *gro
     fc_group_members_pack_request(&publisher->participant, fc_span_str(group), &arguments);
     if (fc_client_call(publisher->client, FC_VERB_GROUP, &arguments, &in) != FC_OK)
         return;
-    publisher->keyless_members = fc_group_members_count_keyless(&in);
+    struct fc_unpack again = in;
+    const uint32_t unconfirmed = fc_group_members_count(&again, FC_READER_UNCONFIRMED);
+    if (unconfirmed > 0) {
+        fc_report_note(&publisher->reporter, "%s; see fedcat group show %s",
+                       fc_group_members_unconfirmed_text(unconfirmed, text), group);
+    }
+    publisher->keyless_members = fc_group_members_count(&in, FC_READER_NO_KEY);
     if (publisher->keyless_members > 0) {
         fc_report_note(&publisher->reporter, "%s; see fedcat group show %s",
                        fc_group_members_keyless_text(publisher->keyless_members, text), group);

@@ -137,8 +137,7 @@ static enum fc_err resume(struct fc_replica *replica, const struct fc_hash *part
     uint16_t incarnation = owner.certificate->certificate.incarnation;
     if (last->serial == 0 || fc_version_incarnation(last->version) < incarnation) {
         /* Nothing of the standing incarnation was signed: the feed must hold none of it. */
-        bool none = feed.version == 0 || fc_version_incarnation(feed.version) < incarnation;
-        return none ? FC_OK : FC_E_COUNTER;
+        return fc_version_incarnation(feed.version) != incarnation ? FC_OK : FC_E_COUNTER;
     }
     if (!fc_hash_eq(&last->participant, participant))
         return FC_E_COUNTER;

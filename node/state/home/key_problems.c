@@ -4,7 +4,9 @@
 #include <string.h>
 
 #include "node/state/home/counter.h"
+#include "node/state/home/foreign_heads.h"
 #include "node/state/home/keyfile.h"
+#include "store/core/ledger/imposed.h"
 #include "store/util/sorted.h"
 
 static const struct {
@@ -27,6 +29,8 @@ static const struct {
                                    "peers to send them, or replace the key with fedcat recover"},
     [FC_KEY_REASON_SEALED] = {"sealed", "the key is passphrase-protected, so the node signs no "
                                         "heartbeats or checkpoints, and publish asks for it"},
+    [FC_KEY_REASON_IMPOSED] =
+        {"imposed", "the governors gave the feed to another key; " FC_FOREIGN_HEADS_REMEDY},
 };
 
 const char *fc_key_reason_name(enum fc_key_reason reason)
@@ -87,7 +91,7 @@ static enum fc_key_reason compare_with_feed(struct fc_replica *replica,
     if (fc_replica_highest_head(replica, &owner->id, &stored, &hash) != FC_OK)
         stored = 0;
     if (last->serial == 0 || fc_version_incarnation(last->version) < incarnation) {
-        bool unused = stored == 0 || fc_version_incarnation(stored) < incarnation;
+        bool unused = fc_version_incarnation(stored) != incarnation;
         return unused ? FC_KEY_REASON_NONE : FC_KEY_REASON_COUNTER_BEHIND;
     }
     if (stored > last->version || (stored == last->version && !fc_hash_eq(&hash, &last->head_hash)))
@@ -97,15 +101,23 @@ static enum fc_key_reason compare_with_feed(struct fc_replica *replica,
     return behind ? FC_KEY_REASON_FEED_BEHIND : FC_KEY_REASON_NONE;
 }
 
-static enum fc_key_reason diagnose(struct fc_replica *replica, const struct local_key *local)
+static enum fc_key_reason diagnose(const struct fc_home *home, struct fc_replica *replica,
+                                   const struct local_key *local)
 {
     struct fc_counter_state last;
     if (fc_key_is_zero(&local->key))
         return FC_KEY_REASON_UNREADABLE;
     if (!local->owner.certificate)
         return FC_KEY_REASON_NONE;
-    if (!local->current)
-        return local->successor_here ? FC_KEY_REASON_NONE : FC_KEY_REASON_REPLACED;
+    if (!local->current && local->successor_here)
+        return FC_KEY_REASON_NONE;
+    if (!local->current) {
+        const struct fc_certificate *standing = &local->owner.certificate->certificate;
+        return fc_ledger_imposes(fc_replica_ledger(replica), standing) ? FC_KEY_REASON_IMPOSED
+                                                                       : FC_KEY_REASON_REPLACED;
+    }
+    if (fc_foreign_heads_block(home, replica, &local->owner.id))
+        return FC_KEY_REASON_IMPOSED;
     if (local->owner.contested)
         return FC_KEY_REASON_CONTESTED;
     if (!fc_counter_peek(local->path, &local->key, &last))
@@ -148,7 +160,7 @@ enum fc_err fc_key_problems_each(const struct fc_home *home, struct fc_replica *
         qsort(keys, count, sizeof *keys, compare_indexes);
     }
     for (size_t i = 0; i < count && err == FC_OK; i++) {
-        struct fc_key_problem problem = {.reason = diagnose(replica, &keys[i]),
+        struct fc_key_problem problem = {.reason = diagnose(home, replica, &keys[i]),
                                          .key_name = names[i],
                                          .participant = keys[i].owner.id};
         if (keys[i].owner.certificate)

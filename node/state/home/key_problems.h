@@ -16,8 +16,9 @@ enum fc_key_reason {
     FC_KEY_REASON_COUNTER_BEHIND,
     FC_KEY_REASON_FEED_BEHIND,
     FC_KEY_REASON_SEALED,
+    FC_KEY_REASON_IMPOSED,
 };
-enum { FC_KEY_REASON_COUNT = FC_KEY_REASON_SEALED + 1 };
+enum { FC_KEY_REASON_COUNT = FC_KEY_REASON_IMPOSED + 1 };
 /* The name in JSON and metrics, such as "no_counter". */
 const char *fc_key_reason_name(enum fc_key_reason reason);
 /* The cause and the remedy, for people. */

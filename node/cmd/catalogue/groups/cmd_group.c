@@ -18,16 +18,25 @@ struct input {
     char **arguments; /* the group, then members */
     int argument_count;
     enum verb verb;
+    const char *reading_key;
     bool all;
 };
 
 static const struct fc_option options[] = {
     {"all", 0, NULL, "With confirm: for every participant on this node that waits for it",
      FC_FLAG(all)},
+    {"reading-key", 0, "KEY",
+     "With confirm MEMBER: its reading key, obtained from the member through another channel",
+     FC_TEXT(reading_key)},
     FC_PUBLISHER_OPTIONS,
     FC_ARGUMENT(word, NULL),
     FC_ARGUMENTS(arguments, argument_count, NULL),
     {0}};
+
+static bool confirms_member(const struct input *input)
+{
+    return input->verb == CONFIRM && input->argument_count > 0;
+}
 
 static void check(struct argp_state *state)
 {
@@ -40,7 +49,7 @@ static void check(struct argp_state *state)
                  {2, true, "remove NAME MEMBER..."},
                  {1, false, "delete NAME"},
                  {0, false, "refresh"},
-                 {0, false, "confirm"},
+                 {0, true, "confirm [MEMBER]"},
                  {0, false, "list"},
                  {1, false, "show NAME"}};
     struct input *input = state->input;
@@ -48,10 +57,20 @@ static void check(struct argp_state *state)
     while (input->verb < SHOW && strcmp(input->word, verbs[input->verb]) != 0)
         input->verb++;
     int more = input->argument_count - forms[input->verb].least;
-    if (more < 0 || (more > 0 && !forms[input->verb].takes_members))
+    if (more < 0 || (more > 0 && !forms[input->verb].takes_members) ||
+        (input->verb == CONFIRM && more > 1))
         argp_error(state, "expected %s", forms[input->verb].usage);
-    if (input->all && (input->verb != CONFIRM || input->key.as || input->key.key_file))
-        argp_error(state, "--all is only valid with confirm, and without --as or --key");
+    if (input->all && (input->verb != CONFIRM || more > 0 || input->key.as || input->key.key_file))
+        argp_error(state, "--all is only valid with confirm, and without a member, --as or --key");
+    if (input->reading_key && !confirms_member(input))
+        argp_error(state, "--reading-key is only valid with confirm MEMBER");
+    if (!input->reading_key && confirms_member(input))
+        argp_error(state,
+                   "confirm MEMBER needs --reading-key, because the published key may be the "
+                   "governors'. Ask the member for the one that fedcat reading-key list "
+                   "shows on its node");
+    if (input->verb == CONFIRM)
+        return;
     struct fc_span name = fc_span_str(input->argument_count > 0 ? input->arguments[0] : "");
     if (name.len > FC_RESTRICTED_NAME_BYTES_MAX || !fc_utf8_valid(name)) {
         argp_error(state, "a group's name has at most %d bytes of UTF-8",
@@ -128,6 +147,32 @@ static enum fc_exit refresh(struct fc_cli *cli, struct fc_publisher *publisher)
     return status;
 }
 
+/* Accepts the keys that the governors have set for a member. */
+static enum fc_exit confirm_member(struct fc_cli *cli, struct fc_publisher *publisher,
+                                   const struct input *input)
+{
+    struct fc_hash member;
+    struct fc_audience audience = {
+        .action = FC_GROUP_CONFIRM, .members = &member, .member_count = 1};
+    uint64_t deltas;
+    bool has_signed;
+    if (fc_client_find_participant(cli, publisher->client, input->arguments[0], &member) != FC_OK)
+        return cli->status;
+    if (fc_cli_key(input->reading_key, &audience.reading_key) != FC_OK) {
+        fc_cli_warn(cli, "--reading-key: expected the 64 digits that fedcat reading-key list shows "
+                         "on the member's node");
+        return FC_EXIT_USAGE;
+    }
+    enum fc_exit status = fc_provider_send(cli, publisher, &audience, &has_signed);
+    if (status == FC_EXIT_OK)
+        status = fc_provider_repeat(cli, publisher, FC_GROUP_REFRESH, &deltas);
+    if (status == FC_EXIT_OK)
+        fc_cli_note(cli, "participant %.12s%s reads the groups that it is in with the key %s",
+                    fc_hex_of(&member), fc_client_name(publisher->client, &member).text,
+                    fc_hex_of(&audience.reading_key));
+    return status;
+}
+
 /* Nobody can confirm members that the node cannot show. */
 static enum fc_exit confirm(struct fc_cli *cli, struct fc_client *client,
                             const struct fc_hash *provider)
@@ -165,7 +210,7 @@ static enum fc_exit work(struct fc_cli *cli, struct fc_client *client, void *ctx
     struct fc_hash provider;
     if (input->all)
         return confirm_all(cli, client);
-    if (input->verb >= CONFIRM) {
+    if (input->verb >= CONFIRM && !confirms_member(input)) {
         enum fc_exit status = fc_provider_find(cli, client, &input->key, &provider);
         if (status != FC_EXIT_OK || input->verb == CONFIRM)
             return status == FC_EXIT_OK ? confirm(cli, client, &provider) : status;
@@ -175,8 +220,13 @@ static enum fc_exit work(struct fc_cli *cli, struct fc_client *client, void *ctx
     }
     if (fc_publisher_open(cli, client, &input->key, &publisher) != FC_OK)
         return cli->status;
-    enum fc_exit status =
-        input->verb == REFRESH ? refresh(cli, &publisher) : change(cli, &publisher, input);
+    enum fc_exit status;
+    if (input->verb == REFRESH)
+        status = refresh(cli, &publisher);
+    else if (input->verb == CONFIRM)
+        status = confirm_member(cli, &publisher, input);
+    else
+        status = change(cli, &publisher, input);
     fc_publisher_close(&publisher);
     return status;
 }
@@ -185,7 +235,7 @@ const struct fc_command fc_command_group = {
     .name = "group",
     .args =
         "new NAME [MEMBER...] | add NAME MEMBER... | remove NAME MEMBER... | list | show NAME | "
-        "delete NAME | refresh | confirm",
+        "delete NAME | refresh | confirm [MEMBER]",
     .summary = "Manage the groups that can read your restricted offers",
     .help =
         "A MEMBER is a participant's name, id or id prefix. It can read once it has a reading "
@@ -193,7 +243,10 @@ const struct fc_command fc_command_group = {
         "member that is removed, revoked or expired keeps what it could read, and reads nothing "
         "that is published afterwards. refresh applies such changes now; a running node does "
         "that by itself if it can sign. confirm lists the members and lets restricted publishing "
-        "go on after a recovery that may have lost a removal. A group has at most 4,096 members.",
+        "go on after a recovery that may have lost a removal. confirm MEMBER lets a member read "
+        "again after "
+        "the governors have set its keys; ask the member for its reading key first. A group has at "
+        "most 4,096 members.",
     .example = "fedcat group new partners \"Nimbus Cloud\" 3fa85f64",
     .options = options,
     .check = check,

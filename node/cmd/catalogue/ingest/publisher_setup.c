@@ -11,6 +11,7 @@
 #include "node/os/clock.h"
 #include "node/state/config/config.h"
 #include "node/state/home/certificate_expiry.h"
+#include "node/state/home/foreign_heads.h"
 #include "node/state/home/keyfile.h"
 #include "store/rdf/graph/diagnostics.h"
 
@@ -199,6 +200,12 @@ static bool explain_replaced(const struct fc_cli *cli, const struct fc_publisher
         fc_message_certificate(&now, &standing) != FC_OK || standing.incarnation == 1 ||
         fc_key_eq(&standing.feed_key, &former.key))
         return false;
+    if (now.imposed.is_current) {
+        fc_cli_warn(cli,
+                    "the governors gave the feed of %.*s to another key: " FC_FOREIGN_HEADS_REMEDY,
+                    (int)standing.name.len, (const char *)standing.name.data);
+        return true;
+    }
     fc_cli_warn(cli,
                 "this feed key of %.*s was replaced with the recovery key and no longer signs: "
                 "publish on the node that took over, or run fedcat takeover here",

@@ -9,6 +9,7 @@
 #include "node/cmd/node/setup/new_node.h"
 #include "node/state/home/counter.h"
 #include "store/core/ledger/feed_restart.h"
+#include "store/core/ledger/numbers.h"
 #include "store/util/os/file.h"
 
 enum { RECOVERIES_PER_CERTIFICATE = 64 }; /* docs/reference/protocol.md, 11.5.3 */
@@ -48,7 +49,9 @@ static bool has_unsettled_key(const struct fc_ledger *ledger, const struct fc_ce
         const struct fc_held *held = fc_ledger_record_at(ledger, i);
         const struct fc_certificate *other = &held->certificate;
         if (held->record.type == FC_RECORD_CERTIFICATE && other->g > line->g &&
-            other->incarnation > incarnation && fc_hash_eq(&other->participant, &line->participant))
+            other->incarnation > incarnation &&
+            fc_hash_eq(&other->participant, &line->participant) &&
+            fc_ledger_may_yet_count(ledger, held))
             return true;
     }
     return false;

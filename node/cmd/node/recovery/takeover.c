@@ -15,6 +15,7 @@
 #include "node/cmd/review/quorum/governance.h"
 #include "node/control/cli/key_report.h"
 #include "node/os/terminal.h"
+#include "node/state/home/foreign_heads.h"
 #include "node/state/home/marks.h"
 #include "node/state/home/restored.h"
 #include "node/state/restricted/reading_keys.h"
@@ -319,7 +320,12 @@ static enum fc_exit take_feeds(struct session *session)
     for (size_t i = 0; i < takeover->owners->count; i++) {
         const struct fc_owner *owner = &takeover->owners->list[i];
         const struct fc_publisher_options key = {.as = owner->name};
-        enum fc_exit one = take_feed(session, owner);
+        const enum fc_err err =
+            takeover->stolen
+                ? fc_foreign_heads_adopt(&session->cli->home, session->ledger, &owner->id)
+                : FC_OK;
+        enum fc_exit one = err == FC_OK ? take_feed(session, owner)
+                                        : fc_cli_fail(session->cli, err, "cannot write to marks/");
         taken += one == FC_EXIT_OK;
         if (one == FC_EXIT_OK && (takeover->stolen || is_reading_key_outdated(session, owner)))
             one = fc_groups_withdraw_key(session->cli, session->client, &owner->id, &key);

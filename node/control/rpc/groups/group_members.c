@@ -26,18 +26,18 @@ struct fc_group_member fc_group_members_next(struct fc_unpack *in)
     fc_unpack_array(in, 3, 3);
     member.id = fc_message_get_hash(in);
     member.name = fc_unpack_str(in, FC_TEXT_BYTES_MAX);
-    member.state = (enum fc_reader_state)fc_unpack_uint(in, FC_READER_PENDING);
+    member.state = (enum fc_reader_state)fc_unpack_uint(in, FC_READER_UNCONFIRMED);
     return member;
 }
 
-uint32_t fc_group_members_count_keyless(struct fc_unpack *in)
+uint32_t fc_group_members_count(struct fc_unpack *in, enum fc_reader_state state)
 {
     uint64_t key_count;
-    uint32_t keyless = 0;
+    uint32_t count = 0;
     for (uint32_t left = fc_group_members_begin(in, &key_count); left > 0 && in->err == FC_OK;
          left--)
-        keyless += fc_group_members_next(in).state == FC_READER_NO_KEY;
-    return keyless;
+        count += fc_group_members_next(in).state == state;
+    return count;
 }
 
 char *fc_group_members_keyless_text(uint32_t count, char out[FC_GROUP_KEYLESS_TEXT_BYTES])
@@ -46,6 +46,15 @@ char *fc_group_members_keyless_text(uint32_t count, char out[FC_GROUP_KEYLESS_TE
                    "%" PRIu32 " %s of the group cannot read its offers yet, because %s no reading "
                    "key",
                    count, count == 1 ? "member" : "members", count == 1 ? "it has" : "they have");
+    return out;
+}
+
+char *fc_group_members_unconfirmed_text(uint32_t count, char out[FC_GROUP_KEYLESS_TEXT_BYTES])
+{
+    (void)snprintf(out, FC_GROUP_KEYLESS_TEXT_BYTES,
+                   "%" PRIu32 " %s of the group cannot read its offers until you confirm the keys "
+                   "that the governors have set",
+                   count, count == 1 ? "member" : "members");
     return out;
 }
 

@@ -257,14 +257,15 @@ enum fc_err fc_service_groups(struct fc_call *call)
 }
 
 /* Appends [id, name, state]. */
-static enum fc_err put_member(struct fc_roster *roster, const struct fc_restricted_group *group,
-                              const struct fc_hash *id, struct fc_buf *out)
+static enum fc_err put_member(struct fc_roster *roster, const struct fc_hash *provider,
+                              const struct fc_restricted_group *group, const struct fc_hash *id,
+                              struct fc_buf *out)
 {
     const struct fc_restricted_member *listed = fc_roster_member(group, id);
     struct fc_participant member;
     enum fc_reader_state state;
     struct fc_key key;
-    enum fc_err err = fc_roster_find(roster, id, &state, &key);
+    enum fc_err err = fc_roster_find(roster, provider, group, id, &state, &key);
     if (state == FC_READER_READS && group->key_count > 0 &&
         (!listed || !fc_key_eq(&listed->reading_key, &key))) {
         state = FC_READER_PENDING;
@@ -281,7 +282,8 @@ static enum fc_err put_members(struct fc_call *call, const struct fc_hash *provi
                                const struct fc_restricted_group *group, bool is_built_in)
 {
     const struct fc_ledger *ledger = fc_replica_ledger(call->replica);
-    struct fc_roster roster = {.replica = call->replica, .now_ms = call->now_ms};
+    struct fc_roster roster = {
+        .replica = call->replica, .home = call->service->home, .now_ms = call->now_ms};
     struct fc_buf items = {0};
     uint32_t count = 0;
     enum fc_err err = FC_OK;
@@ -293,7 +295,7 @@ static enum fc_err put_members(struct fc_call *call, const struct fc_hash *provi
         else
             member.id = group->members[i].participant;
         if (!member.revocation && !fc_hash_eq(&member.id, provider)) {
-            err = put_member(&roster, group, &member.id, &items);
+            err = put_member(&roster, provider, group, &member.id, &items);
             count++;
         }
     }
@@ -318,6 +320,7 @@ enum fc_err fc_service_group(struct fc_call *call)
     if (err == FC_OK)
         err = name ? fc_group_owner_load_named(&owner, name, &group, &is_stale) : FC_E_NOMEM;
     if (err == FC_E_ARG && is_built_in) { /* it has not been used yet */
+        (void)snprintf(group.name, sizeof group.name, "%s", name);
         call->text[0] = '\0';
         err = FC_OK;
     }

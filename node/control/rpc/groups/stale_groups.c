@@ -72,8 +72,9 @@ static enum fc_err examine(struct survey *survey, const struct fc_hash *particip
 
 enum fc_err fc_service_stale_groups(struct fc_call *call)
 {
-    struct survey survey = {.call = call,
-                            .roster = {.replica = call->replica, .now_ms = call->now_ms}};
+    struct survey survey = {
+        .call = call,
+        .roster = {.replica = call->replica, .home = call->service->home, .now_ms = call->now_ms}};
     enum fc_err err = fc_call_ready(call);
     if (err == FC_OK && call->service->home)
         err = fc_group_indexes(call->replica, add_provider, &survey.providers);
