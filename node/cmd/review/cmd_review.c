@@ -19,6 +19,7 @@
 #include "node/os/terminal.h"
 #include "node/state/pending/contacts.h"
 #include "node/state/pending/outbox.h"
+#include "store/core/ledger/imposed.h"
 #include "store/core/ledger/lapse.h"
 #include "store/core/ledger/preview.h"
 #include "store/core/proof/proof.h"
@@ -406,7 +407,7 @@ static const char *takedown_action(const struct fc_takedown *takedown)
                                           [FC_RULE_SECTION] = "section",
                                           [FC_RULE_UNKNOWN] = "rule"};
     struct fc_rule rule;
-    return fc_rule_read(takedown->reason, &rule) ? actions[rule.kind] : "takedown";
+    return fc_rule_shown(takedown, &rule) ? actions[rule.kind] : "takedown";
 }
 
 /* Writes what signing would do, and to which member. */
@@ -422,6 +423,9 @@ static void put_action(struct fc_json *json, const struct fc_ledger *ledger,
         fc_certificate_parse(record, &certificate) == FC_OK) {
         action = item->readmits ? "readmit" : certificate.g > 1 ? "renew" : "admit";
         put_participant(json, ledger, &certificate.participant);
+        const enum fc_imposed imposed = fc_ledger_imposes(ledger, &certificate);
+        if (imposed != FC_IMPOSED_NOTHING)
+            fc_json_text(json, "imposed_keys", fc_imposed_name(imposed));
     } else if (record->type == FC_RECORD_REVOCATION &&
                fc_revocation_parse(record, &revocation) == FC_OK) {
         action = revocation.mode == FC_REVOKE_REMOVE ? "remove" : "freeze";

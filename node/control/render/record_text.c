@@ -239,7 +239,7 @@ static void show_takedown(const struct shown *at, const struct fc_takedown *take
 {
     struct fc_takedown plain = *takedown;
     struct fc_rule rule;
-    bool is_rule = fc_rule_read(takedown->reason, &rule);
+    bool is_rule = fc_rule_shown(takedown, &rule);
     plain.reason = rule.reason;
     show_fields(at, fc_record_layout(FC_RECORD_TAKEDOWN), &plain);
     if (is_rule) {
@@ -467,7 +467,7 @@ static void governed_line(char out[FC_RECORD_LINE_BYTES], enum fc_record_type ty
     const char *title = layout->title ? layout->title : fc_record_type_name(type);
     char hex[17], word[32] = "";
     struct fc_rule rule;
-    if (type == FC_RECORD_TAKEDOWN && fc_rule_read(body->takedown.reason, &rule) &&
+    if (type == FC_RECORD_TAKEDOWN && fc_rule_shown(&body->takedown, &rule) &&
         rule.kind != FC_RULE_BLOCK)
         title = rule.kind == FC_RULE_LIFT ? "lift of a block on a key" : "rule";
     bool on;
@@ -515,7 +515,7 @@ static void body_line(char out[FC_RECORD_LINE_BYTES], enum fc_record_type type,
         governed_line(out, type, body);
         return;
     case FC_RECORD_DESCRIPTOR:
-        what = "descriptor of node";
+        what = body->descriptor.retired ? "descriptor of retired node" : "descriptor of node";
         id = body->descriptor.node_key.b;
         if (fc_cut_off_is(&body->descriptor)) {
             what = "cut-off for the older feed keys of";

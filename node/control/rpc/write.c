@@ -163,6 +163,10 @@ enum fc_err fc_service_submit_record(struct fc_call *call)
     }
     if (err == FC_OK)
         fc_outbox_add(call->service->home, &record);
+    if (err == FC_OK && record.type == FC_RECORD_CHARTER)
+        err = fc_early_lists_store(&call->service->early_lists, call->replica);
+    if (err == FC_E_UNKNOWN && record.type == FC_RECORD_CARRY)
+        err = fc_early_lists_add(&call->service->early_lists, bytes, call->now_ms);
     if (err == FC_OK || err == FC_E_KNOWN) {
         fc_pack_array(&call->body, 2);
         fc_message_put_hash(&call->body, &record.hash);
@@ -438,9 +442,11 @@ enum fc_err fc_service_takedown_local(struct fc_call *call)
 enum fc_err fc_service_pin(struct fc_call *call)
 {
     struct fc_hash charter = fc_message_get_hash(&call->in);
+    const bool when_held = call->arguments > 1 && fc_unpack_uint(&call->in, 1) == 1;
     enum fc_err err = fc_call_ready(call);
     if (err == FC_OK)
-        err = fc_replica_pin(call->replica, &charter);
+        err = when_held ? fc_replica_pin_when_held(call->replica, &charter)
+                        : fc_replica_pin(call->replica, &charter);
     if (err == FC_OK) {
         call->service->changed = true;
         fc_pack_array(&call->body, 0);

@@ -54,7 +54,7 @@ static void print_preview(struct fc_client *client, const struct fc_takedown *ta
 {
     struct preview preview = {.out = out};
     struct fc_rule rule;
-    fc_rule_read(takedown->reason, &rule);
+    fc_rule_shown(takedown, &rule);
     bool on;
     if (fc_privacy_rule_is(takedown, &on)) {
         fputs(on ? "    this makes the federation private: nodes will require a sign-in for all "
@@ -135,7 +135,7 @@ void fc_entry_preview_json(const struct fc_cli *cli, const struct fc_record *rec
     struct fc_buf content = {0};
     if (record->type != FC_RECORD_TAKEDOWN || fc_takedown_parse(record, &takedown) != FC_OK)
         return;
-    fc_rule_read(takedown.reason, &rule);
+    fc_rule_shown(&takedown, &rule);
     struct json_preview preview = {json, &takedown, rule.kind == FC_RULE_LIFT, false};
     struct fc_client *client = open_client(&own);
     enum fc_err err = FC_E_MISSING;

@@ -74,6 +74,26 @@ static enum fc_err keep(void *ctx, uint64_t index, const struct fc_record *recor
     return fc_buf_check(bytes);
 }
 
+/* They come first, so that no flood of rivals keeps them out. */
+static enum fc_err add_chain(struct fc_client *client, struct fc_ledger *ledger)
+{
+    struct fc_buf charter = {0};
+    enum fc_err err = FC_OK;
+    for (uint64_t version = 1; err == FC_OK; version++) {
+        struct fc_record record;
+        struct fc_ledger_change change = {0};
+        fc_buf_clear(&charter);
+        err = fc_client_charter(client, version, &charter, NULL);
+        if (err == FC_OK)
+            err = fc_record_parse(fc_buf_span(&charter), &record);
+        if (err == FC_OK)
+            err = fc_ledger_add(ledger, &record, &change);
+        fc_buf_finish(&change.evidence);
+    }
+    fc_buf_finish(&charter);
+    return err == FC_E_NOMEM ? err : FC_OK;
+}
+
 /* What this node's operators settled between rival charters shows in the one in force there. */
 static enum fc_err follow_pins(struct fc_client *client, struct fc_ledger *ledger)
 {
@@ -113,9 +133,15 @@ enum fc_exit fc_governance_from(struct fc_cli *cli, struct fc_client *client,
     if (err == FC_OK)
         err = fc_ledger_create(&first.hash, fc_verifier_plain(), ledger);
     if (err == FC_OK)
-        err = fill(*ledger, &file);
+        err = add_chain(client, *ledger);
     if (err == FC_OK)
+        err = fill(*ledger, &file);
+    bool disputed = false;
+    if (err == FC_OK && fc_ledger_charter(*ledger, &disputed) && disputed) {
         err = follow_pins(client, *ledger);
+        if (err == FC_OK) /* records that did not count may have found no room */
+            err = fill(*ledger, &file);
+    }
     if (err != FC_OK) {
         status = fc_client_fail(cli, client, err, "cannot read this node's records");
         fc_ledger_destroy(*ledger);
@@ -182,6 +208,15 @@ static enum fc_exit submit_one(struct fc_cli *cli, struct fc_client *client, str
     return err == FC_OK || err == FC_E_KNOWN ? FC_EXIT_OK : fc_client_fail(cli, client, err, line);
 }
 
+/* A list waits for its charter only in the node's memory, where strangers' lists can displace it. */
+static void repeat_carry_list(struct fc_client *client, struct fc_span previous)
+{
+    struct fc_record record;
+    struct fc_hash hash;
+    if (fc_record_parse(previous, &record) == FC_OK && record.type == FC_RECORD_CARRY)
+        (void)!fc_client_submit_record(client, previous, &hash);
+}
+
 enum fc_exit fc_governance_submit(struct fc_cli *cli, struct fc_span records,
                                   enum fc_submitted *became)
 {
@@ -190,6 +225,7 @@ enum fc_exit fc_governance_submit(struct fc_cli *cli, struct fc_span records,
     if (fc_client_open(cli, &client) != FC_OK)
         return cli->status;
     struct fc_unpack in;
+    struct fc_span previous = {0};
     fc_unpack_init(&in, records);
     /* One that is refused says nothing about the next; a node that went away does. */
     for (size_t i = 0; in.pos < in.len && last != FC_EXIT_FAILED && last != FC_EXIT_BUSY; i++) {
@@ -197,6 +233,9 @@ enum fc_exit fc_governance_submit(struct fc_cli *cli, struct fc_span records,
         struct fc_span bytes = fc_unpack_any(&in);
         last = in.err != FC_OK ? fc_cli_fail(cli, in.err, "records")
                                : submit_one(cli, client, bytes, in.pos == in.len, &one);
+        if (last == FC_EXIT_OK)
+            repeat_carry_list(client, previous);
+        previous = bytes;
         status = status == FC_EXIT_OK ? last : status;
         if (became)
             became[i] = one;

@@ -15,7 +15,7 @@ bool fc_proposal_is_issuers(const struct fc_takedown *takedown)
     struct fc_rule rule;
     const struct fc_hash name = fc_key_hash(fc_span_str(FC_ISSUERS_SECTION));
     /* The ledger goes by the key's hash, whatever name the tag shows. */
-    return fc_rule_read(takedown->reason, &rule) && rule.kind == FC_RULE_SECTION &&
+    return fc_rule_shown(takedown, &rule) && rule.kind == FC_RULE_SECTION &&
            fc_hash_eq(&takedown->key, &name);
 }
 

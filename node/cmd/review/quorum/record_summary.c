@@ -5,6 +5,8 @@
 
 #include "node/control/render/record_text.h"
 #include "node/os/terminal.h"
+#include "store/core/ledger/imposed.h"
+#include "store/core/ledger/numbers.h"
 #include "store/core/record/rule.h"
 #include "store/core/rules/privacy.h"
 #include "store/util/date.h"
@@ -84,6 +86,17 @@ static void put_terms(FILE *out, const struct fc_certificate *new, const struct 
                     quotas[i].unit, quotas[i].before);
     if (old && new->incarnation > old->incarnation)
         fputs("    the feed restarts with a new incarnation\n", out);
+    if (old && (!fc_span_eq(new->name, old->name) || !fc_span_eq(new->url, old->url))) {
+        fputs("    until now it is ", out);
+        put(out, old->name);
+        fputs(", ", out);
+        put(out, old->url);
+        fputc('\n', out);
+    }
+    if (old && !fc_key_eq(&new->node_key, &old->node_key) && !fc_key_is_zero(&new->node_key)) {
+        put_key(out, "    it gets the node", &new->node_key);
+        fputc('\n', out);
+    }
 }
 
 /* Anyone can resubmit the old application of a participant that was revoked. */
@@ -105,6 +118,16 @@ static void put_certificate(FILE *out, const struct fc_certificate *certificate,
     if (charter)
         put_terms(out, certificate, member ? &known.certificate->certificate : NULL,
                   &charter->charter);
+    if (ledger && fc_ledger_imposes(ledger, certificate) != FC_IMPOSED_NOTHING)
+        fputs("    WARNING: the participant's first recovery key did not choose these keys. Every "
+              "node will mark it \"keys set by the governors\"\n",
+              out);
+    if (ledger &&
+        fc_ledger_is_far_ahead(ledger, &(struct fc_held){.record.type = FC_RECORD_CERTIFICATE,
+                                                         .certificate = *certificate}))
+        fputs("    WARNING: its numbers are so high that they may block the participant's feed, "
+              "renewals or recoveries\n",
+              out);
     if (!lifts)
         return;
     fputs("    WARNING: this participant is revoked, and signing lifts the revocation", out);
@@ -131,7 +154,7 @@ static void put_takedown(FILE *out, const struct fc_takedown *takedown,
 {
     struct fc_rule rule;
     bool on;
-    fc_rule_read(takedown->reason, &rule);
+    fc_rule_shown(takedown, &rule);
     if (fc_privacy_rule_is(takedown, &on)) {
         fputs(on ? "make the federation private: reading needs a sign-in"
                  : "make the federation public: anyone can read the catalogue",

@@ -87,6 +87,32 @@ static enum fc_exit check_list(struct fc_cli *cli, const struct fc_next_charter 
     return FC_EXIT_REFUSED;
 }
 
+/* The list has only hashes. A record that nobody has seen would count whenever the retired keys
+ * sign it. */
+static enum fc_exit check_unknown(struct fc_cli *cli, const struct fc_rotation_guard *guard,
+                                  const struct fc_next_charter *draft)
+{
+    struct fc_hash hash, example;
+    size_t unknown = 0;
+    if (!guard->ledger || !fc_ledger_find(guard->ledger, &draft->charter.previous))
+        return FC_EXIT_OK;
+    for (size_t at = 0; at < draft->hashes.len; at += sizeof hash.b) {
+        memcpy(hash.b, draft->hashes.data + at, sizeof hash.b);
+        if (!fc_ledger_find(guard->ledger, &hash) && unknown++ == 0)
+            example = hash;
+    }
+    if (unknown == 0)
+        return FC_EXIT_OK;
+    fc_cli_warn(cli,
+                "charter %" PRIu64 " keeps %zu %s in force that %s does not have, such as %.*s, so "
+                "it was not signed. %s, or ask its author to submit them; otherwise draft it "
+                "again with fedcat charter refresh",
+                draft->charter.version, unknown, unknown == 1 ? "record" : "records",
+                guard->from_file ? "the records file" : "this node", DIGITS, fc_hex_of(&example),
+                guard->from_file ? "Fetch the file again" : "Wait until the node is in sync");
+    return FC_EXIT_REFUSED;
+}
+
 enum fc_exit fc_rotation_check_draft(struct fc_cli *cli, const struct fc_rotation_guard *guard,
                                      const struct fc_next_charter *draft)
 {
@@ -95,6 +121,8 @@ enum fc_exit fc_rotation_check_draft(struct fc_cli *cli, const struct fc_rotatio
     if (status != FC_EXIT_OK || fc_next_charter_complete(draft->record, guard->ledger))
         return status;
     status = check_list(cli, draft);
+    if (status == FC_EXIT_OK)
+        status = check_unknown(cli, guard, draft);
     if (status == FC_EXIT_OK)
         status = list_omissions(cli, guard, draft, &omitted);
     if (status != FC_EXIT_OK || omitted == 0 || guard->allow_lapse)
@@ -116,6 +144,7 @@ static enum fc_exit check_with_node(struct fc_cli *cli, const struct fc_rotation
     if (guard->from_file)
         fc_governance_try(cli, NULL, &ledger);
     with_node.ledger = ledger;
+    with_node.from_file = false;
     enum fc_exit status = FC_EXIT_OK;
     if (ledger && fc_ledger_find(ledger, &draft->charter.previous))
         status = fc_rotation_check_draft(cli, &with_node, draft);

@@ -4,6 +4,14 @@
 #include "node/cmd/review/quorum/rotation_guard.h"
 #include "node/control/cli/client.h"
 
+static enum fc_err add_record(struct fc_ledger *ledger, const struct fc_record *record)
+{
+    struct fc_ledger_change change = {0};
+    enum fc_err err = fc_ledger_add(ledger, record, &change);
+    fc_buf_finish(&change.evidence);
+    return err == FC_E_NOMEM ? err : FC_OK;
+}
+
 /* Each record joins `ledger` after its check, so that two rivals in one file are noticed too. */
 static enum fc_exit check_charters(struct fc_cli *cli, const struct fc_record_file *file,
                                    struct fc_ledger *ledger, bool allow_rival)
@@ -14,13 +22,14 @@ static enum fc_exit check_charters(struct fc_cli *cli, const struct fc_record_fi
     enum fc_exit status = FC_EXIT_OK;
     for (size_t i = 0; i < file->count && status == FC_EXIT_OK; i++) {
         struct fc_next_charter draft;
-        struct fc_ledger_change change = {0};
         if (fc_next_charter_read(&file->records[i], bytes, &draft) &&
             fc_next_charter_complete(draft.record, ledger))
             status = fc_rotation_check_submission(cli, &guard, &draft);
-        if (fc_ledger_add(ledger, &file->records[i], &change) == FC_E_NOMEM)
-            status = fc_cli_fail(cli, FC_E_NOMEM, "cannot check the next charter");
-        fc_buf_finish(&change.evidence);
+        enum fc_err err = add_record(ledger, &file->records[i]);
+        if (err == FC_OK && i > 0 && file->records[i - 1].type == FC_RECORD_CARRY)
+            err = add_record(ledger, &file->records[i - 1]); /* it needs its charter */
+        if (err != FC_OK)
+            status = fc_cli_fail(cli, err, "cannot check the next charter");
     }
     return status;
 }
@@ -34,6 +43,12 @@ static enum fc_exit report_void(struct fc_cli *cli, const struct fc_record_file 
         const struct fc_record *record = &file->records[i];
         char line[FC_RECORD_LINE_BYTES];
         const struct fc_held *held = fc_ledger_find(ledger, &record->hash);
+        if (record->type == FC_RECORD_CARRY && !held) {
+            fc_cli_warn(cli, "%s is not stored until its charter is: submit both in one file",
+                        fc_record_line(record, line));
+            if (became)
+                became[i] = FC_SUBMITTED_VOID;
+        }
         if (!fc_record_is_governed(record->type) || !held)
             continue;
         bool counts = fc_ledger_in_force(ledger, &record->hash);

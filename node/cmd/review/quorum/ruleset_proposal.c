@@ -19,7 +19,7 @@ bool fc_proposal_is_ruleset(const struct fc_takedown *takedown)
     const struct fc_span name = fc_span_str(FC_RULESET_SECTION);
     const struct fc_hash name_hash = fc_key_hash(name);
     /* The ledger goes by the key's hash, whatever name the tag shows. */
-    return fc_rule_read(takedown->reason, &rule) && rule.kind == FC_RULE_SECTION &&
+    return fc_rule_shown(takedown, &rule) && rule.kind == FC_RULE_SECTION &&
            (fc_span_eq(rule.section, name) || fc_hash_eq(&takedown->key, &name_hash));
 }
 
