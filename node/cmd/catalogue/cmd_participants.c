@@ -20,10 +20,10 @@ static enum fc_err show(void *ctx, const struct fc_message_participant *message)
     struct fc_show_participant participant;
     uint64_t strays;
     const enum fc_err counted = fc_client_stray_count(listing->client, &message->id, &strays);
-    if (counted != FC_OK && counted != FC_E_AGAIN) {
+    if (counted != FC_OK && counted != FC_E_AGAIN && counted != FC_E_BOUND) {
         return counted;
     }
-    listing->lacks_counts = listing->lacks_counts || counted != FC_OK;
+    listing->lacks_counts = listing->lacks_counts || counted == FC_E_AGAIN;
     fc_show_participant_read(message, &participant);
     if (cli->json) {
         struct fc_json *json = fc_json_create();
@@ -50,7 +50,12 @@ static enum fc_err show(void *ctx, const struct fc_message_participant *message)
     printf("  %8" PRIu64 "  %-8s  %-8s  %s", message->feed.entries,
            message->feed.version ? fc_version_text(message->feed.version, version) : "-", age,
            fc_show_participant_state(&participant, now_ms, state));
-    if (strays > 0) {
+    if (message->imposed.what) {
+        fputs(message->imposed.is_current ? ", " FC_IMPOSED_TEXT : ", keys once set by the governors", stdout);
+    }
+    if (counted == FC_E_BOUND) {
+        fputs(", stray entries not counted (too many parts; see fedcat list)", stdout);
+    } else if (strays > 0) {
         printf(", %" PRIu64 " stray %s", strays, fc_cli_entries(strays));
     }
     putchar('\n');
@@ -77,9 +82,10 @@ const struct fc_command fc_command_participants = {
     .name = "participants",
     .summary = "List the participants and the state of their feeds",
     .help = "States: ok; contested (its owner signed two different heads with the same version); "
-            "frozen; revoked; expired; silent (no heartbeat for three intervals). Stray "
-            "entries have the key of a part but belong to no dataset or rule; fedcat list shows "
-            "them. --json prints one object per line.",
+            "frozen; revoked; expired; silent (no heartbeat for three intervals); " FC_IMPOSED_TEXT
+            " (now or earlier, so its entries may not be its own). Stray entries have the key of "
+            "a part but belong to no dataset or rule; fedcat list shows them. --json prints one "
+            "object per line.",
     .example = "fedcat participants --json",
     .work = list,
     .run = fc_client_run_command,

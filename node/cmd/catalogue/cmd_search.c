@@ -255,6 +255,8 @@ static void print_warnings(const struct shown *shown)
         [FC_WARNING_INVALID_SIGNATURE] = "wrong signature",
         [FC_WARNING_SUSPENDED] = "credential suspended",
         [FC_WARNING_CREDENTIAL_REVOKED] = "credential revoked",
+        [FC_WARNING_IMPOSED_KEYS] = "keys set by the governors",
+        [FC_WARNING_IMPOSED_KEYS_EARLIER] = "keys once set by the governors",
     };
     for (unsigned i = 0; i < FC_WARNINGS; i++) {
         bool by_document = i == FC_WARNING_DEPRECATED && shown->hit.status != FC_STATUS_DEPRECATED;

@@ -367,7 +367,7 @@ static enum fc_exit pin(struct fc_cli *cli, const struct input *input)
         fc_json_end(json);
         status = fc_cli_print_json(cli, json);
     } else {
-        fc_cli_note(cli, "pinned on this node only; every operator must choose for their own node");
+        fc_cli_note(cli, "pinned charter %.12s on this node only; every operator must choose for their own node", fc_hex_of(&hash));
     }
     fc_client_close(client);
     return status;
@@ -395,8 +395,9 @@ const struct fc_command fc_command_charter = {
     .summary = "Show the charter, or propose to change the governors",
     .help = "rotate writes the next charter and the list of records that it carries over; it needs "
             "a quorum of both the old and the new governors. refresh rewrites a draft so that it "
-            "also carries over the decisions made since. pin chooses which of two rival "
-            "charters this node follows.",
+            "also carries over the decisions made since. pin settles a charter and those "
+            "before it on this node, which then ignores their rivals. A node does that by itself "
+            "after 14 days without a rival (governance.settle_after).",
     .example = "fedcat charter rotate --add Dora,ES,keys/dora.key --drop Bruno --key alice "
                "-o charter-2.fcr",
     .options = options,

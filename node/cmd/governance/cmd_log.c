@@ -1,11 +1,12 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "node/cmd/governance/privacy_report.h"
 #include "node/cmd/review/quorum/governance.h"
 #include "node/control/cli/cli.h"
 #include "node/control/cli/client.h"
 #include "node/control/cli/rules_client.h"
-#include "node/control/render/decision_text.h"
+#include "node/control/oversight/decision_text.h"
 #include "store/util/date.h"
 
 /* `log`: who signed what, in the order it arrived here. */
@@ -136,8 +137,11 @@ static enum fc_exit show(struct fc_cli *cli, struct fc_client *client, void *inp
     struct fc_ledger *ledger = NULL;
     enum fc_exit status = fc_governance_from(cli, client, &ledger);
     if (status == FC_EXIT_OK) {
-        struct walk walk = {
-            .input = input, .ledger = ledger, .client = client, .classifier = {.ledger = ledger}};
+        struct walk walk = {.input = input,
+                            .ledger = ledger,
+                            .client = client,
+                            .classifier = {.ledger = ledger,
+                                           .privacy = fc_privacy_memory_of_home(&cli->home, ledger)}};
         if (cli->json) {
             walk.json = fc_json_create();
             fc_json_array(walk.json, NULL);

@@ -2,6 +2,7 @@
 #include "node/cmd/governance/privacy_report.h"
 #include "node/cmd/review/quorum/governance.h"
 #include "node/control/cli/client.h"
+#include "node/control/oversight/findings.h"
 #include "node/control/render/show.h"
 
 static enum fc_exit print_json(struct fc_cli *cli, const struct fc_ledger *ledger,
@@ -15,9 +16,16 @@ static enum fc_exit print_json(struct fc_cli *cli, const struct fc_ledger *ledge
     fc_json_span(json, "region", node->region);
     fc_show_span_json(json, "release", node->release);
     fc_show_span_json(json, "private", node->privacy);
+    fc_claimants_json(json, ledger, node);
     fc_json_end(json);
     enum fc_err err = fc_cli_print_json_line(json);
     return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "cannot write the output");
+}
+
+static void print_text(const struct fc_ledger *ledger, const struct fc_node *node)
+{
+    fc_privacy_node_print(ledger, node, stdout);
+    fc_claimants_print(ledger, node);
 }
 
 static enum fc_exit list(struct fc_cli *cli, struct fc_client *client, void *ctx)
@@ -31,7 +39,7 @@ static enum fc_exit list(struct fc_cli *cli, struct fc_client *client, void *ctx
         if (cli->json)
             status = print_json(cli, ledger, &node);
         else
-            fc_privacy_node_print(ledger, &node, stdout);
+            print_text(ledger, &node);
     }
     if (status == FC_EXIT_OK && !cli->json) {
         const bool on = fc_privacy_rule_of_home(&cli->home, ledger).on;

@@ -7,6 +7,7 @@
 #include "node/cmd/governance/block_list.h"
 #include "node/cmd/governance/privacy_report.h"
 #include "node/cmd/node/status_bootstrap.h"
+#include "node/cmd/node/status_governance.h"
 #include "node/cmd/node/status_labels.h"
 #include "node/cmd/node/status_sources.h"
 #include "node/control/cli/cli.h"
@@ -554,6 +555,7 @@ static enum fc_exit print_status(struct fc_cli *cli, struct fc_client *client,
         fc_json_uint(json, "peers_refusing", status.core.refusing);
         transfer_json(json, &transfer);
         fc_status_bootstrap_json(json, bootstrap);
+        fc_status_governance_json(client, json);
         status_hubs_json(json, &hubs);
         fc_status_privacy_json(json, &cli->home);
         status_pending_json(json, &cli->home);
@@ -570,6 +572,7 @@ static enum fc_exit print_status(struct fc_cli *cli, struct fc_client *client,
         return fc_cli_print_json(cli, json);
     }
     status_text(cli, client, &status, &transfer, bootstrap);
+    fc_status_governance_print(client, status.charter_version);
     fc_key_report_print(fc_buf_span(&input->keys));
     fc_status_privacy_print(&cli->home);
     status_hubs_print(&hubs);

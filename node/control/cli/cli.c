@@ -231,6 +231,7 @@ enum fc_exit fc_cli_exit(enum fc_err err)
     case FC_E_FROZEN:
     case FC_E_DENIED:
     case FC_E_DISPUTED:
+    case FC_E_EXCLUDED:
     case FC_E_ROOT:
     case FC_E_COUNTER:
         return FC_EXIT_REFUSED;

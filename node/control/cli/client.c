@@ -13,6 +13,7 @@
 #include "node/state/config/config.h"
 #include "node/state/config/thesaurus_files.h"
 #include "node/state/home/keyfile.h"
+#include "node/state/home/node_operator.h"
 #include "node/state/restricted/views.h"
 #include "store/index/postings/observer.h"
 #include "store/kv/lmdb/files.h"
@@ -125,14 +126,13 @@ static void describe_self(struct fc_cli *cli, struct fc_client *client)
 {
     struct fc_service *service = &client->service;
     struct fc_keyfile key;
-    struct fc_node node;
     *service = (struct fc_service){
         .replica = client->replica, .home = &cli->home, .private_views = client->views};
     service->group_checks = &client->group_checks;
     if (fc_home_key_read(&cli->home, "node", "", &key) == FC_OK) {
         service->node_key = key.public_key;
-        if (fc_ledger_node(fc_replica_ledger(client->replica), &key.public_key, &node) == FC_OK)
-            service->operator_id = node.participant;
+        service->operator_id =
+            fc_own_operator(&cli->home, fc_replica_ledger(client->replica), &key.public_key);
     }
 }
 
@@ -270,6 +270,7 @@ void fc_client_close(struct fc_client *client)
     if (client->fd >= 0)
         close(client->fd);
     fc_group_checks_finish(&client->group_checks);
+    fc_early_lists_finish(&client->service.early_lists);
     fc_private_views_destroy(client->views);
     fc_replica_close(client->replica);
     fc_thesaurus_slot_destroy(client->thesaurus);

@@ -65,10 +65,11 @@ enum fc_err fc_client_decision_details(struct fc_client *client, const struct fc
     enum fc_err err = fc_client_call(client, FC_VERB_DECISION, &arguments, &in);
     if (err != FC_OK)
         return is_unknown_verb(err) || err == FC_E_MISSING ? FC_OK : err;
-    fc_unpack_array(&in, 3, 3);
+    fc_unpack_array(&in, 4, 4);
     out->received.time_ms = fc_unpack_uint(&in, UINT64_MAX);
     out->received.exact = fc_unpack_uint(&in, 1) == 1;
     out->key = fc_unpack_str(&in, FC_KEY_BYTES_MAX);
+    out->imposed = (enum fc_imposed)fc_unpack_uint(&in, FC_IMPOSED_REPLACED_KEY);
     return fc_unpack_end(&in);
 }
 

@@ -3,7 +3,7 @@
 #define FC_NODE_CONTROL_CLI_RULES_CLIENT_H
 
 #include "node/control/cli/client.h"
-#include "node/control/rpc/decision_details.h"
+#include "node/control/oversight/decision_details.h"
 #include "store/derived/rules/ruleset.h"
 
 /* A block in force, or a lifted one whose document the node still lacks. */

@@ -19,6 +19,7 @@
 #include "node/daemon/tasks/clock_watch.h"
 #include "node/daemon/tasks/erasure_schedule.h"
 #include "node/daemon/tasks/first_sync.h"
+#include "node/daemon/tasks/governance_watch.h"
 #include "node/daemon/tasks/harvest_schedule.h"
 #include "node/daemon/tasks/indexing.h"
 #include "node/daemon/tasks/list_republish.h"
@@ -89,6 +90,7 @@ struct fc_daemon {
     struct fc_timekeeping timekeeping;
     struct fc_alerts troubles;
     struct fc_restore_watch restore_watch;
+    struct fc_governance_watch governance;
     struct fc_privacy_watch privacy;
     struct fc_first_sync first_sync;
     struct fc_indexing indexing;

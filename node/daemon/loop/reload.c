@@ -20,7 +20,8 @@ static enum fc_err open_interop(struct fc_daemon *d, const struct fc_config *con
     const char *policy_path = config->http.dsp_default_policy;
     struct fc_buf policy = {0};
     enum fc_err err = policy_path[0] ? fc_dsp_policy_load(policy_path, &policy, fault) : FC_OK;
-    struct fc_interop_setup setup = {.node_key = d->service.node_key,
+    struct fc_interop_setup setup = {.home = &d->cli->home,
+                                     .node_key = d->service.node_key,
                                      .default_policy = fc_buf_span(&policy),
                                      .contexts = config->contexts,
                                      .budget = &d->budget};

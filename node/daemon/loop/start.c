@@ -17,6 +17,7 @@
 #include "node/os/clock.h"
 #include "node/state/home/keyfile.h"
 #include "store/core/ledger/rules.h"
+#include "store/core/local/unsigned_data.h"
 #include "store/index/postings/observer.h"
 #include "store/index/thesaurus/concepts.h"
 #include "store/kv/lmdb/lmdb.h"
@@ -60,18 +61,26 @@ static enum fc_err read_contexts(struct fc_daemon *d)
     return FC_OK;
 }
 
-/* An earlier release may have judged feeds otherwise, or stored contents that are blocked. */
-static enum fc_err settle_feeds(struct fc_replica *replica)
+/* An earlier release may have judged feeds otherwise, or stored contents that are blocked and data
+ * that nobody signed. */
+static enum fc_err settle_feeds(struct fc_daemon *d)
 {
+    struct fc_replica *replica = d->replica;
+    uint32_t dropped = 0;
     enum fc_err err = FC_E_MAP_FULL;
     while (err == FC_E_MAP_FULL) {
         err = fc_replica_begin(replica);
+        if (err == FC_OK)
+            err = fc_unsigned_data_drop(replica, &dropped);
         if (err == FC_OK)
             err = fc_replica_settle(replica);
         if (err == FC_OK)
             err = fc_replica_commit(replica);
         fc_replica_abort(replica);
     }
+    if (err == FC_OK && dropped > 0)
+        fc_log_say(&d->log, FC_LOG_WARNING,
+                   "removed data that no signature commits to from %u stored records", dropped);
     return err;
 }
 
@@ -103,7 +112,7 @@ static enum fc_err open_replica(struct fc_daemon *d)
         err = read_contexts(d);
     if (err == FC_OK)
         err = fc_replica_open(&config, &d->replica);
-    enum fc_err applied = err == FC_OK ? settle_feeds(d->replica) : FC_OK;
+    enum fc_err applied = err == FC_OK ? settle_feeds(d) : FC_OK;
     if (applied != FC_OK) { /* a node with a full disk still answers queries */
         fc_cli_warn(d->cli, "cannot check the store against the governors' records: %s",
                     fc_err_text(applied));
@@ -183,9 +192,8 @@ static enum fc_err open_core(struct fc_daemon *d)
         .dial_only_max = d->config->dial_only_max,
         .links_max = d->links_max,
     };
-    struct fc_node self;
-    if (fc_ledger_node(fc_replica_ledger(d->replica), &d->service.node_key, &self) == FC_OK)
-        config.participant = d->service.operator_id = self.participant;
+    config.participant = d->service.operator_id =
+        fc_own_operator(&d->cli->home, fc_replica_ledger(d->replica), &d->service.node_key);
     enum fc_err err = fc_entropy_fill(config.seed, sizeof config.seed);
     if (err == FC_OK)
         err = fc_core_create(&config, &d->core);
@@ -373,6 +381,7 @@ static enum fc_err start(struct fc_daemon *d)
         .replica = d->replica, .core = d->core, .transport = d->transport, .log = &d->log};
     d->indexing = (struct fc_indexing){.replica = d->replica, .log = &d->log};
     d->scrubbing = (struct fc_scrubbing){.replica = d->replica, .log = &d->log};
+    d->governance = (struct fc_governance_watch){.service = &d->service, .log = &d->log};
     d->telling = (struct fc_changelog_writer){.replica = d->replica};
     fc_upkeep_init(&d->upkeep, &d->service, d->config, &d->log, d->service.started_ms);
     err = start_bootstrapper(d);
@@ -404,6 +413,8 @@ static void finish(struct fc_daemon *d)
     fc_snapshots_destroy(d->snapshots);
     fc_upkeep_finish(&d->upkeep);
     fc_alerts_finish(&d->troubles);
+    fc_governance_watch_finish(&d->governance);
+    fc_early_lists_finish(&d->service.early_lists);
     fc_author_places_finish(&d->key_places);
     fc_readers_destroy(d->readers);
     fc_core_destroy(d->core);

@@ -64,15 +64,18 @@ static enum fc_err settle(struct fc_daemon *d, uint64_t now_us)
 
 static enum fc_err recheck_members(struct fc_daemon *d, uint64_t now_us)
 {
-    struct fc_node node;
     uint64_t arrivals = fc_replica_arrival_mark(d->replica).index;
     if (now_us < d->recheck_us || arrivals == d->seen_arrivals)
         return FC_OK;
     d->recheck_us = now_us + RECHECK_MS * 1000;
     d->seen_arrivals = arrivals;
     fc_transport_recheck(d->transport);
-    if (fc_ledger_node(fc_replica_ledger(d->replica), &d->service.node_key, &node) == FC_OK)
-        d->service.operator_id = node.participant;
+    const struct fc_hash operator_id =
+        fc_own_operator(&d->cli->home, fc_replica_ledger(d->replica), &d->service.node_key);
+    if (!fc_hash_is_zero(&operator_id)) {
+        d->service.operator_id = operator_id;
+        fc_core_set_operator(d->core, &operator_id);
+    }
     return FC_OK;
 }
 
@@ -140,6 +143,13 @@ static enum fc_err watch_restore(struct fc_daemon *d, uint64_t now_us)
 {
     fc_restore_watch_run(&d->restore_watch, now_us);
     return FC_OK;
+}
+
+static enum fc_err watch_governance(struct fc_daemon *d, uint64_t now_us)
+{
+    d->service.settle_after_ms = d->config->governance.settle_after_seconds * 1000ull;
+    fc_early_lists_expire(&d->service.early_lists, fc_clock_wall_ms());
+    return fc_governance_watch_run(&d->governance, now_us);
 }
 
 static enum fc_err watch_privacy(struct fc_daemon *d, uint64_t now_us)
@@ -295,6 +305,7 @@ static const struct task {
     {find_peers},
     {settle},
     {watch_restore},
+    {watch_governance, .writes = true},
     {watch_privacy, .writes = true},
     {sign, .writes = true},
     {purge, purge_due_us, .writes = true},

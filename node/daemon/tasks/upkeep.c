@@ -144,7 +144,7 @@ static enum fc_err keep_descriptor(struct fc_upkeep *upkeep, uint64_t now_ms)
         return FC_OK;
     }
     enum fc_err err =
-        fc_ledger_node(fc_replica_ledger(service->replica), &service->node_key, &node);
+        fc_ledger_own_node(fc_replica_ledger(service->replica), &service->node_key, &owner.id, &node);
     bool mine = err == FC_OK && fc_hash_eq(&node.participant, &owner.id);
     if (mine && node.descriptor) {
         seq = node.descriptor->descriptor.seq + 1;
@@ -184,14 +184,16 @@ static enum fc_err write_checkpoint(const struct fc_upkeep *upkeep, const struct
     return err;
 }
 
-static void plan_checkpoint(struct fc_upkeep *upkeep)
+static void plan_checkpoint(struct fc_upkeep *upkeep, uint64_t now_ms)
 {
     const struct fc_service *service = upkeep->service;
     const struct fc_ledger *ledger = fc_replica_ledger(service->replica);
     uint64_t least_ms = (uint64_t)upkeep->config->checkpoint_seconds * 1000;
     uint64_t first_ms = least_ms / 4 < CHECKPOINT_FIRST_MS ? least_ms / 4 : CHECKPOINT_FIRST_MS;
+    /* A stolen key may have dated the last one far ahead. */
+    const uint64_t last_ms = fc_checkpoint_last_ms(ledger, &service->node_key);
     upkeep->checkpoint_due_ms =
-        fc_checkpoint_due_ms(&service->node_key, fc_checkpoint_last_ms(ledger, &service->node_key),
+        fc_checkpoint_due_ms(&service->node_key, last_ms < now_ms ? last_ms : now_ms,
                              upkeep->start_ms + first_ms, fc_ledger_node_count(ledger), least_ms);
 }
 
@@ -214,7 +216,7 @@ static enum fc_err keep_checkpoints(struct fc_upkeep *upkeep, uint64_t now_ms)
         return FC_OK;
     }
     if (upkeep->checkpoint_due_ms == 0) {
-        plan_checkpoint(upkeep);
+        plan_checkpoint(upkeep, now_ms);
     }
     if (now_ms < upkeep->checkpoint_due_ms || !is_calm(upkeep, now_ms)) {
         return FC_OK;

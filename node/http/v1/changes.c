@@ -4,8 +4,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "node/control/render/decision_text.h"
+#include "node/control/oversight/decision_text.h"
 #include "node/control/render/show.h"
+#include "node/http/server/privacy.h"
 #include "node/http/server/text.h"
 #include "node/http/v1/cursor.h"
 #include "node/http/v1/v1.h"
@@ -175,10 +176,10 @@ static enum fc_err add_change(void *ctx, const struct fc_arrival *arrival)
 }
 
 /* FC_E_AGAIN: there is more. */
-static enum fc_err add_changes(struct page *page)
+static enum fc_err add_changes(const struct fc_http_call *call, struct page *page)
 {
     uint64_t after = page->at.index;
-    page->classifier = (struct fc_classifier){.ledger = fc_replica_ledger(page->replica)};
+    page->classifier = (struct fc_classifier){.ledger = fc_replica_ledger(page->replica), .privacy = fc_http_privacy_memory(call)};
     enum fc_err err = page->as_signed
                           ? fc_replica_arrivals_every(page->replica, after, add_signed, page)
                           : fc_replica_arrivals(page->replica, after, add_change, page);
@@ -235,7 +236,7 @@ static void reply_page(struct fc_http_call *call, struct fc_replica *replica,
                         .as_signed = following->as_signed};
     fc_json_object(page.json, NULL);
     fc_json_array(page.json, "changes");
-    enum fc_err err = add_changes(&page);
+    enum fc_err err = add_changes(call, &page);
     fc_json_end(page.json);
     fc_json_text(page.json, "cursor", fc_arrival_cursor_text(page.at, cursor));
     fc_json_bool(page.json, "more", page.more);
@@ -299,7 +300,7 @@ static void produce(struct fc_http_call *call, struct fc_buf *out)
                         .left = STREAM_PAGE,
                         .at = following->at,
                         .as_signed = following->as_signed};
-    enum fc_err err = add_changes(&page);
+    enum fc_err err = add_changes(call, &page);
     fc_json_destroy(page.json);
     if (err != FC_OK && err != FC_E_AGAIN) {
         fc_http_stream_end(call);

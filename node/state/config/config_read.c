@@ -82,6 +82,8 @@ static const struct field fields[] = {
     {"governance", .kind = SECTION},
     {"governance.forward_to", RELOAD, LIST_IN(governance.forward_to), .max = FC_FORWARD_TO_MAX,
      .form = &fc_config_form_url},
+    {"governance.settle_after", RELOAD, AS(SECONDS, governance.settle_after_seconds),
+     .max = UINT32_MAX},
     {"governance.webhook", RELOAD, AS(TEXT, governance.webhook), .max = PATH_BYTES_MAX,
      .form = &fc_config_form_link, .secret = true},
     {"notify", .kind = SECTION},
@@ -176,6 +178,7 @@ enum fc_err fc_config_default(struct fc_config **out)
         return FC_E_NOMEM;
     config->log = (struct fc_config_log){FC_LOG_TEXT, FC_LOG_INFO};
     config->checkpoint_seconds = 600;
+    config->governance.settle_after_seconds = FC_CONFIG_SETTLE_AFTER_SECONDS;
     config->erase_within_seconds = FC_CONFIG_ERASE_WITHIN_SECONDS;
     config->notify.heartbeat_seconds = FC_NOTIFY_HEARTBEAT_SECONDS;
     config->http.threads = 2;

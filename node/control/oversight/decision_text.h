@@ -1,11 +1,11 @@
 /* Rendering of classified decisions as text and as JSON. */
-#ifndef FC_NODE_CONTROL_RENDER_DECISION_TEXT_H
-#define FC_NODE_CONTROL_RENDER_DECISION_TEXT_H
+#ifndef FC_NODE_CONTROL_OVERSIGHT_DECISION_TEXT_H
+#define FC_NODE_CONTROL_OVERSIGHT_DECISION_TEXT_H
 
 #include <stdio.h>
 
-#include "node/control/render/decision.h"
-#include "node/control/rpc/decision_details.h"
+#include "node/control/oversight/decision.h"
+#include "node/control/oversight/decision_details.h"
 #include "store/util/json/json.h"
 
 /* One line without its date: "freeze of Acme (0123456789abcdef)  signed by Alice  reason: spam". */

@@ -1,14 +1,22 @@
-#include "node/control/rpc/decision_details.h"
+#include "node/control/oversight/decision_details.h"
 
 #include "node/control/rpc/call.h"
+#include "store/core/local/imposed_keys.h"
 
 enum fc_err fc_decision_details_read(struct fc_replica *replica, const struct fc_held *held,
                                      struct fc_buf *hold, struct fc_decision_details *out)
 {
     const struct fc_takedown *takedown = &held->takedown;
     struct fc_entry entry;
-    out->key = fc_span_str("");
+    *out = (struct fc_decision_details){.key = fc_span_str("")};
     enum fc_err err = fc_received_read(replica, &held->record.hash, &out->received);
+    if (err == FC_OK && held->record.type == FC_RECORD_CERTIFICATE) {
+        struct fc_imposition imposition = {0};
+        err = fc_imposition_of(replica, held, &imposition);
+        out->imposed = imposition.what;
+        if (!out->imposed && held->certificate.r > 0) /* not the owner's, even if it is void */
+            out->imposed = fc_ledger_imposes(fc_replica_ledger(replica), &held->certificate);
+    }
     if (err != FC_OK || held->record.type != FC_RECORD_TAKEDOWN)
         return err;
     err = fc_replica_entry(replica, &takedown->participant, &takedown->key, hold, &entry);
@@ -29,10 +37,11 @@ enum fc_err fc_service_decision(struct fc_call *call)
     const struct fc_held *held = fc_ledger_find(fc_replica_ledger(call->replica), &hash);
     err = held ? fc_decision_details_read(call->replica, held, &hold, &details) : FC_E_MISSING;
     if (err == FC_OK) {
-        fc_pack_array(&call->body, 3);
+        fc_pack_array(&call->body, 4);
         fc_pack_uint(&call->body, details.received.time_ms);
         fc_pack_uint(&call->body, details.received.exact);
         fc_pack_str(&call->body, details.key);
+        fc_pack_uint(&call->body, details.imposed);
     }
     fc_buf_finish(&hold);
     return err;

@@ -8,7 +8,7 @@
 
 #include <cmocka.h>
 
-#include "node/control/render/decision_text.h"
+#include "node/control/oversight/decision_text.h"
 #include "node/control/render/record_text.h"
 #include "store/core/rules/privacy.h"
 #include "store/core/rules/section.h"
@@ -134,6 +134,34 @@ static void test_life_of_a_member(void **state)
     EXPECT(unfreeze, UNFREEZE, SUPERSEDED);
 }
 
+static void test_a_rule_that_erases_a_document_is_a_takedown(void **state)
+{
+    struct world *world = *state;
+    EXPECT(on_entry(world, "[rule 1: lift the block]"), TAKEDOWN, IN_FORCE);
+    EXPECT(on_entry(world, "[rule 2: section terms]"), TAKEDOWN, IN_FORCE);
+    EXPECT(on_entry(world, "[rule 3: nothing at all]"), TAKEDOWN, IN_FORCE);
+}
+
+static void test_a_renewal_shows_what_it_changes(void **state)
+{
+    struct world *world = *state;
+    struct fc_certificate *certificate = &world->party.certificate;
+    const struct fc_span name = certificate->name;
+    fc_test_recover(&world->party, 1, 0);
+    add(world, &world->party.certificate_record);
+    struct fc_decision decision = classify(world, certify(world));
+    for (int i = 0; i < FC_DECISION_CHANGES; i++)
+        assert_false(decision.changes[i]);
+    certificate->name = fc_span_str("Another");
+    certificate->url = fc_span_str("https://another.example");
+    certificate->node_key = fc_test_box("another", 0).pub;
+    certificate->incarnation++;
+    decision = classify(world, certify(world));
+    for (int i = 0; i < FC_DECISION_CHANGES; i++)
+        assert_true(decision.changes[i]);
+    assert_true(fc_span_eq(decision.previous_name, name));
+}
+
 static void test_takedowns_and_rules(void **state)
 {
     struct world *world = *state;
@@ -146,9 +174,13 @@ static void test_takedowns_and_rules(void **state)
     assert_true(fc_span_eq(classify(world, version).reason, fc_span_str("court")));
     assert_true(
         fc_span_eq(classify(world, on_entry(world, "see [1]")).reason, fc_span_str("see [1]")));
-    EXPECT(on_entry(world, "[rule 2: lift the block]"), LIFT, IN_FORCE);
+    EXPECT(take_down(world, world->party.id, "urn:one", fc_rule_no_content(),
+                     "[rule 2: lift the block]"),
+           LIFT, IN_FORCE);
     EXPECT(block, BLOCK, SUPERSEDED);
-    EXPECT(on_entry(world, "[rule 3: something new]"), UNKNOWN_RULE, NO_EFFECT);
+    EXPECT(take_down(world, world->party.id, "urn:one", fc_rule_no_content(),
+                     "[rule 3: something new]"),
+           UNKNOWN_RULE, NO_EFFECT);
     EXPECT(on_section(world, "validation", data, "[rule 1: section validation]"), RULE_SET,
            IN_FORCE);
     EXPECT(on_section(world, "terms", data, "[rule 1: section terms]"), SECTION, IN_FORCE);
@@ -261,6 +293,8 @@ int main(void)
 #define TEST(f) cmocka_unit_test_setup_teardown(f, set_up, tear_down)
     const struct CMUnitTest tests[] = {TEST(test_life_of_a_member),
                                        TEST(test_takedowns_and_rules),
+                                       TEST(test_a_rule_that_erases_a_document_is_a_takedown),
+                                       TEST(test_a_renewal_shows_what_it_changes),
                                        TEST(test_lapsed),
                                        TEST(test_rival_charters),
                                        TEST(test_conflicting_recoveries),

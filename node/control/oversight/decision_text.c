@@ -1,7 +1,8 @@
-#include "node/control/render/decision_text.h"
+#include "node/control/oversight/decision_text.h"
 
 #include <inttypes.h>
 
+#include "node/control/render/show.h"
 #include "node/os/terminal.h"
 
 struct wording {
@@ -10,6 +11,7 @@ struct wording {
 #define WORDING(ID, name, words) {name, words},
 static const struct wording kinds[] = {FC_DECISION_KIND_TABLE(WORDING)};
 static const struct wording statuses[] = {FC_DECISION_STATUS_TABLE(WORDING)};
+static const struct wording changes[] = {FC_DECISION_CHANGE_TABLE(WORDING)};
 
 static void print_labelled(const char *label, struct fc_span text, FILE *out)
 {
@@ -40,8 +42,14 @@ void fc_decision_print(const struct fc_decision *decision,
     print_subject(decision, out);
     if (statuses[decision->status].words)
         fprintf(out, "  [%s]", statuses[decision->status].words);
+    if (details->imposed)
+        fputs("  [" FC_IMPOSED_TEXT "]", out);
     for (uint32_t i = 0; i < decision->signer_count; i++)
         print_labelled(i == 0 ? "  signed by " : ", ", decision->signers[i], out);
+    for (int i = 0, printed = 0; i < FC_DECISION_CHANGES; i++)
+        if (decision->changes[i])
+            (void)fprintf(out, "%s%s", printed++ == 0 ? "  changes: " : ", ", changes[i].words);
+    print_labelled("  previous name: ", decision->previous_name, out);
     print_labelled("  entry: ", details->key, out);
     print_labelled("  reason: ", decision->reason, out);
     fputc('\n', out);
@@ -51,6 +59,21 @@ static void put_unless_empty(struct fc_json *json, const char *key, struct fc_sp
 {
     if (text.len > 0)
         fc_json_span(json, key, text);
+}
+
+static void put_changes(struct fc_json *json, const struct fc_decision *decision)
+{
+    bool is_open = false;
+    for (int i = 0; i < FC_DECISION_CHANGES; i++) {
+        if (!decision->changes[i])
+            continue;
+        if (!is_open)
+            fc_json_array(json, "changes");
+        is_open = true;
+        fc_json_text(json, NULL, changes[i].name);
+    }
+    if (is_open)
+        fc_json_end(json);
 }
 
 void fc_decision_json(struct fc_json *json, const struct fc_decision *decision,
@@ -63,6 +86,8 @@ void fc_decision_json(struct fc_json *json, const struct fc_decision *decision,
     fc_json_time(json, "received", details->received.time_ms);
     fc_json_bool(json, "received_exact", details->received.exact);
     put_unless_empty(json, "name", decision->name);
+    put_unless_empty(json, "previous_name", decision->previous_name);
+    put_changes(json, decision);
     if (decision->charter_version > 0)
         fc_json_uint(json, "charter_version", decision->charter_version);
     if (!fc_hash_is_zero(&decision->participant)) {
@@ -73,6 +98,8 @@ void fc_decision_json(struct fc_json *json, const struct fc_decision *decision,
         fc_json_hash(json, "key_hash", &decision->key_hash);
     put_unless_empty(json, "key", details->key);
     put_unless_empty(json, "reason", decision->reason);
+    if (details->imposed)
+        fc_json_text(json, "imposed_keys", fc_imposed_name(details->imposed));
     fc_json_array(json, "signers");
     for (uint32_t i = 0; i < decision->signer_count; i++)
         fc_json_span(json, NULL, decision->signers[i]);
