@@ -85,6 +85,7 @@ unsigned fc_http_status_of(enum fc_err err)
     case FC_E_GAP:
     case FC_E_CONTESTED:
     case FC_E_DISPUTED:
+    case FC_E_EXCLUDED:
     case FC_E_ROOT:
     case FC_E_FUTURE:
         return 409;

@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "node/control/oversight/findings.h"
 #include "node/control/render/show.h"
 #include "node/control/rpc/withheld.h"
 #include "node/http/server/server.h"
@@ -321,6 +322,7 @@ static void then_metrics(struct fc_http_call *call, enum fc_err code, struct fc_
     verdict_metrics(&out, &status.health.verdicts);
     network_metrics(&out, &status);
     key_metrics(&out, fc_http_home(call), replica);
+    fc_findings_metrics(fc_http_home(call), replica, fc_clock_wall_ms(), &out);
     http_metrics(&out, &stats);
     fc_pending_summary_metrics(fc_http_home(call), &out);
     fc_api_source_metrics(fc_http_home(call), &out);

@@ -1,6 +1,7 @@
 /* The federation's nodes: who operates them, where, and what each last said it holds. */
 #include <stdlib.h>
 
+#include "node/control/oversight/findings.h"
 #include "node/control/render/show.h"
 #include "node/http/server/privacy.h"
 #include "node/http/v1/v1.h"
@@ -73,6 +74,7 @@ static void node_json(struct fc_json *json, const struct fc_ledger *ledger,
         fc_json_span(json, NULL, node->endpoints[i]);
     }
     fc_json_end(json);
+    fc_claimants_json(json, ledger, node);
     checkpoint_json(json, checkpoint);
     fc_json_end(json);
 }
