@@ -6,7 +6,7 @@
 import assert from "node:assert/strict";
 import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
-import { existsSync, mkdtempSync, openSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { copyFileSync, existsSync, mkdtempSync, openSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import net from "node:net";
 import { tmpdir } from "node:os";
 import path from "node:path";
@@ -111,6 +111,8 @@ async function found(scratch, nodes, governors, quorum, quotas) {
   for (const [i, node] of nodes.entries()) {
     if (i < governors) {
       node.governorKey = keys[i];
+      node.unsealedGovernorKey = file(`governor-${i + 1}.key`); /* for tests/e2e/hand_signed.py */
+      copyFileSync(keys[i], node.unsealedGovernorKey);
       node.run("key", "seal", keys[i], "--passphrase-file", file("passphrase"));
       if (governors > 1) node.settings.governance = { forward_to: nodes.slice(0, governors).filter((it) => it !== node).map((it) => it.url) };
     }

@@ -373,7 +373,7 @@ async function confirmMarkedRows(page) {
 }
 
 async function warnOfKeylessMembers(page) {
-  await page.route("**/groups", (route) => route.fulfill({ json: { groups: ["members", "partners"], members_without_reading_key: [0, 2] } }), { times: 1 });
+  await page.route("**/groups", (route) => route.fulfill({ json: { groups: ["members", "partners"], members_without_reading_key: [0, 2], members_unconfirmed: [0, 0] } }), { times: 1 });
   await page.goto(`${node.url}/account/offers/sheet`);
   const warning = page.getByText("because they have no reading key");
   await page.getByLabel("Who can read this").selectOption("partners");

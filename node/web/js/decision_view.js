@@ -1,8 +1,8 @@
-/* A governance record on the Changes page, as the node has classified it (node/control/render/decision.h). */
+/* A governance record on the Changes page, as the node has classified it (node/control/oversight/decision.h). */
 import { entryLink } from "./api.js";
 import { h } from "./dom.js";
 import { known, list, rich, t, time } from "./i18n.js";
-import { restrictedLabel, whyWithheld } from "./states.js";
+import { imposedMark, restrictedLabel, whyWithheld } from "./states.js";
 /** @import { Decision } from "../types.js" */
 
 /** @param {Decision} decision */
@@ -42,8 +42,10 @@ function entry({ participant, key, key_hash: keyHash }) {
  */
 export function decisionView(decision, isLive = false) {
   const { kind, status, reason, signers } = decision, about = subject(decision);
+  const mark = decision.imposed_keys && imposedMark({ name: decision.name, imposed_keys: { current: status === "in_force" } });
   return [h("div", { class: "row" }, h("strong", {}, known(`decision.${kind}`) ? t(`decision.${kind}`) : kind), statusBadge(decision), receivedTime(decision, isLive)),
-    about && h("p", {}, about), decision.key_hash && h("p", { class: "small" }, entry(decision)),
+    about && h("p", {}, about), decision.key_hash && h("p", { class: "small" }, entry(decision)), mark?.notice,
+    decision.changes && h("p", { class: "small" }, t("decision.changes", { list: list(decision.changes.map((change) => t(`decision.change_${change}`, { name: decision.previous_name }))) })),
     (status === "lapsed" || status === "disputed") && h("p", { class: "small" }, h("strong", {}, t(`decision.${status}`))),
     reason && h("p", { class: "small muted" }, whyWithheld({ by: "governors", reason })),
     signers.length > 0 && h("p", { class: "small muted" }, t("decision.signed_by", { names: list(signers) }))];

@@ -6,6 +6,7 @@ const tones = {
   active: "good", ok: "good", deprecated: "warn", ended: "warn", revoked: "bad", contested: "bad", frozen: "warn",
   hidden: "warn", expired: "warn", silent: "warn", unsettled: "warn", missing: "warn", refused: "bad", "not yet valid": "warn", suspended: "bad",
   retired: "warn", withdrawn: "warn", obsolete: "warn", discontinued: "warn", not_yet_valid: "warn", invalid_signature: "bad", credential_revoked: "bad",
+  imposed_keys: "bad", imposed_keys_earlier: "warn",
 };
 
 /* "frozen, contested" as badges; what all is well with says nothing unless `all`. */
@@ -66,13 +67,23 @@ export const revokedNotice = ({ state, name, revoked_because: reason = "" }, ...
 
 export const contestedNotice = ({ name }, ...more) => notice("bad", h("strong", {}, t("flag.contested")), h("p", {}, t("flag.contested_text", { name })), more);
 
+/**
+ * The mark "keys set by the governors" as a badge and a sentence, and as a notice of both.
+ * @param {{ name?: string, imposed_keys?: { current: boolean } | null }} participant
+ */
+export function imposedMark({ name, imposed_keys: mark }) {
+  if (!mark) return undefined;
+  const state = mark.current ? "imposed_keys" : "imposed_keys_earlier", text = t(`flag.${state}`, { name });
+  return { badge: stateBadges([state]), text, notice: notice(tones[state], h("strong", {}, t(`state.${state}`)), h("p", {}, text)) };
+}
+
 /* Whether the node refuses to sign this participant's changes. An expired certificate does not stop them. */
 export const isHalted = ({ state }) => /revoked|frozen|contested|unsettled/.test(state);
 
 /* What a participant's own people need to know of its standing; nothing if all is well. */
 export function standingNotice(participant) {
   const halted = h("p", {}, h("strong", {}, t("flag.halted")));
-  if (!isHalted(participant)) return endNotice(participant.name, participant.not_after);
+  if (!isHalted(participant)) return participant.imposed_keys?.current ? imposedMark(participant).notice : endNotice(participant.name, participant.not_after);
   if (participant.revoked) return revokedNotice(participant, halted);
   if (participant.contested) return contestedNotice(participant, halted);
   return notice("bad", h("p", {}, h("bdi", {}, participant.name), " ", stateBadges(participant.state)), halted);

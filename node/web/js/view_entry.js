@@ -14,7 +14,7 @@ import { runCheck, trustedId, trustField } from "./proof_panel.js";
 import { copied, factList, factsIn, keyFacts } from "./rows.js";
 import { isProvider, offeredBy } from "./same_party.js";
 import { governorCard } from "./signed_in.js";
-import { calledBy, contestedNotice, decisionOn, fault, isDecrypted, kindBadge, notice, restrictedBadge, revokedNotice, stateBadges, told, whyWithheld } from "./states.js";
+import { calledBy, contestedNotice, decisionOn, fault, imposedMark, isDecrypted, kindBadge, notice, restrictedBadge, revokedNotice, stateBadges, told, whyWithheld } from "./states.js";
 import { verdictBadge, verdictSection } from "./verdict_view.js";
 
 /* -- flags --------------------------------------------------------------------------------------- */
@@ -35,6 +35,7 @@ function flags(meta, participant) {
   if (meta.description?.lifecycle) list.push(notice("warn", h("p", {}, t("flag.lifecycle"))));
   if (meta.warnings.includes("invalid_signature")) list.push(notice("bad", h("p", {}, t("flag.invalid_signature"))));
   if (participant.contested) list.push(contestedNotice(participant));
+  if (participant.imposed_keys) list.push(imposedMark(participant).notice);
   if (participant.revoked) list.push(revokedNotice(participant));
   if (participant.state.includes("expired")) list.push(notice("warn", h("p", {}, t("flag.expired", { name: participant.name }))));
   if (participant.state.includes("silent")) list.push(notice("warn", h("p", {}, t("flag.silent", { name: participant.name, ago: ago(participant.signed) }))));

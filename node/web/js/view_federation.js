@@ -1,7 +1,7 @@
 /* The federation as this node sees it: who governs, the nodes, who stands where. */
-import { all, get } from "./api.js";
+import { all, get, participantNames } from "./api.js";
 import { h, replace } from "./dom.js";
-import { ago, bytes as size, country, number, t, time } from "./i18n.js";
+import { ago, bytes as size, country, list, number, t, time } from "./i18n.js";
 import { blank, map } from "./map.js";
 import { endNotice, notice } from "./states.js";
 import { table } from "./table.js";
@@ -24,14 +24,15 @@ function judge(node, peer, status) {
   return ["quiet", t("node.not_linked")];
 }
 
-function gather(nodes, { peers }, status) {
+function gather(nodes, { peers }, status, names) {
   const byKey = new Map();
   for (const it of peers) if (byKey.get(it.key)?.state !== "open") byKey.set(it.key, it); /* one may be dialled while it dials */
   return nodes.map((node) => {
     const peer = byKey.get(node.key), [tone, words] = judge(node, peer, status), self = node.key === status.node_key;
     const checkpoint = self ? { digest: status.digest, time: status.now, entries: status.entries } : node.checkpoint;
-    return { ...node, peer, tone, words, self, checkpoint, linked: peer?.state === "open", title: `${node.name}: ${words}` };
-  }).sort((a, b) => b.self - a.self || Boolean(b.linked) - Boolean(a.linked) || a.name.localeCompare(b.name));
+    const claimants = node.claimed_by.map((id) => names.get(id)?.name ?? id.slice(0, 16));
+    return { ...node, claimants, peer, tone, words, self, checkpoint, linked: peer?.state === "open", title: `${node.name}: ${words}` };
+  }).sort((a, b) => b.self - a.self || b.claimants.length - a.claimants.length || Boolean(b.linked) - Boolean(a.linked) || a.name.localeCompare(b.name));
 }
 
 /* -- parts --------------------------------------------------------------------------------------- */
@@ -47,7 +48,8 @@ function digestCell(node, status) {
 const trip = (us) => us ? t("node.ms", { ms: us < 10000 ? Math.round(us / 100) / 10 : Math.round(us / 1000) }) : "–";
 
 const columns = (status) => [
-  { title: t("node.node"), show: (it) => [h("a", { href: `/participants/${it.participant}` }, it.name), it.endpoints.length > 0 && h("div", { class: "small muted hash" }, it.endpoints[0])] },
+  { title: t("node.node"), show: (it) => [h("a", { href: `/participants/${it.participant}` }, it.name), it.endpoints.length > 0 && h("div", { class: "small muted hash" }, it.endpoints[0]),
+    it.claimants.length > 0 && h("div", {}, h("span", { class: "badge bad" }, t("node.claimed", { names: list(it.claimants) })))] },
   { title: t("node.region"), show: (it) => [country(it.region || it.country)] },
   { title: t("node.state"), show: (it) => h("span", { class: `badge ${it.tone}` }, it.words) },
   { title: t("node.lag"), number: true, show: (it) => it.self ? "–" : it.linked ? number(it.peer.behind) : "–" },
@@ -83,7 +85,8 @@ function charterCard(charter, status) {
 
 async function load(signal) {
   const [nodes, status, peers, charter] = await Promise.all([all("/v1/nodes", "nodes", { signal, most: READ }), ...["/v1/status", "/v1/peers", "/v1/charter"].map((path) => get(path, { signal }))]);
-  const known = gather(nodes.items, peers, status);
+  const names = nodes.items.some((it) => it.claimed_by.length > 0) ? await participantNames() : new Map();
+  const known = gather(nodes.items, peers, status, names);
   return { status, charter, known, more: nodes.more, nodes: known.slice(0, DRAWN) };
 }
 

@@ -7,7 +7,7 @@ import { inLanguage, providerLink } from "./facts_text.js";
 import { ago, bytes as size, country, date, number, t, time } from "./i18n.js";
 import { valueOf } from "./rows.js";
 import { governorCard } from "./signed_in.js";
-import { contestedNotice, decisionBadge, endNotice, fault, notice, restrictedLabel, revokedNotice, stateBadges } from "./states.js";
+import { contestedNotice, decisionBadge, endNotice, fault, imposedMark, notice, restrictedLabel, revokedNotice, stateBadges } from "./states.js";
 import { reportView, verdictBadge } from "./verdict_view.js";
 
 function certificate(it) {
@@ -50,12 +50,13 @@ const head = (it, participant) => h("li", {}, h("div", { class: "row" }, h("stro
 export async function open({ place, signal, parts: [id] }) {
   const path = `/v1/participants/${id}`;
   const [it, history, report] = await Promise.all([get(path, { signal, query: [WITH_ROWS] }), get(`${path}/history`, { signal }), get(`${path}/violations`, { signal }).catch(() => undefined)]);
-  const listed = entries(path, it, signal);
+  const listed = entries(path, it, signal), mark = imposedMark(it);
   await listed.ready;
   replace(place, h("div", { class: "stack loose" },
-    h("header", { class: "stack" }, h("div", { class: "row" }, stateBadges(it.state, { all: true })), h("h1", {}, it.name), h("p", { class: "lead" }, it.revoked ? country(it.country) : t("participant.lead", { name: it.name, country: country(it.country) })),
+    h("header", { class: "stack" }, h("div", { class: "row" }, stateBadges(it.state, { all: !it.imposed_keys?.current }), mark?.badge), h("h1", {}, it.name), h("p", { class: "lead" }, it.revoked ? country(it.country) : t("participant.lead", { name: it.name, country: country(it.country) })),
       it.url && h("p", {}, h("a", { href: providerLink(it.url) }, t("provider.see_offers")))),
     it.contested && contestedNotice(it),
+    mark?.notice,
     it.revoked ? revokedNotice(it) : endNotice(it.name, it.not_after),
     it.missing > Object.values(it.blocks ?? {}).filter((block) => block === "lifted").length && notice("info", h("p", {}, t("participant.missing", { n: it.missing }))),
     h("div", { class: "split" },

@@ -2,15 +2,20 @@
 import { all } from "./api.js";
 import { arrows, h, replace } from "./dom.js";
 import { ago, country, number, t, time } from "./i18n.js";
-import { empty, stateBadges } from "./states.js";
+import { empty, imposedMark, stateBadges } from "./states.js";
 import { table } from "./table.js";
 
 const SHOWN = 200;
 
+function nameCell(it) {
+  const mark = imposedMark(it);
+  return [h("a", { href: `/participants/${it.participant}` }, it.name), mark && h("div", { class: "small muted" }, mark.text)];
+}
+
 const columns = () => [
-  { title: t("participant.name"), show: (it) => h("a", { href: `/participants/${it.participant}` }, it.name) },
+  { title: t("participant.name"), show: nameCell },
   { title: t("participant.country"), show: (it) => country(it.country) },
-  { title: t("participant.state"), show: (it) => h("span", { class: "row" }, stateBadges(it.state, { all: true })) },
+  { title: t("participant.state"), show: (it) => h("span", { class: "row" }, stateBadges(it.state, { all: !it.imposed_keys?.current }), imposedMark(it)?.badge) },
   { title: t("participant.entries"), number: true, show: (it) => number(it.public_entries ?? it.entries) },
   { title: t("participant.signed"), show: (it) => it.signed ? h("time", { datetime: it.signed, title: time(it.signed), class: "nowrap" }, ago(it.signed)) : t("never") },
 ];

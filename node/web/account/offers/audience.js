@@ -10,21 +10,25 @@ import { accountPath } from "./parts.js";
 /** @type {(group: string) => string} */
 export const groupName = (group) => group === "members" ? t("offers.audience.members") : group;
 
+/** @param {number} count of the members whose keys the governors have set */
+const unconfirmedNotice = (count) => notice("warn", h("p", {}, t("offers.audience.unconfirmed", { count: number(count) })),
+  ["fedcat group show GROUP", "fedcat group confirm MEMBER --reading-key KEY"].map((command) => h("p", {}, h("code", {}, command))));
+
 /**
  * `group` is preselected, and is offered even if the node no longer lists it.
  * @type {(page: Page, group?: string) => Promise<Audience>}
  */
 export async function chooseAudience(page, group = "") {
-  /** @type {{ groups: string[], members_without_reading_key: number[] }} */
-  const { groups, members_without_reading_key: keyless } = await send("GET", accountPath(page, "groups"), { signal: page.signal });
+  /** @type {{ groups: string[], members_without_reading_key: number[], members_unconfirmed: number[] }} */
+  const { groups, members_without_reading_key: keyless, members_unconfirmed: unconfirmed } = await send("GET", accountPath(page, "groups"), { signal: page.signal });
   const names = [...new Set([...groups, group])].filter(Boolean);
   const note = h("p", { class: "small muted", id: "audience-note" }, t("offers.audience.note"));
-  const warning = h("div", { role: "alert" });
+  const warning = h("div", { class: "stack", role: "alert" });
   const showNotes = () => {
-    const count = keyless[groups.indexOf(select.value)] ?? 0;
+    const at = groups.indexOf(select.value), count = keyless[at] ?? 0, waiting = unconfirmed[at] ?? 0;
     note.hidden = !select.value;
-    warning.hidden = count === 0;
-    replace(warning, notice("warn", h("p", {}, t("offers.audience.keyless", { count: number(count) }))));
+    warning.hidden = count + waiting === 0;
+    replace(warning, count > 0 && notice("warn", h("p", {}, t("offers.audience.keyless", { count: number(count) }))), waiting > 0 && unconfirmedNotice(waiting));
   };
   const select = h("select", { name: "for", "aria-describedby": "audience-note", on: { change: showNotes } },
     optionsOf([["", t("offers.audience.everyone")], ...names.map((it) => [it, groupName(it)])], group));

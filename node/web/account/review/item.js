@@ -121,6 +121,7 @@ function warnings(item) {
     item.conflicts.map((/** @type {Item} */ it) => notice("warn", h("p", {}, rich("review.duplicate", {
       name: it.role === "applicant" ? typed(it.name) : participantLink(it.participant, it.name), what: list(it.same.map((/** @type {string} */ trait) => t(labelOfTrait[trait]))) })))),
     item.readmission && notice("bad", h("p", {}, member?.frozen ? t("flag.frozen", member) : t("review.readmission")), member?.revoked_because && h("p", {}, rich("withheld.governors", { reason: typed(member.revoked_because) }))),
+    item.imposed_keys && notice("bad", h("p", {}, rich("review.imposed_keys", { mark: h("strong", {}, t("state.imposed_keys")) }))),
     item.what === "lapsed" && warning("review.lapsed"), item.unverified && warning("review.unverified", "bad"),
     preview?.private && warning("review.private_nodes"), preview?.other_version && warning("review.other_version"), absent && warning("review.unavailable"),
     proposal?.state === "unusable" && quoted(proposal.problem), proposal?.warnings?.map(quoted),
