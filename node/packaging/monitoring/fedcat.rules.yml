@@ -66,6 +66,52 @@ groups:
           summary: "{{ $labels.instance }} has two rival charters"
           description: "Nobody can be admitted or removed until governors agree and operators pin one: fedcat log --type evidence --full"
           runbook_url: file:///usr/share/doc/fedcat/operate/troubleshooting.md#fedcatgovernancehalted
+      - alert: FedcatCharterMissing
+        expr: fedcat_governance_warnings{kind="missing_charter"} > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} lacks a pinned charter or its carry list"
+          description: "It is not ready until a peer sends it: fedcat status"
+          runbook_url: file:///usr/share/doc/fedcat/operate/troubleshooting.md#fedcatchartermissing
+      - alert: FedcatRivalCharter
+        expr: fedcat_governance_warnings{kind="rival_charter"} > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} knows a rival of a settled charter"
+          description: "It has no effect here, but retired governor keys signed it. Tell the governors: fedcat status"
+          runbook_url: file:///usr/share/doc/fedcat/operate/troubleshooting.md#fedcatrivalcharter
+      - alert: FedcatGovernanceSplit
+        expr: fedcat_governance_warnings{kind="split"} > 0
+        for: 1h
+        labels: {severity: critical}
+        annotations:
+          summary: "Other operators do not follow the charter settled on {{ $labels.instance }}"
+          description: "They follow a rival, or have not settled the dispute: fedcat status"
+          runbook_url: file:///usr/share/doc/fedcat/operate/troubleshooting.md#fedcatgovernancesplit
+      - alert: FedcatPrivacyRuleDoubtful
+        expr: fedcat_governance_warnings{kind="privacy_rule"} > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} holds a rule 'private on' that does not count"
+          description: "Nodes may disagree on whether the federation is private: fedcat status"
+          runbook_url: file:///usr/share/doc/fedcat/operate/troubleshooting.md#fedcatprivacyruledoubtful
+      - alert: FedcatKeysImposed
+        expr: fedcat_governance_warnings{kind="imposed_keys"} > 0
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} has seen the governors set a member's keys"
+          description: "The member's entries may not be its own: fedcat status"
+          runbook_url: file:///usr/share/doc/fedcat/operate/troubleshooting.md#fedcatkeysimposed
+      - alert: FedcatNodeClaimed
+        expr: fedcat_governance_warnings{kind="claimed_node"} > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} knows a node that several members claim"
+          description: "The false claimant must drop it: fedcat status"
+          runbook_url: file:///usr/share/doc/fedcat/operate/troubleshooting.md#fedcatnodeclaimed
       - alert: FedcatFeedContested
         expr: fedcat_contested_feeds > min_over_time(fedcat_contested_feeds[1h])
         labels: {severity: warning}
