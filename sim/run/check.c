@@ -30,6 +30,7 @@ struct shape {
     bool seeded;
     bool lists;    /* newcomers have bootstrap lists with dishonest peers */
     bool full_hub; /* one more hub, which serves only a few nodes */
+    uint64_t abuse; /* acts a minute by strangers and retired governors, for example */
     bool silence;  /* some links go silent, mostly for longer than a ping timeout */
 };
 
@@ -116,6 +117,9 @@ static void write_faults(struct fc_rng *rng, const struct shape *shape, struct f
     if (chance(rng, 60))
         fc_buf_format(out, "  - {at: 4 s, what: govern, rate: %" PRIu64 "/min, for: 20 s}\n",
                       between(rng, 5, 30));
+    if (shape->abuse != 0)
+        fc_buf_format(out, "  - {at: 4 s, what: abuse, rate: %" PRIu64 "/min, for: 20 s}\n",
+                      shape->abuse);
     if (shape->hubs != 0)
         write_dying_hubs(rng, shape, out);
     if (shape->silence) {
@@ -185,6 +189,7 @@ static void write_network(struct fc_rng *rng, struct fc_buf *out)
 static void write_scenario(struct fc_rng *rng, uint64_t seed, struct fc_buf *out)
 {
     struct shape shape = draw_shape(rng);
+    shape.abuse = seed % 3 == 0 ? 10 + seed % 31 : 0; /* no draw: other seeds keep their scenarios */
     fc_buf_format(out, "about: Random federation %" PRIu64 "\nseed: %" PRIu64 "\n", seed, seed);
     write_federation(rng, &shape, out);
     write_network(rng, out);

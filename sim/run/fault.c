@@ -229,6 +229,14 @@ void fc_fault_random(struct fc_run *run, struct fc_active_fault *fault, enum fc_
     at_random(run, fault, phase, kinds, run->fleet.light ? 8 : sizeof kinds / sizeof kinds[0]);
 }
 
+void fc_fault_abuse(struct fc_run *run, struct fc_active_fault *fault, enum fc_phase phase)
+{
+    static const enum fc_fault_kind kinds[] = {FC_FAULT_STRAY_LIST, FC_FAULT_RETIRED_KEY,
+                                               FC_FAULT_LATE_RIVAL, FC_FAULT_IMPOSE_KEY,
+                                               FC_FAULT_CLAIM_NODE, FC_FAULT_ROTATE};
+    at_random(run, fault, phase, kinds, sizeof kinds / sizeof kinds[0]);
+}
+
 void fc_fault_govern(struct fc_run *run, struct fc_active_fault *fault, enum fc_phase phase)
 {
     static const enum fc_fault_kind kinds[] = {

@@ -3,6 +3,7 @@
 
 #include "sim/run/bootstrap.h"
 #include "sim/run/priv.h"
+#include "sim/world/abuse.h"
 
 enum { HEARD_US = 1000000 }; /* after which an operator checks whether it was admitted */
 
@@ -250,4 +251,59 @@ void fc_fault_rotate(struct fc_run *run, struct fc_active_fault *fault, enum fc_
         at = someone_up(run);
     if (may_govern(run, at))
         fc_world_rotate(run->fleet.world, at);
+}
+
+void fc_fault_stray_list(struct fc_run *run, struct fc_active_fault *fault, enum fc_phase phase)
+{
+    const uint32_t at = someone_up(run);
+    (void)fault;
+    (void)phase;
+    if (may_govern(run, at))
+        fc_world_stray_list(run->fleet.world, at);
+}
+
+static void exhaust_numbers(struct fc_run *run, uint32_t owner, uint32_t at)
+{
+    fc_world_exhaust_numbers(run->fleet.world, owner, at);
+}
+
+void fc_fault_retired_key(struct fc_run *run, struct fc_active_fault *fault, enum fc_phase phase)
+{
+    (void)phase;
+    govern(run, fault, exhaust_numbers, true);
+}
+
+void fc_fault_late_rival(struct fc_run *run, struct fc_active_fault *fault, enum fc_phase phase)
+{
+    if (phase == FC_PHASE_END) {
+        fc_fault_rivals(run, fault, phase);
+        return;
+    }
+    const uint32_t at = someone_up(run);
+    if (may_govern(run, at))
+        fc_world_late_rival(run->fleet.world, at);
+}
+
+static void impose_key(struct fc_run *run, uint32_t owner, uint32_t at)
+{
+    fc_world_impose_key(run->fleet.world, owner, at);
+    recover(run, owner, at);
+}
+
+void fc_fault_impose_key(struct fc_run *run, struct fc_active_fault *fault, enum fc_phase phase)
+{
+    if (phase == FC_PHASE_BEGIN)
+        govern(run, fault, impose_key, false);
+    open_incarnations(run, fault, phase);
+}
+
+static void claim_node(struct fc_run *run, uint32_t owner, uint32_t at)
+{
+    fc_world_claim_node(run->fleet.world, owner, at);
+}
+
+void fc_fault_claim_node(struct fc_run *run, struct fc_active_fault *fault, enum fc_phase phase)
+{
+    (void)phase;
+    govern(run, fault, claim_node, false);
 }

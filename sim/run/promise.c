@@ -4,7 +4,9 @@
 #include <string.h>
 
 #include "sim/run/bootstrap.h"
+#include "sim/run/governance_invariants.h"
 #include "sim/run/priv.h"
+#include "store/core/ledger/pins.h"
 #include "store/core/ledger/pool.h"
 #include "store/core/ledger/frozen.h"
 #include "store/util/list.h"
@@ -188,21 +190,41 @@ static enum fc_err add_feed(void *ctx, const struct fc_feed *feed)
     return FC_OK;
 }
 
+/* A node that pinned early has refused what others hold of an excluded charter. */
+static bool is_common(const struct fc_ledger *ledger, const struct fc_held *held)
+{
+    if (held->record.type == FC_RECORD_CHARTER)
+        return held->charter.version == 1 || fc_ledger_is_in_chain(ledger, &held->charter.previous);
+    if (held->record.type == FC_RECORD_CARRY)
+        return fc_ledger_carry(ledger, held->carry.version) == held;
+    return held->record.type != FC_RECORD_CHECKPOINT;
+}
+
+static struct fc_hash sum_of_common_records(const struct fc_ledger *ledger)
+{
+    struct fc_hash sum = {{0}};
+    for (size_t i = 0; i < fc_ledger_record_count(ledger); i++) {
+        const struct fc_held *held = fc_ledger_record_at(ledger, i);
+        if (!is_common(ledger, held))
+            continue;
+        for (size_t j = 0; j < sizeof sum.b; j++)
+            sum.b[j] ^= held->record.hash.b[j];
+    }
+    return sum;
+}
+
 /* Who may speak decides what readers see of the feeds: shown, hidden, taken down, unsettled. */
-static bool add_ledger(struct view *view)
+static void add_ledger(struct view *view)
 {
     bool disputed = false;
     const struct fc_held *charter = fc_ledger_charter(view->ledger, &disputed);
-    struct fc_hash digest;
-    if (fc_ledger_digest(view->ledger, &digest) != FC_OK)
-        return false;
+    const struct fc_hash digest = sum_of_common_records(view->ledger);
     fc_hasher_add(&view->heads, fc_span(digest.b, sizeof digest.b));
     if (charter)
         fc_hasher_add(&view->heads, fc_span(charter->record.hash.b, sizeof charter->record.hash.b));
     fc_hasher_add(&view->heads, fc_span(disputed ? "d" : "-", 1));
     for (size_t i = 0; i < fc_ledger_record_count(view->ledger) && !view->withholds; i++)
         view->withholds = fc_ledger_record_at(view->ledger, i)->record.type == FC_RECORD_TAKEDOWN;
-    return true;
 }
 
 /* What a node holds of feeds nobody contests, with the ledger, and which are contested. */
@@ -212,7 +234,8 @@ static bool look(struct fc_run *run, uint32_t node, struct fc_hash out[2])
     struct view view = {.replica = replica, .ledger = fc_replica_ledger(replica)};
     fc_hasher_init(&view.heads, "fedcat.sim.1");
     fc_hasher_init(&view.contested, "fedcat.sim.1");
-    if (!add_ledger(&view) || fc_replica_feeds(replica, add_feed, &view) != FC_OK)
+    add_ledger(&view);
+    if (fc_replica_feeds(replica, add_feed, &view) != FC_OK)
         return false;
     out[0] = fc_hasher_end(&view.heads);
     out[1] = fc_hasher_end(&view.contested);
@@ -579,6 +602,11 @@ static void check_all(struct fc_run *run)
             fc_promise_broken(run, "%s cannot read its feeds", fc_fleet_name(&run->fleet, i));
         if (i % stride != 0 || verified++ >= VERIFIED_MAX)
             continue;
+        const struct fc_hash *about;
+        const char *violation = fc_governance_violation(run->fleet.world, i, &about);
+        if (violation)
+            fc_promise_broken(run, "%s %s (%s)", fc_fleet_name(&run->fleet, i), violation,
+                              fc_world_owner_name(run->fleet.world, about));
         if (fc_replica_verify(replica, false, found, NULL, run) != FC_OK)
             fc_promise_broken(run, "%s cannot read its replica", fc_fleet_name(&run->fleet, i));
         if (before != FC_WORLD_NONE)

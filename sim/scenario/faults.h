@@ -91,6 +91,22 @@ enum fc_fault_trait {
       "one")                                                                                       \
     X(with, GOVERN, govern, "govern", FC_WITH_FOR | FC_WITH_RATE | FC_FAULT_OF_FULL,               \
       "A random governance action from those above, for one operator, at a `rate`")                \
+    X(with, STRAY_LIST, stray_list, "stray-list", FC_FAULT_OF_FULL,                                \
+      "A stranger submits a carry list that no charter commits to")                                \
+    X(with, RETIRED_KEY, retired_key, "retired-key",                                               \
+      FC_WITH_PICK | FC_FAULT_OF_SOME | FC_FAULT_OF_FULL,                                          \
+      "After a `rotate`, the retired governors certify the operators with the highest numbers")    \
+    X(with, LATE_RIVAL, late_rival, "late-rival",                                                  \
+      FC_WITH_FOR | FC_FAULT_OF_FULL | FC_FAULT_MENDED,                                            \
+      "After a `rotate`, running nodes pin the charter, and the retired governors sign a rival "   \
+      "and its successors; finally the other nodes pin")                                           \
+    X(with, IMPOSE_KEY, impose_key, "impose-key",                                                  \
+      FC_WITH_PICK | FC_FAULT_OF_SOME | FC_FAULT_OF_FULL,                                          \
+      "Governors give the operators feed keys of their own, and the owners recover")               \
+    X(with, CLAIM_NODE, claim_node, "claim-node",                                                  \
+      FC_WITH_PICK | FC_FAULT_OF_SOME | FC_FAULT_OF_FULL, "Another member claims each node's key") \
+    X(with, ABUSE, abuse, "abuse", FC_WITH_FOR | FC_WITH_RATE | FC_FAULT_OF_FULL,                  \
+      "A random one of the last five, or a `rotate`, at a `rate`")                                 \
     X(with, RANDOM, random, "random", FC_WITH_FOR | FC_WITH_RATE,                                  \
       "A random transient fault from those above but `freeze`, on a few nodes, at a `rate`")
 

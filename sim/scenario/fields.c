@@ -31,7 +31,7 @@
 #define TURNOVER_PPM_MAX  (1000ull * ALL_PPM)
 #define BANDWIDTH_BPS_MIN 1000ull
 #define BANDWIDTH_BPS_MAX 10000000000000ull
-#define EVERY             UINT32_MAX
+#define EVERY             UINT64_MAX
 
 static const char *const size_words[] = {"small", "large", NULL};
 static const char *const node_words[] = {"full", "light", NULL};
@@ -64,7 +64,7 @@ static const char *const spread_meanings[] = {FC_SPREAD_TABLE(MODULE_MEANING)
 #define FAULT_MEANING(with, id, name, word, traits, text) (text),
 #define FAULT_TRAITS(with, id, name, word, traits, text)  traits,
 #define FAULT_BIT(with, id, name, word, traits, text)                                              \
-    | ((traits) & (with) ? 1u << FC_FAULT_##id : 0u)
+    | ((traits) & (with) ? 1ull << FC_FAULT_##id : 0u)
 #define DISHONESTY_WORD(id, word, text)    word,
 #define DISHONESTY_MEANING(id, word, text) text,
 /* The faults that a key goes with. */
@@ -761,7 +761,7 @@ static const struct fc_field expect_fields[] = {
 #define LIST(member, number)                                                                       \
     .offset = offsetof(struct fc_scenario, member),                                                \
     .count_offset = offsetof(struct fc_scenario, number)
-_Static_assert(FC_FAULT_KINDS <= 32, "a bit each");
+_Static_assert(FC_FAULT_KINDS <= 64, "a bit each");
 
 const struct fc_section fc_sections[FC_SECTIONS] = {
     [FC_SECTION_FILE] = {"", SECTION(file_fields), .help = "Settings for the whole scenario"},

@@ -35,7 +35,7 @@ struct fc_field {
     uint64_t word_value;
     const char *const *words;    /* NULL-terminated */
     const char *const *meanings; /* of the words, one each; NULL: they say it */
-    uint32_t of, needed_by;      /* bit 1 << an item's word; of 0: all */
+    uint64_t of, needed_by;      /* bit 1 << an item's word; of 0: all */
     bool or_module; /* of a name: also the name or path of a module, which is checked later */
     const char *help;
 };

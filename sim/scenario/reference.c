@@ -83,7 +83,7 @@ static void put_preset(const struct fc_section *section, const struct fc_field *
     struct fc_scenario scratch = {0}; /* large enough for any section and item */
     size_t before = out->len;
     _Static_assert(sizeof scratch >= sizeof(struct fc_fault_spec), "an item fits");
-    if (field->needed_by != 0 && field->needed_by == (field->of ? field->of : UINT32_MAX)) {
+    if (field->needed_by != 0 && field->needed_by == (field->of ? field->of : UINT64_MAX)) {
         fc_buf_text(out, "needed");
         return;
     }
@@ -96,7 +96,7 @@ static void put_preset(const struct fc_section *section, const struct fc_field *
 
 /* The words of items that have it, or those that have it not, whichever are fewer; neither when all
  * have. */
-static void put_bits(uint32_t bits, const char *(*word)(uint32_t index), uint32_t count,
+static void put_bits(uint64_t bits, const char *(*word)(uint32_t index), uint32_t count,
                      struct fc_buf *out)
 {
     uint32_t all = (1u << count) - 1;

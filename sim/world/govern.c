@@ -42,8 +42,8 @@ static void fill_governors(struct fc_world *world)
 
 /* Signs a body by many; appends the record. Of those in every store from the start it is known that
  * they verify; all others are checked once. */
-static void sign(struct fc_world *world, enum fc_record_type type, const struct fc_buf *body,
-                 const struct fc_sign_key *secrets, uint32_t count, struct fc_buf *out)
+void fc_world_sign(struct fc_world *world, enum fc_record_type type, const struct fc_buf *body,
+                   const struct fc_sign_key *secrets, uint32_t count, struct fc_buf *out)
 {
     struct fc_signature signatures[2 * FC_GOVERNORS_MAX];
     struct fc_hash hash = fc_record_hash(type, fc_buf_span(body));
@@ -63,7 +63,7 @@ static void adopt(struct fc_world *world, const struct fc_sign_key *signers, uin
     enum fc_err err = fc_charter_body(&world->charter, &body);
     assert(err == FC_OK);
     fc_buf_clear(&world->charter_record);
-    sign(world, FC_RECORD_CHARTER, &body, signers, count, &world->charter_record);
+    fc_world_sign(world, FC_RECORD_CHARTER, &body, signers, count, &world->charter_record);
     world->charter_hash = fc_record_hash(FC_RECORD_CHARTER, fc_buf_span(&body));
     fc_buf_finish(&body);
 }
@@ -165,7 +165,7 @@ static void write_certificate(struct fc_world *world, const struct fc_certificat
     struct fc_buf body = {0};
     enum fc_err err = fc_certificate_body(certificate, &body);
     assert(err == FC_OK);
-    sign(world, FC_RECORD_CERTIFICATE, &body, signers, count, record);
+    fc_world_sign(world, FC_RECORD_CERTIFICATE, &body, signers, count, record);
     fc_buf_finish(&body);
 }
 
@@ -194,7 +194,8 @@ static struct fc_certificate next_certificate(const struct fc_world *world,
     struct fc_certificate next = certificate_of(world, node);
     struct fc_participant before;
     uint64_t g = fc_ledger_last_g(ledger, &node->participant);
-    uint16_t last = fc_ledger_last_incarnation(ledger, &node->participant, FC_SKIPPED_INCARNATIONS_MAX);
+    uint16_t last =
+        fc_ledger_last_incarnation(ledger, &node->participant, FC_SKIPPED_INCARNATIONS_MAX);
     next.g = g + 1;
     if (fc_ledger_participant(ledger, &node->participant, &before) != FC_OK)
         return next;
@@ -286,7 +287,8 @@ void fc_world_revoke(struct fc_world *world, uint32_t owner, uint32_t at, fc_ver
     fc_world_say(world, "governors revoke %s, at %s", node->name, world->nodes[at]->name);
     enum fc_err err = fc_revocation_body(&revocation, &body);
     assert(err == FC_OK);
-    sign(world, FC_RECORD_REVOCATION, &body, world->governors, world->charter.admit, &record);
+    fc_world_sign(world, FC_RECORD_REVOCATION, &body, world->governors, world->charter.admit,
+                  &record);
     must_hand_in(world, at, &record);
     fc_buf_finish(&body);
     fc_buf_finish(&record);
@@ -338,7 +340,8 @@ void fc_world_takedown(struct fc_world *world, uint32_t owner, uint32_t at)
                  world->nodes[at]->name);
     enum fc_err err = fc_takedown_body(&takedown, &body);
     assert(err == FC_OK);
-    sign(world, FC_RECORD_TAKEDOWN, &body, world->governors, world->charter.admit, &record);
+    fc_world_sign(world, FC_RECORD_TAKEDOWN, &body, world->governors, world->charter.admit,
+                  &record);
     must_hand_in(world, at, &record);
     fc_buf_finish(&body);
     fc_buf_finish(&record);
@@ -359,7 +362,7 @@ static void make_carry(struct fc_world *world, struct fc_span hashes, uint32_t c
     fc_buf_finish(&body);
 }
 
-void fc_world_rotate(struct fc_world *world, uint32_t at)
+static void rotate(struct fc_world *world, uint32_t at)
 {
     const struct fc_ledger *ledger = fc_replica_ledger(world->nodes[at]->replica);
     struct fc_sign_key signers[2 * FC_GOVERNORS_MAX];
@@ -381,10 +384,20 @@ void fc_world_rotate(struct fc_world *world, uint32_t at)
     make_carry(world, fc_buf_span(&hashes), count, &carry);
     fc_world_say(world, "governors adopt charter %llu, at %s",
                  (unsigned long long)world->charter.version, world->nodes[at]->name);
-    must_hand_in(world, at, &carry);
     must_hand_in(world, at, &world->charter_record);
+    must_hand_in(world, at, &carry);
     fc_buf_finish(&carry);
     fc_buf_finish(&hashes);
+}
+
+void fc_world_rotate(struct fc_world *world, uint32_t at)
+{
+    struct fc_world_retired *retired = &world->retired;
+    memcpy(retired->governors, world->governors, sizeof retired->governors);
+    retired->charter = world->charter;
+    retired->charter_hash = world->charter_hash;
+    rotate(world, at);
+    retired->successor = world->charter_hash;
 }
 
 void fc_world_rotate_twice(struct fc_world *world, uint32_t at, uint32_t other)
@@ -393,11 +406,11 @@ void fc_world_rotate_twice(struct fc_world *world, uint32_t at, uint32_t other)
     struct fc_charter charter = world->charter;
     struct fc_hash hash = world->charter_hash;
     memcpy(governors, world->governors, sizeof governors);
-    fc_world_rotate(world, other);
+    rotate(world, other);
     memcpy(world->governors, governors, sizeof governors);
     world->charter = charter;
     world->charter_hash = hash;
-    fc_world_rotate(world, at);
+    rotate(world, at);
     if (!fc_list_room_of(world->chosen, world->chosen_count))
         abort();
     world->chosen[world->chosen_count++] = world->charter_hash;
@@ -451,7 +464,7 @@ void fc_world_descriptor(struct fc_world *world, const struct fc_world_node *nod
     struct fc_buf body = {0};
     enum fc_err err = fc_descriptor_body(&descriptor, &body);
     assert(err == FC_OK);
-    sign(world, FC_RECORD_DESCRIPTOR, &body, &node->feed_key, 1, record);
+    fc_world_sign(world, FC_RECORD_DESCRIPTOR, &body, &node->feed_key, 1, record);
     fc_buf_finish(&body);
 }
 

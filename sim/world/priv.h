@@ -41,6 +41,13 @@ struct fc_world_lost_dial {
     uint32_t life; /* of the node that dialled */
 };
 
+/* The charter that the last undisputed rotation replaced. Its version is 0 before the first. */
+struct fc_world_retired {
+    struct fc_sign_key governors[FC_GOVERNORS_MAX];
+    struct fc_charter charter;
+    struct fc_hash charter_hash, successor;
+};
+
 struct fc_world {
     struct fc_world_config config;
     struct fc_network *network;
@@ -66,6 +73,7 @@ struct fc_world {
     struct fc_hash charter_hash, federation;
     struct fc_hash *chosen; /* among rivals, one each time */
     uint32_t chosen_count;
+    struct fc_world_retired retired;
 };
 
 #define FC_WORLD_LOST_DIAL (UINT64_C(1) << 63) /* tags of alarms that are the world's own */
@@ -89,6 +97,8 @@ void fc_world_describe(struct fc_world *world, uint32_t node);
 void fc_world_node_destroy(struct fc_world_node *node);
 
 /* govern.c: appends a signed record. */
+void fc_world_sign(struct fc_world *world, enum fc_record_type type, const struct fc_buf *body,
+                   const struct fc_sign_key *secrets, uint32_t count, struct fc_buf *out);
 void fc_world_certificate(struct fc_world *world, const struct fc_world_node *node,
                           struct fc_buf *record);
 void fc_world_descriptor(struct fc_world *world, const struct fc_world_node *node,

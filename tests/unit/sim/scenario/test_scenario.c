@@ -265,7 +265,7 @@ static void wrong_files_are_told(void **state)
          "disk-full, skew, slow, loss, churn, revoke, remove, readmit, renew, expire, takedown, "
          "recover"},
         {"faults:\n  - {what: crash, rate: 5/h}\n",
-         "t:2:19: 'rate' does not apply to crash; it applies to churn, govern, random"},
+         "t:2:19: 'rate' does not apply to crash; it applies to churn, govern, abuse, random"},
         {"faults:\n  - {what: crash, fro: 5 s}\n",
          "t:2:19: unknown key 'fro' in faults; did you mean 'for'?"},
         {"faults:\n  - {what: crash, share: 5 %, count: 3}\n",

@@ -1,0 +1,23 @@
+/* Abuse of governance records by strangers, retired governors, current ones and members. Each act
+ * submits its records at the node `at`, which must be able to govern (fc_world_can_govern). */
+#ifndef FC_SIM_WORLD_ABUSE_H
+#define FC_SIM_WORLD_ABUSE_H
+
+#include "sim/world/world.h"
+
+/* An unsigned carry list for the next charter. */
+void fc_world_stray_list(struct fc_world *world, uint32_t at);
+/* The governors that the last undisputed rotation retired sign a certificate for `owner`, with the
+ * highest g and incarnation. Nothing happens before the first rotation. */
+void fc_world_exhaust_numbers(struct fc_world *world, uint32_t owner, uint32_t at);
+/* Every running node that has the charter of that rotation pins it. The retired governors then sign
+ * a rival of it, and a few successors. Nothing happens before the first rotation. */
+void fc_world_late_rival(struct fc_world *world, uint32_t at);
+/* Governors certify a feed key of their own for `owner`. */
+void fc_world_impose_key(struct fc_world *world, uint32_t owner, uint32_t at);
+/* Whether it is the key that they use for that. */
+bool fc_world_is_imposed_key(const struct fc_world *world, const struct fc_key *key);
+/* The operator of `at` claims the node key of `owner`, and gives no endpoint. */
+void fc_world_claim_node(struct fc_world *world, uint32_t owner, uint32_t at);
+
+#endif
