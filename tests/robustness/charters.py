@@ -14,8 +14,16 @@ def copied_keys(federation):
             for word in ("--key", federation.copy(key, federation.new_name("copy{}.key")))]
 
 
+def note_uncarried_recoveries(federation):
+    """The last draft may not carry the recoveries that its node did not know."""
+    for participant in federation.providers():
+        participant.may_lack_recovery |= participant.recovered_at >= federation.drafted_after
+
+
 def draft(federation, *more):
     """A complete charter that replaces the governor. Returns its file and the new governor."""
+    federation.drafted_after = federation.model.settled_at
+    note_uncarried_recoveries(federation)
     old, new = federation.governor, federation.new_governor()
     name = federation.new_name("charter{}.fcr")
     federation.north.must("charter", "rotate", "--add", f"{new},FR,{new}", "--drop", old,
@@ -71,6 +79,7 @@ def rotate_late(federation, step):
         decisions[step.pick(range(len(decisions)))](federation, step)
     if step.one_in(2):
         settle(federation, step)
+    note_uncarried_recoveries(federation)
     retire_governor(federation)
     north.must("submit", name)
     federation.governor = governor
@@ -102,6 +111,7 @@ def pin(federation, step):
     hashes = {governor: charter for charter, governor in federation.rivals.items()}
     governor = step.pick(hashes)
     settle(federation, step)
+    note_uncarried_recoveries(federation)
     federation.pins.append(hashes[governor])
     federation.governor = governor
     federation.rivals = {}

@@ -12,6 +12,7 @@ from federation import MARKER, key_hash
 from interfaces import FEEDS, INTERFACES, LIST, SEARCH, Refused
 from machines import Violation
 from model import NO, YES
+from oversight import check_marks, check_unsigned_text, tested
 
 # A node retries a lost peer at least once a minute, and compares records every two. A task
 # that failed on a full disk is retried after half a minute.
@@ -299,6 +300,9 @@ def settle(federation, step, last=False):
     if federation.north in federation.unconfirmed and (
             model.blocked or model.lifted or federation.backdated):
         eventually(CONVERGE_SECONDS, check_blocks, federation)
+    for node in tested(federation):
+        check_unsigned_text(federation, node)
+        check_marks(federation, node)
     federation.end_step()
     thoroughly = step.shuffled(federation.members())[:3 if last else 1]
     seen = eventually(ANSWER_SECONDS, check_answers, federation, thoroughly)

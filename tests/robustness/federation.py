@@ -79,6 +79,8 @@ class Participant:
         self.large_key = f"https://{self.host}/large/0"
         self.removed_members = set()  # (group, member) that a recovery may have brought back
         self.revoked_in_recovery, self.left = False, False
+        self.imposition = None  # when the governors set its feed key, and the nodes that saw it
+        self.may_lack_recovery = False  # a rotation may have dropped one
 
     def __repr__(self):
         return self.name
@@ -196,6 +198,8 @@ class Federation:
         self.cosigner = None  # a second governor, who makes the quorum two
         self.charter_version, self.backdated = 1, False
         self.rivals, self.pins = {}, []  # charter hash: its governor; the hashes agreed on
+        self.drafted_after = None  # when the federation had settled before the last draft
+        self.unsigned_texts = {}  # a stranger's text: the record that it was put into
         self.intruders = set()  # node keys that only a replaced feed key has added
         self.dead = set()  # Model.dead() when the federation last settled
         self.busy = set()  # the participants that write most

@@ -41,6 +41,7 @@ class Feed:
         self.history = []  # (time, cell, the values that it may have had until then)
         self.revoked, self.revoked_at = None, None  # "freeze" or "remove"
         self.was_revoked = False
+        self.was_seized = False  # named groups then give it no new key unless they confirm it
         self.expired_at = None  # until its certificate is renewed
 
     def offers(self):
@@ -165,6 +166,8 @@ class Model:
         lists = [set(self.feeds)] if group == MEMBERS else \
             [set(it or ()) for it in self.feeds[provider].cells["group", group]]
         listed = set.intersection(*lists) if certainly else set.union(*lists)
+        if certainly and group != MEMBERS:
+            listed = {name for name in listed if not self.feeds[name].was_seized}
         return {provider} | {name for name in listed if all(
             excluded_at is None or not certainly and excluded_at >= self.settled_at
             for excluded_at in (self.feeds[name].revoked_at, self.feeds[name].expired_at))}

@@ -7,6 +7,7 @@ the model what it did, and returns "done", "refused" or "unknown". It may raise 
 import attestations
 import charters
 import governance
+import hand_made
 import maintenance
 import old_backups
 import parts
@@ -141,6 +142,15 @@ OPERATIONS = {
     "dispute": (1, charters.dispute),
     "pin": (3, charters.pin),
     "retired-governor": (3, charters.sign_as_retired_governor),
+    "stray-carry-list": (1, hand_made.post_carry_list),
+    "padded-decision": (1, hand_made.pad_decision),
+    "highest-g": (0.4, hand_made.sign_highest_g),
+    "highest-incarnation": (0.4, hand_made.sign_highest_incarnation),
+    "late-private-on": (0.4, hand_made.sign_late_private_on),
+    "rival-charter": (0.4, hand_made.sign_rival),
+    "impose-key": (0.5, hand_made.impose_feed_key),
+    "claim-node": (0.4, hand_made.claim_node),
+    "stray-part": (0.4, hand_made.publish_stray_part),
     "backup": (2, recovery.back_up),
     "restore-store": (2, recovery.restore_store),
     "replace-machine": (2, recovery.replace_machine),
@@ -180,5 +190,8 @@ PREPARED_BY = {
     "revoke-label": ["issuers"],
     "register": ["issuers"],
     "retired-governor": ["rotate", "settle"],
+    "late-private-on": ["pin"],
+    "rival-charter": ["pin"],
+    "impose-key": ["pin"],
     "start": ["stop"],
 }

@@ -16,11 +16,14 @@ def draw(seed, length, only=None):
 
 
 def with_share(steps, share, generator):
-    """Adds those operations of `share` that are missing, in place of repeated steps."""
+    """Adds those operations of `share` that are missing, in place of repeated steps if possible."""
     missing = [[*PREPARED_BY.get(name, ()), name] for name in share
                if name in PREPARED_BY or name not in steps]
     repeats = [at for at, name in enumerate(steps) if name in steps[:at]]
-    dropped = generator.sample(repeats, min(len(repeats), sum(map(len, missing))))
+    others = [at for at, name in enumerate(steps) if at not in repeats and name not in share]
+    needed = sum(map(len, missing))
+    dropped = generator.sample(repeats, min(len(repeats), needed))
+    dropped += generator.sample(others, min(len(others), needed - len(dropped)))
     runs = [[name] for at, name in enumerate(steps) if at not in dropped]
     for run in missing:
         runs.insert(generator.randint(0, len(runs)), run)

@@ -263,8 +263,8 @@ def take_over(federation, step, among=None):
     return "done"
 
 
-def recover_key(federation, step):
-    participant = step.pick(it for it in federation.providers()
+def recover_key(federation, step, among=None):
+    participant = step.pick(it for it in among or federation.providers()
                             if it.signer in federation.usable() and it.signer.is_under_test()
                             and not federation.feed(it).revoked)
     node = participant.signer
