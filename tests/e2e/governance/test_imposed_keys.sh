@@ -87,7 +87,8 @@ reader_is unconfirmed >/dev/null || fail "the owner's recovery counted as the pr
 refused 5 "not the reading key" fc shop group confirm "$victim" --reading-key "$(printf '9%.0s' {1..64})"
 expect 2 fc shop group confirm "$victim" 2>out
 said "needs --reading-key"
-fc shop group confirm "$victim" --reading-key "$(fc victim reading-key list | grep -om1 '[0-9a-f]\{64\}')" >/dev/null 2>&1
+own_key=$(fc victim reading-key list | awk '$4 == "current" { print $1 }')
+fc shop group confirm "$victim" --reading-key "$own_key" >/dev/null 2>&1
 reader_is reads >/dev/null
 eventually 60 reads victim
 ! reads hub >/dev/null 2>&1 || fail "the imposed key reads the offer after the confirmation"
