@@ -761,7 +761,7 @@ static const struct fc_field expect_fields[] = {
 #define LIST(member, number)                                                                       \
     .offset = offsetof(struct fc_scenario, member),                                                \
     .count_offset = offsetof(struct fc_scenario, number)
-_Static_assert(FC_FAULT_KINDS <= 64, "a bit each");
+_Static_assert(FC_FAULT_KINDS < 64, "a bit each");
 
 const struct fc_section fc_sections[FC_SECTIONS] = {
     [FC_SECTION_FILE] = {"", SECTION(file_fields), .help = "Settings for the whole scenario"},

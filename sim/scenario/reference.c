@@ -99,8 +99,8 @@ static void put_preset(const struct fc_section *section, const struct fc_field *
 static void put_bits(uint64_t bits, const char *(*word)(uint32_t index), uint32_t count,
                      struct fc_buf *out)
 {
-    uint32_t all = (1u << count) - 1;
-    bool first = true, most = 2 * (uint32_t)__builtin_popcount(bits & all) > count;
+    uint64_t all = (1ull << count) - 1;
+    bool first = true, most = 2 * (uint32_t)__builtin_popcountll(bits & all) > count;
     if ((bits & all) == all)
         return;
     fc_buf_text(out, most ? " (not for " : " (for ");
