@@ -1,4 +1,4 @@
-/* The request GOVERNANCE: which charter is settled here, and the findings. */
+/* The control request that reports which charter is settled here, and the findings. */
 #include "node/control/oversight/findings.h"
 #include "node/control/rpc/call.h"
 #include "store/core/local/settling.h"

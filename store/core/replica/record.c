@@ -143,7 +143,7 @@ static enum fc_err delete_local(struct fc_replica *replica, struct fc_span key)
     return err == FC_E_MISSING ? FC_OK : err;
 }
 
-/* Pins are given to a ledger in any order, so those that this one takes back must go. */
+/* Stored pins are loaded in any order, so those that this one cancels must be deleted. */
 static enum fc_err drop_rival_pins(struct fc_replica *replica, const struct fc_held *chosen)
 {
     enum fc_err err = FC_OK;
