@@ -8,13 +8,21 @@
 #include <spawn.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/mman.h>
 #include <sys/wait.h>
+#include <termios.h>
 #include <unistd.h>
 
 #include "node/os/clock.h"
 #include "store/util/crypto.h"
 
 enum { POLL_MS = 10 };
+enum { INPUT_FILE = 3, OUTPUT_FILE = 4, FILE_COUNT = 5 };
+
+struct limits {
+    uint64_t timeout_ms;
+    size_t bytes_max;
+};
 
 /* Splits `text` in place. `words` has room for every word and the closing NULL. */
 static bool split(char *text, char **words)
@@ -40,32 +48,59 @@ static bool split(char *text, char **words)
     return count > 0 && !quote;
 }
 
-/* Returns 0 or an errno value. */
-static int start(char *const *words, int output, pid_t *pid)
+/* How a program is connected. Each of `files` becomes the descriptor of its index; -1: /dev/null
+ * for the first three, and otherwise none. */
+struct setup {
+    int files[FILE_COUNT];
+    bool in_root; /* it runs in "/" */
+    int terminal; /* whose foreground job it becomes; or -1 */
+};
+
+static bool add_files(posix_spawn_file_actions_t *actions, const struct setup *setup)
 {
-    posix_spawn_file_actions_t files;
+    if (setup->terminal >= 0 &&
+        posix_spawn_file_actions_addtcsetpgrp_np(actions, setup->terminal) != 0)
+        return false;
+    /* By way of high descriptors, because one file may have the number that another is to get. */
+    int spare = FILE_COUNT, error = 0;
+    for (int i = 0; i < FILE_COUNT; i++)
+        if (setup->files[i] >= spare)
+            spare = setup->files[i] + 1;
+    for (int i = 0; i < FILE_COUNT && error == 0; i++)
+        if (setup->files[i] >= 0)
+            error = posix_spawn_file_actions_adddup2(actions, setup->files[i], spare + i);
+    for (int i = 0; i < FILE_COUNT && error == 0; i++)
+        if (setup->files[i] >= 0)
+            error = posix_spawn_file_actions_adddup2(actions, spare + i, i);
+        else if (i <= STDERR_FILENO)
+            error = posix_spawn_file_actions_addopen(actions, i, "/dev/null", O_RDWR, 0);
+        else
+            error = posix_spawn_file_actions_addclose(actions, i);
+    return error == 0 && posix_spawn_file_actions_addclosefrom_np(actions, FILE_COUNT) == 0 &&
+           (!setup->in_root || posix_spawn_file_actions_addchdir_np(actions, "/") == 0);
+}
+
+/* Starts it in a process group of its own. Returns 0 or an errno value. */
+static int start(char *const *words, const struct setup *setup, pid_t *pid)
+{
+    posix_spawn_file_actions_t actions;
     posix_spawnattr_t attributes;
     sigset_t none, all;
     sigemptyset(&none);
     sigfillset(&all);
-    if (posix_spawn_file_actions_init(&files) != 0)
+    if (posix_spawn_file_actions_init(&actions) != 0)
         return ENOMEM;
     if (posix_spawnattr_init(&attributes) != 0) {
-        posix_spawn_file_actions_destroy(&files);
+        posix_spawn_file_actions_destroy(&actions);
         return ENOMEM;
     }
     bool ready =
-        posix_spawn_file_actions_adddup2(&files, output, 1) == 0 &&
-        posix_spawn_file_actions_addopen(&files, 0, "/dev/null", O_RDONLY, 0) == 0 &&
-        posix_spawn_file_actions_addopen(&files, 2, "/dev/null", O_WRONLY, 0) == 0 &&
-        posix_spawn_file_actions_addclosefrom_np(&files, 3) == 0 &&
-        posix_spawn_file_actions_addchdir_np(&files, "/") == 0 &&
-        posix_spawnattr_setsigmask(&attributes, &none) == 0 &&
+        add_files(&actions, setup) && posix_spawnattr_setsigmask(&attributes, &none) == 0 &&
         posix_spawnattr_setsigdefault(&attributes, &all) == 0 &&
         posix_spawnattr_setflags(&attributes, POSIX_SPAWN_SETSIGMASK | POSIX_SPAWN_SETSIGDEF |
                                                   POSIX_SPAWN_SETPGROUP) == 0;
-    int error = ready ? posix_spawnp(pid, words[0], &files, &attributes, words, environ) : ENOMEM;
-    posix_spawn_file_actions_destroy(&files);
+    int error = ready ? posix_spawnp(pid, words[0], &actions, &attributes, words, environ) : ENOMEM;
+    posix_spawn_file_actions_destroy(&actions);
     posix_spawnattr_destroy(&attributes);
     return error;
 }
@@ -99,9 +134,11 @@ static enum fc_err collect(pid_t pid, int input, uint64_t until_ms, size_t len_m
     }
 }
 
-static enum fc_err supervise(pid_t pid, int input, uint64_t timeout_ms, size_t bytes_max,
-                             struct fc_buf *out, struct fc_error *fault)
+static enum fc_err supervise(pid_t pid, int input, struct limits limits, struct fc_buf *out,
+                             struct fc_error *fault)
 {
+    const uint64_t timeout_ms = limits.timeout_ms;
+    const size_t bytes_max = limits.bytes_max;
     int status = 0;
     enum fc_err err =
         collect(pid, input, fc_clock_mono_us() / 1000 + timeout_ms, out->len + bytes_max, out);
@@ -122,37 +159,134 @@ static enum fc_err supervise(pid_t pid, int input, uint64_t timeout_ms, size_t b
     return err;
 }
 
-static enum fc_err run_words(char *const *words, uint64_t timeout_ms, size_t bytes_max,
-                             struct fc_buf *out, struct fc_error *fault)
+/* Runs the line, and collects what it writes to the descriptor `output`. */
+static enum fc_err run_line(const char *line, struct setup *setup, int output, struct limits limits,
+                            struct fc_buf *out, struct fc_error *fault)
 {
-    int ends[2];
+    char *text = strdup(line);
+    char **words = (char **)calloc(strlen(line) / 2 + 2, sizeof *words);
+    int ends[2] = {-1, -1}, error = 0;
     pid_t pid = 0;
-    enum fc_err err = FC_E_MISSING;
-    int error = pipe2(ends, O_CLOEXEC) == 0 ? 0 : errno;
-    if (error == 0) {
-        error = start(words, ends[1], &pid);
-        close(ends[1]);
-        if (error == 0)
-            err = supervise(pid, ends[0], timeout_ms, bytes_max, out, fault);
-        close(ends[0]);
+    enum fc_err err = FC_E_NOMEM;
+    fc_error_clear(fault);
+    if (!text || !words)
+        goto out;
+    if (!split(text, words)) {
+        err = fc_error_set(fault, FC_E_ARG, "is empty or has an unclosed quotation mark");
+        goto out;
     }
-    if (error != 0)
-        fc_error_set(fault, err, "cannot be started: %s", strerror(error));
+    error = pipe2(ends, O_CLOEXEC) == 0 ? 0 : errno;
+    if (error == 0) {
+        setup->files[output] = ends[1];
+        error = start(words, setup, &pid);
+        close(ends[1]);
+    }
+    if (error == 0)
+        err = supervise(pid, ends[0], limits, out, fault);
+    else
+        err = fc_error_set(fault, FC_E_MISSING, "cannot be started: %s", strerror(error));
+out:
+    if (ends[0] >= 0)
+        close(ends[0]);
+    free((void *)words);
+    free(text);
     return err;
 }
 
 enum fc_err fc_program_run(const char *line, uint64_t timeout_ms, size_t bytes_max,
                            struct fc_buf *out, struct fc_error *fault)
 {
-    char *text = strdup(line);
-    char **words = (char **)calloc(strlen(line) / 2 + 2, sizeof *words);
-    enum fc_err err = !text || !words ? FC_E_NOMEM : split(text, words) ? FC_OK : FC_E_ARG;
-    fc_error_clear(fault);
-    if (err == FC_E_ARG)
-        fc_error_set(fault, err, "is empty or has an unclosed quotation mark");
-    else if (err == FC_OK)
-        err = run_words(words, timeout_ms, bytes_max, out, fault);
-    free((void *)words);
-    free(text);
+    struct setup setup = {.files = {-1, -1, -1, -1, -1}, .in_root = true, .terminal = -1};
+    return run_line(line, &setup, STDOUT_FILENO, (struct limits){timeout_ms, bytes_max}, out,
+                    fault);
+}
+
+/* The controlling terminal and its modes, if this process is its foreground job; otherwise -1. */
+static int open_terminal(struct termios *modes)
+{
+    const int terminal = open("/dev/tty", O_RDWR | O_CLOEXEC);
+    if (terminal < 0 || (tcgetpgrp(terminal) == getpgrp() && tcgetattr(terminal, modes) == 0))
+        return terminal;
+    close(terminal);
+    return -1;
+}
+
+/* Also restores the modes: a program that is killed at its PIN prompt leaves the echo off. */
+static void take_terminal_back(int terminal, const struct termios *modes)
+{
+    sigset_t blocked, before;
+    sigemptyset(&blocked);
+    sigaddset(&blocked, SIGTTOU);
+    (void)pthread_sigmask(SIG_BLOCK, &blocked, &before);
+    (void)tcsetpgrp(terminal, getpgrp());
+    (void)tcsetattr(terminal, TCSANOW, modes);
+    (void)pthread_sigmask(SIG_SETMASK, &before, NULL);
+    close(terminal);
+}
+
+/* Appends the line with the paths of the two files in place of their placeholders, and a NUL. */
+static void name_files(const char *line, struct fc_buf *out)
+{
+    for (struct fc_span rest = fc_span_str(line); rest.len > 0;) {
+        size_t taken = 1;
+        if (fc_span_has_at(rest, 0, FC_PROGRAM_INPUT)) {
+            fc_buf_format(out, "/dev/fd/%d", INPUT_FILE);
+            taken = strlen(FC_PROGRAM_INPUT);
+        } else if (fc_span_has_at(rest, 0, FC_PROGRAM_OUTPUT)) {
+            fc_buf_format(out, "/dev/fd/%d", OUTPUT_FILE);
+            taken = strlen(FC_PROGRAM_OUTPUT);
+        } else {
+            fc_buf_append(out, rest.data, 1);
+        }
+        rest = fc_span_from(rest, taken);
+    }
+    fc_buf_append(out, "", 1);
+}
+
+/* A file and not a pipe, because some programs ask for the size of their input. -1 on failure. */
+static int make_input_file(struct fc_span input)
+{
+    const int file = memfd_create("input", MFD_CLOEXEC);
+    if (file < 0 || pwrite(file, input.data, input.len, 0) == (ssize_t)input.len)
+        return file;
+    close(file);
+    return -1;
+}
+
+enum fc_err fc_program_run_interactive(const char *line, struct fc_span input, uint64_t timeout_ms,
+                                       size_t bytes_max, struct fc_buf *out, struct fc_error *fault)
+{
+    struct termios modes = {0};
+    struct fc_buf named = {0};
+    /* Prompts go to standard error, so that they never mix with this program's own output. */
+    struct setup setup = {.files = {STDIN_FILENO, STDERR_FILENO, STDERR_FILENO, -1, -1}};
+    const int file = make_input_file(input);
+    if (file < 0)
+        return fc_error_set(fault, FC_E_MISSING, "cannot be started: %s", strerror(errno));
+    setup.files[strstr(line, FC_PROGRAM_INPUT) ? INPUT_FILE : STDIN_FILENO] = file;
+    setup.terminal = open_terminal(&modes);
+    name_files(line, &named);
+    enum fc_err err = fc_buf_check(&named);
+    if (err == FC_OK)
+        err = run_line((const char *)named.data, &setup,
+                       strstr(line, FC_PROGRAM_OUTPUT) ? OUTPUT_FILE : STDOUT_FILENO,
+                       (struct limits){timeout_ms, bytes_max}, out, fault);
+    if (setup.terminal >= 0)
+        take_terminal_back(setup.terminal, &modes);
+    fc_buf_finish(&named);
+    close(file);
     return err;
+}
+
+void fc_program_append_word(struct fc_buf *line, const char *word)
+{
+    const bool needs_quotes = !*word || strpbrk(word, " \t\r\n'\"");
+    fc_buf_format(line, "%s%s", line->len > 0 ? " " : "", needs_quotes ? "'" : "");
+    for (const char *at = word; *at; at++)
+        if (*at == '\'')
+            fc_buf_format(line, "'\"'\"'");
+        else
+            fc_buf_append(line, at, 1);
+    if (needs_quotes)
+        fc_buf_append(line, "'", 1);
 }

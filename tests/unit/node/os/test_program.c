@@ -51,11 +51,44 @@ static void failures_are_named(void **state)
     }
 }
 
+static void quoted_words_come_back_unchanged(void **state)
+{
+    static const char *const words[] = {"printf", "[%s]", "a b", "it's \"so\"", "", "'", NULL};
+    struct fc_buf line = {0}, out = {0};
+    struct fc_error fault;
+    (void)state;
+    for (size_t i = 0; words[i]; i++)
+        fc_program_append_word(&line, words[i]);
+    fc_buf_append(&line, "", 1);
+    assert_int_equal(fc_program_run((const char *)line.data, LONG_MS, BYTES, &out, &fault), FC_OK);
+    assert_true(fc_span_eq(fc_buf_span(&out), fc_span_str("[a b][it's \"so\"][][']")));
+    fc_buf_finish(&line);
+    fc_buf_finish(&out);
+}
+
+static void input_and_output_are_streams_or_files(void **state)
+{
+    static const char *const lines[] = {"cat", "cat {in}", "dd status=none of={out}",
+                                        "sh -c 'echo prompt; cat {in} >{out}'"};
+    const struct fc_span input = fc_span("a\0b\n", 4);
+    (void)state;
+    for (size_t i = 0; i < sizeof lines / sizeof lines[0]; i++) {
+        struct fc_buf out = {0};
+        struct fc_error fault;
+        assert_int_equal(fc_program_run_interactive(lines[i], input, LONG_MS, BYTES, &out, &fault),
+                         FC_OK);
+        assert_true(fc_span_eq(fc_buf_span(&out), input));
+        fc_buf_finish(&out);
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(words_reach_the_program_unexpanded),
         cmocka_unit_test(failures_are_named),
+        cmocka_unit_test(quoted_words_come_back_unchanged),
+        cmocka_unit_test(input_and_output_are_streams_or_files),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
