@@ -20,20 +20,39 @@ static const struct fc_option options[] = {
     FC_ARGUMENT(url, NULL),
     {0}};
 
-/* The ledger verifies every record, so a member can withhold records but not forge them. */
+static enum fc_err follow_member(const struct fc_cli *cli, const struct fc_record_file *file,
+                                 const struct fc_hash *charter, struct fc_ledger *ledger)
+{
+    bool disputed = false;
+    fc_ledger_charter(ledger, &disputed);
+    if (!disputed)
+        return FC_OK;
+    const enum fc_err err = fc_governance_follow(ledger, file, charter);
+    fc_ledger_charter(ledger, &disputed);
+    if (err == FC_OK && !disputed)
+        fc_cli_warn(cli, "there are rival charters, and the records follow that node's choice: %s",
+                    fc_hex_of(charter));
+    return err;
+}
+
+/* The ledger verifies every record, so a member can withhold records but not forge them. Its choice
+ * between rival charters is followed, because it could as well withhold the other one. */
 static enum fc_exit download(struct fc_cli *cli, const struct input *input,
                              struct fc_ledger **ledger)
 {
     const char *url = input->url;
     struct fc_member_client *member = NULL;
     struct fc_record_file file = {0};
+    struct fc_hash charter = {{0}};
     enum fc_exit status = fc_member_open(cli, url, &member);
     if (status == FC_EXIT_OK)
-        status = fc_member_records(member, input->token_file, &file.bytes);
+        status = fc_member_records(member, input->token_file, &file.bytes, &charter);
     if (status == FC_EXIT_OK) {
         enum fc_err err = fc_record_file_split(&file);
         if (err == FC_OK)
             err = fc_governance_load(&file, ledger);
+        if (err == FC_OK)
+            err = follow_member(cli, &file, &charter, *ledger);
         if (err != FC_OK)
             status = fc_cli_fail(cli, err, "%s: invalid records", url);
     }
@@ -104,11 +123,22 @@ static int by_dependency(const void *a, const void *b)
     return fc_hash_cmp(&one->record.hash, &other->record.hash);
 }
 
-/* A file cannot hold a pin, so a charter that lost a settled dispute is left out. */
+static bool is_evidence_of_charters(const struct fc_held *held)
+{
+    struct fc_record first;
+    return held->record.type == FC_RECORD_EVIDENCE &&
+           fc_record_parse(held->evidence.first, &first) == FC_OK &&
+           first.type == FC_RECORD_CHARTER;
+}
+
+/* A file cannot hold a pin, so a charter that lost a settled dispute is left out, and the evidence
+ * of that dispute. */
 static bool is_needed(const struct fc_ledger *ledger, const struct fc_held *held, bool disputed)
 {
     if (held->record.type == FC_RECORD_CHARTER)
         return disputed || fc_ledger_charter_version(ledger, held->charter.version) == held;
+    if (is_evidence_of_charters(held))
+        return disputed;
     return held->record.type != FC_RECORD_CHECKPOINT;
 }
 

@@ -61,7 +61,7 @@ enum fc_exit fc_members_fetch(struct fc_recovery_members *members)
         struct fc_record_file file = {0};
         if (join->addresses[i].status != FC_EXIT_OK)
             continue;
-        last = fc_member_records(join->addresses[i].member, members->token_file, &file.bytes);
+        last = fc_member_records(join->addresses[i].member, members->token_file, &file.bytes, NULL);
         if (last == FC_EXIT_OK)
             status = store_records(join->cli, &file);
         fetched = fetched || last == FC_EXIT_OK;

@@ -94,15 +94,11 @@ static enum fc_err add_chain(struct fc_client *client, struct fc_ledger *ledger)
     return err == FC_E_NOMEM ? err : FC_OK;
 }
 
-/* What this node's operators settled between rival charters shows in the one in force there. */
-static enum fc_err follow_pins(struct fc_client *client, struct fc_ledger *ledger)
+enum fc_err fc_governance_follow(struct fc_ledger *ledger, const struct fc_record_file *file,
+                                 const struct fc_hash *charter)
 {
-    struct fc_buf charter = {0};
-    struct fc_record record;
-    enum fc_err err = fc_client_charter(client, 0, &charter, NULL);
-    if (err == FC_OK)
-        err = fc_record_parse(fc_buf_span(&charter), &record);
-    struct fc_hash at = err == FC_OK ? record.hash : (struct fc_hash){{0}};
+    struct fc_hash at = *charter;
+    enum fc_err err = FC_OK;
     while (err == FC_OK) {
         const struct fc_held *held = fc_ledger_find(ledger, &at);
         if (!held || held->record.type != FC_RECORD_CHARTER || held->charter.version == 1)
@@ -111,6 +107,21 @@ static enum fc_err follow_pins(struct fc_client *client, struct fc_ledger *ledge
         err = fc_ledger_pin(ledger, &at);
         at = before;
     }
+    /* Records that did not count may have found no room. */
+    return err == FC_OK || err == FC_E_MISSING ? fill(ledger, file) : err;
+}
+
+/* What this node's operators settled between rival charters shows in the one in force there. */
+static enum fc_err follow_pins(struct fc_client *client, struct fc_ledger *ledger,
+                               const struct fc_record_file *file)
+{
+    struct fc_buf charter = {0};
+    struct fc_record record;
+    enum fc_err err = fc_client_charter(client, 0, &charter, NULL);
+    if (err == FC_OK)
+        err = fc_record_parse(fc_buf_span(&charter), &record);
+    if (err == FC_OK)
+        err = fc_governance_follow(ledger, file, &record.hash);
     fc_buf_finish(&charter);
     return err == FC_E_MISSING ? FC_OK : err;
 }
@@ -137,11 +148,8 @@ enum fc_exit fc_governance_from(struct fc_cli *cli, struct fc_client *client,
     if (err == FC_OK)
         err = fill(*ledger, &file);
     bool disputed = false;
-    if (err == FC_OK && fc_ledger_charter(*ledger, &disputed) && disputed) {
-        err = follow_pins(client, *ledger);
-        if (err == FC_OK) /* records that did not count may have found no room */
-            err = fill(*ledger, &file);
-    }
+    if (err == FC_OK && fc_ledger_charter(*ledger, &disputed) && disputed)
+        err = follow_pins(client, *ledger, &file);
     if (err != FC_OK) {
         status = fc_client_fail(cli, client, err, "cannot read this node's records");
         fc_ledger_destroy(*ledger);

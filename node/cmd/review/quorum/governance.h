@@ -20,6 +20,7 @@ struct fc_governance_input {
     bool submit;
     bool allow_lapse, allow_rival; /* options of `charter`: see struct fc_rotation_guard */
     const char *abandon;
+    struct fc_signing *open_keys; /* `keys`, if the caller has opened them already; or NULL */
     bool replaces_draft; /* no copy of the replaced file is kept */
 };
 #define FC_GOVERNANCE_OPTIONS                                                                      \
@@ -48,6 +49,11 @@ enum fc_exit fc_governance_open(struct fc_cli *cli, const char *records, struct 
  * a failure. */
 FC_MUST_USE enum fc_err fc_governance_load(const struct fc_record_file *file,
                                            struct fc_ledger **ledger);
+/* Settles the disputes of a ledger that was loaded from `file`, in favour of this charter and those
+ * before it. FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_governance_follow(struct fc_ledger *ledger,
+                                             const struct fc_record_file *file,
+                                             const struct fc_hash *charter);
 /* From a node that is already being asked. */
 struct fc_client;
 enum fc_exit fc_governance_from(struct fc_cli *cli, struct fc_client *client,

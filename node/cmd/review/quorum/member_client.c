@@ -307,11 +307,17 @@ static enum fc_exit read_records(struct fc_member_client *member, struct fc_buf 
 }
 
 enum fc_exit fc_member_records(struct fc_member_client *member, const char *token_file,
-                               struct fc_buf *out)
+                               struct fc_buf *out, struct fc_hash *charter)
 {
+    struct fc_json_value *answer = NULL;
     enum fc_exit status = token_file ? use_token(member, token_file) : FC_EXIT_OK;
     if (status == FC_EXIT_OK)
         status = read_records(member, out);
+    if (status == FC_EXIT_OK && charter)
+        status = ask_json(member, "/v1/charter", &answer);
+    if (answer && fc_json_get_hex32(answer, "hash", charter->b) != FC_OK)
+        *charter = (struct fc_hash){{0}};
+    fc_json_free(answer);
     fc_buf_finish(&member->authorization);
     return status;
 }

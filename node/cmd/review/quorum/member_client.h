@@ -20,9 +20,10 @@ enum fc_exit fc_member_federation(struct fc_member_client *member, struct fc_boo
 enum fc_exit fc_member_nodes(struct fc_member_client *member, const struct fc_key *from,
                              struct fc_bootfile *out);
 /* Appends all records that the node holds, except heads. They are not verified. A private
- * node gets the token in `token_file`, which may be NULL. */
+ * node gets the token in `token_file`, which may be NULL. `charter`, unless it is NULL, gets the
+ * one in force there. */
 enum fc_exit fc_member_records(struct fc_member_client *member, const char *token_file,
-                               struct fc_buf *out);
+                               struct fc_buf *out, struct fc_hash *charter);
 /* Submits an application, or a record that lacks signatures, for governors to review. */
 enum fc_exit fc_member_hand_in(struct fc_member_client *member, struct fc_span record);
 /* Submits a charter that lacks signatures, after its carry list, for governors to review. */
