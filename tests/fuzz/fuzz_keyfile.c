@@ -19,5 +19,9 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     } else if (key.open) {
         abort();
     }
+    if (fc_keyfile_parse(fc_span(data, size), false, fc_span(NULL, 0), &key) == FC_OK &&
+        key.has_command && (key.kind != FC_KEY_GOVERNOR || key.sealed || key.open)) {
+        abort();
+    }
     return 0;
 }

@@ -10,6 +10,7 @@
 #include "node/cmd/governance/privacy_report.h"
 #include "node/cmd/governance/ruleset_draft.h"
 #include "node/cmd/review/quorum/governance.h"
+#include "node/cmd/review/quorum/signing.h"
 #include "node/cmd/review/quorum/takedowns.h"
 #include "node/control/cli/client.h"
 #include "node/control/cli/rules_client.h"
@@ -199,29 +200,20 @@ static enum fc_err carry(struct fc_publisher *publisher, struct fc_span piece)
 }
 
 /* Publishes the data in the operator's feed, where the other governors' nodes find it. */
-static enum fc_exit publish(struct fc_cli *cli, struct fc_client *client, struct fc_span data,
-                            struct fc_hash *manifest_hash)
+static enum fc_exit publish(struct fc_cli *cli, struct fc_client *client, struct fc_span manifest,
+                            struct fc_span data)
 {
     static const struct fc_publisher_options operator_key = {0};
-    struct fc_buf manifest = {0};
     struct fc_publisher publisher;
-    enum fc_exit status = FC_EXIT_OK;
-    enum fc_err err = fc_manifest_write(data, &manifest);
-    if (err != FC_OK) {
-        status = fc_cli_fail(cli, err, "cannot publish the section");
-    } else if (fc_publisher_open(cli, client, &operator_key, &publisher) != FC_OK) {
-        status = cli->status;
-    } else {
-        publisher.audience.is_public = true;
-        *manifest_hash = fc_piece_hash(fc_buf_span(&manifest));
-        err = carry(&publisher, fc_buf_span(&manifest));
-        for (uint32_t i = 0; err == FC_OK && (size_t)i * FC_SECTION_PIECE_BYTES < data.len; i++)
-            err = carry(&publisher, fc_piece_at(data, i));
-        if (err != FC_OK)
-            status = fc_client_fail(cli, client, err, "cannot publish the section");
-        fc_publisher_close(&publisher);
-    }
-    fc_buf_finish(&manifest);
+    if (fc_publisher_open(cli, client, &operator_key, &publisher) != FC_OK)
+        return cli->status;
+    publisher.audience.is_public = true;
+    enum fc_err err = carry(&publisher, manifest);
+    for (uint32_t i = 0; err == FC_OK && (size_t)i * FC_SECTION_PIECE_BYTES < data.len; i++)
+        err = carry(&publisher, fc_piece_at(data, i));
+    const enum fc_exit status =
+        err == FC_OK ? FC_EXIT_OK : fc_client_fail(cli, client, err, "cannot publish the section");
+    fc_publisher_close(&publisher);
     return status;
 }
 
@@ -238,9 +230,9 @@ static uint64_t next_serial(const struct fc_cli *cli, const struct fc_ledger *le
     return last >= serial && last - serial < FC_SKIPPED_NUMBERS_MAX ? last + 1 : serial;
 }
 
-static enum fc_exit write_rule(struct fc_cli *cli, struct fc_client *client,
-                               const struct input *input, const struct fc_ledger *ledger,
-                               struct fc_span data, struct fc_buf *record)
+static enum fc_exit write_rule(struct fc_cli *cli, const struct input *input,
+                               const struct fc_ledger *ledger, struct fc_span manifest,
+                               struct fc_buf *record)
 {
     struct fc_rule rule = {.kind = FC_RULE_SECTION,
                            .serial = next_serial(cli, ledger, input),
@@ -250,9 +242,9 @@ static enum fc_exit write_rule(struct fc_cli *cli, struct fc_client *client,
     enum fc_err err = fc_rule_write(&rule, &reason);
     struct fc_takedown takedown = {.participant = fc_ledger_charter_version(ledger, 1)->record.hash,
                                    .key = fc_key_hash(rule.section),
+                                   .commitment = fc_piece_hash(manifest),
                                    .reason = fc_buf_span(&reason)};
-    enum fc_exit status = err == FC_OK ? publish(cli, client, data, &takedown.commitment)
-                                       : fc_cli_fail(cli, err, "--reason");
+    enum fc_exit status = err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "--reason");
     if (status == FC_EXIT_OK)
         err = fc_takedowns_write(ledger, &takedown, record);
     if (status == FC_EXIT_OK && err != FC_OK)
@@ -261,21 +253,51 @@ static enum fc_exit write_rule(struct fc_cli *cli, struct fc_client *client,
     return status;
 }
 
+/* Signs before it publishes, so that a key that fails leaves no entries behind. */
+static enum fc_exit sign_and_publish(struct fc_cli *cli, struct fc_client *client,
+                                     const struct input *input, const struct fc_ledger *ledger,
+                                     const struct fc_signing *signing, struct fc_span data,
+                                     struct fc_buf *out)
+{
+    struct fc_buf manifest = {0}, bare = {0};
+    struct fc_record record;
+    enum fc_err err = fc_manifest_write(data, &manifest);
+    enum fc_exit status = err == FC_OK
+                              ? write_rule(cli, input, ledger, fc_buf_span(&manifest), &bare)
+                              : fc_cli_fail(cli, err, "cannot publish the section");
+    if (status == FC_EXIT_OK) {
+        err = fc_record_parse(fc_buf_span(&bare), &record);
+        status = err == FC_OK ? fc_signing_add(cli, signing, &record, out)
+                              : fc_cli_fail(cli, err, "cannot create the rule");
+    }
+    if (status == FC_EXIT_OK)
+        status = publish(cli, client, fc_buf_span(&manifest), data);
+    fc_buf_finish(&manifest);
+    fc_buf_finish(&bare);
+    return status;
+}
+
 /* Closes the client, because submitting opens its own. */
 static enum fc_exit propose(struct fc_cli *cli, struct fc_client *client, const struct input *input,
                             struct fc_span data)
 {
+    struct fc_governance_input common = input->common;
+    struct fc_signing signing = {0};
     struct fc_ledger *ledger = NULL;
     struct fc_buf record = {0};
     enum fc_exit status = fc_governance_from(cli, client, &ledger);
     if (status == FC_EXIT_OK && fc_governance_charter(cli, ledger, &status))
-        status = write_rule(cli, client, input, ledger, data, &record);
-    fc_client_close(client);
+        status = fc_signing_open(cli, common.keys, common.key_count, FC_KEY_BY_OPTION, &signing);
     if (status == FC_EXIT_OK)
-        status =
-            fc_governance_issue_all(cli, &input->common, ledger, fc_buf_span(&record), "rule.fcr");
-    if (record.len > 0 && input->makes_private)
+        status = sign_and_publish(cli, client, input, ledger, &signing, data, &record);
+    fc_client_close(client);
+    const bool published = status == FC_EXIT_OK;
+    common.open_keys = &signing;
+    if (published)
+        status = fc_governance_issue_all(cli, &common, ledger, fc_buf_span(&record), "rule.fcr");
+    if (published && input->makes_private)
         fc_privacy_warn_of_nodes(cli, ledger);
+    fc_signing_close(&signing);
     fc_buf_finish(&record);
     fc_ledger_destroy(ledger);
     return status;

@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "node/cmd/catalogue/groups/key_export.h"
+#include "node/cmd/node/token_key.h"
 #include "node/control/cli/cli.h"
 #include "node/control/cli/passphrase.h"
 
@@ -9,16 +10,37 @@
 struct input {
     const char *verb, *kind, *name, *out;
     bool sealed;
+    struct fc_token_key_options token;
 };
 
 static const struct fc_option options[] = {
     {"seal", 's', NULL, "Protect the new key with a passphrase", FC_FLAG(sealed)},
     {"out", 'o', "FILE", "Write the new key to this file instead of the node's keys/",
      FC_TEXT(out)},
+    {"public", 0, "KEY",
+     "For a governor key on a token: its public key, as 64 hexadecimal digits or a PEM file. The "
+     "command that signs follows --",
+     FC_TEXT(token.public_key)},
+    {"timeout", 0, "TIME", "How long that command may take for one signature (default: 60s)",
+     FC_DURATION(token.timeout_ms)},
     FC_ARGUMENT(verb, NULL),
     FC_ARGUMENT(kind, NULL),
     FC_ARGUMENT(name, NULL),
     {0}};
+
+static void check_token(struct argp_state *state)
+{
+    const struct input *input = state->input;
+    const struct fc_token_key_options *token = &input->token;
+    if (!token->public_key && token->word_count == 0 && token->timeout_ms == 0)
+        return;
+    if (strcmp(input->verb, "new") != 0 || strcmp(input->kind, "governor") != 0)
+        argp_error(state, "only a new governor key can sign with a command");
+    if (!token->public_key || token->word_count == 0)
+        argp_error(state, "a key on a token requires --public KEY, and its command after --");
+    if (input->sealed)
+        argp_error(state, "--seal does not apply: the file of a key on a token holds no secret");
+}
 
 static void check(struct argp_state *state)
 {
@@ -31,9 +53,11 @@ static void check(struct argp_state *state)
                    : strcmp(input->verb, "export") == 0 ? "folder"
                                                         : "key file");
     }
+    check_token(state);
 }
 
-static enum fc_exit print_key(struct fc_cli *cli, const char *path, const struct fc_keyfile *key)
+static enum fc_exit print_key(struct fc_cli *cli, const char *path, const struct fc_keyfile *key,
+                              const char *command)
 {
     if (cli->json) {
         struct fc_json *json = fc_json_create();
@@ -42,12 +66,25 @@ static enum fc_exit print_key(struct fc_cli *cli, const char *path, const struct
         fc_json_text(json, "kind", fc_key_kind_name(key->kind));
         fc_json_key(json, "key", &key->public_key);
         fc_json_bool(json, "sealed", key->sealed);
+        fc_json_text(json, "command", command);
         fc_json_end(json);
         return fc_cli_print_json(cli, json);
     }
     printf("%s  %-8s %s%s\n", fc_hex_of(&key->public_key), fc_key_kind_name(key->kind), path,
            key->sealed ? "  sealed" : "");
+    if (command)
+        printf("  signs with: %s\n", command);
     return FC_EXIT_OK;
+}
+
+static enum fc_exit show_path(struct fc_cli *cli, const char *path)
+{
+    struct fc_keyfile key;
+    struct fc_sign_command command;
+    enum fc_err err = fc_keyfile_read_command(path, &key, &command);
+    if (err != FC_OK)
+        return fc_cli_fail(cli, err, "%s", path);
+    return print_key(cli, path, &key, key.has_command ? command.line : NULL);
 }
 
 static enum fc_exit run_new(struct fc_cli *cli, const struct input *input)
@@ -60,6 +97,10 @@ static enum fc_exit run_new(struct fc_cli *cli, const struct input *input)
                     input->kind);
         return FC_EXIT_USAGE;
     }
+    if (input->out && input->name)
+        fc_cli_warn(cli, "\"%s\" is ignored, because --out names the file%s", input->name,
+                    kind == FC_KEY_GOVERNOR && !input->token.public_key
+                        ? "; the new key is in that file. For a key on a token, add --public" : "");
     char *path = NULL;
     enum fc_exit status = FC_EXIT_OK;
     if (!input->out) {
@@ -69,19 +110,17 @@ static enum fc_exit run_new(struct fc_cli *cli, const struct input *input)
     }
     struct fc_keyfile made = {.kind = kind, .sealed = input->sealed};
     const char *file = input->out ? input->out : path;
-    if (status == FC_EXIT_OK && fc_passphrase_create_key(cli, file, kind, input->sealed,
-                                                         &made.public_key, &status) == FC_OK) {
-        status = print_key(cli, file, &made);
+    if (status == FC_EXIT_OK && input->token.public_key) {
+        status = fc_token_key_create(cli, &input->token, file, &made.public_key);
+        if (status == FC_EXIT_OK)
+            status = show_path(cli, file);
+    } else if (status == FC_EXIT_OK &&
+               fc_passphrase_create_key(cli, file, kind, input->sealed, &made.public_key,
+                                        &status) == FC_OK) {
+        status = print_key(cli, file, &made, NULL);
     }
     free(path);
     return status;
-}
-
-static enum fc_exit show_path(struct fc_cli *cli, const char *path)
-{
-    struct fc_keyfile key;
-    enum fc_err err = fc_keyfile_read(path, &key);
-    return err == FC_OK ? print_key(cli, path, &key) : fc_cli_fail(cli, err, "%s", path);
 }
 
 static enum fc_exit seal(struct fc_cli *cli, const char *path)
@@ -128,9 +167,26 @@ static enum fc_exit run_list(struct fc_cli *cli)
     return status;
 }
 
+/* Takes the words after "--" as the command, and returns the number of those before it. Without
+ * --public, "--" only ends the options, as it does in every command. */
+static int split_off_command(int argc, char **argv, struct fc_token_key_options *token)
+{
+    bool has_public = false;
+    for (int i = 1; i < argc; i++) {
+        if (has_public && strcmp(argv[i], "--") == 0) {
+            token->words = argv + i + 1;
+            token->word_count = argc - i - 1;
+            return i;
+        }
+        has_public = has_public || strncmp(argv[i], "--pub", strlen("--pub")) == 0;
+    }
+    return argc;
+}
+
 static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
 {
     struct input input = {0};
+    argc = split_off_command(argc, argv, &input.token);
     enum fc_exit status = fc_cli_parse(cli, argc, argv, &input);
     if (status != FC_EXIT_OK)
         return status;
@@ -146,14 +202,16 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
 
 const struct fc_command fc_command_key = {
     .name = "key",
-    .args = "new KIND [NAME] | show FILE | seal FILE | list | export DIR",
+    .args = "new KIND [NAME] [-- COMMAND...] | show FILE | seal FILE | list | export DIR",
     .summary = "Create, show, passphrase-protect, list and export keys",
     .help = "Kinds: governor (signs charters and certificates), feed (signs a participant's "
             "entries), recovery (replaces a lost feed key), node (identifies the node to peers). "
             "Key files are created with mode 0600 and rejected if other users can read them. seal "
             "sets or changes the passphrase of an existing key. export copies the reading, "
             "recovery and governor keys, which backups leave out, to a folder. For reading keys, "
-            "see fedcat reading-key.",
+            "see fedcat reading-key. A governor key can stay on a token: with --public, its file "
+            "names a COMMAND that reads 32 bytes and writes their Ed25519 signature. {in} and "
+            "{out} in COMMAND stand for files that replace its standard input and output.",
     .example = "fedcat key new governor alice --seal",
     .options = options,
     .home = FC_HOME_OWN,

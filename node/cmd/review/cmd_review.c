@@ -349,8 +349,7 @@ static enum fc_exit sign(struct fc_cli *cli, const struct fc_own_keys *own,
 {
     const struct fc_ledger *ledger = guard->ledger;
     struct fc_signing signing;
-    enum fc_exit status = fc_signing_open(cli, own->names, own->count, &signing);
-    struct fc_buf decisions = {0};
+    enum fc_exit status = fc_signing_open(cli, own->names, own->count, own->choice, &signing);
     bool warned = false, decided = false; /* warn once, not for every item */
     for (size_t i = 0; i < review->count && status == FC_EXIT_OK; i++) {
         struct fc_review_item *item = &review->items[i];
@@ -365,13 +364,12 @@ static enum fc_exit sign(struct fc_cli *cli, const struct fc_own_keys *own,
             fc_rotation_warn_pending(cli, ledger, &signing, &item->parsed);
         decided = true;
         status = sign_item(cli, &signing, item);
-        fc_buf_append(&decisions, item->record.data, item->record.len);
+        fc_buf_append(&signing.decisions, item->record.data, item->record.len);
     }
-    if (status == FC_EXIT_OK && decided)
-        fc_signed_decisions_add(cli, &signing, ledger, fc_buf_span(&decisions));
-    fc_buf_finish(&decisions);
     if (status == FC_EXIT_OK)
         status = fc_review_sign_charters(cli, guard, &signing, review, refused);
+    if (status == FC_EXIT_OK && decided)
+        fc_signed_decisions_add(cli, &signing, ledger, fc_buf_span(&signing.decisions));
     fc_signing_close(&signing);
     fc_review_count(review, ledger, own->keys, own->count);
     return status;

@@ -1,6 +1,8 @@
 /* Declining in `review`, and showing who has declined (node/state/pending/declines.h). */
 #include "node/cmd/review/internal.h"
 
+#include <stdlib.h>
+
 #include "node/cmd/review/quorum/signing.h"
 #include "node/os/clock.h"
 #include "node/os/terminal.h"
@@ -17,19 +19,43 @@ static void read_declines(const struct fc_cli *cli, const struct fc_ledger *ledg
         fc_declines_read(&cli->home, &held->charter, &subject, &item->parsed, out);
 }
 
-static enum fc_exit decline_item(struct fc_cli *cli, const struct fc_keyfile *key,
-                                 const char *reason, const struct fc_review_item *item)
+static enum fc_exit sign_decline(struct fc_cli *cli, const struct fc_signing *signing, uint32_t key,
+                                 const char *reason, const struct fc_review_item *item,
+                                 struct fc_decline *out)
 {
-    struct fc_decline decline = {.subject = fc_decline_subject(&item->parsed, NULL),
-                                 .governor = key->public_key,
-                                 .time_ms = fc_clock_wall_ms()};
-    if (fc_record_signed_by(&item->parsed, &key->public_key)) {
+    *out = (struct fc_decline){.subject = fc_decline_subject(&item->parsed, NULL),
+                               .governor = signing->keys[key].public_key,
+                               .time_ms = fc_clock_wall_ms()};
+    if (fc_record_signed_by(&item->parsed, &out->governor)) {
         fc_cli_warn(cli, "this key has signed the item already, and a signature cannot be undone");
         return FC_EXIT_REFUSED;
     }
-    (void)snprintf(decline.reason, sizeof decline.reason, "%s", reason);
-    enum fc_err err = fc_decline_sign(&cli->home, &key->sign, &decline);
-    return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "cannot store the decline");
+    (void)snprintf(out->reason, sizeof out->reason, "%s", reason);
+    const struct fc_hash hash = fc_decline_hash(out);
+    return fc_signing_sign(cli, signing, key, &hash, &out->signature);
+}
+
+/* Stores nothing until all are signed. */
+static enum fc_exit decline_chosen(struct fc_cli *cli, const struct fc_signing *signing,
+                                   const char *reason, const struct fc_review *review)
+{
+    struct fc_decline *declines = calloc(review->count * signing->count + 1, sizeof *declines);
+    size_t count = 0;
+    if (!declines)
+        return fc_cli_fail(cli, FC_E_NOMEM, "cannot decline");
+    enum fc_exit status = FC_EXIT_OK;
+    for (size_t i = 0; i < review->count && status == FC_EXIT_OK; i++) {
+        const struct fc_review_item *item = &review->items[i];
+        for (uint32_t key = 0; item->chosen && key < signing->count && status == FC_EXIT_OK; key++)
+            status = sign_decline(cli, signing, key, reason, item, &declines[count++]);
+    }
+    for (size_t i = 0; i < count && status == FC_EXIT_OK; i++) {
+        enum fc_err err = fc_decline_save(&cli->home, &declines[i]);
+        if (err != FC_OK)
+            status = fc_cli_fail(cli, err, "cannot store the decline");
+    }
+    free(declines);
+    return status;
 }
 
 enum fc_exit fc_review_decline(struct fc_cli *cli, const struct fc_own_keys *own,
@@ -38,15 +64,14 @@ enum fc_exit fc_review_decline(struct fc_cli *cli, const struct fc_own_keys *own
 {
     struct fc_signing signing;
     size_t declined = 0;
-    enum fc_exit status = fc_signing_open(cli, own->names, own->count, &signing);
-    for (size_t i = 0; i < review->count && status == FC_EXIT_OK; i++) {
-        struct fc_review_item *item = &review->items[i];
-        for (uint32_t j = 0; item->chosen && j < signing.count && status == FC_EXIT_OK; j++)
-            status = decline_item(cli, &signing.keys[j], reason, item);
-        declined += item->chosen;
-        item->chosen = false;
-    }
+    enum fc_exit status = fc_signing_open(cli, own->names, own->count, own->choice, &signing);
+    if (status == FC_EXIT_OK)
+        status = decline_chosen(cli, &signing, reason, review);
     fc_signing_close(&signing);
+    for (size_t i = 0; i < review->count; i++) {
+        declined += review->items[i].chosen;
+        review->items[i].chosen = false;
+    }
     if (status != FC_EXIT_OK)
         return status;
     fc_cli_note(cli, "%zu declined", declined);

@@ -192,11 +192,23 @@ static enum fc_err ask_for_key(struct fc_cli *cli, const char *path, struct fc_b
     return err;
 }
 
+/* Reads the public part of a file whose secret is needed. */
+static enum fc_err read_key(struct fc_cli *cli, const char *path, struct fc_keyfile *key)
+{
+    enum fc_err err = told(cli, path, fc_keyfile_read(path, key));
+    if (err != FC_OK || !key->has_command)
+        return err;
+    fc_cli_warn(cli, "%s holds no secret: it is a governor key that signs by running a command",
+                path);
+    cli->status = FC_EXIT_USAGE;
+    return FC_E_ARG;
+}
+
 enum fc_err fc_passphrase_open_key(struct fc_cli *cli, const char *path, struct fc_keyfile *key,
                                    enum fc_exit *status)
 {
     struct fc_buf passphrase = {0};
-    enum fc_err err = told(cli, path, fc_keyfile_read(path, key));
+    enum fc_err err = read_key(cli, path, key);
     if (err == FC_OK && key->sealed) {
         if (is_kept(cli) && fc_keyfile_open(path, fc_buf_span(cli->passphrase), key) == FC_OK)
             return FC_OK;
@@ -251,7 +263,7 @@ enum fc_exit fc_passphrase_seal_key(struct fc_cli *cli, const char *path)
 {
     struct fc_keyfile key;
     struct fc_buf old = {0}, next = {0};
-    enum fc_err err = told(cli, path, fc_keyfile_read(path, &key));
+    enum fc_err err = read_key(cli, path, &key);
     bool again = err == FC_OK && key.sealed;
     if (again)
         err = ask_for_key(cli, path, &old);

@@ -73,8 +73,8 @@ enum fc_err fc_service_key_gaps(struct fc_call *call)
     }
     for (uint32_t i = 0; err == FC_OK && charter && i < charter->charter.governor_count; i++) {
         const struct fc_governor *governor = &charter->charter.governors[i];
-        if (fc_key_set_find(&search.governor, &governor->key) &&
-            is_unsaved(&search, &governor->key))
+        const struct fc_keyfile *file = fc_key_set_find(&search.governor, &governor->key);
+        if (file && !file->has_command && is_unsaved(&search, &governor->key))
             add(&search, FC_GAP_GOVERNOR_KEY_UNSAVED, governor->key.b, governor->name);
     }
     fc_pack_array(&call->body, search.count);

@@ -228,7 +228,7 @@ static void put_keys(struct fc_json *json, const struct fc_home *home,
         count = 0;
     fc_json_array(json, "keys");
     for (size_t i = 0; i < count; i++) {
-        if (!read_key(home, names[i], &key))
+        if (!read_key(home, names[i], &key) || key.has_command)
             continue;
         fc_record_signer(ledger, &key.public_key, governor, sizeof governor);
         fc_json_object(json, NULL);
@@ -309,6 +309,12 @@ static bool choose_key(struct fc_http_call *call, struct job *job)
     (void)snprintf(name, sizeof name, "%.*s", (int)given.len, (const char *)given.data);
     if (!read_key(fc_http_home(call), name, &key)) {
         fc_http_fail(call, 422, "KEY", "key must name a governor key on this node.");
+        return false;
+    }
+    if (key.has_command) {
+        fc_http_fail(call, 422, "KEY",
+                     "This key signs by running a command, which the node never does. Use fedcat "
+                     "review --key.");
         return false;
     }
     if (!key.sealed) {

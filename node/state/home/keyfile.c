@@ -11,6 +11,7 @@
 #include "store/core/record/record.h"
 #include "store/util/os/entropy.h"
 #include "store/util/os/file.h"
+#include "store/util/text.h"
 
 enum { FILE_BYTES_MAX = 4096, SECRET_BYTES = 32 };
 
@@ -51,14 +52,17 @@ static void append_hex(struct fc_buf *out, const char *word, struct fc_span byte
     fc_buf_append(out, "\n", 1);
 }
 
+static void write_heading(enum fc_key_kind kind, const struct fc_key *pub, struct fc_buf *out)
+{
+    fc_buf_format(out, "fedcat-key 1\nkind %s\n", fc_key_kind_name(kind));
+    append_hex(out, "public ", fc_span(pub->b, sizeof pub->b));
+}
+
 static enum fc_err write_text(enum fc_key_kind kind, const struct fc_key *pub,
                               const uint8_t seed[SECRET_BYTES], struct fc_span passphrase,
                               struct fc_buf *out)
 {
-    const char *name = fc_key_kind_name(kind);
-    fc_buf_append(out, "fedcat-key 1\nkind ", 18);
-    fc_buf_append(out, name, strlen(name));
-    append_hex(out, "\npublic ", fc_span(pub->b, sizeof pub->b));
+    write_heading(kind, pub, out);
     if (passphrase.len == 0) {
         append_hex(out, "secret ", fc_span(seed, SECRET_BYTES));
         return fc_buf_check(out);
@@ -111,6 +115,21 @@ enum fc_err fc_keyfile_create(const char *path, enum fc_key_kind kind, const uin
     return err;
 }
 
+enum fc_err fc_keyfile_create_command(const char *path, const struct fc_key *public_key,
+                                      const struct fc_sign_command *command)
+{
+    struct fc_buf text = {0};
+    write_heading(FC_KEY_GOVERNOR, public_key, &text);
+    fc_buf_format(&text, "command %s\ntimeout %u\n", command->line,
+                  (unsigned)command->timeout_seconds);
+    enum fc_err err = fc_buf_check(&text);
+    if (err == FC_OK) {
+        err = fc_file_write(path, fc_buf_span(&text), 0600, true);
+    }
+    fc_buf_finish(&text);
+    return err;
+}
+
 /* The rest of the line after "word "; advances past it. */
 static bool take_line(struct fc_span *text, const char *word, struct fc_span *rest)
 {
@@ -121,6 +140,7 @@ static bool take_line(struct fc_span *text, const char *word, struct fc_span *re
         return false;
     }
     *rest = fc_span(text->data + len + 1, (size_t)(end - text->data) - len - 1);
+    rest->len -= fc_span_ends(*rest, "\r");
     *text = fc_span(end + 1, text->len - (size_t)(end + 1 - text->data));
     return true;
 }
@@ -173,13 +193,49 @@ static enum fc_err parse_secret(struct fc_span digits, struct fc_span passphrase
     return err;
 }
 
-static enum fc_err parse(struct fc_span text, bool with_secret, struct fc_span passphrase,
-                         struct fc_keyfile *out, uint8_t *kept)
+/* People edit these lines, so blank lines and a missing last line break do not matter. */
+static enum fc_err parse_command(struct fc_span text, struct fc_sign_command *out)
+{
+    *out = (struct fc_sign_command){.timeout_seconds = FC_SIGN_COMMAND_SECONDS};
+    while (text.len > 0) {
+        struct fc_span value = fc_span_take(&text, '\n');
+        while (value.len > 0 && memchr(" \t\r", value.data[value.len - 1], 3)) {
+            value.len--;
+        }
+        const struct fc_span word = fc_span_take(&value, ' ');
+        bool valid = word.len == 0 && value.len == 0;
+        if (fc_span_eq(word, fc_span_str("timeout"))) {
+            valid = fc_span_uint(value, FC_SIGN_COMMAND_SECONDS_MAX, &out->timeout_seconds) &&
+                    out->timeout_seconds > 0;
+        } else if (fc_span_eq(word, fc_span_str("command")) && !out->line[0] &&
+                   fc_text_valid(value, 1, FC_SIGN_COMMAND_BYTES_MAX)) {
+            memcpy(out->line, value.data, value.len);
+            valid = true;
+        }
+        if (!valid) {
+            return FC_E_FORMAT;
+        }
+    }
+    return out->line[0] ? FC_OK : FC_E_FORMAT;
+}
+
+/* What a caller wants besides the public part. */
+struct wanted {
+    bool secret;
+    struct fc_span passphrase;
+    uint8_t *seed;                   /* or NULL */
+    struct fc_sign_command *command; /* or NULL */
+};
+
+static enum fc_err parse(struct fc_span text, struct wanted wanted, struct fc_keyfile *out)
 {
     struct fc_span version, kind, public_key, secret;
     *out = (struct fc_keyfile){0};
     if (text.len > FILE_BYTES_MAX) {
         return FC_E_BOUND;
+    }
+    if (fc_span_has_at(text, 0, "\xef\xbb\xbf")) {
+        text = fc_span_from(text, 3);
     }
     if (!take_line(&text, "fedcat-key", &version)) {
         return FC_E_FORMAT;
@@ -192,6 +248,14 @@ static enum fc_err parse(struct fc_span text, bool with_secret, struct fc_span p
         unhex_span(public_key, out->public_key.b, sizeof out->public_key.b) != FC_OK) {
         return FC_E_FORMAT;
     }
+    struct fc_sign_command command;
+    if (out->kind == FC_KEY_GOVERNOR && parse_command(text, &command) == FC_OK) {
+        out->has_command = true;
+        if (wanted.command) {
+            *wanted.command = command;
+        }
+        return wanted.secret ? FC_E_ARG : FC_OK;
+    }
     if (!take_line(&text, "secret", &secret)) {
         out->sealed = take_line(&text, "sealed", &secret);
         if (!out->sealed) {
@@ -201,7 +265,8 @@ static enum fc_err parse(struct fc_span text, bool with_secret, struct fc_span p
     if (text.len != 0) {
         return FC_E_FORMAT;
     }
-    enum fc_err err = with_secret ? parse_secret(secret, passphrase, out, kept) : FC_OK;
+    enum fc_err err =
+        wanted.secret ? parse_secret(secret, wanted.passphrase, out, wanted.seed) : FC_OK;
     if (err != FC_OK) {
         fc_keyfile_wipe(out);
     }
@@ -211,11 +276,10 @@ static enum fc_err parse(struct fc_span text, bool with_secret, struct fc_span p
 enum fc_err fc_keyfile_parse(struct fc_span text, bool with_secret, struct fc_span passphrase,
                              struct fc_keyfile *out)
 {
-    return parse(text, with_secret, passphrase, out, NULL);
+    return parse(text, (struct wanted){.secret = with_secret, .passphrase = passphrase}, out);
 }
 
-static enum fc_err load(const char *path, bool with_secret, struct fc_span passphrase,
-                        struct fc_keyfile *out, uint8_t *kept)
+static enum fc_err load(const char *path, struct wanted wanted, struct fc_keyfile *out)
 {
     *out = (struct fc_keyfile){0};
     struct stat stat;
@@ -231,7 +295,7 @@ static enum fc_err load(const char *path, bool with_secret, struct fc_span passp
     struct fc_buf text = {0};
     enum fc_err err = fc_file_read(path, FILE_BYTES_MAX, &text);
     if (err == FC_OK) {
-        err = parse(fc_buf_span(&text), with_secret, passphrase, out, kept);
+        err = parse(fc_buf_span(&text), wanted, out);
     }
     fc_keyfile_wipe_buf(&text);
     return err;
@@ -239,12 +303,18 @@ static enum fc_err load(const char *path, bool with_secret, struct fc_span passp
 
 enum fc_err fc_keyfile_read(const char *path, struct fc_keyfile *out)
 {
-    return load(path, false, fc_span(NULL, 0), out, NULL);
+    return load(path, (struct wanted){0}, out);
+}
+
+enum fc_err fc_keyfile_read_command(const char *path, struct fc_keyfile *out,
+                                    struct fc_sign_command *command)
+{
+    return load(path, (struct wanted){.command = command}, out);
 }
 
 enum fc_err fc_keyfile_open(const char *path, struct fc_span passphrase, struct fc_keyfile *out)
 {
-    return load(path, true, passphrase, out, NULL);
+    return load(path, (struct wanted){.secret = true, .passphrase = passphrase}, out);
 }
 
 void fc_keyfile_wipe(struct fc_keyfile *key)
@@ -258,7 +328,8 @@ enum fc_err fc_keyfile_seal(const char *path, struct fc_span passphrase, struct 
     struct fc_keyfile key;
     struct fc_buf text = {0};
     uint8_t seed[SECRET_BYTES];
-    enum fc_err err = load(path, true, passphrase, &key, seed);
+    enum fc_err err =
+        load(path, (struct wanted){.secret = true, .passphrase = passphrase, .seed = seed}, &key);
     if (err == FC_OK) {
         err = write_text(key.kind, &key.public_key, seed, next, &text);
     }

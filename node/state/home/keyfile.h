@@ -4,11 +4,17 @@
  *     kind feed
  *     public <64 hexadecimal digits>
  *     secret <64 hexadecimal digits>        or: sealed <hexadecimal, store/util/crypto.h's fc_seal>
+ *
+ * A governor's file may name a command that signs, in place of the last line:
+ *
+ *     command <program and arguments>
+ *     timeout <seconds>                     optional
  */
 #ifndef FC_NODE_STATE_HOME_KEYFILE_H
 #define FC_NODE_STATE_HOME_KEYFILE_H
 
 #include "node/state/home/home.h"
+#include "node/state/home/sign_command.h"
 #include "store/util/crypto.h"
 
 enum fc_key_kind { FC_KEY_NODE = 1, FC_KEY_FEED, FC_KEY_RECOVERY, FC_KEY_GOVERNOR, FC_KEY_READING };
@@ -19,7 +25,8 @@ struct fc_keyfile {
     enum fc_key_kind kind;
     struct fc_key public_key;
     bool sealed;
-    bool open; /* the secret is here */
+    bool has_command; /* and no secret */
+    bool open;        /* the secret is here */
     union {
         struct fc_sign_key sign; /* feed, recovery, governor */
         struct fc_box_key box;   /* node, reading */
@@ -36,9 +43,15 @@ FC_MUST_USE enum fc_err fc_keyfile_create(const char *path, enum fc_key_kind kin
  * owner may read it, or somebody else owns it), FC_E_FORMAT, FC_E_IO. */
 FC_MUST_USE enum fc_err fc_keyfile_read(const char *path, struct fc_keyfile *out);
 /* With the secret. As above, and FC_E_PASSPHRASE when it is sealed and `passphrase` does not open
- * it. Wipe it after use. */
+ * it, or FC_E_ARG when it has a command. Wipe it after use. */
 FC_MUST_USE enum fc_err fc_keyfile_open(const char *path, struct fc_span passphrase,
                                         struct fc_keyfile *out);
+/* Makes a governor's file that names a command. Errors of fc_keyfile_create. */
+FC_MUST_USE enum fc_err fc_keyfile_create_command(const char *path, const struct fc_key *public_key,
+                                                  const struct fc_sign_command *command);
+/* fc_keyfile_read that also gives the command, if the file has one. */
+FC_MUST_USE enum fc_err fc_keyfile_read_command(const char *path, struct fc_keyfile *out,
+                                                struct fc_sign_command *command);
 /* Deletes a key that has never signed a delta, with its counter. */
 void fc_keyfile_discard(const char *path);
 void fc_keyfile_wipe(struct fc_keyfile *key);

@@ -30,7 +30,7 @@ struct fc_hash fc_decline_subject(const struct fc_record *record, bool *admissio
     return chain(chain(chain(wanted->participant, wanted->name), wanted->country), wanted->url);
 }
 
-static struct fc_hash signed_hash(const struct fc_decline *decline)
+struct fc_hash fc_decline_hash(const struct fc_decline *decline)
 {
     char text[sizeof decline->reason + 24];
     (void)snprintf(text, sizeof text, "%" PRIu64 " %s", decline->time_ms, decline->reason);
@@ -65,7 +65,7 @@ static bool parse(const struct fc_json_value *value, struct fc_decline *out)
            fc_unhex(signature, out->signature.b, sizeof out->signature.b) == FC_OK;
 }
 
-static enum fc_err save(const struct fc_home *home, const struct fc_decline *decline)
+enum fc_err fc_decline_save(const struct fc_home *home, const struct fc_decline *decline)
 {
     struct fc_hash name = file_name(&decline->subject, &decline->governor);
     struct fc_json *json = fc_json_create();
@@ -85,16 +85,6 @@ static bool load(const struct fc_home *home, const struct fc_hash *subject,
     return found;
 }
 
-enum fc_err fc_decline_sign(const struct fc_home *home, const struct fc_sign_key *key,
-                            struct fc_decline *decline)
-{
-    if (!fc_text_valid(fc_span_str(decline->reason), 1, FC_TEXT_BYTES_MAX))
-        return FC_E_ARG;
-    struct fc_hash hash = signed_hash(decline);
-    decline->signature = fc_sign(key, &hash);
-    return save(home, decline);
-}
-
 enum fc_err fc_decline_keep(const struct fc_home *home, const struct fc_charter *charter,
                             const struct fc_json_value *value, uint64_t now_ms)
 {
@@ -105,11 +95,11 @@ enum fc_err fc_decline_keep(const struct fc_home *home, const struct fc_charter 
         (load(home, &decline.subject, &decline.governor, &stored) &&
          stored.time_ms >= decline.time_ms))
         return FC_E_KNOWN;
-    struct fc_hash hash = signed_hash(&decline);
+    struct fc_hash hash = fc_decline_hash(&decline);
     if (!fc_proof_governs(charter, &decline.governor) ||
         !fc_verify(&decline.governor, &hash, &decline.signature))
         return FC_E_SIGNATURE;
-    return save(home, &decline);
+    return fc_decline_save(home, &decline);
 }
 
 void fc_declines_read(const struct fc_home *home, const struct fc_charter *charter,

@@ -25,10 +25,11 @@ struct fc_declines {
  * have one subject, and set `*admission` (may be NULL). Of any other record it is the hash. */
 struct fc_hash fc_decline_subject(const struct fc_record *record, bool *admission);
 
-/* Signs and stores a decline. FC_E_ARG: the reason is not one line of 1 to FC_TEXT_BYTES_MAX bytes.
- * Errors of fc_file_write. */
-FC_MUST_USE enum fc_err fc_decline_sign(const struct fc_home *home, const struct fc_sign_key *key,
-                                        struct fc_decline *decline);
+/* What the governor signs. */
+struct fc_hash fc_decline_hash(const struct fc_decline *decline);
+/* Stores a decline that was signed here. Errors of fc_file_write. */
+FC_MUST_USE enum fc_err fc_decline_save(const struct fc_home *home,
+                                        const struct fc_decline *decline);
 /* Stores one that another node has, as written by fc_declines_json. FC_E_FORMAT; FC_E_SIGNATURE: no
  * governor of `charter` signed it; FC_E_KNOWN: it is stored, replaced or expired. */
 FC_MUST_USE enum fc_err fc_decline_keep(const struct fc_home *home,

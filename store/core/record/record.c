@@ -179,19 +179,26 @@ enum fc_err fc_record_write(enum fc_record_type type, struct fc_span body,
     return err;
 }
 
-enum fc_err fc_record_cosign(const struct fc_record *record, const struct fc_sign_key *secret,
-                             struct fc_buf *out)
+enum fc_err fc_record_add_signature(const struct fc_record *record,
+                                    const struct fc_signature *signature, struct fc_buf *out)
 {
     struct fc_signature signatures[FC_SIGNATURES_MAX + 1];
-    struct fc_key key = fc_sign_key_public(secret);
     uint32_t count = 0;
     for (uint32_t i = 0; i < record->signature_count; i++) {
         fc_record_signature(record, i, &signatures[count]);
-        if (!fc_key_eq(&signatures[count].signer, &key))
+        if (!fc_key_eq(&signatures[count].signer, &signature->signer))
             count++;
     }
-    signatures[count++] = (struct fc_signature){key, fc_sign(secret, &record->hash)};
+    signatures[count++] = *signature;
     return fc_record_write(record->type, record->body, signatures, count, out);
+}
+
+enum fc_err fc_record_cosign(const struct fc_record *record, const struct fc_sign_key *secret,
+                             struct fc_buf *out)
+{
+    const struct fc_signature signature = {fc_sign_key_public(secret),
+                                           fc_sign(secret, &record->hash)};
+    return fc_record_add_signature(record, &signature, out);
 }
 
 enum fc_err fc_record_sign(enum fc_record_type type, struct fc_span body,

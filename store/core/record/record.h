@@ -98,6 +98,10 @@ FC_MUST_USE enum fc_err fc_record_write(enum fc_record_type type, struct fc_span
  * How m governors sign one file after the other. Appends. */
 FC_MUST_USE enum fc_err fc_record_cosign(const struct fc_record *record,
                                          const struct fc_sign_key *secret, struct fc_buf *out);
+/* The same with a signature that was made elsewhere. It is not verified. */
+FC_MUST_USE enum fc_err fc_record_add_signature(const struct fc_record *record,
+                                                const struct fc_signature *signature,
+                                                struct fc_buf *out);
 struct fc_hash fc_record_hash(enum fc_record_type type, struct fc_span body);
 
 /* Versions of a feed: incarnation in the upper 16 bits, seq in the lower 48. */

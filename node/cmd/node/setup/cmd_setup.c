@@ -232,14 +232,15 @@ static enum fc_exit save(struct fc_cli *cli, const char *path, const struct fc_b
 
 /* Writes both records, signed with the governor's key (a file or a name in keys/). */
 static enum fc_exit draft_write(struct fc_cli *cli, const char *path, struct fc_span charter_body,
-                                struct fc_span application, const char *key)
+                                struct fc_span application, const char *key,
+                                enum fc_key_choice choice)
 {
     struct fc_record_file bare = {0};
     struct fc_buf signed_records = {0};
     struct fc_signing signing = {0};
     enum fc_exit status = write_bare(cli, charter_body, application, &bare);
     if (status == FC_EXIT_OK)
-        status = fc_signing_open(cli, &key, 1, &signing);
+        status = fc_signing_open(cli, &key, 1, choice, &signing);
     for (size_t i = 0; i < bare.count && status == FC_EXIT_OK; i++)
         status = fc_signing_add(cli, &signing, &bare.records[i], &signed_records);
     if (status == FC_EXIT_OK)
@@ -291,7 +292,8 @@ static enum fc_exit begin(struct fc_cli *cli, struct input *input, const char *d
         status = fc_operator_apply(cli, &input->operator, & federation, &application, &participant);
     }
     if (status == FC_EXIT_OK)
-        status = draft_write(cli, draft, fc_buf_span(&charter), fc_buf_span(&application), key);
+        status = draft_write(cli, draft, fc_buf_span(&charter), fc_buf_span(&application), key,
+                             input->key ? FC_KEY_BY_OPTION : FC_KEY_BY_DEFAULT);
     fc_buf_finish(&charter);
     fc_buf_finish(&application);
     free(key);

@@ -260,12 +260,15 @@ static enum fc_exit sign_and_write(struct fc_cli *cli, const struct fc_governanc
                                    const struct fc_ledger *ledger, struct batch *batch,
                                    const char *path)
 {
-    struct fc_signing signing;
-    enum fc_exit status = fc_signing_open(cli, input->keys, input->key_count, &signing);
+    struct fc_signing signing = {0};
+    const struct fc_signing *keys = input->open_keys ? input->open_keys : &signing;
+    enum fc_exit status = FC_EXIT_OK;
+    if (!input->open_keys)
+        status = fc_signing_open(cli, input->keys, input->key_count, FC_KEY_BY_OPTION, &signing);
     if (status != FC_EXIT_OK)
         return status;
-    fc_signing_warn(cli, &signing, &batch->file.records[batch->last], ledger);
-    status = sign_all(cli, input, ledger, &signing, batch);
+    fc_signing_warn(cli, keys, &batch->file.records[batch->last], ledger);
+    status = sign_all(cli, input, ledger, keys, batch);
     if (status != FC_EXIT_OK) {
         fc_signing_close(&signing);
         return status;
@@ -276,7 +279,7 @@ static enum fc_exit sign_and_write(struct fc_cli *cli, const struct fc_governanc
                       : input->replaces_draft ? fc_file_write(path, bytes, 0644, false)
                                               : fc_output_write(cli, ledger, path, bytes, 0644);
     if (err == FC_OK)
-        fc_signed_decisions_add(cli, &signing, ledger, bytes);
+        fc_signed_decisions_add(cli, keys, ledger, bytes);
     fc_signing_close(&signing);
     for (size_t i = 0; i < batch->file.count && err == FC_OK; i++)
         if (batch->chosen[i])

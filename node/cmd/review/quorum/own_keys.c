@@ -16,8 +16,12 @@ static enum fc_exit add(struct fc_cli *cli, struct fc_own_keys *own, const char 
     enum fc_err err = fc_keyfile_read(is_file ? name : in_home, &key);
     if (err != FC_OK) {
         status = fc_cli_fail(cli, err, "%s", is_file ? name : in_home);
-    } else if (own->count < FC_GOVERNANCE_KEYS_MAX &&
-               (!must_govern || fc_proof_governs(must_govern, &key.public_key))) {
+    } else if (must_govern && !fc_proof_governs(must_govern, &key.public_key)) {
+        status = FC_EXIT_OK; /* a retired or future governor's */
+    } else if (key.has_command && own->choice != FC_KEY_BY_OPTION) {
+        fc_cli_note(cli, "the key %s signs by running a command: to use it, add --key %s", name,
+                    name);
+    } else if (own->count < FC_GOVERNANCE_KEYS_MAX) {
         own->names[own->count] = name;
         own->keys[own->count++] = key.public_key;
     }
@@ -29,7 +33,7 @@ enum fc_exit fc_own_keys_find(struct fc_cli *cli, const char *const *names, uint
                               const struct fc_charter *charter, struct fc_own_keys *out)
 {
     enum fc_exit status = FC_EXIT_OK;
-    *out = (struct fc_own_keys){0};
+    *out = (struct fc_own_keys){.choice = count > 0 ? FC_KEY_BY_OPTION : FC_KEY_BY_DEFAULT};
     for (uint32_t i = 0; i < count && status == FC_EXIT_OK; i++)
         status = add(cli, out, names[i], NULL);
     if (count > 0)

@@ -106,6 +106,7 @@ enum fc_exit fc_signed_decisions_lacking(struct fc_cli *cli, const struct fc_sig
         err = read_into(path, &file.bytes);
         free(path);
     }
+    fc_buf_put(&file.bytes, fc_buf_span(&signing->decisions));
     if (err == FC_OK)
         err = split_unique(&file);
     for (size_t i = 0; i < file.count && err == FC_OK; i++) {

@@ -8,13 +8,21 @@
 
 struct fc_signing {
     struct fc_keyfile *keys;
-    const char *const *names; /* borrowed: the names they were opened with */
+    struct fc_sign_command *commands; /* of the keys that have one */
+    const char *const *names;         /* borrowed: the names they were opened with */
     uint32_t count;
+    struct fc_buf decisions; /* signed, but not yet in KEYFILE.decisions */
 };
+/* A key file with a command runs a program, so it is used only if the user named it with --key. */
+enum fc_key_choice { FC_KEY_BY_DEFAULT, FC_KEY_BY_OPTION };
+
 /* Each name is a file or a name in keys/. On failure, prints the error and leaves no key open. */
 enum fc_exit fc_signing_open(struct fc_cli *cli, const char *const *names, uint32_t count,
-                             struct fc_signing *out);
+                             enum fc_key_choice choice, struct fc_signing *out);
 void fc_signing_close(struct fc_signing *signing); /* wipes the keys */
+/* Signs a hash with the key at `index`. Prints a failure. */
+enum fc_exit fc_signing_sign(struct fc_cli *cli, const struct fc_signing *signing, uint32_t index,
+                             const struct fc_hash *hash, struct fc_sig *out);
 /* Appends the record with these keys' signatures added. */
 enum fc_exit fc_signing_add(struct fc_cli *cli, const struct fc_signing *signing,
                             const struct fc_record *record, struct fc_buf *out);

@@ -117,7 +117,9 @@ static enum fc_err decline(struct fixture *f, const struct fc_test_key *signer,
     char *dir = tempdir_create();
     one.names[0] = fc_span_str("Governor");
     assert_int_equal(fc_home_init(&other, dir), FC_OK);
-    assert_int_equal(fc_decline_sign(&other, &signer->secret, &one.items[0]), FC_OK);
+    const struct fc_hash hash = fc_decline_hash(&one.items[0]);
+    one.items[0].signature = fc_sign(&signer->secret, &hash);
+    assert_int_equal(fc_decline_save(&other, &one.items[0]), FC_OK);
     fc_declines_json(json, &one);
     assert_int_equal(fc_json_write(json, &text), FC_OK);
     assert_int_equal(fc_json_parse(fc_buf_span(&text), &value, NULL), FC_OK);
