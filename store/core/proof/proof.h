@@ -14,6 +14,15 @@ enum {
     FC_PROOF_BYTES_MAX = 32 * 1024 * 1024,
 };
 
+/* Another member's signed word that its node held the proof's head (store/core/proof/receipt.h). */
+struct fc_receipt {
+    struct fc_hash witness;
+    struct fc_span name, country; /* as its certificate in the proof has them */
+    struct fc_key key;            /* that signed */
+    bool is_owners_key;           /* as far as the proof alone shows that */
+    uint64_t time_ms;             /* by the witness's clock */
+};
+
 struct fc_proof {
     bool present;
     struct fc_hash participant;
@@ -27,7 +36,15 @@ struct fc_proof {
     uint64_t charter_version;
     struct fc_span charter_name;
     uint32_t certificate_signatures; /* of governors, verified */
-    uint64_t checkpoint_ms;          /* latest attached checkpoint, 0: none */
+    uint64_t checkpoint_ms;          /* latest attached checkpoint or receipt, 0: none */
+    struct fc_head head;
+    struct fc_hash head_hash;
+    struct fc_certificate certificate; /* that the head names */
+    bool is_owners_key;                /* the participant's id commits to the head's key */
+    struct fc_hash charter;            /* the last */
+    uint32_t receipt_count;            /* one for each witness */
+    struct fc_receipt receipts[FC_PROOF_CHECKPOINTS_MAX];
+    uint32_t ignored_receipts; /* for another head, by the participant itself, or repeated */
 };
 /* Checks everything from the charter of version 1, whose hash must be `federation`. Needs no store.
  * FC_E_FORMAT, FC_E_FEDERATION, FC_E_QUORUM, FC_E_SIGNATURE, FC_E_ROOT, FC_E_DENIED. */

@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "store/core/proof/receipt.h"
 #include "store/core/proof/tree.h"
 #include "store/util/merkle.h"
 #include "store/util/pack.h"
@@ -271,21 +272,29 @@ static enum fc_err check_base(const struct chain *chain, const struct voucher *v
     return err == FC_OK ? check_carried(chain, voucher, &record.hash, issued) : err;
 }
 
-/* `*hash` names the certificate a head or checkpoint may name; `*out` is its content. */
+/* The certificate that a head or checkpoint is signed under. */
+struct signer {
+    struct fc_certificate certificate;
+    struct fc_hash hash;
+    uint32_t signatures; /* of governors */
+    bool is_owners_key;  /* the first feed key, or one that the first recovery key chose */
+};
+
 static enum fc_err check_voucher(const struct chain *chain, const struct voucher *voucher,
-                                 struct fc_certificate *out, struct fc_hash *hash,
-                                 uint32_t *signatures)
+                                 struct signer *signer)
 {
-    struct fc_certificate base;
+    struct fc_certificate base, *out = &signer->certificate;
     struct fc_record record;
-    enum fc_err err = check_base(chain, voucher, &base, signatures);
+    enum fc_err err = check_base(chain, voucher, &base, &signer->signatures);
     if (err == FC_OK)
         err = open_record(voucher->records[0], FC_RECORD_CERTIFICATE, chain->federation, &record);
     if (err == FC_OK && fc_certificate_parse(&record, out) != FC_OK)
         err = FC_E_FORMAT;
     if (err != FC_OK)
         return err;
-    *hash = record.hash;
+    const struct fc_hash first_keys = fc_participant_id(&base.feed_key, &base.recovery_key);
+    signer->is_owners_key = fc_hash_eq(&first_keys, &base.participant);
+    signer->hash = record.hash;
     if (voucher->count == 1)
         return FC_OK;
     if (!fc_proof_extends(out, &base))
@@ -296,7 +305,8 @@ static enum fc_err check_voucher(const struct chain *chain, const struct voucher
 /* -- state ------------------------------------------------------------------------------------- */
 
 static enum fc_err check_head(const struct chain *chain, const struct fc_certificate *certificate,
-                              const struct fc_hash *certificate_hash, struct fc_head *out)
+                              const struct fc_hash *certificate_hash, struct fc_head *out,
+                              struct fc_hash *hash)
 {
     struct fc_record record;
     enum fc_err err = open_record(chain->claim->head, FC_RECORD_HEAD, chain->federation, &record);
@@ -311,6 +321,7 @@ static enum fc_err check_head(const struct chain *chain, const struct fc_certifi
         fc_version_seq(out->version) <= certificate->floor ||
         out->entries > certificate->quota_entries || out->bytes > certificate->quota_bytes)
         return FC_E_DENIED;
+    *hash = record.hash;
     return check_single(&record, chain->verifier, &certificate->feed_key);
 }
 
@@ -340,15 +351,34 @@ static enum fc_err check_state(const struct claim *claim, const struct fc_head *
     return FC_OK;
 }
 
-static enum fc_err check_checkpoint(const struct chain *chain, uint32_t index, uint64_t *time_ms)
+/* A receipt that does not count leaves the proof valid, as it does in releases without receipts. */
+static void add_receipt(const struct fc_checkpoint *checkpoint, const struct signer *signer,
+                        struct fc_proof *out)
 {
-    struct fc_certificate certificate;
+    bool counts = fc_receipt_covers(checkpoint, &out->head, &out->head_hash) &&
+                  !fc_hash_eq(&checkpoint->participant, &out->head.participant);
+    for (uint32_t i = 0; i < out->receipt_count; i++)
+        counts = counts && !fc_hash_eq(&out->receipts[i].witness, &checkpoint->participant);
+    if (!counts) {
+        out->ignored_receipts++;
+        return;
+    }
+    out->receipts[out->receipt_count++] = (struct fc_receipt){
+        .witness = checkpoint->participant,
+        .name = signer->certificate.name,
+        .country = signer->certificate.country,
+        .key = signer->certificate.feed_key,
+        .is_owners_key = signer->is_owners_key,
+        .time_ms = checkpoint->time_ms,
+    };
+}
+
+static enum fc_err check_checkpoint(const struct chain *chain, uint32_t index, struct fc_proof *out)
+{
+    struct signer signer;
     struct fc_checkpoint checkpoint;
     struct fc_record record;
-    struct fc_hash hash;
-    uint32_t signatures;
-    enum fc_err err = check_voucher(chain, &chain->claim->checkpoints[index].voucher, &certificate,
-                                    &hash, &signatures);
+    enum fc_err err = check_voucher(chain, &chain->claim->checkpoints[index].voucher, &signer);
     if (err == FC_OK)
         err = open_record(chain->claim->checkpoints[index].record, FC_RECORD_CHECKPOINT,
                           chain->federation, &record);
@@ -356,38 +386,41 @@ static enum fc_err check_checkpoint(const struct chain *chain, uint32_t index, u
         err = FC_E_FORMAT;
     if (err != FC_OK)
         return err;
-    if (!fc_hash_eq(&checkpoint.participant, &certificate.participant) ||
+    if (!fc_hash_eq(&checkpoint.participant, &signer.certificate.participant) ||
         !fc_hash_eq(&checkpoint.charter, &chain->hashes[chain->claim->charter_count - 1]))
         return FC_E_DENIED;
-    if (checkpoint.time_ms > *time_ms)
-        *time_ms = checkpoint.time_ms;
-    return check_single(&record, chain->verifier, &certificate.feed_key);
+    if (checkpoint.time_ms > out->checkpoint_ms)
+        out->checkpoint_ms = checkpoint.time_ms;
+    if (fc_key_eq(&checkpoint.node_key, &fc_receipt_node_key))
+        add_receipt(&checkpoint, &signer, out);
+    return check_single(&record, chain->verifier, &signer.certificate.feed_key);
 }
 
 static enum fc_err check_claim(struct chain *chain, struct fc_proof *out)
 {
-    struct fc_certificate certificate;
-    struct fc_hash certificate_hash;
-    struct fc_head head;
+    struct signer signer;
     enum fc_err err = check_chain(chain);
     if (err == FC_OK)
-        err = check_voucher(chain, &chain->claim->voucher, &certificate, &certificate_hash,
-                            &out->certificate_signatures);
+        err = check_voucher(chain, &chain->claim->voucher, &signer);
     if (err == FC_OK)
-        err = check_head(chain, &certificate, &certificate_hash, &head);
+        err = check_head(chain, &signer.certificate, &signer.hash, &out->head, &out->head_hash);
     if (err == FC_OK)
-        err = check_state(chain->claim, &head, out);
+        err = check_state(chain->claim, &out->head, out);
     for (uint32_t i = 0; err == FC_OK && i < chain->claim->checkpoint_count; i++)
-        err = check_checkpoint(chain, i, &out->checkpoint_ms);
+        err = check_checkpoint(chain, i, out);
     if (err != FC_OK)
         return err;
+    out->certificate = signer.certificate;
+    out->certificate_signatures = signer.signatures;
+    out->is_owners_key = signer.is_owners_key;
+    out->charter = chain->hashes[chain->claim->charter_count - 1];
     out->participant = chain->claim->participant;
-    out->name = certificate.name;
-    out->country = certificate.country;
-    out->url = certificate.url;
+    out->name = signer.certificate.name;
+    out->country = signer.certificate.country;
+    out->url = signer.certificate.url;
     out->key = chain->claim->key;
-    out->version = head.version;
-    out->time_ms = head.time_ms;
+    out->version = out->head.version;
+    out->time_ms = out->head.time_ms;
     out->charter_version = chain->last.version;
     out->charter_name = chain->last.name;
     return FC_OK;

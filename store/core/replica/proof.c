@@ -1,6 +1,7 @@
 #include <string.h>
 
 #include "store/core/proof/proof.h"
+#include "store/core/replica/checkpoint.h"
 #include "store/core/replica/replica.h"
 #include "store/util/merkle.h"
 #include "store/util/pack.h"
@@ -201,6 +202,17 @@ static uint32_t pick_checkpoints(const struct fc_ledger *ledger, const struct fc
     return count;
 }
 
+enum fc_err fc_proof_write_checkpoint(const struct fc_ledger *ledger,
+                                      const struct fc_record *checkpoint,
+                                      const struct fc_held *certificate, struct fc_buf *out)
+{
+    fc_pack_array(out, 3);
+    enum fc_err err = put_record(checkpoint, NULL, NULL, &certificate->certificate.feed_key, out);
+    if (err == FC_OK)
+        err = put_voucher(ledger, fc_ledger_charter(ledger, NULL), certificate, out);
+    return err == FC_OK ? fc_buf_check(out) : err;
+}
+
 /* Those whose voucher can be shown. */
 static enum fc_err put_checkpoints(const struct fc_ledger *ledger, const struct fc_held *charter,
                                    struct fc_buf *out)
@@ -212,11 +224,7 @@ static enum fc_err put_checkpoints(const struct fc_ledger *ledger, const struct 
     for (uint32_t i = 0; i < count && err == FC_OK; i++) {
         const struct fc_held *certificate = checkpoint_certificate(ledger, picked[i]);
         size_t start = items.len;
-        fc_pack_array(&items, 3);
-        err =
-            put_record(&picked[i]->record, NULL, NULL, &certificate->certificate.feed_key, &items);
-        if (err == FC_OK)
-            err = put_voucher(ledger, charter, certificate, &items);
+        err = fc_proof_write_checkpoint(ledger, &picked[i]->record, certificate, &items);
         if (err == FC_OK) {
             written++;
         } else if (err == FC_E_UNKNOWN) {
