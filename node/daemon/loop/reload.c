@@ -43,6 +43,7 @@ enum fc_err fc_front_open(struct fc_daemon *d, const struct fc_config *config,
     err = err == FC_OK ? fc_scanner_create(d->readers, &front->scanner) : err;
     const struct fc_http_setup setup = {.config = &config->http,
                                         .home = &d->cli->home,
+                                        .operator_name = config->operator_name,
                                         .log = &d->log,
                                         .readers = d->readers,
                                         .budget = &d->budget,

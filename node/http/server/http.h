@@ -136,6 +136,9 @@ bool fc_http_may(const struct fc_http_call *call, const struct fc_hash *particip
  * on this machine may leave any number, unless it is a proxy that says for whom it asks. False: the
  * call has been answered 429. */
 bool fc_http_share(struct fc_http_call *call);
+/* The same for a request that makes this node ask others. */
+enum { FC_HTTP_RELAYED_BURST_MAX = 20, FC_HTTP_RELAYED_PER_MINUTE_MAX = 10 };
+bool fc_http_may_relay(struct fc_http_call *call);
 
 /* A query's or segment's value read as a number or hash. False: it does not fit, and the call has
  * been answered 400. An absent query field leaves `*out` as it is. */
@@ -165,6 +168,10 @@ struct fc_replica *fc_http_replica_if_readable(struct fc_http_call *call);
 uint64_t fc_http_now_ms(const struct fc_http_call *call);
 /* Whatever the server's owner set at its creation. */
 const struct fc_home *fc_http_home(const struct fc_http_call *call);
+/* NAME in keys/feed-NAME.key of the node's operator; or NULL. */
+const char *fc_http_operator_name(const struct fc_http_call *call);
+/* http.witnesses of the configuration. */
+char *const *fc_http_witnesses(const struct fc_http_call *call, uint32_t *count);
 /* credential_roots (node/formats/vc_jwt/certificate.h); NULL: none are set. */
 struct fc_roots;
 const struct fc_roots *fc_http_roots(const struct fc_http_call *call);

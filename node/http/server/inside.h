@@ -38,6 +38,7 @@ struct fc_http {
     struct fc_oidc *oidc; /* NULL: there is no identity provider */
     struct fc_hash oidc_settings;
     struct fc_http_rate *rate, *share; /* of requests; of what strangers may leave here */
+    struct fc_http_rate *relayed;      /* of requests that make this node ask others */
     bool rate_loopback;                /* holds for clients of this machine as well */
 
     uint64_t delayed[FC_HTTP_DELAYED_MAX]; /* the client of each delayed call, or 0; atomic */

@@ -23,9 +23,14 @@ enum fc_err fc_http_limits_start(struct fc_http *http)
     struct fc_http_rate_setup rate = {.count = count, .period_s = 1, .burst = 2 * count};
     struct fc_http_rate_setup share = {
         .count = 1, .period_s = SHARE_PERIOD_S, .burst = SHARE_BURST};
+    struct fc_http_rate_setup relayed = {.count = FC_HTTP_RELAYED_PER_MINUTE_MAX,
+                                         .period_s = 60,
+                                         .burst = FC_HTTP_RELAYED_BURST_MAX};
     enum fc_err err = fc_entropy_fill(&rate.seed, sizeof rate.seed);
     http->rate_loopback = config->rate_per_second > 0;
-    share.seed = rate.seed;
+    share.seed = relayed.seed = rate.seed;
+    if (err == FC_OK)
+        err = fc_http_rate_create(&relayed, &http->relayed);
     if (err == FC_OK)
         err = fc_http_rate_create(&rate, &http->rate);
     if (err == FC_OK)
@@ -50,7 +55,7 @@ bool fc_http_check_rate(struct fc_http_call *call)
 }
 
 /* Behind a proxy, the client's IP address is the last value that the proxy added. */
-bool fc_http_share(struct fc_http_call *call)
+static bool take_for_client(struct fc_http_call *call, struct fc_http_rate *rate)
 {
     struct fc_http *http = call->server;
     struct fc_http_address address;
@@ -62,11 +67,30 @@ bool fc_http_share(struct fc_http_call *call)
         address.loopback) {
         return true;
     }
-    if (fc_http_rate_take(http->share, fc_http_address_network(&address, SHARE_SIX_BYTES),
+    if (fc_http_rate_take(rate, fc_http_address_network(&address, SHARE_SIX_BYTES),
                           fc_clock_mono_us())) {
         return true;
     }
     fc_http_add(&http->stats.throttled, 1);
+    return false;
+}
+
+bool fc_http_may_relay(struct fc_http_call *call)
+{
+    if (take_for_client(call, call->server->relayed))
+        return true;
+    fc_http_set(call, "Retry-After", "60");
+    fc_http_fail(call, 429, "RATE",
+                 "Rate limit exceeded: this node asks other nodes %d times for one IP address, "
+                 "then %d times a minute.",
+                 FC_HTTP_RELAYED_BURST_MAX, FC_HTTP_RELAYED_PER_MINUTE_MAX);
+    return false;
+}
+
+bool fc_http_share(struct fc_http_call *call)
+{
+    if (take_for_client(call, call->server->share))
+        return true;
     fc_http_set(call, "Retry-After", "3600");
     fc_http_fail(call, 429, "SHARE",
                  "Rate limit exceeded: this node accepts %d such requests from one IP address, "

@@ -243,8 +243,8 @@ static void add_cors(struct fc_http_call *call, struct MHD_Response *response)
     if (all || fc_http_origin_is_listed(call, origin)) {
         MHD_add_response_header(response, "Access-Control-Allow-Origin", all ? "*" : origin);
         MHD_add_response_header(response, "Access-Control-Expose-Headers",
-                                "ETag, Fedcat-Feed, Fedcat-Note, Fedcat-Sync, Link, "
-                                "Location, Retry-After");
+                                "ETag, Fedcat-Feed, Fedcat-Note, Fedcat-Receipts, Fedcat-Sync, "
+                                "Link, Location, Retry-After");
     }
 }
 

@@ -186,6 +186,17 @@ const struct fc_home *fc_http_home(const struct fc_http_call *call)
     return call->server->setup.home;
 }
 
+const char *fc_http_operator_name(const struct fc_http_call *call)
+{
+    return call->server->setup.operator_name;
+}
+
+char *const *fc_http_witnesses(const struct fc_http_call *call, uint32_t *count)
+{
+    *count = call->server->setup.config->witnesses_count;
+    return call->server->setup.config->witnesses;
+}
+
 struct fc_interop *fc_http_interop(const struct fc_http_call *call)
 {
     return call->server->setup.interop;

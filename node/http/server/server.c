@@ -193,6 +193,7 @@ void fc_http_destroy(struct fc_http *http)
     fc_toolbox_destroy(http->toolbox);
     fc_http_rate_destroy(http->rate);
     fc_http_rate_destroy(http->share);
+    fc_http_rate_destroy(http->relayed);
     fc_memory_destroy(http->memory);
     fc_watches_destroy(http->watches);
     if (http->key)

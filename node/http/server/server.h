@@ -19,6 +19,7 @@ struct fc_snapshots;
 struct fc_http_setup {
     const struct fc_config_http *config; /* borrowed, as all of these, until the end */
     const struct fc_home *home;
+    const char *operator_name; /* whose feed key signs receipts; NULL: there is none */
     const struct fc_log *log;
     struct fc_readers *readers;
     struct fc_cache_budget *budget;         /* for the response cache; NULL: none */

@@ -5,8 +5,8 @@
 #include "node/control/rpc/withheld.h"
 #include "node/http/rows/sources.h"
 #include "node/http/server/views.h"
+#include "node/http/v1/receipts.h"
 #include "node/http/v1/v1.h"
-#include "store/core/proof/proof.h"
 #include "store/core/record/part.h"
 #include "store/core/record/restricted.h"
 #include "store/derived/strays/listing.h"
@@ -287,19 +287,6 @@ static void get_entries(struct fc_http_call *call)
 
 /* -- proofs ------------------------------------------------------------------------------------ */
 
-static void reply_proof(struct fc_http_call *call, struct fc_replica *replica,
-                        const struct fc_hash *participant, struct fc_span key)
-{
-    struct fc_buf proof = {0};
-    enum fc_err err = fc_proof_write(replica, participant, key, &proof);
-    if (err == FC_OK) {
-        fc_http_reply(call, 200, fc_api_proof_type, &proof);
-        return;
-    }
-    fc_buf_finish(&proof);
-    fc_http_fail_err(call, err, "the proof cannot be created");
-}
-
 /* The proof of a restricted offer is that of its encrypted entry. */
 static void get_entry_proof(struct fc_http_call *call)
 {
@@ -312,7 +299,7 @@ static void get_entry_proof(struct fc_http_call *call)
                                         &found.key_hash, &found.hold, &found.entry);
         }
         if (err == FC_OK) {
-            reply_proof(call, found.readable.replica, &found.participant, found.entry.key);
+            fc_api_reply_proof(call, found.readable.replica, &found.participant, found.entry.key);
         } else {
             fc_http_fail_err(call, err, "the proof cannot be created");
         }
@@ -337,7 +324,7 @@ static void get_proof(struct fc_http_call *call)
         fc_http_fail(call, 404, "MISSING", "This node has not received any of this feed yet.");
     } else {
         fc_api_note_feed(call, replica, &participant.feed);
-        reply_proof(call, replica, &id, key);
+        fc_api_reply_proof(call, replica, &id, key);
     }
 }
 
@@ -348,6 +335,7 @@ static const struct fc_http_route routes[] = {
      FC_HTTP_VIEWS},
     {FC_HTTP_GET, "/v1/participants/{participant}/entries", get_entries, 0, 0},
     {FC_HTTP_GET, "/v1/participants/{participant}/proof", get_proof, 0, 0},
+    {FC_HTTP_GET, "/v1/participants/{participant}/receipt", fc_api_get_receipt, 0, 0},
     {FC_HTTP_GET, "/v1/entries", get_by_key, 0, FC_HTTP_VIEWS},
 };
 const struct fc_http_group fc_api_v1_entries = {"entries", routes,

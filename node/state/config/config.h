@@ -34,6 +34,8 @@ struct fc_config_http {
     char *public_url;  /* where others find this server: "https://data.example/catalogue", without a
                           slash at its end; "": whatever they called it by */
     char *catalogue_url; /* the same of the catalogue's main page; "": this node's own */
+    char **witnesses;    /* base URLs of the nodes that are asked for receipts */
+    uint32_t witnesses_count;
     char **proxies;      /* networks whose word about whom they ask for is believed */
     uint32_t proxies_count;
     char *tls_certificate, *tls_key; /* PEM files; "": no TLS */

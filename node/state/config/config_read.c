@@ -8,6 +8,7 @@
 #include "node/state/config/bootfile.h"
 #include "node/state/config/config.h"
 #include "node/state/config/config_validators.h"
+#include "store/core/proof/receipt.h"
 #include "store/util/config/quantity.h"
 #include "store/util/config/yaml.h"
 #include "store/util/os/file.h"
@@ -116,6 +117,8 @@ static const struct field fields[] = {
     {"http.public_url", RELOAD, AS(TEXT, http.public_url), .preset = "", .max = URL_BYTES_MAX,
      .form = &fc_config_form_url},
     {"http.catalogue_url", RELOAD, AS(TEXT, http.catalogue_url), .preset = "", .max = URL_BYTES_MAX,
+     .form = &fc_config_form_url},
+    {"http.witnesses", RELOAD, LIST_IN(http.witnesses), .max = FC_RECEIPTS_MAX,
      .form = &fc_config_form_url},
     {"http.logo", RELOAD, AS(TEXT, http.site.logo), .max = PATH_BYTES_MAX},
     {"http.admin_email", RELOAD, AS(TEXT, http.site.admin_email), .max = URL_BYTES_MAX,

@@ -45,6 +45,7 @@ const storage = await keyOf("https://nimbus.example/offers/storage");
 const archive = await keyOf("https://nimbus.example/offers/archive");
 const charter = (await json("/v1/charter")).hash;
 const certificate = (await json("/v1/changes")).changes.find((c) => c.type === "certificate");
+const witnessed = (await json("/v1/changes?limit=1000")).changes.findLast((c) => c.type === "head" && c.participant !== participant);
 const none = "0".repeat(64);
 const switches = (await json("/v1/session")).pages ?? {};
 const file = (name) => readFileSync(`${scratch}/${name}`);
@@ -146,6 +147,8 @@ const asked = {
   participant: [[{ path: at() }, 200], [{ path: at(none) }, 404]],
   history: [[{ path: at(), query: { limit: 1 } }, 200], [{ path: at(), query: { below: "x" } }, 400]],
   proveKey: [[{ path: at(), ...query("https://nimbus.example/offers/storage") }, 200], [{ path: at() }, 400]],
+  receipt: [[{ path: at(witnessed.participant), query: { head: witnessed.record } }, 200],
+    [{ path: at(witnessed.participant), query: { head: none } }, 409], [{ path: at() }, 400]],
   entries: [[{ path: at(), query: { limit: 1, about: 1 } }, 200], [{ path: at(none) }, 404],
     [{ path: at(participants.find((one) => one.stray_entries === 1).participant) }, 200]],
   publish: [

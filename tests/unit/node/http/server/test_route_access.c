@@ -182,6 +182,7 @@ static const struct expectation {
     {"GET /v1/participants/{participant}/entries/{key}/verdict", ANYONE},
     {"GET /v1/participants/{participant}/history", ANYONE},
     {"GET /v1/participants/{participant}/proof", ANYONE},
+    {"GET /v1/participants/{participant}/receipt", ANYONE},
     {"GET /v1/participants/{participant}/violations", ANYONE},
     {"GET /v1/peers", ANYONE},
     {"GET /v1/records/{hash}", ANYONE},

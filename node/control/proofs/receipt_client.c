@@ -1,0 +1,117 @@
+#include "node/control/proofs/receipt_client.h"
+
+#include <string.h>
+
+#include "node/os/fetch.h"
+#include "store/util/json/json.h"
+#include "store/util/text.h"
+
+static void append_url(const char *base, const struct fc_proof *proof, struct fc_buf *out)
+{
+    size_t len = strlen(base);
+    while (len > 0 && base[len - 1] == '/')
+        len--;
+    fc_buf_format(out, "%.*s/v1/participants/%s/receipt?head=%s", (int)len, base,
+                  fc_hex_of(&proof->participant), fc_hex_of(&proof->head_hash));
+    fc_buf_append(out, "", 1);
+}
+
+static enum fc_err explain_status(unsigned status, struct fc_span body, struct fc_error *error)
+{
+    struct fc_json_value *problem = NULL;
+    const bool is_json = fc_json_parse(body, &problem, NULL) == FC_OK;
+    const char *code = is_json ? fc_json_get_text(problem, "code") : NULL;
+    const char *detail = is_json ? fc_json_get_text(problem, "detail") : NULL;
+    enum fc_err err = FC_E_DENIED;
+    if (!code || !detail || !fc_text_valid(fc_span_str(detail), 1, FC_TEXT_BYTES_MAX)) {
+        fc_error_set(error, err, "It returned HTTP %u, and does not seem to be a fedcat node.",
+                     status);
+    } else if (status == 404) {
+        fc_error_set(error, err,
+                     "It gives no receipts: it runs an earlier release, or the URL is "
+                     "not that of its front page.");
+    } else {
+        if (strcmp(code, "OTHER_HEAD") == 0)
+            err = FC_E_STALE;
+        else if (status == 401)
+            err = FC_E_PERMISSION;
+        fc_error_set(error, err, "%s", detail);
+    }
+    fc_json_free(problem);
+    return err;
+}
+
+static enum fc_err download(struct fc_receipt_source *source, const struct fc_proof *proof,
+                            uint64_t timeout_ms, struct fc_buf *out)
+{
+    const struct fc_fetch_setup setup = {.timeout_ms = timeout_ms,
+                                         .bytes_max = FC_RECEIPT_BYTES_MAX,
+                                         .accept = FC_RECEIPT_MEDIA_TYPE,
+                                         .public_only = source->public_only,
+                                         .public_redirects = true};
+    struct fc_fetch *fetch = NULL;
+    struct fc_fetch_head head;
+    struct fc_buf url = {0};
+    unsigned status = 0;
+    append_url(source->url, proof, &url);
+    const struct fc_fetch_request request = {.url = (const char *)url.data,
+                                             .authorization = source->authorization};
+    enum fc_err err = url.failed ? FC_E_NOMEM : fc_fetch_create(&setup, &fetch);
+    if (err == FC_OK)
+        err = fc_fetch_ask(fetch, &request, out, &head, &status, &source->error);
+    fc_fetch_destroy(fetch);
+    fc_buf_finish(&url);
+    if (err == FC_OK)
+        return status == 200 ? FC_OK : explain_status(status, fc_buf_span(out), &source->error);
+    /* The cause would tell a stranger which names exist in this node's network. */
+    if (source->public_only)
+        return fc_error_set(&source->error, err, "It cannot be reached at a public address.");
+    return fc_error_set(&source->error, err, "It cannot be reached: %s.",
+                        source->error.text[0] ? source->error.text : fc_err_text(err));
+}
+
+/* Checks the last receipt as a checker will: as part of the whole proof, which is left in `out`. */
+static enum fc_err verify_last(const struct fc_receipt_query *query, const struct fc_span *receipts,
+                               uint32_t count, struct fc_buf *out, struct fc_error *error)
+{
+    struct fc_proof proof;
+    enum fc_err err = fc_receipts_attach(query->proof, receipts, count, out);
+    if (err == FC_OK)
+        err = fc_proof_check(fc_buf_span(out), &query->federation, fc_verifier_plain(), &proof);
+    if (err == FC_E_DENIED)
+        return fc_error_set(error, err, "It follows another charter than this node does.");
+    if (err != FC_OK)
+        return fc_error_set(error, err, "Its answer is not a valid receipt: %s.", fc_err_text(err));
+    if (proof.receipt_count != count)
+        return fc_error_set(error, FC_E_KNOWN,
+                            "Its receipt adds nothing: it is from a member that has already given "
+                            "one, or is not for this version.");
+    return FC_OK;
+}
+
+enum fc_err fc_receipts_collect(struct fc_receipt_query *query, struct fc_buf *out)
+{
+    struct fc_buf answers[FC_RECEIPTS_MAX] = {{0}}, trial = {0};
+    struct fc_span receipts[FC_RECEIPTS_MAX];
+    struct fc_proof proof;
+    query->receipt_count = 0;
+    enum fc_err err = fc_proof_check(query->proof, &query->federation, fc_verifier_plain(), &proof);
+    for (uint32_t i = 0; err == FC_OK && i < query->source_count; i++) {
+        struct fc_receipt_source *source = &query->sources[i];
+        fc_error_clear(&source->error);
+        source->err = download(source, &proof, query->timeout_ms, &answers[i]);
+        if (source->err != FC_OK)
+            continue;
+        receipts[query->receipt_count] = fc_buf_span(&answers[i]);
+        fc_buf_clear(&trial);
+        source->err =
+            verify_last(query, receipts, query->receipt_count + 1, &trial, &source->error);
+        query->receipt_count += source->err == FC_OK;
+    }
+    if (err == FC_OK && query->receipt_count > 0)
+        err = fc_receipts_attach(query->proof, receipts, query->receipt_count, out);
+    for (size_t i = 0; i < FC_RECEIPTS_MAX; i++)
+        fc_buf_finish(&answers[i]);
+    fc_buf_finish(&trial);
+    return err;
+}

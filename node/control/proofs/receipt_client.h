@@ -1,0 +1,34 @@
+/* Asks other members' nodes for receipts over HTTP, and adds them to a proof. */
+#ifndef FC_NODE_CONTROL_PROOFS_RECEIPT_CLIENT_H
+#define FC_NODE_CONTROL_PROOFS_RECEIPT_CLIENT_H
+
+#include "store/core/proof/receipt.h"
+
+#define FC_RECEIPT_MEDIA_TYPE "application/vnd.fedcat.receipt"
+
+struct fc_receipt_source {
+    const char *url;           /* the node's base URL */
+    const char *authorization; /* that header's value; or NULL */
+    bool public_only;          /* a stranger chose the URL, so it must be on the Internet */
+
+    /* The outcome. FC_E_STALE: the node holds another head, which may pass. FC_E_PERMISSION: it
+     * requires a token. */
+    enum fc_err err;
+    struct fc_error error; /* why there is no receipt */
+};
+
+struct fc_receipt_query {
+    struct fc_span proof;
+    struct fc_hash federation;
+    uint64_t timeout_ms; /* for each source */
+    struct fc_receipt_source sources[FC_RECEIPTS_MAX];
+    uint32_t source_count;
+    uint32_t receipt_count; /* the result */
+};
+
+/* Asks each source in turn, and blocks meanwhile. Appends the proof with the receipts that verify,
+ * unless there are none. A source's failure is only in that source. Errors of fc_proof_check for
+ * the given proof; FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_receipts_collect(struct fc_receipt_query *query, struct fc_buf *out);
+
+#endif
