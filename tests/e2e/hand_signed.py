@@ -36,6 +36,8 @@ LAYOUTS = {
                                 "seq", "time", "retired"]),
     "checkpoint": (8, "check", ["federation", "participant", "node_key", "charter", "digest",
                                 "feeds", "entries", "time"]),
+    "head": (9, "head", ["federation", "certificate", "participant", "version", "time", "previous",
+                         "ops", "root", "entries", "bytes"]),
 }
 DEFAULTS = {
     "revocation": {"last_valid": 0, "last_head": NO_HASH, "mode": 1, "reason": "signed by hand"},
@@ -59,6 +61,8 @@ def header(kind, number):
 
 
 def encode(value):
+    if value is None:
+        return b"\xc0"
     if isinstance(value, int):
         return header(int, value)
     if isinstance(value, list):
@@ -73,6 +77,8 @@ def decode(stream):
         return bytes(next(stream) for _ in range(count))
 
     tag = next(stream)
+    if tag == 0xc0:
+        return None
     kind, (short, widths) = next((kind, forms) for kind, forms in FORMS.items()
                                  if tag in forms[0] or tag in forms[1])
     number = short.index(tag) if tag in short else int.from_bytes(take(widths[tag]), "big")

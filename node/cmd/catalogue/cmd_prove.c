@@ -1,28 +1,50 @@
-/* `prove` writes a proof from the replica; `check-proof` checks one without a node. */
-#include <inttypes.h>
+/* `fedcat prove`: writes a proof from the replica, with other members' receipts if asked. */
+#include <poll.h>
 #include <string.h>
 
 #include "node/control/cli/cli.h"
 #include "node/control/cli/client.h"
 #include "node/control/cli/output_files.h"
-#include "node/control/render/record_text.h"
-#include "node/os/terminal.h"
-#include "node/state/config/bootfile.h"
-#include "store/core/proof/proof.h"
-#include "store/util/date.h"
-#include "store/util/os/file.h"
+#include "node/control/proofs/receipt_client.h"
+#include "node/ingest/crawl/credential.h"
+#include "node/state/config/config.h"
+#include "node/state/config/outbound.h"
+#include "store/util/append.h"
+
+enum { ASK_TIMEOUT_MS = 10 * 1000, ROUNDS = 4, ROUND_PAUSE_MS = 1000 };
 
 struct input {
-    const char *key, *participant, *out; /* prove */
-    const char *file, *federation, *content;
+    const char *key, *participant, *out;
+    const char *urls[FC_RECEIPTS_MAX], *token_files[FC_RECEIPTS_MAX];
+    uint32_t url_count, token_file_count;
 };
 
 static const struct fc_option prove_options[] = {
     {"participant", 'p', "WHO", "Look in this feed (participant id, id prefix or name)",
      FC_TEXT(participant)},
     {"out", 'o', "FILE", "Output file (default: standard output)", FC_TEXT(out)},
+    {"ask", 'a', "URL",
+     "Add a receipt from the node at this URL, which another member runs (up to four times)",
+     FC_TEXTS(urls, url_count)},
+    {"token-file", 0, "FILE",
+     "In a private federation: a reader's token for each --ask, in the same order",
+     FC_TEXTS(token_files, token_file_count)},
     FC_ARGUMENT(key, "missing argument: the entry's key"),
     {0}};
+
+static void check(struct argp_state *state)
+{
+    const struct input *input = state->input;
+    if (input->token_file_count > 0 && input->token_file_count != input->url_count)
+        argp_error(state, "give one --token-file for each --ask: a token is valid on one node only");
+    for (uint32_t i = 0; i < input->url_count; i++) {
+        if (!fc_config_url_fits(input->urls[i]))
+            argp_error(state, "invalid node URL \"%.200s\"; example: https://node.example",
+                       input->urls[i]);
+        if (input->token_file_count > 0 && !fc_url_is_secure(input->urls[i]))
+            argp_error(state, "%s: a token is sent only over HTTPS", input->urls[i]);
+    }
+}
 
 struct owner {
     struct fc_hash id;
@@ -64,35 +86,153 @@ static enum fc_err find_owner(struct fc_cli *cli, struct fc_client *client,
     return err;
 }
 
+/* Replaces what is in `out`. */
+static enum fc_err make_proof(struct fc_client *client, const struct fc_hash *id, const char *key,
+                              struct fc_buf *out)
+{
+    struct fc_buf arguments = {0};
+    struct fc_unpack in;
+    fc_pack_array(&arguments, 2);
+    fc_message_put_hash(&arguments, id);
+    fc_pack_str(&arguments, fc_span_str(key));
+    enum fc_err err = fc_client_call(client, FC_VERB_PROVE, &arguments, &in);
+    if (err != FC_OK) {
+        return err;
+    }
+    fc_unpack_array(&in, 1, 1);
+    fc_buf_clear(out);
+    fc_buf_put(out, fc_unpack_bin(&in, FC_RESPONSE_BYTES_MAX));
+    err = fc_unpack_end(&in);
+    return err == FC_OK ? fc_buf_check(out) : err;
+}
+
+/* `headers` back the sources' tokens. */
+static enum fc_exit prepare_query(struct fc_cli *cli, struct fc_client *client,
+                                  const struct input *input, struct fc_buf *headers,
+                                  struct fc_receipt_query *query)
+{
+    struct fc_message_status node;
+    enum fc_err err = fc_client_status(client, &node);
+    if (err != FC_OK) {
+        return fc_client_fail(cli, client, err, "cannot read this node's status");
+    }
+    *query = (struct fc_receipt_query){.federation = node.federation,
+                                       .timeout_ms = ASK_TIMEOUT_MS,
+                                       .source_count = input->url_count};
+    fc_config_apply_outbound(&cli->home);
+    for (uint32_t i = 0; i < input->url_count; i++) {
+        query->sources[i].url = input->urls[i];
+    }
+    for (uint32_t i = 0; i < input->token_file_count; i++) {
+        struct fc_buf token = {0};
+        struct fc_error error;
+        err = fc_credential_read_secret("token file", input->token_files[i], &token, &error);
+        fc_buf_text(&headers[i], "Bearer ");
+        fc_buf_put(&headers[i], fc_buf_span(&token));
+        fc_buf_append(&headers[i], "", 1);
+        fc_buf_finish(&token);
+        if (err != FC_OK) {
+            fc_cli_warn(cli, "%s", error.text);
+            return fc_cli_exit(err);
+        }
+        if (headers[i].failed) {
+            return fc_cli_fail(cli, FC_E_NOMEM, "%s", input->token_files[i]);
+        }
+        query->sources[i].authorization = (const char *)headers[i].data;
+    }
+    return FC_EXIT_OK;
+}
+
+static bool some_hold_another_head(const struct fc_receipt_query *query)
+{
+    for (uint32_t i = 0; i < query->source_count; i++) {
+        if (query->sources[i].err == FC_E_STALE) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static enum fc_exit report_sources(const struct fc_cli *cli, const struct fc_receipt_query *query)
+{
+    for (uint32_t i = 0; i < query->source_count; i++) {
+        const struct fc_receipt_source *source = &query->sources[i];
+        if (source->err != FC_OK) {
+            fc_cli_warn(cli, "no receipt from %s: %s%s", source->url, source->error.text,
+                        source->err == FC_E_PERMISSION ? " Name its token with --token-file." : "");
+        }
+    }
+    if (query->receipt_count == 0) {
+        fc_cli_warn(cli, "no proof was written, because no node gave a receipt");
+        return FC_EXIT_FAILED;
+    }
+    fc_cli_note(cli, "%u of %u nodes gave a receipt", query->receipt_count, query->source_count);
+    return query->receipt_count < query->source_count ? FC_EXIT_PARTLY : FC_EXIT_OK;
+}
+
+/* A change takes a moment to reach every node, so it tries again while one holds another head. */
+static enum fc_exit prove_with_receipts(struct fc_cli *cli, struct fc_client *client,
+                                        const struct input *input, const struct fc_hash *id,
+                                        struct fc_buf *out)
+{
+    struct fc_buf headers[FC_RECEIPTS_MAX] = {{0}}, plain = {0};
+    struct fc_receipt_query query = {0};
+    enum fc_exit status = prepare_query(cli, client, input, headers, &query);
+    for (int round = 1; status == FC_EXIT_OK; round++) {
+        enum fc_err err = make_proof(client, id, input->key, &plain);
+        query.proof = fc_buf_span(&plain);
+        fc_buf_clear(out);
+        if (err == FC_OK) {
+            err = fc_receipts_collect(&query, out);
+        }
+        if (err != FC_OK) {
+            status = fc_client_fail(cli, client, err, input->key);
+        } else if (round == ROUNDS || !some_hold_another_head(&query)) {
+            status = report_sources(cli, &query);
+            break;
+        } else {
+            (void)poll(NULL, 0, ROUND_PAUSE_MS);
+        }
+    }
+    for (size_t i = 0; i < FC_RECEIPTS_MAX; i++) {
+        fc_buf_finish(&headers[i]);
+    }
+    fc_buf_finish(&plain);
+    return status;
+}
+
+static enum fc_exit save(struct fc_cli *cli, const char *path, struct fc_span proof)
+{
+    enum fc_err err = fc_output_write(cli, NULL, path ? path : "-", proof, 0644);
+    if (err == FC_OK && path) {
+        fc_cli_note(cli,
+                    "%s: %zu bytes; verify it anywhere with fedcat check-proof %s --federation ID",
+                    path, proof.len, path);
+    }
+    return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "%s", path ? path : "proof");
+}
+
 static enum fc_exit prove(struct fc_cli *cli, struct fc_client *client, void *from)
 {
     const struct input *input = from;
     struct fc_hash id;
-    struct fc_buf arguments = {0};
-    struct fc_unpack in;
+    struct fc_buf proof = {0};
+    enum fc_exit status = FC_EXIT_OK;
     if (find_owner(cli, client, input, &id) != FC_OK) {
         return cli->status;
     }
-    fc_pack_array(&arguments, 2);
-    fc_message_put_hash(&arguments, &id);
-    fc_pack_str(&arguments, fc_span_str(input->key));
-    enum fc_err err = fc_client_call(client, FC_VERB_PROVE, &arguments, &in);
-    if (err != FC_OK) {
-        return fc_client_fail(cli, client, err, input->key);
+    if (input->url_count > 0) {
+        status = prove_with_receipts(cli, client, input, &id, &proof);
+    } else {
+        enum fc_err err = make_proof(client, &id, input->key, &proof);
+        status = err == FC_OK ? FC_EXIT_OK : fc_client_fail(cli, client, err, input->key);
     }
-    fc_unpack_array(&in, 1, 1);
-    struct fc_span proof = fc_unpack_bin(&in, FC_RESPONSE_BYTES_MAX);
-    err = fc_unpack_end(&in);
-    if (err == FC_OK) {
-        err = fc_output_write(cli, NULL, input->out ? input->out : "-", proof, 0644);
+    if (status == FC_EXIT_OK || status == FC_EXIT_PARTLY) {
+        enum fc_exit saved = save(cli, input->out, fc_buf_span(&proof));
+        status = saved == FC_EXIT_OK ? status : saved;
     }
-    if (err == FC_OK && input->out) {
-        fc_cli_note(cli,
-                    "%s: %zu bytes; verify it anywhere with fedcat check-proof %s --federation ID",
-                    input->out, proof.len, input->out);
-    }
-    return err == FC_OK ? FC_EXIT_OK
-                        : fc_cli_fail(cli, err, "%s", input->out ? input->out : "proof");
+    fc_buf_finish(&proof);
+    return status;
 }
 
 const struct fc_command fc_command_prove = {
@@ -100,155 +240,13 @@ const struct fc_command fc_command_prove = {
     .args = "KEY",
     .summary = "Write a proof that an entry is, or is not, in the catalogue",
     .help = "The proof contains the whole chain from the federation's first charter to the "
-            "document. fedcat check-proof verifies it without a node or a network.",
+            "document. fedcat check-proof verifies it without a node or a network. Only "
+            "receipts from other members (--ask) show that the entry was really published. The "
+            "exit status is 3 if only some of the nodes gave one; if none did, nothing is written.",
     .example = "fedcat prove https://offers.cloud.example/compute-1 -o compute-1.proof",
     .options = prove_options,
+    .check = check,
     .input = &(struct input){0},
     .work = prove,
     .run = fc_client_run_command,
-};
-
-static const struct fc_option check_options[] = {
-    {"federation", 'f', "ID|FILE",
-     "The federation to trust: its id, or a bootstrap or charter file (default: this node's)",
-     FC_TEXT(federation)},
-    {"content", 'c', "FILE", "Write the proven document to this file", FC_TEXT(content)},
-    FC_ARGUMENT(file, "missing argument: the proof file"),
-    {0}};
-
-static enum fc_err find_federation(struct fc_cli *cli, const struct input *input,
-                                   struct fc_hash *federation)
-{
-    struct fc_bootfile boot = {0};
-    struct fc_buf bytes = {0};
-    struct fc_error fault = {0};
-    enum fc_err err = FC_OK;
-    if (input->federation && fc_cli_hash(input->federation, federation) == FC_OK) {
-        return FC_OK;
-    }
-    if (input->federation) {
-        err = fc_file_read(input->federation, FC_BOOTFILE_BYTES_MAX, &bytes);
-        if (err == FC_OK) {
-            err = fc_bootfile_parse(fc_buf_span(&bytes), &boot, &fault);
-        }
-    } else {
-        err = fc_bootfile_load(&cli->home, &boot);
-    }
-    *federation = boot.federation;
-    if (err != FC_OK && !input->federation) {
-        fc_cli_warn(
-            cli, "specify the federation to trust with --federation: its id or a bootstrap file");
-        cli->status = FC_EXIT_USAGE;
-    } else if (err != FC_OK) {
-        fc_cli_fail(cli, err, "%s%s%s", input->federation, fault.text[0] ? ": " : "", fault.text);
-    }
-    fc_bootfile_finish(&boot);
-    fc_buf_finish(&bytes);
-    return err;
-}
-
-static void print_proof_text(struct fc_cli *cli, const struct fc_proof *proof)
-{
-    char version[FC_VERSION_TEXT_BYTES], time[FC_DATE_TEXT_BYTES];
-    printf("%s%s%s  ", fc_cli_green(cli), proof->present ? "proven" : "proven absent",
-           fc_cli_plain(cli));
-    fc_terminal_put(stdout, proof->key, FC_KEY_BYTES_MAX, false);
-    printf("\n  feed of        ");
-    fc_terminal_put(stdout, proof->name, FC_TEXT_BYTES_MAX, false);
-    printf(" (");
-    fc_terminal_put(stdout, proof->country, 2, false);
-    printf(")\n  version        %s, signed %s\n", fc_version_text(proof->version, version),
-           fc_date_text(proof->time_ms, time));
-    if (proof->present) {
-        const char *status = fc_status_name(proof->entry.status);
-        printf("  status         %s, written in version %s\n", status ? status : "?",
-               fc_version_text(proof->entry.version, version));
-        printf("  document       %s\n",
-               proof->has_content ? "included, and matches" : "not included");
-    }
-    printf("  charter        ");
-    fc_terminal_put(stdout, proof->charter_name, FC_TEXT_BYTES_MAX, false);
-    printf(", version %" PRIu64 "; certificate signed by %u governors\n", proof->charter_version,
-           proof->certificate_signatures);
-    if (proof->checkpoint_ms) {
-        printf("  checkpoint     %s\n", fc_date_text(proof->checkpoint_ms, time));
-    }
-}
-
-static enum fc_exit print_proof(struct fc_cli *cli, const struct fc_proof *proof)
-{
-    char version[FC_VERSION_TEXT_BYTES];
-    if (!cli->json) {
-        print_proof_text(cli, proof);
-        return FC_EXIT_OK;
-    }
-    struct fc_json *json = fc_json_create();
-    fc_json_object(json, NULL);
-    fc_json_bool(json, "valid", true);
-    fc_json_bool(json, "present", proof->present);
-    fc_json_span(json, "key", proof->key);
-    fc_json_hash(json, "participant", &proof->participant);
-    fc_json_span(json, "name", proof->name);
-    fc_json_span(json, "country", proof->country);
-    fc_json_span(json, "url", proof->url);
-    fc_json_text(json, "version", fc_version_text(proof->version, version));
-    fc_json_time(json, "signed", proof->time_ms);
-    if (proof->present) {
-        fc_json_text(json, "status", fc_status_name(proof->entry.status));
-        fc_json_text(json, "put_in", fc_version_text(proof->entry.version, version));
-        fc_json_span(json, "media_type", proof->entry.media_type);
-    }
-    fc_json_uint(json, "charter_version", proof->charter_version);
-    fc_json_span(json, "charter", proof->charter_name);
-    fc_json_uint(json, "governors", proof->certificate_signatures);
-    fc_json_time(json, "checkpoint", proof->checkpoint_ms);
-    if (proof->has_content) {
-        fc_json_embed(json, "document", proof->content);
-    }
-    fc_json_end(json);
-    return fc_cli_print_json(cli, json);
-}
-
-static enum fc_exit run_check(struct fc_cli *cli, int argc, char **argv)
-{
-    struct input input = {0};
-    struct fc_buf bytes = {0};
-    struct fc_hash federation;
-    struct fc_proof proof;
-    enum fc_exit status = fc_cli_parse(cli, argc, argv, &input);
-    if (status != FC_EXIT_OK) {
-        return status;
-    }
-    if (find_federation(cli, &input, &federation) != FC_OK) {
-        return cli->status;
-    }
-    enum fc_err err = fc_file_read(input.file, FC_RESPONSE_BYTES_MAX, &bytes);
-    if (err != FC_OK) {
-        status = fc_cli_fail(cli, err, "%s", input.file);
-    } else {
-        err = fc_proof_check(fc_buf_span(&bytes), &federation, fc_verifier_plain(), &proof);
-        if (err != FC_OK) {
-            status = fc_cli_fail(cli, err, "%s: not proven", input.file);
-            status = FC_EXIT_REFUSED;
-        } else {
-            status = print_proof(cli, &proof);
-        }
-    }
-    if (err == FC_OK && input.content && proof.has_content) {
-        err = fc_output_write(cli, NULL, input.content, proof.content, 0644);
-        status = err == FC_OK ? status : fc_cli_fail(cli, err, "%s", input.content);
-    }
-    fc_buf_finish(&bytes);
-    return status;
-}
-
-const struct fc_command fc_command_check_proof = {
-    .name = "check-proof",
-    .args = "FILE",
-    .summary = "Check a proof file from prove, offline (documents: validate)",
-    .help = "Needs no node: the file contains the governors' signatures, the participant's "
-            "signature and the path to the entry. The exit status is 5 if the proof is invalid.",
-    .example = "fedcat check-proof compute-1.proof --federation bootstrap.json",
-    .options = check_options,
-    .run = run_check,
 };
