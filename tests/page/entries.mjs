@@ -8,6 +8,20 @@ import { api, entry, fc, loire, ok, proofFile, reader, scratch, sound, status, u
 
 /* -- an entry and its proof ---------------------------------------------------------------------- */
 
+/* The node's witnesses are itself, which gives no receipt for its own feed, and Knoten Rhein's. */
+async function receipts(page) {
+  const button = page.getByRole("button", { name: "Save with receipts" }), addresses = page.getByLabel("Web addresses of up to four");
+  await addresses.fill("localhost:1");
+  await button.click();
+  await page.locator(".notice.bad", { hasText: "https://localhost:1: It cannot be reached at a public address" }).waitFor();
+  await addresses.fill("");
+  const [proof] = await Promise.all([page.waitForEvent("download"), button.click()]);
+  await page.getByText("Nodes that gave a receipt: 1 of 2.").waitFor();
+  await page.locator(".notice.good", { hasText: "The node of Knoten Rhein GmbH (DE) held this version" }).waitFor();
+  await sound(page, "entry-receipts");
+  fc("nl", "check-proof", await proof.path(), "--current", "--witness", "Knoten Rhein GmbH");
+}
+
 export async function entryAndProof() {
   const { page, open, close } = await reader();
   await open(entry("/gpu-lyon"));
@@ -24,6 +38,8 @@ export async function entryAndProof() {
   await sound(page, "entry");
   const [proof] = await Promise.all([page.waitForEvent("download"), page.getByRole("button", { name: "Save the proof" }).click()]);
   fc("nl", "check-proof", await proof.path(), "--federation", status.federation);
+  await page.getByText("No other member confirms that this was ever published").waitFor();
+  await receipts(page);
 
   await page.locator("summary", { hasText: "Id of the federation you trust" }).click();
   await page.getByLabel("Id of the federation you trust").fill("7".repeat(64));
@@ -44,7 +60,7 @@ export async function entryAndProof() {
   await page.getByRole("button", { name: "Check in this browser" }).click();
   await page.locator(".notice.bad", { hasText: "The proof is not valid" }).waitFor();
   await sound(page, "entry-changed");
-  await close();
+  await close([/status of 409/]);
 }
 
 export async function proofFiles() {

@@ -120,6 +120,14 @@ for (const { name, key, present, version, charter, checkpoint_ms, federation, pr
   checks++;
 }
 
+const witnessed = vector("receipts").proofs;
+assert.ok(witnessed.length >= 4);
+for (const { name, receipts, federation, proof } of witnessed) {
+  const shown = check(fromHex(proof), fromHex(federation));
+  assert.deepEqual(shown.receipts.map((it) => ({ witness: toHex(it.witness), time_ms: it.timeMs, owners_key: it.ownersKey })), receipts, name);
+  checks++;
+}
+
 /* -- what the program makes, and what it says of changed ones ------------------------------------ */
 
 const work = mkdtempSync(path.join(tmpdir(), "fedcat-proof-"));

@@ -12,6 +12,18 @@ export class Fault extends Error {
 
 /* -- proofs -------------------------------------------------------------------------------------- */
 
+/** Another member's word that its node held the proof's version. */
+export interface Receipt {
+  /** The member's id. Compare this, and not the name, with the witness that you trust. */
+  witness: Uint8Array;
+  name: string;
+  country: string;
+  /** By the witness's clock, in ms since 1970. */
+  timeMs: number;
+  /** Whether the proof shows that the signing key is the witness's own. If not, do not count the receipt. */
+  ownersKey: boolean;
+}
+
 /** Result of a valid proof: the participant signed a state in which the entry was present, or absent. */
 export interface Shown {
   present: boolean;
@@ -28,8 +40,13 @@ export interface Shown {
   version: bigint;
   /** When the participant signed, in ms since 1970. */
   timeMs: number;
-  /** When another node last saw these governors in force, in ms since 1970; 0 if the proof has no checkpoint. */
+  /** When another node last saw these governors in force, in ms since 1970; 0 if the proof has no checkpoint.
+   * It does not confirm the entry. */
   checkpointMs: number;
+  /** Without a receipt from a member that you trust, the entry may never have been published. */
+  receipts: Receipt[];
+  /** Whether the proof shows that the participant chose the signing key, and not the governors. */
+  ownersKey: boolean;
   charterName: string;
   charterVersion: number;
 }

@@ -42,7 +42,7 @@ async function whole(answer, how) {
 export const get = async (path, options) => whole(await ask(path, options), "json");
 export async function getBytes(path, options) {
   const answer = await ask(path, { accept: "*/*", ...options });
-  return { bytes: new Uint8Array(await whole(answer, "arrayBuffer")), type: answer.headers.get("Content-Type") ?? "" };
+  return { bytes: new Uint8Array(await whole(answer, "arrayBuffer")), type: answer.headers.get("Content-Type") ?? "", headers: answer.headers };
 }
 
 /* All pages of a list, up to `most` items: { items, more }. */

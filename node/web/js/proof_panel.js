@@ -2,7 +2,7 @@
 import { h, icon, kept, replace, say } from "./dom.js";
 import { read } from "./document_view.js";
 import { bytes as size, country, t, time } from "./i18n.js";
-import { Fault, fromHex } from "./proof/bytes.js";
+import { Fault, fromHex, toHex } from "./proof/bytes.js";
 import { checkSteps } from "./proof/check.js";
 import { statuses } from "./proof/ops.js";
 import { isProvider } from "./same_party.js";
@@ -19,8 +19,13 @@ function words(fact) {
   case "head": return t("proof.head", { name: fact.name, time: time(fact.timeMs), n: Number(fact.entries), seq: fact.seq });
   case "state": return t(fact.present ? "proof.present" : "proof.absent", { key: fact.key, n: fact.siblings });
   case "content": return t(fact.shown ? "proof.content" : "proof.content_hidden", { bytes: size(fact.size) });
-  default: return t("proof.checkpoint", { name: fact.name, time: time(fact.timeMs) });
+  default: return t(checkpointMessage(fact), { name: fact.name, time: time(fact.timeMs) });
   }
+}
+
+function checkpointMessage({ isReceipt, confirms }) {
+  if (!isReceipt) return "proof.checkpoint";
+  return confirms ? "proof.receipt" : "proof.receipt_ignored";
 }
 
 const line = (good, title, text) => h("li", { class: good ? "held" : "broken" },
@@ -54,14 +59,22 @@ function aboutProvider(shown, expected) {
   return isProvider(shown, named) ? t("proof.by_provider", { name: shown.name }) : t("proof.by_other", { name: shown.name, provider: named.name ?? named.id });
 }
 
+function witnesses({ receipts }) {
+  const counted = receipts.filter((it) => it.ownersKey);
+  if (counted.length === 0) return h("p", {}, t("proof.unconfirmed"));
+  return counted.map((it) => h("p", {}, t("proof.receipt", { name: `${it.name} (${it.country})`, time: time(it.timeMs) }), " ",
+    h("span", { class: "small hash" }, toHex(it.witness))));
+}
+
 function verdict(shown, expected) {
   /* An encrypted entry is always active, whatever its offer's status. */
   const state = shown.leaf && t(`state.${shown.key.startsWith("urn:fedcat:restricted:") ? "restricted" : statuses[shown.leaf.status]}`);
   return notice("good", h("strong", {}, t(shown.present ? "proof.unchanged" : "proof.is_absent", { name: shown.name })),
     shown.present && h("p", {}, aboutProvider(shown, expected)),
     h("p", {}, t(shown.present ? "proof.unchanged_text" : "proof.is_absent_text", { name: shown.name, key: shown.key, time: time(shown.timeMs), state, charter: shown.charterName })),
+    witnesses(shown),
     shown.present && h("p", { class: "small" }, t("proof.not_true")),
-    h("p", { class: "small" }, shown.checkpointMs ? t("proof.seen", { time: time(shown.checkpointMs) }) : t("proof.not_seen")));
+    h("p", { class: "small" }, t("proof.keys_unchecked"), " ", t("proof.not_seen")));
 }
 
 /* A file that is no proof says nothing, neither that something is right nor that it is wrong. */
@@ -82,7 +95,7 @@ export async function runCheck(place, proof, federationText, expected) {
     for (;;) {
       const { value, done } = walk.next();
       if (done) return conclude(outcome, value, expected);
-      list.append(line(true, t(`proof.step.${value.step}`), words(value)));
+      list.append(line(true, t(value.isReceipt ? "proof.step.receipt" : `proof.step.${value.step}`), words(value)));
       await breath();
     }
   } catch (error) {

@@ -11,6 +11,7 @@ import { ago, bytes as size, country, date, known, rich, t, time } from "./i18n.
 import { areaWords, located, offers, providerCountry, providerName, providerOf, ways } from "./offer_facts.js";
 import { providerContact } from "./provider_says.js";
 import { runCheck, trustedId, trustField } from "./proof_panel.js";
+import { receiptsForm } from "./receipts.js";
 import { copied, factList, factsIn, keyFacts } from "./rows.js";
 import { isProvider, offeredBy } from "./same_party.js";
 import { governorCard } from "./signed_in.js";
@@ -154,15 +155,21 @@ function proofSection(meta, about, path, status, signal) {
       if (problem.name !== "AbortError") replace(place, fault(problem));
     }
   };
+  const checkHere = (proof) => runCheck(place, proof, trust.input.value, { participant: meta.participant, key: proved.key, provider: meta.about && !meta.encrypted ? { id: about.provider, name: about.provider_name } : undefined });
+  const keep = (proof) => save(proof, name, "application/vnd.fedcat.proof");
+  const receipts = receiptsForm(`${path}/proof`, signal, async (proof) => {
+    keep(proof);
+    await checkHere(proof);
+  });
   const check = h("button", { class: "button", type: "button", on: { click: async () => {
     check.disabled = true;
-    await fetchProof((proof) => runCheck(place, proof, trust.input.value, { participant: meta.participant, key: proved.key, provider: meta.about && !meta.encrypted ? { id: about.provider, name: about.provider_name } : undefined }));
+    await fetchProof(checkHere);
     check.disabled = false;
   } } }, icon("shield"), t("proof.check"));
-  const download = h("button", { class: "button", type: "button", on: { click: () => fetchProof((proof) => save(proof, name, "application/vnd.fedcat.proof")) } }, icon("down"), t("proof.download"));
+  const download = h("button", { class: "button", type: "button", on: { click: () => fetchProof(keep) } }, icon("down"), t("proof.download"));
   return foldedCard("proof", "proof.title", undefined, h("p", { class: "muted" }, t("proof.lead")),
     meta.encrypted && notice("info", h("p", {}, t("restricted.proof"))),
-    h("div", { class: "row" }, check, download), place,
+    h("div", { class: "row" }, check, download), receipts, place,
     h("details", { open: Boolean(trustedId()) }, h("summary", {}, t("trust.label")), trust.element),
     h("details", {}, h("summary", {}, t("proof.offline")), h("div", { class: "stack" }, h("p", { class: "small muted" }, t("proof.about")), h("p", { class: "small muted" }, t("proof.offline_text")), h("div", { class: "command" }, h("pre", { class: "code" }, command), copyButton(command)))));
 }

@@ -140,7 +140,8 @@ function checkVoucher(verify, charters, federation, voucher) {
     if (!extendsBase(record.fields, base.record.fields)) refuse("DENIED", "a recovery that changes more than it may");
     checkSingle(verify, record, base.record.fields.recoveryKey);
   }
-  return { ...base, record, recovered: voucher.records.length === 2 };
+  return { ...base, record, recovered: voucher.records.length === 2,
+    ownersKey: equal(hash("fedcat.party.1", base.record.fields.feedKey, base.record.fields.recoveryKey), record.fields.participant) };
 }
 
 /* -- state --------------------------------------------------------------------------------------- */
@@ -163,14 +164,24 @@ function checkContent(content, leaf) {
 }
 
 function checkCheckpoint(verify, charters, federation, { record: bytes, voucher }) {
-  const certificate = checkVoucher(verify, charters, federation, voucher).record;
+  const { record: certificate, ownersKey } = checkVoucher(verify, charters, federation, voucher);
   const record = openRecord(bytes, "checkpoint", federation);
   const checkpoint = record.fields;
   if (!equal(checkpoint.participant, certificate.fields.participant) ||
       !equal(checkpoint.charter, charters.at(-1).hash))
     refuse("DENIED", "a checkpoint of someone else or of another charter");
   checkSingle(verify, record, certificate.fields.feedKey);
-  return { name: certificate.fields.name, timeMs: checkpoint.timeMs };
+  return { checkpoint, name: certificate.fields.name, country: certificate.fields.country, ownersKey };
+}
+
+/* A receipt is a checkpoint that names this node key, and covers one feed alone. */
+const RECEIPT_NODE_KEY = Uint8Array.of(...new Uint8Array(31), 2);
+
+function covers(receipt, { fields: head, hash: headHash }) {
+  const version = new Uint8Array(8);
+  new DataView(version.buffer).setBigUint64(0, head.version);
+  return receipt.feeds === 1 && receipt.entries === head.entries &&
+    equal(receipt.digest, hash("fedcat.digest.1", head.participant, version, headHash));
 }
 
 /* -- all of it ----------------------------------------------------------------------------------- */
@@ -212,17 +223,23 @@ function* steps(bytes, federation, verify, at) {
 
   at.step = "checkpoints";
   let checkpointMs = 0;
-  for (const checkpoint of claim.checkpoints) {
-    const { name, timeMs } = checkCheckpoint(verify, charters, federation, checkpoint);
+  const receipts = [];
+  for (const item of claim.checkpoints) {
+    const { checkpoint, name, country, ownersKey } = checkCheckpoint(verify, charters, federation, item);
+    const { participant: witness, timeMs } = checkpoint;
+    const isReceipt = equal(checkpoint.nodeKey, RECEIPT_NODE_KEY);
+    const counts = isReceipt && covers(checkpoint, headRecord) && !equal(witness, claim.participant) &&
+      !receipts.some((it) => equal(it.witness, witness));
+    if (counts) receipts.push({ witness, name, country, timeMs, ownersKey });
     checkpointMs = Math.max(checkpointMs, timeMs);
-    yield { step: "checkpoints", name, timeMs };
+    yield { step: "checkpoints", name, timeMs, isReceipt, confirms: counts && ownersKey };
   }
   const last = charters.at(-1).fields;
   return {
     present: Boolean(state.leaf), participant: claim.participant, name: certificate.name, country: certificate.country,
     url: certificate.url, key: claim.key, leaf: state.leaf, content: claim.content?.bytes, version: head.version,
     timeMs: head.timeMs, charterVersion: last.version, charterName: last.name,
-    certificateSignatures: admitted.signatures, checkpointMs,
+    certificateSignatures: admitted.signatures, checkpointMs, receipts, ownersKey: admitted.ownersKey,
     /* for who goes on from here (follow.js) */
     head: headRecord, certificate: admitted.record, charters,
   };
