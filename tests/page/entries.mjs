@@ -30,7 +30,7 @@ export async function entryAndProof() {
   ok(readFileSync(await saved.path()).equals(readFileSync("node/samples/fr/nimbus-cloud/gpu-lyon.json")), "not the bytes that were published");
   ok(await page.getByText("Nimbus Cloud SAS").first().isVisible() && await page.getByText("from the provider's own entry").isVisible(), "neither the provider's name nor its country");
   await page.getByRole("button", { name: "Check in this browser" }).click();
-  await page.locator(".notice.good", { hasText: "Published by Hub Loire SAS, unchanged" }).waitFor();
+  await page.locator(".notice.good", { hasText: "Signed by Hub Loire SAS, unchanged" }).waitFor();
   await page.getByText("Hub Loire SAS is not the provider that the document names. This does not prove that Nimbus Cloud SAS agrees.").waitFor();
   ok(await page.locator(".steps .held").count() >= 6 && await page.locator(".steps .broken").count() === 0, "a step is missing");
   const meta = await api(`/v1/participants/${entry("/gpu-lyon").split("/")[2]}/entries/${entry("/gpu-lyon").split("/")[3]}/meta`);
@@ -68,7 +68,7 @@ export async function proofFiles() {
   await open("/check");
   ok((await page.locator("html").getAttribute("lang")) === "de", "not German");
   await page.locator("input[type=file]").setInputFiles(proofFile);
-  await page.locator(".notice.good", { hasText: "Von Hub Loire SAS veröffentlicht, unverändert" }).waitFor();
+  await page.locator(".notice.good", { hasText: "Von Hub Loire SAS signiert, unverändert" }).waitFor();
   await page.getByText("Calcul GPU souverain").first().waitFor();
   const changed = readFileSync(proofFile);
   changed[changed.length >> 1] ^= 4;

@@ -42,8 +42,8 @@ static void check(struct argp_state *state)
     for (uint32_t i = 0; i < input->witness_count && !input->records && !input->current; i++)
         if (fc_cli_hash(input->witnesses[i], &id) != FC_OK)
             argp_error(state,
-                       "--witness needs the member's full id, because a forged proof can have any "
-                       "name. To use a name, add --records FILE or --current");
+                       "--witness needs all 64 digits of the member's id, because a forged proof "
+                       "can have any name or prefix. To use those, add --records FILE");
 }
 
 /* -- whom to trust ----------------------------------------------------------------------------- */
@@ -154,8 +154,9 @@ static enum fc_exit load_governance(struct fc_cli *cli, const struct input *inpu
         return status;
     report->ledger = *ledger;
     report->records = input->records;
-    if (input->records)
-        report->records_ms = fc_records_date_ms(input->records, *ledger);
+    /* Not the file's own time, which copying renews. */
+    const struct fc_held *newest = input->records ? fc_records_newest_checkpoint(*ledger) : NULL;
+    report->records_ms = newest ? newest->checkpoint.time_ms : 0;
     if (ledger_has_mark(*ledger, &report->proof->participant))
         report->has_imposed_keys = true;
     return check_same_federation(cli, report);
@@ -227,6 +228,8 @@ static enum fc_exit check_bytes(struct fc_cli *cli, const struct input *input,
     struct fc_ledger *ledger = NULL;
     enum fc_exit status = FC_EXIT_OK;
     enum fc_err err = fc_proof_check(bytes, federation, fc_verifier_plain(), &proof);
+    if (err == FC_E_FORMAT)
+        return refuse(cli, input, "the file is malformed: it is damaged, or is not a proof");
     if (err != FC_OK) {
         fc_cli_fail(cli, err, "%s: not proven", input->file);
         return FC_EXIT_REFUSED;
@@ -238,8 +241,12 @@ static enum fc_exit check_bytes(struct fc_cli *cli, const struct input *input,
     if (status == FC_EXIT_OK)
         status = fc_proof_report_print(cli, &report);
     fc_ledger_destroy(ledger);
-    if (status != FC_EXIT_OK || !input->content || !proof.has_content)
+    if (status != FC_EXIT_OK || !input->content)
         return status;
+    if (!proof.has_content) {
+        fc_cli_warn(cli, "%s was not written: the proof has no document", input->content);
+        return FC_EXIT_OK;
+    }
     err = fc_output_write(cli, NULL, input->content, proof.content, 0644);
     return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "%s", input->content);
 }

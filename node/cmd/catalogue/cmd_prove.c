@@ -201,15 +201,36 @@ static enum fc_exit prove_with_receipts(struct fc_cli *cli, struct fc_client *cl
     return status;
 }
 
-static enum fc_exit save(struct fc_cli *cli, const char *path, struct fc_span proof)
+/* Says how to check the proof, and warns if it lacks the document. */
+static void describe(const struct fc_cli *cli, struct fc_client *client, const char *path,
+                     struct fc_span bytes)
+{
+    struct fc_message_status node;
+    struct fc_proof proof;
+    if (fc_client_status(client, &node) != FC_OK ||
+        fc_proof_check(bytes, &node.federation, fc_verifier_plain(), &proof) != FC_OK) {
+        return;
+    }
+    if (proof.present && !proof.has_content) {
+        fc_cli_warn(cli, "the proof has no document: it was taken down, or has not arrived yet");
+    }
+    if (path) {
+        fc_cli_note(cli,
+                    "%s: %zu bytes; verify it anywhere with fedcat check-proof %s --federation %s%s",
+                    path, bytes.len, path, fc_hex_of(&node.federation),
+                    proof.receipt_count > 0 ? " --records FILE --witness WHO" : "");
+    }
+}
+
+static enum fc_exit save(struct fc_cli *cli, struct fc_client *client, const char *path,
+                         struct fc_span proof)
 {
     enum fc_err err = fc_output_write(cli, NULL, path ? path : "-", proof, 0644);
-    if (err == FC_OK && path) {
-        fc_cli_note(cli,
-                    "%s: %zu bytes; verify it anywhere with fedcat check-proof %s --federation ID",
-                    path, proof.len, path);
+    if (err != FC_OK) {
+        return fc_cli_fail(cli, err, "%s", path ? path : "proof");
     }
-    return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "%s", path ? path : "proof");
+    describe(cli, client, path, proof);
+    return FC_EXIT_OK;
 }
 
 static enum fc_exit prove(struct fc_cli *cli, struct fc_client *client, void *from)
@@ -228,7 +249,7 @@ static enum fc_exit prove(struct fc_cli *cli, struct fc_client *client, void *fr
         status = err == FC_OK ? FC_EXIT_OK : fc_client_fail(cli, client, err, input->key);
     }
     if (status == FC_EXIT_OK || status == FC_EXIT_PARTLY) {
-        enum fc_exit saved = save(cli, input->out, fc_buf_span(&proof));
+        enum fc_exit saved = save(cli, client, input->out, fc_buf_span(&proof));
         status = saved == FC_EXIT_OK ? status : saved;
     }
     fc_buf_finish(&proof);

@@ -9,7 +9,7 @@
 #include "store/core/ledger/rules.h"
 #include "store/util/date.h"
 
-enum { SENTENCES = 8 };
+enum { SENTENCES = 9 };
 
 const char *fc_proof_report_refusal(enum fc_proof_validity validity)
 {
@@ -30,7 +30,9 @@ const char *fc_proof_report_refusal(enum fc_proof_validity validity)
         [FC_PROOF_UNKNOWN_CERTIFICATE] =
             "its certificate is not in force according to the records. If they are older than the "
             "proof, get current ones",
-        [FC_PROOF_REMOVED] = "the participant is revoked (removed from the federation)",
+        [FC_PROOF_REMOVED] =
+            "the participant is revoked (removed from the federation). To see what the "
+            "proof showed before, check it with records from that time",
         [FC_PROOF_FROZEN] =
             "the participant is revoked (frozen), and this version is after the last valid one",
         [FC_PROOF_RECOVERIES_CONFLICT] =
@@ -191,6 +193,8 @@ static struct sentences warnings_of(const struct fc_proof_report *report,
                                     const struct findings *found)
 {
     struct sentences list = {0};
+    if (report->proof->present && report->proof->entry.status != FC_STATUS_ACTIVE)
+        add(&list, "the entry was not active in this version: see its status");
     if (found->takedown)
         add(&list, "the governors have taken this entry down");
     if (found->key_imposed || report->has_imposed_keys)
@@ -253,11 +257,14 @@ static void print_governance(const struct fc_proof_report *report)
     }
     printf("  governance     valid under charter version %" PRIu64 ", according to ",
            fc_ledger_charter(report->ledger, NULL)->charter.version);
-    if (report->records)
-        printf("records of %s (%s old)\n", fc_date_text(report->records_ms, time),
-               fc_clock_age(now_ms > report->records_ms ? now_ms - report->records_ms : 0, age));
-    else
+    if (!report->records)
         printf("this node's records\n");
+    else if (report->records_ms == 0)
+        printf("records that carry no date\n");
+    else
+        printf("records whose newest checkpoint is of %s (%s ago)\n",
+               fc_date_text(report->records_ms, time),
+               fc_clock_age(now_ms > report->records_ms ? now_ms - report->records_ms : 0, age));
 }
 
 static void print_list(const char *heading, const struct sentences *list)
@@ -276,6 +283,9 @@ static void print_text(struct fc_cli *cli, const struct fc_proof_report *report,
            fc_cli_plain(cli));
     fc_terminal_put(stdout, proof->key, FC_KEY_BYTES_MAX, false);
     printf("\n");
+    const struct sentences warnings = warnings_of(report, found);
+    for (size_t i = 0; i < warnings.count; i++)
+        printf("  %swarning%s        %s\n", fc_cli_red(cli), fc_cli_plain(cli), warnings.items[i]);
     print_member("feed of", proof->name, proof->country);
     printf("\n  %-15sid %s\n", "", fc_hex_of(&proof->participant));
     printf("  version        %s, signed %s by the signer's own clock\n",
@@ -293,10 +303,8 @@ static void print_text(struct fc_cli *cli, const struct fc_proof_report *report,
            proof->certificate_signatures);
     print_receipts(report);
     print_governance(report);
-    const struct sentences warnings = warnings_of(report, found), shown = what_it_shows(report),
-                           unshown = what_it_does_not_show(report, found);
-    for (size_t i = 0; i < warnings.count; i++)
-        printf("  warning        %s\n", warnings.items[i]);
+    const struct sentences shown = what_it_shows(report);
+    const struct sentences unshown = what_it_does_not_show(report, found);
     print_list("The proof shows that", &shown);
     print_list("It does not show", &unshown);
 }

@@ -13,7 +13,7 @@ struct fc_proof_report {
     struct fc_hash federation;
     const struct fc_ledger *ledger; /* NULL: the proof was checked alone */
     const char *records;            /* the ledger's file; NULL: it is this node's */
-    uint64_t records_ms;            /* that file's date */
+    uint64_t records_ms;            /* of that file's newest checkpoint; 0: it has none */
     enum fc_head_comparison own_head;
     bool has_imposed_keys;                   /* the participant has that mark */
     bool demanded[FC_PROOF_CHECKPOINTS_MAX]; /* for each receipt: --witness names its member */

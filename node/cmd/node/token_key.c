@@ -103,7 +103,7 @@ static enum fc_exit make_command(struct fc_cli *cli, const struct fc_token_key_o
     for (int i = 0; program && i < options->word_count; i++)
         fc_program_append_word(&line, i == 0 ? program : options->words[i]);
     enum fc_exit status = FC_EXIT_USAGE;
-    if (!program || fc_buf_check(&line) != FC_OK) {
+    if (!line.data || fc_buf_check(&line) != FC_OK) {
         status = fc_cli_fail(cli, FC_E_NOMEM, "the command");
     } else if (out->timeout_seconds > FC_SIGN_COMMAND_SECONDS_MAX) {
         fc_cli_warn(cli, "--timeout can be at most %d s", FC_SIGN_COMMAND_SECONDS_MAX);
@@ -117,6 +117,15 @@ static enum fc_exit make_command(struct fc_cli *cli, const struct fc_token_key_o
     free(program);
     fc_buf_finish(&line);
     return status;
+}
+
+static void warn_of_stored_pin(const struct fc_cli *cli, const struct fc_token_key_options *options)
+{
+    for (int i = 0; i + 1 < options->word_count; i++)
+        if (strcmp(options->words[i], "--pin") == 0 &&
+            !fc_span_has_at(fc_span_str(options->words[i + 1]), 0, "env:"))
+            fc_cli_warn(cli, "warning: the key file has the PIN, and other users can see it while "
+                             "the command runs. Use --pin env:NAME instead");
 }
 
 enum fc_exit fc_token_key_create(struct fc_cli *cli, const struct fc_token_key_options *options,
@@ -137,6 +146,7 @@ enum fc_exit fc_token_key_create(struct fc_cli *cli, const struct fc_token_key_o
         fc_cli_warn(cli, "%s was not written: the command %s", path, error.text);
         return FC_EXIT_FAILED;
     }
+    warn_of_stored_pin(cli, options);
     enum fc_err err = fc_keyfile_create_command(path, public_key, &command);
     return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "%s", path);
 }

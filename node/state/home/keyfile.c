@@ -193,7 +193,7 @@ static enum fc_err parse_secret(struct fc_span digits, struct fc_span passphrase
     return err;
 }
 
-/* People edit these lines, so blank lines and a missing last line break do not matter. */
+/* People edit these lines, so they may have comments, blank lines and no last line break. */
 static enum fc_err parse_command(struct fc_span text, struct fc_sign_command *out)
 {
     *out = (struct fc_sign_command){.timeout_seconds = FC_SIGN_COMMAND_SECONDS};
@@ -203,7 +203,7 @@ static enum fc_err parse_command(struct fc_span text, struct fc_sign_command *ou
             value.len--;
         }
         const struct fc_span word = fc_span_take(&value, ' ');
-        bool valid = word.len == 0 && value.len == 0;
+        bool valid = word.len == 0 ? value.len == 0 : word.data[0] == '#';
         if (fc_span_eq(word, fc_span_str("timeout"))) {
             valid = fc_span_uint(value, FC_SIGN_COMMAND_SECONDS_MAX, &out->timeout_seconds) &&
                     out->timeout_seconds > 0;

@@ -25,14 +25,17 @@ static enum fc_err read_signature(struct fc_span output, const struct fc_key *ke
 }
 
 /* A program that prompts on its standard streams fails without them, and seldom says why. */
-static void explain_prompt(const struct fc_sign_command *command, struct fc_span output,
-                           struct fc_error *error)
+static void explain_failure(const struct fc_sign_command *command, struct fc_span output,
+                            struct fc_error *error)
 {
     if (!strstr(command->line, FC_PROGRAM_OUTPUT) && fc_span_contains(output, "PIN"))
         fc_error_set(error, FC_E_IO,
                      "%s, and seems to ask for a PIN on standard output. Give it files for its "
                      "input and output, such as -i '" FC_PROGRAM_INPUT "' -o '" FC_PROGRAM_OUTPUT
                      "'",
+                     error->text);
+    else
+        fc_error_set(error, FC_E_IO, "%s; check the PIN, and that the token is connected",
                      error->text);
 }
 
@@ -47,7 +50,9 @@ enum fc_err fc_sign_command_run(const struct fc_sign_command *command, const str
     if (err == FC_OK)
         err = read_signature(fc_buf_span(&output), key, hash, out, error);
     else if (err == FC_E_IO)
-        explain_prompt(command, fc_buf_span(&output), error);
+        explain_failure(command, fc_buf_span(&output), error);
+    else if (err == FC_E_MISSING)
+        fc_error_set(error, err, "%s (%.200s)", error->text, command->line);
     else if (err == FC_E_NOMEM)
         fc_error_set(error, err, "cannot be started: %s", fc_err_text(err));
     fc_buf_finish(&output);

@@ -118,7 +118,7 @@ said "follow that node's choice: $genuine"
 fails "retired charter" retired.proof --records fetched.fcr
 refused 5 "retired charter" fc hub check-proof retired.proof --current
 passes seen.proof --records held.fcr --witness "Operator of witness"
-said "valid under charter version 2, according to records of"
+said "valid under charter version 2, according to records"
 fc nobody federation new --name Other --governor Dora,ES,dora.key --key ./dora.key -o other.fcr >/dev/null
 refused 2 "not the records of the federation" check seen.proof --records other.fcr
 
@@ -127,6 +127,8 @@ decide() { fc hub "$@" "${later_governors[@]}" --submit -o "decision$SRANDOM.fcr
 decide takedown "$shop" "$key"
 passes seen.proof --records held.fcr
 said "taken this entry down"
+fc hub prove "$key" -o emptied.proof 2>out
+said "has no document"
 decide revoke "$shop" --freeze
 fails "revoked (frozen)" forged.proof --records held.fcr
 fails "revoked (frozen)" twin.proof --records held.fcr

@@ -5,7 +5,7 @@
 # shellcheck source=tests/e2e/manual.sh
 . "$(dirname "$0")/../manual.sh"
 authority=$(realpath "$(dirname "$0")/../serve_timestamps.py")
-cd "$SCRATCH"
+cd "$SCRATCH" || exit
 
 found hub
 offer docs real

@@ -15,7 +15,8 @@ typing() { timeout 120 python3 "$typist" "$TOKEN_PIN" "$@" >out || fail "$*: $(c
 run() { "$@" >out 2>&1 || fail "$*: $(cat out)"; }
 
 # -- the manual's lines, with the PIN typed on a terminal
-{ manual_lines operate/keys.md "mkdir tokens" && manual_lines operate/keys.md MODULE=; } >lines
+manual_lines operate/keys.md "mkdir tokens" >lines
+manual_lines operate/keys.md MODULE= >>lines
 typing bash -e lines
 ! grep -q "$TOKEN_PIN" out alice.key || fail "the PIN was shown or stored"
 typing fedcat federation new --name Typed --governor Alice,FR,alice.key --key alice.key -o typed.fcr
@@ -70,11 +71,13 @@ curl -sf "${governor[@]}" "$(page hub)/v1/account/review" | jq -se '.[0].keys ==
 curl -s "${governor[@]}" --data-binary passphrase \
     "$(page hub)/v1/account/review/$(fedcat review --json | jq -r '.items[0].record.hash')/sign?key=alice" >out
 said "which the node never does"
-mkdir -m 700 -p other/keys && cp -p hub/keys/governor-alice.key other/keys/governor-operator.key
+mkdir -m 700 other other/keys
+cp -p hub/keys/governor-alice.key other/keys/governor-operator.key
 expect 2 fc other setup --federation Other --name Other --country DE --url https://other.example --address none 2>out
 said "name it with --key"
 if [ "$UID" = 0 ]; then
-    cp -p hub/keys/governor-alice.key foreign.key && chown nobody foreign.key
+    cp -p hub/keys/governor-alice.key foreign.key
+    chown nobody foreign.key
     expect 2 fedcat review --yes --key foreign.key >out 2>&1
     said "belongs to another user"
 fi
@@ -94,6 +97,7 @@ leaves_nothing() { # MESSAGE COMMAND...
 }
 run fedcat key new governor -o bruno.key --public "$second_point" -- "${token[@]}" --login \
     --pin env:TOKEN_PIN --sign -m EDDSA --id 02
+refused 2 "not a governor's key in the charter that this setup began" fedcat setup --key bruno.key
 rotate=(charter rotate --add "Bruno,IT,bruno.key" --drop Alice -o next.fcr)
 echo "the terms" >terms.txt
 for case in "fail:exited with status 3" "short:printed 9 bytes" "02:did not sign with the key"; do
@@ -104,7 +108,7 @@ for case in "fail:exited with status 3" "short:printed 9 bytes" "02:did not sign
     leaves_nothing "${case#*:}" "${rotate[@]}" --key bruno.key
 done
 cp -p hub/keys/governor-alice.key patient.key
-sed -i 's/^timeout.*/timeout 1/; s/$/\r/' hub/keys/governor-alice.key
+sed -i 's/^timeout.*/# edited\r\ntimeout 1/; s/$/\r/' hub/keys/governor-alice.key
 behave hang
 leaves_nothing "did not finish within 1 s" review --yes
 cp -p patient.key hub/keys/governor-alice.key

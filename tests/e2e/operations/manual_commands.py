@@ -30,7 +30,7 @@ def commands(section):
 def faults(page):
     for section in re.split(r"^#+ ", page.read_text(encoding="utf-8"), flags=re.MULTILINE):
         for line in commands(section):
-            command = re.split(r" [#|>&]", line)[0]
+            command = re.split(r" [#|>&]| -- ", line)[0]
             text = help_of(command.split()[0])
             options = re.findall(r"(?<!\S)--[a-z][a-z-]*", command)
             if command.split()[0] == "help":

@@ -53,6 +53,8 @@ static enum fc_exit export_key(struct fc_cli *cli, const char *from, const struc
     }
     if (err != FC_OK)
         return fc_cli_fail(cli, err, "%s", place ? place : "a key");
+    if (key.has_command)
+        fc_cli_warn(cli, "%s holds no secret, so it is no backup of the key on the token", to);
     if (fc_mark_set(&cli->home, FC_MARK_EXPORTED, key.public_key.b) != FC_OK)
         fc_cli_warn(cli, "cannot write to %s/marks, so status will still call the key unsaved",
                     cli->home.path);

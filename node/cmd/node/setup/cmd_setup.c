@@ -17,6 +17,7 @@
 #include "node/control/cli/output_files.h"
 #include "node/control/cli/passphrase.h"
 #include "node/state/home/cosigned.h"
+#include "store/core/proof/proof.h"
 
 struct input {
     const char *federation, *governor, *key, *copy;
@@ -81,7 +82,10 @@ static enum fc_exit ask_all(struct fc_ask *ask, struct input *input)
     ask_governors(ask, input);
     if (!input->operator.sealed && !fc_home_exists(&cli->home))
         input->operator.sealed = ask->terminal &&
-            fc_ask_yes(ask, "Protect the governor and recovery keys with a passphrase", true);
+            fc_ask_yes(ask,
+                       input->key ? "Protect the recovery key with a passphrase"
+                                  : "Protect the governor and recovery keys with a passphrase",
+                       true);
     return fc_ask_end(ask);
 }
 
@@ -128,6 +132,10 @@ static enum fc_exit find_key(struct fc_cli *cli, const struct input *input, char
         return fc_cli_key_path(cli, "governor", name, path);
     enum fc_exit status =
         fc_new_node_key(cli, FC_KEY_GOVERNOR, name, input->operator.sealed, &public_key);
+    if (status == FC_EXIT_OK)
+        fc_cli_note(cli,
+                    "Your governor key is the file keys/governor-%s.key, as no --key was given.",
+                    name);
     return status == FC_EXIT_OK ? fc_cli_key_path(cli, "governor", name, path) : status;
 }
 
@@ -367,8 +375,9 @@ static void report_founded(struct fc_cli *cli, const struct fc_draft *draft, boo
     if (draft->terms->governor_count > 1)
         puts("\nOnce other governors run nodes, list their URLs under governance.forward_to in\n"
              "fedcat.yaml, and have them list this one: pending decisions then reach all of you.");
-    fc_cli_note(cli, "\nMove the governor and recovery keys off this machine (key export): you "
-                     "need them to admit participants and to replace a lost or stolen feed key.");
+    fc_cli_note(cli,
+                "\nMove the governor and recovery keys in keys/ off this machine (key export): "
+                "you need them to admit participants and to replace a lost or stolen feed key.");
 }
 
 static enum fc_exit go_on(struct fc_cli *cli, const char *path)
@@ -392,6 +401,28 @@ static enum fc_exit go_on(struct fc_cli *cli, const char *path)
 
 /* -- the command ------------------------------------------------------------------------------- */
 
+/* A resumed setup keeps its charter, so another --key would be ignored. */
+static enum fc_exit check_same_key(struct fc_cli *cli, const struct input *input, const char *path)
+{
+    struct fc_draft draft;
+    struct fc_keyfile key;
+    char *key_path = NULL;
+    enum fc_exit status = draft_read(cli, path, &draft);
+    if (status != FC_EXIT_OK)
+        return status;
+    if (find_key(cli, input, &key_path) == FC_EXIT_OK && fc_keyfile_read(key_path, &key) == FC_OK &&
+        !fc_proof_governs(draft.terms, &key.public_key)) {
+        fc_cli_warn(cli,
+                    "%s is not a governor's key in the charter that this setup began with. To "
+                    "found a federation with it, use another --home",
+                    input->key);
+        status = FC_EXIT_USAGE;
+    }
+    free(key_path);
+    draft_finish(&draft);
+    return status;
+}
+
 static enum fc_exit set_up(struct fc_cli *cli, struct input *input, const char *draft)
 {
     struct fc_ask ask;
@@ -409,7 +440,9 @@ static enum fc_exit set_up(struct fc_cli *cli, struct input *input, const char *
                     input->copy, cli->home.path);
         return FC_EXIT_MISSING;
     }
-    enum fc_exit status = FC_EXIT_OK;
+    enum fc_exit status = begun && input->key ? check_same_key(cli, input, draft) : FC_EXIT_OK;
+    if (status != FC_EXIT_OK)
+        return status;
     if (!begun) {
         fc_ask_begin(&ask, cli);
         status = ask_all(&ask, input);

@@ -22,21 +22,15 @@ const struct fc_held *fc_records_newest_checkpoint(const struct fc_ledger *ledge
     return newest;
 }
 
-uint64_t fc_records_date_ms(const char *path, const struct fc_ledger *ledger)
+void fc_records_warn_age(const struct fc_cli *cli, const char *path, const struct fc_ledger *ledger)
 {
     const struct fc_held *newest = fc_records_newest_checkpoint(ledger);
-    uint64_t dated_ms = newest ? newest->checkpoint.time_ms : fc_clock_wall_ms();
+    uint64_t now_ms = fc_clock_wall_ms(), dated_ms = newest ? newest->checkpoint.time_ms : now_ms;
     struct stat about;
+    char age[FC_CLOCK_TEXT_BYTES];
     if (stat(path, &about) == 0 && S_ISREG(about.st_mode) && about.st_mtime > 0 &&
         (uint64_t)about.st_mtime * 1000 < dated_ms)
         dated_ms = (uint64_t)about.st_mtime * 1000;
-    return dated_ms;
-}
-
-void fc_records_warn_age(const struct fc_cli *cli, const char *path, const struct fc_ledger *ledger)
-{
-    const uint64_t now_ms = fc_clock_wall_ms(), dated_ms = fc_records_date_ms(path, ledger);
-    char age[FC_CLOCK_TEXT_BYTES];
     if (dated_ms + week_ms < now_ms)
         fc_cli_warn(cli, "warning: %s is %s old and may be out of date: %s", path,
                     fc_clock_age(now_ms - dated_ms, age), remedy);

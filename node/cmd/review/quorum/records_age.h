@@ -5,10 +5,7 @@
 #include "node/control/cli/cli.h"
 #include "store/core/ledger/ledger.h"
 
-/* The date of the file at `path`, which `ledger` was read from: that of its newest checkpoint or of
- * its last change, whichever is earlier. */
-uint64_t fc_records_date_ms(const char *path, const struct fc_ledger *ledger);
-/* Warns if that file is more than a week old. */
+/* Warns if the file at `path`, which `ledger` was read from, is more than a week old. */
 void fc_records_warn_age(const struct fc_cli *cli, const char *path,
                          const struct fc_ledger *ledger);
 /* Warns if a record refers to a charter, certificate or participant that `ledger` lacks. Returns

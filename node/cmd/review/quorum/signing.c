@@ -5,6 +5,7 @@
 #include <unistd.h>
 
 #include "node/cmd/review/quorum/governance.h"
+#include "node/control/render/record_text.h"
 #include "store/core/proof/proof.h"
 #include "store/util/append.h"
 
@@ -108,11 +109,15 @@ static enum fc_exit add_signature(struct fc_cli *cli, const struct fc_signing *s
     struct fc_signature signature = {.signer = signing->keys[index].public_key};
     struct fc_record record;
     struct fc_buf signed_record = {0};
+    char line[FC_RECORD_LINE_BYTES];
     enum fc_err err = fc_record_parse(fc_buf_span(bytes), &record);
     if (err != FC_OK)
         return fc_cli_fail(cli, err, "cannot sign with %s", signing->names[index]);
     if (has_valid_signature(&record, &signature.signer))
-        return FC_EXIT_OK; /* a token need not ask for its PIN again */
+        return FC_EXIT_OK;                /* a token need not ask for its PIN again */
+    if (signing->keys[index].has_command) /* a PIN prompt does not say what it is for */
+        fc_cli_note(cli, "signing with %s: %s", signing->names[index],
+                    fc_record_line(&record, line));
     enum fc_exit status = fc_signing_sign(cli, signing, index, &record.hash, &signature.sig);
     if (status != FC_EXIT_OK)
         return status;
