@@ -109,7 +109,7 @@ static void others_sign_what_one_governor_began(void **state)
         {"key new governor --out bruno.key", 0, "", NULL},
         {"key new governor --out carla.key", 0, "", NULL},
         {FOUND "--address a.example --governor Bruno,IT,bruno.key --governor Carla,DE,carla.key", 0,
-         "needs signatures from 1 more of its governors:\n  ", NULL},
+         "needs signatures from 1 more of its governors:\n  ", "as no --key was given"},
         {"setup", 0, "needs signatures from 1 more", NULL},
         {"status", FC_EXIT_MISSING, NULL, ""},
         {"cosign node/founding.fcr --key bruno.key --out back.fcr", 0, "fedcat setup back.fcr",
