@@ -4,6 +4,8 @@
 # shellcheck disable=SC2154 # governance.sh sets them
 # shellcheck source=tests/e2e/lib.sh
 . "$(dirname "$0")/../lib.sh"
+# shellcheck source=tests/e2e/recovery.sh
+. "$(dirname "$0")/../recovery.sh"
 forger=$(realpath "$(dirname "$0")/../forge_proof.py")
 # shellcheck source=tests/e2e/governance.sh
 . "$(dirname "$0")/../governance.sh"
@@ -80,11 +82,25 @@ code_of() { curl -s "$@" | jq -r .code; }
 curl -s "$proof_url&ask=$(page witness)" >out
 said "cannot be reached at a public address"
 [ "$(code_of "$proof_url&ask=file:///etc/passwd")" = QUERY ] || fail "a file's URL was accepted"
-sed -i "s|^http:.*|&\n  witnesses: ['$(page witness)', '$(page shop)']|" hub/fedcat.yaml
+sed -i "s|^http:.*|&\n  sign_in: {read: true}\n  witnesses: ['$(page witness)', '$(page shop)']|" hub/fedcat.yaml
 kill -HUP "${PID[hub]}"
 eventually 30 curl -sf -D out -o page.proof "$proof_url&receipts=true"
 said "received=1, asked=2"
 passes page.proof --witness "$witness"
+# Of a hosted participant's restricted offer, it is the encrypted entry that is confirmed.
+host_tenant hub >/dev/null 2>&1
+offer docs secret
+fc hub reading-key new --as tenant.example >/dev/null
+fc hub group new own --as tenant.example >/dev/null
+fc hub publish docs/secret.json --as tenant.example --for own --quiet >/dev/null
+reader=(-H "Authorization: Bearer $(fc hub token new tenant --participant Tenant --role reader 2>/dev/null)")
+secret_url=$(page hub)/v1/participants/$(fc hub participants --json | jq -r 'select(.name == "Tenant").participant')
+secret_url+=/entries/$(python3 -c 'import hashlib
+print(hashlib.blake2b(b"https://offers.example/secret", digest_size=32, person=b"fedcat.key.1").hexdigest())')
+eventually 30 curl -sf "${reader[@]}" -o secret.proof "$secret_url/proof?ask=$(page witness)"
+passes secret.proof --witness "$witness"
+said "^proven  urn:fedcat:restricted:"
+[ "$(code_of "$secret_url/proof?receipts=true")" = MISSING ] || fail "a stranger found the offer"
 limited() { [ "$(code_of -H 'X-Forwarded-For: 192.0.2.1' "$proof_url&ask=$(page hub)")" = RATE ]; }
 eventually 30 limited
 
