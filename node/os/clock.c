@@ -19,6 +19,13 @@ uint64_t fc_clock_mono_us(void)
     return (uint64_t)now.tv_sec * 1000000 + (uint64_t)now.tv_nsec / 1000;
 }
 
+uint64_t fc_clock_thread_us(void)
+{
+    struct timespec used = {0};
+    clock_gettime(CLOCK_THREAD_CPUTIME_ID, &used);
+    return ((uint64_t)used.tv_sec * 1000000) + ((uint64_t)used.tv_nsec / 1000);
+}
+
 char *fc_clock_age(uint64_t age_ms, char out[FC_CLOCK_TEXT_BYTES])
 {
     static const struct {

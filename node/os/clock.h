@@ -6,6 +6,7 @@
 
 uint64_t fc_clock_wall_ms(void); /* Unix time */
 uint64_t fc_clock_mono_us(void); /* never goes back; since some start */
+uint64_t fc_clock_thread_us(void); /* processor time that this thread has used */
 
 enum { FC_CLOCK_TEXT_BYTES = 32 };
 /* "3 s", "12 min", "5 h", "2 d"; returns `out`. */

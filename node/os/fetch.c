@@ -624,3 +624,27 @@ enum fc_err fc_fetch_ask(struct fc_fetch *fetch, const struct fc_fetch_request *
     curl_slist_free_all(headers);
     return err;
 }
+
+static bool is_proxy_scheme(const char *scheme)
+{
+    static const char *const schemes[] = {"http",    "https",  "socks",  "socks4",
+                                          "socks4a", "socks5", "socks5h"};
+    for (size_t i = 0; i < sizeof schemes / sizeof schemes[0]; i++)
+        if (strcasecmp(scheme, schemes[i]) == 0)
+            return true;
+    return false;
+}
+
+bool fc_fetch_proxy_is_valid(const char *proxy)
+{
+    char *scheme = NULL;
+    CURLU *url = curl_url();
+    bool is_valid = url && curl_url_set(url, CURLUPART_URL, proxy,
+                                        CURLU_NON_SUPPORT_SCHEME | CURLU_GUESS_SCHEME) == CURLUE_OK;
+    if (is_valid && strstr(proxy, ":/"))
+        is_valid = curl_url_get(url, CURLUPART_SCHEME, &scheme, 0) == CURLUE_OK &&
+                   is_proxy_scheme(scheme);
+    curl_free(scheme);
+    curl_url_cleanup(url);
+    return is_valid;
+}

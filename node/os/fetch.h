@@ -81,4 +81,8 @@ static inline bool fc_fetch_status_is_temporary(unsigned status)
 /* An address that stands in a text from `base`, made whole. False: it is none, or too long. */
 bool fc_fetch_resolve(const char *base, const char *address, char out[FC_FETCH_URL_BYTES]);
 
+/* Whether a proxy has the form [SCHEME://][USER:PASSWORD@]HOST[:PORT], with a scheme of proxies.
+ */
+bool fc_fetch_proxy_is_valid(const char *proxy);
+
 #endif

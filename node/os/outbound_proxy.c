@@ -11,6 +11,7 @@
 #include <strings.h>
 
 #include "node/os/address.h"
+#include "store/util/ascii.h"
 
 enum { HOST_BYTES = 300 };
 
@@ -169,4 +170,26 @@ enum fc_outbound_host fc_outbound_host_classify(const char *host)
     if (literal != FC_OUTBOUND_UNRESOLVED)
         return literal;
     return is_local_name(name) ? FC_OUTBOUND_PRIVATE : resolve(name, 0);
+}
+
+static bool is_exception(const char *item)
+{
+    struct fc_ip_network network;
+    if (strchr(item, '/'))
+        return item[0] == '[' || fc_network_read(item, &network);
+    const char *host = item + strspn(item, "*.");
+    return strcmp(item, "*") == 0 || (host[0] && host[strspn(host, FC_ASCII_ALNUM "-._:[]%")] == 0);
+}
+
+bool fc_outbound_proxy_find_bad_exception(const char *list, char out[FC_OUTBOUND_ITEM_BYTES])
+{
+    static const char separators[] = ", \t\r\n";
+    for (list += strspn(list, separators); *list; list += strspn(list, separators)) {
+        const size_t len = strcspn(list, separators);
+        (void)snprintf(out, FC_OUTBOUND_ITEM_BYTES, "%.*s", (int)len, list);
+        if (!is_exception(out))
+            return true;
+        list += len;
+    }
+    return false;
 }

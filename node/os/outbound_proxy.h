@@ -19,6 +19,10 @@ bool fc_outbound_proxy_for(const char *scheme, const char *host, const char *por
  * its subdomains, an IP address or a network in CIDR notation; "host:port" matches one port. */
 bool fc_outbound_proxy_excepts(const char *list, const char *host, const char *port);
 
+/* Copies the first item of a no_proxy list that can match no host; false if there is none. */
+enum { FC_OUTBOUND_ITEM_BYTES = 320 };
+bool fc_outbound_proxy_find_bad_exception(const char *list, char out[FC_OUTBOUND_ITEM_BYTES]);
+
 enum fc_outbound_host {
     FC_OUTBOUND_PUBLIC,
     FC_OUTBOUND_PRIVATE,    /* by its form, or by one of its addresses */

@@ -27,6 +27,7 @@
 #include "node/state/sparql/status.h"
 #include "store/util/date.h"
 #include "store/util/json/json.h"
+#include "node/cmd/node/status_conditions.h"
 
 static uint64_t age(uint64_t now_ms, uint64_t then_ms)
 {
@@ -411,7 +412,7 @@ static void status_pending_print(const struct fc_home *home, bool running, uint6
         printf("pending     %" PRIu64 " for governors%s, the oldest for %s: run fedcat review\n",
                summary.decisions, running ? "" : " when the node stopped",
                fc_clock_age(now_ms > summary.oldest_ms ? now_ms - summary.oldest_ms : 0, age));
-    if (summary.decisions > 0 && summary.destination_count == 0)
+    if (summary.decisions > summary.renewals && summary.destination_count == 0)
         puts("            not forwarded: set governance.forward_to if other governors have nodes");
     for (uint32_t i = 0; i < summary.destination_count; i++) {
         const struct fc_pending_destination *one = &summary.destinations[i];
@@ -431,6 +432,7 @@ static void status_pending_json(struct fc_json *json, const struct fc_home *home
     fc_pending_summary_read(home, &summary);
     fc_json_object(json, "pending");
     fc_json_uint(json, "count", summary.decisions);
+    fc_json_uint(json, "renewals", summary.renewals);
     fc_json_time(json, "oldest", summary.oldest_ms);
     fc_json_uint(json, "failing", fc_pending_summary_failing(&summary));
     fc_json_array(json, "destinations");
@@ -568,6 +570,7 @@ static enum fc_exit print_status(struct fc_cli *cli, struct fc_client *client,
         status_views_json(json, client);
         fc_status_labels_report(client, json);
         fc_key_report_json(json, fc_buf_span(&input->keys));
+        fc_status_conditions_json(cli, client, json);
         fc_json_end(json);
         return fc_cli_print_json(cli, json);
     }
@@ -585,6 +588,7 @@ static enum fc_exit print_status(struct fc_cli *cli, struct fc_client *client,
     fc_status_sources_report(&cli->home, NULL);
     status_views_print(client);
     fc_status_labels_report(client, NULL);
+    fc_status_conditions_print(cli, client);
     return FC_EXIT_OK;
 }
 

@@ -11,21 +11,17 @@
 #include "store/util/append.h"
 
 struct search {
-    struct fc_call *call;
+    struct fc_replica *replica;
     const struct fc_home *home;
     struct fc_key_set feed, recovery, governor;
-    struct fc_buf items;
-    uint32_t count;
+    fc_key_gap_visitor *visit;
+    void *ctx;
 };
 
 static void add(struct search *search, enum fc_key_gap gap, const uint8_t id[32],
                 struct fc_span name)
 {
-    fc_pack_array(&search->items, 3);
-    fc_pack_uint(&search->items, gap);
-    fc_pack_bin(&search->items, fc_span(id, 32));
-    fc_pack_str(&search->items, name);
-    search->count++;
+    search->visit(search->ctx, gap, id, name);
 }
 
 static bool is_unsaved(const struct search *search, const struct fc_key *key)
@@ -37,7 +33,7 @@ static void examine(struct search *search, const struct fc_certificate *certific
 {
     const struct fc_hash *id = &certificate->participant;
     struct fc_key key;
-    enum fc_err published = fc_roster_published_key(search->call->replica, id, &key);
+    enum fc_err published = fc_roster_published_key(search->replica, id, &key);
     char *path = published == FC_OK ? fc_reading_key_path(search->home, id, &key) : NULL;
     bool is_here = path && access(path, F_OK) == 0;
     free(path);
@@ -56,13 +52,13 @@ static void examine(struct search *search, const struct fc_certificate *certific
         add(search, FC_GAP_RECOVERY_KEY_UNSAVED, id->b, certificate->name);
 }
 
-enum fc_err fc_service_key_gaps(struct fc_call *call)
+enum fc_err fc_key_gaps_each(const struct fc_home *home, struct fc_replica *replica,
+                             fc_key_gap_visitor *visit, void *ctx)
 {
-    const struct fc_ledger *ledger = fc_replica_ledger(call->replica);
+    const struct fc_ledger *ledger = fc_replica_ledger(replica);
     const struct fc_held *charter = fc_ledger_charter(ledger, NULL);
-    struct search search = {.call = call, .home = call->service->home};
-    enum fc_err err = search.home ? fc_call_ready(call) : FC_E_MISSING;
-    err = err == FC_OK ? fc_key_set_load(search.home, FC_KEY_FEED, &search.feed) : err;
+    struct search search = {.replica = replica, .home = home, .visit = visit, .ctx = ctx};
+    enum fc_err err = fc_key_set_load(search.home, FC_KEY_FEED, &search.feed);
     err = err == FC_OK ? fc_key_set_load(search.home, FC_KEY_RECOVERY, &search.recovery) : err;
     err = err == FC_OK ? fc_key_set_load(search.home, FC_KEY_GOVERNOR, &search.governor) : err;
     for (size_t i = 0; err == FC_OK && i < fc_ledger_participant_count(ledger); i++) {
@@ -77,12 +73,31 @@ enum fc_err fc_service_key_gaps(struct fc_call *call)
         if (file && !file->has_command && is_unsaved(&search, &governor->key))
             add(&search, FC_GAP_GOVERNOR_KEY_UNSAVED, governor->key.b, governor->name);
     }
-    fc_pack_array(&call->body, search.count);
-    fc_buf_put(&call->body, fc_buf_span(&search.items));
-    err = err == FC_OK ? fc_buf_check(&search.items) : err;
-    fc_buf_finish(&search.items);
     free(search.feed.list);
     free(search.recovery.list);
     free(search.governor.list);
+    return err;
+}
+
+static void pack_gap(void *ctx, enum fc_key_gap gap, const uint8_t id[32], struct fc_span name)
+{
+    struct fc_page *list = ctx;
+    fc_pack_array(&list->items, 3);
+    fc_pack_uint(&list->items, gap);
+    fc_pack_bin(&list->items, fc_span(id, 32));
+    fc_pack_str(&list->items, name);
+    list->count++;
+}
+
+enum fc_err fc_service_key_gaps(struct fc_call *call)
+{
+    struct fc_page list = {0};
+    enum fc_err err = call->service->home ? fc_call_ready(call) : FC_E_MISSING;
+    if (err == FC_OK)
+        err = fc_key_gaps_each(call->service->home, call->replica, pack_gap, &list);
+    fc_pack_array(&call->body, list.count);
+    fc_buf_put(&call->body, fc_buf_span(&list.items));
+    err = err == FC_OK ? fc_buf_check(&list.items) : err;
+    fc_buf_finish(&list.items);
     return err;
 }

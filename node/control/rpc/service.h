@@ -98,6 +98,7 @@ enum {
     X(METRICS, metrics, 42, false)              /* [] -> [rollbacks, new nodes, HEALTH] */         \
     X(TRANSFER, transfer, 43, false)            /* [] -> [feeds complete, known, entries received, \
                                                    expected] */                                    \
+    X(CONDITIONS, conditions, 44, false)        /* [] -> [JSON: what needs the operator] */        \
     X(BLOCKS, blocks, 60, false)                /* [participant or nil, hosted only, skip] ->      \
                                                    [[block...], more] */                           \
     X(COVERED, covered, 61, false)              /* [participant, H(key) or nil, scan, after or     \
@@ -203,6 +204,7 @@ struct fc_service {
     enum fc_err (*scrub)(void *ctx, uint64_t *ticket);
     void *scrub_ctx;
     struct fc_private_views *private_views; /* node/state/restricted/views.h; or NULL */
+    struct fc_board *board;                 /* node/state/conditions/board.h; NULL: the node is stopped */
 };
 
 /* Writes a request around packed arguments. Appends. */

@@ -89,6 +89,7 @@ void fc_snapshots_leave(struct fc_snapshots *snapshots, const struct fc_service 
     snapshots->forming = before;
     snapshots->service = (struct fc_service){
         .home = service->home,
+        .board = service->board,
         .node_key = service->node_key,
         .operator_id = service->operator_id,
         .started_ms = service->started_ms,

@@ -12,7 +12,9 @@
 #include "node/os/clock.h"
 #include "node/state/home/hash_folder.h"
 #include "node/state/home/keyfile.h"
+#include "node/state/home/node_operator.h"
 #include "node/state/pending/intake.h"
+#include "node/state/pending/renewals.h"
 #include "store/util/append.h"
 #include "store/util/pack.h"
 
@@ -175,6 +177,7 @@ struct fc_forward_round {
     struct fc_forward_source source;
     const struct fc_log *log;
     bool gossiping; /* a peer is in sync with this node, and so receives its records */
+    bool is_configured_to_govern;
     struct fc_forward_target {
         enum fc_destination_role role;
         char *url; /* owned */
@@ -316,6 +319,38 @@ static void log_pending(struct fc_forward_round *round, const struct fc_pending_
     }
 }
 
+static bool has_certificate_for(const struct fc_work *work, const struct fc_hash *participant)
+{
+    for (size_t i = 0; i < work->count; i++) {
+        struct fc_certificate certificate;
+        if (work->items[i].record.type == FC_RECORD_CERTIFICATE &&
+            fc_certificate_parse(&work->items[i].record, &certificate) == FC_OK &&
+            fc_hash_eq(&certificate.participant, participant))
+            return true;
+    }
+    return false;
+}
+
+/* Counts the renewals that are not work already. They are not forwarded, because every governor's
+ * node finds them by itself. */
+static void count_renewals(const struct fc_forward_round *round, const struct fc_work *work,
+                           uint64_t now_ms, struct fc_pending_summary *summary)
+{
+    const struct fc_ledger *ledger = round->source.ledger;
+    if (!round->is_configured_to_govern && !fc_renewals_have_governor(round->source.home, ledger))
+        return;
+    for (size_t i = 0; i < fc_ledger_participant_count(ledger); i++) {
+        struct fc_participant member;
+        fc_ledger_participant_at(ledger, i, &member);
+        if (!fc_renewal_is_due(&member, now_ms) || has_certificate_for(work, &member.id))
+            continue;
+        const uint64_t due_ms = fc_renewal_due_ms(&member.certificate->certificate);
+        summary->renewals++;
+        if (summary->decisions++ == 0 || due_ms < summary->oldest_ms)
+            summary->oldest_ms = due_ms;
+    }
+}
+
 static enum fc_err summarise(struct fc_forward_round *round, const struct fc_work *work,
                              uint64_t now_ms)
 {
@@ -326,6 +361,7 @@ static enum fc_err summarise(struct fc_forward_round *round, const struct fc_wor
         if (fc_work_is_decision(item) && (next.decisions++ == 0 || item->since_ms < next.oldest_ms))
             next.oldest_ms = item->since_ms;
     }
+    count_renewals(round, work, now_ms, &next);
     for (uint32_t i = 0; i < round->destination_count; i++) {
         struct fc_pending_destination *one = &next.destinations[next.destination_count];
         fc_destination_summarise(round->destinations[i], work, one);
@@ -338,7 +374,7 @@ static enum fc_err summarise(struct fc_forward_round *round, const struct fc_wor
     log_pending(round, &next, now_ms);
     bool same =
         round->err == FC_OK && next.decisions == round->summary.decisions &&
-        next.oldest_ms == round->summary.oldest_ms &&
+        next.oldest_ms == round->summary.oldest_ms && next.renewals == round->summary.renewals &&
         memcmp(next.destinations, round->summary.destinations, sizeof next.destinations) == 0;
     memcpy(&round->summary, &next, sizeof next);
     return same ? FC_OK : fc_pending_summary_write(round->source.home, &next);
@@ -398,9 +434,10 @@ struct fc_forwarder {
     struct fc_background_call call;
     struct fc_forward_round round;
     struct fc_follower *follower;
-    struct fc_ledger *ledger; /* the snapshot of a round in progress, or NULL */
-    struct fc_hash inputs;    /* fingerprint at the start of the last round */
-    uint64_t arrivals;        /* the arrival log's length at that time */
+    struct fc_ledger *ledger;    /* the snapshot of a round in progress, or NULL */
+    struct fc_hash inputs;       /* fingerprint at the start of the last round */
+    uint64_t arrivals;           /* the arrival log's length at that time */
+    struct fc_ledger_id members; /* and the ledger then */
     uint64_t look_us, idle_until_us;
     uint64_t submit_us; /* no submissions before this, after the store has refused one */
 };
@@ -516,6 +553,7 @@ static void start_round(struct fc_forwarder *forwarder, const struct fc_config *
     }
     fc_core_get_status(service->core, &status);
     round->gossiping = status.in_sync_with > 0;
+    round->is_configured_to_govern = fc_renewals_are_configured(config);
     round->source.ledger = forwarder->ledger;
     round->source.node_key = service->node_key;
     round->source.operator_id = service->operator_id;
@@ -546,6 +584,8 @@ void fc_forwarder_run(struct fc_forwarder *forwarder, const struct fc_config *co
     fc_follower_run(forwarder->follower, config, &inputs, now_us);
     uint64_t arrivals = fc_replica_arrival_mark(forwarder->setup.service->replica).index;
     bool news = forwarder->round.waiting && arrivals != forwarder->arrivals;
+    news |= fc_members_changed(fc_replica_ledger(forwarder->setup.service->replica),
+                               &forwarder->members);
     if (forwarder->round.busy || news || now_us >= forwarder->idle_until_us ||
         !fc_hash_eq(&inputs, &forwarder->inputs)) {
         forwarder->inputs = inputs;

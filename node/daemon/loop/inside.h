@@ -35,6 +35,8 @@
 #include "node/http/server/server.h"
 #include "node/os/call_queue.h"
 #include "store/util/cache.h"
+#include "node/daemon/tasks/tls_watch.h"
+#include "node/daemon/forward/condition_watch.h"
 
 /* A message that a link did not take; it goes back to the core. */
 struct returned {
@@ -74,6 +76,7 @@ struct fc_daemon {
     struct fc_background_job *aside;
     struct fc_harvests *harvests;
     struct fc_forwarder *forwarder;
+    struct fc_condition_watch *conditions;
     struct fc_notifier *notifier;
     struct fc_sparql_mirror *sparql;
     struct fc_readers *readers;
@@ -81,6 +84,7 @@ struct fc_daemon {
     struct fc_front leaving; /* its place was taken, and it ends what it has begun */
     uint64_t leaves_us;      /* until when it answers as before; 0: it is closing */
     struct fc_background_call closing;
+    struct fc_tls_watch tls_watch;
     struct fc_service service;
     struct fc_author_places key_places; /* the service's */
     struct fc_snapshots *snapshots;     /* of it, for who answers over HTTP */
@@ -144,6 +148,11 @@ struct fc_config_log fc_daemon_log_config(const struct fc_daemon *d);
 /* Takes a changed configuration in, as far as that can be done; the log says what came of it.
  * Call it again while `next_config` is set. */
 void fc_daemon_reread(struct fc_daemon *d);
+/* Logs and posts the settings that do not work as they are written. */
+void fc_daemon_warn_of_settings(struct fc_daemon *d);
+/* Replaces the front end with one that has the same configuration, but has read its files again.
+ * Only while none is leaving. The errors of fc_front_open. */
+FC_MUST_USE enum fc_err fc_daemon_reopen_front(struct fc_daemon *d, struct fc_error *fault);
 /* Sees to a front whose place was taken. True: there is none any more. */
 bool fc_daemon_see_off(struct fc_daemon *d);
 void fc_daemon_leave(struct fc_daemon *d); /* waits for that */

@@ -1,10 +1,10 @@
-/* HTTP front end and configuration reload. On a reload, a new front end takes over the listening
- * socket while the old one finishes its requests, so renewing a TLS certificate disturbs no client.
- */
+/* HTTP front end and configuration reload. On a reload, and when the TLS files change, a new front
+ * end takes over the listening socket while the old one finishes its requests. */
 #include <inttypes.h>
 #include <string.h>
 
 #include "node/daemon/loop/inside.h"
+#include "node/daemon/loop/setting_problems.h"
 #include "node/formats/dsp/policy.h"
 #include "node/formats/vc_proofs/trusted_roots.h"
 #include "node/http/interop/scanner.h"
@@ -90,8 +90,8 @@ void fc_daemon_announce(struct fc_daemon *d)
         if (!is_wildcard(bound)) {
             d->announced[count++] = bound;
         } else {
-            fc_log_say(&d->log, FC_LOG_WARNING,
-                       "peers cannot connect to %s: set \"announce\" in fedcat.yaml", bound);
+            fc_log_condition(&d->log, FC_LOG_WARNING, FC_CONDITION_SETTING_UNUSABLE, bound,
+                             "peers cannot connect to %s: set \"announce\" in fedcat.yaml", bound);
         }
     }
     d->service.announced = d->announced;
@@ -137,12 +137,39 @@ struct fc_config_log fc_daemon_log_config(const struct fc_daemon *d)
         given->level < 0 ? d->config->log.level : (enum fc_log_level)given->level};
 }
 
+static void warn_of_setting(void *ctx, const char *text)
+{
+    const struct fc_daemon *d = ctx;
+    fc_log_condition(&d->log, FC_LOG_WARNING, FC_CONDITION_SETTING_UNUSABLE, text, "%s", text);
+}
+
+void fc_daemon_warn_of_settings(struct fc_daemon *d)
+{
+    const struct fc_config *config = d->config;
+    const char *warnings = (const char *)config->path_warnings.data;
+    for (size_t at = 0; at < config->path_warnings.len; at += strlen(warnings + at) + 1)
+        warn_of_setting(d, warnings + at);
+    fc_setting_problems_each(&d->cli->home, config, warn_of_setting, d);
+    if (!d->front.http || !fc_http_has_moved(d->front.http))
+        return;
+    if (config->http.listen_from_environment)
+        fc_log_condition(
+            &d->log, FC_LOG_WARNING, FC_CONDITION_SETTING_UNUSABLE, "http.listen",
+            "FEDCAT_HTTP_LISTEN: %s is in use, so the node listens at %s instead; free "
+            "that port and restart the node",
+            config->http.listen, fc_http_url(d->front.http));
+    else
+        fc_log_say(&d->log, FC_LOG_INFO,
+                   "%s is in use, so the node takes a free port; to choose one, set http.listen",
+                   config->http.listen);
+}
+
 static void warn_of_unapplied(const struct fc_daemon *d, const struct fc_config *next)
 {
     const char *key;
     for (size_t at = 0; (key = fc_config_next_restart_key(d->first_config, next, &at));)
-        fc_log_say(&d->log, FC_LOG_WARNING,
-                   "fedcat.yaml: changes to %s take effect after a restart", key);
+        fc_log_condition(&d->log, FC_LOG_WARNING, FC_CONDITION_RESTART_NEEDED, key,
+                         "fedcat.yaml: changes to %s take effect after a restart", key);
     if (d->log_options.format >= 0 && next->log.format != d->first_config->log.format)
         fc_log_say(&d->log, FC_LOG_WARNING,
                    "fedcat.yaml: changes to log.format need a restart without --log-format");
@@ -151,12 +178,35 @@ static void warn_of_unapplied(const struct fc_daemon *d, const struct fc_config 
                    "fedcat.yaml: changes to log.level need a restart without --log-level");
 }
 
-static void take_over(struct fc_daemon *d, struct fc_front *next)
+static void replace_front(struct fc_daemon *d, const struct fc_front *next)
 {
-    fc_outbound_proxy_set(next->config->outbound_proxy, next->config->no_proxy);
-    warn_of_unapplied(d, next->config);
     d->leaving = d->front;
     d->front = *next;
+    d->leaves_us = d->leaving.http ? fc_clock_mono_us() + GRACE_MS * 1000 : 0;
+    if (!d->leaving.http)
+        fc_front_close(&d->leaving);
+    fc_tls_watch_reset(&d->tls_watch);
+}
+
+enum fc_err fc_daemon_reopen_front(struct fc_daemon *d, struct fc_error *fault)
+{
+    struct fc_front next;
+    const enum fc_err err = fc_front_open(d, d->config, d->front.http, &next, fault);
+    if (err != FC_OK)
+        return err;
+    next.config = d->front.config;
+    d->front.config = NULL;
+    replace_front(d, &next);
+    return FC_OK;
+}
+
+static void take_over(struct fc_daemon *d, struct fc_front *next)
+{
+    fc_board_withdraw(d->log.board, FC_CONDITION_CONFIG_RELOAD_FAILED, NULL);
+    fc_board_withdraw(d->log.board, FC_CONDITION_SETTING_UNUSABLE, NULL);
+    fc_board_withdraw(d->log.board, FC_CONDITION_RESTART_NEEDED, NULL);
+    fc_outbound_proxy_set(next->config->outbound_proxy, next->config->no_proxy);
+    warn_of_unapplied(d, next->config);
     d->config = d->upkeep.config = next->config;
     d->upkeep.checkpoint_due_ms = 0;
     d->timekeeping.checkpoint_ms = (uint64_t)d->config->checkpoint_seconds * 1000;
@@ -168,9 +218,8 @@ static void take_over(struct fc_daemon *d, struct fc_front *next)
         fc_log_say(&d->log, FC_LOG_ERROR, "hubs: %s; keeping the previous list", fc_err_text(err));
     const struct fc_config_log log = fc_daemon_log_config(d);
     fc_log_change(&d->log, &log);
-    d->leaves_us = d->leaving.http ? fc_clock_mono_us() + GRACE_MS * 1000 : 0;
-    if (!d->leaving.http)
-        fc_front_close(&d->leaving);
+    replace_front(d, next);
+    fc_daemon_warn_of_settings(d);
 }
 
 /* The thesauri change first, so that the new front end caches no response made without them. */
@@ -214,8 +263,9 @@ void fc_daemon_reread(struct fc_daemon *d)
                    d->front.http ? fc_http_url(d->front.http) : "");
     } else {
         fc_config_free(config);
-        fc_log_say(&d->log, FC_LOG_ERROR, "fedcat.yaml: %s; keeping the previous configuration",
-                   fault.text[0] ? fault.text : fc_err_text(err));
+        fc_log_condition(&d->log, FC_LOG_ERROR, FC_CONDITION_CONFIG_RELOAD_FAILED, "",
+                         "fedcat.yaml: %s; keeping the previous configuration",
+                         fault.text[0] ? fault.text : fc_err_text(err));
     }
     fc_notify("READY=1");
 }

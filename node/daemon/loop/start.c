@@ -54,7 +54,7 @@ static enum fc_err read_contexts(struct fc_daemon *d)
     enum fc_err err = fc_contexts_snapshot_take(d->config->contexts);
     if (err != FC_E_BOUND)
         return err;
-    fc_log_say(&d->log, FC_LOG_WARNING,
+    fc_log_condition(&d->log, FC_LOG_WARNING, FC_CONDITION_SETTING_UNUSABLE, "contexts",
                "contexts: %s has more than %d files or %d MiB, so searches do not use it: remove "
                "the files that are not JSON-LD contexts",
                d->config->contexts, FC_CONTEXT_FILES_MAX, FC_CONTEXT_FOLDER_BYTES_MAX >> 20);
@@ -265,6 +265,8 @@ static enum fc_err open_clients(struct fc_daemon *d)
         err = fc_forwarder_create(&setup, &d->forwarder);
     }
     if (err == FC_OK)
+        err = fc_condition_watch_create(&d->cli->home, &d->log, d->readers, d->snapshots, &d->conditions);
+    if (err == FC_OK)
         err = fc_sparql_mirror_create(&d->cli->home, &d->log, d->readers, &d->sparql);
     if (err == FC_OK)
         err = fc_notifier_create(&d->cli->home, d->readers, &d->log, &d->notifier);
@@ -343,8 +345,10 @@ static void plan_links(struct fc_daemon *d)
 static enum fc_err start(struct fc_daemon *d)
 {
     enum fc_err err = catch_signals(d);
+    d->log.board = fc_board_create();
+    d->tls_watch.log = &d->log;
     if (err == FC_OK)
-        err = fc_verify_pool_create(0, &d->pool);
+        err = d->log.board ? fc_verify_pool_create(0, &d->pool) : FC_E_NOMEM;
     if (err != FC_OK) {
         fc_cli_fail(d->cli, err, "cannot start");
         return err;
@@ -361,6 +365,7 @@ static enum fc_err start(struct fc_daemon *d)
         return err;
     d->service.replica = d->replica;
     d->service.home = &d->cli->home;
+    d->service.board = d->log.board;
     d->service.key_places = &d->key_places;
     d->service.core = d->core;
     d->service.transport = d->transport;
@@ -396,6 +401,7 @@ static enum fc_err start(struct fc_daemon *d)
 
 static void finish(struct fc_daemon *d)
 {
+    fc_condition_watch_destroy(d->conditions);
     fc_erasure_schedule_finish(&d->erasure);
     fc_notifier_destroy(d->notifier);
     fc_sparql_mirror_destroy(d->sparql);
@@ -431,6 +437,7 @@ static void finish(struct fc_daemon *d)
     free(d->failed_dials);
     if (d->signal_fd >= 0)
         close(d->signal_fd);
+    fc_board_destroy(d->log.board);
 }
 
 static void check_stemmer(struct fc_daemon *d)
@@ -467,6 +474,7 @@ enum fc_exit fc_daemon_run(struct fc_cli *cli, const struct fc_config *config,
         }
         if (d.front.http)
             fc_log_say(&d.log, FC_LOG_INFO, "answers at %s", fc_http_url(d.front.http));
+        fc_daemon_warn_of_settings(&d);
         fc_alerts_revocation(&d.troubles);
         if (fc_hash_is_zero(&d.service.operator_id) && !d.troubles.revoked) {
             fc_log_say(&d.log, FC_LOG_INFO,

@@ -291,6 +291,32 @@ static enum fc_err schedule_erasure(struct fc_daemon *d, uint64_t now_us)
     return FC_OK;
 }
 
+static enum fc_err watch_tls_files(struct fc_daemon *d, uint64_t now_us)
+{
+    const bool is_replacing = d->next_config || d->leaves_us > 0 || !fc_call_is_done(&d->closing);
+    if (!d->front.http || is_replacing ||
+        !fc_tls_watch_run(&d->tls_watch, &d->config->http, fc_http_tls_files(d->front.http),
+                          now_us))
+        return FC_OK;
+    struct fc_error fault = {0};
+    const enum fc_err err = fc_daemon_reopen_front(d, &fault);
+    if (err == FC_OK)
+        fc_log_say(&d->log, FC_LOG_INFO, "serving the new TLS certificate in %s",
+                   d->config->http.tls_certificate);
+    else
+        fc_tls_watch_fail(&d->tls_watch, fault.text[0] ? fault.text : fc_err_text(err));
+    return FC_OK;
+}
+
+static enum fc_err watch_conditions(struct fc_daemon *d, uint64_t now_us)
+{
+    if (fc_condition_watch_is_due(d->conditions, now_us)) {
+        fc_snapshots_leave(d->snapshots, &d->service, now_us);
+        fc_condition_watch_start(d->conditions, d->config);
+    }
+    return FC_OK;
+}
+
 /* -- the table --------------------------------------------------------------------------------- */
 
 static const struct task {
@@ -319,7 +345,9 @@ static const struct task {
      "cannot update the change log (/ldes, /oai)"},
     {update_views, views_due_us},
     {send_elsewhere},
+    {watch_tls_files},
     {tell_http, http_due_us},
+    {watch_conditions},
     {schedule_erasure},
     {recheck_members},
     {notify},
@@ -341,8 +369,11 @@ void fc_daemon_tasks_run(struct fc_daemon *d, bool may_write)
             continue;
         }
         if (err != FC_OK && *resume_us == 0)
-            fc_log_say(&d->log, FC_LOG_ERROR, "%s: %s; the node keeps running and will retry",
-                       tasks[i].failure, fc_err_text(err));
+            fc_log_condition(&d->log, FC_LOG_ERROR, FC_CONDITION_TASK_FAILING, tasks[i].failure,
+                             "%s: %s; the node keeps running and will retry", tasks[i].failure,
+                             fc_err_text(err));
+        else if (err == FC_OK && *resume_us != 0)
+            fc_board_withdraw(d->log.board, FC_CONDITION_TASK_FAILING, tasks[i].failure);
         *resume_us = err == FC_OK ? 0 : fc_clock_mono_us() + RETRY_US;
     }
 }

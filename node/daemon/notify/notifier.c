@@ -184,9 +184,11 @@ static bool pub_listener_run(struct fc_pub_listener *listener, uint64_t now_us)
     const char *problem = endpoint ? open_socket(listener, endpoint) : fc_err_text(FC_E_NOMEM);
     listener->failures = problem ? listener->failures + 1 : 0;
     listener->open_us = listener->failures >= QUICK_RETRIES ? now_us + RETRY_US : 0;
+    if (!problem)
+        fc_board_withdraw(listener->log->board, FC_CONDITION_TASK_FAILING, "notify");
     if (listener->failures == QUICK_RETRIES)
-        fc_log_say(listener->log, FC_LOG_ERROR, "notify: cannot listen at %s: %s (retrying)",
-                   listener->listen, problem);
+        fc_log_condition(listener->log, FC_LOG_ERROR, FC_CONDITION_TASK_FAILING, "notify",
+                         "notify: cannot listen at %s: %s (retrying)", listener->listen, problem);
     else if (!problem && listener->curve)
         fc_log_say(listener->log, FC_LOG_INFO,
                    "notify: listening at %s with CURVE; allowed subscribers: %zu", endpoint,
@@ -199,6 +201,7 @@ static bool pub_listener_run(struct fc_pub_listener *listener, uint64_t now_us)
 
 static void pub_listener_finish(struct fc_pub_listener *listener)
 {
+    fc_board_withdraw(listener->log->board, FC_CONDITION_TASK_FAILING, "notify");
     fc_pub_socket_close(listener->socket);
     free(listener->allowed);
 }

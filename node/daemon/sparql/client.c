@@ -4,6 +4,7 @@
 
 #include <stdlib.h>
 
+#include "node/daemon/sparql/mirror.h"
 #include "store/rdf/graph/characters.h"
 #include "store/util/append.h"
 #include "store/util/os/file.h"
@@ -17,11 +18,11 @@ enum {
 };
 
 /* Appends a file's one line and a NUL, without a byte order mark or the line's end. */
-static enum fc_err read_secret(struct fc_sparql_endpoint *endpoint, const struct fc_home *home,
-                               const char *name, struct fc_buf *out)
+static enum fc_err read_secret(const struct fc_home *home, const char *name, struct fc_buf *out,
+                               struct fc_error *fault)
 {
     struct fc_buf file = {0};
-    char *path = name[0] == '/' ? strdup(name) : fc_home_path(home, name);
+    char *path = fc_home_resolve(home, name);
     enum fc_err err = path ? fc_file_read(path, SECRET_BYTES, &file) : FC_E_NOMEM;
     struct fc_span text = fc_buf_span(&file);
     if (text.len >= 3 && memcmp(text.data, "\xef\xbb\xbf", 3) == 0)
@@ -33,13 +34,23 @@ static enum fc_err read_secret(struct fc_sparql_endpoint *endpoint, const struct
         fc_buf_put(out, text);
         fc_buf_append(out, "", 1);
     } else {
-        fc_error_set(&endpoint->fault, FC_E_IO, "cannot use %.200s: %s", name,
+        fc_error_set(fault, FC_E_IO, "cannot use %.200s: %s", name,
                      err == FC_OK ? "it must contain one line of UTF-8 text"
                                   : fc_file_err_text(err));
     }
     fc_buf_finish(&file);
     free(path);
     return valid ? fc_buf_check(out) : FC_E_IO;
+}
+
+enum fc_err fc_sparql_check_credentials(const struct fc_config_sparql *config,
+                                        const struct fc_home *home, struct fc_error *fault)
+{
+    const char *name = config->token_file ? config->token_file : config->password_file;
+    struct fc_buf secret = {0};
+    const enum fc_err err = name ? read_secret(home, name, &secret, fault) : FC_OK;
+    fc_buf_finish(&secret);
+    return err;
 }
 
 enum fc_err fc_sparql_open(struct fc_sparql_endpoint *endpoint,
@@ -51,9 +62,9 @@ enum fc_err fc_sparql_open(struct fc_sparql_endpoint *endpoint,
     *endpoint = (struct fc_sparql_endpoint){.config = config};
     if (config->token_file) {
         fc_buf_text(&endpoint->authorization, "Bearer ");
-        err = read_secret(endpoint, home, config->token_file, &endpoint->authorization);
+        err = read_secret(home, config->token_file, &endpoint->authorization, &endpoint->fault);
     } else if (config->password_file) {
-        err = read_secret(endpoint, home, config->password_file, &password);
+        err = read_secret(home, config->password_file, &password, &endpoint->fault);
     }
     const struct fc_fetch_setup setup = {
         .timeout_ms = TIMEOUT_MS,

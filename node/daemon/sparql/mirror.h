@@ -18,4 +18,9 @@ void fc_sparql_mirror_destroy(struct fc_sparql_mirror *mirror); /* NULL is fine 
 void fc_sparql_mirror_run(struct fc_sparql_mirror *mirror, const struct fc_config *config,
                           const struct fc_privacy_state *privacy);
 
+/* Whether the files with the store's password or token can be used. FC_E_IO, FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_sparql_check_credentials(const struct fc_config_sparql *config,
+                                                    const struct fc_home *home,
+                                                    struct fc_error *fault);
+
 #endif

@@ -104,6 +104,11 @@ static void check_named_hubs(struct fc_alerts *alerts)
                        hub.name);
         }
     }
+    if (revoked != 0)
+        fc_board_post(alerts->log->board, FC_CONDITION_SETTING_UNUSABLE, "hubs",
+                      "hubs names a member that the governors have revoked");
+    else if (alerts->revoked_hubs != 0)
+        fc_board_withdraw(alerts->log->board, FC_CONDITION_SETTING_UNUSABLE, "hubs");
     alerts->revoked_hubs = revoked;
 }
 
@@ -155,6 +160,10 @@ static void report_node(struct fc_alerts *alerts, const struct fc_node *node,
         !fc_key_set_find(feed_keys, &certificate->feed_key))
         return;
     service->new_nodes++;
+    struct fc_error detail;
+    fc_error_set(&detail, FC_OK, "node %s of %.*s", fc_hex_of(&node->key),
+                 (int)certificate->name.len, (const char *)certificate->name.data);
+    fc_board_post_event(alerts->log->board, FC_CONDITION_NEW_OWN_NODE, detail.text, detail.text);
     fc_log_say(alerts->log, FC_LOG_WARNING,
                "%.*s has a new node, %s: if you did not add it, the feed key was stolen",
                (int)certificate->name.len, (const char *)certificate->name.data,
@@ -186,6 +195,16 @@ static void check_new_nodes(struct fc_alerts *alerts)
     alerts->nodes = now;
 }
 
+static void check_rollbacks(struct fc_alerts *alerts)
+{
+    struct fc_core_status status;
+    fc_core_get_status(alerts->service->core, &status);
+    if (status.rollbacks > alerts->rollbacks)
+        fc_board_post_event(alerts->log->board, FC_CONDITION_FEED_ROLLED_BACK, "",
+                            "look for \"rolled back\" in the log");
+    alerts->rollbacks = status.rollbacks;
+}
+
 void fc_alerts_finish(struct fc_alerts *alerts)
 {
     fc_buf_finish(&alerts->nodes);
@@ -200,6 +219,7 @@ bool fc_alerts_run(struct fc_alerts *alerts, uint64_t now_us)
     check_named_hubs(alerts);
     check_lapsed(alerts);
     check_new_nodes(alerts);
+    check_rollbacks(alerts);
     look_at_names(alerts);
     check_own_feeds(alerts, now_us);
     return alerts->service->store_fault == FC_E_FULL &&

@@ -16,6 +16,7 @@ struct fc_alerts {
     uint64_t lapsed;          /* as last logged */
     struct fc_buf nodes;      /* the keys of all members' nodes at the last look, ascending */
     struct fc_ledger_id seen; /* the ledger then */
+    uint64_t rollbacks;       /* as last seen */
     uint32_t revoked_hubs;
     bool nameless, behind, revoked;
 };

@@ -197,11 +197,13 @@ static void reread_file(struct fc_bootstrapper *boot)
     struct fc_bootfile file;
     enum fc_err err = fc_bootfile_load(boot->service->home, &file);
     if (err != FC_OK) {
-        fc_log_say(boot->log, FC_LOG_WARNING,
-                   "bootstrap.json: %s; keeping the previous peers (fedcat join rewrites the file)",
-                   fc_err_text(err));
+        fc_log_condition(
+            boot->log, FC_LOG_WARNING, FC_CONDITION_TASK_FAILING, "bootstrap.json",
+            "bootstrap.json: %s; keeping the previous peers (fedcat join rewrites the file)",
+            fc_err_text(err));
         return;
     }
+    fc_board_withdraw(boot->log->board, FC_CONDITION_TASK_FAILING, "bootstrap.json");
     fc_bootfile_finish(&boot->file);
     boot->file = file;
     boot->seeds_stale = true;

@@ -6,7 +6,7 @@
 #include "node/control/render/label_text.h"
 #include "node/control/rpc/labels/labels.h"
 
-enum { HOUR_MS = 3600 * 1000, DAY_MS = 24 * HOUR_MS };
+enum { MINUTE_MS = 60 * 1000, HOUR_MS = 60 * MINUTE_MS, DAY_MS = 24 * HOUR_MS };
 
 struct fc_label_survey {
     struct fc_buf participants;
@@ -55,12 +55,18 @@ void fc_label_reminder_run(struct fc_label_reminder *reminder, const struct fc_s
         err = fc_label_alerts_collect(&survey->alerts, &survey->scan, service->replica, now_ms);
     if (err == FC_OK && survey->scan.count > 0)
         return;
-    reminder->next_ms = now_ms + HOUR_MS;
-    if (err != FC_OK) {
+    const bool has_alerts = err == FC_OK && survey->alerts.count > 0;
+    /* Sooner while there are some, so that the condition ends soon after a renewal. */
+    reminder->next_ms = now_ms + (has_alerts ? 5 * MINUTE_MS : HOUR_MS);
+    if (err != FC_OK)
         fc_log_say(log, FC_LOG_WARNING, "cannot check which labels end: %s", fc_err_text(err));
-    } else if (survey->alerts.count > 0) {
+    else if (has_alerts)
+        fc_board_post(log->board, FC_CONDITION_LABELS_ENDING, "", "see fedcat labels --problems");
+    else
+        fc_board_withdraw(log->board, FC_CONDITION_LABELS_ENDING, NULL);
+    if (has_alerts && now_ms - reminder->logged_ms >= DAY_MS) {
         log_alerts(&survey->alerts, fc_replica_ledger(service->replica), log, now_ms);
-        reminder->next_ms = now_ms + DAY_MS;
+        reminder->logged_ms = now_ms;
     }
     fc_label_reminder_finish(reminder);
 }

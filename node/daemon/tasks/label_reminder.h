@@ -1,4 +1,5 @@
-/* Logs once a day which labels and register rows of the local participants need renewal. */
+/* Logs once a day which labels and register rows of the local participants need renewal, and
+ * keeps that condition up to date. */
 #ifndef FC_NODE_DAEMON_TASKS_LABEL_REMINDER_H
 #define FC_NODE_DAEMON_TASKS_LABEL_REMINDER_H
 
@@ -6,7 +7,7 @@
 #include "node/state/config/log.h"
 
 struct fc_label_reminder { /* all zero: due at once */
-    uint64_t next_ms;
+    uint64_t next_ms, logged_ms;
     struct fc_label_survey *survey; /* NULL: none is under way */
 };
 /* Reads one slice of the offers, if a survey is due or under way. */

@@ -87,9 +87,9 @@ static void note_failure(struct fc_offer_worker *worker, enum fc_err err, uint64
     if (err == FC_E_AGAIN || err == FC_E_MAP_FULL || err == worker->failure)
         return;
     worker->failure = err;
-    fc_log_say(worker->log, FC_LOG_ERROR,
-               "cannot update linked entries and attestations: %s; the node will retry",
-               fc_err_text(err));
+    fc_log_condition(worker->log, FC_LOG_ERROR, FC_CONDITION_TASK_FAILING, "offers",
+                     "cannot update linked entries and attestations: %s; the node will retry",
+                     fc_err_text(err));
 }
 
 static void store_batch(struct fc_offer_worker *worker, enum fc_err err, uint64_t now_us)
@@ -101,6 +101,8 @@ static void store_batch(struct fc_offer_worker *worker, enum fc_err err, uint64_
         note_failure(worker, err, now_us);
         return;
     }
+    if (worker->failure != FC_OK)
+        fc_board_withdraw(worker->log->board, FC_CONDITION_TASK_FAILING, "offers");
     worker->failure = FC_OK;
     worker->has_news |= batch->more;
     worker->next_us = now_us;

@@ -93,9 +93,16 @@ static void note_failure(struct fc_judging *judging, enum fc_err err, uint64_t n
     if (passing || err == judging->failure)
         return;
     judging->failure = err;
-    fc_log_say(judging->log, FC_LOG_ERROR,
-               "cannot check entries against the federation's rules: %s; they stay pending",
-               judging->fault.text[0] ? judging->fault.text : fc_err_text(err));
+    fc_log_condition(judging->log, FC_LOG_ERROR, FC_CONDITION_TASK_FAILING, "validation",
+                     "cannot check entries against the federation's rules: %s; they stay pending",
+                     judging->fault.text[0] ? judging->fault.text : fc_err_text(err));
+}
+
+static void end_failure(struct fc_judging *judging)
+{
+    if (judging->failure != FC_OK)
+        fc_board_withdraw(judging->log->board, FC_CONDITION_TASK_FAILING, "validation");
+    judging->failure = FC_OK;
 }
 
 static void announce(struct fc_judging *judging)
@@ -118,7 +125,7 @@ static void collect(struct fc_judging *judging, enum fc_err err, uint64_t now_us
         note_failure(judging, err, now_us);
         return;
     }
-    judging->failure = FC_OK;
+    end_failure(judging);
     judging->news = batch->more;
     judging->next_us = batch->more ? now_us : now_us + PAUSE_US;
     judging->look_us = now_us + LOOK_US;
@@ -138,6 +145,7 @@ void fc_judging_run(struct fc_judging *judging, uint64_t now_us)
     judging->has_rules = fc_verdict_mark(judging->replica, &mark);
     if (!judging->has_rules) {
         stop_thread(judging);
+        end_failure(judging);
         return;
     }
     judging->news = judging->news || !fc_verdict_mark_eq(&mark, &judging->batch.mark);

@@ -72,7 +72,7 @@ enum fc_err fc_oidc_create(const struct fc_config_oidc *config, const struct fc_
     pthread_mutex_init(&oidc->mutex, NULL);
     if (!file)
         return FC_OK;
-    char *path = file[0] == '/' ? strdup(file) : fc_home_path(home, file);
+    char *path = fc_home_resolve(home, file);
     enum fc_err err = path ? read_secret(path, &oidc->secret) : FC_E_NOMEM;
     if (err != FC_OK) {
         fc_error_set(fault, err, "client_secret_file: %s: %s", path ? path : file,

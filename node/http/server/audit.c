@@ -112,8 +112,10 @@ static void write_event(const struct fc_http_setup *setup, const struct fc_audit
     const struct fc_caller *caller = event->caller;
     enum fc_err err = event->path ? fc_audit_append(setup->home, event) : FC_E_NOMEM;
     if (err != FC_OK)
-        fc_log_say(setup->log, FC_LOG_ERROR, "http: cannot write to %s/audit: %s",
-                   setup->home->path, fc_err_text(err));
+        fc_log_condition(setup->log, FC_LOG_ERROR, FC_CONDITION_TASK_FAILING, "audit",
+                         "http: cannot write to %s/audit: %s", setup->home->path, fc_err_text(err));
+    else
+        fc_board_withdraw(setup->log->board, FC_CONDITION_TASK_FAILING, "audit");
     if (event->path && caller->method != FC_CALLER_ANONYMOUS)
         fc_log_say(setup->log, FC_LOG_INFO, "http: %s %s: %s %s: %u",
                    caller->method == FC_CALLER_TOKEN ? "with token" : "as user", caller->subject,

@@ -35,7 +35,7 @@ enum fc_err fc_logo_load(const struct fc_home *home, const char *path, struct fc
     *out = (struct fc_logo){0};
     if (!path || !path[0])
         return FC_OK;
-    char *whole = path[0] == '/' ? strdup(path) : fc_home_path(home, path);
+    char *whole = fc_home_resolve(home, path);
     enum fc_err err = whole ? read_logo(whole, out, fault) : FC_E_NOMEM;
     free(whole);
     return err;

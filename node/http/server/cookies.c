@@ -96,7 +96,7 @@ bool fc_http_is_confidential(const struct fc_http_call *call)
     bool local = fc_http_connection_address(call->link, &address) && address.loopback;
     bool public_https = strncmp(fc_http_base(call, base), "https:", 6) == 0;
     if (named ? fc_span_eq(scheme, fc_span_str("https"))
-              : call->server->certificate || (public_https && (local || proxied)))
+              : call->server->tls.certificate || (public_https && (local || proxied)))
         return true;
     if (proxied)
         return fc_http_address_forwarded(client, &address) && address.loopback;

@@ -22,6 +22,7 @@
 #include "node/state/access/audit_log.h"
 #include "node/state/home/token.h"
 #include "node/state/restricted/views.h"
+#include "node/http/server/tls_files.h"
 
 enum { FC_HTTP_FIELDS_MAX = 32, FC_HTTP_HEADERS_MAX = 16, FC_HTTP_DELAYED_MAX = 64 };
 
@@ -43,7 +44,8 @@ struct fc_http {
 
     uint64_t delayed[FC_HTTP_DELAYED_MAX]; /* the client of each delayed call, or 0; atomic */
     char url[FC_HTTP_BASE_BYTES - FC_HTTP_ROOT_BYTES];
-    char *certificate, *key; /* PEM */
+    struct fc_tls_files tls;
+    bool moved; /* the wanted port was in use */
     struct fc_logo logo;
     bool caught_up; /* atomic: node/http/server/call.c need not look again */
     struct fc_watches *watches;

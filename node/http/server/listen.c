@@ -8,9 +8,8 @@
 #include <unistd.h>
 
 #include "node/http/limits/address.h"
-#include "store/util/os/file.h"
 
-enum { PEM_BYTES_MAX = 1024 * 1024, BACKLOG = 4096 /* the system has its own bound */ };
+enum { BACKLOG = 4096 /* the system has its own bound */ };
 
 /* "host:port", "[::1]:port"; the host may be empty for all addresses. */
 static enum fc_err split_address(const char *text, char host[256], char port[8])
@@ -43,7 +42,7 @@ static int bind_one(const struct addrinfo *at)
     return fd;
 }
 
-static enum fc_err listen_at(const char *address, int *out, struct fc_error *fault)
+enum fc_err fc_http_listen_at(const char *address, int *out, struct fc_error *fault)
 {
     char host[256], port[8];
     struct addrinfo hints = {.ai_socktype = SOCK_STREAM, .ai_flags = AI_PASSIVE}, *list = NULL;
@@ -67,14 +66,16 @@ static enum fc_err listen_at(const char *address, int *out, struct fc_error *fau
                         strerror(error));
 }
 
-enum fc_err fc_http_listen(const struct fc_config_http *config, int *fd, struct fc_error *fault)
+enum fc_err fc_http_listen(const struct fc_config_http *config, int *fd, bool *moved,
+                           struct fc_error *fault)
 {
-    enum fc_err err = listen_at(config->listen, fd, fault);
-    if (err == FC_E_LOCKED && !config->listen_given) {
-        /* Several nodes on one machine: only the first has the usual port. */
-        err = listen_at("127.0.0.1:0", fd, fault);
-    }
-    return err;
+    enum fc_err err = fc_http_listen_at(config->listen, fd, fault);
+    /* Several nodes on one machine: only the first has the usual port. */
+    *moved = err == FC_E_LOCKED && !config->listen_given;
+    if (!*moved)
+        return err;
+    fc_error_clear(fault);
+    return fc_http_listen_at("127.0.0.1:0", fd, fault);
 }
 
 bool fc_http_listen_is_loopback(int fd)
@@ -98,21 +99,4 @@ void fc_http_listen_url(int fd, bool tls, char *out, size_t out_bytes)
     bool six = strchr(host, ':') != NULL;
     snprintf(out, out_bytes, "http%s://%s%s%s:%s", tls ? "s" : "", six ? "[" : "", host,
              six ? "]" : "", port);
-}
-
-enum fc_err fc_http_pem_read(const char *path, char **out, struct fc_error *fault)
-{
-    struct fc_buf text = {0};
-    enum fc_err err = fc_file_read(path, PEM_BYTES_MAX, &text);
-    if (err == FC_OK) {
-        fc_buf_append(&text, "", 1);
-        err = fc_buf_check(&text);
-    }
-    if (err != FC_OK) {
-        fc_error_set(fault, err, "%s: %s", path, fc_file_err_text(err));
-        fc_buf_finish(&text);
-        return err;
-    }
-    *out = (char *)text.data;
-    return FC_OK;
 }

@@ -177,7 +177,7 @@ static void connection_goes(struct fc_http *http, struct MHD_Connection *connect
     int fd = socket_of(connection);
     struct fc_watch *watch = *slot;
     fc_http_add(&http->stats.connections, (uint64_t)-1);
-    if (http->certificate && watch && !fc_watch_spoke(watch) && fd >= 0)
+    if (http->tls.certificate && watch && !fc_watch_spoke(watch) && fd >= 0)
         note_plain(http, fd);
     fc_watch_end(http->watches, watch);
     *slot = NULL;
@@ -735,13 +735,13 @@ static struct MHD_Daemon *start_server(struct fc_http *http, uint32_t connection
         /* By default it accepts bare LFs and folded lines, which a proxy may read differently. */
         {MHD_OPTION_CLIENT_DISCIPLINE_LVL, 1, NULL},
 #endif
-        {http->certificate ? MHD_OPTION_HTTPS_MEM_CERT : MHD_OPTION_END, 0, http->certificate},
-        {MHD_OPTION_HTTPS_MEM_KEY, 0, http->key},
+        {http->tls.certificate ? MHD_OPTION_HTTPS_MEM_CERT : MHD_OPTION_END, 0, http->tls.certificate},
+        {MHD_OPTION_HTTPS_MEM_KEY, 0, http->tls.key},
         {MHD_OPTION_HTTPS_PRIORITIES, 0, priorities},
         {MHD_OPTION_END, 0, NULL},
     };
     unsigned flags = MHD_USE_EPOLL | MHD_USE_NO_LISTEN_SOCKET | MHD_ALLOW_SUSPEND_RESUME |
-                     MHD_USE_ERROR_LOG | (http->certificate ? MHD_USE_TLS : 0);
+                     MHD_USE_ERROR_LOG | (http->tls.certificate ? MHD_USE_TLS : 0);
     return MHD_start_daemon(
         flags, 0, on_arrival, http, on_request, http, MHD_OPTION_EXTERNAL_LOGGER, on_library_log,
         http, MHD_OPTION_URI_LOG_CALLBACK, on_line, http, MHD_OPTION_NOTIFY_COMPLETED, on_end, http,
@@ -771,7 +771,7 @@ enum fc_err fc_http_link_start(struct fc_http *http, int fd, struct fc_error *fa
     http->heads_in_place = heads_in_place();
     http->listening = fd;
     enum fc_err err = start_servers(http);
-    if (err == FC_E_IO && http->certificate) {
+    if (err == FC_E_IO && http->tls.certificate) {
         return fc_error_set(
             fault, FC_E_ARG,
             "tls_certificate and tls_key must be a certificate and its private key in "

@@ -181,6 +181,11 @@ const struct fc_roots *fc_http_roots(const struct fc_http_call *call)
     return call->server->setup.roots;
 }
 
+struct fc_board *fc_http_board(const struct fc_http_call *call)
+{
+    return call->server->setup.log->board;
+}
+
 const struct fc_home *fc_http_home(const struct fc_http_call *call)
 {
     return call->server->setup.home;

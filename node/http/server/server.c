@@ -9,7 +9,6 @@
 #include "node/http/auth/provider.h"
 #include "node/http/server/inside.h"
 #include "node/http/server/listen.h"
-#include "node/http/server/tls_expiry.h"
 #include "node/os/clock.h"
 
 enum {
@@ -20,6 +19,16 @@ enum {
 const char *fc_http_url(const struct fc_http *http)
 {
     return http->url;
+}
+
+bool fc_http_has_moved(const struct fc_http *http)
+{
+    return http->moved;
+}
+
+const struct fc_tls_files *fc_http_tls_files(const struct fc_http *http)
+{
+    return &http->tls;
 }
 
 int fc_http_fd(const struct fc_http *http)
@@ -46,7 +55,7 @@ void fc_http_committed(struct fc_http *http, struct fc_arrival_mark mark, const 
 static void sweep(struct fc_http *http, uint64_t now_us, uint64_t patience_us)
 {
     fc_http_add(&http->stats.answers[4],
-                fc_watches_sweep(http->watches, now_us, patience_us, http->certificate != NULL));
+                fc_watches_sweep(http->watches, now_us, patience_us, http->tls.certificate != NULL));
 }
 
 static void beat(void *ctx, uint64_t now_us)
@@ -62,21 +71,10 @@ static void beat(void *ctx, uint64_t now_us)
 
 /* -- listening --------------------------------------------------------------------------------- */
 
-static enum fc_err read_pems(struct fc_http *http, struct fc_error *fault)
-{
-    const struct fc_config_http *config = http->setup.config;
-    if (!config->tls_certificate[0])
-        return FC_OK;
-    enum fc_err err = fc_http_pem_read(config->tls_certificate, &http->certificate, fault);
-    if (err == FC_OK)
-        http->stats.tls_end_ms = fc_tls_expiry_ms(http->certificate);
-    return err == FC_OK ? fc_http_pem_read(config->tls_key, &http->key, fault) : err;
-}
-
 /* The port is the machine's own, or speaks TLS: else the operator is told. */
 static void warn_if_open(const struct fc_http *http, int fd)
 {
-    if (!http->certificate && !fc_http_listen_is_loopback(fd)) {
+    if (!http->tls.certificate && !fc_http_listen_is_loopback(fd)) {
         fc_log_say(
             http->setup.log, FC_LOG_WARNING,
             "http: %s is reachable from the network without TLS, so tokens can be intercepted: set "
@@ -86,21 +84,23 @@ static void warn_if_open(const struct fc_http *http, int fd)
 }
 
 /* Where it was, both have the same socket for a moment: nobody who waits at it is turned away. */
-static enum fc_err open_socket(const struct fc_http_setup *setup, int *fd, struct fc_error *fault)
+static enum fc_err open_socket(struct fc_http *http, int *fd, struct fc_error *fault)
 {
+    const struct fc_http_setup *setup = &http->setup;
     const struct fc_http *before = setup->before;
     if (!before)
-        return fc_http_listen(setup->config, fd, fault);
+        return fc_http_listen(setup->config, fd, &http->moved, fault);
     const struct fc_config_http *old = before->setup.config, *config = setup->config;
     const char *port = strrchr(config->listen, ':');
     bool has_port = port && strcmp(port, strrchr(before->url, ':')) == 0;
     /* Without a setting, the server may have fallen back to another port than the one now named. */
     if (strcmp(old->listen, config->listen) == 0 &&
         (has_port || old->listen_given || !config->listen_given)) {
+        http->moved = before->moved;
         *fd = fcntl(before->listening, F_DUPFD_CLOEXEC, 0);
         return *fd < 0 ? FC_E_IO : FC_OK;
     }
-    enum fc_err err = fc_http_listen(config, fd, fault);
+    enum fc_err err = fc_http_listen(config, fd, &http->moved, fault);
     if (err == FC_E_LOCKED && has_port)
         fc_error_set(fault, err, "changes to http.listen that keep the port need a restart");
     return err;
@@ -132,7 +132,8 @@ enum fc_err fc_http_create(const struct fc_http_setup *setup, struct fc_http **o
         return FC_E_NOMEM;
     http->setup = *setup;
     http->listening = -1;
-    enum fc_err err = read_pems(http, fault);
+    enum fc_err err = fc_tls_files_read(setup->config, &http->tls, fault);
+    http->stats.tls_end_ms = fc_tls_files_expiry_ms(&http->tls);
     if (err == FC_OK)
         err = fc_logo_load(setup->home, setup->config->site.logo, &http->logo, fault);
     if (err == FC_OK)
@@ -140,9 +141,9 @@ enum fc_err fc_http_create(const struct fc_http_setup *setup, struct fc_http **o
     if (err == FC_OK)
         err = make_parts(http);
     if (err == FC_OK)
-        err = open_socket(setup, &fd, fault);
+        err = open_socket(http, &fd, fault);
     if (err == FC_OK) {
-        fc_http_listen_url(fd, http->certificate != NULL, http->url, sizeof http->url);
+        fc_http_listen_url(fd, http->tls.certificate != NULL, http->url, sizeof http->url);
         warn_if_open(http, fd);
         err = fc_http_link_start(http, fd, fault);
     }
@@ -196,10 +197,7 @@ void fc_http_destroy(struct fc_http *http)
     fc_http_rate_destroy(http->relayed);
     fc_memory_destroy(http->memory);
     fc_watches_destroy(http->watches);
-    if (http->key)
-        fc_wipe(http->key, strlen(http->key));
+    fc_tls_files_finish(&http->tls);
     fc_buf_finish(&http->logo.bytes);
-    free(http->certificate);
-    free(http->key);
     free(http);
 }

@@ -41,6 +41,10 @@ FC_MUST_USE enum fc_err fc_http_create(const struct fc_http_setup *setup, struct
                                        struct fc_error *fault);
 /* "http://127.0.0.1:7480" */
 const char *fc_http_url(const struct fc_http *http);
+/* Whether the wanted port was in use, so that it listens at another. */
+bool fc_http_has_moved(const struct fc_http *http);
+struct fc_tls_files;
+const struct fc_tls_files *fc_http_tls_files(const struct fc_http *http); /* those that it serves */
 
 /* On the daemon's thread: what to poll for questions (POLLIN); answering those that wait, up to a
  * number of them; telling of commits. */

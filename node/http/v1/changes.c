@@ -13,7 +13,12 @@
 #include "store/core/replica/news.h"
 #include "store/util/json/base64.h"
 
-enum { WAIT_SECONDS_MAX = 60, STREAM_PAGE = 100, SILENCE_MS = 15000 };
+enum {
+    WAIT_SECONDS_MAX = 60,
+    LONGEST_WAIT_SECONDS = 55, /* proxies usually give up after 60 */
+    STREAM_PAGE = 100,
+    SILENCE_MS = 15000,
+};
 enum { SIGNED_BYTES_MAX = 1 << 20 }; /* of a page, but for its last change */
 enum { PAGE_SIGNATURES_MAX = 2000 }; /* verified for its decisions, likewise */
 
@@ -353,6 +358,7 @@ static void get_changes(struct fc_http_call *call)
     if (stream) {
         start_stream(call);
     } else if (wait_s > 0 && nothing_new) {
+        wait_s = wait_s < LONGEST_WAIT_SECONDS ? wait_s : LONGEST_WAIT_SECONDS;
         fc_http_wait(call, following->at, wait_s * 1000, look_again);
     } else {
         reply_page(call, replica, following);

@@ -18,6 +18,10 @@
 #include "node/state/sparql/status.h"
 #include "store/index/postings/observer.h"
 #include "store/search/read/entry_counts.h"
+#include "node/control/conditions/collect.h"
+#include "node/state/conditions/last_backup.h"
+#include "node/state/home/restored.h"
+#include "node/state/access/grant.h"
 
 static const char text_plain[] = "text/plain; charset=utf-8";
 
@@ -57,6 +61,38 @@ static void public_entries_json(struct fc_json *json, struct fc_http_call *call)
     }
 }
 
+/* The conditions name files, sources and hosted participants, and show where the node is weak. */
+static bool may_see_conditions(struct fc_http_call *call, const struct fc_hash *operator_id)
+{
+    const struct fc_caller *caller = fc_http_caller(call);
+    if (caller->method == FC_CALLER_ANONYMOUS)
+        return false;
+    if (caller->governor || caller->any_participant)
+        return true;
+    return !fc_hash_is_zero(operator_id) &&
+           (fc_caller_publishes(caller, operator_id) ||
+            fc_grant_has(fc_http_home(call), &caller->id, operator_id, FC_GRANT_ADMIN));
+}
+
+static void collect_conditions(struct fc_http_call *call, struct fc_replica *replica,
+                               const struct fc_message_status *status, struct fc_conditions *out)
+{
+    const struct fc_condition_inputs inputs = {fc_http_home(call), replica, fc_http_board(call), status};
+    fc_conditions_collect(&inputs, out);
+}
+
+static void conditions_json(struct fc_json *json, struct fc_http_call *call,
+                            const struct fc_message_status *status)
+{
+    struct fc_conditions conditions = {0};
+    struct fc_replica *replica = fc_http_replica_if_readable(call);
+    if (!replica || !may_see_conditions(call, &status->operator_id))
+        return;
+    collect_conditions(call, replica, status, &conditions);
+    fc_conditions_json(json, "conditions", &conditions);
+    fc_conditions_finish(&conditions);
+}
+
 static void then_status(struct fc_http_call *call, enum fc_err code, struct fc_span text,
                         struct fc_span body)
 {
@@ -66,6 +102,7 @@ static void then_status(struct fc_http_call *call, enum fc_err code, struct fc_s
         fc_json_object(json, NULL);
         fc_show_status_members(json, &status);
         public_entries_json(json, call);
+        conditions_json(json, call, &status);
         fc_json_end(json);
         fc_http_reply_json(call, 200, json);
     }
@@ -181,9 +218,6 @@ static void network_metrics(struct fc_buf *out, const struct fc_message_status *
     const struct fc_core_status *core = &status->core;
     fc_metric(out, "fedcat_ready", "gauge", "1 while /readyz responds with 200.",
               fc_show_ready(status));
-    fc_metric(out, "fedcat_restored_catching_up", "gauge",
-              "1 while a restored node has not caught up and serves no entries.",
-              status->health.restored);
     fc_metric(out, "fedcat_operator_revoked", "gauge", "1 while this node's operator is revoked.",
               status->health.membership == FC_MEMBERSHIP_REVOKED);
     fc_metric(out, "fedcat_refused_by_peers", "gauge",
@@ -285,6 +319,24 @@ static void process_metrics(struct fc_buf *out, uint64_t started_ms)
         fclose(file);
 }
 
+static void condition_metrics(struct fc_buf *out, struct fc_http_call *call,
+                              struct fc_replica *replica, const struct fc_message_status *status)
+{
+    struct fc_conditions conditions = {0};
+    collect_conditions(call, replica, status, &conditions);
+    fc_conditions_metrics(&conditions, out);
+    fc_metric(out, "fedcat_restored_catching_up", "gauge",
+              "1 while a restored node has not caught up, or has not replaced its keys.",
+              conditions.of[FC_CONDITION_RESTORE_INCOMPLETE].count > 0);
+    fc_metric(out, "fedcat_config_reload_failed", "gauge",
+              "1 from a reload that was refused until one succeeds.",
+              conditions.of[FC_CONDITION_CONFIG_RELOAD_FAILED].count > 0);
+    time_metric(out, "fedcat_backup_timestamp_seconds",
+                "When the last backup was made; 0 if none is recorded.",
+                fc_last_backup_ms(fc_http_home(call)));
+    fc_conditions_finish(&conditions);
+}
+
 static void then_metrics(struct fc_http_call *call, enum fc_err code, struct fc_span text,
                          struct fc_span body)
 {
@@ -323,6 +375,7 @@ static void then_metrics(struct fc_http_call *call, enum fc_err code, struct fc_
     network_metrics(&out, &status);
     key_metrics(&out, fc_http_home(call), replica);
     fc_findings_metrics(fc_http_home(call), replica, fc_clock_wall_ms(), &out);
+    condition_metrics(&out, call, replica, &status);
     http_metrics(&out, &stats);
     fc_pending_summary_metrics(fc_http_home(call), &out);
     fc_api_source_metrics(fc_http_home(call), &out);

@@ -31,6 +31,7 @@ struct fc_config_http {
     struct fc_config_sign_in sign_in;
     char *listen;      /* "127.0.0.1:7480"; "": no HTTP */
     bool listen_given; /* else, when that is taken, another port of this machine will do */
+    bool listen_from_environment; /* it is the value of FEDCAT_HTTP_LISTEN */
     char *public_url;  /* where others find this server: "https://data.example/catalogue", without a
                           slash at its end; "": whatever they called it by */
     char *catalogue_url; /* the same of the catalogue's main page; "": this node's own */
@@ -54,7 +55,10 @@ struct fc_config_bootstrap { /* in addition to those of bootstrap.json */
     char **seeds; /* node/state/config/seed_address.h */
     uint32_t seeds_count;
 };
-enum { FC_CONFIG_ERASE_WITHIN_SECONDS = 24 * 60 * 60 }; /* the default */
+enum { /* the defaults */
+    FC_CONFIG_ERASE_WITHIN_SECONDS = 24 * 60 * 60,
+    FC_CONFIG_BACKUP_WITHIN_SECONDS = 8 * 24 * 60 * 60,
+};
 
 enum { FC_FORWARD_TO_MAX = 16 };
 struct fc_config_governance {
@@ -85,11 +89,13 @@ struct fc_config {
     struct fc_config_log log;
     struct fc_config_http http;
     uint32_t erase_within_seconds; /* how long deleted text may stay on the disk */
+    uint32_t backup_within_seconds; /* how old the last backup may be; 0: any age */
     uint32_t checkpoint_seconds;   /* between signed checkpoints, at least; 0: none */
     uint32_t peers_max;            /* 0: the default */
     uint32_t dial_only_max;        /* 0: the default */
     char **hubs;                   /* to stay linked to: see fc_core_set_hubs */
     uint32_t hubs_count;
+    struct fc_buf path_warnings; /* see config_paths.h; each text ends with a NUL */
 };
 
 /* All from their defaults. FC_E_NOMEM. */

@@ -7,6 +7,7 @@
 #include "node/os/outbound_proxy.h"
 #include "node/state/config/bootfile.h"
 #include "node/state/config/config.h"
+#include "node/state/config/config_paths.h"
 #include "node/state/config/config_validators.h"
 #include "store/core/proof/receipt.h"
 #include "store/util/config/quantity.h"
@@ -72,6 +73,7 @@ static const struct field fields[] = {
     {"thesauri", RELOAD, LIST_IN(thesauri), .max = THESAURI_MAX, .form = &fc_config_form_thesaurus},
     {"checkpoint_seconds", RELOAD, AS(SECONDS, checkpoint_seconds), .max = UINT32_MAX},
     {"erase_within", RELOAD, AS(SECONDS, erase_within_seconds), .min = 2, .max = UINT32_MAX},
+    {"backup_within", RELOAD, AS(SECONDS, backup_within_seconds), .max = UINT32_MAX},
     {"peers_max", RESTART, AS(COUNT, peers_max), .max = UINT32_MAX},
     {"dial_only_max", RESTART, AS(COUNT, dial_only_max), .max = FC_LINKS_MAX - FC_LINKS_MAX / 8},
     {"hubs", RELOAD, LIST_IN(hubs), .max = FC_VIEW_NAMED_MAX, .form = &fc_config_form_hub},
@@ -183,6 +185,7 @@ enum fc_err fc_config_default(struct fc_config **out)
     config->checkpoint_seconds = 600;
     config->governance.settle_after_seconds = FC_CONFIG_SETTLE_AFTER_SECONDS;
     config->erase_within_seconds = FC_CONFIG_ERASE_WITHIN_SECONDS;
+    config->backup_within_seconds = FC_CONFIG_BACKUP_WITHIN_SECONDS;
     config->notify.heartbeat_seconds = FC_NOTIFY_HEARTBEAT_SECONDS;
     config->http.threads = 2;
     config->http.connections_max = 1024;
@@ -194,6 +197,7 @@ enum fc_err fc_config_default(struct fc_config **out)
     config->http.proxies = list_copy(beside, 2);
     config->http.proxies_count = config->http.proxies ? 2 : 0;
     const char *listen = getenv("FEDCAT_HTTP_LISTEN"); /* for containers */
+    config->http.listen_from_environment = listen && listen[0];
     config->http.listen = strdup(listen && listen[0] ? listen : "127.0.0.1:7480");
     bool whole = config->listen && config->announce && config->http.cors && config->http.proxies &&
                  config->http.listen;
@@ -223,6 +227,8 @@ void fc_config_free(struct fc_config *config)
         else if (fields[i].kind == SIGN_IN)
             fc_config_sign_in_finish(at);
     }
+    if (config)
+        fc_buf_finish(&config->path_warnings);
     free(config);
 }
 
@@ -470,6 +476,7 @@ static enum fc_err check_http(struct reader *reader)
 {
     const struct fc_config_http *http = &reader->config->http;
     reader->config->http.listen_given = reader->lines[HTTP_LISTEN] != 0;
+    reader->config->http.listen_from_environment &= !http->listen_given;
     cut_slash(http->public_url);
     cut_slash(http->catalogue_url);
     if (!http->tls_certificate[0] != !http->tls_key[0]) {
@@ -533,6 +540,12 @@ enum fc_err fc_config_load(const struct fc_home *home, struct fc_config **config
     else if (err == FC_OK)
         err = fc_config_parse(fc_buf_span(&text), config, fault);
     fc_buf_finish(&text);
+    if (err == FC_OK)
+        err = fc_config_resolve_paths(home, *config);
+    if (err != FC_OK) {
+        fc_config_free(*config);
+        *config = NULL;
+    }
     return err;
 }
 

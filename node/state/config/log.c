@@ -19,6 +19,7 @@ static const char *const level_prefix[] = {[FC_LOG_ERROR] = "<3>",
 void fc_log_init(struct fc_log *log, const struct fc_config_log *config)
 {
     log->journal = getenv("JOURNAL_STREAM") != NULL;
+    log->board = NULL;
     fc_log_change(log, config);
 }
 
@@ -68,4 +69,16 @@ void fc_log_say(const struct fc_log *log, enum fc_log_level level, const char *f
     fc_terminal_put(stderr, fc_span_str(text), sizeof text, false);
     fputc('\n', stderr);
     funlockfile(stderr);
+}
+
+void fc_log_condition(const struct fc_log *log, enum fc_log_level level,
+                      enum fc_condition condition, const char *subject, const char *format, ...)
+{
+    char text[FC_CONDITION_DETAIL_BYTES];
+    va_list args;
+    va_start(args, format);
+    (void)vsnprintf(text, sizeof text, format, args);
+    va_end(args);
+    fc_board_post(log->board, condition, subject, text);
+    fc_log_say(log, level, "%s", text);
 }

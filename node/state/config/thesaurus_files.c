@@ -116,8 +116,7 @@ enum fc_err fc_thesaurus_files_list(struct fc_thesaurus_files *files, const stru
     enum fc_err err = FC_OK;
     *files = (struct fc_thesaurus_files){0};
     for (uint32_t i = 0; i < config->thesauri_count && err == FC_OK; i++) {
-        const char *given = config->thesauri[i];
-        char *path = given[0] == '/' ? strdup(given) : fc_home_path(home, given);
+        char *path = fc_home_resolve(home, config->thesauri[i]);
         err = path ? add_path(files, path) : FC_E_NOMEM;
         free(path);
     }

@@ -403,6 +403,26 @@ bool fc_counter_peek(const char *key_path, const struct fc_key *key, struct fc_c
     return found;
 }
 
+bool fc_counter_peek_key(const char *key_path, struct fc_key *out)
+{
+    uint8_t front[FRONT_BYTES];
+    char *path = counter_path(key_path, 0);
+    const int fd = path ? open(path, O_RDONLY | O_CLOEXEC) : -1;
+    free(path);
+    if (fd < 0)
+        return false;
+    const bool is_read = pread(fd, front, sizeof front, 0) == (ssize_t)sizeof front;
+    close(fd);
+    if (!is_read)
+        return false;
+    struct fc_unpack in;
+    fc_unpack_init(&in, fc_span(front + 4, sizeof front - 4));
+    fc_unpack_array(&in, FIELDS, FIELDS);
+    fc_unpack_uint(&in, FORMAT);
+    fc_unpack_fixed(&in, out->b, sizeof out->b);
+    return in.err == FC_OK;
+}
+
 enum fc_err fc_counter_open_after(const char *key_path, const struct fc_key *key,
                                   const struct fc_hash *stored, struct fc_counter **out)
 {

@@ -39,6 +39,8 @@ FC_MUST_USE enum fc_err fc_counter_open_to_read(const char *key_path, const stru
 /* What the counter claims to have signed last, without the delta. Takes no lock and verifies no
  * checksum: for reports, never for signing. False if the counter is missing or unreadable. */
 bool fc_counter_peek(const char *key_path, const struct fc_key *key, struct fc_counter_state *out);
+/* The public key that the counter belongs to, read in the same way. The key file may be gone. */
+bool fc_counter_peek_key(const char *key_path, struct fc_key *out);
 void fc_counter_close(struct fc_counter *counter); /* NULL is fine */
 const struct fc_counter_state *fc_counter_state(const struct fc_counter *counter);
 

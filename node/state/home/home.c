@@ -137,6 +137,11 @@ char *fc_home_path(const struct fc_home *home, const char *name)
     return fc_path_join(home->path, name);
 }
 
+char *fc_home_resolve(const struct fc_home *home, const char *path)
+{
+    return path[0] == '/' ? strdup(path) : fc_home_path(home, path);
+}
+
 bool fc_home_has(const struct fc_home *home, const char *name)
 {
     char *path = fc_home_path(home, name);

@@ -53,6 +53,8 @@ bool fc_home_exists(const struct fc_home *home); /* it holds a node's key */
 
 /* A path inside, on the heap; NULL when out of memory. "keys/node.key" */
 char *fc_home_path(const struct fc_home *home, const char *name);
+/* The same for a path from the configuration, which may also be absolute. */
+char *fc_home_resolve(const struct fc_home *home, const char *path);
 /* These act on a path inside, with the errors of store/util/os/file.h and directory.h. */
 bool fc_home_has(const struct fc_home *home, const char *name);
 FC_MUST_USE enum fc_err fc_home_read(const struct fc_home *home, const char *name, size_t bytes_max,

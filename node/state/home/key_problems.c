@@ -5,7 +5,9 @@
 
 #include "node/state/home/counter.h"
 #include "node/state/home/foreign_heads.h"
+#include "node/state/home/key_traces.h"
 #include "node/state/home/keyfile.h"
+#include "node/state/home/node_operator.h"
 #include "store/core/ledger/imposed.h"
 #include "store/util/sorted.h"
 
@@ -31,6 +33,9 @@ static const struct {
                                         "heartbeats or checkpoints, and publish asks for it"},
     [FC_KEY_REASON_IMPOSED] =
         {"imposed", "the governors gave the feed to another key; " FC_FOREIGN_HEADS_REMEDY},
+    [FC_KEY_REASON_MISSING] =
+        {"missing", "the feed key is gone; replace it with fedcat recover. If you "
+                    "moved it on purpose, move its counter too, and delete feed-keys.json"},
 };
 
 const char *fc_key_reason_name(enum fc_key_reason reason)
@@ -143,6 +148,39 @@ static enum fc_err read_keys(const struct fc_home *home, char **names, struct lo
     return FC_OK;
 }
 
+/* A damaged key file has been reported already. */
+static bool is_gone(const struct fc_home *home, const struct local_key *keys, size_t count,
+                    const struct fc_key_trace *trace)
+{
+    struct fc_keyfile file;
+    if (count > 0 && bsearch(&trace->key, keys, count, sizeof *keys, fc_compare_keys))
+        return false;
+    const enum fc_err err = fc_home_key_read(home, "feed", trace->name, &file);
+    return err == FC_E_MISSING || (err == FC_OK && !fc_key_eq(&file.public_key, &trace->key));
+}
+
+/* `keys` is sorted by key. */
+static enum fc_err visit_missing(const struct fc_home *home, const struct fc_ledger *ledger,
+                                 const struct local_key *keys, size_t count,
+                                 void (*visit)(void *ctx, const struct fc_key_problem *problem),
+                                 void *ctx)
+{
+    struct fc_key_trace *traces = NULL;
+    struct fc_feed_owners owners = {0};
+    size_t trace_count = 0;
+    const enum fc_err err = fc_key_traces_list(home, &traces, &trace_count);
+    for (size_t i = 0; i < trace_count && err == FC_OK; i++) {
+        struct fc_participant owner;
+        if (is_gone(home, keys, count, &traces[i]) &&
+            fc_feed_owners_find(&owners, ledger, &traces[i].key, 0, &owner) == FC_OK)
+            visit(ctx, &(struct fc_key_problem){FC_KEY_REASON_MISSING, traces[i].name, owner.id,
+                                                owner.certificate->certificate.name});
+    }
+    fc_hash_table_finish(&owners.table);
+    free(traces);
+    return err;
+}
+
 enum fc_err fc_key_problems_each(const struct fc_home *home, struct fc_replica *replica,
                                  void (*visit)(void *ctx, const struct fc_key_problem *problem),
                                  void *ctx)
@@ -167,6 +205,10 @@ enum fc_err fc_key_problems_each(const struct fc_home *home, struct fc_replica *
             problem.name = keys[i].owner.certificate->certificate.name;
         if (problem.reason != FC_KEY_REASON_NONE)
             visit(ctx, &problem);
+    }
+    if (err == FC_OK) {
+        qsort(keys, count, sizeof *keys, fc_compare_keys);
+        err = visit_missing(home, fc_replica_ledger(replica), keys, count, visit, ctx);
     }
     for (size_t i = 0; keys && i < count; i++)
         free(keys[i].path);

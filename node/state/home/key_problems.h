@@ -17,8 +17,9 @@ enum fc_key_reason {
     FC_KEY_REASON_FEED_BEHIND,
     FC_KEY_REASON_SEALED,
     FC_KEY_REASON_IMPOSED,
+    FC_KEY_REASON_MISSING,
 };
-enum { FC_KEY_REASON_COUNT = FC_KEY_REASON_IMPOSED + 1 };
+enum { FC_KEY_REASON_COUNT = FC_KEY_REASON_MISSING + 1 };
 /* The name in JSON and metrics, such as "no_counter". */
 const char *fc_key_reason_name(enum fc_key_reason reason);
 /* The cause and the remedy, for people. */
@@ -30,8 +31,9 @@ struct fc_key_problem {
     struct fc_hash participant; /* zero, with an empty name, if the key file is unreadable */
     struct fc_span name;
 };
-/* Calls `visit` for each such key, in order of name. Skips keys that no certificate names, those of
- * revoked participants, and replaced keys whose successor is here too. Errors: FC_E_NOMEM. */
+/* Calls `visit` for each such key, in order of name, and then for those that are gone. Skips keys
+ * that no certificate names, those of revoked participants, and replaced keys whose successor is
+ * here too. Errors: FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_key_problems_each(const struct fc_home *home, struct fc_replica *replica,
                                              void (*visit)(void *ctx,
                                                            const struct fc_key_problem *problem),

@@ -10,8 +10,8 @@
 
 const char *fc_mark_name(enum fc_mark mark, const uint8_t id[32], char out[FC_MARK_NAME_BYTES])
 {
-    static const char *const names[] = {"exported", "stolen",  "unlisted", "unconfirmed",
-                                        "moved",    "adopted", "confirmed"};
+    static const char *const names[] = {"exported", "stolen",  "unlisted",  "unconfirmed",
+                                        "moved",    "adopted", "confirmed", "governs"};
     char hex[65];
     fc_hex(id, 32, hex);
     (void)snprintf(out, FC_MARK_NAME_BYTES, "%s-%s", names[mark], hex);

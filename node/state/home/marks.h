@@ -15,6 +15,7 @@ enum fc_mark {
     /* About keys that the governors have set: */
     FC_MARK_ADOPTED,   /* of a certificate: the owner may sign on top of its heads */
     FC_MARK_CONFIRMED, /* of a provider and an imposition: its named groups accept those keys */
+    FC_MARK_GOVERNS,   /* of a governor's key: it has been used with this home */
 };
 
 /* The name of a mark's file. */

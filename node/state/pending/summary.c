@@ -35,6 +35,7 @@ void fc_pending_summary_read(const struct fc_home *home, struct fc_pending_summa
         fc_json_get_uint(value, "decisions", &out->decisions) == FC_OK &&
         fc_json_get_uint(value, "oldest_ms", &out->oldest_ms) == FC_OK)
         read_destinations(fc_json_get(value, "destinations"), out);
+    out->renewals = fc_state_file_number(value, "renewals");
     fc_json_free(value);
 }
 
@@ -46,6 +47,7 @@ enum fc_err fc_pending_summary_write(const struct fc_home *home,
     fc_json_object(json, NULL);
     fc_json_uint(json, "decisions", summary->decisions);
     fc_json_uint(json, "oldest_ms", summary->oldest_ms);
+    fc_json_uint(json, "renewals", summary->renewals);
     fc_json_array(json, "destinations");
     for (uint32_t i = 0; i < summary->destination_count; i++) {
         fc_json_object(json, NULL);
@@ -76,9 +78,10 @@ void fc_pending_summary_metrics(const struct fc_home *home, struct fc_buf *out)
 {
     struct fc_pending_summary summary;
     fc_pending_summary_read(home, &summary);
-    fc_metric(out, "fedcat_pending_decisions", "gauge",
-              "Applications and partly signed records that wait for governors on this node.",
-              summary.decisions);
+    fc_metric(
+        out, "fedcat_pending_decisions", "gauge",
+        "Applications, renewals and partly signed records that wait for governors on this node.",
+        summary.decisions);
     fc_metric(out, "fedcat_pending_oldest_timestamp_seconds", "gauge",
               "Since when the oldest pending decision has waited; 0 if there is none.",
               summary.oldest_ms / 1000);

@@ -11,6 +11,7 @@ enum { FC_PENDING_ERROR_BYTES = 256 };
 
 struct fc_pending_summary {
     uint64_t decisions, oldest_ms; /* oldest_ms is 0 if there are none */
+    uint64_t renewals;             /* of the decisions, those that nobody has applied for */
     struct fc_pending_destination {
         char name[FC_OUTBOX_URL_BYTES]; /* a node's URL, or "webhook", whose URL may be secret */
         uint64_t undelivered;

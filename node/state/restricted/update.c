@@ -416,9 +416,9 @@ void fc_view_note_failure(struct fc_private_views *views, struct fc_private_view
                           enum fc_err err)
 {
     if (views->log && view->failure != err)
-        fc_log_say(views->log, FC_LOG_ERROR,
-                   "cannot update views/%s: %s; its readers wait, and the node will retry",
-                   view->key.name, fc_err_text(err));
+        fc_log_condition(views->log, FC_LOG_ERROR, FC_CONDITION_TASK_FAILING, view->key.name,
+                         "cannot update views/%s: %s; its readers wait, and the node will retry",
+                         view->key.name, fc_err_text(err));
     view->ready = false;
     view->failure = err;
     view->retry_us = fc_clock_mono_us() + RETRY_US;
@@ -440,6 +440,8 @@ enum fc_err fc_view_update(struct fc_private_views *views, struct fc_private_vie
     if (err != FC_OK) {
         fc_view_note_failure(views, view, err);
     } else if (view->followed > 0 && (view->ready || !is_behind(views, view))) {
+        if (views->log && view->failure != FC_OK)
+            fc_board_withdraw(views->log->board, FC_CONDITION_TASK_FAILING, view->key.name);
         view->ready = true;
         view->failure = FC_OK;
     }

@@ -254,6 +254,8 @@ enum fc_err fc_view_pool_load_keys(struct fc_private_views *views)
 
 static void destroy_view(struct fc_private_views *views, struct fc_private_view *view)
 {
+    if (views->log)
+        fc_board_withdraw(views->log->board, FC_CONDITION_TASK_FAILING, view->key.name);
     close_view(views, view);
     fc_wipe(&view->key, sizeof view->key);
     free(view);

@@ -74,6 +74,14 @@ static const char *text(const struct fc_json_value *value, const char *key)
     return found ? found : "";
 }
 
+bool fc_sparql_status_is_failing(const struct fc_home *home)
+{
+    struct fc_json_value *status = load(home);
+    const bool is_failing = status && text(status, "error")[0];
+    fc_json_free(status);
+    return is_failing;
+}
+
 void fc_sparql_status_print(const struct fc_home *home)
 {
     struct fc_json_value *value = load(home);

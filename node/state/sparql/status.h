@@ -28,6 +28,8 @@ FC_MUST_USE enum fc_err fc_sparql_status_save(const struct fc_home *home,
                                               const struct fc_sparql_status *status);
 void fc_sparql_status_remove(const struct fc_home *home);
 
+/* Whether the last attempt to update the triple store failed. */
+bool fc_sparql_status_is_failing(const struct fc_home *home);
 /* These write nothing without the file. */
 void fc_sparql_status_print(const struct fc_home *home);
 void fc_sparql_status_json(struct fc_json *json, const struct fc_home *home); /* "sparql" */

@@ -34,8 +34,15 @@ static enum fc_exit write_config(struct fc_cli *cli, const struct fc_new_node *p
         config->announce_count = plan->announce_count;
         config->region = strdup(plan->region ? plan->region : "");
         config->operator_name = strdup(plan->operator_name);
-        err = fc_config_write(config, &text);
     }
+    if (err == FC_OK && plan->http) {
+        free(config->http.listen);
+        config->http.listen = strdup(plan->http);
+        config->http.listen_given = true;
+        err = config->http.listen ? FC_OK : FC_E_NOMEM;
+    }
+    if (err == FC_OK)
+        err = fc_config_write(config, &text);
     if (err == FC_OK)
         err = fc_file_write(path, fc_buf_span(&text), 0600, true);
     enum fc_exit status = FC_EXIT_OK;

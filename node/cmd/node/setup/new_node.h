@@ -8,6 +8,7 @@
 struct fc_new_node {
     const char *const *listen, *const *announce; /* endpoints */
     uint32_t listen_count, announce_count;
+    const char *http;   /* the value of http.listen; or NULL */
     const char *region; /* or NULL */
     const char *operator_name;
     bool recovery_elsewhere; /* create no recovery key */

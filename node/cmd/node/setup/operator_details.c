@@ -8,6 +8,7 @@
 #include "node/cmd/review/quorum/application.h"
 #include "node/cmd/review/quorum/governance.h"
 #include "node/state/config/config.h"
+#include "node/state/config/config_validators.h"
 #include "node/state/config/public_address.h"
 
 static const char port[] = ":7400";
@@ -50,6 +51,28 @@ static enum fc_exit check_listen(struct fc_cli *cli, const char *text)
     return FC_EXIT_USAGE;
 }
 
+/* Turns the value of --http into one of http.listen. False if it is neither a port nor HOST:PORT.
+ */
+static bool http_address(const char *text, char out[FC_OPERATOR_ENDPOINT_BYTES])
+{
+    const char *host = strchr(text, ':') ? "" : "127.0.0.1:";
+    const int len = snprintf(out, FC_OPERATOR_ENDPOINT_BYTES, "%s%s", host, text);
+    if (len < 0 || len >= FC_OPERATOR_ENDPOINT_BYTES || strpbrk(out, " /"))
+        return false;
+    const char *digits = strrchr(out, ':') + 1;
+    return digits[0] >= '1' && digits[0] <= '9' && fc_config_form_address.fits(out);
+}
+
+static enum fc_exit check_http(struct fc_cli *cli, const char *text)
+{
+    char address[FC_OPERATOR_ENDPOINT_BYTES];
+    if (!text || http_address(text, address))
+        return FC_EXIT_OK;
+    fc_cli_warn(cli, "--http: invalid port or address \"%.80s\"; example: 8080 or 0.0.0.0:8080",
+                text);
+    return FC_EXIT_USAGE;
+}
+
 void fc_operator_ask(struct fc_ask *ask, struct fc_operator *operator, bool reachable)
 {
     static const struct fc_question name = {"--name", "Legal name of your company or authority",
@@ -66,6 +89,8 @@ void fc_operator_ask(struct fc_ask *ask, struct fc_operator *operator, bool reac
         operator->listen = NULL;
     if (ask->status == FC_EXIT_OK)
         ask->status = check_listen(ask->cli, operator->listen);
+    if (ask->status == FC_EXIT_OK)
+        ask->status = check_http(ask->cli, operator->http);
     fc_ask_text(ask, &name, &operator->name);
     fc_ask_text(ask, &country, &operator->country);
     fc_ask_text(ask, &url, &operator->url);
@@ -94,6 +119,13 @@ enum fc_exit fc_operator_make(struct fc_cli *cli, const struct fc_operator *oper
         fc_cli_warn(
             cli, "--address is ignored because the node exists: change announce in %s/fedcat.yaml",
             cli->home.path);
+    char http[FC_OPERATOR_ENDPOINT_BYTES];
+    const bool has_http = operator->http && http_address(operator->http, http);
+    if (has_http && fc_home_has(&cli->home, "fedcat.yaml") &&
+        strcmp(config->http.listen, http) != 0)
+        fc_cli_warn(
+            cli, "--http is ignored because the node exists: change http.listen in %s/fedcat.yaml",
+            cli->home.path);
     if (reached)
         listen_for(announced, listening);
     if (operator->listen)
@@ -103,6 +135,7 @@ enum fc_exit fc_operator_make(struct fc_cli *cli, const struct fc_operator *oper
         .listen_count = listen[0] != 0,
         .announce = &announce,
         .announce_count = reached,
+        .http = has_http ? http : NULL,
         .region = operator->region,
         .operator_name = config->operator_name,
         .recovery_elsewhere = operator->recovery != NULL,

@@ -8,7 +8,7 @@
 /* To use FC_OPERATOR_OPTIONS, a command's `struct input` must have this as its member `operator`.
  */
 struct fc_operator {
-    const char *name, *country, *url, *address, *listen, *region;
+    const char *name, *country, *url, *address, *listen, *http, *region;
     const char *recovery; /* key file; NULL: the one in keys/ */
     bool sealed;
 };
@@ -25,6 +25,9 @@ struct fc_operator {
          "Listen here, such as tcp://10.0.0.5:7400 (default: the address's port on all "           \
          "interfaces)",                                                                            \
          FC_TEXT(operator.listen)},                                                                \
+        {"http", 0, "[HOST:]PORT",                                                                 \
+         "Serve the page and the API here; a port alone is on 127.0.0.1 (default: 7480)",          \
+         FC_TEXT(operator.http)},                                                                  \
         {"region", 0, "TEXT", "The node's location, such as DE or eu-central",                     \
          FC_TEXT(operator.region)},                                                                \
         {"recovery", 0, "FILE", "The recovery key, if it is not in keys/",                         \

@@ -11,6 +11,7 @@
 #include "node/state/home/applications.h"
 #include "node/state/home/certificate_expiry.h"
 #include "node/state/home/cosigned.h"
+#include "node/state/pending/renewals.h"
 #include "node/state/pending/work.h"
 #include "store/util/list.h"
 
@@ -290,8 +291,7 @@ enum fc_exit fc_review_ending(struct fc_cli *cli, const struct fc_ledger *ledger
         struct fc_participant one;
         fc_ledger_participant_at(ledger, i, &one);
         struct fc_review_item item = {.id = one.id, .what = "renewal"};
-        if (one.revocation || is_there(review, &one.id, false) ||
-            !fc_expiry_soon(one.certificate->certificate.not_after_ms, now_ms))
+        if (!fc_renewal_is_due(&one, now_ms) || is_there(review, &one.id, false))
             continue;
         status = fc_admission_renewal(cli, &one, ledger, &review->terms, &item.record);
         if (status == FC_EXIT_OK)

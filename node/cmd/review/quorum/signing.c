@@ -6,6 +6,7 @@
 
 #include "node/cmd/review/quorum/governance.h"
 #include "node/control/render/record_text.h"
+#include "node/state/home/marks.h"
 #include "store/core/proof/proof.h"
 #include "store/util/append.h"
 
@@ -44,6 +45,18 @@ static enum fc_exit open_key(struct fc_cli *cli, const char *name, enum fc_key_c
     return status;
 }
 
+/* Tells the node that governors work here, even if their keys are kept elsewhere. Without the mark
+ * it only fails to remind them of renewals, so an error is ignored. */
+static void mark_governors(const struct fc_home *home, const struct fc_signing *signing)
+{
+    for (uint32_t i = 0; i < signing->count && fc_home_exists(home); i++) {
+        const struct fc_key *key = &signing->keys[i].public_key;
+        if (fc_mark_find(home, FC_MARK_GOVERNS, key->b) == FC_E_MISSING &&
+            fc_mark_set(home, FC_MARK_GOVERNS, key->b) != FC_OK)
+            return;
+    }
+}
+
 enum fc_exit fc_signing_open(struct fc_cli *cli, const char *const *names, uint32_t count,
                              enum fc_key_choice choice, struct fc_signing *out)
 {
@@ -61,6 +74,8 @@ enum fc_exit fc_signing_open(struct fc_cli *cli, const char *const *names, uint3
     }
     if (status != FC_EXIT_OK)
         fc_signing_close(out);
+    else
+        mark_governors(&cli->home, out);
     return status;
 }
 

@@ -8,12 +8,12 @@
 #include "node/state/home/key_problems.h"
 
 struct survey {
-    struct fc_call *call;
+    const struct fc_group_context *context;
     struct fc_roster roster;
     struct fc_buf providers; /* of struct fc_hash */
     struct fc_key_set feed_keys;
-    struct fc_buf items;
-    uint32_t count;
+    fc_unattended_visitor *visit;
+    void *ctx;
 };
 
 static enum fc_err add_provider(void *ctx, const struct fc_hash *participant,
@@ -46,48 +46,67 @@ static enum fc_err examine(struct survey *survey, const struct fc_hash *particip
     struct fc_participant member;
     struct fc_group_owner owner;
     uint64_t stale_count = 0;
-    if (fc_ledger_participant(fc_replica_ledger(survey->call->replica), participant, &member) !=
+    if (fc_ledger_participant(fc_replica_ledger(survey->context->replica), participant, &member) !=
         FC_OK) {
         return FC_OK;
     }
     const struct fc_certificate *certificate = &member.certificate->certificate;
     const struct fc_keyfile *key = fc_key_set_find(&survey->feed_keys, &certificate->feed_key);
     bool is_sealed = key && key->sealed, signs = key && !is_sealed;
-    enum fc_err err = fc_group_owner_open(FC_CALL_GROUP_CONTEXT(survey->call), participant, &owner);
+    enum fc_err err = fc_group_owner_open(survey->context, participant, &owner);
     bool opens = owner.has_key && owner.locked != FC_E_DENIED;
     if (err == FC_OK && (signs ? !opens : is_sealed || opens)) {
         err = count_stale(survey, &owner, &stale_count);
-        fc_pack_array(&survey->items, 4);
-        fc_message_put_hash(&survey->items, participant);
-        fc_pack_str(&survey->items, certificate->name);
-        fc_pack_uint(&survey->items, !opens      ? FC_UNATTENDED_NO_READING_KEY
-                                     : is_sealed ? FC_UNATTENDED_FEED_KEY_SEALED
-                                                 : FC_UNATTENDED_FEED_KEY_ELSEWHERE);
-        fc_pack_uint(&survey->items, stale_count);
-        survey->count++;
+        struct fc_unattended_groups groups = {participant, certificate->name,
+                                              FC_UNATTENDED_NO_READING_KEY, stale_count};
+        if (opens)
+            groups.reason =
+                is_sealed ? FC_UNATTENDED_FEED_KEY_SEALED : FC_UNATTENDED_FEED_KEY_ELSEWHERE;
+        survey->visit(survey->ctx, &groups);
     }
     fc_group_owner_finish(&owner);
     return err;
 }
 
-enum fc_err fc_service_stale_groups(struct fc_call *call)
+enum fc_err fc_unattended_groups_each(const struct fc_group_context *context,
+                                      fc_unattended_visitor *visit, void *ctx)
 {
     struct survey survey = {
-        .call = call,
-        .roster = {.replica = call->replica, .home = call->service->home, .now_ms = call->now_ms}};
-    enum fc_err err = fc_call_ready(call);
-    if (err == FC_OK && call->service->home)
-        err = fc_group_indexes(call->replica, add_provider, &survey.providers);
+        .context = context,
+        .roster = {.replica = context->replica, .home = context->home, .now_ms = context->now_ms},
+        .visit = visit,
+        .ctx = ctx};
+    enum fc_err err = fc_group_indexes(context->replica, add_provider, &survey.providers);
     if (err == FC_OK && survey.providers.len > 0)
-        err = fc_key_set_load(call->service->home, FC_KEY_FEED, &survey.feed_keys);
+        err = fc_key_set_load(context->home, FC_KEY_FEED, &survey.feed_keys);
     for (size_t at = 0; at < survey.providers.len && err == FC_OK; at += sizeof(struct fc_hash))
         err = examine(&survey, (const void *)(survey.providers.data + at));
-    fc_pack_array(&call->body, survey.count);
-    fc_buf_append(&call->body, survey.items.data, survey.items.len);
-    err = err == FC_OK ? fc_buf_check(&survey.items) : err;
     fc_buf_finish(&survey.providers);
     free(survey.feed_keys.list);
-    fc_buf_finish(&survey.items);
     fc_roster_finish(&survey.roster);
+    return err;
+}
+
+static void pack_groups(void *ctx, const struct fc_unattended_groups *groups)
+{
+    struct fc_page *list = ctx;
+    fc_pack_array(&list->items, 4);
+    fc_message_put_hash(&list->items, groups->provider);
+    fc_pack_str(&list->items, groups->name);
+    fc_pack_uint(&list->items, groups->reason);
+    fc_pack_uint(&list->items, groups->stale_count);
+    list->count++;
+}
+
+enum fc_err fc_service_stale_groups(struct fc_call *call)
+{
+    struct fc_page list = {0};
+    enum fc_err err = fc_call_ready(call);
+    if (err == FC_OK && call->service->home)
+        err = fc_unattended_groups_each(FC_CALL_GROUP_CONTEXT(call), pack_groups, &list);
+    fc_pack_array(&call->body, list.count);
+    fc_buf_append(&call->body, list.items.data, list.items.len);
+    err = err == FC_OK ? fc_buf_check(&list.items) : err;
+    fc_buf_finish(&list.items);
     return err;
 }

@@ -3,11 +3,24 @@
 #ifndef FC_NODE_CONTROL_RPC_GROUPS_STALE_GROUPS_H
 #define FC_NODE_CONTROL_RPC_GROUPS_STALE_GROUPS_H
 
+#include "node/control/restricted/context.h"
+
 /* The numbers are part of the response. */
 enum fc_unattended_reason {
     FC_UNATTENDED_FEED_KEY_ELSEWHERE = 0,
     FC_UNATTENDED_FEED_KEY_SEALED = 1,
     FC_UNATTENDED_NO_READING_KEY = 2,
 };
+
+struct fc_unattended_groups {
+    const struct fc_hash *provider;
+    struct fc_span name; /* the provider's */
+    enum fc_unattended_reason reason;
+    uint64_t stale_count;
+};
+/* Calls `visit` for each such provider. Errors of the store, FC_E_NOMEM. */
+typedef void fc_unattended_visitor(void *ctx, const struct fc_unattended_groups *groups);
+FC_MUST_USE enum fc_err fc_unattended_groups_each(const struct fc_group_context *context,
+                                                  fc_unattended_visitor *visit, void *ctx);
 
 #endif

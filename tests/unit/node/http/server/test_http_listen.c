@@ -16,6 +16,7 @@
 #include "node/http/server/listen.h"
 #include "store/util/os/file.h"
 #include "tests/support/tempdir.h"
+#include "node/http/server/tls_files.h"
 
 static enum fc_err listen_on(const char *address, bool given, int *fd, struct fc_error *fault)
 {
@@ -23,7 +24,8 @@ static enum fc_err listen_on(const char *address, bool given, int *fd, struct fc
     struct fc_config_http config = {.listen = text, .listen_given = given};
     assert_non_null(text);
     fc_error_clear(fault);
-    enum fc_err err = fc_http_listen(&config, fd, fault);
+    bool moved;
+    enum fc_err err = fc_http_listen(&config, fd, &moved, fault);
     free(text);
     return err;
 }
@@ -114,22 +116,25 @@ static void a_crowd_may_knock_at_once(void **state)
 static void files_of_tls_are_bounded(void **state)
 {
     enum { BYTES_MAX = 1024 * 1024 };
-    char *directory = tempdir_create(), *text = malloc(BYTES_MAX + 1), *read = NULL;
+    char *directory = tempdir_create(), *text = malloc(BYTES_MAX + 1);
     char path[512];
     struct fc_error fault;
     (void)state;
     assert_non_null(text);
     memset(text, 'p', BYTES_MAX + 1);
     snprintf(path, sizeof path, "%s/key.pem", directory);
-    assert_int_equal(fc_http_pem_read(path, &read, &fault), FC_E_MISSING);
+    const struct fc_config_http config = {.tls_certificate = path, .tls_key = path};
+    struct fc_tls_files files;
+    assert_int_equal(fc_tls_files_read(&config, &files, &fault), FC_E_MISSING);
     assert_non_null(strstr(fault.text, path));
     for (size_t extra = 0; extra < 2; extra++) {
         assert_int_equal(fc_file_write(path, fc_span(text, BYTES_MAX + extra), 0600, false), FC_OK);
-        assert_int_equal(fc_http_pem_read(path, &read, &fault), extra ? FC_E_BOUND : FC_OK);
+        assert_int_equal(fc_tls_files_read(&config, &files, &fault), extra ? FC_E_BOUND : FC_OK);
         if (!extra) {
-            assert_int_equal(strlen(read), BYTES_MAX);
-            free(read);
+            assert_int_equal(strlen(files.key), BYTES_MAX);
+            assert_int_equal(fc_tls_files_check(&files, &config, &fault), FC_E_ARG);
         }
+        fc_tls_files_finish(&files);
     }
     free(text);
     tempdir_destroy(directory);

@@ -1,0 +1,75 @@
+#include "node/cmd/node/status_conditions.h"
+
+#include <inttypes.h>
+
+#include "node/os/clock.h"
+#include "node/os/terminal.h"
+#include "node/state/conditions/conditions.h"
+#include "node/state/conditions/last_backup.h"
+#include "node/state/home/state_file.h"
+
+enum { INDENT = 14 };
+
+static struct fc_span fetch_list(struct fc_client *client)
+{
+    struct fc_unpack in;
+    if (fc_client_call(client, FC_VERB_CONDITIONS, NULL, &in) != FC_OK)
+        return (struct fc_span){0};
+    fc_unpack_array(&in, 1, 1);
+    return fc_unpack_bin(&in, FC_RESPONSE_BYTES_MAX);
+}
+
+void fc_status_conditions_json(const struct fc_cli *cli, struct fc_client *client,
+                               struct fc_json *json)
+{
+    fc_json_time(json, "last_backup", fc_last_backup_ms(&cli->home));
+    const struct fc_span list = fetch_list(client);
+    if (list.len > 0)
+        fc_json_made(json, "conditions", list);
+    else
+        fc_json_null(json, "conditions");
+}
+
+static void print_details(const struct fc_json_value *condition)
+{
+    const struct fc_json_value *details = fc_json_get(condition, "details");
+    const uint64_t count = fc_state_file_number(condition, "count");
+    for (size_t i = 0; i < fc_json_count(details); i++) {
+        const char *detail = fc_json_as_text(fc_json_at(details, i));
+        printf("%*s", INDENT, "");
+        fc_terminal_put_unwrapped(stdout, fc_span_str(detail ? detail : ""));
+        (void)putchar('\n');
+    }
+    if (count > fc_json_count(details))
+        printf("%*sand %" PRIu64 " more\n", INDENT, "", count - fc_json_count(details));
+}
+
+static void print_condition(const struct fc_cli *cli, const struct fc_json_value *condition)
+{
+    const struct fc_condition_info *info = fc_condition_named(fc_json_get_text(condition, "name"));
+    if (!info)
+        return;
+    const bool is_critical = info->severity == FC_SEVERITY_CRITICAL;
+    printf("to do       %s[%s]%s %s\n", is_critical ? fc_cli_red(cli) : "",
+           fc_severity_name(info->severity), is_critical ? fc_cli_plain(cli) : "", info->sentence);
+    if (!info->has_status_lines)
+        print_details(condition);
+    printf("%*s%s (runbook %s)\n", INDENT, "", info->remedy, info->runbook);
+}
+
+void fc_status_conditions_print(const struct fc_cli *cli, struct fc_client *client)
+{
+    const uint64_t backup_ms = fc_last_backup_ms(&cli->home), now_ms = fc_clock_wall_ms();
+    char age[FC_CLOCK_TEXT_BYTES];
+    if (backup_ms > 0)
+        printf("backup      %s ago\n",
+               fc_clock_age(now_ms > backup_ms ? now_ms - backup_ms : 0, age));
+    struct fc_json_value *list = NULL;
+    if (fc_json_parse(fetch_list(client), &list, NULL) != FC_OK)
+        return;
+    for (size_t i = 0; i < fc_json_count(list); i++)
+        print_condition(cli, fc_json_at(list, i));
+    if (fc_json_count(list) == 0)
+        puts("to do       nothing");
+    fc_json_free(list);
+}

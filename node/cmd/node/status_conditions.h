@@ -1,0 +1,13 @@
+/* The last backup, and the list of what needs attention, in `status`. */
+#ifndef FC_NODE_CMD_NODE_STATUS_CONDITIONS_H
+#define FC_NODE_CMD_NODE_STATUS_CONDITIONS_H
+
+#include "node/control/cli/client.h"
+
+void fc_status_conditions_print(const struct fc_cli *cli, struct fc_client *client);
+/* Adds the members "last_backup" and "conditions" to an open object. The latter is null if the
+ * running node is of an earlier release. */
+void fc_status_conditions_json(const struct fc_cli *cli, struct fc_client *client,
+                               struct fc_json *json);
+
+#endif

@@ -1,0 +1,29 @@
+/* The checks that collect.c runs. Each adds what it finds to `out`. */
+#ifndef FC_NODE_CONTROL_CONDITIONS_INTERNAL_H
+#define FC_NODE_CONTROL_CONDITIONS_INTERNAL_H
+
+#include "node/control/conditions/collect.h"
+#include "node/state/config/config.h"
+
+struct fc_condition_check {
+    const struct fc_home *home;
+    struct fc_replica *replica;
+    const struct fc_message_status *status;
+    const struct fc_config *config; /* as it is in the file, or the defaults if that is invalid */
+    uint64_t now_ms;
+    struct fc_conditions *out;
+};
+
+/* node_checks.c */
+FC_MUST_USE enum fc_err fc_conditions_check_network(const struct fc_condition_check *check);
+FC_MUST_USE enum fc_err fc_conditions_check_storage(const struct fc_condition_check *check);
+/* governance_checks.c */
+FC_MUST_USE enum fc_err fc_conditions_check_membership(const struct fc_condition_check *check);
+FC_MUST_USE enum fc_err fc_conditions_check_findings(const struct fc_condition_check *check);
+FC_MUST_USE enum fc_err fc_conditions_check_decisions(const struct fc_condition_check *check);
+/* publishing_checks.c */
+FC_MUST_USE enum fc_err fc_conditions_check_keys(const struct fc_condition_check *check);
+FC_MUST_USE enum fc_err fc_conditions_check_groups(const struct fc_condition_check *check);
+FC_MUST_USE enum fc_err fc_conditions_check_sources(const struct fc_condition_check *check);
+
+#endif

@@ -1,0 +1,98 @@
+/* Conditions of the node itself: its peers, its clock and its disk. */
+#include <inttypes.h>
+#include <stdlib.h>
+
+#include "node/control/conditions/internal.h"
+#include "node/control/render/show.h"
+#include "node/os/clock.h"
+#include "node/state/conditions/last_backup.h"
+#include "node/state/erasure/erasure.h"
+#include "node/state/home/restored.h"
+#include "node/state/sparql/status.h"
+#include "store/util/os/file.h"
+
+enum { BEHIND_AFTER_MS = 3600 * 1000 };
+
+static void check_peers(const struct fc_condition_check *check)
+{
+    const struct fc_message_status *status = check->status;
+    const struct fc_core_status *core = &status->core;
+    const uint64_t synced_ms = core->synced_ms ? core->synced_ms : status->started_ms;
+    if (core->open == 0 && status->health.expects_peers)
+        fc_conditions_count(check->out, FC_CONDITION_NO_PEERS, 1);
+    if (core->open > 0 && core->in_sync_with == 0 && check->now_ms > synced_ms + BEHIND_AFTER_MS)
+        fc_conditions_count(check->out, FC_CONDITION_BEHIND, 1);
+    if (!fc_show_ready(status) && !status->health.restored)
+        fc_conditions_add(check->out, FC_CONDITION_NOT_READY, "%s", fc_show_unready(status));
+}
+
+enum fc_err fc_conditions_check_network(const struct fc_condition_check *check)
+{
+    const struct fc_message_status *status = check->status;
+    struct fc_conditions *out = check->out;
+    if (status->health.left || status->health.membership == FC_MEMBERSHIP_REVOKED ||
+        fc_show_refused(status))
+        fc_conditions_count(out, FC_CONDITION_NOT_A_MEMBER, 1);
+    else if (status->running)
+        check_peers(check);
+    if (status->unanswered > 0)
+        fc_conditions_add(out, FC_CONDITION_NO_NAME_SERVER, "%.*s",
+                          (int)status->unanswered_host.len,
+                          (const char *)status->unanswered_host.data);
+    fc_conditions_count(out, FC_CONDITION_CLOCK_DOUBTFUL, status->clock.view != FC_CLOCK_GOOD);
+    fc_conditions_count(out, FC_CONDITION_FEED_HELD_BACK, status->held_back.feeds);
+    fc_conditions_count(out, FC_CONDITION_DOCUMENTS_MISSING, status->missing);
+    fc_conditions_count(out, FC_CONDITION_CHECKPOINTS_DIFFER, status->witness_count);
+    fc_conditions_count(out, FC_CONDITION_MIRROR_FAILING, fc_sparql_status_is_failing(check->home));
+    return FC_OK;
+}
+
+static void check_backup(const struct fc_condition_check *check)
+{
+    const uint64_t within_ms = check->config->backup_within_seconds * 1000ULL;
+    const uint64_t last_ms = fc_last_backup_ms(check->home);
+    char age[FC_CLOCK_TEXT_BYTES];
+    if (within_ms == 0)
+        return;
+    if (last_ms == 0)
+        fc_conditions_add(check->out, FC_CONDITION_BACKUP_OLD, "no backup is recorded");
+    else if (check->now_ms > last_ms + within_ms)
+        fc_conditions_add(check->out, FC_CONDITION_BACKUP_OLD, "the last one is %s old",
+                          fc_clock_age(check->now_ms - last_ms, age));
+}
+
+static enum fc_err check_erasure(const struct fc_condition_check *check)
+{
+    struct fc_erasure erasure;
+    fc_erasure_read(check->home, &erasure);
+    if (fc_erasure_is_overdue(&erasure, check->config->erase_within_seconds * 1000ULL,
+                              check->now_ms))
+        fc_conditions_add(check->out, FC_CONDITION_ERASURE_OVERDUE, "%s",
+                          erasure.problem[0] ? erasure.problem : "no erasure has run");
+    char *store = fc_home_path(check->home, "store");
+    if (!store)
+        return FC_E_NOMEM;
+    const uint64_t free_bytes = fc_file_free_bytes(store), used_bytes = check->status->used_bytes;
+    free(store);
+    if (free_bytes < used_bytes)
+        fc_conditions_add(check->out, FC_CONDITION_NO_ROOM_FOR_ERASURE,
+                          "the database takes %.1f MB, and %.1f MB are free",
+                          (double)used_bytes / 1e6, (double)free_bytes / 1e6);
+    return FC_OK;
+}
+
+enum fc_err fc_conditions_check_storage(const struct fc_condition_check *check)
+{
+    const struct fc_message_status *status = check->status;
+    if (status->store_fault.len > 0)
+        fc_conditions_add(check->out, FC_CONDITION_STORE_FAILING, "%.*s",
+                          (int)status->store_fault.len, (const char *)status->store_fault.data);
+    if (fc_restoring_keys(check->home))
+        fc_conditions_add(check->out, FC_CONDITION_RESTORE_INCOMPLETE,
+                          "it has not replaced the keys: stop the node and repeat fedcat restore");
+    else if (status->health.restored)
+        fc_conditions_add(check->out, FC_CONDITION_RESTORE_INCOMPLETE,
+                          "the node has not caught up");
+    check_backup(check);
+    return check_erasure(check);
+}

@@ -1,0 +1,91 @@
+/* Conditions of the participants on this node: their keys, groups and sources. */
+#include <inttypes.h>
+#include <stdlib.h>
+
+#include "node/control/conditions/internal.h"
+#include "node/control/rpc/groups/stale_groups.h"
+#include "node/control/rpc/key_gaps.h"
+#include "node/state/home/key_problems.h"
+#include "node/state/sources/source.h"
+
+/* A passphrase is the operator's choice. */
+static void add_key_problem(void *ctx, const struct fc_key_problem *problem)
+{
+    if (problem->reason != FC_KEY_REASON_SEALED)
+        fc_conditions_add(ctx, FC_CONDITION_KEY_CANNOT_SIGN, "keys/feed-%s.key: %s",
+                          problem->key_name, fc_key_reason_text(problem->reason));
+}
+
+static void add_key_gap(void *ctx, enum fc_key_gap gap, const uint8_t id[32], struct fc_span name)
+{
+    static const struct {
+        enum fc_condition condition;
+        const char *what;
+    } gaps[] = {
+        [FC_GAP_READING_KEY_MISSING] = {FC_CONDITION_READING_KEY_MISSING, "the reading key"},
+        [FC_GAP_READING_KEY_WITHDRAWN] = {FC_CONDITION_READING_KEY_MISSING,
+                                          "the withdrawn reading key"},
+        [FC_GAP_GROUPS_UNCONFIRMED] = {FC_CONDITION_GROUPS_UNCONFIRMED, "the groups"},
+        [FC_GAP_READING_KEY_UNSAVED] = {FC_CONDITION_KEYS_NOT_EXPORTED, "the reading key"},
+        [FC_GAP_RECOVERY_KEY_UNSAVED] = {FC_CONDITION_KEYS_NOT_EXPORTED, "the recovery key"},
+        [FC_GAP_GOVERNOR_KEY_UNSAVED] = {FC_CONDITION_KEYS_NOT_EXPORTED, "the governor key"},
+    };
+    (void)id;
+    fc_conditions_add(ctx, gaps[gap].condition, "%s of %.*s", gaps[gap].what, (int)name.len,
+                      (const char *)name.data);
+}
+
+enum fc_err fc_conditions_check_keys(const struct fc_condition_check *check)
+{
+    const enum fc_err err =
+        fc_key_problems_each(check->home, check->replica, add_key_problem, check->out);
+    return err == FC_OK ? fc_key_gaps_each(check->home, check->replica, add_key_gap, check->out)
+                        : err;
+}
+
+static void add_unattended(void *ctx, const struct fc_unattended_groups *groups)
+{
+    if (groups->stale_count > 0)
+        fc_conditions_add(ctx, FC_CONDITION_GROUPS_OUT_OF_DATE, "the groups of %.*s",
+                          (int)groups->name.len, (const char *)groups->name.data);
+}
+
+enum fc_err fc_conditions_check_groups(const struct fc_condition_check *check)
+{
+    struct fc_error unused = {0};
+    const struct fc_group_context context = {check->replica, check->home, NULL,
+                                             check->now_ms,  unused.text, sizeof unused.text};
+    return fc_unattended_groups_each(&context, add_unattended, check->out);
+}
+
+static void check_source(const struct fc_source *source, struct fc_conditions *out)
+{
+    char text[FC_SOURCE_PAUSE_TEXT_BYTES];
+    if (source->paused)
+        fc_conditions_add(out, FC_CONDITION_SOURCE_PAUSED, "%s is paused", source->name);
+    else if (source->failures > 0)
+        fc_conditions_add(out, FC_CONDITION_SOURCE_FAILING, "%s: %s", source->name, source->text);
+    if (fc_source_pause_text(source, text))
+        fc_conditions_add(out, FC_CONDITION_SOURCE_NEEDS_DECISION, "%s was paused by a restore",
+                          source->name);
+    else if (fc_source_warning(source, text))
+        fc_conditions_add(out, FC_CONDITION_SOURCE_NEEDS_DECISION,
+                          "%s publishes all that its credential can see", source->name);
+    else if (source->counts.kept > 0 && !source->paused)
+        fc_conditions_add(out, FC_CONDITION_SOURCE_NEEDS_DECISION,
+                          "%s has lost %" PRIu64 " entries, too many to delete unasked",
+                          source->name, source->counts.kept);
+}
+
+/* A source that a provider added in the browser is that provider's concern. */
+enum fc_err fc_conditions_check_sources(const struct fc_condition_check *check)
+{
+    struct fc_source *sources = NULL;
+    size_t count = 0;
+    const enum fc_err err = fc_source_list(check->home, &sources, &count);
+    for (size_t i = 0; i < count && err == FC_OK; i++)
+        if (!sources[i].provider_added)
+            check_source(&sources[i], check->out);
+    free(sources);
+    return err;
+}

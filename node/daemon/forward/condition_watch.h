@@ -1,0 +1,23 @@
+/* Looks at the node's conditions every few seconds on a background thread, and announces in the log
+ * and to the webhook when one has lasted long enough, and when it is over. */
+#ifndef FC_NODE_DAEMON_FORWARD_CONDITION_WATCH_H
+#define FC_NODE_DAEMON_FORWARD_CONDITION_WATCH_H
+
+#include "node/control/rpc/status_snapshot.h"
+#include "node/state/config/log.h"
+#include "store/core/replica/reader.h"
+
+struct fc_condition_watch;
+/* The arguments must outlive it. FC_E_NOMEM, FC_E_IO. */
+FC_MUST_USE enum fc_err fc_condition_watch_create(const struct fc_home *home,
+                                                  const struct fc_log *log,
+                                                  struct fc_readers *readers,
+                                                  struct fc_snapshots *snapshots,
+                                                  struct fc_condition_watch **out);
+void fc_condition_watch_destroy(struct fc_condition_watch *watch); /* accepts NULL */
+
+bool fc_condition_watch_is_due(const struct fc_condition_watch *watch, uint64_t now_us);
+/* Starts a look, which needs a fresh snapshot. Only when one is due. */
+void fc_condition_watch_start(struct fc_condition_watch *watch, const struct fc_config *config);
+
+#endif

@@ -1,0 +1,96 @@
+#include "node/daemon/loop/setting_problems.h"
+
+#include <dirent.h>
+#include <errno.h>
+#include <libgen.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/un.h>
+#include <unistd.h>
+
+#include "node/daemon/sparql/mirror.h"
+#include "node/os/fetch.h"
+#include "node/os/outbound_proxy.h"
+
+/* Each describes a problem in `fault`, and otherwise leaves it alone. */
+typedef void check_function(const struct fc_home *home, const struct fc_config *config,
+                            struct fc_error *fault);
+
+static void check_contexts(const struct fc_home *home, const struct fc_config *config,
+                           struct fc_error *fault)
+{
+    (void)home;
+    if (!config->contexts[0])
+        return;
+    DIR *folder = opendir(config->contexts);
+    if (folder)
+        closedir(folder);
+    else
+        fc_error_set(fault, FC_E_IO, "contexts: %s: %s; name a folder, or remove the setting",
+                     config->contexts, strerror(errno));
+}
+
+/* The value may contain a password, so it is not quoted. */
+static void check_proxy(const struct fc_home *home, const struct fc_config *config,
+                        struct fc_error *fault)
+{
+    (void)home;
+    const char *proxy = config->outbound_proxy;
+    if (proxy && proxy[0] && !fc_fetch_proxy_is_valid(proxy))
+        fc_error_set(fault, FC_E_ARG,
+                     "outbound_proxy is not a proxy's URL, such as http://proxy.example:3128");
+}
+
+static void check_proxy_exceptions(const struct fc_home *home, const struct fc_config *config,
+                                   struct fc_error *fault)
+{
+    (void)home;
+    char item[FC_OUTBOUND_ITEM_BYTES];
+    if (config->no_proxy && fc_outbound_proxy_find_bad_exception(config->no_proxy, item))
+        fc_error_set(fault, FC_E_ARG,
+                     "no_proxy: \"%.80s\" is not a domain, an IP address or a network; separate "
+                     "them with commas, as in example.org,10.0.0.0/8",
+                     item);
+}
+
+static void check_sparql(const struct fc_home *home, const struct fc_config *config,
+                         struct fc_error *fault)
+{
+    if (fc_sparql_check_credentials(&config->sparql, home, fault) != FC_OK)
+        fc_error_set(fault, FC_E_IO, "sparql.%s: %s",
+                     config->sparql.token_file ? "token_file" : "password_file", fault->text);
+}
+
+static void check_notify_socket(const struct fc_home *home, const struct fc_config *config,
+                                struct fc_error *fault)
+{
+    static const char scheme[] = "ipc://";
+    const char *listen = config->notify.listen;
+    if (!listen || strncmp(listen, scheme, strlen(scheme)) != 0)
+        return;
+    const size_t longest = sizeof((struct sockaddr_un){0}).sun_path - 1;
+    char *path = fc_home_resolve(home, listen + strlen(scheme));
+    if (path && strlen(path) > longest) {
+        fc_error_set(fault, FC_E_ARG, "notify.listen: a socket's path may have at most %zu bytes",
+                     longest);
+    } else if (path) {
+        const char *folder = dirname(path);
+        if (access(folder, W_OK | X_OK) != 0)
+            fc_error_set(fault, FC_E_IO, "notify.listen: cannot create a socket in %s: %s", folder,
+                         strerror(errno));
+    }
+    free(path);
+}
+
+void fc_setting_problems_each(const struct fc_home *home, const struct fc_config *config,
+                              void (*report)(void *ctx, const char *text), void *ctx)
+{
+    static check_function *const checks[] = {check_contexts, check_proxy, check_proxy_exceptions,
+                                             check_sparql, check_notify_socket};
+    for (size_t i = 0; i < sizeof checks / sizeof checks[0]; i++) {
+        struct fc_error fault = {0};
+        checks[i](home, config, &fault);
+        if (fault.text[0])
+            report(ctx, fault.text);
+    }
+}

@@ -1,0 +1,23 @@
+/* The server's TLS certificate and key, as read from their PEM files. */
+#ifndef FC_NODE_HTTP_SERVER_TLS_FILES_H
+#define FC_NODE_HTTP_SERVER_TLS_FILES_H
+
+#include "node/state/config/config.h"
+
+struct fc_tls_files {        /* all zero: no TLS */
+    char *certificate, *key; /* the files' texts */
+    struct fc_hash hash;     /* of both, to notice a change */
+};
+/* Finish `out` also after a failure. Errors of reading files, described in `fault`. */
+FC_MUST_USE enum fc_err fc_tls_files_read(const struct fc_config_http *config,
+                                          struct fc_tls_files *out, struct fc_error *fault);
+void fc_tls_files_finish(struct fc_tls_files *files); /* wipes the key */
+
+/* FC_E_ARG unless they are a certificate and its private key, without a passphrase. */
+FC_MUST_USE enum fc_err fc_tls_files_check(const struct fc_tls_files *files,
+                                           const struct fc_config_http *config,
+                                           struct fc_error *fault);
+/* When the first certificate expires, in Unix milliseconds; 0 if there is none. */
+uint64_t fc_tls_files_expiry_ms(const struct fc_tls_files *files);
+
+#endif

@@ -1,0 +1,25 @@
+/* The board: conditions that only the running node knows of, such as a reload that failed. The part
+ * of the node that meets one posts it, and withdraws it when it is over. All functions are
+ * thread-safe, and do nothing if the board is NULL. */
+#ifndef FC_NODE_STATE_CONDITIONS_BOARD_H
+#define FC_NODE_STATE_CONDITIONS_BOARD_H
+
+#include "node/state/conditions/conditions.h"
+
+struct fc_board;
+struct fc_board *fc_board_create(void); /* NULL if out of memory */
+void fc_board_destroy(struct fc_board *board);
+
+/* Posts a case of the condition. It replaces an earlier one with the same `subject`, which is not
+ * shown. Both texts are copied. */
+void fc_board_post(struct fc_board *board, enum fc_condition condition, const char *subject,
+                   const char *detail);
+/* The same for an event that has no end: the case is withdrawn after an hour. */
+void fc_board_post_event(struct fc_board *board, enum fc_condition condition, const char *subject,
+                         const char *detail);
+/* Withdraws that subject's case, or all cases of the condition if `subject` is NULL. */
+void fc_board_withdraw(struct fc_board *board, enum fc_condition condition, const char *subject);
+/* Adds what is posted to the list. */
+void fc_board_read(struct fc_board *board, struct fc_conditions *conditions);
+
+#endif

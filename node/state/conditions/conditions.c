@@ -1,0 +1,124 @@
+#include "node/state/conditions/conditions.h"
+
+#include <ctype.h>
+#include <stdarg.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "node/os/metrics.h"
+
+enum { DETAILS_HERE, DETAILS_ABOVE, RUNBOOK_BYTES = 128 };
+
+static const struct fc_condition_info table[FC_CONDITION_COUNT] = {
+#define FC_CONDITION_ROW(id, name, severity, seconds, details, runbook, sentence, remedy)          \
+    {name, runbook, sentence, remedy, FC_SEVERITY_##severity, seconds, details},
+    FC_CONDITION_TABLE(FC_CONDITION_ROW)
+#undef FC_CONDITION_ROW
+};
+
+const char *fc_severity_name(enum fc_severity severity)
+{
+    static const char *const names[] = {"critical", "warning", "info"};
+    return names[severity];
+}
+
+const struct fc_condition_info *fc_condition_info(enum fc_condition condition)
+{
+    return &table[condition];
+}
+
+const struct fc_condition_info *fc_condition_named(const char *name)
+{
+    for (size_t i = 0; name && i < FC_CONDITION_COUNT; i++)
+        if (strcmp(table[i].name, name) == 0)
+            return &table[i];
+    return NULL;
+}
+
+void fc_conditions_finish(struct fc_conditions *conditions)
+{
+    for (size_t i = 0; i < FC_CONDITION_COUNT; i++)
+        fc_buf_finish(&conditions->of[i].details);
+    *conditions = (struct fc_conditions){0};
+}
+
+/* The length of a text that was cut at `len` bytes, without a last character that is incomplete. */
+static size_t without_partial_character(const char *text, size_t len)
+{
+    while (len > 0 && ((unsigned char)text[len - 1] & 0xc0) == 0x80)
+        len--;
+    return len > 0 && (unsigned char)text[len - 1] >= 0xc0 ? len - 1 : len;
+}
+
+void fc_conditions_add(struct fc_conditions *conditions, enum fc_condition condition,
+                       const char *format, ...)
+{
+    struct fc_condition_cases *cases = &conditions->of[condition];
+    cases->count++;
+    if (cases->detail_count == FC_CONDITION_DETAILS_MAX)
+        return;
+    char text[FC_CONDITION_DETAIL_BYTES] = "";
+    va_list arguments;
+    va_start(arguments, format);
+    const int wanted = vsnprintf(text, sizeof text, format, arguments);
+    va_end(arguments);
+    if (wanted >= (int)sizeof text)
+        text[without_partial_character(text, sizeof text - 1)] = '\0';
+    fc_buf_append(&cases->details, text, strlen(text) + 1);
+    cases->detail_count += !cases->details.failed;
+}
+
+void fc_conditions_count(struct fc_conditions *conditions, enum fc_condition condition,
+                         uint64_t count)
+{
+    conditions->of[condition].count += count;
+}
+
+/* The runbook's place in the manual. */
+static void runbook_json(struct fc_json *json, const char *heading)
+{
+    char link[RUNBOOK_BYTES];
+    (void)snprintf(link, sizeof link, FC_RUNBOOK_PAGE "#%s", heading);
+    for (char *at = link; *at; at++)
+        *at = (char)tolower((unsigned char)*at);
+    fc_json_text(json, "runbook", link);
+}
+
+void fc_condition_json(struct fc_json *json, const struct fc_conditions *conditions,
+                       enum fc_condition condition)
+{
+    const struct fc_condition_info *info = &table[condition];
+    const struct fc_condition_cases *cases = &conditions->of[condition];
+    fc_json_object(json, NULL);
+    fc_json_text(json, "name", info->name);
+    fc_json_text(json, "severity", fc_severity_name(info->severity));
+    fc_json_text(json, "text", info->sentence);
+    fc_json_text(json, "remedy", info->remedy);
+    runbook_json(json, info->runbook);
+    fc_json_uint(json, "count", cases->count);
+    fc_json_array(json, "details");
+    const char *detail = (const char *)cases->details.data;
+    for (uint32_t i = 0; i < cases->detail_count; i++, detail += strlen(detail) + 1)
+        fc_json_text(json, NULL, detail);
+    fc_json_end(json);
+    fc_json_end(json);
+}
+
+void fc_conditions_json(struct fc_json *json, const char *key,
+                        const struct fc_conditions *conditions)
+{
+    fc_json_array(json, key);
+    for (enum fc_condition i = 0; i < FC_CONDITION_COUNT; i++)
+        if (conditions->of[i].count > 0)
+            fc_condition_json(json, conditions, i);
+    fc_json_end(json);
+}
+
+void fc_conditions_metrics(const struct fc_conditions *conditions, struct fc_buf *out)
+{
+    fc_metric_family(out, "fedcat_condition", "gauge",
+                     "Cases of each condition that needs the operator; 0 if it does not hold.");
+    for (size_t i = 0; i < FC_CONDITION_COUNT; i++)
+        fc_buf_format(out, "fedcat_condition{name=\"%s\",severity=\"%s\"} %" PRIu64 "\n",
+                      table[i].name, fc_severity_name(table[i].severity), conditions->of[i].count);
+}

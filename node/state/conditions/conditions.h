@@ -1,0 +1,57 @@
+/* Conditions: what an operator must act on. `status`, /v1/status, the operator's page, the metrics,
+ * the log and the webhook all report one list of them, which node/control/conditions collects. */
+#ifndef FC_NODE_STATE_CONDITIONS_CONDITIONS_H
+#define FC_NODE_STATE_CONDITIONS_CONDITIONS_H
+
+#include "node/state/conditions/table.h"
+#include "store/util/json/json.h"
+
+enum fc_condition {
+#define FC_CONDITION_ENUM(id, ...) FC_CONDITION_##id,
+    FC_CONDITION_TABLE(FC_CONDITION_ENUM)
+#undef FC_CONDITION_ENUM
+        FC_CONDITION_COUNT
+};
+
+enum fc_severity { FC_SEVERITY_CRITICAL, FC_SEVERITY_WARNING, FC_SEVERITY_INFO };
+const char *fc_severity_name(enum fc_severity severity);
+
+struct fc_condition_info { /* a row of table.h */
+    const char *name, *runbook, *sentence, *remedy;
+    enum fc_severity severity;
+    uint32_t announce_after_seconds;
+    bool has_status_lines;
+};
+const struct fc_condition_info *fc_condition_info(enum fc_condition condition);
+/* NULL if this release has no condition of that name. */
+const struct fc_condition_info *fc_condition_named(const char *name);
+#define FC_RUNBOOK_PAGE "operate/troubleshooting.md"
+
+enum { FC_CONDITION_DETAILS_MAX = 10, FC_CONDITION_DETAIL_BYTES = 1024 };
+
+struct fc_conditions { /* all zero: none holds */
+    struct fc_condition_cases {
+        uint64_t count;        /* of the keys, sources and so on that it holds for */
+        struct fc_buf details; /* about the first of them; each text ends with a NUL */
+        uint32_t detail_count;
+    } of[FC_CONDITION_COUNT];
+};
+void fc_conditions_finish(struct fc_conditions *conditions);
+
+/* Counts one case, and keeps its description. */
+void fc_conditions_add(struct fc_conditions *conditions, enum fc_condition condition,
+                       const char *format, ...) __attribute__((format(printf, 3, 4)));
+/* Counts cases that need no description. */
+void fc_conditions_count(struct fc_conditions *conditions, enum fc_condition condition,
+                         uint64_t count);
+
+/* Writes one condition as an item of an open array. */
+void fc_condition_json(struct fc_json *json, const struct fc_conditions *conditions,
+                       enum fc_condition condition);
+/* Writes an array of those that hold. `key` is NULL outside an object. */
+void fc_conditions_json(struct fc_json *json, const char *key,
+                        const struct fc_conditions *conditions);
+/* Appends the gauge fedcat_condition, with a sample for every row of the table. */
+void fc_conditions_metrics(const struct fc_conditions *conditions, struct fc_buf *out);
+
+#endif

@@ -1,0 +1,77 @@
+#include "node/state/conditions/history.h"
+
+#include "node/state/home/state_file.h"
+
+enum { FILE_BYTES = 64 * 1024 };
+static const char file_name[] = "conditions.json";
+
+static void update_record(struct fc_condition_record *record, uint64_t count, uint64_t delay_ms,
+                          uint64_t now_ms)
+{
+    if (count == 0) {
+        record->since_ms = record->due = 0;
+        return;
+    }
+    if (record->since_ms == 0 || record->since_ms > now_ms) /* or the clock was set back */
+        record->since_ms = now_ms;
+    if (record->due > 0 || now_ms - record->since_ms >= delay_ms)
+        record->due = count > record->due ? count : record->due;
+}
+
+void fc_condition_history_update(struct fc_condition_history *history,
+                                 const struct fc_conditions *conditions, uint64_t now_ms,
+                                 uint64_t kept_before_ms)
+{
+    for (enum fc_condition i = 0; i < FC_CONDITION_COUNT; i++) {
+        const uint64_t count = conditions->of[i].count;
+        if (count > 0 || history->of[i].since_ms >= kept_before_ms)
+            update_record(&history->of[i], count,
+                          fc_condition_info(i)->announce_after_seconds * 1000ULL, now_ms);
+    }
+}
+
+/* More cases are news only if the condition is critical: other counts change all the time. */
+bool fc_condition_history_has_news(const struct fc_condition_history *history)
+{
+    for (enum fc_condition i = 0; i < FC_CONDITION_COUNT; i++) {
+        const struct fc_condition_record *record = &history->of[i];
+        const bool is_critical = fc_condition_info(i)->severity == FC_SEVERITY_CRITICAL;
+        if ((record->due > 0) != (record->sent > 0) || (is_critical && record->due > record->sent))
+            return true;
+    }
+    return false;
+}
+
+void fc_condition_history_read(const struct fc_home *home, struct fc_condition_history *history)
+{
+    struct fc_json_value *file = NULL;
+    *history = (struct fc_condition_history){0};
+    if (fc_state_file_load(fc_home_path(home, file_name), FILE_BYTES, &file) != FC_OK)
+        return;
+    for (enum fc_condition i = 0; i < FC_CONDITION_COUNT; i++) {
+        const struct fc_json_value *record = fc_json_get(file, fc_condition_info(i)->name);
+        history->of[i] = (struct fc_condition_record){fc_state_file_number(record, "since_ms"),
+                                                      fc_state_file_number(record, "due"),
+                                                      fc_state_file_number(record, "sent")};
+    }
+    fc_json_free(file);
+}
+
+enum fc_err fc_condition_history_write(const struct fc_home *home,
+                                       const struct fc_condition_history *history)
+{
+    struct fc_json *json = fc_json_create();
+    fc_json_object(json, NULL);
+    for (enum fc_condition i = 0; i < FC_CONDITION_COUNT; i++) {
+        const struct fc_condition_record *record = &history->of[i];
+        if (record->since_ms == 0 && record->sent == 0)
+            continue;
+        fc_json_object(json, fc_condition_info(i)->name);
+        fc_json_uint(json, "since_ms", record->since_ms);
+        fc_json_uint(json, "due", record->due);
+        fc_json_uint(json, "sent", record->sent);
+        fc_json_end(json);
+    }
+    fc_json_end(json);
+    return fc_state_file_save(fc_home_path(home, file_name), json, 0600);
+}

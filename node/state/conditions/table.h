@@ -1,0 +1,157 @@
+/* The conditions that need an operator, in the order in which they are shown. A row has:
+ *
+ *   - the enumerator, and the name in JSON and metrics, which never changes;
+ *   - the severity;
+ *   - for how many seconds it must last before the log and the webhook announce it;
+ *   - DETAILS_ABOVE if `status` has lines of its own for it, otherwise DETAILS_HERE;
+ *   - its alert, which is also the heading of its runbook in docs/operate/troubleshooting.md;
+ *   - what is wrong, and what to do. */
+#ifndef FC_NODE_STATE_CONDITIONS_TABLE_H
+#define FC_NODE_STATE_CONDITIONS_TABLE_H
+
+/* clang-format off */
+#define FC_CONDITION_TABLE(X) \
+    X(STORE_FAILING, "store_failing", CRITICAL, 0, DETAILS_ABOVE, "FedcatDiskFull", \
+      "The node cannot write to its database.", \
+      "Free disk space. If there is enough, read the log.") \
+    X(NOT_A_MEMBER, "not_a_member", CRITICAL, 300, DETAILS_ABOVE, "FedcatOperatorRevoked", \
+      "Peers no longer accept this node, so its catalogue is not updated.", \
+      "Ask the governors, or stop the node.") \
+    X(KEY_CANNOT_SIGN, "key_cannot_sign", CRITICAL, 5, DETAILS_ABOVE, "FedcatKeyCannotSign", \
+      "A feed key is unusable, so its participant can neither publish nor delete.", \
+      "Follow the advice for that key.") \
+    X(RESTORE_INCOMPLETE, "restore_incomplete", CRITICAL, 300, DETAILS_ABOVE, "FedcatRestoreIncomplete", \
+      "A restore is not finished.", \
+      "Connect the node to a peer. If the restore was interrupted, repeat it.") \
+    X(OPERATOR_CERTIFICATE_ENDING, "operator_certificate_ending", CRITICAL, 5, DETAILS_HERE, "FedcatOperatorCertificateEnding", \
+      "The operator's membership ends within 7 days, or has ended.", \
+      "Contact the governors.") \
+    X(GOVERNANCE_HALTED, "governance_halted", CRITICAL, 0, DETAILS_ABOVE, "FedcatGovernanceHalted", \
+      "Two charters are rivals, so nobody can be admitted or removed.", \
+      "Pin the one that the governors agree on.") \
+    X(GOVERNANCE_SPLIT, "governance_split", CRITICAL, 3600, DETAILS_ABOVE, "FedcatGovernanceSplit", \
+      "Other operators do not follow this node's charter.", \
+      "Agree on one charter.") \
+    X(KEYS_IMPOSED, "keys_imposed", CRITICAL, 0, DETAILS_ABOVE, "FedcatKeysImposed", \
+      "The governors have chosen a member's keys.", \
+      "Ask the member whether it agreed.") \
+    X(ERASURE_OVERDUE, "erasure_overdue", CRITICAL, 900, DETAILS_ABOVE, "FedcatErasureOverdue", \
+      "Deleted text may still be in the node's files.", \
+      "Run fedcat erase, which says what prevents it.") \
+    X(CONFIG_RELOAD_FAILED, "config_reload_failed", WARNING, 0, DETAILS_HERE, "FedcatConfigReloadFailed", \
+      "The last reload was refused. The old configuration is in force, and the next start may fail.", \
+      "Correct fedcat.yaml, check it with fedcat run --check, and reload.") \
+    X(SETTING_UNUSABLE, "setting_unusable", WARNING, 5, DETAILS_HERE, "FedcatSettingUnusable", \
+      "A setting does not work as it is written.", \
+      "Correct it, and reload.") \
+    X(RESTART_NEEDED, "restart_needed", WARNING, 3600, DETAILS_HERE, "FedcatSettingUnusable", \
+      "A changed setting is not in force yet.", \
+      "Restart the node, or undo the change.") \
+    X(NO_ROOM, "no_room", WARNING, 5, DETAILS_HERE, "FedcatNoRoom", \
+      "The disk is too small for the catalogue, so the node is behind on some feeds.", \
+      "Free disk space or enlarge the disk; the node then catches up.") \
+    X(NO_ROOM_FOR_ERASURE, "no_room_for_erasure", WARNING, 3600, DETAILS_HERE, "FedcatNoRoom", \
+      "The disk cannot hold the second copy of the database that is needed to erase deleted text.", \
+      "Free disk space or enlarge the disk.") \
+    X(TASK_FAILING, "task_failing", WARNING, 60, DETAILS_HERE, "FedcatTaskFailing", \
+      "Some background work keeps failing.", \
+      "Read the log. The node retries by itself.") \
+    X(NOT_READY, "not_ready", WARNING, 3600, DETAILS_HERE, "FedcatNotReady", \
+      "The node cannot serve the whole catalogue yet.", \
+      "Wait if it is new or was just upgraded; otherwise check its peers.") \
+    X(NO_PEERS, "no_peers", WARNING, 900, DETAILS_ABOVE, "FedcatAlone", \
+      "The node is not connected to any other.", \
+      "Check the network and the bootstrap addresses.") \
+    X(BEHIND, "behind", WARNING, 900, DETAILS_ABOVE, "FedcatBehind", \
+      "The node has not caught up with any peer for an hour.", \
+      "Check its disk, its clock and fedcat peers.") \
+    X(NO_NAME_SERVER, "no_name_server", WARNING, 600, DETAILS_ABOVE, "FedcatNoNames", \
+      "Host names cannot be resolved.", \
+      "Check /etc/resolv.conf and the firewall.") \
+    X(CLOCK_DOUBTFUL, "clock_doubtful", WARNING, 300, DETAILS_ABOVE, "FedcatClock", \
+      "This machine's time disagrees with that of its peers.", \
+      "Set the time.") \
+    X(FEED_HELD_BACK, "feed_held_back", WARNING, 900, DETAILS_ABOVE, "FedcatFeedHeldBack", \
+      "A feed's changes do not spread, because one has a date in the future.", \
+      "Wait until that date, or ask the governors to restart the feed.") \
+    X(DOCUMENTS_MISSING, "documents_missing", WARNING, 21600, DETAILS_ABOVE, "FedcatContentsMissing", \
+      "Some entries lack their documents.", \
+      "If that lasts, ask their provider to start its node.") \
+    X(CHECKPOINTS_DIFFER, "checkpoints_differ", WARNING, 3600, DETAILS_ABOVE, "FedcatCheckpointsDiffer", \
+      "Other nodes do not hold the same entries as this one.", \
+      "Find out which side gets no updates.") \
+    X(FEED_ROLLED_BACK, "feed_rolled_back", WARNING, 0, DETAILS_HERE, "FedcatFeedRolledBack", \
+      "A key replacement or a freeze has discarded changes within the last hour.", \
+      "The log names the participant; tell it to repeat them.") \
+    X(NEW_OWN_NODE, "new_own_node", WARNING, 0, DETAILS_HERE, "FedcatNewOwnNode", \
+      "Within the last hour, a node was added in the name of a participant here.", \
+      "If its owner did not add it, replace the feed key.") \
+    X(CHARTER_MISSING, "charter_missing", WARNING, 900, DETAILS_ABOVE, "FedcatCharterMissing", \
+      "The node is waiting for a charter or its carry list.", \
+      "Connect it to a peer.") \
+    X(RIVAL_CHARTER, "rival_charter", WARNING, 0, DETAILS_ABOVE, "FedcatRivalCharter", \
+      "Someone has used former governors' keys to sign a charter.", \
+      "Tell the governors.") \
+    X(PRIVACY_RULE_DOUBTFUL, "privacy_rule_doubtful", WARNING, 900, DETAILS_ABOVE, "FedcatPrivacyRuleDoubtful", \
+      "Nodes may disagree on who may read the catalogue.", \
+      "Ask the governors to sign the rule again.") \
+    X(NODE_CLAIMED, "node_claimed", WARNING, 900, DETAILS_ABOVE, "FedcatNodeClaimed", \
+      "Several members say that they run the same node.", \
+      "Ask the one that does not to drop it.") \
+    X(DECISIONS_LAPSED, "decisions_lapsed", WARNING, 3600, DETAILS_ABOVE, "FedcatDecisionsLapsed", \
+      "Some decisions stopped counting when the governors changed.", \
+      "Governors sign them again or dismiss them.") \
+    X(DECISIONS_PENDING, "decisions_pending", WARNING, 259200, DETAILS_ABOVE, "FedcatDecisionsPending", \
+      "Applications or records wait for a governor's signature.", \
+      "Run fedcat review.") \
+    X(RENEWALS_WAITING, "renewals_waiting", WARNING, 5, DETAILS_HERE, "FedcatDecisionsPending", \
+      "Members' certificates end soon, and wait for the governors to renew them.", \
+      "Run fedcat review, or remove the members that have gone.") \
+    X(FORWARDING_FAILING, "forwarding_failing", WARNING, 3600, DETAILS_HERE, "FedcatForwardingFailing", \
+      "A governor's node or the webhook does not accept what this node sends.", \
+      "Correct or remove its URL.") \
+    X(CERTIFICATE_ENDING, "certificate_ending", WARNING, 5, DETAILS_ABOVE, "FedcatCertificateEnding", \
+      "The membership of a participant here ends within 30 days, or has ended.", \
+      "Ask the governors to extend it.") \
+    X(TLS_CERTIFICATE_ENDING, "tls_certificate_ending", WARNING, 5, DETAILS_HERE, "FedcatTlsCertificateEnding", \
+      "The TLS certificate expires within 14 days, or has expired.", \
+      "Replace its files; the node picks them up by itself.") \
+    X(TLS_FILES_UNUSABLE, "tls_files_unusable", WARNING, 5, DETAILS_HERE, "FedcatSettingUnusable", \
+      "The TLS files have changed but cannot be used, and the next start would fail.", \
+      "Correct them; until then the node serves the old certificate.") \
+    X(LABELS_ENDING, "labels_ending", WARNING, 5, DETAILS_ABOVE, "FedcatLabelsEnding", \
+      "Attestations of offers published here end soon, or have ended.", \
+      "Ask their issuers for new ones.") \
+    X(READING_KEY_MISSING, "reading_key_missing", WARNING, 300, DETAILS_ABOVE, "FedcatRestrictedOffers", \
+      "A participant here cannot open the restricted offers that are meant for it.", \
+      "Import or replace its key with fedcat reading-key.") \
+    X(GROUPS_UNCONFIRMED, "groups_unconfirmed", WARNING, 300, DETAILS_ABOVE, "FedcatRestrictedOffers", \
+      "Restricted offers cannot be published until their groups have been checked.", \
+      "Check the members, and confirm them with fedcat group confirm.") \
+    X(GROUPS_OUT_OF_DATE, "groups_out_of_date", WARNING, 300, DETAILS_ABOVE, "FedcatRestrictedOffers", \
+      "A group has changed, and the node lacks a key that it needs to follow that.", \
+      "Run fedcat group refresh where the keys are.") \
+    X(SOURCE_FAILING, "source_failing", WARNING, 21600, DETAILS_HERE, "FedcatSourceFailing", \
+      "A source's last harvest failed, so its entries are not updated.", \
+      "See fedcat source list. The node retries by itself.") \
+    X(SOURCE_NEEDS_DECISION, "source_needs_decision", WARNING, 5, DETAILS_HERE, "FedcatSourceNeedsDecision", \
+      "A source waits for a decision that the node cannot make.", \
+      "See fedcat source list.") \
+    X(MIRROR_FAILING, "mirror_failing", WARNING, 3600, DETAILS_ABOVE, "FedcatTaskFailing", \
+      "The triple store does not take updates.", \
+      "Check its address and the credentials.") \
+    X(KEYS_NOT_EXPORTED, "keys_not_exported", WARNING, 86400, DETAILS_ABOVE, "FedcatKeysNotExported", \
+      "Keys that cannot be replaced exist only on this machine.", \
+      "Copy them off it.") \
+    X(BACKUP_OLD, "backup_old", WARNING, 86400, DETAILS_ABOVE, "FedcatBackupOld", \
+      "The node has no recent backup.", \
+      "Run fedcat backup, or with the package: sudo systemctl enable --now fedcat-backup.timer") \
+    X(SOURCE_PAUSED, "source_paused", INFO, 604800, DETAILS_HERE, "FedcatSourcePaused", \
+      "A source is not being harvested, so its entries are not updated.", \
+      "Resume or remove it.") \
+    X(ENTRIES_BLOCKED, "entries_blocked", INFO, 0, DETAILS_ABOVE, "FedcatEntriesBlocked", \
+      "No node serves some entries of a participant here, by the governors' decision.", \
+      "Delete them, or ask the governors to lift that.")
+/* clang-format on */
+
+#endif

@@ -1,0 +1,59 @@
+#include "node/state/config/config_paths.h"
+
+#include <errno.h>
+#include <stdlib.h>
+#include <sys/stat.h>
+
+static void add_warning(struct fc_config *config, const char *setting, const char *path,
+                        const char *problem)
+{
+    char *elsewhere = realpath(path, NULL);
+    fc_buf_format(&config->path_warnings, "%s: %s %s %s; give an absolute path", setting, path,
+                  problem, elsewhere ? elsewhere : "the one in the working directory");
+    fc_buf_append(&config->path_warnings, "", 1);
+    free(elsewhere);
+}
+
+static enum fc_err resolve(const struct fc_home *home, struct fc_config *config,
+                           const char *setting, char **path)
+{
+    if ((*path)[0] == '\0' || (*path)[0] == '/')
+        return FC_OK;
+    char *resolved = fc_home_resolve(home, *path);
+    if (!resolved)
+        return FC_E_NOMEM;
+    struct stat in_home, in_directory;
+    const bool is_in_directory = stat(*path, &in_directory) == 0;
+    const bool is_in_home = stat(resolved, &in_home) == 0;
+    if (!is_in_home && (errno == ENOENT || errno == ENOTDIR) && is_in_directory) {
+        add_warning(config, setting, *path,
+                    "is not in the node's home, so only a node that starts in this directory "
+                    "finds it, as");
+        free(resolved);
+        return FC_OK;
+    }
+    if (is_in_home && is_in_directory &&
+        (in_home.st_dev != in_directory.st_dev || in_home.st_ino != in_directory.st_ino))
+        add_warning(config, setting, *path, "is taken from the node's home, and is no longer");
+    free(*path);
+    *path = resolved;
+    return FC_OK;
+}
+
+enum fc_err fc_config_resolve_paths(const struct fc_home *home, struct fc_config *config)
+{
+    const struct {
+        const char *setting;
+        char **path;
+    } paths[] = {
+        {"contexts", &config->contexts},
+        {"credential_roots", &config->credential_roots},
+        {"http.tls_certificate", &config->http.tls_certificate},
+        {"http.tls_key", &config->http.tls_key},
+        {"http.dsp_default_policy", &config->http.dsp_default_policy},
+    };
+    enum fc_err err = FC_OK;
+    for (size_t i = 0; i < sizeof paths / sizeof paths[0] && err == FC_OK; i++)
+        err = resolve(home, config, paths[i].setting, paths[i].path);
+    return err == FC_OK ? fc_buf_check(&config->path_warnings) : err;
+}
