@@ -160,6 +160,7 @@ void fc_core_destroy(struct fc_core *core)
     free(core->loads);
     free(core->paused);
     free(core->backoffs);
+    free(core->space.waiting);
     fc_want_finish(core);
     free(core);
 }

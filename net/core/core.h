@@ -13,6 +13,7 @@
 #include "net/session/config.h"
 #include "net/session/effects.h"
 #include "net/wire/event.h"
+#include "net/session/disk_space.h"
 
 struct fc_core;
 FC_MUST_USE enum fc_err fc_core_create(const struct fc_core_config *config, struct fc_core **core);
@@ -113,6 +114,8 @@ struct fc_core_clock { /* what others' signatures say of it: net/core/clock_skew
 struct fc_core_status {
     uint32_t open, dialling;
     uint32_t in_sync_with; /* open peers this node is in sync with; 0 without its pinned charter */
+    uint32_t current_with; /* the same, apart from the feeds that wait for disk space */
+    uint32_t feeds_waiting; /* for disk space */
     uint64_t synced_ms;    /* last moment in sync with anyone */
     uint32_t refusing;     /* members that have refused this node since one last accepted it */
     uint32_t loading;      /* feeds being caught up */

@@ -105,9 +105,11 @@ void fc_core_get_status(const struct fc_core *core, struct fc_core_status *out)
             continue;
         out->open += core->sessions[i]->state == FC_SESSION_OPEN;
         out->in_sync_with += fc_cursor_is_synced(core->sessions[i]);
+        out->current_with += fc_cursor_has_all_that_fits(core, core->sessions[i]);
     }
     if (fc_replica_lacks_pinned_charter(core->config.replica))
-        out->in_sync_with = 0;
+        out->in_sync_with = out->current_with = 0;
+    out->feeds_waiting = (uint32_t)core->space.waiting_count;
     for (uint32_t i = 0; i < core->peer_count; i++)
         out->dialling += is_dialling(core->peers[i]);
     for (uint32_t i = 0; i < core->load_count; i++)
@@ -132,7 +134,8 @@ uint64_t fc_core_entries_announced(const struct fc_core *core)
     for (uint32_t i = 0; i < core->session_count; i++) {
         uint64_t entries = 0;
         for (uint32_t j = 0; j < core->sessions[i]->pending_count; j++)
-            entries += entries_of(&core->sessions[i]->pending[j]);
+            if (!fc_space_waiting(core, &core->sessions[i]->pending[j].participant))
+                entries += entries_of(&core->sessions[i]->pending[j]);
         most = entries > most ? entries : most;
     }
     return most;

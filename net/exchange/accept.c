@@ -283,6 +283,12 @@ bool fc_accept_delta(struct fc_core *core, const struct fc_pending_source *from,
         fc_session_punish(core, from->session, fc_err_text(FC_E_SIGNATURE));
         return false;
     }
+    uint64_t needed_bytes;
+    if (!fc_space_fits(core, &line.head, 0, &needed_bytes)) {
+        fc_pending_add(core, from, FC_WAIT_LOAD, line.index, &line.record, &line.head);
+        return from->session->state != FC_SESSION_CLOSED;
+    }
+    fc_space_spend(core, needed_bytes);
     enum fc_err err = apply(core, delta, contents, &bad);
     if (fc_core_store_failed(core, err))
         return false;

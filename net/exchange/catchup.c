@@ -267,6 +267,8 @@ static void finished(struct fc_core *core, struct fc_catchup *load, const struct
     struct fc_hash hash = record->hash;
     struct fc_feed feed;
     load->load = NULL;
+    if (!load->whole)
+        fc_space_spend(core, load->needed_bytes);
     session->loads_lost = 0;
     end(core, load, false);
     fc_backoff_forget(core, &participant);
@@ -277,6 +279,7 @@ static void finished(struct fc_core *core, struct fc_catchup *load, const struct
                    fc_short_hash(&participant).text, fc_short_key(&session->key).text,
                    fc_version_incarnation(feed.version),
                    (unsigned long long)fc_version_seq(feed.version));
+    fc_space_caught_up(core, &participant, feed.version);
     fc_best_head_moved(core, &participant, before, feed.version);
     fc_pending_drop_feed(core, &participant, feed.version);
     fc_arrivals_tell(core, &from, &hash);
@@ -422,6 +425,28 @@ static void heard(struct fc_core *core, const struct fc_session *session)
             core->loads[i].deadline_us = core->now_us + FC_BLOCK_US;
 }
 
+/* Gives up a full sync that has reached the reserve; the peer is not at fault. Its rate so far
+ * gives a better estimate, which at least doubles so that the attempts soon end. */
+static bool runs_out_of_space(struct fc_core *core, struct fc_catchup *load)
+{
+    struct fc_record record;
+    struct fc_head head;
+    if (!load->whole || !fc_space_is_used_up(core, &load->participant) ||
+        fc_record_parse(fc_buf_span(&load->head), &record) != FC_OK ||
+        fc_head_parse(&record, &head) != FC_OK)
+        return false;
+    uint64_t entries = fc_load_staged_entries(core->config.replica, &load->participant);
+    uint64_t at_this_rate = entries ? load->bytes_in / entries * fc_earlier(head.entries, UINT32_MAX) : 0;
+    uint64_t least = 2 * (load->needed_bytes > load->bytes_in ? load->needed_bytes : load->bytes_in);
+    fc_space_give_up(core, &head, at_this_rate > least ? at_this_rate : least);
+    fc_effects_log(core->effects, FC_LOG_INFO, "feed %s: catch-up stopped to keep disk space free",
+                   fc_short_hash(&load->participant).text);
+    fc_backoff_add(core, &load->participant);
+    load->sound = false;
+    end(core, load, true);
+    return true;
+}
+
 void fc_catchup_block(struct fc_core *core, struct fc_session *session,
                       const struct fc_wire_block *block)
 {
@@ -437,9 +462,11 @@ void fc_catchup_block(struct fc_core *core, struct fc_session *session,
         fc_pending_drop_here(core, session, &participant);
         return;
     }
-    if (!next_block(core, load, block))
+    if (!next_block(core, load, block) || runs_out_of_space(core, load))
         return;
     enum fc_err err = add(core, load, block);
+    if (load->whole)
+        fc_space_spend(core, block->items.len + block->frames.len);
     load->sound = err == FC_OK && block->mode == FC_MODE_WHOLE && !block->done;
     if (fc_core_store_failed(core, err))
         return;

@@ -59,6 +59,7 @@ struct fc_catchup { /* one feed being brought up to date from one peer */
     uint64_t items_bytes, frames_bytes, items_max, frames_max;
     uint64_t deadline_us;
     uint64_t begun_us, bytes_in;
+    uint64_t needed_bytes;   /* of disk space, as estimated when it began */
     struct fc_prefix *queue; /* of a walk */
     uint32_t queue_count, queue_cap;
     uint32_t asked; /* this many at the front of the queue were requested */

@@ -24,6 +24,19 @@ static uint32_t count_loading(const struct fc_core *core, const struct fc_sessio
     return count;
 }
 
+/* The disk space that the transfers in progress have yet to take. */
+static uint64_t promised_bytes(const struct fc_core *core)
+{
+    uint64_t bytes = 0;
+    for (uint32_t i = 0; i < core->load_count; i++) {
+        const struct fc_catchup *load = &core->loads[i];
+        const uint64_t written = load->whole ? load->bytes_in : 0;
+        if (load->used && load->needed_bytes > written)
+            bytes += load->needed_bytes - written;
+    }
+    return bytes;
+}
+
 /* A bootstrap peer in its first sync may be a newcomer's only honest peer. Until a transfer from it
  * fails, neither the failures nor the slowness of other peers make it wait. */
 static bool has_priority(const struct fc_session *session)
@@ -43,6 +56,9 @@ static bool is_ripe(struct fc_core *core, const struct fc_session *session,
 {
     if (pending->wait != FC_WAIT_LOAD || is_loading(core, &pending->participant))
         return false;
+    if (core->space.waiting_count > 0 &&
+        fc_space_is_lacking(core, &pending->participant, pending->version, promised_bytes(core)))
+        return false;
     uint64_t at_us = has_priority(session) ? 0 : fc_backoff_until_us(core, &pending->participant);
     if (at_us < pending->due_us)
         at_us = pending->due_us;
@@ -55,8 +71,9 @@ static bool is_ripe(struct fc_core *core, const struct fc_session *session,
 }
 
 /* A session's next head that is worth fetching. Each is validated again first; one that no longer
- * needs a catch-up is dropped, or waits for something else. */
-static struct fc_pending *candidate(struct fc_core *core, struct fc_session *session)
+ * needs a catch-up is dropped, or waits for something else, such as disk space. */
+static struct fc_pending *candidate(struct fc_core *core, struct fc_session *session,
+                                    uint64_t *needed_bytes)
 {
     for (uint32_t i = session->pending_count; i-- > 0 && core->err == FC_OK;) {
         struct fc_record record;
@@ -66,12 +83,19 @@ static struct fc_pending *candidate(struct fc_core *core, struct fc_session *ses
         enum fc_err err = fc_accept_judge(core, session->pending[i].bytes, &record, &head);
         if (fc_core_store_failed(core, err))
             return NULL;
-        if (err == FC_OK || err == FC_E_GAP)
+        const bool is_wanted = err == FC_OK || err == FC_E_GAP;
+        if (is_wanted && fc_space_fits(core, &head, promised_bytes(core), needed_bytes))
             return &session->pending[i];
-        if (!fc_retry_one(core, session, i))
+        if (!is_wanted && !fc_retry_one(core, session, i))
             return NULL;
     }
     return NULL;
+}
+
+static bool wants_transfer(const struct fc_core *core, const struct fc_pending *pending)
+{
+    return pending->wait == FC_WAIT_LOAD &&
+           !fc_space_is_lacking(core, &pending->participant, pending->version, 0);
 }
 
 /* Whether a peer with priority waits for this feed, or for any slot. */
@@ -85,7 +109,7 @@ static bool blocks_priority(const struct fc_core *core, const struct fc_catchup 
         bool shut_out = full && count_loading(core, session) == 0;
         for (uint32_t j = 0; j < session->pending_count; j++) {
             const struct fc_pending *pending = &session->pending[j];
-            if (pending->wait == FC_WAIT_LOAD &&
+            if (wants_transfer(core, pending) &&
                 (shut_out || fc_hash_eq(&pending->participant, &load->participant)))
                 return true;
         }
@@ -105,7 +129,7 @@ static bool gives_way(struct fc_core *core, const struct fc_catchup *load)
     for (uint32_t i = 0; i < core->session_count; i++) {
         const struct fc_session *session = core->sessions[i];
         for (uint32_t j = 0; session != load->session && j < session->pending_count; j++)
-            if (session->state == FC_SESSION_OPEN && session->pending[j].wait == FC_WAIT_LOAD)
+            if (session->state == FC_SESSION_OPEN && wants_transfer(core, &session->pending[j]))
                 return true;
     }
     return false;
@@ -131,7 +155,7 @@ static void time_out(struct fc_core *core)
 
 /* The next head worth fetching, round-robin over the sessions that are suspect, or are not. */
 static struct fc_pending *next_candidate(struct fc_core *core, bool suspect,
-                                         struct fc_session **from)
+                                         struct fc_session **from, uint64_t *needed_bytes)
 {
     struct fc_pending *pending = NULL;
     for (uint32_t j = 0; j < core->session_count && !pending && core->err == FC_OK; j++) {
@@ -140,7 +164,7 @@ static struct fc_pending *next_candidate(struct fc_core *core, bool suspect,
         if (session->state != FC_SESSION_OPEN || session->blocked ||
             is_suspect(core, session) != suspect)
             continue;
-        pending = candidate(core, session);
+        pending = candidate(core, session, needed_bytes);
         *from = session;
     }
     return pending;
@@ -179,14 +203,16 @@ void fc_catchup_schedule(struct fc_core *core)
     core->catchup_at_us = FC_NEVER;
     for (uint32_t loading = count_loading(core, NULL); loading < FC_LOADS_MAX; loading++) {
         struct fc_session *session = NULL;
-        struct fc_pending *pending = next_candidate(core, false, &session);
+        uint64_t needed_bytes = 0;
+        struct fc_pending *pending = next_candidate(core, false, &session, &needed_bytes);
         if (!pending)
-            pending = next_candidate(core, true, &session);
+            pending = next_candidate(core, true, &session, &needed_bytes);
         if (!pending || !loads_room(core))
             return;
         struct fc_catchup *load = free_slot(core);
         if (!load)
             return; /* the next transfer that ends makes this due again */
+        load->needed_bytes = needed_bytes;
         fc_catchup_begin(core, load, session, &pending->participant, pending->version);
     }
 }

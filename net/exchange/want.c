@@ -167,6 +167,8 @@ void fc_want_run(struct fc_core *core)
             later(core);
         }
     }
+    if (core->want_due && core->now_us >= core->want_at_us && fc_space_is_used_up(core, NULL))
+        core->want_at_us = core->now_us + FC_SECOND_US;
     for (int i = 0; i < FC_WANTS_MAX && core->want_due && core->err == FC_OK; i++)
         if (!core->wants[i].used && core->now_us >= core->want_at_us && !ask(core, &core->wants[i]))
             break;
@@ -216,6 +218,7 @@ static bool take(struct fc_core *core, struct fc_session *session,
         enum fc_err err = fc_replica_put_content(core->config.replica, &participant, &content);
         if (fc_core_store_failed(core, err))
             return false;
+        fc_space_spend(core, content.bytes.len);
         *progress = *progress || err == FC_OK;
     }
     return true;

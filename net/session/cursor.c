@@ -8,25 +8,36 @@ enum { ROWS_READ_AGAIN_MAX = 32 }; /* above that, a comparison is cheaper than p
 
 /* Apart from orphans (pending.h), and checkpoints, which are not part of the state that nodes
  * share. A record that was pushed ahead of the cursor may depend on one that is yet to be
- * announced. */
-static bool lacks_nothing(const struct fc_session *session)
+ * announced. With `excusing`, also apart from the feeds for which that core has no disk space. */
+static bool lacks_nothing(const struct fc_session *session, const struct fc_core *excusing)
 {
     for (uint32_t i = 0; i < session->pending_count; i++) {
         const struct fc_pending *pending = &session->pending[i];
         const bool is_orphan =
             pending->wait == FC_WAIT_RECORD && pending->index <= session->sync.reached;
-        if (!is_orphan && pending->type != FC_RECORD_CHECKPOINT)
+        const bool waits_for_space = excusing && pending->wait == FC_WAIT_LOAD &&
+                                     fc_space_waiting(excusing, &pending->participant);
+        if (!is_orphan && !waits_for_space && pending->type != FC_RECORD_CHECKPOINT)
             return false;
     }
     return true;
 }
 
-bool fc_cursor_is_synced(const struct fc_session *session)
+static bool has_read_all(const struct fc_session *session)
 {
     const struct fc_sync *sync = &session->sync;
     return session->state == FC_SESSION_OPEN && !sync->needed &&
-           (sync->state == FC_SYNC_IDLE || sync->auditing) && sync->reached >= sync->index &&
-           lacks_nothing(session);
+           (sync->state == FC_SYNC_IDLE || sync->auditing) && sync->reached >= sync->index;
+}
+
+bool fc_cursor_is_synced(const struct fc_session *session)
+{
+    return has_read_all(session) && lacks_nothing(session, NULL);
+}
+
+bool fc_cursor_has_all_that_fits(const struct fc_core *core, const struct fc_session *session)
+{
+    return has_read_all(session) && lacks_nothing(session, core);
 }
 
 void fc_cursor_note_synced(struct fc_core *core, struct fc_session *session)

@@ -5,6 +5,8 @@
 #include "net/session/session.h"
 
 bool fc_cursor_is_synced(const struct fc_session *session);
+/* The same, apart from the feeds that wait for disk space. */
+bool fc_cursor_has_all_that_fits(const struct fc_core *core, const struct fc_session *session);
 /* Call after anything that may have brought this node in sync with the peer. */
 void fc_cursor_note_synced(struct fc_core *core, struct fc_session *session);
 void fc_cursor_mark(struct fc_core *core, struct fc_session *session,

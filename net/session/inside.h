@@ -12,6 +12,7 @@
 #include "net/wire/deadline.h"
 #include "net/wire/rng.h"
 #include "net/wire/wire.h"
+#include "net/session/disk_space.h"
 
 #define FC_NEVER UINT64_MAX
 enum { FC_SECOND_US = 1000000 };
@@ -99,6 +100,8 @@ struct fc_core {
     uint64_t catchup_at_us;
     uint32_t catchup_next;  /* whose turn it is */
     uint64_t pending_at_us; /* the earliest head from the future comes of age */
+
+    struct fc_space_state space;
 
     struct fc_want_request *wants; /* FC_WANTS_MAX, made when first needed */
     bool want_due;

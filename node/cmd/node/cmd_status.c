@@ -250,12 +250,12 @@ static void status_text(struct fc_cli *cli, struct fc_client *client,
                         const struct fc_status_bootstrap *bootstrap)
 {
     char text[FC_CLOCK_TEXT_BYTES];
-    const char *word = fc_show_sync(status);
+    const char *word = fc_show_sync_in_full(status);
     if (!status->health.left)
         fc_status_revocation_print(bootstrap);
     printf("%s%s%s", strcmp(word, "in sync") == 0 ? fc_cli_green(cli) : fc_cli_bold(cli), word,
            fc_cli_plain(cli));
-    if (status->running && status->core.open > 0 &&
+    if (status->running && status->core.open > 0 && status->core.feeds_waiting == 0 &&
         status->health.membership == FC_MEMBERSHIP_MEMBER && !fc_show_refused(status)) {
         printf(" with %u of %u peers", status->core.in_sync_with, status->core.open);
         if (status->core.synced_ms) {

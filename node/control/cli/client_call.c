@@ -57,6 +57,12 @@ enum fc_err fc_client_status(struct fc_client *client, struct fc_message_status 
         return fc_unpack_end(&in);
     }
     if (err == FC_E_FORMAT) /* the daemon is of an earlier release */
+        err = fc_client_call(client, FC_VERB_BASIC_HEALTH, NULL, &in);
+    if (err == FC_OK) {
+        fc_health_get_basic_status(&in, out);
+        return fc_unpack_end(&in);
+    }
+    if (err == FC_E_FORMAT)
         err = fc_client_call(client, FC_VERB_STATUS, NULL, &in);
     if (err == FC_OK) {
         fc_message_get_status(&in, out);

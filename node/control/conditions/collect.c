@@ -7,6 +7,7 @@ static const struct {
 } checks[] = {
     {fc_conditions_check_network, "the peers"},
     {fc_conditions_check_storage, "the disk"},
+    {fc_conditions_check_waiting_feeds, "waiting-feeds.json"},
     {fc_conditions_check_membership, "the membership"},
     {fc_conditions_check_findings, "the governors' records"},
     {fc_conditions_check_decisions, "the pending decisions"},

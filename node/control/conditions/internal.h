@@ -17,6 +17,7 @@ struct fc_condition_check {
 /* node_checks.c */
 FC_MUST_USE enum fc_err fc_conditions_check_network(const struct fc_condition_check *check);
 FC_MUST_USE enum fc_err fc_conditions_check_storage(const struct fc_condition_check *check);
+FC_MUST_USE enum fc_err fc_conditions_check_waiting_feeds(const struct fc_condition_check *check);
 /* governance_checks.c */
 FC_MUST_USE enum fc_err fc_conditions_check_membership(const struct fc_condition_check *check);
 FC_MUST_USE enum fc_err fc_conditions_check_findings(const struct fc_condition_check *check);

@@ -3,9 +3,11 @@
 #include <stdlib.h>
 
 #include "node/control/conditions/internal.h"
+#include "node/control/render/record_text.h"
 #include "node/control/render/show.h"
 #include "node/os/clock.h"
 #include "node/state/conditions/last_backup.h"
+#include "node/state/conditions/waiting_feeds.h"
 #include "node/state/erasure/erasure.h"
 #include "node/state/home/restored.h"
 #include "node/state/sparql/status.h"
@@ -20,7 +22,7 @@ static void check_peers(const struct fc_condition_check *check)
     const uint64_t synced_ms = core->synced_ms ? core->synced_ms : status->started_ms;
     if (core->open == 0 && status->health.expects_peers)
         fc_conditions_count(check->out, FC_CONDITION_NO_PEERS, 1);
-    if (core->open > 0 && core->in_sync_with == 0 && check->now_ms > synced_ms + BEHIND_AFTER_MS)
+    if (core->open > 0 && core->current_with == 0 && check->now_ms > synced_ms + BEHIND_AFTER_MS)
         fc_conditions_count(check->out, FC_CONDITION_BEHIND, 1);
     if (!fc_show_ready(status) && !status->health.restored)
         fc_conditions_add(check->out, FC_CONDITION_NOT_READY, "%s", fc_show_unready(status));
@@ -72,13 +74,49 @@ static enum fc_err check_erasure(const struct fc_condition_check *check)
     char *store = fc_home_path(check->home, "store");
     if (!store)
         return FC_E_NOMEM;
-    const uint64_t free_bytes = fc_file_free_bytes(store), used_bytes = check->status->used_bytes;
+    const uint64_t used_bytes = check->status->used_bytes;
+    uint64_t free_bytes = 0, total_bytes = 0;
+    const bool is_known = fc_file_disk_space(store, &free_bytes, &total_bytes);
     free(store);
-    if (free_bytes < used_bytes)
+    if (is_known && free_bytes < used_bytes)
         fc_conditions_add(check->out, FC_CONDITION_NO_ROOM_FOR_ERASURE,
                           "the database takes %.1f MB, and %.1f MB are free",
                           (double)used_bytes / 1e6, (double)free_bytes / 1e6);
     return FC_OK;
+}
+
+static void add_waiting_feed(const struct fc_condition_check *check,
+                             const struct fc_waiting_feed *feed)
+{
+    const struct fc_span name =
+        fc_record_name(fc_replica_ledger(check->replica), &feed->participant);
+    const bool is_large = feed->needed_bytes >= 1000ULL * 1000 * 1000;
+    const uint64_t tenth = is_large ? 100ULL * 1000 * 1000 : 100ULL * 1000;
+    const uint64_t tenths = (feed->needed_bytes + tenth - 1) / tenth;
+    fc_conditions_add(check->out, FC_CONDITION_NO_ROOM,
+                      "behind: no room for %.8s%s, which needs about %" PRIu64 ".%" PRIu64 " %s",
+                      fc_hex_of(&feed->participant), fc_name_suffix(name).text, tenths / 10,
+                      tenths % 10, is_large ? "GB" : "MB");
+}
+
+static int by_need_largest_first(const void *a, const void *b)
+{
+    const struct fc_waiting_feed *x = a, *y = b;
+    return (x->needed_bytes < y->needed_bytes) - (x->needed_bytes > y->needed_bytes);
+}
+
+enum fc_err fc_conditions_check_waiting_feeds(const struct fc_condition_check *check)
+{
+    struct fc_waiting_feeds feeds;
+    const enum fc_err err = fc_waiting_feeds_read(check->home, &feeds);
+    if (feeds.count > 1)
+        qsort(feeds.list, feeds.count, sizeof *feeds.list, by_need_largest_first);
+    for (size_t i = 0; i < feeds.count; i++)
+        add_waiting_feed(check, &feeds.list[i]);
+    fc_conditions_count(check->out, FC_CONDITION_NO_ROOM_AT_ALL,
+                        feeds.count >= FC_SPACE_WAITING_MAX);
+    free(feeds.list);
+    return err;
 }
 
 enum fc_err fc_conditions_check_storage(const struct fc_condition_check *check)

@@ -43,6 +43,9 @@ void fc_show_head_json(struct fc_json *json, const char *key, const struct fc_re
 
 /* The answer to "in sync?": "in sync", "catching up", "no peers", "not a member", "not running". */
 const char *fc_show_sync(const struct fc_message_status *status);
+/* The same, but "behind: no room" where that is the reason. The JSON member "sync" has a closed list
+ * of values, so this is for people and for the header Fedcat-Sync. */
+const char *fc_show_sync_in_full(const struct fc_message_status *status);
 /* Whether the node takes itself for a member, but at least half of the members it reaches do not.
  */
 bool fc_show_refused(const struct fc_message_status *status);

@@ -1,5 +1,6 @@
 /* How a node and its peers look. */
 #include "node/control/render/show.h"
+#include <string.h>
 
 /* Revoked nodes may still be connected to each other, so a few peers prove nothing. */
 bool fc_show_refused(const struct fc_message_status *status)
@@ -24,10 +25,18 @@ const char *fc_show_sync(const struct fc_message_status *status)
     /* A refusal may come from a peer that has not heard of the admission yet. It does not disprove
      * membership, but the node may be missing what that peer has. */
     if (status->core.loading > 0 || status->core.in_sync_with == 0 || status->health.restored ||
+        status->core.feeds_waiting > 0 ||
         fc_show_refused(status)) {
         return "catching up";
     }
     return "in sync";
+}
+
+const char *fc_show_sync_in_full(const struct fc_message_status *status)
+{
+    const char *word = fc_show_sync(status);
+    const bool is_behind = status->core.feeds_waiting > 0 && strcmp(word, "catching up") == 0;
+    return is_behind ? "behind: no room" : word;
 }
 
 static const char *clock_name(enum fc_clock_view view)
@@ -58,7 +67,8 @@ const char *fc_show_unready(const struct fc_message_status *status)
         return "not admitted";
     if (fc_show_refused(status))
         return "refused by peers";
-    if (core->loading > 0 || (core->open > 0 && core->in_sync_with == 0))
+    const bool has_all_that_fits = core->in_sync_with > 0 || core->current_with > 0;
+    if (core->loading > 0 || (core->open > 0 && !has_all_that_fits))
         return "catching up";
     if (core->open == 0 && core->synced_ms == 0 && status->health.expects_peers)
         return "never in sync";
@@ -157,6 +167,7 @@ void fc_show_status_members(struct fc_json *json, const struct fc_message_status
     fc_json_uint(json, "peers_in_sync", status->core.in_sync_with);
     fc_json_time(json, "synced", status->core.synced_ms);
     fc_json_uint(json, "feeds_loading", status->core.loading);
+    fc_json_uint(json, "feeds_without_room", status->core.feeds_waiting);
     fc_json_uint(json, "deltas_in", status->core.deltas_in);
     fc_json_uint(json, "deltas_duplicate", status->core.deltas_duplicate);
     fc_json_uint(json, "deltas_refused", status->core.deltas_refused);

@@ -4,6 +4,7 @@
 
 #include "node/control/restricted/audience.h"
 #include "node/formats/restricted/reading_key.h"
+#include "node/state/conditions/waiting_feeds.h"
 #include "node/state/home/marks.h"
 #include "store/core/local/imposed_keys.h"
 #include "store/util/sorted.h"
@@ -17,8 +18,9 @@ struct fc_roster_row {
 
 const char *fc_reader_state_name(enum fc_reader_state state)
 {
-    static const char *const names[] = {"reads",     "no-reading-key", "revoked", "expired",
-                                        "contested", "not-a-member",   "pending", "unconfirmed"};
+    static const char *const names[] = {"reads",   "no-reading-key", "revoked",
+                                        "expired", "contested",      "not-a-member",
+                                        "pending", "unconfirmed",    "behind"};
     return names[state];
 }
 
@@ -83,13 +85,21 @@ static enum fc_err hash_key_entry(void *ctx, const struct fc_hash *participant,
     return FC_OK;
 }
 
-enum fc_err fc_roster_fingerprint(struct fc_replica *replica, uint64_t now_ms, struct fc_hash *out)
+enum fc_err fc_roster_fingerprint(struct fc_replica *replica, const struct fc_home *home,
+                                  uint64_t now_ms, struct fc_hash *out)
 {
     struct fc_hash key_hash = fc_key_hash(fc_span_str(FC_READING_KEY_ENTRY));
     struct fingerprint print = {
         .replica = replica, .ledger = fc_replica_ledger(replica), .now_ms = now_ms};
     fc_hasher_init(&print.hasher, "fedcat.roster.1");
-    enum fc_err err = fc_replica_holders(replica, &key_hash, hash_key_entry, &print);
+    struct fc_waiting_feeds waiting;
+    enum fc_err err = fc_waiting_feeds_read(home, &waiting);
+    for (size_t i = 0; i < waiting.count; i++)
+        fc_hasher_add(&print.hasher,
+                      fc_span(waiting.list[i].participant.b, sizeof(struct fc_hash)));
+    free(waiting.list);
+    if (err == FC_OK)
+        err = fc_replica_holders(replica, &key_hash, hash_key_entry, &print);
     *out = fc_hasher_end(&print.hasher);
     return err;
 }
@@ -107,15 +117,24 @@ static enum fc_err list_rows(struct fc_roster *roster)
     if (roster->rows)
         return FC_OK;
     size_t count = fc_ledger_participant_count(ledger);
-    roster->rows = calloc(count + 1, sizeof *roster->rows);
-    if (!roster->rows)
-        return FC_E_NOMEM;
+    struct fc_waiting_feeds waiting;
+    const enum fc_err err = fc_waiting_feeds_read(roster->home, &waiting);
+    roster->rows = err == FC_OK ? calloc(count + 1, sizeof *roster->rows) : NULL;
+    if (!roster->rows) {
+        free(waiting.list);
+        return err == FC_OK ? FC_E_NOMEM : err;
+    }
     for (size_t i = 0; i < count; i++) {
         struct fc_participant member;
         fc_ledger_participant_at(ledger, i, &member);
         roster->rows[i].participant = member.id;
         roster->rows[i].state = standing(ledger, &member, roster->now_ms);
+        if (roster->rows[i].state == FC_READER_READS && waiting.count > 0 &&
+            bsearch(&member.id, waiting.list, waiting.count, sizeof *waiting.list,
+                    fc_compare_hashes))
+            roster->rows[i].state = FC_READER_BEHIND;
     }
+    free(waiting.list);
     roster->count = count;
     return FC_OK;
 }

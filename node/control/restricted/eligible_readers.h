@@ -16,6 +16,7 @@ enum fc_reader_state {
     FC_READER_UNKNOWN = 5,     /* it has no certificate */
     FC_READER_PENDING = 6,     /* it could read, but the group's entry does not include it yet */
     FC_READER_UNCONFIRMED = 7, /* the governors set its keys, and the provider has not agreed */
+    FC_READER_BEHIND = 8,      /* this node has no room for its feed, which may have a new key */
 };
 const char *fc_reader_state_name(enum fc_reader_state state);
 
@@ -25,7 +26,8 @@ FC_MUST_USE enum fc_err fc_roster_published_key(struct fc_replica *replica,
                                                 const struct fc_hash *participant,
                                                 struct fc_key *key);
 /* A hash that changes whenever the result of fc_roster_find may have changed for anybody. */
-FC_MUST_USE enum fc_err fc_roster_fingerprint(struct fc_replica *replica, uint64_t now_ms,
+FC_MUST_USE enum fc_err fc_roster_fingerprint(struct fc_replica *replica,
+                                              const struct fc_home *home, uint64_t now_ms,
                                               struct fc_hash *out);
 
 /* Reads each participant's key at most once. Set the first three members; the rest starts as zero.

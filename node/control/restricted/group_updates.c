@@ -224,7 +224,8 @@ enum fc_err fc_rewrite_refresh(struct fc_group_rewrite *rewrite)
     check->participant = owner->participant;
     bool has_feed = fc_replica_feed_kept(context->replica, &owner->participant, &feed) == FC_OK;
     check->version = has_feed ? feed.version : 0;
-    enum fc_err err = fc_roster_fingerprint(context->replica, context->now_ms, &check->roster);
+    enum fc_err err =
+        fc_roster_fingerprint(context->replica, context->home, context->now_ms, &check->roster);
     struct room room = {rewrite->out->op_count + rewrite->index_is_changed, rewrite->bytes, true};
     for (const struct fc_group_draft *draft = rewrite->drafts; draft; draft = draft->next) {
         room.ops += draft->is_changed;

@@ -34,7 +34,7 @@ bool fc_service_is_in_sync(const struct fc_service *service)
 {
     const bool is_alone =
         !service->expects_peers && !fc_replica_lacks_pinned_charter(service->replica);
-    return (is_alone || core_status(service).in_sync_with > 0) &&
+    return (is_alone || core_status(service).current_with > 0) &&
            !fc_restored_pending(service->home);
 }
 
@@ -57,7 +57,7 @@ static void get_verdicts(struct fc_unpack *in, struct fc_verdict_counts *counts)
         counts->entries[i] = fc_unpack_uint(in, UINT64_MAX);
 }
 
-enum fc_err fc_service_health(struct fc_call *call)
+enum fc_err fc_service_basic_health(struct fc_call *call)
 {
     struct fc_health health = fc_health_of(call->service);
     const struct fc_home *home = call->service->home;
@@ -73,6 +73,15 @@ enum fc_err fc_service_health(struct fc_call *call)
     return err == FC_OK ? fc_service_status(call) : err;
 }
 
+enum fc_err fc_service_health(struct fc_call *call)
+{
+    const struct fc_core_status core = core_status(call->service);
+    fc_pack_array(&call->body, 3);
+    fc_pack_uint(&call->body, core.current_with);
+    fc_pack_uint(&call->body, core.feeds_waiting);
+    return fc_service_basic_health(call);
+}
+
 enum fc_err fc_service_metrics(struct fc_call *call)
 {
     fc_pack_array(&call->body, 3);
@@ -81,7 +90,7 @@ enum fc_err fc_service_metrics(struct fc_call *call)
     return fc_service_health(call);
 }
 
-void fc_health_get_status(struct fc_unpack *in, struct fc_message_status *out)
+void fc_health_get_basic_status(struct fc_unpack *in, struct fc_message_status *out)
 {
     struct fc_health health = {0};
     fc_unpack_array(in, 8, 8);
@@ -94,10 +103,21 @@ void fc_health_get_status(struct fc_unpack *in, struct fc_message_status *out)
     get_verdicts(in, &health.verdicts);
     fc_message_get_status(in, out);
     out->core.refusing = refusing;
+    out->core.current_with = out->core.in_sync_with;
     out->health = health;
     /* The daemon remembers the operator that it once had. */
     if (health.membership == FC_MEMBERSHIP_NONE)
         out->operator_id = (struct fc_hash){{0}};
+}
+
+void fc_health_get_status(struct fc_unpack *in, struct fc_message_status *out)
+{
+    fc_unpack_array(in, 3, 3);
+    const uint32_t current_with = (uint32_t)fc_unpack_uint(in, UINT32_MAX);
+    const uint32_t feeds_waiting = (uint32_t)fc_unpack_uint(in, UINT32_MAX);
+    fc_health_get_basic_status(in, out);
+    out->core.current_with = current_with;
+    out->core.feeds_waiting = feeds_waiting;
 }
 
 struct problem_list {

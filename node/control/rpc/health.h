@@ -24,12 +24,15 @@ struct fc_health { /* all zero if the daemon is too old to report it */
 
 struct fc_service;
 struct fc_health fc_health_of(const struct fc_service *service);
-/* Whether a running node has all the records that it can know of: it is in sync with a peer or has
- * none, and is not catching up after a restore. Only for the event loop. */
+/* Whether a running node has all the records that it can know of: it is in sync with a peer, apart
+ * from feeds that wait for disk space, or has none, and is not catching up after a restore. Only
+ * for the event loop. */
 bool fc_service_is_in_sync(const struct fc_service *service);
 
 /* Reads the response to FC_VERB_HEALTH: a status with its `health`. Errors stick to `in`. */
 struct fc_message_status;
 void fc_health_get_status(struct fc_unpack *in, struct fc_message_status *out);
+/* The same for FC_VERB_BASIC_HEALTH, which a node of release 0.4 also answers. */
+void fc_health_get_basic_status(struct fc_unpack *in, struct fc_message_status *out);
 
 #endif

@@ -92,7 +92,9 @@ enum {
                                                    position in the changes of offers as a sixth,   \
                                                    also those, and the next position at the end */ \
     X(BOOTSTRAP_REPORT, bootstrap_report, 29, false) /* [] -> [JSON or empty, revocation or nil] */\
-    X(HEALTH, health, 40, false)                /* [] -> [membership, expects peers, STATUS] */    \
+    X(BASIC_HEALTH, basic_health, 40, false)    /* [] -> [membership, expects peers, ..., STATUS] */ \
+    X(HEALTH, health, 45, false)                /* [] -> [peers that it is current with, feeds     \
+                                                   that wait for disk space, BASIC_HEALTH] */      \
     X(KEY_PROBLEMS, key_problems, 41, false)    /* [] -> [[reason, key name, participant,          \
                                                    its name]...] */                                \
     X(METRICS, metrics, 42, false)              /* [] -> [rollbacks, new nodes, HEALTH] */         \

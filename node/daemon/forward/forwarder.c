@@ -552,7 +552,7 @@ static void start_round(struct fc_forwarder *forwarder, const struct fc_config *
         return;
     }
     fc_core_get_status(service->core, &status);
-    round->gossiping = status.in_sync_with > 0;
+    round->gossiping = status.current_with > 0;
     round->is_configured_to_govern = fc_renewals_are_configured(config);
     round->source.ledger = forwarder->ledger;
     round->source.node_key = service->node_key;

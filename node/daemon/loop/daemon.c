@@ -157,10 +157,12 @@ static bool turn(struct fc_daemon *d, struct pollfd *fds, uint32_t transport_cou
     bool held_back = d->backoff_ms && now_us < d->resume_us;
     bool idle = true;
     more = false;
+    fc_space_watch_measure(&d->space, now_us);
     if (!held_back && has_work(d, network)) {
         more = run_batch(d);
         idle = !network;
     }
+    fc_space_watch_save(&d->space, now_us);
     if (fc_clock_mono_us() - begun_us >= BULK_MS * 1000ull)
         d->bulk_us = fc_clock_mono_us() + BULK_NEXT_MS * 1000ull;
     d->idle = idle && !more;

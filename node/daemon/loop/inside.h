@@ -37,6 +37,7 @@
 #include "store/util/cache.h"
 #include "node/daemon/tasks/tls_watch.h"
 #include "node/daemon/forward/condition_watch.h"
+#include "node/daemon/tasks/space_watch.h"
 
 /* A message that a link did not take; it goes back to the core. */
 struct returned {
@@ -97,6 +98,7 @@ struct fc_daemon {
     struct fc_governance_watch governance;
     struct fc_privacy_watch privacy;
     struct fc_first_sync first_sync;
+    struct fc_space_watch space;
     struct fc_indexing indexing;
     struct fc_judging *judging;
     struct fc_offer_worker *offers;

@@ -381,6 +381,7 @@ static enum fc_err start(struct fc_daemon *d)
     };
     d->troubles = (struct fc_alerts){.service = &d->service, .log = &d->log};
     d->erasure = (struct fc_erasure_schedule){.home = &d->cli->home, .log = &d->log};
+    fc_space_watch_init(&d->space, &d->service, &d->log);
     fc_restore_watch_init(&d->restore_watch, &d->service, &d->log);
     d->first_sync = (struct fc_first_sync){
         .replica = d->replica, .core = d->core, .transport = d->transport, .log = &d->log};
@@ -418,6 +419,7 @@ static void finish(struct fc_daemon *d)
     fc_private_views_destroy(d->private_views);
     fc_snapshots_destroy(d->snapshots);
     fc_upkeep_finish(&d->upkeep);
+    fc_space_watch_finish(&d->space);
     fc_alerts_finish(&d->troubles);
     fc_governance_watch_finish(&d->governance);
     fc_early_lists_finish(&d->service.early_lists);

@@ -96,6 +96,8 @@ static enum fc_err notify(struct fc_daemon *d, uint64_t now_us)
             fc_notify("STATUS=not a member of the federation: see fedcat status");
         } else if (fc_show_refused(&all)) {
             fc_notify("STATUS=refused by peers: see fedcat status");
+        } else if (status.feeds_waiting > 0) {
+            fc_notify("STATUS=behind: no room for %u feeds", status.feeds_waiting);
         } else {
             fc_notify("STATUS=in sync with %u of %u peers, fetching %u feeds", status.in_sync_with,
                       status.open, status.loading);
@@ -122,7 +124,7 @@ static enum fc_err tell_http(struct fc_daemon *d, uint64_t now_us)
                                            .health = fc_health_of(&d->service),
                                            .core = fc_snapshots_last(d->snapshots)->core};
         fc_http_committed(d->front.http, fc_replica_arrival_mark(d->replica),
-                          fc_show_sync(&status));
+                          fc_show_sync_in_full(&status));
     }
     return FC_OK;
 }

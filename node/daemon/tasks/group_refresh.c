@@ -187,7 +187,7 @@ enum fc_err fc_group_keeper_run(struct fc_group_keeper *keeper, uint64_t changes
     if (err == FC_OK)
         err = equip_readers(keeper, now_ms);
     if (err == FC_OK && keeper->has_providers)
-        err = fc_roster_fingerprint(replica, now_ms, &check.roster);
+        err = fc_roster_fingerprint(replica, keeper->service->home, now_ms, &check.roster);
     unsigned deltas = 0;
     for (size_t at = 0; at < providers.len && deltas < DELTAS_PER_RUN && err == FC_OK;
          at += sizeof check.participant) {

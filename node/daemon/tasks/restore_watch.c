@@ -36,7 +36,7 @@ static void check_sync(struct fc_restore_watch *watch, uint64_t now_us)
     fc_core_get_status(service->core, &status);
     enum fc_survey_result result =
         fc_survey_result(nodes, fc_core_survey(service->core, false, nodes));
-    if (result == FC_SURVEY_NOTHING || status.loading > 0)
+    if (result == FC_SURVEY_NOTHING || status.loading > 0 || status.feeds_waiting > 0)
         watch->serve_at_us = now_us + SOME_PEERS_US;
     bool is_current =
         now_us >= watch->serve_at_us ||

@@ -304,6 +304,12 @@ static void note_keyless_members(struct fc_publisher *publisher, const char *gro
         fc_report_note(&publisher->reporter, "%s; see fedcat group show %s",
                        fc_group_members_unconfirmed_text(unconfirmed, text), group);
     }
+    again = in;
+    const uint32_t behind = fc_group_members_count(&again, FC_READER_BEHIND);
+    if (behind > 0) {
+        fc_report_note(&publisher->reporter, "%s; see fedcat status",
+                       fc_group_members_behind_text(behind, text));
+    }
     publisher->keyless_members = fc_group_members_count(&in, FC_READER_NO_KEY);
     if (publisher->keyless_members > 0) {
         fc_report_note(&publisher->reporter, "%s; see fedcat group show %s",

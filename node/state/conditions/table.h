@@ -14,6 +14,9 @@
     X(STORE_FAILING, "store_failing", CRITICAL, 0, DETAILS_ABOVE, "FedcatDiskFull", \
       "The node cannot write to its database.", \
       "Free disk space. If there is enough, read the log.") \
+    X(NO_ROOM_AT_ALL, "no_room_at_all", CRITICAL, 5, DETAILS_ABOVE, "FedcatNoRoom", \
+      "So many feeds wait for disk space that the node also misses other feeds and the governors' decisions.", \
+      "Free disk space or enlarge the disk.") \
     X(NOT_A_MEMBER, "not_a_member", CRITICAL, 300, DETAILS_ABOVE, "FedcatOperatorRevoked", \
       "Peers no longer accept this node, so its catalogue is not updated.", \
       "Ask the governors, or stop the node.") \

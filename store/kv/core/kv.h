@@ -104,6 +104,7 @@ uint64_t fc_kv_txn_number(const struct fc_txn *txn);
 struct fc_kv_stat {
     uint64_t used_bytes; /* on disk, or in memory */
     uint64_t map_bytes;  /* room before the map must grow; 0 where it has no map */
+    uint64_t reusable_bytes; /* of those used: pages that were freed, and are written again first */
     uint64_t rows[FC_TABLE_COUNT];
 };
 FC_MUST_USE enum fc_err fc_kv_stat(struct fc_kv *kv, struct fc_kv_stat *stat);

@@ -99,14 +99,18 @@ static enum fc_err lmdb_stat(struct fc_kv *kv, struct fc_kv_stat *stat)
     enum fc_err err = fc_lmdb_begin(kv, false, &txn);
     if (err)
         return err;
+    uint64_t table_bytes = 0;
     for (unsigned i = 0; i < FC_TABLE_COUNT && !err; i++) {
-        MDB_stat table;
+        MDB_stat table = {0};
         err = fc_lmdb_translate(mdb_stat(((struct lmdb_txn *)txn)->txn, lmdb->tables[i], &table));
         if (!err)
             stat->rows[i] = table.ms_entries + (uint64_t)lmdb->deferred.added[i];
+        table_bytes += (uint64_t)table.ms_psize *
+                       (table.ms_branch_pages + table.ms_leaf_pages + table.ms_overflow_pages);
     }
     fc_lmdb_abort(txn);
     stat->used_bytes = fc_lmdb_used_bytes(lmdb);
+    stat->reusable_bytes = stat->used_bytes > table_bytes ? stat->used_bytes - table_bytes : 0;
     stat->map_bytes = lmdb->map_bytes;
     return err;
 }

@@ -216,6 +216,16 @@ enum fc_err fc_file_trickle(int fd, uint64_t *sent)
     return errno == EIO || errno == ENOSPC || errno == EDQUOT ? fc_file_error(errno) : FC_OK;
 }
 
+bool fc_file_disk_space(const char *path, uint64_t *free_bytes, uint64_t *total_bytes)
+{
+    struct statvfs about;
+    if (statvfs(path, &about) != 0 || about.f_blocks == 0)
+        return false;
+    *free_bytes = (uint64_t)(geteuid() == 0 ? about.f_bfree : about.f_bavail) * about.f_frsize;
+    *total_bytes = (uint64_t)about.f_blocks * about.f_frsize;
+    return true;
+}
+
 uint64_t fc_file_free_bytes(const char *path)
 {
     struct statvfs about;

@@ -39,6 +39,9 @@ FC_MUST_USE enum fc_err fc_file_write_all(int fd, struct fc_span bytes);
 FC_MUST_USE enum fc_err fc_file_trickle(int fd, uint64_t *sent);
 /* What may still be written to the disk that `path` is on; 0: it cannot be told. */
 uint64_t fc_file_free_bytes(const char *path);
+/* The same with the disk's size, and for root with the part that only root may use. False if the
+ * file system does not say. */
+bool fc_file_disk_space(const char *path, uint64_t *free_bytes, uint64_t *total_bytes);
 /* FC_E_FULL for ENOSPC and EDQUOT, FC_E_MISSING for ENOENT, FC_E_KNOWN for EEXIST, else FC_E_IO. */
 enum fc_err fc_file_error(int error);
 

@@ -36,6 +36,7 @@ static void show_member(const struct fc_group_member *member, struct fc_json *js
         [FC_READER_UNCONFIRMED] = ("cannot read new offers: keys set by the governors; ask it for "
                                    "its reading key, then run fedcat group confirm MEMBER "
                                    "--reading-key KEY"),
+        [FC_READER_BEHIND] = "cannot read new offers: this node has no disk space for its feed",
     };
     if (json) {
         fc_json_object(json, NULL);

@@ -26,7 +26,7 @@ struct fc_group_member fc_group_members_next(struct fc_unpack *in)
     fc_unpack_array(in, 3, 3);
     member.id = fc_message_get_hash(in);
     member.name = fc_unpack_str(in, FC_TEXT_BYTES_MAX);
-    member.state = (enum fc_reader_state)fc_unpack_uint(in, FC_READER_UNCONFIRMED);
+    member.state = (enum fc_reader_state)fc_unpack_uint(in, FC_READER_BEHIND);
     return member;
 }
 
@@ -55,6 +55,16 @@ char *fc_group_members_unconfirmed_text(uint32_t count, char out[FC_GROUP_KEYLES
                    "%" PRIu32 " %s of the group cannot read its offers until you confirm the keys "
                    "that the governors have set",
                    count, count == 1 ? "member" : "members");
+    return out;
+}
+
+char *fc_group_members_behind_text(uint32_t count, char out[FC_GROUP_KEYLESS_TEXT_BYTES])
+{
+    (void)snprintf(out, FC_GROUP_KEYLESS_TEXT_BYTES,
+                   "%" PRIu32 " %s of the group cannot read its offers until this node has disk "
+                   "space for %s",
+                   count, count == 1 ? "member" : "members",
+                   count == 1 ? "its feed" : "their feeds");
     return out;
 }
 

@@ -26,6 +26,7 @@ uint32_t fc_group_members_count(struct fc_unpack *in, enum fc_reader_state state
 enum { FC_GROUP_KEYLESS_TEXT_BYTES = 128 };
 char *fc_group_members_keyless_text(uint32_t count, char out[FC_GROUP_KEYLESS_TEXT_BYTES]);
 char *fc_group_members_unconfirmed_text(uint32_t count, char out[FC_GROUP_KEYLESS_TEXT_BYTES]);
+char *fc_group_members_behind_text(uint32_t count, char out[FC_GROUP_KEYLESS_TEXT_BYTES]);
 /* Adds the count to the open object, unless it is 0. */
 struct fc_json;
 void fc_group_members_keyless_json(struct fc_json *json, uint32_t count);

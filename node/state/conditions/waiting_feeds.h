@@ -1,0 +1,22 @@
+/* The feeds on which the node is behind for lack of disk space, in HOME/waiting-feeds.json. The
+ * running node writes the file; commands read it too, because nothing new may be encrypted to a
+ * member whose reading key may have changed unseen. */
+#ifndef FC_NODE_STATE_CONDITIONS_WAITING_FEEDS_H
+#define FC_NODE_STATE_CONDITIONS_WAITING_FEEDS_H
+
+#include "net/session/disk_space.h"
+#include "node/state/home/home.h"
+
+struct fc_waiting_feeds {         /* all zero is empty */
+    struct fc_waiting_feed *list; /* sorted by participant; free it */
+    size_t count;
+};
+
+/* Without a file, or if `home` is NULL, there are none. FC_E_JSON, FC_E_IO, FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_waiting_feeds_read(const struct fc_home *home,
+                                              struct fc_waiting_feeds *out);
+/* Removes the file if there are none. Errors of writing files. */
+FC_MUST_USE enum fc_err fc_waiting_feeds_write(const struct fc_home *home,
+                                               const struct fc_waiting_feed *list, size_t count);
+
+#endif
