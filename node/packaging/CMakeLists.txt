@@ -6,7 +6,8 @@ set(FEDCAT_CONTACT "" CACHE STRING
 set(security_page ${PROJECT_SOURCE_DIR}/docs/develop/contributing.md)
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${security_page})
 include(${CMAKE_CURRENT_SOURCE_DIR}/contact.cmake)
-install(FILES fedcat.service DESTINATION lib/systemd/system COMPONENT node)
+install(FILES fedcat.service fedcat-backup.service fedcat-backup.timer
+        DESTINATION lib/systemd/system COMPONENT node)
 install(FILES fedcat.sysusers DESTINATION lib/sysusers.d RENAME fedcat.conf COMPONENT node)
 install(FILES fedcat.tmpfiles DESTINATION lib/tmpfiles.d RENAME fedcat.conf COMPONENT node)
 install(CODE "set(configured \"${CMAKE_INSTALL_PREFIX}\")" COMPONENT node)

@@ -16,6 +16,12 @@ enum {
     INDEX_BYTES_PER_ENTRY = 600,
 };
 
+uint64_t fc_disk_reserve_bytes(uint64_t disk_bytes)
+{
+    const uint64_t third = disk_bytes / 3;
+    return third < FC_DISK_RESERVE_BYTES_MAX ? third : FC_DISK_RESERVE_BYTES_MAX;
+}
+
 void fc_space_watch_init(struct fc_space_watch *watch, const struct fc_service *service,
                          const struct fc_log *log)
 {
@@ -75,8 +81,7 @@ static uint64_t usable_bytes(const struct fc_service *service)
     free(path);
     if (!is_known)
         return UINT64_MAX;
-    const uint64_t third = total_bytes / 3;
-    const uint64_t reserve = third < FC_DISK_RESERVE_BYTES_MAX ? third : FC_DISK_RESERVE_BYTES_MAX;
+    const uint64_t reserve = fc_disk_reserve_bytes(total_bytes);
     if (free_bytes < reserve / 4)
         return 0;
     if (fc_kv_stat(fc_replica_kv(service->replica), &store) == FC_OK)

@@ -7,7 +7,9 @@
 #include "node/state/config/log.h"
 #include "node/state/home/key_problems.h"
 
-enum { FC_DISK_RESERVE_BYTES_MAX = 64 * 1024 * 1024 }; /* and at most a third of the disk */
+enum { FC_DISK_RESERVE_BYTES_MAX = 64 * 1024 * 1024 };
+/* That, or a third of a smaller disk. */
+uint64_t fc_disk_reserve_bytes(uint64_t disk_bytes);
 
 struct fc_space_watch {
     const struct fc_service *service;

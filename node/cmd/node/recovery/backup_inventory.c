@@ -1,13 +1,15 @@
 /* Backup inventory: what a node has besides its store, without any secret. A backup keeps it as
  * node.json and sources/; a restore keeps the former in the home as restored-from.json.
  *
- *     {"node_key": "<hex>", "feed_keys": {"<hex>": "NAME", ...}, "tokens": ["NAME", ...], ...}
+ *     {"node_key": "<hex>", "feed_keys": {"<hex>": "NAME", ...}, "tokens": ["NAME", ...],
+ *      "token_rights": {"NAME": {"role": ..., "participant": ..., "options": [...]}, ...}, ...}
  *
  * Backups of the first releases have none. */
 #include "node/cmd/node/recovery/internal.h"
 
 #include <stdlib.h>
 
+#include "node/cmd/node/recovery/backup_directory.h"
 #include "node/os/clock.h"
 #include "node/state/access/grant.h"
 #include "node/state/home/keyfile.h"
@@ -17,11 +19,12 @@
 #include "node/state/restricted/reading_keys.h"
 #include "store/core/ledger/feed_restart.h"
 #include "store/util/append.h"
+#include "store/util/ascii.h"
 #include "store/util/date.h"
 #include "store/util/os/file.h"
 #include "store/util/os/path.h"
 
-enum { INVENTORY_BYTES = 16 * 1024 * 1024 };
+enum { INVENTORY_BYTES = FC_BACKUP_INVENTORY_BYTES };
 static const char in_backup[] = "node.json", in_home[] = "restored-from.json";
 
 static bool public_key(const struct fc_home *home, const char *kind, const char *name, char hex[65])
@@ -81,6 +84,46 @@ static enum fc_err describe_marks(const struct fc_home *home, struct fc_json *js
     return err;
 }
 
+/* The options of `fedcat token new` that give a token these rights. */
+static void describe_options(struct fc_json *json, const struct fc_token *token,
+                             bool has_participant)
+{
+    fc_json_array(json, "options");
+    if (token->role != FC_TOKEN_PUBLISHER) {
+        fc_json_text(json, NULL, "--role");
+        fc_json_text(json, NULL, fc_token_role_names[token->role]);
+    }
+    if (token->any)
+        fc_json_text(json, NULL, "--any");
+    if (has_participant) {
+        fc_json_text(json, NULL, "--participant");
+        fc_json_hash(json, NULL, &token->participant);
+    }
+    if (token->reads && token->role == FC_TOKEN_PUBLISHER)
+        fc_json_text(json, NULL, "--read");
+    fc_json_end(json);
+}
+
+/* The rights of a token whose file is damaged are unknown. */
+static void describe_token_rights(struct fc_json *json, const struct fc_token *tokens, size_t count)
+{
+    fc_json_object(json, "token_rights");
+    for (const struct fc_token *token = tokens; token < tokens + count; token++) {
+        if (token->fault != FC_OK)
+            continue;
+        const bool has_participant =
+            !token->any && (token->role == FC_TOKEN_PUBLISHER || token->reads);
+        fc_json_object(json, token->name);
+        fc_json_text(json, "role", fc_token_role_names[token->role]);
+        fc_json_text(json, "participant", has_participant ? fc_hex_of(&token->participant) : NULL);
+        fc_json_bool(json, "any", token->any);
+        fc_json_bool(json, "reads_restricted", token->reads);
+        describe_options(json, token, has_participant);
+        fc_json_end(json);
+    }
+    fc_json_end(json);
+}
+
 static enum fc_err describe(const struct fc_home *home, struct fc_buf *out)
 {
     struct fc_token *tokens = NULL;
@@ -104,6 +147,8 @@ static enum fc_err describe(const struct fc_home *home, struct fc_buf *out)
         err = describe_grants(home, json);
     if (err == FC_OK)
         err = describe_marks(home, json);
+    if (token_count > 0)
+        describe_token_rights(json, tokens, token_count);
     fc_json_array(json, "tokens");
     for (size_t i = 0; i < token_count; i++)
         fc_json_text(json, NULL, tokens[i].name);
@@ -298,6 +343,24 @@ static void report_settings(const struct fc_cli *cli, const struct fc_json_value
                 time_ms ? " of " : "", time_ms ? fc_date_text(time_ms, date) : "");
 }
 
+/* The options are shown as a command, so any that is not a plain word is left out. A backup of an
+ * earlier release has none. */
+static void report_token(const struct fc_cli *cli, const struct fc_json_value *inventory,
+                         const char *name)
+{
+    const struct fc_json_value *rights = fc_json_get(fc_json_get(inventory, "token_rights"), name);
+    const struct fc_json_value *options = fc_json_get(rights, "options");
+    struct fc_buf words = {0};
+    for (size_t i = 0; i < fc_json_count(options); i++) {
+        const char *word = fc_json_as_text(fc_json_at(options, i));
+        if (word && word[strspn(word, FC_ASCII_ALNUM "-")] == '\0')
+            fc_buf_format(&words, " %s", word);
+    }
+    fc_cli_warn(cli, "token %s is not restored; issue a new one: fedcat token new %s%.*s", name,
+                name, (int)words.len, words.data ? (const char *)words.data : "");
+    fc_buf_finish(&words);
+}
+
 void fc_inventory_report(const struct fc_cli *cli, const struct fc_json_value *inventory,
                          const struct fc_owners *owners, bool stolen)
 {
@@ -306,7 +369,7 @@ void fc_inventory_report(const struct fc_cli *cli, const struct fc_json_value *i
     for (size_t i = 0; i < fc_json_count(tokens); i++) {
         const char *name = fc_json_as_text(fc_json_at(tokens, i));
         if (name && fc_home_name_fits(name) && !has_file(&cli->home, "tokens/", name, ".token"))
-            fc_cli_warn(cli, "token %s is not restored; issue a new one: fedcat token new", name);
+            report_token(cli, inventory, name);
     }
     if (!tokens)
         fc_cli_warn(cli, "programs that publish over HTTP need new tokens: fedcat token new");

@@ -1,150 +1,193 @@
-/* `backup` and `restore`. Keys and counters are in neither: a restored node never forks itself. */
-#include "node/cmd/node/recovery/cmd_backup.h"
-
+/* `backup`. It copies neither keys nor counters, so that a restored node cannot fork its feeds. */
 #include <errno.h>
-#include <fcntl.h>
-#include <inttypes.h>
 #include <stdlib.h>
-#include <string.h>
-#include <sys/stat.h>
 #include <unistd.h>
 
 #include "node/cmd/catalogue/groups/missing_keys.h"
+#include "node/cmd/node/recovery/backup_directory.h"
+#include "node/cmd/node/recovery/backup_series.h"
 #include "node/cmd/node/recovery/internal.h"
-#include "node/control/cli/cli.h"
-#include "node/control/cli/client.h"
 #include "node/os/clock.h"
-#include "node/state/erasure/erasure.h"
-#include "node/state/home/restored.h"
-#include "store/index/postings/observer.h"
-#include "store/kv/lmdb/lmdb.h"
+#include "node/state/conditions/last_backup.h"
 #include "store/maintenance/scrub.h"
-#include "store/util/os/directory.h"
-#include "store/util/os/entropy.h"
-#include "store/util/os/file.h"
 #include "store/util/os/path.h"
 
-static const char *const plain_files[] = {"fedcat.yaml", "bootstrap.json"};
-enum { PLAIN_FILES = 2, PLAIN_BYTES_MAX = 4 * 1024 * 1024 };
+enum { KEEP_MAX = 10000 };
+static const uint64_t not_a_series = UINT64_MAX;
 
 struct input {
     const char *path;
+    uint64_t keep;
 };
 
-static enum fc_err copy_plain(const char *from_directory, const char *to_directory,
-                              const char *name, bool keep)
+struct backup {
+    struct fc_cli *cli;
+    struct fc_client *client;
+    struct fc_key node_key;
+    bool is_verified; /* because older ones are deleted for it */
+};
+
+static void note_damage(void *ctx, const struct fc_damage *damage)
 {
-    struct fc_buf bytes = {0};
-    char *from = fc_path_join(from_directory, name), *to = fc_path_join(to_directory, name);
-    enum fc_err err = from && to ? FC_OK : FC_E_NOMEM;
-    if (err == FC_OK) {
-        err = fc_file_read(from, PLAIN_BYTES_MAX, &bytes);
-    }
-    if (err == FC_OK) {
-        err = fc_file_write(to, fc_buf_span(&bytes), 0600, keep);
-    }
-    free(from);
-    free(to);
-    fc_buf_finish(&bytes);
-    return err == FC_E_MISSING || err == FC_E_KNOWN ? FC_OK : err;
+    struct fc_error *first = ctx;
+    if (!first->text[0])
+        fc_error_set(first, FC_E_CORRUPT, "%s", damage->text);
 }
 
-static enum fc_exit refuse_place(struct fc_cli *cli, int error, const char *path)
+static enum fc_exit verify_copy(struct fc_cli *cli, struct fc_replica *replica)
 {
-    if (error == EEXIST) {
-        fc_cli_warn(cli, "%s already exists; name a new directory for the backup to create", path);
-        return FC_EXIT_FAILED;
-    }
-    return fc_cli_fail(cli, fc_file_error(error), "cannot create the directory %s", path);
-}
-
-static enum fc_err open_copy(const char *path, struct fc_replica **replica)
-{
-    struct fc_kv_lmdb_config kv_config = {.path = path};
-    struct fc_replica_config config = {.verifier = fc_verifier_plain(),
-                                       .observer = &fc_search_index};
-    enum fc_err err = fc_entropy_fill(config.seed, sizeof config.seed);
-    if (err == FC_OK) {
-        err = fc_kv_lmdb_open(&kv_config, &config.kv);
-    }
-    return err == FC_OK ? fc_replica_open(&config, replica) : err;
+    struct fc_error damage = {0};
+    enum fc_err err = fc_kv_check(fc_replica_kv(replica));
+    if (err == FC_OK)
+        err = fc_replica_verify(replica, false, note_damage, NULL, &damage);
+    if (err == FC_OK && !damage.text[0])
+        return FC_EXIT_OK;
+    fc_cli_warn(cli,
+                "no backup was made, and the older ones are kept: the copy is damaged (%s); check "
+                "the database with fedcat verify",
+                damage.text[0] ? damage.text : fc_err_text(err));
+    return fc_cli_exit(err == FC_OK ? FC_E_CORRUPT : err);
 }
 
 /* The copy has all text that was removed since the node's last erasure pass. Scrubbing the copy,
  * rather than the node's store first, also covers what is removed in between. */
-static enum fc_err scrub_copy(struct fc_cli *cli, const char *path)
+static enum fc_exit scrub_copy(const struct backup *backup, const char *store)
 {
     struct fc_replica *replica = NULL;
-    enum fc_err err = open_copy(path, &replica);
-    if (err == FC_OK && fc_scrub_needed(replica)) {
+    enum fc_err err = fc_backup_open_store(store, &replica);
+    if (err == FC_OK && fc_scrub_needed(replica))
         err = fc_scrub_run(replica);
-    }
-    fc_replica_close(replica);
-    if (err != FC_OK) {
-        fc_cli_warn(cli, "no backup was made: cannot erase deleted text from %s: %s", path,
+    enum fc_exit status = err == FC_OK ? FC_EXIT_OK : fc_cli_exit(err);
+    if (err != FC_OK)
+        fc_cli_warn(backup->cli, "no backup was made: cannot erase deleted text from %s: %s", store,
                     fc_scrub_error_text(err));
-        if (fc_directory_remove(path) != FC_OK) {
-            fc_cli_warn(cli, "%s still holds deleted text; delete it", path);
-        }
+    else if (backup->is_verified)
+        status = verify_copy(backup->cli, replica);
+    fc_replica_close(replica);
+    return status;
+}
+
+static enum fc_exit fill(const struct backup *backup, const char *path)
+{
+    struct fc_cli *cli = backup->cli;
+    char *store = fc_path_join(path, "store");
+    enum fc_err err = store ? fc_client_backup(backup->client, store) : FC_E_NOMEM;
+    enum fc_exit status = err == FC_OK ? scrub_copy(backup, store)
+                                       : fc_client_fail(cli, backup->client, err, "cannot back up the store");
+    free(store);
+    if (status != FC_EXIT_OK)
+        return status;
+    err = fc_backup_copy_settings(cli->home.path, path);
+    if (err != FC_OK)
+        return fc_cli_fail(cli, err, "cannot back up fedcat.yaml and bootstrap.json");
+    status = fc_inventory_back_up(cli, path);
+    err = status == FC_EXIT_OK ? fc_backup_complete(path) : FC_OK;
+    return err == FC_OK ? status : fc_cli_fail(cli, err, "%s", path);
+}
+
+/* An interrupted backup of this node gives way. */
+static enum fc_exit create_directory(const struct backup *backup, const char *path, int *lock)
+{
+    const enum fc_backup_state state = fc_backup_state(path, &backup->node_key, NULL);
+    enum fc_err err = state == FC_BACKUP_INTERRUPTED ? fc_backup_remove(path, &backup->node_key) : FC_OK;
+    if (err == FC_OK)
+        err = fc_backup_begin(path, &backup->node_key, lock);
+    if (err == FC_OK)
+        return FC_EXIT_OK;
+    if (err != FC_E_KNOWN)
+        return fc_cli_fail(backup->cli, err, "cannot create the directory %s", path);
+    if (state == FC_BACKUP_IN_PROGRESS) {
+        fc_cli_warn(backup->cli, "%s: another backup is being written there", path);
+        return FC_EXIT_BUSY;
     }
-    return err;
+    fc_cli_warn(backup->cli, "%s already exists; name a new directory for the backup to create", path);
+    return FC_EXIT_FAILED;
 }
 
 /* A running node ends the connection after the copy. */
 static void name_unsaved_keys(struct fc_cli *cli, struct fc_client *client)
 {
     struct fc_client *again = NULL;
-    if (!cli->quiet && (!fc_client_running(client) || fc_client_open(cli, &again) == FC_OK)) {
+    if (!cli->quiet && (!fc_client_running(client) || fc_client_open(cli, &again) == FC_OK))
         fc_gap_report_warn(cli, again ? again : client, FC_GAP_READING_KEY_UNSAVED,
                            FC_GAP_GOVERNOR_KEY_UNSAVED);
-    }
     fc_client_close(again);
 }
 
-static enum fc_exit backup(struct fc_cli *cli, struct fc_client *client, void *input)
+static void report(const struct backup *backup, const char *path)
 {
-    const char *path = ((const struct input *)input)->path;
-    if (mkdir(path, 0700) != 0) {
-        return refuse_place(cli, errno, path);
-    }
-    char *full = realpath(path, NULL), *store = full ? fc_path_join(full, "store") : NULL;
-    enum fc_err err = store ? fc_client_backup(client, store) : FC_E_NOMEM;
-    enum fc_exit status = FC_EXIT_OK;
-    if (err != FC_OK) {
-        status = fc_client_fail(cli, client, err, "cannot back up the store");
-    } else {
-        err = scrub_copy(cli, store);
-        status = err == FC_OK ? FC_EXIT_OK : fc_cli_exit(err);
-    }
-    for (size_t i = 0; i < PLAIN_FILES && err == FC_OK; i++) {
-        err = copy_plain(cli->home.path, full, plain_files[i], false);
-        status = err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "%s", plain_files[i]);
-    }
-    if (err == FC_OK) {
-        status = fc_inventory_back_up(cli, full);
-    }
-    if (status == FC_EXIT_OK) {
-        fc_cli_note(cli,
-                    "%s: backed up the store and the configuration; keys, counters and tokens are "
-                    "not included",
-                    full);
-        name_unsaved_keys(cli, client);
-    } else {
-        rmdir(path); /* only when nothing went in */
-    }
-    free(store);
-    free(full);
+    struct fc_cli *cli = backup->cli;
+    fc_cli_note(cli,
+                "%s: backed up the store and the configuration; keys, counters and tokens are "
+                "not included",
+                path);
+    const enum fc_err err = fc_last_backup_write(&cli->home, path, fc_clock_wall_ms());
+    if (err != FC_OK)
+        fc_cli_warn(cli, "the backup is complete, but the node cannot note that in %s: %s",
+                    cli->home.path, fc_err_text(err));
+    name_unsaved_keys(cli, backup->client);
+}
+
+static enum fc_exit make_backup(const struct backup *backup, const char *path)
+{
+    int lock = -1;
+    enum fc_exit status = create_directory(backup, path, &lock);
+    if (status != FC_EXIT_OK)
+        return status;
+    char *absolute = realpath(path, NULL); /* a node of the first release writes there itself */
+    status = absolute ? fill(backup, absolute) : fc_cli_fail(backup->cli, FC_E_IO, "%s", path);
+    close(lock);
+    if (status == FC_EXIT_OK)
+        report(backup, absolute);
+    else if (fc_backup_remove(path, &backup->node_key) != FC_OK)
+        fc_cli_warn(backup->cli, "%s is incomplete and may hold deleted text; delete it", path);
+    free(absolute);
+    return status;
+}
+
+static enum fc_exit back_up(struct fc_cli *cli, struct fc_client *client, void *ctx)
+{
+    const struct input *input = ctx;
+    struct backup backup = {.cli = cli, .client = client, .is_verified = input->keep != not_a_series};
+    struct fc_keyfile key;
+    if (fc_home_key_read(&cli->home, "node", "", &key) == FC_OK)
+        backup.node_key = key.public_key;
+    if (input->keep == not_a_series)
+        return make_backup(&backup, input->path);
+    struct fc_message_status node;
+    const enum fc_err err = fc_client_status(client, &node);
+    if (err != FC_OK)
+        return fc_client_fail(cli, client, err, "status");
+    const struct fc_backup_series series = {input->path, backup.node_key, input->keep};
+    char *path = NULL;
+    enum fc_exit status = fc_backup_series_prepare(cli, &series, node.used_bytes, &path);
+    if (status == FC_EXIT_OK)
+        status = make_backup(&backup, path);
+    if (status == FC_EXIT_OK)
+        status = fc_backup_series_prune(cli, &series, path);
+    free(path);
     return status;
 }
 
 static enum fc_exit run_backup(struct fc_cli *cli, int argc, char **argv)
 {
-    struct input input = {0};
-    return fc_client_run(cli, argc, argv, &input, backup);
+    struct input input = {.keep = not_a_series};
+    return fc_client_run(cli, argc, argv, &input, back_up);
+}
+
+static void check(struct argp_state *state)
+{
+    const struct input *input = state->input;
+    if (input->keep == 0)
+        argp_error(state, "--keep must be at least 1: the new backup is always kept");
 }
 
 static const struct fc_option backup_options[] = {
-    FC_ARGUMENT(path, "missing argument: the backup directory to create"), {0}};
+    {"keep", 0, "N",
+     "Make a dated backup inside DIR, verify it, and then delete all but the newest N there",
+     FC_NUMBER(keep, KEEP_MAX)},
+    FC_ARGUMENT(path, "missing argument: the backup directory to create"),
+    {0}};
 
 const struct fc_command fc_command_backup = {
     .name = "backup",
@@ -154,196 +197,6 @@ const struct fc_command fc_command_backup = {
             "save keys with fedcat key export, and never copy a counter.",
     .example = "fedcat backup /srv/backup/fedcat-monday",
     .options = backup_options,
+    .check = check,
     .run = run_backup,
 };
-
-static enum fc_err copy_large(const char *from, const char *to)
-{
-    int in = open(from, O_RDONLY | O_CLOEXEC);
-    int out = in < 0 ? -1 : open(to, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
-    enum fc_err err = in < 0 || out < 0 ? fc_file_error(errno) : FC_OK;
-    static const size_t chunk_bytes = 1024 * 1024;
-    uint8_t *chunk = malloc(chunk_bytes);
-    ssize_t got = 1;
-    while (err == FC_OK && got > 0) {
-        got = chunk ? read(in, chunk, chunk_bytes) : -1;
-        err = got < 0 ? FC_E_IO : fc_file_write_all(out, fc_span(chunk, (size_t)got));
-    }
-    if (err == FC_OK && fsync(out) != 0) {
-        err = fc_file_error(errno);
-    }
-    free(chunk);
-    if (in >= 0) {
-        close(in);
-    }
-    if (out >= 0 && close(out) != 0 && err == FC_OK) {
-        err = fc_file_error(errno);
-    }
-    return err;
-}
-
-/* Every plain file of one directory into another, which is made. */
-static enum fc_err copy_directory(const char *from, const char *to)
-{
-    struct fc_directory files;
-    enum fc_err err = fc_directory_list(from, "*", &files);
-    if (err == FC_OK && mkdir(to, 0700) != 0) {
-        err = fc_file_error(errno);
-    }
-    for (size_t i = 0; i < files.count && err == FC_OK; i++) {
-        struct stat about;
-        char *target = fc_path_join(to, files.entries[i].name);
-        if (!target) {
-            err = FC_E_NOMEM;
-        } else if (stat(files.entries[i].path, &about) == 0 && S_ISREG(about.st_mode)) {
-            err = copy_large(files.entries[i].path, target);
-        }
-        free(target);
-    }
-    fc_directory_finish(&files);
-    return err;
-}
-
-static void remove_directory(const char *path)
-{
-    struct fc_directory files;
-    if (fc_directory_list(path, "*", &files) == FC_OK) {
-        for (size_t i = 0; i < files.count; i++) {
-            unlink(files.entries[i].path);
-        }
-    }
-    fc_directory_finish(&files);
-    rmdir(path);
-}
-
-/* Opens the copy, checks it page by page, and gives its arrival log a new epoch: what peers
- * remember of the old log is not true of this one. */
-static enum fc_err renew(const char *path, struct fc_digest *digest)
-{
-    struct fc_replica *replica = NULL;
-    enum fc_err err = open_copy(path, &replica);
-    if (err == FC_OK) {
-        err = fc_kv_check(fc_replica_kv(replica));
-    }
-    if (err == FC_OK) {
-        err = fc_kv_reserve(fc_replica_kv(replica), 4 * 1024 * 1024);
-    }
-    if (err == FC_OK) {
-        err = fc_replica_begin(replica);
-    }
-    if (err == FC_OK) {
-        err = fc_replica_new_epoch(replica);
-        if (err == FC_OK) {
-            err = fc_replica_commit(replica);
-        } else {
-            fc_replica_abort(replica);
-        }
-    }
-    if (err == FC_OK) {
-        err = fc_replica_digest(replica, digest);
-    }
-    fc_replica_close(replica);
-    return err;
-}
-
-static enum fc_err restore_inventory(const struct fc_cli *cli, const char *backup,
-                                     const char *store)
-{
-    struct fc_replica *replica = NULL;
-    enum fc_err err = open_copy(store, &replica);
-    if (err == FC_OK) {
-        err = fc_inventory_restore(cli, backup, replica);
-    }
-    fc_replica_close(replica);
-    return err;
-}
-
-/* Puts the new store in the old one's place; the old one stays beside it under another name. */
-static enum fc_err exchange(struct fc_cli *cli, const char *fresh, const char *store)
-{
-    if (access(store, F_OK) == 0) {
-        char *aside = NULL;
-        if (asprintf(&aside, "%s.%" PRIu64, store, fc_clock_wall_ms()) < 0) {
-            return FC_E_NOMEM;
-        }
-        if (rename(store, aside) != 0) {
-            free(aside);
-            return FC_E_IO;
-        }
-        fc_cli_warn(cli, "the previous store was moved to %s. %s", aside, fc_set_aside_warning);
-        free(aside);
-    }
-    if (rename(fresh, store) != 0) {
-        return fc_file_error(errno);
-    }
-    return fc_file_sync_directory(store);
-}
-
-static void report(const struct fc_cli *cli, const struct fc_digest *digest, bool guided)
-{
-    fc_cli_note(cli, "%s: %" PRIu64 " entries in %" PRIu64 " feeds restored", cli->home.path,
-                digest->entries, digest->feeds);
-    if (guided) {
-        return;
-    }
-    if (fc_home_exists(&cli->home)) {
-        fc_cli_note(cli, "start the node: it serves no entries until it has caught up with its "
-                         "peers. If it has none, run fedcat restore --caught-up");
-    } else {
-        fc_cli_warn(cli, "this home has no keys, so peers will refuse the node. Finish with: "
-                         "fedcat restore --recovery KEY --via MEMBER-URL. Programs that publish "
-                         "over HTTP need new tokens: fedcat token new");
-    }
-}
-
-enum fc_exit fc_backup_install(struct fc_cli *cli, const char *path, bool force, bool guided)
-{
-    struct fc_digest digest = {0};
-    char *from = fc_path_join(path, "store"), *fresh = fc_home_path(&cli->home, "store.restore");
-    char *store = fc_home_path(&cli->home, "store");
-    enum fc_err err = from && fresh && store ? fc_home_create(&cli->home) : FC_E_NOMEM;
-    if (err == FC_OK) {
-        remove_directory(fresh); /* of an attempt that was cut off */
-        err = copy_directory(from, fresh);
-    }
-    if (err == FC_OK) {
-        err = renew(fresh, &digest);
-    }
-    if (err == FC_OK) {
-        rmdir(store); /* an empty one, as init makes it */
-        err = force || access(store, F_OK) != 0 ? FC_OK : FC_E_KNOWN;
-    }
-    /* The store comes last, so that an interrupted restore leaves none that is unmarked. */
-    for (size_t i = 0; i < PLAIN_FILES && err == FC_OK; i++) {
-        err = copy_plain(path, cli->home.path, plain_files[i], true);
-    }
-    if (err == FC_OK) {
-        err = restore_inventory(cli, path, fresh);
-    }
-    if (err == FC_OK) {
-        err = fc_restored_mark(&cli->home);
-    }
-    if (err == FC_OK) {
-        err = exchange(cli, fresh, store);
-    }
-    enum fc_exit status = FC_EXIT_OK;
-    if (err == FC_E_KNOWN) {
-        fc_cli_warn(cli, "%s: a store already exists; use --force to move it aside", store);
-        status = FC_EXIT_FAILED;
-    } else if (err == FC_E_MISSING) {
-        fc_cli_warn(cli, "%s: no backup found; expected a directory written by fedcat backup",
-                    path);
-        status = FC_EXIT_MISSING;
-    } else if (err != FC_OK) {
-        status = fc_cli_fail(cli, err, "%s", path);
-    } else {
-        report(cli, &digest, guided);
-    }
-    if (err != FC_OK && fresh) {
-        remove_directory(fresh);
-    }
-    free(from);
-    free(fresh);
-    free(store);
-    return status;
-}

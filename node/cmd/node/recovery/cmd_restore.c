@@ -4,8 +4,9 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "node/cmd/node/recovery/backup_directory.h"
+#include "node/cmd/node/recovery/backup_install.h"
 #include "node/cmd/node/recovery/catch_up.h"
-#include "node/cmd/node/recovery/cmd_backup.h"
 #include "node/cmd/node/recovery/internal.h"
 #include "node/cmd/node/recovery/takeover.h"
 #include "node/cmd/node/setup/operator_details.h"
@@ -85,10 +86,16 @@ static enum fc_exit use_backup(struct fc_cli *cli, const struct input *input)
 {
     struct fc_hash id;
     bool guided = input->recovery_count > 0;
+    if (fc_backup_is_incomplete(input->path)) {
+        fc_cli_warn(cli, "%s: this backup was not finished; use an earlier one", input->path);
+        return FC_EXIT_FAILED;
+    }
     enum fc_err err = fc_restoring_identify(input->path, &id);
     enum fc_exit status = FC_EXIT_OK;
     if (err == FC_E_MISSING) {
-        fc_cli_warn(cli, "%s: no backup found; expected a directory written by fedcat backup",
+        fc_cli_warn(cli,
+                    "%s: no backup found; expected a directory written by fedcat backup, or with "
+                    "--keep one of the dated ones inside it",
                     input->path);
         return FC_EXIT_MISSING;
     }

@@ -1,6 +1,6 @@
 /* Installing a backup into a home: the first step of `restore`. */
-#ifndef FC_NODE_CMD_NODE_RECOVERY_CMD_BACKUP_H
-#define FC_NODE_CMD_NODE_RECOVERY_CMD_BACKUP_H
+#ifndef FC_NODE_CMD_NODE_RECOVERY_BACKUP_INSTALL_H
+#define FC_NODE_CMD_NODE_RECOVERY_BACKUP_INSTALL_H
 
 #include "node/control/cli/cli.h"
 

@@ -1,0 +1,37 @@
+/* A backup's directory: store/, the settings, node.json and sources/. While it is being written it
+ * also has the file "incomplete", which names the node and is locked by the writer. */
+#ifndef FC_NODE_CMD_NODE_RECOVERY_BACKUP_DIRECTORY_H
+#define FC_NODE_CMD_NODE_RECOVERY_BACKUP_DIRECTORY_H
+
+#include "store/core/replica/replica.h"
+
+enum { FC_BACKUP_INVENTORY_BYTES = 64 * 1024 * 1024 }; /* of node.json: enough for all tokens */
+
+enum fc_backup_state {
+    FC_BACKUP_FOREIGN, /* another node's, or not a backup at all */
+    FC_BACKUP_IN_PROGRESS,
+    FC_BACKUP_INTERRUPTED,
+    FC_BACKUP_COMPLETE,
+};
+/* `*time_ms` gets the time of a complete backup; it may be NULL. */
+enum fc_backup_state fc_backup_state(const char *path, const struct fc_key *node_key,
+                                     uint64_t *time_ms);
+/* Whether any node's backup is being written there, or was interrupted. */
+bool fc_backup_is_incomplete(const char *path);
+
+/* Creates the directory and marks it as incomplete. Close `*lock` in the end. FC_E_KNOWN if the
+ * path exists; other errors of files, with errno set. */
+FC_MUST_USE enum fc_err fc_backup_begin(const char *path, const struct fc_key *node_key, int *lock);
+/* Durably marks it as complete. Errors of files. */
+FC_MUST_USE enum fc_err fc_backup_complete(const char *path);
+/* Deletes what a backup consists of, and then the directory. FC_E_KNOWN: the directory stays,
+ * because it holds other files too. Other errors of files. */
+FC_MUST_USE enum fc_err fc_backup_remove(const char *path, const struct fc_key *node_key);
+
+/* Copies fedcat.yaml and bootstrap.json, where the source has them and the target does not. Errors
+ * of files. */
+FC_MUST_USE enum fc_err fc_backup_copy_settings(const char *from, const char *to);
+/* Opens a copy of a store. Errors of the store. */
+FC_MUST_USE enum fc_err fc_backup_open_store(const char *path, struct fc_replica **replica);
+
+#endif

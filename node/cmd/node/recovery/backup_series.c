@@ -1,0 +1,151 @@
+#include "node/cmd/node/recovery/backup_series.h"
+
+#include <errno.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <time.h>
+#include <unistd.h>
+
+#include "node/cmd/node/recovery/backup_directory.h"
+#include "node/daemon/tasks/space_watch.h"
+#include "node/os/clock.h"
+#include "store/util/os/file.h"
+#include "store/util/os/path.h"
+
+#define DIGITS2 "[0-9][0-9]"
+static const char name_pattern[] =
+    "fedcat-" DIGITS2 DIGITS2 "-" DIGITS2 "-" DIGITS2 "T" DIGITS2 DIGITS2 DIGITS2 "Z";
+
+static enum fc_exit remove_backup(struct fc_cli *cli, const struct fc_backup_series *series,
+                                  const char *path, const char *why)
+{
+    const enum fc_err err = fc_backup_remove(path, &series->node_key);
+    if (err == FC_E_KNOWN)
+        fc_cli_warn(cli, "%s: deleted the backup, but not the other files in it", path);
+    else if (err != FC_OK)
+        return fc_cli_fail(cli, err, "cannot delete %s", path);
+    else
+        fc_cli_note(cli, "%s: deleted, because it %s", path, why);
+    return FC_EXIT_OK;
+}
+
+static enum fc_exit remove_interrupted(struct fc_cli *cli, const struct fc_backup_series *series)
+{
+    struct fc_directory list;
+    const enum fc_err err = fc_directory_list(series->folder, name_pattern, &list);
+    if (err != FC_OK)
+        return fc_cli_fail(cli, err, "%s", series->folder);
+    /* One that cannot be deleted is reported, and does not keep the next from being made. */
+    for (size_t i = 0; i < list.count; i++)
+        if (fc_backup_state(list.entries[i].path, &series->node_key, NULL) == FC_BACKUP_INTERRUPTED)
+            (void)remove_backup(cli, series, list.entries[i].path, "was interrupted");
+    fc_directory_finish(&list);
+    return FC_EXIT_OK;
+}
+
+/* On the node's own disk, the reserve and the room for an erasure's copy must remain. */
+static enum fc_exit check_space(struct fc_cli *cli, const char *folder, uint64_t store_bytes)
+{
+    struct stat target, home;
+    uint64_t free_bytes = 0, total_bytes = 0;
+    if (stat(folder, &target) != 0 || stat(cli->home.path, &home) != 0 ||
+        target.st_dev != home.st_dev || !fc_file_disk_space(folder, &free_bytes, &total_bytes))
+        return FC_EXIT_OK;
+    const uint64_t needed = (2 * store_bytes) + fc_disk_reserve_bytes(total_bytes);
+    if (free_bytes >= needed)
+        return FC_EXIT_OK;
+    fc_cli_warn(cli,
+                "no backup was made: %s is on the node's own disk, which needs %.1f MB free for "
+                "that and has %.1f MB; use another disk, or delete older backups and lower --keep",
+                folder, (double)needed / 1e6, (double)free_bytes / 1e6);
+    return FC_EXIT_FAILED;
+}
+
+/* NULL if out of memory. */
+static char *next_path(const char *folder)
+{
+    for (time_t when = (time_t)(fc_clock_wall_ms() / 1000);; when++) {
+        struct tm utc;
+        struct stat about;
+        char name[sizeof "fedcat-2026-03-31T031500Z" + 16];
+        (void)strftime(name, sizeof name, "fedcat-%Y-%m-%dT%H%M%SZ", gmtime_r(&when, &utc));
+        char *path = fc_path_join(folder, name);
+        if (!path || lstat(path, &about) != 0)
+            return path;
+        free(path);
+    }
+}
+
+enum fc_exit fc_backup_series_prepare(struct fc_cli *cli, const struct fc_backup_series *series,
+                                      uint64_t store_bytes, char **path)
+{
+    *path = NULL;
+    if (mkdir(series->folder, 0700) != 0 && errno != EEXIST)
+        return fc_cli_fail(cli, fc_file_error(errno), "cannot create the directory %s",
+                           series->folder);
+    enum fc_exit status = remove_interrupted(cli, series);
+    if (status == FC_EXIT_OK)
+        status = check_space(cli, series->folder, store_bytes);
+    if (status != FC_EXIT_OK)
+        return status;
+    *path = next_path(series->folder);
+    return *path ? FC_EXIT_OK : fc_cli_fail(cli, FC_E_NOMEM, "%s", series->folder);
+}
+
+struct dated {
+    const char *path;
+    uint64_t time_ms;
+};
+
+static int by_time_newest_first(const void *a, const void *b)
+{
+    const struct dated *x = a, *y = b;
+    return (x->time_ms < y->time_ms) - (x->time_ms > y->time_ms);
+}
+
+/* One that is dated in the future was made with a wrong clock. It counts as the oldest, or it would
+ * stay until that date and displace a real one. */
+static size_t list_complete(const struct fc_backup_series *series, const struct fc_directory *list,
+                            const char *newest, struct dated *out, size_t *foreign)
+{
+    const uint64_t now_ms = fc_clock_wall_ms();
+    size_t count = 0;
+    for (size_t i = 0; i < list->count; i++) {
+        uint64_t time_ms = 0;
+        const struct fc_directory_entry *entry = &list->entries[i];
+        const enum fc_backup_state state =
+            fc_backup_state(entry->path, &series->node_key, &time_ms);
+        *foreign += state == FC_BACKUP_FOREIGN;
+        if (state == FC_BACKUP_COMPLETE && strcmp(entry->name, strrchr(newest, '/') + 1) != 0)
+            out[count++] = (struct dated){entry->path, time_ms <= now_ms ? time_ms : 0};
+    }
+    qsort(out, count, sizeof *out, by_time_newest_first);
+    return count;
+}
+
+enum fc_exit fc_backup_series_prune(struct fc_cli *cli, const struct fc_backup_series *series,
+                                    const char *newest)
+{
+    struct fc_directory list;
+    const enum fc_err err = fc_directory_list(series->folder, name_pattern, &list);
+    struct dated *older = err == FC_OK ? calloc(list.count + 1, sizeof *older) : NULL;
+    if (!older) {
+        fc_directory_finish(&list);
+        return fc_cli_fail(cli, err == FC_OK ? FC_E_NOMEM : err, "%s", series->folder);
+    }
+    size_t foreign = 0;
+    const size_t count = list_complete(series, &list, newest, older, &foreign);
+    enum fc_exit status = FC_EXIT_OK;
+    for (size_t i = series->keep - 1; i < count; i++)
+        if (remove_backup(cli, series, older[i].path, "is too old") != FC_EXIT_OK)
+            status = FC_EXIT_PARTLY;
+    if (foreign > 0)
+        fc_cli_warn(
+            cli,
+            "%s has %zu more that this node did not make, or not completely; delete those yourself",
+            series->folder, foreign);
+    free(older);
+    fc_directory_finish(&list);
+    return status;
+}

@@ -1,0 +1,24 @@
+/* A series of backups in one folder, as `backup --keep` makes it: fedcat-2026-03-31T031500Z and so
+ * on. Nothing is deleted there but this node's backups with such names. */
+#ifndef FC_NODE_CMD_NODE_RECOVERY_BACKUP_SERIES_H
+#define FC_NODE_CMD_NODE_RECOVERY_BACKUP_SERIES_H
+
+#include "node/control/cli/cli.h"
+
+struct fc_backup_series {
+    const char *folder;
+    struct fc_key node_key;
+    uint64_t keep; /* at least 1 */
+};
+
+/* Creates the folder, deletes interrupted backups, and chooses the next one's path, which the
+ * caller frees. Refuses a backup of `store_bytes` that would leave the node itself short of disk
+ * space. Prints its errors. */
+enum fc_exit fc_backup_series_prepare(struct fc_cli *cli, const struct fc_backup_series *series,
+                                      uint64_t store_bytes, char **path);
+/* Deletes the oldest complete backups. `newest` has been verified, and stays whatever the others'
+ * dates are. Prints what it does. */
+enum fc_exit fc_backup_series_prune(struct fc_cli *cli, const struct fc_backup_series *series,
+                                    const char *newest);
+
+#endif
