@@ -4,6 +4,7 @@
 
 #include "node/os/clock.h"
 #include "store/index/postings/rebuild.h"
+#include "store/search/read/joint_search.h"
 
 enum {
     PAUSE_US = 2 * 1000,
@@ -90,6 +91,10 @@ static bool is_quiet(struct fc_indexing *indexing, uint64_t now_us)
 
 enum fc_err fc_indexing_run(struct fc_indexing *indexing, uint64_t now_us, bool waits)
 {
+    /* Every change takes a document number, and searches fail once they have run out. */
+    if (fc_indexing_due_us(indexing) == UINT64_MAX &&
+        fc_replica_index_has_numbered(indexing->replica, FC_PART_PUBLIC_DOCS / 2))
+        return fc_replica_index_renew(indexing->replica);
     if (now_us < fc_indexing_due_us(indexing))
         return FC_OK;
     if (waits) {

@@ -9,6 +9,7 @@
 #include "store/derived/views/derived.h"
 #include "store/derived/views/source.h"
 #include "store/index/postings/rebuild.h"
+#include "store/search/read/joint_search.h"
 #include "store/search/views/arrival.h"
 
 enum {
@@ -350,6 +351,9 @@ static enum fc_err follow(struct fc_private_views *views, struct fc_private_view
 
 static enum fc_err build_index(struct fc_private_view *view)
 {
+    /* Every change takes a document number, and searches fail once they have run out. */
+    view->reindex |=
+        !view->unindexed && fc_replica_index_has_numbered(view->replica, FC_PART_VIEW_DOCS / 2);
     enum fc_err err = view->reindex ? fc_replica_index_renew(view->replica) : FC_OK;
     view->reindex = view->reindex && err != FC_OK;
     if (err == FC_OK)

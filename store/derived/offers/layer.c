@@ -1,6 +1,7 @@
 #include "store/derived/offers/layer.h"
 
 #include "store/index/analyser/filter_values.h"
+#include "store/index/postings/column_pages.h"
 #include "store/util/sorted.h"
 
 /* A visible document whose terms are not in the bitmaps and columns yet. */
@@ -50,9 +51,9 @@ static enum fc_err add_unmerged(struct fc_offer_layer *layer, uint32_t doc, stru
 static enum fc_err read_merged(struct fc_offer_layer *layer, uint8_t tag, struct fc_span value,
                                struct fc_docs *docs)
 {
-    const uint32_t last = layer->replica->index->next_doc >> FC_DOCS_CHUNK_BITS;
     enum fc_err err = FC_OK;
-    for (uint32_t chunk = 0; chunk <= last && err == FC_OK; chunk++) {
+    for (uint32_t chunk = fc_docs_chunk(layer->seen, 0); chunk != UINT32_MAX && err == FC_OK;
+         chunk = fc_docs_chunk(layer->seen, chunk + 1)) {
         const struct fc_index_key key = fc_index_key_item(tag, chunk, value);
         err = fc_index_docs_get(layer->txn, &key, chunk, docs);
     }
@@ -228,12 +229,7 @@ static enum fc_err read_subject(struct fc_offer_layer *layer, struct column_page
         err = fc_offer_row_get(layer->txn, fc_index_key_column(FC_COLUMN_SUBJECT, page->number - 1),
                                &page->values);
     }
-    if (page->values.len == 0)
-        return err;
-    if (page->values.len != sizeof *subject * FC_COLUMN_PAGE)
-        return FC_E_CORRUPT;
-    *subject = fc_get_be32(page->values.data + (sizeof *subject * (doc % FC_COLUMN_PAGE)));
-    return FC_OK;
+    return page->values.len > 0 ? fc_column_page_value(page->values, doc, subject) : err;
 }
 
 enum fc_err fc_layer_subject(struct fc_offer_layer *layer, uint32_t doc, uint32_t *subject)

@@ -13,6 +13,7 @@
 #include "store/index/postings/word_prefixes.h"
 #include "store/util/quick_hash.h"
 #include "store/util/splitmix.h"
+#include "store/index/postings/column_pages.h"
 
 /* Facts are hashed with the entry they are of, not with its number, and added up: the order in
  * which they are met does not matter. */
@@ -164,7 +165,7 @@ enum fc_err fc_index_sum_expected(struct fc_replica *replica, struct fc_index_su
 struct auditing {
     struct fc_txn *txn;
     struct fc_index_sums *sums;
-    uint64_t *entries;
+    uint64_t **entries; /* by chunk; NULL for one without documents */
     uint32_t count;
     struct fc_docs *docs;
     uint64_t words; /* sum over rows with a word, less what the dictionary says: nothing is left */
@@ -183,7 +184,19 @@ static enum fc_err scan(struct auditing *auditing, struct fc_span prefix,
 
 static uint64_t entry_at(const struct auditing *auditing, uint32_t doc)
 {
-    return doc < auditing->count ? auditing->entries[doc] : 0;
+    const uint64_t *chunk = doc < auditing->count ? auditing->entries[doc / FC_DOCS_CHUNK] : NULL;
+    return chunk ? chunk[doc % FC_DOCS_CHUNK] : 0;
+}
+
+static enum fc_err set_entry(struct auditing *auditing, uint32_t doc, uint64_t entry)
+{
+    uint64_t **chunk = &auditing->entries[doc / FC_DOCS_CHUNK];
+    if (!*chunk)
+        *chunk = calloc(FC_DOCS_CHUNK, sizeof **chunk);
+    if (!*chunk)
+        return FC_E_NOMEM;
+    (*chunk)[doc % FC_DOCS_CHUNK] = entry;
+    return FC_OK;
 }
 
 static enum fc_err add_doc(struct auditing *auditing, uint32_t number, struct fc_span row)
@@ -204,10 +217,8 @@ static enum fc_err add_doc(struct auditing *auditing, uint32_t number, struct fc
         err = FC_E_CORRUPT;
     if (err != FC_OK)
         return err == FC_E_MISSING ? FC_E_CORRUPT : err;
-    auditing->entries[number] = generation.state == FC_GENERATION_HELD
-                                    ? entry_of(&generation.participant, &doc.key_hash)
-                                    : 1;
-    return FC_OK;
+    const bool is_held = generation.state == FC_GENERATION_HELD;
+    return set_entry(auditing, number, is_held ? entry_of(&generation.participant, &doc.key_hash) : 1);
 }
 
 static enum fc_err each_doc(struct auditing *auditing, struct fc_span key, struct fc_span value)
@@ -223,10 +234,9 @@ static enum fc_err each_purge(struct auditing *auditing, struct fc_span key, str
 {
     uint32_t doc = key.len == 5 ? fc_get_be32(key.data + 1) : UINT32_MAX;
     (void)value;
-    if (doc >= auditing->count || auditing->entries[doc] != 0)
+    if (doc >= auditing->count || entry_at(auditing, doc) != 0)
         return FC_E_CORRUPT;
-    auditing->entries[doc] = 1;
-    return FC_OK;
+    return set_entry(auditing, doc, 1);
 }
 
 static enum fc_err each_pending(struct auditing *auditing, struct fc_span key, struct fc_span value)
@@ -383,14 +393,16 @@ static enum fc_err each_written(struct auditing *auditing, struct fc_span key, s
 
 static enum fc_err each_page(struct auditing *auditing, struct fc_span key, struct fc_span value)
 {
-    if (key.len != 6 || key.data[1] >= FC_COLUMNS || value.len != (size_t)4 * FC_COLUMN_PAGE)
+    uint8_t scratch[FC_COLUMN_PAGE_BYTES];
+    const uint8_t *values = fc_column_page_values(value, scratch);
+    if (key.len != 6 || key.data[1] >= FC_COLUMNS || !values)
         return FC_E_CORRUPT;
     uint32_t base = fc_get_be32(key.data + 2) * FC_COLUMN_PAGE;
     for (uint32_t i = 0; i < FC_COLUMN_PAGE; i++) {
         uint64_t entry = entry_at(auditing, base + i);
         bool merged = fc_docs_has(auditing->docs, base + i);
         if (entry > 1 && merged)
-            add_column(auditing->sums, entry, key.data[1], fc_get_be32(value.data + 4 * i));
+            add_column(auditing->sums, entry, key.data[1], fc_get_be32(values + ((size_t)4 * i)));
     }
     return FC_OK;
 }
@@ -426,8 +438,7 @@ static enum fc_err add_number(struct auditing *auditing, uint32_t doc, unsigned 
 
 static enum fc_err add_page_doc(struct auditing *auditing, uint32_t doc, struct fc_span row)
 {
-    const uint8_t *codes =
-        row.data + (size_t)FC_FACET_COLUMNS_DOC_BYTES * (doc % FC_FACET_COLUMNS_DOCS);
+    const uint8_t *codes = fc_facet_columns_doc(row, doc);
     enum fc_err err = fc_facet_columns_code(codes, FC_FACET_PARTICIPANT) > 0 ? FC_OK : FC_E_CORRUPT;
     for (unsigned facet = 0; facet < FC_FACETS_INDEXED && err == FC_OK; facet++) {
         uint32_t code = fc_facet_columns_code(codes, facet);
@@ -535,10 +546,13 @@ enum fc_err fc_index_sum_actual(struct fc_replica *replica, struct fc_index_sums
         return err;
     auditing.txn = fc_index_view(replica->index, read.txn, &side);
     auditing.count = replica->index->next_doc;
-    auditing.entries = calloc((size_t)auditing.count + 1, sizeof *auditing.entries);
+    const size_t chunks = (auditing.count / FC_DOCS_CHUNK) + 1;
+    auditing.entries = (uint64_t **)calloc(chunks, sizeof *auditing.entries);
     auditing.docs = fc_docs_create();
     err = auditing.entries && auditing.docs ? audit(&auditing) : FC_E_NOMEM;
-    free(auditing.entries);
+    for (size_t i = 0; auditing.entries && i < chunks; i++)
+        free(auditing.entries[i]);
+    free((void *)auditing.entries);
     fc_docs_destroy(auditing.docs);
     fc_replica_read_end(&read);
     return err;

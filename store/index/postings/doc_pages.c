@@ -7,13 +7,14 @@
 /* An empty page is deleted. */
 enum fc_err fc_doc_pages_close(struct fc_doc_pages *pages, struct fc_index *index)
 {
-    static const uint8_t none[FC_DOC_PAGE_BYTES];
+    uint8_t scratch[FC_DOC_PAGE_BYTES];
     if (!pages->open)
         return FC_OK;
     struct fc_index_key key = fc_index_key_doc(FC_INDEX_DOCS, pages->number);
     pages->open = false;
-    if (memcmp(pages->page, none, sizeof none) != 0)
-        return fc_index_row_put(index, &key, fc_span(pages->page, sizeof pages->page));
+    const struct fc_span row = fc_index_doc_page_row(pages->page, scratch);
+    if (row.len > 0)
+        return fc_index_row_put(index, &key, row);
     return pages->held ? fc_index_row_del(index, &key) : FC_OK;
 }
 
@@ -30,12 +31,10 @@ static enum fc_err turn_to(struct fc_doc_pages *pages, struct fc_index *index, u
     if (err != FC_OK && err != FC_E_MISSING)
         return err;
     pages->held = err == FC_OK;
-    if (pages->held && row.len != sizeof pages->page)
-        return FC_E_CORRUPT;
-    if (pages->held)
-        memcpy(pages->page, row.data, sizeof pages->page);
-    else
+    if (!pages->held)
         memset(pages->page, 0, sizeof pages->page);
+    else if (fc_index_doc_page_expand(row, pages->page) != FC_OK)
+        return FC_E_CORRUPT;
     pages->number = doc / FC_DOC_PAGE;
     pages->open = true;
     return FC_OK;

@@ -6,14 +6,39 @@
 
 #include "store/index/postings/merge_priv.h"
 #include "store/util/list.h"
+#include "store/util/sorted.h"
 
-enum { UNIT = 8, SCALES = 20 };
+enum { UNIT = 8, SCALES = 20, SCALE_BYTES = 8, SPARSE_DOCS = FC_FACET_COLUMNS_DOCS / 4 };
 _Static_assert(FC_FACET_COLUMNS_DOCS *FC_FACETS_INDEXED <= FC_FACET_COLUMNS_FAR,
                "every list has a place");
 
-static size_t unit_of(const uint8_t *row)
+static const uint8_t no_codes[FC_FACET_COLUMNS_DOC_BYTES];
+
+static size_t get16(const uint8_t *at)
 {
-    return (size_t)UNIT << row[FC_FACET_COLUMNS_SCALE_AT];
+    return (size_t)at[0] | (size_t)at[1] << 8;
+}
+
+static void put16(uint8_t *at, size_t value)
+{
+    at[0] = (uint8_t)value;
+    at[1] = (uint8_t)(value >> 8);
+}
+
+static size_t sparse_scale_at(size_t count)
+{
+    return 2 + (count * (2 + FC_FACET_COLUMNS_DOC_BYTES));
+}
+
+/* The row has at least two bytes. */
+static size_t scale_at(struct fc_span row)
+{
+    return row.len >= FC_FACET_COLUMNS_BYTES ? FC_FACET_COLUMNS_SCALE_AT : sparse_scale_at(get16(row.data));
+}
+
+static size_t unit_of(struct fc_span row)
+{
+    return (size_t)UNIT << row.data[scale_at(row)];
 }
 
 struct fc_index_key fc_facet_columns_key(uint32_t doc)
@@ -23,13 +48,25 @@ struct fc_index_key fc_facet_columns_key(uint32_t doc)
 
 bool fc_facet_columns_valid(struct fc_span row)
 {
-    return row.len >= FC_FACET_COLUMNS_BYTES && row.data[FC_FACET_COLUMNS_SCALE_AT] < SCALES &&
-           (row.len - FC_FACET_COLUMNS_BYTES) % UNIT == 0;
+    if (row.len < 2 || (row.len < FC_FACET_COLUMNS_BYTES && get16(row.data) - 1 >= SPARSE_DOCS))
+        return false;
+    const size_t tail_at = scale_at(row) + SCALE_BYTES;
+    return row.len >= tail_at && row.data[scale_at(row)] < SCALES && (row.len - tail_at) % UNIT == 0;
+}
+
+const uint8_t *fc_facet_columns_sparse_doc(struct fc_span row, uint32_t place)
+{
+    const size_t count = get16(row.data);
+    const uint8_t *places = row.data + 2;
+    const size_t at = fc_lower_bound(i, count, get16(places + (2 * i)) < place);
+    if (at == count || get16(places + (2 * at)) != place)
+        return no_codes;
+    return places + (2 * count) + (at * FC_FACET_COLUMNS_DOC_BYTES);
 }
 
 enum fc_err fc_facet_columns_list(struct fc_span row, uint32_t code, struct fc_span *numbers)
 {
-    size_t at = FC_FACET_COLUMNS_BYTES + unit_of(row.data) * (code & (FC_FACET_COLUMNS_FAR - 1));
+    size_t at = scale_at(row) + SCALE_BYTES + (unit_of(row) * (code & (FC_FACET_COLUMNS_FAR - 1)));
     if (code < FC_FACET_COLUMNS_FAR || at + 4 > row.len)
         return FC_E_CORRUPT;
     uint32_t count = fc_facet_columns_number(fc_span(row.data + at, 4), 0);
@@ -47,9 +84,7 @@ static void put32(uint8_t *to, uint32_t value)
 
 static void set_code(struct fc_buf *page, uint32_t place, unsigned facet, uint32_t code)
 {
-    uint8_t *at = page->data + (size_t)FC_FACET_COLUMNS_DOC_BYTES * place + 2 * facet;
-    at[0] = (uint8_t)code;
-    at[1] = (uint8_t)(code >> 8);
+    put16(page->data + ((size_t)FC_FACET_COLUMNS_DOC_BYTES * place) + ((size_t)2 * facet), code);
 }
 
 enum fc_err fc_facet_columns_clear(struct fc_buf *page, unsigned scale)
@@ -70,7 +105,7 @@ enum fc_err fc_facet_columns_set(struct fc_buf *page, uint32_t place, unsigned f
         set_code(page, place, facet, count ? numbers[0] : 0);
         return FC_OK;
     }
-    size_t unit = unit_of(page->data), at = (page->len - FC_FACET_COLUMNS_BYTES) / unit;
+    size_t unit = unit_of(fc_buf_span(page)), at = (page->len - FC_FACET_COLUMNS_BYTES) / unit;
     size_t len = (4 + 4 * count + unit - 1) / unit * unit;
     if (at >= FC_FACET_COLUMNS_FAR)
         return FC_E_BOUND;
@@ -83,6 +118,32 @@ enum fc_err fc_facet_columns_set(struct fc_buf *page, uint32_t place, unsigned f
         put32(list + 4 + 4 * i, numbers[i]);
     set_code(page, place, facet, FC_FACET_COLUMNS_FAR | (uint32_t)at);
     return FC_OK;
+}
+
+/* Every document has a participant. */
+void fc_facet_columns_pack(struct fc_buf *page)
+{
+    uint8_t places[2 * SPARSE_DOCS];
+    size_t count = 0;
+    for (uint32_t place = 0; place < FC_FACET_COLUMNS_DOCS; place++) {
+        if (fc_facet_columns_code(fc_facet_columns_doc(fc_buf_span(page), place), FC_FACET_PARTICIPANT) == 0)
+            continue;
+        if (count == SPARSE_DOCS)
+            return;
+        put16(places + (2 * count++), place);
+    }
+    const size_t rest = page->len - FC_FACET_COLUMNS_SCALE_AT, len = sparse_scale_at(count) + rest;
+    if (len >= FC_FACET_COLUMNS_BYTES)
+        return;
+    for (size_t i = 0; i < count; i++)
+        memmove(page->data + (i * FC_FACET_COLUMNS_DOC_BYTES),
+                page->data + (get16(places + (2 * i)) * FC_FACET_COLUMNS_DOC_BYTES),
+                FC_FACET_COLUMNS_DOC_BYTES);
+    memmove(page->data + 2 + (2 * count), page->data, count * FC_FACET_COLUMNS_DOC_BYTES);
+    put16(page->data, count);
+    memcpy(page->data + 2, places, 2 * count);
+    memmove(page->data + sparse_scale_at(count), page->data + FC_FACET_COLUMNS_SCALE_AT, rest);
+    page->len = count > 0 ? len : 0;
 }
 
 /* -- merging ----------------------------------------------------------------------------------- */
@@ -109,12 +170,12 @@ static enum fc_err keep(struct fc_buf *page, struct fc_span old, const bool *cha
 {
     enum fc_err err = fc_facet_columns_valid(old) ? FC_OK : FC_E_CORRUPT;
     for (uint32_t place = 0; place < FC_FACET_COLUMNS_DOCS && err == FC_OK; place++) {
-        size_t at = (size_t)FC_FACET_COLUMNS_DOC_BYTES * place;
-        if (changed[place])
+        const uint8_t *codes = fc_facet_columns_doc(old, place);
+        if (changed[place] || codes == no_codes)
             continue;
-        memcpy(page->data + at, old.data + at, FC_FACET_COLUMNS_DOC_BYTES);
+        memcpy(page->data + ((size_t)FC_FACET_COLUMNS_DOC_BYTES * place), codes, FC_FACET_COLUMNS_DOC_BYTES);
         for (unsigned facet = 0; facet < FC_FACETS_INDEXED && err == FC_OK; facet++) {
-            uint32_t code = fc_facet_columns_code(old.data + at, facet);
+            uint32_t code = fc_facet_columns_code(codes, facet);
             struct fc_span list;
             if (code < FC_FACET_COLUMNS_FAR)
                 continue;
@@ -190,8 +251,11 @@ static enum fc_err write_page(struct fc_merge *merge, const struct fc_merge_doc 
                 err = set_doc(merge, &docs[i], page, &numbers);
     }
     free(numbers.items);
-    return err == FC_OK ? fc_kv_put(txn, FC_TABLE_INDEX, fc_index_span(&key), fc_buf_span(page))
-                        : err;
+    if (err != FC_OK)
+        return err;
+    fc_facet_columns_pack(page);
+    return page->len > 0 ? fc_index_row_put(merge->index, &key, fc_buf_span(page))
+                         : fc_index_row_del(merge->index, &key);
 }
 
 enum fc_err fc_merge_write_facet_columns(struct fc_merge *merge, const struct fc_merge_doc *docs,
@@ -225,11 +289,14 @@ enum fc_err fc_facet_columns_put_state(struct fc_index *index, uint32_t doc, enu
     enum fc_err err = fc_index_row_get(index->txn, &key, &old);
     if (err != FC_OK || !fc_facet_columns_valid(old))
         return err == FC_OK || err == FC_E_MISSING ? FC_E_CORRUPT : err;
+    const uint8_t *codes = fc_facet_columns_doc(old, doc);
+    if (codes == no_codes)
+        return FC_E_CORRUPT;
     fc_buf_clear(page);
     fc_buf_append(page, old.data, old.len);
     if (page->failed)
         return FC_E_NOMEM;
-    set_code(page, doc % FC_FACET_COLUMNS_DOCS, FC_FACET_STATE,
+    put16(page->data + (codes - old.data) + ((size_t)2 * FC_FACET_STATE),
              value_of_state(fc_span_str(name ? name : "")));
     return fc_index_row_put(index, &key, fc_buf_span(page));
 }

@@ -9,6 +9,8 @@
 #include "store/util/quick_hash.h"
 #include "store/util/list.h"
 #include "store/util/wide.h"
+#include "store/index/postings/column_pages.h"
+#include "store/index/postings/verdict_rows.h"
 
 enum {
     ITEMS_MAX = 16 * 1024 * 1024, /* in one pass, about */
@@ -472,12 +474,12 @@ static int compare_generations(const void *a, const void *b)
     return compare_docs(a, b);
 }
 
-/* A page is written only if it changes, so one without values has no row. */
+/* A page is written only if it changes. */
 static enum fc_err write_column(struct fc_merge *merge, const struct fc_merge_doc *docs,
                                 size_t count, enum fc_column column)
 {
     struct fc_txn *txn = merge->index->txn;
-    uint8_t page[FC_COLUMN_PAGE * 4];
+    uint8_t page[FC_COLUMN_PAGE_BYTES];
     enum fc_err err = FC_OK;
     for (size_t i = 0; i < count && err == FC_OK;) {
         uint32_t number = docs[i].doc / FC_COLUMN_PAGE;
@@ -485,8 +487,9 @@ static enum fc_err write_column(struct fc_merge *merge, const struct fc_merge_do
         struct fc_span row;
         memset(page, 0, sizeof page);
         err = fc_index_row_get(txn, &key, &row);
-        if (err == FC_OK && row.len == sizeof page)
-            memcpy(page, row.data, sizeof page);
+        const uint8_t *stored = err == FC_OK ? fc_column_page_values(row, page) : NULL;
+        if (stored)
+            memmove(page, stored, sizeof page);
         else if (err != FC_E_MISSING)
             return err == FC_OK ? FC_E_CORRUPT : err;
         bool changed = false;
@@ -495,9 +498,7 @@ static enum fc_err write_column(struct fc_merge *merge, const struct fc_merge_do
             changed |= fc_get_be32(at) != docs[i].columns[column];
             fc_put_be32(at, docs[i].columns[column]);
         }
-        err = changed
-                  ? fc_kv_put(txn, FC_TABLE_INDEX, fc_index_span(&key), fc_span(page, sizeof page))
-                  : FC_OK;
+        err = changed ? fc_column_page_put(merge->index, &key, page) : FC_OK;
     }
     return err;
 }
@@ -541,17 +542,35 @@ static enum fc_err write_sets(struct fc_index *index, const struct fc_merge_doc 
     return err;
 }
 
+/* Documents of one generation and chunk, by number. */
+static enum fc_err purge_verdicts(struct fc_index *index, const struct fc_merge_doc *docs,
+                                  size_t count)
+{
+    uint32_t *purged = malloc(count * sizeof *purged);
+    size_t purged_count = 0;
+    if (!purged)
+        return FC_E_NOMEM;
+    for (size_t i = 0; i < count; i++)
+        if (!docs[i].in)
+            purged[purged_count++] = docs[i].doc;
+    const enum fc_err err =
+        purged_count > 0 ? fc_verdict_rows_purge(index, docs[0].generation, purged, purged_count) : FC_OK;
+    free(purged);
+    return err;
+}
+
 /* Documents by number. */
 static enum fc_err note_chunks(struct fc_index *index, const struct fc_merge_doc *docs,
                                size_t count)
 {
     enum fc_err err = FC_OK;
     for (size_t i = 0; i < count && err == FC_OK;) {
-        uint32_t chunk = docs[i].doc >> FC_DOCS_CHUNK_BITS, in = 0;
-        for (; i < count && docs[i].doc >> FC_DOCS_CHUNK_BITS == chunk; i++)
+        uint32_t chunk = docs[i].doc >> FC_DOCS_CHUNK_BITS, in = 0, out = 0;
+        for (; i < count && docs[i].doc >> FC_DOCS_CHUNK_BITS == chunk; i++) {
             in += docs[i].in;
-        if (in > 0)
-            err = fc_word_prefixes_note(index, chunk, in);
+            out += !docs[i].in;
+        }
+        err = fc_word_prefixes_note(index, chunk, in, out);
     }
     return err;
 }
@@ -575,6 +594,8 @@ static enum fc_err write_documents(struct fc_merge *merge)
                           docs[end].doc >> FC_DOCS_CHUNK_BITS == docs[i].doc >> FC_DOCS_CHUNK_BITS;)
             end++;
         err = write_sets(merge->index, docs + i, end - i);
+        if (err == FC_OK)
+            err = purge_verdicts(merge->index, docs + i, end - i);
     }
     return err;
 }
@@ -647,9 +668,9 @@ enum fc_err fc_merge_write_all(struct fc_merge *merge)
     return err == FC_OK ? fc_merge_write_rest(merge) : err;
 }
 
-/* Of chunks that documents were merged into, and of the last that is full. */
-static enum fc_err settle_word_prefixes(struct fc_index *index, const struct fc_merge *merge)
+enum fc_err fc_merge_settle_prefixes(const struct fc_merge *merge)
 {
+    struct fc_index *index = merge->index;
     const struct fc_merge_doc *docs = (const struct fc_merge_doc *)(const void *)merge->docs.data;
     uint32_t last = index->next_doc >> FC_DOCS_CHUNK_BITS, seen = UINT32_MAX;
     enum fc_err err = last > 0 ? fc_word_prefixes_settle(index, last - 1) : FC_OK;
@@ -682,7 +703,7 @@ static enum fc_err run_passes(struct fc_index *index, const enum fc_index_row ki
         if (err == FC_OK)
             err = fc_merge_write_all(merge);
         if (err == FC_OK)
-            err = settle_word_prefixes(index, merge);
+            err = fc_merge_settle_prefixes(merge);
     }
     if (merge)
         fc_merge_finish(merge);

@@ -71,6 +71,9 @@ FC_MUST_USE enum fc_err fc_merge_sort(struct fc_merge *merge);
 FC_MUST_USE enum fc_err fc_merge_write_terms(struct fc_merge *merge, uint64_t bytes_max,
                                              uint64_t *bytes);
 FC_MUST_USE enum fc_err fc_merge_write_rest(struct fc_merge *merge);
+/* Rewrites, where that is worthwhile, the word prefixes of the chunks that the merge has changed,
+ * and of the last full one. */
+FC_MUST_USE enum fc_err fc_merge_settle_prefixes(const struct fc_merge *merge);
 /* `docs` by number. */
 FC_MUST_USE enum fc_err fc_merge_write_facet_columns(struct fc_merge *merge,
                                                      const struct fc_merge_doc *docs, size_t count);

@@ -42,7 +42,7 @@ enum fc_index_row {
     FC_INDEX_WORDS = 'o',    /* term -> how many rows POSTINGS have it, and where: the dictionary */
     FC_INDEX_POSTINGS = 'p', /* chunk, tier, term -> documents; these two last: loads append */
 };
-enum { FC_COLUMN_PAGE = 480 }; /* numbers: a value of 1,920 bytes */
+enum { FC_COLUMN_PAGE = 480 }; /* see store/index/postings/column_pages.h */
 
 enum fc_docs_set { FC_SET_SEEN, FC_SET_CONTESTED };
 
@@ -180,13 +180,19 @@ struct fc_index_doc {
     struct fc_span name;
     bool written; /* there is more of the name, in a row WRITTEN_NAME */
 };
-/* Documents lie side by side, so that a page is found among few and a document without a search. */
+/* Documents lie side by side, so that a page is found among few and a document without a search.
+ * The row of a page with few documents is sparse: it has only their slots, each after its place. */
 enum { FC_DOC_PAGE = 59, FC_DOC_PAGE_BYTES = 4071 }; /* what fits a page of the store */
 struct fc_index_key fc_index_key_page(uint32_t doc);
 /* One of a page, whose row is borrowed. FC_E_MISSING, FC_E_CORRUPT. */
 FC_MUST_USE enum fc_err fc_index_doc_parse(struct fc_span row, uint32_t doc,
                                            struct fc_index_doc *out);
 void fc_index_doc_prefetch(struct fc_span row, uint32_t doc);
+/* Makes a full page of a row. FC_E_CORRUPT. */
+FC_MUST_USE enum fc_err fc_index_doc_page_expand(struct fc_span row, uint8_t page[FC_DOC_PAGE_BYTES]);
+/* The row for a full page: the page itself, or a sparse row in `scratch`. Empty without documents. */
+struct fc_span fc_index_doc_page_row(const uint8_t page[FC_DOC_PAGE_BYTES],
+                                     uint8_t scratch[FC_DOC_PAGE_BYTES]);
 /* A name has FC_INDEX_NAME_BYTES at most. NULL: there is no such document. */
 void fc_index_doc_write(uint8_t page[FC_DOC_PAGE_BYTES], uint32_t doc,
                         const struct fc_index_doc *entry);

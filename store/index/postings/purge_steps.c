@@ -29,6 +29,8 @@ static enum fc_err begin_batch(struct fc_index *index, uint32_t docs_max, uint64
 static enum fc_err end_batch(struct fc_index *index, bool *more)
 {
     enum fc_err err = fc_merge_write_rest(index->purging);
+    if (err == FC_OK)
+        err = fc_merge_settle_prefixes(index->purging);
     fc_purge_forget(index);
     if (err == FC_OK)
         err = fc_index_has_purged(index, more);

@@ -140,6 +140,14 @@ enum fc_err fc_replica_index_renew(struct fc_replica *replica)
     return transact(replica, (struct fc_fill_step){0}, renew);
 }
 
+bool fc_replica_index_has_numbered(struct fc_replica *replica, uint32_t count)
+{
+    struct fc_digest digest;
+    const struct fc_index *index = replica->index;
+    return index && index->next_doc >= count && fc_replica_index_state(replica) == FC_INDEX_READY &&
+           fc_replica_digest(replica, &digest) == FC_OK && digest.entries < index->next_doc / 2;
+}
+
 static enum fc_err progress_of(struct fc_replica *replica, const struct fc_index *index,
                                struct fc_index_progress *at)
 {

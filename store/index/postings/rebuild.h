@@ -13,6 +13,9 @@ FC_MUST_USE enum fc_err fc_replica_index_build(struct fc_replica *replica, uint3
 FC_MUST_USE enum fc_err fc_replica_index_renew(struct fc_replica *replica);
 /* Gives the index up, to be made again. */
 FC_MUST_USE enum fc_err fc_replica_index_discard(struct fc_replica *replica);
+/* Whether the index has given out this many document numbers, mostly to documents that are gone. A
+ * new index numbers them from 0 again. */
+bool fc_replica_index_has_numbered(struct fc_replica *replica, uint32_t count);
 struct fc_index_progress {
     uint64_t done, total; /* entries, about */
 };

@@ -229,6 +229,8 @@ enum {
     SLOT_NAME = 37,
     SLOT_WRITTEN = 0x80,
     SLOT_BYTES = SLOT_NAME + FC_INDEX_NAME_BYTES,
+    SPARSE_SLOT_BYTES = 1 + SLOT_BYTES,
+    SPARSE_BYTES = FC_DOC_PAGE / 4 * SPARSE_SLOT_BYTES,
 };
 _Static_assert(FC_DOC_PAGE_BYTES == FC_DOC_PAGE * SLOT_BYTES, "a page is its slots");
 _Static_assert(FC_DOC_PAGE_BYTES <= 4096 - 16, "a page of documents takes one of the store");
@@ -238,12 +240,62 @@ struct fc_index_key fc_index_key_page(uint32_t doc)
     return fc_index_key_doc(FC_INDEX_DOCS, doc / FC_DOC_PAGE);
 }
 
+static bool is_sparse(struct fc_span row)
+{
+    return row.len > 0 && row.len <= SPARSE_BYTES && row.len % SPARSE_SLOT_BYTES == 0;
+}
+
+/* NULL: the sparse row has no such document. */
+static const uint8_t *slot_of(struct fc_span row, uint32_t doc)
+{
+    if (row.len == FC_DOC_PAGE_BYTES)
+        return row.data + ((size_t)SLOT_BYTES * (doc % FC_DOC_PAGE));
+    for (size_t at = 0; at < row.len; at += SPARSE_SLOT_BYTES)
+        if (row.data[at] == doc % FC_DOC_PAGE)
+            return row.data + at + 1;
+    return NULL;
+}
+
+enum fc_err fc_index_doc_page_expand(struct fc_span row, uint8_t page[FC_DOC_PAGE_BYTES])
+{
+    if (row.len == FC_DOC_PAGE_BYTES) {
+        memcpy(page, row.data, row.len);
+        return FC_OK;
+    }
+    if (!is_sparse(row))
+        return FC_E_CORRUPT;
+    memset(page, 0, FC_DOC_PAGE_BYTES);
+    for (size_t at = 0; at < row.len; at += SPARSE_SLOT_BYTES) {
+        if (row.data[at] >= FC_DOC_PAGE)
+            return FC_E_CORRUPT;
+        memcpy(page + ((size_t)SLOT_BYTES * row.data[at]), row.data + at + 1, SLOT_BYTES);
+    }
+    return FC_OK;
+}
+
+struct fc_span fc_index_doc_page_row(const uint8_t page[FC_DOC_PAGE_BYTES],
+                                     uint8_t scratch[FC_DOC_PAGE_BYTES])
+{
+    size_t len = 0;
+    for (size_t place = 0; place < FC_DOC_PAGE; place++) {
+        const uint8_t *slot = page + (SLOT_BYTES * place);
+        if (fc_get_be32(slot) == 0)
+            continue;
+        if (len == SPARSE_BYTES)
+            return fc_span(page, FC_DOC_PAGE_BYTES);
+        scratch[len] = (uint8_t)place;
+        memcpy(scratch + len + 1, slot, SLOT_BYTES);
+        len += SPARSE_SLOT_BYTES;
+    }
+    return fc_span(scratch, len);
+}
+
 enum fc_err fc_index_doc_parse(struct fc_span row, uint32_t doc, struct fc_index_doc *out)
 {
-    if (row.len != FC_DOC_PAGE_BYTES)
+    if (row.len != FC_DOC_PAGE_BYTES && !is_sparse(row))
         return FC_E_CORRUPT;
-    const uint8_t *slot = row.data + (size_t)SLOT_BYTES * (doc % FC_DOC_PAGE);
-    out->generation = fc_get_be32(slot);
+    const uint8_t *slot = slot_of(row, doc);
+    out->generation = slot ? fc_get_be32(slot) : 0;
     if (out->generation == 0)
         return FC_E_MISSING;
     uint8_t len = slot[SLOT_NAME - 1] & (uint8_t)~SLOT_WRITTEN;

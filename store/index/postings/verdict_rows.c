@@ -50,6 +50,40 @@ enum fc_err fc_verdict_rows_forget(struct fc_index *index, uint32_t generation,
     return err == FC_E_MISSING ? FC_OK : err;
 }
 
+static enum fc_err purge_violations(struct fc_index *index, uint32_t generation,
+                                    const uint32_t *docs, size_t count)
+{
+    const struct fc_index_key prefix = fc_verdict_key_violation(generation, NULL);
+    struct fc_kv_scan scan = fc_kv_scan(index->txn, FC_TABLE_INDEX, fc_index_span(&prefix));
+    struct fc_buf ids = {0};
+    while (fc_kv_scan_next(&scan) && scan.key.len == VIOLATION_BYTES + CHUNK_BYTES) {
+        const uint8_t *chunk = scan.key.data + VIOLATION_BYTES;
+        if (((uint32_t)chunk[0] << 8 | chunk[1]) == docs[0] >> FC_DOCS_CHUNK_BITS)
+            fc_buf_append(&ids, scan.key.data + prefix.len, FC_VIOLATION_ID_BYTES);
+    }
+    enum fc_err err = fc_kv_scan_end(&scan);
+    err = err == FC_OK ? fc_buf_check(&ids) : err;
+    for (size_t at = 0; at < ids.len && err == FC_OK; at += FC_VIOLATION_ID_BYTES) {
+        const struct fc_index_key key = fc_verdict_key_chunk(
+            fc_verdict_key_violation(generation, ids.data + at), docs[0] >> FC_DOCS_CHUNK_BITS);
+        err = fc_index_docs_patch(index, &key, docs, count, false);
+    }
+    fc_buf_finish(&ids);
+    return err;
+}
+
+enum fc_err fc_verdict_rows_purge(struct fc_index *index, uint32_t generation, const uint32_t *docs,
+                                  size_t count)
+{
+    enum fc_err err = purge_violations(index, generation, docs, count);
+    for (unsigned verdict = 1; verdict <= FC_VERDICT_SETS && err == FC_OK; verdict++) {
+        const struct fc_index_key key =
+            fc_verdict_key_chunk(fc_verdict_key_set(verdict), docs[0] >> FC_DOCS_CHUNK_BITS);
+        err = fc_index_docs_patch(index, &key, docs, count, false);
+    }
+    return err;
+}
+
 enum fc_err fc_verdict_rows_delete(struct fc_index *index, struct fc_span prefix, uint32_t *left)
 {
     struct fc_kv_scan scan = fc_kv_scan(index->txn, FC_TABLE_INDEX, prefix);

@@ -26,6 +26,10 @@ struct fc_index_key fc_verdict_key_chunk(struct fc_index_key prefix, uint32_t ch
  */
 FC_MUST_USE enum fc_err fc_verdict_rows_forget(struct fc_index *index, uint32_t generation,
                                                struct fc_span part_key);
+/* Takes purged documents of one generation and chunk out of all rows. They are in ascending order.
+ * Needs the write transaction. */
+FC_MUST_USE enum fc_err fc_verdict_rows_purge(struct fc_index *index, uint32_t generation,
+                                              const uint32_t *docs, size_t count);
 /* [w] Deletes rows with this prefix in key order, while *left > 0, and counts them off. */
 FC_MUST_USE enum fc_err fc_verdict_rows_delete(struct fc_index *index, struct fc_span prefix,
                                                uint32_t *left);

@@ -5,7 +5,7 @@
 #include "store/index/postings/tails.h"
 
 enum {
-    STATE_BYTES = 5,           /* whether there are any; how many documents came since */
+    STATE_BYTES = 13,          /* see struct state */
     TERM_AT = 4,               /* in keys of postings and of prefixes: past kind, chunk, tier */
     WRITE_BYTES = 1024 * 1024, /* that wait to be written */
     ROWS_PER_PREFIX = 8,       /* writing a prefix takes about as long as reading so many rows */
@@ -40,13 +40,15 @@ static struct fc_span prefix_of(struct fc_span term)
 struct state {
     bool written;
     uint32_t since; /* documents merged since then */
+    uint32_t live;  /* documents that the chunk has */
+    uint32_t purged; /* documents that the rows may still list */
 };
 
 static enum fc_err parse_state(struct fc_span row, struct state *state)
 {
     if (row.len != STATE_BYTES || row.data[0] > 1)
         return FC_E_CORRUPT;
-    *state = (struct state){row.data[0] == 1, fc_get_be32(row.data + 1)};
+    *state = (struct state){row.data[0] == 1, fc_get_be32(row.data + 1), fc_get_be32(row.data + 5), fc_get_be32(row.data + 9)};
     return FC_OK;
 }
 
@@ -72,16 +74,41 @@ static enum fc_err put_state(struct fc_index *index, uint32_t chunk, const struc
     struct fc_index_key key = fc_word_prefixes_key(chunk);
     uint8_t row[STATE_BYTES] = {state->written};
     fc_put_be32(row + 1, state->since);
+    fc_put_be32(row + 5, state->live);
+    fc_put_be32(row + 9, state->purged);
     return fc_index_row_put(index, &key, fc_span(row, sizeof row));
 }
 
-enum fc_err fc_word_prefixes_note(struct fc_index *index, uint32_t chunk, uint32_t docs)
+static enum fc_err delete_all(struct fc_index *index, uint32_t chunk)
+{
+    struct fc_index_key from = fc_word_prefixes_key(chunk);
+    struct fc_kv_scan scan = fc_kv_scan(index->txn, FC_TABLE_INDEX, fc_index_span(&from));
+    while (fc_kv_scan_next(&scan))
+        fc_kv_scan_del(&scan);
+    return fc_kv_scan_end(&scan);
+}
+
+/* Deletes the chunk's rows, so that all its `live` documents are new to the prefixes. */
+static enum fc_err start_over(struct fc_index *index, uint32_t chunk, uint32_t live)
+{
+    const enum fc_err err = delete_all(index, chunk);
+    if (err != FC_OK || live == 0)
+        return err;
+    return put_state(index, chunk, &(struct state){.since = live, .live = live});
+}
+
+enum fc_err fc_word_prefixes_note(struct fc_index *index, uint32_t chunk, uint32_t merged,
+                                  uint32_t purged)
 {
     struct state state;
     enum fc_err err = get_state(index->txn, chunk, &state);
     if (err != FC_OK)
         return err;
-    state.since += docs;
+    state.since += merged;
+    state.live = state.live + merged > purged ? state.live + merged - purged : 0;
+    state.purged += state.written ? purged : 0;
+    if (purged > 0 && (!state.written || state.purged >= state.live))
+        return start_over(index, chunk, state.live);
     return put_state(index, chunk, &state);
 }
 
@@ -237,20 +264,14 @@ enum fc_err fc_word_prefixes_write_some(struct fc_index *index,
     return put_state(index, writer->chunk, &state);
 }
 
-static enum fc_err delete_all(struct fc_index *index, uint32_t chunk)
-{
-    struct fc_index_key from = fc_word_prefixes_key(chunk);
-    struct fc_kv_scan scan = fc_kv_scan(index->txn, FC_TABLE_INDEX, fc_index_span(&from));
-    while (fc_kv_scan_next(&scan))
-        fc_kv_scan_del(&scan);
-    return fc_kv_scan_end(&scan);
-}
-
 static enum fc_err write_chunk(struct fc_index *index, uint32_t chunk)
 {
-    struct fc_word_prefixes_writer writer = {.chunk = chunk};
-    enum fc_err err = delete_all(index, chunk); /* the state too */
-    for (bool more = true; err == FC_OK && more;)
+    struct state state;
+    enum fc_err err = get_state(index->txn, chunk, &state);
+    struct fc_word_prefixes_writer writer = {.chunk = chunk, .covered = state.live};
+    if (err == FC_OK)
+        err = start_over(index, chunk, state.live);
+    for (bool more = state.live > 0; err == FC_OK && more;)
         err = fc_word_prefixes_write_some(index, &writer, UINT32_MAX, &more);
     return err;
 }

@@ -5,7 +5,8 @@
  * PREFIXES rows: chunk -> whether they are current; chunk, tier, prefix -> documents. They are
  * written for a whole chunk once many of its documents are merged; until the next rewrite, a chunk
  * with newer documents is searched word by word. Deleted documents may still be listed: visibility
- * is checked elsewhere. */
+ * is checked elsewhere. Once they are half of all, the chunk's rows are dropped and written anew.
+ */
 #ifndef FC_STORE_INDEX_POSTINGS_WORD_PREFIXES_H
 #define FC_STORE_INDEX_POSTINGS_WORD_PREFIXES_H
 
@@ -22,9 +23,9 @@ bool fc_word_prefixes_whole(struct fc_span row);
 /* The rows of prefixes that start with these bytes. */
 struct fc_index_key fc_word_prefixes_key_from(uint32_t chunk, uint8_t tier, struct fc_span prefix);
 
-/* [w] Records that documents were merged into a chunk. */
+/* [w] Records that documents were merged into a chunk, or purged from it. */
 FC_MUST_USE enum fc_err fc_word_prefixes_note(struct fc_index *index, uint32_t chunk,
-                                              uint32_t docs);
+                                              uint32_t merged, uint32_t purged);
 /* [w] Writes a chunk's prefixes if that is now worthwhile. */
 FC_MUST_USE enum fc_err fc_word_prefixes_settle(struct fc_index *index, uint32_t chunk);
 /* The same over several transactions, during which no word of the chunk may be purged. */

@@ -114,8 +114,7 @@ static enum fc_err load_column(struct column *column, unsigned facet, struct fc_
     uint32_t previous = UINT32_MAX;
     uint16_t code = 0;
     for (size_t i = 0; i < count; i++) {
-        size_t at = (size_t)(docs[i] % FC_FACET_COLUMNS_DOCS) * FC_FACET_COLUMNS_DOC_BYTES;
-        uint32_t stored = fc_facet_columns_code(row.data + at, facet);
+        uint32_t stored = fc_facet_columns_code(fc_facet_columns_doc(row, docs[i]), facet);
         if (stored != previous) {
             const uint8_t one[4] = {(uint8_t)stored, (uint8_t)(stored >> 8)};
             struct fc_span list = fc_span(one, stored > 0 ? sizeof one : 0);

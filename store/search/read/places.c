@@ -203,8 +203,8 @@ static enum fc_err make_list(struct fc_search_run *run, const struct fc_places *
 {
     struct fc_kv_cursor *cursor = NULL;
     enum fc_err err = fc_kv_cursor_open(run->txn, FC_TABLE_INDEX, &cursor);
-    for (uint32_t chunk = 0; chunk < run->chunks && err == FC_OK; chunk++)
-        err = add_chunk(run, cursor, places, chunk);
+    for (size_t at = 0; at < run->merged_count && err == FC_OK; at++)
+        err = add_chunk(run, cursor, places, run->merged_chunks[at]);
     if (cursor)
         fc_kv_cursor_close(cursor);
     if (err == FC_OK)
@@ -542,7 +542,8 @@ static enum fc_err find_unsaid(struct fc_search_run *run, struct fc_docs *unsaid
     struct fc_docs *said = fc_docs_create();
     struct fc_kv_cursor *cursor = NULL;
     enum fc_err err = said ? fc_kv_cursor_open(run->txn, FC_TABLE_INDEX, &cursor) : FC_E_NOMEM;
-    for (uint32_t chunk = 0; chunk < run->chunks && err == FC_OK; chunk++) {
+    for (size_t at = 0; at < run->merged_count && err == FC_OK; at++) {
+        const uint32_t chunk = run->merged_chunks[at];
         err = having(cursor, FC_FACET_KIND, chunk, unsaid);
         if (err == FC_OK)
             err = having(cursor, FC_FACET_COUNTRY, chunk, said);

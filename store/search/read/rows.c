@@ -5,6 +5,8 @@
 #include "store/index/postings/tails.h"
 #include "store/search/read/joint_search.h"
 #include "store/search/read/unmerged.h"
+#include "store/util/list.h"
+#include "store/util/sorted.h"
 
 enum fc_err fc_run_get(struct fc_search_run *run, const struct fc_index_key *key,
                        struct fc_span *row)
@@ -87,26 +89,52 @@ enum fc_err fc_run_item_chunk(struct fc_search_run *run, uint8_t tag, uint32_t c
     return err;
 }
 
+/* Every merged document has a state, until it is purged. */
+enum fc_err fc_run_find_chunks(struct fc_search_run *run)
+{
+    static const uint8_t states[] = {FC_INDEX_FACET, FC_FACET_STATE};
+    struct fc_kv_scan scan = fc_kv_scan_with(run->cursor, fc_span(states, sizeof states));
+    size_t cap = 0;
+    while (fc_kv_scan_next(&scan) && scan.key.len >= sizeof states + 2) {
+        const uint32_t chunk = (uint32_t)scan.key.data[2] << 8 | scan.key.data[3];
+        if (run->merged_count > 0 && run->merged_chunks[run->merged_count - 1] == chunk)
+            continue;
+        if (fc_list_room(run->merged_chunks, run->merged_count, cap))
+            run->merged_chunks[run->merged_count++] = chunk;
+        else
+            scan.err = FC_E_NOMEM;
+    }
+    return fc_kv_scan_end(&scan);
+}
+
+size_t fc_run_chunk_position(const struct fc_search_run *run, uint32_t chunk)
+{
+    return fc_lower_bound(i, run->merged_count, run->merged_chunks[i] < chunk);
+}
+
 struct item {
     uint8_t tag;
     struct fc_span bytes;
     uint64_t chunks;
+    const uint32_t *merged_chunks;
 };
 
-static struct fc_span item_key(const void *ctx, size_t chunk, uint8_t room[FC_KV_KEY_BYTES_MAX])
+static struct fc_span item_key(const void *ctx, size_t position, uint8_t room[FC_KV_KEY_BYTES_MAX])
 {
     const struct item *item = ctx;
-    if (!(item->chunks & fc_word_chunk((uint32_t)chunk)))
+    const uint32_t chunk = item->merged_chunks[position];
+    if (!(item->chunks & fc_word_chunk(chunk)))
         return (struct fc_span){0};
-    struct fc_index_key key = fc_index_key_item(item->tag, (uint32_t)chunk, item->bytes);
+    struct fc_index_key key = fc_index_key_item(item->tag, chunk, item->bytes);
     return fc_span(memcpy(room, key.b, key.len), key.len);
 }
 
 void fc_run_prefetch_item(struct fc_search_run *run, uint8_t tag, struct fc_span item,
                           uint64_t chunks)
 {
-    const struct item wanted = {tag, item, chunks};
-    fc_kv_prefetch(run->txn, FC_TABLE_INDEX, &(struct fc_kv_keys){run->chunks, &wanted, item_key});
+    const struct item wanted = {tag, item, chunks, run->merged_chunks};
+    fc_kv_prefetch(run->txn, FC_TABLE_INDEX,
+                   &(struct fc_kv_keys){run->merged_count, &wanted, item_key});
 }
 
 static enum fc_err item_docs(struct fc_search_run *run, const void *ctx, struct fc_docs *docs)
@@ -115,8 +143,8 @@ static enum fc_err item_docs(struct fc_search_run *run, const void *ctx, struct 
     struct fc_span item = ((const struct item *)ctx)->bytes;
     enum fc_err err = FC_OK;
     fc_run_prefetch_item(run, tag, item, UINT64_MAX);
-    for (uint32_t chunk = 0; chunk < run->chunks && err == FC_OK; chunk++)
-        err = fc_run_item_chunk(run, tag, chunk, item, docs);
+    for (size_t at = 0; at < run->merged_count && err == FC_OK; at++)
+        err = fc_run_item_chunk(run, tag, run->merged_chunks[at], item, docs);
     fc_run_pending(run, tag, item, false, docs);
     return err;
 }
@@ -217,7 +245,8 @@ enum fc_err fc_run_spoken(struct fc_search_run *run, int language, const struct 
     return err;
 }
 
-/* The merged documents of a language as plain bits, which are much faster to filter by. */
+/* The merged documents of a language as plain bits, which are much faster to filter by. There is a
+ * set for each of the run's merged chunks. */
 static enum fc_err spoken_bits(struct fc_search_run *run, int language,
                                const struct fc_docs_bits **bits)
 {
@@ -226,16 +255,16 @@ static enum fc_err spoken_bits(struct fc_search_run *run, int language,
     *bits = spoken ? spoken->merged[language] : NULL;
     if (*bits)
         return FC_OK;
-    struct fc_docs_bits *read = spoken ? calloc(run->chunks, sizeof *read) : NULL;
+    struct fc_docs_bits *read = spoken ? calloc(run->merged_count + 1, sizeof *read) : NULL;
     enum fc_err err = read ? FC_OK : FC_E_NOMEM;
     fc_run_prefetch_item(run, FC_TIER_TEXT, fc_span(term, sizeof term), UINT64_MAX);
-    for (uint32_t chunk = 0; chunk < run->chunks && err == FC_OK; chunk++) {
+    for (size_t at = 0; at < run->merged_count && err == FC_OK; at++) {
         struct fc_index_key key =
-            fc_index_key_item(FC_TIER_TEXT, chunk, fc_span(term, sizeof term));
+            fc_index_key_item(FC_TIER_TEXT, run->merged_chunks[at], fc_span(term, sizeof term));
         struct fc_span row;
         err = fc_run_get(run, &key, &row);
         if (err == FC_OK)
-            err = fc_docs_bits_add(&read[chunk], row);
+            err = fc_docs_bits_add(&read[at], row);
         else if (err == FC_E_MISSING)
             err = FC_OK;
     }
@@ -256,7 +285,7 @@ enum fc_err fc_run_spoken_chunk(struct fc_search_run *run, uint8_t tier, uint32_
         enum fc_err err = spoken_bits(run, __builtin_ctz(languages), &sets[count]);
         if (err != FC_OK)
             return err;
-        sets[count++] += chunk;
+        sets[count++] += fc_run_chunk_position(run, chunk);
     }
     enum fc_err err = get_item(run, tier, chunk, term, rows, &row_count);
     for (size_t i = 0; i < row_count && err == FC_OK; i++)

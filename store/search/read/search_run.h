@@ -114,6 +114,8 @@ struct fc_search_run {
     struct fc_kv_prefix_view side;
     struct fc_kv_cursor *cursor; /* on the index: consecutive lookups are often close together */
     uint32_t chunks;             /* that there are */
+    uint32_t *merged_chunks;     /* those that still have merged documents, ascending */
+    size_t merged_count;
     uint32_t first_tailed;       /* the first chunk with tail rows, if `knows_tails` */
     bool knows_tails;
     struct fc_docs *seen, *found;
@@ -190,6 +192,11 @@ FC_MUST_USE enum fc_err fc_run_spoken_pending(struct fc_search_run *run, uint8_t
                                               struct fc_span term, uint32_t languages,
                                               struct fc_docs *docs);
 void fc_spoken_destroy(struct fc_spoken *spoken); /* NULL is fine */
+/* Fills `merged_chunks`. Document numbers are never reused, so most chunks of an old index are
+ * empty. */
+FC_MUST_USE enum fc_err fc_run_find_chunks(struct fc_search_run *run);
+/* The first position in `merged_chunks` that has this chunk or a later one. */
+size_t fc_run_chunk_position(const struct fc_search_run *run, uint32_t chunk);
 /* Prefetches an item's rows (fc_kv_prefetch) in the chunks that `chunks` has a bit for
  * (fc_word_chunk). */
 void fc_run_prefetch_item(struct fc_search_run *run, uint8_t tag, struct fc_span item,

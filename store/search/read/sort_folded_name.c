@@ -173,7 +173,7 @@ static struct walk *walk_of(struct fc_search_run *run, bool up)
 }
 
 struct walking {
-    struct fc_docs_bits *found; /* by chunk */
+    struct fc_docs_bits *found; /* for each of the run's merged chunks */
     struct named *next;
     uint32_t wanted;
 };
@@ -181,7 +181,9 @@ struct walking {
 static enum fc_err take_if_found(struct fc_search_run *run, struct walking *walking, uint32_t doc)
 {
     uint32_t chunk = doc >> FC_DOCS_CHUNK_BITS, low = doc % FC_DOCS_CHUNK;
-    if (chunk >= run->chunks || !(walking->found[chunk].words[low / 64] >> low % 64 & 1))
+    const size_t at = fc_run_chunk_position(run, chunk);
+    if (at == run->merged_count || run->merged_chunks[at] != chunk ||
+        !(walking->found[at].words[low / 64] >> low % 64 & 1))
         return FC_OK;
     walking->wanted--;
     return named_get(run, doc, walking->next++);
@@ -223,11 +225,11 @@ static enum fc_err walk_merged(struct fc_search_run *run, struct selection *sele
     bool up = selection->up;
     struct fc_index_key at = {.len = 1, .b = {up ? FC_INDEX_NAME : FC_INDEX_NAME + 1}};
     struct walk *walk = from ? NULL : walk_of(run, up);
-    struct walking walking = {calloc(run->chunks + 1, sizeof *walking.found), selection->names,
-                              selection->wanted};
+    struct walking walking = {calloc(run->merged_count + 1, sizeof *walking.found),
+                              selection->names, selection->wanted};
     enum fc_err err = walking.found ? FC_OK : FC_E_NOMEM;
-    for (uint32_t chunk = 0; err == FC_OK && chunk < run->chunks; chunk++)
-        fc_docs_open(run->found, chunk, &walking.found[chunk]);
+    for (size_t i = 0; err == FC_OK && i < run->merged_count; i++)
+        fc_docs_open(run->found, run->merged_chunks[i], &walking.found[i]);
     for (size_t i = 0; walk && i < walk->count && err == FC_OK && walking.wanted > 0; i++)
         err = take_if_found(run, &walking, walk->docs[i]);
     if (from) {

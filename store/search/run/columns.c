@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "store/index/analyser/filter_values.h"
+#include "store/index/postings/column_pages.h"
 #include "store/search/parse/ranges.h"
 
 enum { GROUP = 32 }; /* values that make one mask; no group spans two pages or chunks */
@@ -21,18 +22,25 @@ static bool next_page(const struct fc_docs *docs, uint32_t *page)
     return true;
 }
 
-/* NULL: no document of the page has a value. */
-static enum fc_err read_page(struct fc_search_run *run, enum fc_column column, uint32_t page,
-                             const uint8_t **values)
+/* Empty: no document of the page has a value. */
+static enum fc_err read_row(struct fc_search_run *run, enum fc_column column, uint32_t page,
+                            struct fc_span *row)
 {
     struct fc_index_key key = fc_index_key_column(column, page);
-    struct fc_span row;
-    enum fc_err err = fc_run_get(run, &key, &row);
-    *values = NULL;
+    enum fc_err err = fc_run_get(run, &key, row);
     if (err != FC_OK)
-        return err == FC_E_MISSING ? FC_OK : err;
-    *values = row.data;
-    return row.len == (size_t)4 * FC_COLUMN_PAGE ? FC_OK : FC_E_CORRUPT;
+        *row = (struct fc_span){0};
+    return err == FC_E_MISSING ? FC_OK : err;
+}
+
+/* `*values` is NULL if the row is empty. */
+static enum fc_err read_page(struct fc_search_run *run, enum fc_column column, uint32_t page,
+                             struct fc_span *row, uint8_t scratch[FC_COLUMN_PAGE_BYTES],
+                             const uint8_t **values)
+{
+    enum fc_err err = read_row(run, column, page, row);
+    *values = row->len > 0 ? fc_column_page_values(*row, scratch) : NULL;
+    return row->len > 0 && !*values ? FC_E_CORRUPT : err;
 }
 
 static uint32_t pending_value(const struct fc_unmerged *pending, enum fc_column column)
@@ -78,8 +86,10 @@ enum fc_err fc_run_narrow(struct fc_search_run *run, enum fc_column column, uint
     enum fc_err err = matches.docs ? FC_OK : FC_E_NOMEM;
     low += low == 0; /* 0 is no value */
     for (uint32_t page = 0; err == FC_OK && low <= high && next_page(docs, &page); page++) {
+        uint8_t scratch[FC_COLUMN_PAGE_BYTES];
+        struct fc_span row;
         const uint8_t *values;
-        err = read_page(run, column, page, &values);
+        err = read_page(run, column, page, &row, scratch, &values);
         if (err == FC_OK && values)
             err = match_page(&matches, page, values, low, high - low);
     }
@@ -105,7 +115,7 @@ struct order {
 };
 struct page {
     struct fc_ranked bound; /* none of its documents comes earlier */
-    const uint8_t *values;
+    struct fc_span row;     /* valid, or empty */
 };
 
 static uint32_t score_of(const struct order *order, uint32_t value)
@@ -159,27 +169,30 @@ static uint32_t best_score(const struct order *order, uint32_t page, const uint8
 static void offer_page(struct order *order, const struct fc_docs *docs, const struct page *page)
 {
     uint32_t list[FC_COLUMN_PAGE], first = page->bound.doc + 1 - FC_COLUMN_PAGE;
+    uint8_t scratch[FC_COLUMN_PAGE_BYTES];
+    const uint8_t *values = fc_column_page_values(page->row, scratch);
     for (size_t i = fc_docs_up(docs, first, list, FC_COLUMN_PAGE); i-- > 0;)
         if (list[i] <= page->bound.doc)
-            offer(order, list[i],
-                  page->values ? fc_get_be32(page->values + (size_t)4 * (list[i] - first)) : 0);
+            offer(order, list[i], values ? fc_get_be32(values + (size_t)4 * (list[i] - first)) : 0);
 }
 
 /* Pages are visited best first, until none can improve the list. */
 static enum fc_err offer_merged(struct fc_search_run *run, struct order *order,
                                 const struct fc_docs *docs)
 {
-    size_t count = 0, cap = (size_t)run->chunks * FC_DOCS_CHUNK / FC_COLUMN_PAGE + 1;
+    size_t count = 0, cap = (run->merged_count * ((FC_DOCS_CHUNK / FC_COLUMN_PAGE) + 2)) + 1;
     struct page *pages = malloc(cap * sizeof *pages);
     enum fc_err err = pages ? FC_OK : FC_E_NOMEM;
     for (uint32_t page = 0; err == FC_OK && count < cap && next_page(docs, &page); page++) {
+        uint8_t scratch[FC_COLUMN_PAGE_BYTES];
+        struct fc_span row;
         const uint8_t *values;
         if (order->after.score == 0 && page * FC_COLUMN_PAGE >= order->after.doc)
             break;
-        err = read_page(run, order->column, page, &values);
+        err = read_page(run, order->column, page, &row, scratch, &values);
         if (err == FC_OK)
             pages[count++] = (struct page){
-                {best_score(order, page, values), (page + 1) * FC_COLUMN_PAGE - 1}, values};
+                {best_score(order, page, values), (page + 1) * FC_COLUMN_PAGE - 1}, row};
     }
     if (err == FC_OK)
         qsort(pages, count, sizeof *pages, compare_ranked);

@@ -116,7 +116,7 @@ static enum fc_err count_list(struct columns *columns, const uint32_t *list, siz
         if (err == FC_OK && i < count) {
             coming[at].row = columns->ahead;
             coming[at].doc =
-                columns->ahead.data + list[i] % FC_FACET_COLUMNS_DOCS * FC_FACET_COLUMNS_DOC_BYTES;
+                fc_facet_columns_doc(columns->ahead, list[i]);
             __builtin_prefetch(coming[at].doc);
         }
     }

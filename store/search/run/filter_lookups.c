@@ -25,7 +25,8 @@ enum fc_err fc_run_tested_terms(struct fc_search_run *run, uint8_t kind,
                                 const void *ctx, struct fc_docs *docs)
 {
     enum fc_err err = FC_OK;
-    for (uint32_t chunk = 0; chunk < run->chunks && err == FC_OK; chunk++) {
+    for (size_t at = 0; at < run->merged_count && err == FC_OK; at++) {
+        const uint32_t chunk = run->merged_chunks[at];
         struct fc_index_key from = fc_index_key_item(FC_TAG_FILTER, chunk, fc_span(&kind, 1));
         struct fc_kv_scan scan = fc_kv_scan_with(run->cursor, fc_index_span(&from));
         while (fc_kv_scan_next(&scan))

@@ -30,8 +30,10 @@ static enum fc_err labelled_docs(struct fc_search_run *run, const void *ctx, str
     const uint8_t tag = FC_TAG_FACET + FC_FACET_LABEL;
     const struct fc_span any = fc_span_str("");
     enum fc_err err = FC_OK;
-    for (uint32_t chunk = 0; chunk < run->chunks && err == FC_OK; chunk++)
+    for (size_t at = 0; at < run->merged_count && err == FC_OK; at++) {
+        const uint32_t chunk = run->merged_chunks[at];
         err = fc_run_prefix_chunk(run, chunk, fc_index_key_item(tag, chunk, any), docs);
+    }
     fc_run_pending(run, tag, any, true, docs);
     return err;
 }

@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "store/index/postings/column_pages.h"
 #include "store/search/read/search_run.h"
 
 /* Has no early exit and swaps no bytes, so that compilers vectorise it. */
@@ -35,13 +36,15 @@ enum fc_err fc_identifiers_find(const struct fc_query_matches *index, enum fc_co
     const struct fc_index_key key = fc_index_key_column(column, 0);
     struct fc_kv_scan scan = fc_kv_scan_with(run->cursor, fc_span(key.b, key.len - 4));
     while (fc_kv_scan_next(&scan)) {
-        if (scan.key.len != key.len || scan.value.len != (size_t)4 * FC_COLUMN_PAGE) {
+        uint8_t scratch[FC_COLUMN_PAGE_BYTES];
+        const uint8_t *page = fc_column_page_values(scan.value, scratch);
+        if (scan.key.len != key.len || !page) {
             scan.err = FC_E_CORRUPT;
             break;
         }
         uint32_t first = fc_get_be32(scan.key.data + key.len - 4) * FC_COLUMN_PAGE;
         for (size_t i = 0; i < count; i++)
-            find_in_page(scan.value.data, first, values[i], docs[i]);
+            find_in_page(page, first, values[i], docs[i]);
     }
     for (uint32_t k = 0; k < run->pending_count; k++) {
         uint32_t columns[FC_COLUMNS];
@@ -115,12 +118,14 @@ enum fc_err fc_identifiers_with_content(const struct fc_query_matches *matches,
         return *docs ? FC_OK : FC_E_NOMEM;
     const struct fc_index_key key = fc_index_key_column(FC_COLUMN_SHA256, 0);
     struct fc_kv_scan scan = fc_kv_scan_with(run->cursor, fc_span(key.b, key.len - 4));
-    while (fc_kv_scan_next(&scan))
-        if (scan.key.len != key.len || scan.value.len != (size_t)4 * FC_COLUMN_PAGE)
+    while (fc_kv_scan_next(&scan)) {
+        uint8_t scratch[FC_COLUMN_PAGE_BYTES];
+        const uint8_t *page = fc_column_page_values(scan.value, scratch);
+        if (scan.key.len != key.len || !page)
             scan.err = FC_E_CORRUPT;
         else
-            add_nonzero(scan.value.data, fc_get_be32(scan.key.data + key.len - 4) * FC_COLUMN_PAGE,
-                        *docs);
+            add_nonzero(page, fc_get_be32(scan.key.data + key.len - 4) * FC_COLUMN_PAGE, *docs);
+    }
     for (uint32_t k = 0; k < run->pending_count; k++) {
         uint32_t columns[FC_COLUMNS];
         fc_terms_columns(&run->pending[k].terms, columns);

@@ -67,7 +67,8 @@ static enum fc_err add_lapsed(struct fc_search_run *run, struct fc_span name,
         fc_lapse_scheme(fc_span(key, fc_index_facet_value(FC_FACET_CERTIFIED, name, key)));
     const struct pending_lapse *list = (const struct pending_lapse *)(const void *)pending.data;
     enum fc_err err = FC_OK;
-    for (uint32_t chunk = 0; chunk < run->chunks && err == FC_OK; chunk++) {
+    for (size_t at = 0; at < run->merged_count && err == FC_OK; at++) {
+        const uint32_t chunk = run->merged_chunks[at];
         struct fc_docs_bits bits = {0}; /* there is a short row for each day */
         err =
             add_merged(run, chunk, &(struct fc_lapse){.scheme = scheme, .first = INT32_MIN}, &bits);

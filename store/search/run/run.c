@@ -453,6 +453,7 @@ static void finish(struct fc_search_run *run)
         fc_docs_destroy(run->chosen[facet]);
     if (run->cursor)
         fc_kv_cursor_close(run->cursor);
+    free(run->merged_chunks);
     free(run->pending);
     fc_unmerged_items_destroy(run->unmerged);
     if (run->txn)
@@ -536,6 +537,8 @@ static enum fc_err begin_reading(struct fc_search_run *run)
     run->languages = run->index->languages;
     run->epoch = run->index->epoch;
     err = fc_kv_cursor_open(run->txn, FC_TABLE_INDEX, &run->cursor);
+    if (err == FC_OK)
+        err = fc_run_find_chunks(run);
     return err == FC_OK ? read_seen(run) : err;
 }
 

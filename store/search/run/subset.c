@@ -35,8 +35,10 @@ enum fc_err fc_subset_keep_value(struct fc_replica *replica, unsigned facet, str
         fc_run_pending(all.run, term.tag, item, true, having);
     else if (err == FC_OK)
         err = fc_run_item(all.run, term.tag, item, having);
-    for (uint32_t chunk = 0; err == FC_OK && prefix && chunk < all.run->chunks; chunk++)
+    for (size_t at = 0; err == FC_OK && prefix && at < all.run->merged_count; at++) {
+        const uint32_t chunk = all.run->merged_chunks[at];
         err = fc_run_prefix_chunk(all.run, chunk, fc_index_key_item(term.tag, chunk, item), having);
+    }
     fc_docs_and(docs, having);
     fc_docs_destroy(having);
     fc_query_matches_close(&all);
@@ -86,9 +88,9 @@ static enum fc_err count_values(struct counting *counting, unsigned facet)
     const struct fc_search_run *run = counting->run;
     const struct term term = term_of(facet, fc_span_str(""));
     enum fc_err err = FC_OK;
-    for (uint32_t chunk = 0; err == FC_OK && chunk < run->chunks; chunk++)
-        if (fc_docs_count_chunk(counting->docs, chunk) > 0)
-            err = count_chunk(counting, &term, chunk);
+    for (size_t at = 0; at < run->merged_count && err == FC_OK; at++)
+        if (fc_docs_count_chunk(counting->docs, run->merged_chunks[at]) > 0)
+            err = count_chunk(counting, &term, run->merged_chunks[at]);
     for (uint32_t i = 0; i < run->pending_count; i++) {
         struct fc_span items = run->pending[i].terms.items, bytes;
         uint8_t tag;

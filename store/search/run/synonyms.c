@@ -20,9 +20,9 @@ static enum fc_err term_docs(struct fc_search_run *run, struct fc_span term, uns
             return FC_E_NOMEM;
         if (merged)
             fc_run_prefetch_item(run, tier, term, places.chunks);
-        for (uint32_t chunk = 0; merged && chunk < run->chunks && err == FC_OK; chunk++)
-            if (places.chunks & fc_word_chunk(chunk))
-                err = fc_run_item_chunk(run, tier, chunk, term, tiers[tier]);
+        for (size_t at = 0; merged && at < run->merged_count && err == FC_OK; at++)
+            if (places.chunks & fc_word_chunk(run->merged_chunks[at]))
+                err = fc_run_item_chunk(run, tier, run->merged_chunks[at], term, tiers[tier]);
         fc_run_pending(run, tier, term, false, tiers[tier]);
     }
     return err;

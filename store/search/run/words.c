@@ -279,12 +279,14 @@ static enum fc_err merged_forms(struct fc_search_run *run, struct forms *forms, 
             err = fc_run_word_places(run, form_text(forms, i), &forms->places[i]);
     if (err == FC_OK)
         prefetch_forms(run, forms, tiers);
-    for (uint32_t chunk = 0; chunk < run->chunks && err == FC_OK; chunk++)
+    for (size_t at = 0; at < run->merged_count && err == FC_OK; at++) {
+        const uint32_t chunk = run->merged_chunks[at];
         for (uint8_t tier = 0; tier < FC_TIERS && err == FC_OK; tier++)
             for (uint32_t i = 0; i < forms->count && err == FC_OK; i++)
                 if (tiers & forms->places[i].tiers & 1u << tier &&
                     forms->places[i].chunks & fc_word_chunk(chunk))
                     err = form_chunk(run, forms, i, tier, chunk, unit);
+    }
     return err;
 }
 
@@ -341,8 +343,8 @@ static enum fc_err prefix_form_docs(struct fc_search_run *run, struct fc_span fo
     for (uint8_t tier = 0; tier < FC_TIERS && form.len > FC_WORD_PREFIX_BYTES; tier++)
         if (tiers & 1u << tier)
             fc_run_prefetch_item(run, tier, form, UINT64_MAX);
-    for (uint32_t chunk = 0; chunk < run->chunks && err == FC_OK; chunk++)
-        err = prefix_form_chunk(run, form, tiers, chunk, unit);
+    for (size_t at = 0; at < run->merged_count && err == FC_OK; at++)
+        err = prefix_form_chunk(run, form, tiers, run->merged_chunks[at], unit);
     for (uint8_t tier = 0; tier < FC_TIERS && err == FC_OK; tier++)
         if (tiers & 1u << tier)
             fc_run_pending(run, tier, form, true, unit->tiers[tier]);

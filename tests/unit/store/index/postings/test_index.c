@@ -1141,6 +1141,9 @@ static void test_emptied(void **state)
     merge(&pair->a);
     assert_int_equal(rows_of(pair, FC_INDEX_VALUE), 0);
     assert_int_equal(rows_of(pair, FC_INDEX_VALUE_NUMBER), 0);
+    assert_int_equal(rows_of(pair, FC_INDEX_FACET_COLUMNS), 0);
+    assert_int_equal(rows_of(pair, FC_INDEX_DAYS), 0);
+    assert_int_equal(rows_of(pair, FC_INDEX_PREFIXES), 0);
     check_sums(pair, 0);
     put_more(pair, &next, 1);
     merge(&pair->a);

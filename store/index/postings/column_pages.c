@@ -1,0 +1,64 @@
+#include "store/index/postings/column_pages.h"
+
+#include <string.h>
+
+enum { ITEM_BYTES = 6, SPARSE_VALUES = FC_COLUMN_PAGE / 8 };
+
+static bool is_sparse(struct fc_span row)
+{
+    return row.len > 0 && row.len <= (size_t)SPARSE_VALUES * ITEM_BYTES &&
+           row.len % ITEM_BYTES == 0;
+}
+
+static size_t place_at(const uint8_t *item)
+{
+    return (size_t)item[0] << 8 | item[1];
+}
+
+const uint8_t *fc_column_page_values(struct fc_span row, uint8_t scratch[FC_COLUMN_PAGE_BYTES])
+{
+    if (!is_sparse(row))
+        return row.len == FC_COLUMN_PAGE_BYTES ? row.data : NULL;
+    memset(scratch, 0, FC_COLUMN_PAGE_BYTES);
+    for (const uint8_t *item = row.data; item < row.data + row.len; item += ITEM_BYTES) {
+        if (place_at(item) >= FC_COLUMN_PAGE)
+            return NULL;
+        memcpy(scratch + (4 * place_at(item)), item + 2, 4);
+    }
+    return scratch;
+}
+
+enum fc_err fc_column_page_value(struct fc_span row, uint32_t doc, uint32_t *value)
+{
+    const size_t place = doc % FC_COLUMN_PAGE;
+    *value = 0;
+    if (row.len == FC_COLUMN_PAGE_BYTES) {
+        *value = fc_get_be32(row.data + (4 * place));
+        return FC_OK;
+    }
+    if (!is_sparse(row))
+        return FC_E_CORRUPT;
+    for (const uint8_t *item = row.data; item < row.data + row.len; item += ITEM_BYTES)
+        if (place_at(item) == place)
+            *value = fc_get_be32(item + 2);
+    return FC_OK;
+}
+
+enum fc_err fc_column_page_put(struct fc_index *index, const struct fc_index_key *key,
+                               const uint8_t values[FC_COLUMN_PAGE_BYTES])
+{
+    uint8_t sparse[SPARSE_VALUES * ITEM_BYTES];
+    size_t len = 0;
+    for (size_t place = 0; place < FC_COLUMN_PAGE; place++) {
+        if (fc_get_be32(values + (4 * place)) == 0)
+            continue;
+        if (len == sizeof sparse)
+            return fc_index_row_put(index, key, fc_span(values, FC_COLUMN_PAGE_BYTES));
+        sparse[len] = (uint8_t)(place >> 8);
+        sparse[len + 1] = (uint8_t)place;
+        memcpy(sparse + len + 2, values + (4 * place), 4);
+        len += ITEM_BYTES;
+    }
+    return len > 0 ? fc_index_row_put(index, key, fc_span(sparse, len))
+                   : fc_index_row_del(index, key);
+}
