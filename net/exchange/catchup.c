@@ -268,7 +268,7 @@ static void finished(struct fc_core *core, struct fc_catchup *load, const struct
     struct fc_feed feed;
     load->load = NULL;
     if (!load->whole)
-        fc_space_spend(core, load->needed_bytes);
+        fc_space_spend(core, load->needed_bytes > load->bytes_in ? load->needed_bytes : load->bytes_in);
     session->loads_lost = 0;
     end(core, load, false);
     fc_backoff_forget(core, &participant);
@@ -425,13 +425,16 @@ static void heard(struct fc_core *core, const struct fc_session *session)
             core->loads[i].deadline_us = core->now_us + FC_BLOCK_US;
 }
 
-/* Gives up a full sync that has reached the reserve; the peer is not at fault. Its rate so far
- * gives a better estimate, which at least doubles so that the attempts soon end. */
+/* Gives up a transfer that reaches the reserve; the peer is not at fault. A full sync is written as
+ * it comes, and changes are held in memory until the end. The rate so far gives a better estimate,
+ * which at least doubles so that the attempts soon end. */
 static bool runs_out_of_space(struct fc_core *core, struct fc_catchup *load)
 {
     struct fc_record record;
     struct fc_head head;
-    if (!load->whole || !fc_space_is_used_up(core, &load->participant) ||
+    uint64_t unwritten = load->whole ? 0 : load->frames_bytes;
+    bool goes_on = !load->whole && load->needed_bytes == 0 && unwritten <= FC_SMALL_CHANGES_BYTES;
+    if (goes_on || !fc_space_is_used_up(core, &load->participant, unwritten) ||
         fc_record_parse(fc_buf_span(&load->head), &record) != FC_OK ||
         fc_head_parse(&record, &head) != FC_OK)
         return false;
@@ -462,9 +465,11 @@ void fc_catchup_block(struct fc_core *core, struct fc_session *session,
         fc_pending_drop_here(core, session, &participant);
         return;
     }
-    if (!next_block(core, load, block) || runs_out_of_space(core, load))
+    if (!next_block(core, load, block))
         return;
     enum fc_err err = add(core, load, block);
+    if (err == FC_OK && runs_out_of_space(core, load))
+        return;
     if (load->whole)
         fc_space_spend(core, block->items.len + block->frames.len);
     load->sound = err == FC_OK && block->mode == FC_MODE_WHOLE && !block->done;

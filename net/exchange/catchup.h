@@ -25,6 +25,8 @@ enum {
     FC_PAUSED_BYTES_MIN = 1024 * 1024,  /* an interrupted full sync with less than this restarts */
     FC_PAUSED_S = 3600,                 /* how long a larger one is kept */
     FC_PAUSED_WAIT_S = 10,              /* for a peer that can send its rest */
+    FC_SMALL_CHANGES_BYTES = 1024 * 1024, /* of new contents: these may use the disk's reserve, if
+                                             they do not make the feed larger */
     FC_WALK_QUEUE_MAX = 65536,
     FC_BACKOFFS_MAX = 256,
     FC_BACKOFF_US = FC_SECOND_US,

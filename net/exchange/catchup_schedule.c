@@ -30,9 +30,10 @@ static uint64_t promised_bytes(const struct fc_core *core)
     uint64_t bytes = 0;
     for (uint32_t i = 0; i < core->load_count; i++) {
         const struct fc_catchup *load = &core->loads[i];
-        const uint64_t written = load->whole ? load->bytes_in : 0;
-        if (load->used && load->needed_bytes > written)
-            bytes += load->needed_bytes - written;
+        const uint64_t expected =
+            load->needed_bytes > load->bytes_in ? load->needed_bytes : load->bytes_in;
+        if (load->used)
+            bytes += expected - (load->whole ? load->bytes_in : 0);
     }
     return bytes;
 }

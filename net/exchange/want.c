@@ -167,7 +167,7 @@ void fc_want_run(struct fc_core *core)
             later(core);
         }
     }
-    if (core->want_due && core->now_us >= core->want_at_us && fc_space_is_used_up(core, NULL))
+    if (core->want_due && core->now_us >= core->want_at_us && fc_space_is_used_up(core, NULL, 0))
         core->want_at_us = core->now_us + FC_SECOND_US;
     for (int i = 0; i < FC_WANTS_MAX && core->want_due && core->err == FC_OK; i++)
         if (!core->wants[i].used && core->now_us >= core->want_at_us && !ask(core, &core->wants[i]))

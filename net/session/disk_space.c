@@ -150,9 +150,11 @@ bool fc_space_fits(struct fc_core *core, const struct fc_head *head, uint64_t pr
     if (!core->space.is_limited)
         return true;
     const struct fc_waiting_feed *known = fc_space_waiting(core, &head->participant);
-    const uint64_t permille = known ? at_most(known->measured_permille, permille_max) : 0;
-    const uint64_t measured = at_most(head->bytes, stated_max) * permille / 1000;
     const uint64_t estimated = estimate_growth(core, head);
+    /* A new version that is no larger than the one held may have undone what did not fit. */
+    const bool is_measured = known && (estimated > 0 || head->version <= known->version);
+    const uint64_t permille = is_measured ? at_most(known->measured_permille, permille_max) : 0;
+    const uint64_t measured = at_most(head->bytes, stated_max) * permille / 1000;
     *needed_bytes = measured > estimated ? measured : estimated;
     if (*needed_bytes <= excess(core->space.disk.free_bytes, promised_bytes) ||
         is_own(core, &head->participant))
@@ -170,9 +172,10 @@ bool fc_space_is_lacking(const struct fc_core *core, const struct fc_hash *parti
            !is_own(core, participant);
 }
 
-bool fc_space_is_used_up(const struct fc_core *core, const struct fc_hash *participant)
+bool fc_space_is_used_up(const struct fc_core *core, const struct fc_hash *participant,
+                         uint64_t unwritten_bytes)
 {
-    return core->space.is_limited && core->space.disk.free_bytes == 0 &&
+    return core->space.is_limited && core->space.disk.free_bytes <= unwritten_bytes &&
            !(participant && is_own(core, participant));
 }
 

@@ -22,7 +22,7 @@ struct fc_waiting_feed {
     struct fc_hash participant; /* first, for fc_compare_hashes */
     fc_version version;         /* of the newest head that did not fit */
     uint64_t needed_bytes;      /* an estimate */
-    /* What a full sync takes for every 1,000 bytes that the head states. 0 unless one was given up.
+    /* What a transfer takes for every 1,000 bytes that the head states. 0 unless one was given up.
      */
     uint64_t measured_permille;
 };
@@ -54,10 +54,12 @@ bool fc_space_fits(struct fc_core *core, const struct fc_head *head, uint64_t pr
 /* Whether that is already known to fail for a head of this version. */
 bool fc_space_is_lacking(const struct fc_core *core, const struct fc_hash *participant,
                          fc_version version, uint64_t promised_bytes);
-/* Whether nothing more may be written for this feed. NULL stands for any other member's. */
-bool fc_space_is_used_up(const struct fc_core *core, const struct fc_hash *participant);
+/* Whether this feed would have no space left after writing that much. NULL stands for any other
+ * member's feed. */
+bool fc_space_is_used_up(const struct fc_core *core, const struct fc_hash *participant,
+                         uint64_t unwritten_bytes);
 void fc_space_spend(struct fc_core *core, uint64_t bytes);
-/* Makes the feed wait after a full sync has used the space up. It needs `needed_bytes`. */
+/* Makes the feed wait after a transfer has used the space up. It needs `needed_bytes`. */
 void fc_space_give_up(struct fc_core *core, const struct fc_head *head, uint64_t needed_bytes);
 /* The feed has reached this version. */
 void fc_space_caught_up(struct fc_core *core, const struct fc_hash *participant,
