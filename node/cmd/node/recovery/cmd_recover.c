@@ -19,6 +19,7 @@
 #include "store/core/ledger/ledger.h"
 #include "store/util/append.h"
 #include "store/util/os/file.h"
+#include "node/state/home/key_traces.h"
 
 enum { VIA_OPTIONS = 16, WAIT_MS = 30 * 1000 };
 
@@ -116,6 +117,20 @@ static enum fc_exit adopt_foreign_heads(struct fc_cli *cli, const struct fc_ledg
     return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "%s/marks", cli->home.path);
 }
 
+/* The name that a key had here before it was lost, on the heap; or NULL. */
+static char *former_name_of(const struct fc_cli *cli, const struct fc_key *key)
+{
+    struct fc_key_trace *traces = NULL;
+    size_t count = 0;
+    char *name = NULL;
+    const enum fc_err err = fc_key_traces_list(&cli->home, &traces, &count);
+    for (size_t i = 0; err == FC_OK && i < count && !name; i++)
+        if (fc_key_eq(&traces[i].key, key))
+            name = strdup(traces[i].name);
+    free(traces);
+    return name;
+}
+
 static enum fc_exit choose_name(struct fc_cli *cli, struct input *input,
                                 const struct fc_key *replaced, char **owned)
 {
@@ -123,6 +138,8 @@ static enum fc_exit choose_name(struct fc_cli *cli, struct input *input,
         return FC_EXIT_OK;
     if (!input->name) {
         *owned = name_of(cli, replaced);
+        if (!*owned && strchr(input->recovery, '/'))
+            *owned = former_name_of(cli, replaced);
         /* Its recovery key's name says whose it is when the feed key itself is gone. */
         input->name = *owned ? *owned : strchr(input->recovery, '/') ? NULL : input->recovery;
     }
