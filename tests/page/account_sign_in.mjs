@@ -142,6 +142,21 @@ test("below a path, an unverified e-mail address gives no role", async () => {
   assert.ok(!node.log().includes(secret));
 });
 
+test("the operator sees what needs attention, as text, and a reader does not", async () => {
+  const setting = "no_proxy", base = node.settings.http.public_url?.replace(/\/$/, "") ?? node.url;
+  node.settings[setting] = "<b>bold</b>";
+  await node.reload();
+  const page = await signIn("anna", { base, locale: "de", viewport: phone });
+  const list = page.locator("#conditions");
+  await list.getByText("Zustand dieses Knotens").waitFor();
+  assert.match(await list.innerText(), /Warnung: A setting does not work.*no_proxy: "<b>bold<\/b>".*#fedcatsettingunusable.*no recent backup/s);
+  await f.axe(page, "conditions");
+  const other = await signIn("carla", { base });
+  await other.getByText("You have no role yet").waitFor();
+  assert.equal(await other.locator("#conditions").count(), 0);
+  delete node.settings[setting];
+});
+
 test("a private node leads a reader to the sign-in and back, and refuses a user without a role", async () => {
   const base = `${node.url}/below`, wanted = `${base}/participants?x=a%26b`, { oidc } = node.settings.http.sign_in;
   oidc.roles.push({ claim: "email", value: "@town.example", role: "reader" });

@@ -4,6 +4,7 @@ import { get, Problem } from "../js/api.js";
 import { h, kept, move, replace, rooted, say, unrooted } from "../js/dom.js";
 import { addMessages, t } from "../js/i18n.js";
 import { notice, standingNotice } from "../js/states.js";
+import { conditionsSection } from "./conditions.js";
 import { problemText } from "./form.js";
 import { currentSession, refresh, request, sessionEvents } from "./request.js";
 import "./session.js";
@@ -106,7 +107,8 @@ function navigation(section, signal) {
 async function showOverview(place, session, signal) {
   const { participants, governor } = session;
   const ids = new Set([...participants, ...session.administers].filter((it) => it.name).map((it) => it.participant));
-  const notices = await Promise.all([...ids].map((id) => get(`/v1/participants/${id}`, { signal }).then(standingNotice, () => undefined)));
+  const [conditions, ...notices] = await Promise.all([conditionsSection(signal),
+    ...[...ids].map((id) => get(`/v1/participants/${id}`, { signal }).then(standingNotice, () => undefined))]);
   const participantItem = (/** @type {Session["participants"][0]} */ { participant, name }) => h("li", {},
     name ? h("a", { href: `/participants/${participant}` }, name) : [h("code", {}, participant.slice(0, 12)), ` (${t("account.not_admitted")})`]);
   replace(place, h("div", { class: "stack" }, h("h1", {}, t("nav.account")), notices,
@@ -116,7 +118,8 @@ async function showOverview(place, session, signal) {
       !session.may_read && notice("warn", h("p", {}, t("account.private_refused"))),
       !governor && !session.reader && participants.length + session.administers.length === 0 && h("p", {}, t("account.no_role")),
       h("div", { class: "actions" }, session.reader && session.may_read && h("a", { class: "button", href: "/" }, t("nav.search")), offeredPages(session).map((name, i) => h("a", { class: i ? "button" : "button main", href: `/account/${name}` }, t(`account.${name}`)))),
-      session.may_apply && h("p", { class: "hint" }, `${t("account.user_id")}: `, h("code", {}, session.user)))));
+      session.may_apply && h("p", { class: "hint" }, `${t("account.user_id")}: `, h("code", {}, session.user))),
+    conditions));
   return { title: t("nav.account") };
 }
 
