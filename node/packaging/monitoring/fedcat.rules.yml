@@ -21,7 +21,7 @@ groups:
           description: "It can neither receive nor send updates. Check the network and the node's port: fedcat peers"
           runbook_url: file:///usr/share/doc/fedcat/operate/troubleshooting.md#fedcatalone
       - alert: FedcatBehind
-        expr: fedcat_open_peers > 0 and time() - fedcat_synced_timestamp_seconds > 3600
+        expr: fedcat_open_peers > 0 and time() - fedcat_synced_timestamp_seconds > 3600 unless on (job, instance) fedcat_condition{name="no_room"} > 0
         for: 15m
         labels: {severity: warning}
         annotations:
@@ -164,7 +164,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "The TLS certificate of {{ $labels.instance }} expires within 14 days, or has expired"
-          description: "Renew it, and reload the node so that it uses the new one"
+          description: "Renew it; the node picks up the new files by itself"
           runbook_url: file:///usr/share/doc/fedcat/operate/troubleshooting.md#fedcattlscertificateending
       - alert: FedcatKeyCannotSign
         expr: fedcat_unusable_keys{reason!="sealed"} > 0
@@ -194,11 +194,11 @@ groups:
         expr: time() - (fedcat_pending_oldest_timestamp_seconds > 0) > 3 * 86400
         labels: {severity: warning}
         annotations:
-          summary: "An application or a decision on {{ $labels.instance }} has waited for 3 days"
+          summary: "An application, a renewal or a decision on {{ $labels.instance }} has waited for 3 days"
           description: "A governor must sign or drop it: fedcat review"
           runbook_url: file:///usr/share/doc/fedcat/operate/troubleshooting.md#fedcatdecisionspending
       - alert: FedcatForwardingFailing
-        expr: fedcat_forwarding_failing > 0
+        expr: fedcat_forwarding_failing > 0 or on (job, instance) fedcat_condition{name="forwarding_failing"} > 0
         for: 1h
         labels: {severity: warning}
         annotations:
@@ -241,8 +241,8 @@ groups:
         for: 1h
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }} was restored and has not caught up"
-          description: "It may hold entries that were deleted since the backup, and is not ready: fedcat status"
+          summary: "{{ $labels.instance }} was restored, and that is not finished"
+          description: "It has not caught up and is not ready, or has no feed keys and cannot publish: fedcat status"
           runbook_url: file:///usr/share/doc/fedcat/operate/troubleshooting.md#fedcatrestoreincomplete
       - alert: FedcatFeedRolledBack
         expr: increase(fedcat_feed_rollbacks_total[1h]) > 0 or (fedcat_feed_rollbacks_total > 0 and time() - process_start_time_seconds < 3600)
@@ -258,3 +258,83 @@ groups:
           summary: "A node was added in the name of a participant on {{ $labels.instance }}"
           description: "If its owner did not add it, the feed key was stolen: fedcat node"
           runbook_url: file:///usr/share/doc/fedcat/operate/troubleshooting.md#fedcatnewownnode
+      - alert: FedcatConfigReloadFailed
+        expr: fedcat_config_reload_failed == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} has refused its configuration"
+          description: "The old one is in force, and the next start may fail: fedcat run --check"
+          runbook_url: file:///usr/share/doc/fedcat/operate/troubleshooting.md#fedcatconfigreloadfailed
+      - alert: FedcatSettingUnusable
+        expr: fedcat_condition{name=~"setting_unusable|restart_needed|tls_files_unusable"} > 0
+        for: 1h
+        labels: {severity: warning}
+        annotations:
+          summary: "A setting of {{ $labels.instance }} is not in force: {{ $labels.name }}"
+          description: "The node works without it, but may not start again: fedcat status"
+          runbook_url: file:///usr/share/doc/fedcat/operate/troubleshooting.md#fedcatsettingunusable
+      - alert: FedcatNoRoom
+        expr: fedcat_condition{name=~"no_room|no_room_at_all|no_room_for_erasure"} > 0
+        for: 15m
+        # The metric has the severity.
+        annotations:
+          summary: "The disk of {{ $labels.instance }} is too small: {{ $labels.name }}"
+          description: "The node is behind on some feeds, or cannot erase deleted text: fedcat status"
+          runbook_url: file:///usr/share/doc/fedcat/operate/troubleshooting.md#fedcatnoroom
+      - alert: FedcatTaskFailing
+        expr: fedcat_condition{name=~"task_failing|mirror_failing"} > 0
+        for: 1h
+        labels: {severity: warning}
+        annotations:
+          summary: "Background work keeps failing on {{ $labels.instance }}"
+          description: "The node retries, but probably needs help: fedcat status"
+          runbook_url: file:///usr/share/doc/fedcat/operate/troubleshooting.md#fedcattaskfailing
+      - alert: FedcatLabelsEnding
+        expr: fedcat_condition{name="labels_ending"} > 0
+        for: 1h
+        labels: {severity: warning}
+        annotations:
+          summary: "Attestations of offers on {{ $labels.instance }} end soon, or have ended"
+          description: "Ask their issuers for new ones: fedcat labels --problems"
+          runbook_url: file:///usr/share/doc/fedcat/operate/troubleshooting.md#fedcatlabelsending
+      - alert: FedcatRestrictedOffers
+        expr: fedcat_condition{name=~"reading_key_missing|groups_unconfirmed|groups_out_of_date"} > 0
+        for: 1h
+        labels: {severity: warning}
+        annotations:
+          summary: "Restricted offers on {{ $labels.instance }} need their provider: {{ $labels.name }}"
+          description: "A reading key is missing, or groups wait to be checked or updated: fedcat status"
+          runbook_url: file:///usr/share/doc/fedcat/operate/troubleshooting.md#fedcatrestrictedoffers
+      - alert: FedcatSourceNeedsDecision
+        expr: fedcat_condition{name="source_needs_decision"} > 0
+        for: 1h
+        labels: {severity: warning}
+        annotations:
+          summary: "A source on {{ $labels.instance }} waits for a decision"
+          description: "It was restored, may publish too much, or has lost many entries: fedcat source list"
+          runbook_url: file:///usr/share/doc/fedcat/operate/troubleshooting.md#fedcatsourceneedsdecision
+      - alert: FedcatSourcePaused
+        expr: fedcat_condition{name="source_paused"} > 0
+        for: 7d
+        labels: {severity: info}
+        annotations:
+          summary: "A source on {{ $labels.instance }} has been paused for a week"
+          description: "Its entries are not updated: fedcat source list"
+          runbook_url: file:///usr/share/doc/fedcat/operate/troubleshooting.md#fedcatsourcepaused
+      - alert: FedcatKeysNotExported
+        expr: fedcat_condition{name="keys_not_exported"} > 0
+        for: 1d
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} has keys that exist nowhere else"
+          description: "They would be lost with the machine: fedcat key export DIR"
+          runbook_url: file:///usr/share/doc/fedcat/operate/troubleshooting.md#fedcatkeysnotexported
+      - alert: FedcatBackupOld
+        expr: fedcat_condition{name="backup_old"} > 0
+        for: 1d
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} has no recent backup"
+          description: "Enable or check the timer: systemctl status fedcat-backup"
+          runbook_url: file:///usr/share/doc/fedcat/operate/troubleshooting.md#fedcatbackupold

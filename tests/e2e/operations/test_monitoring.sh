@@ -1,8 +1,9 @@
 #!/bin/bash
 # The shipped alerts and dashboard use only metrics that a node exports, and each alert fires when it
-# should. tests/runbooks/pages checks the links to the runbooks.
+# should, one of them in a real Prometheus. tests/runbooks/pages checks the links to the runbooks, and
+# the names of conditions.
 . "$(dirname "$0")/../lib.sh"
-require promtool
+require promtool prometheus
 shipped=$(cd "$(dirname "$0")/../../../node/packaging/monitoring" && pwd)
 rules=$shipped/fedcat.rules.yml
 
@@ -35,7 +36,29 @@ while read -r name; do
     grep -q "^${name}[ {]" "$SCRATCH/metrics" || fail "a node does not export $name"
 done <"$SCRATCH/names"
 grep -ohE 'fedcat_[a-z_]+\{[^}]*\}' "$rules" "$(dirname "$0")/../../runbooks/alert_cases.txt" |
-    tr -d '!' | sort -u >"$SCRATCH/selectors"
+    grep -v '^fedcat_condition' | tr -d '!' | sort -u >"$SCRATCH/selectors"
 while read -r selector; do
     grep -qF "$selector " "$SCRATCH/metrics" || fail "a node does not export $selector"
 done <"$SCRATCH/selectors"
+
+# The rules as they are shipped, but for the time that a fault must last.
+sed 's/for: 15m/for: 1s/' "$rules" >"$SCRATCH/rules.yml"
+cat >"$SCRATCH/prometheus.yml" <<END
+global: {scrape_interval: 1s, evaluation_interval: 1s}
+rule_files: [$SCRATCH/rules.yml]
+scrape_configs: [{job_name: fedcat, static_configs: [{targets: ['${url#http://}']}]}]
+END
+prometheus=127.0.0.1:$(new_port)
+prometheus --config.file "$SCRATCH/prometheus.yml" --storage.tsdb.path "$SCRATCH/series" \
+    --web.listen-address "$prometheus" 2>"$SCRATCH/prometheus.log" &
+# shellcheck disable=SC2034
+PID["prometheus"]=$!
+alerts_are() { # FILTER
+    curl --silent --fail "http://$prometheus/api/v1/alerts" | jq -se ".[0].data.alerts | $1"
+}
+eventually 60 alerts_are 'any(.labels.alertname == "FedcatBackupOld" and .state == "pending")'
+alerts_are 'all(.state != "firing")' >/dev/null || fail "an alert fires for a sound node"
+offer "$SCRATCH/docs" first
+fc solo publish "$SCRATCH/docs" --quiet >/dev/null
+rm "$SCRATCH/solo/keys/feed-operator.key"
+eventually 60 alerts_are 'map(select(.state == "firing").labels | [.alertname, .reason]) == [["FedcatKeyCannotSign", "missing"]]'
