@@ -15,6 +15,9 @@
  *     sources/         others' catalogues that it keeps in step (node/state/sources/source.h)
  *     imports/         which statements the documents of its imports were made of, to tell what is
  *                      new; may be deleted
+ *     feed-keys.json   the feed keys that have been here, to notice a lost one (key_traces.h)
+ *     conditions.json, last-backup.json, waiting-feeds.json
+ *                      what node/state/conditions remembers
  *     fedcat.sock      where a running node takes commands */
 #ifndef FC_NODE_STATE_HOME_HOME_H
 #define FC_NODE_STATE_HOME_HOME_H
