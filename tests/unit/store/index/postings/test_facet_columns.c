@@ -8,13 +8,13 @@
 #include <cmocka.h>
 
 #include "store/index/postings/facet_columns.h"
+#include "store/index/postings/column_pages.h"
 
 static void check(const struct fc_buf *page, uint32_t place, unsigned facet,
                   const uint32_t *numbers, size_t count)
 {
     struct fc_span row = fc_buf_span(page), list;
-    uint32_t code =
-        fc_facet_columns_code(row.data + (size_t)FC_FACET_COLUMNS_DOC_BYTES * place, facet);
+    uint32_t code = fc_facet_columns_code(fc_facet_columns_doc(row, place), facet);
     if (count == 0 || (count == 1 && numbers[0] < FC_FACET_COLUMNS_FAR)) {
         assert_int_equal(code, count ? numbers[0] : 0);
         return;
@@ -142,6 +142,77 @@ static void test_documents(void **state)
     assert_int_equal(fc_index_doc_parse(row, 0, &doc), FC_E_CORRUPT);
 }
 
+/* Every `step`th document, from the last one down, has a participant and a list. */
+static void check_packed(uint32_t step, bool is_sparse)
+{
+    struct fc_buf page = {0};
+    assert_int_equal(fc_facet_columns_clear(&page, 1), FC_OK);
+    for (uint32_t place = FC_FACET_COLUMNS_DOCS - 1; place < FC_FACET_COLUMNS_DOCS; place -= step) {
+        const uint32_t numbers[] = {place + 1, 70000};
+        assert_int_equal(fc_facet_columns_set(&page, place, FC_FACET_PARTICIPANT, numbers, 1), FC_OK);
+        assert_int_equal(fc_facet_columns_set(&page, place, FC_FACET_COUNTRY, numbers, 2), FC_OK);
+    }
+    fc_facet_columns_pack(&page);
+    assert_true(fc_facet_columns_valid(fc_buf_span(&page)));
+    assert_int_equal(page.len < FC_FACET_COLUMNS_BYTES, is_sparse);
+    for (uint32_t place = 0; place < FC_FACET_COLUMNS_DOCS; place++) {
+        const uint32_t numbers[] = {place + 1, 70000};
+        const size_t is_there = (FC_FACET_COLUMNS_DOCS - 1 - place) % step == 0;
+        check(&page, place, FC_FACET_PARTICIPANT, numbers, is_there);
+        check(&page, place, FC_FACET_COUNTRY, numbers, 2 * is_there);
+    }
+    assert_false(is_sparse && fc_facet_columns_valid(fc_span(page.data, 20)));
+    fc_buf_finish(&page);
+}
+
+static void test_sparse_facets(void **state)
+{
+    struct fc_buf page = {0};
+    (void)state;
+    check_packed(3, false);
+    check_packed(4, true);
+    check_packed(FC_FACET_COLUMNS_DOCS, true);
+    assert_int_equal(fc_facet_columns_clear(&page, 0), FC_OK);
+    fc_facet_columns_pack(&page);
+    assert_int_equal(page.len, 0);
+    fc_buf_finish(&page);
+}
+
+static void test_sparse_documents(void **state)
+{
+    uint8_t page[FC_DOC_PAGE_BYTES] = {0}, scratch[FC_DOC_PAGE_BYTES], again[FC_DOC_PAGE_BYTES];
+    struct fc_index_doc doc;
+    (void)state;
+    assert_int_equal(fc_index_doc_page_row(page, scratch).len, 0);
+    for (uint32_t count = 1; count <= FC_DOC_PAGE; count++) {
+        const uint32_t number = count * 7 % FC_DOC_PAGE;
+        assert_int_equal(count == 1 || fc_index_doc_parse(fc_index_doc_page_row(page, scratch), number, &doc) == FC_E_MISSING, true);
+        fc_index_doc_write(page, number, &(struct fc_index_doc){.generation = count, .name = fc_span_str("abc")});
+        const struct fc_span row = fc_index_doc_page_row(page, scratch);
+        assert_int_equal(row.len < FC_DOC_PAGE_BYTES, count <= FC_DOC_PAGE / 4);
+        assert_int_equal(fc_index_doc_parse(row, number, &doc), FC_OK);
+        assert_int_equal(doc.generation, count);
+        assert_int_equal(fc_index_doc_page_expand(row, again), FC_OK);
+        assert_memory_equal(again, page, sizeof page);
+    }
+}
+
+static void test_sparse_columns(void **state)
+{
+    uint8_t row[] = {0, 2, 0, 0, 0, 9, 1, 223, 0, 0, 1, 0}, scratch[FC_COLUMN_PAGE_BYTES];
+    uint32_t value;
+    (void)state;
+    const uint8_t *values = fc_column_page_values(fc_span(row, sizeof row), scratch);
+    for (uint32_t place = 0; place < FC_COLUMN_PAGE; place++) {
+        assert_int_equal(fc_column_page_value(fc_span(row, sizeof row), FC_COLUMN_PAGE + place, &value), FC_OK);
+        assert_int_equal(value, (place == 2) * 9 + (place == FC_COLUMN_PAGE - 1) * 256);
+        assert_int_equal(fc_get_be32(values + ((size_t)4 * place)), value);
+    }
+    assert_null(fc_column_page_values(fc_span(row, sizeof row - 1), scratch));
+    row[7]++; /* beyond the page */
+    assert_null(fc_column_page_values(fc_span(row, sizeof row), scratch));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -149,6 +220,9 @@ int main(void)
         cmocka_unit_test(test_edges),
         cmocka_unit_test(test_damaged),
         cmocka_unit_test(test_documents),
+        cmocka_unit_test(test_sparse_facets),
+        cmocka_unit_test(test_sparse_documents),
+        cmocka_unit_test(test_sparse_columns),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
