@@ -5,6 +5,7 @@
 
 #include "node/control/render/record_text.h"
 #include "node/state/home/author.h"
+#include "node/state/home/feed_owners.h"
 #include "node/state/home/key_problems.h"
 #include "node/state/home/lapsed_decisions.h"
 #include "node/state/home/revocation.h"

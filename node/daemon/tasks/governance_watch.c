@@ -6,6 +6,7 @@
 #include "node/control/oversight/findings.h"
 #include "node/control/rpc/health.h"
 #include "node/os/clock.h"
+#include "node/state/home/feed_owners.h"
 #include "node/state/home/key_problems.h"
 #include "node/state/home/marks.h"
 #include "node/state/home/node_operator.h"

@@ -5,7 +5,7 @@
 
 #include "node/control/rpc/service.h"
 #include "node/state/config/log.h"
-#include "node/state/home/node_operator.h"
+#include "node/state/home/feed_owners.h"
 
 enum { FC_HEARTBEATS_KEYS = 16 }; /* per run */
 

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 
 #include "net/core/survey.h"
+#include "node/state/home/feed_owners.h"
 #include "node/state/home/foreign_heads.h"
 #include "node/state/home/keyfile.h"
 #include "node/state/home/restored.h"

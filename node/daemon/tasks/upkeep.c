@@ -13,6 +13,7 @@
 #include "store/core/record/node_tag.h"
 #include "store/core/record/restricted.h"
 #include "store/core/replica/checkpoint.h"
+#include "node/state/home/feed_owners.h"
 
 enum {
     CHECK_MS = 1000,

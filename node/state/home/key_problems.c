@@ -4,10 +4,10 @@
 #include <string.h>
 
 #include "node/state/home/counter.h"
+#include "node/state/home/feed_owners.h"
 #include "node/state/home/foreign_heads.h"
 #include "node/state/home/key_traces.h"
 #include "node/state/home/keyfile.h"
-#include "node/state/home/node_operator.h"
 #include "store/core/ledger/imposed.h"
 #include "store/util/sorted.h"
 

@@ -1,0 +1,23 @@
+/* Finds the participant behind a feed key. */
+#ifndef FC_NODE_STATE_HOME_FEED_OWNERS_H
+#define FC_NODE_STATE_HOME_FEED_OWNERS_H
+
+#include "store/core/ledger/pool.h"
+#include "store/util/hash_table.h"
+
+/* Whether the ledger has changed since `*seen`, which is updated. Checkpoints do not count. */
+bool fc_members_changed(const struct fc_ledger *ledger, struct fc_ledger_id *seen);
+
+/* Index of a ledger's participants by feed key. All zero is empty. */
+struct fc_feed_owners {
+    struct fc_hash_table table; /* free it with fc_hash_table_finish */
+    struct fc_ledger_id seen;
+};
+/* Finds a participant with this feed key that is not revoked, after skipping `skip` such ones.
+ * The index is rebuilt if the ledger has changed. FC_E_MISSING, FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_feed_owners_find(struct fc_feed_owners *owners,
+                                            const struct fc_ledger *ledger,
+                                            const struct fc_key *key, size_t skip,
+                                            struct fc_participant *out);
+
+#endif
