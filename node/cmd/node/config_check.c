@@ -1,5 +1,6 @@
 #include "node/cmd/node/config_check.h"
 
+#include <arpa/inet.h>
 #include <grp.h>
 #include <net/if.h>
 #include <pwd.h>
@@ -24,6 +25,7 @@
 #include "node/state/config/thesaurus_files.h"
 #include "node/state/home/certificate_expiry.h"
 #include "store/rdf/contexts/operator_folder.h"
+#include "store/util/append.h"
 
 enum { SOCKETS = FC_ENDPOINTS_MAX + 2, ADDRESS_BYTES = FC_HOST_BYTES_MAX + 16 };
 
@@ -31,8 +33,9 @@ struct check {
     struct fc_cli *cli;
     const struct fc_config *config;
     enum fc_exit status;
-    bool node_runs;
-    int sockets[SOCKETS]; /* kept open, so that two settings with one port collide */
+    bool are_ports_unknown; /* a node runs, but does not tell which ports it has */
+    struct fc_buf ports;    /* of the running node; zeroed once a setting has claimed them */
+    int sockets[SOCKETS];   /* kept open, so that two settings with one port collide */
     size_t socket_count;
 };
 
@@ -200,7 +203,34 @@ static void check_as_owner(const struct check *check)
 
 /* -- addresses --------------------------------------------------------------------------------- */
 
-/* A port in use is no error while the node runs, because the node itself may have it. */
+static void ask_for_ports(struct check *check)
+{
+    if (!fc_client_node_runs(check->cli))
+        return;
+    struct fc_client *client = fc_client_try(check->cli);
+    struct fc_unpack in;
+    check->are_ports_unknown = !client || fc_client_call(client, FC_VERB_PORTS, NULL, &in) != FC_OK;
+    if (!check->are_ports_unknown) {
+        fc_unpack_array(&in, 1, 1);
+        fc_buf_put(&check->ports, fc_unpack_bin(&in, FC_RESPONSE_BYTES_MAX));
+    }
+    fc_client_close(client);
+}
+
+/* Whether it is the running node that has this port, and no earlier setting needs that socket. */
+static bool claim_port(struct check *check, const char *address)
+{
+    const char *colon = strrchr(address, ':');
+    const uint16_t port = htons((uint16_t)strtoul(colon ? colon + 1 : address, NULL, 10));
+    for (size_t at = 0; at + 2 <= check->ports.len; at += 2) {
+        if (memcmp(check->ports.data + at, &port, 2) == 0) {
+            memset(check->ports.data + at, 0, 2);
+            return true;
+        }
+    }
+    return check->are_ports_unknown;
+}
+
 static void check_address(struct check *check, const char *setting, const char *address)
 {
     struct fc_error fault = {0};
@@ -208,7 +238,7 @@ static void check_address(struct check *check, const char *setting, const char *
     const enum fc_err err = fc_http_listen_at(address, &fd, &fault);
     if (err == FC_OK) {
         check->sockets[check->socket_count++] = fd;
-    } else if (err != FC_E_LOCKED || !check->node_runs) {
+    } else if (err != FC_E_LOCKED || !claim_port(check, address)) {
         fc_error_set(&fault, err, "%s: %s", setting, fault.text);
         refuse(check, FC_E_FORMAT, fault.text);
     }
@@ -235,7 +265,7 @@ static void check_endpoint(struct check *check, const char *setting, const char 
 static void check_addresses(struct check *check)
 {
     const struct fc_config *config = check->config;
-    check->node_runs = fc_client_node_runs(check->cli);
+    ask_for_ports(check);
     for (uint32_t i = 0; i < config->listen_count; i++)
         check_endpoint(check, "listen", config->listen[i]);
     check_endpoint(check, "notify.listen", config->notify.listen);
@@ -245,6 +275,7 @@ static void check_addresses(struct check *check)
         check_address(check, "FEDCAT_HTTP_LISTEN", config->http.listen);
     while (check->socket_count > 0)
         close(check->sockets[--check->socket_count]);
+    fc_buf_finish(&check->ports);
 }
 
 enum fc_exit fc_config_check(struct fc_cli *cli, const struct fc_config *config)

@@ -70,6 +70,8 @@ void fc_status_conditions_print(const struct fc_cli *cli, struct fc_client *clie
     for (size_t i = 0; i < fc_json_count(list); i++)
         print_condition(cli, fc_json_at(list, i));
     if (fc_json_count(list) == 0)
-        puts("to do       nothing");
+        puts(fc_client_running(client) ? "to do       nothing" : "to do       start the node");
+    else
+        puts("runbooks    see operate/troubleshooting.md in the manual");
     fc_json_free(list);
 }

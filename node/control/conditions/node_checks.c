@@ -2,6 +2,8 @@
 #include <inttypes.h>
 #include <stdlib.h>
 
+#include <string.h>
+
 #include "node/control/conditions/internal.h"
 #include "node/control/render/record_text.h"
 #include "node/control/render/show.h"
@@ -24,8 +26,12 @@ static void check_peers(const struct fc_condition_check *check)
         fc_conditions_count(check->out, FC_CONDITION_NO_PEERS, 1);
     if (core->open > 0 && core->current_with == 0 && check->now_ms > synced_ms + BEHIND_AFTER_MS)
         fc_conditions_count(check->out, FC_CONDITION_BEHIND, 1);
-    if (!fc_show_ready(status) && !status->health.restored)
-        fc_conditions_add(check->out, FC_CONDITION_NOT_READY, "%s", fc_show_unready(status));
+    const char *unready = fc_show_unready(status);
+    /* Scripts search the output of `status` for "in sync". */
+    if (unready && !status->health.restored)
+        fc_conditions_add(check->out, FC_CONDITION_NOT_READY, "%s",
+                          strstr(unready, "in sync") ? "it has never caught up with a peer"
+                                                     : unready);
 }
 
 enum fc_err fc_conditions_check_network(const struct fc_condition_check *check)

@@ -101,6 +101,7 @@ enum {
     X(TRANSFER, transfer, 43, false)            /* [] -> [feeds complete, known, entries received, \
                                                    expected] */                                    \
     X(CONDITIONS, conditions, 44, false)        /* [] -> [JSON: what needs the operator] */        \
+    X(PORTS, ports, 46, false)                  /* [] -> [its TCP ports, two bytes each] */        \
     X(BLOCKS, blocks, 60, false)                /* [participant or nil, hosted only, skip] ->      \
                                                    [[block...], more] */                           \
     X(COVERED, covered, 61, false)              /* [participant, H(key) or nil, scan, after or     \

@@ -2,6 +2,7 @@
 #include "node/control/rpc/call.h"
 #include "node/control/rpc/expiring_certificates.h"
 #include "node/control/rpc/status_snapshot.h"
+#include "node/os/listening_ports.h"
 #include "node/state/home/revocation.h"
 #include "store/index/postings/rebuild.h"
 
@@ -217,6 +218,18 @@ enum fc_err fc_service_bootstrap_report(struct fc_call *call)
     fc_pack_bin(&call->body, fc_buf_span(&text));
     put_own_revocation(call);
     fc_buf_finish(&text);
+    return err;
+}
+
+enum fc_err fc_service_ports(struct fc_call *call)
+{
+    struct fc_buf ports = {0};
+    enum fc_err err = fc_call_ready(call);
+    if (err == FC_OK)
+        err = fc_listening_ports(&ports);
+    fc_pack_array(&call->body, 1);
+    fc_pack_bin(&call->body, fc_buf_span(&ports));
+    fc_buf_finish(&ports);
     return err;
 }
 

@@ -113,7 +113,7 @@ static void write_text(const struct fc_condition_watch *watch, struct fc_json *j
         if (watch->history.of[i].due > 0)
             fc_buf_format(&text, "\n%s: %s", fc_severity_name(info->severity), info->sentence);
         else if (watch->history.of[i].sent > 0)
-            fc_buf_format(&text, "\nresolved: %s", info->sentence);
+            fc_buf_format(&text, "\nresolved: %s", info->name);
     }
     fc_json_span(json, "text", fc_buf_span(&text));
     fc_buf_finish(&text);

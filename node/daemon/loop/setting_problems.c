@@ -16,6 +16,27 @@
 typedef void check_function(const struct fc_home *home, const struct fc_config *config,
                             struct fc_error *fault);
 
+/* A node need not have the operator's feed key. But if it has others, the name is probably wrong.
+ */
+static void check_operator(const struct fc_home *home, const struct fc_config *config,
+                           struct fc_error *fault)
+{
+    const char *name = config->operator_name;
+    char **names = NULL;
+    size_t count = 0;
+    if (strcmp(name, "operator") == 0 || fc_home_keys(home, "feed", &names, &count) != FC_OK)
+        return;
+    bool is_found = false;
+    for (size_t i = 0; i < count; i++)
+        is_found = is_found || strcmp(names[i], name) == 0;
+    if (count > 0 && !is_found)
+        fc_error_set(fault, FC_E_MISSING,
+                     "operator: there is no keys/feed-%s.key; give a feed key's name from fedcat "
+                     "key list, or remove the setting",
+                     name);
+    fc_home_names_free(names, count);
+}
+
 static void check_contexts(const struct fc_home *home, const struct fc_config *config,
                            struct fc_error *fault)
 {
@@ -85,8 +106,9 @@ static void check_notify_socket(const struct fc_home *home, const struct fc_conf
 void fc_setting_problems_each(const struct fc_home *home, const struct fc_config *config,
                               void (*report)(void *ctx, const char *text), void *ctx)
 {
-    static check_function *const checks[] = {check_contexts, check_proxy, check_proxy_exceptions,
-                                             check_sparql, check_notify_socket};
+    static check_function *const checks[] = {check_operator, check_contexts,
+                                             check_proxy,    check_proxy_exceptions,
+                                             check_sparql,   check_notify_socket};
     for (size_t i = 0; i < sizeof checks / sizeof checks[0]; i++) {
         struct fc_error fault = {0};
         checks[i](home, config, &fault);

@@ -22,7 +22,7 @@
       "Ask the governors, or stop the node.") \
     X(KEY_CANNOT_SIGN, "key_cannot_sign", CRITICAL, 5, DETAILS_ABOVE, "FedcatKeyCannotSign", \
       "A feed key is unusable, so its participant can neither publish nor delete.", \
-      "Follow the advice for that key.") \
+      "The line \"cannot sign\" of fedcat status names the key and the remedy.") \
     X(RESTORE_INCOMPLETE, "restore_incomplete", CRITICAL, 300, DETAILS_ABOVE, "FedcatRestoreIncomplete", \
       "A restore is not finished.", \
       "Connect the node to a peer. If the restore was interrupted, repeat it.") \
@@ -145,7 +145,7 @@
       "Check its address and the credentials.") \
     X(KEYS_NOT_EXPORTED, "keys_not_exported", WARNING, 86400, DETAILS_ABOVE, "FedcatKeysNotExported", \
       "Keys that cannot be replaced exist only on this machine.", \
-      "Copy them off it.") \
+      "Save them with fedcat key export DIR, and move DIR off the machine.") \
     X(BACKUP_OLD, "backup_old", WARNING, 86400, DETAILS_ABOVE, "FedcatBackupOld", \
       "The node has no recent backup.", \
       "Run fedcat backup, or with the package: sudo systemctl enable --now fedcat-backup.timer") \

@@ -309,7 +309,7 @@ static enum fc_err read_number(struct reader *reader, const struct fc_yaml_node 
     if (!parse_number(node->text, field->kind == SECONDS, &value)) {
         return fail(reader, node->line, "%s: '%s' is not %s", field->name, show(node).text,
                     field->kind == SECONDS
-                        ? "a duration in whole seconds, such as 90, 90 s or 2 min"
+                        ? "a duration in whole seconds, such as 90, 90 s, 2 min, 1 h or 2 d"
                         : "a whole number; use digits only, such as 1024");
     }
     if (value > field->max) {
@@ -429,6 +429,12 @@ static enum fc_err fail_at_key(struct reader *reader, const char *section,
                         sections[i]);
         }
     }
+    const char *dot = strchr(key->text, '.');
+    for (size_t i = 0; dot && i < FIELDS; i++)
+        if (strcmp(fields[i].name, key->text) == 0)
+            return fail(reader, key->line,
+                        "unknown key %s; write %s indented under %.*s:", key->text, dot + 1,
+                        (int)(dot - key->text), key->text);
     for (size_t i = 0; i < FIELDS && len < sizeof names; i++) {
         const char *name = name_in(&fields[i], section);
         if (name)

@@ -108,7 +108,7 @@ const struct fc_config_form
     fc_config_form_address = {is_address, "an address with a port", "127.0.0.1:7480"},
     fc_config_form_url = {fc_config_url_fits, "an http or https URL",
                           "https://data.example/catalogue/"},
-    fc_config_form_link = {is_link, "an http or https URL", "https://www.example.org/privacy"},
+    fc_config_form_link = {is_link, "an http or https URL", "https://www.example.org/path"},
     fc_config_form_email = {is_email, "an e-mail address", "data@example.org"},
     fc_config_form_hub = {is_hub, "a node key, or a member's id or name", "Example Hub GmbH"},
     fc_config_form_thesaurus = {is_path, "the path of a downloaded file or folder", "eurovoc.rdf"},

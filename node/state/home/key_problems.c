@@ -34,7 +34,8 @@ static const struct {
     [FC_KEY_REASON_IMPOSED] =
         {"imposed", "the governors gave the feed to another key; " FC_FOREIGN_HEADS_REMEDY},
     [FC_KEY_REASON_MISSING] =
-        {"missing", "the feed key is gone; replace it with fedcat recover. If you "
+        {"missing", "the feed key is gone; put it back, or replace it with fedcat recover "
+                    "PARTICIPANT --recovery KEY. If you "
                     "moved it on purpose, move its counter too, and delete feed-keys.json"},
 };
 

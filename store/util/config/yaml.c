@@ -86,7 +86,10 @@ static enum fc_err fail_syntax(struct reader *reader)
         source[strcspn(source, "\r\n")] = 0;
     }
     for (size_t len = strlen(source); len > sizeof shown && !fc_utf8_valid(fc_span(source, len));)
-        source[--len] = 0; /* a character that was cut in two */
+        source[--len] = 0;              /* a character that was cut in two */
+    char *url = strstr(source, "http"); /* a webhook's or a proxy's URL is a secret */
+    if (url && (url = strstr(url, "://")) != NULL && strlen(url) >= strlen("://..."))
+        strcpy(url, "://...");
     fc_yaml_show(source, shown, sizeof shown);
     enum fc_err err = fail(reader, FC_E_FORMAT, parser->problem_mark, "not YAML: %s, in \"%s\"",
                            source[0] == '\t' ? "indent with spaces, not tabs" : why, shown);

@@ -45,6 +45,10 @@ grep -q "http.tls_certificate: other/tls.pem is not in the node's home" out || f
 
 rejects "$(under_http "tls_certificate: tls.pem\n  tls_key: $SCRATCH/other/tls.key")" 'is not the key of'
 rejects "$(under_http 'tls_certificate: policy.json\n  tls_key: tls.key')" 'has no certificate'
+rejects 's/^operator: .*/operator: solo/' 'operator: there is no keys/feed-solo.key'
+rejects '$a http.threads: 3' 'write threads indented under http:'
+rejects '$a colour: red\n  webhook: "https://chat.example/s3cret"' 'not YAML'
+! grep -q s3cret out || fail "the webhook's URL is shown"
 rejects '$a contexts: nowhere' 'contexts: .*No such file'
 rejects '$a contexts: policy.json' 'contexts: .*Not a directory'
 rejects '$a outbound_proxy: "htp://proxy.example"' 'outbound_proxy is not'
@@ -81,6 +85,9 @@ PID["solo"]=$!
 serves() { openssl s_client -connect "127.0.0.1:$port" </dev/null 2>/dev/null | grep "subject=CN *= *$1" >/dev/null; }
 eventually 60 serves first
 check_in / 2>out || fail "the running node's own ports are refused: $(cat out)"
+rejects "s|^  listen: .*|  listen: '127.0.0.1:$busy'|" 'http.listen: .*already in use'
+rejects "s|^  listen: .*|  listen: '$(sed -n 's|.*tcp://\(0.0.0.0:[0-9]*\).*|\1|p' good.yaml)'|" 'http.listen: .*already in use'
+configure "$tls"
 echo 'half a line' >>solo/fedcat.yaml
 cp other/tls.pem solo
 eventually 30 condition tls_files_unusable 1

@@ -372,6 +372,8 @@ static void report_founded(struct fc_cli *cli, const struct fc_draft *draft, boo
     fc_next_line("publish offers/", "publish entries");
     fc_next_line("bootstrap -o join.json", "write the file that new nodes join with");
     fc_next_line("review", "admit applicants");
+    if (!runs)
+        fc_next_line("status", "see what is left to do, such as backups");
     if (draft->terms->governor_count > 1)
         puts("\nOnce other governors run nodes, list their URLs under governance.forward_to in\n"
              "fedcat.yaml, and have them list this one: pending decisions then reach all of you.");

@@ -1,0 +1,11 @@
+/* The TCP ports on which this process listens, whichever library has opened them. */
+#ifndef FC_NODE_OS_LISTENING_PORTS_H
+#define FC_NODE_OS_LISTENING_PORTS_H
+
+#include "store/util/bytes.h"
+
+/* Appends each port once for every socket, as two bytes in network order. Errors of listing
+ * /proc/self/fd. */
+FC_MUST_USE enum fc_err fc_listening_ports(struct fc_buf *out);
+
+#endif
