@@ -23,8 +23,8 @@ interrupt() { node_key "$2" | tr -d '\n' >"$1/incomplete"; } # DIRECTORY NODE
 expect 2 fc hub backup --keep 0 series 2>/dev/null
 next 2
 oldest=$(newest)
-next 2
-second=$(newest)
+second=$(fc hub backup --keep 2 series --json --quiet | jq -r .directory)
+[ "$second" = "$(newest)" ] || fail "--json does not name the backup: $second"
 
 # None of these is a complete backup of this node with such a name.
 fc other backup series/fedcat-2020-01-01T000000Z --quiet
@@ -37,7 +37,7 @@ cp -a "$oldest" series/fedcat-2020-01-04T000000Z
 rm series/fedcat-2020-01-04T000000Z/node.json
 next 2
 [[ ! -e $oldest && -e $second && $(count) = 7 && -e elsewhere/store/data.mdb ]] || fail "pruned wrongly: $(ls series)"
-grep -q 'has 4 more that this node did not make' out || fail "the others are not mentioned: $(cat out)"
+grep -q 'that this node did not make (4)' out || fail "the others are not mentioned: $(cat out)"
 
 # One from a wrong clock displaces no other, and a file that somebody added stays.
 third=$(newest)

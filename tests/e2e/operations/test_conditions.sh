@@ -136,7 +136,7 @@ before=$(grep -c '"conditions"' notices.json)
 start a
 announced_again() { [ "$(grep -c 'needs attention: key_cannot_sign' a.log)" = 2 ]; }
 eventually 60 announced_again
-fc a recover "Operator of a" --recovery safe/recovery-operator.key --quiet >/dev/null
+fc a recover "Operator of a" --recovery safe --quiet >/dev/null
 has a key_cannot_sign 0 >/dev/null || fail "after the recovery: $(fc a status)"
 [ "$(grep -c '"conditions"' notices.json)" = "$before" ] || fail "a restart repeated a notice"
 

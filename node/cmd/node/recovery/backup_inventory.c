@@ -337,8 +337,8 @@ static void report_settings(const struct fc_cli *cli, const struct fc_json_value
     if (!inventory)
         return;
     fc_cli_warn(cli,
-                "local takedowns are as they were at the backup%s%s, and on a new machine so are "
-                "fedcat.yaml and the sources. Before the node starts, repeat any later change, "
+                "local takedowns come from the backup%s%s. On a new machine, so do fedcat.yaml "
+                "and the sources. Before the node starts, repeat any later change, "
                 "above all to who may read, sign in or receive entries",
                 time_ms ? " of " : "", time_ms ? fc_date_text(time_ms, date) : "");
 }

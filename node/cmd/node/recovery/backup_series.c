@@ -138,13 +138,14 @@ enum fc_exit fc_backup_series_prune(struct fc_cli *cli, const struct fc_backup_s
     const size_t count = list_complete(series, &list, newest, older, &foreign);
     enum fc_exit status = FC_EXIT_OK;
     for (size_t i = series->keep - 1; i < count; i++)
-        if (remove_backup(cli, series, older[i].path, "is too old") != FC_EXIT_OK)
+        if (remove_backup(cli, series, older[i].path,
+                          "is not among the newest that --keep asks for") != FC_EXIT_OK)
             status = FC_EXIT_PARTLY;
     if (foreign > 0)
-        fc_cli_warn(
-            cli,
-            "%s has %zu more that this node did not make, or not completely; delete those yourself",
-            series->folder, foreign);
+        fc_cli_warn(cli,
+                    "%s also has backups that this node did not make (%zu); they may hold erased "
+                    "text, so delete them yourself",
+                    series->folder, foreign);
     free(older);
     fc_directory_finish(&list);
     return status;

@@ -11,6 +11,7 @@
 #include "node/state/conditions/last_backup.h"
 #include "store/maintenance/scrub.h"
 #include "store/util/os/path.h"
+#include "node/state/config/config.h"
 
 enum { KEEP_MAX = 10000 };
 static const uint64_t not_a_series = UINT64_MAX;
@@ -114,6 +115,24 @@ static void name_unsaved_keys(struct fc_cli *cli, struct fc_client *client)
     fc_client_close(again);
 }
 
+static void warn_of_bad_settings(const struct fc_cli *cli)
+{
+    struct fc_config *config = NULL;
+    struct fc_error fault = {0};
+    if (fc_config_load(&cli->home, &config, &fault) != FC_OK)
+        fc_cli_warn(cli, "the backup's fedcat.yaml must be corrected before a restore: %s", fault.text);
+    fc_config_free(config);
+}
+
+static enum fc_exit print_json(struct fc_cli *cli, const char *path)
+{
+    struct fc_json *json = fc_json_create();
+    fc_json_object(json, NULL);
+    fc_json_text(json, "directory", path);
+    fc_json_end(json);
+    return fc_cli_print_json(cli, json);
+}
+
 static void report(const struct backup *backup, const char *path)
 {
     struct fc_cli *cli = backup->cli;
@@ -125,6 +144,7 @@ static void report(const struct backup *backup, const char *path)
     if (err != FC_OK)
         fc_cli_warn(cli, "the backup is complete, but the node cannot note that in %s: %s",
                     cli->home.path, fc_err_text(err));
+    warn_of_bad_settings(cli);
     name_unsaved_keys(cli, backup->client);
 }
 
@@ -141,6 +161,8 @@ static enum fc_exit make_backup(const struct backup *backup, const char *path)
         report(backup, absolute);
     else if (fc_backup_remove(path, &backup->node_key) != FC_OK)
         fc_cli_warn(backup->cli, "%s is incomplete and may hold deleted text; delete it", path);
+    if (status == FC_EXIT_OK && backup->cli->json)
+        status = print_json(backup->cli, absolute);
     free(absolute);
     return status;
 }

@@ -33,7 +33,7 @@ struct input {
 };
 
 static const struct fc_option options[] = {
-    {"recovery", 0, "KEY", "The recovery key: a file, or a name in keys/", FC_TEXT(recovery)},
+    {"recovery", 0, "KEY", "The recovery key: a file, a folder that has it, or a name in keys/", FC_TEXT(recovery)},
     {"name", 'n', "NAME",
      "Name of the new feed key in keys/ (default: that of the key it replaces)", FC_TEXT(name)},
     {"feed", 0, "FILE", "Use this feed key instead of creating one", FC_TEXT(feed)},
@@ -467,18 +467,47 @@ static enum fc_exit settle_groups(struct fc_cli *cli, const struct input *input,
     return status;
 }
 
+/* The path of this key in a folder from `key export`, on the heap; or NULL. */
+static char *find_in_folder(const char *folder, const struct fc_key *wanted)
+{
+    struct fc_directory files;
+    char *path = NULL;
+    if (fc_directory_list_if_any(folder, "*.key", &files) != FC_OK)
+        return NULL;
+    for (size_t i = 0; i < files.count && !path; i++) {
+        struct fc_keyfile key;
+        if (fc_keyfile_read(files.entries[i].path, &key) == FC_OK && fc_key_eq(&key.public_key, wanted))
+            path = strdup(files.entries[i].path);
+    }
+    fc_directory_finish(&files);
+    return path;
+}
+
+/* If --recovery names a folder that has the key, `input` then points to `*saved`, which the caller frees. */
+static enum fc_exit open_recovery_key(struct fc_cli *cli, struct input *input,
+                                      const struct fc_key *wanted, char **saved, struct fc_keyfile *key)
+{
+    *saved = find_in_folder(input->recovery, wanted);
+    if (*saved)
+        input->recovery = *saved;
+    const enum fc_exit status = fc_governance_key(cli, "recovery", input->recovery, key);
+    if (status == FC_EXIT_MISSING)
+        fc_cli_warn(cli, "name the participant's saved recovery key with --recovery FILE");
+    return status;
+}
+
 static enum fc_exit recover(struct fc_cli *cli, struct input *input, const struct fc_ledger *ledger,
                             const struct fc_hash *id, fc_version held)
 {
     struct fc_certificate next = {0};
     struct fc_keyfile recovery = {0};
     struct fc_buf record = {0}, passphrase = {0};
-    char *name = NULL;
+    char *name = NULL, *saved = NULL;
     enum fc_exit status = check_current(cli, ledger);
     if (status == FC_EXIT_OK)
         status = fc_recovery_draft(cli, ledger, id, held, 0, &next);
     if (status == FC_EXIT_OK)
-        status = fc_governance_key(cli, "recovery", input->recovery, &recovery);
+        status = open_recovery_key(cli, input, &next.recovery_key, &saved, &recovery);
     if (status == FC_EXIT_OK && !fc_key_eq(&recovery.public_key, &next.recovery_key)) {
         fc_cli_warn(cli, "%s is not the recovery key in the certificate", input->recovery);
         status = FC_EXIT_REFUSED;
@@ -509,6 +538,7 @@ static enum fc_exit recover(struct fc_cli *cli, struct input *input, const struc
     fc_passphrase_forget(cli);
     fc_buf_finish(&record);
     free(name);
+    free(saved);
     return status;
 }
 
