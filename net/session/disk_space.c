@@ -45,6 +45,7 @@ enum fc_err fc_space_restore(struct fc_core *core, const struct fc_waiting_feed 
     if (!fc_space_waiting(core, &feed->participant)) {
         if (!fc_list_room(space->waiting, space->waiting_count, space->waiting_cap))
             return FC_E_NOMEM;
+        /* NOLINTNEXTLINE(clang-analyzer-core.NonNullParamChecker): it has a capacity */
         memmove(space->waiting + at + 1, space->waiting + at,
                 (space->waiting_count++ - at) * sizeof *space->waiting);
     } else if (memcmp(&space->waiting[at], feed, sizeof *feed) == 0) {

@@ -89,7 +89,7 @@ static enum fc_err fail_syntax(struct reader *reader)
         source[--len] = 0;              /* a character that was cut in two */
     char *url = strstr(source, "http"); /* a webhook's or a proxy's URL is a secret */
     if (url && (url = strstr(url, "://")) != NULL && strlen(url) >= strlen("://..."))
-        strcpy(url, "://...");
+        memcpy(url, "://...", sizeof "://...");
     fc_yaml_show(source, shown, sizeof shown);
     enum fc_err err = fail(reader, FC_E_FORMAT, parser->problem_mark, "not YAML: %s, in \"%s\"",
                            source[0] == '\t' ? "indent with spaces, not tabs" : why, shown);

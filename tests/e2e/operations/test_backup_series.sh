@@ -41,7 +41,8 @@ grep -q 'that this node did not make (4)' out || fail "the others are not mentio
 
 # One from a wrong clock displaces no other, and a file that somebody added stays.
 third=$(newest)
-jq '.time_ms += 400 * 86400000' "$second/node.json" >future && cp future "$second/node.json"
+jq '.time_ms += 400 * 86400000' "$second/node.json" >future
+cp future "$second/node.json"
 echo note >"$second/README"
 next 2
 [[ -e $third && $(ls "$second") = README ]] || fail "pruned wrongly: $(ls series "$second")"

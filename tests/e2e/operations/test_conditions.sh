@@ -58,7 +58,8 @@ fc a key export safe --quiet >/dev/null
 fc a backup backup --quiet
 status_says a '^to do  *nothing$' || fail "a sound node: $(cat out)"
 grep -q '^backup  .* ago$' out || fail "the last backup's age is missing"
-jq '.time_ms -= 9 * 86400000' a/last-backup.json >aged && cp aged a/last-backup.json
+jq '.time_ms -= 9 * 86400000' a/last-backup.json >aged
+cp aged a/last-backup.json
 has a backup_old 1 >/dev/null || fail "a backup of nine days is not old"
 echo 'backup_within: 10 d' >>a/fedcat.yaml
 has a backup_old 0 >/dev/null || fail "backup_within is ignored"

@@ -1,6 +1,7 @@
 #!/bin/bash
 # Settings mean what they say: `run --check` refuses what would not work, a start only warns of what
 # earlier releases allowed, relative paths start at the home, and new TLS files need no reload.
+# shellcheck disable=SC2016 # $a is a command of sed
 . "$(dirname "$0")/../lib.sh"
 require openssl
 cd "$SCRATCH" || exit
@@ -13,7 +14,7 @@ fc solo setup "${founder[@]}" --http "$port" </dev/null >/dev/null 2>&1
 grep -qx "  listen: '127.0.0.1:$port'" solo/fedcat.yaml || fail "--http is not in the file"
 cp solo/fedcat.yaml good.yaml
 configure() { sed "$1" good.yaml >solo/fedcat.yaml; }
-under_http() { echo "s|^http:|http:\n  $1|"; }
+under_http() { printf '%s' "s|^http:|http:\n  $1|"; }
 tls=$(under_http 'tls_certificate: tls.pem\n  tls_key: tls.key')
 issue() { # FOLDER NAME
     openssl req -x509 -newkey ed25519 -nodes -days 90 -subj "/CN=$2" -keyout "$1/tls.key" -out "$1/tls.pem" 2>/dev/null

@@ -1,8 +1,8 @@
 #!/bin/bash
 # A disk smaller than the catalogue: the node keeps its reserve, its peer and its own feed, obeys the
 # governors, says what it is behind on, and catches up when there is room.
+# shellcheck disable=SC2154 # governance.sh sets the keys
 . "$(dirname "$0")/../lib.sh"
-# shellcheck source=tests/e2e/governance.sh
 . "$(dirname "$0")/../governance.sh"
 
 for node in small third; do
