@@ -3,7 +3,6 @@
 # earlier releases allowed, relative paths start at the home, and new TLS files need no reload.
 # shellcheck disable=SC2016 # $a is a command of sed
 . "$(dirname "$0")/../lib.sh"
-require openssl
 cd "$SCRATCH" || exit
 FEDCAT=$(realpath "$(command -v "$FEDCAT")")
 
