@@ -1,6 +1,5 @@
 #include "node/ingest/harvest/download.h"
 
-#include <ftw.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -16,6 +15,7 @@
 #include "store/rdf/graph/names.h"
 #include "store/rdf/graph/rdf.h"
 #include "store/util/hash_map.h"
+#include "store/util/os/directory.h"
 #include "store/util/quick_hash.h"
 
 /* Whether a page brings new entries. Some portals name a next page for ever, and the crawl ends a
@@ -362,15 +362,7 @@ enum fc_err fc_download_folder_create(char folder[PATH_MAX])
     return mkdtemp(folder) ? FC_OK : FC_E_IO;
 }
 
-static int remove_one(const char *path, const struct stat *status, int type, struct FTW *place)
-{
-    (void)status, (void)type, (void)place;
-    (void)remove(path); /* on failure it stays in the temporary folder */
-    return 0;
-}
-
 void fc_download_folder_remove(const char *folder)
 {
-    enum { OPEN_FOLDERS = 4 };
-    (void)nftw(folder, remove_one, OPEN_FOLDERS, FTW_DEPTH | FTW_PHYS | FTW_MOUNT);
+    (void)!fc_directory_remove(folder); /* on failure it stays in the temporary folder */
 }

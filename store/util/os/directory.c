@@ -3,10 +3,10 @@
 #include <dirent.h>
 #include <errno.h>
 #include <fnmatch.h>
-#include <ftw.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 
 #include "store/util/list.h"
 #include "store/util/os/file.h"
@@ -74,16 +74,36 @@ void fc_directory_finish(struct fc_directory *directory)
     *directory = (struct fc_directory){0};
 }
 
-static int remove_entry(const char *path, const struct stat *status, int type, struct FTW *place)
+/* Only directories are compared with `device`: on an overlay file system, files have that of their
+ * layer. */
+/* NOLINTNEXTLINE(misc-no-recursion): the length of a path bounds the depth */
+static enum fc_err remove_tree(const char *path, dev_t device)
 {
-    (void)status, (void)type, (void)place;
-    return remove(path) == 0 || errno == ENOENT ? 0 : -1;
+    struct stat status;
+    if (lstat(path, &status) != 0)
+        return errno == ENOENT ? FC_OK : FC_E_IO;
+    if (S_ISDIR(status.st_mode) && status.st_dev != device) {
+        errno = EBUSY;
+        return FC_E_IO;
+    }
+    struct fc_directory inside = {0};
+    enum fc_err err =
+        S_ISDIR(status.st_mode) ? fc_directory_list_if_any(path, "*", &inside) : FC_OK;
+    for (size_t i = 0; i < inside.count && err == FC_OK; i++)
+        err = remove_tree(inside.entries[i].path, device);
+    const int error = errno;
+    fc_directory_finish(&inside);
+    errno = error;
+    if (err != FC_OK)
+        return err;
+    return remove(path) == 0 || errno == ENOENT ? FC_OK : FC_E_IO;
 }
 
 enum fc_err fc_directory_remove(const char *path)
 {
-    enum { OPEN_DIRECTORIES = 8 };
-    if (nftw(path, remove_entry, OPEN_DIRECTORIES, FTW_DEPTH | FTW_PHYS | FTW_MOUNT) != 0)
+    struct stat status;
+    if (lstat(path, &status) != 0)
         return errno == ENOENT ? FC_OK : FC_E_IO;
-    return fc_file_sync_directory(path);
+    const enum fc_err err = remove_tree(path, status.st_dev);
+    return err == FC_OK ? fc_file_sync_directory(path) : err;
 }

@@ -26,7 +26,7 @@ FC_MUST_USE enum fc_err fc_directory_list_if_any(const char *path, const char *p
 void fc_directory_finish(struct fc_directory *directory);
 
 /* Durably removes a file, or a directory with everything in it. Follows no symbolic links and
- * enters no other file system. FC_E_IO with errno set. */
+ * enters no other file system. FC_E_IO with errno set; FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_directory_remove(const char *path);
 
 #endif
