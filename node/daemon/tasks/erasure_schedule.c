@@ -54,7 +54,7 @@ static void announce_set_aside(const struct fc_erasure_schedule *schedule)
     for (size_t i = 0; i < files.count; i++)
         if (fc_set_aside_time_ms(files.entries[i].name) > 0)
             fc_log_say(schedule->log, FC_LOG_WARNING, "%s is a previous store. %s",
-                       files.entries[i].path, fc_set_aside_warning);
+                       files.entries[i].path, fc_old_store_warning);
     fc_directory_finish(&files);
 }
 

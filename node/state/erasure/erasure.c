@@ -121,7 +121,7 @@ void fc_erasure_metrics(const struct fc_home *home, uint64_t now_ms, struct fc_b
 
 /* -- set aside --------------------------------------------------------------------------------- */
 
-const char fc_set_aside_warning[] =
+const char fc_old_store_warning[] =
     "It holds deleted text, so fedcat erase deletes it, and so does the running node after half "
     "of erase_within (12 hours by default). If it may be the only copy of something, move it out "
     "of the node's home to keep it.";

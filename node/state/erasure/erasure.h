@@ -39,7 +39,7 @@ void fc_erasure_metrics(const struct fc_home *home, uint64_t now_ms, struct fc_b
  * erasure deletes it. */
 
 /* To be shown whenever a store is set aside. */
-extern const char fc_set_aside_warning[];
+extern const char fc_old_store_warning[];
 
 /* When the store with this file name was set aside; 0 if it is not such a name. */
 uint64_t fc_set_aside_time_ms(const char *name);

@@ -110,15 +110,15 @@ static enum fc_err restore_inventory(const struct fc_cli *cli, const char *backu
 static enum fc_err exchange(struct fc_cli *cli, const char *fresh, const char *store)
 {
     if (access(store, F_OK) == 0) {
-        char *aside = NULL;
-        if (asprintf(&aside, "%s.%" PRIu64, store, fc_clock_wall_ms()) < 0)
+        char *old_path = NULL;
+        if (asprintf(&old_path, "%s.%" PRIu64, store, fc_clock_wall_ms()) < 0)
             return FC_E_NOMEM;
-        if (rename(store, aside) != 0) {
-            free(aside);
+        if (rename(store, old_path) != 0) {
+            free(old_path);
             return FC_E_IO;
         }
-        fc_cli_warn(cli, "the previous store was moved to %s. %s", aside, fc_set_aside_warning);
-        free(aside);
+        fc_cli_warn(cli, "the previous store was moved to %s. %s", old_path, fc_old_store_warning);
+        free(old_path);
     }
     if (rename(fresh, store) != 0)
         return fc_file_error(errno);
