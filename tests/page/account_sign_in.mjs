@@ -113,8 +113,10 @@ test("bearer JWTs", async () => {
   for (const claims of [{ iss: `${issuer}/` }, { aud: "fedcat" }, { exp: 1 }, { exp: undefined }, { nbf: good.exp }, { sub: "" }]) assert.equal(await post(claims), 401, JSON.stringify(claims));
   for (const header of [{ alg: "none" }, { alg: "HS256" }, { typ: "logout+jwt" }, { crit: ["x"] }]) assert.equal(await post({}, header), 401, JSON.stringify(header));
   const [keycloak, entra] = [{ typ: "Bearer", nonce: "n", azp: "shop" }, { scp: "publish", azp: "shop", ver: "2.0" }];
-  for (const claims of [keycloak, entra, { roles: ["app"], appid: "shop" }, { nonce: "n", scope: "openid" }]) assert.equal(await post(claims, { typ: "JWT" }), 200, JSON.stringify(claims));
-  for (const idToken of [{ typ: "ID" }, { token_use: "id" }, { nonce: "n" }, { at_hash: "h" }, { c_hash: "h" }]) assert.equal(await post(idToken, { typ: "JWT" }), 401, JSON.stringify(idToken));
+  const dex = { at_hash: "h", nonce: "n", aud: ["catalogue", "shop"], azp: "shop" };
+  const ownIdTokens = [{ ...dex, azp: "fedcat" }, { ...dex, aud: ["catalogue", "fedcat"] }];
+  for (const claims of [keycloak, entra, dex, { roles: ["app"], appid: "shop" }, { nonce: "n", scope: "openid" }]) assert.equal(await post(claims, { typ: "JWT" }), 200, JSON.stringify(claims));
+  for (const idToken of [{ typ: "ID" }, { token_use: "id" }, { nonce: "n" }, { c_hash: "h" }, ...ownIdTokens]) assert.equal(await post(idToken, { typ: "JWT" }), 401, JSON.stringify(idToken));
   assert.equal(await post({ "https://id.example/feeds": "0".repeat(64) }), 403);
   assert.equal(await post({ "https://id.example/feeds": undefined, realm_access: { roles: ["board"] } }), 403);
   const stranger = newKey("other", "ES256"), before = provider.keyFetches, began = Date.now();
@@ -140,6 +142,23 @@ test("below a path, an unverified e-mail address gives no role", async () => {
   assert.deepEqual(await offered(page), ["Overview", "Take part"]);
   assert.equal(await publish(page), 403);
   assert.ok(!node.log().includes(secret));
+  assert.match(node.log(), /user carla gets no role from the provider: the provider sent no claim "realm_access.roles"; the e-mail address is not verified/);
+});
+
+test("a role counts if it is only in this sign-in's access token, as in Keycloak's default realm", async () => {
+  const base = node.settings.http.public_url, foreignKey = newKey(keys.ES256.kid, "ES256");
+  const encode = (value) => Buffer.from(JSON.stringify(value)).toString("base64url");
+  async function isGovernor(claims, { kid, key } = keys.ES256) {
+    const text = `${encode({ alg: "ES256", kid, typ: "JWT" })}.${encode({ iss: issuer, aud: "account", azp: "fedcat",
+      sub: "carla", typ: "Bearer", exp: Date.now() / 1000 + 600, realm_access: { roles: ["board"] }, ...claims })}`;
+    provider.accessToken = `${text}.${sign("sha256", Buffer.from(text), { key, dsaEncoding: "ieee-p1363" }).toString("base64url")}`;
+    const page = await signIn("carla", { base });
+    delete provider.accessToken;
+    return (await offered(page)).includes("Review");
+  }
+  assert.equal(await isGovernor({}), true);
+  for (const claims of [{ sub: "bruno" }, { azp: "shop" }, { iss: "https://other.example" }]) assert.equal(await isGovernor(claims), false, JSON.stringify(claims));
+  assert.equal(await isGovernor({}, foreignKey), false);
 });
 
 test("the operator sees what needs attention, as text, and a reader does not", async () => {

@@ -8,7 +8,7 @@ import Provider from "oidc-provider";
 
 /**
  * `keys` returns its private JWKs, and is called again by `restart`. `users` has the claims by
- * name; without it, every name signs in.
+ * name; without it, every name signs in. An `accessToken` set on the result replaces the provider's.
  */
 export async function startIdentityProvider({ secret, redirects, keys, users }) {
   const server = http.createServer().listen(0, "127.0.0.1");
@@ -22,6 +22,10 @@ export async function startIdentityProvider({ secret, redirects, keys, users }) 
       cookies: { keys: ["test"] }, pkce: { required: () => true }, features: { devInteractions: { enabled: false } },
       findAccount: (_, sub) => ({ accountId: sub, claims: () => ({ sub, name: sub, ...users?.[sub] }) }),
       renderError: (context, out) => { context.body = JSON.stringify(out); },
+    });
+    provider.use(async (context, next) => {
+      await next();
+      if (running.accessToken && context.body?.access_token) context.body.access_token = running.accessToken;
     });
     callback = provider.callback();
   }

@@ -3,6 +3,7 @@
 #include <strings.h>
 
 #include "node/http/auth/jws.h"
+#include "store/util/append.h"
 #include "store/util/ascii.h"
 
 enum { CLOCK_SKEW_S = 60 };
@@ -72,9 +73,20 @@ const char *fc_claims_check(const struct fc_config_oidc *config, const struct fc
     return NULL;
 }
 
-/* Keycloak and Cognito state the type, and only ID tokens have hashes of other tokens. Some
- * providers copy the nonce into access tokens, but those have a scope. */
-bool fc_claims_are_id_token(const struct fc_json_view *header, const struct fc_json_view *claims)
+/* Whether the node's own client is among a token's audiences, or asked for it. */
+static bool names_own_client(const struct fc_config_oidc *config, const struct fc_json_view *claims)
+{
+    return has_value(fc_json_view_get(claims, "aud"), config->client_id) ||
+           text_is(claims, "azp", config->client_id) ||
+           text_is(claims, "client_id", config->client_id) ||
+           text_is(claims, "cid", config->client_id);
+}
+
+/* Keycloak and Cognito state the type. Otherwise, hashes of other tokens mark an ID token, and so
+ * does a nonce without a scope. Dex's access tokens have an at_hash and may have a nonce, so such a
+ * token counts as one if another client got it for a separate audience. */
+bool fc_claims_are_id_token(const struct fc_config_oidc *config, const struct fc_json_view *header,
+                            const struct fc_json_view *claims)
 {
     const struct fc_span type = fc_jws_text(header, "typ");
     if (text_is(claims, "typ", "ID") || text_is(claims, "token_use", "id"))
@@ -82,9 +94,19 @@ bool fc_claims_are_id_token(const struct fc_json_view *header, const struct fc_j
     if (fc_ascii_eq(type, "at+jwt") || fc_ascii_eq(type, "application/at+jwt") ||
         text_is(claims, "typ", "Bearer") || text_is(claims, "token_use", "access"))
         return false;
-    return fc_json_view_get(claims, "at_hash") || fc_json_view_get(claims, "c_hash") ||
-           (fc_json_view_get(claims, "nonce") && !fc_json_view_get(claims, "scope") &&
-            !fc_json_view_get(claims, "scp"));
+    if (fc_json_view_get(claims, "c_hash"))
+        return true;
+    if (fc_json_view_get(claims, "at_hash"))
+        return names_own_client(config, claims);
+    return fc_json_view_get(claims, "nonce") && !fc_json_view_get(claims, "scope") &&
+           !fc_json_view_get(claims, "scp");
+}
+
+bool fc_claims_match_sign_in(const struct fc_config_oidc *config, const struct fc_json_view *claims,
+                             struct fc_span subject)
+{
+    return text_is(claims, "iss", config->issuer) &&
+           fc_span_eq(fc_jws_text(claims, "sub"), subject) && names_own_client(config, claims);
 }
 
 void fc_claims_identify(const struct fc_config_oidc *config, const struct fc_json_view *claims,
@@ -206,4 +228,51 @@ bool fc_claims_complete(const struct fc_config_oidc *config, const struct fc_jso
             return false;
     return fc_json_view_get(claims, "name") && fc_json_view_get(claims, "email_verified") &&
            (!config->participants_claim || find_claim(claims, config->participants_claim));
+}
+
+static bool has_claim(const struct fc_claim_sets *sets, const char *name)
+{
+    for (size_t i = 0; i < sets->count; i++)
+        if (find_claim(sets->list[i], name))
+            return true;
+    return false;
+}
+
+static bool has_verified_email(const struct fc_claim_sets *sets)
+{
+    for (size_t i = 0; i < sets->count; i++)
+        if (verified_email(sets->list[i]).len > 0)
+            return true;
+    return false;
+}
+
+static void explain_claim(const struct fc_claim_sets *sets, const char *name, struct fc_buf *out)
+{
+    fc_buf_text(out, out->len > 0 ? "; " : "");
+    if (!has_claim(sets, name))
+        fc_buf_format(out, "the provider sent no claim \"%s\"", name);
+    else if (strcmp(name, "email") == 0 && !has_verified_email(sets))
+        fc_buf_text(out, "the e-mail address is not verified (email_verified)");
+    else
+        fc_buf_format(out, "the claim \"%s\" has no value that gives one", name);
+}
+
+static bool is_first_with_its_claim(const struct fc_config_oidc *config, uint32_t role)
+{
+    for (uint32_t i = 0; i < role; i++)
+        if (strcmp(config->roles[i].claim, config->roles[role].claim) == 0)
+            return false;
+    return true;
+}
+
+void fc_claims_explain_no_role(const struct fc_config_oidc *config,
+                               const struct fc_claim_sets *sets, struct fc_buf *out)
+{
+    for (uint32_t i = 0; i < config->role_count; i++)
+        if (is_first_with_its_claim(config, i))
+            explain_claim(sets, config->roles[i].claim, out);
+    if (config->participants_claim)
+        explain_claim(sets, config->participants_claim, out);
+    if (out->len == 0)
+        fc_buf_text(out, "the configuration has no \"roles\"");
 }

@@ -13,7 +13,11 @@ const char *fc_claims_check(const struct fc_config_oidc *config, const struct fc
                             const char *nonce, uint64_t now_ms);
 /* Whether a JWT is plainly an ID token. That only tells a client who signed in, and is handled with
  * less care than an access token. */
-bool fc_claims_are_id_token(const struct fc_json_view *header, const struct fc_json_view *claims);
+bool fc_claims_are_id_token(const struct fc_config_oidc *config, const struct fc_json_view *header,
+                            const struct fc_json_view *claims);
+/* Whether an access token was issued to the node's client for the user who is signing in. */
+bool fc_claims_match_sign_in(const struct fc_config_oidc *config, const struct fc_json_view *claims,
+                             struct fc_span subject);
 /* Makes `caller` the user whom checked claims name, without roles. */
 void fc_claims_identify(const struct fc_config_oidc *config, const struct fc_json_view *claims,
                         struct fc_caller *caller);
@@ -24,5 +28,14 @@ FC_MUST_USE enum fc_err fc_claims_apply(const struct fc_config_oidc *config,
                                         struct fc_caller *caller);
 /* Whether the name, the e-mail address and every claim that the configuration uses are there. */
 bool fc_claims_complete(const struct fc_config_oidc *config, const struct fc_json_view *claims);
+
+/* What the provider said at one sign-in: in the ID token, the access token and UserInfo. */
+struct fc_claim_sets {
+    const struct fc_json_view *list[3];
+    size_t count;
+};
+/* Fills an empty buffer with the reasons why they give no role. It quotes none of their values. */
+void fc_claims_explain_no_role(const struct fc_config_oidc *config,
+                               const struct fc_claim_sets *sets, struct fc_buf *out);
 
 #endif

@@ -301,8 +301,9 @@ enum fc_err fc_oidc_bearer(struct fc_oidc *oidc, struct fc_span jwt, struct fc_c
     enum fc_err err = fc_jws_open(jwt, &jws);
     *reason = err == FC_OK ? fc_claims_check(oidc->config, jws.claims, NULL, fc_clock_wall_ms())
                            : "it is not a signed access token";
-    if (!*reason && fc_claims_are_id_token(jws.header, jws.claims))
-        *reason = "it is an ID token; send the access token instead";
+    if (!*reason && fc_claims_are_id_token(oidc->config, jws.header, jws.claims))
+        *reason = "it is an ID token; send the access token instead (with Dex, one for a separate "
+                  "audience)";
     if (!*reason)
         err = fc_oidc_is_due(oidc) ? FC_E_AGAIN : verify(oidc, &jws);
     if (err == FC_E_SIGNATURE)
@@ -399,26 +400,62 @@ static enum fc_err check_id_token(struct fc_oidc *oidc, struct fc_span text, con
     return reason ? FC_E_DENIED : FC_OK;
 }
 
-/* Without a UserInfo response the user keeps the ID token's roles, and the operator is told. */
-static enum fc_err add_userinfo(struct fc_oidc *oidc, const char *url, struct fc_span access_token,
-                                struct fc_span subject, struct fc_caller *caller)
+/* False: there is no UserInfo response for this user, and the operator is told. */
+static bool fetch_userinfo(struct fc_oidc *oidc, const char *url, struct fc_span access_token,
+                           struct fc_span subject, struct response *info)
 {
     char fault[FC_OIDC_FAULT_BYTES] = "the response is about another user, or the token is invalid";
-    struct response info = {0};
     struct fc_buf header = {0};
-    enum fc_err err = FC_OK;
     fc_buf_text(&header, "Bearer ");
     fc_buf_put(&header, access_token);
     fc_buf_append(&header, "", 1);
     const struct fc_fetch_request request = {.url = url, .authorization = (char *)header.data};
-    if (!header.failed && !strpbrk(request.authorization, "\r\n") &&
-        ask(oidc, &request, &info, fault) == FC_OK &&
-        fc_span_eq(fc_jws_text(info.json, "sub"), subject))
-        err = fc_claims_apply(oidc->config, info.json, caller);
-    else
+    const bool has_info = !header.failed && !strpbrk(request.authorization, "\r\n") &&
+                          ask(oidc, &request, info, fault) == FC_OK &&
+                          fc_span_eq(fc_jws_text(info->json, "sub"), subject);
+    if (!has_info)
         fc_log_say(oidc->log, FC_LOG_WARNING, "sign-in: UserInfo was ignored: %s", fault);
-    response_finish(&info);
     fc_buf_finish(&header);
+    return has_info;
+}
+
+static void log_no_role(const struct fc_oidc *oidc, const struct fc_claim_sets *sets,
+                        const struct fc_caller *caller)
+{
+    struct fc_buf reasons = {0};
+    fc_claims_explain_no_role(oidc->config, sets, &reasons);
+    if (!reasons.failed)
+        fc_log_say(oidc->log, FC_LOG_INFO, "sign-in: user %s gets no role from the provider: %.*s",
+                   caller->subject, (int)reasons.len, (const char *)reasons.data);
+    fc_buf_finish(&reasons);
+}
+
+/* Claims that the ID token lacks may be in UserInfo, or only in the access token, where Keycloak
+ * puts its roles. The name comes from the last set that has one. FC_E_BOUND. */
+static enum fc_err add_roles(struct fc_oidc *oidc, const struct endpoints *endpoints,
+                             const struct fc_json_view *id_claims, struct fc_span access_token,
+                             struct fc_caller *caller)
+{
+    const struct fc_span subject = fc_jws_text(id_claims, "sub");
+    const bool is_complete = fc_claims_complete(oidc->config, id_claims);
+    struct fc_claim_sets sets = {.count = 0};
+    struct fc_jws access = {0};
+    struct response info = {0};
+    enum fc_err err = FC_OK;
+    if (!is_complete && fc_jws_open(access_token, &access) == FC_OK &&
+        fc_claims_match_sign_in(oidc->config, access.claims, subject) &&
+        verify(oidc, &access) == FC_OK)
+        sets.list[sets.count++] = access.claims;
+    sets.list[sets.count++] = id_claims;
+    if (!is_complete && endpoints->userinfo[0] &&
+        fetch_userinfo(oidc, endpoints->userinfo, access_token, subject, &info))
+        sets.list[sets.count++] = info.json;
+    for (size_t i = 0; i < sets.count && err == FC_OK; i++)
+        err = fc_claims_apply(oidc->config, sets.list[i], caller);
+    if (err == FC_OK && !fc_caller_has_role(caller))
+        log_no_role(oidc, &sets, caller);
+    response_finish(&info);
+    fc_jws_finish(&access);
     return err;
 }
 
@@ -439,11 +476,9 @@ enum fc_err fc_oidc_redeem(struct fc_oidc *oidc, const struct fc_oidc_login *log
         err = check_id_token(oidc, fc_jws_text(tokens.json, "id_token"), login->nonce, &jws, fault);
     if (err == FC_OK) {
         fc_claims_identify(oidc->config, jws.claims, caller);
-        err = fc_claims_apply(oidc->config, jws.claims, caller);
+        err = add_roles(oidc, &endpoints, jws.claims, fc_jws_text(tokens.json, "access_token"),
+                        caller);
     }
-    if (err == FC_OK && endpoints.userinfo[0] && !fc_claims_complete(oidc->config, jws.claims))
-        err = add_userinfo(oidc, endpoints.userinfo, fc_jws_text(tokens.json, "access_token"),
-                           fc_jws_text(jws.claims, "sub"), caller);
     if (err == FC_E_BOUND)
         (void)snprintf(fault, FC_OIDC_FAULT_BYTES, "the claims name more than %d participants",
                        FC_CALLER_PARTICIPANTS_MAX);
