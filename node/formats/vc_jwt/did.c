@@ -255,6 +255,23 @@ static bool is_meant(const struct fc_json_view *document, const char *did)
            !in_list(document, "verificationMethod", did, name);
 }
 
+/* For a key that is not listed for the use. EDC's documents cannot have an assertionMethod, so in
+ * one without it, a key that is listed for no other purpose signs credentials. */
+static enum fc_err check_unlisted(const struct fc_json_view *document, const char *did,
+                                  const char *key_id, enum fc_did_use use)
+{
+    static const char *const other_purposes[] = {"authentication", "keyAgreement",
+                                                 "capabilityInvocation", "capabilityDelegation"};
+    if (use == FC_DID_AUTHENTICATION)
+        return FC_E_DENIED;
+    if (fc_json_view_get(document, "assertionMethod"))
+        return is_meant(document, did) ? FC_OK : FC_E_DENIED;
+    for (size_t i = 0; i < sizeof other_purposes / sizeof other_purposes[0]; i++)
+        if (in_list(document, other_purposes[i], did, key_id))
+            return FC_E_ARG;
+    return FC_OK;
+}
+
 static enum fc_err find_method(const struct fc_json_view *document, const char *did,
                                const char *key_id, enum fc_did_use use,
                                const struct fc_json_view **method)
@@ -277,8 +294,7 @@ static enum fc_err find_method(const struct fc_json_view *document, const char *
         *method = listed;
     if (!*method)
         return FC_E_MISSING;
-    return listed || (use != FC_DID_AUTHENTICATION && is_meant(document, did)) ? FC_OK
-                                                                               : FC_E_DENIED;
+    return listed ? FC_OK : check_unlisted(document, did, key_id, use);
 }
 
 static enum fc_err read_method(const struct fc_json_view *method, struct fc_did_key *out)

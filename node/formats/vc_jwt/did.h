@@ -30,7 +30,8 @@ FC_MUST_USE enum fc_err fc_did_self_key(const char *did, const char *key_id,
                                         struct fc_did_key *out);
 /* The key `key_id` (a DID URL, a fragment, a bare name; NULL where there is but one) of a document.
  * FC_E_JSON: no document of this DID; FC_E_MISSING: no such key in it; FC_E_DENIED: the document
- * does not let it sign this; FC_E_FORMAT: no key that is known here; FC_E_BOUND; FC_E_REVOKED: its
+ * does not let it sign this; FC_E_ARG: the document has no assertionMethod, and lists the key for
+ * another purpose; FC_E_FORMAT: no key that is known here; FC_E_BOUND; FC_E_REVOKED: its
  * secret half stands beside it; FC_E_NOMEM. The same of fc_did_self_key. */
 FC_MUST_USE enum fc_err fc_did_document_key(struct fc_span document, const char *did,
                                             const char *key_id, enum fc_did_use use,

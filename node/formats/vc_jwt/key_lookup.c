@@ -11,6 +11,8 @@ static void explain(struct fc_credential *one, enum fc_err err, const struct fc_
         fc_verdict(one, no, FC_CREDENTIAL_KEY_UNNAMED, NULL, NULL);
     else if (err == FC_E_DENIED)
         fc_verdict(one, FC_CREDENTIAL_WRONG, FC_CREDENTIAL_KEY_NOT_ALLOWED, signer->did, NULL);
+    else if (err == FC_E_ARG)
+        fc_verdict(one, no, FC_CREDENTIAL_KEY_NOT_ALLOWED, signer->did, NULL);
     else if (err == FC_E_REVOKED)
         fc_verdict(one, FC_CREDENTIAL_WRONG, FC_CREDENTIAL_KEY_DISCLOSED, NULL, NULL);
     else if (err == FC_E_BOUND)

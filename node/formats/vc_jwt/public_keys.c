@@ -232,7 +232,7 @@ static enum fc_err read_methods(const struct fc_public_keys *keys, const struct 
             return refuse_key(keys, FC_E_REVOKED);
         enum fc_err err = fc_did_document_key(document->bytes, document->did, fc_member_id(method),
                                               FC_DID_ASSERTION, &key);
-        if (err == FC_E_DENIED)
+        if (err == FC_E_DENIED || err == FC_E_ARG)
             continue;
         err = give_key(keys, err, &key);
         if (err != FC_OK)

@@ -55,10 +55,9 @@ struct fc_status_list {
     uint64_t since_ms;
 };
 
-enum {
-    BITS_BYTES_MIN = 16 * 1024,       /* for holder privacy (BSL, section 2.2) */
-    BITS_BYTES_MAX = 4 * 1024 * 1024, /* 33 million credentials */
-};
+/* There is no minimum: the standard's 16 KiB protect the holders' privacy, which ignoring a shorter
+ * list would not restore. */
+enum { BITS_BYTES_MAX = 4 * 1024 * 1024 }; /* 33 million credentials */
 
 static void status_list_finish(struct fc_status_list *list)
 {
@@ -129,7 +128,7 @@ enum fc_err fc_status_list_decode(const char *text, struct fc_buf *bits)
     fc_buf_finish(&packed);
     if (err == FC_E_NOMEM)
         return err;
-    return err == FC_OK && bits->len >= BITS_BYTES_MIN ? FC_OK : FC_E_FORMAT;
+    return err == FC_OK && bits->len > 0 ? FC_OK : FC_E_FORMAT;
 }
 
 /* Sets the gap if the bits are invalid. FC_E_NOMEM. */

@@ -499,7 +499,7 @@ may('a list of another issuer', 'unknown', place('stolen', 1), 'SIGNER');
 may('a list that nobody signed', 'unknown', place('forged', 1), 'SIGNER');
 may('a list that has expired', 'unknown', place('past', 1), 'PERIOD');
 may('a list that is not yet valid', 'unknown', place('future', 1), 'PERIOD');
-may('a list that is too short', 'unknown', place('short', 1), 'FORM');
+may('a list shorter than the standard asks', 'revoked', place('short', 1));
 may('a list that is none', 'unknown', place('none', 1), 'FORM');
 may('a list that is torn', 'unknown', place('torn', 1), 'FORM');
 may('a list that is not here', 'unknown', place('gone', 1), 'MISSING');

@@ -53,6 +53,8 @@ takes() { # FINGERPRINTS ARGUMENT...
 jq -s '{keys: .}' ec.jwk rsa.jwk >set.json
 for name in rsa ec; do openssl req -x509 -key $name.private -subj /CN=$name; done >chain.pem
 takes "$ed $rsa" "${house[@]}" --keys did.json
+jq 'del(.assertionMethod)' did.json >edc.json
+takes "$ed" "${house[@]}" --keys edc.json
 takes "$ec $rsa $ed" "${house[@]}" --keys set.json --keys ed.jwk
 takes "$ed $ec $rsa" "${house[@]}" --keys ed.pem ec.pem rsa.pem ed.jwk
 takes "$rsa" "${house[@]}" --keys chain.pem
@@ -78,7 +80,8 @@ bad_json "private key" '.verificationMethod[1].publicKeyJwk.d = "AA"' did.json
 bad_json "cannot be used" '.crv = "X25519"' ed.jwk
 bad_json "not for signatures" '.keys[1].use = "enc"' set.json
 bad_json "document of did:web:other.example" '.id = "did:web:other.example"' did.json
-bad_json "names none of its keys" 'del(.assertionMethod)' did.json
+bad_json "names none of its keys" '.assertionMethod = []' did.json
+bad_json "names none of its keys" 'del(.assertionMethod) | .keyAgreement = ["#a"]' did.json
 # shellcheck disable=SC2016 # a variable of jq
 bad_json "at most 8 keys" '{keys: [range(9) as $i | .x = "\($i)" + .x[1:]]}' ed.jwk
 refused 2 'unknown scheme "gold"' issuer add "$agency" --scheme hds,gold
