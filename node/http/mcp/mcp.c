@@ -4,22 +4,14 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "node/http/mcp/revision.h"
 #include "node/http/mcp/tool.h"
 #include "node/http/server/access.h"
 #include "node/http/server/origin.h"
 
 enum { MCP_BODY_BYTES_MAX = 64 * 1024, MCP_BATCH_MAX = 8 };
-enum rpc_error {
-    RPC_PARSE = -32700,
-    RPC_REQUEST = -32600,
-    RPC_METHOD = -32601,
-    RPC_PARAMS = -32602,
-    RPC_TRANSPORT = -32000,
-};
+enum { CACHE_MS = 60 * 60 * 1000 }; /* the tools change only with the program */
 
-/* The newest first. */
-static const char *const versions[] = {"2025-11-25", "2025-06-18", "2025-03-26", "2024-11-05",
-                                       NULL};
 static const struct fc_mcp_tool *const tools[] = {&fc_mcp_search, &fc_mcp_get_entry,
                                                   &fc_mcp_list_facet_values, &fc_mcp_get_proof};
 enum { TOOLS = 4 };
@@ -49,7 +41,7 @@ static void write_envelope(struct fc_json *json, const struct fc_json_value *id)
         fc_json_text(json, "id", fc_json_as_text(id));
 }
 
-static void write_error(struct fc_json *json, enum rpc_error code, const char *message)
+static void write_error(struct fc_json *json, enum fc_mcp_error code, const char *message)
 {
     fc_json_object(json, "error");
     write_integer(json, "code", code);
@@ -60,10 +52,10 @@ static void write_error(struct fc_json *json, enum rpc_error code, const char *m
 static void write_transport_error(struct fc_json *json, const char *detail)
 {
     write_envelope(json, NULL);
-    write_error(json, RPC_TRANSPORT, detail);
+    write_error(json, FC_MCP_TRANSPORT, detail);
 }
 
-static void refuse(struct fc_http_call *call, enum rpc_error code, const char *message)
+static void refuse(struct fc_http_call *call, enum fc_mcp_error code, const char *message)
 {
     struct fc_json *json = fc_json_create();
     fc_json_object(json, NULL);
@@ -75,32 +67,72 @@ static void refuse(struct fc_http_call *call, enum rpc_error code, const char *m
 
 /* -- methods: each writes "result" or "error" -------------------------------------------------- */
 
+static void write_server_info(struct fc_json *json, const char *key)
+{
+    fc_json_object(json, key);
+    fc_json_text(json, "name", "fedcat");
+    fc_json_text(json, "version", FEDCAT_VERSION);
+    fc_json_end(json);
+}
+
+static void write_capabilities(struct fc_json *json)
+{
+    fc_json_made(json, "capabilities", fc_span_str("{\"tools\":{\"listChanged\":false}}"));
+    fc_json_text(json, "instructions", instructions);
+}
+
+static void begin_result(struct fc_json *json, bool is_stateless)
+{
+    fc_json_object(json, "result");
+    if (is_stateless) {
+        fc_json_text(json, "resultType", "complete");
+        fc_json_object(json, "_meta");
+        write_server_info(json, "io.modelcontextprotocol/serverInfo");
+        fc_json_end(json);
+    }
+}
+
+/* A private node shows even these results only to its readers. */
+static void write_cache_hints(struct fc_json *json)
+{
+    fc_json_uint(json, "ttlMs", CACHE_MS);
+    fc_json_text(json, "cacheScope", "private");
+}
+
+static void discover(struct fc_json *json)
+{
+    begin_result(json, true);
+    fc_mcp_revision_list(json, "supportedVersions");
+    write_capabilities(json);
+    write_cache_hints(json);
+    fc_json_end(json);
+}
+
 static void initialize(struct fc_json *json, const struct fc_json_value *params)
 {
     const char *wanted = fc_json_get_text(params, "protocolVersion");
     if (!wanted) {
-        write_error(json, RPC_PARAMS, "initialize needs \"protocolVersion\", such as 2025-11-25.");
+        write_error(json, FC_MCP_PARAMS,
+                    "initialize needs \"protocolVersion\", such as 2025-11-25.");
         return;
     }
     fc_json_object(json, "result");
-    fc_json_text(json, "protocolVersion", fc_is_one_of(wanted, versions) ? wanted : versions[0]);
-    fc_json_made(json, "capabilities", fc_span_str("{\"tools\":{\"listChanged\":false}}"));
-    fc_json_object(json, "serverInfo");
-    fc_json_text(json, "name", "fedcat");
-    fc_json_text(json, "version", FEDCAT_VERSION);
-    fc_json_end(json);
-    fc_json_text(json, "instructions", instructions);
+    fc_json_text(json, "protocolVersion", fc_mcp_revision_negotiate(wanted));
+    write_server_info(json, "serverInfo");
+    write_capabilities(json);
     fc_json_end(json);
 }
 
-static void list_tools(struct fc_json *json, const struct fc_json_value *params)
+static void list_tools(struct fc_json *json, const struct fc_json_value *params, bool is_stateless)
 {
     const char *cursor = fc_json_get_text(params, "cursor");
     if (cursor && cursor[0]) {
-        write_error(json, RPC_PARAMS, "The list of tools has one page: leave out \"cursor\".");
+        write_error(json, FC_MCP_PARAMS, "The list of tools has one page: leave out \"cursor\".");
         return;
     }
-    fc_json_object(json, "result");
+    begin_result(json, is_stateless);
+    if (is_stateless)
+        write_cache_hints(json);
     fc_json_array(json, "tools");
     for (size_t i = 0; i < TOOLS; i++)
         fc_mcp_tool_describe(json, tools[i]);
@@ -109,7 +141,7 @@ static void list_tools(struct fc_json *json, const struct fc_json_value *params)
 }
 
 static void call_tool(struct fc_json *json, struct fc_http_call *call,
-                      const struct fc_json_value *params)
+                      const struct fc_json_value *params, bool is_stateless)
 {
     const char *name = fc_json_get_text(params, "name");
     const struct fc_json_value *arguments = fc_json_get(params, "arguments");
@@ -119,12 +151,12 @@ static void call_tool(struct fc_json *json, struct fc_http_call *call,
     if (fc_json_kind(arguments) == FC_JSON_NULL)
         arguments = NULL;
     if (!name || i == TOOLS) {
-        write_error(json, RPC_PARAMS,
+        write_error(json, FC_MCP_PARAMS,
                     "Unknown tool. Use search, get_entry, list_facet_values or get_proof.");
     } else if (arguments && fc_json_kind(arguments) != FC_JSON_OBJECT) {
-        write_error(json, RPC_PARAMS, "\"arguments\" must be an object.");
+        write_error(json, FC_MCP_PARAMS, "\"arguments\" must be an object.");
     } else {
-        fc_json_object(json, "result");
+        begin_result(json, is_stateless);
         fc_mcp_tool_call(json, tools[i], call, arguments);
         fc_json_end(json);
     }
@@ -149,58 +181,69 @@ static enum message_kind classify(const struct fc_json_value *message)
     return id == FC_JSON_INT || id == FC_JSON_TEXT ? MESSAGE_REQUEST : MESSAGE_INVALID;
 }
 
-static void respond(struct fc_json *json, struct fc_http_call *call,
-                    const struct fc_json_value *message)
+/* Writes the response to one message, and returns the HTTP status for it. */
+static unsigned respond(struct fc_json *json, struct fc_http_call *call,
+                        const struct fc_json_value *message, bool is_stateless)
 {
     const char *method = fc_json_get_text(message, "method");
     const struct fc_json_value *params = fc_json_get(message, "params");
+    unsigned status = 200;
     fc_json_object(json, NULL);
     write_envelope(json, fc_json_get(message, "id"));
-    if (classify(message) == MESSAGE_INVALID)
-        write_error(json, RPC_REQUEST,
+    if (classify(message) == MESSAGE_INVALID) {
+        write_error(json, FC_MCP_REQUEST,
                     "A request needs \"jsonrpc\": \"2.0\", a \"method\", and a string or an "
                     "integer as its \"id\".");
-    else if (strcmp(method, "initialize") == 0)
+        status = 400;
+    } else if (strcmp(method, "tools/list") == 0) {
+        list_tools(json, params, is_stateless);
+    } else if (strcmp(method, "tools/call") == 0) {
+        call_tool(json, call, params, is_stateless);
+    } else if (is_stateless && strcmp(method, "server/discover") == 0) {
+        discover(json);
+    } else if (is_stateless) {
+        write_error(json, FC_MCP_METHOD,
+                    "Unknown method. Use server/discover, tools/list or tools/call.");
+        status = 404;
+    } else if (strcmp(method, "initialize") == 0) {
         initialize(json, params);
-    else if (strcmp(method, "ping") == 0)
+    } else if (strcmp(method, "ping") == 0) {
         fc_json_made(json, "result", fc_span_str("{}"));
-    else if (strcmp(method, "tools/list") == 0)
-        list_tools(json, params);
-    else if (strcmp(method, "tools/call") == 0)
-        call_tool(json, call, params);
-    else
-        write_error(json, RPC_METHOD,
+    } else {
+        write_error(json, FC_MCP_METHOD,
                     "Unknown method. Use initialize, ping, tools/list or tools/call.");
+    }
     fc_json_end(json);
+    return status;
 }
 
-static void answer_message(struct fc_http_call *call, const struct fc_json_value *message)
+static void answer_message(struct fc_http_call *call, const struct fc_json_value *message,
+                           bool is_stateless)
 {
-    enum message_kind kind = classify(message);
-    if (kind == MESSAGE_ONE_WAY) {
+    if (classify(message) == MESSAGE_ONE_WAY) {
         fc_http_reply_empty(call, 202);
         return;
     }
     struct fc_json *json = fc_json_create();
-    respond(json, call, message);
-    fc_http_reply_json(call, kind == MESSAGE_REQUEST ? 200 : 400, json);
+    const unsigned status = respond(json, call, message, is_stateless);
+    fc_http_reply_json(call, status, json);
 }
 
-/* Only version 2025-03-26 requires batches; they are accepted in all. */
+/* Only version 2025-03-26 requires batches; they are accepted in all that have "initialize". */
 static void answer_batch(struct fc_http_call *call, const struct fc_json_value *batch)
 {
     char text[80];
     size_t count = fc_json_count(batch), responses = 0;
     if (count == 0 || count > MCP_BATCH_MAX) {
         (void)snprintf(text, sizeof text, "A batch must have 1 to %d messages.", MCP_BATCH_MAX);
-        refuse(call, RPC_REQUEST, text);
+        refuse(call, FC_MCP_REQUEST, text);
         return;
     }
     struct fc_json *json = fc_json_create();
     fc_json_array(json, NULL);
     for (size_t i = 0; i < count; i++) {
         if (classify(fc_json_at(batch, i)) != MESSAGE_ONE_WAY) {
-            respond(json, call, fc_json_at(batch, i));
+            (void)respond(json, call, fc_json_at(batch, i), false);
             responses++;
         }
     }
@@ -233,13 +276,35 @@ static bool admit(struct fc_http_call *call)
     return true;
 }
 
-/* The header holds the negotiated version, so it does not apply to initialize. */
-static bool version_fits(const struct fc_http_call *call, const struct fc_json_value *body)
+static void refuse_revision(struct fc_http_call *call, const struct fc_json_value *body,
+                            const struct fc_mcp_revision *revision)
 {
-    const char *version = fc_http_header(call, "MCP-Protocol-Version");
-    const char *method = fc_json_get_text(body, "method");
-    return !version || fc_is_one_of(version, versions) ||
-           (method && strcmp(method, "initialize") == 0);
+    struct fc_json *json = fc_json_create();
+    fc_json_object(json, NULL);
+    write_envelope(json, fc_json_get(body, "id"));
+    fc_json_object(json, "error");
+    write_integer(json, "code", revision->error);
+    fc_json_text(json, "message", revision->message);
+    if (!revision->is_stateless) {
+        fc_json_object(json, "data");
+        fc_mcp_revision_list(json, "supported");
+        fc_json_text(json, "requested", revision->requested);
+        fc_json_end(json);
+    }
+    fc_json_end(json);
+    fc_json_end(json);
+    fc_http_reply_json(call, 400, json);
+}
+
+static void answer_body(struct fc_http_call *call, const struct fc_json_value *body)
+{
+    const struct fc_mcp_revision revision = fc_mcp_revision_check(call, body);
+    if (revision.error)
+        refuse_revision(call, body, &revision);
+    else if (fc_json_kind(body) == FC_JSON_ARRAY)
+        answer_batch(call, body);
+    else
+        answer_message(call, body, revision.is_stateless);
 }
 
 static void post_mcp(struct fc_http_call *call)
@@ -256,17 +321,9 @@ static void post_mcp(struct fc_http_call *call)
     } else if (err != FC_OK) {
         (void)snprintf(text, sizeof text, "The body is not valid JSON: line %u, column %u: %.159s.",
                        fault.line, fault.column, fault.text);
-        refuse(call, RPC_PARSE, text);
-    } else if (!version_fits(call, body)) {
-        (void)snprintf(text, sizeof text,
-                       "Unsupported MCP-Protocol-Version. Send initialize, and use the version in "
-                       "its result; the newest here is %s.",
-                       versions[0]);
-        refuse(call, RPC_REQUEST, text);
-    } else if (fc_json_kind(body) == FC_JSON_ARRAY) {
-        answer_batch(call, body);
+        refuse(call, FC_MCP_PARSE, text);
     } else {
-        answer_message(call, body);
+        answer_body(call, body);
     }
     fc_json_free(body);
 }

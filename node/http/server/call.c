@@ -150,7 +150,7 @@ static void answer_options(struct fc_http_call *call, unsigned allowed)
         fc_http_set(call, "Access-Control-Allow-Methods", text);
         fc_http_set(call, "Access-Control-Allow-Headers",
                     "Accept, Authorization, Content-Type, If-Match, If-None-Match, Last-Event-ID, "
-                    "MCP-Protocol-Version");
+                    "MCP-Protocol-Version, Mcp-Method, Mcp-Name");
         fc_http_set(call, "Access-Control-Max-Age", "86400");
     }
     fc_http_reply_empty(call, 204);

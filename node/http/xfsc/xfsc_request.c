@@ -9,6 +9,7 @@
 #include "node/http/interop/interop_publish.h"
 #include "node/http/server/text.h"
 #include "node/http/xfsc/xfsc.h"
+#include "store/util/ascii.h"
 #include "store/util/date.h"
 
 enum { CLOCKS_DIFFER_MS = 60 * 1000 }; /* what was issued just now, by a clock that is ahead */
@@ -89,6 +90,17 @@ static enum fc_err read_keyless(struct fc_span content, struct fc_document *docu
     return key && strlen(key) > FC_KEY_BYTES_MAX ? FC_OK : err;
 }
 
+/* Whether a body that could not be read was never meant as JSON or a JWT. curl sends its default
+ * type with any body. */
+static bool is_of_other_type(const char *header, struct fc_span body)
+{
+    const struct fc_span type = fc_span(header, header ? strcspn(header, "; \t") : 0);
+    const struct fc_span text = fc_ascii_trim(body);
+    return header && text.len > 0 && fc_syntax_of(type) == FC_SYNTAX_OTHER &&
+           !fc_ascii_eq(type, "application/x-www-form-urlencoded") && !fc_ascii_begins(text, "{") &&
+           !fc_ascii_begins(text, "eyJ");
+}
+
 bool fc_xfsc_document(struct fc_http_call *call, bool is_entry, struct fc_buf *hold,
                       struct fc_span *content, struct fc_document *document)
 {
@@ -111,7 +123,12 @@ bool fc_xfsc_document(struct fc_http_call *call, bool is_entry, struct fc_buf *h
         if ((err == FC_E_SUBJECT || err == FC_E_BOUND) && !is_entry)
             err = read_keyless(*content, document, err);
     }
-    if (err != FC_OK) {
+    if (err != FC_OK && err != FC_E_NOMEM && is_of_other_type(type, body)) {
+        fc_xfsc_refuse(
+            call, 415, "client_error",
+            "This node takes assets as JSON-LD or as a JWT. Convert the file, or publish "
+            "a DCAT catalogue in Turtle, N-Triples or RDF/XML with fedcat import.");
+    } else if (err != FC_OK) {
         if (fault.line > 0)
             snprintf(place, sizeof place, "line %u, column %u: ", fault.line, fault.column);
         fc_xfsc_refuse(call, 400, "client_error", "%s%s.", place,

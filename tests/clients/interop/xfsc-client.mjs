@@ -11,11 +11,11 @@ const fine = (good, text) => good || faults.push(text);
 const sha256 = (text) => crypto.createHash("sha256").update(text).digest("hex");
 
 // under: the document's path, whose names stand for `values`, each escaped whole
-async function call(method, under, values = [], { status = 200, body, query = {}, anonymous, checked = true } = {}) {
+async function call(method, under, values = [], { status = 200, body, query = {}, anonymous, checked = true, sent = "application/json" } = {}) {
     const path = under.replace(/\{\w+\}/g, () => encodeURIComponent(values.shift()));
     const url = new URL(`${root}/xfsc${path}`);
     for (const [name, value] of Object.entries(query)) url.searchParams.set(name, value);
-    const headers = { accept: "application/json", "content-type": "application/json" };
+    const headers = { accept: "application/json", "content-type": sent };
     if (!anonymous) headers.authorization = `Bearer ${token}`;
     const answer = await fetch(url, { method, headers, body });
     const text = await answer.text();
@@ -80,6 +80,9 @@ const subject = "did:web:thing.example", one = presentation("one", subject), two
 const first = await call("POST", "/assets", [], { body: one, status: 201 });
 fine(first?.id === subject, `${first?.id} is not what the credential is about`);
 await call("POST", "/assets", [], { body: one, status: 409 });
+for (const sent of ["text/turtle", "application/n-triples", "application/rdf+xml"])
+    await call("POST", "/assets", [], { body: "<urn:x:a> <urn:x:b> <urn:x:c> .", sent, status: 415, checked: false });
+await call("POST", "/assets", [], { body: "{broken", sent: "text/plain", status: 400 });
 // the DID's own document is another thing than a credential about it
 const keys = JSON.stringify({ "@context": ["https://www.w3.org/ns/did/v1"], id: subject,
     verificationMethod: [{ id: `${subject}#k`, type: "JsonWebKey2020", controller: subject }] });

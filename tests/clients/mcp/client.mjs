@@ -80,6 +80,34 @@ async function checkProtocol({ client, tools }) {
     "-H", "Origin: http://other.example", "-d", JSON.stringify(ping), url.href]).toString(), "403");
 }
 
+// The SDK's client for this revision needs Node.js 20, which Debian 12 lacks.
+async function checkStatelessRevision() {
+  const revision = "2026-07-28", meta = "io.modelcontextprotocol/";
+  const ask = (method, params, headers, version = revision) => post(
+    message(method, { ...params, _meta: { [`${meta}protocolVersion`]: version, [`${meta}clientCapabilities`]: {} } }),
+    { "MCP-Protocol-Version": version, "Mcp-Method": method, ...headers });
+  const search = { name: "search", arguments: { query: "trees" } };
+  const [found, listed, called] = [await ask("server/discover"), await ask("tools/list"),
+    await ask("tools/call", search, { "Mcp-Name": `=?base64?${btoa("search")}?=` })].map((answer) => answer.body.result);
+  for (const result of [found, listed, called])
+    same([result.resultType, result._meta[`${meta}serverInfo`].name], ["complete", "fedcat"]);
+  same([found.supportedVersions.slice(0, 2), listed.tools.length, listed.cacheScope], [[revision, "2025-11-25"], 4, "private"]);
+  assert.ok(found.ttlMs > 0 && listed.ttlMs > 0 && called.structuredContent.total > 0);
+  const unsupported = await ask("tools/list", {}, {}, "2999-01-01");
+  same(unsupported.body.error.data, { supported: found.supportedVersions, requested: "2999-01-01" });
+  for (const [answer, status, code] of [
+    [unsupported, 400, -32022], [await ask("ping"), 404, -32601],
+    [await ask("tools/call", search), 400, -32020],
+    [await ask("tools/call", search, { "Mcp-Name": "get_proof" }), 400, -32020],
+    [await ask("tools/list", {}, { "Mcp-Method": "tools/call" }), 400, -32020],
+    [await ask("tools/list", {}, { "MCP-Protocol-Version": "2025-11-25" }), 400, -32020],
+    [await post(message("tools/list"), { "MCP-Protocol-Version": revision }), 400, -32602],
+  ]) same([answer.status, answer.body.error.code, answer.body.id], [status, code, 1]);
+  const preflight = await fetch(url, { method: "OPTIONS",
+    headers: { Origin: "http://localhost:6274", "Access-Control-Request-Method": "POST" } });
+  assert.match(preflight.headers.get("access-control-allow-headers"), /Mcp-Method, Mcp-Name/);
+}
+
 async function checkSearch({ call }) {
   for (let i = 0; i < 3; i++) await (await fetch(`${BASE}/v1/search`)).text(); // fills the response cache
   const found = [];
@@ -198,7 +226,7 @@ async function checkReaders(nobody) {
 
 if (process.argv[2] === "public") {
   const nobody = await connect();
-  for (const check of [checkProtocol, checkSearch, checkEntries, checkProofs, checkMistakes, checkReaders])
+  for (const check of [checkProtocol, checkStatelessRevision, checkSearch, checkEntries, checkProofs, checkMistakes, checkReaders])
     await check(nobody);
   await nobody.client.close();
 } else {
