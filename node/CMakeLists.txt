@@ -9,6 +9,8 @@ fc_compile_tables(formats/convert/iso/mapping.c inspire_themes)
 fc_compile_tables(formats/sheet/headings.c headings)
 fc_compile_tables(formats/sheet/values.c code_names)
 fc_compile_tables(formats/sheet/service_words.c service_words)
+fc_compile_tables(formats/table/number_format.c locale_currencies)
+fc_compile_tables(formats/table/formula.c total_labels)
 fc_compile_tables(formats/register/words.c register_words)
 # The page, as files within the program.
 file(GLOB_RECURSE web CONFIGURE_DEPENDS web/*)

@@ -167,7 +167,8 @@ static enum fc_err read_worksheet(struct fc_register_sheet *sheet,
     if (layout->dates == FC_SHEET_DATES_DETECT)
         layout->dates = fc_register_cells_date_order(&sheet->book, layout, end);
     for (size_t row = worksheet->first; row < end; row++)
-        if (row > heading_row && has_values(&sheet->book, layout, row))
+        if (row > heading_row && !sheet->book.rows[row].is_total &&
+            has_values(&sheet->book, layout, row))
             read_line(sheet, layout, row);
         else if (row != heading_row)
             fc_register_report_row(sheet, row, NULL, FC_REGISTER_NOTE, "skipped_row", "skipped: %s",

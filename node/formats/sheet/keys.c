@@ -142,7 +142,9 @@ static const char *stored_key(const struct grouping *grouping, uint32_t key)
 static const char *id_of_row(struct fc_sheet_reading *reading, size_t row)
 {
     const struct fc_sheet_layout *layout = fc_sheet_layout_of(reading, row);
-    return layout->columns && row > layout->heading_row ? text_of(reading, row, FC_COL_ID) : NULL;
+    if (!layout->columns || row <= layout->heading_row || reading->book.rows[row].is_total)
+        return NULL;
+    return text_of(reading, row, FC_COL_ID);
 }
 
 /* The ID that a key under the base was made from; valid until the next key is composed. */
@@ -319,6 +321,8 @@ static enum row_type type_of_row(struct fc_sheet_reading *reading, size_t row)
     const struct fc_sheet_column *columns = fc_sheet_layout_of(reading, row)->columns;
     enum row_type type = ROW_IGNORED;
     bool repeats = true;
+    if (book->rows[row].is_total)
+        return ROW_IGNORED;
     for (size_t i = 0; i < book->rows[row].count; i++) {
         const struct fc_cell *cell = &book->cells[book->rows[row].first + i];
         const struct fc_sheet_column *column = &columns[cell->column];
@@ -452,6 +456,18 @@ static void name_the_rest(struct grouping *grouping)
     }
 }
 
+static void report_ignored(struct fc_sheet_reading *reading, size_t row)
+{
+    const struct fc_sheet_cell place = {.row = row};
+    if (reading->book.rows[row].is_total)
+        fc_sheet_report(reading, &place, "skipped_row", true,
+                        "not imported, because it is a row of totals");
+    else
+        fc_sheet_report(reading, &place, "skipped_row", true,
+                        "not imported, because it only repeats the headings or fills columns that "
+                        "are not imported");
+}
+
 enum fc_err fc_sheet_group_rows(struct fc_sheet_reading *reading)
 {
     struct grouping grouping = {
@@ -470,9 +486,7 @@ enum fc_err fc_sheet_group_rows(struct fc_sheet_reading *reading)
             if (type != ROW_IGNORED)
                 group = add_row(&grouping, row, type, any ? &group : NULL);
             else
-                fc_sheet_report(reading, &(struct fc_sheet_cell){.row = row}, "skipped_row", true,
-                                "not imported, because it only repeats the headings or fills "
-                                "columns that are not imported");
+                report_ignored(reading, row);
             any = any || type != ROW_IGNORED;
         }
     }

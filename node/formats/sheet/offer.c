@@ -268,6 +268,31 @@ static struct fc_sheet_statement *closest(struct fc_sheet_reading *reading,
     return best;
 }
 
+/* Reads what a cell's format shows beside its number, such as "€/month". Returns the price unit, or
+ * ""; `text` holds it. */
+static const char *read_format(const struct fc_sheet_reading *reading,
+                               const struct fc_sheet_cell *cell, char text[FC_LOCAL_BYTES],
+                               char currency[4])
+{
+    char amount[FC_LOCAL_BYTES], digits[FC_LOCAL_BYTES];
+    (void)snprintf(text, FC_LOCAL_BYTES, "1 %s", fc_sheet_unit_of(reading, cell));
+    const char *unit = fc_sheet_split_price(text, amount);
+    if (!fc_local_price(amount, false, digits, currency))
+        currency[0] = '\0';
+    return unit;
+}
+
+static void check_format(struct fc_sheet_reading *reading, const struct fc_sheet_cell *price)
+{
+    char text[FC_LOCAL_BYTES], currency[4];
+    const char *shown = fc_sheet_unit_of(reading, price);
+    if (shown[0] && !read_format(reading, price, text, currency)[0] && !currency[0])
+        fc_sheet_report(reading, price, "unclear_value", true,
+                        "the cell's format shows \"%s\", which names no one currency: add a column "
+                        "\"Currency\" with a code such as SEK",
+                        shown);
+}
+
 /* "12 €", else the currency format of a cell, else "Price (EUR)" in the heading. */
 static void supply_currency(struct fc_sheet_reading *reading, struct fc_sheet_node *node,
                             enum fc_sheet_field_id field, char supplied[4])
@@ -283,11 +308,14 @@ static void supply_currency(struct fc_sheet_reading *reading, struct fc_sheet_no
           fc_local_price(text, true, amount, currency)))
         currency[0] = '\0';
     if (!own && !currency[0])
-        (void)fc_local_currency(fc_span_str(fc_sheet_unit_of(reading, price)), currency);
+        (void)read_format(reading, price, text, currency);
     struct fc_span note = fc_span_str(price->column->about.note);
     if (!currency[0] &&
-        !fc_local_currency(reading->is_new ? fc_span_take(&note, '/') : note, currency))
+        !fc_local_currency(reading->is_new ? fc_span_take(&note, '/') : note, currency)) {
+        if (!own)
+            check_format(reading, price);
         return;
+    }
     if (supplied[0] && strcmp(supplied, currency) != 0)
         fc_sheet_report(reading, price, "conflict", false, "the price is in %s: make them equal",
                         supplied);
@@ -298,8 +326,9 @@ static void supply_currency(struct fc_sheet_reading *reading, struct fc_sheet_no
     supply_text(reading, node, FC_COL_CURRENCY, price->column, currency);
 }
 
-/* "250 €/month", else "Price (EUR/month)" in the heading. The heading counts only for a new offer,
- * for otherwise it would change the offers that were imported while it was ignored. */
+/* "250 €/month", else the cell's format, else "Price (EUR/month)" in the heading. The heading
+ * counts only for a new offer, for otherwise it would change the offers that were imported while it
+ * was ignored. */
 static void supply_unit(struct fc_sheet_reading *reading, struct fc_sheet_node *node)
 {
     const struct fc_sheet_cell *price = fc_sheet_cells_of(reading, &reading->merged, FC_COL_PRICE);
@@ -311,6 +340,9 @@ static void supply_unit(struct fc_sheet_reading *reading, struct fc_sheet_node *
         return;
     const char *unit = fc_sheet_split_price(price->text, amount);
     const char *note = price->column->about.note;
+    char format[FC_LOCAL_BYTES], currency[4];
+    if (!unit[0] && !own)
+        unit = read_format(reading, price, format, currency);
     if (!unit[0] && !own && reading->is_new && fc_sheet_price_unit(fc_span_str(note), listed))
         unit = note;
     if (!unit[0])

@@ -1,7 +1,10 @@
 #include "node/formats/table/builder.h"
 
+#include <inttypes.h>
+#include <math.h>
 #include <stdarg.h>
 
+#include "node/formats/table/formula.h"
 #include "store/util/os/memory_budget.h"
 #include "store/util/sorted.h"
 
@@ -88,16 +91,51 @@ uint32_t fc_table_builder_number(struct fc_workbook_builder *builder, double num
     return fc_table_builder_text(builder, fc_span_str(text));
 }
 
-uint8_t fc_table_builder_unit(struct fc_workbook_builder *builder, struct fc_span text)
+uint32_t fc_table_builder_time(struct fc_workbook_builder *builder, double seconds)
+{
+    char text[48];
+    const int64_t whole = seconds >= 0 && seconds < 1e15 ? llround(seconds) : 0;
+    const int len = snprintf(text, sizeof text, "%02" PRId64 ":%02d:%02d", whole / 3600,
+                             (int)(whole / 60 % 60), (int)(whole % 60));
+    return fc_table_builder_text(builder, fc_span(text, (size_t)len - (whole % 60 ? 0 : 3)));
+}
+
+uint8_t fc_table_builder_unit(struct fc_workbook_builder *builder, const char *text)
 {
     struct fc_workbook *book = builder->book;
-    for (unsigned i = 1; i <= UINT8_MAX && text.len > 0; i++) {
-        if (!book->units[i])
-            book->units[i] = fc_table_builder_text(builder, text);
-        if (fc_span_eq(fc_span_str(fc_workbook_text(book, book->units[i])), text))
+    for (unsigned i = 1; i <= UINT8_MAX && text[0]; i++) {
+        if (!book->units[i]) {
+            book->units[i] = fc_table_builder_text(builder, fc_span_str(text));
+            return (uint8_t)i;
+        }
+        if (strcmp(fc_workbook_text(book, book->units[i]), text) == 0)
             return (uint8_t)i;
     }
     return 0;
+}
+
+uint32_t fc_table_builder_link(struct fc_workbook_builder *builder, struct fc_span target)
+{
+    return fc_span_begins(target, fc_span_str("#")) ? 0 : fc_table_builder_text(builder, target);
+}
+
+uint32_t fc_table_builder_formula(struct fc_workbook_builder *builder, uint32_t row,
+                                  uint32_t column, struct fc_span formula)
+{
+    if (formula.len == 0)
+        return 0;
+    if (fc_formula_is_sum(formula))
+        fc_table_builder_range(builder,
+                               (struct fc_cell_range){FC_RANGE_SUM, row, row, column, column, 0});
+    return fc_table_builder_link(builder, fc_formula_link(formula));
+}
+
+struct fc_cell fc_table_builder_uncalculated(struct fc_workbook_builder *builder, uint32_t link)
+{
+    if (link)
+        return (struct fc_cell){.text = link};
+    return (struct fc_cell){.text = fc_table_builder_text(builder, fc_span_str("=…")),
+                            .kind = FC_CELL_ERROR};
 }
 
 void fc_table_builder_begin_worksheet(struct fc_workbook_builder *builder, uint32_t name,
@@ -149,7 +187,7 @@ void fc_table_builder_cell(struct fc_workbook_builder *builder, uint32_t row, ui
             return;
         }
         book->rows[book->row_count++] = (struct fc_workbook_row){
-            row, (uint32_t)book->cell_count, 0, (uint16_t)(book->worksheet_count - 1), 0};
+            row, (uint32_t)book->cell_count, 0, (uint16_t)(book->worksheet_count - 1), 0, false};
         worksheet->count++;
         fc_resident_step();
     }
@@ -163,7 +201,10 @@ void fc_table_builder_cell(struct fc_workbook_builder *builder, uint32_t row, ui
 
 void fc_table_builder_range(struct fc_workbook_builder *builder, struct fc_cell_range range)
 {
-    if (builder->err != FC_OK || range.last_row < range.first_row + !range.link)
+    const bool is_single =
+        range.last_row == range.first_row && range.last_column == range.first_column;
+    if (builder->err != FC_OK || range.last_row < range.first_row ||
+        range.last_column < range.first_column || (range.kind == FC_RANGE_MERGED && is_single))
         return;
     if (fc_spill_room(builder->ranges, builder->range_count, builder->range_cap))
         builder->ranges[builder->range_count++] = range;
@@ -202,34 +243,124 @@ static void insert_cell(struct fc_workbook_builder *builder, size_t index, struc
     row->count++;
 }
 
-static void apply(struct fc_workbook_builder *builder, const struct fc_cell_range *range,
-                  size_t *steps)
+/* The position in a row of the first cell in this column or a later one. */
+static size_t cell_from(const struct fc_workbook *book, const struct fc_workbook_row *row,
+                        uint32_t column)
+{
+    return fc_lower_bound(i, row->count, book->cells[row->first + i].column < column);
+}
+
+/* A step that applies a range to one of the rows that it spans. Returns the number of cells that it
+ * looked at. */
+typedef size_t range_step(struct fc_workbook_builder *builder, const struct fc_cell_range *range,
+                          size_t index);
+
+/* A program may keep the old contents of the cells that a merge hides. */
+static size_t drop_covered(struct fc_workbook_builder *builder, const struct fc_cell_range *range,
+                           size_t index)
 {
     struct fc_workbook *book = builder->book;
-    size_t row = row_from(book, range->first_row);
-    const struct fc_cell *top = row < book->row_count && book->rows[row].number == range->first_row
-                                    ? fc_workbook_cell(book, row, range->column)
-                                    : NULL;
-    const struct fc_cell value = top ? *top : (struct fc_cell){0};
-    for (; row < book->row_count && book->rows[row].number <= range->last_row &&
-           builder->err == FC_OK;
-         row++) {
-        const struct fc_cell *cell = fc_workbook_cell(book, row, range->column);
-        if (++*steps > FC_WORKBOOK_CELLS_MAX)
-            too_much(builder);
-        else if (cell && range->link)
-            book->cells[cell - book->cells].link = range->link;
-        else if (!cell && !range->link && value.text)
-            insert_cell(builder, row, value);
+    struct fc_workbook_row *row = &book->rows[index];
+    const size_t from =
+        cell_from(book, row, range->first_column + (row->number == range->first_row));
+    const size_t to = cell_from(book, row, range->last_column + 1);
+    if (to <= from)
+        return 0;
+    struct fc_cell *cells = book->cells + row->first;
+    memmove(cells + from, cells + to, (row->count - to) * sizeof *cells);
+    row->count -= (uint32_t)(to - from);
+    return to - from;
+}
+
+static size_t set_link(struct fc_workbook_builder *builder, const struct fc_cell_range *range,
+                       size_t index)
+{
+    struct fc_workbook *book = builder->book;
+    const struct fc_workbook_row *row = &book->rows[index];
+    const size_t from = cell_from(book, row, range->first_column);
+    const size_t to = cell_from(book, row, range->last_column + 1);
+    for (size_t i = from; i < to; i++)
+        book->cells[row->first + i].link = range->link;
+    return to - from;
+}
+
+static size_t repeat_merged(struct fc_workbook_builder *builder, const struct fc_cell_range *range,
+                            size_t index)
+{
+    const struct fc_workbook *book = builder->book;
+    const size_t top = row_from(book, range->first_row);
+    const struct fc_cell *value = book->rows[top].number == range->first_row
+                                      ? fc_workbook_cell(book, top, range->first_column)
+                                      : NULL;
+    if (value && !fc_workbook_cell(book, index, range->first_column))
+        insert_cell(builder, index, *value);
+    return 0;
+}
+
+/* Cells to the left of a table may belong to a record of another one. */
+static size_t mark_total(struct fc_workbook_builder *builder, const struct fc_cell_range *range,
+                         size_t index)
+{
+    struct fc_workbook *book = builder->book;
+    struct fc_workbook_row *row = &book->rows[index];
+    const uint32_t column = book->cells[row->first].column;
+    row->is_total |= column >= range->first_column && column <= range->last_column;
+    return 0;
+}
+
+/* Only XLSX marks total rows, and only in tables. Others have a sum and a label. */
+static size_t mark_labelled_total(struct fc_workbook_builder *builder,
+                                  const struct fc_cell_range *range, size_t index)
+{
+    struct fc_workbook *book = builder->book;
+    struct fc_workbook_row *row = &book->rows[index];
+    const char *label = fc_workbook_text(book, book->cells[row->first].text);
+    (void)range;
+    row->is_total |= fc_formula_is_total_label(fc_span_str(label));
+    return 0;
+}
+
+/* `work` counts the steps of a worksheet, since ranges may overlap without limit. */
+static void apply(struct fc_workbook_builder *builder, enum fc_range_kind kind, range_step *step,
+                  size_t *work)
+{
+    const struct fc_workbook *book = builder->book;
+    for (size_t i = 0; i < builder->range_count && builder->err == FC_OK; i++) {
+        const struct fc_cell_range *range = &builder->ranges[i];
+        if (range->kind != kind)
+            continue;
+        for (size_t row = row_from(book, range->first_row);
+             row < book->row_count && book->rows[row].number <= range->last_row &&
+             builder->err == FC_OK;
+             row++) {
+            *work += 1 + step(builder, range, row);
+            if (*work > 2 * (size_t)FC_WORKBOOK_CELLS_MAX)
+                too_much(builder);
+        }
     }
+}
+
+static void drop_empty_rows(struct fc_workbook *book)
+{
+    struct fc_worksheet *worksheet = &book->worksheets[book->worksheet_count - 1];
+    size_t end = worksheet->first;
+    for (size_t i = worksheet->first; i < book->row_count; i++)
+        if (book->rows[i].count > 0)
+            book->rows[end++] = book->rows[i];
+    worksheet->count = (uint32_t)(end - worksheet->first);
+    book->row_count = end;
 }
 
 void fc_table_builder_end_worksheet(struct fc_workbook_builder *builder)
 {
-    size_t steps = 0;
-    for (int links = 1; links >= 0 && builder->book->worksheet_count > 0; links--)
-        for (size_t i = 0; i < builder->range_count && builder->err == FC_OK; i++)
-            if ((builder->ranges[i].link != 0) == links)
-                apply(builder, &builder->ranges[i], &steps);
+    size_t work = 0;
+    if (builder->book->worksheet_count > 0 && builder->range_count > 0) {
+        apply(builder, FC_RANGE_MERGED, drop_covered, &work);
+        drop_empty_rows(builder->book);
+        apply(builder, FC_RANGE_LINK, set_link, &work);
+        apply(builder, FC_RANGE_TOTALS, mark_total, &work);
+        apply(builder, FC_RANGE_SUM, mark_labelled_total, &work);
+        apply(builder, FC_RANGE_MERGED, repeat_merged, &work);
+    }
     builder->range_count = 0;
 }

@@ -5,10 +5,16 @@
 
 #include "node/formats/table/cells.h"
 
-/* Rows of one column that are merged, or that have a hyperlink. */
+/* A rectangle of cells, and what a worksheet says about it. */
 struct fc_cell_range {
-    uint32_t first_row, last_row, column;
-    uint32_t link; /* 0: merged */
+    enum fc_range_kind {
+        FC_RANGE_MERGED,
+        FC_RANGE_LINK,
+        FC_RANGE_TOTALS, /* the total rows of a table */
+        FC_RANGE_SUM,    /* a formula that sums up other cells */
+    } kind;
+    uint32_t first_row, last_row, first_column, last_column;
+    uint32_t link;
 };
 struct fc_workbook_builder {
     struct fc_workbook *book;
@@ -32,16 +38,26 @@ uint32_t fc_table_builder_text(struct fc_workbook_builder *builder, struct fc_sp
  * with zeros before and after the point. */
 uint32_t fc_table_builder_number(struct fc_workbook_builder *builder, double number, int digits_min,
                                  int decimals_min);
+/* The same for a time of day or a duration: "10:30", or "10:30:15". */
+uint32_t fc_table_builder_time(struct fc_workbook_builder *builder, double seconds);
 /* The `unit` of cells that show this text; 0 if it is empty, or there are too many others. */
-uint8_t fc_table_builder_unit(struct fc_workbook_builder *builder, struct fc_span text);
+uint8_t fc_table_builder_unit(struct fc_workbook_builder *builder, const char *text);
 
 void fc_table_builder_begin_worksheet(struct fc_workbook_builder *builder, uint32_t name,
                                       bool hidden);
 /* Cells must come in order; empty ones are ignored. `cell.column` is set from `column`. */
 void fc_table_builder_cell(struct fc_workbook_builder *builder, uint32_t row, uint32_t column,
                            struct fc_cell cell);
+/* Stores the target of a hyperlink; 0 if it is empty, or a place in this workbook. */
+uint32_t fc_table_builder_link(struct fc_workbook_builder *builder, struct fc_span target);
+/* Notes what the formula of a cell says about its row, and returns its link, or 0. */
+uint32_t fc_table_builder_formula(struct fc_workbook_builder *builder, uint32_t row,
+                                  uint32_t column, struct fc_span formula);
+/* A cell whose formula was never calculated: its link if it has one, else an error. */
+struct fc_cell fc_table_builder_uncalculated(struct fc_workbook_builder *builder, uint32_t link);
 void fc_table_builder_range(struct fc_workbook_builder *builder, struct fc_cell_range range);
-/* Applies the ranges: a merged cell's value is repeated in each non-empty row that it spans. */
+/* Applies the ranges. The cells that a merge covers are dropped, and its value is repeated in each
+ * other non-empty row that it spans. */
 void fc_table_builder_end_worksheet(struct fc_workbook_builder *builder);
 
 /* The readers of each spreadsheet format. Errors go to the builder. */

@@ -33,6 +33,7 @@ struct fc_workbook_row {
     uint32_t first, count; /* its cells, in order of column */
     uint16_t worksheet;
     uint16_t width; /* in a CSV file, its cells including the empty ones; else 0 */
+    bool is_total;  /* it sums up a table, and is not a record */
 };
 struct fc_worksheet {
     uint32_t name;

@@ -2,6 +2,7 @@
 #include <stdlib.h>
 
 #include "node/formats/table/builder.h"
+#include "node/formats/table/number_format.h"
 #include "node/formats/table/zip_package.h"
 
 struct reading {
@@ -10,7 +11,11 @@ struct reading {
     struct fc_buf hidden_styles; /* their names, each in the size of `style` */
     uint32_t row, column, rows_repeated, columns_repeated;
     unsigned paragraphs, paragraph_depth, skipped_depth;
-    struct fc_cell cell; /* its text is set if it has a typed value */
+    bool in_cell;
+    bool lacks_result; /* the cell has a formula, and no value in its attributes */
+    bool is_percentage;
+    char currency[FC_UNIT_BYTES]; /* that the cell states; may be "" */
+    struct fc_cell cell;          /* its text is set if it has a typed value */
     struct fc_buf text;
 };
 
@@ -47,27 +52,79 @@ static void start_table(struct reading *in, const char **attributes)
     in->row = 1;
 }
 
-static void start_cell(struct reading *in, const char **attributes)
+/* Reads an ISO 8601 duration such as "PT10H30M00S". */
+static double seconds_of(const char *duration)
 {
+    double seconds = 0;
+    for (const char *at = duration + strcspn(duration, "0123456789"); *at;) {
+        char *unit;
+        const double count = strtod(at, &unit);
+        if (*unit == 'D')
+            seconds += count * 24 * 60 * 60;
+        else if (*unit == 'H')
+            seconds += count * 60 * 60;
+        else
+            seconds += *unit == 'M' ? count * 60 : count;
+        at = unit + strcspn(unit, "0123456789");
+    }
+    return seconds;
+}
+
+/* A cell's type says which attribute has its value (19.385). Some writers set others too. */
+static void read_typed_value(struct reading *in, const char **attributes)
+{
+    const char *type = fc_part_attribute(attributes, "value-type");
     const char *date = fc_part_attribute(attributes, "date-value");
+    const char *time = fc_part_attribute(attributes, "time-value");
+    const char *truth = fc_part_attribute(attributes, "boolean-value");
     const char *number = fc_part_attribute(attributes, "value");
-    const char *midnight = strstr(date, "T00:00:00");
-    in->cell = (struct fc_cell){0};
-    for (const char **each = attributes; *each; each += 2)
-        if (is(each[0], "calcext:value-type") && is(each[1], "error"))
-            in->cell.kind = FC_CELL_ERROR;
-    if (date[0]) {
+    if (is(type, "string")) {
+        in->cell.text = store(in, fc_part_attribute(attributes, "string-value"));
+    } else if (is(type, "boolean") && truth[0]) {
+        in->cell.text = store(in, is(truth, "true") || is(truth, "1") ? "TRUE" : "FALSE");
+    } else if (is(type, "time") && time[0] == 'P') {
+        in->cell.text = fc_table_builder_time(in->builder, seconds_of(time));
+    } else if (date[0]) {
+        const char *midnight = strstr(date, "T00:00:00");
         in->cell.text = fc_table_builder_text(
             in->builder, fc_span(date, midnight ? (size_t)(midnight - date) : strlen(date)));
-    } else if (number[0] && in->cell.kind != FC_CELL_ERROR) {
+    } else if (number[0]) {
         in->cell.text = fc_table_builder_number(in->builder, strtod(number, NULL), 0, 0);
         in->cell.kind = FC_CELL_NUMBER;
-        in->cell.unit = fc_table_builder_unit(
-            in->builder, fc_span_str(fc_part_attribute(attributes, "currency")));
+        in->is_percentage = is(type, "percentage");
+        (void)snprintf(in->currency, sizeof in->currency, "%s",
+                       fc_part_attribute(attributes, "currency"));
     }
+    in->lacks_result = in->lacks_result && !type[0];
+}
+
+static bool is_error(const char **attributes)
+{
+    for (const char **each = attributes; *each; each += 2)
+        if (is(each[0], "calcext:value-type") && is(each[1], "error"))
+            return true;
+    return false;
+}
+
+static void start_cell(struct reading *in, const char **attributes)
+{
+    const char *formula = strchr(fc_part_attribute(attributes, "formula"), '='); /* "of:=..." */
+    in->cell = (struct fc_cell){.kind = is_error(attributes) ? FC_CELL_ERROR : FC_CELL_TEXT};
+    in->lacks_result = formula != NULL;
+    if (formula)
+        in->cell.link =
+            fc_table_builder_formula(in->builder, in->row, in->column, fc_span_str(formula + 1));
+    if (in->cell.kind != FC_CELL_ERROR)
+        read_typed_value(in, attributes);
     in->columns_repeated = count_of(attributes, "number-columns-repeated");
-    uint32_t last_row = in->row + count_of(attributes, "number-rows-spanned") - 1;
-    fc_table_builder_range(in->builder, (struct fc_cell_range){in->row, last_row, in->column, 0});
+    const struct fc_cell_range merged = {
+        .kind = FC_RANGE_MERGED,
+        .first_row = in->row,
+        .last_row = in->row + count_of(attributes, "number-rows-spanned") - 1,
+        .first_column = in->column,
+        .last_column = in->column + count_of(attributes, "number-columns-spanned") - 1};
+    fc_table_builder_range(in->builder, merged);
+    in->in_cell = true;
     in->paragraphs = 0;
     fc_buf_clear(&in->text);
 }
@@ -75,23 +132,41 @@ static void start_cell(struct reading *in, const char **attributes)
 static void start_in_paragraph(struct reading *in, const char *name, const char **attributes)
 {
     if (is(name, "a") && !in->cell.link)
-        in->cell.link = store(in, fc_part_attribute(attributes, "href"));
+        in->cell.link =
+            fc_table_builder_link(in->builder, fc_span_str(fc_part_attribute(attributes, "href")));
     else if (is(name, "tab") || is(name, "line-break"))
         fc_table_builder_append(in->builder, &in->text, fc_span_str(is(name, "tab") ? "\t" : "\n"));
     for (uint32_t i = is(name, "s") ? count_of(attributes, "c") % 256 : 0; i > 0; i--)
         fc_table_builder_append(in->builder, &in->text, fc_span_str(" "));
 }
 
+static bool is_paragraph(const char *name)
+{
+    return is(name, "p") || is(name, "h");
+}
+
+/* Only a cell's own paragraphs are its text. Notes and drawings of every shape have paragraphs too,
+ * and links to other files have tables. */
+static bool is_skipped(const struct reading *in, const char *name)
+{
+    static const char *const within_text[] = {"annotation", "note", "ruby-text",
+                                              "frame",      "desc", NULL};
+    if (in->paragraph_depth > 0)
+        return is_paragraph(name) || fc_is_one_of(name, within_text);
+    if (in->in_cell)
+        return !is_paragraph(name) && !is(name, "list") && !is(name, "list-item");
+    return is_paragraph(name) || is(name, "shapes") || is(name, "dde-links");
+}
+
 static void start_element(void *ctx, const char *name, const char **attributes)
 {
     struct reading *in = ctx;
-    if (in->skipped_depth > 0 || is(name, "annotation") || is(name, "frame") ||
-        is(name, "shapes")) {
+    if (in->skipped_depth > 0 || is_skipped(in, name)) {
         in->skipped_depth++;
     } else if (in->paragraph_depth > 0) {
         in->paragraph_depth++;
         start_in_paragraph(in, name, attributes);
-    } else if (is(name, "p")) {
+    } else if (is_paragraph(name)) {
         in->paragraph_depth = 1;
         fc_table_builder_append(in->builder, &in->text, fc_span("\n", in->paragraphs++ > 0));
     } else if (is(name, "table-cell") || is(name, "covered-table-cell")) {
@@ -127,10 +202,22 @@ static void keep_zeros(struct reading *in)
         in->cell.text = store(in, shown);
 }
 
+static void read_unit(struct reading *in)
+{
+    char unit[FC_UNIT_BYTES];
+    fc_number_displayed_unit(fc_buf_span(&in->text), in->currency, unit);
+    in->cell.unit = in->is_percentage ? 0 : fc_table_builder_unit(in->builder, unit);
+}
+
 static void end_cell(struct reading *in, bool covered)
 {
-    if (in->cell.kind == FC_CELL_NUMBER)
+    in->in_cell = false;
+    if (in->cell.kind == FC_CELL_NUMBER) {
         keep_zeros(in);
+        read_unit(in);
+    }
+    if (in->lacks_result && !in->cell.text && in->paragraphs == 0)
+        in->cell = fc_table_builder_uncalculated(in->builder, in->cell.link);
     if (!in->cell.text)
         in->cell.text = fc_table_builder_text(in->builder, fc_buf_span(&in->text));
     for (uint32_t i = 0;

@@ -2,6 +2,7 @@
 #include <stdlib.h>
 
 #include "node/formats/table/builder.h"
+#include "node/formats/table/number_format.h"
 #include "node/formats/table/zip_package.h"
 #include "store/util/ascii.h"
 #include "store/util/crypto.h"
@@ -11,13 +12,13 @@
 enum {
     PATH_BYTES = 512,
     STYLES = 65536,
-    STYLE_DATE = 255,
+    BUILT_IN_FORMATS = 164,
+    TABLES_MAX = 1000, /* in a worksheet; further ones are not examined */
 };
 
 struct style {
-    uint8_t form; /* STYLE_DATE, or the number of digits to pad to */
+    struct fc_number_format format;
     uint8_t unit;
-    uint8_t decimals; /* to pad to */
 };
 
 struct reading {
@@ -30,6 +31,8 @@ struct reading {
         bool hidden;
     } sheets[FC_WORKSHEETS_MAX + 1];
     size_t sheet_count;
+    uint32_t table_paths[TABLES_MAX]; /* of the current worksheet */
+    size_t table_count;
     bool uncalculated; /* the writer stored 0 for the results of formulas */
     struct style formats[STYLES], styles[STYLES];
     size_t style_count;
@@ -81,6 +84,8 @@ static void start_relationship(void *ctx, const char *name, const char **attribu
         in->strings_path = target;
     else if (is(type, "/styles"))
         in->styles_path = target;
+    else if (is(type, "/table") && in->table_count < TABLES_MAX)
+        in->table_paths[in->table_count++] = target;
     else if (target)
         in->builder->err = fc_hash_map_add(&in->targets, fc_span(key.b, 8), &target, sizeof target);
 }
@@ -97,6 +102,7 @@ static void read_relationships(struct reading *in, const char *part)
     int folder = folder_length(part);
     (void)snprintf(path, sizeof path, "%.*s_rels/%s.rels", folder, part, part + folder);
     fc_hash_map_finish(&in->targets);
+    in->table_count = 0;
     (void)fc_package_parse(&in->package, path,
                            &(struct fc_part_events){.ctx = in, .start = start_relationship});
 }
@@ -105,8 +111,12 @@ static const char *resolve(const struct reading *in, const char *from, uint32_t 
                            char out[PATH_BYTES])
 {
     const char *path = fc_workbook_text(in->builder->book, target);
-    (void)snprintf(out, PATH_BYTES, "%.*s%s", path[0] == '/' ? 0 : folder_length(from), from,
-                   path + (path[0] == '/'));
+    int folder = path[0] == '/' ? 0 : folder_length(from);
+    for (; folder > 0 && strncmp(path, "../", 3) == 0; path += 3) {
+        const char *slash = memrchr(from, '/', (size_t)folder - 1);
+        folder = slash ? (int)(slash - from) + 1 : 0;
+    }
+    (void)snprintf(out, PATH_BYTES, "%.*s%s", folder, from, path + (path[0] == '/'));
     return out;
 }
 
@@ -125,58 +135,13 @@ static void start_workbook(void *ctx, const char *name, const char **attributes)
     }
 }
 
-/* 2 for "0.00"; 0 for a format that shows more than digits. */
-static uint8_t decimals_of_format(const char *code)
+static struct style style_of(struct reading *in, const char *code)
 {
-    code += strspn(code, "#,0");
-    size_t zeros = *code == '.' ? strspn(code + 1, "0") : 0;
-    return zeros > 0 && zeros < 20 && !code[1 + zeros] ? (uint8_t)zeros : 0;
-}
-
-static uint8_t form_of_format(const char *code)
-{
-    size_t zeros = strspn(code, "0");
-    if (zeros < 20 && (!code[zeros] || decimals_of_format(code) > 0))
-        return (uint8_t)zeros;
-    for (; *code; code++) {
-        const char *close = *code == '"'   ? strchr(code + 1, '"')
-                            : *code == '[' ? strchr(code, ']')
-                                           : NULL;
-        if (close)
-            code = close;
-        else if (strchr("\\_*", *code) && code[1])
-            code++;
-        else if (strchr("dDyY", *code))
-            return STYLE_DATE;
-    }
-    return 0;
-}
-
-/* The text that a format shows beside positive numbers: the € of 0.00 "€" or [$€-407]0.00. */
-static uint8_t unit_of_format(struct reading *in, const char *code)
-{
-    char unit[32];
-    size_t len = 0;
-    while (*code && *code != ';') {
-        const char *close = *code == '"'   ? strchr(code + 1, '"')
-                            : *code == '[' ? strchr(code, ']')
-                                           : NULL;
-        size_t step = strchr("\\_*", *code) && code[1] ? 2 : 1;
-        while (((uint8_t)code[step] & 0xc0) == 0x80)
-            step++;
-        struct fc_span shown = fc_span(code, *code == '$' || (uint8_t)*code >= 0x80 ? step : 0);
-        if (close && *code == '"')
-            shown = fc_span(code + 1, (size_t)(close - code) - 1);
-        else if (close && code[1] == '$')
-            shown = fc_span(code + 2, strcspn(code + 2, "-]"));
-        else if (*code == '\\')
-            shown = fc_span(code + 1, step - 1);
-        for (size_t i = 0; i < shown.len && len < sizeof unit; i++)
-            if (!strchr(" ,-", shown.data[i]))
-                unit[len++] = (char)shown.data[i];
-        code = close ? close + 1 : code + step;
-    }
-    return len < sizeof unit ? fc_table_builder_unit(in->builder, fc_span(unit, len)) : 0;
+    char unit[FC_UNIT_BYTES] = "";
+    const struct fc_number_format format = fc_number_format_parse(code);
+    if (format.kind == FC_NUMBER_PLAIN)
+        fc_number_format_unit(code, unit);
+    return (struct style){format, fc_table_builder_unit(in->builder, unit)};
 }
 
 static void start_style(void *ctx, const char *name, const char **attributes)
@@ -185,8 +150,7 @@ static void start_style(void *ctx, const char *name, const char **attributes)
     unsigned long format = strtoul(fc_part_attribute(attributes, "numFmtId"), NULL, 10) % STYLES;
     const char *code = fc_part_attribute(attributes, "formatCode");
     if (is(name, "numFmt") && in->style_count == 0)
-        in->formats[format] = (struct style){form_of_format(code), unit_of_format(in, code),
-                                             decimals_of_format(code)};
+        in->formats[format] = style_of(in, code);
     else if (is(name, "cellXfs") || is(name, "cellStyleXfs"))
         in->in_cell_styles = is(name, "cellXfs");
     else if (is(name, "xf") && in->in_cell_styles && in->style_count < STYLES)
@@ -231,14 +195,32 @@ static const char *read_reference(const char *text, uint32_t *row, uint32_t *col
     return end;
 }
 
-static void add_range(struct reading *in, const char *reference, uint32_t link)
+/* Parses "A1" or "A1:C4" into `range`. */
+static bool read_range(const char *text, struct fc_cell_range *range)
 {
-    struct fc_cell_range range = {.link = link};
-    uint32_t last_column;
-    const char *rest = read_reference(reference, &range.first_row, &range.column);
-    range.last_row = range.first_row;
-    if (rest && (!*rest || read_reference(rest + 1, &range.last_row, &last_column)))
+    const char *rest = read_reference(text, &range->first_row, &range->first_column);
+    range->last_row = range->first_row;
+    range->last_column = range->first_column;
+    return rest && (!*rest || read_reference(rest + 1, &range->last_row, &range->last_column));
+}
+
+static void add_range(struct reading *in, const char **attributes, struct fc_cell_range range)
+{
+    if (read_range(fc_part_attribute(attributes, "ref"), &range))
         fc_table_builder_range(in->builder, range);
+}
+
+/* The last rows of a table may be totals (18.5.1.2). */
+static void start_table(void *ctx, const char *name, const char **attributes)
+{
+    struct reading *in = ctx;
+    struct fc_cell_range range = {.kind = FC_RANGE_TOTALS};
+    const unsigned long totals = strtoul(fc_part_attribute(attributes, "totalsRowCount"), NULL, 10);
+    if (is(name, "table") && read_range(fc_part_attribute(attributes, "ref"), &range) &&
+        totals > 0 && totals < range.last_row && range.last_row - totals >= range.first_row) {
+        range.first_row = range.last_row + 1 - (uint32_t)totals;
+        fc_table_builder_range(in->builder, range);
+    }
 }
 
 static void add_link(struct reading *in, const char **attributes)
@@ -254,7 +236,7 @@ static void add_link(struct reading *in, const char **attributes)
         link = fc_table_builder_text(in->builder, fc_buf_span(&in->value));
     }
     if (link)
-        add_range(in, fc_part_attribute(attributes, "ref"), link);
+        add_range(in, attributes, (struct fc_cell_range){.kind = FC_RANGE_LINK, .link = link});
 }
 
 static void start_cell(struct reading *in, const char **attributes)
@@ -269,23 +251,25 @@ static void start_cell(struct reading *in, const char **attributes)
     fc_buf_clear(&in->formula);
 }
 
-/* The target of HYPERLINK("...", ...), if it is a constant. */
-static uint32_t formula_link(struct reading *in)
+static struct fc_cell value_of_number(struct reading *in, double number)
 {
-    static const char start[] = "HYPERLINK(\"";
-    struct fc_span formula = fc_buf_span(&in->formula);
-    if (!fc_ascii_begins(formula, start))
-        return 0;
-    const uint8_t *url = formula.data + strlen(start), *end = formula.data + formula.len;
-    const uint8_t *quote = memchr(url, '"', (size_t)(end - url));
-    return quote && quote + 1 < end && strchr(",;)", quote[1])
-               ? fc_table_builder_text(in->builder, fc_span(url, (size_t)(quote - url)))
-               : 0;
+    enum { DAY_S = 24 * 60 * 60 };
+    char date[FC_SERIAL_DATE_BYTES];
+    const struct fc_number_format *format = &in->style.format;
+    if (format->kind == FC_NUMBER_DATE &&
+        fc_serial_date(number, in->builder->book->epoch_1904, date))
+        return (struct fc_cell){.text = store(in, date)};
+    if (format->kind == FC_NUMBER_TIME && number >= 0)
+        return (struct fc_cell){.text = fc_table_builder_time(in->builder, number * DAY_S)};
+    return (struct fc_cell){
+        .text = fc_table_builder_number(in->builder, number, format->digits, format->decimals),
+        .kind = FC_CELL_NUMBER,
+        .unit = in->style.unit};
 }
 
 static struct fc_cell value_of_cell(struct reading *in)
 {
-    char text[64] = "", date[FC_SERIAL_DATE_BYTES], *end;
+    char text[64] = "", *end;
     if (in->value.len > 0 && in->value.len < sizeof text)
         memcpy(text, in->value.data, in->value.len);
     double number = strtod(text, &end);
@@ -302,27 +286,18 @@ static struct fc_cell value_of_cell(struct reading *in)
     if (!numeric || (in->type[0] && !is(in->type, "n")))
         return (struct fc_cell){.text = store_string(in),
                                 .kind = is(in->type, "e") ? FC_CELL_ERROR : FC_CELL_TEXT};
-    if (in->style.form == STYLE_DATE && fc_serial_date(number, in->builder->book->epoch_1904, date))
-        return (struct fc_cell){.text = store(in, date)};
-    return (struct fc_cell){.text = fc_table_builder_number(in->builder, number,
-                                                            in->style.form % STYLE_DATE,
-                                                            in->style.decimals),
-                            .kind = FC_CELL_NUMBER,
-                            .unit = in->style.unit};
+    return value_of_number(in, number);
 }
 
 static void end_cell(struct reading *in)
 {
-    uint32_t link = formula_link(in);
+    uint32_t link =
+        fc_table_builder_formula(in->builder, in->row, in->column, fc_buf_span(&in->formula));
     bool placeholder = in->uncalculated && fc_span_eq(fc_buf_span(&in->value), fc_span_str("0"));
     bool no_result = in->value.len == 0 && !(in->has_value && is(in->type, "str"));
-    struct fc_cell cell;
-    if (!in->has_formula || !(placeholder || no_result))
-        cell = value_of_cell(in);
-    else if (link)
-        cell = (struct fc_cell){.text = link};
-    else
-        cell = (struct fc_cell){.text = store(in, "=…"), .kind = FC_CELL_ERROR};
+    struct fc_cell cell = in->has_formula && (placeholder || no_result)
+                              ? fc_table_builder_uncalculated(in->builder, link)
+                              : value_of_cell(in);
     cell.link = link;
     fc_table_builder_cell(in->builder, in->row, in->column, cell);
 }
@@ -348,7 +323,7 @@ static void start_element(void *ctx, const char *name, const char **attributes)
     } else if (is(name, "rPh")) {
         in->in_phonetic = true;
     } else if (is(name, "mergeCell")) {
-        add_range(in, fc_part_attribute(attributes, "ref"), 0);
+        add_range(in, attributes, (struct fc_cell_range){.kind = FC_RANGE_MERGED});
     } else if (is(name, "hyperlink")) {
         add_link(in, attributes);
     }
@@ -375,6 +350,14 @@ static void add_text(void *ctx, struct fc_span text)
         fc_table_builder_append(in->builder, in->collecting, text);
 }
 
+static void read_tables(struct reading *in, const char *worksheet)
+{
+    char path[PATH_BYTES];
+    for (size_t i = 0; i < in->table_count && in->builder->err == FC_OK; i++)
+        (void)fc_package_parse(&in->package, resolve(in, worksheet, in->table_paths[i], path),
+                               &(struct fc_part_events){.ctx = in, .start = start_table});
+}
+
 static void read_parts(struct reading *in)
 {
     const struct fc_part_events cells = {in, start_element, end_element, add_text};
@@ -386,10 +369,8 @@ static void read_parts(struct reading *in)
     if (!fc_package_parse(&in->package, workbook,
                           &(struct fc_part_events){.ctx = in, .start = start_workbook}))
         fc_table_builder_damaged(in->builder, "its list of worksheets is missing");
-    for (size_t i = 14; i <= 17; i++) /* built-in formats (18.8.30) */
-        in->formats[i].form = STYLE_DATE;
-    in->formats[22].form = STYLE_DATE;
-    in->formats[2].decimals = in->formats[4].decimals = 2;
+    for (unsigned id = 0; id < BUILT_IN_FORMATS; id++)
+        in->formats[id].format = fc_number_format_built_in(id);
     if (in->styles_path)
         (void)fc_package_parse(&in->package, resolve(in, workbook, in->styles_path, path),
                                &(struct fc_part_events){.ctx = in, .start = start_style});
@@ -401,6 +382,7 @@ static void read_parts(struct reading *in)
         in->row = 0;
         if (!fc_package_parse(&in->package, path, &cells))
             fc_table_builder_damaged(in->builder, "a worksheet is missing");
+        read_tables(in, path);
         fc_table_builder_end_worksheet(in->builder);
     }
 }

@@ -1,6 +1,7 @@
 #!/bin/bash
 # Sheets that LibreOffice has opened and saved as CSV, XLSX and ODS, in an English and a German
-# locale, while a colleague changed their offers.
+# locale, while a colleague changed their offers; and one awkward workbook in both formats.
+here=$(cd "$(dirname "$0")" && pwd)
 . "$(dirname "$0")/../lib.sh"
 if ! command -v soffice >/dev/null; then
     echo "SKIP: LibreOffice is not installed"
@@ -75,3 +76,37 @@ done
 for file in {en,de}/saved/book.{csv,xlsx}; do
     imports '0 new, 0 changed, 3 unchanged, 0 deleted, 0 failed, 2 skipped' "$file"
 done
+
+# Both formats give each cell's own value, and no text of covered cells, drawings or notes.
+for format in xlsx ods; do
+    soffice "-env:UserInstallation=file://$SCRATCH/en/profile" --headless --convert-to $format \
+        "$here/../awkward_workbook.fods" >>en.log 2>&1
+    [ "$(python3 -c 'import sys, zipfile
+book = zipfile.ZipFile(sys.argv[1])
+print(sum(book.read(name).count(b"HIDDEN") for name in book.namelist()))' awkward_workbook.$format)" -ge 10 ] ||
+        fail "LibreOffice dropped the hidden texts from the $format file"
+done
+awkward=(--strict --base https://awkward.example/)
+fc solo import "${awkward[@]}" awkward_workbook.xlsx >out 2>err || fail "$(cat out err)"
+grep -q '5 new' out || fail "$(cat out err)"
+grep -q 'row 8: .*a row of totals' err || fail "$(cat err)"
+ids=(007 parks wells lamps bins)
+for id in "${ids[@]}"; do
+    fc solo get "https://awkward.example/$id" >"$id.json"
+    fc solo delete "https://awkward.example/$id" >out
+done
+fc solo import "${awkward[@]}" awkward_workbook.ods >out 2>err || fail "$(cat out err)"
+grep -q '5 new' out || fail "$(cat out err)"
+for id in "${ids[@]}"; do
+    fc solo get "https://awkward.example/$id" | diff "$id.json" - || fail "$id differs between the formats"
+done
+entry_has() { # ID TEXT...
+    local text
+    if grep -qi 'HIDDEN\|CC0\|zero' "$1.json"; then fail "$1 has hidden text: $(cat "$1.json")"; fi
+    for text in "${@:2}"; do grep -qF -- "$text" "$1.json" || fail "$1 lacks $text: $(cat "$1.json")"; done
+}
+entry_has 007 '"CAD"' 1234.567 town.example/trees.csv 1500000 2026-03-31 '"10:30"' by-nc
+entry_has parks '"Parks"' '"SEK"' 12.5 'parks.csv#part' by-nc
+entry_has wells '"Public wells"' '"EUR"' 0.004
+entry_has lamps '"DKK"' '"month"' '"TRUE"'
+entry_has bins '"EUR"' '"year"' 120

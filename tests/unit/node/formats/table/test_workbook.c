@@ -9,6 +9,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "node/formats/table/number_format.h"
 #include "node/formats/table/workbook.h"
 #include "node/formats/table/zip_package.h"
 
@@ -29,7 +30,9 @@ static void holds(struct fc_span bytes, const char *wanted)
             snprintf(text + len, sizeof text - len, "|%s%s", fc_workbook_text(&book, cell->text),
                      fc_workbook_text(&book, cell->link));
         }
-        strcat(text, "\n");
+        len = strlen(text);
+        (void)snprintf(text + len, sizeof text - len, "%s\n",
+                       book.rows[i].is_total ? " (total)" : "");
     }
     assert_string_equal(err == FC_OK ? text : book.error.code, wanted);
     fc_workbook_finish(&book);
@@ -86,6 +89,105 @@ static void workbooks_give_what_they_show(void **state)
     fc_buf_finish(&zip);
 }
 
+static void xlsx_holds(const char *worksheet, const char *wanted)
+{
+    const struct fc_package_part parts[] = {
+        {"xl/workbook.xml", BYTES("<workbook><sheet name='a' r:id='1'/></workbook>")},
+        {"xl/_rels/workbook.xml.rels",
+         BYTES("<r><Relationship Id='1' Type='/worksheet' Target='sheets/s.xml'/></r>")},
+        {"xl/sheets/_rels/s.xml.rels",
+         BYTES("<r><Relationship Id='1' Type='/table' Target='../tables/t.xml'/></r>")},
+        {"xl/tables/t.xml", BYTES("<table ref='A10:B12' totalsRowCount='1'/>")},
+        {"xl/sheets/s.xml", fc_span_str(worksheet)},
+    };
+    struct fc_buf zip = {0};
+    assert_int_equal(fc_package_write(parts, 5, &zip), FC_OK);
+    holds(fc_buf_span(&zip), wanted);
+    fc_buf_finish(&zip);
+}
+
+static void ods_row_holds(const char *cells, const char *wanted)
+{
+    char content[1000];
+    struct fc_buf zip = {0};
+    (void)snprintf(content, sizeof content, "<table><table-row>%s</table-row></table>", cells);
+    const struct fc_package_part parts[] = {
+        {"mimetype", BYTES("application/vnd.oasis.opendocument.spreadsheet")},
+        {"content.xml", fc_span_str(content)}};
+    assert_int_equal(fc_package_write(parts, 2, &zip), FC_OK);
+    holds(fc_buf_span(&zip), wanted);
+    fc_buf_finish(&zip);
+}
+
+static void covered_cells_are_dropped(void **state)
+{
+    (void)state;
+    xlsx_holds("<w><row><c><v>1</v></c><c><v>2</v></c><c><v>3</v></c></row>"
+               "<row><c><v>4</v></c><c><v>5</v></c><c><v>6</v></c></row>"
+               "<row><c><v>7</v></c></row><mergeCell ref='A1:B3'/></w>",
+               "1|1|3\n2|1|6\n");
+    xlsx_holds("<w><row r='2'><c><v>1</v></c><c><v>2</v></c></row><mergeCell ref='A1:A2'/></w>",
+               "2|2\n");
+}
+
+static void total_rows_are_marked(void **state)
+{
+    (void)state;
+    xlsx_holds("<w><row r='11'><c><v>1</v></c></row><row><c r='B12'><v>2</v></c></row></w>",
+               "11|1\n12|2 (total)\n");
+    xlsx_holds("<w><row><c t='str'><v>Summe:</v></c><c><f>SUM(B1:B2)</f><v>3</v></c></row>"
+               "<row><c t='str'><v>Bundle</v></c><c><f>SUM(B1:B2)</f><v>3</v></c></row>"
+               "<row><c t='str'><v>Total</v></c><c><v>3</v></c></row></w>",
+               "1|Summe:|3 (total)\n2|Bundle|3\n3|Total|3\n");
+}
+
+static void an_ods_cell_gives_its_own_value(void **state)
+{
+    (void)state;
+    ods_row_holds(
+        "<table-cell value-type='string' value='a'><p>a</p></table-cell>"
+        "<table-cell value-type='boolean' value='1' boolean-value='true'><p>WAHR</p></table-cell>"
+        "<table-cell value-type='time' time-value='PT10H30M15S'><p>10</p></table-cell>",
+        "1|a|TRUE|10:30:15\n");
+    ods_row_holds(
+        "<table-cell><p>a</p><rect><p><a href='urn:x'>drawing</a></p></rect></table-cell>"
+        "<table-cell><p><a href='#Sheet.A1'>b</a><circle><p>drawing</p></circle></p></table-cell>",
+        "1|a|b\n");
+    ods_row_holds("<table-cell formula='of:=HYPERLINK( \"urn:a\" ;\"go\")'><p>go</p></table-cell>"
+                  "<table-cell formula='of:=HYPERLINK(\"urn:\"&amp;[.A1])'><p>go</p></table-cell>"
+                  "<table-cell formula='of:=1+1'/><table-cell formula='of:=\"\"'><p/></table-cell>",
+                  "1|gourn:a|go|=…\n");
+}
+
+static void formats_give_their_units(void **state)
+{
+    static const char *const codes[][2] = {{"[$$-1009]#,##0.00", "CAD"},
+                                           {"[$$-en-AU]0", "AUD"},
+                                           {"[$$-C09]0", "AUD"},
+                                           {"[$$-1011009]0", "CAD"},
+                                           {"[$$-809]0", "$"},
+                                           {"[$€-1009]0", "€"},
+                                           {"#,##0.00\\ [$kr-41D];\\-0", "SEK"},
+                                           {"0 [$kr.-406]\" per month\"", "DKK per month"},
+                                           {"_-* #,##0.00\\ \"€\"_-", "€"},
+                                           {"[Red]0.00", ""}};
+    static const char *const displayed[][3] = {{"12,50\u00a0€", "", "€"},
+                                               {"12,- €/Monat", "", "€/Monat"},
+                                               {"($1,200.00)", "CAD", "CAD"},
+                                               {"1.25E+01", "", ""},
+                                               {"12 kr/år", "SEK", "SEK/år"}};
+    char unit[FC_UNIT_BYTES];
+    (void)state;
+    for (size_t i = 0; i < sizeof codes / sizeof codes[0]; i++) {
+        fc_number_format_unit(codes[i][0], unit);
+        assert_string_equal(unit, codes[i][1]);
+    }
+    for (size_t i = 0; i < sizeof displayed / sizeof displayed[0]; i++) {
+        fc_number_displayed_unit(fc_span_str(displayed[i][0]), displayed[i][1], unit);
+        assert_string_equal(unit, displayed[i][2]);
+    }
+}
+
 static void cells_are_read_as_they_were_typed(void **state)
 {
     (void)state;
@@ -137,6 +239,10 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(code_pages_are_detected),
         cmocka_unit_test(workbooks_give_what_they_show),
+        cmocka_unit_test(covered_cells_are_dropped),
+        cmocka_unit_test(total_rows_are_marked),
+        cmocka_unit_test(an_ods_cell_gives_its_own_value),
+        cmocka_unit_test(formats_give_their_units),
         cmocka_unit_test(cells_are_read_as_they_were_typed),
         cmocka_unit_test(each_encoding_gives_the_same),
         cmocka_unit_test(what_is_no_table_is_told),
