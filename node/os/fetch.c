@@ -1,6 +1,5 @@
 #include "node/os/fetch.h"
 
-#include <ctype.h>
 #include <curl/curl.h>
 #include <errno.h>
 #include <inttypes.h>
@@ -9,25 +8,40 @@
 #include <string.h>
 #include <strings.h>
 #include <sys/socket.h>
+#include <unistd.h>
 
 #include "node/os/address.h"
 #include "node/os/clock.h"
 #include "node/os/outbound_limits.h"
 #include "node/os/outbound_proxy.h"
 #include "store/util/os/file.h"
+#include "node/os/fetch_head.h"
 
 enum { REDIRECTS_MAX = 5, CONNECT_MS = 15 * 1000, STALL_BYTES = 16 };
 enum { TRICKLE_BYTES = 256 }; /* per second, on average over `stall_ms` */
+enum { WRONG_LENGTH_MS = 2000 }; /* of silence, before a suspect Content-Length is disbelieved */
+
+/* How a response's content encoding is handled. */
+enum encoding {
+    ENCODING_ANY,      /* compression is requested */
+    ENCODING_IDENTITY, /* it is not, but is still decoded */
+    ENCODING_IGNORED,  /* it is not, and the body is taken as it arrives */
+};
 
 struct fc_fetch {
     CURL *curl;
-    struct curl_slist *headers;
+    char accept[256]; /* the whole header */
     size_t bytes_max;
     uint64_t timeout_ms, stall_ms;
     bool public_only, public_redirects, no_redirects;
     bool proxied;                             /* the last request went to a proxy */
     char unresolved[256];                     /* the last host that only the proxy could resolve */
-    struct curl_slist *sent, *sent_elsewhere; /* headers for the first server, and for others */
+    /* Of the current request: */
+    char *credential;                  /* the whole header, for the first server only; or NULL */
+    const struct fc_fetch_head *known; /* as in struct fc_fetch_request */
+    enum encoding encoding;
+    enum encoding next_encoding; /* worth trying if this response failed */
+    uint64_t arrived_ms;         /* when the last piece of the body came */
     const char *type;                         /* the media type of the body; NULL: none is sent */
     uint64_t window_ms, window_taken; /* when the speed measurement began, and `taken` then */
     bool trickled;
@@ -73,6 +87,7 @@ static size_t take(char *bytes, size_t size, size_t count, void *ctx)
     if (fetch->too_large || fetch->trickled || !fc_confinement_spend(0, len))
         return 0;
     fetch->taken += len;
+    fetch->arrived_ms = fc_clock_mono_us() / 1000;
     if (is_redirect(fetch))
         return len;
     if (fetch->file) {
@@ -96,20 +111,32 @@ static curl_socket_t open_socket(void *ctx, curlsocktype purpose, struct curl_so
     return socket(address->family, address->socktype | SOCK_CLOEXEC, address->protocol);
 }
 
-static int check_stop(void *ctx, curl_off_t down_total, curl_off_t down, curl_off_t up_total,
-                      curl_off_t up)
+static bool is_encoded(const struct fc_fetch *fetch)
 {
-    const struct fc_fetch *fetch = ctx;
-    (void)down_total, (void)down, (void)up_total, (void)up;
-    return atomic_load(fetch->stop);
+    struct curl_header *header;
+    return curl_easy_header(fetch->curl, "Content-Encoding", 0, CURLH_HEADER, -1, &header) ==
+               CURLHE_OK &&
+           strcasecmp(header->value, "identity") != 0;
 }
 
-static bool allow_stop(struct fc_fetch *fetch, const atomic_bool *stop)
+/* Some servers, such as pycsw 2, set Content-Length before they compress the body. */
+static bool has_uncompressed_length(const struct fc_fetch *fetch)
 {
-    fetch->stop = stop;
-    return !curl_easy_setopt(fetch->curl, CURLOPT_XFERINFOFUNCTION, check_stop) &&
-           !curl_easy_setopt(fetch->curl, CURLOPT_XFERINFODATA, fetch) &&
-           !curl_easy_setopt(fetch->curl, CURLOPT_NOPROGRESS, 0L);
+    curl_off_t length = -1;
+    curl_easy_getinfo(fetch->curl, CURLINFO_CONTENT_LENGTH_DOWNLOAD_T, &length);
+    return length > 0 && (uint64_t)length == fetch->taken && is_encoded(fetch);
+}
+
+/* Ends a transfer that is to stop, or that waits for bytes which will never come. */
+static int check_progress(void *ctx, curl_off_t down_total, curl_off_t down, curl_off_t up_total,
+                          curl_off_t up)
+{
+    const struct fc_fetch *fetch = ctx;
+    (void)up_total, (void)up;
+    if (fetch->stop && atomic_load(fetch->stop))
+        return 1;
+    return down < down_total && has_uncompressed_length(fetch) &&
+           fc_clock_mono_us() / 1000 - fetch->arrived_ms > WRONG_LENGTH_MS;
 }
 
 static bool set_login(struct fc_fetch *fetch, const struct fc_fetch_setup *setup)
@@ -122,12 +149,9 @@ static bool set_login(struct fc_fetch *fetch, const struct fc_fetch_setup *setup
 
 static bool set_up(struct fc_fetch *fetch, const struct fc_fetch_setup *setup)
 {
-    char accept[256];
     CURL *curl = fetch->curl;
-    snprintf(accept, sizeof accept, "Accept: %s", setup->accept);
-    fetch->headers = curl_slist_append(NULL, accept);
-    fetch->sent = fetch->sent_elsewhere = fetch->headers;
-    return fetch->headers && !curl_easy_setopt(curl, CURLOPT_NOPROXY, "") &&
+    (void)snprintf(fetch->accept, sizeof fetch->accept, "Accept: %s", setup->accept);
+    return !curl_easy_setopt(curl, CURLOPT_NOPROXY, "") &&
            !curl_easy_setopt(curl, CURLOPT_SUPPRESS_CONNECT_HEADERS, 1L) &&
            !curl_easy_setopt(curl, CURLOPT_OPENSOCKETDATA, fetch) &&
            !curl_easy_setopt(curl, CURLOPT_PROTOCOLS_STR, "http,https") &&
@@ -135,7 +159,9 @@ static bool set_up(struct fc_fetch *fetch, const struct fc_fetch_setup *setup)
            !curl_easy_setopt(curl, CURLOPT_CONNECTTIMEOUT_MS, (long)CONNECT_MS) &&
            !curl_easy_setopt(curl, CURLOPT_LOW_SPEED_TIME, (long)(setup->stall_ms / 1000)) &&
            !curl_easy_setopt(curl, CURLOPT_LOW_SPEED_LIMIT, (long)STALL_BYTES) &&
-           !curl_easy_setopt(curl, CURLOPT_ACCEPT_ENCODING, "") &&
+           !curl_easy_setopt(curl, CURLOPT_XFERINFOFUNCTION, check_progress) &&
+           !curl_easy_setopt(curl, CURLOPT_XFERINFODATA, fetch) &&
+           !curl_easy_setopt(curl, CURLOPT_NOPROGRESS, 0L) &&
            !curl_easy_setopt(curl, CURLOPT_USERAGENT, "fedcat/" FEDCAT_VERSION) &&
            !curl_easy_setopt(curl, CURLOPT_ERRORBUFFER, fetch->error) &&
            !curl_easy_setopt(curl, CURLOPT_WRITEFUNCTION, take) &&
@@ -158,9 +184,9 @@ enum fc_err fc_fetch_create(const struct fc_fetch_setup *setup, struct fc_fetch 
     fetch->stall_ms = setup->stall_ms;
     fetch->public_only = setup->public_only;
     fetch->public_redirects = setup->public_redirects;
+    fetch->stop = setup->stop;
     fetch->curl = curl_easy_init();
-    if (!fetch->curl || !set_up(fetch, setup) || (setup->user && !set_login(fetch, setup)) ||
-        (setup->stop && !allow_stop(fetch, setup->stop))) {
+    if (!fetch->curl || !set_up(fetch, setup) || (setup->user && !set_login(fetch, setup))) {
         fc_fetch_destroy(fetch);
         return FC_E_NOMEM;
     }
@@ -172,7 +198,6 @@ void fc_fetch_destroy(struct fc_fetch *fetch)
 {
     if (fetch) {
         curl_easy_cleanup(fetch->curl);
-        curl_slist_free_all(fetch->headers);
         curl_global_cleanup();
         free(fetch);
     }
@@ -239,6 +264,19 @@ static bool has_proxy_failed(const struct fc_fetch *fetch, CURLcode result, long
     return true;
 }
 
+/* The way to ask that may work, after a transfer that ended with `result`. */
+static enum encoding encoding_after(const struct fc_fetch *fetch, CURLcode result)
+{
+    const bool was_refused_here = fetch->too_large || fetch->trickled || fetch->unwritten;
+    if (result == CURLE_OK || was_refused_here || !is_encoded(fetch))
+        return fetch->encoding;
+    if (result == CURLE_BAD_CONTENT_ENCODING || result == CURLE_WRITE_ERROR)
+        return ENCODING_IGNORED;
+    const bool is_short = result == CURLE_PARTIAL_FILE || result == CURLE_HTTP2_STREAM ||
+                          has_uncompressed_length(fetch);
+    return is_short && fetch->encoding == ENCODING_ANY ? ENCODING_IDENTITY : fetch->encoding;
+}
+
 /* One request and its response, without following a redirect. */
 static enum fc_err transfer(struct fc_fetch *fetch, const char *url, unsigned *status,
                             struct fc_error *fault)
@@ -248,9 +286,18 @@ static enum fc_err transfer(struct fc_fetch *fetch, const char *url, unsigned *s
     fetch->unwritten = 0;
     fetch->too_large = fetch->trickled = fetch->refused = false;
     fetch->error[0] = 0;
-    if (curl_easy_setopt(fetch->curl, CURLOPT_URL, url))
+    if (curl_easy_setopt(fetch->curl, CURLOPT_URL, url) ||
+        curl_easy_setopt(fetch->curl, CURLOPT_ACCEPT_ENCODING,
+                         fetch->encoding == ENCODING_ANY ? "" : "identity") ||
+        curl_easy_setopt(fetch->curl, CURLOPT_HTTP_CONTENT_DECODING,
+                         (long)(fetch->encoding != ENCODING_IGNORED)))
         return FC_E_NOMEM;
     CURLcode result = curl_easy_perform(fetch->curl);
+    /* The server compresses although it was asked not to. Browsers accept this too. */
+    if (fetch->encoding == ENCODING_IDENTITY && has_uncompressed_length(fetch) &&
+        (result == CURLE_PARTIAL_FILE || result == CURLE_ABORTED_BY_CALLBACK))
+        result = CURLE_OK;
+    fetch->next_encoding = encoding_after(fetch, result);
     curl_easy_getinfo(fetch->curl, CURLINFO_RESPONSE_CODE, &code);
     if ((fetch->out && fetch->out->failed) || result == CURLE_OUT_OF_MEMORY)
         return FC_E_NOMEM;
@@ -285,15 +332,20 @@ static void origin_finish(struct origin *origin)
     curl_free(origin->port);
 }
 
-/* The same host and port, or the usual upgrade of that host to https. */
-static bool is_same_server(const char *first, const char *next)
+static bool is_upgrade(const struct origin *from, const struct origin *to)
+{
+    return strcmp(from->scheme, "http") == 0 && strcmp(to->scheme, "https") == 0 &&
+           (strcmp(from->port, to->port) == 0 ||
+            (strcmp(from->port, "80") == 0 && strcmp(to->port, "443") == 0));
+}
+
+bool fc_fetch_is_same_server(const char *first, const char *next)
 {
     struct origin from = {NULL, NULL, NULL}, to = from;
     bool same = origin_read(first, &from) && origin_read(next, &to) &&
                 strcasecmp(from.host, to.host) == 0 &&
-                (strcmp(from.port, to.port) == 0 ||
-                 (strcmp(from.port, "80") == 0 && strcmp(to.port, "443") == 0 &&
-                  strcmp(to.scheme, "https") == 0));
+                ((strcmp(from.scheme, to.scheme) == 0 && strcmp(from.port, to.port) == 0) ||
+                 is_upgrade(&from, &to));
     origin_finish(&from);
     origin_finish(&to);
     return same;
@@ -354,28 +406,67 @@ static enum fc_err take_redirect(const struct fc_fetch *fetch, unsigned hops, co
     return *next ? FC_OK : FC_E_NOMEM;
 }
 
+/* Whether two URLs differ at most in their fragments and spelling. */
+static bool is_same_resource(const char *a, const char *b)
+{
+    char first[FC_FETCH_URL_BYTES], second[FC_FETCH_URL_BYTES];
+    return fc_fetch_resolve(a, a, first) && fc_fetch_resolve(b, b, second) &&
+           strcmp(first, second) == 0;
+}
+
+/* Validators belong to the resource that sent them, and give a 304 only for a GET (RFC 9110, 8.8
+ * and 13.1). False: the request to `url` is unconditional. */
+static bool format_condition(const struct fc_fetch *fetch, const char *url, char *out, size_t size)
+{
+    const struct fc_fetch_head *known = fetch->known;
+    if (!known || fetch->type || !(known->etag[0] || known->modified[0]) ||
+        !is_same_resource(known->url, url))
+        return false;
+    if (known->etag[0])
+        (void)snprintf(out, size, "If-None-Match: %s", known->etag);
+    else
+        (void)snprintf(out, size, "If-Modified-Since: %s", known->modified);
+    return true;
+}
+
+/* `elsewhere`: `url` is not on the server that was asked first. */
+static enum fc_err transfer_with_headers(struct fc_fetch *fetch, const char *url, bool elsewhere,
+                                         unsigned *status, struct fc_error *fault)
+{
+    char type[256], condition[sizeof fetch->known->etag + 32];
+    struct curl_slist headers[4] = {{.data = fetch->accept}};
+    size_t count = 1;
+    if (fetch->type) {
+        (void)snprintf(type, sizeof type, "Content-Type: %s", fetch->type);
+        headers[count++].data = type;
+    }
+    if (format_condition(fetch, url, condition, sizeof condition))
+        headers[count++].data = condition;
+    if (fetch->credential && !elsewhere)
+        headers[count++].data = fetch->credential;
+    for (size_t i = 1; i < count; i++)
+        headers[i - 1].next = &headers[i];
+    enum fc_err err = curl_easy_setopt(fetch->curl, CURLOPT_HTTPHEADER, headers)
+                          ? FC_E_NOMEM
+                          : transfer(fetch, url, status, fault);
+    (void)curl_easy_setopt(fetch->curl, CURLOPT_HTTPHEADER, NULL);
+    return err;
+}
+
 /* Requests `url`, which is `first` or the target of one of its redirects. */
 static enum fc_err hop(struct fc_fetch *fetch, const char *first, const char *url, unsigned *status,
                        struct fc_error *fault)
 {
-    bool elsewhere = url != first && !is_same_server(first, url);
+    bool elsewhere = url != first && !fc_fetch_is_same_server(first, url);
     bool guarded =
         fetch->public_only || (fetch->public_redirects && elsewhere) || fc_confinement_is_set();
     *status = 0;
     fc_error_clear(fault);
     if (!fc_confinement_spend(1, 0))
         return fc_confinement_explain(fault);
-    char line[256];
-    struct curl_slist typed = {line, elsewhere ? fetch->sent_elsewhere : fetch->sent};
-    snprintf(line, sizeof line, "Content-Type: %s", fetch->type ? fetch->type : "");
     enum fc_err err = route(fetch, url, guarded, fault);
-    if (err == FC_OK &&
-        curl_easy_setopt(fetch->curl, CURLOPT_HTTPHEADER, fetch->type ? &typed : typed.next)) {
-        err = FC_E_NOMEM;
-    }
     if (err == FC_OK)
-        err = transfer(fetch, url, status, fault);
-    (void)curl_easy_setopt(fetch->curl, CURLOPT_HTTPHEADER, fetch->headers);
+        err = transfer_with_headers(fetch, url, elsewhere, status, fault);
     if (err != FC_E_DENIED || !fault || fault->text[0])
         return err;
     if (url == first)
@@ -394,7 +485,7 @@ static bool drop_body(struct fc_fetch *fetch)
            !curl_easy_setopt(fetch->curl, CURLOPT_CUSTOMREQUEST, NULL);
 }
 
-static enum fc_err perform(struct fc_fetch *fetch, const char *first, unsigned *status,
+static enum fc_err follow_redirects(struct fc_fetch *fetch, const char *first, unsigned *status,
                            struct fc_error *fault)
 {
     char *target = NULL, age[FC_CLOCK_TEXT_BYTES];
@@ -425,20 +516,36 @@ static enum fc_err perform(struct fc_fetch *fetch, const char *first, unsigned *
     return err;
 }
 
-enum fc_err fc_fetch_get(struct fc_fetch *fetch, const char *url, struct fc_buf *out,
-                         unsigned *status, struct fc_error *fault)
+/* Removes a failed response from the output, which had `start` bytes before it. */
+static bool discard_output(const struct fc_fetch *fetch, off_t start)
 {
-    fetch->out = out;
-    fetch->file = NULL;
-    fetch->most = fetch->bytes_max;
-    return perform(fetch, url, status, fault);
+    if (!fetch->file) {
+        fetch->out->len = (size_t)start;
+        return true;
+    }
+    return fflush(fetch->file) == 0 && ftruncate(fileno(fetch->file), start) == 0 &&
+           fseeko(fetch->file, start, SEEK_SET) == 0;
 }
 
-/* Back to a request without a body. */
-static bool make_plain(struct fc_fetch *fetch)
+/* If a response's encoding is wrong or unknown, a GET is repeated without compression. Other
+ * requests may not be safe to repeat, so that is left to the caller. The handle's later requests
+ * ask for no compression either. */
+static enum fc_err perform(struct fc_fetch *fetch, const char *first, bool is_get, unsigned *status,
+                           struct fc_error *fault)
 {
-    fetch->sent = fetch->sent_elsewhere = fetch->headers;
-    return drop_body(fetch);
+    const off_t start = fetch->file ? ftello(fetch->file) : (off_t)fetch->out->len;
+    fetch->next_encoding = fetch->encoding;
+    enum fc_err err = follow_redirects(fetch, first, status, fault);
+    while (is_get && err == FC_E_IO && fetch->next_encoding != fetch->encoding &&
+           discard_output(fetch, start)) {
+        fetch->encoding = fetch->next_encoding;
+        err = follow_redirects(fetch, first, status, fault);
+    }
+    fetch->encoding = fetch->next_encoding;
+    /* The next response may really be compressed. */
+    if (is_get && fetch->encoding == ENCODING_IGNORED)
+        fetch->encoding = ENCODING_IDENTITY;
+    return err;
 }
 
 static bool set_body(struct fc_fetch *fetch, const char *type, struct fc_span body)
@@ -448,180 +555,58 @@ static bool set_body(struct fc_fetch *fetch, const char *type, struct fc_span bo
            !curl_easy_setopt(fetch->curl, CURLOPT_POSTFIELDS, body.data);
 }
 
-enum fc_err fc_fetch_post(struct fc_fetch *fetch, const char *url, const char *type,
-                          struct fc_span body, struct fc_buf *out, unsigned *status,
-                          struct fc_error *fault)
+static bool set_credential(struct fc_fetch *fetch, const struct fc_fetch_request *request)
+{
+    const char *name = request->secret_header ? request->secret_header : "Authorization";
+    if (!request->authorization || !request->authorization[0] ||
+        asprintf(&fetch->credential, "%s: %s", name, request->authorization) >= 0)
+        return true;
+    fetch->credential = NULL;
+    return false;
+}
+
+static enum fc_err send_request(struct fc_fetch *fetch, const struct fc_fetch_request *request,
+                                struct fc_buf *out, unsigned *status, struct fc_error *fault)
 {
     enum fc_err err = FC_E_NOMEM;
     *status = 0;
     fc_error_clear(fault);
-    if (set_body(fetch, type, body))
-        err = fc_fetch_get(fetch, url, out, status, fault);
-    return make_plain(fetch) ? err : FC_E_NOMEM;
-}
-
-/* -- heads ------------------------------------------------------------------------------------- */
-
-bool fc_fetch_resolve(const char *base, const char *address, char out[FC_FETCH_URL_BYTES])
-{
-    CURLU *url = curl_url();
-    char *whole = NULL;
-    bool is = url && !curl_url_set(url, CURLUPART_URL, base, 0) &&
-              !curl_url_set(url, CURLUPART_URL, address, CURLU_URLENCODE) &&
-              !curl_url_set(url, CURLUPART_FRAGMENT, NULL, 0) &&
-              !curl_url_get(url, CURLUPART_URL, &whole, 0) && strlen(whole) < FC_FETCH_URL_BYTES;
-    out[0] = 0;
-    if (is)
-        memcpy(out, whole, strlen(whole) + 1);
-    curl_free(whole);
-    curl_url_cleanup(url);
-    return is;
-}
-
-static void keep(char *out, size_t size, const char *text)
-{
-    size_t len = text ? strlen(text) : 0;
-    len = len < size ? len : 0;
-    memcpy(out, text ? text : "", len);
-    out[len] = 0;
-}
-
-static void read_header(CURL *curl, const char *name, char *out, size_t size)
-{
-    struct curl_header *header;
-    bool is = curl_easy_header(curl, name, 0, CURLH_HEADER, -1, &header) == CURLHE_OK;
-    keep(out, size, is ? header->value : NULL);
-}
-
-/* Whether the parameters of a link, up to `end`, say rel=next, perhaps among others. */
-static bool leads_on(const char *at, const char *end)
-{
-    for (; at < end; at++) {
-        size_t quoted = at[0] == ';' ? strspn(at + 1, " \t") + 1 : 0;
-        if (quoted && strncasecmp(at + quoted, "rel=", 4) == 0) {
-            const char *value = at + quoted + 4;
-            size_t len = value[0] == '"' ? strcspn(value + 1, "\"") + 1 : strcspn(value, ";, ");
-            const char *found = memmem(value, len, "next", 4);
-            return found && !isalnum((unsigned char)found[4]) && !isalnum((unsigned char)found[-1]);
-        }
+    if (set_credential(fetch, request) &&
+        !curl_easy_setopt(fetch->curl, CURLOPT_CUSTOMREQUEST, request->method) &&
+        (!request->type || set_body(fetch, request->type, request->body))) {
+        fetch->known = request->known;
+        fetch->out = request->file ? NULL : out;
+        fetch->file = request->file;
+        fetch->most = request->bytes_max ? request->bytes_max : fetch->bytes_max;
+        err = perform(fetch, request->url, !request->type && !request->method, status, fault);
     }
-    return false;
+    free(fetch->credential);
+    fetch->credential = NULL;
+    return drop_body(fetch) ? err : FC_E_NOMEM;
 }
 
-/* Link: <page?n=2>; rel="next", <page?n=9>; rel="last" */
-static void read_links(const char *value, struct fc_fetch_head *head)
+enum fc_err fc_fetch_get(struct fc_fetch *fetch, const char *url, struct fc_buf *out,
+                         unsigned *status, struct fc_error *fault)
 {
-    const char *open = strchr(value, '<');
-    while (open && !head->next[0]) {
-        const char *close = strchr(open, '>'), *end = close ? strchr(close, '<') : NULL;
-        char address[FC_FETCH_URL_BYTES];
-        if (!close)
-            return;
-        end = end ? end : close + strlen(close);
-        if (leads_on(close, end) && (size_t)(close - open) < sizeof address) {
-            memcpy(address, open + 1, (size_t)(close - open) - 1);
-            address[close - open - 1] = 0;
-            (void)fc_fetch_resolve(head->url, address, head->next);
-        }
-        open = strchr(close, '<');
-    }
+    return send_request(fetch, &(struct fc_fetch_request){.url = url}, out, status, fault);
 }
 
-static bool is_throttled(CURL *curl)
+enum fc_err fc_fetch_post(struct fc_fetch *fetch, const char *url, const char *type,
+                          struct fc_span body, struct fc_buf *out, unsigned *status,
+                          struct fc_error *fault)
 {
-    static const char *const remaining[] = {"X-RateLimit-Remaining", "X-Rate-Limit-Remaining",
-                                            "RateLimit-Remaining"};
-    static const char *const signs[] = {"Retry-After", "cf-mitigated", "x-amzn-waf-action"};
-    char value[64];
-    for (size_t i = 0; i < sizeof remaining / sizeof remaining[0]; i++) {
-        read_header(curl, remaining[i], value, sizeof value);
-        if (strcmp(value, "0") == 0)
-            return true;
-    }
-    for (size_t i = 0; i < sizeof signs / sizeof signs[0]; i++) {
-        read_header(curl, signs[i], value, sizeof value);
-        if (value[0])
-            return true;
-    }
-    return false;
-}
-
-static void read_head(CURL *curl, struct fc_fetch_head *head)
-{
-    const char *url = NULL, *type = NULL;
-    char caching[256];
-    curl_off_t retry_s = 0;
-    struct curl_header *link;
-    curl_easy_getinfo(curl, CURLINFO_EFFECTIVE_URL, &url);
-    curl_easy_getinfo(curl, CURLINFO_CONTENT_TYPE, &type);
-    curl_easy_getinfo(curl, CURLINFO_RETRY_AFTER, &retry_s);
-    keep(head->url, sizeof head->url, url);
-    keep(head->type, sizeof head->type, type);
-    head->type[strcspn(head->type, "; \t")] = 0;
-    for (char *at = head->type; *at; at++)
-        *at = (char)tolower((unsigned char)*at);
-    read_header(curl, "ETag", head->etag, sizeof head->etag);
-    read_header(curl, "Last-Modified", head->modified, sizeof head->modified);
-    read_header(curl, "Cache-Control", caching, sizeof caching);
-    head->final = strcasestr(caching, "immutable") != NULL;
-    head->throttled = is_throttled(curl);
-    head->retry_ms = retry_s > 0 ? (uint64_t)retry_s * 1000 : 0;
-    for (size_t i = 0;
-         !head->next[0] && curl_easy_header(curl, "Link", i, CURLH_HEADER, -1, &link) == CURLHE_OK;
-         i++) {
-        read_links(link->value, head);
-    }
-}
-
-/* Appends a header unless it says nothing. False: there is no memory. */
-static bool put_header(struct curl_slist **headers, const char *name, const char *value)
-{
-    char *line = NULL;
-    if (!value || !value[0])
-        return true;
-    struct curl_slist *more =
-        asprintf(&line, "%s: %s", name, value) < 0 ? NULL : curl_slist_append(*headers, line);
-    *headers = more ? more : *headers;
-    free(line);
-    return more != NULL;
-}
-
-static bool put_headers(struct curl_slist **headers, const struct fc_fetch_request *request)
-{
-    const struct fc_fetch_head *known = request->known;
-    bool tagged = known && known->etag[0];
-    return put_header(headers, "If-None-Match", tagged ? known->etag : NULL) &&
-           put_header(headers, "If-Modified-Since", known && !tagged ? known->modified : NULL);
+    const struct fc_fetch_request request = {.url = url, .type = type, .body = body};
+    return send_request(fetch, &request, out, status, fault);
 }
 
 enum fc_err fc_fetch_ask(struct fc_fetch *fetch, const struct fc_fetch_request *request,
                          struct fc_buf *out, struct fc_fetch_head *head, unsigned *status,
                          struct fc_error *fault)
 {
-    struct curl_slist *credential = NULL;
-    struct curl_slist *headers = curl_slist_append(NULL, fetch->headers->data);
-    enum fc_err err = FC_E_NOMEM;
+    const enum fc_err err = send_request(fetch, request, out, status, fault);
     *head = (struct fc_fetch_head){.retry_ms = 0};
-    *status = 0;
-    fc_error_clear(fault);
-    if (headers && put_headers(&headers, request) &&
-        put_header(&credential, request->secret_header ? request->secret_header : "Authorization",
-                   request->authorization) &&
-        !curl_easy_setopt(fetch->curl, CURLOPT_CUSTOMREQUEST, request->method) &&
-        (!request->type || set_body(fetch, request->type, request->body))) {
-        struct curl_slist all = {.data = credential ? credential->data : NULL, .next = headers};
-        fetch->sent = credential ? &all : headers;
-        fetch->sent_elsewhere = headers;
-        fetch->out = request->file ? NULL : out;
-        fetch->file = request->file;
-        fetch->most = request->bytes_max ? request->bytes_max : fetch->bytes_max;
-        err = perform(fetch, request->url, status, fault);
-        if (*status > 0)
-            read_head(fetch->curl, head);
-        err = make_plain(fetch) ? err : FC_E_NOMEM;
-    }
-    curl_slist_free_all(credential);
-    curl_slist_free_all(headers);
+    if (*status > 0)
+        fc_fetch_head_read(fetch->curl, head);
     return err;
 }
 

@@ -57,8 +57,8 @@ struct fc_fetch_head {
 };
 struct fc_fetch_request {
     const char *url;
-    /* The head that came with what is held; where that still stands the status is 304, without a
-     * body. NULL: nothing is held. */
+    /* The URL and validators of a cached response. If a GET reaches that URL again and finds it
+     * unchanged, the status is 304, without a body. NULL: nothing is cached. */
     const struct fc_fetch_head *known;
     const char *authorization; /* the value of that header, which no other host gets; NULL: none */
     const char *secret_header; /* the name of that header, if it is not Authorization */
@@ -78,6 +78,9 @@ static inline bool fc_fetch_status_is_temporary(unsigned status)
 {
     return status >= 500 || status == 429 || status == 408;
 }
+/* Whether a credential for `first` may be sent to `next`: it has the same scheme, host and port, or
+ * is the https version of an http server. */
+bool fc_fetch_is_same_server(const char *first, const char *next);
 /* An address that stands in a text from `base`, made whole. False: it is none, or too long. */
 bool fc_fetch_resolve(const char *base, const char *address, char out[FC_FETCH_URL_BYTES]);
 

@@ -23,6 +23,7 @@
 #include "store/util/config/quantity.h"
 #include "store/util/os/spill.h"
 #include "store/util/url.h"
+#include "node/ingest/import/dkan_keys.h"
 
 struct input {
     struct fc_publisher_options key;
@@ -289,6 +290,14 @@ static enum fc_err refuse_if_listed(void *ctx, const struct fc_message_entry *en
     return FC_E_KNOWN;
 }
 
+static enum fc_exit keep_dkan_keys(struct work *work)
+{
+    const enum fc_err err =
+        fc_dkan_keys_keep(&work->publisher, &(struct fc_key_owners){0}, &work->catalogue);
+    return err == FC_OK ? FC_EXIT_OK
+                        : fc_client_fail(work->cli, work->publisher.client, err, "stopped");
+}
+
 /* If --for was forgotten, the catalogue's new entries must not become public either. */
 static enum fc_exit set_audience(struct work *work, const struct input *input)
 {
@@ -392,6 +401,7 @@ static enum fc_exit run(struct fc_cli *cli, int argc, char **argv)
     if (status == FC_EXIT_OK) {
         if (fc_publisher_open(cli, client, &input.key, &work.publisher) == FC_OK) {
             status = input.dry_run ? FC_EXIT_OK : check_feed_is_current(&work);
+            status = status == FC_EXIT_OK ? keep_dkan_keys(&work) : status;
             status = status == FC_EXIT_OK ? set_audience(&work, &input) : status;
             status = status == FC_EXIT_OK ? bring_in(&work, &input) : status;
             if (input.audience.group && work.publisher.sent_puts)

@@ -382,10 +382,14 @@ static bool add_top(struct converting *all, struct fc_span text)
     return true;
 }
 
+/* The file's "@id" is its address, unless it is missing or DKAN's default. */
 static void find_url(struct converting *all, const struct fc_catalogue_file *file)
 {
+    struct fc_catalogue *catalogue = all->map.catalogue;
     copy_string(fc_json_skim_member(file->bytes, "@id"), all->url, sizeof all->url);
-    if (!strstr(all->url, "://"))
+    const char *scheme_end = strstr(all->url, "://");
+    const bool is_dkan_default = scheme_end && strncmp(scheme_end, "://dkan/", 8) == 0;
+    if (!scheme_end || is_dkan_default)
         fc_rdf_format(all->url, sizeof all->url, "%s", file->base ? file->base : "");
     const char *host = strstr(all->url, "://");
     host = host ? host + 3 : "";
@@ -393,6 +397,15 @@ static void find_url(struct converting *all, const struct fc_catalogue_file *fil
     if (memchr(host, '@', strcspn(host, "/")) || !fc_rdf_iri_ok(fc_span_str(all->url))) {
         all->url[0] = 0;
         all->host.len = 0;
+    }
+    if (is_dkan_default && all->host.len > 0) {
+        fc_rdf_format(catalogue->dkan_prefix, sizeof catalogue->dkan_prefix,
+                      "urn:fedcat:data-json:%.*s:", (int)all->host.len, host);
+    } else if (is_dkan_default) {
+        all->host = fc_span_str("dkan");
+        fc_catalogue_leave_out(catalogue,
+                               "the portal's address, since DKAN does not state it. Give it with "
+                               "--base, or another portal's entries may replace these");
     }
 }
 

@@ -6,6 +6,10 @@
 
 #include "node/formats/dcat_import/converter.h"
 
+/* Every DKAN 2 portal calls itself "http://dkan/data.json". Its records' keys start like this if
+ * its real address is unknown. */
+#define FC_DKAN_DEFAULT_PREFIX "urn:fedcat:data-json:dkan:"
+
 extern const struct fc_converter fc_data_json_converter;
 
 #endif

@@ -23,6 +23,8 @@ struct fc_catalogue {            /* all zero is empty */
     struct fc_dcat_generated generated;
     struct fc_arena file_names; /* of files in archives, for `odds` */
     uint64_t unread_files;      /* invalid files in archives */
+    /* The start of the keys made for a data.json that calls itself "http://dkan/"; "": none. */
+    char dkan_prefix[300];
     bool converted; /* from a format other than DCAT, which may hold just a few records */
 };
 /* Adds a page. `syntax` 0: detect it from the name or content; FC_E_ARG if that fails. `name` and

@@ -107,6 +107,8 @@ static enum fc_err get(struct walk *walk, struct fc_crawl_page *page,
     answer->url = page->url;
     answer->file = walk->files + 1;
     if (before) {
+        (void)snprintf(answer->known.url, sizeof answer->known.url, "%s",
+                       fc_crawl_page_base(before));
         snprintf(answer->known.etag, sizeof answer->known.etag, "%s", before->etag);
         snprintf(answer->known.modified, sizeof answer->known.modified, "%s", before->modified);
     }

@@ -5,7 +5,6 @@
 #include <string.h>
 #include <strings.h>
 
-#include "node/ingest/crawl/links.h"
 #include "node/os/fetch.h"
 #include "node/os/run_program.h"
 #include "node/state/sources/url_credentials.h"
@@ -316,7 +315,7 @@ enum fc_err fc_credential_fetch(struct fc_crawl_credential *credential, const ch
     enum fc_err err = FC_OK;
     *head = (struct fc_fetch_head){.retry_ms = 0};
     *status = 0;
-    if (credential && fc_links_same_host(request->url, source_url))
+    if (credential && fc_fetch_is_same_server(source_url, request->url))
         err = get_header(credential, &header, fault);
     authorized.authorization = (const char *)header.data;
     if (err == FC_OK)

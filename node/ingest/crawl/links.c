@@ -5,12 +5,6 @@
 #include "node/ingest/crawl/page_list.h"
 #include "store/util/url.h"
 
-bool fc_links_same_host(const char *a, const char *b)
-{
-    size_t len = (size_t)(fc_url_path(a) - a);
-    return len == (size_t)(fc_url_path(b) - b) && memcmp(a, b, len) == 0;
-}
-
 static bool is_same_path(const char *a, const char *b)
 {
     size_t len = strcspn(a, "?#");

@@ -4,8 +4,6 @@
 
 #include "node/ingest/crawl/crawl.h"
 
-/* Whether two URLs have the same origin, which decides whether a credential is sent. */
-bool fc_links_same_host(const char *a, const char *b);
 /* Adds a link, resolved against the page's URL. A link to the same path on another host, as portals
  * behind a proxy write it, is rewritten to use this host. */
 FC_MUST_USE enum fc_err fc_links_add(struct fc_crawl_page *page, const char *from,

@@ -74,6 +74,10 @@ static void assess(struct fc_coverage *coverage, const struct fc_harvest_state *
         (void)snprintf(doubt, size,
                        "the source announced %" PRIu64 " records but delivered %" PRIu64, total,
                        got);
+    else if (download->kind->may_cap_total && total == FC_HARVESTER_CAPPED_TOTAL)
+        (void)snprintf(doubt, size,
+                       "it announces exactly 10,000, the limit of many servers, and may have more; "
+                       "divide it among several sources, each with a filter in its URL");
     else if (inventory->broke_off && !coverage->has_total)
         (void)snprintf(doubt, size, "the source sent an error in place of its next page");
     else if (lost_a_guess(download))

@@ -6,7 +6,6 @@
 
 #include "node/formats/dcat_import/split.h"
 #include "node/ingest/crawl/fetch_retry.h"
-#include "node/ingest/crawl/links.h"
 #include "node/ingest/harvest/download.h"
 #include "node/ingest/harvest/state.h"
 #include "node/ingest/import/deletions.h"
@@ -80,7 +79,7 @@ static bool address_of(const struct fc_probes *probes, const char *key,
                    ? download->kind->address(download->url, key, out)
                    : !strchr(key, '#') &&
                          snprintf(out, FC_FETCH_URL_BYTES, "%s", key) < FC_FETCH_URL_BYTES;
-    return has && fc_links_same_host(out, download->url);
+    return has && fc_fetch_is_same_server(download->url, out);
 }
 
 /* The length of an address without its last path segment or parameter value. */
@@ -170,7 +169,7 @@ static unsigned ask(struct fc_probes *probes, const char *address)
     if (err == FC_OK && kind->is_gone) /* the protocol has its own words for it */
         status = status_by_content(kind, &page, status);
     fc_buf_finish(&body);
-    return err == FC_OK && fc_links_same_host(head.url, address) ? status : 0;
+    return err == FC_OK && fc_fetch_is_same_server(address, head.url) ? status : 0;
 }
 
 static void probe_group(struct fc_probes *probes, const struct group *group)

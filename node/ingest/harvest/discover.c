@@ -157,8 +157,8 @@ static enum fc_err look(struct looking *looking, const char *url)
         fc_credential_fetch(find->credential, looking->asked, looking->fetch, &request,
                             &looking->body, looking->head, &status, &find->fault);
     const struct fc_fetch_head *head = looking->head;
-    const struct fc_source_page page = {url, head->url, head->type, head->next,
-                                        fc_buf_span(&looking->body)};
+    const struct fc_source_page page = {
+        url, head->url, head->type, head->next, fc_buf_span(&looking->body), NULL, looking->asked};
     looking->status = status;
     looking->silent = status == 0 ? looking->silent + 1 : 0;
     looking->refusal = fc_cause_bot_check(page.body);

@@ -167,7 +167,7 @@ static enum fc_err look(void *ctx, const struct fc_fetch_head *head, struct fc_s
     struct leading leading = {gather->kind->ask != NULL, page, fc_crawl_page_base(page), FC_OK};
     const struct fc_source_leads leads = {&leading, lead_on};
     const struct fc_source_page answer = {
-        page->url, fc_crawl_page_base(page), head->type, head->next, body, &leads};
+        page->url, fc_crawl_page_base(page), head->type, head->next, body, &leads, gather->given};
     if (first && gather->known && !head->next[0] &&
         digest_page(gather->seed, gather->kind->stamp, &answer) == gather->known)
         return FC_OK; /* it was the whole catalogue, so it has no next page */
@@ -260,8 +260,9 @@ static enum fc_err put_together(struct fc_download *gather, struct fc_error *fau
         if (page->file == 0 || (i == 0 && gather->first_read && gather->kind->next))
             continue;
         err = fc_crawl_body(&gather->visit, page, &body);
-        const struct fc_source_page answer = {page->url, fc_crawl_page_base(page), page->type, "",
-                                              fc_spill_text_span(&body)};
+        const struct fc_source_page answer = {page->url,    fc_crawl_page_base(page),  page->type,
+                                              "",           fc_spill_text_span(&body), NULL,
+                                              gather->given};
         if (err == FC_OK)
             err = gather->kind->read(&gather->catalogue, &answer, fault);
         fc_spill_text_finish(&body);
@@ -275,7 +276,11 @@ static enum fc_err put_together(struct fc_download *gather, struct fc_error *fau
         err = gather->kind->recall(&gather->catalogue, gather->folder);
     if (err == FC_OK)
         err = fc_schema_org_to_dcat(&gather->catalogue);
-    return err == FC_OK ? fc_catalogue_close(&gather->catalogue) : err;
+    if (err == FC_OK)
+        err = fc_catalogue_close(&gather->catalogue);
+    if (err == FC_OK && gather->keep_keys)
+        err = gather->keep_keys(gather->ctx, &gather->catalogue);
+    return err;
 }
 
 /* A crawl in which anything failed has no digest. */

@@ -13,6 +13,7 @@
 struct fc_download {
     const struct fc_harvester *kind;
     const char *url, *folder;               /* as in struct fc_crawl_setup */
+    const char *given;                      /* as in struct fc_source_page */
     struct fc_crawl_credential *credential; /* NULL: none */
     bool any_address, anew;
     const struct fc_reporter *reporter;
@@ -21,6 +22,8 @@ struct fc_download {
     /* Pages with the digest `known` are not converted if `confirm` leaves `repeated` true. */
     uint64_t seed, known; /* `seed` begins the digest; 0: there is none */
     enum fc_err (*confirm)(void *ctx, bool *repeated);
+    /* Gives records the keys that they already have in the feed; NULL: there is no feed. */
+    enum fc_err (*keep_keys)(void *ctx, struct fc_catalogue *catalogue);
     void *ctx;
     /* Results. */
     uint64_t digest;

@@ -139,12 +139,15 @@ enum fc_err fc_private_entries_find(const struct fc_download *anonymous, bool sh
     struct fc_download *full = &crawl->download;
     *full = (struct fc_download){.kind = anonymous->kind,
                                  .url = anonymous->url,
+                                 .given = anonymous->given,
                                  .folder = folder,
                                  .credential = credential,
                                  .any_address = anonymous->any_address,
                                  .anew = true,
                                  .reporter = anonymous->reporter,
                                  .contexts = anonymous->contexts,
+                                 .keep_keys = anonymous->keep_keys,
+                                 .ctx = anonymous->ctx,
                                  .catalogue.audience_stated = true}; /* it is never public */
     enum fc_err err = fc_download_folder_create(folder);
     if (err != FC_OK) {

@@ -266,12 +266,14 @@ enum fc_err fc_source_run_open(const struct fc_home *home, struct fc_source *sou
                                              .dry_run = order->dry_run};
     work->gather = (struct fc_download){.kind = fc_harvester(source->kind),
                                         .url = source->catalogue,
+                                        .given = source->url,
                                         .folder = folder,
                                         .any_address = source->any_address,
                                         .anew = order->anew || order->dry_run,
                                         .reread = order->takes_over,
                                         .reporter = &order->reporter,
                                         .confirm = fc_work_confirm_repeat,
+                                        .keep_keys = fc_work_keep_keys,
                                         .ctx = work};
     *out = run;
     return FC_OK;

@@ -28,7 +28,8 @@ struct fc_harvest_work {
     struct fc_restricted_pass restricted;
     struct fc_ownership ownership;
     struct fc_restore_risks risks;
-    bool was_paused; /* by this harvest, because of `risks` */
+    bool was_paused;   /* by this harvest, because of `risks` */
+    uint64_t retry_ms; /* the longest Retry-After of its crawls; 0: none */
     bool had_no_keys;
     bool nothing_public;        /* only the credential sees entries */
     bool complete;              /* what the anonymous crawl lacks is certainly not public */
@@ -59,6 +60,8 @@ FC_MUST_USE enum fc_err fc_work_crawl(struct fc_harvest_work *work);
 /* The `confirm` of struct fc_download: the pages are those of the last complete harvest, but does
  * the feed still hold what that harvest published? */
 FC_MUST_USE enum fc_err fc_work_confirm_repeat(void *ctx, bool *repeated);
+/* The `keep_keys` of struct fc_download. */
+FC_MUST_USE enum fc_err fc_work_keep_keys(void *ctx, struct fc_catalogue *catalogue);
 
 /* -- work_publish.c ---------------------------------------------------------------------------- */
 

@@ -3,6 +3,7 @@
 #include "node/ingest/harvest/work.h"
 
 #include "node/ingest/harvest/internal.h"
+#include "node/ingest/import/dkan_keys.h"
 #include "node/ingest/import/import_cache.h"
 #include "store/rdf/contexts/operator_folder.h"
 #include "store/util/quick_hash.h"
@@ -54,6 +55,8 @@ static enum fc_err compare(struct fc_harvest_work *work, enum fc_err crawled)
     struct fc_error fault = {0};
     err = fc_private_entries_find(gather, !refused, work->credential, &work->restricted.crawl,
                                   &work->held_back, &fault);
+    if (work->restricted.crawl.download.visit.retry_ms > work->retry_ms)
+        work->retry_ms = work->restricted.crawl.download.visit.retry_ms;
     if (!fc_source_group(work->source))
         fc_private_crawl_finish(&work->restricted.crawl);
     else if (err != FC_OK)
@@ -84,6 +87,21 @@ enum fc_err fc_work_confirm_repeat(void *ctx, bool *repeated)
     *repeated = err == FC_OK && (!work->state.warned || keeps_report) &&
                 fc_harvest_memory_digest(&work->publisher, &work->mine, &work->other_sources) ==
                     work->state.feed;
+    return err;
+}
+
+enum fc_err fc_work_keep_keys(void *ctx, struct fc_catalogue *catalogue)
+{
+    struct fc_harvest_work *work = ctx;
+    const struct fc_key_owners owners = {&work->mine, &work->restricted.mine, &work->other_sources};
+    struct fc_publisher publisher;
+    if (!catalogue->dkan_prefix[0])
+        return FC_OK;
+    enum fc_err err = fc_work_connect(work, &publisher);
+    if (err != FC_OK)
+        return err;
+    err = fc_dkan_keys_keep(&publisher, &owners, catalogue);
+    fc_publisher_disconnect(&publisher);
     return err;
 }
 
@@ -149,6 +167,7 @@ enum fc_err fc_work_crawl(struct fc_harvest_work *work)
         source->publishes_marked_rows || source->access == FC_SOURCE_PUBLIC;
     err = fc_coverage_download(&work->coverage, &work->state, &work->gather,
                                !filtered && work->mine.count > 0, &work->fault);
+    work->retry_ms = work->gather.visit.retry_ms;
     if (err == FC_E_STALE && fc_crawl_forget(&work->gather.visit) != FC_OK)
         fc_error_set(&work->fault, err, "cannot remove the cached pages from its folder");
     return filtered ? compare(work, err) : err;

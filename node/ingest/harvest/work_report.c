@@ -142,7 +142,7 @@ static void conclude(struct fc_harvest_work *work, enum fc_err err)
         source->good_ms = source->ended_ms;
     if (err != FC_OK || !work->gather.visit.unchanged) /* else the last report still applies */
         fc_error_copy_text(&work->fault, source->text, sizeof source->text);
-    source->next_ms = fc_source_next_ms(source, source->ended_ms, work->gather.visit.retry_ms);
+    source->next_ms = fc_source_next_ms(source, source->ended_ms, work->retry_ms);
 }
 
 /* The report is public, and the query of a redirect's target may be a signature. */

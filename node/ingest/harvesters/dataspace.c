@@ -1,10 +1,11 @@
 /* Harvester for Dataspace Protocol connectors (EDC, Tractus-X and others), acting as a consumer.
  *
  * The first page is the connector's version document, so it may change versions at any time. Next
- * comes a catalogue request in the newest version that both sides support. Further pages come from
- * the Link header. If there is none and the page is full (50 datasets for EDC), they are requested
- * by offset and limit, which is a guess because a connector may not support those. A nested
- * catalogue that has only an endpoint is followed.
+ * comes a catalogue request in the newest version that both sides support. A connector in several
+ * data spaces lists an endpoint for each, and only the one that the operator gave is read. Further
+ * pages come from the Link header. If there is none and the page is full (50 datasets for EDC),
+ * they are requested by offset and limit, which is a guess because a connector may not support
+ * those. A nested catalogue that has only an endpoint is followed.
  *
  * The URL fragment of a request's page holds the protocol version, the number of preceding
  * datasets, the hash of the last of them, and the nesting depth. */
@@ -137,20 +138,6 @@ static bool is_version(const char *name, const char *known)
     return strcmp(zero ? name + year + 2 : name, zero ? known + year + 1 : known) == 0;
 }
 
-static const struct version *choose(const struct fc_json_value *list, const char **path)
-{
-    for (size_t i = 0; i < VERSIONS; i++)
-        for (size_t k = 0; k < fc_dsp_item_count(list); k++) {
-            const struct fc_json_value *one = fc_dsp_item(list, k);
-            const char *name = text_in(one, "version"), *binding = text_in(one, "binding");
-            *path = text_in(one, "path");
-            if (name && *path && is_version(name, versions[i].name) &&
-                (!binding || strncasecmp(binding, "http", 4) == 0))
-                return &versions[i];
-        }
-    return NULL;
-}
-
 /* The base URL for a version's requests. A path is relative to the version document's location
  * (EDC), unless it starts with that location's path and so is relative to the host's root. */
 static bool base_of(const char *from, const char *path, char base[FC_FETCH_URL_BYTES])
@@ -163,11 +150,9 @@ static bool base_of(const char *from, const char *path, char base[FC_FETCH_URL_B
         len--;
     bool whole = strstr(path, "://") != NULL;
     bool from_host = own < root && strncmp(path, from + own, root - own) == 0;
-    int size = snprintf(base, FC_FETCH_URL_BYTES, "%.*s%s%.*s",
-                        (int)(whole       ? 0
-                              : from_host ? own
-                                          : root),
-                        from, whole || len == 0 || path[0] == '/' ? "" : "/", (int)len, path);
+    size_t kept = from_host ? own : root;
+    int size = snprintf(base, FC_FETCH_URL_BYTES, "%.*s%s%.*s", whole ? 0 : (int)kept, from,
+                        whole || len == 0 || path[0] == '/' ? "" : "/", (int)len, path);
     return size > 0 && size < FC_FETCH_URL_BYTES;
 }
 
@@ -190,33 +175,125 @@ bool fc_dataspace_lists_endpoint(const char *from, struct fc_span body, const ch
     return listed;
 }
 
-static void lead_to_request(const struct fc_source_page *page, const struct fc_json_value *answer,
-                            const struct fc_source_leads *leads)
+/* The path of a URL, with or without a scheme, and without a trailing slash. */
+static struct fc_span path_of(const char *url)
 {
-    char base[FC_FETCH_URL_BYTES], address[FC_FETCH_URL_BYTES + 20];
-    const char *path = NULL;
-    const struct place place = {.version = choose(versions_in(answer), &path)};
-    if (place.version && base_of(page->from, path, base)) {
-        int len = snprintf(address, sizeof address, "%s/catalog/request", base);
-        lead_to(leads, address, (size_t)len, &place);
+    const char *path = strstr(url, "://") ? fc_url_path(url) : url + strcspn(url, "/");
+    size_t len = strcspn(path, "?#");
+    while (len > 0 && path[len - 1] == '/')
+        len--;
+    return fc_span(path, len);
+}
+
+/* The part of an endpoint's path that is the same for all versions of one data space. */
+static struct fc_span data_space_of(const char *endpoint)
+{
+    static const char *const older_versions[] = {"/2024/1", "/2025/1", "/v0.8"};
+    const struct fc_span path = path_of(endpoint);
+    char text[FC_FETCH_URL_BYTES];
+    for (size_t i = 0; i < sizeof older_versions / sizeof older_versions[0]; i++)
+        if (fc_span_ends(path, older_versions[i]))
+            return fc_span_head(path, path.len - strlen(older_versions[i]));
+    (void)snprintf(text, sizeof text, "%.*s", (int)path.len, (const char *)path.data);
+    return fc_span_head(path, fc_offered_connector(text));
+}
+
+/* Whether the operator gave an endpoint below the version document, and not the whole connector. */
+static bool is_endpoint_given(const struct fc_source_page *page)
+{
+    const struct fc_span document = path_of(page->url);
+    if (!page->given || !fc_span_ends(document, well_known))
+        return false;
+    const struct fc_span given = path_of(page->given);
+    const struct fc_span root = fc_span_head(document, document.len - strlen(well_known) + 1);
+    return fc_span_begins(given, root) && !fc_span_eq(given, document);
+}
+
+struct endpoint {
+    const struct version *version; /* NULL: there is none */
+    char base[FC_FETCH_URL_BYTES];
+};
+
+/* Reads an item of the version document; false if the node cannot use it. */
+static bool read_endpoint(const struct fc_source_page *page, const struct fc_json_value *item,
+                          struct endpoint *out)
+{
+    const char *name = text_in(item, "version"), *path = text_in(item, "path");
+    const char *binding = text_in(item, "binding");
+    out->version = NULL;
+    for (size_t i = 0; name && i < VERSIONS; i++)
+        if (is_version(name, versions[i].name))
+            out->version = &versions[i];
+    return out->version && path && (!binding || strncasecmp(binding, "http", 4) == 0) &&
+           base_of(page->from, path, out->base);
+}
+
+/* The newest version in the data space that the operator gave, or else in any. */
+static void choose(const struct fc_source_page *page, const struct fc_json_value *list,
+                   struct endpoint *best)
+{
+    const bool is_given = is_endpoint_given(page);
+    struct endpoint listed;
+    best->version = NULL;
+    for (size_t i = 0; i < fc_dsp_item_count(list); i++) {
+        if (!read_endpoint(page, fc_dsp_item(list, i), &listed) ||
+            (is_given && !fc_span_eq(data_space_of(listed.base), data_space_of(page->given))))
+            continue;
+        const bool is_exact = is_given && fc_span_eq(path_of(listed.base), path_of(page->given));
+        if (!best->version || listed.version < best->version ||
+            (listed.version == best->version && is_exact))
+            *best = listed;
     }
 }
 
-static enum fc_err check_versions(const struct fc_source_page *page, struct fc_error *fault)
+static void lead_to_request(const struct fc_source_page *page, const struct fc_json_value *answer,
+                            const struct fc_source_leads *leads)
+{
+    char address[FC_FETCH_URL_BYTES + 20];
+    struct endpoint chosen;
+    choose(page, versions_in(answer), &chosen);
+    if (chosen.version) {
+        int len = snprintf(address, sizeof address, "%s/catalog/request", chosen.base);
+        lead_to(leads, address, (size_t)len, &(struct place){.version = chosen.version});
+    }
+}
+
+static void report_other_data_spaces(struct fc_catalogue *catalogue,
+                                     const struct fc_source_page *page,
+                                     const struct fc_json_value *list,
+                                     const struct endpoint *chosen)
+{
+    struct endpoint listed;
+    char text[200];
+    for (size_t i = 0; i < fc_dsp_item_count(list); i++) {
+        if (!read_endpoint(page, fc_dsp_item(list, i), &listed) ||
+            listed.version != chosen->version ||
+            fc_span_eq(data_space_of(listed.base), data_space_of(chosen->base)))
+            continue;
+        const struct fc_span path = path_of(listed.base);
+        fc_rdf_format(text, sizeof text, "the data space at %.*s, which needs a source of its own",
+                      (int)path.len, (const char *)path.data);
+        fc_catalogue_leave_out(catalogue, text);
+    }
+}
+
+static enum fc_err read_versions(struct fc_catalogue *catalogue, const struct fc_source_page *page,
+                                 struct fc_error *fault)
 {
     struct fc_json_value *answer = NULL;
-    const char *path;
+    struct endpoint chosen = {.version = NULL};
     enum fc_err err = fc_json_parse(page->body, &answer, NULL);
-    if (err == FC_OK && !choose(versions_in(answer), &path))
-        err = FC_E_FORMAT;
-    if (err == FC_E_FORMAT || err == FC_E_JSON) {
-        err = fc_error_set(
-            fault, FC_E_FORMAT,
-            "it offers no supported version of the Dataspace Protocol (2025-1, 2024-1 or 0.8, "
-            "over HTTPS)");
-    }
+    if (err == FC_OK)
+        choose(page, versions_in(answer), &chosen);
+    if (chosen.version && !is_endpoint_given(page))
+        report_other_data_spaces(catalogue, page, versions_in(answer), &chosen);
     fc_json_free(answer);
-    return err;
+    if (chosen.version || (err != FC_OK && err != FC_E_JSON))
+        return err;
+    return fc_error_set(fault, FC_E_FORMAT,
+                        "it offers no supported version of the Dataspace Protocol (2025-1, 2024-1 "
+                        "or 0.8, over HTTPS)%s",
+                        is_endpoint_given(page) ? " at the endpoint that was given" : "");
 }
 
 /* -- following pages --------------------------------------------------------------------------- */
@@ -343,7 +420,7 @@ static enum fc_err read_page(struct fc_catalogue *catalogue, const struct fc_sou
     char connector[FC_FETCH_URL_BYTES];
     static const char request[] = "/catalog/request";
     if (!place_of(page->url).version)
-        return check_versions(page, fault);
+        return read_versions(catalogue, page, fault);
     size_t len = strcspn(page->url, "?#");
     len -= len > sizeof request ? sizeof request - 1 : 0;
     snprintf(connector, sizeof connector, "%.*s", (int)len, page->url);

@@ -2,7 +2,6 @@
 
 #include "node/formats/convert/schema_org.h"
 #include "node/formats/dcat_import/catalogue.h"
-#include "node/ingest/crawl/links.h"
 #include "store/rdf/graph/names.h"
 #include "store/util/os/spill.h"
 #include "store/util/url.h"
@@ -123,7 +122,7 @@ void fc_listing_documents(const struct fc_rdf *rdf, const struct fc_source_page 
         if (!(level || member || listed) || !url_of(rdf, t.o, !level, url))
             continue;
         l.marks[t.o] |= DONE;
-        if (!l.has_datasets || member || fc_links_same_host(url, page->from))
+        if (!l.has_datasets || member || fc_fetch_is_same_server(page->from, url))
             leads->add(leads->ctx, url);
     }
     fc_spill_free(l.marks, l.terms);

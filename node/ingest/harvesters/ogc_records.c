@@ -246,6 +246,7 @@ const struct fc_harvester fc_ogc_records_harvester = {.name = "ogc-records",
                                                       .read = read_page,
                                                       .next = next,
                                                       .without = without,
+                                                      .may_cap_total = true,
                                                       .changes = changes,
                                                       .is_live = is_live,
                                                       .is_filtered = is_filtered};

@@ -22,6 +22,7 @@ struct fc_source_page {
     const char *next; /* target of the Link header; "": none */
     struct fc_span body;
     const struct fc_source_leads *leads; /* set during the crawl; see the harvester's `next` */
+    const char *given; /* the URL from which the source was discovered; NULL: unknown */
 };
 
 enum fc_source_lack {
@@ -35,6 +36,9 @@ enum fc_source_lack {
      * with such pages keeps all bodies. Its URL is not rewritten. */
     FC_SOURCE_LACKS_LISTED,
 };
+
+/* The default result window of Elasticsearch, which GeoNetwork and pygeoapi pass on. */
+enum { FC_HARVESTER_CAPPED_TOTAL = 10000 };
 
 struct fc_harvester {
     const char *name; /* in source.json */
@@ -69,6 +73,8 @@ struct fc_harvester {
     /* A response with status 400, 404 or 422 that `is` recognises is a page, and names its error.
      */
     bool reads_errors;
+    /* Some of its servers count and list at most FC_HARVESTER_CAPPED_TOTAL records. */
+    bool may_cap_total;
     /* The text before a response's time, which differs each time and changes no entry. */
     const char *stamp;
     /* Whether a page is immutable even though its server does not mark it so. */

@@ -477,7 +477,9 @@ uint64_t fc_source_next_ms(const struct fc_source *source, uint64_t now_ms, uint
         if (wait_ms > longest_ms)
             wait_ms = longest_ms;
     }
-    return now_ms + (retry_ms > wait_ms && retry_ms < RARELY_MS ? retry_ms : wait_ms);
+    if (retry_ms > RARELY_MS)
+        retry_ms = RARELY_MS;
+    return now_ms + (retry_ms > wait_ms ? retry_ms : wait_ms);
 }
 
 /* -- output ------------------------------------------------------------------------------------ */

@@ -159,7 +159,8 @@ FC_MUST_USE enum fc_err fc_source_name(const struct fc_home *home, const char *u
                                        char name[FC_HOME_NAME_BYTES_MAX + 1]);
 
 /* When the next harvest is due after one that ended at `now_ms`. Failures are retried sooner than
- * usual, with exponential backoff, but not before the `retry_ms` that the server requested. */
+ * usual, with exponential backoff, but not before the `retry_ms` that the server requested, which
+ * counts up to a day. */
 uint64_t fc_source_next_ms(const struct fc_source *source, uint64_t now_ms, uint64_t retry_ms);
 
 /* A source's URL as it may be shown: without a user name and password. */

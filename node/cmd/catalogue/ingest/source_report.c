@@ -140,6 +140,7 @@ enum fc_exit fc_source_check(struct fc_cli *cli, const char *url, bool any_addre
     enum fc_err err = fc_discover_catalogue(&find);
     struct fc_download gather = {.kind = find.kind,
                                  .url = find.found,
+                                 .given = url,
                                  .folder = folder,
                                  .credential = credential,
                                  .any_address = any_address,

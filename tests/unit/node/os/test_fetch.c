@@ -50,6 +50,43 @@ static void say_much(int fd)
     fc_buf_finish(&packed);
 }
 
+/* Answers "/encoding/KIND" with 500 zeros. */
+static void say_misencoded(int fd, const char *kind)
+{
+    static const uint8_t zeros[500];
+    static const char plain_length[] =
+        "HTTP/1.1 200 OK\r\nContent-Encoding: gzip\r\nContent-Length: 500\r\n\r\n";
+    struct fc_buf packed = {0};
+    char byte;
+    const bool is_plain_wanted = strstr(kind, "Accept-Encoding: identity") != NULL;
+    if (strncmp(kind, "unknown", 7) == 0) {
+        say(fd, "200 OK\r\nContent-Encoding: UTF-8", zeros, sizeof zeros);
+    } else if (strncmp(kind, "untrue", 6) == 0) {
+        say(fd, "200 OK\r\nContent-Encoding: gzip", zeros, sizeof zeros);
+    } else if (is_plain_wanted && strncmp(kind, "length", 6) == 0) {
+        say(fd, "200 OK", zeros, sizeof zeros);
+    } else if (fc_gzip_pack(fc_span(zeros, strncmp(kind, "cut", 3) == 0 ? 400 : 500), &packed) ==
+               FC_OK) {
+        ssize_t sent = send(fd, plain_length, sizeof plain_length - 1, MSG_NOSIGNAL);
+        sent += send(fd, packed.data, packed.len, MSG_NOSIGNAL);
+        if (strncmp(kind, "length-kept-open", 16) == 0)
+            sent += recv(fd, &byte, 1, 0);
+        (void)sent;
+    }
+    fc_buf_finish(&packed);
+}
+
+/* Answers "/busy/N" with the Retry-After header of that number. */
+static void say_busy(int fd, unsigned long number)
+{
+    static const char *const heads[] = {
+        "429 Busy\r\nRetry-After: 43200", "429 Busy\r\nRetry-After: 99999999999999999999999",
+        "503 Busy\r\nDate: Sun, 06 Nov 1994 08:00:00 GMT\r\nRetry-After: Sun, 06 Nov 1994 20:00:00 "
+        "GMT",
+        "503 Busy\r\nRetry-After: Sun, 06 Nov 1994 20:00:00 GMT", "503 Busy\r\nRetry-After: soon"};
+    say(fd, heads[number], "", 0);
+}
+
 /* "/size/N", "/redirect/N": N times, "/packed": too much once it is unpacked, "/cut" and "/none".
  */
 static void answer(int fd, const char *path)
@@ -77,6 +114,10 @@ static void answer(int fd, const char *path)
         say(fd, head, "", 0);
     } else if (strncmp(path, "/file", 5) == 0) {
         say(fd, "302 Found\r\nLocation: file:///etc/hostname", "", 0);
+    } else if (strncmp(path, "/encoding/", 10) == 0) {
+        say_misencoded(fd, path + 10);
+    } else if (strncmp(path, "/busy/", 6) == 0) {
+        say_busy(fd, number);
     } else if (strncmp(path, "/packed", 7) == 0) {
         say_much(fd);
     } else if (strncmp(path, "/head", 5) == 0) {
@@ -110,7 +151,7 @@ static void *serve(void *ctx)
 
 static int setup(void **state)
 {
-    static struct server servers[8], *next = servers; /* one for each test that wants one */
+    static struct server servers[12], *next = servers; /* one for each test that wants one */
     struct server *server = next++;
     struct sockaddr_in at = {.sin_family = AF_INET, .sin_addr.s_addr = htonl(INADDR_LOOPBACK)};
     socklen_t len = sizeof at;
@@ -272,6 +313,7 @@ static void heads_say_more(void **state)
     assert_string_equal(head.modified, "Sun, 06 Nov 1994 08:49:37 GMT");
     assert_int_equal(head.retry_ms, 120000);
     assert_null(strstr(server->request, "\r\nIf-"));
+    memcpy(known.url, head.url, sizeof known.url);
     assert_int_equal(fc_fetch_ask(fetch, &(struct fc_fetch_request){.url = url, .known = &known},
                                   &out, &head, &status, &fault),
                      FC_OK);
@@ -285,6 +327,90 @@ static void heads_say_more(void **state)
     assert_null(strstr(server->request, "\r\nIf-"));
     fc_buf_finish(&out);
     fc_fetch_destroy(fetch);
+}
+
+/* Whether the last request that this one leads to is conditional. */
+static bool ends_conditional(const struct server *server, const char *path, const char *known_path,
+                             const char *type)
+{
+    struct fc_fetch *fetch = fetcher(5000, false);
+    struct fc_fetch_head head, known = {.etag = "\"a\""};
+    struct fc_buf out = {0};
+    char url[80];
+    unsigned status;
+    (void)snprintf(url, sizeof url, "http://127.0.0.1:%u%s", server->port, path);
+    (void)snprintf(known.url, sizeof known.url, "http://127.0.0.1:%u%s", server->port, known_path);
+    const struct fc_fetch_request request = {
+        .url = url, .known = &known, .type = type, .body = fc_span_str("")};
+    assert_int_equal(fc_fetch_ask(fetch, &request, &out, &head, &status, NULL), FC_OK);
+    fc_buf_finish(&out);
+    fc_fetch_destroy(fetch);
+    return strstr(server->request, "\r\nIf-") != NULL;
+}
+
+static void validators_go_only_to_a_get_of_their_resource(void **state)
+{
+    assert_true(ends_conditional(*state, "/redirect/2", "/redirect/0", NULL));
+    assert_true(ends_conditional(*state, "/head#one", "/head#two", NULL));
+    assert_false(ends_conditional(*state, "/redirect/2", "/redirect/2", NULL));
+    assert_false(ends_conditional(*state, "/head?page=2", "/head", NULL));
+    assert_false(ends_conditional(*state, "/head", "/head", "text/x-test"));
+}
+
+static void a_long_retry_after_is_kept(void **state)
+{
+    const struct server *server = *state;
+    static const uint64_t seconds[] = {43200, UINT32_MAX, 43200, 0, 0};
+    struct fc_fetch *fetch = fetcher(5000, false);
+    struct fc_buf out = {0};
+    for (size_t i = 0; i < sizeof seconds / sizeof seconds[0]; i++) {
+        struct fc_fetch_head head;
+        char url[80];
+        unsigned status;
+        (void)snprintf(url, sizeof url, "http://127.0.0.1:%u/busy/%zu", server->port, i);
+        assert_int_equal(
+            fc_fetch_ask(fetch, &(struct fc_fetch_request){.url = url}, &out, &head, &status, NULL),
+            FC_OK);
+        assert_int_equal(head.retry_ms, seconds[i] * 1000);
+    }
+    fc_buf_finish(&out);
+    fc_fetch_destroy(fetch);
+}
+
+static void a_wrong_encoding_is_read_and_a_cut_response_is_not(void **state)
+{
+    const struct server *server = *state;
+    static const char *const kinds[] = {"unknown",          "untrue", "length",
+                                        "length-kept-open", "always", "cut"};
+    static const uint8_t zeros[500];
+    for (size_t i = 0; i < sizeof kinds / sizeof kinds[0]; i++) {
+        struct fc_fetch *fetch = fetcher(60000, false);
+        struct fc_buf out = {0};
+        char url[80];
+        unsigned status;
+        fc_buf_append(&out, "before", 6);
+        (void)snprintf(url, sizeof url, "http://127.0.0.1:%u/encoding/%s", server->port, kinds[i]);
+        const enum fc_err err = fc_fetch_get(fetch, url, &out, &status, NULL);
+        assert_int_equal(err, strcmp(kinds[i], "cut") == 0 ? FC_E_IO : FC_OK);
+        if (err == FC_OK) {
+            assert_int_equal(out.len, 6 + sizeof zeros);
+            assert_memory_equal(out.data + 6, zeros, sizeof zeros);
+        }
+        fc_buf_finish(&out);
+        fc_fetch_destroy(fetch);
+    }
+}
+
+static void a_credential_follows_only_the_upgrade_to_https(void **state)
+{
+    (void)state;
+    assert_true(fc_fetch_is_same_server("http://a.example/1", "https://A.example/2"));
+    assert_true(fc_fetch_is_same_server("https://a.example:443/", "https://a.example/"));
+    assert_true(fc_fetch_is_same_server("http://a.example:8080/", "https://a.example:8080/"));
+    assert_false(fc_fetch_is_same_server("https://a.example/", "http://a.example/"));
+    assert_false(fc_fetch_is_same_server("https://a.example/", "http://a.example:443/"));
+    assert_false(fc_fetch_is_same_server("http://a.example/", "https://a.example:8443/"));
+    assert_false(fc_fetch_is_same_server("http://a.example/", "https://www.a.example/"));
 }
 
 /* As it arrives; a disk that is full is told, and is no reason to ask once more. */
@@ -447,6 +573,12 @@ int main(void)
         cmocka_unit_test_setup_teardown(a_confinement_limits_addresses_bytes_requests_and_time,
                                         setup, teardown),
         cmocka_unit_test(waiting_has_an_end),
+        cmocka_unit_test_setup_teardown(validators_go_only_to_a_get_of_their_resource, setup,
+                                        teardown),
+        cmocka_unit_test_setup_teardown(a_long_retry_after_is_kept, setup, teardown),
+        cmocka_unit_test_setup_teardown(a_wrong_encoding_is_read_and_a_cut_response_is_not, setup,
+                                        teardown),
+        cmocka_unit_test(a_credential_follows_only_the_upgrade_to_https),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,0 +1,132 @@
+#include "node/os/fetch_head.h"
+
+#include <ctype.h>
+#include <stdlib.h>
+#include <string.h>
+#include <strings.h>
+#include <time.h>
+
+bool fc_fetch_resolve(const char *base, const char *address, char out[FC_FETCH_URL_BYTES])
+{
+    CURLU *url = curl_url();
+    char *whole = NULL;
+    bool is = url && !curl_url_set(url, CURLUPART_URL, base, 0) &&
+              !curl_url_set(url, CURLUPART_URL, address, CURLU_URLENCODE) &&
+              !curl_url_set(url, CURLUPART_FRAGMENT, NULL, 0) &&
+              !curl_url_get(url, CURLUPART_URL, &whole, 0) && strlen(whole) < FC_FETCH_URL_BYTES;
+    out[0] = 0;
+    if (is)
+        memcpy(out, whole, strlen(whole) + 1);
+    curl_free(whole);
+    curl_url_cleanup(url);
+    return is;
+}
+
+static void keep(char *out, size_t size, const char *text)
+{
+    size_t len = text ? strlen(text) : 0;
+    len = len < size ? len : 0;
+    memcpy(out, text ? text : "", len);
+    out[len] = 0;
+}
+
+static void read_header(CURL *curl, const char *name, char *out, size_t size)
+{
+    struct curl_header *header;
+    bool is = curl_easy_header(curl, name, 0, CURLH_HEADER, -1, &header) == CURLHE_OK;
+    keep(out, size, is ? header->value : NULL);
+}
+
+/* Whether the parameters of a link, up to `end`, say rel=next, perhaps among others. */
+static bool leads_on(const char *at, const char *end)
+{
+    for (; at < end; at++) {
+        size_t quoted = at[0] == ';' ? strspn(at + 1, " \t") + 1 : 0;
+        if (quoted && strncasecmp(at + quoted, "rel=", 4) == 0) {
+            const char *value = at + quoted + 4;
+            size_t len = value[0] == '"' ? strcspn(value + 1, "\"") + 1 : strcspn(value, ";, ");
+            const char *found = memmem(value, len, "next", 4);
+            return found && !isalnum((unsigned char)found[4]) && !isalnum((unsigned char)found[-1]);
+        }
+    }
+    return false;
+}
+
+/* Link: <page?n=2>; rel="next", <page?n=9>; rel="last" */
+static void read_links(const char *value, struct fc_fetch_head *head)
+{
+    const char *open = strchr(value, '<');
+    while (open && !head->next[0]) {
+        const char *close = strchr(open, '>'), *end = close ? strchr(close, '<') : NULL;
+        char address[FC_FETCH_URL_BYTES];
+        if (!close)
+            return;
+        end = end ? end : close + strlen(close);
+        if (leads_on(close, end) && (size_t)(close - open) < sizeof address) {
+            memcpy(address, open + 1, (size_t)(close - open) - 1);
+            address[close - open - 1] = 0;
+            (void)fc_fetch_resolve(head->url, address, head->next);
+        }
+        open = strchr(close, '<');
+    }
+}
+
+static bool is_throttled(CURL *curl)
+{
+    static const char *const remaining[] = {"X-RateLimit-Remaining", "X-Rate-Limit-Remaining",
+                                            "RateLimit-Remaining"};
+    static const char *const signs[] = {"Retry-After", "cf-mitigated", "x-amzn-waf-action"};
+    char value[64];
+    for (size_t i = 0; i < sizeof remaining / sizeof remaining[0]; i++) {
+        read_header(curl, remaining[i], value, sizeof value);
+        if (strcmp(value, "0") == 0)
+            return true;
+    }
+    for (size_t i = 0; i < sizeof signs / sizeof signs[0]; i++) {
+        read_header(curl, signs[i], value, sizeof value);
+        if (value[0])
+            return true;
+    }
+    return false;
+}
+
+/* The library's own value is cut to six hours in some versions. A date counts from the server's
+ * clock (RFC 9110, 10.2.3). */
+static uint64_t read_retry_ms(CURL *curl)
+{
+    char value[64], date[64];
+    read_header(curl, "Retry-After", value, sizeof value);
+    read_header(curl, "Date", date, sizeof date);
+    char *end;
+    const unsigned long long seconds = strtoull(value, &end, 10);
+    if (isdigit((unsigned char)value[0]) && (*end == 0 || *end == '.'))
+        return (seconds < UINT32_MAX ? seconds : UINT32_MAX) * 1000;
+    const time_t until = curl_getdate(value, NULL), stated_now = curl_getdate(date, NULL);
+    const time_t now = stated_now > 0 ? stated_now : time(NULL);
+    return until > now ? (uint64_t)(until - now) * 1000 : 0;
+}
+
+void fc_fetch_head_read(CURL *curl, struct fc_fetch_head *head)
+{
+    const char *url = NULL, *type = NULL;
+    char caching[256];
+    struct curl_header *link;
+    curl_easy_getinfo(curl, CURLINFO_EFFECTIVE_URL, &url);
+    curl_easy_getinfo(curl, CURLINFO_CONTENT_TYPE, &type);
+    keep(head->url, sizeof head->url, url);
+    keep(head->type, sizeof head->type, type);
+    head->type[strcspn(head->type, "; \t")] = 0;
+    for (char *at = head->type; *at; at++)
+        *at = (char)tolower((unsigned char)*at);
+    read_header(curl, "ETag", head->etag, sizeof head->etag);
+    read_header(curl, "Last-Modified", head->modified, sizeof head->modified);
+    read_header(curl, "Cache-Control", caching, sizeof caching);
+    head->final = strcasestr(caching, "immutable") != NULL;
+    head->throttled = is_throttled(curl);
+    head->retry_ms = read_retry_ms(curl);
+    for (size_t i = 0;
+         !head->next[0] && curl_easy_header(curl, "Link", i, CURLH_HEADER, -1, &link) == CURLHE_OK;
+         i++) {
+        read_links(link->value, head);
+    }
+}
