@@ -6,6 +6,8 @@
 #include "node/formats/dcat_export/entry.h"
 #include "store/core/record/part.h"
 #include "store/model/codes/codes.h"
+#include "store/model/document/text.h"
+#include "store/model/vocabulary/vocabulary.h"
 #include "store/rdf/graph/names.h"
 #include "store/rdf/graph/parse_error.h"
 #include "store/rdf/graph/rdf.h"
@@ -360,7 +362,9 @@ static enum fc_err say_closed_license(struct parting *parting, const struct fc_r
     size_t count;
     const struct fc_rdf_triple *all = fc_rdf_all(part, &count);
     for (size_t i = 0; i < count; i++) {
-        if (!fc_rdf_is(part, all[i].p, FC_DCT "license"))
+        const char *property = (const char *)fc_rdf_term(part, all[i].p).text.data;
+        const struct fc_stmt_name name = {property, fc_iri_local(property)};
+        if (fc_vocabulary_property(&name).property != FC_PROP_LICENSE)
             continue;
         const struct fc_rdf_term license = fc_rdf_term(part, all[i].o);
         const struct fc_code *code =

@@ -7,6 +7,7 @@
 #include "store/rdf/graph/names.h"
 #include "store/util/ascii.h"
 #include "store/util/pack.h"
+#include "store/util/text/yaml.h"
 
 #define GET_DCAT    "use the portal's DCAT export, or give its address to fedcat source add"
 #define UNPACK      ": unpack it first (gzip, zip and tar are read directly)"
@@ -200,6 +201,8 @@ bool fc_cause_not_rdf(struct fc_span text, struct fc_error *fault)
         if (fc_span_begins(text, signatures[i].start))
             fc_rdf_say(&found, 0, 0, "%s", signatures[i].text);
     text = skip_space(text);
+    if (fc_yaml_is(text))
+        fc_rdf_say(&found, 0, 0, FC_YAML_REFUSAL);
     if (!found.text[0] && !is_other_xml(fc_span_head(text, HEAD_BYTES), &found) &&
         !is_other_json(text, &found))
         return false;

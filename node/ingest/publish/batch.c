@@ -14,80 +14,12 @@
 #include "store/model/description/description.h"
 #include "store/util/hash_map.h"
 #include "store/util/text.h"
+#include "node/ingest/publish/document_warnings.h"
 
 enum {
     WINDOW_BYTES_MIN = 4 * FC_BATCH_DELTA_BYTES, /* of documents that are put in order together */
     WINDOW_BYTES_MAX = 256 * 1024 * 1024,
 };
-
-/* Counts the warnings about published documents, so that each kind is reported once. */
-
-enum { FC_WARNING_KINDS = 20, FC_WARNING_BYTES = 400 };
-
-struct warnings { /* all zero is empty */
-    struct {
-        char text[FC_WARNING_BYTES], place[FC_WARNING_BYTES]; /* of the first occurrence */
-        uint64_t documents, last_document;
-    } kinds[FC_WARNING_KINDS];
-    size_t kind_count;
-    uint64_t documents, others; /* others: warnings of further kinds */
-};
-
-static void copy(char out[FC_WARNING_BYTES], const char *text)
-{
-    size_t len = fc_utf8_fit(fc_span_str(text), FC_WARNING_BYTES - 1);
-    for (size_t i = 0; i < len; i++)
-        out[i] = (char)((uint8_t)text[i] < ' ' ? ' ' : text[i]);
-    out[len] = '\0';
-}
-
-static bool same_kind(const char *a, const char *b)
-{
-    size_t len = strcspn(a, "\"");
-    return strcspn(b, "\"") == len && memcmp(a, b, len) == 0;
-}
-
-/* Adds those of one document. Warnings that are equal up to a quotation mark are of one kind. */
-static void warnings_add(struct warnings *warnings, const char *place, struct fc_desc_strings texts)
-{
-    warnings->documents++;
-    for (uint32_t i = 0; i < texts.count; i++) {
-        char text[FC_WARNING_BYTES];
-        size_t kind = 0;
-        copy(text, texts.items[i]);
-        while (kind < warnings->kind_count && !same_kind(warnings->kinds[kind].text, text))
-            kind++;
-        if (kind == FC_WARNING_KINDS) {
-            warnings->others++;
-            continue;
-        }
-        if (kind == warnings->kind_count) {
-            copy(warnings->kinds[kind].text, text);
-            copy(warnings->kinds[kind].place, place);
-            warnings->kind_count++;
-        }
-        warnings->kinds[kind].documents +=
-            warnings->kinds[kind].last_document != warnings->documents;
-        warnings->kinds[kind].last_document = warnings->documents;
-    }
-}
-
-/* Reports them as notes and forgets them. */
-static void warnings_report(struct warnings *warnings, const struct fc_reporter *reporter)
-{
-    for (size_t i = 0; i < warnings->kind_count; i++) {
-        const char *place = warnings->kinds[i].place;
-        const char *text = warnings->kinds[i].text;
-        uint64_t more = warnings->kinds[i].documents - 1;
-        if (more > 0)
-            fc_report_note(reporter, "warning: %s and %" PRIu64 " more: %s", place, more, text);
-        else
-            fc_report_note(reporter, "warning: %s: %s", place, text);
-    }
-    if (warnings->others > 0)
-        fc_report_note(reporter, "warning: %" PRIu64 " more of other kinds", warnings->others);
-    memset(warnings, 0, sizeof *warnings);
-}
 
 struct fc_batch {
     struct fc_batch_config config;
@@ -107,7 +39,7 @@ struct fc_batch {
     struct fc_shipment_outcome sent;
     enum fc_err answer;
     struct fc_faults refused, met_meanwhile; /* told in this order */
-    struct warnings warnings;
+    struct fc_document_warnings warnings;
     struct fc_desc_cache names;
 };
 
@@ -144,6 +76,7 @@ void fc_batch_destroy(struct fc_batch *batch)
     fc_spool_destroy(batch->gathering);
     fc_spool_destroy(batch->sending);
     fc_hash_map_finish(&batch->seen);
+    fc_document_warnings_finish(&batch->warnings);
     fc_faults_finish(&batch->refused);
     fc_faults_finish(&batch->met_meanwhile);
     free(batch);
@@ -263,8 +196,11 @@ enum fc_err fc_batch_flush(struct fc_batch *batch)
 {
     enum fc_err err = turn(batch);
     err = err == FC_OK ? fc_batch_wait(batch) : err;
-    if (batch->config.publisher)
-        warnings_report(&batch->warnings, &batch->config.publisher->reporter);
+    if (!batch->config.publisher)
+        return err;
+    if (err == FC_OK) /* another request would replace the node's explanation of the error */
+        fc_document_warnings_read_feed(&batch->warnings, batch->config.publisher);
+    fc_document_warnings_report(&batch->warnings, &batch->config.publisher->reporter);
     return err;
 }
 
@@ -340,7 +276,7 @@ static enum fc_err check_key(struct fc_batch *batch, const char *place,
 
 void fc_batch_warn(struct fc_batch *batch, const char *place, const struct fc_document *document)
 {
-    warnings_add(&batch->warnings, place, document->about.warnings);
+    fc_document_warnings_add(&batch->warnings, place, document);
 }
 
 static enum fc_err add_read(struct fc_batch *batch, const char *place, struct fc_span bytes,

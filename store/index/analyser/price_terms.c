@@ -97,9 +97,9 @@ void fc_price_terms_add(struct fc_analyser *analyser, const struct fc_descriptio
             if (plan->charges[k].on_request)
                 add_class(analyser, "on-request");
     }
-    if (is_free)
+    if (is_free || about->is_partly_free)
         add_class(analyser, "free");
-    if (costs || (about->free == FC_DESC_NO && !is_free))
+    if (costs || about->is_partly_free || (about->free == FC_DESC_NO && !is_free))
         add_class(analyser, "paid");
     if (is_comparable)
         add_amounts(analyser, about);

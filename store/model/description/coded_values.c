@@ -66,6 +66,20 @@ static const struct fc_code *duration_code(struct fc_describer *d, const struct 
     return NULL;
 }
 
+/* Some portals name a licence as the type of a licence document. A closed one prevails. */
+static const struct fc_code *license_by_type(struct fc_describer *d,
+                                             const struct fc_desc_node *node)
+{
+    const struct fc_desc_objects types = fc_desc_all(d, node, FC_PROP_NATURE);
+    const struct fc_code *found = NULL;
+    for (uint32_t i = 0; i < types.count && (!found || found->open); i++) {
+        const struct fc_code *code =
+            find_code(d, FC_CODES_LICENSE, fc_desc_iri(d, &types.items[i]));
+        found = code ? code : found;
+    }
+    return found;
+}
+
 static struct fc_desc_value read_value(struct fc_describer *d, struct fc_desc_object *object,
                                        const struct fc_desc_node *node, int list)
 {
@@ -73,6 +87,8 @@ static struct fc_desc_value read_value(struct fc_describer *d, struct fc_desc_ob
     value.code = find_code(d, list, value.iri);
     if (node && node != d->main)
         read_inside(d, node, list, &value);
+    if (!value.code && list == FC_CODES_LICENSE)
+        value.code = license_by_type(d, node);
     if (!value.code && list == FC_CODES_FREQUENCY)
         value.code = duration_code(d, node);
     if (!value.iri && value.labels.count == 0) {

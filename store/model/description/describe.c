@@ -1,11 +1,9 @@
 /* Makes the description from the statements: its texts and coded values, and the other parts. */
 #include <stdlib.h>
 
-#include "store/core/record/part.h"
 #include "store/model/description/describer.h"
 #include "store/model/document/text.h"
 #include "store/util/ascii.h"
-#include "store/util/sorted.h"
 
 /* "water, rivers" as two keywords. */
 static void split_keywords(struct fc_describer *d, struct fc_desc_list *keywords,
@@ -150,6 +148,35 @@ static void describe_rights(struct fc_describer *d)
         about->access_rights = fc_desc_values_of(d, &access);
 }
 
+/* Germany's access point wraps the standard in a node, and "other" names none. */
+static void add_data_standards(struct fc_describer *d, struct fc_desc_list *standards,
+                               const struct fc_desc_node *node)
+{
+    const struct fc_desc_objects stated = fc_desc_all(d, node, FC_PROP_DATA_STANDARD);
+    for (uint32_t i = 0; i < stated.count; i++) {
+        const struct fc_desc_objects inner = fc_desc_all(d, stated.items[i].node, FC_PROP_STANDARD);
+        struct fc_desc_value value;
+        if (fc_desc_value(d, inner.count > 0 ? inner.items : &stated.items[i], FC_CODES_FORMAT,
+                          &value) &&
+            !(value.iri && strcmp(fc_iri_local(value.iri), "other") == 0))
+            fc_desc_append(d, standards, &value, sizeof value);
+    }
+}
+
+/* Its own, and the data standards of mobilityDCAT-AP's distributions. */
+static struct fc_desc_values standards_of(struct fc_describer *d)
+{
+    struct fc_desc_list standards = {0};
+    fc_desc_add_values(d, &standards, fc_desc_all(d, d->main, FC_PROP_STANDARD), FC_DESC_NO_CODES);
+    add_data_standards(d, &standards, d->main);
+    for (uint32_t i = 0; i < d->about->distribution_count; i++) {
+        const struct fc_stmt_node *node = d->about->distributions[i].node;
+        if (node)
+            add_data_standards(d, &standards, &d->nodes[node->number]);
+    }
+    return fc_desc_values_of(d, &standards);
+}
+
 static void describe_values(struct fc_describer *d)
 {
     struct fc_description *about = d->about;
@@ -166,7 +193,7 @@ static void describe_values(struct fc_describer *d)
     about->frequencies = fc_desc_read_values(d, node, FC_PROP_FREQUENCY, FC_CODES_FREQUENCY);
     if (!about->lifecycle) /* a certificate has its own terms */
         about->lifecycle = fc_desc_lifecycle(d, node);
-    about->standards = fc_desc_read_values(d, node, FC_PROP_STANDARD, FC_DESC_NO_CODES);
+    about->standards = standards_of(d);
     about->audiences = fc_desc_read_values(d, node, FC_PROP_AUDIENCE, FC_DESC_NO_CODES);
     about->data_protection =
         fc_desc_read_values(d, node, FC_PROP_DATA_PROTECTION, FC_DESC_NO_CODES);
@@ -235,74 +262,6 @@ static const char *own_language(struct fc_describer *d)
     if (text && !text->language)
         text = texts.items;
     return best || !text ? best : text->language;
-}
-
-static bool ends_with_any(const char *key, struct fc_desc_strings texts)
-{
-    for (uint32_t i = 0; i < texts.count; i++)
-        if (fc_span_ends(fc_span_str(key), texts.items[i]))
-            return true;
-    return false;
-}
-
-static bool has_iri(const struct fc_desc_node *node)
-{
-    const char *id = fc_desc_id(node);
-    return id && strchr(id, ':');
-}
-
-/* Says where the key comes from if that is not an id (store/model/document/identity.c). */
-static void warn_of_substitute_key(struct fc_describer *d)
-{
-    const char *key = d->statements->key;
-    if (!key || !d->main || has_iri(d->main) || has_iri(d->credential))
-        return;
-    const char *id = fc_desc_id(d->main);
-    const char *source = NULL;
-    const bool homepage = ends_with_any(key, d->about->homepages);
-    /* The description has no member for "href". */
-    const bool href =
-        !d->credential && fc_desc_is_web(key) && !fc_statements_find(d->statements, key);
-    if (id && strncmp(key, "urn:uuid:", 9) == 0 && strcmp(key + 9, id) == 0)
-        source = "UUID";
-    else if (!homepage && ends_with_any(key, d->about->identifiers))
-        source = "identifier";
-    else if (homepage || href)
-        source = "URL";
-    if (source) {
-        fc_desc_add_string(d, &d->warnings,
-                           fc_desc_printf(d,
-                                          "no id that is an IRI, so its %s is its key: %s; add "
-                                          "\"@id\" to choose another",
-                                          source, key));
-    }
-}
-
-static void finish_warnings(struct fc_describer *d)
-{
-    const struct fc_statements *statements = d->statements;
-    struct fc_desc_list *warnings = &d->warnings;
-    if (d->budget <= 0) {
-        fc_desc_add_string(d, warnings,
-                           "the description is incomplete, because too many nodes refer to the "
-                           "same large nodes; split the document");
-    }
-    warn_of_substitute_key(d);
-    bool part = statements->key && fc_part_is(fc_span_str(statements->key));
-    if (d->about->titles.count == 0 && !part && fc_document_is_offer(fc_span_str(d->about->kind))) {
-        fc_desc_add_string(
-            d, warnings,
-            "no title, so it is listed by its identifier; add dct:title or schema:name");
-    }
-    for (uint32_t i = 0; i < statements->unknown_context_count; i++) {
-        fc_desc_add_string(
-            d, warnings,
-            fc_desc_printf(d, "the context %s is unknown, so its terms were read by their names",
-                           statements->unknown_contexts[i]));
-    }
-    if (warnings->count > 1)
-        qsort(warnings->items, warnings->count, sizeof(const char *), fc_compare_strings);
-    d->about->warnings = fc_desc_strings_of(d, warnings);
 }
 
 /* The texts that no field of the description has taken, which are searched too. */
@@ -432,11 +391,12 @@ void fc_describe(struct fc_describer *d)
         fc_describe_policy(d);
         fc_describe_price(d);
         fc_describe_distributions(d);
+        fc_describe_fees(d);
         describe_values(d);
         fc_describe_categories(d);
         fc_describe_supporting(d);
         d->about->language = source ? source : own_language(d);
     }
     describe_other_texts(d);
-    finish_warnings(d);
+    fc_describe_warnings(d);
 }

@@ -52,6 +52,7 @@ struct fc_describer {
     struct fc_desc_node *nodes;             /* by their numbers */
     struct fc_desc_node *main, *credential; /* either may be NULL */
     enum fc_term_class class;               /* of the main subject */
+    const struct fc_vocabulary *dialect;    /* of the document; NULL: none */
     struct fc_desc_list {
         void *items;
         uint32_t count, room;
@@ -180,6 +181,9 @@ const char *fc_desc_country_of(struct fc_describer *d, struct fc_desc_object *ob
 /* categories.c: what the node says about being no longer current; NULL: nothing. */
 const struct fc_code *fc_desc_lifecycle(struct fc_describer *d, const struct fc_desc_node *node);
 
+/* supporting.c: whether the main subject is an address, a price or the like. */
+bool fc_desc_is_part_of_offer(const struct fc_describer *d);
+
 /* charge.c. The price that the node itself states. Its amount may be missing. */
 struct fc_desc_charge fc_desc_read_charge(struct fc_describer *d, const struct fc_desc_node *node);
 /* Gives a charge the currency, unit and type of another, where it has none. */
@@ -204,7 +208,9 @@ void fc_describe_categories(struct fc_describer *d); /* after the themes */
 void fc_describe_dates(struct fc_describer *d);
 void fc_describe_policy(struct fc_describer *d);
 void fc_describe_price(struct fc_describer *d);
+void fc_describe_fees(struct fc_describer *d);       /* in price.c; after the distributions */
 void fc_describe_supporting(struct fc_describer *d); /* after the titles and certificates */
+void fc_describe_warnings(struct fc_describer *d);   /* last */
 void fc_describe(struct fc_describer *d);            /* all of them */
 
 /* The summary in struct fc_document. */

@@ -93,6 +93,7 @@ struct fc_description {
     const struct fc_desc_charge *main_charge; /* the one in `price`; may be NULL */
     struct fc_desc_price price;
     enum fc_desc_flag free, personal_data;
+    bool is_partly_free; /* some distributions are free, and others need a fee */
 
     struct fc_desc_values languages, themes, legislation, hvd_categories, frequencies;
     struct fc_desc_values certifications, standards, audiences, data_protection;
@@ -120,6 +121,7 @@ struct fc_description {
 
     /* Links to other entries (store/model/description/supplement.h). */
     bool has_links;
+    struct fc_desc_strings links;           /* all IRIs that were looked up */
     struct fc_desc_strings assembled_from;  /* the keys of those whose statements it has */
     struct fc_desc_strings unresolved;      /* the IRIs that gave none */
     bool links_cut;                         /* because of a limit */
@@ -149,6 +151,8 @@ const char *fc_desc_value_name(const struct fc_desc_value *value, const char *re
 /* The EU data theme that a theme's IRI or label names, as "envi" for ".../sector/medio-ambiente";
  * else NULL. */
 const char *fc_desc_data_theme(const struct fc_desc_value *theme);
+/* Whether a warning is one that does not apply to an entry that an offer links. */
+bool fc_desc_warning_is_void_if_linked(const char *warning);
 /* Whether it states any of the terms for leaving. */
 bool fc_desc_has_exit_terms(const struct fc_description *about);
 /* Where to get a distribution: its download URL, else its access URL, else its own IRI if that is

@@ -242,7 +242,7 @@ static void list_distributions(struct fc_describer *d)
         fc_desc_append(d, &list, &own, sizeof own);
     }
     uint32_t file_count = list.count;
-    if (!d->statements->did)
+    if (!d->statements->did || d->dialect)
         add_all(d, &list, fc_desc_all(d, dataset, FC_PROP_SERVICE), true);
     for (uint32_t i = 0; i < file_count; i++)
         add_services_of(d, &list, i);

@@ -295,6 +295,7 @@ void fc_describe_links(struct fc_describer *d)
     about->has_links = assembly.tried.count > 0;
     if (!about->has_links)
         return;
+    about->links = fc_desc_strings_of(d, &assembly.tried);
     about->assembled_from = fc_desc_strings_of(d, &assembly.keys);
     about->unresolved = fc_desc_strings_of(d, &assembly.unresolved);
     if (assembly.issuers.count > 0)

@@ -212,7 +212,8 @@ static void map_properties(struct fc_describer *d, struct fc_desc_node *node)
         return;
     m = (struct mapping){.d = d, .node = node};
     for (const struct fc_stmt_property *p = node->source->properties; p; p = p->next) {
-        m.meaning = fc_desc_cache_property(d->cache, &p->name);
+        m.meaning = d->dialect ? fc_vocabulary_dialect_property(d->dialect, &p->name)
+                               : fc_desc_cache_property(d->cache, &p->name);
         m.position = 0;
         if (m.meaning.misspelt)
             warn_misspelt(d, p->name.iri, m.meaning.property);

@@ -1,7 +1,8 @@
-/* Chooses the subject that a document is about. */
+/* Chooses the subject that a document is about, and the kind of its entry. */
 #include <assert.h>
 
 #include "store/model/description/describer.h"
+#include "store/model/vocabulary/tables.h"
 #include "store/util/ascii.h"
 
 #define ROW(id, kind, rank, dcat) {kind, rank},
@@ -154,26 +155,111 @@ static void keep_to_one_issuer(struct fc_describer *d)
     fc_desc_map_again(d);
 }
 
-/* The listings of the UK's G-Cloud have no class. */
-static void recognise_listing(struct fc_describer *d)
+/* -- kinds that signed rules do not know ------------------------------------------------------- */
+
+static const struct fc_stmt_node *node_named(const struct fc_stmt_node *node, const char *name)
 {
-    if (d->class == FC_CLASS_UNKNOWN && !d->credential && !d->statements->did &&
-        fc_stmt_values_named(d->main->source, "serviceName")) {
-        d->class = FC_CLASS_SERVICE;
-        d->about->kind = classes[d->class].kind;
+    const struct fc_stmt_value *value = fc_stmt_values_named(node, name);
+    return value && value->kind == FC_STMT_NODE && !value->next ? value->node : NULL;
+}
+
+static enum fc_term_class ocean_class(const struct fc_stmt_node *asset)
+{
+    const struct fc_stmt_node *metadata = node_named(asset, "metadata");
+    const bool is_ocean = fc_stmt_values_named(asset, "chainId") ||
+                          fc_stmt_values_named(asset, "nftAddress") ||
+                          (asset->id && strncmp(asset->id, "did:op:", 7) == 0);
+    if (!metadata || !is_ocean)
+        return FC_CLASS_UNKNOWN;
+    if (fc_stmt_has_type_named(metadata, "dataset"))
+        return FC_CLASS_DATA_PRODUCT;
+    return fc_stmt_has_type_named(metadata, "algorithm") ? FC_CLASS_PRODUCT : FC_CLASS_RESOURCE;
+}
+
+static enum fc_term_class envited_x_class(const struct fc_desc_node *asset)
+{
+    static const struct {
+        const char *section;
+        enum fc_term_class class;
+    } sections[] = {{"hasServiceOffering", FC_CLASS_SERVICE},
+                    {"hasResourceDescription", FC_CLASS_DATA_PRODUCT},
+                    {"hasDataResource", FC_CLASS_DATA_PRODUCT},
+                    {"hasSoftwareResource", FC_CLASS_RESOURCE},
+                    {"hasCodeArtifact", FC_CLASS_RESOURCE}};
+    if (fc_desc_has(asset, FC_PROP_TITLE) || asset->class == FC_CLASS_PARTICIPANT)
+        return FC_CLASS_UNKNOWN;
+    for (size_t i = 0; i < sizeof sections / sizeof sections[0]; i++)
+        if (node_named(asset->source, sections[i].section))
+            return sections[i].class;
+    return FC_CLASS_UNKNOWN;
+}
+
+/* Sets the dialect, and returns the class that it gives the subject. */
+static enum fc_term_class recognise_dialect(struct fc_describer *d)
+{
+    enum fc_term_class class = ocean_class(d->main->source);
+    if (class != FC_CLASS_UNKNOWN) {
+        d->dialect = &fc_vocabulary_ocean;
+        return class;
     }
+    class = envited_x_class(d->main);
+    if (class != FC_CLASS_UNKNOWN)
+        d->dialect = &fc_vocabulary_envited_x;
+    return class;
+}
+
+/* For a subject of no known class: by the name of its class in any namespace, or by its members. */
+static enum fc_term_class guess_class(const struct fc_describer *d)
+{
+    static const struct {
+        const char *name;
+        enum fc_term_class class;
+    } names[] = {{"Service", FC_CLASS_PRODUCT},
+                 {"PublicService", FC_CLASS_PRODUCT}, /* CPSV-AP */
+                 {"Application", FC_CLASS_PRODUCT},
+                 {"SoftwareApplication", FC_CLASS_PRODUCT},
+                 {"WebApplication", FC_CLASS_PRODUCT},
+                 {"SoftwareSourceCode", FC_CLASS_PRODUCT}, /* CodeMeta */
+                 {"WebAPI", FC_CLASS_API},
+                 {"Offering", FC_CLASS_RESOURCE}}; /* SEDIMARK */
+    const struct fc_stmt_node *subject = d->main->source;
+    if (d->statements->is_product_offering)
+        return FC_CLASS_SERVICE;
+    if (!d->credential && fc_stmt_values_named(subject, "serviceName")) /* the UK's G-Cloud */
+        return FC_CLASS_SERVICE;
+    if (!fc_desc_has(d->main, FC_PROP_TITLE))
+        return FC_CLASS_UNKNOWN;
+    for (size_t i = 0; i < sizeof names / sizeof names[0]; i++)
+        if (fc_stmt_has_type_named(subject, names[i].name))
+            return names[i].class;
+    return fc_stmt_values_named(subject, "apis") ? FC_CLASS_API : FC_CLASS_UNKNOWN; /* APIs.json */
+}
+
+static void correct_kind(struct fc_describer *d)
+{
+    const bool is_unknown = d->class == FC_CLASS_UNKNOWN;
+    enum fc_term_class class =
+        is_unknown || d->class == FC_CLASS_SERVICE ? recognise_dialect(d) : FC_CLASS_UNKNOWN;
+    if (is_unknown && !d->dialect && !d->statements->did)
+        class = guess_class(d);
+    if (is_unknown && class != FC_CLASS_UNKNOWN) {
+        d->class = class;
+        d->about->kind = classes[class].kind;
+    }
+    if (d->dialect)
+        fc_desc_map_again(d);
 }
 
 void fc_describe_subject(struct fc_describer *d)
 {
     const struct fc_statements *statements = d->statements;
     fc_describe_kind(d);
-    if (d->main) {
+    if (d->main)
         prefer_own_subject(d);
-        recognise_listing(d);
-    }
     if (d->main && d->credential && (statements->issuer_count > 1 || statements->presentation))
         keep_to_one_issuer(d);
+    if (d->main)
+        correct_kind(d);
     d->about->node = d->main ? d->main->source : NULL;
     d->about->credential = d->credential ? d->credential->source : NULL;
 }

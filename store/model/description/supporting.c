@@ -14,9 +14,8 @@ static const char *type_among(const struct fc_stmt_node *node, const char *const
     return NULL;
 }
 
-static bool is_supporting(const struct fc_describer *d)
+bool fc_desc_is_part_of_offer(const struct fc_describer *d)
 {
-    static const char *const kinds[] = {"credential", "compliance", NULL};
     static const char *const types[] = {"Address",
                                         "PostalAddress",
                                         "ProductOfferingPrice",
@@ -36,15 +35,20 @@ static bool is_supporting(const struct fc_describer *d)
                                         "Certification",
                                         NULL};
     const char *id = d->main->source->id;
-    if (d->class < FC_CLASS_RESOURCE || d->class == FC_CLASS_PARTICIPANT)
-        return false;
-    if (fc_is_one_of(d->about->kind, kinds) || type_among(d->main->source, types) ||
-        type_among(d->about->credential, types))
+    if (type_among(d->main->source, types) || type_among(d->about->credential, types))
         return true;
     return d->class == FC_CLASS_UNKNOWN &&
            (fc_desc_has(d->main, FC_PROP_PRICE_TYPE) ||
             fc_desc_has(d->main, FC_PROP_CHARACTERISTIC) ||
             (id && fc_ascii_begins(fc_span_str(id), "urn:ngsi-ld:product-")));
+}
+
+static bool is_supporting(const struct fc_describer *d)
+{
+    static const char *const kinds[] = {"credential", "compliance", NULL};
+    if (d->class < FC_CLASS_RESOURCE || d->class == FC_CLASS_PARTICIPANT)
+        return false;
+    return fc_is_one_of(d->about->kind, kinds) || fc_desc_is_part_of_offer(d);
 }
 
 static bool has_evidence(const struct fc_describer *d)

@@ -9,6 +9,7 @@
 #include "store/util/date.h"
 #include "store/util/json/base64.h"
 #include "store/util/limits.h"
+#include "store/util/text/yaml.h"
 
 enum {
     CATALOGUE_LEVELS = 6, /* of catalogues in catalogues */
@@ -289,6 +290,8 @@ enum fc_err fc_envelope_open(struct fc_span document, bool strict, struct fc_are
     } else if (fc_jwt_split(document, &jwt)) {
         envelope->bare_jwt = true;
         take_token(&o, document, 0);
+    } else if (fc_yaml_is(document)) {
+        fail(&o, FC_E_JSON, FC_YAML_REFUSAL);
     } else {
         envelope->root = load(&o, document, NULL);
         if (envelope->root)

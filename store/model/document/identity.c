@@ -6,6 +6,7 @@
 #include "store/util/ascii.h"
 #include "store/util/crypto.h"
 #include "store/util/limits.h"
+#include "store/util/url.h"
 
 enum { CREDENTIALS_TRIED = 64, SUBJECTS_TRIED = 256 };
 
@@ -154,6 +155,45 @@ static const char *substitute_key(struct chooser *c, const struct fc_json_view *
     return key;
 }
 
+static bool has_any_member(const struct fc_json_view *object, const char *const *names)
+{
+    for (; *names; names++)
+        if (fc_json_view_get(object, *names))
+            return true;
+    return false;
+}
+
+/* TM Forum's APIs (TMF620) may leave the class out. Prices and sold products have some of an
+ * offering's members too. */
+static bool is_product_offering(const struct fc_json_view *subject)
+{
+    static const char *const own[] = {
+        "productOfferingPrice", "productOfferingTerm", "bundledProductOffering",
+        "productSpecification", "isSellable",          NULL};
+    static const char *const foreign[] = {"priceType", "productOffering", NULL};
+    if (!fc_json_view_is_object(subject) || has_any_member(subject, foreign))
+        return false;
+    const char *address = fc_json_view_text(fc_json_view_get(subject, "href"));
+    return has_any_member(subject, own) || fc_member_has_type(subject, "ProductOffering") ||
+           (address && strcasestr(address, "/productOffering/"));
+}
+
+/* An offering's id is often just a number of its provider's catalogue. */
+static const char *product_offering_key(struct chooser *c, const struct fc_json_view *subject)
+{
+    const struct fc_json_view *id = fc_json_view_get(subject, "id");
+    if (!id || (id->kind != FC_JSON_TEXT && id->kind != FC_JSON_INT) || id->text.len == 0)
+        return NULL;
+    struct fc_buf encoded = {0};
+    fc_percent_encode(id->text, &encoded);
+    fc_buf_append(&encoded, "", 1);
+    c->err = encoded.failed ? FC_E_NOMEM : c->err;
+    const char *key =
+        encoded.failed ? NULL : join(c, FC_PRODUCT_OFFERING_KEY, (const char *)encoded.data);
+    fc_buf_finish(&encoded);
+    return key;
+}
+
 /* Some issuers make ids of the paths where they store credentials, and an id is signed, so nobody
  * can shorten it. Such an entry gets its subject's IRI and the id's hash as its key. */
 static void shorten_key(struct chooser *c, const struct fc_envelope_part *main,
@@ -262,8 +302,12 @@ enum fc_err fc_envelope_identify(const struct fc_envelope *envelope, struct fc_a
     out->media_type = media_type_of(envelope, out->did);
     out->proof = proof_of(envelope, main);
     out->key = choose_key(&c, main);
+    const struct fc_json_view *subject = main ? main->json : envelope->root;
+    out->is_product_offering = is_product_offering(subject);
     if (!out->key)
-        out->key = substitute_key(&c, main ? main->json : envelope->root);
+        out->key = substitute_key(&c, subject);
+    if (!out->key && out->is_product_offering)
+        out->key = product_offering_key(&c, subject);
     if (out->key && strlen(out->key) > FC_KEY_BYTES_MAX)
         shorten_key(&c, main, out);
     return c.err;

@@ -60,6 +60,9 @@ struct fc_stmt_subject {
 enum { FC_STMT_ISSUERS = 32 };     /* further ones share the last bit */
 #define FC_STMT_GRAFTED UINT32_MAX /* the `issuers` of a value from another entry (graft.h) */
 
+/* The start of the key of a TM Forum offering that has only a local id. */
+#define FC_PRODUCT_OFFERING_KEY "urn:fedcat:product-offering:"
+
 struct fc_statements {
     const struct fc_stmt_node *const *nodes;
     const struct fc_stmt_subject *subjects;
@@ -71,9 +74,10 @@ struct fc_statements {
     const struct fc_stmt_node *presentation; /* the outermost one; may be NULL */
 
     /* What the statements do not say about the document. */
-    const char *media_type; /* application/ld+json, application/vc+jwt, ... */
-    const char *proof;      /* "none", "jwt", "enveloped", "jws-2020" or "data-integrity" */
-    bool did;               /* it is a DID document */
+    const char *media_type;   /* application/ld+json, application/vc+jwt, ... */
+    const char *proof;        /* "none", "jwt", "enveloped", "jws-2020" or "data-integrity" */
+    bool did;                 /* it is a DID document */
+    bool is_product_offering; /* its subject has the members of TM Forum's ProductOffering */
     const char *const *context_urls;     /* the remote contexts and the namespaces that it names */
     const char *const *unknown_contexts; /* those remote contexts that could not be loaded */
     uint32_t context_url_count, unknown_context_count;

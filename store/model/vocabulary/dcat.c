@@ -51,7 +51,7 @@ static const struct fc_vocabulary_row dcat_profiles_properties[] = {
     {FC_PROP_CREATOR, "originator"},
     {FC_PROP_PLACE, "politicalGeocodingURI geocodingDescription"},
     {FC_PROP_URL, "geographicalIdentifier"},
-    {FC_PROP_STANDARD, "mobilityDataStandard"},
+    {FC_PROP_DATA_STANDARD, "mobilityDataStandard"},
     {FC_PROP_ACCESS_RIGHTS, "accessLevel"},
     {FC_PROP_DOCUMENTATION, "describedBy"},
     {FC_PROP_IGNORED, "bureauCode programCode describedByType"},

@@ -14,6 +14,7 @@ static const struct fc_vocabulary_row dublin_core_properties[] = {
     {FC_PROP_CREATOR, "creator"},
     {FC_PROP_FORMAT, "format"},
     {FC_PROP_LICENSE, "license"},
+    {FC_PROP_NATURE, "type"},
     {FC_PROP_RIGHTS, "rights"},
     {FC_PROP_ACCESS_RIGHTS, "accessRights"},
     {FC_PROP_STANDARD, "conformsTo"},
@@ -30,7 +31,7 @@ static const struct fc_vocabulary_row dublin_core_properties[] = {
                     "hasFormat hasPart hasVersion instructionalMethod isFormatOf "
                     "isPartOf isReferencedBy isReplacedBy isRequiredBy isVersionOf "
                     "mediator medium provenance references relation replaces requires "
-                    "tableOfContents type"},
+                    "tableOfContents"},
     {0},
 };
 static const struct fc_vocabulary_row dublin_core_classes[] = {

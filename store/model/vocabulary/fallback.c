@@ -19,7 +19,7 @@ static const struct fc_vocabulary_row fallback_properties[] = {
     {FC_PROP_SOURCE, "source"},
     {FC_PROP_VERSION, "version versionInfo"},
     {FC_PROP_LANGUAGE, "language inLanguage languages supportedLanguage availableLanguage"},
-    {FC_PROP_VALUE, "value hasValue notation text meaning"},
+    {FC_PROP_VALUE, "value hasValue notation text meaning rightsStatement"},
     {FC_PROP_URL, "url uri hasURL documentLocation standardReference"},
     {FC_PROP_PROVIDER, "providedBy provider supplierName"},
     {FC_PROP_PUBLISHER, "publisher organization"},
@@ -51,7 +51,7 @@ static const struct fc_vocabulary_row fallback_properties[] = {
     {FC_PROP_MEDIA_TYPE, "mediaType mimeType mimeTypes mime"},
     {FC_PROP_SIZE, "byteSize contentSize fileSize size"},
     {FC_PROP_LICENSE, "license licence licenses dataLicense licenseUrl licenseId "
-                      "licenseTitle"},
+                      "licenseTitle licenseDocument licenceDocument"},
     {FC_PROP_RIGHTS, "rights"},
     {FC_PROP_ACCESS_RIGHTS, "accessRights accessRight conditionsOfAccess accessLevel"},
     {FC_PROP_TERMS, "termsOfService"},

@@ -2,16 +2,18 @@
 #include "store/model/vocabulary/tables.h"
 
 static const struct fc_vocabulary_row gaia_x_properties[] = {
+    {FC_PROP_SECTION, "dataProductDescription"},
     {FC_PROP_LEGAL_NAME, "legalName"},
-    {FC_PROP_TITLE, "name title serviceTitle"},
-    {FC_PROP_DESCRIPTION, "description serviceDescription"},
+    {FC_PROP_TITLE, "name title serviceTitle digitalServiceOfferingName"},
+    {FC_PROP_DESCRIPTION, "description serviceDescription digitalServiceOfferingShortDescription"},
+    {FC_PROP_IDENTIFIER, "digitalServiceOfferingIdentifier"},
     {FC_PROP_KEYWORD, "keyword"},
     {FC_PROP_THEME, "dataDomain serviceType"},
     {FC_PROP_VALUE, "value content"},
-    {FC_PROP_URL, "url URL"},
-    {FC_PROP_PROVIDER, "providedBy"},
+    {FC_PROP_URL, "url URL genericLicense"},
+    {FC_PROP_PROVIDER, "providedBy digitalServiceOfferingProvider"},
     {FC_PROP_OWNER, "producedBy maintainedBy offeredBy operatedBy ownedBy "
-                    "copyrightOwnedBy tenantOwnedBy manufacturedBy"},
+                    "copyrightOwnedBy tenantOwnedBy manufacturedBy dataRightsHolders"},
     {FC_PROP_CONTACT, "providerContactInformation contactInformation "
                       "digitalServiceOfferingContactInformation"},
     {FC_PROP_EMAIL, "email"},
@@ -22,7 +24,7 @@ static const struct fc_vocabulary_row gaia_x_properties[] = {
      "subOrganisationOf parentOrganizationOf parentOrganization parentOrganisation"},
     {FC_PROP_SUBCONTRACTOR, "subContractors subProcessor"},
     {FC_PROP_TRANSFER, "possiblePersonalDataTransfers"},
-    {FC_PROP_LEGAL_DOCUMENT, "legalDocuments"},
+    {FC_PROP_LEGAL_DOCUMENT, "legalDocuments digitalServiceLegalDocuments"},
     {FC_PROP_JURISDICTION, "applicableJurisdiction governingLawCountries"},
     {FC_PROP_COUNTRY, "countryCode addressCountryCode country countryName "
                       "countrySubdivisionCode subdivisionCountryCode addressCode"},
@@ -36,7 +38,9 @@ static const struct fc_vocabulary_row gaia_x_properties[] = {
     {FC_PROP_DOCUMENTATION, "formalDescription"},
     {FC_PROP_LICENSE, "license"},
     {FC_PROP_TERMS, "termsAndConditions serviceOfferingTermsAndConditions "
-                    "serviceTermsAndConditions usageTermsAndConditions"},
+                    "serviceTermsAndConditions usageTermsAndConditions "
+                    "digitalServiceOfferingTermsAndConditions "
+                    "digitalServiceUsageTermsAndConditions"},
     {FC_PROP_CERTIFICATION, "complianceLabel certifications"},
     {FC_PROP_LABEL_LEVEL, "labelLevel"},
     {FC_PROP_STANDARD, "standardConformity"},
@@ -53,8 +57,8 @@ static const struct fc_vocabulary_row gaia_x_properties[] = {
     {FC_PROP_HOSTED_ON, "hostedOn datacenterAllocation region availabilityZone"},
     {FC_PROP_SCOPE, "serviceScope"},
     {FC_PROP_RELEASED, "digitalServiceOfferingLaunchDate"},
-    {FC_PROP_VALID_UNTIL, "expirationDateTime"},
-    {FC_PROP_POLICY, "servicePolicy policy resourcePolicy"},
+    {FC_PROP_VALID_UNTIL, "expirationDateTime digitalServiceOfferingEndDate"},
+    {FC_PROP_POLICY, "servicePolicy policy resourcePolicy digitalServiceUsageDataPolicy"},
     {FC_PROP_IGNORED, "hash integrity accessType"},
     {0},
 };

@@ -106,6 +106,21 @@ struct fc_property_meaning fc_vocabulary_property(const struct fc_stmt_name *nam
                                         misspelt && slot->meaning > FC_PROP_IGNORED};
 }
 
+struct fc_property_meaning fc_vocabulary_dialect_property(const struct fc_vocabulary *dialect,
+                                                          const struct fc_stmt_name *name)
+{
+    const size_t len = strlen(name->local);
+    for (size_t at = fc_vocabulary_first_slot(fc_vocabulary_hash(name->local, len, false));
+         fc_vocabulary_slots[at].name; at = (at + 1) % FC_VOCABULARY_SLOTS) {
+        const struct fc_vocabulary_slot *slot = &fc_vocabulary_slots[at];
+        if (vocabularies[slot->vocabulary] == dialect && is_similar(slot, name->local))
+            return (struct fc_property_meaning){
+                .property = (enum fc_property)slot->meaning,
+                .rank = (uint16_t)(slot->vocabulary * FC_VOCABULARY_RANKS + slot->position)};
+    }
+    return fc_vocabulary_property(name);
+}
+
 enum fc_term_class fc_vocabulary_class(const struct fc_stmt_name *name)
 {
     /* Gaia-X has hundreds of subclasses that are named after their parents. */

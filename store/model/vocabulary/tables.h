@@ -26,6 +26,8 @@
     X(time) \
     X(provenance) \
     X(checksums) \
+    X(ocean) \
+    X(envited_x) \
     X(fallback)
 /* clang-format on */
 

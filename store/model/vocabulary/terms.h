@@ -64,6 +64,7 @@
     X(MEDIA_TYPE, "media type")                                                                    \
     X(SIZE, "file size")                                                                           \
     X(LICENSE, "licence")                                                                          \
+    X(NATURE, "type of a licence or of a statement of rights")                                     \
     X(RIGHTS, "rights")                                                                            \
     X(ACCESS_RIGHTS, "access rights")                                                              \
     X(TERMS, "terms and conditions")                                                               \
@@ -76,6 +77,7 @@
     X(CHARACTERISTIC, "characteristic, which may be a certificate")                                \
     X(CHARACTERISTIC_VALUE, "value of a characteristic")                                           \
     X(STANDARD, "standard")                                                                        \
+    X(DATA_STANDARD, "standard of a distribution's data")                                          \
     X(AUDIENCE, "audience")                                                                        \
     X(DATA_PROTECTION, "data protection law")                                                      \
     X(PERSONAL_DATA, "contains personal data")                                                     \

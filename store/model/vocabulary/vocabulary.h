@@ -13,7 +13,8 @@ struct fc_vocabulary_row {
 
 struct fc_vocabulary {
     const char *title;
-    /* Between spaces and without "http:" or "https:". A final "*" matches every version. */
+    /* Between spaces and without "http:" or "https:". A final "*" matches every version.
+     * Empty for a dialect, whose names count only in documents that are recognised as its own. */
     const char *namespaces;
     const struct fc_vocabulary_row *properties, *classes; /* either may be NULL */
     bool complete; /* the table has all of its properties: any other name is a misspelling */
@@ -29,8 +30,13 @@ struct fc_property_meaning {
     bool misspelt; /* its vocabulary does not define it, but the intention is clear */
 };
 
-/* Both are thread-safe and take constant time. */
+/* These are thread-safe and take constant time. */
 struct fc_property_meaning fc_vocabulary_property(const struct fc_stmt_name *name);
+/* Signed rules validate an entry by the kind of its class, and all releases must agree on that. So
+ * no class may be added to the tables: store/model/description/subject.c has the later ones. */
 enum fc_term_class fc_vocabulary_class(const struct fc_stmt_name *name);
+/* As fc_vocabulary_property, in a document of a dialect (store/model/vocabulary/dialects.c). */
+struct fc_property_meaning fc_vocabulary_dialect_property(const struct fc_vocabulary *dialect,
+                                                          const struct fc_stmt_name *name);
 
 #endif

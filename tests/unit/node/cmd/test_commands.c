@@ -239,7 +239,7 @@ static void one_key_in_two_feeds(void **state)
          "--out s.app",
          0, "", ""},
         {"admit s.app --key alice.key --key bruno.key --out s.cert --submit", 0, "2 of 2", ""},
-        {"publish offer.json --as second", 0, "Second: 1 published", NULL},
+        {"publish offer.json --as second", 0, "Second: 1 published", "offer.json: no title"},
         {"get https://x.example/1", FC_EXIT_USAGE, NULL, "2 feeds have an entry with this key"},
         {"get https://x.example/1 --participant Second", 0, "19.99", NULL},
         {"prove https://x.example/1", FC_EXIT_USAGE, NULL, "choose one with --participant"},

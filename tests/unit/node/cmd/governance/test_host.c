@@ -77,7 +77,8 @@ static void a_table_is_admitted_and_grows(void **state)
         {"host all.csv --json", 0, "\"keys\":\"c.example\",\"member\":false", NULL},
         {"review applications.fcr --key alice.key --quiet", 0, "1 to review", NULL},
     };
-    command_file(shell, "offer.json", "{\"id\":\"https://x.example/1\"}");
+    command_file(shell, "offer.json",
+                 "{\"id\":\"https://x.example/1\",\"type\":\"Service\",\"name\":\"One\"}");
     command_file(shell, "all.csv",
                  "\xef\xbb\xbfName;Country;URL;Note\r\n\"Alpha SARL\";FR;https://alpha.example;"
                  "\"two\r\nlines\"\r\nM\u00fcller GmbH;DE;https://b.example;\r\n");

@@ -286,13 +286,15 @@ static int create(void **state)
 static void a_document_without_an_id_gets_a_key(void **state)
 {
     static const char *const rows[][3] = {
-        {"{'@context':'https://schema.org/','name':'A','url':'https://a.example/1'}",
+        {"{'@context':'https://schema.org/','@type':'Service','name':'A','url':'https://a.example/"
+         "1'}",
          "https://a.example/1", "its URL"},
         {"{'id':'7','name':'A','href':'https://a.example/7','@type':'ProductOffering'}",
          "https://a.example/7", "its URL"},
-        {"{'name':'A','identifier':['a:1','10.1234/x']}", "https://doi.org/10.1234/x",
-         "its identifier"},
-        {"{'id':'00000000-1111-2222-3333-444444444444','title':'A','url':'https://a.example/'}",
+        {"{'type':'Dataset','name':'A','identifier':['a:1','10.1234/x']}",
+         "https://doi.org/10.1234/x", "its identifier"},
+        {"{'id':'00000000-1111-2222-3333-444444444444','type':'Dataset','title':'A',"
+         "'url':'https://a.example/'}",
          "urn:uuid:00000000-1111-2222-3333-444444444444", "its UUID"},
     };
     struct fc_document *document = *state;

@@ -64,6 +64,8 @@ static void check_rows(const struct fc_vocabulary *vocabulary, const struct fc_v
             struct fc_stmt_name name = {prefix > 0 ? iri : NULL, iri + end - len};
             int found = classes ? (int)fc_vocabulary_class(&name)
                                 : (int)fc_vocabulary_property(&name).property;
+            if (!vocabulary->namespaces[0] && !classes)
+                found = (int)fc_vocabulary_dialect_property(vocabulary, &name).property;
             if (found != row->meaning)
                 fail_msg("%s: %s has another meaning", vocabulary->title, name.local);
             at += len;
@@ -132,6 +134,8 @@ static void manual_lists_the_vocabularies(void **state)
     (void)state;
     append(&text, "| vocabulary | namespaces |\n|---|---|\n");
     for (size_t i = 0; fc_vocabulary_at(i + 1); i++) {
+        if (!fc_vocabulary_at(i)->namespaces[0])
+            continue;
         append(&text, "| ");
         append(&text, fc_vocabulary_at(i)->title);
         append(&text, " |");

@@ -1,0 +1,190 @@
+#include "node/ingest/publish/document_warnings.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "node/ingest/publish/existing_entries.h"
+#include "store/util/list.h"
+#include "store/util/text.h"
+
+enum {
+    HELD_WARNINGS = 10000, /* further ones count whatever links their entries */
+    DIGEST_BYTES = 8,
+    READ_FEED_BYTES = 4 * 1024 * 1024, /* a larger feed's earlier offers are not read for links */
+};
+
+struct fc_held_warning {
+    struct fc_hash key, subject; /* digests of the IRIs by which it may be linked */
+    uint64_t document;
+    char place[FC_WARNING_BYTES], text[FC_WARNING_BYTES];
+};
+
+static void copy(char out[FC_WARNING_BYTES], const char *text)
+{
+    size_t len = fc_utf8_fit(fc_span_str(text), FC_WARNING_BYTES - 1);
+    for (size_t i = 0; i < len; i++)
+        out[i] = (char)((uint8_t)text[i] < ' ' ? ' ' : text[i]);
+    out[len] = '\0';
+}
+
+static bool same_kind(const char *a, const char *b)
+{
+    size_t len = strcspn(a, "\"");
+    return strcspn(b, "\"") == len && memcmp(a, b, len) == 0;
+}
+
+/* Warnings that are equal up to a quotation mark are of one kind. */
+static void count(struct fc_document_warnings *warnings, uint64_t document, const char *place,
+                  const char *warning)
+{
+    char text[FC_WARNING_BYTES];
+    size_t kind = 0;
+    copy(text, warning);
+    while (kind < warnings->kind_count && !same_kind(warnings->kinds[kind].text, text))
+        kind++;
+    if (kind == warnings->kind_count && kind >= FC_WARNING_KINDS &&
+        !fc_desc_warning_is_void_if_linked(warning)) {
+        warnings->others++;
+        return;
+    }
+    if (kind == warnings->kind_count) {
+        copy(warnings->kinds[kind].text, text);
+        copy(warnings->kinds[kind].place, place);
+        warnings->kind_count++;
+    }
+    warnings->kinds[kind].documents += warnings->kinds[kind].last_document != document;
+    warnings->kinds[kind].last_document = document;
+}
+
+static struct fc_hash digest_of(const char *iri)
+{
+    return fc_key_hash(fc_span_str(iri ? iri : ""));
+}
+
+static bool is_linked(const struct fc_document_warnings *warnings, const struct fc_hash *digest)
+{
+    return fc_hash_map_get(&warnings->links, fc_span(digest->b, DIGEST_BYTES)) != NULL;
+}
+
+/* Without memory for a link, there is only a needless warning. */
+static void note_links(struct fc_document_warnings *warnings, struct fc_desc_strings links)
+{
+    for (uint32_t i = 0; i < links.count; i++) {
+        const struct fc_hash digest = digest_of(links.items[i]);
+        if (!is_linked(warnings, &digest) &&
+            fc_hash_map_add(&warnings->links, fc_span(digest.b, DIGEST_BYTES), NULL, 0) != FC_OK)
+            return;
+    }
+}
+
+static bool hold(struct fc_document_warnings *warnings, const char *place, const char *text,
+                 const struct fc_document *document)
+{
+    if (warnings->held_count == HELD_WARNINGS ||
+        !fc_list_room(warnings->held, warnings->held_count, warnings->held_cap))
+        return false;
+    struct fc_held_warning *held = &warnings->held[warnings->held_count++];
+    held->key = digest_of(document->key);
+    held->subject = digest_of(document->about.node ? document->about.node->id : NULL);
+    held->document = warnings->documents;
+    copy(held->place, place);
+    copy(held->text, text);
+    return true;
+}
+
+void fc_document_warnings_add(struct fc_document_warnings *warnings, const char *place,
+                              const struct fc_document *document)
+{
+    const struct fc_desc_strings texts = document->about.warnings;
+    warnings->documents++;
+    note_links(warnings, document->about.links);
+    for (uint32_t i = 0; i < texts.count; i++)
+        if (!fc_desc_warning_is_void_if_linked(texts.items[i]) ||
+            !hold(warnings, place, texts.items[i], document))
+            count(warnings, warnings->documents, place, texts.items[i]);
+}
+
+static bool is_void(const struct fc_document_warnings *warnings, const struct fc_held_warning *held)
+{
+    return is_linked(warnings, &held->key) || is_linked(warnings, &held->subject);
+}
+
+static enum fc_err note_key(void *key_hashes, const struct fc_message_entry *entry)
+{
+    fc_buf_append(key_hashes, &entry->entry.key_hash, sizeof entry->entry.key_hash);
+    return fc_buf_check(key_hashes);
+}
+
+static enum fc_err note_content(void *warnings, size_t index, enum fc_err code,
+                                struct fc_span content)
+{
+    struct fc_document document;
+    (void)index;
+    if (code == FC_OK && fc_document_check(NULL, content, &document, NULL) == FC_OK) {
+        note_links(warnings, document.about.links);
+        fc_document_finish(&document);
+    }
+    return FC_OK;
+}
+
+/* After an error, the warnings stand. */
+static void note_links_in_feed(struct fc_document_warnings *warnings,
+                               const struct fc_publisher *publisher)
+{
+    struct fc_buf key_hashes = {0};
+    if (fc_held_entries(publisher, note_key, &key_hashes) == FC_OK && key_hashes.len > 0) {
+        const struct fc_client_wanted wanted = {
+            &publisher->participant, (const struct fc_hash *)(const void *)key_hashes.data,
+            key_hashes.len / sizeof(struct fc_hash), warnings, note_content};
+        (void)!fc_held_contents(publisher, &wanted);
+    }
+    fc_buf_finish(&key_hashes);
+}
+
+static bool has_unlinked(const struct fc_document_warnings *warnings)
+{
+    for (size_t i = 0; i < warnings->held_count; i++)
+        if (!is_void(warnings, &warnings->held[i]))
+            return true;
+    return false;
+}
+
+void fc_document_warnings_read_feed(struct fc_document_warnings *warnings,
+                                    const struct fc_publisher *publisher)
+{
+    const bool has_small_feed =
+        publisher->held_bytes > 0 && publisher->held_bytes <= READ_FEED_BYTES;
+    if (has_small_feed && publisher->reporter.wants_notes && warnings->documents <= HELD_WARNINGS &&
+        has_unlinked(warnings))
+        note_links_in_feed(warnings, publisher);
+}
+
+void fc_document_warnings_report(struct fc_document_warnings *warnings,
+                                 const struct fc_reporter *reporter)
+{
+    for (size_t i = 0; i < warnings->held_count; i++) {
+        const struct fc_held_warning *held = &warnings->held[i];
+        if (!is_void(warnings, held))
+            count(warnings, held->document, held->place, held->text);
+    }
+    for (size_t i = 0; i < warnings->kind_count; i++) {
+        const char *place = warnings->kinds[i].place;
+        const char *text = warnings->kinds[i].text;
+        uint64_t more = warnings->kinds[i].documents - 1;
+        if (more > 0)
+            fc_report_note(reporter, "warning: %s and %" PRIu64 " more: %s", place, more, text);
+        else
+            fc_report_note(reporter, "warning: %s: %s", place, text);
+    }
+    if (warnings->others > 0)
+        fc_report_note(reporter, "warning: %" PRIu64 " more of other kinds", warnings->others);
+    fc_document_warnings_finish(warnings);
+}
+
+void fc_document_warnings_finish(struct fc_document_warnings *warnings)
+{
+    free(warnings->held);
+    fc_hash_map_finish(&warnings->links);
+    memset(warnings, 0, sizeof *warnings);
+}

@@ -1,0 +1,34 @@
+/* Counts the warnings about published documents, so that each kind is reported once. */
+#ifndef FC_NODE_INGEST_PUBLISH_DOCUMENT_WARNINGS_H
+#define FC_NODE_INGEST_PUBLISH_DOCUMENT_WARNINGS_H
+
+#include "node/ingest/publish/publisher.h"
+#include "store/model/description/document.h"
+#include "store/util/hash_map.h"
+
+enum { FC_WARNING_KINDS = 20, FC_WARNING_BYTES = 400 };
+
+struct fc_document_warnings { /* all zero is empty */
+    struct {
+        char text[FC_WARNING_BYTES], place[FC_WARNING_BYTES]; /* of the first occurrence */
+        uint64_t documents, last_document;
+    } kinds[FC_WARNING_KINDS + 2]; /* a missing title and a missing kind are always named */
+    size_t kind_count;
+    uint64_t documents, others; /* others: warnings of further kinds */
+    /* Warnings that count only if no offer turns out to link their entries. */
+    struct fc_held_warning *held;
+    size_t held_count, held_cap;
+    struct fc_hash_map links; /* digests of the IRIs that offers link */
+};
+
+void fc_document_warnings_add(struct fc_document_warnings *warnings, const char *place,
+                              const struct fc_document *document);
+/* Looks for links in the feed too, since an offer may have been published before its parts. */
+void fc_document_warnings_read_feed(struct fc_document_warnings *warnings,
+                                    const struct fc_publisher *publisher);
+/* Reports the warnings as notes, and forgets them. */
+void fc_document_warnings_report(struct fc_document_warnings *warnings,
+                                 const struct fc_reporter *reporter);
+void fc_document_warnings_finish(struct fc_document_warnings *warnings);
+
+#endif

@@ -1,0 +1,182 @@
+/* Warnings for the publisher about the description as a whole. */
+#include <stdlib.h>
+
+#include "store/core/record/part.h"
+#include "store/model/description/describer.h"
+#include "store/model/document/text.h"
+#include "store/util/sorted.h"
+
+static const char no_title[] =
+    "no title, so it is listed by its identifier; add dct:title or schema:name";
+static const char no_kind[] =
+    "no known class, so it is not listed as a service or a dataset; add an \"@type\" such as "
+    "schema:Service, gx:ServiceOffering or dcat:Dataset";
+
+bool fc_desc_warning_is_void_if_linked(const char *warning)
+{
+    return strcmp(warning, no_title) == 0 || strcmp(warning, no_kind) == 0;
+}
+
+static bool ends_with_any(const char *key, struct fc_desc_strings texts)
+{
+    for (uint32_t i = 0; i < texts.count; i++)
+        if (fc_span_ends(fc_span_str(key), texts.items[i]))
+            return true;
+    return false;
+}
+
+static bool has_iri(const struct fc_desc_node *node)
+{
+    const char *id = fc_desc_id(node);
+    return id && strchr(id, ':');
+}
+
+/* Says where the key comes from if that is not an id (store/model/document/identity.c). */
+static void warn_of_substitute_key(struct fc_describer *d)
+{
+    const char *key = d->statements->key;
+    if (!key || !d->main || has_iri(d->main) || has_iri(d->credential))
+        return;
+    const char *id = fc_desc_id(d->main);
+    const char *source = NULL;
+    const bool homepage = ends_with_any(key, d->about->homepages);
+    /* The description has no member for "href". */
+    const bool href =
+        !d->credential && fc_desc_is_web(key) && !fc_statements_find(d->statements, key);
+    if (id && strncmp(key, "urn:uuid:", 9) == 0 && strcmp(key + 9, id) == 0)
+        source = "UUID";
+    else if (strncmp(key, FC_PRODUCT_OFFERING_KEY, strlen(FC_PRODUCT_OFFERING_KEY)) == 0)
+        source = "local id";
+    else if (!homepage && ends_with_any(key, d->about->identifiers))
+        source = "identifier";
+    else if (homepage || href)
+        source = "URL";
+    if (source) {
+        fc_desc_add_string(d, &d->warnings,
+                           fc_desc_printf(d,
+                                          "no id that is an IRI, so its %s is its key: %s; add "
+                                          "\"@id\" to choose another",
+                                          source, key));
+    }
+}
+
+/* A part of a dataset, a DID document or a JSON-LD context, which describes no offer. */
+static bool is_technical(const struct fc_describer *d)
+{
+    const struct fc_statements *statements = d->statements;
+    const struct fc_stmt_node *subject = d->main ? d->main->source : NULL;
+    const bool is_context = statements->context_url_count > 0 && statements->node_count <= 1 &&
+                            !(subject && (subject->properties || subject->type_count > 0));
+    return is_context || strcmp(d->about->kind, "did") == 0 ||
+           (statements->key && fc_part_is(fc_span_str(statements->key)));
+}
+
+static void warn_of_empty_entry(struct fc_describer *d)
+{
+    const struct fc_description *about = d->about;
+    const bool is_part = d->main && fc_desc_is_part_of_offer(d) && about->is_supporting;
+    if (is_technical(d) || is_part)
+        return;
+    if (about->titles.count == 0)
+        fc_desc_add_string(d, &d->warnings, no_title);
+    if (d->class == FC_CLASS_CATALOG_PART || (d->class == FC_CLASS_UNKNOWN && !about->has_evidence))
+        fc_desc_add_string(d, &d->warnings, no_kind);
+}
+
+static void warn_of_ids(struct fc_describer *d)
+{
+    const struct fc_stmt_node *subject = d->main->source;
+    const char *class = subject->type_count > 0 ? subject->types[0].iri : NULL;
+    if (class ? strstr(class, "//w3id.org/idsa/") != NULL
+              : fc_desc_names_context(d->statements, "w3id.org/idsa"))
+        fc_desc_add_string(d, &d->warnings,
+                           "the IDS information model is not a known vocabulary, so its licence, "
+                           "endpoints and contracts are not read; add dct:license and "
+                           "dcat:endpointURL, or describe it in DCAT");
+}
+
+/* -- licences ---------------------------------------------------------------------------------- */
+
+static bool is_about_license(const char *name)
+{
+    const char *word = name[0] ? strcasestr(name, "licen") : NULL;
+    return word && word[5] && strchr("sScC", word[5]) && !strcasestr(name, "attribution");
+}
+
+/* The name of a property about a licence, in a node from which no licence was read; or NULL. */
+static const char *unread_license(const struct fc_stmt_node *node)
+{
+    for (const struct fc_stmt_property *p = node ? node->properties : NULL; p; p = p->next) {
+        const bool says_nothing =
+            p->values->kind == FC_STMT_BOOLEAN || (p->values->text && !p->values->text[0]);
+        if (!says_nothing && is_about_license(p->name.local))
+            return p->name.local;
+    }
+    return NULL;
+}
+
+/* A provider's own licence is nothing to warn of, but a standard one should have its code. */
+static bool looks_standard(const char *text)
+{
+    static const char *const marks[] = {
+        "creativecommons", "creative commons",  "opendatacommons", "spdx.org", "opensource.org",
+        "rdflicense",      "authority/licence", "cc-by",           "cc by",    "cc_by"};
+    for (size_t i = 0; i < sizeof marks / sizeof marks[0]; i++)
+        if (strcasestr(text, marks[i]))
+            return true;
+    return false;
+}
+
+static void warn_of_licenses(struct fc_describer *d)
+{
+    const struct fc_description *about = d->about;
+    const char *unread = about->licenses.count == 0 ? unread_license(d->main->source) : NULL;
+    for (uint32_t i = 0; !unread && i < about->distribution_count; i++)
+        if (about->distributions[i].licenses.count == 0)
+            unread = unread_license(about->distributions[i].node);
+    if (unread)
+        fc_desc_add_string(d, &d->warnings,
+                           fc_desc_printf(d,
+                                          "no licence was understood in \"%s\"; write dct:license "
+                                          "with the licence's URL or name",
+                                          fc_summary_text(d, unread, FC_SUMMARY_WORD_BYTES_MAX)));
+    for (uint32_t i = 0; i < about->licenses.count; i++) {
+        const struct fc_desc_value *license = &about->licenses.items[i];
+        const char *text = license->iri ? license->iri : fc_desc_value_name(license, NULL, NULL);
+        if (license->code || !text || !looks_standard(text))
+            continue;
+        fc_desc_add_string(d, &d->warnings,
+                           fc_desc_printf(d,
+                                          "the licence \"%s\" is not recognised, so license:open "
+                                          "does not find it; check its spelling, or use its SPDX "
+                                          "identifier",
+                                          fc_summary_text(d, text, FC_SUMMARY_WORD_BYTES_MAX)));
+        return;
+    }
+}
+
+void fc_describe_warnings(struct fc_describer *d)
+{
+    const struct fc_statements *statements = d->statements;
+    struct fc_desc_list *warnings = &d->warnings;
+    if (d->budget <= 0) {
+        fc_desc_add_string(d, warnings,
+                           "the description is incomplete, because too many nodes refer to the "
+                           "same large nodes; split the document");
+    }
+    warn_of_substitute_key(d);
+    warn_of_empty_entry(d);
+    if (d->main) {
+        warn_of_ids(d);
+        warn_of_licenses(d);
+    }
+    for (uint32_t i = 0; i < statements->unknown_context_count; i++) {
+        fc_desc_add_string(
+            d, warnings,
+            fc_desc_printf(d, "the context %s is unknown, so its terms were read by their names",
+                           statements->unknown_contexts[i]));
+    }
+    if (warnings->count > 1)
+        qsort(warnings->items, warnings->count, sizeof(const char *), fc_compare_strings);
+    d->about->warnings = fc_desc_strings_of(d, warnings);
+}

@@ -1,0 +1,31 @@
+/* Formats whose names mean something only in their own documents, which are recognised by their
+ * shape (store/model/description/subject.c). */
+#include "store/model/vocabulary/tables.h"
+
+/* Assets of Ocean Protocol and Pontus-X (DDO 4 and 5). */
+static const struct fc_vocabulary_row ocean_properties[] = {
+    {FC_PROP_SECTION, "metadata stats"},
+    {FC_PROP_OWNER, "copyrightHolder"},
+    {FC_PROP_SERVICE, "services"},
+    {FC_PROP_CURRENCY, "tokenSymbol"},
+    {FC_PROP_IGNORED, "version files nft datatokens event purgatory credentials indexedMetadata "
+                      "container consumerParameters compute"},
+    {0},
+};
+const struct fc_vocabulary fc_vocabulary_ocean = {
+    .title = "Ocean Protocol and Pontus-X",
+    .namespaces = "",
+    .properties = ocean_properties,
+};
+
+/* An asset has its Gaia-X description in a node of its own. */
+static const struct fc_vocabulary_row envited_x_properties[] = {
+    {FC_PROP_SECTION, "hasServiceOffering hasResourceDescription hasDataResource "
+                      "hasSoftwareResource hasCodeArtifact"},
+    {0},
+};
+const struct fc_vocabulary fc_vocabulary_envited_x = {
+    .title = "ENVITED-X",
+    .namespaces = "",
+    .properties = envited_x_properties,
+};

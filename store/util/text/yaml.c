@@ -1,0 +1,38 @@
+#include "store/util/text/yaml.h"
+
+#include <string.h>
+
+#include "store/util/ascii.h"
+
+enum { SAMPLE_BYTES = 16 * 1024 };
+
+/* "name: value", "name:" or "- name: value". Turtle has no blank after a prefix's colon. */
+static bool is_mapping_line(struct fc_span line)
+{
+    size_t len = 0;
+    if (fc_ascii_begins(line, "- "))
+        line = fc_span_from(line, 2);
+    while (len < line.len &&
+           (fc_ascii_letter(line.data[len]) || fc_ascii_digit(line.data[len]) ||
+            (line.data[len] && strchr("_-.$@/\"'", line.data[len])) ||
+            (line.data[len] == ':' && len + 1 < line.len && line.data[len + 1] != ' ')))
+        len++;
+    return len > 0 && len < line.len && line.data[len] == ':';
+}
+
+bool fc_yaml_is(struct fc_span text)
+{
+    unsigned mapping_lines = 0;
+    for (text = fc_span_head(text, SAMPLE_BYTES); text.len > 0 && mapping_lines < 2;) {
+        const struct fc_span line = fc_ascii_strip(fc_span_take(&text, '\n'));
+        if (line.len == 0 || line.data[0] == '#')
+            continue;
+        if (mapping_lines == 0 && (fc_ascii_eq(line, "---") || fc_ascii_begins(line, "%YAML")))
+            return true;
+        if (is_mapping_line(line))
+            mapping_lines++;
+        else if (mapping_lines == 0)
+            return false;
+    }
+    return mapping_lines == 2;
+}
