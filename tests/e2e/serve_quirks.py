@@ -55,8 +55,9 @@ def csw(query, total):
         return CAPABILITIES
     start = int(query.get('startPosition', 1))
     numbers = range(start, min(start + int(query.get('maxRecords', 0)), total + 1))
-    records = ''.join(f'<csw:Record><dc:identifier>urn:example:{total}:{n}</dc:identifier><dc:title>'
-                      'Footpaths</dc:title><dc:type>dataset</dc:type></csw:Record>' for n in numbers)
+    records = ''.join(f'<csw:Record><dc:identifier>urn:example:{total}:{n}</dc:identifier>'
+                      '<dc:title>Footpaths</dc:title><dc:type>dataset</dc:type></csw:Record>'
+                      for n in numbers)
     return (f'<csw:GetRecordsResponse {SPACES}><csw:SearchResults numberOfRecordsMatched="{total}" '
             f'nextRecord="{numbers.stop}">{records}</csw:SearchResults></csw:GetRecordsResponse>')
 

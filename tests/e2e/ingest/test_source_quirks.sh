@@ -83,7 +83,7 @@ keys_are '^urn:example:3:' urn:example:3:{1,2,3}
 add grouped "$site/East/data.json" --for members
 for row in pycsw:12:12 pycsw:100:24 grouped:12:12; do
     IFS=: read -r name asked hours <<<"$row"
-    echo $((asked * 3600)) >wait
+    echo $((asked * 3600)) >./wait
     expect 1 fc solo source run "$name" >out 2>&1
     next=$(date -d "$(fc solo source list --json | jq -r "select(.name == \"$name\") | .next")" +%s)
     [ $(((next - $(date +%s) + 1800) / 3600)) = "$hours" ] || fail "$row: next at $(date -d "@$next")"

@@ -81,8 +81,8 @@ static void say_busy(int fd, unsigned long number)
 {
     static const char *const heads[] = {
         "429 Busy\r\nRetry-After: 43200", "429 Busy\r\nRetry-After: 99999999999999999999999",
-        "503 Busy\r\nDate: Sun, 06 Nov 1994 08:00:00 GMT\r\nRetry-After: Sun, 06 Nov 1994 20:00:00 "
-        "GMT",
+        ("503 Busy\r\nDate: Sun, 06 Nov 1994 08:00:00 GMT\r\n"
+         "Retry-After: Sun, 06 Nov 1994 20:00:00 GMT"),
         "503 Busy\r\nRetry-After: Sun, 06 Nov 1994 20:00:00 GMT", "503 Busy\r\nRetry-After: soon"};
     say(fd, heads[number], "", 0);
 }
