@@ -247,9 +247,11 @@ bool fc_local_bytes(const char *text, bool decimal_comma, const char *unit,
 
 bool fc_local_currency(struct fc_span text, char out[4])
 {
-    static const char *const symbols[][2] = {{"$", "USD"},   {"£", "GBP"},  {"zl", "PLN"},
-                                             {"zł", "PLN"},  {"kc", "CZK"}, {"ft", "HUF"},
-                                             {"lei", "RON"}, {"лв", "BGN"}, {"лв.", "BGN"}};
+    static const char *const symbols[][2] = {
+        {"$", "USD"},   {"£", "GBP"},   {"zl", "PLN"},  {"zł", "PLN"},
+        {"kc", "CZK"},  {"ft", "HUF"},  {"lei", "RON"}, {"лв", "BGN"},
+        {"лв.", "BGN"}, {"us$", "USD"}, {"ca$", "CAD"}, {"a$", "AUD"},
+        {"au$", "AUD"}, {"nz$", "NZD"}, {"hk$", "HKD"}, {"r$", "BRL"}};
     char folded[16] = "";
     size_t len = fc_fold(text, folded, sizeof folded - 1);
     folded[len] = '\0';

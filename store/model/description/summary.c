@@ -83,7 +83,7 @@ static bool find_address(struct fc_describer *d, struct fc_desc_node *node, void
     if (node != d->main && fc_desc_lifecycle(d, node)) /* a file that is no longer current */
         return false;
     for (; *p && list->count == 0; p++)
-        fc_desc_add_addresses(d, list, node, FC_PROPS(*p), false);
+        fc_desc_add_addresses(d, list, node, FC_PROPS(*p), *p == FC_PROP_API_DESCRIPTION);
     return list->count > 0;
 }
 

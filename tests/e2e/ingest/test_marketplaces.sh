@@ -36,6 +36,24 @@ shows urn:x:product '^provider .*farm.example'
 shows urn:x:simulation '^provider .*road.example'
 shows did:op:sorter '^endpoint .*provider.example'
 
+asset() { echo "{\"id\":\"did:op:$1\",$ocean,\"metadata\":{\"type\":\"algorithm\",\"name\":\"Aged\"},$2}"; }
+{
+    asset unlisted '"nft":{"state":5},"purgatory":{"state":false}'
+    asset ended '"nft":{"state":1}'
+    asset revoked '"indexedMetadata":{"nft":{"state":3}}'
+    asset blocked '"nft":{"state":0},"purgatory":{"state":true}'
+} | publishes
+finds 'aged lifecycle:current' unlisted
+
+# The version of OpenAPI is not the address of an API's description.
+publishes <<<'{"@id":"urn:x:api","openapi":"3.0.3","name":"Version"}'
+fc solo get --about urn:x:api >about
+if grep '^endpoint' about; then fail "a version is an endpoint"; fi
+
+printf 'ID,Title,Type,Price\nurn:x:maple,Maple,Service,CA$ 12\n' >maple.csv
+fc solo import maple.csv >out 2>err
+shows urn:x:maple '^currency *CAD'
+
 # TM Forum's offerings need no class, whatever their ids. Prices and sold products are none.
 publishes <<'END'
 {"id":"11111111-2222-3333-4444-555555555555","name":"Tmf","productOfferingPrice":[]}
