@@ -110,3 +110,10 @@ entry_has parks '"Parks"' '"SEK"' 12.5 'parks.csv#part' by-nc
 entry_has wells '"Public wells"' '"EUR"' 0.004
 entry_has lamps '"DKK"' '"month"' '"TRUE"'
 entry_has bins '"EUR"' '"year"' 120
+
+# A total row is no participant either.
+printf 'Name,Country,URL,Fee\nAlpha,FR,https://alpha.example,10\nTotal,,,=SUM(D2:D2)\n' >members.csv
+soffice "-env:UserInstallation=file://$SCRATCH/en/profile" --headless --convert-to xlsx members.csv >>en.log 2>&1
+fc solo host members.xlsx >out 2>err || fail "$(cat out err)"
+grep -q '^1 applying' out || fail "$(cat out err)"
+grep -q 'row 3: .*a row of totals' err || fail "$(cat err)"

@@ -261,6 +261,11 @@ enum fc_exit fc_hosted_read(struct fc_cli *cli, const char *path, const struct f
     list->items = calloc(table->row_count, sizeof *list->items);
     bool room = list->items && index_members(&in);
     for (size_t i = in.first_row; i < in.end_row && room; i++) {
+        if (table->rows[i].is_total) {
+            fc_cli_note(cli, "%s: row %u: skipped, because it is a row of totals", path,
+                        table->rows[i].number);
+            continue;
+        }
         struct fc_hosted *item = &list->items[list->count];
         *item = (struct fc_hosted){.row = table->rows[i].number,
                                    .name = cell_text(&in, i, 0),
