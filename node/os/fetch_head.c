@@ -10,19 +10,20 @@ bool fc_fetch_resolve(const char *base, const char *address, char out[FC_FETCH_U
 {
     CURLU *url = curl_url();
     char *whole = NULL;
-    bool is = url && !curl_url_set(url, CURLUPART_URL, base, 0) &&
-              !curl_url_set(url, CURLUPART_URL, address, CURLU_URLENCODE) &&
-              !curl_url_set(url, CURLUPART_FRAGMENT, NULL, 0) &&
-              !curl_url_get(url, CURLUPART_URL, &whole, 0) && strlen(whole) < FC_FETCH_URL_BYTES;
+    bool resolved = url && !curl_url_set(url, CURLUPART_URL, base, 0) &&
+                    !curl_url_set(url, CURLUPART_URL, address, CURLU_URLENCODE) &&
+                    !curl_url_set(url, CURLUPART_FRAGMENT, NULL, 0) &&
+                    !curl_url_get(url, CURLUPART_URL, &whole, 0) &&
+                    strlen(whole) < FC_FETCH_URL_BYTES;
     out[0] = 0;
-    if (is)
+    if (resolved)
         memcpy(out, whole, strlen(whole) + 1);
     curl_free(whole);
     curl_url_cleanup(url);
-    return is;
+    return resolved;
 }
 
-static void keep(char *out, size_t size, const char *text)
+static void copy_if_it_fits(char *out, size_t size, const char *text)
 {
     size_t len = text ? strlen(text) : 0;
     len = len < size ? len : 0;
@@ -33,12 +34,12 @@ static void keep(char *out, size_t size, const char *text)
 static void read_header(CURL *curl, const char *name, char *out, size_t size)
 {
     struct curl_header *header;
-    bool is = curl_easy_header(curl, name, 0, CURLH_HEADER, -1, &header) == CURLHE_OK;
-    keep(out, size, is ? header->value : NULL);
+    bool found = curl_easy_header(curl, name, 0, CURLH_HEADER, -1, &header) == CURLHE_OK;
+    copy_if_it_fits(out, size, found ? header->value : NULL);
 }
 
 /* Whether the parameters of a link, up to `end`, say rel=next, perhaps among others. */
-static bool leads_on(const char *at, const char *end)
+static bool has_rel_next(const char *at, const char *end)
 {
     for (; at < end; at++) {
         size_t quoted = at[0] == ';' ? strspn(at + 1, " \t") + 1 : 0;
@@ -62,7 +63,7 @@ static void read_links(const char *value, struct fc_fetch_head *head)
         if (!close)
             return;
         end = end ? end : close + strlen(close);
-        if (leads_on(close, end) && (size_t)(close - open) < sizeof address) {
+        if (has_rel_next(close, end) && (size_t)(close - open) < sizeof address) {
             memcpy(address, open + 1, (size_t)(close - open) - 1);
             address[close - open - 1] = 0;
             (void)fc_fetch_resolve(head->url, address, head->next);
@@ -113,8 +114,8 @@ void fc_fetch_head_read(CURL *curl, struct fc_fetch_head *head)
     struct curl_header *link;
     curl_easy_getinfo(curl, CURLINFO_EFFECTIVE_URL, &url);
     curl_easy_getinfo(curl, CURLINFO_CONTENT_TYPE, &type);
-    keep(head->url, sizeof head->url, url);
-    keep(head->type, sizeof head->type, type);
+    copy_if_it_fits(head->url, sizeof head->url, url);
+    copy_if_it_fits(head->type, sizeof head->type, type);
     head->type[strcspn(head->type, "; \t")] = 0;
     for (char *at = head->type; *at; at++)
         *at = (char)tolower((unsigned char)*at);

@@ -321,8 +321,8 @@ static size_t mark_labelled_total(struct fc_workbook_builder *builder,
 }
 
 /* `work` counts the steps of a worksheet, since ranges may overlap without limit. */
-static void apply(struct fc_workbook_builder *builder, enum fc_range_kind kind, range_step *step,
-                  size_t *work)
+static void apply_ranges(struct fc_workbook_builder *builder, enum fc_range_kind kind,
+                         range_step *step, size_t *work)
 {
     const struct fc_workbook *book = builder->book;
     for (size_t i = 0; i < builder->range_count && builder->err == FC_OK; i++) {
@@ -355,12 +355,12 @@ void fc_table_builder_end_worksheet(struct fc_workbook_builder *builder)
 {
     size_t work = 0;
     if (builder->book->worksheet_count > 0 && builder->range_count > 0) {
-        apply(builder, FC_RANGE_MERGED, drop_covered, &work);
+        apply_ranges(builder, FC_RANGE_MERGED, drop_covered, &work);
         drop_empty_rows(builder->book);
-        apply(builder, FC_RANGE_LINK, set_link, &work);
-        apply(builder, FC_RANGE_TOTALS, mark_total, &work);
-        apply(builder, FC_RANGE_SUM, mark_labelled_total, &work);
-        apply(builder, FC_RANGE_MERGED, repeat_merged, &work);
+        apply_ranges(builder, FC_RANGE_LINK, set_link, &work);
+        apply_ranges(builder, FC_RANGE_TOTALS, mark_total, &work);
+        apply_ranges(builder, FC_RANGE_SUM, mark_labelled_total, &work);
+        apply_ranges(builder, FC_RANGE_MERGED, repeat_merged, &work);
     }
     builder->range_count = 0;
 }

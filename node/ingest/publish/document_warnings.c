@@ -20,7 +20,7 @@ struct fc_held_warning {
     char place[FC_WARNING_BYTES], text[FC_WARNING_BYTES];
 };
 
-static void copy(char out[FC_WARNING_BYTES], const char *text)
+static void copy_as_one_line(char out[FC_WARNING_BYTES], const char *text)
 {
     size_t len = fc_utf8_fit(fc_span_str(text), FC_WARNING_BYTES - 1);
     for (size_t i = 0; i < len; i++)
@@ -35,12 +35,12 @@ static bool same_kind(const char *a, const char *b)
 }
 
 /* Warnings that are equal up to a quotation mark are of one kind. */
-static void count(struct fc_document_warnings *warnings, uint64_t document, const char *place,
-                  const char *warning)
+static void count_warning(struct fc_document_warnings *warnings, uint64_t document,
+                          const char *place, const char *warning)
 {
     char text[FC_WARNING_BYTES];
     size_t kind = 0;
-    copy(text, warning);
+    copy_as_one_line(text, warning);
     while (kind < warnings->kind_count && !same_kind(warnings->kinds[kind].text, text))
         kind++;
     if (kind == warnings->kind_count && kind >= FC_WARNING_KINDS &&
@@ -49,8 +49,8 @@ static void count(struct fc_document_warnings *warnings, uint64_t document, cons
         return;
     }
     if (kind == warnings->kind_count) {
-        copy(warnings->kinds[kind].text, text);
-        copy(warnings->kinds[kind].place, place);
+        copy_as_one_line(warnings->kinds[kind].text, text);
+        copy_as_one_line(warnings->kinds[kind].place, place);
         warnings->kind_count++;
     }
     warnings->kinds[kind].documents += warnings->kinds[kind].last_document != document;
@@ -78,8 +78,8 @@ static void note_links(struct fc_document_warnings *warnings, struct fc_desc_str
     }
 }
 
-static bool hold(struct fc_document_warnings *warnings, const char *place, const char *text,
-                 const struct fc_document *document)
+static bool hold_warning(struct fc_document_warnings *warnings, const char *place, const char *text,
+                         const struct fc_document *document)
 {
     if (warnings->held_count == HELD_WARNINGS ||
         !fc_list_room(warnings->held, warnings->held_count, warnings->held_cap))
@@ -88,8 +88,8 @@ static bool hold(struct fc_document_warnings *warnings, const char *place, const
     held->key = digest_of(document->key);
     held->subject = digest_of(document->about.node ? document->about.node->id : NULL);
     held->document = warnings->documents;
-    copy(held->place, place);
-    copy(held->text, text);
+    copy_as_one_line(held->place, place);
+    copy_as_one_line(held->text, text);
     return true;
 }
 
@@ -101,8 +101,8 @@ void fc_document_warnings_add(struct fc_document_warnings *warnings, const char 
     note_links(warnings, document->about.links);
     for (uint32_t i = 0; i < texts.count; i++)
         if (!fc_desc_warning_is_void_if_linked(texts.items[i]) ||
-            !hold(warnings, place, texts.items[i], document))
-            count(warnings, warnings->documents, place, texts.items[i]);
+            !hold_warning(warnings, place, texts.items[i], document))
+            count_warning(warnings, warnings->documents, place, texts.items[i]);
 }
 
 static bool is_void(const struct fc_document_warnings *warnings, const struct fc_held_warning *held)
@@ -166,7 +166,7 @@ void fc_document_warnings_report(struct fc_document_warnings *warnings,
     for (size_t i = 0; i < warnings->held_count; i++) {
         const struct fc_held_warning *held = &warnings->held[i];
         if (!is_void(warnings, held))
-            count(warnings, held->document, held->place, held->text);
+            count_warning(warnings, held->document, held->place, held->text);
     }
     for (size_t i = 0; i < warnings->kind_count; i++) {
         const char *place = warnings->kinds[i].place;
