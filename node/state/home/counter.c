@@ -24,8 +24,8 @@ enum {
     CONTENT_FIELDS = 4,
     FIELDS = 9,
     FRONT_BYTES = 128, /* have the head's hash, and every file has them */
-    DIRECTORY_LOCK_ATTEMPTS = 2000,
-    DIRECTORY_LOCK_PAUSE_US = 5000,
+    LOCK_ATTEMPTS = 2000,
+    LOCK_PAUSE_US = 5000,
 };
 
 struct fc_counter {
@@ -169,6 +169,16 @@ enum fc_err fc_counter_create(const char *key_path, const struct fc_key *key)
     return err;
 }
 
+static bool lock_patiently(int fd, int operation)
+{
+    for (int i = 0; flock(fd, operation | LOCK_NB) != 0; i++) {
+        if (errno != EWOULDBLOCK || i == LOCK_ATTEMPTS)
+            return false;
+        usleep(LOCK_PAUSE_US);
+    }
+    return true;
+}
+
 /* An eraser locks the key's directory for the moment that it holds a counter. A signer that finds
  * the counter locked waits for the directory, so that erasure never makes it fail. Returns the
  * locked directory, or -1. */
@@ -177,12 +187,9 @@ static int lock_directory(const char *path, int operation)
     char *copy = strdup(path);
     int fd = copy ? open(dirname(copy), O_RDONLY | O_DIRECTORY | O_CLOEXEC) : -1;
     free(copy);
-    for (int i = 0; fd >= 0 && flock(fd, operation | LOCK_NB) != 0; i++) {
-        if (errno != EWOULDBLOCK || i == DIRECTORY_LOCK_ATTEMPTS) {
-            close(fd);
-            return -1;
-        }
-        usleep(DIRECTORY_LOCK_PAUSE_US);
+    if (fd >= 0 && !lock_patiently(fd, operation)) {
+        close(fd);
+        return -1;
     }
     return fd;
 }
@@ -192,6 +199,14 @@ static enum fc_err lock_counter(const struct fc_counter *counter)
     if (flock(counter->fd[0], LOCK_EX | LOCK_NB) == 0)
         return FC_OK;
     return errno == EWOULDBLOCK ? FC_E_LOCKED : FC_E_IO;
+}
+
+/* Whether the key got another name between opening and locking. The second file is not here then. */
+static bool was_renamed(const struct fc_counter *counter)
+{
+    struct stat locked, named;
+    return fstat(counter->fd[0], &locked) != 0 || stat(counter->path[0], &named) != 0 ||
+           locked.st_ino != named.st_ino;
 }
 
 static enum fc_err open_files(struct fc_counter *counter, bool erasing)
@@ -210,6 +225,8 @@ static enum fc_err open_files(struct fc_counter *counter, bool erasing)
     }
     if (err != FC_OK)
         return err;
+    if (was_renamed(counter))
+        return FC_E_LOCKED;
     /* Only now: the previous holder of the lock may have created it. */
     counter->fd[1] = open(counter->path[1], O_RDWR | O_CLOEXEC);
     return counter->fd[1] >= 0 || errno == ENOENT ? FC_OK : FC_E_IO;
@@ -381,6 +398,44 @@ static enum fc_err open_counter(const char *key_path, const struct fc_key *key,
     }
     *out = counter;
     return FC_OK;
+}
+
+static enum fc_err rename_part(const char *from, const char *to, const char *suffix)
+{
+    char *old_path = NULL, *new_path = NULL;
+    if (asprintf(&old_path, "%s%s", from, suffix) < 0)
+        return FC_E_NOMEM;
+    enum fc_err err = asprintf(&new_path, "%s%s", to, suffix) < 0 ? FC_E_NOMEM : FC_OK;
+    if (err == FC_OK) {
+        err = rename(old_path, new_path) == 0 || errno == ENOENT ? FC_OK : FC_E_IO;
+        free(new_path);
+    }
+    free(old_path);
+    return err;
+}
+
+enum fc_err fc_counter_rename_key(const char *from, const char *to)
+{
+    /* The first counter file goes last: without it the key cannot sign under its new name. */
+    static const char *const suffixes[] = {"", ".count1", ".count0"};
+    char *first = counter_path(from, 0);
+    if (!first)
+        return FC_E_NOMEM;
+    const int directory = lock_directory(first, LOCK_EX);
+    const int fd = open(first, O_RDONLY | O_CLOEXEC);
+    enum fc_err err = FC_OK;
+    if (fd >= 0 && !lock_patiently(fd, LOCK_EX))
+        err = FC_E_LOCKED;
+    for (size_t i = 0; i < sizeof suffixes / sizeof suffixes[0] && err == FC_OK; i++)
+        err = rename_part(from, to, suffixes[i]);
+    if (err == FC_OK)
+        err = fc_file_sync_directory(to);
+    if (fd >= 0)
+        close(fd);
+    if (directory >= 0)
+        close(directory);
+    free(first);
+    return err;
 }
 
 bool fc_counter_peek(const char *key_path, const struct fc_key *key, struct fc_counter_state *out)

@@ -41,6 +41,9 @@ FC_MUST_USE enum fc_err fc_counter_open_to_read(const char *key_path, const stru
 bool fc_counter_peek(const char *key_path, const struct fc_key *key, struct fc_counter_state *out);
 /* The public key that the counter belongs to, read in the same way. The key file may be gone. */
 bool fc_counter_peek_key(const char *key_path, struct fc_key *out);
+/* Renames a key file and its counter, as far as they exist. Waits for a process that is signing,
+ * which would otherwise write under the old name. FC_E_LOCKED, FC_E_IO, FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_counter_rename_key(const char *from, const char *to);
 void fc_counter_close(struct fc_counter *counter); /* NULL is fine */
 const struct fc_counter_state *fc_counter_state(const struct fc_counter *counter);
 

@@ -10,7 +10,6 @@
 #include "node/state/home/counter.h"
 #include "store/core/ledger/feed_restart.h"
 #include "store/core/ledger/numbers.h"
-#include "store/util/os/file.h"
 
 enum { RECOVERIES_PER_CERTIFICATE = 64 }; /* docs/reference/protocol.md, 11.5.3 */
 
@@ -147,23 +146,6 @@ enum fc_exit fc_recovery_key_create(struct fc_cli *cli, const char *name, uint16
                         : fc_cli_fail(cli, err, "feed key %s", next);
 }
 
-static enum fc_err rename_key(const char *from, const char *to)
-{
-    for (size_t i = 0; i < sizeof key_parts / sizeof key_parts[0]; i++) {
-        char *old_path = NULL, *new_path = NULL;
-        bool made = asprintf(&old_path, "%s%s", from, key_parts[i]) >= 0 &&
-                    asprintf(&new_path, "%s%s", to, key_parts[i]) >= 0;
-        int failed = made ? rename(old_path, new_path) : -1;
-        free(old_path);
-        free(new_path);
-        if (!made)
-            return FC_E_NOMEM;
-        if (failed && errno != ENOENT)
-            return FC_E_IO;
-    }
-    return fc_file_sync_directory(to);
-}
-
 /* The old key takes its counter along: it may never sign for this feed again. */
 enum fc_exit fc_recovery_key_install(struct fc_cli *cli, const char *name, uint16_t incarnation)
 {
@@ -182,9 +164,9 @@ enum fc_exit fc_recovery_key_install(struct fc_cli *cli, const char *name, uint1
         err = FC_E_NOMEM;
     }
     if (err == FC_OK)
-        err = rename_key(path, retired);
+        err = fc_counter_rename_key(path, retired);
     if (err == FC_OK)
-        err = rename_key(made, path);
+        err = fc_counter_rename_key(made, path);
     enum fc_exit status = FC_EXIT_OK;
     if (err != FC_OK)
         status = fc_cli_fail(cli, err, "%s", path ? path : name);

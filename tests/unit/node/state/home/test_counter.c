@@ -11,6 +11,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/resource.h>
+#include <sys/wait.h>
 #include <unistd.h>
 
 #include "node/state/home/counter.h"
@@ -435,6 +436,30 @@ static void an_interrupted_erasure_loses_nothing(void **state)
     fc_buf_finish(&head);
 }
 
+/* `recover` gives the new key its name while the running node signs a first version with it. */
+static void renaming_a_key_waits_for_its_signer(void **state)
+{
+    struct fixture *f = *state;
+    struct fc_buf head = {0};
+    char *renamed = tempdir_path(f->dir, "renamed.key");
+    next_head(f, &head);
+    const pid_t signer = fork(); /* inherits the lock */
+    if (signer == 0) {
+        usleep(200 * 1000);
+        _exit(advance(f, &head) == FC_OK ? 0 : 1);
+    }
+    fc_counter_close(f->counter);
+    f->counter = NULL;
+    assert_int_equal(fc_counter_rename_key(f->key_path, renamed), FC_OK);
+    int status = -1;
+    assert_int_equal(waitpid(signer, &status, 0), signer);
+    assert_int_equal(status, 0);
+    assert_int_equal(fc_counter_open(renamed, &f->party.feed.pub, &f->counter), FC_OK);
+    assert_int_equal(fc_counter_state(f->counter)->serial, 1);
+    fc_buf_finish(&head);
+    free(renamed);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -449,6 +474,7 @@ int main(void)
         cmocka_unit_test_setup_teardown(erasure_keeps_the_version_and_an_unstored_delta, setup,
                                         teardown),
         cmocka_unit_test_setup_teardown(an_interrupted_erasure_loses_nothing, setup, teardown),
+        cmocka_unit_test_setup_teardown(renaming_a_key_waits_for_its_signer, setup, teardown),
     };
     return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, NULL, NULL) : 1;
 }
