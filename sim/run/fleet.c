@@ -155,6 +155,7 @@ static void seed_world(struct fc_fleet *fleet)
     for (uint32_t i = 0; i < count; i++) {
         name_member(fleet, i, &members[i]);
         members[i].dials_only = fc_fleet_dials_only(fleet, i);
+        members[i].hosted = i >= fleet->nodes;
     }
     fc_world_seed(fleet->world, members, count, fleet->feeds);
     free(members);
@@ -167,7 +168,7 @@ static enum fc_err prepare_world(struct fc_fleet *fleet)
         return FC_E_NOMEM;
     memset(fleet->outside, 1, fleet->nodes);
     for (uint32_t i = 0; i < fleet->nodes; i++) {
-        struct fc_world_member member = {{0}, {0}, false};
+        struct fc_world_member member = {0};
         name_member(fleet, i, &member);
         uint32_t made = fc_world_prepare(fleet->world, member.name, i == 0 ? FC_WORLD_NONE : 0,
                                          fc_fleet_dials_only(fleet, i));

@@ -151,6 +151,8 @@ static struct fc_certificate certificate_of(const struct fc_world *world,
                                          .node_key = node->node_key,
                                          .not_before_ms = 0,
                                          .not_after_ms = FC_WORLD_EPOCH_MS * FAR_MS};
+    if (node->hosted)
+        memset(&certificate.node_key, 0, sizeof certificate.node_key);
     if (node->endpoint[0] != 0) {
         certificate.endpoint_count = 1;
         certificate.endpoints[0] = fc_span_str(node->endpoint);

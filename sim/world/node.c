@@ -302,7 +302,7 @@ static enum fc_err add_member(struct fc_world *world, struct fc_replica *replica
     fc_world_certificate(world, node, &record);
     enum fc_err err = fc_replica_add_record(replica, fc_buf_span(&record));
     fc_buf_clear(&record);
-    if (err == FC_OK) {
+    if (err == FC_OK && !node->hosted) {
         fc_world_descriptor(world, node, &record);
         err = fc_replica_add_record(replica, fc_buf_span(&record));
     }
@@ -351,6 +351,7 @@ void fc_world_seed(struct fc_world *world, const struct fc_world_member *members
     for (uint32_t i = 0; i < count; i++) {
         struct fc_world_node *node = make_node(world, members[i].name, members[i].dials_only);
         memcpy(node->country, members[i].country, 2);
+        node->hosted = members[i].hosted;
     }
     world->seeding = true;
     enum fc_err err = fc_kv_mem_clone(world->blank, &config.kv);
@@ -362,7 +363,8 @@ void fc_world_seed(struct fc_world *world, const struct fc_world_member *members
     if (err == FC_OK)
         err = fc_replica_digest(replica, &(struct fc_digest){0});
     for (uint32_t i = 0; i < count && err == FC_OK; i++)
-        err = give_store(world, world->nodes[i], config.kv);
+        if (!members[i].hosted)
+            err = give_store(world, world->nodes[i], config.kv);
     assert(err == FC_OK);
     world->seeding = false;
     world->seeded = replica;

@@ -29,6 +29,7 @@ struct fc_world_node {
     struct fc_replica *replica;
     struct fc_core *core;
     bool up, described, founder, disk_full;
+    bool hosted; /* a participant without a node */
     uint32_t life; /* starts so far */
     int64_t skew_ms;
     uint64_t tick_at_us, ticked_us;

@@ -86,6 +86,7 @@ struct fc_world_member {
     char name[FC_WORLD_NAME_MAX];
     char country[3];
     bool dials_only;
+    bool hosted; /* it has no node, and so no descriptor or store: others publish its feed */
 };
 void fc_world_seed(struct fc_world *world, const struct fc_world_member *members, uint32_t count,
                    uint32_t feeds);
