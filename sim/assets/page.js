@@ -64,7 +64,7 @@
         : first.measures.deltas === 0 ? "nothing was published" : "none";
     return section("Expectations", make("div", { class: "scroll", tabindex: "0", role: "region", "aria-label": "Expectations" }, make("table", {},
       make("thead", {}, make("tr", {}, ...["measure", "limit", "value", "result"].map((it) => make("th", { scope: "col" }, it)))),
-      make("tbody", {}, ...first.expect.map((it) => make("tr", {}, make("th", { scope: "row" }, it.name), make("td", {}, limit(it)), make("td", {}, value(it)), make("td", { class: it.met ? "met" : "missed" }, it.met ? "met" : "missed")))))));
+      make("tbody", {}, ...first.expect.map((it) => make("tr", {}, make("th", { scope: "row" }, it.name), make("td", {}, limit(it)), make("td", {}, value(it)), make("td", { class: it.met ? "met" : "missed" }, !it.met ? "missed" : it.value === null ? "not checked" : "met")))))));
   }
 
   function copied(text, label = "Command") {

@@ -110,8 +110,10 @@ int fc_cli_open(const struct fc_cli_choice *choice, struct fc_scenario *scenario
         err = fc_scenario_set(scenario, choice->sets[i], &error);
     if (err == FC_OK)
         err = fc_scenario_check(scenario, &error);
-    if (err == FC_OK)
+    if (err == FC_OK) {
+        fc_scenario_drop_stale_small(scenario);
         return 0;
+    }
     fprintf(stderr, "fedcat-sim: %s\n", error.text[0] ? error.text : fc_err_text(err));
     fc_scenario_finish(scenario);
     return FC_EXIT_USAGE;
@@ -301,8 +303,9 @@ static void print_expectations(const struct fc_summary *summary)
         snprintf(label, sizeof label, "expected %.40s", expect->name);
         fc_wording_value(expect->unit, expect->limit, limit);
         fc_wording_expect(summary, expect, value);
+        const char *met = isnan(expect->value) ? "   not checked" : "";
         printf("  %-36s %s %s, actual: %s%s\n", label, expect->at_least ? "at least" : "at most",
-               limit, value, expect->met ? "" : "   NOT MET");
+               limit, value, expect->met ? met : "   NOT MET");
     }
 }
 

@@ -171,6 +171,9 @@ struct fc_summary {
 };
 void fc_summary_init(struct fc_summary *summary); /* no value, no text */
 
+/* Why a run has no value for a measure, such as "no fault ended". NULL: it has one. */
+const char *fc_measure_why_undefined(const struct fc_summary *summary, enum fc_measure measure);
+
 /* Appends "key=value" of each, with one character between them. */
 void fc_summary_sets(const struct fc_summary_set *sets, uint32_t count, const char *between,
                      struct fc_buf *out);

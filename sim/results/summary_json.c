@@ -85,6 +85,19 @@ static int add_warnings(json_t *root, const struct fc_warnings *warnings)
     return lost | json_object_set_new(root, "warnings", list);
 }
 
+static int add_undefined(json_t *root, const struct fc_summary *summary)
+{
+    json_t *reasons = json_object();
+    int lost = 0;
+    for (int i = 0; i < FC_MEASURE_COUNT; i++) {
+        const char *why = fc_measure_why_undefined(summary, (enum fc_measure)i);
+        if (why)
+            lost |= json_object_set_new(reasons, fc_measure_info((enum fc_measure)i)->name,
+                                        json_string(why));
+    }
+    return lost | json_object_set_new(root, "undefined", reasons);
+}
+
 static int add_classes(json_t *root, const struct fc_summary *summary)
 {
     json_t *classes = json_object();
@@ -116,6 +129,7 @@ void fc_summary_write_json(const struct fc_summary *summary, struct fc_buf *out)
     lost |= add_lists(root, summary);
     if (summary->class_count > 0)
         lost |= add_classes(root, summary);
+    lost |= add_undefined(root, summary);
     lost |= add_warnings(root, &summary->warnings);
     char *line = lost == 0 ? json_dumps(root, JSON_COMPACT | JSON_REAL_PRECISION(15)) : NULL;
     json_decref(root);

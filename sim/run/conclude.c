@@ -148,6 +148,23 @@ static void check_expectations(const struct fc_run *run, struct fc_summary *summ
                want->speed_milli_min / 1000.0, true);
 }
 
+/* A control run has no faults, so there is nothing to hold against the expectations about them. */
+static void waive_fault_expectations(struct fc_run *run, struct fc_summary *summary)
+{
+    static const char *const about_faults[] = {"converge", "heal_bytes", "eclipsed", NULL};
+    const struct fc_scenario *scenario = run->scenario;
+    bool joins = scenario->federation.start == FC_START_JOIN;
+    for (uint32_t i = 0; scenario->fault_count == 0 && i < summary->expect_count; i++) {
+        struct fc_summary_expect *one = &summary->expects[i];
+        if (!fc_is_one_of(one->name, about_faults) || (joins && strcmp(one->name, "eclipsed") == 0))
+            continue;
+        one->met = true;
+        fc_warn(&run->warnings, "no-faults", 1,
+                "the run has no faults, so the measures of convergence, recovery and newcomers are "
+                "empty, and expectations about them are not checked");
+    }
+}
+
 enum fc_err fc_run_conclude(struct fc_run *run, const struct fc_results_cost *start,
                             struct fc_summary *summary)
 {
@@ -184,6 +201,7 @@ enum fc_err fc_run_conclude(struct fc_run *run, const struct fc_results_cost *st
     }
     fc_eclipse_conclude(run, summary);
     check_expectations(run, summary);
+    waive_fault_expectations(run, summary);
     fc_run_network_limits(run);
     fc_run_warn_if_idle(run, summary);
     fc_warnings_merge(&summary->warnings, &run->warnings);

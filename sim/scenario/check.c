@@ -1,4 +1,5 @@
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "sim/scenario/classes.h"
@@ -332,7 +333,7 @@ static bool bootstrap_fits(const struct fc_scenario_item *check)
     if (stated && count != (by_honest ? spec->peers : 0) && scenario->dishonest_count == 0)
         return fc_clash(check->clash, key,
                         "asks for dishonest peers, but there are none; add `dishonest:`");
-    if (!has_newcomers(scenario))
+    if (!has_newcomers(scenario) && scenario->fault_count > 0) /* else it is a control run */
         return fc_clash(check->clash, "bootstrap.peers",
                         "is for newcomers, but no node joins; add a join fault or set start: join");
     if (strcmp(scenario->federation.view, "static") == 0)
@@ -377,11 +378,21 @@ enum fc_err fc_scenario_check_small(const struct fc_scenario_source *source,
     return err;
 }
 
+void fc_scenario_drop_stale_small(struct fc_scenario *scenario)
+{
+    struct fc_error error;
+    const struct fc_scenario_source source = {scenario->name, false, &error};
+    if (fc_scenario_check_small(&source, NULL, scenario) == FC_OK)
+        return;
+    while (scenario->small_count > 0)
+        free(scenario->small[--scenario->small_count]);
+}
+
 enum fc_err fc_scenario_check(const struct fc_scenario *scenario, struct fc_error *error)
 {
     const struct fc_scenario_source source = {scenario->name, false, error};
     struct fc_scenario_clash found;
     if (fc_scenario_find_clash(scenario, &found) != FC_OK)
         return fc_scenario_fail(&source, FC_E_FORMAT, NULL, "%s %s", found.key, found.text);
-    return fc_scenario_check_small(&source, NULL, scenario);
+    return FC_OK;
 }
