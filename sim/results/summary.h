@@ -111,7 +111,7 @@ enum fc_class_measure {
 #undef FC_CLASS_MEASURE_ENUM
         FC_CLASS_MEASURE_COUNT
 };
-enum { FC_SUMMARY_CLASSES_MAX = 33, FC_SUMMARY_CLASS_NAME_SIZE = 32 };
+enum { FC_SUMMARY_CLASSES_MAX = 251, FC_SUMMARY_CLASS_NAME_SIZE = 32 };
 
 struct fc_class_summary {
     char name[FC_SUMMARY_CLASS_NAME_SIZE];
@@ -130,7 +130,7 @@ enum {
     FC_SUMMARY_SETS_MAX = 16,
     FC_SUMMARY_SET_MAX = 512,      /* any assignment: cut ones would seem to be one setting */
     FC_SUMMARY_COMMAND_MAX = 2048, /* a longer one is left out: half of it repeats nothing */
-    FC_SUMMARY_LINE_MAX = 64 * 1024,
+    FC_SUMMARY_LINE_MAX = 512 * 1024,
     FC_SUMMARY_COUNTERS_MAX = 32,
     FC_SUMMARY_EXPECTS_MAX = 10,
 };

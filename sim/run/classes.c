@@ -68,6 +68,19 @@ static void assign_below(struct fc_classes *classes, uint32_t *left, uint32_t en
     }
 }
 
+static void list_members(struct fc_classes *classes)
+{
+    uint32_t listed[FC_SCENARIO_CLASSES_MAX + 1] = {0}, start = 0;
+    for (uint32_t i = 0; i < classes->count; i++) {
+        classes->list[i].members = classes->members + start;
+        start += classes->list[i].size;
+    }
+    for (uint32_t node = 0; node < classes->nodes; node++) {
+        const uint16_t class = classes->of[node];
+        classes->list[class].members[listed[class]++] = node;
+    }
+}
+
 static bool assign(struct fc_classes *classes, const struct fc_scenario *scenario)
 {
     uint32_t left[FC_SCENARIO_CLASSES_MAX + 1] = {0}, feeds = scenario->federation.feeds;
@@ -83,9 +96,7 @@ static bool assign(struct fc_classes *classes, const struct fc_scenario *scenari
     if (feeds < classes->nodes)
         assign_below(classes, left, feeds, true);
     assign_below(classes, left, classes->nodes, false);
-    for (uint32_t node = 0; node < classes->nodes; node++) /* `left` is all zero by now */
-        if (left[classes->of[node]] < FC_VIEW_NAMED_MAX)
-            classes->list[classes->of[node]].first[left[classes->of[node]]++] = node;
+    list_members(classes);
     return true;
 }
 
@@ -101,7 +112,8 @@ enum fc_err fc_classes_init(struct fc_classes *classes, const struct fc_scenario
                                    .seed = scenario->seed};
     classes->list = calloc(classes->count + 1u, sizeof *classes->list);
     classes->of = malloc((total + 1u) * sizeof *classes->of);
-    if (!classes->list || !classes->of)
+    classes->members = calloc(classes->nodes + 1u, sizeof *classes->members);
+    if (!classes->list || !classes->of || !classes->members)
         return FC_E_NOMEM;
     memset(classes->of, 0xff, (total + 1u) * sizeof *classes->of);
     if (fits && sizes[classes->count] > 0)
@@ -122,6 +134,7 @@ void fc_classes_finish(struct fc_classes *classes)
 {
     free(classes->list);
     free(classes->of);
+    free(classes->members);
     *classes = (struct fc_classes){0};
 }
 

@@ -6,7 +6,6 @@
 #ifndef FC_SIM_CLASSES_H
 #define FC_SIM_CLASSES_H
 
-#include "net/view/view.h"
 #include "sim/run/run.h"
 
 enum { FC_CLASS_NONE = 0xffff };
@@ -14,13 +13,14 @@ enum { FC_CLASS_NONE = 0xffff };
 struct fc_class {
     struct fc_class_spec spec; /* with inherited values filled in; a bandwidth of 0 is unlimited */
     uint32_t size;             /* initial nodes */
-    uint32_t first[FC_VIEW_NAMED_MAX]; /* of them, for classes that name these as hubs */
+    uint32_t *members;         /* their numbers, ascending */
 };
 struct fc_classes {
     struct fc_class *list;
     uint32_t count;
     bool declared; /* the scenario has `classes:` */
     uint16_t *of;  /* by node number */
+    uint32_t *members; /* the initial nodes by class; each class points to its part */
     uint32_t nodes, total;
     uint64_t seed;
 };

@@ -65,8 +65,7 @@ void fc_collude_prepare(struct fc_run *run, uint32_t node)
 {
     if (!colludes(run, node))
         return;
-    struct fc_node_protocol protocol =
-        fc_fleet_protocol(&run->fleet, fc_classes_of(&run->classes, node));
+    struct fc_node_protocol protocol = fc_fleet_protocol(&run->fleet, node);
     const struct fc_view_eclipse_config config = {.honest = protocol.view,
                                                   .ctx = run,
                                                   .node = node,

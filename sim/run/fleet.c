@@ -22,20 +22,40 @@ static const struct fc_spread_ops *spread_named(const struct fc_run_modules *mod
     return fc_module_spread(name);
 }
 
-struct fc_node_protocol fc_fleet_protocol(const struct fc_fleet *fleet, uint32_t class)
+const char *fc_fleet_country(const struct fc_fleet *fleet, uint32_t node)
+{
+    return fleet->topology->sites[fc_underlay_site(fleet->config.underlay, node)].country;
+}
+
+uint32_t fc_fleet_named_hubs(const struct fc_fleet *fleet, uint32_t node,
+                             uint32_t hubs[FC_VIEW_NAMED_MAX])
 {
     const struct fc_classes *classes = fleet->config.classes;
-    const struct fc_class_spec *spec = &classes->list[class].spec;
+    const struct fc_class_spec *spec = fc_classes_spec(classes, node);
+    const char *country = fc_fleet_country(fleet, node);
+    uint32_t index = fc_classes_find(classes, spec->hubs), count = 0;
+    for (uint32_t i = 0; index != FC_CLASS_NONE && i < classes->list[index].size; i++) {
+        uint32_t hub = classes->list[index].members[i];
+        if (spec->hubs_by == FC_HUBS_BY_COUNTRY &&
+            (country[0] == 0 || strcmp(fc_fleet_country(fleet, hub), country) != 0))
+            continue;
+        if (count == FC_VIEW_NAMED_MAX)
+            return count + 1;
+        hubs[count++] = hub;
+    }
+    return count;
+}
+
+struct fc_node_protocol fc_fleet_protocol(const struct fc_fleet *fleet, uint32_t node)
+{
+    const struct fc_class_spec *spec = fc_classes_spec(fleet->config.classes, node);
     struct fc_node_protocol protocol = {.view = fc_module_view(spec->view),
                                         .spread = spread_named(fleet->config.modules, spec->spread),
                                         .active_max = spec->active,
                                         .fanout = spec->fanout,
  .dial_only_max = spec->dial_only_max};
-    uint32_t hubs = fc_classes_find(classes, spec->hubs);
-    if (hubs != FC_CLASS_NONE) {
-        protocol.hub_count = classes->list[hubs].size;
-        memcpy(protocol.hubs, classes->list[hubs].first, sizeof protocol.hubs);
-    }
+    uint32_t hubs = fc_fleet_named_hubs(fleet, node, protocol.hubs);
+    protocol.hub_count = hubs < FC_VIEW_NAMED_MAX ? hubs : FC_VIEW_NAMED_MAX;
     return protocol;
 }
 
@@ -68,7 +88,7 @@ void fc_fleet_apply_class(struct fc_fleet *fleet, uint32_t node)
                                              .dials_only =
                                                  fleet->light && fc_fleet_dials_only(fleet, node)};
     fc_network_set_access(fc_fleet_network(fleet), node, &access);
-    const struct fc_node_protocol protocol = fc_fleet_protocol(fleet, fc_classes_of(classes, node));
+    const struct fc_node_protocol protocol = fc_fleet_protocol(fleet, node);
     fc_fleet_set_protocol(fleet, node, &protocol);
 }
 

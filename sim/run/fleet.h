@@ -63,7 +63,12 @@ FC_MUST_USE enum fc_err fc_fleet_create(const struct fc_fleet_config *config,
                                         struct fc_fleet *fleet, struct fc_error *error);
 void fc_fleet_finish(struct fc_fleet *fleet);
 
-struct fc_node_protocol fc_fleet_protocol(const struct fc_fleet *fleet, uint32_t class);
+/* These three are for a node that has a class and a site. The country may be empty. */
+const char *fc_fleet_country(const struct fc_fleet *fleet, uint32_t node);
+/* Writes the hubs that the node names, and returns their number: FC_VIEW_NAMED_MAX + 1 if more. */
+uint32_t fc_fleet_named_hubs(const struct fc_fleet *fleet, uint32_t node,
+                             uint32_t hubs[FC_VIEW_NAMED_MAX]);
+struct fc_node_protocol fc_fleet_protocol(const struct fc_fleet *fleet, uint32_t node);
 /* Of a node that is down. */
 void fc_fleet_set_protocol(struct fc_fleet *fleet, uint32_t node,
                            const struct fc_node_protocol *protocol);

@@ -142,6 +142,14 @@ void fc_run_name_node(struct fc_run *run, uint32_t node, char name[FC_RUN_NAME_S
 void fc_run_describe_node(struct fc_run *run, uint32_t node, const char *name);
 void fc_run_unplace(struct fc_run *run);
 
+/* sim/run/countries.c */
+/* The countries that need a site on a generated map, as in struct fc_topology_spec. */
+uint64_t fc_countries_required(const struct fc_scenario *scenario);
+/* Warns if nodes are placed in each country, but some countries of the map have no site. */
+void fc_countries_warn_of_missing(struct fc_run *run);
+/* Warns if `hubs_by: country` gives an initial node no hub, or more than a node can name. */
+void fc_countries_warn_of_hubs(struct fc_run *run);
+
 /* sim/run/fault_underlay.c */
 /* Chooses the sites or edges of a fault, and lists the nodes there. FC_E_ARG, FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_fault_select_outage(struct fc_run *run, struct fc_active_fault *fault,

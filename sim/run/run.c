@@ -222,6 +222,7 @@ static enum fc_err make_topology(struct fc_run *run)
     struct fc_topology_spec spec = scenario->topology;
     if (scenario->topology_sites != 0)
         spec.nodes = scenario->topology_sites;
+    spec.required_countries = fc_countries_required(scenario);
     enum fc_err err = scenario->topology_file
                           ? fc_import_file(scenario->topology_file, &scenario->topology_import,
                                            scenario->seed, &run->topology, &fault)
@@ -231,6 +232,8 @@ static enum fc_err make_topology(struct fc_run *run)
     warn_of_notes(run);
     if (err == FC_OK && !scenario->topology_file)
         fc_names_number_sites(&run->topology);
+    if (err == FC_OK)
+        fc_countries_warn_of_missing(run);
     return err == FC_OK ? fc_run_count_nodes(run) : err;
 }
 
@@ -358,6 +361,7 @@ static enum fc_err begin(struct fc_run *run)
         return err;
     describe_nodes(run);
     fc_run_record_classes(run);
+    fc_countries_warn_of_hubs(run);
     start_nodes(run);
     err = fc_names_select(run);
     if (err == FC_OK)

@@ -144,6 +144,8 @@ static bool class_fits(const struct fc_scenario_item *at)
         return fc_clash_in(at, "view",
                            "is '%s', which is unknown; 'fedcat-sim list --keys' lists the views",
                            class->view);
+    if (class->hubs_by == FC_HUBS_BY_COUNTRY && class->hubs[0] == 0)
+        return fc_clash_in(at, "hubs_by", "needs hubs, the class from which to take them");
     return protocol_fits(at);
 }
 
@@ -176,9 +178,12 @@ static bool reference_fits(const struct fc_scenario_item *at, const char *name,
     if (sizes && sizes[index] < needed)
         return fc_clash_in(at, key, "is '%s', which has %u nodes, but needs at least %u", name,
                            sizes[index], needed);
-    if (hubs && sizes && sizes[index] > FC_VIEW_NAMED_MAX)
-        return fc_clash_in(at, key, "is '%s', which has %u nodes; name a class of at most %d", name,
-                           sizes[index], FC_VIEW_NAMED_MAX);
+    if (hubs && scenario->classes[at->index].hubs_by == FC_HUBS_BY_CLASS && sizes &&
+        sizes[index] > FC_VIEW_NAMED_MAX)
+        return fc_clash_in(at, key,
+                           "is '%s', which has %u nodes; name a class of at most %d, or add "
+                           "hubs_by: country",
+                           name, sizes[index], FC_VIEW_NAMED_MAX);
     if (hubs && fc_scenario_class(scenario, index).dials_only)
         return fc_clash_in(at, key, "is '%s', which has dials_only: yes; name another", name);
     if (hubs && strcmp(fc_scenario_class(scenario, at->index).view, "registry") != 0)

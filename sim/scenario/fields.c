@@ -37,6 +37,7 @@ static const char *const size_words[] = {"small", "large", NULL};
 static const char *const node_words[] = {"full", "light", NULL};
 static const char *const store_words[] = {"memory", "lmdb", NULL};
 static const char *const length_words[] = {"exponential", "weibull", "pareto", "lomax", NULL};
+static const char *const hubs_by_words[] = {"class", "country", NULL};
 static const char *const start_words[] = {"seeded", "join", NULL};
 
 static const char *const jitter_words[] = {"uniform",   "normal", "exponential",
@@ -370,7 +371,11 @@ static const struct fc_field class_fields[] = {
      .help = "Dial-only nodes that each node serves before it is full; 'view': the default"},
     {.name = "hubs",
      LABEL(CLASS, hubs),
-     .help = "A class of up to 16 nodes to which these stay linked, like a daemon's `hubs`"},
+     .help = "A class of nodes to which these stay linked, like a daemon's `hubs`; up to 16 for "
+             "each node"},
+    {.name = "hubs_by",
+     WORDS(CLASS, hubs_by) = hubs_by_words,
+     .help = "class: each node names all nodes of `hubs`; country: only those in its own country"},
     {.name = "publishes",
      AT(CLASS, publishes),
      .kind = FC_FIELD_FLAG,

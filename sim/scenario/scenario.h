@@ -21,7 +21,7 @@ enum {
     FC_SCENARIO_FULL_NODES_MAX = 200000,
     FC_SCENARIO_LMDB_NODES_MAX = 500,
     FC_SCENARIO_LIST_MAX = 256,   /* workloads, faults, dishonest groups, each */
-    FC_SCENARIO_CLASSES_MAX = 32, /* classes of nodes */
+    FC_SCENARIO_CLASSES_MAX = 250, /* classes of nodes */
     FC_SCENARIO_PICK_MAX = 1024,  /* nodes or countries named one by one */
     FC_SCENARIO_SMALL_MAX = 32,   /* assignments */
     FC_SCENARIO_NAME_MAX = 64,    /* bytes, with the NUL */
@@ -118,6 +118,10 @@ struct fc_placement_spec {
     bool largest_part;        /* use only the largest connected component */
 };
 
+enum fc_hubs_by {
+    FC_HUBS_BY_CLASS,   /* a node names all nodes of the class */
+    FC_HUBS_BY_COUNTRY, /* only those in its own country */
+};
 /* An item of `classes:`. fc_scenario_class() fills in what it inherits. */
 struct fc_class_spec {
     char name[FC_SCENARIO_LABEL_MAX];
@@ -128,6 +132,7 @@ struct fc_class_spec {
     uint32_t active, fanout;                                         /* 0: inherited */
     uint32_t dial_only_max; /* 0: the view's default */
     char hubs[FC_SCENARIO_LABEL_MAX]; /* the class of the hubs that its nodes name; may be empty */
+    enum fc_hubs_by hubs_by;
     struct fc_place_spec place;
     bool dials_only, publishes;
     uint32_t line; /* in the scenario file; 0: from elsewhere */

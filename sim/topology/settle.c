@@ -77,6 +77,23 @@ static uint32_t put_members(struct fc_site *sites, uint32_t node, const char *co
     return node;
 }
 
+/* Moves a site from the country with the most to each required country that has none. */
+static void serve_required(uint64_t required, const uint32_t *weights, uint32_t *shares)
+{
+    for (int i = 0; i < FC_EUROPE_COUNTRIES; i++) {
+        int donor = -1;
+        if (!(required >> i & 1) || weights[i] == 0 || shares[i] > 0)
+            continue;
+        for (int j = 0; j < FC_EUROPE_COUNTRIES; j++)
+            if (shares[j] > (required >> j & 1) && (donor < 0 || shares[j] > shares[donor]))
+                donor = j;
+        if (donor < 0)
+            return;
+        shares[donor]--;
+        shares[i]++;
+    }
+}
+
 enum fc_err fc_topology_settle(const struct fc_topology_spec *spec, struct fc_rng *rng,
                                struct fc_site *sites, struct fc_topology_fault *fault)
 {
@@ -100,6 +117,8 @@ enum fc_err fc_topology_settle(const struct fc_topology_spec *spec, struct fc_rn
             put_hub(sites, node++, &city[k % cities], k);
     }
     fc_apportion(spec->nodes - hubs, weights, FC_EUROPE_COUNTRIES, shares);
+    if (hubs == 0)
+        serve_required(spec->required_countries, weights, shares);
     for (int i = 0; i < FC_EUROPE_COUNTRIES; i++) {
         if (weights[i] == 0)
             continue;

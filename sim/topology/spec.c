@@ -40,7 +40,8 @@ const struct fc_topology_param fc_topology_params[] = {
     {"hop", "TIME", "Delay added to each map latency for routers and the last mile (1ms)", ALL,
      FC_TOPOLOGY_TIME, AT(latency.hop_us)},
     {"countries", "LIST",
-     "Codes of the countries to place nodes in on the map, such as DE,FR,PT (all 32)", ALL,
+     "Codes of the countries to place nodes in on the map, such as DE,FR,PT, or EU for the 27 member "
+     "states (all 32)", ALL,
      FC_TOPOLOGY_COUNTRIES, AT(countries)},
     {"hubs", "N", "Hubs per country (map: 0, no hubs; two-tier: 1)", BIT(MAP) | BIT(TWO_TIER),
      FC_TOPOLOGY_COUNT, AT(hubs), 0, 1000},
@@ -148,6 +149,8 @@ static bool read_probability(const char *text, double *out)
 static enum fc_err read_countries(const char *text, struct fc_topology_spec *spec,
                                   struct fc_topology_fault *fault)
 {
+    if (strcmp(text, "EU") == 0)
+        text = "AT,BE,BG,CY,CZ,DE,DK,EE,ES,FI,FR,GR,HR,HU,IE,IT,LT,LU,LV,MT,NL,PL,PT,RO,SE,SI,SK";
     size_t len = strlen(text);
     bool fine = len < sizeof spec->countries && len % 3 == 2;
     for (size_t i = 0; fine && i < len; i++)

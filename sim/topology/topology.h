@@ -117,6 +117,8 @@ struct fc_topology_spec {
     uint32_t hub_degree;     /* two-tier: links of a hub to other hubs; 0: to all */
     bool giant;              /* keep the largest part of a graph that falls apart */
     char countries[160];     /* "DE,FR,PT"; empty: all of the map */
+    /* These get a site however small they are, if there are enough. Bit i: fc_europe_countries[i]. */
+    uint64_t required_countries;
 };
 
 /* A specification of this kind with the defaults: 100 nodes, latency as fits the kind. */
