@@ -34,6 +34,15 @@ static bool host_draw_node(void *ctx, struct fc_view_node *out)
     return fc_view_ledger_draw(ledger_of(ctx), fc_host_random, ctx, out);
 }
 
+static bool host_same_country(void *ctx, const struct fc_view_node *a, const struct fc_view_node *b)
+{
+    struct fc_participant first, second;
+    return fc_ledger_participant(ledger_of(ctx), &a->participant, &first) == FC_OK &&
+           fc_ledger_participant(ledger_of(ctx), &b->participant, &second) == FC_OK &&
+           fc_span_eq(first.certificate->certificate.country,
+                      second.certificate->certificate.country);
+}
+
 static void host_dial(void *ctx, const struct fc_key *key)
 {
     struct fc_core *core = ctx;
@@ -141,6 +150,7 @@ struct fc_view_host fc_host_view(struct fc_core *core)
                                  .random = fc_host_random,
                                  .limit = host_limit,
                                  .named = fc_named_hubs_resolve,
+                                 .same_country = host_same_country,
                                  .dial_only_max = dial_only_max(&core->config),
                                  .self = core->config.node_key,
                                  .active_max = core->config.peers_active_max,

@@ -46,12 +46,18 @@ static uint64_t score(uint64_t secret, const uint8_t id[32])
 }
 
 /* The operator is ranked first, so that running many hubs gives it no more weight. */
-static struct rank rank_of(struct fc_view *view, const struct fc_view_node *node)
+struct fc_hub_score fc_hubs_score(struct fc_view *view, const struct fc_view_node *node)
 {
     if (view->hubs.secret == 0)
         view->hubs.secret = 1 + view->host.random(view->host.ctx, INT64_MAX);
-    return (struct rank){.operator_score = score(view->hubs.secret, node->participant.b),
-                         .node_score = score(view->hubs.secret, node->key.b)};
+    return (struct fc_hub_score){.of_operator = score(view->hubs.secret, node->participant.b),
+                                 .of_node = score(view->hubs.secret, node->key.b)};
+}
+
+static struct rank rank_of(struct fc_view *view, const struct fc_view_node *node)
+{
+    const struct fc_hub_score scores = fc_hubs_score(view, node);
+    return (struct rank){.operator_score = scores.of_operator, .node_score = scores.of_node};
 }
 
 static bool is_ranked(const struct fc_registry_place *place)
@@ -73,14 +79,14 @@ static bool is_shared(const struct links *links, const struct fc_hash *participa
     return false;
 }
 
-/* Collects the active links and, if `pending`, those being set up. */
+/* Collects the active links and, if `pending`, those being set up. Local links do not count. */
 static void gather(struct fc_view *view, bool pending, struct links *links)
 {
     links->count = 0;
     for (uint32_t i = 0; i < view->count && links->count < LINKS; i++) {
         struct fc_registry_place *place = &view->places[i];
         bool sought = place->purpose == SEEK && (place->state == DIALLING || place->state == ASKED);
-        if (place->state != ACTIVE && !(pending && sought))
+        if (fc_registry_is_local(place) || (place->state != ACTIVE && !(pending && sought)))
             continue;
         struct link *link = &links->list[links->count++];
         struct fc_view_node node;
@@ -130,7 +136,7 @@ static bool search(struct fc_view *view, const struct links *links, const struct
         if ((bar && !is_better(&rank, bar)) || (found && !is_better(&rank, &best)))
             continue;
         const struct fc_registry_place *place = fc_registry_find(view, &node.key);
-        *exists |= !place || place->state != ACTIVE;
+        *exists |= !place || place->state != ACTIVE || fc_registry_is_local(place);
         if (!may_ask(view, &node.key))
             continue;
         if (fc_view_noted(&view->missed, &node.key, view->now_us))
@@ -148,7 +154,7 @@ static uint32_t count_in(const struct fc_view *view, enum fc_registry_state stat
 {
     uint32_t count = 0;
     for (uint32_t i = 0; i < view->count; i++)
-        count += view->places[i].state == state;
+        count += view->places[i].state == state && !fc_registry_is_local(&view->places[i]);
     return count;
 }
 
@@ -221,7 +227,8 @@ struct fc_registry_place *fc_hubs_surplus(struct fc_view *view)
     for (uint32_t i = 0; i < view->count; i++) {
         struct fc_registry_place *place = &view->places[i];
         place->near &= wanted == FC_REGISTRY_HUBS; /* two links are always left to chance */
-        chosen += place->state == ACTIVE && place->ours && !place->named;
+        chosen +=
+            place->state == ACTIVE && place->ours && !place->named && !fc_registry_is_local(place);
     }
     if (chosen <= wanted)
         return NULL;

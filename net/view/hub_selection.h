@@ -18,6 +18,12 @@ struct fc_hubs { /* all zero at first */
     uint64_t report_us;        /* when full hubs may be reported again */
 };
 
+/* A hub's place in this node's ranking, by its operator first. Lower is better. */
+struct fc_hub_score {
+    uint64_t of_operator, of_node;
+};
+struct fc_hub_score fc_hubs_score(struct fc_view *view, const struct fc_view_node *node);
+
 /* How many links the node should have besides those with named hubs. */
 uint32_t fc_hubs_wanted(const struct fc_view *view);
 /* The priority of the next NEIGHBOR: high for a first link, swap for a second, then low. */

@@ -42,8 +42,10 @@ void fc_registry_leave(struct fc_view *view, struct fc_registry_place *place)
 uint32_t fc_registry_degree(const struct fc_view *view)
 {
     uint32_t count = 0;
-    for (uint32_t i = 0; i < view->count; i++)
-        count += view->places[i].state == ACTIVE && !view->places[i].named;
+    for (uint32_t i = 0; i < view->count; i++) {
+        const struct fc_registry_place *place = &view->places[i];
+        count += place->state == ACTIVE && !place->named && !fc_registry_is_local(place);
+    }
     return count;
 }
 
@@ -54,7 +56,8 @@ bool fc_registry_may_seek(void *ctx, const struct fc_key *key)
     /* A dial-only node has few links and may have few hubs, so it does not wait for an audit. */
     bool idle = place && place->state == CONTACT &&
                 (!place->ours || (view->dial_only && place->purpose == AUDIT));
-    return (!place || idle) && !fc_view_noted(&view->avoided, key, view->now_us) &&
+    bool local = place && fc_registry_is_local(place) && place->state != LEAVING;
+    return (!place || idle || local) && !fc_view_noted(&view->avoided, key, view->now_us) &&
            !fc_registry_is_named(view, key);
 }
 

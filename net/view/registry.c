@@ -119,10 +119,19 @@ static bool may_audit(void *ctx, const struct fc_key *key)
     return !fc_registry_find(ctx, key) && !fc_registry_is_named(ctx, key);
 }
 
+static void trim(struct fc_view *view);
+
 static bool start(struct fc_view *view, const struct fc_key *key, enum fc_registry_purpose purpose)
 {
     struct fc_registry_place *place = fc_registry_find(view, key);
     bool is_open = place != NULL;
+    if (place && fc_registry_is_local(place)) { /* the ordinary search has chosen it too */
+        place->purpose = purpose;
+        fc_view_unnote(&view->missed, key);
+        trim(view);
+        seek_later(view);
+        return true;
+    }
     if (!place)
         place = fc_registry_add(view, key);
     if (!place)
@@ -316,7 +325,8 @@ static void activate(struct fc_view *view, struct fc_registry_place *place)
     place->state = ACTIVE;
     place->due_us = NEVER;
     struct fc_key key = place->key;
-    fc_view_unnote(&view->missed, &key);
+    if (!fc_registry_is_local(place))
+        fc_view_unnote(&view->missed, &key);
     view->host.activate(view->host.ctx, &key);
 }
 
@@ -327,9 +337,11 @@ static void on_neighbor(struct fc_view *view, const struct fc_key *key,
     bool accepted = place->state == ACTIVE || place->named;
     if (place->state == LEAVING)
         return; /* a moment ago it was a neighbour: its patience ends with the link */
-    if (!accepted)
+    /* A dial-only node chooses its hubs itself: one that it only audits cannot make itself one. */
+    bool may_join = !(view->dial_only && place->ours && place->state == CONTACT);
+    if (!accepted && may_join)
         accepted = fc_registry_degree(view) < view->host.active_max;
-    if (!accepted && message->priority != FC_VIEW_LOW)
+    if (!accepted && may_join && message->priority != FC_VIEW_LOW)
         accepted = make_room(view, key);
     fc_view_send(&view->host, key,
                  (struct fc_view_message){.kind = FC_VIEW_REPLY, .accepted = accepted});
@@ -360,7 +372,9 @@ static void shed(struct fc_view *view, const struct fc_key *newcomer,
 static void trim(struct fc_view *view)
 {
     for (;;) {
-        struct fc_registry_place *victim = view->dial_only ? fc_hubs_surplus(view) : NULL;
+        struct fc_registry_place *victim = view->dial_only ? fc_local_hubs_surplus(view) : NULL;
+        if (!victim && view->dial_only)
+            victim = fc_hubs_surplus(view);
         if (!victim && fc_registry_degree(view) > view->host.active_max)
             victim = random_victim(view, &view->host.self);
         if (!victim)
@@ -382,7 +396,8 @@ static void on_accepted(struct fc_view *view, struct fc_registry_place *place)
     for (uint32_t i = 0; view->dial_only && purpose == NEAR && i < view->count; i++)
         view->places[i].near = false; /* one near hub is enough */
     place->near = purpose == NEAR && !place->named;
-    view->rejected = 0;
+    if (purpose != LOCAL)
+        view->rejected = 0;
     activate(view, place);
     if (full && fc_registry_find(view, &key))
         shed(view, &key, purpose);
@@ -400,6 +415,8 @@ static void on_reply(struct fc_view *view, const struct fc_key *key, bool accept
         fc_registry_disconnect(view, place); /* it took too long */
     } else if (place->state == ASKED && accepted) {
         on_accepted(view, place);
+    } else if (place->state == ASKED && fc_registry_is_local(place)) {
+        fc_registry_leave(view, place);
     } else if (place->state == ASKED) {
         /* The link stays a while: a newcomer learns over it who else there is. */
         place->state = CONTACT;
@@ -493,7 +510,8 @@ static void on_open(struct fc_view *view, const struct fc_key *key, bool inbound
     view->now_us = now_us;
     fc_visits_opened(&view->visits, key, now_us);
     struct fc_registry_place *place = fc_registry_find(view, key);
-    bool came_back = fc_view_unnote(&view->missed, key);
+    bool local = place && fc_registry_is_local(place);
+    bool came_back = !local && fc_view_unnote(&view->missed, key);
     if (!place) {
         if (!fc_served_has(&view->served, key))
             add_inbound(view, key);
@@ -505,7 +523,7 @@ static void on_open(struct fc_view *view, const struct fc_key *key, bool inbound
         place->purpose = NAMED;
     else if (place->purpose == AUDIT && came_back && !view->dial_only)
         place->purpose = SWAP;
-    else if (fc_registry_degree(view) < active_low(view))
+    else if (!local && fc_registry_degree(view) < active_low(view))
         place->purpose = SEEK;
     place->state = CONTACT;
     place->due_us = view->now_us + CONTACT_US;
@@ -538,6 +556,8 @@ static void on_closed(struct fc_view *view, const struct fc_key *key, uint64_t n
         return;
     struct fc_registry_place lost = *place;
     fc_registry_leave(view, place);
+    if (fc_registry_is_local(&lost))
+        return; /* what becomes of a local link must not reorder the ordinary search */
     if (lost.state == ACTIVE) {
         miss(view, key);
         fc_hubs_on_lost(view);
@@ -562,7 +582,7 @@ static void on_replaced(struct fc_view *view, const struct fc_key *key, uint64_t
         fc_registry_leave(view, place);
         return;
     }
-    if (place->state == ACTIVE)
+    if (place->state == ACTIVE && !fc_registry_is_local(place))
         place->purpose = place->near ? NEAR : SEEK;
     place->state = DIALLING;
     place->near = false;
@@ -578,7 +598,10 @@ static void on_unreachable(struct fc_view *view, const struct fc_key *key, uint6
     if (!place || place->state != DIALLING)
         return;
     enum fc_registry_purpose purpose = place->purpose;
+    bool local = fc_registry_is_local(place);
     fc_registry_leave(view, place);
+    if (local)
+        return;
     miss(view, key);
     failed(view, purpose);
 }
@@ -608,6 +631,8 @@ static void run_due(struct fc_view *view, struct fc_registry_place *place)
         return;
     }
     fc_registry_leave(view, place);
+    if (fc_registry_is_local(&due))
+        return;
     if (due.state == DIALLING)
         miss(view, &due.key);
     else if (due.state == ASKED)
@@ -633,6 +658,8 @@ static void on_tick(struct fc_view *view, uint64_t now_us)
     struct fc_key key;
     if (fc_redraw_pick(view, fc_registry_may_seek, &key))
         start(view, &key, SWAP);
+    while (fc_local_hubs_pick(view, &key))
+        start(view, &key, LOCAL);
     fc_visits_tick(&view->visits, now_us);
 }
 
@@ -640,6 +667,7 @@ static uint64_t deadline_us(const struct fc_view *view)
 {
     uint64_t at_us = fc_earlier(view->seek_at_us, view->audit_at_us);
     at_us = fc_earlier(at_us, fc_redraw_deadline_us(view));
+    at_us = fc_earlier(at_us, fc_local_hubs_deadline_us(view));
     at_us = fc_earlier(at_us, view->visits.due_us);
     at_us = fc_earlier(at_us, view->named_at_us);
     at_us = fc_earlier(at_us, view->served.deadline_us);

@@ -5,6 +5,7 @@
 #include "net/view/bootstrap_sync.h"
 #include "net/view/hub_clients.h"
 #include "net/view/hub_selection.h"
+#include "net/view/local_hubs.h"
 #include "net/view/message.h"
 #include "net/view/pick.h"
 #include "net/view/registry.h"
@@ -37,7 +38,7 @@ enum {
 };
 
 enum fc_registry_state { DIALLING, CONTACT, ASKED, ACTIVE, LEAVING };
-enum fc_registry_purpose { SEEK, AUDIT, SWAP, NEAR, NAMED };
+enum fc_registry_purpose { SEEK, AUDIT, SWAP, NEAR, NAMED, LOCAL };
 struct fc_registry_place {
     struct fc_key key;
     enum fc_registry_state state;
@@ -66,11 +67,18 @@ struct fc_view {
     struct fc_served_nodes served; /* links with dial-only nodes */
     bool dial_only;                /* this node has no endpoint */
     struct fc_hubs hubs;           /* if so */
+    struct fc_local_hubs local;    /* likewise */
     struct fc_key *named;          /* the named hubs; NULL until there is one */
     uint32_t named_count;
     uint64_t named_at_us;           /* when to dial those without a link */
     uint64_t evicted_us[EVICTIONS]; /* from when on the next may be */
 };
+
+/* An additional link with a hub of the node's own country: see local_hubs.h. */
+static inline bool fc_registry_is_local(const struct fc_registry_place *place)
+{
+    return place->purpose == LOCAL && !place->named;
+}
 
 /* The functions of neighbour_table.c. */
 
@@ -80,7 +88,7 @@ struct fc_registry_place *fc_registry_find(struct fc_view *view, const struct fc
 struct fc_registry_place *fc_registry_add(struct fc_view *view, const struct fc_key *key);
 /* Ends a neighbourship; an active link carries updates for a few more seconds. */
 void fc_registry_disconnect(struct fc_view *view, struct fc_registry_place *place);
-/* The number of reachable neighbours, without the named hubs. */
+/* The number of reachable neighbours, without the named and the local hubs. */
 uint32_t fc_registry_degree(const struct fc_view *view);
 /* Drops the link or dial at once. `place` holds another node afterwards. */
 void fc_registry_leave(struct fc_view *view, struct fc_registry_place *place);

@@ -81,8 +81,11 @@ static void read_role(struct fc_view *view)
         return;
     view->dial_only = dial_only;
     view->seek_at_us = view->now_us;
-    for (uint32_t i = 0; i < view->count; i++)
+    for (uint32_t i = 0; i < view->count; i++) {
         view->places[i].near = false;
+        if (view->places[i].purpose == LOCAL)
+            view->places[i].purpose = SEEK;
+    }
 }
 
 void fc_roles_update(struct fc_view *view)

@@ -69,6 +69,8 @@ struct fc_view_host {
     /* Writes the keys of the hubs that the operator named, and returns their number. Called in
      * on_membership. May be NULL. */
     uint32_t (*named)(void *ctx, struct fc_key keys[FC_VIEW_NAMED_MAX]);
+    /* Whether the operators of two nodes are certified in the same country. May be NULL. */
+    bool (*same_country)(void *ctx, const struct fc_view_node *a, const struct fc_view_node *b);
 };
 
 struct fc_view_ops {

@@ -40,6 +40,7 @@ struct fc_light_node {
     uint32_t peer_cap;
     uint32_t ticks; /* in a row at one moment */
     uint64_t ticked_us;
+    char country[2]; /* zero: none */
     /* Set by a protocol module's host; NULL: packets of modules are ignored. */
     void (*on_packet)(struct fc_spread *spread, uint32_t from, struct fc_span bytes);
 };

@@ -428,6 +428,12 @@ uint32_t fc_light_count(const struct fc_light *light)
     return light->registered > initial ? light->registered : initial;
 }
 
+void fc_light_set_country(struct fc_light *light, uint32_t node, const char *country)
+{
+    if (country[0] != 0)
+        memcpy(light->nodes[node].country, country, sizeof light->nodes[node].country);
+}
+
 void fc_light_set_protocol(struct fc_light *light, uint32_t node,
                            const struct fc_node_protocol *protocol)
 {

@@ -106,6 +106,8 @@ uint32_t fc_light_count(const struct fc_light *light);
 /* Replaces the protocol of a node that is down. */
 void fc_light_set_protocol(struct fc_light *light, uint32_t node,
                            const struct fc_node_protocol *protocol);
+/* What a full node's certificate would say. May be empty. */
+void fc_light_set_country(struct fc_light *light, uint32_t node, const char *country);
 /* Starts a node that is down, with what it had received. `contact`: its bootstrap peer, beside the
  * neighbours `edges` gave it; or FC_LIGHT_NONE. */
 void fc_light_start(struct fc_light *light, uint32_t node, uint32_t contact);

@@ -75,6 +75,14 @@ static bool host_draw_node(void *ctx, struct fc_view_node *out)
     return count != 0;
 }
 
+static bool host_same_country(void *ctx, const struct fc_view_node *a, const struct fc_view_node *b)
+{
+    const struct fc_light *light = ((const struct fc_light_node *)ctx)->light;
+    const char *first = light->nodes[fc_light_node_of(light, &a->key)].country;
+    const char *second = light->nodes[fc_light_node_of(light, &b->key)].country;
+    return first[0] != 0 && first[0] == second[0] && first[1] == second[1];
+}
+
 static uint32_t host_named(void *ctx, struct fc_key keys[FC_VIEW_NAMED_MAX])
 {
     const struct fc_node_protocol *protocol = fc_light_protocol(ctx);
@@ -281,6 +289,7 @@ struct fc_view_host fc_light_view_host(struct fc_light_node *node)
         .reachable = host_reachable,
         .draw_node = host_draw_node,
         .named = host_named,
+        .same_country = host_same_country,
         .dial = host_dial,
         .drop = host_drop,
         .send = host_send_view,

@@ -90,6 +90,8 @@ void fc_fleet_apply_class(struct fc_fleet *fleet, uint32_t node)
     fc_network_set_access(fc_fleet_network(fleet), node, &access);
     const struct fc_node_protocol protocol = fc_fleet_protocol(fleet, node);
     fc_fleet_set_protocol(fleet, node, &protocol);
+    if (fleet->light)
+        fc_light_set_country(fleet->light, node, fc_fleet_country(fleet, node));
 }
 
 static bool connected(void *ctx, uint32_t a, uint32_t b)

@@ -344,6 +344,52 @@ static void reachable_nodes_that_name_each_other_stay_linked(void **state)
     }
 }
 
+/* The dial-only nodes and the first `local` hubs are in one country, and the other hubs abroad. */
+static void set_countries(uint32_t local)
+{
+    for (uint32_t i = 0; i < scene.nodes; i++)
+        fc_light_set_country(scene.light, i, i < local || i >= scene.hubs ? "DE" : "FR");
+}
+
+static void a_country_that_is_cut_off_finds_its_own_hub(void **state)
+{
+    (void)state;
+    start((struct scene){.nodes = 240, .hubs = 200});
+    set_countries(1);
+    for (uint32_t i = 1; i < scene.hubs; i++)
+        fc_network_group(fc_light_network(scene.light), i, 1);
+    run(8ULL * SECOND); /* six of them until the silence is noticed */
+    assert_int_equal(load(0), scene.nodes - scene.hubs);
+    fc_network_heal(fc_light_network(scene.light), false);
+    run(20ULL * SECOND);
+    expect_links(3, 3);
+}
+
+/* The links that the first ten hubs have soon after all others were silent for a while. */
+static uint32_t links_after_an_outage(bool are_local)
+{
+    enum { FAVOURED = 10, HUBS = 50 };
+    uint32_t links = 0;
+    start((struct scene){.nodes = HUBS + 600, .hubs = HUBS});
+    set_countries(are_local ? FAVOURED : 0);
+    for (uint32_t i = FAVOURED; i < HUBS; i++)
+        fc_network_group(fc_light_network(scene.light), i, 1);
+    run(8ULL * SECOND);
+    fc_network_heal(fc_light_network(scene.light), false);
+    run(15ULL * SECOND);
+    expect_links(3, 3);
+    for (uint32_t i = 0; i < FAVOURED; i++)
+        links += load(i);
+    return links;
+}
+
+static void local_hubs_gain_no_links_from_an_outage(void **state)
+{
+    const uint32_t if_foreign = links_after_an_outage(false);
+    end(state);
+    assert_in_range(links_after_an_outage(true), 0, if_foreign * 11 / 10);
+}
+
 int main(void)
 {
 #define TEST(name) cmocka_unit_test_teardown(name, end)
@@ -359,6 +405,8 @@ int main(void)
         TEST(hubs_of_different_operators_are_preferred),
         TEST(hubs_of_one_operator_share_the_load),
         TEST(a_near_hub_is_found_and_kept),
+        TEST(a_country_that_is_cut_off_finds_its_own_hub),
+        TEST(local_hubs_gain_no_links_from_an_outage),
         TEST(a_named_hub_is_kept_retried_and_replaced),
         TEST(reachable_nodes_that_name_each_other_stay_linked),
     };

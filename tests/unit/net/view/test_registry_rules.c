@@ -456,6 +456,27 @@ static void a_neighbour_may_announce_or_withdraw_its_endpoint(void **state)
     assert_int_equal(neighbours(), ACTIVE_MAX);
 }
 
+/* Otherwise colluding hubs could take all of its links, whatever its ranking says. */
+static void an_audited_hub_cannot_make_itself_a_neighbour(void **state)
+{
+    (void)state;
+    host.changed[0] = true; /* this node only dials out */
+    fc_view_registry.on_membership(host.view, host.now_us);
+    for (size_t at = 0; neighbours() < FC_REGISTRY_HUBS; tick(SECOND_US / 10)) {
+        if ((at = dialled()) == 0)
+            continue;
+        open_link(at);
+        hear(at, (struct fc_view_message){.kind = FC_VIEW_REPLY, .accepted = true});
+    }
+    while (dialled() == 0)
+        tick(SECOND_US);
+    const size_t audited = dialled();
+    open_link(audited);
+    assert_int_equal(host.nodes[audited].messages, 0);
+    assert_false(ask(audited, FC_VIEW_HIGH));
+    assert_int_equal(neighbours(), FC_REGISTRY_HUBS);
+}
+
 int main(void)
 {
 #define TEST(name) cmocka_unit_test_setup_teardown(name, begin, end)
@@ -469,6 +490,7 @@ int main(void)
         TEST(a_neighbour_stays_one_over_its_other_link),
         TEST(nothing_is_waited_for_without_end),
         TEST(an_idle_link_is_closed),
+        TEST(an_audited_hub_cannot_make_itself_a_neighbour),
         TEST(a_full_hub_drops_the_link_that_is_needed_least),
         TEST(a_neighbour_may_announce_or_withdraw_its_endpoint),
         TEST(a_neighbour_that_leaves_is_replaced_first),

@@ -1,0 +1,101 @@
+#include "net/view/local_hubs.h"
+
+#include "net/view/registry_priv.h"
+
+enum { STEP_US = SECOND_US / 2, PASS_PAUSE_US = 5 * SECOND_US };
+
+struct link_counts {
+    uint32_t named, ordinary, local; /* active links */
+    uint32_t pending;                /* local links that are being set up */
+};
+
+static struct link_counts count_links(const struct fc_view *view)
+{
+    struct link_counts counts = {0};
+    for (uint32_t i = 0; i < view->count; i++) {
+        const struct fc_registry_place *place = &view->places[i];
+        if (fc_registry_is_local(place)) {
+            counts.local += place->state == ACTIVE;
+            counts.pending += place->state == DIALLING || place->state == ASKED;
+        } else if (place->state == ACTIVE) {
+            counts.named += place->named;
+            counts.ordinary += !place->named;
+        }
+    }
+    return counts;
+}
+
+/* A node that has just started has no link either, but it has not missed any hub yet. */
+static bool is_cut_off(const struct fc_view *view)
+{
+    if (!view->dial_only || !view->host.same_country || view->missed.count == 0)
+        return false;
+    const struct link_counts counts = count_links(view);
+    return counts.named + counts.ordinary + counts.local == 0;
+}
+
+static bool precedes(struct fc_hub_score a, struct fc_hub_score b)
+{
+    return a.of_operator != b.of_operator ? a.of_operator < b.of_operator : a.of_node < b.of_node;
+}
+
+/* The local hubs are tried in the order of the ordinary search, which an attacker cannot know. */
+static bool next_in_order(struct fc_view *view, struct fc_key *out)
+{
+    const struct fc_view_host *host = &view->host;
+    struct fc_view_node self, node;
+    struct fc_hub_score best = {0};
+    bool found = false;
+    if (!host->find_node(host->ctx, &host->self, &self))
+        return false;
+    for (struct fc_view_walk walk = fc_view_walk_begin(host, 0); fc_view_walk_next(&walk, &node);) {
+        const struct fc_hub_score score = fc_hubs_score(view, &node);
+        if (!precedes(view->local.last, score) || (found && !precedes(score, best)) ||
+            !host->same_country(host->ctx, &self, &node) || fc_registry_find(view, &node.key) ||
+            fc_registry_is_named(view, &node.key))
+            continue;
+        found = true;
+        best = score;
+        *out = node.key;
+    }
+    view->local.last = best;
+    return found;
+}
+
+/* One answer does not end a pass: the first hub to answer may be a dishonest one. */
+bool fc_local_hubs_pick(struct fc_view *view, struct fc_key *out)
+{
+    struct fc_local_hubs *local = &view->local;
+    if (view->now_us < fc_local_hubs_deadline_us(view))
+        return false;
+    const struct link_counts counts = count_links(view);
+    const uint32_t wanted = fc_hubs_wanted(view);
+    if (!local->searching)
+        *local = (struct fc_local_hubs){.searching = true};
+    const bool is_needed =
+        view->dial_only && counts.named == 0 && counts.ordinary + counts.local < wanted;
+    if (is_needed && counts.ordinary + counts.local + counts.pending >= wanted) {
+        local->at_us = view->now_us + STEP_US;
+        return false;
+    }
+    if (is_needed && next_in_order(view, out))
+        return true;
+    *local = (struct fc_local_hubs){.at_us = view->now_us + PASS_PAUSE_US};
+    return false;
+}
+
+uint64_t fc_local_hubs_deadline_us(const struct fc_view *view)
+{
+    return view->local.searching || is_cut_off(view) ? view->local.at_us : NEVER;
+}
+
+struct fc_registry_place *fc_local_hubs_surplus(struct fc_view *view)
+{
+    const struct link_counts counts = count_links(view);
+    if (counts.ordinary + counts.local <= fc_hubs_wanted(view))
+        return NULL;
+    for (uint32_t i = 0; i < view->count; i++)
+        if (view->places[i].state == ACTIVE && fc_registry_is_local(&view->places[i]))
+            return &view->places[i];
+    return NULL;
+}
