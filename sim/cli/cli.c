@@ -279,6 +279,9 @@ static void print_rest(const struct fc_summary *summary)
     print_value(summary, "clustering", FC_MEASURE_CLUSTERING);
     print_value(summary, "converged after a fault, at most", FC_MEASURE_CONVERGE_MAX_US);
     print_value(summary, "bytes to recover / missing", FC_MEASURE_HEAL_RATIO);
+    print_as(summary, "copies of feeds that are up to date", FC_MEASURE_FRESHNESS, "share");
+    print_value(summary, "  out of date for at most", FC_MEASURE_AGE_MAX_US);
+    print_value(summary, "  in the feed's own country", FC_MEASURE_AGE_DOMESTIC_MAX_US);
     print_value(summary, "catch-up of a node, mean", FC_MEASURE_CATCH_UP_MEAN_US);
     print_value(summary, "  bytes received", FC_MEASURE_CATCH_UP_BYTES);
     print_value(summary, "newcomers", FC_MEASURE_NEWCOMERS);
@@ -289,6 +292,7 @@ static void print_rest(const struct fc_summary *summary)
     print_value(summary, "events", FC_MEASURE_EVENTS);
     print_as(summary, "events per second, wall clock", FC_MEASURE_EVENTS_PER_S, "");
     print_value(summary, "memory per node", FC_MEASURE_RSS_PER_NODE);
+    print_value(summary, "store per node", FC_MEASURE_STORE_BYTES);
     print_value(summary, "rows per replica", FC_MEASURE_ROWS);
     print_value(summary, "  / at the run's midpoint", FC_MEASURE_ROWS_GROWTH);
     print_value(summary, "wall-clock time", FC_MEASURE_WALL_US);

@@ -203,6 +203,23 @@ static bool compare_files(const struct fc_unpacked_results *unpacked, const stru
     return ok;
 }
 
+/* Release 0.4 wrote the per-node table without its last column, store_bytes. */
+static bool has_checksum(struct fc_span rows, const char *archived)
+{
+    struct fc_buf narrower = {0};
+    if (strcmp(fc_checksum_of(rows).hex, archived) == 0)
+        return true;
+    while (rows.len > 0) {
+        const struct fc_span row = fc_span_take(&rows, '\n');
+        const uint8_t *comma = memrchr(row.data, ',', row.len);
+        fc_buf_append(&narrower, row.data, comma ? (size_t)(comma - row.data) : 0);
+        fc_buf_text(&narrower, "\n");
+    }
+    const bool matches = strcmp(fc_checksum_of(fc_buf_span(&narrower)).hex, archived) == 0;
+    fc_buf_finish(&narrower);
+    return matches;
+}
+
 static bool compare_per_node(const struct fc_json_value *sweep, uint64_t seed,
                              const struct fc_job *job, struct fc_buf *out)
 {
@@ -216,9 +233,8 @@ static bool compare_per_node(const struct fc_json_value *sweep, uint64_t seed,
     }
     enum fc_err err = fc_job_read(job, "nodes.csv", &nodes);
     fc_sweep_per_node(&run, fc_buf_span(&nodes), &header, &rows);
-    struct fc_checksum sum = fc_checksum_of(fc_buf_span(&rows));
     bool ok = err == FC_OK ? !rows.failed || fc_fail_memory() : fc_fail_file("nodes.csv", err);
-    if (ok && strcmp(sum.hex, fc_json_get_text(sweep, "per_node")) != 0)
+    if (ok && !has_checksum(fc_buf_span(&rows), fc_json_get_text(sweep, "per_node")))
         fc_buf_text(out, "  the per-node table has a different checksum\n");
     fc_buf_finish(&nodes);
     fc_buf_finish(&header);

@@ -36,14 +36,16 @@ static void want_backlog(struct fc_results *results, uint32_t node)
         uint32_t *newest = &results->feed_open[delta->feed];
         if (delta->older == FC_RESULTS_NONE) /* each feed's list of open deltas is rebuilt */
             *newest = FC_RESULTS_NONE;
-        if (!delta->flight.have && (results->nodes[delta->node].left || !reopen(results, i)))
+        const bool has_it = delta->preloaded && node < results->config.seeded;
+        const bool is_waived = results->nodes[delta->node].left || results->nodes[delta->node].dishonest;
+        if (!delta->flight.have && (has_it || is_waived || !reopen(results, i)))
             continue;
         delta->open_older = *newest;
         delta->open_newer = FC_RESULTS_NONE;
         if (*newest != FC_RESULTS_NONE)
             results->deltas[*newest].open_newer = i;
         *newest = i;
-        if (delta->node == node)
+        if (delta->node == node || has_it)
             continue;
         delta->flight.wanted[node / 64] |= mask;
         delta->flight.have[node / 64] &= ~mask;

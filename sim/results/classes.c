@@ -30,6 +30,7 @@ void fc_results_add_class(struct fc_results *results, const char *name)
         return;
     }
     snprintf(class->summary.name, sizeof class->summary.name, "%s", name);
+    class->index = results->class_count;
     results->classes[results->class_count++] = class;
 }
 
@@ -74,6 +75,8 @@ static void add_node(const struct fc_result_node *node)
 {
     double *value = node->class->summary.value;
     value[FC_CLASS_MEASURE_NODES]++;
+    value[FC_CLASS_MEASURE_STORE_BYTES] += (double)node->store_bytes;
+    node->class->stores += node->store_bytes > 0;
     value[FC_CLASS_MEASURE_DEGREE_MEAN] += node->degree;
     for (int i = 0; i < FC_TRAFFIC_COUNT; i++) {
         value[FC_CLASS_MEASURE_BYTES_UP] += (double)node->bytes_out[i];
@@ -101,6 +104,7 @@ static void finish_class(struct fc_result_class *class)
     value[FC_CLASS_MEASURE_LATENCY_MAX_US] = latency->count > 0 ? (double)latency->max : NAN;
     for (int i = FC_CLASS_MEASURE_BYTES_UP; i <= FC_CLASS_MEASURE_DEGREE_MEAN; i++)
         value[i] = ratio(value[i], value[FC_CLASS_MEASURE_NODES]);
+    value[FC_CLASS_MEASURE_STORE_BYTES] = ratio(value[FC_CLASS_MEASURE_STORE_BYTES], class->stores);
 }
 
 void fc_results_finish_classes(struct fc_results *results, struct fc_summary *summary)
@@ -153,6 +157,7 @@ void fc_summary_print_classes(const struct fc_summary *summary, FILE *out)
         {"p99", "us", FC_CLASS_MEASURE_LATENCY_P99_US},
         {"up/node", "B", FC_CLASS_MEASURE_BYTES_UP},
         {"down/node", "B", FC_CLASS_MEASURE_BYTES_DOWN},
+        {"store/node", "B", FC_CLASS_MEASURE_STORE_BYTES},
     };
     int width = (int)strlen("class");
     for (uint32_t i = 0; i < summary->class_count; i++)

@@ -26,6 +26,11 @@ void fc_results_link_at(const struct fc_results *results, uint32_t index, uint32
     *b = results->links[index].b;
 }
 
+void fc_results_store_bytes(struct fc_results *results, uint32_t node, uint64_t bytes)
+{
+    results->nodes[node].store_bytes = bytes;
+}
+
 static uint64_t microseconds(struct timeval time)
 {
     return (uint64_t)time.tv_sec * 1000000 + (uint64_t)time.tv_usec;
@@ -221,6 +226,17 @@ static void fill_cost(const struct fc_results *results, const struct fc_results_
     value[FC_MEASURE_RSS_PER_NODE] = (double)cost->rss_bytes / nodes_of(results);
 }
 
+static void fill_stores(const struct fc_results *results, double *value)
+{
+    uint64_t bytes = 0, stores = 0;
+    for (uint32_t i = 0; i < results->config.nodes; i++) {
+        bytes += results->nodes[i].store_bytes;
+        stores += results->nodes[i].store_bytes > 0;
+    }
+    if (stores > 0)
+        value[FC_MEASURE_STORE_BYTES] = (double)bytes / (double)stores;
+}
+
 /* What is down and did not get a delta is excused from it; every delta gets its figures. */
 static void excuse(struct fc_results *results)
 {
@@ -317,6 +333,8 @@ enum fc_err fc_results_finish(struct fc_results *results, uint64_t at_us,
         fill_latency(results, &sum, summary->value);
         fill_traffic(results, &sum, summary->value);
         fc_results_finish_classes(results, summary);
+        fc_freshness_summarize(results, summary);
+        fill_stores(results, summary->value);
         fill_faults(results, summary->value);
         fill_cost(results, cost, summary->value);
         fc_catch_up_summarize(results, summary->value);

@@ -4,6 +4,7 @@
 
 #include <stdio.h>
 
+#include "sim/results/freshness.h"
 #include "sim/results/histogram.h"
 #include "sim/results/results.h"
 #include "store/util/hash_map.h"
@@ -18,6 +19,8 @@ enum fc_result_state { FC_STATE_DOWN, FC_STATE_UP, FC_STATE_BEHIND };
 
 struct fc_result_class {
     struct fc_class_summary summary;
+    uint32_t index;
+    uint32_t stores;           /* nodes whose store has a size */
     uint64_t reached, missing; /* pairs of a measured delta and a node of the class */
     struct fc_histogram latency;
 };
@@ -37,6 +40,7 @@ struct fc_result_node {
     uint64_t delivered, duplicates;
     struct fc_result_class *class; /* or NULL */
     uint64_t up_bps, down_bps, verify_us;
+    uint64_t store_bytes; /* at the end; 0: it is down, or a light node */
 };
 
 struct fc_result_arrival {
@@ -65,6 +69,7 @@ struct fc_result_delta {
     uint64_t hops_sum, payloads, duplicates;
     uint64_t p50_us, p95_us, p99_us, last_us; /* of timed arrivals, when it is closed */
     bool measured;
+    bool preloaded; /* stands for what its feed held before the run */
     bool startup;  /* published before the overlay had formed, or since_startup is 1 */
     bool reopened; /* it was closed before, and has since been wanted by a newcomer */
     struct fc_result_flight flight; /* arrivals alone outlive it, where it was kept */
@@ -124,6 +129,8 @@ struct fc_results {
     struct fc_result_delta *deltas;
     uint32_t delta_count, delta_cap;
     uint32_t *feed_newest, *feed_open; /* by feed */
+    uint32_t *feed_host;               /* FC_RESULTS_NONE: the feed does not publish */
+    struct fc_freshness freshness;
     uint32_t *open;                    /* deltas that some wanted node lacks */
     uint32_t open_count, open_cap;
     struct fc_histogram *to_each;

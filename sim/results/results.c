@@ -23,12 +23,14 @@ static bool allocate(struct fc_results *results)
     results->scratch = calloc(results->words, sizeof(uint64_t));
     results->feed_newest = malloc((feeds + 1) * sizeof(uint32_t));
     results->feed_open = malloc((feeds + 1) * sizeof(uint32_t));
+    results->feed_host = malloc((feeds + 1) * sizeof(uint32_t));
     results->to_each = calloc(1, sizeof *results->to_each);
     if (!results->nodes || !results->up_honest || !results->scratch || !results->feed_newest ||
-        !results->feed_open || !results->to_each)
+        !results->feed_open || !results->feed_host || !results->to_each)
         return false;
     memset(results->feed_newest, 0xff, (feeds + 1) * sizeof(uint32_t));
     memset(results->feed_open, 0xff, (feeds + 1) * sizeof(uint32_t));
+    memset(results->feed_host, 0xff, (feeds + 1) * sizeof(uint32_t));
     for (uint32_t i = 0; i < nodes; i++)
         results->nodes[i].latitude_udeg = results->nodes[i].longitude_udeg = FC_RESULTS_NOWHERE;
     return true;
@@ -95,6 +97,8 @@ void fc_results_destroy(struct fc_results *results)
     free(results->deltas);
     free(results->feed_newest);
     free(results->feed_open);
+    free(results->feed_host);
+    free(results->freshness.rows);
     free(results->open);
     free(results->to_each);
     for (uint32_t i = 0; i < results->class_count; i++)
@@ -328,6 +332,26 @@ static void follow_startup(const struct fc_results *results, struct fc_result_de
     delta->startup = delta->since_startup == 1;
 }
 
+void fc_results_feed(struct fc_results *results, uint32_t feed, uint32_t node)
+{
+    results->feed_host[feed] = node;
+}
+
+void fc_results_preload(struct fc_results *results, const struct fc_results_delta *given)
+{
+    if (!fc_results_room(results, &results->deltas, &results->delta_cap, results->delta_count,
+                         sizeof *results->deltas))
+        return;
+    results->deltas[results->delta_count] = (struct fc_result_delta){.node = given->node,
+                                                                     .feed = given->feed,
+                                                                     .version = given->version,
+                                                                     .bytes = given->bytes,
+                                                                     .preloaded = true,
+                                                                     .older = FC_RESULTS_NONE};
+    results->feed_newest[given->feed] = results->delta_count++;
+    fc_results_feed(results, given->feed, given->node);
+}
+
 void fc_results_publish(struct fc_results *results, uint64_t at_us,
                         const struct fc_results_delta *given)
 {
@@ -354,6 +378,7 @@ void fc_results_publish(struct fc_results *results, uint64_t at_us,
                                       .open_index = results->open_count};
     if (!take_off(results, delta))
         return;
+    fc_results_feed(results, given->feed, given->node);
     follow_startup(results, delta);
     if (delta->measured && !delta->startup && !results->steady)
         begin_steady_state(results);

@@ -103,6 +103,11 @@ void fc_results_startup_ends(struct fc_results *results, uint64_t at_us);
  * have it. */
 void fc_results_publish(struct fc_results *results, uint64_t at_us,
                         const struct fc_results_delta *delta);
+/* What a feed holds before the run, as one delta that is not measured. Seeded nodes have it, and
+ * those that join later want it. Before any node starts. */
+void fc_results_preload(struct fc_results *results, const struct fc_results_delta *delta);
+/* The feed is published at this node: its copies count towards freshness from now on. */
+void fc_results_feed(struct fc_results *results, uint32_t feed, uint32_t node);
 /* The node holds this version of the feed now, and with it every older one unless there is
  * no_catch_up. `from`: who sent it (hops are counted by it), or FC_RESULTS_NONE. May be said again.
  */
@@ -141,6 +146,9 @@ void fc_results_event(struct fc_results *results, const struct fc_results_event 
 void fc_results_link(struct fc_results *results, uint32_t a, uint32_t b, uint64_t latency_us);
 uint32_t fc_results_link_count(const struct fc_results *results);
 void fc_results_link_at(const struct fc_results *results, uint32_t index, uint32_t *a, uint32_t *b);
+
+/* The size of a running full node's store. */
+void fc_results_store_bytes(struct fc_results *results, uint32_t node, uint64_t bytes);
 
 struct fc_results_cost { /* of the machine */
     uint64_t wall_us, cpu_us, rss_bytes, events;

@@ -54,6 +54,7 @@ static void sample(struct fc_results *results, uint64_t at_us)
 {
     uint64_t *behind = results->scratch;
     struct fc_result_interval *interval = &results->intervals[results->interval_now];
+    fc_freshness_sample(results, at_us);
     memset(behind, 0, results->words * sizeof *behind);
     interval->missing_pairs = 0;
     for (uint32_t i = 0; i < results->open_count; i++) {

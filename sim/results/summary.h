@@ -80,7 +80,14 @@
     X(ECLIPSED_WITH_HONEST, "eclipsed_with_honest_peer", "",                                       \
       "eclipsed newcomers whose list had an honest peer")                                          \
     X(FIRST_HEAD_MEAN_US, "first_head_mean_us", "us",                                              \
-      "time to the first honest head of newcomers that were not eclipsed: mean")
+      "time to the first honest head of newcomers that were not eclipsed: mean")                   \
+    X(STORE_BYTES, "store_bytes", "B", "size of a running full node's store at the end: mean")     \
+    X(FRESHNESS, "freshness", "1", "share of the copies of feeds that are up to date, over time")  \
+    X(AGE_MAX_US, "age_max_us", "us", "time that a copy of a feed was out of date: maximum")       \
+    X(FRESHNESS_DOMESTIC, "freshness_domestic", "1",                                               \
+      "share of the copies in their feed's own country that are up to date, over time")            \
+    X(AGE_DOMESTIC_MAX_US, "age_domestic_max_us", "us",                                            \
+      "time that a copy in its feed's own country was out of date: maximum")
 
 enum fc_measure {
 #define FC_MEASURE_ENUM(id, name, unit, text) FC_MEASURE_##id,
@@ -103,7 +110,10 @@ enum fc_measure {
     X(LATENCY_MAX_US, "latency_max_us", "us", "latency to each node: maximum")                     \
     X(BYTES_UP, "bytes_up_per_node", "B", "bytes sent per node, mean")                             \
     X(BYTES_DOWN, "bytes_down_per_node", "B", "bytes received per node, mean")                     \
-    X(DEGREE_MEAN, "degree_mean", "1", "final overlay: links per node, mean")
+    X(DEGREE_MEAN, "degree_mean", "1", "final overlay: links per node, mean")                      \
+    X(STORE_BYTES, "store_bytes", "B", "size of a running full node's store at the end: mean")     \
+    X(FRESHNESS, "freshness", "1", "share of the copies of feeds that are up to date, over time")  \
+    X(AGE_MAX_US, "age_max_us", "us", "time that a copy of a feed was out of date: maximum")
 
 enum fc_class_measure {
 #define FC_CLASS_MEASURE_ENUM(id, name, unit, text) FC_CLASS_MEASURE_##id,

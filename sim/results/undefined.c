@@ -42,7 +42,8 @@ const char *fc_measure_why_undefined(const struct fc_summary *summary, enum fc_m
          "the final overlay had no links, or too many nodes to be measured"},
         {"startup_us", "the run ended during start-up"},
         {"events_per_s", "the run took no measurable time"},
-        {"@(freshness*|age_*)", "no pair of a publishing feed and a running node was sampled"},
+        {"*domestic*", "no running node was sampled in the country of another that publishes"},
+        {"@(freshness|age_*)", "no pair of a publishing feed and a running node was sampled"},
     };
     const double *value = summary->value;
     if (!isnan(value[measure]))

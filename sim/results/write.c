@@ -141,6 +141,7 @@ static void node_rows(const struct fc_results *results, uint32_t *next, struct f
         put_traffic(out, node->bytes_out);
         fc_results_class_columns(node, out);
         fc_csv_text(out, node->site ? node->site : "");
+        fc_csv_uint_if(out, node->store_bytes > 0, node->store_bytes);
         fc_csv_end(out);
     }
 }
@@ -238,11 +239,12 @@ static const struct table tables[] = {
      "time_us,nodes_up,nodes_behind,missing,converged,published,delivered,payloads,"
      "duplicates," TRAFFIC_COLUMNS("bytes"),
      series_rows},
+    {"freshness.csv", FC_FRESHNESS_COLUMNS, fc_freshness_write_rows},
     {"latency.csv", "latency_us,nodes,deltas", latency_rows},
     {"nodes.csv",
      "node,name,country,latitude,longitude,up,honest,member,degree,delivered,"
      "duplicates," TRAFFIC_COLUMNS("in") "," TRAFFIC_COLUMNS(
-         "out") ",class,up_bps,down_bps,verify_us,site",
+         "out") ",class,up_bps,down_bps,verify_us,site,store_bytes",
      node_rows},
     {"classes.csv", "class" FC_CLASS_MEASURE_TABLE(CLASS_COLUMN), fc_results_class_rows, true},
     {"links.csv", "a,b,latency_us,payloads_ab,payloads_ba", link_rows},

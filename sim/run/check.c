@@ -30,6 +30,7 @@ struct shape {
     bool seeded;
     bool lists;    /* newcomers have bootstrap lists with dishonest peers */
     bool full_hub; /* one more hub, which serves only a few nodes */
+    const char *batch; /* how long nodes collect messages for one transaction */
     uint64_t abuse; /* acts a minute by strangers and retired governors, for example */
     bool silence;  /* some links go silent, mostly for longer than a ping timeout */
 };
@@ -64,8 +65,8 @@ static void write_federation(struct fc_rng *rng, const struct shape *shape, stru
         feeds *= 2;
     fc_buf_format(out,
                   "federation: {nodes: %" PRIu64 ", feeds: %" PRIu64 ", start: %s, active: %" PRIu64
-                  "}\n",
-                  shape->nodes, feeds, shape->seeded ? "seeded" : "join", active);
+                  ", batch: %s}\n",
+                  shape->nodes, feeds, shape->seeded ? "seeded" : "join", active, shape->batch);
     if (shape->hubs == 0)
         return;
     fc_buf_format(out, "classes:\n  - {name: hub, nodes: [0");
@@ -190,6 +191,8 @@ static void write_scenario(struct fc_rng *rng, uint64_t seed, struct fc_buf *out
 {
     struct shape shape = draw_shape(rng);
     shape.abuse = seed % 3 == 0 ? 10 + seed % 31 : 0; /* no draw: other seeds keep their scenarios */
+    static const char *const batches[] = {"2 ms", "10 ms", "40 ms", "0"};
+    shape.batch = batches[seed % 4];
     fc_buf_format(out, "about: Random federation %" PRIu64 "\nseed: %" PRIu64 "\n", seed, seed);
     write_federation(rng, &shape, out);
     write_network(rng, out);

@@ -103,6 +103,16 @@ double fc_run_rows(const struct fc_run *run)
     return replicas ? (double)rows / (double)replicas : 0;
 }
 
+static void record_stores(struct fc_run *run)
+{
+    for (uint32_t i = 0; run->fleet.world && i < fc_fleet_count(&run->fleet); i++) {
+        struct fc_kv_stat stat;
+        if (fc_fleet_is_up(&run->fleet, i) &&
+            fc_kv_stat(fc_replica_kv(fc_world_replica(run->fleet.world, i)), &stat) == FC_OK)
+            fc_results_store_bytes(run->results, i, stat.used_bytes);
+    }
+}
+
 static void expect(struct fc_summary *summary, const char *name, const char *unit, double value,
                    double limit, bool at_least)
 {
@@ -172,6 +182,7 @@ enum fc_err fc_run_conclude(struct fc_run *run, const struct fc_results_cost *st
     fc_results_cost_read(&cost, start);
     cost.events = fc_fleet_events(&run->fleet);
     record_links(run);
+    record_stores(run);
     fc_summary_init(summary);
     enum fc_err err = fc_results_finish(run->results, fc_run_now_us(run), &cost, summary);
     if (err == FC_E_IO || err == FC_E_FULL)

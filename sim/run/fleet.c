@@ -168,6 +168,30 @@ static void name_member(const struct fc_fleet *fleet, uint32_t index, struct fc_
     memcpy(out->country, country, 2);
 }
 
+static bool may_publish(const struct fc_fleet *fleet, uint32_t feed)
+{
+    return fc_classes_spec(fleet->config.classes, fc_fleet_host(fleet, feed))->publishes;
+}
+
+/* Shares the initial entries among the feeds that publish, or among all if none does. */
+static enum fc_err share_entries(struct fc_fleet *fleet, uint32_t entries)
+{
+    uint32_t publishers = 0;
+    fleet->entries = calloc(fleet->feeds, sizeof *fleet->entries);
+    if (!fleet->entries)
+        return FC_E_NOMEM;
+    for (uint32_t feed = 0; feed < fleet->feeds; feed++)
+        publishers += may_publish(fleet, feed);
+    uint32_t left = publishers > 0 ? publishers : fleet->feeds;
+    for (uint32_t feed = 0; feed < fleet->feeds && left > 0; feed++) {
+        if (publishers > 0 && !may_publish(fleet, feed))
+            continue;
+        fleet->entries[feed] = entries / left--;
+        entries -= fleet->entries[feed];
+    }
+    return FC_OK;
+}
+
 /* Those beyond the nodes are participants whose feeds are published at others' nodes. */
 static void seed_world(struct fc_fleet *fleet)
 {
@@ -178,6 +202,8 @@ static void seed_world(struct fc_fleet *fleet)
         name_member(fleet, i, &members[i]);
         members[i].dials_only = fc_fleet_dials_only(fleet, i);
         members[i].hosted = i >= fleet->nodes;
+        members[i].entries = fleet->entries && i < fleet->feeds ? fleet->entries[i] : 0;
+        members[i].entry_bytes = fleet->config.scenario->federation.entry_bytes;
     }
     fc_world_seed(fleet->world, members, count, fleet->feeds);
     free(members);
@@ -289,6 +315,7 @@ static enum fc_err make_world(const struct fc_fleet_config *config, struct fc_fl
                                     .links = network_of(config),
                                     .governors = spec->governors,
                                     .pace = spec->pace,
+                                    .batch_us = spec->batch_us,
  .feeds = spec->feeds ? spec->feeds : UINT32_MAX,
                                     .peers_active_max = spec->active,
                                     .view = fc_module_view(spec->view),
@@ -303,6 +330,8 @@ static enum fc_err make_world(const struct fc_fleet_config *config, struct fc_fl
                                     .log = config->log};
     world.links.handshake_trips = 4; /* two for ZeroMQ's greeting, two for CURVE */
     enum fc_err err = fc_world_create(&world, &fleet->world);
+    if (err == FC_OK && spec->entries > 0)
+        err = share_entries(fleet, spec->entries);
     if (err != FC_OK)
         return err;
     if (spec->start == FC_START_SEEDED)
@@ -347,6 +376,7 @@ void fc_fleet_finish(struct fc_fleet *fleet)
     fc_light_destroy(fleet->light);
     free(fleet->static_links);
     free(fleet->outside);
+    free(fleet->entries);
     *fleet = (struct fc_fleet){0};
 }
 

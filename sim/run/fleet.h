@@ -45,6 +45,7 @@ struct fc_fleet {
     size_t static_link_count;
     uint32_t nodes; /* that can be up */
     uint32_t feeds;
+    uint32_t *entries; /* of each feed at the start, from federation.entries; NULL: none */
     uint8_t *outside; /* of each node: not a member yet; NULL: all are from the start */
 };
 

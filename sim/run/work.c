@@ -7,7 +7,7 @@
 #include "store/util/list.h"
 #include "store/util/sorted.h"
 
-enum { HOST_TRIES = 32, KEY_BYTES = 48 };
+enum { HOST_TRIES = 32, KEY_BYTES = FC_WORLD_KEY_SIZE };
 
 static enum fc_err find_publishers(struct fc_run *run, uint32_t index)
 {
@@ -37,6 +37,34 @@ static enum fc_err find_publishers(struct fc_run *run, uint32_t index)
                                             : "set publishes: yes for a class");
 }
 
+static bool remember(struct fc_feed_work *feed, uint32_t serial);
+
+/* Workloads may replace and delete the initial entries, and newcomers have to fetch them. */
+static enum fc_err adopt_entries(struct fc_run *run, uint32_t feed)
+{
+    struct fc_feed_work *work = &run->feeds[feed];
+    const uint32_t entries = run->fleet.entries[feed];
+    const struct fc_results_delta delta = {
+        .node = fc_fleet_host(&run->fleet, feed),
+        .feed = feed,
+        .version = fc_world_last_signed(run->fleet.world, feed),
+        .bytes = (uint64_t)entries * run->scenario->federation.entry_bytes};
+    for (; work->next < entries; work->next++)
+        if (!remember(work, work->next))
+            return FC_E_NOMEM;
+    if (entries > 0)
+        fc_results_preload(run->results, &delta);
+    return FC_OK;
+}
+
+static void record_feeds(struct fc_run *run, const struct fc_publishers *publishers)
+{
+    for (uint32_t i = 0; i < publishers->count; i++) {
+        uint32_t feed = publishers->feeds ? publishers->feeds[i] : i;
+        fc_results_feed(run->results, feed, fc_fleet_host(&run->fleet, feed));
+    }
+}
+
 enum fc_err fc_work_begin(struct fc_run *run)
 {
     const struct fc_scenario *scenario = run->scenario;
@@ -49,7 +77,11 @@ enum fc_err fc_work_begin(struct fc_run *run)
         enum fc_err err = find_publishers(run, i);
         if (err != FC_OK)
             return err;
+        record_feeds(run, &run->publishers[i]);
     }
+    for (uint32_t feed = 0; run->fleet.entries && feed < run->fleet.feeds; feed++)
+        if (adopt_entries(run, feed) != FC_OK)
+            return FC_E_NOMEM;
     for (uint32_t i = 0; i < scenario->workload_count; i++)
         fc_run_alarm(run, scenario->workload[i].from_us, FC_ACTION_PUBLISH, i);
     return FC_OK;
@@ -166,7 +198,7 @@ static void add_op(struct fc_run *run, const struct fc_workload_spec *work, uint
     } else if (remember(feed, serial)) {
         feed->next++;
     }
-    snprintf(key, KEY_BYTES, "urn:example:%u:%u", feed_index, serial);
+    fc_world_entry_key(feed_index, serial, key);
     for (uint32_t i = 0; i < batch->count; i++)
         if (strcmp(batch->keys[i], key) == 0)
             return; /* one operation for each key */

@@ -35,13 +35,29 @@ static bool sizes_fit(const struct fc_scenario_item *check)
     return true;
 }
 
+static bool catalogue_fits(const struct fc_scenario_item *check)
+{
+    const struct fc_federation_spec *federation = &check->scenario->federation;
+    if (federation->entries == 0)
+        return true;
+    if (federation->kind == FC_NODE_LIGHT)
+        return fc_clash(check->clash, "federation.entries",
+                        "does not apply to light nodes, which have no replica; set it to 0");
+    if (federation->start != FC_START_SEEDED)
+        return fc_clash(check->clash, "federation.entries",
+                        "requires start: seeded; add a join fault for nodes that fetch them");
+    if ((uint64_t)federation->entries * federation->entry_bytes > FC_SCENARIO_CATALOGUE_BYTES_MAX)
+        return fc_clash(check->clash, "federation.entries", "times entry_size exceeds 2 GB");
+    return true;
+}
+
 static bool federation_fits(const struct fc_scenario_item *check)
 {
     const struct fc_scenario *scenario = check->scenario;
     const struct fc_federation_spec *federation = &scenario->federation;
     enum fc_topology_kind kind = scenario->topology.kind;
     bool graph = scenario->topology_file || (kind != FC_TOPOLOGY_WHOLE && kind != FC_TOPOLOGY_MAP);
-    if (!sizes_fit(check))
+    if (!sizes_fit(check) || !catalogue_fits(check))
         return false;
     if (federation->join_over_us > 0 && federation->start != FC_START_JOIN)
         return fc_clash(check->clash, "federation.join_over", "requires start: join");

@@ -174,6 +174,23 @@ static const struct fc_field federation_fields[] = {
      .max = 10000000,
      .preset = 1,
      .help = "Calendar speed-up for dates and heartbeats: at 52560, ten minutes are a year"},
+    {.name = "batch",
+     TIME(FEDERATION, batch_us),
+     .max = SECOND_US,
+     .help = "Full nodes collect messages for up to this long and apply them in one transaction, "
+             "as a daemon does; 0: one at a time"},
+    {.name = "entries",
+     COUNT(FEDERATION, entries),
+     .max = FC_SCENARIO_ENTRIES_MAX,
+     .help = "Entries that every full node holds at the start, shared evenly among the feeds that "
+             "publish"},
+    {.name = "entry_size",
+     AT(FEDERATION, entry_bytes),
+     .quantity = FC_QUANTITY_SIZE,
+     .min = 1,
+     .max = FC_CONTENT_BYTES_MAX,
+     .preset = 1000,
+     .help = "Stored (compressed) size of each of their documents"},
 };
 
 static const char *const place_words[] = {"site", "country", "even", "random", NULL};

@@ -20,6 +20,8 @@ enum {
     FC_SCENARIO_NODES_MAX = 1000000,
     FC_SCENARIO_FULL_NODES_MAX = 200000,
     FC_SCENARIO_LMDB_NODES_MAX = 500,
+    FC_SCENARIO_ENTRIES_MAX = 900000, /* at the start; one feed's quota is a million */
+    FC_SCENARIO_CATALOGUE_BYTES_MAX = 2000000000,
     FC_SCENARIO_LIST_MAX = 256,   /* workloads, faults, dishonest groups, each */
     FC_SCENARIO_CLASSES_MAX = 250, /* classes of nodes */
     FC_SCENARIO_PICK_MAX = 1024,  /* nodes or countries named one by one */
@@ -61,6 +63,8 @@ struct fc_federation_spec {
     uint32_t dials_only_ppm; /* share of nodes without an endpoint */
     bool checkpoints;
     uint32_t pace; /* of the calendar: 1 */
+    uint64_t batch_us;             /* see struct fc_world_config */
+    uint32_t entries, entry_bytes; /* of the catalogue at the start */
 };
 
 /* One-way latency is the topology's. */

@@ -56,6 +56,7 @@ void fc_world_node_destroy(struct fc_world_node *node)
         fc_replica_close(node->replica);
     else if (node->kv)
         fc_kv_close(node->kv);
+    fc_world_batch_finish(&node->batch);
     free(node->contacts);
     free(node);
 }
@@ -190,6 +191,7 @@ static enum fc_err start_core(struct fc_world *world, struct fc_world_node *node
         .spread_fanout = node->protocol.fanout,
         .peers_active_max = node->protocol.active_max,
         .dial_only_max = node->protocol.dial_only_max,
+        .batches = world->config.batch_us != 0,
         .observer = {.ctx = node,
                      .limit = observer->limit ? observe_limit : NULL,
                      .pushed = observer->pushed ? observe_pushed : NULL,
@@ -321,7 +323,8 @@ static enum fc_err add_first_head(struct fc_world *world, struct fc_replica *rep
     return fc_world_author(world, owner, replica, &op, 1, FC_WORLD_EPOCH_MS);
 }
 
-static enum fc_err fill(struct fc_world *world, struct fc_replica *replica, uint32_t feeds)
+static enum fc_err fill(struct fc_world *world, struct fc_replica *replica,
+                        const struct fc_world_member *members, uint32_t feeds)
 {
     const uint32_t batch = 1024;
     enum fc_err err = fc_replica_begin(replica);
@@ -334,8 +337,11 @@ static enum fc_err fill(struct fc_world *world, struct fc_replica *replica, uint
         if (err == FC_OK && !fc_replica_writing(replica))
             err = fc_replica_begin(replica);
     }
-    for (uint32_t i = 0; i < feeds && err == FC_OK; i++)
+    for (uint32_t i = 0; i < feeds && err == FC_OK; i++) {
         err = add_first_head(world, replica, i);
+        if (err == FC_OK)
+            err = fc_world_add_entries(world, replica, i, &members[i]);
+    }
     return err == FC_OK ? fc_replica_commit(replica) : err;
 }
 
@@ -359,7 +365,7 @@ void fc_world_seed(struct fc_world *world, const struct fc_world_member *members
     if (err == FC_OK)
         err = fc_replica_open(&config, &replica);
     if (err == FC_OK)
-        err = fill(world, replica, feeds);
+        err = fill(world, replica, members, feeds);
     if (err == FC_OK)
         err = fc_replica_digest(replica, &(struct fc_digest){0});
     for (uint32_t i = 0; i < count && err == FC_OK; i++)
@@ -397,6 +403,7 @@ void fc_world_crash(struct fc_world *world, uint32_t index)
     }
     fc_core_destroy(node->core);
     fc_replica_close(node->replica);
+    fc_world_batch_finish(&node->batch);
     node->core = NULL;
     node->replica = NULL;
     node->kv = survives;

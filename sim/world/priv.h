@@ -7,6 +7,16 @@
 #include "sim/world/memo.h"
 #include "sim/world/world.h"
 
+struct fc_world_queued {
+    fc_link link;
+    struct fc_buf bytes;
+};
+struct fc_world_batch { /* all zero is empty */
+    struct fc_world_queued *messages;
+    uint32_t count, cap;
+    uint64_t due_us; /* when it is handled, unless another event comes first */
+};
+
 struct fc_world_node {
     struct fc_world *world;
     uint32_t index;
@@ -35,6 +45,7 @@ struct fc_world_node {
     uint64_t tick_at_us, ticked_us;
     uint32_t idle_ticks; /* in a row at one moment */
     enum fc_err fail_commit;
+    struct fc_world_batch batch;
 };
 
 struct fc_world_lost_dial {
@@ -86,13 +97,24 @@ void fc_world_derive(const struct fc_world *world, const char *label, uint64_t a
 void fc_world_found(struct fc_world *world);
 uint64_t fc_world_wall_ms(const struct fc_world *world, const struct fc_world_node *node);
 /* sim/world/step.c */
-/* An event, in a transaction of its own; what comes of it leaves after the commit. */
+/* An event, in a transaction of its own or in a batch; what comes of it leaves after the commit. */
 void fc_world_step(struct fc_world *world, uint32_t node, struct fc_event event);
 /* Work of a node's own users in a transaction, then the core's step. */
 enum fc_err fc_world_local(struct fc_world *world, uint32_t at,
                            enum fc_err (*work)(void *ctx, struct fc_replica *replica), void *ctx);
 /* Where a node's operator has been admitted, its node's descriptor is published once. */
 void fc_world_describe(struct fc_world *world, uint32_t node);
+
+/* sim/world/batch.c */
+void fc_world_batch_add(struct fc_world_batch *batch, const struct fc_event *event); /* a message */
+/* Steps the core as a daemon does in one transaction: the messages, then `last`, then a tick. */
+enum fc_err fc_world_batch_step(const struct fc_world_batch *batch, struct fc_core *core,
+                                const struct fc_event *last, struct fc_effects *effects);
+void fc_world_batch_finish(struct fc_world_batch *batch);
+
+/* sim/world/catalogue.c: signs the member's entries into a replica with an open transaction */
+enum fc_err fc_world_add_entries(struct fc_world *world, struct fc_replica *replica, uint32_t owner,
+                                 const struct fc_world_member *member);
 
 /* sim/world/node.c */
 void fc_world_node_destroy(struct fc_world_node *node);

@@ -9,6 +9,8 @@ static void schedule_tick(struct fc_world *world, struct fc_world_node *node)
 {
     uint64_t now_us = fc_world_now_us(world);
     uint64_t at_us = fc_core_deadline_us(node->core);
+    if (node->batch.count > 0 && node->batch.due_us < at_us)
+        at_us = node->batch.due_us;
     if (at_us < now_us)
         at_us = now_us;
     if (at_us == node->tick_at_us)
@@ -20,13 +22,24 @@ static void schedule_tick(struct fc_world *world, struct fc_world_node *node)
 static void carry_out(struct fc_world *world, struct fc_world_node *node,
                       const struct fc_effects *effects);
 
+/* BLOCKED comes while effects are carried out, and the effects of a tick would overtake the rest.
+ * RESET must not fail, which a tick can. */
+static bool ends_batch(const struct fc_world_node *node, const struct fc_event *event)
+{
+    return node->world->config.batch_us != 0 && event->kind != FC_EVENT_BLOCKED &&
+           event->kind != FC_EVENT_RESET;
+}
+
 static enum fc_err try_step(struct fc_world_node *node, const struct fc_event *event,
                             struct fc_effects *effects)
 {
     enum fc_err err = fc_replica_begin(node->replica);
     uint64_t before = fc_replica_arrival_mark(node->replica).index;
-    if (err == FC_OK)
+    if (err == FC_OK && ends_batch(node, event))
+        err = fc_world_batch_step(&node->batch, node->core, event, effects);
+    else if (err == FC_OK)
         err = fc_core_step(node->core, event, effects);
+    fc_world_batch_finish(&node->batch);
     if (err == FC_OK && node->fail_commit != FC_OK)
         err = node->fail_commit;
     node->fail_commit = FC_OK;
@@ -46,6 +59,14 @@ void fc_world_step(struct fc_world *world, uint32_t index, struct fc_event event
         return;
     event.now_us = fc_world_now_us(world);
     event.wall_ms = fc_world_wall_ms(world, node);
+    if (world->config.batch_us != 0 && event.kind == FC_EVENT_MESSAGE) {
+        if (node->batch.count == 0)
+            node->batch.due_us = event.now_us + world->config.batch_us;
+        fc_world_batch_add(&node->batch, &event);
+        schedule_tick(world, node);
+        return;
+    }
+    const bool had_messages = node->batch.count > 0;
     enum fc_err err = try_step(node, &event, &effects);
     if (err != FC_OK) {
         fc_world_say(world, "%s: %s; starts afresh", node->name, fc_err_text(err));
@@ -59,6 +80,8 @@ void fc_world_step(struct fc_world *world, uint32_t index, struct fc_event event
     fc_effects_finish(&effects);
     if (node->up)
         schedule_tick(world, node);
+    if (had_messages)
+        fc_world_describe(world, index);
 }
 
 enum fc_err fc_world_local(struct fc_world *world, uint32_t at,

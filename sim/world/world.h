@@ -40,6 +40,9 @@ struct fc_world_config {
     struct fc_network_config links;
     uint32_t governors; /* 0: 3 */
     uint32_t pace;      /* of the wall clock beside the virtual one; 0: 1 */
+    /* Nodes collect messages for this long, and handle them in one transaction as daemons do.
+     * 0: each event has its own. */
+    uint64_t batch_us;
     uint32_t quota_nodes;
     uint32_t feeds; /* nodes below this number sign a heartbeat once admitted, as daemons do */
     uint32_t peers_active_max;          /* of each node; 0: the view's own */
@@ -87,6 +90,7 @@ struct fc_world_member {
     char country[3];
     bool dials_only;
     bool hosted; /* it has no node, and so no descriptor or store: others publish its feed */
+    uint32_t entries, entry_bytes; /* that its feed has besides the first, with serials from 0 */
 };
 void fc_world_seed(struct fc_world *world, const struct fc_world_member *members, uint32_t count,
                    uint32_t feeds);
@@ -119,6 +123,9 @@ struct fc_world_op {
     const char *content; /* NULL: delete */
     size_t content_len;  /* 0: strlen */
 };
+enum { FC_WORLD_KEY_SIZE = 48 };
+void fc_world_entry_key(uint32_t feed, uint32_t serial, char key[FC_WORLD_KEY_SIZE]);
+fc_version fc_world_last_signed(const struct fc_world *world, uint32_t owner);
 /* Publishes operations of `owner`'s feed at node `at` (usually the same). */
 enum fc_err fc_world_publish(struct fc_world *world, uint32_t at, uint32_t owner,
                              const struct fc_world_op *ops, uint32_t count);

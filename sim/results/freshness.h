@@ -1,0 +1,35 @@
+/* Freshness and age of the nodes' copies of feeds, after Cho and Garcia-Molina, "Synchronizing a
+ * database to improve freshness" (2000). A copy is one feed on one running, honest node other than
+ * its host. It is stale while the node lacks one of the feed's deltas, and its age is the time
+ * since the oldest of those was published. Copies are counted at the end of each interval of the
+ * time series, by the class of the feed's host and the class of the node. */
+#ifndef FC_SIM_RESULTS_FRESHNESS_H
+#define FC_SIM_RESULTS_FRESHNESS_H
+
+#include "sim/results/results.h"
+
+#define FC_FRESHNESS_COLUMNS                                                                       \
+    "time_us,origin,receiver,copies,freshness,age_mean_us,age_max_us,domestic_copies,"             \
+    "domestic_freshness,domestic_age_max_us"
+
+struct fc_freshness_counts {
+    uint64_t copies, stale, age_sum_us, age_max_us;
+};
+struct fc_freshness_row {
+    uint64_t at_us;
+    uint32_t origin, receiver;                /* classes; 0 if there are none */
+    struct fc_freshness_counts all, domestic; /* domestic: host and node are in one country */
+};
+struct fc_freshness { /* all zero at first */
+    struct fc_freshness_row *rows;
+    uint32_t row_count, row_cap;
+};
+
+/* At the end of the current interval. With many classes, only every nth interval is sampled. */
+void fc_freshness_sample(struct fc_results *results, uint64_t at_us);
+/* Fills the run's measures and those of its classes, which must be in the summary already. */
+void fc_freshness_summarize(const struct fc_results *results, struct fc_summary *summary);
+/* Appends rows of freshness.csv, from `*next` on. */
+void fc_freshness_write_rows(const struct fc_results *results, uint32_t *next, struct fc_buf *out);
+
+#endif

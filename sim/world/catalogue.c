@@ -1,0 +1,59 @@
+/* The entries that feeds have before a run begins. */
+#include <stdio.h>
+#include <stdlib.h>
+
+#include "sim/world/priv.h"
+
+enum { DELTA_OPS = 1000, DELTA_BYTES = 8 * 1024 * 1024 };
+
+void fc_world_entry_key(uint32_t feed, uint32_t serial, char key[FC_WORLD_KEY_SIZE])
+{
+    snprintf(key, FC_WORLD_KEY_SIZE, "urn:example:%u:%u", feed, serial);
+}
+
+/* Random bytes stand for what is left of a document after compression. */
+static void fill_randomly(struct fc_rng *rng, uint8_t *out, size_t len)
+{
+    for (size_t i = 0; i < len; i += sizeof(uint64_t)) {
+        uint8_t word[sizeof(uint64_t)];
+        fc_put_be64(word, fc_rng_next(rng));
+        memcpy(out + i, word, len - i < sizeof word ? len - i : sizeof word);
+    }
+}
+
+enum fc_err fc_world_add_entries(struct fc_world *world, struct fc_replica *replica, uint32_t owner,
+                                 const struct fc_world_member *member)
+{
+    const size_t size = member->entry_bytes;
+    if (member->entries == 0)
+        return FC_OK;
+    const uint32_t most = size * DELTA_OPS > DELTA_BYTES ? (uint32_t)(DELTA_BYTES / size) : DELTA_OPS;
+    struct fc_world_op *ops = calloc(most, sizeof *ops);
+    char(*keys)[FC_WORLD_KEY_SIZE] = calloc(most, sizeof *keys);
+    uint8_t *contents = malloc(most * size);
+    enum fc_err err = ops && keys && contents ? FC_OK : FC_E_NOMEM;
+    uint8_t seed[32];
+    struct fc_rng rng;
+    fc_world_derive(world, "entries", owner, 0, seed);
+    fc_rng_init(&rng, seed);
+    for (uint32_t serial = 0; err == FC_OK && serial < member->entries;) {
+        uint32_t count = 0;
+        for (; count < most && serial < member->entries; count++, serial++) {
+            uint8_t *content = contents + (count * size);
+            fc_world_entry_key(owner, serial, keys[count]);
+            fill_randomly(&rng, content, size);
+            ops[count] = (struct fc_world_op){keys[count], (const char *)content, size};
+        }
+        world->nodes[owner]->counter++;
+        err = fc_world_author(world, owner, replica, ops, count, FC_WORLD_EPOCH_MS);
+    }
+    free(ops);
+    free(keys);
+    free(contents);
+    return err;
+}
+
+fc_version fc_world_last_signed(const struct fc_world *world, uint32_t owner)
+{
+    return world->nodes[owner]->counter;
+}
