@@ -4,8 +4,10 @@
 
 #include "sim/cli/cli.h"
 #include "sim/report/report.h"
+#include "sim/results/summary_csv.h"
 #include "sim/sweep/errors.h"
 #include "sim/sweep/rows.h"
+#include "store/util/append.h"
 #include "store/util/os/file.h"
 
 struct input {
@@ -35,23 +37,52 @@ static const struct fc_option table[] = {
     FC_ARGUMENTS(paths, count, "missing argument: a results directory or the summaries of a sweep"),
     {0}};
 
-static bool add_csv_row(void *ctx, const struct fc_run_row *row)
+/* The rows are kept, because the header depends on all of them and the input may be a pipe. */
+struct csv_input {
+    struct fc_buf lines;
+    struct fc_summary_columns columns;
+};
+
+static bool collect_row(void *ctx, const struct fc_run_row *row)
 {
+    struct csv_input *input = ctx;
     struct fc_summary summary;
+    const struct fc_json_value *vary = fc_json_get(row->sweep, "vary");
     enum fc_err err = fc_summary_parse(row->text, &summary);
-    if (err == FC_OK)
-        fc_summary_write_csv(&summary, ctx);
-    return err == FC_OK || fc_fail_file(row->path, err);
+    if (err != FC_OK)
+        return fc_fail_file(row->path, err);
+    for (size_t i = 0; i < fc_json_count(vary); i++) {
+        const char *set = fc_json_as_text(fc_json_at(vary, i));
+        if (set)
+            fc_summary_columns_add_key(&input->columns, fc_span(set, strcspn(set, "=")));
+    }
+    for (uint32_t i = 0; !row->sweep && i < summary.set_count; i++)
+        fc_summary_columns_add_key(&input->columns, fc_span_str(summary.sets[i].key));
+    fc_summary_columns_add_measures(&input->columns, &summary);
+    fc_buf_append(&input->lines, row->text.data, row->text.len);
+    fc_buf_text(&input->lines, "\n");
+    return !input->lines.failed || fc_fail_memory();
 }
 
 static bool write_csv(const struct input *input)
 {
     const char *path = input->output ? input->output : "-";
+    struct csv_input read = {0};
     struct fc_buf csv = {0};
     bool ok = true;
-    fc_summary_write_csv_header(&csv);
     for (int i = 0; ok && i < input->count; i++)
-        ok = fc_rows_read(input->paths[i], false, add_csv_row, &csv);
+        ok = fc_rows_read(input->paths[i], false, collect_row, &read);
+    fc_summary_write_csv_header(&read.columns, &csv);
+    for (struct fc_span lines = fc_buf_span(&read.lines); ok && lines.len > 0;) {
+        struct fc_summary summary;
+        const struct fc_span line = fc_span_take(&lines, '\n');
+        if (line.len == 0)
+            continue;
+        ok = fc_summary_parse(line, &summary) == FC_OK || fc_fail_memory();
+        fc_summary_write_csv(&read.columns, &summary, &csv);
+    }
+    fc_buf_finish(&read.lines);
+    fc_summary_columns_finish(&read.columns);
     if (ok) {
         enum fc_err err =
             csv.failed ? FC_E_NOMEM : fc_file_write(path, fc_buf_span(&csv), 0644, false);

@@ -5,6 +5,7 @@
 
 #include "sim/cli/batch.h"
 #include "sim/cli/job.h"
+#include "sim/sweep/columns.h"
 #include "sim/sweep/errors.h"
 #include "sim/sweep/means_table.h"
 #include "sim/sweep/progress.h"
@@ -21,7 +22,8 @@ struct runner {
     FILE *rows, *per_node;
     bool has_scenario, has_node_header; /* in those files */
     bool write_failed;
-    struct fc_summary summary; /* the latest */
+    struct fc_summary summary;         /* the latest */
+    struct fc_summary_columns columns; /* with --csv */
     struct fc_means *table;
     struct fc_eta progress;
 };
@@ -147,7 +149,7 @@ static bool write_row(struct runner *runner, struct fc_span json)
 {
     struct fc_buf line = {0};
     if (runner->options->csv)
-        fc_summary_write_csv(&runner->summary, &line);
+        fc_summary_write_csv(&runner->columns, &runner->summary, &line);
     else
         fc_buf_put(&line, json);
     if (!runner->options->csv && !runner->has_scenario)
@@ -228,7 +230,7 @@ static bool open_outputs(struct runner *runner)
     if (!options->csv || runner->sweep->shard > 1)
         return true;
     struct fc_buf header = {0};
-    fc_summary_write_csv_header(&header);
+    fc_summary_write_csv_header(&runner->columns, &header);
     bool ok = header.failed ? fc_fail_memory()
                             : put(runner->rows, options->paths.rows, fc_buf_span(&header));
     fc_buf_finish(&header);
@@ -264,6 +266,8 @@ static bool prepare(struct runner *runner)
     runner->table = fc_means_create(sweep->runs / sweep->seed_count, sweep->seed_count);
     if (!runner->resumed || !runner->jobs || !runner->table)
         return fc_fail_memory();
+    if (options->csv && !fc_sweep_columns(sweep, &runner->columns))
+        return false;
     if (paths->results && !fc_sweep_claim_folder(sweep, paths->results))
         return false;
     if (options->resume && (!fc_sweep_recover(sweep, paths) ||
@@ -336,6 +340,7 @@ int fc_sweep_execute(const struct fc_sweep *sweep, const struct fc_cli_choice *c
     }
     int status = *complete && runner->failed == 0 ? EXIT_SUCCESS : FC_EXIT_FAILED;
     fc_means_destroy(runner->table);
+    fc_summary_columns_finish(&runner->columns);
     free(runner->resumed);
     free(runner->jobs);
     free(runner);

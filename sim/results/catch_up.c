@@ -37,7 +37,8 @@ static void want_backlog(struct fc_results *results, uint32_t node)
         if (delta->older == FC_RESULTS_NONE) /* each feed's list of open deltas is rebuilt */
             *newest = FC_RESULTS_NONE;
         const bool has_it = delta->preloaded && node < results->config.seeded;
-        const bool is_waived = results->nodes[delta->node].left || results->nodes[delta->node].dishonest;
+        const bool is_waived =
+            results->nodes[delta->node].left || results->nodes[delta->node].dishonest;
         if (!delta->flight.have && (has_it || is_waived || !reopen(results, i)))
             continue;
         delta->open_older = *newest;

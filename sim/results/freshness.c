@@ -107,12 +107,14 @@ static void count_pairs(const struct census *census, uint32_t origin, uint32_t r
 static void count_copies(const struct census *census, const struct fc_results *results)
 {
     for (uint32_t node = 0; node < results->config.nodes; node++)
-        census->receivers[(class_of(results, node) * census->countries) + census->country_of[node]] +=
+        census
+            ->receivers[(class_of(results, node) * census->countries) + census->country_of[node]] +=
             is_receiver(results, node);
     for (uint32_t feed = 0; feed < results->config.feeds; feed++) {
         const uint32_t host = results->feed_host[feed];
         if (is_origin(results, host))
-            census->feeds[(class_of(results, host) * census->countries) + census->country_of[host]]++;
+            census
+                ->feeds[(class_of(results, host) * census->countries) + census->country_of[host]]++;
     }
     for (uint32_t i = 0; i < census->classes * census->classes; i++)
         count_pairs(census, i / census->classes, i % census->classes);

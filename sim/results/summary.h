@@ -204,8 +204,4 @@ void fc_summary_print_classes(const struct fc_summary *summary, FILE *out);
 bool fc_summary_extra(const struct fc_summary *summary, uint32_t index,
                       char name[FC_SUMMARY_NAME_MAX], double *value);
 
-/* Fixed columns: name, seed, set, version, trace, failure, every measure, warnings, more. */
-void fc_summary_write_csv_header(struct fc_buf *out);
-void fc_summary_write_csv(const struct fc_summary *summary, struct fc_buf *out);
-
 #endif

@@ -18,8 +18,8 @@ struct fc_class {
 struct fc_classes {
     struct fc_class *list;
     uint32_t count;
-    bool declared; /* the scenario has `classes:` */
-    uint16_t *of;  /* by node number */
+    bool declared;     /* the scenario has `classes:` */
+    uint16_t *of;      /* by node number */
     uint32_t *members; /* the initial nodes by class; each class points to its part */
     uint32_t nodes, total;
     uint64_t seed;

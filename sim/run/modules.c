@@ -33,19 +33,12 @@ static void on_fail(void *ctx, const char *module, const char *text)
     fc_promise_broken(ctx, "module %s failed: %s", module, fitted);
 }
 
-static bool is_used(const struct fc_scenario *scenario, const char *name)
-{
-    for (uint32_t i = 0; i < scenario->class_count; i++)
-        if (strcmp(scenario->classes[i].spread, name) == 0)
-            return true;
-    return strcmp(scenario->federation.spread, name) == 0;
-}
-
 static void warn_of_stale(struct fc_run *run)
 {
     struct fc_module_files files;
     for (uint32_t i = 0; fc_scenario_module_files(run->scenario, i, &files); i++)
-        fc_warn(&run->warnings, "module-stale", files.stale && is_used(run->scenario, files.name),
+        fc_warn(&run->warnings, "module-stale",
+                files.stale && fc_scenario_uses_module(run->scenario, files.name),
                 "the source of module %s is newer than its .so file, so the run may use old code; "
                 "rebuild the module",
                 files.name);
@@ -69,7 +62,7 @@ enum fc_err fc_run_modules_begin(struct fc_run *run)
     for (uint32_t i = 0; (name = fc_scenario_module_name(scenario, i)); i++) {
         struct fc_module module;
         struct fc_scenario_clash clash;
-        if (!is_used(scenario, name))
+        if (!fc_scenario_uses_module(scenario, name))
             continue;
         if (fc_scenario_module(scenario, name, &module, &clash) != FC_OK)
             return fc_error_set(run->error, FC_E_ARG, "%s %s", clash.key, clash.text);

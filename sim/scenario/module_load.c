@@ -238,6 +238,14 @@ enum fc_err fc_scenario_module(const struct fc_scenario *scenario, const char *n
     return read_params(scenario, out, clash);
 }
 
+bool fc_scenario_uses_module(const struct fc_scenario *scenario, const char *name)
+{
+    for (uint32_t i = 0; i < scenario->class_count; i++)
+        if (strcmp(scenario->classes[i].spread, name) == 0)
+            return true;
+    return strcmp(scenario->federation.spread, name) == 0;
+}
+
 bool fc_scenario_modules_fit(const struct fc_scenario *scenario, struct fc_scenario_clash *clash)
 {
     struct fc_module module = {0};

@@ -10,6 +10,8 @@
 /* The name of the module at `index`, each once: the entries of `modules:`, then those that only
  * the federation or a class names. NULL past the last. Borrowed from the scenario. */
 const char *fc_scenario_module_name(const struct fc_scenario *scenario, uint32_t index);
+/* Whether the federation or a class runs the module. */
+bool fc_scenario_uses_module(const struct fc_scenario *scenario, const char *name);
 /* Loads a module and reads its parameters. FC_E_FORMAT, with the reason in `clash`. */
 FC_MUST_USE enum fc_err fc_scenario_module(const struct fc_scenario *scenario, const char *name,
                                            struct fc_module *out, struct fc_scenario_clash *clash);

@@ -28,7 +28,8 @@ enum fc_err fc_world_batch_step(const struct fc_world_batch *batch, struct fc_co
     }
     if (err == FC_OK && last->kind != FC_EVENT_TICK)
         err = fc_core_step(core, last, effects);
-    event = (struct fc_event){.kind = FC_EVENT_TICK, .now_us = last->now_us, .wall_ms = last->wall_ms};
+    event =
+        (struct fc_event){.kind = FC_EVENT_TICK, .now_us = last->now_us, .wall_ms = last->wall_ms};
     return err == FC_OK ? fc_core_step(core, &event, effects) : err;
 }
 

@@ -27,7 +27,8 @@ enum fc_err fc_world_add_entries(struct fc_world *world, struct fc_replica *repl
     const size_t size = member->entry_bytes;
     if (member->entries == 0)
         return FC_OK;
-    const uint32_t most = size * DELTA_OPS > DELTA_BYTES ? (uint32_t)(DELTA_BYTES / size) : DELTA_OPS;
+    const uint32_t most =
+        size * DELTA_OPS > DELTA_BYTES ? (uint32_t)(DELTA_BYTES / size) : DELTA_OPS;
     struct fc_world_op *ops = calloc(most, sizeof *ops);
     char(*keys)[FC_WORLD_KEY_SIZE] = calloc(most, sizeof *keys);
     uint8_t *contents = malloc(most * size);

@@ -1,0 +1,27 @@
+/* Summaries of runs as one CSV table. Its columns are those of release 0.4 in their old places,
+ * then the newer measures, the varied keys, and the measures of modules and classes. */
+#ifndef FC_SIM_RESULTS_SUMMARY_CSV_H
+#define FC_SIM_RESULTS_SUMMARY_CSV_H
+
+#include "sim/results/summary.h"
+#include "store/util/hash_map.h"
+
+/* The columns that depend on the runs, in the order in which they were added. All zero is empty. */
+struct fc_summary_columns {
+    struct fc_summary_column_list {
+        struct fc_buf names;        /* each with its NUL */
+        struct fc_hash_map numbers; /* by name, from 0 */
+        uint32_t count;
+    } keys, measures;
+};
+/* These two ignore what is there already. Running out of memory fails the header. */
+void fc_summary_columns_add_key(struct fc_summary_columns *columns, struct fc_span key);
+void fc_summary_columns_add_measures(struct fc_summary_columns *columns,
+                                     const struct fc_summary *summary);
+void fc_summary_columns_finish(struct fc_summary_columns *columns);
+
+void fc_summary_write_csv_header(const struct fc_summary_columns *columns, struct fc_buf *out);
+void fc_summary_write_csv(const struct fc_summary_columns *columns,
+                          const struct fc_summary *summary, struct fc_buf *out);
+
+#endif

@@ -1,0 +1,12 @@
+/* The columns of a sweep's CSV table. They follow from its scenarios, so that the header can be
+ * written before the first run, and is the same for all shards. */
+#ifndef FC_SIM_SWEEP_COLUMNS_H
+#define FC_SIM_SWEEP_COLUMNS_H
+
+#include "sim/results/summary_csv.h"
+#include "sim/sweep/sweep.h"
+
+/* Adds to `columns`, which the caller finishes in any case. False: with a message. */
+bool fc_sweep_columns(const struct fc_sweep *sweep, struct fc_summary_columns *columns);
+
+#endif
