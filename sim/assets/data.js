@@ -30,7 +30,7 @@ Report.rows = function (text) {
       at++;
     }
   };
-  const texts = new Set(["name", "country", "what", "state", "role", "set", "measure", "unit"]);
+  const texts = new Set(["name", "country", "what", "state", "role", "set", "measure", "unit", "origin", "receiver"]);
   const columns = split(lines[0]);
   return lines.slice(1).map((line) => {
     const fields = split(line), row = {};

@@ -20,11 +20,14 @@ struct part {
     const char *name;
     uint32_t columns; /* that every version wrote; 0: not a table */
     bool thins;
+    bool optional; /* earlier versions did not write it */
+    bool grouped;  /* rows with the same first field are shown or left out together */
 };
 static const struct part parts[] = {
     {"scenario.yaml", 0, false}, {"deltas.csv", 17, true}, {"series.csv", 14, false},
     {"latency.csv", 3, false},   {"nodes.csv", 21, true},  {"links.csv", 5, true},
     {"faults.csv", 7, false},    {"states.csv", 3, false}, {"spread.csv", 7, true},
+    {"freshness.csv", 10, true, true, true},
 };
 
 /* -- text for the page ------------------------------------------------------------------------ */
@@ -173,6 +176,7 @@ static enum fc_err add_lines(FILE *file, const char *path, const struct part *pa
     size_t cap = 0;
     ssize_t got;
     uint32_t fields = 0;
+    uint64_t group = 0, first_field = 0;
     enum fc_err err = FC_OK;
     for (uint64_t number = 0; err == FC_OK && (got = getline(&line, &cap, file)) > 0; number++) {
         if (number == 0 && part->columns > 0) {
@@ -181,7 +185,10 @@ static enum fc_err add_lines(FILE *file, const char *path, const struct part *pa
         }
         if (err == FC_OK && part->columns > 0)
             err = check_row(path, line, (size_t)got, number, fields, error);
-        if (number == 0 || (number - 1) % step == 0)
+        const uint64_t field = strtoull(line, NULL, 10);
+        group += number > 1 && (!part->grouped || field != first_field);
+        first_field = field;
+        if (group % step == 0)
             add_escaped(out, fc_span(line, (size_t)got));
     }
     free(line);
@@ -199,6 +206,8 @@ static enum fc_err add_part(const char *dir, const struct part *part, struct fc_
         return fc_error_set(error, FC_E_NOMEM, "out of memory");
     FILE *file = fopen(path, "re");
     enum fc_err err = FC_OK;
+    if (!file && errno == ENOENT && part->optional)
+        goto out;
     if (!file || fstat(fileno(file), &about) != 0) {
         err = fc_error_set(error, FC_E_IO, "%s: %s", path, strerror(errno));
         goto out;
