@@ -111,13 +111,24 @@ fc_add_test(sim_check_nightly COMMAND fedcat-sim check --first 101 --count 900 -
             LABELS nightly TIMEOUT 3600)
 fc_add_test(sim_check_on_disk_nightly LABELS nightly TIMEOUT 3600
             COMMAND fedcat-sim check --first 20050 --count 150 --store lmdb --quiet)
-foreach(script scenarios measures realism topologies underlay commands files once_broken studies)
+foreach(script scenarios measures realism topologies underlay commands files once_broken studies
+        national)
     fc_add_test(sim_${script} COMMAND ${here}/sim/${script} $<TARGET_FILE:fedcat-sim> NEEDS fedcat-sim
                 COST 40)
 endforeach()
-# The test builds this module itself; the target gives it a compile command for the linter.
+# The tests build these modules themselves; the targets give them a compile command for the linter.
 add_library(chunks MODULE EXCLUDE_FROM_ALL sim/protocols/chunks.c)
 target_include_directories(chunks PRIVATE ${PROJECT_SOURCE_DIR}/sim/protocols)
+add_library(rumour MODULE EXCLUDE_FROM_ALL sim/protocols/rumour.c)
+target_include_directories(rumour PRIVATE ${PROJECT_SOURCE_DIR}/sim/protocols)
+fc_add_test(sim_published NEEDS fedcat-sim COST 10 ENVIRONMENT CC=${CMAKE_C_COMPILER}
+            COMMAND ${here}/sim/published $<TARGET_FILE:fedcat-sim>)
+add_executable(without_local_hubs ${PROJECT_SOURCE_DIR}/sim/main.c sim/without_local_hubs.c)
+target_link_libraries(without_local_hubs PRIVATE fc_sim)
+target_link_options(without_local_hubs PRIVATE
+                    -Wl,--wrap=fc_local_hubs_pick,--wrap=fc_local_hubs_deadline_us)
+fc_add_test(sim_capture NEEDS fedcat-sim without_local_hubs COST 20
+            COMMAND ${here}/sim/capture $<TARGET_FILE:fedcat-sim> $<TARGET_FILE:without_local_hubs>)
 fc_add_test(sim_modules COMMAND ${here}/sim/modules $<TARGET_FILE:fedcat-sim> NEEDS fedcat-sim COST 5)
 fc_add_test(sim_study NEEDS fedcat-sim PACKAGES parallel COST 10 ENVIRONMENT CC=${CMAKE_C_COMPILER}
             COMMAND ${here}/sim/study $<TARGET_FILE:fedcat-sim>)

@@ -2,7 +2,7 @@
 # their hubs as the daemon does.
 about: Two hundred nodes, of which only one hub per country accepts connections
 federation: {nodes: 200}
-topology: {kind: map}
+topology: {kind: map, countries: EU}
 classes:
   - {name: hub, place: country, each: 1}
   - {name: provider, dials_only: yes}
