@@ -135,45 +135,7 @@ fc_add_test(sim_study NEEDS fedcat-sim PACKAGES parallel COST 10 ENVIRONMENT CC=
 fc_add_test(sim_examples NEEDS fedcat-sim COMMAND ${here}/sim/examples $<TARGET_FILE:fedcat-sim>
             ${PROJECT_SOURCE_DIR}/node/packaging/fedcat-sim.1)
 
-# broken/ breaks one rule at a time, and the simulator's check must notice.
-set(broken_root root_load.c root_apply.c)
-set(wrap_sync -Wl,--wrap=fc_sync_run)
-set(wrap_graft -Wl,--wrap=fc_tree_ask,--wrap=fc_tree_repair)
-set(wrap_signature -Wl,--wrap=fc_memo_verifier)
-set(wrap_frozen -Wl,--wrap=fc_frozen_prefers)
-set(wrap_taken_back -Wl,--wrap=fc_frozen_by)
-set(wrap_aside -Wl,--wrap=fc_frozen_out)
-# Random seeds rarely have the circumstances that these two need.
-set(find_taken_back run ${here}/sim/regressions/recovery-not-carried.yaml)
-set(find_aside run ${here}/sim/regressions/readmitted-and-frozen.yaml)
-# These must violate one invariant in particular, in a scenario of their own.
-set(wrap_links -Wl,--wrap=fc_hubs_wanted)
-set(wrap_visits -Wl,--wrap=fc_visits_tick)
-set(wrap_removed -Wl,--wrap=fc_proof_review)
-set(wrap_imposed -Wl,--wrap=fc_ledger_imposes_now)
-set(says_imposed "does not mark an imposed key")
-set(says_links "only dials out")
-set(says_visits "is eclipsed")
-set(says_removed "no longer a member")
-foreach(rule links visits removed)
-    set(find_${rule} run ${here}/broken/${rule}.yaml)
-endforeach()
-foreach(rule sync graft signature root frozen takedown taken_back aside links visits removed
-        imposed)
-    if(NOT DEFINED broken_${rule})
-        set(broken_${rule} ${rule}.c)
-    endif()
-    if(NOT DEFINED find_${rule})
-        set(find_${rule} check --count 1000)
-    endif()
-    list(TRANSFORM broken_${rule} PREPEND broken/ OUTPUT_VARIABLE sources)
-    add_executable(broken_${rule} ${PROJECT_SOURCE_DIR}/sim/main.c ${sources})
-    target_link_libraries(broken_${rule} PRIVATE fc_sim)
-    target_link_options(broken_${rule} PRIVATE ${wrap_${rule}})
-    target_compile_options(broken_${rule} PRIVATE -Wno-missing-prototypes)
-    fc_add_test(sim_check_broken_${rule} NEEDS broken_${rule} ENVIRONMENT "SAYS=${says_${rule}}"
-                COMMAND ${here}/broken/run $<TARGET_FILE:broken_${rule}> ${find_${rule}})
-endforeach()
+add_subdirectory(broken)
 
 # Other people's clients, parsers and browsers against a running node.
 fc_add_script(api_description clients/api/run LABELS data)

@@ -1,11 +1,10 @@
+# broken_early_charter says: delivery
+# Governors rotate while nodes join, and some of those know only the first charter. A federation
+# without members violates no invariant, so the scenario expects deliveries.
 about: A charter written where nobody was known yet carried nobody over
-seed: 5312226
-federation: {nodes: 10, feeds: 10, start: join, active: 5}
-topology: {kind: map}
-links: {jitter: 16762 us, loss: 0.88 %, bandwidth: 1 Mbit/s, silence: 1 s}
-workload:
-  - {rate: 6/s, content: 162..16639, ops: 5, updates: 30 %, deletes: 15 %, from: 3 s, for: 20 s}
-faults:
-  - {at: 4 s, what: random, rate: 36/min, for: 20 s}
-  - {at: 4 s, what: govern, rate: 20/min, for: 20 s}
-run: {for: 30 s, settle: 5 min, probe: yes}
+federation: {nodes: 6, start: join}
+topology: {kind: whole, latency: 200 ms}
+workload: [{rate: 2/s, from: 10 s, for: 5 s}]
+faults: [{at: 100 ms, what: rotate, every: 1 s}]
+run: {for: 20 s, settle: 5 min, probe: yes}
+expect: {delivery: 100 %}

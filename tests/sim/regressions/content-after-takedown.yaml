@@ -1,12 +1,17 @@
+# broken_want says: still differ.*1 documents missing
+# Node 1 misses a takedown and writes the next charter, so it alone has the document. The hub
+# must find it among its peers.
 about: A content came back too slowly after a takedown
-seed: 5420121
-federation: {nodes: 17, feeds: 17, start: seeded, active: 5}
-topology: {kind: map}
-links: {jitter: 15034 us, loss: 0.00 %, bandwidth: 56 Mbit/s, silence: 1 s}
-workload:
-  - {rate: 3/s, content: 114..13284, ops: 3, updates: 30 %, deletes: 15 %, from: 3 s, for: 20 s}
+federation: {nodes: 30, feeds: 1}
+classes:
+  - {name: hub, nodes: [0]}
+  - {name: keeper, nodes: [1], dials_only: yes}
+  - {name: provider, dials_only: yes}
+workload: [{rate: 1/s, even: yes, from: 2 s, count: 1}]
 faults:
-  - {at: 4 s, what: random, rate: 49/min, for: 20 s}
-  - {at: 4 s, what: govern, rate: 15/min, for: 20 s}
-dishonest: [{what: withhold, share: 22 %, from: 3 s}]
-run: {for: 30 s, settle: 5 min, probe: yes}
+  - {at: 4 s, what: crash, class: keeper, for: 4 s}
+  - {at: 5 s, what: takedown, nodes: [0]}
+  - {at: 7 s, what: crash, class: hub, for: 3 s}
+  - {at: 7 s, what: crash, class: provider, for: 3 s}
+  - {at: 9 s, what: rotate}
+run: {for: 20 s, settle: 40 s}

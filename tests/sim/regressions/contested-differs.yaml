@@ -1,11 +1,8 @@
+# broken_contested_new says: still differ.*is contested
+# Node 3 forks, and a newcomer finds its feed contested.
 about: Nodes disagreed on what is contested
-seed: 201815
-federation: {nodes: 18, feeds: 18, start: join, active: 4}
-topology: {kind: map}
-links: {jitter: 18492 us, loss: 0.00 %, bandwidth: 93 Mbit/s, silence: 1 s}
-workload:
-  - {rate: 8/s, content: 439..16224, ops: 10, updates: 30 %, deletes: 15 %, from: 3 s, for: 20 s}
-faults:
-  - {at: 4 s, what: random, rate: 46/min, for: 20 s}
-dishonest: [{what: garbage, share: 16 %, from: 3 s}]
-run: {for: 30 s, settle: 5 min, probe: yes}
+federation: {nodes: 4}
+workload: [{rate: 10/s, from: 1 s, for: 2 s}]
+dishonest: [{what: fork, nodes: [3]}]
+faults: [{at: 5 s, what: join, count: 1}]
+run: {for: 20 s, settle: 5 min, probe: yes}

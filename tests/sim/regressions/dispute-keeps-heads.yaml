@@ -1,74 +1,14 @@
+# broken_dispute says: lost version
+# Two isolated nodes get rival charters. Under one of them its node is renewed, recovers and
+# publishes. The nodes meet, pin that charter, and restart.
 about: A dispute between charters made all nodes discard heads that the pin restored
-size: small
-seed: 3016252
-small: []
-federation:
-  nodes: 6
-  kind: full
-  store: memory
-  start: seeded
-  join_over: 0
-  feeds: 6
-  governors: 3
-  view: registry
-  active: 3
-  spread: plumtree
-  fanout: 4
-  dials_only: 0 %
-  checkpoints: yes
-  pace: 1
-topology:
-  kind: whole
-  latency: 10 ms
-  inflation: 1.5
-  hop: 1 ms
-placement:
-  by: site
-  each: any
-  largest_part: no
-  site_latency: default
-links:
-  silence: 1 s
-  jitter: 8382 us
-  jitter_kind: uniform
-  jitter_shape: default
-  bandwidth: 89 Mbit/s
-  access: any
-  downlink: any
-  loss: 0 %
-  duplicate: 0 %
-  reorder: 0 %
-  queue: any
-classes:
-  - {name: "hub", nodes: [0, 1], each: any, place: placement, verify: 0, active: federation, fanout: federation, dials_only: no, publishes: yes}
-  - {name: "provider", each: any, place: placement, verify: 0, active: federation, fanout: federation, dials_only: yes, publishes: yes}
-workload:
-  - {from: 3 s, for: 20 s, rate: 2/s, even: no, in_turn: no, count: any, zipf: 0, burst: 1, ops: 4, content: 309..795, updates: 30 %, deletes: 15 %}
+federation: {nodes: 5}
+workload: [{rate: 10/s, from: 42 s, for: 2 s}]
+links: {silence: 1 s}
 faults:
-  - {what: random, at: 4 s, every: once, for: 20 s, rate: 53/min}
-  - {what: govern, at: 4 s, every: once, for: 20 s, rate: 27/min}
-  - {what: crash, at: 4 s, every: once, for: 4 s, count: 2, class: "hub"}
-  - {what: crash, at: 16 s, every: once, for: good, count: 1, class: "hub"}
-dishonest: []
-bootstrap:
-  peers: none
-  honest: drawn
-  dishonest: drawn
-  eclipsed_after: 1 min
-run:
-  for: 30 s
-  settle: 5 min
-  probe: yes
-measure:
-  from: 0
-expect:
-  delivery: any
-  redundancy: any
-  bytes_ratio: any
-  last_ratio: any
-  converge: any
-  heal_bytes: any
-  growth: any
-  memory: any
-  speed: any
-  eclipsed: any
+  - {at: 2 s, what: isolate, for: 43 s}
+  - {at: 4 s, what: rivals, for: 76 s}
+  - {at: 5 s, what: renew, count: 5, every: 1 s}
+  - {at: 5500 ms, what: recover, count: 5, every: 1 s}
+  - {at: 80100 ms, what: restart}
+run: {for: 81 s, settle: 5 min}

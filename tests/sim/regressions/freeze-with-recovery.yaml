@@ -1,12 +1,11 @@
+# broken_named_stale says: still differ
+# Governors freeze the feed of node 0 at a head that its recovery at node 1 rolls back.
 about: A simultaneous freeze and recovery ended in two ways
-seed: 101322
-federation: {nodes: 5, feeds: 5, start: join, active: 3}
-topology: {kind: whole}
-links: {jitter: 1984 us, loss: 0.68 %, bandwidth: 85 Mbit/s, silence: 1 s}
-workload:
-  - {rate: 5/s, content: 281..11891, ops: 8, updates: 30 %, deletes: 15 %, from: 3 s, for: 20 s}
+federation: {nodes: 4, feeds: 1}
+workload: [{rate: 5/s, even: yes, from: 4 s, for: 2 s}]
 faults:
-  - {at: 4 s, what: random, rate: 39/min, for: 20 s}
-  - {at: 4 s, what: govern, rate: 16/min, for: 20 s}
-dishonest: [{what: signature, share: 13 %, from: 3 s}]
-run: {for: 30 s, settle: 5 min, probe: yes}
+  - {at: 3 s, what: crash, nodes: [1], for: 6 s}
+  - {at: 7 s, what: revoke, nodes: [0]}
+  - {at: 8 s, what: crash, nodes: [0, 2, 3], for: 3 s}
+  - {at: 10 s, what: recover, nodes: [0]}
+run: {for: 20 s, settle: 5 min, probe: yes}

@@ -1,11 +1,8 @@
+# broken_round_trip says: did not receive
+# Pings measure long round trips until the run ends. Few seeds then need grafts over several hops.
 about: Round trips of a full link delayed updates for seconds
-seed: 5300201
-federation: {nodes: 17, feeds: 17, start: seeded, active: 3}
-topology: {kind: map}
-links: {jitter: 10233 us, loss: 0.00 %, bandwidth: 1 Mbit/s, silence: 1 s}
-workload:
-  - {rate: 6/s, content: 384..17586, ops: 10, updates: 30 %, deletes: 15 %, from: 3 s, for: 20 s}
-faults:
-  - {at: 4 s, what: random, rate: 20/min, for: 20 s}
-  - {at: 4 s, what: govern, rate: 8/min, for: 20 s}
-run: {for: 30 s, settle: 5 min, probe: yes}
+federation: {nodes: 16, active: 3}
+topology: {kind: whole, latency: 30 ms}
+workload: [{rate: 2/s, from: 2 s, for: 8 s}]
+faults: [{at: 10 s, what: slow, factor: 130, for: 60 s}]
+run: {for: 70 s, settle: 5 min, probe: yes}

@@ -1,11 +1,12 @@
+# broken_aside says: still differ.* at 2.1 .* at 0.0
+# Node 3 has no head until it is renewed and recovers. Node 0 misses both, and then writes the next
+# charter.
 about: A head of an incarnation that no charter carried over was kept
-seed: 5321766
-federation: {nodes: 10, feeds: 10, start: join, active: 3}
-topology: {kind: map}
-links: {jitter: 10680 us, loss: 0.00 %, bandwidth: 63 Mbit/s, silence: 1 s}
-workload:
-  - {rate: 2/s, content: 212..6902, ops: 3, updates: 30 %, deletes: 15 %, from: 3 s, for: 20 s}
+federation: {nodes: 4, feeds: 1}
 faults:
-  - {at: 4 s, what: random, rate: 41/min, for: 20 s}
-  - {at: 4 s, what: govern, rate: 26/min, for: 20 s}
-run: {for: 30 s, settle: 5 min, probe: yes}
+  - {at: 4 s, what: crash, nodes: [0], for: 6 s}
+  - {at: 5 s, what: renew, nodes: [3]}
+  - {at: 6 s, what: recover, nodes: [3]}
+  - {at: 9 s, what: crash, nodes: [1, 2, 3], for: 3 s}
+  - {at: 11 s, what: rotate}
+run: {for: 20 s, settle: 5 min, probe: yes}

@@ -1,11 +1,11 @@
+# broken_aside says: still differ
+# Three owners that are gone for good are removed, readmitted and frozen while node 0 is down.
 about: A feed frozen after readmission was shown by nodes with an older head
-seed: 5421702
-federation: {nodes: 9, feeds: 18, start: seeded, active: 4}
-topology: {kind: map}
-links: {jitter: 13283 us, loss: 0.00 %, bandwidth: 30 Mbit/s, silence: 1 s}
-workload:
-  - {rate: 1/s, content: 329..19019, ops: 8, updates: 30 %, deletes: 15 %, from: 3 s, for: 20 s}
+federation: {nodes: 6}
 faults:
-  - {at: 4 s, what: random, rate: 47/min, for: 20 s}
-  - {at: 4 s, what: govern, rate: 30/min, for: 20 s}
-run: {for: 30 s, settle: 5 min, probe: yes}
+  - {at: 3 s, what: crash, nodes: [3, 4, 5]}
+  - {at: 4 s, what: crash, nodes: [0], for: 6 s}
+  - {at: 5 s, what: remove, nodes: [3, 4, 5]}
+  - {at: 6 s, what: readmit, nodes: [3, 4, 5]}
+  - {at: 8 s, what: revoke, nodes: [3, 4, 5]}
+run: {for: 20 s, settle: 5 min, probe: yes}

@@ -1,3 +1,4 @@
+# no broken build: since freezes start comparisons, no known fault leaves work to periodic audits
 about: A dishonest hub that kept reconnecting took every audit of its neighbours
 size: small
 seed: 2010290

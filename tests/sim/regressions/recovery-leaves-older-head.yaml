@@ -1,11 +1,13 @@
+# broken_aside says: still differ.* at 1.2 .* at 0.0
+# Node 1 recovers the feed of node 0 while its last head is on its way. Both die before anyone has
+# fetched the new head, and a newcomer refuses the old one.
 about: A recovery left an older head with some nodes and nothing with others
-seed: 5423067
-federation: {nodes: 10, feeds: 10, start: seeded, active: 4}
-topology: {kind: whole}
-links: {jitter: 13179 us, loss: 4.58 %, bandwidth: 9 Mbit/s, silence: 1 s}
-workload:
-  - {rate: 7/s, content: 269..6575, ops: 3, updates: 30 %, deletes: 15 %, from: 3 s, for: 20 s}
+federation: {nodes: 4, feeds: 1}
+topology: {kind: whole, latency: 100 ms}
+workload: [{rate: 1/s, even: yes, from: 4950 ms, count: 1}]
 faults:
-  - {at: 4 s, what: random, rate: 58/min, for: 20 s}
-  - {at: 4 s, what: govern, rate: 15/min, for: 20 s}
-run: {for: 30 s, settle: 5 min, probe: yes}
+  - {at: 5 s, what: freeze, nodes: [0, 2, 3], for: 2 ms}
+  - {at: 5001 ms, what: recover, nodes: [0]}
+  - {at: 5150 ms, what: crash, nodes: [0, 1]}
+  - {at: 8 s, what: join, count: 1}
+run: {for: 20 s, settle: 5 min, probe: yes}

@@ -1,11 +1,14 @@
+# broken_stale_author says: cannot publish: older
+# Node 0 misses renewals and the recoveries that extend them, and writes the next charter. The
+# owners publish before they have returned to their older heads.
 about: A recovery that no charter carried over let nobody publish again
-seed: 5200018
-federation: {nodes: 5, feeds: 10, start: seeded, active: 5}
-topology: {kind: whole}
-links: {jitter: 15499 us, loss: 0.00 %, bandwidth: 2 Mbit/s, silence: 1 s}
-workload:
-  - {rate: 3/s, content: 85..7847, ops: 12, updates: 30 %, deletes: 15 %, from: 3 s, for: 20 s}
+federation: {nodes: 4}
+topology: {kind: whole, latency: 50 ms}
+workload: [{rate: 40/s, from: 12 s, for: 3 s}]
 faults:
-  - {at: 4 s, what: random, rate: 19/min, for: 20 s}
-  - {at: 4 s, what: govern, rate: 27/min, for: 20 s}
-run: {for: 30 s, settle: 5 min, probe: yes}
+  - {at: 4 s, what: crash, nodes: [0], for: 6 s}
+  - {at: 5 s, what: renew, nodes: [1, 2, 3]}
+  - {at: 6 s, what: recover, nodes: [1, 2, 3]}
+  - {at: 9 s, what: crash, nodes: [1, 2, 3], for: 3 s}
+  - {at: 11 s, what: rotate}
+run: {for: 20 s, settle: 5 min, probe: yes}

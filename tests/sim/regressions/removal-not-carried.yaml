@@ -1,74 +1,18 @@
+# broken_earlier_states says: still differ.* at 1.1 .* at 1.2
+# The hub drops the feed of node 3, whose removal node 1 then does not carry over. Node 2 returns
+# with the last head, in a state that the hub was once in.
 about: A feed whose removal no charter carried over was not fetched again
-size: small
-seed: 30762
-small: []
-federation:
-  nodes: 8
-  kind: full
-  store: memory
-  start: seeded
-  join_over: 0
-  feeds: 16
-  governors: 3
-  view: registry
-  active: 4
-  spread: plumtree
-  fanout: 4
-  dials_only: 0 %
-  checkpoints: yes
-  pace: 1
-topology:
-  kind: map
-  latency: map
-  inflation: 1.5
-  hop: 1 ms
-  hubs: 0
-placement:
-  by: site
-  each: any
-  largest_part: no
-  site_latency: default
-links:
-  silence: 1 s
-  jitter: 10095 us
-  jitter_kind: uniform
-  jitter_shape: default
-  bandwidth: 64 Mbit/s
-  access: any
-  downlink: any
-  loss: 2.09 %
-  duplicate: 0 %
-  reorder: 0 %
-  queue: any
+federation: {nodes: 4}
 classes:
-  - {name: "hub", nodes: [0], each: any, place: placement, verify: 0, active: federation, fanout: federation, dials_only: no, publishes: yes}
-  - {name: "provider", each: any, place: placement, verify: 0, active: federation, fanout: federation, dials_only: yes, publishes: yes}
-workload:
-  - {from: 3 s, for: 20 s, rate: 1/s, even: no, in_turn: no, count: any, zipf: 0, burst: 1, ops: 7, content: 417..3593, updates: 30 %, deletes: 15 %}
+  - {name: hub, nodes: [0]}
+  - {name: owner, nodes: [3], dials_only: yes}
+  - {name: provider, dials_only: yes}
+workload: [{rate: 1/s, even: yes, from: 3 s, count: 1, class: owner}]
 faults:
-  - {what: random, at: 4 s, every: once, for: 20 s, rate: 47/min}
-  - {what: govern, at: 4 s, every: once, for: 20 s, rate: 22/min}
-  - {what: crash, at: 4 s, every: once, for: 9 s, count: 1, class: "hub"}
-dishonest: []
-bootstrap:
-  peers: none
-  honest: drawn
-  dishonest: drawn
-  eclipsed_after: 1 min
-run:
-  for: 30 s
-  settle: 5 min
-  probe: yes
-measure:
-  from: 0
-expect:
-  delivery: any
-  redundancy: any
-  bytes_ratio: any
-  last_ratio: any
-  converge: any
-  heal_bytes: any
-  growth: any
-  memory: any
-  speed: any
-  eclipsed: any
+  - {at: 2 s, what: crash, nodes: [1], for: 6 s}
+  - {at: 5 s, what: crash, nodes: [2], for: 25 s}
+  - {at: 5 s, what: crash, nodes: [3]}
+  - {at: 6 s, what: remove, nodes: [3]}
+  - {at: 7 s, what: freeze, nodes: [0], for: 3 s}
+  - {at: 9 s, what: rotate}
+run: {for: 35 s, settle: 5 min, probe: yes}

@@ -1,12 +1,10 @@
+# broken_aside says: still differ
+# Three owners that are gone for good are removed, readmitted while node 0 is down.
 about: A removed feed was still shown where its readmission arrived at once
-seed: 5420513
-federation: {nodes: 4, feeds: 8, start: seeded, active: 5}
-topology: {kind: whole}
-links: {jitter: 15381 us, loss: 0.00 %, bandwidth: 35 Mbit/s, silence: 1 s}
-workload:
-  - {rate: 2/s, content: 81..11327, ops: 12, updates: 30 %, deletes: 15 %, from: 3 s, for: 20 s}
+federation: {nodes: 6}
 faults:
-  - {at: 4 s, what: random, rate: 37/min, for: 20 s}
-  - {at: 4 s, what: govern, rate: 24/min, for: 20 s}
-dishonest: [{what: garbage, share: 21 %, from: 3 s}]
-run: {for: 30 s, settle: 5 min, probe: yes}
+  - {at: 3 s, what: crash, nodes: [3, 4, 5]}
+  - {at: 4 s, what: crash, nodes: [0], for: 6 s}
+  - {at: 5 s, what: remove, nodes: [3, 4, 5]}
+  - {at: 6 s, what: readmit, nodes: [3, 4, 5]}
+run: {for: 20 s, settle: 5 min, probe: yes}

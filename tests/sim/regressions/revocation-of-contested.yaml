@@ -1,12 +1,13 @@
+# broken_contested_named says: still differ
+# Node 3 forks, and governors freeze its feed. Node 0 misses the freeze and takes a recovery, so it
+# must return to the named head of the contested incarnation.
 about: A head that a revocation names was held back where its feed was contested
-seed: 5610052
-federation: {nodes: 4, feeds: 8, start: seeded, active: 3}
-topology: {kind: whole}
-links: {jitter: 1021 us, loss: 4.87 %, bandwidth: 30 Mbit/s, queue: 46, silence: 1 s}
-workload:
-  - {rate: 8/s, content: 462..14821, ops: 1, updates: 30 %, deletes: 15 %, from: 3 s, for: 20 s}
+federation: {nodes: 4}
+workload: [{rate: 10/s, from: 1 s, for: 2 s}]
+dishonest: [{what: fork, nodes: [3]}]
 faults:
-  - {at: 4 s, what: random, rate: 30/min, for: 20 s}
-  - {at: 4 s, what: govern, rate: 5/min, for: 20 s}
-dishonest: [{what: fork, share: 21 %, from: 3 s}]
-run: {for: 30 s, settle: 5 min, probe: yes}
+  - {at: 4 s, what: crash, nodes: [0], for: 6 s}
+  - {at: 5 s, what: revoke, nodes: [3]}
+  - {at: 9 s, what: crash, nodes: [1, 2, 3], for: 3 s}
+  - {at: 11 s, what: recover, nodes: [3]}
+run: {for: 20 s, settle: 5 min, probe: yes}

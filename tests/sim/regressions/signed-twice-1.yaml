@@ -1,11 +1,14 @@
+# broken_counter says: signed two heads
+# Node 0 misses the heads and the removal of node 1, and writes the next charter. Node 1 has dropped
+# its feed, gets an older head back, and publishes again.
 about: Two heads were signed at one version
-seed: 101958
-federation: {nodes: 4, feeds: 8, start: seeded, active: 5}
-topology: {kind: whole}
-links: {jitter: 7534 us, loss: 2.47 %, bandwidth: 3 Mbit/s, silence: 1 s}
+federation: {nodes: 3, feeds: 2}
 workload:
-  - {rate: 1/s, content: 473..8021, ops: 12, updates: 30 %, deletes: 15 %, from: 3 s, for: 20 s}
+  - {rate: 10/s, from: 4500 ms, for: 2 s}
+  - {rate: 10/s, from: 17 s, for: 2 s}
 faults:
-  - {at: 4 s, what: random, rate: 12/min, for: 20 s}
-  - {at: 4 s, what: govern, rate: 27/min, for: 20 s}
-run: {for: 30 s, settle: 5 min, probe: yes}
+  - {at: 4 s, what: crash, nodes: [0], for: 6 s}
+  - {at: 7 s, what: remove, nodes: [1]}
+  - {at: 9 s, what: crash, nodes: [1, 2], for: 3 s}
+  - {at: 11 s, what: rotate}
+run: {for: 20 s, settle: 5 min, probe: yes}

@@ -1,11 +1,9 @@
+# broken_in_sync says: does not report
+# Node 0 misses the checkpoints and revokes node 3, whose checkpoint the others then offer it.
 about: A node was in sync, but did not report it
-seed: 100586
-federation: {nodes: 5, feeds: 5, start: join, active: 3}
-topology: {kind: map}
-links: {jitter: 15398 us, loss: 0.00 %, bandwidth: 15 Mbit/s, silence: 1 s}
-workload:
-  - {rate: 1/s, content: 290..12496, ops: 9, updates: 30 %, deletes: 15 %, from: 3 s, for: 20 s}
+federation: {nodes: 4}
 faults:
-  - {at: 4 s, what: random, rate: 41/min, for: 20 s}
-  - {at: 4 s, what: govern, rate: 23/min, for: 20 s}
-run: {for: 30 s, settle: 5 min, probe: yes}
+  - {at: 2 s, what: crash, nodes: [0], for: 1498 s}
+  - {at: 1499 s, what: crash, nodes: [1, 2, 3], for: 3 s}
+  - {at: 1501 s, what: revoke, nodes: [3]}
+run: {for: 26 min}

@@ -1,11 +1,14 @@
+# broken_taken_back_as_lost says: lost version
+# Node 0 misses renewals and the recoveries that extend them, and writes the next charter. The
+# owners return to their older heads, and restart.
 about: What a recovery takes back counted as lost
-seed: 5000147
-federation: {nodes: 4, feeds: 4, start: seeded, active: 4}
-topology: {kind: map}
-links: {jitter: 14912 us, loss: 3.59 %, bandwidth: 6 Mbit/s, silence: 1 s}
-workload:
-  - {rate: 6/s, content: 228..16435, ops: 9, updates: 30 %, deletes: 15 %, from: 3 s, for: 20 s}
+federation: {nodes: 4}
+workload: [{rate: 10/s, from: 7 s, for: 1 s}]
 faults:
-  - {at: 4 s, what: random, rate: 32/min, for: 20 s}
-  - {at: 4 s, what: govern, rate: 14/min, for: 20 s}
-run: {for: 30 s, settle: 5 min, probe: yes}
+  - {at: 4 s, what: crash, nodes: [0], for: 6 s}
+  - {at: 5 s, what: renew, nodes: [1, 2, 3]}
+  - {at: 6 s, what: recover, nodes: [1, 2, 3]}
+  - {at: 9 s, what: crash, nodes: [1, 2, 3], for: 3 s}
+  - {at: 11 s, what: rotate}
+  - {at: 18 s, what: restart, nodes: [1, 2, 3]}
+run: {for: 20 s, settle: 5 min, probe: yes}
