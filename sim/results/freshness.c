@@ -6,6 +6,7 @@
 
 #include "sim/results/csv.h"
 #include "sim/results/priv.h"
+#include "store/util/list.h"
 
 enum { FRESHNESS_ROWS_MAX = 1000000, LETTERS = 26, CHUNK_BYTES = 1 << 16 };
 
@@ -178,9 +179,12 @@ static void store_rows(const struct census *census, struct fc_results *results, 
     struct fc_freshness *table = &results->freshness;
     for (uint32_t i = 0; i < census->classes * census->classes; i++) {
         struct fc_freshness_row row = census->cells[i];
-        if (row.all.copies == 0 ||
-            !fc_results_room(results, &table->rows, &table->row_cap, table->row_count, sizeof row))
+        if (row.all.copies == 0)
             continue;
+        if (!fc_list_room(table->rows, table->row_count, table->row_cap)) {
+            results->failed = true;
+            return;
+        }
         row.at_us = at_us;
         row.origin = i / census->classes;
         row.receiver = i % census->classes;

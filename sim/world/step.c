@@ -66,7 +66,6 @@ void fc_world_step(struct fc_world *world, uint32_t index, struct fc_event event
         schedule_tick(world, node);
         return;
     }
-    const bool had_messages = node->batch.count > 0;
     enum fc_err err = try_step(node, &event, &effects);
     if (err != FC_OK) {
         fc_world_say(world, "%s: %s; starts afresh", node->name, fc_err_text(err));
@@ -80,8 +79,6 @@ void fc_world_step(struct fc_world *world, uint32_t index, struct fc_event event
     fc_effects_finish(&effects);
     if (node->up)
         schedule_tick(world, node);
-    if (had_messages)
-        fc_world_describe(world, index);
 }
 
 enum fc_err fc_world_local(struct fc_world *world, uint32_t at,

@@ -137,6 +137,8 @@ static void on_timer(struct fc_world *world, struct fc_world_node *node)
     node->ticked_us = now_us;
     assert(node->idle_ticks < IDLE_TICKS_MAX);
     fc_world_step(world, node->index, (struct fc_event){.kind = FC_EVENT_TICK});
+    if (world->config.batch_us != 0) /* the batch may have brought its certificate */
+        fc_world_describe(world, node->index);
 }
 
 static void on_alarm(struct fc_world *world, const struct fc_network_news *news)

@@ -1,4 +1,4 @@
-# no broken build: since freezes start comparisons, no known fault leaves work to periodic audits
+# no broken build: since freezes start comparisons, no known fault leaves work to periodic audits; test_sync.c tests the fix
 about: A dishonest hub that kept reconnecting took every audit of its neighbours
 size: small
 seed: 2010290

@@ -205,6 +205,21 @@ static void an_audit_that_never_ends_does_not_take_every_turn(void **state)
     assert_true(second->sync.audit);
 }
 
+static void a_peer_that_has_just_reconnected_is_audited_last(void **state)
+{
+    struct fc_session *reconnected = *state, *steady = core_peers_open(&all, 1);
+    struct fc_core *core = core_peers_begin(&all);
+    steady->opened_us = steady->sync.compared_us = steady->sync.audit_turn_us = ++core->now_us;
+    reconnected->opened_us = ++core->now_us;
+    reconnected->sync.compared_us = reconnected->sync.audit_turn_us = 0;
+    core->audit_at_us = ++core->now_us;
+    fc_sync_run(core);
+    const uint64_t now_us = core->now_us;
+    core_peers_end(&all);
+    assert_int_equal(steady->sync.audit_turn_us, now_us);
+    assert_int_equal(reconnected->sync.audit_turn_us, 0);
+}
+
 int main(void)
 {
 #define TEST(name) cmocka_unit_test_setup_teardown(name, begin, peers_teardown)
@@ -219,6 +234,7 @@ int main(void)
         TEST(the_cursor_outlives_the_link),
         TEST(who_holds_the_same_is_not_asked),
         TEST(an_audit_that_never_ends_does_not_take_every_turn),
+        TEST(a_peer_that_has_just_reconnected_is_audited_last),
     };
     return fc_crypto_init() == FC_OK ? cmocka_run_group_tests(tests, NULL, NULL) : 1;
 }
