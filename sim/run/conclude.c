@@ -163,16 +163,18 @@ static void waive_fault_expectations(struct fc_run *run, struct fc_summary *summ
 {
     static const char *const about_faults[] = {"converge", "heal_bytes", "eclipsed", NULL};
     const struct fc_scenario *scenario = run->scenario;
-    bool joins = scenario->federation.start == FC_START_JOIN;
-    for (uint32_t i = 0; scenario->fault_count == 0 && i < summary->expect_count; i++) {
+    const bool joins = scenario->federation.start == FC_START_JOIN;
+    bool affected = scenario->bootstrap.peers != 0 && !joins;
+    if (scenario->fault_count > 0)
+        return;
+    for (uint32_t i = 0; i < summary->expect_count; i++) {
         struct fc_summary_expect *one = &summary->expects[i];
-        if (!fc_is_one_of(one->name, about_faults) || (joins && strcmp(one->name, "eclipsed") == 0))
-            continue;
-        one->met = true;
-        fc_warn(&run->warnings, "no-faults", 1,
-                "the run has no faults, so the measures of convergence, recovery and newcomers are "
-                "empty, and expectations about them are not checked");
+        if (fc_is_one_of(one->name, about_faults) && !(joins && strcmp(one->name, "eclipsed") == 0))
+            affected = one->met = true;
     }
+    fc_warn(&run->warnings, "no-faults", affected,
+            "the run has no faults, so the measures of convergence, recovery and newcomers are "
+            "empty, and expectations about them are not checked");
 }
 
 enum fc_err fc_run_conclude(struct fc_run *run, const struct fc_results_cost *start,

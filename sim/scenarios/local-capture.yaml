@@ -17,4 +17,5 @@ faults:
 dishonest:
   - {what: withhold, class: colluder}
 run: {for: 240 s, settle: 0}
+expect: {delivery: 45 %}
 small: [federation.nodes=100]

@@ -226,7 +226,7 @@ static void settings_that_cannot_work_are_refused(void **state)
 {
     (void)state;
     static const char *const cases[][2] = {
-        {"bootstrap: {peers: 3}", "no node joins"},
+        {"{bootstrap: {peers: 3}, faults: [{what: restart}]}", "no node joins"},
         {"bootstrap: {honest: 1}", "bootstrap.honest needs bootstrap.peers"},
         {"bootstrap: {peers: 3, dishonest: 4}", "exceeds bootstrap.peers"},
         {"bootstrap: {peers: 3, honest: 1, dishonest: 2}", "cannot be combined"},
