@@ -280,8 +280,8 @@ static void print_rest(const struct fc_summary *summary)
     print_value(summary, "converged after a fault, at most", FC_MEASURE_CONVERGE_MAX_US);
     print_value(summary, "bytes to recover / missing", FC_MEASURE_HEAL_RATIO);
     print_as(summary, "copies of feeds that are up to date", FC_MEASURE_FRESHNESS, "share");
-    print_value(summary, "  out of date for at most", FC_MEASURE_AGE_MAX_US);
-    print_value(summary, "  in the feed's own country", FC_MEASURE_AGE_DOMESTIC_MAX_US);
+    print_value(summary, "  oldest copy in any sample", FC_MEASURE_AGE_MAX_US);
+    print_value(summary, "    within its feed's country", FC_MEASURE_AGE_DOMESTIC_MAX_US);
     print_value(summary, "catch-up of a node, mean", FC_MEASURE_CATCH_UP_MEAN_US);
     print_value(summary, "  bytes received", FC_MEASURE_CATCH_UP_BYTES);
     print_value(summary, "newcomers", FC_MEASURE_NEWCOMERS);

@@ -78,10 +78,13 @@ static void add_node(const struct fc_result_node *node)
     value[FC_CLASS_MEASURE_STORE_BYTES] += (double)node->store_bytes;
     node->class->stores += node->store_bytes > 0;
     value[FC_CLASS_MEASURE_DEGREE_MEAN] += node->degree;
+    double sent = 0;
     for (int i = 0; i < FC_TRAFFIC_COUNT; i++) {
-        value[FC_CLASS_MEASURE_BYTES_UP] += (double)node->bytes_out[i];
+        sent += (double)node->bytes_out[i];
         value[FC_CLASS_MEASURE_BYTES_DOWN] += (double)node->bytes_in[i];
     }
+    value[FC_CLASS_MEASURE_BYTES_UP] += sent;
+    value[FC_CLASS_MEASURE_BYTES_UP_MAX] = fmax(value[FC_CLASS_MEASURE_BYTES_UP_MAX], sent);
 }
 
 static double ratio(double sum, double count)
@@ -156,6 +159,7 @@ void fc_summary_print_classes(const struct fc_summary *summary, FILE *out)
         {"latency p50", "us", FC_CLASS_MEASURE_LATENCY_P50_US},
         {"p99", "us", FC_CLASS_MEASURE_LATENCY_P99_US},
         {"up/node", "B", FC_CLASS_MEASURE_BYTES_UP},
+        {"busiest up", "B", FC_CLASS_MEASURE_BYTES_UP_MAX},
         {"down/node", "B", FC_CLASS_MEASURE_BYTES_DOWN},
         {"store/node", "B", FC_CLASS_MEASURE_STORE_BYTES},
     };

@@ -113,7 +113,8 @@ enum fc_measure {
     X(DEGREE_MEAN, "degree_mean", "1", "final overlay: links per node, mean")                      \
     X(STORE_BYTES, "store_bytes", "B", "size of a running full node's store at the end: mean")     \
     X(FRESHNESS, "freshness", "1", "share of the copies of feeds that are up to date, over time")  \
-    X(AGE_MAX_US, "age_max_us", "us", "time that a copy of a feed was out of date: maximum")
+    X(AGE_MAX_US, "age_max_us", "us", "time that a copy of a feed was out of date: maximum")       \
+    X(BYTES_UP_MAX, "bytes_up_max", "B", "bytes sent by the busiest node")
 
 enum fc_class_measure {
 #define FC_CLASS_MEASURE_ENUM(id, name, unit, text) FC_CLASS_MEASURE_##id,

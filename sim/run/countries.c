@@ -36,7 +36,7 @@ static struct fc_place_spec place_of(const struct fc_scenario *scenario, uint32_
     if (group == scenario->class_count)
         return place;
     const struct fc_place_spec *own = &scenario->classes[group].place;
-    place.each = own->each;
+    place.outside = own->outside;
     if (own->rule != FC_PLACE_INHERITED)
         place.rule = own->rule;
     if (own->where.kind != FC_PICK_ALL)
@@ -46,7 +46,7 @@ static struct fc_place_spec place_of(const struct fc_scenario *scenario, uint32_
 
 static bool covers_all_countries(const struct fc_place_spec *place)
 {
-    return place->rule == FC_PLACE_COUNTRY && place->where.kind == FC_PICK_ALL;
+    return place->rule == FC_PLACE_COUNTRY && (place->where.kind == FC_PICK_ALL || place->outside);
 }
 
 uint64_t fc_countries_required(const struct fc_scenario *scenario)

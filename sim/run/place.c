@@ -71,7 +71,7 @@ static enum fc_err placement_init(struct placement *placement, struct fc_sites *
                           ? fc_sites_select(sites, &spec->where, rng, chosen, fault)
                           : FC_E_NOMEM;
     for (uint32_t i = 0; err == FC_OK && i < topology->node_count; i++) {
-        if (!chosen[i] || (usable && !usable[i]))
+        if (chosen[i] == spec->outside || (usable && !usable[i]))
             continue;
         if (by_country && topology->sites[i].region == FC_TOPOLOGY_NONE)
             placement->skipped++;
@@ -154,6 +154,7 @@ static enum fc_err open_group(struct fc_run *run, uint32_t group, struct placeme
     if (group != FC_CLASS_NONE) {
         const struct fc_place_spec *own = &scenario->classes[group].place;
         spec.rule = own->rule != FC_PLACE_INHERITED ? own->rule : spec.rule;
+        spec.outside = own->outside;
         spec.where = own->where.kind != FC_PICK_ALL ? own->where : spec.where;
     }
     bool own_sites =

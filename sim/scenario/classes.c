@@ -17,6 +17,17 @@ static void inherit_bandwidth(uint64_t own[2], uint64_t min, uint64_t max)
     }
 }
 
+/* `hubs: none` takes the setting back, unless a class has that name. */
+static const char *hubs_of(const struct fc_scenario *scenario, const struct fc_class_spec *class)
+{
+    if (strcmp(class->hubs, "none") != 0)
+        return class->hubs;
+    for (uint32_t i = 0; i < scenario->class_count; i++)
+        if (strcmp(scenario->classes[i].name, class->hubs) == 0)
+            return class->hubs;
+    return "";
+}
+
 struct fc_class_spec fc_scenario_class(const struct fc_scenario *scenario, uint32_t index)
 {
     const struct fc_federation_spec *federation = &scenario->federation;
@@ -24,6 +35,10 @@ struct fc_class_spec fc_scenario_class(const struct fc_scenario *scenario, uint3
     struct fc_class_spec spec = {.name = FC_CLASS_OTHER, .publishes = true};
     if (index < scenario->class_count)
         spec = scenario->classes[index];
+    if (hubs_of(scenario, &spec)[0] == 0) {
+        spec.hubs[0] = 0;
+        spec.hubs_by = FC_HUBS_BY_CLASS;
+    }
     inherit_bandwidth(spec.up_bps, links->access_bps, links->access_bps_max);
     inherit_bandwidth(spec.down_bps, links->downlink_bps, links->downlink_bps_max);
     if (spec.view[0] == 0)
@@ -146,6 +161,8 @@ static bool class_fits(const struct fc_scenario_item *at)
                            class->view);
     if (class->hubs_by == FC_HUBS_BY_COUNTRY && class->hubs[0] == 0)
         return fc_clash_in(at, "hubs_by", "needs hubs, the class from which to take them");
+    if (class->place.outside && class->place.where.kind == FC_PICK_ALL)
+        return fc_clash_in(at, "outside", "needs the countries or sites to stay out of");
     return protocol_fits(at);
 }
 
@@ -207,7 +224,7 @@ static bool references_fit(struct fc_scenario_item at, const uint32_t *sizes)
     const struct fc_scenario *scenario = at.scenario;
     bool fits = true;
     for (at.index = 0; fits && at.index < scenario->class_count; at.index++)
-        fits = reference_fits(&at, scenario->classes[at.index].hubs, sizes, 1);
+        fits = reference_fits(&at, hubs_of(scenario, &scenario->classes[at.index]), sizes, 1);
     at.list = "workload";
     for (at.index = 0; fits && at.index < scenario->workload_count; at.index++)
         fits = reference_fits(&at, scenario->workload[at.index].class_name, sizes, 1);
@@ -235,10 +252,10 @@ bool fc_scenario_classes_fit(const struct fc_scenario *scenario, struct fc_scena
             nodes = 0; /* the sizes depend on the topology */
     }
     if (nodes != 0 && !fc_scenario_class_sizes(scenario, sizes))
-        return fc_clash(
-            clash, "classes",
-            "add up to more than the %u nodes of the federation; lower a count or share, or "
-            "omit it from one class, which then takes the remaining nodes",
-            nodes);
+        return fc_clash(clash, "classes",
+                        "add up to more than the %u nodes of the federation; raise "
+                        "federation.nodes, lower a count or share, or "
+                        "omit it from one class, which then takes the remaining nodes",
+                        nodes);
     return references_fit(at, nodes != 0 ? sizes : NULL);
 }

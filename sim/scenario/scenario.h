@@ -115,6 +115,7 @@ struct fc_place_spec {
     enum fc_place_rule rule;
     uint32_t each;        /* the group has this many nodes per site or country; 0: not set */
     struct fc_pick where; /* sites or countries; FC_PICK_ALL: not restricted */
+    bool outside;         /* of a class: everywhere but there */
 };
 struct fc_placement_spec {
     struct fc_place_spec place;
