@@ -337,8 +337,10 @@ static void on_neighbor(struct fc_view *view, const struct fc_key *key,
     bool accepted = place->state == ACTIVE || place->named;
     if (place->state == LEAVING)
         return; /* a moment ago it was a neighbour: its patience ends with the link */
-    /* A dial-only node chooses its hubs itself: one that it only audits cannot make itself one. */
-    bool may_join = !(view->dial_only && place->ours && place->state == CONTACT);
+    /* A dial-only node chooses its hubs itself: one that it only audits or syncs with cannot make
+     * itself one. */
+    bool may_join =
+        !(view->dial_only && (place->ours || place->outbound) && place->state == CONTACT);
     if (!accepted && may_join)
         accepted = fc_registry_degree(view) < view->host.active_max;
     if (!accepted && may_join && message->priority != FC_VIEW_LOW)
@@ -506,17 +508,16 @@ static void on_bootstrap(struct fc_view *view, const struct fc_bootstrap *list, 
 
 static void on_open(struct fc_view *view, const struct fc_key *key, bool inbound, uint64_t now_us)
 {
-    (void)inbound;
     view->now_us = now_us;
     fc_visits_opened(&view->visits, key, now_us);
     struct fc_registry_place *place = fc_registry_find(view, key);
     bool local = place && fc_registry_is_local(place);
     bool came_back = !local && fc_view_unnote(&view->missed, key);
-    if (!place) {
-        if (!fc_served_has(&view->served, key))
-            add_inbound(view, key);
+    if (!place && !fc_served_has(&view->served, key) && add_inbound(view, key))
+        place = fc_registry_find(view, key);
+    if (!place)
         return;
-    }
+    place->outbound = !inbound;
     if (place->state != DIALLING)
         return;
     if (place->named)

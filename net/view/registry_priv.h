@@ -43,10 +43,11 @@ struct fc_registry_place {
     struct fc_key key;
     enum fc_registry_state state;
     enum fc_registry_purpose purpose;
-    bool ours;  /* this node chose it */
-    bool early; /* from a much smaller registry: net/view/redraw.c */
-    bool near;  /* for its round trip; all others count as random */
-    bool named; /* by the operator: never given up, and not counted towards the bound */
+    bool ours;     /* this node chose it */
+    bool outbound; /* this node opened the link, if only to sync with a bootstrap peer */
+    bool early;    /* from a much smaller registry: net/view/redraw.c */
+    bool near;     /* for its round trip; all others count as random */
+    bool named;    /* by the operator: never given up, and not counted towards the bound */
     uint64_t due_us;
 };
 struct fc_redraw {     /* all zero at first */

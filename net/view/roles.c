@@ -82,9 +82,13 @@ static void read_role(struct fc_view *view)
     view->dial_only = dial_only;
     view->seek_at_us = view->now_us;
     for (uint32_t i = 0; i < view->count; i++) {
-        view->places[i].near = false;
-        if (view->places[i].purpose == LOCAL)
-            view->places[i].purpose = SEEK;
+        struct fc_registry_place *place = &view->places[i];
+        place->near = false;
+        if (place->purpose == LOCAL)
+            place->purpose = SEEK;
+        /* Hubs that asked before the node knew its role must be subject to its ranking too. */
+        if (dial_only && place->outbound && place->state == ACTIVE)
+            place->ours = true;
     }
 }
 

@@ -477,6 +477,36 @@ static void an_audited_hub_cannot_make_itself_a_neighbour(void **state)
     assert_int_equal(neighbours(), FC_REGISTRY_HUBS);
 }
 
+/* As for the first sync with a bootstrap peer: this node dials, but the view has not chosen it. */
+static void visit(size_t at)
+{
+    host.nodes[at].wanted = true;
+    open_link(at);
+}
+
+static void a_visited_hub_cannot_make_itself_a_neighbour(void **state)
+{
+    (void)state;
+    host.changed[0] = true;
+    fc_view_registry.on_membership(host.view, host.now_us);
+    visit(1);
+    assert_false(ask(1, FC_VIEW_HIGH));
+    assert_true(ask(2, FC_VIEW_HIGH)); /* it dialled in, so this node is its bootstrap peer */
+}
+
+/* A newcomer learns that it only dials out when it gets its certificate. */
+static void hubs_that_asked_a_newcomer_are_ranked_like_others(void **state)
+{
+    (void)state;
+    for (size_t at = 1; at <= ACTIVE_MAX; at++) {
+        visit(at);
+        assert_true(ask(at, FC_VIEW_HIGH));
+    }
+    host.changed[0] = true;
+    fc_view_registry.on_membership(host.view, host.now_us);
+    assert_int_equal(neighbours(), FC_REGISTRY_HUBS);
+}
+
 int main(void)
 {
 #define TEST(name) cmocka_unit_test_setup_teardown(name, begin, end)
@@ -490,6 +520,8 @@ int main(void)
         TEST(a_neighbour_stays_one_over_its_other_link),
         TEST(nothing_is_waited_for_without_end),
         TEST(an_idle_link_is_closed),
+        TEST(a_visited_hub_cannot_make_itself_a_neighbour),
+        TEST(hubs_that_asked_a_newcomer_are_ranked_like_others),
         TEST(an_audited_hub_cannot_make_itself_a_neighbour),
         TEST(a_full_hub_drops_the_link_that_is_needed_least),
         TEST(a_neighbour_may_announce_or_withdraw_its_endpoint),
