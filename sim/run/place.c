@@ -80,6 +80,8 @@ static enum fc_err placement_init(struct placement *placement, struct fc_sites *
     }
     free(chosen);
     placement->unit_count = placement->site_count;
+    if (err == FC_OK && placement->site_count == 0 && spec->outside)
+        return fc_underlay_refuse(fault, "has outside: yes, which leaves it no site");
     if (err == FC_OK && placement->site_count == 0)
         return fc_underlay_refuse(fault, "%s",
                                   placement->skipped

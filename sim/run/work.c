@@ -37,7 +37,13 @@ static enum fc_err find_publishers(struct fc_run *run, uint32_t index)
                                             : "set publishes: yes for a class");
 }
 
-static bool remember(struct fc_feed_work *feed, uint32_t serial);
+static bool remember(struct fc_feed_work *feed, uint32_t serial)
+{
+    if (!fc_list_room(feed->live, feed->count, feed->cap))
+        return false;
+    feed->live[feed->count++] = serial;
+    return true;
+}
 
 /* Workloads may replace and delete the initial entries, and newcomers have to fetch them. */
 static enum fc_err adopt_entries(struct fc_run *run, uint32_t feed)
@@ -154,26 +160,13 @@ struct batch {
     uint64_t content_bytes;
 };
 
-static bool remember(struct fc_feed_work *feed, uint32_t serial)
-{
-    if (!fc_list_room(feed->live, feed->count, feed->cap))
-        return false;
-    feed->live[feed->count++] = serial;
-    return true;
-}
-
 /* Bytes that no compression makes smaller: they stand for what is left after it. Light nodes
  * have no content (`out` is NULL); for sizes that full nodes support they draw the same numbers,
  * so that a seed gives both kinds the same workload. */
 static void fill_content(struct fc_run *run, uint8_t *out, uint64_t len)
 {
-    if (len > FC_CONTENT_BYTES_MAX)
-        return;
-    for (uint64_t i = 0; i < len; i += 8) {
-        uint64_t word = fc_rng_next(&run->rng);
-        if (out)
-            memcpy(out + i, &word, len - i < 8 ? len - i : 8);
-    }
+    if (len <= FC_CONTENT_BYTES_MAX)
+        fc_world_random_content(&run->rng, out, len);
 }
 
 static void add_op(struct fc_run *run, const struct fc_workload_spec *work, uint32_t feed_index,

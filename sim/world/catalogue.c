@@ -1,4 +1,4 @@
-/* The entries that feeds have before a run begins. */
+/* The keys and documents of simulated entries, and the entries that feeds have before a run. */
 #include <stdio.h>
 #include <stdlib.h>
 
@@ -11,13 +11,12 @@ void fc_world_entry_key(uint32_t feed, uint32_t serial, char key[FC_WORLD_KEY_SI
     snprintf(key, FC_WORLD_KEY_SIZE, "urn:example:%u:%u", feed, serial);
 }
 
-/* Random bytes stand for what is left of a document after compression. */
-static void fill_randomly(struct fc_rng *rng, uint8_t *out, size_t len)
+void fc_world_random_content(struct fc_rng *rng, uint8_t *out, size_t len)
 {
     for (size_t i = 0; i < len; i += sizeof(uint64_t)) {
-        uint8_t word[sizeof(uint64_t)];
-        fc_put_be64(word, fc_rng_next(rng));
-        memcpy(out + i, word, len - i < sizeof word ? len - i : sizeof word);
+        const uint64_t word = fc_rng_next(rng);
+        if (out)
+            memcpy(out + i, &word, len - i < sizeof word ? len - i : sizeof word);
     }
 }
 
@@ -42,7 +41,7 @@ enum fc_err fc_world_add_entries(struct fc_world *world, struct fc_replica *repl
         for (; count < most && serial < member->entries; count++, serial++) {
             uint8_t *content = contents + (count * size);
             fc_world_entry_key(owner, serial, keys[count]);
-            fill_randomly(&rng, content, size);
+            fc_world_random_content(&rng, content, size);
             ops[count] = (struct fc_world_op){keys[count], (const char *)content, size};
         }
         world->nodes[owner]->counter++;

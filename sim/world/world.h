@@ -7,6 +7,7 @@
 #define FC_SIM_WORLD_H
 
 #include "net/core/core.h"
+#include "net/wire/rng.h"
 #include "sim/light/protocol.h"
 #include "sim/network/network.h"
 
@@ -125,6 +126,9 @@ struct fc_world_op {
 };
 enum { FC_WORLD_KEY_SIZE = 48 };
 void fc_world_entry_key(uint32_t feed, uint32_t serial, char key[FC_WORLD_KEY_SIZE]);
+/* Random bytes stand for what is left of a document after compression. With `out` NULL, the same
+ * numbers are drawn and dropped. */
+void fc_world_random_content(struct fc_rng *rng, uint8_t *out, size_t len);
 fc_version fc_world_last_signed(const struct fc_world *world, uint32_t owner);
 /* Publishes operations of `owner`'s feed at node `at` (usually the same). */
 enum fc_err fc_world_publish(struct fc_world *world, uint32_t at, uint32_t owner,

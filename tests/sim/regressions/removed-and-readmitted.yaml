@@ -1,5 +1,5 @@
 # broken_aside says: still differ
-# Three owners that are gone for good are removed, readmitted while node 0 is down.
+# Three owners that are gone for good are removed and readmitted while node 0 is down.
 about: A removed feed was still shown where its readmission arrived at once
 federation: {nodes: 6}
 faults:
