@@ -110,10 +110,8 @@ int fc_cli_open(const struct fc_cli_choice *choice, struct fc_scenario *scenario
         err = fc_scenario_set(scenario, choice->sets[i], &error);
     if (err == FC_OK)
         err = fc_scenario_check(scenario, &error);
-    if (err == FC_OK) {
-        fc_scenario_drop_stale_small(scenario);
+    if (err == FC_OK)
         return 0;
-    }
     fprintf(stderr, "fedcat-sim: %s\n", error.text[0] ? error.text : fc_err_text(err));
     fc_scenario_finish(scenario);
     return FC_EXIT_USAGE;

@@ -394,7 +394,7 @@ enum fc_err fc_scenario_check_small(const struct fc_scenario_source *source,
     return err;
 }
 
-void fc_scenario_drop_stale_small(struct fc_scenario *scenario)
+static void drop_stale_small(struct fc_scenario *scenario)
 {
     struct fc_error error;
     const struct fc_scenario_source source = {scenario->name, false, &error};
@@ -404,11 +404,12 @@ void fc_scenario_drop_stale_small(struct fc_scenario *scenario)
         free(scenario->small[--scenario->small_count]);
 }
 
-enum fc_err fc_scenario_check(const struct fc_scenario *scenario, struct fc_error *error)
+enum fc_err fc_scenario_check(struct fc_scenario *scenario, struct fc_error *error)
 {
     const struct fc_scenario_source source = {scenario->name, false, error};
     struct fc_scenario_clash found;
     if (fc_scenario_find_clash(scenario, &found) != FC_OK)
         return fc_scenario_fail(&source, FC_E_FORMAT, NULL, "%s %s", found.key, found.text);
+    drop_stale_small(scenario);
     return FC_OK;
 }

@@ -270,16 +270,14 @@ FC_MUST_USE enum fc_err fc_scenario_set(struct fc_scenario *scenario, const char
                                         struct fc_error *error);
 /* The scenario's own assignments for a quick look, `small:`. */
 FC_MUST_USE enum fc_err fc_scenario_set_small(struct fc_scenario *scenario, struct fc_error *error);
-/* Empties `small:` if it names something that assignments have removed. The scenario could not be
- * read again otherwise, once it is written to a file. */
-void fc_scenario_drop_stale_small(struct fc_scenario *scenario);
 /* The next value of a list like "3,5,7" or "[0, 1],[2]"; commas within brackets or quotes do not
  * part. False at its end. `value` is within the list, blanks around it left out. */
 bool fc_scenario_next_value(const char **list, struct fc_span *value);
 
-/* Checks across fields; load, parse and open have done it, set has not. FC_E_FORMAT. */
-FC_MUST_USE enum fc_err fc_scenario_check(const struct fc_scenario *scenario,
-                                          struct fc_error *error);
+/* Checks across fields; load, parse and open have done it, set has not. FC_E_FORMAT. Empties
+ * `small:` if it names something that assignments have removed, so that the scenario can be written
+ * and read again. */
+FC_MUST_USE enum fc_err fc_scenario_check(struct fc_scenario *scenario, struct fc_error *error);
 /* Every value, defaults included, as a file that parses to the same scenario (but for `name` and
  * lines): for replay and report. */
 void fc_scenario_write(const struct fc_scenario *scenario, struct fc_buf *out);

@@ -38,7 +38,6 @@ bool fc_sweep_scenario(const struct fc_sweep *sweep, const struct fc_sweep_run *
     if (err == FC_OK)
         err = fc_scenario_check(out, &error);
     if (err == FC_OK) {
-        fc_scenario_drop_stale_small(out);
         out->seed = run->seed;
         return true;
     }
