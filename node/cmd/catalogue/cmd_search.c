@@ -95,7 +95,6 @@ struct shown {
     struct fc_query_origin others[FC_QUERY_OTHERS_MAX]; /* that it leads to */
     struct fc_query_reason reasons[FC_QUERY_REASONS];
     struct fc_hit_check check;
-    uint32_t unstated; /* a bit for each enum fc_jurisdiction_role */
 };
 
 /* As far as the answer of an older node shows them. */
@@ -156,7 +155,8 @@ static void get_hit(struct fc_unpack *in, struct shown *shown)
     shown->check.signature = (enum fc_credential_state)(signature > 0 ? signature - 1 : 0);
     shown->check.warnings = fields > 26 ? (uint32_t)fc_unpack_uint(in, UINT32_MAX)
                                         : warnings_without_check(shown);
-    shown->unstated = fields > 27 ? (uint32_t)fc_unpack_uint(in, UINT32_MAX) : 0;
+    if (fields > 27)
+        out->card = fc_unpack_bin(in, FC_RESPONSE_CARD_BYTES_MAX);
     if (fields > 28)
         out->attestations = fc_unpack_bin(in, FC_RESPONSE_BYTES_MAX);
     shown->check.now_ms = fc_clock_wall_ms();
@@ -507,14 +507,6 @@ static enum fc_err print_answer(struct fc_cli *cli, struct fc_client *client, co
 static void hit_json(struct fc_json *json, const struct shown *shown)
 {
     fc_search_hit_json(json, &shown->hit, NULL, &shown->check);
-    if (shown->unstated != 0) {
-        fc_json_array(json, "jurisdictions_unstated");
-        for (unsigned role = 0; role < FC_JURISDICTION_ROLES; role++)
-            if (shown->unstated >> role & 1)
-                fc_json_text(json, NULL,
-                             fc_jurisdiction_role_name((enum fc_jurisdiction_role)role));
-        fc_json_end(json);
-    }
     fc_json_end(json);
 }
 

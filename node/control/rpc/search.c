@@ -22,14 +22,11 @@ static void put_text(struct fc_buf *out, const struct fc_query_text *text)
     }
 }
 
-static void put_unstated(struct fc_buf *out, struct fc_span card)
+/* Bounded, so that no document can make a full page of hits too large to send. */
+static void put_card(struct fc_buf *out, struct fc_span card)
 {
-    uint64_t roles = 0;
-    for (const char *name; (name = fc_card_next(&card, FC_CARD_UNSTATED));)
-        for (unsigned role = 0; role < FC_JURISDICTION_ROLES; role++)
-            if (strcmp(name, fc_jurisdiction_role_name((enum fc_jurisdiction_role)role)) == 0)
-                roles |= 1u << role;
-    fc_pack_uint(out, roles);
+    uint8_t copy[FC_RESPONSE_CARD_BYTES_MAX];
+    fc_pack_bin(out, fc_span(copy, fc_card_copy(card, copy, sizeof copy)));
 }
 
 /* `standing`: NULL: SEARCH asks, which has none, and no more of what ASK answers beyond it. */
@@ -82,7 +79,7 @@ static void put_hit(struct fc_buf *out, const struct fc_query_hit *hit,
     if (checked) {
         fc_pack_uint(out, standing->has_signature ? 1 + (uint64_t)standing->signature : 0);
         fc_pack_uint(out, standing->warnings);
-        put_unstated(out, hit->card);
+        put_card(out, hit->card);
         fc_pack_bin(out, hit->attestations);
     }
 }

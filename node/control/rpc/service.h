@@ -21,6 +21,7 @@ enum {
     /* A batch of documents with their frames' overhead, and room. */
     FC_REQUEST_BYTES_MAX = 8 * 1024 * 1024,
     FC_RESPONSE_BYTES_MAX = 8 * 1024 * 1024,
+    FC_RESPONSE_CARD_BYTES_MAX = 16 * 1024, /* of one search hit */
 };
 
 /* clang-format off */
@@ -84,7 +85,7 @@ enum {
                                                    language]...]. With a ninth argument 1, \
  each HIT ends with its reasons, and the answer with the suggested filters \
  and the number of truncated entries; with 2, each HIT also with its signature, warnings, \
- unstated jurisdictions and attestations, and the answer with what is pending */                 \
+ card and attestations, and the answer with what is pending */                                   \
     X(NEWS, news, 28, false)                    /* [query, epoch, index, version, H(key)] -> [the  \
                                                    same four to go on from, more, [[participant,   \
                                                    H(key)]...]]: what came since that the query    \

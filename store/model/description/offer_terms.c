@@ -24,8 +24,7 @@ bool fc_desc_day(const char *date, bool last, int32_t *day)
     return true;
 }
 
-/* The first or the last millisecond of a date. */
-static bool moment_of(const char *date, bool last, int64_t *ms)
+bool fc_desc_moment(const char *date, bool last, int64_t *ms)
 {
     struct fc_date parsed;
     int32_t day;
@@ -42,9 +41,9 @@ static bool moment_of(const char *date, bool last, int64_t *ms)
 enum fc_desc_validity fc_desc_period_state(const char *from, const char *until, uint64_t now_ms)
 {
     int64_t ms;
-    if (moment_of(until, true, &ms) && ms < (int64_t)now_ms)
+    if (fc_desc_moment(until, true, &ms) && ms < (int64_t)now_ms)
         return FC_VALIDITY_EXPIRED;
-    if (moment_of(from, false, &ms) && ms > (int64_t)now_ms)
+    if (fc_desc_moment(from, false, &ms) && ms > (int64_t)now_ms)
         return FC_VALIDITY_NOT_YET;
     return FC_VALIDITY_CURRENT;
 }

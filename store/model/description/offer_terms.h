@@ -35,6 +35,8 @@ const char *fc_desc_validity_name(enum fc_desc_validity state); /* in the API */
 enum fc_desc_validity fc_desc_period_state(const char *from, const char *until, uint64_t now_ms);
 /* The first or last day of such a date, since 1970. False: it is NULL or no date. */
 bool fc_desc_day(const char *date, bool last, int32_t *day);
+/* The same for its first or last millisecond. */
+bool fc_desc_moment(const char *date, bool last, int64_t *ms);
 
 /* -- foreign law ------------------------------------------------------------------------------- */
 

@@ -136,6 +136,18 @@ static struct fc_cached_hit *allocate(struct fc_hit_cache *cache, const struct f
     return cache->large;
 }
 
+/* 0: it has no end. ISO 8601 has forms that RFC 3339 lacks, such as a time without seconds. */
+static uint64_t valid_until_ms(const struct fc_document *document)
+{
+    uint64_t time_ms;
+    int64_t end_ms;
+    if (document->valid_until && fc_time_read(document->valid_until, &time_ms))
+        return time_ms;
+    if (fc_desc_moment(document->valid_until, true, &end_ms) && end_ms > 0)
+        return (uint64_t)end_ms;
+    return 0;
+}
+
 static struct fc_cached_hit *make(struct fc_hit_cache *cache, const struct fc_hash *key,
                                   const struct fc_document *document)
 {
@@ -161,9 +173,6 @@ static struct fc_cached_hit *make(struct fc_hit_cache *cache, const struct fc_ha
         words += texts[i].text.len;
     }
     put_facts(document, facts, &to);
-    uint64_t until_ms = 0;
-    if (document->valid_until && !fc_time_read(document->valid_until, &until_ms))
-        until_ms = 0;
     *kept = (struct fc_cached_hit){
         .name = put(&to, document->name, length(document->name)),
         .kind = put(&to, document->kind, length(document->kind)),
@@ -171,7 +180,7 @@ static struct fc_cached_hit *make(struct fc_hit_cache *cache, const struct fc_ha
         .provider_name = put(&to, document->provider_name, length(document->provider_name)),
         .country = put(&to, document->country, length(document->country)),
         .language = fc_stem_language(document->language),
-        .valid_until_ms = until_ms,
+        .valid_until_ms = valid_until_ms(document),
         .texts = texts,
         .text_count = (uint32_t)count,
         .facts = facts,

@@ -116,6 +116,26 @@ size_t fc_card_pack(const struct fc_document *document, uint8_t *out)
     return at;
 }
 
+/* The size of a card's first value, with its field; 0: there is no complete one. */
+static size_t first_value_bytes(struct fc_span card)
+{
+    const uint8_t *end = card.len > 1 ? memchr(card.data + 1, '\0', card.len - 1) : NULL;
+    return end ? (size_t)(end - card.data) + 1 : 0;
+}
+
+size_t fc_card_copy(struct fc_span card, uint8_t *out, size_t capacity)
+{
+    size_t len = 0;
+    for (size_t bytes; (bytes = first_value_bytes(card)) > 0;) {
+        if (bytes <= capacity - len) {
+            memcpy(out + len, card.data, bytes);
+            len += bytes;
+        }
+        card = fc_span(card.data + bytes, card.len - bytes);
+    }
+    return len;
+}
+
 const char *fc_card_first(struct fc_span card, enum fc_card_field field)
 {
     return fc_card_next(&card, field);
@@ -123,10 +143,9 @@ const char *fc_card_first(struct fc_span card, enum fc_card_field field)
 
 const char *fc_card_next(struct fc_span *rest, enum fc_card_field field)
 {
-    while (rest->len > 0) {
+    for (size_t bytes; (bytes = first_value_bytes(*rest)) > 0;) {
         const char *text = (const char *)rest->data + 1;
         bool wanted = rest->data[0] == field;
-        size_t bytes = strlen(text) + 2;
         *rest = fc_span(rest->data + bytes, rest->len - bytes);
         if (wanted)
             return text;

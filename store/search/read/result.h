@@ -147,6 +147,8 @@ enum fc_card_field {
 
 /* Returns the size in bytes, and writes them unless `out` is NULL. */
 size_t fc_card_pack(const struct fc_document *document, uint8_t *out);
+/* Copies the values that fit, and returns the size of the copy. */
+size_t fc_card_copy(struct fc_span card, uint8_t *out, size_t capacity);
 /* The field's first value; NULL: it has none. */
 const char *fc_card_first(struct fc_span card, enum fc_card_field field);
 /* Returns the field's next value and moves `*rest` past it; NULL after the last. */
