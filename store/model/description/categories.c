@@ -1,5 +1,6 @@
 /* How an offer classifies itself: its categories of service, and whether it is still current. */
 #include "store/model/description/describer.h"
+#include "store/model/description/ocean.h"
 #include "store/model/document/text.h"
 #include "store/model/vocabulary/tables.h"
 
@@ -47,34 +48,10 @@ void fc_describe_categories(struct fc_describer *d)
     about->categories = fc_desc_values_of(d, &categories);
 }
 
-/* The "state" of an asset's member, which DDO 5 has moved into "indexedMetadata"; "" if absent. */
-static const char *ocean_state(const struct fc_stmt_node *asset, const char *member)
-{
-    const struct fc_stmt_value *indexed = fc_stmt_values_named(asset, "indexedMetadata");
-    const struct fc_stmt_value *value = fc_stmt_values_named(asset, member);
-    if (!value && indexed && indexed->node)
-        value = fc_stmt_values_named(indexed->node, member);
-    value = value && value->node ? fc_stmt_values_named(value->node, "state") : NULL;
-    return value && value->text ? value->text : "";
-}
-
-/* Assets that are only unlisted (5) or paused (4) are current. The purgatory is a block list. */
-static const struct fc_code *ocean_lifecycle(const struct fc_stmt_node *asset)
-{
-    static const char *const states[][2] = {
-        {"1", "retired"}, {"2", "deprecated"}, {"3", "withdrawn"}};
-    if (strcmp(ocean_state(asset, "purgatory"), "true") == 0)
-        return fc_code_find(FC_CODES_LIFECYCLE, fc_span_str("withdrawn"));
-    for (size_t i = 0; i < sizeof states / sizeof states[0]; i++)
-        if (strcmp(ocean_state(asset, "nft"), states[i][0]) == 0)
-            return fc_code_find(FC_CODES_LIFECYCLE, fc_span_str(states[i][1]));
-    return NULL;
-}
-
 const struct fc_code *fc_desc_lifecycle(struct fc_describer *d, const struct fc_desc_node *node)
 {
     if (d->dialect == &fc_vocabulary_ocean && node && node == d->main)
-        return ocean_lifecycle(node->source);
+        return fc_ocean_lifecycle(node->source);
     struct fc_desc_objects objects = fc_desc_best(d, node, FC_PROP_LIFECYCLE);
     const struct fc_code *found = NULL;
     for (uint32_t i = 0; !found && i < objects.count; i++) {

@@ -19,9 +19,38 @@ struct request {
     const struct fc_document_extras *extras;
 };
 
+static bool has_known_class(const struct fc_stmt_node *node)
+{
+    for (uint32_t i = 0; i < node->type_count; i++)
+        if (fc_vocabulary_class(&node->types[i]) != FC_CLASS_UNKNOWN)
+            return true;
+    return fc_stmt_values_named(node, "credentialSubject") != NULL;
+}
+
+/* The name of the member that has the description, as in {"selfDescription": {...}}; or NULL. */
+static const char *wrapping_member(const struct fc_stmt_node *root)
+{
+    enum { MEMBERS_TRIED = 16 };
+    const struct fc_stmt_property *p = root && root->type_count == 0 ? root->properties : NULL;
+    for (unsigned i = 0; p && i < MEMBERS_TRIED; i++, p = p->next) {
+        const struct fc_stmt_node *node = p->values->node;
+        if (node && node->id && fc_iri_ok(node->id) && has_known_class(node) &&
+            fc_vocabulary_property(&p->name).property == FC_PROP_OTHER)
+            return p->name.local;
+    }
+    return NULL;
+}
+
 static enum fc_err check_key(const struct fc_statements *found, struct fc_error *fault)
 {
     const char *key = found->key;
+    const char *member = key ? NULL : wrapping_member(found->root);
+    if (member) {
+        return fc_error_set(fault, FC_E_SUBJECT,
+                            "no identifier: the description is inside the member \"%.*s\"; publish "
+                            "only that member's value",
+                            (int)fc_utf8_fit(fc_span_str(member), 60), member);
+    }
     if (!key) {
         bool credential = strncmp(found->media_type, "application/v", strlen("application/v")) == 0;
         return fc_error_set(fault, FC_E_SUBJECT,

@@ -295,20 +295,31 @@ static void move_objects(struct fc_describer *d, struct fc_desc_list *list, stru
     from->visit = d->visit;
 }
 
-void fc_desc_merge_sections(struct fc_describer *d, struct fc_desc_node *node)
+/* NOLINTNEXTLINE(misc-no-recursion): bounded by the levels */
+static void move_sections(struct fc_describer *d, struct fc_desc_list *list,
+                          struct fc_desc_node *to, struct fc_desc_objects sections, unsigned levels)
 {
     enum { SECTION_RANK = 0x4000 }; /* after all of the node's own */
+    for (uint32_t i = 0; i < sections.count; i++) {
+        struct fc_desc_node *section = sections.items[i].node;
+        if (!section || section->visit == d->visit)
+            continue;
+        move_objects(d, list, to, section, SECTION_RANK);
+        if (levels > 1)
+            move_sections(d, list, to, fc_desc_all(d, section, FC_PROP_SECTION), levels - 1);
+    }
+}
+
+void fc_desc_merge_sections(struct fc_describer *d, struct fc_desc_node *node)
+{
+    const unsigned levels = d->dialect ? 2 : 1; /* ENVITED-X has sections within sections */
     struct fc_desc_objects sections = fc_desc_all(d, node, FC_PROP_SECTION);
     struct fc_desc_list list = {0};
     if (sections.count == 0)
         return;
     d->visit++;
     move_objects(d, &list, node, node, 0);
-    for (uint32_t i = 0; i < sections.count; i++) {
-        struct fc_desc_node *section = sections.items[i].node;
-        if (section && section->visit != d->visit)
-            move_objects(d, &list, node, section, SECTION_RANK);
-    }
+    move_sections(d, &list, node, sections, levels);
     node->objects = (struct fc_desc_objects){list.items, list.count};
     sort_objects(d, node->objects);
 }

@@ -4,7 +4,9 @@
 #include <strings.h>
 
 #include "store/model/description/describer.h"
+#include "store/model/description/ocean.h"
 #include "store/model/document/text.h"
+#include "store/model/vocabulary/tables.h"
 
 enum { PRICE_LEVELS_MAX = 4 }; /* of offers within offers */
 
@@ -211,6 +213,12 @@ static struct fc_desc_list read_plans(struct fc_describer *d)
 {
     struct prices prices = {0};
     read_prices(d, d->main, &(struct fc_desc_charge){0}, PRICE_LEVELS_MAX, &prices);
+    if (prices.plans.count + prices.loose.count == 0 && d->dialect == &fc_vocabulary_ocean) {
+        const struct fc_desc_list listed = fc_ocean_service_prices(d);
+        const struct fc_desc_charge *charges = listed.items;
+        for (uint32_t i = 0; i < listed.count; i++)
+            add_charge(d, &prices.loose, charges[i]);
+    }
     if (prices.plans.count + prices.loose.count == 0 && fc_desc_has(d->main, FC_PROP_POLICY)) {
         const enum fc_property *via =
             FC_PROPS(FC_PROP_POLICY, FC_PROP_PERMISSION, FC_PROP_OBLIGATION, FC_PROP_CONSTRAINT,
@@ -331,7 +339,7 @@ static bool mentions_price(const struct fc_desc_node *node)
 void fc_describe_price(struct fc_describer *d)
 {
     struct fc_description *about = d->about;
-    if (!mentions_price(d->main))
+    if (!mentions_price(d->main) && d->dialect != &fc_vocabulary_ocean)
         return;
     about->plans = in_order(read_plans(d));
     about->main_charge = main_charge_of(about->plans);

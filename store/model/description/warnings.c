@@ -17,47 +17,15 @@ bool fc_desc_warning_is_void_if_linked(const char *warning)
     return strcmp(warning, no_title) == 0 || strcmp(warning, no_kind) == 0;
 }
 
-static bool ends_with_any(const char *key, struct fc_desc_strings texts)
-{
-    for (uint32_t i = 0; i < texts.count; i++)
-        if (fc_span_ends(fc_span_str(key), texts.items[i]))
-            return true;
-    return false;
-}
-
-static bool has_iri(const struct fc_desc_node *node)
-{
-    const char *id = fc_desc_id(node);
-    return id && strchr(id, ':');
-}
-
-/* Says where the key comes from if that is not an id (store/model/document/identity.c). */
 static void warn_of_substitute_key(struct fc_describer *d)
 {
-    const char *key = d->statements->key;
-    if (!key || !d->main || has_iri(d->main) || has_iri(d->credential))
-        return;
-    const char *id = fc_desc_id(d->main);
-    const char *source = NULL;
-    const bool homepage = ends_with_any(key, d->about->homepages);
-    /* The description has no member for "href". */
-    const bool href =
-        !d->credential && fc_desc_is_web(key) && !fc_statements_find(d->statements, key);
-    if (id && strncmp(key, "urn:uuid:", 9) == 0 && strcmp(key + 9, id) == 0)
-        source = "UUID";
-    else if (strncmp(key, FC_PRODUCT_OFFERING_KEY, strlen(FC_PRODUCT_OFFERING_KEY)) == 0)
-        source = "local id";
-    else if (!homepage && ends_with_any(key, d->about->identifiers))
-        source = "identifier";
-    else if (homepage || href)
-        source = "URL";
-    if (source) {
+    const struct fc_statements *statements = d->statements;
+    if (statements->key_substitute)
         fc_desc_add_string(d, &d->warnings,
                            fc_desc_printf(d,
                                           "no id that is an IRI, so its %s is its key: %s; add "
                                           "\"@id\" to choose another",
-                                          source, key));
-    }
+                                          statements->key_substitute, statements->key));
 }
 
 /* A part of a dataset, a DID document or a JSON-LD context, which describes no offer. */
@@ -91,8 +59,57 @@ static void warn_of_ids(struct fc_describer *d)
               : fc_desc_names_context(d->statements, "w3id.org/idsa"))
         fc_desc_add_string(d, &d->warnings,
                            "the IDS information model is not a known vocabulary, so its licence, "
-                           "endpoints and contracts are not read; add dct:license and "
-                           "dcat:endpointURL, or describe it in DCAT");
+                           "formats, coverage, endpoints and contracts are not read; add "
+                           "dct:license and dcat:endpointURL, or describe it in DCAT");
+}
+
+/* -- several offers in one document ------------------------------------------------------------ */
+
+static bool is_like_main(const struct fc_describer *d, const struct fc_desc_node *node)
+{
+    return node != d->main && node->class == d->main->class && fc_desc_has(node, FC_PROP_TITLE);
+}
+
+/* Counts the other subjects of the main one's class that this visit has not marked. */
+static uint32_t count_unmarked_offers(const struct fc_describer *d)
+{
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < d->statements->node_count; i++) {
+        const struct fc_desc_node *node = &d->nodes[i];
+        count += node->subject && node->visit != d->visit && is_like_main(d, node);
+    }
+    return count;
+}
+
+/* Marks the nodes that this one refers to, and the node itself if it refers to the main subject. */
+static void mark_related(struct fc_describer *d, struct fc_desc_node *node)
+{
+    for (uint32_t i = 0; i < node->objects.count; i++) {
+        struct fc_desc_object *object = &node->objects.items[i];
+        struct fc_desc_node *target = fc_desc_node_of(d, object);
+        if (target == d->main)
+            node->visit = d->visit;
+        else if (target && target != node && object->property != FC_PROP_CREDENTIAL_SUBJECT)
+            target->visit = d->visit;
+    }
+}
+
+/* An entry shows one offer. Others in its document are lost, unless they only add to that one. */
+static void warn_of_further_offers(struct fc_describer *d)
+{
+    if (d->statements->subject_count < 2 || !fc_document_is_offer(fc_span_str(d->about->kind)))
+        return;
+    d->visit++;
+    if (count_unmarked_offers(d) == 0)
+        return;
+    for (uint32_t i = 0; i < d->statements->node_count; i++)
+        if (d->nodes[i].class != FC_CLASS_CATALOG || &d->nodes[i] == d->main)
+            mark_related(d, &d->nodes[i]);
+    if (count_unmarked_offers(d) > 0)
+        fc_desc_add_string(d, &d->warnings,
+                           "it describes several offers, but an entry lists only one; publish "
+                           "each as a document with its own \"@id\", or use fedcat import for "
+                           "datasets");
 }
 
 /* -- licences ---------------------------------------------------------------------------------- */
@@ -168,6 +185,7 @@ void fc_describe_warnings(struct fc_describer *d)
     warn_of_empty_entry(d);
     if (d->main) {
         warn_of_ids(d);
+        warn_of_further_offers(d);
         warn_of_licenses(d);
     }
     for (uint32_t i = 0; i < statements->unknown_context_count; i++) {

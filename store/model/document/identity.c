@@ -141,20 +141,6 @@ static const char *global_name_in(struct chooser *c, const struct fc_json_view *
     return name;
 }
 
-/* For a document without any IRI as an id. A UUID comes first, because the "url" of a CKAN dataset
- * is its source, which other datasets share. */
-static const char *substitute_key(struct chooser *c, const struct fc_json_view *subject)
-{
-    static const char *const members[] = {"url", "href", "identifier"};
-    if (!fc_json_view_is_object(subject))
-        return NULL;
-    const char *id = fc_member_id(subject);
-    const char *key = id && is_uuid(id) ? join(c, "urn:uuid:", id) : NULL;
-    for (size_t i = 0; !key && i < sizeof members / sizeof members[0]; i++)
-        key = global_name_in(c, fc_member_named(subject, members[i]));
-    return key;
-}
-
 static bool has_any_member(const struct fc_json_view *object, const char *const *names)
 {
     for (; *names; names++)
@@ -189,9 +175,32 @@ static const char *product_offering_key(struct chooser *c, const struct fc_json_
     fc_buf_append(&encoded, "", 1);
     c->err = encoded.failed ? FC_E_NOMEM : c->err;
     const char *key =
-        encoded.failed ? NULL : join(c, FC_PRODUCT_OFFERING_KEY, (const char *)encoded.data);
+        encoded.failed ? NULL : join(c, "urn:fedcat:product-offering:", (const char *)encoded.data);
     fc_buf_finish(&encoded);
     return key;
+}
+
+/* For a document without any IRI as an id. A UUID comes first, because the "url" of a CKAN dataset
+ * is its source, which other datasets share. */
+static void substitute_key(struct chooser *c, const struct fc_json_view *subject,
+                           struct fc_statements *out)
+{
+    static const struct {
+        const char *name, *source;
+    } members[] = {{"url", "URL"}, {"href", "URL"}, {"identifier", "identifier"}};
+    const char *id = fc_member_id(subject);
+    const char *key = id && is_uuid(id) ? join(c, "urn:uuid:", id) : NULL;
+    const char *source = "UUID";
+    for (size_t i = 0; !key && i < sizeof members / sizeof members[0]; i++) {
+        key = global_name_in(c, fc_member_named(subject, members[i].name));
+        source = members[i].source;
+    }
+    if (!key && out->is_product_offering) {
+        key = product_offering_key(c, subject);
+        source = "local id";
+    }
+    out->key = key;
+    out->key_substitute = key ? source : NULL;
 }
 
 /* Some issuers make ids of the paths where they store credentials, and an id is signed, so nobody
@@ -304,10 +313,8 @@ enum fc_err fc_envelope_identify(const struct fc_envelope *envelope, struct fc_a
     out->key = choose_key(&c, main);
     const struct fc_json_view *subject = main ? main->json : envelope->root;
     out->is_product_offering = is_product_offering(subject);
-    if (!out->key)
-        out->key = substitute_key(&c, subject);
-    if (!out->key && out->is_product_offering)
-        out->key = product_offering_key(&c, subject);
+    if (!out->key && fc_json_view_is_object(subject))
+        substitute_key(&c, subject, out);
     if (out->key && strlen(out->key) > FC_KEY_BYTES_MAX)
         shorten_key(&c, main, out);
     return c.err;

@@ -60,9 +60,6 @@ struct fc_stmt_subject {
 enum { FC_STMT_ISSUERS = 32 };     /* further ones share the last bit */
 #define FC_STMT_GRAFTED UINT32_MAX /* the `issuers` of a value from another entry (graft.h) */
 
-/* The start of the key of a TM Forum offering that has only a local id. */
-#define FC_PRODUCT_OFFERING_KEY "urn:fedcat:product-offering:"
-
 struct fc_statements {
     const struct fc_stmt_node *const *nodes;
     const struct fc_stmt_subject *subjects;
@@ -86,7 +83,8 @@ struct fc_statements {
      * from the JSON as written, so no context changes it. NULL: there is none. It may be longer
      * than FC_KEY_BYTES_MAX. */
     const char *key;
-    size_t id_bytes; /* of an id that was too long and is hashed in `key`; else 0 */
+    const char *key_substitute; /* what stood in for a missing id, such as "URL"; else NULL */
+    size_t id_bytes;            /* of an id that was too long and is hashed in `key`; else 0 */
 
     const struct fc_stmt_tables *tables; /* for the lookups below */
 };

@@ -18,10 +18,14 @@ const struct fc_vocabulary fc_vocabulary_ocean = {
     .properties = ocean_properties,
 };
 
-/* An asset has its Gaia-X description in a node of its own. */
+/* An asset has its Gaia-X description in a node of its own, and its format and place in another. */
 static const struct fc_vocabulary_row envited_x_properties[] = {
     {FC_PROP_SECTION, "hasServiceOffering hasResourceDescription hasDataResource "
-                      "hasSoftwareResource hasCodeArtifact"},
+                      "hasSoftwareResource hasCodeArtifact hasDataResourceExtension "
+                      "hasDomainSpecification hasGeoreference"},
+    {FC_PROP_PLACE, "hasProjectLocation"},
+    {FC_PROP_FORMAT, "hasFormat"},
+    {FC_PROP_LABEL, "formatType"},
     {0},
 };
 const struct fc_vocabulary fc_vocabulary_envited_x = {

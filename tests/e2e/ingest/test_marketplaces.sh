@@ -45,6 +45,45 @@ asset() { echo "{\"id\":\"did:op:$1\",$ocean,\"metadata\":{\"type\":\"algorithm\
 } | publishes
 finds 'aged lifecycle:current' unlisted
 
+# Ocean's newer indexer has prices for each service, and names a token only by its address.
+usdc='"accessDetails":{"baseToken":{"address":"0xAB","symbol":"USDC"}}'
+priced() { asset "$1" "$usdc,\"indexedMetadata\":{\"stats\":[{\"symbol\":\"DT1\",\"prices\":[$2]}]}"; }
+{
+    priced dollars '{"type":"fixedrate","price":"2","token":"0xab"}'
+    priced foreign '{"type":"fixedrate","price":"3","token":"0xcd"}'
+    priced gift '{"type":"dispenser","price":"0"}'
+    priced unpriced ''
+} | publishes
+finds 'aged price:paid' dollars foreign
+finds 'aged price:free' gift
+finds 'aged price:<10USD' gift
+shows did:op:dollars '^currency *USDC'
+shows did:op:foreign '^currency *tokens'
+
+publishes <<END
+{$gx,"@id":"urn:x:trace","x:hasDataResource":{"gx:name":"Trace"},"x:hasDataResourceExtension":{"x:hasFormat":{"x:formatType":"ASAM OSI"},"x:hasGeoreference":{"x:hasProjectLocation":{"x:country":"DE","x:city":"Edemissen"}}}}
+END
+finds 'trace place:Germany' trace
+shows urn:x:trace '^formats .*ASAM OSI'
+
+# A document is one entry, so further offers in it are reported, unless they belong to the first.
+service() { echo "{\"@id\":\"urn:x:$1\",\"@type\":\"Service\",\"name\":\"$1\"${2:-}}"; }
+schema='"@context":"https://schema.org"'
+publishes <<<"{$schema,\"@graph\":[$(service one),$(service two)]}"
+warns 'it describes several offers'
+publishes <<<"{\"@id\":\"urn:x:both\",\"credentialSubject\":[$(service one ",$schema"),$(service two ",$schema")]}"
+warns 'it describes several offers'
+publishes <<END
+{$schema,"@graph":[$(service one ',"isRelatedTo":{"@id":"urn:x:two"}'),$(service two)]}
+{$schema,"@id":"https://x.example/graph","@graph":[{"@type":"Service","name":"Alone"}]}
+END
+is_silent
+
+if fc solo publish --ndjson - <<<"{\"selfDescription\":$(service inner ",$schema")}" >out 2>err; then
+    fail "a wrapper is accepted"
+fi
+warns 'the description is inside the member "selfDescription"'
+
 # The version of OpenAPI is not the address of an API's description.
 publishes <<<'{"@id":"urn:x:api","openapi":"3.0.3","name":"Version"}'
 fc solo get --about urn:x:api >about
