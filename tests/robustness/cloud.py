@@ -43,10 +43,16 @@ def carried(federation, node, key):
     return list(filter(None, (held(node, it, key) for it in federation.participants.values())))
 
 
+def is_intact(node, cloud, entry):
+    """An edit ends a label. A deleted or inactive linked entry only makes its facts unknown."""
+    is_linked = entry["id"] != cloud.key
+    text = held(node, cloud.participant, entry["id"], True)
+    return json.loads(text) == entry if text else is_linked
+
+
 def has_label(federation, node, cloud, issuers):
     """True, False, or None if a list that no feed carries may decide it."""
-    intact = all(json.loads(held(node, cloud.participant, it["id"], True) or "{}") == it
-                 for it in cloud.entries)
+    intact = all(is_intact(node, cloud, it) for it in cloud.entries)
     if not intact or HOUSE.did not in issuers or not carried(federation, node, cloud.label_key):
         return False
     lists = carried(federation, node, LIST)

@@ -195,6 +195,8 @@ class Federation:
         self.unconfirmed = set()  # nodes and participants with records that others may not have
         self.stranded = set()  # participants whose key may have signed what no node has
         self.governor, self.retired_governors = None, []
+        self.retired_certificates = set()  # hashes of those that retired governors signed late
+        self.rivalled_by_hand = set()  # hashes of charters; `records` omits a pinned one's rivals
         self.cosigner = None  # a second governor, who makes the quorum two
         self.charter_version, self.backdated = 1, False
         self.rivals, self.pins = {}, []  # charter hash: its governor; the hashes agreed on

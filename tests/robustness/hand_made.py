@@ -153,8 +153,9 @@ def sign_highest_incarnation(federation, step):
     """A certificate that does not count must not use up the numbers of recoveries."""
     keys, charter = retired_keys(federation, step)
     participant = step.pick(in_good_standing(federation, federation.providers()))
-    spread(federation, running_node(federation, step), next_certificate(
-        federation, participant, charter).but(incarnation=LAST_INCARNATION), *keys)
+    record = next_certificate(federation, participant, charter).but(incarnation=LAST_INCARNATION)
+    federation.retired_certificates.add(record.hash().hex())
+    spread(federation, running_node(federation, step), record, *keys)
     return recovery.recover_key(federation, step, [participant])
 
 
@@ -183,10 +184,12 @@ def sign_late_private_on(federation, step):
 def sign_rival(federation, step):
     """A rival of the pinned charter, and successors of that rival."""
     keys, charter = retired_keys(federation, step, last=True)
-    if [it.fields["previous"] for it in held_records(federation, "charter")].count(
+    if charter.hash() in federation.rivalled_by_hand or [
+            it.fields["previous"] for it in held_records(federation, "charter")].count(
             charter.hash()) > 1:
         charters.rotate(federation, step)  # nodes keep only a few rivals of one charter
         keys, charter = retired_keys(federation, step, last=True)
+    federation.rivalled_by_hand.add(charter.hash())
     pinned, node = pin_everywhere(federation, step), running_node(federation, step)
     rival, *successors = series(charter.but(
         federation=bytes.fromhex(federation.id), version=charter.fields["version"] + 1,

@@ -40,6 +40,13 @@ def check_unsigned_text(federation, node):
                             f"{node} has {text} from the {record.kind} {record.hash().hex()}")
 
 
+def has_cause(federation, participant, mark):
+    if participant.imposition or (mark["kind"] == "replaced_key" and participant.may_lack_recovery):
+        return True
+    # A restored or new node has no pins, so an old dispute puts the retired governors in office.
+    return bool(federation.pins) and mark["certificate"] in federation.retired_certificates
+
+
 def check_marks(federation, node):
     """A node that was restored or came later may miss a mark, if a rotation dropped its cause."""
     for listed in node.get("/v1/participants?limit=100")["participants"]:
@@ -47,6 +54,5 @@ def check_marks(federation, node):
         time, witnesses = participant.imposition or (None, ())
         if not mark and node in witnesses and node.restored_at < time:
             raise Violation("7 imposed key is not marked", f"{node} has {listed}")
-        if mark and not participant.imposition and not (
-                mark["kind"] == "replaced_key" and participant.may_lack_recovery):
+        if mark and not has_cause(federation, participant, mark):
             raise Violation("7 member is marked without cause", f"{node} has {listed}")
