@@ -6,6 +6,9 @@
 #ifndef FC_TESTS_BROKEN_NUMBERED_H
 #define FC_TESTS_BROKEN_NUMBERED_H
 
+/* The replaced definition has no callers. */
+#pragma GCC diagnostic ignored "-Wunused-function"
+
 #define NUMBERED(name)                NUMBERED_AS(name##_, __COUNTER__)
 #define NUMBERED_AS(prefix, number)   NUMBERED_JOIN(prefix, number)
 #define NUMBERED_JOIN(prefix, number) prefix##number
