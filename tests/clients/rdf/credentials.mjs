@@ -1,6 +1,7 @@
 // Writes tests/vectors/credentials.json: credentials signed by other implementations than the one
 // under test (noble-curves for Ed25519 and ECDSA, forge for RSA), right ones and wrong ones.
 //   node credentials.mjs >../../vectors/credentials.json
+// End-to-end tests use some of them with the real clock, so keep future dates far ahead.
 import { ed25519 } from '@noble/curves/ed25519';
 import { p256 } from '@noble/curves/p256';
 import { p384 } from '@noble/curves/p384';
@@ -8,6 +9,7 @@ import { p521 } from '@noble/curves/p521';
 import { SDJwtInstance } from '@sd-jwt/core';
 import forge from 'node-forge';
 import { createHash } from 'node:crypto';
+import { readFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
 
 const seed = (n) => new Uint8Array(32).fill(n);
@@ -125,7 +127,7 @@ const documents = {
 const vc = {
   '@context': ['https://www.w3.org/ns/credentials/v2'], id: 'https://alpha.example/vc/1',
   type: ['VerifiableCredential'], issuer: web, validFrom: '2026-01-01T00:00:00Z',
-  validUntil: '2027-01-01T02:00:00+02:00',
+  validUntil: '2099-01-01T02:00:00+02:00',
   credentialSubject: { id: 'https://alpha.example/s', type: 'gx:ServiceOffering' },
 };
 const vp = (list, rest = {}) => ({
@@ -172,8 +174,8 @@ add('in jwtCredential', 'verified', { jwtCredential: good });
 add('enveloped', 'verified', envelope(good), '', { tokens: 1 });
 add('enveloped with a semicolon', 'verified', envelope(good, ';'));
 add('VC 1.1 claims', 'verified', jwt({ alg: 'EdDSA', typ: 'JWT', kid: `${web}#ed` }, {
-  iss: web, nbf: 1767225600, exp: 1798761600, vc: { ...vc, validFrom: undefined } }), '',
-  { valid_from_ms: 1767225600000, valid_until_ms: 1798761600000 });
+  iss: web, nbf: 1767225600, exp: 4070908800, vc: { ...vc, validFrom: undefined } }), '',
+  { valid_from_ms: 1767225600000, valid_until_ms: 4070908800000 });
 add('typ vc+ld+json+jwt', 'verified', jwt(head('EdDSA', `${web}#ed`, { typ: 'vc+ld+json+jwt' }), vc));
 add('issuer as an object', 'verified', jwt(head('EdDSA', `${web}#ed`), from({ id: web, name: 'A' })));
 add('did:key, Ed25519', 'verified',
@@ -234,7 +236,7 @@ add('a key that is not there', 'not verifiable here',
 add('expired', 'verified', jwt(head('EdDSA', `${web}#ed`),
   from(web, { validUntil: '2026-02-01T00:00:00Z' })), '', { period: 2 });
 add('not yet', 'verified', jwt(head('EdDSA', `${web}#ed`),
-  from(web, { validFrom: '2026-12-01T00:00:00Z' })), '', { period: 1 });
+  from(web, { validFrom: '2098-12-01T00:00:00Z' })), '', { period: 1 });
 add('expired by exp', 'verified', jwt(head('EdDSA', `${web}#ed`),
   from(web, { exp: 1769904000.5 })), '', { period: 2 });
 
@@ -464,7 +466,7 @@ const lists = {
   stolen: [asJwt(statusList('stolen', [1], { issuer: didKeyEd }), didKeyEd)],
   forged: [asJwt(statusList('forged', [1]), `${web}#ed`, other), statusList('forged', [1])],
   past: [asJwt(statusList('past', [1], { validUntil: '2026-02-01T00:00:00Z' }))],
-  future: [asJwt(statusList('future', [1], { validFrom: '2027-02-01T00:00:00Z' }))],
+  future: [asJwt(statusList('future', [1], { validFrom: '2098-02-01T00:00:00Z' }))],
   short: [asJwt(statusList('short', [1], {},
     { encodedList: `u${marked([1], 100).toString('base64url')}` }))],
   none: [good, 'hello', { a: 1 }],
@@ -505,6 +507,9 @@ may('a list that is torn', 'unknown', place('torn', 1), 'FORM');
 may('a list that is not here', 'unknown', place('gone', 1), 'MISSING');
 may('a list by the key of the credential', 'revoked', place('not-vouched', 1), null,
   { issuer: 'did:web:one.example' });
+
+// SD-JWTs with key binding, which are already signed.
+cases.push(...JSON.parse(readFileSync(new URL('key_binding_cases.json', import.meta.url))));
 
 process.stdout.write(`${JSON.stringify({ now_ms: 1790000000000, documents:
   Object.fromEntries(Object.entries(documents).map(([did, doc]) => [did, text(doc)])),
