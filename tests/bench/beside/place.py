@@ -8,6 +8,7 @@ import subprocess
 import sys
 import tempfile
 import time
+from contextlib import suppress
 from pathlib import Path
 
 from beside.tools import ROOT
@@ -26,12 +27,39 @@ def until(reached, what, busily=False):
             time.sleep(max(0.001, passed / 100))
 
 
-def taken(pid):
+def status(pid: int | str) -> list[str]:
+    """The fields of /proc/PID/stat that follow the program's name."""
+    return Path(f"/proc/{pid}/stat").read_bytes().rsplit(b")", 1)[1].decode().split()
+
+
+def children(pid: int | str) -> list[str]:
+    """Those that it has not yet waited for."""
+    found = []
+    for other in filter(str.isdigit, os.listdir("/proc")):
+        with suppress(OSError):  # it has just ended
+            if status(other)[1] == str(pid):
+                found.append(other)
+    return found
+
+
+def taken_alone(pid):
     """By a process and its ended children: ticks, and two counts of bytes written."""
-    fields = Path(f"/proc/{pid}/stat").read_text("utf-8").rsplit(")", 1)[1].split()
+    fields = status(pid)
     lines = Path(f"/proc/{pid}/io").read_text("ascii").splitlines()
     counts = {name: int(count) for name, count in (line.split(": ") for line in lines)}
     return sum(int(field) for field in fields[11:15]), counts["write_bytes"], counts["wchar"]
+
+
+def taken(pid: int | str) -> list[int]:
+    """The same with its running children, which do all of PostgreSQL's work."""
+    while True:
+        running = children(pid)
+        counts = [taken_alone(pid)]
+        for child in running:
+            with suppress(OSError):
+                counts.append(taken_alone(child))
+        if running == children(pid):  # otherwise a child's counts may have moved to its parent
+            return [sum(column) for column in zip(*counts)]
 
 
 class Spent:
@@ -63,6 +91,11 @@ class Spent:
         if self.by_device is not None:
             written = min(written, 512 * (self.sectors() - self.by_device))
         return ticks / os.sysconf("SC_CLK_TCK"), written / 1e6
+
+
+def allocated_mb(folder: Path) -> float:
+    """The disk blocks of everything in it."""
+    return sum(path.lstat().st_blocks for path in folder.rglob("*")) * 512 / 1e6
 
 
 def sync(path):
