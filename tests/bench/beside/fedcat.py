@@ -1,9 +1,37 @@
 """fedcat: two nodes, which fedcat-pair (pair.c) sets up, asks and times."""
 
+import json
+import re
 import subprocess
+from functools import partial
+from io import BufferedRWPair
+from pathlib import Path
 
-from beside.place import Spent
-from beside.work import WARM
+from beside.place import PATIENCE_S, Spent, allocated_mb, connect
+from beside.searches import FACETS, TOP, Answer
+from beside.work import WARM, Offers
+
+
+def search(stream: BufferedRWPair, query: str) -> bytes:
+    """The response's body. http.client would take about as long as a fast search."""
+    stream.write(f"GET /v1/search?q={query.replace(' ', '+')}&limit={TOP}&facets={','.join(FACETS)}"
+                 " HTTP/1.1\r\nHost: 127.0.0.1\r\nCache-Control: no-cache\r\n\r\n".encode())
+    stream.flush()
+    status, length = stream.readline(), 0
+    while header := stream.readline().strip():
+        if header.lower().startswith(b"content-length:"):
+            length = int(header.split(b":")[1])
+    body = stream.read(length)
+    if not status.startswith(b"HTTP/1.1 200") or not body:
+        raise RuntimeError(f"fedcat's search for '{query}' failed: {(status + body).decode()}")
+    return body
+
+
+def read_answer(response: bytes) -> Answer:
+    """Without partial hits, which the total leaves out too."""
+    page = json.loads(response)
+    return Answer(page["total"], [hit["key"] for hit in page["hits"] if not hit["partial"]],
+                  [[value["count"] for value in page["facets"][name]["values"]] for name in FACETS])
 
 
 class Fedcat:
@@ -23,7 +51,9 @@ class Fedcat:
     @property
     def settings(self):
         """How it is set up."""
-        return f"signed by {f'{self.feeds} participants' if self.feeds > 1 else 'one participant'}"
+        signers = f"{self.feeds} participants" if self.feeds > 1 else "one participant"
+        return (f"signed by {signers}. Searches use one HTTP connection, bypass the response "
+                "cache, and include synonyms and snippets. The size is its whole home's")
 
     def version(self):
         """As its program says."""
@@ -41,6 +71,21 @@ class Fedcat:
         self.pids = [int(pid) for pid in numbers[-2:] if pid != "0"]
         return [float(number) for number in numbers[:-2]], *spent.so_far(self.pids)
 
+    def at_rest(self, offers: Offers) -> dict[str, float]:
+        """The searches and the size."""
+        self.step("rest")
+        # daemon_start() passes the home as the last argument, and puts the log beside it.
+        home = Path(f"/proc/{self.pids[-1]}/cmdline").read_text("utf-8").split("\0")[-2]
+        log = Path(f"{home}.log").read_text("utf-8")
+        ports = re.findall(r"answers at http://127\.0\.0\.1:(\d+)", log)
+        if not ports:
+            raise RuntimeError("the replica has not logged an HTTP address")
+        searches = offers.searches  # takes seconds at first, so before the connection is made
+        with connect(int(ports[-1])) as connection, connection.makefile("rwb") as stream:
+            connection.settimeout(PATIENCE_S)
+            found = searches.measure(partial(search, stream), read_answer, synonyms=True)
+        return found | {"size_mb": allocated_mb(Path(home))}
+
     def measure(self, offers):
         """All figures."""
         found = {}
@@ -57,4 +102,4 @@ class Fedcat:
         self.step("rest")
         (found["visible_median_ms"], found["visible_p99_ms"]), _, written_mb = self.step("publish")
         found["visible_written_kb"] = written_mb * 1e3 / (WARM + offers.published)
-        return found
+        return found | self.at_rest(offers)

@@ -11,6 +11,7 @@ class Floor:
     settings = ("one hash, one signature and one sync at the source, ZeroMQ with CURVE, and the "
                 "same at the replica; nothing is stored that could be looked up")
     missing = {"fresh": "has no store", "changed": "has no store", "busy": "has no store",
+               "search": "has no store", "size": "has no store",
                "visible_written_kb": "has no store", "unsynced": "always waits for the disk"}
 
     def __init__(self, place):

@@ -95,6 +95,7 @@ class Knot(Pair):
                 "round has only about five publishes, and the 99th percentile is their slowest")
     missing = {
         "fresh_searchable_s": "finds offers by their name only",
+        "search": "finds offers by their name only",
         "unsynced": "its journal waits for the disk"}
 
     def __init__(self, place):

@@ -88,6 +88,7 @@ class OpenLdap(Pair):
     title = "OpenLDAP"
     packages = {"slapd": "slapd"}
     searches = True
+    missing = {"search": "neither ranks nor counts facets"}
     settings = ("syncrepl refreshAndPersist, syncprov-sessionlog 10000, indexes on entryUUID, "
                 "entryCSN and keywords, by which it searches; dbnosync and one sync at the end, "
                 "except where disks are waited for")

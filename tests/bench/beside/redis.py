@@ -57,6 +57,7 @@ class Redis(Pair):
                 "changes in memory only, and looks for its source once a second")
     missing = {
         "fresh_searchable_s": "finds offers by their identifier only",
+        "search": "finds offers by their identifier only",
         "changed_written_mb": "saves nothing before it is told to"}
 
     def __init__(self, place):

@@ -37,6 +37,7 @@ class Sqlite:
     settings = ("its backup API, always for the whole file, with pages of 16 KB; for searches with "
                 "an index of FTS5, which is copied and not made anew")
     missing = {
+        "search": "has no server to ask, and no columns for facets here",
         "visible": "does not follow a source",
         "unsynced": "does not follow a source"}
 

@@ -2,8 +2,11 @@
 
 import subprocess
 import time
+from functools import cached_property
+from itertools import chain
 
 from beside.place import Spent, until
+from beside.searches import Searches
 
 WARM = 5  # published before those that count
 PUBLISHING_S = 6  # no publish starts later, once there are two
@@ -52,6 +55,12 @@ class Offers:
         count = self.published + WARM
         return list(self.lines(self.count + turn * count, count, 1, 0))
 
+    @cached_property
+    def searches(self) -> Searches:
+        """Over what a replica has at the end of a round, with words of offers that never change."""
+        return Searches(self.lines(self.count - 150, 150, 1, 0),
+                        chain(self.changed(), self.all(), self.new(0), self.new(1)))
+
 
 class Pair:
     """A source and a replica, each a server. Each program's class adds what stands here first."""
@@ -89,6 +98,9 @@ class Pair:
     def change(self, offers):
         """Changes some, at the source."""
         raise NotImplementedError
+
+    def ignore_disk(self):
+        """From now on an offer may be visible before it is on the disk."""
 
     def wait_for_disk(self):
         """From now on nothing counts as published, or is visible, before it is on the disk."""
@@ -134,20 +146,26 @@ class Pair:
         times = sorted(times[WARM if len(times) > 2 * WARM else 1:])
         return times[len(times) // 2], times[len(times) * 99 // 100], each
 
-    def measure(self, offers):
-        """All figures."""
+    def fresh(self):
+        """Makes the replica from nothing, and returns the figures of that."""
         found = {}
-        self.fill(offers)
         (found["fresh_durable_s"], found["fresh_processor_s"],
          found["fresh_written_mb"]) = self.caught_up()
         if self.searches:
             found["fresh_searchable_s"] = found["fresh_durable_s"]
+        return found
+
+    def measure(self, offers):
+        """All figures."""
+        self.fill(offers)
+        found = self.fresh()
         self.check(offers)
         self.leave()
         self.replica = None
         self.change(offers)
         found["changed_s"], _, found["changed_written_mb"] = self.caught_up()
         if "unsynced" not in self.missing:
+            self.ignore_disk()
             (found["unsynced_median_ms"], found["unsynced_p99_ms"],
              _) = self.publish_each(offers.new(0))
         self.wait_for_disk()
