@@ -35,13 +35,14 @@ def read_answer(response: bytes) -> Answer:
 
 
 class Fedcat:
-    """In as many feeds."""
+    """In as many feeds. `commit` names an earlier release."""
 
     packages = {}
     missing = {"unsynced": "always waits for the disk"}
 
-    def __init__(self, place, programs, feeds):
-        self.title = "fedcat" if feeds > 1 else "fedcat, 1 feed"
+    def __init__(self, place, programs, feeds, commit=None):
+        self.title = (commit or "fedcat") + ("" if feeds > 1 else ", 1 feed")
+        self.commit = commit
         self.place = place
         self.program, self.pair = programs
         self.feeds = feeds

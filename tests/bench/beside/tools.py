@@ -25,3 +25,11 @@ def fedcat_and_pair(*targets):
                         "-DFEDCAT_BENCH=ON", "fedcat", "fedcat-pair", *targets], check=True)
         fedcat = build.resolve() / "fedcat"
     return fedcat, fedcat.parent / "tests/bench/fedcat-pair"
+
+
+def build_release(commit: str, folder: Path) -> Path:
+    """Puts the optimised program of that commit into the folder."""
+    program = folder / "fedcat"
+    subprocess.run([ROOT / "tests/release/build", commit, program, "--optimised"],
+                   stdout=sys.stderr, check=True)
+    return program
