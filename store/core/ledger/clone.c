@@ -140,6 +140,12 @@ struct roll *fc_roll_clone(const struct roll *from)
     to->idle_count = from->idle_count;
     to->disputed = from->disputed;
     to->waiting = from->waiting;
+    to->recent = from->recent;
+    to->traits = copy_of(from->traits, from->trait_count, sizeof *to->traits, &failed);
+    to->trait_count = to->trait_cap = from->trait_count;
+    to->reachable.places =
+        copy_of(from->reachable.places, from->reachable.count, sizeof(uint32_t), &failed);
+    to->reachable.count = to->reachable.cap = from->reachable.count;
     copy_records(to, from, &failed);
     if (!failed)
         copy_table(to, from, &failed);

@@ -30,9 +30,13 @@ enum fc_err fc_fact_make(const struct fc_record *record, struct fact **out)
     memcpy(bytes, record->bytes.data, record->bytes.len);
     fact->refs = 1;
     fact->id = fc_fact_id(record->bytes);
-    enum fc_err err = fc_record_parse(fc_span(bytes, record->bytes.len), &fact->held.record);
-    if (err == FC_OK)
-        err = fc_record_read_body(&fact->held.record, &fact->held.charter);
+    struct fc_record *copy = &fact->held.record;
+    *copy = *record;
+    copy->bytes.data = bytes;
+    copy->body.data = bytes + (record->body.data - record->bytes.data);
+    if (record->signatures.data)
+        copy->signatures.data = bytes + (record->signatures.data - record->bytes.data);
+    enum fc_err err = fc_record_read_body(copy, &fact->held.charter);
     if (err != FC_OK) {
         fc_fact_release(fact);
         return err;

@@ -31,35 +31,11 @@ void fc_ledger_destroy(struct fc_ledger *ledger)
         fc_ledger_pool_leave(ledger->pool, ledger->roll);
     else
         fc_roll_release(ledger->roll);
-    for (size_t i = 0; i < ledger->checkpoint_count; i++)
-        fc_fact_release(ledger->checkpoints[i]);
-    free(ledger->checkpoints);
+    fc_ledger_drop_spare(ledger);
+    fc_ledger_release_checkpoints(ledger);
+    fc_buf_finish(&ledger->sorted_hashes);
     free(ledger->by_operator);
     free(ledger);
-}
-
-enum fc_err fc_ledger_share(const struct fc_ledger *ledger, struct fc_ledger **out)
-{
-    assert(!ledger->pool);
-    struct fc_ledger *shared = calloc(1, sizeof *shared);
-    size_t count = ledger->checkpoint_count;
-    *out = NULL;
-    if (shared)
-        shared->checkpoints = calloc(count + 1, sizeof(struct fact *));
-    if (!shared || !shared->checkpoints) {
-        free(shared);
-        return FC_E_NOMEM;
-    }
-    shared->still = true;
-    shared->roll = ledger->roll;
-    shared->roll->refs++;
-    for (size_t i = 0; i < count; i++) {
-        shared->checkpoints[i] = ledger->checkpoints[i];
-        shared->checkpoints[i]->refs++;
-    }
-    shared->checkpoint_count = shared->checkpoint_cap = count;
-    *out = shared;
-    return FC_OK;
 }
 
 void fc_ledger_verify_with(struct fc_ledger *ledger, struct fc_verifier verifier)
@@ -165,6 +141,8 @@ static enum fc_err add_checkpoint(struct fc_ledger *ledger, const struct fc_reco
                                    &fact->held.checkpoint.node_key);
     if (displaced < count && is_stale(ledger->roll, fact, ledger->by_operator[displaced]))
         err = FC_E_STALE;
+    if (err == FC_OK)
+        err = fc_ledger_own_checkpoints(ledger);
     if (err == FC_OK && (!fc_list_room(ledger->checkpoints, count, ledger->checkpoint_cap) ||
                          !fc_list_room(ledger->by_operator, count, ledger->by_operator_cap)))
         err = FC_E_NOMEM;
@@ -184,17 +162,18 @@ static enum fc_err add_checkpoint(struct fc_ledger *ledger, const struct fc_reco
 
 /* -- adding ------------------------------------------------------------------------------------ */
 
-/* The ledger's roll is its own from here on. */
-static enum fc_err own_roll(struct fc_ledger *ledger)
+/* Takes the slot over. */
+static enum fc_err file_alone(struct fc_ledger *ledger, struct slot *slot, struct slot *displaced,
+                              struct fc_ledger_change *change)
 {
-    if (ledger->roll->refs == 1)
-        return FC_OK;
-    struct roll *own = fc_roll_clone(ledger->roll);
-    if (!own)
-        return FC_E_NOMEM;
-    fc_roll_release(ledger->roll);
-    ledger->roll = own;
-    return FC_OK;
+    const struct fc_hash hash = slot->fact->held.record.hash;
+    fc_ledger_note_for_spare(ledger, slot, displaced);
+    enum fc_err err = fc_roll_file(ledger->roll, slot, displaced, change);
+    if (err == FC_OK)
+        fc_ledger_update_digest(ledger, &hash, change);
+    if (err != FC_OK || change->charter) /* a new copy costs less than deciding on everyone again */
+        fc_ledger_drop_spare(ledger);
+    return err;
 }
 
 static enum fc_err add_alone(struct fc_ledger *ledger, const struct fc_record *record,
@@ -209,10 +188,9 @@ static enum fc_err add_alone(struct fc_ledger *ledger, const struct fc_record *r
     err = fc_roll_check(ledger->roll, slot, &displaced, change);
     size_t at = displaced ? displaced->at : 0;
     if (err == FC_OK)
-        err = own_roll(ledger);
+        err = fc_ledger_own_roll(ledger);
     if (err == FC_OK)
-        return fc_roll_file(ledger->roll, slot, displaced ? ledger->roll->records.list[at] : NULL,
-                            change);
+        return file_alone(ledger, slot, displaced ? ledger->roll->records.list[at] : NULL, change);
     fc_slot_destroy(slot);
     fc_buf_finish(&change->evidence);
     return err;
@@ -239,7 +217,8 @@ enum fc_err fc_ledger_pin(struct fc_ledger *ledger, const struct fc_hash *charte
 {
     if (ledger->pool)
         return fc_ledger_pool_pin(ledger, charter);
-    enum fc_err err = own_roll(ledger);
+    enum fc_err err = fc_ledger_own_roll(ledger);
+    fc_ledger_drop_spare(ledger);
     return err == FC_OK ? fc_roll_pin(ledger->roll, charter) : err;
 }
 
@@ -307,26 +286,4 @@ const struct fc_held *fc_ledger_record_at(const struct fc_ledger *ledger, size_t
         return &records->list[index]->fact->held;
     index -= records->count;
     return index < ledger->checkpoint_count ? &ledger->checkpoints[index]->held : NULL;
-}
-
-enum fc_err fc_ledger_digest(const struct fc_ledger *ledger, struct fc_hash *out)
-{
-    struct roll *roll = ledger->roll;
-    const size_t count = roll->records.count;
-    if (ledger->still || !roll->digest_known) {
-        struct fc_hash *hashes = malloc((roll->records.count + 1) * sizeof *hashes);
-        if (!hashes)
-            return FC_E_NOMEM;
-        for (size_t i = 0; i < count; i++)
-            hashes[i] = roll->records.list[i]->fact->held.record.hash;
-        qsort(hashes, count, sizeof *hashes, fc_compare_hashes);
-        *out = fc_hash("fedcat.ledger.1", fc_span(hashes, count * sizeof *hashes));
-        free(hashes);
-        if (ledger->still)
-            return FC_OK;
-        roll->digest = *out;
-        roll->digest_known = true;
-    }
-    *out = roll->digest;
-    return FC_OK;
 }

@@ -89,7 +89,8 @@ void fc_roll_release(struct roll *roll)
     free(roll->parties);
     free(roll->certified);
     free(roll->nodes.list);
-    free(roll->reachable);
+    free(roll->reachable.places);
+    free(roll->traits);
     free(roll->rivals.list);
     free(roll);
 }
@@ -126,8 +127,6 @@ struct slot *fc_ledger_held_charter(const struct roll *roll, const struct fc_has
 void fc_roll_sum(struct roll *roll, const struct fc_hash *hash, bool takes_away)
 {
     roll->digest_known = false;
-    free(roll->reachable);
-    roll->reachable = NULL;
     for (int i = 0; i < 4; i++) {
         uint64_t word = fc_get_be64(hash->b + 8 * i);
         roll->set.words[i] += takes_away ? -word : word;

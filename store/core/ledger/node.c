@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "store/core/ledger/priv.h"
+#include "store/core/ledger/traits.h"
 #include "store/core/record/node_tag.h"
 #include "store/util/list.h"
 #include "store/util/sorted.h"
@@ -49,8 +50,10 @@ static enum fc_err raise_claim(struct roll *roll, struct claim *claim)
     size_t at = claim_place(&roll->nodes, &claim->key);
     bool taken = at < roll->nodes.count && fc_key_eq(&roll->nodes.list[at]->key, &claim->key);
     claim->raised = true;
-    if (!taken)
+    if (!taken) {
+        fc_reachable_node_inserted(&roll->reachable, at);
         return claims_insert(&roll->nodes, at, claim);
+    }
     struct claim *holder = roll->nodes.list[at];
     bool wins = outranks(claim, holder);
     struct claim *loser = wins ? holder : claim;
@@ -82,7 +85,29 @@ static void drop_claim(struct roll *roll, const struct claim *claim)
         claims_remove(rivals, best);
     } else {
         claims_remove(&roll->nodes, at);
+        fc_reachable_node_removed(&roll->reachable, at);
     }
+}
+
+static void describe_node(const struct roll *roll, const struct claim *claim, struct fc_node *out);
+
+/* Call after any claim to the key has changed. */
+static enum fc_err update_reachable(struct roll *roll, const struct fc_key *key)
+{
+    size_t at = claim_place(&roll->nodes, key);
+    struct fc_node node;
+    if (at == roll->nodes.count || !fc_key_eq(&roll->nodes.list[at]->key, key))
+        return FC_OK;
+    describe_node(roll, roll->nodes.list[at], &node);
+    return fc_reachable_set(&roll->reachable, at, node.endpoint_count != 0);
+}
+
+bool fc_party_has_rival_claim(const struct roll *roll, const struct party *party)
+{
+    for (size_t i = 0; party && i < party->claims.count; i++)
+        if (claim_find(&roll->rivals, &party->claims.list[i]->key))
+            return true;
+    return false;
 }
 
 /* -- what a party claims ----------------------------------------------------------------------- */
@@ -218,13 +243,18 @@ enum fc_err fc_party_claim(struct roll *roll, struct party *party)
             now.list[at] = old;
         } else {
             drop_claim(roll, old);
+            if (err == FC_OK)
+                err = update_reachable(roll, &old->key);
             free(old);
         }
     }
     party->claims = now;
-    for (size_t i = 0; i < now.count && err == FC_OK; i++)
+    for (size_t i = 0; i < now.count && err == FC_OK; i++) {
         if (!now.list[i]->raised)
             err = raise_claim(roll, now.list[i]);
+        if (err == FC_OK)
+            err = update_reachable(roll, &now.list[i]->key);
+    }
     free(before.list);
     return err;
 }
@@ -440,20 +470,21 @@ void fc_ledger_node_at(const struct fc_ledger *ledger, size_t index, struct fc_n
 
 const uint32_t *fc_ledger_reachable(const struct fc_ledger *ledger, size_t *count)
 {
-    struct roll *roll = ledger->roll;
-    assert(!ledger->still);
-    if (!roll->reachable) {
-        roll->reachable = malloc((roll->nodes.count + 1) * sizeof *roll->reachable);
-        roll->reachable_count = 0;
-        for (uint32_t i = 0; roll->reachable && i < roll->nodes.count; i++) {
-            struct fc_node node;
-            describe_node(roll, roll->nodes.list[i], &node);
-            if (node.endpoint_count != 0)
-                roll->reachable[roll->reachable_count++] = i;
-        }
-    }
-    *count = roll->reachable_count;
-    return roll->reachable;
+    static const uint32_t none[1];
+    const struct reachable *reachable = &ledger->roll->reachable;
+    *count = reachable->count;
+    return reachable->count > 0 ? reachable->places : none;
+}
+
+bool fc_ledger_next_claimed_twice(const struct fc_ledger *ledger, size_t *cursor,
+                                  struct fc_node *out)
+{
+    const struct roll *roll = ledger->roll;
+    if (*cursor >= roll->rivals.count)
+        return false;
+    describe_node(roll, claim_find(&roll->nodes, &roll->rivals.list[*cursor]->key), out);
+    *cursor += out->claims - 1;
+    return true;
 }
 
 enum fc_err fc_ledger_node(const struct fc_ledger *ledger, const struct fc_key *key,

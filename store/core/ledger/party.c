@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "store/core/ledger/priv.h"
+#include "store/core/ledger/traits.h"
 #include "store/util/sorted.h"
 
 /* -- certificates ------------------------------------------------------------------------------ */
@@ -434,7 +435,8 @@ enum fc_err fc_party_decide(struct roll *roll, struct party *party)
     party->revocation = base ? standing_revocation(party, base->fact->held.certificate.g) : NULL;
     party->has_foreign_keys = fc_party_has_foreign_keys(party);
     list_certified(roll, party);
-    return fc_party_claim(roll, party);
+    enum fc_err err = fc_party_update_traits(roll, party);
+    return err == FC_OK ? fc_party_claim(roll, party) : err;
 }
 
 /* -- what others ask --------------------------------------------------------------------------- */
@@ -473,4 +475,16 @@ void fc_ledger_participant_at(const struct fc_ledger *ledger, size_t index,
 {
     const struct roll *roll = ledger->roll;
     describe(roll->certified[index], out);
+}
+
+bool fc_ledger_next_with_trait(const struct fc_ledger *ledger, enum fc_trait trait, size_t *cursor,
+                               struct fc_participant *out)
+{
+    const struct roll *roll = ledger->roll;
+    while (*cursor < roll->trait_count) {
+        const struct party_traits *listed = &roll->traits[(*cursor)++];
+        if ((listed->traits & trait) && fc_ledger_participant(ledger, &listed->id, out) == FC_OK)
+            return true;
+    }
+    return false;
 }

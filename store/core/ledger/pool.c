@@ -356,14 +356,6 @@ enum fc_err fc_ledger_pool_pin(struct fc_ledger *ledger, const struct fc_hash *c
 
 /* -- opening ----------------------------------------------------------------------------------- */
 
-struct fc_ledger_id fc_ledger_id(const struct fc_ledger *ledger)
-{
-    struct fc_ledger_id id;
-    for (int i = 0; i < 4; i++)
-        fc_put_be64(id.b + 8 * i, ledger->roll->set.words[i]);
-    return id;
-}
-
 enum fc_err fc_ledger_pool_open(struct fc_ledger_pool *pool, const struct fc_hash *federation,
                                 const struct fc_ledger_id *id, struct fc_ledger **out)
 {

@@ -3,6 +3,7 @@
 #define FC_STORE_CORE_LEDGER_PRIV_H
 
 #include "store/core/ledger/ledger.h"
+#include "store/core/ledger/recent.h"
 #include "store/util/hash_table.h"
 
 enum {
@@ -93,6 +94,20 @@ struct set_sum {
     uint64_t words[4];
 };
 
+struct party_traits {
+    struct fc_hash id;
+    unsigned traits; /* enum fc_trait */
+};
+struct reachable {    /* the nodes with an endpoint */
+    uint32_t *places; /* in the roll's `nodes`, ascending */
+    size_t count, cap;
+};
+struct recent_updates { /* a ring; it is emptied by a change that may concern everyone */
+    struct set_sum before[FC_LEDGER_UPDATES_KEPT];
+    struct fc_ledger_update updates[FC_LEDGER_UPDATES_KEPT];
+    size_t total; /* since it was emptied */
+};
+
 /* What the records held say, but for checkpoints, on which nothing rests. A roll follows from the
  * set of its records and pins; one that several ledgers hold never changes. */
 struct roll {
@@ -120,9 +135,11 @@ struct roll {
     size_t certified_cap;
     struct party **certified;
     struct claims nodes;  /* ascending by key, one for each */
-    uint32_t *reachable;  /* places in `nodes` of those with an endpoint; NULL: not worked out */
-    size_t reachable_count;
+    struct reachable reachable;
     struct claims rivals; /* claims to keys that are somebody else's */
+    struct party_traits *traits; /* of the parties that have or had any, ascending by id */
+    size_t trait_count, trait_cap;
+    struct recent_updates recent; /* how it came about; no decision rests on that */
 };
 
 struct fc_ledger {
@@ -132,6 +149,9 @@ struct fc_ledger {
     struct fact **checkpoints;   /* ascending by hash */
     struct fact **by_operator; /* the same, ascending by participant; NULL if `still` */
     size_t checkpoint_count, checkpoint_cap, by_operator_cap;
+    size_t *checkpoint_sharers;  /* how many ledgers have this `checkpoints`; NULL while that is */
+    struct spare_roll *spare;    /* store/core/ledger/sharing.c; or NULL */
+    struct fc_buf sorted_hashes; /* store/core/ledger/digest.c; empty until it is needed */
 };
 
 /* store/core/ledger/fact.c */
@@ -212,6 +232,32 @@ enum fc_err fc_roll_pin(struct roll *roll, const struct fc_hash *charter);
 
 /* store/core/ledger/clone.c */
 struct roll *fc_roll_clone(const struct roll *roll); /* NULL when out of memory */
+
+/* store/core/ledger/sharing.c */
+/* Call before the roll, or the list of checkpoints, is changed. FC_E_NOMEM changes nothing. */
+enum fc_err fc_ledger_own_roll(struct fc_ledger *ledger);
+enum fc_err fc_ledger_own_checkpoints(struct fc_ledger *ledger);
+void fc_ledger_release_checkpoints(struct fc_ledger *ledger);
+/* Call before fc_roll_file, with its arguments. After any other change, drop the spare roll. */
+void fc_ledger_note_for_spare(struct fc_ledger *ledger, const struct slot *slot,
+                              const struct slot *displaced);
+void fc_ledger_drop_spare(struct fc_ledger *ledger);
+
+/* store/core/ledger/digest.c: call after a record was filed. */
+void fc_ledger_update_digest(struct fc_ledger *ledger, const struct fc_hash *added,
+                             const struct fc_ledger_change *change);
+
+/* store/core/ledger/recent.c: `before` is what the roll held until then. */
+void fc_roll_note_update(struct roll *roll, const struct set_sum *before,
+                         struct fc_ledger_update update);
+
+/* store/core/ledger/traits.c */
+enum fc_err fc_party_update_traits(struct roll *roll, const struct party *party);
+
+/* store/core/ledger/reachable.c: `place` is that of a node in the roll's `nodes`. */
+void fc_reachable_node_inserted(struct reachable *reachable, size_t place);
+void fc_reachable_node_removed(struct reachable *reachable, size_t place);
+enum fc_err fc_reachable_set(struct reachable *reachable, size_t place, bool has_endpoint);
 
 /* store/core/ledger/pool.c */
 enum fc_err fc_ledger_pool_add(struct fc_ledger *ledger, const struct fc_record *record,
@@ -295,6 +341,8 @@ bool fc_roll_is_node_of(const struct roll *roll, const struct fc_hash *participa
 size_t fc_party_descriptor_place(const struct party *party, const struct slot *slot);
 /* Which of a party's nodes are members, now that its certificate is decided. */
 enum fc_err fc_party_claim(struct roll *roll, struct party *party);
+/* Whether another participant claims one of its nodes too. `party` may be NULL. */
+bool fc_party_has_rival_claim(const struct roll *roll, const struct party *party);
 
 /* store/core/ledger/evidence.c */
 enum fc_err fc_ledger_add_evidence(const struct roll *roll, struct slot *slot,

@@ -61,6 +61,7 @@ static void count_governed(struct roll *roll, const struct party *party)
 static enum fc_err decide_all(struct roll *roll)
 {
     enum fc_err err = fc_ledger_rechain(roll);
+    roll->recent.total = 0;
     for (size_t i = 0; i < roll->party_count && err == FC_OK; i++) {
         count_governed(roll, roll->parties[i]);
         err = fc_party_decide(roll, roll->parties[i]);
@@ -114,6 +115,7 @@ static enum fc_err file_for_party(struct roll *roll, struct slot *slot, struct s
     if (err != FC_OK)
         return err;
     struct slots *slots = party_slots(party, type);
+    const bool had_rival = fc_party_has_rival_claim(roll, party);
     if (displaced)
         fc_slots_remove(slots, displaced);
     err = fc_slots_insert(slots, place_for_party(party, slots, slot), slot);
@@ -123,18 +125,24 @@ static enum fc_err file_for_party(struct roll *roll, struct slot *slot, struct s
         fc_governed_count(roll, slot);
     if (err == FC_OK && type != FC_RECORD_TAKEDOWN)
         err = fc_party_decide(roll, party);
+    if (had_rival || fc_party_has_rival_claim(roll, party))
+        roll->recent.total = 0; /* another participant may have gained or lost a node */
     return err;
 }
 
 enum fc_err fc_roll_file(struct roll *roll, struct slot *slot, struct slot *displaced,
                          struct fc_ledger_change *change)
 {
+    const struct set_sum before = roll->set;
     enum fc_err err = fc_roll_enter(roll, slot);
     if (err != FC_OK) {
         fc_slot_destroy(slot);
         return err;
     }
     fc_fact_name(slot->fact, change);
+    fc_roll_note_update(
+        roll, &before,
+        (struct fc_ledger_update){change->participant, slot->fact->held.record.type});
     if (displaced)
         change->displaced[change->displaced_count++] = displaced->fact->held.record.hash;
     if (fc_hash_is_zero(&change->participant))

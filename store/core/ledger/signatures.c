@@ -1,4 +1,5 @@
 /* Signer lookup: who signed a record. */
+#include "store/core/ledger/signatures.h"
 #include "store/core/ledger/priv.h"
 
 bool fc_ledger_verify(const struct roll *roll, const struct fc_record *record,
@@ -52,4 +53,16 @@ enum fc_err fc_ledger_charter_signed(const struct roll *roll, const struct fc_re
         before->fact->held.charter.quorum)
         return FC_E_QUORUM;
     return FC_OK;
+}
+
+static void accept_all(void *ctx, struct fc_verify_job *jobs, size_t count)
+{
+    (void)ctx;
+    for (size_t i = 0; i < count; i++)
+        jobs[i].valid = true;
+}
+
+struct fc_verifier fc_verifier_of_stored(void)
+{
+    return (struct fc_verifier){NULL, accept_all};
 }

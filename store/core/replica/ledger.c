@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "store/core/ledger/pins.h"
+#include "store/core/ledger/signatures.h"
 #include "store/core/replica/priv.h"
 
 static const char key_ledger[] = "ledger";
@@ -170,19 +171,10 @@ static enum fc_err open_noted(struct fc_replica *replica, struct fc_txn *txn,
     return err;
 }
 
-/* Stored records were verified on arrival. */
-static void trust(void *ctx, struct fc_verify_job *jobs, size_t count)
-{
-    (void)ctx;
-    for (size_t i = 0; i < count; i++)
-        jobs[i].valid = true;
-}
-
 static enum fc_err fill_ledger(struct fc_replica *replica, struct fc_txn *txn,
                                struct fc_ledger **ledger)
 {
-    enum fc_err err =
-        fc_replica_ledger_load(replica, txn, (struct fc_verifier){NULL, trust}, ledger);
+    enum fc_err err = fc_replica_ledger_load(replica, txn, fc_verifier_of_stored(), ledger);
     if (err == FC_OK && replica->shared)
         fc_ledger_pool_join(replica->shared->ledgers, *ledger);
     else if (err == FC_OK)

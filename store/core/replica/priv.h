@@ -351,6 +351,8 @@ FC_MUST_USE enum fc_err fc_load_settle_takedown(struct fc_replica *replica,
 /* What the open transaction would make of the replica, for those who see it once it is committed.
  * FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_readers_offer(struct fc_readers *readers);
+/* [w] Releases the ledgers of earlier commits that nobody reads, so that one can be reused. */
+void fc_readers_release_old(struct fc_readers *readers);
 
 /* -- ledger ----------------------------------------------------------------------------------- */
 

@@ -4,6 +4,7 @@
 #include <pthread.h>
 #include <stdlib.h>
 
+#include "store/core/ledger/sharing.h"
 #include "store/core/replica/priv.h"
 
 /* A ledger as it was; counted on the writer's thread only. */
@@ -68,15 +69,16 @@ static void views_destroy(struct view *views)
     }
 }
 
-/* Puts a view in front and gives back those nobody will ask for any more: an attempt under the same
- * number that was not committed, and whatever lies before the last commit. */
-static struct view *replace(struct fc_readers *readers, struct view *view)
+/* Takes out the views nobody will ask for once commit `number` is under way: an attempt under the
+ * same number that was not committed, and whatever lies before the last commit. Puts `view` in
+ * front, unless it is NULL. */
+static struct view *replace(struct fc_readers *readers, uint64_t number, struct view *view)
 {
     struct view *gone = NULL;
     pthread_mutex_lock(&readers->mutex);
     for (struct view **link = &readers->views; *link;) {
         struct view *old = *link;
-        if (old->readers > 0 || old->number + 1 == view->number) {
+        if (old->readers > 0 || old->number + 1 == number) {
             link = &old->next;
             continue;
         }
@@ -84,10 +86,17 @@ static struct view *replace(struct fc_readers *readers, struct view *view)
         old->next = gone;
         gone = old;
     }
-    view->next = readers->views;
-    readers->views = view;
+    if (view) {
+        view->next = readers->views;
+        readers->views = view;
+    }
     pthread_mutex_unlock(&readers->mutex);
     return gone;
+}
+
+void fc_readers_release_old(struct fc_readers *readers)
+{
+    views_destroy(replace(readers, fc_kv_txn_number(readers->replica->txn), NULL));
 }
 
 /* The ledger that the last commit, or the one on its way, was offered with; NULL. */
@@ -118,7 +127,7 @@ static enum fc_err offer(struct fc_readers *readers, uint64_t number, bool ledge
                           .state = replica->state,
                           .takedowns_local = replica->takedowns_local,
                           .still = still};
-    views_destroy(replace(readers, view));
+    views_destroy(replace(readers, number, view));
     return FC_OK;
 }
 
@@ -154,6 +163,8 @@ enum fc_err fc_readers_create(struct fc_replica *replica, struct fc_readers **ou
         fc_readers_destroy(readers);
         return err;
     }
+    if (!replica->derived)
+        fc_ledger_prepare_sharing(replica->ledger);
     replica->readers = readers;
     *out = readers;
     return FC_OK;

@@ -233,6 +233,8 @@ bool fc_replica_lacks_pinned_charter(const struct fc_replica *replica)
 static enum fc_err add_trimmed(struct fc_replica *replica, const struct fc_record *record)
 {
     struct fc_ledger_change change = {0};
+    if (replica->readers)
+        fc_readers_release_old(replica->readers);
     enum fc_err err = fc_ledger_add(replica->ledger, record, &change);
     if (err == FC_E_NOMEM) /* it may hold half of it */
         replica->ledger_changed = true;

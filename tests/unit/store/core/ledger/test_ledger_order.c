@@ -14,6 +14,7 @@
 #include "store/core/ledger/pool.h"
 #include "store/core/ledger/priv.h"
 #include "tests/support/ledger.h"
+#include "tests/support/ledger_follower.h"
 #include "tests/support/rng.h"
 #include "tests/support/sanitized.h"
 
@@ -187,7 +188,7 @@ static bool offer(struct fc_ledger *ledger, const struct fc_buf *what)
     return fc_test_ledger_add(ledger, what) != FC_E_UNKNOWN;
 }
 
-static void fill(struct fc_ledger *ledger, const size_t *order)
+static void fill(struct fc_ledger *ledger, const size_t *order, struct fc_test_follower *follower)
 {
     bool done[ITEMS_MAX] = {false}, again = true;
     while (again) {
@@ -197,6 +198,8 @@ static void fill(struct fc_ledger *ledger, const size_t *order)
                 continue;
             done[order[i]] = offer(ledger, &set.items[order[i]]);
             again = again || done[order[i]];
+            if (follower && done[order[i]])
+                fc_test_follow(follower, ledger);
         }
     }
 }
@@ -208,7 +211,7 @@ static struct fc_ledger *fill_in_pool(const size_t *order)
     struct fc_verifier verifier = {set.verdicts, verify_once};
     assert_int_equal(fc_ledger_create(&set.fed.id, verifier, &ledger), FC_OK);
     fc_ledger_pool_join(set.pool, ledger);
-    fill(ledger, order);
+    fill(ledger, order, NULL);
     struct fc_ledger **place = &set.kept[set.turns++ % KEPT];
     fc_ledger_destroy(*place);
     return *place = ledger;
@@ -220,7 +223,10 @@ static void decide(const size_t *order, struct fc_buf *out)
     struct fc_verifier verifier = {set.verdicts, verify_once};
     struct fc_buf same = {0};
     assert_int_equal(fc_ledger_create(&set.fed.id, verifier, &alone), FC_OK);
-    fill(alone, order);
+    /* Some orders as on a running node, where readers hold snapshots meanwhile. */
+    struct fc_test_follower follower = {.rng = set.turns};
+    fill(alone, order, set.turns % 13 == 2 ? &follower : NULL);
+    fc_test_follower_finish(&follower);
     fc_buf_clear(out);
     fc_test_ledger_dump(alone, &set.question, out);
     fc_test_ledger_dump(shared, &set.question, &same);

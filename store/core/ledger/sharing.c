@@ -1,0 +1,161 @@
+#include "store/core/ledger/sharing.h"
+
+#include <assert.h>
+#include <stdlib.h>
+
+#include "store/core/ledger/priv.h"
+
+enum { MISSED_KEPT = 1024 }; /* beside verifying more records than these, a copy costs little */
+
+struct spare_roll {
+    struct roll *roll;
+    size_t missed_count;
+    /* The rolls go through the same steps, so a record has the same place in both. */
+    struct missed_record {
+        struct fact *fact;
+        size_t displaced_at; /* the place of the record that it displaced; SIZE_MAX: none */
+    } missed[MISSED_KEPT];
+};
+
+enum fc_err fc_ledger_share(const struct fc_ledger *ledger, struct fc_ledger **out)
+{
+    assert(!ledger->pool);
+    *out = malloc(sizeof **out);
+    if (!*out)
+        return FC_E_NOMEM;
+    **out = (struct fc_ledger){.roll = ledger->roll,
+                               .still = true,
+                               .checkpoints = ledger->checkpoints,
+                               .checkpoint_count = ledger->checkpoint_count,
+                               .checkpoint_sharers = ledger->checkpoint_sharers};
+    ledger->roll->refs++;
+    if (ledger->checkpoint_sharers)
+        ++*ledger->checkpoint_sharers;
+    return FC_OK;
+}
+
+/* -- the roll ---------------------------------------------------------------------------------- */
+
+void fc_ledger_drop_spare(struct fc_ledger *ledger)
+{
+    struct spare_roll *spare = ledger->spare;
+    if (!spare)
+        return;
+    for (size_t i = 0; i < spare->missed_count; i++)
+        fc_fact_release(spare->missed[i].fact);
+    fc_roll_release(spare->roll);
+    free(spare);
+    ledger->spare = NULL;
+}
+
+/* Takes over a reference to a roll that holds the same as the ledger's. */
+static void keep_as_spare(struct fc_ledger *ledger, struct roll *roll)
+{
+    fc_ledger_drop_spare(ledger);
+    ledger->spare = malloc(sizeof *ledger->spare);
+    if (!ledger->spare) {
+        fc_roll_release(roll);
+        return;
+    }
+    ledger->spare->roll = roll;
+    ledger->spare->missed_count = 0;
+}
+
+void fc_ledger_prepare_sharing(struct fc_ledger *ledger)
+{
+    struct roll *copy = fc_roll_clone(ledger->roll);
+    if (copy)
+        keep_as_spare(ledger, copy);
+}
+
+void fc_ledger_note_for_spare(struct fc_ledger *ledger, const struct slot *slot,
+                              const struct slot *displaced)
+{
+    struct spare_roll *spare = ledger->spare;
+    if (!spare || spare->missed_count == MISSED_KEPT) {
+        fc_ledger_drop_spare(ledger);
+        return;
+    }
+    slot->fact->refs++;
+    spare->missed[spare->missed_count++] =
+        (struct missed_record){slot->fact, displaced ? displaced->at : SIZE_MAX};
+}
+
+static enum fc_err add_missed(struct roll *roll, const struct missed_record *missed)
+{
+    struct fc_ledger_change change = {0};
+    struct slot *displaced =
+        missed->displaced_at == SIZE_MAX ? NULL : roll->records.list[missed->displaced_at];
+    missed->fact->refs++;
+    struct slot *slot = fc_slot_create(missed->fact);
+    const enum fc_err err = slot ? fc_roll_file(roll, slot, displaced, &change) : FC_E_NOMEM;
+    fc_buf_finish(&change.evidence);
+    return err;
+}
+
+/* Brings the spare roll up to date and hands it over. NULL if there is none that can be used. */
+static struct roll *take_spare(struct fc_ledger *ledger)
+{
+    struct spare_roll *spare = ledger->spare;
+    if (!spare || spare->roll->refs > 1)
+        return NULL;
+    struct roll *roll = spare->roll;
+    enum fc_err err = FC_OK;
+    roll->verifier = ledger->roll->verifier;
+    for (size_t i = 0; i < spare->missed_count && err == FC_OK; i++)
+        err = add_missed(roll, &spare->missed[i]);
+    if (err == FC_OK)
+        spare->roll = NULL;
+    fc_ledger_drop_spare(ledger);
+    return err == FC_OK ? roll : NULL;
+}
+
+enum fc_err fc_ledger_own_roll(struct fc_ledger *ledger)
+{
+    if (ledger->roll->refs == 1)
+        return FC_OK;
+    struct roll *own = take_spare(ledger);
+    if (!own)
+        own = fc_roll_clone(ledger->roll);
+    if (!own)
+        return FC_E_NOMEM;
+    keep_as_spare(ledger, ledger->roll);
+    ledger->roll = own;
+    return FC_OK;
+}
+
+/* -- the checkpoints: their list is copied when one of them changes ---------------------------- */
+
+void fc_ledger_release_checkpoints(struct fc_ledger *ledger)
+{
+    if (!ledger->checkpoint_sharers || --*ledger->checkpoint_sharers > 0)
+        return;
+    for (size_t i = 0; i < ledger->checkpoint_count; i++)
+        fc_fact_release(ledger->checkpoints[i]);
+    free(ledger->checkpoints);
+    free(ledger->checkpoint_sharers);
+}
+
+enum fc_err fc_ledger_own_checkpoints(struct fc_ledger *ledger)
+{
+    if (ledger->checkpoint_sharers && *ledger->checkpoint_sharers == 1)
+        return FC_OK;
+    const size_t count = ledger->checkpoint_count;
+    struct fact **list = calloc(count + 1, sizeof(struct fact *));
+    size_t *sharers = malloc(sizeof *sharers);
+    if (!list || !sharers) {
+        free(list);
+        free(sharers);
+        return FC_E_NOMEM;
+    }
+    for (size_t i = 0; i < count; i++) {
+        list[i] = ledger->checkpoints[i];
+        list[i]->refs++;
+    }
+    fc_ledger_release_checkpoints(ledger);
+    *sharers = 1;
+    ledger->checkpoint_sharers = sharers;
+    ledger->checkpoints = list;
+    ledger->checkpoint_cap = count + 1;
+    return FC_OK;
+}
