@@ -7,6 +7,8 @@
 
 #include "net/session/inside.h"
 #include "net/session/session.h"
+#include "store/core/ledger/recent.h"
+#include "store/core/ledger/traits.h"
 
 enum { PREFIX_DIGITS = 8 }; /* of a key or id, at least */
 
@@ -16,6 +18,7 @@ struct fc_named_hubs {
     uint32_t name_count;
     struct fc_named_hub rows[2 * FC_VIEW_NAMED_MAX]; /* one per node, and one per problem */
     uint32_t row_count, node_count;
+    struct fc_ledger_id resolved_with;
 };
 
 static const struct {
@@ -152,13 +155,46 @@ static enum fc_named_hub_state add_name(struct fc_core *core, const char *name)
     return add_node(core, name, &found.key) ? FC_NAMED_HUB_CONNECTING : FC_NAMED_HUB_TOO_MANY;
 }
 
-uint32_t fc_named_hubs_resolve(void *ctx, struct fc_key keys[FC_VIEW_NAMED_MAX])
+/* Whether a name matches the member or one of its nodes, or may have matched it before. */
+static bool may_be_named(const struct fc_named_hubs *hubs, const struct fc_ledger *ledger,
+                         const struct fc_hash *id)
 {
-    struct fc_core *core = ctx;
+    struct fc_participant member;
+    if (fc_ledger_traits(ledger, id) != 0 || fc_ledger_participant(ledger, id, &member) != FC_OK)
+        return true;
+    for (uint32_t i = 0; i < hubs->name_count; i++) {
+        const char *name = hubs->names[i];
+        if (is_prefix(name, id->b) ||
+            fc_span_eq(member.certificate->certificate.name, fc_span_str(name)))
+            return true;
+        for (size_t k = 0; k < fc_ledger_participant_node_count(ledger, id); k++) {
+            struct fc_node node;
+            fc_ledger_participant_node_at(ledger, id, k, &node);
+            if (is_prefix(name, node.key.b))
+                return true;
+        }
+    }
+    return false;
+}
+
+/* Resolving reads all members, so it is skipped if the names were fine and only others changed. */
+static bool needs_resolving(struct fc_named_hubs *hubs, const struct fc_ledger *ledger)
+{
+    struct fc_ledger_updates updates;
+    struct fc_node node;
+    bool needed =
+        !fc_ledger_updates_since(ledger, &hubs->resolved_with, &updates) || hubs->row_count == 0;
+    for (uint32_t i = 0; i < hubs->row_count && !needed; i++)
+        needed = hubs->rows[i].state > FC_NAMED_HUB_SELF ||
+                 fc_ledger_node(ledger, &hubs->rows[i].key, &node) != FC_OK;
+    for (size_t i = 0; i < updates.count && !needed; i++)
+        needed = may_be_named(hubs, ledger, &updates.list[i].participant);
+    return needed;
+}
+
+static void resolve_names(struct fc_core *core)
+{
     struct fc_named_hubs *hubs = core->named_hubs;
-    uint32_t count = 0;
-    if (!hubs)
-        return 0;
     hubs->row_count = hubs->node_count = 0;
     for (uint32_t i = 0; i < hubs->name_count; i++) {
         enum fc_named_hub_state state = add_name(core, hubs->names[i]);
@@ -172,6 +208,17 @@ uint32_t fc_named_hubs_resolve(void *ctx, struct fc_key keys[FC_VIEW_NAMED_MAX])
         }
         hubs->logged[i] = state;
     }
+}
+
+uint32_t fc_named_hubs_resolve(void *ctx, struct fc_key keys[FC_VIEW_NAMED_MAX])
+{
+    struct fc_core *core = ctx;
+    struct fc_named_hubs *hubs = core->named_hubs;
+    uint32_t count = 0;
+    if (!hubs)
+        return 0;
+    if (needs_resolving(hubs, fc_replica_ledger(core->config.replica)))
+        resolve_names(core);
     for (uint32_t i = 0; i < hubs->row_count; i++)
         if (hubs->rows[i].state == FC_NAMED_HUB_CONNECTING)
             keys[count++] = hubs->rows[i].key;

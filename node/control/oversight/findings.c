@@ -9,6 +9,7 @@
 #include "node/os/metrics.h"
 #include "node/state/access/privacy_state.h"
 #include "store/core/ledger/pins.h"
+#include "store/core/ledger/traits.h"
 #include "store/core/local/imposed_keys.h"
 #include "store/core/local/settling.h"
 #include "store/util/append.h"
@@ -174,10 +175,11 @@ static enum fc_err find_imposed_keys(const struct inspection *inspection)
                                         [FC_IMPOSED_REPLACED_KEY] =
                                             "a feed key that it had replaced"};
     enum fc_err err = FC_OK;
-    for (size_t i = 0; i < fc_ledger_participant_count(inspection->ledger) && err == FC_OK; i++) {
-        struct fc_participant member;
+    struct fc_participant member;
+    size_t cursor = 0;
+    while (err == FC_OK &&
+           fc_ledger_next_with_trait(inspection->ledger, FC_TRAIT_FOREIGN_KEYS, &cursor, &member)) {
         struct fc_imposition mark;
-        fc_ledger_participant_at(inspection->ledger, i, &member);
         err = fc_imposition_latest(inspection->replica, &member.id, &mark);
         if (err == FC_OK && mark.since_ms != 0 && mark.since_ms + recent_ms > inspection->now_ms)
             report(
@@ -232,11 +234,9 @@ static enum fc_err find_claimed_nodes(const struct inspection *inspection)
 {
     struct fc_buf names = {0};
     enum fc_err err = FC_OK;
-    for (size_t i = 0; i < fc_ledger_node_count(inspection->ledger) && err == FC_OK; i++) {
-        struct fc_node node;
-        fc_ledger_node_at(inspection->ledger, i, &node);
-        if (node.claims == 1)
-            continue;
+    struct fc_node node;
+    size_t cursor = 0;
+    while (err == FC_OK && fc_ledger_next_claimed_twice(inspection->ledger, &cursor, &node)) {
         fc_buf_clear(&names);
         write_claimants(inspection->ledger, &node, &names);
         err = fc_buf_check(&names);

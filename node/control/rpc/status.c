@@ -4,6 +4,7 @@
 #include "node/control/rpc/status_snapshot.h"
 #include "node/os/listening_ports.h"
 #include "node/state/home/revocation.h"
+#include "store/core/ledger/traits.h"
 #include "store/index/postings/rebuild.h"
 
 struct sums {
@@ -29,11 +30,9 @@ static void describe_federation(const struct fc_service *service, struct fc_mess
         status->charter_name = charter->charter.name;
     }
     status->participants = fc_ledger_participant_count(ledger);
-    for (size_t i = 0; i < status->participants; i++) {
-        struct fc_participant participant;
-        fc_ledger_participant_at(ledger, i, &participant);
-        status->contested += participant.contested;
-    }
+    struct fc_participant member;
+    for (size_t cursor = 0; fc_ledger_next_with_trait(ledger, FC_TRAIT_EVIDENCE, &cursor, &member);)
+        status->contested += member.contested;
     status->records = fc_ledger_record_count(ledger);
 }
 

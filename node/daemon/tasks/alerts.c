@@ -9,8 +9,9 @@
 #include "node/state/home/key_problems.h"
 #include "node/state/home/lapsed_decisions.h"
 #include "node/state/home/revocation.h"
+#include "store/core/ledger/recent.h"
 #include "store/util/os/file.h"
-#include "store/util/sorted.h"
+#include "store/util/sorted_set.h"
 
 enum { RUN_US = 1000 * 1000, BEHIND_AGAIN_US = 60 * RUN_US, ROOM_BYTES = 1024 * 1024 };
 
@@ -142,9 +143,7 @@ static void check_lapsed(struct fc_alerts *alerts)
 
 static bool was_member(const struct fc_alerts *alerts, const struct fc_key *key)
 {
-    return alerts->nodes.len > 0 &&
-           bsearch(key, alerts->nodes.data, alerts->nodes.len / sizeof *key, sizeof *key,
-                   fc_compare_keys);
+    return fc_sorted_set_has(&alerts->nodes, key, sizeof *key);
 }
 
 static void report_node(struct fc_alerts *alerts, const struct fc_node *node,
@@ -171,29 +170,49 @@ static void report_node(struct fc_alerts *alerts, const struct fc_node *node,
                fc_hex_of(&node->key));
 }
 
-/* Until this node is a member itself, it is only learning who else is. */
-static void check_new_nodes(struct fc_alerts *alerts)
+static void check_all_nodes(struct fc_alerts *alerts, bool reports, struct fc_key_set *feed_keys)
 {
     const struct fc_ledger *ledger = fc_replica_ledger(alerts->service->replica);
-    if (!fc_members_changed(ledger, &alerts->seen))
-        return;
-    const bool reports = was_member(alerts, &alerts->service->node_key);
-    struct fc_key_set feed_keys = {0};
     struct fc_buf now = {0};
     for (size_t i = 0; i < fc_ledger_node_count(ledger); i++) {
         struct fc_node node;
         fc_ledger_node_at(ledger, i, &node);
         fc_buf_append(&now, &node.key, sizeof node.key);
         if (reports && !was_member(alerts, &node.key))
-            report_node(alerts, &node, &feed_keys);
-    }
-    free(feed_keys.list);
-    if (now.failed) {
-        fc_buf_finish(&now);
-        alerts->seen = (struct fc_ledger_id){{0}};
+            report_node(alerts, &node, feed_keys);
     }
     fc_buf_finish(&alerts->nodes);
     alerts->nodes = now;
+}
+
+static void check_nodes_of(struct fc_alerts *alerts, const struct fc_hash *participant,
+                           bool reports, struct fc_key_set *feed_keys)
+{
+    const struct fc_ledger *ledger = fc_replica_ledger(alerts->service->replica);
+    for (size_t i = 0; i < fc_ledger_participant_node_count(ledger, participant); i++) {
+        struct fc_node node;
+        fc_ledger_participant_node_at(ledger, participant, i, &node);
+        if (fc_sorted_set_add(&alerts->nodes, &node.key, sizeof node.key) && reports)
+            report_node(alerts, &node, feed_keys);
+    }
+}
+
+/* Until this node is a member itself, it is only learning who else is. */
+static void check_new_nodes(struct fc_alerts *alerts)
+{
+    const struct fc_ledger *ledger = fc_replica_ledger(alerts->service->replica);
+    const bool reports = was_member(alerts, &alerts->service->node_key);
+    struct fc_key_set feed_keys = {0};
+    struct fc_ledger_updates updates;
+    const bool is_listed = fc_ledger_updates_since(ledger, &alerts->seen, &updates);
+    for (size_t i = 0; i < updates.count; i++)
+        check_nodes_of(alerts, &updates.list[i].participant, reports, &feed_keys);
+    /* The counts differ if a node has left. */
+    if (!is_listed || alerts->nodes.len != fc_ledger_node_count(ledger) * sizeof(struct fc_key))
+        check_all_nodes(alerts, reports, &feed_keys);
+    free(feed_keys.list);
+    if (alerts->nodes.failed)
+        fc_buf_finish(&alerts->nodes);
 }
 
 static void check_rollbacks(struct fc_alerts *alerts)

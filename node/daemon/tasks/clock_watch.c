@@ -53,25 +53,38 @@ static void say_held(const struct fc_timekeeping *keeping, const struct fc_held_
                fc_date_text(held->until_ms, until), fc_version_text(held->version, version));
 }
 
+/* A node accepts no head that is dated ahead of its clock. So it can hold one only if the clock was
+ * set back, now or before the start. */
+static void check_held_feeds(struct fc_timekeeping *keeping, uint64_t now_us, uint64_t wall_ms)
+{
+    struct fc_replica *replica = keeping->service->replica;
+    struct fc_held_back held;
+    if (keeping->none_held || now_us < keeping->held_next_us ||
+        fc_held_back(replica, wall_ms, &held) != FC_OK)
+        return;
+    keeping->held_next_us =
+        now_us + HELD_FEED_US * fc_ledger_participant_count(fc_replica_ledger(replica));
+    if (held.until_ms != keeping->held_until_ms && held.feeds > 0)
+        say_held(keeping, &held);
+    keeping->held_until_ms = held.until_ms;
+    keeping->none_held = held.feeds == 0;
+}
+
 void fc_timekeeping_run(struct fc_timekeeping *keeping, uint64_t now_us)
 {
     struct fc_service *service = keeping->service;
     enum fc_clock_view before = service->clock.view;
     uint64_t wall_ms = fc_clock_wall_ms();
-    struct fc_held_back held;
+    if (wall_ms < keeping->last_wall_ms)
+        keeping->none_held = false;
+    keeping->last_wall_ms = wall_ms;
     if (now_us < keeping->next_us)
         return;
     keeping->next_us = now_us + RUN_US;
     fc_core_clock(service->core, keeping->checkpoint_ms, now_us, wall_ms, &service->clock);
     if (service->clock.view != before)
         say_clock(keeping);
-    if (now_us < keeping->held_next_us || fc_held_back(service->replica, wall_ms, &held) != FC_OK)
-        return;
-    keeping->held_next_us =
-        now_us + HELD_FEED_US * fc_ledger_participant_count(fc_replica_ledger(service->replica));
-    if (held.until_ms != keeping->held_until_ms && held.feeds > 0)
-        say_held(keeping, &held);
-    keeping->held_until_ms = held.until_ms;
+    check_held_feeds(keeping, now_us, wall_ms);
 }
 
 enum fc_err fc_timekeeping_allows(const struct fc_service *service, uint64_t now_us,

@@ -11,8 +11,10 @@ struct fc_timekeeping {
     const struct fc_log *log;
     uint64_t checkpoint_ms; /* this node's checkpoint interval, assumed for peers too */
     uint64_t next_us, held_next_us, held_until_ms;
+    uint64_t last_wall_ms;
+    bool none_held; /* no feed was dated ahead, and the clock has not gone back since */
 };
-/* Call once a second, or after setting `next_us` to 0. */
+/* Call in every turn of the loop. It works once a second, or after `next_us` was set to 0. */
 void fc_timekeeping_run(struct fc_timekeeping *keeping, uint64_t now_us);
 
 enum { FC_TIMEKEEPING_TEXT_BYTES = 256 };

@@ -17,6 +17,7 @@ enum {
 
 void fc_group_keeper_finish(struct fc_group_keeper *keeper)
 {
+    fc_holder_list_finish(&keeper->providers);
     fc_group_checks_finish(&keeper->checks);
     fc_group_checks_finish(&keeper->refused);
 }
@@ -57,8 +58,7 @@ static enum fc_err keep_provider(struct fc_group_keeper *keeper, struct fc_group
     const struct fc_group_check attempt = {check->participant, check->roster, 0};
     check->version = version_of(replica, &check->participant);
     if (fc_group_checks_has(&keeper->checks, check) ||
-        fc_group_checks_has(&keeper->refused, &attempt) ||
-        !holds_reading_key(keeper->service, &check->participant)) {
+        fc_group_checks_has(&keeper->refused, &attempt)) {
         return FC_OK;
     }
     enum fc_err code = FC_OK,
@@ -156,12 +156,24 @@ static enum fc_err equip_readers(struct fc_group_keeper *keeper, uint64_t now_ms
     return err;
 }
 
-static enum fc_err add_provider(void *ctx, const struct fc_hash *participant,
-                                const struct fc_entry *entry)
+/* The roster takes a scan of all feeds, so it is read only on a node that signs for a provider. */
+static enum fc_err keep_providers(struct fc_group_keeper *keeper, uint64_t now_ms, unsigned *deltas)
 {
-    (void)entry;
-    fc_buf_append(ctx, participant, sizeof *participant);
-    return fc_buf_check(ctx);
+    const struct fc_service *service = keeper->service;
+    const struct fc_buf *providers = &keeper->providers.participants;
+    struct fc_group_check check = {0};
+    enum fc_err err = FC_OK;
+    for (size_t at = 0; at < providers->len && *deltas < DELTAS_PER_RUN && err == FC_OK;
+         at += sizeof check.participant) {
+        memcpy(&check.participant, providers->data + at, sizeof check.participant);
+        if (!holds_reading_key(service, &check.participant))
+            continue;
+        if (fc_hash_is_zero(&check.roster))
+            err = fc_roster_fingerprint(service->replica, service->home, now_ms, &check.roster);
+        if (err == FC_OK)
+            err = keep_provider(keeper, &check, now_ms, deltas);
+    }
+    return err;
 }
 
 enum fc_err fc_group_keeper_run(struct fc_group_keeper *keeper, uint64_t changes, uint64_t pause_ms,
@@ -180,22 +192,16 @@ enum fc_err fc_group_keeper_run(struct fc_group_keeper *keeper, uint64_t changes
         fc_group_checks_finish(&keeper->refused);
         keeper->cleared_ms = now_ms;
     }
-    struct fc_buf providers = {0};
-    struct fc_group_check check = {0};
-    enum fc_err err = fc_group_indexes(replica, add_provider, &providers);
-    keeper->has_providers = providers.len > 0;
+    const struct fc_restricted_id index = fc_group_index_id();
+    const struct fc_hash index_hash = fc_key_hash(fc_span_str(index.text));
+    unsigned deltas = 0;
+    enum fc_err err = fc_holder_list_update(&keeper->providers, replica, &index_hash);
+    keeper->has_providers = keeper->providers.participants.len > 0;
     if (err == FC_OK)
         err = equip_readers(keeper, now_ms);
-    if (err == FC_OK && keeper->has_providers)
-        err = fc_roster_fingerprint(replica, keeper->service->home, now_ms, &check.roster);
-    unsigned deltas = 0;
-    for (size_t at = 0; at < providers.len && deltas < DELTAS_PER_RUN && err == FC_OK;
-         at += sizeof check.participant) {
-        memcpy(&check.participant, providers.data + at, sizeof check.participant);
-        err = keep_provider(keeper, &check, now_ms, &deltas);
-    }
+    if (err == FC_OK)
+        err = keep_providers(keeper, now_ms, &deltas);
     if (deltas > 0) /* the next run continues where this one stops */
         keeper->changes = 0;
-    fc_buf_finish(&providers);
     return err;
 }

@@ -7,20 +7,23 @@
 #include "node/control/restricted/group_check_cache.h"
 #include "node/control/rpc/service.h"
 #include "node/state/config/log.h"
+#include "store/core/local/holder_list.h"
 
 /* Set the first two members; the rest starts as zero. */
 struct fc_group_keeper {
     struct fc_service *service;
     const struct fc_log *log;
-    struct fc_group_checks checks;  /* the service's */
-    struct fc_group_checks refused; /* attempts that failed; cleared now and then */
+    struct fc_group_checks checks;   /* the service's */
+    struct fc_group_checks refused;  /* attempts that failed; cleared now and then */
+    struct fc_holder_list providers; /* the feeds that have groups */
     uint64_t changes, looked_ms, cleared_ms, granted_ms;
     bool has_providers; /* some feed had groups at the last look */
     bool waits;         /* for a document, at the last look */
 };
 void fc_group_keeper_finish(struct fc_group_keeper *keeper);
-/* Call it about once a second. It scans all feeds when `changes` has grown, and while any feed has
- * groups, also every few seconds or every `pause_ms`, whichever is longer. Errors of the store. */
+/* Call it about once a second. It checks the groups when `changes` has grown, and while any feed
+ * has groups, also every few seconds or every `pause_ms`, whichever is longer. Errors of the store.
+ */
 FC_MUST_USE enum fc_err fc_group_keeper_run(struct fc_group_keeper *keeper, uint64_t changes,
                                             uint64_t pause_ms, uint64_t now_ms);
 

@@ -13,7 +13,7 @@ static void end_round(struct fc_heartbeats *beating)
 void fc_heartbeats_finish(struct fc_heartbeats *beating)
 {
     end_round(beating);
-    fc_hash_table_finish(&beating->owners.table);
+    fc_feed_owners_finish(&beating->owners);
 }
 
 static enum fc_err beat(const struct fc_heartbeats *beating, const struct fc_hash *participant,

@@ -10,6 +10,7 @@
 #include "node/state/home/restored.h"
 #include "store/core/ledger/feed_restart.h"
 #include "store/core/ledger/imposed.h"
+#include "store/core/ledger/traits.h"
 
 enum {
     CHECK_US = 100 * 1000,
@@ -75,11 +76,9 @@ static void check_key(const struct fc_restore_watch *watch, const char *name)
 uint64_t fc_restore_watch_recoveries(const struct fc_ledger *ledger)
 {
     uint64_t count = 0;
-    for (size_t i = 0; i < fc_ledger_participant_count(ledger); i++) {
-        struct fc_participant one;
-        fc_ledger_participant_at(ledger, i, &one);
+    struct fc_participant one;
+    for (size_t cursor = 0; fc_ledger_next_with_trait(ledger, FC_TRAIT_RECOVERED, &cursor, &one);)
         count += one.certificate->certificate.incarnation - 1u;
-    }
     return count;
 }
 

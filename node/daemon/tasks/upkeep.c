@@ -9,11 +9,13 @@
 #include "node/os/clock.h"
 #include "node/state/home/author.h"
 #include "node/state/home/certificate_expiry.h"
+#include "node/state/home/feed_owners.h"
 #include "node/state/home/keyfile.h"
+#include "store/core/ledger/recent.h"
+#include "store/core/ledger/traits.h"
 #include "store/core/record/node_tag.h"
 #include "store/core/record/restricted.h"
 #include "store/core/replica/checkpoint.h"
-#include "node/state/home/feed_owners.h"
 
 enum {
     CHECK_MS = 1000,
@@ -285,14 +287,34 @@ static enum fc_err inspect_arrival(void *ctx, const struct fc_arrival *arrival)
     return inspection->urgent ? FC_E_AGAIN : FC_OK;
 }
 
-/* Counts a change of the ledger, an urgent head or a burst too long to inspect at once, and other
+/* Neither groups nor rules depend on nodes, or on a newcomer that has published nothing. */
+static bool is_urgent_update(struct fc_replica *replica, const struct fc_ledger_update *update)
+{
+    struct fc_feed feed;
+    if (update->type != FC_RECORD_CERTIFICATE)
+        return update->type != FC_RECORD_DESCRIPTOR;
+    return fc_ledger_traits(fc_replica_ledger(replica), &update->participant) != 0 ||
+           fc_replica_feed_kept(replica, &update->participant, &feed) != FC_E_MISSING;
+}
+
+static bool has_urgent_update(struct fc_upkeep *upkeep)
+{
+    struct fc_replica *replica = upkeep->service->replica;
+    struct fc_ledger_updates updates;
+    bool urgent = !fc_ledger_updates_since(fc_replica_ledger(replica), &upkeep->seen, &updates);
+    for (size_t i = 0; i < updates.count && !urgent; i++)
+        urgent = is_urgent_update(replica, &updates.list[i]);
+    return urgent;
+}
+
+/* Counts an urgent record, an urgent head or a burst too long to inspect at once, and other
  * arrivals after `pause_ms`. */
 static void count_changes(struct fc_upkeep *upkeep, uint64_t pause_ms, uint64_t now_ms)
 {
     struct fc_replica *replica = upkeep->service->replica;
     struct inspection inspection = {.replica = replica, .after = upkeep->inspected};
     upkeep->inspected = fc_replica_arrival_mark(replica).index;
-    if (fc_members_changed(fc_replica_ledger(replica), &upkeep->seen) ||
+    if (has_urgent_update(upkeep) ||
         (upkeep->inspected != upkeep->counted && now_ms - upkeep->changed_ms >= pause_ms) ||
         upkeep->inspected - inspection.after > FC_HEADS_KEPT ||
         (upkeep->inspected != inspection.after &&

@@ -1,6 +1,10 @@
 #include "node/state/home/feed_owners.h"
 
+#include <stdlib.h>
 #include <string.h>
+
+#include "store/core/ledger/recent.h"
+#include "store/util/list.h"
 
 bool fc_members_changed(const struct fc_ledger *ledger, struct fc_ledger_id *seen)
 {
@@ -9,26 +13,74 @@ bool fc_members_changed(const struct fc_ledger *ledger, struct fc_ledger_id *see
     return memcmp(&before, seen, sizeof before) != 0;
 }
 
+void fc_feed_owners_finish(struct fc_feed_owners *owners)
+{
+    fc_hash_table_finish(&owners->table);
+    free(owners->ids);
+    *owners = (struct fc_feed_owners){0};
+}
+
+static uint32_t hash_of_key(const struct fc_participant *member)
+{
+    return fc_get_be32(member->certificate->certificate.feed_key.b);
+}
+
+static enum fc_err add_owner(struct fc_feed_owners *owners, const struct fc_participant *member)
+{
+    const uint32_t count = owners->table.count;
+    if (!fc_list_room(owners->ids, count, owners->id_cap) ||
+        fc_hash_table_reserve(&owners->table, 1) != FC_OK)
+        return FC_E_NOMEM;
+    owners->ids[count] = member->id;
+    fc_hash_table_add(&owners->table, hash_of_key(member), count);
+    return FC_OK;
+}
+
+static enum fc_err rebuild(struct fc_feed_owners *owners, const struct fc_ledger *ledger)
+{
+    const uint32_t count = (uint32_t)fc_ledger_participant_count(ledger);
+    fc_hash_table_clear(&owners->table);
+    enum fc_err err = fc_hash_table_reserve(&owners->table, count);
+    for (uint32_t i = 0; i < count && err == FC_OK; i++) {
+        struct fc_participant member;
+        fc_ledger_participant_at(ledger, i, &member);
+        err = add_owner(owners, &member);
+    }
+    return err;
+}
+
+/* Replaced keys stay in the table, because a lookup checks each candidate. */
+static enum fc_err update(struct fc_feed_owners *owners, const struct fc_ledger *ledger)
+{
+    struct fc_ledger_updates updates;
+    enum fc_err err = FC_OK;
+    if (!fc_ledger_updates_since(ledger, &owners->seen, &updates))
+        return rebuild(owners, ledger);
+    for (size_t i = 0; i < updates.count && err == FC_OK; i++) {
+        struct fc_participant member;
+        if (fc_ledger_participant(ledger, &updates.list[i].participant, &member) != FC_OK)
+            continue;
+        struct fc_hash_probe probe = fc_hash_table_probe(&owners->table, hash_of_key(&member));
+        if (!fc_hash_probe_next(&probe))
+            err = add_owner(owners, &member);
+        else if (!fc_hash_eq(&owners->ids[probe.value], &member.id))
+            return rebuild(owners, ledger); /* which puts the owners of one key in order of id */
+    }
+    return err;
+}
+
 enum fc_err fc_feed_owners_find(struct fc_feed_owners *owners, const struct fc_ledger *ledger,
                                 const struct fc_key *key, size_t skip, struct fc_participant *out)
 {
-    const uint32_t count = (uint32_t)fc_ledger_participant_count(ledger);
-    if (fc_members_changed(ledger, &owners->seen) || owners->table.count != count) {
-        fc_hash_table_clear(&owners->table);
-        if (fc_hash_table_reserve(&owners->table, count) != FC_OK)
-            return FC_E_NOMEM;
-        for (uint32_t i = 0; i < count; i++) {
-            fc_ledger_participant_at(ledger, i, out);
-            fc_hash_table_add(&owners->table, fc_get_be32(out->certificate->certificate.feed_key.b),
-                              i);
-        }
+    if (update(owners, ledger) != FC_OK) {
+        fc_feed_owners_finish(owners);
+        return FC_E_NOMEM;
     }
     struct fc_hash_probe probe = fc_hash_table_probe(&owners->table, fc_get_be32(key->b));
-    while (fc_hash_probe_next(&probe)) {
-        fc_ledger_participant_at(ledger, probe.value, out);
-        if (!out->revocation && fc_key_eq(&out->certificate->certificate.feed_key, key) &&
+    while (fc_hash_probe_next(&probe))
+        if (fc_ledger_participant(ledger, &owners->ids[probe.value], out) == FC_OK &&
+            !out->revocation && fc_key_eq(&out->certificate->certificate.feed_key, key) &&
             skip-- == 0)
             return FC_OK;
-    }
     return FC_E_MISSING;
 }

@@ -10,11 +10,14 @@ bool fc_members_changed(const struct fc_ledger *ledger, struct fc_ledger_id *see
 
 /* Index of a ledger's participants by feed key. All zero is empty. */
 struct fc_feed_owners {
-    struct fc_hash_table table; /* free it with fc_hash_table_finish */
+    struct fc_hash_table table; /* start of a feed key -> place in `ids` */
+    struct fc_hash *ids;
+    size_t id_cap;
     struct fc_ledger_id seen;
 };
+void fc_feed_owners_finish(struct fc_feed_owners *owners);
 /* Finds a participant with this feed key that is not revoked, after skipping `skip` such ones.
- * The index is rebuilt if the ledger has changed. FC_E_MISSING, FC_E_NOMEM. */
+ * The index is updated if the ledger has changed. FC_E_MISSING, FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_feed_owners_find(struct fc_feed_owners *owners,
                                             const struct fc_ledger *ledger,
                                             const struct fc_key *key, size_t skip,

@@ -177,7 +177,7 @@ static enum fc_err visit_missing(const struct fc_home *home, const struct fc_led
             visit(ctx, &(struct fc_key_problem){FC_KEY_REASON_MISSING, traces[i].name, owner.id,
                                                 owner.certificate->certificate.name});
     }
-    fc_hash_table_finish(&owners.table);
+    fc_feed_owners_finish(&owners);
     free(traces);
     return err;
 }

@@ -1,5 +1,6 @@
 #include "store/core/local/imposed_keys.h"
 
+#include "store/core/ledger/traits.h"
 #include "store/core/replica/priv.h"
 
 /* A row of table LOCAL: 'I' and the certificate's hash. The value has the time (8 bytes), how many
@@ -110,11 +111,11 @@ enum fc_err fc_imposition_latest(struct fc_replica *replica, const struct fc_has
 enum fc_err fc_impositions_all(struct fc_replica *replica, fc_imposition_visitor *each, void *ctx)
 {
     enum fc_err err = FC_OK;
-    for (size_t i = 0; i < fc_ledger_participant_count(replica->ledger) && err == FC_OK; i++) {
-        struct fc_participant participant;
-        fc_ledger_participant_at(replica->ledger, i, &participant);
-        err = fc_impositions_each(replica, &participant.id, each, ctx);
-    }
+    struct fc_participant member;
+    size_t cursor = 0;
+    while (err == FC_OK &&
+           fc_ledger_next_with_trait(replica->ledger, FC_TRAIT_FOREIGN_KEYS, &cursor, &member))
+        err = fc_impositions_each(replica, &member.id, each, ctx);
     return err;
 }
 

@@ -388,6 +388,7 @@ static enum fc_err take_record(struct following *f, const struct fc_arrival *arr
 {
     struct fc_record record;
     struct fc_takedown takedown;
+    struct fc_certificate certificate;
     switch (arrival->type) {
     case FC_RECORD_HEAD:
         return enter(f, &arrival->subject);
@@ -401,7 +402,9 @@ static enum fc_err take_record(struct following *f, const struct fc_arrival *arr
     case FC_RECORD_APPLICATION:
         return FC_OK;
     case FC_RECORD_CERTIFICATE:
-        want_review(f);
+        if (fc_record_parse(arrival->record, &record) == FC_OK &&
+            fc_certificate_parse(&record, &certificate) == FC_OK)
+            return enter(f, &certificate.participant);
         return FC_OK;
     case FC_RECORD_CHARTER:
     case FC_RECORD_CARRY:
