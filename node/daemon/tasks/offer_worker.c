@@ -10,7 +10,9 @@
 enum {
     BATCH_US = 40 * 1000,        /* of computing, and so the longest that a revocation waits */
     PAUSE_US = 10 * 1000,        /* when all is done, so that single changes share a commit */
-    QUIET_PAUSE_US = 200 * 1000, /* the same while the catalogue has no links or evidence */
+    QUIET_PAUSE_US = 200 * 1000, /* the same while the changes concern no link or evidence */
+    HEAD_START_US = 5 * 1000,    /* for a new change to reach peers, before a batch takes a core */
+    WRITING_US = 1000 * 1000,    /* after an arrival, others are expected */
     LOOK_US = 10 * 1000 * 1000,  /* some changes, such as a pinned charter, leave no mark */
     RETRY_US = 1000 * 1000,
     SETTLE_US = 60 * 1000 * 1000,
@@ -23,9 +25,10 @@ struct fc_offer_worker {
     struct fc_offer_batch batch; /* the thread's while it is busy */
     struct fc_offer_mark mark;   /* when the last batch began */
     bool has_index, has_news;
-    uint64_t next_us;    /* earliest time of the next batch */
-    uint64_t look_us;    /* when to run one even without news */
-    enum fc_err failure; /* the last that was logged */
+    uint64_t next_us;              /* earliest time of the next batch */
+    uint64_t look_us;              /* when to run one even without news */
+    uint64_t arrivals, arrival_us; /* the last arrival, and when it was noticed */
+    enum fc_err failure;           /* the last that was logged */
     struct fc_buf uncarried_list;
     uint64_t begun, settled; /* numbers of batches: the last, and the last that left nothing due */
     uint64_t request, awaited, settle_us; /* see fc_offer_worker_settle; 0: nobody waits */
@@ -92,6 +95,19 @@ static void note_failure(struct fc_offer_worker *worker, enum fc_err err, uint64
                      fc_err_text(err));
 }
 
+/* Most offers have a link that leads nowhere. Finding that out makes way for writers, unless a
+ * command waits for it. */
+static uint64_t pause_after_batch(const struct fc_offer_worker *worker, uint64_t now_us)
+{
+    const struct fc_offer_batch *batch = &worker->batch;
+    if (batch->fruitless && now_us < worker->arrival_us + WRITING_US &&
+        worker->settled >= worker->awaited)
+        return QUIET_PAUSE_US;
+    if (!batch->settled)
+        return 0;
+    return batch->watchful ? PAUSE_US : QUIET_PAUSE_US;
+}
+
 static void store_batch(struct fc_offer_worker *worker, enum fc_err err, uint64_t now_us)
 {
     struct fc_offer_batch *batch = &worker->batch;
@@ -105,11 +121,9 @@ static void store_batch(struct fc_offer_worker *worker, enum fc_err err, uint64_
         fc_board_withdraw(worker->log->board, FC_CONDITION_TASK_FAILING, "offers");
     worker->failure = FC_OK;
     worker->has_news |= batch->more;
-    worker->next_us = now_us;
-    if (batch->settled) {
+    worker->next_us = now_us + pause_after_batch(worker, now_us);
+    if (batch->settled)
         worker->settled = worker->begun;
-        worker->next_us += batch->watchful ? PAUSE_US : QUIET_PAUSE_US;
-    }
     worker->look_us = now_us + LOOK_US;
     fc_buf_clear(&worker->uncarried_list);
     fc_buf_append(&worker->uncarried_list, batch->uncarried_list.data, batch->uncarried_list.len);
@@ -124,6 +138,12 @@ void fc_offer_worker_run(struct fc_offer_worker *worker, uint64_t now_us)
     if (worker->thread.busy)
         return;
     worker->has_index = fc_offer_mark(worker->replica, &mark);
+    if (mark.arrivals != worker->arrivals) {
+        worker->arrivals = mark.arrivals;
+        worker->arrival_us = now_us;
+        if (!worker->has_news && worker->next_us < now_us + HEAD_START_US)
+            worker->next_us = now_us + HEAD_START_US;
+    }
     worker->has_news |= !fc_offer_mark_eq(&mark, &worker->mark);
     if (now_us < fc_offer_worker_due_us(worker))
         return;
@@ -142,6 +162,7 @@ enum fc_err fc_offer_worker_settle(void *worker, uint64_t request)
     if (request != self->request) {
         self->request = request;
         self->awaited = self->begun + 1;
+        self->next_us = now_us;
         self->has_news = true;
     }
     if (self->settle_us == 0)

@@ -16,7 +16,8 @@ enum {
     JOBS_MAX = 4096,
     JOBS_BEFORE_NEWS = 256, /* after which a batch with new evidence ends */
     FEED_JOBS_MIN = 4,      /* that a feed gets in its turn */
-    REASSEMBLED_MAX = 512,  /* publishers wait while they are indexed */
+    FEEDS_PER_BATCH = JOBS_MAX / FEED_JOBS_MIN,
+    REASSEMBLED_MAX = 512, /* publishers wait while they are indexed */
     BYTES_MAX = 16 * 1024 * 1024,
     UNRECORDED_MAX = 4096, /* changes that concern nobody, before they are worth a commit */
 };
@@ -63,55 +64,72 @@ struct turn {
     uint32_t round, doc;
 };
 struct queue {
-    struct fc_offer_run *run;
-    struct fc_docs *left; /* not given a turn yet, nor passed over */
+    struct fc_offer_layer *layer;
     struct fc_buf turns;
-    uint32_t first_round, share;
+    uint32_t first_round;
 };
 
 /* The newest first, so that a new entry does not wait for a change to all the others. */
-static void give_turns(struct queue *queue, const struct fc_docs *docs)
+static void give_turns(struct queue *queue, const struct fc_docs *docs, size_t share)
 {
     uint32_t list[JOBS_MAX];
-    const size_t count = fc_docs_down(docs, UINT32_MAX, list, queue->share);
+    const size_t count = fc_docs_down(docs, UINT32_MAX, list, share);
     for (size_t i = 0; i < count; i++) {
         const struct turn turn = {queue->first_round + (uint32_t)(i / FEED_JOBS_MIN), list[i]};
         fc_buf_append(&queue->turns, &turn, sizeof turn);
     }
 }
 
-static enum fc_err give_feed_turns(void *ctx, const struct fc_replica_row *row)
+/* Moves the documents that are in the same feed as `doc` from `left` to a new set. */
+static enum fc_err take_feed(struct fc_offer_layer *layer, uint32_t doc, struct fc_docs *left,
+                             struct fc_docs **docs)
 {
-    struct queue *queue = ctx;
-    struct fc_docs *docs = NULL;
-    if (fc_docs_count(queue->left) == 0)
-        return FC_OK;
-    const enum fc_err err = fc_layer_feed(queue->run->layers, row->feed.generation, &docs);
-    if (err == FC_OK) {
-        fc_docs_and(docs, queue->left);
-        fc_docs_minus(queue->left, docs);
-        give_turns(queue, docs);
+    struct fc_stored_entry stored;
+    enum fc_err err = fc_layer_locate(layer, doc, &stored);
+    if (err == FC_OK)
+        err = fc_layer_feed(layer, stored.generation, docs);
+    if (err != FC_OK)
+        return err;
+    fc_docs_and(*docs, left);
+    fc_docs_minus(left, *docs);
+    return FC_OK;
+}
+
+/* Feeds take turns, so that one with thousands of jobs does not delay the others. Only those are
+ * read that can have a turn in this batch. */
+static enum fc_err give_feed_turns(struct queue *queue, const struct fc_docs *due)
+{
+    struct fc_docs *left = fc_docs_and_of(due, queue->layer->seen);
+    struct fc_docs *feeds[FEEDS_PER_BATCH] = {0};
+    size_t count = 0;
+    uint32_t newest;
+    enum fc_err err = left ? FC_OK : FC_E_NOMEM;
+    while (err == FC_OK && count < FEEDS_PER_BATCH && fc_docs_down(left, UINT32_MAX, &newest, 1))
+        err = take_feed(queue->layer, newest, left, &feeds[count++]);
+    for (size_t i = 0; i < count; i++) {
+        if (err == FC_OK)
+            give_turns(queue, feeds[i], JOBS_MAX / count);
+        fc_docs_destroy(feeds[i]);
     }
-    fc_docs_destroy(docs);
+    fc_docs_destroy(left);
     return err;
 }
 
-/* Feeds take turns, so that one with thousands of jobs does not delay the others. What is left
- * after them are the documents that are gone. */
 static enum fc_err add_turns(struct queue *queue, const struct fc_docs *docs,
                              const struct fc_docs *except)
 {
     enum { FEW = 64 };
-    queue->left = fc_docs_copy(docs);
-    if (!queue->left)
+    struct fc_docs *due = fc_docs_copy(docs);
+    enum fc_err err = FC_OK;
+    if (!due)
         return FC_E_NOMEM;
-    fc_docs_minus(queue->left, except);
-    const enum fc_err err =
-        fc_docs_count(queue->left) > FEW
-            ? fc_replica_rows_each(queue->run->layers[0].replica, give_feed_turns, queue)
-            : FC_OK;
-    give_turns(queue, queue->left);
-    fc_docs_destroy(queue->left);
+    fc_docs_minus(due, except);
+    if (fc_docs_count(due) > FEW) {
+        err = give_feed_turns(queue, due);
+        fc_docs_minus(due, queue->layer->seen); /* the documents that are gone have no feed */
+    }
+    give_turns(queue, due, JOBS_MAX);
+    fc_docs_destroy(due);
     queue->first_round += JOBS_MAX;
     return err == FC_OK ? fc_buf_check(&queue->turns) : err;
 }
@@ -127,7 +145,7 @@ static int compare_turns(const void *a, const void *b)
 static enum fc_err plan(struct fc_offer_run *run, const struct fc_offer_sets *sets,
                         struct fc_buf *turns)
 {
-    struct queue queue = {.run = run, .share = JOBS_MAX};
+    struct queue queue = {.layer = run->layers};
     enum fc_err err = add_turns(&queue, sets->of[FC_OFFERS_URGENT], NULL);
     if (err == FC_OK)
         err = add_turns(&queue, sets->of[FC_OFFERS_DUE], sets->of[FC_OFFERS_URGENT]);
@@ -259,6 +277,16 @@ static enum fc_err run_jobs(struct fc_offer_batch *batch, struct fc_offer_run *r
     return err;
 }
 
+static bool changes_anything(const struct fc_offer_batch *batch)
+{
+    for (size_t i = 0; i < batch->count; i++) {
+        const struct fc_offer_job *job = &batch->jobs[i];
+        if (job->reassembled || job->reattested || job->evidence_changed)
+            return true;
+    }
+    return false;
+}
+
 static enum fc_err compute(struct fc_offer_batch *batch, struct fc_offer_run *run,
                            struct fc_offer_survey *survey, bool (*enough)(void *ctx), void *ctx)
 {
@@ -282,9 +310,12 @@ static enum fc_err compute(struct fc_offer_batch *batch, struct fc_offer_run *ru
     fc_buf_finish(&turns);
     batch->before = survey->stored;
     batch->facts = survey->facts;
+    batch->facts_changed = survey->facts_changed;
     survey->stored = (struct fc_offer_sets){0};
     survey->facts = (struct fc_buf){0};
     batch->settled = fc_docs_count(batch->after.of[FC_OFFERS_DUE]) == 0;
+    batch->fruitless =
+        !changes_anything(batch) && fc_docs_count(batch->after.of[FC_OFFERS_URGENT]) == 0;
     batch->more = batch->count > 0 || !batch->settled;
     return err;
 }

@@ -11,11 +11,12 @@ struct fc_offer_batch { /* all zero is empty */
     bool more;          /* another batch is due */
     bool settled;       /* all that was due when it began is done */
     bool watchful;      /* the catalogue has links or evidence */
+    bool fruitless;     /* it had work, but that changed no offer and no evidence */
     /* Once no batch is due: a status list that no feed carries any more, for the node to publish.
      */
     struct fc_buf uncarried_list;
     /* Private: */
-    bool writes;
+    bool writes, facts_changed;
     uint64_t epoch;
     struct fc_offer_sets before, after;
     struct fc_buf facts;

@@ -193,7 +193,7 @@ static enum fc_err write_batch(struct writer *writer)
         err = fc_page_writer_flush(&writer->pages, index);
     if (err == FC_OK)
         err = fc_offer_sets_write(index, &batch->before, &batch->after);
-    if (err == FC_OK && batch->facts.len > 0)
+    if (err == FC_OK && batch->facts_changed)
         err = fc_offer_row_put(index, fc_offer_key(FC_OFFER_ROW_FACTS), fc_buf_span(&batch->facts));
     return err == FC_OK ? write_counters(writer) : err;
 }

@@ -2,6 +2,7 @@
 
 #include <stdlib.h>
 
+#include "store/core/ledger/traits.h"
 #include "store/derived/views/source.h"
 
 enum { FACT_BYTES = 12 };
@@ -49,20 +50,35 @@ static enum fc_err pack_public_feed(struct collector *collector, const struct fc
     return FC_OK;
 }
 
-static enum fc_err add_feed(void *ctx, const struct fc_replica_row *row)
+static void pack_identity(struct collector *collector, const struct fc_certificate *certificate)
+{
+    fc_pack_bin(&collector->value, certificate->name);
+    fc_pack_bin(&collector->value, certificate->url);
+}
+
+static enum fc_err add_feed_of_view(void *ctx, const struct fc_replica_row *row)
 {
     struct collector *collector = ctx;
     const struct fc_hash *participant = &row->feed.participant;
     const struct fc_certificate *certificate =
         fc_offer_run_certificate(collector->run, participant);
-    if (certificate) {
-        fc_pack_bin(&collector->value, certificate->name);
-        fc_pack_bin(&collector->value, certificate->url);
-    }
-    const enum fc_err err =
-        collector->run->layer_count > 1 ? pack_public_feed(collector, participant) : FC_OK;
+    if (certificate)
+        pack_identity(collector, certificate);
+    const enum fc_err err = pack_public_feed(collector, participant);
     add_fact(collector, fc_name_of_feed(participant));
     return err;
+}
+
+/* Other members need no fact: a change of their name or URL would make one appear. */
+static void add_renamed_members(struct collector *collector)
+{
+    const struct fc_ledger *ledger = collector->run->layers[0].replica->ledger;
+    struct fc_participant member;
+    size_t cursor = 0;
+    while (fc_ledger_next_with_trait(ledger, FC_TRAIT_RENAMED, &cursor, &member)) {
+        pack_identity(collector, &member.certificate->certificate);
+        add_fact(collector, fc_name_of_feed(&member.id));
+    }
 }
 
 static enum fc_err add_public_evidence(struct collector *collector)
@@ -88,9 +104,14 @@ enum fc_err fc_offer_facts_make(struct fc_offer_run *run, struct fc_buf *out)
     struct collector collector = {.run = run, .facts = out};
     for (uint32_t i = 0; i < run->issuers.count; i++)
         add_issuer(&collector, &run->issuers.items[i]);
-    enum fc_err err = run->layer_count > 1 ? add_public_evidence(&collector) : FC_OK;
-    if (err == FC_OK)
-        err = fc_replica_rows_each(run->layers[0].replica, add_feed, &collector);
+    enum fc_err err = FC_OK;
+    if (run->layer_count == 1) {
+        add_renamed_members(&collector);
+    } else {
+        err = add_public_evidence(&collector);
+        if (err == FC_OK)
+            err = fc_replica_rows_each(run->layers[0].replica, add_feed_of_view, &collector);
+    }
     if (out->len > 0)
         qsort(out->data, out->len / FACT_BYTES, FACT_BYTES, compare_facts);
     fc_buf_finish(&collector.value);

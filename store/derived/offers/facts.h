@@ -1,5 +1,5 @@
 /* Facts: what jobs depend on besides documents. These are each issuer's entry in the rules with its
- * standing, each feed's certified name and URL and, for a private view, the state of the public
+ * standing, members' certified names and URLs and, for a private view, the state of the public
  * feeds and evidence. A fact is a name (run.h) and a hash of its value. */
 #ifndef FC_STORE_DERIVED_OFFERS_FACTS_H
 #define FC_STORE_DERIVED_OFFERS_FACTS_H

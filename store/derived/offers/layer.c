@@ -8,9 +8,12 @@
 struct unmerged {
     uint32_t doc, generation, subject;
 };
+/* A table of a feed's subjects costs about as much as this many scans of their column. */
+enum { SCANS_BEFORE_TABLE = 32 };
 struct feed_subjects {
-    uint32_t generation;
-    struct fc_hash_table docs;
+    uint32_t generation, lookups;
+    struct fc_docs *visible;
+    struct fc_hash_table docs; /* by subject, once there have been many lookups */
 };
 
 static const struct unmerged *unmerged_of(const struct fc_offer_layer *layer, size_t *count)
@@ -100,8 +103,10 @@ enum fc_err fc_layer_open(struct fc_offer_layer *layer, struct fc_replica *repli
 void fc_layer_close(struct fc_offer_layer *layer)
 {
     struct feed_subjects *feeds = (struct feed_subjects *)(void *)layer->subjects.data;
-    for (size_t i = 0; i < layer->subjects.len / sizeof *feeds; i++)
+    for (size_t i = 0; i < layer->subjects.len / sizeof *feeds; i++) {
+        fc_docs_destroy(feeds[i].visible);
         fc_hash_table_finish(&feeds[i].docs);
+    }
     if (layer->txn)
         fc_replica_read_end(&layer->read);
     fc_docs_destroy(layer->seen);
@@ -249,10 +254,10 @@ static uint32_t look_up(const struct fc_hash_table *table, uint32_t subject,
 
 static enum fc_err load_subjects(struct fc_offer_layer *layer, struct feed_subjects *feed)
 {
-    struct fc_docs *docs = NULL;
     struct column_page page = {0};
-    enum fc_err err = fc_layer_feed(layer, feed->generation, &docs);
-    for (struct fc_doc_walk walk = {.docs = docs}; err == FC_OK && fc_doc_walk_next(&walk);) {
+    enum fc_err err = FC_OK;
+    for (struct fc_doc_walk walk = {.docs = feed->visible};
+         err == FC_OK && fc_doc_walk_next(&walk);) {
         uint32_t subject, same[FC_SAME_SUBJECT_MAX];
         err = read_subject(layer, &page, walk.doc, &subject);
         if (subject == 0 || look_up(&feed->docs, subject, same) == FC_SAME_SUBJECT_MAX)
@@ -261,26 +266,80 @@ static enum fc_err load_subjects(struct fc_offer_layer *layer, struct feed_subje
         if (err == FC_OK)
             fc_hash_table_add(&feed->docs, subject, walk.doc);
     }
-    fc_docs_destroy(docs);
     return err;
+}
+
+/* Adds the documents of one column page that have this subject. */
+static enum fc_err scan_page(struct fc_offer_layer *layer, uint32_t page, uint32_t subject,
+                             struct fc_docs *found)
+{
+    uint8_t scratch[FC_COLUMN_PAGE_BYTES];
+    struct fc_span row;
+    const enum fc_err err =
+        fc_offer_row_get(layer->txn, fc_index_key_column(FC_COLUMN_SUBJECT, page), &row);
+    if (row.len == 0)
+        return err;
+    const uint8_t *values = fc_column_page_values(row, scratch);
+    if (!values)
+        return FC_E_CORRUPT;
+    for (uint32_t i = 0; i < FC_COLUMN_PAGE; i++)
+        if (fc_get_be32(values + (i * sizeof subject)) == subject)
+            fc_docs_add(found, (page * FC_COLUMN_PAGE) + i);
+    return FC_OK;
+}
+
+static enum fc_err scan_subjects(struct fc_offer_layer *layer, const struct feed_subjects *feed,
+                                 uint32_t subject, uint32_t docs[FC_SAME_SUBJECT_MAX],
+                                 uint32_t *count)
+{
+    struct fc_docs *found = fc_docs_create();
+    size_t unmerged_count;
+    const struct unmerged *unmerged = unmerged_of(layer, &unmerged_count);
+    enum fc_err err = FC_OK;
+    if (!found)
+        return FC_E_NOMEM;
+    for (uint32_t doc = 0; err == FC_OK && fc_docs_up(feed->visible, doc, &doc, 1) > 0;
+         doc += FC_COLUMN_PAGE - (doc % FC_COLUMN_PAGE))
+        err = scan_page(layer, doc / FC_COLUMN_PAGE, subject, found);
+    for (size_t i = 0; i < unmerged_count; i++)
+        if (unmerged[i].subject == subject)
+            fc_docs_add(found, unmerged[i].doc);
+    fc_docs_and(found, feed->visible);
+    *count = (uint32_t)fc_docs_up(found, 0, docs, FC_SAME_SUBJECT_MAX);
+    fc_docs_destroy(found);
+    return err;
+}
+
+/* `*out` is valid until the next call. */
+static enum fc_err subjects_of(struct fc_offer_layer *layer, uint32_t generation,
+                               struct feed_subjects **out)
+{
+    struct feed_subjects *feeds = (struct feed_subjects *)(void *)layer->subjects.data;
+    for (size_t i = 0; i < layer->subjects.len / sizeof *feeds; i++) {
+        if (feeds[i].generation == generation) {
+            *out = &feeds[i];
+            return FC_OK;
+        }
+    }
+    *out = (void *)fc_buf_extend(&layer->subjects, sizeof **out);
+    if (!*out)
+        return FC_E_NOMEM;
+    **out = (struct feed_subjects){.generation = generation};
+    return fc_layer_feed(layer, generation, &(*out)->visible);
 }
 
 enum fc_err fc_layer_by_subject(struct fc_offer_layer *layer, uint32_t generation, uint32_t subject,
                                 uint32_t docs[FC_SAME_SUBJECT_MAX], uint32_t *count)
 {
-    struct feed_subjects *feeds = (struct feed_subjects *)(void *)layer->subjects.data;
-    for (size_t i = 0; i < layer->subjects.len / sizeof *feeds; i++) {
-        if (feeds[i].generation == generation) {
-            *count = look_up(&feeds[i].docs, subject, docs);
-            return FC_OK;
-        }
-    }
-    struct feed_subjects *feed = (void *)fc_buf_extend(&layer->subjects, sizeof *feed);
+    struct feed_subjects *feed;
+    enum fc_err err = subjects_of(layer, generation, &feed);
     *count = 0;
-    if (!feed)
-        return FC_E_NOMEM;
-    *feed = (struct feed_subjects){.generation = generation};
-    const enum fc_err err = load_subjects(layer, feed);
+    if (err != FC_OK || subject == 0)
+        return err;
+    if (++feed->lookups < SCANS_BEFORE_TABLE)
+        return scan_subjects(layer, feed, subject, docs, count);
+    if (feed->lookups == SCANS_BEFORE_TABLE)
+        err = load_subjects(layer, feed);
     *count = look_up(&feed->docs, subject, docs);
     return err;
 }
