@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "store/core/ledger/frozen.h"
+#include "store/core/ledger/traits.h"
 #include "store/util/list.h"
 #include "store/util/sorted.h"
 
@@ -58,18 +59,19 @@ struct walk {
 
 /* Of a contested feed nodes hold different heads for good; but if a revocation names one, that one
  * comes to be held by all, who have to be told of it. */
-static bool is_unsaid(const struct fc_ledger *ledger, const struct fc_feed *feed)
+static bool is_unsaid(const struct fc_ledger *ledger, const struct fc_held_head *feed)
 {
     struct fc_freeze freeze;
-    return fc_ledger_contested(ledger, &feed->participant, fc_version_incarnation(feed->version)) &&
+    return (fc_ledger_traits(ledger, &feed->participant) & FC_TRAIT_EVIDENCE) &&
+           fc_ledger_contested(ledger, &feed->participant, fc_version_incarnation(feed->version)) &&
            !(fc_frozen_by(ledger, &feed->participant, feed->version, &freeze) &&
              fc_frozen_names(&freeze, &feed->head_hash));
 }
 
-static enum fc_err walk_feed(void *ctx, const struct fc_feed *feed)
+static enum fc_err walk_feed(void *ctx, const struct fc_held_head *feed)
 {
     const struct walk *walk = ctx;
-    if (feed->damaged || feed->version == 0)
+    if (feed->version == 0)
         return FC_OK;
     static const struct fc_hash none;
     bool unsaid = is_unsaid(walk->ledger, feed);
@@ -80,20 +82,37 @@ static enum fc_err walk_feed(void *ctx, const struct fc_feed *feed)
     return walk->each(walk->ctx, &held);
 }
 
+/* Records are scattered in memory, so several are fetched before the first is hashed. */
+enum { RECORDS_AT_ONCE = 64 };
+
+static enum fc_err walk_records(const struct walk *walk, size_t first, size_t count)
+{
+    const struct fc_held *records[RECORDS_AT_ONCE];
+    enum fc_err err = FC_OK;
+    for (size_t i = 0; i < count; i++) {
+        records[i] = fc_ledger_record_at(walk->ledger, first + i);
+        __builtin_prefetch(&records[i]->record.type);
+        __builtin_prefetch(&records[i]->record.hash);
+        __builtin_prefetch(&records[i]->record.hash.b[sizeof(struct fc_hash) - 1]);
+    }
+    for (size_t i = 0; i < count && err == FC_OK; i++) {
+        struct fc_held_item held = {.item = fc_holding_record(walk->key, &records[i]->record.hash),
+                                    .record = records[i]};
+        err = walk->each(walk->ctx, &held);
+    }
+    return err;
+}
+
 enum fc_err fc_holding_each(struct fc_replica *replica, const struct fc_sip_key *key,
                             enum fc_err (*each)(void *ctx, const struct fc_held_item *held),
                             void *ctx)
 {
     const struct fc_ledger *ledger = fc_replica_ledger(replica);
     struct walk walk = {key, ledger, each, ctx};
-    enum fc_err err = fc_replica_feeds(replica, walk_feed, &walk);
+    enum fc_err err = fc_replica_heads_each(replica, walk_feed, &walk);
     size_t count = fc_ledger_record_count(ledger);
-    for (size_t i = 0; i < count && err == FC_OK; i++) {
-        const struct fc_held *record = fc_ledger_record_at(ledger, i);
-        struct fc_held_item held = {.item = fc_holding_record(key, &record->record.hash),
-                                    .record = record};
-        err = each(ctx, &held);
-    }
+    for (size_t i = 0; i < count && err == FC_OK; i += RECORDS_AT_ONCE)
+        err = walk_records(&walk, i, count - i < RECORDS_AT_ONCE ? count - i : RECORDS_AT_ONCE);
     return err;
 }
 
@@ -104,7 +123,7 @@ struct fc_holding_frozen {
 };
 
 static enum fc_err add_frozen(struct fc_holding *holding, const struct fc_freeze *freeze,
-                              const struct fc_feed *feed)
+                              const struct fc_held_head *feed)
 {
     if (!fc_list_room_of(holding->frozen, holding->frozen_count))
         return FC_E_NOMEM;
@@ -136,13 +155,22 @@ struct making {
     const struct fc_sip_key *key;
 };
 
+/* Spares most feeds the search among all participants. */
+static bool may_be_frozen(const struct fc_ledger *ledger, const struct fc_held_head *feed)
+{
+    return fc_version_incarnation(feed->version) != 1 ||
+           (fc_ledger_traits(ledger, &feed->participant) &
+            (FC_TRAIT_REVOCATION | FC_TRAIT_RECOVERED));
+}
+
 static enum fc_err add(void *ctx, const struct fc_held_item *held)
 {
     struct making *making = ctx;
     struct fc_holding *holding = making->holding;
     struct fc_freeze freeze;
-    bool frozen = held->feed && fc_frozen_by(making->ledger, &held->feed->participant,
-                                             held->feed->version, &freeze);
+    bool frozen =
+        held->feed && may_be_frozen(making->ledger, held->feed) &&
+        fc_frozen_by(making->ledger, &held->feed->participant, held->feed->version, &freeze);
     if (!fc_list_room(holding->items, holding->count, holding->cap))
         return FC_E_NOMEM;
     enum fc_err err = frozen ? add_frozen(holding, &freeze, held->feed) : FC_OK;
@@ -225,13 +253,24 @@ uint32_t fc_holding_lacking(const struct fc_holding *holding, struct fc_riblt_it
     return kept;
 }
 
+struct showing {
+    struct fc_replica *replica;
+    const struct fc_shown *shown;
+};
+
 /* Peers hold back a head that is dated ahead, so none can show it. */
 static enum fc_err find_shown(void *ctx, const struct fc_held_item *held)
 {
-    const struct fc_shown *shown = ctx;
-    const struct fc_feed *feed = held->feed;
-    if (!feed || feed->time_ms > shown->now_ms ||
-        (feed->accepted_ms > shown->accepted_ms && feed->accepted_ms <= shown->now_ms))
+    const struct showing *showing = ctx;
+    const struct fc_shown *shown = showing->shown;
+    struct fc_feed feed;
+    if (!held->feed)
+        return FC_OK;
+    enum fc_err err = fc_replica_feed(showing->replica, &held->feed->participant, &feed);
+    if (err != FC_OK)
+        return err;
+    if (feed.time_ms > shown->now_ms ||
+        (feed.accepted_ms > shown->accepted_ms && feed.accepted_ms <= shown->now_ms))
         return FC_OK;
     bool has_same = false;
     for (uint32_t i = first_of_tag(shown->items, shown->count, &held->item);
@@ -245,7 +284,7 @@ static enum fc_err find_shown(void *ctx, const struct fc_held_item *held)
 
 bool fc_holding_is_shown(struct fc_replica *replica, const struct fc_shown *shown)
 {
-    struct fc_shown sorted = *shown;
-    qsort(sorted.items, sorted.count, sizeof *sorted.items, fc_holding_compare);
-    return fc_holding_each(replica, shown->key, find_shown, &sorted) == FC_OK;
+    struct showing showing = {replica, shown};
+    qsort(shown->items, shown->count, sizeof *shown->items, fc_holding_compare);
+    return fc_holding_each(replica, shown->key, find_shown, &showing) == FC_OK;
 }

@@ -10,7 +10,7 @@
 #define FC_NET_HOLDING_H
 
 #include "net/wire/riblt.h"
-#include "store/core/replica/replica.h"
+#include "store/core/replica/bulk_reads.h"
 
 enum { FC_HOLDING_TAG_BYTES = 6 }; /* items that begin alike are heads of one feed */
 struct fc_riblt_item fc_holding_head(const struct fc_sip_key *key,
@@ -24,7 +24,7 @@ bool fc_holding_covers(const struct fc_riblt_item *newer, const struct fc_riblt_
  * participant, then all other records. A non-zero return stops and is returned. */
 struct fc_held_item {
     struct fc_riblt_item item;
-    const struct fc_feed *feed;   /* of a head, else NULL */
+    const struct fc_held_head *feed; /* of a head, else NULL */
     const struct fc_held *record; /* of any other, else NULL */
 };
 FC_MUST_USE enum fc_err fc_holding_each(struct fc_replica *replica, const struct fc_sip_key *key,

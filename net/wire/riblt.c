@@ -28,6 +28,15 @@ static uint64_t root(uint64_t value)
     return r;
 }
 
+/* root(UINT64_MAX / n). The quotient of doubles is within 2^-19 of the real value, so it gives the
+ * same integer unless it is close to one. */
+static inline uint64_t inverse_root(uint32_t n)
+{
+    const double real = 0x1p32 / sqrt(n), fraction = real - (double)(int64_t)real;
+    return fraction > 0x1p-16 && fraction < 1 - 0x1p-16 ? (uint64_t)(int64_t)real
+                                                        : root(UINT64_MAX / n);
+}
+
 static struct fc_riblt_walk walk_from(uint64_t hash)
 {
     return (struct fc_riblt_walk){.state = hash};
@@ -41,19 +50,24 @@ struct fc_riblt_walk fc_riblt_walk(const struct fc_sip_key *key, const struct fc
 /* Symbol i holds an item with probability 1 / (1 + i / 2): from i on the gap to the next one is
  * (i + 3/2) (u^(-1/2) - 1), rounded up, for u uniform in (0, 1]. Here u = n / 2^24, and
  * s = 2^20 u^(-1/2). */
-void fc_riblt_step(struct fc_riblt_walk *walk)
+static inline void step(struct fc_riblt_walk *walk)
 {
     if (walk->at >= 1u << 28) {
         walk->at = UINT32_MAX;
         return;
     }
     uint64_t n = (fc_splitmix_next(&walk->state) >> 40) + 1;
-    uint64_t s = root(UINT64_MAX / n) - (1u << 20);
+    uint64_t s = inverse_root((uint32_t)n) - (1u << 20);
     if (s > UINT32_MAX) /* below 2^20: u is 1 */
         s = 0;
     uint64_t gap = ((2 * (uint64_t)walk->at + 3) * s + (1u << 21) - 1) >> 21;
     uint64_t at = walk->at + (gap ? gap : 1);
     walk->at = at < UINT32_MAX ? (uint32_t)at : UINT32_MAX;
+}
+
+void fc_riblt_step(struct fc_riblt_walk *walk)
+{
+    step(walk);
 }
 
 static void flip(struct fc_riblt_cell *cell, const uint64_t sum[2], uint32_t check)
@@ -63,17 +77,44 @@ static void flip(struct fc_riblt_cell *cell, const uint64_t sum[2], uint32_t che
     cell->check ^= check;
 }
 
+/* Items take their steps side by side, so that the processor need not wait for each root. */
+enum { ABREAST = 128 };
+
+static void flip_some(const struct fc_sip_key *key, const struct fc_riblt_item *items,
+                      uint32_t count, struct fc_riblt_cell *cells, uint32_t from, uint32_t to)
+{
+    struct fc_riblt_walk walks[ABREAST];
+    uint32_t checks[ABREAST], walking[ABREAST];
+    for (uint32_t i = 0; i < count; i++) {
+        uint64_t hash = hash_of(key, &items[i]);
+        walks[i] = walk_from(hash);
+        checks[i] = check_of(hash);
+        walking[i] = i;
+    }
+    while (count > 0) {
+        uint32_t left = 0;
+        for (uint32_t k = 0; k < count; k++) {
+            const uint32_t i = walking[k];
+            uint64_t sum[2];
+            memcpy(sum, items[i].b, sizeof sum);
+            if (walks[i].at >= from)
+                flip(&cells[walks[i].at - from], sum, checks[i]);
+            step(&walks[i]);
+        }
+        for (uint32_t k = 0; k < count; k++) {
+            walking[left] = walking[k];
+            left += walks[walking[k]].at < to;
+        }
+        count = left;
+    }
+}
+
 /* Flips a set into cells, which are those of the symbols before `to` from `from` on. */
 static void flip_all(const struct fc_sip_key *key, const struct fc_riblt_item *items,
                      uint32_t count, struct fc_riblt_cell *cells, uint32_t from, uint32_t to)
 {
-    for (uint32_t i = 0; i < count; i++) {
-        uint64_t hash = hash_of(key, &items[i]), sum[2];
-        memcpy(sum, items[i].b, sizeof sum);
-        for (struct fc_riblt_walk walk = walk_from(hash); walk.at < to; fc_riblt_step(&walk))
-            if (walk.at >= from)
-                flip(&cells[walk.at - from], sum, check_of(hash));
-    }
+    for (uint32_t i = 0; i < count; i += ABREAST)
+        flip_some(key, items + i, count - i < ABREAST ? count - i : ABREAST, cells, from, to);
 }
 
 void fc_riblt_encode(const struct fc_sip_key *key, const struct fc_riblt_item *items,
@@ -203,12 +244,16 @@ void fc_riblt_finish(struct fc_riblt *riblt)
 void fc_riblt_count(const struct fc_sip_key *key, const struct fc_riblt_item *items, uint32_t count,
                     struct fc_riblt_tally *out)
 {
+    uint32_t with_byte[FC_RIBLT_TALLIES / 8][256] = {{0}}; /* hashes, by each byte's value */
     *out = (struct fc_riblt_tally){.count = count};
     for (uint32_t i = 0; i < count; i++) {
         uint64_t hash = hash_of(key, &items[i]);
-        for (int j = 0; j < FC_RIBLT_TALLIES; j++)
-            out->ones[j] += (uint32_t)(hash >> j & 1);
+        for (int byte = 0; byte < FC_RIBLT_TALLIES / 8; byte++)
+            with_byte[byte][hash >> 8 * byte & 255]++;
     }
+    for (int j = 0; j < FC_RIBLT_TALLIES; j++)
+        for (uint32_t value = 0; value < 256; value++)
+            out->ones[j] += (value >> j % 8 & 1) * with_byte[j / 8][value];
 }
 
 /* With +1 for a bit that is set and -1 for one that is not, each sum over what differs has a square

@@ -2,7 +2,7 @@
 #include "net/session/holding.h"
 #include "tests/broken/numbered.h"
 
-static bool is_unsaid_1(const struct fc_ledger *ledger, const struct fc_feed *feed)
+static bool is_unsaid_1(const struct fc_ledger *ledger, const struct fc_held_head *feed)
 {
     return fc_ledger_contested(ledger, &feed->participant, fc_version_incarnation(feed->version));
 }

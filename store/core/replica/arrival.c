@@ -2,6 +2,8 @@
 
 #include <string.h>
 
+#include "store/core/replica/bulk_reads.h"
+
 enum { ACCEPTED_BYTES = 14 }; /* index (8), accepted_ms (6) */
 #define ACCEPTED_MAX 0xffffffffffffu
 
@@ -121,6 +123,13 @@ enum fc_err fc_replica_arrivals(struct fc_replica *replica, uint64_t after,
                                 enum fc_err (*each)(void *ctx, const struct fc_arrival *arrival),
                                 void *ctx)
 {
+    return fc_replica_arrivals_of(replica, UINT32_MAX, after, each, ctx);
+}
+
+enum fc_err fc_replica_arrivals_of(struct fc_replica *replica, uint32_t types, uint64_t after,
+                                   enum fc_err (*each)(void *ctx, const struct fc_arrival *arrival),
+                                   void *ctx)
+{
     if (after >= replica->state.index)
         return FC_OK;
     struct fc_replica_read read;
@@ -138,7 +147,8 @@ enum fc_err fc_replica_arrivals(struct fc_replica *replica, uint64_t after,
     while (err == FC_OK) {
         err = fc_replica_arrival_parse(key, value, &arrival);
         if (err == FC_OK)
-            err = fc_replica_arrival_record(read.txn, &arrival);
+            err = types & 1u << arrival.type ? fc_replica_arrival_record(read.txn, &arrival)
+                                             : FC_E_MISSING;
         if (err == FC_OK)
             err = each(ctx, &arrival);
         else if (err == FC_E_MISSING || err == FC_E_CORRUPT)

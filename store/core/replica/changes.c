@@ -2,6 +2,8 @@
 
 #include <string.h>
 
+#include "store/core/replica/bulk_reads.h"
+
 /* -- one entry --------------------------------------------------------------------------------- */
 
 /* How frames go to the peer: opened, for blocks that are compressed as a whole, or as they are
@@ -165,9 +167,11 @@ static bool changes_known(const struct fc_feed *feed, fc_version since)
                           since >= feed->deletes_from);
 }
 
+enum form { OPENED, CHECKED, UNCHECKED };
+
 static enum fc_err read_changes(struct fc_replica *replica, const struct fc_hash *participant,
                                 fc_version since, struct fc_resume *at, size_t bytes_max,
-                                struct fc_buf *opened, struct fc_buf *items, struct fc_buf *frames,
+                                enum form form, struct fc_buf *items, struct fc_buf *frames,
                                 bool *done)
 {
     *done = false;
@@ -188,14 +192,15 @@ static enum fc_err read_changes(struct fc_replica *replica, const struct fc_hash
         err = fc_replica_read_begin(replica, &read);
     if (err != FC_OK)
         return err;
-    struct reader reader = {.txn = read.txn,
-                            .packing = {codec, opened},
-                            .feed = &row.feed,
-                            .since = since,
-                            .at = at,
-                            .len_max = items->len + frames->len + (bytes_max ? bytes_max : 1),
-                            .items = items,
-                            .frames = frames};
+    struct reader reader = {
+        .txn = read.txn,
+        .packing = {form == UNCHECKED ? NULL : codec, form == CHECKED ? &replica->plain : NULL},
+        .feed = &row.feed,
+        .since = since,
+        .at = at,
+        .len_max = items->len + frames->len + (bytes_max ? bytes_max : 1),
+        .items = items,
+        .frames = frames};
     err = since == 0 ? read_whole(&reader, done) : read_since(&reader, done);
     fc_replica_read_end(&read);
     return err;
@@ -205,15 +210,21 @@ enum fc_err fc_replica_read_changes(struct fc_replica *replica, const struct fc_
                                     fc_version since, struct fc_resume *at, size_t bytes_max,
                                     struct fc_buf *items, struct fc_buf *frames, bool *done)
 {
-    return read_changes(replica, participant, since, at, bytes_max, NULL, items, frames, done);
+    return read_changes(replica, participant, since, at, bytes_max, OPENED, items, frames, done);
 }
 
 enum fc_err fc_replica_read_packed(struct fc_replica *replica, const struct fc_hash *participant,
                                    fc_version since, struct fc_resume *at, size_t bytes_max,
                                    struct fc_buf *items, struct fc_buf *frames, bool *done)
 {
-    return read_changes(replica, participant, since, at, bytes_max, &replica->plain, items, frames,
-                        done);
+    return read_changes(replica, participant, since, at, bytes_max, CHECKED, items, frames, done);
+}
+
+enum fc_err fc_replica_read_unchecked(struct fc_replica *replica, const struct fc_hash *participant,
+                                      fc_version since, struct fc_resume *at, size_t bytes_max,
+                                      struct fc_buf *items, struct fc_buf *frames, bool *done)
+{
+    return read_changes(replica, participant, since, at, bytes_max, UNCHECKED, items, frames, done);
 }
 
 enum { COUNTED_MAX = 4096 }; /* a few words from a peer must not make for more work than this */

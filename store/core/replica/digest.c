@@ -1,6 +1,7 @@
 #include <assert.h>
 #include <string.h>
 
+#include "store/core/replica/bulk_reads.h"
 #include "store/core/replica/priv.h"
 #include "store/util/sorted.h"
 
@@ -101,6 +102,21 @@ enum fc_err fc_replica_digest(struct fc_replica *replica, struct fc_digest *out)
         replica->digest_known = err == FC_OK;
     }
     *out = replica->digest;
+    return err;
+}
+
+enum fc_err fc_replica_heads_each(struct fc_replica *replica, fc_head_visitor *each, void *ctx)
+{
+    enum fc_err err = replica->heads_known && !replica->shared ? FC_OK : read_heads(replica);
+    const struct listed_head *list = (const void *)replica->head_list.data;
+    for (size_t i = 0; i < replica->head_list.len / sizeof *list && err == FC_OK; i++) {
+        struct fc_held_head head = {.version = fc_get_be64(list[i].key.b + sizeof head.participant),
+                                    .head_hash = list[i].hash};
+        memcpy(head.participant.b, list[i].key.b, sizeof head.participant);
+        err = each(ctx, &head);
+    }
+    if (replica->shared)
+        fc_buf_finish(&replica->head_list);
     return err;
 }
 

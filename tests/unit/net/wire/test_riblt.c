@@ -11,6 +11,7 @@
 #include <jansson.h>
 
 #include "net/wire/riblt.h"
+#include "store/util/splitmix.h"
 #include "tests/support/golden.h"
 #include "tests/support/rng.h"
 
@@ -265,6 +266,23 @@ static void symbols_are_frozen(void **state)
     free(items);
 }
 
+/* From this symbol on, a root that is off by one gives another gap. */
+static void steps_agree_with_integer_arithmetic(void **state)
+{
+    (void)state;
+    const uint64_t at = 1u << 20;
+    for (uint64_t seed = 0; seed < 500000; seed++) {
+        struct fc_riblt_walk walk = {seed, (uint32_t)at};
+        uint64_t drawn = seed, root = 0;
+        const uint64_t square = UINT64_MAX / ((fc_splitmix_next(&drawn) >> 40) + 1);
+        for (uint64_t bit = 1u << 31; bit; bit >>= 1)
+            root += (root + bit) * (root + bit) <= square ? bit : 0;
+        fc_riblt_step(&walk);
+        if (root > at && walk.at < UINT32_MAX)
+            assert_int_equal(walk.at, at + (((2 * at + 3) * (root - at) + 2 * at - 1) >> 21));
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -277,6 +295,7 @@ int main(void)
         cmocka_unit_test(symbols_are_bounded),
         cmocka_unit_test(estimates_are_near),
         cmocka_unit_test(places_end),
+        cmocka_unit_test(steps_agree_with_integer_arithmetic),
         cmocka_unit_test(symbols_are_frozen),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -1,0 +1,31 @@
+/* Faster forms of three reads in replica.h, for callers that need less than those give. */
+#ifndef FC_STORE_CORE_REPLICA_BULK_READS_H
+#define FC_STORE_CORE_REPLICA_BULK_READS_H
+
+#include "store/core/replica/replica.h"
+
+struct fc_held_head {
+    struct fc_hash participant;
+    fc_version version;
+    struct fc_hash head_hash;
+};
+typedef enum fc_err fc_head_visitor(void *ctx, const struct fc_held_head *head);
+
+/* Like fc_replica_feeds, for the heads of the feeds that are not damaged. A node has these in
+ * memory. `each` may read feeds, but must neither change the replica nor ask for its digest. */
+FC_MUST_USE enum fc_err fc_replica_heads_each(struct fc_replica *replica, fc_head_visitor *each,
+                                              void *ctx);
+
+/* Like fc_replica_arrivals, for some types of record: bit 1 << type of `types` selects a type. */
+FC_MUST_USE enum fc_err fc_replica_arrivals_of(
+    struct fc_replica *replica, uint32_t types, uint64_t after,
+    enum fc_err (*each)(void *ctx, const struct fc_arrival *arrival), void *ctx);
+
+/* Like fc_replica_read_packed, but does not decompress the contents to leave out damaged ones. */
+FC_MUST_USE enum fc_err fc_replica_read_unchecked(struct fc_replica *replica,
+                                                  const struct fc_hash *participant,
+                                                  fc_version since, struct fc_resume *at,
+                                                  size_t bytes_max, struct fc_buf *items,
+                                                  struct fc_buf *frames, bool *done);
+
+#endif
