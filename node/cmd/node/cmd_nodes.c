@@ -1,6 +1,6 @@
 /* `fedcat nodes`: the federation's nodes, and what each has announced about its program. */
 #include "node/cmd/governance/privacy_report.h"
-#include "node/cmd/review/quorum/governance.h"
+#include "node/cmd/review/quorum/ledger_load.h"
 #include "node/control/cli/client.h"
 #include "node/control/oversight/findings.h"
 #include "node/control/render/show.h"
@@ -31,7 +31,7 @@ static void print_text(const struct fc_ledger *ledger, const struct fc_node *nod
 static enum fc_exit list(struct fc_cli *cli, struct fc_client *client, void *ctx)
 {
     struct fc_ledger *ledger = NULL;
-    enum fc_exit status = fc_governance_from(cli, client, &ledger);
+    enum fc_exit status = fc_ledger_load_from(cli, client, FC_LEDGER_NODES, &ledger);
     (void)ctx;
     for (size_t i = 0; status == FC_EXIT_OK && i < fc_ledger_node_count(ledger); i++) {
         struct fc_node node;

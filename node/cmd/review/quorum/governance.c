@@ -5,52 +5,13 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "node/cmd/review/quorum/ledger_load.h"
 #include "node/cmd/review/quorum/records_age.h"
 #include "node/cmd/review/quorum/takedowns.h"
 #include "node/control/cli/client.h"
 #include "node/control/cli/passphrase.h"
 #include "store/util/config/quantity.h"
 #include "store/util/pack.h"
-
-/* Adds records until nothing more is taken: a file may hold them in any order. */
-static enum fc_err fill(struct fc_ledger *ledger, const struct fc_record_file *file)
-{
-    bool *taken = calloc(file->count, 1);
-    bool again = taken != NULL;
-    enum fc_err err = taken ? FC_OK : FC_E_NOMEM;
-    while (again) {
-        again = false;
-        for (size_t i = 0; i < file->count; i++) {
-            struct fc_ledger_change change = {0};
-            const struct fc_record *record = &file->records[i];
-            if (taken[i] || record->type == FC_RECORD_HEAD || record->type == FC_RECORD_APPLICATION)
-                continue;
-            enum fc_err added = fc_ledger_add(ledger, record, &change);
-            fc_buf_finish(&change.evidence);
-            taken[i] = added == FC_OK;
-            again = again || taken[i];
-            if (added == FC_E_NOMEM)
-                err = added;
-        }
-    }
-    free(taken);
-    return err;
-}
-
-enum fc_err fc_governance_load(const struct fc_record_file *file, struct fc_ledger **ledger)
-{
-    struct fc_hash federation = {{0}};
-    for (size_t i = 0; i < file->count; i++) {
-        struct fc_charter charter;
-        if (file->records[i].type == FC_RECORD_CHARTER &&
-            fc_charter_parse(&file->records[i], &charter) == FC_OK && charter.version == 1)
-            federation = file->records[i].hash;
-    }
-    if (fc_hash_is_zero(&federation))
-        return FC_E_UNKNOWN;
-    enum fc_err err = fc_ledger_create(&federation, fc_verifier_plain(), ledger);
-    return err == FC_OK ? fill(*ledger, file) : err;
-}
 
 static enum fc_err open_file(struct fc_cli *cli, const char *path, struct fc_ledger **ledger)
 {
@@ -65,121 +26,11 @@ static enum fc_err open_file(struct fc_cli *cli, const char *path, struct fc_led
     return err;
 }
 
-static enum fc_err keep(void *ctx, uint64_t index, const struct fc_record *record)
-{
-    struct fc_buf *bytes = ctx;
-    (void)index;
-    if (record->type != FC_RECORD_HEAD)
-        fc_buf_append(bytes, record->bytes.data, record->bytes.len);
-    return fc_buf_check(bytes);
-}
-
-/* They come first, so that no flood of rivals keeps them out. */
-static enum fc_err add_chain(struct fc_client *client, struct fc_ledger *ledger)
-{
-    struct fc_buf charter = {0};
-    enum fc_err err = FC_OK;
-    for (uint64_t version = 1; err == FC_OK; version++) {
-        struct fc_record record;
-        struct fc_ledger_change change = {0};
-        fc_buf_clear(&charter);
-        err = fc_client_charter(client, version, &charter, NULL);
-        if (err == FC_OK)
-            err = fc_record_parse(fc_buf_span(&charter), &record);
-        if (err == FC_OK)
-            err = fc_ledger_add(ledger, &record, &change);
-        fc_buf_finish(&change.evidence);
-    }
-    fc_buf_finish(&charter);
-    return err == FC_E_NOMEM ? err : FC_OK;
-}
-
-enum fc_err fc_governance_follow(struct fc_ledger *ledger, const struct fc_record_file *file,
-                                 const struct fc_hash *charter)
-{
-    struct fc_hash at = *charter;
-    enum fc_err err = FC_OK;
-    while (err == FC_OK) {
-        const struct fc_held *held = fc_ledger_find(ledger, &at);
-        if (!held || held->record.type != FC_RECORD_CHARTER || held->charter.version == 1)
-            break;
-        struct fc_hash before = held->charter.previous;
-        err = fc_ledger_pin(ledger, &at);
-        at = before;
-    }
-    /* Records that did not count may have found no room. */
-    return err == FC_OK || err == FC_E_MISSING ? fill(ledger, file) : err;
-}
-
-/* What this node's operators settled between rival charters shows in the one in force there. */
-static enum fc_err follow_pins(struct fc_client *client, struct fc_ledger *ledger,
-                               const struct fc_record_file *file)
-{
-    struct fc_buf charter = {0};
-    struct fc_record record;
-    enum fc_err err = fc_client_charter(client, 0, &charter, NULL);
-    if (err == FC_OK)
-        err = fc_record_parse(fc_buf_span(&charter), &record);
-    if (err == FC_OK)
-        err = fc_governance_follow(ledger, file, &record.hash);
-    fc_buf_finish(&charter);
-    return err == FC_E_MISSING ? FC_OK : err;
-}
-
-enum fc_exit fc_governance_from(struct fc_cli *cli, struct fc_client *client,
-                                struct fc_ledger **ledger)
-{
-    struct fc_buf charter = {0};
-    struct fc_record_file file = {0};
-    struct fc_record first;
-    enum fc_exit status = FC_EXIT_OK;
-    *ledger = NULL;
-    enum fc_err err = fc_client_charter(client, 1, &charter, NULL);
-    if (err == FC_OK)
-        err = fc_record_parse(fc_buf_span(&charter), &first);
-    if (err == FC_OK)
-        err = fc_client_records(client, keep, &file.bytes);
-    if (err == FC_OK)
-        err = fc_record_file_split(&file);
-    if (err == FC_OK)
-        err = fc_ledger_create(&first.hash, fc_verifier_plain(), ledger);
-    if (err == FC_OK)
-        err = add_chain(client, *ledger);
-    if (err == FC_OK)
-        err = fill(*ledger, &file);
-    bool disputed = false;
-    if (err == FC_OK && fc_ledger_charter(*ledger, &disputed) && disputed)
-        err = follow_pins(client, *ledger, &file);
-    if (err != FC_OK) {
-        status = fc_client_fail(cli, client, err, "cannot read this node's records");
-        fc_ledger_destroy(*ledger);
-        *ledger = NULL;
-    }
-    fc_record_file_finish(&file);
-    fc_buf_finish(&charter);
-    return status;
-}
-
-/* A node that joined by an endpoint or a DNS seed has no charter until its first sync. If the
- * records are `optional`, that leaves *ledger NULL and is not an error. */
-enum fc_exit fc_governance_of_node(struct fc_cli *cli, bool optional, struct fc_ledger **ledger)
-{
-    struct fc_client *client = NULL;
-    struct fc_buf charter = {0};
-    if (fc_client_open(cli, &client) != FC_OK)
-        return cli->status;
-    bool none = optional && fc_client_charter(client, 1, &charter, NULL) == FC_E_MISSING;
-    enum fc_exit status = none ? FC_EXIT_OK : fc_governance_from(cli, client, ledger);
-    fc_buf_finish(&charter);
-    fc_client_close(client);
-    return status;
-}
-
 static enum fc_exit check_rule(struct fc_cli *cli, struct fc_client *client,
                                const struct fc_record *record)
 {
     struct fc_ledger *ledger = NULL;
-    enum fc_exit status = fc_governance_from(cli, client, &ledger);
+    enum fc_exit status = fc_ledger_load_from(cli, client, FC_LEDGER_DECISIONS, &ledger);
     if (status == FC_EXIT_OK)
         status = fc_takedowns_check_in_force(cli, ledger, record);
     fc_ledger_destroy(ledger);

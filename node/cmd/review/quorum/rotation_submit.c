@@ -1,5 +1,6 @@
 /* Submits governors' records to this node, with the checks and reports that a rotation needs. */
 
+#include "node/cmd/review/quorum/ledger_load.h"
 #include "node/cmd/review/quorum/no_effect.h"
 #include "node/cmd/review/quorum/rotation_guard.h"
 #include "node/control/cli/client.h"
@@ -84,7 +85,7 @@ enum fc_exit fc_rotation_submit(struct fc_cli *cli, struct fc_span records, bool
     if (status == FC_EXIT_OK)
         status = fc_governance_submit(cli, records, became);
     if (status == FC_EXIT_OK && !has_charter)
-        status = fc_governance_of_node(cli, true, &ledger);
+        status = fc_ledger_load_of_node(cli, true, FC_LEDGER_DECISIONS, &ledger);
     if (status == FC_EXIT_OK && !has_charter && ledger)
         status = report_void(cli, &file, ledger, became);
     fc_ledger_destroy(ledger);
