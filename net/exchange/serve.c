@@ -5,6 +5,7 @@
 
 #include "net/session/peer.h"
 #include "net/session/state_digest.h"
+#include "store/core/replica/bulk_reads.h"
 
 struct page {
     struct fc_buf rows;
@@ -157,22 +158,46 @@ struct filling {
     struct fc_buf head, items, frames, packed_items, packed_frames;
 };
 
+/* The receiver checks every content, so decompressing them here only protects this node: a peer
+ * hangs up on a damaged one, and stays away for a minute. That is rare, so contents are checked
+ * only after a link has ended while it may have carried unchecked ones. */
+enum { IN_FLIGHT_S = 60, CHECKING_S = 3600 };
+
+void fc_serve_closed(struct fc_core *core, const struct fc_session *session)
+{
+    if (core->now_us < session->unchecked_until_us)
+        core->check_contents_until_us = core->now_us + (uint64_t)CHECKING_S * FC_SECOND_US;
+}
+
+static enum fc_err read_stored(struct fc_core *core, struct fc_session *session,
+                               struct fc_served *served, struct filling *at, bool *through)
+{
+    served->checked = served->checked || core->now_us < core->check_contents_until_us;
+    if (!served->checked)
+        session->unchecked_until_us = core->now_us + (uint64_t)IN_FLIGHT_S * FC_SECOND_US;
+    return (served->checked ? fc_replica_read_packed : fc_replica_read_unchecked)(
+        core->config.replica, &served->participant, served->since, &served->at, FC_BLOCK_BYTES,
+        &at->items, &at->frames, through);
+}
+
 /* What is packed together is shorter than contents that are packed one by one, as they are kept. To
  * open and pack them again takes both sides longer than the line does, unless it is slow. */
-static enum fc_err read(struct fc_core *core, struct fc_served *served, bool wide,
+static enum fc_err read(struct fc_core *core, struct fc_session *session, struct fc_served *served,
                         struct filling *at, bool *through)
 {
     struct fc_codec *codec = fc_core_codec(core);
     enum fc_err err = codec ? FC_OK : FC_E_NOMEM;
-    if (err == FC_OK)
-        err = (wide ? fc_replica_read_packed : fc_replica_read_changes)(
-            core->config.replica, &served->participant, served->since, &served->at,
-            wide ? FC_BLOCK_BYTES : FC_BLOCK_OPEN_BYTES, &at->items, &at->frames, through);
+    if (err == FC_OK && session->wide)
+        err = read_stored(core, session, served, at, through);
+    else if (err == FC_OK)
+        err = fc_replica_read_changes(core->config.replica, &served->participant, served->since,
+                                      &served->at, FC_BLOCK_OPEN_BYTES, &at->items, &at->frames,
+                                      through);
     if (err == FC_OK && at->items.len != 0)
         err = fc_block_pack(codec, fc_buf_span(&at->items), &at->packed_items);
     if (err != FC_OK || at->frames.len == 0)
         return err;
-    if (!wide)
+    if (!session->wide)
         return fc_block_pack(codec, fc_buf_span(&at->frames), &at->packed_frames);
     fc_block_keep(fc_buf_span(&at->frames), &at->packed_frames);
     return fc_buf_check(&at->packed_frames);
@@ -194,7 +219,7 @@ static enum fc_err announce(struct fc_replica *replica, struct fc_served *served
 }
 
 /* Fills one block. FC_OK, or what keeps it from being filled. */
-static enum fc_err fill(struct fc_core *core, struct fc_served *served, bool wide,
+static enum fc_err fill(struct fc_core *core, struct fc_session *session, struct fc_served *served,
                         struct fc_wire_block *block, struct filling *at)
 {
     struct fc_replica *replica = core->config.replica;
@@ -209,7 +234,7 @@ static enum fc_err fill(struct fc_core *core, struct fc_served *served, bool wid
         err = announce(replica, served, &feed, block);
     block->mode = served->mode;
     if (err == FC_OK)
-        err = read(core, served, wide, at, &through);
+        err = read(core, session, served, at, &through);
     if (err == FC_OK && through)
         block->done = pass_done(served, feed.version);
     if ((err == FC_OK && (block->done || served->first)) || err == FC_E_GAP) {
@@ -228,7 +253,7 @@ static void serve_block(struct fc_core *core, struct fc_session *session, struct
     struct fc_wire_block *block = &message.block;
     struct filling at = {0};
     block->id = served->id;
-    enum fc_err err = fill(core, served, session->wide, block, &at);
+    enum fc_err err = fill(core, session, served, block, &at);
     if (err == FC_E_GAP)
         block->mode = FC_MODE_WALK;
     else if (err != FC_OK)

@@ -11,6 +11,7 @@ enum {
 
 struct fc_served { /* a feed being sent to the peer, as credit allows */
     bool used, first;
+    bool checked; /* its contents are decompressed first, to leave out damaged ones */
     uint64_t id;
     struct fc_hash participant;
     fc_version since; /* this pass sends the changes after it */
@@ -35,6 +36,7 @@ void fc_serve_walk(struct fc_core *core, struct fc_session *session,
 void fc_serve_want(struct fc_core *core, struct fc_session *session,
                    const struct fc_wire_want *want);
 void fc_serve_run(struct fc_core *core); /* blocks, as credit allows, a few per step */
+void fc_serve_closed(struct fc_core *core, const struct fc_session *session);
 
 /* serve_compare.c */
 void fc_serve_compare(struct fc_core *core, struct fc_session *session,
