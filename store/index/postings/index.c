@@ -184,6 +184,7 @@ void fc_index_destroy(struct fc_index *index)
     fc_preanalysis_destroy(index->early);
     fc_analyser_destroy(index->analyser);
     fc_buf_finish(&index->value);
+    fc_buf_finish(&index->postponed);
     free(index);
 }
 
@@ -192,6 +193,8 @@ void fc_index_enter(struct fc_index *index, struct fc_txn *txn)
     fc_index_changes_forget(index);
     if (!index)
         return;
+    index->postpones = false;
+    fc_buf_finish(&index->postponed);
     index->whole = txn;
     index->txn = fc_index_view(index, txn, &index->side);
 }
@@ -258,6 +261,53 @@ static enum fc_err add_document(struct fc_index *index, uint32_t generation,
     index->staged += !held;
     index->changed = true;
     return err;
+}
+
+struct postponed {
+    uint32_t generation;
+    struct fc_hash key_hash;
+};
+
+/* Goes by what the store holds now, as the entry may have been changed or rolled back since. */
+static enum fc_err add_if_lacking(struct fc_index *index, const struct postponed *one,
+                                  struct fc_buf *hold)
+{
+    struct fc_index_generation row;
+    struct fc_observed_content content = {0};
+    struct fc_entry entry;
+    uint32_t doc;
+    enum fc_err err = fc_index_doc_find(index->txn, one->generation, &one->key_hash, &doc);
+    if (err != FC_E_MISSING)
+        return err;
+    fc_buf_clear(hold);
+    err = fc_index_generation_get(index->txn, one->generation, &row);
+    if (err == FC_OK)
+        err = fc_entry_get(index->txn, one->generation, &one->key_hash, hold, &entry);
+    if (err != FC_OK || row.state != FC_GENERATION_HELD)
+        return err == FC_E_MISSING ? FC_OK : err;
+    err = fc_entry_frame(index->txn, one->generation, &entry, &content.frame);
+    return err == FC_OK ? add_document(index, one->generation, &entry, content, (struct fc_span){0})
+                        : err;
+}
+
+enum fc_err fc_index_add_postponed(struct fc_index *index)
+{
+    const struct postponed *list = (const void *)index->postponed.data;
+    const size_t count = fc_index_idle(index) ? 0 : index->postponed.len / sizeof *list;
+    struct fc_buf hold = {0};
+    enum fc_err err = FC_OK;
+    for (size_t i = 0; i < count && err == FC_OK; i++)
+        err = add_if_lacking(index, &list[i], &hold);
+    fc_buf_finish(&hold);
+    return err;
+}
+
+static bool may_postpone(const struct fc_index *index, uint32_t generation)
+{
+    struct fc_index_generation row;
+    return index->postpones && !index->filling &&
+           fc_index_generation_get(index->txn, generation, &row) == FC_OK &&
+           row.state == FC_GENERATION_HELD;
 }
 
 /* The rows that still wait to be merged go at once. FC_E_MISSING: it was merged. */
@@ -401,7 +451,13 @@ static enum fc_err replace(struct fc_index *index, uint32_t generation, const st
         return err == FC_OK ? gather(index->changes, entry, added) : err;
     }
     err = old ? fc_index_remove(index, generation, old) : FC_OK;
-    return err == FC_OK ? add_document(index, generation, entry, content, supplement) : err;
+    if (err != FC_OK)
+        return err;
+    if (supplement.len > 0 || !may_postpone(index, generation))
+        return add_document(index, generation, entry, content, supplement);
+    const struct postponed one = {generation, entry->key_hash};
+    fc_buf_append(&index->postponed, &one, sizeof one);
+    return fc_buf_check(&index->postponed);
 }
 
 enum fc_err fc_index_put(struct fc_index *index, uint32_t generation, const struct fc_entry *old,

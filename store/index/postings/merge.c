@@ -210,7 +210,7 @@ bool fc_merge_full(const struct fc_merge *merge)
 
 enum fc_err fc_merge_gather(struct fc_merge *merge, uint8_t kind)
 {
-    struct fc_index_key from = fc_index_key_doc(kind, 0);
+    struct fc_index_key from = fc_index_key_doc(kind, merge->from_doc);
     struct fc_kv_scan scan =
         fc_kv_scan_from(merge->index->txn, FC_TABLE_INDEX, fc_index_span(&from), 1);
     while (!fc_merge_full(merge) && fc_kv_scan_next(&scan)) {
@@ -740,16 +740,53 @@ enum fc_err fc_index_merge_purged(struct fc_index *index, uint32_t rows, bool *m
 
 /* As many rows as have come since, and never many at once unless many came at once: a writer that
  * comes with one row does not wait for those of all others. */
-static enum fc_err merge_over(struct fc_index *index, enum fc_index_row kind, uint32_t count,
-                              uint32_t may_wait)
+static enum fc_err merge_over(struct fc_index *index)
 {
-    const enum fc_index_row kinds[2] = {kind};
-    uint32_t over = count > may_wait ? count - may_wait : 0;
-    if (over == 0)
+    const enum fc_index_row kinds[2] = {FC_INDEX_PENDING};
+    if (index->pending <= FC_INDEX_PENDING_MAX)
         return FC_OK;
-    if (kind == FC_INDEX_PENDING && over > FC_INDEX_PENDING_MAX)
+    uint32_t over = index->pending - FC_INDEX_PENDING_MAX;
+    if (over > FC_INDEX_PENDING_MAX)
         return run_passes(index, kinds, 0);
     return run_passes(index, kinds, over > SLICE_ROWS ? over : SLICE_ROWS);
+}
+
+/* Purges up to `rows` documents from `purge_from` on, and moves that past them. */
+static enum fc_err purge_next(struct fc_index *index, uint32_t rows)
+{
+    struct fc_merge *merge = calloc(1, sizeof *merge);
+    if (!merge)
+        return FC_E_NOMEM;
+    merge->index = index;
+    merge->rows_max = rows;
+    merge->from_doc = index->purge_from;
+    enum fc_err err = fc_merge_gather(merge, FC_INDEX_PURGED);
+    const struct fc_merge_doc *docs = (const void *)merge->docs.data;
+    index->purge_from = fc_merge_full(merge) ? docs[merge->docs.len / sizeof *docs - 1].doc : 0;
+    if (err == FC_OK)
+        err = fc_merge_write_all(merge);
+    if (err == FC_OK)
+        err = fc_merge_settle_prefixes(merge);
+    fc_merge_finish(merge);
+    free(merge);
+    return err;
+}
+
+/* Purging rewrites most postings of each chunk that it touches, for a few hundred documents as for
+ * thousands. So a bulk change purges several deltas' worth at once, and goes round the chunks: the
+ * next one has collected the most since its last turn. */
+static enum fc_err purge_over(struct fc_index *index)
+{
+    if (index->purges <= index->purges_max)
+        return FC_OK;
+    const uint32_t over = index->purges - index->purges_max;
+    const uint32_t least = over > FC_INDEX_PENDING_MAX ? index->purges_max / 8 : SLICE_ROWS;
+    index->changed = true;
+    fc_purge_forget(index);
+    enum fc_err err = purge_next(index, over > least ? over : least);
+    if (err == FC_OK && index->purges > index->purges_max) /* it reached the last chunk */
+        err = purge_next(index, index->purges - index->purges_max);
+    return err;
 }
 
 enum fc_err fc_index_merge_pending(struct fc_index *index)
@@ -767,9 +804,9 @@ enum fc_err fc_index_merge(struct fc_index *index, bool all)
     if (fc_index_idle(index))
         return FC_OK;
     if (!all) {
-        err = merge_over(index, FC_INDEX_PENDING, index->pending, FC_INDEX_PENDING_MAX);
+        err = merge_over(index);
         if (err == FC_OK && !index->filling)
-            err = merge_over(index, FC_INDEX_PURGED, index->purges, index->purges_max);
+            err = purge_over(index);
     } else if (index->filling) {
         err = fc_index_merge_pending(index);
     } else if (index->pending + index->purges > 0) {

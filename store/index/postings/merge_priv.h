@@ -34,6 +34,7 @@ struct fc_merge_lookup {
 struct fc_merge {
     struct fc_index *index;
     size_t rows_max;  /* of one pass */
+    uint32_t from_doc; /* where gathering starts */
     bool skips_names; /* the caller writes the rows NAME */
     struct fc_merge_target *targets;
     uint32_t count, cap;

@@ -4,6 +4,7 @@
 
 #include "store/core/replica/load_priv.h"
 #include "store/index/postings/checksum.h"
+#include "store/index/postings/postponed.h"
 #include "store/index/postings/priv.h"
 
 static void drop_second(struct fc_replica *replica)
@@ -53,9 +54,18 @@ static bool has_changes(const struct fc_replica *replica)
     return fc_index_changed(replica->index) || fc_index_changed(replica->second);
 }
 
+void fc_replica_postpone_indexing(struct fc_replica *replica)
+{
+    assert(replica->txn);
+    if (replica->index)
+        replica->index->postpones = true;
+}
+
 static enum fc_err committing(struct fc_replica *replica)
 {
-    enum fc_err err = fc_replica_index_merge(replica, false);
+    enum fc_err err = fc_index_add_postponed(replica->index);
+    if (err == FC_OK)
+        err = fc_replica_index_merge(replica, false);
     if (err != FC_OK)
         return err;
     fc_index_reach(replica->index, replica->state.index);

@@ -103,8 +103,11 @@ struct fc_index {
     struct fc_preanalysis
         *early; /* store/index/analyser/preanalysis.h: while there is a large load, or NULL */
     struct fc_changes *changes; /* store/index/postings/index.c: while many come at once, or NULL */
+    bool postpones;             /* store/index/postings/postponed.h */
+    struct fc_buf postponed;    /* the entries that wait for the commit */
     uint32_t changes_min;       /* FC_INDEX_CHANGES_MIN; less, for tests */
     uint32_t purges_max;        /* FC_INDEX_PURGES_MAX; the same */
+    uint32_t purge_from;        /* the document at which a commit goes on purging */
     uint32_t held_max;          /* of them: FC_INDEX_HELD_MAX; less, for tests */
     uint32_t word_prefixes_after; /* FC_WORD_PREFIXES_AFTER; less, for tests */
     uint32_t purge_step_bytes;    /* FC_PURGE_STEP_BYTES; less, for tests */
@@ -247,5 +250,8 @@ static inline bool fc_index_takes(struct fc_span key)
 {
     return !fc_part_is(key) && !fc_restricted_is(key);
 }
+
+/* [w] Indexes the postponed entries. */
+FC_MUST_USE enum fc_err fc_index_add_postponed(struct fc_index *index);
 
 #endif

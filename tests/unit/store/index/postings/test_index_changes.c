@@ -11,6 +11,7 @@
 
 #include "store/core/replica/priv.h"
 #include "store/index/postings/checksum.h"
+#include "store/index/postings/postponed.h"
 #include "store/index/postings/priv.h"
 #include "store/search/run/query.h"
 #include "tests/support/replica.h"
@@ -204,6 +205,72 @@ static void a_disk_that_fills_up_leaves_nothing(void **state)
     check(feed, 2 * ENTRIES / 3);
 }
 
+static void a_bulk_change_purges_for_several_deltas_at_once(void **state)
+{
+    struct feed *feed = *state;
+    struct fc_index *index = feed->node.replica->index;
+    unsigned passes = 0;
+    index->purges_max = 16 * ENTRIES;
+    for (unsigned i = 0; i <= 20; i++) {
+        const uint32_t before = index->purges;
+        assert_ok(publish(feed, i % 2 ? "granite" : "basalt", false, FC_OK));
+        assert_in_range(index->purges, 0, index->purges_max);
+        passes += i > 0 && index->purges < before + ENTRIES;
+    }
+    assert_int_equal(passes, 2);
+    check(feed, ENTRIES);
+}
+
+static void purging_goes_on_with_the_first_chunk_after_the_last(void **state)
+{
+    struct feed *feed = *state;
+    struct fc_index *index = feed->node.replica->index;
+    index->purges_max = 100;
+    index->purge_from = ENTRIES - 10;
+    assert_ok(publish(feed, "granite", false, FC_OK));
+    assert_ok(publish(feed, "basalt", false, FC_OK));
+    assert_int_equal(index->purges, 100);
+    check(feed, ENTRIES);
+}
+
+/* Within the open transaction. `word` NULL deletes the entry. */
+static void change_one(struct feed *feed, const char *key, const char *word, enum fc_err sign_err)
+{
+    struct fc_test_batch batch = {.sign_err = sign_err};
+    char text[BYTES];
+    if (word) {
+        (void)snprintf(text, sizeof text, "{\"type\":\"ServiceOffering\",\"description\":\"%s\"}",
+                       word);
+        fc_test_batch_put(&batch, key, text);
+    } else {
+        fc_test_batch_delete(&batch, key);
+    }
+    assert_int_equal(fc_test_author(&feed->node, &feed->acme, &batch), sign_err);
+    fc_test_batch_finish(&batch);
+}
+
+static void postponed_entries_are_indexed_as_they_are_committed(void **state)
+{
+    struct feed *feed = *state;
+    struct fc_replica *replica = feed->node.replica;
+    assert_ok(publish(feed, "granite", false, FC_OK));
+    assert_ok(fc_replica_begin(replica));
+    fc_replica_postpone_indexing(replica);
+    change_one(feed, "urn:offer:1", "basalt", FC_OK);
+    change_one(feed, "urn:offer:2", "gneiss", FC_E_COUNTER);
+    change_one(feed, "urn:refused", "gneiss", FC_E_COUNTER);
+    change_one(feed, "urn:twice", "gneiss", FC_OK);
+    change_one(feed, "urn:twice", "basalt", FC_OK);
+    change_one(feed, "urn:deleted", "gneiss", FC_OK);
+    change_one(feed, "urn:deleted", NULL, FC_OK);
+    assert_int_equal(replica->index->next_doc, ENTRIES);
+    assert_ok(fc_replica_commit(replica));
+    assert_int_equal(found(feed, "granite"), ENTRIES - 1);
+    assert_int_equal(found(feed, "basalt"), 2);
+    assert_int_equal(found(feed, "gneiss"), 0);
+    check(feed, ENTRIES + 1);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -215,6 +282,12 @@ int main(void)
         cmocka_unit_test_setup_teardown(a_delta_that_is_not_signed_leaves_nothing, set_up,
                                         tear_down),
         cmocka_unit_test_setup_teardown(a_disk_that_fills_up_leaves_nothing, set_up, tear_down),
+        cmocka_unit_test_setup_teardown(a_bulk_change_purges_for_several_deltas_at_once, set_up,
+                                        tear_down),
+        cmocka_unit_test_setup_teardown(purging_goes_on_with_the_first_chunk_after_the_last, set_up,
+                                        tear_down),
+        cmocka_unit_test_setup_teardown(postponed_entries_are_indexed_as_they_are_committed, set_up,
+                                        tear_down),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
