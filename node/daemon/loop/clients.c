@@ -103,7 +103,7 @@ uint32_t fc_clients_poll(const struct fc_clients *clients, struct pollfd *fds)
     return count;
 }
 
-static void take_new(struct fc_clients *clients)
+void fc_clients_accept(struct fc_clients *clients)
 {
     for (;;) {
         int fd = accept4(clients->fd, NULL, NULL, SOCK_CLOEXEC | SOCK_NONBLOCK);
@@ -254,7 +254,6 @@ static bool serve_one(struct fc_clients *clients, struct client *client)
 bool fc_clients_serve(struct fc_clients *clients)
 {
     bool left = false;
-    take_new(clients);
     for (size_t i = 0; i < FC_CLIENTS_MAX; i++) {
         struct client *client = &clients->list[i];
         if (client->fd >= 0 && !serve_one(clients, client)) {

@@ -25,7 +25,9 @@ FC_MUST_USE enum fc_err fc_clients_create(const struct fc_clients_config *config
 void fc_clients_destroy(struct fc_clients *clients); /* NULL is fine */
 /* Appends what to poll; returns how many, at most FC_CLIENTS_MAX + 1. */
 uint32_t fc_clients_poll(const struct fc_clients *clients, struct pollfd *fds);
-/* Takes in, answers and sends what it can without waiting. Of a client that asks for one thing
+/* Accepts new connections. The first descriptor of fc_clients_poll is readable if there are any. */
+void fc_clients_accept(struct fc_clients *clients);
+/* Reads, answers and sends what it can without waiting. Of a client that asks for one thing
  * after another it answers FC_CLIENTS_TURN at most, or what 25 ms are enough for: then it is the
  * others' turn. True when a request is left for the next time, which is not to be polled for. */
 enum { FC_CLIENTS_TURN = 32 };

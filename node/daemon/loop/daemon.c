@@ -111,10 +111,8 @@ static int wait_ms(struct fc_daemon *d, bool more)
         uint64_t left_ms = (d->resume_us - now_us) / 1000 + 1;
         return (int)(left_ms < WAIT_MAX_MS ? left_ms : WAIT_MAX_MS);
     }
-    if (more || d->lost || d->returned_count || d->failed_count || d->service.changed ||
-        fc_transport_pending(d->transport)) {
+    if (more || d->lost || d->returned_count || d->failed_count || d->service.changed)
         return 0;
-    }
     uint64_t deadline_us = fc_core_deadline_us(d->core);
     const uint64_t tasks_us = fc_daemon_tasks_due_us(d);
     deadline_us = tasks_us < deadline_us ? tasks_us : deadline_us;
@@ -140,27 +138,42 @@ static bool has_work(struct fc_daemon *d, bool network)
            fc_core_deadline_us(d->core) <= fc_clock_mono_us();
 }
 
-static bool turn(struct fc_daemon *d, struct pollfd *fds, uint32_t transport_count, bool more)
+/* What poll found readable. Asking the others would cost each turn a dozen system calls. */
+struct ready {
+    bool network, signals, http, new_clients, clients;
+};
+
+static bool any_fired(const struct pollfd *fds, uint32_t count)
+{
+    for (uint32_t i = 0; i < count; i++)
+        if (fds[i].revents)
+            return true;
+    return false;
+}
+
+static bool turn(struct fc_daemon *d, struct ready ready)
 {
     uint64_t begun_us = fc_clock_mono_us();
-    bool network = more || fc_transport_pending(d->transport);
-    for (uint32_t i = 0; i < transport_count; i++)
-        network = network || fds[i].revents;
-    read_signals(d);
+    if (ready.signals)
+        read_signals(d);
     d->service.expects_peers = fc_bootstrapper_expects_peers(&d->boot);
     if (fc_daemon_see_off(d) && (d->reread || d->next_config))
         fc_daemon_reread(d);
-    d->asked = fc_clients_serve(d->clients);
-    if (d->front.http)
+    if (ready.new_clients)
+        fc_clients_accept(d->clients);
+    if (ready.clients || d->asked)
+        d->asked = fc_clients_serve(d->clients);
+    if (ready.http && d->front.http)
         fc_http_serve(d->front.http, d, fc_daemon_answer);
     uint64_t now_us = fc_clock_mono_us();
     bool held_back = d->backoff_ms && now_us < d->resume_us;
-    bool idle = true;
-    more = false;
+    bool idle = true, more = false;
     fc_space_watch_measure(&d->space, now_us);
-    if (!held_back && has_work(d, network)) {
+    if (!held_back && has_work(d, ready.network)) {
         more = run_batch(d);
-        idle = !network;
+        idle = !ready.network;
+        if (!more && !d->asked) /* requests that came meanwhile need not wait for the tasks */
+            d->asked = fc_clients_serve(d->clients);
     }
     fc_space_watch_save(&d->space, now_us);
     if (fc_clock_mono_us() - begun_us >= BULK_MS * 1000ull)
@@ -189,15 +202,23 @@ static enum fc_err loop(struct fc_daemon *d)
         fds[count++] =
             (struct pollfd){.fd = held_back ? -1 : fc_judging_fd(d->judging), .events = POLLIN};
         fds[count++] = (struct pollfd){.fd = held_back ? -1 : fc_offer_worker_fd(d->offers), .events = POLLIN};
+        const uint32_t http_at = count;
         if (d->front.http)
             fds[count++] = (struct pollfd){.fd = fc_http_fd(d->front.http), .events = POLLIN};
         if (d->leaves_us > 0)
             fds[count++] = (struct pollfd){.fd = fc_http_fd(d->leaving.http), .events = POLLIN};
+        const uint32_t clients_at = count;
         count += fc_clients_poll(d->clients, fds + count);
-        if (poll(fds, count, wait_ms(d, more)) < 0 && errno != EINTR)
+        more = more || fc_transport_pending(d->transport);
+        if (poll(fds, count, wait_ms(d, more)) < 0 && errno != EINTR) {
             err = FC_E_IO;
-        else
-            more = turn(d, fds, transport_count, more);
+            break;
+        }
+        more = turn(d, (struct ready){.network = more || any_fired(fds, transport_count),
+                                      .signals = any_fired(fds + transport_count, 1),
+                                      .http = any_fired(fds + http_at, clients_at - http_at),
+                                      .new_clients = any_fired(fds + clients_at, 1),
+                                      .clients = any_fired(fds + clients_at, count - clients_at)});
     }
     free(fds);
     free(transport_fds);

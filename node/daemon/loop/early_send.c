@@ -12,6 +12,7 @@
 
 #include "node/os/clock.h"
 #include "node/state/home/author.h"
+#include "store/index/postings/postponed.h"
 
 /* The same reservation that the service makes for a request's writes. */
 enum { ROOM_TIMES = 4, ROOM_BYTES = 4 * 1024 * 1024 };
@@ -44,6 +45,7 @@ static enum fc_err attempt(struct fc_daemon *d, struct fc_span request, struct f
     enum fc_err err = fc_service_begin(d->replica, ROOM_TIMES * request.len + ROOM_BYTES);
     if (err != FC_OK)
         return err;
+    fc_replica_postpone_indexing(d->replica);
     /* fc_service_look does not begin a transaction of its own. */
     err = fc_service_look(&d->service, request, fc_clock_wall_ms(), response);
     if (err == FC_OK && d->service.changed)

@@ -226,7 +226,8 @@ void fc_http_waiters_mark(struct fc_http_waiters *waiters, struct fc_arrival_mar
     pthread_mutex_lock(&waiters->mutex);
     if (waiters->mark.epoch != mark.epoch || waiters->mark.index != mark.index) {
         waiters->mark = mark;
-        pthread_cond_signal(&waiters->news);
+        if (waiters->first)
+            pthread_cond_signal(&waiters->news);
     }
     pthread_mutex_unlock(&waiters->mutex);
 }

@@ -40,36 +40,33 @@ static enum fc_err look_around(const struct fc_home *home, struct fc_author_plac
     return err;
 }
 
-/* Where the key was seen and still is, or NULL. */
-static const char *place_of(const struct fc_author_places *places, const struct fc_key *feed_key,
-                            struct fc_keyfile *key)
+/* Opens the key in the file where it was seen. FC_E_MISSING: it was not, or is there no more. */
+static enum fc_err open_seen(const struct fc_author_places *places, const struct fc_key *feed_key,
+                             const char **path, struct fc_keyfile *key)
 {
-    for (size_t i = 0; i < places->count; i++) {
-        const struct fc_author_place *place = &places->list[i];
-        if (fc_key_eq(&place->key, feed_key)) {
-            bool there =
-                fc_keyfile_read(place->path, key) == FC_OK && fc_key_eq(&key->public_key, feed_key);
-            return there ? place->path : NULL;
-        }
-    }
-    return NULL;
+    *path = NULL;
+    for (size_t i = 0; i < places->count && !*path; i++)
+        if (fc_key_eq(&places->list[i].key, feed_key))
+            *path = places->list[i].path;
+    if (!*path)
+        return FC_E_MISSING;
+    enum fc_err err = fc_keyfile_open(*path, fc_span(NULL, 0), key);
+    if (err != FC_OK && fc_keyfile_read(*path, key) != FC_OK)
+        return FC_E_MISSING;
+    return fc_key_eq(&key->public_key, feed_key) ? err : FC_E_MISSING;
 }
 
 static enum fc_err find(const struct fc_home *home, struct fc_author_places *places,
                         const struct fc_key *feed_key, const struct fc_hash *stored,
                         struct fc_author_key *out)
 {
-    struct fc_keyfile key;
-    const char *path = place_of(places, feed_key, &key);
-    if (!path) {
-        enum fc_err err = look_around(home, places);
-        if (err != FC_OK)
-            return err;
-        path = place_of(places, feed_key, &key);
+    const char *path;
+    enum fc_err err = open_seen(places, feed_key, &path, &out->key);
+    if (err == FC_E_MISSING) {
+        err = look_around(home, places);
+        if (err == FC_OK)
+            err = open_seen(places, feed_key, &path, &out->key);
     }
-    if (!path || key.sealed)
-        return path ? FC_E_PASSPHRASE : FC_E_MISSING;
-    enum fc_err err = fc_keyfile_open(path, fc_span(NULL, 0), &out->key);
     return err == FC_OK ? fc_counter_open_after(path, feed_key, stored, &out->counter) : err;
 }
 

@@ -56,10 +56,13 @@ static enum fc_err settle_content(struct fc_change *change, const struct fc_entr
     return FC_OK;
 }
 
-/* Of a content that was packed here; else empty. */
-static struct fc_span plain_of(const struct fc_change *change, const struct fc_hash *key_hash)
+/* Of a content that was packed here, or that take_content has just opened; else empty. */
+static struct fc_span plain_of(const struct fc_change *change, const struct fc_content *content)
 {
-    const struct fc_content *plain = fc_contents_find(change->plain, change->plain_count, key_hash);
+    if (!change->trusted && !change->replica->shared)
+        return content->compressed ? fc_buf_span(&change->replica->plain) : content->bytes;
+    const struct fc_content *plain =
+        fc_contents_find(change->plain, change->plain_count, &content->key_hash);
     return plain ? plain->bytes : (struct fc_span){0};
 }
 
@@ -80,7 +83,7 @@ static enum fc_err apply_put(struct fc_change *change, const struct fc_op *op,
     if (err != FC_OK)
         return err;
     if (put.frame.data)
-        put.plain = ahead ? ahead->plain : plain_of(change, &op->key_hash);
+        put.plain = ahead ? ahead->plain : plain_of(change, content);
     return fc_replica_entry_write(change->replica, change->row, &put);
 }
 

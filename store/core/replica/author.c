@@ -363,7 +363,7 @@ static enum fc_err sign_head(struct work *work, struct fc_record *record)
         return FC_E_FORMAT;
     if (record->signature_count == 0)
         return FC_E_SIGNATURE;
-    /* The signer has verified its signature, before making it durable. */
+    /* The signature was made in this process a moment ago, so only the key is checked. */
     struct fc_signature signature;
     fc_record_signature(record, 0, &signature);
     return fc_key_eq(&signature.signer, &work->certificate->feed_key) ? FC_OK : FC_E_SIGNATURE;

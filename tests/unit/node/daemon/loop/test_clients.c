@@ -50,6 +50,7 @@ static void who_asks_for_much_lets_others_in_between(void **state)
     (void)state;
     assert_int_equal(fc_clients_create(&config, &clients), FC_OK);
     int busy = ask(path, "b", REQUESTS), other = ask(path, "o", 1);
+    fc_clients_accept(clients);
     assert_true(fc_clients_serve(clients)); /* it has all of them, and nothing more will come */
     assert_in_range(answers.busy, 1, FC_CLIENTS_TURN);
     assert_int_equal(answers.other, 1);
@@ -101,6 +102,7 @@ static void alike_requests_are_answered_each_in_its_order(void **state)
         fc_socket_frame(fc_span_str(text), &out);
     }
     assert_int_equal(fc_socket_send_frames(in.fd, fc_buf_span(&out)), FC_OK);
+    fc_clients_accept(clients);
     while (fc_clients_serve(clients))
         ;
     for (unsigned i = 0; i < REQUESTS; i++) {
