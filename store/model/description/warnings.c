@@ -116,7 +116,9 @@ static void warn_of_further_offers(struct fc_describer *d)
 
 static bool is_about_license(const char *name)
 {
-    const char *word = name[0] ? strcasestr(name, "licen") : NULL;
+    /* Every indexed entry comes here, and strcasestr is slow. */
+    const char *word =
+        strstr(name, "icen") || strstr(name, "ICEN") ? strcasestr(name, "licen") : NULL;
     return word && word[5] && strchr("sScC", word[5]) && !strcasestr(name, "attribution");
 }
 
