@@ -134,6 +134,35 @@ void federation_init(struct federation *fed, const struct bench *bench, unsigned
     fedcat(fed, &fed->b, "join", boot, NULL);
 }
 
+/* Synced, so that writing it back does not disturb what is measured next. */
+static void copy_folder(const char *from, const char *to)
+{
+    int status;
+    pid_t pid = fork();
+    if (pid == 0) {
+        execlp("cp", "cp", "-aT", from, to, (char *)NULL);
+        _exit(127);
+    }
+    if (pid < 0 || waitpid(pid, &status, 0) != pid || status != 0)
+        bench_die("cannot copy %s to %s", from, to);
+    sync();
+}
+
+void federation_save(const struct federation *fed, const char *folder)
+{
+    copy_folder(fed->folder, folder);
+}
+
+void federation_restore(struct federation *fed, const struct bench *bench, const char *folder)
+{
+    *fed = (struct federation){.bench = bench, .folder = "/var/tmp/fedcat-bench-XXXXXX"};
+    if (!mkdtemp(fed->folder))
+        bench_die("no folder under /var/tmp");
+    copy_folder(folder, fed->folder);
+    snprintf(fed->a.home, sizeof fed->a.home, "%s/a", fed->folder);
+    snprintf(fed->b.home, sizeof fed->b.home, "%s/b", fed->folder);
+}
+
 void federation_finish(struct federation *fed)
 {
     char command[128];

@@ -26,6 +26,9 @@ struct federation {
  * only a. */
 void federation_init(struct federation *fed, const struct bench *bench, unsigned hosted);
 void federation_finish(struct federation *fed); /* stops both and removes the folder */
+/* Copies a stopped federation to a new folder; and makes one from such a copy, with its ports. */
+void federation_save(const struct federation *fed, const char *folder);
+void federation_restore(struct federation *fed, const struct bench *bench, const char *folder);
 
 /* Runs the program under test and waits; dies unless it succeeds. The list ends with NULL. */
 void fedcat(const struct federation *fed, const struct daemon *daemon, ...)

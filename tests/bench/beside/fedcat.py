@@ -91,8 +91,8 @@ class Fedcat:
         """All figures."""
         found = {}
         self.process = self.place.start(
-            self.pair, "nodes", self.program, offers.count, self.feeds, offers.changes,
-            offers.published, talks=True)
+            self.pair, "nodes", self.program, offers.shelf.path / f"nodes of {self.title}",
+            offers.count, self.feeds, offers.changes, offers.published, talks=True)
         self.step("fill")
         (has, finds), found["fresh_processor_s"], found["fresh_written_mb"] = self.step("replicate")
         found["fresh_durable_s"] = found["fresh_verified_s"] = has

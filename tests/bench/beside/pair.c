@@ -2,11 +2,12 @@
  * of these get.
  *
  *   fedcat-pair offers FROM COUNT STEP REVISION
- *   fedcat-pair nodes PROGRAM OFFERS FEEDS CHANGED PUBLISHED
+ *   fedcat-pair nodes PROGRAM SAVED OFFERS FEEDS CHANGED PUBLISHED
  *
  * The first prints offers, one a line. The second reads steps, one a line (fill, replicate, change,
  * publish, rest), and answers each with a line of numbers: what it measured, and the processes of
- * the source and of the replica, 0 for one that does not run. */
+ * the source and of the replica, 0 for one that does not run. Filling saves the nodes in the
+ * folder SAVED, or copies them from there if it exists. */
 #include <sched.h>
 #include <signal.h>
 #include <stdio.h>
@@ -42,6 +43,8 @@ static struct catalogue { /* of this process, for it has to be removed whatever 
     struct federation fed;
     uint64_t offers, changed, added;
     unsigned feeds, published;
+    struct bench bench;
+    const char *saved;
 } all;
 
 static void publish_some(unsigned feed, uint64_t from, uint64_t count, uint64_t step,
@@ -64,14 +67,6 @@ static void publish_some(unsigned feed, uint64_t from, uint64_t count, uint64_t 
 static uint64_t first_of(unsigned feed)
 {
     return all.offers * feed / all.feeds;
-}
-
-static void fill(void)
-{
-    for (unsigned i = 0; i < all.feeds; i++)
-        publish_some(i, first_of(i), first_of(i + 1) - first_of(i), 1, 0);
-    daemon_start(&all.fed, &all.fed.a);
-    daemon_open(&all.fed.a);
 }
 
 /* Offers of the first tenth, evenly: numbers 0, step, 2 * step... as tests/bench/peers has them. */
@@ -214,6 +209,24 @@ static void rest(void)
     printf("%f ", bench_now_s() - start - QUIET_S);
 }
 
+/* The source finishes its background work first, so that this does not count as replication. */
+static void fill(void)
+{
+    if (access(all.saved, F_OK) == 0) {
+        federation_restore(&all.fed, &all.bench, all.saved);
+    } else {
+        federation_init(&all.fed, &all.bench, all.feeds);
+        for (unsigned i = 0; i < all.feeds; i++)
+            publish_some(i, first_of(i), first_of(i + 1) - first_of(i), 1, 0);
+        daemon_start(&all.fed, &all.fed.a);
+        rest();
+        daemon_stop(&all.fed.a);
+        federation_save(&all.fed, all.saved);
+    }
+    daemon_start(&all.fed, &all.fed.a);
+    daemon_open(&all.fed.a);
+}
+
 static void end_nodes(void)
 {
     pid_t running[] = {all.fed.a.pid, all.fed.b.pid};
@@ -231,7 +244,7 @@ static void interrupted(int number)
     _exit(1);
 }
 
-static void do_steps(const char *program, const unsigned long numbers[4])
+static void do_steps(const char *program, const char *saved, const unsigned long numbers[4])
 {
     static const struct {
         const char *name;
@@ -241,9 +254,9 @@ static void do_steps(const char *program, const unsigned long numbers[4])
                  {"change\n", change},
                  {"publish\n", publish},
                  {"rest\n", rest}};
-    static struct bench bench;
     char line[32];
-    bench.fedcat = program;
+    all.bench.fedcat = program;
+    all.saved = saved;
     all.offers = numbers[0];
     all.feeds = (unsigned)numbers[1];
     all.changed = numbers[2];
@@ -252,7 +265,6 @@ static void do_steps(const char *program, const unsigned long numbers[4])
     atexit(end_nodes);
     signal(SIGTERM, interrupted);
     signal(SIGINT, interrupted);
-    federation_init(&all.fed, &bench, all.feeds);
     while (fgets(line, sizeof line, stdin)) {
         for (size_t i = 0; i < sizeof steps / sizeof steps[0]; i++)
             if (strcmp(line, steps[i].name) == 0)
@@ -266,18 +278,18 @@ static void do_steps(const char *program, const unsigned long numbers[4])
 
 int main(int argc, char **argv)
 {
-    bool nodes = argc == 7 && strcmp(argv[1], "nodes") == 0;
+    bool nodes = argc == 8 && strcmp(argv[1], "nodes") == 0;
     unsigned long numbers[4];
     if (!nodes && (argc != 6 || strcmp(argv[1], "offers") != 0)) {
         fputs("usage: fedcat-pair offers FROM COUNT STEP REVISION\n"
-              "       fedcat-pair nodes PROGRAM OFFERS FEEDS CHANGED PUBLISHED\n",
+              "       fedcat-pair nodes PROGRAM SAVED OFFERS FEEDS CHANGED PUBLISHED\n",
               stderr);
         return 2;
     }
     for (int i = 0; i < 4; i++)
         numbers[i] = strtoul(argv[argc - 4 + i], NULL, 10);
     if (nodes)
-        do_steps(argv[2], numbers);
+        do_steps(argv[2], argv[3], numbers);
     else
         print_offers(stdout, numbers[0], numbers[1], numbers[2], (uint32_t)numbers[3]);
     return 0;
