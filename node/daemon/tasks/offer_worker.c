@@ -14,6 +14,7 @@ enum {
     HEAD_START_US = 5 * 1000,    /* for a new change to reach peers, before a batch takes a core */
     WRITING_US = 1000 * 1000,    /* after an arrival, others are expected */
     LOOK_US = 10 * 1000 * 1000,  /* some changes, such as a pinned charter, leave no mark */
+    START_US = 500 * 1000,       /* for a node that has just started to catch up first */
     RETRY_US = 1000 * 1000,
     SETTLE_US = 60 * 1000 * 1000,
 };
@@ -56,6 +57,7 @@ enum fc_err fc_offer_worker_create(struct fc_replica *replica, struct fc_readers
         return FC_E_NOMEM;
     worker->replica = replica;
     worker->log = log;
+    worker->next_us = worker->look_us = fc_clock_mono_us() + START_US;
     worker->thread = (struct fc_batch_thread){
         .name = "offers", .readers = readers, .compute = compute_batch, .ctx = worker};
     return FC_OK;
