@@ -117,11 +117,16 @@ static void only_changes_of_keys_and_rules_start_a_scan_at_once(void **state)
     fc_upkeep_init(&upkeep, &home.service, config, &log, home.now_ms);
     assert_true(scans(&home, &upkeep));
     fc_test_admit(&node, &home.fed, &other);
-    assert_true(scans(&home, &upkeep));
+    assert_false(scans(&home, &upkeep)); /* it has no feed, so no reading key */
 
     fc_test_publish_one(&node, &other, "offer", "{}");
-    for (int i = 0; i < 3; i++)
+    for (int i = 0; i < 2; i++)
         assert_false(scans(&home, &upkeep));
+    assert_true(scans(&home, &upkeep));
+
+    other.certificate.g++;
+    fc_test_certify(&other, &home.fed);
+    assert_int_equal(fc_test_add(&node, &other.certificate_record), FC_OK);
     assert_true(scans(&home, &upkeep));
 
     fc_carrier_key(&other.id, piece);
