@@ -87,8 +87,7 @@ enum fc_err fc_governance_follow(struct fc_ledger *ledger, const struct fc_recor
 }
 
 /* What this node's operators settled between rival charters shows in the one in force there. */
-static enum fc_err follow_pins(struct fc_client *client, struct fc_ledger *ledger,
-                               const struct fc_record_file *file)
+static enum fc_err follow_pins(struct fc_client *client, struct fc_ledger *ledger)
 {
     struct fc_buf charter = {0};
     struct fc_record record;
@@ -96,14 +95,14 @@ static enum fc_err follow_pins(struct fc_client *client, struct fc_ledger *ledge
     if (err == FC_OK)
         err = fc_record_parse(fc_buf_span(&charter), &record);
     if (err == FC_OK)
-        err = fc_governance_follow(ledger, file, &record.hash);
+        err = fc_governance_follow(ledger, &(struct fc_record_file){0}, &record.hash);
     fc_buf_finish(&charter);
     return err == FC_E_MISSING ? FC_OK : err;
 }
 
 struct download {
     struct fc_ledger *ledger;
-    struct fc_record_file refused; /* they may be accepted after later records, or after a pin */
+    struct fc_record_file refused; /* they may be accepted after later records */
     uint64_t last_index;
 };
 
@@ -170,22 +169,31 @@ static enum fc_err add_records(struct fc_client *client, enum fc_ledger_scope sc
     return err;
 }
 
-static enum fc_err fill_from_node(struct fc_client *client, enum fc_ledger_scope scope,
-                                  struct fc_ledger *ledger)
+static enum fc_err download_records(struct fc_client *client, enum fc_ledger_scope scope,
+                                    struct fc_ledger *ledger)
 {
     struct download download = {.ledger = ledger};
-    bool disputed = false;
-    enum fc_err err = add_chain(client, ledger);
-    if (err == FC_OK)
-        err = add_records(client, scope, &download);
+    enum fc_err err = add_records(client, scope, &download);
     if (err == FC_OK && download.refused.bytes.len > 0)
         err = fc_record_file_split(&download.refused);
     if (err == FC_OK)
         err = fill(ledger, &download.refused);
-    if (err == FC_OK && fc_ledger_charter(ledger, &disputed) && disputed)
-        err = follow_pins(client, ledger, &download.refused);
     fc_record_file_finish(&download.refused);
     return err;
+}
+
+static enum fc_err fill_from_node(struct fc_client *client, enum fc_ledger_scope scope,
+                                  struct fc_ledger *ledger)
+{
+    bool disputed = false;
+    enum fc_err err = add_chain(client, ledger);
+    if (err == FC_OK)
+        err = download_records(client, scope, ledger);
+    if (err != FC_OK || !fc_ledger_charter(ledger, &disputed) || !disputed)
+        return err;
+    /* Records that count only with the pins may have been refused or displaced. */
+    err = follow_pins(client, ledger);
+    return err == FC_OK ? download_records(client, scope, ledger) : err;
 }
 
 enum fc_exit fc_ledger_load_from(struct fc_cli *cli, struct fc_client *client,
