@@ -22,7 +22,8 @@ struct fc_activity_place {
     uint64_t received_us;      /* when all decisions last had their times of receipt */
 };
 
-/* [w] Processes up to about `entries_max` entries. *more: more work is pending. Store errors. */
+/* Processes up to about `entries_max` entries, and sets `*more` if work remains. Needs the write
+ * transaction. Returns the store's errors. */
 FC_MUST_USE enum fc_err fc_activity_follow(struct fc_replica *replica,
                                            struct fc_activity_place *place, uint64_t now_us,
                                            uint32_t entries_max, bool *more);
