@@ -1,3 +1,6 @@
+/* The writer finds changes in three ways. It follows the replica's arrivals, and reads each changed
+ * feed from the version that it read last. A review checks all feeds, for changes that had no
+ * arrival. A sweep checks all logged keys, for entries that disappeared without a deletion. */
 #include "store/derived/changelog/writer.h"
 
 #include <assert.h>
@@ -8,80 +11,87 @@
 #include "store/derived/changelog/internal.h"
 
 enum {
-    EXPIRE_MAX = 256,
-    AWAITED_MAX = 256,
+    EXPIRE_MAX = 256,  /* old activities deleted per batch */
+    AWAITED_MAX = 256, /* entries with missing content rechecked per batch */
     REVIEW_MS = 24 * 3600 * 1000,
 };
 
-struct following {
+/* The state of one batch. */
+struct writer {
     struct fc_activity_log log;
     struct fc_activity_place *place;
-    struct fc_buf hold, told; /* buffers for an entry and for its key's last activity */
-    uint32_t left;            /* entries left to examine */
+    struct fc_buf entry_buf,
+        activity_buf; /* buffers for an entry and for its key's last activity */
+    uint32_t budget;  /* entries left to examine */
 };
 
-static struct fc_txn *txn(const struct following *f)
+static struct fc_txn *txn(const struct writer *writer)
 {
-    return f->log.replica->txn;
+    return writer->log.replica->txn;
 }
 
 /* -- one entry --------------------------------------------------------------------------------- */
 
-enum sight {
+enum visibility {
     GONE,
-    COMING,   /* its content has not arrived yet */
-    WITHHELD, /* by a takedown, which may be lifted */
+    CONTENT_PENDING, /* its content has not arrived yet */
+    WITHHELD,        /* by a takedown, which may be lifted */
     SHOWN,
 };
 
-static enum sight sight(const struct following *f, const struct fc_hash *participant,
-                        const struct fc_entry *entry)
+static enum visibility visibility_of(const struct writer *writer, const struct fc_hash *participant,
+                                     const struct fc_entry *entry)
 {
     if ((entry->status != FC_STATUS_ACTIVE && entry->status != FC_STATUS_DEPRECATED) ||
-        fc_replica_hidden(f->log.replica, participant, entry->version) ||
+        fc_replica_hidden(writer->log.replica, participant, entry->version) ||
         fc_restricted_is(entry->key))
         return GONE;
     return entry->state == FC_CONTENT_PRESENT   ? SHOWN
-           : entry->state == FC_CONTENT_MISSING ? COMING
+           : entry->state == FC_CONTENT_MISSING ? CONTENT_PENDING
                                                 : WITHHELD;
 }
 
-struct heir {
-    struct following *f;
-    struct fc_hash but; /* whose entry was removed */
+/* The search for another participant's entry to represent a key. */
+struct successor {
+    struct writer *writer;
+    struct fc_hash removed_from; /* whose entry was removed */
     struct fc_activity_last *next;
 };
 
-static enum fc_err find_heir(void *ctx, const struct fc_hash *participant,
-                             const struct fc_entry *entry)
+/* Visits the holders of a key, and stops with FC_E_AGAIN at the first whose entry is shown. */
+static enum fc_err find_successor(void *ctx, const struct fc_hash *participant,
+                                  const struct fc_entry *entry)
 {
-    struct heir *heir = ctx;
-    if (fc_hash_eq(participant, &heir->but) || sight(heir->f, participant, entry) != SHOWN)
+    struct successor *successor = ctx;
+    if (fc_hash_eq(participant, &successor->removed_from) ||
+        visibility_of(successor->writer, participant, entry) != SHOWN)
         return FC_OK;
-    heir->next->activity.kind = FC_ACTIVITY_UPDATE;
-    heir->next->activity.participant = *participant;
-    heir->next->activity.version = entry->version;
+    successor->next->activity.kind = FC_ACTIVITY_UPDATE;
+    successor->next->activity.participant = *participant;
+    successor->next->activity.version = entry->version;
     return FC_E_AGAIN;
 }
 
 /* The entry that represented a key is gone: another participant's entry under that key replaces it,
  * if there is one. */
-static enum fc_err tell_end(struct following *f, const struct fc_activity_last *before)
+static enum fc_err log_removal(struct writer *writer, const struct fc_activity_last *before)
 {
     struct fc_activity_last next = *before;
-    struct heir heir = {f, before->activity.participant, &next};
+    struct successor successor = {writer, before->activity.participant, &next};
     next.activity.kind = FC_ACTIVITY_DELETE;
     enum fc_err err = FC_OK;
     if (before->shared)
-        err = fc_replica_holders(f->log.replica, &before->activity.key_hash, find_heir, &heir);
+        err = fc_replica_holders(writer->log.replica, &before->activity.key_hash, find_successor,
+                                 &successor);
     next.shared = next.activity.kind != FC_ACTIVITY_DELETE;
     if (next.shared)
-        err = fc_duplicate_succeed(&f->log, &before->activity, &next.activity);
-    return err == FC_OK || err == FC_E_AGAIN ? fc_activity_tell(&f->log, &next, before) : err;
+        err = fc_duplicate_succeed(&writer->log, &before->activity, &next.activity);
+    return err == FC_OK || err == FC_E_AGAIN ? fc_activity_tell(&writer->log, &next, before) : err;
 }
 
-static enum fc_err tell_shown(struct following *f, const struct fc_hash *participant,
-                              const struct fc_entry *entry, struct fc_activity_last *before)
+/* Logs a visible entry as created or updated. `before` is the key's last activity, or NULL. */
+static enum fc_err log_shown(struct writer *writer, const struct fc_hash *participant,
+                             const struct fc_entry *entry, struct fc_activity_last *before)
 {
     struct fc_activity_last next = {.activity = {.kind = FC_ACTIVITY_CREATE,
                                                  .participant = *participant,
@@ -89,142 +99,149 @@ static enum fc_err tell_shown(struct following *f, const struct fc_hash *partici
                                                  .version = entry->version,
                                                  .key = entry->key}};
     if (!before || before->activity.kind == FC_ACTIVITY_DELETE)
-        return fc_activity_tell(&f->log, &next, before);
+        return fc_activity_tell(&writer->log, &next, before);
     /* The first publisher of a key keeps representing it, so that nobody can hide another's entry.
      */
     if (!fc_hash_eq(&before->activity.participant, participant))
-        return before->shared ? FC_OK : fc_activity_share(&f->log, before);
+        return before->shared ? FC_OK : fc_activity_share(&writer->log, before);
     if (before->activity.version == entry->version)
         return FC_OK;
     next.activity.kind = FC_ACTIVITY_UPDATE;
     next.shared = before->shared;
-    return fc_activity_tell(&f->log, &next, before);
+    return fc_activity_tell(&writer->log, &next, before);
 }
 
-static enum fc_err await(const struct following *f, const struct fc_hash *participant,
-                         const struct fc_hash *key_hash)
+/* Adds the entry to the 'w' rows, which recheck_awaited polls until its content is available. */
+static enum fc_err await_content(const struct writer *writer, const struct fc_hash *participant,
+                                 const struct fc_hash *key_hash)
 {
     struct fc_activity_key key = fc_activity_pair_key('w', participant, key_hash);
-    return fc_kv_put(txn(f), FC_TABLE_LOCAL, fc_activity_key_span(&key), fc_span("", 0));
+    return fc_kv_put(txn(writer), FC_TABLE_LOCAL, fc_activity_key_span(&key), fc_span("", 0));
 }
 
 /* Loads the current entry. FC_E_MISSING, FC_E_CORRUPT. */
-static enum fc_err find(struct following *f, const struct fc_hash *participant,
-                        const struct fc_hash *key_hash, struct fc_entry *entry)
+static enum fc_err load_entry(struct writer *writer, const struct fc_hash *participant,
+                              const struct fc_hash *key_hash, struct fc_entry *entry)
 {
     struct fc_replica_row row;
-    enum fc_err err = fc_replica_row_seen(f->log.replica, participant, &row);
-    fc_buf_clear(&f->hold);
-    return err == FC_OK ? fc_entry_get(txn(f), row.feed.generation, key_hash, &f->hold, entry)
-                        : err;
+    enum fc_err err = fc_replica_row_seen(writer->log.replica, participant, &row);
+    fc_buf_clear(&writer->entry_buf);
+    return err == FC_OK
+               ? fc_entry_get(txn(writer), row.feed.generation, key_hash, &writer->entry_buf, entry)
+               : err;
 }
 
 /* A part has arrived or is withheld: logs an update of its main entry, if that is logged and shown.
  * The part's spans are invalid afterwards. */
-static enum fc_err tell_whole(struct following *f, const struct fc_hash *participant,
-                              const struct fc_entry *part)
+static enum fc_err log_main_entry_update(struct writer *writer, const struct fc_hash *participant,
+                                         const struct fc_entry *part)
 {
     struct fc_hash whole = fc_key_hash(fc_part_whole(part->key));
     struct fc_activity_last before, next;
     struct fc_entry entry;
-    enum fc_err err = find(f, participant, &whole, &entry);
-    if (err == FC_OK && sight(f, participant, &entry) != SHOWN)
+    enum fc_err err = load_entry(writer, participant, &whole, &entry);
+    if (err == FC_OK && visibility_of(writer, participant, &entry) != SHOWN)
         return FC_OK;
     if (err == FC_OK)
-        err = fc_activity_last(txn(f), &whole, &f->told, &before);
+        err = fc_activity_last(txn(writer), &whole, &writer->activity_buf, &before);
     if (err != FC_OK || before.activity.kind == FC_ACTIVITY_DELETE ||
         !fc_hash_eq(&before.activity.participant, participant))
         return err == FC_E_MISSING || err == FC_E_CORRUPT ? FC_OK : err;
     next = before;
     next.activity.kind = FC_ACTIVITY_UPDATE;
-    return fc_activity_tell(&f->log, &next, &before);
+    return fc_activity_tell(&writer->log, &next, &before);
 }
 
 /* Parts are not logged: the entry that refers to a part changes with it. An awaited part's row has
  * a value once its takedown is logged. */
-static enum fc_err look_at_part(struct following *f, const struct fc_hash *participant,
-                                const struct fc_entry *part)
+static enum fc_err log_part_change(struct writer *writer, const struct fc_hash *participant,
+                                   const struct fc_entry *part)
 {
-    enum sight seen = sight(f, participant, part);
-    if (seen != WITHHELD)
-        return seen == COMING ? await(f, participant, &part->key_hash) : FC_OK;
+    enum visibility visibility = visibility_of(writer, participant, part);
+    if (visibility != WITHHELD)
+        return visibility == CONTENT_PENDING ? await_content(writer, participant, &part->key_hash)
+                                             : FC_OK;
     struct fc_activity_key key = fc_activity_pair_key('w', participant, &part->key_hash);
     struct fc_span logged;
-    enum fc_err err = fc_kv_get(txn(f), FC_TABLE_LOCAL, fc_activity_key_span(&key), &logged);
+    enum fc_err err = fc_kv_get(txn(writer), FC_TABLE_LOCAL, fc_activity_key_span(&key), &logged);
     if (err == FC_OK ? logged.len > 0 : err != FC_E_MISSING)
         return err;
-    err = fc_kv_put(txn(f), FC_TABLE_LOCAL, fc_activity_key_span(&key), fc_span_str("w"));
-    return err == FC_OK ? tell_whole(f, participant, part) : err;
+    err = fc_kv_put(txn(writer), FC_TABLE_LOCAL, fc_activity_key_span(&key), fc_span_str("w"));
+    return err == FC_OK ? log_main_entry_update(writer, participant, part) : err;
 }
 
 /* For the tail: a change of an entry under a key that another participant's entry represents. */
-static enum fc_err look_at_duplicate(struct following *f, const struct fc_hash *participant,
-                                     const struct fc_entry *entry, enum sight seen,
-                                     const struct fc_activity_last *before)
+static enum fc_err log_duplicate_change(struct writer *writer, const struct fc_hash *participant,
+                                        const struct fc_entry *entry, enum visibility visibility,
+                                        const struct fc_activity_last *before)
 {
-    if (seen == COMING || fc_hash_eq(&before->activity.participant, participant))
+    if (visibility == CONTENT_PENDING || fc_hash_eq(&before->activity.participant, participant))
         return FC_OK;
-    if (seen == SHOWN && before->activity.kind == FC_ACTIVITY_DELETE)
-        return fc_duplicate_keep(&f->log, &before->activity);
-    return fc_duplicate_note(&f->log, &before->activity, participant, seen == SHOWN ? entry : NULL,
-                             before->shared && !entry);
+    if (visibility == SHOWN && before->activity.kind == FC_ACTIVITY_DELETE)
+        return fc_duplicate_keep(&writer->log, &before->activity);
+    return fc_duplicate_note(&writer->log, &before->activity, participant,
+                             visibility == SHOWN ? entry : NULL, before->shared && !entry);
 }
 
-/* Logs any change to a participant's entry; NULL: the entry does not exist. */
-static enum fc_err look(struct following *f, const struct fc_hash *participant,
-                        const struct fc_hash *key_hash, const struct fc_entry *entry)
+/* Compares a participant's entry with the last activity logged for its key, and logs the
+ * difference. `entry` is NULL if it does not exist. */
+static enum fc_err log_change(struct writer *writer, const struct fc_hash *participant,
+                              const struct fc_hash *key_hash, const struct fc_entry *entry)
 {
     struct fc_activity_last before;
-    f->left -= f->left > 0 ? 1 : 0;
+    writer->budget -= writer->budget > 0 ? 1 : 0;
     if (entry && fc_part_is(entry->key))
-        return look_at_part(f, participant, entry);
-    enum fc_err err = fc_activity_last(txn(f), key_hash, &f->told, &before);
-    bool told = err == FC_OK;
+        return log_part_change(writer, participant, entry);
+
+    enum fc_err err = fc_activity_last(txn(writer), key_hash, &writer->activity_buf, &before);
+    bool logged = err == FC_OK;
     if (err != FC_OK && err != FC_E_MISSING && err != FC_E_CORRUPT)
         return err;
-    enum sight seen = entry ? sight(f, participant, entry) : GONE;
-    err = told ? look_at_duplicate(f, participant, entry, seen, &before) : FC_OK;
+
+    enum visibility visibility = entry ? visibility_of(writer, participant, entry) : GONE;
+    err = logged ? log_duplicate_change(writer, participant, entry, visibility, &before) : FC_OK;
     if (err != FC_OK)
         return err;
-    if (seen == SHOWN)
-        return tell_shown(f, participant, entry, told ? &before : NULL);
-    if (seen == COMING || seen == WITHHELD) {
-        err = await(f, participant, key_hash);
-        if (err != FC_OK || seen == COMING)
+    if (visibility == SHOWN)
+        return log_shown(writer, participant, entry, logged ? &before : NULL);
+    if (visibility == CONTENT_PENDING || visibility == WITHHELD) {
+        err = await_content(writer, participant, key_hash);
+        if (err != FC_OK || visibility == CONTENT_PENDING)
             return err;
     }
-    bool speaks = told && before.activity.kind != FC_ACTIVITY_DELETE &&
-                  fc_hash_eq(&before.activity.participant, participant);
-    return speaks ? tell_end(f, &before) : FC_OK;
+    bool represents_key = logged && before.activity.kind != FC_ACTIVITY_DELETE &&
+                          fc_hash_eq(&before.activity.participant, participant);
+    return represents_key ? log_removal(writer, &before) : FC_OK;
 }
 
-static enum fc_err look_up(struct following *f, const struct fc_hash *participant,
-                           const struct fc_hash *key_hash)
+static enum fc_err load_and_log_change(struct writer *writer, const struct fc_hash *participant,
+                                       const struct fc_hash *key_hash)
 {
     struct fc_entry entry;
-    enum fc_err err = find(f, participant, key_hash, &entry);
+    enum fc_err err = load_entry(writer, participant, key_hash, &entry);
     if (err != FC_OK && err != FC_E_MISSING)
         return err == FC_E_CORRUPT ? FC_OK : err; /* verification reports it */
-    return look(f, participant, key_hash, err == FC_OK ? &entry : NULL);
+    return log_change(writer, participant, key_hash, err == FC_OK ? &entry : NULL);
 }
 
 /* -- scheduling full scans --------------------------------------------------------------------- */
 
-static void want_sweep(struct following *f)
+static void schedule_sweep(struct writer *writer)
 {
-    f->log.mark.sweep = true;
-    f->place->swept = (struct fc_hash){0};
+    writer->log.mark.sweep = true;
+    writer->place->swept = (struct fc_hash){0};
 }
 
-static void want_review(struct following *f)
+static void schedule_review(struct writer *writer)
 {
-    f->log.mark.review = true;
-    f->place->reviewed = (struct fc_hash){0};
+    writer->log.mark.review = true;
+    writer->place->reviewed = (struct fc_hash){0};
 }
 
 /* -- one feed ---------------------------------------------------------------------------------- */
 
-/* Identifies which of a participant's versions are visible; it changes when the view does. */
+/* Returns a number that changes whenever the participant's visible versions do: 0 if all are
+ * visible, 1 if none is, and otherwise 2 plus the last valid version. */
 static uint64_t standing_of(const struct fc_replica *replica, const struct fc_hash *participant)
 {
     struct fc_participant who;
@@ -241,136 +258,141 @@ static struct fc_activity_key feed_key(const struct fc_hash *participant)
     return fc_activity_key('f', fc_span(participant->b, sizeof participant->b));
 }
 
-struct known { /* a feed's state when it was last read */
+struct feed_progress { /* a feed's state when it was last read */
     uint32_t generation;
     fc_version version;
     uint64_t standing;
 };
-enum { KNOWN_BYTES = 20 };
+enum { PROGRESS_BYTES = 20 };
 
-static enum fc_err known_get(const struct following *f, const struct fc_hash *participant,
-                             struct known *known)
+static enum fc_err load_progress(const struct writer *writer, const struct fc_hash *participant,
+                                 struct feed_progress *feed_progress)
 {
     struct fc_activity_key key = feed_key(participant);
     struct fc_span value;
-    *known = (struct known){0};
-    enum fc_err err = fc_kv_get(txn(f), FC_TABLE_LOCAL, fc_activity_key_span(&key), &value);
-    if (err != FC_OK || value.len != KNOWN_BYTES)
+    *feed_progress = (struct feed_progress){0};
+    enum fc_err err = fc_kv_get(txn(writer), FC_TABLE_LOCAL, fc_activity_key_span(&key), &value);
+    if (err != FC_OK || value.len != PROGRESS_BYTES)
         return err == FC_OK ? FC_E_MISSING : err;
-    known->generation = fc_get_be32(value.data);
-    known->version = fc_get_be64(value.data + 4);
-    known->standing = fc_get_be64(value.data + 12);
+    feed_progress->generation = fc_get_be32(value.data);
+    feed_progress->version = fc_get_be64(value.data + 4);
+    feed_progress->standing = fc_get_be64(value.data + 12);
     return FC_OK;
 }
 
-static enum fc_err known_put(const struct following *f, const struct fc_activity_place *place)
+static enum fc_err save_progress(const struct writer *writer, const struct fc_activity_place *place)
 {
     struct fc_activity_key key = feed_key(&place->participant);
-    uint8_t value[KNOWN_BYTES];
+    uint8_t value[PROGRESS_BYTES];
     fc_put_be32(value, place->generation);
     fc_put_be64(value + 4, place->version);
     fc_put_be64(value + 12, place->standing);
-    return fc_kv_put(txn(f), FC_TABLE_LOCAL, fc_activity_key_span(&key),
+    return fc_kv_put(txn(writer), FC_TABLE_LOCAL, fc_activity_key_span(&key),
                      fc_span(value, sizeof value));
 }
 
 /* Starts reading a feed if it has changed. */
-static enum fc_err enter(struct following *f, const struct fc_hash *participant)
+static enum fc_err start_feed(struct writer *writer, const struct fc_hash *participant)
 {
-    struct fc_activity_place *place = f->place;
+    struct fc_activity_place *place = writer->place;
     struct fc_replica_row row;
-    struct known known;
-    enum fc_err err = known_get(f, participant, &known);
-    bool followed = err == FC_OK;
+    struct feed_progress feed_progress;
+    enum fc_err err = load_progress(writer, participant, &feed_progress);
+    bool read_before = err == FC_OK;
     if (err != FC_OK && err != FC_E_MISSING)
         return err;
-    err = fc_replica_row_seen(f->log.replica, participant, &row);
-    if (err == FC_E_MISSING && followed) {
+    err = fc_replica_row_seen(writer->log.replica, participant, &row);
+    if (err == FC_E_MISSING && read_before) {
         struct fc_activity_key key = feed_key(participant);
-        want_sweep(f);
-        return fc_kv_del(txn(f), FC_TABLE_LOCAL, fc_activity_key_span(&key));
+        schedule_sweep(writer);
+        return fc_kv_del(txn(writer), FC_TABLE_LOCAL, fc_activity_key_span(&key));
     }
-    if (err != FC_OK ||
-        row.feed.damaged) /* a damaged feed is fetched again and gets a new arrival */
+    /* A damaged feed is fetched again, which causes a new arrival. */
+    if (err != FC_OK || row.feed.damaged)
         return err == FC_E_MISSING ? FC_OK : err;
+
     const struct fc_feed *feed = &row.feed;
-    uint64_t standing = standing_of(f->log.replica, participant);
-    bool same = followed && known.generation == feed->generation && known.standing == standing;
-    if (same && known.version == feed->version)
+    uint64_t standing = standing_of(writer->log.replica, participant);
+    bool same_generation = read_before && feed_progress.generation == feed->generation &&
+                           feed_progress.standing == standing;
+    if (same_generation && feed_progress.version == feed->version)
         return FC_OK;
     /* Changes in another incarnation, and deletions older than those retained, left no trace. */
-    bool traced = same && known.version >= feed->deletes_from && known.version < feed->version &&
-                  fc_version_incarnation(known.version) == fc_version_incarnation(feed->version);
-    if (followed && !traced)
-        want_sweep(f);
-    place->at = traced ? FC_ACTIVITY_PUTS : FC_ACTIVITY_WHOLE;
+    bool incremental =
+        same_generation && feed_progress.version >= feed->deletes_from &&
+        feed_progress.version < feed->version &&
+        fc_version_incarnation(feed_progress.version) == fc_version_incarnation(feed->version);
+    if (read_before && !incremental)
+        schedule_sweep(writer);
+
+    place->at = incremental ? FC_ACTIVITY_PUTS : FC_ACTIVITY_WHOLE;
     place->participant = *participant;
     place->generation = feed->generation;
     place->version = feed->version;
     place->standing = standing;
-    place->since = place->entry_version = traced ? known.version : 0;
-    memset(place->key_hash.b, traced ? 0xff : 0, sizeof place->key_hash.b);
+    place->since = place->entry_version = incremental ? feed_progress.version : 0;
+    memset(place->key_hash.b, incremental ? 0xff : 0, sizeof place->key_hash.b);
     return FC_OK;
 }
 
 /* Continues through a feed's entries in key order. */
-static enum fc_err read_whole(struct following *f, bool *through)
+static enum fc_err read_all_entries(struct writer *writer, bool *finished)
 {
-    struct fc_activity_place *place = f->place;
+    struct fc_activity_place *place = writer->place;
     struct fc_entry_key key = fc_entry_key(place->generation, &place->key_hash);
     struct fc_span from = fc_span(key.b, sizeof key.b);
-    struct fc_kv_scan scan = fc_kv_scan_from(txn(f), FC_TABLE_ENTRY, from, 4);
-    while (f->left > 0 && fc_kv_scan_next(&scan)) {
+    struct fc_kv_scan scan = fc_kv_scan_from(txn(writer), FC_TABLE_ENTRY, from, 4);
+    while (writer->budget > 0 && fc_kv_scan_next(&scan)) {
         struct fc_entry entry;
         if (fc_span_eq(scan.key, from))
             continue;
         memcpy(place->key_hash.b, scan.key.data + 4, sizeof place->key_hash.b);
-        fc_buf_clear(&f->hold);
-        fc_buf_append(&f->hold, scan.value.data, scan.value.len);
-        scan.err = fc_buf_check(&f->hold);
+        fc_buf_clear(&writer->entry_buf);
+        fc_buf_append(&writer->entry_buf, scan.value.data, scan.value.len);
+        scan.err = fc_buf_check(&writer->entry_buf);
         if (scan.err == FC_OK &&
-            fc_entry_parse(&place->key_hash, fc_buf_span(&f->hold), &entry) == FC_OK)
-            scan.err = look(f, &place->participant, &place->key_hash, &entry);
+            fc_entry_parse(&place->key_hash, fc_buf_span(&writer->entry_buf), &entry) == FC_OK)
+            scan.err = log_change(writer, &place->participant, &place->key_hash, &entry);
     }
-    *through = scan.through && scan.err == FC_OK;
+    *finished = scan.through && scan.err == FC_OK;
     return fc_kv_scan_end(&scan);
 }
 
 /* Continues through the entries added or deleted after a version. */
-static enum fc_err read_since(struct following *f, enum fc_table table, bool *through)
+static enum fc_err read_since(struct writer *writer, enum fc_table table, bool *finished)
 {
-    struct fc_activity_place *place = f->place;
+    struct fc_activity_place *place = writer->place;
     struct fc_version_key key =
         fc_version_key(place->generation, place->entry_version, &place->key_hash);
     struct fc_span from = fc_span(key.b, sizeof key.b);
-    struct fc_kv_scan scan = fc_kv_scan_from(txn(f), table, from, 4);
-    while (f->left > 0 && fc_kv_scan_next(&scan)) {
+    struct fc_kv_scan scan = fc_kv_scan_from(txn(writer), table, from, 4);
+    while (writer->budget > 0 && fc_kv_scan_next(&scan)) {
         if (fc_span_eq(scan.key, from))
             continue;
         place->entry_version = fc_get_be64(scan.key.data + 4);
         memcpy(place->key_hash.b, scan.key.data + 12, sizeof place->key_hash.b);
-        scan.err = look_up(f, &place->participant, &place->key_hash);
+        scan.err = load_and_log_change(writer, &place->participant, &place->key_hash);
     }
-    *through = scan.through && scan.err == FC_OK;
+    *finished = scan.through && scan.err == FC_OK;
     return fc_kv_scan_end(&scan);
 }
 
-static enum fc_err go_on_with_feed(struct following *f)
+static enum fc_err continue_feed(struct writer *writer)
 {
-    struct fc_activity_place *place = f->place;
+    struct fc_activity_place *place = writer->place;
     struct fc_replica_row row;
-    bool through = false;
-    enum fc_err err = fc_replica_row_seen(f->log.replica, &place->participant, &row);
+    bool finished = false;
+    enum fc_err err = fc_replica_row_seen(writer->log.replica, &place->participant, &row);
     if (err == FC_E_MISSING || (err == FC_OK && row.feed.generation != place->generation)) {
         place->at = FC_ACTIVITY_IDLE; /* it has changed meanwhile, so it is not marked as read */
-        return enter(f, &place->participant);
+        return start_feed(writer, &place->participant);
     }
     if (err == FC_OK && place->at == FC_ACTIVITY_WHOLE)
-        err = read_whole(f, &through);
+        err = read_all_entries(writer, &finished);
     else if (err == FC_OK)
-        err = read_since(f, place->at == FC_ACTIVITY_PUTS ? FC_TABLE_BYVER : FC_TABLE_DELETED,
-                         &through);
-    if (err != FC_OK || !through)
+        err = read_since(writer, place->at == FC_ACTIVITY_PUTS ? FC_TABLE_BYVER : FC_TABLE_DELETED,
+                         &finished);
+    if (err != FC_OK || !finished)
         return err;
     if (place->at == FC_ACTIVITY_PUTS) {
         place->at = FC_ACTIVITY_DELETES;
@@ -379,23 +401,23 @@ static enum fc_err go_on_with_feed(struct following *f)
         return FC_OK;
     }
     place->at = FC_ACTIVITY_IDLE;
-    return known_put(f, place);
+    return save_progress(writer, place);
 }
 
 /* -- finding work ------------------------------------------------------------------------------ */
 
-static enum fc_err take_record(struct following *f, const struct fc_arrival *arrival)
+static enum fc_err process_record(struct writer *writer, const struct fc_arrival *arrival)
 {
     struct fc_record record;
     struct fc_takedown takedown;
     struct fc_certificate certificate;
     switch (arrival->type) {
     case FC_RECORD_HEAD:
-        return enter(f, &arrival->subject);
+        return start_feed(writer, &arrival->subject);
     case FC_RECORD_TAKEDOWN:
         if (fc_record_parse(arrival->record, &record) == FC_OK &&
             fc_takedown_parse(&record, &takedown) == FC_OK)
-            return look_up(f, &takedown.participant, &takedown.key);
+            return load_and_log_change(writer, &takedown.participant, &takedown.key);
         return FC_OK;
     case FC_RECORD_CHECKPOINT:
     case FC_RECORD_DESCRIPTOR:
@@ -404,15 +426,15 @@ static enum fc_err take_record(struct following *f, const struct fc_arrival *arr
     case FC_RECORD_CERTIFICATE:
         if (fc_record_parse(arrival->record, &record) == FC_OK &&
             fc_certificate_parse(&record, &certificate) == FC_OK)
-            return enter(f, &certificate.participant);
+            return start_feed(writer, &certificate.participant);
         return FC_OK;
     case FC_RECORD_CHARTER:
     case FC_RECORD_CARRY:
     case FC_RECORD_REVOCATION:
-    case FC_RECORD_EVIDENCE: /* other entries may now represent a key, and whole feeds may be gone
-                              */
-        want_review(f);
-        want_sweep(f);
+    case FC_RECORD_EVIDENCE:
+        /* Other entries may now represent a key, and whole feeds may be gone. */
+        schedule_review(writer);
+        schedule_sweep(writer);
         return FC_OK;
     }
     return FC_OK;
@@ -421,83 +443,84 @@ static enum fc_err take_record(struct following *f, const struct fc_arrival *arr
 struct next_arrival {
     struct fc_arrival arrival;
     struct fc_buf record;
-    bool some;
+    bool found;
 };
 
-static enum fc_err keep_arrival(void *ctx, const struct fc_arrival *arrival)
+static enum fc_err copy_first_arrival(void *ctx, const struct fc_arrival *arrival)
 {
     struct next_arrival *next = ctx;
     next->arrival = *arrival;
-    next->some = true;
+    next->found = true;
     fc_buf_append(&next->record, arrival->record.data, arrival->record.len);
     next->arrival.record = fc_buf_span(&next->record);
     return next->record.failed ? FC_E_NOMEM : FC_E_AGAIN;
 }
 
 /* *idle: there are no unprocessed arrivals. */
-static enum fc_err take_arrival(struct following *f, bool *idle)
+static enum fc_err process_next_arrival(struct writer *writer, bool *idle)
 {
-    struct fc_activity_mark *mark = &f->log.mark;
+    struct fc_activity_mark *mark = &writer->log.mark;
     struct next_arrival next = {0};
-    enum fc_err err = fc_replica_arrivals(f->log.replica, mark->arrival, keep_arrival, &next);
+    enum fc_err err =
+        fc_replica_arrivals(writer->log.replica, mark->arrival, copy_first_arrival, &next);
     if (err == FC_E_AGAIN)
-        err = take_record(f, &next.arrival);
-    *idle = !next.some;
+        err = process_record(writer, &next.arrival);
+    *idle = !next.found;
     /* If the process exits before a feed is finished, its arrival is processed again. */
-    if (err == FC_OK && next.some && f->place->at == FC_ACTIVITY_IDLE)
+    if (err == FC_OK && next.found && writer->place->at == FC_ACTIVITY_IDLE)
         mark->arrival = next.arrival.index;
-    else if (err == FC_OK && next.some)
-        f->place->arrival = next.arrival.index;
-    f->left -= f->left > 0 ? 1 : 0;
+    else if (err == FC_OK && next.found)
+        writer->place->arrival = next.arrival.index;
+    writer->budget -= writer->budget > 0 ? 1 : 0;
     fc_buf_finish(&next.record);
     return err;
 }
 
 /* Starts on the next feed of a full scan. */
-static enum fc_err review(struct following *f)
+static enum fc_err review_next_feed(struct writer *writer)
 {
     uint8_t above[33] = {0}; /* one byte longer than a key: sorts just after it */
     struct fc_kv_cursor *cursor = NULL;
     struct fc_replica_row row;
-    memcpy(above, f->place->reviewed.b, 32);
-    f->left -= f->left > 0 ? 1 : 0;
-    enum fc_err err = fc_kv_cursor_open(txn(f), FC_TABLE_FEED, &cursor);
+    memcpy(above, writer->place->reviewed.b, 32);
+    writer->budget -= writer->budget > 0 ? 1 : 0;
+    enum fc_err err = fc_kv_cursor_open(txn(writer), FC_TABLE_FEED, &cursor);
     if (err != FC_OK)
         return err;
     err = fc_replica_row_next(cursor, fc_span(above, sizeof above), &row);
     fc_kv_cursor_close(cursor);
     if (err == FC_OK) {
-        f->place->reviewed = row.feed.participant;
-        return enter(f, &row.feed.participant);
+        writer->place->reviewed = row.feed.participant;
+        return start_feed(writer, &row.feed.participant);
     }
-    f->log.mark.review = false;
+    writer->log.mark.review = false;
     return err == FC_E_MISSING ? FC_OK : err;
 }
 
 /* Copies the key of the next row of one kind after a position. *some: there is one. */
-static enum fc_err next_row(const struct following *f, const struct fc_activity_key *after,
-                            struct fc_activity_key *next, bool *some)
+static enum fc_err next_row(const struct writer *writer, const struct fc_activity_key *after,
+                            struct fc_activity_key *next, bool *found)
 {
     struct fc_kv_scan scan =
-        fc_kv_scan_from(txn(f), FC_TABLE_LOCAL, fc_activity_key_span(after), 2);
-    *some = fc_kv_scan_next(&scan);
-    if (*some && fc_span_eq(scan.key, fc_activity_key_span(after)))
-        *some = fc_kv_scan_next(&scan);
-    if (*some) {
+        fc_kv_scan_from(txn(writer), FC_TABLE_LOCAL, fc_activity_key_span(after), 2);
+    *found = fc_kv_scan_next(&scan);
+    if (*found && fc_span_eq(scan.key, fc_activity_key_span(after)))
+        *found = fc_kv_scan_next(&scan);
+    if (*found) {
         next->len = scan.key.len;
         memcpy(next->b, scan.key.data, scan.key.len);
     }
     return fc_kv_scan_end(&scan);
 }
 
-static enum fc_err sweep_duplicates(struct following *f, const struct fc_hash *key_hash)
+static enum fc_err sweep_duplicates(struct writer *writer, const struct fc_hash *key_hash)
 {
     struct fc_hash participant = {0};
     enum fc_err err = FC_OK;
     while (err == FC_OK) {
-        err = fc_duplicate_next_holder(txn(f), key_hash, &participant);
+        err = fc_duplicate_next_holder(txn(writer), key_hash, &participant);
         if (err == FC_OK)
-            err = look_up(f, &participant, key_hash);
+            err = load_and_log_change(writer, &participant, key_hash);
     }
     return err == FC_E_MISSING ? FC_OK : err;
 }
@@ -505,66 +528,67 @@ static enum fc_err sweep_duplicates(struct following *f, const struct fc_hash *k
 static enum fc_err sweep_part(void *ctx, const struct fc_hash *participant,
                               const struct fc_entry *entry)
 {
-    return fc_part_is(entry->key) ? look_at_part(ctx, participant, entry) : FC_OK;
+    return fc_part_is(entry->key) ? log_part_change(ctx, participant, entry) : FC_OK;
 }
 
 /* Scans all logged keys for entries that no longer exist. Parts have no logged keys, so the
  * withheld ones come first. */
-static enum fc_err sweep(struct following *f)
+static enum fc_err sweep(struct writer *writer)
 {
-    struct fc_hash *at = &f->place->swept;
-    enum fc_err err =
-        fc_hash_is_zero(at) ? fc_replica_taken_down(f->log.replica, sweep_part, f) : FC_OK;
-    while (err == FC_OK && f->left > 0) {
+    struct fc_hash *at = &writer->place->swept;
+    enum fc_err err = fc_hash_is_zero(at)
+                          ? fc_replica_taken_down(writer->log.replica, sweep_part, writer)
+                          : FC_OK;
+    while (err == FC_OK && writer->budget > 0) {
         struct fc_activity_key after = fc_activity_key('k', fc_span(at->b, sizeof at->b)), next;
         struct fc_activity_last last;
-        bool some;
-        err = next_row(f, &after, &next, &some);
+        bool found;
+        err = next_row(writer, &after, &next, &found);
         if (err != FC_OK)
             return err;
-        if (!some) {
+        if (!found) {
             *at = (struct fc_hash){0};
-            f->log.mark.sweep = false;
+            writer->log.mark.sweep = false;
             return FC_OK;
         }
         memcpy(at->b, next.b + 2, sizeof at->b);
-        err = fc_activity_last(txn(f), at, &f->told, &last);
+        err = fc_activity_last(txn(writer), at, &writer->activity_buf, &last);
         if (err == FC_OK && last.activity.kind != FC_ACTIVITY_DELETE) {
             struct fc_hash participant = last.activity.participant;
-            err = look_up(f, &participant, at);
+            err = load_and_log_change(writer, &participant, at);
         }
         if (err == FC_OK)
-            err = sweep_duplicates(f, at);
-        f->left -= f->left > 0 ? 1 : 0;
+            err = sweep_duplicates(writer, at);
+        writer->budget -= writer->budget > 0 ? 1 : 0;
     }
     return err;
 }
 
 /* Rechecks entries whose content was missing, a few at a time, round-robin. */
-static enum fc_err look_for_awaited(struct following *f)
+static enum fc_err recheck_awaited(struct writer *writer)
 {
-    struct fc_hash *at = f->place->awaited;
+    struct fc_hash *at = writer->place->awaited;
     for (uint32_t i = 0; i < AWAITED_MAX; i++) {
         struct fc_activity_key after = fc_activity_pair_key('w', &at[0], &at[1]), next;
         struct fc_entry entry;
-        bool some;
-        enum fc_err err = next_row(f, &after, &next, &some);
-        if (err != FC_OK || !some) {
+        bool found;
+        enum fc_err err = next_row(writer, &after, &next, &found);
+        if (err != FC_OK || !found) {
             at[0] = at[1] = (struct fc_hash){0};
             return err;
         }
         memcpy(at[0].b, next.b + 2, 32);
         memcpy(at[1].b, next.b + 34, 32);
-        err = find(f, &at[0], &at[1], &entry);
-        enum sight seen = err == FC_OK ? sight(f, &at[0], &entry) : GONE;
-        if (seen == COMING || seen == WITHHELD)
+        err = load_entry(writer, &at[0], &at[1], &entry);
+        enum visibility visibility = err == FC_OK ? visibility_of(writer, &at[0], &entry) : GONE;
+        if (visibility == CONTENT_PENDING || visibility == WITHHELD)
             continue;
         if (err == FC_OK || err == FC_E_MISSING || err == FC_E_CORRUPT)
-            err = fc_kv_del(txn(f), FC_TABLE_LOCAL, fc_activity_key_span(&next));
-        if (err == FC_OK && seen == SHOWN && fc_part_is(entry.key))
-            err = tell_whole(f, &at[0], &entry);
+            err = fc_kv_del(txn(writer), FC_TABLE_LOCAL, fc_activity_key_span(&next));
+        if (err == FC_OK && visibility == SHOWN && fc_part_is(entry.key))
+            err = log_main_entry_update(writer, &at[0], &entry);
         else if (err == FC_OK)
-            err = look_up(f, &at[0], &at[1]);
+            err = load_and_log_change(writer, &at[0], &at[1]);
         if (err != FC_OK)
             return err;
     }
@@ -576,54 +600,54 @@ static enum fc_err look_for_awaited(struct following *f)
 /* After a restore or a repair, anything may have changed, and later activities are lost: clients
  * that have read a part to its end would not read it again. A full scan also runs once a day, to
  * find changes that have no arrival. */
-static void notice_changes(struct following *f)
+static void schedule_full_scans(struct writer *writer)
 {
-    struct fc_activity_mark *mark = &f->log.mark;
-    const struct fc_replica *replica = f->log.replica;
+    struct fc_activity_mark *mark = &writer->log.mark;
+    const struct fc_replica *replica = writer->log.replica;
     if (mark->epoch != replica->state.epoch) {
         bool restored = mark->epoch != 0;
         mark->epoch = replica->state.epoch;
         mark->arrival = 0;
-        mark->reviewed_ms = f->log.now_us / 1000;
-        *f->place = (struct fc_activity_place){0};
+        mark->reviewed_ms = writer->log.now_us / 1000;
+        *writer->place = (struct fc_activity_place){0};
         if (restored) {
             mark->reviewed_ms = 0;
-            fc_activity_break(&f->log);
+            fc_activity_break(&writer->log);
         }
     }
     if (mark->takedowns != replica->takedowns_local) {
         mark->takedowns = replica->takedowns_local;
-        want_sweep(f);
+        schedule_sweep(writer);
     }
-    if (f->log.now_us / 1000 >= mark->reviewed_ms + REVIEW_MS) {
-        mark->reviewed_ms = f->log.now_us / 1000;
-        want_review(f);
-        want_sweep(f);
+    if (writer->log.now_us / 1000 >= mark->reviewed_ms + REVIEW_MS) {
+        mark->reviewed_ms = writer->log.now_us / 1000;
+        schedule_review(writer);
+        schedule_sweep(writer);
     }
 }
 
-static enum fc_err work(struct following *f, bool *more)
+static enum fc_err process_batch(struct writer *writer, bool *more)
 {
-    struct fc_activity_place *place = f->place;
-    struct fc_activity_mark *mark = &f->log.mark;
+    struct fc_activity_place *place = writer->place;
+    struct fc_activity_mark *mark = &writer->log.mark;
     enum fc_err err = FC_OK;
     bool idle = false;
-    while (err == FC_OK && f->left > 0 && !idle) {
+    while (err == FC_OK && writer->budget > 0 && !idle) {
         if (place->at != FC_ACTIVITY_IDLE) {
-            err = go_on_with_feed(f);
+            err = continue_feed(writer);
             if (err == FC_OK && place->at == FC_ACTIVITY_IDLE && place->arrival) {
                 mark->arrival = place->arrival;
                 place->arrival = 0;
             }
             continue;
         }
-        err = take_arrival(f, &idle);
+        err = process_next_arrival(writer, &idle);
         if (err == FC_OK && idle && mark->review) {
             idle = false;
-            err = review(f);
+            err = review_next_feed(writer);
         } else if (err == FC_OK && idle && mark->sweep) {
             idle = false;
-            err = sweep(f);
+            err = sweep(writer);
         }
     }
     *more = !idle;
@@ -633,35 +657,37 @@ static enum fc_err work(struct following *f, bool *more)
 enum fc_err fc_activity_follow(struct fc_replica *replica, struct fc_activity_place *place,
                                uint64_t now_us, uint32_t entries_max, bool *more)
 {
-    struct following f = {
-        .log = {.replica = replica, .now_us = now_us}, .place = place, .left = entries_max};
+    struct writer writer = {
+        .log = {.replica = replica, .now_us = now_us}, .place = place, .budget = entries_max};
     assert(replica->txn);
     *more = false;
-    enum fc_err err = fc_activity_mark_read(replica->txn, &f.log.mark);
+    enum fc_err err = fc_activity_mark_read(replica->txn, &writer.log.mark);
     err = err == FC_E_MISSING ? FC_OK : err;
+
     bool swept = false;
     if (err == FC_OK) {
-        notice_changes(&f);
-        swept = f.log.mark.sweep;
-        err = work(&f, more);
-        swept = swept && !f.log.mark.sweep;
+        schedule_full_scans(&writer);
+        swept = writer.log.mark.sweep;
+        err = process_batch(&writer, more);
+        swept = swept && !writer.log.mark.sweep;
     }
     if (err == FC_OK && !*more)
-        err = look_for_awaited(&f);
+        err = recheck_awaited(&writer);
     if (err == FC_OK)
-        err = fc_received_note(&f.log, &place->received_us, more);
+        err = fc_received_note(&writer.log, &place->received_us, more);
     if (err == FC_OK) /* at least as many as this batch has logged */
-        err = fc_activity_index(&f.log, (uint64_t)entries_max + AWAITED_MAX, more);
+        err = fc_activity_index(&writer.log, (uint64_t)entries_max + AWAITED_MAX, more);
     if (err == FC_OK)
-        err = fc_activity_expire(&f.log, EXPIRE_MAX);
+        err = fc_activity_expire(&writer.log, EXPIRE_MAX);
     if (err == FC_OK)
-        err = fc_duplicate_expire(&f.log, EXPIRE_MAX);
+        err = fc_duplicate_expire(&writer.log, EXPIRE_MAX);
     if (err == FC_OK && swept)
-        err = fc_activity_prune(&f.log);
+        err = fc_activity_prune(&writer.log);
     if (err == FC_OK)
-        err = fc_activity_mark_write(&f.log);
-    fc_buf_finish(&f.hold);
-    fc_buf_finish(&f.told);
-    fc_buf_finish(&f.log.row);
+        err = fc_activity_mark_write(&writer.log);
+
+    fc_buf_finish(&writer.entry_buf);
+    fc_buf_finish(&writer.activity_buf);
+    fc_buf_finish(&writer.log.row);
     return err;
 }
