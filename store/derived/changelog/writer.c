@@ -25,6 +25,12 @@ struct writer {
     uint32_t budget;  /* entries left to examine */
 };
 
+static void spend_budget(struct writer *writer)
+{
+    if (writer->budget > 0)
+        writer->budget--;
+}
+
 static struct fc_txn *txn(const struct writer *writer)
 {
     return writer->log.replica->txn;
@@ -46,9 +52,9 @@ static enum visibility visibility_of(const struct writer *writer, const struct f
         fc_replica_hidden(writer->log.replica, participant, entry->version) ||
         fc_restricted_is(entry->key))
         return GONE;
-    return entry->state == FC_CONTENT_PRESENT   ? SHOWN
-           : entry->state == FC_CONTENT_MISSING ? CONTENT_PENDING
-                                                : WITHHELD;
+    if (entry->state == FC_CONTENT_PRESENT)
+        return SHOWN;
+    return entry->state == FC_CONTENT_MISSING ? CONTENT_PENDING : WITHHELD;
 }
 
 /* The search for another participant's entry to represent a key. */
@@ -164,8 +170,10 @@ static enum fc_err log_part_change(struct writer *writer, const struct fc_hash *
     struct fc_activity_key key = fc_activity_pair_key('w', participant, &part->key_hash);
     struct fc_span logged;
     enum fc_err err = fc_kv_get(txn(writer), FC_TABLE_LOCAL, fc_activity_key_span(&key), &logged);
-    if (err == FC_OK ? logged.len > 0 : err != FC_E_MISSING)
+    if (err != FC_OK && err != FC_E_MISSING)
         return err;
+    if (err == FC_OK && logged.len > 0)
+        return FC_OK;
     err = fc_kv_put(txn(writer), FC_TABLE_LOCAL, fc_activity_key_span(&key), fc_span_str("w"));
     return err == FC_OK ? log_main_entry_update(writer, participant, part) : err;
 }
@@ -189,7 +197,7 @@ static enum fc_err log_change(struct writer *writer, const struct fc_hash *parti
                               const struct fc_hash *key_hash, const struct fc_entry *entry)
 {
     struct fc_activity_last before;
-    writer->budget -= writer->budget > 0 ? 1 : 0;
+    spend_budget(writer);
     if (entry && fc_part_is(entry->key))
         return log_part_change(writer, participant, entry);
 
@@ -471,7 +479,7 @@ static enum fc_err process_next_arrival(struct writer *writer, bool *idle)
         mark->arrival = next.arrival.index;
     else if (err == FC_OK && next.found)
         writer->place->arrival = next.arrival.index;
-    writer->budget -= writer->budget > 0 ? 1 : 0;
+    spend_budget(writer);
     fc_buf_finish(&next.record);
     return err;
 }
@@ -483,7 +491,7 @@ static enum fc_err review_next_feed(struct writer *writer)
     struct fc_kv_cursor *cursor = NULL;
     struct fc_replica_row row;
     memcpy(above, writer->place->reviewed.b, 32);
-    writer->budget -= writer->budget > 0 ? 1 : 0;
+    spend_budget(writer);
     enum fc_err err = fc_kv_cursor_open(txn(writer), FC_TABLE_FEED, &cursor);
     if (err != FC_OK)
         return err;
@@ -559,7 +567,7 @@ static enum fc_err sweep(struct writer *writer)
         }
         if (err == FC_OK)
             err = sweep_duplicates(writer, at);
-        writer->budget -= writer->budget > 0 ? 1 : 0;
+        spend_budget(writer);
     }
     return err;
 }
