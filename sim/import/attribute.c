@@ -1,4 +1,4 @@
-/* The meaning of attribute names, units and values. */
+/* Decides from an attribute's name what it means, and parses units and values such as "10 ms". */
 #include <math.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -13,7 +13,7 @@ enum { WORDS_SIZE = 200 };
 /* -- units and values ------------------------------------------------------------------------- */
 
 /* Whether `word` is in a list of words that are each followed by a space. Ignores case. */
-static bool among(struct fc_span word, const char *list)
+static bool is_in_list(struct fc_span word, const char *list)
 {
     for (const char *end; (end = strchr(list, ' ')); list = end + 1)
         if ((size_t)(end - list) == word.len &&
@@ -22,7 +22,9 @@ static bool among(struct fc_span word, const char *list)
     return false;
 }
 
-static double speed_unit(const char *text)
+/* Returns the bits per second of a unit such as "Mbps", "KiB/s", "GbE" or "G", or 0 if it is
+ * none. */
+static double parse_speed_unit(const char *text)
 {
     static const char prefixes[] = "kmgt";
     const char *prefix = fc_ascii_letter((uint8_t)*text) ? strchr(prefixes, *text | 0x20) : NULL;
@@ -33,12 +35,14 @@ static double speed_unit(const char *text)
             unit *= binary ? 1024 : 1000;
         text += 1 + binary;
     }
+
     struct fc_span rest = fc_span_str(text);
-    if (among(rest, "byte bytes byte/s bytes/s ") || (*text == 'B' && among(rest, "b/s bps ")))
+    if (is_in_list(rest, "byte bytes byte/s bytes/s ") ||
+        (*text == 'B' && is_in_list(rest, "b/s bps ")))
         return 8 * unit;
-    if (prefix && (!*text || among(rest, "b be e ")))
+    if (prefix && (!*text || is_in_list(rest, "b be e ")))
         return unit;
-    return among(rest, "bit bits bit/s bits/s bitps bps b/s bitpersec ") ? unit : 0;
+    return is_in_list(rest, "bit bits bit/s bits/s bitps bps b/s bitpersec ") ? unit : 0;
 }
 
 double fc_parse_unit(enum fc_role role, const char *text)
@@ -57,19 +61,20 @@ double fc_parse_unit(enum fc_role role, const char *text)
         {FC_ROLE_LENGTH, 1609.344, "mi miles "},
     };
     if (role == FC_ROLE_BANDWIDTH)
-        return speed_unit(text);
+        return parse_speed_unit(text);
     for (size_t i = 0; i < COUNT(units); i++)
-        if (units[i].role == role && among(fc_span_str(text), units[i].names))
+        if (units[i].role == role && is_in_list(fc_span_str(text), units[i].names))
             return units[i].unit;
     return 0;
 }
 
 bool fc_is_gap(struct fc_span text)
 {
-    return text.len == 0 || among(text, "- -- ? * na n/a #n/a nan null none inf \u2013 \u2014 ");
+    return text.len == 0 ||
+           is_in_list(text, "- -- ? * na n/a #n/a nan null none inf \u2013 \u2014 ");
 }
 
-/* SONET and SDH rates: "OC-192", "STM64". */
+/* Parses the SONET and SDH rates, such as "OC-192" and "STM64", as multiples of OC-1 and STM-1. */
 static bool parse_carrier(const char *text, double *number, double *unit)
 {
     size_t skip = strncmp(text, "OC", 2) == 0 ? 2 : strncmp(text, "STM", 3) == 0 ? 3 : 0;
@@ -89,8 +94,10 @@ bool fc_parse_measure(enum fc_role role, struct fc_span text, double *number, do
         return false;
     memcpy(copy, text.data, text.len);
     copy[text.len] = 0;
+
     if (role == FC_ROLE_BANDWIDTH && parse_carrier(copy, number, unit))
         return true;
+
     *number = strtod(copy, &end);
     if (end == copy || strspn(copy, "0123456789+-.eE") < (size_t)(end - copy) || !isfinite(*number))
         return false;
@@ -110,34 +117,35 @@ bool fc_parse_number(struct fc_span text, double *number)
 void fc_snake_case(struct fc_span text, char *out, size_t size)
 {
     size_t len = 0;
-    bool gap = false, lower = false;
+    bool after_separator = false, after_lower_case = false;
     for (size_t i = 0; i < text.len && len + 2 < size; i++) {
         uint8_t c = text.data[i];
         if (!fc_ascii_letter(c) && !fc_ascii_digit(c) && c < 0x80) {
-            gap = true;
+            after_separator = true;
             continue;
         }
-        if (len > 0 && (gap || (lower && fc_ascii_upper(c))))
+        if (len > 0 && (after_separator || (after_lower_case && fc_ascii_upper(c))))
             out[len++] = '_';
         out[len++] = (char)(fc_ascii_upper(c) ? c | 0x20 : c);
-        lower = fc_ascii_letter(c) && !fc_ascii_upper(c);
-        gap = false;
+        after_lower_case = fc_ascii_letter(c) && !fc_ascii_upper(c);
+        after_separator = false;
     }
     out[len] = 0;
 }
 
+/* Whether any word of the snake_case name `words` is in the list. */
 static bool has_word(const char *words, const char *list)
 {
     while (*words) {
         size_t len = strcspn(words, "_");
-        if (among(fc_span(words, len), list))
+        if (is_in_list(fc_span(words, len), list))
             return true;
         words += len + (words[len] != 0);
     }
     return false;
 }
 
-static double unit_among(enum fc_role role, const char *words)
+static double find_unit_in_words(enum fc_role role, const char *words)
 {
     while (*words) {
         char word[WORDS_SIZE];
@@ -151,7 +159,7 @@ static double unit_among(enum fc_role role, const char *words)
     return 0;
 }
 
-static bool names_round_trip(const char *words)
+static bool mentions_round_trip(const char *words)
 {
     return has_word(words, "rtt rtts ping pings roundtrip ") || strstr(words, "round_trip");
 }
@@ -161,18 +169,19 @@ void fc_attribute_hint(struct fc_attribute *attribute, const char *text)
     char words[WORDS_SIZE];
     fc_snake_case(fc_span_str(text), words, sizeof words);
     if (attribute->unit == 0)
-        attribute->unit = unit_among(attribute->role, words);
-    attribute->round_trip |= names_round_trip(words);
+        attribute->unit = find_unit_in_words(attribute->role, words);
+    attribute->round_trip |= mentions_round_trip(words);
 }
 
-static const struct known {
+/* Attribute names with a fixed meaning. The members are those of struct fc_attribute. */
+static const struct known_names {
     enum fc_graph_element element;
     enum fc_role role;
     uint8_t rank;
     const char *names;
     double unit;
     bool lenient;
-} known[] = {
+} known_names[] = {
     {FC_GRAPH_NODES, FC_ROLE_NAME, 0, "name "},
     {FC_GRAPH_NODES, FC_ROLE_NAME, 1, "label "},
     {FC_GRAPH_NODES, FC_ROLE_NAME, 2, "city "},
@@ -194,13 +203,14 @@ static const struct known {
     {FC_GRAPH_EDGES, FC_ROLE_IGNORED, 0, "id key "},
 };
 
-/* Edge attributes such as "avg_rtt_ms" or "Capacity (Gbps)". */
+/* Classifies edge attributes such as "avg_rtt_ms" or "Capacity (Gbps)". A minimum or maximum ranks
+ * behind other statistics, and both rank between the best and the worst of the known names. */
 static void classify_by_words(struct fc_attribute *attribute, const char *words)
 {
     attribute->rank = has_word(words, "min max ") ? 6 : 4;
     if (has_word(words, "jitter std stddev mdev var variance unit units cost loss "))
         return;
-    if (has_word(words, "latency delay ") || names_round_trip(words))
+    if (has_word(words, "latency delay ") || mentions_round_trip(words))
         attribute->role = FC_ROLE_LATENCY;
     else if (has_word(words, "bandwidth capacity speed bw datarate "))
         attribute->role = FC_ROLE_BANDWIDTH;
@@ -209,6 +219,7 @@ static void classify_by_words(struct fc_attribute *attribute, const char *words)
     attribute->lenient = attribute->role == FC_ROLE_LENGTH;
 }
 
+/* Whether the user's choice names this attribute. The choice "3" also matches "column_3". */
 static bool is_chosen(const char *words, const char *choice)
 {
     char wanted[WORDS_SIZE];
@@ -221,13 +232,13 @@ void fc_attribute_classify(struct fc_attribute *attribute,
                            const struct fc_import_settings *settings)
 {
     char words[WORDS_SIZE];
-    const struct known *row = known;
+    const struct known_names *row = known_names;
     fc_snake_case(fc_span_str(attribute->name), words, sizeof words);
     attribute->role = FC_ROLE_UNUSED;
-    while (row < known + COUNT(known) &&
-           !(row->element == attribute->element && among(fc_span_str(words), row->names)))
+    while (row < known_names + COUNT(known_names) &&
+           !(row->element == attribute->element && is_in_list(fc_span_str(words), row->names)))
         row++;
-    if (row < known + COUNT(known)) {
+    if (row < known_names + COUNT(known_names)) {
         attribute->role = row->role;
         attribute->rank = row->rank;
         attribute->unit = row->unit;
@@ -235,8 +246,10 @@ void fc_attribute_classify(struct fc_attribute *attribute,
     } else if (attribute->element == FC_GRAPH_EDGES) {
         classify_by_words(attribute, words);
     }
+
     if (attribute->element != FC_GRAPH_EDGES)
         return;
+    /* The attribute that the user chose takes the role, and all others lose it. */
     for (enum fc_role role = FC_ROLE_LATENCY; role <= FC_ROLE_BANDWIDTH; role++) {
         const char *choice = settings->attribute[role];
         if (choice && is_chosen(words, choice)) {
@@ -246,6 +259,7 @@ void fc_attribute_classify(struct fc_attribute *attribute,
             attribute->role = FC_ROLE_UNUSED;
         }
     }
+
     if (attribute->role <= FC_ROLE_LENGTH)
         fc_attribute_hint(attribute, attribute->name);
 }

@@ -40,19 +40,21 @@ void fc_make_printable(char *text)
 
 void fc_builder_fail(struct fc_builder *builder, enum fc_err err, const char *format, ...)
 {
-    char message[sizeof builder->fault->text], line[16] = "", whole[2 * sizeof message];
+    char message[sizeof builder->fault->text], line[16] = "", full_message[2 * sizeof message];
+    /* A long path is shortened to its last 80 bytes. */
     size_t len = strlen(builder->file), skip = len > 80 ? len - 80 : 0;
     va_list arguments;
     if (builder->err != FC_OK)
         return;
+
     va_start(arguments, format);
     vsnprintf(message, sizeof message, format, arguments);
     va_end(arguments);
     if (builder->line > 0)
         snprintf(line, sizeof line, ":%u", builder->line);
-    snprintf(whole, sizeof whole, "%s%.80s%s: %s", skip ? "..." : "", builder->file + skip, line,
-             message);
-    builder->err = fc_topology_fail(builder->fault, err, "%s", whole);
+    snprintf(full_message, sizeof full_message, "%s%.80s%s: %s", skip ? "..." : "",
+             builder->file + skip, line, message);
+    builder->err = fc_topology_fail(builder->fault, err, "%s", full_message);
     if (builder->fault)
         fc_make_printable(builder->fault->text);
 }
@@ -69,6 +71,7 @@ void fc_builder_note(struct fc_builder *builder, const char *kind, uint64_t coun
             return;
     if (!fc_builder_allocated(builder, fc_list_room_of(out->notes, out->note_count)))
         return;
+
     struct fc_topology_note *note = &out->notes[out->note_count++];
     note->count = count;
     snprintf(note->kind, sizeof note->kind, "%s", kind);
@@ -86,7 +89,7 @@ const char *fc_builder_label(const struct fc_builder *builder, uint32_t node)
 
 /* -- nodes, edges and attributes -------------------------------------------------------------- */
 
-static const char *keep(struct fc_builder *builder, struct fc_span text)
+static const char *copy_string(struct fc_builder *builder, struct fc_span text)
 {
     char *copy = fc_arena_copy(&builder->strings, text);
     fc_builder_allocated(builder, copy != NULL);
@@ -114,10 +117,11 @@ uint32_t fc_builder_node(struct fc_builder *builder, struct fc_span id)
     const uint32_t *known = fc_hash_map_get(&builder->node_ids, id);
     if (known)
         return *known;
+
     uint32_t node = fc_builder_add_node(builder);
     if (builder->err != FC_OK)
         return 0;
-    builder->nodes[node].text[FC_ROLE_ID - FC_ROLE_NAME] = keep(builder, id);
+    builder->nodes[node].text[FC_ROLE_ID - FC_ROLE_NAME] = copy_string(builder, id);
     fc_builder_allocated(builder,
                          fc_hash_map_add(&builder->node_ids, id, &node, sizeof node) == FC_OK);
     return node;
@@ -139,6 +143,7 @@ uint16_t fc_builder_attribute(struct fc_builder *builder, enum fc_graph_element 
                               struct fc_span name)
 {
     struct fc_attribute attribute = {.element = element};
+    /* The key is one byte for the element, and then the name. */
     char key[1 + sizeof attribute.name] = {(char)element};
     size_t len = name.len < sizeof attribute.name ? name.len : sizeof attribute.name - 1;
     if (len > 0)
@@ -146,46 +151,50 @@ uint16_t fc_builder_attribute(struct fc_builder *builder, enum fc_graph_element 
     const uint16_t *known = fc_hash_map_get(&builder->attribute_names, fc_span(key, 1 + len));
     if (known)
         return *known;
+
     if (builder->attribute_count == UINT16_MAX)
         fc_builder_fail(builder, FC_E_BOUND, "more than %d different attributes", UINT16_MAX);
     if (builder->err != FC_OK ||
         !fc_builder_allocated(builder, fc_list_room(builder->attributes, builder->attribute_count,
                                                     builder->attribute_cap)))
         return 0;
-    uint16_t number = (uint16_t)builder->attribute_count++;
+
+    uint16_t attribute_id = (uint16_t)builder->attribute_count++;
     memcpy(attribute.name, key + 1, len);
     fc_attribute_classify(&attribute, &builder->settings);
-    builder->attributes[number] = attribute;
+    builder->attributes[attribute_id] = attribute;
     fc_builder_allocated(builder, fc_hash_map_add(&builder->attribute_names, fc_span(key, 1 + len),
-                                                  &number, sizeof number) == FC_OK);
-    return number;
+                                                  &attribute_id, sizeof attribute_id) == FC_OK);
+    return attribute_id;
 }
 
 /* -- values ----------------------------------------------------------------------------------- */
 
-static void set_measure(struct fc_builder *builder, uint16_t number, uint32_t index, double value,
-                        double unit)
+/* Sets a measure of an edge, unless an attribute of the same or a better rank has set it. `unit` is
+ * 0 if the value has no unit of its own. */
+static void set_measure(struct fc_builder *builder, uint16_t attribute_id, uint32_t index,
+                        double value, double unit)
 {
-    const struct fc_attribute *attribute = &builder->attributes[number];
+    const struct fc_attribute *attribute = &builder->attributes[attribute_id];
     struct fc_raw_edge *edge = &builder->edges[index];
     enum fc_role role = attribute->role;
     if (!isnan(edge->value[role]) &&
         builder->attributes[edge->attribute[role]].rank <= attribute->rank)
         return;
     edge->value[role] = unit > 0 ? value * unit : value;
-    edge->attribute[role] = number;
+    edge->attribute[role] = attribute_id;
     edge->converted = (uint8_t)((edge->converted & ~(1u << role)) | (unsigned)(unit > 0) << role);
 }
 
-static void set_measure_text(struct fc_builder *builder, uint16_t number, uint32_t index,
+static void set_measure_text(struct fc_builder *builder, uint16_t attribute_id, uint32_t index,
                              struct fc_span text)
 {
-    const struct fc_attribute *attribute = &builder->attributes[number];
+    const struct fc_attribute *attribute = &builder->attributes[attribute_id];
     const struct fc_raw_edge *edge = &builder->edges[index];
     bool latency = attribute->role == FC_ROLE_LATENCY;
     double value, unit;
     if (fc_parse_measure(attribute->role, text, &value, &unit))
-        set_measure(builder, number, index, value, unit);
+        set_measure(builder, attribute_id, index, value, unit);
     else if (!attribute->lenient && !fc_is_gap(text))
         fc_builder_fail(builder, FC_E_FORMAT,
                         "the edge between '%.30s' and '%.30s': '%.*s' in %.30s is not a %s; "
@@ -201,23 +210,23 @@ static void set_coordinate(struct fc_raw_node *node, enum fc_role role, double d
     *(role == FC_ROLE_LATITUDE ? &node->latitude : &node->longitude) = degrees;
 }
 
-void fc_builder_text(struct fc_builder *builder, uint16_t number, uint32_t index,
+void fc_builder_text(struct fc_builder *builder, uint16_t attribute_id, uint32_t index,
                      struct fc_span text)
 {
     text = fc_ascii_trim(text);
     if (builder->err != FC_OK || text.len == 0)
         return;
-    struct fc_attribute *attribute = &builder->attributes[number];
+    struct fc_attribute *attribute = &builder->attributes[attribute_id];
     enum fc_role role = attribute->role;
     double value;
     attribute->count++;
     if (role <= FC_ROLE_LENGTH) {
-        set_measure_text(builder, number, index, text);
+        set_measure_text(builder, attribute_id, index, text);
     } else if (role <= FC_ROLE_HUB) {
         struct fc_raw_node *node = &builder->nodes[index];
         unsigned slot = role - FC_ROLE_NAME;
         if (!node->text[slot] || attribute->rank < node->rank[slot]) {
-            node->text[slot] = keep(builder, text);
+            node->text[slot] = copy_string(builder, text);
             node->rank[slot] = attribute->rank;
         }
     } else if (role <= FC_ROLE_LONGITUDE && !fc_is_gap(text)) {
@@ -230,20 +239,21 @@ void fc_builder_text(struct fc_builder *builder, uint16_t number, uint32_t index
     }
 }
 
-void fc_builder_number(struct fc_builder *builder, uint16_t number, uint32_t index, double value)
+void fc_builder_number(struct fc_builder *builder, uint16_t attribute_id, uint32_t index,
+                       double value)
 {
     if (builder->err != FC_OK || isnan(value))
         return;
-    struct fc_attribute *attribute = &builder->attributes[number];
+    struct fc_attribute *attribute = &builder->attributes[attribute_id];
     if (attribute->role == FC_ROLE_NAME || attribute->role == FC_ROLE_ID) {
         char text[32];
         snprintf(text, sizeof text, "%.15g", value);
-        fc_builder_text(builder, number, index, fc_span_str(text));
+        fc_builder_text(builder, attribute_id, index, fc_span_str(text));
         return;
     }
     attribute->count++;
     if (attribute->role <= FC_ROLE_LENGTH)
-        set_measure(builder, number, index, value, 0);
+        set_measure(builder, attribute_id, index, value, 0);
     else if (attribute->role == FC_ROLE_LATITUDE || attribute->role == FC_ROLE_LONGITUDE)
         set_coordinate(&builder->nodes[index], attribute->role, value);
     else if (attribute->role != FC_ROLE_IGNORED)
@@ -252,7 +262,7 @@ void fc_builder_number(struct fc_builder *builder, uint16_t number, uint32_t ind
 
 /* -- attributes of the graph ------------------------------------------------------------------ */
 
-/* A note that fc_topology_save kept: "COUNT TEXT". */
+/* Restores a note that fc_topology_save wrote as "COUNT TEXT". */
 static void restore_note(struct fc_builder *builder, const char *kind, const char *text)
 {
     char *end;
@@ -294,6 +304,7 @@ void fc_builder_graph_text(struct fc_builder *builder, const char *name, const c
         builder->file_unit[FC_ROLE_LENGTH] = fc_parse_unit(FC_ROLE_LENGTH, text);
     else if (strncmp(name, "note_", 5) == 0)
         restore_note(builder, name + 5, text);
+
     latency->kind = latency->inflation_permille > 0 ? FC_LATENCY_MAP : FC_LATENCY_CONSTANT;
     latency->max_us = latency->min_us;
 }

@@ -26,12 +26,13 @@ enum fc_format {
 };
 extern const char *const fc_format_names[FC_FORMATS + 1]; /* ends with NULL */
 
-/* What an attribute means. */
+/* What an attribute means. The order matters: the roles up to FC_ROLE_LENGTH are the "measures" of
+ * an edge, and those from FC_ROLE_NAME to FC_ROLE_HUB are the texts of a node. */
 enum fc_role {
-    FC_ROLE_LATENCY,   /* the measures of an edge: microseconds, */
-    FC_ROLE_BANDWIDTH, /* bits per second */
-    FC_ROLE_LENGTH,    /* and metres */
-    FC_ROLE_NAME,      /* the texts of a node */
+    FC_ROLE_LATENCY,   /* base unit: microseconds */
+    FC_ROLE_BANDWIDTH, /* base unit: bits per second */
+    FC_ROLE_LENGTH,    /* base unit: metres */
+    FC_ROLE_NAME,
     FC_ROLE_ID,
     FC_ROLE_COUNTRY,
     FC_ROLE_HUB,
@@ -45,6 +46,7 @@ enum { FC_MEASURES = FC_ROLE_NAME, FC_NODE_TEXTS = FC_ROLE_LATITUDE - FC_ROLE_NA
 
 #define FC_FASTEST_BPS 9e14 /* GraphML is written with 15 digits */
 
+/* A yes or no that the user or the file may have left open. */
 enum fc_stated { FC_UNSTATED, FC_NO, FC_YES };
 /* struct fc_import_options, parsed. Its strings point into the options. */
 struct fc_import_settings {
@@ -56,10 +58,12 @@ struct fc_import_settings {
     bool latency_stated;
     struct fc_latency latency; /* for edges without one */
 };
+/* Parses the options. Returns FC_E_ARG if one is invalid. */
 FC_MUST_USE enum fc_err fc_import_settings(const struct fc_import_options *options,
                                            struct fc_import_settings *out,
                                            struct fc_topology_fault *fault);
 
+/* A named attribute of nodes or edges, such as a column of a table. */
 struct fc_attribute {
     char name[64];
     enum fc_graph_element element;
@@ -69,19 +73,19 @@ struct fc_attribute {
     bool round_trip;
     bool lenient;   /* free text: a value that is not understood is skipped */
     bool whole_us;  /* whole numbers of unknown unit are microseconds */
-    uint64_t count; /* of values in the file */
+    uint64_t count; /* how many values the file has */
 };
 struct fc_raw_node {
-    const char *text[FC_NODE_TEXTS]; /* by role, from FC_ROLE_NAME; NULL: none */
-    uint8_t rank[FC_NODE_TEXTS];
-    double latitude, longitude; /* NAN: none */
+    const char *text[FC_NODE_TEXTS]; /* indexed by role - FC_ROLE_NAME; NULL if absent */
+    uint8_t rank[FC_NODE_TEXTS];     /* the rank of the attribute that each text came from */
+    double latitude, longitude;      /* NAN: none */
 };
 struct fc_raw_edge {
     uint32_t from, to;
-    double value[FC_MEASURES]; /* NAN: none */
-    uint16_t attribute[FC_MEASURES];
-    uint8_t converted;    /* bit per measure: the value is in the base unit */
-    uint8_t speed_prefix; /* a power of 1000; 0: none */
+    double value[FC_MEASURES];       /* NAN: none */
+    uint16_t attribute[FC_MEASURES]; /* the attribute that each value came from */
+    uint8_t converted;               /* bit per measure: the value is in the base unit */
+    uint8_t speed_prefix;            /* a power of 1000; 0: none */
 };
 
 struct fc_builder {
@@ -89,9 +93,9 @@ struct fc_builder {
     unsigned line; /* for errors; 0: unknown */
     struct fc_import_settings settings;
     enum fc_format format;
-    enum fc_stated directed; /* FC_UNSTATED: "b a" after "a b" is the reverse direction */
-    bool maybe_drawing;      /* the format does not say that coordinates are degrees */
-    double file_unit[FC_MEASURES];
+    enum fc_stated directed;       /* FC_UNSTATED: "b a" after "a b" is the reverse direction */
+    bool maybe_drawing;            /* coordinates may be positions in a drawing, not degrees */
+    double file_unit[FC_MEASURES]; /* the units that the file declares; 0 if it does not */
 
     struct fc_raw_node *nodes;
     struct fc_raw_edge *edges;
@@ -100,13 +104,14 @@ struct fc_builder {
     struct fc_hash_map node_ids, attribute_names;
     struct fc_arena strings;
 
-    struct fc_topology *out;
+    struct fc_topology *out; /* the topology being built, which the caller owns */
     enum fc_err err;
     struct fc_topology_fault *fault;
 };
 
 /* -- builder.c -------------------------------------------------------------------------------- */
 
+/* Frees the raw data, but not `out`. */
 void fc_builder_finish(struct fc_builder *builder);
 /* Records the first error as "file:line: message". */
 void fc_builder_fail(struct fc_builder *builder, enum fc_err err, const char *format, ...)
@@ -122,18 +127,21 @@ static inline bool fc_builder_allocated(struct fc_builder *builder, bool allocat
 void fc_builder_note(struct fc_builder *builder, const char *kind, uint64_t count,
                      const char *format, ...) __attribute__((format(printf, 4, 5)));
 
+/* Adds a node without an identifier, and returns its index. Like the next three functions, it
+ * returns 0 on failure. */
 uint32_t fc_builder_add_node(struct fc_builder *builder);
 /* The node with this identifier, which is added if it is new. */
 uint32_t fc_builder_node(struct fc_builder *builder, struct fc_span id);
+/* Adds an edge, and returns its index. */
 uint32_t fc_builder_edge(struct fc_builder *builder, uint32_t from, uint32_t to);
 /* The number of the node or edge attribute with this name, which is added if it is new. */
 uint16_t fc_builder_attribute(struct fc_builder *builder, enum fc_graph_element element,
                               struct fc_span name);
-/* Set an attribute of the node or edge `index`. Empty text and NAN mean no value. */
-void fc_builder_text(struct fc_builder *builder, uint16_t attribute, uint32_t index,
+/* These set an attribute of the node or edge `index`. Empty text and NAN mean no value. */
+void fc_builder_text(struct fc_builder *builder, uint16_t attribute_id, uint32_t index,
                      struct fc_span text);
-void fc_builder_number(struct fc_builder *builder, uint16_t attribute, uint32_t index,
-                       double number);
+void fc_builder_number(struct fc_builder *builder, uint16_t attribute_id, uint32_t index,
+                       double value);
 /* Sets an attribute of the whole graph. */
 void fc_builder_graph_text(struct fc_builder *builder, const char *name, const char *text);
 /* The label or identifier of a node, for messages. */
@@ -150,7 +158,7 @@ void fc_attribute_classify(struct fc_attribute *attribute,
 void fc_attribute_hint(struct fc_attribute *attribute, const char *text);
 /* Lower-case words joined by "_": "LinkSpeedRaw" gives "link_speed_raw", "RTT (ms)" "rtt_ms". */
 void fc_snake_case(struct fc_span text, char *out, size_t size);
-/* In base units of the role; 0: not a unit. */
+/* Returns the size of a unit in the role's base unit, or 0 if the text is not a unit. */
 double fc_parse_unit(enum fc_role role, const char *text);
 /* Whether the text stands for no value: empty, "-", "NA" and the like. */
 bool fc_is_gap(struct fc_span text);
@@ -181,15 +189,13 @@ void fc_read_edge_list(struct fc_builder *builder, struct fc_span text, const ch
 
 /* -- input.c ----------------------------------------------------------------------------------- */
 
-/* From a file to its text: decompression and character encodings. */
-
-/* Reads a file, or standard input for "-", into an empty buffer, and decompresses it. FC_E_MISSING,
- * FC_E_IO, FC_E_FORMAT, FC_E_BOUND, FC_E_NOMEM. */
+/* Reads a file, or standard input for "-", into an empty buffer, and decompresses it. Returns
+ * FC_E_MISSING, FC_E_IO, FC_E_FORMAT, FC_E_BOUND or FC_E_NOMEM on failure. */
 FC_MUST_USE enum fc_err fc_input_read(const char *path, struct fc_buf *out,
                                       struct fc_topology_fault *fault);
-/* Returns the bytes as UTF-8, which may be stored in `hold`; XML that declares a legacy encoding is
- * left to its parser. Fails the builder if the bytes are not text. */
+/* Returns the bytes as UTF-8, which may be stored in `scratch`; XML that declares a legacy encoding
+ * is left to its parser. Fails the builder if the bytes are not text. */
 struct fc_span fc_input_text(struct fc_builder *builder, struct fc_span bytes,
-                             struct fc_buf hold[2]);
+                             struct fc_buf scratch[2]);
 
 #endif

@@ -44,7 +44,8 @@ static size_t quoted_len(const struct fc_rows *table, struct fc_span text)
     return 0;
 }
 
-/* The buffer has space for the whole line, so earlier fields do not move. */
+/* Removes the outer quotes and turns "" into ". The buffer has space for the whole line, so earlier
+ * fields do not move. */
 static struct fc_span unquote(struct fc_rows *table, struct fc_span quoted)
 {
     size_t start = table->unquoted.len;
@@ -73,29 +74,34 @@ static struct fc_span take_field(struct fc_rows *table, struct fc_span *line)
     return fc_ascii_trim(field);
 }
 
-static bool split(struct fc_rows *table, struct fc_span line)
+/* Fills `fields`. Returns false if all are empty, or when out of memory. */
+static bool split_line(struct fc_rows *table, struct fc_span line)
 {
-    bool blanks = strcmp(table->separator, " ") == 0, content = false;
+    bool split_at_blanks = strcmp(table->separator, " ") == 0, has_content = false;
     table->count = 0;
+
+    /* Reserve space for unquote. */
     fc_buf_clear(&table->unquoted);
     table->failed = !fc_buf_extend(&table->unquoted, line.len);
     table->unquoted.len = 0;
+
     while (!table->failed) {
-        while (line.len > 0 && is_blank(line.data[0]) && (blanks || !separator_at(table, line)))
+        while (line.len > 0 && is_blank(line.data[0]) &&
+               (split_at_blanks || !separator_at(table, line)))
             line = fc_span_from(line, 1);
-        if (line.len == 0 ? blanks : line.data[0] == '#' && !fc_ascii_begins(line, "#N/A"))
+        if (line.len == 0 ? split_at_blanks : line.data[0] == '#' && !fc_ascii_begins(line, "#N/A"))
             break;
         table->failed = !fc_list_room(table->fields, table->count, table->cap);
         if (table->failed)
             break;
         struct fc_span field = take_field(table, &line);
         table->fields[table->count++] = field;
-        content |= field.len > 0;
+        has_content |= field.len > 0;
         if (line.len == 0)
             break;
         line = fc_span_from(line, separator_at(table, line));
     }
-    return content && !table->failed;
+    return has_content && !table->failed;
 }
 
 /* Lines end in LF, CRLF or CR. */
@@ -117,23 +123,23 @@ bool fc_rows_next(struct fc_rows *table)
         table->line++;
         struct fc_span trimmed = fc_ascii_trim(table->raw);
         if (trimmed.len == 0 || (table->line == 1 && fc_ascii_begins(trimmed, "sep=")))
-            continue; /* the second is a hint for spreadsheets */
+            continue; /* "sep=" is a hint for spreadsheets */
         if (trimmed.data[0] == '#' || trimmed.data[0] == '%')
             table->comment = fc_span_from(trimmed, 1);
-        else if (split(table, table->raw))
+        else if (split_line(table, table->raw))
             return true;
     }
     return false;
 }
 
-struct fc_span fc_rows_decimal(const struct fc_rows *table, size_t column, char hold[64])
+struct fc_span fc_rows_decimal(const struct fc_rows *table, size_t column, char scratch[64])
 {
     struct fc_span field = table->fields[column];
     if (strcmp(table->separator, ";") != 0 || field.len > 64 || !fc_span_contains(field, ","))
         return field;
-    memcpy(hold, field.data, field.len);
-    hold[(const uint8_t *)memchr(field.data, ',', field.len) - field.data] = '.';
-    return fc_span(hold, field.len);
+    memcpy(scratch, field.data, field.len);
+    scratch[(const uint8_t *)memchr(field.data, ',', field.len) - field.data] = '.';
+    return fc_span(scratch, field.len);
 }
 
 /* -- detecting the separator ------------------------------------------------------------------ */
@@ -158,10 +164,11 @@ static bool is_plain_edge(const struct fc_rows *words, const char *separator)
 
 /* Whether the separator splits all rows but those with a single word, which declare a node. A rare
  * separator must be in every row, and no row may have blanks: "host:1 host:2" is an edge. */
-static bool separates(struct fc_span text, const char *separator, bool rare)
+static bool is_separator_of(struct fc_span text, const char *separator, bool rare)
 {
+    /* Read each row twice: split at blanks, and split at the separator. */
     struct fc_rows words = {text, " "}, fields = {text, separator};
-    unsigned split_rows = 0, plain_rows = 0, other_rows = 0, blank_rows = 0;
+    unsigned split_rows = 0, plain_rows = 0, other_rows = 0, rows_with_blanks = 0;
     for (int row = 0; row < FC_SAMPLE_ROWS && fc_rows_next(&fields);) {
         while (words.line < fields.line && fc_rows_next(&words))
             continue;
@@ -171,12 +178,12 @@ static bool separates(struct fc_span text, const char *separator, bool rare)
         row++;
         split_rows += is_split;
         other_rows += !is_split;
-        blank_rows += words.count > 1;
+        rows_with_blanks += words.count > 1;
         plain_rows += is_split && is_plain_edge(&words, separator);
     }
     fc_rows_finish(&words);
     fc_rows_finish(&fields);
-    if (rare && (other_rows > 0 || blank_rows > 0))
+    if (rare && (other_rows > 0 || rows_with_blanks > 0))
         return false;
     return split_rows > other_rows && plain_rows < split_rows;
 }
@@ -186,10 +193,10 @@ const char *fc_rows_separator(struct fc_span text)
     static const char *const usual[] = {"|", "\t", ";", ",", "<->", "->", " -- "};
     static const char *const rare[] = {"::", ":", "--", "=", ">", "/", "~", "^", "&", "!", "-"};
     for (size_t i = 0; i < sizeof usual / sizeof usual[0]; i++)
-        if (fc_span_contains(text, usual[i]) && separates(text, usual[i], false))
+        if (fc_span_contains(text, usual[i]) && is_separator_of(text, usual[i], false))
             return usual[i];
     for (size_t i = 0; i < sizeof rare / sizeof rare[0]; i++)
-        if (separates(text, rare[i], true))
+        if (is_separator_of(text, rare[i], true))
             return rare[i];
     return " ";
 }

@@ -5,27 +5,27 @@
 
 #include "store/util/bytes.h"
 
-/* Detection looks at so many rows. */
+/* The number of rows from which separators, formats and headers are detected. */
 enum { FC_SAMPLE_ROWS = 200 };
 
 /* Initialise `rest` and `separator`; everything else starts as zero. */
 struct fc_rows {
-    struct fc_span rest;
+    struct fc_span rest;    /* the unread text, which is borrowed */
     const char *separator;  /* " ": any run of spaces and tabs */
-    unsigned line;          /* of the current row, from 1 */
+    unsigned line;          /* the line number of the current row, from 1 */
     struct fc_span raw;     /* that line */
     struct fc_span comment; /* the last comment line before it, without the # */
     struct fc_span *fields; /* trimmed and unquoted; valid until the next row */
     size_t count, cap;
-    struct fc_buf unquoted;
-    bool failed; /* out of memory */
+    struct fc_buf unquoted; /* storage for the fields that were quoted */
+    bool failed;            /* out of memory */
 };
 void fc_rows_finish(struct fc_rows *table);
 /* Moves to the next row with content. False at the end, or when out of memory. */
 bool fc_rows_next(struct fc_rows *table);
 /* The separator that the text uses; a static string. */
 const char *fc_rows_separator(struct fc_span text);
-/* With the separator ";", "1,5" is 1.5: returns the field with a point, in `hold` if needed. */
-struct fc_span fc_rows_decimal(const struct fc_rows *table, size_t column, char hold[64]);
+/* With the separator ";", "1,5" is 1.5: returns the field with a point, in `scratch` if needed. */
+struct fc_span fc_rows_decimal(const struct fc_rows *table, size_t column, char scratch[64]);
 
 #endif

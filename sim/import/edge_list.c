@@ -11,7 +11,7 @@ struct columns {
     size_t from, to;      /* the columns of an edge's ends */
     uint16_t *attributes; /* by column */
     size_t count, cap;
-    bool named;
+    bool named; /* a header has named the columns */
 };
 
 static bool is_number(struct fc_span field)
@@ -23,8 +23,8 @@ static bool is_number(struct fc_span field)
 
 static bool is_numeric_column(const struct fc_rows *table, size_t column)
 {
-    char hold[64];
-    return column < table->count && is_number(fc_rows_decimal(table, column, hold));
+    char scratch[64];
+    return column < table->count && is_number(fc_rows_decimal(table, column, scratch));
 }
 
 /* -- detection -------------------------------------------------------------------------------- */
@@ -39,15 +39,16 @@ static struct fc_span preamble(struct fc_span text)
     return text;
 }
 
-/* "provider|customer|-1" and "peer|peer|0"; older files also use 1 and 2. */
+/* Whether the rows are CAIDA's "provider|customer|-1" and "peer|peer|0". Older files also use 1 and
+ * 2. */
 static bool has_relationships(struct fc_span text, const char *separator)
 {
     struct fc_rows table = {text, separator};
     bool fits = true, negative = false;
     unsigned rows = 0;
     for (; fits && rows < FC_SAMPLE_ROWS && fc_rows_next(&table); rows++) {
-        double as, kind = 0;
-        fits = table.count >= 3 && fc_parse_number(table.fields[0], &as) &&
+        double as_number, kind = 0;
+        fits = table.count >= 3 && fc_parse_number(table.fields[0], &as_number) &&
                fc_parse_number(table.fields[2], &kind) &&
                (kind == -1 || kind == 0 || kind == 1 || kind == 2);
         negative |= kind < 0;
@@ -68,7 +69,7 @@ enum fc_format fc_edge_list_format(struct fc_span text, const char *separator)
 /* -- the header ------------------------------------------------------------------------------- */
 
 /* Finds the ends of an edge by their usual column names. */
-static bool find_ends(const struct fc_rows *row, struct columns *columns)
+static bool find_endpoint_columns(const struct fc_rows *row, struct columns *columns)
 {
     static const char *const pairs[][2] = {{"source", "target"}, {"source", "destination"},
                                            {"source", "dest"},   {"src", "dst"},
@@ -80,6 +81,7 @@ static bool find_ends(const struct fc_rows *row, struct columns *columns)
     for (size_t i = 2; i < row->count; i++)
         if (is_numeric_column(row, i))
             return false; /* "src dst 500" is an edge */
+
     for (size_t pair = 0; pair < sizeof pairs / sizeof pairs[0]; pair++) {
         size_t found[2] = {SIZE_MAX, SIZE_MAX};
         for (size_t i = 0; i < 2 * row->count; i++) {
@@ -155,7 +157,8 @@ static void read_comment_header(struct fc_builder *builder, const struct fc_rows
     struct columns ends = {0};
     if (fc_rows_next(&header) && header.count >= 3 &&
         ((fc_ascii_eq(header.fields[0], "a") && fc_ascii_eq(header.fields[1], "b")) ||
-         (header.count == first->count && find_ends(&header, &ends) && ends.from + ends.to == 1)))
+         (header.count == first->count && find_endpoint_columns(&header, &ends) &&
+          ends.from + ends.to == 1)))
         name_columns(builder, &header, columns);
     fc_rows_finish(&header);
 }
@@ -182,7 +185,8 @@ static bool read_sizes(struct fc_builder *builder, const struct fc_rows *first)
     return rows == edges;
 }
 
-/* True if the row is a header. */
+/* Names the columns after the first row or the comment above it. Returns true if the first row is a
+ * header, not data. */
 static bool read_header(struct fc_builder *builder, const struct fc_rows *first,
                         struct columns *columns)
 {
@@ -191,10 +195,11 @@ static bool read_header(struct fc_builder *builder, const struct fc_rows *first,
                         "this is a list of sites, which has no edges; convert to GraphML instead");
     if (builder->format == FC_FORMAT_EDGES && read_sizes(builder, first))
         return true;
+
     read_comment_header(builder, first, columns);
     if (columns->named && first->count == 1)
         return false;
-    if (!find_ends(first, columns)) {
+    if (!find_endpoint_columns(first, columns)) {
         if (columns->named || !looks_like_header(first))
             return false;
         fc_builder_note(builder, "header-row", 1,
@@ -220,6 +225,7 @@ static void add_unnamed_column(struct fc_builder *builder, struct columns *colum
     add_column(builder, columns, fc_span_str(name));
     if (builder->err != FC_OK || column != 2)
         return;
+
     struct fc_attribute *third = &builder->attributes[columns->attributes[column]];
     third->whole_us = true;
     /* SNAP's further columns are times, signs or ratings. */
@@ -228,7 +234,7 @@ static void add_unnamed_column(struct fc_builder *builder, struct columns *colum
         third->role = FC_ROLE_UNUSED;
 }
 
-static struct fc_span strip(struct fc_span text)
+static struct fc_span strip_quotes_and_braces(struct fc_span text)
 {
     while (text.len > 0 && strchr(" '\"{", text.data[0]))
         text = fc_span_from(text, 1);
@@ -237,22 +243,23 @@ static struct fc_span strip(struct fc_span text)
     return text;
 }
 
-/* As NetworkX writes attributes: {'weight': 3, 'delay': '5 ms'}. */
+/* Reads attributes as NetworkX writes them: {'weight': 3, 'delay': '5 ms'}. */
 static void read_dictionary(struct fc_builder *builder, uint32_t edge, struct fc_span text)
 {
     while (text.len > 0) {
         struct fc_span item = fc_span_take(&text, ',');
         if (!fc_span_contains(item, ":"))
             continue;
-        struct fc_span name = strip(fc_span_take(&item, ':'));
+        struct fc_span name = strip_quotes_and_braces(fc_span_take(&item, ':'));
         fc_builder_text(builder, fc_builder_attribute(builder, FC_GRAPH_EDGES, name), edge,
-                        strip(item));
+                        strip_quotes_and_braces(item));
     }
 }
 
 static void read_row(struct fc_builder *builder, const struct fc_rows *row, struct columns *columns)
 {
     size_t count = row->count;
+    /* A row always has a field that is not empty. */
     while (row->fields[count - 1].len == 0)
         count--;
     if (count == 1 && columns->from == 0) {
@@ -268,19 +275,21 @@ static void read_row(struct fc_builder *builder, const struct fc_rows *row, stru
         fc_builder_fail(builder, FC_E_FORMAT, "too few columns: an edge needs two nodes");
         return;
     }
+
     uint32_t from = fc_builder_node(builder, row->fields[columns->from]);
     uint32_t edge =
         fc_builder_edge(builder, from, fc_builder_node(builder, row->fields[columns->to]));
     while (columns->count < count && builder->err == FC_OK)
         add_unnamed_column(builder, columns);
     for (size_t i = 0; i < count && builder->err == FC_OK; i++) {
-        char hold[64];
+        char scratch[64];
         if (i == columns->from || i == columns->to)
             continue;
         if (fc_ascii_begins(row->fields[i], "{"))
             read_dictionary(builder, edge, row->fields[i]);
         else
-            fc_builder_text(builder, columns->attributes[i], edge, fc_rows_decimal(row, i, hold));
+            fc_builder_text(builder, columns->attributes[i], edge,
+                            fc_rows_decimal(row, i, scratch));
     }
 }
 
@@ -297,6 +306,7 @@ void fc_read_edge_list(struct fc_builder *builder, struct fc_span text, const ch
     }
     builder->line = 0;
     fc_builder_allocated(builder, !table.failed);
+
     if (builder->node_count == 0)
         fc_builder_fail(builder, FC_E_FORMAT, "the file contains no edges");
     else if (builder->edge_count == 0 && !columns.named)

@@ -5,7 +5,8 @@
 
 #include "sim/import/builder.h"
 
-struct key {
+/* Sorts the edges between the same two nodes together, in the order of the file. */
+struct edge_key {
     uint32_t low, high, index;
 };
 struct counts {
@@ -13,9 +14,9 @@ struct counts {
     double difference_us; /* the largest between two directions */
 };
 
-static int by_ends(const void *a, const void *b)
+static int compare_edge_keys(const void *a, const void *b)
 {
-    const struct key *left = a, *right = b;
+    const struct edge_key *left = a, *right = b;
     if (left->low != right->low)
         return left->low < right->low ? -1 : 1;
     if (left->high != right->high)
@@ -23,7 +24,8 @@ static int by_ends(const void *a, const void *b)
     return left->index < right->index ? -1 : left->index > right->index;
 }
 
-/* fmin returns the other operand of a NAN, so a known value wins over an unknown one. */
+/* Keeps the lower latency and length, and adds the bandwidths. fmin returns the other operand of a
+ * NAN, so a known value wins over an unknown one. */
 static void merge_parallel(double *into, const double *other)
 {
     double sum = into[FC_ROLE_BANDWIDTH] + other[FC_ROLE_BANDWIDTH];
@@ -33,22 +35,24 @@ static void merge_parallel(double *into, const double *other)
         into[FC_ROLE_BANDWIDTH] = fmin(sum, FC_FASTEST_BPS);
 }
 
+/* Keeps the lower bandwidth and length, and the mean latency. */
 static void merge_directions(double *into, const double *reverse, struct counts *counts)
 {
-    double there = into[FC_ROLE_LATENCY], back = reverse[FC_ROLE_LATENCY];
+    double forward = into[FC_ROLE_LATENCY], backward = reverse[FC_ROLE_LATENCY];
     for (int role = 0; role < FC_MEASURES; role++)
         into[role] = fmin(into[role], reverse[role]);
     counts->two_way++;
-    if (fabs(there - back) > 0) {
-        into[FC_ROLE_LATENCY] = (there + back) / 2;
+    if (fabs(forward - backward) > 0) { /* false if either is NAN */
+        into[FC_ROLE_LATENCY] = (forward + backward) / 2;
         counts->asymmetric++;
-        counts->difference_us = fmax(counts->difference_us, fabs(there - back));
+        counts->difference_us = fmax(counts->difference_us, fabs(forward - backward));
     }
 }
 
-/* Merges the edges between two nodes into the first, and turns the others into loops. */
-static void merge(struct fc_builder *builder, const struct key *keys, size_t count,
-                  struct counts *counts)
+/* Merges the edges between two nodes into the first, and turns the others into loops, which
+ * merge_all removes. */
+static void merge_node_pair(struct fc_builder *builder, const struct edge_key *keys, size_t count,
+                            struct counts *counts)
 {
     struct fc_raw_edge *first = &builder->edges[keys[0].index], *reverse = NULL;
     for (size_t i = 1; i < count; i++) {
@@ -68,7 +72,7 @@ static void merge(struct fc_builder *builder, const struct key *keys, size_t cou
         counts->one_way++;
 }
 
-static void report(struct fc_builder *builder, const struct counts *counts)
+static void add_notes(struct fc_builder *builder, const struct counts *counts)
 {
     bool matrix = builder->format == FC_FORMAT_MATRIX;
     uint64_t nodes = builder->node_count;
@@ -100,7 +104,7 @@ static void merge_all(struct fc_builder *builder)
 {
     struct counts counts = {0};
     size_t count = 0;
-    struct key *keys = malloc((builder->edge_count + 1) * sizeof *keys);
+    struct edge_key *keys = malloc((builder->edge_count + 1) * sizeof *keys);
     if (!fc_builder_allocated(builder, keys != NULL))
         return;
     for (uint32_t i = 0; i < builder->edge_count; i++) {
@@ -108,32 +112,37 @@ static void merge_all(struct fc_builder *builder)
         if (from == to)
             counts.loops++;
         else
-            keys[count++] = from < to ? (struct key){from, to, i} : (struct key){to, from, i};
+            keys[count++] =
+                from < to ? (struct edge_key){from, to, i} : (struct edge_key){to, from, i};
     }
-    qsort(keys, count, sizeof *keys, by_ends);
-    for (size_t from = 0, to = 0; from < count; from = to) {
-        while (to < count && keys[to].low == keys[from].low && keys[to].high == keys[from].high)
-            to++;
-        merge(builder, keys + from, to - from, &counts);
+
+    qsort(keys, count, sizeof *keys, compare_edge_keys);
+    for (size_t start = 0, end = 0; start < count; start = end) {
+        while (end < count && keys[end].low == keys[start].low &&
+               keys[end].high == keys[start].high)
+            end++;
+        merge_node_pair(builder, keys + start, end - start, &counts);
     }
     free(keys);
+
     count = 0;
     for (size_t i = 0; i < builder->edge_count; i++)
         if (builder->edges[i].from != builder->edges[i].to)
             builder->edges[count++] = builder->edges[i];
     builder->edge_count = count;
-    report(builder, &counts);
+    add_notes(builder, &counts);
 }
 
 /* The edges keep the order of the file, in which latencies are drawn from a range. */
 void fc_build_edges(struct fc_builder *builder)
 {
     struct fc_topology *out = builder->out;
-    uint64_t zero = 0, no_speed = 0;
+    uint64_t raised = 0, no_speed = 0;
     if (builder->err == FC_OK)
         merge_all(builder);
     if (builder->err != FC_OK)
         return;
+
     out->edges = calloc(builder->edge_count + 1, sizeof *out->edges);
     if (!fc_builder_allocated(builder, out->edges != NULL))
         return;
@@ -146,11 +155,12 @@ void fc_build_edges(struct fc_builder *builder)
         edge->b = raw->to;
         edge->latency_us = isnan(us) ? FC_TOPOLOGY_NONE : (uint32_t)lround(fmax(us, 1));
         edge->bandwidth_bps = isnan(bps) ? 0 : (uint64_t)llround(bps);
-        zero += us < 0.5;
+        raised += us < 0.5;
         no_speed += edge->bandwidth_bps == 0;
     }
-    fc_builder_note(builder, "zero-latencies", zero,
-                    "edges with a latency below 1 us, raised to 1 us: %" PRIu64, zero);
+
+    fc_builder_note(builder, "zero-latencies", raised,
+                    "edges with a latency below 1 us, raised to 1 us: %" PRIu64, raised);
     if (no_speed < out->edge_count)
         fc_builder_note(builder, "no-bandwidth", no_speed,
                         "edges without a usable link speed: %" PRIu64 " of %" PRIu64, no_speed,
