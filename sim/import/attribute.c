@@ -33,7 +33,7 @@ static double parse_speed_unit(const char *text)
         bool binary = text[1] == 'i';
         for (const char *at = prefixes; at <= prefix; at++)
             unit *= binary ? 1024 : 1000;
-        text += 1 + binary;
+        text += binary ? 2 : 1;
     }
 
     struct fc_span rest = fc_span_str(text);
@@ -77,11 +77,17 @@ bool fc_is_gap(struct fc_span text)
 /* Parses the SONET and SDH rates, such as "OC-192" and "STM64", as multiples of OC-1 and STM-1. */
 static bool parse_carrier(const char *text, double *number, double *unit)
 {
-    size_t skip = strncmp(text, "OC", 2) == 0 ? 2 : strncmp(text, "STM", 3) == 0 ? 3 : 0;
-    if (skip == 0)
+    if (strncmp(text, "OC", 2) == 0) {
+        *unit = 51.84e6;
+        text += 2;
+    } else if (strncmp(text, "STM", 3) == 0) {
+        *unit = 155.52e6;
+        text += 3;
+    } else {
         return false;
-    *unit = skip == 2 ? 51.84e6 : 155.52e6;
-    text += skip + (text[skip] == '-' || text[skip] == ' ');
+    }
+    if (*text == '-' || *text == ' ')
+        text++;
     *number = fc_ascii_digit((uint8_t)*text) ? (double)strtoul(text, NULL, 10) : 0;
     return *number > 0;
 }
@@ -99,7 +105,9 @@ bool fc_parse_measure(enum fc_role role, struct fc_span text, double *number, do
         return true;
 
     *number = strtod(copy, &end);
-    if (end == copy || strspn(copy, "0123456789+-.eE") < (size_t)(end - copy) || !isfinite(*number))
+    /* strtod also accepts hexadecimal numbers, "inf" and "nan". */
+    bool is_decimal = strspn(copy, "0123456789+-.eE") >= (size_t)(end - copy);
+    if (end == copy || !is_decimal || !isfinite(*number))
         return false;
     end += strspn(end, " ");
     *unit = *end ? fc_parse_unit(role, end) : 0;
@@ -140,7 +148,9 @@ static bool has_word(const char *words, const char *list)
         size_t len = strcspn(words, "_");
         if (is_in_list(fc_span(words, len), list))
             return true;
-        words += len + (words[len] != 0);
+        words += len;
+        if (*words == '_')
+            words++;
     }
     return false;
 }
@@ -151,7 +161,9 @@ static double find_unit_in_words(enum fc_role role, const char *words)
         char word[WORDS_SIZE];
         size_t len = strcspn(words, "_");
         snprintf(word, sizeof word, "%.*s", (int)len, words);
-        words += len + (words[len] != 0);
+        words += len;
+        if (*words == '_')
+            words++;
         /* A single letter is a unit only at the end: "delay_s". */
         if ((len > 1 || !*words) && fc_parse_unit(role, word) > 0)
             return fc_parse_unit(role, word);

@@ -24,11 +24,20 @@ void fc_builder_finish(struct fc_builder *builder)
 
 /* -- errors and notes ------------------------------------------------------------------------- */
 
+static size_t utf8_sequence_len(uint8_t first_byte)
+{
+    if (first_byte < 0x80)
+        return 1;
+    if (first_byte < 0xe0)
+        return 2;
+    return first_byte < 0xf0 ? 3 : 4;
+}
+
 void fc_make_printable(char *text)
 {
     for (size_t at = 0, end = strlen(text); at < end;) {
         uint8_t c = (uint8_t)text[at];
-        size_t len = c < 0x80 ? 1 : c < 0xe0 ? 2 : c < 0xf0 ? 3 : 4;
+        size_t len = utf8_sequence_len(c);
         if (c < 0x20 || c == 0x7f)
             text[at++] = ' ';
         else if (len > 1 && (len > end - at || !fc_utf8_valid(fc_span(text + at, len))))
@@ -84,7 +93,10 @@ void fc_builder_note(struct fc_builder *builder, const char *kind, uint64_t coun
 const char *fc_builder_label(const struct fc_builder *builder, uint32_t node)
 {
     const char *const *text = builder->nodes[node].text;
-    return text[0] ? text[0] : text[1] ? text[1] : "?";
+    const char *name = text[0], *id = text[FC_ROLE_ID - FC_ROLE_NAME];
+    if (name)
+        return name;
+    return id ? id : "?";
 }
 
 /* -- nodes, edges and attributes -------------------------------------------------------------- */
@@ -183,7 +195,10 @@ static void set_measure(struct fc_builder *builder, uint16_t attribute_id, uint3
         return;
     edge->value[role] = unit > 0 ? value * unit : value;
     edge->attribute[role] = attribute_id;
-    edge->converted = (uint8_t)((edge->converted & ~(1u << role)) | (unsigned)(unit > 0) << role);
+    if (unit > 0)
+        edge->converted |= (uint8_t)(1u << role);
+    else
+        edge->converted &= (uint8_t)~(1u << role);
 }
 
 static void set_measure_text(struct fc_builder *builder, uint16_t attribute_id, uint32_t index,
@@ -207,7 +222,10 @@ static void set_measure_text(struct fc_builder *builder, uint16_t attribute_id, 
 
 static void set_coordinate(struct fc_raw_node *node, enum fc_role role, double degrees)
 {
-    *(role == FC_ROLE_LATITUDE ? &node->latitude : &node->longitude) = degrees;
+    if (role == FC_ROLE_LATITUDE)
+        node->latitude = degrees;
+    else
+        node->longitude = degrees;
 }
 
 void fc_builder_text(struct fc_builder *builder, uint16_t attribute_id, uint32_t index,
@@ -234,8 +252,9 @@ void fc_builder_text(struct fc_builder *builder, uint16_t attribute_id, uint32_t
         set_coordinate(&builder->nodes[index], role,
                        fc_parse_number(text, &value) ? value : INFINITY);
     } else if (role == FC_ROLE_SPEED_PREFIX) {
-        const char *prefix = strchr("kmgt", text.data[0] | 0x20);
-        builder->edges[index].speed_prefix = prefix ? (uint8_t)(5 - strlen(prefix)) : 0;
+        static const char prefixes[] = "kmgt"; /* 1000 to the power of 1, 2, 3 and 4 */
+        const char *prefix = strchr(prefixes, text.data[0] | 0x20);
+        builder->edges[index].speed_prefix = prefix ? (uint8_t)(prefix - prefixes + 1) : 0;
     }
 }
 

@@ -22,7 +22,7 @@ static size_t separator_at(const struct fc_rows *table, struct fc_span text)
     if (text.len == 0)
         return 0;
     if (separator[0] == ' ' && !separator[1])
-        return is_blank(text.data[0]);
+        return is_blank(text.data[0]) ? 1 : 0;
     if (text.data[0] != (uint8_t)separator[0])
         return 0;
     return fc_span_begins(text, fc_span_str(separator)) ? strlen(separator) : 0;
@@ -39,7 +39,8 @@ static size_t quoted_len(const struct fc_rows *table, struct fc_span text)
             continue;
         }
         struct fc_span rest = fc_span_from(text, at + 1);
-        return rest.len == 0 || is_blank(rest.data[0]) || separator_at(table, rest) ? at + 1 : 0;
+        bool ends_field = rest.len == 0 || is_blank(rest.data[0]) || separator_at(table, rest);
+        return ends_field ? at + 1 : 0;
     }
     return 0;
 }
@@ -89,8 +90,13 @@ static bool split_line(struct fc_rows *table, struct fc_span line)
         while (line.len > 0 && is_blank(line.data[0]) &&
                (split_at_blanks || !separator_at(table, line)))
             line = fc_span_from(line, 1);
-        if (line.len == 0 ? split_at_blanks : line.data[0] == '#' && !fc_ascii_begins(line, "#N/A"))
+        /* Trailing blanks end the row, but any other trailing separator gives an empty field. */
+        if (line.len == 0 && split_at_blanks)
             break;
+        bool at_comment = line.len > 0 && line.data[0] == '#' && !fc_ascii_begins(line, "#N/A");
+        if (at_comment)
+            break;
+
         table->failed = !fc_list_room(table->fields, table->count, table->cap);
         if (table->failed)
             break;
@@ -112,7 +118,8 @@ static struct fc_span take_line(struct fc_span *rest)
         len++;
     struct fc_span line = fc_span(rest->data, len);
     *rest = fc_span_from(*rest, len);
-    *rest = fc_span_from(*rest, fc_ascii_begins(*rest, "\r\n") ? 2 : rest->len > 0);
+    if (rest->len > 0)
+        *rest = fc_span_from(*rest, fc_ascii_begins(*rest, "\r\n") ? 2 : 1);
     return line;
 }
 
@@ -138,7 +145,8 @@ struct fc_span fc_rows_decimal(const struct fc_rows *table, size_t column, char 
     if (strcmp(table->separator, ";") != 0 || field.len > 64 || !fc_span_contains(field, ","))
         return field;
     memcpy(scratch, field.data, field.len);
-    scratch[(const uint8_t *)memchr(field.data, ',', field.len) - field.data] = '.';
+    const uint8_t *comma = memchr(field.data, ',', field.len);
+    scratch[comma - field.data] = '.';
     return fc_span(scratch, field.len);
 }
 
@@ -150,9 +158,14 @@ static bool is_plain_edge(const struct fc_rows *words, const char *separator)
 {
     double number;
     size_t len = strlen(separator);
-    if (words->count < 3 || (!fc_ascii_begins(words->fields[2], "{") &&
-                             (words->count > 3 || !fc_parse_number(words->fields[2], &number))))
+    if (words->count < 3)
         return false;
+    bool has_value = fc_ascii_begins(words->fields[2], "{") ||
+                     (words->count == 3 && fc_parse_number(words->fields[2], &number));
+    if (!has_value)
+        return false;
+
+    /* In "a, b, 12", the separator is not part of the names. */
     for (size_t i = 0; i < 2; i++) {
         struct fc_span word = words->fields[i];
         if (word.len >= len && (fc_ascii_begins(word, separator) ||
@@ -176,10 +189,14 @@ static bool is_separator_of(struct fc_span text, const char *separator, bool rar
         if (!is_split && words.count == 1 && !rare)
             continue;
         row++;
-        split_rows += is_split;
-        other_rows += !is_split;
-        rows_with_blanks += words.count > 1;
-        plain_rows += is_split && is_plain_edge(&words, separator);
+        if (is_split)
+            split_rows++;
+        else
+            other_rows++;
+        if (words.count > 1)
+            rows_with_blanks++;
+        if (is_split && is_plain_edge(&words, separator))
+            plain_rows++;
     }
     fc_rows_finish(&words);
     fc_rows_finish(&fields);

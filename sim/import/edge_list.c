@@ -83,16 +83,18 @@ static bool find_endpoint_columns(const struct fc_rows *row, struct columns *col
             return false; /* "src dst 500" is an edge */
 
     for (size_t pair = 0; pair < sizeof pairs / sizeof pairs[0]; pair++) {
-        size_t found[2] = {SIZE_MAX, SIZE_MAX};
-        for (size_t i = 0; i < 2 * row->count; i++) {
+        size_t from = SIZE_MAX, to = SIZE_MAX;
+        for (size_t i = 0; i < row->count; i++) {
             char words[32];
-            fc_snake_case(row->fields[i / 2], words, sizeof words);
-            if (strcmp(words, pairs[pair][i % 2]) == 0)
-                found[i % 2] = i / 2;
+            fc_snake_case(row->fields[i], words, sizeof words);
+            if (strcmp(words, pairs[pair][0]) == 0)
+                from = i;
+            if (strcmp(words, pairs[pair][1]) == 0)
+                to = i;
         }
-        if (found[0] != SIZE_MAX && found[1] != SIZE_MAX) {
-            columns->from = found[0];
-            columns->to = found[1];
+        if (from != SIZE_MAX && to != SIZE_MAX) {
+            columns->from = from;
+            columns->to = to;
             return true;
         }
     }
@@ -145,6 +147,18 @@ static void name_columns(struct fc_builder *builder, const struct fc_rows *heade
     }
 }
 
+/* Whether a comment's first two words name the ends of an edge. */
+static bool is_comment_header(const struct fc_rows *header, size_t column_count)
+{
+    struct columns ends = {0};
+    if (header->count < 3)
+        return false;
+    if (fc_ascii_eq(header->fields[0], "a") && fc_ascii_eq(header->fields[1], "b"))
+        return true;
+    return header->count == column_count && find_endpoint_columns(header, &ends) && ends.from < 2 &&
+           ends.to < 2;
+}
+
 /* A header in a comment: "# source target delay_ms", or "# text: a b latency_us". */
 static void read_comment_header(struct fc_builder *builder, const struct fc_rows *first,
                                 struct columns *columns)
@@ -154,11 +168,7 @@ static void read_comment_header(struct fc_builder *builder, const struct fc_rows
         header.rest.len > 0 ? memrchr(header.rest.data, ':', header.rest.len) : NULL;
     if (colon)
         header.rest = fc_span(colon + 1, header.rest.len - (size_t)(colon + 1 - header.rest.data));
-    struct columns ends = {0};
-    if (fc_rows_next(&header) && header.count >= 3 &&
-        ((fc_ascii_eq(header.fields[0], "a") && fc_ascii_eq(header.fields[1], "b")) ||
-         (header.count == first->count && find_endpoint_columns(&header, &ends) &&
-          ends.from + ends.to == 1)))
+    if (fc_rows_next(&header) && is_comment_header(&header, first->count))
         name_columns(builder, &header, columns);
     fc_rows_finish(&header);
 }

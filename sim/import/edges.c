@@ -21,7 +21,9 @@ static int compare_edge_keys(const void *a, const void *b)
         return left->low < right->low ? -1 : 1;
     if (left->high != right->high)
         return left->high < right->high ? -1 : 1;
-    return left->index < right->index ? -1 : left->index > right->index;
+    if (left->index != right->index)
+        return left->index < right->index ? -1 : 1;
+    return 0;
 }
 
 /* Keeps the lower latency and length, and adds the bandwidths. fmin returns the other operand of a
@@ -155,8 +157,10 @@ void fc_build_edges(struct fc_builder *builder)
         edge->b = raw->to;
         edge->latency_us = isnan(us) ? FC_TOPOLOGY_NONE : (uint32_t)lround(fmax(us, 1));
         edge->bandwidth_bps = isnan(bps) ? 0 : (uint64_t)llround(bps);
-        raised += us < 0.5;
-        no_speed += edge->bandwidth_bps == 0;
+        if (us < 0.5)
+            raised++;
+        if (edge->bandwidth_bps == 0)
+            no_speed++;
     }
 
     fc_builder_note(builder, "zero-latencies", raised,
