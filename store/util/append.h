@@ -14,13 +14,13 @@ static inline void fc_buf_put(struct fc_buf *out, struct fc_span bytes)
     fc_buf_append(out, bytes.data, bytes.len);
 }
 
-/* Appends `text`, escaped. `rule` sees the rest of the text, and returns NULL to keep its first
- * byte, or what replaces its first `*len` bytes; `*len` is 1 unless the rule sets it. Inlined, so
- * that the rule costs no call per byte. */
+/* Appends `text`, escaped. `rule` is called with the rest of the text. It returns NULL to keep the
+ * first byte, or else the string that replaces the first `*len` bytes; `*len` is 1 unless the rule
+ * sets it. The function is inlined so that the rule costs no call per byte. */
 __attribute__((always_inline)) static inline void fc_buf_escape(
     struct fc_buf *out, struct fc_span text, const char *(*rule)(struct fc_span rest, size_t *len))
 {
-    size_t from = 0;
+    size_t unwritten = 0;
     for (size_t at = 0; at < text.len;) {
         size_t len = 1;
         const char *replacement = rule(fc_span(text.data + at, text.len - at), &len);
@@ -28,11 +28,11 @@ __attribute__((always_inline)) static inline void fc_buf_escape(
             at++;
             continue;
         }
-        fc_buf_append(out, text.data + from, at - from);
+        fc_buf_append(out, text.data + unwritten, at - unwritten);
         fc_buf_text(out, replacement);
-        from = at += len;
+        unwritten = at += len;
     }
-    fc_buf_put(out, fc_span_from(text, from));
+    fc_buf_put(out, fc_span_from(text, unwritten));
 }
 
 #endif

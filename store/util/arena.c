@@ -2,10 +2,12 @@
 
 #include <stdlib.h>
 
+/* Each block is as large as all earlier ones together, within the first two sizes below. Only a
+ * single allocation that needs more gets a larger block. */
 enum {
-    BLOCK_BYTES = 16 * 1024, /* the first block; each later one is as large as all before it */
-    GROWTH_BYTES = 64 * 1024 * 1024, /* up to this size */
-    KEPT_BYTES = 1024 * 1024,
+    FIRST_BLOCK_BYTES = 16 * 1024,
+    LARGEST_BLOCK_BYTES = 64 * 1024 * 1024,
+    KEPT_BYTES = 1024 * 1024, /* fc_arena_clear keeps no block that is larger */
 };
 
 struct fc_arena_block {
@@ -14,35 +16,38 @@ struct fc_arena_block {
     alignas(max_align_t) uint8_t bytes[];
 };
 
-static void use(struct fc_arena *arena, struct fc_arena_block *block)
+static void allocate_from(struct fc_arena *arena, struct fc_arena_block *block)
 {
     arena->at = block->bytes;
     arena->end = block->bytes + block->size;
 }
 
+/* Adds a block of at least `size` bytes and makes it the current one. Returns NULL on failure. */
 static struct fc_arena_block *add_block(struct fc_arena *arena, size_t size)
 {
     const struct fc_arena_source *source = arena->source;
-    size_t room = arena->held > BLOCK_BYTES ? arena->held : BLOCK_BYTES;
-    room = room < GROWTH_BYTES ? room : GROWTH_BYTES;
-    room = room < size ? size : room;
-    if (arena->bound > 0 && room > arena->bound - arena->held)
-        room = size; /* near the limit, a block is only as large as needed */
-    if (arena->bound > 0 && room > arena->bound - arena->held) {
+    size_t capacity = arena->held > FIRST_BLOCK_BYTES ? arena->held : FIRST_BLOCK_BYTES;
+    capacity = capacity < LARGEST_BLOCK_BYTES ? capacity : LARGEST_BLOCK_BYTES;
+    capacity = capacity < size ? size : capacity;
+    if (arena->bound > 0 && capacity > arena->bound - arena->held)
+        capacity = size; /* near the limit, a block is only as large as needed */
+    if (arena->bound > 0 && capacity > arena->bound - arena->held) {
         arena->full = true;
         return NULL;
     }
+
     struct fc_arena_block *block =
-        source ? source->take(sizeof *block + room) : malloc(sizeof *block + room);
+        source ? source->take(sizeof *block + capacity) : malloc(sizeof *block + capacity);
     if (!block)
         return NULL;
     if (source && arena->blocks)
         source->rest(arena->blocks, sizeof *block + arena->blocks->size);
+
     block->next = arena->blocks;
-    block->size = room;
+    block->size = capacity;
     arena->blocks = block;
-    arena->held += room;
-    use(arena, block);
+    arena->held += capacity;
+    allocate_from(arena, block);
     return block;
 }
 
@@ -82,7 +87,7 @@ void fc_arena_clear(struct fc_arena *arena)
         return;
     free_blocks(arena, kept->next);
     kept->next = NULL;
-    use(arena, kept);
+    allocate_from(arena, kept);
     arena->held = kept->size;
     if (kept->size > KEPT_BYTES)
         fc_arena_finish(arena);

@@ -17,13 +17,15 @@ struct fc_arena { /* all zero is empty */
     struct fc_arena_block *blocks;
     uint8_t *at, *end;                    /* free space in the newest block */
     size_t held;                          /* bytes in all blocks */
-    size_t bound;                         /* the limit on those bytes; 0: none */
+    size_t bound;                         /* the limit on those bytes, or 0 for no limit */
     bool full;                            /* an allocation exceeded the limit */
-    const struct fc_arena_source *source; /* NULL: the heap */
+    const struct fc_arena_source *source; /* NULL for malloc and free */
 };
 
-void *fc_arena_take_more(struct fc_arena *arena, size_t size); /* used only by fc_arena_take */
-/* Aligned for any type, not cleared. NULL: out of memory, or the limit is reached. */
+/* The slow path of the function below: adds a block and allocates from it. */
+void *fc_arena_take_more(struct fc_arena *arena, size_t size);
+/* Returns uninitialised memory that is aligned for any type, and valid until the arena is cleared
+ * or finished. Returns NULL if memory runs out or the limit is reached. */
 static inline void *fc_arena_take(struct fc_arena *arena, size_t size)
 {
     size = (size + alignof(max_align_t) - 1) / alignof(max_align_t) * alignof(max_align_t);
@@ -32,9 +34,9 @@ static inline void *fc_arena_take(struct fc_arena *arena, size_t size)
     arena->at += size;
     return arena->at - size;
 }
-/* A copy with a NUL after it. NULL as above. */
+/* Returns a NUL-terminated copy of `text` in the arena, or NULL if the allocation fails. */
 char *fc_arena_copy(struct fc_arena *arena, struct fc_span text);
-/* Why an allocation failed. */
+/* Returns the reason why an allocation failed. */
 FC_MUST_USE static inline enum fc_err fc_arena_fault(const struct fc_arena *arena)
 {
     return arena->full ? FC_E_BOUND : FC_E_NOMEM;

@@ -7,6 +7,7 @@
 
 #include "store/util/bytes.h"
 
+/* Setting bit 0x20 turns an upper-case letter into lower case. */
 static inline bool fc_ascii_letter(uint32_t c)
 {
     return (c | 0x20) >= 'a' && (c | 0x20) <= 'z';
@@ -39,7 +40,7 @@ static inline int fc_ascii_hex(uint32_t c)
     return (c | 0x20) >= 'a' && (c | 0x20) <= 'f' ? (int)(c | 0x20) - 'a' + 10 : -1;
 }
 
-/* These three ignore case. */
+/* The next three functions ignore case. */
 static inline bool fc_ascii_begins(struct fc_span text, const char *prefix)
 {
     size_t len = strlen(prefix);
@@ -49,14 +50,15 @@ static inline bool fc_ascii_eq(struct fc_span text, const char *word)
 {
     return text.len == strlen(word) && fc_ascii_begins(text, word);
 }
-static inline bool fc_ascii_is_one_of(struct fc_span text, const char *const *words) /* to NULL */
+/* `words` ends with NULL. */
+static inline bool fc_ascii_is_one_of(struct fc_span text, const char *const *words)
 {
     while (*words && !fc_ascii_eq(text, *words))
         words++;
     return *words != NULL;
 }
 
-/* A UUID in the form of RFC 9562, section 4, in either case. */
+/* Whether `text` is a UUID in the form of RFC 9562, section 4, in upper or lower case. */
 static inline bool fc_ascii_is_uuid(const char *text)
 {
     static const char form[] = "xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx";
@@ -75,7 +77,7 @@ static inline struct fc_span fc_ascii_trim(struct fc_span text)
         text.len--;
     return text;
 }
-/* Removes line breaks too. */
+/* Removes spaces, tabs and line breaks from both ends. */
 static inline struct fc_span fc_ascii_strip(struct fc_span text)
 {
     while (text.len > 0 && fc_ascii_space(text.data[0]))

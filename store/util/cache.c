@@ -4,21 +4,21 @@
 
 #include "store/util/quick_hash.h"
 
-enum { WAYS = 4, LINE_BYTES = 64, PREFETCH_BYTES = 1536 };
+enum { WAYS = 4, CACHE_LINE_BYTES = 64, PREFETCH_BYTES = 1536 };
 
 struct fc_cache_entry {
     struct fc_cache_entry *older, *newer;
     struct fc_cache_set *set;
-    size_t bytes; /* as claimed */
+    size_t bytes; /* what the entry adds to the cache's claim */
     uint32_t key_len;
-    bool found;
+    bool referenced;           /* looked up since it was queued, which earns it a second chance */
     _Alignas(8) uint8_t key[]; /* the value follows it */
 };
 struct fc_cache_set {
     struct way { /* the most recently used first, and empty ones last */
         struct fc_cache_entry *entry;
-        uint32_t tag; /* from the key's hash, so that a lookup reads no other entry */
-        uint32_t prefetch_bytes;
+        uint32_t tag;            /* from the key's hash, so that a lookup reads no other entry */
+        uint32_t prefetch_bytes; /* how much of the entry fc_cache_prefetch loads */
     } ways[WAYS];
 };
 
@@ -72,6 +72,7 @@ static void remove_entry(struct fc_cache *cache, struct fc_cache_entry *entry)
     for (; at + 1 < WAYS; at++)
         ways[at] = ways[at + 1];
     ways[at] = (struct way){0};
+
     dequeue(cache, entry);
     fc_cache_claim_set(&cache->claim, cache->claim.bytes - entry->bytes);
     if (cache->kind->finish)
@@ -116,8 +117,8 @@ static struct fc_cache_set *set_of(const struct fc_cache *cache, struct fc_span 
     return &cache->sets[hash & (cache->kind->sets - 1)];
 }
 
-/* WAYS: the key is not in the set. */
-static size_t way_of(const struct fc_cache_set *set, struct fc_span key, uint32_t tag)
+/* Returns the position of `key` in the set, or WAYS if it is not there. */
+static size_t find_way(const struct fc_cache_set *set, struct fc_span key, uint32_t tag)
 {
     for (size_t at = 0; at < WAYS && set->ways[at].entry; at++) {
         const struct way *way = &set->ways[at];
@@ -127,7 +128,8 @@ static size_t way_of(const struct fc_cache_set *set, struct fc_span key, uint32_
     return WAYS;
 }
 
-/* Overwrites the way `at`. */
+/* Inserts `way` at the front. The ways before position `at` move back, overwriting that
+ * position. */
 static void put_first(struct fc_cache_set *set, size_t at, struct way way)
 {
     for (; at > 0; at--)
@@ -141,12 +143,12 @@ void *fc_cache_find(struct fc_cache *cache, struct fc_span key)
         return NULL;
     uint32_t tag;
     struct fc_cache_set *set = set_of(cache, key, &tag);
-    size_t at = way_of(set, key, tag);
+    size_t at = find_way(set, key, tag);
     if (at == WAYS)
         return NULL;
     if (at > 0)
         put_first(set, at, set->ways[at]);
-    set->ways[0].entry->found = true;
+    set->ways[0].entry->referenced = true;
     return value_of(set->ways[0].entry);
 }
 
@@ -157,16 +159,16 @@ void fc_cache_prefetch(const struct fc_cache *cache, struct fc_span key)
     uint32_t tag;
     const struct way *ways = set_of(cache, key, &tag)->ways;
     for (const struct way *way = ways; way < ways + WAYS; way++)
-        for (size_t at = 0; way->tag == tag && at < way->prefetch_bytes; at += LINE_BYTES)
+        for (size_t at = 0; way->tag == tag && at < way->prefetch_bytes; at += CACHE_LINE_BYTES)
             __builtin_prefetch((const uint8_t *)way->entry + at);
 }
 
-static void make_room(struct fc_cache *cache, size_t bytes)
+static void evict_until_fits(struct fc_cache *cache, size_t bytes)
 {
     while (cache->oldest && !fc_cache_claim_fits(&cache->claim, bytes, cache->kind->bytes_max)) {
         struct fc_cache_entry *entry = cache->oldest;
-        if (entry->found) {
-            entry->found = false;
+        if (entry->referenced) {
+            entry->referenced = false;
             dequeue(cache, entry);
             enqueue(cache, entry);
         } else {
@@ -184,19 +186,23 @@ void *fc_cache_add(struct fc_cache *cache, struct fc_span key, size_t value_byte
     struct fc_cache_entry *entry = cache->sets ? malloc(block_bytes) : NULL;
     if (!entry)
         return NULL;
+
     uint32_t tag;
     struct fc_cache_set *set = set_of(cache, key, &tag);
     *entry = (struct fc_cache_entry){
         .set = set, .bytes = block_bytes + owned_bytes, .key_len = (uint32_t)key.len};
     if (key.len > 0)
         memcpy(entry->key, key.data, key.len);
-    size_t same = way_of(set, key, tag);
-    struct fc_cache_entry *replaced = set->ways[same < WAYS ? same : WAYS - 1].entry;
+
+    /* Replace the entry with the same key, or else the least recently used one of a full set. */
+    size_t existing = find_way(set, key, tag);
+    struct fc_cache_entry *replaced = set->ways[existing < WAYS ? existing : WAYS - 1].entry;
     if (replaced)
         remove_entry(cache, replaced);
-    make_room(cache, entry->bytes);
-    uint32_t ahead = block_bytes < PREFETCH_BYTES ? (uint32_t)block_bytes : PREFETCH_BYTES;
-    put_first(set, WAYS - 1, (struct way){entry, tag, ahead});
+    evict_until_fits(cache, entry->bytes);
+
+    uint32_t prefetch_bytes = block_bytes < PREFETCH_BYTES ? (uint32_t)block_bytes : PREFETCH_BYTES;
+    put_first(set, WAYS - 1, (struct way){entry, tag, prefetch_bytes});
     enqueue(cache, entry);
     fc_cache_claim_set(&cache->claim, cache->claim.bytes + entry->bytes);
     return value_of(entry);

@@ -1,10 +1,11 @@
 /* Cache from byte strings to values of any size, with a byte limit, and the memory budget that the
  * caches of a node share.
  *
- * A cache is for one thread at a time, and only its own thread evicts from it. Caches that share a
+ * A cache is used by one thread at a time, and only that thread evicts from it. Caches that share a
  * budget share nothing but its counter. The table is set-associative, so colliding keys evict each
- * other and cannot slow down a lookup. At the byte limit the oldest entry goes, with a second
- * chance if it was found since its last one. */
+ * other and cannot slow down a lookup. At the byte limit, entries are evicted by the second-chance
+ * algorithm: the oldest goes first, unless it has been looked up since it was queued, in which case
+ * it is queued again. */
 #ifndef FC_STORE_UTIL_CACHE_H
 #define FC_STORE_UTIL_CACHE_H
 
@@ -13,9 +14,9 @@
 #include "store/util/bytes.h"
 
 enum {
-    FC_CACHE_BUDGET_BYTES_MAX = 256 * 1024 * 1024, /* of a node */
-    /* A cache may always fill one in so many parts of its own limit. Otherwise idle caches, which
-     * free nothing, could leave none of the budget to a busy one. */
+    FC_CACHE_BUDGET_BYTES_MAX = 256 * 1024 * 1024, /* for all caches of a node */
+    /* A cache may always use its own limit divided by this number, even if the budget is spent.
+     * Otherwise idle caches, which free nothing, could leave none of the budget to a busy one. */
     FC_CACHE_FLOOR_PARTS = 16,
 };
 
@@ -24,16 +25,17 @@ struct fc_cache_budget { /* thread-safe; it must outlive its claims */
     atomic_size_t bytes;
 };
 
-/* The memory of one owner. Caches that need their own layout use a claim directly. */
+/* One owner's share of a budget. Caches that need their own layout use a claim directly. */
 struct fc_cache_claim {
-    struct fc_cache_budget *budget; /* NULL: none */
+    struct fc_cache_budget *budget; /* may be NULL */
     size_t bytes;
 };
-/* Records how much the owner holds now. Set it to 0 before the owner is freed. */
+/* Records how much memory the owner uses now. Set it to 0 before the owner is freed. */
 void fc_cache_claim_set(struct fc_cache_claim *claim, size_t bytes);
 /* Whether `more` bytes fit both the owner's own limit and the budget. */
 bool fc_cache_claim_fits(const struct fc_cache_claim *claim, size_t more, size_t bytes_max);
 
+/* The fixed parameters of a cache. */
 struct fc_cache_kind {
     size_t bytes_max;            /* of the entries; the table takes 64 bytes per set besides */
     uint32_t sets;               /* a power of two; each holds four entries */
@@ -42,11 +44,11 @@ struct fc_cache_kind {
 struct fc_cache {
     const struct fc_cache_kind *kind;
     struct fc_cache_claim claim;
-    uint64_t version;
-    struct fc_cache_set *sets; /* NULL until the first entry */
-    struct fc_cache_entry *oldest, *newest;
+    uint64_t version;                       /* of the data that the entries were computed from */
+    struct fc_cache_set *sets;              /* NULL until the first entry */
+    struct fc_cache_entry *oldest, *newest; /* the ends of the eviction queue */
 };
-/* Borrows both; `budget` may be NULL. */
+/* Borrows `kind` and `budget` for the life of the cache. `budget` may be NULL. */
 void fc_cache_init(struct fc_cache *cache, const struct fc_cache_kind *kind,
                    struct fc_cache_budget *budget);
 void fc_cache_finish(struct fc_cache *cache);
@@ -58,14 +60,15 @@ void fc_cache_enter(struct fc_cache *cache, uint64_t version);
 void *fc_cache_find(struct fc_cache *cache, struct fc_span key);
 /* Starts loading the value of `key` into the CPU cache. */
 void fc_cache_prefetch(const struct fc_cache *cache, struct fc_span key);
-/* Adds or replaces an entry, and returns its value for the caller to fill. `owned_bytes` is other
- * memory that the value will own. An entry that exceeds the limits alone is kept until the next
- * one. NULL: out of memory. */
+/* Adds or replaces an entry, and returns its value for the caller to fill, or NULL if memory runs
+ * out. `owned_bytes` is other memory that the value will own. An entry that exceeds the limits by
+ * itself is kept until the next one is added. */
 void *fc_cache_add(struct fc_cache *cache, struct fc_span key, size_t value_bytes,
                    size_t owned_bytes);
 
-/* The value that is next in line for eviction; NULL: the cache is empty. */
+/* Returns the value that is next in line for eviction, or NULL if the cache is empty. */
 void *fc_cache_oldest(const struct fc_cache *cache);
+/* The cache must not be empty. */
 void fc_cache_remove_oldest(struct fc_cache *cache);
 
 #endif

@@ -4,6 +4,7 @@
 
 #include "store/util/bytes.h"
 
+/* FC_DATE_LEAP_YEAR stands in for an unknown year, so that 29 February is valid. */
 enum { FC_DATE_TEXT_BYTES = 32, FC_DATE_LEAP_YEAR = 2000 };
 
 bool fc_date_valid(unsigned year, unsigned month, unsigned day);
@@ -29,11 +30,13 @@ bool fc_date_parse(struct fc_span text, enum fc_date_syntax syntax, struct fc_da
 /* When a date begins, in Unix milliseconds (UTC if it has no zone); negative before 1970. */
 int64_t fc_date_ms(const struct fc_date *date);
 
-/* Parses FC_DATE_RFC3339 (UTC if it has no zone) to Unix milliseconds. False before 1970. */
+/* Parses FC_DATE_RFC3339 (UTC if it has no zone) to Unix milliseconds. Returns false if the text is
+ * invalid or before 1970. */
 bool fc_time_read(const char *text, uint64_t *out_ms);
 /* Formats Unix seconds as "2026-03-01T12:00:00Z"; as "" if the year does not fit an int. */
 void fc_time_text(int64_t seconds, char out[FC_DATE_TEXT_BYTES]);
-/* The same for milliseconds, but "@" and the number after the year 9999. Returns `out`. */
+/* Formats Unix milliseconds in the same way, and returns `out`. A time after the year 9999 is
+ * written as "@" and the number. */
 char *fc_date_text(uint64_t wall_ms, char out[FC_DATE_TEXT_BYTES]);
 
 /* HTTP dates (RFC 9110, 5.6.7): "Sun, 06 Nov 1994 08:49:37 GMT", without the obsolete forms. */

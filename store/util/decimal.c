@@ -3,15 +3,16 @@
 /* Appends the digits at `*at` to `*value`; returns how many there were. */
 static int read_digits(struct fc_span text, size_t *at, double *value)
 {
-    enum { DIGITS = 40 };
+    enum { MOST_DIGITS = 40 };
     int count = 0;
-    for (; *at < text.len && count < DIGITS && text.data[*at] >= '0' && text.data[*at] <= '9';
+    for (; *at < text.len && count < MOST_DIGITS && text.data[*at] >= '0' && text.data[*at] <= '9';
          count++)
         *value = 10 * *value + (text.data[(*at)++] - '0');
     return count;
 }
 
-static bool skip(struct fc_span text, size_t *at, char c)
+/* Consumes `c` if it is the next character, and returns whether it was. */
+static bool accept_char(struct fc_span text, size_t *at, char c)
 {
     bool there = *at < text.len && text.data[*at] == (uint8_t)c;
     *at += there;
@@ -20,18 +21,20 @@ static bool skip(struct fc_span text, size_t *at, char c)
 
 bool fc_decimal_read(struct fc_span text, double *out)
 {
-    enum { EXPONENT = 40 };
+    enum { LARGEST_EXPONENT = 40 };
     size_t at = 0;
     double value = 0, exponent = 0, scale = 1;
-    bool negative = skip(text, &at, '-');
+    bool negative = accept_char(text, &at, '-');
     int digits = read_digits(text, &at, &value);
-    int decimals = skip(text, &at, '.') ? read_digits(text, &at, &value) : 0;
-    if (skip(text, &at, 'e') || skip(text, &at, 'E')) {
-        bool small = !skip(text, &at, '+') && skip(text, &at, '-');
-        if (read_digits(text, &at, &exponent) == 0 || exponent > EXPONENT)
+    int decimals = accept_char(text, &at, '.') ? read_digits(text, &at, &value) : 0;
+
+    if (accept_char(text, &at, 'e') || accept_char(text, &at, 'E')) {
+        bool negative_exponent = !accept_char(text, &at, '+') && accept_char(text, &at, '-');
+        if (read_digits(text, &at, &exponent) == 0 || exponent > LARGEST_EXPONENT)
             return false;
-        exponent = small ? -exponent : exponent;
+        exponent = negative_exponent ? -exponent : exponent;
     }
+
     int shift = (int)exponent - decimals;
     for (int i = 0; i < shift || i < -shift; i++)
         scale *= 10;

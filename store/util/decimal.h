@@ -4,7 +4,7 @@
 
 #include "store/util/bytes.h"
 
-/* "12", "-0.5", "1.5E3". False: the text is anything else. */
+/* Parses a number such as "12", "-0.5" or "1.5E3". Returns false if the text is anything else. */
 bool fc_decimal_read(struct fc_span text, double *out);
 
 #endif

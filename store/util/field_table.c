@@ -48,17 +48,17 @@ uint32_t fc_fields_count(const struct fc_member *members)
 
 void fc_fields_put(struct fc_buf *out, const struct fc_member *members, const void *object)
 {
-    for (const struct fc_member *m = members; m->kind != FC_MEMBER_END; m++) {
-        const void *at = (const uint8_t *)object + m->offset;
+    for (const struct fc_member *member = members; member->kind != FC_MEMBER_END; member++) {
+        const void *at = (const uint8_t *)object + member->offset;
         const struct fc_span *span = at;
-        switch (m->kind) {
+        switch (member->kind) {
         case FC_MEMBER_END:
             break;
         case FC_MEMBER_UINT:
-            fc_pack_uint(out, fc_member_number(at, m->size));
+            fc_pack_uint(out, fc_member_number(at, member->size));
             break;
         case FC_MEMBER_FIXED:
-            fc_pack_bin(out, fc_span(at, m->size));
+            fc_pack_bin(out, fc_span(at, member->size));
             break;
         case FC_MEMBER_OPTIONAL:
             if (span->len == 0) {
@@ -74,48 +74,49 @@ void fc_fields_put(struct fc_buf *out, const struct fc_member *members, const vo
             fc_pack_str(out, *span);
             break;
         case FC_MEMBER_OWN:
-            m->put(out, at);
+            member->put(out, at);
             break;
         }
     }
 }
 
-/* nil or at least one byte: an empty value would be a second encoding of nil. */
-static struct fc_span get_optional(struct fc_unpack *in, size_t run_bytes, uint64_t max)
+/* Reads nil or at least one item. An empty value is refused, as it would be a second encoding of
+ * nil. */
+static struct fc_span get_optional(struct fc_unpack *in, size_t item_bytes, uint64_t max)
 {
     if (fc_unpack_nil(in))
         return (struct fc_span){0};
     struct fc_span bytes = fc_unpack_bin(in, max);
-    if (bytes.len == 0 || bytes.len % run_bytes != 0)
+    if (bytes.len == 0 || bytes.len % item_bytes != 0)
         fc_unpack_fail(in, FC_E_FORMAT);
     return bytes;
 }
 
 void fc_fields_get(struct fc_unpack *in, const struct fc_member *members, void *object)
 {
-    for (const struct fc_member *m = members; m->kind != FC_MEMBER_END; m++) {
-        void *at = (uint8_t *)object + m->offset;
+    for (const struct fc_member *member = members; member->kind != FC_MEMBER_END; member++) {
+        void *at = (uint8_t *)object + member->offset;
         struct fc_span *span = at;
-        switch (m->kind) {
+        switch (member->kind) {
         case FC_MEMBER_END:
             break;
         case FC_MEMBER_UINT:
-            fc_member_set_number(at, m->size, fc_unpack_uint(in, m->max));
+            fc_member_set_number(at, member->size, fc_unpack_uint(in, member->max));
             break;
         case FC_MEMBER_FIXED:
-            fc_unpack_fixed(in, at, m->size);
+            fc_unpack_fixed(in, at, member->size);
             break;
         case FC_MEMBER_OPTIONAL:
-            *span = get_optional(in, m->size, m->max);
+            *span = get_optional(in, member->size, member->max);
             break;
         case FC_MEMBER_BIN:
-            *span = fc_unpack_bin(in, m->max);
+            *span = fc_unpack_bin(in, member->max);
             break;
         case FC_MEMBER_STR:
-            *span = fc_unpack_str(in, m->max);
+            *span = fc_unpack_str(in, member->max);
             break;
         case FC_MEMBER_OWN:
-            m->get(in, at);
+            member->get(in, at);
             break;
         }
     }

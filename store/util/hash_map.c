@@ -31,21 +31,22 @@ void *fc_hash_map_get(const struct fc_hash_map *map, struct fc_span key)
 enum fc_err fc_hash_map_add(struct fc_hash_map *map, struct fc_span key, const void *value,
                             size_t value_bytes)
 {
-    size_t position = map->entries.len / ALIGN, head_bytes = aligned(LENGTH_BYTES + key.len);
+    size_t position = map->entries.len / ALIGN, value_offset = aligned(LENGTH_BYTES + key.len);
     if (position >= UINT32_MAX || key.len > UINT32_MAX ||
         fc_hash_table_reserve(&map->table, 1) != FC_OK) {
         return FC_E_NOMEM;
     }
-    uint8_t *entry = fc_buf_extend(&map->entries, head_bytes + aligned(value_bytes));
+    uint8_t *entry = fc_buf_extend(&map->entries, value_offset + aligned(value_bytes));
     if (!entry) {
         map->entries.failed = false; /* a later add may succeed */
         return FC_E_NOMEM;
     }
+
     fc_put_be32(entry, (uint32_t)key.len);
     if (key.len > 0)
         memcpy(entry + LENGTH_BYTES, key.data, key.len);
     if (value_bytes > 0)
-        memcpy(entry + head_bytes, value, value_bytes);
+        memcpy(entry + value_offset, value, value_bytes);
     fc_hash_table_add(&map->table, (uint32_t)fc_quick_hash(0, key), (uint32_t)position);
     return FC_OK;
 }

@@ -9,7 +9,7 @@ struct fc_hash_map {            /* all zero is empty */
     struct fc_hash_table table; /* its count is the number of entries */
     struct fc_buf entries;
 };
-void fc_hash_map_finish(struct fc_hash_map *map); /* frees; the map is empty after */
+void fc_hash_map_finish(struct fc_hash_map *map); /* frees the memory and leaves the map empty */
 
 /* Returns the value of `key`, or NULL. Values are 8-byte aligned and valid until the next add. */
 void *fc_hash_map_get(const struct fc_hash_map *map, struct fc_span key);

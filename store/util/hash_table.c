@@ -5,10 +5,10 @@
 
 #include "store/util/wide.h"
 
-enum { SLOTS_FIRST = 16 };
+enum { INITIAL_SLOTS = 16 };
 
 /* The maximum load factor is 5/8. */
-static uint64_t entries_for(uint64_t slots)
+static uint64_t max_entries(uint64_t slots)
 {
     return slots / 8 * 5;
 }
@@ -38,7 +38,7 @@ enum fc_err fc_hash_table_copy(struct fc_hash_table *to, const struct fc_hash_ta
     return FC_OK;
 }
 
-static void place(struct fc_hash_table *table, struct fc_hash_slot slot)
+static void insert_slot(struct fc_hash_table *table, struct fc_hash_slot slot)
 {
     uint32_t mask = table->cap - 1, at = slot.hash & mask;
     while (table->slots[at].stored)
@@ -48,19 +48,21 @@ static void place(struct fc_hash_table *table, struct fc_hash_slot slot)
 
 enum fc_err fc_hash_table_reserve(struct fc_hash_table *table, uint32_t more)
 {
-    uint64_t needed = (uint64_t)table->count + more, cap = SLOTS_FIRST;
-    if (needed <= entries_for(table->cap))
+    uint64_t needed = (uint64_t)table->count + more, cap = INITIAL_SLOTS;
+    if (needed <= max_entries(table->cap))
         return FC_OK;
-    while (needed > entries_for(cap))
+    while (needed > max_entries(cap))
         cap *= 2;
+
     struct fc_hash_table larger = {.cap = (uint32_t)cap};
     larger.slots = cap <= UINT32_MAX ? fc_wide_alloc(cap * sizeof *larger.slots) : NULL;
     if (!larger.slots)
         return FC_E_NOMEM;
+
     fc_hash_table_clear(&larger);
     for (uint32_t i = 0; i < table->cap; i++)
         if (table->slots[i].stored)
-            place(&larger, table->slots[i]);
+            insert_slot(&larger, table->slots[i]);
     larger.count = table->count;
     free(table->slots);
     *table = larger;
@@ -69,8 +71,8 @@ enum fc_err fc_hash_table_reserve(struct fc_hash_table *table, uint32_t more)
 
 void fc_hash_table_add(struct fc_hash_table *table, uint32_t hash, uint32_t value)
 {
-    assert(table->count < entries_for(table->cap) && value < UINT32_MAX);
-    place(table, (struct fc_hash_slot){hash, value + 1});
+    assert(table->count < max_entries(table->cap) && value < UINT32_MAX);
+    insert_slot(table, (struct fc_hash_slot){hash, value + 1});
     table->count++;
 }
 
@@ -83,10 +85,11 @@ void fc_hash_table_remove(struct fc_hash_table *table, uint32_t hash, uint32_t v
     }
     table->slots[at].stored = 0;
     table->count--;
+
     /* Reinsert the rest of the cluster, which probes could no longer reach across the gap. */
     for (at = (at + 1) & mask; table->slots[at].stored; at = (at + 1) & mask) {
         struct fc_hash_slot moved = table->slots[at];
         table->slots[at].stored = 0;
-        place(table, moved);
+        insert_slot(table, moved);
     }
 }

@@ -14,23 +14,24 @@
 
 struct fc_hash_slot {
     uint32_t hash;
-    uint32_t stored; /* the value + 1; 0: the slot is free */
+    uint32_t stored; /* the value plus 1, or 0 if the slot is free */
 };
 struct fc_hash_table { /* all zero is empty */
     struct fc_hash_slot *slots;
     uint32_t count, cap; /* cap is 0 or a power of two */
 };
-void fc_hash_table_finish(struct fc_hash_table *table); /* frees; the table is empty after */
-void fc_hash_table_clear(struct fc_hash_table *table);  /* keeps the memory */
-/* `to` must be all zero. FC_E_NOMEM. */
+/* frees the memory and leaves the table empty */
+void fc_hash_table_finish(struct fc_hash_table *table);
+void fc_hash_table_clear(struct fc_hash_table *table); /* keeps the memory */
+/* Copies `from` into `to`, which must be all zero. Can fail with FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_hash_table_copy(struct fc_hash_table *to,
                                            const struct fc_hash_table *from);
 
-/* Makes room for `more` entries. FC_E_NOMEM leaves the table as it was. */
+/* Reserves capacity for `more` entries. FC_E_NOMEM leaves the table as it was. */
 FC_MUST_USE enum fc_err fc_hash_table_reserve(struct fc_hash_table *table, uint32_t more);
-/* Adds an entry into reserved room. `value` is below UINT32_MAX. */
+/* Adds an entry, for which capacity must have been reserved. `value` is below UINT32_MAX. */
 void fc_hash_table_add(struct fc_hash_table *table, uint32_t hash, uint32_t value);
-/* Removes an entry, which must exist. Its room stays reserved. */
+/* Removes an entry, which must exist. Its capacity stays reserved. */
 void fc_hash_table_remove(struct fc_hash_table *table, uint32_t hash, uint32_t value);
 
 /* Iterator over the values that have one hash. Any change to the table invalidates it. */

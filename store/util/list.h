@@ -7,37 +7,42 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* Reserves space for one more item. False: out of memory, and the array is unchanged. */
+/* Reserves space for one more item. Evaluates to false if memory runs out, and then leaves the
+ * array unchanged. */
 #define fc_list_room(list, count, cap)                                                             \
     ((count) < (cap) || ((cap) = fc_list_double(&(list), sizeof *(list), (cap))) > (count))
 
-/* The same for an array that starts empty and grows one item at a time: its capacity is derived
- * from its count. */
+/* Reserves space for one more item in an array that stores no capacity. The array must start empty
+ * and grow one item at a time: it is reallocated whenever `count` is 0 or a power of two. */
 #define fc_list_room_of(list, count)                                                               \
     (((count) & ((count) - 1)) != 0 || fc_list_double(&(list), sizeof *(list), (count)) > (count))
 
-/* Reserves space for `needed` items: the capacity doubles, starting at `first`. */
+/* Reserves space for `needed` items in total: the capacity doubles, starting at `first`. Evaluates
+ * to false if memory runs out. */
 #define fc_reserve(list, cap, needed, first)                                                       \
     ((needed) <= (cap) ||                                                                          \
      ((cap) = fc_list_grow(&(list), sizeof *(list), (cap), (needed), (first))) >= (needed))
 
+/* Helper of the macros above: doubles the capacity, starting at 4 items. */
 #define fc_list_double(list, item_bytes, cap)                                                      \
     fc_list_grow(list, item_bytes, cap, (size_t)(cap) + 1, 4)
 
-/* `list` points to the pointer to the items. Returns the new capacity, or `cap` on failure. */
+/* Reallocates the array for at least `needed` items. `list` is the address of the pointer to the
+ * items, which may have any type and is therefore accessed with memcpy. Returns the new capacity,
+ * or `cap` on failure. */
 static inline size_t fc_list_grow(void *list, size_t item_bytes, size_t cap, size_t needed,
                                   size_t first)
 {
     void *items;
-    size_t larger = cap ? cap : first;
-    while (larger < needed)
-        larger *= 2;
+    size_t new_cap = cap ? cap : first;
+    while (new_cap < needed)
+        new_cap *= 2;
     memcpy(&items, list, sizeof items);
-    items = larger <= PTRDIFF_MAX / item_bytes ? realloc(items, larger * item_bytes) : NULL;
+    items = new_cap <= PTRDIFF_MAX / item_bytes ? realloc(items, new_cap * item_bytes) : NULL;
     if (!items)
         return cap;
     memcpy(list, &items, sizeof items);
-    return larger;
+    return new_cap;
 }
 
 #endif

@@ -7,6 +7,7 @@
 
 typedef uint8_t fc_simd __attribute__((vector_size(16)));
 
+/* Loads sixteen bytes, which need not be aligned. */
 static inline fc_simd fc_simd_at(const void *bytes)
 {
     fc_simd out;

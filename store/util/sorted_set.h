@@ -5,8 +5,8 @@
 #include "store/util/bytes.h"
 
 bool fc_sorted_set_has(const struct fc_buf *set, const void *item, size_t size);
-/* Returns whether the item was not there yet. Without memory for it, the buffer is marked failed.
- */
+/* Adds the item, and returns whether it is new. If memory runs out, the buffer is marked as
+ * failed. */
 bool fc_sorted_set_add(struct fc_buf *set, const void *item, size_t size);
 /* Does nothing if the item is not there. */
 void fc_sorted_set_remove(struct fc_buf *set, const void *item, size_t size);

@@ -1,12 +1,14 @@
-/* Validation of strings that are signed or sent to peers. */
+/* UTF-8 helpers, and validation of strings that are signed or sent to peers. */
 #ifndef FC_STORE_UTIL_TEXT_H
 #define FC_STORE_UTIL_TEXT_H
 
 #include "store/util/bytes.h"
 
-/* "tcp://host:port": a DNS name, an IPv4 address or an IPv6 address in brackets, and 1..65535. */
+/* Whether `endpoint` is "tcp://host:port". The host is a DNS name, an IPv4 address or an IPv6
+ * address in brackets, and the port is 1 to 65535. */
 bool fc_endpoint_valid(struct fc_span endpoint);
-/* UTF-8 without control characters, `len_min` to `len_max` bytes: the rule for text in records. */
+/* Whether `text` is `len_min` to `len_max` bytes of UTF-8 without control characters, as text in
+ * records must be. */
 bool fc_text_valid(struct fc_span text, size_t len_min, size_t len_max);
 /* The number of code points in UTF-8 text. */
 size_t fc_utf8_length(struct fc_span text);
@@ -15,11 +17,11 @@ size_t fc_utf8_fit(struct fc_span text, size_t bytes_max);
 /* Writes a code point as UTF-8, and returns its length of 1 to 4 bytes. */
 static inline size_t fc_utf8_put(uint8_t *out, uint32_t code)
 {
-    static const uint8_t leads[] = {0, 0, 0xc0, 0xe0, 0xf0};
+    static const uint8_t lead_bits[] = {0, 0, 0xc0, 0xe0, 0xf0}; /* of the first byte, by length */
     unsigned len = 1 + (code >= 0x80) + (code >= 0x800) + (code >= 0x10000);
     for (unsigned i = len; i-- > 1; code >>= 6)
         out[i] = (uint8_t)(0x80 | (code & 0x3f));
-    out[0] = (uint8_t)(leads[len] | code);
+    out[0] = (uint8_t)(lead_bits[len] | code);
     return len;
 }
 /* Whether `text` begins with a control that changes the direction of writing: U+202A to U+202E, or

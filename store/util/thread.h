@@ -16,18 +16,19 @@ enum fc_thread_role {                    /* and what it may use */
                       FC_THREAD_MONITOR,  /* its queue, under one mutex */
 };
 
-struct fc_thread { /* all zero: none */
+struct fc_thread { /* all zero means no thread */
     pthread_t id;
     bool started; /* and not joined yet */
 };
 
-/* `name` is a literal of at most 15 bytes. With `thread` NULL it cannot be joined. The thread gets
- * 8 MiB of stack, and only the signals that it causes itself. False: the system has no thread. */
+/* Starts a thread that calls `run(arg)`, and returns false if the system cannot create it. `name`
+ * is a literal of at most 15 bytes. If `thread` is NULL, the thread is detached. It gets 8 MiB of
+ * stack, and receives only the signals that it causes itself. */
 bool fc_thread_start(struct fc_thread *thread, const char *name, enum fc_thread_role role,
                      void *(*run)(void *arg), void *arg);
 void fc_thread_join(struct fc_thread *thread); /* does nothing unless it was started */
 
-/* For a thread that runs calls of several kinds. */
+/* Changes the name and role of the calling thread, for threads that run calls of several kinds. */
 void fc_thread_become(const char *name, enum fc_thread_role role);
 enum fc_thread_role fc_thread_role(void);
 
