@@ -30,7 +30,8 @@ __attribute__((always_inline)) static inline void fc_buf_escape(
         }
         fc_buf_append(out, text.data + unwritten, at - unwritten);
         fc_buf_text(out, replacement);
-        unwritten = at += len;
+        at += len;
+        unwritten = at;
     }
     fc_buf_put(out, fc_span_from(text, unwritten));
 }

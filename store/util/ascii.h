@@ -63,9 +63,12 @@ static inline bool fc_ascii_is_uuid(const char *text)
 {
     static const char form[] = "xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx";
     size_t i = 0;
-    while (form[i] && (form[i] == '-' ? text[i] == '-' : fc_ascii_hex((uint8_t)text[i]) >= 0))
-        i++;
-    return !form[i] && !text[i];
+    for (; form[i]; i++) {
+        bool matches = form[i] == '-' ? text[i] == '-' : fc_ascii_hex((uint8_t)text[i]) >= 0;
+        if (!matches)
+            return false;
+    }
+    return text[i] == '\0';
 }
 
 /* Removes spaces and tabs from both ends. */

@@ -34,8 +34,10 @@ bool fc_cache_claim_fits(const struct fc_cache_claim *claim, size_t more, size_t
 {
     struct fc_cache_budget *budget = claim->budget;
     size_t bytes = claim->bytes + more;
-    if (!budget || bytes > bytes_max || bytes <= bytes_max / FC_CACHE_FLOOR_PARTS)
-        return bytes <= bytes_max;
+    if (bytes > bytes_max)
+        return false;
+    if (!budget || bytes <= bytes_max / FC_CACHE_FLOOR_PARTS)
+        return true;
     return atomic_load_explicit(&budget->bytes, memory_order_relaxed) + more <= budget->bytes_max;
 }
 
@@ -53,14 +55,24 @@ static void enqueue(struct fc_cache *cache, struct fc_cache_entry *entry)
 {
     entry->older = cache->newest;
     entry->newer = NULL;
-    *(cache->newest ? &cache->newest->newer : &cache->oldest) = entry;
+    if (cache->newest)
+        cache->newest->newer = entry;
+    else
+        cache->oldest = entry;
     cache->newest = entry;
 }
 
 static void dequeue(struct fc_cache *cache, const struct fc_cache_entry *entry)
 {
-    *(entry == cache->oldest ? &cache->oldest : &entry->older->newer) = entry->newer;
-    *(entry == cache->newest ? &cache->newest : &entry->newer->older) = entry->older;
+    if (entry == cache->oldest)
+        cache->oldest = entry->newer;
+    else
+        entry->older->newer = entry->newer;
+
+    if (entry == cache->newest)
+        cache->newest = entry->older;
+    else
+        entry->newer->older = entry->older;
 }
 
 static void remove_entry(struct fc_cache *cache, struct fc_cache_entry *entry)
@@ -183,7 +195,9 @@ void *fc_cache_add(struct fc_cache *cache, struct fc_span key, size_t value_byte
     size_t block_bytes = value_offset(key.len) + value_bytes;
     if (!cache->sets)
         cache->sets = calloc(cache->kind->sets, sizeof *cache->sets);
-    struct fc_cache_entry *entry = cache->sets ? malloc(block_bytes) : NULL;
+    if (!cache->sets)
+        return NULL;
+    struct fc_cache_entry *entry = malloc(block_bytes);
     if (!entry)
         return NULL;
 

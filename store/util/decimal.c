@@ -1,22 +1,29 @@
 #include "store/util/decimal.h"
 
+#include <stdlib.h>
+
+#include "store/util/ascii.h"
+
 /* Appends the digits at `*at` to `*value`; returns how many there were. */
 static int read_digits(struct fc_span text, size_t *at, double *value)
 {
     enum { MOST_DIGITS = 40 };
     int count = 0;
-    for (; *at < text.len && count < MOST_DIGITS && text.data[*at] >= '0' && text.data[*at] <= '9';
-         count++)
-        *value = 10 * *value + (text.data[(*at)++] - '0');
+    while (*at < text.len && count < MOST_DIGITS && fc_ascii_digit(text.data[*at])) {
+        *value = 10 * *value + (text.data[*at] - '0');
+        (*at)++;
+        count++;
+    }
     return count;
 }
 
 /* Consumes `c` if it is the next character, and returns whether it was. */
 static bool accept_char(struct fc_span text, size_t *at, char c)
 {
-    bool there = *at < text.len && text.data[*at] == (uint8_t)c;
-    *at += there;
-    return there;
+    if (*at >= text.len || text.data[*at] != (uint8_t)c)
+        return false;
+    (*at)++;
+    return true;
 }
 
 bool fc_decimal_read(struct fc_span text, double *out)
@@ -26,7 +33,9 @@ bool fc_decimal_read(struct fc_span text, double *out)
     double value = 0, exponent = 0, scale = 1;
     bool negative = accept_char(text, &at, '-');
     int digits = read_digits(text, &at, &value);
-    int decimals = accept_char(text, &at, '.') ? read_digits(text, &at, &value) : 0;
+    int decimals = 0;
+    if (accept_char(text, &at, '.'))
+        decimals = read_digits(text, &at, &value);
 
     if (accept_char(text, &at, 'e') || accept_char(text, &at, 'E')) {
         bool negative_exponent = !accept_char(text, &at, '+') && accept_char(text, &at, '-');
@@ -36,7 +45,7 @@ bool fc_decimal_read(struct fc_span text, double *out)
     }
 
     int shift = (int)exponent - decimals;
-    for (int i = 0; i < shift || i < -shift; i++)
+    for (int i = 0; i < abs(shift); i++)
         scale *= 10;
     value = shift < 0 ? value / scale : value * scale;
     *out = negative ? -value : value;

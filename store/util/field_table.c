@@ -30,12 +30,19 @@ void fc_member_set_number(void *at, size_t size, uint64_t value)
     bool flag = value != 0;
     uint16_t u16 = (uint16_t)value;
     uint32_t u32 = (uint32_t)value;
-    const void *from = size == sizeof flag  ? (const void *)&flag
-                       : size == sizeof u16 ? (const void *)&u16
-                       : size == sizeof u32 ? (const void *)&u32
-                                            : &value;
-    assert(from != &value || size == sizeof value);
-    memcpy(at, from, size);
+    switch (size) {
+    case sizeof flag:
+        memcpy(at, &flag, sizeof flag);
+        return;
+    case sizeof u16:
+        memcpy(at, &u16, sizeof u16);
+        return;
+    case sizeof u32:
+        memcpy(at, &u32, sizeof u32);
+        return;
+    }
+    assert(size == sizeof value);
+    memcpy(at, &value, sizeof value);
 }
 
 uint32_t fc_fields_count(const struct fc_member *members)

@@ -79,9 +79,9 @@ void fc_hash_table_add(struct fc_hash_table *table, uint32_t hash, uint32_t valu
 void fc_hash_table_remove(struct fc_hash_table *table, uint32_t hash, uint32_t value)
 {
     uint32_t mask = table->cap - 1, at = hash & mask;
-    for (; table->slots[at].stored != value + 1 || table->slots[at].hash != hash;
-         at = (at + 1) & mask) {
+    while (table->slots[at].stored != value + 1 || table->slots[at].hash != hash) {
         assert(table->slots[at].stored);
+        at = (at + 1) & mask;
     }
     table->slots[at].stored = 0;
     table->count--;

@@ -37,8 +37,11 @@ static inline size_t fc_list_grow(void *list, size_t item_bytes, size_t cap, siz
     size_t new_cap = cap ? cap : first;
     while (new_cap < needed)
         new_cap *= 2;
+    if (new_cap > PTRDIFF_MAX / item_bytes)
+        return cap;
+
     memcpy(&items, list, sizeof items);
-    items = new_cap <= PTRDIFF_MAX / item_bytes ? realloc(items, new_cap * item_bytes) : NULL;
+    items = realloc(items, new_cap * item_bytes);
     if (!items)
         return cap;
     memcpy(list, &items, sizeof items);

@@ -36,7 +36,10 @@ static inline size_t fc_sort_unique(void *list, size_t count, size_t item_bytes,
     qsort(list, count, item_bytes, compare);
     for (size_t i = 1; i < count; i++) {
         const uint8_t *item = items + (i * item_bytes);
-        if (compare(items + (last * item_bytes), item) != 0 && ++last != i)
+        if (compare(items + (last * item_bytes), item) == 0)
+            continue;
+        last++;
+        if (last != i)
             memcpy(items + (last * item_bytes), item, item_bytes);
     }
     return last + 1;

@@ -14,7 +14,8 @@ static inline uint64_t fc_splitmix_scramble(uint64_t z)
 
 static inline uint64_t fc_splitmix_next(uint64_t *state)
 {
-    return fc_splitmix_scramble(*state += 0x9e3779b97f4a7c15U);
+    *state += 0x9e3779b97f4a7c15U;
+    return fc_splitmix_scramble(*state);
 }
 
 #endif

@@ -18,9 +18,18 @@ size_t fc_utf8_fit(struct fc_span text, size_t bytes_max);
 static inline size_t fc_utf8_put(uint8_t *out, uint32_t code)
 {
     static const uint8_t lead_bits[] = {0, 0, 0xc0, 0xe0, 0xf0}; /* of the first byte, by length */
-    unsigned len = 1 + (code >= 0x80) + (code >= 0x800) + (code >= 0x10000);
-    for (unsigned i = len; i-- > 1; code >>= 6)
+    unsigned len = 4;
+    if (code < 0x80)
+        len = 1;
+    else if (code < 0x800)
+        len = 2;
+    else if (code < 0x10000)
+        len = 3;
+
+    for (unsigned i = len - 1; i > 0; i--) {
         out[i] = (uint8_t)(0x80 | (code & 0x3f));
+        code >>= 6;
+    }
     out[0] = (uint8_t)(lead_bits[len] | code);
     return len;
 }

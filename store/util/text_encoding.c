@@ -47,7 +47,8 @@ static bool is_low_surrogate(uint32_t unit)
 void fc_decode_utf16(enum fc_encoding encoding, struct fc_span bytes, struct fc_buf *out)
 {
     size_t at = 0;
-    uint8_t *utf8 = fc_buf_extend(out, bytes.len / 2 * 3 + 1);
+    size_t reserved = bytes.len / 2 * 3 + 1; /* 3 bytes per code unit, and 1 for an odd last byte */
+    uint8_t *utf8 = fc_buf_extend(out, reserved);
     size_t len = 0;
     if (!utf8)
         return;
@@ -69,7 +70,7 @@ void fc_decode_utf16(enum fc_encoding encoding, struct fc_span bytes, struct fc_
     /* An odd last byte is invalid, unless it is an end marker. */
     if (at < bytes.len && bytes.data[at] != '\0' && bytes.data[at] != FC_CTRL_Z)
         utf8[len++] = INVALID_UTF8_BYTE;
-    out->len -= bytes.len / 2 * 3 + 1 - len;
+    out->len -= reserved - len;
 }
 
 enum fc_err fc_decode(struct fc_span bytes, struct fc_buf *converted, struct fc_span *text)

@@ -5,15 +5,14 @@
 #include <pthread.h>
 #include <stdbool.h>
 
-enum fc_thread_role {                    /* and what it may use */
-                      FC_THREAD_LOOP,    /* everything; the only writer. Also the role of the main
-                                            thread */
-                      FC_THREAD_READER,  /* its own snapshot, and configuration that does not change
-                                          */
-                      FC_THREAD_COMPUTE, /* its job's input and output */
-                      FC_THREAD_BLOCKING, /* its request and response */
-                      FC_THREAD_STORAGE,  /* file descriptors and commit numbers */
-                      FC_THREAD_MONITOR,  /* its queue, under one mutex */
+/* A thread's role determines which data it may use. The main thread has the first role. */
+enum fc_thread_role {
+    FC_THREAD_LOOP,     /* everything; it is the only writer */
+    FC_THREAD_READER,   /* its own snapshot, and configuration that does not change */
+    FC_THREAD_COMPUTE,  /* its job's input and output */
+    FC_THREAD_BLOCKING, /* its request and response */
+    FC_THREAD_STORAGE,  /* file descriptors and commit numbers */
+    FC_THREAD_MONITOR,  /* its queue, under one mutex */
 };
 
 struct fc_thread { /* all zero means no thread */
