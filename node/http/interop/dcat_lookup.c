@@ -30,73 +30,75 @@ bool fc_dcat_http_shows(const struct fc_replica *replica, const struct fc_hash *
            !fc_replica_hidden(replica, participant, entry->version);
 }
 
-struct choosing {
+struct holder_search {
     const struct fc_dcat_http_others *others;
     const char *key;
     struct fc_hash *best;
-    bool any;
+    bool found;
 };
 
-static enum fc_err choose(void *ctx, const struct fc_hash *participant,
-                          const struct fc_entry *entry)
+static enum fc_err consider_holder(void *ctx, const struct fc_hash *participant,
+                                   const struct fc_entry *entry)
 {
-    struct choosing *choosing = ctx;
-    const struct fc_dcat_members *members = &choosing->others->members;
-    if (fc_dcat_http_shows(choosing->others->replica, participant, entry) &&
-        (!choosing->any ||
-         fc_dcat_members_before(members, choosing->key, participant, choosing->best))) {
-        *choosing->best = *participant;
-        choosing->any = true;
+    struct holder_search *search = ctx;
+    const struct fc_dcat_members *members = &search->others->members;
+    if (fc_dcat_http_shows(search->others->replica, participant, entry) &&
+        (!search->found ||
+         fc_dcat_members_before(members, search->key, participant, search->best))) {
+        *search->best = *participant;
+        search->found = true;
     }
     return FC_OK;
 }
 
+/* Finds the participant whose entry takes precedence among those with this key. */
 static enum fc_err find_holder(void *ctx, const char *key, struct fc_hash *participant)
 {
     const struct fc_dcat_http_others *others = ctx;
-    struct choosing choosing = {.others = others, .key = key, .best = participant};
+    struct holder_search search = {.others = others, .key = key, .best = participant};
     struct fc_hash key_hash = fc_key_hash(fc_span_str(key));
-    enum fc_err err = fc_replica_holders(others->replica, &key_hash, choose, &choosing);
-    return err == FC_OK && !choosing.any ? FC_E_MISSING : err;
+    enum fc_err err = fc_replica_holders(others->replica, &key_hash, consider_holder, &search);
+    return err == FC_OK && !search.found ? FC_E_MISSING : err;
 }
 
-struct passing {
+struct subject_search {
     const struct fc_replica *replica;
     fc_dcat_other_entry *each;
     void *ctx;
 };
 
-static enum fc_err pass_on(void *ctx, const struct fc_hash *participant,
-                           const struct fc_entry *entry)
+static enum fc_err report_if_exported(void *ctx, const struct fc_hash *participant,
+                                      const struct fc_entry *entry)
 {
-    const struct passing *passing = ctx;
-    if (!fc_dcat_http_shows(passing->replica, participant, entry))
+    const struct subject_search *search = ctx;
+    if (!fc_dcat_http_shows(search->replica, participant, entry))
         return FC_OK;
-    struct fc_buf key = {0}; /* the callback reads from the store */
+    struct fc_buf key = {0}; /* a copy, because the callback reads from the store */
     fc_buf_append(&key, entry->key.data, entry->key.len);
     enum fc_err err = fc_buf_check(&key);
     if (err == FC_OK)
-        err = passing->each(passing->ctx, participant, fc_buf_span(&key));
+        err = search->each(search->ctx, participant, fc_buf_span(&key));
     fc_buf_finish(&key);
     return err;
 }
 
-static enum fc_err find_about(void *ctx, const char *iri, fc_dcat_other_entry *each, void *each_ctx)
+static enum fc_err find_by_subject(void *ctx, const char *iri, fc_dcat_other_entry *each,
+                                   void *each_ctx)
 {
     struct fc_dcat_http_others *others = ctx;
-    struct passing passing = {others->replica, each, each_ctx};
+    struct subject_search search = {others->replica, each, each_ctx};
     if (fc_replica_index_state(others->replica) != FC_INDEX_READY) {
         others->behind = true;
         return FC_OK;
     }
-    enum fc_err err =
-        fc_asset_index_subject(others->replica, fc_span_str(iri), NULL, pass_on, &passing);
+    enum fc_err err = fc_asset_index_subject(others->replica, fc_span_str(iri), NULL,
+                                             report_if_exported, &search);
     return err == FC_E_BOUND ? FC_OK : err;
 }
 
 struct fc_dcat_others fc_dcat_http_others(struct fc_dcat_http_others *others)
 {
-    return (struct fc_dcat_others){&others->members, find_holder, others, find_about};
+    return (struct fc_dcat_others){&others->members, find_holder, others, find_by_subject};
 }
 
 enum fc_err fc_dcat_http_context(void *ctx, const struct fc_hash *publisher, struct fc_span key,

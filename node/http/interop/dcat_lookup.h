@@ -1,4 +1,5 @@
-/* Look-up of other entries and participants for an HTTP export, as of the commit being read. */
+/* While it describes one entry, the DCAT export looks up "others": the participants and entries
+ * that it refers to. This file answers those look-ups from the replica of an HTTP request. */
 #ifndef FC_NODE_HTTP_INTEROP_DCAT_LOOKUP_H
 #define FC_NODE_HTTP_INTEROP_DCAT_LOOKUP_H
 
@@ -7,18 +8,19 @@
 #include "store/core/replica/replica.h"
 
 struct fc_dcat_http_others {
-    struct fc_replica *replica;
-    struct fc_dcat_members members;
+    struct fc_replica *replica;     /* borrowed */
+    struct fc_dcat_members members; /* the participants that are not revoked */
     bool behind; /* the search index is being rebuilt, so look-ups by subject found nothing */
 };
-/* Store errors; FC_E_NOMEM. Finish it even on error. */
+/* Returns FC_E_NOMEM or the store's errors. Call fc_dcat_http_others_finish even after an error. */
 FC_MUST_USE enum fc_err fc_dcat_http_others_init(struct fc_dcat_http_others *others,
                                                  struct fc_replica *replica);
 void fc_dcat_http_others_finish(struct fc_dcat_http_others *others);
-/* For node/formats/dcat_export/export.h; `others` is borrowed. */
+/* Returns the callbacks for node/formats/dcat_export/export.h. They borrow `others`. */
 struct fc_dcat_others fc_dcat_http_others(struct fc_dcat_http_others *others);
 
-/* Finds a published JSON-LD context. `ctx` is the replica. */
+/* A callback for struct fc_contexts: reads the JSON-LD context that `publisher` has published under
+ * `key`. `ctx` is the replica. */
 FC_MUST_USE enum fc_err fc_dcat_http_context(void *ctx, const struct fc_hash *publisher,
                                              struct fc_span key, struct fc_buf *content);
 

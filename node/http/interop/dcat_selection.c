@@ -8,10 +8,13 @@
 #include "store/derived/changelog/tail.h"
 #include "store/search/run/query.h"
 
-enum { PASSED_PER_PAGE = 3000 }; /* entries that do not qualify: about 15 ms of look-ups */
+enum { SKIPPED_PER_PAGE = 3000 }; /* entries that do not qualify: about 15 ms of look-ups */
 
-/* Positions as text: hexadecimal, and of a different length for each order. */
-
+/* A position's text is these bytes in hexadecimal, with big-endian numbers. The length identifies
+ * the order.
+ * - By key: participant, H(key).
+ * - By time: time_us, participant.
+ * - By arrival: epoch, document. */
 enum { KEY_BYTES = 32 + 32, TIME_BYTES = 8 + 32, ARRIVAL_BYTES = 8 + 4 };
 
 void fc_dcat_position_write(const struct fc_dcat_position *position,
@@ -65,163 +68,173 @@ bool fc_dcat_position_read(struct fc_span text, const struct fc_dcat_selection *
     return position->order != FC_DCAT_AT_START;
 }
 
-/* Walking. FC_E_AGAIN ends a page. */
-
-struct walking {
+/* The state of fc_dcat_selection_walk. The functions below return FC_E_AGAIN to end the page. */
+struct walker {
     const struct fc_dcat_selection *selection;
     struct fc_replica *replica;
     struct fc_dcat_walk *walk;
     struct fc_query_matches matches; /* if there is a query */
-    struct fc_dcat_position here;    /* of the entry being examined */
-    uint32_t passed;
+    struct fc_dcat_position current; /* of the entry being examined */
+    uint32_t skipped;
 };
 
-static enum fc_err offer(struct walking *w, const struct fc_entry *entry)
+static enum fc_err take_if_exported(struct walker *walker, const struct fc_entry *entry)
 {
     enum fc_err err = FC_OK;
-    if (fc_dcat_http_shows(w->replica, &w->here.participant, entry))
-        err = w->walk->take(w->walk->ctx, &w->here.participant, entry);
+    if (fc_dcat_http_shows(walker->replica, &walker->current.participant, entry))
+        err = walker->walk->take(walker->walk->ctx, &walker->current.participant, entry);
     if (err == FC_OK)
-        w->walk->at = w->here;
+        walker->walk->at = walker->current;
     return err;
 }
 
-static enum fc_err pass_over(struct walking *w)
+static enum fc_err skip_entry(struct walker *walker)
 {
-    if (w->passed++ == PASSED_PER_PAGE)
+    if (walker->skipped++ == SKIPPED_PER_PAGE)
         return FC_E_AGAIN;
-    w->walk->at = w->here;
+    walker->walk->at = walker->current;
     return FC_OK;
 }
 
 static enum fc_err visit_entry(void *ctx, const struct fc_entry *entry)
 {
-    struct walking *w = ctx;
-    w->here.key_hash = entry->key_hash;
-    return offer(w, entry);
+    struct walker *walker = ctx;
+    walker->current.key_hash = entry->key_hash;
+    return take_if_exported(walker, entry);
 }
 
 static enum fc_err visit_feed(void *ctx, const struct fc_feed *feed)
 {
-    struct walking *w = ctx;
-    const struct fc_dcat_position at = w->walk->at;
+    struct walker *walker = ctx;
+    const struct fc_dcat_position at = walker->walk->at;
     int order = at.order == FC_DCAT_BY_KEY ? fc_hash_cmp(&feed->participant, &at.participant) : 1;
     if (order < 0)
         return FC_OK;
-    w->here = (struct fc_dcat_position){.order = FC_DCAT_BY_KEY, .participant = feed->participant};
-    return fc_replica_entries(w->replica, &feed->participant, order == 0 ? &at.key_hash : NULL,
-                              visit_entry, w);
+    walker->current =
+        (struct fc_dcat_position){.order = FC_DCAT_BY_KEY, .participant = feed->participant};
+    return fc_replica_entries(walker->replica, &feed->participant, order == 0 ? &at.key_hash : NULL,
+                              visit_entry, walker);
 }
 
-/* The log has one activity for a key; the entries of all participants under that key come with it.
- */
+/* The changelog has one activity for a key, so all participants' entries under that key are visited
+ * at the time of that activity. */
 static enum fc_err visit_holder(void *ctx, const struct fc_hash *participant,
                                 const struct fc_entry *entry)
 {
-    struct walking *w = ctx;
-    const struct fc_dcat_position *at = &w->walk->at;
+    struct walker *walker = ctx;
+    const struct fc_dcat_position *at = &walker->walk->at;
     bool matches = true;
     enum fc_err err = FC_OK;
-    if (w->here.time_us == at->time_us && fc_hash_cmp(participant, &at->participant) <= 0)
+    /* Skip what the previous page has already covered. */
+    if (walker->current.time_us == at->time_us && fc_hash_cmp(participant, &at->participant) <= 0)
         return FC_OK;
-    w->here.participant = *participant;
-    if (w->selection->query)
-        err = fc_query_matches_has(&w->matches, participant, &entry->key_hash, &matches);
+    walker->current.participant = *participant;
+    if (walker->selection->query)
+        err = fc_query_matches_has(&walker->matches, participant, &entry->key_hash, &matches);
     if (err != FC_OK)
         return err;
-    return matches ? offer(w, entry) : pass_over(w);
+    return matches ? take_if_exported(walker, entry) : skip_entry(walker);
 }
 
 static enum fc_err visit_activity(void *ctx, const struct fc_activity *activity)
 {
-    struct walking *w = ctx;
-    if (activity->time_us < w->walk->at.time_us)
+    struct walker *walker = ctx;
+    if (activity->time_us < walker->walk->at.time_us)
         return FC_OK;
-    w->here = (struct fc_dcat_position){.order = FC_DCAT_BY_TIME, .time_us = activity->time_us};
+    walker->current =
+        (struct fc_dcat_position){.order = FC_DCAT_BY_TIME, .time_us = activity->time_us};
     if (activity->kind == FC_ACTIVITY_DELETE)
-        return pass_over(w);
-    return fc_replica_holders(w->replica, &activity->key_hash, visit_holder, w);
+        return skip_entry(walker);
+    return fc_replica_holders(walker->replica, &activity->key_hash, visit_holder, walker);
 }
 
-static enum fc_err walk_by_time(struct walking *w)
+static enum fc_err walk_by_time(struct walker *walker)
 {
-    uint64_t at_ms = w->walk->at.time_us / 1000, since_ms = w->selection->since_ms;
+    uint64_t at_ms = walker->walk->at.time_us / 1000, since_ms = walker->selection->since_ms;
     const struct fc_activity_range range = {at_ms > since_ms ? at_ms : since_ms, UINT64_MAX};
-    return fc_activities(w->replica, &range, visit_activity, w);
+    return fc_activities(walker->replica, &range, visit_activity, walker);
 }
 
-static enum fc_err visit_document(struct walking *w, const struct fc_query_document *document,
-                                  struct fc_buf *hold)
+static enum fc_err visit_document(struct walker *walker, const struct fc_query_document *document,
+                                  struct fc_buf *row_buf)
 {
     struct fc_entry entry;
     enum fc_err err = FC_OK;
-    w->here = (struct fc_dcat_position){.order = FC_DCAT_BY_ARRIVAL,
-                                        .participant = document->participant,
-                                        .epoch = w->matches.epoch,
-                                        .document = document->number};
-    if (w->selection->by_time) {
+    walker->current = (struct fc_dcat_position){.order = FC_DCAT_BY_ARRIVAL,
+                                                .participant = document->participant,
+                                                .epoch = walker->matches.epoch,
+                                                .document = document->number};
+
+    if (walker->selection->by_time) {
         struct fc_activity last;
-        err = fc_activity_find(w->replica, &document->key_hash, hold, &last);
-        if (err == FC_OK && last.time_us / 1000 < w->selection->since_ms)
-            return pass_over(w);
+        err = fc_activity_find(walker->replica, &document->key_hash, row_buf, &last);
+        if (err == FC_OK && last.time_us / 1000 < walker->selection->since_ms)
+            return skip_entry(walker);
         if (err != FC_OK && err != FC_E_MISSING) /* missing: too new to be logged */
             return err;
     }
-    fc_buf_clear(hold);
-    err = fc_replica_entry(w->replica, &document->participant, &document->key_hash, hold, &entry);
+
+    fc_buf_clear(row_buf);
+    err = fc_replica_entry(walker->replica, &document->participant, &document->key_hash, row_buf,
+                           &entry);
     if (err == FC_E_MISSING)
-        return pass_over(w);
-    return err == FC_OK ? offer(w, &entry) : err;
+        return skip_entry(walker);
+    return err == FC_OK ? take_if_exported(walker, &entry) : err;
 }
 
-static enum fc_err walk_by_arrival(struct walking *w)
+static enum fc_err walk_by_arrival(struct walker *walker)
 {
-    const struct fc_dcat_position *at = &w->walk->at;
+    const struct fc_dcat_position *at = &walker->walk->at;
     struct fc_query_document document;
-    struct fc_buf hold = {0};
+    struct fc_buf row_buf = {0};
     bool resumed = at->order == FC_DCAT_BY_ARRIVAL;
     uint64_t from = resumed ? (uint64_t)at->document + 1 : 0;
-    enum fc_err err = resumed && at->epoch != w->matches.epoch ? FC_E_STALE : FC_OK;
+    enum fc_err err = resumed && at->epoch != walker->matches.epoch ? FC_E_STALE : FC_OK;
     while (err == FC_OK && from < UINT32_MAX) {
-        err = fc_query_matches_from(&w->matches, (uint32_t)from, &document);
+        err = fc_query_matches_from(&walker->matches, (uint32_t)from, &document);
         if (err != FC_OK)
             break;
-        err = visit_document(w, &document, &hold);
+        err = visit_document(walker, &document, &row_buf);
         from = (uint64_t)document.number + 1;
     }
-    fc_buf_finish(&hold);
+    fc_buf_finish(&row_buf);
     return err == FC_E_MISSING ? FC_OK : err;
 }
 
-/* With both filters the first page chooses the order: few matches are quicker to walk than the log.
- */
-static bool goes_by_time(const struct walking *w)
+/* With both a query and a time, the first page chooses the order: a few matches are quicker to walk
+ * than the changelog. Later pages keep that order. */
+static bool should_walk_by_time(const struct walker *walker)
 {
-    if (w->walk->at.order != FC_DCAT_AT_START)
-        return w->walk->at.order == FC_DCAT_BY_TIME;
-    return w->selection->by_time && (!w->selection->query || w->matches.count > PASSED_PER_PAGE);
+    if (walker->walk->at.order != FC_DCAT_AT_START)
+        return walker->walk->at.order == FC_DCAT_BY_TIME;
+    return walker->selection->by_time &&
+           (!walker->selection->query || walker->matches.count > SKIPPED_PER_PAGE);
 }
 
 enum fc_err fc_dcat_selection_walk(const struct fc_dcat_selection *selection,
                                    struct fc_replica *replica, struct fc_dcat_walk *walk)
 {
-    struct walking w = {.selection = selection, .replica = replica, .walk = walk};
-    enum fc_err err =
-        selection->query ? fc_query_matches_open(replica, selection->query, &w.matches) : FC_OK;
+    struct walker walker = {.selection = selection, .replica = replica, .walk = walk};
+    enum fc_err err = selection->query
+                          ? fc_query_matches_open(replica, selection->query, &walker.matches)
+                          : FC_OK;
     if (err != FC_OK)
         return err;
+
     walk->counted = selection->query && !selection->by_time;
-    walk->count = w.matches.count;
-    if (goes_by_time(&w))
-        err = walk_by_time(&w);
+    walk->count = walker.matches.count;
+    if (should_walk_by_time(&walker))
+        err = walk_by_time(&walker);
     else
-        err = selection->query ? walk_by_arrival(&w) : fc_replica_feeds(replica, visit_feed, &w);
-    fc_query_matches_close(&w.matches);
+        err = selection->query ? walk_by_arrival(&walker)
+                               : fc_replica_feeds(replica, visit_feed, &walker);
+
+    fc_query_matches_close(&walker.matches);
     walk->more = err == FC_E_AGAIN;
     return walk->more ? FC_OK : err;
 }
 
-static enum fc_err note_index(void *ctx, const struct fc_arrival *arrival)
+static enum fc_err copy_first_index(void *ctx, const struct fc_arrival *arrival)
 {
     *(uint64_t *)ctx = arrival->index;
     return FC_E_AGAIN;
@@ -230,12 +243,12 @@ static enum fc_err note_index(void *ctx, const struct fc_arrival *arrival)
 enum fc_err fc_dcat_selection_lags(struct fc_replica *replica, uint64_t index, bool *lags)
 {
     struct fc_activity_end end;
-    uint64_t unread = 0;
+    uint64_t first_unread = 0;
     *lags = false;
     enum fc_err err = fc_activity_end(replica, &end);
     if (err != FC_OK)
         return err;
-    err = fc_replica_arrivals(replica, end.arrival.index, note_index, &unread);
-    *lags = err == FC_E_AGAIN && unread <= index;
+    err = fc_replica_arrivals(replica, end.arrival.index, copy_first_index, &first_unread);
+    *lags = err == FC_E_AGAIN && first_unread <= index;
     return err == FC_E_AGAIN ? FC_OK : err;
 }

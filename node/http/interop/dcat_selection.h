@@ -11,44 +11,51 @@
 #include "store/search/parse/query_types.h"
 
 struct fc_dcat_selection {
-    bool by_time;
-    uint64_t since_ms;      /* with `by_time`: changed at this node then or later */
-    struct fc_query *query; /* borrowed; NULL: all entries */
+    bool by_time;           /* whether `since_ms` applies */
+    uint64_t since_ms;      /* selects entries that changed at this node at or after this time */
+    struct fc_query *query; /* borrowed; NULL selects all entries */
 };
 
 enum fc_dcat_order { FC_DCAT_AT_START, FC_DCAT_BY_KEY, FC_DCAT_BY_TIME, FC_DCAT_BY_ARRIVAL };
-struct fc_dcat_position { /* of an entry; all zero: before the first */
+/* An entry's position. `order` says which of the other members are used. A zeroed position is
+ * before the first entry. */
+struct fc_dcat_position {
     enum fc_dcat_order order;
     struct fc_hash participant; /* by key and by time */
     struct fc_hash key_hash;    /* by key */
     uint64_t time_us;           /* by time */
-    uint64_t epoch;             /* by arrival: of the search index */
-    uint32_t document;          /* by arrival */
+    uint64_t epoch;             /* by arrival: changes when the search index is rebuilt */
+    uint32_t document;          /* by arrival: the entry's number in the search index */
 };
 enum { FC_DCAT_POSITION_BYTES = 129 };
-/* As the value of `page`; empty at the start. */
+/* Formats a position for the `page` query parameter. The start is an empty string. */
 void fc_dcat_position_write(const struct fc_dcat_position *position,
                             char text[FC_DCAT_POSITION_BYTES]);
-/* False: the text is not a position in this selection. */
+/* Parses the `page` parameter. Returns false if it is not a position in this selection. */
 bool fc_dcat_position_read(struct fc_span text, const struct fc_dcat_selection *selection,
                            struct fc_dcat_position *position);
 
+/* The iteration over one page. The caller sets `take`, `ctx` and `at`; the rest are results. */
 struct fc_dcat_walk {
-    /* Gets each selected entry that an export shows. FC_E_AGAIN: the page was already full. */
+    /* Called for each selected entry that an export shows. Returns FC_E_AGAIN if the page is
+     * already full. */
     enum fc_err (*take)(void *ctx, const struct fc_hash *participant, const struct fc_entry *entry);
     void *ctx;
-    struct fc_dcat_position at; /* moves to the last entry that was taken or passed over */
+    struct fc_dcat_position at; /* moves to the last entry that was taken or skipped */
     bool more;                  /* the end was not reached */
-    bool counted;               /* the search index knows how many entries are selected: */
-    uint64_t count;
+    bool counted;               /* whether `count` is valid */
+    uint64_t count;             /* selected entries on all pages, according to the search index */
 };
-/* Continues after `walk->at`. A filtered walk also stops, with `more`, when it has passed over some
- * thousands of entries. FC_E_MISSING: a query needs the search index, which is being rebuilt;
- * FC_E_STALE: it was rebuilt since that position; errors of `take` and of the store. */
+/* Visits the entries after `walk->at`. A filtered walk also stops, with `more` set, after skipping
+ * a few thousand entries.
+ *
+ * Returns FC_E_MISSING if a query needs the search index while it is being rebuilt, FC_E_STALE if
+ * the index was rebuilt since the position was issued, or an error from `take` or the store. */
 FC_MUST_USE enum fc_err fc_dcat_selection_walk(const struct fc_dcat_selection *selection,
                                                struct fc_replica *replica,
                                                struct fc_dcat_walk *walk);
-/* Whether the changelog has yet to read one of the arrivals up to `index`. Store errors. */
+/* Sets `*lags` if the changelog has yet to read one of the replica's arrivals up to `index`.
+ * Returns the store's errors. */
 FC_MUST_USE enum fc_err fc_dcat_selection_lags(struct fc_replica *replica, uint64_t index,
                                                bool *lags);
 

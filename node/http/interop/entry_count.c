@@ -36,48 +36,49 @@ enum fc_err fc_entry_count(struct fc_replica *replica, unsigned statuses, uint64
     return err;
 }
 
-static enum fc_err look_for_gaps(void *ctx, const struct fc_feed *feed)
+static enum fc_err require_all_contents(void *ctx, const struct fc_feed *feed)
 {
     (void)ctx;
     return feed->missing > 0 ? FC_E_MISSING : FC_OK;
 }
 
+/* The entries that the index counts although their content was taken down. */
 struct withheld {
     struct fc_replica *replica;
     unsigned statuses;
-    struct fc_buf names; /* participant and H(key) of each, once per takedown */
+    struct fc_buf ids; /* (participant, H(key)) pairs; an entry appears once for each takedown */
 };
-enum { NAME_BYTES = 2 * sizeof(struct fc_hash) };
+enum { ENTRY_ID_BYTES = 2 * sizeof(struct fc_hash) };
 
-static enum fc_err note_withheld(void *ctx, const struct fc_hash *participant,
-                                 const struct fc_entry *entry)
+static enum fc_err collect_withheld(void *ctx, const struct fc_hash *participant,
+                                    const struct fc_entry *entry)
 {
     struct withheld *withheld = ctx;
     if ((!withheld->statuses || withheld->statuses >> entry->status & 1) &&
         !fc_restricted_is(entry->key) &&
         !fc_replica_hidden(withheld->replica, participant, entry->version)) {
-        fc_buf_append(&withheld->names, participant->b, sizeof participant->b);
-        fc_buf_append(&withheld->names, entry->key_hash.b, sizeof entry->key_hash.b);
+        fc_buf_append(&withheld->ids, participant->b, sizeof participant->b);
+        fc_buf_append(&withheld->ids, entry->key_hash.b, sizeof entry->key_hash.b);
     }
-    return fc_buf_check(&withheld->names);
+    return fc_buf_check(&withheld->ids);
 }
 
-static int compare_names(const void *a, const void *b)
+static int compare_ids(const void *a, const void *b)
 {
-    return memcmp(a, b, NAME_BYTES);
+    return memcmp(a, b, ENTRY_ID_BYTES);
 }
 
 enum fc_err fc_entry_count_whole(struct fc_replica *replica, unsigned statuses, uint64_t *count)
 {
     struct withheld withheld = {.replica = replica, .statuses = statuses};
-    enum fc_err err = fc_replica_feeds(replica, look_for_gaps, NULL);
+    enum fc_err err = fc_replica_feeds(replica, require_all_contents, NULL);
     err = err == FC_OK ? fc_entry_count(replica, statuses, count) : err;
-    err = err == FC_OK ? fc_replica_taken_down(replica, note_withheld, &withheld) : err;
+    err = err == FC_OK ? fc_replica_taken_down(replica, collect_withheld, &withheld) : err;
     if (err == FC_OK) {
-        const size_t distinct = fc_sort_unique(withheld.names.data, withheld.names.len / NAME_BYTES,
-                                               NAME_BYTES, compare_names);
+        const size_t distinct = fc_sort_unique(withheld.ids.data, withheld.ids.len / ENTRY_ID_BYTES,
+                                               ENTRY_ID_BYTES, compare_ids);
         *count -= distinct < *count ? distinct : *count;
     }
-    fc_buf_finish(&withheld.names);
+    fc_buf_finish(&withheld.ids);
     return err;
 }

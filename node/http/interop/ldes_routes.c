@@ -1,5 +1,7 @@
-/* HTTP routes of the event stream: the root links to volumes, volumes link to parts, and parts
- * contain the members. Finished pages can be cached for ever; growing pages have an ETag. */
+/* HTTP routes of the Linked Data Event Stream (ldes_stream.h). Its pages form a tree of time
+ * ranges: the root links to volumes, volumes link to parts, and parts contain the members, one for
+ * each activity in the changelog. Finished pages can be cached for ever; growing pages have an
+ * ETag. */
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
@@ -12,32 +14,33 @@
 #include "store/core/record/part.h"
 #include "store/rdf/write/write.h"
 
-enum { PAGE_CONTENT_BYTES = 512 * 1024 }; /* then a part continues on another page */
+enum { PAGE_CONTENT_BYTES = 512 * 1024 }; /* beyond this, a part continues on another page */
 
-enum form { TRIG, JSON_LD };
-static const char *const endings[] = {[TRIG] = "trig", [JSON_LD] = "jsonld"};
+enum format { TRIG, JSON_LD };
+static const char *const extensions[] = {[TRIG] = "trig", [JSON_LD] = "jsonld"};
 static const char *const media_types[] = {
     [TRIG] = "application/trig", [JSON_LD] = "application/ld+json"};
 
+/* The response being built. It lives as long as the request. */
 struct page {
     struct fc_http_call *call;
     struct fc_replica *replica;
-    enum form form;
-    enum fc_activity_level level; /* 0: the root */
+    enum format format;
+    enum fc_activity_level level; /* 0 for the root */
     struct fc_activity_range range;
-    char base[FC_HTTP_BASE_BYTES], self[FC_LDES_ADDRESS_BYTES];
+    char base[FC_HTTP_BASE_BYTES], url[FC_LDES_ADDRESS_BYTES];
     struct fc_ldes_stream stream;
     struct fc_contexts contexts;
-    struct fc_buf tag, content;
+    struct fc_buf etag_input, content;
     uint64_t after_us; /* the last member processed */
-    uint64_t until_us, content_bytes;
+    uint64_t deadline_us, content_bytes;
 };
 
 static void page_destroy(void *kept)
 {
     struct page *page = kept;
     fc_rdf_destroy(page->stream.rdf);
-    fc_buf_finish(&page->tag);
+    fc_buf_finish(&page->etag_input);
     fc_buf_finish(&page->content);
     free(page);
 }
@@ -56,7 +59,7 @@ static enum fc_err write_trig(struct fc_rdf *rdf, FILE *out)
     return err;
 }
 
-static void reply(struct page *page)
+static void send_page(struct page *page)
 {
     struct fc_buf body = {0};
     char *text = NULL;
@@ -65,45 +68,49 @@ static void reply(struct page *page)
     enum fc_err err = out ? FC_OK : FC_E_NOMEM;
     fc_rdf_sort(page->stream.rdf);
     if (err == FC_OK)
-        err = (page->form == TRIG ? write_trig : fc_rdf_json_print)(page->stream.rdf, out);
+        err = (page->format == TRIG ? write_trig : fc_rdf_json_print)(page->stream.rdf, out);
     if (out && fclose(out) != 0)
         err = FC_E_NOMEM;
+
     if (err == FC_OK)
         fc_buf_append(&body, text, len);
     free(text);
     if (err == FC_OK)
-        fc_http_reply(page->call, 200, media_types[page->form], &body);
+        fc_http_reply(page->call, 200, media_types[page->format], &body);
     else
         fc_http_fail_err(page->call, err, "the stream cannot be written");
 }
 
 /* -- a part's members -------------------------------------------------------------------------- */
 
-static enum fc_err say_member(void *ctx, const struct fc_activity *activity)
+/* Adds an activity to the page, unless its content is unavailable. Stops the iteration with
+ * FC_E_CLOSED when the page is full, and with FC_E_AGAIN when the time slice is over. */
+static enum fc_err add_member(void *ctx, const struct fc_activity *activity)
 {
     struct page *page = ctx;
     struct fc_dcat_entry entry = {.key = activity->key,
                                   .key_hash = activity->key_hash,
                                   .participant = activity->participant,
                                   .version = activity->version};
-    struct fc_buf hold = {0};
-    struct fc_entry held;
+    struct fc_buf entry_buf = {0};
+    struct fc_entry current;
     if (activity->time_us <= page->after_us)
         return FC_OK;
     if (page->content_bytes >= PAGE_CONTENT_BYTES) {
         enum fc_err err =
-            fc_ldes_say_rest(&page->stream, page->self, page->range.from_ms, page->after_us);
+            fc_ldes_say_rest(&page->stream, page->url, page->range.from_ms, page->after_us);
         return err == FC_OK ? FC_E_CLOSED : err;
     }
-    if (fc_clock_mono_us() >= page->until_us)
+    if (fc_clock_mono_us() >= page->deadline_us)
         return FC_E_AGAIN;
+
     page->after_us = activity->time_us;
     enum fc_err err = FC_OK;
     if (activity->kind != FC_ACTIVITY_DELETE) {
-        err = fc_replica_entry(page->replica, &activity->participant, &activity->key_hash, &hold,
-                               &held);
+        err = fc_replica_entry(page->replica, &activity->participant, &activity->key_hash,
+                               &entry_buf, &current);
         /* The entry has changed again, and a later member will report it: members are immutable. */
-        if (err == FC_OK && held.version != activity->version)
+        if (err == FC_OK && current.version != activity->version)
             err = FC_E_MISSING;
         fc_buf_clear(&page->content);
         if (err == FC_OK)
@@ -114,7 +121,7 @@ static enum fc_err say_member(void *ctx, const struct fc_activity *activity)
             page->content_bytes +=
                 fc_part_has(entry.key, entry.content) ? PAGE_CONTENT_BYTES : entry.content.len;
     }
-    fc_buf_finish(&hold);
+    fc_buf_finish(&entry_buf);
     page->contexts.publisher = activity->participant;
     if (err == FC_OK)
         err = fc_ldes_say_member(&page->stream, activity, &entry);
@@ -122,7 +129,7 @@ static enum fc_err say_member(void *ctx, const struct fc_activity *activity)
 }
 
 /* Writes members in batches, yielding to other requests in between. */
-static void go_on(struct fc_http_call *call)
+static void continue_members(struct fc_http_call *call)
 {
     struct page *page = fc_http_kept(call);
     page->replica = fc_http_replica(call);
@@ -130,78 +137,83 @@ static void go_on(struct fc_http_call *call)
         return;
     page->contexts = (struct fc_contexts){
         fc_interop_contexts(fc_http_interop(call)), fc_dcat_http_context, page->replica, {{0}}};
-    page->until_us = fc_clock_mono_us() + FC_HTTP_SLICE_US;
-    enum fc_err err = fc_activities(page->replica, &page->range, say_member, page);
+    page->deadline_us = fc_clock_mono_us() + FC_HTTP_SLICE_US;
+    enum fc_err err = fc_activities(page->replica, &page->range, add_member, page);
     if (err == FC_E_AGAIN && !fc_http_stopping(call))
-        fc_http_pause(call, go_on);
+        fc_http_pause(call, continue_members);
     else if (err == FC_OK || err == FC_E_CLOSED)
-        reply(page);
+        send_page(page);
     else
         fc_http_fail_err(call, err, "the stream cannot be read");
 }
 
 /* -- index pages ------------------------------------------------------------------------------- */
 
-static enum fc_err say_range(void *ctx, const struct fc_activity_range *range)
+static enum fc_err add_child_link(void *ctx, const struct fc_activity_range *range)
 {
     struct page *page = ctx;
     return fc_ldes_say_relation(
-        &page->stream, page->self,
+        &page->stream, page->url,
         page->level == FC_ACTIVITY_VOLUME ? FC_ACTIVITY_PART : FC_ACTIVITY_VOLUME, range);
 }
 
-static enum fc_err say_ranges(struct page *page)
+/* Links a volume to its parts, or the root to its volumes. The root also gets the retention
+ * policy. */
+static enum fc_err add_child_links(struct page *page)
 {
     uint64_t seconds;
     if (page->level == FC_ACTIVITY_VOLUME)
-        return fc_activity_ranges(page->replica, FC_ACTIVITY_PART, &page->range, say_range, page);
+        return fc_activity_ranges(page->replica, FC_ACTIVITY_PART, &page->range, add_child_link,
+                                  page);
     enum fc_err err =
         fc_activity_deletions_kept(page->replica, fc_http_now_ms(page->call) * 1000, &seconds);
     if (err == FC_OK)
         err = fc_ldes_say_retention(&page->stream, seconds);
     return err == FC_OK
-               ? fc_activity_ranges(page->replica, FC_ACTIVITY_VOLUME, NULL, say_range, page)
+               ? fc_activity_ranges(page->replica, FC_ACTIVITY_VOLUME, NULL, add_child_link, page)
                : err;
 }
 
 /* -- ETags ------------------------------------------------------------------------------------- */
 
-static enum fc_err tag_activity(void *ctx, const struct fc_activity *activity)
+static enum fc_err add_activity_to_etag(void *ctx, const struct fc_activity *activity)
 {
     struct page *page = ctx;
-    fc_buf_append(&page->tag, &activity->time_us, sizeof activity->time_us);
-    return fc_buf_check(&page->tag);
+    fc_buf_append(&page->etag_input, &activity->time_us, sizeof activity->time_us);
+    return fc_buf_check(&page->etag_input);
 }
 
-static enum fc_err tag_range(void *ctx, const struct fc_activity_range *range)
+static enum fc_err add_range_to_etag(void *ctx, const struct fc_activity_range *range)
 {
     struct page *page = ctx;
-    fc_buf_append(&page->tag, &range->from_ms, sizeof range->from_ms);
-    fc_buf_append(&page->tag, &range->to_ms, sizeof range->to_ms);
-    return fc_buf_check(&page->tag);
+    fc_buf_append(&page->etag_input, &range->from_ms, sizeof range->from_ms);
+    fc_buf_append(&page->etag_input, &range->to_ms, sizeof range->to_ms);
+    return fc_buf_check(&page->etag_input);
 }
 
-/* Computes the ETag from all of the page's inputs. True: a response has been sent, either 304 or an
- * error. */
-static bool is_held(struct page *page)
+/* Computes the ETag from all of the page's inputs. Returns true if a response has been sent, either
+ * 304 or an error. */
+static bool reply_if_not_modified(struct page *page)
 {
     char digits[65];
     enum fc_err err;
-    fc_buf_append(&page->tag, page->self, strlen(page->self));
-    fc_buf_append(&page->tag, FEDCAT_VERSION, sizeof FEDCAT_VERSION);
+    fc_buf_append(&page->etag_input, page->url, strlen(page->url));
+    fc_buf_append(&page->etag_input, FEDCAT_VERSION, sizeof FEDCAT_VERSION);
     if (page->level == FC_ACTIVITY_PART)
-        err = fc_activities(page->replica, &page->range, tag_activity, page);
+        err = fc_activities(page->replica, &page->range, add_activity_to_etag, page);
     else if (page->level == FC_ACTIVITY_VOLUME)
-        err = fc_activity_ranges(page->replica, FC_ACTIVITY_PART, &page->range, tag_range, page);
+        err = fc_activity_ranges(page->replica, FC_ACTIVITY_PART, &page->range, add_range_to_etag,
+                                 page);
     else
-        err = fc_activity_ranges(page->replica, FC_ACTIVITY_VOLUME, NULL, tag_range, page);
+        err = fc_activity_ranges(page->replica, FC_ACTIVITY_VOLUME, NULL, add_range_to_etag, page);
     if (err == FC_OK)
-        err = fc_buf_check(&page->tag);
+        err = fc_buf_check(&page->etag_input);
     if (err != FC_OK) {
         fc_http_fail_err(page->call, err, "the stream cannot be read");
         return true;
     }
-    struct fc_hash hash = fc_hash("fedcat.ldes.1", fc_buf_span(&page->tag));
+
+    struct fc_hash hash = fc_hash("fedcat.ldes.1", fc_buf_span(&page->etag_input));
     fc_hex(hash.b, 16, digits);
     fc_http_etag(page->call, digits);
     return fc_http_spared(page->call);
@@ -209,7 +221,8 @@ static bool is_held(struct page *page)
 
 /* -- routes ------------------------------------------------------------------------------------ */
 
-static struct page *page_create(struct fc_http_call *call, enum form form)
+/* Returns a page that the call owns, or NULL after sending an error response. */
+static struct page *page_create(struct fc_http_call *call, enum format format)
 {
     struct fc_replica *replica = fc_http_replica(call);
     struct page *page = replica ? fc_http_keep_new(call, sizeof *page, page_destroy) : NULL;
@@ -222,83 +235,86 @@ static struct page *page_create(struct fc_http_call *call, enum form form)
     }
     page->call = call;
     page->replica = replica;
-    page->form = form;
+    page->format = format;
     page->stream.base = fc_http_base(call, page->base);
-    page->stream.ending = endings[form];
+    page->stream.ending = extensions[format];
     page->stream.contexts = &page->contexts;
     page->stream.federation = fc_replica_federation(replica);
     return page;
 }
 
-static void give(struct page *page)
+static void serve_page(struct page *page)
 {
     bool disputed, grows = !page->level || page->range.to_ms == UINT64_MAX;
     const struct fc_held *charter = fc_ledger_charter(fc_replica_ledger(page->replica), &disputed);
     fc_http_set(page->call, "Cache-Control",
                 grows ? "public, no-cache" : "public, max-age=31536000, immutable");
-    if (is_held(page))
+    if (reply_if_not_modified(page))
         return;
+
     enum fc_err err =
         fc_ldes_say_stream(&page->stream, charter ? charter->charter.name : (struct fc_span){0});
     if (err == FC_OK && page->level != FC_ACTIVITY_PART)
-        err = say_ranges(page);
+        err = add_child_links(page);
     if (err != FC_OK)
         fc_http_fail_err(page->call, err, "the stream cannot be read");
     else if (page->level == FC_ACTIVITY_PART)
-        go_on(page->call);
+        continue_members(page->call);
     else
-        reply(page);
+        send_page(page);
 }
 
-static void give_root(struct fc_http_call *call, enum form form)
+static void serve_root(struct fc_http_call *call, enum format format)
 {
-    struct page *page = page_create(call, form);
+    struct page *page = page_create(call, format);
     if (page) {
-        fc_ldes_root_address(&page->stream, page->self);
-        give(page);
+        fc_ldes_root_address(&page->stream, page->url);
+        serve_page(page);
     }
 }
 
 static void get_trig(struct fc_http_call *call)
 {
-    give_root(call, TRIG);
+    serve_root(call, TRIG);
 }
 
 static void get_json_ld(struct fc_http_call *call)
 {
-    give_root(call, JSON_LD);
+    serve_root(call, JSON_LD);
 }
 
-/* "1766553600000.trig" */
-static bool read_name(struct fc_span name, uint64_t *from_ms, enum form *form)
+/* Parses a name such as "1766553600000.trig". Only the canonical spelling is accepted. */
+static bool parse_page_name(struct fc_span name, uint64_t *from_ms, enum format *format)
 {
-    char text[32] = "", again[32];
+    char text[32] = "", canonical[32];
     if (name.len >= sizeof text)
         return false;
     memcpy(text, name.data, name.len);
     *from_ms = strtoull(text, NULL, 10);
-    for (unsigned i = 0; i < sizeof endings / sizeof endings[0]; i++) {
-        snprintf(again, sizeof again, "%" PRIu64 ".%s", *from_ms, endings[i]);
-        *form = (enum form)i;
-        if (strcmp(text, again) == 0)
+    for (unsigned i = 0; i < sizeof extensions / sizeof extensions[0]; i++) {
+        snprintf(canonical, sizeof canonical, "%" PRIu64 ".%s", *from_ms, extensions[i]);
+        *format = (enum format)i;
+        if (strcmp(text, canonical) == 0)
             return true;
     }
     return false;
 }
 
-static void give_range(struct fc_http_call *call, enum fc_activity_level level)
+static void serve_range(struct fc_http_call *call, enum fc_activity_level level)
 {
     uint64_t from_ms = 0;
-    enum form form;
-    if (!read_name(fc_http_param(call, "name"), &from_ms, &form)) {
+    enum format format;
+    if (!parse_page_name(fc_http_param(call, "name"), &from_ms, &format)) {
         fc_http_fail(call, 404, "MISSING",
                      "The stream has no such page. Start at /ldes and follow its relations.");
         return;
     }
-    struct page *page = page_create(call, form);
+
+    struct page *page = page_create(call, format);
     if (!page || (level == FC_ACTIVITY_PART &&
                   !fc_http_query_uint(call, "after", INT64_MAX, &page->after_us)))
         return;
+
     enum fc_err err = fc_activity_range_at(page->replica, level, from_ms, &page->range);
     /* A page whose members have all expired is served empty, because earlier readers know its URL.
      */
@@ -306,10 +322,11 @@ static void give_range(struct fc_http_call *call, enum fc_activity_level level)
         page->range = (struct fc_activity_range){from_ms, from_ms};
         err = FC_OK;
     }
+
     page->level = level;
-    fc_ldes_range_address(&page->stream, level, from_ms, page->after_us, page->self);
+    fc_ldes_range_address(&page->stream, level, from_ms, page->after_us, page->url);
     if (err == FC_OK)
-        give(page);
+        serve_page(page);
     else if (err == FC_E_MISSING)
         fc_http_fail(call, 404, "MISSING",
                      "The stream has no such page. Start at /ldes and follow its relations.");
@@ -319,17 +336,17 @@ static void give_range(struct fc_http_call *call, enum fc_activity_level level)
 
 static void get_volume(struct fc_http_call *call)
 {
-    give_range(call, FC_ACTIVITY_VOLUME);
+    serve_range(call, FC_ACTIVITY_VOLUME);
 }
 
 static void get_part(struct fc_http_call *call)
 {
-    give_range(call, FC_ACTIVITY_PART);
+    serve_range(call, FC_ACTIVITY_PART);
 }
 
 /* Redirects to the requested format: JSON-LD if the client accepts it and does not list TriG first.
  */
-static void get_either(struct fc_http_call *call)
+static void redirect_to_root(struct fc_http_call *call)
 {
     const char *accept = fc_http_header(call, "Accept");
     const char *json = accept ? strstr(accept, "json") : NULL;
@@ -341,7 +358,7 @@ static void get_either(struct fc_http_call *call)
 }
 
 static const struct fc_http_route routes[] = {
-    {FC_HTTP_GET, "/ldes", get_either, 0, 0},
+    {FC_HTTP_GET, "/ldes", redirect_to_root, 0, 0},
     {FC_HTTP_GET, "/ldes/feed.trig", get_trig, 0, 0},
     {FC_HTTP_GET, "/ldes/feed.jsonld", get_json_ld, 0, 0},
     {FC_HTTP_GET, "/ldes/volumes/{name}", get_volume, 0, 0},

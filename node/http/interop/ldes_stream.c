@@ -39,26 +39,29 @@ static char *stream_iri(const struct fc_ldes_stream *stream, char out[FC_LDES_AD
 
 /* -- statements -------------------------------------------------------------------------------- */
 
-struct saying {
+/* Adds triples about one subject. After the first error, further additions do nothing. */
+struct triple_writer {
     struct fc_rdf *rdf;
-    const char *s;
+    const char *subject;
     enum fc_err err;
 };
 
-static void iri(struct saying *say, const char *p, const char *o)
+static void add_iri(struct triple_writer *writer, const char *predicate, const char *object)
 {
-    if (say->err == FC_OK)
-        say->err = fc_dcat_say_iri(say->rdf, say->s, p, o);
+    if (writer->err == FC_OK)
+        writer->err = fc_dcat_say_iri(writer->rdf, writer->subject, predicate, object);
 }
 
-static void text(struct saying *say, const char *p, const char *o, const char *datatype)
+static void add_literal(struct triple_writer *writer, const char *predicate, const char *object,
+                        const char *datatype)
 {
-    if (say->err == FC_OK)
-        say->err = fc_dcat_say_text(say->rdf, say->s, p, fc_span_str(o), datatype, NULL);
+    if (writer->err == FC_OK)
+        writer->err = fc_dcat_say_text(writer->rdf, writer->subject, predicate, fc_span_str(object),
+                                       datatype, NULL);
 }
 
-/* "2026-03-01T12:00:00.000010Z" */
-static void time_text(uint64_t time_us, char out[48])
+/* Writes a time such as "2026-03-01T12:00:00.000010Z". */
+static void format_time(uint64_t time_us, char out[48])
 {
     char seconds[32];
     fc_time_text((int64_t)(time_us / 1000000), seconds);
@@ -69,105 +72,112 @@ static void time_text(uint64_t time_us, char out[48])
 enum fc_err fc_ldes_say_stream(struct fc_ldes_stream *stream, struct fc_span title)
 {
     char self[FC_LDES_ADDRESS_BYTES], root[FC_LDES_ADDRESS_BYTES], origin[FC_DCAT_ORIGIN_BYTES];
-    struct saying say = {stream->rdf, stream_iri(stream, self), FC_OK};
+    struct triple_writer writer = {stream->rdf, stream_iri(stream, self), FC_OK};
     if (!fc_iri_ok(self))
         return FC_E_FORMAT;
-    iri(&say, FC_RDF_TYPE, FC_LDES "EventStream");
-    iri(&say, FC_TREE "shape", shape);
-    iri(&say, FC_LDES "timestampPath", FC_AS "published");
-    iri(&say, FC_LDES "versionOfPath", FC_AS "object");
-    iri(&say, FC_LDES "versionCreateObject", FC_AS "Create");
-    iri(&say, FC_LDES "versionUpdateObject", FC_AS "Update");
-    iri(&say, FC_LDES "versionDeleteObject", FC_AS "Delete");
-    iri(&say, FC_TREE "view", fc_ldes_root_address(stream, root));
+
+    add_iri(&writer, FC_RDF_TYPE, FC_LDES "EventStream");
+    add_iri(&writer, FC_TREE "shape", shape);
+    add_iri(&writer, FC_LDES "timestampPath", FC_AS "published");
+    add_iri(&writer, FC_LDES "versionOfPath", FC_AS "object");
+    add_iri(&writer, FC_LDES "versionCreateObject", FC_AS "Create");
+    add_iri(&writer, FC_LDES "versionUpdateObject", FC_AS "Update");
+    add_iri(&writer, FC_LDES "versionDeleteObject", FC_AS "Delete");
+    add_iri(&writer, FC_TREE "view", fc_ldes_root_address(stream, root));
     if (!fc_hash_is_zero(&stream->federation))
-        iri(&say, FC_PROV "wasInfluencedBy", fc_dcat_origin(&stream->federation, origin));
-    if (say.err == FC_OK)
-        say.err = fc_dcat_say_text(say.rdf, self, FC_DCT "title", title, NULL, NULL);
+        add_iri(&writer, FC_PROV "wasInfluencedBy", fc_dcat_origin(&stream->federation, origin));
+    if (writer.err == FC_OK)
+        writer.err = fc_dcat_say_text(writer.rdf, self, FC_DCT "title", title, NULL, NULL);
+
     /* ldes-client tries to fetch a shape that is not described here, and stops if that fails. */
-    say.s = shape;
-    iri(&say, FC_RDF_TYPE, "http://www.w3.org/ns/shacl#NodeShape");
-    return say.err;
+    writer.subject = shape;
+    add_iri(&writer, FC_RDF_TYPE, "http://www.w3.org/ns/shacl#NodeShape");
+    return writer.err;
 }
 
 enum fc_err fc_ldes_say_retention(struct fc_ldes_stream *stream, uint64_t seconds)
 {
     char root[FC_LDES_ADDRESS_BYTES], duration[32];
-    struct saying say = {stream->rdf, fc_ldes_root_address(stream, root), FC_OK};
+    struct triple_writer writer = {stream->rdf, fc_ldes_root_address(stream, root), FC_OK};
     snprintf(duration, sizeof duration, "PT%" PRIu64 "S", seconds);
-    iri(&say, FC_RDF_TYPE, FC_LDES "EventSource");
-    iri(&say, FC_LDES "retentionPolicy", "_:retention");
-    say.s = "_:retention";
-    iri(&say, FC_RDF_TYPE, FC_LDES "LatestVersionSubset");
-    text(&say, FC_LDES "amount", "1", FC_XSD "integer");
-    text(&say, FC_LDES "versionAmount", "1", FC_XSD "integer");
-    text(&say, FC_LDES "versionDeleteDuration", duration, FC_XSD "duration");
-    return say.err;
+    add_iri(&writer, FC_RDF_TYPE, FC_LDES "EventSource");
+    add_iri(&writer, FC_LDES "retentionPolicy", "_:retention");
+    writer.subject = "_:retention";
+    add_iri(&writer, FC_RDF_TYPE, FC_LDES "LatestVersionSubset");
+    add_literal(&writer, FC_LDES "amount", "1", FC_XSD "integer");
+    add_literal(&writer, FC_LDES "versionAmount", "1", FC_XSD "integer");
+    add_literal(&writer, FC_LDES "versionDeleteDuration", duration, FC_XSD "duration");
+    return writer.err;
 }
 
-static enum fc_err say_bound(struct fc_ldes_stream *stream, const char *page, const char *type,
-                             uint64_t time_ms, const char *node)
+/* Adds a tree:Relation from `page` to `target_url`. Its `type` says whether the members there are
+ * from before or after `time_ms`. */
+static enum fc_err add_time_relation(struct fc_ldes_stream *stream, const char *page,
+                                     const char *type, uint64_t time_ms, const char *target_url)
 {
     char label[64], time[48];
-    struct saying say = {stream->rdf, page, FC_OK};
+    struct triple_writer writer = {stream->rdf, page, FC_OK};
     snprintf(label, sizeof label, "_:%s%" PRIu64, strrchr(type, '#') + 1, time_ms);
-    time_text(time_ms * 1000, time);
-    iri(&say, FC_TREE "relation", label);
-    say.s = label;
-    iri(&say, FC_RDF_TYPE, type);
-    iri(&say, FC_TREE "path", FC_AS "published");
-    text(&say, FC_TREE "value", time, FC_XSD "dateTime");
-    iri(&say, FC_TREE "node", node);
-    return say.err;
+    format_time(time_ms * 1000, time);
+    add_iri(&writer, FC_TREE "relation", label);
+    writer.subject = label;
+    add_iri(&writer, FC_RDF_TYPE, type);
+    add_iri(&writer, FC_TREE "path", FC_AS "published");
+    add_literal(&writer, FC_TREE "value", time, FC_XSD "dateTime");
+    add_iri(&writer, FC_TREE "node", target_url);
+    return writer.err;
 }
 
 enum fc_err fc_ldes_say_relation(struct fc_ldes_stream *stream, const char *page,
                                  enum fc_activity_level level,
                                  const struct fc_activity_range *range)
 {
-    char node[FC_LDES_ADDRESS_BYTES];
-    fc_ldes_range_address(stream, level, range->from_ms, 0, node);
-    enum fc_err err =
-        say_bound(stream, page, FC_TREE "GreaterThanOrEqualToRelation", range->from_ms, node);
+    char target_url[FC_LDES_ADDRESS_BYTES];
+    fc_ldes_range_address(stream, level, range->from_ms, 0, target_url);
+    enum fc_err err = add_time_relation(stream, page, FC_TREE "GreaterThanOrEqualToRelation",
+                                        range->from_ms, target_url);
     if (err == FC_OK && range->to_ms != UINT64_MAX)
-        err = say_bound(stream, page, FC_TREE "LessThanRelation", range->to_ms, node);
+        err = add_time_relation(stream, page, FC_TREE "LessThanRelation", range->to_ms, target_url);
     return err;
 }
 
 enum fc_err fc_ldes_say_rest(struct fc_ldes_stream *stream, const char *page, uint64_t from_ms,
                              uint64_t after_us)
 {
-    char node[FC_LDES_ADDRESS_BYTES];
-    fc_ldes_range_address(stream, FC_ACTIVITY_PART, from_ms, after_us, node);
-    return say_bound(stream, page, FC_TREE "GreaterThanOrEqualToRelation", after_us / 1000, node);
+    char target_url[FC_LDES_ADDRESS_BYTES];
+    fc_ldes_range_address(stream, FC_ACTIVITY_PART, from_ms, after_us, target_url);
+    return add_time_relation(stream, page, FC_TREE "GreaterThanOrEqualToRelation", after_us / 1000,
+                             target_url);
 }
 
 /* -- members ----------------------------------------------------------------------------------- */
 
-/* The vocabulary defines a series as a kind of dataset. */
-static enum fc_err class_fits(struct fc_rdf *rdf, const char *key, bool *fits)
+/* Sets `*supported` if the resource `key` has a class that DCAT-AP Feeds allow. A series is given
+ * the class Dataset as well, because the vocabulary defines it as a kind of dataset. */
+static enum fc_err check_class(struct fc_rdf *rdf, const char *key, bool *supported)
 {
     static const char *const classes[] = {
         FC_DCAT "Catalog",     FC_DCAT "Dataset", FC_DCAT "Distribution",
         FC_DCAT "DataService", FC_FOAF "Agent",
     };
-    fc_rdf_id main = fc_rdf_find_iri(rdf, key);
-    *fits = false;
-    if (main == FC_RDF_NONE)
+    fc_rdf_id main_node = fc_rdf_find_iri(rdf, key);
+    *supported = false;
+    if (main_node == FC_RDF_NONE)
         return FC_OK;
     for (size_t i = 0; i < sizeof classes / sizeof classes[0]; i++)
-        *fits = *fits || fc_rdf_has_type(rdf, main, classes[i]);
-    if (*fits || !fc_rdf_has_type(rdf, main, FC_DCAT "DatasetSeries"))
+        *supported = *supported || fc_rdf_has_type(rdf, main_node, classes[i]);
+
+    if (*supported || !fc_rdf_has_type(rdf, main_node, FC_DCAT "DatasetSeries"))
         return FC_OK;
-    *fits = true;
+    *supported = true;
     enum fc_err err = fc_dcat_say_iri(rdf, key, FC_RDF_TYPE, FC_DCAT "Dataset");
     fc_rdf_sort(rdf);
     return err;
 }
 
 /* Copies a term from another graph. Blank nodes are scoped to their member and named after it. */
-static enum fc_err intern(struct fc_ldes_stream *stream, const struct fc_rdf *from, fc_rdf_id id,
-                          fc_rdf_id *out)
+static enum fc_err copy_term(struct fc_ldes_stream *stream, const struct fc_rdf *from, fc_rdf_id id,
+                             fc_rdf_id *out)
 {
     struct fc_rdf_term term = fc_rdf_term(from, id);
     char *label = NULL;
@@ -185,42 +195,43 @@ static enum fc_err copy_graph(struct fc_ldes_stream *stream, const struct fc_rdf
                               const char *name)
 {
     size_t count;
-    const struct fc_rdf_triple *all = fc_rdf_all(from, &count);
+    const struct fc_rdf_triple *triples = fc_rdf_all(from, &count);
     fc_rdf_id graph, s, p, o;
     enum fc_err err = fc_rdf_intern_iri(stream->rdf, name, &graph);
     for (size_t i = 0; i < count && err == FC_OK; i++) {
-        err = intern(stream, from, all[i].s, &s);
+        err = copy_term(stream, from, triples[i].s, &s);
         if (err == FC_OK)
-            err = intern(stream, from, all[i].p, &p);
+            err = copy_term(stream, from, triples[i].p, &p);
         if (err == FC_OK)
-            err = intern(stream, from, all[i].o, &o);
+            err = copy_term(stream, from, triples[i].o, &o);
         if (err == FC_OK)
             err = fc_rdf_add_in(stream->rdf, graph, s, p, o);
     }
     return err;
 }
 
-static enum fc_err say_entry(struct fc_ldes_stream *stream, const char *name, const char *key,
-                             const struct fc_dcat_entry *entry, bool *fits)
+/* Converts the entry to DCAT and, if its class is supported, adds it as the graph called `name`. */
+static enum fc_err add_entry_graph(struct fc_ldes_stream *stream, const char *name, const char *key,
+                                   const struct fc_dcat_entry *entry, bool *supported)
 {
-    struct fc_dcat_conformed done = {0};
+    struct fc_dcat_conformed repairs = {0};
     struct fc_rdf *rdf = NULL;
     enum fc_err err = fc_rdf_create(&rdf);
     if (err == FC_OK)
         err = fc_dcat_entry_describe(rdf, entry, stream->contexts);
     if (err == FC_OK) {
         fc_rdf_sort(rdf);
-        err = fc_dcat_tidy(rdf, &done);
+        err = fc_dcat_tidy(rdf, &repairs);
     }
     if (err == FC_OK)
-        err = class_fits(rdf, key, fits);
-    if (err == FC_OK && *fits)
+        err = check_class(rdf, key, supported);
+    if (err == FC_OK && *supported)
         err = copy_graph(stream, rdf, name);
     fc_rdf_destroy(rdf);
     return err;
 }
 
-static enum fc_err say_activity(struct fc_ldes_stream *stream, const struct fc_activity *activity,
+static enum fc_err add_activity(struct fc_ldes_stream *stream, const struct fc_activity *activity,
                                 const char *name, const char *key)
 {
     static const char *const types[] = {
@@ -229,14 +240,14 @@ static enum fc_err say_activity(struct fc_ldes_stream *stream, const struct fc_a
         [FC_ACTIVITY_DELETE] = FC_AS "Delete",
     };
     char self[FC_LDES_ADDRESS_BYTES], time[48];
-    struct saying say = {stream->rdf, stream_iri(stream, self), FC_OK};
-    iri(&say, FC_TREE "member", name);
-    say.s = name;
-    time_text(activity->time_us, time);
-    iri(&say, FC_RDF_TYPE, types[activity->kind]);
-    iri(&say, FC_AS "object", key);
-    text(&say, FC_AS "published", time, FC_XSD "dateTime");
-    return say.err;
+    struct triple_writer writer = {stream->rdf, stream_iri(stream, self), FC_OK};
+    add_iri(&writer, FC_TREE "member", name);
+    writer.subject = name;
+    format_time(activity->time_us, time);
+    add_iri(&writer, FC_RDF_TYPE, types[activity->kind]);
+    add_iri(&writer, FC_AS "object", key);
+    add_literal(&writer, FC_AS "published", time, FC_XSD "dateTime");
+    return writer.err;
 }
 
 enum fc_err fc_ldes_say_member(struct fc_ldes_stream *stream, const struct fc_activity *activity,
@@ -245,13 +256,13 @@ enum fc_err fc_ldes_say_member(struct fc_ldes_stream *stream, const struct fc_ac
     char name[FC_LDES_ADDRESS_BYTES];
     char *key = (char *)fc_span_dup(activity->key);
     enum fc_err err = key ? FC_OK : FC_E_NOMEM;
-    bool fits = key && fc_iri_ok(key);
+    bool supported = key && fc_iri_ok(key);
     snprintf(name, sizeof name, "%s/ldes#%" PRIu64, stream->base, activity->time_us);
     stream->graphs++;
-    if (err == FC_OK && fits && activity->kind != FC_ACTIVITY_DELETE)
-        err = say_entry(stream, name, key, entry, &fits);
-    if (err == FC_OK && fits)
-        err = say_activity(stream, activity, name, key);
+    if (err == FC_OK && supported && activity->kind != FC_ACTIVITY_DELETE)
+        err = add_entry_graph(stream, name, key, entry, &supported);
+    if (err == FC_OK && supported)
+        err = add_activity(stream, activity, name, key);
     free(key);
     return err;
 }

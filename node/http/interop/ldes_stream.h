@@ -8,17 +8,18 @@
 #include "store/derived/changelog/log.h"
 
 enum { FC_LDES_ADDRESS_BYTES = 512 };
+/* One page of the stream while it is being built. The caller owns everything that it points to. */
 struct fc_ldes_stream {
-    struct fc_rdf *rdf; /* the output graph; the rest is borrowed */
+    struct fc_rdf *rdf; /* the graph that the functions below add to */
     const char *base;   /* base URL, without a trailing slash */
     const char *ending; /* page extension: "trig", "jsonld" */
     const struct fc_contexts *contexts;
-    struct fc_hash federation; /* the catalogue's federation; zero: omitted */
+    struct fc_hash federation; /* the federation's id; if zero, it is not mentioned */
     uint32_t graphs;           /* members so far */
 };
 
-/* Describes the stream itself. `title` may be empty. FC_E_FORMAT: the base is not an IRI;
- * FC_E_NOMEM. The functions below have the same errors. */
+/* Describes the stream itself. `title` may be empty. Like the functions below, it returns
+ * FC_E_FORMAT if the base is not an IRI, or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_ldes_say_stream(struct fc_ldes_stream *stream, struct fc_span title);
 /* Describes the retention policy: only the last activity of each entry is kept, and deletions for
  * `seconds`. */
