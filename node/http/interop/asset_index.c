@@ -100,8 +100,9 @@ static enum fc_err verify_candidates(struct lookup *lookup, size_t identifier_in
     size_t count = total < FC_ASSETS_FOUND_MAX ? (size_t)total : FC_ASSETS_FOUND_MAX;
     const struct fc_key_order order = {.few = FC_KEY_ORDER_FEW};
     struct fc_query_document *page = calloc(count + 1, sizeof *page);
-    enum fc_err err =
-        page ? fc_key_order_page(&lookup->matches, docs, order, 0, count, page) : FC_E_NOMEM;
+    if (!page)
+        return FC_E_NOMEM;
+    enum fc_err err = fc_key_order_page(&lookup->matches, docs, order, 0, count, page);
     for (size_t i = 0; i < count && err == FC_OK; i++)
         err = verify_candidate(lookup, identifier_index, &page[i]);
     free(page);

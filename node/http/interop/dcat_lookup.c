@@ -42,9 +42,9 @@ static enum fc_err consider_holder(void *ctx, const struct fc_hash *participant,
 {
     struct holder_search *search = ctx;
     const struct fc_dcat_members *members = &search->others->members;
-    if (fc_dcat_http_shows(search->others->replica, participant, entry) &&
-        (!search->found ||
-         fc_dcat_members_before(members, search->key, participant, search->best))) {
+    if (!fc_dcat_http_shows(search->others->replica, participant, entry))
+        return FC_OK;
+    if (!search->found || fc_dcat_members_before(members, search->key, participant, search->best)) {
         *search->best = *participant;
         search->found = true;
     }

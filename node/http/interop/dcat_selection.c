@@ -225,9 +225,10 @@ enum fc_err fc_dcat_selection_walk(const struct fc_dcat_selection *selection,
     walk->count = walker.matches.count;
     if (should_walk_by_time(&walker))
         err = walk_by_time(&walker);
+    else if (selection->query)
+        err = walk_by_arrival(&walker);
     else
-        err = selection->query ? walk_by_arrival(&walker)
-                               : fc_replica_feeds(replica, visit_feed, &walker);
+        err = fc_replica_feeds(replica, visit_feed, &walker);
 
     fc_query_matches_close(&walker.matches);
     walk->more = err == FC_E_AGAIN;

@@ -7,14 +7,21 @@
 #include "store/search/run/query.h"
 #include "store/util/sorted.h"
 
+static bool has_status(unsigned statuses, unsigned status)
+{
+    return ((statuses >> status) & 1) != 0;
+}
+
 enum fc_err fc_entry_count_query(struct fc_query *query, unsigned statuses)
 {
     fc_query_init(query);
     query->limit = 0;
     query->snippets = false;
     enum fc_err err = statuses ? fc_query_clause(query, false) : FC_OK;
-    for (unsigned status = 0; statuses >> status && err == FC_OK; status++) {
-        const char *name = statuses >> status & 1 ? fc_status_name((enum fc_status)status) : NULL;
+    for (unsigned status = 0; (statuses >> status) != 0 && err == FC_OK; status++) {
+        if (!has_status(statuses, status))
+            continue;
+        const char *name = fc_status_name((enum fc_status)status);
         if (name)
             err = fc_query_term(query, FC_QUERY_STATE, FC_QUERY_EQUAL, fc_span_str(name));
     }
@@ -54,8 +61,8 @@ static enum fc_err collect_withheld(void *ctx, const struct fc_hash *participant
                                     const struct fc_entry *entry)
 {
     struct withheld *withheld = ctx;
-    if ((!withheld->statuses || withheld->statuses >> entry->status & 1) &&
-        !fc_restricted_is(entry->key) &&
+    bool selected = withheld->statuses == 0 || has_status(withheld->statuses, entry->status);
+    if (selected && !fc_restricted_is(entry->key) &&
         !fc_replica_hidden(withheld->replica, participant, entry->version)) {
         fc_buf_append(&withheld->ids, participant->b, sizeof participant->b);
         fc_buf_append(&withheld->ids, entry->key_hash.b, sizeof entry->key_hash.b);

@@ -32,8 +32,9 @@ struct page {
     struct fc_ldes_stream stream;
     struct fc_contexts contexts;
     struct fc_buf etag_input, content;
-    uint64_t after_us; /* the last member processed */
-    uint64_t deadline_us, content_bytes;
+    uint64_t after_us;      /* the last member processed */
+    uint64_t deadline_us;   /* the end of this time slice, on the monotonic clock */
+    uint64_t content_bytes; /* counted towards PAGE_CONTENT_BYTES */
 };
 
 static void page_destroy(void *kept)
@@ -67,8 +68,12 @@ static void send_page(struct page *page)
     FILE *out = open_memstream(&text, &len);
     enum fc_err err = out ? FC_OK : FC_E_NOMEM;
     fc_rdf_sort(page->stream.rdf);
-    if (err == FC_OK)
-        err = (page->format == TRIG ? write_trig : fc_rdf_json_print)(page->stream.rdf, out);
+    if (err == FC_OK) {
+        if (page->format == TRIG)
+            err = write_trig(page->stream.rdf, out);
+        else
+            err = fc_rdf_json_print(page->stream.rdf, out);
+    }
     if (out && fclose(out) != 0)
         err = FC_E_NOMEM;
 
@@ -83,6 +88,31 @@ static void send_page(struct page *page)
 
 /* -- a part's members -------------------------------------------------------------------------- */
 
+/* Reads the document that an activity created or updated into `page->content`, and counts it
+ * towards the page's size. */
+static enum fc_err read_member_content(struct page *page, const struct fc_activity *activity)
+{
+    struct fc_buf entry_buf = {0};
+    struct fc_entry current;
+    enum fc_err err = fc_replica_entry(page->replica, &activity->participant, &activity->key_hash,
+                                       &entry_buf, &current);
+    /* The entry has changed again, and a later member will report it: members are immutable. */
+    if (err == FC_OK && current.version != activity->version)
+        err = FC_E_MISSING;
+
+    fc_buf_clear(&page->content);
+    if (err == FC_OK)
+        err = fc_replica_content(page->replica, &activity->participant, &activity->key_hash,
+                                 &page->content);
+    if (err == FC_OK) {
+        /* A large dataset that is stored as several entries fills a page. */
+        bool is_split = fc_part_has(activity->key, fc_buf_span(&page->content));
+        page->content_bytes += is_split ? PAGE_CONTENT_BYTES : page->content.len;
+    }
+    fc_buf_finish(&entry_buf);
+    return err;
+}
+
 /* Adds an activity to the page, unless its content is unavailable. Stops the iteration with
  * FC_E_CLOSED when the page is full, and with FC_E_AGAIN when the time slice is over. */
 static enum fc_err add_member(void *ctx, const struct fc_activity *activity)
@@ -92,8 +122,6 @@ static enum fc_err add_member(void *ctx, const struct fc_activity *activity)
                                   .key_hash = activity->key_hash,
                                   .participant = activity->participant,
                                   .version = activity->version};
-    struct fc_buf entry_buf = {0};
-    struct fc_entry current;
     if (activity->time_us <= page->after_us)
         return FC_OK;
     if (page->content_bytes >= PAGE_CONTENT_BYTES) {
@@ -107,21 +135,9 @@ static enum fc_err add_member(void *ctx, const struct fc_activity *activity)
     page->after_us = activity->time_us;
     enum fc_err err = FC_OK;
     if (activity->kind != FC_ACTIVITY_DELETE) {
-        err = fc_replica_entry(page->replica, &activity->participant, &activity->key_hash,
-                               &entry_buf, &current);
-        /* The entry has changed again, and a later member will report it: members are immutable. */
-        if (err == FC_OK && current.version != activity->version)
-            err = FC_E_MISSING;
-        fc_buf_clear(&page->content);
-        if (err == FC_OK)
-            err = fc_replica_content(page->replica, &activity->participant, &activity->key_hash,
-                                     &page->content);
+        err = read_member_content(page, activity);
         entry.content = fc_buf_span(&page->content);
-        if (err == FC_OK) /* a dataset with parts fills a page */
-            page->content_bytes +=
-                fc_part_has(entry.key, entry.content) ? PAGE_CONTENT_BYTES : entry.content.len;
     }
-    fc_buf_finish(&entry_buf);
     page->contexts.publisher = activity->participant;
     if (err == FC_OK)
         err = fc_ldes_say_member(&page->stream, activity, &entry);
@@ -245,7 +261,9 @@ static struct page *page_create(struct fc_http_call *call, enum format format)
 
 static void serve_page(struct page *page)
 {
-    bool disputed, grows = !page->level || page->range.to_ms == UINT64_MAX;
+    bool disputed;
+    bool is_root = page->level == 0;
+    bool grows = is_root || page->range.to_ms == UINT64_MAX;
     const struct fc_held *charter = fc_ledger_charter(fc_replica_ledger(page->replica), &disputed);
     fc_http_set(page->call, "Cache-Control",
                 grows ? "public, no-cache" : "public, max-age=31536000, immutable");
@@ -311,8 +329,9 @@ static void serve_range(struct fc_http_call *call, enum fc_activity_level level)
     }
 
     struct page *page = page_create(call, format);
-    if (!page || (level == FC_ACTIVITY_PART &&
-                  !fc_http_query_uint(call, "after", INT64_MAX, &page->after_us)))
+    if (!page)
+        return;
+    if (level == FC_ACTIVITY_PART && !fc_http_query_uint(call, "after", INT64_MAX, &page->after_us))
         return;
 
     enum fc_err err = fc_activity_range_at(page->replica, level, from_ms, &page->range);
@@ -351,8 +370,8 @@ static void redirect_to_root(struct fc_http_call *call)
     const char *accept = fc_http_header(call, "Accept");
     const char *json = accept ? strstr(accept, "json") : NULL;
     const char *trig = accept ? strstr(accept, "trig") : NULL;
-    fc_http_set(call, "Location",
-                json && (!trig || json < trig) ? "/ldes/feed.jsonld" : "/ldes/feed.trig");
+    bool prefers_json = json && (!trig || json < trig);
+    fc_http_set(call, "Location", prefers_json ? "/ldes/feed.jsonld" : "/ldes/feed.trig");
     fc_http_set(call, "Vary", "Accept");
     fc_http_reply_empty(call, 303);
 }
