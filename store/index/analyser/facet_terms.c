@@ -36,9 +36,9 @@ void fc_terms_add_name(struct fc_analyser *analyser, enum fc_facet facet, const 
                        bool counted)
 {
     char shortened[FC_INDEX_VALUE_BYTES];
-    struct fc_span whole = fc_span_str(text), name = fc_facet_text(facet, whole);
+    struct fc_span full_text = fc_span_str(text), name = fc_facet_text(facet, full_text);
     struct fc_buf decoded = {0};
-    bool is_url = name.len < whole.len;
+    bool is_url = name.len < full_text.len;
     if (is_url && memchr(name.data, '%', name.len)) {
         enum fc_err err = fc_percent_decode(name, false, &decoded);
         analyser->terms.failed |= err == FC_E_NOMEM;
@@ -47,6 +47,7 @@ void fc_terms_add_name(struct fc_analyser *analyser, enum fc_facet facet, const 
             name = fc_buf_span(&decoded);
         }
     }
+
     if (fc_terms_add_alias(analyser, facet, name) && counted)
         fc_terms_add_value(analyser, facet, fc_facet_shorten(name, shortened));
     if (facet == FC_FACET_PLACE && !(is_url && memchr(name.data, '/', name.len)))

@@ -6,16 +6,18 @@
 #include "store/index/analyser/analyser.h"
 #include "store/index/analyser/filter_values.h"
 
-/* A value that the entry is counted under. */
+/* Adds a value that the entry is counted under. */
 bool fc_terms_add_value(struct fc_analyser *analyser, enum fc_facet facet, struct fc_span value);
-/* `kind` is an enum fc_filter_term, or a facet. */
+/* Adds a term that is not counted. `kind` is an enum fc_filter_term, or a facet. */
 bool fc_terms_add_filter(struct fc_analyser *analyser, unsigned kind, struct fc_span value);
-/* Another name that the entry is found by, but not counted under. */
+/* Adds another name that the entry is found by, but not counted under. */
 bool fc_terms_add_alias(struct fc_analyser *analyser, enum fc_facet facet, struct fc_span text);
-/* A name without a code is found in folded form and, if `counted`, counted as it is written. */
+/* Adds a name that has no code. It is found in folded form and, if `counted`, counted as it is
+ * written. */
 void fc_terms_add_name(struct fc_analyser *analyser, enum fc_facet facet, const char *text,
                        bool counted);
-/* The same for a value's labels and IRI, of which one is counted. */
+/* Calls fc_terms_add_name for each of a value's labels and its IRI. At most one is counted: the
+ * best label for `language`, or else the IRI. */
 void fc_terms_add_names(struct fc_analyser *analyser, enum fc_facet facet,
                         const struct fc_desc_value *value, const char *language, bool counted);
 

@@ -8,24 +8,24 @@
 #include "store/model/codes/codes.h"
 
 struct fc_facet_definition {
-    /* In the control protocol. It never changes, so a new facet takes the next unused number, and
-     * its row can go anywhere before CONFORMS. */
+    /* Identifies the facet in the control protocol. It never changes, so a new facet takes the next
+     * unused number, and its row can go anywhere before CONFORMS. */
     uint8_t number;
     enum {
         FC_FACET_AS_NAMED,  /* counted by code, or else as written */
         FC_FACET_AS_FOLDED, /* counted in folded form */
-        FC_FACET_AS_SET, /* a filter is one set of countries, which must have all of an entry's */
+        FC_FACET_AS_SET,    /* a filter is a set that must contain all of an entry's countries */
     } form;
-    /* CODES(list): its values are looked up in that code list. */
+    /* Set by CODES(list) in the table: the facet's values are looked up in that code list. */
     bool has_codes;
     enum fc_code_list codes;
-    /* FROM(member): its values are that member of the description. Otherwise filter_terms.c adds
-     * them. */
+    /* Set by FROM(member): the offset of the facet's values in struct fc_description. If it is 0,
+     * filter_terms.c has special code to add them. */
     size_t source;
     bool nested;        /* an entry is also counted under the families of its codes */
     bool closed;        /* every value is a code, or "other" */
-    bool strict;        /* the filter promises something, so nothing else may bring in hits */
-    const char *values; /* "yes, no": all its values or, with a code list, some */
+    bool strict;        /* the filter is a guarantee, so no other clause may add hits */
+    const char *values; /* all values, as in "yes, no"; only examples if it has a code list */
 };
 
 #define FC_SCHEME_EXAMPLES "gaia-x, gaia-x-l1, gaia-x-l2, iso-27001, secnumcloud, c5, hds, ..."
@@ -148,13 +148,13 @@ enum {
 };
 
 extern const struct fc_facet_definition fc_facets[FC_FACETS];
-/* The facet with this number; FC_FACETS: there is none. */
+/* Returns the facet with this protocol number, or FC_FACETS if there is none. */
 enum fc_facet fc_facet_numbered(uint64_t number);
 /* Converts a set of facets, a bit each, to the set of their numbers and back. */
 uint32_t fc_facets_to_numbers(uint32_t facets);
 uint32_t fc_facets_from_numbers(uint32_t numbers);
 
-/* Filters that are not counted. */
+/* Filters that are not counted: X(id, name, alias, description). */
 #define FC_FILTER_DATE_TABLE(X)                                                                    \
     X(MODIFIED, "modified", "updated", "when the data was last changed")                           \
     X(ISSUED, "issued", "published", "when it was first published")                                \
@@ -164,7 +164,7 @@ uint32_t fc_facets_from_numbers(uint32_t numbers);
     X(BBOX, "bbox", "",                                                                            \
       "`west,south,east,north` in degrees: one of the entry's areas intersects it")
 
-/* For lists of names, and for sentences that continue after a comma. */
+/* Expand a table to its names: as an array initialiser, or as one string that ends in ", ". */
 #define FC_FACET_NAME(id, name, ...)       name,
 #define FC_FACET_NAME_COMMA(id, name, ...) name ", "
 #define FC_FACET_NAMES                     FC_FACET_TABLE(FC_FACET_NAME_COMMA)

@@ -6,7 +6,7 @@
 #include "store/model/document/text.h"
 #include "store/util/pack.h"
 
-/* For the facets whose values are counted in folded form. */
+/* Adds a value of a facet that is counted in folded form. `text` may be NULL. */
 static void add_folded(struct fc_analyser *analyser, enum fc_facet facet, const char *text)
 {
     char value[FC_INDEX_VALUE_BYTES];
@@ -18,14 +18,14 @@ static void add_folded(struct fc_analyser *analyser, enum fc_facet facet, const 
     fc_terms_add_value(analyser, facet, fc_span(value, len));
 }
 
-static void add_summarised(struct fc_analyser *analyser, enum fc_facet facet, char *const *texts,
-                           uint32_t count)
+static void add_each_folded(struct fc_analyser *analyser, enum fc_facet facet, char *const *texts,
+                            uint32_t count)
 {
     for (uint32_t i = 0; i < count; i++)
         add_folded(analyser, facet, texts[i]);
 }
 
-/* An entry that declares no language is in those of its titles. */
+/* If an entry declares no language, the languages of its titles are used. */
 static void add_languages(struct fc_analyser *analyser, const struct fc_document *document)
 {
     const struct fc_description *about = &document->about;
@@ -39,8 +39,8 @@ static void add_languages(struct fc_analyser *analyser, const struct fc_document
         add_folded(analyser, FC_FACET_LANGUAGE, about->titles.items[i].language);
 }
 
-static void add_coded(struct fc_analyser *analyser, enum fc_facet facet,
-                      struct fc_desc_values values, const char *language)
+static void add_described_values(struct fc_analyser *analyser, enum fc_facet facet,
+                                 struct fc_desc_values values, const char *language)
 {
     const struct fc_facet_definition *definition = &fc_facets[facet];
     for (uint32_t i = 0; i < values.count; i++) {
@@ -61,7 +61,7 @@ static void add_coded(struct fc_analyser *analyser, enum fc_facet facet,
 }
 
 /* A file without any licence is not open, whatever the other files are. */
-static void add_open(struct fc_analyser *analyser, const struct fc_description *about)
+static void add_openness(struct fc_analyser *analyser, const struct fc_description *about)
 {
     uint32_t open = 0;
     for (uint32_t i = 0; i < about->licenses.count; i++)
@@ -99,23 +99,26 @@ void fc_filter_terms_add(struct fc_analyser *analyser, const struct fc_document 
     const struct fc_description *about = &document->about;
     add_folded(analyser, FC_FACET_KIND, document->kind);
     add_folded(analyser, FC_FACET_COUNTRY, document->country);
-    add_summarised(analyser, FC_FACET_THEME, document->themes, document->theme_count);
-    add_summarised(analyser, FC_FACET_LABEL, document->labels, document->label_count);
+    add_each_folded(analyser, FC_FACET_THEME, document->themes, document->theme_count);
+    add_each_folded(analyser, FC_FACET_LABEL, document->labels, document->label_count);
     add_named_provider(analyser, document);
     add_keywords(analyser, about->keywords);
     add_languages(analyser, document);
+
     for (unsigned facet = 0; facet < FC_FACETS_INDEXED; facet++) {
         const void *values = (const char *)about + fc_facets[facet].source;
         if (fc_facets[facet].source != 0)
-            add_coded(analyser, (enum fc_facet)facet, *(const struct fc_desc_values *)values,
-                      about->language);
+            add_described_values(analyser, (enum fc_facet)facet,
+                                 *(const struct fc_desc_values *)values, about->language);
     }
-    add_open(analyser, about);
+
+    add_openness(analyser, about);
     if (fc_desc_has_exit_terms(about))
         fc_terms_add_value(analyser, FC_FACET_EXIT, fc_span_str("stated"));
     if (about->lifecycle || (document->kind && fc_document_is_offer(fc_span_str(document->kind))))
         fc_terms_add_value(analyser, FC_FACET_LIFECYCLE,
                            fc_span_str(about->lifecycle ? about->lifecycle->code : "current"));
+
     fc_place_terms_add(analyser, about);
     fc_certificate_terms_add(analyser, about);
     fc_price_terms_add(analyser, about);

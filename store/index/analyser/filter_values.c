@@ -31,13 +31,13 @@ uint64_t fc_lapse_scheme(struct fc_span value)
     return fc_fnv(FC_FNV_BASIS, value);
 }
 
-/* Unsigned numbers that sort as the days do. */
-static uint32_t biased(int32_t day)
+/* Flips the sign bit, so that days sort as unsigned numbers. */
+static uint32_t encode_day(int32_t day)
 {
     return (uint32_t)day ^ 0x80000000U;
 }
 
-static int32_t unbiased(uint32_t value)
+static int32_t decode_day(uint32_t value)
 {
     return (int32_t)(value ^ 0x80000000U);
 }
@@ -47,8 +47,8 @@ struct fc_filter_item fc_lapse_item(const struct fc_lapse *lapse)
     uint8_t bytes[16];
     const bool not_yet = lapse->first == INT32_MIN;
     fc_put_be64(bytes, lapse->scheme);
-    fc_put_be32(bytes + 8, not_yet ? ~biased(lapse->last) : biased(lapse->first));
-    fc_put_be32(bytes + 12, biased(lapse->last));
+    fc_put_be32(bytes + 8, not_yet ? ~encode_day(lapse->last) : encode_day(lapse->first));
+    fc_put_be32(bytes + 12, encode_day(lapse->last));
     return fc_filter_item(not_yet ? FC_FILTER_NOT_YET : FC_FILTER_ENDED,
                           fc_span(bytes, sizeof bytes));
 }
@@ -59,33 +59,35 @@ bool fc_lapse_read(struct fc_span item, struct fc_lapse *lapse)
         return false;
     lapse->scheme = fc_get_be64(item.data + 1);
     lapse->first =
-        item.data[0] == FC_FILTER_ENDED ? unbiased(fc_get_be32(item.data + 9)) : INT32_MIN;
-    lapse->last = unbiased(fc_get_be32(item.data + 13));
+        item.data[0] == FC_FILTER_ENDED ? decode_day(fc_get_be32(item.data + 9)) : INT32_MIN;
+    lapse->last = decode_day(fc_get_be32(item.data + 13));
     return true;
 }
 
-static struct fc_span without(struct fc_span text, const char *prefix)
+static struct fc_span strip_prefix(struct fc_span text, const char *prefix)
 {
     size_t len = fc_span_begins(text, fc_span_str(prefix)) ? strlen(prefix) : 0;
     return len > 0 ? fc_span(text.data + len, text.len - len) : text;
 }
 
-/* The last segment of a licence's or an act's URL says little, and so does a gazetteer's number. */
+/* The last segment of a licence's or an act's URL does not identify it, nor does a gazetteer's
+ * number. Those keep their host and path. */
 struct fc_span fc_facet_text(enum fc_facet facet, struct fc_span text)
 {
-    struct fc_span rest = without(without(text, "http://"), "https://");
+    struct fc_span rest = strip_prefix(strip_prefix(text, "http://"), "https://");
     if (rest.len == text.len || rest.len == 0)
         return text;
-    rest = without(rest, "www.");
+    rest = strip_prefix(rest, "www.");
     while (rest.len > 1 && rest.data[rest.len - 1] == '/')
         rest.len--;
     if (facet == FC_FACET_LICENSE || facet == FC_FACET_LEGISLATION)
         return rest;
+
     size_t start = rest.len;
-    bool named = false;
+    bool has_letter = false;
     for (; start > 0 && rest.data[start - 1] != '/' && rest.data[start - 1] != '#'; start--)
-        named = named || fc_ascii_letter((char)rest.data[start - 1]);
-    return named ? fc_span(rest.data + start, rest.len - start) : rest;
+        has_letter = has_letter || fc_ascii_letter((char)rest.data[start - 1]);
+    return has_letter ? fc_span(rest.data + start, rest.len - start) : rest;
 }
 
 struct fc_span fc_facet_shorten(struct fc_span text, char out[FC_INDEX_VALUE_BYTES])
@@ -105,6 +107,7 @@ struct fc_span fc_facet_shorten(struct fc_span text, char out[FC_INDEX_VALUE_BYT
 
 uint32_t fc_column_of_degrees(double degrees)
 {
+    /* Adds 0.5 to round, and 1 because 0 means "not specified". */
     return (uint32_t)((degrees + 180) * (FC_COLUMN_TURN / 360.0) + 1.5);
 }
 
@@ -126,6 +129,7 @@ uint32_t fc_column_of_price_order(enum fc_price_unit unit, const char *currency,
     const int position = fc_span_index(fc_span_str(currency), currencies);
     if (position < 0 || unit == FC_PER_OTHER)
         return 0;
+    /* From the top: 3 bits of unit, the currency, and the highest of the price's 31 bits. */
     const uint32_t group = ((uint32_t)unit + 1) << CURRENCY_BITS | (uint32_t)position;
     return group << AMOUNT_BITS | fc_column_of_price(amount) >> (31 - AMOUNT_BITS);
 }

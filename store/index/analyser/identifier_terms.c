@@ -20,6 +20,7 @@ struct fc_filter_item fc_issuer_item(struct fc_span issuer)
     return fc_filter_item(FC_FILTER_ISSUER, fc_span(hash.b, 16));
 }
 
+/* Whether store/derived/offers has to read the entry. */
 static bool needs_follow_up(const struct fc_entry *entry, const struct fc_description *about)
 {
     const char *credential = about->credential ? about->credential->id : NULL;
@@ -37,6 +38,7 @@ void fc_identifier_terms_add(struct fc_buf *terms, const struct fc_entry *entry,
         fc_terms_add_item(terms, FC_TAG_FILTER, (const uint8_t[]){FC_FILTER_FOLLOW_UP}, 1);
     if (document && document->about.is_supporting)
         fc_terms_add_item(terms, FC_TAG_FILTER, (const uint8_t[]){FC_FILTER_SUPPORTING}, 1);
+
     if (content.data) {
         const struct fc_hash sha256 = fc_sha256(content);
         fc_terms_add_number(terms, FC_COLUMN_SHA256, fc_column_of_sha256(&sha256));
@@ -45,6 +47,7 @@ void fc_identifier_terms_add(struct fc_buf *terms, const struct fc_entry *entry,
         fc_span_str(document && document->subject ? document->subject : "");
     if (subject.len > 0 && !fc_span_eq(subject, key))
         fc_terms_add_number(terms, FC_COLUMN_SUBJECT, fc_column_of_subject(subject));
+
     const char *format = document && document->format ? document->format : "";
     if (strcmp(format, "loire") == 0 || strcmp(format, "tagus") == 0)
         fc_terms_add_item(terms, FC_TAG_FILTER, (const uint8_t[]){FC_FILTER_GAIA_X}, 1);

@@ -8,14 +8,14 @@
 #include "store/index/analyser/filter_values.h"
 #include "store/model/description/document.h"
 
-/* Column values; never 0. */
+/* These return column values, which are never 0. */
 uint32_t fc_column_of_sha256(const struct fc_hash *sha256);
 uint32_t fc_column_of_subject(struct fc_span subject);
-/* An FC_TAG_FILTER item. */
+/* Makes the FC_TAG_FILTER item for a credential's issuer. */
 struct fc_filter_item fc_issuer_item(struct fc_span issuer);
 
-/* Appends the items. `content` with NULL data: there is none. `document` is NULL if the content
- * cannot be parsed. */
+/* Appends the entry's identifier items to `terms`. `content` has NULL data if there is none, and
+ * `document` is NULL if the content cannot be parsed. */
 void fc_identifier_terms_add(struct fc_buf *terms, const struct fc_entry *entry,
                              struct fc_span content, const struct fc_document *document);
 

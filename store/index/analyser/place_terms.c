@@ -5,7 +5,7 @@
 #include "store/model/document/country_set.h"
 #include "store/util/ascii.h"
 
-/* The code that a text is; NULL: it is none. */
+/* Returns the country if the text is a two-letter code in capitals, else NULL. */
 static const char *country_code(const char *text)
 {
     const bool is_code = fc_ascii_upper(text[0]) && fc_ascii_upper(text[1]) && text[2] == '\0';
@@ -15,8 +15,8 @@ static const char *country_code(const char *text)
 /* -- covered places ---------------------------------------------------------------------------- */
 
 /* Calls `add` for each of the names in "Attiki / Αττική". */
-static void each_name(struct fc_analyser *analyser, const char *names,
-                      void (*add)(struct fc_analyser *analyser, struct fc_span name))
+static void for_each_name(struct fc_analyser *analyser, const char *names,
+                          void (*add)(struct fc_analyser *analyser, struct fc_span name))
 {
     for (struct fc_span name; fc_gazetteer_next_name(&names, &name);)
         add(analyser, name);
@@ -27,7 +27,7 @@ static void add_place_alias(struct fc_analyser *analyser, struct fc_span name)
     fc_terms_add_alias(analyser, FC_FACET_PLACE, name);
 }
 
-static void add_served(struct fc_analyser *analyser, struct fc_span name)
+static void add_served_place(struct fc_analyser *analyser, struct fc_span name)
 {
     char key[FC_INDEX_VALUE_BYTES];
     const size_t len = fc_facet_values_get(&analyser->values, FC_FACET_PLACE, name, key);
@@ -41,59 +41,66 @@ static void add_known_place(struct fc_analyser *analyser, const struct fc_gazett
         fc_terms_add_value(analyser, FC_FACET_PLACE, fc_span_str(known->country));
     if (known->name) {
         fc_terms_add_name(analyser, FC_FACET_PLACE, known->name, false);
-        each_name(analyser, known->name, add_place_alias);
+        for_each_name(analyser, known->name, add_place_alias);
     }
     for (size_t i = 0; i < known->region_count; i++) {
         add_place_alias(analyser, fc_span_str(known->regions[i].code));
-        each_name(analyser, known->regions[i].name, add_place_alias);
+        for_each_name(analyser, known->regions[i].name, add_place_alias);
     }
 }
 
-static void add_covered(struct fc_analyser *analyser, const struct fc_description *about,
-                        const struct fc_desc_value *place)
+/* Adds a place that the entry covers. If its first label is a country code, it is counted under
+ * that instead of its name. */
+static void add_covered_place(struct fc_analyser *analyser, const struct fc_description *about,
+                              const struct fc_desc_value *place)
 {
     const char *country =
         place->labels.count > 0 ? country_code(place->labels.items[0].text) : NULL;
     const struct fc_gazetteer_place known =
         place->iri ? fc_gazetteer_find(place->iri) : (struct fc_gazetteer_place){0};
-    struct fc_desc_value named = *place;
+    struct fc_desc_value without_code = *place;
     if (country) {
         fc_terms_add_value(analyser, FC_FACET_PLACE, fc_span_str(country));
-        named.labels = (struct fc_desc_texts){place->labels.items + 1, place->labels.count - 1};
+        without_code.labels =
+            (struct fc_desc_texts){place->labels.items + 1, place->labels.count - 1};
     }
-    fc_terms_add_names(analyser, FC_FACET_PLACE, &named, about->language, !country);
+    fc_terms_add_names(analyser, FC_FACET_PLACE, &without_code, about->language, !country);
     add_known_place(analyser, &known);
+
+    /* A service is also found by the places that lie within those where it is offered. */
     if (strcmp(about->kind, "service") != 0)
         return;
     for (uint32_t i = 0; i < place->labels.count; i++) {
         const struct fc_span label = fc_span_str(place->labels.items[i].text);
         const char *group = fc_country_of_site(label);
-        add_served(analyser, group && strcmp(group, "EEA") == 0 ? fc_span_str(group) : label);
+        add_served_place(analyser, group && strcmp(group, "EEA") == 0 ? fc_span_str(group) : label);
     }
-    each_name(analyser, known.name, add_served);
+    for_each_name(analyser, known.name, add_served_place);
 }
 
 /* -- sets of countries ------------------------------------------------------------------------- */
 
-/* The countries of an entry whose countries are all known. It is counted under each set of one
- * country or group that holds them all. */
-static void add_whole_set(struct fc_analyser *analyser, enum fc_facet facet, const void *items,
-                          size_t item_bytes, uint32_t count)
+/* Adds the countries of an entry whose countries are all known. It is counted under each single
+ * country or group that contains them all. `items` points to the first of `count` pointers to
+ * country codes, which are `stride` bytes apart. */
+static void add_country_set(struct fc_analyser *analyser, enum fc_facet facet, const void *items,
+                            size_t stride, uint32_t count)
 {
     const char *const first = count > 0 ? *(const char *const *)items : NULL;
-    const char *holders[] = {first, "EU", "EEA"};
+    const char *supersets[] = {first, "EU", "EEA"}; /* each becomes NULL once ruled out */
     for (uint32_t i = 0; i < count; i++) {
-        const char *code = *(const char *const *)((const char *)items + (i * item_bytes));
-        if (!code) /* the description says that all are known */
+        const char *code = *(const char *const *)((const char *)items + (i * stride));
+        if (!code) /* not expected, because the set is complete */
             return;
         fc_terms_add_filter(analyser, facet, fc_span_str(code));
-        for (size_t k = 0; k < sizeof holders / sizeof holders[0]; k++)
-            if (holders[k] && !fc_country_is_in(code, holders[k]))
-                holders[k] = NULL;
+        for (size_t k = 0; k < sizeof supersets / sizeof supersets[0]; k++)
+            if (supersets[k] && !fc_country_is_in(code, supersets[k]))
+                supersets[k] = NULL;
     }
-    for (size_t k = 0; count > 0 && k < sizeof holders / sizeof holders[0]; k++)
-        if (holders[k])
-            fc_terms_add_value(analyser, facet, fc_span_str(holders[k]));
+
+    for (size_t k = 0; count > 0 && k < sizeof supersets / sizeof supersets[0]; k++)
+        if (supersets[k])
+            fc_terms_add_value(analyser, facet, fc_span_str(supersets[k]));
 }
 
 static void add_hosting(struct fc_analyser *analyser, const struct fc_description *about)
@@ -109,24 +116,27 @@ static void add_hosting(struct fc_analyser *analyser, const struct fc_descriptio
             fc_terms_add_alias(analyser, FC_FACET_HOSTING, fc_span_str("EU"));
     }
     if (!about->hosting_incomplete)
-        add_whole_set(analyser, FC_FACET_HOSTING_ONLY, (const void *)sites.items,
-                      sizeof *sites.items, sites.count);
+        add_country_set(analyser, FC_FACET_HOSTING_ONLY, (const void *)sites.items,
+                        sizeof *sites.items, sites.count);
 }
 
-static void add_jurisdictions(struct fc_analyser *analyser, struct fc_desc_jurisdictions all)
+static void add_jurisdictions(struct fc_analyser *analyser,
+                              struct fc_desc_jurisdictions jurisdictions)
 {
-    for (uint32_t i = 0; i < all.count; i++)
-        if (all.items[i].country)
-            fc_terms_add_value(analyser, FC_FACET_JURISDICTION, fc_span_str(all.items[i].country));
-    if (all.complete)
-        add_whole_set(analyser, FC_FACET_JURISDICTION_ONLY, (const void *)&all.items->country,
-                      sizeof *all.items, all.count);
+    for (uint32_t i = 0; i < jurisdictions.count; i++)
+        if (jurisdictions.items[i].country)
+            fc_terms_add_value(analyser, FC_FACET_JURISDICTION,
+                               fc_span_str(jurisdictions.items[i].country));
+    if (jurisdictions.complete)
+        add_country_set(analyser, FC_FACET_JURISDICTION_ONLY,
+                        (const void *)&jurisdictions.items->country, sizeof *jurisdictions.items,
+                        jurisdictions.count);
 }
 
 void fc_place_terms_add(struct fc_analyser *analyser, const struct fc_description *about)
 {
     for (uint32_t i = 0; i < about->places.count; i++)
-        add_covered(analyser, about, &about->places.items[i]);
+        add_covered_place(analyser, about, &about->places.items[i]);
     add_hosting(analyser, about);
     add_jurisdictions(analyser, about->jurisdictions);
 }

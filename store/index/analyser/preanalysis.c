@@ -9,9 +9,9 @@ enum {
 };
 
 /* The header for one entry; its row, terms and words follow. */
-struct known {
+struct result_header {
     struct fc_hash key_hash;
-    uint32_t languages, row, terms, words; /* the lengths of these three */
+    uint32_t languages, row_len, terms_len, words_len;
 };
 struct block {
     struct block *next;
@@ -22,76 +22,78 @@ struct queue { /* one generation's entries, in arrival order */
     struct queue *next;
     uint32_t generation;
     struct block *first, *last;
-    size_t taken; /* of the first block */
+    size_t read_offset; /* in the first block */
 };
 struct fc_preanalysis {
-    struct fc_team *team;
+    struct fc_team *pool; /* the thread pool that analyses */
     struct queue *queues;
-    size_t kept; /* bytes of all blocks */
-    struct fc_buf row;
+    size_t kept_bytes; /* bytes of all blocks */
+    struct fc_buf row; /* scratch space to encode an entry */
 };
 
-struct fc_preanalysis *fc_preanalysis_create(struct fc_analyser *own)
+struct fc_preanalysis *fc_preanalysis_create(struct fc_analyser *analyser)
 {
-    struct fc_preanalysis *early = calloc(1, sizeof *early);
-    if (!early)
+    struct fc_preanalysis *preanalysis = calloc(1, sizeof *preanalysis);
+    if (!preanalysis)
         return NULL;
-    early->team = fc_team_create(0, own);
-    if (early->team)
-        return early;
-    free(early);
+    preanalysis->pool = fc_team_create(0, analyser);
+    if (preanalysis->pool)
+        return preanalysis;
+    free(preanalysis);
     return NULL;
 }
 
-void fc_preanalysis_destroy(struct fc_preanalysis *early)
+void fc_preanalysis_destroy(struct fc_preanalysis *preanalysis)
 {
-    if (!early)
+    if (!preanalysis)
         return;
-    while (early->queues)
-        fc_preanalysis_forget(early, early->queues->generation);
-    fc_team_destroy(early->team);
-    fc_buf_finish(&early->row);
-    free(early);
+    while (preanalysis->queues)
+        fc_preanalysis_forget(preanalysis, preanalysis->queues->generation);
+    fc_team_destroy(preanalysis->pool);
+    fc_buf_finish(&preanalysis->row);
+    free(preanalysis);
 }
 
 /* -- queues ------------------------------------------------------------------------------------ */
 
-static struct queue **queue_of(struct fc_preanalysis *early, uint32_t generation)
+/* Returns the link that points to the generation's queue, or the NULL link at the end of the
+ * list. */
+static struct queue **find_queue_link(struct fc_preanalysis *preanalysis, uint32_t generation)
 {
-    struct queue **at = &early->queues;
+    struct queue **at = &preanalysis->queues;
     while (*at && (*at)->generation != generation)
         at = &(*at)->next;
     return at;
 }
 
-static void drop_first(struct fc_preanalysis *early, struct queue *queue)
+static void free_first_block(struct fc_preanalysis *preanalysis, struct queue *queue)
 {
     struct block *block = queue->first;
     queue->first = block->next;
     queue->last = queue->first ? queue->last : NULL;
-    queue->taken = 0;
-    early->kept -= block->cap;
+    queue->read_offset = 0;
+    preanalysis->kept_bytes -= block->cap;
     free(block);
 }
 
-void fc_preanalysis_forget(struct fc_preanalysis *early, uint32_t generation)
+void fc_preanalysis_forget(struct fc_preanalysis *preanalysis, uint32_t generation)
 {
-    struct queue **at = queue_of(early, generation), *queue = *at;
+    struct queue **at = find_queue_link(preanalysis, generation), *queue = *at;
     if (!queue)
         return;
     while (queue->first)
-        drop_first(early, queue);
+        free_first_block(preanalysis, queue);
     *at = queue->next;
     free(queue);
 }
 
-bool fc_preanalysis_is_idle(const struct fc_preanalysis *early)
+bool fc_preanalysis_is_idle(const struct fc_preanalysis *preanalysis)
 {
-    return !early->queues;
+    return !preanalysis->queues;
 }
 
-/* Reserves this many bytes at the end. */
-static uint8_t *extend(struct fc_preanalysis *early, struct queue *queue, size_t len)
+/* Reserves `len` bytes at the end of the queue. Returns NULL if out of memory. */
+static uint8_t *extend_queue(struct fc_preanalysis *preanalysis, struct queue *queue, size_t len)
 {
     struct block *block = queue->last;
     if (!block || block->cap - block->len < len) {
@@ -102,7 +104,7 @@ static uint8_t *extend(struct fc_preanalysis *early, struct queue *queue, size_t
         *block = (struct block){.cap = cap};
         *(queue->last ? &queue->last->next : &queue->first) = block;
         queue->last = block;
-        early->kept += cap;
+        preanalysis->kept_bytes += cap;
     }
     block->len += len;
     return block->data + block->len - len;
@@ -116,94 +118,101 @@ static void write_span(uint8_t **at, struct fc_span bytes)
 }
 
 /* A generation that was abandoned meanwhile has no queue. */
-static enum fc_err keep(struct fc_preanalysis *early, const struct fc_team_terms *terms)
+static enum fc_err store_result(struct fc_preanalysis *preanalysis,
+                                const struct fc_team_terms *terms)
 {
-    struct queue *queue = *queue_of(early, terms->generation);
+    struct queue *queue = *find_queue_link(preanalysis, terms->generation);
     if (!queue)
         return FC_OK;
-    const struct known known = {.key_hash = terms->key_hash,
-                                .languages = terms->languages,
-                                .row = (uint32_t)terms->row.len,
-                                .terms = (uint32_t)terms->terms.len,
-                                .words = (uint32_t)terms->words.len};
-    uint8_t *at =
-        extend(early, queue, sizeof known + terms->row.len + terms->terms.len + terms->words.len);
+    const struct result_header header = {.key_hash = terms->key_hash,
+                                         .languages = terms->languages,
+                                         .row_len = (uint32_t)terms->row.len,
+                                         .terms_len = (uint32_t)terms->terms.len,
+                                         .words_len = (uint32_t)terms->words.len};
+    uint8_t *at = extend_queue(
+        preanalysis, queue, sizeof header + terms->row.len + terms->terms.len + terms->words.len);
     if (!at)
         return FC_E_NOMEM;
-    write_span(&at, fc_span(&known, sizeof known));
+    write_span(&at, fc_span(&header, sizeof header));
     write_span(&at, terms->row);
     write_span(&at, terms->terms);
     write_span(&at, terms->words);
     return FC_OK;
 }
 
-static enum fc_err gather(struct fc_preanalysis *early, bool all)
+/* Moves results from the thread pool to their queues: all of them, or only until the pool can
+ * accept another entry. */
+static enum fc_err collect_results(struct fc_preanalysis *preanalysis, bool all)
 {
     struct fc_team_terms terms;
     enum fc_err err = FC_OK;
-    while (err == FC_OK && (all || fc_team_full(early->team))) {
-        err = fc_team_take(early->team, &terms);
+    while (err == FC_OK && (all || fc_team_full(preanalysis->pool))) {
+        err = fc_team_take(preanalysis->pool, &terms);
         if (err == FC_OK)
-            err = keep(early, &terms);
+            err = store_result(preanalysis, &terms);
     }
     return err == FC_E_MISSING ? FC_OK : err;
 }
 
 /* -- in and out -------------------------------------------------------------------------------- */
 
-enum fc_err fc_preanalysis_put(struct fc_preanalysis *early, uint32_t generation,
+enum fc_err fc_preanalysis_put(struct fc_preanalysis *preanalysis, uint32_t generation,
                                const struct fc_entry *entry, struct fc_span plain)
 {
-    struct queue **at = queue_of(early, generation);
+    struct queue **at = find_queue_link(preanalysis, generation);
     if (!*at) {
         *at = calloc(1, sizeof **at);
         if (!*at)
             return FC_E_NOMEM;
         (*at)->generation = generation;
     }
-    if (early->kept > KEPT_BYTES_MAX)
+    if (preanalysis->kept_bytes > KEPT_BYTES_MAX)
         return FC_OK;
-    fc_buf_clear(&early->row);
-    enum fc_err err = fc_entry_write(entry, &early->row);
-    struct fc_team_entry given = {.generation = generation,
-                                  .key_hash = entry->key_hash,
-                                  .row = fc_buf_span(&early->row),
-                                  .plain = plain,
-                                  .size = plain.len};
+
+    fc_buf_clear(&preanalysis->row);
+    enum fc_err err = fc_entry_write(entry, &preanalysis->row);
+    struct fc_team_entry job = {.generation = generation,
+                                .key_hash = entry->key_hash,
+                                .row = fc_buf_span(&preanalysis->row),
+                                .plain = plain,
+                                .size = plain.len};
     if (err == FC_OK)
-        err = gather(early, false);
-    return err == FC_OK ? fc_team_put(early->team, &given) : err;
+        err = collect_results(preanalysis, false);
+    return err == FC_OK ? fc_team_put(preanalysis->pool, &job) : err;
 }
 
-enum fc_err fc_preanalysis_take(struct fc_preanalysis *early, uint32_t generation,
+enum fc_err fc_preanalysis_take(struct fc_preanalysis *preanalysis, uint32_t generation,
                                 const struct fc_hash *key_hash, struct fc_span row,
-                                struct fc_team_terms *terms, bool *known)
+                                struct fc_team_terms *terms, bool *found)
 {
-    struct queue *queue = *queue_of(early, generation);
-    struct known next;
-    *known = false;
-    enum fc_err err = gather(early, true);
+    struct queue *queue = *find_queue_link(preanalysis, generation);
+    struct result_header header;
+    *found = false;
+    enum fc_err err = collect_results(preanalysis, true);
+
     while (err == FC_OK && queue && queue->first) {
         const struct block *block = queue->first;
-        if (queue->taken == block->len) {
-            drop_first(early, queue);
+        if (queue->read_offset == block->len) {
+            free_first_block(preanalysis, queue);
             continue;
         }
-        const uint8_t *at = block->data + queue->taken;
-        memcpy(&next, at, sizeof next);
-        int order = fc_hash_cmp(&next.key_hash, key_hash);
+        const uint8_t *at = block->data + queue->read_offset;
+        memcpy(&header, at, sizeof header);
+        int order = fc_hash_cmp(&header.key_hash, key_hash);
         if (order > 0)
             break;
-        queue->taken += sizeof next + next.row + next.terms + next.words;
-        at += sizeof next;
-        *known = order == 0 && fc_span_eq(row, fc_span(at, next.row));
+
+        queue->read_offset += sizeof header + header.row_len + header.terms_len + header.words_len;
+        at += sizeof header;
+        *found = order == 0 && fc_span_eq(row, fc_span(at, header.row_len));
         if (order < 0)
-            continue;
-        *terms = (struct fc_team_terms){.generation = generation,
-                                        .key_hash = *key_hash,
-                                        .languages = next.languages,
-                                        .terms = fc_span(at + next.row, next.terms),
-                                        .words = fc_span(at + next.row + next.terms, next.words)};
+            continue; /* skip the result of an entry that was not asked for */
+        *terms = (struct fc_team_terms){
+            .generation = generation,
+            .key_hash = *key_hash,
+            .languages = header.languages,
+            .terms = fc_span(at + header.row_len, header.terms_len),
+            .words = fc_span(at + header.row_len + header.terms_len, header.words_len)};
         break;
     }
     return err;
