@@ -41,10 +41,10 @@ struct fc_analyser {
     struct fc_buf plain;        /* its decompressed content */
     struct fc_buf unsaid;       /* its untagged texts, until their language has been guessed */
     struct fc_hash_table table; /* hash of a term of the current document -> offset in `terms` */
-    uint32_t stamp, term_count;
-    uint32_t word_count;
-    uint32_t languages; /* of the entry's texts: a bit for each fc_stem language */
-    bool apart;         /* fc_analyse_apart is running */
+    uint32_t stamp; /* the entry's serial number, which marks its words in `words_known` */
+    uint32_t term_count, word_count; /* both count towards FC_INDEX_TERMS_MAX */
+    uint32_t languages;              /* of the entry's texts: a bit for each fc_stem language */
+    bool apart;                      /* fc_analyse_apart is running */
     struct fc_desc_cache names;
     struct fc_facet_values values;
     struct fc_equal_terms providers;
@@ -87,12 +87,12 @@ static inline bool fc_analysed_word_next(struct fc_span *words, struct fc_analys
 }
 
 /* The first byte of a term in a text tier that is not a word. No word starts with one of these. */
-enum fc_term { /* no word starts with these */
-               FC_TERM_EQUAL = 1,
-               FC_TERM_PLACE = 2,    /* in a participant's own document: its identity and country */
-               FC_TERM_NOBODY = 3,   /* an offer that names no provider */
-               FC_TERM_LANGUAGE = 4, /* has texts in the language whose fc_stem number follows */
-               FC_TERM_PAIR = 5,     /* two neighbouring words (store/index/thesaurus/pairs.h) */
+enum fc_term {
+    FC_TERM_EQUAL = 1,    /* the hash of a complete value, for exact matches */
+    FC_TERM_PLACE = 2,    /* in a participant's own document: its identity and country */
+    FC_TERM_NOBODY = 3,   /* an offer that names no provider */
+    FC_TERM_LANGUAGE = 4, /* has texts in the language whose fc_stem number follows */
+    FC_TERM_PAIR = 5,     /* two neighbouring words (store/index/thesaurus/pairs.h) */
 };
 enum { FC_TERM_TRUNCATED = 0xff }; /* after FC_TERM_LANGUAGE: not all its words are indexed */
 enum {

@@ -50,7 +50,8 @@ void fc_terms_add_name(struct fc_analyser *analyser, enum fc_facet facet, const 
 
     if (fc_terms_add_alias(analyser, facet, name) && counted)
         fc_terms_add_value(analyser, facet, fc_facet_shorten(name, shortened));
-    if (facet == FC_FACET_PLACE && !(is_url && memchr(name.data, '/', name.len)))
+    const bool is_url_path = is_url && memchr(name.data, '/', name.len);
+    if (facet == FC_FACET_PLACE && !is_url_path)
         add_place_words(analyser, name);
     fc_buf_finish(&decoded);
 }

@@ -39,42 +39,64 @@ static void add_languages(struct fc_analyser *analyser, const struct fc_document
         add_folded(analyser, FC_FACET_LANGUAGE, about->titles.items[i].language);
 }
 
+/* Adds a code and its family. */
+static void add_code(struct fc_analyser *analyser, enum fc_facet facet, const struct fc_code *code)
+{
+    const struct fc_facet_definition *definition = &fc_facets[facet];
+    if (definition->nested) {
+        for (; code; code = fc_code_broader(definition->codes, code))
+            fc_terms_add_value(analyser, facet, fc_span_str(code->code));
+    } else if (facet == FC_FACET_HVD && code->family) {
+        /* A high-value subcategory is counted under its category. */
+        fc_terms_add_value(analyser, facet, fc_span_str(code->family));
+        fc_terms_add_alias(analyser, facet, fc_span_str(code->code));
+    } else {
+        fc_terms_add_value(analyser, facet, fc_span_str(code->code));
+        if (code->family)
+            fc_terms_add_alias(analyser, facet, fc_span_str(code->family));
+    }
+}
+
 static void add_described_values(struct fc_analyser *analyser, enum fc_facet facet,
                                  struct fc_desc_values values, const char *language)
 {
-    const struct fc_facet_definition *definition = &fc_facets[facet];
     for (uint32_t i = 0; i < values.count; i++) {
         const struct fc_code *code = values.items[i].code;
-        /* A high-value subcategory is counted under its category. */
-        bool broader = facet == FC_FACET_HVD && code && code->family;
         if (code)
-            fc_terms_add_value(analyser, facet, fc_span_str(broader ? code->family : code->code));
-        else if (definition->closed)
+            add_code(analyser, facet, code);
+        else if (fc_facets[facet].closed)
             fc_terms_add_value(analyser, facet, fc_span_str("other"));
         else
             fc_terms_add_names(analyser, facet, &values.items[i], language, true);
-        if (code && code->family && !definition->nested)
-            fc_terms_add_alias(analyser, facet, fc_span_str(broader ? code->code : code->family));
-        while (code && definition->nested && (code = fc_code_broader(definition->codes, code)))
-            fc_terms_add_value(analyser, facet, fc_span_str(code->code));
     }
+}
+
+static bool has_unlicensed_file(const struct fc_description *about)
+{
+    if (about->own_licenses.count > 0)
+        return false;
+    for (uint32_t i = 0; i < about->distribution_count; i++)
+        if (!about->distributions[i].service && about->distributions[i].licenses.count == 0)
+            return true;
+    return false;
 }
 
 /* A file without any licence is not open, whatever the other files are. */
 static void add_openness(struct fc_analyser *analyser, const struct fc_description *about)
 {
-    uint32_t open = 0;
+    if (about->licenses.count == 0)
+        return;
+    uint32_t open_count = 0;
     for (uint32_t i = 0; i < about->licenses.count; i++)
-        open += about->licenses.items[i].code && about->licenses.items[i].code->open;
-    bool all = open == about->licenses.count;
-    for (uint32_t i = 0; about->own_licenses.count == 0 && i < about->distribution_count; i++)
-        all =
-            all && (about->distributions[i].service || about->distributions[i].licenses.count > 0);
-    if (about->licenses.count > 0)
-        fc_terms_add_value(analyser, FC_FACET_OPEN,
-                           fc_span_str(all        ? "yes"
-                                       : open > 0 ? "partly"
-                                                  : "no"));
+        if (about->licenses.items[i].code && about->licenses.items[i].code->open)
+            open_count++;
+
+    const char *value = "no";
+    if (open_count == about->licenses.count && !has_unlicensed_file(about))
+        value = "yes";
+    else if (open_count > 0)
+        value = "partly";
+    fc_terms_add_value(analyser, FC_FACET_OPEN, fc_span_str(value));
 }
 
 /* Lets facet counts find a provider's name without reading documents that have none. */

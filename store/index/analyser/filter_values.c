@@ -55,12 +55,16 @@ struct fc_filter_item fc_lapse_item(const struct fc_lapse *lapse)
 
 bool fc_lapse_read(struct fc_span item, struct fc_lapse *lapse)
 {
-    if (item.len != 17 || (item.data[0] != FC_FILTER_NOT_YET && item.data[0] != FC_FILTER_ENDED))
+    enum { SCHEME_AT = 1, SORT_KEY_AT = FC_LAPSE_PREFIX_BYTES, LAST_AT = 13, ITEM_BYTES = 17 };
+    if (item.len != ITEM_BYTES)
         return false;
-    lapse->scheme = fc_get_be64(item.data + 1);
+    const uint8_t kind = item.data[0];
+    if (kind != FC_FILTER_NOT_YET && kind != FC_FILTER_ENDED)
+        return false;
+    lapse->scheme = fc_get_be64(item.data + SCHEME_AT);
     lapse->first =
-        item.data[0] == FC_FILTER_ENDED ? decode_day(fc_get_be32(item.data + 9)) : INT32_MIN;
-    lapse->last = decode_day(fc_get_be32(item.data + 13));
+        kind == FC_FILTER_ENDED ? decode_day(fc_get_be32(item.data + SORT_KEY_AT)) : INT32_MIN;
+    lapse->last = decode_day(fc_get_be32(item.data + LAST_AT));
     return true;
 }
 
@@ -114,7 +118,11 @@ uint32_t fc_column_of_degrees(double degrees)
 /* The bits of floating-point numbers that are not negative sort as the numbers do. */
 uint32_t fc_column_of_price(double amount)
 {
-    float value = amount > FLT_MAX ? FLT_MAX : amount > 0 ? (float)amount : 0;
+    float value = 0;
+    if (amount > FLT_MAX)
+        value = FLT_MAX;
+    else if (amount > 0)
+        value = (float)amount;
     uint32_t bits;
     memcpy(&bits, &value, sizeof bits);
     return bits + 1;
@@ -144,8 +152,11 @@ enum fc_column fc_column_of_unit(enum fc_price_unit unit)
 
 struct fc_column_box fc_column_of_box(const struct fc_bbox *box)
 {
-    return (struct fc_column_box){fc_column_of_degrees(box->west), fc_column_of_degrees(box->south),
-                                  fc_column_of_degrees(box->east) +
-                                      (box->west > box->east ? FC_COLUMN_TURN : 0),
-                                  fc_column_of_degrees(box->north)};
+    const bool crosses_antimeridian = box->west > box->east;
+    return (struct fc_column_box){
+        .west = fc_column_of_degrees(box->west),
+        .south = fc_column_of_degrees(box->south),
+        .east = fc_column_of_degrees(box->east) + (crosses_antimeridian ? FC_COLUMN_TURN : 0),
+        .north = fc_column_of_degrees(box->north),
+    };
 }

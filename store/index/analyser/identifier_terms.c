@@ -23,11 +23,14 @@ struct fc_filter_item fc_issuer_item(struct fc_span issuer)
 /* Whether store/derived/offers has to read the entry. */
 static bool needs_follow_up(const struct fc_entry *entry, const struct fc_description *about)
 {
-    const char *credential = about->credential ? about->credential->id : NULL;
-    return about->has_links || about->has_evidence ||
-           fc_span_eq(entry->media_type, fc_span_str(FC_REGISTER_MEDIA_TYPE)) ||
-           (credential && !fc_span_eq(entry->key, fc_span_str(credential)) &&
-            fc_document_is_offer(fc_span_str(about->kind)));
+    if (about->has_links || about->has_evidence)
+        return true;
+    if (fc_span_eq(entry->media_type, fc_span_str(FC_REGISTER_MEDIA_TYPE)))
+        return true;
+    /* Others may refer to an offer by its credential's id instead of its key. */
+    const char *credential_id = about->credential ? about->credential->id : NULL;
+    return credential_id && !fc_span_eq(entry->key, fc_span_str(credential_id)) &&
+           fc_document_is_offer(fc_span_str(about->kind));
 }
 
 void fc_identifier_terms_add(struct fc_buf *terms, const struct fc_entry *entry,

@@ -102,7 +102,10 @@ static uint8_t *extend_queue(struct fc_preanalysis *preanalysis, struct queue *q
         if (!block)
             return NULL;
         *block = (struct block){.cap = cap};
-        *(queue->last ? &queue->last->next : &queue->first) = block;
+        if (queue->last)
+            queue->last->next = block;
+        else
+            queue->first = block;
         queue->last = block;
         preanalysis->kept_bytes += cap;
     }
