@@ -52,7 +52,7 @@ void fc_table_builder_append(struct fc_workbook_builder *builder, struct fc_buf 
     builder->err = fc_buf_check(text);
 }
 
-static void too_much(struct fc_workbook_builder *builder)
+static void fail_too_large(struct fc_workbook_builder *builder)
 {
     fc_table_builder_fail(builder, "too_large", 0,
                           "it has more than the limit of %d cells or %d MiB of text: split it",
@@ -61,20 +61,21 @@ static void too_much(struct fc_workbook_builder *builder)
 
 uint32_t fc_table_builder_text(struct fc_workbook_builder *builder, struct fc_span text)
 {
-    struct fc_spill_text *all = &builder->book->text;
+    struct fc_spill_text *pool = &builder->book->text;
     struct fc_buf *scratch = &builder->scratch;
-    size_t lead = all->len == 0; /* offset 0 means no text */
+    size_t padding = pool->len == 0; /* offset 0 means no text */
     fc_buf_clear(scratch);
-    fc_buf_append(scratch, "", lead);
+    fc_buf_append(scratch, "", padding);
     fc_cell_normalise(text, scratch);
-    if (all->len + scratch->len > FC_WORKBOOK_BYTES_MAX)
-        too_much(builder);
-    if (builder->err != FC_OK || (scratch->len == lead && !scratch->failed))
+    if (pool->len + scratch->len > FC_WORKBOOK_BYTES_MAX)
+        fail_too_large(builder);
+    if (builder->err != FC_OK || (scratch->len == padding && !scratch->failed))
         return 0;
-    uint32_t at = (uint32_t)(all->len + lead);
+
+    uint32_t offset = (uint32_t)(pool->len + padding);
     fc_buf_append(scratch, "", 1);
-    builder->err = scratch->failed ? FC_E_NOMEM : fc_spill_text_add(all, fc_buf_span(scratch));
-    return builder->err == FC_OK ? at : 0;
+    builder->err = scratch->failed ? FC_E_NOMEM : fc_spill_text_add(pool, fc_buf_span(scratch));
+    return builder->err == FC_OK ? offset : 0;
 }
 
 uint32_t fc_table_builder_number(struct fc_workbook_builder *builder, double number, int digits_min,
@@ -94,10 +95,10 @@ uint32_t fc_table_builder_number(struct fc_workbook_builder *builder, double num
 uint32_t fc_table_builder_time(struct fc_workbook_builder *builder, double seconds)
 {
     char text[48];
-    const int64_t whole = seconds >= 0 && seconds < 1e15 ? llround(seconds) : 0;
-    const int len = snprintf(text, sizeof text, "%02" PRId64 ":%02d:%02d", whole / 3600,
-                             (int)(whole / 60 % 60), (int)(whole % 60));
-    return fc_table_builder_text(builder, fc_span(text, (size_t)len - (whole % 60 ? 0 : 3)));
+    const int64_t rounded = seconds >= 0 && seconds < 1e15 ? llround(seconds) : 0;
+    const int len = snprintf(text, sizeof text, "%02" PRId64 ":%02d:%02d", rounded / 3600,
+                             (int)(rounded / 60 % 60), (int)(rounded % 60));
+    return fc_table_builder_text(builder, fc_span(text, (size_t)len - (rounded % 60 ? 0 : 3)));
 }
 
 uint8_t fc_table_builder_unit(struct fc_workbook_builder *builder, const char *text)
@@ -152,13 +153,14 @@ void fc_table_builder_begin_worksheet(struct fc_workbook_builder *builder, uint3
     builder->range_count = 0;
 }
 
-/* Shared strings and merged cells count each time that they are used. */
-static bool count_cell(struct fc_workbook_builder *builder, struct fc_cell cell)
+/* Makes space for one more cell and counts it against the limits. Shared strings and merged cells
+ * count each time that they are used. Returns false on error. */
+static bool reserve_cell(struct fc_workbook_builder *builder, struct fc_cell cell)
 {
     struct fc_workbook *book = builder->book;
     book->cell_bytes += strlen(fc_workbook_text(book, cell.text));
     if (book->cell_count >= FC_WORKBOOK_CELLS_MAX || book->cell_bytes > FC_WORKBOOK_BYTES_MAX)
-        too_much(builder);
+        fail_too_large(builder);
     if (builder->err == FC_OK && !fc_spill_room(book->cells, book->cell_count, book->cell_cap))
         builder->err = FC_E_NOMEM;
     return builder->err == FC_OK;
@@ -171,17 +173,19 @@ void fc_table_builder_cell(struct fc_workbook_builder *builder, uint32_t row, ui
     if (builder->err != FC_OK || !cell.text || book->worksheet_count == 0)
         return;
     struct fc_worksheet *worksheet = &book->worksheets[book->worksheet_count - 1];
-    uint32_t last = worksheet->count > 0 ? book->rows[book->row_count - 1].number : 0;
+    uint32_t last_row = worksheet->count > 0 ? book->rows[book->row_count - 1].number : 0;
+
     if (row > FC_WORKSHEET_ROWS_MAX || column >= FC_WORKSHEET_COLUMNS_MAX)
         fc_table_builder_fail(builder, "too_large", 0,
                               "it has more than the limit of %d rows or %d columns: split it",
                               FC_WORKSHEET_ROWS_MAX, FC_WORKSHEET_COLUMNS_MAX);
-    else if (row == 0 || row < last ||
-             (row == last && column <= book->cells[book->cell_count - 1].column))
+    else if (row == 0 || row < last_row ||
+             (row == last_row && column <= book->cells[book->cell_count - 1].column))
         fc_table_builder_damaged(builder, "its cells are out of order");
-    if (!count_cell(builder, cell))
+    if (!reserve_cell(builder, cell))
         return;
-    if (row > last) {
+
+    if (row > last_row) {
         if (!fc_spill_room(book->rows, book->row_count, book->row_cap)) {
             builder->err = FC_E_NOMEM;
             return;
@@ -191,6 +195,7 @@ void fc_table_builder_cell(struct fc_workbook_builder *builder, uint32_t row, ui
         worksheet->count++;
         fc_resident_step();
     }
+
     /* The apostrophe of '=1+1 stays in the cell when a CSV file is saved as a workbook. */
     const char *text = fc_workbook_text(book, cell.text);
     cell.text += text[0] == '\'' && fc_cell_is_formula(text);
@@ -212,29 +217,31 @@ void fc_table_builder_range(struct fc_workbook_builder *builder, struct fc_cell_
         builder->err = FC_E_NOMEM;
 }
 
-/* The first row of the current worksheet with at least this number. */
-static size_t row_from(const struct fc_workbook *book, uint32_t number)
+/* Returns the index of the current worksheet's first row with at least this number. */
+static size_t find_row(const struct fc_workbook *book, uint32_t number)
 {
     size_t first = book->worksheets[book->worksheet_count - 1].first;
     return first +
            fc_lower_bound(i, book->row_count - first, book->rows[first + i].number < number);
 }
 
-/* Moves a row to the end of the cells, unless it is there, and inserts a cell. */
-static void insert_cell(struct fc_workbook_builder *builder, size_t index, struct fc_cell cell)
+/* Inserts a cell into a row. Only the row at the end of the cell array can grow, so any other is
+ * copied there first. */
+static void insert_cell(struct fc_workbook_builder *builder, size_t row_index, struct fc_cell cell)
 {
     struct fc_workbook *book = builder->book;
-    struct fc_workbook_row *row = &book->rows[index];
+    struct fc_workbook_row *row = &book->rows[row_index];
     if (row->first + row->count != book->cell_count) {
         uint32_t first = (uint32_t)book->cell_count;
         for (uint32_t i = 0; i < row->count; i++) {
-            if (!count_cell(builder, (struct fc_cell){0}))
+            if (!reserve_cell(builder, (struct fc_cell){0}))
                 return;
             book->cells[book->cell_count++] = book->cells[row->first + i];
         }
         row->first = first;
     }
-    if (!count_cell(builder, cell))
+
+    if (!reserve_cell(builder, cell))
         return;
     size_t at = book->cell_count++;
     for (; at > row->first && book->cells[at - 1].column > cell.column; at--)
@@ -243,27 +250,28 @@ static void insert_cell(struct fc_workbook_builder *builder, size_t index, struc
     row->count++;
 }
 
-/* The position in a row of the first cell in this column or a later one. */
-static size_t cell_from(const struct fc_workbook *book, const struct fc_workbook_row *row,
+/* Returns the position within the row of the first cell in `column` or a later one. */
+static size_t find_cell(const struct fc_workbook *book, const struct fc_workbook_row *row,
                         uint32_t column)
 {
     return fc_lower_bound(i, row->count, book->cells[row->first + i].column < column);
 }
 
-/* A step that applies a range to one of the rows that it spans. Returns the number of cells that it
- * looked at. */
-typedef size_t range_step(struct fc_workbook_builder *builder, const struct fc_cell_range *range,
-                          size_t index);
+/* Applies a range to one of the rows that it spans. Returns the number of cells that it
+ * processed. */
+typedef size_t apply_range_fn(struct fc_workbook_builder *builder,
+                              const struct fc_cell_range *range, size_t row_index);
 
-/* A program may keep the old contents of the cells that a merge hides. */
+/* Removes all cells of a merged range but the top left one. Some programs keep the old contents of
+ * these hidden cells. */
 static size_t drop_covered(struct fc_workbook_builder *builder, const struct fc_cell_range *range,
-                           size_t index)
+                           size_t row_index)
 {
     struct fc_workbook *book = builder->book;
-    struct fc_workbook_row *row = &book->rows[index];
+    struct fc_workbook_row *row = &book->rows[row_index];
     const size_t from =
-        cell_from(book, row, range->first_column + (row->number == range->first_row));
-    const size_t to = cell_from(book, row, range->last_column + 1);
+        find_cell(book, row, range->first_column + (row->number == range->first_row));
+    const size_t to = find_cell(book, row, range->last_column + 1);
     if (to <= from)
         return 0;
     struct fc_cell *cells = book->cells + row->first;
@@ -273,69 +281,73 @@ static size_t drop_covered(struct fc_workbook_builder *builder, const struct fc_
 }
 
 static size_t set_link(struct fc_workbook_builder *builder, const struct fc_cell_range *range,
-                       size_t index)
+                       size_t row_index)
 {
     struct fc_workbook *book = builder->book;
-    const struct fc_workbook_row *row = &book->rows[index];
-    const size_t from = cell_from(book, row, range->first_column);
-    const size_t to = cell_from(book, row, range->last_column + 1);
+    const struct fc_workbook_row *row = &book->rows[row_index];
+    const size_t from = find_cell(book, row, range->first_column);
+    const size_t to = find_cell(book, row, range->last_column + 1);
     for (size_t i = from; i < to; i++)
         book->cells[row->first + i].link = range->link;
     return to - from;
 }
 
+/* Copies the top left cell of a merged range into the row. */
 static size_t repeat_merged(struct fc_workbook_builder *builder, const struct fc_cell_range *range,
-                            size_t index)
+                            size_t row_index)
 {
     const struct fc_workbook *book = builder->book;
-    const size_t top = row_from(book, range->first_row);
+    const size_t top = find_row(book, range->first_row);
     const struct fc_cell *value = book->rows[top].number == range->first_row
                                       ? fc_workbook_cell(book, top, range->first_column)
                                       : NULL;
-    if (value && !fc_workbook_cell(book, index, range->first_column))
-        insert_cell(builder, index, *value);
+    if (value && !fc_workbook_cell(book, row_index, range->first_column))
+        insert_cell(builder, row_index, *value);
     return 0;
 }
 
-/* Cells to the left of a table may belong to a record of another one. */
+/* Marks a table's total row, but only if the row starts inside the table: cells to the left may
+ * belong to a record of another table. */
 static size_t mark_total(struct fc_workbook_builder *builder, const struct fc_cell_range *range,
-                         size_t index)
+                         size_t row_index)
 {
     struct fc_workbook *book = builder->book;
-    struct fc_workbook_row *row = &book->rows[index];
+    struct fc_workbook_row *row = &book->rows[row_index];
     const uint32_t column = book->cells[row->first].column;
     row->is_total |= column >= range->first_column && column <= range->last_column;
     return 0;
 }
 
-/* Only XLSX marks total rows, and only in tables. Others have a sum and a label. */
+/* Marks a row with a sum as a total if it starts with a label such as "Total". This is needed
+ * because only XLSX marks total rows, and only in tables. */
 static size_t mark_labelled_total(struct fc_workbook_builder *builder,
-                                  const struct fc_cell_range *range, size_t index)
+                                  const struct fc_cell_range *range, size_t row_index)
 {
     struct fc_workbook *book = builder->book;
-    struct fc_workbook_row *row = &book->rows[index];
+    struct fc_workbook_row *row = &book->rows[row_index];
     const char *label = fc_workbook_text(book, book->cells[row->first].text);
     (void)range;
     row->is_total |= fc_formula_is_total_label(fc_span_str(label));
     return 0;
 }
 
-/* `work` counts the steps of a worksheet, since ranges may overlap without limit. */
+/* Applies all ranges of one kind. `steps_done` limits the effort for a worksheet, since ranges may
+ * overlap without limit. */
 static void apply_ranges(struct fc_workbook_builder *builder, enum fc_range_kind kind,
-                         range_step *step, size_t *work)
+                         apply_range_fn *apply, size_t *steps_done)
 {
     const struct fc_workbook *book = builder->book;
     for (size_t i = 0; i < builder->range_count && builder->err == FC_OK; i++) {
         const struct fc_cell_range *range = &builder->ranges[i];
         if (range->kind != kind)
             continue;
-        for (size_t row = row_from(book, range->first_row);
+        for (size_t row = find_row(book, range->first_row);
              row < book->row_count && book->rows[row].number <= range->last_row &&
              builder->err == FC_OK;
              row++) {
-            *work += 1 + step(builder, range, row);
-            if (*work > 2 * (size_t)FC_WORKBOOK_CELLS_MAX)
-                too_much(builder);
+            *steps_done += 1 + apply(builder, range, row);
+            if (*steps_done > 2 * (size_t)FC_WORKBOOK_CELLS_MAX)
+                fail_too_large(builder);
         }
     }
 }
@@ -353,14 +365,14 @@ static void drop_empty_rows(struct fc_workbook *book)
 
 void fc_table_builder_end_worksheet(struct fc_workbook_builder *builder)
 {
-    size_t work = 0;
+    size_t steps_done = 0;
     if (builder->book->worksheet_count > 0 && builder->range_count > 0) {
-        apply_ranges(builder, FC_RANGE_MERGED, drop_covered, &work);
+        apply_ranges(builder, FC_RANGE_MERGED, drop_covered, &steps_done);
         drop_empty_rows(builder->book);
-        apply_ranges(builder, FC_RANGE_LINK, set_link, &work);
-        apply_ranges(builder, FC_RANGE_TOTALS, mark_total, &work);
-        apply_ranges(builder, FC_RANGE_SUM, mark_labelled_total, &work);
-        apply_ranges(builder, FC_RANGE_MERGED, repeat_merged, &work);
+        apply_ranges(builder, FC_RANGE_LINK, set_link, &steps_done);
+        apply_ranges(builder, FC_RANGE_TOTALS, mark_total, &steps_done);
+        apply_ranges(builder, FC_RANGE_SUM, mark_labelled_total, &steps_done);
+        apply_ranges(builder, FC_RANGE_MERGED, repeat_merged, &steps_done);
     }
     builder->range_count = 0;
 }

@@ -38,17 +38,19 @@ char *fc_column_name(size_t column, char out[FC_COLUMN_NAME_BYTES])
  * "#DZIEL/0!". The exceptions are mostly words for "not available". */
 bool fc_cell_is_error(struct fc_span text)
 {
-    static const char others[] = "#N/A #NV #N/D #N/B #I/T #N/V #ND #Н/Д #Δ/Υ #ΟΝΟΜΑ; #HIÁNYZIK "
-                                 "#NEDOSTUPNÝ #NENÍ_K_DISPOZICI #GETTING_DATA ";
-    static const char *const numbered[] = {"Err:5", "Fehler:5"}; /* LibreOffice */
+    static const char exceptions[] = "#N/A #NV #N/D #N/B #I/T #N/V #ND #Н/Д #Δ/Υ #ΟΝΟΜΑ; #HIÁNYZIK "
+                                     "#NEDOSTUPNÝ #NENÍ_K_DISPOZICI #GETTING_DATA ";
+    static const char *const numbered[] = {"Err:5", "Fehler:5"}; /* LibreOffice adds two digits */
     for (size_t i = 0; i < sizeof numbered / sizeof *numbered; i++)
         if (text.len == strlen(numbered[i]) + 2 && fc_span_begins(text, fc_span_str(numbered[i])))
             return true;
+
     if (text.len < 3 || text.data[0] != '#')
         return false;
-    for (const char *at = others; *at; at += strcspn(at, " ") + 1)
+    for (const char *at = exceptions; *at; at += strcspn(at, " ") + 1)
         if (fc_span_eq(text, fc_span(at, strcspn(at, " "))))
             return true;
+
     for (size_t i = 1; i < text.len - 1; i++)
         if (text.data[i] < 0x80 && !strchr("ABCDEFGHIJKLMNOPQRSTUVWXYZ0/_.", text.data[i]))
             return false;
@@ -79,6 +81,7 @@ void fc_cell_normalise(struct fc_span text, struct fc_buf *out)
         text = fc_span(text.data + len, text.len - len);
     for (size_t len; (len = blank_length(text, true)) > 0;)
         text.len -= len;
+
     const size_t start = out->len;
     const uint8_t *cr;
     while (text.len > 0 && (cr = memchr(text.data, '\r', text.len))) { /* never the last byte */
@@ -93,14 +96,15 @@ void fc_cell_normalise(struct fc_span text, struct fc_buf *out)
 
 bool fc_serial_date(double serial, bool epoch_1904, char out[FC_SERIAL_DATE_BYTES])
 {
-    enum { DAY = 86400, LAST_SERIAL = 2957000, FALSE_LEAP_DAY = 60 };
+    enum { DAY_SECONDS = 86400, LAST_SERIAL = 2957000, FALSE_LEAP_DAY = 60 };
     if (!(serial >= !epoch_1904 && serial < LAST_SERIAL))
         return false;
+
     /* Excel counts a 29 February 1900. */
     int32_t epoch = epoch_1904 ? fc_date_days(1904, 1, 1)
                                : fc_date_days(1899, 12, serial < FALSE_LEAP_DAY ? 31 : 30);
-    int64_t seconds = llround(serial * DAY);
-    fc_time_text((int64_t)epoch * DAY + seconds, out);
-    out[seconds % DAY == 0 ? strlen("2026-03-01") : strlen("2026-03-01T12:00:00")] = '\0';
+    int64_t seconds = llround(serial * DAY_SECONDS);
+    fc_time_text((int64_t)epoch * DAY_SECONDS + seconds, out);
+    out[seconds % DAY_SECONDS == 0 ? strlen("2026-03-01") : strlen("2026-03-01T12:00:00")] = '\0';
     return true;
 }

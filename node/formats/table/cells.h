@@ -19,39 +19,42 @@ enum {
 
 enum fc_cell_kind {
     FC_CELL_TEXT,   /* also a date cell, in ISO 8601 */
-    FC_CELL_NUMBER, /* of a workbook: its text has a decimal point and no grouping */
+    FC_CELL_NUMBER, /* a numeric XLSX or ODS cell: its text has a decimal point and no grouping */
     FC_CELL_ERROR,  /* "#REF!", or a formula without a result */
 };
 struct fc_cell {
-    uint32_t text, link; /* for fc_workbook_text; the text is trimmed UTF-8 with LF line ends */
+    /* Offsets for fc_workbook_text. The text is trimmed UTF-8 with LF line ends. `link` is the
+     * target of the cell's hyperlink, or 0. */
+    uint32_t text, link;
     uint16_t column;
-    uint8_t kind;
-    uint8_t unit; /* in the workbook's `units` */
+    uint8_t kind; /* an fc_cell_kind */
+    uint8_t unit; /* index into the workbook's `units` */
 };
 struct fc_workbook_row {
     uint32_t number;       /* as a spreadsheet shows it */
-    uint32_t first, count; /* its cells, in order of column */
+    uint32_t first, count; /* its range of the workbook's `cells`, sorted by column */
     uint16_t worksheet;
-    uint16_t width; /* in a CSV file, its cells including the empty ones; else 0 */
+    uint16_t width; /* CSV only: the number of cells, including empty ones */
     bool is_total;  /* it sums up a table, and is not a record */
 };
 struct fc_worksheet {
-    uint32_t name;
-    uint32_t first, count; /* its rows */
+    uint32_t name;         /* offset for fc_workbook_text */
+    uint32_t first, count; /* its range of the workbook's `rows` */
     bool hidden;
 };
 struct fc_workbook {
-    struct fc_spill_text text;
+    struct fc_spill_text text; /* the pool of NUL-terminated strings */
     struct fc_cell *cells;
     struct fc_workbook_row *rows;
     size_t cell_count, cell_cap, row_count, row_cap;
     struct fc_worksheet worksheets[FC_WORKSHEETS_MAX];
     size_t worksheet_count;
-    /* Texts that number formats show beside a number, such as "€" or "MB". The first is none. */
+    /* Offsets of the texts that number formats show beside a number, such as "€" or "MB". Index 0
+     * means no unit. */
     uint32_t units[UINT8_MAX + 1];
-    uint64_t cell_bytes;
+    uint64_t cell_bytes; /* total length of all cells' text */
     bool is_csv;
-    bool epoch_1904;
+    bool epoch_1904;              /* serial dates count from 1904 instead of 1900 */
     const char *guessed_encoding; /* the code page, if it was detected; else NULL */
     struct {                      /* why it could not be read */
         const char *code;
@@ -60,27 +63,30 @@ struct fc_workbook {
     } error;
 };
 
-struct fc_workbook_options { /* all zero: detect everything */
+/* Options for reading. If they are all zero, everything is detected. */
+struct fc_workbook_options {
     const char *encoding;
     const char *language; /* the likely one, for detecting a code page */
-    /* Recognises the caller's headings, which show the separator of a CSV file best. */
+    /* Recognises the column headings that the caller expects. They are the best evidence of a CSV
+     * file's separator. */
     bool (*is_heading)(const char *text);
 };
 
 void fc_workbook_finish(struct fc_workbook *book);
 
+/* Returns the string at an offset, or "" for offset 0. The workbook owns it. */
 static inline const char *fc_workbook_text(const struct fc_workbook *book, uint32_t text)
 {
     return text ? (const char *)book->text.bytes + text : "";
 }
-/* Whether text would be evaluated without the apostrophes that it may start with. Readers remove
- * one apostrophe from such text. */
+/* Whether a spreadsheet program would evaluate the text if its leading apostrophes were removed.
+ * The readers remove one apostrophe from such text. */
 static inline bool fc_cell_is_formula(const char *text)
 {
     const char first = text[strspn(text, "'")];
     return first && strchr("=+-@#", first);
 }
-/* NULL: the cell is empty. */
+/* Returns a cell, or NULL if it is empty. `row` is an index into `rows`. */
 const struct fc_cell *fc_workbook_cell(const struct fc_workbook *book, size_t row, size_t column);
 /* Writes "A", "B"... "AA" and returns `out`. */
 char *fc_column_name(size_t column, char out[FC_COLUMN_NAME_BYTES]);
@@ -90,7 +96,7 @@ bool fc_cell_is_error(struct fc_span text);
 void fc_cell_normalise(struct fc_span text, struct fc_buf *out);
 
 enum { FC_SERIAL_DATE_BYTES = 40 };
-/* Writes a spreadsheet's day number in ISO 8601. False: it is not a date. */
+/* Writes a spreadsheet's serial day number in ISO 8601. Returns false if it is out of range. */
 bool fc_serial_date(double serial, bool epoch_1904, char out[FC_SERIAL_DATE_BYTES]);
 
 #endif

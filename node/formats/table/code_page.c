@@ -1,3 +1,5 @@
+/* Detection decodes a sample once for each pair of language and code page, and scores how plausible
+ * each non-ASCII character is between its neighbours. The pair with the highest total wins. */
 #include "node/formats/table/code_page.h"
 
 #include <strings.h>
@@ -88,7 +90,8 @@ static const struct fc_code_page pages[PAGES] = {
       0x016f, 0x00fa, 0x0171, 0x00fc, 0x00fd, 0x0163, 0x02d9}},
 };
 
-/* The letters beyond ASCII, in lower case. Of equal scores, the first wins. */
+/* Each language's non-ASCII letters, in lower case. If scores are equal, the earlier alphabet
+ * wins. */
 static const struct alphabet {
     char language[3];
     uint8_t page;
@@ -133,7 +136,7 @@ const struct fc_code_page *fc_code_page_named(const char *name)
     return NULL;
 }
 
-static uint16_t point_of(const struct fc_code_page *page, uint8_t byte)
+static uint16_t decode_byte(const struct fc_code_page *page, uint8_t byte)
 {
     return byte < 0x80 ? byte : page->upper_half[byte - 0x80];
 }
@@ -145,19 +148,19 @@ void fc_code_page_decode(const struct fc_code_page *page, struct fc_span text, s
         if (text.data[i] < 0x80)
             fc_buf_append(out, text.data + i, 1);
         else
-            fc_buf_append(out, bytes, fc_character_write(point_of(page, text.data[i]), bytes));
+            fc_buf_append(out, bytes, fc_character_write(decode_byte(page, text.data[i]), bytes));
     }
 }
 
-static bool has(const char16_t *list, uint16_t point)
+static bool contains(const char16_t *list, uint16_t point)
 {
     while (*list && *list != point)
         list++;
     return *list != 0;
 }
 
-/* Lower case, for the letters of these code pages. */
-static uint16_t lower(uint16_t point)
+/* Converts to lower case. It covers only the letters of these code pages. */
+static uint16_t to_lower(uint16_t point)
 {
     static const char16_t upper_tonos[] = u"ΆΈΉΊΌΎΏ", lower_tonos[] = u"άέήίόύώ";
     for (size_t i = 0; point >= 0x386 && upper_tonos[i]; i++)
@@ -174,53 +177,59 @@ static uint16_t lower(uint16_t point)
     return point + ((point & 1) == odd_is_upper);
 }
 
+/* Whether a code point is a Latin, Greek or Cyrillic letter. */
 static bool is_letter(uint16_t point)
 {
     return fc_ascii_letter(point) || (point >= 0xc0 && point < 0x2b0 && point != 0xd7) ||
            (point >= 0x386 && point < 0x500);
 }
 
+/* Apostrophes, dashes and the like are plausible anywhere, and other common symbols only outside
+ * words. */
 static int score_symbol(uint16_t before, uint16_t point, uint16_t after)
 {
-    if (has(u"’–—…\u00a0", point))
+    if (contains(u"’–—…\u00a0", point))
         return 4;
-    if (!has(u"€„“”‘«»°§©®•·²³£µ×ºª¿¡½", point) || (is_letter(before) && is_letter(after)))
+    if (!contains(u"€„“”‘«»°§©®•·²³£µ×ºª¿¡½", point) || (is_letter(before) && is_letter(after)))
         return -6;
     return is_letter(before) || is_letter(after) ? 2 : 4;
 }
 
 /* How plausible a character is between its neighbours. */
-static int score(const struct alphabet *alphabet, uint16_t before, uint16_t point, uint16_t after)
+static int score_character(const struct alphabet *alphabet, uint16_t before, uint16_t point,
+                           uint16_t after)
 {
     if (!is_letter(point))
         return score_symbol(before, point, after);
-    uint16_t small = lower(point);
-    bool latin = alphabet->page != CYRILLIC && alphabet->page != GREEK;
-    int value = has(alphabet->common, small) ? 4 : has(alphabet->rare, small) ? 3 : -2;
-    if (small != point && is_letter(before) && lower(before) == before)
-        value -= 6;
-    if (!latin && (fc_ascii_letter(before) || fc_ascii_letter(after)))
-        value -= 8;
-    if (!latin && !is_letter(before) && !is_letter(after))
-        value -= 1;
-    if (latin && before >= 0x80 && after >= 0x80)
-        value -= 4;
+    uint16_t lower_case = to_lower(point);
+    bool is_latin = alphabet->page != CYRILLIC && alphabet->page != GREEK;
+    int score = contains(alphabet->common, lower_case) ? 4
+                : contains(alphabet->rare, lower_case) ? 3
+                                                       : -2;
+    if (lower_case != point && is_letter(before) && to_lower(before) == before)
+        score -= 6;
+    if (!is_latin && (fc_ascii_letter(before) || fc_ascii_letter(after)))
+        score -= 8;
+    if (!is_latin && !is_letter(before) && !is_letter(after))
+        score -= 1;
+    if (is_latin && before >= 0x80 && after >= 0x80)
+        score -= 4;
     if (point == u'ς' && is_letter(after))
-        value -= 8;
+        score -= 8;
     /* Italian accents end a word, and French è is followed by a consonant: else these are Czech. */
     if (alphabet->language[0] == 'i' && alphabet->language[1] == 't' && is_letter(after))
-        value -= 4;
-    if (small == u'è' && has(u"aeiouk", lower(after)))
-        value -= 4;
-    return value;
+        score -= 4;
+    if (lower_case == u'è' && contains(u"aeiouk", to_lower(after)))
+        score -= 4;
+    return score;
 }
 
 const struct fc_code_page *fc_code_page_detect(struct fc_span text, const char *language)
 {
-    enum { ALPHABETS = sizeof alphabets / sizeof alphabets[0], SAMPLE = 20000 };
+    enum { ALPHABETS = sizeof alphabets / sizeof alphabets[0], SAMPLE_CHARACTERS = 20000 };
     long totals[ALPHABETS] = {0};
     size_t best = 0;
-    for (size_t at = 0, seen = 0; at < text.len && seen < SAMPLE; at++) {
+    for (size_t at = 0, seen = 0; at < text.len && seen < SAMPLE_CHARACTERS; at++) {
         if (text.data[at] < 0x80)
             continue;
         seen++;
@@ -228,11 +237,13 @@ const struct fc_code_page *fc_code_page_detect(struct fc_span text, const char *
         uint8_t after = at + 1 < text.len ? text.data[at + 1] : ' ';
         for (size_t i = 0; i < ALPHABETS; i++) {
             const struct fc_code_page *page = &pages[alphabets[i].page];
-            totals[i] += score(&alphabets[i], point_of(page, before), point_of(page, text.data[at]),
-                               point_of(page, after));
+            totals[i] +=
+                score_character(&alphabets[i], decode_byte(page, before),
+                                decode_byte(page, text.data[at]), decode_byte(page, after));
             totals[i] += language && strncmp(language, alphabets[i].language, 2) == 0;
         }
     }
+
     for (size_t i = 1; i < ALPHABETS; i++)
         best = totals[i] > totals[best] ? i : best;
     return &pages[alphabets[best].page];

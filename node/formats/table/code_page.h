@@ -6,11 +6,12 @@
 
 struct fc_code_page {
     const char *name;
-    uint16_t upper_half[128]; /* code points; U+FFFD where there is none */
+    uint16_t upper_half[128]; /* code points of the bytes from 0x80; U+FFFD if unassigned */
 };
 #define FC_CODE_PAGE_NAMES "windows-1250, -1251, -1252, -1253, -1257 or iso-8859-2"
 
-/* By its name or number: "windows-1250", "cp1250", "1250". NULL: unknown. */
+/* Finds a code page by its name or number: "windows-1250", "cp1250" or "1250". Returns NULL if it
+ * is unknown. Code pages are static data. */
 const struct fc_code_page *fc_code_page_named(const char *name);
 /* The code page in which the text looks most like a European language. `language` breaks ties and
  * may be NULL. */

@@ -7,6 +7,7 @@
 
 enum { LABEL_BYTES = 48 };
 
+/* Each language's folded labels, in the form "|total|sum|". */
 static const struct {
     const char *language, *labels;
 } total_labels[] = {

@@ -8,6 +8,8 @@
 
 enum { PADDING_DIGITS = 20 }; /* a format with more zeros is not taken for padding */
 
+/* The currency of each locale. `id` is the Windows locale identifier in four hexadecimal digits,
+ * `tag` is the language tag, and each of the `symbols` stands between bars. */
 static const struct {
     const char *id, *tag, *currency, *symbols;
 } locales[] = {
@@ -22,12 +24,14 @@ static struct fc_span take_item(const char **code)
     if (*start == '"' || *start == '[')
         close = strchr(start + 1, *start == '"' ? '"' : ']');
     size_t len = strchr("\\_*", *start) && start[1] ? 2 : 1;
-    while (((uint8_t)start[len] & 0xc0) == 0x80)
+    while (((uint8_t)start[len] & 0xc0) == 0x80) /* UTF-8 continuation bytes */
         len++;
     *code = close ? close + 1 : start + len;
     return fc_span(start, (size_t)(*code - start));
 }
 
+/* A format with a day or a year is a date. Any other with a colon, as in "h:mm" or "[h]:mm", is a
+ * time. */
 static enum fc_number_kind kind_of(const char *code)
 {
     enum fc_number_kind kind = FC_NUMBER_PLAIN;
@@ -41,7 +45,8 @@ static enum fc_number_kind kind_of(const char *code)
     return kind;
 }
 
-/* 2 for "0.00"; 0 for a format that shows more than digits. */
+/* Returns the fixed number of decimals, such as 2 for "0.00". Returns 0 for a format that shows
+ * more than digits. */
 static uint8_t decimals_of(const char *code)
 {
     code += strspn(code, "#,0");
@@ -67,11 +72,10 @@ struct fc_number_format fc_number_format_built_in(unsigned id)
     return (struct fc_number_format){.decimals = id == 2 || id == 4 ? 2 : 0};
 }
 
-/* -- units ------------------------------------------------------------------------------------- */
-
+/* A unit, such as "€/month", while it is being assembled. */
 struct unit_text {
     char bytes[FC_UNIT_BYTES];
-    size_t len; /* FC_UNIT_BYTES: it is too long */
+    size_t len; /* FC_UNIT_BYTES if the text overflowed */
 };
 
 /* The length of the sign, bracket or kind of space with which `text` starts. */
@@ -105,21 +109,27 @@ static void write_unit(const struct unit_text *unit, char out[FC_UNIT_BYTES])
     out[text.len] = '\0';
 }
 
-/* Reads "$-1009" or "kr-sv-SE". An identifier may follow digits that select a calendar. */
+/* Returns the currency code for a symbol with a locale, such as "$-1009" or "kr-sv-SE", or just the
+ * symbol if the pair is unknown. */
 static struct fc_span currency_of(struct fc_span symbol_and_locale)
 {
     struct fc_span locale = symbol_and_locale;
     const struct fc_span symbol = fc_span_take(&locale, '-');
-    char listed[FC_UNIT_BYTES], id[8];
-    (void)snprintf(listed, sizeof listed, "|%.*s|", (int)symbol.len, (const char *)symbol.data);
+    char delimited_symbol[FC_UNIT_BYTES], id[8];
+    (void)snprintf(delimited_symbol, sizeof delimited_symbol, "|%.*s|", (int)symbol.len,
+                   (const char *)symbol.data);
+
+    /* The locale identifier is the last four digits, padded with zeros. Any digits before them
+     * select a calendar. */
     const struct fc_span digits = fc_span_from(locale, locale.len > 4 ? locale.len - 4 : 0);
     memset(id, '0', 4);
     if (digits.len > 0)
         memcpy(id + 4 - digits.len, digits.data, digits.len);
+
     for (size_t i = 0; i < sizeof locales / sizeof locales[0]; i++) {
         const bool is_locale =
             fc_ascii_eq(fc_span(id, 4), locales[i].id) || fc_ascii_eq(locale, locales[i].tag);
-        if (is_locale && strstr(locales[i].symbols, listed))
+        if (is_locale && strstr(locales[i].symbols, delimited_symbol))
             return fc_span_str(locales[i].currency);
     }
     return symbol;
