@@ -63,7 +63,8 @@ uint32_t fc_table_builder_text(struct fc_workbook_builder *builder, struct fc_sp
 {
     struct fc_spill_text *pool = &builder->book->text;
     struct fc_buf *scratch = &builder->scratch;
-    size_t padding = pool->len == 0; /* offset 0 means no text */
+    /* Offset 0 means no text, so the pool starts with a byte of padding. */
+    size_t padding = pool->len == 0 ? 1 : 0;
     fc_buf_clear(scratch);
     fc_buf_append(scratch, "", padding);
     fc_cell_normalise(text, scratch);
@@ -86,9 +87,11 @@ uint32_t fc_table_builder_number(struct fc_workbook_builder *builder, double num
     const char *point = strchr(text, '.');
     int decimals = point ? (int)strlen(point + 1) : 0;
     decimals = decimals > decimals_min ? decimals : decimals_min;
-    if ((digits_min > 1 || decimals_min > 0) && !strchr(text, 'e'))
-        (void)snprintf(text, sizeof text, "%0*.*f", digits_min + (decimals > 0) + decimals,
-                       decimals, number);
+    if ((digits_min > 1 || decimals_min > 0) && !strchr(text, 'e')) {
+        const int point_len = decimals > 0 ? 1 : 0;
+        (void)snprintf(text, sizeof text, "%0*.*f", digits_min + point_len + decimals, decimals,
+                       number);
+    }
     return fc_table_builder_text(builder, fc_span_str(text));
 }
 
@@ -98,7 +101,8 @@ uint32_t fc_table_builder_time(struct fc_workbook_builder *builder, double secon
     const int64_t rounded = seconds >= 0 && seconds < 1e15 ? llround(seconds) : 0;
     const int len = snprintf(text, sizeof text, "%02" PRId64 ":%02d:%02d", rounded / 3600,
                              (int)(rounded / 60 % 60), (int)(rounded % 60));
-    return fc_table_builder_text(builder, fc_span(text, (size_t)len - (rounded % 60 ? 0 : 3)));
+    const size_t omitted = rounded % 60 == 0 ? strlen(":00") : 0;
+    return fc_table_builder_text(builder, fc_span(text, (size_t)len - omitted));
 }
 
 uint8_t fc_table_builder_unit(struct fc_workbook_builder *builder, const char *text)
@@ -190,15 +194,18 @@ void fc_table_builder_cell(struct fc_workbook_builder *builder, uint32_t row, ui
             builder->err = FC_E_NOMEM;
             return;
         }
-        book->rows[book->row_count++] = (struct fc_workbook_row){
-            row, (uint32_t)book->cell_count, 0, (uint16_t)(book->worksheet_count - 1), 0, false};
+        book->rows[book->row_count++] =
+            (struct fc_workbook_row){.number = row,
+                                     .first = (uint32_t)book->cell_count,
+                                     .worksheet = (uint16_t)(book->worksheet_count - 1)};
         worksheet->count++;
         fc_resident_step();
     }
 
     /* The apostrophe of '=1+1 stays in the cell when a CSV file is saved as a workbook. */
     const char *text = fc_workbook_text(book, cell.text);
-    cell.text += text[0] == '\'' && fc_cell_is_formula(text);
+    if (text[0] == '\'' && fc_cell_is_formula(text))
+        cell.text++;
     cell.column = (uint16_t)column;
     book->cells[book->cell_count++] = cell;
     book->rows[book->row_count - 1].count++;
@@ -269,8 +276,9 @@ static size_t drop_covered(struct fc_workbook_builder *builder, const struct fc_
 {
     struct fc_workbook *book = builder->book;
     struct fc_workbook_row *row = &book->rows[row_index];
-    const size_t from =
-        find_cell(book, row, range->first_column + (row->number == range->first_row));
+    const uint32_t first_covered =
+        row->number == range->first_row ? range->first_column + 1 : range->first_column;
+    const size_t from = find_cell(book, row, first_covered);
     const size_t to = find_cell(book, row, range->last_column + 1);
     if (to <= from)
         return 0;

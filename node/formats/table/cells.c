@@ -66,7 +66,7 @@ static size_t blank_length(struct fc_span text, bool at_end)
         return 0;
     uint8_t edge = text.data[at_end ? text.len - 1 : 0];
     if (edge < 0x80)
-        return edge <= ' ';
+        return edge <= ' ' ? 1 : 0;
     for (size_t i = 0; i < sizeof wide / sizeof wide[0]; i++) {
         size_t len = strlen(wide[i]);
         if (text.len >= len && memcmp(text.data + (at_end ? text.len - len : 0), wide[i], len) == 0)
@@ -75,19 +75,32 @@ static size_t blank_length(struct fc_span text, bool at_end)
     return 0;
 }
 
+static struct fc_span trim_blanks(struct fc_span text)
+{
+    size_t len = blank_length(text, false);
+    while (len > 0) {
+        text = fc_span(text.data + len, text.len - len);
+        len = blank_length(text, false);
+    }
+    do {
+        len = blank_length(text, true);
+        text.len -= len;
+    } while (len > 0);
+    return text;
+}
+
 void fc_cell_normalise(struct fc_span text, struct fc_buf *out)
 {
-    for (size_t len; (len = blank_length(text, false)) > 0;)
-        text = fc_span(text.data + len, text.len - len);
-    for (size_t len; (len = blank_length(text, true)) > 0;)
-        text.len -= len;
-
     const size_t start = out->len;
-    const uint8_t *cr;
-    while (text.len > 0 && (cr = memchr(text.data, '\r', text.len))) { /* never the last byte */
+    text = trim_blanks(text);
+    while (text.len > 0) {
+        const uint8_t *cr = memchr(text.data, '\r', text.len);
+        if (!cr)
+            break;
         size_t len = (size_t)(cr - text.data);
         fc_buf_append(out, text.data, len);
-        fc_buf_append(out, "\n", cr[1] != '\n');
+        if (cr[1] != '\n') /* trimmed text never ends in CR */
+            fc_buf_append(out, "\n", 1);
         text = fc_span(cr + 1, text.len - len - 1);
     }
     fc_buf_append(out, text.data, text.len);
@@ -97,12 +110,13 @@ void fc_cell_normalise(struct fc_span text, struct fc_buf *out)
 bool fc_serial_date(double serial, bool epoch_1904, char out[FC_SERIAL_DATE_BYTES])
 {
     enum { DAY_SECONDS = 86400, LAST_SERIAL = 2957000, FALSE_LEAP_DAY = 60 };
-    if (!(serial >= !epoch_1904 && serial < LAST_SERIAL))
+    const int first_serial = epoch_1904 ? 0 : 1;
+    if (!(serial >= first_serial && serial < LAST_SERIAL)) /* also rejects NaN */
         return false;
 
-    /* Excel counts a 29 February 1900. */
-    int32_t epoch = epoch_1904 ? fc_date_days(1904, 1, 1)
-                               : fc_date_days(1899, 12, serial < FALSE_LEAP_DAY ? 31 : 30);
+    /* Excel counts a 29 February 1900, which shifts all later dates by a day. */
+    const int epoch_day = serial < FALSE_LEAP_DAY ? 31 : 30;
+    int32_t epoch = epoch_1904 ? fc_date_days(1904, 1, 1) : fc_date_days(1899, 12, epoch_day);
     int64_t seconds = llround(serial * DAY_SECONDS);
     fc_time_text((int64_t)epoch * DAY_SECONDS + seconds, out);
     out[seconds % DAY_SECONDS == 0 ? strlen("2026-03-01") : strlen("2026-03-01T12:00:00")] = '\0';

@@ -166,15 +166,21 @@ static uint16_t to_lower(uint16_t point)
     for (size_t i = 0; point >= 0x386 && upper_tonos[i]; i++)
         if (point == upper_tonos[i])
             return lower_tonos[i];
-    if (fc_ascii_upper(point) || (point >= 0xc0 && point <= 0xde && point != 0xd7) ||
-        (point >= 0x391 && point <= 0x3ab) || (point >= 0x410 && point <= 0x42f))
+
+    const bool is_latin1_upper = point >= u'À' && point <= u'Þ' && point != u'×';
+    const bool is_greek_upper = point >= 0x391 && point <= 0x3ab;
+    const bool is_cyrillic_upper = point >= 0x410 && point <= 0x42f;
+    if (fc_ascii_upper(point) || is_latin1_upper || is_greek_upper || is_cyrillic_upper)
         return point + 0x20;
-    if (point >= 0x400 && point <= 0x40f)
+    if (point >= 0x400 && point <= 0x40f) /* further Cyrillic capitals, such as Ё */
         return point + 0x50;
+
+    /* In Latin Extended-A, each capital is followed by its small letter. */
     if (point < 0x100 || point > 0x17e)
         return point;
-    bool odd_is_upper = (point >= 0x139 && point <= 0x148) || point >= 0x179;
-    return point + ((point & 1) == odd_is_upper);
+    const bool odd_is_upper = (point >= 0x139 && point <= 0x148) || point >= 0x179;
+    const bool is_odd = point % 2 == 1;
+    return is_odd == odd_is_upper ? point + 1 : point;
 }
 
 /* Whether a code point is a Latin, Greek or Cyrillic letter. */
@@ -203,19 +209,22 @@ static int score_character(const struct alphabet *alphabet, uint16_t before, uin
         return score_symbol(before, point, after);
     uint16_t lower_case = to_lower(point);
     bool is_latin = alphabet->page != CYRILLIC && alphabet->page != GREEK;
-    int score = contains(alphabet->common, lower_case) ? 4
-                : contains(alphabet->rare, lower_case) ? 3
-                                                       : -2;
+    int score = -2;
+    if (contains(alphabet->common, lower_case))
+        score = 4;
+    else if (contains(alphabet->rare, lower_case))
+        score = 3;
+
     if (lower_case != point && is_letter(before) && to_lower(before) == before)
-        score -= 6;
+        score -= 6; /* a capital after a small letter */
     if (!is_latin && (fc_ascii_letter(before) || fc_ascii_letter(after)))
-        score -= 8;
+        score -= 8; /* two scripts in one word */
     if (!is_latin && !is_letter(before) && !is_letter(after))
-        score -= 1;
+        score -= 1; /* a lone letter */
     if (is_latin && before >= 0x80 && after >= 0x80)
-        score -= 4;
+        score -= 4; /* three non-ASCII characters in a row */
     if (point == u'ς' && is_letter(after))
-        score -= 8;
+        score -= 8; /* a final sigma inside a word */
     /* Italian accents end a word, and French è is followed by a consonant: else these are Czech. */
     if (alphabet->language[0] == 'i' && alphabet->language[1] == 't' && is_letter(after))
         score -= 4;
@@ -240,7 +249,8 @@ const struct fc_code_page *fc_code_page_detect(struct fc_span text, const char *
             totals[i] +=
                 score_character(&alphabets[i], decode_byte(page, before),
                                 decode_byte(page, text.data[at]), decode_byte(page, after));
-            totals[i] += language && strncmp(language, alphabets[i].language, 2) == 0;
+            if (language && strncmp(language, alphabets[i].language, 2) == 0)
+                totals[i]++;
         }
     }
 

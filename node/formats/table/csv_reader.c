@@ -28,7 +28,8 @@ static bool ends_cell(const struct csv_reader *reader, size_t at)
 /* Reads quoted text, from its opening quotation mark to just after the closing one. */
 static void read_quoted(struct csv_reader *reader)
 {
-    for (reader->at++; reader->builder->err == FC_OK;) {
+    reader->at++;
+    while (reader->builder->err == FC_OK) {
         const uint8_t *start = reader->text.data + reader->at;
         const uint8_t *quote = memchr(start, '"', reader->text.len - reader->at);
         if (!quote) {
@@ -39,7 +40,8 @@ static void read_quoted(struct csv_reader *reader)
         size_t len = (size_t)(quote - start);
         reader->at += len + 1;
         bool doubled = reader->at < reader->text.len && reader->text.data[reader->at] == '"';
-        fc_table_builder_append(reader->builder, &reader->cell, fc_span(start, len + doubled));
+        fc_table_builder_append(reader->builder, &reader->cell,
+                                fc_span(start, doubled ? len + 1 : len));
         if (!doubled)
             return;
         reader->at++;
@@ -115,7 +117,9 @@ static void read_row(struct csv_reader *reader)
     do {
         read_cell(reader);
         store_cell(reader, column++);
-        end = reader->at < reader->text.len ? reader->text.data[reader->at++] : '\n';
+        end = '\n';
+        if (reader->at < reader->text.len)
+            end = reader->text.data[reader->at++];
     } while (end == reader->separator && reader->builder->err == FC_OK);
 
     /* Some programs write CR CR LF. */
@@ -191,15 +195,21 @@ static uint8_t detect_separator(const struct csv_reader *reader,
 static bool read_separator_hint(struct csv_reader *reader)
 {
     const uint8_t *text = reader->text.data;
-    size_t at = reader->text.len > 0 && text[0] == '"';
-    if (reader->text.len < at + 6 || !fc_ascii_begins(fc_span(text + at, 4), "sep=") ||
-        text[at + 4] >= 0x80 || strchr("\"\r\n", text[at + 4]))
+    const size_t len = reader->text.len, prefix_len = strlen("sep=");
+    size_t at = len > 0 && text[0] == '"' ? 1 : 0;
+    if (len < at + strlen("sep=;\n") || !fc_ascii_begins(fc_span(text + at, prefix_len), "sep="))
         return false;
-    reader->separator = text[at + 4];
-    while (at < reader->text.len && text[at] != '\r' && text[at] != '\n')
+    const uint8_t separator = text[at + prefix_len];
+    if (separator >= 0x80 || strchr("\"\r\n", separator))
+        return false;
+    reader->separator = separator;
+
+    /* Skip to the next line. */
+    while (at < len && text[at] != '\r' && text[at] != '\n')
         at++;
-    at += at + 1 < reader->text.len && text[at] == '\r' && text[at + 1] == '\n';
-    reader->at = at + (at < reader->text.len);
+    if (at + 1 < len && text[at] == '\r' && text[at + 1] == '\n')
+        at++;
+    reader->at = at < len ? at + 1 : at;
     return true;
 }
 
@@ -210,12 +220,21 @@ static enum fc_encoding detect_encoding(struct fc_span bytes, size_t *bom_len)
     enum fc_encoding encoding = fc_encoding_of(bytes, bom_len);
     size_t zeros[2] = {0};
     for (size_t i = 0; i < bytes.len && i < 1024; i++)
-        zeros[i % 2] += bytes.data[i] == 0;
+        if (bytes.data[i] == 0)
+            zeros[i % 2]++;
     if (encoding != FC_ENCODING_UTF8 || *bom_len > 0 || bytes.len % 2)
         return encoding;
-    return zeros[1] > 4 * zeros[0] + 1   ? FC_ENCODING_UTF16_LE
-           : zeros[0] > 4 * zeros[1] + 1 ? FC_ENCODING_UTF16_BE
-                                         : FC_ENCODING_UTF8;
+    if (zeros[1] > 4 * zeros[0] + 1)
+        return FC_ENCODING_UTF16_LE;
+    if (zeros[0] > 4 * zeros[1] + 1)
+        return FC_ENCODING_UTF16_BE;
+    return FC_ENCODING_UTF8;
+}
+
+static bool is_high_surrogate(enum fc_encoding encoding, const uint8_t unit[2])
+{
+    const uint8_t high_byte = encoding == FC_ENCODING_UTF16_BE ? unit[0] : unit[1];
+    return (high_byte & 0xfc) == 0xd8;
 }
 
 static enum fc_err decode_utf16(enum fc_encoding encoding, struct fc_span bytes,
@@ -225,9 +244,8 @@ static enum fc_err decode_utf16(enum fc_encoding encoding, struct fc_span bytes,
     enum fc_err err = FC_OK;
     for (size_t at = 0, len; at < bytes.len && err == FC_OK; at += len) {
         len = bytes.len - at < SAMPLE_BYTES ? bytes.len - at : SAMPLE_BYTES;
-        if (len == SAMPLE_BYTES && /* do not split a surrogate pair */
-            (bytes.data[at + len - 1 - (encoding == FC_ENCODING_UTF16_BE)] & 0xfc) == 0xd8)
-            len -= 2;
+        if (len == SAMPLE_BYTES && is_high_surrogate(encoding, bytes.data + at + len - 2))
+            len -= 2; /* do not split a surrogate pair */
         fc_buf_clear(&piece);
         fc_decode_utf16(encoding, fc_span(bytes.data + at, len), &piece);
         err = piece.failed ? FC_E_NOMEM : fc_spill_text_add(out, fc_buf_span(&piece));
@@ -242,10 +260,15 @@ static bool is_mostly_utf8(struct fc_span text)
 {
     size_t valid = 0, invalid = 0;
     for (size_t at = 0, len; at < text.len; at += len + 1) {
-        for (len = 0; at + len < text.len && text.data[at + len] >= 0x80;)
+        len = 0;
+        while (at + len < text.len && text.data[at + len] >= 0x80)
             len++;
-        if (len > 0)
-            ++*(fc_utf8_valid(fc_span(text.data + at, len)) ? &valid : &invalid);
+        if (len == 0)
+            continue;
+        if (fc_utf8_valid(fc_span(text.data + at, len)))
+            valid++;
+        else
+            invalid++;
     }
     return valid >= invalid;
 }
