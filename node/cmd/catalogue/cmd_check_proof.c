@@ -2,10 +2,10 @@
 #include <stdlib.h>
 
 #include "node/cmd/catalogue/proof_report.h"
-#include "node/cmd/review/quorum/governance.h"
-#include "node/cmd/review/quorum/records_age.h"
 #include "node/control/cli/client.h"
 #include "node/control/cli/output_files.h"
+#include "node/governance/governance.h"
+#include "node/governance/records_age.h"
 #include "node/state/config/bootfile.h"
 #include "store/core/ledger/imposed.h"
 #include "store/core/proof/receipt.h"

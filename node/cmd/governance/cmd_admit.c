@@ -1,7 +1,7 @@
-#include "node/cmd/review/quorum/admission.h"
-#include "node/cmd/review/quorum/duplicates.h"
-#include "node/cmd/review/quorum/governance.h"
 #include "node/control/cli/cli.h"
+#include "node/governance/admission.h"
+#include "node/governance/duplicates.h"
+#include "node/governance/governance.h"
 
 /* `admit`: a governor turns applications into certificates. */
 struct input {

@@ -1,10 +1,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "node/cmd/review/quorum/application.h"
-#include "node/cmd/review/quorum/governance.h"
 #include "node/control/cli/cli.h"
 #include "node/control/cli/output_files.h"
+#include "node/governance/application.h"
+#include "node/governance/governance.h"
 #include "node/state/config/public_address.h"
 
 /* `apply`: a request for a certificate, signed by the keys it names, as a file for governors. */

@@ -1,10 +1,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "node/cmd/review/quorum/governance.h"
-#include "node/cmd/review/quorum/next_charter.h"
 #include "node/control/cli/cli.h"
 #include "node/control/cli/client.h"
+#include "node/governance/governance.h"
+#include "node/governance/next_charter.h"
 #include "store/core/ledger/lapse.h"
 #include "store/util/merkle.h"
 

@@ -1,5 +1,5 @@
-#include "node/cmd/review/quorum/governance.h"
 #include "node/control/cli/cli.h"
+#include "node/governance/governance.h"
 
 struct input {
     struct fc_governance_input common;

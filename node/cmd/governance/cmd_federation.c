@@ -1,7 +1,7 @@
 
-#include "node/cmd/review/quorum/founding_charter.h"
-#include "node/cmd/review/quorum/governance.h"
 #include "node/control/cli/cli.h"
+#include "node/governance/founding_charter.h"
+#include "node/governance/governance.h"
 
 /* `federation new`: the first charter, whose hash is the federation's id for ever. */
 struct input {

@@ -3,12 +3,12 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "node/cmd/review/quorum/application.h"
-#include "node/cmd/review/quorum/governance.h"
-#include "node/cmd/review/quorum/hosted_csv.h"
 #include "node/control/cli/output_files.h"
 #include "node/control/cli/passphrase.h"
 #include "node/formats/sheet/headings.h"
+#include "node/governance/application.h"
+#include "node/governance/governance.h"
+#include "node/governance/hosted_csv.h"
 #include "store/util/os/file.h"
 
 struct input {

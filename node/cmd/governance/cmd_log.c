@@ -2,11 +2,11 @@
 #include <string.h>
 
 #include "node/cmd/governance/privacy_report.h"
-#include "node/cmd/review/quorum/governance.h"
 #include "node/control/cli/cli.h"
 #include "node/control/cli/client.h"
 #include "node/control/cli/rules_client.h"
 #include "node/control/oversight/decision_text.h"
+#include "node/governance/governance.h"
 #include "store/util/date.h"
 
 /* `log`: who signed what, in the order it arrived here. */

@@ -1,9 +1,9 @@
 
-#include "node/cmd/review/quorum/admission.h"
-#include "node/cmd/review/quorum/governance.h"
 #include "node/control/cli/cli.h"
 #include "node/control/cli/client.h"
 #include "node/control/render/record_text.h"
+#include "node/governance/admission.h"
+#include "node/governance/governance.h"
 #include "node/os/clock.h"
 #include "node/state/pending/work.h"
 #include "store/core/ledger/numbers.h"

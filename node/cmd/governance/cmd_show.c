@@ -1,10 +1,10 @@
 #include <string.h>
 
-#include "node/cmd/review/quorum/entry_preview.h"
-#include "node/cmd/review/quorum/governance.h"
-#include "node/cmd/review/quorum/record_summary.h"
 #include "node/control/cli/bundle.h"
 #include "node/control/cli/cli.h"
+#include "node/governance/entry_preview.h"
+#include "node/governance/governance.h"
+#include "node/governance/record_summary.h"
 #include "store/util/os/file.h"
 
 /* `show FILE`: what a file of records says, and who signed. */

@@ -1,8 +1,8 @@
 
-#include "node/cmd/review/quorum/governance.h"
-#include "node/cmd/review/quorum/takedowns.h"
 #include "node/control/cli/cli.h"
 #include "node/control/cli/client.h"
+#include "node/governance/governance.h"
+#include "node/governance/takedowns.h"
 #include "store/core/ledger/numbers.h"
 #include "store/core/ledger/rules.h"
 

@@ -2,9 +2,9 @@
 #include <unistd.h>
 
 #include "node/cmd/governance/issuers.h"
-#include "node/cmd/review/quorum/governance.h"
 #include "node/formats/vc_jwt/did.h"
 #include "node/formats/vc_jwt/public_keys.h"
+#include "node/governance/governance.h"
 #include "store/util/os/file.h"
 #include "store/util/text.h"
 #include "store/util/text_encoding.h"

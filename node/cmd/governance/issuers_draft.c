@@ -1,9 +1,9 @@
 /* Makes a new list of trusted issuers from the one in force, or from another proposal. */
 #include "node/cmd/governance/issuers.h"
-#include "node/cmd/review/quorum/governance.h"
-#include "node/cmd/review/quorum/issuers_proposal.h"
-#include "node/cmd/review/quorum/issuers_text.h"
 #include "node/formats/vc_jwt/public_keys.h"
+#include "node/governance/governance.h"
+#include "node/governance/issuers_proposal.h"
+#include "node/governance/issuers_text.h"
 #include "store/core/rules/section.h"
 
 enum { RELEASED_PREVIEW_BYTES = 2000 }; /* what `review` of 0.3 and 0.4 shows of a section */

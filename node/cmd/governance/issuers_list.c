@@ -1,7 +1,7 @@
 /* `fedcat rules issuer list`: the trusted issuers that count now. */
 #include "node/cmd/governance/issuers.h"
-#include "node/cmd/review/quorum/governance.h"
-#include "node/cmd/review/quorum/issuers_text.h"
+#include "node/governance/governance.h"
+#include "node/governance/issuers_text.h"
 
 enum fc_exit fc_issuers_exit(const struct fc_issuers *issuers)
 {

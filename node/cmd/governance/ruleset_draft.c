@@ -2,8 +2,8 @@
 
 #include <stdlib.h>
 
-#include "node/cmd/review/quorum/governance.h"
-#include "node/cmd/review/quorum/ruleset_proposal.h"
+#include "node/governance/governance.h"
+#include "node/governance/ruleset_proposal.h"
 #include "store/core/rules/section.h"
 #include "store/derived/rules/ruleset_file.h"
 #include "store/util/os/file.h"

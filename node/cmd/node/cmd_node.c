@@ -5,11 +5,11 @@
 
 #include "node/cmd/catalogue/ingest/publisher_setup.h"
 #include "node/cmd/node/descriptor.h"
-#include "node/cmd/review/quorum/governance.h"
 #include "node/control/cli/client.h"
 #include "node/control/cli/passphrase.h"
 #include "node/control/oversight/findings.h"
 #include "node/control/render/show.h"
+#include "node/governance/governance.h"
 #include "node/state/config/public_address.h"
 #include "node/state/home/node_operator.h"
 #include "store/core/ledger/feed_restart.h"

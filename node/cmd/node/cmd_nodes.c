@@ -1,9 +1,9 @@
 /* `fedcat nodes`: the federation's nodes, and what each has announced about its program. */
 #include "node/cmd/governance/privacy_report.h"
-#include "node/cmd/review/quorum/ledger_load.h"
 #include "node/control/cli/client.h"
 #include "node/control/oversight/findings.h"
 #include "node/control/render/show.h"
+#include "node/governance/ledger_load.h"
 
 static enum fc_exit print_json(struct fc_cli *cli, const struct fc_ledger *ledger,
                                const struct fc_node *node)

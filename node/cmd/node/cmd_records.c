@@ -2,10 +2,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "node/cmd/review/quorum/governance.h"
-#include "node/cmd/review/quorum/member_client.h"
-#include "node/cmd/review/quorum/records_age.h"
 #include "node/control/cli/output_files.h"
+#include "node/governance/governance.h"
+#include "node/governance/member_client.h"
+#include "node/governance/records_age.h"
 
 struct input {
     const char *url, *out, *federation, *token_file;

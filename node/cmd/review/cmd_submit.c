@@ -1,12 +1,12 @@
 #include <stdlib.h>
 
 #include "node/cmd/review/internal.h"
-#include "node/cmd/review/quorum/record_summary.h"
-#include "node/cmd/review/quorum/rotation_guard.h"
 #include "node/control/cli/bundle.h"
 #include "node/control/cli/cli.h"
 #include "node/control/cli/client.h"
 #include "node/control/cli/mistyped_option.h"
+#include "node/governance/record_summary.h"
+#include "node/governance/rotation_guard.h"
 #include "store/util/os/file.h"
 
 /* `submit FILE...`: hands records and signed deltas to this node, which passes them on. */

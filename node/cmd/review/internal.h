@@ -2,9 +2,9 @@
 #ifndef FC_NODE_CMD_REVIEW_INTERNAL_H
 #define FC_NODE_CMD_REVIEW_INTERNAL_H
 
-#include "node/cmd/review/quorum/own_keys.h"
-#include "node/cmd/review/quorum/review_queue.h"
-#include "node/cmd/review/quorum/rotation_guard.h"
+#include "node/governance/own_keys.h"
+#include "node/governance/review_queue.h"
+#include "node/governance/rotation_guard.h"
 
 /* -- cmd_applications.c, cmd_submit.c ---------------------------------------------------------- */
 

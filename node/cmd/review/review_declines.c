@@ -3,7 +3,7 @@
 
 #include <stdlib.h>
 
-#include "node/cmd/review/quorum/signing.h"
+#include "node/governance/signing.h"
 #include "node/os/clock.h"
 #include "node/os/terminal.h"
 #include "node/state/pending/dropping.h"

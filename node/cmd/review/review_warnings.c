@@ -1,8 +1,8 @@
 /* Warnings in `review`: possible duplicates, and a records file that is behind the items. */
 #include "node/cmd/review/internal.h"
 
-#include "node/cmd/review/quorum/duplicates.h"
-#include "node/cmd/review/quorum/records_age.h"
+#include "node/governance/duplicates.h"
+#include "node/governance/records_age.h"
 
 static enum fc_err describe(const struct fc_duplicates *index, struct fc_review_item *item)
 {

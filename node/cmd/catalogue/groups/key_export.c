@@ -7,7 +7,7 @@
 
 #include "node/cmd/catalogue/groups/after_recovery.h"
 #include "node/cmd/catalogue/groups/provider.h"
-#include "node/cmd/review/quorum/governance.h"
+#include "node/governance/governance.h"
 #include "node/state/config/config.h"
 #include "node/state/home/marks.h"
 #include "node/state/home/node_operator.h"

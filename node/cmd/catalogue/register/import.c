@@ -2,9 +2,9 @@
 #include <inttypes.h>
 
 #include "node/cmd/catalogue/register/internal.h"
-#include "node/cmd/review/quorum/governance.h"
 #include "node/control/cli/faults.h"
 #include "node/control/cli/rules_client.h"
+#include "node/governance/governance.h"
 #include "node/os/clock.h"
 #include "store/core/ledger/rules.h"
 #include "store/util/os/file.h"

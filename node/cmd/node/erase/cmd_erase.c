@@ -9,8 +9,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "node/cmd/review/quorum/governance.h"
 #include "node/control/cli/client.h"
+#include "node/governance/governance.h"
 #include "node/ingest/harvest/removed_text.h"
 #include "node/os/clock.h"
 #include "node/os/terminal.h"

@@ -8,8 +8,8 @@
 
 #include "node/cmd/catalogue/groups/key_export.h"
 #include "node/cmd/node/recovery/internal.h"
-#include "node/cmd/review/quorum/governance.h"
 #include "node/control/cli/passphrase.h"
+#include "node/governance/governance.h"
 #include "node/state/config/config.h"
 #include "store/util/list.h"
 #include "store/util/os/file.h"

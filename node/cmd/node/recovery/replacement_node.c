@@ -12,7 +12,7 @@
 #include <string.h>
 
 #include "node/cmd/node/descriptor.h"
-#include "node/cmd/review/quorum/governance.h"
+#include "node/governance/governance.h"
 #include "node/state/config/config.h"
 #include "store/util/append.h"
 

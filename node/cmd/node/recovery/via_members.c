@@ -4,8 +4,8 @@
 
 #include <stdlib.h>
 
-#include "node/cmd/review/quorum/governance.h"
 #include "node/control/cli/client.h"
+#include "node/governance/governance.h"
 
 enum fc_exit fc_members_open(struct fc_recovery_members *members, struct fc_cli *cli,
                              const char *const *urls, uint32_t count, const char *expected)

@@ -1,8 +1,8 @@
 #include "node/cmd/node/setup/new_node.h"
-#include "node/cmd/review/quorum/governance.h"
-#include "node/cmd/review/quorum/identity.h"
 #include "node/control/cli/cli.h"
 #include "node/control/render/show.h"
+#include "node/governance/governance.h"
+#include "node/governance/identity.h"
 #include "node/state/config/config_validators.h"
 #include "node/state/config/public_address.h"
 

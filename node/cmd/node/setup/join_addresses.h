@@ -3,8 +3,8 @@
 #ifndef FC_NODE_CMD_NODE_SETUP_JOIN_ADDRESSES_H
 #define FC_NODE_CMD_NODE_SETUP_JOIN_ADDRESSES_H
 
-#include "node/cmd/review/quorum/member_client.h"
 #include "node/control/cli/prompt.h"
+#include "node/governance/member_client.h"
 
 enum fc_join_kind { FC_JOIN_FILE, FC_JOIN_ENDPOINT, FC_JOIN_URL, FC_JOIN_SEED };
 enum fc_join_kind fc_join_kind_of(const char *text);

@@ -4,8 +4,8 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "node/cmd/review/quorum/identity.h"
 #include "node/control/cli/passphrase.h"
+#include "node/governance/identity.h"
 #include "node/state/config/config.h"
 #include "store/util/os/file.h"
 

@@ -5,8 +5,8 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "node/cmd/review/quorum/application.h"
-#include "node/cmd/review/quorum/governance.h"
+#include "node/governance/application.h"
+#include "node/governance/governance.h"
 #include "node/state/config/config.h"
 #include "node/state/config/config_validators.h"
 #include "node/state/config/public_address.h"

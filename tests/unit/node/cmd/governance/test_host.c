@@ -9,7 +9,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "node/cmd/review/quorum/hosted_csv.h"
+#include "node/governance/hosted_csv.h"
 #include "tests/support/command.h"
 
 static void keys_are_named_after_the_address(void **state)

@@ -1,0 +1,227 @@
+#include "node/governance/admission.h"
+
+#include <stdlib.h>
+
+#include "node/governance/governance.h"
+#include "node/os/clock.h"
+#include "node/state/config/public_address.h"
+#include "node/state/home/certificate_expiry.h"
+#include "node/state/pending/receipt.h"
+#include "store/core/ledger/feed_restart.h"
+#include "store/core/ledger/numbers.h"
+
+static uint64_t pick(uint64_t given, uint64_t otherwise)
+{
+    return given != FC_ADMISSION_AS_BEFORE ? given : otherwise;
+}
+
+static void set_quotas(struct fc_certificate *certificate, const struct fc_admission *terms,
+                       const struct fc_charter *charter, const struct fc_certificate *before)
+{
+    certificate->quota_entries =
+        pick(terms->entries, before ? before->quota_entries : charter->quota_entries);
+    certificate->quota_bytes =
+        pick(terms->bytes, before ? before->quota_bytes : charter->quota_bytes);
+    certificate->quota_ops =
+        (uint32_t)pick(terms->ops, before ? before->quota_ops : charter->quota_ops);
+    certificate->quota_nodes =
+        (uint32_t)pick(terms->nodes, before ? before->quota_nodes : charter->quota_nodes);
+}
+
+/* Sets the fields that all certificates under this charter share. */
+static void place_under(struct fc_certificate *certificate, const struct fc_hash *hash,
+                        const struct fc_charter *charter, const struct fc_admission *terms)
+{
+    certificate->g = 1;
+    certificate->r = 0;
+    certificate->charter = *hash;
+    certificate->heartbeat_ms = charter->heartbeat_ms;
+    certificate->not_before_ms = fc_clock_wall_ms();
+    certificate->not_after_ms = certificate->not_before_ms + terms->days * 86400000u;
+}
+
+static uint16_t next_incarnation(const struct fc_ledger *ledger, const struct fc_hash *participant)
+{
+    return (uint16_t)(fc_ledger_last_incarnation(ledger, participant, FC_SKIPPED_INCARNATIONS_MAX) +
+                      1);
+}
+
+static void fill_in(struct fc_certificate *certificate, const struct fc_ledger *ledger,
+                    const struct fc_held *charter, const struct fc_admission *terms)
+{
+    struct fc_participant before;
+    place_under(certificate, &charter->record.hash, &charter->charter, terms);
+    certificate->g = fc_ledger_last_g(ledger, &certificate->participant) + 1;
+    if (fc_ledger_participant(ledger, &certificate->participant, &before) != FC_OK ||
+        !before.certificate) {
+        set_quotas(certificate, terms, &charter->charter, NULL);
+        return;
+    }
+    const struct fc_certificate *standing = &before.certificate->certificate;
+    set_quotas(certificate, terms, &charter->charter, standing);
+    certificate->floor = standing->floor;
+    if (before.recovery_frozen) {
+        /* Two recoveries conflict: open a new incarnation with the applicant's feed key. */
+        certificate->incarnation = next_incarnation(ledger, &before.id);
+        return;
+    }
+    /* A renewal continues the feed. After a removal, which erased the feed, it needs a new
+     * incarnation, because the key has already signed the first versions of the old one. */
+    bool removed = before.revocation && before.revocation->revocation.mode == FC_REVOKE_REMOVE;
+    certificate->feed_key = standing->feed_key;
+    certificate->incarnation =
+        removed ? next_incarnation(ledger, &before.id) : standing->incarnation;
+}
+
+/* The recovery key identifies the participant: only an application with that key can renew it. */
+static enum fc_exit check_owner(struct fc_cli *cli, const char *from,
+                                const struct fc_ledger *ledger, const struct fc_certificate *wanted)
+{
+    struct fc_hash first = fc_participant_id(&wanted->feed_key, &wanted->recovery_key);
+    struct fc_participant before;
+    bool known = fc_ledger_participant(ledger, &wanted->participant, &before) == FC_OK;
+    if (!known && !fc_hash_eq(&first, &wanted->participant)) {
+        fc_cli_warn(cli, "%s: cannot renew a participant that this node does not know", from);
+        return FC_EXIT_REFUSED;
+    }
+    if (known && !fc_key_eq(&before.certificate->certificate.recovery_key, &wanted->recovery_key)) {
+        fc_cli_warn(cli, "%s: refused: its recovery key does not match the participant's", from);
+        return FC_EXIT_REFUSED;
+    }
+    return FC_EXIT_OK;
+}
+
+static enum fc_exit write(struct fc_cli *cli, const struct fc_certificate *certificate,
+                          struct fc_buf *out)
+{
+    struct fc_buf body = {0};
+    enum fc_err err = fc_certificate_body(certificate, &body);
+    if (err == FC_OK)
+        err = fc_record_write(FC_RECORD_CERTIFICATE, fc_buf_span(&body), NULL, 0, out);
+    fc_buf_finish(&body);
+    return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "cannot create the certificate");
+}
+
+/* Older releases accept addresses such as "none" in applications and certificates. */
+static void drop_bad_endpoints(struct fc_cli *cli, struct fc_certificate *certificate)
+{
+    uint32_t kept = 0;
+    for (uint32_t i = 0; i < certificate->endpoint_count; i++) {
+        struct fc_span endpoint = certificate->endpoints[i];
+        if (fc_endpoint_is_public(endpoint))
+            certificate->endpoints[kept++] = endpoint;
+        else
+            fc_cli_warn(cli, "%.*s: %.*s cannot be dialled and is left out of the certificate",
+                        (int)certificate->name.len, (const char *)certificate->name.data,
+                        (int)endpoint.len, (const char *)endpoint.data);
+    }
+    certificate->endpoint_count = kept;
+}
+
+/* Governors who sign on different nodes, at different times, must produce the same certificate. It
+ * therefore starts at a time that they all know, if that is recent and the period is the default.
+ */
+static void start_at(struct fc_certificate *certificate, const struct fc_admission *terms,
+                     uint64_t start_ms)
+{
+    const uint64_t day_ms = 86400000, now_ms = certificate->not_before_ms;
+    if (terms->days != FC_ADMISSION_DAYS || start_ms > now_ms + day_ms ||
+        start_ms + 2 * FC_EXPIRY_SOON_DAYS * day_ms < now_ms)
+        return;
+    certificate->not_before_ms = start_ms;
+    certificate->not_after_ms = start_ms + terms->days * day_ms;
+}
+
+/* When the renewal was first offered: the start of the certificate's last 30 days. If that is long
+ * ago, the start of today (UTC), so that the certificate that is shown is still there to sign. */
+static uint64_t renewal_start(const struct fc_certificate *standing)
+{
+    const uint64_t day_ms = 86400000, notice_ms = FC_EXPIRY_SOON_DAYS * day_ms;
+    uint64_t now_ms = fc_clock_wall_ms();
+    uint64_t offered_ms = standing->not_after_ms - standing->not_before_ms > notice_ms
+                              ? standing->not_after_ms - notice_ms
+                              : standing->not_before_ms + 1;
+    return offered_ms + 2 * notice_ms < now_ms ? now_ms - now_ms % day_ms : offered_ms;
+}
+
+static enum fc_exit grant(struct fc_cli *cli, struct fc_certificate *certificate, uint64_t start_ms,
+                          const struct fc_ledger *ledger, const struct fc_admission *terms,
+                          struct fc_buf *out)
+{
+    enum fc_exit status = FC_EXIT_OK;
+    const struct fc_held *charter = fc_governance_charter(cli, ledger, &status);
+    if (!charter)
+        return status;
+    fill_in(certificate, ledger, charter, terms);
+    start_at(certificate, terms, start_ms);
+    drop_bad_endpoints(cli, certificate);
+    if (terms->spent && fc_certificate_restart(ledger, terms->spent, certificate) != FC_OK) {
+        fc_cli_warn(cli, "--restart-after cannot be the last version that this feed signed: use "
+                         "the version that fedcat status shows on the feed's own node");
+        return FC_EXIT_USAGE;
+    }
+    return write(cli, certificate, out);
+}
+
+enum fc_exit fc_admission_certificate(struct fc_cli *cli, const char *from,
+                                      const struct fc_record *application,
+                                      const struct fc_ledger *ledger,
+                                      const struct fc_admission *terms, struct fc_buf *out)
+{
+    struct fc_application *asked = calloc(1, sizeof *asked);
+    if (!asked)
+        return fc_cli_fail(cli, FC_E_NOMEM, "%s", from);
+    enum fc_err err = fc_application_parse(application, asked);
+    if (err == FC_OK && (!fc_record_signed_by(application, &asked->wanted.feed_key) ||
+                         !fc_record_signed_by(application, &asked->wanted.recovery_key)))
+        err = FC_E_SIGNATURE;
+    const struct fc_held *first = fc_ledger_charter_version(ledger, 1);
+    if (err == FC_OK && first && !fc_hash_eq(&asked->wanted.federation, &first->record.hash))
+        err = FC_E_FEDERATION;
+    enum fc_exit status = err == FC_OK ? FC_EXIT_OK : fc_governance_unread(cli, err, from);
+    if (status == FC_EXIT_OK)
+        status = check_owner(cli, from, ledger, &asked->wanted);
+    if (status == FC_EXIT_OK)
+        status = grant(cli, &asked->wanted, fc_receipt_valid_from(&cli->home, ledger, application),
+                       ledger, terms, out);
+    free(asked);
+    return status;
+}
+
+enum fc_exit fc_admission_renewal(struct fc_cli *cli, const struct fc_participant *participant,
+                                  const struct fc_ledger *ledger, const struct fc_admission *terms,
+                                  struct fc_buf *out)
+{
+    struct fc_certificate certificate = participant->certificate->certificate;
+    return grant(cli, &certificate, renewal_start(&participant->certificate->certificate), ledger,
+                 terms, out);
+}
+
+enum fc_exit fc_admission_first(struct fc_cli *cli, const struct fc_record *application,
+                                const struct fc_record *charter, struct fc_buf *out)
+{
+    static const struct fc_admission terms = FC_ADMISSION_DEFAULT;
+    struct fc_application *asked = calloc(1, sizeof *asked);
+    struct fc_charter *under = calloc(1, sizeof *under);
+    enum fc_err err = asked && under ? fc_application_parse(application, asked) : FC_E_NOMEM;
+    if (err == FC_OK)
+        err = fc_charter_parse(charter, under);
+    enum fc_exit status;
+    if (err != FC_OK) {
+        status = fc_cli_fail(cli, err, "cannot create the certificate");
+    } else {
+        place_under(&asked->wanted, &charter->hash, under, &terms);
+        set_quotas(&asked->wanted, &terms, under, NULL);
+        status = write(cli, &asked->wanted, out);
+    }
+    free(asked);
+    free(under);
+    return status;
+}
+
+void fc_admission_read_version(const struct fc_option *option, const char *arg,
+                               struct argp_state *state)
+{
+    if (fc_governance_version(arg, (void *)((char *)state->input + option->place)) != FC_OK)
+        argp_error(state, "invalid --%s %s: expected a version such as 1.57", option->name, arg);
+}

@@ -1,0 +1,54 @@
+/* Admission: turns an application into a certificate for governors to sign. */
+#ifndef FC_NODE_GOVERNANCE_ADMISSION_H
+#define FC_NODE_GOVERNANCE_ADMISSION_H
+
+#include "node/control/cli/cli.h"
+#include "store/core/ledger/ledger.h"
+
+#define FC_ADMISSION_AS_BEFORE UINT64_MAX
+enum { FC_ADMISSION_DAYS = 1095, FC_ADMISSION_DAYS_MAX = 36500 };
+/* The terms to grant. FC_ADMISSION_AS_BEFORE: as in the previous certificate, else the charter. */
+struct fc_admission {
+    uint64_t entries, bytes, ops, nodes, days;
+    fc_version spent; /* restart the feed after this version (store/core/ledger/feed_restart.h); 0:
+                         continue it */
+};
+#define FC_ADMISSION_DEFAULT                                                                       \
+    {FC_ADMISSION_AS_BEFORE, FC_ADMISSION_AS_BEFORE, FC_ADMISSION_AS_BEFORE,                       \
+     FC_ADMISSION_AS_BEFORE, FC_ADMISSION_DAYS,      0}
+/* Rows for the options of a command whose `struct input` has these as `terms`. */
+/* clang-format off */
+#define FC_ADMISSION_OPTIONS \
+    {"days", 0, "N", "Validity of the certificate in days (default: 1095)", \
+     FC_NUMBER(terms.days, FC_ADMISSION_DAYS_MAX), .min = 1}, \
+    {"quota-entries", 0, "N", "Maximum number of entries (default: unchanged, or the charter's)", \
+     FC_NUMBER(terms.entries, FC_NUMBER_MAX)}, \
+    {"quota-bytes", 0, "N", "Maximum size of all documents (default: as for --quota-entries)", \
+     FC_SIZE(terms.bytes, FC_NUMBER_MAX)}, \
+    {"quota-ops", 0, "N", "Maximum operations per delta (default: as for --quota-entries)", \
+     FC_NUMBER(terms.ops, FC_OPS_MAX)}, \
+    {"quota-nodes", 0, "N", "Maximum number of nodes (default: as for --quota-entries)", \
+     FC_NUMBER(terms.nodes, UINT32_MAX)}, \
+    {"restart-after", 0, "VERSION", "Restart the feed after this version, such as 1.57, which " \
+     "fedcat status on its own node shows as held back because its clock was ahead", \
+     FC_OPTION_CALL, FC_PLACE(fc_version, terms.spent), .call = fc_admission_read_version}
+/* clang-format on */
+void fc_admission_read_version(const struct fc_option *option, const char *arg,
+                               struct argp_state *state);
+
+/* Appends the unsigned certificate for an application. Rejects the application, printing the reason
+ * after `from`, if the keys it names did not sign it, it is for another federation, or its recovery
+ * key is not the participant's. */
+enum fc_exit fc_admission_certificate(struct fc_cli *cli, const char *from,
+                                      const struct fc_record *application,
+                                      const struct fc_ledger *ledger,
+                                      const struct fc_admission *terms, struct fc_buf *out);
+/* The same for a federation's first certificate, whose charter may still lack signatures. */
+enum fc_exit fc_admission_first(struct fc_cli *cli, const struct fc_record *application,
+                                const struct fc_record *charter, struct fc_buf *out);
+/* The same for renewing a participant's current certificate: only its validity changes. */
+enum fc_exit fc_admission_renewal(struct fc_cli *cli, const struct fc_participant *participant,
+                                  const struct fc_ledger *ledger, const struct fc_admission *terms,
+                                  struct fc_buf *out);
+
+#endif

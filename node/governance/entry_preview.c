@@ -1,0 +1,186 @@
+#include "node/governance/entry_preview.h"
+
+#include <inttypes.h>
+#include <unistd.h>
+
+#include "node/control/cli/rules_client.h"
+#include "node/governance/issuers_proposal.h"
+#include "node/governance/ruleset_proposal.h"
+#include "node/os/terminal.h"
+#include "store/core/record/rule.h"
+#include "store/core/rules/privacy.h"
+#include "store/util/text.h"
+
+enum { PREVIEW_BYTES = 2000 };
+
+struct preview {
+    FILE *out;
+    bool found;
+    struct fc_hash commitment;
+};
+
+static enum fc_err print_key(void *ctx, const struct fc_message_entry *entry)
+{
+    struct preview *preview = ctx;
+    preview->found = true;
+    preview->commitment = entry->entry.commitment;
+    fputs("    entry: ", preview->out);
+    fc_terminal_put(preview->out, entry->entry.key, FC_KEY_BYTES_MAX, false);
+    fprintf(preview->out, " (%" PRIu64 " bytes)\n", entry->entry.size);
+    return FC_OK;
+}
+
+static void print_document(struct fc_client *client, const struct fc_takedown *takedown,
+                           bool section, FILE *out)
+{
+    struct fc_buf content = {0};
+    enum fc_err err =
+        section ? fc_client_section(client, &takedown->commitment, &content)
+                : fc_client_content(client, &takedown->participant, &takedown->key, &content);
+    fputs("    document: ", out);
+    if (err == FC_OK) {
+        size_t shown = fc_utf8_fit(fc_buf_span(&content), PREVIEW_BYTES);
+        fc_terminal_put_unwrapped(out, fc_span(content.data, shown));
+        if (shown < content.len)
+            fprintf(out, " ... (%zu more bytes)", content.len - shown);
+        fputc('\n', out);
+    } else {
+        fputs(err == FC_E_WITHHELD ? "withheld on this node\n" : "not on this node\n", out);
+    }
+    fc_buf_finish(&content);
+}
+
+static void print_preview(struct fc_client *client, const struct fc_takedown *takedown, FILE *out)
+{
+    struct preview preview = {.out = out};
+    struct fc_rule rule;
+    fc_rule_shown(takedown, &rule);
+    bool on;
+    if (fc_privacy_rule_is(takedown, &on)) {
+        fputs(on ? "    this makes the federation private: nodes will require a sign-in for all "
+                   "reading.\n"
+                   "    fedcat nodes shows which of them do not know this rule, or override it\n"
+                 : "    this makes the federation PUBLIC: anyone can then read all but restricted "
+                   "offers\n",
+              out);
+        return;
+    }
+    if (fc_proposal_is_ruleset(takedown)) {
+        fc_proposal_print(client, &takedown->commitment, out);
+        return;
+    }
+    if (rule.kind == FC_RULE_SECTION && client) {
+        print_document(client, takedown, true, out);
+        return;
+    }
+    enum fc_err err = client ? fc_client_covered(client, &takedown->participant, &takedown->key,
+                                                 FC_COVERED_ENTRY, print_key, &preview)
+                             : FC_E_MISSING;
+    if (err != FC_OK || !preview.found) {
+        fputs("    entry: not available here; to see it, run fedcat show on a node that has it\n",
+              out);
+        return;
+    }
+    if (rule.kind != FC_RULE_LIFT && !fc_hash_eq(&preview.commitment, &takedown->commitment))
+        fputs("    note: the record names another version than the one this node has\n", out);
+    print_document(client, takedown, false, out);
+}
+
+/* NULL if there is no node to ask, which does not fail the command. `own` is a copy of the cli. */
+static struct fc_client *open_client(struct fc_cli *own)
+{
+    struct fc_client *client = NULL;
+    if (fc_home_has(&own->home, "store/data.mdb") && fc_client_open(own, &client) != FC_OK)
+        client = NULL;
+    return client;
+}
+
+void fc_entry_preview_record(const struct fc_cli *cli, const struct fc_record *record, FILE *out)
+{
+    struct fc_takedown takedown;
+    struct fc_cli own = *cli;
+    if (record->type != FC_RECORD_TAKEDOWN || fc_takedown_parse(record, &takedown) != FC_OK)
+        return;
+    struct fc_client *client = open_client(&own);
+    if (fc_proposal_is_issuers(&takedown))
+        fc_issuers_proposal_print(&own, client, &takedown.commitment, out);
+    else
+        print_preview(client, &takedown, out);
+    fc_client_close(client);
+}
+
+struct json_preview {
+    struct fc_json *json;
+    const struct fc_takedown *takedown;
+    bool lift, found;
+};
+
+static enum fc_err put_key(void *ctx, const struct fc_message_entry *entry)
+{
+    struct json_preview *preview = ctx;
+    preview->found = true;
+    fc_json_span(preview->json, "key", entry->entry.key);
+    fc_json_bool(preview->json, "other_version",
+                 !preview->lift &&
+                     !fc_hash_eq(&entry->entry.commitment, &preview->takedown->commitment));
+    return FC_OK;
+}
+
+void fc_entry_preview_json(const struct fc_cli *cli, const struct fc_record *record,
+                           struct fc_json *json)
+{
+    struct fc_takedown takedown;
+    struct fc_rule rule;
+    struct fc_cli own = *cli;
+    struct fc_buf content = {0};
+    if (record->type != FC_RECORD_TAKEDOWN || fc_takedown_parse(record, &takedown) != FC_OK)
+        return;
+    fc_rule_shown(&takedown, &rule);
+    struct json_preview preview = {json, &takedown, rule.kind == FC_RULE_LIFT, false};
+    struct fc_client *client = open_client(&own);
+    enum fc_err err = FC_E_MISSING;
+    fc_json_object(json, "preview");
+    if (rule.kind == FC_RULE_SECTION)
+        fc_json_span(json, "section", rule.section);
+    bool on;
+    if (fc_proposal_is_issuers(&takedown))
+        fc_issuers_proposal_json(&own, client, &takedown.commitment, json);
+    else if (fc_privacy_rule_is(&takedown, &on))
+        fc_json_bool(json, "private", on);
+    else if (fc_proposal_is_ruleset(&takedown))
+        fc_proposal_json(client, &takedown.commitment, json);
+    else if (client && rule.kind == FC_RULE_SECTION)
+        err = fc_client_section(client, &takedown.commitment, &content);
+    else if (client &&
+             fc_client_covered(client, &takedown.participant, &takedown.key, FC_COVERED_ENTRY,
+                               put_key, &preview) == FC_OK &&
+             preview.found)
+        err = fc_client_content(client, &takedown.participant, &takedown.key, &content);
+    if (err == FC_OK) {
+        struct fc_span start =
+            fc_span(content.data, fc_utf8_fit(fc_buf_span(&content), PREVIEW_BYTES));
+        fc_json_uint(json, "bytes", content.len);
+        fc_json_bool(json, "cut", start.len < content.len);
+        if (fc_utf8_valid(start))
+            fc_json_span(json, "text", start);
+    }
+    fc_json_end(json);
+    fc_buf_finish(&content);
+    fc_client_close(client);
+}
+
+bool fc_entry_preview_allows(const struct fc_cli *cli, const struct fc_record *record)
+{
+    struct fc_takedown takedown;
+    struct fc_cli own = *cli;
+    if (record->type != FC_RECORD_TAKEDOWN || fc_takedown_parse(record, &takedown) != FC_OK)
+        return true;
+    const bool is_issuers = fc_proposal_is_issuers(&takedown);
+    if (!is_issuers && !fc_proposal_is_ruleset(&takedown))
+        return true;
+    struct fc_client *client = open_client(&own);
+    bool allowed = is_issuers ? fc_issuers_proposal_may_sign(cli, client, &takedown.commitment)
+                              : fc_proposal_may_sign(cli, client, &takedown.commitment);
+    fc_client_close(client);
+    return allowed;
+}

@@ -1,0 +1,22 @@
+/* Founding charter: a federation's first charter, whose hash is its permanent id. */
+#ifndef FC_NODE_GOVERNANCE_FOUNDING_CHARTER_H
+#define FC_NODE_GOVERNANCE_FOUNDING_CHARTER_H
+
+#include "node/control/cli/cli.h"
+
+struct fc_founding {
+    const char *name;
+    char *const *governors; /* "NAME,COUNTRY,KEY" each; split in place */
+    uint32_t governor_count;
+    uint64_t quorum, admit; /* 0: more than half, and the quorum, respectively */
+    uint64_t heartbeat_ms, entries, bytes, ops, nodes;
+};
+#define FC_FOUNDING_HEARTBEAT_MS ((uint64_t)6 * 3600 * 1000)
+#define FC_FOUNDING_BYTES        ((uint64_t)16 << 30)
+enum { FC_FOUNDING_ENTRIES = 2500000, FC_FOUNDING_NODES = 8 };
+
+/* Appends the charter's body. Prints an error if the terms are invalid. */
+enum fc_exit fc_founding_body(struct fc_cli *cli, const struct fc_founding *terms,
+                              struct fc_buf *body);
+
+#endif

@@ -1,0 +1,174 @@
+#include "node/governance/issuers_proposal.h"
+
+#include "node/governance/governance.h"
+#include "node/governance/issuers_text.h"
+#include "store/core/record/rule.h"
+
+struct proposal {
+    struct fc_ledger *ledger;
+    struct fc_issuers before, after;
+    struct fc_error fault; /* why `after` is not ready */
+};
+
+bool fc_proposal_is_issuers(const struct fc_takedown *takedown)
+{
+    struct fc_rule rule;
+    const struct fc_hash name = fc_key_hash(fc_span_str(FC_ISSUERS_SECTION));
+    /* The ledger goes by the key's hash, whatever name the tag shows. */
+    return fc_rule_shown(takedown, &rule) && rule.kind == FC_RULE_SECTION &&
+           fc_hash_eq(&takedown->key, &name);
+}
+
+/* Returns whether the proposed list is ready. */
+static bool load(struct fc_cli *cli, struct fc_client *client, const struct fc_hash *hash,
+                 struct proposal *proposal)
+{
+    struct fc_error ignored;
+    *proposal = (struct proposal){
+        .after.state = FC_ISSUERS_UNAVAILABLE,
+        .fault.text =
+            "the list of issuers is not available without a node; run fedcat show on one"};
+    if (!client || fc_governance_from(cli, client, &proposal->ledger) != FC_EXIT_OK ||
+        fc_client_issuers(client, hash, &proposal->after, &proposal->fault) != FC_OK)
+        return false;
+    if (fc_client_issuers_in_force(client, proposal->ledger, &proposal->before, &ignored) != FC_OK)
+        proposal->before.state = FC_ISSUERS_UNAVAILABLE;
+    return proposal->after.state == FC_ISSUERS_READY;
+}
+
+static void finish(struct proposal *proposal)
+{
+    fc_issuers_finish(&proposal->before);
+    fc_issuers_finish(&proposal->after);
+    fc_ledger_destroy(proposal->ledger);
+}
+
+/* `before` is NULL for an added issuer, and `after` for a removed one. */
+typedef void on_change(void *ctx, const struct fc_issuer *before, const struct fc_issuer *after);
+
+/* Returns the number of issuers that stay as they are. */
+static uint32_t each_change(const struct proposal *proposal, on_change *each, void *ctx)
+{
+    uint32_t unchanged = 0;
+    for (uint32_t i = 0; i < proposal->after.count; i++) {
+        const struct fc_issuer *after = &proposal->after.items[i];
+        const struct fc_issuer *before = fc_issuers_find(&proposal->before, after->id);
+        if (before && fc_issuer_equals(before, after))
+            unchanged++;
+        else
+            each(ctx, before, after);
+    }
+    for (uint32_t i = 0; i < proposal->before.count; i++)
+        if (!fc_issuers_find(&proposal->after, proposal->before.items[i].id))
+            each(ctx, &proposal->before.items[i], NULL);
+    return unchanged;
+}
+
+static void each_warning(const struct proposal *proposal, fc_issuer_warn *warn, void *ctx)
+{
+    const enum fc_issuers_state state = proposal->before.state;
+    if (state == FC_ISSUERS_UNAVAILABLE || state == FC_ISSUERS_MALFORMED)
+        warn(ctx, fc_span_str("it replaces the whole list in force, which this node cannot read"));
+    for (uint32_t i = 0; i < proposal->after.count; i++)
+        fc_issuer_warnings(&proposal->after.items[i], proposal->ledger, warn, ctx);
+}
+
+static void print_change(void *out, const struct fc_issuer *before, const struct fc_issuer *after)
+{
+    static const char indent[] = "        ";
+    if (after) {
+        fputs(before ? "    changes " : "    adds ", out);
+        fc_issuer_print(after, before, indent, out);
+    } else {
+        fputs("    removes ", out);
+        fc_issuer_print(before, NULL, indent, out);
+    }
+}
+
+void fc_issuers_proposal_print(struct fc_cli *cli, struct fc_client *client,
+                               const struct fc_hash *hash, FILE *out)
+{
+    struct proposal proposal;
+    if (load(cli, client, hash, &proposal)) {
+        fputs("    a new list of trusted issuers:\n", out);
+        const uint32_t unchanged = each_change(&proposal, print_change, out);
+        if (unchanged > 0)
+            fprintf(out, "    keeps %u issuer%s unchanged\n", unchanged, unchanged == 1 ? "" : "s");
+        if (proposal.after.count == 0)
+            fputs("    the list is empty, so nothing will be attested\n", out);
+        each_warning(&proposal, fc_issuer_print_warning, out);
+    } else {
+        fc_issuer_print_warning(out, fc_span_str(proposal.fault.text));
+    }
+    finish(&proposal);
+}
+
+static void change_json(void *json, const struct fc_issuer *before, const struct fc_issuer *after)
+{
+    fc_json_object(json, NULL);
+    if (after) {
+        fc_json_text(json, "change", before ? "replaced" : "added");
+        fc_issuer_json(after, json);
+    } else {
+        fc_json_text(json, "change", "removed");
+        fc_issuer_json(before, json);
+    }
+    if (before && after) {
+        fc_json_object(json, "before");
+        fc_issuer_json(before, json);
+        fc_json_end(json);
+    }
+    fc_json_end(json);
+}
+
+static void warning_json(void *json, struct fc_span sentence)
+{
+    fc_json_span(json, NULL, sentence);
+}
+
+/* The states have the names that a proposed rule set's have. */
+static const char *state_name(enum fc_issuers_state state)
+{
+    if (state == FC_ISSUERS_READY)
+        return "ready";
+    return state == FC_ISSUERS_MALFORMED ? "unusable" : "arriving";
+}
+
+void fc_issuers_proposal_json(struct fc_cli *cli, struct fc_client *client,
+                              const struct fc_hash *hash, struct fc_json *json)
+{
+    struct proposal proposal;
+    const bool ready = load(cli, client, hash, &proposal);
+    fc_json_object(json, "issuers");
+    fc_json_text(json, "state", state_name(proposal.after.state));
+    fc_json_text(json, "problem", ready ? NULL : proposal.fault.text);
+    fc_json_array(json, "changes");
+    const uint32_t unchanged = ready ? each_change(&proposal, change_json, json) : 0;
+    fc_json_end(json);
+    fc_json_uint(json, "unchanged", unchanged);
+    fc_json_array(json, "warnings");
+    if (ready)
+        each_warning(&proposal, warning_json, json);
+    fc_json_end(json);
+    fc_json_end(json);
+    finish(&proposal);
+}
+
+bool fc_issuers_proposal_may_sign(const struct fc_cli *cli, struct fc_client *client,
+                                  const struct fc_hash *hash)
+{
+    struct fc_issuers issuers;
+    struct fc_error fault;
+    if (!client) {
+        fc_cli_warn(cli, "the list of issuers cannot be checked without a node");
+        return true;
+    }
+    const bool ready = fc_client_issuers(client, hash, &issuers, &fault) == FC_OK &&
+                       issuers.state == FC_ISSUERS_READY;
+    if (issuers.state == FC_ISSUERS_MALFORMED)
+        fc_cli_warn(cli, "not signed: the list of issuers is malformed; fedcat show tells why");
+    else if (!ready)
+        fc_cli_warn(cli, "not signed: %s; try again later", fault.text);
+    fc_issuers_finish(&issuers);
+    return ready;
+}

@@ -1,0 +1,26 @@
+/* Describes trusted issuers, and how they change, as text and as JSON. */
+#ifndef FC_NODE_GOVERNANCE_ISSUERS_TEXT_H
+#define FC_NODE_GOVERNANCE_ISSUERS_TEXT_H
+
+#include <stdio.h>
+
+#include "store/derived/offers/issuers.h"
+
+/* Prints the name, and below it the identifier, schemes and keys, each line after `indent`. It
+ * marks what differs from `before`, which may be NULL. */
+void fc_issuer_print(const struct fc_issuer *issuer, const struct fc_issuer *before,
+                     const char *indent, FILE *out);
+/* Writes its members into an open object. */
+void fc_issuer_json(const struct fc_issuer *issuer, struct fc_json *json);
+/* Whether name, schemes and keys are the same, in any order. */
+bool fc_issuer_equals(const struct fc_issuer *a, const struct fc_issuer *b);
+
+/* Gives a sentence, not yet escaped, for each thing about the issuer that may not work as it seems
+ * to: an unknown scheme, an unusable key, a participant that is no member or has another name. */
+typedef void fc_issuer_warn(void *ctx, struct fc_span sentence);
+void fc_issuer_warnings(const struct fc_issuer *issuer, const struct fc_ledger *ledger,
+                        fc_issuer_warn *warn, void *ctx);
+/* Prints a warning, indented, on the FILE `out`. */
+void fc_issuer_print_warning(void *out, struct fc_span sentence);
+
+#endif

@@ -1,0 +1,246 @@
+/* Builds a command's own ledger, from a file of records or from this node. */
+#include "node/governance/ledger_load.h"
+
+#include <stdlib.h>
+
+#include "node/control/cli/client.h"
+#include "store/core/ledger/signatures.h"
+#include "store/util/pack.h"
+
+enum { PAGE_RECORDS = 1000 };
+
+/* Adds records until nothing more is taken: a file may hold them in any order. */
+static enum fc_err fill(struct fc_ledger *ledger, const struct fc_record_file *file)
+{
+    bool *taken = calloc(file->count + 1, 1);
+    bool again = taken != NULL;
+    enum fc_err err = taken ? FC_OK : FC_E_NOMEM;
+    while (again) {
+        again = false;
+        for (size_t i = 0; i < file->count; i++) {
+            struct fc_ledger_change change = {0};
+            const struct fc_record *record = &file->records[i];
+            if (taken[i] || record->type == FC_RECORD_HEAD || record->type == FC_RECORD_APPLICATION)
+                continue;
+            enum fc_err added = fc_ledger_add(ledger, record, &change);
+            fc_buf_finish(&change.evidence);
+            taken[i] = added == FC_OK;
+            again = again || taken[i];
+            if (added == FC_E_NOMEM)
+                err = added;
+        }
+    }
+    free(taken);
+    return err;
+}
+
+enum fc_err fc_governance_load(const struct fc_record_file *file, struct fc_ledger **ledger)
+{
+    struct fc_hash federation = {{0}};
+    for (size_t i = 0; i < file->count; i++) {
+        struct fc_charter charter;
+        if (file->records[i].type == FC_RECORD_CHARTER &&
+            fc_charter_parse(&file->records[i], &charter) == FC_OK && charter.version == 1)
+            federation = file->records[i].hash;
+    }
+    if (fc_hash_is_zero(&federation))
+        return FC_E_UNKNOWN;
+    enum fc_err err = fc_ledger_create(&federation, fc_verifier_plain(), ledger);
+    return err == FC_OK ? fill(*ledger, file) : err;
+}
+
+/* The charters in force come first, so that no flood of rivals keeps them out. */
+static enum fc_err add_chain(struct fc_client *client, struct fc_ledger *ledger)
+{
+    struct fc_buf charter = {0};
+    enum fc_err err = FC_OK;
+    for (uint64_t version = 1; err == FC_OK; version++) {
+        struct fc_record record;
+        struct fc_ledger_change change = {0};
+        fc_buf_clear(&charter);
+        err = fc_client_charter(client, version, &charter, NULL);
+        if (err == FC_OK)
+            err = fc_record_parse(fc_buf_span(&charter), &record);
+        if (err == FC_OK)
+            err = fc_ledger_add(ledger, &record, &change);
+        fc_buf_finish(&change.evidence);
+    }
+    fc_buf_finish(&charter);
+    return err == FC_E_NOMEM ? err : FC_OK;
+}
+
+enum fc_err fc_governance_follow(struct fc_ledger *ledger, const struct fc_record_file *file,
+                                 const struct fc_hash *charter)
+{
+    struct fc_hash at = *charter;
+    enum fc_err err = FC_OK;
+    while (err == FC_OK) {
+        const struct fc_held *held = fc_ledger_find(ledger, &at);
+        if (!held || held->record.type != FC_RECORD_CHARTER || held->charter.version == 1)
+            break;
+        struct fc_hash before = held->charter.previous;
+        err = fc_ledger_pin(ledger, &at);
+        at = before;
+    }
+    /* Records that did not count may have found no room. */
+    return err == FC_OK || err == FC_E_MISSING ? fill(ledger, file) : err;
+}
+
+/* What this node's operators settled between rival charters shows in the one in force there. */
+static enum fc_err follow_pins(struct fc_client *client, struct fc_ledger *ledger)
+{
+    struct fc_buf charter = {0};
+    struct fc_record record;
+    enum fc_err err = fc_client_charter(client, 0, &charter, NULL);
+    if (err == FC_OK)
+        err = fc_record_parse(fc_buf_span(&charter), &record);
+    if (err == FC_OK)
+        err = fc_governance_follow(ledger, &(struct fc_record_file){0}, &record.hash);
+    fc_buf_finish(&charter);
+    return err == FC_E_MISSING ? FC_OK : err;
+}
+
+struct download {
+    struct fc_ledger *ledger;
+    struct fc_record_file refused; /* they may be accepted after later records */
+    uint64_t last_index;
+};
+
+static enum fc_err add_record(void *ctx, uint64_t index, const struct fc_record *record)
+{
+    struct download *download = ctx;
+    struct fc_ledger_change change = {0};
+    download->last_index = index;
+    if (record->type == FC_RECORD_HEAD)
+        return FC_OK;
+    const enum fc_err err = fc_ledger_add(download->ledger, record, &change);
+    fc_buf_finish(&change.evidence);
+    if (err == FC_OK || err == FC_E_NOMEM)
+        return err;
+    fc_buf_append(&download->refused.bytes, record->bytes.data, record->bytes.len);
+    return fc_buf_check(&download->refused.bytes);
+}
+
+static enum fc_err add_page(struct download *download, struct fc_unpack *in, bool *more)
+{
+    enum fc_err err = FC_OK;
+    for (uint32_t left = fc_unpack_array(in, 0, PAGE_RECORDS); left > 0 && err == FC_OK; left--) {
+        struct fc_record record;
+        fc_unpack_array(in, 3, 3);
+        const uint64_t index = fc_unpack_uint(in, UINT64_MAX);
+        fc_unpack_uint(in, FC_RECORD_TYPES);
+        err = fc_record_parse(fc_unpack_bin(in, FC_CARRY_BYTES_MAX), &record);
+        if (err == FC_OK)
+            err = add_record(download, index, &record);
+    }
+    *more = fc_unpack_uint(in, 1) == 1;
+    return err == FC_OK ? fc_unpack_end(in) : err;
+}
+
+static uint32_t types_in(enum fc_ledger_scope scope)
+{
+    uint32_t left_out = 1U << FC_RECORD_HEAD;
+    if (scope < FC_LEDGER_WHOLE)
+        left_out |= 1U << FC_RECORD_CHECKPOINT;
+    if (scope < FC_LEDGER_NODES)
+        left_out |= 1U << FC_RECORD_DESCRIPTOR;
+    return ~left_out;
+}
+
+static enum fc_err add_records(struct fc_client *client, enum fc_ledger_scope scope,
+                               struct download *download)
+{
+    enum fc_err err = FC_OK;
+    for (bool more = true; more && err == FC_OK;) {
+        struct fc_buf arguments = {0};
+        struct fc_unpack in;
+        fc_pack_array(&arguments, 3);
+        fc_pack_uint(&arguments, download->last_index);
+        fc_pack_uint(&arguments, PAGE_RECORDS);
+        fc_pack_uint(&arguments, types_in(scope));
+        err = fc_client_call(client, FC_VERB_RECORDS, &arguments, &in);
+        if (err == FC_E_FORMAT) /* a node of release 0.4 or earlier cannot select types */
+            return fc_client_records(client, add_record, download);
+        if (err == FC_OK) {
+            fc_unpack_array(&in, 2, 2);
+            err = add_page(download, &in, &more);
+        }
+    }
+    return err;
+}
+
+static enum fc_err download_records(struct fc_client *client, enum fc_ledger_scope scope,
+                                    struct fc_ledger *ledger)
+{
+    struct download download = {.ledger = ledger};
+    enum fc_err err = add_records(client, scope, &download);
+    if (err == FC_OK && download.refused.bytes.len > 0)
+        err = fc_record_file_split(&download.refused);
+    if (err == FC_OK)
+        err = fill(ledger, &download.refused);
+    fc_record_file_finish(&download.refused);
+    return err;
+}
+
+static enum fc_err fill_from_node(struct fc_client *client, enum fc_ledger_scope scope,
+                                  struct fc_ledger *ledger)
+{
+    bool disputed = false;
+    enum fc_err err = add_chain(client, ledger);
+    if (err == FC_OK)
+        err = download_records(client, scope, ledger);
+    if (err != FC_OK || !fc_ledger_charter(ledger, &disputed) || !disputed)
+        return err;
+    /* Records that count only with the pins may have been refused or displaced. */
+    err = follow_pins(client, ledger);
+    return err == FC_OK ? download_records(client, scope, ledger) : err;
+}
+
+enum fc_exit fc_ledger_load_from(struct fc_cli *cli, struct fc_client *client,
+                                 enum fc_ledger_scope scope, struct fc_ledger **ledger)
+{
+    struct fc_buf charter = {0};
+    struct fc_record first;
+    *ledger = NULL;
+    enum fc_err err = fc_client_charter(client, 1, &charter, NULL);
+    if (err == FC_OK)
+        err = fc_record_parse(fc_buf_span(&charter), &first);
+    if (err == FC_OK)
+        err = fc_ledger_create(&first.hash, fc_verifier_of_stored(), ledger);
+    fc_buf_finish(&charter);
+    if (err == FC_OK)
+        err = fill_from_node(client, scope, *ledger);
+    if (err != FC_OK) {
+        fc_ledger_destroy(*ledger);
+        *ledger = NULL;
+        return fc_client_fail(cli, client, err, "cannot read this node's records");
+    }
+    fc_ledger_verify_with(*ledger, fc_verifier_plain()); /* for what the caller adds */
+    return FC_EXIT_OK;
+}
+
+/* A node that joined by an endpoint or a DNS seed has no charter until its first sync. */
+enum fc_exit fc_ledger_load_of_node(struct fc_cli *cli, bool optional, enum fc_ledger_scope scope,
+                                    struct fc_ledger **ledger)
+{
+    struct fc_client *client = NULL;
+    struct fc_buf charter = {0};
+    if (fc_client_open(cli, &client) != FC_OK)
+        return cli->status;
+    bool none = optional && fc_client_charter(client, 1, &charter, NULL) == FC_E_MISSING;
+    enum fc_exit status = none ? FC_EXIT_OK : fc_ledger_load_from(cli, client, scope, ledger);
+    fc_buf_finish(&charter);
+    fc_client_close(client);
+    return status;
+}
+
+enum fc_exit fc_governance_from(struct fc_cli *cli, struct fc_client *client,
+                                struct fc_ledger **ledger)
+{
+    return fc_ledger_load_from(cli, client, FC_LEDGER_WHOLE, ledger);
+}
+
+enum fc_exit fc_governance_of_node(struct fc_cli *cli, bool optional, struct fc_ledger **ledger)
+{
+    return fc_ledger_load_of_node(cli, optional, FC_LEDGER_WHOLE, ledger);
+}

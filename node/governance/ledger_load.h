@@ -1,0 +1,20 @@
+/* Building a command's own ledger from this node's records, when it needs only some types of them.
+ * governance.h has the functions that load all records, from a node or a file. */
+#ifndef FC_NODE_GOVERNANCE_LEDGER_LOAD_H
+#define FC_NODE_GOVERNANCE_LEDGER_LOAD_H
+
+#include "node/governance/governance.h"
+
+/* Each scope includes the ones before it. */
+enum fc_ledger_scope {
+    FC_LEDGER_DECISIONS, /* what the governors signed, recoveries and evidence */
+    FC_LEDGER_NODES,     /* descriptors */
+    FC_LEDGER_WHOLE,     /* checkpoints */
+};
+/* Like fc_governance_from and fc_governance_of_node. The caller destroys the ledger. */
+enum fc_exit fc_ledger_load_from(struct fc_cli *cli, struct fc_client *client,
+                                 enum fc_ledger_scope scope, struct fc_ledger **ledger);
+enum fc_exit fc_ledger_load_of_node(struct fc_cli *cli, bool optional, enum fc_ledger_scope scope,
+                                    struct fc_ledger **ledger);
+
+#endif

@@ -1,0 +1,346 @@
+#include "node/governance/member_client.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "node/ingest/crawl/credential.h"
+#include "node/os/fetch.h"
+#include "node/state/config/config.h"
+#include "node/state/config/outbound.h"
+#include "node/state/home/record_file.h"
+#include "store/core/record/record.h"
+#include "store/util/json/base64.h"
+
+enum {
+    TIMEOUT_MS = 30 * 1000,
+    NODES_WANTED = 16,
+    RESPONSE_BYTES = 32 * 1024 * 1024,
+    LOG_PAGES = 10000
+};
+
+struct fc_member_client {
+    struct fc_cli *cli;
+    struct fc_fetch *fetch;
+    char *base;                  /* without a trailing slash */
+    struct fc_buf authorization; /* that header's value with a NUL, or empty */
+};
+
+bool fc_member_is_url(const char *text)
+{
+    return strncmp(text, "https://", 8) == 0 || strncmp(text, "http://", 7) == 0;
+}
+
+void fc_member_close(struct fc_member_client *member)
+{
+    if (member) {
+        fc_fetch_destroy(member->fetch);
+        free(member->base);
+        fc_buf_finish(&member->authorization);
+        free(member);
+    }
+}
+
+enum fc_exit fc_member_open(struct fc_cli *cli, const char *url, struct fc_member_client **out)
+{
+    static const struct fc_fetch_setup setup = {.timeout_ms = TIMEOUT_MS,
+                                                .bytes_max = RESPONSE_BYTES,
+                                                .accept = "*/*",
+                                                .public_redirects = true};
+    *out = NULL;
+    struct fc_member_client *member = calloc(1, sizeof *member);
+    if (!member)
+        return fc_cli_fail(cli, FC_E_NOMEM, "%s", url);
+    fc_config_apply_outbound(&cli->home);
+    member->cli = cli;
+    member->base = strdup(url);
+    enum fc_err err = member->base ? fc_fetch_create(&setup, &member->fetch) : FC_E_NOMEM;
+    if (err != FC_OK) {
+        fc_member_close(member);
+        return fc_cli_fail(cli, err, "%s", url);
+    }
+    for (size_t len = strlen(member->base); len > 0 && member->base[len - 1] == '/'; len--)
+        member->base[len - 1] = 0;
+    *out = member;
+    if (fc_config_url_fits(member->base))
+        return FC_EXIT_OK;
+    fc_cli_warn(cli, "invalid node URL \"%.200s\"; example: https://node.example", url);
+    return FC_EXIT_USAGE;
+}
+
+/* Prints the node's error message, or else what the HTTP status means for an applicant. */
+static enum fc_exit refuse(const struct fc_member_client *member, const char *path, unsigned status,
+                           const struct fc_buf *body)
+{
+    struct fc_json_value *problem = NULL;
+    enum fc_err err = fc_json_parse(fc_buf_span(body), &problem, NULL);
+    const char *detail = err == FC_OK ? fc_json_get_text(problem, "detail") : NULL;
+    if (detail)
+        fc_cli_warn(member->cli, "%s: %.300s", member->base, detail);
+    else
+        fc_cli_warn(member->cli, "%s%s returned HTTP %u: not a fedcat node", member->base, path,
+                    status);
+    if (status == 401 && member->authorization.len == 0)
+        fc_cli_warn(member->cli, "ask for a reader's token, and name its file with --token-file");
+    fc_json_free(problem);
+    return detail ? FC_EXIT_REFUSED : FC_EXIT_USAGE;
+}
+
+/* Sends a GET request, or a POST if there is a `body`. */
+static enum fc_exit ask(struct fc_member_client *member, const char *path,
+                        const struct fc_span *body, struct fc_buf *out)
+{
+    char *url = NULL;
+    struct fc_error fault = {0};
+    unsigned status = 0;
+    if (asprintf(&url, "%s%s", member->base, path) < 0)
+        return fc_cli_fail(member->cli, FC_E_NOMEM, "%s", member->base);
+    struct fc_fetch_head head;
+    const struct fc_fetch_request request = {
+        .url = url,
+        .authorization = (const char *)member->authorization.data,
+        .type = body ? "application/octet-stream" : NULL,
+        .body = body ? *body : fc_span(NULL, 0),
+    };
+    enum fc_err err = fc_fetch_ask(member->fetch, &request, out, &head, &status, &fault);
+    free(url);
+    if (err != FC_OK) {
+        fc_cli_warn(member->cli, "%s: %s%s", member->base,
+                    fault.text[0] ? fault.text : fc_err_text(err),
+                    err == FC_E_DENIED ? ": specify that node's own URL if this is intended" : "");
+        return fc_cli_exit(err);
+    }
+    if (body && status / 100 == 2 &&
+        strcmp(head.type, "text/html") == 0) { /* a proxy's login page */
+        fc_cli_warn(member->cli, "%s%s: not a fedcat node; check the URL and its proxy",
+                    member->base, path);
+        return FC_EXIT_USAGE;
+    }
+    return status / 100 == 2 ? FC_EXIT_OK : refuse(member, path, status, out);
+}
+
+static enum fc_exit ask_json(struct fc_member_client *member, const char *path,
+                             struct fc_json_value **value)
+{
+    struct fc_buf body = {0};
+    *value = NULL;
+    enum fc_exit status = ask(member, path, NULL, &body);
+    if (status == FC_EXIT_OK && fc_json_parse(fc_buf_span(&body), value, NULL) != FC_OK) {
+        fc_cli_warn(member->cli, "%s%s: not a fedcat node", member->base, path);
+        status = FC_EXIT_USAGE;
+    }
+    fc_buf_finish(&body);
+    return status;
+}
+
+enum fc_exit fc_member_federation(struct fc_member_client *member, struct fc_bootfile *out)
+{
+    struct fc_json_value *charter = NULL;
+    struct fc_buf record = {0};
+    char path[96] = "/v1/records/";
+    struct fc_error fault = {0};
+    *out = (struct fc_bootfile){0};
+    enum fc_exit status = ask_json(member, "/v1/charter", &charter);
+    if (status == FC_EXIT_OK &&
+        fc_json_get_hex32(charter, "federation", out->federation.b) != FC_OK) {
+        fc_cli_warn(member->cli, "%s: not a fedcat node", member->base);
+        status = FC_EXIT_USAGE;
+    }
+    fc_json_free(charter);
+    struct fc_hash said = out->federation;
+    fc_hex(said.b, 32, path + strlen(path));
+    if (status == FC_EXIT_OK)
+        status = ask(member, path, NULL, &record);
+    if (status == FC_EXIT_OK) {
+        enum fc_err err = fc_bootfile_parse(fc_buf_span(&record), out, &fault);
+        if (err != FC_OK || !fc_hash_eq(&said, &out->federation)) {
+            fc_cli_warn(member->cli, "%s: invalid first charter: %s", member->base,
+                        fault.text[0] ? fault.text : "it belongs to another federation");
+            status = FC_EXIT_REFUSED;
+        }
+    }
+    fc_buf_finish(&record);
+    return status;
+}
+
+/* Puts the charter with this hash before those in `chain`, and moves `*hash` to its predecessor. */
+static bool prepend_charter(struct fc_member_client *member, struct fc_hash *hash,
+                            struct fc_buf *chain)
+{
+    char path[96] = "/v1/records/";
+    struct fc_buf bytes = {0};
+    struct fc_record record;
+    struct fc_charter charter;
+    fc_hex(hash->b, 32, path + strlen(path));
+    const bool valid = ask(member, path, NULL, &bytes) == FC_EXIT_OK &&
+                       fc_record_parse(fc_buf_span(&bytes), &record) == FC_OK &&
+                       record.type == FC_RECORD_CHARTER && fc_hash_eq(&record.hash, hash) &&
+                       fc_charter_parse(&record, &charter) == FC_OK;
+    if (valid)
+        *hash = charter.previous;
+    fc_buf_append(&bytes, chain->data, chain->len);
+    fc_buf_finish(chain);
+    *chain = bytes;
+    return valid && !bytes.failed && bytes.len <= FC_BOOTFILE_CHARTERS_BYTES_MAX;
+}
+
+bool fc_member_charters(struct fc_member_client *member, struct fc_bootfile *out)
+{
+    struct fc_json_value *answer = NULL;
+    struct fc_hash hash;
+    bool valid = true;
+    const bool is_told = ask_json(member, "/v1/charter", &answer) == FC_EXIT_OK &&
+                         fc_json_get_hex32(answer, "hash", hash.b) == FC_OK;
+    const bool is_disputed = fc_json_as_bool(fc_json_get(answer, "disputed"));
+    fc_json_free(answer);
+    while (is_told && valid && !fc_hash_eq(&hash, &out->federation))
+        valid = prepend_charter(member, &hash, &out->charters);
+    if (!valid) {
+        fc_cli_warn(member->cli, "%s: cannot get its charters; going on without them",
+                    member->base);
+        fc_buf_finish(&out->charters);
+    }
+    return is_told && valid && !is_disputed;
+}
+
+/* Adds the nodes that have a public endpoint, up to the limit. */
+static void take_nodes(const struct fc_json_value *page, struct fc_bootfile *out)
+{
+    const struct fc_json_value *nodes = fc_json_get(page, "nodes");
+    for (size_t i = 0; i < fc_json_count(nodes) && out->node_count < NODES_WANTED; i++) {
+        const struct fc_json_value *node = fc_json_at(nodes, i);
+        const char *endpoint = fc_json_as_text(fc_json_at(fc_json_get(node, "endpoints"), 0));
+        struct fc_key key;
+        if (endpoint && fc_config_endpoint_fits(endpoint) &&
+            fc_json_get_hex32(node, "key", key.b) == FC_OK &&
+            fc_bootfile_add(out, &key, fc_span_str(endpoint)) != FC_OK)
+            return;
+    }
+}
+
+enum fc_exit fc_member_nodes(struct fc_member_client *member, const struct fc_key *from,
+                             struct fc_bootfile *out)
+{
+    char after[96] = "/v1/nodes?after=";
+    fc_hex(from->b, 32, after + strlen(after));
+    const char *const paths[] = {after, "/v1/nodes"};
+    enum fc_exit status = FC_EXIT_OK;
+    for (size_t i = 0; i < 2 && status == FC_EXIT_OK && out->node_count < NODES_WANTED; i++) {
+        struct fc_json_value *page = NULL;
+        status = ask_json(member, paths[i], &page);
+        take_nodes(page, out);
+        fc_json_free(page);
+    }
+    if (status == FC_EXIT_OK && out->node_count == 0) {
+        fc_cli_warn(member->cli, "%s: no node of this federation accepts connections yet",
+                    member->base);
+        status = FC_EXIT_MISSING;
+    }
+    return status;
+}
+
+/* The first release lists only the hash of each record. */
+static enum fc_exit take_record(struct fc_member_client *member, const struct fc_json_value *change,
+                                struct fc_buf *out)
+{
+    const char *type = fc_json_get_text(change, "type");
+    const char *bytes = fc_json_get_text(fc_json_get(change, "as_signed"), "record");
+    char path[96] = "/v1/records/";
+    uint8_t hash[32];
+    struct fc_buf record = {0};
+    if (type && (strcmp(type, "head") == 0 || (!bytes && strcmp(type, "checkpoint") == 0)))
+        return FC_EXIT_OK;
+    enum fc_err err = bytes ? fc_base64_decode(fc_span_str(bytes), &record)
+                            : fc_json_get_hex32(change, "record", hash);
+    enum fc_exit status = FC_EXIT_OK;
+    if (err == FC_OK && !bytes) {
+        fc_hex(hash, 32, path + strlen(path));
+        status = ask(member, path, NULL, &record);
+    }
+    fc_buf_append(out, record.data, record.len);
+    fc_buf_finish(&record);
+    if (err == FC_OK)
+        err = out->len > FC_RECORD_FILE_BYTES_MAX ? FC_E_BOUND : fc_buf_check(out);
+    return err == FC_OK ? status : fc_cli_fail(member->cli, err, "%s: records", member->base);
+}
+
+static enum fc_exit use_token(struct fc_member_client *member, const char *token_file)
+{
+    struct fc_buf token = {0};
+    struct fc_error fault;
+    if (!fc_url_is_secure(member->base)) {
+        fc_cli_warn(member->cli, "%s: a token is sent only over HTTPS", member->base);
+        return FC_EXIT_USAGE;
+    }
+    enum fc_err err = fc_credential_read_secret("token file", token_file, &token, &fault);
+    if (err == FC_OK) {
+        fc_buf_append(&member->authorization, "Bearer ", strlen("Bearer "));
+        fc_buf_append(&member->authorization, token.data, token.len);
+        fc_buf_append(&member->authorization, "", 1);
+    } else {
+        fc_cli_warn(member->cli, "%s", fault.text);
+    }
+    fc_buf_finish(&token);
+    if (member->authorization.failed)
+        return fc_cli_fail(member->cli, FC_E_NOMEM, "%s", token_file);
+    return err == FC_OK ? FC_EXIT_OK : fc_cli_exit(err);
+}
+
+static enum fc_exit read_records(struct fc_member_client *member, struct fc_buf *out)
+{
+    char path[128] = "/v1/changes?signed=1&limit=1000";
+    for (int pages = 0; pages < LOG_PAGES; pages++) {
+        struct fc_json_value *page = NULL;
+        enum fc_exit status = ask_json(member, path, &page);
+        const struct fc_json_value *changes = fc_json_get(page, "changes");
+        for (size_t i = 0; i < fc_json_count(changes) && status == FC_EXIT_OK; i++)
+            status = take_record(member, fc_json_at(changes, i), out);
+        const char *cursor = fc_json_get_text(page, "cursor");
+        bool more = cursor && fc_json_as_bool(fc_json_get(page, "more"));
+        if (more)
+            snprintf(path, sizeof path, "/v1/changes?signed=1&limit=1000&after=%.64s", cursor);
+        fc_json_free(page);
+        if (status != FC_EXIT_OK || !more)
+            return status;
+    }
+    return fc_cli_fail(member->cli, FC_E_BOUND, "%s: the list of records does not end",
+                       member->base);
+}
+
+enum fc_exit fc_member_records(struct fc_member_client *member, const char *token_file,
+                               struct fc_buf *out, struct fc_hash *charter)
+{
+    struct fc_json_value *answer = NULL;
+    enum fc_exit status = token_file ? use_token(member, token_file) : FC_EXIT_OK;
+    if (status == FC_EXIT_OK)
+        status = read_records(member, out);
+    if (status == FC_EXIT_OK && charter)
+        status = ask_json(member, "/v1/charter", &answer);
+    if (answer && fc_json_get_hex32(answer, "hash", charter->b) != FC_OK)
+        *charter = (struct fc_hash){{0}};
+    fc_json_free(answer);
+    fc_buf_finish(&member->authorization);
+    return status;
+}
+
+static enum fc_exit give(struct fc_member_client *member, const char *path, struct fc_span record)
+{
+    struct fc_buf answer = {0};
+    enum fc_exit status = ask(member, path, &record, &answer);
+    fc_buf_finish(&answer);
+    return status;
+}
+
+enum fc_exit fc_member_hand_in(struct fc_member_client *member, struct fc_span record)
+{
+    return give(member, "/v1/applications", record);
+}
+
+enum fc_exit fc_member_propose_charter(struct fc_member_client *member, struct fc_span records)
+{
+    return give(member, "/v1/charter/drafts", records);
+}
+
+enum fc_exit fc_member_submit(struct fc_member_client *member, struct fc_span record)
+{
+    return give(member, "/v1/records", record);
+}

@@ -1,0 +1,37 @@
+/* HTTP client for joining through an existing node: fetches the federation's charter and nodes to
+ * dial, and submits records for its governors to sign. */
+#ifndef FC_NODE_GOVERNANCE_MEMBER_CLIENT_H
+#define FC_NODE_GOVERNANCE_MEMBER_CLIENT_H
+
+#include "node/control/cli/cli.h"
+#include "node/state/config/bootfile.h"
+
+struct fc_member_client;
+/* `url` is the node's base URL: "https://node.example". All these functions print their errors. */
+enum fc_exit fc_member_open(struct fc_cli *cli, const char *url, struct fc_member_client **out);
+void fc_member_close(struct fc_member_client *member); /* accepts NULL */
+/* Whether the string is a URL rather than a file name. */
+bool fc_member_is_url(const char *text);
+
+/* Fetches the federation's id and first charter, and verifies that the charter hashes to the id. */
+enum fc_exit fc_member_federation(struct fc_member_client *member, struct fc_bootfile *out);
+/* Adds some nodes to dial, starting after `from`. Callers pass a key of their own, so that new
+ * nodes do not all dial the same ones. */
+enum fc_exit fc_member_nodes(struct fc_member_client *member, const struct fc_key *from,
+                             struct fc_bootfile *out);
+/* Appends all records that the node holds, except heads. They are not verified. A private
+ * node gets the token in `token_file`, which may be NULL. `charter`, unless it is NULL, gets the
+ * one in force there. */
+enum fc_exit fc_member_records(struct fc_member_client *member, const char *token_file,
+                               struct fc_buf *out, struct fc_hash *charter);
+/* Submits an application, or a record that lacks signatures, for governors to review. */
+enum fc_exit fc_member_hand_in(struct fc_member_client *member, struct fc_span record);
+/* Submits a charter that lacks signatures, after its carry list, for governors to review. */
+enum fc_exit fc_member_propose_charter(struct fc_member_client *member, struct fc_span records);
+/* Submits a fully signed record, which the node broadcasts. */
+enum fc_exit fc_member_submit(struct fc_member_client *member, struct fc_span record);
+/* Adds the charters after the first to `out`, which names the federation. False if they may not be
+ * all: the node is private or in dispute, or the request failed, which is only a warning. */
+bool fc_member_charters(struct fc_member_client *member, struct fc_bootfile *out);
+
+#endif

@@ -1,0 +1,117 @@
+#include "node/governance/next_charter.h"
+
+#include <stdlib.h>
+
+#include "node/governance/governance.h"
+#include "node/governance/signature_count.h"
+#include "store/util/merkle.h"
+#include "store/util/os/file.h"
+#include "store/util/pack.h"
+
+static void find_list(struct fc_span beside, struct fc_next_charter *draft)
+{
+    struct fc_unpack in;
+    fc_unpack_init(&in, beside);
+    while (!draft->has_list && in.pos < in.len && in.err == FC_OK) {
+        struct fc_record record;
+        struct fc_carry carry;
+        if (fc_record_parse(fc_unpack_any(&in), &record) != FC_OK ||
+            record.type != FC_RECORD_CARRY || fc_carry_parse(&record, &carry) != FC_OK ||
+            carry.version != draft->charter.version || carry.count != draft->charter.carried_count)
+            continue;
+        struct fc_hash root = fc_merkle_root(carry.hashes);
+        if (fc_hash_eq(&root, &draft->charter.carried)) {
+            draft->has_list = true;
+            draft->carry = record.bytes;
+            draft->hashes = carry.hashes;
+        }
+    }
+}
+
+bool fc_next_charter_read(const struct fc_record *record, struct fc_span beside,
+                          struct fc_next_charter *out)
+{
+    if (record->type != FC_RECORD_CHARTER)
+        return false;
+    *out = (struct fc_next_charter){.record = record};
+    if (fc_charter_parse(record, &out->charter) != FC_OK || out->charter.version == 1)
+        return false;
+    out->has_list = out->charter.carried_count == 0;
+    find_list(beside, out);
+    return true;
+}
+
+bool fc_next_charter_complete(const struct fc_record *record, const struct fc_ledger *ledger)
+{
+    struct fc_signature_tally tally = fc_tally_of(record, ledger, NULL);
+    return fc_tally_complete(&tally);
+}
+
+char *fc_drafts_path(const struct fc_cli *cli, const char *key)
+{
+    return key ? fc_beside_key_path(cli, key, "charters")
+               : fc_home_path(&cli->home, "charters.fcr");
+}
+
+char *fc_beside_key_path(const struct fc_cli *cli, const char *key, const char *suffix)
+{
+    char *in_home = NULL, *path = NULL;
+    if (!fc_governance_is_file(key) &&
+        fc_home_key_path(&cli->home, "governor", key, &in_home) != FC_OK)
+        return NULL;
+    char *real = realpath(in_home ? in_home : key, NULL); /* one file for all links to a key */
+    if (asprintf(&path, "%s.%s", real ? real : in_home ? in_home : key, suffix) < 0)
+        path = NULL;
+    free(real);
+    free(in_home);
+    return path;
+}
+
+static enum fc_err read_drafts(const char *path, struct fc_record_file *out)
+{
+    enum fc_err err = path ? fc_record_file_read(path, out) : FC_E_NOMEM;
+    if (err != FC_OK)
+        *out = (struct fc_record_file){0};
+    return err == FC_E_MISSING ? FC_OK : err;
+}
+
+enum fc_exit fc_drafts_read(struct fc_cli *cli, const char *path, struct fc_record_file *out)
+{
+    enum fc_err err = read_drafts(path, out);
+    return err == FC_OK ? FC_EXIT_OK : fc_governance_unread(cli, err, path ? path : "drafts");
+}
+
+static void append_draft(struct fc_buf *bytes, struct fc_span carry, const struct fc_record *record)
+{
+    fc_buf_append(bytes, carry.data, carry.len);
+    fc_buf_append(bytes, record->bytes.data, record->bytes.len);
+}
+
+enum fc_err fc_drafts_add(const char *path, const struct fc_next_charter *draft, bool complete)
+{
+    struct fc_record_file file;
+    struct fc_buf bytes = {0};
+    const struct fc_record *newest = draft->record;
+    struct fc_span carry = draft->carry;
+    enum fc_err err = read_drafts(path, &file);
+    for (size_t i = 0; i < file.count; i++) {
+        struct fc_next_charter old;
+        if (!fc_next_charter_read(&file.records[i], fc_buf_span(&file.bytes), &old))
+            continue;
+        if (fc_hash_eq(&old.record->hash, &newest->hash)) {
+            newest = old.record->signature_count > newest->signature_count ? old.record : newest;
+            carry = old.has_list ? old.carry : carry;
+        } else if (old.charter.version >= draft->charter.version + complete ||
+                   !fc_hash_eq(&old.charter.federation, &draft->charter.federation)) {
+            append_draft(&bytes, old.carry, old.record);
+        }
+    }
+    append_draft(&bytes, carry, newest);
+    if (err == FC_OK)
+        err = fc_buf_check(&bytes);
+    if (err == FC_OK)
+        err = fc_file_write(path, fc_buf_span(&bytes), 0600, false);
+    fc_buf_finish(&bytes);
+    fc_record_file_finish(&file);
+    return err;
+}

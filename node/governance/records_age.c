@@ -1,0 +1,75 @@
+#include "node/governance/records_age.h"
+
+#include <stdlib.h>
+#include <sys/stat.h>
+
+#include "node/os/clock.h"
+#include "store/core/ledger/numbers.h"
+
+static const uint64_t week_ms = UINT64_C(7) * 24 * 3600 * 1000;
+static const char remedy[] = "get the current records with fedcat records URL";
+
+const struct fc_held *fc_records_newest_checkpoint(const struct fc_ledger *ledger)
+{
+    const struct fc_held *newest = NULL;
+    uint64_t latest_ms = fc_clock_wall_ms() + 3600 * 1000; /* a later one has a wrong clock */
+    for (size_t i = 0; i < fc_ledger_checkpoint_count(ledger); i++) {
+        const struct fc_held *held = fc_ledger_checkpoint_at(ledger, i);
+        uint64_t time_ms = held->checkpoint.time_ms;
+        if (time_ms <= latest_ms && (!newest || time_ms > newest->checkpoint.time_ms))
+            newest = held;
+    }
+    return newest;
+}
+
+void fc_records_warn_age(const struct fc_cli *cli, const char *path, const struct fc_ledger *ledger)
+{
+    const struct fc_held *newest = fc_records_newest_checkpoint(ledger);
+    uint64_t now_ms = fc_clock_wall_ms(), dated_ms = newest ? newest->checkpoint.time_ms : now_ms;
+    struct stat about;
+    char age[FC_CLOCK_TEXT_BYTES];
+    if (stat(path, &about) == 0 && S_ISREG(about.st_mode) && about.st_mtime > 0 &&
+        (uint64_t)about.st_mtime * 1000 < dated_ms)
+        dated_ms = (uint64_t)about.st_mtime * 1000;
+    if (dated_ms + week_ms < now_ms)
+        fc_cli_warn(cli, "warning: %s is %s old and may be out of date: %s", path,
+                    fc_clock_age(now_ms - dated_ms, age), remedy);
+}
+
+static const char *lacks(const struct fc_ledger *ledger, enum fc_record_type type,
+                         const union fc_record_any *body)
+{
+    struct fc_participant known;
+    if (type == FC_RECORD_CHARTER)
+        return body->charter.version > 1 && !fc_ledger_find(ledger, &body->charter.previous)
+                   ? "charter"
+                   : NULL;
+    if (type == FC_RECORD_CERTIFICATE) {
+        if (!fc_ledger_find(ledger, &body->certificate.charter))
+            return "charter";
+        return body->certificate.g > fc_ledger_last_g(ledger, &body->certificate.participant) + 1
+                   ? "certificate"
+                   : NULL;
+    }
+    if (!fc_record_is_governed(type))
+        return NULL;
+    if (!fc_ledger_find(ledger, &body->governed.charter))
+        return "charter";
+    return fc_ledger_participant(ledger, &body->governed.participant, &known) != FC_OK
+               ? "participant"
+               : NULL;
+}
+
+bool fc_records_warn_behind(const struct fc_cli *cli, const char *path,
+                            const struct fc_ledger *ledger, const struct fc_record *record)
+{
+    union fc_record_any *body = calloc(1, sizeof *body);
+    const char *missing = body && fc_record_read_body(record, body) == FC_OK
+                              ? lacks(ledger, record->type, body)
+                              : NULL;
+    free(body);
+    if (missing)
+        fc_cli_warn(cli, "warning: %s is out of date: it lacks the %s that a %s refers to; %s",
+                    path, missing, fc_record_type_name(record->type), remedy);
+    return missing != NULL;
+}

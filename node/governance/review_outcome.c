@@ -1,0 +1,224 @@
+#include "node/governance/review_outcome.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "node/control/cli/output_files.h"
+#include "node/governance/member_client.h"
+#include "node/governance/rotation_guard.h"
+#include "node/state/home/hash_folder.h"
+#include "node/state/home/keyfile.h"
+#include "node/state/pending/outbox.h"
+#include "store/util/append.h"
+#include "store/util/os/file.h"
+
+/* An item that came over HTTP and was not signed here stays in applications/. */
+static bool is_kept(const struct fc_review_item *item, bool also_complete)
+{
+    bool complete = fc_tally_complete(&item->tally);
+    return (item->tally.have > 0 || item->saved) &&
+           (complete ? also_complete : item->chosen || !item->handed_in);
+}
+
+enum fc_exit fc_outcome_keep(struct fc_cli *cli, const char *path, bool also_complete,
+                             const struct fc_ledger *unread, const struct fc_review *review,
+                             size_t *kept)
+{
+    struct fc_buf bytes = {0};
+    *kept = 0;
+    for (size_t i = 0; i < review->count; i++) {
+        const struct fc_review_item *item = &review->items[i];
+        if (!is_kept(item, also_complete))
+            continue;
+        fc_buf_append(&bytes, item->before.data, item->before.len);
+        fc_buf_append(&bytes, item->record.data, item->record.len);
+        ++*kept;
+    }
+    enum fc_err err = fc_buf_check(&bytes);
+    if (err == FC_OK && *kept > 0 && unread)
+        err = fc_output_keep(cli, unread, path, fc_buf_span(&bytes));
+    if (err == FC_OK && *kept > 0)
+        err = fc_file_write(path, fc_buf_span(&bytes), 0644, false);
+    fc_buf_finish(&bytes);
+    return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "%s", path);
+}
+
+enum fc_exit fc_outcome_hand_in(struct fc_cli *cli, const struct fc_review *review, size_t *count)
+{
+    struct fc_buf complete = {0};
+    for (size_t i = 0; i < review->count; i++) {
+        const struct fc_review_item *item = &review->items[i];
+        if (fc_tally_complete(&item->tally)) {
+            fc_buf_append(&complete, item->before.data, item->before.len);
+            fc_buf_append(&complete, item->record.data, item->record.len);
+            ++*count;
+        }
+    }
+    enum fc_err err = fc_buf_check(&complete);
+    enum fc_exit status = err == FC_OK
+                              ? FC_EXIT_OK
+                              : fc_cli_fail(cli, err, "cannot collect the fully signed records");
+    if (status == FC_EXIT_OK && *count > 0)
+        status = fc_rotation_submit(cli, fc_buf_span(&complete), false, NULL);
+    fc_buf_finish(&complete);
+    return status;
+}
+
+/* Another signature may have arrived while the governor was deciding. */
+static bool has_newer_copy(const struct fc_cli *cli, const struct fc_review_item *item)
+{
+    struct fc_buf bytes = {0};
+    struct fc_record stored;
+    bool newer = false;
+    bool there =
+        fc_hash_folder_read(&cli->home, &fc_folder_applications, &item->id, &bytes) == FC_OK &&
+        fc_record_parse(fc_buf_span(&bytes), &stored) == FC_OK &&
+        fc_record_is_governed(stored.type);
+    for (uint32_t i = 0; there && i < stored.signature_count; i++) {
+        struct fc_signature one;
+        fc_record_signature(&stored, i, &one);
+        newer = newer || !fc_record_signed_by(&item->parsed, &one.signer);
+    }
+    fc_buf_finish(&bytes);
+    return newer;
+}
+
+void fc_outcome_drop(const struct fc_cli *cli, const struct fc_review *review)
+{
+    for (size_t i = 0; i < review->count; i++) {
+        const struct fc_review_item *item = &review->items[i];
+        if (item->chosen)
+            fc_hash_folder_remove(&cli->home, &fc_folder_dropped, &item->parsed.hash);
+        if (!fc_tally_complete(&item->tally) && has_newer_copy(cli, item))
+            continue;
+        /* A signed item is now a certificate or in the output file. An item that came from a
+         * file is not in applications/. */
+        if (item->chosen || fc_tally_complete(&item->tally))
+            fc_hash_folder_remove(&cli->home, &fc_folder_applications, &item->id);
+    }
+}
+
+static enum fc_exit send_item(struct fc_cli *cli, struct fc_member_client *member,
+                              const struct fc_review_item *item, bool finished)
+{
+    struct fc_span record = fc_buf_span(&item->record);
+    if (finished) {
+        enum fc_exit status = fc_member_submit(member, record);
+        return status == FC_EXIT_OK && item->before.len > 0
+                   ? fc_member_submit(member, fc_buf_span(&item->before))
+                   : status;
+    }
+    if (item->parsed.type != FC_RECORD_CHARTER)
+        return fc_member_hand_in(member, record);
+    struct fc_buf both = {0};
+    fc_buf_put(&both, fc_buf_span(&item->before));
+    fc_buf_put(&both, record);
+    enum fc_exit status = fc_buf_check(&both) == FC_OK
+                              ? fc_member_propose_charter(member, fc_buf_span(&both))
+                              : fc_cli_fail(cli, FC_E_NOMEM, "charter");
+    fc_buf_finish(&both);
+    if (status == FC_EXIT_REFUSED)
+        fc_cli_warn(cli, "the charter was not sent: older releases take charters only as files");
+    return status;
+}
+
+static enum fc_exit send_to(struct fc_cli *cli, const char *url, bool submitted,
+                            const struct fc_review *review)
+{
+    struct fc_member_client *member = NULL;
+    size_t sent[2] = {0};
+    enum fc_exit last = fc_member_open(cli, url, &member), status = last;
+    for (size_t i = 0; i < review->count && (last == FC_EXIT_OK || last == FC_EXIT_REFUSED); i++) {
+        const struct fc_review_item *item = &review->items[i];
+        bool finished = fc_tally_complete(&item->tally) &&
+                        (submitted || item->parsed.type != FC_RECORD_CHARTER);
+        if (item->tally.have == 0)
+            continue;
+        last = send_item(cli, member, item, finished);
+        sent[finished] += last == FC_EXIT_OK;
+        status = status == FC_EXIT_OK ? last : status;
+    }
+    fc_member_close(member);
+    if (sent[true] > 0)
+        fc_cli_note(cli, "%zu complete and submitted to %s, which will broadcast them", sent[true],
+                    url);
+    if (sent[false] > 0)
+        fc_cli_note(cli, "%zu sent to %s: its governors can continue with fedcat review",
+                    sent[false], url);
+    if (status == FC_EXIT_OK && sent[true] + sent[false] == 0)
+        fc_cli_note(cli, "nothing to send: no governor has signed any pending item");
+    return status;
+}
+
+enum fc_exit fc_outcome_send(struct fc_cli *cli, const char *urls, bool submitted,
+                             const struct fc_review *review)
+{
+    enum fc_exit status = FC_EXIT_OK;
+    do {
+        size_t len = strcspn(urls, ", ");
+        char *url = strndup(urls, len);
+        enum fc_exit one =
+            url ? send_to(cli, url, submitted, review) : fc_cli_fail(cli, FC_E_NOMEM, "%s", urls);
+        status = status == FC_EXIT_OK ? one : status;
+        free(url);
+        urls += len + strspn(urls + len, ", ");
+    } while (*urls);
+    return status;
+}
+
+static bool is_member(const struct fc_cli *cli, const struct fc_ledger *ledger)
+{
+    struct fc_keyfile key;
+    struct fc_node node;
+    bool outside = fc_home_key_read(&cli->home, "node", "", &key) == FC_OK &&
+                   fc_ledger_node(ledger, &key.public_key, &node) != FC_OK;
+    return !outside;
+}
+
+/* Appends, because an earlier review's records may not have been passed on yet. */
+static enum fc_err append_finished(const char *path, const struct fc_review *review)
+{
+    struct fc_buf bytes = {0};
+    enum fc_err err = fc_file_read(path, FC_RECORD_FILE_BYTES_MAX, &bytes);
+    for (size_t i = 0; i < review->count; i++) {
+        if (fc_tally_complete(&review->items[i].tally)) {
+            fc_buf_put(&bytes, fc_buf_span(&review->items[i].before));
+            fc_buf_put(&bytes, fc_buf_span(&review->items[i].record));
+        }
+    }
+    if (err == FC_OK || err == FC_E_MISSING)
+        err = fc_buf_check(&bytes);
+    if (err == FC_OK)
+        err = fc_file_write(path, fc_buf_span(&bytes), 0644, false);
+    fc_buf_finish(&bytes);
+    return err;
+}
+
+enum fc_exit fc_outcome_report(struct fc_cli *cli, const struct fc_ledger *ledger,
+                               const struct fc_review *review, size_t count)
+{
+    char sponsor[FC_OUTBOX_URL_BYTES];
+    bool member = is_member(cli, ledger);
+    if (!cli->json)
+        printf("%zu complete and submitted%s\n", count,
+               member ? "; this node will broadcast them" : " to this node");
+    if (member)
+        return FC_EXIT_OK;
+    char *path = fc_home_path(&cli->home, "finished.fcr");
+    enum fc_err err = path ? append_finished(path, review) : FC_E_NOMEM;
+    enum fc_exit status = FC_EXIT_OK;
+    if (err != FC_OK)
+        status = fc_cli_fail(cli, err, "finished.fcr");
+    else if (fc_outbox_sponsor(&cli->home, sponsor))
+        fc_cli_warn(cli,
+                    "no peer accepts this node yet, so the running node sends them to %s; if that "
+                    "fails (see fedcat status), run on a member's node: fedcat review %s",
+                    sponsor, path);
+    else
+        fc_cli_warn(cli,
+                    "no peer accepts this node yet, so it cannot broadcast them; unless "
+                    "governance.forward_to names a member's node, run there: fedcat review %s",
+                    path);
+    free(path);
+    return status;
+}

@@ -1,0 +1,30 @@
+/* Review outcome: saves, submits or sends records after a governor's review. All these functions
+ * print their errors. */
+#ifndef FC_NODE_GOVERNANCE_REVIEW_OUTCOME_H
+#define FC_NODE_GOVERNANCE_REVIEW_OUTCOME_H
+
+#include "node/governance/review_queue.h"
+
+/* Writes the partly signed records to one file, and the fully signed ones too if `also_complete`.
+ * Writes no file if there are none. `unread` is NULL if the review includes the file's records;
+ * otherwise it is the ledger for fc_output_keep. */
+enum fc_exit fc_outcome_keep(struct fc_cli *cli, const char *path, bool also_complete,
+                             const struct fc_ledger *unread, const struct fc_review *review,
+                             size_t *kept);
+/* Submits the fully signed records to this node. */
+enum fc_exit fc_outcome_hand_in(struct fc_cli *cli, const struct fc_review *review, size_t *count);
+/* Removes the handled items from applications/. */
+void fc_outcome_drop(const struct fc_cli *cli, const struct fc_review *review);
+/* Sends the signed records to the nodes at `urls`, which are separated by commas: partly signed
+ * ones for their governors to review, and finished ones to be broadcast. A failure does not stop
+ * the rest; the first is returned. Unless this node has accepted them (`submitted`), even finished
+ * charters are sent for review, which checks what they would undo. */
+enum fc_exit fc_outcome_send(struct fc_cli *cli, const char *urls, bool submitted,
+                             const struct fc_review *review);
+/* Reports that `count` finished records were submitted to this node. If peers did not accept the
+ * node according to `ledger`, it cannot broadcast them: they are then also written to a file, which
+ * is named. */
+enum fc_exit fc_outcome_report(struct fc_cli *cli, const struct fc_ledger *ledger,
+                               const struct fc_review *review, size_t count);
+
+#endif

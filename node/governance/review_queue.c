@@ -1,0 +1,350 @@
+#include "node/governance/review_queue.h"
+
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "node/governance/governance.h"
+#include "node/governance/no_effect.h"
+#include "node/governance/takedowns.h"
+#include "node/os/clock.h"
+#include "node/state/home/applications.h"
+#include "node/state/home/certificate_expiry.h"
+#include "node/state/home/cosigned.h"
+#include "node/state/pending/renewals.h"
+#include "node/state/pending/work.h"
+#include "store/util/list.h"
+
+static void item_finish(struct fc_review_item *item)
+{
+    fc_buf_finish(&item->before);
+    fc_buf_finish(&item->duplicates);
+    fc_buf_finish(&item->shared_site);
+    fc_buf_finish(&item->conflicts);
+    fc_buf_finish(&item->record);
+    fc_buf_finish(&item->lapsed);
+}
+
+void fc_review_remove(struct fc_review *review, size_t index)
+{
+    struct fc_review_item *item = &review->items[index];
+    item_finish(item);
+    memmove(item, item + 1, (--review->count - index) * sizeof *item);
+}
+
+void fc_review_finish(struct fc_review *review)
+{
+    for (size_t i = 0; i < review->count; i++)
+        item_finish(&review->items[i]);
+    free(review->items);
+    *review = (struct fc_review){0};
+}
+
+void fc_review_assign_ids(struct fc_review *review)
+{
+    struct fc_review_item *items = review->items;
+    for (size_t i = 0; i < review->count; i++)
+        items[i].stable_id = fc_work_stable_id(&items[i].parsed);
+    for (size_t i = 0; i < review->count; i++) {
+        const struct fc_hash shared = items[i].stable_id;
+        for (size_t j = i + 1; j < review->count; j++) {
+            if (fc_hash_eq(&items[j].stable_id, &shared)) {
+                items[i].stable_id = items[i].id;
+                items[j].stable_id = items[j].id;
+            }
+        }
+    }
+}
+
+bool fc_review_has_id(const struct fc_review_item *item, const char *prefix)
+{
+    size_t len = strlen(prefix);
+    return len >= 4 && (strncmp(fc_hex_of(&item->id), prefix, len) == 0 ||
+                        strncmp(fc_hex_of(&item->stable_id), prefix, len) == 0);
+}
+
+/* The participant that the record certifies; returns false if it is not a certificate. */
+static bool participant_of(const struct fc_record *record, struct fc_hash *participant)
+{
+    union fc_record_any *body = calloc(1, sizeof *body);
+    bool is =
+        body && record->type == FC_RECORD_CERTIFICATE && fc_record_read_body(record, body) == FC_OK;
+    if (is)
+        *participant = body->certificate.participant;
+    free(body);
+    return is;
+}
+
+/* Takes ownership of the item, even on failure. */
+static enum fc_exit add(struct fc_cli *cli, struct fc_review *review, struct fc_review_item *item)
+{
+    enum fc_err err = fc_buf_check(&item->record);
+    if (err == FC_OK)
+        err = fc_record_parse(fc_buf_span(&item->record), &item->parsed);
+    if (err == FC_OK && !fc_list_room_of(review->items, review->count))
+        err = FC_E_NOMEM;
+    if (err != FC_OK) {
+        item_finish(item);
+        return fc_cli_fail(cli, err, "cannot list the pending items");
+    }
+    item->certifies = participant_of(&item->parsed, &item->participant);
+    review->items[review->count++] = *item;
+    return FC_EXIT_OK;
+}
+
+/* Whether the review has a certificate for the participant; with `sent`, one from a governor. */
+static bool is_there(const struct fc_review *review, const struct fc_hash *participant, bool sent)
+{
+    for (size_t i = 0; i < review->count; i++) {
+        const struct fc_review_item *item = &review->items[i];
+        if (item->certifies && fc_hash_eq(&item->participant, participant) &&
+            (!sent || strcmp(item->what, "signature") == 0))
+            return true;
+    }
+    return false;
+}
+
+/* A second certificate for the same participant would split the signatures between the two. */
+static bool is_answered_by_others(const struct fc_review *review, const struct fc_record *record)
+{
+    struct fc_hash participant;
+    return participant_of(record, &participant) && is_there(review, &participant, true);
+}
+
+/* -- applications ------------------------------------------------------------------------------ */
+
+static enum fc_exit add_application(struct fc_cli *cli, const struct fc_ledger *ledger,
+                                    const struct fc_record *record, struct fc_review *review)
+{
+    struct fc_review_item item = {.id = record->hash, .what = "application"};
+    char name[80];
+    for (size_t i = 0; i < review->count; i++)
+        if (fc_hash_eq(&review->items[i].id, &record->hash))
+            return FC_EXIT_OK;
+    snprintf(name, sizeof name, "application %.12s", fc_hex_of(&record->hash));
+    /* Skip an application that fails and continue with the others. */
+    bool failed = fc_admission_certificate(cli, name, record, ledger, &review->terms,
+                                           &item.record) != FC_EXIT_OK;
+    review->named_void = review->named_void || (failed && review->naming);
+    if (failed || fc_record_parse(fc_buf_span(&item.record), &item.parsed) != FC_OK ||
+        is_answered_by_others(review, &item.parsed)) {
+        item_finish(&item);
+        return FC_EXIT_OK;
+    }
+    return add(cli, review, &item);
+}
+
+/* -- records that lack signatures -------------------------------------------------------------- */
+
+/* Merges the record's signatures into an existing copy; returns false if there is none. */
+static bool merge(struct fc_review *review, const struct fc_record *record, enum fc_err *err)
+{
+    for (size_t i = 0; i < review->count; i++) {
+        struct fc_review_item *item = &review->items[i];
+        struct fc_buf both = {0};
+        if (!fc_hash_eq(&item->parsed.hash, &record->hash))
+            continue;
+        *err = fc_cosigned_merge(&item->parsed, record, &both);
+        if (*err == FC_OK) {
+            fc_buf_finish(&item->record);
+            item->record = both;
+            *err = fc_record_parse(fc_buf_span(&both), &item->parsed);
+        } else {
+            fc_buf_finish(&both);
+        }
+        return true;
+    }
+    return false;
+}
+
+static enum fc_exit add_record(struct fc_cli *cli, const char *path, const struct fc_record *record,
+                               const struct fc_buf *before, struct fc_review *review)
+{
+    struct fc_review_item item = {.id = record->hash, .what = "signature"};
+    enum fc_err err = fc_record_check_body(record);
+    if (err != FC_OK || merge(review, record, &err))
+        return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "%s", path);
+    fc_buf_append(&item.before, before->data, before->len);
+    fc_buf_append(&item.record, record->bytes.data, record->bytes.len);
+    return add(cli, review, &item);
+}
+
+/* Says why not if the user named the record, or if a revocation would otherwise vanish unseen. */
+static bool is_open(const struct fc_cli *cli, const struct fc_ledger *ledger,
+                    const struct fc_record *record, struct fc_review *review)
+{
+    if (fc_ledger_find(ledger, &record->hash))
+        return false;
+    bool outranked = fc_ledger_effect(ledger, record) == FC_DECISION_OUTRANKED;
+    if ((review->naming || outranked) && fc_no_effect_pending(cli, ledger, record))
+        review->named_void = review->named_void || review->naming;
+    if (outranked && !review->naming)
+        fc_cli_note(cli, "Discard the old one with fedcat review --drop %.8s",
+                    fc_hex_of(&record->hash));
+    return !outranked && !fc_cosigned_over(ledger, record);
+}
+
+static void note_complete(struct fc_review *review, const struct fc_record *record,
+                          const struct fc_ledger *ledger)
+{
+    struct fc_signature_tally tally = fc_tally_of(record, ledger, NULL);
+    for (size_t i = 0; i < review->count && fc_tally_complete(&tally); i++)
+        if (fc_hash_eq(&review->items[i].id, &record->hash))
+            review->items[i].came_complete = true;
+}
+
+enum fc_exit fc_review_file(struct fc_cli *cli, const char *path, const struct fc_ledger *ledger,
+                            struct fc_review *review)
+{
+    struct fc_record_file file;
+    struct fc_buf carry = {0}; /* the next charter's carry list */
+    enum fc_err err = fc_record_file_read(path, &file);
+    if (err == FC_E_MISSING)
+        return FC_EXIT_MISSING;
+    if (err != FC_OK)
+        return fc_governance_unread(cli, err, path);
+    enum fc_exit status = FC_EXIT_OK;
+    for (size_t i = 0; i < file.count && status == FC_EXIT_OK; i++) {
+        const struct fc_record *record = &file.records[i];
+        if (record->type == FC_RECORD_CARRY) {
+            fc_buf_append(&carry, record->bytes.data, record->bytes.len);
+        } else if (record->type == FC_RECORD_APPLICATION) {
+            status = add_application(cli, ledger, record, review);
+        } else if ((record->type == FC_RECORD_CHARTER || fc_record_is_governed(record->type)) &&
+                   is_open(cli, ledger, record, review)) {
+            status = add_record(cli, path, record, &carry, review);
+            if (record->type == FC_RECORD_CHARTER || review->naming)
+                note_complete(review, record, ledger);
+            fc_buf_finish(&carry);
+        }
+    }
+    fc_buf_finish(&carry);
+    fc_record_file_finish(&file);
+    return status;
+}
+
+/* -- received over HTTP ------------------------------------------------------------------------ */
+
+struct gathering {
+    struct fc_cli *cli;
+    const struct fc_ledger *ledger;
+    struct fc_review *review;
+    enum fc_exit status;
+};
+
+static enum fc_err take_record(void *ctx, const struct fc_record *record, uint64_t came_ms)
+{
+    const struct fc_buf none = {0};
+    struct gathering *at = ctx;
+    size_t before = at->review->count;
+    (void)came_ms;
+    if (fc_record_is_governed(record->type) && is_open(at->cli, at->ledger, record, at->review))
+        at->status = add_record(at->cli, "applications", record, &none, at->review);
+    if (at->review->count > before)
+        at->review->items[before].handed_in = true;
+    return at->status == FC_EXIT_OK ? FC_OK : FC_E_NOMEM;
+}
+
+static enum fc_err take_application(void *ctx, const struct fc_record *record, uint64_t came_ms)
+{
+    struct gathering *at = ctx;
+    if (record->type == FC_RECORD_APPLICATION &&
+        !fc_receipt_answered(&at->cli->home, at->ledger, record, came_ms))
+        at->status = add_application(at->cli, at->ledger, record, at->review);
+    return at->status == FC_EXIT_OK ? FC_OK : FC_E_NOMEM;
+}
+
+static enum fc_exit add_received(struct gathering *at,
+                                 enum fc_err (*take)(void *ctx, const struct fc_record *record,
+                                                     uint64_t came_ms))
+{
+    enum fc_err err = fc_applications_each(&at->cli->home, at, take);
+    if (at->status != FC_EXIT_OK || err == FC_OK)
+        return at->status;
+    return fc_cli_fail(at->cli, err, "applications");
+}
+
+enum fc_exit fc_review_signed_records(struct fc_cli *cli, const struct fc_ledger *ledger,
+                                      struct fc_review *review)
+{
+    return add_received(&(struct gathering){cli, ledger, review, FC_EXIT_OK}, take_record);
+}
+
+enum fc_exit fc_review_applications(struct fc_cli *cli, const struct fc_ledger *ledger,
+                                    struct fc_review *review)
+{
+    enum fc_exit status = fc_review_signed_records(cli, ledger, review);
+    if (status != FC_EXIT_OK)
+        return status;
+    /* This adds only the applications that no governor has answered. */
+    return add_received(&(struct gathering){cli, ledger, review, FC_EXIT_OK}, take_application);
+}
+
+/* -- expiring certificates --------------------------------------------------------------------- */
+
+enum fc_exit fc_review_ending(struct fc_cli *cli, const struct fc_ledger *ledger,
+                              struct fc_review *review)
+{
+    uint64_t now_ms = fc_clock_wall_ms();
+    enum fc_exit status = FC_EXIT_OK;
+    for (size_t i = 0; i < fc_ledger_participant_count(ledger) && status == FC_EXIT_OK; i++) {
+        struct fc_participant one;
+        fc_ledger_participant_at(ledger, i, &one);
+        struct fc_review_item item = {.id = one.id, .what = "renewal"};
+        if (!fc_renewal_is_due(&one, now_ms) || is_there(review, &one.id, false))
+            continue;
+        status = fc_admission_renewal(cli, &one, ledger, &review->terms, &item.record);
+        if (status == FC_EXIT_OK)
+            status = add(cli, review, &item);
+        else
+            item_finish(&item);
+    }
+    return status;
+}
+
+/* -- new versions of blocked keys -------------------------------------------------------------- */
+
+enum fc_exit fc_review_blocked(struct fc_cli *cli, const struct fc_ledger *ledger,
+                               struct fc_review *review)
+{
+    const struct fc_buf none = {0};
+    struct fc_record_file file = {0};
+    struct fc_client *client = NULL;
+    if (fc_client_open(cli, &client) != FC_OK)
+        return cli->status;
+    enum fc_err err = fc_takedowns_of_blocked(client, ledger, &file.bytes);
+    fc_client_close(client);
+    if (err == FC_OK && file.bytes.len > 0)
+        err = fc_record_file_split(&file);
+    enum fc_exit status = err == FC_OK || err == FC_E_VERSION
+                              ? FC_EXIT_OK
+                              : fc_cli_fail(cli, err, "cannot list the blocked entries");
+    for (size_t i = 0; i < file.count && status == FC_EXIT_OK; i++) {
+        size_t before = review->count;
+        status = add_record(cli, "blocked entries", &file.records[i], &none, review);
+        if (review->count > before)
+            review->items[before].what = "takedown";
+    }
+    fc_record_file_finish(&file);
+    return status;
+}
+
+/* -- signatures -------------------------------------------------------------------------------- */
+
+bool fc_review_is_on_hold(const struct fc_review_item *item)
+{
+    return item->readmits && !item->chosen && !(item->named && item->came_complete);
+}
+
+void fc_review_count(struct fc_review *review, const struct fc_ledger *ledger,
+                     const struct fc_key *keys, uint32_t key_count)
+{
+    for (size_t i = 0; i < review->count; i++) {
+        struct fc_review_item *item = &review->items[i];
+        item->tally = fc_tally_of(&item->parsed, ledger, NULL);
+        item->tally.on_hold = fc_review_is_on_hold(item);
+        item->signed_here = key_count > 0;
+        for (uint32_t j = 0; j < key_count; j++)
+            item->signed_here = item->signed_here && fc_record_signed_by(&item->parsed, &keys[j]);
+    }
+}

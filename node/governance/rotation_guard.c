@@ -1,0 +1,405 @@
+#include "node/governance/rotation_guard.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "node/governance/governance.h"
+#include "node/governance/record_summary.h"
+#include "node/governance/signed_decisions.h"
+#include "store/core/ledger/lapse.h"
+#include "store/util/pack.h"
+
+enum { DIGITS = 12 };
+
+static void list_decision(const struct fc_record *record, const struct fc_ledger *ledger)
+{
+    fputs("  - ", stderr);
+    fc_summary_print(record, ledger, stderr);
+}
+
+/* Counts the decisions in force or pending that the draft omits, and prints them if `print`. */
+static enum fc_err omissions(const struct fc_rotation_guard *guard,
+                             const struct fc_next_charter *draft, bool print, size_t *count)
+{
+    const struct fc_held *charter = guard->ledger ? fc_ledger_charter(guard->ledger, NULL) : NULL;
+    struct fc_decisions omitted;
+    struct fc_unpack in;
+    *count = 0;
+    if (!charter || !draft->has_list ||
+        !fc_hash_eq(&charter->record.hash, &draft->charter.previous))
+        return FC_OK;
+    enum fc_err err = fc_ledger_omitted(guard->ledger, draft->hashes, &omitted);
+    for (size_t i = 0; i < omitted.count && print; i++)
+        list_decision(&omitted.list[i]->record, guard->ledger);
+    *count = omitted.count;
+    free(omitted.list);
+    fc_unpack_init(&in, guard->pending);
+    while (in.pos < in.len && in.err == FC_OK) {
+        struct fc_record record;
+        if (fc_record_parse(fc_unpack_any(&in), &record) != FC_OK ||
+            fc_ledger_charter_of(guard->ledger, &record) != charter ||
+            fc_ledger_find(guard->ledger, &record.hash) ||
+            fc_carry_lists(draft->hashes, &record.hash))
+            continue;
+        ++*count;
+        if (print)
+            list_decision(&record, guard->ledger);
+    }
+    return err;
+}
+
+static enum fc_exit list_omissions(struct fc_cli *cli, const struct fc_rotation_guard *guard,
+                                   const struct fc_next_charter *draft, size_t *count)
+{
+    enum fc_err err = omissions(guard, draft, false, count);
+    if (err == FC_OK && *count > 0) {
+        fc_cli_warn(cli, "charter %" PRIu64 " is out of date: it does not carry over %zu %s:",
+                    draft->charter.version, *count, *count == 1 ? "decision" : "decisions");
+        err = omissions(guard, draft, true, count);
+    }
+    return err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "cannot check the next charter");
+}
+
+static enum fc_exit check_rival(struct fc_cli *cli, const struct fc_rotation_guard *guard,
+                                const struct fc_next_charter *draft)
+{
+    const struct fc_held *other =
+        guard->ledger ? fc_ledger_successor(guard->ledger, &draft->charter.previous) : NULL;
+    if (!other || guard->allow_rival || fc_ledger_find(guard->ledger, &draft->record->hash))
+        return FC_EXIT_OK;
+    fc_cli_warn(cli,
+                "the federation already has another charter %" PRIu64 " (%.*s), and a rival would "
+                "halt governance: delete every copy of this one. For further changes, start again "
+                "with fedcat charter rotate",
+                draft->charter.version, DIGITS, fc_hex_of(&other->record.hash));
+    return FC_EXIT_REFUSED;
+}
+
+static enum fc_exit check_list(struct fc_cli *cli, const struct fc_next_charter *draft)
+{
+    if (draft->has_list)
+        return FC_EXIT_OK;
+    fc_cli_warn(cli,
+                "charter %" PRIu64 " comes without its carry list, so it cannot be checked: "
+                "ask for the whole file that fedcat charter rotate wrote",
+                draft->charter.version);
+    return FC_EXIT_REFUSED;
+}
+
+/* The list has only hashes. A record that nobody has seen would count whenever the retired keys
+ * sign it. */
+static enum fc_exit check_unknown(struct fc_cli *cli, const struct fc_rotation_guard *guard,
+                                  const struct fc_next_charter *draft)
+{
+    struct fc_hash hash, example;
+    size_t unknown = 0;
+    if (!guard->ledger || !fc_ledger_find(guard->ledger, &draft->charter.previous))
+        return FC_EXIT_OK;
+    for (size_t at = 0; at < draft->hashes.len; at += sizeof hash.b) {
+        memcpy(hash.b, draft->hashes.data + at, sizeof hash.b);
+        if (!fc_ledger_find(guard->ledger, &hash) && unknown++ == 0)
+            example = hash;
+    }
+    if (unknown == 0)
+        return FC_EXIT_OK;
+    fc_cli_warn(cli,
+                "charter %" PRIu64 " keeps %zu %s in force that %s does not have, such as %.*s, so "
+                "it was not signed. %s, or ask its author to submit them; otherwise draft it "
+                "again with fedcat charter refresh",
+                draft->charter.version, unknown, unknown == 1 ? "record" : "records",
+                guard->from_file ? "the records file" : "this node", DIGITS, fc_hex_of(&example),
+                guard->from_file ? "Fetch the file again" : "Wait until the node is in sync");
+    return FC_EXIT_REFUSED;
+}
+
+enum fc_exit fc_rotation_check_draft(struct fc_cli *cli, const struct fc_rotation_guard *guard,
+                                     const struct fc_next_charter *draft)
+{
+    size_t omitted = 0;
+    enum fc_exit status = check_rival(cli, guard, draft);
+    if (status != FC_EXIT_OK || fc_next_charter_complete(draft->record, guard->ledger))
+        return status;
+    status = check_list(cli, draft);
+    if (status == FC_EXIT_OK)
+        status = check_unknown(cli, guard, draft);
+    if (status == FC_EXIT_OK)
+        status = list_omissions(cli, guard, draft, &omitted);
+    if (status != FC_EXIT_OK || omitted == 0 || guard->allow_lapse)
+        return status;
+    fc_cli_warn(cli, "the charter was not signed, because it would undo the above. Write an "
+                     "up-to-date draft with fedcat charter refresh FILE --key KEY, and have that "
+                     "one signed instead");
+    return FC_EXIT_REFUSED;
+}
+
+/* A records file may be older than the node on the same machine, so the node is asked too. */
+static enum fc_exit check_with_node(struct fc_cli *cli, const struct fc_rotation_guard *guard,
+                                    const struct fc_next_charter *draft)
+{
+    struct fc_rotation_guard with_node = *guard;
+    struct fc_ledger *ledger = NULL;
+    if (guard->ledger && !guard->from_file)
+        return FC_EXIT_OK;
+    if (guard->from_file)
+        fc_governance_try(cli, NULL, &ledger);
+    with_node.ledger = ledger;
+    with_node.from_file = false;
+    enum fc_exit status = FC_EXIT_OK;
+    if (ledger && fc_ledger_find(ledger, &draft->charter.previous))
+        status = fc_rotation_check_draft(cli, &with_node, draft);
+    else if (guard->ledger)
+        fc_cli_note(cli, "the charter was checked only against the records file, which must be "
+                         "fresh: later decisions and other charters cannot be seen here");
+    else
+        fc_cli_note(cli, "the charter was not checked for decisions that it would undo: that "
+                         "needs a node or a fresh file for --records");
+    fc_ledger_destroy(ledger);
+    return status;
+}
+
+/* Whether `next` carries everything that `old` does, and more. */
+static bool carries_more(const struct fc_next_charter *next, const struct fc_next_charter *old)
+{
+    bool more = old->has_list && next->hashes.len > old->hashes.len;
+    for (size_t at = 0; more && at < old->hashes.len; at += 32) {
+        struct fc_hash hash;
+        memcpy(hash.b, old->hashes.data + at, 32);
+        more = fc_carry_lists(next->hashes, &hash);
+    }
+    return more;
+}
+
+/* Any two quorums share a governor, so there are no rivals while each key signs one draft. The
+ * exception is a draft that is out of date, which no governor with current records completes. */
+static enum fc_exit check_earlier(struct fc_cli *cli, const struct fc_rotation_guard *guard,
+                                  const struct fc_next_charter *draft,
+                                  const struct fc_next_charter *old, const char *key,
+                                  const char *path)
+{
+    size_t omitted = 0, len = guard->abandon ? strlen(guard->abandon) : 0;
+    const char *hex = fc_hex_of(&old->record->hash);
+    if (fc_next_charter_complete(old->record, guard->ledger)) {
+        fc_cli_warn(cli,
+                    "another charter %" PRIu64 " (%.*s) is already complete, and a rival would "
+                    "halt governance: submit that one first (fedcat review %s), then rotate again",
+                    old->charter.version, DIGITS, hex, path);
+        return FC_EXIT_REFUSED;
+    }
+    if (!key || (len >= 4 && strncmp(hex, guard->abandon, len) == 0) || carries_more(draft, old) ||
+        (!guard->allow_lapse && omissions(guard, old, false, &omitted) == FC_OK && omitted > 0))
+        return FC_EXIT_OK;
+    fc_cli_warn(cli,
+                "%s has already signed another draft of charter %" PRIu64 " (%.*s), and two "
+                "complete ones would halt governance. Agree on one. To sign this one, make sure "
+                "that every copy of the other is deleted, and run fedcat charter with --abandon "
+                "%.*s",
+                key, old->charter.version, DIGITS, hex, DIGITS, hex);
+    return FC_EXIT_REFUSED;
+}
+
+/* Checks against the file of a key, or against that of the home if `of_key` is false. No other
+ * draft may be complete; of those that the key signed, the latest must have become void. */
+static enum fc_exit check_remembered(struct fc_cli *cli, const struct fc_rotation_guard *guard,
+                                     const struct fc_next_charter *draft, const char *name,
+                                     const struct fc_key *key, bool of_key)
+{
+    struct fc_record_file file;
+    char *path = fc_drafts_path(cli, of_key ? name : NULL);
+    enum fc_exit status = fc_drafts_read(cli, path, &file);
+    bool latest = true;
+    for (size_t i = file.count; i-- > 0 && status == FC_EXIT_OK;) {
+        struct fc_next_charter old;
+        if (!fc_next_charter_read(&file.records[i], fc_buf_span(&file.bytes), &old) ||
+            !fc_hash_eq(&old.charter.previous, &draft->charter.previous))
+            continue;
+        bool binds = latest && (of_key || (key && fc_record_signed_by(old.record, key)));
+        latest = latest && !binds;
+        if (!fc_hash_eq(&old.record->hash, &draft->record->hash))
+            status = check_earlier(cli, guard, draft, &old, binds ? name : NULL, path);
+    }
+    fc_record_file_finish(&file);
+    free(path);
+    return status;
+}
+
+/* One of the two files is enough: a key may be on read-only media, and its owner has no home. */
+static enum fc_exit remember(struct fc_cli *cli, const struct fc_signing *signing,
+                             const struct fc_next_charter *draft, const struct fc_ledger *ledger)
+{
+    char *path = fc_drafts_path(cli, NULL);
+    bool complete = fc_next_charter_complete(draft->record, ledger);
+    bool in_home = fc_drafts_add(path, draft, complete) == FC_OK;
+    enum fc_exit status = FC_EXIT_OK;
+    for (uint32_t i = 0; i < signing->count && status == FC_EXIT_OK; i++) {
+        free(path);
+        path = fc_drafts_path(cli, signing->names[i]);
+        enum fc_err err = fc_drafts_add(path, draft, complete);
+        if (err != FC_OK && !in_home)
+            status = fc_cli_fail(cli, err,
+                                 "cannot record which charter %s signs; make its directory "
+                                 "writable, or name a writable directory with --home",
+                                 signing->names[i]);
+    }
+    free(path);
+    return status;
+}
+
+static void list_decisions(struct fc_span records, const struct fc_ledger *ledger)
+{
+    struct fc_unpack in;
+    struct fc_record record;
+    fc_unpack_init(&in, records);
+    while (in.pos < in.len && fc_record_parse(fc_unpack_any(&in), &record) == FC_OK)
+        list_decision(&record, ledger);
+}
+
+/* The ledger lacks what was signed after a records file was written, or is not submitted yet.
+ * A node knows what is in force, so there an abandoned file must not stop a rotation. */
+static enum fc_exit check_signed(struct fc_cli *cli, const struct fc_rotation_guard *guard,
+                                 const struct fc_signing *signing,
+                                 const struct fc_next_charter *draft)
+{
+    struct fc_buf complete = {0}, partial = {0};
+    if (!guard->ledger || fc_next_charter_complete(draft->record, guard->ledger))
+        return FC_EXIT_OK;
+    enum fc_exit status = fc_signed_decisions_lacking(
+        cli, signing, guard->ledger, !guard->from_file, draft, &complete, &partial);
+    if (status == FC_EXIT_OK && partial.len > 0 && !cli->json && !cli->quiet) {
+        fc_cli_warn(
+            cli,
+            "these decisions were partly signed when last seen, and the draft lacks them: complete "
+            "them and run fedcat charter refresh, or sign them again after the rotation:");
+        list_decisions(fc_buf_span(&partial), guard->ledger);
+    }
+    if (status == FC_EXIT_OK && complete.len > 0) {
+        fc_cli_warn(cli,
+                    "charter %" PRIu64
+                    " does not carry over these complete decisions, which you signed:",
+                    draft->charter.version);
+        list_decisions(fc_buf_span(&complete), guard->ledger);
+    }
+    if (status == FC_EXIT_OK && complete.len > 0 && !guard->from_file) {
+        fc_cli_warn(cli, "this node does not have them: unless they were abandoned, submit them "
+                         "and run fedcat charter refresh");
+    } else if (status == FC_EXIT_OK && complete.len > 0 && !guard->allow_lapse) {
+        fc_cli_warn(cli,
+                    "the charter was not signed, because it would undo the above. Have them "
+                    "submitted, then draft again from current records (fedcat charter refresh). If "
+                    "they were abandoned, run fedcat charter with --allow-lapse");
+        status = FC_EXIT_REFUSED;
+    }
+    fc_buf_finish(&complete);
+    fc_buf_finish(&partial);
+    return status;
+}
+
+enum fc_exit fc_rotation_check_merged(struct fc_cli *cli, const struct fc_rotation_guard *guard,
+                                      const struct fc_next_charter *draft)
+{
+    struct fc_record unsigned_record = *draft->record;
+    struct fc_next_charter before = *draft;
+    unsigned_record.signature_count = 0;
+    before.record = &unsigned_record;
+    enum fc_exit status = fc_rotation_check_draft(cli, guard, &before);
+    if (status == FC_EXIT_OK)
+        status = check_with_node(cli, guard, &before);
+    if (status == FC_EXIT_OK)
+        status = check_remembered(cli, guard, draft, NULL, NULL, false);
+    return status == FC_EXIT_OK ? remember(cli, &(struct fc_signing){0}, draft, guard->ledger)
+                                : status;
+}
+
+enum fc_exit fc_rotation_sign(struct fc_cli *cli, const struct fc_rotation_guard *guard,
+                              const struct fc_signing *signing, const struct fc_record *record,
+                              struct fc_span beside, struct fc_buf *out)
+{
+    struct fc_next_charter draft;
+    struct fc_record after;
+    size_t start = out->len;
+    if (!fc_next_charter_read(record, beside, &draft) ||
+        (guard->ledger && fc_ledger_find(guard->ledger, &record->hash)))
+        return fc_signing_add(cli, signing, record, out);
+    enum fc_exit status = fc_rotation_check_draft(cli, guard, &draft);
+    if (status == FC_EXIT_OK)
+        status = check_with_node(cli, guard, &draft);
+    for (uint32_t i = 0; i < 2 * signing->count && status == FC_EXIT_OK && !guard->allow_rival; i++)
+        status = check_remembered(cli, guard, &draft, signing->names[i / 2],
+                                  &signing->keys[i / 2].public_key, i % 2 == 0);
+    if (status == FC_EXIT_OK)
+        status = check_signed(cli, guard, signing, &draft);
+    if (status == FC_EXIT_OK)
+        status = fc_signing_add(cli, signing, record, out);
+    if (status != FC_EXIT_OK)
+        return status;
+    enum fc_err err = fc_record_parse(fc_span(out->data + start, out->len - start), &after);
+    draft.record = &after;
+    return err == FC_OK ? remember(cli, signing, &draft, guard->ledger)
+                        : fc_cli_fail(cli, err, "signing");
+}
+
+static bool keeps_a_participant(const struct fc_ledger *ledger, const struct fc_next_charter *draft)
+{
+    for (size_t i = 0; i < fc_ledger_record_count(ledger); i++) {
+        const struct fc_record *record = &fc_ledger_record_at(ledger, i)->record;
+        if (record->type == FC_RECORD_CERTIFICATE && fc_carry_lists(draft->hashes, &record->hash))
+            return true;
+    }
+    return false;
+}
+
+enum fc_exit fc_rotation_check_submission(struct fc_cli *cli, const struct fc_rotation_guard *guard,
+                                          const struct fc_next_charter *draft)
+{
+    size_t omitted = 0;
+    if (fc_ledger_find(guard->ledger, &draft->record->hash))
+        return FC_EXIT_OK;
+    enum fc_exit status = check_rival(cli, guard, draft);
+    if (status == FC_EXIT_OK)
+        status = list_omissions(cli, guard, draft, &omitted);
+    if (status != FC_EXIT_OK || omitted == 0)
+        return status;
+    if (keeps_a_participant(guard->ledger, draft)) {
+        fc_cli_warn(cli, "the charter already has all its signatures, so it is submitted, and the "
+                         "above will lapse: sign them again at once with fedcat review");
+        return FC_EXIT_OK;
+    }
+    fc_cli_warn(cli, "not submitted: the charter would leave no participant, and all nodes would "
+                     "disconnect. It was drafted from incomplete records: delete every copy, and "
+                     "draft another on a node with fedcat charter rotate --allow-rival");
+    return FC_EXIT_REFUSED;
+}
+
+static bool is_pending(struct fc_cli *cli, const char *key, const struct fc_hash *charter)
+{
+    struct fc_record_file file;
+    char *path = fc_drafts_path(cli, key);
+    bool pending = false;
+    (void)fc_drafts_read(cli, path, &file); /* a failure is printed, and leaves `file` empty */
+    for (size_t i = 0; i < file.count && !pending; i++) {
+        struct fc_next_charter draft;
+        pending = fc_next_charter_read(&file.records[i], (struct fc_span){0}, &draft) &&
+                  fc_hash_eq(&draft.charter.previous, charter);
+    }
+    fc_record_file_finish(&file);
+    free(path);
+    return pending;
+}
+
+void fc_rotation_warn_pending(struct fc_cli *cli, const struct fc_ledger *ledger,
+                              const struct fc_signing *signing, const struct fc_record *decision)
+{
+    bool disputed = false;
+    const struct fc_held *held = ledger ? fc_ledger_charter(ledger, &disputed) : NULL;
+    if (!held || disputed || fc_ledger_charter_of(ledger, decision) != held)
+        return;
+    bool pending = is_pending(cli, NULL, &held->record.hash);
+    for (uint32_t i = 0; i < signing->count && !pending; i++)
+        pending = is_pending(cli, signing->names[i], &held->record.hash);
+    if (pending)
+        fc_cli_warn(cli,
+                    "a rotation to charter %" PRIu64 " is pending, and its draft lacks this "
+                    "decision: once that is submitted, run fedcat charter refresh, or sign it "
+                    "again with fedcat review after the rotation",
+                    held->charter.version + 1);
+}

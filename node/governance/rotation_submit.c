@@ -1,0 +1,94 @@
+/* Submits governors' records to this node, with the checks and reports that a rotation needs. */
+
+#include "node/control/cli/client.h"
+#include "node/governance/ledger_load.h"
+#include "node/governance/no_effect.h"
+#include "node/governance/rotation_guard.h"
+
+static enum fc_err add_record(struct fc_ledger *ledger, const struct fc_record *record)
+{
+    struct fc_ledger_change change = {0};
+    enum fc_err err = fc_ledger_add(ledger, record, &change);
+    fc_buf_finish(&change.evidence);
+    return err == FC_E_NOMEM ? err : FC_OK;
+}
+
+/* Each record joins `ledger` after its check, so that two rivals in one file are noticed too. */
+static enum fc_exit check_charters(struct fc_cli *cli, const struct fc_record_file *file,
+                                   struct fc_ledger *ledger, bool allow_rival)
+{
+    struct fc_span bytes = fc_buf_span(&file->bytes);
+    struct fc_rotation_guard guard = {
+        .ledger = ledger, .pending = bytes, .allow_rival = allow_rival};
+    enum fc_exit status = FC_EXIT_OK;
+    for (size_t i = 0; i < file->count && status == FC_EXIT_OK; i++) {
+        struct fc_next_charter draft;
+        if (fc_next_charter_read(&file->records[i], bytes, &draft) &&
+            fc_next_charter_complete(draft.record, ledger))
+            status = fc_rotation_check_submission(cli, &guard, &draft);
+        enum fc_err err = add_record(ledger, &file->records[i]);
+        if (err == FC_OK && i > 0 && file->records[i - 1].type == FC_RECORD_CARRY)
+            err = add_record(ledger, &file->records[i - 1]); /* it needs its charter */
+        if (err != FC_OK)
+            status = fc_cli_fail(cli, err, "cannot check the next charter");
+    }
+    return status;
+}
+
+static enum fc_exit report_void(struct fc_cli *cli, const struct fc_record_file *file,
+                                const struct fc_ledger *ledger, enum fc_submitted *became)
+{
+    const struct fc_held *charter = fc_ledger_charter(ledger, NULL);
+    enum fc_exit status = FC_EXIT_OK;
+    for (size_t i = 0; i < file->count && charter; i++) {
+        const struct fc_record *record = &file->records[i];
+        char line[FC_RECORD_LINE_BYTES];
+        const struct fc_held *held = fc_ledger_find(ledger, &record->hash);
+        if (record->type == FC_RECORD_CARRY && !held) {
+            fc_cli_warn(cli, "%s is not stored until its charter is: submit both in one file",
+                        fc_record_line(record, line));
+            if (became)
+                became[i] = FC_SUBMITTED_VOID;
+        }
+        if (!fc_record_is_governed(record->type) || !held)
+            continue;
+        bool counts = fc_ledger_in_force(ledger, &record->hash);
+        if (counts && !fc_no_effect_stored(cli, ledger, held))
+            continue;
+        if (!counts && !fc_no_effect_pending(cli, ledger, record))
+            fc_cli_warn(cli,
+                        "%s is stored but has no effect: it was not signed under the charter in "
+                        "force; governors can sign it again with fedcat review",
+                        fc_record_line(record, line));
+        if (became)
+            became[i] = FC_SUBMITTED_VOID;
+        status = FC_EXIT_REFUSED;
+    }
+    return status;
+}
+
+enum fc_exit fc_rotation_submit(struct fc_cli *cli, struct fc_span records, bool allow_rival,
+                                enum fc_submitted *became)
+{
+    struct fc_record_file file = {0};
+    struct fc_ledger *ledger = NULL;
+    fc_buf_append(&file.bytes, records.data, records.len);
+    enum fc_err err = fc_buf_check(&file.bytes);
+    if (err == FC_OK)
+        err = fc_record_file_split(&file);
+    enum fc_exit status = err == FC_OK ? FC_EXIT_OK : fc_cli_fail(cli, err, "records");
+    bool has_charter = err == FC_OK && fc_record_file_last(&file, FC_RECORD_CHARTER);
+    if (has_charter)
+        status = fc_governance_of_node(cli, true, &ledger);
+    if (ledger)
+        status = check_charters(cli, &file, ledger, allow_rival);
+    if (status == FC_EXIT_OK)
+        status = fc_governance_submit(cli, records, became);
+    if (status == FC_EXIT_OK && !has_charter)
+        status = fc_ledger_load_of_node(cli, true, FC_LEDGER_DECISIONS, &ledger);
+    if (status == FC_EXIT_OK && !has_charter && ledger)
+        status = report_void(cli, &file, ledger, became);
+    fc_ledger_destroy(ledger);
+    fc_record_file_finish(&file);
+    return status;
+}

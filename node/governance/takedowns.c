@@ -1,0 +1,122 @@
+#include "node/governance/takedowns.h"
+
+#include <inttypes.h>
+
+#include "node/control/cli/rules_client.h"
+#include "store/core/ledger/preview.h"
+#include "store/core/ledger/rules.h"
+#include "store/core/rules/privacy.h"
+
+enum fc_err fc_takedowns_write(const struct fc_ledger *ledger, const struct fc_takedown *takedown,
+                               struct fc_buf *out)
+{
+    struct fc_takedown full = *takedown;
+    struct fc_buf body = {0};
+    full.federation = fc_ledger_charter_version(ledger, 1)->record.hash;
+    full.charter = fc_ledger_charter(ledger, NULL)->record.hash;
+    enum fc_err err = fc_takedown_body(&full, &body);
+    if (err == FC_OK)
+        err = fc_record_write(FC_RECORD_TAKEDOWN, fc_buf_span(&body), NULL, 0, out);
+    fc_buf_finish(&body);
+    return err;
+}
+
+struct writing {
+    const struct fc_ledger *ledger;
+    const struct fc_takedown *whole; /* gives the reason; NULL: the entry's block does */
+    struct fc_buf *out;
+};
+
+static enum fc_err write_version(void *ctx, const struct fc_message_entry *found)
+{
+    const struct writing *writing = ctx;
+    const struct fc_entry *entry = &found->entry;
+    const struct fc_held *block =
+        fc_ledger_block(writing->ledger, &found->participant, entry->key, &entry->key_hash);
+    const struct fc_takedown *cause = writing->whole || !block ? writing->whole : &block->takedown;
+    if (!cause || fc_ledger_takedown(writing->ledger, &found->participant, &entry->key_hash,
+                                     &entry->commitment))
+        return FC_OK;
+    struct fc_rule rule = {.reason = cause->reason};
+    char tagged[FC_TEXT_BYTES_MAX + 1];
+    uint64_t serial = 0;
+    while (fc_rule_read(rule.reason, &rule)) /* what remains must not read as a rule */
+        serial = serial ? serial : rule.serial;
+    if (!writing->whole) { /* so that a lift withdraws it; the rule's own tag was longer */
+        snprintf(tagged, sizeof tagged, "%.*s%s" FC_UNDER_BLOCK, (int)rule.reason.len,
+                 (const char *)rule.reason.data, rule.reason.len > 0 ? " " : "", serial);
+        rule.reason = fc_span_str(tagged);
+    }
+    struct fc_takedown takedown = {.participant = found->participant,
+                                   .key = entry->key_hash,
+                                   .commitment = entry->commitment,
+                                   .reason = rule.reason};
+    return fc_takedowns_write(writing->ledger, &takedown, writing->out);
+}
+
+enum fc_err fc_takedowns_of_parts(struct fc_client *client, const struct fc_ledger *ledger,
+                                  const struct fc_takedown *whole, struct fc_buf *out)
+{
+    struct writing writing = {ledger, whole, out};
+    return fc_client_covered(client, &whole->participant, &whole->key, FC_COVERED_PARTS,
+                             write_version, &writing);
+}
+
+enum fc_err fc_takedowns_of_blocked(struct fc_client *client, const struct fc_ledger *ledger,
+                                    struct fc_buf *out)
+{
+    struct writing writing = {ledger, NULL, out};
+    enum fc_err err = FC_OK;
+    for (size_t i = 0; i < fc_ledger_participant_count(ledger) && err == FC_OK; i++) {
+        struct fc_participant one;
+        fc_ledger_participant_at(ledger, i, &one);
+        if (fc_ledger_has_rules(ledger, &one.id))
+            err = fc_client_covered(client, &one.id, NULL, FC_COVERED_BLOCKED, write_version,
+                                    &writing);
+    }
+    return err;
+}
+
+static bool read_rule(const struct fc_record *record, struct fc_takedown *takedown,
+                      struct fc_rule *rule)
+{
+    return record->type == FC_RECORD_TAKEDOWN && fc_takedown_parse(record, takedown) == FC_OK &&
+           fc_rule_read(takedown->reason, rule) && rule->kind != FC_RULE_UNKNOWN;
+}
+
+bool fc_takedowns_is_rule(const struct fc_record *record)
+{
+    struct fc_takedown takedown;
+    struct fc_rule rule;
+    return read_rule(record, &takedown, &rule);
+}
+
+enum fc_exit fc_takedowns_check_in_force(struct fc_cli *cli, const struct fc_ledger *ledger,
+                                         const struct fc_record *record)
+{
+    struct fc_takedown takedown;
+    struct fc_rule rule;
+    if (!read_rule(record, &takedown, &rule))
+        return FC_EXIT_OK;
+    struct fc_ruling ruling = fc_ledger_ruling(ledger, &takedown.participant, &takedown.key);
+    if (ruling.rule.kind == rule.kind &&
+        (rule.kind != FC_RULE_SECTION ||
+         fc_hash_eq(&ruling.held->takedown.commitment, &takedown.commitment)))
+        return FC_EXIT_OK;
+    if (fc_ledger_is_suspended(ledger, &record->hash)) {
+        bool on;
+        if (!fc_privacy_rule_is(&takedown, &on) || !on)
+            fc_cli_warn(cli, "the rule was stored but is suspended, because a rival charter omits "
+                             "it: once a charter is pinned, sign it again with fedcat review");
+        return FC_EXIT_OK;
+    }
+    if (fc_ledger_in_force(ledger, &record->hash))
+        fc_cli_warn(cli,
+                    "the rule was stored but is not in force: another rule for the same %s ranks "
+                    "higher; if it is still wanted, write and sign a new one",
+                    rule.kind == FC_RULE_SECTION ? "section" : "key");
+    else
+        fc_cli_warn(cli, "the rule was stored but is not in force, because its charter is not: "
+                         "sign it again with fedcat review");
+    return FC_EXIT_REFUSED;
+}
