@@ -8,33 +8,36 @@
 
 enum axes { LONGITUDE_FIRST, LATITUDE_FIRST, NOT_DEGREES };
 
-/* A box around other boxes, measured both with the antimeridian and with Greenwich as the edge. */
+/* The smallest box around other boxes. Its longitudes are tracked in two ways, because a box across
+ * the antimeridian can be much narrower: Fiji spans -180 to 180, but only 177 to 182. */
 struct hull {
-    size_t count;
-    struct fc_bbox plain;
-    double west, east;    /* from 0 to 360 */
-    bool at_antimeridian; /* a box touches or crosses it */
+    size_t count;              /* boxes added so far */
+    struct fc_bbox plain;      /* with longitudes from -180 to 180 */
+    double west, east;         /* the same sides, with longitudes from 0 to 360 */
+    bool touches_antimeridian; /* one of the boxes touches or crosses it */
 };
 
 struct position {
     double x, y;
 };
 
+/* The state while one geometry is read. A part is one of its rings, lines or points. */
 struct scan {
     enum axes axes;
-    unsigned dimensions; /* 0: a position ends at a comma or bracket, as in WKT */
-    bool nested;         /* GeoJSON: a position ends at a bracket only */
-    bool points;         /* each position is a part of its own */
-    bool corners;        /* two positions are a lower and an upper corner */
+    unsigned dimensions; /* numbers per position, or 0 if punctuation ends a position */
+    bool is_geojson;     /* only "]" ends a position; in WKT, "," and ")" do */
+    bool is_multipoint;  /* each position is a part of its own */
+    bool has_corners;    /* two positions are a lower and an upper corner */
     bool invalid;
 
-    size_t positions; /* of the current part */
+    /* The current part: its first positions and its box so far. */
+    size_t position_count;
     struct position first[3];
     struct fc_bbox part;
 
     struct hull hull; /* around the finished parts */
-    struct fc_bbox last;
-    struct fc_bbox *out;
+    struct fc_bbox last_part;
+    struct fc_bbox *out; /* receives the boxes of the first `capacity` parts */
     size_t capacity;
 };
 
@@ -53,13 +56,15 @@ static void hull_add(struct hull *hull, struct fc_bbox box)
                          fmax(plain.east, hull->plain.east), fmax(plain.north, hull->plain.north)};
     hull->west = fmin(west, hull->west);
     hull->east = fmax(east, hull->east);
-    hull->at_antimeridian |= plain.west <= -180 || plain.east >= 180;
+    hull->touches_antimeridian |= plain.west <= -180 || plain.east >= 180;
 }
 
+/* Returns a box across the antimeridian if the hull touches that line and such a box is
+ * narrower. */
 static struct fc_bbox hull_box(const struct hull *hull)
 {
     struct fc_bbox box = hull->plain;
-    if (hull->at_antimeridian && hull->west < 180 && hull->east > 180 &&
+    if (hull->touches_antimeridian && hull->west < 180 && hull->east > 180 &&
         hull->east - hull->west < box.east - box.west) {
         box.west = hull->west;
         box.east = hull->east - 360;
@@ -79,8 +84,8 @@ static struct fc_span skip_space(struct fc_span text)
     return text;
 }
 
-/* Moves `*text` past the next occurrence of `word`. */
-static bool seek(struct fc_span *text, const char *word)
+/* Moves `*text` past the next occurrence of `word`. Returns false if there is none. */
+static bool skip_past(struct fc_span *text, const char *word)
 {
     const uint8_t *at = text->len ? memmem(text->data, text->len, word, strlen(word)) : NULL;
     if (at)
@@ -93,7 +98,7 @@ static bool is_one_of(uint8_t c, const char *characters)
     return c && strchr(characters, c);
 }
 
-static struct fc_span until(struct fc_span text, const char *stops)
+static struct fc_span prefix_before(struct fc_span text, const char *stops)
 {
     size_t len = 0;
     while (len < text.len && !is_one_of(text.data[len], stops))
@@ -101,7 +106,8 @@ static struct fc_span until(struct fc_span text, const char *stops)
     return fc_span(text.data, len);
 }
 
-/* Reads a decimal number; strtod() would depend on the locale and need a NUL. */
+/* Consumes a decimal number from a non-empty text, and returns false if it has no digits. strtod()
+ * would depend on the locale and need a NUL. */
 static bool read_number(struct fc_span *text, double *out)
 {
     enum { PRECISION = 15, EXPONENT_CAP = 400 };
@@ -140,15 +146,15 @@ static bool read_number(struct fc_span *text, double *out)
  * polygon cannot, but converters write such a box as a ring that starts along the southern side. */
 static bool crosses_antimeridian(const struct scan *scan)
 {
-    const struct position *p = scan->first;
+    const struct position *ring = scan->first;
     const struct fc_bbox *box = &scan->part;
-    if (scan->positions < 2 || p[0].x <= 0 || p[1].x >= 0 || p[0].y > box->south)
+    if (scan->position_count < 2 || ring[0].x <= 0 || ring[1].x >= 0 || ring[0].y > box->south)
         return false;
-    if (scan->positions == 2)
-        return scan->corners;
-    return scan->positions == 5 && box->east - box->west > 180 && box->east - box->west < 360 &&
-           p[0].x >= box->east && p[1].x <= box->west && p[1].y <= box->south &&
-           p[2].x <= box->west && p[2].y >= box->north;
+    if (scan->position_count == 2)
+        return scan->has_corners;
+    return scan->position_count == 5 && box->east - box->west > 180 &&
+           box->east - box->west < 360 && ring[0].x >= box->east && ring[1].x <= box->west &&
+           ring[1].y <= box->south && ring[2].x <= box->west && ring[2].y >= box->north;
 }
 
 static bool is_within(const struct fc_bbox *inner, const struct fc_bbox *outer)
@@ -157,10 +163,11 @@ static bool is_within(const struct fc_bbox *inner, const struct fc_bbox *outer)
            outer->south <= inner->south && inner->north <= outer->north;
 }
 
+/* Normalises the current part's box, and adds it to the results. */
 static void end_part(struct scan *scan)
 {
     struct fc_bbox box = scan->part;
-    if (scan->positions == 0)
+    if (scan->position_count == 0)
         return;
     if (crosses_antimeridian(scan)) {
         box.west = scan->part.east;
@@ -174,37 +181,39 @@ static void end_part(struct scan *scan)
     box.east += box.east < -181 ? 360 : box.east > 181 ? -360 : 0;
     box = (struct fc_bbox){fmin(fmax(box.west, -180), 180), fmin(fmax(box.south, -90), 90),
                            fmin(fmax(box.east, -180), 180), fmin(fmax(box.north, -90), 90)};
-    scan->positions = 0;
-    if (scan->hull.count > 0 && is_within(&box, &scan->last))
+
+    scan->position_count = 0;
+    if (scan->hull.count > 0 && is_within(&box, &scan->last_part))
         return; /* a hole, or an island that adds nothing */
     if (scan->hull.count < scan->capacity)
         scan->out[scan->hull.count] = box;
     hull_add(&scan->hull, box);
-    scan->last = box;
+    scan->last_part = box;
 }
 
 static void add_position(struct scan *scan, double first, double second)
 {
     const double x = scan->axes == LATITUDE_FIRST ? second : first;
     const double y = scan->axes == LATITUDE_FIRST ? first : second;
-    const struct fc_bbox old = scan->positions > 0 ? scan->part : (struct fc_bbox){x, y, x, y};
+    const struct fc_bbox old = scan->position_count > 0 ? scan->part : (struct fc_bbox){x, y, x, y};
     scan->invalid |= !(fabs(x) <= 360 && fabs(y) <= 91);
     scan->part = (struct fc_bbox){fmin(x, old.west), fmin(y, old.south), fmax(x, old.east),
                                   fmax(y, old.north)};
-    if (scan->positions < 3)
-        scan->first[scan->positions] = (struct position){x, y};
+    if (scan->position_count < 3)
+        scan->first[scan->position_count] = (struct position){x, y};
     const bool closes_ring =
-        ++scan->positions > 3 && fabs(x - scan->first[0].x) + fabs(y - scan->first[0].y) <= 0;
-    if (closes_ring || scan->points)
+        ++scan->position_count > 3 && fabs(x - scan->first[0].x) + fabs(y - scan->first[0].y) <= 0;
+    if (closes_ring || scan->is_multipoint)
         end_part(scan);
 }
 
-/* Adds the positions of a text in which only `others` may occur besides numbers and separators. */
-static void add_positions(struct scan *scan, struct fc_span text, const char *others)
+/* Adds the positions in a text. Besides numbers and separators, it may contain only the characters
+ * in `also_allowed`, where 'a' stands for any letter. */
+static void add_positions(struct scan *scan, struct fc_span text, const char *also_allowed)
 {
-    const char *ends = scan->dimensions ? "" : scan->nested ? "]" : ",)";
+    const char *position_ends = scan->dimensions ? "" : scan->is_geojson ? "]" : ",)";
     double position[2] = {0}, number;
-    unsigned count = 0;
+    unsigned count = 0; /* numbers read of the current position */
     while (text.len > 0 && !scan->invalid) {
         uint8_t c = text.data[0];
         if (fc_ascii_digit(c) || is_one_of(c, "+-.")) {
@@ -216,22 +225,23 @@ static void add_positions(struct scan *scan, struct fc_span text, const char *ot
             count = count == scan->dimensions ? 0 : count;
             continue;
         }
-        if (is_one_of(c, ends)) {
+        if (is_one_of(c, position_ends)) {
             scan->invalid = count == 1;
             if (c == ')' || (c == ']' && count == 0))
                 end_part(scan);
             count = 0;
         } else if (!fc_ascii_space(c) && c != ',') {
-            scan->invalid = !is_one_of(fc_ascii_letter(c) ? 'a' : c, others);
+            scan->invalid = !is_one_of(fc_ascii_letter(c) ? 'a' : c, also_allowed);
         }
         text = skip(text, 1);
     }
     scan->invalid |= count != 0;
 }
 
-/* By the name of a coordinate reference system. EPSG's geographic systems, numbered from 4000, have
- * the latitude first; their datums differ from WGS 84 by less than a catalogue needs. */
-static enum axes axes_of(struct fc_span name)
+/* Returns the axis order for the name of a coordinate reference system. EPSG's geographic systems,
+ * numbered from 4000, have the latitude first; their datums differ from WGS 84 by less than a
+ * catalogue needs. */
+static enum axes axes_of_crs(struct fc_span name)
 {
     if (fc_span_contains(name, "CRS84") || fc_span_contains(name, "CRS:84"))
         return LONGITUDE_FIRST;
@@ -249,30 +259,33 @@ static void scan_wkt(struct scan *scan, struct fc_span text)
 {
     static const char *const types[] = {"POINT", "LINESTRING",         "POLYGON", "MULTI",
                                         "BOX",   "GEOMETRYCOLLECTION", "ENVELOPE"};
-    bool known = false;
+    bool is_known_type = false;
     if (text.data[0] == '<') {
-        scan->axes = axes_of(until(text, ">"));
-        scan->invalid = !seek(&text, ">");
+        scan->axes = axes_of_crs(prefix_before(text, ">"));
+        scan->invalid = !skip_past(&text, ">");
     } else if (fc_ascii_begins(text, "SRID=")) {
-        scan->axes = axes_of(until(text, ";")) == NOT_DEGREES ? NOT_DEGREES : LONGITUDE_FIRST;
-        scan->invalid = !seek(&text, ";");
+        scan->axes =
+            axes_of_crs(prefix_before(text, ";")) == NOT_DEGREES ? NOT_DEGREES : LONGITUDE_FIRST;
+        scan->invalid = !skip_past(&text, ";");
     }
+
     text = skip_space(text);
     for (size_t i = 0; i < sizeof types / sizeof types[0]; i++)
-        known = known || fc_ascii_begins(text, types[i]);
-    bool envelope = fc_ascii_begins(text, "ENVELOPE");
-    scan->corners = envelope || fc_ascii_begins(text, "BOX");
-    scan->points = fc_ascii_begins(text, "MULTIPOINT");
-    scan->invalid |= !known || !seek(&text, "(");
-    if (!envelope) {
+        is_known_type = is_known_type || fc_ascii_begins(text, types[i]);
+    bool is_envelope = fc_ascii_begins(text, "ENVELOPE");
+    scan->has_corners = is_envelope || fc_ascii_begins(text, "BOX");
+    scan->is_multipoint = fc_ascii_begins(text, "MULTIPOINT");
+    scan->invalid |= !is_known_type || !skip_past(&text, "(");
+    if (!is_envelope) {
         add_positions(scan, text, "a(");
         return;
     }
+
     double sides[4] = {0}; /* west, east, north, south, as in CQL */
     for (size_t i = 0; i < 4 && !scan->invalid; i++) {
         text = skip_space(text);
         scan->invalid =
-            text.len == 0 || !read_number(&text, &sides[i]) || !seek(&text, i < 3 ? "," : ")");
+            text.len == 0 || !read_number(&text, &sides[i]) || !skip_past(&text, i < 3 ? "," : ")");
     }
     scan->axes = scan->axes == NOT_DEGREES ? NOT_DEGREES : LONGITUDE_FIRST;
     add_position(scan, sides[0], sides[3]);
@@ -283,28 +296,34 @@ static void scan_wkt(struct scan *scan, struct fc_span text)
 static void scan_geojson(struct scan *scan, struct fc_span text)
 {
     struct fc_span rest = text;
-    if (seek(&rest, "\"crs\"") && seek(&rest, "EPSG") && axes_of(until(rest, "\"")) == NOT_DEGREES)
+    if (skip_past(&rest, "\"crs\"") && skip_past(&rest, "EPSG") &&
+        axes_of_crs(prefix_before(rest, "\"")) == NOT_DEGREES)
         scan->axes = NOT_DEGREES;
+
     const struct scan empty = *scan;
-    scan->nested = true;
-    scan->points = fc_span_contains(text, "MultiPoint") && !fc_span_contains(text, "Polygon") &&
-                   !fc_span_contains(text, "LineString");
-    for (rest = text; seek(&rest, "coordinates");) {
-        if (seek(&rest, ":")) {
-            struct fc_span numbers = until(rest, "\"'}");
+    scan->is_geojson = true;
+    scan->is_multipoint = fc_span_contains(text, "MultiPoint") &&
+                          !fc_span_contains(text, "Polygon") &&
+                          !fc_span_contains(text, "LineString");
+    for (rest = text; skip_past(&rest, "coordinates");) {
+        if (skip_past(&rest, ":")) {
+            struct fc_span numbers = prefix_before(rest, "\"'}");
             add_positions(scan, numbers, "[");
             end_part(scan);
             rest = skip(rest, numbers.len);
         }
     }
+
+    /* A "bbox" member is preferred, unless the coordinates gave several valid parts. */
     rest = text;
-    if ((scan->invalid || scan->hull.count < 2) && seek(&rest, "\"bbox\"") && seek(&rest, "[")) {
-        struct fc_span numbers = until(rest, "]");
+    if ((scan->invalid || scan->hull.count < 2) && skip_past(&rest, "\"bbox\"") &&
+        skip_past(&rest, "[")) {
+        struct fc_span numbers = prefix_before(rest, "]");
         size_t commas = 0;
-        for (rest = numbers; seek(&rest, ",");)
+        for (rest = numbers; skip_past(&rest, ",");)
             commas++;
         *scan = empty;
-        scan->corners = true;
+        scan->has_corners = true;
         scan->dimensions = commas == 5 ? 3 : 2;
         add_positions(scan, numbers, "");
     }
@@ -313,26 +332,29 @@ static void scan_geojson(struct scan *scan, struct fc_span text)
 static void scan_gml(struct scan *scan, struct fc_span text)
 {
     struct fc_span rest = text;
-    if (seek(&rest, "srsName=") && rest.len > 0)
-        scan->axes = axes_of(until(skip(rest, 1), "\"'"));
+    if (skip_past(&rest, "srsName=") && rest.len > 0)
+        scan->axes = axes_of_crs(prefix_before(skip(rest, 1), "\"'"));
     rest = text;
-    bool heights = seek(&rest, "srsDimension=") && rest.len > 1 && rest.data[1] == '3';
-    scan->dimensions = heights ? 3 : 2;
-    scan->corners = fc_span_contains(text, "lowerCorner");
-    for (rest = text; seek(&rest, "<");) {
-        struct fc_span name = until(rest, " \t\r\n>");
-        (void)seek(&name, ":");
-        if (!seek(&rest, ">"))
+    bool has_heights = skip_past(&rest, "srsDimension=") && rest.len > 1 && rest.data[1] == '3';
+    scan->dimensions = has_heights ? 3 : 2;
+    scan->has_corners = fc_span_contains(text, "lowerCorner");
+
+    for (rest = text; skip_past(&rest, "<");) {
+        struct fc_span name = prefix_before(rest, " \t\r\n>");
+        (void)skip_past(&name, ":"); /* drop the namespace prefix */
+        if (!skip_past(&rest, ">"))
             break;
         if (fc_ascii_begins(name, "pos") || fc_ascii_eq(name, "coordinates") ||
             fc_ascii_eq(name, "lowerCorner") || fc_ascii_eq(name, "upperCorner")) {
-            add_positions(scan, until(rest, "<"), "");
+            add_positions(scan, prefix_before(rest, "<"), "");
         } else if (fc_ascii_eq(name, "Point") || fc_ascii_eq(name, "LineString")) {
             end_part(scan);
         }
     }
 }
 
+/* Detects the notation and reads the geometry. Returns the number of parts, or 0 if it is
+ * unusable. */
 static size_t scan_geometry(struct scan *scan, struct fc_span text)
 {
     text = skip_space(text);
@@ -348,7 +370,7 @@ static size_t scan_geometry(struct scan *scan, struct fc_span text)
     } else { /* schema.org's box, line or polygon */
         scan->axes = LATITUDE_FIRST;
         scan->dimensions = 2;
-        scan->corners = true;
+        scan->has_corners = true;
         add_positions(scan, text, "");
     }
     end_part(scan);

@@ -11,25 +11,27 @@
 #include "store/util/quick_hash.h"
 #include "store/util/text/words.h"
 
-struct named {
+/* A city or country in GeoNames. */
+struct geoname {
     uint32_t id;
     char country[3];
-    const char *name; /* NULL: the country itself */
+    const char *name; /* NULL if the place is the country itself */
     const char *nuts; /* a city's regions of level 2, separated by a blank; may be NULL */
 };
-/* GeoNames numbered its first places country by country. */
-struct block {
+/* GeoNames numbered its first places country by country, so a range of ids implies a country. */
+struct id_range {
     uint32_t first, last;
     char country[3];
 };
 
-static const struct named named[] = {
+static const struct geoname geonames_by_id[] = {
 #include "places.inc"
 };
-static const struct block blocks[] = {
+static const struct id_range id_ranges[] = {
 #include "place_ranges.inc"
 };
 
+/* Pairs of code and name, sorted by code. */
 static const char *const regions[][2] = {
 #include "regions.inc"
 };
@@ -39,7 +41,11 @@ static int compare_region(const void *code, const void *row)
     return strcmp(code, *(const char *const *)row);
 }
 
-enum { CITIES = sizeof named / sizeof named[0], REGIONS = sizeof regions / sizeof regions[0] };
+enum {
+    CITIES = sizeof geonames_by_id / sizeof geonames_by_id[0],
+    REGIONS = sizeof regions / sizeof regions[0]
+};
+/* The lengths of NUTS codes ("DE2", "DE21") and of the key of a German state ("09"). */
 enum { NUTS_1_LEN = 3, NUTS_2_LEN = 4, STATE_KEY_LEN = 2 };
 
 static const char *const *find_region(const char *code)
@@ -71,7 +77,7 @@ static void add_regions_around(struct fc_gazetteer_place *place, const char *cod
             add_region(place, code, len);
 }
 
-static struct fc_gazetteer_place city_of(const struct named *row)
+static struct fc_gazetteer_place place_of_geoname(const struct geoname *row)
 {
     struct fc_gazetteer_place place = {
         .country = row->country, .name = row->name, .is_country = !row->name};
@@ -83,23 +89,26 @@ static struct fc_gazetteer_place city_of(const struct named *row)
     return place;
 }
 
-static int compare_named(const void *id, const void *row)
+static int compare_geoname(const void *id, const void *row)
 {
     unsigned long wanted = *(const unsigned long *)id;
-    uint32_t found = ((const struct named *)row)->id;
+    uint32_t found = ((const struct geoname *)row)->id;
     return (wanted > found) - (wanted < found);
 }
 
 static struct fc_gazetteer_place find_geoname(const char *path)
 {
     unsigned long id = fc_ascii_digit(*path) ? strtoul(path, NULL, 10) : 0;
-    const struct named *row =
-        bsearch(&id, named, sizeof named / sizeof named[0], sizeof named[0], compare_named);
+    const struct geoname *row =
+        bsearch(&id, geonames_by_id, sizeof geonames_by_id / sizeof geonames_by_id[0],
+                sizeof geonames_by_id[0], compare_geoname);
     if (row)
-        return city_of(row);
-    for (size_t i = 0; i < sizeof blocks / sizeof blocks[0]; i++)
-        if (id >= blocks[i].first && id <= blocks[i].last)
-            return (struct fc_gazetteer_place){.country = blocks[i].country};
+        return place_of_geoname(row);
+    for (size_t i = 0; i < sizeof id_ranges / sizeof id_ranges[0]; i++)
+        if (id >= id_ranges[i].first && id <= id_ranges[i].last)
+            return (struct fc_gazetteer_place){.country = id_ranges[i].country};
+
+    /* Continents are in `regions` under their ids. Codes of two digits there are German states. */
     char code[24];
     snprintf(code, sizeof code, "%lu", id);
     return (struct fc_gazetteer_place){.name = id > 99 ? region_name(code) : NULL};
@@ -109,8 +118,9 @@ struct fc_gazetteer_place fc_gazetteer_find(const char *iri)
 {
     static const char geonames[] = "geonames.org/";
     static const struct {
-        const char *part, *country;
-        size_t letters; /* without `country`: so many at the start of the last segment name it */
+        const char *iri_part, *country;
+        /* If `country` is NULL, this many letters at the start of the last segment name it. */
+        size_t country_letters;
     } registers[] = {{"/nuts/", NULL, 2},
                      {"/authority/continent/EUROPE", "EU", 0},
                      {"/authority/continent/", NULL, 0},
@@ -118,16 +128,17 @@ struct fc_gazetteer_place fc_gazetteer_find(const char *iri)
                      {"/authority/atu/", NULL, 3},
                      {"//dcat-ap.de/def/politicalGeocoding/", "DE", 0},
                      {"//datos.gob.es/recurso/sector-publico/territorio/", "ES", 0}};
+
     const char *host = strstr(iri, geonames);
     if (host)
         return find_geoname(host + sizeof geonames - 1);
     for (size_t i = 0; i < sizeof registers / sizeof registers[0]; i++) {
-        if (!strstr(iri, registers[i].part))
+        if (!strstr(iri, registers[i].iri_part))
             continue;
         const char *code = fc_iri_local(iri);
         const char *country = registers[i].country;
         if (!country && fc_ascii_upper(code[0]) && fc_ascii_upper(code[1]))
-            country = fc_country_find(fc_span(code, strnlen(code, registers[i].letters)));
+            country = fc_country_find(fc_span(code, strnlen(code, registers[i].country_letters)));
         struct fc_gazetteer_place place = {.country = country, .name = region_name(code)};
         if (strstr(iri, "/nuts/"))
             add_regions_around(&place, code);
@@ -138,8 +149,6 @@ struct fc_gazetteer_place fc_gazetteer_find(const char *iri)
     }
     return (struct fc_gazetteer_place){0};
 }
-
-/* -- by name ----------------------------------------------------------------------------------- */
 
 bool fc_gazetteer_next_name(const char **names, struct fc_span *name)
 {
@@ -165,7 +174,8 @@ static uint64_t city_hashes[CITIES], region_hashes[REGIONS][2];
 static void hash_names(void)
 {
     for (size_t i = 0; i < CITIES; i++)
-        city_hashes[i] = named[i].name ? hash_of_name(fc_span_str(named[i].name)) : 0;
+        city_hashes[i] =
+            geonames_by_id[i].name ? hash_of_name(fc_span_str(geonames_by_id[i].name)) : 0;
     for (size_t i = 0; i < REGIONS; i++) {
         const char *names = regions[i][1];
         struct fc_span name;
@@ -192,19 +202,20 @@ void fc_gazetteer_each_meant(struct fc_span text,
         each(ctx, &place);
         return;
     }
+
     const uint64_t hash = hash_of_name(text);
     pthread_once(&hashed, hash_names);
     for (size_t i = 0; i < CITIES; i++) {
         if (city_hashes[i] == hash) {
-            const struct fc_gazetteer_place place = city_of(&named[i]);
+            const struct fc_gazetteer_place place = place_of_geoname(&geonames_by_id[i]);
             each(ctx, &place);
         }
     }
     for (size_t i = 0; i < REGIONS; i++) {
         const char *code = regions[i][0];
-        const bool is_meant =
+        const bool matches =
             region_hashes[i][0] == hash || region_hashes[i][1] == hash || strcmp(code, iri) == 0;
-        if (is_meant && is_nuts_code(code)) {
+        if (matches && is_nuts_code(code)) {
             struct fc_gazetteer_place place = {.country = fc_country_find(fc_span(code, 2)),
                                                .name = regions[i][1]};
             add_regions_around(&place, code);

@@ -1,7 +1,9 @@
+/* Normalises a text into the key by which phrases are looked up (table.h). */
 #include "store/model/codes/table.h"
 #include "store/util/ascii.h"
 #include "store/util/text/words.h"
 
+/* Also marks a phrase boundary between a letter and a digit. Returns false if the key is full. */
 static bool append(struct fc_code_key *key, char c)
 {
     if (key->len + 1 == FC_CODE_KEY_BYTES)
@@ -11,7 +13,7 @@ static bool append(struct fc_code_key *key, char c)
         key->ends[key->len - 1] = true;
     }
     if (key->len > 1 && fc_ascii_digit((uint8_t)c) && key->text[key->len - 1] == 'v')
-        key->ends[key->len - 2] = true; /* "GPLv3" */
+        key->ends[key->len - 2] = true; /* a version may begin with "v": "GPLv3" */
     key->ends[key->len] = false;
     key->text[key->len++] = c;
     return true;
@@ -24,18 +26,19 @@ static void end_word(struct fc_code_key *key)
 }
 
 /* The length of "http://", "https://" or "www." at `pos`, else 0. */
-static size_t address_start(struct fc_span text, size_t pos)
+static size_t url_prefix_len(struct fc_span text, size_t pos)
 {
     static const char *const starts[] = {"http://", "https://", "www."};
     struct fc_span rest = fc_span(text.data + pos, text.len - pos);
-    int first = rest.data[0] | 0x20;
+    int first = rest.data[0] | 0x20; /* in lower case */
     for (size_t i = 0; (first == 'h' || first == 'w') && i < sizeof starts / sizeof *starts; i++)
         if (fc_ascii_begins(rest, starts[i]))
             return strlen(starts[i]);
     return 0;
 }
 
-/* Appends the word at or after `*pos` by the Unicode rules. */
+/* Appends the non-ASCII word at `*pos`, with case and accents folded, or else skips to the next
+ * word. Returns false if the key is full. */
 static bool append_folded(struct fc_code_key *key, struct fc_span text, size_t *pos)
 {
     struct fc_word_reader reader = {text, *pos};
@@ -44,7 +47,7 @@ static bool append_folded(struct fc_code_key *key, struct fc_span text, size_t *
         *pos = text.len;
         return true;
     }
-    if (word.at > *pos) { /* a dash or the like; an address may follow */
+    if (word.at > *pos) { /* a dash or the like; a URL may follow */
         *pos = word.at;
         return true;
     }
@@ -59,13 +62,13 @@ bool fc_code_key_make(struct fc_span text, struct fc_code_key *key)
 {
     key->len = 0;
     for (size_t pos = 0; pos < text.len;) {
-        size_t start = pos, skipped = address_start(text, pos);
+        size_t start = pos, skipped = url_prefix_len(text, pos);
         pos += skipped;
         for (; !skipped && pos < text.len; pos++) {
             uint8_t c = text.data[pos];
             if (!fc_ascii_letter(c) && !fc_ascii_digit(c))
                 break;
-            if (!append(key, (char)(c | 0x20)))
+            if (!append(key, (char)(c | 0x20))) /* in lower case */
                 return false;
         }
         if (pos < text.len && text.data[pos] >= 0x80 && !append_folded(key, text, &pos))

@@ -7,10 +7,10 @@
 #include "store/util/quick_hash.h"
 
 enum fc_code_role {
-    FC_CODE_VALUE,
-    FC_CODE_FILLER,  /* says nothing: "licence", an authority's namespace */
-    FC_CODE_VERSION, /* the remaining ones are parts of licence names */
-    FC_CODE_PORT,
+    FC_CODE_VALUE,   /* names a code */
+    FC_CODE_FILLER,  /* has no meaning: "licence", an authority's namespace */
+    FC_CODE_VERSION, /* a licence's version or a scheme's edition: "4.0" */
+    FC_CODE_PORT,    /* a licence's national adaptation: "DE" */
     FC_CODE_ELEMENT, /* of Creative Commons: CC, BY, NC, ND or SA */
 };
 
@@ -20,7 +20,7 @@ struct fc_code_row {
 };
 
 struct fc_code_slot {
-    uint32_t key; /* the offset of a NUL-terminated key; 0: the slot is empty */
+    uint32_t key; /* the offset of its key in `keys`, or 0 if the slot is empty */
     uint16_t row;
     uint8_t list; /* enum fc_code_list */
 };
@@ -40,7 +40,8 @@ struct fc_code_key {
     char text[FC_CODE_KEY_BYTES];
     bool ends[FC_CODE_KEY_BYTES]; /* a phrase may end with this byte */
 };
-/* Drops a web address's scheme and "www.". False: the text has no words, or too many. */
+/* Makes the key of a text, dropping a URL's scheme and "www.". Returns false if the text has no
+ * words or is too long. */
 bool fc_code_key_make(struct fc_span text, struct fc_code_key *key);
 
 #endif

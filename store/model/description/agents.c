@@ -10,7 +10,7 @@ static const char *country_named(const char *text)
     return text ? fc_country_find(fc_span_str(text)) : NULL;
 }
 
-enum { ADDRESS_LEVELS = 2 };
+enum { ADDRESS_LEVELS = 2 }; /* how deeply addresses may be nested */
 
 static const char *country_within(struct fc_describer *d, const struct fc_desc_node *node,
                                   unsigned levels);
@@ -35,10 +35,10 @@ static const char *country_within(struct fc_describer *d, const struct fc_desc_n
                                   unsigned levels)
 {
     const char *country = NULL;
-    for (const enum fc_property *p =
+    for (const enum fc_property *property =
              FC_PROPS(FC_PROP_ADDRESS, FC_PROP_COUNTRY, FC_PROP_HEADQUARTERS, FC_PROP_LOCATION);
-         *p; p++) {
-        struct fc_desc_objects objects = fc_desc_all(d, node, *p);
+         *property; property++) {
+        struct fc_desc_objects objects = fc_desc_all(d, node, *property);
         for (uint32_t i = 0; !country && i < objects.count; i++)
             country = country_of(d, &objects.items[i], levels);
     }
@@ -55,22 +55,24 @@ const char *fc_desc_country_of(struct fc_describer *d, struct fc_desc_object *ob
     return country_of(d, object, ADDRESS_LEVELS);
 }
 
-static const char *checked(struct fc_describer *d, const char *text,
-                           const char *(*check)(const char *, char *))
+/* Returns a copy of an e-mail address or phone number as `normalise` writes it, or NULL if it is
+ * invalid. */
+static const char *normalise_contact(struct fc_describer *d, const char *text,
+                                     const char *(*normalise)(const char *, char *))
 {
     char out[FC_CONTACT_BYTES];
-    return text && check(text, out) ? fc_desc_copy(d, out, strlen(out)) : NULL;
+    return text && normalise(text, out) ? fc_desc_copy(d, out, strlen(out)) : NULL;
 }
 
-/* The first object of the property that `check` accepts, as that writes it. */
-static const char *first_checked(struct fc_describer *d, const struct fc_desc_node *node,
-                                 enum fc_property property,
-                                 const char *(*check)(const char *, char *))
+/* Returns the first value of the property that `normalise` accepts, or NULL. */
+static const char *first_valid_contact(struct fc_describer *d, const struct fc_desc_node *node,
+                                       enum fc_property property,
+                                       const char *(*normalise)(const char *, char *))
 {
     struct fc_desc_objects objects = fc_desc_all(d, node, property);
     const char *found = NULL;
     for (uint32_t i = 0; !found && i < objects.count; i++)
-        found = checked(d, fc_desc_scalar(d, &objects.items[i]), check);
+        found = normalise_contact(d, fc_desc_scalar(d, &objects.items[i]), normalise);
     return found;
 }
 
@@ -86,13 +88,14 @@ static struct fc_desc_texts organisation_of(struct fc_describer *d, const struct
     for (; value && value->text && !fc_iri_ok(value->text) && d->budget > 0; value = value->next) {
         struct fc_desc_object name = {
             .text = value->text, .language = value->language, .len = (uint32_t)strlen(value->text)};
-        d->budget -= 1 + (name.len / 32);
+        d->budget -= 1 + (name.len / 32); /* as in fc_desc_all */
         fc_desc_add_texts(d, &names, (struct fc_desc_objects){&name, 1});
     }
     return fc_desc_texts_of(d, &names);
 }
 
-/* Authors and contacts go by their own names, and those who offer it by their organisation's. */
+/* Authors and contacts go by their own names; providers and publishers go by their
+ * organisation's. */
 static void read_agent_node(struct fc_describer *d, const struct fc_desc_node *node,
                             enum fc_property role, struct fc_desc_agent *agent)
 {
@@ -106,14 +109,15 @@ static void read_agent_node(struct fc_describer *d, const struct fc_desc_node *n
         agent->names = fc_desc_texts_of(d, &names);
     }
     agent->country = fc_desc_country(d, node);
-    agent->email = first_checked(d, node, FC_PROP_EMAIL, fc_contact_email);
-    agent->phone = first_checked(d, node, FC_PROP_PHONE, fc_contact_phone);
+    agent->email = first_valid_contact(d, node, FC_PROP_EMAIL, fc_contact_email);
+    agent->phone = first_valid_contact(d, node, FC_PROP_PHONE, fc_contact_phone);
     fc_desc_add_addresses(d, &urls, node, FC_PROPS(FC_PROP_URL, FC_PROP_HOMEPAGE, FC_PROP_PAGE),
                           true);
     agent->url = urls.count > 0 ? *(const char **)urls.items : NULL;
 }
 
-/* The node that describes an agent. A reference may name its credential . */
+/* Returns the node that describes an agent. A reference may name the agent's credential, whose
+ * subject is then used. */
 static const struct fc_desc_node *agent_node(struct fc_describer *d, struct fc_desc_object *object)
 {
     const struct fc_desc_node *node = fc_desc_node_of(d, object);
@@ -125,7 +129,7 @@ static const struct fc_desc_node *agent_node(struct fc_describer *d, struct fc_d
                : node;
 }
 
-static bool is_known(const struct fc_desc_agent *agent)
+static bool is_identified(const struct fc_desc_agent *agent)
 {
     return agent->iri || agent->names.count > 0 || agent->email || agent->phone || agent->url;
 }
@@ -137,8 +141,8 @@ static void read_shared_node(struct fc_describer *d, struct fc_desc_agent *agent
     struct fc_desc_objects titles = fc_desc_all(d, d->main, FC_PROP_TITLE);
     struct fc_desc_list names = {0};
     fc_desc_add_texts(d, &names, fc_desc_best(d, d->main, FC_PROP_LEGAL_NAME));
-    bool legal = names.count > 0;
-    for (uint32_t i = 1; !legal && i < titles.count; i++)
+    bool has_legal_name = names.count > 0;
+    for (uint32_t i = 1; !has_legal_name && i < titles.count; i++)
         if (titles.items[i].rank != titles.items[0].rank)
             fc_desc_add_texts(d, &names, (struct fc_desc_objects){&titles.items[i], 1});
     agent->names = fc_desc_texts_of(d, &names);
@@ -154,13 +158,14 @@ static struct fc_desc_agent read_agent(struct fc_describer *d, struct fc_desc_ob
         read_shared_node(d, &agent);
     else if (node)
         read_agent_node(d, node, object->property, &agent);
+
     if (object->property == FC_PROP_CONTACT) { /* it may be nothing but an address */
         const char *text = fc_desc_scalar(d, object);
-        agent.email = agent.email ? agent.email : checked(d, text, fc_contact_email);
-        agent.phone = agent.phone ? agent.phone : checked(d, text, fc_contact_phone);
+        agent.email = agent.email ? agent.email : normalise_contact(d, text, fc_contact_email);
+        agent.phone = agent.phone ? agent.phone : normalise_contact(d, text, fc_contact_phone);
         agent.url = !node && fc_desc_is_web(text) ? text : agent.url;
     }
-    if (!is_known(&agent) && object->text) {
+    if (!is_identified(&agent) && object->text) {
         struct fc_desc_list names = {0};
         fc_desc_add_texts(d, &names, (struct fc_desc_objects){object, 1});
         agent.names = fc_desc_texts_of(d, &names);
@@ -168,7 +173,8 @@ static struct fc_desc_agent read_agent(struct fc_describer *d, struct fc_desc_ob
     return agent;
 }
 
-/* The parties that offer it, among those of TM Forum and the attributions of GeoDCAT-AP. */
+/* Finds providers among TM Forum's related parties and GeoDCAT-AP's attributions. The first of
+ * `roles` that any party has wins. */
 static struct fc_desc_agents responsible_parties(struct fc_describer *d)
 {
     static const char *const roles[] = {"seller",           "publisher",   "provider",
@@ -184,7 +190,7 @@ static struct fc_desc_agents responsible_parties(struct fc_describer *d)
             struct fc_desc_objects inner = fc_desc_all(d, parties.items[i].node, FC_PROP_VALUE);
             struct fc_desc_agent agent =
                 read_agent(d, inner.count > 0 ? inner.items : &parties.items[i]);
-            if (is_known(&agent))
+            if (is_identified(&agent))
                 fc_desc_append(d, &agents, &agent, sizeof agent);
         }
     }
@@ -220,20 +226,20 @@ static void order_authors(struct fc_describer *d, struct fc_desc_agent *agents, 
     }
 }
 
-static struct fc_desc_agents all_agents(struct fc_describer *d, enum fc_property property)
+static struct fc_desc_agents read_agents(struct fc_describer *d, enum fc_property property)
 {
     struct fc_desc_objects objects = fc_desc_all(d, d->main, property);
     struct fc_desc_list agents = {0};
     for (uint32_t i = 0; i < objects.count; i++) {
         struct fc_desc_agent agent = read_agent(d, &objects.items[i]);
-        if (is_known(&agent))
+        if (is_identified(&agent))
             fc_desc_append(d, &agents, &agent, sizeof agent);
     }
     if (property == FC_PROP_CONTACT) { /* the subject's own addresses */
         struct fc_desc_agent own = {
-            .email = first_checked(d, d->main, FC_PROP_EMAIL, fc_contact_email),
-            .phone = first_checked(d, d->main, FC_PROP_PHONE, fc_contact_phone)};
-        if (is_known(&own))
+            .email = first_valid_contact(d, d->main, FC_PROP_EMAIL, fc_contact_email),
+            .phone = first_valid_contact(d, d->main, FC_PROP_PHONE, fc_contact_phone)};
+        if (is_identified(&own))
             fc_desc_append(d, &agents, &own, sizeof own);
     }
     fc_desc_unique(d, &agents, sizeof(struct fc_desc_agent), compare_agents);
@@ -251,8 +257,8 @@ static bool is_acronym(const char *name)
  * all their departments the same IRI, so that one node has dozens of names. */
 static bool is_one_name(struct fc_desc_texts names)
 {
-    enum { COMPARED = 48 }; /* each is compared with all the others */
-    for (uint32_t i = 0; names.count <= COMPARED && i < names.count; i++) {
+    enum { COMPARED_NAMES = 48 }; /* each is compared with all the others */
+    for (uint32_t i = 0; names.count <= COMPARED_NAMES && i < names.count; i++) {
         for (uint32_t k = 0; k < i; k++) {
             const struct fc_desc_text *a = &names.items[i], *b = &names.items[k];
             if (fc_desc_compare(a->language, b->language) == 0 &&
@@ -260,10 +266,10 @@ static bool is_one_name(struct fc_desc_texts names)
                 return false;
         }
     }
-    return names.count <= COMPARED;
+    return names.count <= COMPARED_NAMES;
 }
 
-/* Several values are one party if neither their IRIs nor their names tell them apart. */
+/* Merges the agents into one provider, unless their IRIs or names tell them apart. */
 static void choose_provider(struct fc_describer *d, struct fc_desc_agents agents)
 {
     struct fc_description *about = d->about;
@@ -281,6 +287,7 @@ static void choose_provider(struct fc_describer *d, struct fc_desc_agents agents
             fc_desc_append(d, &names, &agent->names.items[k], sizeof agent->names.items[k]);
     }
     chosen.names = agents.count > 1 ? fc_desc_texts_of(d, &names) : chosen.names;
+
     about->several_providers = several || !is_one_name(chosen.names);
     if (!about->several_providers)
         about->provider = chosen;
@@ -329,6 +336,7 @@ static void use_provider_as_contact(struct fc_describer *d)
     }
 }
 
+/* Whether the node's statements were copied from another entry. */
 static bool is_linked(const struct fc_stmt_node *node)
 {
     return node && node->properties && node->properties->values->issuers == FC_STMT_GRAFTED;
@@ -337,22 +345,24 @@ static bool is_linked(const struct fc_stmt_node *node)
 void fc_describe_agents(struct fc_describer *d)
 {
     struct fc_description *about = d->about;
-    struct fc_desc_agents publishers = all_agents(d, FC_PROP_PUBLISHER);
+    struct fc_desc_agents publishers = read_agents(d, FC_PROP_PUBLISHER);
     if (publishers.count > 0)
         about->publisher = publishers.items[0];
-    about->creators = all_agents(d, FC_PROP_CREATOR);
-    about->contacts = all_agents(d, FC_PROP_CONTACT);
-    about->providers = all_agents(d, FC_PROP_PROVIDER);
+    about->creators = read_agents(d, FC_PROP_CREATOR);
+    about->contacts = read_agents(d, FC_PROP_CONTACT);
+
+    about->providers = read_agents(d, FC_PROP_PROVIDER);
     if (about->providers.count == 0)
         about->providers = publishers.count > 0 ? publishers : responsible_parties(d);
     if (about->providers.count == 0)
-        about->providers = all_agents(d, FC_PROP_OWNER);
+        about->providers = read_agents(d, FC_PROP_OWNER);
     if (about->providers.count == 0)
         about->providers = about->creators;
     if (about->providers.count > 0)
         choose_provider(d, about->providers);
     if (strcmp(about->kind, "service") == 0)
         use_provider_as_contact(d);
+
     about->country = fc_desc_country(d, d->main);
     about->name_is_linked = about->provider.names.count > 0 && is_linked(about->provider.node);
     about->country_is_linked =
