@@ -43,12 +43,17 @@ struct scan {
 
 static void hull_add(struct hull *hull, struct fc_bbox box)
 {
-    const bool crosses = box.west > box.east;
-    const bool at_greenwich = crosses ? box.west < 0 || box.east > 0 : box.west < 0 && box.east > 0;
-    const double west = at_greenwich ? 0 : box.west + (box.west < 0 ? 360 : 0);
-    const double east = at_greenwich ? 360 : box.east + (box.west < 0 || crosses ? 360 : 0);
+    const bool crosses = box.west > box.east; /* the antimeridian */
+    const bool spans_greenwich =
+        crosses ? box.west < 0 || box.east > 0 : box.west < 0 && box.east > 0;
     const struct fc_bbox plain = {crosses ? -180 : box.west, box.south, crosses ? 180 : box.east,
                                   box.north};
+    double west = 0, east = 360;
+    if (!spans_greenwich) {
+        west = box.west + (box.west < 0 ? 360 : 0);
+        east = box.east + (box.west < 0 || crosses ? 360 : 0);
+    }
+
     if (hull->count++ == 0)
         *hull = (struct hull){1, plain, west, east, false};
     hull->plain =
@@ -106,33 +111,52 @@ static struct fc_span prefix_before(struct fc_span text, const char *stops)
     return fc_span(text.data, len);
 }
 
+enum {
+    PRECISION = 15,
+    EXPONENT_CAP = 400
+}; /* a little beyond this, a double tells no difference */
+
+/* Reads the signed integer at `*at`, which must be within the text, and moves past it. */
+static int read_exponent(struct fc_span text, size_t *at)
+{
+    const int sign = text.data[*at] == '-' ? -1 : 1;
+    int power = 0;
+    if (is_one_of(text.data[*at], "+-"))
+        (*at)++;
+    for (; *at < text.len && fc_ascii_digit(text.data[*at]); (*at)++)
+        if (power < EXPONENT_CAP)
+            power = power * 10 + (text.data[*at] - '0');
+    return sign * power;
+}
+
 /* Consumes a decimal number from a non-empty text, and returns false if it has no digits. strtod()
  * would depend on the locale and need a NUL. */
 static bool read_number(struct fc_span *text, double *out)
 {
-    enum { PRECISION = 15, EXPONENT_CAP = 400 };
-    size_t at = is_one_of(text->data[0], "+-"), digits = 0;
+    size_t at = is_one_of(text->data[0], "+-") ? 1 : 0, digits = 0;
     double mantissa = 0;
     int exponent = 0, significant = 0;
-    for (bool fraction = false; at < text->len; at++) {
-        if (text->data[at] == '.' && !fraction) {
-            fraction = true;
-        } else if (!fc_ascii_digit(text->data[at])) {
+    for (bool in_fraction = false; at < text->len; at++) {
+        if (text->data[at] == '.' && !in_fraction) {
+            in_fraction = true;
+            continue;
+        }
+        if (!fc_ascii_digit(text->data[at]))
             break;
-        } else if (digits++, significant < PRECISION && exponent > -EXPONENT_CAP) {
+        digits++;
+        if (significant < PRECISION && exponent > -EXPONENT_CAP) {
             mantissa = mantissa * 10 + (text->data[at] - '0');
-            significant += mantissa > 0;
-            exponent -= fraction;
+            if (mantissa > 0)
+                significant++;
+            if (in_fraction)
+                exponent--;
         }
     }
-    if (digits > 0 && at + 1 < text->len && (text->data[at] | 0x20) == 'e') {
-        int sign = text->data[++at] == '-' ? -1 : 1, power = 0;
-        for (at += is_one_of(text->data[at], "+-");
-             at < text->len && fc_ascii_digit(text->data[at]); at++) {
-            power = power < EXPONENT_CAP ? power * 10 + (text->data[at] - '0') : power;
-        }
-        exponent += sign * power;
+    if (digits > 0 && at + 1 < text->len && (text->data[at] == 'e' || text->data[at] == 'E')) {
+        at++;
+        exponent += read_exponent(*text, &at);
     }
+
     double scale = 1;
     for (int i = exponent < 0 ? -exponent : exponent; i > 0; i--)
         scale *= 10;
@@ -152,15 +176,31 @@ static bool crosses_antimeridian(const struct scan *scan)
         return false;
     if (scan->position_count == 2)
         return scan->has_corners;
-    return scan->position_count == 5 && box->east - box->west > 180 &&
-           box->east - box->west < 360 && ring[0].x >= box->east && ring[1].x <= box->west &&
-           ring[1].y <= box->south && ring[2].x <= box->west && ring[2].y >= box->north;
+
+    const double width = box->east - box->west;
+    if (scan->position_count != 5 || !(width > 180 && width < 360))
+        return false;
+    /* The ring runs from the south-east corner through the south-west to the north-west one. */
+    return ring[0].x >= box->east && ring[1].x <= box->west && ring[1].y <= box->south &&
+           ring[2].x <= box->west && ring[2].y >= box->north;
 }
 
 static bool is_within(const struct fc_bbox *inner, const struct fc_bbox *outer)
 {
     return outer->west <= inner->west && inner->west <= inner->east && inner->east <= outer->east &&
            outer->south <= inner->south && inner->north <= outer->north;
+}
+
+/* Climate and ocean data count longitudes from 0 to 360. An excess of up to a degree is taken for a
+ * rounding error instead. */
+static double wrap_longitude(double longitude)
+{
+    double shift = 0;
+    if (longitude < -181)
+        shift = 360;
+    else if (longitude > 181)
+        shift = -360;
+    return longitude + shift;
 }
 
 /* Normalises the current part's box, and adds it to the results. */
@@ -176,9 +216,8 @@ static void end_part(struct scan *scan)
         box.west = -180;
         box.east = 180;
     }
-    /* Climate and ocean data count longitudes from 0 to 360. A smaller excess is from rounding. */
-    box.west += box.west < -181 ? 360 : box.west > 181 ? -360 : 0;
-    box.east += box.east < -181 ? 360 : box.east > 181 ? -360 : 0;
+    box.west = wrap_longitude(box.west);
+    box.east = wrap_longitude(box.east);
     box = (struct fc_bbox){fmin(fmax(box.west, -180), 180), fmin(fmax(box.south, -90), 90),
                            fmin(fmax(box.east, -180), 180), fmin(fmax(box.north, -90), 90)};
 
@@ -201,8 +240,10 @@ static void add_position(struct scan *scan, double first, double second)
                                   fmax(y, old.north)};
     if (scan->position_count < 3)
         scan->first[scan->position_count] = (struct position){x, y};
+    scan->position_count++;
+
     const bool closes_ring =
-        ++scan->position_count > 3 && fabs(x - scan->first[0].x) + fabs(y - scan->first[0].y) <= 0;
+        scan->position_count > 3 && fabs(x - scan->first[0].x) + fabs(y - scan->first[0].y) <= 0;
     if (closes_ring || scan->is_multipoint)
         end_part(scan);
 }
@@ -211,7 +252,9 @@ static void add_position(struct scan *scan, double first, double second)
  * in `also_allowed`, where 'a' stands for any letter. */
 static void add_positions(struct scan *scan, struct fc_span text, const char *also_allowed)
 {
-    const char *position_ends = scan->dimensions ? "" : scan->is_geojson ? "]" : ",)";
+    const char *position_ends = "";
+    if (scan->dimensions == 0)
+        position_ends = scan->is_geojson ? "]" : ",)";
     double position[2] = {0}, number;
     unsigned count = 0; /* numbers read of the current position */
     while (text.len > 0 && !scan->invalid) {
@@ -250,8 +293,8 @@ static enum axes axes_of_crs(struct fc_span name)
         start--;
     if (name.len - start != 4 || name.data[start] != '4')
         return NOT_DEGREES;
-    return fc_span_contains(name, "epsg.xml#") ? LONGITUDE_FIRST
-                                               : LATITUDE_FIRST; /* GML 2's form */
+    const bool is_gml2_name = fc_span_contains(name, "epsg.xml#");
+    return is_gml2_name ? LONGITUDE_FIRST : LATITUDE_FIRST;
 }
 
 /* GeoSPARQL's wktLiteral and PostGIS's EWKT. */

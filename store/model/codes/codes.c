@@ -153,8 +153,10 @@ static const struct fc_code *find_cc_license(const struct parsed_name *parsed)
     (void)snprintf(name, sizeof name, "CC-BY%s%s%s", elements & NC ? "-NC" : "",
                    elements & ND ? "-ND" : "", elements & SA ? "-SA" : "");
     const struct fc_code *family = find_exact(FC_CODES_LICENSE, fc_span_str(name));
-    return code && code->family ? find_variant(family, code->code + strlen(code->family) + 1)
-                                : family;
+    if (!code || !code->family)
+        return family;
+    const char *version = code->code + strlen(code->family) + 1; /* the "4.0" of "CC-BY-4.0" */
+    return find_variant(family, version);
 }
 
 /* Combines the parts of a name into the most specific licence. Returns NULL if they conflict or
@@ -194,11 +196,16 @@ static const struct fc_code *find_language_tag(struct fc_span text)
         (text.data[primary_len] != '-' && text.data[primary_len] != '_')) {
         return NULL;
     }
-    for (end = primary_len + 1; end < text.len && fc_ascii_letter(text.data[end]);)
+
+    end = primary_len + 1;
+    while (end < text.len && fc_ascii_letter(text.data[end]))
         end++;
-    if (end - primary_len > sizeof "Latn")
-        return NULL; /* "no-language" */
-    for (end = primary_len; end < text.len && text.data[end] > ' ' && text.data[end] != ',';)
+    if (end - primary_len > strlen("-Latn"))
+        return NULL; /* too long for a script or region, as in "no-language" */
+
+    /* The tag must be the whole text, not the first of a list. */
+    end = primary_len;
+    while (end < text.len && text.data[end] > ' ' && text.data[end] != ',')
         end++;
     return end == text.len ? find_exact(FC_CODES_LANGUAGE, fc_span(text.data, primary_len)) : NULL;
 }
@@ -325,7 +332,9 @@ static const struct fc_code *read_mention(struct fc_word_reader *reader, size_t 
     if (starts_with_url(rest)) {
         while (len < rest.len && rest.data[len] > ' ' && !strchr("\"'<>()[],;", rest.data[len]))
             len++;
-        reader->pos = start + len - (rest.data[len - 1] == '.');
+        if (rest.data[len - 1] == '.')
+            len--; /* the sentence's full stop */
+        reader->pos = start + len;
         return fc_code_find(FC_CODES_LICENSE, fc_span(rest.data, reader->pos - start));
     }
 
@@ -380,10 +389,11 @@ void fc_licenses_in(struct fc_span text, struct fc_license_mentions *found)
     for (size_t end = 0; fc_word_next(&reader, &word); end = reader.pos) {
         const bool continues_list =
             code && code->open && text.data[end] == ','; /* "not CC0, ODbL" */
-        negated_words =
-            negated_words == 0 || (has_punctuation(text, end, word.at) && !continues_list)
-                ? 0
-                : negated_words - 1;
+        if (negated_words > 0) {
+            const bool clause_ended = has_punctuation(text, end, word.at) && !continues_list;
+            negated_words = clause_ended ? 0 : negated_words - 1;
+        }
+
         code = read_mention(&reader, word.at);
         if (code_starts_with(code, "negation"))
             negated_words = NEGATED_WORDS + 1;

@@ -97,11 +97,13 @@ static void add_row(struct compiler *compiler, enum fc_code_role role,
 static bool select_row(struct compiler *compiler, const char *code)
 {
     struct fc_code_key key;
-    const struct fc_code_slot *slot =
-        code && fc_code_key_make(fc_span_str(code), &key) ? slot_for(compiler, &key) : NULL;
-    if (slot && slot->key)
-        compiler->row = slot->row;
-    return slot && slot->key;
+    if (!code || !fc_code_key_make(fc_span_str(code), &key))
+        return false;
+    const struct fc_code_slot *slot = slot_for(compiler, &key);
+    if (!slot->key)
+        return false;
+    compiler->row = slot->row;
+    return true;
 }
 
 /* Removes the text up to the next separator from `*rest` and returns it trimmed. */
@@ -190,10 +192,12 @@ static void add_languages(struct compiler *compiler)
 
     const char *names;
     for (size_t i = 0; (names = fc_value_names(i)); i++) {
-        for (size_t len; (len = strcspn(++names, "|")) > 0; names += len) {
+        names++; /* they are written as "|name|name|" */
+        for (size_t len = strcspn(names, "|"); len > 0; len = strcspn(names, "|")) {
             /* Shorter names would be mistaken for codes. */
             if (len > 3 && select_row(compiler, fc_language_named(fc_span(names, len))))
                 add_phrase(compiler, fc_span(names, len), true);
+            names += len + 1;
         }
     }
 }

@@ -81,10 +81,13 @@ static struct fc_gazetteer_place place_of_geoname(const struct geoname *row)
 {
     struct fc_gazetteer_place place = {
         .country = row->country, .name = row->name, .is_country = !row->name};
-    for (const char *code = row->nuts; code && *code;
-         code += NUTS_2_LEN + (code[NUTS_2_LEN] == ' ')) {
+    const char *code = row->nuts;
+    while (code && *code) {
         add_region(&place, code, NUTS_2_LEN);
         add_region(&place, code, NUTS_1_LEN);
+        code += NUTS_2_LEN;
+        if (*code == ' ')
+            code++;
     }
     return place;
 }

@@ -73,7 +73,8 @@ bool fc_code_key_make(struct fc_span text, struct fc_code_key *key)
         }
         if (pos < text.len && text.data[pos] >= 0x80 && !append_folded(key, text, &pos))
             return false;
-        pos += pos == start;
+        if (pos == start)
+            pos++; /* skip a separator */
         end_word(key);
     }
     key->text[key->len] = 0;

@@ -124,9 +124,9 @@ static const struct fc_desc_node *agent_node(struct fc_describer *d, struct fc_d
     if (fc_desc_has(node, FC_PROP_TITLE) || fc_desc_has(node, FC_PROP_LEGAL_NAME))
         return node;
     struct fc_desc_objects inner = fc_desc_all(d, node, FC_PROP_CREDENTIAL_SUBJECT);
-    return inner.count == 1 && inner.items[0].node && inner.items[0].node != d->main
-               ? inner.items[0].node
-               : node;
+    if (inner.count == 1 && inner.items[0].node && inner.items[0].node != d->main)
+        return inner.items[0].node;
+    return node;
 }
 
 static bool is_identified(const struct fc_desc_agent *agent)
@@ -211,8 +211,9 @@ static int compare_agents(const void *a, const void *b)
 /* RDF has no order, so authors are listed as schema:creditText names them: "A; B". */
 static void order_authors(struct fc_describer *d, struct fc_desc_agent *agents, uint32_t count)
 {
+    enum { CREDITED_NAMES = 256 }; /* further ones are ignored */
     const char *text = fc_stmt_text(fc_stmt_values_named(d->main->source, "creditText"));
-    for (uint32_t placed = 0, part = 0; text && *text && part < 256; part++) {
+    for (uint32_t placed = 0, part = 0; text && *text && part < CREDITED_NAMES; part++) {
         const struct fc_span name = fc_span(text, strcspn(text, ";"));
         for (uint32_t i = placed; i < count; i++) {
             const struct fc_desc_agent agent = agents[i];
@@ -258,7 +259,9 @@ static bool is_acronym(const char *name)
 static bool is_one_name(struct fc_desc_texts names)
 {
     enum { COMPARED_NAMES = 48 }; /* each is compared with all the others */
-    for (uint32_t i = 0; names.count <= COMPARED_NAMES && i < names.count; i++) {
+    if (names.count > COMPARED_NAMES)
+        return false;
+    for (uint32_t i = 0; i < names.count; i++) {
         for (uint32_t k = 0; k < i; k++) {
             const struct fc_desc_text *a = &names.items[i], *b = &names.items[k];
             if (fc_desc_compare(a->language, b->language) == 0 &&
@@ -266,7 +269,16 @@ static bool is_one_name(struct fc_desc_texts names)
                 return false;
         }
     }
-    return names.count <= COMPARED_NAMES;
+    return true;
+}
+
+static bool are_different_parties(const struct fc_desc_agent *a, const struct fc_desc_agent *b)
+{
+    if (!a->iri || !b->iri || strcmp(a->iri, b->iri) == 0)
+        return false;
+    const bool same_name = a->names.count > 0 && b->names.count > 0 &&
+                           strcmp(a->names.items[0].text, b->names.items[0].text) == 0;
+    return !same_name;
 }
 
 /* Merges the agents into one provider, unless their IRIs or names tell them apart. */
@@ -278,9 +290,7 @@ static void choose_provider(struct fc_describer *d, struct fc_desc_agents agents
     bool several = false;
     for (uint32_t i = 0; i < agents.count && !several; i++) {
         const struct fc_desc_agent *agent = &agents.items[i];
-        several = chosen.iri && agent->iri && strcmp(chosen.iri, agent->iri) != 0 &&
-                  !(chosen.names.count > 0 && agent->names.count > 0 &&
-                    strcmp(chosen.names.items[0].text, agent->names.items[0].text) == 0);
+        several = are_different_parties(&chosen, agent);
         chosen.iri = chosen.iri ? chosen.iri : agent->iri;
         chosen.names = chosen.names.count > 0 ? chosen.names : agent->names;
         for (uint32_t k = 0; agents.count > 1 && k < agent->names.count; k++)
