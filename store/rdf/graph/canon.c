@@ -1,3 +1,6 @@
+/* The main algorithm of RDFC-1.0 (section 4.4.3). A "class" is a set of blank nodes with the same
+ * first-degree hash. Nodes that are alone in their class are labelled first, in order of that hash.
+ * The others are then labelled class by class, in order of their N-degree hashes (canon_path.c). */
 #include "store/rdf/graph/canon.h"
 
 #include <inttypes.h>
@@ -6,141 +9,153 @@
 
 #include "store/rdf/graph/canon_state.h"
 
-static void copy_quads(struct fc_canon_state *c, const struct fc_rdf_triple *all, size_t count,
-                       const struct fc_rdf_quad *named, size_t named_count)
+static void copy_quads(struct fc_canon_state *state, const struct fc_rdf_triple *triples,
+                       size_t count, const struct fc_rdf_quad *named, size_t named_count)
 {
     for (size_t i = 0; i < count; i++)
-        c->quads[c->quad_count++] = (struct fc_rdf_quad){all[i], FC_RDF_NONE};
+        state->quads[state->quad_count++] = (struct fc_rdf_quad){triples[i], FC_RDF_NONE};
     for (size_t i = 0; i < named_count; i++)
-        c->quads[c->quad_count++] = named[i];
+        state->quads[state->quad_count++] = named[i];
 }
 
-static void name(struct fc_canon_state *c, uint32_t at)
+static void issue_canonical_label(struct fc_canon_state *state, uint32_t node)
 {
-    if (c->nodes[at].label == FC_CANON_NONE)
-        c->nodes[at].label = c->labels++;
+    if (state->nodes[node].label == FC_CANON_NONE)
+        state->nodes[node].label = state->labels++;
 }
 
-struct way { /* starting from one of the indistinguishable nodes */
+/* The result of Hash N-Degree Quads for one node of a class. */
+struct path_result {
     struct fc_canon_digest hash;
-    size_t first; /* offset of the nodes that it visits */
+    size_t first; /* where the nodes that it visited start in label_class's list */
     uint32_t count;
 };
 
-static int by_way(const void *a, const void *b)
+static int compare_results(const void *a, const void *b)
 {
-    const struct way *x = a, *y = b;
+    const struct path_result *x = a, *y = b;
     int order = strcmp(x->hash.hex, y->hash.hex);
     return order ? order : (x->first > y->first) - (x->first < y->first);
 }
 
 /* After the first walk of a class, every other node of the class that it reached will walk the same
  * nodes. Returns whether that alone exceeds the remaining steps. */
-static bool is_hopeless(const struct fc_canon_state *c)
+static bool will_exceed_work_limit(const struct fc_canon_state *state)
 {
     uint64_t steps = 0, walks = 0;
-    for (uint32_t i = 1; i < c->tried_count; i++) {
-        const struct fc_canon_node *node = &c->nodes[c->tried[i]];
+    for (uint32_t i = 1; i < state->tried_count; i++) {
+        const struct fc_canon_node *node = &state->nodes[state->tried[i]];
         steps += node->count + 1;
-        walks += node->alike == c->nodes[c->tried[0]].alike;
+        walks += node->alike == state->nodes[state->tried[0]].alike;
     }
-    return walks > 0 && c->work <= c->work_max && steps > (c->work_max - c->work) / walks;
+    return walks > 0 && state->work <= state->work_max &&
+           steps > (state->work_max - state->work) / walks;
 }
 
-static enum fc_err name_class(struct fc_canon_state *c, const uint32_t *nodes, size_t count)
+/* Computes the N-degree hash of each unlabelled node of a class. Then, in order of these hashes,
+ * labels the nodes that each computation visited. */
+static enum fc_err label_class(struct fc_canon_state *state, const uint32_t *nodes, size_t count)
 {
-    struct way *ways = calloc(count, sizeof *ways);
-    struct fc_buf names = {0};
-    size_t found = 0;
-    enum fc_err err = ways ? FC_OK : FC_E_NOMEM;
+    struct path_result *results = calloc(count, sizeof *results);
+    struct fc_buf visited = {0};
+    size_t result_count = 0;
+    enum fc_err err = results ? FC_OK : FC_E_NOMEM;
+
     for (size_t i = 0; i < count && err == FC_OK; i++) {
-        if (c->nodes[nodes[i]].label != FC_CANON_NONE)
+        if (state->nodes[nodes[i]].label != FC_CANON_NONE)
             continue;
-        fc_canon_try(c, nodes[i]);
-        err = fc_canon_hash_around(c, nodes[i], &ways[found].hash);
-        if (err == FC_OK && found == 0 && is_hopeless(c))
+        fc_canon_try(state, nodes[i]);
+        err = fc_canon_hash_around(state, nodes[i], &results[result_count].hash);
+        if (err == FC_OK && result_count == 0 && will_exceed_work_limit(state))
             err = FC_E_BOUND;
-        ways[found].first = names.len / sizeof *c->tried;
-        ways[found++].count = c->tried_count;
-        fc_buf_append(&names, c->tried, c->tried_count * sizeof *c->tried);
-        fc_canon_forget(c, 0);
+        results[result_count].first = visited.len / sizeof *state->tried;
+        results[result_count++].count = state->tried_count;
+        fc_buf_append(&visited, state->tried, state->tried_count * sizeof *state->tried);
+        fc_canon_forget(state, 0);
     }
+
     if (err == FC_OK)
-        err = fc_buf_check(&names);
+        err = fc_buf_check(&visited);
     if (err == FC_OK)
-        qsort(ways, found, sizeof *ways, by_way);
-    for (size_t i = 0; i < found && err == FC_OK; i++)
-        for (size_t k = 0; k < ways[i].count; k++) {
+        qsort(results, result_count, sizeof *results, compare_results);
+
+    for (size_t i = 0; i < result_count && err == FC_OK; i++)
+        for (size_t k = 0; k < results[i].count; k++) {
             uint32_t node;
-            memcpy(&node, names.data + (ways[i].first + k) * sizeof node, sizeof node);
-            name(c, node);
+            memcpy(&node, visited.data + (results[i].first + k) * sizeof node, sizeof node);
+            issue_canonical_label(state, node);
         }
-    fc_buf_finish(&names);
-    free(ways);
+
+    fc_buf_finish(&visited);
+    free(results);
     return err;
 }
 
-static int by_said(const void *a, const void *b, void *ctx)
+static int compare_first_degree(const void *a, const void *b, void *ctx)
 {
-    const struct fc_canon_state *c = ctx;
+    const struct fc_canon_state *state = ctx;
     uint32_t x = *(const uint32_t *)a, y = *(const uint32_t *)b;
-    int order = strcmp(c->nodes[x].said.hex, c->nodes[y].said.hex);
+    int order = strcmp(state->nodes[x].said.hex, state->nodes[y].said.hex);
     return order ? order : (x > y) - (x < y);
 }
 
-/* The end of the run of nodes with the same first-degree hash as order[from]. */
-static size_t class_end(const struct fc_canon_state *c, const uint32_t *order, size_t from,
+/* Returns the end of the run of nodes with the same first-degree hash as order[from]. */
+static size_t class_end(const struct fc_canon_state *state, const uint32_t *order, size_t from,
                         size_t count)
 {
     size_t end = from + 1;
     while (end < count &&
-           strcmp(c->nodes[order[from]].said.hex, c->nodes[order[end]].said.hex) == 0)
+           strcmp(state->nodes[order[from]].said.hex, state->nodes[order[end]].said.hex) == 0)
         end++;
     return end;
 }
 
-static enum fc_err name_all(struct fc_canon_state *c)
+static enum fc_err label_all_nodes(struct fc_canon_state *state)
 {
-    uint32_t *order = calloc((size_t)c->node_count + 1, sizeof *order);
+    uint32_t *order = calloc((size_t)state->node_count + 1, sizeof *order);
     size_t count = 0, end;
     enum fc_err err = order ? FC_OK : FC_E_NOMEM;
-    for (uint32_t i = 0; i < c->node_count && err == FC_OK; i++) {
-        if (c->nodes[i].count == 0)
+
+    for (uint32_t i = 0; i < state->node_count && err == FC_OK; i++) {
+        if (state->nodes[i].count == 0)
             continue;
         order[count++] = i;
-        err = fc_canon_hash_said(c, i);
+        err = fc_canon_hash_said(state, i);
     }
     if (err == FC_OK && count > 0)
-        qsort_r(order, count, sizeof *order, by_said, c);
+        qsort_r(order, count, sizeof *order, compare_first_degree, state);
+
+    /* Record each node's class, and label the nodes whose hash is unique. */
     for (size_t i = 0; i < count && err == FC_OK; i = end) {
-        end = class_end(c, order, i, count);
+        end = class_end(state, order, i, count);
         for (size_t k = i; k < end; k++)
-            c->nodes[order[k]].alike = order[i];
+            state->nodes[order[k]].alike = order[i];
         if (end == i + 1)
-            name(c, order[i]);
+            issue_canonical_label(state, order[i]);
     }
+
     for (size_t i = 0; i < count && err == FC_OK; i = end) {
-        end = class_end(c, order, i, count);
+        end = class_end(state, order, i, count);
         if (end > i + 1)
-            err = name_class(c, order + i, end - i);
+            err = label_class(state, order + i, end - i);
     }
     free(order);
     return err;
 }
 
-static enum fc_err list_labels(const struct fc_canon_state *c, uint32_t **labels)
+static enum fc_err list_labels(const struct fc_canon_state *state, uint32_t **labels)
 {
-    uint32_t terms = fc_rdf_term_count(c->rdf);
+    uint32_t terms = fc_rdf_term_count(state->rdf);
     *labels = malloc(((size_t)terms + 1) * sizeof **labels);
     for (uint32_t i = 0; i < terms && *labels; i++)
-        (*labels)[i] =
-            c->node_of[i] == FC_CANON_NONE ? FC_CANON_NONE : c->nodes[c->node_of[i]].label;
+        (*labels)[i] = state->node_of[i] == FC_CANON_NONE ? FC_CANON_NONE
+                                                          : state->nodes[state->node_of[i]].label;
     return *labels ? FC_OK : FC_E_NOMEM;
 }
 
-static void explain(const struct fc_canon_state *c, struct fc_error *fault)
+static void report_limit(const struct fc_canon_state *state, struct fc_error *fault)
 {
-    if (c->too_deep)
+    if (state->too_deep)
         fc_rdf_say(fault, 0, 0,
                    "cannot canonicalize: a chain of indistinguishable blank nodes is longer than "
                    "the limit of %d",
@@ -149,41 +164,43 @@ static void explain(const struct fc_canon_state *c, struct fc_error *fault)
         fc_rdf_say(fault, 0, 0,
                    "cannot canonicalize: the blank nodes are too similar to be distinguished "
                    "within the limit of %" PRIu64 " steps",
-                   c->work_max);
+                   state->work_max);
 }
 
 enum fc_err fc_canon_explained(const struct fc_rdf *rdf, enum fc_canon_hash hash, uint64_t work_max,
                                struct fc_buf *out, uint32_t **labels, struct fc_error *fault)
 {
     size_t count, named_count;
-    const struct fc_rdf_triple *all = fc_rdf_all(rdf, &count);
+    const struct fc_rdf_triple *triples = fc_rdf_all(rdf, &count);
     const struct fc_rdf_quad *named = fc_rdf_named(rdf, &named_count);
-    struct fc_canon_state c = {.rdf = rdf, .hash = hash, .work_max = work_max};
-    c.quads = calloc(count + named_count + 1, sizeof *c.quads);
-    c.lines = calloc(count + named_count + 1, sizeof *c.lines);
-    c.node_of = calloc((size_t)fc_rdf_term_count(rdf) + 1, sizeof *c.node_of);
-    enum fc_err err = c.quads && c.lines && c.node_of ? FC_OK : FC_E_NOMEM;
+    struct fc_canon_state state = {.rdf = rdf, .hash = hash, .work_max = work_max};
+    state.quads = calloc(count + named_count + 1, sizeof *state.quads);
+    state.lines = calloc(count + named_count + 1, sizeof *state.lines);
+    state.node_of = calloc((size_t)fc_rdf_term_count(rdf) + 1, sizeof *state.node_of);
+    enum fc_err err = state.quads && state.lines && state.node_of ? FC_OK : FC_E_NOMEM;
+
     if (err == FC_OK) {
-        copy_quads(&c, all, count, named, named_count);
-        err = fc_canon_list_nodes(&c);
+        copy_quads(&state, triples, count, named, named_count);
+        err = fc_canon_list_nodes(&state);
     }
     if (err == FC_OK)
-        err = name_all(&c);
+        err = label_all_nodes(&state);
     if (err == FC_OK)
-        err = fc_canon_put_lines(&c, NULL, c.quad_count, FC_CANON_NONE, out);
+        err = fc_canon_put_lines(&state, NULL, state.quad_count, FC_CANON_NONE, out);
     if (err == FC_OK && labels)
-        err = list_labels(&c, labels);
+        err = list_labels(&state, labels);
     if (err == FC_E_BOUND)
-        explain(&c, fault);
-    fc_canon_digest_finish(&c);
-    free(c.related);
-    free(c.quads);
-    free(c.lines);
-    free(c.node_of);
-    free(c.nodes);
-    free(c.tried);
-    free(c.links);
-    fc_buf_finish(&c.text);
-    fc_buf_finish(&c.sorted);
+        report_limit(&state, fault);
+
+    fc_canon_digest_finish(&state);
+    free(state.related);
+    free(state.quads);
+    free(state.lines);
+    free(state.node_of);
+    free(state.nodes);
+    free(state.tried);
+    free(state.links);
+    fc_buf_finish(&state.text);
+    fc_buf_finish(&state.sorted);
     return err;
 }

@@ -8,16 +8,19 @@
 
 enum fc_canon_hash { FC_CANON_SHA256, FC_CANON_SHA384 };
 
-enum {
-    FC_CANON_DEPTH_MAX = 2048
-}; /* of a chain of indistinguishable nodes; each uses stack space */
+/* The longest supported chain of indistinguishable blank nodes. Each node uses stack space. */
+enum { FC_CANON_DEPTH_MAX = 2048 };
 
-/* Work is counted in steps: one for each statement or neighbouring node examined. Blank nodes that
- * differ in their own statements need none; a crafted graph can need any number.
+/* Appends the canonical N-Quads of a sorted graph, including its named graphs.
  *
- * Appends the canonical N-Quads of a sorted graph, including named graphs. `labels`, unless NULL,
- * receives for each term the number in "_:c14n0" if it is a blank node in a statement, else
- * UINT32_MAX; free() it. FC_E_BOUND, and `fault` names the limit that was reached; FC_E_NOMEM. */
+ * `work_max` limits the number of steps: one for each statement or neighbouring node examined.
+ * Blank nodes that differ in their own statements need none; a crafted graph can need any number.
+ *
+ * Unless `labels` is NULL, it receives an array indexed by term id, which the caller frees. It
+ * holds the N of "_:c14nN" for each blank node that occurs in a statement, and UINT32_MAX for other
+ * terms.
+ *
+ * Returns FC_E_NOMEM, or FC_E_BOUND with `fault` naming the limit that was reached. */
 FC_MUST_USE enum fc_err fc_canon_explained(const struct fc_rdf *rdf, enum fc_canon_hash hash,
                                            uint64_t work_max, struct fc_buf *out, uint32_t **labels,
                                            struct fc_error *fault);

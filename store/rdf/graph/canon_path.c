@@ -10,34 +10,39 @@
 /* Amounts of work that cost about one step, so that the step count limits the time. */
 enum { STEP_HASHED_BYTES = 128, STEP_RENAMED_NODES = 8 };
 
-enum { RELATED_SLOTS_MIN = 256, RELATED_SLOTS = 16384 }; /* powers of two */
+enum { RELATED_SLOTS_MIN = 256, RELATED_SLOTS_MAX = 16384 }; /* powers of two */
 
 /* Every path needs the same few related hashes, so they are cached. */
 struct fc_canon_related {
     struct related_key {
         fc_rdf_id property;
-        uint32_t number; /* of the node's label, or the first node with the same hash */
-        uint16_t position, naming;
-    } key; /* position 0: the slot is empty */
+        uint32_t number; /* the node's label, or its class if it has no label */
+        /* `position` is 's', 'o' or 'g', or 0 in an empty slot. `label_kind` is 0 for a canonical
+         * label, 1 for a temporary one and 2 for none. */
+        uint16_t position, label_kind;
+    } key;
     struct fc_canon_digest hash;
 };
 
-struct beside { /* a blank node that shares a statement with another */
+/* A blank node that shares a statement with the node being hashed, and its related hash. */
+struct neighbour {
     struct fc_canon_digest hash;
     uint32_t node;
 };
 
-static int by_hash(const void *a, const void *b)
+static int compare_neighbours(const void *a, const void *b)
 {
-    const struct beside *x = a, *y = b;
+    const struct neighbour *x = a, *y = b;
     int order = strcmp(x->hash.hex, y->hash.hex);
     return order ? order : (x->node > y->node) - (x->node < y->node);
 }
 
-/* "_:" and its current label; nothing if it has none. */
-static bool put_name(const struct fc_canon_state *c, uint32_t at, struct fc_buf *out)
+/* Appends the node's canonical label, or else its temporary one. Returns false if it has
+ * neither. */
+static bool put_current_label(const struct fc_canon_state *state, uint32_t node_index,
+                              struct fc_buf *out)
 {
-    const struct fc_canon_node *node = &c->nodes[at];
+    const struct fc_canon_node *node = &state->nodes[node_index];
     if (node->label != FC_CANON_NONE)
         fc_canon_put_label(out, "c14n", node->label);
     else if (node->trial != FC_CANON_NONE)
@@ -46,143 +51,158 @@ static bool put_name(const struct fc_canon_state *c, uint32_t at, struct fc_buf 
 }
 
 /* Hash Related Blank Node (section 4.7.3). */
-static struct fc_canon_digest hash_beside(struct fc_canon_state *c, uint32_t node,
-                                          const struct fc_rdf_quad *quad, char position)
+static struct fc_canon_digest hash_related(struct fc_canon_state *state, uint32_t node,
+                                           const struct fc_rdf_quad *quad, char position)
 {
-    struct fc_buf *input = &c->sorted;
+    struct fc_buf *input = &state->sorted;
     fc_buf_clear(input);
     fc_buf_append(input, &position, 1);
     if (position != 'g') {
-        struct fc_rdf_term property = fc_rdf_term(c->rdf, quad->triple.p);
+        struct fc_rdf_term property = fc_rdf_term(state->rdf, quad->triple.p);
         fc_nquads_put_verbatim(input, &property);
     }
-    if (!put_name(c, node, input))
-        fc_buf_text(input, c->nodes[node].said.hex);
-    c->failed = c->failed || input->failed;
-    c->work += input->len / STEP_HASHED_BYTES;
-    return fc_canon_digest(c, fc_buf_span(input));
+    if (!put_current_label(state, node, input))
+        fc_buf_text(input, state->nodes[node].said.hex);
+    state->failed = state->failed || input->failed;
+    state->work += input->len / STEP_HASHED_BYTES;
+    return fc_canon_digest(state, fc_buf_span(input));
 }
 
-static const struct fc_canon_digest *cached_beside(struct fc_canon_state *c, uint32_t at,
-                                                   const struct fc_rdf_quad *quad, char position)
+/* Calls hash_related through a direct-mapped cache. The result is valid until the next call. */
+static const struct fc_canon_digest *hash_related_cached(struct fc_canon_state *state,
+                                                         uint32_t node_index,
+                                                         const struct fc_rdf_quad *quad,
+                                                         char position)
 {
-    const struct fc_canon_node *node = &c->nodes[at];
-    uint16_t naming = node->label != FC_CANON_NONE ? 0 : node->trial != FC_CANON_NONE ? 1 : 2;
+    const struct fc_canon_node *node = &state->nodes[node_index];
+    uint16_t label_kind = node->label != FC_CANON_NONE ? 0 : node->trial != FC_CANON_NONE ? 1 : 2;
     const uint32_t numbers[] = {node->label, node->trial, node->alike};
-    const struct related_key key = {quad->triple.p, numbers[naming], (uint16_t)position, naming};
-    uint32_t spread = (key.property * 4 + naming) * 0x9e3779b1U >> 16;
+    const struct related_key key = {quad->triple.p, numbers[label_kind], (uint16_t)position,
+                                    label_kind};
+    uint32_t spread = (key.property * 4 + label_kind) * 0x9e3779b1U >> 16;
     struct fc_canon_related *slot =
-        &c->related[(key.number * 2 + (position == 's') + (spread & ~1U)) & (c->related_slots - 1)];
+        &state->related[(key.number * 2 + (position == 's') + (spread & ~1U)) &
+                        (state->related_slots - 1)];
     if (memcmp(&slot->key, &key, sizeof key) != 0)
-        *slot = (struct fc_canon_related){key, hash_beside(c, at, quad, position)};
+        *slot = (struct fc_canon_related){key, hash_related(state, node_index, quad, position)};
     return &slot->hash;
 }
 
-static bool make_cache(struct fc_canon_state *c)
+static bool ensure_cache(struct fc_canon_state *state)
 {
-    if (c->related)
+    if (state->related)
         return true;
-    c->related_slots = RELATED_SLOTS_MIN;
-    while (c->related_slots < RELATED_SLOTS && c->related_slots / 8 < c->node_count)
-        c->related_slots *= 2;
-    c->related = calloc(c->related_slots, sizeof *c->related);
-    return c->related != NULL;
+    state->related_slots = RELATED_SLOTS_MIN;
+    while (state->related_slots < RELATED_SLOTS_MAX && state->related_slots / 8 < state->node_count)
+        state->related_slots *= 2;
+    state->related = calloc(state->related_slots, sizeof *state->related);
+    return state->related != NULL;
 }
 
-static enum fc_err list_beside(struct fc_canon_state *c, uint32_t at, struct beside **list,
-                               size_t *count)
+/* Lists a node's blank neighbours, once per occurrence, sorted by related hash. The caller frees
+ * `*neighbours`, even after a failure. */
+static enum fc_err list_neighbours(struct fc_canon_state *state, uint32_t node_index,
+                                   struct neighbour **neighbours, size_t *count)
 {
-    const struct fc_canon_node *node = &c->nodes[at];
+    const struct fc_canon_node *node = &state->nodes[node_index];
     uint32_t nodes[3];
     *count = 0;
-    c->work += node->count;
-    if (c->work > c->work_max)
+    state->work += node->count;
+    if (state->work > state->work_max)
         return FC_E_BOUND;
-    *list = make_cache(c) ? malloc(((size_t)node->count * 2 + 1) * sizeof **list) : NULL;
-    if (!*list)
+
+    *neighbours =
+        ensure_cache(state) ? malloc(((size_t)node->count * 2 + 1) * sizeof **neighbours) : NULL;
+    if (!*neighbours)
         return FC_E_NOMEM;
-    for (uint32_t i = 0; i < node->count && c->work <= c->work_max; i++) {
-        const struct fc_rdf_quad *quad = &c->quads[c->links[node->first + i]];
-        fc_canon_nodes_of(c, quad, nodes);
+    for (uint32_t i = 0; i < node->count && state->work <= state->work_max; i++) {
+        const struct fc_rdf_quad *quad = &state->quads[state->links[node->first + i]];
+        fc_canon_nodes_of(state, quad, nodes);
         for (size_t k = 0; k < 3; k++)
-            if (nodes[k] != FC_CANON_NONE && nodes[k] != at)
-                (*list)[(*count)++] =
-                    (struct beside){*cached_beside(c, nodes[k], quad, "sog"[k]), nodes[k]};
+            if (nodes[k] != FC_CANON_NONE && nodes[k] != node_index)
+                (*neighbours)[(*count)++] = (struct neighbour){
+                    *hash_related_cached(state, nodes[k], quad, "sog"[k]), nodes[k]};
     }
-    qsort(*list, *count, sizeof **list, by_hash);
-    return c->failed ? FC_E_NOMEM : c->work > c->work_max ? FC_E_BOUND : FC_OK;
+    qsort(*neighbours, *count, sizeof **neighbours, compare_neighbours);
+    return state->failed ? FC_E_NOMEM : state->work > state->work_max ? FC_E_BOUND : FC_OK;
 }
 
-/* Whether a path can be pruned. */
+/* Whether `path` can no longer become smaller than `best`, and so can be pruned. */
 static bool is_worse(const struct fc_buf *path, const struct fc_buf *best)
 {
     return best->len > 0 && path->len >= best->len &&
            fc_span_cmp(fc_buf_span(path), fc_buf_span(best)) > 0;
 }
 
-/* Tries one permutation of indistinguishable nodes, recursing into them. */
-static enum fc_err walk(struct fc_canon_state *c, const struct beside *list, size_t count,
-                        struct fc_buf *path, const struct fc_buf *best)
+/* Appends the path for one permutation of indistinguishable neighbours: their labels, and then the
+ * N-degree hash of each that had no label before. Stops early once the path is worse than
+ * `best`. */
+static enum fc_err build_path(struct fc_canon_state *state, const struct neighbour *neighbours,
+                              size_t count, struct fc_buf *path, const struct fc_buf *best)
 {
-    uint32_t from = c->tried_count, to;
-    struct fc_canon_digest around;
-    c->work += count;
+    uint32_t first_new = state->tried_count, end_new;
+    struct fc_canon_digest hash;
+    state->work += count;
     for (size_t i = 0; i < count; i++)
-        if (!put_name(c, list[i].node, path)) {
-            fc_canon_try(c, list[i].node);
-            (void)put_name(c, list[i].node, path);
+        if (!put_current_label(state, neighbours[i].node, path)) {
+            fc_canon_try(state, neighbours[i].node);
+            (void)put_current_label(state, neighbours[i].node, path);
         }
-    to = c->tried_count;
-    for (uint32_t i = from; i < to && !is_worse(path, best); i++) {
-        enum fc_err err = fc_canon_hash_around(c, c->tried[i], &around);
+
+    end_new = state->tried_count;
+    for (uint32_t i = first_new; i < end_new && !is_worse(path, best); i++) {
+        enum fc_err err = fc_canon_hash_around(state, state->tried[i], &hash);
         if (err != FC_OK)
             return err;
         fc_canon_put_label(path, "b", i);
         fc_buf_text(path, "<");
-        fc_buf_text(path, around.hex);
+        fc_buf_text(path, hash.hex);
         fc_buf_text(path, ">");
     }
-    return c->work > c->work_max ? FC_E_BOUND : fc_buf_check(path);
+    return state->work > state->work_max ? FC_E_BOUND : fc_buf_check(path);
 }
 
-static void swap(struct beside *a, struct beside *b)
+static void swap(struct neighbour *a, struct neighbour *b)
 {
-    struct beside one = *a;
+    struct neighbour saved = *a;
     *a = *b;
-    *b = one;
+    *b = saved;
 }
 
-/* The next permutation; false after the last. */
-static bool permute(struct beside *list, size_t count)
+/* Steps to the next permutation in lexicographic order of node index. Returns false after the
+ * last. */
+static bool next_permutation(struct neighbour *neighbours, size_t count)
 {
-    size_t at = count - 1, other = count - 1;
-    while (at > 0 && list[at - 1].node >= list[at].node)
-        at--;
-    if (at == 0)
+    size_t suffix = count - 1, successor = count - 1;
+    while (suffix > 0 && neighbours[suffix - 1].node >= neighbours[suffix].node)
+        suffix--;
+    if (suffix == 0)
         return false;
-    while (list[other].node <= list[at - 1].node)
-        other--;
-    swap(&list[at - 1], &list[other]);
-    for (size_t end = count - 1; at < end; at++, end--)
-        swap(&list[at], &list[end]);
+
+    while (neighbours[successor].node <= neighbours[suffix - 1].node)
+        successor--;
+    swap(&neighbours[suffix - 1], &neighbours[successor]);
+    for (size_t end = count - 1; suffix < end; suffix++, end--)
+        swap(&neighbours[suffix], &neighbours[end]);
     return true;
 }
 
 /* Whether the nodes are distinct leaves: they have no blank neighbour but `parent`, and the same
  * statements. Every order of them then gives the same path, and the first order is the one kept. */
-static bool are_twins(struct fc_canon_state *c, uint32_t parent, const struct beside *list,
-                      size_t count)
+static bool are_twins(struct fc_canon_state *state, uint32_t parent,
+                      const struct neighbour *neighbours, size_t count)
 {
     uint32_t nodes[3];
     for (size_t i = 0; i < count; i++) {
-        const struct fc_canon_node *node = &c->nodes[list[i].node];
-        if (i > 0 && list[i].node == list[i - 1].node)
+        const struct fc_canon_node *node = &state->nodes[neighbours[i].node];
+        if (i > 0 && neighbours[i].node == neighbours[i - 1].node)
             return false;
         for (uint32_t link = 0; link < node->count; link++) {
-            c->work++;
-            fc_canon_nodes_of(c, &c->quads[c->links[node->first + link]], nodes);
+            state->work++;
+            fc_canon_nodes_of(state, &state->quads[state->links[node->first + link]], nodes);
             for (size_t k = 0; k < 3; k++)
-                if (nodes[k] != FC_CANON_NONE && nodes[k] != parent && nodes[k] != list[i].node)
+                if (nodes[k] != FC_CANON_NONE && nodes[k] != parent &&
+                    nodes[k] != neighbours[i].node)
                     return false;
         }
     }
@@ -190,79 +210,89 @@ static bool are_twins(struct fc_canon_state *c, uint32_t parent, const struct be
 }
 
 /* Whether too few steps remain even to list every permutation of the sorted nodes. */
-static bool has_too_many_orders(const struct fc_canon_state *c, const struct beside *list,
-                                size_t count)
+static bool has_too_many_permutations(const struct fc_canon_state *state,
+                                      const struct neighbour *neighbours, size_t count)
 {
+    /* The number of permutations is count!, divided by k! for each node that occurs k times. */
     double steps = (double)count;
     size_t repeated = 0;
-    for (size_t i = 0; i < count && steps <= (double)c->work_max; i++) {
-        repeated = i > 0 && list[i].node == list[i - 1].node ? repeated + 1 : 1;
+    for (size_t i = 0; i < count && steps <= (double)state->work_max; i++) {
+        repeated = i > 0 && neighbours[i].node == neighbours[i - 1].node ? repeated + 1 : 1;
         steps = steps * (double)(i + 1) / (double)repeated;
     }
-    return steps + (double)c->work > (double)c->work_max;
+    return steps + (double)state->work > (double)state->work_max;
 }
 
 /* Labels a node's indistinguishable neighbours in the order that gives the smallest path, and
  * appends that path. */
-static enum fc_err name_alike(struct fc_canon_state *c, uint32_t parent, struct beside *list,
-                              size_t count, struct fc_buf *data)
+static enum fc_err choose_path(struct fc_canon_state *state, uint32_t parent,
+                               struct neighbour *neighbours, size_t count, struct fc_buf *data)
 {
-    struct fc_buf best = {0}, path = {0}, names = {0};
-    uint32_t from = c->tried_count;
+    struct fc_buf best = {0}, path = {0}, best_order = {0};
+    uint32_t issued_before = state->tried_count;
     enum fc_err err = FC_OK;
-    if (count == 1 || are_twins(c, parent, list, count))
-        return walk(c, list, count, data, &best);
-    if (has_too_many_orders(c, list, count))
+    if (count == 1 || are_twins(state, parent, neighbours, count))
+        return build_path(state, neighbours, count, data, &best);
+    if (has_too_many_permutations(state, neighbours, count))
         return FC_E_BOUND;
+
     do {
         fc_buf_clear(&path);
-        err = walk(c, list, count, &path, &best);
+        err = build_path(state, neighbours, count, &path, &best);
         if (err == FC_OK &&
             (best.len == 0 || fc_span_cmp(fc_buf_span(&path), fc_buf_span(&best)) < 0)) {
             struct fc_buf worse = best;
             best = path;
             path = worse;
-            fc_buf_clear(&names);
-            fc_buf_append(&names, c->tried + from, (c->tried_count - from) * sizeof *c->tried);
-            err = fc_buf_check(&names);
+            fc_buf_clear(&best_order);
+            fc_buf_append(&best_order, state->tried + issued_before,
+                          (state->tried_count - issued_before) * sizeof *state->tried);
+            err = fc_buf_check(&best_order);
         }
-        c->work += (c->tried_count - from) / STEP_RENAMED_NODES;
-        fc_canon_forget(c, from);
-    } while (err == FC_OK && permute(list, count));
+        state->work += (state->tried_count - issued_before) / STEP_RENAMED_NODES;
+        fc_canon_forget(state, issued_before);
+    } while (err == FC_OK && next_permutation(neighbours, count));
+
+    /* Adopt the best path, and issue its temporary labels again. */
     if (err == FC_OK) {
         fc_buf_append(data, best.data, best.len);
         err = fc_buf_check(data);
     }
-    for (size_t i = 0; err == FC_OK && i < names.len; i += sizeof *c->tried) {
+    for (size_t i = 0; err == FC_OK && i < best_order.len; i += sizeof *state->tried) {
         uint32_t node;
-        memcpy(&node, names.data + i, sizeof node);
-        fc_canon_try(c, node);
+        memcpy(&node, best_order.data + i, sizeof node);
+        fc_canon_try(state, node);
     }
+
     fc_buf_finish(&best);
     fc_buf_finish(&path);
-    fc_buf_finish(&names);
+    fc_buf_finish(&best_order);
     return err;
 }
 
-/* Hash N-Degree Quads (section 4.8.3): covers everything reachable from a node. */
-enum fc_err fc_canon_hash_around(struct fc_canon_state *c, uint32_t at, struct fc_canon_digest *out)
+enum fc_err fc_canon_hash_around(struct fc_canon_state *state, uint32_t node_index,
+                                 struct fc_canon_digest *out)
 {
-    struct beside *list = NULL;
+    struct neighbour *neighbours = NULL;
     struct fc_buf data = {0};
     size_t count = 0, end;
-    c->too_deep = c->depth >= FC_CANON_DEPTH_MAX;
-    enum fc_err err = c->too_deep ? FC_E_BOUND : list_beside(c, at, &list, &count);
-    c->depth++;
+    state->too_deep = state->depth >= FC_CANON_DEPTH_MAX;
+    enum fc_err err =
+        state->too_deep ? FC_E_BOUND : list_neighbours(state, node_index, &neighbours, &count);
+
+    state->depth++;
     for (size_t i = 0; i < count && err == FC_OK; i = end) {
-        for (end = i + 1; end < count && strcmp(list[i].hash.hex, list[end].hash.hex) == 0;)
+        for (end = i + 1;
+             end < count && strcmp(neighbours[i].hash.hex, neighbours[end].hash.hex) == 0;)
             end++;
-        fc_buf_text(&data, list[i].hash.hex);
-        err = name_alike(c, at, list + i, end - i, &data);
+        fc_buf_text(&data, neighbours[i].hash.hex);
+        err = choose_path(state, node_index, neighbours + i, end - i, &data);
     }
-    c->depth--;
+    state->depth--;
+
     if (err == FC_OK)
-        *out = fc_canon_digest(c, fc_buf_span(&data));
+        *out = fc_canon_digest(state, fc_buf_span(&data));
     fc_buf_finish(&data);
-    free(list);
-    return c->failed ? FC_E_NOMEM : err;
+    free(neighbours);
+    return state->failed ? FC_E_NOMEM : err;
 }

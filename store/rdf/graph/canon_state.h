@@ -4,67 +4,81 @@
 
 #include "store/rdf/graph/canon.h"
 
+/* Stands for a missing node index or label. */
 #define FC_CANON_NONE UINT32_MAX
 
 struct fc_canon_digest {
-    char hex[97];
+    char hex[97]; /* NUL-terminated; large enough for SHA-384 */
 };
-struct fc_canon_node { /* a blank node */
+/* A blank node. */
+struct fc_canon_node {
     fc_rdf_id term;
-    uint32_t first, count;       /* where its statements are in `links` */
-    uint32_t label;              /* of "_:c14n0"; FC_CANON_NONE: not known yet */
-    uint32_t trial;              /* of the temporary "_:b0"; FC_CANON_NONE: none */
-    uint32_t alike;              /* the first node with the same `said` */
-    struct fc_canon_digest said; /* first-degree hash */
+    uint32_t first, count; /* where its statements are in `links` */
+    uint32_t label;        /* the N of the canonical "_:c14nN", or FC_CANON_NONE */
+    uint32_t trial;        /* the N of the temporary "_:bN", or FC_CANON_NONE */
+    uint32_t alike;        /* the first node with the same first-degree hash */
+    struct fc_canon_digest said;
 };
+/* The state of one canonicalisation. It borrows `rdf`; canon.c frees everything else. */
 struct fc_canon_state {
     const struct fc_rdf *rdf;
     enum fc_canon_hash hash;
     struct fc_rdf_quad *quads;
     size_t quad_count;
-    uint32_t *node_of; /* for each term; FC_CANON_NONE: not a blank node in a statement */
+
+    uint32_t *node_of; /* maps a term id to an index in `nodes`, or FC_CANON_NONE */
     struct fc_canon_node *nodes;
     uint32_t node_count, labels;
-    uint32_t *links; /* quad indexes */
-    uint32_t *tried; /* nodes in order of their trial labels */
+    uint32_t *links; /* indexes in `quads`, grouped by blank node */
+    uint32_t *tried; /* node indexes, in order of their temporary labels */
     uint32_t tried_count;
-    struct fc_span *lines; /* one slot for each quad */
-    struct fc_buf text, sorted;
-    uint64_t work, work_max;
-    unsigned depth;
-    bool too_deep;               /* why the work ended with FC_E_BOUND */
-    struct evp_md_st *algorithm; /* OpenSSL's EVP_MD and EVP_MD_CTX; NULL: not needed yet */
-    struct evp_md_ctx_st *hasher;
-    struct fc_canon_related *related; /* cache of related hashes; NULL: not needed yet */
+
+    struct fc_span *lines;      /* scratch space for sorting, with one slot for each quad */
+    struct fc_buf text, sorted; /* scratch buffers */
+
+    uint64_t work, work_max; /* steps taken, and their limit */
+    unsigned depth;          /* of the recursion in Hash N-Degree Quads */
+    bool too_deep;           /* FC_E_BOUND was caused by the depth, not by the steps */
+
+    struct evp_md_st *algorithm;      /* OpenSSL's EVP_MD, fetched on first use */
+    struct evp_md_ctx_st *hasher;     /* OpenSSL's EVP_MD_CTX, created on first use */
+    struct fc_canon_related *related; /* the cache of related hashes, allocated on first use */
     size_t related_slots;
     bool failed; /* sticky: hashing ran out of memory */
 };
 
-struct fc_canon_digest fc_canon_digest(struct fc_canon_state *c, struct fc_span bytes);
-void fc_canon_digest_finish(struct fc_canon_state *c);
-/* Appends "_:c14n7". */
+/* Hashes `bytes`. On failure, sets `state->failed` and returns an empty string. */
+struct fc_canon_digest fc_canon_digest(struct fc_canon_state *state, struct fc_span bytes);
+/* Frees the OpenSSL objects. */
+void fc_canon_digest_finish(struct fc_canon_state *state);
+/* Appends a blank node label, such as "_:c14n7" for the prefix "c14n". */
 void fc_canon_put_label(struct fc_buf *out, const char *prefix, uint32_t number);
 
-/* Finds the blank nodes of `quads`. FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_canon_list_nodes(struct fc_canon_state *c);
-/* The blank nodes of a statement: subject, object and graph; FC_CANON_NONE for other terms. */
-void fc_canon_nodes_of(const struct fc_canon_state *c, const struct fc_rdf_quad *quad,
+/* Collects the blank nodes and the quads that mention each (section 4.4.3, steps 1 and 2). Returns
+ * FC_E_NOMEM on failure. */
+FC_MUST_USE enum fc_err fc_canon_list_nodes(struct fc_canon_state *state);
+/* Gets the node indexes of a quad's subject, object and graph. A term that is not a blank node
+ * gives FC_CANON_NONE. */
+void fc_canon_nodes_of(const struct fc_canon_state *state, const struct fc_rdf_quad *quad,
                        uint32_t nodes[3]);
 
-/* Appends statements in sorted line order. `links` selects them (NULL: the first ones). The node
- * `from` is "_:a" and all others are "_:z"; with FC_CANON_NONE, nodes have their labels.
- * FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_canon_put_lines(struct fc_canon_state *c, const uint32_t *links,
-                                           size_t count, uint32_t from, struct fc_buf *out);
-/* Hash First Degree Quads (section 4.6.3). FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_canon_hash_said(struct fc_canon_state *c, uint32_t node);
+/* Appends `count` quads as sorted N-Quads lines: those whose indexes are in `links`, or the first
+ * ones if it is NULL. The node `reference` is written as "_:a" and all other blank nodes as "_:z".
+ * If `reference` is FC_CANON_NONE, they get their canonical labels. Returns FC_E_NOMEM on
+ * failure. */
+FC_MUST_USE enum fc_err fc_canon_put_lines(struct fc_canon_state *state, const uint32_t *links,
+                                           size_t count, uint32_t reference, struct fc_buf *out);
+/* Hash First Degree Quads (section 4.6.3). Stores the hash in the node. Returns FC_E_NOMEM on
+ * failure. */
+FC_MUST_USE enum fc_err fc_canon_hash_said(struct fc_canon_state *state, uint32_t node_index);
 
-/* Issues a temporary label ("_:b0" and so on); rolls labels back to a given count. */
-void fc_canon_try(struct fc_canon_state *c, uint32_t node);
-void fc_canon_forget(struct fc_canon_state *c, uint32_t left);
+/* Gives a node the next temporary label: "_:b0", "_:b1" and so on. */
+void fc_canon_try(struct fc_canon_state *state, uint32_t node_index);
+/* Takes back all temporary labels but the first `keep_count`. */
+void fc_canon_forget(struct fc_canon_state *state, uint32_t keep_count);
 /* Hash N-Degree Quads (section 4.8.3): hashes everything reachable from a node, issuing temporary
- * labels. FC_E_BOUND, FC_E_NOMEM. */
-FC_MUST_USE enum fc_err fc_canon_hash_around(struct fc_canon_state *c, uint32_t node,
+ * labels. Returns FC_E_BOUND at the limit of steps or depth, or FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_canon_hash_around(struct fc_canon_state *state, uint32_t node_index,
                                              struct fc_canon_digest *out);
 
 #endif

@@ -2,25 +2,15 @@
 
 #include "store/util/text.h"
 
-#define ADDRESS (FC_BYTE_IRI | FC_BYTE_PLAIN)
-#define NAME    (FC_BYTE_NAME | ADDRESS)
-const uint8_t fc_byte_class[256] = {['!'] = ADDRESS,
-                                    ['#' ... '$'] = ADDRESS,
-                                    ['%'] = FC_BYTE_IRI,
-                                    ['&' ... ','] = ADDRESS,
-                                    ['-'] = NAME,
-                                    ['.' ... '/'] = ADDRESS,
-                                    ['0' ... '9'] = NAME,
-                                    [':' ... ';'] = ADDRESS,
-                                    ['='] = ADDRESS,
-                                    ['?' ... '@'] = ADDRESS,
-                                    ['A' ... 'Z'] = NAME,
-                                    ['['] = ADDRESS,
-                                    [']'] = ADDRESS,
-                                    ['_'] = NAME,
-                                    ['a' ... 'z'] = NAME,
-                                    ['~'] = ADDRESS,
-                                    [0x80 ... 0xff] = ADDRESS};
+#define IRI_CHAR  (FC_BYTE_IRI | FC_BYTE_PLAIN)
+#define NAME_CHAR (FC_BYTE_NAME | IRI_CHAR)
+const uint8_t fc_byte_class[256] = {
+    ['!'] = IRI_CHAR,          ['#' ... '$'] = IRI_CHAR,  ['%'] = FC_BYTE_IRI,
+    ['&' ... ','] = IRI_CHAR,  ['-'] = NAME_CHAR,         ['.' ... '/'] = IRI_CHAR,
+    ['0' ... '9'] = NAME_CHAR, [':' ... ';'] = IRI_CHAR,  ['='] = IRI_CHAR,
+    ['?' ... '@'] = IRI_CHAR,  ['A' ... 'Z'] = NAME_CHAR, ['['] = IRI_CHAR,
+    [']'] = IRI_CHAR,          ['_'] = NAME_CHAR,         ['a' ... 'z'] = NAME_CHAR,
+    ['~'] = IRI_CHAR,          [0x80 ... 0xff] = IRI_CHAR};
 
 uint32_t fc_rdf_code(struct fc_span text, unsigned *len)
 {
@@ -44,6 +34,7 @@ void fc_rdf_put_code(struct fc_buf *out, uint32_t code)
 
 bool fc_rdf_begins_name(uint32_t code)
 {
+    /* The first and last code point of each range, in ascending order. */
     static const uint32_t ranges[][2] = {
         {'A', 'Z'},       {'a', 'z'},       {0xc0, 0xd6},     {0xd8, 0xf6},      {0xf8, 0x2ff},
         {0x370, 0x37d},   {0x37f, 0x1fff},  {0x200c, 0x200d}, {0x2070, 0x218f},  {0x2c00, 0x2fef},

@@ -7,25 +7,28 @@
 
 /* Byte classes, for scanning text byte by byte. */
 enum {
-    FC_BYTE_NAME = 1,  /* ASCII that fc_rdf_in_name has */
+    FC_BYTE_NAME = 1,  /* an ASCII letter or digit, "-" or "_" */
     FC_BYTE_IRI = 2,   /* allowed in an IRI */
-    FC_BYTE_PLAIN = 4, /* the same without the percent sign */
+    FC_BYTE_PLAIN = 4, /* allowed in an IRI, and not the percent sign */
 };
+/* The FC_BYTE_* flags of each byte value. */
 extern const uint8_t fc_byte_class[256];
 /* Whether sixteen bytes are all FC_BYTE_PLAIN. */
 static inline bool fc_bytes_plain(const uint8_t *at)
 {
     typedef uint8_t bytes __attribute__((vector_size(16)));
     bytes text;
-    uint64_t found[2];
+    uint64_t halves[2];
     memcpy(&text, at, sizeof text);
-    const bytes others =
+    /* Setting bit 1 tests two characters at once: '<' with '>', and the backslash with '^'. The
+     * subtraction tests '{', '|' and '}'. */
+    const bytes excluded =
         (bytes)((text <= ' ') | (text == '"') | (text == '%') | ((text | 2) == '>') |
                 ((text | 2) == '^') | (text == '`') | (text - '{' < 3) | (text == 0x7f));
-    memcpy(found, &others, sizeof found);
-    return (found[0] | found[1]) == 0;
+    memcpy(halves, &excluded, sizeof halves);
+    return (halves[0] | halves[1]) == 0;
 }
-/* The number of leading bytes in a class. */
+/* Returns the number of leading bytes that are in `class`, like strspn. */
 static inline size_t fc_bytes_of(unsigned class, struct fc_span text)
 {
     size_t at = 0;
@@ -36,12 +39,14 @@ static inline size_t fc_bytes_of(unsigned class, struct fc_span text)
         at++;
     return at;
 }
-/* Decodes the first character of valid UTF-8 and its length; 0 and 1 at the end. */
+/* Returns the first code point of valid UTF-8, and sets `*len` to its length in bytes. For empty
+ * text, returns 0 with a length of 1. */
 uint32_t fc_rdf_code(struct fc_span text, unsigned *len);
-void fc_rdf_put_code(struct fc_buf *out, uint32_t code); /* appends it, as UTF-8 */
-/* A letter of any script. */
+/* Appends a code point as UTF-8. */
+void fc_rdf_put_code(struct fc_buf *out, uint32_t code);
+/* Whether it is a letter of any script (PN_CHARS_BASE). */
 bool fc_rdf_begins_name(uint32_t code);
-/* Letters, digits, "-", "_" and combining marks. */
+/* Whether it is a letter, a digit, "-", "_" or a combining mark (PN_CHARS). */
 bool fc_rdf_in_name(uint32_t code);
 
 #endif

@@ -6,11 +6,11 @@
 
 #include "store/rdf/graph/parse_error.h"
 
-enum { TEXT_BYTES = 160 }; /* of a reported value */
+enum { TEXT_BYTES = 160 }; /* a reported value is truncated after this many bytes */
 
 static const struct {
     const char *name;
-    bool value;
+    bool lossy;
     const char *before, *between, *after;
 } kinds[] = {
 #define FC_RDF_DIAGNOSTIC_ROW(name, ...) {__VA_ARGS__},
@@ -18,19 +18,19 @@ static const struct {
 #undef FC_RDF_DIAGNOSTIC_ROW
 };
 
-void fc_rdf_diagnostics_finish(struct fc_rdf_diagnostics *odds)
+void fc_rdf_diagnostics_finish(struct fc_rdf_diagnostics *diagnostics)
 {
-    for (size_t k = 0; k < FC_RDF_DIAGNOSTIC_KINDS; k++)
+    for (size_t kind = 0; kind < FC_RDF_DIAGNOSTIC_KINDS; kind++)
         for (size_t i = 0; i < FC_RDF_DIAGNOSTIC_KEPT; i++) {
-            free(odds->kept[k][i].text);
-            free(odds->kept[k][i].instead);
+            free(diagnostics->kept[kind][i].text);
+            free(diagnostics->kept[kind][i].instead);
         }
-    *odds = (struct fc_rdf_diagnostics){0};
+    *diagnostics = (struct fc_rdf_diagnostics){0};
 }
 
 /* Formats a value for display: escapes invisible white space and truncates at a character boundary.
  * The caller frees the result. */
-static char *shown(struct fc_span text)
+static char *escape_value(struct fc_span text)
 {
     struct fc_buf out = {0};
     for (size_t i = 0; i < text.len; i++) {
@@ -53,115 +53,123 @@ static char *shown(struct fc_span text)
     return NULL;
 }
 
-struct fc_rdf_diagnostic *fc_rdf_diagnostics_add(struct fc_rdf_diagnostics *odds,
+struct fc_rdf_diagnostic *fc_rdf_diagnostics_add(struct fc_rdf_diagnostics *diagnostics,
                                                  enum fc_rdf_diagnostic_kind kind,
-                                                 struct fc_span text, struct fc_span instead)
+                                                 struct fc_span text, struct fc_span detail)
 {
-    char *as_shown = shown(text);
-    for (size_t i = 0; i < FC_RDF_DIAGNOSTIC_KEPT && as_shown; i++) {
-        struct fc_rdf_diagnostic *odd = &odds->kept[kind][i];
-        if (odd->count == 0) {
-            char *more = shown(instead);
-            if (!more)
+    char *escaped = escape_value(text);
+    for (size_t i = 0; i < FC_RDF_DIAGNOSTIC_KEPT && escaped; i++) {
+        struct fc_rdf_diagnostic *diagnostic = &diagnostics->kept[kind][i];
+        if (diagnostic->count == 0) {
+            char *escaped_detail = escape_value(detail);
+            if (!escaped_detail)
                 break;
-            *odd = (struct fc_rdf_diagnostic){odds->file, 0, as_shown, more, 1};
-            return odd;
+            *diagnostic =
+                (struct fc_rdf_diagnostic){diagnostics->file, 0, escaped, escaped_detail, 1};
+            return diagnostic;
         }
-        if (odd->file == odds->file && strcmp(odd->text, as_shown) == 0) {
-            odd->count++;
-            free(as_shown);
+        if (diagnostic->file == diagnostics->file && strcmp(diagnostic->text, escaped) == 0) {
+            diagnostic->count++;
+            free(escaped);
             return NULL;
         }
     }
-    odds->more[kind]++;
-    free(as_shown);
+    diagnostics->more[kind]++;
+    free(escaped);
     return NULL;
 }
 
-uint64_t fc_rdf_diagnostics_values(const struct fc_rdf_diagnostics *odds)
+uint64_t fc_rdf_diagnostics_values(const struct fc_rdf_diagnostics *diagnostics)
 {
     uint64_t count = 0;
-    for (size_t k = 0; k < FC_RDF_DIAGNOSTIC_KINDS; k++) {
-        count += kinds[k].value ? odds->more[k] : 0;
+    for (size_t kind = 0; kind < FC_RDF_DIAGNOSTIC_KINDS; kind++) {
+        count += kinds[kind].lossy ? diagnostics->more[kind] : 0;
         for (size_t i = 0; i < FC_RDF_DIAGNOSTIC_KEPT; i++)
-            count += kinds[k].value ? odds->kept[k][i].count : 0;
+            count += kinds[kind].lossy ? diagnostics->kept[kind][i].count : 0;
     }
     return count;
 }
 
-bool fc_rdf_diagnostics_any(const struct fc_rdf_diagnostics *odds)
+bool fc_rdf_diagnostics_any(const struct fc_rdf_diagnostics *diagnostics)
 {
-    for (size_t k = 0; k < FC_RDF_DIAGNOSTIC_KINDS; k++)
-        if (odds->kept[k][0].count > 0 || odds->more[k] > 0)
+    for (size_t kind = 0; kind < FC_RDF_DIAGNOSTIC_KINDS; kind++)
+        if (diagnostics->kept[kind][0].count > 0 || diagnostics->more[kind] > 0)
             return true;
     return false;
 }
 
-static void say(enum fc_rdf_diagnostic_kind kind, const char *text, const char *instead, char *out,
-                size_t size)
+static void format_message(enum fc_rdf_diagnostic_kind kind, const char *text, const char *detail,
+                           char *out, size_t size)
 {
-    fc_rdf_format(out, size, "%s%s%s%s%s", kinds[kind].before, text, kinds[kind].between, instead,
+    fc_rdf_format(out, size, "%s%s%s%s%s", kinds[kind].before, text, kinds[kind].between, detail,
                   kinds[kind].after);
 }
 
 void fc_rdf_diagnostic_say(enum fc_rdf_diagnostic_kind kind, struct fc_span text,
-                           struct fc_span instead, char *out, size_t size)
+                           struct fc_span detail, char *out, size_t size)
 {
-    char *left = shown(text), *right = shown(instead);
-    say(kind, left ? left : "", right ? right : "", out, size);
-    free(left);
-    free(right);
+    char *escaped_text = escape_value(text), *escaped_detail = escape_value(detail);
+    format_message(kind, escaped_text ? escaped_text : "", escaped_detail ? escaped_detail : "",
+                   out, size);
+    free(escaped_text);
+    free(escaped_detail);
 }
 
-enum { SAID_BYTES = 8 * TEXT_BYTES + 256 };
+/* Enough for a value and a detail in which every byte is escaped as four, plus the fixed text. */
+enum { MESSAGE_BYTES = 8 * TEXT_BYTES + 256 };
 
-void fc_rdf_diagnostics_print(const struct fc_rdf_diagnostics *odds, bool notes)
+void fc_rdf_diagnostics_print(const struct fc_rdf_diagnostics *diagnostics, bool with_notes)
 {
-    for (size_t k = 0; k < FC_RDF_DIAGNOSTIC_KINDS; k++) {
-        if (!kinds[k].value && !notes)
+    for (size_t kind = 0; kind < FC_RDF_DIAGNOSTIC_KINDS; kind++) {
+        if (!kinds[kind].lossy && !with_notes)
             continue;
-        for (size_t i = 0; i < FC_RDF_DIAGNOSTIC_KEPT && odds->kept[k][i].count > 0; i++) {
-            const struct fc_rdf_diagnostic *odd = &odds->kept[k][i];
-            char text[SAID_BYTES], line[16] = "", times[40] = "";
-            say((enum fc_rdf_diagnostic_kind)k, odd->text, odd->instead, text, sizeof text);
-            if (odd->line > 0)
-                fc_rdf_format(line, sizeof line, ":%u", odd->line);
-            if (odd->count > 1)
-                fc_rdf_format(times, sizeof times, " (%" PRIu64 " times)", odd->count);
-            (void)fprintf(stderr, "%s%s: %s%s\n", odd->file ? odd->file : "", line, text, times);
+        for (size_t i = 0; i < FC_RDF_DIAGNOSTIC_KEPT && diagnostics->kept[kind][i].count > 0;
+             i++) {
+            const struct fc_rdf_diagnostic *diagnostic = &diagnostics->kept[kind][i];
+            char text[MESSAGE_BYTES], line[16] = "", times[40] = "";
+            format_message((enum fc_rdf_diagnostic_kind)kind, diagnostic->text, diagnostic->instead,
+                           text, sizeof text);
+            if (diagnostic->line > 0)
+                fc_rdf_format(line, sizeof line, ":%u", diagnostic->line);
+            if (diagnostic->count > 1)
+                fc_rdf_format(times, sizeof times, " (%" PRIu64 " times)", diagnostic->count);
+            (void)fprintf(stderr, "%s%s: %s%s\n", diagnostic->file ? diagnostic->file : "", line,
+                          text, times);
         }
-        if (odds->more[k] > 0)
-            (void)fprintf(stderr, "and %" PRIu64 " more like these\n", odds->more[k]);
+        if (diagnostics->more[kind] > 0)
+            (void)fprintf(stderr, "and %" PRIu64 " more like these\n", diagnostics->more[kind]);
     }
 }
 
-void fc_rdf_diagnostics_json(struct fc_json *json, const struct fc_rdf_diagnostics *odds)
+void fc_rdf_diagnostics_json(struct fc_json *json, const struct fc_rdf_diagnostics *diagnostics)
 {
     fc_json_array(json, "values");
-    for (size_t k = 0; k < FC_RDF_DIAGNOSTIC_KINDS; k++) {
-        for (size_t i = 0; i < FC_RDF_DIAGNOSTIC_KEPT && odds->kept[k][i].count > 0; i++) {
-            const struct fc_rdf_diagnostic *odd = &odds->kept[k][i];
-            char text[SAID_BYTES];
-            say((enum fc_rdf_diagnostic_kind)k, odd->text, odd->instead, text, sizeof text);
+    for (size_t kind = 0; kind < FC_RDF_DIAGNOSTIC_KINDS; kind++) {
+        for (size_t i = 0; i < FC_RDF_DIAGNOSTIC_KEPT && diagnostics->kept[kind][i].count > 0;
+             i++) {
+            const struct fc_rdf_diagnostic *diagnostic = &diagnostics->kept[kind][i];
+            char text[MESSAGE_BYTES];
+            format_message((enum fc_rdf_diagnostic_kind)kind, diagnostic->text, diagnostic->instead,
+                           text, sizeof text);
             fc_json_object(json, NULL);
-            fc_json_text(json, "kind", kinds[k].name);
-            fc_json_bool(json, "note", !kinds[k].value);
-            fc_json_text(json, "file", odd->file);
-            if (odd->line > 0)
-                fc_json_uint(json, "line", odd->line);
+            fc_json_text(json, "kind", kinds[kind].name);
+            fc_json_bool(json, "note", !kinds[kind].lossy);
+            fc_json_text(json, "file", diagnostic->file);
+            if (diagnostic->line > 0)
+                fc_json_uint(json, "line", diagnostic->line);
             else
                 fc_json_null(json, "line");
-            fc_json_text(json, "value", odd->text);
+            fc_json_text(json, "value", diagnostic->text);
             fc_json_text(json, "error", text);
-            fc_json_uint(json, "count", odd->count);
+            fc_json_uint(json, "count", diagnostic->count);
             fc_json_end(json);
         }
-        if (odds->more[k] > 0) {
+        if (diagnostics->more[kind] > 0) {
             fc_json_object(json, NULL);
-            fc_json_text(json, "kind", kinds[k].name);
-            fc_json_bool(json, "note", !kinds[k].value);
+            fc_json_text(json, "kind", kinds[kind].name);
+            fc_json_bool(json, "note", !kinds[kind].lossy);
             fc_json_text(json, "error", "more like these");
-            fc_json_uint(json, "count", odds->more[k]);
+            fc_json_uint(json, "count", diagnostics->more[kind]);
             fc_json_end(json);
         }
     }

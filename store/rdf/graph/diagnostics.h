@@ -5,8 +5,10 @@
 
 #include "store/util/json/json.h"
 
-/* Columns: the name in JSON; whether a value was changed or dropped; the message text before the
- * value, after it, and after its replacement. */
+/* X(kind, name in JSON, lossy, before, between, after).
+ *
+ * `lossy` is true if a value was changed or dropped; the other kinds are called notes. A message is
+ * made of `before`, the value, `between`, the diagnostic's detail, and `after`. */
 #define FC_RDF_DIAGNOSTIC_TABLE(X)                                                                 \
     X(IRI, "iri", true, "<", "> is not a valid IRI: read as <", ">")                               \
     X(RELATIVE, "relative", true, "<", "> is relative: use --base to specify the URL of the file", \
@@ -40,37 +42,39 @@ enum fc_rdf_diagnostic_kind {
 #undef FC_RDF_DIAGNOSTIC_ENUM
         FC_RDF_DIAGNOSTIC_KINDS
 };
-enum { FC_RDF_DIAGNOSTIC_KEPT = 8 }; /* distinct diagnostics of each kind */
+enum { FC_RDF_DIAGNOSTIC_KEPT = 8 }; /* distinct diagnostics kept of each kind */
 
 struct fc_rdf_diagnostic {
     const char *file; /* borrowed; may be NULL */
-    unsigned line;    /* of the first occurrence; 0: unknown */
+    unsigned line;    /* of the first occurrence, or 0 if unknown */
     char *text;       /* the value as written, truncated if long */
     char *instead;    /* its replacement, or what is wrong with it; may be "" */
     uint64_t count;
 };
-struct fc_rdf_diagnostics { /* all zero is empty */
-    const char *file;       /* the current file; borrowed until finish */
+/* A collection of diagnostics. Zero it to start, and free it with fc_rdf_diagnostics_finish. */
+struct fc_rdf_diagnostics {
+    const char *file; /* the current file; borrowed until finish */
     struct fc_rdf_diagnostic kept[FC_RDF_DIAGNOSTIC_KINDS][FC_RDF_DIAGNOSTIC_KEPT];
-    uint64_t more[FC_RDF_DIAGNOSTIC_KINDS]; /* count of those not kept */
+    uint64_t more[FC_RDF_DIAGNOSTIC_KINDS]; /* how many did not fit in `kept` */
     unsigned lines_before;                  /* lines in earlier chunks of the file */
     bool lines_alone; /* N-Triples and N-Quads: an error skips only its line */
 };
-void fc_rdf_diagnostics_finish(struct fc_rdf_diagnostics *odds);
-/* Counts a diagnostic. Returns it if it is kept, so that the caller can set its line; else NULL. */
-struct fc_rdf_diagnostic *fc_rdf_diagnostics_add(struct fc_rdf_diagnostics *odds,
+void fc_rdf_diagnostics_finish(struct fc_rdf_diagnostics *diagnostics);
+/* Counts a diagnostic, copying the strings. Returns it if it is new and was kept, so that the
+ * caller can set its line. Otherwise returns NULL. */
+struct fc_rdf_diagnostic *fc_rdf_diagnostics_add(struct fc_rdf_diagnostics *diagnostics,
                                                  enum fc_rdf_diagnostic_kind kind,
-                                                 struct fc_span text, struct fc_span instead);
-/* The number of values that were changed or dropped. */
-uint64_t fc_rdf_diagnostics_values(const struct fc_rdf_diagnostics *odds);
+                                                 struct fc_span text, struct fc_span detail);
+/* Returns the number of values that were changed or dropped. */
+uint64_t fc_rdf_diagnostics_values(const struct fc_rdf_diagnostics *diagnostics);
 /* Whether there is anything to report, including notes. */
-bool fc_rdf_diagnostics_any(const struct fc_rdf_diagnostics *odds);
+bool fc_rdf_diagnostics_any(const struct fc_rdf_diagnostics *diagnostics);
 /* Formats the problem and what was done about it. */
 void fc_rdf_diagnostic_say(enum fc_rdf_diagnostic_kind kind, struct fc_span text,
-                           struct fc_span instead, char *out, size_t size);
-/* Prints one line each to standard error. `notes`: also for values that were kept unchanged. */
-void fc_rdf_diagnostics_print(const struct fc_rdf_diagnostics *odds, bool notes);
-/* "values": a list of objects. */
-void fc_rdf_diagnostics_json(struct fc_json *json, const struct fc_rdf_diagnostics *odds);
+                           struct fc_span detail, char *out, size_t size);
+/* Prints one line for each diagnostic to standard error. Notes are left out unless `with_notes`. */
+void fc_rdf_diagnostics_print(const struct fc_rdf_diagnostics *diagnostics, bool with_notes);
+/* Writes the member "values", an array with an object for each diagnostic. */
+void fc_rdf_diagnostics_json(struct fc_json *json, const struct fc_rdf_diagnostics *diagnostics);
 
 #endif

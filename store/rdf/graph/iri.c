@@ -20,29 +20,31 @@ bool fc_iri_is_absolute(struct fc_span text)
     return fc_url_scheme_len(text) > 0;
 }
 
-/* Appends a path with dot segments removed (section 5.2.4). Output before `start` is left alone. */
+/* Appends a path with its dot segments removed (section 5.2.4). ".." never removes what `out` held
+ * before the call. */
 static void append_path(struct fc_buf *out, struct fc_span path)
 {
     size_t start = out->len;
     while (path.len > 0) {
         struct fc_span rest = fc_span(path.data + 1, path.len - 1);
-        bool slash = path.data[0] == '/';
-        struct fc_span segment = slash ? rest : path;
+        bool has_slash = path.data[0] == '/';
+        struct fc_span segment = has_slash ? rest : path;
         const uint8_t *end = memchr(segment.data, '/', segment.len);
         segment.len = end ? (size_t)(end - segment.data) : segment.len;
-        bool here = segment.len == 1 && segment.data[0] == '.';
-        bool up = segment.len == 2 && memcmp(segment.data, "..", 2) == 0;
-        size_t len = segment.len + slash;
-        bool last = len == path.len;
-        if (up && slash)
+        bool is_dot = segment.len == 1 && segment.data[0] == '.';
+        bool is_dot_dot = segment.len == 2 && memcmp(segment.data, "..", 2) == 0;
+        size_t len = segment.len + has_slash;
+        bool is_last = len == path.len;
+        if (is_dot_dot && has_slash)
             while (out->len > start && out->data[--out->len] != '/')
                 ;
-        if (!here && !up)
+        if (!is_dot && !is_dot_dot)
             fc_buf_put(out, fc_span(path.data, len));
-        else if (last && slash)
+        else if (is_last && has_slash)
             fc_buf_append(out, "/", 1);
+
         path = fc_span(path.data + len, path.len - len);
-        if ((here || up) && !slash && path.len > 0) /* "./a" is "a" */
+        if ((is_dot || is_dot_dot) && !has_slash && path.len > 0) /* "./a" is "a" */
             path = fc_span(path.data + 1, path.len - 1);
     }
 }
@@ -67,22 +69,22 @@ static void append_merged(struct fc_buf *out, const struct fc_url *base, struct 
 
 void fc_iri_resolve(struct fc_span base_text, struct fc_span reference, struct fc_buf *out)
 {
-    const struct fc_url base = fc_url_split(base_text), given = fc_url_split(reference);
-    if (given.scheme.len > 0) {
+    const struct fc_url base = fc_url_split(base_text), ref = fc_url_split(reference);
+    if (ref.scheme.len > 0) {
         fc_buf_put(out, reference);
         return;
     }
     fc_buf_put(out, base.scheme);
-    fc_buf_put(out, given.authority.len > 0 ? given.authority : base.authority);
-    if (given.authority.len > 0 || (given.path.len > 0 && given.path.data[0] == '/'))
-        append_path(out, given.path);
-    else if (given.path.len > 0)
-        append_merged(out, &base, given.path);
+    fc_buf_put(out, ref.authority.len > 0 ? ref.authority : base.authority);
+    if (ref.authority.len > 0 || (ref.path.len > 0 && ref.path.data[0] == '/'))
+        append_path(out, ref.path);
+    else if (ref.path.len > 0)
+        append_merged(out, &base, ref.path);
     else
         fc_buf_put(out, base.path);
-    bool same = given.path.len + given.authority.len + given.query.len == 0;
-    fc_buf_put(out, same ? base.query : given.query);
-    fc_buf_put(out, given.fragment);
+    bool keeps_base_query = ref.path.len + ref.authority.len + ref.query.len == 0;
+    fc_buf_put(out, keeps_base_query ? base.query : ref.query);
+    fc_buf_put(out, ref.fragment);
 }
 
 static bool is_space(uint8_t c)
@@ -102,7 +104,8 @@ static struct fc_span unwrap(struct fc_span text)
     return text;
 }
 
-/* The byte that the two hexadecimal digits at `at` stand for, or -1. */
+/* Returns the byte that the two hexadecimal digits at offset `at` stand for, or -1 if there are no
+ * such digits. */
 static int hex_at(struct fc_span text, size_t at)
 {
     const int high = at + 1 < text.len ? fc_ascii_hex(text.data[at]) : -1;
@@ -127,29 +130,33 @@ void fc_iri_mend(struct fc_span text, struct fc_buf *out)
     }
 }
 
-static bool has(struct fc_span text, const char *any)
+static bool contains_any(struct fc_span text, const char *characters)
 {
     for (size_t i = 0; i < text.len; i++)
-        if (text.data[i] && strchr(any, text.data[i]))
+        if (text.data[i] && strchr(characters, text.data[i]))
             return true;
     return false;
 }
 
-static const char *left_out(struct fc_span text)
+/* Returns the scheme that an email address or a "www." address lacks, or NULL for other text. */
+static const char *guess_scheme(struct fc_span text)
 {
-    const uint8_t *at = text.len > 0 ? memchr(text.data, '@', text.len) : NULL;
-    struct fc_span behind = at ? fc_span(at + 1, text.len - (size_t)(at + 1 - text.data)) : text;
-    if (has(text, " :<>\"") || !has(behind, "."))
+    const uint8_t *at_sign = text.len > 0 ? memchr(text.data, '@', text.len) : NULL;
+    struct fc_span domain =
+        at_sign ? fc_span(at_sign + 1, text.len - (size_t)(at_sign + 1 - text.data)) : text;
+    if (contains_any(text, " :<>\"") || !contains_any(domain, "."))
         return NULL;
-    if (at)
-        return at > text.data && !has(text, "/?#") && !has(behind, "@") ? "mailto:" : NULL;
+    if (at_sign)
+        return at_sign > text.data && !contains_any(text, "/?#") && !contains_any(domain, "@")
+                   ? "mailto:"
+                   : NULL;
     return text.len > 4 && strncasecmp((const char *)text.data, "www.", 4) == 0 ? "http://" : NULL;
 }
 
 bool fc_iri_typed(struct fc_span text, struct fc_buf *out)
 {
     text = unwrap(text);
-    const char *scheme = left_out(text);
+    const char *scheme = guess_scheme(text);
     if (!scheme)
         return false;
     fc_buf_append(out, scheme, strlen(scheme));
@@ -157,9 +164,7 @@ bool fc_iri_typed(struct fc_span text, struct fc_buf *out)
     return true;
 }
 
-/* -- strict output ----------------------------------------------------------------------------- */
-
-/* An IPv6 address, or one of a future version, in brackets. */
+/* Whether the host is an IPv6 address or an IPvFuture ("v1.abc"), in brackets. */
 static bool is_ip_literal(struct fc_span host)
 {
     char text[INET6_ADDRSTRLEN] = "";
@@ -188,22 +193,23 @@ struct layout {
 static struct layout layout_of(struct fc_span iri)
 {
     const struct fc_url url = fc_url_split(iri);
-    struct layout at = {.query = (size_t)(url.query.data - iri.data),
-                        .fragment = (size_t)(url.fragment.data - iri.data)};
+    struct layout layout = {.query = (size_t)(url.query.data - iri.data),
+                            .fragment = (size_t)(url.fragment.data - iri.data)};
     if (url.authority.len == 0)
-        return at;
+        return layout;
     const size_t path = (size_t)(url.path.data - iri.data);
     size_t digits = path;
     while (fc_ascii_digit(iri.data[digits - 1]))
         digits--;
-    at.host = (size_t)(url.host.data - iri.data);
-    at.port = iri.data[digits - 1] == ':' ? digits - 1 : path;
-    at.ip_literal = is_ip_literal(fc_span(url.host.data, at.port - at.host));
-    return at;
+    layout.host = (size_t)(url.host.data - iri.data);
+    layout.port = iri.data[digits - 1] == ':' ? digits - 1 : path;
+    layout.ip_literal = is_ip_literal(fc_span(url.host.data, layout.port - layout.host));
+    return layout;
 }
 
-/* ucschar and iprivate of section 2.2, less the bidirectional formatting characters of 4.1. */
-static bool allows_code(uint32_t c, bool in_query)
+/* Whether a code point is a ucschar or, in the query, an iprivate (RFC 3987, section 2.2). Section
+ * 4.1 excludes the bidirectional formatting characters. */
+static bool allows_non_ascii(uint32_t c, bool in_query)
 {
     if (c == 0x200e || c == 0x200f || (c >= 0x202a && c <= 0x202e) || (c & 0xfffe) == 0xfffe)
         return false;
@@ -214,28 +220,30 @@ static bool allows_code(uint32_t c, bool in_query)
 }
 
 /* Whether the ASCII character `c` may stand at offset `i`, with the rest of the IRI at `next`. */
-static bool allows_ascii(struct fc_span iri, const struct layout *at, uint8_t c, size_t i,
+static bool allows_ascii(struct fc_span iri, const struct layout *layout, uint8_t c, size_t i,
                          size_t next)
 {
-    const bool in_host = i >= at->host && i < at->port;
+    const bool in_host = i >= layout->host && i < layout->port;
     switch (c) {
     case '%':
         return hex_at(iri, next) >= 0;
     case '#':
-        return i <= at->fragment;
+        return i <= layout->fragment;
     case '[':
     case ']':
-        return in_host && at->ip_literal;
+        return in_host && layout->ip_literal;
     case ':':
-        return !in_host || at->ip_literal;
+        return !in_host || layout->ip_literal;
     case '@':
-        return i + 1 >= at->host;
+        return i + 1 >= layout->host;
     default:
         return fc_byte_class[c] & FC_BYTE_IRI;
     }
 }
 
-/* Fast path: most IRIs have no character whose place matters, except for one "#". */
+/* Fast path: whether the text after the scheme is certainly valid. Most IRIs have no character
+ * whose position matters, except for one "#". Tests 16 bytes at a time; the last block may overlap
+ * the one before. */
 static bool is_simple(struct fc_span rest)
 {
     for (size_t at = 0; at < rest.len && rest.len >= 16; at += 16) {
@@ -249,23 +257,24 @@ static bool is_simple(struct fc_span rest)
     return rest.len >= 16 && memchr(rest.data, '#', rest.len) == memrchr(rest.data, '#', rest.len);
 }
 
-/* Ends a copy that has the IRI up to `copied`; without one, returns the IRI itself. */
-static struct fc_span end_copy(struct fc_span iri, size_t copied, struct fc_buf *hold)
+/* Completes the copy in `scratch`, which covers the IRI up to offset `copied`. Returns the IRI
+ * itself if nothing was copied or memory ran out. */
+static struct fc_span finish_copy(struct fc_span iri, size_t copied, struct fc_buf *scratch)
 {
     if (copied == 0)
         return iri;
-    fc_buf_put(hold, fc_span_from(iri, copied));
-    fc_buf_append(hold, "", 1);
-    return hold->failed ? iri : fc_span(hold->data, hold->len - 1);
+    fc_buf_put(scratch, fc_span_from(iri, copied));
+    fc_buf_append(scratch, "", 1);
+    return scratch->failed ? iri : fc_span(scratch->data, scratch->len - 1);
 }
 
-struct fc_span fc_iri_strict(struct fc_span iri, struct fc_buf *hold)
+struct fc_span fc_iri_strict(struct fc_span iri, struct fc_buf *scratch)
 {
     size_t copied = 0, i = fc_url_scheme_len(iri);
-    fc_buf_clear(hold);
+    fc_buf_clear(scratch);
     if (i == 0 || is_simple(fc_span_from(iri, i)))
         return iri;
-    const struct layout at = layout_of(iri);
+    const struct layout layout = layout_of(iri);
     for (unsigned len; i < iri.len; i += len) {
         const uint8_t c = iri.data[i];
         len = c >= 0xf0 ? 4 : c >= 0xe0 ? 3 : c >= 0xc0 ? 2 : 1;
@@ -275,51 +284,54 @@ struct fc_span fc_iri_strict(struct fc_span iri, struct fc_buf *hold)
             c >= 0x80 && len <= iri.len - i && fc_utf8_valid(fc_span(iri.data + i, len));
         len = wide ? len : 1;
         const struct fc_span character = fc_span(iri.data + i, len);
-        if (wide ? allows_code(fc_rdf_code(character, &len), i > at.query && i < at.fragment)
-                 : c < 0x80 && allows_ascii(iri, &at, c, i, i + 1))
+        if (wide ? allows_non_ascii(fc_rdf_code(character, &len),
+                                    i > layout.query && i < layout.fragment)
+                 : c < 0x80 && allows_ascii(iri, &layout, c, i, i + 1))
             continue;
-        fc_buf_put(hold, fc_span(iri.data + copied, i - copied));
-        fc_percent_encode(character, hold);
+        fc_buf_put(scratch, fc_span(iri.data + copied, i - copied));
+        fc_percent_encode(character, scratch);
         copied = i + len;
     }
-    return end_copy(iri, copied, hold);
+    return finish_copy(iri, copied, scratch);
 }
 
-struct fc_span fc_iri_original(struct fc_span iri, struct fc_buf *hold)
+struct fc_span fc_iri_original(struct fc_span iri, struct fc_buf *scratch)
 {
     size_t copied = 0;
-    fc_buf_clear(hold);
+    fc_buf_clear(scratch);
     if (iri.len == 0 || !memchr(iri.data, '%', iri.len))
         return iri;
-    const struct layout at = layout_of(iri);
+    const struct layout layout = layout_of(iri);
     for (size_t i = 0; i < iri.len; i++) {
         const int code = iri.data[i] == '%' ? hex_at(iri, i + 1) : -1;
         const uint8_t c = (uint8_t)code;
-        if (code <= 0 || !strchr("%#[]:@", c) || allows_ascii(iri, &at, c, i, i + 3))
+        if (code <= 0 || !strchr("%#[]:@", c) || allows_ascii(iri, &layout, c, i, i + 3))
             continue;
-        fc_buf_put(hold, fc_span(iri.data + copied, i - copied));
-        fc_buf_append(hold, &c, 1);
+        fc_buf_put(scratch, fc_span(iri.data + copied, i - copied));
+        fc_buf_append(scratch, &c, 1);
         copied = i + 3;
     }
-    return end_copy(iri, copied, hold);
+    return finish_copy(iri, copied, scratch);
 }
 
-/* The kinds of subtag in their order (RFC 5646, section 2.1). A singleton needs another subtag. */
+/* The kinds of subtag, in the order in which they occur (RFC 5646, section 2.1). A tag can end only
+ * with a kind before SINGLETON. */
 enum subtag {
     START,
     LANGUAGE,
-    EXTLANG_LAST = LANGUAGE + 3,
+    EXTLANG_LAST = LANGUAGE + 3, /* up to three extended language subtags follow the language */
     SCRIPT,
     REGION,
     VARIANT,
     EXTENSION,
     PRIVATE,
-    SINGLETON,
-    PRIVATE_MARK,
+    SINGLETON,    /* the single character that introduces an extension */
+    PRIVATE_MARK, /* the "x" that introduces private subtags */
     MALFORMED
 };
 
-static enum subtag subtag_after(enum subtag last, struct fc_span text)
+/* Returns the kind of the subtag `text`, which follows one of the kind `last`. */
+static enum subtag classify_subtag(enum subtag last, struct fc_span text)
 {
     size_t digits = 0;
     for (size_t i = 0; i < text.len; i++)
@@ -356,30 +368,31 @@ struct fc_span fc_language_strict(struct fc_span tag)
     for (size_t at = 0, end; at < tag.len && last != MALFORMED; at = end + 1) {
         for (end = at; end < tag.len && tag.data[end] != '-';)
             end++;
-        last = subtag_after(last, fc_span(tag.data + at, end - at));
+        last = classify_subtag(last, fc_span(tag.data + at, end - at));
         len = last < SINGLETON ? end : len;
     }
     return len == tag.len || fc_ascii_is_one_of(tag, irregular) ? tag : fc_span(tag.data, len);
 }
 
-bool fc_rdf_term_strict(struct fc_rdf_term *term, struct fc_buf *hold)
+bool fc_rdf_term_strict(struct fc_rdf_term *term, struct fc_buf *scratch)
 {
     static const char *const need_language[] = {FC_RDF_NS "langString", FC_RDF_NS "dirLangString",
                                                 NULL};
     const size_t before = term->text.len + term->datatype.len + term->language.len;
     if (term->kind == FC_RDF_IRI)
-        term->text = fc_iri_strict(term->text, hold);
+        term->text = fc_iri_strict(term->text, scratch);
     else if (term->language.len > 0)
         term->language = fc_language_strict(term->language);
     else if (term->datatype.len > 0)
         term->datatype = fc_span_is_one_of(term->datatype, need_language)
                              ? fc_span("", 0)
-                             : fc_iri_strict(term->datatype, hold);
+                             : fc_iri_strict(term->datatype, scratch);
+    /* Every repair changes a length. */
     return term->text.len + term->datatype.len + term->language.len != before;
 }
 
 /* The part of a term that a repair changes. */
-static struct fc_span repairable(const struct fc_rdf_term *term)
+static struct fc_span repairable_part(const struct fc_rdf_term *term)
 {
     return term->kind == FC_RDF_IRI ? term->text
            : term->language.len     ? term->language
@@ -392,47 +405,50 @@ static bool lacks_term(void *ctx, const struct fc_rdf_triple *triple)
     return triple->s != id && triple->p != id && triple->o != id;
 }
 
-/* Unlike fc_rdf_rename, also renames predicates. `dropped`: the name for terms that are too long.
- */
-static void rename_all(struct fc_rdf *rdf, const fc_rdf_id *names, fc_rdf_id dropped)
+/* Replaces each term by new_ids[term], including the predicates, which fc_rdf_rename skips. Then
+ * removes the statements that use `dropped`, the placeholder for terms that became too long. */
+static void rename_all(struct fc_rdf *rdf, const fc_rdf_id *new_ids, fc_rdf_id dropped)
 {
-    fc_rdf_rename(rdf, names);
+    fc_rdf_rename(rdf, new_ids);
     for (size_t i = 0; i < rdf->triple_count; i++)
-        rdf->triples[i].p = names[rdf->triples[i].p];
+        rdf->triples[i].p = new_ids[rdf->triples[i].p];
     for (size_t i = 0; i < rdf->named_count; i++)
-        rdf->named[i].triple.p = names[rdf->named[i].triple.p];
+        rdf->named[i].triple.p = new_ids[rdf->named[i].triple.p];
     fc_rdf_filter(rdf, lacks_term, &dropped);
     fc_rdf_sort(rdf);
 }
 
-enum fc_err fc_rdf_strict(struct fc_rdf *rdf, struct fc_rdf_diagnostics *odds)
+enum fc_err fc_rdf_strict(struct fc_rdf *rdf, struct fc_rdf_diagnostics *diagnostics)
 {
     const fc_rdf_id count = fc_rdf_term_count(rdf);
     const struct fc_rdf_term too_long = fc_rdf_blank("too long");
-    fc_rdf_id *names = NULL, dropped = FC_RDF_NONE;
-    struct fc_buf hold = {0};
+    fc_rdf_id *new_ids = NULL, dropped = FC_RDF_NONE;
+    struct fc_buf scratch = {0};
     enum fc_err err = FC_OK;
+
     for (fc_rdf_id id = 0; id < count && err == FC_OK; id++) {
         struct fc_rdf_term term = fc_rdf_term(rdf, id);
-        const struct fc_span given = repairable(&term);
-        const bool changed = fc_rdf_term_strict(&term, &hold);
-        err = fc_buf_check(&hold);
+        const struct fc_span original = repairable_part(&term);
+        const bool changed = fc_rdf_term_strict(&term, &scratch);
+        err = fc_buf_check(&scratch);
         if (!changed)
             continue;
-        if (!names && (names = malloc(count * sizeof *names)))
+        if (!new_ids && (new_ids = malloc(count * sizeof *new_ids)))
             for (fc_rdf_id i = 0; i < count; i++)
-                names[i] = i;
-        err = names ? fc_rdf_intern(rdf, &term, &names[id]) : FC_E_NOMEM;
+                new_ids[i] = i;
+        err = new_ids ? fc_rdf_intern(rdf, &term, &new_ids[id]) : FC_E_NOMEM;
         if (err == FC_E_BOUND) {
             err = fc_rdf_intern(rdf, &too_long, &dropped);
-            names[id] = dropped;
+            new_ids[id] = dropped;
         }
-        if (odds)
-            (void)fc_rdf_diagnostics_add(odds, FC_RDF_DIAGNOSTIC_STRICT, given, repairable(&term));
+        if (diagnostics)
+            (void)fc_rdf_diagnostics_add(diagnostics, FC_RDF_DIAGNOSTIC_STRICT, original,
+                                         repairable_part(&term));
     }
-    if (err == FC_OK && names)
-        rename_all(rdf, names, dropped);
-    free(names);
-    fc_buf_finish(&hold);
+
+    if (err == FC_OK && new_ids)
+        rename_all(rdf, new_ids, dropped);
+    free(new_ids);
+    fc_buf_finish(&scratch);
     return err;
 }
