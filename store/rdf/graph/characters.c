@@ -19,7 +19,13 @@ uint32_t fc_rdf_code(struct fc_span text, unsigned *len)
         return 0;
     if (text.data[0] < 0x80)
         return text.data[0];
-    *len = text.data[0] >= 0xf0 ? 4 : text.data[0] >= 0xe0 ? 3 : 2;
+
+    if (text.data[0] >= 0xf0)
+        *len = 4;
+    else if (text.data[0] >= 0xe0)
+        *len = 3;
+    else
+        *len = 2;
     uint32_t code = text.data[0] & (0x7fu >> *len);
     for (unsigned i = 1; i < *len; i++)
         code = code << 6 | (text.data[i] & 0x3fu);

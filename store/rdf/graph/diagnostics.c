@@ -39,8 +39,10 @@ static char *escape_value(struct fc_span text)
             fc_buf_append(&out, "…", strlen("…"));
             break;
         }
-        if (c == '\t' || c == '\n' || c == '\r')
-            fc_buf_format(&out, "\\%c", c == '\t' ? 't' : c == '\n' ? 'n' : 'r');
+        if (c == '\t')
+            fc_buf_format(&out, "\\%c", 't');
+        else if (c == '\n' || c == '\r')
+            fc_buf_format(&out, "\\%c", c == '\n' ? 'n' : 'r');
         else if (c < ' ' || c == 0x7f)
             fc_buf_format(&out, "\\x%02x", c);
         else
@@ -83,9 +85,11 @@ uint64_t fc_rdf_diagnostics_values(const struct fc_rdf_diagnostics *diagnostics)
 {
     uint64_t count = 0;
     for (size_t kind = 0; kind < FC_RDF_DIAGNOSTIC_KINDS; kind++) {
-        count += kinds[kind].lossy ? diagnostics->more[kind] : 0;
+        if (!kinds[kind].lossy)
+            continue;
+        count += diagnostics->more[kind];
         for (size_t i = 0; i < FC_RDF_DIAGNOSTIC_KEPT; i++)
-            count += kinds[kind].lossy ? diagnostics->kept[kind][i].count : 0;
+            count += diagnostics->kept[kind][i].count;
     }
     return count;
 }

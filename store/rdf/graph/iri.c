@@ -20,6 +20,16 @@ bool fc_iri_is_absolute(struct fc_span text)
     return fc_url_scheme_len(text) > 0;
 }
 
+/* Removes the last segment and its leading slash from the path that begins at `start`. */
+static void drop_last_segment(struct fc_buf *out, size_t start)
+{
+    while (out->len > start) {
+        out->len--;
+        if (out->data[out->len] == '/')
+            break;
+    }
+}
+
 /* Appends a path with its dot segments removed (section 5.2.4). ".." never removes what `out` held
  * before the call. */
 static void append_path(struct fc_buf *out, struct fc_span path)
@@ -33,11 +43,11 @@ static void append_path(struct fc_buf *out, struct fc_span path)
         segment.len = end ? (size_t)(end - segment.data) : segment.len;
         bool is_dot = segment.len == 1 && segment.data[0] == '.';
         bool is_dot_dot = segment.len == 2 && memcmp(segment.data, "..", 2) == 0;
-        size_t len = segment.len + has_slash;
+        size_t len = has_slash ? segment.len + 1 : segment.len;
         bool is_last = len == path.len;
+
         if (is_dot_dot && has_slash)
-            while (out->len > start && out->data[--out->len] != '/')
-                ;
+            drop_last_segment(out, start);
         if (!is_dot && !is_dot_dot)
             fc_buf_put(out, fc_span(path.data, len));
         else if (is_last && has_slash)
@@ -119,7 +129,8 @@ void fc_iri_mend(struct fc_span text, struct fc_buf *out)
     for (size_t i = 0; i < text.len; i++) {
         const size_t plain = fc_bytes_of(FC_BYTE_PLAIN, fc_span_from(text, i));
         fc_buf_append(out, text.data + i, plain);
-        if ((i += plain) == text.len)
+        i += plain;
+        if (i == text.len)
             break;
         /* XML turns all white space in an attribute into spaces, so do the same in every syntax. */
         const uint8_t c = is_space(text.data[i]) ? ' ' : text.data[i];
@@ -146,11 +157,13 @@ static const char *guess_scheme(struct fc_span text)
         at_sign ? fc_span(at_sign + 1, text.len - (size_t)(at_sign + 1 - text.data)) : text;
     if (contains_any(text, " :<>\"") || !contains_any(domain, "."))
         return NULL;
-    if (at_sign)
-        return at_sign > text.data && !contains_any(text, "/?#") && !contains_any(domain, "@")
-                   ? "mailto:"
-                   : NULL;
-    return text.len > 4 && strncasecmp((const char *)text.data, "www.", 4) == 0 ? "http://" : NULL;
+    if (at_sign) {
+        const bool is_email =
+            at_sign > text.data && !contains_any(text, "/?#") && !contains_any(domain, "@");
+        return is_email ? "mailto:" : NULL;
+    }
+    const bool is_www = text.len > 4 && strncasecmp((const char *)text.data, "www.", 4) == 0;
+    return is_www ? "http://" : NULL;
 }
 
 bool fc_iri_typed(struct fc_span text, struct fc_buf *out)
@@ -211,12 +224,17 @@ static struct layout layout_of(struct fc_span iri)
  * 4.1 excludes the bidirectional formatting characters. */
 static bool allows_non_ascii(uint32_t c, bool in_query)
 {
-    if (c == 0x200e || c == 0x200f || (c >= 0x202a && c <= 0x202e) || (c & 0xfffe) == 0xfffe)
+    const bool is_bidi_control = c == 0x200e || c == 0x200f || (c >= 0x202a && c <= 0x202e);
+    const bool is_noncharacter = (c & 0xfffe) == 0xfffe || (c >= 0xfdd0 && c <= 0xfdef);
+    if (is_bidi_control || is_noncharacter)
         return false;
-    if ((c >= 0xe000 && c <= 0xf8ff) || c >= 0xf0000)
+
+    const bool is_private_use = (c >= 0xe000 && c <= 0xf8ff) || c >= 0xf0000;
+    if (is_private_use)
         return in_query;
-    return c >= 0xa0 && !(c >= 0xfdd0 && c <= 0xfdef) && !(c >= 0xfff0 && c <= 0xffff) &&
-           !(c >= 0xe0000 && c <= 0xe0fff);
+
+    const bool is_special = (c >= 0xfff0 && c <= 0xffff) || (c >= 0xe0000 && c <= 0xe0fff);
+    return c >= 0xa0 && !is_special;
 }
 
 /* Whether the ASCII character `c` may stand at offset `i`, with the rest of the IRI at `next`. */
@@ -268,6 +286,23 @@ static struct fc_span finish_copy(struct fc_span iri, size_t copied, struct fc_b
     return scratch->failed ? iri : fc_span(scratch->data, scratch->len - 1);
 }
 
+/* Returns the length of the multi-byte UTF-8 character at `offset`, or 1 if there is no valid one.
+ */
+static unsigned character_len(struct fc_span text, size_t offset)
+{
+    const uint8_t lead = text.data[offset];
+    if (lead < 0xc0)
+        return 1;
+    unsigned len = 2;
+    if (lead >= 0xf0)
+        len = 4;
+    else if (lead >= 0xe0)
+        len = 3;
+    const bool is_valid =
+        len <= text.len - offset && fc_utf8_valid(fc_span(text.data + offset, len));
+    return is_valid ? len : 1;
+}
+
 struct fc_span fc_iri_strict(struct fc_span iri, struct fc_buf *scratch)
 {
     size_t copied = 0, i = fc_url_scheme_len(iri);
@@ -277,17 +312,19 @@ struct fc_span fc_iri_strict(struct fc_span iri, struct fc_buf *scratch)
     const struct layout layout = layout_of(iri);
     for (unsigned len; i < iri.len; i += len) {
         const uint8_t c = iri.data[i];
-        len = c >= 0xf0 ? 4 : c >= 0xe0 ? 3 : c >= 0xc0 ? 2 : 1;
+        len = character_len(iri, i);
         if (fc_byte_class[c] & FC_BYTE_NAME)
             continue;
-        const bool wide =
-            c >= 0x80 && len <= iri.len - i && fc_utf8_valid(fc_span(iri.data + i, len));
-        len = wide ? len : 1;
+
         const struct fc_span character = fc_span(iri.data + i, len);
-        if (wide ? allows_non_ascii(fc_rdf_code(character, &len),
-                                    i > layout.query && i < layout.fragment)
-                 : c < 0x80 && allows_ascii(iri, &layout, c, i, i + 1))
+        if (len > 1) {
+            const bool in_query = i > layout.query && i < layout.fragment;
+            if (allows_non_ascii(fc_rdf_code(character, &len), in_query))
+                continue;
+        } else if (c < 0x80 && allows_ascii(iri, &layout, c, i, i + 1)) {
             continue;
+        }
+
         fc_buf_put(scratch, fc_span(iri.data + copied, i - copied));
         fc_percent_encode(character, scratch);
         copied = i + len;
@@ -346,15 +383,20 @@ static enum subtag classify_subtag(enum subtag last, struct fc_span text)
         return last == START || last == SINGLETON ? MALFORMED : SINGLETON;
     if (last == SINGLETON || last == EXTENSION)
         return EXTENSION;
+
+    if (last == START && digits > 0)
+        return MALFORMED;
     if (last == START) /* only a short language takes extended subtags */
-        return digits > 0 ? MALFORMED : text.len < 4 ? LANGUAGE : EXTLANG_LAST;
+        return text.len < 4 ? LANGUAGE : EXTLANG_LAST;
     if (text.len == 3 && digits == 0 && last < EXTLANG_LAST)
         return last + 1;
     if (text.len == 4 && digits == 0 && last < SCRIPT)
         return SCRIPT;
-    if (last < REGION && (text.len == 2 ? digits == 0 : text.len == 3 && digits == 3))
+    const bool is_region = (text.len == 2 && digits == 0) || (text.len == 3 && digits == 3);
+    if (is_region && last < REGION)
         return REGION;
-    return text.len > 4 || (text.len == 4 && fc_ascii_digit(text.data[0])) ? VARIANT : MALFORMED;
+    const bool is_variant = text.len > 4 || (text.len == 4 && fc_ascii_digit(text.data[0]));
+    return is_variant ? VARIANT : MALFORMED;
 }
 
 struct fc_span fc_language_strict(struct fc_span tag)
@@ -366,7 +408,8 @@ struct fc_span fc_language_strict(struct fc_span tag)
     enum subtag last = START;
     size_t len = 0;
     for (size_t at = 0, end; at < tag.len && last != MALFORMED; at = end + 1) {
-        for (end = at; end < tag.len && tag.data[end] != '-';)
+        end = at;
+        while (end < tag.len && tag.data[end] != '-')
             end++;
         last = classify_subtag(last, fc_span(tag.data + at, end - at));
         len = last < SINGLETON ? end : len;
@@ -394,9 +437,9 @@ bool fc_rdf_term_strict(struct fc_rdf_term *term, struct fc_buf *scratch)
 /* The part of a term that a repair changes. */
 static struct fc_span repairable_part(const struct fc_rdf_term *term)
 {
-    return term->kind == FC_RDF_IRI ? term->text
-           : term->language.len     ? term->language
-                                    : term->datatype;
+    if (term->kind == FC_RDF_IRI)
+        return term->text;
+    return term->language.len ? term->language : term->datatype;
 }
 
 static bool lacks_term(void *ctx, const struct fc_rdf_triple *triple)
@@ -418,6 +461,15 @@ static void rename_all(struct fc_rdf *rdf, const fc_rdf_id *new_ids, fc_rdf_id d
     fc_rdf_sort(rdf);
 }
 
+/* Returns a malloc'd array that maps each id to itself, or NULL. */
+static fc_rdf_id *create_identity_map(fc_rdf_id count)
+{
+    fc_rdf_id *map = malloc(count * sizeof *map);
+    for (fc_rdf_id i = 0; map && i < count; i++)
+        map[i] = i;
+    return map;
+}
+
 enum fc_err fc_rdf_strict(struct fc_rdf *rdf, struct fc_rdf_diagnostics *diagnostics)
 {
     const fc_rdf_id count = fc_rdf_term_count(rdf);
@@ -433,9 +485,9 @@ enum fc_err fc_rdf_strict(struct fc_rdf *rdf, struct fc_rdf_diagnostics *diagnos
         err = fc_buf_check(&scratch);
         if (!changed)
             continue;
-        if (!new_ids && (new_ids = malloc(count * sizeof *new_ids)))
-            for (fc_rdf_id i = 0; i < count; i++)
-                new_ids[i] = i;
+
+        if (!new_ids)
+            new_ids = create_identity_map(count);
         err = new_ids ? fc_rdf_intern(rdf, &term, &new_ids[id]) : FC_E_NOMEM;
         if (err == FC_E_BOUND) {
             err = fc_rdf_intern(rdf, &too_long, &dropped);

@@ -4,6 +4,7 @@
 
 #include "store/rdf/graph/rdf.h"
 
+struct fc_rdf_diagnostics;
 /* Whether it starts with a scheme and a colon; otherwise it is relative. */
 bool fc_iri_is_absolute(struct fc_span text);
 /* Appends `reference` resolved against `base`, which is absolute. An absolute reference is
@@ -31,8 +32,7 @@ struct fc_span fc_language_strict(struct fc_span tag);
 bool fc_rdf_term_strict(struct fc_rdf_term *term, struct fc_buf *scratch);
 /* Repairs all terms of a sorted graph in place, and keeps it sorted. A statement is dropped if an
  * IRI outgrows FC_RDF_TERM_BYTES_MAX. `diagnostics`, if not NULL, gets a note for each repair.
- * FC_E_NOMEM. */
-struct fc_rdf_diagnostics;
+ * Returns FC_E_NOMEM on failure. */
 FC_MUST_USE enum fc_err fc_rdf_strict(struct fc_rdf *rdf, struct fc_rdf_diagnostics *diagnostics);
 
 #endif
