@@ -33,16 +33,6 @@ struct fc_code {
 /* Returns the code that the whole text names, or NULL. Thread-safe, and fast enough to call for
  * every value. */
 const struct fc_code *fc_code_find(enum fc_code_list list, struct fc_span text);
-/* The licences that a text names, by name or by URL. Initialise it with zeros. */
-struct fc_license_mentions {
-    const struct fc_code *codes[8]; /* if there are more, a closed one replaces the last */
-    unsigned count;
-    /* Not NULL if the text also restricts the use in words: "all rights reserved". */
-    const struct fc_code *restriction;
-};
-/* Adds the licences that a text mentions to `found`. An open licence that its sentence denies is
- * left out. Thread-safe. */
-void fc_licenses_in(struct fc_span text, struct fc_license_mentions *found);
 /* Whether `code` is a version of the family `broader`. */
 bool fc_code_narrows(const struct fc_code *code, const struct fc_code *broader);
 /* Returns the code of the code's family, or NULL if it has none. */
@@ -56,23 +46,8 @@ const struct fc_code *fc_code_next(enum fc_code_list list, size_t *position);
 /* Changes whenever a result of fc_code_find may; part of the index version. */
 uint64_t fc_codes_version(void);
 
-/* In WGS 84 degrees. If west > east, the box crosses the antimeridian. */
-struct fc_bbox {
-    double west, south, east, north;
-};
-/* The bounding box of a geometry in WKT, GeoJSON or GML, or of a schema.org box. False if the text
- * is none of these, or if its coordinates are not degrees. */
-bool fc_bbox_parse(struct fc_span text, struct fc_bbox *out);
-/* Writes a box for each polygon, line and point of a geometry. Returns their number, which may
- * exceed the capacity, or 0 if fc_bbox_parse would fail. */
-size_t fc_bbox_parts(struct fc_span text, struct fc_bbox *out, size_t capacity);
-/* The box around one or more boxes. */
-struct fc_bbox fc_bbox_around(const struct fc_bbox *boxes, size_t count);
+#include "store/model/codes/bbox.h" /* until its users include it */
 
-/* A WKT polygon, or one on each side of the antimeridian. */
-struct fc_bbox_wkt {
-    char text[400];
-};
-struct fc_bbox_wkt fc_bbox_wkt(const struct fc_bbox *box);
+#include "store/model/codes/license_mentions.h" /* until its users include it */
 
 #endif

@@ -1,0 +1,19 @@
+/* Finds the licences that running text mentions, such as terms of use. */
+#ifndef FC_STORE_MODEL_CODES_LICENSE_MENTIONS_H
+#define FC_STORE_MODEL_CODES_LICENSE_MENTIONS_H
+
+#include "store/model/codes/codes.h"
+#include "store/util/bytes.h"
+
+/* The licences that a text names, by name or by URL. Initialise it with zeros. */
+struct fc_license_mentions {
+    const struct fc_code *codes[8]; /* if there are more, a closed one replaces the last */
+    unsigned count;
+    /* Not NULL if the text also restricts the use in words: "all rights reserved". */
+    const struct fc_code *restriction;
+};
+/* Adds the licences that a text mentions to `found`. An open licence that its sentence denies is
+ * left out. Thread-safe. */
+void fc_licenses_in(struct fc_span text, struct fc_license_mentions *found);
+
+#endif
