@@ -10,7 +10,8 @@
 
 #include "store/util/date.h"
 
-static struct fc_span name_of(const struct fc_words *words, const char *kind, struct fc_span code)
+static struct fc_span look_up_name(const struct fc_words *words, const char *kind,
+                                   struct fc_span code)
 {
     char key[4] = "";
     if (code.len != 2)
@@ -22,12 +23,12 @@ static struct fc_span name_of(const struct fc_words *words, const char *kind, st
 
 struct fc_span fc_name_of_country(const struct fc_words *words, struct fc_span code)
 {
-    return name_of(words, "countries", code);
+    return look_up_name(words, "countries", code);
 }
 
 struct fc_span fc_name_of_language(const struct fc_words *words, struct fc_span code)
 {
-    return name_of(words, "languages", code);
+    return look_up_name(words, "languages", code);
 }
 
 const char *fc_name_and(const struct fc_words *words)
@@ -36,7 +37,8 @@ const char *fc_name_and(const struct fc_words *words)
     return text ? text : ", ";
 }
 
-/* names/make.mjs lists a unit's forms for 1, 2, 3 or 4, 5 to 9, and more. */
+/* Returns the index of the plural form for `count`. names/make.mjs lists five forms of each unit:
+ * for 1, for 2, for 3 or 4, for 5 to 9, and for all other numbers. */
 static size_t plural_form(unsigned long count)
 {
     if (count <= 3)
@@ -51,35 +53,38 @@ void fc_name_duration(const struct fc_words *words, const char *text, struct fc_
     const size_t digits = text[0] == 'P' ? strspn(number, "0123456789") : 0;
     const char *unit = number + digits;
     const struct fc_json_value *units = fc_json_get(fc_words_names(words), "durations");
-    const char *form = NULL;
+    const char *pattern = NULL;
     if (digits > 0 && is_time == (unit[0] == 'H'))
-        form = fc_json_as_text(
+        pattern = fc_json_as_text(
             fc_json_at(fc_json_get(units, unit), plural_form(strtoul(number, NULL, 10))));
-    const char *gap = form ? strchr(form, '#') : NULL;
-    if (gap) {
-        fc_buf_append(out, form, (size_t)(gap - form));
+    const char *placeholder = pattern ? strchr(pattern, '#') : NULL;
+    if (placeholder) {
+        fc_buf_append(out, pattern, (size_t)(placeholder - pattern));
         fc_buf_append(out, number, digits);
     }
-    fc_buf_text(out, gap ? gap + 1 : form ? form : text);
+    fc_buf_text(out, placeholder ? placeholder + 1 : pattern ? pattern : text);
 }
 
 /* -- dates ------------------------------------------------------------------------------------- */
 
-/* The date format for the reader's region: that of a tag in the page's language, else of any. */
-static const struct fc_json_value *date_names(const struct fc_words *words, const char *languages)
+/* Returns the object with the "date" pattern and the "months" for the reader's region. The region
+ * comes from a tag in the page's language, such as "en-GB", or else from the first tag that has
+ * one. */
+static const struct fc_json_value *find_date_format(const struct fc_words *words,
+                                                    const char *languages)
 {
     const struct fc_json_value *names = fc_words_names(words),
                                *regional = fc_json_get(names, "regional");
     char region[3] = "";
     for (const char *tag = languages; *tag; tag += *tag == ',') {
-        bool own = strncasecmp(tag, fc_words_language(words), 2) == 0 && tag[2] == '-';
+        bool is_page_language = strncasecmp(tag, fc_words_language(words), 2) == 0 && tag[2] == '-';
         size_t len = strcspn(tag, ",");
         tag += len;
-        if (len < 5 || tag[-3] != '-' || (region[0] && !own))
+        if (len < 5 || tag[-3] != '-' || (region[0] && !is_page_language))
             continue;
         region[0] = (char)toupper((unsigned char)tag[-2]);
         region[1] = (char)toupper((unsigned char)tag[-1]);
-        if (own)
+        if (is_page_language)
             break;
     }
     for (size_t i = 0; region[0] && i < fc_json_count(regional); i++)
@@ -92,54 +97,60 @@ void fc_name_day(const struct fc_words *words, const char *languages, struct fc_
                  struct fc_buf *out)
 {
     struct fc_date date;
-    const struct fc_json_value *names = date_names(words, languages);
-    const char *form = fc_json_get_text(names, "date");
-    if (!form || (time.len > 10 && time.data[10] != 'T') ||
+    const struct fc_json_value *names = find_date_format(words, languages);
+    const char *pattern = fc_json_get_text(names, "date");
+    if (!pattern || (time.len > 10 && time.data[10] != 'T') ||
         !fc_date_parse(time, FC_DATE_PREFIX, &date)) {
         fc_buf_append(out, time.data, time.len);
         return;
     }
-    const char *name = fc_json_as_text(fc_json_at(fc_json_get(names, "months"), date.month - 1));
-    while (*form) { /* "{day}. {month} {year}" */
-        char part[16];
-        size_t plain = strcspn(form, "{");
-        fc_buf_append(out, form, plain);
-        form += plain;
-        if (*form == '\0')
+
+    const char *month_name =
+        fc_json_as_text(fc_json_at(fc_json_get(names, "months"), date.month - 1));
+    while (*pattern) { /* "{day}. {month} {year}" */
+        char number[16];
+        size_t literal_len = strcspn(pattern, "{");
+        fc_buf_append(out, pattern, literal_len);
+        pattern += literal_len;
+        if (*pattern == '\0')
             break;
-        snprintf(part, sizeof part, "%u", form[1] == 'd' ? date.day : date.year);
-        const char *text = form[1] == 'm' && name ? name : part;
+        snprintf(number, sizeof number, "%u", pattern[1] == 'd' ? date.day : date.year);
+        const char *text = pattern[1] == 'm' && month_name ? month_name : number;
         fc_buf_append(out, text, strlen(text));
-        form += strcspn(form, "}") + 1;
+        pattern += strcspn(pattern, "}") + 1;
     }
 }
 
 /* -- amounts ----------------------------------------------------------------------------------- */
 
-/* "0.0120" is 0.012, but 2.4 is 2.40. */
-static void write_amount(double amount, char out[48])
+/* Formats an integer without decimals, and any other amount with at least two: "2", "2.40",
+ * "0.012". */
+static void format_amount(double amount, char out[48])
 {
-    bool whole = amount == (double)(uint64_t)amount;
-    int len = snprintf(out, 48, "%.*f", whole ? 0 : amount < 1 ? 8 : 4, amount);
+    bool is_integer = amount == (double)(uint64_t)amount;
+    int len = snprintf(out, 48, "%.*f", is_integer ? 0 : amount < 1 ? 8 : 4, amount);
     const char *point = strchr(out, '.');
     while (point && out + len - point > 3 && out[len - 1] == '0')
         out[--len] = '\0';
 }
 
-static void put_digits(const struct fc_json_value *money, const char *text, struct fc_buf *out)
+/* Appends a number such as "12345.6" with the locale's group and decimal separators. */
+static void put_localised_number(const struct fc_json_value *money, const char *text,
+                                 struct fc_buf *out)
 {
-    uint64_t from = 0;
+    uint64_t min_grouped_digits = 0;
     const char *group = fc_json_get_text(money, "group"),
                *decimal = fc_json_get_text(money, "decimal");
     size_t digits = strcspn(text, ".");
-    bool parted = fc_json_get_uint(money, "from", &from) == FC_OK && digits >= from && group;
+    bool is_grouped = fc_json_get_uint(money, "from", &min_grouped_digits) == FC_OK &&
+                      digits >= min_grouped_digits && group;
     for (const char *at = text; *at; at++) {
-        size_t left = digits - (size_t)(at - text);
+        size_t digits_left = digits - (size_t)(at - text);
         if (*at == '.' && decimal) {
             fc_buf_append(out, decimal, strlen(decimal));
             continue;
         }
-        if (parted && at > text && at < text + digits && left % 3 == 0)
+        if (is_grouped && at > text && at < text + digits && digits_left % 3 == 0)
             fc_buf_append(out, group, strlen(group));
         fc_buf_append(out, at, 1);
     }
@@ -148,39 +159,40 @@ static void put_digits(const struct fc_json_value *money, const char *text, stru
 static void put_amount(const struct fc_json_value *money, double amount, struct fc_buf *out)
 {
     char text[48];
-    write_amount(amount, text);
-    put_digits(money, text, out);
+    format_amount(amount, text);
+    put_localised_number(money, text, out);
 }
 
 void fc_name_number(const struct fc_words *words, double number, struct fc_buf *out)
 {
     char text[48];
     (void)snprintf(text, sizeof text, "%.6g", number);
-    put_digits(fc_json_get(fc_words_names(words), "money"), text, out);
+    put_localised_number(fc_json_get(fc_words_names(words), "money"), text, out);
 }
 
 void fc_name_sum(const struct fc_words *words, double amount, const char *currency,
                  struct fc_buf *out)
 {
     const struct fc_json_value *money = fc_json_get(fc_words_names(words), "money");
-    const char *form = currency ? fc_json_get_text(money, "form") : NULL;
-    bool euro = currency && strcmp(currency, "EUR") == 0;
-    const char *sign = euro ? fc_json_get_text(money, "euro") : currency;
-    if (!form || !sign) {
+    const char *pattern = currency ? fc_json_get_text(money, "form") : NULL;
+    bool is_euro = currency && strcmp(currency, "EUR") == 0;
+    const char *symbol = is_euro ? fc_json_get_text(money, "euro") : currency;
+    if (!pattern || !symbol) {
         put_amount(money, amount, out);
         return;
     }
-    while (*form) { /* "{amount} {currency}" */
-        size_t plain = strcspn(form, "{");
-        fc_buf_append(out, form, plain);
-        form += plain;
-        if (*form == '{' && form[1] == 'a') {
+
+    while (*pattern) { /* "{amount} {currency}" */
+        size_t literal_len = strcspn(pattern, "{");
+        fc_buf_append(out, pattern, literal_len);
+        pattern += literal_len;
+        if (*pattern == '{' && pattern[1] == 'a') {
             put_amount(money, amount, out);
-        } else if (*form == '{') {
-            fc_buf_append(out, sign, strlen(sign));
-            const char *gap = !euro && strncmp(form, "{currency}{", 11) == 0 ? "\u00a0" : "";
+        } else if (*pattern == '{') {
+            fc_buf_append(out, symbol, strlen(symbol));
+            const char *gap = !is_euro && strncmp(pattern, "{currency}{", 11) == 0 ? "\u00a0" : "";
             fc_buf_append(out, gap, strlen(gap)); /* "€20", but "CHF 20" */
         }
-        form += strcspn(form, "}") + (*form != '\0');
+        pattern += strcspn(pattern, "}") + (*pattern != '\0');
     }
 }

@@ -1,11 +1,12 @@
-/* Locale data: country and language names, and date and currency formats (node/web/names). */
+/* Locale data: country and language names, and date and currency formats (node/web/names). The
+ * `words` argument selects the language. */
 #ifndef FC_NODE_HTTP_I18N_LOCALE_H
 #define FC_NODE_HTTP_I18N_LOCALE_H
 
 #include "node/http/i18n/messages.h"
 
-/* "Deutschland" for "DE", "Französisch" for "fr"; an unknown code is returned unchanged. The result
- * is static or points into `code`. */
+/* These return "Deutschland" for "DE" and "Französisch" for "fr". An unknown code is returned
+ * unchanged. The result is static or points into `code`. */
 struct fc_span fc_name_of_country(const struct fc_words *words, struct fc_span code);
 struct fc_span fc_name_of_language(const struct fc_words *words, struct fc_span code);
 /* Appends a timestamp such as "2026-11-03T10:00:00Z" as "3. November 2026"; anything else is
@@ -13,8 +14,8 @@ struct fc_span fc_name_of_language(const struct fc_words *words, struct fc_span 
 void fc_name_day(const struct fc_words *words, const char *languages, struct fc_span time,
                  struct fc_buf *out);
 /* Appends an amount below 10^15: 2.4 EUR as "2,40 €". Small amounts, such as prices per hour or
- * gigabyte, keep all their digits. Currencies other than the euro are shown by code; NULL: no
- * currency. */
+ * gigabyte, keep all their digits. Currencies other than the euro are shown by code. If `currency`
+ * is NULL, only the number is appended. */
 void fc_name_sum(const struct fc_words *words, double amount, const char *currency,
                  struct fc_buf *out);
 /* Appends a number of at most six digits: 2.5 as "2,5". */

@@ -7,7 +7,9 @@
 #include "store/util/append.h"
 #include "store/util/text.h"
 
-/* Controls, including the bidirectional ones, U+FFFE and U+FFFF are dropped. */
+/* The rule for fc_buf_escape: returns the replacement for the first `*len` bytes of `rest`, or NULL
+ * to keep its first byte. Control characters, including the bidirectional ones, and the
+ * non-characters U+FFFE and U+FFFF are dropped. */
 static inline const char *escape(struct fc_span rest, size_t *len)
 {
     static const char *const entities['>' + 1] = {
@@ -17,7 +19,7 @@ static inline const char *escape(struct fc_span rest, size_t *len)
         return at[0] == '\n' || at[0] == '\t' ? NULL : "";
     if (at[0] <= '>')
         return entities[at[0]];
-    *len = 3;
+    *len = 3; /* the UTF-8 length of all characters dropped below */
     bool non_character = at[0] == 0xef && rest.len >= 3 && at[1] == 0xbf && at[2] >= 0xbe;
     return non_character || fc_utf8_begins_bidi_control(rest) ? "" : NULL;
 }
@@ -28,7 +30,7 @@ void fc_markup_text(struct fc_buf *out, struct fc_span text)
 }
 
 /* Expands the "{key}" at `at` and returns the position after it. */
-static const char *put_word(struct fc_buf *out, const struct fc_words *words, const char *at)
+static const char *put_message(struct fc_buf *out, const struct fc_words *words, const char *at)
 {
     char key[64];
     size_t len = strcspn(at + 1, "}");
@@ -45,11 +47,11 @@ void fc_markup(struct fc_buf *out, const struct fc_words *words, const char *for
     va_list args;
     va_start(args, format);
     while (*format) {
-        size_t plain = strcspn(format, "%{");
-        fc_buf_append(out, format, plain);
-        format += plain;
+        size_t literal_len = strcspn(format, "%{");
+        fc_buf_append(out, format, literal_len);
+        format += literal_len;
         if (*format == '{') {
-            format = put_word(out, words, format);
+            format = put_message(out, words, format);
         } else if (strncmp(format, "%s", 2) == 0) {
             fc_markup_text(out, fc_span_str(va_arg(args, const char *)));
             format += 2;
@@ -69,15 +71,15 @@ void fc_markup_language(struct fc_buf *out, const char *language)
         fc_markup(out, NULL, " lang=\"%s\"", language);
 }
 
-struct fc_span fc_text_begin(struct fc_span text, size_t bytes, bool *cut)
+struct fc_span fc_text_begin(struct fc_span text, size_t bytes_max, bool *truncated)
 {
-    *cut = text.len > bytes;
-    if (!*cut)
+    *truncated = text.len > bytes_max;
+    if (!*truncated)
         return text;
-    size_t end = bytes;
-    while (end > bytes / 2 && text.data[end] != ' ' && text.data[end] != '\n')
+    size_t end = bytes_max;
+    while (end > bytes_max / 2 && text.data[end] != ' ' && text.data[end] != '\n')
         end--;
-    if (end == bytes / 2) /* one long word, or a script without spaces */
-        end = fc_utf8_fit(text, bytes);
+    if (end == bytes_max / 2) /* one long word, or a script without spaces */
+        end = fc_utf8_fit(text, bytes_max);
     return fc_span(text.data, end);
 }

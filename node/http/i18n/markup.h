@@ -13,7 +13,8 @@ void fc_markup(struct fc_buf *out, const struct fc_words *words, const char *for
 void fc_markup_text(struct fc_buf *out, struct fc_span text);
 /* Appends an attribute such as " lang=\"fr\""; nothing if `language` is NULL or empty. */
 void fc_markup_language(struct fc_buf *out, const char *language);
-/* Truncates text to at most `bytes`, at a word boundary; `*cut`: whether anything was removed. */
-struct fc_span fc_text_begin(struct fc_span text, size_t bytes, bool *cut);
+/* Returns at most the first `bytes_max` bytes of `text`, ending at a word boundary if possible.
+ * Sets `*truncated` to whether anything was left out. */
+struct fc_span fc_text_begin(struct fc_span text, size_t bytes_max, bool *truncated);
 
 #endif

@@ -12,52 +12,53 @@
 enum { LANGUAGES_MAX = 64 };
 struct fc_words {
     char language[4];
-    struct fc_lazy_json messages, names;
+    struct fc_lazy_json messages, locale_data;
 };
 
 /* Read once for the whole process, and never freed. */
-static struct fc_words all[LANGUAGES_MAX];
-static size_t count;
+static struct fc_words catalogues[LANGUAGES_MAX];
+static size_t catalogue_count;
 static pthread_once_t once = PTHREAD_ONCE_INIT;
 
-/* "i18n/de.json" */
-static void add_file(void *ctx, const char *name, struct fc_span bytes)
+/* Adds a catalogue if the file has a name such as "i18n/de.json". */
+static void register_messages(void *ctx, const char *name, struct fc_span bytes)
 {
     static const char folder[] = "i18n/";
     const char *tag = name + sizeof folder - 1;
     (void)ctx;
     if (strncmp(name, folder, sizeof folder - 1) != 0 || strcspn(tag, ".") != 2 ||
-        count == LANGUAGES_MAX) {
+        catalogue_count == LANGUAGES_MAX) {
         return;
     }
-    struct fc_words *words = &all[count];
+    struct fc_words *words = &catalogues[catalogue_count];
     memcpy(words->language, tag, 2);
     words->messages.bytes = bytes;
-    count++;
+    catalogue_count++;
 }
 
-/* "names/de.json" */
-static void add_names(void *ctx, const char *name, struct fc_span bytes)
+/* Attaches a file with a name such as "names/de.json" to the catalogue of its language. */
+static void register_locale_data(void *ctx, const char *name, struct fc_span bytes)
 {
-    char wanted[16];
+    char expected_name[16];
     (void)ctx;
-    for (size_t i = 0; i < count; i++) {
-        (void)snprintf(wanted, sizeof wanted, "names/%.2s.json", all[i].language);
-        if (strcmp(name, wanted) == 0)
-            all[i].names.bytes = bytes;
+    for (size_t i = 0; i < catalogue_count; i++) {
+        (void)snprintf(expected_name, sizeof expected_name, "names/%.2s.json",
+                       catalogues[i].language);
+        if (strcmp(name, expected_name) == 0)
+            catalogues[i].locale_data.bytes = bytes;
     }
 }
 
-static void read_all(void)
+static void register_files(void)
 {
-    fc_page_files(add_file, NULL);
-    fc_page_files(add_names, NULL);
+    fc_page_files(register_messages, NULL);
+    fc_page_files(register_locale_data, NULL);
 }
 
 const struct fc_words *fc_words_at(size_t index)
 {
-    pthread_once(&once, read_all);
-    return index < count ? &all[index] : NULL;
+    pthread_once(&once, register_files);
+    return index < catalogue_count ? &catalogues[index] : NULL;
 }
 
 const char *fc_words_language(const struct fc_words *words)
@@ -67,33 +68,36 @@ const char *fc_words_language(const struct fc_words *words)
 
 const struct fc_json_value *fc_words_names(const struct fc_words *words)
 {
-    return fc_lazy_json_get(&all[words - all].names);
+    /* Indexing the table gives a pointer that is not const, as lazy parsing needs. */
+    return fc_lazy_json_get(&catalogues[words - catalogues].locale_data);
 }
 
 /* Finds the messages for a tag's primary language: "de" for "de-AT". */
-static const struct fc_words *find(struct fc_span tag)
+static const struct fc_words *find_catalogue(struct fc_span tag)
 {
     const struct fc_words *words;
-    bool whole = tag.len == 2 || (tag.len > 2 && tag.data[2] == '-');
-    for (size_t i = 0; whole && (words = fc_words_at(i)); i++)
+    bool has_two_letter_code = tag.len == 2 || (tag.len > 2 && tag.data[2] == '-');
+    for (size_t i = 0; has_two_letter_code && (words = fc_words_at(i)); i++)
         if (strncasecmp(words->language, (const char *)tag.data, 2) == 0)
             return words;
     return NULL;
 }
 
-/* One element of the header and its weight in thousandths. */
-static struct fc_span next_wanted(const char **rest, unsigned *weight)
+/* Parses the next element of an Accept-Language header, and advances `*rest`. Returns its tag, and
+ * sets `*weight` in thousandths. */
+static struct fc_span next_weighted_tag(const char **rest, unsigned *weight)
 {
     const char *tag = *rest + strspn(*rest, " \t,");
     size_t len = strcspn(tag, " \t;,"), end = strcspn(tag, ",");
-    const char *mark = memmem(tag, end, "q=", 2);
-    double q = mark ? strtod(mark + 2, NULL) : 1;
-    *weight = q >= 1 ? 1000 : q > 0 ? (unsigned)(q * 1000 + 0.5) : 0;
+    const char *parameter = memmem(tag, end, "q=", 2);
+    double quality = parameter ? strtod(parameter + 2, NULL) : 1;
+    *weight = quality >= 1 ? 1000 : quality > 0 ? (unsigned)(quality * 1000 + 0.5) : 0;
     *rest = tag + end;
     return fc_span(tag, len);
 }
 
-/* Leaves out what is not a language tag, such as "*". */
+/* Appends a tag to the comma-separated list, unless it does not fit or is not a language tag, such
+ * as "*". */
 static void add_tag(char out[FC_LANGUAGE_LIST_BYTES], struct fc_span tag)
 {
     size_t used = strlen(out), len = 0;
@@ -104,21 +108,24 @@ static void add_tag(char out[FC_LANGUAGE_LIST_BYTES], struct fc_span tag)
         snprintf(out + used, len + 2, "%s%.*s", used ? "," : "", (int)len, (const char *)tag.data);
 }
 
-void fc_languages_read(struct fc_span asked, const char *accept_language,
+void fc_languages_read(struct fc_span requested, const char *accept_language,
                        char out[FC_LANGUAGE_LIST_BYTES])
 {
-    unsigned weight, next = 1000;
+    unsigned weight, next_weight = 1000;
     out[0] = '\0';
-    add_tag(out, asked);
-    for (unsigned pass = 0; next > 0 && pass < FC_LANGUAGE_LIST_BYTES / 3; pass++) {
-        const unsigned current = next;
-        next = 0;
+    add_tag(out, requested);
+
+    /* Each pass adds the tags of one weight, and finds the next lower weight. A tag takes at least
+     * three bytes of the list, which bounds the useful passes. */
+    for (unsigned pass = 0; next_weight > 0 && pass < FC_LANGUAGE_LIST_BYTES / 3; pass++) {
+        const unsigned current_weight = next_weight;
+        next_weight = 0;
         for (const char *rest = accept_language; rest && *rest;) {
-            struct fc_span tag = next_wanted(&rest, &weight);
-            if (weight == current)
+            struct fc_span tag = next_weighted_tag(&rest, &weight);
+            if (weight == current_weight)
                 add_tag(out, tag);
-            else if (weight < current && weight > next)
-                next = weight;
+            else if (weight < current_weight && weight > next_weight)
+                next_weight = weight;
         }
     }
 }
@@ -128,18 +135,18 @@ const struct fc_words *fc_words_choose(const char *languages)
     const struct fc_words *words = NULL;
     unsigned weight;
     while (!words && *languages)
-        words = find(next_wanted(&languages, &weight));
-    return words ? words : find(fc_span_str("en"));
+        words = find_catalogue(next_weighted_tag(&languages, &weight));
+    return words ? words : find_catalogue(fc_span_str("en"));
 }
 
-static const char *message(const struct fc_words *words, const char *key)
+static const char *look_up_message(const struct fc_words *words, const char *key)
 {
-    return fc_json_get_text(fc_lazy_json_get(&all[words - all].messages), key);
+    return fc_json_get_text(fc_lazy_json_get(&catalogues[words - catalogues].messages), key);
 }
 
 const char *fc_word(const struct fc_words *words, const char *key)
 {
-    const char *text = message(words, key);
-    const struct fc_words *english = text ? NULL : find(fc_span_str("en"));
-    return english ? message(english, key) : text;
+    const char *text = look_up_message(words, key);
+    const struct fc_words *english = text ? NULL : find_catalogue(fc_span_str("en"));
+    return english ? look_up_message(english, key) : text;
 }

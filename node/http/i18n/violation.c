@@ -4,8 +4,10 @@
 
 #include "store/util/append.h"
 
+/* For each violation code: the messages "violation.<problem>" and "remedy.<fix>", and the
+ * comparison sign that goes before the limit. A NULL `problem` selects a generic message. */
 static const struct remedy {
-    const char *code, *problem, *fix, *sign;
+    const char *code, *problem, *fix, *comparison;
 } remedies[] = {
     {"min_count", "too_few", "count", "≥"},
     {"max_count", "too_many", "count", "≤"},
@@ -29,7 +31,7 @@ static const struct remedy {
     {"in", NULL, "in", NULL},
 };
 
-static const char *text_of(const struct fc_json_value *violation, const char *member)
+static const char *get_nonempty_text(const struct fc_json_value *violation, const char *member)
 {
     const char *text = fc_json_get_text(violation, member);
     return text && text[0] ? text : NULL;
@@ -37,7 +39,7 @@ static const char *text_of(const struct fc_json_value *violation, const char *me
 
 static struct remedy remedy_of(const struct fc_json_value *violation, const char *parameter)
 {
-    const char *code = text_of(violation, "code");
+    const char *code = get_nonempty_text(violation, "code");
     if (code && strcmp(code, "min_count") == 0 && strcmp(parameter, "1") == 0)
         return (struct remedy){.problem = "missing", .fix = "add"};
     if (code && strcmp(code, "node_kind") == 0 && !strcasestr(parameter, "literal"))
@@ -50,11 +52,11 @@ static struct remedy remedy_of(const struct fc_json_value *violation, const char
     return (struct remedy){.fix = "see"};
 }
 
-/* The limit, or else the allowed values; NUL-terminated. */
+/* Appends the constraint's limit, or else its allowed values, and a terminating NUL. */
 static void put_parameter(const struct fc_json_value *violation, struct fc_buf *out)
 {
     const struct fc_json_value *allowed = fc_json_get(violation, "allowed");
-    const char *limit = text_of(violation, "limit");
+    const char *limit = get_nonempty_text(violation, "limit");
     for (size_t i = 0; !limit && i < fc_json_count(allowed); i++) {
         const char *value = fc_json_as_text(fc_json_at(allowed, i));
         fc_buf_text(out, i > 0 ? ", " : "");
@@ -67,9 +69,10 @@ static void put_parameter(const struct fc_json_value *violation, struct fc_buf *
     fc_buf_append(out, "", 1);
 }
 
-/* A message has at most one placeholder. */
+/* Appends the message "<prefix>.<name>". A message has at most one placeholder, which is replaced
+ * by `comparison` and `value`; both may be NULL. */
 static void put_message(const struct fc_words *words, const char *prefix, const char *name,
-                        const char *sign, const char *value, struct fc_buf *out)
+                        const char *comparison, const char *value, struct fc_buf *out)
 {
     char key[64];
     snprintf(key, sizeof key, "%s.%s", prefix, name);
@@ -80,14 +83,15 @@ static void put_message(const struct fc_words *words, const char *prefix, const 
         return;
     }
     fc_buf_append(out, text, (size_t)(open - text));
-    fc_buf_format(out, "%s%s%s%s", sign ? sign : "", sign ? " " : "", value ? value : "",
-                  close + 1);
+    fc_buf_format(out, "%s%s%s%s", comparison ? comparison : "", comparison ? " " : "",
+                  value ? value : "", close + 1);
 }
 
 static void put_subject(const struct fc_json_value *violation, struct fc_buf *out)
 {
-    const char *focus = text_of(violation, "focus_class"), *label = text_of(violation, "label");
-    const char *property = label ? label : text_of(violation, "property");
+    const char *focus = get_nonempty_text(violation, "focus_class"),
+               *label = get_nonempty_text(violation, "label");
+    const char *property = label ? label : get_nonempty_text(violation, "property");
     fc_buf_text(out, focus ? focus : "");
     fc_buf_text(out, focus && property ? " › " : "");
     fc_buf_text(out, property ? property : "");
@@ -96,19 +100,20 @@ static void put_subject(const struct fc_json_value *violation, struct fc_buf *ou
 void fc_violation_words(const struct fc_words *words, const struct fc_json_value *violation,
                         struct fc_violation_words *out)
 {
-    const char *value = text_of(violation, "value");
-    struct fc_buf list = {0};
+    const char *value = get_nonempty_text(violation, "value");
+    struct fc_buf parameter_buf = {0};
     *out = (struct fc_violation_words){0};
-    put_parameter(violation, &list);
-    const char *parameter = list.failed ? "" : (const char *)list.data;
+    put_parameter(violation, &parameter_buf);
+    const char *parameter = parameter_buf.failed ? "" : (const char *)parameter_buf.data;
     struct remedy remedy = remedy_of(violation, parameter);
     if (!remedy.problem)
         remedy.problem = value ? "value" : "unmet";
+
     put_subject(violation, &out->subject);
     put_message(words, "violation", remedy.problem, NULL, value, &out->problem);
-    put_message(words, "remedy", remedy.fix, remedy.sign, parameter, &out->fix);
-    out->detail = strcmp(remedy.fix, "see") == 0 ? text_of(violation, "expected") : NULL;
-    fc_buf_finish(&list);
+    put_message(words, "remedy", remedy.fix, remedy.comparison, parameter, &out->fix);
+    out->detail = strcmp(remedy.fix, "see") == 0 ? get_nonempty_text(violation, "expected") : NULL;
+    fc_buf_finish(&parameter_buf);
 }
 
 void fc_violation_words_finish(struct fc_violation_words *text)

@@ -1,4 +1,4 @@
-/* Words a violation of a rule in the reader's language, from its code and parameters.
+/* Describes a violation of a rule in the reader's language, from its code and parameters.
  * node/web/js/violation_text.js does the same in the browser. */
 #ifndef FC_NODE_HTTP_I18N_VIOLATION_H
 #define FC_NODE_HTTP_I18N_VIOLATION_H
@@ -8,9 +8,11 @@
 
 struct fc_violation_words { /* plain text */
     struct fc_buf subject, problem, fix;
-    const char *detail; /* English, to follow `fix`, and borrowed from the violation; or NULL */
+    /* English text to show after `fix`, or NULL. It is borrowed from the violation. */
+    const char *detail;
 };
-/* `violation` is as fc_violation_json writes it. */
+/* `violation` is an object as fc_violation_json writes it. Free `out` with
+ * fc_violation_words_finish. */
 void fc_violation_words(const struct fc_words *words, const struct fc_json_value *violation,
                         struct fc_violation_words *out);
 void fc_violation_words_finish(struct fc_violation_words *text);

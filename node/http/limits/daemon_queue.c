@@ -6,29 +6,30 @@
 #include <sys/eventfd.h>
 #include <unistd.h>
 
-enum stage { WAITS, TAKEN, ANSWERED, UNBEGUN, UNFINISHED, REFUSED };
+/* A request goes from QUEUED through PROCESSING to ANSWERED, unless it is abandoned on the way. */
+enum stage { QUEUED, PROCESSING, ANSWERED, EXPIRED_IN_QUEUE, ABANDONED_IN_PROGRESS, QUEUE_CLOSED };
 
 struct fc_http_queued {
     struct fc_buf request, response;
     uint64_t deadline_us;
-    void *link;
+    void *requester;
     enum stage stage;
-    unsigned holders; /* references: the requester and the queue */
+    unsigned references; /* one for the requester and one for the queue */
     struct fc_http_queued *next;
 };
 
 struct fc_http_queue {
     pthread_mutex_t mutex; /* guards `closed` and the members below it */
-    void (*answered)(void *link);
-    int fd;
+    void (*on_done)(void *requester);
+    int fd; /* an eventfd that wakes the daemon */
     bool closed;
-    struct fc_http_queued *first, **end;
+    struct fc_http_queued *first, **tail;
     struct fc_http_queued *current; /* being processed by the daemon */
     size_t count, bytes;            /* of the waiting requests */
-    size_t untaken;                 /* requests whose response has not been collected */
+    size_t uncollected;             /* requests whose response has not been collected */
 };
 
-enum fc_err fc_http_queue_create(void (*answered)(void *link), struct fc_http_queue **out)
+enum fc_err fc_http_queue_create(void (*on_done)(void *requester), struct fc_http_queue **out)
 {
     struct fc_http_queue *queue = calloc(1, sizeof *queue);
     *out = NULL;
@@ -41,8 +42,8 @@ enum fc_err fc_http_queue_create(void (*answered)(void *link), struct fc_http_qu
         free(queue);
         return FC_E_IO;
     }
-    queue->answered = answered;
-    queue->end = &queue->first;
+    queue->on_done = on_done;
+    queue->tail = &queue->first;
     *out = queue;
     return FC_OK;
 }
@@ -51,15 +52,15 @@ void fc_http_queue_destroy(struct fc_http_queue *queue)
 {
     if (!queue)
         return;
-    assert(!queue->first && !queue->current && queue->untaken == 0);
+    assert(!queue->first && !queue->current && queue->uncollected == 0);
     close(queue->fd);
     pthread_mutex_destroy(&queue->mutex);
     free(queue);
 }
 
-static void let_go(struct fc_http_queued *item)
+static void unref_item(struct fc_http_queued *item)
 {
-    if (--item->holders > 0)
+    if (--item->references > 0)
         return;
     fc_buf_finish(&item->request);
     fc_buf_finish(&item->response);
@@ -67,16 +68,17 @@ static void let_go(struct fc_http_queued *item)
 }
 
 enum fc_err fc_http_queue_put(struct fc_http_queue *queue, struct fc_buf *request,
-                              uint64_t deadline_us, void *link, struct fc_http_queued **out)
+                              uint64_t deadline_us, void *requester, struct fc_http_queued **out)
 {
     struct fc_http_queued *item = calloc(1, sizeof *item);
     *out = NULL;
     if (!item)
         return FC_E_NOMEM;
     item->deadline_us = deadline_us;
-    item->link = link;
-    item->holders = 2;
+    item->requester = requester;
+    item->references = 2;
     *out = item; /* before the response can arrive */
+
     pthread_mutex_lock(&queue->mutex);
     enum fc_err err = queue->closed                                           ? FC_E_CLOSED
                       : queue->count >= FC_HTTP_QUEUE_MAX                     ? FC_E_AGAIN
@@ -85,13 +87,14 @@ enum fc_err fc_http_queue_put(struct fc_http_queue *queue, struct fc_buf *reques
     if (err == FC_OK) {
         item->request = *request;
         *request = (struct fc_buf){0};
-        *queue->end = item;
-        queue->end = &item->next;
+        *queue->tail = item;
+        queue->tail = &item->next;
         queue->count++;
-        queue->untaken++;
+        queue->uncollected++;
         queue->bytes += item->request.len;
     }
     pthread_mutex_unlock(&queue->mutex);
+
     if (err != FC_OK) {
         *out = NULL;
         free(item);
@@ -111,20 +114,20 @@ enum fc_err fc_http_queue_take(struct fc_http_queue *queue, struct fc_http_queue
         *response = item->response;
         item->response = (struct fc_buf){0};
         break;
-    case UNBEGUN:
+    case EXPIRED_IN_QUEUE:
         err = FC_E_AGAIN;
         break;
-    case UNFINISHED:
+    case ABANDONED_IN_PROGRESS:
         err = FC_E_IO;
         break;
-    case WAITS:
-    case TAKEN:
-    case REFUSED:
+    case QUEUED:
+    case PROCESSING:
+    case QUEUE_CLOSED:
         err = FC_E_CLOSED;
         break;
     }
-    queue->untaken--;
-    let_go(item);
+    queue->uncollected--;
+    unref_item(item);
     pthread_mutex_unlock(&queue->mutex);
     return err;
 }
@@ -148,57 +151,63 @@ static struct fc_http_queued *pop(struct fc_http_queue *queue)
     struct fc_http_queued *item = queue->first;
     if (item) {
         queue->first = item->next;
-        queue->end = queue->first ? queue->end : &queue->first;
+        queue->tail = queue->first ? queue->tail : &queue->first;
         queue->count--;
         queue->bytes -= item->request.len;
     }
     return item;
 }
 
-/* Called with the mutex held; the waker is called after it is released. */
-static void *end_with(struct fc_http_queued *item, enum stage stage)
+/* Sets the final stage, with the mutex held. Returns the requester, which the caller passes to
+ * `on_done` after releasing the mutex. */
+static void *complete_item(struct fc_http_queued *item, enum stage stage)
 {
-    void *link = item->link;
+    void *requester = item->requester;
     item->stage = stage;
-    return link;
+    return requester;
 }
 
 static bool serve_one(struct fc_http_queue *queue, void *ctx,
-                      void (*answer)(void *ctx, struct fc_span request, struct fc_buf *response))
+                      void (*handle_request)(void *ctx, struct fc_span request,
+                                             struct fc_buf *response))
 {
     struct fc_buf response = {0};
     pthread_mutex_lock(&queue->mutex);
     struct fc_http_queued *item = pop(queue);
     queue->current = item;
     if (item)
-        item->stage = TAKEN;
+        item->stage = PROCESSING;
     pthread_mutex_unlock(&queue->mutex);
     if (!item)
         return false;
-    answer(ctx, fc_buf_span(&item->request), &response);
-    void *link = NULL;
+
+    handle_request(ctx, fc_buf_span(&item->request), &response);
+
+    void *requester = NULL;
     pthread_mutex_lock(&queue->mutex);
     queue->current = NULL;
-    if (item->stage == TAKEN) {
+    if (item->stage == PROCESSING) {
         item->response = response;
         response = (struct fc_buf){0};
-        link = end_with(item, ANSWERED);
+        requester = complete_item(item, ANSWERED);
     }
-    let_go(item);
+    unref_item(item);
     pthread_mutex_unlock(&queue->mutex);
+
     fc_buf_finish(&response);
-    if (link)
-        queue->answered(link);
+    if (requester)
+        queue->on_done(requester);
     return true;
 }
 
 bool fc_http_queue_serve(struct fc_http_queue *queue, unsigned max, void *ctx,
-                         void (*answer)(void *ctx, struct fc_span request, struct fc_buf *response))
+                         void (*handle_request)(void *ctx, struct fc_span request,
+                                                struct fc_buf *response))
 {
     eventfd_t count;
     unsigned served = 0;
     (void)eventfd_read(queue->fd, &count);
-    while (served < max && serve_one(queue, ctx, answer))
+    while (served < max && serve_one(queue, ctx, handle_request))
         served++;
     if (served == max) /* there may be more: poll again */
         (void)eventfd_write(queue->fd, 1);
@@ -207,28 +216,30 @@ bool fc_http_queue_serve(struct fc_http_queue *queue, unsigned max, void *ctx,
 
 /* -- timeouts and shutdown --------------------------------------------------------------------- */
 
-/* Abandons one request that is due; returns its link, or NULL. */
-static void *give_up_one(struct fc_http_queue *queue, uint64_t now_us, bool all)
+/* Abandons one request that has timed out, or any request if `closing`. Returns its requester, or
+ * NULL if there is no such request. */
+static void *abandon_one(struct fc_http_queue *queue, uint64_t now_us, bool closing)
 {
-    void *link = NULL;
+    void *requester = NULL;
     pthread_mutex_lock(&queue->mutex);
     struct fc_http_queued *current = queue->current;
-    if (queue->first && (all || queue->first->deadline_us <= now_us)) {
+    if (queue->first && (closing || queue->first->deadline_us <= now_us)) {
         /* All requests have the same timeout, so the first expires first. */
         struct fc_http_queued *item = pop(queue);
-        link = end_with(item, all ? REFUSED : UNBEGUN);
-        let_go(item);
-    } else if (current && current->stage == TAKEN && (all || current->deadline_us <= now_us)) {
-        link = end_with(current, UNFINISHED);
+        requester = complete_item(item, closing ? QUEUE_CLOSED : EXPIRED_IN_QUEUE);
+        unref_item(item);
+    } else if (current && current->stage == PROCESSING &&
+               (closing || current->deadline_us <= now_us)) {
+        requester = complete_item(current, ABANDONED_IN_PROGRESS);
     }
     pthread_mutex_unlock(&queue->mutex);
-    return link;
+    return requester;
 }
 
 void fc_http_queue_expire(struct fc_http_queue *queue, uint64_t now_us)
 {
-    for (void *link; (link = give_up_one(queue, now_us, false));)
-        queue->answered(link);
+    for (void *requester; (requester = abandon_one(queue, now_us, false));)
+        queue->on_done(requester);
 }
 
 void fc_http_queue_close(struct fc_http_queue *queue)
@@ -236,6 +247,6 @@ void fc_http_queue_close(struct fc_http_queue *queue)
     pthread_mutex_lock(&queue->mutex);
     queue->closed = true;
     pthread_mutex_unlock(&queue->mutex);
-    for (void *link; (link = give_up_one(queue, 0, true));)
-        queue->answered(link);
+    for (void *requester; (requester = abandon_one(queue, 0, true));)
+        queue->on_done(requester);
 }

@@ -6,8 +6,9 @@
 
 #include "store/util/sorted.h"
 
+/* The sum of one caller's claims. */
 struct fc_memory_account {
-    struct fc_hash caller; /* first: the key of the tree */
+    struct fc_hash caller; /* must come first: it is the key of the tree */
     struct fc_memory_usage usage;
     size_t claims;
 };
@@ -39,6 +40,7 @@ void fc_memory_destroy(struct fc_memory *memory)
     }
 }
 
+/* Attaches the claim to its caller's account, which is created if necessary. */
 static enum fc_err open_account(struct fc_memory *memory, struct fc_memory_claim *claim)
 {
     struct fc_memory_account **found = tfind(&claim->caller, &memory->accounts, fc_compare_hashes);
@@ -60,8 +62,8 @@ static bool has_responses(const struct fc_memory_usage *usage)
     return usage->total > usage->requests;
 }
 
-static enum fc_err check(const struct fc_memory *memory, const struct fc_memory_claim *claim,
-                         bool request, size_t bytes, struct fc_memory_limit *limit)
+static enum fc_err check_limits(const struct fc_memory *memory, const struct fc_memory_claim *claim,
+                                bool is_request, size_t bytes, struct fc_memory_limit *limit)
 {
     const struct fc_memory_usage *own = &claim->account->usage, *anonymous = &memory->anonymous;
     const struct {
@@ -69,19 +71,19 @@ static enum fc_err check(const struct fc_memory *memory, const struct fc_memory_
         size_t used;
         struct fc_memory_limit limit;
     } shares[] = {
-        {request,
+        {is_request,
          own->requests,
          {"request bodies of one caller", FC_MEMORY_CALLER_REQUESTS_BYTES_MAX}},
-        {request || has_responses(own),
+        {is_request || has_responses(own),
          own->total,
          {"requests and responses of one caller", FC_MEMORY_CALLER_BYTES_MAX}},
-        {claim->anonymous && request,
+        {claim->anonymous && is_request,
          anonymous->requests,
          {"request bodies of all callers without a token", FC_MEMORY_ANONYMOUS_REQUESTS_BYTES_MAX}},
-        {claim->anonymous && (request || has_responses(anonymous)),
+        {claim->anonymous && (is_request || has_responses(anonymous)),
          anonymous->total,
          {"requests and responses of all callers without a token", FC_MEMORY_ANONYMOUS_BYTES_MAX}},
-        {request, memory->all.requests, {"all request bodies", FC_MEMORY_REQUESTS_BYTES_MAX}},
+        {is_request, memory->all.requests, {"all request bodies", FC_MEMORY_REQUESTS_BYTES_MAX}},
         {true, memory->all.total, {"all requests and responses", FC_MEMORY_BYTES_MAX}},
     };
     for (size_t i = 0; i < sizeof shares / sizeof shares[0]; i++)
@@ -92,13 +94,13 @@ static enum fc_err check(const struct fc_memory *memory, const struct fc_memory_
     return FC_OK;
 }
 
-static void add(struct fc_memory_usage *to, struct fc_memory_usage usage)
+static void add_usage(struct fc_memory_usage *to, struct fc_memory_usage usage)
 {
     to->requests += usage.requests;
     to->total += usage.total;
 }
 
-static void subtract(struct fc_memory_usage *from, struct fc_memory_usage usage)
+static void subtract_usage(struct fc_memory_usage *from, struct fc_memory_usage usage)
 {
     from->requests -= usage.requests;
     from->total -= usage.total;
@@ -107,18 +109,18 @@ static void subtract(struct fc_memory_usage *from, struct fc_memory_usage usage)
 enum fc_err fc_memory_reserve(struct fc_memory *memory, struct fc_memory_claim *claim,
                               enum fc_memory_use use, size_t bytes, struct fc_memory_limit *limit)
 {
-    bool request = use == FC_MEMORY_REQUEST;
-    const struct fc_memory_usage more = {.requests = request ? bytes : 0, .total = bytes};
+    bool is_request = use == FC_MEMORY_REQUEST;
+    const struct fc_memory_usage added = {.requests = is_request ? bytes : 0, .total = bytes};
     pthread_mutex_lock(&memory->mutex);
     enum fc_err err = claim->account ? FC_OK : open_account(memory, claim);
     if (err == FC_OK)
-        err = check(memory, claim, request, bytes, limit);
+        err = check_limits(memory, claim, is_request, bytes, limit);
     if (err == FC_OK) {
-        add(&claim->usage, more);
-        add(&claim->account->usage, more);
-        add(&memory->all, more);
+        add_usage(&claim->usage, added);
+        add_usage(&claim->account->usage, added);
+        add_usage(&memory->all, added);
         if (claim->anonymous)
-            add(&memory->anonymous, more);
+            add_usage(&memory->anonymous, added);
     }
     pthread_mutex_unlock(&memory->mutex);
     return err;
@@ -130,10 +132,10 @@ void fc_memory_release(struct fc_memory *memory, struct fc_memory_claim *claim)
     if (!account)
         return;
     pthread_mutex_lock(&memory->mutex);
-    subtract(&account->usage, claim->usage);
-    subtract(&memory->all, claim->usage);
+    subtract_usage(&account->usage, claim->usage);
+    subtract_usage(&memory->all, claim->usage);
     if (claim->anonymous)
-        subtract(&memory->anonymous, claim->usage);
+        subtract_usage(&memory->anonymous, claim->usage);
     if (--account->claims == 0) {
         tdelete(account, &memory->accounts, fc_compare_hashes);
         free(account);

@@ -18,27 +18,31 @@ enum {
 enum fc_memory_use { FC_MEMORY_REQUEST, FC_MEMORY_RESPONSE };
 
 struct fc_memory_usage {
-    size_t requests, total; /* in bytes */
+    size_t requests, total; /* bytes of requests; bytes of requests and responses */
 };
-/* What one call holds. Zero-initialise it and set `caller` and `anonymous`. */
+/* The memory that one HTTP call has reserved. Zero-initialise it and set `caller` and
+ * `anonymous`. */
 struct fc_memory_claim {
-    struct fc_hash caller;
+    struct fc_hash caller; /* identifies the token or the IP address */
     bool anonymous;
     struct fc_memory_usage usage;
     struct fc_memory_account *account; /* the caller's; NULL while nothing is reserved */
 };
 
 struct fc_memory;
-FC_MUST_USE enum fc_err fc_memory_create(struct fc_memory **out); /* FC_E_NOMEM */
-void fc_memory_destroy(struct fc_memory *memory);                 /* NULL is fine */
+/* Fails only with FC_E_NOMEM. */
+FC_MUST_USE enum fc_err fc_memory_create(struct fc_memory **out);
+void fc_memory_destroy(struct fc_memory *memory); /* accepts NULL */
 
-/* A limit that refused a reservation: "request bodies of one caller". */
+/* The limit that refused a reservation. The name is static, such as "request bodies of one
+ * caller". */
 struct fc_memory_limit {
     const char *name;
     size_t bytes;
 };
-/* FC_E_BOUND with the limit that would be exceeded; FC_E_NOMEM. A single response may exceed the
- * shares, but not the total, if no other is held in them: otherwise it could never be sent. */
+/* Adds `bytes` to the claim. Returns FC_E_BOUND and sets `*limit` if a limit would be exceeded, or
+ * FC_E_NOMEM. A response may exceed a share that holds no other response, because it could
+ * otherwise never be sent. It may never exceed the total. */
 FC_MUST_USE enum fc_err fc_memory_reserve(struct fc_memory *memory, struct fc_memory_claim *claim,
                                           enum fc_memory_use use, size_t bytes,
                                           struct fc_memory_limit *limit);

@@ -4,13 +4,13 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { PLACES = 16 * 1024 };
+enum { SLOTS = 16 * 1024 };
 
-/* Keyed by its slot, so a later response in that slot replaces it. */
-struct answer {
-    struct fc_hash question;
-    uint64_t until_us;
-    unsigned form;
+/* A response is stored under its slot number, so a later response in the same slot replaces it. */
+struct cached_response {
+    struct fc_hash key;
+    uint64_t expires_us;
+    unsigned tag;
     size_t len;
     uint8_t bytes[];
 };
@@ -18,85 +18,87 @@ struct answer {
 struct fc_response_cache {
     pthread_mutex_t mutex; /* guards the members below */
     struct fc_cache cache;
-    uint32_t asked[PLACES]; /* fingerprint of the slot's last miss */
+    uint32_t last_miss[SLOTS]; /* fingerprint of the slot's last miss */
 };
 
 enum fc_err fc_response_cache_create(struct fc_cache_budget *budget,
-                                     struct fc_response_cache **answers)
+                                     struct fc_response_cache **responses)
 {
+    /* Each set of the cache holds four entries. */
     static const struct fc_cache_kind kind = {.bytes_max = FC_RESPONSE_CACHE_BYTES_MAX,
-                                              .sets = PLACES / 4};
-    *answers = calloc(1, sizeof **answers);
-    if (!*answers)
+                                              .sets = SLOTS / 4};
+    *responses = calloc(1, sizeof **responses);
+    if (!*responses)
         return FC_E_NOMEM;
-    pthread_mutex_init(&(*answers)->mutex, NULL); /* cannot fail */
-    fc_cache_init(&(*answers)->cache, &kind, budget);
+    pthread_mutex_init(&(*responses)->mutex, NULL); /* cannot fail */
+    fc_cache_init(&(*responses)->cache, &kind, budget);
     return FC_OK;
 }
 
-void fc_response_cache_destroy(struct fc_response_cache *answers)
+void fc_response_cache_destroy(struct fc_response_cache *responses)
 {
-    if (!answers)
+    if (!responses)
         return;
-    fc_cache_finish(&answers->cache);
-    pthread_mutex_destroy(&answers->mutex);
-    free(answers);
+    fc_cache_finish(&responses->cache);
+    pthread_mutex_destroy(&responses->mutex);
+    free(responses);
 }
 
-static size_t place_of(const struct fc_hash *question)
+static size_t slot_of(const struct fc_hash *key)
 {
-    return fc_get_be32(question->b) % PLACES;
+    return fc_get_be32(key->b) % SLOTS;
 }
 
-bool fc_response_cache_asked(struct fc_response_cache *answers, const struct fc_hash *question)
+bool fc_response_cache_asked(struct fc_response_cache *responses, const struct fc_hash *key)
 {
-    uint32_t *asked = &answers->asked[place_of(question)];
-    uint32_t mark = fc_get_be32(question->b + 4) | 1;
-    pthread_mutex_lock(&answers->mutex);
-    bool was = *asked == mark;
-    *asked = mark;
-    pthread_mutex_unlock(&answers->mutex);
-    return was;
+    uint32_t *last_miss = &responses->last_miss[slot_of(key)];
+    uint32_t fingerprint = fc_get_be32(key->b + 4) | 1; /* never 0, which marks an unused slot */
+    pthread_mutex_lock(&responses->mutex);
+    bool is_repeated = *last_miss == fingerprint;
+    *last_miss = fingerprint;
+    pthread_mutex_unlock(&responses->mutex);
+    return is_repeated;
 }
 
-void fc_response_cache_keep(struct fc_response_cache *answers, const struct fc_hash *question,
-                            uint64_t now_us, struct fc_span bytes, unsigned form)
+void fc_response_cache_keep(struct fc_response_cache *responses, const struct fc_hash *key,
+                            uint64_t now_us, struct fc_span bytes, unsigned tag)
 {
     if (bytes.len == 0 || bytes.len > FC_ANSWER_BYTES_MAX)
         return;
-    size_t place = place_of(question);
-    pthread_mutex_lock(&answers->mutex);
-    struct answer *answer =
-        fc_cache_add(&answers->cache, fc_span(&place, sizeof place), sizeof *answer + bytes.len, 0);
-    if (answer) {
-        *answer = (struct answer){*question, now_us + FC_ANSWER_KEPT_US, form, bytes.len};
-        memcpy(answer->bytes, bytes.data, bytes.len);
+    size_t slot = slot_of(key);
+    pthread_mutex_lock(&responses->mutex);
+    struct cached_response *response = fc_cache_add(&responses->cache, fc_span(&slot, sizeof slot),
+                                                    sizeof *response + bytes.len, 0);
+    if (response) {
+        *response = (struct cached_response){*key, now_us + FC_ANSWER_KEPT_US, tag, bytes.len};
+        memcpy(response->bytes, bytes.data, bytes.len);
     }
-    pthread_mutex_unlock(&answers->mutex);
+    pthread_mutex_unlock(&responses->mutex);
 }
 
-bool fc_response_cache_find(struct fc_response_cache *answers, const struct fc_hash *question,
-                            uint64_t now_us, struct fc_buf *bytes, unsigned *form)
+bool fc_response_cache_find(struct fc_response_cache *responses, const struct fc_hash *key,
+                            uint64_t now_us, struct fc_buf *bytes, unsigned *tag)
 {
-    size_t place = place_of(question);
-    pthread_mutex_lock(&answers->mutex);
-    const struct answer *answer = fc_cache_find(&answers->cache, fc_span(&place, sizeof place));
-    bool found = answer && now_us < answer->until_us && fc_hash_eq(&answer->question, question);
+    size_t slot = slot_of(key);
+    pthread_mutex_lock(&responses->mutex);
+    const struct cached_response *response =
+        fc_cache_find(&responses->cache, fc_span(&slot, sizeof slot));
+    bool found = response && now_us < response->expires_us && fc_hash_eq(&response->key, key);
     if (found) {
-        fc_buf_append(bytes, answer->bytes, answer->len);
-        *form = answer->form;
+        fc_buf_append(bytes, response->bytes, response->len);
+        *tag = response->tag;
     }
-    pthread_mutex_unlock(&answers->mutex);
+    pthread_mutex_unlock(&responses->mutex);
     return found && !bytes->failed;
 }
 
-size_t fc_response_cache_expire(struct fc_response_cache *answers, uint64_t now_us)
+size_t fc_response_cache_expire(struct fc_response_cache *responses, uint64_t now_us)
 {
-    pthread_mutex_lock(&answers->mutex);
-    const struct answer *oldest;
-    while ((oldest = fc_cache_oldest(&answers->cache)) && oldest->until_us <= now_us)
-        fc_cache_remove_oldest(&answers->cache);
-    size_t bytes = answers->cache.claim.bytes;
-    pthread_mutex_unlock(&answers->mutex);
+    pthread_mutex_lock(&responses->mutex);
+    const struct cached_response *oldest;
+    while ((oldest = fc_cache_oldest(&responses->cache)) && oldest->expires_us <= now_us)
+        fc_cache_remove_oldest(&responses->cache);
+    size_t bytes = responses->cache.claim.bytes;
+    pthread_mutex_unlock(&responses->mutex);
     return bytes;
 }

@@ -9,21 +9,21 @@
 #include "node/os/clock.h"
 #include "store/util/thread.h"
 
-enum { BEAT_US = 200 * 1000 };
+enum { TICK_US = 200 * 1000 };
 
 struct fc_http_waiters {
     struct fc_http_waiters_setup setup;
     pthread_mutex_t mutex; /* guards `mark` and the members below it */
-    pthread_cond_t news;
+    pthread_cond_t changed;
     struct fc_thread thread;
     struct fc_arrival_mark mark;
     struct fc_http_waiter *first;
-    unsigned count, anonymous; /* of places taken */
+    unsigned count, anonymous; /* places taken in total, and by anonymous callers */
     uint64_t checked_us;       /* when the sockets were last checked */
     bool ended;                /* no new waiters; the thread exits */
 };
 
-static void link_in(struct fc_http_waiters *waiters, struct fc_http_waiter *waiter)
+static void link_waiter(struct fc_http_waiters *waiters, struct fc_http_waiter *waiter)
 {
     waiter->prev = NULL;
     waiter->next = waiters->first;
@@ -34,7 +34,7 @@ static void link_in(struct fc_http_waiters *waiters, struct fc_http_waiter *wait
     waiters->anonymous += waiter->takes_place && waiter->anonymous;
 }
 
-/* The waiter is due from now on. */
+/* Gives up the waiter's place, if it has one, and makes the waiter due. */
 static void free_place(struct fc_http_waiters *waiters, struct fc_http_waiter *waiter)
 {
     waiters->count -= waiter->takes_place;
@@ -43,7 +43,7 @@ static void free_place(struct fc_http_waiters *waiters, struct fc_http_waiter *w
     waiter->until_us = 0;
 }
 
-static void link_out(struct fc_http_waiters *waiters, struct fc_http_waiter *waiter)
+static void unlink_waiter(struct fc_http_waiters *waiters, struct fc_http_waiter *waiter)
 {
     if (waiter->prev)
         waiter->prev->next = waiter->next;
@@ -54,52 +54,58 @@ static void link_out(struct fc_http_waiters *waiters, struct fc_http_waiter *wai
     free_place(waiters, waiter);
 }
 
-static void notice_closed_sockets(struct fc_http_waiters *waiters, uint64_t now_us)
+/* Makes the long waits of clients that have disconnected due. Checks at most once per tick. */
+static void expire_disconnected(struct fc_http_waiters *waiters, uint64_t now_us)
 {
     struct pollfd sockets[FC_HTTP_WAITERS_MAX];
     nfds_t count = 0;
-    if (now_us - waiters->checked_us < BEAT_US)
+    if (now_us - waiters->checked_us < TICK_US)
         return;
     waiters->checked_us = now_us;
-    for (const struct fc_http_waiter *at = waiters->first; at; at = at->next)
-        if (at->takes_place)
-            sockets[count++] = (struct pollfd){.fd = at->fd, .events = POLLRDHUP};
+
+    for (const struct fc_http_waiter *waiter = waiters->first; waiter; waiter = waiter->next)
+        if (waiter->takes_place)
+            sockets[count++] = (struct pollfd){.fd = waiter->fd, .events = POLLRDHUP};
     if (count == 0 || poll(sockets, count, 0) <= 0)
         return;
+
     count = 0;
-    for (struct fc_http_waiter *at = waiters->first; at; at = at->next)
-        if (at->takes_place && sockets[count++].revents)
-            free_place(waiters, at);
+    for (struct fc_http_waiter *waiter = waiters->first; waiter; waiter = waiter->next)
+        if (waiter->takes_place && sockets[count++].revents)
+            free_place(waiters, waiter);
 }
 
-static unsigned places_of(const struct fc_http_waiters *waiters, uint64_t caller)
+static unsigned count_places(const struct fc_http_waiters *waiters, uint64_t caller)
 {
     unsigned count = 0;
-    for (const struct fc_http_waiter *at = waiters->first; at; at = at->next)
-        count += at->takes_place && at->caller == caller;
+    for (const struct fc_http_waiter *waiter = waiters->first; waiter; waiter = waiter->next)
+        count += waiter->takes_place && waiter->caller == caller;
     return count;
 }
 
-/* When all places are taken, the caller who has most gives one up, unless the newcomer would then
- * have more. Anonymous callers also give up those that are reserved. */
-static bool make_place(struct fc_http_waiters *waiters, const struct fc_http_waiter *newcomer)
+/* Tries to free a place for `newcomer` when all are taken, and returns whether it did. The caller
+ * with the most places gives one up, unless the newcomer would then have more. If anonymous callers
+ * occupy reserved places, a newcomer with a token always gets one of theirs. */
+static bool evict_for(struct fc_http_waiters *waiters, const struct fc_http_waiter *newcomer)
 {
-    const bool is_owed =
+    const bool claims_reserved =
         !newcomer->anonymous && waiters->anonymous > FC_HTTP_WAITERS_MAX - FC_HTTP_WAITERS_RESERVED;
-    unsigned most = is_owed ? 0 : places_of(waiters, newcomer->caller) + 1;
-    struct fc_http_waiter *loser = NULL;
-    for (struct fc_http_waiter *at = waiters->first; at && 2 * most < waiters->count;
-         at = at->next) {
-        bool counts = at->takes_place && (at->anonymous || !is_owed);
-        unsigned places = counts ? places_of(waiters, at->caller) : 0;
-        if (places > most) {
-            most = places;
-            loser = at;
+    unsigned most_places = claims_reserved ? 0 : count_places(waiters, newcomer->caller) + 1;
+    struct fc_http_waiter *victim = NULL;
+
+    /* The search can stop at a caller with half of the places: nobody has more. */
+    for (struct fc_http_waiter *waiter = waiters->first; waiter && 2 * most_places < waiters->count;
+         waiter = waiter->next) {
+        bool is_candidate = waiter->takes_place && (waiter->anonymous || !claims_reserved);
+        unsigned places = is_candidate ? count_places(waiters, waiter->caller) : 0;
+        if (places > most_places) {
+            most_places = places;
+            victim = waiter;
         }
     }
-    if (loser)
-        free_place(waiters, loser);
-    return loser != NULL;
+    if (victim)
+        free_place(waiters, victim);
+    return victim != NULL;
 }
 
 static bool is_due(const struct fc_http_waiters *waiters, const struct fc_http_waiter *waiter,
@@ -116,7 +122,7 @@ static struct fc_http_waiter *take_due(struct fc_http_waiters *waiters, uint64_t
     for (struct fc_http_waiter *waiter = waiters->first, *next; waiter; waiter = next) {
         next = waiter->next;
         if (is_due(waiters, waiter, now_us)) {
-            link_out(waiters, waiter);
+            unlink_waiter(waiters, waiter);
             waiter->next = due;
             due = waiter;
         }
@@ -124,9 +130,9 @@ static struct fc_http_waiter *take_due(struct fc_http_waiters *waiters, uint64_t
     return due;
 }
 
-static uint64_t next_us(const struct fc_http_waiters *waiters, uint64_t now_us)
+static uint64_t next_wakeup_us(const struct fc_http_waiters *waiters, uint64_t now_us)
 {
-    uint64_t next = now_us + BEAT_US;
+    uint64_t next = now_us + TICK_US;
     for (const struct fc_http_waiter *waiter = waiters->first; waiter; waiter = waiter->next)
         next = waiter->until_us < next ? waiter->until_us : next;
     return next;
@@ -135,7 +141,7 @@ static uint64_t next_us(const struct fc_http_waiters *waiters, uint64_t now_us)
 static void wake_due(struct fc_http_waiters *waiters, uint64_t now_us)
 {
     pthread_mutex_lock(&waiters->mutex);
-    notice_closed_sockets(waiters, now_us);
+    expire_disconnected(waiters, now_us);
     struct fc_http_waiter *due = take_due(waiters, now_us);
     pthread_mutex_unlock(&waiters->mutex);
     while (due) {
@@ -145,7 +151,7 @@ static void wake_due(struct fc_http_waiters *waiters, uint64_t now_us)
     }
 }
 
-static void *run(void *arg)
+static void *run_wakeup_thread(void *arg)
 {
     struct fc_http_waiters *waiters = arg;
     pthread_mutex_lock(&waiters->mutex);
@@ -154,15 +160,17 @@ static void *run(void *arg)
         pthread_mutex_unlock(&waiters->mutex);
         wake_due(waiters, now_us);
         waiters->setup.beat(waiters->setup.ctx, now_us);
+
         pthread_mutex_lock(&waiters->mutex);
-        uint64_t until_us = next_us(waiters, now_us);
-        struct timespec until = {.tv_sec = (time_t)(until_us / 1000000),
-                                 .tv_nsec = (long)(until_us % 1000000) * 1000};
-        bool news = false;
-        for (struct fc_http_waiter *at = waiters->first; at && !news; at = at->next)
-            news = is_due(waiters, at, now_us);
-        if (!news && !waiters->ended)
-            pthread_cond_timedwait(&waiters->news, &waiters->mutex, &until);
+        uint64_t until_us = next_wakeup_us(waiters, now_us);
+        struct timespec deadline = {.tv_sec = (time_t)(until_us / 1000000),
+                                    .tv_nsec = (long)(until_us % 1000000) * 1000};
+        bool changed = false;
+        for (struct fc_http_waiter *waiter = waiters->first; waiter && !changed;
+             waiter = waiter->next)
+            changed = is_due(waiters, waiter, now_us);
+        if (!changed && !waiters->ended)
+            pthread_cond_timedwait(&waiters->changed, &waiters->mutex, &deadline);
     }
     pthread_mutex_unlock(&waiters->mutex);
     return NULL;
@@ -180,11 +188,13 @@ enum fc_err fc_http_waiters_create(const struct fc_http_waiters_setup *setup,
     waiters->mark = setup->mark;
     int failed = pthread_mutex_init(&waiters->mutex, NULL) || pthread_condattr_init(&attributes) ||
                  pthread_condattr_setclock(&attributes, CLOCK_MONOTONIC) ||
-                 pthread_cond_init(&waiters->news, &attributes);
+                 pthread_cond_init(&waiters->changed, &attributes);
     assert(!failed);
     pthread_condattr_destroy(&attributes);
-    if (!fc_thread_start(&waiters->thread, "http-waiter", FC_THREAD_MONITOR, run, waiters)) {
-        pthread_cond_destroy(&waiters->news);
+
+    if (!fc_thread_start(&waiters->thread, "http-waiter", FC_THREAD_MONITOR, run_wakeup_thread,
+                         waiters)) {
+        pthread_cond_destroy(&waiters->changed);
         pthread_mutex_destroy(&waiters->mutex);
         free(waiters);
         return FC_E_NOMEM;
@@ -199,7 +209,7 @@ void fc_http_waiters_destroy(struct fc_http_waiters *waiters)
         return;
     fc_http_waiters_end(waiters);
     assert(!waiters->first);
-    pthread_cond_destroy(&waiters->news);
+    pthread_cond_destroy(&waiters->changed);
     pthread_mutex_destroy(&waiters->mutex);
     free(waiters);
 }
@@ -211,11 +221,11 @@ enum fc_err fc_http_waiters_add(struct fc_http_waiters *waiters, struct fc_http_
     if (waiters->ended) {
         err = FC_E_CLOSED;
     } else if (waiter->takes_place && waiters->count == FC_HTTP_WAITERS_MAX &&
-               !make_place(waiters, waiter)) {
+               !evict_for(waiters, waiter)) {
         err = FC_E_AGAIN;
     } else {
-        link_in(waiters, waiter);
-        pthread_cond_signal(&waiters->news);
+        link_waiter(waiters, waiter);
+        pthread_cond_signal(&waiters->changed);
     }
     pthread_mutex_unlock(&waiters->mutex);
     return err;
@@ -227,7 +237,7 @@ void fc_http_waiters_mark(struct fc_http_waiters *waiters, struct fc_arrival_mar
     if (waiters->mark.epoch != mark.epoch || waiters->mark.index != mark.index) {
         waiters->mark = mark;
         if (waiters->first)
-            pthread_cond_signal(&waiters->news);
+            pthread_cond_signal(&waiters->changed);
     }
     pthread_mutex_unlock(&waiters->mutex);
 }
@@ -243,11 +253,11 @@ unsigned fc_http_waiters_count(struct fc_http_waiters *waiters)
 void fc_http_waiters_end(struct fc_http_waiters *waiters)
 {
     pthread_mutex_lock(&waiters->mutex);
-    bool first = !waiters->ended;
+    bool was_running = !waiters->ended;
     waiters->ended = true;
-    pthread_cond_signal(&waiters->news);
+    pthread_cond_signal(&waiters->changed);
     pthread_mutex_unlock(&waiters->mutex);
-    if (first) {
+    if (was_running) {
         fc_thread_join(&waiters->thread);
         wake_due(waiters, fc_clock_mono_us());
     }
