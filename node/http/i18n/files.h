@@ -12,7 +12,6 @@ void fc_page_files(void (*each)(void *ctx, const char *name, struct fc_span byte
 
 /* An embedded JSON file that is parsed when it is first used, so that a page reads only the files
  * of its own language. Thread-safe; the value is never freed. */
-
 struct fc_lazy_json {
     struct fc_span bytes;
     struct fc_json_value *_Atomic value; /* NULL: not parsed yet */

@@ -5,9 +5,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "store/util/append.h"
 #include <strings.h>
 
+#include "store/util/append.h"
 #include "store/util/date.h"
 
 static struct fc_span look_up_name(const struct fc_words *words, const char *kind,
@@ -41,28 +41,44 @@ const char *fc_name_and(const struct fc_words *words)
  * for 1, for 2, for 3 or 4, for 5 to 9, and for all other numbers. */
 static size_t plural_form(unsigned long count)
 {
-    if (count <= 3)
-        return count > 0 ? count - 1 : 4;
-    return count < 10 ? 2 + (count > 4) : 4;
+    if (count == 1)
+        return 0;
+    if (count == 2)
+        return 1;
+    if (count == 3 || count == 4)
+        return 2;
+    if (count >= 5 && count <= 9)
+        return 3;
+    return 4;
 }
 
 void fc_name_duration(const struct fc_words *words, const char *text, struct fc_buf *out)
 {
-    const bool is_time = text[0] == 'P' && text[1] == 'T';
-    const char *number = text + (text[0] == 'P') + is_time;
-    const size_t digits = text[0] == 'P' ? strspn(number, "0123456789") : 0;
+    if (text[0] != 'P') {
+        fc_buf_text(out, text);
+        return;
+    }
+
+    /* Hours are the only unit supported after "PT", where "M" means minutes and not months. */
+    const bool is_time = text[1] == 'T';
+    const char *number = text + (is_time ? 2 : 1);
+    const size_t digits = strspn(number, "0123456789");
     const char *unit = number + digits;
+    const bool is_hours = unit[0] == 'H';
     const struct fc_json_value *units = fc_json_get(fc_words_names(words), "durations");
-    const char *pattern = NULL;
-    if (digits > 0 && is_time == (unit[0] == 'H'))
+    const char *pattern = NULL; /* such as "# months" */
+    if (digits > 0 && is_time == is_hours)
         pattern = fc_json_as_text(
             fc_json_at(fc_json_get(units, unit), plural_form(strtoul(number, NULL, 10))));
+
     const char *placeholder = pattern ? strchr(pattern, '#') : NULL;
-    if (placeholder) {
-        fc_buf_append(out, pattern, (size_t)(placeholder - pattern));
-        fc_buf_append(out, number, digits);
+    if (!placeholder) {
+        fc_buf_text(out, pattern ? pattern : text);
+        return;
     }
-    fc_buf_text(out, placeholder ? placeholder + 1 : pattern ? pattern : text);
+    fc_buf_append(out, pattern, (size_t)(placeholder - pattern));
+    fc_buf_append(out, number, digits);
+    fc_buf_text(out, placeholder + 1);
 }
 
 /* -- dates ------------------------------------------------------------------------------------- */
@@ -76,17 +92,21 @@ static const struct fc_json_value *find_date_format(const struct fc_words *words
     const struct fc_json_value *names = fc_words_names(words),
                                *regional = fc_json_get(names, "regional");
     char region[3] = "";
-    for (const char *tag = languages; *tag; tag += *tag == ',') {
+    for (const char *tag = languages; *tag;) {
         bool is_page_language = strncasecmp(tag, fc_words_language(words), 2) == 0 && tag[2] == '-';
         size_t len = strcspn(tag, ",");
+        bool has_region = len >= 5 && tag[len - 3] == '-';
+        if (has_region && (is_page_language || !region[0])) {
+            region[0] = (char)toupper((unsigned char)tag[len - 2]);
+            region[1] = (char)toupper((unsigned char)tag[len - 1]);
+            if (is_page_language)
+                break;
+        }
         tag += len;
-        if (len < 5 || tag[-3] != '-' || (region[0] && !is_page_language))
-            continue;
-        region[0] = (char)toupper((unsigned char)tag[-2]);
-        region[1] = (char)toupper((unsigned char)tag[-1]);
-        if (is_page_language)
-            break;
+        if (*tag == ',')
+            tag++;
     }
+
     for (size_t i = 0; region[0] && i < fc_json_count(regional); i++)
         if (strstr(fc_json_get_text(fc_json_at(regional, i), "regions"), region))
             return fc_json_at(regional, i);
@@ -99,8 +119,9 @@ void fc_name_day(const struct fc_words *words, const char *languages, struct fc_
     struct fc_date date;
     const struct fc_json_value *names = find_date_format(words, languages);
     const char *pattern = fc_json_get_text(names, "date");
-    if (!pattern || (time.len > 10 && time.data[10] != 'T') ||
-        !fc_date_parse(time, FC_DATE_PREFIX, &date)) {
+    enum { DATE_LEN = 10 }; /* YYYY-MM-DD */
+    const bool has_other_suffix = time.len > DATE_LEN && time.data[DATE_LEN] != 'T';
+    if (!pattern || has_other_suffix || !fc_date_parse(time, FC_DATE_PREFIX, &date)) {
         fc_buf_append(out, time.data, time.len);
         return;
     }
@@ -128,7 +149,8 @@ void fc_name_day(const struct fc_words *words, const char *languages, struct fc_
 static void format_amount(double amount, char out[48])
 {
     bool is_integer = amount == (double)(uint64_t)amount;
-    int len = snprintf(out, 48, "%.*f", is_integer ? 0 : amount < 1 ? 8 : 4, amount);
+    int decimals = amount < 1 ? 8 : 4;
+    int len = snprintf(out, 48, "%.*f", is_integer ? 0 : decimals, amount);
     const char *point = strchr(out, '.');
     while (point && out + len - point > 3 && out[len - 1] == '0')
         out[--len] = '\0';
@@ -193,6 +215,7 @@ void fc_name_sum(const struct fc_words *words, double amount, const char *curren
             const char *gap = !is_euro && strncmp(pattern, "{currency}{", 11) == 0 ? "\u00a0" : "";
             fc_buf_append(out, gap, strlen(gap)); /* "€20", but "CHF 20" */
         }
-        pattern += strcspn(pattern, "}") + (*pattern != '\0');
+        if (*pattern != '\0')
+            pattern += strcspn(pattern, "}") + 1;
     }
 }

@@ -75,11 +75,13 @@ const struct fc_json_value *fc_words_names(const struct fc_words *words)
 /* Finds the messages for a tag's primary language: "de" for "de-AT". */
 static const struct fc_words *find_catalogue(struct fc_span tag)
 {
-    const struct fc_words *words;
     bool has_two_letter_code = tag.len == 2 || (tag.len > 2 && tag.data[2] == '-');
-    for (size_t i = 0; has_two_letter_code && (words = fc_words_at(i)); i++)
-        if (strncasecmp(words->language, (const char *)tag.data, 2) == 0)
-            return words;
+    if (!has_two_letter_code)
+        return NULL;
+    pthread_once(&once, register_files);
+    for (size_t i = 0; i < catalogue_count; i++)
+        if (strncasecmp(catalogues[i].language, (const char *)tag.data, 2) == 0)
+            return &catalogues[i];
     return NULL;
 }
 
@@ -91,7 +93,12 @@ static struct fc_span next_weighted_tag(const char **rest, unsigned *weight)
     size_t len = strcspn(tag, " \t;,"), end = strcspn(tag, ",");
     const char *parameter = memmem(tag, end, "q=", 2);
     double quality = parameter ? strtod(parameter + 2, NULL) : 1;
-    *weight = quality >= 1 ? 1000 : quality > 0 ? (unsigned)(quality * 1000 + 0.5) : 0;
+    if (quality >= 1)
+        *weight = 1000;
+    else if (quality > 0)
+        *weight = (unsigned)(quality * 1000 + 0.5);
+    else
+        *weight = 0;
     *rest = tag + end;
     return fc_span(tag, len);
 }
@@ -147,6 +154,8 @@ static const char *look_up_message(const struct fc_words *words, const char *key
 const char *fc_word(const struct fc_words *words, const char *key)
 {
     const char *text = look_up_message(words, key);
-    const struct fc_words *english = text ? NULL : find_catalogue(fc_span_str("en"));
-    return english ? look_up_message(english, key) : text;
+    if (text)
+        return text;
+    const struct fc_words *english = find_catalogue(fc_span_str("en"));
+    return english ? look_up_message(english, key) : NULL;
 }

@@ -83,8 +83,13 @@ static void put_message(const struct fc_words *words, const char *prefix, const 
         return;
     }
     fc_buf_append(out, text, (size_t)(open - text));
-    fc_buf_format(out, "%s%s%s%s", comparison ? comparison : "", comparison ? " " : "",
-                  value ? value : "", close + 1);
+    if (comparison) {
+        fc_buf_text(out, comparison);
+        fc_buf_text(out, " ");
+    }
+    if (value)
+        fc_buf_text(out, value);
+    fc_buf_text(out, close + 1);
 }
 
 static void put_subject(const struct fc_json_value *violation, struct fc_buf *out)

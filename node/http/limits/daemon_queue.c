@@ -80,10 +80,12 @@ enum fc_err fc_http_queue_put(struct fc_http_queue *queue, struct fc_buf *reques
     *out = item; /* before the response can arrive */
 
     pthread_mutex_lock(&queue->mutex);
-    enum fc_err err = queue->closed                                           ? FC_E_CLOSED
-                      : queue->count >= FC_HTTP_QUEUE_MAX                     ? FC_E_AGAIN
-                      : queue->bytes + request->len > FC_HTTP_QUEUE_BYTES_MAX ? FC_E_AGAIN
-                                                                              : FC_OK;
+    enum fc_err err = FC_OK;
+    if (queue->closed)
+        err = FC_E_CLOSED;
+    else if (queue->count >= FC_HTTP_QUEUE_MAX ||
+             queue->bytes + request->len > FC_HTTP_QUEUE_BYTES_MAX)
+        err = FC_E_AGAIN;
     if (err == FC_OK) {
         item->request = *request;
         *request = (struct fc_buf){0};
@@ -236,10 +238,19 @@ static void *abandon_one(struct fc_http_queue *queue, uint64_t now_us, bool clos
     return requester;
 }
 
+static void abandon_requests(struct fc_http_queue *queue, uint64_t now_us, bool closing)
+{
+    for (;;) {
+        void *requester = abandon_one(queue, now_us, closing);
+        if (!requester)
+            return;
+        queue->on_done(requester);
+    }
+}
+
 void fc_http_queue_expire(struct fc_http_queue *queue, uint64_t now_us)
 {
-    for (void *requester; (requester = abandon_one(queue, now_us, false));)
-        queue->on_done(requester);
+    abandon_requests(queue, now_us, false);
 }
 
 void fc_http_queue_close(struct fc_http_queue *queue)
@@ -247,6 +258,5 @@ void fc_http_queue_close(struct fc_http_queue *queue)
     pthread_mutex_lock(&queue->mutex);
     queue->closed = true;
     pthread_mutex_unlock(&queue->mutex);
-    for (void *requester; (requester = abandon_one(queue, 0, true));)
-        queue->on_done(requester);
+    abandon_requests(queue, 0, true);
 }

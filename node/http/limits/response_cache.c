@@ -95,9 +95,11 @@ bool fc_response_cache_find(struct fc_response_cache *responses, const struct fc
 size_t fc_response_cache_expire(struct fc_response_cache *responses, uint64_t now_us)
 {
     pthread_mutex_lock(&responses->mutex);
-    const struct cached_response *oldest;
-    while ((oldest = fc_cache_oldest(&responses->cache)) && oldest->expires_us <= now_us)
+    const struct cached_response *oldest = fc_cache_oldest(&responses->cache);
+    while (oldest && oldest->expires_us <= now_us) {
         fc_cache_remove_oldest(&responses->cache);
+        oldest = fc_cache_oldest(&responses->cache);
+    }
     size_t bytes = responses->cache.claim.bytes;
     pthread_mutex_unlock(&responses->mutex);
     return bytes;

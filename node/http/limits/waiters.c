@@ -30,15 +30,21 @@ static void link_waiter(struct fc_http_waiters *waiters, struct fc_http_waiter *
     if (waiter->next)
         waiter->next->prev = waiter;
     waiters->first = waiter;
-    waiters->count += waiter->takes_place;
-    waiters->anonymous += waiter->takes_place && waiter->anonymous;
+    if (waiter->takes_place) {
+        waiters->count++;
+        if (waiter->anonymous)
+            waiters->anonymous++;
+    }
 }
 
 /* Gives up the waiter's place, if it has one, and makes the waiter due. */
 static void free_place(struct fc_http_waiters *waiters, struct fc_http_waiter *waiter)
 {
-    waiters->count -= waiter->takes_place;
-    waiters->anonymous -= waiter->takes_place && waiter->anonymous;
+    if (waiter->takes_place) {
+        waiters->count--;
+        if (waiter->anonymous)
+            waiters->anonymous--;
+    }
     waiter->takes_place = false;
     waiter->until_us = 0;
 }
@@ -69,17 +75,22 @@ static void expire_disconnected(struct fc_http_waiters *waiters, uint64_t now_us
     if (count == 0 || poll(sockets, count, 0) <= 0)
         return;
 
-    count = 0;
-    for (struct fc_http_waiter *waiter = waiters->first; waiter; waiter = waiter->next)
-        if (waiter->takes_place && sockets[count++].revents)
+    const struct pollfd *result = sockets;
+    for (struct fc_http_waiter *waiter = waiters->first; waiter; waiter = waiter->next) {
+        if (!waiter->takes_place)
+            continue;
+        if (result->revents)
             free_place(waiters, waiter);
+        result++;
+    }
 }
 
 static unsigned count_places(const struct fc_http_waiters *waiters, uint64_t caller)
 {
     unsigned count = 0;
     for (const struct fc_http_waiter *waiter = waiters->first; waiter; waiter = waiter->next)
-        count += waiter->takes_place && waiter->caller == caller;
+        if (waiter->takes_place && waiter->caller == caller)
+            count++;
     return count;
 }
 
@@ -113,6 +124,14 @@ static bool is_due(const struct fc_http_waiters *waiters, const struct fc_http_w
 {
     return waiters->ended || waiter->until_us <= now_us ||
            waiter->after.epoch != waiters->mark.epoch || waiter->after.index < waiters->mark.index;
+}
+
+static bool is_any_due(const struct fc_http_waiters *waiters, uint64_t now_us)
+{
+    for (const struct fc_http_waiter *waiter = waiters->first; waiter; waiter = waiter->next)
+        if (is_due(waiters, waiter, now_us))
+            return true;
+    return false;
 }
 
 /* Moves the waiters that are due to a separate list. */
@@ -165,11 +184,7 @@ static void *run_wakeup_thread(void *arg)
         uint64_t until_us = next_wakeup_us(waiters, now_us);
         struct timespec deadline = {.tv_sec = (time_t)(until_us / 1000000),
                                     .tv_nsec = (long)(until_us % 1000000) * 1000};
-        bool changed = false;
-        for (struct fc_http_waiter *waiter = waiters->first; waiter && !changed;
-             waiter = waiter->next)
-            changed = is_due(waiters, waiter, now_us);
-        if (!changed && !waiters->ended)
+        if (!is_any_due(waiters, now_us) && !waiters->ended)
             pthread_cond_timedwait(&waiters->changed, &waiters->mutex, &deadline);
     }
     pthread_mutex_unlock(&waiters->mutex);

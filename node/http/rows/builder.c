@@ -106,10 +106,10 @@ const char *fc_row_card_text(struct fc_row_builder *builder, const char *text, u
     enum { CARD_TEXT_BYTES = 160 };
     char count[16];
     const struct fc_span full_text = fc_span_str(text);
-    if (full_text.len > CARD_TEXT_BYTES)
-        text = fc_row_join(
-            builder, fc_row_keep(builder, fc_span(text, fc_utf8_fit(full_text, CARD_TEXT_BYTES))),
-            "", "…");
+    if (full_text.len > CARD_TEXT_BYTES) {
+        const struct fc_span start = fc_span(text, fc_utf8_fit(full_text, CARD_TEXT_BYTES));
+        text = fc_row_join(builder, fc_row_keep(builder, start), "", "…");
+    }
     (void)snprintf(count, sizeof count, "+%u", (unsigned)more_count);
     return more_count > 0 ? fc_row_join(builder, text, " ", count) : text;
 }
