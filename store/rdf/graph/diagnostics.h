@@ -8,7 +8,7 @@
 /* X(kind, name in JSON, lossy, before, between, after).
  *
  * `lossy` is true if a value was changed or dropped; the other kinds are called notes. A message is
- * made of `before`, the value, `between`, the diagnostic's detail, and `after`. */
+ * made of `before`, the value, `between`, a detail (`instead`), and `after`. */
 #define FC_RDF_DIAGNOSTIC_TABLE(X)                                                                 \
     X(IRI, "iri", true, "<", "> is not a valid IRI: read as <", ">")                               \
     X(RELATIVE, "relative", true, "<", "> is relative: use --base to specify the URL of the file", \

@@ -4,7 +4,6 @@
 
 #include "store/rdf/graph/rdf.h"
 
-struct fc_rdf_diagnostics;
 /* Whether it starts with a scheme and a colon; otherwise it is relative. */
 bool fc_iri_is_absolute(struct fc_span text);
 /* Appends `reference` resolved against `base`, which is absolute. An absolute reference is
@@ -18,21 +17,10 @@ void fc_iri_mend(struct fc_span text, struct fc_buf *out);
  * www.city.example. Returns false, appending nothing, if it looks like neither. */
 bool fc_iri_typed(struct fc_span text, struct fc_buf *out);
 
-/* Percent-encodes each character that RFC 3987 does not allow where it stands. A malformed port or
- * IP literal becomes part of the host's name. A relative reference is unchanged. A copy is
- * NUL-terminated. */
-struct fc_span fc_iri_strict(struct fc_span iri, struct fc_buf *scratch);
-/* Returns the likely original of a repaired IRI, for looking up keys: decodes the ASCII characters
- * that fc_strict_iri would encode. */
-struct fc_span fc_iri_original(struct fc_span iri, struct fc_buf *scratch);
-/* Returns the leading subtags that make a well-formed tag, such as "en" of "en-a". The result
- * points into `tag` and may be empty. */
-struct fc_span fc_language_strict(struct fc_span tag);
-/* Repairs an IRI, or a literal's datatype or language. Returns whether it changed. */
-bool fc_rdf_term_strict(struct fc_rdf_term *term, struct fc_buf *scratch);
-/* Repairs all terms of a sorted graph in place, and keeps it sorted. A statement is dropped if an
- * IRI outgrows FC_RDF_TERM_BYTES_MAX. `diagnostics`, if not NULL, gets a note for each repair.
- * Returns FC_E_NOMEM on failure. */
-FC_MUST_USE enum fc_err fc_rdf_strict(struct fc_rdf *rdf, struct fc_rdf_diagnostics *diagnostics);
+#include "store/rdf/graph/strict.h" /* until its users include it */
+
+/* Returns the byte that the two hexadecimal digits at offset `at` stand for, or -1 if there are no
+ * such digits. */
+int fc_iri_hex_byte_at(struct fc_span text, size_t at);
 
 #endif
