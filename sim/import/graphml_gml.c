@@ -9,7 +9,7 @@
 #include "store/util/ascii.h"
 #include "store/util/text_encoding.h"
 
-struct reading {
+struct read_state {
     struct fc_builder *builder;
     uint16_t attribute; /* of the current value */
     struct fc_buf decoded;
@@ -36,7 +36,7 @@ static struct fc_span decode_references(const char *text, struct fc_buf *out)
 
 static void add_nodes(void *ctx, uint64_t count, bool directed)
 {
-    struct fc_builder *builder = ((struct reading *)ctx)->builder;
+    struct fc_builder *builder = ((struct read_state *)ctx)->builder;
     builder->directed = directed ? FC_YES : FC_NO;
     for (; count > 0 && builder->err == FC_OK; count--)
         fc_builder_add_node(builder);
@@ -44,10 +44,10 @@ static void add_nodes(void *ctx, uint64_t count, bool directed)
 
 static void add_edge(void *ctx, uint32_t from, uint32_t to)
 {
-    fc_builder_edge(((struct reading *)ctx)->builder, from, to);
+    fc_builder_edge(((struct read_state *)ctx)->builder, from, to);
 }
 
-static void set_own_value(struct fc_builder *builder, const struct fc_graph_value *value)
+static void set_graph_value(struct fc_builder *builder, const struct fc_graph_value *value)
 {
     char number[32];
     snprintf(number, sizeof number, "%.15g", value->number);
@@ -55,61 +55,63 @@ static void set_own_value(struct fc_builder *builder, const struct fc_graph_valu
         fc_builder_graph_text(builder, value->name, value->text ? value->text : number);
 }
 
+/* Values arrive attribute by attribute, so index 0 starts a new attribute. */
 static void set_value(void *ctx, const struct fc_graph_value *value)
 {
-    struct reading *reading = ctx;
-    struct fc_builder *builder = reading->builder;
+    struct read_state *state = ctx;
+    struct fc_builder *builder = state->builder;
     if (value->element != FC_GRAPH_ITSELF && value->index == 0)
-        reading->attribute =
-            fc_builder_attribute(builder, value->element, fc_span_str(value->name));
+        state->attribute = fc_builder_attribute(builder, value->element, fc_span_str(value->name));
     if (builder->err != FC_OK)
         return;
+
     if (value->element == FC_GRAPH_ITSELF) {
-        set_own_value(builder, value);
+        set_graph_value(builder, value);
     } else if (value->unsupported) {
-        builder->attributes[reading->attribute].role = FC_ROLE_UNUSED;
-        builder->attributes[reading->attribute].count++;
+        builder->attributes[state->attribute].role = FC_ROLE_UNUSED;
+        builder->attributes[state->attribute].count++;
     } else if (value->text) {
         bool encoded = builder->format == FC_FORMAT_GML && strstr(value->text, "&#");
-        fc_builder_text(builder, reading->attribute, value->index,
-                        encoded ? decode_references(value->text, &reading->decoded)
+        fc_builder_text(builder, state->attribute, value->index,
+                        encoded ? decode_references(value->text, &state->decoded)
                                 : fc_span_str(value->text));
-        fc_builder_allocated(builder, fc_buf_check(&reading->decoded) == FC_OK);
+        fc_builder_allocated(builder, fc_buf_check(&state->decoded) == FC_OK);
     } else {
-        fc_builder_number(builder, reading->attribute, value->index, value->number);
+        fc_builder_number(builder, state->attribute, value->index, value->number);
     }
 }
 
 /* Gephi and the Topology Zoo write the type "integer", which igraph only accepts as "int". Returns
- * the text, or a corrected copy in `hold`. */
-static struct fc_span correct_types(struct fc_span text, struct fc_buf *hold)
+ * the text, or a corrected copy in `scratch`. */
+static struct fc_span correct_types(struct fc_span text, struct fc_buf *scratch)
 {
     static const char wrong[] = "attr.type=\"integer\"";
     size_t len = sizeof wrong - 1;
     for (const uint8_t *at; (at = memmem(text.data, text.len, wrong, len));) {
         size_t before = (size_t)(at - text.data);
-        fc_buf_append(hold, text.data, before);
-        fc_buf_text(hold, "attr.type=\"int\"");
+        fc_buf_append(scratch, text.data, before);
+        fc_buf_text(scratch, "attr.type=\"int\"");
         text = fc_span(at + len, text.len - before - len);
     }
-    if (hold->len == 0)
+    if (scratch->len == 0)
         return text;
-    fc_buf_put(hold, text);
-    return fc_buf_span(hold);
+    fc_buf_put(scratch, text);
+    return fc_buf_span(scratch);
 }
 
 void fc_read_graph(struct fc_builder *builder, struct fc_span text)
 {
-    struct reading reading = {builder};
-    const struct fc_graph_reader reader = {&reading, add_nodes, add_edge, set_value};
+    struct read_state state = {builder};
+    const struct fc_graph_reader reader = {&state, add_nodes, add_edge, set_value};
     struct fc_topology_fault fault = {{0}};
-    struct fc_buf hold = {0};
-    text = correct_types(text, &hold);
-    enum fc_err err = fc_buf_check(&hold);
+    struct fc_buf scratch = {0};
+    text = correct_types(text, &scratch);
+    enum fc_err err = fc_buf_check(&scratch);
     if (err == FC_OK)
         err = fc_graph_read(text, builder->format == FC_FORMAT_GML, &reader, &fault);
-    fc_buf_finish(&reading.decoded);
-    fc_buf_finish(&hold);
+    fc_buf_finish(&state.decoded);
+    fc_buf_finish(&scratch);
+
     if (err != FC_OK) {
         char *rest = fault.text; /* broken XML gives "Line 5: problem" */
         if (strncmp(rest, "Line ", 5) == 0 && fc_ascii_digit((uint8_t)rest[5])) {

@@ -7,27 +7,27 @@
 #include "sim/topology/priv.h"
 #include "store/util/ascii.h"
 
-enum { HEAD_BYTES = 4096 }; /* that format detection looks at */
+enum { HEAD_BYTES = 4096 }; /* how much of a file format detection reads */
 
 /* The text after white space and # comments. */
-static struct fc_span content_of(struct fc_span text)
+static struct fc_span skip_comments(struct fc_span text)
 {
-    bool comment = false;
+    bool in_comment = false;
     for (; text.len > 0; text = fc_span(text.data + 1, text.len - 1)) {
         uint8_t c = text.data[0];
-        comment = c == '#' || (comment && c != '\n' && c != '\r');
-        if (!comment && !fc_ascii_space(c))
+        in_comment = c == '#' || (in_comment && c != '\n' && c != '\r');
+        if (!in_comment && !fc_ascii_space(c))
             break;
     }
     return text;
 }
 
 /* Whether the text starts with this word and then, after any white space, this character. */
-static bool opens(struct fc_span text, const char *word, char bracket)
+static bool opens_block(struct fc_span text, const char *word, char bracket)
 {
     if (!fc_ascii_begins(text, word))
         return false;
-    text = content_of(fc_span(text.data + strlen(word), text.len - strlen(word)));
+    text = skip_comments(fc_span(text.data + strlen(word), text.len - strlen(word)));
     return text.len > 0 && text.data[0] == (uint8_t)bracket;
 }
 
@@ -38,13 +38,13 @@ static bool is_gml(struct fc_span content)
         if (fc_ascii_begins(content, starts[i]))
             return fc_span_contains(fc_span_head(content, HEAD_BYTES), "graph") &&
                    fc_span_contains(fc_span_head(content, HEAD_BYTES), "[");
-    return opens(content, "graph", '[');
+    return opens_block(content, "graph", '[');
 }
 
-/* Formats that would otherwise be misread as an edge list. */
-static void refuse_others(struct fc_builder *builder, struct fc_span text)
+/* Fails on formats that would otherwise be misread as an edge list. */
+static void reject_unsupported_format(struct fc_builder *builder, struct fc_span text)
 {
-    struct fc_span content = content_of(text), head = fc_span_head(content, HEAD_BYTES);
+    struct fc_span content = skip_comments(text), head = fc_span_head(content, HEAD_BYTES);
     bool dot = fc_ascii_begins(content, "graph ") || fc_ascii_begins(content, "digraph") ||
                fc_ascii_begins(content, "strict ");
     const char *name = NULL;
@@ -65,19 +65,19 @@ static void refuse_others(struct fc_builder *builder, struct fc_span text)
         fc_builder_fail(builder, FC_E_FORMAT, "this is a Git LFS pointer; run 'git lfs pull'");
 }
 
-/* FC_FORMAT_AUTO: delimited text. */
-static enum fc_format detect(struct fc_span text)
+/* Returns FC_FORMAT_AUTO for delimited text, whose format depends on the separator. */
+static enum fc_format detect_format(struct fc_span text)
 {
-    struct fc_span content = content_of(text), head = fc_span_head(content, HEAD_BYTES);
+    struct fc_span content = skip_comments(text), head = fc_span_head(content, HEAD_BYTES);
     if (fc_ascii_begins(content, "<"))
         return !fc_span_contains(head, "<graphml") && fc_span_contains(head, "<network")
                    ? FC_FORMAT_SNDLIB
                    : FC_FORMAT_GRAPHML;
     if (fc_ascii_begins(content, "{") || fc_ascii_begins(content, "[["))
         return FC_FORMAT_JSON;
-    if (opens(content, "[", '{'))
+    if (opens_block(content, "[", '{'))
         return FC_FORMAT_JSON;
-    if (fc_ascii_begins(content, "?SNDlib") || opens(content, "NODES", '('))
+    if (fc_ascii_begins(content, "?SNDlib") || opens_block(content, "NODES", '('))
         return FC_FORMAT_SNDLIB;
     if (is_gml(content))
         return FC_FORMAT_GML;
@@ -99,20 +99,22 @@ static void read_delimited(struct fc_builder *builder, struct fc_span text)
 
 static void read_text(struct fc_builder *builder, struct fc_span text)
 {
-    bool xml = fc_ascii_begins(content_of(text), "<");
+    bool xml = fc_ascii_begins(skip_comments(text), "<");
     enum fc_format format = builder->settings.format;
     if ((format == FC_FORMAT_AUTO || format == FC_FORMAT_EDGES) &&
-        fc_ascii_begins(text, FC_EDGE_LIST_START)) { /* its names may look like anything */
+        /* our own; its names could mislead detection */
+        fc_ascii_begins(text, FC_EDGE_LIST_START)) {
         format = FC_FORMAT_EDGES;
         builder->settings.separator = " ";
     } else if (format == FC_FORMAT_AUTO) {
-        refuse_others(builder, text);
-        format = detect(text);
+        reject_unsupported_format(builder, text);
+        format = detect_format(text);
     } else if (format == FC_FORMAT_SHADOW) {
-        builder->file_unit[FC_ROLE_LATENCY] = 1e3;
+        builder->file_unit[FC_ROLE_LATENCY] = 1e3; /* milliseconds */
         format = xml ? FC_FORMAT_GRAPHML : FC_FORMAT_GML;
     }
     builder->format = format;
+
     if (text.len == 0)
         fc_builder_fail(builder, FC_E_FORMAT, "the file is empty");
     /* Entities are how a small document becomes a large one, or reads another file. */
@@ -122,6 +124,7 @@ static void read_text(struct fc_builder *builder, struct fc_span text)
                         "XML must be without a document type; remove the <!DOCTYPE> declaration");
     if (builder->err != FC_OK)
         return;
+
     if (format == FC_FORMAT_GRAPHML || format == FC_FORMAT_GML)
         fc_read_graph(builder, text);
     else if (format == FC_FORMAT_JSON)
@@ -136,25 +139,28 @@ static void read_text(struct fc_builder *builder, struct fc_span text)
         read_delimited(builder, text);
 }
 
+/* Indexes the topology, and adds a note if it is not connected. `whole` marks a complete graph
+ * without listed edges. */
 static void check_and_index(struct fc_builder *builder)
 {
     struct fc_topology *out = builder->out;
     struct fc_topology_fault fault = {{0}};
-    uint32_t parts = 1, largest = 0;
+    uint32_t components = 1, largest = 0;
     bool *in_largest = NULL;
     enum fc_err err = fc_topology_index(out, &fault);
     if (err == FC_OK && !out->whole)
-        err = fc_graph_parts(out->node_count, out->edges, out->edge_count, &parts, &in_largest,
+        err = fc_graph_parts(out->node_count, out->edges, out->edge_count, &components, &in_largest,
                              &largest);
     if (err != FC_OK)
         fc_builder_fail(builder, err == FC_E_ARG ? FC_E_FORMAT : err, "%s",
                         fault.text[0] ? fault.text : fc_err_text(err));
-    for (uint32_t i = 0; err == FC_OK && parts > 1 && i < out->node_count; i++)
+
+    for (uint32_t i = 0; err == FC_OK && components > 1 && i < out->node_count; i++)
         if (!in_largest[i]) {
             fc_builder_note(builder, "disconnected", out->node_count - largest,
                             "the graph is not connected: it has %u components; nodes outside the "
                             "largest: %u, such as '%s'",
-                            parts, out->node_count - largest, out->sites[i].name);
+                            components, out->node_count - largest, out->sites[i].name);
             break;
         }
     free(in_largest);
@@ -165,20 +171,23 @@ enum fc_err fc_import_bytes(struct fc_span bytes, const char *name,
                             struct fc_topology *out, struct fc_topology_fault *fault)
 {
     struct fc_builder builder = {.file = name, .out = out, .fault = fault};
-    struct fc_buf hold[2] = {{0}};
+    struct fc_buf scratch[2] = {{0}};
     *out = (struct fc_topology){0};
     builder.err = fc_import_settings(options, &builder.settings, fault);
-    struct fc_span text = fc_input_text(&builder, bytes, hold);
+
+    struct fc_span text = fc_input_text(&builder, bytes, scratch);
     if (builder.err == FC_OK)
         read_text(&builder, text);
-    fc_buf_finish(&hold[0]);
-    fc_buf_finish(&hold[1]);
+    fc_buf_finish(&scratch[0]);
+    fc_buf_finish(&scratch[1]);
+
     fc_build_sites(&builder);
     fc_build_units(&builder);
     fc_build_edges(&builder);
     fc_build_latencies(&builder, seed);
     if (builder.err == FC_OK)
         check_and_index(&builder);
+
     out->format = fc_format_names[builder.format];
     fc_builder_finish(&builder);
     if (builder.err != FC_OK)

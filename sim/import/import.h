@@ -19,9 +19,10 @@ enum fc_import_option {
     FC_IMPORT_HOP,
     FC_IMPORT_OPTIONS
 };
+/* The names and help text of an option. */
 struct fc_import_param {
-    const char *key, *option; /* in a scenario; on the command line */
-    const char *value, *summary;
+    const char *key, *option;    /* in a scenario; on the command line */
+    const char *value, *summary; /* the placeholder for the value, and the description, in --help */
 };
 extern const struct fc_import_param fc_import_params[FC_IMPORT_OPTIONS];
 
@@ -29,14 +30,15 @@ extern const struct fc_import_param fc_import_params[FC_IMPORT_OPTIONS];
 struct fc_import_options {
     char values[FC_IMPORT_OPTIONS][64];
 };
-/* FC_E_FORMAT: not a valid value; the options are then unchanged. */
+/* Sets an option. Returns FC_E_FORMAT, and changes nothing, if the value is invalid. */
 FC_MUST_USE enum fc_err fc_import_set(struct fc_import_options *options,
                                       enum fc_import_option option, const char *value,
                                       struct fc_topology_fault *fault);
 
-/* Reads a file, which may be compressed; "-" is standard input. `options` may be NULL.
- * `seed` is for latencies drawn from a range. `out` is empty on error. FC_E_FORMAT, with
- * "file:line: problem"; FC_E_BOUND, FC_E_MISSING, FC_E_IO, FC_E_NOMEM. */
+/* Reads a file, which may be compressed; "-" is standard input. `options` may be NULL. `seed` is
+ * for latencies drawn from a range. The caller frees `out` with fc_topology_finish; it is empty on
+ * error. Returns FC_E_FORMAT, with the message "file:line: problem", or FC_E_BOUND, FC_E_MISSING,
+ * FC_E_IO or FC_E_NOMEM. */
 FC_MUST_USE enum fc_err fc_import_file(const char *path, const struct fc_import_options *options,
                                        uint64_t seed, struct fc_topology *out,
                                        struct fc_topology_fault *fault);

@@ -1,3 +1,4 @@
+/* Turns a file into text: decompression and character encodings. */
 #include <archive.h>
 #include <errno.h>
 #include <iconv.h>
@@ -26,6 +27,7 @@ static enum fc_err read_all(struct archive *archive, struct fc_buf *out)
     return FC_E_BOUND;
 }
 
+/* Recognises the magic numbers of gzip, bzip2, xz and zstd. */
 static bool is_compressed(struct fc_span bytes)
 {
     return fc_span_has_at(bytes, 0, "\x1f\x8b") ||
@@ -76,7 +78,7 @@ enum fc_err fc_input_read(const char *path, struct fc_buf *out, struct fc_topolo
 
 /* -- text ------------------------------------------------------------------------------------- */
 
-static void refuse_archives(struct fc_builder *builder, struct fc_span bytes)
+static void reject_archive(struct fc_builder *builder, struct fc_span bytes)
 {
     if (fc_span_has_at(bytes, 0, "PK\3\4"))
         fc_builder_fail(builder, FC_E_FORMAT,
@@ -85,7 +87,7 @@ static void refuse_archives(struct fc_builder *builder, struct fc_span bytes)
         fc_builder_fail(builder, FC_E_FORMAT, "this is a tar archive; unpack it with 'tar xf'");
 }
 
-static void refuse_binary(struct fc_builder *builder, struct fc_span text)
+static void reject_binary(struct fc_builder *builder, struct fc_span text)
 {
     unsigned line = 1;
     for (size_t i = 0; i < text.len; i++) {
@@ -106,7 +108,7 @@ static struct fc_span from_windows_1252(struct fc_builder *builder, struct fc_sp
         const uint8_t *bytes;
         char *chars; /* iconv only reads them */
     } from = {text.data};
-    size_t left = text.len, space = 3 * text.len;
+    size_t left = text.len, space = 3 * text.len; /* a byte becomes at most three */
     char *to = (char *)fc_buf_extend(out, space);
     if (!fc_builder_allocated(builder, to != NULL))
         return text;
@@ -124,25 +126,27 @@ static struct fc_span from_windows_1252(struct fc_builder *builder, struct fc_sp
 }
 
 struct fc_span fc_input_text(struct fc_builder *builder, struct fc_span bytes,
-                             struct fc_buf hold[2])
+                             struct fc_buf scratch[2])
 {
     struct fc_span text = {0};
-    size_t mark;
-    refuse_archives(builder, bytes);
+    size_t bom_len;
+    reject_archive(builder, bytes);
     if (builder->err != FC_OK ||
-        !fc_builder_allocated(builder, fc_decode(bytes, &hold[0], &text) == FC_OK))
+        !fc_builder_allocated(builder, fc_decode(bytes, &scratch[0], &text) == FC_OK))
         return text;
-    refuse_binary(builder, text);
+    reject_binary(builder, text);
+
     const uint8_t *end = fc_ascii_begins(text, "<?xml") ? memchr(text.data, '>', text.len) : NULL;
     if (end) {
         struct fc_span declaration = fc_span(text.data, (size_t)(end + 1 - text.data));
-        if (fc_encoding_of(bytes, &mark) == FC_ENCODING_UTF8 && mark == 0 &&
+        if (fc_encoding_of(bytes, &bom_len) == FC_ENCODING_UTF8 && bom_len == 0 &&
             fc_span_contains(declaration, "encoding") && !fc_span_contains(declaration, "UTF") &&
             !fc_span_contains(declaration, "utf"))
             return text;
         text = fc_span(end + 1, text.len - declaration.len); /* it may no longer be true */
     }
+
     if (builder->err == FC_OK && !fc_utf8_valid(text))
-        text = from_windows_1252(builder, text, &hold[1]);
+        text = from_windows_1252(builder, text, &scratch[1]);
     return text;
 }

@@ -14,12 +14,14 @@ enum source { FROM_COORDINATES, FROM_LENGTH, FROM_NEIGHBOURS, FROM_DEFAULT, SOUR
 
 struct layout {
     const struct fc_topology *topology;
-    struct fc_place *places;
-    bool *known;
-    uint32_t *first, *neighbours; /* adjacency lists */
-    uint32_t *order;              /* nodes by their distance in hops from one with coordinates */
+    struct fc_place *places; /* unit vectors from the centre of the Earth, by node */
+    bool *known;             /* the node has a position, given or estimated */
+    /* The neighbours of node i are at first[i] up to first[i + 1], exclusive. */
+    uint32_t *first, *neighbours;
+    uint32_t *order; /* nodes by their distance in hops from one with coordinates */
 };
 
+/* A counting sort: count the degrees, sum them to get each list's end, and fill it backwards. */
 static void list_neighbours(struct layout *layout)
 {
     const struct fc_topology *topology = layout->topology;
@@ -36,6 +38,7 @@ static void list_neighbours(struct layout *layout)
     }
 }
 
+/* Moves a node to the normalised sum of its neighbours' vectors. */
 static void move_to_centre(struct layout *layout, uint32_t node)
 {
     int64_t x = 0, y = 0, z = 0;
@@ -51,10 +54,11 @@ static void move_to_centre(struct layout *layout, uint32_t node)
         y /= 2;
         z /= 2;
     }
-    int64_t length = (int64_t)sqrt((double)(x * x + y * y + z * z)), one = 1 << 30;
+    int64_t length = (int64_t)sqrt((double)(x * x + y * y + z * z)), unit_length = 1 << 30;
     if (length > 0)
-        layout->places[node] = (struct fc_place){
-            (int32_t)(x * one / length), (int32_t)(y * one / length), (int32_t)(z * one / length)};
+        layout->places[node] = (struct fc_place){(int32_t)(x * unit_length / length),
+                                                 (int32_t)(y * unit_length / length),
+                                                 (int32_t)(z * unit_length / length)};
 }
 
 /* A breadth-first search gives each node a first position. Further rounds spread chains of
@@ -72,6 +76,7 @@ static void lay_out(struct layout *layout)
         layout->known[i] = true;
         layout->order[count++] = i;
     }
+
     uint32_t placed = count;
     for (uint32_t next = 0; next < count; next++) {
         uint32_t node = layout->order[next];
@@ -84,13 +89,15 @@ static void lay_out(struct layout *layout)
             layout->order[count++] = other;
         }
     }
+
     for (int round = 0; round < SMOOTHING_ROUNDS; round++)
         for (uint32_t i = placed; i < count; i++)
             move_to_centre(layout, layout->order[i]);
 }
 
-static enum source estimate(const struct fc_builder *builder, const struct layout *layout,
-                            size_t index)
+/* Sets the latency of an edge from the best source available, and returns that source. */
+static enum source estimate_edge(const struct fc_builder *builder, const struct layout *layout,
+                                 size_t index)
 {
     struct fc_edge *edge = &builder->out->edges[index];
     const struct fc_site *sites = builder->out->sites;
@@ -113,16 +120,17 @@ static void estimate_all(struct fc_builder *builder, const struct layout *layout
 {
     const struct fc_topology *out = builder->out;
     const struct fc_latency *latency = &builder->settings.latency;
-    uint64_t counts[SOURCES] = {0}, all = out->edge_count;
+    uint64_t counts[SOURCES] = {0}, edge_count = out->edge_count;
     const char *example[SOURCES] = {"", "", "", ""};
-    for (size_t i = 0; i < all; i++) {
+    for (size_t i = 0; i < edge_count; i++) {
         const struct fc_site *a = &out->sites[out->edges[i].a], *b = &out->sites[out->edges[i].b];
         if (out->edges[i].latency_us != FC_TOPOLOGY_NONE)
             continue;
-        enum source source = estimate(builder, layout, i);
+        enum source source = estimate_edge(builder, layout, i);
         if (counts[source]++ == 0)
             example[source] = a->placed ? b->name : a->name;
     }
+
     if (counts[FROM_DEFAULT] > 0 && builder->settings.latency_stated)
         fc_builder_fail(builder, FC_E_FORMAT, "node '%s' has no coordinates to take latencies from",
                         example[FROM_DEFAULT]);
@@ -130,20 +138,20 @@ static void estimate_all(struct fc_builder *builder, const struct layout *layout
                     "edges without a latency, estimated from coordinates (%g ms + %g times the "
                     "distance in fibre): %" PRIu64 " of %" PRIu64,
                     latency->hop_us / 1e3, latency->inflation_permille / 1e3,
-                    counts[FROM_COORDINATES], all);
+                    counts[FROM_COORDINATES], edge_count);
     fc_builder_note(builder, "latency-from-length", counts[FROM_LENGTH],
                     "edges without a latency, estimated from their length (in km unless the file "
                     "names a unit): %" PRIu64 " of %" PRIu64,
-                    counts[FROM_LENGTH], all);
+                    counts[FROM_LENGTH], edge_count);
     fc_builder_note(builder, "latency-from-neighbours", counts[FROM_NEIGHBOURS],
                     "edges without a latency at a node without coordinates, such as '%s', "
                     "estimated as if it were at the centre of its neighbours: %" PRIu64
                     " of %" PRIu64,
-                    example[FROM_NEIGHBOURS], counts[FROM_NEIGHBOURS], all);
+                    example[FROM_NEIGHBOURS], counts[FROM_NEIGHBOURS], edge_count);
     fc_builder_note(builder, "default-latency", counts[FROM_DEFAULT],
                     "edges without a latency or coordinates, given the default of %d ms: %" PRIu64
                     " of %" PRIu64 "; choose another with --latency (latency in a scenario)",
-                    DEFAULT_US / 1000, counts[FROM_DEFAULT], all);
+                    DEFAULT_US / 1000, counts[FROM_DEFAULT], edge_count);
 }
 
 static void estimate_by_distance(struct fc_builder *builder)
@@ -181,6 +189,8 @@ void fc_build_latencies(struct fc_builder *builder, uint64_t seed)
         estimate_by_distance(builder);
         return;
     }
+
+    /* Give them the stated latency, or draw one from the stated range. */
     struct fc_rng rng = fc_topology_rng(seed, "times");
     builder->err = fc_topology_time(out, &builder->settings.latency, &rng, builder->fault);
     fc_builder_note(builder, "stated-latency", missing,

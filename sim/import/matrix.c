@@ -12,43 +12,50 @@ struct shape {
     bool corner; /* the header has a cell above the row names */
 };
 
-/* `*value` is 0 for a gap. */
+/* Returns false unless the cell is a latency or a missing value, for which `*value` is 0. */
 static bool parse_cell(const struct fc_rows *table, size_t column, double *value)
 {
-    char hold[64];
+    char scratch[64];
     double unit;
     *value = 0;
     return fc_is_gap(table->fields[column]) ||
-           fc_parse_measure(FC_ROLE_LATENCY, fc_rows_decimal(table, column, hold), value, &unit);
+           fc_parse_measure(FC_ROLE_LATENCY, fc_rows_decimal(table, column, scratch), value, &unit);
 }
 
+/* Guesses the layout. A cell that is not a number shows a header if it is in the first row, and row
+ * names if it is in the first column. For example, with all of header, corner and row names:
+ *
+ * ms,Bonn,Lyon
+ * Bonn,0,9
+ * Lyon,9,0 */
 static struct shape find_shape(struct fc_span text, const char *separator)
 {
     struct fc_rows top = {text, separator}, table = {text, separator};
     struct shape shape = {0};
-    size_t first = fc_rows_next(&top) && fc_rows_next(&table) ? top.count : 0, widest = 0;
+    size_t top_count = fc_rows_next(&top) && fc_rows_next(&table) ? top.count : 0, widest = 0;
     double value, first_number = 0;
-    for (size_t i = 1; i < first; i++)
+    for (size_t i = 1; i < top_count; i++)
         shape.header |= !parse_cell(&top, i, &value);
-    bool repeats = first > 0; /* the first column repeats the first row */
-    while (first > 0 && fc_rows_next(&table)) {
+
+    bool repeats = top_count > 0; /* the first column repeats the first row */
+    while (top_count > 0 && fc_rows_next(&table)) {
         shape.rows++;
         shape.row_names |= !parse_cell(&table, 0, &value);
-        repeats &= shape.rows < first && fc_span_eq(table.fields[0], top.fields[shape.rows]);
+        repeats &= shape.rows < top_count && fc_span_eq(table.fields[0], top.fields[shape.rows]);
         widest = table.count > widest ? table.count : widest;
         if (shape.rows == 1)
             first_number = value;
     }
-    bool square = shape.rows + 1 == first;
+    bool square = shape.rows + 1 == top_count;
     /* Numbered nodes: a word in the corner, or an empty corner and numbers from 0 or 1. */
     if (square && repeats)
         shape.header |=
             !parse_cell(&top, 0, &value) || (top.fields[0].len == 0 && first_number <= 1);
-    shape.row_names |= shape.header && (square || widest == first + 1);
-    shape.corner = shape.header && shape.row_names && widest <= first;
-    widest = widest > first ? widest : first;
-    shape.columns = shape.header ? first - shape.corner : widest - shape.row_names;
-    shape.rows += !shape.header && first > 0;
+    shape.row_names |= shape.header && (square || widest == top_count + 1);
+    shape.corner = shape.header && shape.row_names && widest <= top_count;
+    widest = widest > top_count ? widest : top_count;
+    shape.columns = shape.header ? top_count - shape.corner : widest - shape.row_names;
+    shape.rows += !shape.header && top_count > 0;
     fc_rows_finish(&top);
     fc_rows_finish(&table);
     return shape;
@@ -62,15 +69,17 @@ static bool has_field(const struct fc_rows *row, size_t from, struct fc_span wan
     return false;
 }
 
+/* Tells a matrix from an edge list. With names on both sides, at least half of them must match.
+ * Otherwise it must be square, and too large to be so by chance. */
 bool fc_is_matrix(struct fc_span text, const char *separator)
 {
     struct shape shape = find_shape(text, separator);
     struct fc_rows header = {text, separator}, table = {text, separator};
     size_t rows = 0, matches = 0;
     bool numeric = true, zero_diagonal = true;
-    bool more =
+    bool is_candidate =
         shape.columns >= 2 && (!shape.header || (fc_rows_next(&header) && fc_rows_next(&table)));
-    for (; more && rows < FC_SAMPLE_ROWS && fc_rows_next(&table); rows++) {
+    for (; is_candidate && rows < FC_SAMPLE_ROWS && fc_rows_next(&table); rows++) {
         matches += has_field(&header, shape.corner, table.fields[0]);
         for (size_t i = shape.row_names; i < table.count; i++) {
             double value;
@@ -81,7 +90,8 @@ bool fc_is_matrix(struct fc_span text, const char *separator)
     }
     fc_rows_finish(&header);
     fc_rows_finish(&table);
-    if (!more || !numeric)
+
+    if (!is_candidate || !numeric)
         return false;
     if (shape.header && shape.row_names && shape.columns == 2)
         return rows == 2 && matches == 2;
@@ -92,7 +102,8 @@ bool fc_is_matrix(struct fc_span text, const char *separator)
 
 /* -- reading ---------------------------------------------------------------------------------- */
 
-/* Without the apostrophe that keeps a spreadsheet from taking the name for a formula. */
+/* Finds or adds a node. Drops the apostrophe that keeps a spreadsheet from taking the name for a
+ * formula. */
 static uint32_t named_node(struct fc_builder *builder, struct fc_span name)
 {
     if (name.len > 1 && name.data[0] == '\'' && strchr("=+-@'", name.data[1]))
@@ -101,20 +112,23 @@ static uint32_t named_node(struct fc_builder *builder, struct fc_span name)
 }
 
 /* The corner cell and the name of the file may tell the unit and the kind of latency. */
-static uint16_t describe_values(struct fc_builder *builder, struct fc_span corner)
+static uint16_t add_latency_attribute(struct fc_builder *builder, struct fc_span corner)
 {
-    uint16_t number = fc_builder_attribute(builder, FC_GRAPH_EDGES, fc_span_str("the matrix"));
+    uint16_t attribute_id =
+        fc_builder_attribute(builder, FC_GRAPH_EDGES, fc_span_str("the matrix"));
     const char *slash = strrchr(builder->file, '/');
     char text[100];
     if (builder->err != FC_OK)
         return 0;
-    struct fc_attribute *attribute = &builder->attributes[number];
+
+    struct fc_attribute *attribute = &builder->attributes[attribute_id];
     attribute->role = FC_ROLE_LATENCY;
     snprintf(text, sizeof text, "%.*s", corner.len < 99 ? (int)corner.len : 99,
              (const char *)corner.data);
     fc_attribute_hint(attribute, text);
     if (strcmp(text, "latency_us") == 0) /* written by this program */
-        return number;
+        return attribute_id;
+
     bool had_unit = attribute->unit > 0;
     fc_attribute_hint(attribute, slash ? slash + 1 : builder->file);
     if (!had_unit && attribute->unit > 0 && builder->settings.unit[FC_ROLE_LATENCY] == 0)
@@ -129,7 +143,7 @@ static uint16_t describe_values(struct fc_builder *builder, struct fc_span corne
         fc_builder_note(builder, "round-trip", 1,
                         "the matrix is assumed to hold one-way latencies; if they are round-trip "
                         "times, use --round-trip (round_trip in a scenario)");
-    return number;
+    return attribute_id;
 }
 
 static void read_row(struct fc_builder *builder, const struct fc_rows *row,
@@ -138,7 +152,7 @@ static void read_row(struct fc_builder *builder, const struct fc_rows *row,
     for (size_t i = shape->row_names; i < row->count && builder->err == FC_OK; i++) {
         size_t column = i - shape->row_names;
         struct fc_span cell = row->fields[i];
-        char hold[64];
+        char scratch[64];
         double value;
         if (!parse_cell(row, i, &value))
             fc_builder_fail(builder, FC_E_FORMAT, "'%.*s' in column %zu is not a latency",
@@ -147,11 +161,11 @@ static void read_row(struct fc_builder *builder, const struct fc_rows *row,
             fc_builder_fail(builder, FC_E_FORMAT, "the row has more columns than the header");
         else if (value > 0) /* 0 and -1 are common marks for a missing measurement */
             fc_builder_text(builder, attribute, fc_builder_edge(builder, from, (uint32_t)column),
-                            fc_rows_decimal(row, i, hold));
+                            fc_rows_decimal(row, i, scratch));
     }
 }
 
-/* Column i is node i. */
+/* Adds a node for each column, so that column i is node i. */
 static void add_columns(struct fc_builder *builder, const struct fc_rows *header,
                         struct shape *shape)
 {
@@ -181,11 +195,13 @@ void fc_read_matrix(struct fc_builder *builder, struct fc_span text, const char 
         fc_rows_finish(&table);
         return;
     }
+
     builder->line = table.line;
     add_columns(builder, &table, &shape);
-    uint16_t values = describe_values(builder, shape.corner && table.count > 0 ? table.fields[0]
-                                                                               : fc_span_str(""));
+    uint16_t values = add_latency_attribute(
+        builder, shape.corner && table.count > 0 ? table.fields[0] : fc_span_str(""));
     uint16_t name = fc_builder_attribute(builder, FC_GRAPH_NODES, fc_span_str("name"));
+
     for (uint32_t row = 0; builder->err == FC_OK && fc_rows_next(&table); row++) {
         builder->line = table.line;
         if (!by_name && row >= builder->node_count)

@@ -10,7 +10,7 @@ static struct fc_span span_of(const json_t *string)
 }
 
 /* An identifier is a string, or any other value in its JSON form. */
-static uint32_t node_of(struct fc_builder *builder, const json_t *id)
+static uint32_t find_or_add_node(struct fc_builder *builder, const json_t *id)
 {
     if (json_is_string(id))
         return fc_builder_node(builder, span_of(id));
@@ -22,8 +22,8 @@ static uint32_t node_of(struct fc_builder *builder, const json_t *id)
     return 0;
 }
 
-static void set(struct fc_builder *builder, enum fc_graph_element element, const char *name,
-                uint32_t index, const json_t *value)
+static void set_attribute(struct fc_builder *builder, enum fc_graph_element element,
+                          const char *name, uint32_t index, const json_t *value)
 {
     uint16_t attribute = fc_builder_attribute(builder, element, fc_span_str(name));
     if (json_is_string(value))
@@ -39,31 +39,32 @@ static void read_node(struct fc_builder *builder, json_t *object)
     const char *key;
     json_t *value;
     if (!json_is_object(object)) {
-        node_of(builder, object);
+        find_or_add_node(builder, object);
         return;
     }
     const json_t *id = json_object_get(object, "id");
     id = id ? id : json_object_get(object, "name");
-    uint32_t node = id ? node_of(builder, id) : fc_builder_add_node(builder);
+    uint32_t node = id ? find_or_add_node(builder, id) : fc_builder_add_node(builder);
     json_object_foreach(object, key, value)
     {
         if (strcmp(key, "pos") == 0 && json_array_size(value) == 2) {
             builder->maybe_drawing = true;
-            set(builder, FC_GRAPH_NODES, "longitude", node, json_array_get(value, 0));
-            set(builder, FC_GRAPH_NODES, "latitude", node, json_array_get(value, 1));
+            set_attribute(builder, FC_GRAPH_NODES, "longitude", node, json_array_get(value, 0));
+            set_attribute(builder, FC_GRAPH_NODES, "latitude", node, json_array_get(value, 1));
         } else if (strcmp(key, "id") != 0) {
-            set(builder, FC_GRAPH_NODES, key, node, value);
+            set_attribute(builder, FC_GRAPH_NODES, key, node, value);
         }
     }
 }
 
-/* D3 and old versions of NetworkX refer to nodes by their position in the list. */
-static uint32_t end_of(struct fc_builder *builder, const json_t *end, size_t positions)
+/* D3 and old versions of NetworkX refer to nodes by their position in the list. An integer below
+ * `positions` is taken as such a position, and anything else as an identifier. */
+static uint32_t resolve_endpoint(struct fc_builder *builder, const json_t *end, size_t positions)
 {
     json_int_t position = json_is_integer(end) ? json_integer_value(end) : -1;
     if (position >= 0 && (size_t)position < positions)
         return (uint32_t)position;
-    return node_of(builder, end);
+    return find_or_add_node(builder, end);
 }
 
 static void read_edge(struct fc_builder *builder, json_t *object, size_t positions)
@@ -77,12 +78,12 @@ static void read_edge(struct fc_builder *builder, json_t *object, size_t positio
                         builder->edge_count + 1);
         return;
     }
-    uint32_t from = end_of(builder, source, positions);
-    uint32_t edge = fc_builder_edge(builder, from, end_of(builder, target, positions));
+    uint32_t from = resolve_endpoint(builder, source, positions);
+    uint32_t edge = fc_builder_edge(builder, from, resolve_endpoint(builder, target, positions));
     json_object_foreach(object, key, value)
     {
         if (value != source && value != target)
-            set(builder, FC_GRAPH_EDGES, key, edge, value);
+            set_attribute(builder, FC_GRAPH_EDGES, key, edge, value);
     }
 }
 
@@ -90,7 +91,7 @@ static void read_document(struct fc_builder *builder, json_t *root)
 {
     json_t *nodes = json_object_get(root, "nodes"), *edges = json_object_get(root, "links"), *value;
     const char *key;
-    bool numbered = false; /* numbers at the ends of edges are identifiers */
+    bool has_integer_ids = false; /* numbers at the ends of edges are identifiers */
     edges = edges ? edges : json_object_get(root, "edges");
     if (!json_is_array(nodes) || !json_is_array(edges)) {
         fc_builder_fail(builder, FC_E_FORMAT,
@@ -98,6 +99,7 @@ static void read_document(struct fc_builder *builder, json_t *root)
                         "\"edges\", as NetworkX's node_link_data writes them");
         return;
     }
+
     value = json_object_get(root, "directed");
     builder->directed = !value ? FC_UNSTATED : json_is_true(value) ? FC_YES : FC_NO;
     json_object_foreach(json_object_get(root, "graph"), key, value)
@@ -105,14 +107,18 @@ static void read_document(struct fc_builder *builder, json_t *root)
         if (json_is_string(value))
             fc_builder_graph_text(builder, key, json_string_value(value));
     }
+
     for (size_t i = 0; i < json_array_size(nodes) && builder->err == FC_OK; i++) {
         value = json_array_get(nodes, i);
-        numbered |= json_is_integer(json_is_object(value) ? json_object_get(value, "id") : value);
+        has_integer_ids |=
+            json_is_integer(json_is_object(value) ? json_object_get(value, "id") : value);
         read_node(builder, value);
     }
+
     size_t listed = builder->node_count, repeated = json_array_size(nodes) - listed;
     for (size_t i = 0; i < json_array_size(edges) && builder->err == FC_OK; i++)
-        read_edge(builder, json_array_get(edges, i), numbered || repeated ? 0 : listed);
+        read_edge(builder, json_array_get(edges, i), has_integer_ids || repeated ? 0 : listed);
+
     fc_builder_note(builder, "repeated-nodes", repeated, "nodes listed again, merged: %zu",
                     repeated);
     fc_builder_note(builder, "unlisted-nodes", builder->node_count - listed,

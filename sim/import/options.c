@@ -48,9 +48,9 @@ static const char *parse_separator(const char *value)
     return strcmp(value, "space") == 0 ? " " : value;
 }
 
-/* NULL, or the values that the option can have. */
-static const char *parse(enum fc_import_option option, const char *value,
-                         struct fc_import_settings *out)
+/* Returns NULL on success, or else the valid values, for an error message. */
+static const char *parse_option(enum fc_import_option option, const char *value,
+                                struct fc_import_settings *out)
 {
     if (option == FC_IMPORT_FORMAT) {
         int index = fc_span_index(fc_span_str(value), fc_format_names);
@@ -81,7 +81,9 @@ static const char *parse(enum fc_import_option option, const char *value,
 enum fc_err fc_import_settings(const struct fc_import_options *options,
                                struct fc_import_settings *out, struct fc_topology_fault *fault)
 {
-    struct fc_topology_spec spec; /* latency, inflation and hop are those of the generators */
+    /* The last three options (latency, inflation and hop) share their parser and defaults with the
+     * topology generators. */
+    struct fc_topology_spec spec;
     fc_topology_spec_init(&spec, FC_TOPOLOGY_TWO_TIER);
     *out = (struct fc_import_settings){0};
     for (int i = 0; options && i < FC_IMPORT_OPTIONS; i++) {
@@ -94,9 +96,9 @@ enum fc_err fc_import_settings(const struct fc_import_options *options,
             out->latency_stated |= i == FC_IMPORT_LATENCY;
             continue;
         }
-        const char *valid = parse((enum fc_import_option)i, value, out);
-        if (valid)
-            return fc_topology_fail(fault, FC_E_FORMAT, "%s must be %s, not '%s'", key, valid,
+        const char *expected = parse_option((enum fc_import_option)i, value, out);
+        if (expected)
+            return fc_topology_fail(fault, FC_E_FORMAT, "%s must be %s, not '%s'", key, expected,
                                     value);
     }
     out->latency = spec.latency;

@@ -73,20 +73,20 @@ static void read_router(struct fc_builder *builder, const struct fc_rows *row)
 }
 
 /* Only the name of the file tells weights from latencies. */
-static uint16_t third_column(struct fc_builder *builder)
+static uint16_t add_third_column(struct fc_builder *builder)
 {
     const char *slash = strrchr(builder->file, '/'), *name = slash ? slash + 1 : builder->file;
-    uint16_t number = fc_builder_attribute(builder, FC_GRAPH_EDGES, fc_span_str("column 3"));
+    uint16_t attribute_id = fc_builder_attribute(builder, FC_GRAPH_EDGES, fc_span_str("column 3"));
     if (builder->err != FC_OK || builder->settings.attribute[FC_ROLE_LATENCY])
-        return number;
-    struct fc_attribute *attribute = &builder->attributes[number];
+        return attribute_id;
+    struct fc_attribute *attribute = &builder->attributes[attribute_id];
     if (strstr(name, "latenc")) {
         attribute->unit = 1e3;
     } else if (strstr(name, "weight")) {
         attribute->role = FC_ROLE_UNUSED;
         snprintf(attribute->name, sizeof attribute->name, "routing weight");
     }
-    return number;
+    return attribute_id;
 }
 
 static void read_link(struct fc_builder *builder, const struct fc_rows *row, uint16_t attribute)
@@ -104,7 +104,7 @@ static void read_link(struct fc_builder *builder, const struct fc_rows *row, uin
 void fc_read_rocketfuel(struct fc_builder *builder, struct fc_span text)
 {
     struct fc_rows table = {text, " "};
-    uint16_t attribute = third_column(builder);
+    uint16_t attribute = add_third_column(builder);
     uint64_t external = 0;
     while (builder->err == FC_OK && fc_rows_next(&table)) {
         builder->line = table.line;

@@ -17,8 +17,8 @@ static const char *text_of(const struct fc_builder *builder, size_t node, enum f
 
 /* -- names ------------------------------------------------------------------------------------ */
 
-/* As much of `label` as leaves space for `suffix`. */
-static void compose(char name[FC_TOPOLOGY_NAME_MAX], const char *label, const char *suffix)
+/* Writes as much of `label` as fits, made printable, and then `suffix`. */
+static void compose_name(char name[FC_TOPOLOGY_NAME_MAX], const char *label, const char *suffix)
 {
     char cut[FC_TOPOLOGY_NAME_MAX];
     size_t len = fc_utf8_fit(fc_span_str(label), sizeof cut - 1 - strlen(suffix));
@@ -32,7 +32,7 @@ static void compose(char name[FC_TOPOLOGY_NAME_MAX], const char *label, const ch
     memcpy(name + trimmed.len, suffix, strlen(suffix) + 1);
 }
 
-/* False if another node has the name. */
+/* Registers the node's name. Returns false if another node has it. */
 static bool claim_name(struct fc_builder *builder, struct fc_hash_map *names, uint32_t node)
 {
     struct fc_span name = fc_span_str(builder->out->sites[node].name);
@@ -42,16 +42,17 @@ static bool claim_name(struct fc_builder *builder, struct fc_hash_map *names, ui
     return true;
 }
 
-/* Appends "-2", "-3" and so on. `last` counts the numbers used, by the first node with the name. */
+/* Makes a name unique by appending "-2", "-3" and so on. `suffixes_used` is indexed by the first
+ * node with the name. */
 static void rename_site(struct fc_builder *builder, struct fc_hash_map *names, uint32_t node,
-                        uint32_t *last)
+                        uint32_t *suffixes_used)
 {
     char *name = builder->out->sites[node].name, label[FC_TOPOLOGY_NAME_MAX], suffix[16];
-    uint32_t *number = &last[*(const uint32_t *)fc_hash_map_get(names, fc_span_str(name))];
+    uint32_t *number = &suffixes_used[*(const uint32_t *)fc_hash_map_get(names, fc_span_str(name))];
     memcpy(label, name, sizeof label);
     do {
         snprintf(suffix, sizeof suffix, "-%u", ++*number + 1);
-        compose(name, label, suffix);
+        compose_name(name, label, suffix);
     } while (!claim_name(builder, names, node));
 }
 
@@ -60,28 +61,32 @@ static void name_sites(struct fc_builder *builder, struct fc_hash_map *names)
     struct fc_site *sites = builder->out->sites;
     uint64_t changed = 0, renamed = 0;
     const char *changed_name = "", *new_name = "";
-    uint32_t *last = calloc(builder->node_count, sizeof *last);
-    if (!fc_builder_allocated(builder, last != NULL))
+    uint32_t *suffixes_used = calloc(builder->node_count, sizeof *suffixes_used);
+    if (!fc_builder_allocated(builder, suffixes_used != NULL))
         return;
+
     for (uint32_t i = 0; i < builder->node_count; i++) {
         const char *label = text_of(builder, i, FC_ROLE_NAME);
         label = label ? label : text_of(builder, i, FC_ROLE_ID);
         if (label)
-            compose(sites[i].name, label, "");
+            compose_name(sites[i].name, label, "");
         else
             snprintf(sites[i].name, sizeof sites[i].name, "n%u", i + 1);
         if (label && strcmp(label, sites[i].name) != 0 && changed++ == 0)
             changed_name = sites[i].name;
         claim_name(builder, names, i);
     }
+
+    /* Duplicates are renamed last, so that they cannot take a name that is in the file. */
     for (uint32_t i = 0; i < builder->node_count && builder->err == FC_OK; i++) {
         if (*(const uint32_t *)fc_hash_map_get(names, fc_span_str(sites[i].name)) == i)
             continue;
-        rename_site(builder, names, i, last);
+        rename_site(builder, names, i, suffixes_used);
         if (renamed++ == 0)
             new_name = sites[i].name;
     }
-    free(last);
+    free(suffixes_used);
+
     fc_builder_note(builder, "changed-names", changed,
                     "names cut to %d bytes or cleared of control characters: %" PRIu64
                     ", such as '%s'",
@@ -124,6 +129,8 @@ static const char *find_abbreviated(const char *text)
     return fc_country_named(fc_span(name, len));
 }
 
+/* Writes the country's ISO code in upper case. Leaves `code` unchanged if the country is
+ * unknown. */
 static void find_country(const char *text, char code[4])
 {
     /* Names in published topologies that the table of countries lacks. */
@@ -148,7 +155,7 @@ static void find_country(const char *text, char code[4])
 
 static void find_countries(struct fc_builder *builder)
 {
-    struct fc_hash_map codes = {0}; /* a search by name is slow */
+    struct fc_hash_map codes = {0}; /* a cache, because a search by name is slow */
     uint64_t unknown = 0, absent = 0;
     const char *example = "";
     for (size_t i = 0; i < builder->node_count && builder->err == FC_OK; i++) {
@@ -169,6 +176,7 @@ static void find_countries(struct fc_builder *builder)
             example = text;
     }
     fc_hash_map_finish(&codes);
+
     fc_builder_note(builder, "unknown-countries", unknown,
                     "nodes whose country was not recognised and is dropped: %" PRIu64
                     ", such as '%.60s'; write its ISO 3166 code",
@@ -199,6 +207,7 @@ static void place_sites(struct fc_builder *builder)
         if (!is_on_earth(node) && invalid++ == 0)
             example = builder->out->sites[i].name;
     }
+
     /* One bad node is a typing error; many show that the numbers are not degrees. */
     if (outside > 0 && (builder->maybe_drawing || (outside > 1 && outside * 10 > given))) {
         fc_builder_note(builder, "invalid-coordinates", given,
@@ -214,6 +223,7 @@ static void place_sites(struct fc_builder *builder)
     if (builder->maybe_drawing)
         fc_builder_note(builder, "assumed-degrees", given,
                         "positions are assumed to be longitude and latitude in degrees");
+
     for (size_t i = 0; i < builder->node_count; i++) {
         struct fc_site *site = &builder->out->sites[i];
         site->placed = is_on_earth(&builder->nodes[i]);
@@ -236,6 +246,7 @@ void fc_build_sites(struct fc_builder *builder)
     if (!fc_builder_allocated(builder, out->sites != NULL))
         return;
     out->node_count = (uint32_t)builder->node_count;
+
     name_sites(builder, &names);
     find_hubs(builder, &names);
     fc_hash_map_finish(&names);
