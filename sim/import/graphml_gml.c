@@ -21,8 +21,11 @@ static struct fc_span decode_references(const char *text, struct fc_buf *out)
     fc_buf_clear(out);
     while (*text) {
         char *end = NULL;
-        bool reference = text[0] == '&' && text[1] == '#', hex = reference && text[2] == 'x';
-        unsigned long code = reference ? strtoul(text + 2 + hex, &end, hex ? 16 : 10) : 0;
+        unsigned long code = 0;
+        if (strncmp(text, "&#x", 3) == 0)
+            code = strtoul(text + 3, &end, 16);
+        else if (strncmp(text, "&#", 2) == 0)
+            code = strtoul(text + 2, &end, 10);
         if (code == 0 || code > 0xffff || *end != ';') {
             fc_buf_append(out, text++, 1);
             continue;

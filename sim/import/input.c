@@ -92,7 +92,8 @@ static void reject_binary(struct fc_builder *builder, struct fc_span text)
     unsigned line = 1;
     for (size_t i = 0; i < text.len; i++) {
         uint8_t c = text.data[i];
-        line += c == '\n';
+        if (c == '\n')
+            line++;
         if (c < 0x20 && !fc_ascii_space(c)) {
             builder->line = line;
             fc_builder_fail(builder, FC_E_FORMAT, "invalid byte 0x%02x: not a text file", c);
@@ -139,11 +140,14 @@ struct fc_span fc_input_text(struct fc_builder *builder, struct fc_span bytes,
     const uint8_t *end = fc_ascii_begins(text, "<?xml") ? memchr(text.data, '>', text.len) : NULL;
     if (end) {
         struct fc_span declaration = fc_span(text.data, (size_t)(end + 1 - text.data));
-        if (fc_encoding_of(bytes, &bom_len) == FC_ENCODING_UTF8 && bom_len == 0 &&
-            fc_span_contains(declaration, "encoding") && !fc_span_contains(declaration, "UTF") &&
-            !fc_span_contains(declaration, "utf"))
+        bool is_unmarked = fc_encoding_of(bytes, &bom_len) == FC_ENCODING_UTF8 && bom_len == 0;
+        bool declares_legacy_encoding = fc_span_contains(declaration, "encoding") &&
+                                        !fc_span_contains(declaration, "UTF") &&
+                                        !fc_span_contains(declaration, "utf");
+        if (is_unmarked && declares_legacy_encoding)
             return text;
-        text = fc_span(end + 1, text.len - declaration.len); /* it may no longer be true */
+        /* Drop the declaration, because the text may no longer have the encoding that it names. */
+        text = fc_span(end + 1, text.len - declaration.len);
     }
 
     if (builder->err == FC_OK && !fc_utf8_valid(text))

@@ -102,18 +102,20 @@ static enum source estimate_edge(const struct fc_builder *builder, const struct 
     struct fc_edge *edge = &builder->out->edges[index];
     const struct fc_site *sites = builder->out->sites;
     double length_m = builder->edges[index].value[FC_ROLE_LENGTH];
-    enum source source = sites[edge->a].placed && sites[edge->b].placed ? FROM_COORDINATES
-                         : !isnan(length_m)                             ? FROM_LENGTH
-                         : layout->known[edge->a]                       ? FROM_NEIGHBOURS
-                                                                        : FROM_DEFAULT;
+    bool has_coordinates = sites[edge->a].placed && sites[edge->b].placed;
+    const struct fc_latency *latency = &builder->settings.latency;
+
+    if (!has_coordinates && !isnan(length_m)) {
+        edge->latency_us = fc_topology_distance_us(latency, (uint32_t)length_m);
+        return FROM_LENGTH;
+    }
+    if (has_coordinates || layout->known[edge->a]) {
+        uint32_t distance_m = fc_distance_m(&layout->places[edge->a], &layout->places[edge->b]);
+        edge->latency_us = fc_topology_distance_us(latency, distance_m);
+        return has_coordinates ? FROM_COORDINATES : FROM_NEIGHBOURS;
+    }
     edge->latency_us = DEFAULT_US;
-    if (source != FROM_DEFAULT)
-        edge->latency_us = fc_topology_distance_us(
-            &builder->settings.latency,
-            source == FROM_LENGTH
-                ? (uint32_t)length_m
-                : fc_distance_m(&layout->places[edge->a], &layout->places[edge->b]));
-    return source;
+    return FROM_DEFAULT;
 }
 
 static void estimate_all(struct fc_builder *builder, const struct layout *layout)
@@ -182,7 +184,8 @@ void fc_build_latencies(struct fc_builder *builder, uint64_t seed)
     struct fc_topology *out = builder->out;
     uint64_t missing = 0;
     for (uint64_t i = 0; builder->err == FC_OK && i < out->edge_count; i++)
-        missing += out->edges[i].latency_us == FC_TOPOLOGY_NONE;
+        if (out->edges[i].latency_us == FC_TOPOLOGY_NONE)
+            missing++;
     if (missing == 0)
         return;
     if (builder->settings.latency.kind == FC_LATENCY_MAP) {

@@ -12,6 +12,18 @@ struct shape {
     bool corner; /* the header has a cell above the row names */
 };
 
+/* The index of the first field that holds a value, in a row below the header. */
+static size_t first_value_field(const struct shape *shape)
+{
+    return shape->row_names ? 1 : 0;
+}
+
+/* The index of the first field of the header that names a column. */
+static size_t first_name_field(const struct shape *shape)
+{
+    return shape->corner ? 1 : 0;
+}
+
 /* Returns false unless the cell is a latency or a missing value, for which `*value` is 0. */
 static bool parse_cell(const struct fc_rows *table, size_t column, double *value)
 {
@@ -46,16 +58,23 @@ static struct shape find_shape(struct fc_span text, const char *separator)
         if (shape.rows == 1)
             first_number = value;
     }
+
     bool square = shape.rows + 1 == top_count;
-    /* Numbered nodes: a word in the corner, or an empty corner and numbers from 0 or 1. */
-    if (square && repeats)
-        shape.header |=
-            !parse_cell(&top, 0, &value) || (top.fields[0].len == 0 && first_number <= 1);
-    shape.row_names |= shape.header && (square || widest == top_count + 1);
-    shape.corner = shape.header && shape.row_names && widest <= top_count;
-    widest = widest > top_count ? widest : top_count;
-    shape.columns = shape.header ? top_count - shape.corner : widest - shape.row_names;
-    shape.rows += !shape.header && top_count > 0;
+    /* Numbered nodes show by a word in the corner, or an empty corner and numbers from 0 or 1. */
+    if (square && repeats &&
+        (!parse_cell(&top, 0, &value) || (top.fields[0].len == 0 && first_number <= 1)))
+        shape.header = true;
+
+    if (shape.header) {
+        if (square || widest == top_count + 1)
+            shape.row_names = true;
+        shape.corner = shape.row_names && widest <= top_count;
+        shape.columns = top_count - first_name_field(&shape);
+    } else {
+        shape.columns = (widest > top_count ? widest : top_count) - first_value_field(&shape);
+        if (top_count > 0)
+            shape.rows++; /* the first row holds values too */
+    }
     fc_rows_finish(&top);
     fc_rows_finish(&table);
     return shape;
@@ -77,15 +96,21 @@ bool fc_is_matrix(struct fc_span text, const char *separator)
     struct fc_rows header = {text, separator}, table = {text, separator};
     size_t rows = 0, matches = 0;
     bool numeric = true, zero_diagonal = true;
-    bool is_candidate =
-        shape.columns >= 2 && (!shape.header || (fc_rows_next(&header) && fc_rows_next(&table)));
+    bool has_names = shape.header && shape.row_names;
+    bool is_candidate = shape.columns >= 2;
+    if (is_candidate && shape.header) /* read the header, and skip it in `table` */
+        is_candidate = fc_rows_next(&header) && fc_rows_next(&table);
+
     for (; is_candidate && rows < FC_SAMPLE_ROWS && fc_rows_next(&table); rows++) {
-        matches += has_field(&header, shape.corner, table.fields[0]);
-        for (size_t i = shape.row_names; i < table.count; i++) {
+        if (has_field(&header, first_name_field(&shape), table.fields[0]))
+            matches++;
+        for (size_t i = first_value_field(&shape); i < table.count; i++) {
             double value;
-            bool valid = parse_cell(&table, i, &value);
-            numeric &= valid || (i > 1 && shape.header && shape.row_names); /* an error later */
-            zero_diagonal &= i - shape.row_names != rows || value == 0;
+            bool tolerated = has_names && i > 1; /* read_row reports a bad cell there */
+            if (!parse_cell(&table, i, &value) && !tolerated)
+                numeric = false;
+            if (i - first_value_field(&shape) == rows && value != 0)
+                zero_diagonal = false;
         }
     }
     fc_rows_finish(&header);
@@ -93,9 +118,9 @@ bool fc_is_matrix(struct fc_span text, const char *separator)
 
     if (!is_candidate || !numeric)
         return false;
-    if (shape.header && shape.row_names && shape.columns == 2)
+    if (has_names && shape.columns == 2)
         return rows == 2 && matches == 2;
-    if (shape.header && shape.row_names)
+    if (has_names)
         return matches >= 2 && 2 * matches >= (rows < shape.columns ? rows : shape.columns);
     return shape.rows == shape.columns && shape.columns >= (zero_diagonal ? 3 : 5);
 }
@@ -109,6 +134,15 @@ static uint32_t named_node(struct fc_builder *builder, struct fc_span name)
     if (name.len > 1 && name.data[0] == '\'' && strchr("=+-@'", name.data[1]))
         name = fc_span(name.data + 1, name.len - 1);
     return fc_builder_node(builder, name);
+}
+
+static const char *latency_unit_name(double unit_us)
+{
+    if (unit_us < 1)
+        return "ns";
+    if (unit_us < 1e3)
+        return "us";
+    return unit_us < 1e6 ? "ms" : "s";
 }
 
 /* The corner cell and the name of the file may tell the unit and the kind of latency. */
@@ -135,10 +169,7 @@ static uint16_t add_latency_attribute(struct fc_builder *builder, struct fc_span
         fc_builder_note(builder, "latency-unit", 1,
                         "the unit of the matrix is assumed to be %s, as in the file's name; "
                         "state it with --latency-unit (latency_unit in a scenario)",
-                        attribute->unit < 1     ? "ns"
-                        : attribute->unit < 1e3 ? "us"
-                        : attribute->unit < 1e6 ? "ms"
-                                                : "s");
+                        latency_unit_name(attribute->unit));
     if (!attribute->round_trip && builder->settings.round_trip == FC_UNSTATED)
         fc_builder_note(builder, "round-trip", 1,
                         "the matrix is assumed to hold one-way latencies; if they are round-trip "
@@ -149,8 +180,8 @@ static uint16_t add_latency_attribute(struct fc_builder *builder, struct fc_span
 static void read_row(struct fc_builder *builder, const struct fc_rows *row,
                      const struct shape *shape, uint32_t from, uint16_t attribute)
 {
-    for (size_t i = shape->row_names; i < row->count && builder->err == FC_OK; i++) {
-        size_t column = i - shape->row_names;
+    for (size_t i = first_value_field(shape); i < row->count && builder->err == FC_OK; i++) {
+        size_t column = i - first_value_field(shape);
         struct fc_span cell = row->fields[i];
         char scratch[64];
         double value;
@@ -169,15 +200,16 @@ static void read_row(struct fc_builder *builder, const struct fc_rows *row,
 static void add_columns(struct fc_builder *builder, const struct fc_rows *header,
                         struct shape *shape)
 {
+    size_t first = first_name_field(shape);
     while (shape->header && shape->columns > 0 &&
-           header->fields[shape->columns - 1 + shape->corner].len == 0)
-        shape->columns--; /* lines that end in a separator */
+           header->fields[first + shape->columns - 1].len == 0)
+        shape->columns--; /* the line ends in a separator */
     for (size_t i = 0; i < shape->columns && builder->err == FC_OK; i++)
         if (!shape->header)
             fc_builder_add_node(builder);
-        else if (named_node(builder, header->fields[i + shape->corner]) != i)
+        else if (named_node(builder, header->fields[first + i]) != i)
             fc_builder_fail(builder, FC_E_FORMAT, "column %zu has the name of an earlier one",
-                            i + shape->corner + 1);
+                            first + i + 1);
 }
 
 void fc_read_matrix(struct fc_builder *builder, struct fc_span text, const char *separator)
@@ -198,8 +230,8 @@ void fc_read_matrix(struct fc_builder *builder, struct fc_span text, const char 
 
     builder->line = table.line;
     add_columns(builder, &table, &shape);
-    uint16_t values = add_latency_attribute(
-        builder, shape.corner && table.count > 0 ? table.fields[0] : fc_span_str(""));
+    struct fc_span corner = shape.corner && table.count > 0 ? table.fields[0] : fc_span_str("");
+    uint16_t values = add_latency_attribute(builder, corner);
     uint16_t name = fc_builder_attribute(builder, FC_GRAPH_NODES, fc_span_str("name"));
 
     for (uint32_t row = 0; builder->err == FC_OK && fc_rows_next(&table); row++) {

@@ -101,7 +101,9 @@ static void read_document(struct fc_builder *builder, json_t *root)
     }
 
     value = json_object_get(root, "directed");
-    builder->directed = !value ? FC_UNSTATED : json_is_true(value) ? FC_YES : FC_NO;
+    builder->directed = FC_UNSTATED;
+    if (value)
+        builder->directed = json_is_true(value) ? FC_YES : FC_NO;
     json_object_foreach(json_object_get(root, "graph"), key, value)
     {
         if (json_is_string(value))
@@ -116,8 +118,9 @@ static void read_document(struct fc_builder *builder, json_t *root)
     }
 
     size_t listed = builder->node_count, repeated = json_array_size(nodes) - listed;
+    size_t positions = has_integer_ids || repeated > 0 ? 0 : listed;
     for (size_t i = 0; i < json_array_size(edges) && builder->err == FC_OK; i++)
-        read_edge(builder, json_array_get(edges, i), has_integer_ids || repeated ? 0 : listed);
+        read_edge(builder, json_array_get(edges, i), positions);
 
     fc_builder_note(builder, "repeated-nodes", repeated, "nodes listed again, merged: %zu",
                     repeated);

@@ -72,9 +72,10 @@ static const char *parse_option(enum fc_import_option option, const char *value,
     }
     if (option == FC_IMPORT_SEPARATOR)
         out->separator = parse_separator(value);
+    else if (option == FC_IMPORT_LATENCY_ATTRIBUTE)
+        out->attribute[FC_ROLE_LATENCY] = value;
     else
-        out->attribute[option == FC_IMPORT_LATENCY_ATTRIBUTE ? FC_ROLE_LATENCY
-                                                             : FC_ROLE_BANDWIDTH] = value;
+        out->attribute[FC_ROLE_BANDWIDTH] = value;
     return NULL;
 }
 

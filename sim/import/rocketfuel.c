@@ -17,17 +17,21 @@ static bool is_router(const struct fc_rows *row)
     double uid;
     if (row->count < 3 || !fc_parse_number(row->fields[0], &uid))
         return false;
-    return uid < 0 ? fc_ascii_begins(row->fields[1], "=")
-                   : fc_ascii_begins(row->fields[1], "@") && fc_span_contains(row->raw, "->");
+    if (uid < 0)
+        return fc_ascii_begins(row->fields[1], "=");
+    return fc_ascii_begins(row->fields[1], "@") && fc_span_contains(row->raw, "->");
+}
+
+static bool is_link(const struct fc_rows *row)
+{
+    return row->count == 3 && fc_span_contains(row->fields[0], ",+") &&
+           fc_span_contains(row->fields[1], ",+");
 }
 
 bool fc_is_rocketfuel(struct fc_span text)
 {
     struct fc_rows table = {text, " "};
-    bool found =
-        fc_rows_next(&table) &&
-        (is_router(&table) || (table.count == 3 && fc_span_contains(table.fields[0], ",+") &&
-                               fc_span_contains(table.fields[1], ",+")));
+    bool found = fc_rows_next(&table) && (is_router(&table) || is_link(&table));
     fc_rows_finish(&table);
     return found;
 }
@@ -42,8 +46,10 @@ static void set_country(struct fc_builder *builder, uint32_t node, struct fc_spa
     fc_snake_case(fc_span(comma, location.len - (size_t)(comma - location.data)), words,
                   sizeof words);
     words[strcspn(words, "0123456789")] = 0;
-    for (char *at = words; (at = strchr(at, '_'));)
-        *at = ' ';
+    for (char *at = words; *at; at++)
+        if (*at == '_')
+            *at = ' ';
+
     bool is_state = strlen(words) == 2 && strcmp(words, "uk") != 0;
     if (is_state)
         fc_builder_note(builder, "assumed-countries", 1,
@@ -109,7 +115,8 @@ void fc_read_rocketfuel(struct fc_builder *builder, struct fc_span text)
     while (builder->err == FC_OK && fc_rows_next(&table)) {
         builder->line = table.line;
         if (is_router(&table)) {
-            external += table.fields[0].data[0] == '-';
+            if (table.fields[0].data[0] == '-')
+                external++;
             read_router(builder, &table);
         } else if (table.count == 3) {
             read_link(builder, &table, attribute);

@@ -48,10 +48,12 @@ static void rename_site(struct fc_builder *builder, struct fc_hash_map *names, u
                         uint32_t *suffixes_used)
 {
     char *name = builder->out->sites[node].name, label[FC_TOPOLOGY_NAME_MAX], suffix[16];
-    uint32_t *number = &suffixes_used[*(const uint32_t *)fc_hash_map_get(names, fc_span_str(name))];
+    const uint32_t *first_node = fc_hash_map_get(names, fc_span_str(name));
+    uint32_t *used = &suffixes_used[*first_node];
     memcpy(label, name, sizeof label);
     do {
-        snprintf(suffix, sizeof suffix, "-%u", ++*number + 1);
+        (*used)++;
+        snprintf(suffix, sizeof suffix, "-%u", *used + 1);
         compose_name(name, label, suffix);
     } while (!claim_name(builder, names, node));
 }
@@ -121,10 +123,15 @@ static const char *find_abbreviated(const char *text)
         size_t form = 0, count = sizeof forms / sizeof forms[0];
         while (form < count && !fc_ascii_begins(fc_span_str(text), forms[form][0]))
             form++;
-        size_t added = form < count ? strlen(forms[form][1]) : 1;
-        memcpy(name + len, form < count ? forms[form][1] : text, added);
+        if (form == count) {
+            name[len++] = *text++;
+            continue;
+        }
+        const char *long_form = forms[form][0], *short_form = forms[form][1];
+        size_t added = strlen(short_form);
+        memcpy(name + len, short_form, added);
         len += added;
-        text += form < count ? strlen(forms[form][0]) : 1;
+        text += strlen(long_form);
     }
     return fc_country_named(fc_span(name, len));
 }
@@ -161,9 +168,10 @@ static void find_countries(struct fc_builder *builder)
     for (size_t i = 0; i < builder->node_count && builder->err == FC_OK; i++) {
         const char *text = text_of(builder, i, FC_ROLE_COUNTRY);
         char *code = builder->out->sites[i].country;
-        absent += !text;
-        if (!text)
+        if (!text) {
+            absent++;
             continue;
+        }
         const char *cached = fc_hash_map_get(&codes, fc_span_str(text));
         if (cached) {
             memcpy(code, cached, 4);
@@ -203,13 +211,15 @@ static void place_sites(struct fc_builder *builder)
         if (isnan(node->latitude) && isnan(node->longitude))
             continue;
         given++;
-        outside += isfinite(node->latitude) && isfinite(node->longitude) && !is_on_earth(node);
+        if (isfinite(node->latitude) && isfinite(node->longitude) && !is_on_earth(node))
+            outside++;
         if (!is_on_earth(node) && invalid++ == 0)
             example = builder->out->sites[i].name;
     }
 
     /* One bad node is a typing error; many show that the numbers are not degrees. */
-    if (outside > 0 && (builder->maybe_drawing || (outside > 1 && outside * 10 > given))) {
+    bool many_outside = outside > 1 && outside * 10 > given;
+    if (many_outside || (outside > 0 && builder->maybe_drawing)) {
         fc_builder_note(builder, "invalid-coordinates", given,
                         "all coordinates are dropped: %" PRIu64 " of %" PRIu64 " are out of range "
                         "for degrees, so they seem to be positions in a drawing",
