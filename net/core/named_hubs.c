@@ -5,7 +5,7 @@
 #include <string.h>
 #include <strings.h>
 
-#include "net/session/inside.h"
+#include "net/session/core_state.h"
 #include "net/session/session.h"
 #include "store/core/ledger/recent.h"
 #include "store/core/ledger/traits.h"

@@ -2,7 +2,7 @@
  * reaches it, so this is usually its only sign of it. Used for reports only. */
 #include "net/core/internal.h"
 
-#include "net/session/inside.h"
+#include "net/session/core_state.h"
 
 void fc_refusals_add(struct fc_core *core, const struct fc_key *key)
 {

@@ -2,7 +2,7 @@
 #ifndef FC_NET_WITNESS_H
 #define FC_NET_WITNESS_H
 
-#include "net/session/inside.h"
+#include "net/session/core_state.h"
 
 enum {
     FC_WITNESS_MAX = 256,        /* nodes whose last checkpoints did not agree */

@@ -2,7 +2,7 @@
 #ifndef FC_NET_SESSION_BOOTSTRAP_PEERS_H
 #define FC_NET_SESSION_BOOTSTRAP_PEERS_H
 
-#include "net/session/inside.h"
+#include "net/session/core_state.h"
 
 struct fc_listed {
     struct fc_bootstrap_info info;

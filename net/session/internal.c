@@ -1,4 +1,4 @@
-#include "net/session/inside.h"
+#include "net/session/core_state.h"
 
 struct fc_short fc_short_key(const struct fc_key *key)
 {

@@ -2,7 +2,7 @@
 #ifndef FC_NET_PEER_H
 #define FC_NET_PEER_H
 
-#include "net/session/inside.h"
+#include "net/session/core_state.h"
 
 enum {
     FC_DIAL_MIN_US = FC_SECOND_US,

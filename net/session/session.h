@@ -2,7 +2,7 @@
 #ifndef FC_NET_SESSION_H
 #define FC_NET_SESSION_H
 
-#include "net/session/inside.h"
+#include "net/session/core_state.h"
 #include "net/wire/bucket.h"
 #include "store/core/ledger/pool.h"
 

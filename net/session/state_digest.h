@@ -3,7 +3,7 @@
 #ifndef FC_NET_SESSION_STATE_DIGEST_H
 #define FC_NET_SESSION_STATE_DIGEST_H
 
-#include "net/session/inside.h"
+#include "net/session/core_state.h"
 
 enum {
     FC_CALM_US = FC_SECOND_US / 5

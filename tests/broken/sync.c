@@ -1,5 +1,5 @@
 /* Nothing is ever asked for by cursor or compared. */
-#include "net/session/inside.h"
+#include "net/session/core_state.h"
 
 void __wrap_fc_sync_run(struct fc_core *core);
 

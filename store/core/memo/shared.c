@@ -1,6 +1,6 @@
 #include <stdlib.h>
 
-#include "store/core/memo/internal.h"
+#include "store/core/memo/memo.h"
 
 enum {
     CONTENT_MAX = 16 * 1024,

@@ -36,6 +36,15 @@ void fc_load_transaction_ended(struct fc_replica *replica, bool committed)
     }
 }
 
+const struct fc_feed *fc_load_next_staged(struct fc_load **cursor)
+{
+    struct fc_load *load = *cursor;
+    while (load && (!load->staged || load->lost))
+        load = load->next;
+    *cursor = load ? load->next : NULL;
+    return load ? &load->row.feed : NULL;
+}
+
 bool fc_load_uses_generation(const struct fc_replica *replica, uint32_t generation)
 {
     for (const struct fc_load *load = replica->loads; load; load = load->next)

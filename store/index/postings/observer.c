@@ -2,7 +2,7 @@
 
 #include <assert.h>
 
-#include "store/core/replica/load_priv.h"
+#include "store/core/replica/priv.h"
 #include "store/index/postings/checksum.h"
 #include "store/index/postings/postponed.h"
 #include "store/index/postings/priv.h"
@@ -219,11 +219,8 @@ static void sync_paused(struct fc_replica *replica, uint32_t generation)
 /* The next load's generation; 0: there is none. */
 static uint32_t next_staged(void *ctx)
 {
-    struct fc_load **at = ctx, *load = *at;
-    while (load && (!load->staged || load->lost))
-        load = load->next;
-    *at = load ? load->next : NULL;
-    return load ? load->row.feed.generation : 0;
+    const struct fc_feed *feed = fc_load_next_staged(ctx);
+    return feed ? feed->generation : 0;
 }
 
 static enum fc_err sync_received(struct fc_replica *replica)

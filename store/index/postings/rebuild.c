@@ -4,7 +4,6 @@
 
 #include <assert.h>
 
-#include "store/core/replica/load_priv.h"
 #include "store/core/replica/priv.h"
 #include "store/index/postings/internal.h"
 #include "store/index/postings/observer.h"
@@ -36,10 +35,13 @@ static enum fc_err begin_filling(struct fc_replica *replica, struct fc_index *in
     enum fc_err err = fc_index_fill_begin(index, fc_get_be64(draw.b));
     if (err == FC_OK)
         err = fc_replica_rows_each(replica, fill_feed, replica);
-    for (const struct fc_load *load = replica->loads; load && err == FC_OK; load = load->next)
-        if (load->staged && !load->lost)
-            err = fc_index_fill_load(index, load->row.feed.generation, &load->row.feed.participant,
-                                     load->row.feed.entries);
+    struct fc_load *cursor = replica->loads;
+    while (err == FC_OK) {
+        const struct fc_feed *feed = fc_load_next_staged(&cursor);
+        if (!feed)
+            break;
+        err = fc_index_fill_load(index, feed->generation, &feed->participant, feed->entries);
+    }
     return err;
 }
 

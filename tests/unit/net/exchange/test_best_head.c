@@ -6,7 +6,7 @@
 
 #include <cmocka.h>
 
-#include "net/session/inside.h"
+#include "net/session/core_state.h"
 #include "tests/support/world.h"
 
 static const uint64_t second_us = 1000000;

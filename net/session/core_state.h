@@ -1,18 +1,18 @@
 /* The state of one core, for the files of session, exchange and core, and for nothing else. What
  * the parts do with it is in their own headers: a file calls only those below it. */
-#ifndef FC_NET_SESSION_INSIDE_H
-#define FC_NET_SESSION_INSIDE_H
+#ifndef FC_NET_SESSION_CORE_STATE_H
+#define FC_NET_SESSION_CORE_STATE_H
 
 #include "net/session/audit.h"
 #include "net/session/bootstrap_info.h"
 #include "net/session/config.h"
 #include "net/session/deadline_index.h"
+#include "net/session/disk_space.h"
 #include "net/session/effects.h"
 #include "net/session/history.h"
 #include "net/wire/deadline.h"
 #include "net/wire/rng.h"
 #include "net/wire/wire.h"
-#include "net/session/disk_space.h"
 
 #define FC_NEVER UINT64_MAX
 enum { FC_SECOND_US = 1000000 };

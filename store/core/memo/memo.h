@@ -1,6 +1,6 @@
-/* Memoisation internals: the layout of struct fc_shared, which replicas share. */
-#ifndef FC_STORE_CORE_MEMO_INTERNAL_H
-#define FC_STORE_CORE_MEMO_INTERNAL_H
+/* The caches in struct fc_shared, as replicas use them. Those who only create one need shared.h. */
+#ifndef FC_STORE_CORE_MEMO_MEMO_H
+#define FC_STORE_CORE_MEMO_MEMO_H
 
 #include "store/core/memo/shared.h"
 #include "store/core/record/delta.h"
