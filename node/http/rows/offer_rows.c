@@ -1,4 +1,5 @@
-/* The rows by which a buyer chooses a service: price, storage, law and leaving. */
+/* Fact rows by which a buyer chooses a service: price, hosting locations, jurisdictions, exit terms
+ * and categories. */
 #include <string.h>
 
 #include "node/control/render/dataset_files.h"
@@ -6,217 +7,237 @@
 #include "node/http/rows/builder.h"
 #include "store/util/append.h"
 
-static const char *word(const struct fc_row_builder *b, const char *key)
+static const char *message(const struct fc_row_builder *builder, const char *key)
 {
-    return fc_word(b->reader->words, key);
+    return fc_word(builder->reader->words, key);
 }
 
 /* -- price ------------------------------------------------------------------------------------- */
 
-static const char *amount_text(struct fc_row_builder *b, const struct fc_desc_charge *charge)
+static const char *amount_text(struct fc_row_builder *builder, const struct fc_desc_charge *charge)
 {
-    const double largest = 1e15; /* that fc_name_sum takes */
+    const double largest = 1e15; /* the limit of fc_name_sum */
     struct fc_buf out = {0};
     if (!charge->is_number || charge->value >= largest)
         return charge->amount;
-    fc_name_sum(b->reader->words, charge->value, charge->currency, &out);
-    return fc_row_keep_buf(b, &out);
+    fc_name_sum(builder->reader->words, charge->value, charge->currency, &out);
+    return fc_row_keep_buf(builder, &out);
 }
 
-/* "{price} per month", else "{price} (3 months)". */
-static const char *per(struct fc_row_builder *b, const char *price, const char *unit,
-                       bool translate)
+/* Returns "{price} per month" if `translate` is set and the unit has a message, and otherwise the
+ * unit as written: "{price} (3 months)". */
+static const char *price_per_unit(struct fc_row_builder *builder, const char *price,
+                                  const char *unit, bool translate)
 {
     char key[48];
     (void)snprintf(key, sizeof key, "price.per.%s", strcmp(unit, "GB") == 0 ? "gigabyte" : unit);
-    if (translate && word(b, key))
-        return fc_row_fill(b, key, price);
-    return fc_row_join(b, fc_row_join(b, price, " (", unit), "", ")");
+    if (translate && message(builder, key))
+        return fc_row_fill(builder, key, price);
+    return fc_row_join(builder, fc_row_join(builder, price, " (", unit), "", ")");
 }
 
-static const char *charge_text(struct fc_row_builder *b, const struct fc_desc_charge *charge)
+static const char *charge_text(struct fc_row_builder *builder, const struct fc_desc_charge *charge)
 {
     if (!charge->amount)
-        return word(b, "price.unknown_part");
+        return message(builder, "price.unknown_part");
     if (charge->on_request)
-        return word(b, "price.on-request");
-    const char *text = amount_text(b, charge);
+        return message(builder, "price.on-request");
+    const char *text = amount_text(builder, charge);
     if (charge->periods > 1)
-        return per(b, text, charge->written_unit, false);
+        return price_per_unit(builder, text, charge->written_unit, false);
     if (charge->unit)
-        text = per(b, text, charge->unit, true);
+        text = price_per_unit(builder, text, charge->unit, true);
     if (charge->period)
-        return per(b, text, charge->period, true);
+        return price_per_unit(builder, text, charge->period, true);
     if (charge->type == FC_CHARGE_ONCE)
-        return fc_row_fill(b, "price.once", text);
+        return fc_row_fill(builder, "price.once", text);
     if (!charge->unit && charge->type != FC_CHARGE_UNSTATED)
         return fc_row_fill(
-            b, charge->type == FC_CHARGE_USAGE ? "price.by_usage" : "price.recurring", text);
+            builder, charge->type == FC_CHARGE_USAGE ? "price.by_usage" : "price.recurring", text);
     return text;
 }
 
-static const char *plan_text(struct fc_row_builder *b, const struct fc_desc_plan *plan)
+static const char *plan_text(struct fc_row_builder *builder, const struct fc_desc_plan *plan)
 {
     struct fc_buf out = {0};
     if (fc_desc_plan_is_free(plan))
-        return word(b, "price.free");
+        return message(builder, "price.free");
     for (int once = 0; once <= 1; once++) { /* what is due only once comes last */
         for (uint32_t i = 0; i < plan->count; i++) {
             if ((plan->charges[i].type == FC_CHARGE_ONCE) != once)
                 continue;
             fc_buf_text(&out, out.len > 0 ? " + " : "");
-            fc_buf_text(&out, charge_text(b, &plan->charges[i]));
+            fc_buf_text(&out, charge_text(builder, &plan->charges[i]));
         }
     }
-    return fc_row_keep_buf(b, &out);
+    return fc_row_keep_buf(builder, &out);
 }
 
-void fc_row_price(struct fc_row_builder *b)
+void fc_row_price(struct fc_row_builder *builder)
 {
-    const struct fc_description *about = b->about;
-    const char *details = about->price.details;
-    for (uint32_t i = 0; i < about->plans.count; i++) {
-        const struct fc_desc_plan *plan = &about->plans.items[i];
-        const char *text = plan_text(b, plan);
+    const struct fc_description *description = builder->about;
+    const char *details = description->price.details;
+    for (uint32_t i = 0; i < description->plans.count; i++) {
+        const struct fc_desc_plan *plan = &description->plans.items[i];
+        const char *text = plan_text(builder, plan);
         const char *name = plan->name || plan->count > 1 ? plan->name : plan->charges[0].name;
-        fc_row_add(b, (struct fc_row_item){
-                          .text = fc_row_join(b, i > 0 ? word(b, "rule.or") : NULL, " ", text),
-                          .note = about->plans.count > 1 ? name : NULL});
-        if (fc_desc_plan_has(plan, about->main_charge) || (i == 0 && !about->main_charge))
-            fc_row_add_card(b, text, about->plans.count - 1);
+        fc_row_add(builder, (struct fc_row_item){
+                                .text = fc_row_join(
+                                    builder, i > 0 ? message(builder, "rule.or") : NULL, " ", text),
+                                .note = description->plans.count > 1 ? name : NULL});
+        if (fc_desc_plan_has(plan, description->main_charge) ||
+            (i == 0 && !description->main_charge))
+            fc_row_add_card(builder, text, description->plans.count - 1);
     }
-    if (about->plans.count == 0 && about->free == FC_DESC_YES) {
-        fc_row_add_text(b, word(b, "price.free"));
-        fc_row_add_card(b, word(b, "price.free"), 0);
+
+    if (description->plans.count == 0 && description->free == FC_DESC_YES) {
+        fc_row_add_text(builder, message(builder, "price.free"));
+        fc_row_add_card(builder, message(builder, "price.free"), 0);
     }
+
     if (fc_files_is_link(details))
-        fc_row_add(b, (struct fc_row_item){.text = word(b, "offer.pricing"), .href = details});
+        fc_row_add(builder, (struct fc_row_item){.text = message(builder, "offer.pricing"),
+                                                 .href = details});
     else
-        fc_row_add_text(b, details);
+        fc_row_add_text(builder, details);
 }
 
 /* -- storage and law --------------------------------------------------------------------------- */
 
-void fc_row_hosting(struct fc_row_builder *b)
+void fc_row_hosting(struct fc_row_builder *builder)
 {
-    const struct fc_description *about = b->about;
-    const char *places = about->hosting.count > 0 ? fc_row_places(b, about->hosting) : NULL;
-    const char *codes = about->site_codes.count > 0 ? fc_row_places(b, about->site_codes) : NULL;
-    const char *warning = about->hosting_incomplete ? word(b, "hosting.incomplete") : NULL;
+    const struct fc_description *description = builder->about;
+    const char *places =
+        description->hosting.count > 0 ? fc_row_places(builder, description->hosting) : NULL;
+    const char *codes =
+        description->site_codes.count > 0 ? fc_row_places(builder, description->site_codes) : NULL;
+    const char *warning =
+        description->hosting_incomplete ? message(builder, "hosting.incomplete") : NULL;
     if (!places && !codes)
         return;
-    fc_row_add(b,
-               (struct fc_row_item){.text = places,
-                                    .note = codes ? fc_row_fill(b, "hosting.sites", codes) : NULL,
-                                    .warning = warning});
+    fc_row_add(builder, (struct fc_row_item){
+                            .text = places,
+                            .note = codes ? fc_row_fill(builder, "hosting.sites", codes) : NULL,
+                            .warning = warning});
     if (places)
-        fc_row_add_card(b, fc_row_fill(b, "card.locations", places), 0);
+        fc_row_add_card(builder, fc_row_fill(builder, "card.locations", places), 0);
     if (places && warning)
-        fc_row_add_card(b, warning, 0);
+        fc_row_add_card(builder, warning, 0);
 }
 
-static const char *role_word(const struct fc_row_builder *b, unsigned role)
+static const char *role_label(const struct fc_row_builder *builder, unsigned role)
 {
-    return fc_row_word(b, "jurisdiction",
+    return fc_row_word(builder, "jurisdiction",
                        fc_jurisdiction_role_name((enum fc_jurisdiction_role)role));
 }
 
-static void add_role(struct fc_row_builder *b, unsigned role)
+static void add_jurisdictions_of_role(struct fc_row_builder *builder, unsigned role)
 {
-    const struct fc_desc_jurisdictions *all = &b->about->jurisdictions;
-    if (all->none >> role & 1)
-        fc_row_add_text(b, fc_row_join(b, role_word(b, role), ": ", word(b, "jurisdiction.none")));
-    for (uint32_t i = 0; i < all->count; i++) {
-        const struct fc_desc_jurisdiction *one = &all->items[i];
-        if (one->role != role)
+    const struct fc_desc_jurisdictions *jurisdictions = &builder->about->jurisdictions;
+    if (jurisdictions->none >> role & 1)
+        fc_row_add_text(builder, fc_row_join(builder, role_label(builder, role), ": ",
+                                             message(builder, "jurisdiction.none")));
+    for (uint32_t i = 0; i < jurisdictions->count; i++) {
+        const struct fc_desc_jurisdiction *jurisdiction = &jurisdictions->items[i];
+        if (jurisdiction->role != role)
             continue;
         const char *country =
-            one->country ? fc_row_places(b, (struct fc_desc_strings){&one->country, 1}) : NULL;
-        fc_row_add(
-            b, (struct fc_row_item){.text = fc_row_join(b, role_word(b, role), ": ", country),
-                                    .note = one->party,
-                                    .warning = country ? NULL : word(b, "jurisdiction.unknown")});
+            jurisdiction->country
+                ? fc_row_places(builder, (struct fc_desc_strings){&jurisdiction->country, 1})
+                : NULL;
+        fc_row_add(builder,
+                   (struct fc_row_item){
+                       .text = fc_row_join(builder, role_label(builder, role), ": ", country),
+                       .note = jurisdiction->party,
+                       .warning = country ? NULL : message(builder, "jurisdiction.unknown")});
     }
 }
 
-static void add_countries_to_card(struct fc_row_builder *b)
+static void add_countries_to_card(struct fc_row_builder *builder)
 {
     enum { ON_CARD = 6 };
-    const struct fc_desc_jurisdictions *all = &b->about->jurisdictions;
+    const struct fc_desc_jurisdictions *jurisdictions = &builder->about->jurisdictions;
     const char *countries[ON_CARD];
-    uint32_t count = 0, more = 0;
-    bool has_unknown = b->about->law_unresolved;
-    for (uint32_t i = 0; i < all->count; i++) {
-        const char *country = all->items[i].country;
-        bool listed = !country;
+    uint32_t count = 0, omitted = 0;
+    bool has_unknown = builder->about->law_unresolved;
+    for (uint32_t i = 0; i < jurisdictions->count; i++) {
+        const char *country = jurisdictions->items[i].country;
+        bool is_listed = !country;
         has_unknown |= !country;
-        for (uint32_t k = 0; !listed && k < count; k++)
-            listed = strcmp(countries[k], country) == 0;
-        if (!listed && count < ON_CARD)
+        for (uint32_t k = 0; !is_listed && k < count; k++)
+            is_listed = strcmp(countries[k], country) == 0;
+        if (!is_listed && count < ON_CARD)
             countries[count++] = country;
-        else if (!listed)
-            more++;
+        else if (!is_listed)
+            omitted++;
     }
+
     if (count > 0)
-        fc_row_add_card(b,
-                        fc_row_fill(b, "card.jurisdictions",
-                                    fc_row_places(b, (struct fc_desc_strings){countries, count})),
-                        more);
+        fc_row_add_card(
+            builder,
+            fc_row_fill(builder, "card.jurisdictions",
+                        fc_row_places(builder, (struct fc_desc_strings){countries, count})),
+            omitted);
     if (has_unknown)
-        fc_row_add_card(b, word(b, "card.jurisdiction_unknown"), 0);
+        fc_row_add_card(builder, message(builder, "card.jurisdiction_unknown"), 0);
 }
 
-/* "Not stated: ..."; NULL: there are no such roles. */
-static const char *unstated_text(struct fc_row_builder *b, unsigned roles)
+/* Returns "Not stated: ..." for the roles in the bit mask, or NULL if the mask is empty. */
+static const char *unstated_text(struct fc_row_builder *builder, unsigned roles)
 {
     const char *names = NULL;
     for (unsigned role = 0; role < FC_JURISDICTION_ROLES; role++)
         if (roles >> role & 1)
-            names = fc_row_join(b, names, ", ", role_word(b, role));
-    return names ? fc_row_fill(b, "jurisdiction.unstated", names) : NULL;
+            names = fc_row_join(builder, names, ", ", role_label(builder, role));
+    return names ? fc_row_fill(builder, "jurisdiction.unstated", names) : NULL;
 }
 
-void fc_row_jurisdictions(struct fc_row_builder *b)
+void fc_row_jurisdictions(struct fc_row_builder *builder)
 {
-    const struct fc_desc_jurisdictions *all = &b->about->jurisdictions;
+    const struct fc_desc_jurisdictions *jurisdictions = &builder->about->jurisdictions;
     for (unsigned role = 0; role < FC_JURISDICTION_ROLES; role++)
-        add_role(b, role);
-    if (all->unstated != 0)
-        fc_row_add(b, (struct fc_row_item){.note = unstated_text(b, all->unstated)});
-    add_countries_to_card(b);
+        add_jurisdictions_of_role(builder, role);
+    if (jurisdictions->unstated != 0)
+        fc_row_add(builder,
+                   (struct fc_row_item){.note = unstated_text(builder, jurisdictions->unstated)});
+
+    add_countries_to_card(builder);
     /* Beside "Law of France", "Not stated: governing law" would read as a contradiction. */
-    const char *on_card = unstated_text(b, all->unstated & ~(1U << FC_JURISDICTION_LAW));
-    if (on_card && all->count > 0)
-        fc_row_add_card(b, on_card, 0);
+    const char *on_card =
+        unstated_text(builder, jurisdictions->unstated & ~(1U << FC_JURISDICTION_LAW));
+    if (on_card && jurisdictions->count > 0)
+        fc_row_add_card(builder, on_card, 0);
 }
 
 /* -- leaving and categories -------------------------------------------------------------------- */
 
-void fc_row_exit_terms(struct fc_row_builder *b)
+void fc_row_exit_terms(struct fc_row_builder *builder)
 {
     for (unsigned term = 0; term < FC_EXIT_TERMS; term++) {
-        const char *label = fc_row_word(b, "exit", fc_exit_term_name((enum fc_exit_term)term));
-        const struct fc_desc_strings values = b->about->exit_terms[term];
+        const char *label =
+            fc_row_word(builder, "exit", fc_exit_term_name((enum fc_exit_term)term));
+        const struct fc_desc_strings values = builder->about->exit_terms[term];
         struct fc_buf texts = {0};
         for (uint32_t i = 0; i < values.count; i++) {
             if (fc_files_is_link(values.items[i])) {
-                fc_row_add(b, (struct fc_row_item){.text = label, .href = values.items[i]});
+                fc_row_add(builder, (struct fc_row_item){.text = label, .href = values.items[i]});
             } else {
                 fc_buf_text(&texts, texts.len > 0 ? ", " : "");
-                fc_name_duration(b->reader->words, values.items[i], &texts);
+                fc_name_duration(builder->reader->words, values.items[i], &texts);
             }
         }
         if (texts.len > 0 || texts.failed)
-            fc_row_add_text(b, fc_row_join(b, label, ": ", fc_row_keep_buf(b, &texts)));
+            fc_row_add_text(builder,
+                            fc_row_join(builder, label, ": ", fc_row_keep_buf(builder, &texts)));
     }
 }
 
-void fc_row_categories(struct fc_row_builder *b)
+void fc_row_categories(struct fc_row_builder *builder)
 {
-    for (uint32_t i = 0; i < b->about->categories.count; i++) {
-        const struct fc_code *code = b->about->categories.items[i].code;
-        const char *name = fc_row_word(b, "category", code->code);
-        fc_row_add(
-            b, (struct fc_row_item){.text = name ? name : code->name, .codes = {&code->code, 1}});
+    for (uint32_t i = 0; i < builder->about->categories.count; i++) {
+        const struct fc_code *code = builder->about->categories.items[i].code;
+        const char *name = fc_row_word(builder, "category", code->code);
+        fc_row_add(builder, (struct fc_row_item){.text = name ? name : code->name,
+                                                 .codes = {&code->code, 1}});
     }
 }

@@ -1,4 +1,4 @@
-/* Rows as JSON, for the page's script, and as lines, for the command line. */
+/* Output of fact rows: as JSON for the web page's script, and as text for the command line. */
 #include "node/http/rows/rows.h"
 
 #include "node/os/terminal.h"
@@ -25,7 +25,7 @@ bool fc_row_is_visible(const struct fc_row *row)
 
 /* -- JSON -------------------------------------------------------------------------------------- */
 
-static void put_text(struct fc_json *json, const char *key, const char *text)
+static void put_optional_text(struct fc_json *json, const char *key, const char *text)
 {
     if (text)
         fc_json_text(json, key, text);
@@ -34,14 +34,14 @@ static void put_text(struct fc_json *json, const char *key, const char *text)
 static void put_item(struct fc_json *json, const struct fc_row_item *item)
 {
     fc_json_object(json, NULL);
-    put_text(json, "text", item->text);
-    put_text(json, "href", item->href);
-    put_text(json, "note", item->note);
-    put_text(json, "warning", item->warning);
+    put_optional_text(json, "text", item->text);
+    put_optional_text(json, "href", item->href);
+    put_optional_text(json, "note", item->note);
+    put_optional_text(json, "warning", item->warning);
     if (item->is_heading)
         fc_json_bool(json, "heading", true);
-    put_text(json, "standing", fc_row_standing_name(item->standing));
-    put_text(json, "standing_text", item->standing_text);
+    put_optional_text(json, "standing", fc_row_standing_name(item->standing));
+    put_optional_text(json, "standing_text", item->standing_text);
     if (item->evidence.href) {
         fc_json_object(json, "evidence");
         fc_json_text(json, "text", item->evidence.text);
@@ -61,7 +61,7 @@ static void put_row(struct fc_json *json, const struct fc_row *row)
     fc_json_text(json, "section", sections[row->section]);
     fc_json_text(json, "layout", layouts[row->layout]);
     fc_json_bool(json, "compared", row->compared);
-    put_text(json, "basis", row->basis);
+    put_optional_text(json, "basis", row->basis);
     fc_json_array(json, "items");
     for (uint32_t i = 0; i < row->count; i++)
         if (fc_row_item_is_visible(&row->items[i]))

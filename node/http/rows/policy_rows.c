@@ -1,6 +1,5 @@
-/* Usage policies in words. Alternative offers stay apart, and constraints keep their "and" and
- * "or".
- */
+/* Renders ODRL usage policies as text. Alternative offers are listed separately, and compound
+ * constraints keep their "and" and "or". */
 #include <string.h>
 #include <strings.h>
 
@@ -12,19 +11,20 @@ static bool is_one_of(const char *text, const char *const *words)
     return fc_span_is_one_of(fc_span_str(text), words);
 }
 
-static const char *purposes_of(struct fc_row_builder *b, struct fc_desc_strings codes)
+static const char *purposes_of(struct fc_row_builder *builder, struct fc_desc_strings codes)
 {
     struct fc_buf out = {0};
     for (uint32_t i = 0; i < codes.count; i++) {
-        const char *name = fc_row_word(b, "purpose", codes.items[i]);
+        const char *name = fc_row_word(builder, "purpose", codes.items[i]);
         fc_buf_text(&out, i > 0 ? ", " : "");
         fc_buf_text(&out, name ? name : codes.items[i]);
     }
-    return fc_row_keep_buf(b, &out);
+    return fc_row_keep_buf(builder, &out);
 }
 
-/* "recipient = member" */
-static const char *formula_of(struct fc_row_builder *b, const struct fc_desc_constraint *constraint)
+/* Returns a constraint as a formula, such as "recipient = member". */
+static const char *formula_of(struct fc_row_builder *builder,
+                              const struct fc_desc_constraint *constraint)
 {
     static const char *const signs[][2] = {{"eq", "="},      {"neq", "≠"},     {"lt", "<"},
                                            {"lteq", "≤"},    {"gt", ">"},      {"gteq", "≥"},
@@ -34,38 +34,40 @@ static const char *formula_of(struct fc_row_builder *b, const struct fc_desc_con
     for (size_t i = 0; i < sizeof signs / sizeof signs[0]; i++)
         if (strcmp(constraint->relation, signs[i][0]) == 0)
             relation = signs[i][1];
-    fc_buf_text(&out, fc_row_join(b, constraint->left, " ", relation));
+    fc_buf_text(&out, fc_row_join(builder, constraint->left, " ", relation));
     for (uint32_t i = 0; i < constraint->right.count; i++) {
         fc_buf_text(&out, i > 0 ? ", " : " ");
         fc_buf_text(&out, constraint->right.items[i]);
     }
     fc_buf_text(&out, constraint->right.count == 0 ? " ?" : "");
-    return fc_row_keep_buf(b, &out);
+    return fc_row_keep_buf(builder, &out);
 }
 
 /* Phrases such as "only for research" are true only of a permission's constraints. */
-static const char *simple_text(struct fc_row_builder *b,
-                               const struct fc_desc_constraint *constraint, bool permits)
+static const char *simple_constraint_text(struct fc_row_builder *builder,
+                                          const struct fc_desc_constraint *constraint,
+                                          bool is_permission)
 {
     static const char *const within[] = {"eq", "isA", "isAnyOf", "isPartOf", NULL};
     static const char *const before[] = {"lt", "lteq", NULL};
-    if (!permits || constraint->right.count == 0)
-        return formula_of(b, constraint);
+    if (!is_permission || constraint->right.count == 0)
+        return formula_of(builder, constraint);
     if (strcmp(constraint->left, "spatial") == 0 && is_one_of(constraint->relation, within))
-        return fc_row_fill(b, "rule.spatial", fc_row_places(b, constraint->right));
+        return fc_row_fill(builder, "rule.spatial", fc_row_places(builder, constraint->right));
     if (strcmp(constraint->left, "purpose") == 0 && is_one_of(constraint->relation, within))
-        return fc_row_fill(b, "rule.purpose", purposes_of(b, constraint->right));
+        return fc_row_fill(builder, "rule.purpose", purposes_of(builder, constraint->right));
     if (strcmp(constraint->left, "dateTime") == 0 && is_one_of(constraint->relation, before))
-        return fc_row_fill(b, "rule.until", fc_row_day(b, constraint->right.items[0]));
-    return formula_of(b, constraint);
+        return fc_row_fill(builder, "rule.until", fc_row_day(builder, constraint->right.items[0]));
+    return formula_of(builder, constraint);
 }
 
 /* NOLINTNEXTLINE(misc-no-recursion): the description bounds the depth */
-static void put_constraint(struct fc_row_builder *b, const struct fc_desc_constraint *constraint,
-                           bool permits, bool nested, struct fc_buf *out)
+static void put_constraint(struct fc_row_builder *builder,
+                           const struct fc_desc_constraint *constraint, bool is_permission,
+                           bool nested, struct fc_buf *out)
 {
     if (constraint->logic == FC_CONSTRAINT_SIMPLE) {
-        fc_buf_text(out, simple_text(b, constraint, permits));
+        fc_buf_text(out, simple_constraint_text(builder, constraint, is_permission));
         return;
     }
     const bool is_list = constraint->count > 1;
@@ -73,55 +75,60 @@ static void put_constraint(struct fc_row_builder *b, const struct fc_desc_constr
     for (uint32_t i = 0; i < constraint->count; i++) {
         if (i > 0) {
             fc_buf_text(out, " ");
-            fc_buf_text(out, fc_row_word(b, "rule", fc_constraint_logic_name(constraint->logic)));
+            fc_buf_text(out,
+                        fc_row_word(builder, "rule", fc_constraint_logic_name(constraint->logic)));
             fc_buf_text(out, " ");
         }
-        put_constraint(b, &constraint->operands[i], permits, nested || is_list, out);
+        put_constraint(builder, &constraint->operands[i], is_permission, nested || is_list, out);
     }
     fc_buf_text(out, nested && is_list ? ")" : "");
 }
 
-/* NULL for a plain permission to use it, which every offer gives. */
-static const char *rule_text(struct fc_row_builder *b, const struct fc_desc_rule *rule)
+/* Returns the text of a rule, or NULL for an unconstrained permission to "use", which every offer
+ * gives. */
+static const char *rule_text(struct fc_row_builder *builder, const struct fc_desc_rule *rule)
 {
-    const bool permits = strcmp(rule->kind, "permission") == 0;
-    const char *kind = fc_row_join(b, "rule", ".", rule->kind);
-    const char *action = fc_row_word(b, kind, rule->action);
-    if (!action && !(permits && strcasecmp(rule->action, "use") == 0))
-        action = fc_row_fill(b, fc_row_join(b, kind, "_", "other"), rule->action);
+    const bool is_permission = strcmp(rule->kind, "permission") == 0;
+    const char *kind = fc_row_join(builder, "rule", ".", rule->kind);
+    const char *action = fc_row_word(builder, kind, rule->action);
+    if (!action && !(is_permission && strcasecmp(rule->action, "use") == 0))
+        action = fc_row_fill(builder, fc_row_join(builder, kind, "_", "other"), rule->action);
     if (rule->constraint.count == 0)
         return action;
     struct fc_buf out = {0};
-    put_constraint(b, &rule->constraint, permits, false, &out);
-    const char *constraint = fc_row_keep_buf(b, &out);
-    return action ? fc_row_join(b, fc_row_join(b, action, " (", constraint), "", ")") : constraint;
+    put_constraint(builder, &rule->constraint, is_permission, false, &out);
+    const char *constraint = fc_row_keep_buf(builder, &out);
+    return action ? fc_row_join(builder, fc_row_join(builder, action, " (", constraint), "", ")")
+                  : constraint;
 }
 
-static void add_rules(struct fc_row_builder *b, const struct fc_desc_policy *policy)
+static void add_rules(struct fc_row_builder *builder, const struct fc_desc_policy *policy)
 {
-    bool said = false;
+    bool has_text = false;
     for (uint32_t i = 0; i < policy->count; i++) {
-        const char *text = rule_text(b, &policy->rules[i]);
-        said |= text != NULL;
-        fc_row_add(b, (struct fc_row_item){.text = text, .codes = policy->rules[i].texts});
+        const char *text = rule_text(builder, &policy->rules[i]);
+        has_text |= text != NULL;
+        fc_row_add(builder, (struct fc_row_item){.text = text, .codes = policy->rules[i].texts});
     }
-    if (policy->alternative && !said)
-        fc_row_add_text(b, fc_word(b->reader->words, "rule.none"));
+    if (policy->alternative && !has_text)
+        fc_row_add_text(builder, fc_word(builder->reader->words, "rule.none"));
 }
 
-void fc_row_policies(struct fc_row_builder *b, struct fc_desc_policies policies)
+void fc_row_policies(struct fc_row_builder *builder, struct fc_desc_policies policies)
 {
     unsigned options = 0;
+    /* The policies that always apply come first, then the numbered alternatives. */
     for (uint32_t i = 0; i < policies.count; i++)
         if (!policies.items[i].alternative)
-            add_rules(b, &policies.items[i]);
+            add_rules(builder, &policies.items[i]);
     for (uint32_t i = 0; i < policies.count; i++) {
         char number[16];
         if (!policies.items[i].alternative)
             continue;
         (void)snprintf(number, sizeof number, "%u", ++options);
-        fc_row_add(b, (struct fc_row_item){.text = fc_row_fill(b, "rule.option", number),
-                                           .is_heading = true});
-        add_rules(b, &policies.items[i]);
+        fc_row_add(builder,
+                   (struct fc_row_item){.text = fc_row_fill(builder, "rule.option", number),
+                                        .is_heading = true});
+        add_rules(builder, &policies.items[i]);
     }
 }

@@ -1,5 +1,6 @@
-/* An entry's rows: which facts it shows, in the reader's words, with their basis and warnings. This
- * is decided here alone. The page's script, the served HTML and `get --about` only lay them out. */
+/* Fact rows: the facts shown for an entry, in the reader's language, with their basis and warnings.
+ * Only this module decides what is shown. The page's script, the served HTML and `get --about` just
+ * lay the rows out. A "card" is the summary of an entry in a list of search results. */
 #ifndef FC_NODE_HTTP_ROWS_ROWS_H
 #define FC_NODE_HTTP_ROWS_ROWS_H
 
@@ -8,15 +9,16 @@
 #include "node/http/i18n/messages.h"
 #include "store/util/arena.h"
 
+/* The person for whom the rows are made. */
 struct fc_row_reader {
-    const struct fc_words *words;
-    const char *languages; /* all of the reader's, for the texts of entries */
+    const struct fc_words *words; /* the messages in the reader's language */
+    const char *languages;        /* from fc_languages_read; selects among an entry's texts */
     uint64_t now_ms;
 };
 
 /* How far a certificate can be relied on. */
 enum fc_row_standing {
-    FC_ROW_NO_STANDING, /* the item is no certificate */
+    FC_ROW_NO_STANDING, /* the item is not a certificate */
     FC_ROW_ATTESTED,
     FC_ROW_PROVIDER, /* attested for the provider, not for an offer */
     FC_ROW_CLAIMED,
@@ -24,27 +26,30 @@ enum fc_row_standing {
     FC_ROW_ENDED,
     FC_ROW_INVALID,
 };
-const char *fc_row_standing_name(enum fc_row_standing standing); /* in the API; NULL for none */
+/* Returns the name used in the API, or NULL for FC_ROW_NO_STANDING. */
+const char *fc_row_standing_name(enum fc_row_standing standing);
 
-struct fc_row_evidence { /* a link to the entry that has a label or a register's row */
+/* A link to the entry that contains the label or the register row behind an attestation. */
+struct fc_row_evidence {
     const char *text, *href;
-    const char *key; /* what the command line prints instead */
+    const char *key; /* the entry's key, which the command line prints instead */
 };
 
-struct fc_row_item {              /* plain text; any member may be NULL */
-    const char *text;             /* NULL: it says nothing to people */
+/* One value of a row. The strings are plain text, and any of them may be NULL. */
+struct fc_row_item {
+    const char *text;
     const char *href;             /* a web, mailto: or tel: address, or a path of this site */
     const char *note;             /* minor details */
     const char *warning;          /* why it must not be relied on */
     bool is_heading;              /* of the items that follow */
     struct fc_desc_strings codes; /* what the command line prints instead of the text */
     enum fc_row_standing standing;
-    const char *standing_text; /* the same in the reader's words */
+    const char *standing_text; /* `standing` in the reader's language */
     struct fc_row_evidence evidence;
 };
 
 enum fc_row_section {
-    FC_ROW_KEY, /* what a reader decides by */
+    FC_ROW_KEY, /* the key facts, shown first */
     FC_ROW_DETAILS,
     FC_ROW_PARTY,  /* about a company */
     FC_ROW_ACCESS, /* how to get it, or to reach its provider */
@@ -52,15 +57,19 @@ enum fc_row_section {
 enum fc_row_layout { FC_ROW_LINES, FC_ROW_LIST, FC_ROW_TAGS, FC_ROW_CODES };
 
 struct fc_row {
-    const char *name, *label;
+    const char *name, *label; /* an identifier, and its translation */
     enum fc_row_section section;
     enum fc_row_layout layout;
-    bool compared;     /* a comparison of offers has it */
-    const char *basis; /* a sentence, if the row is a claim that a reader may take for checked */
-    const char *command_label; /* NULL: the summary of `get --about` has its values */
+    bool compared; /* the row appears when offers are compared */
+    /* A sentence that says what the row rests on, if a reader could mistake a claim for a checked
+     * fact. Otherwise NULL. */
+    const char *basis;
+    /* The label on the command line, or NULL if the summary of `get --about` already has the
+     * values. */
+    const char *command_label;
     const struct fc_row_item *items;
     uint32_t count;
-    struct fc_desc_strings card; /* what a search result's card says of it */
+    struct fc_desc_strings card; /* the texts for the card */
     /* The certificates on that card. Their texts include their standing. */
     const struct fc_row_item *card_items;
     uint32_t card_item_count;
@@ -72,14 +81,15 @@ struct fc_fact_rows { /* in the order in which they are shown; none is empty */
     struct fc_arena arena;
 };
 
-/* The rows borrow from `about`. With `for_card`, only those that a search result has. FC_E_NOMEM;
- * finish them in any case. */
-FC_MUST_USE enum fc_err fc_fact_rows_of_entry(const struct fc_description *about,
+/* Builds an entry's rows, which borrow from `description`. With `for_card`, builds only those that
+ * a search result shows. This and the next three functions fail only with FC_E_NOMEM; call
+ * fc_fact_rows_finish even then. */
+FC_MUST_USE enum fc_err fc_fact_rows_of_entry(const struct fc_description *description,
                                               const struct fc_row_reader *reader, bool for_card,
                                               struct fc_fact_rows *out);
-/* All the rows of an entry in the feed of `participant`, with links to the entries that it was
- * assembled from. Without a participant, these are only named. */
-FC_MUST_USE enum fc_err fc_fact_rows_in_feed(const struct fc_description *about,
+/* Builds all rows of an entry in the feed of `participant`, with links to the entries that it was
+ * assembled from. If `participant` is NULL, those are named but not linked. */
+FC_MUST_USE enum fc_err fc_fact_rows_in_feed(const struct fc_description *description,
                                              const struct fc_hash *participant,
                                              const struct fc_row_reader *reader,
                                              struct fc_fact_rows *out);
@@ -94,7 +104,7 @@ FC_MUST_USE enum fc_err fc_fact_rows_of_file(const struct fc_desc_distribution *
                                              struct fc_fact_rows *out);
 void fc_fact_rows_finish(struct fc_fact_rows *rows);
 
-/* False if only the command line has anything to show of it. */
+/* These return false if there are only `codes`, which the web page does not show. */
 bool fc_row_item_is_visible(const struct fc_row_item *item);
 bool fc_row_is_visible(const struct fc_row *row);
 
@@ -102,7 +112,7 @@ bool fc_row_is_visible(const struct fc_row *row);
 void fc_fact_rows_json(struct fc_json *json, const struct fc_fact_rows *rows);
 /* Prints the rows that have a `command_label`, and the warnings of the others. */
 void fc_fact_rows_print(const struct fc_fact_rows *rows, FILE *out);
-/* Prints what a card says of them as one indented line, if anything. */
+/* Prints the card texts of all rows as one indented line, or nothing if there are none. */
 void fc_fact_rows_print_card(const struct fc_fact_rows *rows, FILE *out);
 
 #endif
