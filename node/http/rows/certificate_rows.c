@@ -167,16 +167,19 @@ static void add_attestations(struct fc_row_builder *builder, enum fc_row_standin
     uint32_t card_count = 0;
     for (uint32_t i = 0; i < attestations.count; i++) {
         const struct fc_attestation *attestation = &attestations.items[i];
-        if (standing_of(builder, attestation) != standing ||
-            (attestation->kind == FC_ATTESTATION_PROVIDER) != about_provider)
+        const bool is_about_provider = attestation->kind == FC_ATTESTATION_PROVIDER;
+        if (standing_of(builder, attestation) != standing || is_about_provider != about_provider)
             continue;
         struct fc_row_item item = attestation_item(builder, attestation);
         if (is_duplicate(&item, &builder->items))
             continue;
         fc_row_add(builder, item);
-        if (belongs_on_card(builder, attestation) && card_count++ < ON_CARD) {
-            item.text = fc_row_card_text(
-                builder, fc_row_join(builder, item.standing_text, ": ", item.text), 0);
+        if (!belongs_on_card(builder, attestation))
+            continue;
+        card_count++;
+        if (card_count <= ON_CARD) {
+            const char *text = fc_row_join(builder, item.standing_text, ": ", item.text);
+            item.text = fc_row_card_text(builder, text, 0);
             fc_buf_append(&builder->card_items, &item, sizeof item);
         }
     }
@@ -271,7 +274,10 @@ static bool add_claims(struct fc_row_builder *builder)
         const struct fc_row_item item = claim_item(builder, certificate);
         fc_row_add(builder, item);
         has_claims = true;
-        if (!item.warning && !fc_files_is_link(item.text) && current_count++ < ON_CARD)
+        if (item.warning || fc_files_is_link(item.text))
+            continue;
+        current_count++;
+        if (current_count <= ON_CARD)
             names = fc_row_join(builder, names, ", ", item.text);
     }
 

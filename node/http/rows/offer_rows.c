@@ -57,19 +57,26 @@ static const char *charge_text(struct fc_row_builder *builder, const struct fc_d
     return text;
 }
 
+/* Appends either the plan's one-off charges or all its other charges, separated by " + ". */
+static void append_charges(struct fc_row_builder *builder, const struct fc_desc_plan *plan,
+                           bool one_off, struct fc_buf *out)
+{
+    for (uint32_t i = 0; i < plan->count; i++) {
+        const bool is_one_off = plan->charges[i].type == FC_CHARGE_ONCE;
+        if (is_one_off != one_off)
+            continue;
+        fc_buf_text(out, out->len > 0 ? " + " : "");
+        fc_buf_text(out, charge_text(builder, &plan->charges[i]));
+    }
+}
+
 static const char *plan_text(struct fc_row_builder *builder, const struct fc_desc_plan *plan)
 {
     struct fc_buf out = {0};
     if (fc_desc_plan_is_free(plan))
         return message(builder, "price.free");
-    for (int once = 0; once <= 1; once++) { /* what is due only once comes last */
-        for (uint32_t i = 0; i < plan->count; i++) {
-            if ((plan->charges[i].type == FC_CHARGE_ONCE) != once)
-                continue;
-            fc_buf_text(&out, out.len > 0 ? " + " : "");
-            fc_buf_text(&out, charge_text(builder, &plan->charges[i]));
-        }
-    }
+    append_charges(builder, plan, false, &out);
+    append_charges(builder, plan, true, &out);
     return fc_row_keep_buf(builder, &out);
 }
 
@@ -80,11 +87,13 @@ void fc_row_price(struct fc_row_builder *builder)
     for (uint32_t i = 0; i < description->plans.count; i++) {
         const struct fc_desc_plan *plan = &description->plans.items[i];
         const char *text = plan_text(builder, plan);
-        const char *name = plan->name || plan->count > 1 ? plan->name : plan->charges[0].name;
-        fc_row_add(builder, (struct fc_row_item){
-                                .text = fc_row_join(
-                                    builder, i > 0 ? message(builder, "rule.or") : NULL, " ", text),
-                                .note = description->plans.count > 1 ? name : NULL});
+        const char *name = plan->name;
+        if (!name && plan->count <= 1)
+            name = plan->charges[0].name;
+        const char *conjunction = i > 0 ? message(builder, "rule.or") : NULL;
+        fc_row_add(builder,
+                   (struct fc_row_item){.text = fc_row_join(builder, conjunction, " ", text),
+                                        .note = description->plans.count > 1 ? name : NULL});
         if (fc_desc_plan_has(plan, description->main_charge) ||
             (i == 0 && !description->main_charge))
             fc_row_add_card(builder, text, description->plans.count - 1);
@@ -102,7 +111,7 @@ void fc_row_price(struct fc_row_builder *builder)
         fc_row_add_text(builder, details);
 }
 
-/* -- storage and law --------------------------------------------------------------------------- */
+/* -- hosting and jurisdictions ----------------------------------------------------------------- */
 
 void fc_row_hosting(struct fc_row_builder *builder)
 {
@@ -134,7 +143,7 @@ static const char *role_label(const struct fc_row_builder *builder, unsigned rol
 static void add_jurisdictions_of_role(struct fc_row_builder *builder, unsigned role)
 {
     const struct fc_desc_jurisdictions *jurisdictions = &builder->about->jurisdictions;
-    if (jurisdictions->none >> role & 1)
+    if (jurisdictions->none & (1U << role))
         fc_row_add_text(builder, fc_row_join(builder, role_label(builder, role), ": ",
                                              message(builder, "jurisdiction.none")));
     for (uint32_t i = 0; i < jurisdictions->count; i++) {
@@ -162,8 +171,11 @@ static void add_countries_to_card(struct fc_row_builder *builder)
     bool has_unknown = builder->about->law_unresolved;
     for (uint32_t i = 0; i < jurisdictions->count; i++) {
         const char *country = jurisdictions->items[i].country;
-        bool is_listed = !country;
-        has_unknown |= !country;
+        if (!country) {
+            has_unknown = true;
+            continue;
+        }
+        bool is_listed = false;
         for (uint32_t k = 0; !is_listed && k < count; k++)
             is_listed = strcmp(countries[k], country) == 0;
         if (!is_listed && count < ON_CARD)
@@ -172,12 +184,10 @@ static void add_countries_to_card(struct fc_row_builder *builder)
             omitted++;
     }
 
-    if (count > 0)
-        fc_row_add_card(
-            builder,
-            fc_row_fill(builder, "card.jurisdictions",
-                        fc_row_places(builder, (struct fc_desc_strings){countries, count})),
-            omitted);
+    if (count > 0) {
+        const char *names = fc_row_places(builder, (struct fc_desc_strings){countries, count});
+        fc_row_add_card(builder, fc_row_fill(builder, "card.jurisdictions", names), omitted);
+    }
     if (has_unknown)
         fc_row_add_card(builder, message(builder, "card.jurisdiction_unknown"), 0);
 }
@@ -187,7 +197,7 @@ static const char *unstated_text(struct fc_row_builder *builder, unsigned roles)
 {
     const char *names = NULL;
     for (unsigned role = 0; role < FC_JURISDICTION_ROLES; role++)
-        if (roles >> role & 1)
+        if (roles & (1U << role))
             names = fc_row_join(builder, names, ", ", role_label(builder, role));
     return names ? fc_row_fill(builder, "jurisdiction.unstated", names) : NULL;
 }
@@ -209,7 +219,7 @@ void fc_row_jurisdictions(struct fc_row_builder *builder)
         fc_row_add_card(builder, on_card, 0);
 }
 
-/* -- leaving and categories -------------------------------------------------------------------- */
+/* -- exit terms and categories ----------------------------------------------------------------- */
 
 void fc_row_exit_terms(struct fc_row_builder *builder)
 {

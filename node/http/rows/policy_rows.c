@@ -107,7 +107,8 @@ static void add_rules(struct fc_row_builder *builder, const struct fc_desc_polic
     bool has_text = false;
     for (uint32_t i = 0; i < policy->count; i++) {
         const char *text = rule_text(builder, &policy->rules[i]);
-        has_text |= text != NULL;
+        if (text)
+            has_text = true;
         fc_row_add(builder, (struct fc_row_item){.text = text, .codes = policy->rules[i].texts});
     }
     if (policy->alternative && !has_text)

@@ -46,12 +46,13 @@ static void add_values(struct fc_row_builder *builder, struct fc_desc_values val
 {
     for (uint32_t i = 0; i < values.count; i++) {
         const struct fc_desc_value *value = &values.items[i];
-        const char *iri =
-            value->code && !fc_files_is_link(value->iri) ? value->code->iri : value->iri;
-        add_unique(builder,
-                   fc_row_keep(builder, fc_value_name(builder->reader, builder->language, value,
-                                                      form, prefix)),
-                   form == FC_VALUE_LINK && fc_files_is_link(iri) ? iri : NULL);
+        const char *iri = value->iri;
+        if (value->code && !fc_files_is_link(iri))
+            iri = value->code->iri;
+        const struct fc_span name =
+            fc_value_name(builder->reader, builder->language, value, form, prefix);
+        const bool is_link = form == FC_VALUE_LINK && fc_files_is_link(iri);
+        add_unique(builder, fc_row_keep(builder, name), is_link ? iri : NULL);
     }
 }
 
@@ -86,25 +87,25 @@ static void add_texts(struct fc_row_builder *builder, struct fc_desc_texts texts
         const char *text = texts.items[i].text, *language = texts.items[i].language;
         if (language && !(best->language && strcmp(language, best->language) == 0))
             continue;
-        const bool linked = as_keywords && !strchr(text, '"');
-        add_unique(builder, text,
-                   linked ? fc_row_join(builder, link_to(builder, "/search?q=keyword%3A%22", text),
-                                        "", "%22")
-                          : NULL);
+        const char *href = NULL;
+        if (as_keywords && !strchr(text, '"'))
+            href =
+                fc_row_join(builder, link_to(builder, "/search?q=keyword%3A%22", text), "", "%22");
+        add_unique(builder, text, href);
     }
 }
 
-/* -- rows that need a decision ----------------------------------------------------------------- */
+/* -- functions that fill one row each ---------------------------------------------------------- */
 
 static void fill_licenses(struct fc_row_builder *builder)
 {
     const struct fc_description *description = builder->about;
     add_values(builder, description->licenses, FC_VALUE_LINK, "license");
-    if (description->licenses.count == 0 && is_dataset(description))
+    if (description->licenses.count == 0 && is_dataset(description)) {
+        const bool has_terms = description->rights.count + description->terms.count > 0;
         fc_row_add_text(builder,
-                        message(builder, description->rights.count + description->terms.count > 0
-                                             ? "license.see_terms"
-                                             : "license.none"));
+                        message(builder, has_terms ? "license.see_terms" : "license.none"));
+    }
 }
 
 static void fill_conditions(struct fc_row_builder *builder)
@@ -202,7 +203,7 @@ static const char *format_angle(struct fc_row_builder *builder, double degrees,
     struct fc_buf out = {0};
     fc_name_number(builder->reader->words, round(fabs(degrees) * 100) / 100, &out);
     fc_buf_text(&out, "°\u00a0");
-    fc_buf_append(&out, &hemispheres[degrees < 0], 1);
+    fc_buf_append(&out, &hemispheres[degrees < 0 ? 1 : 0], 1);
     return fc_row_keep_buf(builder, &out);
 }
 
@@ -277,10 +278,12 @@ static void add_contact_link(struct fc_row_builder *builder, const char *scheme,
         return;
     fc_buf_text(&href, scheme);
     for (const char *at = text; *at; at++) {
-        char escape[4];
-        (void)snprintf(escape, sizeof escape, strchr("%?#&=,; ", *at) ? "%%%02X" : "%c",
-                       (unsigned char)*at);
-        fc_buf_text(&href, strchr(dropped_chars, *at) ? "" : escape);
+        if (strchr(dropped_chars, *at))
+            continue;
+        if (strchr("%?#&=,; ", *at))
+            fc_buf_format(&href, "%%%02X", (unsigned char)*at);
+        else
+            fc_buf_append(&href, at, 1);
     }
     add_unique(builder, text, fc_row_keep_buf(builder, &href));
 }
@@ -451,16 +454,16 @@ static void end_row(struct fc_row_builder *builder, struct fc_row row, struct fc
 static void add_row(struct fc_row_builder *builder, const struct definition *definition,
                     enum fc_row_section section, struct fc_row *list, uint32_t *count)
 {
-    const char *description = (const char *)builder->about;
-    if (definition->fill)
+    const char *base = (const char *)builder->about;
+    if (definition->fill) {
         definition->fill(builder);
-    else if (definition->strings != 0)
-        add_strings(builder, *(const struct fc_desc_strings *)(const void *)(description +
-                                                                             definition->strings));
-    else
-        add_values(builder,
-                   *(const struct fc_desc_values *)(const void *)(description + definition->values),
-                   definition->form, definition->prefix);
+    } else if (definition->strings != 0) {
+        const struct fc_desc_strings *strings = (const void *)(base + definition->strings);
+        add_strings(builder, *strings);
+    } else {
+        const struct fc_desc_values *values = (const void *)(base + definition->values);
+        add_values(builder, *values, definition->form, definition->prefix);
+    }
     end_row(builder,
             (struct fc_row){.name = definition->name,
                             .section = section,
@@ -503,11 +506,12 @@ static enum fc_err build_rows(const struct fc_description *description, const st
 
     for (size_t i = 0; i < DEFINITIONS; i++) {
         const struct definition *definition = &definitions[i];
-        if (!fc_span_is_one_of(fc_span_str(definition->name), keys) &&
-            (!for_card || definition->on_card))
-            add_row(&builder, definition,
-                    definition->section == FC_ROW_KEY ? FC_ROW_DETAILS : definition->section, list,
-                    &out->count);
+        const bool is_key_fact = fc_span_is_one_of(fc_span_str(definition->name), keys);
+        if (is_key_fact || (for_card && !definition->on_card))
+            continue;
+        const enum fc_row_section section =
+            definition->section == FC_ROW_KEY ? FC_ROW_DETAILS : definition->section;
+        add_row(&builder, definition, section, list, &out->count);
     }
     return finish_building(&builder);
 }
